@@ -17,31 +17,31 @@ import org.junit.jupiter.api.io.TempDir;
 /** The definitions that administrators apply are those that the classes make. {@code -Ddavit.crds.update} makes them anew. */
 class ManifestsTest {
 
-    private static final Path MANIFESTS = Path.of("manifests");
+    private static final Path MANIFESTS_DIRECTORY = Path.of("manifests");
 
     @Test
-    void manifestsMatchTheGeneratedOnes(@TempDir Path folder) throws IOException {
+    void checkedInManifestsMatchGeneratedCrds(@TempDir Path folder) throws IOException {
         if (System.getProperty("davit.crds.update") != null) {
-            generate(MANIFESTS);
+            generate(MANIFESTS_DIRECTORY);
         }
         generate(folder);
 
-        assertThat(readFiles(MANIFESTS)).isEqualTo(readFiles(folder)).hasSize(11);
+        assertThat(readFiles(MANIFESTS_DIRECTORY)).isEqualTo(readFiles(folder)).hasSize(11);
     }
 
-    private static void generate(Path definitions) {
+    private static void generate(Path crdDirectory) {
         List<String> warnings = new ArrayList<>();
-        Generation.run(Map.of("classes", "target/classes", "definitions", definitions.toString()), warnings::add);
+        Generation.run(Map.of("classes", "target/classes", "definitions", crdDirectory.toString()), warnings::add);
         assertThat(warnings).isEmpty();
     }
 
     private static Map<String, String> readFiles(Path folder) throws IOException {
-        Map<String, String> texts = new TreeMap<>();
+        Map<String, String> contentByFileName = new TreeMap<>();
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.toList()) {
-                texts.put(file.getFileName().toString(), Files.readString(file));
+                contentByFileName.put(file.getFileName().toString(), Files.readString(file));
             }
         }
-        return texts;
+        return contentByFileName;
     }
 }

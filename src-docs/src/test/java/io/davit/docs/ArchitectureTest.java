@@ -60,7 +60,7 @@ class ArchitectureTest {
             .because("they are there for programs that were compiled against an earlier release");
 
     @ArchTest
-    static final ArchRule reactorStaysAtTheEdge = noClasses()
+    static final ArchRule onlyNetworkPackagesUseReactorAndNetty = noClasses()
             .that()
             .resideOutsideOfPackages(
                     Module.APISERVER.packagePattern(),
@@ -78,10 +78,10 @@ class ArchitectureTest {
             .because("servers and clients are reactive at the edge and plain blocking Java inside");
 
     @ArchTest
-    static final ArchRule springStaysAtTheEdge = noClasses()
+    static final ArchRule lowerServerLayersDoNotUseSpring = noClasses()
             .that()
-            .resideOutsideOfPackages(
-                    outsideOf(Module.APISERVER, Module.STARTER, Module.TEST, Module.DEVELOPMENT, Module.APPLICATION))
+            .resideOutsideOfPackages(clientModulePackagesAnd(
+                    Module.APISERVER, Module.STARTER, Module.TEST, Module.DEVELOPMENT, Module.APPLICATION))
             .and()
             .resideOutsideOfPackage("io.davit.console.oidc..")
             .should()
@@ -90,10 +90,10 @@ class ArchitectureTest {
             .because("the lower layers must run in any JVM, started by anything");
 
     @ArchTest
-    static final ArchRule serverAndClientsMeetOnlyOverHttp = noClasses()
+    static final ArchRule serverModulesDoNotUseKubernetesClients = noClasses()
             .that()
-            .resideOutsideOfPackages(
-                    outsideOf(Module.TEST, Module.DEVELOPMENT, Module.APPLICATION, Module.KINDS_GENERATOR))
+            .resideOutsideOfPackages(clientModulePackagesAnd(
+                    Module.TEST, Module.DEVELOPMENT, Module.APPLICATION, Module.KINDS_GENERATOR))
             .and()
             .resideOutsideOfPackage("io.davit.admin.client..")
             .should()
@@ -130,13 +130,13 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule serverUsesJackson3 = noClasses()
             .that()
-            .resideOutsideOfPackages(outsideOf(Module.TEST, Module.DEVELOPMENT, Module.KINDS_GENERATOR))
+            .resideOutsideOfPackages(clientModulePackagesAnd(Module.TEST, Module.DEVELOPMENT, Module.KINDS_GENERATOR))
             .should()
             .dependOnClassesThat(resideInJackson2())
             .because("two object trees in one half would be converted into each other for ever");
 
     @ArchTest
-    static final ArchRule usersPatternsRunInLinearTime = noClasses()
+    static final ArchRule regexesAreCompiledOnlyInStaticInitializers = noClasses()
             .that()
             .resideOutsideOfPackages(
                     // Its Pattern is made of constants: names have fixed forms.
@@ -157,7 +157,7 @@ class ArchitectureTest {
             .because("null is then said, not guessed, and NullAway checks it");
 
     @ArchTest
-    static final ArchRule packagesAreFeatures = noClasses()
+    static final ArchRule packagesHaveNoGenericNames = noClasses()
             .should()
             .resideInAnyPackage(
                     "..util..", "..utils..", "..common..", "..impl..", "..helper..", "..manager..", "..misc..")
@@ -190,7 +190,7 @@ class ArchitectureTest {
     }
 
     /** The packages of these modules and of the clients' half, for rules about the server's. */
-    private static String[] outsideOf(Module... others) {
+    private static String[] clientModulePackagesAnd(Module... others) {
         return Stream.concat(Stream.of(others), Stream.of(Module.values()).filter(Module::isClient))
                 .map(Module::packagePattern)
                 .toArray(String[]::new);
@@ -216,7 +216,7 @@ class ArchitectureTest {
         return new ArchCondition<>("import only modules below their own") {
             @Override
             public void check(JavaClass item, ConditionEvents events) {
-                Optional<Module> source = Module.of(item.getPackageName());
+                Optional<Module> source = Module.forPackage(item.getPackageName());
                 if (source.isEmpty()) {
                     events.add(SimpleConditionEvent.violated(
                             item, item.getName() + " belongs to no known module: add its package to Module"));
@@ -227,7 +227,7 @@ class ArchitectureTest {
                     if (!target.getPackageName().startsWith("io.davit")) {
                         continue;
                     }
-                    Optional<Module> other = Module.of(target.getPackageName());
+                    Optional<Module> other = Module.forPackage(target.getPackageName());
                     if (other.isEmpty() || !source.get().mayImport(other.get())) {
                         events.add(SimpleConditionEvent.violated(item, dependency.getDescription()));
                     }

@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class DecisionRecordsTest {
 
-    private static final Path DECISIONS = Path.of("decisions");
+    private static final Path DECISIONS_DIRECTORY = Path.of("decisions");
 
     @ParameterizedTest
     @MethodSource("records")
-    void stateContextChoiceAndCostInAboutTenLines(Path record) throws IOException {
+    void recordHasRequiredSectionsAndAtMostTwentyLines(Path record) throws IOException {
         List<String> lines = Files.readAllLines(record);
 
         assertThat(lines.getFirst()).startsWith("# ");
@@ -29,7 +29,7 @@ class DecisionRecordsTest {
     }
 
     @Test
-    void areNumberedWithoutAGap() throws IOException {
+    void recordsAreNumberedConsecutively() throws IOException {
         List<String> numbers = records()
                 .map(record -> record.getFileName().toString().substring(0, 4))
                 .toList();
@@ -42,7 +42,7 @@ class DecisionRecordsTest {
     }
 
     static Stream<Path> records() throws IOException {
-        try (Stream<Path> files = Files.list(DECISIONS)) {
+        try (Stream<Path> files = Files.list(DECISIONS_DIRECTORY)) {
             return files.sorted().toList().stream();
         }
     }

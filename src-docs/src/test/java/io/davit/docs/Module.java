@@ -80,7 +80,7 @@ enum Module {
             LOAD_BALANCER);
 
     /** The public packages of the operator runtime, which implements them. */
-    static final Set<String> OPERATOR_API =
+    static final Set<String> OPERATOR_API_PACKAGES =
             Set.of("io.davit.operator.cache", "io.davit.operator.client", "io.davit.operator.controller");
 
     private final String packageName;
@@ -93,8 +93,8 @@ enum Module {
     }
 
     /** The module a package belongs to: the one with the longest matching name. */
-    static Optional<Module> of(String packageName) {
-        if (OPERATOR_API.contains(packageName)) {
+    static Optional<Module> forPackage(String packageName) {
+        if (OPERATOR_API_PACKAGES.contains(packageName)) {
             return Optional.of(OPERATOR);
         }
         String prefix = packageName + ".";

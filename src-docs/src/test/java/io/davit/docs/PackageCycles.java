@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Which packages need each other. */
 final class PackageCycles {
 
-    private final Map<String, Set<String>> dependencies = new TreeMap<>();
+    private final Map<String, Set<String>> dependenciesByPackage = new TreeMap<>();
 
     /** A deprecated class only keeps a released name alive; {@code ArchitectureTest} checks that Davit uses none. */
     void addDependencies(JavaClass item) {
@@ -28,7 +28,9 @@ final class PackageCycles {
             JavaClass target = dependency.getTargetClass().getBaseComponentType();
             String to = target.getPackageName();
             if (to.startsWith("io.davit") && !from.equals(to)) {
-                dependencies.computeIfAbsent(from, name -> new TreeSet<>()).add(to);
+                dependenciesByPackage
+                        .computeIfAbsent(from, name -> new TreeSet<>())
+                        .add(to);
             }
         }
     }
@@ -36,23 +38,23 @@ final class PackageCycles {
     /** A shortest cycle through each package that is in one, as a text. */
     List<String> findCycles() {
         List<String> cycles = new ArrayList<>();
-        Set<String> told = new TreeSet<>();
-        for (String each : dependencies.keySet()) {
-            List<String> cycle = told.contains(each) ? null : shortestCycle(each);
+        Set<String> reported = new TreeSet<>();
+        for (String each : dependenciesByPackage.keySet()) {
+            List<String> cycle = reported.contains(each) ? null : findShortestCycle(each);
             if (cycle != null) {
-                told.addAll(cycle);
+                reported.addAll(cycle);
                 cycles.add(String.join(" needs ", cycle) + " needs " + each);
             }
         }
         return cycles;
     }
 
-    private @Nullable List<String> shortestCycle(String start) {
+    private @Nullable List<String> findShortestCycle(String start) {
         Map<String, String> cameFrom = new HashMap<>();
         Deque<String> next = new ArrayDeque<>(List.of(start));
         while (!next.isEmpty()) {
             String at = next.remove();
-            for (String to : dependencies.getOrDefault(at, Set.of())) {
+            for (String to : dependenciesByPackage.getOrDefault(at, Set.of())) {
                 if (to.equals(start)) {
                     return reconstructPath(start, at, cameFrom);
                 }

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 /** Users copy the guide, the samples and the project template, so the compatibility check must cover their types. */
 class PublicApiTest {
 
-    private static final Pattern TYPE_NAME =
+    private static final Pattern TYPE_NAME_PATTERN =
             Pattern.compile("io\\.davit\\.(?!samples\\.|await\\.)([a-z0-9]+\\.)+[A-Z]\\w*");
-    private static final Pattern SOURCE_FILE = Pattern.compile("(?!.*/target/).*\\.(md|java|kt)");
+    private static final Pattern SOURCE_FILE_PATTERN = Pattern.compile("(?!.*/target/).*\\.(md|java|kt)");
 
     @Test
     void coversAllDocumentedTypes() throws IOException {
@@ -26,10 +26,10 @@ class PublicApiTest {
         Set<String> types = new TreeSet<>();
         for (String directory : List.of("guide", "samples", "../operators/davit/src/main/project")) {
             try (Stream<Path> files = Files.walk(Path.of(directory))) {
-                for (Path file : files.filter(
-                                each -> SOURCE_FILE.matcher(each.toString()).matches())
+                for (Path file : files.filter(each ->
+                                SOURCE_FILE_PATTERN.matcher(each.toString()).matches())
                         .toList()) {
-                    TYPE_NAME
+                    TYPE_NAME_PATTERN
                             .matcher(Files.readString(file))
                             .results()
                             .map(MatchResult::group)

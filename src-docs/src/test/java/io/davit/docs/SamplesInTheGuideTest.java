@@ -21,21 +21,21 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class SamplesInTheGuideTest {
 
-    private static final Path CHECKOUT = Path.of("..");
+    private static final Path REPOSITORY_ROOT = Path.of("..");
     /** Its blocks are edits, which {@code ProjectsIT} makes in a new project before it runs the tests there. */
-    private static final Path TUTORIAL = Path.of("guide/first-test.md");
+    private static final Path TUTORIAL_PAGE = Path.of("guide/first-test.md");
 
-    private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\n(.*?)```");
-    private static final Pattern OMISSION_MARKER = Pattern.compile("\n *// …\n");
+    private static final Pattern JAVA_BLOCK_PATTERN = Pattern.compile("(?s)```java\n(.*?)```");
+    private static final Pattern OMISSION_MARKER_PATTERN = Pattern.compile("\n *// …\n");
 
-    private static final List<List<String>> SOURCES = new ArrayList<>();
+    private static final List<List<String>> SOURCE_FILE_LINES = new ArrayList<>();
 
     @BeforeAll
     static void readSources() throws IOException {
         for (String directory : List.of("src-docs", "operators", "framework")) {
-            try (Stream<Path> files = Files.walk(CHECKOUT.resolve(directory))) {
+            try (Stream<Path> files = Files.walk(REPOSITORY_ROOT.resolve(directory))) {
                 for (Path file : files.filter(SamplesInTheGuideTest::isSource).toList()) {
-                    SOURCES.add(strippedLines(Files.readString(file)));
+                    SOURCE_FILE_LINES.add(strippedLines(Files.readString(file)));
                 }
             }
         }
@@ -48,10 +48,10 @@ class SamplesInTheGuideTest {
     static List<Arguments> blocks() throws IOException {
         List<Arguments> blocks = new ArrayList<>();
         try (Stream<Path> guide = Files.list(Path.of("guide"))) {
-            for (Path page : Stream.concat(Stream.of(CHECKOUT.resolve("README.md")), guide.sorted())
+            for (Path page : Stream.concat(Stream.of(REPOSITORY_ROOT.resolve("README.md")), guide.sorted())
                     .toList()) {
-                if (page.toString().endsWith(".md") && !page.equals(TUTORIAL)) {
-                    JAVA_BLOCK
+                if (page.toString().endsWith(".md") && !page.equals(TUTORIAL_PAGE)) {
+                    JAVA_BLOCK_PATTERN
                             .matcher(Files.readString(page))
                             .results()
                             .forEach(block -> blocks.add(Arguments.of(page, block.group(1))));
@@ -64,12 +64,12 @@ class SamplesInTheGuideTest {
     @ParameterizedTest(name = "{0}, block {index}")
     @MethodSource("blocks")
     void javaBlocksAreExcerptsOfTestedCode(Path page, String block) {
-        List<List<String>> parts = OMISSION_MARKER
+        List<List<String>> parts = OMISSION_MARKER_PATTERN
                 .splitAsStream(block.replaceFirst("\\{ … }\n$", "{"))
                 .map(SamplesInTheGuideTest::strippedLines)
                 .toList();
 
-        assertThat(SOURCES.stream()
+        assertThat(SOURCE_FILE_LINES.stream()
                         .anyMatch(source ->
                                 parts.stream().allMatch(part -> Collections.indexOfSubList(source, part) >= 0)))
                 .withFailMessage(

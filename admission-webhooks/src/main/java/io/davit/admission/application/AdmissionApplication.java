@@ -1,10 +1,10 @@
 package io.davit.admission.application;
 
-import io.davit.admission.cluster.AccessReviews;
+import io.davit.admission.cluster.ApiOwnerSource;
+import io.davit.admission.cluster.ApiPullSecretSource;
 import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.cluster.ClusterTypes;
-import io.davit.admission.cluster.StoredPullSecrets;
-import io.davit.admission.cluster.StoredWorkloads;
+import io.davit.admission.cluster.SubjectAccessReviewAuthorizer;
 import io.davit.admission.cluster.WatchedObjects;
 import io.davit.admission.image.CachingImageVerifier;
 import io.davit.admission.image.ImageVerifier;
@@ -18,8 +18,8 @@ import io.davit.admission.scan.PolicyReportWriter;
 import io.davit.admission.scan.ScanReports;
 import io.davit.admission.verdict.ActivePolicies;
 import io.davit.admission.verdict.JavaPolicy;
-import io.davit.admission.verdict.Owners;
 import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.WorkloadOwnerResolver;
 import io.davit.admission.webhook.PolicyWebhook;
 import io.davit.admission.webhook.PolicyWebhook.Phase;
 import io.davit.admission.webhook.ViolationRecorder;
@@ -74,11 +74,11 @@ public class AdmissionApplication {
     }
 
     /**
-     * @param more additional configuration classes
+     * @param additionalSources additional configuration classes
      */
-    public static SpringApplicationBuilder builder(Class<?>... more) {
+    public static SpringApplicationBuilder builder(Class<?>... additionalSources) {
         return new SpringApplicationBuilder(AdmissionApplication.class)
-                .sources(more)
+                .sources(additionalSources)
                 .properties(
                         APPLICATION_NAME_PROPERTY,
                         "spring.main.banner-mode=off",
@@ -97,7 +97,7 @@ public class AdmissionApplication {
                             new AllowedRegistries(properties.registries()),
                             Objects.requireNonNullElse(properties.caBundle(), "")),
                     new PullSecrets(
-                            new StoredPullSecrets(WatchedObjects.reader(api)),
+                            new ApiPullSecretSource(WatchedObjects.createReader(api)),
                             Objects.requireNonNullElse(client.getNamespace(), "default"),
                             properties.pullSecrets(),
                             properties.podPullSecrets()),
@@ -113,7 +113,7 @@ public class AdmissionApplication {
     @Bean
     ActivePolicies policies(AdmissionProperties properties, ImageVerifier images, ObjectProvider<JavaPolicy> java) {
         PolicySet policies =
-                ConfiguredPolicies.read(properties, java.orderedStream().toList(), Clock.systemUTC(), images);
+                ConfiguredPolicies.load(properties, java.orderedStream().toList(), Clock.systemUTC(), images);
         policies.warnings().forEach((name, warning) -> {
             if (!BuiltInPolicies.names().contains(name)) {
                 LOG.warn("Check the policies: {}", warning);
@@ -166,7 +166,7 @@ public class AdmissionApplication {
     @Bean
     WebhookMonitor webhookMonitor(ObjectProvider<WebhookStatus> webhooks, ServiceEvents events, MeterRegistry meters) {
         WebhookMonitor monitor = new WebhookMonitor(webhooks::getIfAvailable, events, Clock.systemUTC());
-        Gauge.builder("davit.admission.unregistered.timestamp", monitor::lastUnregistrationTime)
+        Gauge.builder("davit.admission.unregistered.timestamp", monitor::lastUnregisteredEpochSeconds)
                 .description("Time at which the watchdog last unregistered the webhooks")
                 .baseUnit("seconds")
                 .register(meters);
@@ -184,7 +184,7 @@ public class AdmissionApplication {
     @Bean
     PolicyDiagnostics policyDiagnostics(ClusterClient api, WatchedObjects watched, Optional<WebhookStatus> webhooks) {
         Set<String> excluded = webhooks.map(WebhookStatus::excludedNamespaces).orElse(Set.of());
-        return new PolicyDiagnostics(WatchedObjects.reader(api), watched, excluded, Clock.systemUTC());
+        return new PolicyDiagnostics(WatchedObjects.createReader(api), watched, excluded, Clock.systemUTC());
     }
 
     /** Activates the cluster's policies before any review is served. */
@@ -233,9 +233,9 @@ public class AdmissionApplication {
         return new PolicyWebhook.Lookups(
                 watched.knownObjects(),
                 watched::getNamespace,
-                user -> new AccessReviews(api, user),
-                new ClusterTypes(WatchedObjects.reader(api), Clock.systemUTC()),
-                Owners.forAdmission(new StoredWorkloads(WatchedObjects.reader(api))));
+                user -> new SubjectAccessReviewAuthorizer(api, user),
+                new ClusterTypes(WatchedObjects.createReader(api), Clock.systemUTC()),
+                WorkloadOwnerResolver.forAdmission(new ApiOwnerSource(WatchedObjects.createReader(api))));
     }
 
     /** Creates the webhooks, which share everything but their phase. */
@@ -284,7 +284,7 @@ public class AdmissionApplication {
                 properties.scan().maxResultsPerNamespace(), properties.scan().maxResults());
         PolicyReportWriter writer = properties.scan().policyReports() ? new PolicyReportWriter(api, name) : null;
         return new BackgroundScan(
-                policies, WatchedObjects.reader(api), watched, writer, limits, Clock.systemUTC(), meters);
+                policies, WatchedObjects.createReader(api), watched, writer, limits, Clock.systemUTC(), meters);
     }
 
     @Bean

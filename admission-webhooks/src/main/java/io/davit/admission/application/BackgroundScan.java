@@ -26,7 +26,7 @@ final class BackgroundScan implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundScan.class);
 
     private final ActivePolicies policies;
-    private final @Nullable PolicyReportWriter writer;
+    private final @Nullable PolicyReportWriter reportWriter;
     private final ClusterReader cluster;
     private final WatchedObjects watchedObjects;
     private final ScanReports.Limits limits;
@@ -35,19 +35,19 @@ final class BackgroundScan implements Runnable {
     private volatile @Nullable ScanReports lastReports;
     private volatile Map<ScanReports.CountKey, Long> resultCounts = Map.of();
 
-    /** @param writer null if reports are not stored in the cluster */
+    /** @param reportWriter null if reports are not stored in the cluster */
     BackgroundScan(
             ActivePolicies policies,
             ClusterReader cluster,
             WatchedObjects watchedObjects,
-            @Nullable PolicyReportWriter writer,
+            @Nullable PolicyReportWriter reportWriter,
             ScanReports.Limits limits,
             Clock clock,
             MeterRegistry meters) {
         this.policies = policies;
         this.cluster = cluster;
         this.watchedObjects = watchedObjects;
-        this.writer = writer;
+        this.reportWriter = reportWriter;
         this.limits = limits;
         this.clock = clock;
         this.resultGauges = MultiGauge.builder("davit.admission.scan.results")
@@ -84,7 +84,7 @@ final class BackgroundScan implements Runnable {
                 watchedObjects.knownObjects(),
                 this::getNamespace,
                 reports,
-                writer == null ? (_, _) -> {} : workloads::addResults);
+                reportWriter == null ? (_, _) -> {} : workloads::addResults);
         lastReports = reports;
         resultCounts = reports.resultCounts();
         // Reuse gauges across scans: a scrape during a replacement would see a duplicate and fail.
@@ -95,8 +95,8 @@ final class BackgroundScan implements Runnable {
                 .toList());
         reports.skippedResources().forEach((resource, reason) -> LOG.warn("The scan skipped {}: {}", resource, reason));
         LOG.info("Scanned {} objects", reports.objectCount());
-        if (writer != null) {
-            writer.write(workloads.toReports(reports));
+        if (reportWriter != null) {
+            reportWriter.write(workloads.toReports(reports));
         }
     }
 

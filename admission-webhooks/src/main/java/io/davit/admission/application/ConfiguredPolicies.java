@@ -32,7 +32,7 @@ final class ConfiguredPolicies {
     /**
      * @param beans additional Java policies; one without a binding is bound with the default action
      */
-    static PolicySet read(AdmissionProperties properties, List<JavaPolicy> beans, Clock clock, ImageVerifier images) {
+    static PolicySet load(AdmissionProperties properties, List<JavaPolicy> beans, Clock clock, ImageVerifier images) {
         try {
             List<Manifest> manifests =
                     new ArrayList<>(BuiltInPolicies.manifestsFor(builtInActions(properties), properties.parameters()));
@@ -48,12 +48,13 @@ final class ConfiguredPolicies {
                     manifests.add(new Manifest(
                             bean.name(),
                             1,
-                            PolicyObjects.binding(PolicyObjects.VALIDATING_KIND, bean.name(), properties.action())));
+                            PolicyObjects.createBinding(
+                                    PolicyObjects.VALIDATING_KIND, bean.name(), properties.action())));
                 }
             }
-            List<JavaPolicy> java = Stream.concat(BuiltInPolicies.JAVA_POLICIES.stream(), beans.stream())
+            List<JavaPolicy> javaPolicies = Stream.concat(BuiltInPolicies.JAVA_POLICIES.stream(), beans.stream())
                     .toList();
-            return new PolicySet(validate(manifests, properties, java), java, clock, images);
+            return new PolicySet(validate(manifests, properties, javaPolicies), javaPolicies, clock, images);
         } catch (UnreadableManifestException e) {
             throw new FailureAnalyzedException(
                     String.valueOf(e.getMessage()),
@@ -76,9 +77,9 @@ final class ConfiguredPolicies {
     }
 
     private static List<Manifest> validate(
-            List<Manifest> manifests, AdmissionProperties properties, List<JavaPolicy> java) {
+            List<Manifest> manifests, AdmissionProperties properties, List<JavaPolicy> javaPolicies) {
         List<Manifest> valid =
-                PolicyFiles.validate(PolicyObjects.withMissingBindings(manifests, properties.action()), java);
+                PolicyFiles.validate(PolicyObjects.withMissingBindings(manifests, properties.action()), javaPolicies);
         for (Manifest each : valid) {
             Meta meta = Meta.of(each.object());
             if (properties.allowExistingViolations()

@@ -13,7 +13,7 @@ final class ExceptionMeters {
 
     private final ActivePolicies policies;
     private final MultiGauge gauges;
-    private volatile Map<String, Long> expiryTimes = Map.of();
+    private volatile Map<String, Long> expiryEpochSecondsByName = Map.of();
 
     ExceptionMeters(ActivePolicies policies, MeterRegistry meters) {
         this.policies = policies;
@@ -24,12 +24,12 @@ final class ExceptionMeters {
     }
 
     synchronized void update() {
-        expiryTimes = policies.get().exceptions().stream()
+        expiryEpochSecondsByName = policies.get().exceptions().stream()
                 .collect(Collectors.toMap(
                         PolicyException::name, each -> each.expiresAt().getEpochSecond(), Math::min));
-        gauges.register(expiryTimes.keySet().stream()
-                .<MultiGauge.Row<?>>map(
-                        name -> MultiGauge.Row.of(Tags.of("exception", name), () -> expiryTimes.getOrDefault(name, 0L)))
+        gauges.register(expiryEpochSecondsByName.keySet().stream()
+                .<MultiGauge.Row<?>>map(name -> MultiGauge.Row.of(
+                        Tags.of("exception", name), () -> expiryEpochSecondsByName.getOrDefault(name, 0L)))
                 .toList());
     }
 }

@@ -32,7 +32,7 @@ final class WebhookMonitor {
     }
 
     /** Returns when the watchdog last unregistered the webhooks, in epoch seconds, or 0. */
-    long lastUnregistrationTime() {
+    long lastUnregisteredEpochSeconds() {
         return Optional.ofNullable(webhookStatus.get())
                 .flatMap(WebhookStatus::lastUnregistered)
                 .map(Instant::getEpochSecond)

@@ -3,7 +3,7 @@ package io.davit.admission.builtin;
 import io.davit.builtin.BuiltInKinds;
 import io.davit.builtin.kind.BuiltInKind;
 import io.davit.kinds.Converter;
-import io.davit.kinds.codec.Decoded;
+import io.davit.kinds.codec.DecodedObject;
 import io.davit.kinds.codec.KindCodec;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.error.ApiException;
@@ -24,8 +24,8 @@ public record CheckableKind(BuiltInKind kind, KindCodec codec) {
 
     public static Optional<CheckableKind> of(GroupVersionKind kind) {
         return Optional.ofNullable(KINDS.get(kind))
-                .flatMap(builtInKind ->
-                        Optional.ofNullable(KindCodec.of(kind)).map(codec -> new CheckableKind(builtInKind, codec)));
+                .flatMap(builtInKind -> Optional.ofNullable(KindCodec.forKind(kind))
+                        .map(codec -> new CheckableKind(builtInKind, codec)));
     }
 
     public boolean isNamespaced() {
@@ -50,20 +50,20 @@ public record CheckableKind(BuiltInKind kind, KindCodec codec) {
      * @throws ApiException if the object has unknown fields or is invalid
      */
     public ObjectNode validate(ObjectNode object) {
-        Decoded decoded = codec.decode(object);
-        decoded.requireNoProblems();
-        ObjectNode read = decoded.object();
-        kind.strategy().setDefaults(read);
-        kind.strategy().prepareForCreate(read);
+        DecodedObject decoded = codec.decode(object);
+        decoded.requireNoStrictErrors();
+        ObjectNode defaulted = decoded.object();
+        kind.strategy().setDefaults(defaulted);
+        kind.strategy().prepareForCreate(defaulted);
         FieldErrors errors = new FieldErrors();
-        String name = Meta.of(read).name();
+        String name = Meta.of(defaulted).name();
         kind.strategy()
                 .checkName(name, false)
                 .forEach(reason -> errors.invalid(FieldPath.of("metadata", "name"), name, reason));
-        kind.strategy().validate(read, errors);
+        kind.strategy().validate(defaulted, errors);
         if (!errors.isEmpty()) {
             throw ApiException.invalid(codec.kind().group(), codec.kind().kind(), name, errors.causes());
         }
-        return read;
+        return defaulted;
     }
 }

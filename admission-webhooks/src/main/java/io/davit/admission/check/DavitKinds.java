@@ -18,7 +18,7 @@ final class DavitKinds {
 
     static final String GROUP = "davit.io";
 
-    private static final Map<GroupVersionKind, ObjectNode> CRDS =
+    private static final Map<GroupVersionKind, ObjectNode> CRDS_BY_KIND =
             Manifests.read("CRDs", io.davit.crds.Manifests.ofAllOperators().getBytes(StandardCharsets.UTF_8)).stream()
                     .map(Manifest::object)
                     .collect(Collectors.toMap(
@@ -32,13 +32,13 @@ final class DavitKinds {
 
     /** Returns the CRD of an operator's kind. */
     static Optional<ObjectNode> findCrd(GroupVersionKind kind) {
-        return Optional.ofNullable(CRDS.get(kind));
+        return Optional.ofNullable(CRDS_BY_KIND.get(kind));
     }
 
     /** Returns the kinds that differ from one only in version or case. */
-    static List<GroupVersionKind> similarKinds(GroupVersionKind kind) {
+    static List<GroupVersionKind> findSimilarKinds(GroupVersionKind kind) {
         return Stream.concat(
-                        CRDS.keySet().stream(),
+                        CRDS_BY_KIND.keySet().stream(),
                         Stream.of(PolicyResources.VALIDATING_KIND, PolicyResources.MUTATING_KIND, PolicyException.KIND))
                 .filter(each -> each.kind().equalsIgnoreCase(kind.kind()))
                 .toList();

@@ -38,21 +38,21 @@ import tools.jackson.databind.node.ObjectNode;
 /** An empty in-process API server for dry runs of manifests. */
 final class DryRunApiServer implements AutoCloseable {
 
-    private static final String CONTENT_TYPE = "Content-Type";
+    private static final String CONTENT_TYPE_HEADER = "Content-Type";
     private static final String FIELD_MANAGER = "check";
     private static final String JSON_MEDIA_TYPE = "application/json";
     private static final String CRD_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-    private static final int CONFLICT = 409;
-    private static final int NOT_FOUND = 404;
+    private static final int HTTP_CONFLICT = 409;
+    private static final int HTTP_NOT_FOUND = 404;
     private static final int MAX_POLLS = 1_000;
-    private static final long POLL_NANOS = 10_000_000;
+    private static final long POLL_INTERVAL_NANOS = 10_000_000;
 
     /** Admission plugins that would reject pods for referencing a class that may exist in the real cluster. */
     private static final List<String> CLUSTER_DEPENDENT_PLUGINS = List.of("Priority", "RuntimeClass");
 
     private final String token = UUID.randomUUID().toString();
     private final Store store = MemoryStore.create();
-    private final MutationStep mutation = new MutationStep();
+    private final MutationStep mutationStep = new MutationStep();
     private final DavitServer server;
     private final HttpClient client;
     private final Map<GroupVersionKind, Resource> resourcesByKind = new HashMap<>();
@@ -62,7 +62,7 @@ final class DryRunApiServer implements AutoCloseable {
         server = DavitServer.start(DavitServerOptions.of(store, keyring)
                 .withTokens(List.of(
                         new StaticToken(token, new Caller("check", "", List.of(Keyring.ADMINISTRATORS), Map.of()))))
-                .withAdmissionSteps(List.of(mutation))
+                .withAdmissionSteps(List.of(mutationStep))
                 .withAdmissionPlugins(List.of(), CLUSTER_DEPENDENT_PLUGINS));
         client = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
@@ -82,7 +82,7 @@ final class DryRunApiServer implements AutoCloseable {
 
     record Response(int code, ObjectNode body) {
 
-        static final Response UNKNOWN_KIND = new Response(NOT_FOUND, Json.object());
+        static final Response UNKNOWN_KIND = new Response(HTTP_NOT_FOUND, Json.object());
 
         static Response accepted(ObjectNode object) {
             return new Response(HttpURLConnection.HTTP_OK, object);
@@ -127,8 +127,8 @@ final class DryRunApiServer implements AutoCloseable {
         return ServedResource.discover(reader());
     }
 
-    MutationStep mutation() {
-        return mutation;
+    MutationStep mutationStep() {
+        return mutationStep;
     }
 
     ClusterReader reader() {
@@ -151,8 +151,8 @@ final class DryRunApiServer implements AutoCloseable {
     /** Creates the object as a dry run, or updates it if it exists, and returns it with defaults. */
     Response dryRun(String path, ObjectNode object) {
         String dryRunQuery = "dryRun=All&fieldValidation=Strict";
-        Response created = send("POST", path + "?" + dryRunQuery, CONTENT_TYPE, JSON_MEDIA_TYPE, object);
-        return created.code() == CONFLICT ? apply(path, object, FIELD_MANAGER, dryRunQuery) : created;
+        Response created = send("POST", path + "?" + dryRunQuery, CONTENT_TYPE_HEADER, JSON_MEDIA_TYPE, object);
+        return created.code() == HTTP_CONFLICT ? apply(path, object, FIELD_MANAGER, dryRunQuery) : created;
     }
 
     /** Creates or updates the object. */
@@ -161,9 +161,9 @@ final class DryRunApiServer implements AutoCloseable {
     }
 
     Response apply(String path, ObjectNode object, String manager, String query) {
-        String one = path + "/" + encodePathSegment(Meta.of(object).name()) + "?fieldManager=" + manager
+        String objectPath = path + "/" + encodePathSegment(Meta.of(object).name()) + "?fieldManager=" + manager
                 + "&force=true&" + query;
-        return send("PATCH", one, CONTENT_TYPE, "application/apply-patch+yaml", object);
+        return send("PATCH", objectPath, CONTENT_TYPE_HEADER, "application/apply-patch+yaml", object);
     }
 
     /** Returns a namespace, creating it if necessary, because it may exist in the real cluster. */
@@ -178,31 +178,31 @@ final class DryRunApiServer implements AutoCloseable {
     }
 
     /** Creates a CRD without its conversion webhook, so that a manifest cannot trigger outbound requests. */
-    Response createCrd(ObjectNode definition) {
-        Response response = dryRun(CRD_PATH, definition);
+    Response createCrd(ObjectNode crd) {
+        Response response = dryRun(CRD_PATH, crd);
         if (!response.isOk()) {
             return response;
         }
-        ObjectNode copy = definition.deepCopy();
+        ObjectNode copy = crd.deepCopy();
         if (copy.get("spec") instanceof ObjectNode spec) {
             spec.remove("conversion");
         }
         Response applied = apply(CRD_PATH, copy);
-        return applied.isOk() ? awaitEstablished(Meta.of(definition).name()) : applied;
+        return applied.isOk() ? awaitEstablished(Meta.of(crd).name()) : applied;
     }
 
     /** Waits for a new CRD to be established. If it never is, the response has the reason. */
     private Response awaitEstablished(String name) {
         String path = CRD_PATH + "/" + encodePathSegment(name);
-        Response definition = get(path);
-        for (int poll = 0; poll < MAX_POLLS && !definition.hasCondition("Established", "True"); poll++) {
-            if (definition.hasCondition("NamesAccepted", "False")) {
-                return new Response(CONFLICT, Json.object().put("message", "its names conflict with another CRD"));
+        Response crdResponse = get(path);
+        for (int poll = 0; poll < MAX_POLLS && !crdResponse.hasCondition("Established", "True"); poll++) {
+            if (crdResponse.hasCondition("NamesAccepted", "False")) {
+                return new Response(HTTP_CONFLICT, Json.object().put("message", "its names conflict with another CRD"));
             }
-            LockSupport.parkNanos(POLL_NANOS);
-            definition = get(path);
+            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
+            crdResponse = get(path);
         }
-        return definition;
+        return crdResponse;
     }
 
     private static String encodePathSegment(String name) {
@@ -232,7 +232,7 @@ final class DryRunApiServer implements AutoCloseable {
 
     /** Parses the body. Some errors, such as that for an unknown group, are plain text. */
     private static ObjectNode parseBody(HttpResponse<byte[]> response) {
-        return response.headers().firstValue(CONTENT_TYPE).orElse("").startsWith(JSON_MEDIA_TYPE)
+        return response.headers().firstValue(CONTENT_TYPE_HEADER).orElse("").startsWith(JSON_MEDIA_TYPE)
                 ? Json.parseObject(response.body())
                 : Json.object();
     }

@@ -38,15 +38,17 @@ final class IneffectivePolicies {
                 KnownObjects.of(manifests.stream().map(Manifest::object).toList());
     }
 
-    List<CheckedManifest> warnings() {
+    List<CheckedManifest> findWarnings() {
         List<CheckedManifest> warnings = new ArrayList<>();
         for (Manifest each : manifests) {
             if (PolicyObjects.isPolicyOrBinding(each.kind())) {
-                boolean binding = each.kind().kind().endsWith(PolicyObjects.BINDING);
+                boolean binding = each.kind().kind().endsWith(PolicyObjects.BINDING_KIND_SUFFIX);
                 String policy = binding
                         ? each.object().at("/spec/policyName").asString("")
                         : Meta.of(each.object()).name();
-                List<Finding> findings = (binding ? bindingWarnings(each, policy) : ruleWarnings(rules(each.object())))
+                List<Finding> findings = (binding
+                                ? findBindingWarnings(each, policy)
+                                : findRuleWarnings(resourceRulesOf(each.object())))
                         .stream()
                                 .distinct()
                                 .map(reason -> new Finding(policy, false, reason))
@@ -59,15 +61,16 @@ final class IneffectivePolicies {
         return warnings;
     }
 
-    private static List<ResourceRule> rules(ObjectNode policy) {
+    private static List<ResourceRule> resourceRulesOf(ObjectNode policy) {
         return MatchConstraints.of(policy.at("/spec/matchConstraints")).rules();
     }
 
-    private List<String> ruleWarnings(List<ResourceRule> rules) {
+    private List<String> findRuleWarnings(List<ResourceRule> rules) {
         List<String> warnings = new ArrayList<>();
         for (ResourceRule rule : rules) {
             rule.resources()
-                    .forEach(resource -> unmatchedWarning(rule, resource).ifPresent(warnings::add));
+                    .forEach(resource ->
+                            findUnmatchedResourceWarning(rule, resource).ifPresent(warnings::add));
         }
         if (!rules.isEmpty() && rules.stream().noneMatch(IneffectivePolicies::matchesCreation)) {
             warnings.add("matches nothing in this check, which evaluates only the creation of objects");
@@ -81,20 +84,20 @@ final class IneffectivePolicies {
     }
 
     /** A resource that is missing from a custom group may exist in the cluster, so only evident mistakes count. */
-    private Optional<String> unmatchedWarning(ResourceRule rule, String resource) {
+    private Optional<String> findUnmatchedResourceWarning(ResourceRule rule, String resource) {
         String name = resource.split("/", -1)[0];
         List<ServedResource> inGroups = servedResources.stream()
                 .filter(each ->
                         containsOrWildcard(rule.groups(), each.resource().group()))
                 .toList();
-        if (inGroups.stream().anyMatch(each -> covers(rule, name, each))
+        if (inGroups.stream().anyMatch(each -> matchesResource(rule, name, each))
                 || name.endsWith("reviews")
                 || name.equals("bindings")) {
             return Optional.empty();
         }
-        boolean closed = rule.groups().stream()
+        boolean onlyReservedGroups = rule.groups().stream()
                 .allMatch(group -> !group.equals(WILDCARD) && unknownKinds.isReservedGroup(group));
-        Optional<ServedResource> servedResource = (closed ? servedResources : inGroups)
+        Optional<ServedResource> servedResource = (onlyReservedGroups ? servedResources : inGroups)
                 .stream()
                         .filter(each -> name.equalsIgnoreCase(each.resource().resource())
                                 || name.equalsIgnoreCase(each.kind().kind()))
@@ -102,7 +105,7 @@ final class IneffectivePolicies {
                         .filter(each -> !unknownKinds.hasPlaceholder(each.kind())
                                 || !name.equals(each.resource().resource()))
                         .findFirst();
-        if (!closed && servedResource.isEmpty() && name.equals(name.toLowerCase(Locale.ROOT))) {
+        if (!onlyReservedGroups && servedResource.isEmpty() && name.equals(name.toLowerCase(Locale.ROOT))) {
             return Optional.empty();
         }
         return Optional.of("the rule for %s in apiGroups %s and apiVersions %s%s can match nothing%s"
@@ -120,14 +123,14 @@ final class IneffectivePolicies {
                                 .orElse("")));
     }
 
-    private static boolean covers(ResourceRule rule, String name, ServedResource served) {
+    private static boolean matchesResource(ResourceRule rule, String name, ServedResource served) {
         return (name.equals(WILDCARD) || name.equals(served.resource().resource()))
                 && containsOrWildcard(rule.versions(), served.resource().version())
                 && !rule.scope().equals(served.namespaced() ? "Cluster" : "Namespaced");
     }
 
-    private List<String> bindingWarnings(Manifest manifest, String policyName) {
-        String kind = manifest.kind().kind().replace(PolicyObjects.BINDING, "");
+    private List<String> findBindingWarnings(Manifest manifest, String policyName) {
+        String kind = manifest.kind().kind().replace(PolicyObjects.BINDING_KIND_SUFFIX, "");
         Optional<ObjectNode> policy = manifests.stream()
                 .map(Manifest::object)
                 .filter(each ->
@@ -141,18 +144,18 @@ final class IneffectivePolicies {
         }
         PolicyBinding binding = PolicyBinding.of(manifest.object());
         List<ResourceRule> bindingRules = binding.matchResources().rules();
-        List<String> warnings = new ArrayList<>(ruleWarnings(bindingRules));
+        List<String> warnings = new ArrayList<>(findRuleWarnings(bindingRules));
         if (!bindingRules.isEmpty()
-                && rules(policy.get()).stream()
-                        .noneMatch(rule -> bindingRules.stream().anyMatch(other -> overlap(rule, other)))) {
+                && resourceRulesOf(policy.get()).stream()
+                        .noneMatch(rule -> bindingRules.stream().anyMatch(other -> overlaps(rule, other)))) {
             warnings.add("can match nothing: its resourceRules select none of the policy's resources");
         }
         GroupVersionKind paramKind = Manifest.kindOf(policy.get().at("/spec/paramKind"));
         ParamReference reference = binding.paramRef();
         if (reference != null
-                && !reference.required()
+                && !reference.denyIfNotFound()
                 && !paramKind.kind().isEmpty()
-                && isMissing(paramKind, reference)) {
+                && isParamMissing(paramKind, reference)) {
             warnings.add(
                     "matches nothing in this check: its parameter, a " + paramKind.kind() + ", is not among the files");
         }
@@ -160,7 +163,7 @@ final class IneffectivePolicies {
     }
 
     /** A reference without a namespace is resolved in the namespace of each object. */
-    private boolean isMissing(GroupVersionKind kind, ParamReference reference) {
+    private boolean isParamMissing(GroupVersionKind kind, ParamReference reference) {
         Stream<String> namespaces = reference.namespace().isEmpty()
                 ? manifests.stream()
                         .filter(each -> each.kind().equals(kind))
@@ -170,11 +173,11 @@ final class IneffectivePolicies {
                 knownObjects, kind, new ParamReference(reference.name(), namespace, reference.selector(), false)));
     }
 
-    private static boolean overlap(ResourceRule one, ResourceRule other) {
-        return overlap(one.groups(), other.groups()) && overlap(one.resources(), other.resources());
+    private static boolean overlaps(ResourceRule one, ResourceRule other) {
+        return overlaps(one.groups(), other.groups()) && overlaps(one.resources(), other.resources());
     }
 
-    private static boolean overlap(List<String> one, List<String> other) {
+    private static boolean overlaps(List<String> one, List<String> other) {
         return Stream.concat(one.stream(), other.stream()).anyMatch(each -> each.contains(WILDCARD))
                 || one.stream().anyMatch(other::contains);
     }

@@ -61,20 +61,20 @@ public final class ManifestCheck implements AutoCloseable {
     private List<CheckedManifest> checkExpanded(List<Manifest> policies, List<Manifest> manifests) {
         List<Manifest> all =
                 Stream.concat(policies.stream(), manifests.stream()).toList();
-        List<Manifest> bindings = PolicyObjects.missingBindings(all, Action.Deny);
-        Admission admission = new Admission(
+        List<Manifest> bindings = PolicyObjects.createMissingBindings(all, Action.Deny);
+        ManifestSubmitter admission = new ManifestSubmitter(
                 api,
                 unknownKinds,
                 Stream.concat(all.stream(), bindings.stream()).toList());
         List<Manifest> activePolicies = new ArrayList<>();
-        policies.forEach(each -> defaultedPolicy(each, admission.admit(each)).ifPresent(activePolicies::add));
+        policies.forEach(each -> toDefaultedPolicy(each, admission.admit(each)).ifPresent(activePolicies::add));
         List<Manifest> accepted = manifests.stream()
                 .filter(each -> admission.admit(each).isOk())
                 .map(each -> withObject(each, admission.admit(each).body()))
                 .toList();
         activePolicies.addAll(accepted);
         List<ServedResource> servedResources = api.servedResources();
-        Evaluation evaluation = new Evaluation(
+        EvaluationContext evaluation = new EvaluationContext(
                 new PolicySet(
                         Stream.concat(activePolicies.stream(), bindings.stream())
                                 .toList(),
@@ -86,35 +86,36 @@ public final class ManifestCheck implements AutoCloseable {
                         manifests.stream()
                                 .map(each -> new CheckedManifest(
                                         each, collectFindings(each, admission.admit(each), evaluation))),
-                        new IneffectivePolicies(activePolicies, servedResources, unknownKinds).warnings().stream())
+                        new IneffectivePolicies(activePolicies, servedResources, unknownKinds).findWarnings().stream())
                 .toList();
     }
 
-    private record Evaluation(PolicySet policies, KnownObjects knownObjects, List<ServedResource> servedResources) {}
+    private record EvaluationContext(
+            PolicySet policies, KnownObjects knownObjects, List<ServedResource> servedResources) {}
 
     private static Manifest withObject(Manifest manifest, ObjectNode object) {
         return new Manifest(manifest.file(), manifest.line(), object);
     }
 
     /** Returns a policy, binding or parameter with its defaults, which affect its meaning. */
-    private Optional<Manifest> defaultedPolicy(Manifest policy, Response response) {
+    private Optional<Manifest> toDefaultedPolicy(Manifest policy, Response response) {
         if (api.findResource(policy.kind()) == null || unknownKinds.hasPlaceholder(policy.kind())) {
-            PolicyFiles.rejectMisspelled(policy);
+            PolicyFiles.rejectMisspelledKind(policy);
             if (!response.isOk()) {
                 Finding finding = unknownKinds.unknownKindFinding(policy.kind());
                 if (finding.rejected() && !unknownKinds.hasPlaceholder(policy.kind())) {
-                    throw policy.rejection(finding.message());
+                    throw policy.toRejectionException(finding.message());
                 }
                 return Optional.empty();
             }
         }
         if (!response.isOk()) {
-            throw policy.rejection(response.message());
+            throw policy.toRejectionException(response.message());
         }
         return Optional.of(withObject(policy, response.body()));
     }
 
-    private List<Finding> collectFindings(Manifest manifest, Response response, Evaluation evaluation) {
+    private List<Finding> collectFindings(Manifest manifest, Response response, EvaluationContext evaluation) {
         if (manifest.kind().equals(PolicyException.KIND)) {
             return List.of();
         }
@@ -131,7 +132,7 @@ public final class ManifestCheck implements AutoCloseable {
                     + (response.isOk() ? "" : " (" + response.message() + ")")));
             if (!response.isOk()) {
                 object = manifest.object().deepCopy();
-                Meta.of(object).namespace(resource.namespaced() ? Admission.namespaceOrDefault(object) : "");
+                Meta.of(object).namespace(resource.namespaced() ? ManifestSubmitter.namespaceOrDefault(object) : "");
             }
         } else if (!response.isOk()) {
             return List.of(
@@ -150,7 +151,7 @@ public final class ManifestCheck implements AutoCloseable {
                                 : new Finding(result.policy(), each.action() == Action.Deny, each.message())))
                 .distinct()
                 .forEach(findings::add);
-        findings.addAll(conversionFindings(resource.resource(), object, evaluation));
+        findings.addAll(findUnconvertedPolicies(resource.resource(), object, evaluation));
         return findings;
     }
 
@@ -160,21 +161,22 @@ public final class ManifestCheck implements AutoCloseable {
     }
 
     /** Names the policies for which a cluster would convert the object to another version. */
-    private List<Finding> conversionFindings(GroupVersionResource resource, ObjectNode object, Evaluation evaluation) {
+    private List<Finding> findUnconvertedPolicies(
+            GroupVersionResource resource, ObjectNode object, EvaluationContext evaluation) {
         List<Finding> findings = new ArrayList<>();
         for (ServedResource other : evaluation.servedResources()) {
             if (other.resource().groupResource().equals(resource.groupResource())
                     && !other.resource().equals(resource)) {
                 Map<String, MatchConstraints> unconverted =
                         new TreeMap<>(evaluation.policies().validatingConstraints());
-                if (api.mutation().isConfigured()) {
+                if (api.mutationStep().isConfigured()) {
                     evaluation
                             .policies()
                             .mutatingPolicies()
                             .forEach(each -> unconverted.putIfAbsent(each.name(), each.constraints()));
                 }
                 unconverted.forEach((name, constraints) -> {
-                    if (matchesOnly(
+                    if (matchesOnlyEquivalentVersion(
                             constraints, createRequest(other.resource(), object), createRequest(resource, object))) {
                         findings.add(Finding.partlyChecked("the policy " + name + " is written for "
                                 + other.kind().apiVersion() + ", and the check does not convert objects"));
@@ -185,7 +187,8 @@ public final class ManifestCheck implements AutoCloseable {
         return findings;
     }
 
-    private static boolean matchesOnly(MatchConstraints constraints, ReviewedRequest one, ReviewedRequest other) {
+    private static boolean matchesOnlyEquivalentVersion(
+            MatchConstraints constraints, ReviewedRequest one, ReviewedRequest other) {
         return constraints.matchEquivalent() && constraints.match(other) == null && constraints.match(one) != null;
     }
 

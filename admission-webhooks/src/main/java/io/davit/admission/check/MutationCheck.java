@@ -39,14 +39,14 @@ public final class MutationCheck {
                         .toList(),
                 expected);
         List<String> unpaired =
-                new ArrayList<>(inputs.stream().map(MutationCheck::identity).toList());
+                new ArrayList<>(inputs.stream().map(MutationCheck::identityKey).toList());
         List<CheckedManifest> results = new ArrayList<>();
         for (int i = 0; i < expected.size(); i++) {
-            int input = unpaired.indexOf(identity(expected.get(i)));
+            int input = unpaired.indexOf(identityKey(expected.get(i)));
             List<String> differences = List.of("no good example has this kind, namespace and name");
             if (input >= 0) {
                 unpaired.set(input, "");
-                differences = differences(actual.get(input), desired.get(i));
+                differences = findDifferences(actual.get(input), desired.get(i));
             }
             results.add(new CheckedManifest(
                     expected.get(i), differences.stream().map(Finding::invalid).toList()));
@@ -54,19 +54,19 @@ public final class MutationCheck {
         return results;
     }
 
-    private static String identity(Manifest manifest) {
+    private static String identityKey(Manifest manifest) {
         Meta meta = Meta.of(manifest.object());
         return String.join(
                 " ",
                 manifest.kind().toString(),
-                Admission.namespaceOrDefault(manifest.object()),
+                ManifestSubmitter.namespaceOrDefault(manifest.object()),
                 meta.name(),
                 meta.generateName());
     }
 
     private static List<Response> admit(List<Manifest> context, List<Manifest> objects) {
         try (DryRunApiServer api = new DryRunApiServer()) {
-            Admission admission = new Admission(
+            ManifestSubmitter admission = new ManifestSubmitter(
                     api,
                     new UnknownKinds(api),
                     Stream.concat(context.stream(), objects.stream()).toList());
@@ -74,7 +74,7 @@ public final class MutationCheck {
         }
     }
 
-    private static List<String> differences(Response actual, Response expected) {
+    private static List<String> findDifferences(Response actual, Response expected) {
         if (!actual.isOk()) {
             return List.of("the good example is rejected: " + actual.message());
         }
@@ -93,14 +93,14 @@ public final class MutationCheck {
     /** Removes generated values. A Job repeats its UID and name in labels. */
     private static ObjectNode withoutGeneratedFields(ObjectNode object) {
         Meta meta = Meta.of(object);
-        String text = Json.text(object);
+        String json = Json.text(object);
         if (!meta.uid().isEmpty()) {
-            text = text.replace(meta.uid(), "");
+            json = json.replace(meta.uid(), "");
         }
         if (!meta.generateName().isEmpty()) {
-            text = text.replace(Json.quote(meta.name()), Json.quote(meta.generateName()));
+            json = json.replace(Json.quote(meta.name()), Json.quote(meta.generateName()));
         }
-        ObjectNode copy = (ObjectNode) Json.parse(text);
+        ObjectNode copy = (ObjectNode) Json.parse(json);
         Meta.of(copy).node().remove(GENERATED_FIELDS);
         copy.remove("status");
         return copy;

@@ -29,7 +29,7 @@ final class MutationStep implements AdmissionStep {
             PolicySet policies,
             KnownObjects knownObjects,
             Function<String, ObjectNode> namespaces,
-            MutatingPolicyChain.Types types) {}
+            MutatingPolicyChain.TypeResolver types) {}
 
     /** Returns whether a mutating policy needs more than the API server's own plugin, which can also convert objects. */
     static boolean isNeededFor(List<Manifest> manifests) {
@@ -55,19 +55,19 @@ final class MutationStep implements AdmissionStep {
     }
 
     @Override
-    public void mutate(AdmissionRequest write) {
+    public void mutate(AdmissionRequest admissionRequest) {
         Setup current = setup;
         if (current == null) {
             return;
         }
-        ReviewedRequest request =
-                ReviewedRequest.forCreate(write.resource(), write.object().deepCopy(), current.namespaces());
+        ReviewedRequest request = ReviewedRequest.forCreate(
+                admissionRequest.resource(), admissionRequest.object().deepCopy(), current.namespaces());
         for (Result result :
                 MutatingPolicyChain.apply(current.policies(), request, current.knownObjects(), current.types())) {
             if (result.outcome() == Result.Outcome.DENY) {
-                throw write.refusal(String.join("; ", result.messages()) + " (" + result.policy() + ")");
+                throw admissionRequest.refusal(String.join("; ", result.messages()) + " (" + result.policy() + ")");
             }
         }
-        write.object().removeAll().setAll(Objects.requireNonNull(request.object(request.sentVersion())));
+        admissionRequest.object().removeAll().setAll(Objects.requireNonNull(request.object(request.sentVersion())));
     }
 }

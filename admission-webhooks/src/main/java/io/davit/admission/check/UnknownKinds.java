@@ -52,10 +52,10 @@ final class UnknownKinds {
     }
 
     boolean hasPlaceholder(GroupVersionKind kind) {
-        return placeholderCrds.containsKey(key(kind));
+        return placeholderCrds.containsKey(groupKindKey(kind));
     }
 
-    private static String key(GroupVersionKind kind) {
+    private static String groupKindKey(GroupVersionKind kind) {
         return kind.group() + "/" + kind.kind();
     }
 
@@ -63,7 +63,8 @@ final class UnknownKinds {
     void createMissingCrds(Collection<Manifest> manifests) {
         Map<String, List<Manifest>> unknown = manifests.stream()
                 .filter(each -> !isReservedGroup(each.kind().group()) && api.findResource(each.kind()) == null)
-                .collect(Collectors.groupingBy(each -> key(each.kind()), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        each -> groupKindKey(each.kind()), LinkedHashMap::new, Collectors.toList()));
         if (unknown.isEmpty()) {
             return;
         }
@@ -76,29 +77,30 @@ final class UnknownKinds {
                         .findFirst()
                         .ifPresent(api::createCrd);
             } else if (hasPlaceholder(kind)
-                    || similarKinds(kind, served).stream().noneMatch(each -> inGroupOf(kind, each))) {
-                ObjectNode definition = placeholderCrds.containsKey(key)
+                    || findSimilarKinds(kind, served).stream().noneMatch(each -> isSameGroup(kind, each))) {
+                ObjectNode crd = placeholderCrds.containsKey(key)
                         ? placeholderCrds.get(key).deepCopy()
-                        : placeholderCrd(kind, objects, manifests);
-                objects.forEach(each -> addVersion(definition, each.kind().version()));
-                String name = Meta.of(definition).name();
+                        : buildPlaceholderCrd(kind, objects, manifests);
+                objects.forEach(each -> addVersion(crd, each.kind().version()));
+                String name = Meta.of(crd).name();
                 boolean taken = !hasPlaceholder(kind)
                         && served.stream()
                                 .anyMatch(each -> name.equals(each.resource().resource() + "."
                                         + each.resource().group()));
-                if (!taken && api.createCrd(definition).isOk()) {
-                    placeholderCrds.put(key, definition);
+                if (!taken && api.createCrd(crd).isOk()) {
+                    placeholderCrds.put(key, crd);
                 }
             }
         });
     }
 
-    private static boolean inGroupOf(GroupVersionKind kind, GroupVersionKind other) {
+    private static boolean isSameGroup(GroupVersionKind kind, GroupVersionKind other) {
         return other.group().equals(kind.group());
     }
 
     /** Infers the plural and the scope from the policies' rules, and otherwise from the objects. */
-    private static ObjectNode placeholderCrd(GroupVersionKind kind, List<Manifest> objects, Collection<Manifest> all) {
+    private static ObjectNode buildPlaceholderCrd(
+            GroupVersionKind kind, List<Manifest> objects, Collection<Manifest> all) {
         List<ResourceRule> rules = all.stream()
                 .flatMap(each -> MatchConstraints.of(each.object().at("/spec/matchConstraints")).rules().stream())
                 .filter(rule ->
@@ -116,18 +118,17 @@ final class UnknownKinds {
                                 .anyMatch(rule -> rule.resources().contains(plural)
                                         && rule.scope().equals("Cluster"))
                         || isParameterWithoutNamespace(objects, all));
-        ObjectNode definition =
+        ObjectNode crd =
                 Json.object().put("apiVersion", "apiextensions.k8s.io/v1").put("kind", "CustomResourceDefinition");
-        Meta.of(definition).name(plural + "." + kind.group());
-        Meta.of(definition).annotation("api-approved.kubernetes.io", "unapproved, a placeholder");
-        definition
-                .putObject("spec")
+        Meta.of(crd).name(plural + "." + kind.group());
+        Meta.of(crd).annotation("api-approved.kubernetes.io", "unapproved, a placeholder");
+        crd.putObject("spec")
                 .put("group", kind.group())
                 .put("scope", clusterScoped ? "Cluster" : "Namespaced")
                 .putObject("names")
                 .put("plural", plural)
                 .put("kind", kind.kind());
-        return definition;
+        return crd;
     }
 
     private static boolean isParameterWithoutNamespace(List<Manifest> objects, Collection<Manifest> all) {
@@ -160,8 +161,8 @@ final class UnknownKinds {
         return plurals;
     }
 
-    private static void addVersion(ObjectNode definition, String version) {
-        ArrayNode versions = definition.withArray("/spec/versions");
+    private static void addVersion(ObjectNode crd, String version) {
+        ArrayNode versions = crd.withArray("/spec/versions");
         if (versions.valueStream()
                 .noneMatch(each -> each.path("name").asString("").equals(version))) {
             boolean first = versions.isEmpty();
@@ -175,7 +176,7 @@ final class UnknownKinds {
         }
     }
 
-    private static List<GroupVersionKind> similarKinds(GroupVersionKind kind, List<ServedResource> candidates) {
+    private static List<GroupVersionKind> findSimilarKinds(GroupVersionKind kind, List<ServedResource> candidates) {
         return candidates.stream()
                 .map(ServedResource::kind)
                 .filter(each -> each.kind().equalsIgnoreCase(kind.kind()))
@@ -190,17 +191,17 @@ final class UnknownKinds {
         }
         boolean isDavitKind = kind.group().equals(DavitKinds.GROUP);
         List<GroupVersionKind> kinds = isDavitKind
-                ? DavitKinds.similarKinds(kind)
+                ? DavitKinds.findSimilarKinds(kind)
                 : isReservedGroup(kind.group())
-                        ? similarKinds(kind, builtInResources)
-                        : similarKinds(kind, api.servedResources()).stream()
-                                .filter(each -> inGroupOf(kind, each))
+                        ? findSimilarKinds(kind, builtInResources)
+                        : findSimilarKinds(kind, api.servedResources()).stream()
+                                .filter(each -> isSameGroup(kind, each))
                                 .toList();
         String remedy = kinds.isEmpty()
                 ? ""
                 : "; use kind " + kinds.getFirst().kind() + " in "
                         + kinds.getFirst().apiVersion();
-        if (kind.version().matches("v\\d+(alpha|beta)\\d+") && KindCodec.of(kind) != null) {
+        if (kind.version().matches("v\\d+(alpha|beta)\\d+") && KindCodec.forKind(kind) != null) {
             return Finding.notChecked(kind.apiVersion() + " is not enabled by default" + remedy);
         }
         return kinds.isEmpty() && !isDavitKind && !builtInGroups.contains(kind.group())

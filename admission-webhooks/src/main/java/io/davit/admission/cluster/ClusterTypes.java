@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Provides the schemas of built-in kinds and of a cluster's CRDs, which are cached for up to a minute. */
-public final class ClusterTypes implements MutatingPolicyChain.Types {
+public final class ClusterTypes implements MutatingPolicyChain.TypeResolver {
 
     private static final Duration CACHE_TTL = Duration.ofMinutes(1);
     private static final Schema METADATA_SCHEMA = Objects.requireNonNull(
@@ -41,19 +41,19 @@ public final class ClusterTypes implements MutatingPolicyChain.Types {
 
     @Override
     public Optional<Type> typeOf(MatchedVersion version) {
-        if (KindCodec.of(version.kind()) != null) {
+        if (KindCodec.forKind(version.kind()) != null) {
             return Optional.of(Type.builtIn(BuiltInSchemas.schemaFor(version.kind())));
         }
         CachedType cached = cache.get(version.resource());
         if (cached != null && cached.loadedAt().plus(CACHE_TTL).isAfter(clock.instant())) {
             return Optional.of(cached.type());
         }
-        Optional<Type> type = typeFromCrd(version.resource());
+        Optional<Type> type = loadTypeFromCrd(version.resource());
         type.ifPresent(found -> cache.put(version.resource(), new CachedType(found, clock.instant())));
         return type;
     }
 
-    private Optional<Type> typeFromCrd(GroupVersionResource resource) {
+    private Optional<Type> loadTypeFromCrd(GroupVersionResource resource) {
         String name = URLEncoder.encode(resource.resource() + "." + resource.group(), StandardCharsets.UTF_8);
         try {
             return cluster.get("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + name)

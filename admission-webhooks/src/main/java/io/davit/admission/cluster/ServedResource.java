@@ -29,7 +29,7 @@ public record ServedResource(GroupVersionResource resource, GroupVersionKind kin
             ApiResources.requireAggregated(groups.path("kind").asString(""));
             for (JsonNode group : groups.path("items")) {
                 for (JsonNode version : group.path("versions")) {
-                    GroupVersion in = new GroupVersion(
+                    GroupVersion groupVersion = new GroupVersion(
                             group.at("/metadata/name").asString(""),
                             version.path("version").asString(""));
                     version.path("resources")
@@ -37,8 +37,9 @@ public record ServedResource(GroupVersionResource resource, GroupVersionKind kin
                             .filter(each ->
                                     each.path("verbs").valueStream().anyMatch(verb -> verbs.test(verb.asString(""))))
                             .forEach(each -> all.add(new ServedResource(
-                                    in.resource(each.path("resource").asString("")),
-                                    in.kind(each.at("/responseKind/kind").asString("")),
+                                    groupVersion.resource(each.path("resource").asString("")),
+                                    groupVersion.kind(
+                                            each.at("/responseKind/kind").asString("")),
                                     each.path("scope").asString("").equals("Namespaced"))));
                 }
             }
@@ -46,7 +47,7 @@ public record ServedResource(GroupVersionResource resource, GroupVersionKind kin
         return all;
     }
 
-    public static Optional<ServedResource> of(GroupVersionKind kind, List<ServedResource> resources) {
+    public static Optional<ServedResource> findByKind(GroupVersionKind kind, List<ServedResource> resources) {
         return resources.stream().filter(each -> each.kind().equals(kind)).findFirst();
     }
 

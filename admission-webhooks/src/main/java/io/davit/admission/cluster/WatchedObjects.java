@@ -46,7 +46,7 @@ public final class WatchedObjects implements AutoCloseable {
     private final ClusterClient api;
     private final ClusterReader cluster;
     private final KnownObjects knownObjects = new KnownObjects();
-    private final Map<RequiredObjects, Informer<GenericKubernetesResource>> watches = new ConcurrentHashMap<>();
+    private final Map<RequiredObjects, Informer<GenericKubernetesResource>> informers = new ConcurrentHashMap<>();
     private final Map<GroupVersionKind, Instant> suspendedUntil = new ConcurrentHashMap<>();
     private final CacheBudget budget;
     private final Clock clock;
@@ -58,11 +58,11 @@ public final class WatchedObjects implements AutoCloseable {
         this.budget = new CacheBudget(knownObjects, maxBytes);
         this.clock = clock;
         this.api = api;
-        this.cluster = reader(api);
+        this.cluster = createReader(api);
     }
 
-    public static ClusterReader reader(ClusterClient api) {
-        return new StreamingReader(api);
+    public static ClusterReader createReader(ClusterClient api) {
+        return new StreamingClusterReader(api);
     }
 
     /** Returns the estimated heap usage of the cache. */
@@ -92,7 +92,7 @@ public final class WatchedObjects implements AutoCloseable {
      */
     public synchronized void watch(Collection<RequiredObjects> required) {
         List<RequiredObjects> missing = required.stream()
-                .filter(each -> !watches.containsKey(each) && !suspendedUntil.containsKey(each.kind()))
+                .filter(each -> !informers.containsKey(each) && !suspendedUntil.containsKey(each.kind()))
                 .toList();
         if (missing.isEmpty()) {
             return;
@@ -100,7 +100,7 @@ public final class WatchedObjects implements AutoCloseable {
         List<ServedResource> served = ServedResource.discover(cluster);
         Map<RequiredObjects, ServedResource> found = new LinkedHashMap<>();
         for (RequiredObjects each : missing) {
-            Optional<ServedResource> resource = ServedResource.of(each.kind(), served);
+            Optional<ServedResource> resource = ServedResource.findByKind(each.kind(), served);
             if (resource.isPresent()) {
                 requireWatchable(resource.get().path(each.namespace()));
                 found.put(each, resource.get());
@@ -118,13 +118,13 @@ public final class WatchedObjects implements AutoCloseable {
     public synchronized void refresh(Collection<RequiredObjects> required) {
         suspendedUntil.forEach((kind, until) -> {
             if (!clock.instant().isBefore(until)) {
-                budget.track(kind);
+                budget.resumeTracking(kind);
                 suspendedUntil.remove(kind);
             }
         });
         watch(required);
         List.copyOf(knownObjects.evicted()).forEach(each -> budget.markSynced(each.kind()));
-        budget.reloadEvicted((collection, action) -> ServedResource.of(
+        budget.reloadEvicted((collection, action) -> ServedResource.findByKind(
                         collection.kind(), ServedResource.discover(cluster))
                 .ifPresent(resource -> cluster.list(resource, collection.namespace(), object -> {
                     Meta.of(object).node().remove("managedFields");
@@ -134,7 +134,7 @@ public final class WatchedObjects implements AutoCloseable {
 
     /** Stops all other watches, and drops the objects that only they cached. */
     public synchronized void retainWatches(Set<RequiredObjects> required) {
-        for (RequiredObjects each : List.copyOf(watches.keySet())) {
+        for (RequiredObjects each : List.copyOf(informers.keySet())) {
             if (!required.contains(each)) {
                 // A narrower watch takes over before the wider one ends.
                 List<RequiredObjects> remaining = required.stream()
@@ -152,11 +152,11 @@ public final class WatchedObjects implements AutoCloseable {
     }
 
     private void stopWatch(RequiredObjects objects) {
-        Informer<?> watch = watches.remove(objects);
+        Informer<?> watch = informers.remove(objects);
         if (watch != null) {
             watch.close();
         }
-        budget.forget(collection -> watches.keySet().stream().noneMatch(collection::overlaps));
+        budget.removeCollections(collection -> informers.keySet().stream().noneMatch(collection::overlaps));
     }
 
     /** Fails fast on a missing permission, which a reflector would retry forever. */
@@ -180,7 +180,7 @@ public final class WatchedObjects implements AutoCloseable {
                 GenericKubernetesResource.class,
                 WatchedObjects::withoutManagedFields,
                 change -> updateCache(resource, change.object(), change.after() == null));
-        watches.put(objects, watch);
+        informers.put(objects, watch);
         try {
             watch.start()
                     .orTimeout(INITIAL_SYNC_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
@@ -222,7 +222,7 @@ public final class WatchedObjects implements AutoCloseable {
 
     private void suspendWatches(GroupVersionKind kind) {
         suspendedUntil.putIfAbsent(kind, clock.instant().plus(UNTRACKED_RETRY_INTERVAL));
-        watches.keySet().stream().filter(each -> each.kind().equals(kind)).forEach(this::stopWatch);
+        informers.keySet().stream().filter(each -> each.kind().equals(kind)).forEach(this::stopWatch);
     }
 
     private static GenericKubernetesResource withoutManagedFields(GenericKubernetesResource object) {
@@ -241,21 +241,21 @@ public final class WatchedObjects implements AutoCloseable {
             return watched;
         }
         if (!Names.dns1123Label(name).isEmpty()) {
-            throw notFound(name);
+            throw namespaceNotFound(name);
         }
         try {
             return cluster.get("/api/v1/namespaces/" + name);
         } catch (ClusterReader.RequestFailedException e) {
-            throw e.isNotFound() ? notFound(name) : e;
+            throw e.isNotFound() ? namespaceNotFound(name) : e;
         }
     }
 
-    private static ApiException notFound(String namespace) {
+    private static ApiException namespaceNotFound(String namespace) {
         return ApiException.notFound(new GroupResource("", "namespaces"), namespace);
     }
 
     @Override
     public synchronized void close() {
-        watches.values().forEach(Informer::close);
+        informers.values().forEach(Informer::close);
     }
 }

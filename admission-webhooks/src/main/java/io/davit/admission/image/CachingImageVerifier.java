@@ -33,14 +33,14 @@ import tools.jackson.databind.JsonNode;
  */
 public final class CachingImageVerifier implements ImageVerifier, AutoCloseable {
 
-    private static final int WORKERS = 8;
+    private static final int WORKERS_PER_REGISTRY = 8;
     private static final int MAX_QUEUED_VERIFICATIONS = 256;
     private static final int MAX_CACHED_RESULTS = 5_000;
 
     private final RegistryTransport transport;
-    private final PullSecrets secrets;
+    private final PullSecrets pullSecrets;
     private final InstantSource clock;
-    private final Map<String, ExecutorService> workers = new ConcurrentHashMap<>();
+    private final Map<String, ExecutorService> executorsByRegistry = new ConcurrentHashMap<>();
     private final Cache<Key, Verification> verifiedDigests;
     private final AsyncCache<Key, Attempt> attempts;
 
@@ -49,9 +49,10 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
     private record Attempt(Verification result, Instant expiry) {}
 
     /** @param ttl how long a digest remains verified without contacting its registry */
-    public CachingImageVerifier(RegistryTransport transport, PullSecrets secrets, Duration ttl, InstantSource clock) {
+    public CachingImageVerifier(
+            RegistryTransport transport, PullSecrets pullSecrets, Duration ttl, InstantSource clock) {
         this.transport = transport;
-        this.secrets = secrets;
+        this.pullSecrets = pullSecrets;
         this.clock = clock;
         this.verifiedDigests = newCacheBuilder(clock).expireAfterWrite(ttl).build();
         this.attempts = newCacheBuilder(clock)
@@ -68,56 +69,56 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
 
     @Override
     public boolean allows(String registry) {
-        return transport.allowedRegistries().entryFor(registry).isPresent();
+        return transport.allowedRegistries().findEntry(registry).isPresent();
     }
 
     @Override
     public CompletableFuture<Verification> verify(
             ImageReference image, List<Signer> signers, String namespace, JsonNode podSpec) {
-        Key key = new Key(image, signers, secrets.scope(namespace, podSpec));
+        Key key = new Key(image, signers, pullSecrets.scopeOf(namespace, podSpec));
         Verification cached = verifiedDigests.getIfPresent(key);
         if (cached != null) {
             return CompletableFuture.completedFuture(cached);
         }
-        Optional<String> entry = transport.allowedRegistries().entryFor(image.registry());
+        Optional<String> entry = transport.allowedRegistries().findEntry(image.registry());
         if (entry.isEmpty()) {
-            return failed(AllowedRegistries.rejectionMessage(image.registry()));
+            return failedVerification(AllowedRegistries.rejectionMessage(image.registry()));
         }
-        ExecutorService executor = workers.computeIfAbsent(
+        ExecutorService executor = executorsByRegistry.computeIfAbsent(
                 entry.get(),
                 _ -> new ThreadPoolExecutor(
-                        WORKERS,
-                        WORKERS,
+                        WORKERS_PER_REGISTRY,
+                        WORKERS_PER_REGISTRY,
                         0,
                         TimeUnit.SECONDS,
                         new LinkedBlockingQueue<>(MAX_QUEUED_VERIFICATIONS),
                         Thread.ofVirtual().name("image-verification").factory()));
-        long startTime = clock.millis();
+        long startMillis = clock.millis();
         try {
             return attempts.get(
                             key,
-                            (_, _) ->
-                                    CompletableFuture.supplyAsync(() -> attemptVerification(key, startTime), executor))
+                            (_, _) -> CompletableFuture.supplyAsync(
+                                    () -> attemptVerification(key, startMillis), executor))
                     .thenApply(Attempt::result);
         } catch (RejectedExecutionException e) {
-            return failed("too many images of this registry are being verified; try again");
+            return failedVerification("too many images of this registry are being verified; try again");
         }
     }
 
-    private static CompletableFuture<Verification> failed(String reason) {
+    private static CompletableFuture<Verification> failedVerification(String reason) {
         return CompletableFuture.completedFuture(new Verification.Failed(reason));
     }
 
     /** Tags move and failures get fixed, but the result of a slow attempt must last until the client retries. */
-    private Attempt attemptVerification(Key key, long startTime) {
+    private Attempt attemptVerification(Key key, long startMillis) {
         Verification result = verifyWithRegistry(key);
         return new Attempt(
-                result, clock.instant().plusMillis(Math.clamp(10 * (clock.millis() - startTime), 1_000, 30_000)));
+                result, clock.instant().plusMillis(Math.clamp(10 * (clock.millis() - startMillis), 1_000, 30_000)));
     }
 
     private Verification verifyWithRegistry(Key key) {
         ImageRepository repository = new ImageRepository(
-                transport, key.image(), () -> secrets.authorizationHeaders(key.image(), key.scope()));
+                transport, key.image(), () -> pullSecrets.authorizationHeaders(key.image(), key.scope()));
         try {
             String digest = repository.resolveDigest();
             Key pinned = new Key(key.image().withDigest(digest), key.signers(), key.scope());
@@ -137,7 +138,7 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
 
     @Override
     public void close() {
-        workers.values().forEach(ExecutorService::shutdownNow);
+        executorsByRegistry.values().forEach(ExecutorService::shutdownNow);
         transport.close();
     }
 }

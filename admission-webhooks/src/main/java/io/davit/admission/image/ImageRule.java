@@ -25,20 +25,20 @@ import tools.jackson.databind.JsonNode;
 /** The {@code verifyImages} field of a ValidatingPolicy: which images need a signature, and by whom. */
 public final class ImageRule {
 
-    private final List<String> images;
-    private final Pattern included;
-    private final Pattern excluded;
+    private final List<String> imageGlobs;
+    private final Pattern includePattern;
+    private final Pattern excludePattern;
     private final List<Signer> signers;
     private final boolean pinsDigests;
 
     /** Reads the rule, and records its errors in the section. */
     public ImageRule(Section rule) {
-        images = parseGlobs(rule, "images");
-        if (images.isEmpty()) {
+        imageGlobs = parseGlobs(rule, "images");
+        if (imageGlobs.isEmpty()) {
             rule.errors().required(rule.at("images"), "specify patterns such as ghcr.io/acme/*, or * for all images");
         }
-        included = compileGlobs(images);
-        excluded = compileGlobs(parseGlobs(rule, "excludeImages"));
+        includePattern = compileGlobs(imageGlobs);
+        excludePattern = compileGlobs(parseGlobs(rule, "excludeImages"));
         signers = parseSigners(rule);
         pinsDigests = rule.flag("pinDigest");
         rule.end();
@@ -95,7 +95,7 @@ public final class ImageRule {
 
     /** Returns the registries that the patterns name without a wildcard. */
     public List<String> registries() {
-        return images.stream()
+        return imageGlobs.stream()
                 .map(glob -> glob.split("/", 2)[0])
                 .filter(host -> !host.contains("*"))
                 .distinct()
@@ -106,10 +106,10 @@ public final class ImageRule {
      * Verifies the matching images of a pod concurrently.
      *
      * @param old the pod before an update, whose unchanged images are skipped
-     * @param deadline in terms of {@link System#nanoTime()}; an image that is not verified by then fails
+     * @param deadlineNanos in terms of {@link System#nanoTime()}; an image that is not verified by then fails
      */
     public Map<PodImage, Verification> verify(
-            ImageVerifier verifier, String namespace, JsonNode pod, @Nullable JsonNode old, long deadline) {
+            ImageVerifier verifier, String namespace, JsonNode pod, @Nullable JsonNode old, long deadlineNanos) {
         Set<PodImage> unchanged = old == null ? Set.of() : Set.copyOf(PodImage.findAll(old));
         Map<PodImage, Future<Verification>> started = new LinkedHashMap<>();
         for (PodImage each : PodImage.findAll(pod)) {
@@ -122,18 +122,18 @@ public final class ImageRule {
                         each,
                         CompletableFuture.completedFuture(
                                 new Verification.Failed("it is not a valid image reference")));
-            } else if (included.matches(image.name()) && !excluded.matches(image.name())) {
+            } else if (includePattern.matches(image.name()) && !excludePattern.matches(image.name())) {
                 started.put(each, verifier.verify(image, signers, namespace, pod.path("spec")));
             }
         }
         Map<PodImage, Verification> results = new LinkedHashMap<>();
-        started.forEach((image, result) -> results.put(image, await(result, deadline)));
+        started.forEach((image, result) -> results.put(image, await(result, deadlineNanos)));
         return results;
     }
 
-    private static Verification await(Future<Verification> result, long deadline) {
+    private static Verification await(Future<Verification> result, long deadlineNanos) {
         try {
-            return result.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return result.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             return new Verification.Failed("verification is still in progress; try again");
         } catch (ExecutionException e) {

@@ -30,11 +30,11 @@ public final class CacheBudget {
     private static final Logger LOG = LoggerFactory.getLogger(CacheBudget.class);
 
     /** What this class and an informer hold for each object, even an evicted one, apart from its name. */
-    private static final int TRACKING_BYTES = 600;
+    private static final int TRACKING_BYTES_PER_OBJECT = 600;
 
     private final KnownObjects knownObjects;
     private final long maxBytes;
-    private final Map<RequiredObjects, Usage> collections = new HashMap<>();
+    private final Map<RequiredObjects, Usage> usageByCollection = new HashMap<>();
     private final Set<GroupVersionKind> untrackedKinds = new HashSet<>();
     private long cachedBytes;
     private long trackingBytes;
@@ -64,7 +64,7 @@ public final class CacheBudget {
         if (untrackedKinds.contains(collection.kind())) {
             return;
         }
-        Usage usage = collections.computeIfAbsent(collection, any -> new Usage());
+        Usage usage = usageByCollection.computeIfAbsent(collection, any -> new Usage());
         Meta meta = Meta.of(object);
         Entry entry = new Entry(meta.resourceVersion(), estimateSize(object));
         updateUsage(usage, meta.name(), usage.entries.put(meta.name(), entry), -1);
@@ -82,13 +82,13 @@ public final class CacheBudget {
 
     public synchronized void remove(ObjectNode object) {
         RequiredObjects collection = collectionOf(object);
-        Usage usage = collections.get(collection);
+        Usage usage = usageByCollection.get(collection);
         if (usage != null) {
             String name = Meta.of(object).name();
             updateUsage(usage, name, usage.entries.remove(name), -1);
             knownObjects.remove(object);
             if (usage.entries.isEmpty()) {
-                collections.remove(collection);
+                usageByCollection.remove(collection);
                 knownObjects.markRestored(collection);
             }
         }
@@ -96,7 +96,7 @@ public final class CacheBudget {
 
     private void updateUsage(Usage usage, String name, @Nullable Entry entry, long sign) {
         if (entry != null) {
-            long tracking = sign * (TRACKING_BYTES + 2L * name.length());
+            long tracking = sign * (TRACKING_BYTES_PER_OBJECT + 2L * name.length());
             usage.bytes += sign * entry.bytes();
             usage.trackingBytes += tracking;
             trackingBytes += tracking;
@@ -105,7 +105,7 @@ public final class CacheBudget {
     }
 
     private void evictLargest() {
-        Map.Entry<RequiredObjects, Usage> largest = collections.entrySet().stream()
+        Map.Entry<RequiredObjects, Usage> largest = usageByCollection.entrySet().stream()
                 .filter(each -> each.getValue().cached)
                 .max(Comparator.comparingLong(each -> each.getValue().bytes))
                 .orElseThrow();
@@ -116,12 +116,13 @@ public final class CacheBudget {
 
     private void untrackMostNumerousKind() {
         Map<GroupVersionKind, Long> kinds = new HashMap<>();
-        collections.forEach((collection, usage) -> kinds.merge(collection.kind(), usage.trackingBytes, Long::sum));
+        usageByCollection.forEach(
+                (collection, usage) -> kinds.merge(collection.kind(), usage.trackingBytes, Long::sum));
         GroupVersionKind kind =
                 Collections.max(kinds.entrySet(), Map.Entry.comparingByValue()).getKey();
         untrackedKinds.add(kind);
         evict(new RequiredObjects(kind, ""));
-        forget(collection -> collection.kind().equals(kind));
+        removeCollections(collection -> collection.kind().equals(kind));
     }
 
     private void evict(RequiredObjects objects) {
@@ -139,7 +140,7 @@ public final class CacheBudget {
     }
 
     /** Accepts an untracked kind again. It remains unavailable until it has {@linkplain #markSynced synced}. */
-    public synchronized void track(GroupVersionKind kind) {
+    public synchronized void resumeTracking(GroupVersionKind kind) {
         untrackedKinds.remove(kind);
     }
 
@@ -152,10 +153,10 @@ public final class CacheBudget {
     }
 
     /** Removes collections that are no longer needed. */
-    public synchronized void forget(Predicate<RequiredObjects> selected) {
+    public synchronized void removeCollections(Predicate<RequiredObjects> selected) {
         for (RequiredObjects each :
-                collections.keySet().stream().filter(selected).toList()) {
-            Usage usage = Objects.requireNonNull(collections.remove(each));
+                usageByCollection.keySet().stream().filter(selected).toList()) {
+            Usage usage = Objects.requireNonNull(usageByCollection.remove(each));
             trackingBytes -= usage.trackingBytes;
             cachedBytes -= usage.cached ? usage.bytes : 0;
             knownObjects.in(each.kind(), each.namespace()).forEach(knownObjects::remove);
@@ -181,7 +182,7 @@ public final class CacheBudget {
 
     /** Leaves a tenth of the budget free, so that the next write does not evict the collection again. */
     private synchronized boolean tryReserve(RequiredObjects collection) {
-        Usage usage = collections.get(collection);
+        Usage usage = usageByCollection.get(collection);
         if (usage != null && !usage.cached && estimatedBytes() + usage.bytes <= maxBytes - maxBytes / 10) {
             usage.cached = true;
             cachedBytes += usage.bytes;
@@ -191,7 +192,7 @@ public final class CacheBudget {
 
     /** Any other version is either outdated or still to be reported by the watch. */
     private synchronized void putIfCurrent(ObjectNode object) {
-        Usage usage = collections.get(collectionOf(object));
+        Usage usage = usageByCollection.get(collectionOf(object));
         Entry entry = usage == null || !usage.cached
                 ? null
                 : usage.entries.get(Meta.of(object).name());
@@ -201,14 +202,14 @@ public final class CacheBudget {
     }
 
     private synchronized void completeRestore(RequiredObjects collection) {
-        if (collections.containsKey(collection) && isComplete(collection)) {
+        if (usageByCollection.containsKey(collection) && isComplete(collection)) {
             knownObjects.markRestored(collection);
             LOG.info("The {} are cached again", collection);
         }
     }
 
     private boolean isComplete(RequiredObjects collection) {
-        Usage usage = collections.get(collection);
+        Usage usage = usageByCollection.get(collection);
         return usage == null
                 || usage.entries.size()
                         == knownObjects

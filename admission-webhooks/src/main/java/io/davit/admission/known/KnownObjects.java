@@ -27,9 +27,9 @@ public final class KnownObjects {
     /** The end of each message of {@link #unavailable}. */
     public static final String OVER_BUDGET = " exceed the memory budget of the policy cache";
 
-    private final Map<GroupVersionKind, KindStore> kinds = new ConcurrentHashMap<>();
+    private final Map<GroupVersionKind, KindStore> storesByKind = new ConcurrentHashMap<>();
     private final Set<RequiredObjects> evicted = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger evictions = new AtomicInteger();
+    private final AtomicInteger evictionCounter = new AtomicInteger();
 
     /**
      * A secondary index on a kind. It is built on first use, so declare it as a constant.
@@ -48,11 +48,11 @@ public final class KnownObjects {
      * @param object must have {@code apiVersion} and {@code kind}
      */
     public void put(ObjectNode object) {
-        storeFor(Manifest.kindOf(object)).replace(key(object), object);
+        storeFor(Manifest.kindOf(object)).replace(objectKey(object), object);
     }
 
     public void remove(ObjectNode object) {
-        storeFor(Manifest.kindOf(object)).replace(key(object), null);
+        storeFor(Manifest.kindOf(object)).replace(objectKey(object), null);
     }
 
     /**
@@ -96,7 +96,7 @@ public final class KnownObjects {
     /** Removes objects that still exist. Policies that read them fail until they are {@linkplain #markRestored restored}. */
     void evict(RequiredObjects objects) {
         evicted.add(objects);
-        evictions.incrementAndGet();
+        evictionCounter.incrementAndGet();
         (objects.namespace().isEmpty() ? all(objects.kind()) : in(objects.kind(), objects.namespace()))
                 .forEach(this::remove);
     }
@@ -112,7 +112,7 @@ public final class KnownObjects {
 
     /** Returns the number of evictions so far. If it changes during a read, the read may have missed objects. */
     public int evictions() {
-        return evictions.get();
+        return evictionCounter.get();
     }
 
     /** Returns the error for a policy that reads the objects, or empty if none of them is evicted. */
@@ -123,10 +123,10 @@ public final class KnownObjects {
     }
 
     private KindStore storeFor(GroupVersionKind kind) {
-        return kinds.computeIfAbsent(kind, any -> new KindStore());
+        return storesByKind.computeIfAbsent(kind, any -> new KindStore());
     }
 
-    private static String key(ObjectNode object) {
+    private static String objectKey(ObjectNode object) {
         return Meta.of(object).namespace() + "/" + Meta.of(object).name();
     }
 

@@ -24,7 +24,7 @@ public record ParamResolver(KnownObjects suppliedParams, KnownObjects clusterObj
         GroupVersionKind kind = paramKind.kind();
         return (reference, namespace) -> {
             String location = reference.resolveNamespace(isNamespaced(kind, reference), namespace);
-            List<ObjectNode> found = find(suppliedParams, kind, reference, location);
+            List<ObjectNode> found = findParams(suppliedParams, kind, reference, location);
             if (!found.isEmpty()) {
                 return found;
             }
@@ -33,13 +33,13 @@ public record ParamResolver(KnownObjects suppliedParams, KnownObjects clusterObj
             if (unavailable.isPresent()) {
                 throw new MisconfiguredPolicyException(unavailable.get());
             }
-            return reference.applyNotFoundAction(find(clusterObjects, kind, reference, location));
+            return reference.applyNotFoundAction(findParams(clusterObjects, kind, reference, location));
         };
     }
 
     /** Returns whether the reference can be resolved without a cluster. */
     public static boolean isSupplied(KnownObjects supplied, GroupVersionKind kind, ParamReference reference) {
-        return !find(supplied, kind, reference, reference.namespace()).isEmpty();
+        return !findParams(supplied, kind, reference, reference.namespace()).isEmpty();
     }
 
     /** If the kind has no objects, its scope does not matter. */
@@ -51,7 +51,7 @@ public record ParamResolver(KnownObjects suppliedParams, KnownObjects clusterObj
                 .orElse(!reference.namespace().isEmpty());
     }
 
-    private static List<ObjectNode> find(
+    private static List<ObjectNode> findParams(
             KnownObjects knownObjects, GroupVersionKind kind, ParamReference reference, String namespace) {
         LabelSelector selector = reference.selector();
         if (selector == null) {

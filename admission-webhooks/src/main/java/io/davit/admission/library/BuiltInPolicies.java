@@ -58,13 +58,13 @@ public final class BuiltInPolicies {
             "priority-classes",
             "required-labels");
 
-    private static final String BASELINE = "pod-security-baseline";
+    private static final String BASELINE_POLICY_NAME = "pod-security-baseline";
 
     /** This standard includes the baseline one. */
-    private static final String RESTRICTED = "pod-security-restricted";
+    private static final String RESTRICTED_POLICY_NAME = "pod-security-restricted";
 
     private static final List<String> SYSTEM_NAMESPACES = List.of("kube-system", "kube-public", "kube-node-lease");
-    private static final Pattern VERSION = Pattern.compile("v?1\\.(?<minor>2[5-9]|[3-9]\\d)");
+    private static final Pattern VERSION_PATTERN = Pattern.compile("v?1\\.(?<minor>2[5-9]|[3-9]\\d)");
 
     private BuiltInPolicies() {}
 
@@ -75,16 +75,16 @@ public final class BuiltInPolicies {
     }
 
     /** Returns a policy with its examples and matching parameters. */
-    public static TestedPolicy withExamples(String name) {
+    public static PolicyTestSuite loadWithExamples(String name) {
         List<Manifest> manifests = Stream.concat(
-                        policyWithBinding(name, Action.Deny).stream(), exampleParameters(name).stream())
+                        loadPolicyWithBinding(name, Action.Deny).stream(), readExampleParameters(name).stream())
                 .map(object -> new Manifest(name, 1, object))
                 .toList();
         List<Manifest> bad = new ArrayList<>(readManifests(name + "/bad.yaml"));
-        if (name.equals(RESTRICTED)) {
-            bad.addAll(readManifests(BASELINE + "/bad.yaml"));
+        if (name.equals(RESTRICTED_POLICY_NAME)) {
+            bad.addAll(readManifests(BASELINE_POLICY_NAME + "/bad.yaml"));
         }
-        return new TestedPolicy(name, manifests, readManifests(name + "/good.yaml"), bad, List.of());
+        return new PolicyTestSuite(name, manifests, readManifests(name + "/good.yaml"), bad, List.of());
     }
 
     /**
@@ -95,18 +95,18 @@ public final class BuiltInPolicies {
      * @throws UnreadableManifestException if a policy or parameter is unknown
      */
     public static List<Manifest> manifestsFor(Map<String, Action> actions, Map<String, String> parameters) {
-        rejectUnknown(parameters.keySet());
+        rejectUnknownParameters(parameters.keySet());
         List<Manifest> all = new ArrayList<>();
         actions.forEach((name, action) -> {
-            List<ObjectNode> objects = new ArrayList<>(policyWithBinding(name, action));
-            Action baseline = actions.get(BASELINE);
-            if (name.equals(RESTRICTED) && (baseline == action || baseline == Action.Deny)) {
+            List<ObjectNode> objects = new ArrayList<>(loadPolicyWithBinding(name, action));
+            Action baseline = actions.get(BASELINE_POLICY_NAME);
+            if (name.equals(RESTRICTED_POLICY_NAME) && (baseline == action || baseline == Action.Deny)) {
                 omitBaseline(objects.getFirst());
             }
             Optional.ofNullable(parameters.get(POD_SECURITY_VERSION))
-                    .ifPresent(version -> setVersion(objects.getFirst(), version));
+                    .ifPresent(version -> setPodSecurityVersion(objects.getFirst(), version));
             parameterName(name).filter(parameters::containsKey).ifPresent(parameter -> {
-                ObjectNode configMap = exampleParameters(name).orElseThrow();
+                ObjectNode configMap = readExampleParameters(name).orElseThrow();
                 configMap.putObject("data").put(parameter, parameters.get(parameter));
                 objects.add(configMap);
             });
@@ -117,29 +117,30 @@ public final class BuiltInPolicies {
 
     /** Leaves the baseline's validations to its own policy, so that each violation is reported once. */
     private static void omitBaseline(ObjectNode restricted) {
-        JsonNode baseline = readPolicy(BASELINE).at("/spec/validations");
+        JsonNode baseline = readPolicy(BASELINE_POLICY_NAME).at("/spec/validations");
         restricted
                 .withArray("/spec/validations")
                 .removeIf(each -> baseline.valueStream().anyMatch(each::equals));
     }
 
-    private static void rejectUnknown(Set<String> parameters) {
+    private static void rejectUnknownParameters(Set<String> parameters) {
         if (parameters.isEmpty()) {
             return;
         }
-        Set<String> known = new TreeSet<>(Set.of(POD_SECURITY_VERSION));
-        names().forEach(name -> parameterName(name).ifPresent(known::add));
+        Set<String> validParameters = new TreeSet<>(Set.of(POD_SECURITY_VERSION));
+        names().forEach(name -> parameterName(name).ifPresent(validParameters::add));
         for (String parameter : parameters) {
-            if (!known.contains(parameter)) {
+            if (!validParameters.contains(parameter)) {
                 throw new UnreadableManifestException(
                         parameter,
-                        "is not a parameter of a built-in policy; valid parameters: " + String.join(", ", known));
+                        "is not a parameter of a built-in policy; valid parameters: "
+                                + String.join(", ", validParameters));
             }
         }
     }
 
-    private static void setVersion(ObjectNode policy, String version) {
-        Matcher matcher = VERSION.matcher(version);
+    private static void setPodSecurityVersion(ObjectNode policy, String version) {
+        Matcher matcher = VERSION_PATTERN.matcher(version);
         if (!matcher.matches()) {
             throw new UnreadableManifestException(
                     POD_SECURITY_VERSION, "must be v1.25 or later, such as v1.30, not '" + version + "'");
@@ -155,22 +156,22 @@ public final class BuiltInPolicies {
      * Returns a policy, unless it is a Java policy, and its binding. System namespaces are excluded so that system
      * components can always start.
      */
-    private static List<ObjectNode> policyWithBinding(String name, Action action) {
+    private static List<ObjectNode> loadPolicyWithBinding(String name, Action action) {
         if (!names().contains(name)) {
             throw new UnreadableManifestException(name, "is not a known policy: see ./davit policy list");
         }
-        if (javaPolicy(name).isPresent()) {
-            return List.of(binding(name, action));
+        if (findJavaPolicy(name).isPresent()) {
+            return List.of(createBinding(name, action));
         }
-        return List.of(readPolicy(name), binding(name, action));
+        return List.of(readPolicy(name), createBinding(name, action));
     }
 
-    private static Optional<JavaPolicy> javaPolicy(String name) {
+    private static Optional<JavaPolicy> findJavaPolicy(String name) {
         return JAVA_POLICIES.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
-    private static ObjectNode binding(String name, Action action) {
-        ObjectNode binding = PolicyObjects.binding(PolicyObjects.VALIDATING_KIND, name, action);
+    private static ObjectNode createBinding(String name, Action action) {
+        ObjectNode binding = PolicyObjects.createBinding(PolicyObjects.VALIDATING_KIND, name, action);
         ObjectNode spec = binding.withObjectProperty("spec");
         ArrayNode system = spec.putObject("matchResources")
                 .putObject("namespaceSelector")
@@ -180,7 +181,7 @@ public final class BuiltInPolicies {
                 .put("operator", "NotIn")
                 .putArray("values");
         SYSTEM_NAMESPACES.forEach(system::add);
-        exampleParameters(name)
+        readExampleParameters(name)
                 .map(Meta::of)
                 .ifPresent(params -> spec.putObject("paramRef")
                         .put("name", params.name())
@@ -191,13 +192,13 @@ public final class BuiltInPolicies {
 
     /** Returns the name of the policy's parameter, if it has one. */
     public static Optional<String> parameterName(String name) {
-        return exampleParameters(name)
+        return readExampleParameters(name)
                 .map(configMap ->
                         configMap.path("data").propertyNames().iterator().next());
     }
 
     /** Returns the ConfigMap with an example of the policy's parameter. */
-    private static Optional<ObjectNode> exampleParameters(String name) {
+    private static Optional<ObjectNode> readExampleParameters(String name) {
         return readManifests(name + "/params.yaml").stream()
                 .map(Manifest::object)
                 .findFirst();
@@ -205,9 +206,9 @@ public final class BuiltInPolicies {
 
     /** Returns the policy's description. */
     public static String description(String name) {
-        return javaPolicy(name)
+        return findJavaPolicy(name)
                 .map(JavaPolicy::description)
-                .orElseGet(() -> policyWithBinding(name, Action.Deny)
+                .orElseGet(() -> loadPolicyWithBinding(name, Action.Deny)
                         .getFirst()
                         .at("/metadata/annotations/kubernetes.io~1description")
                         .asString(""));
@@ -218,9 +219,10 @@ public final class BuiltInPolicies {
         ObjectNode policy = readManifests(name + "/policy.yaml").getFirst().object();
         ObjectNode spec = policy.withObjectProperty("spec");
         if (!spec.has("matchConstraints")) {
-            ObjectNode base =
-                    name.equals(RESTRICTED) ? readPolicy(BASELINE).withObjectProperty("spec") : podMatchConstraints();
-            spec = PolicySource.extend(base, spec);
+            ObjectNode base = name.equals(RESTRICTED_POLICY_NAME)
+                    ? readPolicy(BASELINE_POLICY_NAME).withObjectProperty("spec")
+                    : podMatchConstraints();
+            spec = PolicySource.mergeSpec(base, spec);
             policy.set("spec", spec);
         }
         PolicySource.expandValidations(spec);

@@ -15,13 +15,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class PolicySource {
 
-    private static final String CONTAINERS = "variables.containers";
-    private static final String POD_OR_CONTAINER = "has(it.name) ? 'container ' + it.name : 'the pod'";
+    private static final String CONTAINERS_EXPRESSION = "variables.containers";
+    private static final String DEFAULT_OFFENDER_EXPRESSION = "has(it.name) ? 'container ' + it.name : 'the pod'";
 
     private PolicySource() {}
 
     /** Returns the base with the lists of the other spec appended, and its other fields set. */
-    static ObjectNode extend(ObjectNode base, JsonNode spec) {
+    static ObjectNode mergeSpec(ObjectNode base, JsonNode spec) {
         for (Map.Entry<String, JsonNode> property : spec.properties()) {
             if (base.get(property.getKey()) instanceof ArrayNode common
                     && property.getValue() instanceof ArrayNode more) {
@@ -36,9 +36,9 @@ final class PolicySource {
     static void expandValidations(ObjectNode spec) {
         for (JsonNode each : spec.path("validations")) {
             if (each instanceof ObjectNode validation && validation.has("require")) {
-                String list = removeField(validation, "forEach", CONTAINERS);
+                String list = removeField(validation, "forEach", CONTAINERS_EXPRESSION);
                 String test = removeField(validation, "require", "");
-                String offender = removeField(validation, "offender", POD_OR_CONTAINER);
+                String offender = removeField(validation, "offender", DEFAULT_OFFENDER_EXPRESSION);
                 String message = removeField(
                         validation,
                         "messageExpression",

@@ -22,10 +22,10 @@ public final class Documents {
      *
      * @param file the name to use in messages
      */
-    public static Documents parse(String file, byte[] text) {
+    public static Documents parse(String file, byte[] content) {
         Documents documents = new Documents();
         try {
-            YamlBody.readAll(text).forEach(each -> documents.add(file, each));
+            YamlBody.readAll(content).forEach(each -> documents.add(file, each));
         } catch (YamlBody.InvalidYamlException e) {
             documents.skip(new SkippedDocument(file, 1, "is not valid YAML: " + e.message(), true));
         }
@@ -33,10 +33,10 @@ public final class Documents {
     }
 
     /** Parses a file found in a directory, where a syntax error matters only in a file that could be a manifest. */
-    static Documents parseDiscovered(String file, byte[] text) {
-        Documents documents = parse(file, text);
+    static Documents parseDiscovered(String file, byte[] content) {
+        Documents documents = parse(file, content);
         // Dropping NUL bytes makes the search work for UTF-16.
-        String characters = new String(text, StandardCharsets.ISO_8859_1).replace("\0", "");
+        String characters = new String(content, StandardCharsets.ISO_8859_1).replace("\0", "");
         if (Stream.of("apiVersion", "kind", "metadata").noneMatch(characters::contains)) {
             documents.skipped.replaceAll(each -> new SkippedDocument(each.file(), each.line(), each.reason(), false));
         }
@@ -81,9 +81,9 @@ public final class Documents {
     private void add(String file, YamlBody document) {
         if (!document.duplicateKeyErrors().isEmpty() && resemblesObject(document.root())) {
             String reason = "has duplicate keys: " + String.join(", ", document.duplicateKeyErrors());
-            skip(new SkippedDocument(file, document.line(), reason, true));
+            skip(new SkippedDocument(file, document.startLine(), reason, true));
         } else if (!document.root().isNull()) {
-            collectManifests(file, document.line(), document.root(), false);
+            collectManifests(file, document.startLine(), document.root(), false);
         }
     }
 

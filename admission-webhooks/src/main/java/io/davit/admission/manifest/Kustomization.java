@@ -37,12 +37,12 @@ final class Kustomization {
             List.of("patchesStrategicMerge", "transformers", "generators", "validators", "configurations", "crds");
 
     private static final Pattern REMOTE_REFERENCE = Pattern.compile("://|^git(@|::)|^[\\w-]+(\\.[\\w-]+)+[/:].");
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(2);
 
     private final Path file;
     private final Map<Path, Path> resources = new LinkedHashMap<>();
-    private final Set<Path> inputs = new HashSet<>();
-    private final Set<Path> includes = new HashSet<>();
+    private final Set<Path> inputFiles = new HashSet<>();
+    private final Set<Path> includedKustomizations = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
     private final List<String> remoteReferences = new ArrayList<>();
     private boolean changesObjects;
@@ -133,7 +133,7 @@ final class Kustomization {
         } else if (Files.isDirectory(target)) {
             include(target, input);
         } else if (input) {
-            inputs.add(toRealPath(target));
+            inputFiles.add(toRealPath(target));
         } else {
             resources.put(toRealPath(target), normalize(target));
         }
@@ -150,7 +150,7 @@ final class Kustomization {
             problems.add("refers to " + directory.normalize() + ", which has no valid kustomization");
         } else if (toRealPath(nested).equals(realPath())) {
             problems.add("includes itself");
-        } else if (includes.add(toRealPath(nested))) {
+        } else if (includedKustomizations.add(toRealPath(nested))) {
             collectReferences(nested, root.get(), input);
         }
     }
@@ -187,13 +187,13 @@ final class Kustomization {
     }
 
     /** Returns the real paths of patches, generator sources and plugin configurations. */
-    Set<Path> inputs() {
-        return inputs;
+    Set<Path> inputFiles() {
+        return inputFiles;
     }
 
     /** Returns the real paths of the kustomizations that this one includes. */
-    Set<Path> includes() {
-        return includes;
+    Set<Path> includedKustomizations() {
+        return includedKustomizations;
     }
 
     /** Returns the reasons why Kustomize would reject it. */
@@ -238,8 +238,8 @@ final class Kustomization {
         FutureTask<byte[]> out = readAsync(process.getInputStream());
         FutureTask<byte[]> err = readAsync(process.getErrorStream());
         try {
-            if (!process.waitFor(TIMEOUT)) {
-                throw new BuildException("Kustomize did not finish in " + TIMEOUT.toSeconds() + " seconds");
+            if (!process.waitFor(BUILD_TIMEOUT)) {
+                throw new BuildException("Kustomize did not finish in " + BUILD_TIMEOUT.toSeconds() + " seconds");
             }
             if (process.exitValue() != 0) {
                 throw new BuildException(String.join(

@@ -27,7 +27,7 @@ public record Manifest(String file, int line, ObjectNode object) {
     }
 
     /** Returns an exception that rejects this manifest. */
-    public UnreadableManifestException rejection(String reason) {
+    public UnreadableManifestException toRejectionException(String reason) {
         return new UnreadableManifestException(file + ":" + line, "is refused: " + reason);
     }
 

@@ -18,7 +18,7 @@ public final class Manifests {
      * @throws UnreadableManifestException if a file is unreadable or invalid, or a kustomization cannot be built
      */
     public static List<Manifest> read(Path path) {
-        return ManifestTree.readStrictly(path).validManifests();
+        return ManifestTreeReader.readStrictly(path).validManifests();
     }
 
     /**
@@ -26,12 +26,12 @@ public final class Manifests {
      *
      * @param name the name to use in messages
      */
-    public static List<Manifest> read(String name, byte[] text) {
-        return Documents.parse(name, text).validManifests();
+    public static List<Manifest> read(String name, byte[] content) {
+        return Documents.parse(name, content).validManifests();
     }
 
     /** Returns whether a file found in a directory should be read. */
-    public static boolean isManifest(Path file) {
+    public static boolean isManifestFile(Path file) {
         String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
         return EXTENSIONS.stream().anyMatch(name::endsWith) || Kustomization.isKustomizationFile(file);
     }

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
  */
 record Anchor(Type type, String field) {
 
-    private static final Pattern SYNTAX = Pattern.compile("([+<=X^]?)\\((.+)\\)");
+    private static final Pattern ANCHOR_PATTERN = Pattern.compile("([+<=X^]?)\\((.+)\\)");
 
     enum Type {
         NONE,
@@ -24,8 +24,8 @@ record Anchor(Type type, String field) {
         ADD_IF_ABSENT
     }
 
-    static Anchor of(String key) {
-        Matcher matcher = SYNTAX.matcher(key.strip());
+    static Anchor parse(String key) {
+        Matcher matcher = ANCHOR_PATTERN.matcher(key.strip());
         if (!matcher.matches()) {
             return new Anchor(Type.NONE, key);
         }
@@ -46,7 +46,7 @@ record Anchor(Type type, String field) {
     }
 
     static boolean occursIn(JsonNode pattern, Type type) {
-        return pattern.propertyNames().stream().anyMatch(key -> of(key).type == type)
+        return pattern.propertyNames().stream().anyMatch(key -> parse(key).type == type)
                 || pattern.valueStream().anyMatch(each -> occursIn(each, type));
     }
 }

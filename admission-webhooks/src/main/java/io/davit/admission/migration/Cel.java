@@ -15,14 +15,14 @@ final class Cel {
     static final String TRUE = "true";
     static final String FALSE = "false";
     static final String EMPTY_LIST = "[]";
-    static final String METADATA = "dyn(object != null ? object : oldObject).?metadata";
+    static final String METADATA_EXPR = "dyn(object != null ? object : oldObject).?metadata";
 
     /** The name of a Namespace, or the namespace of any other object. */
-    static final String NAMESPACE = "request.?namespace.orValue('')";
+    static final String NAMESPACE_EXPR = "request.?namespace.orValue('')";
 
     private static final String AND = "&&";
     private static final String OR = "||";
-    private static final Pattern COMPARISON = Pattern.compile(" ([=!<>]=|[<>]) ");
+    private static final Pattern COMPARISON_PATTERN = Pattern.compile(" ([=!<>]=|[<>]) ");
     private static final Map<String, String> NEGATED_OPERATORS =
             Map.of("==", "!=", "!=", "==", "<", ">=", ">=", "<", ">", "<=", "<=", ">");
 
@@ -46,7 +46,7 @@ final class Cel {
 
     private static String join(List<String> terms, String operator, String neutral, String decisive) {
         List<String> required = terms.stream()
-                .flatMap(each -> CelSyntax.operands(each, operator).stream())
+                .flatMap(each -> CelSyntax.splitOperands(each, operator).stream())
                 .filter(each -> !each.equals(neutral))
                 .distinct()
                 .toList();
@@ -68,7 +68,7 @@ final class Cel {
             return String.valueOf(term.equals(FALSE));
         }
         for (String operator : List.of(OR, AND)) {
-            List<String> operands = CelSyntax.operands(term, operator);
+            List<String> operands = CelSyntax.splitOperands(term, operator);
             if (operands.size() > 1) {
                 List<String> negated = operands.stream().map(Cel::not).toList();
                 return operator.equals(OR) ? all(negated) : any(negated);
@@ -77,7 +77,7 @@ final class Cel {
         if (term.endsWith(".size() > 0") && !CelSyntax.isLogical(term)) {
             return term.replaceFirst("> 0$", "== 0");
         }
-        Matcher comparison = COMPARISON.matcher(CelSyntax.maskNestedContent(term));
+        Matcher comparison = COMPARISON_PATTERN.matcher(CelSyntax.maskNestedContent(term));
         if (!CelSyntax.isLogical(term) && comparison.find()) {
             return term.substring(0, comparison.start(1))
                     + NEGATED_OPERATORS.get(comparison.group(1))
@@ -85,13 +85,13 @@ final class Cel {
         }
         return term.startsWith("!") && CelSyntax.isPrimary(term.substring(1))
                 ? CelSyntax.stripParentheses(term.substring(1))
-                : "!" + operand(term);
+                : "!" + toOperand(term);
     }
 
     /** Removes the operands of one conjunction from another. */
-    static String withoutOperands(String conjunction, String known) {
-        List<String> rest = new ArrayList<>(CelSyntax.operands(conjunction, AND));
-        rest.removeAll(CelSyntax.operands(known, AND));
+    static String withoutOperands(String conjunction, String removedConjunction) {
+        List<String> rest = new ArrayList<>(CelSyntax.splitOperands(conjunction, AND));
+        rest.removeAll(CelSyntax.splitOperands(removedConjunction, AND));
         return all(rest);
     }
 
@@ -118,11 +118,11 @@ final class Cel {
         return switch (condition) {
             case TRUE -> then;
             case FALSE -> fallback;
-            default -> branch(condition) + " ? " + branch(then) + " : " + fallback;
+            default -> parenthesizeBranch(condition) + " ? " + parenthesizeBranch(then) + " : " + fallback;
         };
     }
 
-    private static String branch(String term) {
+    private static String parenthesizeBranch(String term) {
         return CelSyntax.isConditional(term) || CelSyntax.hasComment(term) ? parenthesize(term) : term;
     }
 
@@ -137,11 +137,11 @@ final class Cel {
     }
 
     static String compare(String left, String operator, String right) {
-        return operand(left) + " " + operator + " " + operand(right);
+        return toOperand(left) + " " + operator + " " + toOperand(right);
     }
 
     static String call(String receiver, String function, String... arguments) {
-        return operand(receiver) + "." + function + "(" + String.join(", ", arguments) + ")";
+        return toOperand(receiver) + "." + function + "(" + String.join(", ", arguments) + ")";
     }
 
     static String concat(List<String> lists) {
@@ -150,12 +150,12 @@ final class Cel {
         return switch (required.size()) {
             case 0 -> EMPTY_LIST;
             case 1 -> required.getFirst();
-            default -> required.stream().map(Cel::branch).collect(Collectors.joining(" + "));
+            default -> required.stream().map(Cel::parenthesizeBranch).collect(Collectors.joining(" + "));
         };
     }
 
     /** Adds parentheses if the term has an operator. */
-    static String operand(String term) {
+    static String toOperand(String term) {
         return CelSyntax.isPrimary(term) ? term : parenthesize(term);
     }
 
@@ -169,13 +169,13 @@ final class Cel {
             case 0 -> FALSE;
             case 1 -> compare(value, "==", stringLiteral(candidates.getFirst()));
             default ->
-                operand(value) + " in "
+                toOperand(value) + " in "
                         + candidates.stream().map(Cel::stringLiteral).toList();
         };
     }
 
     /** Tests that a map has an entry for each key and value, both of which may have wildcards. */
-    static String hasEntries(String map, JsonNode entries) {
+    static String hasEntriesExpr(String map, JsonNode entries) {
         return all(entries.propertyStream()
                 .map(each -> "%s.exists(k, %s && %s)"
                         .formatted(
@@ -187,13 +187,13 @@ final class Cel {
     }
 
     /** Tests labels against a label selector. */
-    static String matchesSelector(JsonNode selector, String labels) {
+    static String matchesSelectorExpr(JsonNode selector, String labels) {
         Fields.allowOnly(selector, "selector", "matchLabels", "matchExpressions");
         Fields.allowOnly(
                 selector.path("matchLabels"),
                 "matchLabels",
                 selector.path("matchLabels").propertyNames().toArray(String[]::new));
-        List<String> terms = new ArrayList<>(List.of(hasEntries(labels, selector.path("matchLabels"))));
+        List<String> terms = new ArrayList<>(List.of(hasEntriesExpr(labels, selector.path("matchLabels"))));
         for (JsonNode each : Fields.list(selector, "matchExpressions")) {
             String key = stringLiteral(each.path("key").asString(""));
             String exists = key + " in " + labels;

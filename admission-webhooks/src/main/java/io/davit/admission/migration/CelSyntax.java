@@ -14,12 +14,12 @@ final class CelSyntax {
     /** The limit of the CEL parser. It also stops a translation that grows exponentially. */
     private static final int MAX_LENGTH = 100_000;
 
-    private static final Pattern STRING_OR_COMMENT =
+    private static final Pattern STRING_OR_COMMENT_PATTERN =
             Pattern.compile("(?s)//[^\\n]*|'''.*?'''|\"\"\".*?\"\"\"|\\b[rR]'[^']*'|\\b[rR]\"[^\"]*\""
                     + "|'(?:[^'\\\\]++|\\\\.)*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"");
-    private static final Pattern PRIMARY = Pattern.compile("-?[\\w.$()\\[\\]{}]+");
-    private static final Pattern WORD = Pattern.compile("\\w+");
-    private static final Pattern IDENTIFIER = Pattern.compile("(?<![\\w.])[A-Za-z_]\\w*");
+    private static final Pattern PRIMARY_PATTERN = Pattern.compile("-?[\\w.$()\\[\\]{}]+");
+    private static final Pattern WORD_PATTERN = Pattern.compile("\\w+");
+    private static final Pattern IDENTIFIER_PATTERN = Pattern.compile("(?<![\\w.])[A-Za-z_]\\w*");
 
     private CelSyntax() {}
 
@@ -28,7 +28,7 @@ final class CelSyntax {
         if (source.length() > MAX_LENGTH) {
             throw new NotConvertibleException("an expression would be longer than " + MAX_LENGTH + " characters");
         }
-        return STRING_OR_COMMENT
+        return STRING_OR_COMMENT_PATTERN
                 .matcher(source)
                 .replaceAll(each -> (each.group().startsWith("//") ? "#" : "\\$")
                         .repeat(each.group().length()))
@@ -59,7 +59,7 @@ final class CelSyntax {
     }
 
     static boolean isPrimary(String source) {
-        return PRIMARY.matcher(maskNestedContent(source)).matches();
+        return PRIMARY_PATTERN.matcher(maskNestedContent(source)).matches();
     }
 
     static boolean isConditional(String source) {
@@ -71,7 +71,7 @@ final class CelSyntax {
     }
 
     /** Returns the operands of {@code &&} or {@code ||} if that is the outermost operator, and otherwise the source. */
-    static List<String> operands(String source, String operator) {
+    static List<String> splitOperands(String source, String operator) {
         String outline = maskNestedContent(source);
         if (outline.contains("?") || outline.contains("#") || (operator.equals("&&") && outline.contains("||"))) {
             return List.of(source);
@@ -101,7 +101,7 @@ final class CelSyntax {
     /** Returns whether the name occurs as a variable or function. */
     static boolean usesIdentifier(String source, String name) {
         return source.contains(name)
-                && IDENTIFIER
+                && IDENTIFIER_PATTERN
                         .matcher(maskStringsAndComments(source))
                         .results()
                         .anyMatch(each -> each.group().equals(name));
@@ -109,10 +109,10 @@ final class CelSyntax {
 
     /** Returns whether all words of a field's name occur, in strings or elsewhere. */
     static boolean mentionsField(String source, String field) {
-        return words(source).containsAll(words(field));
+        return extractWords(source).containsAll(extractWords(field));
     }
 
-    private static Set<String> words(String text) {
-        return WORD.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
+    private static Set<String> extractWords(String text) {
+        return WORD_PATTERN.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
     }
 }

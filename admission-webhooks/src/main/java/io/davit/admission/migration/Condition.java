@@ -17,26 +17,26 @@ import tools.jackson.databind.JsonNode;
 record Condition(String validityExpr, String expression) {
 
     private static final int MAX_INLINE_LENGTH = 250;
-    private static final Pattern FIELD = Pattern.compile("[./]([A-Za-z]\\w*+)(?!\\()");
-    private static final Pattern OPERATION =
+    private static final Pattern FIELD_PATTERN = Pattern.compile("[./]([A-Za-z]\\w*+)(?!\\()");
+    private static final Pattern OPERATION_PATTERN =
             Pattern.compile("\\{\\{\\s*request\\.operation\\s*(\\|\\|\\s*'\\w*'\\s*)?}}");
 
-    static Condition of(JsonNode conditions, Scope scope) {
+    static Condition of(JsonNode conditions, VariableScope scope) {
         List<Condition> all = new ArrayList<>();
         if (conditions.hasNonNull("any") && conditions.path("any").size() != 1) {
-            all.add(allInOrder(Fields.list(conditions, "any").stream()
+            all.add(shortCircuitAnd(Fields.list(conditions, "any").stream()
                             .map(each -> translateCondition(each, scope).negated())
                             .toList())
                     .negated());
         }
         requiredConditions(conditions).forEach(each -> all.add(translateCondition(each, scope)));
-        return allInOrder(all);
+        return shortCircuitAnd(all);
     }
 
     /** Returns whether the conditions can hold for an operation. */
     static boolean canMatchOperation(JsonNode conditions, String operation) {
         return requiredConditions(conditions).stream()
-                .noneMatch(each -> forOperation(each, operation).equals(Cel.FALSE));
+                .noneMatch(each -> evaluateForOperation(each, operation).equals(Cel.FALSE));
     }
 
     /** Returns the conditions that must all hold. */
@@ -51,40 +51,42 @@ record Condition(String validityExpr, String expression) {
     }
 
     /** Evaluates a condition that depends only on the operation. The result is empty for any other. */
-    private static String forOperation(JsonNode condition, String operation) {
-        return OPERATION.matcher(condition.path("key").asString("")).matches()
+    private static String evaluateForOperation(JsonNode condition, String operation) {
+        return OPERATION_PATTERN.matcher(condition.path("key").asString("")).matches()
                         && !condition.path("value").toString().contains("{{")
-                ? Operators.translate(
+                ? ConditionOperators.translate(
                         Term.constant(operation),
                         condition.path("operator").asString(""),
                         Term.constant(condition.path("value")))
                 : "";
     }
 
-    private static Condition translateCondition(JsonNode condition, Scope scope) {
+    private static Condition translateCondition(JsonNode condition, VariableScope scope) {
         Fields.allowOnly(condition, "a condition", "key", "operator", "value", "message");
         if (scope.operations().stream()
-                .allMatch(each -> forOperation(condition, each).equals(Cel.TRUE))) {
+                .allMatch(each -> evaluateForOperation(condition, each).equals(Cel.TRUE))) {
             return new Condition(Cel.TRUE, Cel.TRUE);
         }
         Term key = Template.translate(condition.path("key"), scope);
         Term value = Template.translate(condition.path("value"), scope);
         String operator = condition.path("operator").asString("");
-        if (scope.depth() == 0 && Operators.translate(key, operator, value).length() > MAX_INLINE_LENGTH) {
+        if (scope.depth() == 0
+                && ConditionOperators.translate(key, operator, value).length() > MAX_INLINE_LENGTH) {
             key = extractVariable(key, condition.path("key"), scope);
             value = extractVariable(value, condition.path("value"), scope);
         }
         return new Condition(
-                Cel.all(key.validityExpr(), value.validityExpr()), Operators.translate(key, operator, value));
+                Cel.all(key.validityExpr(), value.validityExpr()), ConditionOperators.translate(key, operator, value));
     }
 
     /** Moves an operand into a variable that is named after its last field, unless that would hide its type. */
-    private static Term extractVariable(Term operand, JsonNode source, Scope scope) {
+    private static Term extractVariable(Term operand, JsonNode source, VariableScope scope) {
         if (operand.cel().matches("(variables|request)\\.\\w+")
                 || (operand.kind() == Kind.ANY && CelSyntax.isConditional(operand.cel()))) {
             return operand;
         }
-        String field = FIELD.matcher(source.asString(""))
+        String field = FIELD_PATTERN
+                .matcher(source.asString(""))
                 .results()
                 .map(each -> each.group(1))
                 .reduce("operand", (_, last) -> last);
@@ -94,7 +96,7 @@ record Condition(String validityExpr, String expression) {
     }
 
     /** Kyverno stops at the first condition that is false, so the later ones cause no errors. */
-    private static Condition allInOrder(List<Condition> conditions) {
+    private static Condition shortCircuitAnd(List<Condition> conditions) {
         String valid = Cel.TRUE;
         for (Condition each : conditions.reversed()) {
             valid = Cel.all(
@@ -105,7 +107,7 @@ record Condition(String validityExpr, String expression) {
     }
 
     Condition andThen(Condition next) {
-        return allInOrder(List.of(this, next));
+        return shortCircuitAnd(List.of(this, next));
     }
 
     private Condition negated() {
@@ -113,7 +115,7 @@ record Condition(String validityExpr, String expression) {
     }
 
     /** Returns an expression that fails where Kyverno reports an error. */
-    String orFailure() {
+    String toExprOrFail() {
         return Cel.failUnless(validityExpr, expression);
     }
 }

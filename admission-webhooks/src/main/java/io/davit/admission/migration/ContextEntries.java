@@ -17,18 +17,18 @@ import tools.jackson.databind.JsonNode;
  */
 final class ContextEntries {
 
-    private static final String JMES_PATH = "jmesPath";
+    private static final String JMES_PATH_FIELD = "jmesPath";
     private static final String DEFAULT = "default";
-    private static final Pattern URL = Pattern.compile(
+    private static final Pattern URL_PATH_PATTERN = Pattern.compile(
             "/(?:api/(?=v1/)|apis/)(?<version>v1|[^/?]+/[^/?]+)(?:/namespaces/(?<namespace>[^/?]+))?"
                     + "/(?<resource>[^/?]+)(?:/(?<name>[^/?]+))?/?(?:\\?(?<selector>label|field)Selector=(?<terms>[^&%]*(?:%\\p{XDigit}{2}[^&%]*)*+))?");
-    private static final Pattern REQUIREMENT = Pattern.compile("([\\w./-]+)(?:(!=|==?)([\\w.-]+))?");
+    private static final Pattern SELECTOR_REQUIREMENT_PATTERN = Pattern.compile("([\\w./-]+)(?:(!=|==?)([\\w.-]+))?");
 
     private ContextEntries() {}
 
     /** Returns the scope with the context of a rule or a {@code foreach} declaration. */
-    static Scope addTo(Scope outer, JsonNode owner) {
-        Scope scope = outer;
+    static VariableScope addToScope(VariableScope outer, JsonNode owner) {
+        VariableScope scope = outer;
         for (JsonNode entry : Fields.list(owner, "context")) {
             Fields.allowOnly(entry, "context", "name", "variable", "configMap", "apiCall");
             String name = entry.path("name").asString("");
@@ -46,23 +46,23 @@ final class ContextEntries {
         return scope;
     }
 
-    private static Term translateVariable(JsonNode variable, Scope scope) {
-        Fields.allowOnly(variable, "context.variable", "value", JMES_PATH, DEFAULT);
+    private static Term translateVariable(JsonNode variable, VariableScope scope) {
+        Fields.allowOnly(variable, "context.variable", "value", JMES_PATH_FIELD, DEFAULT);
         Term input = variable.hasNonNull("value") ? Template.translate(variable.path("value"), scope) : null;
         Term value = applyJmesPath(variable, input, scope);
         if (!variable.hasNonNull(DEFAULT)) {
-            return value.required();
+            return value.withNullAsError();
         }
         return orDefault(value, Template.translate(variable.path(DEFAULT), scope));
     }
 
     private static Term orDefault(Term value, Term fallback) {
-        Term optional = value.ignoringErrors();
+        Term optional = value.withErrorsAsNull();
         return Term.choice(optional.presentExpr(), optional.assumePresent(), fallback);
     }
 
-    private static Term applyJmesPath(JsonNode entry, @Nullable Term input, Scope scope) {
-        String path = entry.path(JMES_PATH).asString("");
+    private static Term applyJmesPath(JsonNode entry, @Nullable Term input, VariableScope scope) {
+        String path = entry.path(JMES_PATH_FIELD).asString("");
         if (input == null) {
             return JmesPath.translateQuery(path, null, scope);
         }
@@ -71,26 +71,26 @@ final class ContextEntries {
                 : JmesPath.translateQuery(path, input.assumeValid(), scope).validIf(input.validityExpr());
     }
 
-    private static Term translateConfigMap(JsonNode reference, Scope scope) {
+    private static Term translateConfigMap(JsonNode reference, VariableScope scope) {
         Fields.allowOnly(reference, "context.configMap", "name", "namespace");
         return new ObjectLookup(
                         scope.draft(),
-                        scope.kinds().lookupResource("v1", "configmaps"),
+                        scope.kindResolver().lookupResource("v1", "configmaps"),
                         Template.translate(reference.path("namespace").asString(DEFAULT), scope))
                 .get(Template.translate(reference.path("name").asString(""), scope)
                         .asText());
     }
 
-    private static Term translateApiCall(JsonNode call, Scope scope) {
+    private static Term translateApiCall(JsonNode call, VariableScope scope) {
         if (!call.path("method").asString("GET").equals("GET")) {
             throw new NotConvertibleException("context.apiCall is supported only with the method GET");
         }
-        Fields.allowOnly(call, "context.apiCall", "urlPath", "method", JMES_PATH);
+        Fields.allowOnly(call, "context.apiCall", "urlPath", "method", JMES_PATH_FIELD);
         if (call.hasNonNull(DEFAULT)) {
             throw new NotConvertibleException("context.apiCall.default is not supported");
         }
         Template template = new Template(scope);
-        Matcher url = URL.matcher(
+        Matcher url = URL_PATH_PATTERN.matcher(
                 template.maskVariables(call.path("urlPath").asString("").strip()));
         if (!url.matches()
                 || !template.variablesIn(url.group("version") + url.group("resource"))
@@ -100,7 +100,7 @@ final class ContextEntries {
         }
         ObjectLookup lookup = new ObjectLookup(
                 scope.draft(),
-                scope.kinds().lookupResource(url.group("version"), url.group("resource")),
+                scope.kindResolver().lookupResource(url.group("version"), url.group("resource")),
                 template.translateMasked(Objects.requireNonNullElse(url.group("namespace"), ""))
                         .asText());
         if (url.group("name") != null) {
@@ -109,22 +109,22 @@ final class ContextEntries {
                             lookup.get(
                                     template.translateMasked(url.group("name")).asText()),
                             scope)
-                    .strict();
+                    .withMissingAsError();
         }
         Term all = lookup.list();
-        Loop loop = new Loop(all);
+        CelLoop loop = new CelLoop(all);
         Term items = Term.of(
                 loop.filter(url.group("selector") == null ? Cel.TRUE : selectorExpr(url, loop.element(), template)),
                 all.shape());
         return applyJmesPath(call, Term.singleFieldObject("items", items).validIf(template.validityExpr()), scope)
-                .strict();
+                .withMissingAsError();
     }
 
     private static String selectorExpr(Matcher url, Term object, Template template) {
         List<String> tests = new ArrayList<>();
         for (String each :
                 URLDecoder.decode(url.group("terms"), StandardCharsets.UTF_8).split(",", -1)) {
-            Matcher requirement = REQUIREMENT.matcher(each);
+            Matcher requirement = SELECTOR_REQUIREMENT_PATTERN.matcher(each);
             if (!requirement.matches()
                     || !template.variablesIn(requirement.group(1)).isEmpty()) {
                 throw new NotConvertibleException(

@@ -16,36 +16,36 @@ import tools.jackson.databind.JsonNode;
 /** The variables and lookups that a translation adds to a policy. Only those that are used are written. */
 final class DraftVariables {
 
-    private static final String PREFIX = "variables.";
-    private static final Pattern REFERENCE = Pattern.compile("(?<![\\w.])variables\\.(\\w+)");
+    private static final String VARIABLE_PREFIX = "variables.";
+    private static final Pattern REFERENCE_PATTERN = Pattern.compile("(?<![\\w.])variables\\.(\\w+)");
 
-    private final Set<String> names = new HashSet<>();
+    private final Set<String> usedNames = new HashSet<>();
     private final Map<String, String> namesByExpression = new LinkedHashMap<>();
     private final Map<Lookup, String> namesByLookup = new LinkedHashMap<>();
 
     private record Lookup(String apiVersion, String kind, String resource, String namespace) {}
 
     /** Keeps generated names apart from a variable of the original. */
-    void reserve(String name) {
-        names.add(name);
+    void reserveName(String name) {
+        usedNames.add(name);
     }
 
     /** Returns the expression that reads the variable. */
     String declare(String name, String expression) {
-        return PREFIX + namesByExpression.computeIfAbsent(expression, _ -> uniqueName(name));
+        return VARIABLE_PREFIX + namesByExpression.computeIfAbsent(expression, _ -> allocateUniqueName(name));
     }
 
     String declareLookup(KindResolver.LookupResource served, String namespace) {
-        return PREFIX
+        return VARIABLE_PREFIX
                 + namesByLookup.computeIfAbsent(
                         new Lookup(served.apiVersion(), served.kind(), served.resource(), namespace),
-                        _ -> uniqueName(served.resource() + "ByName"));
+                        _ -> allocateUniqueName(served.resource() + "ByName"));
     }
 
-    private String uniqueName(String preferred) {
+    private String allocateUniqueName(String preferred) {
         String base = preferred.replaceAll("\\W", "_").replaceFirst("^(\\d.*|namespace|package|in|var|)$", "_$0");
         String name = base;
-        for (int i = 2; !names.add(name); i++) {
+        for (int i = 2; !usedNames.add(name); i++) {
             name = base + i;
         }
         return name;
@@ -61,13 +61,13 @@ final class DraftVariables {
         String result = expression;
         // Each round resolves one level, so a circular definition is left for the compiler to report.
         for (int round = 0; round < definitions.size(); round++) {
-            for (MatchResult each : REFERENCE
+            for (MatchResult each : REFERENCE_PATTERN
                     .matcher(CelSyntax.maskStringsAndComments(result))
                     .results()
                     .toList()
                     .reversed()) {
                 result = result.substring(0, each.start())
-                        + Cel.operand(definitions
+                        + Cel.toOperand(definitions
                                 .getOrDefault(each.group(1), each.group())
                                 .strip())
                         + result.substring(each.end());
@@ -77,8 +77,8 @@ final class DraftVariables {
     }
 
     /** Returns the variables that an expression reads, as expressions. */
-    static List<String> referencesIn(String expression) {
-        return REFERENCE
+    static List<String> findReferences(String expression) {
+        return REFERENCE_PATTERN
                 .matcher(CelSyntax.maskStringsAndComments(expression))
                 .results()
                 .map(MatchResult::group)
@@ -89,21 +89,21 @@ final class DraftVariables {
         Set<String> used = new HashSet<>();
         Stream.of("expression", "messageExpression", "valueExpression")
                 .flatMap(field -> draft.spec().findValues(field).stream())
-                .forEach(each -> used.addAll(referencesIn(each.asString(""))));
+                .forEach(each -> used.addAll(findReferences(each.asString(""))));
         for (Map.Entry<String, String> each :
                 List.copyOf(namesByExpression.entrySet()).reversed()) {
-            if (used.contains(PREFIX + each.getValue())) {
-                used.addAll(referencesIn(each.getKey()));
+            if (used.contains(VARIABLE_PREFIX + each.getValue())) {
+                used.addAll(findReferences(each.getKey()));
                 draft.spec()
                         .withArrayProperty("variables")
                         .insertObject(0)
                         .put("name", each.getValue())
-                        .put("expression", CelLayout.format(each.getKey()));
+                        .put("expression", CelFormatter.format(each.getKey()));
             }
         }
         StringBuilder lookups = new StringBuilder();
         namesByLookup.forEach((lookup, name) -> {
-            if (used.contains(PREFIX + name)) {
+            if (used.contains(VARIABLE_PREFIX + name)) {
                 lookups.append("%s: {apiVersion: %s, kind: %s%s}\n"
                         .formatted(
                                 name,

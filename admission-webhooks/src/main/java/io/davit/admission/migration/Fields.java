@@ -38,7 +38,7 @@ final class Fields {
     }
 
     /** Returns the only one of several alternative fields that is present. */
-    static String oneOf(JsonNode parent, List<String> fields) {
+    static String requireOneOf(JsonNode parent, List<String> fields) {
         List<String> existing = fields.stream().filter(parent::hasNonNull).toList();
         if (existing.size() != 1) {
             throw new NotConvertibleException("it must have exactly one of " + String.join(", ", fields));

@@ -26,26 +26,26 @@ final class JmesFunction {
         Term result = switch (name) {
             case "length" ->
                 Term.of(Cel.call(nextArgument(Kind.STRING, Kind.LIST, Kind.MAP).cel(), "size"), Kind.NUMBER);
-            case "contains" -> contains(nextArgument(Kind.STRING, Kind.LIST), nextNullableArgument());
-            case "keys" -> keys(nextArgument(Kind.MAP));
-            case "values" -> Loop.values(nextArgument(Kind.MAP));
-            case "items" -> items(nextArgument(Kind.MAP), nextConstant(), nextConstant());
-            case "label_match" -> labelMatch(nextArgument(Kind.MAP), nextArgument(Kind.MAP));
-            case "sort" -> sort(nextArgument(Kind.LIST));
-            case "max", "min" -> minOrMax(nextArgument(Kind.LIST));
-            case "not_null" -> notNull();
+            case "contains" -> translateContains(nextArgument(Kind.STRING, Kind.LIST), nextNullableArgument());
+            case "keys" -> translateKeys(nextArgument(Kind.MAP));
+            case "values" -> CelLoop.values(nextArgument(Kind.MAP));
+            case "items" -> translateItems(nextArgument(Kind.MAP), nextConstant(), nextConstant());
+            case "label_match" -> translateLabelMatch(nextArgument(Kind.MAP), nextArgument(Kind.MAP));
+            case "sort" -> translateSort(nextArgument(Kind.LIST));
+            case "max", "min" -> translateMinOrMax(nextArgument(Kind.LIST));
+            case "not_null" -> translateNotNull();
             case "to_array" -> toArray(nextNullableArgument());
             case "to_string" -> requireScalar(nextNullableArgument()).asText();
             case "to_number" -> toNumber(requireScalar(nextNullableArgument()));
-            case "add" -> arithmetic("+");
-            case "subtract" -> arithmetic("-");
-            case "multiply" -> arithmetic("*");
+            case "add" -> translateArithmetic("+");
+            case "subtract" -> translateArithmetic("-");
+            case "multiply" -> translateArithmetic("*");
             case "starts_with" -> Term.of(Cel.call(nextString(), "startsWith", nextString()), Kind.BOOL);
             case "ends_with" -> Term.of(Cel.call(nextString(), "endsWith", nextString()), Kind.BOOL);
             case "to_lower" -> changeCase(nextArgument(Kind.STRING), "lowerAscii");
             case "to_upper" -> changeCase(nextArgument(Kind.STRING), "upperAscii");
-            case "join" -> join(nextString(), nextArgument(Kind.LIST));
-            case "split" -> split(nextArgument(Kind.STRING), nextString());
+            case "join" -> translateJoin(nextString(), nextArgument(Kind.LIST));
+            case "split" -> translateSplit(nextArgument(Kind.STRING), nextString());
             case "replace_all" -> Term.of(Cel.call(nextString(), "replace", nextString(), nextString()), Kind.STRING);
             case "replace" ->
                 Term.of(
@@ -59,35 +59,36 @@ final class JmesFunction {
             case "trim_prefix" -> trimPrefix(nextArgument(Kind.STRING), nextString());
             case "truncate" ->
                 truncate(nextArgument(Kind.STRING), nextArgument(Kind.NUMBER).cel());
-            case "regex_match" -> regexMatch(nextString(), nextArgument(Kind.STRING, Kind.NUMBER));
-            case "pattern_match" -> patternMatch(nextArgument(Kind.STRING), nextArgument(Kind.STRING, Kind.NUMBER));
+            case "regex_match" -> translateRegexMatch(nextString(), nextArgument(Kind.STRING, Kind.NUMBER));
+            case "pattern_match" ->
+                translatePatternMatch(nextArgument(Kind.STRING), nextArgument(Kind.STRING, Kind.NUMBER));
             case "regex_replace_all", "regex_replace_all_literal" ->
                 replacePrefix(nextConstant(), nextString(), nextConstant());
-            default -> throw unsupported("has no equivalent in CEL");
+            default -> throw unsupportedFunctionError("has no equivalent in CEL");
         };
         if (consumedArguments.size() != arguments.size()) {
-            throw unsupported("has too many arguments");
+            throw unsupportedFunctionError("has too many arguments");
         }
         return result.dependingOn(consumedArguments);
     }
 
     private Term nextNullableArgument() {
         if (consumedArguments.size() == arguments.size()) {
-            throw unsupported("has too few arguments");
+            throw unsupportedFunctionError("has too few arguments");
         }
         consumedArguments.add(arguments.get(consumedArguments.size()));
         return consumedArguments.getLast();
     }
 
     private Term nextArgument(Kind... kinds) {
-        Term argument = nextNullableArgument().required();
+        Term argument = nextNullableArgument().withNullAsError();
         String accepted = argument.testExpr(
                 value -> Cel.any(Stream.of(kinds)
-                        .map(kind -> value.ifKind(kind, _ -> Cel.TRUE))
+                        .map(kind -> value.ifKindExpr(kind, _ -> Cel.TRUE))
                         .toList()),
                 Cel.FALSE);
         if (accepted.equals(Cel.FALSE)) {
-            throw unsupported("is not supported for the type of argument " + consumedArguments.size());
+            throw unsupportedFunctionError("is not supported for the type of argument " + consumedArguments.size());
         }
         consumedArguments.set(consumedArguments.size() - 1, argument.validIf(accepted));
         return argument.assumePresent();
@@ -98,25 +99,25 @@ final class JmesFunction {
     }
 
     private String nextConstant() {
-        String text = nextArgument(Kind.STRING).constantText();
+        String text = nextArgument(Kind.STRING).constantString();
         if (text == null) {
-            throw unsupported("needs a constant as argument " + consumedArguments.size());
+            throw unsupportedFunctionError("needs a constant as argument " + consumedArguments.size());
         }
         return text;
     }
 
     private Term requireScalar(Term term) {
         if (term.kind() == Kind.ANY || term.kind().isContainer()) {
-            throw unsupported("is supported only for fields that are known to be scalars");
+            throw unsupportedFunctionError("is supported only for fields that are known to be scalars");
         }
         return term;
     }
 
-    private NotConvertibleException unsupported(String reason) {
+    private NotConvertibleException unsupportedFunctionError(String reason) {
         return new NotConvertibleException("the JMESPath function " + name + " " + reason);
     }
 
-    private static Term keys(Term map) {
+    private static Term translateKeys(Term map) {
         return Term.of(
                 Cel.call(map.cel(), "map", "key", "key"),
                 Shape.listOf(Shape.of(map.shape().keyKind())));
@@ -130,21 +131,21 @@ final class JmesFunction {
                 CelSyntax.isPrimary(list.cel()) ? list.cel().replaceFirst("\\.map\\(key, key\\)$", "") : list.cel());
     }
 
-    private static Term contains(Term subject, Term search) {
+    private static Term translateContains(Term subject, Term search) {
         return Term.of(
                 search.testExpr(
                         value -> Cel.any(
-                                subject.ifKind(
+                                subject.ifKindExpr(
                                         Kind.STRING,
-                                        text -> value.ifKind(
+                                        text -> value.ifKindExpr(
                                                 Kind.STRING, part -> Cel.call(text.cel(), "contains", part.cel()))),
-                                subject.ifKind(Kind.LIST, list -> isElementExpr(value.cel(), list))),
+                                subject.ifKindExpr(Kind.LIST, list -> isElementExpr(value.cel(), list))),
                         Cel.FALSE),
                 Kind.BOOL);
     }
 
-    private static Term items(Term map, String key, String value) {
-        Loop loop = new Loop(sort(keys(map)));
+    private static Term translateItems(Term map, String key, String value) {
+        CelLoop loop = new CelLoop(translateSort(translateKeys(map)));
         Term entry = Term.map(List.of(
                 Map.entry(Term.constant(key), loop.element()),
                 Map.entry(Term.constant(value), map.field(loop.element()).assumePresent())));
@@ -153,8 +154,8 @@ final class JmesFunction {
                 Shape.listOf(entry.shape().withRequiredField(key).withRequiredField(value)));
     }
 
-    private static Term labelMatch(Term selector, Term labels) {
-        Loop keys = Loop.overKeys(selector);
+    private static Term translateLabelMatch(Term selector, Term labels) {
+        CelLoop keys = CelLoop.overKeys(selector);
         return Term.of(
                 keys.all(JmesPath.equalExpr(
                         labels.field(keys.element()),
@@ -162,29 +163,29 @@ final class JmesFunction {
                 Kind.BOOL);
     }
 
-    private static Term sort(Term list) {
+    private static Term translateSort(Term list) {
         return Term.of("dyn(" + list.cel() + ").sort()", list.shape());
     }
 
-    private Term minOrMax(Term list) {
+    private Term translateMinOrMax(Term list) {
         return Term.of(Cel.call("dyn(" + list.cel() + ")", name), list.shape().element())
                 .presentIf(list.truthyExpr());
     }
 
-    private Term notNull() {
+    private Term translateNotNull() {
         Term first = nextNullableArgument();
         return consumedArguments.size() == arguments.size()
                 ? first
-                : Term.choice(first.presentExpr(), first.assumePresent(), notNull());
+                : Term.choice(first.presentExpr(), first.assumePresent(), translateNotNull());
     }
 
     private static Term toArray(Term value) {
-        Term list = Loop.asList(value.assumePresent());
+        Term list = CelLoop.asList(value.assumePresent());
         return value.presentExpr().equals(Cel.TRUE)
                 ? list
                 : Term.of(
                         Cel.conditional(value.presentExpr(), list.cel(), "[dyn(null)]"),
-                        Shape.listOf(list.shape().element().with(Shape.Presence.NULLABLE)));
+                        Shape.listOf(list.shape().element().withPresence(Shape.Presence.NULLABLE)));
     }
 
     private static Term toNumber(Term value) {
@@ -194,11 +195,11 @@ final class JmesFunction {
                         .presentIf(value.testExpr(each -> TypedComparisons.isNumberExpr(each.asText()), Cel.FALSE));
     }
 
-    private Term arithmetic(String operator) {
+    private Term translateArithmetic(String operator) {
         Term left = nextArgument(Kind.NUMBER);
         Term right = nextArgument(Kind.NUMBER);
         if (left.kind().or(right.kind()) != Kind.NUMBER) {
-            throw unsupported("is supported only for fields that are known to be numbers");
+            throw unsupportedFunctionError("is supported only for fields that are known to be numbers");
         }
         boolean integers = Stream.of(left, right).allMatch(each -> each.cel().matches("-?\\d+|.*\\.size\\(\\)"));
         return Term.of(
@@ -215,16 +216,17 @@ final class JmesFunction {
 
     private Term changeCase(Term text, String function) {
         if (derivedStringKind(text) == Kind.STRING) {
-            throw unsupported("is supported only for names and label values, because CEL changes only ASCII letters");
+            throw unsupportedFunctionError(
+                    "is supported only for names and label values, because CEL changes only ASCII letters");
         }
         return Term.of(Cel.call(text.cel(), function), derivedStringKind(text));
     }
 
-    private static Term join(String separator, Term list) {
+    private static Term translateJoin(String separator, Term list) {
         return Term.of(Cel.call(list.cel(), "join", separator), Kind.STRING);
     }
 
-    private static Term split(Term text, String separator) {
+    private static Term translateSplit(Term text, String separator) {
         return Term.of(Cel.call(text.cel(), "split", separator), Shape.listOf(Shape.of(derivedStringKind(text))));
     }
 
@@ -246,11 +248,11 @@ final class JmesFunction {
                 derivedStringKind(text));
     }
 
-    private static Term regexMatch(String regex, Term value) {
+    private static Term translateRegexMatch(String regex, Term value) {
         return Term.of(Cel.call(value.asText().cel(), "matches", regex), Kind.BOOL);
     }
 
-    private static Term patternMatch(Term pattern, Term value) {
+    private static Term translatePatternMatch(Term pattern, Term value) {
         return Term.of(Wildcards.matchesExpr(value.asText(), pattern), Kind.BOOL);
     }
 
@@ -271,7 +273,7 @@ final class JmesFunction {
         if (!regex.startsWith("^")
                 || CelSyntax.maskNestedContent(structure).contains("|")
                 || (expands && replacement.contains("$"))) {
-            throw unsupported("is supported only to replace the start of a string by a constant");
+            throw unsupportedFunctionError("is supported only to replace the start of a string by a constant");
         }
         String rest = Cel.call(text, "substring", Cel.call(text, "find", Cel.stringLiteral(regex)) + ".size()");
         return Term.of(

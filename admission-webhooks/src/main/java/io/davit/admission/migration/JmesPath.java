@@ -42,10 +42,10 @@ final class JmesPath {
     /** Bounds the recursion of the parser. */
     private static final int MAX_LENGTH = 2000;
 
-    private static final Pattern QUOTED =
+    private static final Pattern QUOTED_TOKEN_PATTERN =
             Pattern.compile("(?s)'(?:\\\\'|[^'])*+'|`(?:\\\\.|[^`])*+`|\"(?:\\\\.|[^\"])*+\"");
 
-    private final Scope scope;
+    private final VariableScope scope;
     private final Template template;
 
     /** Quoted tokens can contain variables, so the parser gets identifiers in their place. */
@@ -53,7 +53,7 @@ final class JmesPath {
 
     private final Map<String, Term> quotedNames = new HashMap<>();
 
-    JmesPath(Scope scope, Template template) {
+    JmesPath(VariableScope scope, Template template) {
         this.scope = scope;
         this.template = template;
     }
@@ -63,7 +63,7 @@ final class JmesPath {
      *
      * @param input the value that it applies to; null for the scope
      */
-    static Term translateQuery(String expression, @Nullable Term input, Scope scope) {
+    static Term translateQuery(String expression, @Nullable Term input, VariableScope scope) {
         Template template = new Template(scope);
         return new JmesPath(scope, template).translate(template.maskVariables(expression), input);
     }
@@ -75,15 +75,15 @@ final class JmesPath {
         JmespathExpression parsed;
         try {
             parsed = JmespathExpression.parse(
-                    QUOTED.matcher(masked.strip()).replaceAll(each -> identifier(each.group())));
+                    QUOTED_TOKEN_PATTERN.matcher(masked.strip()).replaceAll(each -> registerQuotedToken(each.group())));
         } catch (JmespathException | ApiException e) {
             throw new NotConvertibleException(
-                    "'" + PolicyDraft.oneLine(masked) + "' is not a valid JMESPath expression");
+                    "'" + PolicyDraft.toSingleLine(masked) + "' is not a valid JMESPath expression");
         }
         return translateExpression(parsed, input).dependingOn(template.variablesIn(masked));
     }
 
-    private String identifier(String token) {
+    private String registerQuotedToken(String token) {
         String name = "__quoted" + (literals.size() + quotedNames.size());
         String content = token.substring(1, token.length() - 1);
         switch (token.charAt(0)) {
@@ -124,41 +124,45 @@ final class JmesPath {
             case Subexpression path -> translatePath(path, input);
             case FlattenExpression flatten ->
                 flatten(translateExpression(flatten.getExpression(), input)
-                        .ignoringErrors()
+                        .withErrorsAsNull()
                         .narrowTo(Kind.LIST));
             case ObjectProjectionExpression each
             when each.getRight() instanceof Subexpression ->
                 throw new NotConvertibleException("only one field can follow .* in a JMESPath expression");
             case ObjectProjectionExpression each -> {
                 Term map = translateExpression(each.getLeft(), input)
-                        .ignoringErrors()
+                        .withErrorsAsNull()
                         .narrowTo(Kind.MAP);
-                yield map.kind() == Kind.MAP ? project(Loop.values(map), null, each.getRight()) : Term.NULL;
+                yield map.kind() == Kind.MAP
+                        ? translateProjection(CelLoop.values(map), null, each.getRight())
+                        : Term.NULL;
             }
-            case ProjectionExpression each -> project(translateOperand(each.getLeft(), input), null, each.getRight());
+            case ProjectionExpression each ->
+                translateProjection(translateOperand(each.getLeft(), input), null, each.getRight());
             case FilterProjectionExpression each ->
-                project(
-                        translateExpression(each.getLeft(), input).ignoringErrors(),
+                translateProjection(
+                        translateExpression(each.getLeft(), input).withErrorsAsNull(),
                         each.getComparison(),
                         each.getRight());
-            case OrExpression or -> or(translateOperand(or.getLeft(), input), translateOperand(or.getRight(), input));
+            case OrExpression or ->
+                translateOr(translateOperand(or.getLeft(), input), translateOperand(or.getRight(), input));
             case AndExpression and ->
-                and(translateOperand(and.getLeft(), input), translateOperand(and.getRight(), input));
+                translateAnd(translateOperand(and.getLeft(), input), translateOperand(and.getRight(), input));
             case NotExpression not -> {
                 Term operand = translateOperand(not.getExpression(), input);
                 yield Term.of(Cel.not(operand.truthyExpr()), Kind.BOOL).validIf(operand.validityExpr());
             }
             case ComparatorExpression each ->
-                compare(
+                translateComparison(
                         translateOperand(each.getLeft(), input),
                         each.getComparator(),
                         translateOperand(each.getRight(), input));
             case FunctionExpression call ->
                 new JmesFunction(call.getName(), translateOperands(call.getArguments(), input)).translate();
             case MultiSelectListExpression list ->
-                unlessNull(input, Term.list(translateOperands(list.getExpressions(), input)));
+                propagateNull(input, Term.list(translateOperands(list.getExpressions(), input)));
             case MultiSelectHashExpression hash ->
-                unlessNull(
+                propagateNull(
                         input,
                         Term.map(hash.getExpressions().entrySet().stream()
                                 .map(each -> Map.entry(
@@ -169,14 +173,14 @@ final class JmesPath {
     }
 
     private Term translateOperand(JmespathExpression expression, @Nullable Term input) {
-        return translateExpression(expression, input).lenient();
+        return translateExpression(expression, input).withMissingAsNull();
     }
 
     private List<Term> translateOperands(List<JmespathExpression> expressions, @Nullable Term input) {
         return expressions.stream().map(each -> translateOperand(each, input)).toList();
     }
 
-    private static Term unlessNull(@Nullable Term input, Term result) {
+    private static Term propagateNull(@Nullable Term input, Term result) {
         return input == null ? result : result.presentIf(input.presentExpr());
     }
 
@@ -196,7 +200,7 @@ final class JmesPath {
         if (literal != null) {
             return literal;
         }
-        String variable = translateKey(name).constantText();
+        String variable = translateKey(name).constantString();
         // Policies often have "" or false where their authors meant a literal.
         if (variable != null
                 && variable.matches("|true|false|null")
@@ -209,7 +213,7 @@ final class JmesPath {
         if (variable == null) {
             throw new NotConvertibleException("a variable that holds a JMESPath expression is not supported");
         }
-        return scope.variable(variable);
+        return scope.resolveVariable(variable);
     }
 
     private Term translatePath(Subexpression path, @Nullable Term input) {
@@ -222,7 +226,8 @@ final class JmesPath {
                 && path.getLeft() instanceof FieldExpression root
                 && root.getName().equals("request")
                 && right instanceof FieldExpression field) {
-            return scope.variable("request." + translateKey(field.getName()).constantText());
+            return scope.resolveVariable(
+                    "request." + translateKey(field.getName()).constantString());
         }
         Term left =
                 path.isPipe() ? translateOperand(path.getLeft(), input) : translateExpression(path.getLeft(), input);
@@ -231,14 +236,15 @@ final class JmesPath {
                 : translateExpression(right, left.assumeValid())
                         .foundIf(left.foundExpr())
                         .validIf(left.validityExpr());
-        return path.isPipe() ? result.lenient() : result;
+        return path.isPipe() ? result.withMissingAsNull() : result;
     }
 
     /** Flattens a list. Null elements may be dropped, because a projection always follows. */
     private static Term flatten(Term list) {
-        if (list.members().isPresent()) {
-            List<Term> parts =
-                    list.members().orElseThrow().stream().map(Loop::asList).toList();
+        if (list.listElements().isPresent()) {
+            List<Term> parts = list.listElements().orElseThrow().stream()
+                    .map(CelLoop::asList)
+                    .toList();
             Shape element = Shape.union(parts.stream().map(each -> each.shape().element()));
             return Term.of(
                             Cel.concat(parts.stream()
@@ -251,7 +257,7 @@ final class JmesPath {
         if (list.kind() != Kind.LIST || (element != Kind.LIST && element != Kind.ANY)) {
             return list;
         }
-        Loop loop = new Loop(list);
+        CelLoop loop = new CelLoop(list);
         // Without a depth, the type checker would guess the type of the elements.
         return Term.projection(
                 Cel.call(loop.filter(loop.element().presentExpr()), "flatten", "1"),
@@ -259,25 +265,25 @@ final class JmesPath {
                 list.presentExpr());
     }
 
-    private Term project(Term input, @Nullable JmespathExpression filter, JmespathExpression projection) {
+    private Term translateProjection(Term input, @Nullable JmespathExpression filter, JmespathExpression projection) {
         Term list = input.narrowTo(Kind.LIST);
         if (list.kind() != Kind.LIST) {
             return Term.NULL.validIf(list.validityExpr());
         }
-        Loop loop = new Loop(list);
+        CelLoop loop = new CelLoop(list);
         Term selected = filter == null ? Term.constant(BooleanNode.TRUE) : translateOperand(filter, loop.element());
         Term value = translateOperand(projection, loop.element());
         return Term.projection(
                         loop.map(Cel.all(selected.truthyExpr(), value.presentExpr()), value.cel()),
-                        value.shape().with(Presence.OPTIONAL),
+                        value.shape().withPresence(Presence.OPTIONAL),
                         list.presentExpr())
                 .validIf(loop.all(
                         Cel.all(selected.validityExpr(), Cel.implies(selected.truthyExpr(), value.validityExpr()))))
                 .validIf(list.validityExpr());
     }
 
-    private static Term or(Term left, Term right) {
-        if (left.cel().equals(Scope.OPERATION)) {
+    private static Term translateOr(Term left, Term right) {
+        if (left.cel().equals(VariableScope.OPERATION_VARIABLE)) {
             return left;
         }
         Shape shape = left.shape().or(right.shape());
@@ -292,7 +298,7 @@ final class JmesPath {
         return Term.choice(left.truthyExpr(), first, right).validIf(left.validityExpr());
     }
 
-    private static Term and(Term left, Term right) {
+    private static Term translateAnd(Term left, Term right) {
         if (left.kind() == Kind.BOOL && left.presentExpr().equals(Cel.TRUE)) {
             return Term.choice(left.truthyExpr(), right, Term.constant(BooleanNode.FALSE))
                     .validIf(left.validityExpr());
@@ -300,7 +306,7 @@ final class JmesPath {
         return Term.choice(left.truthyExpr(), right, left.assumeValid()).validIf(left.validityExpr());
     }
 
-    private static Term compare(Term left, ComparatorType comparator, Term right) {
+    private static Term translateComparison(Term left, ComparatorType comparator, Term right) {
         Term result = switch (comparator) {
             case EQUAL -> Term.of(equalExpr(left, right), Kind.BOOL);
             case NOT_EQUAL -> Term.of(Cel.not(equalExpr(left, right)), Kind.BOOL);
@@ -312,7 +318,7 @@ final class JmesPath {
     }
 
     private static String isNumberExpr(Term term) {
-        return term.testExpr(each -> each.ifKind(Kind.NUMBER, _ -> Cel.TRUE), Cel.FALSE);
+        return term.testExpr(each -> each.ifKindExpr(Kind.NUMBER, _ -> Cel.TRUE), Cel.FALSE);
     }
 
     /** Tests two values for equality, without conversions. */
@@ -327,15 +333,15 @@ final class JmesPath {
         if (left.kind() == Kind.NUMBER && right.kind() == Kind.NUMBER) {
             return TypedComparisons.compareNumbersExpr(left, "==", right);
         }
-        if (left.value() != null && right.value() != null) {
-            return String.valueOf(Objects.equals(left.value(), right.value()));
+        if (left.constantValue() != null && right.constantValue() != null) {
+            return String.valueOf(Objects.equals(left.constantValue(), right.constantValue()));
         }
-        if (left.kind() == Kind.BOOL && right.value() instanceof BooleanNode bool) {
+        if (left.kind() == Kind.BOOL && right.constantValue() instanceof BooleanNode bool) {
             return bool.booleanValue() ? left.isTrueExpr() : Cel.not(left.isTrueExpr());
         }
-        boolean known =
+        boolean typesKnown =
                 Stream.of(left, right).noneMatch(each -> each.kind() == Kind.ANY || each.kind() == Kind.INT_OR_STRING);
-        return known && left.kind().or(right.kind()) == Kind.ANY
+        return typesKnown && left.kind().or(right.kind()) == Kind.ANY
                 ? Cel.FALSE
                 : Cel.compare(left.cel(), "==", right.cel());
     }

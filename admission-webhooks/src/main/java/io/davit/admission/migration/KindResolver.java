@@ -24,17 +24,17 @@ final class KindResolver {
 
     private static final Shape SUBRESOURCE_SHAPE = Shape.of(Kind.MAP, _ -> Shape.UNKNOWN);
 
-    private final List<KnownKind> knownKinds = new ArrayList<>();
+    private final List<KindMapping> kindMappings = new ArrayList<>();
     private final Set<String> builtInGroups;
 
-    /** @param shapes returns the shape of a subresource, or of the resource for the empty string */
-    private record KnownKind(
+    /** @param shapeBySubresource returns the shape of a subresource, or of the resource for the empty string */
+    private record KindMapping(
             String group,
             String version,
             String kind,
             String resource,
             boolean namespaced,
-            Function<String, Shape> shapes) {}
+            Function<String, Shape> shapeBySubresource) {}
 
     /** A resource that a policy reads. */
     record LookupResource(String apiVersion, String kind, String resource, boolean namespaced, Shape shape) {}
@@ -94,14 +94,14 @@ final class KindResolver {
     KindResolver(List<Manifest> manifests) {
         BuiltInKinds.load().all().stream()
                 .map(each -> each.definition())
-                .forEach(each -> knownKinds.add(new KnownKind(
+                .forEach(each -> kindMappings.add(new KindMapping(
                         each.kind().group(),
                         each.kind().version(),
                         each.kind().kind(),
                         each.resource().resource(),
                         each.namespaced(),
                         subresource -> builtInShape(each, subresource))));
-        builtInGroups = knownKinds.stream().map(KnownKind::group).collect(Collectors.toSet());
+        builtInGroups = kindMappings.stream().map(KindMapping::group).collect(Collectors.toSet());
         for (Manifest each : manifests) {
             if (each.kind().kind().equals("CustomResourceDefinition")) {
                 JsonNode spec = each.object().path("spec");
@@ -110,7 +110,7 @@ final class KindResolver {
                         .map(version -> SchemaShapes.ofCustom(version.at("/schema/openAPIV3Schema")))
                         .reduce(Shape::or)
                         .orElseGet(SchemaShapes::ofAnyResource);
-                knownKinds.add(new KnownKind(
+                kindMappings.add(new KindMapping(
                         spec.path("group").asString(""),
                         WILDCARD,
                         spec.at("/names/kind").asString(""),
@@ -123,7 +123,7 @@ final class KindResolver {
 
     private static Shape builtInShape(ResourceDefinition definition, String name) {
         Subresource subresource = definition.subresource(name);
-        StructType type = TypeTable.get().kind(subresource == null ? definition.kind() : subresource.kind());
+        StructType type = TypeTable.get().findByKind(subresource == null ? definition.kind() : subresource.kind());
         return type == null || (subresource == null && !name.isEmpty())
                 ? SUBRESOURCE_SHAPE
                 : SchemaShapes.ofBuiltIn(type);
@@ -133,8 +133,8 @@ final class KindResolver {
         return isCustom(target) ? SchemaShapes.ofCustom(Json.object()) : SchemaShapes.ofAnyResource();
     }
 
-    private Stream<KnownKind> find(String group, String version, String resource) {
-        return knownKinds.stream()
+    private Stream<KindMapping> findMappings(String group, String version, String resource) {
+        return kindMappings.stream()
                 .filter(each -> each.group().equals(group)
                         && each.resource().equals(resource)
                         && (version.equals(WILDCARD)
@@ -142,9 +142,9 @@ final class KindResolver {
                                 || each.version().equals(version)));
     }
 
-    Shape shape(Target target) {
-        return find(target.group(), target.version(), target.resource())
-                .map(each -> each.shapes().apply(target.subresource()))
+    Shape shapeOf(Target target) {
+        return findMappings(target.group(), target.version(), target.resource())
+                .map(each -> each.shapeBySubresource().apply(target.subresource()))
                 .reduce(Shape::or)
                 .orElseGet(() -> target.subresource().isEmpty() ? unknownShape(target) : SUBRESOURCE_SHAPE);
     }
@@ -158,14 +158,14 @@ final class KindResolver {
 
     LookupResource lookupResource(String apiVersion, String resource) {
         int slash = apiVersion.indexOf('/');
-        return find(apiVersion.substring(0, Math.max(slash, 0)), apiVersion.substring(slash + 1), resource)
+        return findMappings(apiVersion.substring(0, Math.max(slash, 0)), apiVersion.substring(slash + 1), resource)
                 .findFirst()
                 .map(each -> new LookupResource(
                         apiVersion,
                         each.kind(),
                         resource,
                         each.namespaced(),
-                        each.shapes().apply("")))
+                        each.shapeBySubresource().apply("")))
                 .orElseThrow(() -> new NotConvertibleException("it reads " + resource + " of " + apiVersion
                         + ", whose kind is unknown; add the CRD to the files"));
     }
@@ -179,7 +179,7 @@ final class KindResolver {
                 .anyMatch(each -> Wildcards.occurIn(each) && !each.equals(WILDCARD))) {
             throw new NotConvertibleException("the kind " + kind + " has a partial wildcard in its group or version");
         }
-        List<Target> targets = knownKinds.stream()
+        List<Target> targets = kindMappings.stream()
                 .filter(each -> each.kind().equals(kind)
                         && (group.equals(WILDCARD) || each.group().equals(group)))
                 .map(each ->

@@ -18,23 +18,23 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class KyvernoMatch {
 
-    private static final String RESOURCES = "resources";
-    private static final String OPERATIONS = "operations";
-    private static final String NAMESPACE_SELECTOR = "namespaceSelector";
-    private static final Pattern VERSION = Pattern.compile("v\\d+((alpha|beta)\\d+)?|\\*");
+    private static final String RESOURCES_FIELD = "resources";
+    private static final String OPERATIONS_FIELD = "operations";
+    private static final String NAMESPACE_SELECTOR_FIELD = "namespaceSelector";
+    private static final Pattern VERSION_PATTERN = Pattern.compile("v\\d+((alpha|beta)\\d+)?|\\*");
     private static final List<String> CONNECT_SUBRESOURCES = List.of("exec", "attach", "portforward", "proxy");
 
     private final JsonNode rule;
-    private final KindResolver kinds;
+    private final KindResolver kindResolver;
     private final List<JsonNode> filters;
 
-    KyvernoMatch(JsonNode rule, KindResolver kinds) {
+    KyvernoMatch(JsonNode rule, KindResolver kindResolver) {
         this.rule = rule;
-        this.kinds = kinds;
-        this.filters = filters(rule.path("match"));
+        this.kindResolver = kindResolver;
+        this.filters = parseFilters(rule.path("match"));
     }
 
-    private static List<JsonNode> filters(JsonNode match) {
+    private static List<JsonNode> parseFilters(JsonNode match) {
         for (String operator : List.of("any", "all")) {
             if (Fields.isSet(match.path(operator))) {
                 Fields.allowOnly(match, "next to " + operator + ", match", operator);
@@ -46,8 +46,8 @@ final class KyvernoMatch {
 
     /** Returns whether the rule lets Kyverno generate rules for pod controllers from its policy. */
     static boolean allowsAutogen(JsonNode rule) {
-        return Stream.concat(filters(rule.path("match")).stream(), filters(rule.path("exclude")).stream())
-                .map(each -> each.path(RESOURCES))
+        return Stream.concat(parseFilters(rule.path("match")).stream(), parseFilters(rule.path("exclude")).stream())
+                .map(each -> each.path(RESOURCES_FIELD))
                 .noneMatch(each -> Stream.of("name", "names", "selector", "annotations")
                                 .anyMatch(field -> Fields.isSet(each.path(field)))
                         || (each.path("kinds").size() > 1
@@ -60,7 +60,7 @@ final class KyvernoMatch {
     }
 
     private List<Target> targets(JsonNode filter) {
-        return Fields.strings(filter.path(RESOURCES), "kinds").stream()
+        return Fields.strings(filter.path(RESOURCES_FIELD), "kinds").stream()
                 .flatMap(each -> resolveKindSelector(each).stream())
                 .toList();
     }
@@ -81,10 +81,10 @@ final class KyvernoMatch {
         String group = parts.isEmpty() ? KindResolver.WILDCARD : parts.removeLast();
         if (!parts.isEmpty()
                 || !kind.matches("[A-Z*].*")
-                || !VERSION.matcher(version).matches()) {
+                || !VERSION_PATTERN.matcher(version).matches()) {
             throw new NotConvertibleException("the kind " + selector + " is not of the form group/version/Kind");
         }
-        List<Target> targets = kinds.resolve(group, version, kind, subresource);
+        List<Target> targets = kindResolver.resolve(group, version, kind, subresource);
         if (targets.isEmpty()) {
             throw new NotConvertibleException("the kind " + selector + " is not a resource of this Kubernetes version");
         }
@@ -116,7 +116,7 @@ final class KyvernoMatch {
                 throw new NotConvertibleException("an entry of match.any has no kinds");
             }
             for (Target target : targets) {
-                List<String> operations = operations(filter, target, draft).stream()
+                List<String> operations = resolveOperations(filter, target, draft).stream()
                         .filter(relevant)
                         .toList();
                 if (!operations.isEmpty()) {
@@ -124,11 +124,11 @@ final class KyvernoMatch {
                     matched.addAll(operations);
                 }
             }
-            JsonNode rest = single ? remainingFilter(filter, targets, draft) : filter;
+            JsonNode rest = single ? moveToMatchConstraints(filter, targets, draft) : filter;
             terms.add(translateFilter(rest, draft));
         }
         draft.addMatchCondition("kyverno-match", any ? Cel.any(terms) : Cel.all(terms));
-        List<String> excluded = filters(rule.path("exclude")).stream()
+        List<String> excluded = parseFilters(rule.path("exclude")).stream()
                 .map(each -> each.valueStream().anyMatch(Fields::isSet) ? translateFilter(each, draft) : Cel.FALSE)
                 .toList();
         draft.addMatchCondition(
@@ -137,22 +137,23 @@ final class KyvernoMatch {
         if (matched.isEmpty()) {
             throw new NotConvertibleException("it has no effect on the operations that it matches");
         }
-        if (matched.contains(Scope.DELETE) && !rule.toString().contains(Scope.DELETE)) {
+        if (matched.contains(VariableScope.DELETE_OPERATION)
+                && !rule.toString().contains(VariableScope.DELETE_OPERATION)) {
             draft.addNote("names no operations, so it also checks deletions, as in Kyverno");
         }
         return List.copyOf(matched);
     }
 
     /** Returns what remains of the only filter after the match constraints have taken their part. */
-    private static JsonNode remainingFilter(JsonNode filter, List<Target> targets, PolicyDraft draft) {
+    private static JsonNode moveToMatchConstraints(JsonNode filter, List<Target> targets, PolicyDraft draft) {
         JsonNode rest = filter.deepCopy();
-        if (rest.path(RESOURCES) instanceof ObjectNode resources) {
-            resources.remove(OPERATIONS);
-            JsonNode selector = resources.path(NAMESPACE_SELECTOR);
+        if (rest.path(RESOURCES_FIELD) instanceof ObjectNode resources) {
+            resources.remove(OPERATIONS_FIELD);
+            JsonNode selector = resources.path(NAMESPACE_SELECTOR_FIELD);
             if (targets.stream().allMatch(Target::namespaced)
                     && Fields.isSet(selector)
                     && !Wildcards.occurIn(selector.toString())) {
-                draft.constraints().set(NAMESPACE_SELECTOR, resources.remove(NAMESPACE_SELECTOR));
+                draft.matchConstraints().set(NAMESPACE_SELECTOR_FIELD, resources.remove(NAMESPACE_SELECTOR_FIELD));
             }
             if (targets.stream().allMatch(Target::isExact)
                     && targets.stream()
@@ -163,8 +164,8 @@ final class KyvernoMatch {
         return rest;
     }
 
-    private List<String> operations(JsonNode filter, Target target, PolicyDraft draft) {
-        List<String> named = Fields.strings(filter.path(RESOURCES), OPERATIONS);
+    private List<String> resolveOperations(JsonNode filter, Target target, PolicyDraft draft) {
+        List<String> named = Fields.strings(filter.path(RESOURCES_FIELD), OPERATIONS_FIELD);
         if (!named.isEmpty()) {
             return named;
         }
@@ -184,43 +185,43 @@ final class KyvernoMatch {
     }
 
     private String translateFilter(JsonNode filter, PolicyDraft draft) {
-        Fields.allowOnly(filter, "match or exclude", RESOURCES, "subjects", "roles", "clusterRoles");
-        JsonNode resources = filter.path(RESOURCES);
+        Fields.allowOnly(filter, "match or exclude", RESOURCES_FIELD, "subjects", "roles", "clusterRoles");
+        JsonNode resources = filter.path(RESOURCES_FIELD);
         Fields.allowOnly(
                 resources,
-                RESOURCES,
+                RESOURCES_FIELD,
                 "kinds",
-                OPERATIONS,
+                OPERATIONS_FIELD,
                 "name",
                 "names",
                 "namespaces",
                 "annotations",
                 "selector",
-                NAMESPACE_SELECTOR);
-        String name = Cel.METADATA + ".?name.orValue(" + Cel.METADATA + ".?generateName.orValue(''))";
+                NAMESPACE_SELECTOR_FIELD);
+        String name = Cel.METADATA_EXPR + ".?name.orValue(" + Cel.METADATA_EXPR + ".?generateName.orValue(''))";
         List<String> terms = new ArrayList<>();
         List<Target> targets = targets(filter);
         if (!targets.isEmpty()) {
             terms.add(Cel.any(targets.stream().map(Target::matchExpr).toList()));
         }
-        terms.add(matchesAnyExpr("request.operation", Fields.strings(resources, OPERATIONS)));
+        terms.add(matchesAnyExpr("request.operation", Fields.strings(resources, OPERATIONS_FIELD)));
         terms.add(matchesAnyExpr(name, Fields.strings(resources, "names")));
         terms.add(matchesAnyExpr(
                 name,
                 Stream.of(resources.path("name").asString(""))
                         .filter(each -> !each.isEmpty())
                         .toList()));
-        terms.add(matchesAnyExpr(Cel.NAMESPACE, Fields.strings(resources, "namespaces")));
-        terms.add(Cel.hasEntries(Cel.METADATA + ".?annotations.orValue({})", resources.path("annotations")));
-        terms.add(Cel.matchesSelector(resources.path("selector"), Cel.METADATA + ".?labels.orValue({})"));
-        if (Fields.isSet(resources.path(NAMESPACE_SELECTOR))) {
+        terms.add(matchesAnyExpr(Cel.NAMESPACE_EXPR, Fields.strings(resources, "namespaces")));
+        terms.add(Cel.hasEntriesExpr(Cel.METADATA_EXPR + ".?annotations.orValue({})", resources.path("annotations")));
+        terms.add(Cel.matchesSelectorExpr(resources.path("selector"), Cel.METADATA_EXPR + ".?labels.orValue({})"));
+        if (Fields.isSet(resources.path(NAMESPACE_SELECTOR_FIELD))) {
             if (Stream.concat(targets.stream(), targets().stream())
                     .anyMatch(each -> each.resource().equals("namespaces"))) {
                 throw new NotConvertibleException(
                         "the meaning of a namespaceSelector for Namespaces depends on the Kyverno version");
             }
-            terms.add(Cel.matchesSelector(
-                    resources.path(NAMESPACE_SELECTOR),
+            terms.add(Cel.matchesSelectorExpr(
+                    resources.path(NAMESPACE_SELECTOR_FIELD),
                     "(dyn(namespaceObject) == null ? dyn({}) : dyn(namespaceObject).metadata.?labels.orValue({}))"));
         }
         if (Fields.isSet(filter.path("subjects"))) {
@@ -230,8 +231,8 @@ final class KyvernoMatch {
         }
         for (String field : List.of("roles", "clusterRoles")) {
             if (Fields.isSet(filter.path(field))) {
-                terms.add(Loop.anyOf(
-                        UserRoles.variable(field, draft, kinds),
+                terms.add(CelLoop.anyOf(
+                        UserRoles.declareVariable(field, draft, kindResolver),
                         role -> Cel.in(role.cel(), Fields.strings(filter, field))));
             }
         }

@@ -7,8 +7,8 @@ import java.util.Set;
 /** Translates a read from the API server into a lookup that caches as few objects as possible. */
 final class ObjectLookup {
 
-    private static final Set<String> OWN_NAMESPACE = Set.of(
-            Scope.NAMESPACE,
+    private static final Set<String> REQUEST_NAMESPACE_EXPRESSIONS = Set.of(
+            VariableScope.NAMESPACE_VARIABLE,
             "object.metadata.namespace",
             "variables.resource.metadata.namespace",
             "namespaceObject.metadata.name");
@@ -22,8 +22,8 @@ final class ObjectLookup {
     /** @param namespace the empty string for all namespaces */
     ObjectLookup(PolicyDraft draft, KindResolver.LookupResource resource, Term namespace) {
         this.namespace = namespace;
-        String constant = namespace.constantText();
-        boolean implied = !resource.namespaced() || OWN_NAMESPACE.contains(namespace.cel());
+        String constant = namespace.constantString();
+        boolean implied = !resource.namespaced() || REQUEST_NAMESPACE_EXPRESSIONS.contains(namespace.cel());
         dynamicNamespace = !implied && constant == null;
         String watched = implied ? "" : constant == null || constant.isEmpty() ? KindResolver.WILDCARD : constant;
         Shape shape = resource.shape()
@@ -34,12 +34,12 @@ final class ObjectLookup {
     /** Returns an object, whose absence is an error. */
     Term get(Term name) {
         Term key = dynamicNamespace ? Template.join(List.of(namespace, Term.constant("/"), name)) : name;
-        return objects.field(key).required().dependingOn(List.of(namespace, name));
+        return objects.field(key).withNullAsError().dependingOn(List.of(namespace, name));
     }
 
     Term list() {
-        Term all = Loop.values(objects);
-        Loop loop = new Loop(all);
+        Term all = CelLoop.values(objects);
+        CelLoop loop = new CelLoop(all);
         return dynamicNamespace
                 ? Term.of(
                         loop.filter(Cel.compare(

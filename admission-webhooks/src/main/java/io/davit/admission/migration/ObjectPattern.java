@@ -45,7 +45,7 @@ final class ObjectPattern {
                             : Cel.any(skippedExpr, Cel.all(admittedExpr, next.admittedExpr)));
         }
 
-        Match onlyIf(String condition, Match fallback) {
+        Match onlyIfOrElse(String condition, Match fallback) {
             return new Match(
                     Cel.booleanConditional(condition, passedExpr, fallback.passedExpr),
                     Cel.booleanConditional(condition, skippedExpr, fallback.skippedExpr),
@@ -72,7 +72,7 @@ final class ObjectPattern {
         return exists.equals(value.presentExpr())
                 ? match(value, pattern, path, fallback)
                 : match(value.assumePresent().presentIf(value.cel() + " != null"), pattern, path, matchNull(pattern))
-                        .onlyIf(exists, fallback);
+                        .onlyIfOrElse(exists, fallback);
     }
 
     private Match match(Term value, JsonNode pattern, String path, Match ifAbsent) {
@@ -91,18 +91,18 @@ final class ObjectPattern {
                     ? Cel.withoutOperands(value.presentExpr(), value.cel() + " != null")
                     : value.presentExpr();
             return match(typed.assumePresent(), pattern, path, Match.FAIL)
-                    .onlyIf(typed.presentExpr(), Match.FAIL)
-                    .onlyIf(existing, ifAbsent);
+                    .onlyIfOrElse(typed.presentExpr(), Match.FAIL)
+                    .onlyIfOrElse(existing, ifAbsent);
         }
         if (value.kind() != kind) {
-            return Match.FAIL.onlyIf(value.presentExpr(), ifAbsent);
+            return Match.FAIL.onlyIfOrElse(value.presentExpr(), ifAbsent);
         }
         Function<Term, Match> content =
                 each -> pattern.isArray() ? matchList(each, pattern) : matchMap(each, pattern, path);
         // The test for presence is redundant if an empty value has the same result.
         return content.apply(Term.MISSING).equals(ifAbsent)
                 ? content.apply(value)
-                : content.apply(value.assumePresent()).onlyIf(value.presentExpr(), ifAbsent);
+                : content.apply(value.assumePresent()).onlyIfOrElse(value.presentExpr(), ifAbsent);
     }
 
     /** Only the first element of the pattern counts. The list is skipped if all of its elements are. */
@@ -116,7 +116,7 @@ final class ObjectPattern {
         if (!pattern.path(0).isContainer()) {
             return Match.of(ScalarPattern.translate(list, pattern.path(0), template));
         }
-        Loop loop = new Loop(list);
+        CelLoop loop = new CelLoop(list);
         Match element = match(loop.element(), pattern.path(0));
         String admitted = loop.all(element.admittedExpr);
         String skipped = element.skippedExpr.equals(Cel.FALSE)
@@ -129,7 +129,7 @@ final class ObjectPattern {
         boolean hasWildcardKeys = path.endsWith("/metadata/labels") || path.endsWith("/metadata/annotations");
         return evaluationOrder(pattern).reversed().stream()
                 .map(key -> {
-                    Anchor anchor = Anchor.of(template.maskVariables(key));
+                    Anchor anchor = Anchor.parse(template.maskVariables(key));
                     Term name = template.translateMasked(anchor.field()).asText();
                     Term value = map.field(name);
                     String exists = value.shape().presence() == Shape.Presence.NULLABLE
@@ -151,7 +151,7 @@ final class ObjectPattern {
         List<String> anchors = new ArrayList<>();
         List<String> others = new ArrayList<>();
         for (String key : new TreeSet<>(pattern.propertyNames())) {
-            switch (Anchor.of(key).type()) {
+            switch (Anchor.parse(key).type()) {
                 case GLOBAL -> others.addFirst(key);
                 case NONE -> others.add(Anchor.occursIn(pattern.path(key)) ? 0 : others.size(), key);
                 default -> anchors.add(key);
@@ -178,7 +178,7 @@ final class ObjectPattern {
                 Term elements = value.narrowTo(Kind.LIST);
                 yield Match.of(elements.testExpr(
                         list -> Cel.all(pattern.valueStream()
-                                .map(each -> Loop.anyOf(list, element -> match(element, each).passedExpr))
+                                .map(each -> CelLoop.anyOf(list, element -> match(element, each).passedExpr))
                                 .toList()),
                         exists.equals(elements.presentExpr()) ? Cel.TRUE : Cel.not(exists)));
             }
@@ -192,7 +192,7 @@ final class ObjectPattern {
         if (map.kind() == Kind.MAP) {
             map.shape().element().requireKnown("the key " + anchor.field());
         }
-        Loop keys = Loop.overKeys(map);
+        CelLoop keys = CelLoop.overKeys(map);
         String selected = Wildcards.matchesExpr(keys.element(), name);
         Match each =
                 matchField(map.assumePresent().field(keys.element()).assumePresent(), Cel.TRUE, anchor, pattern, "");

@@ -22,7 +22,7 @@ final class PolicyDraft {
     private final DraftVariables variables = new DraftVariables();
     private final String kind;
     private final String name;
-    private final List<ObjectNode> conditions = new ArrayList<>();
+    private final List<ObjectNode> matchConditions = new ArrayList<>();
     private final List<ObjectNode> bindings = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
@@ -39,7 +39,7 @@ final class PolicyDraft {
         }
     }
 
-    boolean mutates() {
+    boolean isMutating() {
         return kind.equals(PolicyObjects.MUTATING_KIND);
     }
 
@@ -51,7 +51,7 @@ final class PolicyDraft {
         return policy.withObjectProperty("spec");
     }
 
-    ObjectNode constraints() {
+    ObjectNode matchConstraints() {
         return spec().withObjectProperty("matchConstraints");
     }
 
@@ -70,7 +70,7 @@ final class PolicyDraft {
 
     void addResourceRule(Target target, List<String> operations) {
         ObjectNode rule = target.toResourceRule(operations);
-        ArrayNode rules = constraints().withArrayProperty("resourceRules");
+        ArrayNode rules = matchConstraints().withArrayProperty("resourceRules");
         if (rules.valueStream().noneMatch(rule::equals)) {
             rules.add(rule);
         }
@@ -82,7 +82,7 @@ final class PolicyDraft {
 
     void addMatchCondition(String conditionName, String expression) {
         if (!expression.equals(Cel.TRUE)) {
-            conditions.add(Json.object().put("name", conditionName).put("expression", expression));
+            matchConditions.add(Json.object().put("name", conditionName).put("expression", expression));
         }
     }
 
@@ -90,22 +90,24 @@ final class PolicyDraft {
     void addMatchConditions(List<JsonNode> others) {
         for (JsonNode each : others) {
             Fields.allowOnly(each, "a condition", "name", "expression");
-            String own = each.path("name").asString("").replaceAll("[^A-Za-z0-9_.]+", "-");
+            String sanitizedName = each.path("name").asString("").replaceAll("[^A-Za-z0-9_.]+", "-");
             addMatchCondition(
-                    own.substring(0, Math.min(own.length(), 63)).replaceAll("^[-_.]+|[-_.]+$", ""),
+                    sanitizedName
+                            .substring(0, Math.min(sanitizedName.length(), 63))
+                            .replaceAll("^[-_.]+|[-_.]+$", ""),
                     each.path("expression").asString(""));
         }
     }
 
     /** Adds a binding, and returns its spec. */
     ObjectNode addBinding(List<String> actions) {
-        ObjectNode binding = PolicyObjects.binding(kind, name, Action.Deny);
+        ObjectNode binding = PolicyObjects.createBinding(kind, name, Action.Deny);
         if (!bindings.isEmpty()) {
             Meta.of(binding).name(name + "-" + (bindings.size() + 1));
         }
         bindings.add(binding);
         ObjectNode spec = binding.withObjectProperty("spec");
-        if (!mutates()) {
+        if (!isMutating()) {
             actions.forEach(spec.putArray("validationActions")::add);
         }
         return spec;
@@ -126,18 +128,18 @@ final class PolicyDraft {
     List<ObjectNode> build(PolicyImport.Format format) {
         List<String> guards = new ArrayList<>();
         // A false condition outweighs an error in another, so conditions that can fail stay together.
-        boolean guarded = !conditions.stream().allMatch(this::canBeMatchCondition);
-        for (ObjectNode condition : conditions) {
+        boolean guarded = !matchConditions.stream().allMatch(this::canBeMatchCondition);
+        for (ObjectNode condition : matchConditions) {
             String expression = condition.path("expression").asString("");
             boolean cannotFail = condition.path("name").asString("").matches("(kyverno|gatekeeper)-.*");
             if (!guarded || (cannotFail && canBeMatchCondition(condition))) {
                 spec().withArrayProperty("matchConditions")
-                        .add(condition.put("expression", CelLayout.format(variables.inline(expression, spec()))));
+                        .add(condition.put("expression", CelFormatter.format(variables.inline(expression, spec()))));
             } else {
                 guards.add(expression);
             }
         }
-        if (!guards.isEmpty() && mutates()) {
+        if (!guards.isEmpty() && isMutating()) {
             guardMutations(Cel.all(guards));
         } else if (!guards.isEmpty()) {
             guardValidations(Cel.all(guards));
@@ -147,7 +149,7 @@ final class PolicyDraft {
             return bindings.stream().map(this::toPolicyResource).toList();
         }
         if (Meta.of(policy).annotations().containsKey(PolicyObjects.LOOKUPS_ANNOTATION)
-                || spec().has(VerifyImagesRule.FIELD)) {
+                || spec().has(VerifyImagesRuleTranslator.VERIFY_IMAGES_FIELD)) {
             throw new NotConvertibleException(
                     "it reads other objects or a registry, which only the webhook service can do; omit --native");
         }
@@ -159,13 +161,13 @@ final class PolicyDraft {
     /** A match condition cannot read variables or the namespace. Only for a mutation is it worth repeating their definitions. */
     private boolean canBeMatchCondition(ObjectNode condition) {
         String written = condition.path("expression").asString("");
-        String expression = mutates() ? variables.inline(written, spec()) : written;
+        String expression = isMutating() ? variables.inline(written, spec()) : written;
         return !CelSyntax.usesIdentifier(expression, "variables")
                 && !CelSyntax.usesIdentifier(expression, "namespaceObject");
     }
 
     private ObjectNode toPolicyResource(ObjectNode binding) {
-        GroupVersionKind type = mutates() ? PolicyResources.MUTATING_KIND : PolicyResources.VALIDATING_KIND;
+        GroupVersionKind type = isMutating() ? PolicyResources.MUTATING_KIND : PolicyResources.VALIDATING_KIND;
         ObjectNode resource =
                 policy.deepCopy().put("apiVersion", type.apiVersion()).put("kind", type.kind());
         Meta.of(resource).name(Meta.of(binding).name());
@@ -181,7 +183,7 @@ final class PolicyDraft {
         spec().withArrayProperty("variables")
                 .addObject()
                 .put("name", "isInScope")
-                .put("expression", CelLayout.format(guard));
+                .put("expression", CelFormatter.format(guard));
     }
 
     private void guardMutations(String guard) {
@@ -205,7 +207,7 @@ final class PolicyDraft {
     }
 
     private void guardValidations(String guard) {
-        for (String field : List.of("auditAnnotations", VerifyImagesRule.FIELD)) {
+        for (String field : List.of("auditAnnotations", VerifyImagesRuleTranslator.VERIFY_IMAGES_FIELD)) {
             if (spec().has(field)) {
                 throw new NotConvertibleException(
                         field + " cannot be combined with conditions that read variables or namespace labels");
@@ -219,16 +221,16 @@ final class PolicyDraft {
                         "expression",
                         expression.equals(Cel.FALSE)
                                 ? "!variables.isInScope"
-                                : "!variables.isInScope ||\n" + Cel.operand(expression));
+                                : "!variables.isInScope ||\n" + Cel.toOperand(expression));
                 // The default message would show the guard.
                 if (!validation.hasNonNull("message")) {
-                    validation.put("message", "failed expression: " + oneLine(expression));
+                    validation.put("message", "failed expression: " + toSingleLine(expression));
                 }
             }
         }
     }
 
-    static String oneLine(String text) {
+    static String toSingleLine(String text) {
         return text.strip().replaceAll("\\s+", " ");
     }
 
@@ -247,7 +249,7 @@ final class PolicyDraft {
                     copy.put(field, value.asString("").strip());
                 }
             });
-            String text = oneLine(copy.path("message").asString(message));
+            String text = toSingleLine(copy.path("message").asString(message));
             if (!text.isEmpty()) {
                 copy.put("message", text);
             }

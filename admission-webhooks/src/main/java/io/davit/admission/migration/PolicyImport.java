@@ -31,7 +31,7 @@ public final class PolicyImport {
 
     private final List<Manifest> manifests;
     private final Format format;
-    private final KindResolver kinds;
+    private final KindResolver kindResolver;
     private final List<Outcome> outcomes = new ArrayList<>();
     private final Map<String, String> sourcesByName = new HashMap<>();
 
@@ -60,54 +60,57 @@ public final class PolicyImport {
     private PolicyImport(List<Manifest> manifests, Format format) {
         this.format = format;
         this.manifests = manifests;
-        this.kinds = new KindResolver(manifests);
+        this.kindResolver = new KindResolver(manifests);
     }
 
     public static List<Outcome> convertAll(List<Manifest> manifests, Format format) {
         PolicyImport conversion = new PolicyImport(manifests, format);
-        manifests.forEach(conversion::add);
+        manifests.forEach(conversion::convertManifest);
         return conversion.outcomes;
     }
 
-    private void add(Manifest manifest) {
+    private void convertManifest(Manifest manifest) {
         String group = manifest.kind().group();
         String kind = manifest.kind().kind();
         if (group.equals("kyverno.io") && (kind.equals("ClusterPolicy") || kind.equals("Policy"))) {
             JsonNode rules = manifest.object().at("/spec/rules");
             if (rules.isEmpty()) {
-                reject(source(manifest), "it has no rules");
+                recordNotConverted(describeSource(manifest), "it has no rules");
             }
             rules.forEach(rule -> convert(
                     manifest,
-                    source(manifest) + ", rule " + rule.path("name").asString(""),
-                    () -> KyvernoPolicies.convertRule(manifest, rule, kinds)));
+                    describeSource(manifest) + ", rule " + rule.path("name").asString(""),
+                    () -> KyvernoPolicyConverter.convertRule(manifest, rule, kindResolver)));
         } else if (group.equals("policies.kyverno.io") && kind.matches("(Namespaced)?(Validating|Mutating)Policy")) {
-            convert(manifest, source(manifest), () -> KyvernoPolicies.convertCelPolicy(manifest, kinds));
+            convert(
+                    manifest,
+                    describeSource(manifest),
+                    () -> KyvernoPolicyConverter.convertCelPolicy(manifest, kindResolver));
         } else if (group.equals(CONSTRAINTS_GROUP)) {
             convert(
                     manifest,
-                    source(manifest),
-                    () -> GatekeeperConstraints.convert(manifest, findConstraintTemplate(kind), kinds));
+                    describeSource(manifest),
+                    () -> GatekeeperConstraintConverter.convert(manifest, findConstraintTemplate(kind), kindResolver));
         } else if (group.equals(TEMPLATES_GROUP)) {
             if (manifests.stream()
                     .noneMatch(each -> each.kind().group().equals(CONSTRAINTS_GROUP)
-                            && defines(manifest, each.kind().kind()))) {
-                reject(source(manifest), "none of its constraints is among the files");
+                            && definesKind(manifest, each.kind().kind()))) {
+                recordNotConverted(describeSource(manifest), "none of its constraints is among the files");
             }
         } else if ((group.endsWith("kyverno.io") || group.endsWith("gatekeeper.sh")) && !TEST_GROUPS.contains(group)) {
-            reject(
-                    source(manifest),
+            recordNotConverted(
+                    describeSource(manifest),
                     kind.equals("PolicyException")
                             ? "the converted policies do not have this exception; write a PolicyException of davit.io/v1"
                             : "this kind is not supported, so the converted policies are not affected by it");
         }
     }
 
-    private static String source(Manifest manifest) {
+    private static String describeSource(Manifest manifest) {
         return manifest.file() + ":" + manifest.line() + ": " + manifest.title();
     }
 
-    private static boolean defines(Manifest template, String kind) {
+    private static boolean definesKind(Manifest template, String kind) {
         return template.kind().group().equals(TEMPLATES_GROUP)
                 && template.object()
                         .at("/spec/crd/spec/names/kind")
@@ -117,7 +120,7 @@ public final class PolicyImport {
 
     private Manifest findConstraintTemplate(String kind) {
         List<Manifest> templates =
-                manifests.stream().filter(each -> defines(each, kind)).toList();
+                manifests.stream().filter(each -> definesKind(each, kind)).toList();
         if (templates.isEmpty()) {
             throw new NotConvertibleException("its ConstraintTemplate is not among the files");
         }
@@ -154,13 +157,13 @@ public final class PolicyImport {
             converted.forEach(each -> sourcesByName.put(each.title(), source));
             outcomes.add(new Outcome(source, objects, draft.notes()));
         } catch (NotConvertibleException e) {
-            reject(source, String.valueOf(e.getMessage()));
+            recordNotConverted(source, String.valueOf(e.getMessage()));
         } catch (UnreadableManifestException e) {
-            reject(source, "the result " + PolicyDraft.oneLine(e.reason()));
+            recordNotConverted(source, "the result " + PolicyDraft.toSingleLine(e.reason()));
         }
     }
 
-    private void reject(String source, String reason) {
+    private void recordNotConverted(String source, String reason) {
         outcomes.add(new Outcome(source, List.of(), List.of(reason)));
     }
 }

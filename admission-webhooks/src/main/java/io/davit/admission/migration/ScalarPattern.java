@@ -16,20 +16,20 @@ import tools.jackson.databind.JsonNode;
  */
 final class ScalarPattern {
 
-    private static final String BOUND = "([-+]?\\d+(?:\\.\\d+)?[A-Za-z]*)";
-    private static final Pattern RANGE = Pattern.compile(BOUND + "(!?)-" + BOUND);
-    private static final Pattern OPERATOR = Pattern.compile("(?s)(?=..)([<>]=?|!)(.*)");
+    private static final String RANGE_BOUND_REGEX = "([-+]?\\d+(?:\\.\\d+)?[A-Za-z]*)";
+    private static final Pattern RANGE_PATTERN = Pattern.compile(RANGE_BOUND_REGEX + "(!?)-" + RANGE_BOUND_REGEX);
+    private static final Pattern OPERATOR_PATTERN = Pattern.compile("(?s)(?=..)([<>]=?|!)(.*)");
 
     /** Text that only the same string matches. */
-    private static final Pattern WORD = Pattern.compile("(?!true$|false$)[A-Za-z][\\w./:-]*");
+    private static final Pattern PLAIN_WORD_PATTERN = Pattern.compile("(?!true$|false$)[A-Za-z][\\w./:-]*");
 
     /** A regular expression for the generated CEL. */
-    static final String ANY_RANGE = "^[-+]?[0-9.]+[A-Za-z]*-[-+]?[0-9.]+[A-Za-z]*$";
+    static final String ANY_RANGE_REGEX = "^[-+]?[0-9.]+[A-Za-z]*-[-+]?[0-9.]+[A-Za-z]*$";
 
     private ScalarPattern() {}
 
     static boolean isRange(String pattern) {
-        return RANGE.matcher(pattern).matches() && !pattern.contains("!");
+        return RANGE_PATTERN.matcher(pattern).matches() && !pattern.contains("!");
     }
 
     /** Tests a value, or each element of a list. {@link Term#NULL} stands for a missing value. */
@@ -37,17 +37,17 @@ final class ScalarPattern {
         Function<Term, String> test;
         if (pattern.isString()) {
             String masked = template.maskVariables(pattern.asString());
-            Term whole = template.translateMasked(masked);
-            if (whole.constantText() instanceof String text) {
+            Term patternTerm = template.translateMasked(masked);
+            if (patternTerm.constantString() instanceof String text) {
                 test = each -> translate(each, text, Term::constant);
             } else {
                 template.variablesIn(masked).forEach(each -> requireLiteral(each, pattern));
-                test = each -> whole.kind().isString()
+                test = each -> patternTerm.kind().isString()
                         ? translate(
                                 each,
                                 masked,
                                 part -> template.translateMasked(part).asText())
-                        : translateTyped(each, whole);
+                        : translateTyped(each, patternTerm);
             }
         } else {
             test = each -> translateTyped(each, Term.constant(pattern));
@@ -55,14 +55,15 @@ final class ScalarPattern {
         if (value.kind() == Kind.NULL) {
             return test.apply(value);
         }
-        if (value.kind() == Kind.ANY && WORD.matcher(pattern.asString("")).matches()) {
-            return Loop.allOf(Loop.asList(value), each -> Cel.in(each.cel(), List.of(pattern.asString())));
+        if (value.kind() == Kind.ANY
+                && PLAIN_WORD_PATTERN.matcher(pattern.asString("")).matches()) {
+            return CelLoop.allOf(CelLoop.asList(value), each -> Cel.in(each.cel(), List.of(pattern.asString())));
         }
         if (pattern.isString() && dependsOnNumberFormat(pattern.asString())) {
             value.shape().requireKnown("the pattern " + pattern);
         }
-        return Loop.allOf(
-                Loop.asList(value),
+        return CelLoop.allOf(
+                CelLoop.asList(value),
                 element -> element.testExpr(each -> onlyScalarsExpr(each, test.apply(each)), test.apply(Term.NULL)));
     }
 
@@ -78,14 +79,16 @@ final class ScalarPattern {
     /** A map or a list fails every test, also a negated one. */
     private static String onlyScalarsExpr(Term value, String test) {
         return Cel.all(
-                Cel.not(value.ifKind(Kind.MAP, _ -> Cel.TRUE)), Cel.not(value.ifKind(Kind.LIST, _ -> Cel.TRUE)), test);
+                Cel.not(value.ifKindExpr(Kind.MAP, _ -> Cel.TRUE)),
+                Cel.not(value.ifKindExpr(Kind.LIST, _ -> Cel.TRUE)),
+                test);
     }
 
     private static void requireLiteral(Term variable, JsonNode pattern) {
         if (Wildcards.canOccurIn(variable)
                 || variable.kind().isContainer()
                 || !variable.presentExpr().equals(Cel.TRUE)
-                || (variable.constantText() instanceof String text && text.matches(".*[|&!<>].*"))) {
+                || (variable.constantString() instanceof String text && text.matches(".*[|&!<>].*"))) {
             throw new NotConvertibleException(
                     "a variable in the pattern " + pattern + " can contain operators; use a deny condition");
         }
@@ -101,9 +104,9 @@ final class ScalarPattern {
         }
         return Cel.any(
                 JmesPath.equalExpr(value, pattern),
-                pattern.ifKind(
+                pattern.ifKindExpr(
                         Kind.NUMBER,
-                        number -> value.ifKind(
+                        number -> value.ifKindExpr(
                                 Kind.STRING,
                                 text -> Cel.all(
                                         TypedComparisons.isNumberExpr(text),
@@ -125,7 +128,7 @@ final class ScalarPattern {
                 && value.kind() != Kind.BOOL
                 && alternatives.stream()
                         .allMatch(each -> each.matches("[A-Za-z][^&]*")
-                                && operands.apply(each).value() != null)) {
+                                && operands.apply(each).constantValue() != null)) {
             return Wildcards.matchesAnyExpr(value.asText(), alternatives);
         }
         // A value that equals the pattern always matches. That matters for text that only looks like an operation.
@@ -144,7 +147,7 @@ final class ScalarPattern {
     }
 
     private static String translateOperator(Term value, String pattern, Function<String, Term> operands) {
-        Matcher range = RANGE.matcher(pattern);
+        Matcher range = RANGE_PATTERN.matcher(pattern);
         if (range.matches()) {
             Term low = Term.constant(range.group(1));
             Term high = Term.constant(range.group(3));
@@ -156,7 +159,7 @@ final class ScalarPattern {
                 && operands.apply(pattern).kind() != Kind.NAME) {
             throw new NotConvertibleException("a range with variables is not supported; use >= and <=");
         }
-        Matcher operator = OPERATOR.matcher(pattern);
+        Matcher operator = OPERATOR_PATTERN.matcher(pattern);
         return operator.matches()
                 ? compareExpr(
                         value,
@@ -167,13 +170,13 @@ final class ScalarPattern {
 
     /** A name or a label value such as {@code 1-5} would be a range to Kyverno. */
     private static String equalExpr(Term value, Term operand) {
-        if (operand.value() != null || operand.kind() != Kind.LITERAL) {
+        if (operand.constantValue() != null || operand.kind() != Kind.LITERAL) {
             return compareExpr(value, "==", operand);
         }
         return Cel.any(
                 compareExpr(value.kind() == Kind.NULL ? Term.constant("0") : value, "==", operand),
                 Cel.unsupportedIf(
-                        Cel.call(operand.cel(), "matches", Cel.stringLiteral(ANY_RANGE)),
+                        Cel.call(operand.cel(), "matches", Cel.stringLiteral(ANY_RANGE_REGEX)),
                         "a variable holds a range",
                         Cel.FALSE));
     }

@@ -17,11 +17,11 @@ import tools.jackson.databind.JsonNode;
 final class SchemaShapes {
 
     /** The names whose validation rules out wildcards. Images, capabilities and most references can be any text. */
-    private static final Pattern VALIDATED_NAME = Pattern.compile(
+    private static final Pattern VALIDATED_NAME_FIELD_PATTERN = Pattern.compile(
             "(ObjectMeta|(Ephemeral)?Container|Volume(Mount)?|(Container|Service)Port)\\.(name|namespace|uid)"
                     + "|\\w+Spec\\.(serviceAccount|node|(priority|runtime|storage|ingress)Class)Name");
 
-    private static final Set<String> LABEL_MAPS = Set.of("labels", "matchLabels", "nodeSelector", "selector");
+    private static final Set<String> LABEL_MAP_FIELDS = Set.of("labels", "matchLabels", "nodeSelector", "selector");
     private static final Set<String> MAPS_WITH_VALIDATED_KEYS = Set.of("annotations", "data", "limits", "requests");
 
     /** The names of these kinds need only be path segments. */
@@ -44,10 +44,11 @@ final class SchemaShapes {
 
     /** Returns the shape of a custom resource, whose OpenAPI schema may be missing. */
     static Shape ofCustom(JsonNode schema) {
-        return withTypeMeta(Shape.of(Kind.MAP, ofSchema(schema).children())
+        return withTypeMeta(Shape.of(Kind.MAP, ofSchema(schema).childShapes())
                 .withField(
                         "metadata",
-                        ofType(TypeTable.get().metaStruct("ObjectMeta"), "").with(Presence.REQUIRED)));
+                        ofType(TypeTable.get().requireMetaStruct("ObjectMeta"), "")
+                                .withPresence(Presence.REQUIRED)));
     }
 
     static Shape ofAnyResource() {
@@ -59,7 +60,7 @@ final class SchemaShapes {
     }
 
     private static Shape withTypeMeta(Shape object) {
-        Shape name = Shape.of(Kind.NAME).with(Presence.REQUIRED);
+        Shape name = Shape.of(Kind.NAME).withPresence(Presence.REQUIRED);
         return object.withField("kind", name).withField("apiVersion", name);
     }
 
@@ -75,7 +76,7 @@ final class SchemaShapes {
                         ? Shape.of(Kind.INT_OR_STRING)
                         : Shape.UNKNOWN;
         };
-        return schema.path("nullable").asBoolean(false) ? shape.with(Presence.NULLABLE) : shape;
+        return schema.path("nullable").asBoolean(false) ? shape.withPresence(Presence.NULLABLE) : shape;
     }
 
     private static Shape ofObject(JsonNode schema) {
@@ -84,7 +85,7 @@ final class SchemaShapes {
                 && !schema.path("x-kubernetes-preserve-unknown-fields").asBoolean(false);
         Shape others = pruned ? Shape.UNDEFINED : ofSchema(schema.path("additionalProperties"));
         return Shape.of(Kind.MAP, name -> properties.has(name) ? ofSchema(properties.path(name)) : others)
-                .withKeys(pruned ? Kind.NAME : Kind.STRING);
+                .withKeyKind(pruned ? Kind.NAME : Kind.STRING);
     }
 
     private static Shape ofType(GoType type, String name) {
@@ -92,14 +93,14 @@ final class SchemaShapes {
             case GoType.Pointer pointer -> ofType(pointer.target(), name);
             case GoType.ListOf list -> Shape.listOf(ofType(list.element(), name));
             case GoType.MapOf _
-            when LABEL_MAPS.contains(name) ->
-                Shape.of(Kind.MAP, _ -> Shape.of(Kind.LITERAL)).withKeys(Kind.LITERAL);
+            when LABEL_MAP_FIELDS.contains(name) ->
+                Shape.of(Kind.MAP, _ -> Shape.of(Kind.LITERAL)).withKeyKind(Kind.LITERAL);
             case GoType.MapOf map ->
                 Shape.of(Kind.MAP, _ -> ofType(map.value(), ""))
-                        .withKeys(MAPS_WITH_VALIDATED_KEYS.contains(name) ? Kind.LITERAL : Kind.STRING);
+                        .withKeyKind(MAPS_WITH_VALIDATED_KEYS.contains(name) ? Kind.LITERAL : Kind.STRING);
             case StructType struct ->
                 Shape.of(Kind.MAP, field -> ofField(struct, struct.field(field)))
-                        .withKeys(Kind.NAME);
+                        .withKeyKind(Kind.NAME);
             case GoType.Bytes _ -> Shape.of(Kind.LITERAL);
             case GoType.Any _ -> Shape.UNKNOWN;
             case GoType.Basic basic ->
@@ -113,7 +114,7 @@ final class SchemaShapes {
                 switch (custom.encoding()) {
                     case QUANTITY -> Shape.of(Kind.QUANTITY);
                     case INT_OR_STRING -> Shape.of(Kind.INT_OR_STRING);
-                    case TIME, MICRO_TIME -> Shape.of(Kind.NAME).with(Presence.NULLABLE);
+                    case TIME, MICRO_TIME -> Shape.of(Kind.NAME).withPresence(Presence.NULLABLE);
                     default -> Shape.UNKNOWN;
                 };
         };
@@ -134,11 +135,11 @@ final class SchemaShapes {
         if (kind.isString()
                 && (field.attributes().has("enum") || field.attributes().has("enum3"))) {
             kind = Kind.NAME;
-        } else if (VALIDATED_NAME
+        } else if (VALIDATED_NAME_FIELD_PATTERN
                 .matcher(owner.simpleName() + "." + field.name())
                 .matches()) {
             kind = Kind.LITERAL;
         }
-        return new Shape(kind, presence, shape.keyKind(), shape.children(), field.attributes());
+        return new Shape(kind, presence, shape.keyKind(), shape.childShapes(), field.attributes());
     }
 }

@@ -19,9 +19,10 @@ enum SetOperator {
     ANY_NOT_IN(true, true),
     ALL_NOT_IN(false, true);
 
-    private static final String PLAIN_ARRAY = "^\\s*\\[\\s*(\"[^\"\\\\]*\"\\s*(,\\s*\"[^\"\\\\]*\"\\s*)*)?]\\s*$";
-    private static final String JSON_SCALAR = "^\\s*(true|false|-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?)\\s*$";
-    private static final String OTHER_JSON = "^\\s*([\"{\\[]|null\\s*$)";
+    private static final String STRING_ARRAY_REGEX =
+            "^\\s*\\[\\s*(\"[^\"\\\\]*\"\\s*(,\\s*\"[^\"\\\\]*\"\\s*)*)?]\\s*$";
+    private static final String JSON_SCALAR_REGEX = "^\\s*(true|false|-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?)\\s*$";
+    private static final String OTHER_JSON_REGEX = "^\\s*([\"{\\[]|null\\s*$)";
 
     private final boolean requiresAllKeys;
     private final boolean negated;
@@ -44,8 +45,8 @@ enum SetOperator {
             throw new NotConvertibleException("the value of a set operator must be a list or a string");
         }
         return Cel.any(
-                value.ifKind(Kind.LIST, list -> translateKeys(key, each -> inListExpr(each, list))),
-                value.ifKind(Kind.STRING, text -> inStringExpr(key, text)));
+                value.ifKindExpr(Kind.LIST, list -> translateKeys(key, each -> inListExpr(each, list))),
+                value.ifKindExpr(Kind.STRING, text -> inStringExpr(key, text)));
     }
 
     /** {@code In} and {@code NotIn} ignore wildcards if the key is a list. */
@@ -55,15 +56,15 @@ enum SetOperator {
                     "In and NotIn are supported only with a list as their value; use AllIn or AnyNotIn");
         }
         return Cel.booleanConditional(
-                key.ifKind(Kind.LIST, _ -> Cel.TRUE),
+                key.ifKindExpr(Kind.LIST, _ -> Cel.TRUE),
                 translateKeys(
                         key, each -> JmesFunction.isElementExpr(each.asText().cel(), value)),
                 translate(key, value));
     }
 
     private String translateKeys(Term key, Function<Term, String> isMember) {
-        Term keys = Loop.asList(key);
-        String result = requiresAllKeys ? Loop.allOf(keys, isMember) : Loop.anyOf(keys, isMember);
+        Term keys = CelLoop.asList(key);
+        String result = requiresAllKeys ? CelLoop.allOf(keys, isMember) : CelLoop.anyOf(keys, isMember);
         return negated ? Cel.not(result) : result;
     }
 
@@ -77,37 +78,37 @@ enum SetOperator {
         }
         Term key = element.asText();
         // Kyverno does not flatten nested lists, so their elements never match.
-        Optional<List<Term>> members = list.members()
+        Optional<List<Term>> members = list.listElements()
                 .map(all -> all.stream()
                         .filter(each -> !each.kind().isContainer())
                         .map(Term::asText)
                         .toList());
         Term values = members.map(Term::list).orElse(list);
-        boolean patterns = Wildcards.canOccurIn(new Loop(values).element());
+        boolean patterns = Wildcards.canOccurIn(new CelLoop(values).element());
         String asPattern = Wildcards.canOccurIn(key)
-                ? Loop.anyOf(values, each -> Wildcards.matchesExpr(each.asText(), key))
+                ? CelLoop.anyOf(values, each -> Wildcards.matchesExpr(each.asText(), key))
                 : Cel.FALSE;
         if (!patterns && Wildcards.canOccurIn(key)) {
             return asPattern;
         }
-        if (members.isPresent() && members.orElseThrow().stream().allMatch(each -> each.constantText() != null)) {
+        if (members.isPresent() && members.orElseThrow().stream().allMatch(each -> each.constantString() != null)) {
             return Cel.any(
                     Wildcards.matchesAnyExpr(
                             key,
                             members.orElseThrow().stream()
-                                    .map(Term::constantText)
+                                    .map(Term::constantString)
                                     .filter(Objects::nonNull)
                                     .toList()),
                     asPattern);
         }
         return !patterns && kind.isString()
                 ? JmesFunction.isElementExpr(key.cel(), values)
-                : Cel.any(Loop.anyOf(values, each -> Wildcards.matchesExpr(key, each.asText())), asPattern);
+                : Cel.any(CelLoop.anyOf(values, each -> Wildcards.matchesExpr(key, each.asText())), asPattern);
     }
 
     /** A string is a range, a JSON array or a single element. */
     private String inStringExpr(Term key, Term value) {
-        String text = value.constantText();
+        String text = value.constantString();
         if (text == null) {
             return value.kind() == Kind.NAME ? inSingleValueExpr(key, value) : inVariableExpr(key, value);
         }
@@ -144,14 +145,14 @@ enum SetOperator {
                         key.kind() == Kind.LIST ? Cel.call(key.cel(), "size") + " == 1" : Cel.TRUE,
                         inSingleValueExpr(key, value));
         String single = Cel.unsupportedIf(
-                matchesExpr(value, OTHER_JSON + "|" + ScalarPattern.ANY_RANGE),
+                matchesExpr(value, OTHER_JSON_REGEX + "|" + ScalarPattern.ANY_RANGE_REGEX),
                 "a variable holds a range, or JSON other than an array of strings without escapes",
-                Cel.booleanConditional(matchesExpr(value, JSON_SCALAR), inScalar, inSingleValueExpr(key, value)));
+                Cel.booleanConditional(matchesExpr(value, JSON_SCALAR_REGEX), inScalar, inSingleValueExpr(key, value)));
         Term parsed = Term.of(
                 Cel.call(value.cel(), "findAll", "'\"[^\"]*\"'") + ".map(quoted, quoted.replace('\"', ''))",
                 Shape.listOf(Shape.of(Kind.STRING)));
         return value.kind() == Kind.STRING
-                ? Cel.booleanConditional(matchesExpr(value, PLAIN_ARRAY), inArrayExpr(key, parsed), single)
+                ? Cel.booleanConditional(matchesExpr(value, STRING_ARRAY_REGEX), inArrayExpr(key, parsed), single)
                 : single;
     }
 
@@ -161,7 +162,7 @@ enum SetOperator {
 
     private String inArrayExpr(Term key, Term array) {
         return Cel.booleanConditional(
-                key.ifKind(Kind.LIST, _ -> Cel.TRUE),
+                key.ifKindExpr(Kind.LIST, _ -> Cel.TRUE),
                 translateKeys(key, each -> inListExpr(each, array)),
                 translateKeys(
                         key, each -> JmesFunction.isElementExpr(each.asText().cel(), array)));
@@ -169,7 +170,7 @@ enum SetOperator {
 
     private String inSingleValueExpr(Term key, Term value) {
         return Cel.booleanConditional(
-                key.ifKind(Kind.LIST, _ -> Cel.TRUE),
+                key.ifKindExpr(Kind.LIST, _ -> Cel.TRUE),
                 translateKeys(key, each -> inListExpr(each, Term.list(List.of(value)))),
                 translateKeys(key, each -> Wildcards.matchesExpr(each.asText(), value)));
     }

@@ -10,16 +10,17 @@ import tools.jackson.databind.JsonNode;
  * more is known, the fewer cases the CEL needs.
  *
  * @param keyKind the kind of the keys of a map
- * @param children returns the shape of a field by its name, or of any element or map value for the empty string
- * @param metadata the OpenAPI attributes of a built-in field
+ * @param childShapes returns the shape of a field by its name, or of any element or map value for the empty string
+ * @param openApiAttributes the OpenAPI attributes of a built-in field
  */
-record Shape(Kind kind, Presence presence, Kind keyKind, Function<String, Shape> children, JsonNode metadata) {
+record Shape(
+        Kind kind, Presence presence, Kind keyKind, Function<String, Shape> childShapes, JsonNode openApiAttributes) {
 
     /** A value without a schema, which can be null or of any type. */
-    static final Shape UNKNOWN = of(Kind.ANY, _ -> Shape.UNKNOWN).with(Presence.NULLABLE);
+    static final Shape UNKNOWN = of(Kind.ANY, _ -> Shape.UNKNOWN).withPresence(Presence.NULLABLE);
 
     /** A field that its parent's type lacks. It is unknown, unless another possible parent has it. */
-    static final Shape UNDEFINED = of(Kind.ANY).with(Presence.NULLABLE);
+    static final Shape UNDEFINED = of(Kind.ANY).withPresence(Presence.NULLABLE);
 
     /** The JSON types, with the strings subdivided. */
     enum Kind {
@@ -93,47 +94,47 @@ record Shape(Kind kind, Presence presence, Kind keyKind, Function<String, Shape>
     }
 
     Shape field(String name) {
-        return children.apply(name);
+        return childShapes.apply(name);
     }
 
     Shape element() {
         return field("");
     }
 
-    Shape with(Presence other) {
-        return new Shape(kind, other, keyKind, children, metadata);
+    Shape withPresence(Presence other) {
+        return new Shape(kind, other, keyKind, childShapes, openApiAttributes);
     }
 
-    Shape withKeys(Kind other) {
-        return new Shape(kind, presence, other, children, metadata);
+    Shape withKeyKind(Kind other) {
+        return new Shape(kind, presence, other, childShapes, openApiAttributes);
     }
 
     Shape withField(String name, Shape shape) {
-        return new Shape(kind, presence, keyKind, each -> each.equals(name) ? shape : field(each), metadata);
+        return new Shape(kind, presence, keyKind, each -> each.equals(name) ? shape : field(each), openApiAttributes);
     }
 
     Shape withRequiredField(String name) {
-        return withField(name, field(name).with(Presence.REQUIRED));
+        return withField(name, field(name).withPresence(Presence.REQUIRED));
     }
 
     /** Returns what holds for a value of either shape. */
     Shape or(Shape other) {
         if (kind == Kind.NULL || (equals(UNDEFINED) && other.kind != Kind.NULL)) {
-            return other.optional();
+            return other.asOptional();
         }
         if (other.kind == Kind.NULL || other.equals(UNDEFINED)) {
-            return optional();
+            return asOptional();
         }
         return new Shape(
                 kind.or(other.kind),
                 presence.compareTo(other.presence) > 0 ? presence : other.presence,
                 keyKind.or(other.keyKind),
                 name -> field(name).or(other.field(name)),
-                metadata.isEmpty() ? other.metadata : metadata);
+                openApiAttributes.isEmpty() ? other.openApiAttributes : openApiAttributes);
     }
 
     /** Returns the shape for a parent that can also be of a type without this field. */
-    private Shape optional() {
-        return presence == Presence.REQUIRED ? with(Presence.OPTIONAL) : this;
+    private Shape asOptional() {
+        return presence == Presence.REQUIRED ? withPresence(Presence.OPTIONAL) : this;
     }
 }

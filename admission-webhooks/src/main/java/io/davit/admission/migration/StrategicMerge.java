@@ -19,11 +19,11 @@ import tools.jackson.databind.node.StringNode;
  */
 final class StrategicMerge {
 
-    private static final String NAME = "name";
+    private static final String NAME_FIELD = "name";
     private static final String NAME_ANCHOR = "(name)";
 
-    private final Scope scope;
-    private final MutateRule.@Nullable Iteration iteration;
+    private final VariableScope scope;
+    private final MutateRuleTranslator.@Nullable Iteration iteration;
     private final Template template;
 
     /** @param condition what the anchors require of the enclosing list element, or else of the object */
@@ -40,7 +40,7 @@ final class StrategicMerge {
         }
     }
 
-    StrategicMerge(Scope scope, MutateRule.@Nullable Iteration iteration) {
+    StrategicMerge(VariableScope scope, MutateRuleTranslator.@Nullable Iteration iteration) {
         this.scope = scope;
         this.iteration = iteration;
         this.template = new Template(scope);
@@ -50,18 +50,18 @@ final class StrategicMerge {
         if (!patch.isObject()) {
             throw new NotConvertibleException("patchStrategicMerge must be an object");
         }
-        return mergeFields(Location.root(scope.object()), patch);
+        return mergeFields(PatchLocation.root(scope.objectTerm()), patch);
     }
 
-    private Result mergeFields(Location map, JsonNode patch) {
+    private Result mergeFields(PatchLocation map, JsonNode patch) {
         return patch.propertyStream()
                 .map(each -> mergeField(map, each.getKey(), each.getValue()))
                 .reduce(Result.of(), Result::and);
     }
 
-    private Result mergeField(Location map, String key, JsonNode patch) {
-        Anchor anchor = Anchor.of(template.maskVariables(key));
-        Location target = map.field(translateFieldName(anchor));
+    private Result mergeField(PatchLocation map, String key, JsonNode patch) {
+        Anchor anchor = Anchor.parse(template.maskVariables(key));
+        PatchLocation target = map.field(translateFieldName(anchor));
         if (anchor.type() != Anchor.Type.NONE && target.value().shape().presence() == Shape.Presence.NULLABLE) {
             target.value().shape().requireKnown("the anchor " + key);
             throw new NotConvertibleException(
@@ -74,8 +74,8 @@ final class StrategicMerge {
                         : patch.isArray() ? mergeList(target, patch) : mergeScalar(target, patch);
             case ADD_IF_ABSENT -> {
                 Term value = translateLiteral(patch);
-                requireOwnPath(target, value.cel());
-                yield Result.of(target.add(value.cel())
+                requireIndependentIterations(target, value.cel());
+                yield Result.of(target.addPatch(value.cel())
                         .onlyIf(Cel.all(Cel.not(target.value().presentExpr()), value.presentExpr())));
             }
             case CONDITIONAL, GLOBAL -> {
@@ -114,7 +114,7 @@ final class StrategicMerge {
                         .anyMatch(each -> each.getValue().isContainer()
                                 ? hasValues(each.getValue())
                                 : Set.of(Anchor.Type.NONE, Anchor.Type.ADD_IF_ABSENT)
-                                        .contains(Anchor.of(each.getKey()).type()));
+                                        .contains(Anchor.parse(each.getKey()).type()));
     }
 
     /** Returns a value that is not merged with an existing one. */
@@ -131,7 +131,7 @@ final class StrategicMerge {
             return Term.map(patch.propertyStream()
                     .filter(each -> hasValues(each.getValue()))
                     .map(each -> Map.entry(
-                            translateFieldName(Anchor.of(template.maskVariables(each.getKey()))),
+                            translateFieldName(Anchor.parse(template.maskVariables(each.getKey()))),
                             translateLiteral(each.getValue())))
                     .toList());
         }
@@ -140,104 +140,105 @@ final class StrategicMerge {
                         .filter(StrategicMerge::hasValues)
                         .map(this::translateLiteral)
                         .toList())
-                : Template.translate(patch, scope).orFailure();
+                : Template.translate(patch, scope).failingIfInvalid();
     }
 
-    private Result mergeMap(Location target, JsonNode patch) {
+    private Result mergeMap(PatchLocation target, JsonNode patch) {
         Result content = mergeFields(target, patch);
         boolean writes = content.patches.stream().anyMatch(each -> each.effect() == Patch.Effect.WRITE);
         return writes ? Result.of(target.createIfAbsent("{}")).and(content) : content;
     }
 
-    private Result mergeScalar(Location target, JsonNode patch) {
+    private Result mergeScalar(PatchLocation target, JsonNode patch) {
         Term value = translateLiteral(patch);
         Kind kind = value.kind() == Kind.ANY ? target.value().kind() : value.kind();
         if (kind.isContainer() || kind == Kind.ANY) {
             throw new NotConvertibleException(
                     "the variable " + patch + " can be an object or a list, which cannot be merged");
         }
-        requireOwnPath(target, value.presentExpr());
+        requireIndependentIterations(target, value.presentExpr());
         return Result.of(
-                target.add(value.cel()).onlyIf(value.presentExpr()),
+                target.addPatch(value.cel()).onlyIf(value.presentExpr()),
                 target.removeIfPresent().onlyIf(Cel.not(value.presentExpr())));
     }
 
     /** Rejects a change that differs between iterations and would have to see the earlier ones. */
-    private void requireOwnPath(Location target, String change) {
+    private void requireIndependentIterations(PatchLocation target, String change) {
         if (iteration != null
                 && iteration.loop().isUsedBy(change)
-                && target.pointer().stream().allMatch(each -> each.value() != null)) {
-            throw new NotConvertibleException("the iterations of a foreach depend on one another at " + target.path());
+                && target.pointerSegments().stream().allMatch(each -> each.constantValue() != null)) {
+            throw new NotConvertibleException(
+                    "the iterations of a foreach depend on one another at " + target.pathExpr());
         }
     }
 
-    private Result mergeList(Location list, JsonNode patch) {
+    private Result mergeList(PatchLocation list, JsonNode patch) {
         if (Anchor.occursIn(patch, Anchor.Type.GLOBAL)) {
             return globalAnchorCondition(list, patch);
         }
-        JsonNode metadata = list.value().shape().metadata();
+        JsonNode metadata = list.value().shape().openApiAttributes();
         // Kyverno has the schemas of the built-in kinds only, and replaces the lists of all others.
-        boolean custom = scope.targets().stream().allMatch(scope.kinds()::isCustom);
+        boolean custom = scope.targets().stream().allMatch(scope.kindResolver()::isCustom);
         if (!custom
                 && (list.value().kind() != Kind.LIST
                         || scope.targets().stream()
                                 .anyMatch(each -> each.resource().equals(KindResolver.WILDCARD)
-                                        || scope.kinds().isCustom(each)))) {
-            throw new NotConvertibleException("the matched kinds do not all have the list " + list.path());
+                                        || scope.kindResolver().isCustom(each)))) {
+            throw new NotConvertibleException("the matched kinds do not all have the list " + list.pathExpr());
         }
         if (custom || !metadata.path("patchStrategy").toString().contains("merge")) {
             Term value = translateLiteral(patch);
-            return Result.of(list.add(value.cel()).onlyIf(value.presentExpr()));
+            return Result.of(list.addPatch(value.cel()).onlyIf(value.presentExpr()));
         }
         String key = metadata.path("patchMergeKey").asString("");
         if (metadata.path("listMapKeys").size() > 1) {
             throw new NotConvertibleException(
-                    "the list " + list.path() + " has several merge keys; use patchesJson6902");
+                    "the list " + list.pathExpr() + " has several merge keys; use patchesJson6902");
         }
         if (Anchor.occursIn(patch)
-                || (patch.size() == 1 && isCurrentElement(list, patch.path(0).path(NAME)))) {
-            if (patch.size() != 1 || !key.equals(NAME) || !(patch.path(0) instanceof ObjectNode entry)) {
+                || (patch.size() == 1 && isCurrentElement(list, patch.path(0).path(NAME_FIELD)))) {
+            if (patch.size() != 1 || !key.equals(NAME_FIELD) || !(patch.path(0) instanceof ObjectNode entry)) {
                 throw new NotConvertibleException(
-                        "anchors in " + list.path() + " need a single entry, and elements that are merged by name");
+                        "anchors in " + list.pathExpr() + " need a single entry, and elements that are merged by name");
             }
             return updateElements(list, entry);
         }
         Result result = key.isEmpty() ? mergeScalars(list, translateLiteral(patch)) : mergeEntries(list, patch, key);
-        requireOwnPath(list, result.patches.getFirst().operations());
+        requireIndependentIterations(list, result.patches.getFirst().operationsExpr());
         return result;
     }
 
     /** An entry with a global anchor is only a condition, which one element must satisfy. */
-    private Result globalAnchorCondition(Location list, JsonNode patch) {
+    private Result globalAnchorCondition(PatchLocation list, JsonNode patch) {
         if (patch.size() != 1 || Anchor.occursIn(patch, Anchor.Type.CONDITIONAL)) {
             throw new NotConvertibleException(
-                    "a global anchor in " + list.path() + " is combined with other entries or conditions");
+                    "a global anchor in " + list.pathExpr() + " is combined with other entries or conditions");
         }
-        Loop loop = new Loop(list.value());
+        CelLoop loop = new CelLoop(list.value());
         String satisfied =
                 loop.exists(mergeFields(list.element(loop.index(), loop.element()), patch.path(0)).condition);
         // Kyverno also accepts an empty list, which built-in kinds omit.
-        String empty = list.value().shape().metadata().isEmpty()
+        String empty = list.value().shape().openApiAttributes().isEmpty()
                 ? list.value().testExpr(each -> Cel.call(each.cel(), "size") + " == 0", Cel.FALSE)
                 : Cel.FALSE;
         return new Result(Cel.any(satisfied, empty), List.of());
     }
 
-    private static Result mergeScalars(Location list, Term values) {
-        Loop existing = new Loop(list.value());
-        return Result.of(list.add(Cel.concat(List.of(
+    private static Result mergeScalars(PatchLocation list, Term values) {
+        CelLoop existing = new CelLoop(list.value());
+        return Result.of(list.addPatch(Cel.concat(List.of(
                 values.cel(),
                 existing.filter(
                         Cel.not(JmesFunction.isElementExpr(existing.element().cel(), values)))))));
     }
 
     /** Puts the patch's elements first, as they are or with only their key, and then sets their other fields. */
-    private Result mergeEntries(Location list, JsonNode patch, String key) {
+    private Result mergeEntries(PatchLocation list, JsonNode patch, String key) {
         if (!patch.valueStream().allMatch(each -> each.hasNonNull(key))) {
-            throw new NotConvertibleException("each entry of " + list.path() + " needs the merge key " + key);
+            throw new NotConvertibleException("each entry of " + list.pathExpr() + " needs the merge key " + key);
         }
-        Loop existing = new Loop(list.value());
-        String ownKey = existing.element().field(key).cel();
+        CelLoop existing = new CelLoop(list.value());
+        String elementKey = existing.element().field(key).cel();
         List<String> first = new ArrayList<>();
         Result content = Result.of();
         for (JsonNode entry : patch) {
@@ -245,7 +246,7 @@ final class StrategicMerge {
                     && !entry.path("$patch").asString("").equals("delete")) {
                 Term id = translateLiteral(others.remove(key));
                 Term element = Term.of(
-                                existing.filter(Cel.compare(ownKey, "==", id.cel())),
+                                existing.filter(Cel.compare(elementKey, "==", id.cel())),
                                 list.value().shape())
                         .element("0");
                 content = content.and(
@@ -256,13 +257,13 @@ final class StrategicMerge {
         Term keys = Term.list(patch.valueStream()
                 .map(each -> translateLiteral(each.path(key)))
                 .toList());
-        return Result.of(list.add(Cel.concat(
-                        List.of(first.toString(), existing.filter(Cel.not(JmesFunction.isElementExpr(ownKey, keys)))))))
+        return Result.of(list.addPatch(Cel.concat(List.of(
+                        first.toString(), existing.filter(Cel.not(JmesFunction.isElementExpr(elementKey, keys)))))))
                 .and(content);
     }
 
     /** Returns whether a name is that of the element of a foreach over this list. */
-    private boolean isCurrentElement(Location list, JsonNode name) {
+    private boolean isCurrentElement(PatchLocation list, JsonNode name) {
         return iteration != null && iteration.loop().iteratesOver(list.value()) && isElementName(name);
     }
 
@@ -270,25 +271,26 @@ final class StrategicMerge {
         return iteration != null
                 && Template.translate(name, scope)
                         .cel()
-                        .equals(iteration.loop().element().field(NAME).cel());
+                        .equals(iteration.loop().element().field(NAME_FIELD).cel());
     }
 
     /** Changes the existing elements that satisfy an entry's anchors. */
-    private Result updateElements(Location list, ObjectNode entry) {
-        requireOneDecision(entry);
-        JsonNode name = entry.path(Anchor.occursIn(entry) ? NAME_ANCHOR : NAME);
-        ObjectNode patch = entry.deepCopy().without(NAME);
+    private Result updateElements(PatchLocation list, ObjectNode entry) {
+        requireUniformAnchors(entry);
+        JsonNode name = entry.path(Anchor.occursIn(entry) ? NAME_ANCHOR : NAME_FIELD);
+        ObjectNode patch = entry.deepCopy().without(NAME_FIELD);
         boolean current = isCurrentElement(list, name);
         if (current || name.asString("").matches("\\*|\\?\\*|\\*\\?")) {
             patch.remove(NAME_ANCHOR);
         }
-        Loop loop = current && iteration != null ? iteration.loop() : new Loop(list.value());
+        CelLoop loop = current && iteration != null ? iteration.loop() : new CelLoop(list.value());
         Result each = mergeFields(list.element(loop.index(), loop.element()), patch);
         // Kyverno drops an entry of which nothing is left, so its element keeps its position.
-        String changed = Cel.all(each.condition, hasRemainingFields(loop.element(), patch));
+        String changed = Cel.all(each.condition, hasRemainingFieldsExpr(loop.element(), patch));
         List<Patch> patches = new ArrayList<>();
         if (current) {
-            patches.add(new Patch(each.condition, Patch.expression(each.patches), Patch.Effect.UPDATE, list.region()));
+            patches.add(
+                    new Patch(each.condition, Patch.toExpression(each.patches), Patch.Effect.UPDATE, list.region()));
         } else {
             patches.addAll(Patch.repeatPerElement(each.patches, loop, each.condition, false));
         }
@@ -297,35 +299,37 @@ final class StrategicMerge {
                     ? Cel.all(iteration.precondition(), changed)
                     : iteration.loop().exists(Cel.all(iteration.precondition(), changed));
         } else {
-            requireOwnPath(list, Patch.expression(patches));
+            requireIndependentIterations(list, Patch.toExpression(patches));
         }
         if (!changed.equals(Cel.TRUE) && !changed.equals(Cel.FALSE)) {
-            Loop moves = new Loop(Term.of(loop.map(changed, loop.index().cel()), Shape.listOf(Shape.of(Kind.NUMBER))));
+            CelLoop moves =
+                    new CelLoop(Term.of(loop.map(changed, loop.index().cel()), Shape.listOf(Shape.of(Kind.NUMBER))));
             String move = "JSONPatch{op: 'move', from: %s, path: %s}"
                     .formatted(
-                            list.element(moves.element(), Term.NULL).path(),
-                            list.element(moves.index(), Term.NULL).path());
+                            list.element(moves.element(), Term.NULL).pathExpr(),
+                            list.element(moves.index(), Term.NULL).pathExpr());
             patches.add(new Patch(Cel.TRUE, moves.map(Cel.TRUE, move), Patch.Effect.REORDER, list.region()));
         }
         return new Result(Cel.TRUE, patches);
     }
 
     /** Returns the condition that a patch for a value still has fields after its anchors are resolved. */
-    private String hasRemainingFields(Term value, JsonNode patch) {
+    private String hasRemainingFieldsExpr(Term value, JsonNode patch) {
         if (!Anchor.occursIn(patch)) {
             return String.valueOf(hasValues(patch));
         }
         if (patch.isArray()) {
-            Loop loop = new Loop(value);
-            Location element = Location.root(value).element(loop.index(), loop.element());
+            CelLoop loop = new CelLoop(value);
+            PatchLocation element = PatchLocation.root(value).element(loop.index(), loop.element());
             return loop.exists(Cel.all(
-                    mergeFields(element, patch.path(0)).condition, hasRemainingFields(loop.element(), patch.path(0))));
+                    mergeFields(element, patch.path(0)).condition,
+                    hasRemainingFieldsExpr(loop.element(), patch.path(0))));
         }
         return Cel.any(patch.propertyStream()
                 .map(each -> {
-                    Anchor anchor = Anchor.of(template.maskVariables(each.getKey()));
+                    Anchor anchor = Anchor.parse(template.maskVariables(each.getKey()));
                     return switch (anchor.type()) {
-                        case NONE -> hasRemainingFields(value.field(translateFieldName(anchor)), each.getValue());
+                        case NONE -> hasRemainingFieldsExpr(value.field(translateFieldName(anchor)), each.getValue());
                         case ADD_IF_ABSENT ->
                             Cel.not(value.field(translateFieldName(anchor)).presentExpr());
                         default -> Cel.FALSE;
@@ -335,11 +339,11 @@ final class StrategicMerge {
     }
 
     /** Kyverno resolves the inner anchors of an entry for the first element that it visits, and reuses that result. */
-    private void requireOneDecision(ObjectNode entry) {
+    private void requireUniformAnchors(ObjectNode entry) {
         Term name = Template.translate(entry.path(NAME_ANCHOR), scope);
         boolean single = name.kind() == Kind.NAME || name.kind() == Kind.LITERAL;
         boolean direct =
-                entry.propertyNames().stream().anyMatch(key -> Anchor.of(key).type() == Anchor.Type.ADD_IF_ABSENT);
+                entry.propertyNames().stream().anyMatch(key -> Anchor.parse(key).type() == Anchor.Type.ADD_IF_ABSENT);
         if (direct || (!single && (Anchor.occursIn(entry, Anchor.Type.ADD_IF_ABSENT) || hasAnchoredList(entry)))) {
             throw new NotConvertibleException(
                     "Kyverno resolves +() and nested anchors in this list entry for one element and applies the result to the others; use foreach with preconditions");

@@ -19,24 +19,25 @@ import tools.jackson.databind.node.StringNode;
  */
 final class Template {
 
-    private static final Pattern INNERMOST_VARIABLE = Pattern.compile("(?<!\\\\)\\{\\{((?:\\{[^{}]*+}|[^{}]++)*+)}}");
-    private static final Pattern PLACEHOLDER = Pattern.compile("__variable(\\d+)__");
-    private static final Pattern REFERENCE = Pattern.compile("(?<!\\\\)\\$\\(.[^ ]*\\)");
+    private static final Pattern INNERMOST_VARIABLE_PATTERN =
+            Pattern.compile("(?<!\\\\)\\{\\{((?:\\{[^{}]*+}|[^{}]++)*+)}}");
+    private static final Pattern PLACEHOLDER_PATTERN = Pattern.compile("__variable(\\d+)__");
+    private static final Pattern REFERENCE_PATTERN = Pattern.compile("(?<!\\\\)\\$\\(.[^ ]*\\)");
 
-    private final Scope scope;
+    private final VariableScope scope;
     private final List<Term> variables = new ArrayList<>();
 
-    Template(Scope scope) {
+    Template(VariableScope scope) {
         this.scope = scope;
     }
 
     /** Translates a value with variables at any depth. */
-    static Term translate(JsonNode value, Scope scope) {
+    static Term translate(JsonNode value, VariableScope scope) {
         Template template = new Template(scope);
         return translateTree(value, text -> template.translateMasked(template.maskVariables(text)));
     }
 
-    static Term translate(String text, Scope scope) {
+    static Term translate(String text, VariableScope scope) {
         return translate(StringNode.valueOf(text), scope);
     }
 
@@ -59,7 +60,7 @@ final class Template {
     }
 
     /** Returns the condition that all variables in the keys and values of a document can be substituted. */
-    static String canSubstituteExpr(JsonNode document, Scope scope) {
+    static String canSubstituteExpr(JsonNode document, VariableScope scope) {
         Template template = new Template(scope);
         translateTree(document, text -> Term.constant(template.maskVariables(text)));
         return template.validityExpr();
@@ -70,11 +71,11 @@ final class Template {
         List<Term> parts = new ArrayList<>();
         for (Term each : terms) {
             Term part = each.asText();
-            if (part.constantText() != null
+            if (part.constantString() != null
                     && !parts.isEmpty()
-                    && parts.getLast().constantText() != null) {
-                parts.add(Term.constant(parts.removeLast().constantText() + part.constantText()));
-            } else if (!"".equals(part.constantText())) {
+                    && parts.getLast().constantString() != null) {
+                parts.add(Term.constant(parts.removeLast().constantString() + part.constantString()));
+            } else if (!"".equals(part.constantString())) {
                 parts.add(part);
             }
         }
@@ -83,7 +84,7 @@ final class Template {
         }
         Kind kind = parts.stream().map(Term::kind).reduce(Kind.NAME, Kind::or);
         if (kind == Kind.LITERAL
-                && parts.getFirst().constantText() instanceof String start
+                && parts.getFirst().constantString() instanceof String start
                 && start.matches("[A-Za-z/].*")) {
             kind = Kind.NAME;
         }
@@ -92,50 +93,55 @@ final class Template {
 
     /** Replaces each variable by a placeholder, which is an identifier. */
     String maskVariables(String text) {
-        if (REFERENCE.matcher(text).find() || PLACEHOLDER.matcher(text).find()) {
+        if (REFERENCE_PATTERN.matcher(text).find()
+                || PLACEHOLDER_PATTERN.matcher(text).find()) {
             throw new NotConvertibleException(
-                    "the reference in '" + PolicyDraft.oneLine(text) + "' is not supported; use a variable");
+                    "the reference in '" + PolicyDraft.toSingleLine(text) + "' is not supported; use a variable");
         }
         String masked = text;
-        for (Matcher next = INNERMOST_VARIABLE.matcher(masked);
+        for (Matcher next = INNERMOST_VARIABLE_PATTERN.matcher(masked);
                 next.find();
-                next = INNERMOST_VARIABLE.matcher(masked)) {
-            Term term = new JmesPath(scope.inVariable(), this)
+                next = INNERMOST_VARIABLE_PATTERN.matcher(masked)) {
+            Term term = new JmesPath(scope.forVariableSubstitution(), this)
                     .translate(next.group(1), null)
-                    .strict();
-            masked = masked.substring(0, next.start()) + placeholder(term) + masked.substring(next.end());
+                    .withMissingAsError();
+            masked = masked.substring(0, next.start()) + addPlaceholder(term) + masked.substring(next.end());
         }
         return masked.replace("\\{{", "{{").replace("\\$(", "$(");
     }
 
-    String placeholder(Term term) {
+    String addPlaceholder(Term term) {
         variables.add(term);
         return "__variable" + (variables.size() - 1) + "__";
     }
 
     /** Returns the variables of a masked text. */
     List<Term> variablesIn(String masked) {
-        return PLACEHOLDER.matcher(masked).results().map(this::variable).toList();
+        return PLACEHOLDER_PATTERN
+                .matcher(masked)
+                .results()
+                .map(this::resolvePlaceholder)
+                .toList();
     }
 
     /** Translates a masked text. A variable that makes up the whole text keeps its type. */
     Term translateMasked(String masked) {
-        Matcher matcher = PLACEHOLDER.matcher(masked);
+        Matcher matcher = PLACEHOLDER_PATTERN.matcher(masked);
         if (matcher.matches()) {
-            return variable(matcher);
+            return resolvePlaceholder(matcher);
         }
         List<Term> parts = new ArrayList<>();
         int end = 0;
         for (MatchResult each : matcher.reset().results().toList()) {
             parts.add(Term.constant(masked.substring(end, each.start())));
-            parts.add(variable(each));
+            parts.add(resolvePlaceholder(each));
             end = each.end();
         }
         parts.add(Term.constant(masked.substring(end)));
         return join(parts);
     }
 
-    private Term variable(MatchResult placeholder) {
+    private Term resolvePlaceholder(MatchResult placeholder) {
         return variables.get(Integer.parseInt(placeholder.group(1)));
     }
 

@@ -28,10 +28,10 @@ final class Term {
     static final Term NULL = of("null", Kind.NULL).presentIf(Cel.FALSE);
     static final Term MISSING = NULL.foundIf(Cel.FALSE);
 
-    private static final Pattern IDENTIFIER = Pattern.compile("(?!(in|true|false|null)$)[A-Za-z]\\w*");
+    private static final Pattern IDENTIFIER_PATTERN = Pattern.compile("(?!(in|true|false|null)$)[A-Za-z]\\w*");
 
     /** ASCII without wildcards, the operators of patterns, or JSON syntax. */
-    private static final Pattern PLAIN_TEXT = Pattern.compile("[ -~&&[^*?|&!<>\\[{\"]]*");
+    private static final Pattern PLAIN_TEXT_PATTERN = Pattern.compile("[ -~&&[^*?|&!<>\\[{\"]]*");
 
     private final String cel;
     private final Shape shape;
@@ -92,43 +92,43 @@ final class Term {
             String text = value.asString();
             term = of(
                     Cel.stringLiteral(text),
-                    !PLAIN_TEXT.matcher(text).matches()
+                    !PLAIN_TEXT_PATTERN.matcher(text).matches()
                             ? Kind.STRING
-                            : TypedComparisons.isAmount(text) || ScalarPattern.isRange(text)
+                            : TypedComparisons.isQuantityOrDuration(text) || ScalarPattern.isRange(text)
                                     ? Kind.LITERAL
                                     : Kind.NAME);
         } else {
             term = of(Json.text(value), value.isBoolean() ? Kind.BOOL : Kind.NUMBER);
         }
-        return term.with(new Constant(value));
+        return term.withForm(new Constant(value));
     }
 
     static Term list(List<Term> members) {
         Shape element = Shape.union(members.stream().map(Term::shape));
         boolean complete = members.stream().allMatch(each -> each.presentExpr.equals(Cel.TRUE));
         return of(
-                        homogeneous(members).toString(),
-                        Shape.listOf(element.with(complete ? Presence.OPTIONAL : Presence.NULLABLE)))
-                .with(new Tuple(members))
+                        toHomogeneousExprs(members).toString(),
+                        Shape.listOf(element.withPresence(complete ? Presence.OPTIONAL : Presence.NULLABLE)))
+                .withForm(new Tuple(members))
                 .dependingOn(members);
     }
 
     static Term map(List<Map.Entry<Term, Term>> entries) {
         List<Term> values = entries.stream().map(Map.Entry::getValue).toList();
-        List<String> texts = homogeneous(values);
+        List<String> valueExprs = toHomogeneousExprs(values);
         boolean complete = values.stream().allMatch(each -> each.presentExpr.equals(Cel.TRUE));
-        Shape value =
-                Shape.union(values.stream().map(Term::shape)).with(complete ? Presence.OPTIONAL : Presence.NULLABLE);
+        Shape value = Shape.union(values.stream().map(Term::shape))
+                .withPresence(complete ? Presence.OPTIONAL : Presence.NULLABLE);
         Shape shape = Shape.of(Kind.MAP, _ -> value)
-                .withKeys(entries.stream().map(each -> each.getKey().kind()).reduce(Kind.NAME, Kind::or));
+                .withKeyKind(entries.stream().map(each -> each.getKey().kind()).reduce(Kind.NAME, Kind::or));
         for (Map.Entry<Term, Term> each : entries) {
-            if (each.getKey().constantText() instanceof String name) {
-                shape = shape.withField(name, each.getValue().shape.with(value.presence()));
+            if (each.getKey().constantString() instanceof String name) {
+                shape = shape.withField(name, each.getValue().shape.withPresence(value.presence()));
             }
         }
         return of(
-                        IntStream.range(0, texts.size())
-                                .mapToObj(i -> entries.get(i).getKey().cel + ": " + texts.get(i))
+                        IntStream.range(0, valueExprs.size())
+                                .mapToObj(i -> entries.get(i).getKey().cel + ": " + valueExprs.get(i))
                                 .collect(Collectors.joining(", ", "{", "}")),
                         shape)
                 .dependingOn(values);
@@ -136,12 +136,12 @@ final class Term {
 
     /** Returns an object with one field. */
     static Term singleFieldObject(String field, Term content) {
-        return map(List.of(Map.entry(constant(field), content))).with(new Wrapper(field, content));
+        return map(List.of(Map.entry(constant(field), content))).withForm(new Wrapper(field, content));
     }
 
     /** Kubernetes requires the elements of a literal to have one type. */
-    private static List<String> homogeneous(List<Term> terms) {
-        boolean same = terms.size() == 1 || terms.stream().allMatch(each -> each.constantText() != null);
+    private static List<String> toHomogeneousExprs(List<Term> terms) {
+        boolean same = terms.size() == 1 || terms.stream().allMatch(each -> each.constantString() != null);
         return terms.stream()
                 .map(each -> same && each.presentExpr.equals(Cel.TRUE) ? each.cel : each.dynExpr())
                 .toList();
@@ -149,7 +149,7 @@ final class Term {
 
     /** Returns a list that may be null. Its expression must then yield an empty list. */
     static Term projection(String cel, Shape element, String existing) {
-        return of(cel, Shape.listOf(element)).presentIf(existing).with(new EmptyIfNull());
+        return of(cel, Shape.listOf(element)).presentIf(existing).withForm(new EmptyIfNull());
     }
 
     /** Returns one of two terms, neither of which may be missing. */
@@ -166,7 +166,7 @@ final class Term {
                         then.shape.or(fallback.shape))
                 .presentIf(Cel.booleanConditional(condition, then.presentExpr, fallback.presentExpr))
                 .validIf(Cel.booleanConditional(condition, then.validityExpr, fallback.validityExpr));
-        return term.with(new Choice(condition, then, fallback));
+        return term.withForm(new Choice(condition, then, fallback));
     }
 
     /** Returns the expression, which may be evaluated only where the value is {@link #presentExpr}. */
@@ -198,17 +198,17 @@ final class Term {
     }
 
     @Nullable
-    JsonNode value() {
+    JsonNode constantValue() {
         return form instanceof Constant(JsonNode value) ? value : null;
     }
 
     @Nullable
-    String constantText() {
-        return value() instanceof StringNode text ? text.stringValue() : null;
+    String constantString() {
+        return constantValue() instanceof StringNode text ? text.stringValue() : null;
     }
 
     /** Returns the elements of a list literal. */
-    Optional<List<Term>> members() {
+    Optional<List<Term>> listElements() {
         return form instanceof Tuple(List<Term> members) ? Optional.of(members) : Optional.empty();
     }
 
@@ -221,7 +221,7 @@ final class Term {
         return copy;
     }
 
-    private Term with(Form other) {
+    private Term withForm(Form other) {
         return copy(cel, shape, other);
     }
 
@@ -232,7 +232,7 @@ final class Term {
 
     /** Moves the value and its test for errors into variables of the policy. */
     Term extractVariables(String name, DraftVariables variables) {
-        if (value() != null || members().isPresent()) {
+        if (constantValue() != null || listElements().isPresent()) {
             return this;
         }
         Term term = asVariable(variables.declare(name, cel));
@@ -243,14 +243,14 @@ final class Term {
     }
 
     /** Returns a term whose expression fails where Kyverno reports an error. One without defaults already does. */
-    Term orFailure() {
+    Term failingIfInvalid() {
         return validityExpr.equals(Cel.TRUE) || !cel.contains("?")
                 ? this
                 : copy(Cel.failUnless(validityExpr, cel), shape, new Plain());
     }
 
     Term presentIf(String condition) {
-        Term copy = with(condition.equals(Cel.TRUE) || form instanceof Tuple ? form : new Plain());
+        Term copy = withForm(condition.equals(Cel.TRUE) || form instanceof Tuple ? form : new Plain());
         copy.presentExpr = Cel.all(condition, presentExpr);
         return copy;
     }
@@ -263,7 +263,7 @@ final class Term {
     }
 
     Term validIf(String condition) {
-        Term copy = with(form);
+        Term copy = withForm(form);
         copy.validityExpr = Cel.all(condition, validityExpr);
         return copy;
     }
@@ -274,44 +274,45 @@ final class Term {
 
     /** Returns the term for use where it is known to have a value. */
     Term assumePresent() {
-        return of(cel, shape).with(form instanceof Path ? new Plain() : form);
+        return of(cel, shape).withForm(form instanceof Path ? new Plain() : form);
     }
 
     /** Treats a missing field as null. */
-    Term lenient() {
-        Term copy = with(form);
+    Term withMissingAsNull() {
+        Term copy = withForm(form);
         copy.foundExpr = Cel.TRUE;
         return copy;
     }
 
     /** Treats every error as null. */
-    Term ignoringErrors() {
-        Term copy = lenient().presentIf(validityExpr);
+    Term withErrorsAsNull() {
+        Term copy = withMissingAsNull().presentIf(validityExpr);
         copy.validityExpr = Cel.TRUE;
         return copy;
     }
 
     /** Returns the term for use where it is known to have no error. It may still be null. */
     Term assumeValid() {
-        Term copy = foundExpr.equals(presentExpr) ? assumePresent() : lenient();
+        Term copy = foundExpr.equals(presentExpr) ? assumePresent() : withMissingAsNull();
         copy.validityExpr = Cel.TRUE;
         return copy;
     }
 
     /** Treats a missing field as an error. */
-    Term strict() {
+    Term withMissingAsError() {
         return assumeValid().validIf(Cel.all(validityExpr, foundExpr));
     }
 
     /** Treats null and a missing field as errors. */
-    Term required() {
+    Term withNullAsError() {
         return assumePresent().validIf(Cel.all(validityExpr, presentExpr));
     }
 
     /** Treats a value whose type is known only at run time as null, unless it is a map or a list, as given. */
     Term narrowTo(Kind desired) {
         return kind() == Kind.ANY
-                ? copy(cel, Shape.of(desired, shape.children()), new Plain()).presentIf(ifKind(desired, _ -> Cel.TRUE))
+                ? copy(cel, Shape.of(desired, shape.childShapes()), new Plain())
+                        .presentIf(ifKindExpr(desired, _ -> Cel.TRUE))
                 : this;
     }
 
@@ -325,8 +326,8 @@ final class Term {
     }
 
     Term field(Term key) {
-        String name = key.constantText();
-        if (name != null && value() instanceof ObjectNode object) {
+        String name = key.constantString();
+        if (name != null && constantValue() instanceof ObjectNode object) {
             return object.has(name) ? constant(object.path(name)) : MISSING;
         }
         if (form instanceof Wrapper(String field, Term content) && field.equals(name)) {
@@ -335,10 +336,10 @@ final class Term {
         if (kind() != Kind.MAP && kind() != Kind.ANY) {
             return NULL.foundIf(foundExpr).validIf(validityExpr);
         }
-        if (name != null && IDENTIFIER.matcher(name).matches()) {
-            return child("." + name, "has(" + Cel.operand(cel) + "." + name + ")", shape.field(name));
+        if (name != null && IDENTIFIER_PATTERN.matcher(name).matches()) {
+            return childTerm("." + name, "has(" + Cel.toOperand(cel) + "." + name + ")", shape.field(name));
         }
-        return child(
+        return childTerm(
                 "[" + key.cel + "]",
                 Cel.compare(key.cel, "in", cel),
                 name == null ? shape.element() : shape.field(name));
@@ -351,22 +352,22 @@ final class Term {
         }
         String size = Cel.call(cel, "size");
         Term element = index.startsWith("-")
-                ? with(new Plain())
-                        .child(
+                ? withForm(new Plain())
+                        .childTerm(
                                 "[" + size + " - " + index.substring(1) + "]",
                                 size + " >= " + index.substring(1),
                                 shape.element())
-                        .with(new Plain())
-                : child("[" + index + "]", size + " > " + index, shape.element());
+                        .withForm(new Plain())
+                : childTerm("[" + index + "]", size + " > " + index, shape.element());
         element.foundExpr = foundExpr;
         return element;
     }
 
-    private Term child(String access, String exists, Shape inner) {
-        Term child = copy(Cel.operand(cel) + access, inner, new Plain());
+    private Term childTerm(String access, String exists, Shape inner) {
+        Term child = copy(Cel.toOperand(cel) + access, inner, new Plain());
         String optionalAccess = access.charAt(0) + "?" + access.substring(1);
         if (inner.presence() == Presence.REQUIRED) {
-            return form instanceof Path(String optional) ? child.with(new Path(optional + access)) : child;
+            return form instanceof Path(String optional) ? child.withForm(new Path(optional + access)) : child;
         }
         child.presentExpr = Cel.all(presentExpr, exists);
         if (inner.presence() == Presence.NULLABLE) {
@@ -378,7 +379,7 @@ final class Term {
             child.form = new Path(optional + optionalAccess);
             child.presentExpr = optional + optionalAccess + ".hasValue()";
         } else if (presentExpr.equals(Cel.TRUE)) {
-            child.form = new Path(Cel.operand(cel) + optionalAccess);
+            child.form = new Path(Cel.toOperand(cel) + optionalAccess);
         }
         child.foundExpr = foundExpr.equals(presentExpr)
                 ? child.presentExpr
@@ -435,7 +436,7 @@ final class Term {
     }
 
     /** Applies a test if the value is a string, a number, a Boolean or a list, as given. Otherwise the result is false. */
-    String ifKind(Kind desired, Function<Term, String> test) {
+    String ifKindExpr(Kind desired, Function<Term, String> test) {
         if (kind() == desired || (kind().isString() && desired.isString())) {
             return test.apply(this);
         }
@@ -447,14 +448,14 @@ final class Term {
         String guard = desired == Kind.NUMBER
                 ? Cel.any(type + "int", kind() == Kind.ANY ? type + "double" : Cel.FALSE)
                 : type + desired.name().toLowerCase(Locale.ROOT);
-        return Cel.all(guard, test.apply(of(cel, Shape.of(desired, shape.children()))));
+        return Cel.all(guard, test.apply(of(cel, Shape.of(desired, shape.childShapes()))));
     }
 
     /** Returns the condition that JMESPath regards the value as true. */
     String truthyExpr() {
         return testExpr(
                 term -> {
-                    if (term.value() != null || term.members().isPresent()) {
+                    if (term.constantValue() != null || term.listElements().isPresent()) {
                         return String.valueOf(
                                 !Set.of("''", Cel.FALSE, Cel.EMPTY_LIST, "{}").contains(term.cel));
                     }
@@ -472,7 +473,7 @@ final class Term {
 
     /** Returns a Boolean as an expression of type {@code bool}. A field has the type {@code dyn}. */
     String isTrueExpr() {
-        boolean typed = value() != null
+        boolean typed = constantValue() != null
                 || !CelSyntax.isPrimary(cel)
                 || CelSyntax.maskNestedContent(cel)
                         .matches("true|false|(.*\\.)?(has|hasValue|all|exists|contains|matches|\\w+With)\\(\\$*\\)");

@@ -9,48 +9,51 @@ import java.util.regex.Pattern;
 /** Compares values as numbers, durations, quantities or versions. */
 final class TypedComparisons {
 
-    private static final String DECIMAL = "([0-9]+[.]?[0-9]*|[.][0-9]+)";
-    private static final Pattern NUMBER = Pattern.compile("^[-+]?" + DECIMAL + "([eE][-+]?[0-9]{1,3})?$");
-    private static final Pattern DURATION = Pattern.compile("^[-+]?([0-9]*[.]?[0-9]+([num]?s|m|h))+$");
-    private static final Pattern QUANTITY =
-            Pattern.compile("[-+]?" + DECIMAL + "([KMGTPE]i|[numkMGTPE]|[eE][-+]?[0-9]{1,3})?");
-    private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+([-+].+)?");
+    private static final String DECIMAL_REGEX = "([0-9]+[.]?[0-9]*|[.][0-9]+)";
+    private static final Pattern NUMBER_PATTERN = Pattern.compile("^[-+]?" + DECIMAL_REGEX + "([eE][-+]?[0-9]{1,3})?$");
+    private static final Pattern DURATION_PATTERN = Pattern.compile("^[-+]?([0-9]*[.]?[0-9]+([num]?s|m|h))+$");
+    private static final Pattern QUANTITY_PATTERN =
+            Pattern.compile("[-+]?" + DECIMAL_REGEX + "([KMGTPE]i|[numkMGTPE]|[eE][-+]?[0-9]{1,3})?");
+    private static final Pattern VERSION_PATTERN = Pattern.compile("\\d+\\.\\d+\\.\\d+([-+].+)?");
     private static final int MAX_LENGTH = 100;
 
     private TypedComparisons() {}
 
-    static boolean isAmount(String text) {
+    static boolean isQuantityOrDuration(String text) {
         return text.length() < MAX_LENGTH
-                && (QUANTITY.matcher(text).matches() || DURATION.matcher(text).matches());
+                && (QUANTITY_PATTERN.matcher(text).matches()
+                        || DURATION_PATTERN.matcher(text).matches());
     }
 
     /** Returns false for a wildcard pattern with a character that no amount has. */
-    static boolean canMatch(Term pattern) {
-        return !(pattern.constantText() instanceof String text) || text.matches("[-+.0-9KMGTPEinumkesh*?]*");
+    static boolean canMatchQuantityOrDuration(Term pattern) {
+        return !(pattern.constantString() instanceof String text) || text.matches("[-+.0-9KMGTPEinumkesh*?]*");
     }
 
     static String isQuantityExpr(Term string) {
         return string.kind() == Kind.QUANTITY
                 ? Cel.TRUE
-                : matchesSyntaxExpr(string, QUANTITY, "isQuantity(" + string.cel() + ")");
+                : matchesSyntaxExpr(string, QUANTITY_PATTERN, "isQuantity(" + string.cel() + ")");
     }
 
     static String isDurationExpr(Term string) {
         return matchesSyntaxExpr(
-                string, DURATION, Cel.call(string.cel(), "matches", Cel.stringLiteral(DURATION.pattern())));
+                string,
+                DURATION_PATTERN,
+                Cel.call(string.cel(), "matches", Cel.stringLiteral(DURATION_PATTERN.pattern())));
     }
 
     static String isNumberExpr(Term string) {
         return matchesSyntaxExpr(
-                string, NUMBER, Cel.call(string.cel(), "matches", Cel.stringLiteral(NUMBER.pattern())));
+                string, NUMBER_PATTERN, Cel.call(string.cel(), "matches", Cel.stringLiteral(NUMBER_PATTERN.pattern())));
     }
 
     static String isVersionExpr(Term string) {
-        return matchesSyntaxExpr(string, VERSION, "isSemver(" + string.cel() + ")");
+        return matchesSyntaxExpr(string, VERSION_PATTERN, "isSemver(" + string.cel() + ")");
     }
 
     private static String matchesSyntaxExpr(Term string, Pattern syntax, String atRunTime) {
-        String text = string.constantText();
+        String text = string.constantString();
         return text == null
                 ? atRunTime
                 : String.valueOf(
@@ -61,7 +64,8 @@ final class TypedComparisons {
     static String compareNumbersExpr(Term left, String operator, Term right) {
         String first = numberExpr(left);
         String second = numberExpr(right);
-        if (NUMBER.matcher(first).matches() && NUMBER.matcher(second).matches()) {
+        if (NUMBER_PATTERN.matcher(first).matches()
+                && NUMBER_PATTERN.matcher(second).matches()) {
             return evaluateComparison(new BigDecimal(first).compareTo(new BigDecimal(second)), operator);
         }
         // The type checker allows only ordering between an int and a double.
@@ -74,7 +78,7 @@ final class TypedComparisons {
     }
 
     private static String numberExpr(Term term) {
-        String text = term.constantText();
+        String text = term.constantString();
         if (text != null && isNumberExpr(term).equals(Cel.TRUE)) {
             return new BigDecimal(text).stripTrailingZeros().toPlainString();
         }
@@ -82,8 +86,8 @@ final class TypedComparisons {
     }
 
     static String compareQuantitiesExpr(Term left, String operator, Term right) {
-        String first = left.constantText();
-        String second = right.constantText();
+        String first = left.constantString();
+        String second = right.constantString();
         if (first != null
                 && second != null
                 && Cel.all(isQuantityExpr(left), isQuantityExpr(right)).equals(Cel.TRUE)) {

@@ -7,15 +7,16 @@ import java.util.stream.Stream;
 /** Finds the roles that are bound to the user of a request. As in Kyverno, a RoleBinding in any namespace counts. */
 final class UserRoles {
 
-    private static final String BINDS_USER = "binding.?subjects.orValue([]).exists(subject, subject.kind == 'Group'"
-            + " ? subject.name in request.userInfo.?groups.orValue([])"
-            + " : request.userInfo.username == (subject.kind == 'User' ? subject.name : 'system:serviceaccount:'"
-            + " + subject.?namespace.orValue(binding.metadata.?namespace.orValue('')) + ':' + subject.name))";
+    private static final String BINDS_USER_EXPR =
+            "binding.?subjects.orValue([]).exists(subject, subject.kind == 'Group'"
+                    + " ? subject.name in request.userInfo.?groups.orValue([])"
+                    + " : request.userInfo.username == (subject.kind == 'User' ? subject.name : 'system:serviceaccount:'"
+                    + " + subject.?namespace.orValue(binding.metadata.?namespace.orValue('')) + ':' + subject.name))";
 
     private UserRoles() {}
 
     /** Returns {@code roles}, whose elements have the form {@code NAMESPACE:NAME}, or {@code clusterRoles}. */
-    static Term variable(String name, PolicyDraft draft, KindResolver kinds) {
+    static Term declareVariable(String name, PolicyDraft draft, KindResolver kinds) {
         boolean namespaced = name.equals("roles");
         String bindings = Cel.concat((namespaced
                         ? Stream.of("rolebindings")
@@ -29,7 +30,7 @@ final class UserRoles {
                 bindings,
                 "map",
                 "binding",
-                Cel.all(Cel.in("binding.roleRef.kind", List.of(namespaced ? "Role" : "ClusterRole")), BINDS_USER),
+                Cel.all(Cel.in("binding.roleRef.kind", List.of(namespaced ? "Role" : "ClusterRole")), BINDS_USER_EXPR),
                 (namespaced ? "binding.metadata.namespace + ':' + " : "") + "binding.roleRef.name");
         return Term.of(draft.variables().declare(name, roles), Shape.listOf(Shape.of(Kind.STRING)));
     }

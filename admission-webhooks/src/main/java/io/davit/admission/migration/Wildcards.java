@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** Translates patterns in which {@code *} is any text and {@code ?} is any character. */
 final class Wildcards {
 
-    private static final Pattern AFFIX = Pattern.compile("(\\*?)([^*?]+)(\\*?)");
+    private static final Pattern AFFIX_PATTERN = Pattern.compile("(\\*?)([^*?]+)(\\*?)");
 
     private Wildcards() {}
 
@@ -22,12 +22,12 @@ final class Wildcards {
                         Stream.of(Cel.in(
                                 value,
                                 patterns.stream().filter(each -> !occurIn(each)).toList())),
-                        patterns.stream().filter(Wildcards::occurIn).map(each -> test(value, each)))
+                        patterns.stream().filter(Wildcards::occurIn).map(each -> matchesWildcardExpr(value, each)))
                 .toList());
     }
 
     static String matchesAnyExpr(Term value, List<String> patterns) {
-        String text = value.constantText();
+        String text = value.constantString();
         return text == null
                 ? matchesAnyExpr(value.cel(), patterns)
                 : String.valueOf(
@@ -36,7 +36,7 @@ final class Wildcards {
 
     /** Tests a string against a pattern that may be known only at run time. */
     static String matchesExpr(Term value, Term pattern) {
-        String text = pattern.constantText();
+        String text = pattern.constantString();
         if (text != null) {
             return matchesAnyExpr(value, List.of(text));
         }
@@ -46,17 +46,17 @@ final class Wildcards {
         return Cel.call(
                 value.cel(),
                 "matches",
-                "r'(?s)^\\Q' + " + Cel.operand(pattern.cel())
+                "r'(?s)^\\Q' + " + Cel.toOperand(pattern.cel())
                         + ".replace(r'\\E', r'\\E\\\\E\\Q').replace('*', r'\\E.*\\Q').replace('?', r'\\E.\\Q') + r'\\E$'");
     }
 
     static boolean canOccurIn(Term term) {
-        String text = term.constantText();
+        String text = term.constantString();
         return text == null ? term.kind() == Kind.STRING || term.kind() == Kind.ANY : occurIn(text);
     }
 
-    private static String test(String value, String pattern) {
-        Matcher affix = AFFIX.matcher(pattern);
+    private static String matchesWildcardExpr(String value, String pattern) {
+        Matcher affix = AFFIX_PATTERN.matcher(pattern);
         if (affix.matches()) {
             String function =
                     affix.group(1).isEmpty() ? "startsWith" : affix.group(3).isEmpty() ? "endsWith" : "contains";

@@ -28,12 +28,12 @@ public final class JsonPatchDiff {
         if (before.isObject() && after.isObject()) {
             before.propertyNames().stream()
                     .filter(name -> !after.has(name))
-                    .forEach(name -> operation("remove", childPath(path, name), operations));
+                    .forEach(name -> addOperation("remove", childPath(path, name), operations));
             after.forEachEntry((name, value) -> {
                 if (before.has(name)) {
                     addDifferences(childPath(path, name), before.get(name), value, operations);
                 } else {
-                    operation("add", childPath(path, name), operations).set("value", value);
+                    addOperation("add", childPath(path, name), operations).set("value", value);
                 }
             });
         } else if (before.isArray() && after.isArray() && before.size() == after.size()) {
@@ -41,7 +41,7 @@ public final class JsonPatchDiff {
                 addDifferences(path + "/" + i, before.get(i), after.get(i), operations);
             }
         } else {
-            operation("replace", path, operations).set("value", after);
+            addOperation("replace", path, operations).set("value", after);
         }
     }
 
@@ -49,7 +49,7 @@ public final class JsonPatchDiff {
         return path + "/" + name.replace("~", "~0").replace("/", "~1");
     }
 
-    private static ObjectNode operation(String kind, String path, ArrayNode operations) {
+    private static ObjectNode addOperation(String kind, String path, ArrayNode operations) {
         return operations.addObject().put("op", kind).put("path", path);
     }
 }

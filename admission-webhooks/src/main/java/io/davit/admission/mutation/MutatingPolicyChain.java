@@ -17,13 +17,13 @@ import io.davit.model.json.Json;
 import io.davit.patch.JsonPatch;
 import io.davit.patch.typed.Type;
 import io.davit.policy.ApplyConfigurationMerger;
-import io.davit.policy.Invocation;
 import io.davit.policy.MatchConditionResult;
 import io.davit.policy.MatchedVersion;
 import io.davit.policy.MutatingPolicy;
 import io.davit.policy.MutatingPolicy.Mutation;
 import io.davit.policy.MutationEvaluator;
 import io.davit.policy.MutationException;
+import io.davit.policy.PolicyInvocation;
 import io.davit.policy.PolicyRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,34 +43,35 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class MutatingPolicyChain {
 
-    private static final Result.Violation NOT_IDEMPOTENT_MESSAGE = new Result.Violation(
+    private static final Result.Violation NOT_IDEMPOTENT_VIOLATION = new Result.Violation(
             Action.Warn,
             "the mutation is not idempotent, so it is applied to the pods but not to their template",
             Reason.INVALID);
 
     private final PolicySet policies;
-    private final ParamResolver params;
+    private final ParamResolver paramResolver;
     private final ReviewedRequest request;
-    private final Types types;
+    private final TypeResolver typeResolver;
     private final List<Result> results = new ArrayList<>();
 
     /** Provides the schemas for merging apply configurations. */
-    public interface Types {
+    public interface TypeResolver {
 
         Optional<Type> typeOf(MatchedVersion version);
     }
 
     /** @param onTemplate whether the invocation matched the request's pod template instead of its object */
-    private record Call(Mutator mutator, Invocation<MutatingPolicy> invocation, boolean onTemplate) {}
+    private record MutatorCall(Mutator mutator, PolicyInvocation<MutatingPolicy> invocation, boolean onTemplate) {}
 
     /** The outcome of an invocation. A mutation that fails does not undo the others. */
     private record MutationResult(ObjectNode object, List<String> failures) {}
 
-    private MutatingPolicyChain(PolicySet policies, ReviewedRequest request, KnownObjects knownObjects, Types types) {
+    private MutatingPolicyChain(
+            PolicySet policies, ReviewedRequest request, KnownObjects knownObjects, TypeResolver typeResolver) {
         this.policies = policies;
-        this.params = policies.paramResolver(knownObjects);
+        this.paramResolver = policies.paramResolver(knownObjects);
         this.request = request;
-        this.types = types;
+        this.typeResolver = typeResolver;
     }
 
     /**
@@ -78,7 +79,7 @@ public final class MutatingPolicyChain {
      * Ignore}.
      */
     public static List<Result> apply(
-            PolicySet policies, ReviewedRequest request, KnownObjects knownObjects, Types types) {
+            PolicySet policies, ReviewedRequest request, KnownObjects knownObjects, TypeResolver types) {
         MutatingPolicyChain chain = new MutatingPolicyChain(policies, request, knownObjects, types);
         chain.invokeAll(any -> true).forEach(chain::invoke);
         return chain.results;
@@ -89,7 +90,7 @@ public final class MutatingPolicyChain {
             PolicySet policies,
             ReviewedRequest request,
             KnownObjects knownObjects,
-            Types types,
+            TypeResolver types,
             Predicate<Mutator> selected) {
         MutatingPolicyChain chain = new MutatingPolicyChain(policies, request, knownObjects, types);
         chain.invokeAll(selected);
@@ -97,20 +98,20 @@ public final class MutatingPolicyChain {
     }
 
     /** Returns the invocations to repeat. A mutation must not keep an object from being deleted. */
-    private List<Call> invokeAll(Predicate<Mutator> selected) {
+    private List<MutatorCall> invokeAll(Predicate<Mutator> selected) {
         if (request.object(request.sentVersion()) == null || CleanupUpdates.isCleanupUpdate(request)) {
             return List.of();
         }
         // As in the API server, policies are matched before any mutation.
-        List<Call> calls = new ArrayList<>();
+        List<MutatorCall> calls = new ArrayList<>();
         for (Mutator each :
                 policies.mutators(request.requestVersion().resource().groupResource())) {
             if (selected.test(each) && request.hasExpectedVersion(each.constraints())) {
                 collectMatchingCalls(each, calls);
             }
         }
-        List<Call> reinvocations = new ArrayList<>();
-        for (Call each : calls) {
+        List<MutatorCall> reinvocations = new ArrayList<>();
+        for (MutatorCall each : calls) {
             if (invoke(each) && each.invocation().policy().reinvokeIfNeeded()) {
                 reinvocations.add(each);
             }
@@ -118,21 +119,21 @@ public final class MutatingPolicyChain {
         return reinvocations;
     }
 
-    private void collectMatchingCalls(Mutator mutator, List<Call> into) {
-        PodTemplate template = mutator.podTemplate(request);
+    private void collectMatchingCalls(Mutator mutator, List<MutatorCall> into) {
+        PodTemplate template = mutator.findPodTemplate(request);
         PolicyRequest subject = template == null ? request : template.createRequest(template.pod());
-        List<Invocation<MutatingPolicy>> invocations =
-                Invocation.forRequest(List.of(mutator.boundPolicy()), subject, params);
+        List<PolicyInvocation<MutatingPolicy>> invocations =
+                PolicyInvocation.forRequest(List.of(mutator.boundPolicy()), subject, paramResolver);
         String exception = invocations.isEmpty() ? "" : policies.findException(mutator.name(), request, subject);
         if (exception.isEmpty()) {
-            invocations.forEach(each -> into.add(new Call(mutator, each, template != null)));
+            invocations.forEach(each -> into.add(new MutatorCall(mutator, each, template != null)));
         } else if (!mutator.pinsDigests()) {
             results.add(new Result(mutator.name(), List.of(), exception, Map.of(), 0));
         }
     }
 
     /** Invokes a policy and returns whether it applied to the request. */
-    private boolean invoke(Call call) {
+    private boolean invoke(MutatorCall call) {
         long startTime = System.nanoTime();
         List<Result.Violation> violations = call.onTemplate() ? mutateTemplate(call) : mutateObject(call);
         // The result of a policy that verifies images is that of its validation.
@@ -142,7 +143,7 @@ public final class MutatingPolicyChain {
         return violations != null;
     }
 
-    private @Nullable List<Result.Violation> mutateObject(Call call) {
+    private @Nullable List<Result.Violation> mutateObject(MutatorCall call) {
         MutationResult mutated = mutate(call, Objects.requireNonNull(request.object(request.sentVersion())), object -> {
             request.replaceObject(object);
             return request;
@@ -151,26 +152,29 @@ public final class MutatingPolicyChain {
             return null;
         }
         request.replaceObject(mutated.object());
-        return violations(call, mutated);
+        return toViolations(call, mutated);
     }
 
     /** The policy will also be invoked for the template's pods, so it must accept its own result unchanged. */
-    private @Nullable List<Result.Violation> mutateTemplate(Call call) {
-        PodTemplate template = call.mutator().podTemplate(request);
+    private @Nullable List<Result.Violation> mutateTemplate(MutatorCall call) {
+        PodTemplate template = call.mutator().findPodTemplate(request);
         MutationResult first = template == null ? null : mutate(call, template.pod(), template::createRequest);
         if (template == null || first == null) {
             return null;
         }
-        List<Result.Violation> violations = violations(call, first);
+        List<Result.Violation> violations = toViolations(call, first);
         if (violations.isEmpty() && !Json.same(first.object(), template.pod())) {
-            boolean stillMatches = !Invocation.forRequest(
-                            List.of(call.mutator().boundPolicy()), template.createRequest(first.object()), params)
+            boolean stillMatches = !PolicyInvocation.forRequest(
+                            List.of(call.mutator().boundPolicy()),
+                            template.createRequest(first.object()),
+                            paramResolver)
                     .isEmpty();
             MutationResult second = stillMatches ? mutate(call, first.object(), template::createRequest) : null;
-            if (second != null && !(violations(call, second).isEmpty() && Json.same(second.object(), first.object()))) {
-                return List.of(NOT_IDEMPOTENT_MESSAGE);
+            if (second != null
+                    && !(toViolations(call, second).isEmpty() && Json.same(second.object(), first.object()))) {
+                return List.of(NOT_IDEMPOTENT_VIOLATION);
             }
-            request.replaceObject(template.workloadWith(first.object()));
+            request.replaceObject(template.applyToWorkload(first.object()));
         }
         return violations;
     }
@@ -181,11 +185,11 @@ public final class MutatingPolicyChain {
      * @param requests returns the request that writes an object
      */
     private @Nullable MutationResult mutate(
-            Call call, ObjectNode object, Function<ObjectNode, PolicyRequest> requests) {
+            MutatorCall call, ObjectNode object, Function<ObjectNode, PolicyRequest> requests) {
         return switch (call.invocation()) {
-            case Invocation.Misconfigured<MutatingPolicy> impossible ->
-                new MutationResult(object, List.of(impossible.reason()));
-            case Invocation.Ready<MutatingPolicy> ready ->
+            case PolicyInvocation.Misconfigured<MutatingPolicy> misconfigured ->
+                new MutationResult(object, List.of(misconfigured.reason()));
+            case PolicyInvocation.Ready<MutatingPolicy> ready ->
                 switch (ready.evaluateMatchConditions(requests.apply(object))) {
                     case MatchConditionResult.NotMatched _ -> null;
                     case MatchConditionResult.Failed(String reason) -> new MutationResult(object, List.of(reason));
@@ -193,13 +197,13 @@ public final class MutatingPolicyChain {
                         applyMutations(
                                 ready,
                                 object,
-                                requests.andThen(each -> call.mutator().withVariables(each, params)));
+                                requests.andThen(each -> call.mutator().withVariables(each, paramResolver)));
                 };
         };
     }
 
     private MutationResult applyMutations(
-            Invocation.Ready<MutatingPolicy> invocation,
+            PolicyInvocation.Ready<MutatingPolicy> invocation,
             ObjectNode object,
             Function<ObjectNode, PolicyRequest> requests) {
         ObjectNode current = object;
@@ -217,15 +221,16 @@ public final class MutatingPolicyChain {
     }
 
     private ObjectNode applyMutation(
-            Mutation mutation, Invocation.Ready<MutatingPolicy> invocation, PolicyRequest subject)
+            Mutation mutation, PolicyInvocation.Ready<MutatingPolicy> invocation, PolicyRequest subject)
             throws MutationException {
         ObjectNode object = Objects.requireNonNull(subject.object(invocation.matchedVersion()));
         return switch (mutation) {
             case Mutation.Apply apply -> {
                 ObjectNode configuration = MutationEvaluator.evaluateApplyConfiguration(apply, invocation, subject);
                 GroupVersionKind kind = invocation.matchedVersion().kind();
-                Type type = types.typeOf(invocation.matchedVersion())
-                        .orElseThrow(() -> ApplyConfigurationMerger.unknownType(kind));
+                Type type = typeResolver
+                        .typeOf(invocation.matchedVersion())
+                        .orElseThrow(() -> ApplyConfigurationMerger.unknownTypeError(kind));
                 yield ApplyConfigurationMerger.merge(type, kind, object, configuration);
             }
             case Mutation.Patch patch ->
@@ -250,7 +255,7 @@ public final class MutatingPolicyChain {
         }
     }
 
-    private static List<Result.Violation> violations(Call call, MutationResult mutated) {
+    private static List<Result.Violation> toViolations(MutatorCall call, MutationResult mutated) {
         return call.invocation().policy().ignoresFailures()
                 ? List.of()
                 : mutated.failures().stream()

@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
  */
 public record AllowedRegistries(List<String> entries) {
 
-    private static final String HTTP = "http://";
-    private static final Pattern ENTRY = Pattern.compile("(http://)?(\\*\\.)?[a-z0-9][a-z0-9.-]*(:[0-9]+)?");
+    private static final String HTTP_PREFIX = "http://";
+    private static final Pattern ENTRY_PATTERN = Pattern.compile("(http://)?(\\*\\.)?[a-z0-9][a-z0-9.-]*(:[0-9]+)?");
 
     /** @throws IllegalArgumentException if an entry is invalid */
     public AllowedRegistries {
         entries = entries.stream().map(ImageReference::normalizedRegistry).toList();
         for (String each : entries) {
-            if (!ENTRY.matcher(each).matches()) {
+            if (!ENTRY_PATTERN.matcher(each).matches()) {
                 throw new IllegalArgumentException("the registry '" + each
                         + "' must be a host, such as ghcr.io, *.example.com or http://registry.example.com:5000");
             }
@@ -29,10 +29,10 @@ public record AllowedRegistries(List<String> entries) {
     }
 
     /** Returns the first entry that allows a normalized host. */
-    public Optional<String> entryFor(String host) {
+    public Optional<String> findEntry(String host) {
         return entries.stream()
                 .filter(entry -> {
-                    String allowed = entry.replace(HTTP, "");
+                    String allowed = entry.replace(HTTP_PREFIX, "");
                     return allowed.equals(host)
                             || (allowed.startsWith("*.") && host.endsWith(allowed.substring(1)))
                             || (allowed.equals(ImageReference.DOCKER_HUB) && host.equals("auth.docker.io"));
@@ -45,22 +45,22 @@ public record AllowedRegistries(List<String> entries) {
         return host + " is not in the chart value imageVerification.registries";
     }
 
-    String url(String registry) {
-        return (usesPlainHttp(registry) ? HTTP : "https://")
+    String baseUrl(String registry) {
+        return (usesPlainHttp(registry) ? HTTP_PREFIX : "https://")
                 + (registry.equals(ImageReference.DOCKER_HUB) ? "registry-1.docker.io" : registry);
     }
 
     void requireAllowed(URI url) throws RegistryException {
         String host = ImageReference.normalizedRegistry(url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()));
-        if (entryFor(host).isEmpty()) {
+        if (findEntry(host).isEmpty()) {
             throw new RegistryException(rejectionMessage(host));
         }
         if (!"https".equals(url.getScheme()) && !usesPlainHttp(host)) {
-            throw new RegistryException(rejectionMessage(HTTP + host));
+            throw new RegistryException(rejectionMessage(HTTP_PREFIX + host));
         }
     }
 
     private boolean usesPlainHttp(String host) {
-        return entryFor(host).orElse("").startsWith(HTTP);
+        return findEntry(host).orElse("").startsWith(HTTP_PREFIX);
     }
 }

@@ -28,13 +28,13 @@ import tools.jackson.databind.JsonNode;
 public final class ImageRepository {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}");
-    private static final Pattern PARAMETER = Pattern.compile("(realm|service)=\"([^\"]*)\"");
+    private static final Pattern DIGEST_PATTERN = Pattern.compile("sha256:[0-9a-f]{64}");
+    private static final Pattern CHALLENGE_PARAMETER_PATTERN = Pattern.compile("(realm|service)=\"([^\"]*)\"");
 
     private final RegistryTransport transport;
     private final ImageReference image;
     private final Credentials credentials;
-    private final long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    private final long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
     private String authorization = "";
 
     /** Provides the {@code Authorization} headers with which to try to log in. */
@@ -57,7 +57,7 @@ public final class ImageRepository {
         Optional<String> reported = requireSuccess(send("HEAD", path))
                 .headers()
                 .firstValue("Docker-Content-Digest")
-                .filter(DIGEST.asMatchPredicate());
+                .filter(DIGEST_PATTERN.asMatchPredicate());
         return reported.isPresent()
                 ? reported.get()
                 : "sha256:"
@@ -88,15 +88,15 @@ public final class ImageRepository {
 
     private static String digestOf(JsonNode descriptor) throws RegistryException {
         String digest = descriptor.path("digest").asString("");
-        if (!DIGEST.matcher(digest).matches()) {
+        if (!DIGEST_PATTERN.matcher(digest).matches()) {
             throw new RegistryException("the registry returned an invalid digest");
         }
         return digest;
     }
 
     private HttpResponse<byte[]> send(String method, String path) throws RegistryException {
-        String url = transport.allowedRegistries().url(image.registry()) + "/v2/" + image.repository() + "/" + path;
-        HttpResponse<byte[]> response = transport.send(method, url, authorization, deadline);
+        String url = transport.allowedRegistries().baseUrl(image.registry()) + "/v2/" + image.repository() + "/" + path;
+        HttpResponse<byte[]> response = transport.send(method, url, authorization, deadlineNanos);
         // The target of a redirect may not ask for the registry's credentials.
         if (!isDenied(response)
                 || !authorization.isEmpty()
@@ -110,7 +110,7 @@ public final class ImageRepository {
             authorization = challenge.toLowerCase(Locale.ROOT).startsWith("bearer ")
                     ? fetchBearerToken(challenge, login)
                     : login;
-            response = authorization.isEmpty() ? response : transport.send(method, url, authorization, deadline);
+            response = authorization.isEmpty() ? response : transport.send(method, url, authorization, deadlineNanos);
             if (!isDenied(response)) {
                 break;
             }
@@ -121,7 +121,10 @@ public final class ImageRepository {
     /** Exchanges a login, which is empty for anonymous access, for a token. Returns an empty string if it is denied. */
     private String fetchBearerToken(String challenge, String login) throws RegistryException {
         Map<String, String> parameters = new HashMap<>();
-        PARAMETER.matcher(challenge).results().forEach(each -> parameters.put(each.group(1), each.group(2)));
+        CHALLENGE_PARAMETER_PATTERN
+                .matcher(challenge)
+                .results()
+                .forEach(each -> parameters.put(each.group(1), each.group(2)));
         String realm = parameters.getOrDefault("realm", "");
         String url = "%s%sservice=%s&scope=repository:%s:pull"
                 .formatted(
@@ -129,7 +132,7 @@ public final class ImageRepository {
                         realm.contains("?") ? "&" : "?",
                         URLEncoder.encode(parameters.getOrDefault("service", ""), StandardCharsets.UTF_8),
                         image.repository());
-        HttpResponse<byte[]> response = transport.send("GET", url, login, deadline);
+        HttpResponse<byte[]> response = transport.send("GET", url, login, deadlineNanos);
         if (isDenied(response)) {
             return "";
         }

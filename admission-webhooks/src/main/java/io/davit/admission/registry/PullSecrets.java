@@ -13,12 +13,12 @@ import tools.jackson.databind.JsonNode;
  * Selects the Secrets whose credentials the service uses for a pod.
  *
  * @param namespace the service's namespace
- * @param names the Secrets in that namespace, which are used for all pods
+ * @param sharedSecretNames the Secrets in that namespace, which are used for all pods
  * @param usePodSecrets whether a pod's own {@code imagePullSecrets} are used too
  */
-public record PullSecrets(Source cluster, String namespace, List<String> names, boolean usePodSecrets) {
+public record PullSecrets(Source source, String namespace, List<String> sharedSecretNames, boolean usePodSecrets) {
 
-    private static final int MAX_PER_POD = 16;
+    private static final int MAX_SECRETS_PER_POD = 16;
 
     /** Reads objects of the core API group. */
     public interface Source {
@@ -32,19 +32,19 @@ public record PullSecrets(Source cluster, String namespace, List<String> names, 
         private static final Scope SHARED = new Scope("", "", List.of());
     }
 
-    public Scope scope(String podNamespace, JsonNode podSpec) {
+    public Scope scopeOf(String podNamespace, JsonNode podSpec) {
         String account = podSpec.path("serviceAccountName").asString("");
         return usePodSecrets
-                ? new Scope(podNamespace, isValidName(account) ? account : "default", namesIn(podSpec))
+                ? new Scope(podNamespace, isValidName(account) ? account : "default", imagePullSecretNames(podSpec))
                 : Scope.SHARED;
     }
 
-    private static List<String> namesIn(JsonNode owner) {
+    private static List<String> imagePullSecretNames(JsonNode owner) {
         return owner.path("imagePullSecrets")
                 .valueStream()
                 .map(each -> each.path("name").asString(""))
                 .filter(PullSecrets::isValidName)
-                .limit(MAX_PER_POD)
+                .limit(MAX_SECRETS_PER_POD)
                 .toList();
     }
 
@@ -58,14 +58,14 @@ public record PullSecrets(Source cluster, String namespace, List<String> names, 
         if (usePodSecrets) {
             // Unlike a pod, a template has not inherited the pull secrets of its ServiceAccount.
             List<String> secretNames = scope.secrets().isEmpty()
-                    ? namesIn(cluster.get(scope.namespace(), "serviceaccounts", scope.serviceAccount()))
+                    ? imagePullSecretNames(source.get(scope.namespace(), "serviceaccounts", scope.serviceAccount()))
                     : scope.secrets();
             for (String name : secretNames) {
-                secrets.add(cluster.get(scope.namespace(), "secrets", name));
+                secrets.add(source.get(scope.namespace(), "secrets", name));
             }
         }
-        for (String name : names) {
-            secrets.add(cluster.get(namespace, "secrets", name));
+        for (String name : sharedSecretNames) {
+            secrets.add(source.get(namespace, "secrets", name));
         }
         DockerKeyring keyring = new DockerKeyring();
         secrets.forEach(

@@ -25,9 +25,9 @@ import javax.net.ssl.X509TrustManager;
 /** Sends requests to allowed hosts, with limits on their duration and on the size of responses. */
 public final class RegistryTransport implements AutoCloseable {
 
-    private static final int MAX_BYTES = 1 << 20;
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
     private static final int MAX_REDIRECTS = 4;
-    private static final String ACCEPT = String.join(
+    private static final String ACCEPTED_MEDIA_TYPES = String.join(
             ", ",
             "application/vnd.oci.image.index.v1+json",
             "application/vnd.oci.image.manifest.v1+json",
@@ -66,20 +66,21 @@ public final class RegistryTransport implements AutoCloseable {
      * Sends a request and follows its redirects.
      *
      * @param authorization empty for none; never sent to another host
-     * @param deadline in terms of {@link System#nanoTime()}
+     * @param deadlineNanos in terms of {@link System#nanoTime()}
      */
-    HttpResponse<byte[]> send(String method, String url, String authorization, long deadline) throws RegistryException {
+    HttpResponse<byte[]> send(String method, String url, String authorization, long deadlineNanos)
+            throws RegistryException {
         try {
             URI first = URI.create(url);
             URI next = first;
             for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
                 HttpRequest.Builder request = HttpRequest.newBuilder(next)
                         .method(method, HttpRequest.BodyPublishers.noBody())
-                        .header("Accept", ACCEPT);
+                        .header("Accept", ACCEPTED_MEDIA_TYPES);
                 if (!authorization.isEmpty() && next.getAuthority().equals(first.getAuthority())) {
                     request.header("Authorization", authorization);
                 }
-                HttpResponse<byte[]> response = exchange(request.build(), deadline);
+                HttpResponse<byte[]> response = exchange(request.build(), deadlineNanos);
                 Optional<String> location = response.headers().firstValue("Location");
                 if (response.statusCode() / 100 != 3 || location.isEmpty()) {
                     return response;
@@ -93,16 +94,17 @@ public final class RegistryTransport implements AutoCloseable {
         }
     }
 
-    private HttpResponse<byte[]> exchange(HttpRequest request, long deadline) throws RegistryException {
+    private HttpResponse<byte[]> exchange(HttpRequest request, long deadlineNanos) throws RegistryException {
         allowedRegistries.requireAllowed(request.uri());
         String host = request.uri().getHost();
-        if (deadline - System.nanoTime() < 0) {
+        if (deadlineNanos - System.nanoTime() < 0) {
             throw new RegistryException("the registry is too slow");
         }
         Future<HttpResponse<byte[]>> response = client.sendAsync(
-                request, HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_BYTES));
+                request,
+                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
         try {
-            return response.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return response.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw new RegistryException("the request to " + host + " failed: " + e.getCause());
         } catch (TimeoutException e) {

@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class AuditLogReplay {
 
     /** The audit event fields that the replay reads. */
-    public static final Set<String> FIELDS = Set.of(
+    public static final Set<String> AUDIT_EVENT_FIELDS = Set.of(
             "stage",
             "verb",
             "requestURI",
@@ -46,7 +46,7 @@ public final class AuditLogReplay {
             "requestObject",
             "responseObject");
 
-    private static final Map<String, String> OPERATIONS =
+    private static final Map<String, String> OPERATIONS_BY_VERB =
             Map.of("create", "CREATE", "update", "UPDATE", "patch", "UPDATE", "delete", "DELETE");
 
     private final PolicySet policies;
@@ -54,7 +54,7 @@ public final class AuditLogReplay {
     private final Set<GroupVersionKind> lookedUpKinds;
     private final Instant since;
     private final KnownObjects knownObjects = new KnownObjects();
-    private final LastStateCache states = new LastStateCache();
+    private final LastStateCache lastStates = new LastStateCache();
     private final DenialSummary denialSummary;
 
     /**
@@ -75,7 +75,7 @@ public final class AuditLogReplay {
     }
 
     public void replayEvent(ObjectNode event) {
-        String operation = OPERATIONS.get(event.path("verb").asString(""));
+        String operation = OPERATIONS_BY_VERB.get(event.path("verb").asString(""));
         if (operation == null || !wasPersisted(event)) {
             return;
         }
@@ -85,7 +85,7 @@ public final class AuditLogReplay {
                 reference.path("apiVersion").asString(""),
                 reference.path("resource").asString(""));
         String subresource = reference.path("subresource").asString("");
-        ObjectNode written = writtenObject(event, operation);
+        ObjectNode written = extractWrittenObject(event, operation);
         String key =
                 resource.groupResource() + "/" + reference.path("namespace").asString("") + "/"
                         + (written == null
@@ -93,7 +93,7 @@ public final class AuditLogReplay {
                                 : Meta.of(written).name());
         boolean deleted = operation.equals("DELETE");
         if (!constraintsByResource.candidatesFor(resource.groupResource()).isEmpty()) {
-            ObjectNode old = operation.equals("CREATE") ? null : states.get(key);
+            ObjectNode old = operation.equals("CREATE") ? null : lastStates.get(key);
             ObjectNode subject = deleted && old != null ? old : written;
             if (isRecent(event)) {
                 if (subject != null) {
@@ -135,7 +135,7 @@ public final class AuditLogReplay {
     /**
      * Returns the response object if it was logged, or else the defaulted request object. A patch alone yields none.
      */
-    private static @Nullable ObjectNode writtenObject(ObjectNode event, String operation) {
+    private static @Nullable ObjectNode extractWrittenObject(ObjectNode event, String operation) {
         if (event.get("responseObject") instanceof ObjectNode response
                 && response.at("/metadata/name").isString()) {
             return response;
@@ -161,14 +161,14 @@ public final class AuditLogReplay {
 
     private void evaluate(
             ObjectNode event, ObjectNode request, String operation, ObjectNode object, @Nullable ObjectNode old) {
-        boolean unknownBefore = operation.equals("UPDATE") && old == null;
-        if (unknownBefore && !request.path("subResource").asString("").isEmpty()) {
+        boolean oldObjectMissing = operation.equals("UPDATE") && old == null;
+        if (oldObjectMissing && !request.path("subResource").asString("").isEmpty()) {
             return;
         }
         // Server-side apply creates a missing object.
         boolean created = event.at("/responseStatus/code").asInt(0) == HttpURLConnection.HTTP_CREATED;
         JsonNode user = event.has("impersonatedUser") ? event.path("impersonatedUser") : event.path("user");
-        request.put("operation", unknownBefore ? "CREATE" : operation).set("userInfo", user);
+        request.put("operation", oldObjectMissing ? "CREATE" : operation).set("userInfo", user);
         if (operation.equals("DELETE")) {
             request.set("oldObject", object);
         } else {
@@ -176,7 +176,7 @@ public final class AuditLogReplay {
         }
         List<Result> results = policies.validate(
                 new ReviewedRequest(request, knownObjects::namespace, any -> new DenyAllAuthorizer()), knownObjects);
-        denialSummary.recordResults(object, user.path("username").asString(""), results, unknownBefore && !created);
+        denialSummary.recordResults(object, user.path("username").asString(""), results, oldObjectMissing && !created);
     }
 
     /**
@@ -187,10 +187,10 @@ public final class AuditLogReplay {
                 && !deleted
                 && (subresource.isEmpty()
                         || written.at("/metadata/managedFields").isArray())) {
-            states.put(key, written);
+            lastStates.put(key, written);
         } else if (subresource.isEmpty()
                 && (written == null || !Meta.of(written).isTerminating())) {
-            states.remove(key);
+            lastStates.remove(key);
         }
     }
 }

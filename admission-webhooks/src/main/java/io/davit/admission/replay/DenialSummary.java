@@ -24,9 +24,9 @@ public final class DenialSummary {
     private static final int MAX_DISTINCT_DENIALS = 10_000;
     private static final int MAX_LISTED_DENIALS = 20;
 
-    private final SortedMap<String, PolicyDenials> policies = new TreeMap<>();
-    private long writesWithoutObject;
-    private long writesWithoutOldObject;
+    private final SortedMap<String, PolicyDenials> denialsByPolicy = new TreeMap<>();
+    private long missingObjectCount;
+    private long missingOldObjectCount;
 
     private record Denial(String object, String user, String message) {}
 
@@ -43,20 +43,20 @@ public final class DenialSummary {
     }
 
     DenialSummary(Set<String> names) {
-        names.forEach(name -> policies.put(name, new PolicyDenials()));
+        names.forEach(name -> denialsByPolicy.put(name, new PolicyDenials()));
     }
 
     void countWriteWithoutObject() {
-        writesWithoutObject++;
+        missingObjectCount++;
     }
 
     /**
      * @param evaluatedAsCreate whether an update was evaluated as a create
      */
     void recordResults(ObjectNode object, String user, List<Result> results, boolean evaluatedAsCreate) {
-        writesWithoutOldObject += evaluatedAsCreate && !results.isEmpty() ? 1 : 0;
+        missingOldObjectCount += evaluatedAsCreate && !results.isEmpty() ? 1 : 0;
         for (Result result : results) {
-            PolicyDenials policy = policies.computeIfAbsent(result.policy(), any -> new PolicyDenials());
+            PolicyDenials policy = denialsByPolicy.computeIfAbsent(result.policy(), any -> new PolicyDenials());
             policy.evaluatedCount++;
             if (!result.nonExemptViolations().isEmpty()) {
                 policy.rejectedCount++;
@@ -77,17 +77,17 @@ public final class DenialSummary {
     }
 
     public boolean hasDenials() {
-        return policies.values().stream().anyMatch(each -> each.rejectedCount > 0);
+        return denialsByPolicy.values().stream().anyMatch(each -> each.rejectedCount > 0);
     }
 
     /** Returns whether the log has matching writes, but none of them includes the object. */
     public boolean hasNoObjects() {
-        return writesWithoutObject > 0 && policies.values().stream().allMatch(each -> each.evaluatedCount == 0);
+        return missingObjectCount > 0 && denialsByPolicy.values().stream().allMatch(each -> each.evaluatedCount == 0);
     }
 
-    public List<String> lines() {
+    public List<String> toLines() {
         List<String> lines = new ArrayList<>();
-        policies.forEach((name, policy) -> {
+        denialsByPolicy.forEach((name, policy) -> {
             lines.add("%s would have denied %d of %d writes"
                     .formatted(name, policy.rejectedCount, policy.evaluatedCount));
             policy.mostFrequentFirst()
@@ -103,22 +103,22 @@ public final class DenialSummary {
                         .formatted(policy.denialCounts.size() - MAX_LISTED_DENIALS));
             }
         });
-        if (writesWithoutOldObject > 0) {
-            lines.add("Updates evaluated as creates, because the log has no previous state: " + writesWithoutOldObject);
+        if (missingOldObjectCount > 0) {
+            lines.add("Updates evaluated as creates, because the log has no previous state: " + missingOldObjectCount);
         }
-        if (writesWithoutObject > 0) {
+        if (missingObjectCount > 0) {
             lines.add("Writes not evaluated, because they are not logged at level RequestResponse: "
-                    + writesWithoutObject);
+                    + missingObjectCount);
         }
         return lines;
     }
 
     public ObjectNode toJson() {
         ObjectNode json = Json.object()
-                .put("withoutObject", writesWithoutObject)
-                .put("withoutEarlierState", writesWithoutOldObject);
+                .put("withoutObject", missingObjectCount)
+                .put("withoutEarlierState", missingOldObjectCount);
         ArrayNode list = json.putArray("policies");
-        policies.forEach((name, policy) -> {
+        denialsByPolicy.forEach((name, policy) -> {
             ArrayNode cases = list.addObject()
                     .put("policy", name)
                     .put("judged", policy.evaluatedCount)

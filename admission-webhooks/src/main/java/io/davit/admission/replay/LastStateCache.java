@@ -11,7 +11,7 @@ final class LastStateCache {
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     private final LinkedHashMap<String, byte[]> states = new LinkedHashMap<>();
-    private long bytes;
+    private long totalBytes;
 
     @Nullable
     ObjectNode get(String key) {
@@ -23,14 +23,14 @@ final class LastStateCache {
         remove(key);
         byte[] state = Json.bytes(object);
         states.put(key, state);
-        bytes += state.length;
-        while (bytes > MAX_BYTES) {
-            bytes -= states.pollFirstEntry().getValue().length;
+        totalBytes += state.length;
+        while (totalBytes > MAX_BYTES) {
+            totalBytes -= states.pollFirstEntry().getValue().length;
         }
     }
 
     void remove(String key) {
         byte[] state = states.remove(key);
-        bytes -= state == null ? 0 : state.length;
+        totalBytes -= state == null ? 0 : state.length;
     }
 }

@@ -70,7 +70,7 @@ final class JunitReport {
             for (Finding finding : each.findings()) {
                 xml.writeStartElement(finding.rejected() ? "failure" : "system-out");
                 if (finding.rejected()) {
-                    writeAttribute(xml, "type", type(finding));
+                    writeAttribute(xml, "type", failureType(finding));
                     writeAttribute(xml, "message", finding.message());
                 }
                 xml.writeCharacters(sanitize(file + ":" + each.manifest().line() + ": " + finding.message()));
@@ -85,7 +85,7 @@ final class JunitReport {
         return manifest.isUnchecked() && !manifest.isRejected();
     }
 
-    private static String type(Finding finding) {
+    private static String failureType(Finding finding) {
         if (finding.unchecked()) {
             return "unchecked";
         }

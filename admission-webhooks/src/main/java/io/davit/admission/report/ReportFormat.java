@@ -11,13 +11,13 @@ public enum ReportFormat {
     JUNIT(JunitReport::render),
     SARIF(SarifReport::render);
 
-    private final Function<List<CheckedManifest>, String> writer;
+    private final Function<List<CheckedManifest>, String> renderer;
 
-    ReportFormat(Function<List<CheckedManifest>, String> writer) {
-        this.writer = writer;
+    ReportFormat(Function<List<CheckedManifest>, String> renderer) {
+        this.renderer = renderer;
     }
 
-    public String write(List<CheckedManifest> checked) {
-        return writer.apply(checked);
+    public String render(List<CheckedManifest> checked) {
+        return renderer.apply(checked);
     }
 }

@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PolicyController implements AutoCloseable {
 
-    private static final Map<GroupVersionKind, String> PLURALS = Map.of(
+    private static final Map<GroupVersionKind, String> PLURALS_BY_KIND = Map.of(
             PolicyResources.VALIDATING_KIND, "validatingpolicies",
             PolicyResources.MUTATING_KIND, "mutatingpolicies",
             PolicyException.KIND, "policyexceptions");
@@ -42,7 +42,7 @@ public final class PolicyController implements AutoCloseable {
     private final ActivePolicies activePolicies;
     private final Function<Manifest, PolicySet> compiler;
     private final WatchedObjects referencedObjects;
-    private final WatchedObjects resources;
+    private final WatchedObjects resourceCache;
     private final StatusWriter statusWriter;
     private final Map<String, TrackedResource> trackedResources = new HashMap<>();
     private final PolicyDiagnostics diagnostics;
@@ -72,14 +72,14 @@ public final class PolicyController implements AutoCloseable {
         this.activePolicies = activePolicies;
         this.compiler = compiler;
         this.referencedObjects = referencedObjects;
-        this.resources = new WatchedObjects(api, Long.MAX_VALUE, clock);
-        this.statusWriter = new StatusWriter(api, PLURALS, clock);
+        this.resourceCache = new WatchedObjects(api, Long.MAX_VALUE, clock);
+        this.statusWriter = new StatusWriter(api, PLURALS_BY_KIND, clock);
     }
 
     /** Registers a listener for changes that require a call to {@link #reconcile}. */
     public void onChange(Runnable listener) {
         this.listener = listener;
-        resources.onChange(listener);
+        resourceCache.onChange(listener);
     }
 
     /** Calls the listener if the state of the webhooks or the evicted objects have changed since the last call. */
@@ -104,43 +104,43 @@ public final class PolicyController implements AutoCloseable {
      * @throws ClusterReader.RequestFailedException if the resources cannot be watched
      */
     public synchronized void reconcile() {
-        List<ObjectNode> all = resources();
+        List<ObjectNode> all = watchAndListResources();
         Set<String> uids = all.stream().map(each -> Meta.of(each).uid()).collect(Collectors.toSet());
         trackedResources.keySet().retainAll(uids);
-        statusWriter.retain(uids);
+        statusWriter.retainUids(uids);
         all.stream()
                 .filter(each -> !hasNameConflict(each))
-                .forEach(each -> track(each).update(each));
+                .forEach(each -> getOrCreateTracked(each).update(each));
         List<PolicySet> loaded = all.stream()
-                .map(each -> track(each).policies())
+                .map(each -> getOrCreateTracked(each).policies())
                 .filter(Objects::nonNull)
                 .toList();
         if (!loaded.equals(activatedPolicies)) {
             activatedPolicies = loaded;
-            activePolicies.set(configuredPolicies.with(loaded));
+            activePolicies.set(configuredPolicies.mergedWith(loaded));
             referencedObjects.retainWatches(activePolicies.get().requiredObjects());
         }
-        Set<String> policies = activePolicies.get().names();
+        Set<String> policies = activePolicies.get().policyNames();
         WebhookState state = webhookState;
         int unready = 0;
         for (ObjectNode each : all) {
             Optional<Readiness> readiness = computeReadiness(each, policies, state);
-            readiness.ifPresent(
-                    known -> statusWriter.write(each, known, track(each).lastValid(each)));
+            readiness.ifPresent(computed ->
+                    statusWriter.write(each, computed, getOrCreateTracked(each).lastValidRevision(each)));
             unready += readiness.map(Readiness::isReady).orElse(true) ? 0 : 1;
         }
         notReadyCount = unready;
     }
 
-    private List<ObjectNode> resources() {
-        resources.watch(
+    private List<ObjectNode> watchAndListResources() {
+        resourceCache.watch(
                 KINDS.stream().map(kind -> new RequiredObjects(kind, "")).toList());
         return KINDS.stream()
-                .flatMap(kind -> resources.knownObjects().all(kind).stream())
+                .flatMap(kind -> resourceCache.knownObjects().all(kind).stream())
                 .toList();
     }
 
-    private TrackedResource track(ObjectNode resource) {
+    private TrackedResource getOrCreateTracked(ObjectNode resource) {
         return trackedResources.computeIfAbsent(
                 Meta.of(resource).uid(),
                 uid -> new TrackedResource(
@@ -150,7 +150,7 @@ public final class PolicyController implements AutoCloseable {
     }
 
     private Set<RequiredObjects> requiredObjects(PolicySet compiled) {
-        return configuredPolicies.with(List.of(compiled)).requiredObjects();
+        return configuredPolicies.mergedWith(List.of(compiled)).requiredObjects();
     }
 
     private boolean hasNameConflict(ObjectNode resource) {
@@ -168,8 +168,8 @@ public final class PolicyController implements AutoCloseable {
 
     /** Returns empty until it is known whether a loaded policy is enforced. */
     private Optional<Readiness> computeReadiness(ObjectNode resource, Set<String> policies, WebhookState state) {
-        Readiness loaded = loadResult(resource, policies);
-        PolicySet resourcePolicies = track(resource).policies();
+        Readiness loaded = computeLoadReadiness(resource, policies);
+        PolicySet resourcePolicies = getOrCreateTracked(resource).policies();
         if (resourcePolicies == null
                 || !loaded.isReady()
                 || Manifest.kindOf(resource).equals(PolicyException.KIND)) {
@@ -191,12 +191,12 @@ public final class PolicyController implements AutoCloseable {
         };
     }
 
-    private Readiness loadResult(ObjectNode resource, Set<String> policies) {
+    private Readiness computeLoadReadiness(ObjectNode resource, Set<String> policies) {
         if (hasNameConflict(resource)) {
             return new Readiness(
                     Reason.NameConflict, "Not in effect: the service's configuration has one of the same name");
         }
-        TrackedResource state = track(resource);
+        TrackedResource state = getOrCreateTracked(resource);
         PolicySet resourcePolicies = state.policies();
         if (resourcePolicies == null || !state.readiness().isReady()) {
             return state.readiness();
@@ -215,6 +215,6 @@ public final class PolicyController implements AutoCloseable {
 
     @Override
     public void close() {
-        resources.close();
+        resourceCache.close();
     }
 }

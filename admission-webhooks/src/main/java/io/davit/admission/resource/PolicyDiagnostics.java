@@ -34,19 +34,19 @@ public final class PolicyDiagnostics {
 
     private final ClusterReader cluster;
     private final WatchedObjects referencedObjects;
-    private final Requirement checkedNamespaces;
+    private final Requirement namespaceRequirement;
     private final Clock clock;
-    private final Map<PolicySet, Optional<String>> undefinedFields = new WeakHashMap<>();
+    private final Map<PolicySet, Optional<String>> undefinedFieldCache = new WeakHashMap<>();
     private List<ServedResource> servedResources = List.of();
-    private Instant lastDiscovery = Instant.MIN;
+    private Instant lastDiscoveryTime = Instant.MIN;
 
     /** @param referencedObjects the cache of the objects that policies read */
     public PolicyDiagnostics(
             ClusterReader cluster, WatchedObjects referencedObjects, Set<String> excludedNamespaces, Clock clock) {
         this.cluster = cluster;
         this.referencedObjects = referencedObjects;
-        this.checkedNamespaces = new Requirement(
-                Selectors.NAMESPACE_NAME,
+        this.namespaceRequirement = new Requirement(
+                Selectors.NAMESPACE_NAME_LABEL,
                 Requirement.Operator.NOT_IN,
                 excludedNamespaces.stream().sorted().toList());
         this.clock = clock;
@@ -64,13 +64,13 @@ public final class PolicyDiagnostics {
         for (PolicyScope scope : scopes) {
             List<ServedResource> matched = servedResources().stream()
                     .filter(each -> scope.policyConstraints().rules().stream()
-                            .anyMatch(rule -> rule.coversAny(each.resource(), each.namespaced())))
+                            .anyMatch(rule -> rule.matchesAnyOperation(each.resource(), each.namespaced())))
                     .toList();
-            Optional<Readiness> problem = neverMatchesReason(scope.policyConstraints(), matched)
+            Optional<Readiness> problem = findNeverMatchesReason(scope.policyConstraints(), matched)
                     .map(reason -> new Readiness(Reason.NeverMatches, "Matches nothing: " + reason))
                     .or(() -> checkReadable(compiled.referencedObjects()))
                     .or(() -> checkParameter(resource.path("spec"), configured))
-                    .or(() -> undefinedFields
+                    .or(() -> undefinedFieldCache
                             .computeIfAbsent(
                                     compiled, any -> UndefinedFields.find(resource, scope.policyConstraints(), matched))
                             .map(reason -> activeWithProblem(Reason.UndefinedField, reason)));
@@ -82,14 +82,14 @@ public final class PolicyDiagnostics {
     }
 
     private List<ServedResource> servedResources() {
-        if (clock.instant().isAfter(lastDiscovery.plus(DISCOVERY_TTL))) {
+        if (clock.instant().isAfter(lastDiscoveryTime.plus(DISCOVERY_TTL))) {
             servedResources = ServedResource.discover(cluster, any -> true);
-            lastDiscovery = clock.instant();
+            lastDiscoveryTime = clock.instant();
         }
         return servedResources;
     }
 
-    private Optional<String> neverMatchesReason(MatchConstraints policy, List<ServedResource> matched) {
+    private Optional<String> findNeverMatchesReason(MatchConstraints policy, List<ServedResource> matched) {
         if (matched.isEmpty()) {
             return Optional.of(
                     "the cluster serves no resource with the group, version, plural name and scope of any of spec.matchConstraints.resourceRules");
@@ -104,10 +104,10 @@ public final class PolicyDiagnostics {
         }
         List<Requirement> namespaces =
                 new ArrayList<>(policy.namespaceSelector().requirements());
-        namespaces.add(checkedNamespaces);
+        namespaces.add(namespaceRequirement);
         if (matched.stream().allMatch(ServedResource::namespaced) && !Selectors.isSatisfiable(namespaces)) {
             return Optional.of("the namespaceSelector selects no namespace other than %s, which are never checked"
-                    .formatted(checkedNamespaces.values()));
+                    .formatted(namespaceRequirement.values()));
         }
         return Optional.empty();
     }
@@ -140,7 +140,7 @@ public final class PolicyDiagnostics {
         String name = spec.at("/paramRef/name").asString("");
         String namespace = spec.at("/paramRef/namespace").asString("");
         boolean dependsOnRequest = namespace.isEmpty()
-                && ServedResource.of(kind, servedResources)
+                && ServedResource.findByKind(kind, servedResources)
                         .map(ServedResource::namespaced)
                         .orElse(true);
         ParamResolver params = configured.paramResolver(referencedObjects.knownObjects());

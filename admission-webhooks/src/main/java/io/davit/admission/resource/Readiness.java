@@ -50,7 +50,7 @@ record Readiness(Reason reason, String message) {
                 .put("type", "Ready")
                 .put("status", ready)
                 .put("reason", reason.name())
-                .put("message", shortMessage())
+                .put("message", truncatedMessage())
                 .put("observedGeneration", generation)
                 .put(
                         "lastTransitionTime",
@@ -63,7 +63,7 @@ record Readiness(Reason reason, String message) {
         return Json.parseObject(Json.bytes(status));
     }
 
-    private String shortMessage() {
+    private String truncatedMessage() {
         return message.length() > MAX_MESSAGE_LENGTH
                 ? message.substring(0, message.offsetByCodePoints(MAX_MESSAGE_LENGTH, -1)) + "…"
                 : message;

@@ -27,7 +27,7 @@ record Revision(ObjectNode json) {
         return new Revision(Json.parseObject(Json.bytes(json)));
     }
 
-    static Optional<Revision> lastValid(ObjectNode resource) {
+    static Optional<Revision> findLastValid(ObjectNode resource) {
         return resource.at("/status/lastValid") instanceof ObjectNode stored
                 ? Optional.of(new Revision(stored))
                 : Optional.empty();
@@ -38,7 +38,7 @@ record Revision(ObjectNode json) {
     }
 
     /** Returns the resource as it was at this revision. */
-    Manifest restore(ObjectNode resource) {
+    Manifest toManifest(ObjectNode resource) {
         ObjectNode object = Json.object().setAll(resource);
         object.retain("apiVersion", "kind");
         ObjectNode metadata =
@@ -54,7 +54,7 @@ record Revision(ObjectNode json) {
      * Returns a version of a validating policy that reads no objects, and fails every request that it matches. Returns
      * empty for a policy that ignores failures or has no validations.
      */
-    Optional<Revision> failClosed() {
+    Optional<Revision> toFailClosed() {
         ObjectNode copy = json.deepCopy();
         ObjectNode spec = copy.withObjectProperty("spec");
         if (!spec.has("validations") || spec.path("failurePolicy").asString("").equals("Ignore")) {

@@ -30,16 +30,16 @@ final class StatusWriter {
     private static final Duration MIN_REWRITE_INTERVAL = Duration.ofSeconds(20);
 
     private final ClusterClient api;
-    private final Map<GroupVersionKind, String> plurals;
+    private final Map<GroupVersionKind, String> pluralsByKind;
     private final Clock clock;
-    private final Map<String, WrittenStatus> lastWritten = new HashMap<>();
+    private final Map<String, WrittenStatus> lastWrittenByUid = new HashMap<>();
 
     private record WrittenStatus(
             long generation, Readiness readiness, @Nullable Revision lastValid, Instant writtenAt) {}
 
-    StatusWriter(ClusterClient api, Map<GroupVersionKind, String> plurals, Clock clock) {
+    StatusWriter(ClusterClient api, Map<GroupVersionKind, String> pluralsByKind, Clock clock) {
         this.api = api;
-        this.plurals = plurals;
+        this.pluralsByKind = pluralsByKind;
         this.clock = clock;
     }
 
@@ -47,7 +47,7 @@ final class StatusWriter {
         Meta meta = Meta.of(resource);
         Instant now = clock.instant();
         ObjectNode status = readiness.toStatus(resource, lastValid, now);
-        WrittenStatus before = lastWritten.get(meta.uid());
+        WrittenStatus before = lastWrittenByUid.get(meta.uid());
         if (status.equals(resource.get("status"))
                 || (before != null
                         && before.equals(new WrittenStatus(meta.generation(), readiness, lastValid, before.writtenAt()))
@@ -60,7 +60,7 @@ final class StatusWriter {
         try {
             api.send(
                     "PUT",
-                    "/apis/%s/%s/%s/status".formatted(kind.apiVersion(), plurals.get(kind), meta.name()),
+                    "/apis/%s/%s/%s/status".formatted(kind.apiVersion(), pluralsByKind.get(kind), meta.name()),
                     "application/json",
                     Json.mapper().convertValue(updated, Map.class));
             if (!readiness.isReady()) {
@@ -73,11 +73,11 @@ final class StatusWriter {
             }
             LOG.warn("Failed to update the status of {}: {}", Manifest.titleOf(resource), e.getMessage());
         }
-        lastWritten.put(meta.uid(), new WrittenStatus(meta.generation(), readiness, lastValid, now));
+        lastWrittenByUid.put(meta.uid(), new WrittenStatus(meta.generation(), readiness, lastValid, now));
     }
 
     /** Forgets the resources that have other UIDs. */
-    void retain(Set<String> uids) {
-        lastWritten.keySet().retainAll(uids);
+    void retainUids(Set<String> uids) {
+        lastWrittenByUid.keySet().retainAll(uids);
     }
 }

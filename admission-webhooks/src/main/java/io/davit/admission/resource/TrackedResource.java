@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class TrackedResource {
 
     private final Function<Manifest, PolicySet> compiler;
-    private final Consumer<PolicySet> preparer;
+    private final Consumer<PolicySet> cacheWarmer;
     private final boolean failsClosed;
     private @Nullable Revision loadedRevision;
     private @Nullable PolicySet policies;
@@ -25,13 +25,13 @@ final class TrackedResource {
     private Readiness readiness = Readiness.ACTIVE;
 
     /**
-     * @param preparer caches the objects that policies read, or throws {@link ClusterReader.RequestFailedException}
+     * @param cacheWarmer caches the objects that policies read, or throws {@link ClusterReader.RequestFailedException}
      * @param failsClosed whether a policy that has been in effect fails requests if a new replica cannot read its objects
      */
-    TrackedResource(Function<Manifest, PolicySet> compiler, Consumer<PolicySet> preparer, boolean failsClosed) {
+    TrackedResource(Function<Manifest, PolicySet> compiler, Consumer<PolicySet> cacheWarmer, boolean failsClosed) {
         this.failsClosed = failsClosed;
         this.compiler = compiler;
-        this.preparer = preparer;
+        this.cacheWarmer = cacheWarmer;
     }
 
     /** Loads the current revision. If that fails, keeps the newest valid one. */
@@ -45,7 +45,7 @@ final class TrackedResource {
             invalidRevision = readiness.reason() == Reason.Invalid ? current : null;
         }
         if (!readiness.isReady()) {
-            Revision.lastValid(resource)
+            Revision.findLastValid(resource)
                     .filter(stored -> loadedRevision == null || stored.generation() > loadedRevision.generation())
                     .ifPresent(stored -> restore(stored, resource));
         }
@@ -53,16 +53,16 @@ final class TrackedResource {
 
     private void restore(Revision stored, ObjectNode resource) {
         if (load(stored, resource).reason() == Reason.ObjectsUnavailable && failsClosed && policies == null) {
-            policies = stored.failClosed()
-                    .map(each -> compiler.apply(each.restore(resource)))
+            policies = stored.toFailClosed()
+                    .map(each -> compiler.apply(each.toManifest(resource)))
                     .orElse(null);
         }
     }
 
     private Readiness load(Revision revision, ObjectNode resource) {
         try {
-            PolicySet compiled = compiler.apply(revision.restore(resource));
-            preparer.accept(compiled);
+            PolicySet compiled = compiler.apply(revision.toManifest(resource));
+            cacheWarmer.accept(compiled);
             loadedRevision = revision;
             policies = compiled;
             return Readiness.ACTIVE;
@@ -87,9 +87,9 @@ final class TrackedResource {
 
     /** Returns the revision to store, which is never older than the stored one. */
     @Nullable
-    Revision lastValid(ObjectNode resource) {
+    Revision lastValidRevision(ObjectNode resource) {
         Revision current = loadedRevision;
-        return Revision.lastValid(resource)
+        return Revision.findLastValid(resource)
                 .filter(stored ->
                         current == null || (!readiness.isReady() && stored.generation() >= current.generation()))
                 .orElse(current);

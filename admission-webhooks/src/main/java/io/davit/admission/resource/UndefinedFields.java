@@ -8,7 +8,7 @@ import io.davit.kinds.codec.KindCodec;
 import io.davit.kinds.type.BuiltInSchemas;
 import io.davit.model.GroupVersionKind;
 import io.davit.policy.MatchConstraints;
-import io.davit.policy.PolicyTypeCheck;
+import io.davit.policy.PolicyTypeChecker;
 import io.davit.schema.Schema;
 import java.util.Collections;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class UndefinedFields {
 
-    private static final Pattern ERROR = Pattern.compile("\\d+:\\d+: undefined field '[^']*'");
+    private static final Pattern UNDEFINED_FIELD_PATTERN = Pattern.compile("\\d+:\\d+: undefined field '[^']*'");
     private static final int MAX_KINDS = 10;
 
     private UndefinedFields() {}
@@ -42,13 +42,13 @@ final class UndefinedFields {
                 .anyMatch(each -> each.contains("/") || each.contains("*"));
         if (hasOtherKinds
                 || matched.size() > MAX_KINDS
-                || matched.stream().anyMatch(each -> KindCodec.of(each.kind()) == null)) {
+                || matched.stream().anyMatch(each -> KindCodec.forKind(each.kind()) == null)) {
             return Optional.empty();
         }
         JsonNode spec = resource.path("spec");
         // The expanded policy also declares the lookups.
         ObjectNode checked = PolicyResources.expand(
-                        List.of(Revision.of(resource).restore(resource)), Action.Deny)
+                        List.of(Revision.of(resource).toManifest(resource)), Action.Deny)
                 .getFirst()
                 .object()
                 .withObjectProperty("spec");
@@ -67,10 +67,11 @@ final class UndefinedFields {
                                 spec.path(field).path(i).path("expression").asString(""));
             }
         }
-        List<PolicyTypeCheck.TypedKind> kinds =
-                matched.stream().map(each -> typedKind(each.kind())).toList();
-        for (PolicyTypeCheck.Warning warning : new PolicyTypeCheck(checked, kinds, null).warnings()) {
-            List<String> errors = ERROR.matcher(warning.warning())
+        List<PolicyTypeChecker.TypedKind> kinds =
+                matched.stream().map(each -> toTypedKind(each.kind())).toList();
+        for (PolicyTypeChecker.Warning warning : new PolicyTypeChecker(checked, kinds, null).warnings()) {
+            List<String> errors = UNDEFINED_FIELD_PATTERN
+                    .matcher(warning.warning())
                     .results()
                     .map(MatchResult::group)
                     .toList();
@@ -99,8 +100,8 @@ final class UndefinedFields {
                 || schema.properties().values().stream().anyMatch(each -> hasHiddenField(each, field, visited));
     }
 
-    private static PolicyTypeCheck.TypedKind typedKind(GroupVersionKind kind) {
-        return new PolicyTypeCheck.TypedKind(
+    private static PolicyTypeChecker.TypedKind toTypedKind(GroupVersionKind kind) {
+        return new PolicyTypeChecker.TypedKind(
                 kind,
                 Objects.requireNonNullElse(
                         Type.ofResource(BuiltInSchemas.schemaFor(kind), kind.kind(), null), Type.DYN));

@@ -1,13 +1,13 @@
 package io.davit.admission.scan;
 
+import io.davit.admission.cluster.ApiOwnerSource;
 import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.cluster.ServedResource;
-import io.davit.admission.cluster.StoredWorkloads;
 import io.davit.admission.known.KnownObjects;
-import io.davit.admission.verdict.Owners;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
+import io.davit.admission.verdict.WorkloadOwnerResolver;
 import io.davit.model.GroupResource;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.meta.Meta;
@@ -41,7 +41,7 @@ public final class ClusterScan {
         List<ServedResource> served = ServedResource.discover(cluster);
         KnownObjects knownObjects = new KnownObjects();
         policies.requiredObjects()
-                .forEach(requiredObjects -> ServedResource.of(requiredObjects.kind(), served)
+                .forEach(requiredObjects -> ServedResource.findByKind(requiredObjects.kind(), served)
                         .ifPresent(resource -> cluster.list(resource, requiredObjects.namespace(), knownObjects::put)));
         run(policies, cluster, knownObjects, knownObjects::namespace, reports, (_, _) -> {});
     }
@@ -58,13 +58,13 @@ public final class ClusterScan {
             Function<String, ObjectNode> namespaces,
             ScanReports reports,
             BiConsumer<ObjectNode, List<Result>> listener) {
-        Owners owners = Owners.forScan(withLastLookupCache(new StoredWorkloads(cluster)));
+        WorkloadOwnerResolver owners = WorkloadOwnerResolver.forScan(withLastLookupCache(new ApiOwnerSource(cluster)));
         assignPoliciesToResources(policies, ServedResource.discover(cluster)).forEach((resource, selected) -> {
             try {
                 cluster.list(resource, "", object -> {
                     if (!Meta.of(object).isTerminating()) {
                         ReviewedRequest request = ReviewedRequest.forCreate(resource.resource(), object, namespaces);
-                        request.inheritFrom(owners);
+                        request.setOwnerResolver(owners);
                         List<Result> results = policies.validate(request, knownObjects, selected::contains);
                         reports.addResults(object, results);
                         listener.accept(object, results);
@@ -77,7 +77,7 @@ public final class ClusterScan {
     }
 
     /** Lists are sorted by name, so the pods of a workload follow each other. */
-    private static Owners.Source withLastLookupCache(Owners.Source source) {
+    private static WorkloadOwnerResolver.Source withLastLookupCache(WorkloadOwnerResolver.Source source) {
         record CachedLookup(String key, Optional<ObjectNode> object) {}
         Map<GroupVersionResource, CachedLookup> last = new HashMap<>();
         return (resource, namespace, name) -> {
@@ -101,7 +101,7 @@ public final class ClusterScan {
                 GroupResource resource = each.resource().groupResource();
                 if (!ExemptResources.contains(resource)
                         && policy.rules().stream()
-                                .anyMatch(rule -> rule.coversCreate(each.resource(), each.namespaced()))
+                                .anyMatch(rule -> rule.matchesCreate(each.resource(), each.namespaced()))
                         && seen.add(resource)) {
                     plan.computeIfAbsent(each, any -> Collections.newSetFromMap(new IdentityHashMap<>()))
                             .add(policy);

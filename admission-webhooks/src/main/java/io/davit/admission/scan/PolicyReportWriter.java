@@ -27,27 +27,29 @@ public final class PolicyReportWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(PolicyReportWriter.class);
     private static final String FIELD_MANAGER = "davit-admission-webhooks";
-    private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
+    private static final String MANAGED_BY_LABEL = "app.kubernetes.io/managed-by";
     private static final String MISSED_RESOURCES_ANNOTATION = "davit.io/resources-missed";
 
     /** A third of etcd's default request limit. */
     private static final int MAX_RESULTS_BYTES = 512 * 1024;
 
-    private static final GroupVersion VERSION = new GroupVersion("wgpolicyk8s.io", "v1alpha2");
-    private static final ServedResource POLICY_REPORTS =
-            new ServedResource(VERSION.resource("policyreports"), VERSION.kind("PolicyReport"), true);
-    private static final ServedResource CLUSTER_POLICY_REPORTS =
-            new ServedResource(VERSION.resource("clusterpolicyreports"), VERSION.kind("ClusterPolicyReport"), false);
+    private static final GroupVersion REPORT_GROUP_VERSION = new GroupVersion("wgpolicyk8s.io", "v1alpha2");
+    private static final ServedResource POLICY_REPORTS = new ServedResource(
+            REPORT_GROUP_VERSION.resource("policyreports"), REPORT_GROUP_VERSION.kind("PolicyReport"), true);
+    private static final ServedResource CLUSTER_POLICY_REPORTS = new ServedResource(
+            REPORT_GROUP_VERSION.resource("clusterpolicyreports"),
+            REPORT_GROUP_VERSION.kind("ClusterPolicyReport"),
+            false);
 
     private final ClusterClient api;
     private final ClusterReader cluster;
-    private final String name;
+    private final String reportName;
 
-    /** @param name the name of the reports, which distinguishes installations */
-    public PolicyReportWriter(ClusterClient api, String name) {
+    /** @param reportName the name of the reports, which distinguishes installations */
+    public PolicyReportWriter(ClusterClient api, String reportName) {
         this.api = api;
-        this.cluster = WatchedObjects.reader(api);
-        this.name = name;
+        this.cluster = WatchedObjects.createReader(api);
+        this.reportName = reportName;
     }
 
     /**
@@ -58,18 +60,18 @@ public final class PolicyReportWriter {
     public void write(ScanReports reports) {
         Map<String, ObjectNode> stored = new HashMap<>();
         for (ServedResource resource : List.of(POLICY_REPORTS, CLUSTER_POLICY_REPORTS)) {
-            cluster.list(resource, "", "metadata.name=" + name, report -> {
-                if (FIELD_MANAGER.equals(Meta.of(report).labels().get(MANAGED_BY))) {
+            cluster.list(resource, "", "metadata.name=" + reportName, report -> {
+                if (FIELD_MANAGER.equals(Meta.of(report).labels().get(MANAGED_BY_LABEL))) {
                     stored.put(Meta.of(report).namespace(), comparableContent(report));
                 }
             });
         }
-        ArrayNode owners = ownerReferences();
+        ArrayNode owners = fetchOwnerReferences();
         for (JsonNode each : reports.toJson().path("items")) {
             ObjectNode report = truncate((ObjectNode) each);
             Meta meta = Meta.of(report);
-            meta.name(name);
-            meta.label(MANAGED_BY, FIELD_MANAGER);
+            meta.name(reportName);
+            meta.label(MANAGED_BY_LABEL, FIELD_MANAGER);
             meta.node().set("ownerReferences", owners);
             if (!reports.skippedResources().isEmpty()) {
                 meta.annotation(
@@ -89,9 +91,9 @@ public final class PolicyReportWriter {
      * Returns a reference to the ClusterRole that permits writing reports, so that they are garbage-collected when they
      * are disabled or the service is uninstalled. An installation without the chart has none.
      */
-    private ArrayNode ownerReferences() {
+    private ArrayNode fetchOwnerReferences() {
         ArrayNode owners = Json.array();
-        String role = name + "-reports";
+        String role = reportName + "-reports";
         try {
             String uid = Meta.of(cluster.get("/apis/rbac.authorization.k8s.io/v1/clusterroles/" + role))
                     .uid();
@@ -145,7 +147,8 @@ public final class PolicyReportWriter {
     }
 
     private void send(String method, String namespace, String query, @Nullable ObjectNode report) {
-        String path = (namespace.isEmpty() ? CLUSTER_POLICY_REPORTS : POLICY_REPORTS).path(namespace) + "/" + name;
+        String path =
+                (namespace.isEmpty() ? CLUSTER_POLICY_REPORTS : POLICY_REPORTS).path(namespace) + "/" + reportName;
         try {
             api.send(
                     method,

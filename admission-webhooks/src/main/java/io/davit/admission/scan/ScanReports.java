@@ -28,7 +28,7 @@ public final class ScanReports {
     private static final int MAX_MESSAGE_LENGTH = 1_000;
 
     private final Limits limits;
-    private final Instant time;
+    private final Instant scanTime;
     private final SortedMap<String, Report> reportsByNamespace = new TreeMap<>();
     private final Map<CountKey, Long> resultCounts = new HashMap<>();
     private final SortedMap<String, String> skippedResources = new TreeMap<>();
@@ -70,14 +70,14 @@ public final class ScanReports {
 
     private record Report(Map<Status, Long> summary, List<ListedResult> results) {}
 
-    public ScanReports(Limits limits, Instant time) {
+    public ScanReports(Limits limits, Instant scanTime) {
         this.limits = limits;
-        this.time = time;
+        this.scanTime = scanTime;
     }
 
     /** Returns empty reports of the same scan. */
     ScanReports withoutResults() {
-        ScanReports empty = new ScanReports(limits, time);
+        ScanReports empty = new ScanReports(limits, scanTime);
         empty.skippedResources.putAll(skippedResources);
         return empty;
     }
@@ -91,7 +91,9 @@ public final class ScanReports {
                     && report.results().size() < limits.perNamespace()
                     && listedCount < limits.total()) {
                 listedCount++;
-                report.results().add(new ListedResult(identity(object), result.policy(), status, message(result)));
+                report.results()
+                        .add(new ListedResult(
+                                toObjectReference(object), result.policy(), status, formatMessage(result)));
             }
         }
     }
@@ -109,7 +111,7 @@ public final class ScanReports {
         return report;
     }
 
-    private static ObjectNode identity(ObjectNode object) {
+    private static ObjectNode toObjectReference(ObjectNode object) {
         ObjectNode identity = Json.object().setAll(object);
         identity.retain("apiVersion", "kind");
         ObjectNode metadata =
@@ -118,7 +120,7 @@ public final class ScanReports {
         return identity;
     }
 
-    private static String message(Result result) {
+    private static String formatMessage(Result result) {
         String all = String.join("; ", result.messages());
         return (result.exceptionName().isEmpty() ? "" : "exempted by " + result.exceptionName() + ": ")
                 + (all.length() > MAX_MESSAGE_LENGTH
@@ -136,7 +138,7 @@ public final class ScanReports {
     }
 
     public Instant time() {
-        return time;
+        return scanTime;
     }
 
     public long objectCount() {
@@ -160,11 +162,11 @@ public final class ScanReports {
     public ObjectNode toJson() {
         ObjectNode list = Json.object().put("apiVersion", "v1").put("kind", "List");
         ArrayNode items = list.putArray("items");
-        reportsByNamespace.forEach((namespace, report) -> write(namespace, report, items.addObject()));
+        reportsByNamespace.forEach((namespace, report) -> writeReport(namespace, report, items.addObject()));
         return list;
     }
 
-    private void write(String namespace, Report report, ObjectNode into) {
+    private void writeReport(String namespace, Report report, ObjectNode into) {
         into.put("apiVersion", "wgpolicyk8s.io/v1alpha2")
                 .put("kind", namespace.isEmpty() ? "ClusterPolicyReport" : "PolicyReport");
         ObjectNode metadata = into.putObject("metadata").put("name", "davit");
@@ -182,15 +184,15 @@ public final class ScanReports {
             metadata.putObject("annotations").put(OMITTED_RESULTS_ANNOTATION, Long.toString(omitted));
         }
         ArrayNode results = into.putArray("results");
-        report.results().forEach(each -> write(each, results.addObject()));
+        report.results().forEach(each -> writeResult(each, results.addObject()));
     }
 
-    private void write(ListedResult result, ObjectNode into) {
+    private void writeResult(ListedResult result, ObjectNode into) {
         into.put("source", "davit")
                 .put("policy", result.policy())
                 .put("result", result.status().name())
                 .put("message", result.message());
-        into.putObject("timestamp").put("seconds", time.getEpochSecond()).put("nanos", 0);
+        into.putObject("timestamp").put("seconds", scanTime.getEpochSecond()).put("nanos", 0);
         ObjectNode reference = into.putArray("resources").addObject().setAll(result.object());
         reference.setAll((ObjectNode) reference.remove("metadata"));
     }

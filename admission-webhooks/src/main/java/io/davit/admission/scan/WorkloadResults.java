@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class WorkloadResults {
 
-    private static final List<Result.Outcome> BY_SEVERITY = List.of(
+    private static final List<Result.Outcome> OUTCOMES_BY_SEVERITY = List.of(
             Result.Outcome.ALLOW,
             Result.Outcome.EXCEPTED,
             Result.Outcome.AUDIT,
@@ -29,11 +29,11 @@ public final class WorkloadResults {
     private static final int WORKLOAD_BYTES = 600;
     private static final int RESULT_BYTES = 128;
 
-    private final Map<Reference, Map<String, Result>> results = new HashMap<>();
-    private final Map<Reference, Reference> cronJobs = new HashMap<>();
-    private final Map<Reference, String> uids = new HashMap<>();
+    private final Map<Reference, Map<String, Result>> resultsByWorkload = new HashMap<>();
+    private final Map<Reference, Reference> cronJobsByJob = new HashMap<>();
+    private final Map<Reference, String> uidsByWorkload = new HashMap<>();
     private final Map<String, Map<ScanReports.CountKey, Long>> unlistedByNamespace = new HashMap<>();
-    private long freeBytes;
+    private long remainingBytes;
 
     /** Uses at most an eighth of the heap. */
     public WorkloadResults() {
@@ -41,7 +41,7 @@ public final class WorkloadResults {
     }
 
     WorkloadResults(long maxBytes) {
-        this.freeBytes = maxBytes;
+        this.remainingBytes = maxBytes;
     }
 
     private record Reference(String namespace, String kind, String name, String apiVersion) {
@@ -57,15 +57,15 @@ public final class WorkloadResults {
     }
 
     public void addResults(ObjectNode object, List<Result> objectResults) {
-        Reference self = reference(Meta.of(object).namespace(), object, object.path("metadata"));
-        Optional<Reference> controller = controllerOf(object, self);
+        Reference self = toReference(Meta.of(object).namespace(), object, object.path("metadata"));
+        Optional<Reference> controller = findController(object, self);
         if (controller.isPresent()
                 && self.isKind("apps/v1", "ReplicaSet")
                 && object.at("/spec/replicas").asInt(1) == 0) {
             // A Deployment keeps its earlier revisions, which run no pods.
             return;
         }
-        if (freeBytes <= 0) {
+        if (remainingBytes <= 0) {
             objectResults.forEach(result -> unlistedByNamespace
                     .computeIfAbsent(self.namespace(), any -> new HashMap<>())
                     .merge(
@@ -75,26 +75,26 @@ public final class WorkloadResults {
             return;
         }
         Reference workload = controller.orElse(self);
-        freeBytes += estimateBytes(workload);
+        remainingBytes += estimateBytes(workload);
         if (controller.isEmpty()) {
-            uids.put(self, Meta.of(object).uid());
+            uidsByWorkload.put(self, Meta.of(object).uid());
         } else if (self.isKind("batch/v1", "Job")) {
-            cronJobs.put(self, workload);
-            freeBytes -= WORKLOAD_BYTES;
+            cronJobsByJob.put(self, workload);
+            remainingBytes -= WORKLOAD_BYTES;
         }
         objectResults.forEach(result -> merge(
-                results,
+                resultsByWorkload,
                 workload,
                 new Result(result.policy(), result.violations(), result.exceptionName(), Map.of(), 0)));
-        freeBytes -= estimateBytes(workload);
+        remainingBytes -= estimateBytes(workload);
     }
 
     /** Estimates the heap that a workload's results take. */
     private long estimateBytes(Reference workload) {
-        long bytes = uids.containsKey(workload) || results.containsKey(workload)
+        long bytes = uidsByWorkload.containsKey(workload) || resultsByWorkload.containsKey(workload)
                 ? WORKLOAD_BYTES + workload.toString().length()
                 : 0;
-        for (Result result : results.getOrDefault(workload, Map.of()).values()) {
+        for (Result result : resultsByWorkload.getOrDefault(workload, Map.of()).values()) {
             bytes += RESULT_BYTES;
             for (Result.Violation violation : result.violations()) {
                 bytes += RESULT_BYTES + violation.message().length();
@@ -103,7 +103,7 @@ public final class WorkloadResults {
         return bytes;
     }
 
-    private Optional<Reference> controllerOf(ObjectNode object, Reference self) {
+    private Optional<Reference> findController(ObjectNode object, Reference self) {
         if (!self.isKind("v1", "Pod") && !self.isKind("apps/v1", "ReplicaSet") && !self.isKind("batch/v1", "Job")) {
             return Optional.empty();
         }
@@ -111,7 +111,7 @@ public final class WorkloadResults {
                 .valueStream()
                 .filter(owner -> owner.path("controller").asBoolean(false))
                 .findFirst()
-                .map(owner -> resolveDeployment(reference(self.namespace(), owner, owner), object));
+                .map(owner -> resolveDeployment(toReference(self.namespace(), owner, owner), object));
     }
 
     /** Derives a pod's Deployment from the name of its ReplicaSet, which a policy for pods does not scan. */
@@ -126,7 +126,7 @@ public final class WorkloadResults {
         return new Reference(owner.namespace(), "Deployment", name, "apps/v1");
     }
 
-    private static Reference reference(String namespace, JsonNode type, JsonNode object) {
+    private static Reference toReference(String namespace, JsonNode type, JsonNode object) {
         return new Reference(
                 namespace,
                 type.path("kind").asString(""),
@@ -139,7 +139,8 @@ public final class WorkloadResults {
                 .merge(
                         result.policy(),
                         result,
-                        (first, next) -> BY_SEVERITY.indexOf(next.outcome()) > BY_SEVERITY.indexOf(first.outcome())
+                        (first, next) -> OUTCOMES_BY_SEVERITY.indexOf(next.outcome())
+                                        > OUTCOMES_BY_SEVERITY.indexOf(first.outcome())
                                 ? next
                                 : first);
     }
@@ -147,11 +148,12 @@ public final class WorkloadResults {
     /** Returns one result for each workload and policy, with the time and the missed resources of a scan. */
     public ScanReports toReports(ScanReports scan) {
         SortedMap<Reference, Map<String, Result>> merged = new TreeMap<>(Reference.ORDER);
-        results.keySet().stream()
+        resultsByWorkload.keySet().stream()
                 .sorted(Reference.ORDER)
-                .forEach(each -> results.getOrDefault(each, Map.of())
+                .forEach(each -> resultsByWorkload
+                        .getOrDefault(each, Map.of())
                         .values()
-                        .forEach(result -> merge(merged, cronJobs.getOrDefault(each, each), result)));
+                        .forEach(result -> merge(merged, cronJobsByJob.getOrDefault(each, each), result)));
         ScanReports reports = scan.withoutResults();
         merged.forEach(
                 (workload, byPolicy) -> reports.addResults(toPartialObject(workload), List.copyOf(byPolicy.values())));
@@ -167,7 +169,7 @@ public final class WorkloadResults {
         if (!workload.namespace().isEmpty()) {
             metadata.put("namespace", workload.namespace());
         }
-        Optional.ofNullable(uids.get(workload)).ifPresent(uid -> metadata.put("uid", uid));
+        Optional.ofNullable(uidsByWorkload.get(workload)).ifPresent(uid -> metadata.put("uid", uid));
         return object;
     }
 }

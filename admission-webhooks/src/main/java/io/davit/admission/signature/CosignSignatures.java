@@ -23,9 +23,9 @@ public final class CosignSignatures {
     private final ImageRepository repository;
     private final String digest;
     private final List<Signer> signers;
-    private String failure = "it has no signature";
+    private String failureReason = "it has no signature";
 
-    private interface Check {
+    private interface DescriptorPredicate {
         boolean test(JsonNode descriptor) throws RegistryException;
     }
 
@@ -45,20 +45,20 @@ public final class CosignSignatures {
                                 .path("layers"),
                         search::isTrustedLayer)
                 || search.anyMatch(repository.fetchReferrers(digest), search::isTrustedReferrer);
-        return trusted ? Optional.empty() : Optional.of(search.failure);
+        return trusted ? Optional.empty() : Optional.of(search.failureReason);
     }
 
     /** Tries the newest first. One that is damaged does not hide the others. */
-    private boolean anyMatch(JsonNode descriptors, Check check) {
+    private boolean anyMatch(JsonNode descriptors, DescriptorPredicate check) {
         for (int i = descriptors.size() - 1; i >= Math.max(0, descriptors.size() - MAX_CANDIDATES); i--) {
             try {
                 if (check.test(descriptors.path(i))) {
                     return true;
                 }
             } catch (RegistryException e) {
-                failure = "a signature cannot be read: " + e.getMessage();
+                failureReason = "a signature cannot be read: " + e.getMessage();
             } catch (JacksonException | IllegalArgumentException e) {
-                failure = "a signature is malformed";
+                failureReason = "a signature is malformed";
             }
         }
         return false;
@@ -68,9 +68,9 @@ public final class CosignSignatures {
         if (!layer.path("mediaType").asString("").equals(SIMPLE_SIGNING_MEDIA_TYPE)) {
             return false;
         }
-        byte[] payload = download(layer);
+        byte[] payload = downloadLayer(layer);
         JsonNode annotations = layer.path("annotations");
-        byte[] signature = decode(annotations.path("dev.cosignproject.cosign/signature"));
+        byte[] signature = decodeBase64(annotations.path("dev.cosignproject.cosign/signature"));
         return signers.stream().anyMatch(each -> each.hasSigned(payload, signature, annotations))
                 && Json.mapper()
                         .readTree(payload)
@@ -86,7 +86,7 @@ public final class CosignSignatures {
         if (isAttestation(manifest) || !layer.path("mediaType").asString("").startsWith(BUNDLE_MEDIA_TYPE)) {
             return false;
         }
-        byte[] bundle = download(layer);
+        byte[] bundle = downloadLayer(layer);
         return signers.stream()
                 .flatMap(each -> each.verifiedStatement(bundle).stream())
                 .anyMatch(this::signsDigest);
@@ -110,12 +110,12 @@ public final class CosignSignatures {
                                 "sha256:" + each.at("/digest/sha256").asString("")));
     }
 
-    private byte[] download(JsonNode layer) throws RegistryException {
-        failure = "it has no valid signature by a trusted signer";
+    private byte[] downloadLayer(JsonNode layer) throws RegistryException {
+        failureReason = "it has no valid signature by a trusted signer";
         return repository.fetchBlob(layer);
     }
 
-    static byte[] decode(JsonNode base64) {
+    static byte[] decodeBase64(JsonNode base64) {
         return Base64.getDecoder().decode(base64.asString(""));
     }
 }

@@ -17,13 +17,13 @@ import tools.jackson.databind.JsonNode;
 /** The holder of a private key. No transparency log is consulted. */
 public record KeySigner(PublicKey key) implements Signer {
 
-    static final String IN_TOTO = "application/vnd.in-toto+json";
-    private static final Pattern PEM =
+    static final String IN_TOTO_PAYLOAD_TYPE = "application/vnd.in-toto+json";
+    private static final Pattern PEM_PATTERN =
             Pattern.compile("\\s*-----BEGIN PUBLIC KEY-----([^-]+)-----END PUBLIC KEY-----\\s*");
 
     /** Returns empty unless the text is one ECDSA, RSA or Ed25519 public key in PEM format. */
     public static Optional<KeySigner> parse(String pem) {
-        Matcher parts = PEM.matcher(pem);
+        Matcher parts = PEM_PATTERN.matcher(pem);
         return parts.matches()
                 ? Stream.of("EC", "RSA", "Ed25519")
                         .flatMap(algorithm -> parse(algorithm, parts.group(1)).stream())
@@ -43,24 +43,24 @@ public record KeySigner(PublicKey key) implements Signer {
 
     @Override
     public boolean hasSigned(byte[] payload, byte[] signature, JsonNode annotations) {
-        return verifies(payload, signature);
+        return verifySignature(payload, signature);
     }
 
     @Override
     public Optional<byte[]> verifiedStatement(byte[] bundle) {
         JsonNode envelope = Json.mapper().readTree(bundle).path("dsseEnvelope");
-        byte[] statement = CosignSignatures.decode(envelope.path("payload"));
+        byte[] statement = CosignSignatures.decodeBase64(envelope.path("payload"));
         byte[] signed = ImmutableDsseEnvelope.builder()
-                .payloadType(IN_TOTO)
+                .payloadType(IN_TOTO_PAYLOAD_TYPE)
                 .payload(statement)
                 .build()
                 .getPAE();
-        return verifies(signed, CosignSignatures.decode(envelope.at("/signatures/0/sig")))
+        return verifySignature(signed, CosignSignatures.decodeBase64(envelope.at("/signatures/0/sig")))
                 ? Optional.of(statement)
                 : Optional.empty();
     }
 
-    boolean verifies(byte[] message, byte[] signature) {
+    boolean verifySignature(byte[] message, byte[] signature) {
         try {
             return Verifiers.newVerifier(key).verify(message, signature);
         } catch (GeneralSecurityException e) {

@@ -57,25 +57,25 @@ public final class KeylessSigner implements Signer {
 
     private static final Logger LOG = LoggerFactory.getLogger(KeylessSigner.class);
 
-    private final SigstoreTrustedRoot root;
+    private final SigstoreTrustedRoot trustedRoot;
     private final List<CertificateMatcher> identities;
     private final RekorVerifier rekorVerifier;
     private final TimestampVerifier timestampVerifier;
     private final FulcioVerifier fulcioVerifier;
 
-    private KeylessSigner(SigstoreTrustedRoot root, List<CertificateMatcher> identities)
+    private KeylessSigner(SigstoreTrustedRoot trustedRoot, List<CertificateMatcher> identities)
             throws GeneralSecurityException {
-        this.root = root;
+        this.trustedRoot = trustedRoot;
         this.identities = identities;
-        this.rekorVerifier = RekorVerifier.newRekorVerifier(root);
-        this.timestampVerifier = TimestampVerifier.newTimestampVerifier(root);
-        this.fulcioVerifier = FulcioVerifier.newFulcioVerifier(root);
+        this.rekorVerifier = RekorVerifier.newRekorVerifier(trustedRoot);
+        this.timestampVerifier = TimestampVerifier.newTimestampVerifier(trustedRoot);
+        this.fulcioVerifier = FulcioVerifier.newFulcioVerifier(trustedRoot);
     }
 
     /** Reads {@code trustedRoot} and {@code identities}, and records their errors in the section. */
     public static Optional<Signer> of(Section keyless) {
         List<CertificateMatcher> identities = keyless.sections("identities").stream()
-                .map(KeylessSigner::identity)
+                .map(KeylessSigner::parseIdentity)
                 .toList();
         if (identities.isEmpty()) {
             keyless.errors()
@@ -99,7 +99,7 @@ public final class KeylessSigner implements Signer {
         return Optional.empty();
     }
 
-    private static CertificateMatcher identity(Section identity) {
+    private static CertificateMatcher parseIdentity(Section identity) {
         String issuer = identity.requiredText("issuer");
         String subject = identity.text("subject");
         String pattern = identity.text("subjectRegExp");
@@ -129,7 +129,7 @@ public final class KeylessSigner implements Signer {
             X509Certificate certificate = Certificates.getLeaf(bundle.getCertPath());
             RekorEntry entry = bundle.getEntries().getFirst();
             rekorVerifier.verifyEntry(entry);
-            boolean trusted = envelope.getPayloadType().equals(KeySigner.IN_TOTO)
+            boolean trusted = envelope.getPayloadType().equals(KeySigner.IN_TOTO_PAYLOAD_TYPE)
                     && isSignedByTrustedIdentity(bundle.getCertPath(), envelope.getPAE(), envelope.getSignature())
                     && entryMatchesSignature(entry, certificate, envelope.getSignature())
                     && wasSignedWhileValid(bundle, certificate, envelope.getSignature());
@@ -154,7 +154,7 @@ public final class KeylessSigner implements Signer {
         fulcioVerifier.verifySigningCertificate(path);
         X509Certificate certificate = Certificates.getLeaf(path);
         return identities.stream().anyMatch(each -> each.test(certificate))
-                && new KeySigner(certificate.getPublicKey()).verifies(message, signature);
+                && new KeySigner(certificate.getPublicKey()).verifySignature(message, signature);
     }
 
     /** Returns whether an entry of Rekor v1 or v2 is about this signature. */
@@ -187,7 +187,7 @@ public final class KeylessSigner implements Signer {
                 .build();
         timestampVerifier.verify(timestamp, signature);
         Instant time = timestamp.getGenTime().toInstant();
-        return log(entry.getLogID(), time).isPresent() && isValid(certificate, time);
+        return findTransparencyLog(entry.getLogID(), time).isPresent() && isValidAt(certificate, time);
     }
 
     /** This format has a signed entry timestamp but no inclusion proof, so it cannot be converted to a bundle. */
@@ -213,7 +213,7 @@ public final class KeylessSigner implements Signer {
                     && wasLoggedWhileValid(
                             certificate,
                             Json.bytes(entry),
-                            CosignSignatures.decode(logged.path("SignedEntryTimestamp")));
+                            CosignSignatures.decodeBase64(logged.path("SignedEntryTimestamp")));
         } catch (FulcioVerificationException | GeneralSecurityException | IOException | RuntimeException e) {
             LOG.debug("Rejected a signature", e);
             return false;
@@ -225,17 +225,17 @@ public final class KeylessSigner implements Signer {
             throws GeneralSecurityException {
         JsonNode fields = Json.mapper().readTree(entry);
         Instant time = Instant.ofEpochSecond(fields.path("integratedTime").asLong());
-        Optional<TransparencyLog> log = log(fields.path("logID").asString(), time);
+        Optional<TransparencyLog> log = findTransparencyLog(fields.path("logID").asString(), time);
         return log.isPresent()
-                && new KeySigner(log.get().getPublicKey().toJavaPublicKey()).verifies(entry, signature)
-                && isValid(certificate, time);
+                && new KeySigner(log.get().getPublicKey().toJavaPublicKey()).verifySignature(entry, signature)
+                && isValidAt(certificate, time);
     }
 
-    private Optional<TransparencyLog> log(String id, Instant time) {
-        return TransparencyLog.find(root.getTLogs(), HexFormat.of().parseHex(id), time);
+    private Optional<TransparencyLog> findTransparencyLog(String id, Instant time) {
+        return TransparencyLog.find(trustedRoot.getTLogs(), HexFormat.of().parseHex(id), time);
     }
 
-    private static boolean isValid(X509Certificate certificate, Instant time) {
+    private static boolean isValidAt(X509Certificate certificate, Instant time) {
         return !time.isBefore(certificate.getNotBefore().toInstant())
                 && !time.isAfter(certificate.getNotAfter().toInstant());
     }

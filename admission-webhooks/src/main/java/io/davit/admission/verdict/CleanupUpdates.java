@@ -28,8 +28,8 @@ public final class CleanupUpdates {
                 && old != null
                 && (Meta.of(old).isTerminating()
                         || onlyRemovesFinalizersOrOwners(object.path("metadata"), old.path("metadata")))
-                && hasDesiredStateOf(object, old)
-                && hasDesiredStateOf(old, object);
+                && containsSpecFieldsOf(object, old)
+                && containsSpecFieldsOf(old, object);
     }
 
     private static boolean onlyRemovesFinalizersOrOwners(JsonNode metadata, JsonNode old) {
@@ -42,11 +42,11 @@ public final class CleanupUpdates {
                 && metadata.path("annotations").equals(old.path("annotations"));
     }
 
-    private static boolean isSubset(JsonNode items, JsonNode of) {
-        return items.valueStream().allMatch(item -> of.valueStream().anyMatch(item::equals));
+    private static boolean isSubset(JsonNode items, JsonNode superset) {
+        return items.valueStream().allMatch(item -> superset.valueStream().anyMatch(item::equals));
     }
 
-    private static boolean hasDesiredStateOf(ObjectNode object, ObjectNode other) {
+    private static boolean containsSpecFieldsOf(ObjectNode object, ObjectNode other) {
         return other.propertyStream()
                 .allMatch(field -> METADATA_AND_STATUS.contains(field.getKey())
                         || field.getValue().equals(object.get(field.getKey())));

@@ -2,8 +2,8 @@ package io.davit.admission.verdict;
 
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.known.ParamResolver;
-import io.davit.admission.verdict.Owners.Owner;
 import io.davit.admission.verdict.Result.Violation;
+import io.davit.admission.verdict.WorkloadOwnerResolver.Owner;
 import io.davit.model.meta.Meta;
 import io.davit.policy.PolicyRequest;
 import io.davit.policy.ResourceRule;
@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Finds the violations of a policy that a request does not introduce, because the old object or an owner has them. */
-record ExistingViolations(Validator validator, PolicyRequest request, ParamResolver params) {
+record ExistingViolations(Validator validator, PolicyRequest request, ParamResolver paramResolver) {
 
     /** Turns denials into warnings if they already exist and may be kept. */
-    List<Violation> tolerate(List<Violation> violations) {
+    List<Violation> downgradeToWarnings(List<Violation> violations) {
         if (violations.stream().noneMatch(each -> each.action() == Action.Deny)) {
             return violations;
         }
@@ -44,7 +44,7 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
             return allowed ? evaluate(RequestView.asCreate(request, old)) : List.of();
         }
         return allowed
-                ? ReviewedRequest.owners(request).stream()
+                ? ReviewedRequest.resolveOwners(request).stream()
                         .flatMap(owner -> violationsOfOwner(owner).stream())
                         .toList()
                 : List.of();
@@ -52,15 +52,15 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
 
     /** A workload whose updates the policy does not check could acquire any violation, so it passes on none. */
     private List<Violation> violationsOfOwner(Owner owner) {
-        if (validator.constraints().rules().stream().noneMatch(rule -> checksWrites(rule, owner))
+        if (validator.constraints().rules().stream().noneMatch(rule -> coversCreateAndUpdate(rule, owner))
                 || evaluate(owner.createRequest(request)).isEmpty()) {
             return List.of();
         }
         return ownerAndTemplateViolations(owner);
     }
 
-    private static boolean checksWrites(ResourceRule rule, Owner owner) {
-        return rule.coversCreate(owner.workload().resource(), true)
+    private static boolean coversCreateAndUpdate(ResourceRule rule, Owner owner) {
+        return rule.matchesCreate(owner.workload().resource(), true)
                 && (rule.operations().contains("UPDATE") || rule.operations().contains("*"));
     }
 
@@ -78,7 +78,7 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
     }
 
     private List<Violation> evaluate(PolicyRequest other) {
-        Validator.RawResult result = validator.evaluate(validator.effectiveRequest(other), params);
+        Validator.RawResult result = validator.evaluate(validator.effectiveRequest(other), paramResolver);
         return result == null ? List.of() : result.violations();
     }
 }

@@ -11,99 +11,99 @@ import tools.jackson.databind.node.ObjectNode;
 /** Delegates to another request. */
 abstract class ForwardingRequest implements PolicyRequest {
 
-    private final PolicyRequest request;
+    private final PolicyRequest delegate;
 
-    ForwardingRequest(PolicyRequest request) {
-        this.request = request;
+    ForwardingRequest(PolicyRequest delegate) {
+        this.delegate = delegate;
     }
 
     /** Returns the request from which another was derived. */
-    static ReviewedRequest origin(PolicyRequest request) {
-        return request instanceof ForwardingRequest derived ? origin(derived.request) : (ReviewedRequest) request;
+    static ReviewedRequest unwrap(PolicyRequest request) {
+        return request instanceof ForwardingRequest derived ? unwrap(derived.delegate) : (ReviewedRequest) request;
     }
 
     @Override
     public String operation() {
-        return request.operation();
+        return delegate.operation();
     }
 
     @Override
     public MatchedVersion requestVersion() {
-        return request.requestVersion();
+        return delegate.requestVersion();
     }
 
     @Override
     public List<MatchedVersion> equivalentVersions() {
-        return request.equivalentVersions();
+        return delegate.equivalentVersions();
     }
 
     @Override
     public String subresource() {
-        return request.subresource();
+        return delegate.subresource();
     }
 
     @Override
     public String name() {
-        return request.name();
+        return delegate.name();
     }
 
     @Override
     public String namespace() {
-        return request.namespace();
+        return delegate.namespace();
     }
 
     @Override
     public boolean hasNamespace() {
-        return request.hasNamespace();
+        return delegate.hasNamespace();
     }
 
     @Override
     public Map<String, String> namespaceLabels() {
-        return request.namespaceLabels();
+        return delegate.namespaceLabels();
     }
 
     @Override
     public @Nullable ObjectNode namespaceObject() {
-        return request.namespaceObject();
+        return delegate.namespaceObject();
     }
 
     @Override
     public @Nullable Map<String, String> labels() {
-        return request.labels();
+        return delegate.labels();
     }
 
     @Override
     public @Nullable Map<String, String> oldLabels() {
-        return request.oldLabels();
+        return delegate.oldLabels();
     }
 
     @Override
     public @Nullable ObjectNode object(MatchedVersion version) {
-        return request.object(version);
+        return delegate.object(version);
     }
 
     @Override
     public @Nullable ObjectNode oldObject(MatchedVersion version) {
-        return request.oldObject(version);
+        return delegate.oldObject(version);
     }
 
     @Override
     public ObjectNode options() {
-        return request.options();
+        return delegate.options();
     }
 
     @Override
     public boolean dryRun() {
-        return request.dryRun();
+        return delegate.dryRun();
     }
 
     @Override
     public ObjectNode userInfo() {
-        return request.userInfo();
+        return delegate.userInfo();
     }
 
     @Override
     public Authorizer authorizer() {
-        return request.authorizer();
+        return delegate.authorizer();
     }
 }

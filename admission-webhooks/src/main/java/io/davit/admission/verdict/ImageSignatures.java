@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
 
-    private static final String FIELD = "verifyImages";
+    private static final String VERIFY_IMAGES_FIELD = "verifyImages";
     private static final String FAILURES_VARIABLE = "unverifiedImages";
     private static final String PINS_VARIABLE = "imagePins";
 
@@ -44,17 +44,17 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
      * @throws io.davit.admission.manifest.UnreadableManifestException if the field is invalid
      */
     static void expand(Manifest resource, ObjectNode policy, ObjectNode binding) {
-        if (!(policy.get("spec") instanceof ObjectNode spec) || !spec.has(FIELD)) {
+        if (!(policy.get("spec") instanceof ObjectNode spec) || !spec.has(VERIFY_IMAGES_FIELD)) {
             return;
         }
-        JsonNode field = spec.remove(FIELD);
+        JsonNode field = spec.remove(VERIFY_IMAGES_FIELD);
         parseRule(resource, field);
         JsonNode match = spec.path("matchConstraints");
         if (match.has("resourceRules")
                 || spec.has("validations")
                 || spec.has("variables")
                 || (spec.hasNonNull("matchConstraints") && !match.isObject())) {
-            throw resource.rejection(
+            throw resource.toRejectionException(
                     "spec.verifyImages: applies to pods, and cannot be combined with matchConstraints.resourceRules, variables or validations");
         }
         if (!field.hasNonNull("pinDigest")) {
@@ -87,7 +87,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
             return null;
         }
         if (!policy.object().at("/spec/validations/0/expression").asString("").contains(FAILURES_VARIABLE)) {
-            throw PolicyOptions.invalid(
+            throw PolicyOptions.invalidAnnotation(
                     policy,
                     PolicyObjects.VERIFY_IMAGES_ANNOTATION,
                     "is reserved; use spec.verifyImages of a ValidatingPolicy");
@@ -97,15 +97,15 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
 
     private static ImageRule parseRule(Manifest policy, JsonNode field) {
         FieldErrors errors = new FieldErrors();
-        ImageRule rule = new ImageRule(new Section(field, FieldPath.of("spec", FIELD), errors));
+        ImageRule rule = new ImageRule(new Section(field, FieldPath.of("spec", VERIFY_IMAGES_FIELD), errors));
         if (!errors.isEmpty()) {
-            throw policy.rejection(errors.inOneLine());
+            throw policy.toRejectionException(errors.inOneLine());
         }
         return rule;
     }
 
     /** Returns a warning if the rule names a registry that may not be contacted. */
-    Optional<String> warning() {
+    Optional<String> findRegistryWarning() {
         return rule.registries().stream()
                 .filter(each -> !verifier.allows(each))
                 .findFirst()
@@ -134,28 +134,28 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
     }
 
     private static PolicyExpression variableExpression(String variable) {
-        return Lookups.variableExpression(variable, variable);
+        return Lookups.compileVariableExpression(variable, variable);
     }
 
     /** Returns the request with variables that verify its images on first use. */
     PolicyRequest withVariables(PolicyRequest request) {
-        ReviewedRequest origin = ForwardingRequest.origin(request);
+        ReviewedRequest origin = ForwardingRequest.unwrap(request);
         SingletonSupplier<Map<PodImage, Verification>> results = SingletonSupplier.of(() -> rule.verify(
                 verifier,
                 request.namespace(),
                 Objects.requireNonNull(request.object(request.requestVersion())),
                 request.oldObject(request.requestVersion()),
-                origin.deadline()));
+                origin.deadlineNanos()));
         // The tag could move before the node pulls it. The pods of a template are pinned when they are created.
         boolean needsDigests = rule.pinsDigests()
                 && origin.isLiveRequest()
-                && origin.requestVersion().equals(Workload.POD);
+                && origin.requestVersion().equals(Workload.POD_VERSION);
         return new ForwardingRequest(request) {
             @Override
             public @Nullable Object variable(String name) {
                 return switch (name) {
                     case FAILURES_VARIABLE -> describeFailures(results.obtain(), needsDigests);
-                    case PINS_VARIABLE -> digestPatch(results.obtain());
+                    case PINS_VARIABLE -> buildDigestPatch(results.obtain());
                     default -> null;
                 };
             }
@@ -174,7 +174,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
         return String.join("; ", failures);
     }
 
-    private static ArrayNode digestPatch(Map<PodImage, Verification> results) {
+    private static ArrayNode buildDigestPatch(Map<PodImage, Verification> results) {
         ArrayNode patch = Json.array();
         results.forEach((each, result) -> {
             if (result instanceof Verification.Verified(String digest) && !each.hasDigest()) {

@@ -18,28 +18,28 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The objects that a policy reads through one of its variables.
  *
- * @param namespace a name, {@link #ALL}, or empty for the request's namespace; ignored for a cluster-scoped kind
+ * @param namespace a name, {@link #ALL_NAMESPACES}, or empty for the request's namespace; ignored for a cluster-scoped kind
  */
 record Lookup(GroupVersionKind kind, String namespace) {
 
-    static final String ALL = "*";
+    static final String ALL_NAMESPACES = "*";
 
     RequiredObjects requiredObjects() {
-        return new RequiredObjects(kind, namespace.equals(ALL) ? "" : namespace);
+        return new RequiredObjects(kind, namespace.equals(ALL_NAMESPACES) ? "" : namespace);
     }
 
     /** Returns the objects by name, or by {@code namespace/name} if they are from all namespaces; or an error if some are evicted. */
-    Object objects(ParamResolver resolver, String requestNamespace) {
+    Object resolveObjects(ParamResolver resolver, String requestNamespace) {
         String location = namespace.isEmpty() ? requestNamespace : namespace;
         Optional<String> unavailable =
                 resolver.clusterObjects().unavailable(new Lookup(kind, location).requiredObjects());
         return unavailable.isPresent()
                 ? new Outcome.Failed(unavailable.get())
-                : new ByName(kind, location, List.of(resolver.suppliedParams(), resolver.clusterObjects()));
+                : new ObjectsByName(kind, location, List.of(resolver.suppliedParams(), resolver.clusterObjects()));
     }
 
     /** A view of the caches. Reading one entry does not visit the others. */
-    private static final class ByName extends MapValue {
+    private static final class ObjectsByName extends MapValue {
 
         private final GroupVersionKind kind;
         private final String namespace;
@@ -48,7 +48,7 @@ record Lookup(GroupVersionKind kind, String namespace) {
         /** Filled by the first iteration, so that its keys stay valid if the caches change. */
         private @Nullable SortedMap<String, ObjectNode> snapshot;
 
-        ByName(GroupVersionKind kind, String namespace, List<KnownObjects> sources) {
+        ObjectsByName(GroupVersionKind kind, String namespace, List<KnownObjects> sources) {
             this.kind = kind;
             this.namespace = namespace;
             this.sources = sources;
@@ -62,7 +62,7 @@ record Lookup(GroupVersionKind kind, String namespace) {
         }
 
         private @Nullable ObjectNode getCached(String key) {
-            int slash = namespace.equals(ALL) ? key.indexOf('/') : -1;
+            int slash = namespace.equals(ALL_NAMESPACES) ? key.indexOf('/') : -1;
             String name = key.substring(slash + 1);
             for (KnownObjects source : sources) {
                 ObjectNode found = source.get(kind, slash < 0 ? namespace : key.substring(0, slash), name);
@@ -90,18 +90,18 @@ record Lookup(GroupVersionKind kind, String namespace) {
             if (snapshot == null) {
                 SortedMap<String, ObjectNode> all = new TreeMap<>();
                 for (KnownObjects source : sources) {
-                    source.in(kind, "").forEach(each -> all.putIfAbsent(key(each), each));
-                    (namespace.equals(ALL) ? source.all(kind) : source.in(kind, namespace))
-                            .forEach(each -> all.putIfAbsent(key(each), each));
+                    source.in(kind, "").forEach(each -> all.putIfAbsent(keyOf(each), each));
+                    (namespace.equals(ALL_NAMESPACES) ? source.all(kind) : source.in(kind, namespace))
+                            .forEach(each -> all.putIfAbsent(keyOf(each), each));
                 }
                 snapshot = all;
             }
             return snapshot;
         }
 
-        private String key(ObjectNode object) {
+        private String keyOf(ObjectNode object) {
             Meta meta = Meta.of(object);
-            return namespace.equals(ALL) && !meta.namespace().isEmpty()
+            return namespace.equals(ALL_NAMESPACES) && !meta.namespace().isEmpty()
                     ? meta.namespace() + "/" + meta.name()
                     : meta.name();
         }

@@ -34,8 +34,8 @@ record Lookups(Map<String, Lookup> byName) {
 
     static final Lookups NONE = new Lookups(Map.of());
 
-    private static final String PLACEHOLDER = "dyn(null)";
-    private static final String VARIABLE = "lookups";
+    private static final String PLACEHOLDER_EXPRESSION = "dyn(null)";
+    private static final String LOOKUPS_VARIABLE = "lookups";
 
     /** @throws io.davit.admission.manifest.UnreadableManifestException if the annotation is invalid */
     static Lookups of(Manifest policy) {
@@ -47,14 +47,16 @@ record Lookups(Map<String, Lookup> byName) {
         try {
             declared = YamlBody.read(text.getBytes(StandardCharsets.UTF_8)).root();
         } catch (YamlBody.InvalidYamlException e) {
-            throw PolicyOptions.invalid(policy, PolicyObjects.LOOKUPS_ANNOTATION, "is not valid YAML: " + e.message());
+            throw PolicyOptions.invalidAnnotation(
+                    policy, PolicyObjects.LOOKUPS_ANNOTATION, "is not valid YAML: " + e.message());
         }
         FieldErrors errors = new FieldErrors();
         Section all = new Section(declared, FieldPath.of("lookups"), errors);
         Map<String, Lookup> lookups = new LinkedHashMap<>();
         declared.propertyNames().forEach(name -> lookups.put(name, parseLookup(all.section(name))));
         if (!errors.isEmpty()) {
-            throw PolicyOptions.invalid(policy, PolicyObjects.LOOKUPS_ANNOTATION, "is invalid: " + errors.inOneLine());
+            throw PolicyOptions.invalidAnnotation(
+                    policy, PolicyObjects.LOOKUPS_ANNOTATION, "is invalid: " + errors.inOneLine());
         }
         return new Lookups(lookups);
     }
@@ -64,7 +66,7 @@ record Lookups(Map<String, Lookup> byName) {
                 .put("apiVersion", section.requiredText("apiVersion"))
                 .put("kind", section.requiredText("kind"));
         String namespace = section.text("namespace");
-        if (!namespace.isEmpty() && !namespace.equals(Lookup.ALL)) {
+        if (!namespace.isEmpty() && !namespace.equals(Lookup.ALL_NAMESPACES)) {
             Names.dns1123Label(namespace)
                     .forEach(reason -> section.errors().invalid(section.at("namespace"), namespace, reason));
         }
@@ -88,12 +90,12 @@ record Lookups(Map<String, Lookup> byName) {
     }
 
     private static void declareVariable(String name, ArrayNode variables, Manifest policy) {
-        ObjectNode placeholder = Json.object().put("name", name).put("expression", PLACEHOLDER);
+        ObjectNode placeholder = Json.object().put("name", name).put("expression", PLACEHOLDER_EXPRESSION);
         if (variables.valueStream().anyMatch(placeholder::equals)) {
             return;
         }
         if (variables.valueStream().anyMatch(each -> each.path("name").equals(placeholder.get("name")))) {
-            throw PolicyOptions.invalid(
+            throw PolicyOptions.invalidAnnotation(
                     policy, PolicyObjects.LOOKUPS_ANNOTATION, "declares " + name + ", which is also in spec.variables");
         }
         variables.insert(0, placeholder);
@@ -103,16 +105,17 @@ record Lookups(Map<String, Lookup> byName) {
     Map<String, PolicyExpression> bindVariables(Map<String, PolicyExpression> declared) {
         Map<String, PolicyExpression> variables = new LinkedHashMap<>(declared);
         for (String name : byName.keySet()) {
-            variables.put(name, variableExpression(VARIABLE, VARIABLE + "[" + Json.quote(name) + "]"));
+            variables.put(
+                    name, compileVariableExpression(LOOKUPS_VARIABLE, LOOKUPS_VARIABLE + "[" + Json.quote(name) + "]"));
         }
         return variables;
     }
 
     /** Compiles an expression that reads a {@linkplain PolicyRequest#variable variable of the request}. */
-    static PolicyExpression variableExpression(String variable, String text) {
+    static PolicyExpression compileVariableExpression(String variable, String expression) {
         Compilation.Compiled compiled = (Compilation.Compiled)
-                Compiler.compile(text, Declarations.none().with(variable, Type.DYN));
-        return new PolicyExpression.Compiled(text, compiled.program());
+                Compiler.compile(expression, Declarations.none().with(variable, Type.DYN));
+        return new PolicyExpression.Compiled(expression, compiled.program());
     }
 
     /** Returns the request with the objects that the policy may read for it. */
@@ -122,12 +125,12 @@ record Lookups(Map<String, Lookup> byName) {
         }
         Fields lookups = name -> {
             Lookup lookup = byName.get(name);
-            return lookup == null ? null : lookup.objects(resolver, request.namespace());
+            return lookup == null ? null : lookup.resolveObjects(resolver, request.namespace());
         };
         return new ForwardingRequest(request) {
             @Override
             public @Nullable Object variable(String name) {
-                return name.equals(VARIABLE) ? lookups : null;
+                return name.equals(LOOKUPS_VARIABLE) ? lookups : null;
             }
         };
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class Mutator {
 
     /** Digests are pinned last, because other policies may change images. */
-    static final Comparator<Mutator> ORDER =
+    static final Comparator<Mutator> INVOCATION_ORDER =
             Comparator.comparing(Mutator::pinsDigests).thenComparing(Mutator::name);
 
     private final BoundPolicy<MutatingPolicy> boundPolicy;
@@ -24,7 +24,7 @@ public final class Mutator {
         this.boundPolicy =
                 new BoundPolicy<>(policy.withVariables(options.bindVariables(policy.variables())), bound.bindings());
         this.options = options;
-        this.constraints = options.withWorkloads(policy.matchConstraints());
+        this.constraints = options.addWorkloadRules(policy.matchConstraints());
     }
 
     public String name() {
@@ -50,9 +50,9 @@ public final class Mutator {
     }
 
     /** Returns the pod template to mutate, or null if the policy applies to the request's object itself, if at all. */
-    public @Nullable PodTemplate podTemplate(PolicyRequest request) {
+    public @Nullable PodTemplate findPodTemplate(PolicyRequest request) {
         for (Workload workload : options.workloads()) {
-            PolicyRequest pod = workload.isMutable(request) ? workload.podCreateRequest(request) : null;
+            PolicyRequest pod = workload.canMutateTemplate(request) ? workload.podCreateRequest(request) : null;
             if (pod != null && boundPolicy.policy().matchConstraints().match(request) == null) {
                 return new PodTemplate(workload, request, pod);
             }

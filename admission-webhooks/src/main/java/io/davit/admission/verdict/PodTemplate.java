@@ -10,29 +10,29 @@ import tools.jackson.databind.node.ObjectNode;
 /** The pod template in a write of a workload, which policies see and mutate as the creation of a pod. */
 public final class PodTemplate {
 
-    private final Workload resource;
+    private final Workload workloadType;
     private final ObjectNode workload;
-    private final PolicyRequest creation;
+    private final PolicyRequest podCreateRequest;
 
-    PodTemplate(Workload resource, PolicyRequest request, PolicyRequest creation) {
-        this.resource = resource;
+    PodTemplate(Workload workloadType, PolicyRequest request, PolicyRequest podCreateRequest) {
+        this.workloadType = workloadType;
         this.workload = Objects.requireNonNull(request.object(request.requestVersion()));
-        this.creation = creation;
+        this.podCreateRequest = podCreateRequest;
     }
 
     public ObjectNode pod() {
-        return Objects.requireNonNull(creation.object(Workload.POD));
+        return Objects.requireNonNull(podCreateRequest.object(Workload.POD_VERSION));
     }
 
     /** Returns the request that would create a pod for the workload. */
     public PolicyRequest createRequest(ObjectNode pod) {
-        return RequestView.asCreate(creation, pod);
+        return RequestView.asCreate(podCreateRequest, pod);
     }
 
     /** Returns a copy of the workload whose template has the changes that were made to {@link #pod()}. */
-    public ObjectNode workloadWith(ObjectNode mutated) {
+    public ObjectNode applyToWorkload(ObjectNode mutated) {
         ObjectNode copy = workload.deepCopy();
-        ObjectNode template = copy.withObject(resource.templatePointer());
+        ObjectNode template = copy.withObject(workloadType.templatePointer());
         ObjectNode changed = mutated.deepCopy();
         removeDefaults(changed.path("spec"), pod().path("spec"), template.path("spec"));
         template.set("spec", changed.get("spec"));

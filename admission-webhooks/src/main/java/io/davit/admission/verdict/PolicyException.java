@@ -59,7 +59,7 @@ public record PolicyException(
 
     public static final GroupVersionKind KIND = new GroupVersionKind("davit.io", "v1", "PolicyException");
 
-    private static final Pattern KIND_NAME = Pattern.compile("[A-Z][-A-Za-z0-9]*");
+    private static final Pattern KIND_NAME_PATTERN = Pattern.compile("[A-Z][-A-Za-z0-9]*");
 
     /**
      * @throws io.davit.admission.manifest.UnreadableManifestException listing all validation errors
@@ -80,7 +80,7 @@ public record PolicyException(
         spec.end();
         exception.validateSpec(spec);
         if (!errors.isEmpty()) {
-            throw manifest.rejection(errors.inOneLine());
+            throw manifest.toRejectionException(errors.inOneLine());
         }
         return exception;
     }
@@ -144,7 +144,7 @@ public record PolicyException(
             }
         }
         kinds.stream()
-                .filter(each -> !KIND_NAME.matcher(each).matches())
+                .filter(each -> !KIND_NAME_PATTERN.matcher(each).matches())
                 .forEach(each -> errors.invalid(spec.at("kinds"), each, "must be a kind, such as Deployment"));
         namespaces.forEach(each ->
                 Names.dns1123Label(each).forEach(reason -> errors.invalid(spec.at("namespaces"), each, reason)));

@@ -21,7 +21,7 @@ public final class PolicyExport {
      *     has an annotation that only Davit evaluates
      */
     public static List<ObjectNode> export(
-            List<Manifest> manifests, Collection<? extends JavaPolicy> java, Clock clock) {
+            List<Manifest> manifests, Collection<? extends JavaPolicy> javaPolicies, Clock clock) {
         List<PolicyException> exceptions = manifests.stream()
                 .filter(each -> each.kind().equals(PolicyException.KIND))
                 .map(PolicyException::of)
@@ -31,7 +31,7 @@ public final class PolicyExport {
         for (Manifest each : manifests) {
             ObjectNode object = each.object().deepCopy();
             String bound = object.at("/spec/policyName").asString("");
-            if (java.stream().anyMatch(policy -> policy.name().equals(bound))) {
+            if (javaPolicies.stream().anyMatch(policy -> policy.name().equals(bound))) {
                 throw new UnreadableManifestException(
                         bound, "is written in Java, so only the webhook service can evaluate it");
             }
@@ -41,7 +41,7 @@ public final class PolicyExport {
                                     .policies()
                                     .contains(Meta.of(object).name()))) {
                 // A new object has no timestamp until it has been mutated.
-                throw each.rejection(
+                throw each.toRejectionException(
                         "an exception to a mutating policy cannot expire in an API server; use the webhook service");
             }
             if (PolicyObjects.isPolicy(object)) {

@@ -26,28 +26,30 @@ public final class PolicyFiles {
     /**
      * Validates the manifests and returns them with defaults.
      *
-     * @param java the Java policies that bindings and exceptions may reference
+     * @param javaPolicies the Java policies that bindings and exceptions may reference
      * @throws io.davit.admission.manifest.UnreadableManifestException for the first manifest that is invalid, is a
      *     duplicate, or references an unknown policy
      */
-    public static List<Manifest> validate(Collection<Manifest> manifests, Collection<? extends JavaPolicy> java) {
+    public static List<Manifest> validate(
+            Collection<Manifest> manifests, Collection<? extends JavaPolicy> javaPolicies) {
         List<Manifest> all = manifests.stream()
                 .map(Lookups::withPlaceholders)
                 .map(PolicyFiles::validate)
                 .toList();
         Set<String> titles = all.stream().map(Manifest::title).collect(Collectors.toCollection(HashSet::new));
-        java.forEach(each -> titles.add(PolicyObjects.VALIDATING_KIND + " " + each.name()));
+        javaPolicies.forEach(each -> titles.add(PolicyObjects.VALIDATING_KIND + " " + each.name()));
         all.forEach(each -> referencedPolicies(each, titles).stream()
                 .filter(policy -> !titles.contains(policy))
                 .findFirst()
                 .ifPresent(missing -> {
-                    throw each.rejection("it references the " + missing + ", which is not among the policies");
+                    throw each.toRejectionException(
+                            "it references the " + missing + ", which is not among the policies");
                 }));
-        Map<String, Manifest> seen = new HashMap<>();
+        Map<String, Manifest> manifestsByTitle = new HashMap<>();
         for (Manifest each : all) {
-            Manifest first = seen.putIfAbsent(each.title(), each);
+            Manifest first = manifestsByTitle.putIfAbsent(each.title(), each);
             if (first != null) {
-                throw each.rejection(each.title() + " is also defined in " + first.file());
+                throw each.toRejectionException(each.title() + " is also defined in " + first.file());
             }
         }
         return all;
@@ -57,7 +59,7 @@ public final class PolicyFiles {
         GroupVersionKind kind = manifest.kind();
         Optional<CheckableKind> builtIn = CheckableKind.of(kind);
         if (builtIn.isEmpty()) {
-            rejectMisspelled(manifest);
+            rejectMisspelledKind(manifest);
             return manifest;
         }
         ObjectNode object = manifest.object().deepCopy();
@@ -71,22 +73,22 @@ public final class PolicyFiles {
             }
             return new Manifest(manifest.file(), manifest.line(), valid);
         } catch (ApiException e) {
-            throw manifest.rejection(e.message());
+            throw manifest.toRejectionException(e.message());
         }
     }
 
     /** Rejects misspelled policy kinds. Any other unknown kind may be a parameter. */
-    public static void rejectMisspelled(Manifest manifest) {
+    public static void rejectMisspelledKind(Manifest manifest) {
         GroupVersionKind kind = manifest.kind();
         boolean isPolicyKind = kind.group().startsWith("admissionregistration")
                 || kind.kind().contains("AdmissionPolicy")
                 || kind.kind().equals(PolicyException.KIND.kind());
         if (isPolicyKind && !kind.equals(PolicyException.KIND)) {
-            throw manifest.rejection("unknown kind " + kind.kind() + " in " + kind.apiVersion()
+            throw manifest.toRejectionException("unknown kind " + kind.kind() + " in " + kind.apiVersion()
                     + "; policies and bindings are in admissionregistration.k8s.io/v1, exceptions in davit.io/v1");
         }
         if (kind.group().endsWith("kyverno.io") || kind.group().endsWith("gatekeeper.sh")) {
-            throw manifest.rejection(kind.kind() + " of " + kind.apiVersion()
+            throw manifest.toRejectionException(kind.kind() + " of " + kind.apiVersion()
                     + " is not evaluated here; write it as a ValidatingAdmissionPolicy");
         }
     }
@@ -102,7 +104,7 @@ public final class PolicyFiles {
                     .toList();
         }
         return Stream.of(PolicyObjects.VALIDATING_KIND, PolicyObjects.MUTATING_KIND)
-                .filter(kind -> PolicyObjects.isKind(manifest.object(), kind + PolicyObjects.BINDING))
+                .filter(kind -> PolicyObjects.isKind(manifest.object(), kind + PolicyObjects.BINDING_KIND_SUFFIX))
                 .map(kind ->
                         kind + " " + manifest.object().at("/spec/policyName").asString(""))
                 .toList();

@@ -17,7 +17,7 @@ public final class PolicyObjects {
 
     public static final String VALIDATING_KIND = "ValidatingAdmissionPolicy";
     public static final String MUTATING_KIND = "MutatingAdmissionPolicy";
-    public static final String BINDING = "Binding";
+    public static final String BINDING_KIND_SUFFIX = "Binding";
 
     /**
      * The annotation that applies a policy for pods to pod templates: {@code true}, or a comma-separated list
@@ -34,13 +34,13 @@ public final class PolicyObjects {
     /** The internal annotation that holds {@code spec.verifyImages} of a ValidatingPolicy once it is expanded. */
     static final String VERIFY_IMAGES_ANNOTATION = "davit.io/verify-images";
 
-    private static final String GROUP = "admissionregistration.k8s.io";
+    private static final String ADMISSION_REGISTRATION_GROUP = "admissionregistration.k8s.io";
 
     private PolicyObjects() {}
 
     /** Returns whether the kind is a policy or a binding. */
     public static boolean isPolicyOrBinding(GroupVersionKind kind) {
-        return kind.group().equals(GROUP)
+        return kind.group().equals(ADMISSION_REGISTRATION_GROUP)
                 && (kind.kind().startsWith(VALIDATING_KIND) || kind.kind().startsWith(MUTATING_KIND));
     }
 
@@ -51,7 +51,8 @@ public final class PolicyObjects {
 
     public static boolean isKind(ObjectNode object, String kind) {
         GroupVersionKind actual = Manifest.kindOf(object);
-        return actual.group().equals(GROUP) && actual.kind().equals(kind);
+        return actual.group().equals(ADMISSION_REGISTRATION_GROUP)
+                && actual.kind().equals(kind);
     }
 
     /**
@@ -60,8 +61,10 @@ public final class PolicyObjects {
      * @param kind the kind of the policy
      * @param action ignored for a mutating policy
      */
-    public static ObjectNode binding(String kind, String policy, Action action) {
-        ObjectNode binding = Json.object().put("apiVersion", GROUP + "/v1").put("kind", kind + BINDING);
+    public static ObjectNode createBinding(String kind, String policy, Action action) {
+        ObjectNode binding = Json.object()
+                .put("apiVersion", ADMISSION_REGISTRATION_GROUP + "/v1")
+                .put("kind", kind + BINDING_KIND_SUFFIX);
         binding.putObject("metadata").put("name", policy);
         ObjectNode spec = binding.putObject("spec").put("policyName", policy);
         if (kind.equals(VALIDATING_KIND)) {
@@ -72,23 +75,23 @@ public final class PolicyObjects {
 
     /** Returns the manifests plus a binding for each unbound policy. */
     public static List<Manifest> withMissingBindings(Collection<Manifest> manifests, Action action) {
-        return Stream.concat(manifests.stream(), missingBindings(manifests, action).stream())
+        return Stream.concat(manifests.stream(), createMissingBindings(manifests, action).stream())
                 .toList();
     }
 
     /** Returns a binding for each unbound policy. */
-    public static List<Manifest> missingBindings(Collection<Manifest> manifests, Action action) {
+    public static List<Manifest> createMissingBindings(Collection<Manifest> manifests, Action action) {
         List<Manifest> missing = new ArrayList<>();
         for (String kind : List.of(VALIDATING_KIND, MUTATING_KIND)) {
             Set<String> bound = manifests.stream()
                     .map(Manifest::object)
-                    .filter(each -> isKind(each, kind + BINDING))
+                    .filter(each -> isKind(each, kind + BINDING_KIND_SUFFIX))
                     .map(each -> each.at("/spec/policyName").asString(""))
                     .collect(Collectors.toSet());
             for (Manifest each : manifests) {
                 String name = Meta.of(each.object()).name();
                 if (isKind(each.object(), kind) && !bound.contains(name)) {
-                    missing.add(new Manifest(each.file(), each.line(), binding(kind, name, action)));
+                    missing.add(new Manifest(each.file(), each.line(), createBinding(kind, name, action)));
                 }
             }
         }

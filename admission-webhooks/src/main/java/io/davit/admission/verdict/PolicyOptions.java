@@ -34,13 +34,13 @@ record PolicyOptions(
         Map<String, String> annotations = Meta.of(policy.object()).annotations();
         String existing = annotations.getOrDefault(PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION, "false");
         if (!List.of("true", "false", "any").contains(existing)) {
-            throw invalid(
+            throw invalidAnnotation(
                     policy,
                     PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION,
                     "must be true, false or any, not '" + existing + "'");
         }
         if (!existing.equals("false") && PolicyObjects.isKind(policy.object(), PolicyObjects.MUTATING_KIND)) {
-            throw invalid(
+            throw invalidAnnotation(
                     policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION, "is only for validating policies");
         }
         List<Workload> workloads =
@@ -61,16 +61,16 @@ record PolicyOptions(
     static void requireNone(Manifest policy, String reason) {
         PolicyOptions options = of(policy, ImageVerifier.offline());
         if (options.signatures != null) {
-            throw policy.rejection("spec.verifyImages " + reason);
+            throw policy.toRejectionException("spec.verifyImages " + reason);
         }
         if (!options.workloads.isEmpty()) {
-            throw invalid(policy, PolicyObjects.POD_TEMPLATES_ANNOTATION, reason);
+            throw invalidAnnotation(policy, PolicyObjects.POD_TEMPLATES_ANNOTATION, reason);
         }
         if (options.allowsExistingViolations) {
-            throw invalid(policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION, reason);
+            throw invalidAnnotation(policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION, reason);
         }
         if (!options.lookups.byName().isEmpty()) {
-            throw invalid(policy, PolicyObjects.LOOKUPS_ANNOTATION, reason);
+            throw invalidAnnotation(policy, PolicyObjects.LOOKUPS_ANNOTATION, reason);
         }
     }
 
@@ -85,9 +85,9 @@ record PolicyOptions(
     }
 
     /** Returns a policy's constraints with additional rules for the workloads. */
-    MatchConstraints withWorkloads(MatchConstraints original) {
+    MatchConstraints addWorkloadRules(MatchConstraints original) {
         List<ResourceRule> rules = Stream.concat(
-                        original.rules().stream(), workloads.stream().map(Workload::rule))
+                        original.rules().stream(), workloads.stream().map(Workload::toResourceRule))
                 .toList();
         return new MatchConstraints(
                 rules,
@@ -114,7 +114,7 @@ record PolicyOptions(
                 .map(each -> each.resource().resource())
                 .toList();
         if (!names.contains(resource)) {
-            throw invalid(
+            throw invalidAnnotation(
                     policy,
                     PolicyObjects.POD_TEMPLATES_ANNOTATION,
                     "must be true, false or a comma-separated subset of " + names + ", but has '" + resource + "'");
@@ -122,7 +122,7 @@ record PolicyOptions(
         return Workload.values()[names.indexOf(resource)];
     }
 
-    static RuntimeException invalid(Manifest policy, String annotation, String reason) {
-        return policy.rejection("the annotation " + annotation + " " + reason);
+    static RuntimeException invalidAnnotation(Manifest policy, String annotation, String reason) {
+        return policy.toRejectionException("the annotation " + annotation + " " + reason);
     }
 }

@@ -41,7 +41,7 @@ public final class PolicyResources {
         }
         String kind = validates ? PolicyObjects.VALIDATING_KIND : PolicyObjects.MUTATING_KIND;
         ObjectNode binding =
-                PolicyObjects.binding(kind, Meta.of(resource.object()).name(), action);
+                PolicyObjects.createBinding(kind, Meta.of(resource.object()).name(), action);
         ObjectNode policy = Json.object().setAll(resource.object().deepCopy());
         policy.put("kind", kind).set("apiVersion", binding.get("apiVersion")).remove("status");
         if (policy.get("spec") instanceof ObjectNode spec) {

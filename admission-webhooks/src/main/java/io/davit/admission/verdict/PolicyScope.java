@@ -42,7 +42,7 @@ public record PolicyScope(
                                 List.of(),
                                 List.of(),
                                 exceptions,
-                                denies(binding),
+                                hasDenyAction(binding),
                                 false));
         };
     }
@@ -50,14 +50,15 @@ public record PolicyScope(
     static Stream<PolicyScope> of(BoundPolicy<?> bound, PolicyOptions options, List<PolicyException> exceptions) {
         Policy policy = bound.policy();
         List<Template> templates = options.workloads().stream()
-                .map(each -> new Template(each.rule(), each.templatePointer().toString()))
+                .map(each -> new Template(
+                        each.toResourceRule(), each.templatePointer().toString()))
                 .toList();
         List<String> conditions = policy.matchConditions().stream()
-                .map(each -> each instanceof PolicyExpression.Compiled compiled ? compiled.text() : "true")
+                .map(each -> each instanceof PolicyExpression.Compiled compiled ? compiled.source() : "true")
                 .toList();
         boolean strict = !policy.ignoresFailures() && policy.paramKind() == null && !options.allowsExistingViolations();
         return bound.bindings().stream().map(binding -> {
-            boolean rejects = policy instanceof MutatingPolicy ? !policy.ignoresFailures() : denies(binding);
+            boolean rejects = policy instanceof MutatingPolicy ? !policy.ignoresFailures() : hasDenyAction(binding);
             return new PolicyScope(
                     policy.matchConstraints(),
                     binding.matchResources(),
@@ -69,7 +70,7 @@ public record PolicyScope(
         });
     }
 
-    private static boolean denies(PolicyBinding binding) {
+    private static boolean hasDenyAction(PolicyBinding binding) {
         return binding.validationActions().contains(Action.Deny.name());
     }
 
@@ -83,14 +84,14 @@ public record PolicyScope(
     /** Returns what the namespace selectors require of the namespace's name. */
     public List<Requirement> namespaceNameRequirements() {
         return namespaceRequirements()
-                .filter(each -> each.key().equals(Selectors.NAMESPACE_NAME))
+                .filter(each -> each.key().equals(Selectors.NAMESPACE_NAME_LABEL))
                 .toList();
     }
 
     /** Returns what the namespace selectors require of the namespace's other labels. */
     public List<Requirement> namespaceLabelRequirements() {
         return namespaceRequirements()
-                .filter(each -> !each.key().equals(Selectors.NAMESPACE_NAME))
+                .filter(each -> !each.key().equals(Selectors.NAMESPACE_NAME_LABEL))
                 .toList();
     }
 

@@ -43,7 +43,7 @@ public final class PolicySet {
     private final List<Mutator> mutators;
     private final PoliciesByResource<Validator> validatorsByResource;
     private final PoliciesByResource<Mutator> mutatorsByResource;
-    private final Map<String, List<PolicyException>> exceptions = new HashMap<>();
+    private final Map<String, List<PolicyException>> exceptionsByPolicy = new HashMap<>();
     private final Map<String, String> warnings = new TreeMap<>();
     private final KnownObjects suppliedObjects;
     private final Clock clock;
@@ -67,14 +67,14 @@ public final class PolicySet {
                 .map(Lookups::withPlaceholders)
                 .map(Manifest::object)
                 .toList();
-        List<BoundPolicy<ValidatingPolicy>> inCel =
+        List<BoundPolicy<ValidatingPolicy>> celPolicies =
                 bindPolicies(objects, PolicyObjects.VALIDATING_KIND, ValidatingPolicy::of);
         Map<String, PolicyOptions> options = parseOptions(manifests, PolicyObjects.VALIDATING_KIND, images);
-        inCel.forEach(each -> validators.add(Validator.CelValidator.of(
+        celPolicies.forEach(each -> validators.add(Validator.CelValidator.of(
                 each, options.getOrDefault(each.policy().name(), PolicyOptions.NONE))));
-        Map<String, List<PolicyBinding>> bindings = bindings(objects, PolicyObjects.VALIDATING_KIND);
+        Map<String, List<PolicyBinding>> bindings = bindingsByPolicyName(objects, PolicyObjects.VALIDATING_KIND);
         // A CEL policy overrides a Java policy of the same name.
-        inCel.forEach(each -> bindings.remove(each.policy().name()));
+        celPolicies.forEach(each -> bindings.remove(each.policy().name()));
         for (JavaPolicy each : java) {
             List<PolicyBinding> policyBindings = bindings.get(each.name());
             if (policyBindings != null) {
@@ -82,12 +82,12 @@ public final class PolicySet {
             }
         }
         validators.sort(Comparator.comparing(Validator::name));
-        Map<String, PolicyOptions> ofMutators = parseOptions(manifests, PolicyObjects.MUTATING_KIND, images);
+        Map<String, PolicyOptions> mutatorOptions = parseOptions(manifests, PolicyObjects.MUTATING_KIND, images);
         mutators = bindPolicies(objects, PolicyObjects.MUTATING_KIND, MutatingPolicy::of).stream()
-                .map(each ->
-                        new Mutator(each, ofMutators.getOrDefault(each.policy().name(), PolicyOptions.NONE)))
+                .map(each -> new Mutator(
+                        each, mutatorOptions.getOrDefault(each.policy().name(), PolicyOptions.NONE)))
                 .collect(Collectors.toCollection(ArrayList::new));
-        inCel.forEach(each ->
+        celPolicies.forEach(each ->
                 addImageSignatures(each, options.getOrDefault(each.policy().name(), PolicyOptions.NONE)));
         validatorsByResource = new PoliciesByResource<>(validators, Validator::constraints);
         mutatorsByResource = new PoliciesByResource<>(mutators, Mutator::constraints);
@@ -96,7 +96,7 @@ public final class PolicySet {
                 .map(PolicyException::of)
                 .forEach(exception -> exception
                         .policies()
-                        .forEach(policy -> exceptions
+                        .forEach(policy -> exceptionsByPolicy
                                 .computeIfAbsent(policy, any -> new ArrayList<>())
                                 .add(exception)));
         objects.forEach(each -> ScaleSubresourceCheck.findWarning(each)
@@ -108,13 +108,14 @@ public final class PolicySet {
     private PolicySet(List<PolicySet> parts) {
         mutators = parts.stream()
                 .flatMap(part -> part.mutators.stream())
-                .sorted(Mutator.ORDER)
+                .sorted(Mutator.INVOCATION_ORDER)
                 .toList();
         for (PolicySet part : parts) {
             validators.addAll(part.validators);
             warnings.putAll(part.warnings);
-            part.exceptions.forEach((policy, policyExceptions) ->
-                    exceptions.computeIfAbsent(policy, any -> new ArrayList<>()).addAll(policyExceptions));
+            part.exceptionsByPolicy.forEach((policy, policyExceptions) -> exceptionsByPolicy
+                    .computeIfAbsent(policy, any -> new ArrayList<>())
+                    .addAll(policyExceptions));
         }
         validators.sort(Comparator.comparing(Validator::name));
         validatorsByResource = new PoliciesByResource<>(validators, Validator::constraints);
@@ -127,7 +128,7 @@ public final class PolicySet {
         ImageSignatures signatures = options.signatures();
         if (signatures != null) {
             signatures
-                    .warning()
+                    .findRegistryWarning()
                     .ifPresent(warning -> warnings.put(bound.policy().name(), warning));
             if (signatures.rule().pinsDigests()) {
                 mutators.add(new Mutator(signatures.digestPinningPolicy(bound), options));
@@ -136,7 +137,7 @@ public final class PolicySet {
     }
 
     /** Returns a set that also has the policies and exceptions of others, but not their parameters. Compiles nothing. */
-    public PolicySet with(Collection<PolicySet> others) {
+    public PolicySet mergedWith(Collection<PolicySet> others) {
         return new PolicySet(Stream.concat(Stream.of(this), others.stream()).toList());
     }
 
@@ -155,7 +156,7 @@ public final class PolicySet {
     /** Returns the bound policies sorted by name, which is the API server's evaluation order. */
     private static <P extends Policy> List<BoundPolicy<P>> bindPolicies(
             List<ObjectNode> objects, String kind, Function<ObjectNode, P> reader) {
-        Map<String, List<PolicyBinding>> bindings = bindings(objects, kind);
+        Map<String, List<PolicyBinding>> bindings = bindingsByPolicyName(objects, kind);
         return objects.stream()
                 .filter(each -> PolicyObjects.isKind(each, kind)
                         && bindings.containsKey(Meta.of(each).name()))
@@ -165,9 +166,9 @@ public final class PolicySet {
                 .toList();
     }
 
-    private static Map<String, List<PolicyBinding>> bindings(List<ObjectNode> objects, String kind) {
+    private static Map<String, List<PolicyBinding>> bindingsByPolicyName(List<ObjectNode> objects, String kind) {
         return objects.stream()
-                .filter(each -> PolicyObjects.isKind(each, kind + PolicyObjects.BINDING))
+                .filter(each -> PolicyObjects.isKind(each, kind + PolicyObjects.BINDING_KIND_SUFFIX))
                 .map(PolicyBinding::of)
                 .sorted(Comparator.comparing(PolicyBinding::name))
                 .collect(Collectors.groupingBy(PolicyBinding::policyName, HashMap::new, Collectors.toList()));
@@ -197,7 +198,7 @@ public final class PolicySet {
                 String exception = "";
                 if (!violations.isEmpty()) {
                     ExistingViolations existing = new ExistingViolations(validator, request, params);
-                    violations = existing.tolerate(violations);
+                    violations = existing.downgradeToWarnings(violations);
                     exception = findException(
                             validator.name(),
                             request,
@@ -219,28 +220,32 @@ public final class PolicySet {
 
     /**
      * Returns the name of the exception that exempts a request from a policy, or an empty string. A pod template is
-     * exempt if its workload or its pods are, and an object is exempt if one of its {@link Owners} is.
+     * exempt if its workload or its pods are, and an object is exempt if one of its {@link WorkloadOwnerResolver} is.
      */
     public String findException(String policy, PolicyRequest request, PolicyRequest subject) {
-        return findException(policy, request, subject, Owners.Owner::hasCurrentPodSpec);
+        return findException(policy, request, subject, WorkloadOwnerResolver.Owner::hasCurrentPodSpec);
     }
 
     private String findException(
-            String policy, PolicyRequest request, PolicyRequest subject, Predicate<Owners.Owner> passesOn) {
+            String policy,
+            PolicyRequest request,
+            PolicyRequest subject,
+            Predicate<WorkloadOwnerResolver.Owner> isInheritable) {
         for (PolicyException each : exceptionsFor(policy)) {
             Instant now = clock.instant();
             if (each.coversNamespace(request, now)
                     && (each.covers(request, now)
                             || each.covers(subject, now)
-                            || ReviewedRequest.owners(request).stream()
-                                    .anyMatch(owner -> covers(each, owner, request) && passesOn.test(owner)))) {
+                            || ReviewedRequest.resolveOwners(request).stream()
+                                    .anyMatch(
+                                            owner -> coversOwner(each, owner, request) && isInheritable.test(owner)))) {
                 return each.name();
             }
         }
         return "";
     }
 
-    private boolean covers(PolicyException exception, Owners.Owner owner, PolicyRequest request) {
+    private boolean coversOwner(PolicyException exception, WorkloadOwnerResolver.Owner owner, PolicyRequest request) {
         PolicyRequest workload = owner.createRequest(request);
         return exception.covers(workload, clock.instant())
                 || Stream.ofNullable(owner.workload().podCreateRequest(workload))
@@ -248,7 +253,7 @@ public final class PolicySet {
     }
 
     private List<PolicyException> exceptionsFor(String policy) {
-        return exceptions.getOrDefault(policy, List.of());
+        return exceptionsByPolicy.getOrDefault(policy, List.of());
     }
 
     public List<PolicyScope> validatingScopes() {
@@ -294,7 +299,7 @@ public final class PolicySet {
     }
 
     /** Returns the names of the validating and mutating policies. */
-    public Set<String> names() {
+    public Set<String> policyNames() {
         return Stream.concat(
                         validators.stream().map(Validator::name),
                         mutators.stream().map(Mutator::name))
@@ -307,7 +312,10 @@ public final class PolicySet {
     }
 
     public List<PolicyException> exceptions() {
-        return exceptions.values().stream().flatMap(List::stream).distinct().toList();
+        return exceptionsByPolicy.values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
     /** Returns the disjoint sets of additional cluster objects that the policies read. */

@@ -9,14 +9,14 @@ import java.util.Map;
  *
  * @param violations empty if the request passes
  * @param exceptionName the name of the exception that exempts the violations or skips the mutation; empty if there is none
- * @param annotations the policy's audit annotations, by key
+ * @param auditAnnotations the policy's audit annotations, by key
  * @param durationNanos the evaluation time
  */
 public record Result(
         String policy,
         List<Violation> violations,
         String exceptionName,
-        Map<String, String> annotations,
+        Map<String, String> auditAnnotations,
         long durationNanos) {
 
     /** A failed validation. */

@@ -34,7 +34,7 @@ public final class ReviewedRequest implements PolicyRequest {
 
     private static final Duration SCAN_TIMEOUT = Duration.ofSeconds(10);
 
-    private final long receivedAt = System.nanoTime();
+    private final long receivedAtNanos = System.nanoTime();
     private final ObjectNode request;
     private final MatchedVersion requestVersion;
     private final MatchedVersion sentVersion;
@@ -42,32 +42,34 @@ public final class ReviewedRequest implements PolicyRequest {
     private final String subresource;
     private final String name;
     private final String namespace;
-    private final Function<String, ObjectNode> namespaces;
-    private final Function<ObjectNode, Authorizer> authorizers;
+    private final Function<String, ObjectNode> namespaceLookup;
+    private final Function<ObjectNode, Authorizer> authorizerFactory;
     private @Nullable ObjectNode object;
     private @Nullable ObjectNode namespaceObject;
     private @Nullable Map<String, String> namespaceLabels;
     private @Nullable Authorizer authorizer;
-    private Owners ownerSource = Owners.NONE;
-    private @Nullable List<Owners.Owner> owners;
+    private WorkloadOwnerResolver ownerResolver = WorkloadOwnerResolver.NONE;
+    private @Nullable List<WorkloadOwnerResolver.Owner> owners;
 
     /**
-     * @param namespaces looks up a namespace by name
-     * @param authorizers returns the authorizer for a {@code userInfo}
+     * @param namespaceLookup looks up a namespace by name
+     * @param authorizerFactory returns the authorizer for a {@code userInfo}
      */
     public ReviewedRequest(
-            ObjectNode request, Function<String, ObjectNode> namespaces, Function<ObjectNode, Authorizer> authorizers) {
+            ObjectNode request,
+            Function<String, ObjectNode> namespaceLookup,
+            Function<ObjectNode, Authorizer> authorizerFactory) {
         this.request = request;
-        this.sentVersion = version(request.path("resource"), request.path("kind"));
+        this.sentVersion = parseVersion(request.path("resource"), request.path("kind"));
         this.requestVersion = request.hasNonNull("requestResource")
-                ? version(request.path("requestResource"), request.path("requestKind"))
+                ? parseVersion(request.path("requestResource"), request.path("requestKind"))
                 : sentVersion;
-        this.operation = text(request, "operation");
-        this.subresource = text(request, "subResource");
-        this.name = text(request, "name");
-        this.namespace = text(request, "namespace");
-        this.namespaces = namespaces;
-        this.authorizers = authorizers;
+        this.operation = stringField(request, "operation");
+        this.subresource = stringField(request, "subResource");
+        this.name = stringField(request, "name");
+        this.namespace = stringField(request, "namespace");
+        this.namespaceLookup = namespaceLookup;
+        this.authorizerFactory = authorizerFactory;
         this.object = request.get("object") instanceof ObjectNode existing ? existing : null;
     }
 
@@ -83,7 +85,7 @@ public final class ReviewedRequest implements PolicyRequest {
         request.set("object", object);
         request.putObject("options").put("apiVersion", "meta.k8s.io/v1").put("kind", "CreateOptions");
         request.putObject("userInfo")
-                .put("username", KubernetesObjects.isUnmodified(object) ? KubernetesObjects.CREATOR : DEFAULT_USER)
+                .put("username", SystemObjects.isUnmodified(object) ? SystemObjects.API_SERVER_USER : DEFAULT_USER)
                 .putArray("groups")
                 .add("system:serviceaccounts")
                 .add("system:authenticated");
@@ -108,14 +110,17 @@ public final class ReviewedRequest implements PolicyRequest {
         return request;
     }
 
-    private static MatchedVersion version(JsonNode resource, JsonNode kind) {
+    private static MatchedVersion parseVersion(JsonNode resource, JsonNode kind) {
         return new MatchedVersion(
                 new GroupVersionResource(
-                        text(resource, "group"), text(resource, "version"), text(resource, "resource")),
-                new GroupVersionKind(text(kind, "group"), text(kind, "version"), text(kind, "kind")));
+                        stringField(resource, "group"),
+                        stringField(resource, "version"),
+                        stringField(resource, "resource")),
+                new GroupVersionKind(
+                        stringField(kind, "group"), stringField(kind, "version"), stringField(kind, "kind")));
     }
 
-    private static String text(JsonNode from, String field) {
+    private static String stringField(JsonNode from, String field) {
         return from.get(field) instanceof StringNode text ? text.stringValue() : "";
     }
 
@@ -133,17 +138,17 @@ public final class ReviewedRequest implements PolicyRequest {
     }
 
     /** Lets the object inherit exceptions and existing violations. Its owners are read only if that could matter. */
-    public void inheritFrom(Owners source) {
-        ownerSource = source;
+    public void setOwnerResolver(WorkloadOwnerResolver source) {
+        ownerResolver = source;
     }
 
     /** Returns the verified owners of a request's object. */
-    static List<Owners.Owner> owners(PolicyRequest request) {
+    static List<WorkloadOwnerResolver.Owner> resolveOwners(PolicyRequest request) {
         if (!(request instanceof ReviewedRequest reviewed)) {
             return List.of();
         }
         if (reviewed.owners == null) {
-            reviewed.owners = reviewed.ownerSource.ownerChain(reviewed);
+            reviewed.owners = reviewed.ownerResolver.resolveOwnerChain(reviewed);
         }
         return reviewed.owners;
     }
@@ -154,8 +159,8 @@ public final class ReviewedRequest implements PolicyRequest {
     }
 
     /** Returns the {@link System#nanoTime()} until which policies may wait for other services. */
-    long deadline() {
-        return receivedAt + (isLiveRequest() ? REVIEW_TIMEOUT : SCAN_TIMEOUT).toNanos();
+    long deadlineNanos() {
+        return receivedAtNanos + (isLiveRequest() ? REVIEW_TIMEOUT : SCAN_TIMEOUT).toNanos();
     }
 
     /** Replaces the request's object with a mutated one. */
@@ -220,7 +225,7 @@ public final class ReviewedRequest implements PolicyRequest {
 
     private ObjectNode storedNamespace() {
         if (namespaceObject == null) {
-            namespaceObject = namespaces.apply(namespace.isEmpty() ? name : namespace);
+            namespaceObject = namespaceLookup.apply(namespace.isEmpty() ? name : namespace);
         }
         return namespaceObject;
     }
@@ -264,7 +269,7 @@ public final class ReviewedRequest implements PolicyRequest {
     @Override
     public Authorizer authorizer() {
         if (authorizer == null) {
-            authorizer = authorizers.apply(userInfo());
+            authorizer = authorizerFactory.apply(userInfo());
         }
         return authorizer;
     }

@@ -11,14 +11,14 @@ import tools.jackson.databind.node.ObjectNode;
 /** Detects a policy that restricts {@code spec.replicas} but not the {@code scale} subresource, which also sets it. */
 final class ScaleSubresourceCheck {
 
-    private static final Pattern REPLICAS = Pattern.compile("\\bobject\\.\\??spec\\.\\??replicas\\b");
+    private static final Pattern REPLICAS_PATTERN = Pattern.compile("\\bobject\\.\\??spec\\.\\??replicas\\b");
 
     private ScaleSubresourceCheck() {}
 
     /** Returns a warning if the object is such a policy. */
     static Optional<String> findWarning(ObjectNode policy) {
         if (!PolicyObjects.isKind(policy, PolicyObjects.VALIDATING_KIND)
-                || !REPLICAS.matcher(policy.path("spec").toString()).find()) {
+                || !REPLICAS_PATTERN.matcher(policy.path("spec").toString()).find()) {
             return Optional.empty();
         }
         List<String> matched = MatchConstraints.of(policy.at("/spec/matchConstraints")).rules().stream()

@@ -12,22 +12,22 @@ import java.util.stream.Stream;
 public final class Selectors {
 
     /** The label that holds the name of a namespace. */
-    public static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
+    public static final String NAMESPACE_NAME_LABEL = "kubernetes.io/metadata.name";
 
     /** Not a valid label value, so no selector mentions it. */
-    public static final String OTHER_VALUE = "/";
+    public static final String SENTINEL_LABEL_VALUE = "/";
 
     private Selectors() {}
 
     /** Returns whether some set of labels meets all requirements. */
     public static boolean isSatisfiable(List<Requirement> requirements) {
         return requirements.stream().collect(Collectors.groupingBy(Requirement::key)).values().stream()
-                .allMatch(ofKey -> candidates(ofKey).anyMatch(LabelSelector.of(ofKey)::matches));
+                .allMatch(ofKey -> candidateLabelSets(ofKey).anyMatch(LabelSelector.of(ofKey)::matches));
     }
 
-    private static Stream<Map<String, String>> candidates(List<Requirement> ofKey) {
+    private static Stream<Map<String, String>> candidateLabelSets(List<Requirement> ofKey) {
         Stream<String> values =
-                Stream.concat(Stream.of(OTHER_VALUE), ofKey.stream().flatMap(each -> each.values().stream()));
+                Stream.concat(Stream.of(SENTINEL_LABEL_VALUE), ofKey.stream().flatMap(each -> each.values().stream()));
         return Stream.concat(
                 Stream.of(Map.of()), values.map(value -> Map.of(ofKey.getFirst().key(), value)));
     }

@@ -59,7 +59,7 @@ sealed interface Validator {
                     new BoundPolicy<>(
                             policy.withVariables(options.bindVariables(policy.variables())), bound.bindings()),
                     options,
-                    options.withWorkloads(policy.matchConstraints()));
+                    options.addWorkloadRules(policy.matchConstraints()));
         }
 
         @Override
@@ -80,7 +80,7 @@ sealed interface Validator {
 
         @Override
         public @Nullable RawResult evaluate(PolicyRequest request, ParamResolver resolver) {
-            ValidationResults results = ValidationResults.withLazyMessages(
+            ValidationResults results = ValidationResults.evaluateWithLazyMessages(
                     List.of(boundPolicy), options.withVariables(request, resolver), resolver);
             if (results.rejections().isEmpty()
                     && results.warnings().isEmpty()
@@ -89,7 +89,7 @@ sealed interface Validator {
             }
             List<Violation> violations = new ArrayList<>();
             results.rejections()
-                    .forEach(each -> actions(each)
+                    .forEach(each -> actionsFor(each)
                             .forEach(action ->
                                     violations.add(new Violation(action, each.explanation(), each.reason()))));
             results.warnings()
@@ -103,7 +103,7 @@ sealed interface Validator {
         }
 
         /** A misconfigured binding denies regardless of its actions, but evicted parameters must not make an Audit policy deny. */
-        private List<Action> actions(ValidationResults.Rejection rejection) {
+        private List<Action> actionsFor(ValidationResults.Rejection rejection) {
             if (!rejection.explanation().endsWith(KnownObjects.OVER_BUDGET)) {
                 return List.of(Action.Deny);
             }
@@ -143,9 +143,9 @@ sealed interface Validator {
 
         @Override
         public @Nullable RawResult evaluate(PolicyRequest request, ParamResolver resolver) {
-            MatchedVersion as = constraints.match(request);
-            ObjectNode object = as == null ? null : request.object(as);
-            if (as == null || object == null) {
+            MatchedVersion matchedVersion = constraints.match(request);
+            ObjectNode object = matchedVersion == null ? null : request.object(matchedVersion);
+            if (matchedVersion == null || object == null) {
                 return null;
             }
             List<Action> actions = bindings.stream()
@@ -161,7 +161,7 @@ sealed interface Validator {
                     .flatMap(kind -> resolver.clusterObjects().unavailable(new RequiredObjects(kind, "")).stream())
                     .toList();
             List<String> messages = unavailable.isEmpty()
-                    ? policy.violations(object, request.oldObject(as), resolver.clusterObjects())
+                    ? policy.violations(object, request.oldObject(matchedVersion), resolver.clusterObjects())
                     : unavailable;
             return new RawResult(
                     messages.stream()

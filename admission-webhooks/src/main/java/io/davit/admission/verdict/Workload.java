@@ -29,7 +29,7 @@ enum Workload {
     REPLICATIONCONTROLLERS("", "/spec/template"),
     STATEFULSETS("apps", "/spec/template");
 
-    static final MatchedVersion POD =
+    static final MatchedVersion POD_VERSION =
             new MatchedVersion(new GroupVersionResource("", "v1", "pods"), new GroupVersionKind("", "v1", "Pod"));
 
     private final GroupVersionResource resource;
@@ -52,7 +52,7 @@ enum Workload {
      * Returns whether a request writes this resource, and its template may be mutated. That of an existing Job is
      * immutable. A Deployment finds its ReplicaSet by comparing templates, and would keep creating new ones.
      */
-    boolean isMutable(PolicyRequest request) {
+    boolean canMutateTemplate(PolicyRequest request) {
         ObjectNode workload = request.object(request.requestVersion());
         return workload != null
                 && request.requestVersion().resource().equals(resource)
@@ -67,7 +67,7 @@ enum Workload {
     }
 
     /** Returns the rule that matches the writes that can change a template. */
-    ResourceRule rule() {
+    ResourceRule toResourceRule() {
         return new ResourceRule(
                 List.of("CREATE", "UPDATE"),
                 List.of(resource.group()),
@@ -94,7 +94,7 @@ enum Workload {
                 || (old != null && written.equals(old.at(templatePointer)))) {
             return null;
         }
-        return new RequestView(request, POD, podFromTemplate(workload, written), null);
+        return new RequestView(request, POD_VERSION, podFromTemplate(workload, written), null);
     }
 
     private static ObjectNode podFromTemplate(ObjectNode workload, ObjectNode template) {
@@ -104,7 +104,7 @@ enum Workload {
         copyFields(workload.path("metadata"), metadata, "name", "generateName", "namespace");
         copyFields(template, pod, "spec");
         try {
-            return CheckableKind.of(POD.kind()).orElseThrow().withDefaults(pod);
+            return CheckableKind.of(POD_VERSION.kind()).orElseThrow().withDefaults(pod);
         } catch (ApiException e) {
             // A newer Kubernetes release may accept a value that this one cannot decode.
             return pod;

@@ -33,13 +33,13 @@ record NamespacePartition(List<List<Requirement>> parts, Set<List<Requirement>> 
         return new NamespacePartition(parts, used);
     }
 
-    static boolean overlap(List<Requirement> part, List<Requirement> selector) {
+    static boolean overlaps(List<Requirement> part, List<Requirement> selector) {
         return Selectors.isSatisfiable(concat(part, selector));
     }
 
     /** Selectors have no disjunction, so the rest of the part takes one piece for each requirement. */
     private static List<List<Requirement>> split(List<Requirement> part, List<Requirement> selector) {
-        if (!overlap(part, selector)) {
+        if (!overlaps(part, selector)) {
             return List.of(part);
         }
         List<List<Requirement>> parts = new ArrayList<>();

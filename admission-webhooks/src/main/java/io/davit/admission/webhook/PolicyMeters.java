@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Counts and times evaluations by policy and outcome, with the same labels as kube-apiserver's policy metrics. */
 final class PolicyMeters {
 
-    private static final Duration[] BUCKETS = Stream.of(100, 1_000, 5_000, 10_000, 100_000, 1_000_000)
+    private static final Duration[] DURATION_BUCKETS = Stream.of(100, 1_000, 5_000, 10_000, 100_000, 1_000_000)
             .map(micros -> Duration.ofNanos(micros * 1_000L))
             .toArray(Duration[]::new);
 
@@ -27,16 +27,16 @@ final class PolicyMeters {
     }
 
     void recordEvaluation(Result result, Result.Outcome outcome) {
-        timers.computeIfAbsent(new Series(result.policy(), outcome), this::timer)
+        timers.computeIfAbsent(new Series(result.policy(), outcome), this::registerTimer)
                 .record(result.durationNanos(), TimeUnit.NANOSECONDS);
     }
 
-    private Timer timer(Series series) {
+    private Timer registerTimer(Series series) {
         return Timer.builder("davit.admission.policy.check.duration")
                 .description("Policy evaluation time per request")
                 .tag("policy", series.policy())
                 .tag("enforcement_action", series.outcome().name().toLowerCase(Locale.ROOT))
-                .serviceLevelObjectives(BUCKETS)
+                .serviceLevelObjectives(DURATION_BUCKETS)
                 .register(registry);
     }
 }

@@ -5,11 +5,11 @@ import io.davit.admission.mutation.JsonPatchDiff;
 import io.davit.admission.mutation.MutatingPolicyChain;
 import io.davit.admission.verdict.ActivePolicies;
 import io.davit.admission.verdict.Mutator;
-import io.davit.admission.verdict.Owners;
 import io.davit.admission.verdict.PolicyScope;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
+import io.davit.admission.verdict.WorkloadOwnerResolver;
 import io.davit.cel.Authorizer;
 import io.davit.model.error.ApiException;
 import io.davit.operator.Webhook.FailurePolicy;
@@ -54,11 +54,11 @@ public final class PolicyWebhook implements ReviewEndpoint {
      * @param authorizers returns the authorizer for a {@code userInfo}
      */
     public record Lookups(
-            KnownObjects known,
+            KnownObjects knownObjects,
             Function<String, ObjectNode> namespaces,
             Function<ObjectNode, Authorizer> authorizers,
-            MutatingPolicyChain.Types types,
-            Owners owners) {}
+            MutatingPolicyChain.TypeResolver typeResolver,
+            WorkloadOwnerResolver ownerResolver) {}
 
     /** @param violationListener called for each policy that denies or audits a request */
     public PolicyWebhook(
@@ -105,7 +105,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
     @Override
     public List<ValidatingWebhook> entries() {
         List<PolicyScope> scopes = mutates()
-                ? policies.get().mutatingScopes(this::invokes)
+                ? policies.get().mutatingScopes(this::shouldInvoke)
                 : policies.get().validatingScopes();
         return isReinvoked()
                 ? WebhookRules.buildWebhooks("reinvoked-", scopes, true, FailurePolicy.Ignore)
@@ -117,22 +117,22 @@ public final class PolicyWebhook implements ReviewEndpoint {
         policies.onChange(listener);
     }
 
-    private boolean invokes(Mutator mutator) {
+    private boolean shouldInvoke(Mutator mutator) {
         return !isReinvoked() || mutator.boundPolicy().policy().reinvokeIfNeeded();
     }
 
     private List<Result> evaluate(ReviewedRequest request) {
         return mutates()
                 ? MutatingPolicyChain.applyOnce(
-                        policies.get(), request, lookups.known(), lookups.types(), this::invokes)
-                : policies.get().validate(request, lookups.known(), request::hasExpectedVersion);
+                        policies.get(), request, lookups.knownObjects(), lookups.typeResolver(), this::shouldInvoke)
+                : policies.get().validate(request, lookups.knownObjects(), request::hasExpectedVersion);
     }
 
     @Override
     public AdmissionReviews.Answer answer(byte[] review) {
         ObjectNode admissionRequest = ReviewResponse.parseRequest(review);
         ReviewedRequest request = new ReviewedRequest(admissionRequest, lookups.namespaces(), lookups.authorizers());
-        request.inheritFrom(lookups.owners());
+        request.setOwnerResolver(lookups.ownerResolver());
         ObjectNode before = request.object(request.sentVersion());
         ReviewResponse response =
                 new ReviewResponse(admissionRequest.path("uid").asString(""));

@@ -1,9 +1,9 @@
 package io.davit.admission.webhook;
 
-import static io.davit.admission.webhook.Expressions.TRUE;
-import static io.davit.admission.webhook.Expressions.and;
-import static io.davit.admission.webhook.Expressions.in;
-import static io.davit.admission.webhook.Expressions.or;
+import static io.davit.admission.webhook.CelExpressions.TRUE;
+import static io.davit.admission.webhook.CelExpressions.and;
+import static io.davit.admission.webhook.CelExpressions.in;
+import static io.davit.admission.webhook.CelExpressions.or;
 
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
@@ -23,18 +23,18 @@ final class PortableConditions {
     private static final int MAX_LENGTH = 2_000;
 
     /** Functions of the oldest supported Kubernetes version. */
-    private static final Set<String> FUNCTIONS = Set.of(
+    private static final Set<String> PORTABLE_FUNCTIONS = Set.of(
             "all contains dyn endsWith exists exists_one filter has hasValue in int lowerAscii map matches orValue size split startsWith string value"
                     .split(" "));
 
-    private static final Pattern STRING = Pattern.compile("'[^'\\\\]*'|\"[^\"\\\\]*\"");
-    private static final Pattern CALL = Pattern.compile("(\\w+)\\s*\\(");
+    private static final Pattern STRING_LITERAL_PATTERN = Pattern.compile("'[^'\\\\]*'|\"[^\"\\\\]*\"");
+    private static final Pattern CALL_PATTERN = Pattern.compile("(\\w+)\\s*\\(");
 
     /** Escapes, comments, comprehensions with two variables, and variables that webhooks lack. */
-    private static final Pattern UNSUPPORTED_SYNTAX = Pattern.compile(
+    private static final Pattern UNSUPPORTED_SYNTAX_PATTERN = Pattern.compile(
             "[\\\\`]|//|\\(\\s*\\w+\\s*,\\s*\\w+\\s*,|\\b(params|variables|authorizer|namespaceObject)\\b");
 
-    private static final String MAY_BE_CLEANUP = and(
+    private static final String MAY_BE_CLEANUP_EXPR = and(
             "request.operation == 'UPDATE'",
             or(
                     "has(oldObject.metadata.deletionTimestamp)",
@@ -62,18 +62,20 @@ final class PortableConditions {
             return conditions;
         }
         String mayBeExempt = or(scope.exceptions().stream()
-                .map(each -> each.namespaces().isEmpty() ? TRUE : in(ScopeExpression.NAMESPACE, each.namespaces())));
-        return scope.rejectsOnError() ? or(mayBeExempt, MAY_BE_CLEANUP, conditions) : TRUE;
+                .map(each ->
+                        each.namespaces().isEmpty() ? TRUE : in(ScopeExpression.NAMESPACE_EXPR, each.namespaces())));
+        return scope.rejectsOnError() ? or(mayBeExempt, MAY_BE_CLEANUP_EXPR, conditions) : TRUE;
     }
 
     private static boolean isPortable(String expression) {
-        String code = STRING.matcher(expression).replaceAll("''");
-        if (expression.length() > MAX_LENGTH || UNSUPPORTED_SYNTAX.matcher(code).find()) {
+        String code = STRING_LITERAL_PATTERN.matcher(expression).replaceAll("''");
+        if (expression.length() > MAX_LENGTH
+                || UNSUPPORTED_SYNTAX_PATTERN.matcher(code).find()) {
             return false;
         }
-        Matcher calls = CALL.matcher(code);
+        Matcher calls = CALL_PATTERN.matcher(code);
         while (calls.find()) {
-            if (!FUNCTIONS.contains(calls.group(1))) {
+            if (!PORTABLE_FUNCTIONS.contains(calls.group(1))) {
                 return false;
             }
         }

@@ -1,10 +1,10 @@
 package io.davit.admission.webhook;
 
-import static io.davit.admission.webhook.Expressions.FALSE;
-import static io.davit.admission.webhook.Expressions.TRUE;
-import static io.davit.admission.webhook.Expressions.and;
-import static io.davit.admission.webhook.Expressions.not;
-import static io.davit.admission.webhook.Expressions.or;
+import static io.davit.admission.webhook.CelExpressions.FALSE;
+import static io.davit.admission.webhook.CelExpressions.TRUE;
+import static io.davit.admission.webhook.CelExpressions.and;
+import static io.davit.admission.webhook.CelExpressions.not;
+import static io.davit.admission.webhook.CelExpressions.or;
 
 import io.davit.admission.verdict.PolicyScope;
 import io.davit.admission.webhook.ScopeExpression.Detail;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class RequestPartition {
 
     /** No pod can be scheduled after a restart of all nodes until controllers have removed their taints. */
-    private static final String IS_NODE_MAINTENANCE = and(
+    private static final String IS_NODE_MAINTENANCE_EXPR = and(
             "request.resource.resource == 'nodes'",
             "request.resource.group == ''",
             "request.operation == 'UPDATE'",
@@ -68,13 +68,13 @@ final class RequestPartition {
         this.detail = detail;
     }
 
-    List<Part> parts() {
+    List<Part> computeParts() {
         String anyNamespace = failClosedCondition(failClosedScopes.stream()
-                .map(each -> isSelective(each)
-                        ? partitionExpression(each, true).forClusterScope()
+                .map(each -> hasPartitionedSelector(each)
+                        ? partitionExpression(each, true).toClusterScopedCel()
                         : partitionExpression(
                                         each, each.namespaceLabelRequirements().isEmpty())
-                                .text()));
+                                .toCel()));
         boolean divided = !namespaces.selectors().isEmpty();
         List<Part> parts = new ArrayList<>();
         parts.add(new Part(
@@ -84,9 +84,9 @@ final class RequestPartition {
                 FailurePolicy.Ignore,
                 allScopes,
                 List.of(),
-                and(divided ? ScopeExpression.IS_CLUSTER_SCOPED : TRUE, not(anyNamespace))));
+                and(divided ? ScopeExpression.IS_CLUSTER_SCOPED_EXPR : TRUE, not(anyNamespace))));
         if (divided) {
-            String remaining = and(not(ScopeExpression.IS_CLUSTER_SCOPED), not(anyNamespace));
+            String remaining = and(not(ScopeExpression.IS_CLUSTER_SCOPED_EXPR), not(anyNamespace));
             namespaces.parts().forEach(part -> parts.addAll(subdivide(part, remaining)));
         }
         return parts.stream().filter(part -> !part.condition().equals(FALSE)).toList();
@@ -94,11 +94,11 @@ final class RequestPartition {
 
     private List<Part> subdivide(List<Requirement> part, String remaining) {
         List<PolicyScope> selecting = failClosedScopes.stream()
-                .filter(each ->
-                        isSelective(each) && NamespacePartition.overlap(part, each.namespaceLabelRequirements()))
+                .filter(each -> hasPartitionedSelector(each)
+                        && NamespacePartition.overlaps(part, each.namespaceLabelRequirements()))
                 .toList();
         String closed = or(
-                selecting.stream().map(each -> partitionExpression(each, true).text()));
+                selecting.stream().map(each -> partitionExpression(each, true).toCel()));
         String prefix = "ns-"
                 + UUID.nameUUIDFromBytes(part.toString().getBytes(StandardCharsets.UTF_8))
                         .toString()
@@ -113,31 +113,33 @@ final class RequestPartition {
                 new Part("open." + prefix, FailurePolicy.Ignore, allScopes, part, and(remaining, not(closed))));
     }
 
-    private static String failClosedCondition(Stream<String> claims) {
-        return and(or(claims), not(IS_NODE_MAINTENANCE));
+    private static String failClosedCondition(Stream<String> scopeConditions) {
+        return and(or(scopeConditions), not(IS_NODE_MAINTENANCE_EXPR));
     }
 
-    private boolean isSelective(PolicyScope scope) {
+    private boolean hasPartitionedSelector(PolicyScope scope) {
         return namespaces.selectors().contains(scope.namespaceLabelRequirements());
     }
 
     /** Mutating webhooks are called in turn, so a part that depended on the object could match after another one did. */
     private ScopeExpression partitionExpression(PolicyScope scope, boolean selectsNamespace) {
-        return mutates ? new ScopeExpression(scope, Detail.REQUEST, converted) : expression(scope, selectsNamespace);
+        return mutates
+                ? new ScopeExpression(scope, Detail.REQUEST, converted)
+                : toScopeExpression(scope, selectsNamespace);
     }
 
     /** Instead, a mutating webhook is skipped if no policy at all matches the object. */
     private String mutationCondition(List<PolicyScope> selecting) {
         return mutates
                 ? or(allScopes.stream()
-                        .map(each -> expression(
+                        .map(each -> toScopeExpression(
                                         each, each.namespaceLabelRequirements().isEmpty() || selecting.contains(each))
-                                .text()))
+                                .toCel()))
                 : TRUE;
     }
 
     /** @param selectsNamespace whether the policy certainly applies in the namespace; elsewhere its conditions may fail */
-    private ScopeExpression expression(PolicyScope scope, boolean selectsNamespace) {
+    private ScopeExpression toScopeExpression(PolicyScope scope, boolean selectsNamespace) {
         return new ScopeExpression(
                 scope, detail == Detail.CONDITIONS && !selectsNamespace ? Detail.OBJECT_LABELS : detail, converted);
     }

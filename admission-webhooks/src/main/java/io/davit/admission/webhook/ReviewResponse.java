@@ -22,13 +22,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ReviewResponse {
 
-    private static final String VERSION = "admission.k8s.io/v1";
+    private static final String API_VERSION = "admission.k8s.io/v1";
     private static final String KIND = "AdmissionReview";
 
     private final ObjectNode response;
     private final Set<String> rejections = new LinkedHashSet<>();
     private final ArrayNode auditEntries = Json.array();
-    private final List<String> exceptions = new ArrayList<>();
+    private final List<String> appliedExceptions = new ArrayList<>();
     private Reason reason = Reason.INVALID;
 
     ReviewResponse(String uid) {
@@ -45,9 +45,9 @@ final class ReviewResponse {
         } catch (JacksonException e) {
             throw new MalformedReviewException("not JSON: " + e.getOriginalMessage());
         }
-        if (!review.path("apiVersion").asString("").equals(VERSION)
+        if (!review.path("apiVersion").asString("").equals(API_VERSION)
                 || !review.path("kind").asString("").equals(KIND)) {
-            throw new MalformedReviewException("the body is not an " + KIND + " of " + VERSION);
+            throw new MalformedReviewException("the body is not an " + KIND + " of " + API_VERSION);
         }
         for (String field : List.of("uid", "operation", "resource", "kind")) {
             if (!review.path("request").hasNonNull(field)) {
@@ -68,10 +68,10 @@ final class ReviewResponse {
             }
         }
         if (!result.exceptionName().isEmpty()) {
-            exceptions.add(result.policy() + "=" + result.exceptionName());
+            appliedExceptions.add(result.policy() + "=" + result.exceptionName());
         }
         // The API server prefixes each key with the webhook's name and a slash, and rejects a second slash.
-        result.annotations().forEach((key, value) -> annotate(key.replace('/', '.'), value));
+        result.auditAnnotations().forEach((key, value) -> addAuditAnnotation(key.replace('/', '.'), value));
     }
 
     /** Denies the request. The first denial determines the reason. */
@@ -89,7 +89,7 @@ final class ReviewResponse {
         }
     }
 
-    private void annotate(String key, String value) {
+    private void addAuditAnnotation(String key, String value) {
         response.withObjectProperty("auditAnnotations").put(key, value);
     }
 
@@ -102,12 +102,12 @@ final class ReviewResponse {
                     .put("message", String.join("; ", rejections));
         }
         if (!auditEntries.isEmpty()) {
-            annotate("validation_failure", Json.text(auditEntries));
+            addAuditAnnotation("validation_failure", Json.text(auditEntries));
         }
-        if (!exceptions.isEmpty()) {
-            annotate("exceptions", String.join(", ", exceptions));
+        if (!appliedExceptions.isEmpty()) {
+            addAuditAnnotation("exceptions", String.join(", ", appliedExceptions));
         }
-        ObjectNode review = Json.object().put("apiVersion", VERSION).put("kind", KIND);
+        ObjectNode review = Json.object().put("apiVersion", API_VERSION).put("kind", KIND);
         review.set("response", response);
         return new AdmissionReviews.Answer(rejections.isEmpty(), Json.bytes(review));
     }

@@ -1,11 +1,11 @@
 package io.davit.admission.webhook;
 
-import static io.davit.admission.webhook.Expressions.FALSE;
-import static io.davit.admission.webhook.Expressions.TRUE;
-import static io.davit.admission.webhook.Expressions.and;
-import static io.davit.admission.webhook.Expressions.in;
-import static io.davit.admission.webhook.Expressions.not;
-import static io.davit.admission.webhook.Expressions.or;
+import static io.davit.admission.webhook.CelExpressions.FALSE;
+import static io.davit.admission.webhook.CelExpressions.TRUE;
+import static io.davit.admission.webhook.CelExpressions.and;
+import static io.davit.admission.webhook.CelExpressions.in;
+import static io.davit.admission.webhook.CelExpressions.not;
+import static io.davit.admission.webhook.CelExpressions.or;
 
 import io.davit.admission.verdict.PolicyScope;
 import io.davit.admission.verdict.Selectors;
@@ -27,14 +27,15 @@ import java.util.stream.Stream;
  */
 record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
 
-    static final String NAMESPACE = "request.?namespace.orValue('')";
+    static final String NAMESPACE_EXPR = "request.?namespace.orValue('')";
 
-    private static final String ANY = "*";
-    private static final String RESOURCE = "request.resource.resource";
-    private static final String SUBRESOURCE = "request.?subResource.orValue('')";
-    private static final String IS_NAMESPACE = and("request.resource.group == ''", RESOURCE + " == 'namespaces'");
+    private static final String WILDCARD = "*";
+    private static final String RESOURCE_EXPR = "request.resource.resource";
+    private static final String SUBRESOURCE_EXPR = "request.?subResource.orValue('')";
+    private static final String IS_NAMESPACE_EXPR =
+            and("request.resource.group == ''", RESOURCE_EXPR + " == 'namespaces'");
 
-    static final String IS_CLUSTER_SCOPED = or(NAMESPACE + " == ''", IS_NAMESPACE);
+    static final String IS_CLUSTER_SCOPED_EXPR = or(NAMESPACE_EXPR + " == ''", IS_NAMESPACE_EXPR);
 
     /** How much of the scope to translate. Each level includes the previous one. */
     enum Detail {
@@ -44,23 +45,24 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
         CONDITIONS
     }
 
-    String text() {
+    String toCel() {
         String direct = and(
                 constraintsExpr(scope.policyConstraints()),
                 constraintsExpr(scope.bindingConstraints()),
                 detail == Detail.CONDITIONS && !converted ? PortableConditions.toExpression(scope) : TRUE);
-        String name = and(scope.namespaceNameRequirements().stream().map(each -> requirementExpr(NAMESPACE, each)));
-        return and(or(NAMESPACE + " == ''", name), or(direct, templatesExpr()));
+        String name =
+                and(scope.namespaceNameRequirements().stream().map(each -> requirementExpr(NAMESPACE_EXPR, each)));
+        return and(or(NAMESPACE_EXPR + " == ''", name), or(direct, templatesExpr()));
     }
 
     /** Returns the condition for cluster-scoped requests alone. A namespace selector applies only to a Namespace among them. */
-    String forClusterScope() {
+    String toClusterScopedCel() {
         String labels = detail == Detail.REQUEST
                 ? TRUE
                 : selectorExpr(
-                        "(object != null && " + SUBRESOURCE + " == '' ? object : oldObject)",
+                        "(object != null && " + SUBRESOURCE_EXPR + " == '' ? object : oldObject)",
                         scope.namespaceLabelRequirements());
-        return and(IS_CLUSTER_SCOPED, text(), or(not(IS_NAMESPACE), labels));
+        return and(IS_CLUSTER_SCOPED_EXPR, toCel(), or(not(IS_NAMESPACE_EXPR), labels));
     }
 
     private String constraintsExpr(MatchConstraints constraints) {
@@ -86,11 +88,11 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
         return converted
                 ? FALSE
                 : and(
-                        SUBRESOURCE + " == ''",
+                        SUBRESOURCE_EXPR + " == ''",
                         "object != null",
                         or(byPath.entrySet().stream()
                                 .map(each -> and(
-                                        in("request.resource.group + '/' + " + RESOURCE, each.getValue()),
+                                        in("request.resource.group + '/' + " + RESOURCE_EXPR, each.getValue()),
                                         selectsTemplateExpr(each.getKey())))));
     }
 
@@ -115,8 +117,8 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
                 converted ? TRUE : matchesAnyExpr("request.resource.version", rule.versions()),
                 rule.resourceNames().isEmpty() ? TRUE : in("request.?name.orValue('')", rule.resourceNames()),
                 switch (rule.scope()) {
-                    case "Cluster" -> IS_CLUSTER_SCOPED;
-                    case "Namespaced" -> not(IS_CLUSTER_SCOPED);
+                    case "Cluster" -> IS_CLUSTER_SCOPED_EXPR;
+                    case "Namespaced" -> not(IS_CLUSTER_SCOPED_EXPR);
                     default -> TRUE;
                 });
     }
@@ -131,25 +133,25 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
         }
         return or(bySubresource.entrySet().stream()
                 .map(each -> and(
-                        matchesAnyExpr(RESOURCE, each.getValue()),
-                        matchesAnyExpr(SUBRESOURCE, List.of(each.getKey())))));
+                        matchesAnyExpr(RESOURCE_EXPR, each.getValue()),
+                        matchesAnyExpr(SUBRESOURCE_EXPR, List.of(each.getKey())))));
     }
 
     private static String matchesAnyExpr(String operand, List<String> values) {
-        return values.contains(ANY) ? TRUE : in(operand, values);
+        return values.contains(WILDCARD) ? TRUE : in(operand, values);
     }
 
     private static String selectorExpr(String object, List<Requirement> requirements) {
         return and(requirements.stream()
                 .map(each -> requirementExpr(
                         "%s.?metadata.?labels[?%s].orValue('%s')"
-                                .formatted(object, Json.quote(each.key()), Selectors.OTHER_VALUE),
+                                .formatted(object, Json.quote(each.key()), Selectors.SENTINEL_LABEL_VALUE),
                         each)));
     }
 
     private static String requirementExpr(String label, Requirement requirement) {
         String positive = requirement.values().isEmpty()
-                ? label + " != '" + Selectors.OTHER_VALUE + "'"
+                ? label + " != '" + Selectors.SENTINEL_LABEL_VALUE + "'"
                 : in(label, requirement.values());
         return Selectors.isNegative(requirement) ? not(positive) : positive;
     }

@@ -47,7 +47,7 @@ public final class WebhookRules {
     /** The length of all conditions of a configuration, well below etcd's limit for an object. */
     private static final int MAX_TOTAL_CONDITION_LENGTH = 600_000;
 
-    private static final String NAME = "policies.admission.davit.io";
+    private static final String WEBHOOK_NAME_SUFFIX = "policies.admission.davit.io";
 
     /** Stands for the version in which a request was made. */
     private static final String REQUEST_VERSION = "";
@@ -56,10 +56,10 @@ public final class WebhookRules {
      * Exempts nodes and the control plane, which must start regardless of policies. Controllers use service accounts,
      * so their pods are checked.
      */
-    private static final String NOT_SYSTEM_USER = "!('system:nodes' in request.userInfo.?groups.orValue([]))"
+    private static final String NOT_SYSTEM_USER_EXPR = "!('system:nodes' in request.userInfo.?groups.orValue([]))"
             + " && !(request.userInfo.?username.orValue('') in ['system:apiserver', 'system:kube-scheduler'])";
 
-    private static final String IS_CONVERTED =
+    private static final String IS_CONVERTED_EXPR =
             "request.kind.version != request.requestKind.version || request.kind.group != request.requestKind.group";
 
     private WebhookRules() {}
@@ -98,7 +98,7 @@ public final class WebhookRules {
     /** Gives up detail until the conditions fit, which only lets more requests fail closed. */
     private static List<Part> partition(List<PolicyScope> scopes, boolean mutates, boolean converted, int remaining) {
         return Stream.of(Detail.CONDITIONS, Detail.OBJECT_LABELS, Detail.REQUEST)
-                .map(detail -> new RequestPartition(scopes, mutates, converted, detail).parts())
+                .map(detail -> new RequestPartition(scopes, mutates, converted, detail).computeParts())
                 .filter(parts -> conditionLengths(parts).sum() <= remaining
                         && conditionLengths(parts).allMatch(each -> each <= MAX_CONDITION_LENGTH))
                 .findFirst()
@@ -124,7 +124,7 @@ public final class WebhookRules {
     private static ValidatingWebhook buildWebhook(String prefix, String version, Part part) {
         boolean converted = !version.equals(REQUEST_VERSION);
         ValidatingWebhookBuilder entry = new ValidatingWebhookBuilder()
-                .withName(part.prefix() + (converted ? version + "." : "") + prefix + NAME)
+                .withName(part.prefix() + (converted ? version + "." : "") + prefix + WEBHOOK_NAME_SUFFIX)
                 .withRules(part.scopes().stream()
                         .flatMap(scope -> toWebhookRules(scope, version).stream())
                         .distinct()
@@ -138,15 +138,16 @@ public final class WebhookRules {
                         .toList())
                 .endNamespaceSelector();
         if (converted) {
-            entry.addToMatchConditions(new MatchCondition(IS_CONVERTED, "is-converted"));
+            entry.addToMatchConditions(new MatchCondition(IS_CONVERTED_EXPR, "is-converted"));
         }
         entry.addToMatchConditions(
-                new MatchCondition(NOT_SYSTEM_USER, "is-not-of-the-system"),
+                new MatchCondition(NOT_SYSTEM_USER_EXPR, "is-not-of-the-system"),
                 new MatchCondition(notExemptCondition(), "is-not-vital"));
-        if (!part.condition().equals(Expressions.TRUE)) {
+        if (!part.condition().equals(CelExpressions.TRUE)) {
             // The API server evaluates every condition, even after a false one.
-            String shortcut = converted ? "(" + IS_CONVERTED + ")" : Expressions.TRUE;
-            entry.addToMatchConditions(new MatchCondition(Expressions.and(shortcut, part.condition()), "is-in-scope"));
+            String shortcut = converted ? "(" + IS_CONVERTED_EXPR + ")" : CelExpressions.TRUE;
+            entry.addToMatchConditions(
+                    new MatchCondition(CelExpressions.and(shortcut, part.condition()), "is-in-scope"));
         }
         return entry.build();
     }

@@ -22,13 +22,13 @@ class ChartTest extends ChartContract {
     }
 
     @Test
-    void offersTheBuiltInPolicies() throws Exception {
-        JsonNode ready = read("values.yaml").at("/policies/ready");
+    void listsAllBuiltInPoliciesInValuesAndSchema() throws Exception {
+        JsonNode ready = readChartFile("values.yaml").at("/policies/ready");
         assertThat(ready.propertyNames()).containsExactlyElementsOf(BuiltInPolicies.names());
         assertThat(ready.propertyNames().stream()
                         .filter(name -> ready.path(name).asBoolean()))
                 .containsExactlyElementsOf(BuiltInPolicies.DEFAULT_POLICIES);
-        assertThat(read("values.schema.json")
+        assertThat(readChartFile("values.schema.json")
                         .at("/properties/policies/properties/ready/propertyNames/enum")
                         .valueStream()
                         .map(JsonNode::asString))
@@ -37,8 +37,8 @@ class ChartTest extends ChartContract {
 
     @Test
     void declaresTheScannedResourcesOfEachPolicy() throws Exception {
-        JsonNode scanned = read("files/scanned.yaml");
-        Examples.compile(Examples.policies(BuiltInPolicies.names(), Action.Warn, Map.of(), ""))
+        JsonNode scanned = readChartFile("files/scanned.yaml");
+        Examples.compile(Examples.policyManifests(BuiltInPolicies.names(), Action.Warn, Map.of(), ""))
                 .validatingConstraints()
                 .forEach((name, constraints) -> assertThat(
                                 scanned.path(name).valueStream().map(JsonNode::asString))
@@ -51,7 +51,7 @@ class ChartTest extends ChartContract {
                                 .toList()));
     }
 
-    private static JsonNode read(String file) throws Exception {
+    private static JsonNode readChartFile(String file) throws Exception {
         return YamlBody.read(Files.readAllBytes(CHART.resolve(file))).root();
     }
 }

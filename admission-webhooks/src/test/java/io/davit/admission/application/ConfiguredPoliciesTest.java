@@ -38,15 +38,15 @@ class ConfiguredPoliciesTest {
     static Stream<Arguments> errors() {
         return Stream.of(
                 Arguments.of(
-                        Examples.REPLICA_LIMIT.replace("int(params.data.most)", "int("),
+                        Examples.REPLICA_LIMIT_POLICY.replace("int(params.data.most)", "int("),
                         "own:1 is refused: ",
                         "spec.validations[0].expression"),
                 Arguments.of(
-                        Examples.REPLICA_LIMIT.replace("validations:", "validation:"),
+                        Examples.REPLICA_LIMIT_POLICY.replace("validations:", "validation:"),
                         "own:1",
                         "unknown field \"spec.validation\""),
                 Arguments.of(
-                        Examples.REPLICA_LIMIT.replace("policyName: replica-limit", "policyName: other"),
+                        Examples.REPLICA_LIMIT_POLICY.replace("policyName: replica-limit", "policyName: other"),
                         "own:",
                         "ValidatingAdmissionPolicy other, which is not among"),
                 Arguments.of(
@@ -61,17 +61,20 @@ class ConfiguredPoliciesTest {
                         "{apiVersion: kyverno.io/v1, kind: ClusterPolicy, metadata: {name: a}}",
                         "ClusterPolicy",
                         "write it as a ValidatingAdmissionPolicy"),
-                Arguments.of(Examples.exception("a", "image-tags", "shop", "", "soon"), "spec.until", "2027-03-31"),
                 Arguments.of(
-                        Examples.exception("a", "image-tags", "", "", "2027-01-01"),
+                        Examples.policyExceptionYaml("a", "image-tags", "shop", "", "soon"),
+                        "spec.until",
+                        "2027-03-31"),
+                Arguments.of(
+                        Examples.policyExceptionYaml("a", "image-tags", "", "", "2027-01-01"),
                         "spec.namespaces",
                         "names or both"),
                 Arguments.of(
-                        Examples.exception("a", "image-tags", "shop", "'*a'", "2027-01-01"),
+                        Examples.policyExceptionYaml("a", "image-tags", "shop", "'*a'", "2027-01-01"),
                         "spec.names",
                         "only contain * at the end"),
                 Arguments.of(
-                        Examples.exception("a", "image-tag", "shop", "", "2027-01-01"),
+                        Examples.policyExceptionYaml("a", "image-tag", "shop", "", "2027-01-01"),
                         "image-tag,",
                         "not among the policies"),
                 Arguments.of("action: Deny", "own", "contains no manifests"));
@@ -79,33 +82,34 @@ class ConfiguredPoliciesTest {
 
     @ParameterizedTest
     @MethodSource("errors")
-    void anInvalidFileFailsStartup(String text, String location, String description) throws IOException {
+    void failsStartupOnInvalidPolicyFile(String text, String location, String description) throws IOException {
         Files.writeString(directory.resolve("own"), text);
-        assertThatThrownBy(() -> read(Map.of("ready.image-tags", "true"), Clock.systemUTC()))
+        assertThatThrownBy(() -> loadPolicies(Map.of("ready.image-tags", "true"), Clock.systemUTC()))
                 .isInstanceOf(FailureAnalyzedException.class)
                 .hasMessageContainingAll(location, description);
     }
 
     @Test
-    void anInvalidSettingFailsStartup() {
-        assertThatThrownBy(() -> read(Map.of("ready.image-tags", "Enforce"), Clock.systemUTC()))
+    void failsStartupOnInvalidProperty() {
+        assertThatThrownBy(() -> loadPolicies(Map.of("ready.image-tags", "Enforce"), Clock.systemUTC()))
                 .hasMessageContaining("must be true, false, Deny, Warn or Audit");
-        assertThatThrownBy(() -> read(Map.of("ready.image-registries", "true"), Clock.systemUTC()))
+        assertThatThrownBy(() -> loadPolicies(Map.of("ready.image-registries", "true"), Clock.systemUTC()))
                 .hasMessage("image-registries requires the parameter registries");
-        assertThatThrownBy(() -> read(Map.of("parameters.registry", "a"), Clock.systemUTC()))
+        assertThatThrownBy(() -> loadPolicies(Map.of("parameters.registry", "a"), Clock.systemUTC()))
                 .hasMessageContaining("valid parameters: labels, podSecurityVersion, registries");
     }
 
     @Test
-    void anExceptionExpiresAtTheEndOfItsDay() throws IOException {
-        Files.writeString(directory.resolve("own"), Examples.exception("a", "image-tags", "shop", "", "2027-03-31"));
+    void expiresPolicyExceptionAtEndOfDay() throws IOException {
+        Files.writeString(
+                directory.resolve("own"), Examples.policyExceptionYaml("a", "image-tags", "shop", "", "2027-03-31"));
         assertThat(outcomeAt("2027-03-31T23:59:59Z")).isEqualTo(Result.Outcome.EXCEPTED);
         assertThat(outcomeAt("2027-04-01T00:00:00Z")).isEqualTo(Result.Outcome.WARN);
     }
 
     private Result.Outcome outcomeAt(String time) {
         KnownObjects knownObjects = new KnownObjects();
-        return read(Map.of("ready.image-tags", "true"), Clock.fixed(Instant.parse(time), ZoneOffset.UTC))
+        return loadPolicies(Map.of("ready.image-tags", "true"), Clock.fixed(Instant.parse(time), ZoneOffset.UTC))
                 .validate(
                         ReviewedRequest.forCreate(
                                 new GroupVersionResource("apps", "v1", "deployments"),
@@ -117,7 +121,7 @@ class ConfiguredPoliciesTest {
     }
 
     @Test
-    void byDefaultNothingIsRejected() {
+    void defaultsToWarnActionAndIgnoreFailurePolicy() {
         assertThat(new Binder(new MapConfigurationPropertySource())
                         .bindOrCreate("davit.admission", AdmissionProperties.class))
                 .isEqualTo(new AdmissionProperties(
@@ -133,11 +137,11 @@ class ConfiguredPoliciesTest {
                         new AdmissionProperties.Watching(Duration.ofSeconds(5), Duration.ofSeconds(30))));
     }
 
-    private PolicySet read(Map<String, String> settings, Clock clock) {
+    private PolicySet loadPolicies(Map<String, String> settings, Clock clock) {
         MapConfigurationPropertySource source = new MapConfigurationPropertySource();
         settings.forEach((name, value) -> source.put("davit.admission." + name, value));
         source.put("davit.admission.directory", directory.toUri().toString());
-        return ConfiguredPolicies.read(
+        return ConfiguredPolicies.load(
                 new Binder(source).bindOrCreate("davit.admission", AdmissionProperties.class),
                 List.of(),
                 clock,

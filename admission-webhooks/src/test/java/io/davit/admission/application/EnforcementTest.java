@@ -2,7 +2,7 @@ package io.davit.admission.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.admission.application.Installation.Replica;
+import io.davit.admission.application.WebhookInstallation.Replica;
 import io.davit.admission.cluster.WatchedObjects;
 import io.davit.admission.known.RequiredObjects;
 import io.davit.admission.verdict.PolicyObjects;
@@ -32,7 +32,7 @@ class EnforcementTest extends KubernetesTestBase {
     private static final String WEBHOOK_FAILURE_MESSAGE = "failed calling webhook";
 
     @Override
-    String values() {
+    String chartValues() {
         return """
         failClosed: true
         policies:
@@ -43,7 +43,7 @@ class EnforcementTest extends KubernetesTestBase {
 
     @Override
     Replica startReplica() throws IOException {
-        settings = Stream.concat(Stream.of(settings), Stream.of("--davit.admission.cache-size=2MB"))
+        replicaArguments = Stream.concat(Stream.of(replicaArguments), Stream.of("--davit.admission.cache-size=2MB"))
                 .distinct()
                 .toArray(String[]::new);
         installation.withCheckInterval("2s");
@@ -55,8 +55,9 @@ class EnforcementTest extends KubernetesTestBase {
     void recordsAnEventForAnAuditedViolation() {
         ObjectNode pod = pod("default", "late");
         pod.withObject("/spec/containers/0").put("image", "app");
-        Cluster.await("the webhooks", () -> !cluster.dryRun(pod).warnings().isEmpty());
-        cluster.add(pod);
+        AdmissionTestCluster.await(
+                "the webhooks", () -> !cluster.dryRun(pod).warnings().isEmpty());
+        cluster.createOrFail(pod);
 
         awaitEvent("default", "Policy image-tags audited CREATE of Pod late by admin");
     }
@@ -66,18 +67,18 @@ class EnforcementTest extends KubernetesTestBase {
     void admitsThePodsOfAnAdmittedWorkload() {
         ObjectNode old = Examples.deployment("shop", "old", "app:1");
         old.withObject("/spec/strategy").put("type", "Recreate");
-        cluster.add(old);
+        cluster.createOrFail(old);
         awaitPods("app:1", 3);
-        ObjectNode policy = policy("team", "pods", "object.metadata.?labels.team.hasValue()");
+        ObjectNode policy = validatingPolicy("team", "pods", "object.metadata.?labels.team.hasValue()");
         Meta.of(policy).annotation(PolicyObjects.POD_TEMPLATES_ANNOTATION, "true");
         Meta.of(policy).annotation(PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION, "true");
-        cluster.add(policy);
+        cluster.createOrFail(policy);
         createException("team", "Deployment", "cart");
         awaitDenial(Examples.deployment("shop", "new", "app:1"), "(team)");
 
         assertThat(cluster.patch(old, """
         {"spec": {"template": {"spec": {"containers": [{"name": "app", "image": "app:2"}]}}}}""").message()).isEmpty();
-        cluster.add(Examples.deployment("shop", "cart", "cart:1"));
+        cluster.createOrFail(Examples.deployment("shop", "cart", "cart:1"));
 
         awaitPods("app:2", 3);
         awaitPods("cart:1", 3);
@@ -92,13 +93,13 @@ class EnforcementTest extends KubernetesTestBase {
 
     @Test
     @Order(3)
-    void anExceptionByNameCoversDeleteCollection() {
-        cluster.add(object("Secret", "shop", "temporary"));
-        ObjectNode policy = policy("keep", "secrets", "false");
-        rule(policy).withArrayProperty("operations").add("DELETE");
-        cluster.add(policy);
+    void appliesNamedExceptionToDeleteCollection() {
+        cluster.createOrFail(coreObject("Secret", "shop", "temporary"));
+        ObjectNode policy = validatingPolicy("keep", "secrets", "false");
+        firstResourceRule(policy).withArrayProperty("operations").add("DELETE");
+        cluster.createOrFail(policy);
         createException("keep", "Secret", "temporary");
-        awaitDenial(object("Secret", "shop", "other"), "(keep)");
+        awaitDenial(coreObject("Secret", "shop", "other"), "(keep)");
 
         cluster.client().secrets().inNamespace("shop").delete();
 
@@ -110,45 +111,53 @@ class EnforcementTest extends KubernetesTestBase {
     @Test
     @Order(4)
     void reportsIneffectivePolicies() {
-        assertReported(policy("singular", "pod", "true"), "NeverMatches", "plural name");
-        assertReported(policy("typo", "pods", "!object.spec.hostNetwrok"), "UndefinedField", "'hostNetwrok'");
-        ObjectNode system = policy("system", "pods", "true");
-        selectNamespaces(system, Selectors.NAMESPACE_NAME, "kube-system");
-        assertReported(system, "NeverMatches", "kube-system");
-        ObjectNode lookup = policy("lookup", "pods", "true");
+        assertNotReady(validatingPolicy("singular", "pod", "true"), "NeverMatches", "plural name");
+        assertNotReady(validatingPolicy("typo", "pods", "!object.spec.hostNetwrok"), "UndefinedField", "'hostNetwrok'");
+        ObjectNode system = validatingPolicy("system", "pods", "true");
+        selectNamespaces(system, Selectors.NAMESPACE_NAME_LABEL, "kube-system");
+        assertNotReady(system, "NeverMatches", "kube-system");
+        ObjectNode lookup = validatingPolicy("lookup", "pods", "true");
         Meta.of(lookup).annotation(PolicyObjects.LOOKUPS_ANNOTATION, "maps: {apiVersion: v1, kind: Configmap}");
-        assertReported(lookup, "UnknownKind", "Configmap");
-        assertReported(withParameter(policy("parameter", "pods", "true")), "ParameterNotFound", "ConfigMap settings");
+        assertNotReady(lookup, "UnknownKind", "Configmap");
+        assertNotReady(
+                withParameter(validatingPolicy("parameter", "pods", "true")),
+                "ParameterNotFound",
+                "ConfigMap settings");
     }
 
     @Test
     @Order(5)
-    void aLookupOverBudgetFailsOnlyInThatNamespaceAndRecovers() {
-        ObjectNode policy = policy("settings", "serviceaccounts", "'settings' in variables.maps");
+    void failsOverBudgetLookupOnlyInAffectedNamespace() {
+        ObjectNode policy = validatingPolicy("settings", "serviceaccounts", "'settings' in variables.maps");
         Meta.of(policy).annotation(PolicyObjects.LOOKUPS_ANNOTATION, "maps: {apiVersion: v1, kind: ConfigMap}");
-        ObjectNode audit = withParameter(policy("audit", "secrets", "true"));
+        ObjectNode audit = withParameter(validatingPolicy("audit", "secrets", "true"));
         audit.withArray("/spec/validationActions").removeAll().add("Audit");
-        Stream.of(object("ConfigMap", "shop", "settings"), object("ConfigMap", "platform", "settings"), policy, audit)
-                .forEach(cluster::add);
-        awaitReason(policy, "Active");
+        Stream.of(
+                        coreObject("ConfigMap", "shop", "settings"),
+                        coreObject("ConfigMap", "platform", "settings"),
+                        policy,
+                        audit)
+                .forEach(cluster::createOrFail);
+        awaitConditionReason(policy, "Active");
         List<ObjectNode> large = IntStream.range(0, 5)
-                .mapToObj(i -> object("ConfigMap", "shop", "large-" + i)
+                .mapToObj(i -> coreObject("ConfigMap", "shop", "large-" + i)
                         .set("data", Json.object().put("json", "x".repeat(500_000))))
                 .toList();
 
-        large.forEach(cluster::add);
+        large.forEach(cluster::createOrFail);
 
-        assertThat(awaitReason(policy, "OverBudget").toString()).contains("ConfigMap objects in the namespace shop");
-        awaitReason(audit, "OverBudget");
-        awaitDenial(object("ServiceAccount", "shop", "a"), "exceed the memory budget");
-        assertThat(cluster.dryRun(object("ServiceAccount", "platform", "a")).message())
+        assertThat(awaitConditionReason(policy, "OverBudget").toString())
+                .contains("ConfigMap objects in the namespace shop");
+        awaitConditionReason(audit, "OverBudget");
+        awaitDenial(coreObject("ServiceAccount", "shop", "a"), "exceed the memory budget");
+        assertThat(cluster.dryRun(coreObject("ServiceAccount", "platform", "a")).message())
                 .isEmpty();
-        assertThat(cluster.dryRun(object("Secret", "shop", "a")).message()).isEmpty();
+        assertThat(cluster.dryRun(coreObject("Secret", "shop", "a")).message()).isEmpty();
 
         large.forEach(cluster::delete);
 
-        awaitReason(policy, "Active");
-        assertThat(cluster.dryRun(object("ServiceAccount", "shop", "a")).message())
+        awaitConditionReason(policy, "Active");
+        assertThat(cluster.dryRun(coreObject("ServiceAccount", "shop", "a")).message())
                 .isEmpty();
         cluster.delete(audit);
     }
@@ -159,9 +168,9 @@ class EnforcementTest extends KubernetesTestBase {
         GroupVersionKind kind = new GroupVersionKind("", "v1", "Secret");
         List<RequiredObjects> required = List.of(new RequiredObjects(kind, "platform"));
         List<ObjectNode> secrets = IntStream.range(0, 12)
-                .mapToObj(i -> object("Secret", "platform", "s" + i))
+                .mapToObj(i -> coreObject("Secret", "platform", "s" + i))
                 .toList();
-        secrets.forEach(cluster::add);
+        secrets.forEach(cluster::createOrFail);
         AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
         InstantSource clock = () -> Objects.requireNonNull(now.get());
         try (WatchedObjects watched =
@@ -181,9 +190,9 @@ class EnforcementTest extends KubernetesTestBase {
 
     @Test
     @Order(7)
-    void anOutageIsReportedAndBlocksOnlyRequestsThatAPolicyCouldDeny() throws InterruptedException {
-        cluster.add("{apiVersion: v1, kind: Namespace, metadata: {name: prod, labels: {env: prod}}}");
-        cluster.add("""
+    void reportsOutageAndBlocksOnlyDeniableRequests() throws InterruptedException {
+        cluster.createOrFail("{apiVersion: v1, kind: Namespace, metadata: {name: prod, labels: {env: prod}}}");
+        cluster.createOrFail("""
         apiVersion: davit.io/v1
         kind: MutatingPolicy
         metadata: {name: once}
@@ -194,16 +203,16 @@ class EnforcementTest extends KubernetesTestBase {
             objectSelector: {matchLabels: {mutate: me}}
           mutations: [{patchType: JSONPatch, jsonPatch: {expression: "[JSONPatch{op: 'replace', path: '/type', value: object.type + '!'}]"}}]
         """);
-        ObjectNode policy = policy("prod", "pods", "false");
+        ObjectNode policy = validatingPolicy("prod", "pods", "false");
         selectNamespaces(policy, "env", "prod");
         policy.withArray("/spec/matchConditions")
                 .addObject()
                 .put("name", "web")
                 .put("expression", "object.metadata.name.startsWith('web')");
-        cluster.add(policy);
-        ObjectNode mutated = object("Secret", "prod", "a");
+        cluster.createOrFail(policy);
+        ObjectNode mutated = coreObject("Secret", "prod", "a");
         Meta.of(mutated).label("mutate", "me");
-        Cluster.await(
+        AdmissionTestCluster.await(
                 "the mutation",
                 () -> cluster.dryRun(mutated).body().path("type").asString("").equals("Opaque!"));
         awaitDenial(pod("prod", "web"), "(prod)");
@@ -211,61 +220,64 @@ class EnforcementTest extends KubernetesTestBase {
 
         installation.isolate(replica);
 
-        assertThat(awaitReason(policy, "WebhookUnavailable").toString()).contains(WEBHOOK_FAILURE_MESSAGE);
+        assertThat(awaitConditionReason(policy, "WebhookUnavailable").toString())
+                .contains(WEBHOOK_FAILURE_MESSAGE);
         awaitEvent(NAMESPACE, "Policies are not being evaluated");
         assertThat(checkConnection()).isOne();
         assertThat(List.of(pod("prod", "web"), mutated))
                 .allSatisfy(each -> assertThat(cluster.dryRun(each).message()).contains(WEBHOOK_FAILURE_MESSAGE));
-        assertThat(List.of(pod("prod", "other"), pod("shop", "web"), object("Secret", "prod", "a")))
+        assertThat(List.of(pod("prod", "other"), pod("shop", "web"), coreObject("Secret", "prod", "a")))
                 .allSatisfy(each -> assertThat(cluster.dryRun(each).message()).isEmpty());
 
         cluster.patch(policy, "{\"spec\": {\"matchConditions\": null}}");
         awaitDenial(pod("prod", "other"), WEBHOOK_FAILURE_MESSAGE);
 
         installation.reconnect(replica);
-        awaitReason(policy, "Active");
+        awaitConditionReason(policy, "Active");
     }
 
     @Test
     @Order(8)
-    void failsClosedWhenTheNextReplicaCannotReadALookup() throws IOException {
+    void failsClosedWhenNewReplicaCannotReadLookup() throws IOException {
         installation.stop(replica);
         assertThat(cluster.dryRun(pod("prod", "web")).message()).contains(WEBHOOK_FAILURE_MESSAGE);
 
         cluster.client()
                 .rbac()
                 .clusterRoles()
-                .withName(NAME + "-policies")
+                .withName(WEBHOOK_CONFIGURATION_NAME + "-policies")
                 .accept(role ->
                         role.getRules().removeIf(rule -> rule.getResources().contains("configmaps")));
         replica = startReplica();
 
         awaitDenial(pod("prod", "web"), "(prod)");
-        awaitDenial(object("ServiceAccount", "shop", "a"), "cannot read its parameters or lookups (settings)");
+        awaitDenial(coreObject("ServiceAccount", "shop", "a"), "cannot read its parameters or lookups (settings)");
     }
 
     private int checkConnection() throws InterruptedException {
-        try (Cluster own = Cluster.of(cluster.config(NAMESPACE, RELEASE))) {
-            return ConnectionCheck.run(own.client(), NAME, Duration.ZERO, System.out);
+        try (AdmissionTestCluster serviceAccountCluster =
+                AdmissionTestCluster.of(cluster.config(NAMESPACE, RELEASE_NAME))) {
+            return ConnectionCheck.run(
+                    serviceAccountCluster.client(), WEBHOOK_CONFIGURATION_NAME, Duration.ZERO, System.out);
         }
     }
 
-    private void assertReported(ObjectNode policy, String reason, String message) {
-        cluster.add(policy);
-        assertThat(awaitReason(policy, reason).toString()).contains("False", message);
+    private void assertNotReady(ObjectNode policy, String reason, String message) {
+        cluster.createOrFail(policy);
+        assertThat(awaitConditionReason(policy, reason).toString()).contains("False", message);
         cluster.delete(policy);
     }
 
     private void createException(String policy, String kind, String name) {
-        ObjectNode exception = Cluster.object("""
+        ObjectNode exception = AdmissionTestCluster.parseObject("""
         {apiVersion: davit.io/v1, kind: PolicyException, metadata: {name: %1$s},
          spec: {policies: [%1$s], namespaces: [shop], kinds: [%2$s], names: [%3$s], until: "2999-01-01", reason: old}}""".formatted(policy, kind, name));
-        cluster.add(exception);
-        awaitReason(exception, "Active");
+        cluster.createOrFail(exception);
+        awaitConditionReason(exception, "Active");
     }
 
     private void awaitPods(String image, int count) {
-        Cluster.await(
+        AdmissionTestCluster.await(
                 "the pods of " + image,
                 () -> cluster.client().pods().inNamespace("shop").list().getItems().stream()
                                 .filter(pod -> pod.getSpec()
@@ -278,14 +290,14 @@ class EnforcementTest extends KubernetesTestBase {
     }
 
     private void awaitEvent(String namespace, String message) {
-        Cluster.await(
+        AdmissionTestCluster.await(
                 message,
                 () -> cluster.client().v1().events().inNamespace(namespace).list().getItems().stream()
                         .anyMatch(each -> each.getMessage().contains(message)));
     }
 
-    private static ObjectNode policy(String name, String resource, String expression) {
-        return Cluster.object("""
+    private static ObjectNode validatingPolicy(String name, String resource, String expression) {
+        return AdmissionTestCluster.parseObject("""
         apiVersion: davit.io/v1
         kind: ValidatingPolicy
         metadata: {name: %s}
@@ -297,7 +309,7 @@ class EnforcementTest extends KubernetesTestBase {
         """.formatted(name, resource, expression));
     }
 
-    private static ObjectNode rule(ObjectNode policy) {
+    private static ObjectNode firstResourceRule(ObjectNode policy) {
         return policy.withObject("/spec/matchConstraints/resourceRules/0");
     }
 
@@ -315,13 +327,13 @@ class EnforcementTest extends KubernetesTestBase {
         return policy;
     }
 
-    private static ObjectNode object(String kind, String namespace, String name) {
-        return Cluster.object(
+    private static ObjectNode coreObject(String kind, String namespace, String name) {
+        return AdmissionTestCluster.parseObject(
                 "{apiVersion: v1, kind: %s, metadata: {name: %s, namespace: %s}}".formatted(kind, name, namespace));
     }
 
     private static ObjectNode pod(String namespace, String name) {
-        ObjectNode pod = object("Pod", namespace, name);
+        ObjectNode pod = coreObject("Pod", namespace, name);
         pod.withArray("/spec/containers").addObject().put("name", "app").put("image", "app:1");
         return pod;
     }

@@ -73,11 +73,11 @@ final class Examples {
                 applyConfiguration: {expression: "Object{crew: [Object.crew{name: 'pilot'}]}"}
             """;
 
-    static final String BOAT =
+    static final String BOAT_MANIFEST =
             "{apiVersion: example.com/v1, kind: Boat, metadata: {name: one}, crew: [{name: captain}]}";
 
     /** Takes its limit from a ConfigMap beside the Deployment; whoever may delete nodes may go beyond it. */
-    static final String REPLICA_LIMIT = """
+    static final String REPLICA_LIMIT_POLICY = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingAdmissionPolicy
             metadata: {name: replica-limit}
@@ -111,7 +111,7 @@ final class Examples {
     }
 
     static ObjectNode deployment(String namespace, String name, String image) {
-        return Cluster.object("""
+        return AdmissionTestCluster.parseObject("""
                 apiVersion: apps/v1
                 kind: Deployment
                 metadata: {name: %s, namespace: %s}
@@ -128,13 +128,13 @@ final class Examples {
     static ObjectNode manifestFromGuide(String page, String part) throws IOException {
         return Stream.of(Files.readString(Path.of("../src-docs/guide", page)).split("```"))
                 .filter(block -> block.startsWith("yaml\napiVersion") && block.contains(part))
-                .map(block -> Cluster.object(block.substring("yaml".length())))
+                .map(block -> AdmissionTestCluster.parseObject(block.substring("yaml".length())))
                 .findFirst()
                 .orElseThrow();
     }
 
     static ObjectNode ingress(String namespace, String host) {
-        return Cluster.object("""
+        return AdmissionTestCluster.parseObject("""
                 apiVersion: networking.k8s.io/v1
                 kind: Ingress
                 metadata: {name: web, namespace: %s}
@@ -142,7 +142,7 @@ final class Examples {
                 """.formatted(namespace, host));
     }
 
-    static String exception(String name, String policy, String namespace, String names, String until) {
+    static String policyExceptionYaml(String name, String policy, String namespace, String names, String until) {
         return """
                 apiVersion: davit.io/v1
                 kind: PolicyException
@@ -152,11 +152,11 @@ final class Examples {
     }
 
     /** Built-in policies with one action, and further manifests. */
-    static List<Manifest> policies(
-            Collection<String> ready, Action action, Map<String, String> parameters, String more) {
+    static List<Manifest> policyManifests(
+            Collection<String> builtInNames, Action action, Map<String, String> parameters, String extraYaml) {
         List<Manifest> all = new ArrayList<>(BuiltInPolicies.manifestsFor(
-                ready.stream().collect(Collectors.toMap(name -> name, name -> action)), parameters));
-        all.addAll(Cluster.manifests(more));
+                builtInNames.stream().collect(Collectors.toMap(name -> name, name -> action)), parameters));
+        all.addAll(AdmissionTestCluster.parseManifests(extraYaml));
         return PolicyObjects.withMissingBindings(all, action);
     }
 

@@ -3,9 +3,9 @@ package io.davit.admission.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.admission.application.Installation.Replica;
+import io.davit.admission.application.WebhookInstallation.Replica;
+import io.davit.admission.cluster.ApiOwnerSource;
 import io.davit.admission.cluster.ServedResource;
-import io.davit.admission.cluster.StoredWorkloads;
 import io.davit.admission.cluster.WatchedObjects;
 import io.davit.admission.manifest.Manifest;
 import io.davit.await.Await;
@@ -49,26 +49,28 @@ class HelmTest {
     private static final Set<String> SERVICE_ACCOUNTS = Set.of(RELEASE, RELEASE + "-watchdog");
 
     @TempDir
-    private Path home;
+    private Path workDir;
 
     /** One verb on one resource, for one account. */
     private record Permission(String account, String verb, String group, String resource) {}
 
     @Test
     void grantsOnlyUsedPermissionsAndUninstallsCleanly() throws Exception {
-        Helm helm = new Helm(home);
-        Path log = home.resolve("audit.log");
-        try (Cluster cluster = Cluster.withAuditLog(log)) {
+        Helm helm = new Helm(workDir);
+        Path log = workDir.resolve("audit.log");
+        try (AdmissionTestCluster cluster = AdmissionTestCluster.withAuditLog(log)) {
             writeKubeconfig(cluster.config(NAMESPACE));
-            cluster.add(Examples.BOAT_CRD);
-            cluster.add(
+            cluster.createOrFail(Examples.BOAT_CRD);
+            cluster.createOrFail(
                     "{apiVersion: v1, kind: Namespace, metadata: {name: guard, labels: {pod-security.kubernetes.io/warn: restricted}}}");
             // As Windows' editors save it.
             Files.writeString(
-                    home.resolve("own.yaml"),
-                    "\uFEFF" + (Examples.REPLICA_LIMIT + "---\n" + Examples.ADD_PILOT_POLICY).replace("\n", "\r\n"),
+                    workDir.resolve("own.yaml"),
+                    "\uFEFF"
+                            + (Examples.REPLICA_LIMIT_POLICY + "---\n" + Examples.ADD_PILOT_POLICY)
+                                    .replace("\n", "\r\n"),
                     StandardCharsets.UTF_16LE);
-            String said = helm.run(
+            String output = helm.run(
                     "install",
                     RELEASE,
                     ChartTest.CHART.toString(),
@@ -81,16 +83,17 @@ class HelmTest {
                     "--set-json",
                     "policies.reads=[{\"apiGroups\":[\"\"],\"resources\":[\"configmaps\"]}]",
                     "--set-file",
-                    "policies.files.own=" + home.resolve("own.yaml"));
-            assertThat(said).doesNotContain("would violate").contains("The watchdog unregisters the webhooks");
+                    "policies.files.own=" + workDir.resolve("own.yaml"));
+            assertThat(output).doesNotContain("would violate").contains("The watchdog unregisters the webhooks");
             Set<Permission> granted = grantedPermissions(cluster.client());
 
-            try (Installation installation = new Installation(cluster, NAMESPACE, NAME, RELEASE + "-webhook")) {
-                exercise(cluster, installation);
+            try (WebhookInstallation installation =
+                    new WebhookInstallation(cluster, NAMESPACE, NAME, RELEASE + "-webhook")) {
+                exerciseAllPermissions(cluster, installation);
                 Await.atMost(Duration.ofSeconds(60))
                         .untilAsserted(
                                 () -> assertThat(usedPermissions(log)).containsExactlyInAnyOrderElementsOf(granted));
-                assertThat(Cluster.auditEvents(log))
+                assertThat(AdmissionTestCluster.readAuditEvents(log))
                         .noneMatch(event -> event.at("/responseStatus/code").asInt(0) == 403);
             }
 
@@ -118,28 +121,32 @@ class HelmTest {
         }
     }
 
-    private void exercise(Cluster cluster, Installation installation) throws IOException {
+    private void exerciseAllPermissions(AdmissionTestCluster cluster, WebhookInstallation installation)
+            throws IOException {
         KubernetesClient client = cluster.client();
-        Replica replica = installation.start(cluster.config(NAMESPACE, RELEASE), List.of(), settings(client, home));
+        Replica replica =
+                installation.start(cluster.config(NAMESPACE, RELEASE), List.of(), deploymentArguments(client, workDir));
         replica.awaitRegistered();
-        Cluster.await("a scan", () -> replica.get("/policyreports").contains("PolicyReport"));
+        AdmissionTestCluster.await("a scan", () -> replica.get("/policyreports").contains("PolicyReport"));
         assertThat(replica.get("/actuator/prometheus")).contains("davit_admission_scan_missed_resources 0.0");
 
-        cluster.add(Examples.limitConfigMap("default", 2));
+        cluster.createOrFail(Examples.limitConfigMap("default", 2));
         ObjectNode deployment = Examples.deployment("default", "web", "nginx");
-        Cluster.await(
+        AdmissionTestCluster.await(
                 "the limit",
                 () -> cluster.dryRun(deployment).message().contains("at most 2 in default (replica-limit)"));
         assertThat(cluster.dryRun(deployment).message())
                 .contains("(image-tags)")
                 .doesNotContain("(memory-limits)", "rights are not");
-        assertThat(cluster.dryRun(Cluster.object(Examples.BOAT)).body().get("crew"))
+        assertThat(cluster.dryRun(AdmissionTestCluster.parseObject(Examples.BOAT_MANIFEST))
+                        .body()
+                        .get("crew"))
                 .hasSize(2);
         assertThatThrownBy(() -> replica.context().getBean(WatchedObjects.class).getNamespace("too-new"))
                 .hasMessageContaining("not found");
 
-        StoredWorkloads owners =
-                new StoredWorkloads(WatchedObjects.reader(replica.context().getBean(ClusterClient.class)));
+        ApiOwnerSource owners =
+                new ApiOwnerSource(WatchedObjects.createReader(replica.context().getBean(ClusterClient.class)));
         Map.of(
                         "",
                         List.of("replicationcontrollers"),
@@ -151,12 +158,13 @@ class HelmTest {
                                 owners.get(new GroupVersionResource(group, "v1", resource), "default", "none"))
                         .isEmpty()));
         for (String kind : List.of("ValidatingPolicy", "MutatingPolicy", "PolicyException")) {
-            ObjectNode empty = Cluster.object(
+            ObjectNode empty = AdmissionTestCluster.parseObject(
                     "{apiVersion: davit.io/v1, kind: %s, metadata: {name: empty}, spec: {}}".formatted(kind));
-            cluster.add(empty);
-            Cluster.await("the status", () -> cluster.get(empty).toString().contains("Not in effect"));
+            cluster.createOrFail(empty);
+            AdmissionTestCluster.await(
+                    "the status", () -> cluster.get(empty).toString().contains("Not in effect"));
         }
-        Cluster.await("a repeated Event", () -> {
+        AdmissionTestCluster.await("a repeated Event", () -> {
             cluster.create(deployment);
             replica.context().getBean(OperatorClock.class).advance(Duration.ofMinutes(5));
             return client.v1().events().inNamespace("default").list().getItems().stream()
@@ -174,7 +182,7 @@ class HelmTest {
                 .validatingWebhookConfigurations()
                 .withName(NAME)
                 .delete();
-        Cluster.await(
+        AdmissionTestCluster.await(
                 "the repair",
                 () -> !cluster.dryRun(deployment).isOk()
                         && client.secrets()
@@ -188,15 +196,17 @@ class HelmTest {
                 .validatingWebhookConfigurations()
                 .withName(NAME);
         configuration.patch(PatchContext.of(PatchType.JSON), "[{\"op\":\"remove\",\"path\":\"/webhooks/0\"}]");
-        Cluster.await("the entry", () -> !cluster.dryRun(deployment).isOk());
+        AdmissionTestCluster.await(
+                "the entry", () -> !cluster.dryRun(deployment).isOk());
 
         installation.kill(replica);
         installation.startWatchdog(cluster.config(NAMESPACE, RELEASE + "-watchdog"));
-        Cluster.await("the withdrawal", () -> configuration.get().getWebhooks().isEmpty());
+        AdmissionTestCluster.await(
+                "the withdrawal", () -> configuration.get().getWebhooks().isEmpty());
     }
 
     /** Those of the Deployment, with its ConfigMap in a directory here. */
-    static String[] settings(KubernetesClient client, Path home) throws IOException {
+    static String[] deploymentArguments(KubernetesClient client, Path home) throws IOException {
         Path policies = Files.createDirectory(home.resolve("policies"));
         for (var file : client.configMaps()
                 .inNamespace(NAMESPACE)
@@ -232,7 +242,7 @@ class HelmTest {
                 .clusterRoleBindings()
                 .list()
                 .getItems()
-                .forEach(binding -> add(
+                .forEach(binding -> addPermissions(
                         binding.getSubjects(),
                         () -> client.rbac()
                                 .clusterRoles()
@@ -245,7 +255,7 @@ class HelmTest {
                 .inNamespace(NAMESPACE)
                 .list()
                 .getItems()
-                .forEach(binding -> add(
+                .forEach(binding -> addPermissions(
                         binding.getSubjects(),
                         () -> client.rbac()
                                 .roles()
@@ -257,7 +267,8 @@ class HelmTest {
         return permissions;
     }
 
-    private static void add(List<Subject> subjects, Supplier<List<PolicyRule>> rules, Set<Permission> permissions) {
+    private static void addPermissions(
+            List<Subject> subjects, Supplier<List<PolicyRule>> rules, Set<Permission> permissions) {
         subjects.stream()
                 .map(Subject::getName)
                 .filter(SERVICE_ACCOUNTS::contains)
@@ -274,7 +285,7 @@ class HelmTest {
     /** An apply that creates is logged as a patch, and needs both verbs. */
     private static Set<Permission> usedPermissions(Path log) {
         Set<Permission> permissions = new HashSet<>();
-        for (ObjectNode event : Cluster.auditEvents(log)) {
+        for (ObjectNode event : AdmissionTestCluster.readAuditEvents(log)) {
             String account =
                     event.at("/user/username").asString("").replace("system:serviceaccount:" + NAMESPACE + ":", "");
             if (SERVICE_ACCOUNTS.contains(account) && event.has("objectRef")) {
@@ -298,7 +309,7 @@ class HelmTest {
     }
 
     /** Whatever is in the namespace, or named after the release. */
-    private static List<String> remainingObjects(Cluster cluster) {
+    private static List<String> remainingObjects(AdmissionTestCluster cluster) {
         List<String> left = new ArrayList<>();
         ServedResource.discover(cluster.reader())
                 .forEach(resource -> cluster.reader().list(resource, "", object -> {
@@ -311,7 +322,7 @@ class HelmTest {
     }
 
     private void writeKubeconfig(Config config) throws IOException {
-        Files.writeString(home.resolve("kubeconfig"), """
+        Files.writeString(workDir.resolve("kubeconfig"), """
                 apiVersion: v1
                 kind: Config
                 current-context: test

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 class KubernetesTest extends KubernetesTestBase {
 
     @Override
-    String values() {
+    String chartValues() {
         return """
                 failurePolicy: Fail
                 scan: {policyReports: true, interval: 1s}
@@ -30,33 +30,37 @@ class KubernetesTest extends KubernetesTestBase {
 
     @Test
     @Order(1)
-    void checksTemplatesAndHonorsExceptions() throws IOException {
+    void checksPodTemplatesAndHonorsPolicyExceptions() throws IOException {
         ObjectNode policy = manifestFromGuide("name: team-label");
         ObjectNode deployment = Examples.deployment("shop", "cart", "nginx:1");
-        cluster.add(policy);
+        cluster.createOrFail(policy);
         awaitDenial(deployment, "(team-label)");
-        assertThat(awaitReason(policy, "Active").path("status").asString()).isEqualTo("True");
+        assertThat(awaitConditionReason(policy, "Active").path("status").asString())
+                .isEqualTo("True");
 
         ObjectNode exception = manifestFromGuide("kind: PolicyException");
         exception.withObjectProperty("spec").put("until", "2999-01-01");
-        cluster.add(exception);
+        cluster.createOrFail(exception);
         ObjectNode legacy = deployment.deepCopy();
         legacy.withObject("/spec/template/metadata/labels").put("tier", "legacy");
-        Cluster.await("the exception", () -> cluster.dryRun(legacy).isOk());
+        AdmissionTestCluster.await("the exception", () -> cluster.dryRun(legacy).isOk());
         assertThat(cluster.dryRun(deployment).isOk()).isFalse();
         Meta.of(legacy).namespace("default");
         assertThat(cluster.dryRun(legacy).isOk()).isFalse();
 
         cluster.delete(policy);
-        Cluster.await("the deletion", () -> cluster.dryRun(deployment).isOk());
-        assertThat(awaitReason(exception, "UnknownPolicy").path("message").asString())
+        AdmissionTestCluster.await(
+                "the deletion", () -> cluster.dryRun(deployment).isOk());
+        assertThat(awaitConditionReason(exception, "UnknownPolicy")
+                        .path("message")
+                        .asString())
                 .contains("team-label");
     }
 
     @Test
     @Order(2)
-    void aNamespaceAdministratorCannotCreateAnException() throws IOException {
-        cluster.add("""
+    void forbidsNamespaceAdminToCreatePolicyException() throws IOException {
+        cluster.createOrFail("""
                 {apiVersion: v1, kind: ServiceAccount, metadata: {name: tenant, namespace: shop}}
                 ---
                 apiVersion: rbac.authorization.k8s.io/v1
@@ -68,31 +72,35 @@ class KubernetesTest extends KubernetesTestBase {
         ObjectNode exception = manifestFromGuide("kind: PolicyException");
         Meta.of(exception).name("own");
         Meta.of(exception).namespace("shop");
-        try (Cluster tenant = Cluster.of(cluster.config("shop", "tenant"))) {
+        try (AdmissionTestCluster tenant = AdmissionTestCluster.of(cluster.config("shop", "tenant"))) {
             assertThat(tenant.create(exception).code()).isEqualTo(403);
         }
     }
 
     @Test
     @Order(3)
-    void readsOnlyThePermittedObjects() throws IOException {
+    void restrictsLookupsToPermittedResources() throws IOException {
         ObjectNode policy = manifestFromGuide("name: known-team");
-        ObjectNode namespace =
-                Cluster.object("{apiVersion: v1, kind: Namespace, metadata: {name: a, labels: {team: red}}}");
-        cluster.add(policy);
+        ObjectNode namespace = AdmissionTestCluster.parseObject(
+                "{apiVersion: v1, kind: Namespace, metadata: {name: a, labels: {team: red}}}");
+        cluster.createOrFail(policy);
         awaitDenial(namespace, "(known-team)");
-        cluster.add("{apiVersion: v1, kind: ConfigMap, metadata: {name: teams, namespace: platform}, data: {red: ''}}");
-        Cluster.await("the ConfigMap", () -> cluster.dryRun(namespace).isOk());
+        cluster.createOrFail(
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: teams, namespace: platform}, data: {red: ''}}");
+        AdmissionTestCluster.await(
+                "the ConfigMap", () -> cluster.dryRun(namespace).isOk());
 
         cluster.patch(policy, """
                 {"metadata": {"annotations": {"davit.io/lookups": "configMaps: {apiVersion: v1, kind: Secret}"}}}""");
-        assertThat(awaitReason(policy, "ObjectsUnavailable").path("message").asString())
+        assertThat(awaitConditionReason(policy, "ObjectsUnavailable")
+                        .path("message")
+                        .asString())
                 .contains("Generation 1 remains in effect", "policies.reads", "secrets");
         assertThat(cluster.dryRun(namespace).isOk()).isTrue();
         cluster.delete(policy);
-        Cluster.await(
+        AdmissionTestCluster.await(
                 "the deletion",
-                () -> cluster.dryRun(Cluster.object(
+                () -> cluster.dryRun(AdmissionTestCluster.parseObject(
                                 "{apiVersion: v1, kind: Namespace, metadata: {name: a, labels: {team: blue}}}"))
                         .isOk());
     }
@@ -100,8 +108,8 @@ class KubernetesTest extends KubernetesTestBase {
     @Test
     @Order(4)
     void reportsOneResultPerWorkloadAndPolicy() {
-        cluster.add(Examples.deployment("shop", "web", "nginx"));
-        Cluster.await(
+        cluster.createOrFail(Examples.deployment("shop", "web", "nginx"));
+        AdmissionTestCluster.await(
                 "the pods",
                 () -> cluster.client()
                                 .pods()
@@ -110,13 +118,14 @@ class KubernetesTest extends KubernetesTestBase {
                                 .getItems()
                                 .size()
                         == 3);
-        cluster.add(
+        cluster.createOrFail(
                 "{apiVersion: v1, kind: Pod, metadata: {name: alone, namespace: shop}, spec: {containers: [{name: a, image: nginx}]}}");
 
         Await.atMost(Duration.ofSeconds(60))
                 .ignoreException(ClusterReader.RequestFailedException.class)
                 .untilAsserted(() -> assertThat(cluster.reader()
-                                .get("/apis/wgpolicyk8s.io/v1alpha2/namespaces/shop/policyreports/" + NAME)
+                                .get("/apis/wgpolicyk8s.io/v1alpha2/namespaces/shop/policyreports/"
+                                        + WEBHOOK_CONFIGURATION_NAME)
                                 .path("results")
                                 .valueStream()
                                 .filter(each -> each.path("policy").asString().equals("image-tags"))
@@ -135,18 +144,18 @@ class KubernetesTest extends KubernetesTestBase {
 
     @Test
     @Order(5)
-    void mutatesTheSidecarOfALaterWebhook() throws IOException {
-        Path policies = Files.createDirectory(home.resolve("injector"));
+    void reinvokesMutationForInjectedSidecar() throws IOException {
+        Path policies = Files.createDirectory(workDir.resolve("injector"));
         Files.writeString(policies.resolve("sidecar"), mutatingPolicy("sidecar", "Never", """
                 [JSONPatch{op: 'add', path: '/spec/containers/-', value: {'name': 'proxy', 'image': 'envoy:1'}}]"""));
-        cluster.add(mutatingPolicy("directory", "IfNeeded", """
+        cluster.createOrFail(mutatingPolicy("directory", "IfNeeded", """
                 object.spec.containers.transformList(i, c,
                   JSONPatch{op: 'add', path: '/spec/containers/' + string(i) + '/workingDir', value: '/app'})"""));
-        cluster.add(mutatingPolicy("once", "Never", """
+        cluster.createOrFail(mutatingPolicy("once", "Never", """
                 [JSONPatch{op: 'add', path: '/spec/containers/0/args/-', value: 'once'}]"""));
-        ObjectNode pod = Cluster.object(
+        ObjectNode pod = AdmissionTestCluster.parseObject(
                 "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: 'a:1', args: [run]}]}}");
-        try (Installation injector = new Installation(cluster, "injector", "later", "injector")) {
+        try (WebhookInstallation injector = new WebhookInstallation(cluster, "injector", "later", "injector")) {
             injector.start("--davit.admission.directory=" + policies, "--davit.admission.resources=false");
 
             Await.atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
@@ -172,34 +181,34 @@ class KubernetesTest extends KubernetesTestBase {
 
     @Test
     @Order(6)
-    void limitsScalingAndKeepsTheLimitAfterABrokenEdit() throws IOException {
+    void keepsLastValidPolicyAfterInvalidUpdate() throws IOException {
         ObjectNode policy = manifestFromGuide("name: replica-limit")
                 .put("apiVersion", "davit.io/v1")
                 .put("kind", "ValidatingPolicy");
         policy.withArray("/spec/validationActions").add("Deny");
-        cluster.add(Examples.deployment("default", "web", "nginx:1"));
-        cluster.add(policy);
-        Cluster.await("the limit", () -> scale(6).contains("at most 5 replicas"));
+        cluster.createOrFail(Examples.deployment("default", "web", "nginx:1"));
+        cluster.createOrFail(policy);
+        AdmissionTestCluster.await("the limit", () -> scale(6).contains("at most 5 replicas"));
         assertThat(scale(0)).isEmpty();
-        Cluster.await(
+        AdmissionTestCluster.await(
                 "the Event",
                 () -> cluster.client().v1().events().inNamespace("default").list().getItems().stream()
                         .anyMatch(each -> each.getReason().equals("PolicyViolation")
                                 && each.getMessage().contains("replica-limit denied UPDATE of Scale web by admin")));
-        awaitReason(policy, "Active");
+        awaitConditionReason(policy, "Active");
 
         cluster.patch(policy, "{\"spec\": {\"validations\": [{\"expression\": \"object.spec.replicas <=\"}]}}");
-        assertThat(awaitReason(policy, "Invalid").path("message").asString())
+        assertThat(awaitConditionReason(policy, "Invalid").path("message").asString())
                 .contains("Generation 1 remains in effect", "spec.validations[0].expression");
         assertThat(scale(7)).contains("at most 5 replicas");
 
         installation.kill(replica);
         replica = startReplica();
-        Cluster.await("the new replica", () -> scale(8).contains("at most 5 replicas"));
+        AdmissionTestCluster.await("the new replica", () -> scale(8).contains("at most 5 replicas"));
 
         cluster.patch(policy, "{\"spec\": {\"validations\": [{\"expression\": \"true\"}]}}");
-        Cluster.await("the fix", () -> scale(9).isEmpty());
-        awaitReason(policy, "Active");
+        AdmissionTestCluster.await("the fix", () -> scale(9).isEmpty());
+        awaitConditionReason(policy, "Active");
     }
 
     /** Returns the error, or an empty string. */
@@ -213,9 +222,9 @@ class KubernetesTest extends KubernetesTestBase {
     @Test
     @Order(7)
     void validatesTerminatingObjectsButAllowsFinalizerRemovalInAnOutage() {
-        ObjectNode service = Cluster.object("""
+        ObjectNode service = AdmissionTestCluster.parseObject("""
                 {apiVersion: v1, kind: Service, metadata: {name: held, finalizers: [example.com/keep]}, spec: {ports: [{port: 80}]}}""");
-        cluster.add(service);
+        cluster.createOrFail(service);
         cluster.delete(service);
         assertThat(cluster.patch(service, "{\"spec\": {\"externalIPs\": [\"192.0.2.1\"]}}")
                         .message())

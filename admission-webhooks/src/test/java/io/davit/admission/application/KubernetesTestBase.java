@@ -2,7 +2,7 @@ package io.davit.admission.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.admission.application.Installation.Replica;
+import io.davit.admission.application.WebhookInstallation.Replica;
 import io.davit.await.Await;
 import io.davit.generator.chart.Helm;
 import io.fabric8.kubernetes.client.Config;
@@ -32,45 +32,47 @@ import tools.jackson.databind.node.ObjectNode;
 abstract class KubernetesTestBase {
 
     static final String NAMESPACE = "guard";
-    static final String RELEASE = "davit-admission-webhooks";
-    static final String NAME = NAMESPACE + "-" + RELEASE;
+    static final String RELEASE_NAME = "davit-admission-webhooks";
+    static final String WEBHOOK_CONFIGURATION_NAME = NAMESPACE + "-" + RELEASE_NAME;
     static final Path CONTROL_PLANE_SCRIPT = Path.of("../operators/e2e/src/test/sh/control-plane");
 
-    Path home;
-    Cluster cluster;
-    Installation installation;
-    String[] settings;
+    Path workDir;
+    AdmissionTestCluster cluster;
+    WebhookInstallation installation;
+    String[] replicaArguments;
     Replica replica;
 
     /** Returns the values of the chart. */
-    abstract String values();
+    abstract String chartValues();
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        home = directory;
+        workDir = directory;
         runControlPlaneScript("up", "--disable-admission-plugins", "ServiceAccount");
         // The client retries each write that an outage blocks.
-        cluster = Cluster.of(new ConfigBuilder(
-                        Config.fromKubeconfig(home.resolve("kubeconfig").toFile()))
+        cluster = AdmissionTestCluster.of(new ConfigBuilder(
+                        Config.fromKubeconfig(workDir.resolve("kubeconfig").toFile()))
                 .withRequestRetryBackoffLimit(5)
                 .build());
-        Stream.of(NAMESPACE, "platform", "shop").forEach(cluster::addNamespace);
-        Files.writeString(home.resolve("values.yaml"), values());
-        new Helm(home)
+        Stream.of(NAMESPACE, "platform", "shop").forEach(cluster::ensureNamespace);
+        Files.writeString(workDir.resolve("values.yaml"), chartValues());
+        new Helm(workDir)
                 .run(
                         "install",
-                        RELEASE,
+                        RELEASE_NAME,
                         ChartTest.CHART.toString(),
                         "--namespace=" + NAMESPACE,
-                        "--values=" + home.resolve("values.yaml"));
-        settings = HelmTest.settings(cluster.client(), home);
+                        "--values=" + workDir.resolve("values.yaml"));
+        replicaArguments = HelmTest.deploymentArguments(cluster.client(), workDir);
         // Only a change of the policies updates the registration.
-        installation = new Installation(cluster, NAMESPACE, NAME, RELEASE + "-webhook").withCheckInterval("1h");
+        installation = new WebhookInstallation(
+                        cluster, NAMESPACE, WEBHOOK_CONFIGURATION_NAME, RELEASE_NAME + "-webhook")
+                .withCheckInterval("1h");
         replica = startReplica();
     }
 
     Replica startReplica() throws IOException {
-        Replica started = installation.start(cluster.config(NAMESPACE, RELEASE), List.of(), settings);
+        Replica started = installation.start(cluster.config(NAMESPACE, RELEASE_NAME), List.of(), replicaArguments);
         started.awaitRegistered();
         return started;
     }
@@ -92,7 +94,7 @@ abstract class KubernetesTestBase {
     }
 
     /** Returns the resource's condition once it has the reason. */
-    JsonNode awaitReason(ObjectNode resource, String reason) {
+    JsonNode awaitConditionReason(ObjectNode resource, String reason) {
         Await.atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(
                                 cluster.get(resource).at("/status/conditions/0").toString())
@@ -102,7 +104,7 @@ abstract class KubernetesTestBase {
 
     private void runControlPlaneScript(String verb, String... flags) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(Stream.concat(
-                                Stream.of(CONTROL_PLANE_SCRIPT.toString(), verb, home.toString()), Stream.of(flags))
+                                Stream.of(CONTROL_PLANE_SCRIPT.toString(), verb, workDir.toString()), Stream.of(flags))
                         .toList())
                 .redirectErrorStream(true)
                 .start();

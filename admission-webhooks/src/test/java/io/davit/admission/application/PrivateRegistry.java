@@ -28,42 +28,43 @@ import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 /** A {@code docker-registry} on loopback with TLS and a password, and a {@code cosign} that can reach only loopback. */
 final class PrivateRegistry implements AutoCloseable {
 
-    private static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
-    private static final String AUTH =
+    private static final String MANIFEST_MEDIA_TYPE = "application/vnd.oci.image.manifest.v1+json";
+    private static final String BASIC_AUTH_CREDENTIALS =
             Base64.getEncoder().encodeToString("ci:password".getBytes(StandardCharsets.UTF_8));
 
     private final String host = "127.0.0.1:" + FreePort.next();
-    private final Path home;
+    private final Path workDir;
     private final HttpClient client;
     private final Process server;
 
-    PrivateRegistry(Path home) throws Exception {
-        this.home = home;
-        run(
+    PrivateRegistry(Path workDir) throws Exception {
+        this.workDir = workDir;
+        runCommand(
                 "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=registry -addext subjectAltName=IP:127.0.0.1 -keyout tls.key -out tls.crt");
         Files.writeString(
-                home.resolve("htpasswd"), "ci:" + OpenBSDBCrypt.generate("password".toCharArray(), new byte[16], 4));
+                workDir.resolve("htpasswd"), "ci:" + OpenBSDBCrypt.generate("password".toCharArray(), new byte[16], 4));
         Files.writeString(
-                home.resolve("config.json"), "{\"auths\": {\"%s\": {\"auth\": \"%s\"}}}".formatted(host, AUTH));
-        Files.writeString(home.resolve("registry.yaml"), """
+                workDir.resolve("config.json"),
+                "{\"auths\": {\"%s\": {\"auth\": \"%s\"}}}".formatted(host, BASIC_AUTH_CREDENTIALS));
+        Files.writeString(workDir.resolve("registry.yaml"), """
                 version: 0.1
                 storage: {inmemory: {}}
                 auth: {htpasswd: {realm: test, path: htpasswd}}
                 http: {addr: "%s", tls: {certificate: tls.crt, key: tls.key}}
                 """.formatted(host));
         client = HttpClient.newBuilder()
-                .sslContext(ClientTls.trusting(Pem.certificates(Files.readAllBytes(home.resolve("tls.crt"))), null))
+                .sslContext(ClientTls.trusting(Pem.certificates(Files.readAllBytes(workDir.resolve("tls.crt"))), null))
                 .build();
-        server = start("docker-registry serve registry.yaml", "registry.log");
-        Await.atMost(Duration.ofMinutes(1)).until(() -> file("registry.log").contains("listening on"));
+        server = startProcess("docker-registry serve registry.yaml", "registry.log");
+        Await.atMost(Duration.ofMinutes(1)).until(() -> readFile("registry.log").contains("listening on"));
     }
 
     String host() {
         return host;
     }
 
-    String file(String name) throws IOException {
-        return Files.readString(home.resolve(name));
+    String readFile(String name) throws IOException {
+        return Files.readString(workDir.resolve(name));
     }
 
     /** Pushes a new image, and returns its reference with both tag and digest. */
@@ -78,7 +79,7 @@ final class PrivateRegistry implements AutoCloseable {
         String manifest = """
                 {"schemaVersion": 2, "mediaType": "%s", "layers": [],
                  "config": {"mediaType": "application/vnd.oci.image.config.v1+json", "size": %d, "digest": "%s"}}
-                """.formatted(MANIFEST, config.length(), digest(config));
+                """.formatted(MANIFEST_MEDIA_TYPE, config.length(), digest(config));
         send("PUT", url + "/manifests/1", manifest);
         return host + "/" + repository + ":1@" + digest(manifest);
     }
@@ -86,7 +87,7 @@ final class PrivateRegistry implements AutoCloseable {
     /** Pushes and signs a new image, in the format of cosign 3 or in the earlier one. */
     String pushSigned(String repository, boolean bundle, List<String> flags) throws Exception {
         String image = push(repository);
-        run("cosign sign --yes --oidc-disable-ambient-providers --new-bundle-format=%s %s %s"
+        runCommand("cosign sign --yes --oidc-disable-ambient-providers --new-bundle-format=%s %s %s"
                 .formatted(bundle, String.join(" ", flags), image));
         return image;
     }
@@ -98,29 +99,29 @@ final class PrivateRegistry implements AutoCloseable {
         send("PUT", url.apply(to), send("GET", url.apply(from), "").body());
     }
 
-    void run(String command) throws Exception {
-        Process process = start(command, "command.log");
+    void runCommand(String command) throws Exception {
+        Process process = startProcess(command, "command.log");
         try {
             boolean succeeded = process.waitFor(1, TimeUnit.MINUTES) && process.exitValue() == 0;
-            assertThat(succeeded).as(file("command.log")).isTrue();
+            assertThat(succeeded).as(readFile("command.log")).isTrue();
         } finally {
             process.destroyForcibly();
         }
     }
 
-    private Process start(String command, String log) throws IOException {
+    private Process startProcess(String command, String log) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command.split(" ", -1))
-                .directory(home.toFile())
+                .directory(workDir.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(home.resolve(log).toFile());
+                .redirectOutput(workDir.resolve(log).toFile());
         builder.environment().keySet().retainAll(Set.of("PATH"));
         // The registry is not a proxy or a TUF mirror, so any request for another host fails there.
         builder.environment()
                 .putAll(Map.of(
                         "HOME",
-                        home.toString(),
+                        workDir.toString(),
                         "DOCKER_CONFIG",
-                        home.toString(),
+                        workDir.toString(),
                         "SSL_CERT_FILE",
                         "tls.crt",
                         "COSIGN_PASSWORD",
@@ -135,13 +136,13 @@ final class PrivateRegistry implements AutoCloseable {
     }
 
     private HttpResponse<String> send(String method, String url, String body) throws Exception {
-        String index = MANIFEST.replace("manifest", "index");
+        String index = MANIFEST_MEDIA_TYPE.replace("manifest", "index");
         HttpResponse<String> response = client.send(
                 HttpRequest.newBuilder(URI.create(url))
                         .method(method, HttpRequest.BodyPublishers.ofString(body))
-                        .header("Authorization", "Basic " + AUTH)
-                        .header("Accept", MANIFEST + "," + index)
-                        .header("Content-Type", body.contains(index) ? index : MANIFEST)
+                        .header("Authorization", "Basic " + BASIC_AUTH_CREDENTIALS)
+                        .header("Accept", MANIFEST_MEDIA_TYPE + "," + index)
+                        .header("Content-Type", body.contains(index) ? index : MANIFEST_MEDIA_TYPE)
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isLessThan(300);

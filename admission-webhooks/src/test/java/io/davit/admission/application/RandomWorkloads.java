@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class RandomWorkloads {
 
     private static final ObjectNode COMPLIANT_POD_SPEC =
-            (ObjectNode) Cluster.object("""
+            (ObjectNode) AdmissionTestCluster.parseObject("""
             apiVersion: v1
             kind: Pod
             spec:
@@ -70,25 +70,25 @@ final class RandomWorkloads {
             "{'securityContext':{'capabilities':{'add':['NET_ADMIN']}}}");
 
     private final Random random;
-    private int count;
+    private int nameCounter;
 
     RandomWorkloads(long seed) {
         this.random = new Random(seed);
     }
 
-    ObjectNode pod(String namespace) {
+    ObjectNode randomPod(String namespace) {
         ObjectNode pod = newObject("v1", "Pod", namespace);
-        pod.set("spec", podSpec());
+        pod.set("spec", randomPodSpec());
         return pod;
     }
 
-    ObjectNode anyWorkload(String namespace) {
+    ObjectNode randomWorkload(String namespace) {
         ObjectNode template = Json.object();
         template.putObject("metadata").putObject("labels").put("app", "web");
-        ObjectNode pod = podSpec();
+        ObjectNode pod = randomPodSpec();
         template.set("spec", pod);
         return switch (random.nextInt(4)) {
-            case 0 -> pod(namespace);
+            case 0 -> randomPod(namespace);
             case 1 -> {
                 ObjectNode job = newObject("batch/v1", "CronJob", namespace);
                 pod.put("restartPolicy", "Never");
@@ -112,14 +112,14 @@ final class RandomWorkloads {
     private ObjectNode newObject(String apiVersion, String kind, String namespace) {
         ObjectNode object = Json.object().put("apiVersion", apiVersion).put("kind", kind);
         ObjectNode metadata =
-                object.putObject("metadata").put("namespace", namespace).put("name", "random-" + count++);
+                object.putObject("metadata").put("namespace", namespace).put("name", "random-" + nameCounter++);
         if (random.nextInt(5) > 0) {
             metadata.putObject("labels").put("owner", "shop");
         }
         return object;
     }
 
-    private ObjectNode podSpec() {
+    private ObjectNode randomPodSpec() {
         ObjectNode spec = COMPLIANT_POD_SPEC.deepCopy();
         for (int changes = random.nextInt(4); changes > 0; changes--) {
             if (random.nextBoolean()) {

@@ -23,21 +23,21 @@ class ReplayTest {
         Path log = directory.resolve("audit.log");
         ObjectNode good = Examples.deployment("default", "good", "nginx:1.29");
         ObjectNode bad = Examples.deployment("default", "bad", "nginx");
-        try (Cluster cluster = Cluster.withAuditLog(log)) {
-            cluster.add(good);
-            cluster.add(bad);
+        try (AdmissionTestCluster cluster = AdmissionTestCluster.withAuditLog(log)) {
+            cluster.createOrFail(good);
+            cluster.createOrFail(bad);
             cluster.create(bad);
             cluster.dryRun(Examples.deployment("default", "tried", "nginx"));
-            cluster.add(Examples.deployment("kube-system", "dns", "coredns"));
+            cluster.createOrFail(Examples.deployment("kube-system", "dns", "coredns"));
             // The policy lets what was there before it be scaled.
             cluster.patch(bad, "{\"spec\":{\"replicas\":1}}");
             cluster.patch(
                     good,
                     "{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"web\",\"image\":\"nginx:latest\"}]}}}}");
         }
-        List<ObjectNode> events = Cluster.auditEvents(log);
+        List<ObjectNode> events = AdmissionTestCluster.readAuditEvents(log);
 
-        assertThat(replay(events, Instant.MIN).lines())
+        assertThat(replay(events, Instant.MIN).toLines())
                 .containsExactly(
                         "image-tags would have denied 2 of 3 writes",
                         "  1 x Deployment default/bad by admin: each image must have a tag other than latest: violated by container web with image nginx",
@@ -45,7 +45,7 @@ class ReplayTest {
         assertThat(replay(events, Instant.now()).hasDenials()).isFalse();
 
         events.forEach(event -> event.remove("responseObject"));
-        assertThat(replay(events, Instant.MIN).lines())
+        assertThat(replay(events, Instant.MIN).toLines())
                 .startsWith("image-tags would have denied 1 of 2 writes")
                 .endsWith("Writes not evaluated, because they are not logged at level RequestResponse: 2");
 
@@ -55,7 +55,7 @@ class ReplayTest {
 
     private static DenialSummary replay(List<ObjectNode> events, Instant since) {
         AuditLogReplay replay = new AuditLogReplay(
-                Examples.compile(Examples.policies(List.of("image-tags"), Action.Warn, Map.of(), "")), since);
+                Examples.compile(Examples.policyManifests(List.of("image-tags"), Action.Warn, Map.of(), "")), since);
         events.forEach(replay::replayEvent);
         return replay.summary();
     }

@@ -3,8 +3,8 @@ package io.davit.admission.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.admission.application.Cluster.Response;
-import io.davit.admission.application.Installation.Replica;
+import io.davit.admission.application.AdmissionTestCluster.Response;
+import io.davit.admission.application.WebhookInstallation.Replica;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.JavaPolicy;
@@ -98,9 +98,9 @@ class ServiceTest {
             spec: {policyName: kept, validationActions: [Audit]}
             """;
 
-    private Path log;
-    private Cluster cluster;
-    private Installation installation;
+    private Path auditLog;
+    private AdmissionTestCluster cluster;
+    private WebhookInstallation installation;
     private Replica replica;
 
     /** A bean of the administrator's own. */
@@ -129,10 +129,10 @@ class ServiceTest {
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
-        log = directory.resolve("audit.log");
-        cluster = Cluster.withAuditLog(log);
-        installation = new Installation(cluster, "guard", "guard", "policies");
-        cluster.add(Examples.BOAT_CRD);
+        auditLog = directory.resolve("audit.log");
+        cluster = AdmissionTestCluster.withAuditLog(auditLog);
+        installation = new WebhookInstallation(cluster, "guard", "guard", "policies");
+        cluster.createOrFail(Examples.BOAT_CRD);
         Path policies = Files.createDirectory(directory.resolve("policies"));
         Files.writeString(
                 policies.resolve("own"),
@@ -140,11 +140,11 @@ class ServiceTest {
                         "---\n",
                         SIDECAR_POLICIES,
                         Examples.ADD_PILOT_POLICY,
-                        Examples.REPLICA_LIMIT,
+                        Examples.REPLICA_LIMIT_POLICY,
                         VERSIONED_POLICIES.formatted("v1"),
                         VERSIONED_POLICIES.formatted("v2"),
                         AUDIT_POLICY,
-                        Examples.exception("moving", "ingress-hosts", "moving", "", "2999-01-01")));
+                        Examples.policyExceptionYaml("moving", "ingress-hosts", "moving", "", "2999-01-01")));
         replica = installation.start(
                 cluster.config("guard"),
                 List.of(CustomJavaPolicy.class),
@@ -162,47 +162,51 @@ class ServiceTest {
     }
 
     @Test
-    void mutatesAsAnApiServerDoes() {
-        ObjectNode pod = Cluster.object(
+    void mutatesLikeNativeAdmissionPolicy() {
+        ObjectNode pod = AdmissionTestCluster.parseObject(
                 "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: 'nginx:1'}]}}");
-        try (Cluster evaluating = Cluster.start()) {
-            evaluating.add(Examples.BOAT_CRD);
+        try (AdmissionTestCluster nativeCluster = AdmissionTestCluster.start()) {
+            nativeCluster.createOrFail(Examples.BOAT_CRD);
             PolicyObjects.withMissingBindings(
-                            Cluster.manifests(SIDECAR_POLICIES + "---\n" + Examples.ADD_PILOT_POLICY), Action.Deny)
-                    .forEach(each -> evaluating.add(each.object()));
+                            AdmissionTestCluster.parseManifests(SIDECAR_POLICIES + "---\n" + Examples.ADD_PILOT_POLICY),
+                            Action.Deny)
+                    .forEach(each -> nativeCluster.createOrFail(each.object()));
 
             ObjectNode mutated = cluster.dryRun(pod).body();
             assertThat(mutated.at("/spec/containers/1/workingDir").asString()).isEqualTo("/Always");
             assertThat(mutated.at("/metadata/labels").toString()).isEqualTo("{\"example.com/proxy\":\"true\"}");
             assertThat(mutated.at("/spec/containers"))
-                    .isEqualTo(evaluating.dryRun(pod).body().at("/spec/containers"));
+                    .isEqualTo(nativeCluster.dryRun(pod).body().at("/spec/containers"));
 
-            ObjectNode boat = Cluster.object(Examples.BOAT);
+            ObjectNode boat = AdmissionTestCluster.parseObject(Examples.BOAT_MANIFEST);
             assertThat(cluster.dryRun(boat).body().get("crew"))
                     .hasSize(2)
-                    .isEqualTo(evaluating.dryRun(boat).body().get("crew"));
+                    .isEqualTo(nativeCluster.dryRun(boat).body().get("crew"));
         }
     }
 
     @Test
     void watchesParametersAndChecksPermissions() {
-        cluster.addNamespace("limited");
+        cluster.ensureNamespace("limited");
         ObjectNode deployment = Examples.deployment("limited", "web", "nginx");
         assertThat(cluster.dryRun(deployment).isOk()).isTrue();
 
-        cluster.add(Examples.limitConfigMap("limited", 2));
-        Cluster.await("the limit", () -> !cluster.dryRun(deployment).isOk());
+        cluster.createOrFail(Examples.limitConfigMap("limited", 2));
+        AdmissionTestCluster.await(
+                "the limit", () -> !cluster.dryRun(deployment).isOk());
         assertThat(cluster.dryRun(deployment).message())
                 .endsWith("denied the request: at most 2 in limited (replica-limit)");
 
-        cluster.patch(Cluster.object(Examples.limitConfigMap("limited", 2)), "{\"data\":{\"most\":\"3\"}}");
-        Cluster.await("the new limit", () -> cluster.dryRun(deployment).isOk());
+        cluster.patch(
+                AdmissionTestCluster.parseObject(Examples.limitConfigMap("limited", 2)), "{\"data\":{\"most\":\"3\"}}");
+        AdmissionTestCluster.await(
+                "the new limit", () -> cluster.dryRun(deployment).isOk());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"v1", "v2"})
-    void convertsObjectsToEachPolicysVersion(String written) {
-        Response response = cluster.dryRun(Cluster.object("""
+    void convertsObjectToApiVersionOfEachPolicy(String written) {
+        Response response = cluster.dryRun(AdmissionTestCluster.parseObject("""
                 apiVersion: autoscaling/%s
                 kind: HorizontalPodAutoscaler
                 metadata: {name: web}
@@ -213,17 +217,17 @@ class ServiceTest {
     }
 
     @Test
-    void reservesIngressHostsForTheirNamespace() {
-        List.of("bank", "games", "moving").forEach(cluster::addNamespace);
-        cluster.add(Examples.ingress("bank", "login.example.com"));
-        cluster.add(Examples.ingress("games", "play.example.com"));
-        String taking = "{\"spec\":{\"rules\":[{\"host\":\"login.example.com\"}]}}";
-        Cluster.await(
+    void rejectsIngressHostUsedInAnotherNamespace() {
+        List.of("bank", "games", "moving").forEach(cluster::ensureNamespace);
+        cluster.createOrFail(Examples.ingress("bank", "login.example.com"));
+        cluster.createOrFail(Examples.ingress("games", "play.example.com"));
+        String hostPatch = "{\"spec\":{\"rules\":[{\"host\":\"login.example.com\"}]}}";
+        AdmissionTestCluster.await(
                 "a refusal",
                 () -> !cluster.dryRun(Examples.ingress("default", "login.example.com"))
                         .isOk());
 
-        assertThat(cluster.patch(Examples.ingress("games", "any"), taking).message())
+        assertThat(cluster.patch(Examples.ingress("games", "any"), hostPatch).message())
                 .endsWith(
                         "the host login.example.com is already used by an Ingress in another namespace (ingress-hosts)");
         assertThat(cluster.dryRun(Examples.ingress("moving", "login.example.com"))
@@ -231,9 +235,9 @@ class ServiceTest {
                 .isTrue();
 
         cluster.client().network().v1().ingresses().inNamespace("bank").delete();
-        Cluster.await(
+        AdmissionTestCluster.await(
                 "the host to be free",
-                () -> cluster.patch(Examples.ingress("games", "any"), taking).isOk());
+                () -> cluster.patch(Examples.ingress("games", "any"), hostPatch).isOk());
         assertThat(replica.get("/actuator/prometheus"))
                 .contains(
                         "davit_admission_policy_check_duration_seconds_count{enforcement_action=\"excepted\",policy=\"ingress-hosts\"} 1",
@@ -243,12 +247,12 @@ class ServiceTest {
 
     @Test
     void reportsAuditViolationsOnlyToTheAuditLog() {
-        cluster.add("{apiVersion: v1, kind: Secret, metadata: {name: kept}}");
+        cluster.createOrFail("{apiVersion: v1, kind: Secret, metadata: {name: kept}}");
         cluster.client().secrets().inNamespace("default").withName("kept").delete();
 
-        Cluster.await(
+        AdmissionTestCluster.await(
                 "the event",
-                () -> Cluster.auditEvents(log).stream()
+                () -> AdmissionTestCluster.readAuditEvents(auditLog).stream()
                         .map(event -> event.path("annotations"))
                         .anyMatch(notes -> notes.path("policies.admission.davit.io/validation_failure")
                                         .asString("")
@@ -260,19 +264,21 @@ class ServiceTest {
 
     @Test
     void evaluatesJavaPolicyBeans() {
-        assertThat(cluster.dryRun(Cluster.object("{apiVersion: v1, kind: ServiceAccount, metadata: {name: test}}"))
+        assertThat(cluster.dryRun(AdmissionTestCluster.parseObject(
+                                "{apiVersion: v1, kind: ServiceAccount, metadata: {name: test}}"))
                         .warnings())
                 .containsExactly("find a better name (no-test)");
     }
 
     @Test
-    void reportsAreBoundedAndNotStored() {
-        cluster.addNamespace("crowded");
+    void limitsPolicyReportsAndDoesNotPersistThem() {
+        cluster.ensureNamespace("crowded");
         for (int i = 0; i < 5; i++) {
-            cluster.add(Examples.deployment("crowded", "web-" + i, "nginx"));
+            cluster.createOrFail(Examples.deployment("crowded", "web-" + i, "nginx"));
         }
-        cluster.add(Examples.limitConfigMap("crowded", 1));
-        Cluster.await("a report", () -> replica.get("/policyreports").contains("at most 1 in crowded"));
+        cluster.createOrFail(Examples.limitConfigMap("crowded", 1));
+        AdmissionTestCluster.await(
+                "a report", () -> replica.get("/policyreports").contains("at most 1 in crowded"));
 
         JsonNode report = Json.parse(replica.get("/policyreports"))
                 .path("items")
@@ -289,12 +295,12 @@ class ServiceTest {
         assertThat(report.at("/results/0/resources/0/name").asString()).isEqualTo("web-0");
         assertThat(replica.get("/actuator/prometheus"))
                 .contains("davit_admission_scan_results{policy=\"replica-limit\",result=\"fail\"} 5.0");
-        assertThat(Cluster.auditEvents(log))
+        assertThat(AdmissionTestCluster.readAuditEvents(auditLog))
                 .noneMatch(event -> event.at("/objectRef/resource").asString("").contains("report"));
     }
 
     @Test
-    void servesReportsOnlyInsideThePod() {
+    void servesReportsOnlyToLoopbackClients() {
         assertThat(ReportRoutes.isLocal(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 1)))
                 .isTrue();
         assertThat(ReportRoutes.isLocal(new InetSocketAddress(InetAddress.ofLiteral("::1"), 1)))
@@ -320,7 +326,7 @@ class ServiceTest {
     @Test
     void mutationPreservesUnknownFields() {
         PolicyWebhook webhook = replica.context().getBean("mutatingPolicies", PolicyWebhook.class);
-        ObjectNode pod = Cluster.object("""
+        ObjectNode pod = AdmissionTestCluster.parseObject("""
                 {apiVersion: v1, kind: Pod, metadata: {name: web, namespace: default}, spec: {newer: 1, containers: [{name: web, image: nginx, imagePullPolicy: Always, newer: 2}]}}
                 """);
         ObjectNode review =

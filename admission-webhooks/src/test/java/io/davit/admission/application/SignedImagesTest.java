@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Runs the guide's signature and mutation policies with real cosign, a real registry and Kubernetes' controllers. */
 class SignedImagesTest extends KubernetesTestBase {
 
-    private static final String UNTRUSTED = "no valid signature by a trusted signer";
+    private static final String UNTRUSTED_SIGNER_MESSAGE = "no valid signature by a trusted signer";
     private static final List<String> KEY_FLAGS = signingFlags("cosign.key");
 
     @SuppressWarnings("NullAway.Init") // The chart's values need its address, so values() starts it.
@@ -32,30 +32,30 @@ class SignedImagesTest extends KubernetesTestBase {
     private ObjectNode policy;
 
     @Override
-    String values() {
+    String chartValues() {
         try {
-            registry = new PrivateRegistry(Files.createDirectory(home.resolve("registry")));
+            registry = new PrivateRegistry(Files.createDirectory(workDir.resolve("registry")));
             return """
                     failClosed: true
                     scan: {policyReports: true, interval: 5s}
                     policies: {reads: [{apiGroups: [""], resources: [configmaps], namespace: platform}]}
                     imageVerification: {registries: ["%s"], pullSecrets: [shared], podPullSecrets: true, caBundle: %s}
-                    """.formatted(registry.host(), Json.quote(registry.file("tls.crt")));
+                    """.formatted(registry.host(), Json.quote(registry.readFile("tls.crt")));
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
     }
 
     @BeforeAll
-    void requireSignatures() throws Exception {
-        registry.run("cosign generate-key-pair");
-        registry.run("cosign generate-key-pair --output-key-prefix=other");
+    void createSignaturePolicy() throws Exception {
+        registry.runCommand("cosign generate-key-pair");
+        registry.runCommand("cosign generate-key-pair --output-key-prefix=other");
         addPullSecret("shop", "own");
         policy = Examples.manifestFromGuide("image-signatures.md", "name: signed-images");
         policy.withArray("/spec/verifyImages/images").removeAll().add(registry.host() + "/shop/*");
-        policy.withArray("/spec/verifyImages/publicKeys").add(registry.file("cosign.pub"));
-        cluster.add(policy);
-        awaitReason(policy, "Active");
+        policy.withArray("/spec/verifyImages/publicKeys").add(registry.readFile("cosign.pub"));
+        cluster.createOrFail(policy);
+        awaitConditionReason(policy, "Active");
     }
 
     @AfterAll
@@ -66,7 +66,7 @@ class SignedImagesTest extends KubernetesTestBase {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     @Order(1)
-    void admitsOnlyTheDigestThatATrustedKeySigned(boolean bundle) throws Exception {
+    void admitsOnlyDigestsSignedByTrustedKey(boolean bundle) throws Exception {
         String signed = registry.pushSigned("shop/web", bundle, KEY_FLAGS);
         awaitPinned(pod(withoutDigest(signed)), signed);
 
@@ -74,8 +74,8 @@ class SignedImagesTest extends KubernetesTestBase {
         awaitDenial(pod(withoutDigest(moved)), "it has no signature (signed-images)");
         awaitPinned(pod(signed), signed);
         registry.copySignatures(signed, moved, bundle);
-        awaitDenial(pod(moved), UNTRUSTED);
-        awaitDenial(pod(registry.pushSigned("shop/web", bundle, signingFlags("other.key"))), UNTRUSTED);
+        awaitDenial(pod(moved), UNTRUSTED_SIGNER_MESSAGE);
+        awaitDenial(pod(registry.pushSigned("shop/web", bundle, signingFlags("other.key"))), UNTRUSTED_SIGNER_MESSAGE);
         awaitDenial(pod(registry.host() + "/shop/missing"), "not found in the registry");
     }
 
@@ -85,22 +85,28 @@ class SignedImagesTest extends KubernetesTestBase {
     void verifiesTheIdentityRootAndTimeOfAKeylessSignature(boolean bundle, int rekorVersion) throws Exception {
         try (SigstoreMock trusted = new SigstoreMock();
                 SigstoreMock other = new SigstoreMock()) {
-            String signed = registry.pushSigned("shop/keyless", bundle, trusted.flags(rekorVersion, home));
+            String signed = registry.pushSigned("shop/keyless", bundle, trusted.cosignFlags(rekorVersion, workDir));
             trustKeylessIdentity(trusted, SigstoreMock.ISSUER, "subject", SigstoreMock.SUBJECT);
             awaitPinned(pod(withoutDigest(signed)), signed);
-            awaitDenial(pod(registry.pushSigned("shop/keyless", bundle, other.flags(rekorVersion, home))), UNTRUSTED);
-            trusted.replayLog(true);
-            awaitDenial(pod(registry.pushSigned("shop/keyless", bundle, trusted.flags(rekorVersion, home))), UNTRUSTED);
-            trusted.replayLog(false);
-            trusted.delayLog(Duration.ofHours(1));
-            awaitDenial(pod(registry.pushSigned("shop/keyless", bundle, trusted.flags(rekorVersion, home))), UNTRUSTED);
+            awaitDenial(
+                    pod(registry.pushSigned("shop/keyless", bundle, other.cosignFlags(rekorVersion, workDir))),
+                    UNTRUSTED_SIGNER_MESSAGE);
+            trusted.setReplayLastEntry(true);
+            awaitDenial(
+                    pod(registry.pushSigned("shop/keyless", bundle, trusted.cosignFlags(rekorVersion, workDir))),
+                    UNTRUSTED_SIGNER_MESSAGE);
+            trusted.setReplayLastEntry(false);
+            trusted.setLogDelay(Duration.ofHours(1));
+            awaitDenial(
+                    pod(registry.pushSigned("shop/keyless", bundle, trusted.cosignFlags(rekorVersion, workDir))),
+                    UNTRUSTED_SIGNER_MESSAGE);
 
             trustKeylessIdentity(trusted, "https://other.example.com", "subject", SigstoreMock.SUBJECT);
-            awaitDenial(pod(signed), UNTRUSTED);
+            awaitDenial(pod(signed), UNTRUSTED_SIGNER_MESSAGE);
             trustKeylessIdentity(trusted, SigstoreMock.ISSUER, "subjectRegExp", ".+@example\\.com");
             awaitPinned(pod(signed), signed);
             trustKeylessIdentity(trusted, SigstoreMock.ISSUER, "subjectRegExp", "ci@example");
-            awaitDenial(pod(signed), UNTRUSTED);
+            awaitDenial(pod(signed), UNTRUSTED_SIGNER_MESSAGE);
         }
     }
 
@@ -120,17 +126,18 @@ class SignedImagesTest extends KubernetesTestBase {
     void admitsThePodsOfADefaultedAndPinnedDeployment() throws Exception {
         String signed = registry.pushSigned("shop/cart", true, KEY_FLAGS);
         ObjectNode deployment = Examples.deployment("shop", "cart", withoutDigest(signed));
-        cluster.add(
+        cluster.createOrFail(
                 "{apiVersion: v1, kind: ConfigMap, metadata: {name: owners, namespace: platform}, data: {shop: blue}}");
-        cluster.add(Examples.manifestFromGuide("webhook-service.md", "name: team-label"));
+        cluster.createOrFail(Examples.manifestFromGuide("webhook-service.md", "name: team-label"));
         awaitDenial(deployment, "(team-label)");
         ObjectNode mutation = Examples.manifestFromGuide("webhook-service.md", "name: team-of-namespace");
-        cluster.add(mutation);
-        awaitReason(mutation, "Active");
-        Cluster.await("the Deployment", () -> cluster.create(deployment).isOk());
+        cluster.createOrFail(mutation);
+        awaitConditionReason(mutation, "Active");
+        AdmissionTestCluster.await(
+                "the Deployment", () -> cluster.create(deployment).isOk());
 
         var pods = cluster.client().pods().inNamespace("shop").withLabel("team", "blue");
-        Cluster.await("its pods", () -> pods.list().getItems().size() == 3);
+        AdmissionTestCluster.await("its pods", () -> pods.list().getItems().size() == 3);
         Pod pod = pods.list().getItems().getFirst();
         assertThat(pod.getSpec().getContainers().getFirst().getImage()).isEqualTo(signed);
         assertThat(cluster.client()
@@ -147,11 +154,12 @@ class SignedImagesTest extends KubernetesTestBase {
                 {"spec": {"ephemeralContainers": [{"name": "debug", "image": "%s"}]}}""".formatted(registry.push("shop/debug")))
                         .message())
                 .contains("(signed-images)");
-        Cluster.await(
+        AdmissionTestCluster.await(
                 "the scan",
                 () -> replica.get("/actuator/prometheus").contains("policy=\"signed-images\",result=\"pass\""));
 
-        cluster.add(Examples.exception("legacy", "team-of-namespace", "shop", "legacy", "2999-01-01"));
+        cluster.createOrFail(
+                Examples.policyExceptionYaml("legacy", "team-of-namespace", "shop", "legacy", "2999-01-01"));
         awaitDenial(Examples.deployment("shop", "legacy", signed), "(team-label)");
         cluster.delete(mutation);
         cluster.delete(Examples.manifestFromGuide("webhook-service.md", "name: team-label"));
@@ -159,7 +167,7 @@ class SignedImagesTest extends KubernetesTestBase {
 
     @Test
     @Order(5)
-    void admitsNoImageWhileTheServiceIsDown() throws Exception {
+    void rejectsAllImagesWhileWebhookIsDown() throws Exception {
         String signed = registry.pushSigned("shop/web", true, KEY_FLAGS);
         String unsigned = registry.push("shop/unsigned");
         // A new replica registers only the policies that are left.
@@ -174,7 +182,7 @@ class SignedImagesTest extends KubernetesTestBase {
         ObjectNode own = pod(unsigned);
         Meta.of(own).namespace(NAMESPACE);
         assertThat(cluster.dryRun(own).message()).isEmpty();
-        cluster.add("{apiVersion: v1, kind: ConfigMap, metadata: {name: unaffected, namespace: shop}}");
+        cluster.createOrFail("{apiVersion: v1, kind: ConfigMap, metadata: {name: unaffected, namespace: shop}}");
 
         replica = startReplica();
 
@@ -184,7 +192,7 @@ class SignedImagesTest extends KubernetesTestBase {
 
     @Test
     @Order(6)
-    void onlyCachedDigestsPassWhileTheRegistryIsDown() throws Exception {
+    void admitsOnlyCachedDigestsWhileRegistryIsDown() throws Exception {
         String signed = registry.pushSigned("shop/web", true, KEY_FLAGS);
         awaitPinned(pod(withoutDigest(signed)), signed);
         registry.close();
@@ -206,20 +214,20 @@ class SignedImagesTest extends KubernetesTestBase {
 
     private void awaitPinned(ObjectNode pod, String image) {
         Await.atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-            Cluster.Response response = cluster.dryRun(pod);
+            AdmissionTestCluster.Response response = cluster.dryRun(pod);
             assertThat(response.body().at("/spec/containers/0/image").asString(response.message()))
                     .isEqualTo(image);
         });
     }
 
     private void addPullSecret(String namespace, String name) throws IOException {
-        cluster.add("""
+        cluster.createOrFail("""
                 apiVersion: v1
                 kind: Secret
                 metadata: {name: %s, namespace: %s}
                 type: kubernetes.io/dockerconfigjson
                 stringData: {.dockerconfigjson: %s}
-                """.formatted(name, namespace, Json.quote(registry.file("config.json"))));
+                """.formatted(name, namespace, Json.quote(registry.readFile("config.json"))));
     }
 
     private static List<String> signingFlags(String key) {
@@ -231,7 +239,7 @@ class SignedImagesTest extends KubernetesTestBase {
     }
 
     private static ObjectNode pod(String image) {
-        return Cluster.object("""
+        return AdmissionTestCluster.parseObject("""
                 apiVersion: v1
                 kind: Pod
                 metadata: {name: web, namespace: shop}

@@ -61,11 +61,11 @@ final class SigstoreMock implements AutoCloseable {
     static final String ISSUER = "https://issuer.example.com";
     static final String SUBJECT = "ci@example.com";
 
-    private static final X500Name CA = new X500Name("CN=fulcio");
+    private static final X500Name CA_NAME = new X500Name("CN=fulcio");
 
-    private final KeyPair keys;
+    private final KeyPair keyPair;
     private final byte[] keyId;
-    private final X509Certificate root;
+    private final X509Certificate rootCertificate;
     private final X509Certificate tsaCertificate;
     private final HttpServer server;
     private volatile boolean replaying;
@@ -75,30 +75,30 @@ final class SigstoreMock implements AutoCloseable {
     SigstoreMock() throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(256);
-        keys = generator.generateKeyPair();
-        keyId = sha256(keys.getPublic().getEncoded());
-        root = issue(certificate(CA, keys.getPublic().getEncoded(), Duration.ofDays(1))
+        keyPair = generator.generateKeyPair();
+        keyId = sha256(keyPair.getPublic().getEncoded());
+        rootCertificate = issue(certificateBuilder(CA_NAME, keyPair.getPublic().getEncoded(), Duration.ofDays(1))
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)));
-        tsaCertificate = issue(certificate(
-                        new X500Name("CN=tsa"), keys.getPublic().getEncoded(), Duration.ofDays(1))
+        tsaCertificate = issue(certificateBuilder(
+                        new X500Name("CN=tsa"), keyPair.getPublic().getEncoded(), Duration.ofDays(1))
                 .addExtension(Extension.extendedKeyUsage, true, new ExtendedKeyUsage(KeyPurposeId.id_kp_timeStamping)));
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::serve);
         server.start();
     }
 
     /** Makes the log record later entries as if their signatures were made after a delay. */
-    void delayLog(Duration delay) {
+    void setLogDelay(Duration delay) {
         logDelay = delay;
     }
 
     /** Makes the log respond with its last entry, which is about another signature. */
-    void replayLog(boolean replay) {
+    void setReplayLastEntry(boolean replay) {
         replaying = replay;
     }
 
     /** Returns the flags of {@code cosign sign}. */
-    List<String> flags(int rekorVersion, Path directory) throws IOException {
+    List<String> cosignFlags(int rekorVersion, Path directory) throws IOException {
         String token = Stream.of("{\"alg\":\"RS256\"}", "{\"sub\":\"ci\"}", "unsigned")
                 .map(part -> Base64.getUrlEncoder().withoutPadding().encodeToString(bytes(part)))
                 .collect(Collectors.joining("."));
@@ -122,14 +122,16 @@ final class SigstoreMock implements AutoCloseable {
     }
 
     String trustedRoot() throws GeneralSecurityException {
-        String log = """
+        String log =
+                """
                 {"baseUrl": "%s", "hashAlgorithm": "SHA2_256", "logId": {"keyId": "%s"}, "publicKey":
                  {"rawBytes": "%s", "keyDetails": "PKIX_ECDSA_P256_SHA_256", "validFor": {"start": "2020-01-01T00:00:00Z"}}}
-                """.formatted(url(), base64(keyId), base64(keys.getPublic().getEncoded()));
+                """.formatted(url(), base64(keyId), base64(keyPair.getPublic().getEncoded()));
         return """
                 {"mediaType": "application/vnd.dev.sigstore.trustedroot+json;version=0.1", "tlogs": [%s], "ctlogs": [%s],
                  "certificateAuthorities": [%s], "timestampAuthorities": [%s]}
-                """.formatted(log, log, certificateAuthority(root), certificateAuthority(tsaCertificate, root));
+                """.formatted(
+                log, log, certificateAuthority(rootCertificate), certificateAuthority(tsaCertificate, rootCertificate));
     }
 
     private ObjectNode certificateAuthority(X509Certificate... chain) throws GeneralSecurityException {
@@ -149,8 +151,9 @@ final class SigstoreMock implements AutoCloseable {
         try (exchange) {
             byte[] request = exchange.getRequestBody().readAllBytes();
             String path = exchange.getRequestURI().getPath();
-            byte[] response =
-                    path.startsWith("/api/") ? bytes(respond(path, Json.parseObject(request))) : timestamp(request);
+            byte[] response = path.startsWith("/api/")
+                    ? bytes(respond(path, Json.parseObject(request)))
+                    : createTimestampResponse(request);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
             exchange.sendResponseHeaders(path.equals("/api/v2/signingCert") ? 200 : 201, response.length);
             exchange.getResponseBody().write(response);
@@ -162,26 +165,28 @@ final class SigstoreMock implements AutoCloseable {
     private String respond(String path, JsonNode request) throws Exception {
         return switch (path) {
             case "/api/v1/signingCert" ->
-                signingCertificate(new String(request.at("/publicKey/content").binaryValue(), StandardCharsets.UTF_8))
-                        + Pem.certificates(List.of(root));
+                issueSigningCertificate(
+                                new String(request.at("/publicKey/content").binaryValue(), StandardCharsets.UTF_8))
+                        + Pem.certificates(List.of(rootCertificate));
             case "/api/v2/signingCert" ->
                 """
-                    {"signedCertificateEmbeddedSct": {"chain": {"certificates": [%s]}}}""".formatted(Json.quote(signingCertificate(
+                    {"signedCertificateEmbeddedSct": {"chain": {"certificates": [%s]}}}""".formatted(Json.quote(issueSigningCertificate(
                         request.at("/publicKeyRequest/publicKey/content").asString())));
             default -> {
                 if (!replaying) {
                     lastEntry = path.startsWith("/api/v1/")
-                            ? logEntry(request)
-                            : logEntryV2(request.path("dsseRequestV002"));
+                            ? createLogEntry(request)
+                            : createLogEntryV2(request.path("dsseRequestV002"));
                 }
                 yield lastEntry;
             }
         };
     }
 
-    private byte[] timestamp(byte[] request) throws Exception {
+    private byte[] createTimestampResponse(byte[] request) throws Exception {
         TimeStampTokenGenerator tokens = new TimeStampTokenGenerator(
-                new JcaSimpleSignerInfoGeneratorBuilder().build("SHA256withECDSA", keys.getPrivate(), tsaCertificate),
+                new JcaSimpleSignerInfoGeneratorBuilder()
+                        .build("SHA256withECDSA", keyPair.getPrivate(), tsaCertificate),
                 new BcDigestCalculatorProvider().get(new AlgorithmIdentifier(TSPAlgorithms.SHA256)),
                 new ASN1ObjectIdentifier("1.2.3"));
         return new TimeStampResponseGenerator(tokens, TSPAlgorithms.ALLOWED)
@@ -193,8 +198,8 @@ final class SigstoreMock implements AutoCloseable {
     }
 
     /** Issues a certificate with an embedded SCT, as in RFC 6962, section 3.2. */
-    private String signingCertificate(String pem) throws Exception {
-        X509v3CertificateBuilder leaf = certificate(
+    private String issueSigningCertificate(String pem) throws Exception {
+        X509v3CertificateBuilder leaf = certificateBuilder(
                         new X500Name(""),
                         KeySigner.parse(pem).orElseThrow().key().getEncoded(),
                         Duration.ofMinutes(10))
@@ -220,7 +225,7 @@ final class SigstoreMock implements AutoCloseable {
         return Pem.certificates(List.of(issue(leaf)));
     }
 
-    private String logEntry(JsonNode request) throws GeneralSecurityException {
+    private String createLogEntry(JsonNode request) throws GeneralSecurityException {
         byte[] body = bytes(canonicalBody(request));
         byte[] hash = sha256(Bytes.concat(new byte[1], body));
         ObjectNode entry = Json.object()
@@ -228,19 +233,19 @@ final class SigstoreMock implements AutoCloseable {
                 .put("integratedTime", Instant.now().plus(logDelay).getEpochSecond())
                 .put("logID", hex(keyId))
                 .put("logIndex", 0);
-        String promise = base64(sign(Json.bytes(entry)));
+        String signedEntryTimestamp = base64(sign(Json.bytes(entry)));
         entry.putObject("verification")
-                .put("signedEntryTimestamp", promise)
+                .put("signedEntryTimestamp", signedEntryTimestamp)
                 .putObject("inclusionProof")
                 .put("logIndex", 0)
                 .put("treeSize", 1)
                 .put("rootHash", hex(hash))
-                .put("checkpoint", checkpoint(hash))
+                .put("checkpoint", signCheckpoint(hash))
                 .putArray("hashes");
         return Json.text(Json.object().set(hex(hash), entry));
     }
 
-    private String logEntryV2(JsonNode request) throws GeneralSecurityException {
+    private String createLogEntryV2(JsonNode request) throws GeneralSecurityException {
         byte[] body = bytes("""
                 {"apiVersion":"0.0.2","kind":"dsse","spec":{"dsseV002":{"payloadHash":{"algorithm":"SHA2_256","digest":"%s"},\
                 "signatures":[{"content":%s,"verifier":%s}]}}}""".formatted(
@@ -252,11 +257,11 @@ final class SigstoreMock implements AutoCloseable {
                 {"logId": {"keyId": "%s"}, "kindVersion": {"kind": "dsse", "version": "0.0.2"}, "canonicalizedBody": "%s",
                  "inclusionProof": {"treeSize": 1, "rootHash": "%s", "checkpoint": {"envelope": %s}}}
                 """.formatted(
-                        base64(keyId), base64(body), base64(hash), Json.text(StringNode.valueOf(checkpoint(hash))));
+                        base64(keyId), base64(body), base64(hash), Json.text(StringNode.valueOf(signCheckpoint(hash))));
     }
 
     /** Each entry is a tree of its own. */
-    private String checkpoint(byte[] hash) throws GeneralSecurityException {
+    private String signCheckpoint(byte[] hash) throws GeneralSecurityException {
         String note = "127.0.0.1 - 1\n1\n" + base64(hash) + "\n";
         return note + "\n— 127.0.0.1 " + base64(Bytes.concat(Arrays.copyOf(keyId, 4), sign(bytes(note)))) + "\n";
     }
@@ -277,10 +282,10 @@ final class SigstoreMock implements AutoCloseable {
                         proposed.at("/verifiers/0"));
     }
 
-    private static X509v3CertificateBuilder certificate(X500Name subject, byte[] key, Duration lifetime) {
+    private static X509v3CertificateBuilder certificateBuilder(X500Name subject, byte[] key, Duration lifetime) {
         Instant now = Instant.now();
         return new X509v3CertificateBuilder(
-                CA,
+                CA_NAME,
                 BigInteger.valueOf(now.toEpochMilli()),
                 Date.from(now),
                 Date.from(now.plus(lifetime)),
@@ -291,12 +296,12 @@ final class SigstoreMock implements AutoCloseable {
     private X509Certificate issue(X509v3CertificateBuilder certificate) throws Exception {
         return new JcaX509CertificateConverter()
                 .getCertificate(
-                        certificate.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
+                        certificate.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keyPair.getPrivate())));
     }
 
     private byte[] sign(byte[] message) throws GeneralSecurityException {
         Signature signature = Signature.getInstance("SHA256withECDSA");
-        signature.initSign(keys.getPrivate());
+        signature.initSign(keyPair.getPrivate());
         signature.update(message);
         return signature.sign();
     }

@@ -3,7 +3,7 @@ package io.davit.admission.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.admission.library.BuiltInPolicies;
-import io.davit.admission.library.TestedPolicy;
+import io.davit.admission.library.PolicyTestSuite;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
 import io.davit.admission.scan.ClusterScan;
@@ -53,8 +53,8 @@ class BuiltInPoliciesTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void acceptGoodExamplesAndRejectBadOnes(String name) {
-        TestedPolicy policy = BuiltInPolicies.withExamples(name);
+    void acceptsGoodExamplesAndRejectsBadExamples(String name) {
+        PolicyTestSuite policy = BuiltInPolicies.loadWithExamples(name);
         assertThat(check.check(policy.manifests(), policy.goodExamples()))
                 .isNotEmpty()
                 .allSatisfy(each -> assertThat(each.findings()).isEmpty());
@@ -68,8 +68,8 @@ class BuiltInPoliciesTest {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("names")
-    void haveABadExampleForEachOfTheirRules(String name) {
-        TestedPolicy policy = BuiltInPolicies.withExamples(name);
+    void hasBadExampleForEachValidation(String name) {
+        PolicyTestSuite policy = BuiltInPolicies.loadWithExamples(name);
         // Some rules hold only in older versions of the Pod Security Standards.
         List<Manifest> oldest = BuiltInPolicies.manifestsFor(
                 Map.of(name, Action.Deny), Map.of(BuiltInPolicies.POD_SECURITY_VERSION, "v1.25"));
@@ -92,8 +92,8 @@ class BuiltInPoliciesTest {
     }
 
     @Test
-    void nameOnlyTheOffendingContainers() {
-        assertThat(messages(
+    void namesOnlyOffendingContainersInMessage() {
+        assertThat(findingMessages(
                         List.of("image-registries"), Map.of("registries", "docker.io/library,ghcr.io/acme/web"), """
                 apiVersion: v1
                 kind: Pod
@@ -111,20 +111,21 @@ class BuiltInPoliciesTest {
     }
 
     @Test
-    void reportABaselineViolationOnce() {
-        String pod = BuiltInPolicies.withExamples("pod-security-baseline")
+    void reportsBaselineViolationOnce() {
+        String pod = BuiltInPolicies.loadWithExamples("pod-security-baseline")
                 .badExamples()
                 .getFirst()
                 .object()
                 .toString();
         String message = "hostNetwork, hostPID and hostIPC must not be true";
-        assertThat(messages(List.of("pod-security-restricted"), Map.of(), pod)).containsOnlyOnce(message);
-        assertThat(messages(List.of("pod-security-baseline", "pod-security-restricted"), Map.of(), pod))
+        assertThat(findingMessages(List.of("pod-security-restricted"), Map.of(), pod))
+                .containsOnlyOnce(message);
+        assertThat(findingMessages(List.of("pod-security-baseline", "pod-security-restricted"), Map.of(), pod))
                 .containsOnlyOnce(message);
     }
 
     @Test
-    void allowClusterRoleAggregation() {
+    void allowsClusterRoleAggregation() {
         try (DryRunApiServer api = new DryRunApiServer()) {
             manifestsFor(List.of("escalating-rights", "wildcard-rights"), Map.of())
                     .forEach(each -> create(api, each.object()));
@@ -140,10 +141,11 @@ class BuiltInPoliciesTest {
     }
 
     @Test
-    void allowUnsetReplicasWithAnHpa() {
-        Manifest single =
-                BuiltInPolicies.withExamples("several-replicas").badExamples().getFirst();
-        assertThat(messages(List.of("several-replicas"), Map.of(), single.object() + """
+    void allowsUnsetReplicasWithHpa() {
+        Manifest single = BuiltInPolicies.loadWithExamples("several-replicas")
+                .badExamples()
+                .getFirst();
+        assertThat(findingMessages(List.of("several-replicas"), Map.of(), single.object() + """
 
                 ---
                 apiVersion: autoscaling/v2
@@ -153,13 +155,15 @@ class BuiltInPoliciesTest {
                 """))
                 .isEmpty();
         try (DryRunApiServer api = new DryRunApiServer()) {
-            BuiltInPolicies.withExamples("several-replicas").manifests().forEach(each -> create(api, each.object()));
+            BuiltInPolicies.loadWithExamples("several-replicas")
+                    .manifests()
+                    .forEach(each -> create(api, each.object()));
             create(api, single.object());
         }
     }
 
     @Test
-    void reportNothingInANewCluster() {
+    void reportsNoViolationsInNewCluster() {
         PolicySet policies = new PolicySet(
                 PolicyFiles.validate(
                         manifestsFor(names(), Map.of("registries", "registry.example.com", "labels", "owner")),
@@ -186,7 +190,7 @@ class BuiltInPoliciesTest {
         }
     }
 
-    private List<String> messages(List<String> policies, Map<String, String> parameters, String manifests) {
+    private List<String> findingMessages(List<String> policies, Map<String, String> parameters, String manifests) {
         return check
                 .check(
                         manifestsFor(policies, parameters),
@@ -206,8 +210,8 @@ class BuiltInPoliciesTest {
     @ParameterizedTest
     @MethodSource("celPolicyNames")
     @Tag("slow")
-    void getTheSameVerdictFromAnApiServer(String name) {
-        TestedPolicy policy = BuiltInPolicies.withExamples(name);
+    void matchesApiServerAdmissionResult(String name) {
+        PolicyTestSuite policy = BuiltInPolicies.loadWithExamples(name);
         try (DryRunApiServer api = new DryRunApiServer()) {
             policy.manifests().forEach(each -> create(api, each.object()));
             for (Manifest good : policy.goodExamples()) {
@@ -223,15 +227,15 @@ class BuiltInPoliciesTest {
     }
 
     private static DryRunApiServer.Response dryRun(DryRunApiServer api, Manifest manifest) {
-        return api.dryRun(path(api, manifest.object()), manifest.object());
+        return api.dryRun(collectionPath(api, manifest.object()), manifest.object());
     }
 
     private static void create(DryRunApiServer api, ObjectNode object) {
-        DryRunApiServer.Response response = api.apply(path(api, object), object);
+        DryRunApiServer.Response response = api.apply(collectionPath(api, object), object);
         assertThat(response.isOk()).as(response.message()).isTrue();
     }
 
-    private static String path(DryRunApiServer api, ObjectNode object) {
+    private static String collectionPath(DryRunApiServer api, ObjectNode object) {
         return Objects.requireNonNull(api.findResource(new Manifest("", 1, object).kind()))
                 .path("default");
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ManifestCheckTest {
 
-    private static final List<Manifest> TEAM_LABEL = manifests("""
+    private static final List<Manifest> TEAM_LABEL_POLICY = parseManifests("""
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingAdmissionPolicy
             metadata: {name: team}
@@ -28,7 +28,7 @@ class ManifestCheckTest {
                 message: the label team is missing
             """);
 
-    private static final String UNLABELLED = """
+    private static final String UNLABELLED_CONFIG_MAP_YAML = """
             apiVersion: v1
             kind: Namespace
             metadata: {name: strict, labels: {strict: "yes", team: a}}
@@ -47,7 +47,7 @@ class ManifestCheckTest {
 
     @Test
     void usesNamespacesFromTheManifests() {
-        assertThat(findings(TEAM_LABEL, UNLABELLED + """
+        assertThat(checkForFindings(TEAM_LABEL_POLICY, UNLABELLED_CONFIG_MAP_YAML + """
                 ---
                 apiVersion: v1
                 kind: ConfigMap
@@ -58,7 +58,7 @@ class ManifestCheckTest {
 
     @Test
     void validatesTheMutatedObject() {
-        assertThat(findings(TEAM_LABEL, UNLABELLED + """
+        assertThat(checkForFindings(TEAM_LABEL_POLICY, UNLABELLED_CONFIG_MAP_YAML + """
                 ---
                 apiVersion: admissionregistration.k8s.io/v1
                 kind: MutatingAdmissionPolicy
@@ -76,12 +76,13 @@ class ManifestCheckTest {
                 kind: MutatingAdmissionPolicyBinding
                 metadata: {name: default-team}
                 spec: {policyName: default-team}
-                """)).isEmpty();
+                """))
+                .isEmpty();
     }
 
     @Test
     void reportsObjectsThatAnApiServerWouldReject() {
-        assertThat(findings(List.of(), """
+        assertThat(checkForFindings(List.of(), """
                 apiVersion: v1
                 kind: Service
                 metadata: {name: web}
@@ -100,13 +101,13 @@ class ManifestCheckTest {
                 metadata: {name: one}
                 spec: {seats: many}
                 """;
-        assertThat(findings(List.of(), boat.replace("Boat", "Raft")))
+        assertThat(checkForFindings(List.of(), boat.replace("Boat", "Raft")))
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.rejected()).isFalse();
                     assertThat(finding.message()).contains("unknown kind Raft in example.com/v1");
                 });
-        assertThat(findings(List.of(), boat + """
+        assertThat(checkForFindings(List.of(), boat + """
                 ---
                 apiVersion: apiextensions.k8s.io/v1
                 kind: CustomResourceDefinition
@@ -130,7 +131,7 @@ class ManifestCheckTest {
 
     @Test
     void callsNoConversionWebhook() {
-        assertThat(findings(List.of(), """
+        assertThat(checkForFindings(List.of(), """
                 apiVersion: apiextensions.k8s.io/v1
                 kind: CustomResourceDefinition
                 metadata: {name: ships.example.com}
@@ -155,7 +156,7 @@ class ManifestCheckTest {
 
     @Test
     void rejectsInvalidPolicies() {
-        List<Manifest> wrong = manifests("""
+        List<Manifest> wrong = parseManifests("""
                 apiVersion: admissionregistration.k8s.io/v1
                 kind: ValidatingAdmissionPolicy
                 metadata: {name: wrong}
@@ -172,7 +173,7 @@ class ManifestCheckTest {
 
     @Test
     void rejectsWrongVersionsAndKindsOfBuiltInGroups() {
-        assertThat(findings(List.of(), """
+        assertThat(checkForFindings(List.of(), """
                 {apiVersion: extensions/v1beta1, kind: Deployment, metadata: {name: a}}
                 ---
                 {apiVersion: app/v1, kind: Deployment, metadata: {name: a}}
@@ -197,7 +198,7 @@ class ManifestCheckTest {
 
     @Test
     void appliesPoliciesToCustomResourcesWithoutACrd() {
-        assertThat(findings(
+        assertThat(checkForFindings(
                         policy("example.org", "v1", "proxies", "object.spec.encrypted == true"),
                         "{apiVersion: example.org/v1, kind: Proxy, metadata: {name: a}, spec: {encrypted: false}}"))
                 .containsExactly(
@@ -207,7 +208,7 @@ class ManifestCheckTest {
 
     @Test
     void reportsPoliciesForAnotherApiVersion() {
-        assertThat(findings(policy("autoscaling", "v2", "horizontalpodautoscalers", "false"), """
+        assertThat(checkForFindings(policy("autoscaling", "v2", "horizontalpodautoscalers", "false"), """
                 apiVersion: autoscaling/v1
                 kind: HorizontalPodAutoscaler
                 metadata: {name: a}
@@ -223,16 +224,16 @@ class ManifestCheckTest {
                                 policy("", "v1", "deployments", "false"),
                                 policy("apps", "v1", "Deployment", "false"),
                                 policy("apps", "v2", "deployments", "false"))
-                        .flatMap(each -> findings(each, "").stream()))
+                        .flatMap(each -> checkForFindings(each, "").stream()))
                 .hasSize(3)
                 .allMatch(each -> !each.rejected() && each.message().endsWith("resource deployments in apps/v1?"));
-        assertThat(findings(policy("example.org", "v1", "databases", "false"), ""))
+        assertThat(checkForFindings(policy("example.org", "v1", "databases", "false"), ""))
                 .isEmpty();
     }
 
     @Test
-    void acceptsTheAddressesAndIdentifiersOfAnyCluster() {
-        assertThat(findings(List.of(), """
+    void acceptsClusterSpecificIpsNodePortsAndUids() {
+        assertThat(checkForFindings(List.of(), """
                 {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {clusterIP: 172.20.0.53, ports: [{port: 53}]}}
                 ---
                 apiVersion: v1
@@ -255,7 +256,7 @@ class ManifestCheckTest {
 
     @Test
     void findsTheParametersOfMutatingPolicies() {
-        List<Manifest> policies = manifests("""
+        List<Manifest> policies = parseManifests("""
                 apiVersion: admissionregistration.k8s.io/v1
                 kind: MutatingAdmissionPolicy
                 metadata: {name: team}
@@ -282,9 +283,9 @@ class ManifestCheckTest {
                 spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}
                 ---
                 """;
-        List<Manifest> inputs = manifests(job.formatted("a", "none") + job.formatted("b", "none"));
+        List<Manifest> inputs = parseManifests(job.formatted("a", "none") + job.formatted("b", "none"));
         List<Manifest> expected =
-                manifests(job.formatted("a", "blue") + job.formatted("b", "red") + job.formatted("c", "blue"));
+                parseManifests(job.formatted("a", "blue") + job.formatted("b", "red") + job.formatted("c", "blue"));
 
         assertThat(MutationCheck.compare(policies, inputs, expected))
                 .extracting(
@@ -296,7 +297,7 @@ class ManifestCheckTest {
     }
 
     private static List<Manifest> policy(String group, String version, String resource, String expression) {
-        return manifests("""
+        return parseManifests("""
                 apiVersion: admissionregistration.k8s.io/v1
                 kind: ValidatingAdmissionPolicy
                 metadata: {name: own}
@@ -307,13 +308,13 @@ class ManifestCheckTest {
                 """.formatted(group, version, resource, expression));
     }
 
-    private List<Finding> findings(List<Manifest> policies, String manifests) {
-        return check.check(policies, manifests(manifests)).stream()
+    private List<Finding> checkForFindings(List<Manifest> policies, String manifests) {
+        return check.check(policies, parseManifests(manifests)).stream()
                 .flatMap(each -> each.findings().stream())
                 .toList();
     }
 
-    private static List<Manifest> manifests(String text) {
+    private static List<Manifest> parseManifests(String text) {
         return Manifests.read("test.yaml", text.getBytes(StandardCharsets.UTF_8));
     }
 }

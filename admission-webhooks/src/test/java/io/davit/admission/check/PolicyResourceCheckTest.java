@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class PolicyResourceCheckTest {
 
-    private static final String POLICY = """
+    private static final String LOOKUP_POLICY_YAML = """
             apiVersion: davit.io/v1
             kind: ValidatingPolicy
             metadata:
@@ -24,7 +24,7 @@ class PolicyResourceCheckTest {
               validations: [{expression: variables.found, message: no such account}]
             """;
 
-    private static final String OBJECTS = """
+    private static final String OBJECTS_YAML = """
             {apiVersion: v1, kind: ServiceAccount, metadata: {name: web}}
             ---
             {apiVersion: v1, kind: ConfigMap, metadata: {name: web}}
@@ -35,15 +35,16 @@ class PolicyResourceCheckTest {
     @Test
     void looksUpObjectsInTheGivenFiles() {
         try (ManifestCheck check = new ManifestCheck()) {
-            assertThat(findings(check.check(manifests(POLICY), manifests(OBJECTS))))
+            assertThat(findingMessages(check.check(parseManifests(LOOKUP_POLICY_YAML), parseManifests(OBJECTS_YAML))))
                     .containsExactly("ConfigMap shop/web: no such account");
-            assertThat(findings(check.check(List.of(), manifests(POLICY + "---\n" + OBJECTS))))
+            assertThat(findingMessages(
+                            check.check(List.of(), parseManifests(LOOKUP_POLICY_YAML + "---\n" + OBJECTS_YAML))))
                     .containsExactly("ConfigMap shop/web: no such account");
         }
     }
 
     @Test
-    void validatesDavitsOwnKindsWithoutTheirCrds() {
+    void validatesDavitKindsWithoutSuppliedCrds() {
         String objects = """
                 ---
                 {apiVersion: davit.io/v1, kind: Backup, metadata: {name: good}, spec: {source: shop, schedule: "0 3 * * *"}}
@@ -55,12 +56,12 @@ class PolicyResourceCheckTest {
                 {apiVersion: davit.io/v2, kind: MutatingPolicy, metadata: {name: a}}
                 """;
         try (ManifestCheck check = new ManifestCheck()) {
-            List<CheckedManifest> checked = check.check(List.of(), manifests(POLICY + objects));
+            List<CheckedManifest> checked = check.check(List.of(), parseManifests(LOOKUP_POLICY_YAML + objects));
             assertThat(checked)
-                    .as("%s", findings(checked))
+                    .as("%s", findingMessages(checked))
                     .map(CheckedManifest::isRejected)
                     .containsExactly(false, false, true, true, true);
-            assertThat(findings(checked))
+            assertThat(findingMessages(checked))
                     .zipSatisfy(
                             List.of(
                                     "unknown field \"spec.maxReplica\"",
@@ -70,14 +71,14 @@ class PolicyResourceCheckTest {
         }
     }
 
-    private static List<String> findings(List<CheckedManifest> checked) {
+    private static List<String> findingMessages(List<CheckedManifest> checked) {
         return checked.stream()
                 .flatMap(each ->
                         each.findings().stream().map(finding -> each.manifest().title() + ": " + finding.message()))
                 .toList();
     }
 
-    private static List<Manifest> manifests(String yaml) {
+    private static List<Manifest> parseManifests(String yaml) {
         return Manifests.read("test.yaml", yaml.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.hash.Hashing;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.davit.admission.cluster.ApiPullSecretSource;
 import io.davit.admission.cluster.ClusterReader;
-import io.davit.admission.cluster.StoredPullSecrets;
 import io.davit.admission.registry.AllowedRegistries;
 import io.davit.admission.registry.PullSecrets;
 import io.davit.admission.registry.RegistryTransport;
@@ -38,36 +38,37 @@ import tools.jackson.databind.node.ObjectNode;
 class CachingImageVerifierTest {
 
     private static final String DIGEST = "sha256:" + "a".repeat(64);
-    private static final String SIGNATURE = "https://sigstore.dev/cosign/sign/v1";
+    private static final String SIGNATURE_PREDICATE_TYPE = "https://sigstore.dev/cosign/sign/v1";
     private static final Verification VERIFIED = new Verification.Verified(DIGEST);
 
-    private final Map<String, String> content = new ConcurrentHashMap<>();
+    private final Map<String, String> contentByDigest = new ConcurrentHashMap<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final ArrayNode referrers = Json.array();
-    private final KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
+    private final KeyPair keyPair = KeyPairGenerator.getInstance("EC").generateKeyPair();
     private final HttpServer registry =
             HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::serveRegistry);
-    private final HttpServer blobs = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::serveBlob);
-    private volatile HttpServer realm = registry;
+    private final HttpServer blobServer =
+            HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::serveBlob);
+    private volatile HttpServer tokenServer = registry;
     private volatile String taggedDigest = DIGEST;
     private volatile Instant now = Instant.EPOCH;
-    private CachingImageVerifier verifier = verifierAllowing(registry, blobs);
+    private CachingImageVerifier verifier = verifierAllowing(registry, blobServer);
 
     CachingImageVerifierTest() throws IOException, GeneralSecurityException {
         registry.start();
-        blobs.start();
+        blobServer.start();
     }
 
     @AfterEach
     void stop() {
         verifier.close();
         registry.stop(0);
-        blobs.stop(0);
+        blobServer.stop(0);
     }
 
     @Test
-    void cachesDigestsButResolvesTagsAgain() throws Exception {
-        attach(bundle(SIGNATURE, DIGEST));
+    void cachesVerifiedDigestsButResolvesTagsAgain() throws Exception {
+        attachReferrer(signBundle(SIGNATURE_PREDICATE_TYPE, DIGEST));
         assertThat(verify(":1", "shop")).isEqualTo(VERIFIED);
         assertThat(requests).contains("blob with Authorization null");
 
@@ -85,47 +86,51 @@ class CachingImageVerifierTest {
     }
 
     @Test
-    void doesNotShareAResultWithANamespaceThatLacksThePullSecret() throws Exception {
-        attach(bundle(SIGNATURE, DIGEST));
+    void doesNotShareResultWithNamespaceLackingPullSecret() throws Exception {
+        attachReferrer(signBundle(SIGNATURE_PREDICATE_TYPE, DIGEST));
         assertThat(verify("@" + DIGEST, "shop")).isEqualTo(VERIFIED);
         assertThat(verify("@" + DIGEST, "other")).asString().contains("denied access");
     }
 
     @Test
     void doesNotAcceptAnAttestationAsASignature() throws Exception {
-        attach(bundle("https://spdx.dev/Document", DIGEST));
+        attachReferrer(signBundle("https://spdx.dev/Document", DIGEST));
         assertThat(verify(":1", "shop")).asString().contains("no valid signature");
     }
 
     @Test
     void skipsDamagedAndOversizedSignatures() throws Exception {
-        attach(bundle(SIGNATURE, DIGEST) + " ".repeat(2 << 20));
+        attachReferrer(signBundle(SIGNATURE_PREDICATE_TYPE, DIGEST) + " ".repeat(2 << 20));
         assertThat(verify(":1", "shop")).asString().contains("cannot be read");
-        Stream.of(bundle(SIGNATURE, DIGEST), "<html>", "[]", "{\"dsseEnvelope\": {\"payload\": \"?\"}}")
-                .forEach(this::attach);
+        Stream.of(
+                        signBundle(SIGNATURE_PREDICATE_TYPE, DIGEST),
+                        "<html>",
+                        "[]",
+                        "{\"dsseEnvelope\": {\"payload\": \"?\"}}")
+                .forEach(this::attachReferrer);
         assertThat(verify(":2", "shop")).isEqualTo(VERIFIED);
     }
 
     @Test
     void contactsOnlyAllowedHosts() throws Exception {
-        attach(bundle(SIGNATURE, DIGEST));
+        attachReferrer(signBundle(SIGNATURE_PREDICATE_TYPE, DIGEST));
         verifier.close();
-        verifier = verifierAllowing(blobs);
+        verifier = verifierAllowing(blobServer);
         assertThat(verify(":1", "shop")).asString().contains(host(registry) + " is not in");
         assertThat(requests).isEmpty();
 
         verifier.close();
         verifier = verifierAllowing(registry);
-        assertThat(verify(":1", "shop")).asString().contains(host(blobs) + " is not in");
-        realm = blobs;
-        assertThat(verify(":2", "shop")).asString().contains(host(blobs) + " is not in");
+        assertThat(verify(":1", "shop")).asString().contains(host(blobServer) + " is not in");
+        tokenServer = blobServer;
+        assertThat(verify(":2", "shop")).asString().contains(host(blobServer) + " is not in");
         assertThat(requests).containsOnly("registry");
     }
 
     private Verification verify(String version, String namespace) {
         return verifier.verify(
                         ImageReference.parse(host(registry) + "/app" + version).orElseThrow(),
-                        List.of(new KeySigner(keys.getPublic())),
+                        List.of(new KeySigner(keyPair.getPublic())),
                         namespace,
                         Json.object())
                 .join();
@@ -136,12 +141,12 @@ class CachingImageVerifierTest {
                 Stream.of(servers).map(each -> "http://" + host(each)).toList());
         return new CachingImageVerifier(
                 new RegistryTransport(allowed, ""),
-                new PullSecrets(new StoredPullSecrets((path, _) -> read(path)), "guard", List.of(), true),
+                new PullSecrets(new ApiPullSecretSource((path, _) -> readCoreObject(path)), "guard", List.of(), true),
                 Duration.ofHours(1),
                 () -> now);
     }
 
-    private ObjectNode read(String path) {
+    private ObjectNode readCoreObject(String path) {
         ObjectNode object = Json.object();
         String name = path.replace("/api/v1/namespaces/shop/", "");
         switch (name) {
@@ -158,25 +163,25 @@ class CachingImageVerifierTest {
         return object;
     }
 
-    private String bundle(String predicate, String digest) throws GeneralSecurityException {
+    private String signBundle(String predicate, String digest) throws GeneralSecurityException {
         String statement = """
                 {"predicateType": "%s", "subject": [{"digest": {"sha256": "%s"}}]}""".formatted(predicate, digest.substring(7));
         Signature signature = Signature.getInstance("SHA256withECDSA");
-        signature.initSign(keys.getPrivate());
+        signature.initSign(keyPair.getPrivate());
         signature.update(("DSSEv1 28 application/vnd.in-toto+json " + statement.length() + " " + statement)
                 .getBytes(StandardCharsets.UTF_8));
         return """
                 {"dsseEnvelope": {"payload": "%s", "signatures": [{"sig": "%s"}]}}""".formatted(base64(statement), Base64.getEncoder().encodeToString(signature.sign()));
     }
 
-    private void attach(String bundle) {
-        referrers.addObject().put("digest", store("""
-                {"layers": [{"mediaType": "application/vnd.dev.sigstore.bundle.v0.3+json", "digest": "%s"}]}""".formatted(store(bundle))));
+    private void attachReferrer(String bundle) {
+        referrers.addObject().put("digest", storeContent("""
+                {"layers": [{"mediaType": "application/vnd.dev.sigstore.bundle.v0.3+json", "digest": "%s"}]}""".formatted(storeContent(bundle))));
     }
 
-    private String store(String text) {
+    private String storeContent(String text) {
         String digest = "sha256:" + Hashing.sha256().hashString(text, StandardCharsets.UTF_8);
-        content.put(digest, text);
+        contentByDigest.put(digest, text);
         return digest;
     }
 
@@ -192,18 +197,20 @@ class CachingImageVerifierTest {
                     "{\"token\": \"t\"}");
         } else if (!"Bearer t".equals(authorization)) {
             exchange.getResponseHeaders()
-                    .add("WWW-Authenticate", "Bearer realm=\"http://" + host(realm) + "/token\",service=\"mock\"");
+                    .add(
+                            "WWW-Authenticate",
+                            "Bearer realm=\"http://" + host(tokenServer) + "/token\",service=\"mock\"");
             respond(exchange, 401, "");
         } else if (exchange.getRequestMethod().equals("HEAD")) {
             exchange.getResponseHeaders().add("Docker-Content-Digest", taggedDigest);
             respond(exchange, 200, "");
         } else if (path.contains("/blobs/")) {
-            exchange.getResponseHeaders().add("Location", "http://" + host(blobs) + "/" + last);
+            exchange.getResponseHeaders().add("Location", "http://" + host(blobServer) + "/" + last);
             respond(exchange, 307, "");
         } else if (path.contains("/referrers/")) {
             respond(exchange, 200, "{\"manifests\": " + referrers + "}");
         } else {
-            respond(exchange, content.containsKey(last) ? 200 : 404, content.getOrDefault(last, ""));
+            respond(exchange, contentByDigest.containsKey(last) ? 200 : 404, contentByDigest.getOrDefault(last, ""));
         }
     }
 
@@ -212,7 +219,7 @@ class CachingImageVerifierTest {
         respond(
                 exchange,
                 200,
-                content.getOrDefault(exchange.getRequestURI().getPath().substring(1), ""));
+                contentByDigest.getOrDefault(exchange.getRequestURI().getPath().substring(1), ""));
     }
 
     private static void respond(HttpExchange exchange, int status, String body) throws IOException {

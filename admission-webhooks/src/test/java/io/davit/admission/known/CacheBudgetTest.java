@@ -32,7 +32,7 @@ class CacheBudgetTest {
     }
 
     @Test
-    void restoresANamespaceOnceItFitsAndIsComplete() {
+    void reloadsEvictedNamespaceOnceItFitsBudget() {
         ObjectNode small = configMap("tenant", "small", "2", 10);
         ObjectNode large = configMap("tenant", "large", "3", 200_000);
         budget.put(small);
@@ -54,7 +54,7 @@ class CacheBudgetTest {
     }
 
     @Test
-    void untracksAKindWithTooManyObjects() {
+    void stopsTrackingKindWithTooManyObjects() {
         IntStream.range(0, 200).forEach(i -> budget.put(configMap("tenant", "a" + i, "1", 0)));
         budget.markSynced(KIND);
 

@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ImportedPolicies {
 
     private final PolicySet policies;
-    private final KnownObjects cluster;
+    private final KnownObjects clusterObjects;
 
     record Response(List<String> denials, @Nullable ObjectNode object) {}
 
@@ -44,26 +44,26 @@ final class ImportedPolicies {
                 PolicyFiles.validate(PolicyResources.expand(resources, Action.Audit), List.of()),
                 List.of(),
                 Clock.systemUTC());
-        cluster = KnownObjects.of(objects(yaml));
+        clusterObjects = KnownObjects.of(parseObjects(yaml));
     }
 
     static List<Outcome> convert(String yaml) {
-        return PolicyImport.convertAll(manifests(yaml), Format.RESOURCES);
+        return PolicyImport.convertAll(parseManifests(yaml), Format.RESOURCES);
     }
 
-    static List<Manifest> manifests(String yaml) {
+    static List<Manifest> parseManifests(String yaml) {
         return Manifests.read("test.yaml", yaml.getBytes(StandardCharsets.UTF_8));
     }
 
-    static List<ObjectNode> objects(String yaml) {
-        return manifests(yaml).stream().map(Manifest::object).toList();
+    static List<ObjectNode> parseObjects(String yaml) {
+        return parseManifests(yaml).stream().map(Manifest::object).toList();
     }
 
-    Response create(ObjectNode object) {
-        return write(null, object, "jane");
+    Response admitCreate(ObjectNode object) {
+        return admit(null, object, "jane");
     }
 
-    Response write(@Nullable ObjectNode old, @Nullable ObjectNode object, String user) {
+    Response admit(@Nullable ObjectNode old, @Nullable ObjectNode object, String user) {
         ObjectNode either = Objects.requireNonNull(object == null ? old : object);
         GroupVersionKind kind = Manifest.kindOf(either);
         ObjectNode review = ReviewedRequest.identifyingFields(
@@ -73,12 +73,12 @@ final class ImportedPolicies {
                 .set("oldObject", old)
                 .putObject("userInfo")
                 .put("username", user);
-        ReviewedRequest request = new ReviewedRequest(review, cluster::namespace, _ -> {
+        ReviewedRequest request = new ReviewedRequest(review, clusterObjects::namespace, _ -> {
             throw new AssertionError("a translated rule does not use the authorizer");
         });
         List<Result> results =
-                new ArrayList<>(MutatingPolicyChain.apply(policies, request, cluster, _ -> Optional.empty()));
-        results.addAll(policies.validate(request, cluster));
+                new ArrayList<>(MutatingPolicyChain.apply(policies, request, clusterObjects, _ -> Optional.empty()));
+        results.addAll(policies.validate(request, clusterObjects));
         return new Response(
                 results.stream()
                         .flatMap(each -> each.violations().stream())

@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Tests the rules that depend on more than the object: on operations, users, other objects and other rules. */
 class KyvernoRequestsTest {
 
-    private static final String PODS = "name: pods, match: {resources: {kinds: [Pod]}}, ";
-    private static final String CLUSTER = """
+    private static final String POD_RULE_PREFIX = "name: pods, match: {resources: {kinds: [Pod]}}, ";
+    private static final String CLUSTER_OBJECTS_YAML = """
             ---
             {apiVersion: v1, kind: ConfigMap, metadata: {name: apps, namespace: platform}, data: {shop: '["web", "cart"]'}}
             ---
@@ -37,90 +37,91 @@ class KyvernoRequestsTest {
             """;
 
     @Test
-    void keepsExistingViolatorsUpdatableAndDeletable() {
-        ImportedPolicies policies =
-                new ImportedPolicies(rule("validate: {message: only web, pattern: {metadata: {labels: {app: web}}}}"));
-        assertThat(policies.write(pod("web"), pod("db"), "jane").denials()).containsExactly("only web");
-        assertThat(policies.write(pod("cart"), pod("db"), "jane").denials()).isEmpty();
-        assertThat(policies.write(pod("db"), null, "jane").denials()).isEmpty();
+    void allowsUpdateAndDeleteOfExistingViolations() {
+        ImportedPolicies policies = new ImportedPolicies(
+                clusterPolicyWithRule("validate: {message: only web, pattern: {metadata: {labels: {app: web}}}}"));
+        assertThat(policies.admit(pod("web"), pod("db"), "jane").denials()).containsExactly("only web");
+        assertThat(policies.admit(pod("cart"), pod("db"), "jane").denials()).isEmpty();
+        assertThat(policies.admit(pod("db"), null, "jane").denials()).isEmpty();
     }
 
     @Test
     void deniesDeletionUnlessTheUserHasAnExcludedClusterRole() {
-        ImportedPolicies policies = new ImportedPolicies(rule("""
+        ImportedPolicies policies = new ImportedPolicies(clusterPolicyWithRule("""
                 exclude: {clusterRoles: [admin]},
                 validate: {message: "{{ request.object.metadata.labels.app }} is protected", deny: {conditions: [
                   {key: "{{ request.object.metadata.labels.app }}", operator: Equals, value: db}]}}
                 """));
-        assertThat(policies.write(pod("db"), null, "jane").denials()).containsExactly("db is protected");
-        assertThat(policies.write(pod("web"), null, "jane").denials()).isEmpty();
-        assertThat(policies.write(pod("db"), null, "root").denials()).isEmpty();
-        assertThat(policies.write(pod("db"), null, "system:serviceaccount:ops:deployer")
+        assertThat(policies.admit(pod("db"), null, "jane").denials()).containsExactly("db is protected");
+        assertThat(policies.admit(pod("web"), null, "jane").denials()).isEmpty();
+        assertThat(policies.admit(pod("db"), null, "root").denials()).isEmpty();
+        assertThat(policies.admit(pod("db"), null, "system:serviceaccount:ops:deployer")
                         .denials())
                 .isEmpty();
-        assertThat(policies.write(pod("db"), null, "system:serviceaccount:shop:deployer")
+        assertThat(policies.admit(pod("db"), null, "system:serviceaccount:shop:deployer")
                         .denials())
                 .hasSize(1);
     }
 
     @Test
     void comparesWithTheOldObject() {
-        ImportedPolicies policies = new ImportedPolicies(rule("""
+        ImportedPolicies policies = new ImportedPolicies(clusterPolicyWithRule("""
                 preconditions: [{key: "{{ request.operation || 'BACKGROUND' }}", operator: Equals, value: UPDATE}],
                 validate: {message: immutable, deny: {conditions: [{key: "{{ request.object.metadata.labels.app }}",
                   operator: NotEquals, value: "{{ request.oldObject.metadata.labels.app }}"}]}}
                 """));
-        assertThat(policies.create(pod("db")).denials()).isEmpty();
-        assertThat(policies.write(pod("db"), pod("db"), "jane").denials()).isEmpty();
-        assertThat(policies.write(pod("db"), pod("web"), "jane").denials()).containsExactly("immutable");
+        assertThat(policies.admitCreate(pod("db")).denials()).isEmpty();
+        assertThat(policies.admit(pod("db"), pod("db"), "jane").denials()).isEmpty();
+        assertThat(policies.admit(pod("db"), pod("web"), "jane").denials()).containsExactly("immutable");
     }
 
     @Test
-    void admitsAMissingVariableIfErrorsAreIgnored() {
-        String policy = rule(
+    void admitsMissingVariableWithFailurePolicyIgnore() {
+        String policy = clusterPolicyWithRule(
                 "validate: {deny: {conditions: [{key: '{{ request.object.spec.hostname }}', operator: NotEquals, value: a}]}}");
-        assertThat(new ImportedPolicies(policy).create(pod("db")).denials()).hasSize(1);
+        assertThat(new ImportedPolicies(policy).admitCreate(pod("db")).denials())
+                .hasSize(1);
         assertThat(new ImportedPolicies(policy.replace("rules:", "failurePolicy: Ignore, rules:"))
-                        .create(pod("db"))
+                        .admitCreate(pod("db"))
                         .denials())
                 .isEmpty();
     }
 
     @Test
     void looksUpAConfigMap() {
-        String policy = rule("""
+        String policy = clusterPolicyWithRule("""
                 context: [{name: apps, configMap: {name: apps, namespace: platform}}],
                 validate: {message: unknown app, deny: {conditions: [{key: "{{ request.object.metadata.labels.app }}",
                   operator: AnyNotIn, value: '{{ apps.data."{{ request.namespace }}" }}'}]}}
                 """);
         ImportedPolicies policies = new ImportedPolicies(policy);
-        assertThat(policies.create(pod("cart")).denials()).isEmpty();
-        assertThat(policies.create(pod("db")).denials()).containsExactly("unknown app");
-        assertThat(PolicyImport.convertAll(ImportedPolicies.manifests(policy), Format.NATIVE))
+        assertThat(policies.admitCreate(pod("cart")).denials()).isEmpty();
+        assertThat(policies.admitCreate(pod("db")).denials()).containsExactly("unknown app");
+        assertThat(PolicyImport.convertAll(ImportedPolicies.parseManifests(policy), Format.NATIVE))
                 .noneMatch(Outcome::isConverted);
     }
 
     @Test
-    void listsTheSelectedObjectsOfTheNamespace() {
-        ImportedPolicies policies = new ImportedPolicies(rule("""
+    void translatesApiCallListWithLabelSelector() {
+        ImportedPolicies policies = new ImportedPolicies(clusterPolicyWithRule("""
                 context: [{name: count, apiCall: {
                   urlPath: "/api/v1/namespaces/{{ request.namespace }}/services?labelSelector=tier%3Dfront",
                   jmesPath: "items[?label_match(spec.selector, `{{ request.object.metadata.labels }}`)] | length(@)"}}],
                 validate: {message: no service, deny: {conditions: [{key: "{{ count }}", operator: LessThan, value: 1}]}}
                 """));
-        assertThat(policies.create(pod("web")).denials()).isEmpty();
-        assertThat(policies.create(pod("db")).denials()).containsExactly("no service");
-        assertThat(policies.create(pod("cart")).denials()).containsExactly("no service");
+        assertThat(policies.admitCreate(pod("web")).denials()).isEmpty();
+        assertThat(policies.admitCreate(pod("db")).denials()).containsExactly("no service");
+        assertThat(policies.admitCreate(pod("cart")).denials()).containsExactly("no service");
     }
 
     @Test
     void mutatesInTheOrderOfTheRules() {
-        ImportedPolicies policies = new ImportedPolicies(rule("""
+        ImportedPolicies policies = new ImportedPolicies(clusterPolicyWithRule("""
                 mutate: {patchStrategicMerge: {metadata: {labels: {app: first}}}}},
                 {name: after, match: {resources: {kinds: [Pod]}},
                  mutate: {patchStrategicMerge: {metadata: {labels: {app: "{{ request.object.metadata.labels.app }}-second"}}}}
                 """));
-        assertThat(labels(policies.create(pod("web")))).containsEntry("app", "first-second");
+        assertThat(admittedLabels(policies.admitCreate(pod("web")))).containsEntry("app", "first-second");
     }
 
     @Test
@@ -146,10 +147,10 @@ class KyvernoRequestsTest {
                           'account': parseServiceAccount(request.userInfo.username).Name,
                           'registry': string(variables.images[0].registry()),
                           'tag': image(object.spec.containers[0].image).tag()}}]
-                """ + CLUSTER);
-        assertThat(labels(policies.write(null, pod("web"), "system:serviceaccount:ops:deployer")))
+                """ + CLUSTER_OBJECTS_YAML);
+        assertThat(admittedLabels(policies.admit(null, pod("web"), "system:serviceaccount:ops:deployer")))
                 .isEqualTo(Map.of("tier", "front", "account", "deployer", "registry", "index.docker.io", "tag", "1"));
-        assertThat(labels(policies.create(pod("cart")))).isEqualTo(Map.of("app", "cart"));
+        assertThat(admittedLabels(policies.admitCreate(pod("cart")))).isEqualTo(Map.of("app", "cart"));
     }
 
     @Test
@@ -159,7 +160,7 @@ class KyvernoRequestsTest {
                 MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEwwZCs2M+b14K4GqcJ28OirK8EkAt
                 M/lIl7OovZi4l4ZWmneWNw3jbBGyGnRp+d/ldCnbH8T+EOtPp0rlZxq8TA==
                 -----END PUBLIC KEY-----""";
-        String policy = rule("""
+        String policy = clusterPolicyWithRule("""
                 verifyImages: [{imageReferences: ["registry.example.com/shop/*"],
                   attestors: [{entries: [{keys: {publicKeys: %s, rekor: {ignoreTlog: true}}}]}]}]
                 """.formatted(Json.quote(key)));
@@ -181,33 +182,33 @@ class KyvernoRequestsTest {
     @Test
     void toleratesAnExistingViolationWhoseMessageChanges() {
         ImportedPolicies policies = new ImportedPolicies(
-                rule(
+                clusterPolicyWithRule(
                         "validate: {message: 'not {{ request.object.metadata.labels.app }}', pattern: {metadata: {labels: {app: web}}}}"));
 
-        assertThat(policies.write(pod("web"), pod("db"), "jane").denials()).containsExactly("not db");
-        assertThat(policies.write(pod("cart"), pod("db"), "jane").denials()).isEmpty();
+        assertThat(policies.admit(pod("web"), pod("db"), "jane").denials()).containsExactly("not db");
+        assertThat(policies.admit(pod("cart"), pod("db"), "jane").denials()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"1-9", "[5]", "[\"a\\/b\"]"})
-    void failsWithTheReasonForAVariableThatItCannotParse(String blocked) {
+    void reportsReasonForUnparsableVariable(String blocked) {
         ImportedPolicies policies = new ImportedPolicies(
-                rule(
+                clusterPolicyWithRule(
                         "validate: {deny: {conditions: [{key: '5', operator: AnyIn, value: '{{ request.object.metadata.annotations.blocked }}'}]}}"));
         ObjectNode pod = pod("web");
         Meta.of(pod).annotation("blocked", blocked);
 
-        assertThat(policies.create(pod).denials())
+        assertThat(policies.admitCreate(pod).denials())
                 .singleElement()
                 .asString()
                 .contains("no such key: a variable holds a range");
     }
 
     @Test
-    void needsTheCrdForAConditionOnACustomResource() {
-        String policy =
-                rule("validate: {message: denied, deny: {conditions: [{key: '{{ request.object.spec.size }}', operator: GreaterThan, value: 3}]}}")
-                        .replace("[Pod]", "[Widget]");
+    void requiresCrdForConditionOnCustomResource() {
+        String policy = clusterPolicyWithRule(
+                        "validate: {message: denied, deny: {conditions: [{key: '{{ request.object.spec.size }}', operator: GreaterThan, value: 3}]}}")
+                .replace("[Pod]", "[Widget]");
         assertNotConverted(policy, "add CRDs");
 
         ImportedPolicies policies = new ImportedPolicies(policy + """
@@ -226,8 +227,8 @@ class KyvernoRequestsTest {
                 """);
         String widget = "{apiVersion: example.com/v1, kind: Widget, metadata: {name: a}, spec: %s}";
         assertThat(List.of("{size: 3}", "{size: 4}", "{size: null}", "{}"))
-                .filteredOn(spec -> !policies.create(
-                                ImportedPolicies.objects(widget.formatted(spec)).getFirst())
+                .filteredOn(spec -> !policies.admitCreate(ImportedPolicies.parseObjects(widget.formatted(spec))
+                                .getFirst())
                         .denials()
                         .isEmpty())
                 .containsExactly("{size: 4}", "{}");
@@ -237,7 +238,7 @@ class KyvernoRequestsTest {
     @ValueSource(strings = {"UPDATE", "CREATE, DELETE"})
     void rejectsAutogenForUpdatesAndDeletions(String operations) {
         assertNotConverted(
-                rule("validate: {deny: {}}")
+                clusterPolicyWithRule("validate: {deny: {}}")
                         .replace("controllers: none", "controllers: all")
                         .replace("[Pod]", "[Pod], operations: [" + operations + "]"),
                 "turn autogen off");
@@ -255,7 +256,7 @@ class KyvernoRequestsTest {
     @Test
     void translatesAPatternToReadableCel() {
         Outcome outcome = ImportedPolicies.convert(
-                        rule(
+                        clusterPolicyWithRule(
                                 "validate: {pattern: {metadata: {labels: {team: '?*'}}, spec: {=(volumes): [{X(hostPath): 'null'}]}}}"))
                 .getFirst();
         assertThat(outcome.objects()
@@ -286,8 +287,8 @@ class KyvernoRequestsTest {
             validate: {deny: {conditions: [{key: '{{ request.oldObject.kind }}', operator: Equals, value: a}]}} | existing violations
             generate: {kind: Secret}                                                    | write an operator
             """)
-    void rejectsWhatItCannotTranslateExactly(String rule, String reason) {
-        assertNotConverted(rule(rule), reason);
+    void rejectsRulesWithoutExactTranslation(String rule, String reason) {
+        assertNotConverted(clusterPolicyWithRule(rule), reason);
     }
 
     private static void assertNotConverted(String policy, String reason) {
@@ -297,17 +298,17 @@ class KyvernoRequestsTest {
         });
     }
 
-    private static String rule(String body) {
+    private static String clusterPolicyWithRule(String body) {
         return """
                 apiVersion: kyverno.io/v1
                 kind: ClusterPolicy
                 metadata: {name: example, annotations: {pod-policies.kyverno.io/autogen-controllers: none}}
                 spec: {validationFailureAction: Enforce, rules: [{%s}]}
-                """.formatted(PODS + body.replace('\n', ' ')) + CLUSTER;
+                """.formatted(POD_RULE_PREFIX + body.replace('\n', ' ')) + CLUSTER_OBJECTS_YAML;
     }
 
     private static ObjectNode pod(String app) {
-        return ImportedPolicies.objects("""
+        return ImportedPolicies.parseObjects("""
                 apiVersion: v1
                 kind: Pod
                 metadata: {name: pod, namespace: shop, labels: {app: %s}}
@@ -315,7 +316,7 @@ class KyvernoRequestsTest {
                 """.formatted(app)).getFirst();
     }
 
-    private static Map<String, String> labels(ImportedPolicies.Response response) {
+    private static Map<String, String> admittedLabels(ImportedPolicies.Response response) {
         assertThat(response.denials()).isEmpty();
         return Meta.of(Objects.requireNonNull(response.object())).labels();
     }

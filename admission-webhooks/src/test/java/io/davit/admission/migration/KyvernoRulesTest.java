@@ -28,13 +28,13 @@ import tools.jackson.databind.node.ObjectNode;
 /** Holds both the translation and the Kyverno CLI to the results in {@code rules.yaml}. */
 class KyvernoRulesTest {
 
-    private static final Path EXAMPLES = Path.of("src/test/resources/io/davit/admission/migration");
+    private static final Path EXAMPLES_DIRECTORY = Path.of("src/test/resources/io/davit/admission/migration");
 
-    private static final Pattern PRINTED_OBJECT = Pattern.compile("(?ms)^apiVersion.*?(?=^---)");
-    private static final Pattern PRINTED_ERROR = Pattern.compile("error while applying.*/(\\S+)");
+    private static final Pattern PRINTED_OBJECT_PATTERN = Pattern.compile("(?ms)^apiVersion.*?(?=^---)");
+    private static final Pattern PRINTED_ERROR_PATTERN = Pattern.compile("error while applying.*/(\\S+)");
 
     static Stream<Named<JsonNode>> examples() throws IOException, YamlBody.InvalidYamlException {
-        return YamlBody.read(Files.readAllBytes(EXAMPLES.resolve("rules.yaml")))
+        return YamlBody.read(Files.readAllBytes(EXAMPLES_DIRECTORY.resolve("rules.yaml")))
                 .root()
                 .valueStream()
                 .map(each -> Named.of(each.path("name").asString(), each));
@@ -42,11 +42,12 @@ class KyvernoRulesTest {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void translationHasTheExpectedResult(JsonNode example) throws IOException {
-        ImportedPolicies policies = new ImportedPolicies(policy(example));
-        for (ObjectNode object : objects(example)) {
-            ImportedPolicies.Response response = policies.create(object);
-            verify(example, object, !response.denials().isEmpty(), Objects.requireNonNull(response.object()));
+    void translatedPolicyProducesExpectedResult(JsonNode example) throws IOException {
+        ImportedPolicies policies = new ImportedPolicies(toClusterPolicy(example));
+        for (ObjectNode object : readObjects(example)) {
+            ImportedPolicies.Response response = policies.admitCreate(object);
+            assertExpectedResult(
+                    example, object, !response.denials().isEmpty(), Objects.requireNonNull(response.object()));
             if (example.has("validate")) {
                 assertThat(response.denials()).noneMatch(each -> each.contains("resulted in error"));
             }
@@ -56,15 +57,15 @@ class KyvernoRulesTest {
     @Tag("e2e")
     @ParameterizedTest
     @MethodSource("examples")
-    void kyvernoHasTheExpectedResult(JsonNode example, @TempDir Path directory)
+    void kyvernoCliProducesExpectedResult(JsonNode example, @TempDir Path directory)
             throws IOException, InterruptedException {
-        Path policy = Files.writeString(directory.resolve("policy.yaml"), policy(example));
+        Path policy = Files.writeString(directory.resolve("policy.yaml"), toClusterPolicy(example));
         Path log = directory.resolve("output");
         Process kyverno = new ProcessBuilder(
                         "kyverno",
                         "apply",
                         policy.toString(),
-                        "--resource=" + file(example),
+                        "--resource=" + objectsFile(example),
                         "--continue-on-fail",
                         "--policy-report=" + example.has("validate"),
                         "--output-format=json")
@@ -79,7 +80,7 @@ class KyvernoRulesTest {
         String output = Files.readString(log);
         assertThat(output).contains("pass").doesNotContain("Policies Skipped");
         List<String> rejected = Stream.concat(
-                        PRINTED_ERROR.matcher(output).results().map(each -> each.group(1)),
+                        PRINTED_ERROR_PATTERN.matcher(output).results().map(each -> each.group(1)),
                         output.lines()
                                 .filter(line -> line.startsWith("{"))
                                 .flatMap(report ->
@@ -87,20 +88,20 @@ class KyvernoRulesTest {
                                 .filter(each -> each.path("result").asString().matches("fail|error"))
                                 .map(each -> each.at("/resources/0/name").asString()))
                 .toList();
-        for (ObjectNode object : objects(example)) {
+        for (ObjectNode object : readObjects(example)) {
             String name = Meta.of(object).name();
-            ObjectNode result = PRINTED_OBJECT
+            ObjectNode result = PRINTED_OBJECT_PATTERN
                     .matcher(output)
                     .results()
-                    .flatMap(each -> ImportedPolicies.objects(each.group()).stream())
+                    .flatMap(each -> ImportedPolicies.parseObjects(each.group()).stream())
                     .filter(each -> Meta.of(each).name().equals(name))
                     .findFirst()
                     .orElse(object);
-            verify(example, object, rejected.contains(name), result);
+            assertExpectedResult(example, object, rejected.contains(name), result);
         }
     }
 
-    private static void verify(JsonNode example, ObjectNode object, boolean rejected, ObjectNode result) {
+    private static void assertExpectedResult(JsonNode example, ObjectNode object, boolean rejected, ObjectNode result) {
         String name = Meta.of(object).name();
         assertThat(rejected)
                 .as("%s is rejected", name)
@@ -119,19 +120,19 @@ class KyvernoRulesTest {
                 .orElse(object)));
     }
 
-    private static Path file(JsonNode example) {
-        return EXAMPLES.resolve(example.path("objects").asString("objects.yaml"));
+    private static Path objectsFile(JsonNode example) {
+        return EXAMPLES_DIRECTORY.resolve(example.path("objects").asString("objects.yaml"));
     }
 
-    private static List<ObjectNode> objects(JsonNode example) throws IOException {
-        return ImportedPolicies.objects(Files.readString(file(example)));
+    private static List<ObjectNode> readObjects(JsonNode example) throws IOException {
+        return ImportedPolicies.parseObjects(Files.readString(objectsFile(example)));
     }
 
-    private static String policy(JsonNode example) throws IOException {
+    private static String toClusterPolicy(JsonNode example) throws IOException {
         ObjectNode rule = ((ObjectNode) example).deepCopy().without(List.of("objects", "rejects", "changes"));
         rule.put("name", "example")
                 .withArray("/match/resources/kinds")
-                .add(objects(example).getFirst().path("kind"));
+                .add(readObjects(example).getFirst().path("kind"));
         return """
                 apiVersion: kyverno.io/v1
                 kind: ClusterPolicy

@@ -1,6 +1,6 @@
 package io.davit.admission.migration;
 
-import static io.davit.admission.migration.ImportedPolicies.manifests;
+import static io.davit.admission.migration.ImportedPolicies.parseManifests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.admission.check.CheckedManifest;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 @TestInstance(Lifecycle.PER_CLASS)
 class PolicyImportTest {
 
-    private static final String OBJECTS = """
+    private static final String OBJECTS_YAML = """
             {apiVersion: v1, kind: Namespace, metadata: {name: team-a, labels: {tier: prod}}}
             ---
             {apiVersion: v1, kind: Pod, metadata: {name: one, namespace: team-a}, spec: {containers: [{name: a, image: bad}]}}
@@ -38,7 +38,7 @@ class PolicyImportTest {
             {apiVersion: example.org/v1, kind: Goose, metadata: {name: goose, namespace: other}, spec: {containers: [{image: bad}]}}
             """;
 
-    private static final String TEMPLATE = """
+    private static final String CONSTRAINT_TEMPLATE_YAML = """
             apiVersion: templates.gatekeeper.sh/v1
             kind: ConstraintTemplate
             metadata: {name: images}
@@ -70,12 +70,13 @@ class PolicyImportTest {
     }
 
     @Test
-    void appliesAKyvernoRuleForPodsToTheirControllers() {
-        assertThat(violators(clusterPolicy("", """
+    void appliesKyvernoPodRuleToPodControllers() {
+        assertThat(findViolatingObjects(clusterPolicy("", """
                 match: {any: [{resources: {kinds: [Pod], namespaces: [team-*]}}]},
                 exclude: {any: [{resources: {namespaces: [team-b]}}, {subjects: [{kind: Group, name: "admins:*"}]}]}
-                """))).containsExactly("Pod team-a/one denied", "Job team-a/job denied");
-        assertThat(violators(clusterPolicy("", "match: {resources: {kinds: [v1/Pod], namespaces: [team-a]}}")
+                """)))
+                .containsExactly("Pod team-a/one denied", "Job team-a/job denied");
+        assertThat(findViolatingObjects(clusterPolicy("", "match: {resources: {kinds: [v1/Pod], namespaces: [team-a]}}")
                         .replace(
                                 "name: images}",
                                 "name: images, annotations: {pod-policies.kyverno.io/autogen-controllers: none}}")))
@@ -84,7 +85,7 @@ class PolicyImportTest {
 
     @Test
     void evaluatesEachKyvernoMatchAlternativeSeparately() {
-        assertThat(violators(clusterPolicy("", """
+        assertThat(findViolatingObjects(clusterPolicy("", """
                 match: {any: [
                   {resources: {kinds: [Pod], namespaceSelector: {matchExpressions: [{key: tier, operator: In, values: [prod]}]}}},
                   {resources: {kinds: [Pod], selector: {matchLabels: {app: web-?}}}},
@@ -94,16 +95,16 @@ class PolicyImportTest {
     }
 
     @Test
-    void bindsEachKyvernoActionToItsNamespaces() {
-        assertThat(violators(clusterPolicy(
+    void appliesKyvernoFailureActionOverridesPerNamespace() {
+        assertThat(findViolatingObjects(clusterPolicy(
                         "validationFailureActionOverrides: [{action: Audit, namespaces: [team-a, team-b]}],",
                         "match: {all: [{resources: {kinds: [Pod]}}]}")))
                 .containsExactly("Pod team-a/one", "Pod team-b/two", "Pod other/three denied", "Job team-a/job");
     }
 
     @Test
-    void confinesANamespacedKyvernoPolicy() {
-        assertThat(violators("""
+    void restrictsNamespacedKyvernoPolicyToItsNamespace() {
+        assertThat(findViolatingObjects("""
                 apiVersion: policies.kyverno.io/v1
                 kind: NamespacedValidatingPolicy
                 metadata: {name: images, namespace: team-a}
@@ -115,8 +116,8 @@ class PolicyImportTest {
     }
 
     @Test
-    void givesEachGatekeeperConstraintItsParametersAndMatch() {
-        assertThat(violators(TEMPLATE + """
+    void convertsGatekeeperConstraintParametersAndMatch() {
+        assertThat(findViolatingObjects(CONSTRAINT_TEMPLATE_YAML + """
                 apiVersion: constraints.gatekeeper.sh/v1beta1
                 kind: Images
                 metadata: {name: teams}
@@ -133,14 +134,15 @@ class PolicyImportTest {
                   parameters: {images: []}
                 ---
                 {apiVersion: constraints.gatekeeper.sh/v1beta1, kind: Images, metadata: {name: without-parameters}}
-                """)).containsExactly("Pod team-a/one denied", "Pod team-b/two");
+                """))
+                .containsExactly("Pod team-a/one denied", "Pod team-b/two");
     }
 
     @Test
     void reportsUnconvertiblePolicies() {
         String pods = "match: {resources: {kinds: [Pod]}}";
         assertThat(PolicyImport.convertAll(
-                        manifests(
+                        parseManifests(
                                 String.join(
                                         "---\n",
                                         clusterPolicy("", pods + ", preconditions: {all: [{key: a}]}"),
@@ -152,7 +154,7 @@ class PolicyImportTest {
                                                 .replace("c.image == 'ok'", "http.Get(c.image).ok == true"),
                                         "{apiVersion: kyverno.io/v2, kind: PolicyException, metadata: {name: a}}\n",
                                         "{apiVersion: constraints.gatekeeper.sh/v1beta1, kind: Other, metadata: {name: a}}\n",
-                                        TEMPLATE.replace("K8sNativeValidation", "Rego")
+                                        CONSTRAINT_TEMPLATE_YAML.replace("K8sNativeValidation", "Rego")
                                                 + "{apiVersion: constraints.gatekeeper.sh/v1beta1, kind: Images, metadata: {name: a}}")),
                         PolicyImport.Format.RESOURCES))
                 .noneMatch(Outcome::isConverted)
@@ -179,20 +181,20 @@ class PolicyImportTest {
                 """.formatted(spec, rule);
     }
 
-    private List<String> violators(String source) {
-        List<Outcome> outcomes = PolicyImport.convertAll(manifests(source), PolicyImport.Format.RESOURCES);
+    private List<String> findViolatingObjects(String source) {
+        List<Outcome> outcomes = PolicyImport.convertAll(parseManifests(source), PolicyImport.Format.RESOURCES);
         assertThat(outcomes).isNotEmpty().allMatch(Outcome::isConverted);
         List<Manifest> policies = outcomes.stream()
                 .flatMap(each -> each.objects().stream())
                 .map(each -> new Manifest("imported.yaml", 1, each))
                 .toList();
-        return check.check(policies, manifests(OBJECTS)).stream()
+        return check.check(policies, parseManifests(OBJECTS_YAML)).stream()
                 .filter(each -> each.findings().stream().anyMatch(finding -> !finding.unchecked()))
-                .map(PolicyImportTest::verdict)
+                .map(PolicyImportTest::describeResult)
                 .toList();
     }
 
-    private static String verdict(CheckedManifest checked) {
+    private static String describeResult(CheckedManifest checked) {
         assertThat(checked.findings()).noneMatch(each -> each.message().contains("resulted in error"));
         return checked.manifest().title() + (checked.isRejected() ? " denied" : "");
     }

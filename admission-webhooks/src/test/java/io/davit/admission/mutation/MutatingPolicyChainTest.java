@@ -33,10 +33,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 class MutatingPolicyChainTest {
 
-    private static final String TEMPLATES = "davit.io/pod-templates: 'true'";
-    private static final String ADD_TEAM = "JSONPatch{op: 'add', path: '/metadata/labels/team', value: 'blue'}";
-    private static final String TEAM = "/spec/template/metadata/labels/team";
-    private static final String EXCEPTION = """
+    private static final String POD_TEMPLATES_ANNOTATION = "davit.io/pod-templates: 'true'";
+    private static final String ADD_TEAM_LABEL_PATCH =
+            "JSONPatch{op: 'add', path: '/metadata/labels/team', value: 'blue'}";
+    private static final String TEAM_LABEL_PATH = "/spec/template/metadata/labels/team";
+    private static final String EXCEPTION_YAML = """
             ---
             apiVersion: davit.io/v1
             kind: PolicyException
@@ -58,9 +59,10 @@ class MutatingPolicyChainTest {
         "v1,ReplicationController"
     })
     void mutatesTemplatesWithoutAddingTheDefaultsOfPods(String apiVersion, String kind) {
-        assertThat(changes(policy(TEMPLATES, ADD_TEAM), workload(apiVersion, kind), null))
-                .containsExactly((kind.equals("CronJob") ? "/spec/jobTemplate" : "") + TEAM + "=blue");
-        assertThat(changes(policy("", ADD_TEAM), workload(apiVersion, kind), null))
+        assertThat(mutateAndDiff(
+                        policy(POD_TEMPLATES_ANNOTATION, ADD_TEAM_LABEL_PATCH), workload(apiVersion, kind), null))
+                .containsExactly((kind.equals("CronJob") ? "/spec/jobTemplate" : "") + TEAM_LABEL_PATH + "=blue");
+        assertThat(mutateAndDiff(policy("", ADD_TEAM_LABEL_PATCH), workload(apiVersion, kind), null))
                 .isEmpty();
     }
 
@@ -68,22 +70,22 @@ class MutatingPolicyChainTest {
     void overridesPodDefaultsAndRemovesFieldsInATemplate() {
         String patch =
                 "JSONPatch{op: 'replace', path: '/spec/enableServiceLinks', value: false}, JSONPatch{op: 'remove', path: '/metadata/labels'}";
-        assertThat(changes(policy(TEMPLATES, patch), deployment(), null))
+        assertThat(mutateAndDiff(policy(POD_TEMPLATES_ANNOTATION, patch), deployment(), null))
                 .containsExactlyInAnyOrder(
                         "/spec/template/spec/enableServiceLinks=false", "/spec/template/metadata/labels=");
     }
 
     @Test
     void skipsUnchangedImmutableAndControllerOwnedTemplates() {
-        String policy = policy(TEMPLATES, ADD_TEAM);
-        assertThat(changes(policy, deployment(), deployment())).isEmpty();
-        assertThat(changes(policy, withNodeSelector(deployment()), deployment()))
-                .containsExactly(TEAM + "=blue");
-        assertThat(changes(policy, withNodeSelector(workload("batch/v1", "Job")), workload("batch/v1", "Job")))
+        String policy = policy(POD_TEMPLATES_ANNOTATION, ADD_TEAM_LABEL_PATCH);
+        assertThat(mutateAndDiff(policy, deployment(), deployment())).isEmpty();
+        assertThat(mutateAndDiff(policy, withNodeSelector(deployment()), deployment()))
+                .containsExactly(TEAM_LABEL_PATH + "=blue");
+        assertThat(mutateAndDiff(policy, withNodeSelector(workload("batch/v1", "Job")), workload("batch/v1", "Job")))
                 .isEmpty();
         ObjectNode owned = workload("apps/v1", "ReplicaSet");
         owned.withArray("/metadata/ownerReferences").addObject().put("controller", true);
-        assertThat(changes(policy, owned, null)).isEmpty();
+        assertThat(mutateAndDiff(policy, owned, null)).isEmpty();
     }
 
     @ParameterizedTest
@@ -93,25 +95,27 @@ class MutatingPolicyChainTest {
                 "JSONPatch{op: 'remove', path: '/spec/containers/0/resources/limits'}"
             })
     void appliesNonIdempotentMutationsOnlyToPods(String patch) {
-        assertThat(changes(policy(TEMPLATES, patch), deployment(), null)).isEmpty();
+        assertThat(mutateAndDiff(policy(POD_TEMPLATES_ANNOTATION, patch), deployment(), null))
+                .isEmpty();
         assertThat(results).map(Result::outcome).containsExactly(Result.Outcome.WARN);
     }
 
     @ParameterizedTest
     @CsvSource({"web,2999-01-01,ALLOW", "web-,2999-01-01,ALLOW", "web-*,2999-01-01,EXCEPTED", "web-*,2020-01-01,ALLOW"})
-    void exemptsAPodBeforeItsNameIsGenerated(String name, String until, Result.Outcome outcome) {
-        ObjectNode pod = object(
+    void matchesExceptionAgainstGenerateName(String name, String until, Result.Outcome outcome) {
+        ObjectNode pod = parseObject(
                 "{apiVersion: v1, kind: Pod, metadata: {generateName: web-, namespace: shop, labels: {app: web}}, spec: {}}");
-        List<String> changes = changes(policy("", ADD_TEAM) + EXCEPTION.formatted(name, until), pod, null);
+        List<String> changes =
+                mutateAndDiff(policy("", ADD_TEAM_LABEL_PATCH) + EXCEPTION_YAML.formatted(name, until), pod, null);
         assertThat(results).map(Result::outcome).containsExactly(outcome);
         assertThat(changes.isEmpty()).isEqualTo(outcome == Result.Outcome.EXCEPTED);
     }
 
     @Test
-    void defaultsALabelFromALookupBeforeTheCheckRequiresIt() {
+    void appliesLookupMutationBeforeValidation() {
         String policies = policy(
-                        TEMPLATES + ", davit.io/lookups: 'maps: {apiVersion: v1, kind: ConfigMap}'",
-                        ADD_TEAM.replace("'blue'", "variables.maps.owner.data.team"))
+                        POD_TEMPLATES_ANNOTATION + ", davit.io/lookups: 'maps: {apiVersion: v1, kind: ConfigMap}'",
+                        ADD_TEAM_LABEL_PATCH.replace("'blue'", "variables.maps.owner.data.team"))
                 + """
                 ---
                 apiVersion: davit.io/v1
@@ -130,22 +134,23 @@ class MutatingPolicyChainTest {
                     .singleElement()
                     .asString()
                     .contains("no such key: owner", "(team)");
-            assertThat(findings(check, policies + EXCEPTION.formatted("web", "2999-01-01"), owner))
+            assertThat(findings(check, policies + EXCEPTION_YAML.formatted("web", "2999-01-01"), owner))
                     .containsExactly("no team");
         }
     }
 
     @Test
     void exportRejectsPoliciesThatNeedTheWebhook() {
-        for (String yaml :
-                List.of(policy(TEMPLATES, ADD_TEAM), policy("", ADD_TEAM) + EXCEPTION.formatted("web", "2999-01-01"))) {
+        for (String yaml : List.of(
+                policy(POD_TEMPLATES_ANNOTATION, ADD_TEAM_LABEL_PATCH),
+                policy("", ADD_TEAM_LABEL_PATCH) + EXCEPTION_YAML.formatted("web", "2999-01-01"))) {
             assertThatThrownBy(() -> PolicyExport.export(validate(yaml), List.of(), Clock.systemUTC()))
                     .hasMessageContaining("use the webhook service");
         }
     }
 
-    private static List<String> findings(ManifestCheck check, String policies, String more) {
-        return check.check(manifests(policies), manifests("---\n" + deployment() + more)).stream()
+    private static List<String> findings(ManifestCheck check, String policies, String extraYaml) {
+        return check.check(parseManifests(policies), parseManifests("---\n" + deployment() + extraYaml)).stream()
                 .flatMap(each -> each.findings().stream())
                 .map(Finding::message)
                 .toList();
@@ -169,7 +174,7 @@ class MutatingPolicyChainTest {
         String spec = """
                 {selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}},
                   spec: {containers: [{name: a, image: a, resources: {limits: {cpu: '1'}}}]}}}""";
-        return object("{apiVersion: %s, kind: %s, metadata: {name: web, namespace: shop}, spec: %s}"
+        return parseObject("{apiVersion: %s, kind: %s, metadata: {name: web, namespace: shop}, spec: %s}"
                 .formatted(apiVersion, kind, kind.equals("CronJob") ? "{jobTemplate: {spec: " + spec + "}}" : spec));
     }
 
@@ -182,7 +187,7 @@ class MutatingPolicyChainTest {
         return workload;
     }
 
-    private List<String> changes(String policies, ObjectNode object, @Nullable ObjectNode old) {
+    private List<String> mutateAndDiff(String policies, ObjectNode object, @Nullable ObjectNode old) {
         GroupVersionKind kind = Manifest.kindOf(object);
         ObjectNode review = ReviewedRequest.identifyingFields(
                         new GroupVersionResource(
@@ -204,14 +209,14 @@ class MutatingPolicyChainTest {
     }
 
     private static List<Manifest> validate(String yaml) {
-        return PolicyFiles.validate(PolicyResources.expand(manifests(yaml), Action.Deny), List.of());
+        return PolicyFiles.validate(PolicyResources.expand(parseManifests(yaml), Action.Deny), List.of());
     }
 
-    private static ObjectNode object(String yaml) {
-        return manifests(yaml).getFirst().object();
+    private static ObjectNode parseObject(String yaml) {
+        return parseManifests(yaml).getFirst().object();
     }
 
-    private static List<Manifest> manifests(String yaml) {
+    private static List<Manifest> parseManifests(String yaml) {
         return Manifests.read("test.yaml", yaml.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -23,15 +23,15 @@ class ReportFormatTest {
             Json.parseObject(
                     "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{\"namespace\":\"shop\",\"name\":\"web\"}}"
                             .getBytes()));
-    private static final List<CheckedManifest> CHECKED = List.of(
+    private static final List<CheckedManifest> CHECKED_MANIFESTS = List.of(
             new CheckedManifest(
                     POD,
                     List.of(new Finding("tags", true, "no <tag> \u0007"), new Finding("owner", false, "no owner"))),
             new CheckedManifest(POD, List.of()));
 
     @Test
-    void textHasALineForEachFinding() {
-        assertThat(ReportFormat.TEXT.write(CHECKED)).isEqualTo("""
+    void rendersOneTextLinePerFinding() {
+        assertThat(ReportFormat.TEXT.render(CHECKED_MANIFESTS)).isEqualTo("""
                 my apps/web.yaml:7: Pod shop/web: no <tag> \u0007 (tags)
                 my apps/web.yaml:7: warning: Pod shop/web: no owner (owner)
                 2 objects, 1 refused
@@ -42,7 +42,7 @@ class ReportFormatTest {
     void junitOutputEscapesMessages() throws Exception {
         Element suite = (Element) DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
-                .parse(new InputSource(new StringReader(ReportFormat.JUNIT.write(CHECKED))))
+                .parse(new InputSource(new StringReader(ReportFormat.JUNIT.render(CHECKED_MANIFESTS))))
                 .getElementsByTagName("testsuite")
                 .item(0);
         assertThat(suite.getAttribute("tests")).isEqualTo("2");
@@ -56,18 +56,19 @@ class ReportFormatTest {
         List<CheckedManifest> skipped =
                 List.of(CheckedManifest.of(new SkippedDocument("values.yaml", 3, "is not a Kubernetes object", false)));
         for (ReportFormat format : ReportFormat.values()) {
-            assertThat(format.write(skipped)).contains("values.yaml", "not checked: it is not a Kubernetes object");
+            assertThat(format.render(skipped)).contains("values.yaml", "not checked: it is not a Kubernetes object");
         }
-        assertThat(ReportFormat.TEXT.write(skipped)).endsWith("1 object, none refused, 1 not checked\n");
-        assertThat(ReportFormat.JSON.write(skipped)).contains("\"checked\" : false", "\"unchecked\" : 1");
-        assertThat(ReportFormat.JUNIT.write(skipped)).contains("skipped=\"1\"", "<skipped message=");
-        assertThat(ReportFormat.SARIF.write(skipped)).contains("unchecked-document");
+        assertThat(ReportFormat.TEXT.render(skipped)).endsWith("1 object, none refused, 1 not checked\n");
+        assertThat(ReportFormat.JSON.render(skipped)).contains("\"checked\" : false", "\"unchecked\" : 1");
+        assertThat(ReportFormat.JUNIT.render(skipped)).contains("skipped=\"1\"", "<skipped message=");
+        assertThat(ReportFormat.SARIF.render(skipped)).contains("unchecked-document");
     }
 
     @Test
     void sarifIncludesTheLineNumber() {
-        JsonNode result =
-                Json.parse(ReportFormat.SARIF.write(CHECKED).getBytes()).at("/runs/0/results/0");
+        JsonNode result = Json.parse(
+                        ReportFormat.SARIF.render(CHECKED_MANIFESTS).getBytes())
+                .at("/runs/0/results/0");
         assertThat(result.path("ruleId").asString("")).isEqualTo("tags");
         assertThat(result.at("/locations/0/physicalLocation/artifactLocation/uri")
                         .asString(""))

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class UndefinedFieldsTest {
 
-    private static final GroupVersion CORE = new GroupVersion("", "v1");
+    private static final GroupVersion CORE_V1 = new GroupVersion("", "v1");
 
     @ParameterizedTest
     @ValueSource(
@@ -27,25 +27,25 @@ class UndefinedFieldsTest {
                 "object.metadata.namespace == request.namespace && has(namespaceObject.metadata.labels)",
                 "object.kind == 'Pod' ? object.spec.hostPID : object.spec.template.spec.hostPID"
             })
-    void acceptsFieldsThatSomeKindHas(String expression) {
-        assertThat(check(expression)).isEmpty();
+    void acceptsFieldDefinedByAnyMatchedKind(String expression) {
+        assertThat(findUndefinedField(expression)).isEmpty();
     }
 
     @Test
     void reportsAMisplacedField() {
-        assertThat(check("object.spec.image == 'a'"))
+        assertThat(findUndefinedField("object.spec.image == 'a'"))
                 .contains("spec.validations[0].expression has an error at 1:12: undefined field 'image'");
     }
 
-    private static Optional<String> check(String expression) {
+    private static Optional<String> findUndefinedField(String expression) {
         ObjectNode policy = Json.object().put("apiVersion", "davit.io/v1").put("kind", "ValidatingPolicy");
         policy.putObject("metadata").put("name", "a");
         policy.withArray("/spec/validations").addObject().put("expression", expression);
         List<ServedResource> kinds = Stream.of("Pod", "ReplicationController")
                 .limit(expression.contains("object.kind") ? 2 : 1)
-                .map(kind ->
-                        new ServedResource(CORE.resource(kind.toLowerCase(Locale.ROOT) + "s"), CORE.kind(kind), true))
+                .map(kind -> new ServedResource(
+                        CORE_V1.resource(kind.toLowerCase(Locale.ROOT) + "s"), CORE_V1.kind(kind), true))
                 .toList();
-        return UndefinedFields.find(policy, MatchConstraints.ANY, kinds);
+        return UndefinedFields.find(policy, MatchConstraints.MATCH_ALL, kinds);
     }
 }

@@ -25,13 +25,13 @@ import tools.jackson.databind.node.ObjectNode;
 class ImageSignaturesTest {
 
     private static final String DIGEST = "sha256:" + "a".repeat(64);
-    private static final String KEYS = """
+    private static final String PUBLIC_KEYS_YAML = """
             publicKeys: ['-----BEGIN PUBLIC KEY-----
               MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEwwZCs2M+b14K4GqcJ28OirK8EkAt
               M/lIl7OovZi4l4ZWmneWNw3jbBGyGnRp+d/ldCnbH8T+EOtPp0rlZxq8TA==
               -----END PUBLIC KEY-----']""";
-    private static final String RULE =
-            "images: [example.com/*, docker.io/library/*], excludeImages: ['*/debug'], " + KEYS;
+    private static final String IMAGE_RULE_YAML =
+            "images: [example.com/*, docker.io/library/*], excludeImages: ['*/debug'], " + PUBLIC_KEYS_YAML;
 
     private final KnownObjects knownObjects = new KnownObjects();
     private ImageVerifier verifier = (image, _, _, _) -> CompletableFuture.completedFuture(
@@ -51,8 +51,9 @@ class ImageSignaturesTest {
         "example.com/debug:1,ALLOW",
         "example.community/a,ALLOW"
     })
-    void matchesEverySpellingOfAnImage(String image, Result.Outcome outcome) {
-        assertThat(admit(RULE, Action.Deny, request(pod(image), null)).outcome())
+    void matchesEquivalentImageReferences(String image, Result.Outcome outcome) {
+        assertThat(admit(IMAGE_RULE_YAML, Action.Deny, request(podSpecYaml(image), null))
+                        .outcome())
                 .isEqualTo(outcome);
     }
 
@@ -66,21 +67,22 @@ class ImageSignaturesTest {
             })
     void verifiesAndPinsEveryImageField(String spec) {
         ReviewedRequest signed = request(spec.formatted("example.com/signed:1"), null);
-        assertThat(admit(RULE, Action.Deny, signed).messages()).isEmpty();
+        assertThat(admit(IMAGE_RULE_YAML, Action.Deny, signed).messages()).isEmpty();
         assertThat(String.valueOf(signed.object(signed.sentVersion())))
                 .contains("\"example.com/signed:1@" + DIGEST + "\"");
-        assertThat(admit(RULE, Action.Deny, request(spec.formatted("nginx"), null))
+        assertThat(admit(IMAGE_RULE_YAML, Action.Deny, request(spec.formatted("nginx"), null))
                         .messages())
                 .containsExactly("image nginx is not verified: unsigned");
     }
 
     @Test
     void pinsDigestsOnlyInDenyModeAndRejectsUnpinnedTags() {
-        ReviewedRequest request = request(pod("example.com/signed"), null);
-        assertThat(admit(RULE, Action.Audit, request).messages()).isEmpty();
-        assertThat(admit(RULE + ", pinDigest: false", Action.Deny, request).messages())
+        ReviewedRequest request = request(podSpecYaml("example.com/signed"), null);
+        assertThat(admit(IMAGE_RULE_YAML, Action.Audit, request).messages()).isEmpty();
+        assertThat(admit(IMAGE_RULE_YAML + ", pinDigest: false", Action.Deny, request)
+                        .messages())
                 .isEmpty();
-        assertThat(compile(RULE, Action.Deny)
+        assertThat(compile(IMAGE_RULE_YAML, Action.Deny)
                         .validate(request, knownObjects)
                         .getFirst()
                         .messages())
@@ -91,17 +93,19 @@ class ImageSignaturesTest {
 
     @Test
     void verifiesOnlyTheImagesThatAnUpdateChanges() {
-        assertThat(admit(RULE, Action.Deny, request(pod("nginx"), pod("nginx"))).messages())
+        assertThat(admit(IMAGE_RULE_YAML, Action.Deny, request(podSpecYaml("nginx"), podSpecYaml("nginx")))
+                        .messages())
                 .isEmpty();
-        assertThat(admit(RULE, Action.Deny, request(pod("nginx:2"), pod("nginx")))
+        assertThat(admit(IMAGE_RULE_YAML, Action.Deny, request(podSpecYaml("nginx:2"), podSpecYaml("nginx")))
                         .outcome())
                 .isEqualTo(Result.Outcome.DENY);
     }
 
     @Test
-    void deniesInsteadOfLettingTheWebhookTimeOut() {
+    void deniesWhenVerificationTimesOut() {
         verifier = (_, _, _, _) -> new CompletableFuture<>();
-        assertThat(admit(RULE, Action.Deny, request(pod("nginx"), null)).messages())
+        assertThat(admit(IMAGE_RULE_YAML, Action.Deny, request(podSpecYaml("nginx"), null))
+                        .messages())
                 .singleElement()
                 .asString()
                 .contains("still in progress");
@@ -122,7 +126,7 @@ class ImageSignaturesTest {
             images: ["*"], keyless: {identities: [{issuer: a, subjectRegExp: "("}]} | missing closing
             """)
     void rejectsAnInvalidRule(String rule, String message) {
-        assertThatThrownBy(() -> compile(rule.replace("KEYS", KEYS), Action.Deny))
+        assertThatThrownBy(() -> compile(rule.replace("KEYS", PUBLIC_KEYS_YAML), Action.Deny))
                 .hasMessageContaining(message)
                 .hasMessageNotContaining("secret");
     }
@@ -130,12 +134,14 @@ class ImageSignaturesTest {
     @Test
     void offlineCheckAndExportDoNotSilentlySkipVerification() {
         try (ManifestCheck check = new ManifestCheck()) {
-            assertThat(check.check(List.of(policy(RULE)), List.of(podWith(pod("nginx")))))
+            assertThat(check.check(List.of(policy(IMAGE_RULE_YAML)), List.of(podManifest(podSpecYaml("nginx")))))
                     .singleElement()
                     .matches(each -> each.isUnchecked() && !each.isRejected());
         }
         assertThatThrownBy(() -> PolicyExport.export(
-                        PolicyResources.expand(List.of(policy(RULE)), Action.Deny), List.of(), Clock.systemUTC()))
+                        PolicyResources.expand(List.of(policy(IMAGE_RULE_YAML)), Action.Deny),
+                        List.of(),
+                        Clock.systemUTC()))
                 .hasMessageContaining("spec.verifyImages has no effect");
     }
 
@@ -154,20 +160,20 @@ class ImageSignaturesTest {
     }
 
     private ReviewedRequest request(String spec, @Nullable String oldSpec) {
-        ObjectNode pod = podWith(spec).object();
-        ObjectNode review = ReviewedRequest.identifyingFields(Workload.POD.resource(), pod)
+        ObjectNode pod = podManifest(spec).object();
+        ObjectNode review = ReviewedRequest.identifyingFields(Workload.POD_VERSION.resource(), pod)
                 .put("uid", "1")
                 .put("operation", oldSpec == null ? "CREATE" : "UPDATE");
         review.set("object", pod)
-                .set("oldObject", oldSpec == null ? null : podWith(oldSpec).object());
+                .set("oldObject", oldSpec == null ? null : podManifest(oldSpec).object());
         return new ReviewedRequest(review, knownObjects::namespace, _ -> new DenyAllAuthorizer());
     }
 
-    private static String pod(String image) {
+    private static String podSpecYaml(String image) {
         return "containers: [{name: a, image: '" + image + "'}]";
     }
 
-    private static Manifest podWith(String spec) {
+    private static Manifest podManifest(String spec) {
         return manifest("{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: shop}, spec: {" + spec + "}}");
     }
 

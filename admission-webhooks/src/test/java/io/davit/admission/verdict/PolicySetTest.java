@@ -22,12 +22,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 class PolicySetTest {
 
-    private static final String TEMPLATES = "davit.io/pod-templates: 'true'";
-    private static final String ALLOW_EXISTING_VIOLATIONS = "davit.io/allow-existing-violations: 'true'";
+    private static final String POD_TEMPLATES_ANNOTATION = "davit.io/pod-templates: 'true'";
+    private static final String ALLOW_EXISTING_VIOLATIONS_ANNOTATION = "davit.io/allow-existing-violations: 'true'";
 
     private final KnownObjects knownObjects = new KnownObjects();
 
-    private static String policy(String annotations, String more) {
+    private static String policy(String annotations, String extraYaml) {
         return """
                 apiVersion: admissionregistration.k8s.io/v1
                 kind: ValidatingAdmissionPolicy
@@ -40,17 +40,17 @@ class PolicySetTest {
                   - expression: object.spec.containers.all(c, c.image.startsWith('good'))
                     messageExpression: "object.kind + ' runs ' + object.spec.containers[0].image"
                 %s
-                """.formatted(annotations, more);
+                """.formatted(annotations, extraYaml);
     }
 
-    private static String template(String image) {
+    private static String podTemplateYaml(String image) {
         return "{metadata: {labels: {app: web}}, spec: {containers: [{name: a, image: %s, resources: {limits: {cpu: '1'}}}]}}"
                 .formatted(image);
     }
 
     private static ObjectNode workload(String apiVersion, String kind, String image) {
-        String spec = "{template: " + template(image) + "}";
-        return object("{apiVersion: %s, kind: %s, metadata: {name: web, namespace: shop}, spec: %s}"
+        String spec = "{template: " + podTemplateYaml(image) + "}";
+        return parseObject("{apiVersion: %s, kind: %s, metadata: {name: web, namespace: shop}, spec: %s}"
                 .formatted(apiVersion, kind, kind.equals("CronJob") ? "{jobTemplate: {spec: " + spec + "}}" : spec));
     }
 
@@ -59,7 +59,7 @@ class PolicySetTest {
     }
 
     private static ObjectNode pod(String image, String metadata) {
-        return object("""
+        return parseObject("""
                 {apiVersion: v1, kind: Pod, metadata: {name: web, namespace: shop, labels: {app: web}, %s},
                  spec: {containers: [{name: a, image: %s}]}}
                 """.formatted(metadata, image));
@@ -75,8 +75,8 @@ class PolicySetTest {
         "batch/v1,CronJob",
         "v1,ReplicationController"
     })
-    void appliesAPolicyForPodsToTemplates(String apiVersion, String kind) {
-        PolicySet policies = compile(policy(TEMPLATES, ""));
+    void appliesPodPolicyToPodTemplates(String apiVersion, String kind) {
+        PolicySet policies = compile(policy(POD_TEMPLATES_ANNOTATION, ""));
         assertThat(validate(policies, workload(apiVersion, kind, "bad"), null))
                 .flatMap(Result::messages)
                 .containsExactly("Pod runs bad");
@@ -97,8 +97,8 @@ class PolicySetTest {
 
     @Test
     void appliesPodDefaultsToTemplates() {
-        PolicySet policies =
-                compile(policy(TEMPLATES, "  - expression: object.spec.containers[0].resources.requests.cpu == '1'"));
+        PolicySet policies = compile(policy(
+                POD_TEMPLATES_ANNOTATION, "  - expression: object.spec.containers[0].resources.requests.cpu == '1'"));
         assertThat(outcomes(policies, deployment("good"), null)).containsExactly(Outcome.ALLOW);
     }
 
@@ -108,13 +108,15 @@ class PolicySetTest {
                 .hasMessageContainingAll("test.yaml:1", "davit.io/pod-templates", "deployments", "'Deployment'");
         assertThatThrownBy(() -> compile(policy("davit.io/allow-existing-violations: always", "")))
                 .hasMessageContaining("must be true, false or any");
-        assertThatThrownBy(() -> PolicyExport.export(manifests(policy(TEMPLATES, "")), List.of(), Clock.systemUTC()))
+        assertThatThrownBy(() -> PolicyExport.export(
+                        parseManifests(policy(POD_TEMPLATES_ANNOTATION, "")), List.of(), Clock.systemUTC()))
                 .hasMessageContaining("has no effect in an API server");
     }
 
     @Test
     void allowsExistingViolationsIfThePolicyIsAnnotated() {
-        PolicySet policies = compile(policy(ALLOW_EXISTING_VIOLATIONS + ", " + TEMPLATES, ""));
+        PolicySet policies =
+                compile(policy(ALLOW_EXISTING_VIOLATIONS_ANNOTATION + ", " + POD_TEMPLATES_ANNOTATION, ""));
         ObjectNode annotated = pod("bad", "annotations: {a: b}");
         assertThat(outcomes(policies, annotated, pod("bad", ""))).containsExactly(Outcome.WARN);
         assertThat(outcomes(policies, annotated, pod("good", ""))).containsExactly(Outcome.DENY);
@@ -129,17 +131,22 @@ class PolicySetTest {
     @Test
     void alwaysAllowsFinalizerRemoval() {
         PolicySet policies = compile(policy("", ""));
-        String held = "finalizers: [example.com/keep]";
+        String finalizerYaml = "finalizers: [example.com/keep]";
         String deleted = "deletionTimestamp: '2026-01-01T00:00:00Z'";
-        assertThat(outcomes(policies, pod("bad", ""), pod("bad", held))).containsExactly(Outcome.WARN);
-        assertThat(outcomes(policies, pod("bad", deleted + ", annotations: {a: b}"), pod("bad", deleted + ", " + held)))
+        assertThat(outcomes(policies, pod("bad", ""), pod("bad", finalizerYaml)))
                 .containsExactly(Outcome.WARN);
-        assertThat(outcomes(policies, pod("bad", held), pod("bad", ""))).containsExactly(Outcome.DENY);
-        assertThat(outcomes(policies, pod("bad", deleted), pod("good", deleted + ", " + held)))
+        assertThat(outcomes(
+                        policies,
+                        pod("bad", deleted + ", annotations: {a: b}"),
+                        pod("bad", deleted + ", " + finalizerYaml)))
+                .containsExactly(Outcome.WARN);
+        assertThat(outcomes(policies, pod("bad", finalizerYaml), pod("bad", "")))
+                .containsExactly(Outcome.DENY);
+        assertThat(outcomes(policies, pod("bad", deleted), pod("good", deleted + ", " + finalizerYaml)))
                 .containsExactly(Outcome.DENY);
     }
 
-    private static String exception(String fields) {
+    private static String exceptionYaml(String fields) {
         return """
                 ---
                 apiVersion: davit.io/v1
@@ -160,7 +167,7 @@ class PolicySetTest {
             namespaceSelector: {matchLabels: {tier: system}}                     | DENY     | DENY
             """)
     void selectsExceptionsByKindAndLabel(String fields, Outcome ofDeployment, Outcome ofPod) {
-        PolicySet policies = compile(policy(TEMPLATES, exception(fields)));
+        PolicySet policies = compile(policy(POD_TEMPLATES_ANNOTATION, exceptionYaml(fields)));
         assertThat(outcomes(policies, deployment("bad"), null)).containsExactly(ofDeployment);
         assertThat(outcomes(policies, pod("bad", ""), null)).containsExactly(ofPod);
     }
@@ -173,7 +180,7 @@ class PolicySetTest {
             kinds: [deployments]                                                 | must be a kind
             """)
     void rejectsAnAccidentallyBroadException(String fields, String message) {
-        assertThatThrownBy(() -> compile(policy("", exception(fields)))).hasMessageContaining(message);
+        assertThatThrownBy(() -> compile(policy("", exceptionYaml(fields)))).hasMessageContaining(message);
     }
 
     @ParameterizedTest
@@ -188,7 +195,7 @@ class PolicySetTest {
             "kind: Secret"                     | size(variables.found) == 0
             """)
     void looksUpOtherObjects(String lookup, String expression) {
-        manifests("""
+        parseManifests("""
                 {apiVersion: v1, kind: ConfigMap, metadata: {name: own, namespace: shop}, data: {a: b}}
                 ---
                 {apiVersion: v1, kind: ConfigMap, metadata: {name: far, namespace: bank}}
@@ -196,7 +203,7 @@ class PolicySetTest {
                 {apiVersion: v1, kind: Node, metadata: {name: worker}}
                 """).forEach(each -> knownObjects.put(each.object()));
         PolicySet policies = compile(policy(
-                "davit.io/lookups: \"found: {apiVersion: v1, %s}\", %s".formatted(lookup, TEMPLATES),
+                "davit.io/lookups: \"found: {apiVersion: v1, %s}\", %s".formatted(lookup, POD_TEMPLATES_ANNOTATION),
                 "  - expression: \"%s\"".formatted(expression)));
         assertThat(validate(policies, deployment("good"), null))
                 .singleElement()
@@ -231,7 +238,7 @@ class PolicySetTest {
         kube-system:replicaset-controller, earlier, bad, DENY
         kube-system:replicaset-controller, web-1, good, DENY
         """)
-    void exceptionsFollowOnlyVerifiedOwners(String account, String uid, String image, Outcome expected) {
+    void inheritsExceptionsOnlyFromVerifiedOwners(String account, String uid, String image, Outcome expected) {
         PolicySet policies = compile(policy("", "") + """
         ---
         apiVersion: davit.io/v1
@@ -247,7 +254,7 @@ class PolicySetTest {
     @Test
     void podsInheritExistingViolationsOnlyFromValidatedOwners() {
         String controller = "kube-system:replicaset-controller";
-        PolicySet policies = compile(policy(ALLOW_EXISTING_VIOLATIONS + ", " + TEMPLATES, "")
+        PolicySet policies = compile(policy(ALLOW_EXISTING_VIOLATIONS_ANNOTATION + ", " + POD_TEMPLATES_ANNOTATION, "")
                 .replace("object.kind", "object.metadata.name"));
 
         assertThat(createOwnedPod(policies, controller, "web-1", deployment("bad"), "bad"))
@@ -257,7 +264,11 @@ class PolicySetTest {
         assertThat(createOwnedPod(policies, "shop:default", "web-1", deployment("bad"), "bad"))
                 .isEqualTo(Outcome.DENY);
         assertThat(createOwnedPod(
-                        compile(policy(ALLOW_EXISTING_VIOLATIONS, "")), controller, "web-1", deployment("bad"), "bad"))
+                        compile(policy(ALLOW_EXISTING_VIOLATIONS_ANNOTATION, "")),
+                        controller,
+                        "web-1",
+                        deployment("bad"),
+                        "bad"))
                 .isEqualTo(Outcome.DENY);
     }
 
@@ -279,13 +290,13 @@ class PolicySetTest {
         ObjectNode pod = pod(
                 image, "ownerReferences: [{kind: ReplicaSet, name: web-1, uid: %s, controller: true}]".formatted(uid));
         Meta.of(pod).name("web-1-abcde");
-        ObjectNode review = ReviewedRequest.identifyingFields(Workload.POD.resource(), pod)
+        ObjectNode review = ReviewedRequest.identifyingFields(Workload.POD_VERSION.resource(), pod)
                 .put("operation", "CREATE")
                 .set("object", pod);
         review.putObject("userInfo").put("username", "system:serviceaccount:" + account);
         ReviewedRequest request = new ReviewedRequest(review, knownObjects::namespace, any -> new DenyAllAuthorizer());
-        request.inheritFrom(
-                Owners.forAdmission((_, _, name) -> Optional.of(name.equals("web") ? deployment : replicaSet)));
+        request.setOwnerResolver(WorkloadOwnerResolver.forAdmission(
+                (_, _, name) -> Optional.of(name.equals("web") ? deployment : replicaSet)));
         return policies.validate(request, knownObjects).getFirst().outcome();
     }
 
@@ -305,16 +316,16 @@ class PolicySetTest {
 
     private static PolicySet compile(String yaml) {
         return new PolicySet(
-                PolicyFiles.validate(PolicyObjects.withMissingBindings(manifests(yaml), Action.Deny), List.of()),
+                PolicyFiles.validate(PolicyObjects.withMissingBindings(parseManifests(yaml), Action.Deny), List.of()),
                 List.of(),
                 Clock.systemUTC());
     }
 
-    private static List<Manifest> manifests(String yaml) {
+    private static List<Manifest> parseManifests(String yaml) {
         return Manifests.read("test.yaml", yaml.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static ObjectNode object(String yaml) {
-        return manifests(yaml).getFirst().object();
+    private static ObjectNode parseObject(String yaml) {
+        return parseManifests(yaml).getFirst().object();
     }
 }

@@ -16,7 +16,7 @@ import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.operator.Webhook.FailurePolicy;
 import io.davit.policy.MatchConditionResult;
-import io.davit.policy.WebhookMatch;
+import io.davit.policy.WebhookMatcher;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -37,46 +37,52 @@ import tools.jackson.databind.node.ObjectNode;
 /** Compares the webhooks that an API server would call with the verdicts of policies that deny whatever they match. */
 class WebhookRulesTest {
 
-    private static final String PODS =
+    private static final String POD_RESOURCE_RULES =
             "resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]";
-    private static final String ALL =
+    private static final String WILDCARD_RESOURCE_RULES =
             "resourceRules: [{apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['*']}]";
-    private static final List<String> LABELS = List.of("{}", "{env: prod}", "{env: test}", "{env: prod, team: a}");
+    private static final List<String> LABEL_SETS = List.of("{}", "{env: prod}", "{env: test}", "{env: prod, team: a}");
 
     static Stream<String> policies() {
         return Stream.of(
-                denyPolicy("a", PODS + ", namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ns1}}", ""),
+                denyPolicy(
+                        "a",
+                        POD_RESOURCE_RULES + ", namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ns1}}",
+                        ""),
                 denyPolicy(
                                 "a",
-                                PODS
+                                POD_RESOURCE_RULES
                                         + ", objectSelector: {matchExpressions: [{key: env, operator: NotIn, values: [prod]}]}",
                                 "")
                         .replace("name: a", "name: a, annotations: {davit.io/pod-templates: 'true'}"),
                 denyPolicy(
                                 "a",
-                                ALL + ", " + PODS.replace("resourceRules", "excludeResourceRules")
+                                WILDCARD_RESOURCE_RULES + ", "
+                                        + POD_RESOURCE_RULES.replace("resourceRules", "excludeResourceRules")
                                         + ", namespaceSelector: {matchLabels: {env: prod, team: a}}",
                                 "")
                         + denyPolicy(
                                 "b",
-                                PODS + ", namespaceSelector: {matchExpressions: [{key: env, operator: DoesNotExist}]}",
+                                POD_RESOURCE_RULES
+                                        + ", namespaceSelector: {matchExpressions: [{key: env, operator: DoesNotExist}]}",
                                 "")
-                        + denyPolicy("c", PODS, "object.metadata.?labels.env.orValue('') == 'test'"));
+                        + denyPolicy("c", POD_RESOURCE_RULES, "object.metadata.?labels.env.orValue('') == 'test'"));
     }
 
     @ParameterizedTest
     @MethodSource("policies")
-    void callsOneWebhookWhichFailsClosedExactlyIfAPolicyCouldDeny(String yaml) {
-        PolicySet policies = compile(yaml + denyPolicy("audit", ALL, "").replace("Deny", "Audit"));
-        Map<WebhookMatch, String> webhooks = webhooks(policies);
+    void matchesOneWebhookThatFailsClosedOnlyIfPolicyCanDeny(String yaml) {
+        PolicySet policies =
+                compile(yaml + denyPolicy("audit", WILDCARD_RESOURCE_RULES, "").replace("Deny", "Audit"));
+        Map<WebhookMatcher, String> webhooks = failurePoliciesByWebhook(policies);
 
         for (String kind : List.of("Pod", "Deployment", "Namespace", "Node")) {
-            for (int namespace = 0; namespace < LABELS.size(); namespace++) {
-                for (String labels : LABELS) {
+            for (int namespace = 0; namespace < LABEL_SETS.size(); namespace++) {
+                for (String labels : LABEL_SETS) {
                     ReviewedRequest request = request(kind, namespace, labels);
                     boolean denied = policies.validate(request, new KnownObjects()).stream()
                             .anyMatch(each -> each.outcome() == Result.Outcome.DENY);
-                    assertThat(matchingWebhooks(webhooks, request))
+                    assertThat(matchedFailurePolicies(webhooks, request))
                             .as("%s %s in ns%d", kind, labels, namespace)
                             .containsExactly(denied ? "Fail" : "Ignore");
                 }
@@ -86,14 +92,14 @@ class WebhookRulesTest {
 
     @Test
     void omitsMatchConditionsThatAreUnsafeToEvaluateInTheApiServer() {
-        String failing = denyPolicy("a", PODS, "object.metadata.labels.missing == 'a'");
+        String failing = denyPolicy("a", POD_RESOURCE_RULES, "object.metadata.labels.missing == 'a'");
         for (String yaml : List.of(
-                denyPolicy("a", PODS, "isSemver(object.metadata.name)"),
-                denyPolicy("a", PODS, "object.metadata.labels.exists(k, v, k == v)"),
+                denyPolicy("a", POD_RESOURCE_RULES, "isSemver(object.metadata.name)"),
+                denyPolicy("a", POD_RESOURCE_RULES, "object.metadata.labels.exists(k, v, k == v)"),
                 failing.replace("validations:", "failurePolicy: Ignore\n  validations:"),
                 failing
                         + "{apiVersion: davit.io/v1, kind: PolicyException, metadata: {name: a}, spec: {policies: [a], namespaces: [ns0], until: 2999-01-01, reason: old}}")) {
-            assertThat(matchingWebhooks(webhooks(compile(yaml)), request("Pod", 0, "{}")))
+            assertThat(matchedFailurePolicies(failurePoliciesByWebhook(compile(yaml)), request("Pod", 0, "{}")))
                     .as(yaml)
                     .containsExactly("Fail");
         }
@@ -103,13 +109,13 @@ class WebhookRulesTest {
     @Test
     void failsClosedInAllNamespacesIfThereAreTooManySelectors() {
         PolicySet policies = compile(IntStream.range(0, 6)
-                .mapToObj(i ->
-                        denyPolicy("p" + i, PODS + ", namespaceSelector: {matchLabels: {k%d: v}}".formatted(i), ""))
+                .mapToObj(i -> denyPolicy(
+                        "p" + i, POD_RESOURCE_RULES + ", namespaceSelector: {matchLabels: {k%d: v}}".formatted(i), ""))
                 .collect(Collectors.joining()));
-        Map<WebhookMatch, String> webhooks = webhooks(policies);
+        Map<WebhookMatcher, String> webhooks = failurePoliciesByWebhook(policies);
 
         assertThat(webhooks).hasSizeLessThan(40);
-        assertThat(matchingWebhooks(webhooks, request("Pod", 0, "{}"))).containsExactly("Fail");
+        assertThat(matchedFailurePolicies(webhooks, request("Pod", 0, "{}"))).containsExactly("Fail");
     }
 
     private static String denyPolicy(String name, String constraints, String condition) {
@@ -138,10 +144,10 @@ class WebhookRulesTest {
                 .getFirst()
                 .object();
         ObjectNode stored = manifests("{apiVersion: v1, kind: Namespace, metadata: {name: ns%d, labels: %s}}"
-                        .formatted(namespace, LABELS.get(namespace)))
+                        .formatted(namespace, LABEL_SETS.get(namespace)))
                 .getFirst()
                 .object();
-        Meta.of(stored).label(Selectors.NAMESPACE_NAME, "ns" + namespace);
+        Meta.of(stored).label(Selectors.NAMESPACE_NAME_LABEL, "ns" + namespace);
         return ReviewedRequest.forCreate(
                 Manifest.kindOf(object).groupVersion().resource(kind.toLowerCase(Locale.ROOT) + "s"),
                 object,
@@ -149,18 +155,18 @@ class WebhookRulesTest {
     }
 
     /** Returns the webhooks with their failure policies. */
-    private static Map<WebhookMatch, String> webhooks(PolicySet policies) {
-        Map<WebhookMatch, String> webhooks = new HashMap<>();
+    private static Map<WebhookMatcher, String> failurePoliciesByWebhook(PolicySet policies) {
+        Map<WebhookMatcher, String> webhooks = new HashMap<>();
         for (ValidatingWebhook each :
                 WebhookRules.buildWebhooks("", policies.validatingScopes(), false, FailurePolicy.Fail)) {
             ObjectNode json = Json.mapper().valueToTree(each);
             json.putObject("objectSelector");
-            webhooks.put(WebhookMatch.of(json), each.getFailurePolicy());
+            webhooks.put(WebhookMatcher.of(json), each.getFailurePolicy());
         }
         return webhooks;
     }
 
-    private static List<String> matchingWebhooks(Map<WebhookMatch, String> webhooks, ReviewedRequest request) {
+    private static List<String> matchedFailurePolicies(Map<WebhookMatcher, String> webhooks, ReviewedRequest request) {
         List<String> called = new ArrayList<>();
         webhooks.forEach((webhook, failurePolicy) -> {
             if (webhook.match(request) != null) {

@@ -26,7 +26,7 @@ import javax.tools.StandardLocation;
  */
 record PluginCachingCompiler(JavaCompiler javac) implements JavaCompiler {
 
-    private static final Map<List<Path>, ClassLoader> LOADERS = new ConcurrentHashMap<>();
+    private static final Map<List<Path>, ClassLoader> LOADERS_BY_PROCESSOR_PATH = new ConcurrentHashMap<>();
 
     @Override
     public CompilationTask getTask(
@@ -50,7 +50,8 @@ record PluginCachingCompiler(JavaCompiler javac) implements JavaCompiler {
                 List<Path> path = new ArrayList<>();
                 files.getLocationAsPaths(location).forEach(path::add);
                 // javac closes the loader that it receives, so it gets an empty child.
-                return new ClassLoader(LOADERS.computeIfAbsent(path, key -> files.getClassLoader(location))) {};
+                return new ClassLoader(
+                        LOADERS_BY_PROCESSOR_PATH.computeIfAbsent(path, key -> files.getClassLoader(location))) {};
             }
         };
     }

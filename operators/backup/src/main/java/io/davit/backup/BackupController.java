@@ -34,17 +34,17 @@ import org.jspecify.annotations.Nullable;
 public final class BackupController {
 
     private final RetentionTask retentionTask;
-    private final BackupMetrics meters;
+    private final BackupMetrics metrics;
 
-    BackupController(RetentionTask retentionTask, BackupMetrics meters) {
+    BackupController(RetentionTask retentionTask, BackupMetrics metrics) {
         this.retentionTask = retentionTask;
-        this.meters = meters;
+        this.metrics = metrics;
     }
 
     @Check
     void schedule(Backup backup) {
         BackupSchedules.parseSchedule(backup);
-        BackupSchedules.zone(backup);
+        BackupSchedules.parseTimeZone(backup);
     }
 
     /** Selects all runs in the namespace, because manually created ones have no labels. */
@@ -110,7 +110,7 @@ public final class BackupController {
                 Math.toIntExact(ownedRuns.stream().filter(RunStatus::isVerified).count()),
                 (before == null ? 0 : before.missedRuns())
                         + due.map(ScheduleDecision::missedCount).orElse(0L));
-        meters.updateGauges(backup, status, now.instant());
+        metrics.updateGauges(backup, status, now.instant());
         return status;
     }
 

@@ -25,19 +25,19 @@ public final class BackupLocationController {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupLocationController.class);
 
-    private final LocationResolver locations;
-    private final GitLocations git;
-    private final StoredRunSynchronizer storedRuns;
+    private final LocationResolver locationResolver;
+    private final GitLocations gitLocations;
+    private final StoredRunSynchronizer storedRunSynchronizer;
     private final LocationGarbageCollector garbageCollector;
 
     BackupLocationController(
-            LocationResolver locations,
-            GitLocations git,
-            StoredRunSynchronizer storedRuns,
+            LocationResolver locationResolver,
+            GitLocations gitLocations,
+            StoredRunSynchronizer storedRunSynchronizer,
             LocationGarbageCollector garbageCollector) {
-        this.locations = locations;
-        this.git = git;
-        this.storedRuns = storedRuns;
+        this.locationResolver = locationResolver;
+        this.gitLocations = gitLocations;
+        this.storedRunSynchronizer = storedRunSynchronizer;
         this.garbageCollector = garbageCollector;
     }
 
@@ -48,13 +48,13 @@ public final class BackupLocationController {
     CheckResult check(BackupLocation location, Progress<CheckResult> progress) {
         try {
             // First, because the check fails if any run is corrupt.
-            Optional<Condition> unlisted = storedRuns.synchronize(location);
+            Optional<Condition> unlisted = storedRunSynchronizer.synchronize(location);
             if (location.getSpec().git() != null) {
-                git.check(location);
+                gitLocations.check(location);
                 return new CheckResult(new BackupLocation.Status(null, null), unlisted);
             }
             collectGarbage(location);
-            return new CheckResult(locations.check(location), unlisted);
+            return new CheckResult(locationResolver.check(location), unlisted);
         } catch (RuntimeException e) {
             // Retry, because no event signals that a Secret or a bucket was fixed.
             throw FailureCause.of(e).toRequeueException(location);
@@ -68,7 +68,7 @@ public final class BackupLocationController {
         if (Boolean.TRUE.equals(location.getSpec().readOnly()) || !garbageCollector.isDueAgain(namespace, reference)) {
             return;
         }
-        try (Repository repository = locations.open(namespace, reference)) {
+        try (Repository repository = locationResolver.open(namespace, reference)) {
             garbageCollector.collect(namespace, reference, repository);
         } catch (RuntimeException e) {
             LOG.warn("Could not garbage-collect {}: {}", Resources.describe(location), FailureCause.describe(e));

@@ -27,7 +27,8 @@ final class BackupMetrics {
 
     private static final int MAX_COUNTED_RUNS = 100;
     private static final String METRIC_PREFIX = "davit.backup.";
-    private static final List<String> RESULTS = List.of("verified", "partial", "different", "failed", "written");
+    private static final List<String> RESULT_TAG_VALUES =
+            List.of("verified", "partial", "different", "failed", "written");
 
     /**
      * Every Backup is reconciled hourly. One that was not seen for this long has been deleted, and its meters are
@@ -37,10 +38,10 @@ final class BackupMetrics {
 
     private final MeterRegistry registry;
     private final InstantSource clock;
-    private final Map<String, BackupGauges> backups = new ConcurrentHashMap<>();
+    private final Map<String, BackupGauges> gaugesByBackup = new ConcurrentHashMap<>();
 
     /** The runs that ended last. A run is reported again if its status could not be written. */
-    private final LinkedHashSet<String> countedRuns = new LinkedHashSet<>();
+    private final LinkedHashSet<String> countedRunUids = new LinkedHashSet<>();
 
     BackupMetrics(MeterRegistry registry, InstantSource clock) {
         this.registry = registry;
@@ -72,14 +73,15 @@ final class BackupMetrics {
         Observation observation = new Observation(
                 now,
                 status.lastVerifiedTime() == null ? created : status.lastVerifiedTime(),
-                interval(backup, now).orElse(null),
+                scheduleInterval(backup, now).orElse(null),
                 status.missedRuns());
         String key = Cache.metaNamespaceKeyFunc(backup);
-        backups.computeIfAbsent(key, any -> registerGauges(backup.getMetadata(), new BackupGauges(observation)))
+        gaugesByBackup.computeIfAbsent(
+                        key, ignored -> registerGauges(backup.getMetadata(), new BackupGauges(observation)))
                 .observation = observation;
     }
 
-    private static Optional<Duration> interval(Backup backup, Instant now) {
+    private static Optional<Duration> scheduleInterval(Backup backup, Instant now) {
         Optional<CronSchedule> schedule =
                 backup.getSpec().suspend() ? Optional.empty() : BackupSchedules.parseSchedule(backup);
         return schedule.flatMap(times ->
@@ -89,7 +91,7 @@ final class BackupMetrics {
     private BackupGauges registerGauges(ObjectMeta backup, BackupGauges gauges) {
         Tags tags = tags(backup.getNamespace(), backup.getName());
         // Register the counters at zero: Prometheus detects no increase in a counter that starts at 1.
-        RESULTS.forEach(result -> runCounter(tags, result));
+        RESULT_TAG_VALUES.forEach(result -> runCounter(tags, result));
         registerGauge(
                 "verified.age",
                 "Time since the newest verified run started",
@@ -130,11 +132,11 @@ final class BackupMetrics {
     }
 
     synchronized void recordFinished(BackupRun run, BackupRun.Status status) {
-        if (!countedRuns.add(run.getMetadata().getUid())) {
+        if (!countedRunUids.add(run.getMetadata().getUid())) {
             return;
         }
-        if (countedRuns.size() > MAX_COUNTED_RUNS) {
-            countedRuns.removeFirst();
+        if (countedRunUids.size() > MAX_COUNTED_RUNS) {
+            countedRunUids.removeFirst();
         }
         Tags tags =
                 tags(run.getMetadata().getNamespace(), run.getSpec().backupRef().getName());

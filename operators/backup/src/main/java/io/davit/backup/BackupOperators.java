@@ -22,11 +22,11 @@ import java.util.function.Function;
 
 /** The backup and restore controllers, wired with their shared components. */
 public record BackupOperators(
-        BackupController backups,
-        BackupRunController runs,
-        RestoreController restores,
-        BackupLocationController locations,
-        BackupRunDeletionController deletions) {
+        BackupController backupController,
+        BackupRunController runController,
+        RestoreController restoreController,
+        BackupLocationController locationController,
+        BackupRunDeletionController deletionController) {
 
     /**
      * Creates the controllers for one cluster.
@@ -34,17 +34,17 @@ public record BackupOperators(
      * @param client a client with full permissions
      * @param api a client with the same connection
      * @param defaultLocation the default backup location
-     * @param max the maximum number of concurrent runs
+     * @param maxConcurrentRuns the maximum number of concurrent runs
      */
     public static BackupOperators of(
             KubernetesClient client,
             ClusterClient api,
             Events events,
             DefaultLocation defaultLocation,
-            int max,
+            int maxConcurrentRuns,
             Clock clock,
             MeterRegistry registry) {
-        return of(client, api, events, defaultLocation, DataMover.DEFAULT, max, clock, registry);
+        return of(client, api, events, defaultLocation, DataMover.DEFAULT, maxConcurrentRuns, clock, registry);
     }
 
     /** Creates the controllers with custom data mover settings. */
@@ -53,18 +53,18 @@ public record BackupOperators(
             ClusterClient api,
             Events events,
             DefaultLocation defaultLocation,
-            DataMover mover,
-            int max,
+            DataMover dataMover,
+            int maxConcurrentRuns,
             Clock clock,
             MeterRegistry registry) {
         return of(
                 client,
                 api,
                 events,
-                new ClusterBackupEngine(client, api, clock, mover),
+                new ClusterBackupEngine(client, api, clock, dataMover),
                 defaultLocation,
                 FileBlobStore::new,
-                max,
+                maxConcurrentRuns,
                 clock,
                 registry);
     }
@@ -75,35 +75,38 @@ public record BackupOperators(
             Events events,
             BackupEngine backupEngine,
             DefaultLocation defaultLocation,
-            Function<Path, BlobStore> directories,
-            int max,
+            Function<Path, BlobStore> directoryStoreFactory,
+            int maxConcurrentRuns,
             Clock clock,
             MeterRegistry registry) {
         String namespace = Objects.requireNonNullElse(client.getNamespace(), "default");
-        LocationResolver locations = new LocationResolver(api, events, defaultLocation, namespace, directories, clock);
+        LocationResolver locations =
+                new LocationResolver(api, events, defaultLocation, namespace, directoryStoreFactory, clock);
         GitLocations git = new GitLocations(locations, clock);
-        LocationGarbageCollector garbage =
+        LocationGarbageCollector garbageCollector =
                 new LocationGarbageCollector(api, namespace, UUID.randomUUID().toString(), clock);
         KeyedLock seriesLock = new KeyedLock();
         StoredRunSynchronizer storedRuns = new StoredRunSynchronizer(api, locations);
-        RetentionTask retentionTask = new RetentionTask(api, locations, git, seriesLock, storedRuns, garbage, clock);
+        RetentionTask retentionTask =
+                new RetentionTask(api, locations, git, seriesLock, storedRuns, garbageCollector, clock);
         RestoreHistory history = new RestoreHistory(api, namespace);
-        BackupMetrics meters = new BackupMetrics(registry, clock);
+        BackupMetrics metrics = new BackupMetrics(registry, clock);
         Gauge.builder("davit.backup.operator", () -> 1)
                 .description("Always 1 while the backup operator is running")
                 .register(registry);
         return new BackupOperators(
-                new BackupController(retentionTask, meters),
+                new BackupController(retentionTask, metrics),
                 new BackupRunController(
-                        new BackupTask(api, locations, git, backupEngine, retentionTask, clock, max), meters),
+                        new BackupTask(api, locations, git, backupEngine, retentionTask, clock, maxConcurrentRuns),
+                        metrics),
                 new RestoreController(new RestoreTask(locations, backupEngine, history, clock), history),
-                new BackupLocationController(locations, git, storedRuns, garbage),
+                new BackupLocationController(locations, git, storedRuns, garbageCollector),
                 new BackupRunDeletionController(
-                        new RunDeletionTask(api, locations, seriesLock, storedRuns, garbage, clock), clock));
+                        new RunDeletionTask(api, locations, seriesLock, storedRuns, garbageCollector, clock), clock));
     }
 
     /** Returns the annotated operators. */
-    public List<Object> all() {
-        return List.of(backups, runs, restores, locations, deletions);
+    public List<Object> controllers() {
+        return List.of(backupController, runController, restoreController, locationController, deletionController);
     }
 }

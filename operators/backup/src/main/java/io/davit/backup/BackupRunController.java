@@ -18,11 +18,11 @@ import java.util.Optional;
 public final class BackupRunController {
 
     private final BackupTask backupTask;
-    private final BackupMetrics meters;
+    private final BackupMetrics metrics;
 
-    BackupRunController(BackupTask backupTask, BackupMetrics meters) {
+    BackupRunController(BackupTask backupTask, BackupMetrics metrics) {
         this.backupTask = backupTask;
-        this.meters = meters;
+        this.metrics = metrics;
     }
 
     @Task
@@ -42,7 +42,7 @@ public final class BackupRunController {
     /** Reloads the status, because the backup may have been verified again. Retention also triggers this. */
     @External(keep = true, every = "1d", awaited = false)
     BackupRun.Status recheck(BackupRun run, BackupRun.Status copy, Progress<BackupRun.Status> background) {
-        return backupTask.storedStatus(run).orElse(copy);
+        return backupTask.findStoredStatus(run).orElse(copy);
     }
 
     @Reported
@@ -50,7 +50,7 @@ public final class BackupRunController {
             BackupRun run, TaskState<BackupRun.Status> copy, Optional<BackupRun.Status> recheck) {
         Optional<BackupRun.Status> status = recheck.or(() -> RunStatus.of(copy));
         status.filter(each -> RunStatus.isFinished(each) && !RunStatus.isFinished(run))
-                .ifPresent(each -> meters.recordFinished(run, each));
+                .ifPresent(each -> metrics.recordFinished(run, each));
         int restarts = Math.max(
                 copy.failedAttempts(),
                 copy.status().map(BackupRun.Status::restarts).orElse(0));

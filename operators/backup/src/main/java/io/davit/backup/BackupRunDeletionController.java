@@ -40,7 +40,7 @@ public final class BackupRunDeletionController {
 
     @Reported
     Optional<BackupRunDeletion.Status> status(BackupRunDeletion request, TaskState<BackupRunDeletion.Status> deletion) {
-        return TaskRetries.failure(deletion)
+        return TaskRetries.toStatusFailure(deletion)
                 .filter(_ ->
                         deletion.status().map(BackupRunDeletion.Status::failure).isEmpty())
                 .map(failure -> new BackupRunDeletion.Status(null, null, null, failure))

@@ -25,22 +25,22 @@ final class BackupSchedules {
      * @throws Stalled if the schedule is invalid
      */
     static Optional<CronSchedule> parseSchedule(Backup backup) {
-        String text = backup.getSpec().schedule();
-        if (text == null) {
+        String expression = backup.getSpec().schedule();
+        if (expression == null) {
             return Optional.empty();
         }
-        ZoneId zone = zone(backup);
+        ZoneId zone = parseTimeZone(backup);
         try {
-            return Optional.of(CronSchedule.parseExtended(text, zone));
+            return Optional.of(CronSchedule.parseExtended(expression, zone));
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new Stalled(
                     "InvalidSchedule",
                     "spec.schedule: '%s' is not a cron expression such as '0 3 * * *': %s"
-                            .formatted(text, e.getMessage()));
+                            .formatted(expression, e.getMessage()));
         }
     }
 
-    static ZoneId zone(Backup backup) {
+    static ZoneId parseTimeZone(Backup backup) {
         String name = backup.getSpec().timeZone();
         try {
             return name == null ? ZoneOffset.UTC : TimeZones.ofNameOrOffset(name);
@@ -56,7 +56,7 @@ final class BackupSchedules {
         ScheduleDecision.Rules rules =
                 new ScheduleDecision.Rules(spec.suspend(), spec.concurrencyPolicy(), spec.startingDeadlineSeconds());
         return parseSchedule(backup)
-                .map(schedule -> ScheduleDecision.of(
+                .map(schedule -> ScheduleDecision.evaluate(
                         rules,
                         schedule,
                         scheduleStart(backup, now),

@@ -1,6 +1,6 @@
 package io.davit.backup;
 
-import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.capture.CaptureContext;
 import io.davit.backup.capture.CaptureResult;
 import io.davit.backup.capture.UncommittedSnapshots;
@@ -47,31 +47,31 @@ final class BackupTask {
     private static final int DEFAULT_DEADLINE_SECONDS = 86_400;
 
     private final ClusterClient api;
-    private final LocationResolver locations;
-    private final GitLocations git;
+    private final LocationResolver locationResolver;
+    private final GitLocations gitLocations;
     private final BackupEngine backupEngine;
     private final RetentionTask retentionTask;
     private final InstantSource clock;
-    private final RunQueue queue;
+    private final RunQueue runQueue;
 
     /**
-     * @param max the maximum number of concurrent runs
+     * @param maxConcurrentRuns the maximum number of concurrent runs
      */
     BackupTask(
             ClusterClient api,
-            LocationResolver locations,
-            GitLocations git,
+            LocationResolver locationResolver,
+            GitLocations gitLocations,
             BackupEngine backupEngine,
             RetentionTask retentionTask,
             InstantSource clock,
-            int max) {
+            int maxConcurrentRuns) {
         this.api = api;
-        this.locations = locations;
-        this.git = git;
+        this.locationResolver = locationResolver;
+        this.gitLocations = gitLocations;
         this.backupEngine = backupEngine;
         this.retentionTask = retentionTask;
         this.clock = clock;
-        this.queue = new RunQueue(max, clock);
+        this.runQueue = new RunQueue(maxConcurrentRuns, clock);
     }
 
     /**
@@ -93,7 +93,7 @@ final class BackupTask {
             }
             cancelEarlierRuns(run, backup);
             // Exclusive after a crash, so that a run that crashes the operator does not fail other runs.
-            try (RunQueue.Ticket ticket = queue.enqueue(run.getMetadata().getNamespace(), task.attempt() > 1)) {
+            try (RunQueue.Ticket ticket = runQueue.enqueue(run.getMetadata().getNamespace(), task.attempt() > 1)) {
                 if (!ticket.tryStart()) {
                     task.report(RunStatus.of("waiting for other runs"));
                     task.queued(ticket::awaitStart);
@@ -107,13 +107,13 @@ final class BackupTask {
     }
 
     /** Returns the status of a completed run according to its location; empty if that cannot tell. */
-    Optional<BackupRun.Status> storedStatus(BackupRun run) {
+    Optional<BackupRun.Status> findStoredStatus(BackupRun run) {
         try {
             Backup backup = getBackup(run);
-            if (!git.usesGit(backup)) {
-                try (Repository repository = locations.open(backup)) {
+            if (!gitLocations.usesGit(backup)) {
+                try (Repository repository = locationResolver.open(backup)) {
                     return repository
-                            .run(runId(run), storedRun -> RunMetadata.belongsTo(storedRun, run))
+                            .findRun(runId(run), storedRun -> RunMetadata.belongsTo(storedRun, run))
                             .filter(storedRun -> storedRun.verification().isPresent())
                             .map(RunStatus::of);
                 }
@@ -168,18 +168,18 @@ final class BackupTask {
             BackupRun run, Backup backup, RunQueue.Ticket ticket, Consumer<BackupRun.Status> progress)
             throws InterruptedException {
         RunId id = runId(run);
-        Optional<RunWriter> files = git.beginExport(backup, id);
+        Optional<RunWriter> files = gitLocations.beginExport(backup, id);
         if (files.isPresent()) {
             return RunStatus.of(writeRun(run, backup, files.get(), 0, progress));
         }
-        try (Repository repository = locations.open(backup)) {
+        try (Repository repository = locationResolver.open(backup)) {
             Run storedRun = repository
-                    .run(id, each -> RunMetadata.belongsTo(each, run))
+                    .findRun(id, each -> RunMetadata.belongsTo(each, run))
                     .orElseGet(() -> capture(repository, run, backup, id, progress));
             cleanUpSnapshots(backup, id, Optional.of(storedRun));
             if (storedRun.verification().isEmpty()) {
                 progress.accept(RunStatus.of("verifying the backup", storedRun));
-                ticket.awaitVerification();
+                ticket.awaitVerificationSlot();
                 storedRun = verify(backup, storedRun, progress);
             }
             applyRetention(backup, repository);
@@ -201,7 +201,7 @@ final class BackupTask {
             }
             // Another replica may have committed it first.
             return repository
-                    .run(id, each -> RunMetadata.belongsTo(each, run))
+                    .findRun(id, each -> RunMetadata.belongsTo(each, run))
                     .orElseThrow(() -> new RepositoryException(
                             Reason.Exists,
                             "the location already has a backup %s from an earlier BackupRun with this name; use another name"
@@ -239,7 +239,7 @@ final class BackupTask {
                 return writer.commit(RunMetadata.build(captureResult, run));
             } catch (RepositoryException e) {
                 if (e.reason() != Reason.Unavailable) { // otherwise the commit may have succeeded
-                    Capture.abort(api, captureResult, backup.getMetadata().getNamespace(), e);
+                    BackupCapture.abort(api, captureResult, backup.getMetadata().getNamespace(), e);
                 }
                 throw e;
             }
@@ -248,7 +248,7 @@ final class BackupTask {
 
     /** Cleans up the volume snapshots that an interrupted attempt may have left. */
     private void cleanUpSnapshots(Backup backup, RunId id, Optional<Run> committedRun) {
-        if (Capture.hasVolumes(backup)) {
+        if (BackupCapture.hasVolumes(backup)) {
             UncommittedSnapshots.commitOrDelete(api, id, committedRun);
         }
     }
@@ -257,7 +257,7 @@ final class BackupTask {
      * Verifies the backup. Reopens the location, as a restore would, because its key may have been lost or replaced.
      */
     private Run verify(Backup backup, Run run, Consumer<BackupRun.Status> progress) {
-        try (Repository repository = locations.open(backup)) {
+        try (Repository repository = locationResolver.open(backup)) {
             Verification result = runTestRestore(repository, run);
             if (!result.passed()) {
                 progress.accept(RunStatus.of("verifying earlier backups, because this one failed verification", run));
@@ -265,14 +265,14 @@ final class BackupTask {
             }
             repository.recordVerification(run.id(), result);
             return repository
-                    .run(run.id())
+                    .findRun(run.id())
                     .orElseThrow(() -> new RepositoryException(
                             Reason.Missing, "backup " + run.id() + " was deleted during verification"));
         }
     }
 
     private Verification runTestRestore(Repository repository, Run run) {
-        try (RunReader reader = repository.read(run.id())) {
+        try (RunReader reader = repository.openRun(run.id())) {
             Verification result = backupEngine.verify(reader);
             if (!result.passed()) {
                 LOG.warn("BackupRun {} failed verification: {}", run.id(), result.message());

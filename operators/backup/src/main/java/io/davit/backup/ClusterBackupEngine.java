@@ -1,6 +1,6 @@
 package io.davit.backup;
 
-import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.capture.CaptureContext;
 import io.davit.backup.capture.CaptureResult;
 import io.davit.backup.hook.BackupHooks;
@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
         verbs = {"create", "patch", "delete"},
         allNamespaces = true)
 @RbacRule(apiGroups = "davit.io", resources = "backups", verbs = "patch")
-record ClusterBackupEngine(KubernetesClient client, ClusterClient api, Clock clock, DataMover mover)
+record ClusterBackupEngine(KubernetesClient client, ClusterClient api, Clock clock, DataMover dataMover)
         implements BackupEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBackupEngine.class);
@@ -49,12 +49,12 @@ record ClusterBackupEngine(KubernetesClient client, ClusterClient api, Clock clo
 
     @Override
     public CaptureResult capture(Backup backup, RunWriter run, CaptureContext context) {
-        return new Capture(client, api, mover).capture(backup, run, context);
+        return new BackupCapture(client, api, dataMover).capture(backup, run, context);
     }
 
     @Override
     public void runPendingHooks(Backup backup, String runUid) {
-        new BackupHooks(client, api).runPending(backup, runUid);
+        new BackupHooks(client, api).runPendingPostHooks(backup, runUid);
     }
 
     @Override
@@ -64,7 +64,7 @@ record ClusterBackupEngine(KubernetesClient client, ClusterClient api, Clock clo
 
     @Override
     public Restore.Status restore(Restore restore, RunReader run, Consumer<Restore.Status> progress) {
-        return new ClusterRestorer(client, api, mover).restore(restore, run, progress);
+        return new ClusterRestorer(client, api, dataMover).restore(restore, run, progress);
     }
 
     @Override

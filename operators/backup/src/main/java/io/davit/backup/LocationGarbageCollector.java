@@ -27,22 +27,22 @@ import org.slf4j.LoggerFactory;
 final class LocationGarbageCollector {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocationGarbageCollector.class);
-    private static final Duration INTERVAL = Duration.ofHours(1);
-    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+    private static final Duration COLLECTION_INTERVAL = Duration.ofHours(1);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
     private final ClusterClient api;
-    private final String homeNamespace;
-    private final String identity;
+    private final String operatorNamespace;
+    private final String holderIdentity;
     private final InstantSource clock;
 
     /**
-     * @param homeNamespace the operator's namespace, which holds the Lease of the default location
-     * @param identity unique to each operator instance
+     * @param operatorNamespace the operator's namespace, which holds the Lease of the default location
+     * @param holderIdentity unique to each operator instance
      */
-    LocationGarbageCollector(ClusterClient api, String homeNamespace, String identity, InstantSource clock) {
+    LocationGarbageCollector(ClusterClient api, String operatorNamespace, String holderIdentity, InstantSource clock) {
         this.api = api;
-        this.homeNamespace = homeNamespace;
-        this.identity = identity;
+        this.operatorNamespace = operatorNamespace;
+        this.holderIdentity = holderIdentity;
         this.clock = clock;
     }
 
@@ -56,7 +56,7 @@ final class LocationGarbageCollector {
     /** @param location null for the operator's default location */
     void collect(String namespace, @Nullable LocalObjectReference location, Repository repository) {
         boolean isDue = location == null
-                ? tryAcquireLease(homeNamespace, "davit-backup")
+                ? tryAcquireLease(operatorNamespace, "davit-backup")
                 : tryAcquireLease(namespace, leaseName(location));
         if (isDue) {
             try {
@@ -77,25 +77,26 @@ final class LocationGarbageCollector {
     /** Acquires the Lease, unless it was acquired within the last hour. */
     private boolean tryAcquireLease(String namespace, String name) {
         Instant now = clock.instant();
-        Optional<Lease> held = api.get(Lease.class, namespace, name);
-        if (held.filter(lease -> isRecentlyAcquired(lease, now)).isPresent()) {
+        Optional<Lease> existingLease = api.get(Lease.class, namespace, name);
+        if (existingLease.filter(lease -> isRecentlyAcquired(lease, now)).isPresent()) {
             return false;
         }
         ZonedDateTime time = now.atZone(ZoneOffset.UTC);
-        Lease lease = held.map(LeaseBuilder::new)
+        Lease lease = existingLease
+                .map(LeaseBuilder::new)
                 .orElseGet(LeaseBuilder::new)
                 .editOrNewMetadata()
                 .withNamespace(namespace)
                 .withName(name)
                 .endMetadata()
                 .editOrNewSpec()
-                .withHolderIdentity(identity)
+                .withHolderIdentity(holderIdentity)
                 .withRenewTime(time)
-                .withLeaseDurationSeconds(Math.toIntExact(INTERVAL.toSeconds()))
+                .withLeaseDurationSeconds(Math.toIntExact(COLLECTION_INTERVAL.toSeconds()))
                 .endSpec()
                 .build();
         try {
-            if (held.isPresent()) {
+            if (existingLease.isPresent()) {
                 api.update(lease);
             } else {
                 api.create(lease);
@@ -115,6 +116,7 @@ final class LocationGarbageCollector {
             return false;
         }
         Instant renewed = lease.getSpec().getRenewTime().toInstant();
-        return !renewed.isAfter(now.plus(CLOCK_SKEW)) && renewed.plus(INTERVAL).isAfter(now);
+        return !renewed.isAfter(now.plus(MAX_CLOCK_SKEW))
+                && renewed.plus(COLLECTION_INTERVAL).isAfter(now);
     }
 }

@@ -27,7 +27,7 @@ public final class OrphanedPodCleaner implements AutoCloseable {
 
     private final KubernetesClient client;
     private final ClusterClient api;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("leftover-pods").factory());
 
     public OrphanedPodCleaner(KubernetesClient client, ClusterClient api) {
@@ -37,17 +37,18 @@ public final class OrphanedPodCleaner implements AutoCloseable {
 
     /** Starts cleaning up every minute until closed. */
     public void start() {
-        var _ = timer.scheduleWithFixedDelay(this::cleanUp, 10, 60, TimeUnit.SECONDS);
+        var _ = scheduler.scheduleWithFixedDelay(this::cleanUp, 10, 60, TimeUnit.SECONDS);
     }
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        scheduler.shutdownNow();
     }
 
     void cleanUp() {
         runAndLogFailure(
-                "pending hooks", () -> new BackupHooks(client, api).runAbandoned(run -> !RunStatus.isFinished(run)));
+                "pending hooks",
+                () -> new BackupHooks(client, api).runAbandonedPostHooks(run -> !RunStatus.isFinished(run)));
         runAndLogFailure(
                 "leftover pods", () -> new ExecPods(client).listHelperPods().forEach(this::deleteIfOrphaned));
         runAndLogFailure(
@@ -66,7 +67,7 @@ public final class OrphanedPodCleaner implements AutoCloseable {
 
     private void deleteIfOrphaned(Pod pod) {
         try {
-            if (ExecPods.requester(pod).filter(this::isFinished).isPresent()) {
+            if (ExecPods.findRequester(pod).filter(this::isFinished).isPresent()) {
                 client.resource(pod).withGracePeriod(0).delete();
                 LOG.info("Deleted leftover {}", ExecPods.resolveContainer(pod, null));
             }

@@ -80,7 +80,7 @@ public final class RestoreController {
     Optional<Restore.Status> status(Restore resource, TaskState<Restore.Status> restore) {
         return restore.status()
                 .filter(RestoreTask::isFinished)
-                .or(() -> TaskRetries.failure(restore)
+                .or(() -> TaskRetries.toStatusFailure(restore)
                         .map(failure ->
                                 RestoreTask.failedStatus(restore.status().orElse(null), failure)))
                 .or(restore::status)

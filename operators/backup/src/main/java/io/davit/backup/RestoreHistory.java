@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
 final class RestoreHistory {
 
     private final ClusterClient api;
-    private final String namespace;
+    private final String operatorNamespace;
 
-    RestoreHistory(ClusterClient api, String namespace) {
+    RestoreHistory(ClusterClient api, String operatorNamespace) {
         this.api = api;
-        this.namespace = namespace;
+        this.operatorNamespace = operatorNamespace;
     }
 
     /** Records the Restore, and throws if another with its name and selection was recorded before. */
@@ -48,14 +48,14 @@ final class RestoreHistory {
 
     /** Returns the existing record or a new one; empty if the Restore overwrites nothing. */
     Optional<Lease> getOrCreateRecord(Restore restore) {
-        if (!overwrites(restore.getSpec())) {
+        if (!overwritesData(restore.getSpec())) {
             return Optional.empty();
         }
         String name = "davit-restore-" + fingerprint(restore);
-        return Optional.of(api.get(Lease.class, namespace, name)
+        return Optional.of(api.get(Lease.class, operatorNamespace, name)
                 .orElseGet(() -> api.create(new LeaseBuilder()
                         .withNewMetadata()
-                        .withNamespace(namespace)
+                        .withNamespace(operatorNamespace)
                         .withName(name)
                         .addToAnnotations("davit.io/restore", Cache.metaNamespaceKeyFunc(restore))
                         .endMetadata()
@@ -65,9 +65,10 @@ final class RestoreHistory {
                         .build())));
     }
 
-    private static boolean overwrites(Restore.Spec spec) {
+    private static boolean overwritesData(Restore.Spec spec) {
         return !spec.dryRun()
-                && Stream.concat(Stream.of(spec.conflictPolicy()), sorted(spec.conflictPolicies()).values().stream())
+                && Stream.concat(
+                                Stream.of(spec.conflictPolicy()), sortedCopy(spec.conflictPolicies()).values().stream())
                         .anyMatch(policy ->
                                 policy == Restore.ConflictPolicy.Update || policy == Restore.ConflictPolicy.Recreate);
     }
@@ -79,22 +80,22 @@ final class RestoreHistory {
             Cache.metaNamespaceKeyFunc(restore),
             spec.backup(),
             spec.run(),
-            sorted(spec.namespaces()),
-            sorted(spec.namespaceMapping()),
-            sorted(spec.resources()),
-            sorted(spec.excludedResources()),
-            sorted(spec.objects()),
+            sortedCopy(spec.namespaces()),
+            sortedCopy(spec.namespaceMapping()),
+            sortedCopy(spec.resources()),
+            sortedCopy(spec.excludedResources()),
+            sortedCopy(spec.objects()),
             spec.conflictPolicy(),
-            sorted(spec.conflictPolicies())
+            sortedCopy(spec.conflictPolicies())
         };
         return UUID.nameUUIDFromBytes(Arrays.toString(request).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static <V> Map<String, V> sorted(@Nullable Map<String, V> map) {
+    private static <V> Map<String, V> sortedCopy(@Nullable Map<String, V> map) {
         return map == null ? Map.of() : new TreeMap<>(map);
     }
 
-    private static Set<String> sorted(@Nullable List<String> list) {
+    private static Set<String> sortedCopy(@Nullable List<String> list) {
         return list == null ? Set.of() : new TreeSet<>(list);
     }
 }

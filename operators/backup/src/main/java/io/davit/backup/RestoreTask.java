@@ -29,16 +29,20 @@ final class RestoreTask {
 
     private static final int MAX_WARNINGS = 100;
 
-    private final LocationResolver locations;
+    private final LocationResolver locationResolver;
     private final BackupEngine backupEngine;
     private final InstantSource clock;
-    private final RestoreHistory history;
+    private final RestoreHistory restoreHistory;
 
-    RestoreTask(LocationResolver locations, BackupEngine backupEngine, RestoreHistory history, InstantSource clock) {
-        this.locations = locations;
+    RestoreTask(
+            LocationResolver locationResolver,
+            BackupEngine backupEngine,
+            RestoreHistory restoreHistory,
+            InstantSource clock) {
+        this.locationResolver = locationResolver;
         this.backupEngine = backupEngine;
         this.clock = clock;
-        this.history = history;
+        this.restoreHistory = restoreHistory;
     }
 
     static boolean isFinished(Restore restore) {
@@ -79,11 +83,13 @@ final class RestoreTask {
                         before.progress(),
                         hooks == null || hooks.isEmpty()
                                 ? null
-                                : hooks.stream().map(RestoreTask::asAbandoned).toList())
+                                : hooks.stream()
+                                        .map(RestoreTask::toAbortedHookStatus)
+                                        .toList())
                 .withFailure(failure);
     }
 
-    private static RestoreHooks.Status asAbandoned(RestoreHooks.Status hook) {
+    private static RestoreHooks.Status toAbortedHookStatus(RestoreHooks.Status hook) {
         return switch (hook.phase()) {
             case Pending -> hook.in(RestoreHooks.Phase.Skipped, "the restore failed");
             case Running -> hook.in(RestoreHooks.Phase.Failed, "the restore failed before the hook finished");
@@ -118,10 +124,10 @@ final class RestoreTask {
 
     private Restore.Status attemptRestore(Restore restore, TaskRetries<Restore.Status> retries) {
         Restore.Status before = restore.getStatus();
-        try (Repository repository = locations.open(restore)) {
+        try (Repository repository = locationResolver.open(restore)) {
             List<String> warnings = new ArrayList<>();
             RunId id = selectedRun(restore)
-                    .map(run -> before != null && before.run() != null ? run : repository.resolve(run))
+                    .map(run -> before != null && before.run() != null ? run : repository.resolveRunId(run))
                     .orElseGet(() -> newestVerifiedRun(repository, series(restore), warnings::add));
             Restore.Status started = before != null && ClusterRestorer.hasReachedHooks(before)
                     ? before
@@ -129,8 +135,8 @@ final class RestoreTask {
                             before,
                             new Restore.Status("reading the backup", id.name(), null, null, null, null, null, null)
                                     .withWarnings(warnings));
-            try (RunReader reader = repository.read(id)) {
-                history.rejectDuplicate(restore);
+            try (RunReader reader = repository.openRun(id)) {
+                restoreHistory.rejectDuplicate(restore);
                 if (before == null || before.run() == null) {
                     retries.checkpoint(started);
                 } else {
@@ -173,7 +179,7 @@ final class RestoreTask {
 
     private static RunId newestVerifiedRun(Repository repository, String series, Consumer<String> warnings) {
         return repository
-                .newestVerified(series, warnings)
+                .findNewestVerifiedRun(series, warnings)
                 .orElseThrow(() -> new RepositoryException(
                         Reason.Missing,
                         "the location has no verified run of Backup %s; set spec.run to restore an unverified one"

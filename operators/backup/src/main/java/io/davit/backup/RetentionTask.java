@@ -1,6 +1,6 @@
 package io.davit.backup;
 
-import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.capture.UncommittedSnapshots;
 import io.davit.backup.catalog.KeyedLock;
 import io.davit.backup.catalog.StoredRunSynchronizer;
@@ -35,41 +35,42 @@ final class RetentionTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(RetentionTask.class);
 
-    private static final Duration DAY = Duration.ofDays(1);
+    private static final Duration UNCOMMITTED_SNAPSHOT_MIN_AGE = Duration.ofDays(1);
     private static final int DEFAULT_SCRUB_DAYS = 30;
 
     private final ClusterClient api;
-    private final LocationResolver locations;
-    private final GitLocations git;
+    private final LocationResolver locationResolver;
+    private final GitLocations gitLocations;
     private final KeyedLock seriesLock;
-    private final StoredRunSynchronizer storedRuns;
+    private final StoredRunSynchronizer storedRunSynchronizer;
     private final LocationGarbageCollector garbageCollector;
     private final InstantSource clock;
 
     RetentionTask(
             ClusterClient api,
-            LocationResolver locations,
-            GitLocations git,
+            LocationResolver locationResolver,
+            GitLocations gitLocations,
             KeyedLock seriesLock,
-            StoredRunSynchronizer storedRuns,
+            StoredRunSynchronizer storedRunSynchronizer,
             LocationGarbageCollector garbageCollector,
             InstantSource clock) {
         this.api = api;
-        this.locations = locations;
-        this.git = git;
+        this.locationResolver = locationResolver;
+        this.gitLocations = gitLocations;
         this.seriesLock = seriesLock;
-        this.storedRuns = storedRuns;
+        this.storedRunSynchronizer = storedRunSynchronizer;
         this.garbageCollector = garbageCollector;
         this.clock = clock;
     }
 
     /** Opens the Backup's location and applies retention. */
     RunOwnership.Notice applyRetention(Backup backup) {
-        if (git.usesGit(backup)) {
-            UnstoredRunCleaner.selectForDeletion(runs(backup), clock.instant()).forEach(api::delete);
+        if (gitLocations.usesGit(backup)) {
+            UnstoredRunCleaner.selectForDeletion(listBackupRuns(backup), clock.instant())
+                    .forEach(api::delete);
             return RunOwnership.Notice.NONE;
         }
-        try (Repository repository = locations.open(backup)) {
+        try (Repository repository = locationResolver.open(backup)) {
             return applyRetention(backup, repository);
         }
     }
@@ -77,10 +78,10 @@ final class RetentionTask {
     /** Reads the share of the Backup's volume data that is due. Runs that need a corrupt file are no longer verified. */
     void scrub(Backup backup) {
         int days = Objects.requireNonNullElse(backup.getSpec().scrubPeriodDays(), DEFAULT_SCRUB_DAYS);
-        if (days == 0 || !Capture.hasVolumes(backup) || git.usesGit(backup)) {
+        if (days == 0 || !BackupCapture.hasVolumes(backup) || gitLocations.usesGit(backup)) {
             return;
         }
-        try (Repository repository = locations.open(backup)) {
+        try (Repository repository = locationResolver.open(backup)) {
             String series = Cache.metaNamespaceKeyFunc(backup);
             List<RepositoryException> damage = repository.scrub(series, days);
             if (!damage.isEmpty()) {
@@ -94,7 +95,7 @@ final class RetentionTask {
         }
     }
 
-    private List<BackupRun> runs(Backup backup) {
+    private List<BackupRun> listBackupRuns(Backup backup) {
         return api.list(BackupRun.class, backup.getMetadata().getNamespace())
                 .filter(run -> run.getSpec()
                         .backupRef()
@@ -110,7 +111,7 @@ final class RetentionTask {
     RunOwnership.Notice applyRetention(Backup backup, Repository repository) {
         Instant now = clock.instant();
         String namespace = backup.getMetadata().getNamespace();
-        List<BackupRun> runs = runs(backup);
+        List<BackupRun> runs = listBackupRuns(backup);
         if (repository.isReadOnly()) {
             UnstoredRunCleaner.selectForDeletion(runs, now).forEach(api::delete);
             return RunOwnership.Notice.NONE;
@@ -118,9 +119,9 @@ final class RetentionTask {
         String series = namespace + "/" + backup.getMetadata().getName();
         RunOwnership.Notice notice;
         try {
-            notice = seriesLock.call(series, () -> deleteExpired(backup, series, runs, repository, now));
+            notice = seriesLock.callWithLock(series, () -> deleteExpired(backup, series, runs, repository, now));
         } finally {
-            storedRuns.refresh(namespace, backup.getSpec().locationRef(), repository, series);
+            storedRunSynchronizer.refresh(namespace, backup.getSpec().locationRef(), repository, series);
         }
         UnstoredRunCleaner.selectForDeletion(runs, now).forEach(api::delete);
         garbageCollector.collect(namespace, backup.getSpec().locationRef(), repository);
@@ -140,7 +141,7 @@ final class RetentionTask {
                 repository.clusterId(stored).orElseThrow(),
                 backup.getSpec().takeover(),
                 storedRun -> runs.stream().anyMatch(run -> RunMetadata.belongsTo(storedRun, run)));
-        List<Run> expired = RetentionPolicy.of(backup.getSpec(), BackupSchedules.zone(backup))
+        List<Run> expired = RetentionPolicy.of(backup.getSpec(), BackupSchedules.parseTimeZone(backup))
                 .expiredRuns(ownership.ownedRuns(), now);
         for (Run storedRun : new RunDeleter(api)
                 .withoutRunsInUse(
@@ -150,7 +151,7 @@ final class RetentionTask {
                 continue;
             }
             runs.stream().filter(run -> RunMetadata.belongsTo(storedRun, run)).forEach(api::delete);
-            Capture.deleteSnapshots(api, storedRun);
+            BackupCapture.deleteSnapshots(api, storedRun);
             repository.delete(storedRun.id());
             LOG.info("Deleted expired run {} of Backup {}", storedRun.id(), series);
         }
@@ -180,12 +181,13 @@ final class RetentionTask {
 
     /** Cleans up the volume snapshots of incomplete runs whose BackupRuns were deleted. */
     private void cleanUpSnapshots(String series, List<BackupRun> runs, Repository repository, Instant now) {
-        Set<String> deleting = runs.stream()
+        Set<String> inProgressRunNames = runs.stream()
                 .filter(BackupSchedules::isInProgress)
                 .map(run -> run.getMetadata().getName())
                 .collect(Collectors.toSet());
-        UncommittedSnapshots.findAffectedRuns(api, series, now.minus(DAY)).stream()
-                .filter(run -> !deleting.contains(run.name()))
-                .forEach(run -> UncommittedSnapshots.commitOrDelete(api, run, repository.run(repository.resolve(run))));
+        UncommittedSnapshots.findAffectedRuns(api, series, now.minus(UNCOMMITTED_SNAPSHOT_MIN_AGE)).stream()
+                .filter(run -> !inProgressRunNames.contains(run.name()))
+                .forEach(run -> UncommittedSnapshots.commitOrDelete(
+                        api, run, repository.findRun(repository.resolveRunId(run))));
     }
 }

@@ -1,6 +1,6 @@
 package io.davit.backup;
 
-import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.restore.SnapshotRestorer;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
@@ -25,7 +25,7 @@ public final class RunDeleter {
 
     /** @throws Waiting if a Restore or the run's BackupRun is still working on it */
     public void requireUnused(Run run) {
-        if (backupRun(run).filter(each -> !RunStatus.isFinished(each)).isPresent()) {
+        if (findBackupRun(run).filter(each -> !RunStatus.isFinished(each)).isPresent()) {
             throw new Waiting("InUse", "run %s is still being verified".formatted(run.id()));
         }
         if (withoutRunsInUse(List.of(run)).isEmpty()) {
@@ -48,18 +48,18 @@ public final class RunDeleter {
                 .collect(Collectors.toSet());
         return runs.stream()
                 .filter(run -> !restored.contains(run.id())
-                        && !restored.contains(run.id().unqualified()))
-                .filter(run -> Capture.snapshotContentNames(run).stream()
+                        && !restored.contains(run.id().withoutClusterSuffix()))
+                .filter(run -> BackupCapture.snapshotContentNames(run).stream()
                         .noneMatch(content -> SnapshotRestorer.hasPendingPvc(api, content)))
                 .toList();
     }
 
     /** Returns the BackupRun that wrote the run, if it is in this cluster. */
-    Optional<BackupRun> backupRun(Run run) {
+    Optional<BackupRun> findBackupRun(Run run) {
         return api.get(
                         BackupRun.class,
                         run.id().series().replaceFirst("/.*", ""),
-                        run.id().unqualified().name())
+                        run.id().withoutClusterSuffix().name())
                 .filter(each -> RunMetadata.belongsTo(run, each));
     }
 
@@ -70,8 +70,8 @@ public final class RunDeleter {
     public void delete(Repository repository, Run run) {
         // First, so that nothing else is deleted if the location denies it.
         repository.deleteVerification(run.id());
-        backupRun(run).ifPresent(api::delete);
-        Capture.deleteSnapshots(api, run);
+        findBackupRun(run).ifPresent(api::delete);
+        BackupCapture.deleteSnapshots(api, run);
         repository.delete(run.id());
     }
 }

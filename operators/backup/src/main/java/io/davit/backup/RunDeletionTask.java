@@ -1,6 +1,6 @@
 package io.davit.backup;
 
-import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.catalog.DeletionCandidate;
 import io.davit.backup.catalog.KeyedLock;
 import io.davit.backup.catalog.StoredRunSynchronizer;
@@ -36,26 +36,26 @@ final class RunDeletionTask {
     private static final Logger LOG = LoggerFactory.getLogger(RunDeletionTask.class);
 
     private final ClusterClient api;
-    private final LocationResolver locations;
+    private final LocationResolver locationResolver;
     private final RunDeleter deleter;
     private final KeyedLock seriesLock;
-    private final StoredRunSynchronizer storedRuns;
+    private final StoredRunSynchronizer storedRunSynchronizer;
     private final LocationGarbageCollector garbageCollector;
     private final InstantSource clock;
 
     /** @param seriesLock shared with retention, so that the two never rely on a run that the other deletes */
     RunDeletionTask(
             ClusterClient api,
-            LocationResolver locations,
+            LocationResolver locationResolver,
             KeyedLock seriesLock,
-            StoredRunSynchronizer storedRuns,
+            StoredRunSynchronizer storedRunSynchronizer,
             LocationGarbageCollector garbageCollector,
             InstantSource clock) {
         this.api = api;
-        this.locations = locations;
+        this.locationResolver = locationResolver;
         this.deleter = new RunDeleter(api);
         this.seriesLock = seriesLock;
-        this.storedRuns = storedRuns;
+        this.storedRunSynchronizer = storedRunSynchronizer;
         this.garbageCollector = garbageCollector;
         this.clock = clock;
     }
@@ -65,14 +65,14 @@ final class RunDeletionTask {
         BackupRunDeletion.Spec spec = request.getSpec();
         String namespace = request.getMetadata().getNamespace();
         RunId id = new RunId(spec.backup().contains("/") ? spec.backup() : namespace + "/" + spec.backup(), spec.run());
-        try (Repository repository = locations.open(namespace, spec.locationRef())) {
+        try (Repository repository = locationResolver.open(namespace, spec.locationRef())) {
             if (repository.isReadOnly()) {
                 throw new BackupException("ReadOnly", "the BackupLocation is read-only, so nothing is deleted from it");
             }
-            List<String> warnings =
-                    new ArrayList<>(seriesLock.call(id.series(), () -> delete(request, repository, id, checkpoint)));
+            List<String> warnings = new ArrayList<>(
+                    seriesLock.callWithLock(id.series(), () -> delete(request, repository, id, checkpoint)));
             LOG.info("Deleted run {}, as requested by {}", id, Resources.describe(request));
-            storedRuns.refresh(namespace, spec.locationRef(), repository, id.series());
+            storedRunSynchronizer.refresh(namespace, spec.locationRef(), repository, id.series());
             try {
                 garbageCollector.collect(namespace, spec.locationRef(), repository);
             } catch (RuntimeException e) {
@@ -95,7 +95,7 @@ final class RunDeletionTask {
                 return List.of();
             }
         } else {
-            checkCluster(request.getSpec(), candidate.orElseThrow(() -> notFound(request, id)), repository);
+            checkCluster(request.getSpec(), candidate.orElseThrow(() -> notFoundException(request, id)), repository);
         }
         if (candidate.filter(DeletionCandidate::isLastVerified).isPresent()
                 && !Boolean.TRUE.equals(request.getSpec().allowLastVerified())) {
@@ -116,12 +116,12 @@ final class RunDeletionTask {
             checkpoint.accept(request.getStatus());
         }
         deleter.delete(repository, run);
-        return owned || Capture.snapshotContentNames(run).isEmpty()
+        return owned || BackupCapture.snapshotContentNames(run).isEmpty()
                 ? List.of()
                 : List.of("these VolumeSnapshotContents may remain in the cluster that wrote the run: "
                         + String.join(
                                 ", ",
-                                Capture.snapshotContentNames(run).stream()
+                                BackupCapture.snapshotContentNames(run).stream()
                                         .sorted()
                                         .toList()));
     }
@@ -160,12 +160,12 @@ final class RunDeletionTask {
                         List.of(run),
                         cluster,
                         null,
-                        each -> deleter.backupRun(each).isPresent())
+                        each -> deleter.findBackupRun(each).isPresent())
                 .foreignRuns()
                 .isEmpty();
     }
 
-    private static BackupException notFound(BackupRunDeletion request, RunId id) {
+    private static BackupException notFoundException(BackupRunDeletion request, RunId id) {
         return new BackupException(
                 "NotFound",
                 request.getSpec().locationRef() == null

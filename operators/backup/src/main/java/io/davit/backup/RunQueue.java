@@ -19,53 +19,53 @@ final class RunQueue {
 
     static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
 
-    private final int limit;
+    private final int maxConcurrentRuns;
     private final InstantSource clock;
-    private final List<Ticket> waiting = new ArrayList<>();
-    private final List<Ticket> running = new ArrayList<>();
+    private final List<Ticket> waitingTickets = new ArrayList<>();
+    private final List<Ticket> runningTickets = new ArrayList<>();
 
     /** The round of the run that started last. In each round, a namespace starts one run. */
     private long currentRound;
 
-    RunQueue(int limit, InstantSource clock) {
-        this.limit = limit;
+    RunQueue(int maxConcurrentRuns, InstantSource clock) {
+        this.maxConcurrentRuns = maxConcurrentRuns;
         this.clock = clock;
     }
 
     /** @param exclusive whether no other run may make progress at the same time */
     synchronized Ticket enqueue(String namespace, boolean exclusive) {
-        long next = Stream.concat(waiting.stream(), running.stream())
+        long next = Stream.concat(waitingTickets.stream(), runningTickets.stream())
                 .filter(ticket -> ticket.namespace.equals(namespace))
                 .mapToLong(ticket -> ticket.round + 1)
                 .max()
                 .orElse(0);
-        Ticket ticket = new Ticket(namespace, exclusive ? limit : 1, Math.max(next, currentRound));
-        waiting.add(ticket);
+        Ticket ticket = new Ticket(namespace, exclusive ? maxConcurrentRuns : 1, Math.max(next, currentRound));
+        waitingTickets.add(ticket);
         return ticket;
     }
 
     private synchronized boolean tryStart(Ticket ticket) {
-        boolean isNext = waiting.stream()
-                .filter(each -> countRunning(other -> other.namespace.equals(each.namespace)) < 2L * limit)
+        boolean isNext = waitingTickets.stream()
+                .filter(each -> countRunning(other -> other.namespace.equals(each.namespace)) < 2L * maxConcurrentRuns)
                 .min(Comparator.comparingLong(each -> each.round))
                 .filter(ticket::equals)
                 .isPresent();
-        int used = running.stream()
+        int used = runningTickets.stream()
                 .filter(Ticket::isActive)
                 .mapToInt(each -> each.weight)
                 .sum();
-        if (isNext && used + ticket.weight <= limit && running.size() < 3L * limit) {
-            waiting.remove(ticket);
-            running.add(ticket);
+        if (isNext && used + ticket.weight <= maxConcurrentRuns && runningTickets.size() < 3L * maxConcurrentRuns) {
+            waitingTickets.remove(ticket);
+            runningTickets.add(ticket);
             currentRound = Math.max(currentRound, ticket.round);
             ticket.recordProgress();
             notifyAll();
         }
-        return running.contains(ticket);
+        return runningTickets.contains(ticket);
     }
 
     private long countRunning(Predicate<Ticket> filter) {
-        return running.stream().filter(filter).count();
+        return runningTickets.stream().filter(filter).count();
     }
 
     /** A run's place in the queue, and then its permission to work, until it is closed. */
@@ -102,9 +102,9 @@ final class RunQueue {
         }
 
         /** Waits until the run may be verified. That takes an in-memory API server, so the limit applies strictly. */
-        void awaitVerification() throws InterruptedException {
+        void awaitVerificationSlot() throws InterruptedException {
             synchronized (RunQueue.this) {
-                while (countRunning(each -> each.verifying) >= limit) {
+                while (countRunning(each -> each.verifying) >= maxConcurrentRuns) {
                     RunQueue.this.wait();
                 }
                 verifying = true;
@@ -118,8 +118,8 @@ final class RunQueue {
         @Override
         public void close() {
             synchronized (RunQueue.this) {
-                waiting.remove(this);
-                running.remove(this);
+                waitingTickets.remove(this);
+                runningTickets.remove(this);
                 RunQueue.this.notifyAll();
             }
         }

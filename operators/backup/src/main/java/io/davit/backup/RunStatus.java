@@ -36,7 +36,7 @@ final class RunStatus {
                 truncateToSeconds(started),
                 null,
                 null,
-                writer.bytes(),
+                writer.totalBytes(),
                 writer.storedBytes(),
                 null,
                 null,
@@ -62,8 +62,8 @@ final class RunStatus {
     static Optional<Status> of(TaskState<Status> task) {
         return task.status()
                 .filter(RunStatus::isFinished)
-                .or(() -> TaskRetries.failure(task)
-                        .map(failure -> failed(task.status().orElse(null), failure)))
+                .or(() -> TaskRetries.toStatusFailure(task)
+                        .map(failure -> failedStatus(task.status().orElse(null), failure)))
                 .or(task::status);
     }
 
@@ -72,7 +72,7 @@ final class RunStatus {
         return of(
                 summary(run)
                         + (run.isPartial() ? ", " + MissingResources.summary(MissingResources.read(run)) : "")
-                        + omittedVolumes(run),
+                        + omittedVolumesSuffix(run),
                 run,
                 run.verification().map(Verification::time).orElse(run.completed()));
     }
@@ -120,7 +120,7 @@ final class RunStatus {
                 verification.message());
     }
 
-    static Status failed(@Nullable Status before, Failure failure) {
+    static Status failedStatus(@Nullable Status before, Failure failure) {
         Instant started = before == null ? null : before.startTime();
         return new Status(
                 "failed: " + failure.message()
@@ -147,7 +147,7 @@ final class RunStatus {
                 .orElse("exported to Git, not verified");
     }
 
-    private static String omittedVolumes(Run run) {
+    private static String omittedVolumesSuffix(Run run) {
         long count = DataSummary.of(run).omittedVolumes();
         return count == 0 ? "" : ", without the data of %d %s".formatted(count, count == 1 ? "PVC" : "PVCs");
     }
@@ -187,24 +187,24 @@ final class RunStatus {
     static Condition verifiedCondition(@Nullable Status status) {
         Failure failure = status == null ? null : status.failure();
         if (failure != null) {
-            return condition("False", failure.reason(), failure.message());
+            return newVerifiedCondition("False", failure.reason(), failure.message());
         }
         BackupRun.Verification verification = status == null ? null : status.verification();
         if (verification == null && status != null && status.completionTime() != null) {
-            return condition("Unknown", "Files", "Git exports are not verified");
+            return newVerifiedCondition("Unknown", "Files", "Git exports are not verified");
         }
         if (verification == null) {
-            return condition("Unknown", "Progressing", "The backup has not been verified yet");
+            return newVerifiedCondition("Unknown", "Progressing", "The backup has not been verified yet");
         }
         boolean partial = status != null && status.unrestorable() != null;
         boolean missing = status != null && isPartial(status);
-        return condition(
+        return newVerifiedCondition(
                 verification.passed() ? "True" : "False",
                 !verification.passed() ? "Different" : missing ? "Partial" : partial ? "PartlyRestored" : "Restored",
                 "%s, at %s".formatted(verification.message(), verification.time()));
     }
 
-    private static Condition condition(String status, String reason, String message) {
+    private static Condition newVerifiedCondition(String status, String reason, String message) {
         return new ConditionBuilder()
                 .withType("Verified")
                 .withStatus(status)

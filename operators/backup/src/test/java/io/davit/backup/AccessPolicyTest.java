@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The operator reads and writes everything. What its users get from it is no more than they may have without it. */
 class AccessPolicyTest {
 
-    private static final String TEAM = """
+    private static final String TEAM_MANIFEST_TEMPLATE = """
             apiVersion: v1
             kind: Namespace
             metadata: {name: %1$s}
@@ -82,29 +82,30 @@ class AccessPolicyTest {
             """;
 
     private static TestServer server;
-    private static KubernetesClient alice;
-    private static KubernetesClient carl;
+    private static KubernetesClient aliceClient;
+    private static KubernetesClient carlClient;
 
     @BeforeAll
     static void start() throws InterruptedException {
         server = new TestServer("alice", "bob", "carl", "dora", "erin");
-        server.create(server.admin(), TEAM.formatted("a", "alice"));
-        server.create(server.admin(), TEAM.formatted("b", "bob"));
-        names(24).forEach(name -> server.create(server.admin(), TEAM.formatted(name, "alice")));
-        server.create(server.admin(), BACKUP_CREATOR_RBAC);
-        server.create(server.admin(), BINDING_CREATOR_RBAC);
-        server.create(server.admin(), READER_RBAC);
-        server.create(server.admin(), TEAM.formatted("e", "erin"));
-        server.create(server.admin(), Manifests.ofAccess(BackupOperators.class));
-        alice = server.client("alice");
-        carl = server.client("carl");
+        server.create(server.adminClient(), TEAM_MANIFEST_TEMPLATE.formatted("a", "alice"));
+        server.create(server.adminClient(), TEAM_MANIFEST_TEMPLATE.formatted("b", "bob"));
+        teamNamespaces(24)
+                .forEach(name -> server.create(server.adminClient(), TEAM_MANIFEST_TEMPLATE.formatted(name, "alice")));
+        server.create(server.adminClient(), BACKUP_CREATOR_RBAC);
+        server.create(server.adminClient(), BINDING_CREATOR_RBAC);
+        server.create(server.adminClient(), READER_RBAC);
+        server.create(server.adminClient(), TEAM_MANIFEST_TEMPLATE.formatted("e", "erin"));
+        server.create(server.adminClient(), Manifests.ofAccess(BackupOperators.class));
+        aliceClient = server.client("alice");
+        carlClient = server.client("carl");
         awaitPoliciesActive();
     }
 
     @AfterAll
     static void stop() {
-        alice.close();
-        carl.close();
+        aliceClient.close();
+        carlClient.close();
         server.close();
     }
 
@@ -116,13 +117,13 @@ class AccessPolicyTest {
             Await.atMost(Duration.ofSeconds(20))
                     .pollInterval(Duration.ofMillis(50))
                     .alias("the policies deny " + spec)
-                    .until(() ->
-                            !rejection(alice, kindAndSpec[0], kindAndSpec[1]).isEmpty());
+                    .until(() -> !createAndGetDenial(aliceClient, kindAndSpec[0], kindAndSpec[1])
+                            .isEmpty());
         }
     }
 
     /** Why the user may not make such an object in namespace a; empty if it may be made. */
-    private static String rejection(KubernetesClient user, String kind, String spec) {
+    private static String createAndGetDenial(KubernetesClient user, String kind, String spec) {
         try {
             server.create(user, """
                     apiVersion: davit.io/v1
@@ -182,11 +183,11 @@ class AccessPolicyTest {
             """)
     void restrictsATeamToItsOwnNamespace(String kind, String spec, @Nullable String rejection) {
         if (rejection == null) {
-            assertThat(rejection(alice, kind, spec)).isEmpty();
+            assertThat(createAndGetDenial(aliceClient, kind, spec)).isEmpty();
         } else {
-            assertThat(rejection(alice, kind, spec)).contains(rejection);
+            assertThat(createAndGetDenial(aliceClient, kind, spec)).contains(rejection);
         }
-        assertThat(rejection(server.admin(), kind, spec)).isEmpty();
+        assertThat(createAndGetDenial(server.adminClient(), kind, spec)).isEmpty();
     }
 
     @ParameterizedTest
@@ -204,18 +205,18 @@ class AccessPolicyTest {
     void clusterWideReadAccessAllowsPatternsButNotVolumesOrHooks(String spec, @Nullable String rejection) {
         try (KubernetesClient erin = server.client("erin")) {
             if (rejection == null) {
-                assertThat(rejection(erin, "Backup", spec)).isEmpty();
+                assertThat(createAndGetDenial(erin, "Backup", spec)).isEmpty();
             } else {
-                assertThat(rejection(erin, "Backup", spec)).contains(rejection);
+                assertThat(createAndGetDenial(erin, "Backup", spec)).contains(rejection);
             }
         }
     }
 
-    private static List<String> names(int count) {
+    private static List<String> teamNamespaces(int count) {
         return IntStream.range(0, count).mapToObj(i -> "team-" + i).toList();
     }
 
-    private static String sources(List<String> namespaces, String source) {
+    private static String sourcesSpec(List<String> namespaces, String source) {
         return "{sources: %s}"
                 .formatted(namespaces.stream().map(source::formatted).toList());
     }
@@ -227,27 +228,32 @@ class AccessPolicyTest {
             12 | {command: {namespace: %s, name: db, image: db, dump: [env]}}                 | pods/exec
             """)
     void checksEveryNamespaceOfABackup(int limit, String source, String rejection) {
-        assertThat(rejection(alice, "Backup", sources(names(limit), source))).isEmpty();
-        assertThat(rejection(alice, "Backup", sources(names(limit + 1), source)))
+        assertThat(createAndGetDenial(aliceClient, "Backup", sourcesSpec(teamNamespaces(limit), source)))
+                .isEmpty();
+        assertThat(createAndGetDenial(aliceClient, "Backup", sourcesSpec(teamNamespaces(limit + 1), source)))
                 .contains("at most 24");
         for (int i = 0; i < limit; i++) {
-            List<String> namespaces = new ArrayList<>(names(limit));
+            List<String> namespaces = new ArrayList<>(teamNamespaces(limit));
             namespaces.set(i, "b");
-            assertThat(rejection(alice, "Backup", sources(namespaces, source))).contains(rejection);
+            assertThat(createAndGetDenial(aliceClient, "Backup", sourcesSpec(namespaces, source)))
+                    .contains(rejection);
         }
     }
 
     @Test
     void checksEveryNamespaceOfARestore() {
         String spec = "{backup: nightly, namespaces: %s, namespaceMapping: {%s}}";
-        assertThat(rejection(alice, "Restore", spec.formatted(names(12), ""))).isEmpty();
-        assertThat(rejection(alice, "Restore", spec.formatted(names(13), ""))).contains("at most 12");
+        assertThat(createAndGetDenial(aliceClient, "Restore", spec.formatted(teamNamespaces(12), "")))
+                .isEmpty();
+        assertThat(createAndGetDenial(aliceClient, "Restore", spec.formatted(teamNamespaces(13), "")))
+                .contains("at most 12");
         for (int i = 0; i < 12; i++) {
-            List<String> namespaces = new ArrayList<>(names(12));
-            assertThat(rejection(alice, "Restore", spec.formatted(namespaces, namespaces.get(i) + ": b")))
+            List<String> namespaces = new ArrayList<>(teamNamespaces(12));
+            assertThat(createAndGetDenial(
+                            aliceClient, "Restore", spec.formatted(namespaces, namespaces.get(i) + ": b")))
                     .contains("all permissions there");
             namespaces.set(i, "b");
-            assertThat(rejection(alice, "Restore", spec.formatted(namespaces, "b: a")))
+            assertThat(createAndGetDenial(aliceClient, "Restore", spec.formatted(namespaces, "b: a")))
                     .contains("list its secrets");
         }
     }
@@ -256,7 +262,7 @@ class AccessPolicyTest {
     @Test
     void deniesARestoreWithPartialPermissions() {
         try (KubernetesClient dora = server.client("dora")) {
-            assertThat(rejection(dora, "Restore", "{backup: nightly, namespaces: [a]}"))
+            assertThat(createAndGetDenial(dora, "Restore", "{backup: nightly, namespaces: [a]}"))
                     .contains("all permissions there");
         }
     }
@@ -269,6 +275,6 @@ class AccessPolicyTest {
             BackupLocation | {directory: {path: x}}
             """)
     void deniesUsersWhoCannotReadSecrets(String kind, String spec) {
-        assertThat(rejection(carl, kind, spec)).contains("secrets");
+        assertThat(createAndGetDenial(carlClient, kind, spec)).contains("secrets");
     }
 }

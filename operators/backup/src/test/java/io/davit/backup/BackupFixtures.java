@@ -22,19 +22,19 @@ public final class BackupFixtures {
         return backup;
     }
 
-    public static Source namespace(String name) {
+    public static Source namespaceSource(String name) {
         return new Source(List.of(name), false, null, null, null, null, null);
     }
 
-    public static Source cluster() {
+    public static Source clusterSource() {
         return new Source(null, true, null, null, null, null, null);
     }
 
-    public static Source volume(String namespace, String claim) {
-        return new Source(null, false, null, null, null, new Backup.Volume(namespace, claim, "busybox"), null);
+    public static Source volumeSource(String namespace, String pvcName) {
+        return new Source(null, false, null, null, null, new Backup.Volume(namespace, pvcName, "busybox"), null);
     }
 
-    public static Source command(Backup.Command command) {
+    public static Source commandSource(Backup.Command command) {
         return new Source(null, false, null, null, null, null, command);
     }
 }

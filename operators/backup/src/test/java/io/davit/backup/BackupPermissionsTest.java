@@ -44,9 +44,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class BackupPermissionsTest {
 
-    private static final Path PERMISSIONS = Path.of("../../charts/backup/files/rbac");
+    private static final Path RBAC_RULES_DIRECTORY = Path.of("../../charts/backup/files/rbac");
 
-    private static final String OPERATOR = """
+    private static final String OPERATOR_RBAC_TEMPLATE = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRole
             metadata: {name: operator}
@@ -60,7 +60,7 @@ class BackupPermissionsTest {
             subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: operator}]
             """;
 
-    private static final String SHOP = """
+    private static final String SHOP_MANIFEST = """
             apiVersion: v1
             kind: Namespace
             metadata: {name: shop}
@@ -81,7 +81,7 @@ class BackupPermissionsTest {
             spec: {backupRef: {name: nightly}}
             """;
 
-    private static final String BINDING = """
+    private static final String ROLE_BINDING_MANIFEST = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: RoleBinding
             metadata: {name: davit-cluster-admin, namespace: shop}
@@ -98,10 +98,10 @@ class BackupPermissionsTest {
     static void start() throws IOException {
         server = new TestServer("operator");
         server.create(
-                server.admin(),
-                OPERATOR.formatted(
-                        Files.readString(PERMISSIONS.resolve("cluster.yaml")),
-                        Files.readString(PERMISSIONS.resolve("watched.yaml"))));
+                server.adminClient(),
+                OPERATOR_RBAC_TEMPLATE.formatted(
+                        Files.readString(RBAC_RULES_DIRECTORY.resolve("cluster.yaml")),
+                        Files.readString(RBAC_RULES_DIRECTORY.resolve("watched.yaml"))));
     }
 
     @AfterAll
@@ -109,7 +109,7 @@ class BackupPermissionsTest {
         server.close();
     }
 
-    private static OperatorCluster operator(KubernetesClient client, OperatorClock clock) {
+    private static OperatorCluster newOperator(KubernetesClient client, OperatorClock clock) {
         KubernetesJson json = new KubernetesJson();
         BackupOperators operators = BackupOperators.of(
                 client,
@@ -136,23 +136,24 @@ class BackupPermissionsTest {
                 clock,
                 Telemetry.none(),
                 new OperatorBeans(
-                        operators.all().stream()
+                        operators.controllers().stream()
                                 .collect(Collectors.toMap(each -> OperatorPlan.of(each.getClass()), each -> each)),
                         List.of(),
                         List.of()));
     }
 
     /** Waits until an object in {@code default} has such a condition, and returns its message. */
-    private static String await(String kind, String name, String type, String status, String reason) {
-        GenericKubernetesResource object = server.admin()
+    private static String awaitCondition(String kind, String name, String type, String status, String reason) {
+        GenericKubernetesResource object = server.adminClient()
                 .genericKubernetesResources("davit.io/v1", kind)
                 .inNamespace("default")
                 .withName(name)
-                .waitUntilCondition(each -> message(each, type, status, reason).isPresent(), 60, TimeUnit.SECONDS);
-        return message(object, type, status, reason).orElseThrow();
+                .waitUntilCondition(
+                        each -> findConditionMessage(each, type, status, reason).isPresent(), 60, TimeUnit.SECONDS);
+        return findConditionMessage(object, type, status, reason).orElseThrow();
     }
 
-    private static Optional<String> message(
+    private static Optional<String> findConditionMessage(
             @Nullable GenericKubernetesResource object, String type, String status, String reason) {
         List<Map<String, Object>> conditions = object == null ? null : object.get("status", "conditions");
         return Stream.ofNullable(conditions)
@@ -171,7 +172,7 @@ class BackupPermissionsTest {
 
             assertThatThrownBy(() -> accessChecker.requireExecPermission("typo"))
                     .hasMessage("namespace typo does not exist");
-            assertThat(accessChecker.forbidden("create pods", AccessChecker.CLUSTER_ADMIN_ROLE, "copy"))
+            assertThat(accessChecker.forbiddenException("create pods", AccessChecker.CLUSTER_ADMIN_ROLE, "copy"))
                     .hasMessageContaining("To allow it: kubectl create namespace copy && kubectl create rolebinding");
             assertThatThrownBy(() -> accessChecker.requireExecPermission("default"))
                     .hasMessageContaining("To allow it: kubectl create rolebinding");
@@ -179,33 +180,33 @@ class BackupPermissionsTest {
     }
 
     @Test
-    void aRestoreWaitsUntilItIsAllowedToWrite() {
+    void retriesRestoreUntilWritePermissionIsGranted() {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
         try (KubernetesClient client = server.client("operator");
-                OperatorCluster operator = operator(client, clock)) {
+                OperatorCluster operator = newOperator(client, clock)) {
             operator.start();
-            server.create(server.admin(), SHOP);
-            await("BackupRun", "first", "Verified", "True", "Restored");
+            server.create(server.adminClient(), SHOP_MANIFEST);
+            awaitCondition("BackupRun", "first", "Verified", "True", "Restored");
             ConfigMap prices =
                     client.configMaps().inNamespace("shop").withName("prices").get();
             prices.setData(Map.of("tea", "4"));
             assertThatThrownBy(() -> client.resource(prices).update()).hasMessageContaining("forbidden");
-            server.admin().resource(prices).update();
+            server.adminClient().resource(prices).update();
 
-            server.create(server.admin(), """
+            server.create(server.adminClient(), """
                     apiVersion: davit.io/v1
                     kind: Restore
                     metadata: {name: back, namespace: default}
                     spec: {backup: nightly, conflictPolicy: Update}
                     """);
-            assertThat(await("Restore", "back", "Ready", "False", "NotAllowed"))
+            assertThat(awaitCondition("Restore", "back", "Ready", "False", "NotAllowed"))
                     .contains(
                             "kubectl create rolebinding davit-cluster-admin --clusterrole=cluster-admin --user=operator"
                                     + " -n shop");
 
-            server.create(server.admin(), BINDING);
+            server.create(server.adminClient(), ROLE_BINDING_MANIFEST);
             clock.advance(Duration.ofMinutes(10));
-            await("Restore", "back", "Ready", "True", "Reconciled");
+            awaitCondition("Restore", "back", "Ready", "True", "Reconciled");
             assertThat(Objects.requireNonNull(client.configMaps()
                                     .inNamespace("shop")
                                     .withName("prices")

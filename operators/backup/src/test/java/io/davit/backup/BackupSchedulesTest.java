@@ -18,11 +18,11 @@ class BackupSchedulesTest {
 
     /** One that was made in spring and runs every hour. */
     private static ScheduleDecision evaluateSchedule(Backup.@Nullable Status status) {
-        return BackupSchedules.evaluate(hourly("2026-04-01T00:00:00Z", status), List.of(), NOW)
+        return BackupSchedules.evaluate(hourlyBackup("2026-04-01T00:00:00Z", status), List.of(), NOW)
                 .orElseThrow();
     }
 
-    private static Backup hourly(String created, Backup.@Nullable Status status) {
+    private static Backup hourlyBackup(String created, Backup.@Nullable Status status) {
         Backup backup = new Backup();
         backup.getMetadata().setCreationTimestamp(created);
         backup.setSpec(new Backup.Spec(
@@ -32,7 +32,7 @@ class BackupSchedulesTest {
     }
 
     @Test
-    void aNewScheduleAppliesFromNow() {
+    void countsNoMissedRunsForNewlyAddedSchedule() {
         ScheduleDecision first = evaluateSchedule(new Backup.Status(null, null, null, 0, 0));
         assertThat(first.start()).isEmpty();
         assertThat(first.missedCount()).isZero();
@@ -41,8 +41,8 @@ class BackupSchedulesTest {
 
     /** The cluster's clock is two minutes ahead of the operator's, and has passed a full hour already. */
     @Test
-    void nothingIsDueBeforeTheBackupWasCreated() {
-        Backup backup = hourly("2026-12-20T13:00:30Z", null);
+    void schedulesNoRunBeforeCreationTimestamp() {
+        Backup backup = hourlyBackup("2026-12-20T13:00:30Z", null);
         for (String time : List.of("2026-12-20T12:58:30Z", "2026-12-20T13:00:00Z", "2026-12-20T13:59:59Z")) {
             ScheduleDecision scheduleDecision =
                     BackupSchedules.evaluate(backup, List.of(), Now.at(time)).orElseThrow();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ClusterIdentityTest {
 
-    private static List<Run> run(String cluster, long revision) {
+    private static List<Run> runsWrittenBy(String cluster, long revision) {
         return List.of(new Run(
                 new RunId("shop/nightly", "monday"),
                 Instant.EPOCH,
@@ -31,11 +31,11 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void aRolledBackClusterGetsANewIdOnce() {
+    void assignsNewIdOnceAfterRevisionRollback() {
         try (TestServer server = new TestServer()) {
-            ClusterClient api = ClusterClient.of(server.admin(), Duration.ofSeconds(30));
+            ClusterClient api = ClusterClient.of(server.adminClient(), Duration.ofSeconds(30));
             ClusterIdentity identity = new ClusterIdentity(api, "default");
-            String uid = server.admin()
+            String uid = server.adminClient()
                     .namespaces()
                     .withName("kube-system")
                     .get()
@@ -45,14 +45,16 @@ class ClusterIdentityTest {
             long ahead = first.revision() + 10_000;
 
             assertThat(first.cluster()).isEqualTo(uid);
-            assertThat(identity.identify(run(uid, first.revision())).cluster()).isEqualTo(uid);
-            assertThat(identity.identify(run("another", ahead)).cluster()).isEqualTo(uid);
+            assertThat(identity.identify(runsWrittenBy(uid, first.revision())).cluster())
+                    .isEqualTo(uid);
+            assertThat(identity.identify(runsWrittenBy("another", ahead)).cluster())
+                    .isEqualTo(uid);
 
-            String clone = identity.identify(run(uid, ahead)).cluster();
+            String clone = identity.identify(runsWrittenBy(uid, ahead)).cluster();
 
             assertThat(clone).startsWith(uid + ".");
             assertThat(new ClusterIdentity(api, "default")
-                            .identify(run(uid, ahead))
+                            .identify(runsWrittenBy(uid, ahead))
                             .cluster())
                     .isEqualTo(clone);
         }

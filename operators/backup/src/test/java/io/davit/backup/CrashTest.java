@@ -65,8 +65,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 @Tag("e2e")
 class CrashTest {
 
-    private static final int CRASHES = Integer.getInteger("davit.backup.crashes", 10);
-    private static final int ENTRIES = 12;
+    private static final int CRASH_COUNT = Integer.getInteger("davit.backup.crashes", 10);
+    private static final int ENTRY_COUNT = 12;
     private static final Duration QUARTER_HOUR = Duration.ofMinutes(15);
 
     @TempDir
@@ -103,42 +103,42 @@ class CrashTest {
         }
     }
 
-    private record MortalPlace(BlobStore place, CrashPoint life) implements BlobStore {
+    private record CrashingBlobStore(BlobStore delegate, CrashPoint crashPoint) implements BlobStore {
         @Override
         public boolean create(String name, byte[] content) {
-            life.countRequest();
-            boolean created = place.create(name, content);
-            life.countRequest(); // the answer may be lost, too
+            crashPoint.countRequest();
+            boolean created = delegate.create(name, content);
+            crashPoint.countRequest(); // the answer may be lost, too
             return created;
         }
 
         @Override
-        public byte[] read(String name) {
-            life.countRequest();
-            return place.read(name);
+        public byte[] openVolume(String name) {
+            crashPoint.countRequest();
+            return delegate.openVolume(name);
         }
 
         @Override
         public byte[] read(String name, long from, int length) {
-            life.countRequest();
-            return place.read(name, from, length);
+            crashPoint.countRequest();
+            return delegate.read(name, from, length);
         }
 
         @Override
         public List<BlobInfo> list(String prefix) {
-            life.countRequest();
-            return place.list(prefix);
+            crashPoint.countRequest();
+            return delegate.list(prefix);
         }
 
         @Override
         public void delete(String name) {
-            life.countRequest();
-            place.delete(name);
+            crashPoint.countRequest();
+            delegate.delete(name);
         }
 
         @Override
         public String toString() {
-            return place.toString();
+            return delegate.toString();
         }
     }
 
@@ -150,32 +150,32 @@ class CrashTest {
     }
 
     /** Copies made-up objects. A test of a copy finds whether all of them are there. */
-    private static class FakeCapture implements BackupEngine {
+    private static class FakeBackupEngine implements BackupEngine {
         @Override
         public CaptureResult capture(Backup backup, RunWriter run, CaptureContext context) {
-            for (int i = 0; i < ENTRIES; i++) {
-                run.add("objects/" + i, text(i));
-                context.progress().accept("copies " + i);
+            for (int i = 0; i < ENTRY_COUNT; i++) {
+                run.add("objects/" + i, entryContent(i));
+                context.progressListener().accept("copies " + i);
             }
-            return new CaptureResult(Optional.of("1"), 0, ENTRIES, JsonNodeFactory.instance.objectNode());
+            return new CaptureResult(Optional.of("1"), 0, ENTRY_COUNT, JsonNodeFactory.instance.objectNode());
         }
 
         @Override
         public Verification verify(RunReader run) {
             boolean passed = isComplete(run);
-            return new Verification(run.run().completed(), passed, ENTRIES, passed ? "all" : "not all");
+            return new Verification(run.run().completed(), passed, ENTRY_COUNT, passed ? "all" : "not all");
         }
 
         static boolean isComplete(RunReader run) {
             List<Entry> entries = run.entries().toList();
-            return entries.size() == ENTRIES
+            return entries.size() == ENTRY_COUNT
                     && entries.stream()
                             .allMatch(entry -> Arrays.equals(
                                     run.read(entry),
-                                    text(Integer.parseInt(entry.path().substring(8)))));
+                                    entryContent(Integer.parseInt(entry.path().substring(8)))));
         }
 
-        private static byte[] text(int i) {
+        private static byte[] entryContent(int i) {
             return ("object " + i).repeat(50 + i).getBytes(StandardCharsets.UTF_8);
         }
 
@@ -196,11 +196,11 @@ class CrashTest {
     }
 
     /** @param timeout with requests: those that a life ends in are never answered */
-    private static OperatorCluster operator(CrashPoint crashPoint, OperatorClock clock, Duration timeout) {
-        return operator(server, new FakeCapture(), crashPoint, clock, timeout);
+    private static OperatorCluster newOperator(CrashPoint crashPoint, OperatorClock clock, Duration timeout) {
+        return newOperator(server, new FakeBackupEngine(), crashPoint, clock, timeout);
     }
 
-    private static OperatorCluster operator(
+    private static OperatorCluster newOperator(
             TestServer server,
             BackupEngine backupEngine,
             CrashPoint crashPoint,
@@ -215,7 +215,7 @@ class CrashTest {
                 (_, _, _, _) -> {},
                 backupEngine,
                 new DefaultLocation(folder, folder.resolve("key")),
-                directory -> new MortalPlace(new FileBlobStore(directory), crashPoint),
+                directory -> new CrashingBlobStore(new FileBlobStore(directory), crashPoint),
                 2,
                 clock,
                 new SimpleMeterRegistry());
@@ -236,14 +236,14 @@ class CrashTest {
                 clock,
                 Telemetry.none(),
                 new OperatorBeans(
-                        operators.all().stream()
+                        operators.controllers().stream()
                                 .collect(Collectors.toMap(each -> OperatorPlan.of(each.getClass()), each -> each)),
                         List.of(),
                         List.of()));
     }
 
-    private static Collection<BackupRun> runs() {
-        return server.admin()
+    private static Collection<BackupRun> listBackupRuns() {
+        return server.adminClient()
                 .resources(BackupRun.class)
                 .inNamespace("default")
                 .list()
@@ -252,7 +252,7 @@ class CrashTest {
 
     @Test
     void neverLosesDuplicatesOrFalselyCompletesARun() throws Exception {
-        server.create(server.admin(), """
+        server.create(server.adminClient(), """
                 apiVersion: davit.io/v1
                 kind: Backup
                 metadata: {name: often, namespace: default}
@@ -260,9 +260,9 @@ class CrashTest {
                 """);
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
         Random random = new Random(7);
-        for (int i = 0; i < CRASHES; i++) {
+        for (int i = 0; i < CRASH_COUNT; i++) {
             CrashPoint crashPoint = new CrashPoint(20 + random.nextInt(120));
-            try (OperatorCluster operator = operator(crashPoint, clock, Duration.ofSeconds(2))) {
+            try (OperatorCluster operator = newOperator(crashPoint, clock, Duration.ofSeconds(2))) {
                 clock.advance(QUARTER_HOUR);
                 operator.start();
                 for (int wait = 0; wait < 100 && !crashPoint.hasCrashed() && !operator.isIdle(); wait++) {
@@ -274,7 +274,7 @@ class CrashTest {
             assertVerifiedRunsAreRestorable(clock);
         }
         assertVerifiedRunsAreRestorable(clock);
-        try (OperatorCluster operator = operator(new CrashPoint(Integer.MAX_VALUE), clock, Duration.ofSeconds(30))) {
+        try (OperatorCluster operator = newOperator(new CrashPoint(Integer.MAX_VALUE), clock, Duration.ofSeconds(30))) {
             operator.start();
             for (int i = 0; i < 6; i++) {
                 clock.advance(QUARTER_HOUR);
@@ -282,17 +282,17 @@ class CrashTest {
             }
         }
         assertVerifiedRunsAreRestorable(clock);
-        assertThat(runs())
+        assertThat(listBackupRuns())
                 .filteredOn(run -> !RunStatus.isVerified(run))
                 .allSatisfy(run -> assertThat(run.getStatus().failure())
                         .extracting(Failure::reason)
                         .isEqualTo("OperatorRestarted"));
-        assertThat(runs())
+        assertThat(listBackupRuns())
                 .filteredOn(RunStatus::isVerified)
                 .extracting(run -> run.getSpec().scheduledTime())
                 .hasSize(5)
                 .doesNotHaveDuplicates();
-        try (Repository repository = repository(clock)) {
+        try (Repository repository = openRepository(clock)) {
             assertThat(repository.runs()).filteredOn(Run::isVerified).hasSize(5);
             repository.collectGarbage(Duration.ZERO);
             repository.collectGarbage(Duration.ZERO);
@@ -304,10 +304,10 @@ class CrashTest {
     void failsARunThatRepeatedlyCrashesTheOperator() {
         List<String> cleaned = new CopyOnWriteArrayList<>();
         AtomicInteger started = new AtomicInteger();
-        BackupEngine endless = new FakeCapture() {
+        BackupEngine endless = new FakeBackupEngine() {
             @Override
             public CaptureResult capture(Backup backup, RunWriter run, CaptureContext context) {
-                context.progress().accept("copies the volume data");
+                context.progressListener().accept("copies the volume data");
                 started.incrementAndGet();
                 while (!Thread.currentThread().isInterrupted()) {
                     LockSupport.park();
@@ -320,8 +320,8 @@ class CrashTest {
                 cleaned.add(owner);
             }
         };
-        try (TestServer own = new TestServer()) {
-            own.create(own.admin(), """
+        try (TestServer dedicatedServer = new TestServer()) {
+            dedicatedServer.create(dedicatedServer.adminClient(), """
                     apiVersion: davit.io/v1
                     kind: Backup
                     metadata: {name: huge, namespace: default}
@@ -339,10 +339,15 @@ class CrashTest {
                     "failed: the operator stopped during the last of 3 attempts")) {
                 CrashPoint crashPoint = new CrashPoint(Integer.MAX_VALUE);
                 int attempts = started.get();
-                try (OperatorCluster operator = operator(
-                        own, endless, crashPoint, new OperatorClock(Clock.systemUTC()), Duration.ofSeconds(30))) {
+                try (OperatorCluster operator = newOperator(
+                        dedicatedServer,
+                        endless,
+                        crashPoint,
+                        new OperatorClock(Clock.systemUTC()),
+                        Duration.ofSeconds(30))) {
                     operator.start();
-                    own.admin()
+                    dedicatedServer
+                            .adminClient()
                             .genericKubernetesResources("davit.io/v1", "BackupRun")
                             .inNamespace("default")
                             .withName("fatal")
@@ -366,7 +371,7 @@ class CrashTest {
         Await.atMost(Duration.ofSeconds(30)).alias("the operator is idle").until(operator::isIdle);
     }
 
-    private static Repository repository(Clock clock) throws IOException {
+    private static Repository openRepository(Clock clock) throws IOException {
         return Repository.open(
                 new FileBlobStore(folder.resolve("own")),
                 KeyEncryptionKey.of(Files.readAllBytes(folder.resolve("key"))),
@@ -378,17 +383,17 @@ class CrashTest {
         if (!Files.exists(folder.resolve("key"))) {
             return;
         }
-        Collection<BackupRun> green =
-                runs().stream().filter(RunStatus::isVerified).toList();
-        try (Repository repository = repository(clock)) {
-            Map<String, Run> copies = repository.runs().stream()
+        Collection<BackupRun> verifiedRuns =
+                listBackupRuns().stream().filter(RunStatus::isVerified).toList();
+        try (Repository repository = openRepository(clock)) {
+            Map<String, Run> storedRuns = repository.runs().stream()
                     .collect(Collectors.toMap(run -> run.id().name(), run -> run));
-            for (BackupRun run : green) {
-                assertThat(copies).containsKey(run.getMetadata().getName());
-                try (RunReader reader = repository.read(
-                        Objects.requireNonNull(copies.get(run.getMetadata().getName()))
+            for (BackupRun run : verifiedRuns) {
+                assertThat(storedRuns).containsKey(run.getMetadata().getName());
+                try (RunReader reader = repository.openRun(
+                        Objects.requireNonNull(storedRuns.get(run.getMetadata().getName()))
                                 .id())) {
-                    assertThat(FakeCapture.isComplete(reader)).isTrue();
+                    assertThat(FakeBackupEngine.isComplete(reader)).isTrue();
                 }
             }
         }

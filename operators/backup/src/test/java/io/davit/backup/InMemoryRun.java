@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** A run in memory, which is written and then read. */
 public final class InMemoryRun implements RunWriter, RunReader {
 
-    private final Map<String, byte[]> contents = new ConcurrentSkipListMap<>();
+    private final Map<String, byte[]> contentsByPath = new ConcurrentSkipListMap<>();
     private ObjectNode metadata = JsonNodeFactory.instance.objectNode();
 
     @Override
@@ -33,7 +33,7 @@ public final class InMemoryRun implements RunWriter, RunReader {
 
     @Override
     public void add(String path, byte[] content) {
-        if (contents.putIfAbsent(path, content) != null) {
+        if (contentsByPath.putIfAbsent(path, content) != null) {
             throw new IllegalArgumentException(path + " is there already");
         }
     }
@@ -45,42 +45,49 @@ public final class InMemoryRun implements RunWriter, RunReader {
 
     /** Damages or adds a content. */
     public void put(String path, byte[] content) {
-        contents.put(path, content);
+        contentsByPath.put(path, content);
     }
 
     public byte[] get(String path) {
-        return Objects.requireNonNull(contents.get(path), path);
+        return Objects.requireNonNull(contentsByPath.get(path), path);
     }
 
     public Stream<String> paths() {
-        return contents.keySet().stream();
+        return contentsByPath.keySet().stream();
     }
 
     @Override
-    public long bytes() {
-        return contents.values().stream().mapToLong(each -> each.length).sum();
+    public long totalBytes() {
+        return contentsByPath.values().stream().mapToLong(each -> each.length).sum();
     }
 
     @Override
     public long storedBytes() {
-        return bytes();
+        return totalBytes();
     }
 
     @Override
-    public Run commit(ObjectNode known) {
-        metadata = known;
+    public Run commit(ObjectNode runMetadata) {
+        metadata = runMetadata;
         return run();
     }
 
     @Override
     public Run run() {
         return new Run(
-                id(), Instant.EPOCH, Instant.EPOCH, contents.size(), bytes(), bytes(), metadata, Optional.empty());
+                id(),
+                Instant.EPOCH,
+                Instant.EPOCH,
+                contentsByPath.size(),
+                totalBytes(),
+                totalBytes(),
+                metadata,
+                Optional.empty());
     }
 
     @Override
     public Stream<Entry> entries() {
-        return contents.entrySet().stream()
+        return contentsByPath.entrySet().stream()
                 .map(each -> new Entry(
                         each.getKey(), each.getValue().length, Integer.toHexString(Arrays.hashCode(each.getValue()))));
     }

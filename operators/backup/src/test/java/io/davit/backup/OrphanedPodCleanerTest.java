@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 class OrphanedPodCleanerTest {
 
     @Test
-    void deletesOnlyThePodsOfResourcesThatAreGone() {
+    void deletesOnlyHelperPodsOfDeletedResources() {
         try (TestServer server = new TestServer();
                 OrphanedPodCleaner leftovers =
-                        new OrphanedPodCleaner(server.admin(), ClusterClient.of(server.admin()))) {
-            KubernetesClient client = server.admin();
+                        new OrphanedPodCleaner(server.adminClient(), ClusterClient.of(server.adminClient()))) {
+            KubernetesClient client = server.adminClient();
             server.create(client, """
                     apiVersion: davit.io/v1
                     kind: BackupRun

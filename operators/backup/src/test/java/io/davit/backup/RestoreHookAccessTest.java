@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** The full access that the admission policy requires for a Restore includes {@code pods/exec}, which hooks need. */
 class RestoreHookAccessTest {
 
-    private static final String USER = """
+    private static final String USER_RBAC_TEMPLATE = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: Role
             metadata: {name: %1$s, namespace: default}
@@ -27,7 +27,7 @@ class RestoreHookAccessTest {
             subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: %1$s}]
             """;
 
-    private static final String RESTORE = """
+    private static final String RESTORE_MANIFEST = """
             apiVersion: davit.io/v1
             kind: Restore
             metadata: {generateName: test-, namespace: default}
@@ -38,26 +38,28 @@ class RestoreHookAccessTest {
             """;
 
     @Test
-    void admitsHooksOnlyFromAUserWhoMayExec() {
+    void requiresExecPermissionForRestoreHooks() {
         try (TestServer server = new TestServer("alice", "bob");
                 KubernetesClient alice = server.client("alice");
                 KubernetesClient bob = server.client("bob")) {
-            server.create(server.admin(), USER.formatted("alice", "['*']"));
-            server.create(server.admin(), USER.formatted("bob", "[restores, secrets, pods, roles, rolebindings]"));
-            server.create(server.admin(), Manifests.ofAccess(BackupOperators.class));
+            server.create(server.adminClient(), USER_RBAC_TEMPLATE.formatted("alice", "['*']"));
+            server.create(
+                    server.adminClient(),
+                    USER_RBAC_TEMPLATE.formatted("bob", "[restores, secrets, pods, roles, rolebindings]"));
+            server.create(server.adminClient(), Manifests.ofAccess(BackupOperators.class));
 
             Await.atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-                assertThat(denial(server, bob)).contains("all permissions there");
-                assertThat(denial(server, alice)).isEmpty();
+                assertThat(createRestoreAndGetDenial(server, bob)).contains("all permissions there");
+                assertThat(createRestoreAndGetDenial(server, alice)).isEmpty();
             });
             assertThat(canExec(bob)).isFalse();
             assertThat(canExec(alice)).isTrue();
         }
     }
 
-    private static String denial(TestServer server, KubernetesClient user) {
+    private static String createRestoreAndGetDenial(TestServer server, KubernetesClient user) {
         try {
-            server.create(user, RESTORE);
+            server.create(user, RESTORE_MANIFEST);
             return "";
         } catch (KubernetesClientException e) {
             return String.valueOf(e.getMessage());

@@ -14,13 +14,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RestoreTaskTest {
 
-    private static final Change DATABASE = new Change("commands/shop/database", "Restored", null);
+    private static final Change DATABASE_RESTORED_CHANGE = new Change("commands/shop/database", "Restored", null);
 
-    private static Restore.Status status(@Nullable List<Change> changes) {
+    private static Restore.Status statusWithChanges(@Nullable List<Change> changes) {
         return new Restore.Status("works", "nightly-1", null, null, null, null, null, changes);
     }
 
-    private static Restore restore(String spec, String status) {
+    private static Restore parseRestore(String spec, String status) {
         return new KubernetesJson().serialization().unmarshal("""
                 apiVersion: davit.io/v1
                 kind: Restore
@@ -32,20 +32,23 @@ class RestoreTaskTest {
 
     @Test
     void preservesCompletedCommandsAcrossAttempts() {
-        Restore.Status before = status(List.of(new Change("secrets/shop/a", "Created", null), DATABASE));
-        Change skipped = new Change(DATABASE.object(), "Skipped", "it is in use");
-        Change failed = new Change(DATABASE.object(), "Failed", "no disk");
+        Restore.Status before =
+                statusWithChanges(List.of(new Change("secrets/shop/a", "Created", null), DATABASE_RESTORED_CHANGE));
+        Change skipped = new Change(DATABASE_RESTORED_CHANGE.object(), "Skipped", "it is in use");
+        Change failed = new Change(DATABASE_RESTORED_CHANGE.object(), "Failed", "no disk");
         Change other = new Change("secrets/shop/b", "Created", null);
 
-        assertThat(RestoreTask.withEarlierResults(before, status(null)).changes())
-                .containsExactly(DATABASE);
-        assertThat(RestoreTask.withEarlierResults(before, status(List.of(skipped, other)))
+        assertThat(RestoreTask.withEarlierResults(before, statusWithChanges(null))
                         .changes())
-                .containsExactly(DATABASE, other);
-        assertThat(RestoreTask.withEarlierResults(before, status(List.of(failed)))
+                .containsExactly(DATABASE_RESTORED_CHANGE);
+        assertThat(RestoreTask.withEarlierResults(before, statusWithChanges(List.of(skipped, other)))
+                        .changes())
+                .containsExactly(DATABASE_RESTORED_CHANGE, other);
+        assertThat(RestoreTask.withEarlierResults(before, statusWithChanges(List.of(failed)))
                         .changes())
                 .containsExactly(failed);
-        assertThat(RestoreTask.withEarlierResults(null, status(null)).changes()).isNull();
+        assertThat(RestoreTask.withEarlierResults(null, statusWithChanges(null)).changes())
+                .isNull();
     }
 
     @ParameterizedTest
@@ -54,13 +57,13 @@ class RestoreTaskTest {
             backup: nightly              | run: tuesday | shop/nightly | tuesday
             backup: farm/daily, run: one |              | farm/daily   | one
             """)
-    void identifiesTheRunThatARestoreReads(String spec, String status, String series, String run) {
-        assertThat(RestoreTask.selectedRun(restore(spec, status == null ? "" : status)))
+    void resolvesSelectedRunFromSpecOrStatus(String spec, String status, String series, String run) {
+        assertThat(RestoreTask.selectedRun(parseRestore(spec, status == null ? "" : status)))
                 .contains(new RunId(series, run));
     }
 
     @Test
-    void aRestoreReadsNoRunUntilOneIsSelected() {
-        assertThat(RestoreTask.selectedRun(restore("backup: nightly", ""))).isEmpty();
+    void selectsNoRunWithoutSpecOrStatusRun() {
+        assertThat(RestoreTask.selectedRun(parseRestore("backup: nightly", ""))).isEmpty();
     }
 }

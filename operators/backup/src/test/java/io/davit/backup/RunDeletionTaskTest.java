@@ -50,14 +50,14 @@ import tools.jackson.databind.node.ObjectNode;
 class RunDeletionTaskTest {
 
     private static final String SERIES = "default/nightly";
-    private static final String CONTENTS = "/apis/snapshot.storage.k8s.io/v1/volumesnapshotcontents";
+    private static final String SNAPSHOT_CONTENTS_PATH = "/apis/snapshot.storage.k8s.io/v1/volumesnapshotcontents";
 
     private static TestServer server;
     private static ClusterClient api;
-    private static String cluster;
+    private static String clusterId;
 
     /** The number of steps, two for each deleted file, after which the location fails. */
-    private final AtomicInteger steps = new AtomicInteger(Integer.MAX_VALUE);
+    private final AtomicInteger stepsUntilFailure = new AtomicInteger(Integer.MAX_VALUE);
 
     @TempDir
     private Path folder;
@@ -68,9 +68,9 @@ class RunDeletionTaskTest {
     @BeforeAll
     static void start() {
         server = new TestServer("alice");
-        api = ClusterClient.of(server.admin());
-        server.create(server.admin(), Manifests.ofAccess(BackupOperators.class));
-        server.create(server.admin(), """
+        api = ClusterClient.of(server.adminClient());
+        server.create(server.adminClient(), Manifests.ofAccess(BackupOperators.class));
+        server.create(server.adminClient(), """
                 apiVersion: apiextensions.k8s.io/v1
                 kind: CustomResourceDefinition
                 metadata:
@@ -97,8 +97,10 @@ class RunDeletionTaskTest {
                 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: deleter}
                 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: alice}]
                 """);
-        Await.atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> api.readBytes(CONTENTS).length > 0);
-        cluster = new ClusterIdentity(api, "default").identify(List.of()).cluster();
+        Await.atMost(Duration.ofSeconds(30))
+                .ignoreExceptions()
+                .until(() -> api.readBytes(SNAPSHOT_CONTENTS_PATH).length > 0);
+        clusterId = new ClusterIdentity(api, "default").identify(List.of()).cluster();
     }
 
     @AfterAll
@@ -107,13 +109,13 @@ class RunDeletionTaskTest {
     }
 
     @BeforeEach
-    void open() throws IOException {
+    void openRepository() throws IOException {
         InstantSource clock = InstantSource.system();
         byte[] key = KeyEncryptionKey.generateKeyBytes();
         DefaultLocation defaultLocation = new DefaultLocation(folder, Files.write(folder.resolve("key"), key));
         repository = Repository.open(new FileBlobStore(folder.resolve("own")), KeyEncryptionKey.of(key), clock);
-        LocationResolver locations =
-                new LocationResolver(api, (_, _, _, _) -> {}, defaultLocation, "default", this::interruptible, clock);
+        LocationResolver locations = new LocationResolver(
+                api, (_, _, _, _) -> {}, defaultLocation, "default", this::interruptibleBlobStore, clock);
         task = new RunDeletionTask(
                 api,
                 locations,
@@ -128,14 +130,14 @@ class RunDeletionTaskTest {
         repository.close();
     }
 
-    private BlobStore interruptible(Path directory) {
+    private BlobStore interruptibleBlobStore(Path directory) {
         BlobStore files = new FileBlobStore(directory);
         return (BlobStore) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {BlobStore.class}, (_, method, arguments) -> {
-                    step(method.getName());
+                    countStepOrFail(method.getName());
                     try {
                         Object result = method.invoke(files, arguments);
-                        step(method.getName());
+                        countStepOrFail(method.getName());
                         return result;
                     } catch (InvocationTargetException e) {
                         throw e.getCause();
@@ -143,15 +145,16 @@ class RunDeletionTaskTest {
                 });
     }
 
-    private void step(String method) {
-        if (method.equals("delete") && steps.getAndDecrement() <= 0) {
+    private void countStepOrFail(String method) {
+        if (method.equals("delete") && stepsUntilFailure.getAndDecrement() <= 0) {
             throw new RepositoryException(RepositoryException.Reason.Unavailable, "interrupted");
         }
     }
 
-    private static BackupRunDeletion request(ClusterClient user, String spec) {
-        return user.create(
-                server.admin().getKubernetesSerialization().unmarshal("""
+    private static BackupRunDeletion createDeletion(ClusterClient user, String spec) {
+        return user.create(server.adminClient()
+                .getKubernetesSerialization()
+                .unmarshal("""
                 apiVersion: davit.io/v1
                 kind: BackupRunDeletion
                 metadata: {generateName: delete-, namespace: default}
@@ -159,12 +162,12 @@ class RunDeletionTaskTest {
                 """.formatted(spec), BackupRunDeletion.class));
     }
 
-    private static BackupRunDeletion request(String spec) {
-        return request(api, "backup: nightly, " + spec);
+    private static BackupRunDeletion createDeletion(String spec) {
+        return createDeletion(api, "backup: nightly, " + spec);
     }
 
     /** Returns the reason of the failure, or {@code Deleted}. */
-    private String outcome(BackupRunDeletion request) {
+    private String deleteAndGetOutcome(BackupRunDeletion request) {
         try {
             task.delete(request, request::setStatus);
             return "Deleted";
@@ -173,37 +176,37 @@ class RunDeletionTaskTest {
         }
     }
 
-    private Run run(String name) {
-        return RunFixtures.writeVerifiedRun(repository, cluster, SERIES, name);
+    private Run writeVerifiedRun(String name) {
+        return RunFixtures.writeVerifiedRun(repository, clusterId, SERIES, name);
     }
 
     @Test
-    void resumesAfterAnInterruptionAndTheOlderRunStaysRestorable() {
-        Run older = run("older");
+    void resumesInterruptedDeletionAndKeepsOlderRunRestorable() {
+        Run older = writeVerifiedRun("older");
         for (int step = 0; step < 6; step++) {
-            run("newest");
-            BackupRunDeletion request = request("run: newest");
+            writeVerifiedRun("newest");
+            BackupRunDeletion request = createDeletion("run: newest");
 
-            steps.set(step);
+            stepsUntilFailure.set(step);
             assertThatThrownBy(() -> task.delete(request, request::setStatus)).hasMessage("interrupted");
-            assertThat(repository.newestVerified(SERIES, _ -> {})).isPresent();
+            assertThat(repository.findNewestVerifiedRun(SERIES, _ -> {})).isPresent();
             assertThat(repository.findCorruption()).isEmpty();
 
-            steps.set(Integer.MAX_VALUE);
-            assertThat(outcome(request)).isEqualTo("Deleted");
-            assertThat(repository.newestVerified(SERIES, _ -> {})).contains(older);
+            stepsUntilFailure.set(Integer.MAX_VALUE);
+            assertThat(deleteAndGetOutcome(request)).isEqualTo("Deleted");
+            assertThat(repository.findNewestVerifiedRun(SERIES, _ -> {})).contains(older);
             assertThat(repository.runs()).containsExactly(older);
         }
-        assertThat(outcome(request("run: newest"))).isEqualTo("NotFound");
+        assertThat(deleteAndGetOutcome(createDeletion("run: newest"))).isEqualTo("NotFound");
     }
 
     @Test
     void doesNotDeleteANewRunWithTheSameName() {
-        BackupRunDeletion request = request("run: reused, allowLastVerified: true");
+        BackupRunDeletion request = createDeletion("run: reused, allowLastVerified: true");
         request.setStatus(new BackupRunDeletion.Status(Instant.EPOCH, null, null, null));
-        Run reused = run("reused");
+        Run reused = writeVerifiedRun("reused");
 
-        assertThat(outcome(request)).isEqualTo("Deleted");
+        assertThat(deleteAndGetOutcome(request)).isEqualTo("Deleted");
         assertThat(repository.runs()).containsExactly(reused);
     }
 
@@ -211,26 +214,28 @@ class RunDeletionTaskTest {
     void concurrentRequestsLeaveTheLastCompleteRun() {
         ObjectNode partial = Json.object();
         partial.putObject(Run.MISSING_KEY).put("widgets.example.com", "unavailable");
-        RunFixtures.writeVerifiedRun(repository, cluster, SERIES, "partial", partial);
+        RunFixtures.writeVerifiedRun(repository, clusterId, SERIES, "partial", partial);
         RunFixtures.writeVerifiedRun(repository, "west", SERIES, "foreign");
         List<BackupRunDeletion> requests = Stream.of("a", "b", "c")
-                .map(name -> request("run: " + run(name).id().name()))
+                .map(name ->
+                        createDeletion("run: " + writeVerifiedRun(name).id().name()))
                 .toList();
 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             assertThat(requests.stream()
-                            .map(request -> CompletableFuture.supplyAsync(() -> outcome(request), threads))
+                            .map(request -> CompletableFuture.supplyAsync(() -> deleteAndGetOutcome(request), threads))
                             .toList())
                     .map(CompletableFuture::join)
                     .containsExactlyInAnyOrder("Deleted", "Deleted", "LastVerifiedRun");
         }
-        assertThat(outcome(request("run: foreign, cluster: east"))).isEqualTo("ClusterMismatch");
+        assertThat(deleteAndGetOutcome(createDeletion("run: foreign, cluster: east")))
+                .isEqualTo("ClusterMismatch");
         assertThat(repository.runs()).hasSize(3);
     }
 
     @Test
     void waitsForVerificationAndRestoresThenDeletesTheBackupRunAndSnapshots() {
-        server.create(server.admin(), """
+        server.create(server.adminClient(), """
                 apiVersion: davit.io/v1
                 kind: BackupRun
                 metadata: {name: busy, namespace: default}
@@ -243,7 +248,7 @@ class RunDeletionTaskTest {
                 """);
         api.send(
                 "POST",
-                CONTENTS,
+                SNAPSHOT_CONTENTS_PATH,
                 "application/json",
                 Map.of(
                         "apiVersion", "snapshot.storage.k8s.io/v1",
@@ -253,8 +258,8 @@ class RunDeletionTaskTest {
         ObjectNode metadata = Json.object();
         metadata.putObject("run").put("uid", backupRun.getMetadata().getUid());
         metadata.putArray("snapshots").add("disk");
-        Run busy = RunFixtures.writeVerifiedRun(repository, cluster, SERIES, "busy", metadata);
-        BackupRunDeletion request = request("run: busy, allowLastVerified: true");
+        Run busy = RunFixtures.writeVerifiedRun(repository, clusterId, SERIES, "busy", metadata);
+        BackupRunDeletion request = createDeletion("run: busy, allowLastVerified: true");
         Map<String, Instant> completed = Map.of("completionTime", Instant.EPOCH);
 
         assertThatThrownBy(() -> task.delete(request, request::setStatus)).hasMessageContaining("still being verified");
@@ -264,21 +269,22 @@ class RunDeletionTaskTest {
         assertThat(repository.runs()).containsExactly(busy);
         api.applyStatus(api.get(Restore.class, "default", "reader").orElseThrow(), completed, "test");
 
-        assertThat(outcome(request)).isEqualTo("Deleted");
+        assertThat(deleteAndGetOutcome(request)).isEqualTo("Deleted");
         assertThat(repository.runs()).isEmpty();
         assertThat(api.get(BackupRun.class, "default", "busy")).isEmpty();
-        assertThatThrownBy(() -> api.readBytes(CONTENTS + "/disk")).hasMessageContaining("not found");
+        assertThatThrownBy(() -> api.readBytes(SNAPSHOT_CONTENTS_PATH + "/disk"))
+                .hasMessageContaining("not found");
     }
 
     @Test
     void deletesACorruptRunOnlyIfClusterIsSetToUnknown() throws IOException {
-        run("corrupt");
+        writeVerifiedRun("corrupt");
         try (Stream<Path> manifests = Files.list(folder.resolve("own/runs"))) {
             Files.write(manifests.findFirst().orElseThrow(), new byte[100]);
         }
 
-        assertThat(outcome(request("run: corrupt"))).isEqualTo("Damaged");
-        assertThat(task.delete(request("run: corrupt, cluster: unknown"), _ -> {})
+        assertThat(deleteAndGetOutcome(createDeletion("run: corrupt"))).isEqualTo("Damaged");
+        assertThat(task.delete(createDeletion("run: corrupt, cluster: unknown"), _ -> {})
                         .warnings())
                 .singleElement()
                 .asString()
@@ -291,12 +297,12 @@ class RunDeletionTaskTest {
         try (KubernetesClient client = server.client("alice")) {
             ClusterClient alice = ClusterClient.of(client);
             Await.atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThatThrownBy(() -> request(alice, "backup: shop/nightly, run: a"))
+                    .untilAsserted(() -> assertThatThrownBy(() -> createDeletion(alice, "backup: shop/nightly, run: a"))
                             .hasMessageContaining("permission to create backuprundeletions in that namespace"));
-            assertThatThrownBy(() -> request(alice, "backup: default/etcd/hourly, run: a"))
+            assertThatThrownBy(() -> createDeletion(alice, "backup: default/etcd/hourly, run: a"))
                     .hasMessageContaining("spec.backup");
 
-            BackupRunDeletion own = request(alice, "backup: default/nightly, run: a");
+            BackupRunDeletion own = createDeletion(alice, "backup: default/nightly, run: a");
             own.setSpec(new BackupRunDeletion.Spec("shop/nightly", "a", null, null, null));
             assertThatThrownBy(() -> api.update(own))
                     .isInstanceOf(KubernetesClientException.class)

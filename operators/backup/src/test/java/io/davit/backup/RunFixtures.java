@@ -26,7 +26,7 @@ public final class RunFixtures {
             writer.add("data", name.getBytes(StandardCharsets.UTF_8));
             Run run = writer.commit(metadata);
             repository.recordVerification(run.id(), new Verification(run.completed(), true, 1, "intact"));
-            return repository.run(run.id()).orElseThrow();
+            return repository.findRun(run.id()).orElseThrow();
         }
     }
 }

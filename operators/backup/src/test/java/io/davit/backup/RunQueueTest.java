@@ -11,9 +11,9 @@ class RunQueueTest {
     private final RunQueue queue = new RunQueue(2, () -> now);
 
     private RunQueue.Ticket startRun(String namespace) {
-        RunQueue.Ticket turn = queue.enqueue(namespace, false);
-        assertThat(turn.tryStart()).isTrue();
-        return turn;
+        RunQueue.Ticket ticket = queue.enqueue(namespace, false);
+        assertThat(ticket.tryStart()).isTrue();
+        return ticket;
     }
 
     @Test
@@ -44,7 +44,7 @@ class RunQueueTest {
     @Test
     void progressingOrVerifyingRunsKeepTheirSlots() throws InterruptedException {
         RunQueue.Ticket copying = startRun("shop");
-        startRun("shop").awaitVerification();
+        startRun("shop").awaitVerificationSlot();
         now = now.plus(RunQueue.STALL_TIMEOUT);
         copying.recordProgress();
 

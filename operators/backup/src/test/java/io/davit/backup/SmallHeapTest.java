@@ -32,16 +32,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 final class SmallHeapTest {
 
-    private static final int SECRETS = 60;
+    private static final int SECRET_COUNT = 60;
 
     @Test
     void streamsLargeSecrets(@TempDir Path directory) throws Exception {
         try (TestServer server = new TestServer()) {
             Random random = new Random(1);
             byte[] value = new byte[1_000_000];
-            for (int i = 0; i < SECRETS; i++) {
+            for (int i = 0; i < SECRET_COUNT; i++) {
                 random.nextBytes(value);
-                server.admin()
+                server.adminClient()
                         .resource(new SecretBuilder()
                                 .withNewMetadata()
                                 .withName("release-" + i)
@@ -99,12 +99,12 @@ final class SmallHeapTest {
                 try (RunWriter writer = repository.beginRun(id)) {
                     writer.commit(backupEngine
                             .capture(
-                                    BackupFixtures.backupOf(BackupFixtures.namespace("default")),
+                                    BackupFixtures.backupOf(BackupFixtures.namespaceSource("default")),
                                     writer,
-                                    CaptureContext.of(_ -> {}))
+                                    CaptureContext.standalone(_ -> {}))
                             .metadata());
                 }
-                try (RunReader reader = repository.read(id)) {
+                try (RunReader reader = repository.openRun(id)) {
                     System.out.println(backupEngine.verify(reader).message());
                     Restore restore =
                             json.serialization().unmarshal("{\"spec\": {\"backup\": \"nightly\"}}", Restore.class);

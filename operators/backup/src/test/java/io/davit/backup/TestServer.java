@@ -30,20 +30,20 @@ import java.util.stream.Stream;
 /** An API server with the kinds of backups, and some users: a token is a name. */
 public final class TestServer implements AutoCloseable {
 
-    private static final String ADMIN = "admin";
+    private static final String ADMIN_USER = "admin";
 
     private final Store store = MemoryStore.create();
     private final DavitServer server;
-    private final KubernetesClient admin;
+    private final KubernetesClient adminClient;
 
     public TestServer(String... users) {
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         List<StaticToken> tokens = Stream.concat(
-                        Stream.of(new StaticToken(ADMIN, Caller.of(ADMIN, "system:masters"))),
+                        Stream.of(new StaticToken(ADMIN_USER, Caller.of(ADMIN_USER, "system:masters"))),
                         Stream.of(users).map(name -> new StaticToken(name, Caller.of(name, "system:authenticated"))))
                 .toList();
         server = DavitServer.start(DavitServerOptions.of(store, keyring).withTokens(tokens));
-        admin = client(ADMIN);
+        adminClient = client(ADMIN_USER);
         CrdGenerator.of(List.of(
                         Backup.class,
                         BackupRun.class,
@@ -51,9 +51,10 @@ public final class TestServer implements AutoCloseable {
                         Restore.class,
                         StoredRun.class,
                         BackupRunDeletion.class))
-                .forEach(definition -> {
-                    admin.resource(definition).serverSideApply();
-                    admin.resource(definition)
+                .forEach(crd -> {
+                    adminClient.resource(crd).serverSideApply();
+                    adminClient
+                            .resource(crd)
                             .waitUntilCondition(
                                     each -> each.getStatus() != null
                                             && each.getStatus().getConditions().stream()
@@ -80,8 +81,8 @@ public final class TestServer implements AutoCloseable {
                 .build();
     }
 
-    public KubernetesClient admin() {
-        return admin;
+    public KubernetesClient adminClient() {
+        return adminClient;
     }
 
     public void create(KubernetesClient client, String yaml) {
@@ -91,7 +92,7 @@ public final class TestServer implements AutoCloseable {
 
     @Override
     public void close() {
-        admin.close();
+        adminClient.close();
         server.close();
         store.close();
     }

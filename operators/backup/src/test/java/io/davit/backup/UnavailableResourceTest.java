@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
-import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.restore.ClusterRestorer;
 import io.davit.backup.verification.BackupVerifier;
 import io.davit.crds.backup.BackupRun;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class UnavailableResourceTest {
 
-    private static final String CRD = """
+    private static final String CRD_TEMPLATE = """
             apiVersion: apiextensions.k8s.io/v1
             kind: CustomResourceDefinition
             metadata: {name: boats.example.com}
@@ -40,18 +40,18 @@ class UnavailableResourceTest {
             """;
     private static final String UNREACHABLE_CONVERSION = """
             {strategy: Webhook, webhook: {conversionReviewVersions: [v1], clientConfig: {service: {name: absent, namespace: default}}}}""";
-    private static final String BOATS = "/apis/example.com/v2/namespaces/default/boats";
+    private static final String BOATS_PATH = "/apis/example.com/v2/namespaces/default/boats";
 
     private final KubernetesJson json = new KubernetesJson();
 
     @Test
     void backsUpAndRestoresAllAvailableResources() {
         try (TestServer server = new TestServer()) {
-            KubernetesClient client = server.admin();
+            KubernetesClient client = server.adminClient();
             client.getConfiguration().setRequestRetryBackoffLimit(4);
             client.getConfiguration().setRequestRetryBackoffInterval(5);
             ClusterClient api = ClusterClient.of(client, Duration.ofSeconds(10));
-            client.resource(CRD.formatted("{strategy: None}")).serverSideApply();
+            client.resource(CRD_TEMPLATE.formatted("{strategy: None}")).serverSideApply();
             await().until(() -> canList(api));
             server.create(client, """
                     apiVersion: example.com/v2
@@ -63,7 +63,7 @@ class UnavailableResourceTest {
                     metadata: {name: prices}
                     """);
             InMemoryRun complete = backUp(client, api);
-            client.resource(CRD.formatted(UNREACHABLE_CONVERSION)).serverSideApply();
+            client.resource(CRD_TEMPLATE.formatted(UNREACHABLE_CONVERSION)).serverSideApply();
             await().until(() -> !canList(api));
 
             InMemoryRun partial = backUp(client, api);
@@ -74,23 +74,23 @@ class UnavailableResourceTest {
 
             client.configMaps().withName("prices").delete();
             ClusterRestorer clusterRestorer = new ClusterRestorer(client, api);
-            Restore.Status status = clusterRestorer.restore(restore(true), complete, any -> {});
+            Restore.Status status = clusterRestorer.restore(newRestore(true), complete, any -> {});
             assertThat(status.created()).isOne();
             assertThat(RestoreTask.failureSummary(status))
                     .startsWith("1 of")
                     .contains("boats.example.com/default/vasa");
 
             // The webhook recovers while the restore runs, as it does when it is part of the backup.
-            status = clusterRestorer.restore(restore(false), complete, step -> {
+            status = clusterRestorer.restore(newRestore(false), complete, step -> {
                 if (String.valueOf(step.progress()).startsWith("retrying")) {
-                    client.resource(CRD.formatted("{strategy: None}")).serverSideApply();
+                    client.resource(CRD_TEMPLATE.formatted("{strategy: None}")).serverSideApply();
                 }
             });
             assertThat(status.failed()).as(status.toString()).isZero();
             assertThat(client.configMaps().withName("prices").get()).isNotNull();
 
             assertThat(clusterRestorer
-                            .restore(restore(false), partial, any -> {})
+                            .restore(newRestore(false), partial, any -> {})
                             .warnings())
                     .singleElement(STRING)
                     .startsWith("the backup is partial, without boats.example.com");
@@ -127,7 +127,7 @@ class UnavailableResourceTest {
                 .isOne();
     }
 
-    private Restore restore(boolean dryRun) {
+    private Restore newRestore(boolean dryRun) {
         return json.serialization().unmarshal("""
                 apiVersion: davit.io/v1
                 kind: Restore
@@ -138,15 +138,15 @@ class UnavailableResourceTest {
 
     private static InMemoryRun backUp(KubernetesClient client, ClusterClient api) {
         InMemoryRun run = new InMemoryRun();
-        run.commit(new Capture(client, api)
-                .captureStandalone(BackupFixtures.backupOf(BackupFixtures.namespace("default")), run, any -> {})
+        run.commit(new BackupCapture(client, api)
+                .captureStandalone(BackupFixtures.backupOf(BackupFixtures.namespaceSource("default")), run, any -> {})
                 .metadata());
         return run;
     }
 
     private static boolean canList(ClusterClient api) {
         try {
-            api.readBytes(BOATS);
+            api.readBytes(BOATS_PATH);
             return true;
         } catch (KubernetesClientException e) {
             return false;

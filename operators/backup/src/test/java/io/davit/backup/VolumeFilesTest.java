@@ -3,7 +3,7 @@ package io.davit.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.restore.ClusterRestorer;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
@@ -50,7 +50,7 @@ class VolumeFilesTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    private static final String APP = """
+    private static final String APP_POD_MANIFEST = """
             apiVersion: v1
             kind: Pod
             metadata: {name: app}
@@ -94,11 +94,11 @@ class VolumeFilesTest {
                 spec: {accessModes: [%s], resources: {requests: {storage: 1Mi}}}
                 """.formatted(accessMode));
         startPod();
-        run("echo old > /data/file");
+        execInApp("echo old > /data/file");
     }
 
     private void startPod() {
-        cluster.apply(APP);
+        cluster.apply(APP_POD_MANIFEST);
         client.pods().inNamespace(namespace).withName("app").waitUntilReady(1, TimeUnit.MINUTES);
     }
 
@@ -110,7 +110,7 @@ class VolumeFilesTest {
                 .delete();
     }
 
-    private void enforce(String level) {
+    private void enforcePodSecurity(String level) {
         client.namespaces()
                 .withName(namespace)
                 .edit(each -> each.edit()
@@ -120,27 +120,27 @@ class VolumeFilesTest {
                         .build());
     }
 
-    private Pod app() {
+    private Pod getAppPod() {
         return cluster.get(Pod.class, "app");
     }
 
-    private String run(String script) throws IOException {
+    private String execInApp(String script) throws IOException {
         try (RunningCommand running = RunningCommand.start(
-                client, ExecPods.resolveContainer(app(), null), List.of("sh", "-c", script), false)) {
+                client, ExecPods.resolveContainer(getAppPod(), null), List.of("sh", "-c", script), false)) {
             return new String(running.output().readAllBytes(), StandardCharsets.UTF_8).strip();
         }
     }
 
     private InMemoryRun backUp(Backup.Source... sources) {
         InMemoryRun run = new InMemoryRun();
-        run.commit(new Capture(client, api)
+        run.commit(new BackupCapture(client, api)
                 .captureStandalone(BackupFixtures.backupOf(sources), run, any -> {})
                 .metadata());
         return run;
     }
 
-    private Backup.Source volume() {
-        return BackupFixtures.volume(namespace, "data");
+    private Backup.Source volumeSource() {
+        return BackupFixtures.volumeSource(namespace, "data");
     }
 
     private List<String> restore(InMemoryRun run, String fields) {
@@ -158,23 +158,23 @@ class VolumeFilesTest {
                 .toList();
     }
 
-    private Pod startMover(DataMover mover) {
-        Pod desired = HelperPodSpecs.withVolume(namespace, "mover", "data", true, app());
+    private Pod startDataMover(DataMover mover) {
+        Pod desired = HelperPodSpecs.buildVolumePod(namespace, "mover", "data", true, getAppPod());
         try (HelperPod pod = new ExecPods(client, "test", null, mover)
-                .start(desired, PodUser.of(app(), "data").orElseThrow(), TIMEOUT)) {
+                .start(desired, PodUser.of(getAppPod(), "data").orElseThrow(), TIMEOUT)) {
             return cluster.get(Pod.class, pod.container().pod());
         }
     }
 
     @Test
-    void theDataMoverHasResourcesAndPullSecretsAndIsRootOnlyWhereAdmitted() throws IOException {
+    void configuresDataMoverPodAndRunsAsRootOnlyWhereAdmitted() throws IOException {
         startApp("ReadWriteOnce");
         DataMover mover = DataMover.of("mover", List.of("registry"), null, List.of("memory=1Gi"));
 
-        enforce("baseline");
-        Pod root = startMover(mover);
-        enforce("restricted");
-        Pod restricted = startMover(mover);
+        enforcePodSecurity("baseline");
+        Pod root = startDataMover(mover);
+        enforcePodSecurity("restricted");
+        Pod restricted = startDataMover(mover);
 
         Container container = root.getSpec().getContainers().getFirst();
         assertThat(container.getSecurityContext().getRunAsUser()).isZero();
@@ -193,7 +193,7 @@ class VolumeFilesTest {
     }
 
     @Test
-    void aLimitRangeReplacesResourcesThatItRejectsAndAFullQuotaFailsAtOnce() throws IOException {
+    void usesLimitRangeDefaultsAndFailsFastOnExceededQuota() throws IOException {
         startApp("ReadWriteOnce");
         cluster.apply("""
                 apiVersion: v1
@@ -203,7 +203,7 @@ class VolumeFilesTest {
                 """);
         cluster.awaitIdle();
 
-        assertThat(startMover(DataMover.DEFAULT)
+        assertThat(startDataMover(DataMover.DEFAULT)
                         .getSpec()
                         .getContainers()
                         .getFirst()
@@ -219,35 +219,35 @@ class VolumeFilesTest {
                 """);
         cluster.awaitIdle();
 
-        assertThatThrownBy(() -> backUp(volume()))
+        assertThatThrownBy(() -> backUp(volumeSource()))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContainingAll("exceeded quota: one", "Allow one more pod");
     }
 
     @Test
-    void aReadWriteOncePodVolumeIsBackedUpOnlyWhileNoPodMountsIt() throws IOException {
+    void backsUpReadWriteOncePodVolumeOnlyWhenUnmounted() throws IOException {
         startApp("ReadWriteOncePod");
 
-        assertThatThrownBy(() -> backUp(volume()))
+        assertThatThrownBy(() -> backUp(volumeSource()))
                 .hasMessageContainingAll("ReadWriteOncePod", "pod app", "VolumeSnapshotClass");
 
         stopPod();
-        assertThat(backUp(volume()).paths()).contains("volumes/" + namespace + "/data/data");
+        assertThat(backUp(volumeSource()).paths()).contains("volumes/" + namespace + "/data/data");
     }
 
     @Test
     void recreateReplacesFilesOnlyAfterThePodHasStopped() throws IOException {
-        enforce("restricted");
+        enforcePodSecurity("restricted");
         startApp("ReadWriteOnce");
-        InMemoryRun run = backUp(volume());
-        run("echo new > /data/file; echo added > /data/other");
+        InMemoryRun run = backUp(volumeSource());
+        execInApp("echo new > /data/file; echo added > /data/other");
 
         assertThat(restore(run, "conflictPolicies: {volumes: Recreate}"))
                 .singleElement()
                 .asString()
                 .startsWith("Failed")
                 .contains("/app uses PVC data");
-        assertThat(run("cat /data/file")).isEqualTo("new");
+        assertThat(execInApp("cat /data/file")).isEqualTo("new");
 
         stopPod();
         assertThat(restore(run, "conflictPolicies: {volumes: Recreate}"))
@@ -255,17 +255,17 @@ class VolumeFilesTest {
                 .asString()
                 .startsWith("Restored");
         startPod();
-        assertThat(run("ls /data; cat /data/file")).isEqualTo("file\nold");
+        assertThat(execInApp("ls /data; cat /data/file")).isEqualTo("file\nold");
     }
 
     @Test
-    void aTruncatedArchiveOfAnEarlierReleaseReplacesNoFilesAndFailsTheRestore() throws IOException {
+    void failsRestoreOfTruncatedLegacyArchiveAndKeepsExistingFiles() throws IOException {
         startApp("ReadWriteOnce");
-        InMemoryRun run = backUp(BackupFixtures.namespace(namespace), volume());
+        InMemoryRun run = backUp(BackupFixtures.namespaceSource(namespace), volumeSource());
         String path = "volumes/" + namespace + "/data/data";
         run.put(path, Arrays.copyOf(run.get(path), run.get(path).length - 1024));
         run.run().metadata().remove("data");
-        run("echo new > /data/file");
+        execInApp("echo new > /data/file");
         stopPod();
 
         assertThat(restore(run, "resources: [volumes], conflictPolicies: {volumes: Recreate}"))
@@ -274,7 +274,7 @@ class VolumeFilesTest {
         assertThat(restore(run, "namespaceMapping: {%1$s: %1$s-copy}".formatted(namespace)))
                 .contains("Failed volumes/%s/data its archive is truncated, so files are missing".formatted(namespace));
         startPod();
-        assertThat(run("cat /data/file")).isEqualTo("new");
+        assertThat(execInApp("cat /data/file")).isEqualTo("new");
     }
 
     @Test
@@ -289,7 +289,7 @@ class VolumeFilesTest {
                   selector: {matchLabels: {app: other}}
                   template: {metadata: {labels: {app: other}}, spec: {containers: [{name: app, image: app}]}}
                 """);
-        InMemoryRun run = backUp(BackupFixtures.namespace(namespace), volume());
+        InMemoryRun run = backUp(BackupFixtures.namespaceSource(namespace), volumeSource());
         String copy = namespace + "-copy";
         String mapping = "namespaceMapping: {%s: %s}".formatted(namespace, copy);
         String path = "volumes/" + namespace + "/data/data";
@@ -308,16 +308,16 @@ class VolumeFilesTest {
     }
 
     @Test
-    void aPvcIsNotCreatedForAPendingPodThatWouldStartAtOnce() throws IOException {
+    void doesNotCreatePvcReferencedByPendingPod() throws IOException {
         startApp("ReadWriteOnce");
-        InMemoryRun run = backUp(BackupFixtures.namespace(namespace), volume());
+        InMemoryRun run = backUp(BackupFixtures.namespaceSource(namespace), volumeSource());
         stopPod();
         client.persistentVolumeClaims()
                 .inNamespace(namespace)
                 .withName("data")
                 .withTimeout(1, TimeUnit.MINUTES)
                 .delete();
-        cluster.apply(APP);
+        cluster.apply(APP_POD_MANIFEST);
 
         assertThat(restore(run, ""))
                 .anyMatch(change ->
@@ -330,16 +330,17 @@ class VolumeFilesTest {
     }
 
     @Test
-    void theDataMoverHasTheConfiguredMetadataButStaysOnTheNodeOfItsVolume() throws IOException {
+    void appliesPodTemplateButKeepsDataMoverOnVolumeNode() throws IOException {
         startApp("ReadWriteOnce");
 
-        Pod mover = startMover(DataMover.DEFAULT.withTemplate("""
+        Pod mover = startDataMover(DataMover.DEFAULT.withTemplate("""
                 {"podLabels": {"team": "ops"}, "podAnnotations": {"cost": "backup"}, "nodeSelector": {"pool": "other"},
                  "nodeAffinity": {}, "tolerations": [{"key": "pool"}], "priorityClassName": "system-cluster-critical"}"""));
 
         assertThat(mover.getMetadata().getLabels()).containsEntry("team", "ops");
         assertThat(mover.getMetadata().getAnnotations()).containsEntry("cost", "backup");
         assertThat(mover.getSpec().getPriorityClassName()).isEqualTo("system-cluster-critical");
-        assertThat(mover.getSpec().getNodeName()).isEqualTo(app().getSpec().getNodeName());
+        assertThat(mover.getSpec().getNodeName())
+                .isEqualTo(getAppPod().getSpec().getNodeName());
     }
 }

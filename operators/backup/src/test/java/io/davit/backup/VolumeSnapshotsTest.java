@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.await.Await;
-import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.capture.CaptureResult;
 import io.davit.backup.capture.UncommittedSnapshots;
 import io.davit.backup.content.ObjectJson;
@@ -39,17 +39,17 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("slow")
 class VolumeSnapshotsTest {
 
-    private static final String GROUP = "/apis/snapshot.storage.k8s.io/v1";
+    private static final String SNAPSHOT_API_PATH = "/apis/snapshot.storage.k8s.io/v1";
     private static final Instant TOMORROW = Instant.now().plus(Duration.ofDays(1));
-    private static final String JSON = "application/json";
-    private static final String MERGE_PATCH = "application/merge-patch+json";
+    private static final String JSON_MEDIA_TYPE = "application/json";
+    private static final String MERGE_PATCH_MEDIA_TYPE = "application/merge-patch+json";
 
     @RegisterExtension
     static final DavitExtension davit = DavitExtension.builder().build();
 
     private static void createCrd(ClusterClient api, String kind, String scope) {
         String plural = kind.toLowerCase(java.util.Locale.ROOT) + (kind.endsWith("s") ? "es" : "s");
-        send(api, "POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", JSON, """
+        send(api, "POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", JSON_MEDIA_TYPE, """
                 {"metadata":{"name":"%1$s.snapshot.storage.k8s.io","annotations":{"api-approved.kubernetes.io":"unapproved, a test"}},
                  "spec":{"group":"snapshot.storage.k8s.io","scope":"%3$s","names":{"plural":"%1$s","kind":"%2$s"},
                   "versions":[{"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":
@@ -58,7 +58,7 @@ class VolumeSnapshotsTest {
     }
 
     private static JsonNode send(ClusterClient api, String method, String url, String type, String body) {
-        return api.send(method, url, type, ObjectJson.readAny(body), JsonNode.class);
+        return api.send(method, url, type, ObjectJson.parseNode(body), JsonNode.class);
     }
 
     private static JsonNode read(ClusterClient api, String url) {
@@ -68,13 +68,20 @@ class VolumeSnapshotsTest {
     /** Makes the first snapshot that is asked for. */
     private static void completeFirstSnapshot(ClusterClient api) {
         for (int i = 0; i < 600; i++) {
-            JsonNode asked = read(api, GROUP + "/volumesnapshots").path("items").path(0);
-            if (!asked.isMissingNode()) {
-                send(api, "POST", GROUP + "/volumesnapshotcontents", JSON, """
+            JsonNode requested = read(api, SNAPSHOT_API_PATH + "/volumesnapshots")
+                    .path("items")
+                    .path(0);
+            if (!requested.isMissingNode()) {
+                send(api, "POST", SNAPSHOT_API_PATH + "/volumesnapshotcontents", JSON_MEDIA_TYPE, """
                         {"apiVersion":"snapshot.storage.k8s.io/v1","kind":"VolumeSnapshotContent","metadata":{"name":"made"},
                          "spec":{"driver":"disks.example.com","deletionPolicy":"Delete","volumeSnapshotRef":{"namespace":"shop","name":"a"}},"status":{"snapshotHandle":"snap-7"}}""");
-                String name = asked.path("metadata").path("name").asText();
-                send(api, "PATCH", GROUP + "/namespaces/shop/volumesnapshots/" + name, MERGE_PATCH, """
+                String name = requested.path("metadata").path("name").asText();
+                send(
+                        api,
+                        "PATCH",
+                        SNAPSHOT_API_PATH + "/namespaces/shop/volumesnapshots/" + name,
+                        MERGE_PATCH_MEDIA_TYPE,
+                        """
                         {"status":{"readyToUse":true,"restoreSize":"2Gi","boundVolumeSnapshotContentName":"made"}}""");
                 return;
             }
@@ -94,11 +101,11 @@ class VolumeSnapshotsTest {
 
     private static void updateImportedSnapshot(
             ClusterClient api, String namespace, String status, CompletableFuture<Restore.Status> result) {
-        String snapshots = GROUP + "/namespaces/" + namespace + "/volumesnapshots";
+        String snapshots = SNAPSHOT_API_PATH + "/namespaces/" + namespace + "/volumesnapshots";
         String name = Await.atMost(Duration.ofMinutes(1))
                 .until(() -> read(api, snapshots).at("/items/0/metadata/name").asText(), found -> !found.isEmpty());
         assertThat(result).isNotDone();
-        send(api, "PATCH", snapshots + "/" + name, MERGE_PATCH, "{\"status\":" + status + "}");
+        send(api, "PATCH", snapshots + "/" + name, MERGE_PATCH_MEDIA_TYPE, "{\"status\":" + status + "}");
     }
 
     /** This cluster has no VolumeSnapshotContent of the run, as if another cluster had taken the snapshot. */
@@ -120,7 +127,7 @@ class VolumeSnapshotsTest {
                 api,
                 "PATCH",
                 "/api/v1/namespaces/moved/persistentvolumeclaims/files/status",
-                MERGE_PATCH,
+                MERGE_PATCH_MEDIA_TYPE,
                 "{\"status\":{\"phase\":\"Bound\"}}");
 
         assertThat(result.join().failed()).isZero();
@@ -150,7 +157,7 @@ class VolumeSnapshotsTest {
     }
 
     /** The run is never completed. */
-    private static void captureWithoutCommit(ClusterClient api, Capture capture, Backup backup) {
+    private static void captureWithoutCommit(ClusterClient api, BackupCapture capture, Backup backup) {
         CompletableFuture<Void> driver = CompletableFuture.runAsync(() -> completeFirstSnapshot(api));
         InMemoryRun lost = new InMemoryRun();
         capture.captureStandalone(backup, lost, any -> {});
@@ -161,14 +168,16 @@ class VolumeSnapshotsTest {
                 .containsExactly(lost.id());
 
         UncommittedSnapshots.commitOrDelete(api, new RunId("shop/nightly", "other"), Optional.empty());
-        assertThat(read(api, GROUP + "/volumesnapshotcontents").path("items")).hasSize(1);
+        assertThat(read(api, SNAPSHOT_API_PATH + "/volumesnapshotcontents").path("items"))
+                .hasSize(1);
 
         UncommittedSnapshots.commitOrDelete(api, lost.id(), Optional.empty());
-        assertThat(read(api, GROUP + "/volumesnapshotcontents").path("items")).isEmpty();
+        assertThat(read(api, SNAPSHOT_API_PATH + "/volumesnapshotcontents").path("items"))
+                .isEmpty();
     }
 
     @Test
-    void aSnapshotOutlivesItsPvcAndIsDeletedWithItsRun() {
+    void retainsSnapshotContentUntilRunIsDeleted() {
         KubernetesJson json = new KubernetesJson();
         try (KubernetesClient client =
                 Connections.clientBuilder(davit.running().config("admin"), json).build()) {
@@ -176,33 +185,33 @@ class VolumeSnapshotsTest {
             createCrd(api, "VolumeSnapshot", "Namespaced");
             createCrd(api, "VolumeSnapshotContent", "Cluster");
             createCrd(api, "VolumeSnapshotClass", "Cluster");
-            send(api, "POST", "/api/v1/namespaces", JSON, "{\"metadata\":{\"name\":\"shop\"}}");
-            send(api, "POST", "/apis/storage.k8s.io/v1/storageclasses", JSON, """
+            send(api, "POST", "/api/v1/namespaces", JSON_MEDIA_TYPE, "{\"metadata\":{\"name\":\"shop\"}}");
+            send(api, "POST", "/apis/storage.k8s.io/v1/storageclasses", JSON_MEDIA_TYPE, """
                     {"metadata":{"name":"disks"},"provisioner":"disks.example.com"}""");
-            send(api, "POST", "/api/v1/namespaces/shop/persistentvolumeclaims", JSON, """
+            send(api, "POST", "/api/v1/namespaces/shop/persistentvolumeclaims", JSON_MEDIA_TYPE, """
                     {"metadata":{"name":"files"},"spec":{"storageClassName":"disks","accessModes":["ReadWriteOnce"],
                      "resources":{"requests":{"storage":"1Gi"}}}}""");
-            send(api, "POST", GROUP + "/volumesnapshotclasses", JSON, """
+            send(api, "POST", SNAPSHOT_API_PATH + "/volumesnapshotclasses", JSON_MEDIA_TYPE, """
                     {"apiVersion":"snapshot.storage.k8s.io/v1","kind":"VolumeSnapshotClass",
                      "metadata":{"name":"fast"},"driver":"disks.example.com","deletionPolicy":"Delete"}""");
-            Capture capture = new Capture(client, api);
+            BackupCapture capture = new BackupCapture(client, api);
             CompletableFuture<Void> first = CompletableFuture.runAsync(() -> completeFirstSnapshot(api));
             Backup incomplete = BackupFixtures.backupOf(
-                    BackupFixtures.volume("shop", "files"),
-                    BackupFixtures.command(new Backup.Command(
+                    BackupFixtures.volumeSource("shop", "files"),
+                    BackupFixtures.commandSource(new Backup.Command(
                             "none", "shop", new LabelSelector(), null, null, null, List.of("true"), null)));
             assertThatThrownBy(() -> capture.captureStandalone(incomplete, new InMemoryRun(), any -> {}))
                     .hasMessageContaining("no pod in namespace shop");
             first.join();
-            assertThat(read(api, GROUP + "/volumesnapshotcontents").path("items"))
+            assertThat(read(api, SNAPSHOT_API_PATH + "/volumesnapshotcontents").path("items"))
                     .isEmpty();
             assertThatThrownBy(() -> capture.captureStandalone(
-                            BackupFixtures.backupOf(BackupFixtures.volume("shop", "none")),
+                            BackupFixtures.backupOf(BackupFixtures.volumeSource("shop", "none")),
                             new InMemoryRun(),
                             any -> {}))
                     .hasMessageContaining("PersistentVolumeClaim shop/none does not exist");
-            Backup backup =
-                    BackupFixtures.backupOf(BackupFixtures.namespace("shop"), BackupFixtures.volume("shop", "files"));
+            Backup backup = BackupFixtures.backupOf(
+                    BackupFixtures.namespaceSource("shop"), BackupFixtures.volumeSource("shop", "files"));
             backup.getMetadata().setNamespace("shop");
             captureWithoutCommit(api, capture, backup);
             InMemoryRun run = new InMemoryRun();
@@ -215,8 +224,9 @@ class VolumeSnapshotsTest {
             assertThat(UncommittedSnapshots.findAffectedRuns(api, "shop/nightly", TOMORROW))
                     .isEmpty();
 
-            assertThat(read(api, GROUP + "/volumesnapshots").path("items")).isEmpty();
-            assertThat(read(api, GROUP + "/volumesnapshotcontents/made")
+            assertThat(read(api, SNAPSHOT_API_PATH + "/volumesnapshots").path("items"))
+                    .isEmpty();
+            assertThat(read(api, SNAPSHOT_API_PATH + "/volumesnapshotcontents/made")
                             .path("spec")
                             .path("deletionPolicy")
                             .asText())
@@ -232,13 +242,13 @@ class VolumeSnapshotsTest {
                     .path("name")
                     .asText();
             assertThat(name).startsWith("davit-");
-            assertThat(read(api, GROUP + "/namespaces/again/volumesnapshots/" + name)
+            assertThat(read(api, SNAPSHOT_API_PATH + "/namespaces/again/volumesnapshots/" + name)
                             .path("spec")
                             .path("source")
                             .path("volumeSnapshotContentName")
                             .asText())
                     .isEqualTo(name);
-            assertThat(read(api, GROUP + "/volumesnapshotcontents/" + name)
+            assertThat(read(api, SNAPSHOT_API_PATH + "/volumesnapshotcontents/" + name)
                             .path("spec")
                             .path("source")
                             .path("snapshotHandle")
@@ -248,10 +258,10 @@ class VolumeSnapshotsTest {
             assertThat(read(api, claim).at("/spec/resources/requests/storage").asText())
                     .isEqualTo("2Gi");
             assertThat(SnapshotRestorer.hasPendingPvc(api, "made")).isTrue();
-            send(api, "PATCH", claim + "/status", MERGE_PATCH, "{\"status\":{\"phase\":\"Bound\"}}");
+            send(api, "PATCH", claim + "/status", MERGE_PATCH_MEDIA_TYPE, "{\"status\":{\"phase\":\"Bound\"}}");
             assertThat(SnapshotRestorer.hasPendingPvc(api, "made")).isFalse();
 
-            send(api, "PATCH", GROUP + "/volumesnapshotcontents/made", MERGE_PATCH, """
+            send(api, "PATCH", SNAPSHOT_API_PATH + "/volumesnapshotcontents/made", MERGE_PATCH_MEDIA_TYPE, """
                     {"metadata":{"labels":{"davit.io/backup-snapshot":"victim"}},
                      "spec":{"volumeSnapshotRef":{"namespace":"victim"}}}""");
             assertThat(clusterRestorer
@@ -260,13 +270,13 @@ class VolumeSnapshotsTest {
                     .filteredOn(change -> change.action().equals("Failed"))
                     .singleElement()
                     .satisfies(change -> assertThat(change.detail()).contains("its volume snapshot is not registered"));
-            Capture.deleteSnapshots(api, run.run());
-            send(api, "PATCH", GROUP + "/volumesnapshotcontents/made", MERGE_PATCH, """
+            BackupCapture.deleteSnapshots(api, run.run());
+            send(api, "PATCH", SNAPSHOT_API_PATH + "/volumesnapshotcontents/made", MERGE_PATCH_MEDIA_TYPE, """
                     {"metadata":{"labels":{"davit.io/backup-snapshot":"shop"}}}""");
 
-            Capture.deleteSnapshots(api, run.run());
+            BackupCapture.deleteSnapshots(api, run.run());
 
-            assertThatThrownBy(() -> read(api, GROUP + "/volumesnapshotcontents/made"))
+            assertThatThrownBy(() -> read(api, SNAPSHOT_API_PATH + "/volumesnapshotcontents/made"))
                     .isInstanceOf(KubernetesClientException.class)
                     .hasMessageContaining("not found");
             assertForeignSnapshotIsAwaited(clusterRestorer, api, run);

@@ -73,7 +73,7 @@ public final class Davit implements Runnable {
             NodeCommand.class,
             ImageCommand.class,
             PermissionsCommand.class,
-            PermissionsCommand.FormerName.class,
+            PermissionsCommand.DeprecatedAlias.class,
             SnapshotCommand.class,
             StoreCommand.class,
             EnvtestCommand.class,
@@ -91,7 +91,7 @@ public final class Davit implements Runnable {
     /** The commands that describe the other commands. */
     private static final Set<String> HELP_COMMANDS = Set.of("help", "completion");
 
-    private static final int MIN_THREADS = 4;
+    private static final int MIN_CARRIER_THREADS = 4;
 
     @Spec
     private CommandSpec spec;
@@ -122,7 +122,8 @@ public final class Davit implements Runnable {
         if (System.getProperty(threads) == null) {
             System.setProperty(
                     threads,
-                    Integer.toString(Math.max(MIN_THREADS, Runtime.getRuntime().availableProcessors())));
+                    Integer.toString(
+                            Math.max(MIN_CARRIER_THREADS, Runtime.getRuntime().availableProcessors())));
         }
     }
 
@@ -143,8 +144,8 @@ public final class Davit implements Runnable {
                 .toList();
         (matching.isEmpty() ? COMMANDS : matching).forEach(each -> davit.addSubcommand(new CommandLine(each)));
         return davit.setCaseInsensitiveEnumValuesAllowed(true)
-                .setParameterExceptionHandler((problem, arguments) -> handleUsageError(problem))
-                .setExecutionExceptionHandler((problem, command, parsed) -> handleFailure(problem, command));
+                .setParameterExceptionHandler((exception, arguments) -> handleUsageError(exception))
+                .setExecutionExceptionHandler((exception, command, parsed) -> handleFailure(exception, command));
     }
 
     @Override
@@ -159,25 +160,27 @@ public final class Davit implements Runnable {
                                 .collect(Collectors.joining(", ")));
     }
 
-    private static int handleUsageError(ParameterException problem) {
-        String command = problem.getCommandLine().getCommandSpec().qualifiedName();
-        PrintWriter err = problem.getCommandLine().getErr();
-        err.println(command + ": " + oneLine(Suggestions.describe(problem)) + " (try " + command + " --help)");
+    private static int handleUsageError(ParameterException exception) {
+        String command = exception.getCommandLine().getCommandSpec().qualifiedName();
+        PrintWriter err = exception.getCommandLine().getErr();
+        err.println(command + ": " + toSingleLine(Suggestions.describeUsageError(exception)) + " (try " + command
+                + " --help)");
         err.flush();
         return ExitCode.USAGE;
     }
 
-    private static int handleFailure(Exception problem, CommandLine command) {
+    private static int handleFailure(Exception exception, CommandLine command) {
         PrintWriter err = command.getErr();
-        err.println(command.getCommandSpec().qualifiedName() + ": " + oneLine(CommandException.describe(problem)));
+        err.println(
+                command.getCommandSpec().qualifiedName() + ": " + toSingleLine(CommandException.describe(exception)));
         if (Logging.isVerbose()) {
-            problem.printStackTrace(err);
+            exception.printStackTrace(err);
         }
         err.flush();
         return command.getCommandSpec().exitCodeOnExecutionException();
     }
 
-    private static String oneLine(String text) {
+    private static String toSingleLine(String text) {
         return String.join(" ", text.lines().map(String::strip).toList());
     }
 }

@@ -69,28 +69,28 @@ final class AuthorizationServer implements AutoCloseable {
     static final String PASSWORD = "janes-password";
 
     /** Has characters that must be encoded for HTTP Basic. */
-    static final String SECRET = "s3cret+of:the/console";
+    static final String CLIENT_SECRET = "s3cret+of:the/console";
 
     private final Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
-    private final AnnotationConfigApplicationContext beans = new AnnotationConfigApplicationContext();
+    private final AnnotationConfigApplicationContext applicationContext = new AnnotationConfigApplicationContext();
     private final Tomcat tomcat = new Tomcat();
     private final List<String> idTokenGrants = new CopyOnWriteArrayList<>();
-    private volatile Consumer<JwtClaimsSet.Builder> claims = _ -> {};
+    private volatile Consumer<JwtClaimsSet.Builder> claimsCustomizer = _ -> {};
     private volatile String unavailablePath = "";
-    private volatile String lastAuthorization = "";
+    private volatile String lastAuthorizationId = "";
 
     AuthorizationServer(Path directory) throws IOException, LifecycleException {
-        beans.registerBean(AuthorizationServer.class, () -> this, bean -> bean.setDestroyMethodName(""));
-        beans.register(Security.class);
-        beans.refresh();
+        applicationContext.registerBean(AuthorizationServer.class, () -> this, bean -> bean.setDestroyMethodName(""));
+        applicationContext.register(Security.class);
+        applicationContext.refresh();
         tomcat.setSilent(true);
         tomcat.setBaseDir(directory.resolve("tomcat").toString());
-        tomcat.setConnector(connector(directory));
+        tomcat.setConnector(createTlsConnector(directory));
         Context context = tomcat.addContext("", null);
         Tomcat.addServlet(context, "none", new HttpServlet() {}).addMapping("/");
         FilterDef filter = new FilterDef();
         filter.setFilterName("security");
-        Filter security = beans.getBean("springSecurityFilterChain", Filter.class);
+        Filter security = applicationContext.getBean("springSecurityFilterChain", Filter.class);
         filter.setFilter((request, response, chain) -> {
             if (((HttpServletRequest) request).getRequestURI().equals(unavailablePath)) {
                 ((HttpServletResponse) response).sendError(503);
@@ -110,22 +110,22 @@ final class AuthorizationServer implements AutoCloseable {
         return "https://127.0.0.1:" + tomcat.getConnector().getLocalPort();
     }
 
-    X509Certificate ca() {
+    X509Certificate caCertificate() {
         return keyring.authority();
     }
 
     /** Registers the console at a URL as a client. Secrets must be unique; an empty one is a public client. */
-    void register(String id, String secret, String console) {
-        beans.getBean(RegisteredClientRepository.class).save(client(id, secret, console));
+    void registerClient(String id, String secret, String console) {
+        applicationContext.getBean(RegisteredClientRepository.class).save(newRegisteredClient(id, secret, console));
     }
 
     /** Changes the claims of ID tokens from now on. */
-    void customize(Consumer<JwtClaimsSet.Builder> customizer) {
-        claims = customizer;
+    void customizeIdTokenClaims(Consumer<JwtClaimsSet.Builder> customizer) {
+        claimsCustomizer = customizer;
     }
 
     /** Responds with 503 at a path from now on; empty for none. */
-    void failAt(String path) {
+    void setUnavailablePath(String path) {
         unavailablePath = path;
     }
 
@@ -140,12 +140,12 @@ final class AuthorizationServer implements AutoCloseable {
 
     /** Forgets the last login, as when an administrator disables the user. */
     void removeLastAuthorization() {
-        beans.getBean(OAuth2AuthorizationService.class).remove(lastAuthorization());
+        applicationContext.getBean(OAuth2AuthorizationService.class).remove(lastAuthorization());
     }
 
     @Override
     public void close() throws LifecycleException {
-        try (beans) {
+        try (applicationContext) {
             tomcat.stop();
             tomcat.destroy();
         }
@@ -153,19 +153,20 @@ final class AuthorizationServer implements AutoCloseable {
 
     private OAuth2Authorization lastAuthorization() {
         return Objects.requireNonNull(
-                beans.getBean(OAuth2AuthorizationService.class).findById(lastAuthorization));
+                applicationContext.getBean(OAuth2AuthorizationService.class).findById(lastAuthorizationId));
     }
 
-    private void issue(JwtEncodingContext token) {
+    private void onTokenIssued(JwtEncodingContext token) {
         if (!token.getTokenType().equals(OAuth2TokenType.ACCESS_TOKEN)) {
-            lastAuthorization = Objects.requireNonNull(token.getAuthorization()).getId();
+            lastAuthorizationId =
+                    Objects.requireNonNull(token.getAuthorization()).getId();
             idTokenGrants.add(
                     Objects.requireNonNull(token.getAuthorizationGrantType()).getValue());
-            claims.accept(token.getClaims().claim("groups", new ArrayList<>(List.of("dev"))));
+            claimsCustomizer.accept(token.getClaims().claim("groups", new ArrayList<>(List.of("dev"))));
         }
     }
 
-    private Connector connector(Path directory) throws IOException {
+    private Connector createTlsConnector(Path directory) throws IOException {
         SSLHostConfig tls = new SSLHostConfig();
         SSLHostConfigCertificate certificate =
                 new SSLHostConfigCertificate(tls, SSLHostConfigCertificate.Type.UNDEFINED);
@@ -186,7 +187,7 @@ final class AuthorizationServer implements AutoCloseable {
         return connector;
     }
 
-    private static RegisteredClient client(String id, String secret, String console) {
+    private static RegisteredClient newRegisteredClient(String id, String secret, String console) {
         RegisteredClient.Builder client = RegisteredClient.withId(id)
                 .clientId(id)
                 .authorizationGrantType(AuthorizationGrantType.AUTHORIZATION_CODE)
@@ -242,7 +243,7 @@ final class AuthorizationServer implements AutoCloseable {
         /** The repository cannot start empty. */
         @Bean
         RegisteredClientRepository clients() {
-            return new InMemoryRegisteredClientRepository(client("unused", "", "https://127.0.0.1/"));
+            return new InMemoryRegisteredClientRepository(newRegisteredClient("unused", "", "https://127.0.0.1/"));
         }
 
         @Bean
@@ -268,7 +269,7 @@ final class AuthorizationServer implements AutoCloseable {
 
         @Bean
         OAuth2TokenCustomizer<JwtEncodingContext> customizer(AuthorizationServer server) {
-            return server::issue;
+            return server::onTokenIssued;
         }
     }
 }

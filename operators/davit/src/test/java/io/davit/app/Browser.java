@@ -37,13 +37,13 @@ final class Browser implements AutoCloseable {
     static final String CONTROL = "\uE009";
     static final String ESCAPE = "\uE00C";
 
-    private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
-    private static final Pattern STARTED = Pattern.compile("started successfully on port (\\d+)");
-    private static final Path SCREENSHOTS = Path.of("target", "screenshots");
+    private static final String WEB_ELEMENT_KEY = "element-6066-11e4-a52e-4f735466cecf";
+    private static final Pattern DRIVER_STARTED_PATTERN = Pattern.compile("started successfully on port (\\d+)");
+    private static final Path SCREENSHOT_DIRECTORY = Path.of("target", "screenshots");
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int CLICK_ATTEMPTS = 5;
 
-    private static final List<String> FLAGS = List.of(
+    private static final List<String> CHROMIUM_FLAGS = List.of(
             "--headless",
             "--disable-gpu",
             "--disable-quic",
@@ -58,7 +58,7 @@ final class Browser implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Process driver;
-    private final String session;
+    private final String sessionUrl;
 
     Browser() throws IOException {
         driver = new ProcessBuilder("chromedriver", "--port=0")
@@ -66,7 +66,7 @@ final class Browser implements AutoCloseable {
                 .start();
         try {
             String sessions = "http://127.0.0.1:" + readPort(driver.inputReader()) + "/session";
-            session = sessions + "/"
+            sessionUrl = sessions + "/"
                     + send("POST", sessions, capabilities()).path("sessionId").asString();
             resize(1360, 850, 1);
         } catch (RuntimeException e) {
@@ -76,7 +76,7 @@ final class Browser implements AutoCloseable {
     }
 
     private static Object capabilities() {
-        List<String> flags = new ArrayList<>(FLAGS);
+        List<String> flags = new ArrayList<>(CHROMIUM_FLAGS);
         if (System.getProperty("user.name").equals("root")) {
             flags.add("--no-sandbox");
         }
@@ -84,7 +84,7 @@ final class Browser implements AutoCloseable {
                 "acceptInsecureCerts", true,
                 "timeouts", Map.of("script", 5 * TIMEOUT_MILLIS),
                 "goog:loggingPrefs", Map.of("browser", "SEVERE"),
-                "goog:chromeOptions", Map.of("binary", chromium(), "args", flags));
+                "goog:chromeOptions", Map.of("binary", findChromium(), "args", flags));
         return Map.of("capabilities", Map.of("alwaysMatch", desired));
     }
 
@@ -93,13 +93,13 @@ final class Browser implements AutoCloseable {
     }
 
     /** The result of the body of a function, which may be a promise. */
-    JsonNode run(String script, Object... arguments) {
+    JsonNode executeScript(String script, Object... arguments) {
         return post("/execute/sync", Map.of("script", script, "args", List.of(arguments)));
     }
 
     /** The value of an expression, as soon as it is truthy. */
-    JsonNode await(String expression, Object... arguments) {
-        JsonNode found = run("""
+    JsonNode awaitExpression(String expression, Object... arguments) {
+        JsonNode found = executeScript("""
                 const end = Date.now() + %d;
                 return new Promise(function look(resolve) {
                   const value = %s;
@@ -108,38 +108,38 @@ final class Browser implements AutoCloseable {
                 }.bind(arguments));
                 """.formatted(TIMEOUT_MILLIS, expression), arguments);
         if (found.isNull()) {
-            screenshot("failure");
+            saveScreenshot("failure");
             throw new AssertionError("waited in vain for " + expression + " of " + List.of(arguments)
-                    + "; the page has:\n" + text("body") + "\n" + errors());
+                    + "; the page has:\n" + innerText("body") + "\n" + drainConsoleErrors());
         }
         return found;
     }
 
     /** Waits for a visible element that a selector matches and whose text has these words, and returns its id. */
-    String awaitText(String selector, String words) {
-        return await(
+    String awaitText(String selector, String expectedText) {
+        return awaitExpression(
                         "[...document.querySelectorAll(this[0])].find(each => each.checkVisibility() && !each.disabled"
                                 + " && each.textContent.replace(/\\s+/g, ' ').includes(this[1]))",
                         selector,
-                        words)
-                .path(ELEMENT)
+                        expectedText)
+                .path(WEB_ELEMENT_KEY)
                 .asString();
     }
 
     void awaitAbsent(String selector) {
-        await("!document.querySelector(this[0])", selector);
+        awaitExpression("!document.querySelector(this[0])", selector);
     }
 
-    String text(String selector) {
-        return run("return document.querySelector(arguments[0]).innerText", selector)
+    String innerText(String selector) {
+        return executeScript("return document.querySelector(arguments[0]).innerText", selector)
                 .asString();
     }
 
     /** A live page may replace or move an element between finding and clicking it. */
-    void click(String selector, String words) {
+    void click(String selector, String expectedText) {
         for (int tried = 1; ; tried++) {
             try {
-                post("/element/" + awaitText(selector, words) + "/click", Map.of());
+                post("/element/" + awaitText(selector, expectedText) + "/click", Map.of());
                 return;
             } catch (IllegalStateException e) {
                 if (tried == CLICK_ATTEMPTS) {
@@ -168,45 +168,46 @@ final class Browser implements AutoCloseable {
 
     /** @param zoom device pixels for each of the page's */
     void resize(int width, int height, int zoom) {
-        devTools(
+        sendDevToolsCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", zoom, "mobile", false));
     }
 
-    JsonNode devTools(String command, Map<String, ?> parameters) {
+    JsonNode sendDevToolsCommand(String command, Map<String, ?> parameters) {
         return post("/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
     }
 
     /** Saves a picture in {@code target/screenshots}, and has axe check the page. */
     void checkAccessibility(String name) {
-        screenshot(name);
-        if (!run("return 'axe' in window").asBoolean()) {
-            run(axeScript());
+        saveScreenshot(name);
+        if (!executeScript("return 'axe' in window").asBoolean()) {
+            executeScript(axeScript());
         }
-        JsonNode findings = run("return axe.run({ resultTypes: ['violations'], preload: false }).then(result =>"
-                + " result.violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html}:"
-                + " ${node.failureSummary}`)))");
+        JsonNode findings =
+                executeScript("return axe.run({ resultTypes: ['violations'], preload: false }).then(result =>"
+                        + " result.violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html}:"
+                        + " ${node.failureSummary}`)))");
         assertThat(findings.values()).as("findings of axe in %s", name).isEmpty();
-        assertThat(run("return [document.documentElement, document.querySelector('main')]"
+        assertThat(executeScript("return [document.documentElement, document.querySelector('main')]"
                                 + ".every(each => each.scrollWidth <= each.clientWidth)")
                         .asBoolean())
                 .as("%s fits the width", name)
                 .isTrue();
     }
 
-    void screenshot(String name) {
+    void saveScreenshot(String name) {
         try {
             Files.write(
-                    Files.createDirectories(SCREENSHOTS).resolve(name + ".png"),
+                    Files.createDirectories(SCREENSHOT_DIRECTORY).resolve(name + ".png"),
                     Base64.getDecoder()
-                            .decode(send("GET", session + "/screenshot", "").asString()));
+                            .decode(send("GET", sessionUrl + "/screenshot", "").asString()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** Exceptions and violations of the content policy since the last call. Refused requests are not among them. */
-    List<String> errors() {
+    List<String> drainConsoleErrors() {
         return post("/se/log", Map.of("type", "browser")).values().stream()
                 .filter(entry -> !entry.path("source").asString("").equals("network"))
                 .map(entry -> entry.path("message").asString())
@@ -220,7 +221,7 @@ final class Browser implements AutoCloseable {
     @Override
     public void close() {
         try {
-            send("DELETE", session, "");
+            send("DELETE", sessionUrl, "");
         } finally {
             stopDriver();
         }
@@ -233,7 +234,7 @@ final class Browser implements AutoCloseable {
     }
 
     private JsonNode post(String path, Object body) {
-        return send("POST", session + path, body);
+        return send("POST", sessionUrl + path, body);
     }
 
     private JsonNode send(String method, String url, Object body) {
@@ -256,7 +257,7 @@ final class Browser implements AutoCloseable {
 
     private static String readPort(BufferedReader reader) throws IOException {
         for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-            Matcher started = STARTED.matcher(line);
+            Matcher started = DRIVER_STARTED_PATTERN.matcher(line);
             if (started.find()) {
                 // a virtual thread would occupy its carrier while it reads a pipe
                 Thread.ofPlatform().daemon().start(() -> drain(reader));
@@ -282,7 +283,7 @@ final class Browser implements AutoCloseable {
         }
     }
 
-    private static String chromium() {
+    private static String findChromium() {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(directory -> Path.of(directory, "chromium"))
                 .filter(Files::isExecutable)

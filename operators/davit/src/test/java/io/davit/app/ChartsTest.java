@@ -46,11 +46,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class ChartsTest {
 
-    private static final String OPERATORS = "../../charts/operators";
-    private static final String CONTROL_PLANE = "../../charts/control-plane";
-    private static final Path GOLDEN = Path.of("src/test/resources/charts");
+    private static final String OPERATORS_CHART = "../../charts/operators";
+    private static final String CONTROL_PLANE_CHART = "../../charts/control-plane";
+    private static final Path GOLDEN_DIRECTORY = Path.of("src/test/resources/charts");
 
-    private static final String SCHEDULES = " --set backup.backupLocation.spec.directory.path=objects"
+    private static final String SCHEDULE_VALUES = " --set backup.backupLocation.spec.directory.path=objects"
             + ",backup.schedules.nightly.schedule=@daily,backup.schedules.nightly.source=strict"
             + ",etcd-snapshot.backupLocation.spec.directory.path=etcd,etcd-snapshot.schedules.main.schedule=@hourly"
             + ",etcd-snapshot.schedules.main.etcd.endpoints={https://127.0.0.1:1}";
@@ -58,18 +58,18 @@ class ChartsTest {
     @TempDir
     static Path temp;
 
-    private static RunningServer host;
+    private static RunningServer hostServer;
     private static KubernetesClient client;
 
     @BeforeAll
     static void start() {
-        host = RunningServer.of(new RunningServer.StartupConfig(
+        hostServer = RunningServer.launch(new RunningServer.StartupConfig(
                 null,
                 true,
                 0,
                 temp.resolve("kubeconfig"),
                 Duration.ofMinutes(5),
-                ControllerNames.withNodes(
+                ControllerNames.withSimulatedNodes(
                         ControllerNames.availableControllers(),
                         KubeletController.defaultNodes(2),
                         ScaleDownDelays.DEFAULT),
@@ -79,7 +79,7 @@ class ChartsTest {
                 DavitServerOptions::withServiceAccounts,
                 null));
         client = new KubernetesClientBuilder()
-                .withConfig(Config.fromKubeconfig(host.kubeconfig().toFile()))
+                .withConfig(Config.fromKubeconfig(hostServer.kubeconfig().toFile()))
                 .build();
         client.resource(new NamespaceBuilder()
                         .withNewMetadata()
@@ -92,27 +92,30 @@ class ChartsTest {
 
     @AfterAll
     static void stop() {
-        if (host != null) {
+        if (hostServer != null) {
             client.close();
-            host.close();
+            hostServer.close();
         }
     }
 
     @Test
-    void theControlPlaneChartMatchesTheGoldenFile() throws Exception {
+    void controlPlaneChartMatchesGoldenFile() throws Exception {
         assertGolden(
                 "control-plane.yaml",
-                helm(
-                        "template blue " + CONTROL_PLANE
+                runHelm(
+                        "template blue " + CONTROL_PLANE_CHART
                                 + " --set networkPolicy.enabled=true,global.imageRegistry=registry.example.com,tlsSans={blue.example.com}"));
     }
 
     /** The parts have golden tests of their own. */
     @Test
-    void theUmbrellaChartMatchesTheGoldenFileAndSubchartsAreOptional() throws Exception {
-        assertGolden("operators.txt", String.join("\n", sources(helm("template davit " + OPERATORS))) + "\n");
+    void umbrellaChartMatchesGoldenFileAndSubchartsAreOptional() throws Exception {
+        assertGolden(
+                "operators.txt",
+                String.join("\n", sourceComments(runHelm("template davit " + OPERATORS_CHART))) + "\n");
         for (String part : List.of("backup", "etcd-snapshot", "hpa", "admission-webhooks")) {
-            assertThat(sources(helm("template davit " + OPERATORS + " --set " + part + ".enabled=false")))
+            assertThat(sourceComments(
+                            runHelm("template davit " + OPERATORS_CHART + " --set " + part + ".enabled=false")))
                     .isNotEmpty()
                     .noneMatch(source -> source.contains("/" + part + "/"));
         }
@@ -123,8 +126,8 @@ class ChartsTest {
         String values =
                 " --set global.imagePullSecrets={pull},global.priorityClassName=high,global.commonLabels.team=ops";
 
-        for (String chart : List.of(OPERATORS, CONTROL_PLANE)) {
-            List<HasMetadata> objects = manifests(helm("template davit " + chart + values));
+        for (String chart : List.of(OPERATORS_CHART, CONTROL_PLANE_CHART)) {
+            List<HasMetadata> objects = parseManifests(runHelm("template davit " + chart + values));
             assertThat(objects)
                     .allSatisfy(object ->
                             assertThat(object.getMetadata().getLabels()).containsEntry("team", "ops"));
@@ -140,9 +143,9 @@ class ChartsTest {
     }
 
     @Test
-    void builtInRolesMayWriteOnlyWhatAnAdmissionPolicyMakesSafe() throws Exception {
+    void aggregatedRolesGrantWritesOnlyToPolicyGuardedResources() throws Exception {
         List<String> writable = new ArrayList<>();
-        for (HasMetadata object : manifests(helm("template davit " + OPERATORS))) {
+        for (HasMetadata object : parseManifests(runHelm("template davit " + OPERATORS_CHART))) {
             if (object instanceof ClusterRole role
                     && role.getMetadata().getName().contains("aggregate-to-")) {
                 role.getRules().stream()
@@ -165,22 +168,22 @@ class ChartsTest {
         try (Stream<Path> files = Files.walk(Path.of("../../charts"))) {
             assertThat(files).noneMatch(Files::isSymbolicLink);
         }
-        for (String chart : List.of(OPERATORS, CONTROL_PLANE)) {
+        for (String chart : List.of(OPERATORS_CHART, CONTROL_PLANE_CHART)) {
             assertThat(Path.of(chart, "LICENSE")).hasSameTextualContentAs(Path.of("../../LICENSE"));
             assertThat(Path.of("../../NOTICE")).content().startsWith(Files.readString(Path.of(chart, "NOTICE")));
         }
     }
 
     @Test
-    void theControlPlaneHasTheGeneratedPlatformTemplates() throws Exception {
-        assertThat(Path.of(CONTROL_PLANE, "templates/_platform.tpl"))
+    void controlPlaneChartIncludesGeneratedPlatformTemplates() throws Exception {
+        assertThat(Path.of(CONTROL_PLANE_CHART, "templates/_platform.tpl"))
                 .hasSameTextualContentAs(Path.of("../../charts/backup/templates/_platform.tpl"));
     }
 
     @Test
-    void crdsAndKeptResourcesDisableArgoCdAndFluxPruning() throws Exception {
-        assertThat(manifests(helm(
-                        "template davit " + OPERATORS + SCHEDULES + ",admission-webhooks.scan.policyReports=true")))
+    void crdsAndRetainedResourcesDisableArgoCdAndFluxPruning() throws Exception {
+        assertThat(parseManifests(runHelm("template davit " + OPERATORS_CHART + SCHEDULE_VALUES
+                        + ",admission-webhooks.scan.policyReports=true")))
                 .filteredOn(object -> object.getKind().equals("CustomResourceDefinition")
                         || object.getMetadata().getAnnotations().containsKey("helm.sh/resource-policy"))
                 .isNotEmpty()
@@ -196,29 +199,31 @@ class ChartsTest {
         String reports = "template davit ../../charts/admission-webhooks --set scan.policyReports=true";
         String etcd = "template davit ../../charts/etcd-snapshot --set crds.exclude=";
 
-        assertThat(helm(reports + " --api-versions wgpolicyk8s.io/v1alpha2/PolicyReport"))
+        assertThat(runHelm(reports + " --api-versions wgpolicyk8s.io/v1alpha2/PolicyReport"))
                 .contains("name: clusterpolicyreports.")
                 .doesNotContain("name: policyreports.");
-        assertThat(helm(reports + ",crds.exclude={clusterpolicyreports.wgpolicyk8s.io}"))
+        assertThat(runHelm(reports + ",crds.exclude={clusterpolicyreports.wgpolicyk8s.io}"))
                 .contains("name: policyreports.")
                 .doesNotContain("name: clusterpolicyreports.");
-        assertThat(helm(etcd + "{backuplocations.davit.io}"))
+        assertThat(runHelm(etcd + "{backuplocations.davit.io}"))
                 .contains("name: etcdsnapshots.")
                 .doesNotContain("name: backuplocations.");
-        assertThatThrownBy(() -> helm(etcd + "{backuplocations}")).hasMessageContaining("has no CRD backuplocations");
+        assertThatThrownBy(() -> runHelm(etcd + "{backuplocations}"))
+                .hasMessageContaining("has no CRD backuplocations");
     }
 
     /** Argo CD would delete and recreate a hook with each sync. */
     @Test
-    void renderedSchedulesAreNotHooks() throws Exception {
-        assertThat(helm("template davit " + OPERATORS + SCHEDULES))
+    void rendersSchedulesWithoutHelmHookAnnotations() throws Exception {
+        assertThat(runHelm("template davit " + OPERATORS_CHART + SCHEDULE_VALUES))
                 .contains("\nkind: Backup\n", "\nkind: EtcdSnapshotSchedule\n", "locationRef:\n    name: etcd\n")
                 .doesNotContainPattern("helm.sh/hook\"?: (?!test)");
-        assertThatThrownBy(() -> helm("template davit " + OPERATORS + SCHEDULES + ",backup.watchNamespaces={shop}"))
+        assertThatThrownBy(() -> runHelm(
+                        "template davit " + OPERATORS_CHART + SCHEDULE_VALUES + ",backup.watchNamespaces={shop}"))
                 .hasMessageContaining("add strict to watchNamespaces");
     }
 
-    private static List<HasMetadata> manifests(String text) {
+    private static List<HasMetadata> parseManifests(String text) {
         return client.load(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)))
                 .items();
     }
@@ -231,7 +236,7 @@ class ChartsTest {
         };
     }
 
-    private static GenericKubernetesResource nightly() {
+    private static GenericKubernetesResource getNightlyBackup() {
         return client.genericKubernetesResources("davit.io/v1", "Backup")
                 .inNamespace("strict")
                 .withName("nightly")
@@ -239,34 +244,35 @@ class ChartsTest {
     }
 
     @Test
-    void errorsInValuesAreReported() {
-        assertThatThrownBy(() -> helm("template davit " + OPERATORS + " --set bakup.enabled=false"))
+    void rejectsValuesThatViolateSchema() {
+        assertThatThrownBy(() -> runHelm("template davit " + OPERATORS_CHART + " --set bakup.enabled=false"))
                 .hasMessageContaining("bakup");
-        assertThatThrownBy(() -> helm("template davit " + OPERATORS + " --set hpa.replicas=many"))
+        assertThatThrownBy(() -> runHelm("template davit " + OPERATORS_CHART + " --set hpa.replicas=many"))
                 .hasMessageContaining("replicas");
-        assertThatThrownBy(() -> helm("template blue " + CONTROL_PLANE + " --set persistence.whenDeleted=Keep"))
+        assertThatThrownBy(
+                        () -> runHelm("template blue " + CONTROL_PLANE_CHART + " --set persistence.whenDeleted=Keep"))
                 .hasMessageContaining("whenDeleted");
     }
 
     @Test
-    void theOperatorsInstallUpgradeAndUninstallCleanly() throws Exception {
-        String notes = helm("install davit " + OPERATORS + SCHEDULES + " --wait --timeout 2m");
+    void installsUpgradesAndUninstallsOperatorsChart() throws Exception {
+        String notes = runHelm("install davit " + OPERATORS_CHART + SCHEDULE_VALUES + " --wait --timeout 2m");
         assertThat(client.apps().deployments().inNamespace("strict").list().getItems())
                 .hasSize(5)
                 .allMatch(each ->
                         each.getSpec().getReplicas().equals(each.getStatus().getReadyReplicas()));
 
-        GenericKubernetesResource installed = nightly();
+        GenericKubernetesResource installed = getNightlyBackup();
         assertThat(installed.<String>get("spec", "locationRef", "name")).isEqualTo("default");
 
-        helm("upgrade davit " + OPERATORS + SCHEDULES);
-        helm("upgrade davit " + OPERATORS + SCHEDULES + ",backup.schedules.nightly.retention=9");
-        helm("upgrade davit " + OPERATORS + " --set backup.enabled=false");
-        helm("uninstall davit --wait");
+        runHelm("upgrade davit " + OPERATORS_CHART + SCHEDULE_VALUES);
+        runHelm("upgrade davit " + OPERATORS_CHART + SCHEDULE_VALUES + ",backup.schedules.nightly.retention=9");
+        runHelm("upgrade davit " + OPERATORS_CHART + " --set backup.enabled=false");
+        runHelm("uninstall davit --wait");
 
-        assertThat(nightly().getMetadata().getUid())
+        assertThat(getNightlyBackup().getMetadata().getUid())
                 .isEqualTo(installed.getMetadata().getUid());
-        assertThat(nightly().<Integer>get("spec", "retention")).isEqualTo(9);
+        assertThat(getNightlyBackup().<Integer>get("spec", "retention")).isEqualTo(9);
         assertThat(client.apiextensions()
                         .v1()
                         .customResourceDefinitions()
@@ -300,9 +306,9 @@ class ChartsTest {
     }
 
     @Test
-    void eachVirtualClusterHasItsVolumeAndMayWriteOnlyItsOwnKubeconfig() throws Exception {
-        helm("install blue " + CONTROL_PLANE + " --wait --timeout 2m");
-        helm("install green " + CONTROL_PLANE + " --wait --timeout 2m");
+    void isolatesPvcAndKubeconfigSecretPerVirtualCluster() throws Exception {
+        runHelm("install blue " + CONTROL_PLANE_CHART + " --wait --timeout 2m");
+        runHelm("install green " + CONTROL_PLANE_CHART + " --wait --timeout 2m");
         assertThat(client.persistentVolumeClaims().inNamespace("strict").list().getItems())
                 .extracting(claim -> claim.getMetadata().getName())
                 .containsExactly("data-blue-0", "data-green-0");
@@ -313,14 +319,19 @@ class ChartsTest {
                 .getStatus()
                 .getToken();
         ClientConfig blue = new ClientConfig(
-                host.address(), ClientConfig.read(host.kubeconfig()).caCertificates(), false, null, token, "strict");
-        String kubeconfig = KubeconfigSecret.renderKubeconfig(host.kubeconfig(), host.address());
+                hostServer.address(),
+                ClientConfig.read(hostServer.kubeconfig()).caCertificates(),
+                false,
+                null,
+                token,
+                "strict");
+        String kubeconfig = KubeconfigSecret.renderKubeconfig(hostServer.kubeconfig(), hostServer.address());
 
-        KubeconfigSecret.write(blue, "blue-kubeconfig", kubeconfig);
+        KubeconfigSecret.applySecret(blue, "blue-kubeconfig", kubeconfig);
 
-        assertThatThrownBy(() -> KubeconfigSecret.write(blue, "green-kubeconfig", kubeconfig))
+        assertThatThrownBy(() -> KubeconfigSecret.applySecret(blue, "green-kubeconfig", kubeconfig))
                 .hasMessageContaining("forbidden");
-        helm("upgrade blue " + CONTROL_PLANE + " --set nodes=2");
+        runHelm("upgrade blue " + CONTROL_PLANE_CHART + " --set nodes=2");
         String stored = client.secrets()
                 .inNamespace("strict")
                 .withName("blue-kubeconfig")
@@ -331,11 +342,12 @@ class ChartsTest {
                 Files.write(temp.resolve("stored"), Base64.getDecoder().decode(stored))))) {
             assertThat(reader.get("/api/v1/namespaces").isOk()).isTrue();
         }
-        assertThat(KubeconfigSecret.renderKubeconfig(host.kubeconfig(), URI.create("https://blue.strict.svc:443")))
+        assertThat(KubeconfigSecret.renderKubeconfig(
+                        hostServer.kubeconfig(), URI.create("https://blue.strict.svc:443")))
                 .contains("server: https://blue.strict.svc:443");
     }
 
-    private static List<String> sources(String manifests) {
+    private static List<String> sourceComments(String manifests) {
         return manifests
                 .lines()
                 .filter(line -> line.startsWith("# Source: "))
@@ -346,20 +358,20 @@ class ChartsTest {
 
     private static void assertGolden(String name, String text) throws IOException {
         if (System.getProperty("davit.chart.update") != null) {
-            Files.writeString(Files.createDirectories(GOLDEN).resolve(name), text);
+            Files.writeString(Files.createDirectories(GOLDEN_DIRECTORY).resolve(name), text);
         }
-        assertThat(GOLDEN.resolve(name)).content().isEqualToNormalizingWhitespace(text);
+        assertThat(GOLDEN_DIRECTORY.resolve(name)).content().isEqualToNormalizingWhitespace(text);
     }
 
     /** What it has printed; a failure has what it has complained of. */
-    private static String helm(String arguments) throws IOException, InterruptedException {
+    private static String runHelm(String arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("helm", "--namespace", "strict"));
         command.addAll(List.of(arguments.split(" ")));
         Path out = temp.resolve("out");
         Path err = temp.resolve("err");
         ProcessBuilder helm =
                 new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
-        helm.environment().put("KUBECONFIG", host.kubeconfig().toString());
+        helm.environment().put("KUBECONFIG", hostServer.kubeconfig().toString());
         helm.environment().put("HOME", temp.toString());
         Process running = helm.start();
         assertThat(running.waitFor(3, TimeUnit.MINUTES)).isTrue();

@@ -35,7 +35,7 @@ class ClusterTest {
     private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps/";
 
     @TempDir
-    Path scratch;
+    Path tempDir;
 
     private final Map<String, UpProcess> runningServers = new HashMap<>();
 
@@ -45,26 +45,28 @@ class ClusterTest {
     }
 
     @Test
-    void aRestartNeitherPrintsNorReplacesTheJoinCredential() throws Exception {
+    void restartNeitherPrintsNorReplacesJoinToken() throws Exception {
         startServer("a", "--cluster");
         assertThat(server("a").joinArguments()).contains("--token");
-        ObjectNode before = joinSecret();
+        ObjectNode before = getBootstrapTokenSecret();
         server("a").stop();
 
         startServer("a", "--cluster");
 
         Await.atMost(Duration.ofMinutes(1)).until(() -> server("a").output().contains("To join another"));
         assertThat(server("a").output()).contains("./davit member add").doesNotContain("--token", "KEY=");
-        assertThat(joinSecret()).isEqualTo(before);
+        assertThat(getBootstrapTokenSecret()).isEqualTo(before);
     }
 
     @Test
-    void growsRestartsAndReplacesALostMember() throws Exception {
+    void addsRestartsAndReplacesClusterMembers() throws Exception {
         startServer("a", "--cluster");
-        List<String> invitation = server("a").joinArguments();
-        startServer("b", invitation.toArray(String[]::new));
-        startServer("c", invitation.toArray(String[]::new));
-        assertThat(members("a")).filteredOn(line -> line.contains("running")).hasSize(3);
+        List<String> joinArguments = server("a").joinArguments();
+        startServer("b", joinArguments.toArray(String[]::new));
+        startServer("c", joinArguments.toArray(String[]::new));
+        assertThat(listMembers("a"))
+                .filteredOn(line -> line.contains("running"))
+                .hasSize(3);
 
         writeConfigMap("a", "first");
         assertThat(hasConfigMap("c", "first")).isTrue();
@@ -72,7 +74,7 @@ class ClusterTest {
         // all are killed, and come back in another order
         List<ProcessHandle> left = new ArrayList<>();
         for (String name : List.of("a", "b", "c")) {
-            left.add(etcdOf(name));
+            left.add(etcdProcess(name));
             server(name).kill();
         }
         for (ProcessHandle etcd : left) {
@@ -85,17 +87,17 @@ class ClusterTest {
         assertThat(hasConfigMap("b", "first")).isTrue();
 
         // a is lost with its data
-        delete(scratch.resolve("a"));
-        String lost = members("b").stream()
+        delete(tempDir.resolve("a"));
+        String lost = listMembers("b").stream()
                 .filter(line -> line.contains("does not answer"))
                 .map(line -> line.split(" ", 2)[0])
                 .findFirst()
                 .orElseThrow();
         List<String> replacing =
-                new ArrayList<>(UpProcess.joinArguments(run("member", "add", "--data", dataDirectory("b"))));
+                new ArrayList<>(UpProcess.parseJoinArguments(run("member", "add", "--data", dataDirectory("b"))));
         replacing.addAll(List.of("--replace", lost));
         startServer("d", replacing.toArray(String[]::new));
-        assertThat(members("d"))
+        assertThat(listMembers("d"))
                 .hasSize(4)
                 .filteredOn(line -> line.contains("running"))
                 .hasSize(3);
@@ -113,11 +115,11 @@ class ClusterTest {
         server("a").stop();
         startServer("a");
         assertThat(hasConfigMap("a", "before")).isTrue();
-        assertThat(members("a")).hasSize(2);
+        assertThat(listMembers("a")).hasSize(2);
     }
 
-    private ObjectNode joinSecret() {
-        try (RawApiClient api = api("a")) {
+    private ObjectNode getBootstrapTokenSecret() {
+        try (RawApiClient api = openClient("a")) {
             RawApiClient.ApiResponse response =
                     api.get("/api/v1/namespaces/kube-system/secrets/bootstrap-token-davit0");
             assertThat(response.isOk()).isTrue();
@@ -125,13 +127,13 @@ class ClusterTest {
         }
     }
 
-    private void startServer(String name, String... more) throws IOException {
-        launchServer(name, more);
+    private void startServer(String name, String... extraFlags) throws IOException {
+        launchServer(name, extraFlags);
         server(name).awaitReady();
     }
 
-    private void launchServer(String name, String... more) throws IOException {
-        runningServers.put(name, UpProcess.start(scratch.resolve(name), more));
+    private void launchServer(String name, String... extraFlags) throws IOException {
+        runningServers.put(name, UpProcess.start(tempDir.resolve(name), extraFlags));
     }
 
     private UpProcess server(String name) {
@@ -139,35 +141,35 @@ class ClusterTest {
     }
 
     private String dataDirectory(String name) {
-        return scratch.resolve(name).toString();
+        return tempDir.resolve(name).toString();
     }
 
-    private ProcessHandle etcdOf(String name) throws IOException {
-        String pid = Files.readString(scratch.resolve(name).resolve("etcd/pid"));
+    private ProcessHandle etcdProcess(String name) throws IOException {
+        String pid = Files.readString(tempDir.resolve(name).resolve("etcd/pid"));
         return ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
     }
 
     /** With the line of heads. */
-    private List<String> members(String name) {
+    private List<String> listMembers(String name) {
         return run("member", "list", "--data", dataDirectory(name)).lines().toList();
     }
 
     private void writeConfigMap(String name, String map) {
         ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
         object.putObject("metadata").put("name", map);
-        try (RawApiClient api = api(name)) {
+        try (RawApiClient api = openClient(name)) {
             assertThat(api.apply(CONFIG_MAPS_PATH + map, object).code()).isLessThan(300);
         }
     }
 
     private boolean hasConfigMap(String name, String map) {
-        try (RawApiClient api = api(name)) {
+        try (RawApiClient api = openClient(name)) {
             return api.get(CONFIG_MAPS_PATH + map).isOk();
         }
     }
 
-    private RawApiClient api(String name) {
-        return new RawApiClient(ClientConfig.read(scratch.resolve(name).resolve("kubeconfig")));
+    private RawApiClient openClient(String name) {
+        return new RawApiClient(ClientConfig.read(tempDir.resolve(name).resolve("kubeconfig")));
     }
 
     private static String run(String... arguments) {

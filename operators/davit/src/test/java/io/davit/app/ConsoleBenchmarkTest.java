@@ -29,10 +29,10 @@ import tools.jackson.databind.node.ObjectNode;
         disabledReason = "-Ddavit.console.objects=50000 runs it")
 class ConsoleBenchmarkTest {
 
-    private static final int OBJECTS = Integer.getInteger("davit.console.objects", 0);
+    private static final int OBJECT_COUNT = Integer.getInteger("davit.console.objects", 0);
     private static final int CHANGES_PER_SECOND = 500;
-    private static final int SECONDS = 20;
-    private static final int WRITERS = 16;
+    private static final int DURATION_SECONDS = 20;
+    private static final int WRITER_COUNT = 16;
 
     /** Notes when a page has drawn its first row, and when it has all of them. */
     private static final String TIMING_SCRIPT = """
@@ -66,7 +66,7 @@ class ConsoleBenchmarkTest {
             """;
 
     @Test
-    void measuresTheConsole(@TempDir Path data) throws Exception {
+    void measuresTableLoadScrollAndUpdateLatency(@TempDir Path data) throws Exception {
         UpProcess up = UpProcess.start(
                 List.of("-Xmx3g", "-XX:TieredStopAtLevel=4"),
                 data,
@@ -77,89 +77,90 @@ class ConsoleBenchmarkTest {
                         "--disable-admission-plugins=ServiceAccount"));
         up.awaitReady();
         try (RawApiClient api = new RawApiClient(ClientConfig.read(data.resolve("kubeconfig")))) {
-            create(api);
+            createPods(api);
             try (Browser browser = new Browser()) {
-                measureLoad(browser, up.console(), api);
-                print("frames while scrolling: " + browser.run(SCROLL_SCRIPT).asString());
+                measureLoad(browser, up.consoleUrl(), api);
+                print("frames while scrolling: "
+                        + browser.executeScript(SCROLL_SCRIPT).asString());
                 measureUpdates(browser, api);
-                print("memory after all that: " + memory(browser));
-                browser.screenshot("many");
-                assertThat(browser.errors()).isEmpty();
+                print("memory after all that: " + describeMemoryUsage(browser));
+                browser.saveScreenshot("many");
+                assertThat(browser.drainConsoleErrors()).isEmpty();
             }
         } finally {
             up.kill();
         }
     }
 
-    private static void create(RawApiClient api) {
-        try (ExecutorService writers = Executors.newFixedThreadPool(WRITERS)) {
-            for (int each = 0; each < OBJECTS; each++) {
+    private static void createPods(RawApiClient api) {
+        try (ExecutorService writers = Executors.newFixedThreadPool(WRITER_COUNT)) {
+            for (int each = 0; each < OBJECT_COUNT; each++) {
                 int number = each;
-                writers.execute(() -> api.apply(path(number), pod(number, """
+                writers.execute(() -> api.apply(podPath(number), pod(number, """
                         "spec": {"containers": [{"name": "app", "image": "app:1"}]}""")));
             }
         }
     }
 
     private static void measureLoad(Browser browser, String console, RawApiClient api) throws IOException {
-        browser.devTools("Page.addScriptToEvaluateOnNewDocument", Map.of("source", TIMING_SCRIPT));
+        browser.sendDevToolsCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", TIMING_SCRIPT));
         browser.open(console + "#/list/services");
         browser.click("[name=code]", "");
         browser.press(api.post(Console.CODE_PATH).body().path("code").asString() + Browser.ENTER);
         browser.awaitText(".table tr", "kubernetes");
-        print("memory with one row: " + memory(browser));
-        browser.run("history.replaceState(null, '', '#/list/pods')");
+        print("memory with one row: " + describeMemoryUsage(browser));
+        browser.executeScript("history.replaceState(null, '', '#/list/pods')");
         for (int round = 0; round < 3; round++) {
-            browser.run("window.first = window.all = 0");
-            browser.devTools("Page.reload", Map.of("ignoreCache", true));
-            browser.await("window.all && window.first");
-            print(browser.run(
+            browser.executeScript("window.first = window.all = 0");
+            browser.sendDevToolsCommand("Page.reload", Map.of("ignoreCache", true));
+            browser.awaitExpression("window.all && window.first");
+            print(browser.executeScript(
                             "return `first screen after ${Math.round(first)} ms, all rows after ${Math.round(all)} ms`")
                     .asString());
         }
-        assertThat(browser.text("h1 + .note").replace(",", "")).isEqualTo(Integer.toString(OBJECTS));
-        print("memory with all rows: " + memory(browser));
+        assertThat(browser.innerText("h1 + .note").replace(",", "")).isEqualTo(Integer.toString(OBJECT_COUNT));
+        print("memory with all rows: " + describeMemoryUsage(browser));
     }
 
     private static void measureUpdates(Browser browser, RawApiClient api) throws InterruptedException {
-        browser.run(UPDATE_LATENCY_SCRIPT);
+        browser.executeScript(UPDATE_LATENCY_SCRIPT);
         for (String round : List.of("while the server warms up", "warm")) {
-            browser.run("window.delays = []");
+            browser.executeScript("window.delays = []");
             long startTime = System.nanoTime();
-            change(api);
+            updatePodStatuses(api);
             print("%s, %.0f changes a second; from a write to the screen: %s"
                     .formatted(
                             round,
-                            CHANGES_PER_SECOND * SECONDS / ((System.nanoTime() - startTime) / 1e9),
-                            browser.run("return spread(delays)").asString()));
+                            CHANGES_PER_SECOND * DURATION_SECONDS / ((System.nanoTime() - startTime) / 1e9),
+                            browser.executeScript("return spread(delays)").asString()));
         }
-        api.apply(path(0) + "/status", pod(0, "\"status\": {\"reason\": \"Last\"}"));
+        api.apply(podPath(0) + "/status", pod(0, "\"status\": {\"reason\": \"Last\"}"));
         browser.awaitText(".table tbody tr", "Last");
     }
 
     /** Every fiftieth change is of the first row, the others are spread over all. */
-    private static void change(RawApiClient api) throws InterruptedException {
-        CountDownLatch left = new CountDownLatch(CHANGES_PER_SECOND * SECONDS);
+    private static void updatePodStatuses(RawApiClient api) throws InterruptedException {
+        CountDownLatch left = new CountDownLatch(CHANGES_PER_SECOND * DURATION_SECONDS);
         AtomicInteger count = new AtomicInteger();
-        try (ExecutorService writers = Executors.newFixedThreadPool(WRITERS);
-                ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor()) {
+        try (ExecutorService writers = Executors.newFixedThreadPool(WRITER_COUNT);
+                ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor()) {
             Runnable write = () -> {
                 int turn = count.getAndIncrement();
-                int number = turn % 50 == 0 ? 0 : turn * 37 % OBJECTS;
+                int number = turn % 50 == 0 ? 0 : turn * 37 % OBJECT_COUNT;
                 api.apply(
-                        path(number) + "/status",
+                        podPath(number) + "/status",
                         pod(number, "\"status\": {\"reason\": \"At" + System.currentTimeMillis() + "\"}"));
                 left.countDown();
             };
-            var _ = pace.scheduleAtFixedRate(
+            var _ = scheduler.scheduleAtFixedRate(
                     () -> writers.execute(write), 0, 1_000_000 / CHANGES_PER_SECOND, TimeUnit.MICROSECONDS);
-            assertThat(left.await(10L * SECONDS, TimeUnit.SECONDS)).isTrue();
-            pace.shutdown();
+            assertThat(left.await(10L * DURATION_SECONDS, TimeUnit.SECONDS)).isTrue();
+            scheduler.shutdown();
         }
     }
 
     /** The private memory of the tab's process is known on Linux only. */
-    private static String memory(Browser browser) throws IOException {
+    private static String describeMemoryUsage(Browser browser) throws IOException {
         long kilobytes = 0;
         for (ProcessHandle process : browser.processes().toList()) {
             Path directory = Path.of("/proc", Long.toString(process.pid()));
@@ -172,11 +173,12 @@ class ConsoleBenchmarkTest {
                 }
             }
         }
-        long heap = browser.run("return performance.memory.usedJSHeapSize").asLong();
+        long heap = browser.executeScript("return performance.memory.usedJSHeapSize")
+                .asLong();
         return "JavaScript heap %d MB, the tab's process %d MB".formatted(heap >> 20, kilobytes >> 10);
     }
 
-    private static String path(int number) {
+    private static String podPath(int number) {
         return "/api/v1/namespaces/default/pods/pod-%06d".formatted(number);
     }
 

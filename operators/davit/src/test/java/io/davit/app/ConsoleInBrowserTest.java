@@ -43,14 +43,15 @@ import tools.jackson.databind.JsonNode;
 @SuppressWarnings("NullAway.Init")
 class ConsoleInBrowserTest {
 
-    private static final String MARKUP = "<img src=x onerror=\"document.title='hacked'\"><b>bold</b>";
-    private static final String TERMINAL_ROWS = "document.querySelector('.xterm-accessibility-tree').children.length";
+    private static final String XSS_PAYLOAD = "<img src=x onerror=\"document.title='hacked'\"><b>bold</b>";
+    private static final String TERMINAL_ROW_COUNT_EXPRESSION =
+            "document.querySelector('.xterm-accessibility-tree').children.length";
 
     private static UpProcess serverProcess;
     private static Browser browser;
     private static Path kubeconfig;
-    private static OperatorClient operator;
-    private static KubernetesClient cluster;
+    private static OperatorClient operatorClient;
+    private static KubernetesClient kubernetesClient;
 
     @BeforeAll
     static void start(@TempDir Path data) throws IOException {
@@ -61,14 +62,16 @@ class ConsoleInBrowserTest {
         browser = new Browser();
         serverProcess.awaitReady();
         kubeconfig = data.resolve("kubeconfig");
-        operator = new OperatorClient(ClientConfig.read(kubeconfig));
-        cluster = operator.client();
+        operatorClient = new OperatorClient(ClientConfig.read(kubeconfig));
+        kubernetesClient = operatorClient.kubernetesClient();
         apply("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
-        cluster.serviceAccounts()
+        kubernetesClient
+                .serviceAccounts()
                 .inNamespace("shop")
                 .withName("default")
                 .waitUntilCondition(account -> account != null, 2, TimeUnit.MINUTES);
-        cluster.load(ConsoleInBrowserTest.class.getResourceAsStream("/console/shop.yaml"))
+        kubernetesClient
+                .load(ConsoleInBrowserTest.class.getResourceAsStream("/console/shop.yaml"))
                 .inNamespace("shop")
                 .fieldManager("setup")
                 .serverSideApply();
@@ -77,7 +80,7 @@ class ConsoleInBrowserTest {
     @AfterAll
     static void stop() {
         try (Browser _ = browser;
-                OperatorClient _ = operator) {
+                OperatorClient _ = operatorClient) {
             serverProcess.kill();
         }
     }
@@ -85,14 +88,14 @@ class ConsoleInBrowserTest {
     @BeforeEach
     void signIn() {
         browser.resize(1360, 850, 1);
-        if (!browser.run(
+        if (!browser.executeScript(
                         "return location.href.startsWith(arguments[0]) && !!document.querySelector('.frame')",
-                        serverProcess.console())
+                        serverProcess.consoleUrl())
                 .asBoolean()) {
-            browser.open(serverProcess.console());
+            browser.open(serverProcess.consoleUrl());
             browser.awaitText("h1", "");
-            if (browser.text("h1").startsWith("Sign in")) {
-                enter(signInCode(kubeconfig));
+            if (browser.innerText("h1").startsWith("Sign in")) {
+                submitSignInCode(requestSignInCode(kubeconfig));
             }
         }
         browser.press(ESCAPE);
@@ -100,7 +103,7 @@ class ConsoleInBrowserTest {
 
     @AfterEach
     void assertNoPageErrors() {
-        assertThat(browser.errors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -127,8 +130,8 @@ class ConsoleInBrowserTest {
 
         navigateTo("object/deployments.apps/shop/blog");
 
-        browser.await("document.querySelectorAll('[aria-label=Pods] tbody tr').length === 2");
-        assertThat(browser.text("main")).doesNotContain("canary");
+        browser.awaitExpression("document.querySelectorAll('[aria-label=Pods] tbody tr').length === 2");
+        assertThat(browser.innerText("main")).doesNotContain("canary");
         navigateTo("object/deployments.apps/shop/web");
         browser.awaitText(".chart", "request");
         browser.checkAccessibility("workload");
@@ -164,7 +167,7 @@ class ConsoleInBrowserTest {
         browser.awaitText("h1", "Deployments");
         browser.awaitText(".table tr", "cart");
         browser.press("/cart" + ENTER);
-        browser.await("document.querySelectorAll('.table tbody tr').length === 1");
+        browser.awaitExpression("document.querySelectorAll('.table tbody tr').length === 1");
         browser.press("s");
         browser.awaitText("dialog input", "");
         browser.checkAccessibility("scale");
@@ -182,7 +185,8 @@ class ConsoleInBrowserTest {
         navigateTo("object/configmaps/shop/theme/yaml");
         browser.awaitText(".margin", "setup");
         replaceInEditor("blue", "green");
-        cluster.configMaps()
+        kubernetesClient
+                .configMaps()
                 .inNamespace("shop")
                 .withName("theme")
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"data\": {\"size\": \"large\"}}");
@@ -192,14 +196,14 @@ class ConsoleInBrowserTest {
         browser.checkAccessibility("conflict");
         browser.click("dialog button", "Apply mine on top");
         browser.awaitText("dialog", "accepted this in a dry run");
-        assertThat(data("theme")).containsEntry("color", "blue");
+        assertThat(configMapData("theme")).containsEntry("color", "blue");
         browser.click("dialog button", "Save");
         browser.awaitAbsent("dialog");
-        assertThat(data("theme")).isEqualTo(Map.of("color", "green", "size", "large"));
+        assertThat(configMapData("theme")).isEqualTo(Map.of("color", "green", "size", "large"));
     }
 
     @Test
-    void completesFieldsAndShowsWhatTheDryRunRejects() {
+    void autocompletesFieldsAndShowsDryRunErrors() {
         apply(deployment("search", 1, "search:1"));
         navigateTo("object/deployments.apps/shop/search/yaml");
         browser.awaitText("#field-help", "APIVersion defines");
@@ -221,7 +225,7 @@ class ConsoleInBrowserTest {
 
     @Test
     void editsPreserveUntouchedFields() {
-        JsonNode found = browser.run("""
+        JsonNode found = browser.executeScript("""
                 return Promise.all([import('./model/changes.js'), import('./model/yaml.js')]).then(([c, y]) => {
                   const odd = JSON.parse('{"metadata": {}, "data": {"__proto__": "no", "constructor": "010", "at": "2026-01-01T00:00:00Z"}}');
                   const pod = (...containers) => ({ metadata: {}, spec: { containers } });
@@ -249,8 +253,8 @@ class ConsoleInBrowserTest {
         apply(configMap("prices", "{tea: dear, cake: free}"));
         navigateTo("object/configmaps/shop/prices");
         browser.awaitText(".facts", "dear");
-        browser.await("document.querySelector('.timebar input')?.max > this[0]", before);
-        browser.run("""
+        browser.awaitExpression("document.querySelector('.timebar input')?.max > this[0]", before);
+        browser.executeScript("""
                 const slider = document.querySelector('.timebar input');
                 slider.value = arguments[0];
                 slider.dispatchEvent(new Event('input'));
@@ -261,16 +265,17 @@ class ConsoleInBrowserTest {
         browser.awaitText("dialog del", "dear");
         browser.click("dialog button", "Save");
         browser.awaitText(".moment", "Live");
-        assertThat(data("prices")).isEqualTo(Map.of("tea", "cheap"));
+        assertThat(configMapData("prices")).isEqualTo(Map.of("tea", "cheap"));
     }
 
     @Test
-    void showsDurationsAsTheyWereAtAPastRevision() {
+    void computesDurationsRelativeToSelectedRevision() {
         apply("""
                 {apiVersion: batch/v1, kind: Job, metadata: {name: endless, namespace: shop},
                  spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: app, command: [sleep, 1d]}]}}}}
                 """);
-        var job = cluster.batch()
+        var job = kubernetesClient
+                .batch()
                 .v1()
                 .jobs()
                 .inNamespace("shop")
@@ -280,10 +285,11 @@ class ConsoleInBrowserTest {
                         2,
                         TimeUnit.MINUTES);
         String revision = job.getMetadata().getResourceVersion();
-        long then = browser.run("return import('./api/time.js').then(time => time.timeOf(arguments[0]))", revision)
+        long then = browser.executeScript(
+                        "return import('./api/time.js').then(time => time.timeOf(arguments[0]))", revision)
                 .asLong();
         long seconds = (then - Instant.parse(job.getStatus().getStartTime()).toEpochMilli()) / 1000;
-        browser.await("Date.now() > this[0] + 1000", then);
+        browser.awaitExpression("Date.now() > this[0] + 1000", then);
 
         navigateTo("list/jobs.batch?ns=shop&q=endless&at=" + revision);
         browser.awaitText(".table tr", "endlessRunning0/1" + seconds + "s");
@@ -312,7 +318,11 @@ class ConsoleInBrowserTest {
     void showsWhoDeletedAnObjectAndRestoresIt(@TempDir Path directory) {
         apply(configMap("coupons", "{summer: ten}"));
         try (OperatorClient jane = new OperatorClient(ClientConfig.read(createUser(directory, "jane", "edit")))) {
-            jane.client().configMaps().inNamespace("shop").withName("coupons").delete();
+            jane.kubernetesClient()
+                    .configMaps()
+                    .inNamespace("shop")
+                    .withName("coupons")
+                    .delete();
         }
         navigateTo("timeline?ns=shop&people=true");
         browser.awaitText(".timeline li", "Deleted ConfigMap shop/coupons by jane");
@@ -322,7 +332,7 @@ class ConsoleInBrowserTest {
         browser.click(".heading button", "Restore this state");
         browser.click("dialog button", "Save");
         browser.awaitText(".moment", "Live");
-        assertThat(data("coupons")).isEqualTo(Map.of("summer", "ten"));
+        assertThat(configMapData("coupons")).isEqualTo(Map.of("summer", "ten"));
     }
 
     @Test
@@ -338,7 +348,7 @@ class ConsoleInBrowserTest {
         browser.awaitText("del", "nine");
         browser.awaitText("ins", "ten");
         browser.awaitText("ins", "(secret)");
-        assertThat(browser.text("main")).doesNotContain("eleven", "b2xk", "bmV3");
+        assertThat(browser.innerText("main")).doesNotContain("eleven", "b2xk", "bmV3");
         browser.checkAccessibility("compare");
     }
 
@@ -353,9 +363,10 @@ class ConsoleInBrowserTest {
         browser.press("stty size" + ENTER);
         awaitTerminalSize();
         browser.checkAccessibility("shell");
-        int rows = browser.run("return " + TERMINAL_ROWS).asInt();
+        int rows =
+                browser.executeScript("return " + TERMINAL_ROW_COUNT_EXPRESSION).asInt();
         browser.resize(1000, 600, 1);
-        browser.await(TERMINAL_ROWS + " < this[0]", rows);
+        browser.awaitExpression(TERMINAL_ROW_COUNT_EXPRESSION + " < this[0]", rows);
         browser.press("stty size" + ENTER);
         awaitTerminalSize();
         browser.press("exit 3" + ENTER);
@@ -396,7 +407,7 @@ class ConsoleInBrowserTest {
                 + " stringData: {password: sésame, user: alibaba}, data: {seed: /w==}}");
         navigateTo("object/secrets/shop/keys");
         browser.awaitText(".simple tr", "password7 bytes");
-        assertThat(browser.text("main")).doesNotContain("sésame");
+        assertThat(browser.innerText("main")).doesNotContain("sésame");
         browser.click("[aria-label='Reveal password']", "");
         browser.awaitText(".simple code", "sésame");
         browser.click("[aria-label='Reveal seed']", "");
@@ -404,7 +415,7 @@ class ConsoleInBrowserTest {
         browser.checkAccessibility("secret");
         browser.click("[aria-label='Hide password']", "");
         browser.awaitText("[aria-label='Reveal password']", "");
-        assertThat(browser.text("main")).doesNotContain("sésame", "alibaba");
+        assertThat(browser.innerText("main")).doesNotContain("sésame", "alibaba");
     }
 
     @Test
@@ -430,13 +441,13 @@ class ConsoleInBrowserTest {
         browser.awaitText(".environment tr", "MODEfast");
         browser.awaitText(".environment tr", "NODEfield spec.nodeName");
         browser.awaitText(".environment tr", "PINkey pin of Secret till");
-        assertThat(browser.text("main")).doesNotContain("unseen");
+        assertThat(browser.innerText("main")).doesNotContain("unseen");
         browser.checkAccessibility("pod");
     }
 
     /** The node has no kubelet, so its pods have no grace period. */
     @Test
-    void drainsANodeAsItsDisruptionBudgetsAllow() {
+    void drainsNodeRespectingPodDisruptionBudgets() {
         apply("{apiVersion: v1, kind: Node, metadata: {name: spare}}");
         String pod = """
                 {apiVersion: v1, kind: Pod, metadata: {name: %1$s, namespace: shop, labels: {app: %1$s}, annotations: %2$s},
@@ -446,7 +457,7 @@ class ConsoleInBrowserTest {
         apply(pod.formatted("loose", "{}"));
         apply(pod.formatted("guarded", "{}"));
         apply(pod.formatted("static", "{kubernetes.io/config.mirror: hash}"));
-        var pods = cluster.pods().inNamespace("shop");
+        var pods = kubernetesClient.pods().inNamespace("shop");
         pods.withName("guarded")
                 .subresource("status")
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": {\"phase\": \"Running\"}}");
@@ -465,7 +476,8 @@ class ConsoleInBrowserTest {
         browser.awaitText("dialog tr", "shop/guardedCannot evict pod as it would violate the pod's disruption budget");
         browser.awaitText("dialog", "Waiting for 1 pod.");
         browser.checkAccessibility("drain");
-        cluster.policy()
+        kubernetesClient
+                .policy()
                 .v1()
                 .podDisruptionBudget()
                 .inNamespace("shop")
@@ -478,11 +490,11 @@ class ConsoleInBrowserTest {
                 .containsExactly("static");
         browser.checkAccessibility("node");
         pods.withName("static").delete();
-        cluster.nodes().withName("spare").delete();
+        kubernetesClient.nodes().withName("spare").delete();
     }
 
     @Test
-    void searchesEverythingAndDeletesWhatItFinds() {
+    void deletesObjectFoundByGlobalSearch() {
         apply(
                 "{apiVersion: v1, kind: ServiceAccount, metadata: {name: old, namespace: shop, labels: {team: retired}}}");
         navigateTo("overview");
@@ -518,8 +530,9 @@ class ConsoleInBrowserTest {
     }
 
     @Test
-    void showsABackupWithItsVerificationAndReconciles() {
-        cluster.apiextensions()
+    void showsBackupVerificationAndRecordedReconciles() {
+        kubernetesClient
+                .apiextensions()
                 .v1()
                 .customResourceDefinitions()
                 .withName("backupruns.davit.io")
@@ -542,18 +555,20 @@ class ConsoleInBrowserTest {
 
     @Test
     void escapesMarkup() {
-        cluster.resource(new ConfigMapBuilder()
+        kubernetesClient
+                .resource(new ConfigMapBuilder()
                         .withNewMetadata()
                         .withName("markup")
                         .withNamespace("shop")
-                        .addToAnnotations("note", MARKUP)
+                        .addToAnnotations("note", XSS_PAYLOAD)
                         .endMetadata()
-                        .addToData("page", MARKUP)
+                        .addToData("page", XSS_PAYLOAD)
                         .build())
-                .fieldManager(URLEncoder.encode(MARKUP, UTF_8))
+                .fieldManager(URLEncoder.encode(XSS_PAYLOAD, UTF_8))
                 .serverSideApply();
         String role = "<img src=x onerror=alert(1)>";
-        cluster.resource(new RoleBuilder()
+        kubernetesClient
+                .resource(new RoleBuilder()
                         .withNewMetadata()
                         .withName(role)
                         .withNamespace("shop")
@@ -563,7 +578,7 @@ class ConsoleInBrowserTest {
         for (String tab : List.of("summary", "tree", "yaml", "history")) {
             navigateTo("object/configmaps/shop/markup/" + tab);
             browser.awaitText(".tabs [aria-current]", "");
-            browser.awaitText("main", MARKUP);
+            browser.awaitText("main", XSS_PAYLOAD);
             browser.awaitAbsent("main img");
         }
         navigateTo("list/roles.rbac.authorization.k8s.io?ns=shop");
@@ -576,7 +591,7 @@ class ConsoleInBrowserTest {
     }
 
     @Test
-    void aUrlWithoutANameTriggersNoAction() {
+    void ignoresDeleteShortcutForInvalidObjectName() {
         for (String name : List.of("", "..")) {
             navigateTo("object/configmaps/shop/" + name);
             browser.awaitText(".problem", "“" + name + "” is not a name");
@@ -609,7 +624,7 @@ class ConsoleInBrowserTest {
     }
 
     @Test
-    void showsAUserOnlyWhatRbacAllows(@TempDir Path directory) {
+    void hidesViewsAndActionsDeniedByRbac(@TempDir Path directory) {
         apply("""
                 {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: scaler, namespace: shop},
                  rules: [{apiGroups: [apps], resources: [deployments/scale], resourceNames: [web], verbs: [patch]}]}
@@ -621,33 +636,33 @@ class ConsoleInBrowserTest {
         navigateTo("overview");
         signOut();
         browser.checkAccessibility("sign-in");
-        enter(signInCode(createUser(directory, "vera", "view")));
+        submitSignInCode(requestSignInCode(createUser(directory, "vera", "view")));
         try {
             browser.awaitText(".topbar", "vera");
             browser.awaitText(".heading .note", "shop");
             browser.awaitText(".simple tr", "greedy");
             browser.awaitText(".chart", "Memory");
-            assertThat(browser.text("main")).doesNotContain("cannot", "forbidden");
+            assertThat(browser.innerText("main")).doesNotContain("cannot", "forbidden");
             browser.checkAccessibility("overview-of-one-namespace");
             navigateTo("list/secrets?ns=shop");
             browser.awaitText(".problem", "User \"vera\" cannot list resource \"secrets\"");
             navigateTo("object/pods/shop/greedy");
             browser.awaitText(".verdict", "shop/greedy");
             browser.awaitText(".tabs a", "Logs");
-            assertThat(browser.text(".tabs")).doesNotContain("Shell");
+            assertThat(browser.innerText(".tabs")).doesNotContain("Shell");
             browser.press(CONTROL + "d");
             browser.awaitText("dialog .problem", "You do not have permission");
             browser.press(ESCAPE);
             browser.awaitAbsent("dialog");
-            assertThat(browser.text(".heading .tools")).isEmpty();
+            assertThat(browser.innerText(".heading .tools")).isEmpty();
             browser.press("s");
             browser.awaitText("main", "You do not have permission to open a shell");
             navigateTo("list/deployments.apps?ns=shop");
             browser.awaitText(".table a", "web");
-            assertThat(browser.text(".heading .tools")).doesNotContain("Create");
+            assertThat(browser.innerText(".heading .tools")).doesNotContain("Create");
             navigateTo("object/deployments.apps/shop/web/yaml");
             browser.awaitText(".heading button", "Scale");
-            assertThat(browser.text(".heading .tools")).isEqualTo("Scale");
+            assertThat(browser.innerText(".heading .tools")).isEqualTo("Scale");
             browser.awaitText(".bar", "You do not have permission to edit");
             browser.awaitText("textarea[readonly]", "");
             browser.checkAccessibility("viewer");
@@ -659,17 +674,17 @@ class ConsoleInBrowserTest {
     @Test
     void hidesCredentialsFromScriptsAndOtherSites() throws IOException {
         navigateTo("overview");
-        assertThat(browser.run("return document.cookie").asString()).isEmpty();
-        assertThat(browser.run("return Object.keys(localStorage).filter(key => key !== 'theme')"))
+        assertThat(browser.executeScript("return document.cookie").asString()).isEmpty();
+        assertThat(browser.executeScript("return Object.keys(localStorage).filter(key => key !== 'theme')"))
                 .isEmpty();
         assertThat(
-                        browser.run(
+                        browser.executeScript(
                                 "return performance.getEntriesByType('resource').map(each => each.name)"
                                         + ".filter(name => !name.startsWith(location.origin) || name.includes(sessionStorage.getItem('key')))"))
                 .isEmpty();
         HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         other.createContext("/", exchange -> {
-            byte[] page = ("<iframe src='" + serverProcess.console() + "'></iframe>").getBytes(UTF_8);
+            byte[] page = ("<iframe src='" + serverProcess.consoleUrl() + "'></iframe>").getBytes(UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "text/html");
             exchange.sendResponseHeaders(200, page.length);
             exchange.getResponseBody().write(page);
@@ -678,29 +693,29 @@ class ConsoleInBrowserTest {
         other.start();
         try {
             browser.open("http://127.0.0.1:" + other.getAddress().getPort() + "/");
-            browser.run("""
+            browser.executeScript("""
                     const body = new Blob([JSON.stringify({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'forged' } })]);
                     const url = new URL('/api/v1/namespaces', arguments[0]);
                     return fetch(url, { method: 'POST', mode: 'no-cors', credentials: 'include', body }).then(() => 0, () => 0);
-                    """, serverProcess.console());
-            assertThat(cluster.namespaces().withName("forged").get()).isNull();
-            assertThat(browser.errors()).anyMatch(error -> error.contains("frame-ancestors"));
+                    """, serverProcess.consoleUrl());
+            assertThat(kubernetesClient.namespaces().withName("forged").get()).isNull();
+            assertThat(browser.drainConsoleErrors()).anyMatch(error -> error.contains("frame-ancestors"));
         } finally {
             other.stop(0);
         }
     }
 
     @Test
-    void servesAnyKubeconfigClusterWithoutHistory() {
+    void localConsoleWorksWithoutHistoryViews() {
         ClientConfig clientConfig = ClientConfig.read(kubeconfig);
         ConsoleExplanations explanations = new ConsoleExplanations(clientConfig, null);
         try (LocalConsole local = new LocalConsole(
-                new LocalConsole.Cluster(clientConfig.server(), clientConfig.sslContext(), clientConfig::token),
+                new LocalConsole.DirectUpstream(clientConfig.server(), clientConfig.sslContext(), clientConfig::token),
                 0,
                 (topic, query, _) -> explanations.handle(topic, query),
                 _ -> {})) {
             browser.open(local.url().toString());
-            enter(local.newCode());
+            submitSignInCode(local.createSignInCode());
             navigateTo("list/configmaps?ns=shop");
             browser.awaitText(".table tr", "kube-root-ca.crt");
             apply(configMap("late", "{a: b}"));
@@ -710,18 +725,18 @@ class ConsoleInBrowserTest {
             browser.press(CONTROL + "s");
             browser.click("dialog button", "Save");
             browser.awaitAbsent("dialog");
-            assertThat(data("late")).isEqualTo(Map.of("a", "c"));
+            assertThat(configMapData("late")).isEqualTo(Map.of("a", "c"));
             navigateTo("object/pods/shop/talker");
             browser.awaitText(".verdict", "shop/talker");
             browser.awaitText(".badge", "Running");
             openShell();
-            assertThat(browser.text("body")).doesNotContain("Timeline", "History", "Live");
+            assertThat(browser.innerText("body")).doesNotContain("Timeline", "History", "Live");
             browser.open("about:blank");
         }
     }
 
     private static void navigateTo(String address) {
-        browser.run("""
+        browser.executeScript("""
                 const target = '#/' + arguments[0];
                 if (location.hash === target) return;
                 location.hash = target;
@@ -741,8 +756,8 @@ class ConsoleInBrowserTest {
     }
 
     private static void awaitTerminalSize() {
-        browser.await("[...document.querySelectorAll('.xterm-accessibility-tree > *')]"
-                + ".some(row => row.textContent.startsWith(" + TERMINAL_ROWS + " + ' '))");
+        browser.awaitExpression("[...document.querySelectorAll('.xterm-accessibility-tree > *')]"
+                + ".some(row => row.textContent.startsWith(" + TERMINAL_ROW_COUNT_EXPRESSION + " + ' '))");
     }
 
     private static void clickAction(String action) {
@@ -751,7 +766,7 @@ class ConsoleInBrowserTest {
         browser.awaitAbsent("dialog");
     }
 
-    private static void enter(String code) {
+    private static void submitSignInCode(String code) {
         browser.click("[name=code]", "");
         browser.press(code + ENTER);
         browser.awaitText(".sidebar a", "Pods");
@@ -765,8 +780,8 @@ class ConsoleInBrowserTest {
 
     /** Selects a text as with the mouse, and types over it. */
     private static void replaceInEditor(String old, String typed) {
-        browser.await("document.querySelector('textarea')?.value.includes(this[0])", old);
-        browser.run("""
+        browser.awaitExpression("document.querySelector('textarea')?.value.includes(this[0])", old);
+        browser.executeScript("""
                 const area = document.querySelector('textarea');
                 const start = area.value.indexOf(arguments[0]);
                 area.focus();
@@ -775,13 +790,13 @@ class ConsoleInBrowserTest {
         browser.press(typed);
     }
 
-    private static String signInCode(Path as) {
-        return davit("console", "code", "--kubeconfig=" + as).strip();
+    private static String requestSignInCode(Path userKubeconfig) {
+        return runDavit("console", "code", "--kubeconfig=" + userKubeconfig).strip();
     }
 
     private static Path createUser(Path directory, String name, String role) {
         Path file = directory.resolve(name);
-        davit(
+        runDavit(
                 "kubeconfig",
                 "--data=" + kubeconfig.getParent(),
                 "--user=" + name,
@@ -791,7 +806,7 @@ class ConsoleInBrowserTest {
         return file;
     }
 
-    private static String davit(String... arguments) {
+    private static String runDavit(String... arguments) {
         StringWriter output = new StringWriter();
         PrintWriter out = new PrintWriter(output);
         assertThat(Davit.commandLine(arguments).setOut(out).setErr(out).execute(arguments))
@@ -802,7 +817,8 @@ class ConsoleInBrowserTest {
 
     /** Returns the object's revision. */
     private static long apply(String yaml) {
-        return Long.parseLong(cluster.resource("---\n" + yaml)
+        return Long.parseLong(kubernetesClient
+                .resource("---\n" + yaml)
                 .fieldManager("setup")
                 .forceConflicts()
                 .serverSideApply()
@@ -816,8 +832,9 @@ class ConsoleInBrowserTest {
         }
     }
 
-    private static Map<String, String> data(String configMap) {
-        return cluster.configMaps()
+    private static Map<String, String> configMapData(String configMap) {
+        return kubernetesClient
+                .configMaps()
                 .inNamespace("shop")
                 .withName(configMap)
                 .get()

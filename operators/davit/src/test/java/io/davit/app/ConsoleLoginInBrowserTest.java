@@ -36,8 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 class ConsoleLoginInBrowserTest {
 
-    private static final String BUTTON = "Sign in with 127.0.0.1";
-    private static final String CONTROL_PLANE = "../e2e/src/test/sh/control-plane";
+    private static final String SIGN_IN_BUTTON_TEXT = "Sign in with 127.0.0.1";
+    private static final String CONTROL_PLANE_SCRIPT = "../e2e/src/test/sh/control-plane";
 
     private static AuthorizationServer issuer;
     private static Path caFile;
@@ -47,8 +47,8 @@ class ConsoleLoginInBrowserTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         issuer = new AuthorizationServer(directory);
-        caFile = Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(issuer.ca())));
-        Path secret = Files.writeString(directory.resolve("secret"), AuthorizationServer.SECRET + "\n");
+        caFile = Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(issuer.caCertificate())));
+        Path secret = Files.writeString(directory.resolve("secret"), AuthorizationServer.CLIENT_SECRET + "\n");
         Path data = directory.resolve("data");
         serverProcess = UpProcess.start(
                 data,
@@ -63,8 +63,8 @@ class ConsoleLoginInBrowserTest {
                 "--console-oidc-client-secret-file=" + secret,
                 "--console-oidc-logout");
         browser = new Browser();
-        issuer.register("davit", AuthorizationServer.SECRET, serverProcess.console());
-        letDevelopersReadConfigMaps(data.resolve("kubeconfig"));
+        issuer.registerClient("davit", AuthorizationServer.CLIENT_SECRET, serverProcess.consoleUrl());
+        grantConfigMapReadToDevGroup(data.resolve("kubeconfig"));
     }
 
     @AfterAll
@@ -76,43 +76,43 @@ class ConsoleLoginInBrowserTest {
     }
 
     @BeforeEach
-    void forgetAllSessions() {
+    void clearSessions() {
         browser.open("about:blank");
-        browser.devTools("Network.clearBrowserCookies", Map.of());
-        issuer.customize(_ -> {});
+        browser.sendDevToolsCommand("Network.clearBrowserCookies", Map.of());
+        issuer.customizeIdTokenClaims(_ -> {});
     }
 
     @AfterEach
     void assertNoPageErrors() {
-        assertThat(browser.errors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
     void signsInReturnsToTheViewAndSignsOutAtTheIssuer() {
-        String view = serverProcess.console() + "#/list/configmaps?ns=default";
+        String view = serverProcess.consoleUrl() + "#/list/configmaps?ns=default";
         browser.open(view);
-        browser.awaitText("button", BUTTON);
+        browser.awaitText("button", SIGN_IN_BUTTON_TEXT);
         browser.checkAccessibility("sign-in-oidc");
 
         signIn();
 
         browser.awaitText(".table tr", "theme");
-        assertThat(browser.run("return location.href").asString()).isEqualTo(view);
+        assertThat(browser.executeScript("return location.href").asString()).isEqualTo(view);
         browser.click("button.user", "acme:jane");
         browser.awaitText("dialog", "acme:dev");
-        browser.screenshot("signed-in-oidc");
+        browser.saveScreenshot("signed-in-oidc");
 
-        navigate(() -> browser.click("dialog button", "Sign out"));
+        runAndAwaitNavigation(() -> browser.click("dialog button", "Sign out"));
         Await.atMost(Duration.ofMinutes(1)).until(issuer::isLastRefreshTokenRevoked);
-        navigate(() -> browser.click("button", BUTTON));
+        runAndAwaitNavigation(() -> browser.click("button", SIGN_IN_BUTTON_TEXT));
         browser.awaitText("h2", "Please sign in");
     }
 
     @Test
     void callsKubernetesAsTheSignedInUserNotTheKubeconfigUser(@TempDir Path home) throws Exception {
         Path kubeconfig = home.resolve("kubeconfig");
-        try (AutoCloseable _ = () -> controlPlane("down", home.toString())) {
-            controlPlane(
+        try (AutoCloseable _ = () -> runControlPlaneScript("down", home.toString())) {
+            runControlPlaneScript(
                     "up",
                     home.toString(),
                     "--oidc-issuer-url=" + issuer.url(),
@@ -121,7 +121,7 @@ class ConsoleLoginInBrowserTest {
                     "--oidc-username-prefix=acme:",
                     "--oidc-groups-claim=groups",
                     "--oidc-groups-prefix=acme:");
-            letDevelopersReadConfigMaps(kubeconfig);
+            grantConfigMapReadToDevGroup(kubeconfig);
             awaitOidcAuthenticator(kubeconfig);
             try (RunningConsole console = new RunningConsole(
                     "--kubeconfig=" + kubeconfig,
@@ -129,9 +129,9 @@ class ConsoleLoginInBrowserTest {
                     "--oidc-client-id=kubernetes",
                     "--oidc-client-secret-file=" + Files.writeString(home.resolve("secret"), "another-secret"),
                     "--oidc-ca-file=" + caFile)) {
-                issuer.register("kubernetes", "another-secret", console.url());
+                issuer.registerClient("kubernetes", "another-secret", console.url());
                 browser.open(console.url() + "#/list/configmaps?ns=default");
-                browser.awaitText("button", BUTTON);
+                browser.awaitText("button", SIGN_IN_BUTTON_TEXT);
                 browser.checkAccessibility("sign-in-oidc-kubernetes");
 
                 signIn();
@@ -141,10 +141,10 @@ class ConsoleLoginInBrowserTest {
                 browser.awaitText(".problem", "acme:jane");
                 browser.click("button.user", "acme:jane");
                 browser.awaitText("dialog", "acme:dev");
-                browser.screenshot("signed-in-oidc-kubernetes");
+                browser.saveScreenshot("signed-in-oidc-kubernetes");
 
-                navigate(() -> browser.click("dialog button", "Sign out"));
-                browser.awaitText("button", BUTTON);
+                runAndAwaitNavigation(() -> browser.click("dialog button", "Sign out"));
+                browser.awaitText("button", SIGN_IN_BUTTON_TEXT);
                 browser.open("about:blank");
             }
         }
@@ -152,20 +152,20 @@ class ConsoleLoginInBrowserTest {
 
     /** The issuer denies {@code offline_access}, and issues no refresh token to a public client. */
     @Test
-    void renewsALoginWithoutARefreshTokenAtTheIssuer() {
+    void renewsLoginSilentlyWithoutRefreshToken() {
         try (RunningConsole console = new RunningConsole(
                 "--kubeconfig=" + caFile.resolveSibling("data/kubeconfig"),
                 "--oidc-issuer-url=" + issuer.url(),
                 "--oidc-client-id=public",
                 "--oidc-scopes=offline_access",
                 "--oidc-ca-file=" + caFile)) {
-            issuer.register("public", "", console.url());
+            issuer.registerClient("public", "", console.url());
             issuer.idTokenGrants().clear();
-            issuer.customize(claims -> claims.audience(List.of("public", "davit"))
+            issuer.customizeIdTokenClaims(claims -> claims.audience(List.of("public", "davit"))
                     .expiresAt(Instant.now().plusSeconds(issuer.idTokenGrants().size() == 1 ? 30 : 600)));
             browser.open(console.url() + "#/list/configmaps?ns=default");
 
-            browser.click("button", BUTTON);
+            browser.click("button", SIGN_IN_BUTTON_TEXT);
             awaitElement("#username");
             enterPassword();
 
@@ -180,32 +180,32 @@ class ConsoleLoginInBrowserTest {
 
     @Test
     void showsWhyALoginFailedAndOffersTheOtherMethods() {
-        issuer.customize(claims -> claims.claim("groups", 7));
-        browser.open(serverProcess.console());
+        issuer.customizeIdTokenClaims(claims -> claims.claim("groups", 7));
+        browser.open(serverProcess.consoleUrl());
 
         signIn();
 
         browser.awaitText(".problem", "Sign-in failed: the ID token was rejected: the claim groups is neither");
-        assertThat(browser.run("return location.href").asString()).isEqualTo(serverProcess.console());
+        assertThat(browser.executeScript("return location.href").asString()).isEqualTo(serverProcess.consoleUrl());
         browser.click("summary", "Use a one-time code");
         browser.awaitText("input[name=code]", "");
         browser.checkAccessibility("sign-in-oidc-failed");
     }
 
     @Test
-    void ignoresAResponseThatTheTabDidNotRequest() {
-        browser.open(serverProcess.console());
-        browser.run("sessionStorage.clear()");
+    void rejectsUnsolicitedOidcCallback() {
+        browser.open(serverProcess.consoleUrl());
+        browser.executeScript("sessionStorage.clear()");
 
         browser.open(
-                serverProcess.console() + "callback?error=access_denied&error_description=Call+this+number&state=x");
+                serverProcess.consoleUrl() + "callback?error=access_denied&error_description=Call+this+number&state=x");
 
         browser.awaitText(".problem", "the login was not started in this tab");
-        assertThat(browser.text("body")).doesNotContain("Call this number");
+        assertThat(browser.innerText("body")).doesNotContain("Call this number");
     }
 
     private static void signIn() {
-        navigate(() -> browser.click("button", BUTTON));
+        runAndAwaitNavigation(() -> browser.click("button", SIGN_IN_BUTTON_TEXT));
         enterPassword();
     }
 
@@ -213,7 +213,7 @@ class ConsoleLoginInBrowserTest {
     private static void awaitElement(String selector) {
         Await.atMost(Duration.ofMinutes(1))
                 .ignoreException(IllegalStateException.class)
-                .until(() -> browser.run("return !!document.querySelector(arguments[0])", selector)
+                .until(() -> browser.executeScript("return !!document.querySelector(arguments[0])", selector)
                         .asBoolean());
     }
 
@@ -221,20 +221,20 @@ class ConsoleLoginInBrowserTest {
         browser.click("#username", "");
         browser.press("jane");
         browser.click("#password", "");
-        navigate(() -> browser.press(AuthorizationServer.PASSWORD + ENTER));
+        runAndAwaitNavigation(() -> browser.press(AuthorizationServer.PASSWORD + ENTER));
     }
 
     /** Waits for the page that an action leads to. A script that waits in the current page fails when it is unloaded. */
-    private static void navigate(Runnable action) {
-        browser.run("window.previous = true");
+    private static void runAndAwaitNavigation(Runnable action) {
+        browser.executeScript("window.previous = true");
         action.run();
         Await.atMost(Duration.ofMinutes(1))
                 .ignoreException(IllegalStateException.class)
-                .until(() -> browser.run("return !window.previous && document.readyState === 'complete'")
+                .until(() -> browser.executeScript("return !window.previous && document.readyState === 'complete'")
                         .asBoolean());
     }
 
-    private static void letDevelopersReadConfigMaps(Path kubeconfig) {
+    private static void grantConfigMapReadToDevGroup(Path kubeconfig) {
         try (KubernetesClient cluster = client(kubeconfig)) {
             cluster.resourceList("""
                     ---
@@ -276,8 +276,8 @@ class ConsoleLoginInBrowserTest {
                 .build();
     }
 
-    private static void controlPlane(String... arguments) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(Stream.concat(Stream.of(CONTROL_PLANE), Stream.of(arguments))
+    private static void runControlPlaneScript(String... arguments) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(Stream.concat(Stream.of(CONTROL_PLANE_SCRIPT), Stream.of(arguments))
                         .toList())
                 .redirectErrorStream(true)
                 .start();

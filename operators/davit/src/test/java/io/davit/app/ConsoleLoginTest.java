@@ -57,9 +57,9 @@ import tools.jackson.databind.JsonNode;
 @SuppressWarnings("NullAway.Init")
 class ConsoleLoginTest {
 
-    private static final String WHO_AM_I = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
+    private static final String SELF_SUBJECT_REVIEW_PATH = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
     private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(30);
-    private static final Pattern CSRF_TOKEN = Pattern.compile("name=\"_csrf\"[^>]* value=\"([^\"]+)\"");
+    private static final Pattern CSRF_TOKEN_PATTERN = Pattern.compile("name=\"_csrf\"[^>]* value=\"([^\"]+)\"");
     private static final Keyring KEYRING = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
 
     private static volatile Duration clockOffset = Duration.ZERO;
@@ -78,7 +78,7 @@ class ConsoleLoginTest {
     private static volatile boolean isIssuerConfigured;
 
     /** Where requests are sent: the server, unless a test puts a local console in front of it. */
-    private static URI console;
+    private static URI consoleUrl;
 
     private static Path caFile;
     private static Path kubeconfig;
@@ -86,19 +86,19 @@ class ConsoleLoginTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         issuer = new AuthorizationServer(directory);
-        authenticator = ReloadingJwtAuthenticator.watch(ConsoleLoginTest::configuration, CLOCK);
+        authenticator = ReloadingJwtAuthenticator.start(ConsoleLoginTest::authenticationConfiguration, CLOCK);
         store = MemoryStore.create();
         server = startServer();
-        issuer.register("console", AuthorizationServer.SECRET, server.url() + Console.PATH);
-        issuer.register("public", "", server.url() + Console.PATH);
+        issuer.registerClient("console", AuthorizationServer.CLIENT_SECRET, server.url() + Console.PATH);
+        issuer.registerClient("public", "", server.url() + Console.PATH);
         consoleClient = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(KEYRING.authority()), null))
                 .build();
         issuerClient = HttpClient.newBuilder()
-                .sslContext(ClientTls.trusting(List.of(issuer.ca()), null))
+                .sslContext(ClientTls.trusting(List.of(issuer.caCertificate()), null))
                 .cookieHandler(new CookieManager())
                 .build();
-        caFile = Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(issuer.ca())));
+        caFile = Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(issuer.caCertificate())));
         kubeconfig = Files.writeString(
                 directory.resolve("kubeconfig"), server.kubeconfig().text());
         signInAtTheIssuer();
@@ -108,7 +108,7 @@ class ConsoleLoginTest {
         return DavitServer.start(Console.addTo(
                 DavitServerOptions.of(store, KEYRING).withClock(CLOCK).withAuthenticators(List.of(authenticator)),
                 (_, _, visitor) -> Json.object().put("user", visitor.caller().name()),
-                new CurrentProvider()));
+                new DelegatingIdentityProvider()));
     }
 
     @AfterAll
@@ -125,24 +125,24 @@ class ConsoleLoginTest {
     void reset() {
         clockOffset = Duration.ZERO;
         isIssuerConfigured = true;
-        issuer.failAt("");
-        console = server.url();
-        useClient("console", AuthorizationServer.SECRET);
+        issuer.setUnavailablePath("");
+        consoleUrl = server.url();
+        useClient("console", AuthorizationServer.CLIENT_SECRET);
         customizeIdTokens(_ -> {});
         issuer.idTokenGrants().clear();
     }
 
     @Test
-    void signsInAsTheUserThatTheAuthenticatorMapsTheIdTokenTo() {
-        Attempt attempt = attempt();
+    void signsInAsUserMappedFromIdTokenClaims() {
+        LoginAttempt attempt = startLoginAttempt();
         Query request = Query.parse(attempt.location.getRawQuery());
 
-        String[] session = session(complete(attempt.pending, attempt.response));
+        String[] session = sessionHeaders(postCallback(attempt.pending, attempt.response));
 
         assertThat(request.firstValue("code_challenge_method")).isEqualTo("S256");
         assertThat(request.firstValue("scope")).isEqualTo("openid");
         assertThat(request.firstValue("redirect_uri")).isEqualTo(server.url() + "/console/callback");
-        assertThat(send("POST", WHO_AM_I, session).body())
+        assertThat(send("POST", SELF_SUBJECT_REVIEW_PATH, session).body())
                 .contains("\"username\":\"acme:jane\"", "\"groups\":[\"acme:dev\",\"system:authenticated\"]");
         assertThat(send("GET", "/console/ask/who", session).body()).contains("acme:jane");
         assertThat(send("POST", Console.CODE_PATH, session).statusCode()).isEqualTo(401);
@@ -155,8 +155,8 @@ class ConsoleLoginTest {
 
         for (int round = 0; round < 2; round++) {
             clockOffset = clockOffset.plus(TOKEN_LIFETIME);
-            List<CompletableFuture<HttpResponse<String>>> requests = Stream.generate(
-                            () -> consoleClient.sendAsync(request("POST", WHO_AM_I, session), BodyHandlers.ofString()))
+            List<CompletableFuture<HttpResponse<String>>> requests = Stream.generate(() -> consoleClient.sendAsync(
+                            request("POST", SELF_SUBJECT_REVIEW_PATH, session), BodyHandlers.ofString()))
                     .limit(5)
                     .toList();
             assertThat(requests)
@@ -169,56 +169,59 @@ class ConsoleLoginTest {
     @Test
     void serversShareLoginsAndRefreshOnlyOnce() {
         try (DavitServer other = startServer()) {
-            Attempt attempt = attempt();
-            console = other.url();
-            String[] session = session(complete(attempt.pending, attempt.response));
+            LoginAttempt attempt = startLoginAttempt();
+            consoleUrl = other.url();
+            String[] session = sessionHeaders(postCallback(attempt.pending, attempt.response));
             clockOffset = TOKEN_LIFETIME;
 
             List<CompletableFuture<HttpResponse<String>>> requests = new ArrayList<>();
             for (DavitServer each : List.of(server, other, server, other)) {
-                console = each.url();
-                requests.add(consoleClient.sendAsync(request("POST", WHO_AM_I, session), BodyHandlers.ofString()));
+                consoleUrl = each.url();
+                requests.add(consoleClient.sendAsync(
+                        request("POST", SELF_SUBJECT_REVIEW_PATH, session), BodyHandlers.ofString()));
             }
 
             assertThat(requests)
                     .allSatisfy(each -> assertThat(each.join().body()).contains("acme:jane"));
             assertThat(issuer.idTokenGrants()).containsExactly("authorization_code", "refresh_token");
             send("DELETE", "/console/session", session);
-            console = server.url();
+            consoleUrl = server.url();
             assertInvalidated(session);
         }
     }
 
     @ParameterizedTest
     @CsvSource({"/oauth2/token", "/.well-known/openid-configuration"})
-    void aSessionOutlastsAnOutageOfTheIssuer(String path) {
+    void keepsSessionDuringIssuerOutage(String path) {
         String[] session = signIn();
-        issuer.failAt(path);
+        issuer.setUnavailablePath(path);
         clockOffset = TOKEN_LIFETIME;
 
-        assertThat(message(send("POST", WHO_AM_I, session), 503)).contains("503");
+        assertThat(errorMessage(send("POST", SELF_SUBJECT_REVIEW_PATH, session), 503))
+                .contains("503");
         assertThat(send("GET", "/console/session", session).body()).contains("\"signedIn\":true");
 
-        issuer.failAt("");
+        issuer.setUnavailablePath("");
         clockOffset = clockOffset.plusSeconds(3);
-        assertThat(send("POST", WHO_AM_I, session).body()).contains("acme:jane");
+        assertThat(send("POST", SELF_SUBJECT_REVIEW_PATH, session).body()).contains("acme:jane");
     }
 
     @Test
     void requestsOfflineAccessWithConsentAndContinuesIfDenied() {
         provider = new OidcProvider(
-                new OidcSettings(issuer.url(), "console", AuthorizationServer.SECRET, List.of("offline_access"), false),
+                new OidcSettings(
+                        issuer.url(), "console", AuthorizationServer.CLIENT_SECRET, List.of("offline_access"), false),
                 authenticator::issuers,
                 CLOCK);
 
-        Attempt denied = attempt();
-        Attempt second = attempt(complete(denied.pending, denied.response));
+        LoginAttempt denied = startLoginAttempt();
+        LoginAttempt second = startLoginAttempt(postCallback(denied.pending, denied.response));
 
         assertThat(denied.location)
                 .hasParameter("scope", "openid offline_access")
                 .hasParameter("prompt", "consent");
         assertThat(second.location).hasParameter("scope", "openid").hasNoParameter("prompt");
-        assertThat(send("POST", WHO_AM_I, session(complete(second.pending, second.response)))
+        assertThat(send("POST", SELF_SUBJECT_REVIEW_PATH, sessionHeaders(postCallback(second.pending, second.response)))
                         .body())
                 .contains("acme:jane");
     }
@@ -260,15 +263,15 @@ class ConsoleLoginTest {
         isIssuerConfigured = false;
 
         assertInvalidated(session);
-        assertThat(message(send("POST", "/console/login"), 503))
+        assertThat(errorMessage(send("POST", "/console/login"), 503))
                 .isEqualTo(issuer.url() + " is no longer in the server's authentication configuration");
     }
 
     @Test
-    void withoutARefreshTokenAPublicClientsSessionEndsWithTheIdToken() {
+    void expiresPublicClientSessionWithIdToken() {
         useClient("public", "");
         String[] session = signIn();
-        assertThat(send("POST", WHO_AM_I, session).body()).contains("acme:jane");
+        assertThat(send("POST", SELF_SUBJECT_REVIEW_PATH, session).body()).contains("acme:jane");
 
         clockOffset = TOKEN_LIFETIME;
 
@@ -287,13 +290,14 @@ class ConsoleLoginTest {
     }
 
     @Test
-    void rejectsTheResponseToAnotherLogin() {
-        Attempt mine = attempt();
-        Attempt other = attempt();
+    void rejectsCallbackWithMismatchedStateOrPkceVerifier() {
+        LoginAttempt mine = startLoginAttempt();
+        LoginAttempt other = startLoginAttempt();
         String otherCode = "code=" + Query.parse(other.response).firstValue("code");
 
-        assertThat(message(complete(mine.pending, other.response), 401)).contains("its state differs");
-        assertThat(message(complete(mine.pending, otherCode + "&state=" + mine.state()), 401))
+        assertThat(errorMessage(postCallback(mine.pending, other.response), 401))
+                .contains("its state differs");
+        assertThat(errorMessage(postCallback(mine.pending, otherCode + "&state=" + mine.state()), 401))
                 .as("PKCE")
                 .contains("rejected the token request: invalid_grant");
     }
@@ -301,59 +305,62 @@ class ConsoleLoginTest {
     @Test
     void rejectsAnIdTokenWithAnotherNonceOrForAnotherClient() {
         customizeIdTokens(claims -> claims.claim("nonce", "of-another-login"));
-        assertThat(failure()).contains("invalid_nonce");
+        assertThat(loginFailureMessage()).contains("invalid_nonce");
 
         customizeIdTokens(claims -> claims.audience(List.of("public")));
-        assertThat(failure()).contains("the ID token was rejected", "aud");
+        assertThat(loginFailureMessage()).contains("the ID token was rejected", "aud");
     }
 
     @Test
     void rejectsALoginThatIsReplayedUnknownOrExpired() {
-        Attempt used = attempt();
-        session(complete(used.pending, used.response));
-        assertThat(message(complete(used.pending, used.response), 401)).contains("invalid_grant");
+        LoginAttempt used = startLoginAttempt();
+        sessionHeaders(postCallback(used.pending, used.response));
+        assertThat(errorMessage(postCallback(used.pending, used.response), 401)).contains("invalid_grant");
 
-        Attempt attempt = attempt();
+        LoginAttempt attempt = startLoginAttempt();
         for (String unknown : List.of("", "%", "AAAA", "AAAA" + attempt.pending)) {
-            assertThat(message(complete(unknown, attempt.response), 401)).contains("did not start the login");
+            assertThat(errorMessage(postCallback(unknown, attempt.response), 401))
+                    .contains("did not start the login");
         }
 
         clockOffset = Duration.ofMinutes(16);
-        assertThat(message(complete(attempt.pending, attempt.response), 401)).contains("more than 15 minutes");
+        assertThat(errorMessage(postCallback(attempt.pending, attempt.response), 401))
+                .contains("more than 15 minutes");
     }
 
     @Test
     void reportsTheIssuersError() {
-        Attempt attempt = attempt();
+        LoginAttempt attempt = startLoginAttempt();
         String state = "state=" + attempt.state();
 
-        assertThat(message(complete(attempt.pending, state + "&error=access_denied&error_description=Not+you"), 401))
+        assertThat(errorMessage(
+                        postCallback(attempt.pending, state + "&error=access_denied&error_description=Not+you"), 401))
                 .isEqualTo(issuer.url() + " denied the login: access_denied (Not you)");
-        assertThat(message(complete(attempt.pending, state), 401)).endsWith("returned no authorization code");
+        assertThat(errorMessage(postCallback(attempt.pending, state), 401)).endsWith("returned no authorization code");
     }
 
     @Test
     void reportsAWrongClientSecret() {
         useClient("console", "outdated");
 
-        assertThat(failure()).isEqualTo(issuer.url() + " rejected the console's client ID or secret");
+        assertThat(loginFailureMessage()).isEqualTo(issuer.url() + " rejected the console's client ID or secret");
     }
 
     @Test
-    void reportsTheRuleThatRejectsTheUser() {
+    void reportsFailedUserValidationRule() {
         customizeIdTokens(claims -> claims.claim("groups", List.of("guests")));
 
-        assertThat(failure()).isEqualTo("the ID token was rejected: a validation rule failed: no guests");
+        assertThat(loginFailureMessage()).isEqualTo("the ID token was rejected: a validation rule failed: no guests");
     }
 
     @Test
     void reportsAnIssuerWhoseCertificateIsNotTrusted() {
-        String untrusting = configuration().replaceFirst("certificateAuthority: .*", "");
-        try (ReloadingJwtAuthenticator other = ReloadingJwtAuthenticator.watch(() -> untrusting, CLOCK)) {
+        String untrusting = authenticationConfiguration().replaceFirst("certificateAuthority: .*", "");
+        try (ReloadingJwtAuthenticator other = ReloadingJwtAuthenticator.start(() -> untrusting, CLOCK)) {
             provider = new OidcProvider(
                     new OidcSettings(issuer.url(), "console", "", List.of(), false), other::issuers, CLOCK);
 
-            assertThat(message(send("POST", "/console/login"), 503))
+            assertThat(errorMessage(send("POST", "/console/login"), 503))
                     .startsWith("OpenID Connect discovery failed: cannot reach " + issuer.url())
                     .contains("certification path");
         }
@@ -364,20 +371,20 @@ class ConsoleLoginTest {
         try (HttpClient administrator = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(KEYRING.authority()), KEYRING.administrator()))
                 .build()) {
-            assertThat(message(send(administrator, request("POST", "/console/login")), 409))
+            assertThat(errorMessage(send(administrator, request("POST", "/console/login")), 409))
                     .contains("already authenticates this browser as \"kubernetes-admin\"");
         }
     }
 
     @Test
     void davitConsoleUsesTheIdTokenAndNotTheKubeconfigsCertificate() {
-        try (RunningConsole local = davitConsole("local")) {
+        try (RunningConsole local = startDavitConsole("local")) {
             assertThat(local.output()).contains("must allow the redirect URI " + local.url() + "callback");
-            assertThat(send("POST", WHO_AM_I).statusCode()).isEqualTo(401);
+            assertThat(send("POST", SELF_SUBJECT_REVIEW_PATH).statusCode()).isEqualTo(401);
 
             String[] session = signIn();
 
-            assertThat(send("POST", WHO_AM_I, session).body()).contains("\"username\":\"acme:jane\"");
+            assertThat(send("POST", SELF_SUBJECT_REVIEW_PATH, session).body()).contains("\"username\":\"acme:jane\"");
             assertThat(send("GET", "/console/ask/node?name=a", session).body()).contains("acme:jane", "forbidden");
             send("DELETE", "/console/session", session);
             assertInvalidated(session);
@@ -386,8 +393,8 @@ class ConsoleLoginTest {
 
     @Test
     void davitConsoleReportsThatTheClusterRejectsTheIdToken() {
-        try (RunningConsole _ = davitConsole("unknown")) {
-            assertThat(failure())
+        try (RunningConsole _ = startDavitConsole("unknown")) {
+            assertThat(loginFailureMessage())
                     .isEqualTo(server.url() + " rejected the ID token: check that its API server trusts the issuer "
                             + issuer.url() + " with the audience \"unknown\"");
         }
@@ -412,13 +419,14 @@ class ConsoleLoginTest {
     }
 
     @Test
-    void aLocalConsoleForwardsTheRefreshedIdToken() {
+    void localConsoleForwardsRefreshedIdToken() {
         useClient("local", "another-secret");
-        LocalConsole.Cluster cluster = new LocalConsole.Cluster(
+        LocalConsole.DirectUpstream cluster = new LocalConsole.DirectUpstream(
                 server.url(), ClientTls.trusting(List.of(KEYRING.authority()), null), () -> "");
-        try (LocalConsole local = LocalConsole.withLogin(cluster, 0, (_, _, _) -> Json.object(), provider)) {
-            console = local.url();
-            issuer.register("local", "another-secret", console.toString());
+        try (LocalConsole local =
+                LocalConsole.startWithIdentityProvider(cluster, 0, (_, _, _) -> Json.object(), provider)) {
+            consoleUrl = local.url();
+            issuer.registerClient("local", "another-secret", consoleUrl.toString());
             // The console uses the system clock, for which the first token has expired.
             clockOffset = TOKEN_LIFETIME.negated();
             customizeIdTokens(claims -> claims.issuedAt(CLOCK.instant()));
@@ -428,7 +436,7 @@ class ConsoleLoginTest {
 
             clockOffset = Duration.ZERO;
 
-            assertThat(send("POST", WHO_AM_I, session).body()).contains("acme:jane");
+            assertThat(send("POST", SELF_SUBJECT_REVIEW_PATH, session).body()).contains("acme:jane");
             assertInvalidated(revoked);
         }
     }
@@ -450,14 +458,14 @@ class ConsoleLoginTest {
     }
 
     /** A login that the issuer has responded to. */
-    private record Attempt(URI location, String pending, String response) {
+    private record LoginAttempt(URI location, String pending, String response) {
 
         String state() {
             return Query.parse(response).firstValue("state");
         }
     }
 
-    private static final class CurrentProvider implements IdentityProvider {
+    private static final class DelegatingIdentityProvider implements IdentityProvider {
 
         @Override
         public String name() {
@@ -465,18 +473,18 @@ class ConsoleLoginTest {
         }
 
         @Override
-        public Redirect start(String redirectUri, boolean silent) {
-            return provider.start(redirectUri, silent);
+        public Redirect startLogin(String redirectUri, boolean silent) {
+            return provider.startLogin(redirectUri, silent);
         }
 
         @Override
-        public Step completeLogin(String pending, Query response) {
+        public LoginStep completeLogin(String pending, Query response) {
             return provider.completeLogin(pending, response);
         }
 
         @Override
-        public Caller user(Tokens tokens) {
-            return provider.user(tokens);
+        public Caller authenticate(Tokens tokens) {
+            return provider.authenticate(tokens);
         }
 
         @Override
@@ -495,7 +503,7 @@ class ConsoleLoginTest {
         }
     }
 
-    private static String configuration() {
+    private static String authenticationConfiguration() {
         return """
                 apiVersion: apiserver.config.k8s.io/v1
                 kind: AuthenticationConfiguration
@@ -510,18 +518,18 @@ class ConsoleLoginTest {
                     groups: {claim: groups, prefix: "acme:"}
                   userValidationRules:
                   - {expression: "!('acme:guests' in user.groups)", message: no guests}
-                """.formatted(issuer.url(), Json.quote(Pem.certificates(List.of(issuer.ca()))));
+                """.formatted(issuer.url(), Json.quote(Pem.certificates(List.of(issuer.caCertificate()))));
     }
 
     /** Starts the command as a public client, with the administrator's kubeconfig, and directs requests to it. */
-    private static RunningConsole davitConsole(String client) {
+    private static RunningConsole startDavitConsole(String client) {
         RunningConsole local = new RunningConsole(
                 "--kubeconfig=" + kubeconfig,
                 "--oidc-issuer-url=" + issuer.url(),
                 "--oidc-client-id=" + client,
                 "--oidc-ca-file=" + caFile);
-        issuer.register(client, "", local.url());
-        console = URI.create(local.url());
+        issuer.registerClient(client, "", local.url());
+        consoleUrl = URI.create(local.url());
         return local;
     }
 
@@ -533,13 +541,13 @@ class ConsoleLoginTest {
     }
 
     private static void customizeIdTokens(Consumer<JwtClaimsSet.Builder> customizer) {
-        issuer.customize(
+        issuer.customizeIdTokenClaims(
                 claims -> customizer.accept(claims.expiresAt(CLOCK.instant().plus(TOKEN_LIFETIME))));
     }
 
     private static void signInAtTheIssuer() {
         URI page = URI.create(issuer.url() + "/login");
-        String token = CSRF_TOKEN
+        String token = CSRF_TOKEN_PATTERN
                 .matcher(
                         send(issuerClient, HttpRequest.newBuilder(page).build()).body())
                 .results()
@@ -556,39 +564,39 @@ class ConsoleLoginTest {
                         .build());
     }
 
-    private static Attempt attempt() {
-        return attempt(send("POST", "/console/login"));
+    private static LoginAttempt startLoginAttempt() {
+        return startLoginAttempt(send("POST", "/console/login"));
     }
 
-    private static Attempt attempt(HttpResponse<String> redirect) {
+    private static LoginAttempt startLoginAttempt(HttpResponse<String> redirect) {
         JsonNode started = Json.parse(redirect.body());
         URI location = URI.create(started.required("location").asString());
         String callback = send(issuerClient, HttpRequest.newBuilder(location).build())
                 .headers()
                 .firstValue("Location")
                 .orElseThrow();
-        return new Attempt(
+        return new LoginAttempt(
                 location,
                 started.path("pending").asString(),
                 URI.create(callback).getRawQuery());
     }
 
-    private static HttpResponse<String> complete(String pending, String response) {
+    private static HttpResponse<String> postCallback(String pending, String response) {
         return send("POST", "/console/callback", "Davit-Console-Login", pending, "Davit-Console-Callback", response);
     }
 
     private static String[] signIn() {
-        Attempt attempt = attempt();
-        return session(complete(attempt.pending, attempt.response));
+        LoginAttempt attempt = startLoginAttempt();
+        return sessionHeaders(postCallback(attempt.pending, attempt.response));
     }
 
-    private static String failure() {
-        Attempt attempt = attempt();
-        return message(complete(attempt.pending, attempt.response), 401);
+    private static String loginFailureMessage() {
+        LoginAttempt attempt = startLoginAttempt();
+        return errorMessage(postCallback(attempt.pending, attempt.response), 401);
     }
 
     /** Returns the headers of a signed-in page. */
-    private static String[] session(HttpResponse<String> signedIn) {
+    private static String[] sessionHeaders(HttpResponse<String> signedIn) {
         assertThat(signedIn.statusCode()).as(signedIn.body()).isEqualTo(200);
         return new String[] {
             "Cookie",
@@ -599,20 +607,24 @@ class ConsoleLoginTest {
     }
 
     private static void assertInvalidated(String[] session) {
-        assertThat(send("POST", WHO_AM_I, session).statusCode()).isEqualTo(401);
+        assertThat(send("POST", SELF_SUBJECT_REVIEW_PATH, session).statusCode()).isEqualTo(401);
         assertThat(send("GET", "/console/session", session).body()).contains("\"signedIn\":false");
     }
 
-    private static String message(HttpResponse<String> rejected, int status) {
+    private static String errorMessage(HttpResponse<String> rejected, int status) {
         assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(status);
         assertThat(rejected.headers().firstValue("Set-Cookie")).isEmpty();
         return Json.parse(rejected.body()).path("message").asString();
     }
 
     private static HttpRequest request(String method, String path, String... headers) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(console.resolve(path))
+        HttpRequest.Builder request = HttpRequest.newBuilder(consoleUrl.resolve(path))
                 .header("Content-Type", "application/json")
-                .method(method, path.equals(WHO_AM_I) ? BodyPublishers.ofString("{}") : BodyPublishers.noBody());
+                .method(
+                        method,
+                        path.equals(SELF_SUBJECT_REVIEW_PATH)
+                                ? BodyPublishers.ofString("{}")
+                                : BodyPublishers.noBody());
         return (headers.length == 0 ? request : request.headers(headers)).build();
     }
 

@@ -60,7 +60,7 @@ import org.springframework.test.context.ContextConfiguration;
 
 /** Each controller of {@code davit up} dies, is refused and hears late at each of its writes, and ends as it does without that. */
 @OperatorTest
-@ContextConfiguration(classes = Running.Application.class)
+@ContextConfiguration(classes = WithControllers.Application.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("e2e")
 class ControllerFaultsTest {
@@ -71,11 +71,11 @@ class ControllerFaultsTest {
     private static final int LAST_ORDER = Integer.MAX_VALUE;
 
     private static final String POD_SPEC = "containers: [{name: main, image: 'web:1'}]";
-    private static final String TEMPLATE = "template: {metadata: {labels: {app: web}}, spec: {" + POD_SPEC + "}}";
-    private static final String SELECTOR_AND_TEMPLATE = "selector: {matchLabels: {app: web}}, " + TEMPLATE;
+    private static final String POD_TEMPLATE = "template: {metadata: {labels: {app: web}}, spec: {" + POD_SPEC + "}}";
+    private static final String SELECTOR_AND_TEMPLATE = "selector: {matchLabels: {app: web}}, " + POD_TEMPLATE;
     private static final String JOB_SPEC = "template: {spec: {restartPolicy: Never, " + POD_SPEC + "}}";
-    private static final String CLAIM_SPEC = "accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}";
-    private static final String READY =
+    private static final String PVC_SPEC = "accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}";
+    private static final String READY_POD_STATUS =
             "{phase: Running, podIP: 10.244.0.1, conditions: [{type: Ready, status: 'True'}]}";
     private static final String KUBELET_CSR = """
             -----BEGIN CERTIFICATE REQUEST-----
@@ -91,14 +91,14 @@ class ControllerFaultsTest {
     private TestCluster cluster;
 
     @BeforeAll
-    static void settle(TestCluster cluster) {
+    static void awaitIdleCluster(TestCluster cluster) {
         cluster.awaitIdle();
     }
 
     @Test
     void everyControllerHasAFaultTest() {
         assertThat(Stream.of(ControllerFaultsTest.class.getDeclaredMethods())
-                        .flatMap(method -> Stream.ofNullable(method.getAnnotation(Running.class)))
+                        .flatMap(method -> Stream.ofNullable(method.getAnnotation(WithControllers.class)))
                         .flatMap(running -> Stream.of(running.value())))
                 .hasSameElementsAs(ControllerNames.availableControllers().stream()
                         .map(Controller::name)
@@ -107,8 +107,8 @@ class ControllerFaultsTest {
 
     @Order(0)
     @ExploreFaults
-    @Running("namespace-controller")
-    void aNamespaceIsEmptied() {
+    @WithControllers("namespace-controller")
+    void deletesNamespaceContents() {
         Namespace doomed = (Namespace) apply("v1", "Namespace", cluster.namespace() + "-doomed", "");
         cluster.in(doomed.getMetadata().getName()).apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: content}");
         cluster.delete(doomed);
@@ -117,7 +117,7 @@ class ControllerFaultsTest {
 
     @Order(EARLY_ORDER)
     @ExploreFaults
-    @Running("garbage-collector-controller")
+    @WithControllers("garbage-collector-controller")
     void dependentsAreDeletedOrOrphaned(KubernetesClient client) {
         for (DeletionPropagation policy : DeletionPropagation.values()) {
             String name = policy.name().toLowerCase(Locale.ROOT);
@@ -138,7 +138,7 @@ class ControllerFaultsTest {
 
     @Order(EARLY_ORDER)
     @ExploreFaults
-    @Running("resourcequota-controller")
+    @WithControllers("resourcequota-controller")
     void quotaUsageIsCalculated() {
         HasMetadata counted = apply("v1", "ConfigMap", "counted", "");
         apply("v1", "ResourceQuota", "quota", "spec: {hard: {configmaps: 5}}");
@@ -155,13 +155,13 @@ class ControllerFaultsTest {
 
     @Order(EARLY_ORDER)
     @ExploreFaults(include = UNREADABLE_NEIGHBOR)
-    @Running({
+    @WithControllers({
         "persistentvolume-binder-controller",
         "persistentvolume-expander-controller",
         "persistentvolume-protection-controller",
         "persistentvolumeclaim-protection-controller"
     })
-    void aPvcIsBoundAndReleased() {
+    void bindsAndReleasesPvc() {
         HasMetadata volume = apply(
                 "v1",
                 "PersistentVolume",
@@ -169,7 +169,7 @@ class ControllerFaultsTest {
                 "spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /data}}");
         cluster.await(
                 PersistentVolume.class, "disk", it -> it.getStatus().getPhase().equals("Available"));
-        HasMetadata claim = apply("v1", "PersistentVolumeClaim", "data", "spec: {" + CLAIM_SPEC + "}");
+        HasMetadata claim = apply("v1", "PersistentVolumeClaim", "data", "spec: {" + PVC_SPEC + "}");
         cluster.await(
                 PersistentVolumeClaim.class,
                 "data",
@@ -182,17 +182,20 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running({"serviceaccount-controller", "root-ca-certificate-publisher-controller", "serviceaccount-token-controller"
+    @WithControllers({
+        "serviceaccount-controller",
+        "root-ca-certificate-publisher-controller",
+        "serviceaccount-token-controller"
     })
     void defaultObjectsAreCreatedInANamespace() {
         cluster.await(ConfigMap.class, "kube-root-ca.crt");
         cluster.await(ServiceAccount.class, "default");
-        cluster.apply(token("default"));
+        cluster.apply(serviceAccountTokenSecret("default"));
         cluster.await(Secret.class, "token", it -> it.getData().containsKey("token"));
     }
 
     @ExploreFaults
-    @Running("clusterrole-aggregation-controller")
+    @WithControllers("clusterrole-aggregation-controller")
     void rolesAreAggregated() {
         cluster.apply("""
                 apiVersion: rbac.authorization.k8s.io/v1
@@ -209,8 +212,8 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running("flowschema-status-controller")
-    void aFlowSchemaIsMarkedDangling() {
+    @WithControllers("flowschema-status-controller")
+    void marksFlowSchemaAsDangling() {
         apply(
                 "flowcontrol.apiserver.k8s.io/v1",
                 "FlowSchema",
@@ -223,12 +226,12 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running({
+    @WithControllers({
         "certificatesigningrequest-approving-controller",
         "certificatesigningrequest-signing-controller",
         "certificatesigningrequest-cleaner-controller"
     })
-    void aKubeletCertificateIsIssued() {
+    void issuesKubeletCertificate() {
         HasMetadata request = apply(
                 "certificates.k8s.io/v1",
                 "CertificateSigningRequest",
@@ -243,8 +246,8 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running("deployment-controller")
-    void aDeploymentRollsOut(KubernetesClient client) {
+    @WithControllers("deployment-controller")
+    void rollsOutDeployment(KubernetesClient client) {
         for (String image : List.of("web:1", "web:2")) {
             apply("apps/v1", "Deployment", "web", "spec: {" + SELECTOR_AND_TEMPLATE.replace("web:1", image) + "}");
             advanceUntil(Duration.ZERO, () -> {
@@ -268,46 +271,46 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running(value = "replicaset-controller", always = true)
-    void aReplicaSetCreatesNoDuplicatePods() {
+    @WithControllers(value = "replicaset-controller", always = true)
+    void replicaSetCreatesNoDuplicatePods() {
         apply("apps/v1", "ReplicaSet", "web", "spec: {replicas: 2, " + SELECTOR_AND_TEMPLATE + "}");
         cluster.await(ReplicaSet.class, "web", it -> it.getStatus().getReplicas() == 2);
     }
 
     @ExploreFaults
-    @Running("replicationcontroller-controller")
-    void aReplicationControllerScalesDown() {
+    @WithControllers("replicationcontroller-controller")
+    void scalesDownReplicationController() {
         for (int replicas : List.of(2, 1)) {
-            apply("v1", "ReplicationController", "web", "spec: {replicas: " + replicas + ", " + TEMPLATE + "}");
+            apply("v1", "ReplicationController", "web", "spec: {replicas: " + replicas + ", " + POD_TEMPLATE + "}");
             cluster.await(
                     ReplicationController.class, "web", it -> it.getStatus().getReplicas() == replicas);
         }
     }
 
     @ExploreFaults
-    @Running("statefulset-controller")
-    void aStatefulSetStartsInOrder(KubernetesClient client) {
+    @WithControllers("statefulset-controller")
+    void startsStatefulSetPodsInOrder(KubernetesClient client) {
         apply(
                 "apps/v1",
                 "StatefulSet",
                 "db",
-                "spec: {replicas: 2, volumeClaimTemplates: [{metadata: {name: data}, spec: {" + CLAIM_SPEC + "}}], "
+                "spec: {replicas: 2, volumeClaimTemplates: [{metadata: {name: data}, spec: {" + PVC_SPEC + "}}], "
                         + SELECTOR_AND_TEMPLATE + "}");
-        setStatus(client, cluster.await(Pod.class, "db-0"), READY);
+        setStatus(client, cluster.await(Pod.class, "db-0"), READY_POD_STATUS);
         cluster.await(StatefulSet.class, "db", it -> it.getStatus().getReplicas() == 2);
     }
 
     @ExploreFaults(include = UNREADABLE_NEIGHBOR)
-    @Running("daemonset-controller")
-    void aDaemonSetHasOnePodOnANode(KubernetesClient client) {
+    @WithControllers("daemonset-controller")
+    void createsOneDaemonSetPodPerNode(KubernetesClient client) {
         createReadyNode(client);
         apply("apps/v1", "DaemonSet", "agent", "spec: {" + SELECTOR_AND_TEMPLATE + "}");
         cluster.await(DaemonSet.class, "agent", it -> it.getStatus().getCurrentNumberScheduled() == 1);
     }
 
     @ExploreFaults
-    @Running("job-controller")
-    void aJobCountsItsPodOnce(KubernetesClient client) {
+    @WithControllers("job-controller")
+    void countsSucceededJobPodOnce(KubernetesClient client) {
         apply("batch/v1", "Job", "once", "spec: {" + JOB_SPEC + "}");
         cluster.await(Job.class, "once", it -> it.getStatus().getActive() == 1);
         setStatus(client, cluster.list(Pod.class).getFirst(), "{phase: Succeeded}");
@@ -315,8 +318,8 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running(value = "job-controller", always = true)
-    void aJobPastItsDeadlineCountsItsDeletedPodOnce() {
+    @WithControllers(value = "job-controller", always = true)
+    void countsDeletedPodOnceAfterJobDeadline() {
         apply("batch/v1", "Job", "late", "spec: {activeDeadlineSeconds: 600, " + JOB_SPEC + "}");
         cluster.await(Job.class, "late", it -> Objects.equals(it.getStatus().getActive(), 1));
         advanceUntil(Duration.ofMinutes(11), () -> cluster.list(Pod.class).isEmpty());
@@ -324,8 +327,8 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running("ttl-after-finished-controller")
-    void aFinishedJobIsDeleted() {
+    @WithControllers("ttl-after-finished-controller")
+    void deletesFinishedJobAfterTtl() {
         apply("batch/v1", "Job", "once", "spec: {ttlSecondsAfterFinished: 600, " + JOB_SPEC + "}");
         cluster.simulateReady(Job.class, "once");
         advanceUntil(
@@ -336,8 +339,8 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running("cronjob-controller")
-    void aCronJobCreatesOneJob() {
+    @WithControllers("cronjob-controller")
+    void cronJobCreatesSingleJob() {
         apply(
                 "batch/v1",
                 "CronJob",
@@ -348,17 +351,17 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running({"endpoints-controller", "endpointslice-controller"})
+    @WithControllers({"endpoints-controller", "endpointslice-controller"})
     void endpointsAreCreatedForAService(KubernetesClient client) {
         createReadyNode(client);
-        setStatus(client, pod("nodeName: one"), READY);
+        setStatus(client, applyPod("nodeName: one"), READY_POD_STATUS);
         apply("v1", "Service", "web", "spec: {selector: {app: web}, ports: [{port: 80}]}");
         cluster.await(Endpoints.class, "web", it -> it.getSubsets().size() == 1);
         advanceUntil(Duration.ZERO, () -> !cluster.list(EndpointSlice.class).isEmpty());
     }
 
     @ExploreFaults
-    @Running("endpointslice-mirroring-controller")
+    @WithControllers("endpointslice-mirroring-controller")
     void endpointsAreMirrored() {
         apply("v1", "Service", "outside", "spec: {ports: [{port: 80}]}");
         apply("v1", "Endpoints", "outside", "subsets: [{addresses: [{ip: 192.0.2.1}], ports: [{port: 80}]}]");
@@ -366,9 +369,9 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running("disruption-controller")
-    void aDisruptionBudgetCountsItsPods(KubernetesClient client) {
-        setStatus(client, pod(""), READY);
+    @WithControllers("disruption-controller")
+    void computesAllowedDisruptionsForPdb(KubernetesClient client) {
+        setStatus(client, applyPod(""), READY_POD_STATUS);
         apply(
                 "policy/v1",
                 "PodDisruptionBudget",
@@ -378,16 +381,16 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running({"ephemeral-volume-controller", "resourceclaim-controller"})
+    @WithControllers({"ephemeral-volume-controller", "resourceclaim-controller"})
     void ephemeralPvcsAndResourceClaimsAreCreatedForAPod() {
         apply(
                 "resource.k8s.io/v1",
                 "ResourceClaimTemplate",
                 "gpu",
                 "spec: {spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}}");
-        pod(
+        applyPod(
                 "resourceClaims: [{name: gpu, resourceClaimTemplateName: gpu}], volumes: [{name: scratch, ephemeral: {volumeClaimTemplate: {spec: {"
-                        + CLAIM_SPEC + "}}}}]");
+                        + PVC_SPEC + "}}}}]");
         cluster.await(PersistentVolumeClaim.class, "web-scratch");
         cluster.await(
                 Pod.class,
@@ -396,8 +399,8 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running({"node-lifecycle-controller", "ttl-controller"})
-    void anUnresponsiveNodeIsTainted(KubernetesClient client) {
+    @WithControllers({"node-lifecycle-controller", "ttl-controller"})
+    void taintsUnresponsiveNode(KubernetesClient client) {
         createReadyNode(client);
         cluster.await(
                 Node.class, "one", it -> it.getMetadata().getAnnotations().containsKey("node.alpha.kubernetes.io/ttl"));
@@ -408,29 +411,29 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running("taint-eviction-controller")
-    void aTaintEvictsPods() {
+    @WithControllers("taint-eviction-controller")
+    void evictsPodsOnNoExecuteTaint() {
         apply("v1", "Node", "one", "spec: {taints: [{key: broken, effect: NoExecute}]}");
-        pod("nodeName: one");
+        applyPod("nodeName: one");
         cluster.await(Pod.class, "web", HasMetadata::isMarkedForDeletion);
     }
 
     @ExploreFaults
-    @Running({"pod-garbage-collector-controller", "persistentvolume-attach-detach-controller"})
-    void objectsOfALostNodeAreDeleted() {
+    @WithControllers({"pod-garbage-collector-controller", "persistentvolume-attach-detach-controller"})
+    void deletesPodsAndVolumeAttachmentsOfMissingNode() {
         HasMetadata attachment = apply(
                 "storage.k8s.io/v1",
                 "VolumeAttachment",
                 "disk",
                 "spec: {attacher: example.com, nodeName: lost, source: {persistentVolumeName: disk}}");
         cluster.awaitDeleted(attachment);
-        pod("nodeName: lost");
+        applyPod("nodeName: lost");
         advanceUntil(Duration.ofSeconds(30), () -> cluster.list(Pod.class).isEmpty());
     }
 
     @ExploreFaults
-    @Running("volumeattributesclass-protection-controller")
-    void anUnusedVolumeAttributesClassIsDeleted() {
+    @WithControllers("volumeattributesclass-protection-controller")
+    void allowsDeletionOfUnusedVolumeAttributesClass() {
         HasMetadata gold = apply(
                 "storage.k8s.io/v1",
                 "VolumeAttributesClass",
@@ -441,9 +444,9 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running("device-taint-eviction-controller")
-    void aPodWithATaintedDeviceIsEvicted(KubernetesClient client) {
-        HasMetadata pod = pod("nodeName: one, resourceClaims: [{name: gpu, resourceClaimName: gpu}]");
+    @WithControllers("device-taint-eviction-controller")
+    void evictsPodWithTaintedDevice(KubernetesClient client) {
+        HasMetadata pod = applyPod("nodeName: one, resourceClaims: [{name: gpu, resourceClaimName: gpu}]");
         setStatus(
                 client,
                 apply(
@@ -464,8 +467,8 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running("service-cidr-controller")
-    void aServiceCidrBecomesReady() {
+    @WithControllers("service-cidr-controller")
+    void marksServiceCidrReady() {
         apply("networking.k8s.io/v1", "ServiceCIDR", "extra", "spec: {cidrs: [10.1.0.0/24]}");
         cluster.await(
                 ServiceCIDR.class, "extra", it -> it.getStatus().getConditions().size() == 1);
@@ -476,8 +479,8 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running({"bootstrap-signer-controller", "token-cleaner-controller"})
-    void aBootstrapTokenSignsUntilItExpires() {
+    @WithControllers({"bootstrap-signer-controller", "token-cleaner-controller"})
+    void signsClusterInfoUntilBootstrapTokenExpires() {
         cluster.in("kube-public")
                 .apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: cluster-info}\ndata: {kubeconfig: content}");
         String token = """
@@ -501,9 +504,9 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults(include = UNREADABLE_NEIGHBOR)
-    @Running("scheduler")
-    void aPodWaitsForANodeAndIsBound(KubernetesClient client) {
-        pod("");
+    @WithControllers("scheduler")
+    void bindsUnschedulablePodOnceNodeIsReady(KubernetesClient client) {
+        applyPod("");
         cluster.await(
                 Pod.class,
                 "web",
@@ -516,8 +519,8 @@ class ControllerFaultsTest {
             atWrites = false,
             include = {UNREADABLE_NEIGHBOR, RESTART_BETWEEN_CHANGES},
             ignore = "status.conditions")
-    @Running("horizontal-pod-autoscaler-controller")
-    void anAutoscalerFollowsChangedBounds() {
+    @WithControllers("horizontal-pod-autoscaler-controller")
+    void hpaAppliesChangedMaxReplicas() {
         apply("apps/v1", "Deployment", "web", "spec: {replicas: 5, " + SELECTOR_AND_TEMPLATE + "}");
         for (int max : List.of(4, 3)) {
             apply(
@@ -540,8 +543,8 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
-    @Running("horizontal-pod-autoscaler-controller")
-    void anAutoscalerStaysWithinItsBounds() {
+    @WithControllers("horizontal-pod-autoscaler-controller")
+    void hpaScalesDownToMaxReplicas() {
         apply("apps/v1", "Deployment", "web", "spec: {replicas: 5, " + SELECTOR_AND_TEMPLATE + "}");
         apply(
                 "autoscaling/v2",
@@ -562,8 +565,8 @@ class ControllerFaultsTest {
     /** It moves the clock by years. */
     @Order(LAST_ORDER)
     @ExploreFaults
-    @Running("legacy-serviceaccount-token-cleaner-controller")
-    void anUnusedLegacyTokenIsInvalidated() {
+    @WithControllers("legacy-serviceaccount-token-cleaner-controller")
+    void invalidatesUnusedLegacyToken() {
         cluster.in("kube-system").apply("""
                 apiVersion: v1
                 kind: ConfigMap
@@ -571,7 +574,7 @@ class ControllerFaultsTest {
                 data: {since: "2020-01-01"}
                 """);
         apply("v1", "ServiceAccount", "old", "secrets: [{name: token}]");
-        cluster.apply(token("old"));
+        cluster.apply(serviceAccountTokenSecret("old"));
         cluster.awaitIdle();
         cluster.advance(Duration.ofDays(370));
         cluster.await(
@@ -597,9 +600,9 @@ class ControllerFaultsTest {
                 "apiVersion: %s%nkind: %s%nmetadata: {name: %s}%n%s%n".formatted(apiVersion, kind, name, rest));
     }
 
-    private HasMetadata pod(String more) {
+    private HasMetadata applyPod(String extraSpec) {
         return cluster.apply("apiVersion: v1%nkind: Pod%nmetadata: {name: web, labels: {app: web}}%nspec: {%s, %s}%n"
-                .formatted(POD_SPEC, more));
+                .formatted(POD_SPEC, extraSpec));
     }
 
     /** Ready, and without the taint that it gets when it is made. */
@@ -609,7 +612,7 @@ class ControllerFaultsTest {
         client.resource(node).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"taints\":null}}");
     }
 
-    private static String token(String account) {
+    private static String serviceAccountTokenSecret(String account) {
         return """
                 apiVersion: v1
                 kind: Secret

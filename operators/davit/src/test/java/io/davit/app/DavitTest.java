@@ -22,7 +22,7 @@ class DavitTest {
     private final StringWriter err = new StringWriter();
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     @ParameterizedTest
     @ValueSource(
@@ -55,7 +55,7 @@ class DavitTest {
     }
 
     @Test
-    void helpNamesEveryCommand() {
+    void helpListsSubcommands() {
         run("--help");
 
         assertThat(out.toString()).contains("  up ", "  history ", "  snapshot ", "  test ", "  bench ");
@@ -104,7 +104,7 @@ class DavitTest {
                 "bench --peer https://127.0.0.1:1",
                 "bench --objects 5"
             })
-    void aUsageErrorPrintsOneLineAndExitsWith2(String line) {
+    void usageErrorPrintsOneLineAndExitsWith2(String line) {
         assertThat(run(line.split(" "))).isEqualTo(2);
         assertThat(out.toString()).isEmpty();
         assertThat(err.toString().lines())
@@ -128,7 +128,7 @@ class DavitTest {
     }
 
     @Test
-    void theHelpOfUpFitsOneScreen() {
+    void upHelpFitsIn24Lines() {
         run("up", "--help");
 
         assertThat(out.toString().lines()).hasSizeLessThanOrEqualTo(24);
@@ -136,7 +136,7 @@ class DavitTest {
     }
 
     @Test
-    void theHelpCommandListsEveryOptionInGroups() {
+    void helpCommandListsAllOptionsInGroups() {
         assertThat(run("help", "up")).isZero();
 
         assertThat(out.toString()).containsSubsequence("--port", "Authentication:", "--oidc-client-id", "Admission:");
@@ -154,7 +154,7 @@ class DavitTest {
     @Test
     void bashCompletesSubcommands() throws IOException {
         assertThat(run("completion", "bash")).isZero();
-        Path script = Files.writeString(temp.resolve("completion"), out.toString());
+        Path script = Files.writeString(tempDir.resolve("completion"), out.toString());
 
         Process bash = new ProcessBuilder("bash", "-c", """
                         source "$0"
@@ -167,27 +167,28 @@ class DavitTest {
     }
 
     @Test
-    void aMissingCommandPrintsOneLineAndExitsWith2() {
+    void missingCommandPrintsOneLineAndExitsWith2() {
         assertThat(run()).isEqualTo(2);
         assertThat(err.toString().lines()).hasSize(1);
     }
 
     @Test
-    void aFailurePrintsOneLineAndExitsWith1() {
+    void failurePrintsOneLineAndExitsWith1() {
         assertThat(run(
                         "up",
                         "--in-memory",
                         "--token-auth-file",
-                        temp.resolve("none").toString()))
+                        tempDir.resolve("none").toString()))
                 .isEqualTo(1);
         assertThat(err.toString().lines())
                 .singleElement()
-                .isEqualTo("davit up: the token file " + temp.resolve("none") + " does not exist");
+                .isEqualTo("davit up: the token file " + tempDir.resolve("none") + " does not exist");
     }
 
     @Test
-    void theNodesFileIsValidatedBeforeStartup() throws IOException {
-        Path file = Files.writeString(temp.resolve("nodes.yaml"), "{apiVersion: v1, kind: Node, metadata: {name: A}}");
+    void validatesNodesFileBeforeStartup() throws IOException {
+        Path file =
+                Files.writeString(tempDir.resolve("nodes.yaml"), "{apiVersion: v1, kind: Node, metadata: {name: A}}");
         assertThat(run("up", "--in-memory", "--nodes", file.toString())).isEqualTo(1);
         assertThat(err.toString().lines())
                 .singleElement()
@@ -197,8 +198,8 @@ class DavitTest {
     }
 
     @Test
-    void anUnknownAdmissionPluginListsTheValidOnes() {
-        String kubeconfig = temp.resolve("kubeconfig").toString();
+    void rejectsUnknownAdmissionPluginAndListsValidNames() {
+        String kubeconfig = tempDir.resolve("kubeconfig").toString();
         assertThat(run(
                         "up",
                         "--in-memory",
@@ -217,7 +218,7 @@ class DavitTest {
 
     @Test
     void historyRequiresAKubeconfig() {
-        Path none = temp.resolve("none");
+        Path none = tempDir.resolve("none");
         assertThat(run("history", "cm", "m", "--kubeconfig", none.toString())).isEqualTo(1);
         assertThat(err.toString().lines())
                 .singleElement()

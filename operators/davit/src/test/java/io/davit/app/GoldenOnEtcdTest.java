@@ -34,7 +34,7 @@ class GoldenOnEtcdTest extends GoldenTest {
     }
 
     @Override
-    protected Store store() {
+    protected Store createStore() {
         List<LocalEtcd> members = LocalEtcd.startCluster(3, Objects.requireNonNull(data));
         cluster = () -> members.forEach(LocalEtcd::close);
         return EtcdStore.open(

@@ -19,7 +19,7 @@ class LauncherTest {
     private Path checkout;
 
     @BeforeEach
-    void copyTheScripts() throws IOException {
+    void copyLauncherScripts() throws IOException {
         Files.createDirectory(checkout.resolve(".mvn"));
         for (String script : List.of("davit", ".mvn/find-jdk.sh")) {
             Files.copy(Path.of("../..", script), checkout.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
@@ -27,7 +27,7 @@ class LauncherTest {
     }
 
     @Test
-    void showsEachModuleAndMavensErrors() throws Exception {
+    void printsModuleProgressAndMavenErrors() throws Exception {
         stubMaven("""
                 echo '[INFO] Building Davit model 0.1.0-SNAPSHOT        [2/40]'
                 echo '[INFO] Building jar: /checkout/target/model.jar'
@@ -35,7 +35,7 @@ class LauncherTest {
                 echo '[ERROR] cannot find symbol'
                 """);
 
-        assertThat(errors())
+        assertThat(runAndReadStderr())
                 .containsSubsequence(
                         "davit: [1/40] Davit model", "davit: [2/40] Davit schema", "[ERROR] cannot find symbol")
                 .hasSize(5);
@@ -45,7 +45,7 @@ class LauncherTest {
     void showsWhyMavenDidNotStart() throws Exception {
         stubMaven("echo 'Maven is missing' >&2");
 
-        assertThat(errors()).contains("Maven is missing");
+        assertThat(runAndReadStderr()).contains("Maven is missing");
     }
 
     @Test
@@ -53,7 +53,7 @@ class LauncherTest {
         // A file is in the way, because permissions do not stop root.
         Files.createFile(checkout.resolve("operators"));
 
-        assertThat(errors().getFirst()).endsWith("operators/davit/target is not writable.");
+        assertThat(runAndReadStderr().getFirst()).endsWith("operators/davit/target is not writable.");
     }
 
     private void stubMaven(String script) throws IOException {
@@ -61,7 +61,7 @@ class LauncherTest {
         assertThat(wrapper.toFile().setExecutable(true)).isTrue();
     }
 
-    private List<String> errors() throws Exception {
+    private List<String> runAndReadStderr() throws Exception {
         ProcessBuilder launcher = new ProcessBuilder(checkout.resolve("davit").toString(), "version");
         launcher.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process process = launcher.start();

@@ -43,25 +43,25 @@ import org.junit.jupiter.api.io.TempDir;
 class MixedLoadTest {
 
     private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
-    private static final String HEAP = "-Xmx512m";
-    private static final int OBJECTS = 3_000;
-    private static final int STALLED_WATCHES = 20;
+    private static final String MAX_HEAP_FLAG = "-Xmx512m";
+    private static final int OBJECT_COUNT = 3_000;
+    private static final int MAX_STALLED_WATCHES = 20;
     private static final int MAX_RESIDENT_MB = 1_100;
     private static final Duration MAX_LATENCY = Duration.ofSeconds(1);
 
     /** In a build the controllers of each new server start while it is under load, on a machine that has other things to do. */
     private static final Duration MAX_LATENCY_IN_BUILDS = Duration.ofSeconds(5);
 
-    private static final Duration ROUND = Duration.ofMinutes(10);
+    private static final Duration ROUND_DURATION = Duration.ofMinutes(10);
     private static final int PAUSE_MULTIPLIER = 16;
-    private static final Duration SHORT_ROUND = Duration.ofSeconds(8);
+    private static final Duration SHORT_ROUND_DURATION = Duration.ofSeconds(8);
 
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final AtomicLong maxLatency = new AtomicLong();
-    private final AtomicLong maxStall = new AtomicLong();
-    private final long[] acknowledged = new long[2];
-    private final long[] attempted = new long[2];
-    private final long minutes = Long.getLong("davit.load.minutes", 0);
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+    private final AtomicLong maxLatencyNanos = new AtomicLong();
+    private final AtomicLong maxStallNanos = new AtomicLong();
+    private final long[] acknowledgedWrites = new long[2];
+    private final long[] attemptedWrites = new long[2];
+    private final long durationMinutes = Long.getLong("davit.load.minutes", 0);
 
     @TempDir
     private Path directory;
@@ -71,38 +71,39 @@ class MixedLoadTest {
 
     @Test
     void losesNoWritesAndKeepsLatencyBounded() throws Exception {
-        Duration round = minutes == 0 ? SHORT_ROUND : ROUND;
-        long rounds = minutes == 0 ? 2 : Math.max(2, minutes * 60 / ROUND.toSeconds());
+        Duration round = durationMinutes == 0 ? SHORT_ROUND_DURATION : ROUND_DURATION;
+        long rounds = durationMinutes == 0 ? 2 : Math.max(2, durationMinutes * 60 / ROUND_DURATION.toSeconds());
         Files.writeString(directory.resolve("tokens"), "secret,admin,1,\"system:masters\"\n");
         for (int i = 0; i < rounds; i++) {
             boolean last = i == rounds - 1;
-            try (ServerProcess server = start()) {
+            try (ServerProcess server = startServer()) {
                 Client client = new Client(server);
                 if (i == 0) {
-                    fill(client);
+                    createObjects(client);
                 }
-                checkNothingIsLost(client);
-                load(client, round);
-                long resident = residentMemory(server);
+                assertNoAcknowledgedWriteLost(client);
+                runLoad(client, round);
+                long resident = residentMemoryMb(server);
                 System.out.printf(
                         "Round %d: %d MB resident; so far the longest wait is %d ms, the machine's longest stall %d ms%n",
-                        i + 1, resident, maxLatency.get() / 1_000_000, maxStall.get() / 1_000_000);
+                        i + 1, resident, maxLatencyNanos.get() / 1_000_000, maxStallNanos.get() / 1_000_000);
                 assertThat(resident).isLessThan(MAX_RESIDENT_MB);
                 if (last) {
-                    checkNothingIsLost(client);
+                    assertNoAcknowledgedWriteLost(client);
                 } else {
-                    kill(server);
+                    killDuringWrites(server);
                 }
             }
             assertThat(Files.readString(directory.resolve("errors"))).doesNotContain("OutOfMemoryError");
         }
         // where the machine itself stands still, everybody waits
-        Duration allowed = (minutes == 0 ? MAX_LATENCY_IN_BUILDS : MAX_LATENCY).plusNanos(5 * maxStall.get());
-        assertThat(Duration.ofNanos(maxLatency.get())).isLessThan(allowed);
+        Duration allowed =
+                (durationMinutes == 0 ? MAX_LATENCY_IN_BUILDS : MAX_LATENCY).plusNanos(5 * maxStallNanos.get());
+        assertThat(Duration.ofNanos(maxLatencyNanos.get())).isLessThan(allowed);
     }
 
-    private ServerProcess start() throws Exception {
-        List<String> command = new ArrayList<>(minutes == 0 ? classPathCommand() : launcherCommand());
+    private ServerProcess startServer() throws Exception {
+        List<String> command = new ArrayList<>(durationMinutes == 0 ? classPathCommand() : launcherCommand());
         command.addAll(
                 List.of("up", "--port", "0", "--data", directory.resolve("data").toString()));
         command.addAll(List.of("--token-auth-file", directory.resolve("tokens").toString()));
@@ -119,7 +120,7 @@ class MixedLoadTest {
     private static List<String> classPathCommand() {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                HEAP,
+                MAX_HEAP_FLAG,
                 "-XX:+ExitOnOutOfMemoryError",
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
@@ -130,28 +131,28 @@ class MixedLoadTest {
     /** With the launcher's settings of the JVM and its cache, as users start it. */
     private static List<String> launcherCommand() {
         Path launcher = Path.of("../../davit").toAbsolutePath().normalize();
-        return List.of("env", "DAVIT_JAVA_OPTIONS=" + HEAP, launcher.toString());
+        return List.of("env", "DAVIT_JAVA_OPTIONS=" + MAX_HEAP_FLAG, launcher.toString());
     }
 
-    private void load(Client client, Duration length) throws Exception {
+    private void runLoad(Client client, Duration length) throws Exception {
         finished = false;
         List<Future<?>> all = new ArrayList<>();
-        for (int i = 0; i < acknowledged.length; i++) {
+        for (int i = 0; i < acknowledgedWrites.length; i++) {
             int writer = i;
-            all.add(threads.submit(() -> repeat(2, () -> incrementCounter(client, writer))));
+            all.add(executor.submit(() -> repeat(2, () -> incrementCounter(client, writer))));
         }
-        all.add(threads.submit(() ->
+        all.add(executor.submit(() ->
                 repeat(20, () -> client.sendTimed("GET", CONFIG_MAPS_PATH + "/small-1", "", "application/json"))));
-        all.add(threads.submit(() -> repeat(100, client::writeLargeObject)));
-        all.add(threads.submit(() -> repeat(
+        all.add(executor.submit(() -> repeat(100, client::writeLargeObject)));
+        all.add(executor.submit(() -> repeat(
                 500, () -> client.send("GET", CONFIG_MAPS_PATH, "", "application/json;as=Table;v=v1;g=meta.k8s.io"))));
-        all.add(threads.submit(() ->
+        all.add(executor.submit(() ->
                 repeat(500, () -> client.send("GET", CONFIG_MAPS_PATH, "", "application/vnd.kubernetes.protobuf"))));
-        all.add(threads.submit(() -> {
+        all.add(executor.submit(() -> {
             client.openStalledWatch();
             return null;
         }));
-        all.add(threads.submit(this::measureStalls));
+        all.add(executor.submit(this::measureStalls));
         Thread.sleep(length);
         finished = true;
         for (Future<?> each : all) {
@@ -172,24 +173,24 @@ class MixedLoadTest {
     }
 
     private void pause(long millis) throws InterruptedException {
-        Thread.sleep(minutes == 0 ? millis : PAUSE_MULTIPLIER * millis);
+        Thread.sleep(durationMinutes == 0 ? millis : PAUSE_MULTIPLIER * millis);
     }
 
     private Void measureStalls() throws InterruptedException {
         while (!finished) {
             long before = System.nanoTime();
             Thread.sleep(10);
-            maxStall.accumulateAndGet(System.nanoTime() - before - 10_000_000, Math::max);
+            maxStallNanos.accumulateAndGet(System.nanoTime() - before - 10_000_000, Math::max);
         }
         return null;
     }
 
-    private void fill(Client client) throws Exception {
+    private void createObjects(Client client) throws Exception {
         List<Future<?>> created = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             int first = i;
-            created.add(threads.submit(() -> {
-                for (int j = first; j < OBJECTS; j += 8) {
+            created.add(executor.submit(() -> {
+                for (int j = first; j < OBJECT_COUNT; j += 8) {
                     client.send(
                             "POST", CONFIG_MAPS_PATH, configMap("small-" + j, "x".repeat(1_000)), "application/json");
                 }
@@ -200,36 +201,36 @@ class MixedLoadTest {
             each.get();
         }
         client.send("POST", CONFIG_MAPS_PATH, configMap("large", ""), "application/json");
-        for (int i = 0; i < acknowledged.length; i++) {
+        for (int i = 0; i < acknowledgedWrites.length; i++) {
             client.send("POST", CONFIG_MAPS_PATH, configMap("counter-" + i, "0"), "application/json");
         }
     }
 
     private void incrementCounter(Client client, int writer) throws Exception {
-        attempted[writer]++;
+        attemptedWrites[writer]++;
         client.sendTimed(
                 "PUT",
                 CONFIG_MAPS_PATH + "/counter-" + writer,
-                configMap("counter-" + writer, "" + attempted[writer]),
+                configMap("counter-" + writer, "" + attemptedWrites[writer]),
                 "application/json");
-        acknowledged[writer] = attempted[writer];
+        acknowledgedWrites[writer] = attemptedWrites[writer];
     }
 
-    private void checkNothingIsLost(Client client) throws Exception {
-        for (int i = 0; i < acknowledged.length; i++) {
+    private void assertNoAcknowledgedWriteLost(Client client) throws Exception {
+        for (int i = 0; i < acknowledgedWrites.length; i++) {
             String found = client.send("GET", CONFIG_MAPS_PATH + "/counter-" + i, "", "application/json");
             long value = Long.parseLong(found.replaceAll("(?s).*\"text\":\"(\\d+)\".*", "$1"));
-            assertThat(value).isBetween(acknowledged[i], attempted[i]);
+            assertThat(value).isBetween(acknowledgedWrites[i], attemptedWrites[i]);
         }
     }
 
     /** While both counters are being written. */
-    private void kill(ServerProcess server) throws Exception {
+    private void killDuringWrites(ServerProcess server) throws Exception {
         Client client = new Client(server);
         List<Future<?>> writers = new ArrayList<>();
-        for (int i = 0; i < acknowledged.length; i++) {
+        for (int i = 0; i < acknowledgedWrites.length; i++) {
             int writer = i;
-            writers.add(threads.submit(() -> {
+            writers.add(executor.submit(() -> {
                 try {
                     while (true) {
                         incrementCounter(client, writer);
@@ -250,7 +251,7 @@ class MixedLoadTest {
         return ProcessHandle.of(server.pid()).orElseThrow();
     }
 
-    private static long residentMemory(ServerProcess server) throws IOException {
+    private static long residentMemoryMb(ServerProcess server) throws IOException {
         Path status = Path.of("/proc", Long.toString(server.pid()), "status");
         if (!Files.exists(status)) {
             return 0;
@@ -293,7 +294,7 @@ class MixedLoadTest {
             long before = System.nanoTime();
             send(method, path, body, accept);
             long waited = System.nanoTime() - before;
-            maxLatency.accumulateAndGet(waited, Math::max);
+            maxLatencyNanos.accumulateAndGet(waited, Math::max);
             if (waited > MAX_LATENCY.toNanos() / 2) {
                 System.out.printf("%s %s %s took %d ms%n", Instant.now(), method, path, waited / 1_000_000);
             }
@@ -312,7 +313,7 @@ class MixedLoadTest {
             Deque<SSLSocket> open = new ArrayDeque<>();
             while (!finished) {
                 open.add(watch());
-                if (open.size() > STALLED_WATCHES) {
+                if (open.size() > MAX_STALLED_WATCHES) {
                     open.remove().close();
                 }
                 pause(100);

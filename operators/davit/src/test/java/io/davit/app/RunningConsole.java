@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** {@code davit console} on a free port, in a thread of its own. */
 final class RunningConsole implements AutoCloseable {
 
-    private static final Pattern URL = Pattern.compile(" is at (\\S+)");
+    private static final Pattern URL_PATTERN = Pattern.compile(" is at (\\S+)");
 
     private final StringWriter output = new StringWriter();
     private final Thread thread;
@@ -33,8 +33,8 @@ final class RunningConsole implements AutoCloseable {
     }
 
     String url() {
-        assertThat(output()).containsPattern(URL);
-        return URL.matcher(output()).results().findFirst().orElseThrow().group(1);
+        assertThat(output()).containsPattern(URL_PATTERN);
+        return URL_PATTERN.matcher(output()).results().findFirst().orElseThrow().group(1);
     }
 
     @Override

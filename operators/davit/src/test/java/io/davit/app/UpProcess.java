@@ -14,24 +14,26 @@ final class UpProcess {
 
     private static final String JOIN_COMMAND_PREFIX = "./davit up ";
     private static final String CONSOLE_URL_PREFIX = "The console is at ";
-    private static final String KEY_PREFIX = JoinCredentials.KEY_VARIABLE + "=";
+    private static final String CERTIFICATE_KEY_PREFIX = JoinCredentials.CERTIFICATE_KEY_ENV_VAR + "=";
 
     private final Process process;
     private final StringBuilder output = new StringBuilder();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
-    private final CompletableFuture<String> console = new CompletableFuture<>();
+    private final CompletableFuture<String> consoleUrlFuture = new CompletableFuture<>();
     private final CompletableFuture<List<String>> joinArguments = new CompletableFuture<>();
 
     private UpProcess(Process process) {
         this.process = process;
     }
 
-    /** @param more flags, and the key of an invitation as a shell takes it */
-    static UpProcess start(Path data, String... more) throws IOException {
-        return start(List.of("-Xmx300m"), data, List.of("--nodes=0", "--controllers=namespace-controller"), more);
+    /** @param extraArguments flags, and the key of an invitation as a shell takes it */
+    static UpProcess start(Path data, String... extraArguments) throws IOException {
+        return start(
+                List.of("-Xmx300m"), data, List.of("--nodes=0", "--controllers=namespace-controller"), extraArguments);
     }
 
-    static UpProcess start(List<String> jvm, Path data, List<String> flags, String... more) throws IOException {
+    static UpProcess start(List<String> jvmFlags, Path data, List<String> flags, String... extraArguments)
+            throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -41,16 +43,17 @@ final class UpProcess {
                 "up",
                 "--port=0",
                 "--data=" + data));
-        command.addAll(2, jvm);
+        command.addAll(2, jvmFlags);
         command.addAll(flags);
         String program = System.getProperty("davit.etcd");
         if (program != null) {
             command.add("--etcd-program=" + program);
         }
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        for (String word : more) {
-            if (word.startsWith(KEY_PREFIX)) {
-                builder.environment().put(JoinCredentials.KEY_VARIABLE, word.substring(KEY_PREFIX.length()));
+        for (String word : extraArguments) {
+            if (word.startsWith(CERTIFICATE_KEY_PREFIX)) {
+                builder.environment()
+                        .put(JoinCredentials.CERTIFICATE_KEY_ENV_VAR, word.substring(CERTIFICATE_KEY_PREFIX.length()));
             } else {
                 command.add(word);
             }
@@ -71,10 +74,10 @@ final class UpProcess {
                     ready.complete(null);
                 }
                 if (line.startsWith(CONSOLE_URL_PREFIX)) {
-                    console.complete(line.substring(CONSOLE_URL_PREFIX.length()));
+                    consoleUrlFuture.complete(line.substring(CONSOLE_URL_PREFIX.length()));
                 }
                 if (line.contains(JOIN_COMMAND_PREFIX)) {
-                    joinArguments.complete(joinArguments(line));
+                    joinArguments.complete(parseJoinArguments(line));
                 }
             }
         } catch (IOException closed) {
@@ -96,9 +99,9 @@ final class UpProcess {
     }
 
     /** The address of its console, once it is ready. */
-    String console() {
+    String consoleUrl() {
         awaitReady();
-        return console.orTimeout(20, TimeUnit.SECONDS).join();
+        return consoleUrlFuture.orTimeout(20, TimeUnit.SECONDS).join();
     }
 
     /** The key and the flags of the printed line that another one joins by, but the flags for this test. */
@@ -106,7 +109,7 @@ final class UpProcess {
         return joinArguments.orTimeout(20, TimeUnit.SECONDS).join();
     }
 
-    static List<String> joinArguments(String text) {
+    static List<String> parseJoinArguments(String text) {
         String line = text.lines()
                 .filter(each -> each.contains(JOIN_COMMAND_PREFIX))
                 .findFirst()

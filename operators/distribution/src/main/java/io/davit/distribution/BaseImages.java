@@ -10,11 +10,11 @@ sealed interface BaseImages permits DebianBaseImages, PulledBaseImages {
     int JAVA_VERSION = 25;
 
     /** Returns the base of the operators. */
-    JavaBaseImage java();
+    JavaBaseImage javaBaseImage();
 
     /** Starts an image with the same Java runtime, glibc and a shell. */
-    JibContainerBuilder controlPlane() throws IOException;
+    JibContainerBuilder controlPlaneBuilder() throws IOException;
 
     /** Starts an image with a shell, restic, GNU tar, coreutils and findutils. */
-    JibContainerBuilder dataMover() throws IOException;
+    JibContainerBuilder dataMoverBuilder() throws IOException;
 }

@@ -18,52 +18,53 @@ import java.util.stream.Stream;
 /** The bases that {@code src/main/sh/base} has unpacked from this machine's Debian packages and JDK. They need no registry. */
 final class DebianBaseImages implements BaseImages {
 
-    private static final int MAX_LINKS = 8;
+    private static final int MAX_SYMLINK_DEPTH = 8;
 
-    private final Build build;
-    private final JavaBaseImage java;
+    private final ImageBuildConfig build;
+    private final JavaBaseImage javaBaseImage;
 
     /** Saves {@code davit-base}. Users' operators can build on it, so it has no labels that they would inherit. */
-    DebianBaseImages(Build build, ImageBuilder builder) throws IOException {
+    DebianBaseImages(ImageBuildConfig build, ImageBuilder builder) throws IOException {
         this.build = build;
         SavedImage image = builder.save(
-                librariesImage()
-                        .addFileEntriesLayer(layer("runtime"))
-                        .addEnvironmentVariable("PATH", Application.HOME + "/runtime/bin:/usr/bin:/bin")
+                librariesImageBuilder()
+                        .addFileEntriesLayer(createLayer("runtime"))
+                        .addEnvironmentVariable(
+                                "PATH", BundledApplication.INSTALL_DIRECTORY + "/runtime/bin:/usr/bin:/bin")
                         .addEnvironmentVariable("LANG", "C.UTF-8")
-                        .setCreationTime(build.time()),
-                build.localName("davit-base"),
-                build.archivePath("davit-base", Architecture.ofThisMachine()));
-        this.java = JavaBaseImage.inspect(image, JAVA_VERSION, build.aot(), builder);
+                        .setCreationTime(build.creationTime()),
+                build.localReference("davit-base"),
+                build.archivePath("davit-base", Architecture.ofHost()));
+        this.javaBaseImage = JavaBaseImage.inspect(image, JAVA_VERSION, build.aotEnabled(), builder);
     }
 
     @Override
-    public JavaBaseImage java() {
-        return java;
+    public JavaBaseImage javaBaseImage() {
+        return javaBaseImage;
     }
 
     @Override
-    public JibContainerBuilder controlPlane() throws IOException {
-        return java.image().toBuilder().addFileEntriesLayer(layer("shell"));
+    public JibContainerBuilder controlPlaneBuilder() throws IOException {
+        return javaBaseImage.image().toBuilder().addFileEntriesLayer(createLayer("shell"));
     }
 
     @Override
-    public JibContainerBuilder dataMover() throws IOException {
-        return librariesImage()
-                .addFileEntriesLayer(layer("shell"))
-                .addFileEntriesLayer(layer("data-mover"))
+    public JibContainerBuilder dataMoverBuilder() throws IOException {
+        return librariesImageBuilder()
+                .addFileEntriesLayer(createLayer("shell"))
+                .addFileEntriesLayer(createLayer("data-mover"))
                 .addEnvironmentVariable("PATH", "/usr/bin:/bin");
     }
 
-    private JibContainerBuilder librariesImage() throws IOException {
+    private JibContainerBuilder librariesImageBuilder() throws IOException {
         return Jib.fromScratch()
-                .setPlatforms(Set.of(Architecture.ofThisMachine().platform()))
-                .addFileEntriesLayer(layer("base"))
-                .addFileEntriesLayer(build.layers().writableDirectory("/home/davit"));
+                .setPlatforms(Set.of(Architecture.ofHost().platform()))
+                .addFileEntriesLayer(createLayer("base"))
+                .addFileEntriesLayer(build.layers().createWritableDirectoryLayer("/home/davit"));
     }
 
-    private FileEntriesLayer layer(String name) throws IOException {
-        Path root = build.target().resolve("layers").resolve(name);
+    private FileEntriesLayer createLayer(String name) throws IOException {
+        Path root = build.targetDirectory().resolve("layers").resolve(name);
         FileEntriesLayer.Builder layer = FileEntriesLayer.builder().setName(name);
         try (Stream<Path> files = Files.walk(root)) {
             for (Path file : files.skip(1).sorted().toList()) {
@@ -75,7 +76,7 @@ final class DebianBaseImages implements BaseImages {
                             content,
                             AbsoluteUnixPath.get(path),
                             FilePermissions.fromOctalString(path.equals("/tmp") ? "777" : mode),
-                            build.time());
+                            build.creationTime());
                 }
             }
         }
@@ -85,7 +86,7 @@ final class DebianBaseImages implements BaseImages {
     /** Jib can only copy a link's target. An absolute link refers to a file in the image, not on this machine. */
     private static Path followLinks(Path root, Path file) throws IOException {
         Path reached = file;
-        for (int links = 0; links < MAX_LINKS && Files.isSymbolicLink(reached); links++) {
+        for (int links = 0; links < MAX_SYMLINK_DEPTH && Files.isSymbolicLink(reached); links++) {
             Path target = Files.readSymbolicLink(reached);
             reached = target.isAbsolute()
                     ? root.resolve(target.toString().substring(1))

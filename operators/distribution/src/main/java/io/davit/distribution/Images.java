@@ -25,13 +25,13 @@ import org.apache.commons.io.FileUtils;
 /** Saves the bundled images for each architecture. If a registry is set, pushes them after all have been built. */
 public final class Images {
 
-    private final Build build;
+    private final ImageBuildConfig build;
     private final ImageBuilder builder;
     private final TrainingCluster cluster;
     private final Map<Architecture, BaseImages> bases = new EnumMap<>(Architecture.class);
     private final Map<String, Map<Architecture, SavedImage>> savedImages = new ConcurrentSkipListMap<>();
 
-    private Images(Build build, ImageBuilder builder, TrainingCluster cluster) {
+    private Images(ImageBuildConfig build, ImageBuilder builder, TrainingCluster cluster) {
         this.build = build;
         this.builder = builder;
         this.cluster = cluster;
@@ -43,20 +43,20 @@ public final class Images {
                 .addShutdownHook(
                         new Thread(() -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy)));
         try {
-            run(Build.of(System.getProperties()));
+            run(ImageBuildConfig.of(System.getProperties()));
         } catch (ImageBuildException e) {
             System.err.println("error: " + e.getMessage());
             System.exit(1);
         }
     }
 
-    static void run(Build build) throws IOException, InterruptedException {
-        Path digests = build.target().resolve("image-digests.txt");
-        Path directory = build.target().resolve("images");
+    static void run(ImageBuildConfig build) throws IOException, InterruptedException {
+        Path digests = build.targetDirectory().resolve("image-digests.txt");
+        Path directory = build.targetDirectory().resolve("images");
         Files.deleteIfExists(digests);
         FileUtils.deleteDirectory(directory.toFile());
         try (ImageBuilder builder = new ImageBuilder(directory);
-                TrainingCluster cluster = new TrainingCluster(build.davitJar(), builder.newDirectory())) {
+                TrainingCluster cluster = new TrainingCluster(build.davitJar(), builder.createTempDirectory())) {
             Images images = new Images(build, builder, cluster);
             images.prepareBases();
             images.saveAll();
@@ -71,7 +71,9 @@ public final class Images {
             if (build.usesDebianPackages()) {
                 BaseImages debian = new DebianBaseImages(build, builder);
                 bases.put(architecture, debian);
-                savedImages.put("davit-base", Map.of(architecture, debian.java().image()));
+                savedImages.put(
+                        "davit-base",
+                        Map.of(architecture, debian.javaBaseImage().image()));
             } else {
                 bases.put(architecture, PulledBaseImages.pull(build, builder, architecture));
             }
@@ -84,9 +86,9 @@ public final class Images {
             for (String name : build.images()) {
                 tasks.add(executor.submit(() -> savedImages.put(name, save(name))));
             }
-            if (build.usesDebianPackages() && !build.images().contains(Build.CONTROL_PLANE_IMAGE)) {
-                tasks.add(
-                        executor.submit(() -> prepareApplication(Build.CONTROL_PLANE_IMAGE))); // for the Debian package
+            if (build.usesDebianPackages() && !build.images().contains(ImageBuildConfig.CONTROL_PLANE_IMAGE)) {
+                tasks.add(executor.submit(
+                        () -> prepareApplication(ImageBuildConfig.CONTROL_PLANE_IMAGE))); // for the Debian package
             }
             for (Future<?> task : tasks) {
                 task.get();
@@ -98,37 +100,41 @@ public final class Images {
 
     private Map<Architecture, SavedImage> save(String name) throws IOException {
         Map<Architecture, SavedImage> images = new EnumMap<>(Architecture.class);
-        Application application = null;
+        BundledApplication application = null;
         for (var entry : bases.entrySet()) {
             Architecture architecture = entry.getKey();
             BaseImages base = entry.getValue();
             JibContainerBuilder image;
-            if (name.equals(Build.DATA_MOVER_IMAGE)) {
-                image = base.dataMover().setEntrypoint(List.of()).setProgramArguments("sh");
+            if (name.equals(ImageBuildConfig.DATA_MOVER_IMAGE)) {
+                image = base.dataMoverBuilder().setEntrypoint(List.of()).setProgramArguments("sh");
             } else {
-                image = name.equals(Build.CONTROL_PLANE_IMAGE) ? base.controlPlane() : base.java().image().toBuilder();
+                image = name.equals(ImageBuildConfig.CONTROL_PLANE_IMAGE)
+                        ? base.controlPlaneBuilder()
+                        : base.javaBaseImage().image().toBuilder();
                 if (application == null) {
                     application = prepareApplication(name);
                 }
-                application.addTo(image, architecture, base.java().trainingJvm().isPresent());
+                application.addTo(
+                        image, architecture, base.javaBaseImage().trainingJvm().isPresent());
             }
-            image.setCreationTime(build.time())
+            image.setCreationTime(build.creationTime())
                     .addLabel("org.opencontainers.image.title", name)
                     .addLabel("org.opencontainers.image.version", build.version())
                     .addLabel("org.opencontainers.image.licenses", "Apache-2.0");
             Path file = build.archivePath(name, architecture);
-            images.put(architecture, builder.save(image, build.localName(name), file));
+            images.put(architecture, builder.save(image, build.localReference(name), file));
             System.out.println("Saved " + file);
         }
         return images;
     }
 
-    private Application prepareApplication(String name) throws IOException {
-        Path parent = build.usesDebianPackages() ? build.target().resolve("layers") : builder.newDirectory();
-        Application application = new Application(build, name, parent.resolve(name));
+    private BundledApplication prepareApplication(String name) throws IOException {
+        Path parent =
+                build.usesDebianPackages() ? build.targetDirectory().resolve("layers") : builder.createTempDirectory();
+        BundledApplication application = new BundledApplication(build, name, parent.resolve(name));
         application.writeFiles();
-        Optional<Jvm> jvm = Optional.ofNullable(bases.get(Architecture.ofThisMachine()))
-                .flatMap(base -> base.java().trainingJvm());
+        Optional<Jvm> jvm = Optional.ofNullable(bases.get(Architecture.ofHost()))
+                .flatMap(base -> base.javaBaseImage().trainingJvm());
         if (jvm.isPresent()) {
             application.trainAotCache(jvm.get(), cluster);
         }
@@ -138,7 +144,7 @@ public final class Images {
     private List<String> pushAll() throws IOException {
         List<String> references = new ArrayList<>();
         for (var image : savedImages.entrySet()) {
-            references.add(ImageRegistry.push(build.remoteName(image.getKey()), image.getValue()));
+            references.add(ImageRegistry.push(build.remoteReference(image.getKey()), image.getValue()));
             System.out.println("Pushed " + references.getLast());
         }
         return references;

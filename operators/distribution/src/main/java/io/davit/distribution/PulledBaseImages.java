@@ -13,26 +13,29 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The configured base images, from a registry or from archives. */
-record PulledBaseImages(Build build, ImageBuilder builder, Architecture architecture, JavaBaseImage java)
+record PulledBaseImages(
+        ImageBuildConfig build, ImageBuilder builder, Architecture architecture, JavaBaseImage javaBaseImage)
         implements BaseImages {
 
-    static PulledBaseImages pull(Build build, ImageBuilder builder, Architecture architecture) throws IOException {
+    static PulledBaseImages pull(ImageBuildConfig build, ImageBuilder builder, Architecture architecture)
+            throws IOException {
         SavedImage image = builder.pull(build.baseImage(), architecture);
         return new PulledBaseImages(
-                build, builder, architecture, JavaBaseImage.inspect(image, JAVA_VERSION, build.aot(), builder));
+                build, builder, architecture, JavaBaseImage.inspect(image, JAVA_VERSION, build.aotEnabled(), builder));
     }
 
     @Override
-    public JibContainerBuilder controlPlane() throws IOException {
-        if (java.usesMusl() || java.files().findExecutable("sh").isEmpty()) {
+    public JibContainerBuilder controlPlaneBuilder() throws IOException {
+        if (javaBaseImage.usesMusl()
+                || javaBaseImage.fileSystem().findExecutable("sh").isEmpty()) {
             throw new ImageBuildException("davit.baseImage: the image davit needs a base with sh and glibc;"
                     + " use another base, or omit davit from davit.images");
         }
-        return java.image().toBuilder();
+        return javaBaseImage.image().toBuilder();
     }
 
     @Override
-    public JibContainerBuilder dataMover() throws IOException {
+    public JibContainerBuilder dataMoverBuilder() throws IOException {
         SavedImage base = builder.pull(build.dataMoverBaseImage(), architecture);
         ImageFileSystem files = new ImageFileSystem(base);
         for (String program : List.of("sh", "tar", "find", "stat")) {
@@ -45,7 +48,7 @@ record PulledBaseImages(Build build, ImageBuilder builder, Architecture architec
             }
         }
         ImageFileSystem restic = new ImageFileSystem(builder.pull(build.resticImage(), architecture));
-        Path root = builder.newDirectory().resolve("restic");
+        Path root = builder.createTempDirectory().resolve("restic");
         restic.copy(
                 restic.findExecutable("restic")
                         .orElseThrow(() -> new ImageBuildException(
@@ -54,9 +57,9 @@ record PulledBaseImages(Build build, ImageBuilder builder, Architecture architec
         Files.copy(
                 build.sourcePath("restic.copyright"),
                 Files.createDirectories(root.resolve("usr/share/doc/restic")).resolve("copyright"));
-        Path home = Files.createDirectories(Application.homeIn(root));
+        Path home = Files.createDirectories(BundledApplication.installDirectoryIn(root));
         for (String name : List.of("LICENSE", "NOTICE")) {
-            Files.copy(build.checkout().resolve(name), home.resolve(name));
+            Files.copy(build.checkoutDirectory().resolve(name), home.resolve(name));
         }
         return base.toBuilder().addFileEntriesLayer(build.layers().createLayer(root));
     }

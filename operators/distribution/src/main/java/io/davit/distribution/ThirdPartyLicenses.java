@@ -35,7 +35,7 @@ public final class ThirdPartyLicenses {
     private static final List<String> LICENSES_REQUIRING_NOTICE =
             List.of("MIT", "BSD-2-Clause", "BSD-3-Clause", "Bouncy Castle Licence", "Go License", "EPL-2.0");
 
-    private static final Pattern LICENSE_FILE =
+    private static final Pattern LICENSE_FILE_PATTERN =
             Pattern.compile("(?i)about\\.html|.*(licen[sc]e|notice|copying)([^/.]*|[^/]*\\.(txt|md))");
 
     private ThirdPartyLicenses() {}
@@ -43,7 +43,7 @@ public final class ThirdPartyLicenses {
     /** Takes the checkout, the version, the output directory, and comma-separated image names, which become subdirectories. */
     public static void main(String... arguments) throws IOException {
         Path checkout = Path.of(arguments[0]);
-        for (Map.Entry<String, String> module : Build.MODULE_BY_IMAGE.entrySet()) {
+        for (Map.Entry<String, String> module : ImageBuildConfig.MODULE_BY_IMAGE.entrySet()) {
             String name = module.getKey();
             if (!List.of(arguments[3].split(",")).contains(name)) {
                 continue;
@@ -73,14 +73,14 @@ public final class ThirdPartyLicenses {
         try (ZipFile application = new ZipFile(jar.toFile())) {
             for (Library library : parseLibraries(sbom)) {
                 List<? extends ZipEntry> jars =
-                        application.stream().filter(library::owns).toList();
+                        application.stream().filter(library::matchesJar).toList();
                 if (jars.isEmpty()) {
                     continue;
                 }
                 String license = library.acceptedLicense();
-                List<String> texts = suppliedTexts(library.group());
+                List<String> texts = readSuppliedNotices(library.group());
                 for (ZipEntry entry : jars) {
-                    texts.addAll(embeddedTexts(application, entry));
+                    texts.addAll(readEmbeddedLicenses(application, entry));
                 }
                 if (texts.isEmpty() && LICENSES_REQUIRING_NOTICE.contains(license)) {
                     throw new IllegalStateException(
@@ -110,7 +110,7 @@ public final class ThirdPartyLicenses {
                 .toList();
     }
 
-    private static List<String> embeddedTexts(ZipFile application, ZipEntry jar) throws IOException {
+    private static List<String> readEmbeddedLicenses(ZipFile application, ZipEntry jar) throws IOException {
         List<String> texts = new ArrayList<>();
         // A ZipInputStream would inflate every entry.
         Path copy = Files.createTempFile("library", ".jar");
@@ -118,7 +118,7 @@ public final class ThirdPartyLicenses {
         try (ZipFile library = new ZipFile(copy.toFile(), ZipFile.OPEN_READ | ZipFile.OPEN_DELETE)) {
             for (ZipEntry entry : library.stream().toList()) {
                 if (!entry.getName().endsWith(".class")
-                        && LICENSE_FILE.matcher(entry.getName()).matches()) {
+                        && LICENSE_FILE_PATTERN.matcher(entry.getName()).matches()) {
                     texts.add(readText(library.getInputStream(entry)));
                 }
             }
@@ -126,7 +126,7 @@ public final class ThirdPartyLicenses {
         return texts;
     }
 
-    private static List<String> suppliedTexts(String group) throws IOException {
+    private static List<String> readSuppliedNotices(String group) throws IOException {
         List<String> texts = new ArrayList<>();
         for (String line : readLicense("notices").lines().toList()) {
             String[] columns = line.split(" \\| ", 3);
@@ -166,7 +166,7 @@ public final class ThirdPartyLicenses {
         }
 
         /** Matches the library's jar, with any classifier. */
-        boolean owns(ZipEntry entry) {
+        boolean matchesJar(ZipEntry entry) {
             return entry.getName().startsWith("BOOT-INF/lib/" + name + "-" + version);
         }
 

@@ -14,29 +14,30 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class DistributionIT {
 
-    private static final Path DIST = Path.of("target/dist").toAbsolutePath();
+    private static final Path DIST_DIRECTORY = Path.of("target/dist").toAbsolutePath();
     private static final String VERSION = System.getProperty("davit.version");
-    private static final String JAVA = System.getProperty("java.home") + "/bin/java -XX:TieredStopAtLevel=1";
+    private static final String JAVA_COMMAND = System.getProperty("java.home") + "/bin/java -XX:TieredStopAtLevel=1";
     private static final String READY_MARKER = "export KUBECONFIG=";
 
     /** The JVM refuses to start where its cache does not fit. */
-    private static final String WITH_CACHE = "-XX:AOTMode=on";
+    private static final String REQUIRE_AOT_CACHE_FLAG = "-XX:AOTMode=on";
 
     @TempDir
     Path temp;
 
     private static String quotedDistFile(String name) {
-        return "'" + DIST.resolve(name.formatted(VERSION)) + "'";
+        return "'" + DIST_DIRECTORY.resolve(name.formatted(VERSION)) + "'";
     }
 
     @Test
-    void theJarNeedsOnlyJava() throws Exception {
-        String davit = JAVA + " -jar " + quotedDistFile("davit-%s.jar");
-        try (Command up = new Command(temp, davit + " up --port 0")) {
+    void runsExecutableJarWithOnlyJava() throws Exception {
+        String davit = JAVA_COMMAND + " -jar " + quotedDistFile("davit-%s.jar");
+        try (ShellCommand up = new ShellCommand(temp, davit + " up --port 0")) {
             assertThat(up.awaitOutput(READY_MARKER)).doesNotContain("WARNING");
-            assertThat(Command.run(temp, davit + " history namespace default")).contains("created");
+            assertThat(ShellCommand.run(temp, davit + " history namespace default"))
+                    .contains("created");
         }
-        Command.run(temp, davit + " new web-pages");
+        ShellCommand.run(temp, davit + " new web-pages");
         assertHasLibraries(temp.resolve("web-pages"));
     }
 
@@ -49,15 +50,17 @@ class DistributionIT {
     }
 
     @Test
-    void theDebianPackageBundlesJavaAndAMatchingAotCache() throws Exception {
-        Command.run(temp, "dpkg-deb --extract '" + DIST + "'/davit_*.deb root");
-        String davit = "env DAVIT_HOME=root/usr/lib/davit DAVIT_JAVA_OPTIONS=" + WITH_CACHE + " root/usr/bin/davit";
-        Command.run(temp, davit + " new web-pages");
+    void bundlesJavaAndMatchingAotCacheInDebianPackage() throws Exception {
+        ShellCommand.run(temp, "dpkg-deb --extract '" + DIST_DIRECTORY + "'/davit_*.deb root");
+        String davit = "env DAVIT_HOME=root/usr/lib/davit DAVIT_JAVA_OPTIONS=" + REQUIRE_AOT_CACHE_FLAG
+                + " root/usr/bin/davit";
+        ShellCommand.run(temp, davit + " new web-pages");
         assertHasLibraries(temp.resolve("web-pages"));
 
-        try (Command up = new Command(temp, davit + " up --port 0")) {
+        try (ShellCommand up = new ShellCommand(temp, davit + " up --port 0")) {
             up.awaitOutput(READY_MARKER);
-            assertThat(Command.run(temp, davit + " history namespace default")).contains("created");
+            assertThat(ShellCommand.run(temp, davit + " history namespace default"))
+                    .contains("created");
         }
         assertThat(temp.resolve("root/lib/systemd/system/davit.service"))
                 .content()
@@ -66,19 +69,19 @@ class DistributionIT {
 
     /** The JVM would run such code on any CPU, and crash on one with fewer features. */
     @Test
-    void theAotCacheHasNoMachineCode() throws Exception {
-        Command.run(temp, "dpkg-deb --extract '" + DIST + "'/davit_*.deb root");
+    void excludesMachineCodeFromAotCache() throws Exception {
+        ShellCommand.run(temp, "dpkg-deb --extract '" + DIST_DIRECTORY + "'/davit_*.deb root");
 
-        String log = Command.run(
+        String log = ShellCommand.run(
                 temp,
-                "env -C root/usr/lib/davit runtime/bin/java @jvm.options -XX:AOTCache=davit.aot " + WITH_CACHE
-                        + " -Xlog:aot+codecache+init=debug -cp davit.jar -version");
+                "env -C root/usr/lib/davit runtime/bin/java @jvm.options -XX:AOTCache=davit.aot "
+                        + REQUIRE_AOT_CACHE_FLAG + " -Xlog:aot+codecache+init=debug -cp davit.jar -version");
 
         assertThat(log).contains("AOT Code Cache is empty");
     }
 
     @Test
-    void theImagesRunOnContainerd() throws Exception {
+    void runsImagesOnContainerd() throws Exception {
         assertThat(System.getProperty("user.name")).as("containerd needs root").isEqualTo("root");
         Files.writeString(temp.resolve("config.toml"), """
                 version = 2
@@ -93,21 +96,22 @@ class DistributionIT {
         Path data = Files.createDirectory(temp.resolve("data"));
         Files.setAttribute(data, "unix:uid", 1000);
         run += " --mount type=bind,src=" + data + ",dst=/data,options=rbind:rw";
-        try (Command containerd = new Command(temp, "containerd --config config.toml")) {
+        try (ShellCommand containerd = new ShellCommand(temp, "containerd --config config.toml")) {
             containerd.awaitOutput("successfully booted");
-            Command.run(temp, ctr + " images import " + quotedDistFile("davit-%s.tar"));
-            Command.run(temp, ctr + " images import " + quotedDistFile("davit-hpa-%s.tar"));
-            try (Command server = new Command(
+            ShellCommand.run(temp, ctr + " images import " + quotedDistFile("davit-%s.tar"));
+            ShellCommand.run(temp, ctr + " images import " + quotedDistFile("davit-hpa-%s.tar"));
+            try (ShellCommand server = new ShellCommand(
                     temp,
-                    run + " --env DAVIT_JAVA_OPTIONS=" + WITH_CACHE + " docker.io/library/davit:" + VERSION
+                    run + " --env DAVIT_JAVA_OPTIONS=" + REQUIRE_AOT_CACHE_FLAG + " docker.io/library/davit:" + VERSION
                             + " server davit up --port 0 --data /data")) {
                 server.awaitOutput(READY_MARKER);
                 assertThat(Files.getAttribute(data.resolve("kubeconfig"), "unix:uid"))
                         .isEqualTo(1000);
-                try (Command operator = new Command(
+                try (ShellCommand operator = new ShellCommand(
                         temp,
                         run + " --env KUBECONFIG=/data/kubeconfig --env SERVER_PORT=0 --env SERVER_ADDRESS=127.0.0.1"
-                                + " --env JAVA_TOOL_OPTIONS=" + WITH_CACHE + " docker.io/library/davit-hpa:" + VERSION
+                                + " --env JAVA_TOOL_OPTIONS=" + REQUIRE_AOT_CACHE_FLAG + " docker.io/library/davit-hpa:"
+                                + VERSION
                                 + " operator")) {
                     operator.awaitOutput("Started HpaApplication");
                 }
@@ -117,9 +121,9 @@ class DistributionIT {
 
     @Test
     void checksumsAndSbomCoverTheDistribution() throws IOException, InterruptedException {
-        Command.run(temp, "env -C '" + DIST + "' sha256sum --check SHA256SUMS");
+        ShellCommand.run(temp, "env -C '" + DIST_DIRECTORY + "' sha256sum --check SHA256SUMS");
 
-        assertThat(DIST.resolve("davit-%s.cdx.json".formatted(VERSION)))
+        assertThat(DIST_DIRECTORY.resolve("davit-%s.cdx.json".formatted(VERSION)))
                 .content()
                 .contains("pkg:maven/org.rocksdb/rocksdbjni")
                 .doesNotContain("junit-jupiter");

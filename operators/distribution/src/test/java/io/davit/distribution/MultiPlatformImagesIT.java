@@ -20,20 +20,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("e2e")
 class MultiPlatformImagesIT {
 
-    private static final Path MODULE = Path.of("").toAbsolutePath();
+    private static final Path MODULE_DIRECTORY = Path.of("").toAbsolutePath();
     private static final String VERSION = System.getProperty("davit.version");
-    private static final boolean AOT = !"false".equals(System.getProperty("davit.aot"));
+    private static final boolean AOT_ENABLED = !"false".equals(System.getProperty("davit.aot"));
     private static final String JAVA_HOME = System.getProperty("java.home");
     private static final String JAVA_COMMAND =
             "'%s/bin/java' -cp '%s'".formatted(JAVA_HOME, System.getProperty("java.class.path"));
-    private static final String BASE_IMAGE = "'tar://" + MODULE + "/target/debian-{arch}.tar'";
+    private static final String BASE_IMAGE = "'tar://" + MODULE_DIRECTORY + "/target/debian-{arch}.tar'";
     private static final String SKOPEO_OPTIONS = " --authfile config.json --tls-verify=false ";
 
     @TempDir
     static Path temp;
 
     private static String registryAddress;
-    private static Command registry;
+    private static ShellCommand registry;
 
     @BeforeAll
     static void startRegistry() throws Exception {
@@ -47,15 +47,15 @@ class MultiPlatformImagesIT {
                 auth: {htpasswd: {realm: test, path: htpasswd}}
                 http: {addr: "%s", tls: {certificate: tls.crt, key: tls.key}}
                 """.formatted(temp, registryAddress));
-        registry = new Command(temp, "docker-registry serve registry.yaml");
+        registry = new ShellCommand(temp, "docker-registry serve registry.yaml");
         registry.awaitOutput("listening on");
         run("skopeo login --username author --password secret" + SKOPEO_OPTIONS + registryAddress);
         for (Architecture architecture : Architecture.values()) {
             run("env JAVA_HOME='%s' '%s/src/test/sh/debian-image' %s '%2$s/target/debian-%3$s.tar'"
-                    .formatted(JAVA_HOME, MODULE, architecture));
+                    .formatted(JAVA_HOME, MODULE_DIRECTORY, architecture));
         }
-        run("cp -r '" + MODULE + "/target/licenses' .");
-        pushBundled(Build.DATA_MOVER_IMAGE);
+        run("cp -r '" + MODULE_DIRECTORY + "/target/licenses' .");
+        buildAndPushImage(ImageBuildConfig.DATA_MOVER_IMAGE);
     }
 
     @AfterAll
@@ -65,8 +65,8 @@ class MultiPlatformImagesIT {
 
     @ParameterizedTest
     @EnumSource
-    void theDataMoverBacksUpFiles(Architecture architecture) throws Exception {
-        Path root = pull(Build.DATA_MOVER_IMAGE, architecture);
+    void backsUpFilesWithDataMoverImage(Architecture architecture) throws Exception {
+        Path root = pullAndUnpack(ImageBuildConfig.DATA_MOVER_IMAGE, architecture);
 
         assertThat(run(runImageCommand(root) + " -ec 'export RESTIC_PASSWORD=secret RESTIC_REPOSITORY=/tmp/repository;"
                         + " tar --version; restic version; restic init; restic --no-cache backup /usr/lib/davit'"))
@@ -74,17 +74,17 @@ class MultiPlatformImagesIT {
     }
 
     @Test
-    void theControlPlaneRunsOnBothArchitectures() throws Exception {
-        pushBundled("davit");
+    void runsControlPlaneImageOnAmd64AndArm64() throws Exception {
+        buildAndPushImage("davit");
 
         for (Architecture architecture : Architecture.values()) {
-            Path davit = pull("davit", architecture);
-            Path home = Application.homeIn(davit);
+            Path davit = pullAndUnpack("davit", architecture);
+            Path home = BundledApplication.installDirectoryIn(davit);
             assertThat(home.toFile().list()).contains("LICENSE", "NOTICE", "THIRD-PARTY-LICENSES.txt");
-            assertThat(Files.exists(home.resolve("davit.aot"))).isEqualTo(hasCache(architecture));
+            assertThat(Files.exists(home.resolve("davit.aot"))).isEqualTo(hasAotCache(architecture));
             // The container shares this machine's network.
             run("sed -i 's/\"0.0.0.0\"/\"127.0.0.1\"/' " + davit.resolveSibling("config.json"));
-            try (Command server = new Command(
+            try (ShellCommand server = new ShellCommand(
                     temp,
                     jvmOptions(architecture) + runImageCommand(davit)
                             + " --port 0 --nodes 0 --backup-dir none --controllers namespace-controller")) {
@@ -100,7 +100,7 @@ class MultiPlatformImagesIT {
 
     /** The base is the data mover's index in the registry, which has Java in this test. */
     @Test
-    void anOperatorImageHasAnAotCacheForItsBaseJvm() throws Exception {
+    void buildsOperatorImageWithAotCacheForBaseJvm() throws Exception {
         Path project = temp.resolve("my project");
         Files.writeString(
                 Files.createDirectories(project.resolve("src/main/image")).resolve("jvm.options"),
@@ -111,15 +111,15 @@ class MultiPlatformImagesIT {
                 "env DOCKER_CONFIG=. XDG_CACHE_HOME=cache " + JAVA_COMMAND + " io.davit.image.OperatorImage push=true"
                         + " 'project=my project' 'output=my project/target' image=%s/operator version=%s"
                                 .formatted(registryAddress, VERSION)
-                        + " 'jar=%s/../hpa/target/davit-hpa-%s-application.jar'".formatted(MODULE, VERSION)
-                        + " baseImage=" + imageReference(Build.DATA_MOVER_IMAGE));
+                        + " 'jar=%s/../hpa/target/davit-hpa-%s-application.jar'".formatted(MODULE_DIRECTORY, VERSION)
+                        + " baseImage=" + imageReference(ImageBuildConfig.DATA_MOVER_IMAGE));
 
         assertThat(output)
                 .containsOnlyOnce("No AOT cache")
                 .contains("Pushed " + imageReference("operator") + "@sha256:");
         assertThat(run("skopeo inspect --raw" + SKOPEO_OPTIONS + "docker://" + imageReference("operator")))
                 .contains("amd64", "arm64");
-        Path root = pull("operator", Architecture.ofThisMachine());
+        Path root = pullAndUnpack("operator", Architecture.ofHost());
         assertThat(root.resolve("operator/LICENSE")).hasContent("The author's license");
         assertThat(run(
                         "env JAVA_TOOL_OPTIONS='-XX:AOTMode=on -Xlog:aot+codecache+init=debug -Dspring.context.exit=onRefresh' "
@@ -128,14 +128,15 @@ class MultiPlatformImagesIT {
     }
 
     @Test
-    void explainsARejectedPassword() throws Exception {
-        try (Command build = new Command(temp, buildCommand(Build.DATA_MOVER_IMAGE, "incorrect"))) {
+    void suggestsDockerLoginWhenRegistryRejectsPassword() throws Exception {
+        try (ShellCommand build =
+                new ShellCommand(temp, buildCommand(ImageBuildConfig.DATA_MOVER_IMAGE, "incorrect"))) {
             assertThat(build.awaitOutput("run docker login")).doesNotContain("incorrect");
         }
         assertThat(temp.resolve("image-digests.txt")).doesNotExist();
     }
 
-    private static void pushBundled(String image) throws Exception {
+    private static void buildAndPushImage(String image) throws Exception {
         run(buildCommand(image, "secret"));
         String digest =
                 run("skopeo inspect --format '{{.Digest}}'" + SKOPEO_OPTIONS + "docker://" + imageReference(image));
@@ -146,15 +147,16 @@ class MultiPlatformImagesIT {
     private static String buildCommand(String images, String password) {
         return "env PATH=/nonexistent DAVIT_REGISTRY_USERNAME=author DAVIT_REGISTRY_PASSWORD=" + password + " "
                 + JAVA_COMMAND
-                + " -Ddavit.checkout='%s/../..' -Ddavit.target=%s -Ddavit.version=%s".formatted(MODULE, temp, VERSION)
+                + " -Ddavit.checkout='%s/../..' -Ddavit.target=%s -Ddavit.version=%s"
+                        .formatted(MODULE_DIRECTORY, temp, VERSION)
                 + " -Ddavit.timestamp=2026-01-01T00:00:00Z -Ddavit.images=%s -Ddavit.registry=%s"
                         .formatted(images, registryAddress)
                 + " -Ddavit.baseImage=%s -Ddavit.dataMoverBaseImage=%<s -Ddavit.resticImage=%<s ".formatted(BASE_IMAGE)
-                + "-Ddavit.aot=" + AOT + " " + Images.class.getName();
+                + "-Ddavit.aot=" + AOT_ENABLED + " " + Images.class.getName();
     }
 
     /** Returns the image's root filesystem. */
-    private static Path pull(String image, Architecture architecture) throws Exception {
+    private static Path pullAndUnpack(String image, Architecture architecture) throws Exception {
         String name = image + "-" + architecture;
         run("skopeo --override-arch %s copy --authfile config.json --src-tls-verify=false docker://%s oci:pulled:%s"
                 .formatted(architecture, imageReference(image), name));
@@ -162,18 +164,18 @@ class MultiPlatformImagesIT {
         return temp.resolve(name).resolve("rootfs");
     }
 
-    private static boolean hasCache(Architecture architecture) {
-        return AOT && architecture == Architecture.ofThisMachine();
+    private static boolean hasAotCache(Architecture architecture) {
+        return AOT_ENABLED && architecture == Architecture.ofHost();
     }
 
     /** With {@code AOTMode=on}, the JVM exits if its cache is invalid. */
     private static String jvmOptions(Architecture architecture) {
         return "env JAVA_TOOL_OPTIONS='-XX:TieredStopAtLevel=1 %s' "
-                .formatted(hasCache(architecture) ? "-XX:AOTMode=on" : "");
+                .formatted(hasAotCache(architecture) ? "-XX:AOTMode=on" : "");
     }
 
     private static String runImageCommand(Path root) {
-        return "'" + MODULE + "/src/test/sh/run-image' " + root.getParent();
+        return "'" + MODULE_DIRECTORY + "/src/test/sh/run-image' " + root.getParent();
     }
 
     private static String imageReference(String image) {
@@ -181,6 +183,6 @@ class MultiPlatformImagesIT {
     }
 
     private static String run(String line) throws Exception {
-        return Command.run(temp, line);
+        return ShellCommand.run(temp, line);
     }
 }

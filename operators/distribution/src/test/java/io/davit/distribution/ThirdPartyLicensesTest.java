@@ -23,13 +23,13 @@ class ThirdPartyLicensesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"LICENSE", "META-INF/NOTICE.md", "META-INF/license/LICENSE.quiche.txt", "about.html"})
-    void copiesTheTextsOfALibrary(String file) throws IOException {
+    void includesLicenseFilesFromLibraryJar(String file) throws IOException {
         assertThat(generateReport("com.example", file, "MIT"))
                 .contains("com.example:library:1.0 (MIT)", "text of " + file);
     }
 
     @Test
-    void suppliesANoticeThatTheJarOmits() throws IOException {
+    void addsBundledNoticeWhenJarHasNone() throws IOException {
         assertThat(generateReport("org.antlr", "Parser.class", "BSD-3-Clause"))
                 .containsSubsequence("The ANTLR Project", "Redistributions in binary form");
     }

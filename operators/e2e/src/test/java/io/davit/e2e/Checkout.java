@@ -32,14 +32,14 @@ public final class Checkout {
     }
 
     /** A terminal in the checkout. No variable names a cluster. */
-    public static Terminal terminal() {
+    public static Terminal newTerminal() {
         return new Terminal(ROOT, environment());
     }
 
     /** A terminal in a directory that has only {@code ./davit}. Maven resolves Davit's artifacts from this build. */
-    public static Terminal authorsTerminal(Path temp) throws IOException {
+    public static Terminal newProjectTerminal(Path temp) throws IOException {
         Path packages = temp.resolve("packages");
-        new BuiltPackages(ROOT, VERSION).installIn(packages);
+        new BuiltArtifacts(ROOT, VERSION).installInto(packages);
         Path checkout = Files.createDirectory(temp.resolve("checkout"));
         Path davit = Files.writeString(checkout.resolve("davit"), "#!/bin/sh\nexec " + DAVIT_COMMAND + " \"$@\"\n");
         Files.setPosixFilePermissions(davit, PosixFilePermissions.fromString("rwx------"));
@@ -51,7 +51,7 @@ public final class Checkout {
                                 System.getProperty("maven.repository"),
                                 packages,
                                 System.getProperty("maven.repository.tail"),
-                                BuiltPackages.VERSION));
+                                BuiltArtifacts.INSTALLED_VERSION));
         return new Terminal(checkout, variables);
     }
 

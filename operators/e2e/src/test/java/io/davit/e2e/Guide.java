@@ -7,14 +7,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The code blocks of a page of the guide. */
-public record Guide(String page, String text) {
+public record Guide(String page, String markdown) {
 
-    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```");
+    private static final Pattern CODE_BLOCK_PATTERN = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```");
 
     /** A fenced code block. */
-    public record Block(String language, String text) {}
+    public record CodeBlock(String language, String markdown) {}
 
-    public static Guide page(String page) throws IOException {
+    public static Guide readPage(String page) throws IOException {
         return new Guide(
                 page, Files.readString(Checkout.ROOT.resolve("src-docs/guide").resolve(page)));
     }
@@ -30,39 +30,39 @@ public record Guide(String page, String text) {
     }
 
     /** The first command that contains the text. */
-    public String commandContaining(String part) {
-        return firstContaining(commands().stream(), part);
+    public String commandContaining(String substring) {
+        return firstContaining(commands().stream(), substring);
     }
 
     /** The first YAML block that contains the text. */
-    public String yamlContaining(String part) {
-        return firstContaining(blocks("yaml"), part);
+    public String yamlContaining(String substring) {
+        return firstContaining(blocks("yaml"), substring);
     }
 
     /** Returns the part of the page under a second-level heading. */
     public Guide section(String heading) {
-        return new Guide(page, firstContaining(Stream.of(text.split("(?m)^(?=## )", -1)), "## " + heading + "\n"));
+        return new Guide(page, firstContaining(Stream.of(markdown.split("(?m)^(?=## )", -1)), "## " + heading + "\n"));
     }
 
     /** Returns all code blocks, in order. */
-    public List<Block> blocks() {
-        return CODE_BLOCK
-                .matcher(text)
+    public List<CodeBlock> blocks() {
+        return CODE_BLOCK_PATTERN
+                .matcher(markdown)
                 .results()
-                .map(block -> new Block(block.group(1), block.group(2)))
+                .map(block -> new CodeBlock(block.group(1), block.group(2)))
                 .toList();
     }
 
-    private String firstContaining(Stream<String> candidates, String part) {
+    private String firstContaining(Stream<String> candidates, String substring) {
         return candidates
-                .filter(each -> each.contains(part))
+                .filter(each -> each.contains(substring))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(page + " has no example with: " + part));
+                .orElseThrow(() -> new AssertionError(page + " has no example with: " + substring));
     }
 
     private Stream<String> blocks(String language) {
         return blocks().stream()
                 .filter(block -> block.language().equals(language))
-                .map(Block::text);
+                .map(CodeBlock::markdown);
     }
 }

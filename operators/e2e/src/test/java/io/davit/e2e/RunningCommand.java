@@ -15,16 +15,16 @@ import org.awaitility.core.ConditionTimeoutException;
 /**
  * A command that runs.
  *
- * @param output the file of what it writes
+ * @param outputFile the file of what it writes
  */
-public record RunningCommand(String command, Process process, Path output) implements AutoCloseable {
+public record RunningCommand(String command, Process process, Path outputFile) implements AutoCloseable {
 
-    private static final int LAST_LINES = 60;
+    private static final int FAILURE_TAIL_LINE_COUNT = 60;
     private static final int TIMEOUT_MINUTES = 3;
 
     void awaitExit(long time, TimeUnit unit) throws IOException, InterruptedException {
         if (!process.waitFor(time, unit) || process.exitValue() != 0) {
-            throw failure(process.isAlive() ? "does not end" : "failed");
+            throw failureWithOutput(process.isAlive() ? "does not end" : "failed");
         }
     }
 
@@ -36,7 +36,7 @@ public record RunningCommand(String command, Process process, Path output) imple
                     .until(() -> !process.isAlive() || findLine(prefix).isPresent());
             return findLine(prefix).orElseThrow();
         } catch (ConditionTimeoutException | NoSuchElementException _) {
-            throw failure("did not print '" + prefix + "'");
+            throw failureWithOutput("did not print '" + prefix + "'");
         }
     }
 
@@ -44,14 +44,14 @@ public record RunningCommand(String command, Process process, Path output) imple
         return outputLines().stream().filter(each -> each.startsWith(prefix)).findFirst();
     }
 
-    private AssertionError failure(String how) throws IOException {
+    private AssertionError failureWithOutput(String problem) throws IOException {
         List<String> lines = outputLines();
-        List<String> last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
-        return new AssertionError("'" + command + "' " + how + ":\n" + String.join("\n", last));
+        List<String> last = lines.subList(Math.max(0, lines.size() - FAILURE_TAIL_LINE_COUNT), lines.size());
+        return new AssertionError("'" + command + "' " + problem + ":\n" + String.join("\n", last));
     }
 
     private List<String> outputLines() throws IOException {
-        return Files.readString(output).lines().toList();
+        return Files.readString(outputFile).lines().toList();
     }
 
     /** Ends it with all that it started. */
@@ -63,6 +63,6 @@ public record RunningCommand(String command, Process process, Path output) imple
         for (ProcessHandle each : all) {
             each.onExit().orTimeout(1, TimeUnit.MINUTES).join();
         }
-        Files.delete(output);
+        Files.delete(outputFile);
     }
 }

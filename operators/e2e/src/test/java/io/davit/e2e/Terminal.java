@@ -13,25 +13,25 @@ public final class Terminal {
 
     private static final int TIMEOUT_MINUTES = 10;
 
-    private final Map<String, String> variables;
+    private final Map<String, String> environment;
     private Path directory;
 
-    Terminal(Path directory, Map<String, String> variables) {
+    Terminal(Path directory, Map<String, String> environment) {
         this.directory = directory;
-        this.variables = new HashMap<>(variables);
+        this.environment = new HashMap<>(environment);
     }
 
     /** Another one, in the same place. */
     public Terminal duplicate() {
-        return new Terminal(directory, variables);
+        return new Terminal(directory, environment);
     }
 
     public Path directory() {
         return directory;
     }
 
-    public String variable(String name) {
-        return Objects.requireNonNull(variables.get(name));
+    public String getEnv(String name) {
+        return Objects.requireNonNull(environment.get(name));
     }
 
     /** Quotes a word for the shell. */
@@ -47,12 +47,12 @@ public final class Terminal {
         }
         if (command.startsWith("export ")) {
             String[] variable = command.substring("export ".length()).split("=", 2);
-            variables.put(variable[0], variable[1]);
+            environment.put(variable[0], variable[1]);
             return "";
         }
         try (RunningCommand started = start(command)) {
             started.awaitExit(TIMEOUT_MINUTES, TimeUnit.MINUTES);
-            return Files.readString(started.output());
+            return Files.readString(started.outputFile());
         }
     }
 
@@ -64,7 +64,7 @@ public final class Terminal {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         process.environment().clear();
-        process.environment().putAll(variables);
+        process.environment().putAll(environment);
         return new RunningCommand(command, process.start(), output);
     }
 }

@@ -46,16 +46,20 @@ final class DeltaRecorder {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
 
-    private final EtcdClientFactory factory;
-    private final LocationResolver locations;
-    private final EtcdMetrics meters;
+    private final EtcdClientFactory clientFactory;
+    private final LocationResolver locationResolver;
+    private final EtcdMetrics metrics;
     private final InstantSource clock;
-    private final Map<String, Settings> currentSettings = new ConcurrentHashMap<>();
+    private final Map<String, Settings> settingsBySchedule = new ConcurrentHashMap<>();
 
-    DeltaRecorder(EtcdClientFactory factory, LocationResolver locations, EtcdMetrics meters, InstantSource clock) {
-        this.factory = factory;
-        this.locations = locations;
-        this.meters = meters;
+    DeltaRecorder(
+            EtcdClientFactory clientFactory,
+            LocationResolver locationResolver,
+            EtcdMetrics metrics,
+            InstantSource clock) {
+        this.clientFactory = clientFactory;
+        this.locationResolver = locationResolver;
+        this.metrics = metrics;
         this.clock = clock;
     }
 
@@ -77,7 +81,7 @@ final class DeltaRecorder {
 
     /** Stops the schedule's running recording if its settings differ. */
     void configure(EtcdSnapshotSchedule schedule, Settings settings) {
-        currentSettings.put(Cache.metaNamespaceKeyFunc(schedule), settings);
+        settingsBySchedule.put(Cache.metaNamespaceKeyFunc(schedule), settings);
     }
 
     /** Records until the settings change or a new snapshot is needed. Any other cause of termination is thrown. */
@@ -87,7 +91,7 @@ final class DeltaRecorder {
         String series =
                 SnapshotSeries.ofSchedule(namespace, schedule.getMetadata().getName());
         try (Repository repository =
-                locations.open(namespace, schedule.getSpec().locationRef())) {
+                locationResolver.open(namespace, schedule.getSpec().locationRef())) {
             Optional<Run> newest = repository.localRuns(series).stream()
                     .filter(Run::isVerified)
                     .findFirst();
@@ -96,7 +100,7 @@ final class DeltaRecorder {
             }
             SnapshotMetadata snapshot = SnapshotMetadata.of(newest.get());
             ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, newest.get());
-            try (MemberClient member = factory.firstHealthyMember(
+            try (MemberClient member = clientFactory.connectToFirstHealthyMember(
                     namespace, Objects.requireNonNull(schedule.getSpec().etcd()))) {
                 return member.status().clusterId() == snapshot.clusterId()
                         ? recordChanges(schedule, settings, member, changeLog, snapshot.revision(), progress)
@@ -107,10 +111,10 @@ final class DeltaRecorder {
             }
         } catch (EtcdException | RepositoryException | BackupException e) {
             // Until recording resumes, new changes exist only in etcd.
-            FailureCause failureCause = SnapshotTask.failureCause(e);
+            FailureCause failureCause = SnapshotTask.toFailureCause(e);
             throw failureCause
                     .toRequeueException(schedule)
-                    .retryAfter(failureCause.passes() ? RETRY_DELAY : CHECK_INTERVAL);
+                    .retryAfter(failureCause.retryable() ? RETRY_DELAY : CHECK_INTERVAL);
         }
     }
 
@@ -164,14 +168,14 @@ final class DeltaRecorder {
         Instant lastCheck = clock.instant();
         while (true) {
             recorder.poll();
-            meters.markRecorded(schedule);
+            metrics.markRecorded(schedule);
             RecorderStatus now =
                     new RecorderStatus(recorder.writtenRevision(), null, "every change is recorded within seconds");
             if (System.nanoTime() - lastReportTime >= STATUS_INTERVAL.toNanos()) {
                 lastReportTime = System.nanoTime();
                 progress.accept(now);
             }
-            if (!settings.equals(currentSettings.get(Cache.metaNamespaceKeyFunc(schedule)))) {
+            if (!settings.equals(settingsBySchedule.get(Cache.metaNamespaceKeyFunc(schedule)))) {
                 return now;
             }
             if (!clock.instant().isBefore(lastCheck.plus(CHECK_INTERVAL))) {

@@ -30,8 +30,8 @@ final class EtcdClientFactory {
     }
 
     /** Returns the first member that responds and has caught up with its cluster. */
-    MemberClient firstHealthyMember(String namespace, EtcdConnection etcd) {
-        List<MemberClient> members = memberClients(namespace, etcd);
+    MemberClient connectToFirstHealthyMember(String namespace, EtcdConnection etcd) {
+        List<MemberClient> members = createMemberClients(namespace, etcd);
         List<EtcdException> problems = new ArrayList<>();
         Optional<MemberClient> client =
                 members.stream().filter(member -> tryCatchUp(member, problems)).findFirst();
@@ -58,13 +58,14 @@ final class EtcdClientFactory {
     }
 
     /** Returns a client for each configured endpoint, without sending a request. */
-    List<MemberClient> memberClients(String namespace, EtcdConnection etcd) {
+    List<MemberClient> createMemberClients(String namespace, EtcdConnection etcd) {
         Map<String, String> secret = readSecretData(namespace, etcd.secretRef());
         EtcdTls tls = secret.containsKey("ca.crt")
-                ? EtcdTls.of(bytes(secret, "ca.crt"), bytes(secret, "tls.crt"), bytes(secret, "tls.key"))
+                ? EtcdTls.fromPem(
+                        decodeBytes(secret, "ca.crt"), decodeBytes(secret, "tls.crt"), decodeBytes(secret, "tls.key"))
                 : null;
         EtcdUser user = secret.containsKey("username")
-                ? new EtcdUser(text(secret, "username"), text(secret, "password"))
+                ? new EtcdUser(decodeString(secret, "username"), decodeString(secret, "password"))
                 : null;
         List<MemberClient> members = new ArrayList<>();
         try {
@@ -98,11 +99,11 @@ final class EtcdClientFactory {
     }
 
     /** Returns a value without its trailing newline. */
-    private static String text(Map<String, String> data, String key) {
-        return new String(bytes(data, key), StandardCharsets.UTF_8).replaceFirst("\\r?\\n\\z", "");
+    private static String decodeString(Map<String, String> data, String key) {
+        return new String(decodeBytes(data, key), StandardCharsets.UTF_8).replaceFirst("\\r?\\n\\z", "");
     }
 
-    private static byte[] bytes(Map<String, String> data, String key) {
+    private static byte[] decodeBytes(Map<String, String> data, String key) {
         return Base64.getDecoder().decode(data.getOrDefault(key, ""));
     }
 }

@@ -24,16 +24,16 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class EtcdMaintenanceController {
 
     private static final Quantity DEFAULT_DEFRAGMENT_THRESHOLD = new Quantity("100Mi");
-    private static final Duration INTERVAL = Duration.ofMinutes(5);
+    private static final Duration MAINTENANCE_INTERVAL = Duration.ofMinutes(5);
 
-    private final EtcdClientFactory factory;
+    private final EtcdClientFactory clientFactory;
     private final InstantSource clock;
 
     /** The UIDs of the resources whose etcd was full at the last maintenance. */
     private final Set<String> fullClusterUids = ConcurrentHashMap.newKeySet();
 
-    EtcdMaintenanceController(EtcdClientFactory factory, InstantSource clock) {
-        this.factory = factory;
+    EtcdMaintenanceController(EtcdClientFactory clientFactory, InstantSource clock) {
+        this.clientFactory = clientFactory;
         this.clock = clock;
     }
 
@@ -44,7 +44,8 @@ public final class EtcdMaintenanceController {
         Instant last = before == null ? null : before.lastDefragmentTime();
         List<MemberClient> members = List.of();
         try {
-            members = factory.memberClients(maintenance.getMetadata().getNamespace(), spec.etcd());
+            members =
+                    clientFactory.createMemberClients(maintenance.getMetadata().getNamespace(), spec.etcd());
             long floor = Quantity.getAmountInBytes(
                             spec.defragmentAbove() == null ? DEFAULT_DEFRAGMENT_THRESHOLD : spec.defragmentAbove())
                     .longValue();
@@ -81,7 +82,7 @@ public final class EtcdMaintenanceController {
                         "etcd has reached its quota, and nearly all of its database is in use: raise --quota-backend-bytes, or delete objects",
                         true)
                 .toRequeueException(maintenance)
-                .retryAfter(INTERVAL);
+                .retryAfter(MAINTENANCE_INTERVAL);
     }
 
     /** Reports sizes in MiB, because every status change may itself be a write to the same etcd. */
@@ -90,7 +91,7 @@ public final class EtcdMaintenanceController {
                 observedMember.member().endpoint(),
                 observedMember.status().version(),
                 observedMember.status().isLeader(),
-                observedMember.status().size() >> 20,
+                observedMember.status().dbSizeBytes() >> 20,
                 observedMember.status().reclaimableBytes() >> 20);
     }
 

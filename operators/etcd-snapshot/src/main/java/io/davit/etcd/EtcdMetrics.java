@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class EtcdMetrics {
 
     private static final String METRIC_PREFIX = "davit.etcd.";
-    private static final List<String> RESULTS = List.of("verified", "different", "failed");
+    private static final List<String> RESULT_TAG_VALUES = List.of("verified", "different", "failed");
 
     /**
      * Each schedule is reconciled hourly. One that has not been for this long was deleted, and its metrics are removed.
@@ -32,7 +32,7 @@ final class EtcdMetrics {
 
     private final MeterRegistry registry;
     private final InstantSource clock;
-    private final Map<String, ScheduleGauges> schedules = new ConcurrentHashMap<>();
+    private final Map<String, ScheduleGauges> gaugesBySchedule = new ConcurrentHashMap<>();
 
     EtcdMetrics(MeterRegistry registry, InstantSource clock) {
         this.registry = registry;
@@ -44,33 +44,33 @@ final class EtcdMetrics {
 
     /** The metric values of one schedule. */
     private static final class ScheduleGauges {
-        private volatile Instant lastSeen = Instant.EPOCH;
-        private volatile @Nullable Instant lastVerified;
+        private volatile Instant lastReconcileTime = Instant.EPOCH;
+        private volatile @Nullable Instant lastVerifiedTime;
         private volatile @Nullable Instant dueTime;
-        private volatile @Nullable Instant lastRecorded;
+        private volatile @Nullable Instant lastRecordedTime;
     }
 
     void updateGauges(EtcdSnapshotSchedule schedule, EtcdSnapshotSchedule.Status status) {
         ScheduleGauges gauges = gaugesFor(schedule);
-        gauges.lastSeen = clock.instant();
-        gauges.lastVerified = status.lastVerifiedTime() == null
+        gauges.lastReconcileTime = clock.instant();
+        gauges.lastVerifiedTime = status.lastVerifiedTime() == null
                 ? Instant.parse(schedule.getMetadata().getCreationTimestamp())
                 : status.lastVerifiedTime();
         gauges.dueTime = status.lastScheduleTime();
         if (!schedule.getSpec().keepChanges() || schedule.getSpec().etcd() == null) {
-            gauges.lastRecorded = null;
-        } else if (gauges.lastRecorded == null) {
-            gauges.lastRecorded = clock.instant();
+            gauges.lastRecordedTime = null;
+        } else if (gauges.lastRecordedTime == null) {
+            gauges.lastRecordedTime = clock.instant();
         }
     }
 
     /** Records that all changes up to now are stored. */
     void markRecorded(EtcdSnapshotSchedule schedule) {
-        gaugesFor(schedule).lastRecorded = clock.instant();
+        gaugesFor(schedule).lastRecordedTime = clock.instant();
     }
 
     private ScheduleGauges gaugesFor(EtcdSnapshotSchedule schedule) {
-        return schedules.computeIfAbsent(
+        return gaugesBySchedule.computeIfAbsent(
                 Cache.metaNamespaceKeyFunc(schedule), _ -> registerGauges(schedule.getMetadata()));
     }
 
@@ -78,20 +78,20 @@ final class EtcdMetrics {
         ScheduleGauges gauges = new ScheduleGauges();
         Tags tags = tags(schedule.getNamespace(), schedule.getName());
         // Register the counters at zero, because Prometheus sees no increase in a counter that starts at 1.
-        RESULTS.forEach(result -> snapshotCounter(tags, result));
+        RESULT_TAG_VALUES.forEach(result -> snapshotCounter(tags, result));
         registerAgeGauge(
                 "verified.age",
                 "Time since the newest verified snapshot started",
                 tags,
                 gauges,
-                each -> each.lastVerified);
+                each -> each.lastVerifiedTime);
         registerAgeGauge("due.age", "Time since a snapshot was last due", tags, gauges, each -> each.dueTime);
         registerAgeGauge(
                 "changes.age",
                 "Time since all etcd changes were last known to be recorded; newer changes would be lost",
                 tags,
                 gauges,
-                each -> each.lastRecorded);
+                each -> each.lastRecordedTime);
         return gauges;
     }
 
@@ -103,7 +103,8 @@ final class EtcdMetrics {
             Function<ScheduleGauges, @Nullable Instant> since) {
         Gauge.builder(METRIC_PREFIX + name, gauges, each -> {
                     Instant time = since.apply(each);
-                    return time == null || each.lastSeen.plus(STALE_AFTER).isBefore(clock.instant())
+                    return time == null
+                                    || each.lastReconcileTime.plus(STALE_AFTER).isBefore(clock.instant())
                             ? Double.NaN
                             : Duration.between(time, clock.instant()).toMillis() / 1000.0;
                 })

@@ -18,18 +18,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The etcd controllers, wired with their shared components. */
 public record EtcdOperators(
-        EtcdSnapshotController snapshots,
-        EtcdSnapshotScheduleController schedules,
-        EtcdMaintenanceController maintenances,
-        EtcdRestoreController restores,
-        LocationStatusController locations) {
+        EtcdSnapshotController snapshotController,
+        EtcdSnapshotScheduleController scheduleController,
+        EtcdMaintenanceController maintenanceController,
+        EtcdRestoreController restoreController,
+        LocationStatusController locationStatusController) {
 
     /**
      * Creates the controllers for one cluster.
      *
      * @param defaultLocation the storage for snapshots that specify no location
      * @param store the source of snapshots that specify no etcd; null if there is none
-     * @param scratch the directory for test restores, with space for two databases
+     * @param scratchDirectory the directory for test restores, with space for two databases
      */
     public static EtcdOperators of(
             KubernetesClient client,
@@ -37,10 +37,10 @@ public record EtcdOperators(
             Events events,
             DefaultLocation defaultLocation,
             @Nullable EmbeddedStoreSource store,
-            Path scratch,
+            Path scratchDirectory,
             Clock clock,
             MeterRegistry registry) {
-        return of(client, api, events, defaultLocation, DataMover.DEFAULT, store, scratch, clock, registry);
+        return of(client, api, events, defaultLocation, DataMover.DEFAULT, store, scratchDirectory, clock, registry);
     }
 
     /** Creates the controllers with custom settings for the pods that write to PVCs. */
@@ -49,9 +49,9 @@ public record EtcdOperators(
             ClusterClient api,
             Events events,
             DefaultLocation defaultLocation,
-            DataMover mover,
+            DataMover dataMover,
             @Nullable EmbeddedStoreSource store,
-            Path scratch,
+            Path scratchDirectory,
             Clock clock,
             MeterRegistry registry) {
         LocationResolver locations = new LocationResolver(
@@ -62,25 +62,26 @@ public record EtcdOperators(
                 FileBlobStore::new,
                 clock);
         EtcdClientFactory factory = new EtcdClientFactory(api);
-        EtcdMetrics meters = new EtcdMetrics(registry, clock);
+        EtcdMetrics metrics = new EtcdMetrics(registry, clock);
         Semaphore permit = new Semaphore(1, true);
         return new EtcdOperators(
-                new EtcdSnapshotController(new SnapshotTask(factory, locations, store, scratch, permit, clock), meters),
+                new EtcdSnapshotController(
+                        new SnapshotTask(factory, locations, store, scratchDirectory, permit, clock), metrics),
                 new EtcdSnapshotScheduleController(
-                        new DeltaRecorder(factory, locations, meters, clock),
+                        new DeltaRecorder(factory, locations, metrics, clock),
                         new SnapshotRetention(api, locations, permit, clock),
-                        meters),
+                        metrics),
                 new EtcdMaintenanceController(factory, clock),
                 new EtcdRestoreController(
-                        new QuorumRecovery(client, mover, locations, scratch, permit, clock),
-                        new MemberReplacement(client, mover, factory),
+                        new QuorumRecovery(client, dataMover, locations, scratchDirectory, permit, clock),
+                        new MemberReplacement(client, dataMover, factory),
                         new RestoreHistory(locations),
                         clock),
                 new LocationStatusController(locations, clock));
     }
 
     /** Returns the operators for a process in which the backup operator reports the status of BackupLocations. */
-    public List<Object> all() {
-        return List.of(snapshots, schedules, maintenances, restores);
+    public List<Object> controllers() {
+        return List.of(snapshotController, scheduleController, maintenanceController, restoreController);
     }
 }

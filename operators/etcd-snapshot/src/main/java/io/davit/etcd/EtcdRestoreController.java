@@ -26,15 +26,18 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdRestoreController {
 
     private final QuorumRecovery quorumRecovery;
-    private final MemberReplacement replacement;
+    private final MemberReplacement memberReplacement;
     private final RestoreHistory history;
     private final InstantSource clock;
 
     EtcdRestoreController(
-            QuorumRecovery quorumRecovery, MemberReplacement replacement, RestoreHistory history, InstantSource clock) {
+            QuorumRecovery quorumRecovery,
+            MemberReplacement memberReplacement,
+            RestoreHistory history,
+            InstantSource clock) {
         this.history = history;
         this.quorumRecovery = quorumRecovery;
-        this.replacement = replacement;
+        this.memberReplacement = memberReplacement;
         this.clock = clock;
     }
 
@@ -68,12 +71,12 @@ public final class EtcdRestoreController {
             }
             String name = restore.getSpec().members().getFirst().name();
             return completedStatus(
-                    new EtcdRestore.Status(replacement.replace(restore), null, null, List.of(name), null, null));
+                    new EtcdRestore.Status(memberReplacement.replace(restore), null, null, List.of(name), null, null));
         } catch (Waiting e) {
             throw e;
         } catch (IOException | RuntimeException e) {
             FailureCause failureCause = FailureCause.of(e);
-            if (failureCause.passes()) {
+            if (failureCause.retryable()) {
                 throw failureCause.toRequeueException(restore);
             }
             failureCause.logFailure(restore);

@@ -32,17 +32,17 @@ import java.util.Optional;
 public final class EtcdSnapshotController {
 
     private final SnapshotTask snapshotTask;
-    private final EtcdMetrics meters;
+    private final EtcdMetrics metrics;
 
-    EtcdSnapshotController(SnapshotTask snapshotTask, EtcdMetrics meters) {
+    EtcdSnapshotController(SnapshotTask snapshotTask, EtcdMetrics metrics) {
         this.snapshotTask = snapshotTask;
-        this.meters = meters;
+        this.metrics = metrics;
     }
 
     @Task
     EtcdSnapshot.Status take(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task) {
-        EtcdSnapshot.Status status = snapshotTask.take(snapshot, task);
-        meters.recordFinished(snapshot, status);
+        EtcdSnapshot.Status status = snapshotTask.takeSnapshot(snapshot, task);
+        metrics.recordFinished(snapshot, status);
         return status;
     }
 
@@ -66,8 +66,8 @@ public final class EtcdSnapshotController {
     @Reported
     Optional<EtcdSnapshot.Status> status(
             EtcdSnapshot snapshot, TaskState<EtcdSnapshot.Status> take, Optional<EtcdSnapshot.Status> recheck) {
-        Optional<EtcdSnapshot.Status> aborted = SnapshotStatus.aborted(take);
-        aborted.ifPresent(status -> meters.recordFinished(snapshot, status));
+        Optional<EtcdSnapshot.Status> aborted = SnapshotStatus.findAbortedStatus(take);
+        aborted.ifPresent(status -> metrics.recordFinished(snapshot, status));
         return aborted.or(() -> recheck)
                 .or(take::status)
                 .map(status -> take.failedAttempts() == 0 ? status : status.withRestarts(take.failedAttempts()));
@@ -76,7 +76,9 @@ public final class EtcdSnapshotController {
     @Reported
     Condition verified(
             EtcdSnapshot snapshot, TaskState<EtcdSnapshot.Status> take, Optional<EtcdSnapshot.Status> recheck) {
-        return SnapshotStatus.verifiedCondition(
-                SnapshotStatus.aborted(take).or(() -> recheck).or(take::status).orElse(null));
+        return SnapshotStatus.verifiedCondition(SnapshotStatus.findAbortedStatus(take)
+                .or(() -> recheck)
+                .or(take::status)
+                .orElse(null));
     }
 }

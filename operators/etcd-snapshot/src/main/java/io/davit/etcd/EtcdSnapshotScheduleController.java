@@ -58,12 +58,12 @@ public final class EtcdSnapshotScheduleController {
 
     private final DeltaRecorder deltaRecorder;
     private final SnapshotRetention retention;
-    private final EtcdMetrics meters;
+    private final EtcdMetrics metrics;
 
-    EtcdSnapshotScheduleController(DeltaRecorder deltaRecorder, SnapshotRetention retention, EtcdMetrics meters) {
+    EtcdSnapshotScheduleController(DeltaRecorder deltaRecorder, SnapshotRetention retention, EtcdMetrics metrics) {
         this.deltaRecorder = deltaRecorder;
         this.retention = retention;
-        this.meters = meters;
+        this.metrics = metrics;
     }
 
     @Check
@@ -224,7 +224,7 @@ public final class EtcdSnapshotScheduleController {
                 changes.map(RecorderStatus::revision).orElse(before == null ? null : before.restorableRevision()),
                 (before == null ? 0 : before.missedSnapshots())
                         + due.map(ScheduleDecision::missedCount).orElse(0L));
-        meters.updateGauges(schedule, status);
+        metrics.updateGauges(schedule, status);
         return status;
     }
 
@@ -258,7 +258,7 @@ public final class EtcdSnapshotScheduleController {
     private static ScheduleDecision evaluateSchedule(
             EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Now now) {
         EtcdSnapshotSchedule.Status before = schedule.getStatus();
-        return ScheduleDecision.of(
+        return ScheduleDecision.evaluate(
                 new ScheduleDecision.Rules(schedule.getSpec().suspend(), ConcurrencyPolicy.Forbid, null),
                 parseCron(schedule),
                 before == null || before.lastScheduleTime() == null

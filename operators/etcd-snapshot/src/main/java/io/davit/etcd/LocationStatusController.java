@@ -40,16 +40,16 @@ public final class LocationStatusController implements ResourceController {
     /** How long a backup operator has to observe a new generation. */
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
 
-    private static final Duration INTERVAL = Duration.ofMinutes(10);
+    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
 
-    private final LocationResolver locations;
+    private final LocationResolver locationResolver;
     private final InstantSource clock;
-    private final Map<String, NextCheck> checks = new ConcurrentHashMap<>();
+    private final Map<String, NextCheck> nextCheckByKey = new ConcurrentHashMap<>();
 
-    LocationStatusController(LocationResolver locations, InstantSource clock) {
+    LocationStatusController(LocationResolver locationResolver, InstantSource clock) {
         this.clock = clock;
-        this.locations = locations;
+        this.locationResolver = locationResolver;
     }
 
     /** The time of the next check for one generation of a location. */
@@ -79,27 +79,28 @@ public final class LocationStatusController implements ResourceController {
         String key = namespace + "/" + name;
         Optional<BackupLocation> backupLocation = api.get(BackupLocation.class, namespace, name);
         if (backupLocation.isEmpty() || isReportedByBackupOperator(api, backupLocation.get())) {
-            checks.remove(key);
+            nextCheckByKey.remove(key);
             backupLocation.ifPresent(location -> releaseStatusFields(api, location, FIELD_MANAGER));
             return Optional.empty();
         }
         ObjectMeta meta = backupLocation.get().getMetadata();
-        NextCheck next = checks.get(key);
+        NextCheck next = nextCheckByKey.get(key);
         if (next == null || !next.isFor(meta)) {
             next = NextCheck.of(meta, clock.instant().plus(GRACE_PERIOD));
         } else if (!clock.instant().isBefore(next.time())) {
-            boolean ready = check(api, releaseStatusFields(api, backupLocation.get(), BACKUP_FIELD_MANAGER));
-            next = NextCheck.of(meta, clock.instant().plus(ready ? INTERVAL : RETRY_INTERVAL));
+            boolean ready =
+                    checkAndReportStatus(api, releaseStatusFields(api, backupLocation.get(), BACKUP_FIELD_MANAGER));
+            next = NextCheck.of(meta, clock.instant().plus(ready ? CHECK_INTERVAL : RETRY_INTERVAL));
         }
-        checks.put(key, next);
+        nextCheckByKey.put(key, next);
         return Optional.of(Duration.between(clock.instant(), next.time()));
     }
 
-    private boolean check(ClusterClient api, BackupLocation location) {
+    private boolean checkAndReportStatus(ClusterClient api, BackupLocation location) {
         BackupLocation.Status status = null;
         Waiting unready = null;
         try {
-            status = locations.check(location);
+            status = locationResolver.check(location);
         } catch (RuntimeException e) {
             unready = FailureCause.of(e).toRequeueException(location);
         }

@@ -26,13 +26,13 @@ final class MemberReplacement {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     private final KubernetesClient client;
-    private final DataMover mover;
-    private final EtcdClientFactory factory;
+    private final DataMover dataMover;
+    private final EtcdClientFactory clientFactory;
 
-    MemberReplacement(KubernetesClient client, DataMover mover, EtcdClientFactory factory) {
+    MemberReplacement(KubernetesClient client, DataMover dataMover, EtcdClientFactory clientFactory) {
         this.client = client;
-        this.mover = mover;
-        this.factory = factory;
+        this.dataMover = dataMover;
+        this.clientFactory = clientFactory;
     }
 
     /**
@@ -41,14 +41,14 @@ final class MemberReplacement {
     String replace(EtcdRestore restore) throws IOException {
         EtcdConnection etcd = Objects.requireNonNull(restore.getSpec().etcd());
         EtcdRestore.Member desired = restore.getSpec().members().getFirst();
-        try (MemberClient others =
-                factory.firstHealthyMember(restore.getMetadata().getNamespace(), etcd)) {
-            List<MemberInfo> members = others.members();
+        try (MemberClient healthyMember =
+                clientFactory.connectToFirstHealthyMember(restore.getMetadata().getNamespace(), etcd)) {
+            List<MemberInfo> members = healthyMember.listMembers();
             Optional<MemberInfo> learner = members.stream()
                     .filter(member -> member.learner() && hasSamePeerUrls(member, desired))
                     .findFirst();
             if (learner.isPresent()) {
-                return promote(others, learner.get(), desired);
+                return promote(healthyMember, learner.get(), desired);
             }
             Optional<MemberInfo> old = members.stream()
                     .filter(member -> member.name().equals(desired.name()))
@@ -59,22 +59,22 @@ final class MemberReplacement {
             // Keep the lost member until then, because it may come back.
             if (members.stream()
                     .anyMatch(member -> member.learner() && !member.name().equals(desired.name()))) {
-                throw otherLearnerExists();
+                throw otherLearnerException();
             }
             if (desired.claimName() == null) {
-                old.ifPresent(others::remove);
+                old.ifPresent(healthyMember::removeMember);
             } else {
-                try (MemberVolume volume = MemberVolume.open(client, mover, restore, desired)) {
+                try (MemberVolume volume = MemberVolume.open(client, dataMover, restore, desired)) {
                     // Only a retry of the step below may clear it again.
                     if (old.isPresent() || !volume.isRestored(0)) {
                         volume.rejectIfAlreadyRestored();
                     }
-                    old.ifPresent(others::remove);
+                    old.ifPresent(healthyMember::removeMember);
                     volume.clear();
                     volume.markRestored(0);
                 }
             }
-            throw others.addLearner(desired.peerURLs()) ? notStarted(desired) : otherLearnerExists();
+            throw healthyMember.addLearner(desired.peerURLs()) ? notStartedException(desired) : otherLearnerException();
         } catch (EtcdException e) {
             throw SnapshotTask.translateException(e);
         }
@@ -84,17 +84,17 @@ final class MemberReplacement {
         return new HashSet<>(member.peerUrls()).equals(new HashSet<>(desired.peerURLs()));
     }
 
-    private static String promote(MemberClient others, MemberInfo learner, EtcdRestore.Member desired) {
+    private static String promote(MemberClient healthyMember, MemberInfo learner, EtcdRestore.Member desired) {
         if (!learner.isStarted()) {
-            throw notStarted(desired);
+            throw notStartedException(desired);
         }
-        if (!others.promote(learner)) {
+        if (!healthyMember.promoteLearner(learner)) {
             throw new Waiting("CatchingUp", desired.name() + " is catching up as a learner").retryAfter(POLL_INTERVAL);
         }
         return desired.name() + " has caught up and is a voting member";
     }
 
-    private static Waiting otherLearnerExists() {
+    private static Waiting otherLearnerException() {
         return new Waiting(
                         "OtherLearner",
                         "etcd allows one learner at a time, and already has another: start that member, or remove it with "
@@ -102,7 +102,7 @@ final class MemberReplacement {
                 .retryAfter(POLL_INTERVAL);
     }
 
-    private static Waiting notStarted(EtcdRestore.Member desired) {
+    private static Waiting notStartedException(EtcdRestore.Member desired) {
         return new Waiting(
                         "NotStarted",
                         "start %s with an empty data directory and --initial-cluster-state=existing"
@@ -116,12 +116,12 @@ final class MemberReplacement {
      */
     private boolean isReachable(EtcdRestore restore, MemberInfo member) {
         EtcdConnection etcd = Objects.requireNonNull(restore.getSpec().etcd());
-        List<MemberClient> ways = factory.memberClients(
+        List<MemberClient> memberClients = clientFactory.createMemberClients(
                 restore.getMetadata().getNamespace(), new EtcdConnection(member.clientUrls(), etcd.secretRef()));
         try {
-            return ways.stream().anyMatch(memberClient -> isSameMember(memberClient, member));
+            return memberClients.stream().anyMatch(memberClient -> isSameMember(memberClient, member));
         } finally {
-            ways.forEach(MemberClient::close);
+            memberClients.forEach(MemberClient::close);
         }
     }
 

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 final class MemberVolume implements AutoCloseable {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration POD_START_TIMEOUT = Duration.ofMinutes(5);
     private static final String STARTED_MARKER_PREFIX = ".davit-restore-";
     private static final String DONE_MARKER_PREFIX = ".davit-restored-";
 
@@ -47,20 +47,21 @@ final class MemberVolume implements AutoCloseable {
             sync""";
 
     private final KubernetesClient client;
-    private final HelperPod pod;
+    private final HelperPod helperPod;
     private final String directory;
-    private final String claim;
+    private final String pvcName;
     private final String startedMarker;
     private final String doneMarker;
-    private final String uid;
+    private final String restoreUid;
 
-    private MemberVolume(KubernetesClient client, HelperPod pod, String directory, String claim, EtcdRestore restore) {
+    private MemberVolume(
+            KubernetesClient client, HelperPod helperPod, String directory, String pvcName, EtcdRestore restore) {
         this.client = client;
-        this.pod = pod;
+        this.helperPod = helperPod;
         this.directory = directory;
-        this.claim = claim;
-        this.uid = restore.getMetadata().getUid();
-        this.startedMarker = STARTED_MARKER_PREFIX + uid;
+        this.pvcName = pvcName;
+        this.restoreUid = restore.getMetadata().getUid();
+        this.startedMarker = STARTED_MARKER_PREFIX + restoreUid;
         this.doneMarker = DONE_MARKER_PREFIX + RestoreHistory.fingerprint(restore);
     }
 
@@ -69,28 +70,29 @@ final class MemberVolume implements AutoCloseable {
      *
      * @throws EtcdException with the reason {@code NotEmpty} if it holds data that must not be overwritten
      */
-    static MemberVolume open(KubernetesClient client, DataMover mover, EtcdRestore restore, EtcdRestore.Member member)
+    static MemberVolume open(
+            KubernetesClient client, DataMover dataMover, EtcdRestore restore, EtcdRestore.Member member)
             throws IOException {
         String namespace = restore.getMetadata().getNamespace();
-        String claim = Objects.requireNonNull(member.claimName());
+        String pvcName = Objects.requireNonNull(member.claimName());
         new AccessChecker(client).requireExecPermission(namespace);
-        ExecPods pods = new ExecPods(client, restore.getMetadata().getUid() + "/" + claim, null, mover);
+        ExecPods pods = new ExecPods(client, restore.getMetadata().getUid() + "/" + pvcName, null, dataMover);
         pods.deleteLeftovers(namespace);
-        pods.findPodUsing(namespace, claim)
+        pods.findPodUsingPvc(namespace, pvcName)
                 .filter(user -> !ExecPods.isHelperPod(user))
                 .ifPresent(user -> {
                     throw new Waiting(
                             "InUse",
                             "pod %s/%s uses PVC %s: stop etcd first, for example with kubectl scale --replicas=0"
-                                    .formatted(namespace, user.getMetadata().getName(), claim));
+                                    .formatted(namespace, user.getMetadata().getName(), pvcName));
                 });
         String image = restore.getSpec().image();
-        Pod desired = HelperPodSpecs.withVolume(namespace, mover.imageFor(image, image), claim, false, null);
-        HelperPod pod = pods.start(desired, TIMEOUT);
+        Pod desired = HelperPodSpecs.buildVolumePod(namespace, dataMover.imageFor(image, image), pvcName, false, null);
+        HelperPod pod = pods.start(desired, POD_START_TIMEOUT);
         String directory = HelperPodSpecs.MOUNT_PATH + (member.directory() == null ? "" : "/" + member.directory());
-        MemberVolume volume = new MemberVolume(client, pod, directory, claim, restore);
+        MemberVolume volume = new MemberVolume(client, pod, directory, pvcName, restore);
         try {
-            volume.prepare(restore.getSpec().overwrite());
+            volume.requireEmptyUnlessOverwrite(restore.getSpec().overwrite());
             return volume;
         } catch (IOException | RuntimeException e) {
             volume.close();
@@ -98,19 +100,19 @@ final class MemberVolume implements AutoCloseable {
         }
     }
 
-    private void prepare(boolean overwrite) throws IOException {
-        String found = run("if [ -e member ] && [ ! -e " + startedMarker + " ]; then echo used; fi");
+    private void requireEmptyUnlessOverwrite(boolean overwrite) throws IOException {
+        String found = runScript("if [ -e member ] && [ ! -e " + startedMarker + " ]; then echo used; fi");
         if (!found.isBlank() && !overwrite) {
             throw new EtcdException(
                     Reason.NotEmpty,
                     "PVC %s already contains etcd data in %s: move it, use another PVC, or set spec.overwrite"
-                            .formatted(claim, directory));
+                            .formatted(pvcName, directory));
         }
     }
 
     /** Returns whether this EtcdRestore object has already restored the member. */
     boolean isRestored(long revision) throws IOException {
-        return exists(doneMarker(revision));
+        return exists(doneMarkerForRevision(revision));
     }
 
     /**
@@ -122,63 +124,63 @@ final class MemberVolume implements AutoCloseable {
             throw new EtcdException(
                     Reason.AlreadyRestored,
                     "an EtcdRestore with this name and spec has already restored PVC %s; %s"
-                            .formatted(claim, RestoreHistory.RESTORE_AGAIN_HINT));
+                            .formatted(pvcName, RestoreHistory.RESTORE_AGAIN_HINT));
         }
     }
 
     void markRestored(long revision) throws IOException {
-        run("touch " + doneMarker(revision) + " && touch " + doneMarker + " && sync");
+        runScript("touch " + doneMarkerForRevision(revision) + " && touch " + doneMarker + " && sync");
     }
 
-    private String doneMarker(long revision) {
-        return doneMarker + "-" + uid + "-" + revision;
+    private String doneMarkerForRevision(long revision) {
+        return doneMarker + "-" + restoreUid + "-" + revision;
     }
 
     private boolean exists(String file) throws IOException {
-        return !run("if [ -e " + file + " ]; then echo found; fi").isBlank();
+        return !runScript("if [ -e " + file + " ]; then echo found; fi").isBlank();
     }
 
     /** Deletes all of the member's data. */
     void clear() throws IOException {
-        run("rm -rf member && sync");
+        runScript("rm -rf member && sync");
     }
 
     /** Replaces the volume's contents with a member's data directory. */
     void write(Path data) throws IOException {
-        run("rm -f " + STARTED_MARKER_PREFIX + "* && touch " + startedMarker + " && rm -rf member");
+        runScript("rm -f " + STARTED_MARKER_PREFIX + "* && touch " + startedMarker + " && rm -rf member");
         try (Stream<Path> found = Files.walk(data)) {
             for (Path file : found.filter(Files::isRegularFile).toList()) {
                 Path name = data.relativize(file);
-                run("mkdir -p " + name.getParent());
-                copy(file, name.toString());
+                runScript("mkdir -p " + name.getParent());
+                uploadFile(file, name.toString());
             }
         }
-        run(FIX_PERMISSIONS_SCRIPT);
+        runScript(FIX_PERMISSIONS_SCRIPT);
     }
 
     /**
      * @param name only letters, digits, dots, hyphens and slashes, as in all of etcd's file names
      */
-    private void copy(Path file, String name) throws IOException {
+    private void uploadFile(Path file, String name) throws IOException {
         try (InputStream data = Files.newInputStream(file);
-                RunningCommand running = start("cat > " + name, true)) {
+                RunningCommand running = startScript("cat > " + name, true)) {
             running.sendInput(data);
         }
     }
 
-    private String run(String script) throws IOException {
-        try (RunningCommand running = start(script, false)) {
+    private String runScript(String script) throws IOException {
+        try (RunningCommand running = startScript(script, false)) {
             return new String(running.output().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
-    private RunningCommand start(String script, boolean input) throws IOException {
-        String existing = "set -e\nmkdir -p " + directory + "\ncd " + directory + "\n" + script;
-        return RunningCommand.start(client, pod.container(), List.of("sh", "-c", existing), input);
+    private RunningCommand startScript(String script, boolean input) throws IOException {
+        String fullScript = "set -e\nmkdir -p " + directory + "\ncd " + directory + "\n" + script;
+        return RunningCommand.start(client, helperPod.container(), List.of("sh", "-c", fullScript), input);
     }
 
     @Override
     public void close() {
-        pod.close();
+        helperPod.close();
     }
 }

@@ -6,7 +6,7 @@ import io.davit.etcd.datadir.InitialCluster;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.repository.EtcdSnapshotRepository;
 import io.davit.etcd.repository.RecoveryPoint;
-import io.davit.etcd.repository.RecoveryPoints;
+import io.davit.etcd.repository.RecoveryPointResolver;
 import io.davit.etcd.repository.RecoveryTarget;
 import io.davit.etcd.repository.SnapshotSeries;
 import io.davit.locations.command.DataMover;
@@ -32,27 +32,27 @@ import org.jspecify.annotations.Nullable;
 final class QuorumRecovery {
 
     private final KubernetesClient client;
-    private final DataMover mover;
-    private final LocationResolver locations;
-    private final Path scratch;
-    private final Semaphore permit;
+    private final DataMover dataMover;
+    private final LocationResolver locationResolver;
+    private final Path scratchDirectory;
+    private final Semaphore snapshotReadPermit;
     private final InstantSource clock;
 
     /**
-     * @param permit serializes the tasks that read entire snapshots or change logs
+     * @param snapshotReadPermit serializes the tasks that read entire snapshots or change logs
      */
     QuorumRecovery(
             KubernetesClient client,
-            DataMover mover,
-            LocationResolver locations,
-            Path scratch,
-            Semaphore permit,
+            DataMover dataMover,
+            LocationResolver locationResolver,
+            Path scratchDirectory,
+            Semaphore snapshotReadPermit,
             InstantSource clock) {
         this.client = client;
-        this.mover = mover;
-        this.locations = locations;
-        this.scratch = scratch;
-        this.permit = permit;
+        this.dataMover = dataMover;
+        this.locationResolver = locationResolver;
+        this.scratchDirectory = scratchDirectory;
+        this.snapshotReadPermit = snapshotReadPermit;
         this.clock = clock;
     }
 
@@ -66,10 +66,10 @@ final class QuorumRecovery {
         EtcdRestore.Spec spec = restore.getSpec();
         EtcdRestore.Status before = restore.getStatus();
         InitialCluster cluster = initialCluster(restore);
-        try (Repository repository = locations.open(restore.getMetadata().getNamespace(), spec.locationRef())) {
-            RecoveryPoint point = recoveryPoint(repository, restore);
-            EtcdSnapshotRepository snapshotRepository = new EtcdSnapshotRepository(repository, scratch, clock);
-            List<String> done = new ArrayList<>(members(before));
+        try (Repository repository = locationResolver.open(restore.getMetadata().getNamespace(), spec.locationRef())) {
+            RecoveryPoint point = resolveRecoveryPoint(repository, restore);
+            EtcdSnapshotRepository snapshotRepository = new EtcdSnapshotRepository(repository, scratchDirectory, clock);
+            List<String> done = new ArrayList<>(restoredMembers(before));
             for (EtcdRestore.Member member : spec.members()) {
                 if (!done.contains(member.name())) {
                     // A later attempt must restore the remaining members to the same revision.
@@ -95,13 +95,13 @@ final class QuorumRecovery {
             EtcdSnapshotRepository snapshotRepository)
             throws IOException, InterruptedException {
         // Fail before reading anything large.
-        try (MemberVolume volume = MemberVolume.open(client, mover, restore, member)) {
+        try (MemberVolume volume = MemberVolume.open(client, dataMover, restore, member)) {
             if (volume.isRestored(point.revision())) {
                 return;
             }
             volume.rejectIfAlreadyRestored();
             // Prevent the changes from being merged concurrently.
-            permit.acquire();
+            snapshotReadPermit.acquire();
             try {
                 snapshotRepository.restore(
                         point.run(),
@@ -111,13 +111,13 @@ final class QuorumRecovery {
                         DataDirectoryWriter.DEFAULT_REVISION_BUMP,
                         volume::write);
             } finally {
-                permit.release();
+                snapshotReadPermit.release();
             }
             volume.markRestored(point.revision());
         }
     }
 
-    private static List<String> members(EtcdRestore.@Nullable Status status) {
+    private static List<String> restoredMembers(EtcdRestore.@Nullable Status status) {
         return status == null || status.members() == null ? List.of() : status.members();
     }
 
@@ -127,7 +127,7 @@ final class QuorumRecovery {
      */
     private static InitialCluster initialCluster(EtcdRestore restore) {
         try {
-            return InitialCluster.of(
+            return InitialCluster.parse(
                     restore.getSpec().members().stream()
                             .flatMap(member -> member.peerURLs().stream().map(url -> member.name() + "=" + url))
                             .collect(Collectors.joining(",")),
@@ -141,26 +141,26 @@ final class QuorumRecovery {
      * Returns the recovery point. Once the restore has started, this is the one in the status, because all members must
      * get the same.
      */
-    private RecoveryPoint recoveryPoint(Repository repository, EtcdRestore restore)
+    private RecoveryPoint resolveRecoveryPoint(Repository repository, EtcdRestore restore)
             throws IOException, InterruptedException {
         EtcdRestore.Spec spec = restore.getSpec();
         EtcdRestore.Status before = restore.getStatus();
         String namespace = restore.getMetadata().getNamespace();
         String series = spec.schedule() == null
-                ? SnapshotSeries.unscheduled(namespace, Objects.requireNonNull(spec.snapshot()))
+                ? SnapshotSeries.ofUnscheduled(namespace, Objects.requireNonNull(spec.snapshot()))
                 : SnapshotSeries.ofSchedule(namespace, spec.schedule());
         String snapshotName = spec.snapshot() == null
                 ? null
-                : repository.resolve(new RunId(series, spec.snapshot())).name();
+                : repository.resolveRunId(new RunId(series, spec.snapshot())).name();
         RecoveryTarget target = new RecoveryTarget(
                 before != null && before.snapshot() != null ? before.snapshot() : snapshotName,
                 before != null && before.revision() != null ? before.revision() : spec.toRevision(),
                 spec.toTime());
-        permit.acquire();
+        snapshotReadPermit.acquire();
         try {
-            return new RecoveryPoints(repository, series).find(target, clock.instant());
+            return new RecoveryPointResolver(repository, series).find(target, clock.instant());
         } finally {
-            permit.release();
+            snapshotReadPermit.release();
         }
     }
 

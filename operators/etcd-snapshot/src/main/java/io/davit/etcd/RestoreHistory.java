@@ -31,11 +31,11 @@ final class RestoreHistory {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoreHistory.class);
 
-    private final LocationResolver locations;
-    private final ObjectMapper json = KubernetesClients.objectMapper();
+    private final LocationResolver locationResolver;
+    private final ObjectMapper objectMapper = KubernetesClients.objectMapper();
 
-    RestoreHistory(LocationResolver locations) {
-        this.locations = locations;
+    RestoreHistory(LocationResolver locationResolver) {
+        this.locationResolver = locationResolver;
     }
 
     record Result(String uid, EtcdRestore.Status status) {}
@@ -71,7 +71,7 @@ final class RestoreHistory {
                     || journal(repository, restore).recordNumbers().isEmpty()) {
                 return Optional.empty();
             }
-            Result result = json.readValue(journal(repository, restore).read(0), Result.class);
+            Result result = objectMapper.readValue(journal(repository, restore).read(0), Result.class);
             return Optional.of(
                     result.uid().equals(restore.getMetadata().getUid())
                             ? result.status()
@@ -109,7 +109,7 @@ final class RestoreHistory {
                     && journal(repository, restore).recordNumbers().isEmpty()) {
                 Result result =
                         new Result(Objects.requireNonNull(restore.getMetadata().getUid()), status);
-                journal(repository, restore).add(0, json.writeValueAsBytes(result));
+                journal(repository, restore).append(0, objectMapper.writeValueAsBytes(result));
             }
         } catch (IOException | RuntimeException e) {
             LOG.warn(
@@ -125,7 +125,7 @@ final class RestoreHistory {
      */
     private Optional<Repository> openRepository(EtcdRestore restore) {
         try {
-            return Optional.of(locations.open(
+            return Optional.of(locationResolver.open(
                     restore.getMetadata().getNamespace(), restore.getSpec().locationRef()));
         } catch (BackupException e) {
             if (restore.getSpec().locationRef() == null) {

@@ -33,17 +33,18 @@ final class SnapshotRetention {
     private static final int FAILED_HISTORY_LIMIT = 10;
 
     private final ClusterClient api;
-    private final LocationResolver locations;
-    private final Semaphore permit;
+    private final LocationResolver locationResolver;
+    private final Semaphore snapshotReadPermit;
     private final InstantSource clock;
 
     /**
-     * @param permit serializes the tasks that read entire snapshots or change logs
+     * @param snapshotReadPermit serializes the tasks that read entire snapshots or change logs
      */
-    SnapshotRetention(ClusterClient api, LocationResolver locations, Semaphore permit, InstantSource clock) {
+    SnapshotRetention(
+            ClusterClient api, LocationResolver locationResolver, Semaphore snapshotReadPermit, InstantSource clock) {
         this.api = api;
-        this.locations = locations;
-        this.permit = permit;
+        this.locationResolver = locationResolver;
+        this.snapshotReadPermit = snapshotReadPermit;
         this.clock = clock;
     }
 
@@ -58,7 +59,7 @@ final class SnapshotRetention {
         String series =
                 SnapshotSeries.ofSchedule(namespace, schedule.getMetadata().getName());
         try (Repository repository =
-                locations.open(namespace, schedule.getSpec().locationRef())) {
+                locationResolver.open(namespace, schedule.getSpec().locationRef())) {
             if (repository.isReadOnly()) {
                 return RunOwnership.Notice.NONE;
             }
@@ -71,9 +72,9 @@ final class SnapshotRetention {
                     repository.clusterId(stored).orElseThrow(),
                     schedule.getSpec().takeover(),
                     run -> objects.contains(SnapshotMetadata.of(run).objectUid()));
-            List<Run> copies = ownership.ownedRuns();
-            List<Run> expired =
-                    new RetentionPolicy(schedule.getSpec().retention(), null, ZoneOffset.UTC).expiredRuns(copies, now);
+            List<Run> ownedSnapshots = ownership.ownedRuns();
+            List<Run> expired = new RetentionPolicy(schedule.getSpec().retention(), null, ZoneOffset.UTC)
+                    .expiredRuns(ownedSnapshots, now);
             deleteOldChanges(repository, withoutSharedChanges(ownership), expired);
             for (Run run : expired) {
                 api.list(EtcdSnapshot.class, namespace)
@@ -87,7 +88,7 @@ final class SnapshotRetention {
             if (!expired.isEmpty()) {
                 repository.collectGarbage();
             }
-            mergeChanges(repository, copies);
+            mergeChanges(repository, ownedSnapshots);
             return ownership.foreignRunsNotice();
         }
     }
@@ -104,12 +105,12 @@ final class SnapshotRetention {
 
     /** Merges the segments of the change logs, unless a verification is reading them; then the next call does so. */
     private void mergeChanges(Repository repository, List<Run> snapshots) {
-        if (!snapshots.isEmpty() && permit.tryAcquire()) {
+        if (!snapshots.isEmpty() && snapshotReadPermit.tryAcquire()) {
             try {
                 EtcdSnapshotRepository.changeLog(repository, snapshots.getFirst())
                         .mergeSegments();
             } finally {
-                permit.release();
+                snapshotReadPermit.release();
             }
         }
     }

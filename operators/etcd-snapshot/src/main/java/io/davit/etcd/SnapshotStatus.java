@@ -50,7 +50,7 @@ final class SnapshotStatus {
     }
 
     /** Returns the status of a completed snapshot whose stored data has been deleted. */
-    static Status lost(Status before, Instant now, String message) {
+    static Status lostStatus(Status before, Instant now, String message) {
         return new Status(
                 "verification failed: " + message,
                 before.startTime(),
@@ -63,17 +63,17 @@ final class SnapshotStatus {
                 null);
     }
 
-    static Status failed(Failure failure) {
+    static Status failedStatus(Failure failure) {
         return new Status("failed: " + failure.message(), null, null, null, null, null, null, null, failure);
     }
 
     /** Returns the status of a task that failed without returning one, for example because it was cancelled. */
-    static Optional<Status> aborted(TaskState<Status> task) {
+    static Optional<Status> findAbortedStatus(TaskState<Status> task) {
         return task.failure()
                 .filter(_ -> verifiedCondition(task.status().orElse(null))
                         .getStatus()
                         .equals("Unknown"))
-                .map(cause -> failed(new Failure(cause.time(), cause.reason(), cause.message())));
+                .map(cause -> failedStatus(new Failure(cause.time(), cause.reason(), cause.message())));
     }
 
     static boolean isFinished(EtcdSnapshot snapshot) {
@@ -108,19 +108,19 @@ final class SnapshotStatus {
     static Condition verifiedCondition(@Nullable Status status) {
         Failure failure = status == null ? null : status.failure();
         if (failure != null) {
-            return condition("False", failure.reason(), failure.message());
+            return newVerifiedCondition("False", failure.reason(), failure.message());
         }
         BackupRun.Verification verification = status == null ? null : status.verification();
         if (verification == null) {
-            return condition("Unknown", "Progressing", "The snapshot has not been verified yet");
+            return newVerifiedCondition("Unknown", "Progressing", "The snapshot has not been verified yet");
         }
-        return condition(
+        return newVerifiedCondition(
                 verification.passed() ? "True" : "False",
                 verification.passed() ? "Restored" : "Different",
                 verification.message());
     }
 
-    private static Condition condition(String status, String reason, String message) {
+    private static Condition newVerifiedCondition(String status, String reason, String message) {
         return new ConditionBuilder()
                 .withType("Verified")
                 .withStatus(status)

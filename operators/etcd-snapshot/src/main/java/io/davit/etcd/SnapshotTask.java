@@ -52,31 +52,31 @@ final class SnapshotTask {
     /** How long a verification is valid. Files can become corrupt long after they were written. */
     private static final Duration VERIFICATION_TTL = Duration.ofDays(7);
 
-    private final EtcdClientFactory factory;
-    private final LocationResolver locations;
-    private final @Nullable EmbeddedStoreSource store;
-    private final Path scratch;
+    private final EtcdClientFactory clientFactory;
+    private final LocationResolver locationResolver;
+    private final @Nullable EmbeddedStoreSource embeddedStore;
+    private final Path scratchDirectory;
     private final InstantSource clock;
 
     /** Serializes test restores, each of which needs disk space for two databases. */
-    private final Semaphore permit;
+    private final Semaphore snapshotReadPermit;
 
     /**
-     * @param store the source of snapshots that specify no etcd; null if there is none
-     * @param permit serializes the tasks that read entire snapshots or change logs
+     * @param embeddedStore the source of snapshots that specify no etcd; null if there is none
+     * @param snapshotReadPermit serializes the tasks that read entire snapshots or change logs
      */
     SnapshotTask(
-            EtcdClientFactory factory,
-            LocationResolver locations,
-            @Nullable EmbeddedStoreSource store,
-            Path scratch,
-            Semaphore permit,
+            EtcdClientFactory clientFactory,
+            LocationResolver locationResolver,
+            @Nullable EmbeddedStoreSource embeddedStore,
+            Path scratchDirectory,
+            Semaphore snapshotReadPermit,
             InstantSource clock) {
-        this.factory = factory;
-        this.locations = locations;
-        this.store = store;
-        this.scratch = scratch;
-        this.permit = permit;
+        this.clientFactory = clientFactory;
+        this.locationResolver = locationResolver;
+        this.embeddedStore = embeddedStore;
+        this.scratchDirectory = scratchDirectory;
+        this.snapshotReadPermit = snapshotReadPermit;
         this.clock = clock;
     }
 
@@ -86,7 +86,7 @@ final class SnapshotTask {
         String namespace = snapshot.getMetadata().getNamespace();
         return new RunId(
                 schedule == null
-                        ? SnapshotSeries.unscheduled(namespace, name)
+                        ? SnapshotSeries.ofUnscheduled(namespace, name)
                         : SnapshotSeries.ofSchedule(namespace, schedule.getName()),
                 name);
     }
@@ -96,11 +96,11 @@ final class SnapshotTask {
      *
      * @throws Waiting if a retry may succeed
      */
-    EtcdSnapshot.Status take(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task) {
+    EtcdSnapshot.Status takeSnapshot(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task) {
         try {
             return new TaskRetries<>(task, clock).run(snapshot, () -> takeExclusively(snapshot, task));
         } catch (Stalled e) {
-            return SnapshotStatus.failed(new Failure(clock.instant(), e.reason(), FailureCause.describe(e)));
+            return SnapshotStatus.failedStatus(new Failure(clock.instant(), e.reason(), FailureCause.describe(e)));
         }
     }
 
@@ -109,9 +109,9 @@ final class SnapshotTask {
      * check is repeated later.
      */
     EtcdSnapshot.Status refreshStatus(EtcdSnapshot snapshot) throws InterruptedException {
-        permit.acquire();
+        snapshotReadPermit.acquire();
         try {
-            return takeNow(snapshot, _ -> {})
+            return takeAndVerify(snapshot, _ -> {})
                     .withRestarts(
                             Objects.requireNonNullElse(snapshot.getStatus().restarts(), 0));
         } catch (IOException | RuntimeException e) {
@@ -122,34 +122,34 @@ final class SnapshotTask {
                     FailureCause.describe(e));
 
             return e instanceof SnapshotDeletedException
-                    ? SnapshotStatus.lost(snapshot.getStatus(), clock.instant(), String.valueOf(e.getMessage()))
+                    ? SnapshotStatus.lostStatus(snapshot.getStatus(), clock.instant(), String.valueOf(e.getMessage()))
                     : snapshot.getStatus();
         } finally {
-            permit.release();
+            snapshotReadPermit.release();
         }
     }
 
     private EtcdSnapshot.Status takeExclusively(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task)
             throws Exception {
-        if (!permit.tryAcquire()) {
+        if (!snapshotReadPermit.tryAcquire()) {
             task.report(SnapshotStatus.of(QUEUED_MESSAGE));
             task.queued(() -> {
-                permit.acquire();
-                return permit;
+                snapshotReadPermit.acquire();
+                return snapshotReadPermit;
             });
         }
         try {
-            return takeNow(snapshot, task::report);
+            return takeAndVerify(snapshot, task::report);
         } finally {
-            permit.release();
+            snapshotReadPermit.release();
         }
     }
 
-    private EtcdSnapshot.Status takeNow(EtcdSnapshot snapshot, Consumer<EtcdSnapshot.Status> progress)
+    private EtcdSnapshot.Status takeAndVerify(EtcdSnapshot snapshot, Consumer<EtcdSnapshot.Status> progress)
             throws IOException {
-        try (Repository repository = locations.open(
+        try (Repository repository = locationResolver.open(
                 snapshot.getMetadata().getNamespace(), snapshot.getSpec().locationRef())) {
-            EtcdSnapshotRepository snapshotRepository = new EtcdSnapshotRepository(repository, scratch, clock);
+            EtcdSnapshotRepository snapshotRepository = new EtcdSnapshotRepository(repository, scratchDirectory, clock);
             Run run = findOrTakeSnapshot(snapshot, repository, snapshotRepository, progress);
             if (!hasCurrentVerification(run)) {
                 progress.accept(SnapshotStatus.of(run));
@@ -160,7 +160,7 @@ final class SnapshotTask {
                     repository.recordVerification(run.id(), snapshotRepository.verify(run));
                     verifyChanges(repository, snapshotRepository, run);
                 }
-                run = repository.run(run.id()).orElse(run);
+                run = repository.findRun(run.id()).orElse(run);
                 run.verification()
                         .filter(result -> !result.passed())
                         .ifPresent(
@@ -173,11 +173,11 @@ final class SnapshotTask {
     }
 
     private EmbeddedSnapshotRepository embeddedRepository(Repository repository) {
-        if (store == null) {
+        if (embeddedStore == null) {
             throw new Stalled(
                     "NoStore", "spec.etcd is required: only davit up has an embedded store to take snapshots of");
         }
-        return new EmbeddedSnapshotRepository(repository, store, scratch, clock);
+        return new EmbeddedSnapshotRepository(repository, embeddedStore, scratchDirectory, clock);
     }
 
     /**
@@ -231,7 +231,7 @@ final class SnapshotTask {
         }
     }
 
-    static FailureCause failureCause(RuntimeException thrown) {
+    static FailureCause toFailureCause(RuntimeException thrown) {
         return thrown instanceof EtcdException e
                 ? new FailureCause(
                         e.reason().name(),
@@ -242,16 +242,16 @@ final class SnapshotTask {
 
     /** Translates the exception into one that tells the operator runtime whether to retry. */
     static RuntimeException translateException(EtcdException e) {
-        FailureCause failureCause = failureCause(e);
-        return failureCause.passes()
+        FailureCause failureCause = toFailureCause(e);
+        return failureCause.retryable()
                 ? new Waiting(failureCause.reason(), failureCause.message())
                 : new Stalled(failureCause.reason(), failureCause.message());
     }
 
     /** Like {@link #translateException}, and also logs the failure, for work that {@link TaskRetries} does not log. */
     static RuntimeException logAndTranslate(EtcdException e, HasMetadata resource) {
-        FailureCause failureCause = failureCause(e);
-        if (failureCause.passes()) {
+        FailureCause failureCause = toFailureCause(e);
+        if (failureCause.retryable()) {
             return failureCause.toRequeueException(resource);
         }
         failureCause.logFailure(resource);
@@ -272,14 +272,14 @@ final class SnapshotTask {
             Consumer<EtcdSnapshot.Status> progress)
             throws IOException {
         RunId id = runId(snapshot);
-        Optional<Run> found = repository.run(
+        Optional<Run> found = repository.findRun(
                 id,
                 run -> SnapshotMetadata.of(run)
                         .objectUid()
                         .equals(snapshot.getMetadata().getUid()));
         if (found.isEmpty() && SnapshotStatus.isFinished(snapshot)) {
             // The object may have been recreated with its status, and a new UID.
-            if (repository.run(repository.resolve(id)).isPresent()) {
+            if (repository.findRun(repository.resolveRunId(id)).isPresent()) {
                 throw new RepositoryException(
                         Reason.Exists, "snapshot %s belongs to another EtcdSnapshot with this name".formatted(id));
             }
@@ -292,8 +292,8 @@ final class SnapshotTask {
                             id, snapshot.getMetadata().getUid(), action -> progress.accept(SnapshotStatus.of(action)));
         }
         if (found.isEmpty()) {
-            try (MemberClient member =
-                    factory.firstHealthyMember(snapshot.getMetadata().getNamespace(), Objects.requireNonNull(etcd))) {
+            try (MemberClient member = clientFactory.connectToFirstHealthyMember(
+                    snapshot.getMetadata().getNamespace(), Objects.requireNonNull(etcd))) {
                 return snapshotRepository.takeSnapshot(
                         member,
                         id,

@@ -24,12 +24,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class AccessPolicyTest {
 
-    private static final String DEFINITION = "/META-INF/fabric8/%s.davit.io-v1.yml";
-    private static final Path PERMISSIONS = Path.of("../../charts/etcd-snapshot/files/rbac");
-    private static final String CONNECTION = "{endpoints: ['http://127.0.0.1:1']}";
+    private static final String CRD_RESOURCE_TEMPLATE = "/META-INF/fabric8/%s.davit.io-v1.yml";
+    private static final Path RBAC_RULES_DIRECTORY = Path.of("../../charts/etcd-snapshot/files/rbac");
+    private static final String ETCD_CONNECTION_YAML = "{endpoints: ['http://127.0.0.1:1']}";
 
     /** In the namespace {@code default}, Alice may do everything. Bob may have the operator connect, but see no Secrets. */
-    private static final String USERS = """
+    private static final String USERS_RBAC = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: RoleBinding
             metadata: {name: alice, namespace: default}
@@ -49,7 +49,7 @@ class AccessPolicyTest {
             """;
 
     /** As the chart gives them to an operator that watches the namespace {@code default} alone. */
-    private static final String OPERATOR = """
+    private static final String OPERATOR_RBAC_TEMPLATE = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRole
             metadata: {name: operator}
@@ -77,10 +77,10 @@ class AccessPolicyTest {
 
     @RegisterExtension
     static final DavitExtension DAVIT = DavitExtension.builder()
-            .manifest(DEFINITION.formatted("etcdsnapshots"))
-            .manifest(DEFINITION.formatted("etcdsnapshotschedules"))
-            .manifest(DEFINITION.formatted("etcdmaintenances"))
-            .manifest(DEFINITION.formatted("etcdrestores"))
+            .manifest(CRD_RESOURCE_TEMPLATE.formatted("etcdsnapshots"))
+            .manifest(CRD_RESOURCE_TEMPLATE.formatted("etcdsnapshotschedules"))
+            .manifest(CRD_RESOURCE_TEMPLATE.formatted("etcdmaintenances"))
+            .manifest(CRD_RESOURCE_TEMPLATE.formatted("etcdrestores"))
             .user("alice")
             .user("bob")
             .user("operator")
@@ -88,17 +88,20 @@ class AccessPolicyTest {
 
     @BeforeAll
     static void install() throws Exception {
-        create(DAVIT.client(), USERS);
-        create(DAVIT.client(), OPERATOR.formatted(rules("cluster.yaml"), rules("watched.yaml")));
+        create(DAVIT.client(), USERS_RBAC);
+        create(
+                DAVIT.client(),
+                OPERATOR_RBAC_TEMPLATE.formatted(readRbacRules("cluster.yaml"), readRbacRules("watched.yaml")));
         create(DAVIT.client(), Manifests.ofAccess(EtcdOperators.class));
         Await.atMost(Duration.ofSeconds(20))
                 .pollInterval(Duration.ofMillis(50))
                 .alias("the policies are enforced")
-                .until(() -> !rejection("alice", "EtcdSnapshot", CONNECTION).isEmpty());
+                .until(() -> !createAndGetDenial("alice", "EtcdSnapshot", ETCD_CONNECTION_YAML)
+                        .isEmpty());
     }
 
-    private static String rules(String file) throws IOException {
-        return Files.readString(PERMISSIONS.resolve(file));
+    private static String readRbacRules(String file) throws IOException {
+        return Files.readString(RBAC_RULES_DIRECTORY.resolve(file));
     }
 
     private static void create(KubernetesClient client, String yaml) {
@@ -107,7 +110,7 @@ class AccessPolicyTest {
     }
 
     /** Why the user may not make such an object; empty if it was made. */
-    private static String rejection(String user, String kind, String connection) {
+    private static String createAndGetDenial(String user, String kind, String connection) {
         String schedule = kind.equals("EtcdSnapshotSchedule") ? "schedule: '0 * * * *', " : "";
         try {
             create(DAVIT.running().client(user), """
@@ -126,29 +129,32 @@ class AccessPolicyTest {
     @ParameterizedTest
     @ValueSource(strings = {"EtcdSnapshot", "EtcdSnapshotSchedule", "EtcdMaintenance"})
     void requiresTheClusterWideConnectPermission(String kind) {
-        assertThat(rejection("alice", kind, CONNECTION)).contains("ClusterRoleBinding that grants the verb connect");
-        assertThat(rejection("admin", kind, CONNECTION)).isEmpty();
+        assertThat(createAndGetDenial("alice", kind, ETCD_CONNECTION_YAML))
+                .contains("ClusterRoleBinding that grants the verb connect");
+        assertThat(createAndGetDenial("admin", kind, ETCD_CONNECTION_YAML)).isEmpty();
     }
 
     @Test
     void requiresReadAccessToTheCertificateSecret() {
-        assertThat(rejection("bob", "EtcdSnapshot", CONNECTION)).isEmpty();
-        assertThat(rejection("bob", "EtcdSnapshot", "{endpoints: ['https://127.0.0.1:1'], secretRef: {name: etcd}}"))
+        assertThat(createAndGetDenial("bob", "EtcdSnapshot", ETCD_CONNECTION_YAML))
+                .isEmpty();
+        assertThat(createAndGetDenial(
+                        "bob", "EtcdSnapshot", "{endpoints: ['https://127.0.0.1:1'], secretRef: {name: etcd}}"))
                 .contains("spec.etcd.secretRef");
     }
 
     @Test
     void requiresPermissionToWritePvcsThroughPods() {
         String members = "{endpoints: ['http://127.0.0.1:1']}, members: [{name: a, peerURLs: ['http://a:2380']}]";
-        assertThat(rejection("bob", "EtcdRestore", members)).contains("create pods and pods/exec");
-        assertThat(rejection("alice", "EtcdRestore", members))
+        assertThat(createAndGetDenial("bob", "EtcdRestore", members)).contains("create pods and pods/exec");
+        assertThat(createAndGetDenial("alice", "EtcdRestore", members))
                 .contains("ClusterRoleBinding that grants the verb connect");
-        assertThat(rejection("admin", "EtcdRestore", members)).isEmpty();
+        assertThat(createAndGetDenial("admin", "EtcdRestore", members)).isEmpty();
     }
 
     @Test
-    void theOperatorMayCreateScheduledSnapshots() {
-        assertThat(rejection(
+    void allowsOperatorToCreateScheduledSnapshots() {
+        assertThat(createAndGetDenial(
                         "operator", "EtcdSnapshot", "{endpoints: ['https://127.0.0.1:1'], secretRef: {name: etcd}}"))
                 .isEmpty();
     }

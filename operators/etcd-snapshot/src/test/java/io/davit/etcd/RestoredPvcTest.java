@@ -54,17 +54,17 @@ class RestoredPvcTest {
     @EnableAutoConfiguration
     static class Application {}
 
-    private static final String CLAIM = "data-etcd-0";
+    private static final String PVC_NAME = "data-etcd-0";
     private static final EtcdRestore.Member MEMBER =
-            new EtcdRestore.Member("etcd-0", List.of("http://127.0.0.1:2380"), CLAIM, null);
+            new EtcdRestore.Member("etcd-0", List.of("http://127.0.0.1:2380"), PVC_NAME, null);
 
-    private static final EtcdRestore.Member OTHER =
-            new EtcdRestore.Member("etcd-1", List.of("http://127.0.0.1:2380"), CLAIM, "other");
+    private static final EtcdRestore.Member OTHER_MEMBER =
+            new EtcdRestore.Member("etcd-1", List.of("http://127.0.0.1:2380"), PVC_NAME, "other");
 
     @TempDir
     private Path folder;
 
-    private static EtcdRestore restore(TestCluster cluster) {
+    private static EtcdRestore newRestore(TestCluster cluster) {
         EtcdRestore restore = new EtcdRestore();
         restore.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(cluster.namespace())
@@ -82,7 +82,7 @@ class RestoredPvcTest {
                 kind: PersistentVolumeClaim
                 metadata: {name: %s}
                 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-                """.formatted(CLAIM));
+                """.formatted(PVC_NAME));
     }
 
     @Test
@@ -94,13 +94,13 @@ class RestoredPvcTest {
                 spec:
                   containers: [{name: etcd, image: etcd}]
                   volumes: [{name: data, persistentVolumeClaim: {claimName: %s}}]
-                """.formatted(CLAIM));
+                """.formatted(PVC_NAME));
         cluster.awaitReady(etcd);
-        Pod left = HelperPodSpecs.withVolume(cluster.namespace(), "busybox", CLAIM, false, null);
+        Pod left = HelperPodSpecs.buildVolumePod(cluster.namespace(), "busybox", PVC_NAME, false, null);
         try (HelperPod ignored = new ExecPods(client).start(left, Duration.ofSeconds(30))) {
-            assertThatThrownBy(() -> MemberVolume.open(client, DataMover.DEFAULT, restore(cluster), MEMBER))
+            assertThatThrownBy(() -> MemberVolume.open(client, DataMover.DEFAULT, newRestore(cluster), MEMBER))
                     .isInstanceOf(Waiting.class)
-                    .hasMessageContaining("etcd-0 uses PVC " + CLAIM);
+                    .hasMessageContaining("etcd-0 uses PVC " + PVC_NAME);
         } finally {
             cluster.delete(etcd);
             cluster.awaitDeleted(etcd);
@@ -109,20 +109,20 @@ class RestoredPvcTest {
 
     @Test
     void detectsARepeatedRestoreFromTheVolumeMarker(TestCluster cluster, KubernetesClient client) throws Exception {
-        EtcdRestore restore = restore(cluster);
+        EtcdRestore restore = newRestore(cluster);
         restore.getMetadata().setName("remembered");
-        try (MemberVolume volume = MemberVolume.open(client, DataMover.DEFAULT, restore, OTHER)) {
+        try (MemberVolume volume = MemberVolume.open(client, DataMover.DEFAULT, restore, OTHER_MEMBER)) {
             volume.rejectIfAlreadyRestored();
             volume.markRestored(7);
             assertThat(volume.isRestored(7)).isTrue();
             assertThat(volume.isRestored(8)).isFalse();
         }
         restore.getMetadata().setUid("created-again");
-        try (MemberVolume volume = MemberVolume.open(client, DataMover.DEFAULT, restore, OTHER)) {
+        try (MemberVolume volume = MemberVolume.open(client, DataMover.DEFAULT, restore, OTHER_MEMBER)) {
             assertThat(volume.isRestored(7)).isFalse();
             assertThatThrownBy(volume::rejectIfAlreadyRestored)
                     .isInstanceOf(EtcdException.class)
-                    .hasMessageContaining("has already restored PVC " + CLAIM);
+                    .hasMessageContaining("has already restored PVC " + PVC_NAME);
         }
     }
 
@@ -135,12 +135,12 @@ class RestoredPvcTest {
                 api, (_, _, _, _) -> {}, defaultLocation, cluster.namespace(), FileBlobStore::new, clock));
         EtcdRestore.Status completed =
                 new EtcdRestore.Status("restored", "last", 7L, List.of("etcd-0"), Instant.EPOCH, null);
-        assertThat(history.findPreviousResult(restore(cluster), clock.instant()))
+        assertThat(history.findPreviousResult(newRestore(cluster), clock.instant()))
                 .isEmpty();
 
-        history.recordResult(restore(cluster), completed);
+        history.recordResult(newRestore(cluster), completed);
 
-        assertThat(history.findPreviousResult(restore(cluster), clock.instant()))
+        assertThat(history.findPreviousResult(newRestore(cluster), clock.instant()))
                 .contains(completed);
     }
 
@@ -156,7 +156,7 @@ class RestoredPvcTest {
         try (EtcdServer etcd = EtcdServer.start(Files.createDirectory(folder.resolve("lost")));
                 MemberClient member = MemberClient.forEndpoint(etcd.url(), null);
                 Repository repository = locations.open(cluster.namespace(), null)) {
-            RunId id = new RunId(SnapshotSeries.unscheduled(cluster.namespace(), "last"), "last");
+            RunId id = new RunId(SnapshotSeries.ofUnscheduled(cluster.namespace(), "last"), "last");
             new EtcdSnapshotRepository(repository, scratch, clock).takeSnapshot(member, id, "last", action -> {});
         }
 
@@ -165,7 +165,7 @@ class RestoredPvcTest {
                 new QuorumRecovery(client, DataMover.DEFAULT, locations, scratch, permit, clock);
         try (ExecutorService operator = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<EtcdRestore.Status> restored =
-                    operator.submit(() -> quorumRecovery.rebuildCluster(restore(cluster), doing -> {}));
+                    operator.submit(() -> quorumRecovery.rebuildCluster(newRestore(cluster), doing -> {}));
             Await.atMost(Duration.ofMinutes(1))
                     .failFast("the restore did not wait for its turn", restored::isDone)
                     .until(permit::hasQueuedThreads);

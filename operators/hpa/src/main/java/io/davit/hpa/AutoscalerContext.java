@@ -12,6 +12,6 @@ record AutoscalerContext(
         Cluster cluster,
         RestMapper restMapper,
         Metrics metrics,
-        MetricsSource source,
-        PodIndex pods,
+        MetricsSource metricsSource,
+        PodIndex podIndex,
         SelectorTracker selectorTracker) {}

@@ -22,7 +22,7 @@ final class AutoscalerMeters implements AutoCloseable {
     private static final String METRIC_PREFIX = "horizontal.pod.autoscaler.controller.";
 
     /** From 1 ms to 16 s. */
-    private static final Duration[] BUCKETS = LongStream.iterate(1, millis -> millis * 2)
+    private static final Duration[] DURATION_BUCKETS = LongStream.iterate(1, millis -> millis * 2)
             .limit(15)
             .mapToObj(Duration::ofMillis)
             .toArray(Duration[]::new);
@@ -32,7 +32,7 @@ final class AutoscalerMeters implements AutoCloseable {
 
     private final MeterRegistry registry;
     private final Tags tags;
-    private final Gauge countGauge;
+    private final Gauge hpaCountGauge;
     private final Map<Key, DesiredReplicasGauge> desiredReplicasGauges = new ConcurrentHashMap<>();
 
     /**
@@ -43,7 +43,7 @@ final class AutoscalerMeters implements AutoCloseable {
     AutoscalerMeters(MeterRegistry registry, Tags tags) {
         this.registry = registry;
         this.tags = tags;
-        this.countGauge = Gauge.builder(
+        this.hpaCountGauge = Gauge.builder(
                         METRIC_PREFIX + "num.horizontal.pod.autoscalers", desiredReplicasGauges, Map::size)
                 .description("HorizontalPodAutoscalers managed by this operator")
                 .tags(tags)
@@ -53,7 +53,7 @@ final class AutoscalerMeters implements AutoCloseable {
     /**
      * @param status the status that was written
      */
-    void recordReconcile(Key key, HorizontalPodAutoscalerStatus status, Duration time) {
+    void recordReconcile(Key key, HorizontalPodAutoscalerStatus status, Duration duration) {
         desiredReplicasGauges
                 .computeIfAbsent(key, this::registerGauge)
                 .replicas()
@@ -68,9 +68,9 @@ final class AutoscalerMeters implements AutoCloseable {
         Timer.builder(METRIC_PREFIX + "reconciliation.duration")
                 .description("Duration of a HorizontalPodAutoscaler reconciliation")
                 .tags(result)
-                .serviceLevelObjectives(BUCKETS)
+                .serviceLevelObjectives(DURATION_BUCKETS)
                 .register(registry)
-                .record(time);
+                .record(duration);
     }
 
     private DesiredReplicasGauge registerGauge(Key key) {
@@ -109,7 +109,7 @@ final class AutoscalerMeters implements AutoCloseable {
 
     @Override
     public void close() {
-        registry.remove(countGauge);
+        registry.remove(hpaCountGauge);
         desiredReplicasGauges.keySet().forEach(this::remove);
     }
 }

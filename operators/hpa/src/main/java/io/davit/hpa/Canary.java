@@ -24,15 +24,15 @@ import java.util.Objects;
  */
 final class Canary {
 
-    private static final String REASON = "DetectingControllers";
-    private static final String SUFFIX = "-canary";
+    private static final String CONDITION_REASON = "DetectingControllers";
+    private static final String TARGET_NAME_SUFFIX = "-canary";
     private static final String FIELD_MANAGER = "davit-hpa";
 
     private Canary() {}
 
     static boolean isCanary(HorizontalPodAutoscaler autoscaler) {
         return new CrossVersionObjectReference(
-                        "v1", "ReplicationController", autoscaler.getMetadata().getName() + SUFFIX)
+                        "v1", "ReplicationController", autoscaler.getMetadata().getName() + TARGET_NAME_SUFFIX)
                 .equals(autoscaler.getSpec().getScaleTargetRef());
     }
 
@@ -44,10 +44,11 @@ final class Canary {
     /** Returns whether another controller has written the status since the last reset. */
     static boolean isOverwritten(HorizontalPodAutoscaler canary) {
         return hasConditions(canary)
-                && canary.getStatus().getConditions().stream().anyMatch(each -> !REASON.equals(each.getReason()));
+                && canary.getStatus().getConditions().stream()
+                        .anyMatch(each -> !CONDITION_REASON.equals(each.getReason()));
     }
 
-    static Instant lastReset(HorizontalPodAutoscaler canary) {
+    static Instant lastResetTime(HorizontalPodAutoscaler canary) {
         String reset = canary.getStatus() == null ? null : canary.getStatus().getLastScaleTime();
         return Instant.parse(
                 Objects.requireNonNullElse(reset, canary.getMetadata().getCreationTimestamp()));
@@ -65,7 +66,7 @@ final class Canary {
                         .addNewCondition()
                         .withType("AbleToScale")
                         .withStatus("True")
-                        .withReason(REASON)
+                        .withReason(CONDITION_REASON)
                         .withMessage("this autoscaler scales nothing: it detects other autoscaling controllers")
                         .withLastTransitionTime(timestamp)
                         .endCondition()
@@ -74,9 +75,9 @@ final class Canary {
     }
 
     /** Returns whether the canary is from a release in which its target Deployment did not exist. */
-    static boolean hasNoTarget(HorizontalPodAutoscaler canary) {
+    static boolean hasLegacyTarget(HorizontalPodAutoscaler canary) {
         return new CrossVersionObjectReference(
-                        "apps/v1", "Deployment", canary.getMetadata().getName() + SUFFIX)
+                        "apps/v1", "Deployment", canary.getMetadata().getName() + TARGET_NAME_SUFFIX)
                 .equals(canary.getSpec().getScaleTargetRef());
     }
 
@@ -86,7 +87,7 @@ final class Canary {
      * @return false without the permission, which the chart does not grant
      */
     static boolean install(ClusterClient api, Key key) {
-        String target = key.name() + SUFFIX;
+        String target = key.name() + TARGET_NAME_SUFFIX;
         List<HasMetadata> objects = List.of(
                 new ReplicationControllerBuilder()
                         .withNewMetadata()
@@ -97,7 +98,7 @@ final class Canary {
                         .withReplicas(0)
                         .withNewTemplate()
                         .withNewMetadata()
-                        .addToLabels("app.kubernetes.io/name", FIELD_MANAGER + SUFFIX)
+                        .addToLabels("app.kubernetes.io/name", FIELD_MANAGER + TARGET_NAME_SUFFIX)
                         .endMetadata()
                         .withNewSpec()
                         .addNewContainer()

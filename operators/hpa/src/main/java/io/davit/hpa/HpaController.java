@@ -1,7 +1,7 @@
 package io.davit.hpa;
 
 import io.davit.hpa.decision.HpaSettings;
-import io.davit.hpa.metrics.MetricsApis;
+import io.davit.hpa.metrics.MetricsApiClient;
 import io.davit.hpa.metrics.MetricsSource;
 import io.davit.hpa.metrics.RestMapper;
 import io.davit.hpa.scale.PodIndex;
@@ -48,22 +48,22 @@ public final class HpaController implements Controller {
     private static final Duration SYNC_PERIOD = Duration.ofSeconds(15);
 
     private final HpaSettings settings;
-    private final MetricsSource source;
-    private final @Nullable Key canary;
+    private final MetricsSource metricsSource;
+    private final @Nullable Key canaryKey;
 
     /** Creates a controller for a cluster that has no other HPA controller. */
     public HpaController(HpaSettings settings) {
-        this(settings, MetricsSource.APIS, null);
+        this(settings, MetricsSource.METRICS_APIS, null);
     }
 
     /**
-     * @param canary the HPA used to detect another HPA controller, in which case this one stands by; null if there
+     * @param canaryKey the HPA used to detect another HPA controller, in which case this one stands by; null if there
      *     cannot be another
      */
-    public HpaController(HpaSettings settings, MetricsSource source, @Nullable Key canary) {
+    public HpaController(HpaSettings settings, MetricsSource metricsSource, @Nullable Key canaryKey) {
         this.settings = settings;
-        this.source = source;
-        this.canary = canary;
+        this.metricsSource = metricsSource;
+        this.canaryKey = canaryKey;
     }
 
     @Override
@@ -76,15 +76,15 @@ public final class HpaController implements Controller {
         Cache<HorizontalPodAutoscaler> autoscalers = cluster.watch(HorizontalPodAutoscaler.class);
         PodIndex pods = new PodIndex(cluster);
         RestMapper restMapper = new RestMapper(cluster.api());
-        MetricsApis metrics = new MetricsApis(cluster.api(), restMapper, cluster::now);
+        MetricsApiClient metrics = new MetricsApiClient(cluster.api(), restMapper, cluster::now);
         AutoscalerContext context =
-                new AutoscalerContext(cluster, restMapper, metrics, source, pods, new SelectorTracker());
+                new AutoscalerContext(cluster, restMapper, metrics, metricsSource, pods, new SelectorTracker());
         Map<Key, HpaReconciler> reconcilers = new ConcurrentHashMap<>();
         AutoscalerMeters meters = new AutoscalerMeters(cluster.meters(), cluster.meterTags());
         cluster.onStop(meters);
-        OwnershipCheck ownershipCheck = canary == null ? null : new OwnershipCheck(cluster, canary);
+        OwnershipCheck ownershipCheck = canaryKey == null ? null : new OwnershipCheck(cluster, canaryKey);
         PauseHandler pause = new PauseHandler(cluster);
-        IgnoredAnnotations ignored = new IgnoredAnnotations(cluster);
+        IgnoredAnnotationReporter ignored = new IgnoredAnnotationReporter(cluster);
         ActiveHpaController self =
                 ownershipCheck == null ? ActiveHpaController.CONTROL_PLANE : ActiveHpaController.OPERATOR;
         return key -> {
@@ -121,7 +121,8 @@ public final class HpaController implements Controller {
                 try {
                     autoscaler.reconcileOnce(hpa.get(), now.plus(SYNC_PERIOD));
                 } finally {
-                    meters.recordReconcile(key, autoscaler.status(), Duration.ofNanos(System.nanoTime() - startTime));
+                    meters.recordReconcile(
+                            key, autoscaler.lastStatus(), Duration.ofNanos(System.nanoTime() - startTime));
                 }
             }
             return Result.requeueAfter(Duration.between(now, autoscaler.nextSyncTime()));

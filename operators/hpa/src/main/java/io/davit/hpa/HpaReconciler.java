@@ -39,7 +39,7 @@ final class HpaReconciler {
     private final Key key;
     private Recording recording;
     private Instant nextSyncTime = Instant.MIN;
-    private @Nullable Long generation;
+    private @Nullable Long observedGeneration;
     private boolean scaleFailed;
 
     /** The HPA being reconciled, as last read or written. */
@@ -62,7 +62,7 @@ final class HpaReconciler {
     }
 
     /** Returns the status that was last written. */
-    HorizontalPodAutoscalerStatus status() {
+    HorizontalPodAutoscalerStatus lastStatus() {
         return lastStatus;
     }
 
@@ -72,14 +72,14 @@ final class HpaReconciler {
 
     boolean isDue(HorizontalPodAutoscaler autoscaler, Instant now) {
         return !now.isBefore(nextSyncTime)
-                || !Objects.equals(generation, autoscaler.getMetadata().getGeneration());
+                || !Objects.equals(observedGeneration, autoscaler.getMetadata().getGeneration());
     }
 
     /** Computes the desired replicas, scales the target, and updates the status. */
     void reconcileOnce(HorizontalPodAutoscaler autoscaler, Instant nextSync) {
         nextSyncTime = nextSync;
         storedHpa = autoscaler;
-        generation = autoscaler.getMetadata().getGeneration();
+        observedGeneration = autoscaler.getMetadata().getGeneration();
         HpaConditions hpaConditions =
                 new HpaConditions(autoscaler, context.cluster().now());
         HorizontalPodAutoscalerStatusBuilder status = autoscaler.getStatus() == null
@@ -100,11 +100,11 @@ final class HpaReconciler {
         try {
             target = ScaleTarget.read(context.cluster().api(), context.restMapper(), autoscaler);
         } catch (KubernetesClientException e) {
-            recordWarning(autoscaler, "FailedGetScale", reason(e));
+            recordWarning(autoscaler, "FailedGetScale", errorMessage(e));
             hpaConditions.set(Condition.ableToScale(
                     false,
                     "FailedGetScale",
-                    "the HPA controller was unable to get the target's current scale: " + reason(e)));
+                    "the HPA controller was unable to get the target's current scale: " + errorMessage(e)));
             return;
         }
         hpaConditions.set(Condition.ableToScale(
@@ -112,7 +112,7 @@ final class HpaReconciler {
         DesiredReplicas decision = decide(autoscaler, target);
         decision.conditions().forEach(hpaConditions::set);
         decision.warnings().forEach(warning -> recordWarning(autoscaler, warning.reason(), warning.message()));
-        status.withCurrentReplicas(decision.currentReplicas()).withCurrentMetrics(decision.metrics());
+        status.withCurrentReplicas(decision.currentReplicas()).withCurrentMetrics(decision.metricStatuses());
         if (!(decision.outcome() instanceof DesiredReplicas.Outcome.Unknown)) {
             status.withDesiredReplicas(decision.replicas());
         }
@@ -133,7 +133,7 @@ final class HpaReconciler {
      * the HPA scaled to zero. If scaling fails, this reconciliation's final status replaces it.
      */
     private void persistBeforeScaling(HorizontalPodAutoscaler autoscaler, DesiredReplicas decision, String now) {
-        HorizontalPodAutoscalerBuilder announced = new HorizontalPodAutoscalerBuilder(autoscaler)
+        HorizontalPodAutoscalerBuilder pending = new HorizontalPodAutoscalerBuilder(autoscaler)
                 .editOrNewStatus()
                 .withDesiredReplicas(decision.replicas())
                 .withLastScaleTime(now)
@@ -142,7 +142,7 @@ final class HpaReconciler {
             HpaConditions hpaConditions =
                     new HpaConditions(autoscaler, context.cluster().now());
             hpaConditions.set(Condition.scaledToZero(true));
-            announced.editStatus().withConditions(hpaConditions.conditions()).endStatus();
+            pending.editStatus().withConditions(hpaConditions.conditions()).endStatus();
         }
         try {
             storedHpa = context.cluster()
@@ -151,28 +151,28 @@ final class HpaReconciler {
                             "PUT",
                             statusPath(autoscaler),
                             JSON_MEDIA_TYPE,
-                            withHistory(announced.build()),
+                            withHistory(pending.build()),
                             HorizontalPodAutoscaler.class);
         } catch (KubernetesClientException e) {
-            LOG.debug("{}: scaling although the scaling history could not be saved: {}", key, reason(e));
+            LOG.debug("{}: scaling although the scaling history could not be saved: {}", key, errorMessage(e));
         }
     }
 
     private DesiredReplicas decide(HorizontalPodAutoscaler autoscaler, ScaleTarget target) {
         Instant now = context.cluster().now();
-        Workload workload = target.workload(new TargetPods());
+        Workload workload = target.toWorkload(new TargetPods());
         DesiredReplicas decision = DesiredReplicas.of(
                 autoscaler.getSpec(),
                 workload,
-                context.source().of(autoscaler, workload.pods(), context.metrics()),
+                context.metricsSource().metricsFor(autoscaler, workload.pods(), context.metrics()),
                 recording.history(),
                 settings,
-                Recording.mode(autoscaler),
+                Recording.scalingModeOf(autoscaler),
                 HpaConditions.isScaledToZero(autoscaler),
                 now);
         recording = Recording.isEnabled(autoscaler)
                 ? recording.withDecision(decision, now)
-                : Recording.NONE.withDecision(decision.history());
+                : Recording.NONE.withHistory(decision.history());
         return decision;
     }
 
@@ -182,11 +182,11 @@ final class HpaReconciler {
         @Override
         public List<Pod> select(LabelSelector selector) {
             context.selectorTracker().put(key, selector);
-            return context.pods().select(String.valueOf(key.namespace()), selector);
+            return context.podIndex().select(String.valueOf(key.namespace()), selector);
         }
 
         @Override
-        public List<String> autoscalers(List<Pod> pods) {
+        public List<String> findAutoscalers(List<Pod> pods) {
             return context.selectorTracker().findAutoscalers(pods);
         }
     }
@@ -200,22 +200,22 @@ final class HpaReconciler {
         try {
             updateScale(autoscaler, target, decision.replicas());
         } catch (KubernetesClientException e) {
-            recordWarning(autoscaler, "FailedRescale", size + "; error: " + reason(e));
+            recordWarning(autoscaler, "FailedRescale", size + "; error: " + errorMessage(e));
             hpaConditions.set(Condition.ableToScale(
                     false,
                     "FailedUpdateScale",
-                    "the HPA controller was unable to update the target scale: " + reason(e)));
+                    "the HPA controller was unable to update the target scale: " + errorMessage(e)));
             throw e;
         }
         hpaConditions.set(Condition.ableToScale(
                 true,
                 "SucceededRescale",
                 "the HPA controller was able to update the target scale to " + decision.replicas()));
-        if (decision.replicas() == 0 || hpaConditions.has("ScaledToZero")) {
+        if (decision.replicas() == 0 || hpaConditions.hasCondition("ScaledToZero")) {
             hpaConditions.set(Condition.scaledToZero(decision.replicas() == 0));
         }
         context.cluster().events().from(EVENT_SOURCE).normal(autoscaler, "SuccessfulRescale", size);
-        recording = recording.withDecision(recording
+        recording = recording.withHistory(recording
                 .history()
                 .withScaleEvent(
                         decision.replicas() - decision.currentReplicas(),
@@ -226,7 +226,7 @@ final class HpaReconciler {
     private void updateScale(HorizontalPodAutoscaler autoscaler, ScaleTarget target, int replicas) {
         ClusterClient api = context.cluster().api();
         try {
-            target.scale(api, replicas);
+            target.updateReplicas(api, replicas);
         } catch (KubernetesClientException e) {
             // A write whose response was lost is retried, and then conflicts with itself.
             if (e.getCode() != 409
@@ -240,7 +240,7 @@ final class HpaReconciler {
         context.cluster().events().from(EVENT_SOURCE).warning(autoscaler, reason, message);
     }
 
-    private static String reason(KubernetesClientException e) {
+    private static String errorMessage(KubernetesClientException e) {
         return String.valueOf(e.getMessage());
     }
 

@@ -23,7 +23,7 @@ final class OwnershipCheck {
     private static final Logger LOG = LoggerFactory.getLogger(OwnershipCheck.class);
 
     /** Three sync periods of another controller. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(45);
+    private static final Duration DETECTION_TIMEOUT = Duration.ofSeconds(45);
 
     /** How long to wait before resetting the status again to check whether the other controller is still running. */
     private static final Duration RETRY_DELAY = Duration.ofMinutes(2);
@@ -31,11 +31,11 @@ final class OwnershipCheck {
     private static final Duration CACHE_TTL = Duration.ofSeconds(10);
 
     private final Cluster cluster;
-    private final Key key;
-    private Instant lastCheck = Instant.MIN;
+    private final Key canaryKey;
+    private Instant lastCheckTime = Instant.MIN;
     private volatile boolean soleController;
     private volatile boolean otherControllerFound;
-    private String lastLogged = "";
+    private String lastLogMessage = "";
 
     /** The result of the check. */
     enum Finding {
@@ -49,33 +49,33 @@ final class OwnershipCheck {
         OUTDATED
     }
 
-    OwnershipCheck(Cluster cluster, Key key) {
+    OwnershipCheck(Cluster cluster, Key canaryKey) {
         this.cluster = cluster;
-        this.key = key;
+        this.canaryKey = canaryKey;
         Gauge active = Gauge.builder("davit.hpa.active", () -> soleController ? 1 : 0)
                 .description("Whether this operator is scaling workloads; 0 while another autoscaling controller is")
-                .tags(cluster.meterTags().and("name", key.name()))
+                .tags(cluster.meterTags().and("name", canaryKey.name()))
                 .register(cluster.meters());
         cluster.onStop(() -> cluster.meters().remove(active));
-        cluster.enqueue(key);
+        cluster.enqueue(canaryKey);
     }
 
     boolean isCanary(Key autoscaler) {
-        return key.equals(autoscaler);
+        return canaryKey.equals(autoscaler);
     }
 
     /** Returns whether this is known to be the only HPA controller. */
     synchronized boolean isSoleController() {
         Instant now = cluster.now();
-        if (lastCheck.plus(CACHE_TTL).isBefore(now)) {
-            lastCheck = now;
+        if (lastCheckTime.plus(CACHE_TTL).isBefore(now)) {
+            lastCheckTime = now;
             try {
                 check(now);
             } catch (KubernetesClientException e) {
-                log(
+                logIfChanged(
                         Level.WARN,
                         "Cannot detect other autoscaling controllers with the HorizontalPodAutoscaler %s: %s"
-                                .formatted(key, e.getMessage()));
+                                .formatted(canaryKey, e.getMessage()));
             }
         }
         return soleController;
@@ -88,15 +88,15 @@ final class OwnershipCheck {
 
     private void check(Instant now) {
         Optional<HorizontalPodAutoscaler> canary =
-                cluster.api().get(HorizontalPodAutoscaler.class, key.namespace(), key.name());
+                cluster.api().get(HorizontalPodAutoscaler.class, canaryKey.namespace(), canaryKey.name());
         if (canary.isEmpty()) {
             soleController = false;
-            if (!Canary.install(cluster.api(), key)) {
-                log(
+            if (!Canary.install(cluster.api(), canaryKey)) {
+                logIfChanged(
                         Level.WARN,
                         ("Not scaling: the HorizontalPodAutoscaler %s, which detects other autoscaling controllers,"
                                         + " does not exist. Run helm upgrade to restore it")
-                                .formatted(key));
+                                .formatted(canaryKey));
             }
             return;
         }
@@ -105,14 +105,14 @@ final class OwnershipCheck {
         otherControllerFound = finding == Finding.OTHER || finding == Finding.OUTDATED;
         switch (finding) {
             case SOLE_CONTROLLER ->
-                log(Level.INFO, "No other autoscaling controller is running: this operator scales workloads");
+                logIfChanged(Level.INFO, "No other autoscaling controller is running: this operator scales workloads");
             case UNDETERMINED -> {
-                if (lastLogged.isEmpty()) {
-                    log(Level.INFO, "Checking whether another autoscaling controller is running");
+                if (lastLogMessage.isEmpty()) {
+                    logIfChanged(Level.INFO, "Checking whether another autoscaling controller is running");
                 }
             }
             case OTHER, OUTDATED ->
-                log(
+                logIfChanged(
                         Level.INFO,
                         "Another autoscaling controller is running, such as kube-controller-manager's: this operator"
                                 + " stands by for HorizontalPodAutoscalers until kube-controller-manager runs with --controllers=*,-horizontal-pod-autoscaler-controller");
@@ -120,24 +120,24 @@ final class OwnershipCheck {
         if (finding == Finding.OUTDATED) {
             Canary.reset(cluster.api(), canary.get(), now);
         } else if (!Canary.hasConditions(canary.get())) {
-            Canary.reset(cluster.api(), canary.get(), Canary.lastReset(canary.get()));
+            Canary.reset(cluster.api(), canary.get(), Canary.lastResetTime(canary.get()));
         }
-        if (Canary.hasNoTarget(canary.get())) {
-            Canary.install(cluster.api(), key);
+        if (Canary.hasLegacyTarget(canary.get())) {
+            Canary.install(cluster.api(), canaryKey);
         }
     }
 
     static Finding inspectCanary(HorizontalPodAutoscaler canary, Instant now) {
-        Instant since = Canary.lastReset(canary);
+        Instant since = Canary.lastResetTime(canary);
         if (Canary.isOverwritten(canary)) {
             return since.plus(RETRY_DELAY).isAfter(now) ? Finding.OTHER : Finding.OUTDATED;
         }
-        return since.plus(TIMEOUT).isAfter(now) ? Finding.UNDETERMINED : Finding.SOLE_CONTROLLER;
+        return since.plus(DETECTION_TIMEOUT).isAfter(now) ? Finding.UNDETERMINED : Finding.SOLE_CONTROLLER;
     }
 
-    private void log(Level level, String message) {
-        if (!message.equals(lastLogged)) {
-            lastLogged = message;
+    private void logIfChanged(Level level, String message) {
+        if (!message.equals(lastLogMessage)) {
+            lastLogMessage = message;
             LOG.atLevel(level).log("{}", message);
         }
     }

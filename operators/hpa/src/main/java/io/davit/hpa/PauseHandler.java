@@ -13,9 +13,9 @@ import java.util.Map;
 /** Suspends scaling for an HPA with the pause annotation, and reports that in the {@code ScalingActive} condition. */
 public final class PauseHandler {
 
-    public static final String ANNOTATION = "hpa.davit.io/paused";
-    private static final String SCALING_ACTIVE = "ScalingActive";
-    private static final String REASON = "ScalingPaused";
+    public static final String PAUSED_ANNOTATION = "hpa.davit.io/paused";
+    private static final String SCALING_ACTIVE_CONDITION = "ScalingActive";
+    private static final String PAUSED_REASON = "ScalingPaused";
 
     private final Cluster cluster;
 
@@ -27,7 +27,10 @@ public final class PauseHandler {
     public static boolean isPaused(HasMetadata autoscaler) {
         Map<String, String> annotations = autoscaler.getMetadata().getAnnotations();
         return annotations != null
-                && !"false".equals(annotations.getOrDefault(ANNOTATION, "false").strip());
+                && !"false"
+                        .equals(annotations
+                                .getOrDefault(PAUSED_ANNOTATION, "false")
+                                .strip());
     }
 
     void updateStatus(HorizontalPodAutoscaler autoscaler) {
@@ -35,17 +38,17 @@ public final class PauseHandler {
                 autoscaler.getStatus() == null
                         ? List.of()
                         : autoscaler.getStatus().getConditions());
-        if (conditions.stream().anyMatch(each -> REASON.equals(each.getReason()))) {
+        if (conditions.stream().anyMatch(each -> PAUSED_REASON.equals(each.getReason()))) {
             return;
         }
-        conditions.removeIf(each -> SCALING_ACTIVE.equals(each.getType()));
+        conditions.removeIf(each -> SCALING_ACTIVE_CONDITION.equals(each.getType()));
         conditions.add(new HorizontalPodAutoscalerCondition(
                 cluster.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-                "scaling is paused by the annotation " + ANNOTATION,
+                "scaling is paused by the annotation " + PAUSED_ANNOTATION,
                 null,
-                REASON,
+                PAUSED_REASON,
                 "False",
-                SCALING_ACTIVE));
+                SCALING_ACTIVE_CONDITION));
         HorizontalPodAutoscaler hpa = new HorizontalPodAutoscalerBuilder(autoscaler)
                 .editOrNewStatus()
                 .withConditions(conditions)

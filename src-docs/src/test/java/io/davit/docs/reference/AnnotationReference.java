@@ -14,7 +14,7 @@ final class AnnotationReference {
 
     private AnnotationReference() {}
 
-    static String render(List<Source> sources) {
+    static String render(List<SourceFile> sources) {
         return "[Write an operator](write-an-operator.md) shows them in use.\n\n"
                 + sources.stream()
                         .flatMap(source -> source.topLevelType()
@@ -24,8 +24,8 @@ final class AnnotationReference {
                         .collect(Collectors.joining());
     }
 
-    private static String renderSection(Source source, ClassTree type) {
-        String target = Source.annotation(type.getModifiers(), "Target")
+    private static String renderSection(SourceFile source, ClassTree type) {
+        String target = SourceFile.findAnnotationArguments(type.getModifiers(), "Target")
                 .orElse("declaration")
                 .replaceAll("ElementType\\.|[{}]", "")
                 .replace(", ", " or ")

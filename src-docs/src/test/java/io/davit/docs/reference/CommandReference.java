@@ -23,35 +23,35 @@ final class CommandReference {
                 + renderSections(davit, "##");
     }
 
-    private static String renderSections(CommandSpec parent, String level) {
+    private static String renderSections(CommandSpec parent, String headingPrefix) {
         return parent.subcommands().values().stream()
                 .distinct()
                 .map(CommandLine::getCommandSpec)
                 .filter(command -> !command.usageMessage().hidden())
-                .map(command -> renderSection(command, level) + renderSections(command, level + "#"))
+                .map(command -> renderSection(command, headingPrefix) + renderSections(command, headingPrefix + "#"))
                 .collect(Collectors.joining());
     }
 
-    private static String renderSection(CommandSpec command, String level) {
+    private static String renderSection(CommandSpec command, String headingPrefix) {
         Stream<List<String>> arguments = Stream.<ArgSpec>concat(
                         command.positionalParameters().stream(),
                         command.options().stream().filter(option -> !option.usageHelp() && !option.versionHelp()))
                 .filter(argument -> !argument.hidden())
                 .map(argument -> List.of(
-                        Markdown.code(usage(argument)),
+                        Markdown.code(formatUsage(argument)),
                         (argument.isOption() && argument.required() && argument.group() == null ? "Required. " : "")
                                 + Markdown.escape(String.join(" ", argument.description()))));
         String footer = String.join("\n", command.usageMessage().footer()).strip();
         return "%s %s\n\n%s\n\n%s%s"
                 .formatted(
-                        level,
+                        headingPrefix,
                         command.qualifiedName(),
                         Markdown.escape(String.join(" ", command.usageMessage().description())),
                         Markdown.table(List.of("Argument", "Meaning"), arguments),
                         footer.isEmpty() ? "" : "```\n" + footer + "\n```\n\n");
     }
 
-    private static String usage(ArgSpec argument) {
+    private static String formatUsage(ArgSpec argument) {
         if (argument instanceof OptionSpec option) {
             return String.join(", ", option.names()) + (option.arity().max() == 0 ? "" : " " + option.paramLabel());
         }

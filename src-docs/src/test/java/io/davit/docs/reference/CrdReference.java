@@ -24,7 +24,7 @@ final class CrdReference {
             API_REFERENCE_URL + "workload-resources/horizontal-pod-autoscaler-v2/";
 
     /** Kubernetes' own types, recognized by their fields. The page links to their documentation. */
-    private static final Map<Set<String>, String> KUBERNETES_TYPES = Map.of(
+    private static final Map<Set<String>, String> TYPE_LINKS_BY_FIELD_NAMES = Map.of(
             Set.of("name"),
             "[LocalObjectReference](" + API_REFERENCE_URL + "common-definitions/local-object-reference/)",
             Set.of("matchExpressions", "matchLabels"),
@@ -85,7 +85,7 @@ final class CrdReference {
             return fieldRows(
                     kind, prefix + ".*", schema.getAdditionalProperties().getSchema());
         }
-        if (KUBERNETES_TYPES.containsKey(schema.getProperties().keySet())) {
+        if (TYPE_LINKS_BY_FIELD_NAMES.containsKey(schema.getProperties().keySet())) {
             return Stream.empty();
         }
         return schema.getProperties().entrySet().stream().flatMap(entry -> {
@@ -97,13 +97,13 @@ final class CrdReference {
             List<String> row = List.of(
                     Markdown.code(path),
                     typeName(field),
-                    schema.getRequired().contains(entry.getKey()) ? "required" : defaultOf(field),
+                    schema.getRequired().contains(entry.getKey()) ? "required" : formatDefault(field),
                     Markdown.escape(field.getDescription()));
             return Stream.concat(Stream.of(row), fieldRows(kind, path, field));
         });
     }
 
-    private static String defaultOf(JSONSchemaProps field) {
+    private static String formatDefault(JSONSchemaProps field) {
         JsonNode value = field.getDefault();
         return value == null ? "" : Markdown.code(value.isTextual() ? value.asText() : value);
     }
@@ -124,6 +124,6 @@ final class CrdReference {
             return Boolean.TRUE.equals(field.getXKubernetesIntOrString()) ? "integer or string" : "any";
         }
         String type = "date-time".equals(field.getFormat()) ? "timestamp" : field.getType();
-        return KUBERNETES_TYPES.getOrDefault(field.getProperties().keySet(), type);
+        return TYPE_LINKS_BY_FIELD_NAMES.getOrDefault(field.getProperties().keySet(), type);
     }
 }

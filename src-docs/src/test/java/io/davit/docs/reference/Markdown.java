@@ -8,9 +8,10 @@ import java.util.stream.Stream;
 /** Writes tables, and turns Javadoc into Markdown. */
 final class Markdown {
 
-    private static final Pattern EXAMPLE = Pattern.compile("(?s)<pre>.*?</pre>");
-    private static final Pattern LABELLED_LINK = Pattern.compile("\\{@link(?:plain)? [^\\s}]+ ([^}]+)}");
-    private static final Pattern CODE = Pattern.compile("\\{@(?:code|link|linkplain) #?((?:[^{}]|\\{[^{}]*})*)}");
+    private static final Pattern PRE_BLOCK_PATTERN = Pattern.compile("(?s)<pre>.*?</pre>");
+    private static final Pattern LABELLED_LINK_PATTERN = Pattern.compile("\\{@link(?:plain)? [^\\s}]+ ([^}]+)}");
+    private static final Pattern INLINE_CODE_PATTERN =
+            Pattern.compile("\\{@(?:code|link|linkplain) #?((?:[^{}]|\\{[^{}]*})*)}");
 
     private Markdown() {}
 
@@ -21,7 +22,7 @@ final class Markdown {
 
     private static String row(List<String> cells) {
         return cells.stream()
-                .map(cell -> oneLine(cell).replace("|", "\\|"))
+                .map(cell -> collapseWhitespace(cell).replace("|", "\\|"))
                 .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 
@@ -31,19 +32,21 @@ final class Markdown {
 
     /** Text in which no character is taken for Markdown. */
     static String escape(String text) {
-        return oneLine(text).replaceAll("[*<\\[\\\\]", "\\\\$0");
+        return collapseWhitespace(text).replaceAll("[*<\\[\\\\]", "\\\\$0");
     }
 
     /** The description in a Javadoc comment, without block tags and examples: the guide has examples that are compiled. */
     static String fromJavadoc(String javadoc) {
-        String description = EXAMPLE.matcher(javadoc).replaceAll("").split("(?m)^\\s*@", 2)[0];
+        String description = PRE_BLOCK_PATTERN.matcher(javadoc).replaceAll("").split("(?m)^\\s*@", 2)[0];
         return Stream.of(description.split("<p>"))
-                .map(paragraph -> LABELLED_LINK.matcher(oneLine(paragraph)).replaceAll("$1"))
-                .map(paragraph -> CODE.matcher(paragraph).replaceAll("`$1`"))
+                .map(paragraph -> LABELLED_LINK_PATTERN
+                        .matcher(collapseWhitespace(paragraph))
+                        .replaceAll("$1"))
+                .map(paragraph -> INLINE_CODE_PATTERN.matcher(paragraph).replaceAll("`$1`"))
                 .collect(Collectors.joining("\n\n"));
     }
 
-    private static String oneLine(String text) {
+    private static String collapseWhitespace(String text) {
         return text.strip().replaceAll("\\s+", " ");
     }
 }

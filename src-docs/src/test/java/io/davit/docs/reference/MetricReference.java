@@ -29,7 +29,7 @@ import javax.lang.model.element.Modifier;
  */
 final class MetricReference {
 
-    private static final Map<String, String> METER_TYPES = Map.ofEntries(
+    private static final Map<String, String> METER_TYPES_BY_FACTORY_CALL = Map.ofEntries(
             Map.entry("Counter.builder", "counter"),
             Map.entry("FunctionCounter.builder", "counter"),
             Map.entry("CounterSnapshot.builder", "counter"),
@@ -48,7 +48,7 @@ final class MetricReference {
 
     private MetricReference() {}
 
-    static String render(List<Source> sources) {
+    static String render(List<SourceFile> sources) {
         Stream<List<String>> server = Stream.of(Metrics.ALL, FlowMetrics.ALL, AuditMetrics.ALL)
                 .flatMap(List::stream)
                 .distinct()
@@ -56,10 +56,10 @@ final class MetricReference {
                         Markdown.code(metric.name()),
                         metric.getClass().getSimpleName().toLowerCase(Locale.ROOT),
                         Markdown.escape(metric.help())
-                                + (metric.labels().isEmpty()
+                                + (metric.labelNames().isEmpty()
                                         ? ""
                                         : " Labels: "
-                                                + metric.labels().stream()
+                                                + metric.labelNames().stream()
                                                         .map(Markdown::code)
                                                         .collect(Collectors.joining(", ")))))
                 .sorted(Comparator.comparing(List::getFirst));
@@ -75,32 +75,33 @@ final class MetricReference {
                 + Markdown.table(header, others.values().stream());
     }
 
-    private static Stream<List<String>> meterRows(Source source) {
-        return Source.find(source.unit(), MethodTree.class)
-                .flatMap(method -> Source.find(method, MethodInvocationTree.class)
-                        .filter(call ->
-                                METER_TYPES.containsKey(call.getMethodSelect().toString()))
+    private static Stream<List<String>> meterRows(SourceFile source) {
+        return SourceFile.findAll(source.unit(), MethodTree.class)
+                .flatMap(method -> SourceFile.findAll(method, MethodInvocationTree.class)
+                        .filter(call -> METER_TYPES_BY_FACTORY_CALL.containsKey(
+                                call.getMethodSelect().toString()))
                         // An adapter asks another metric for its name, and declares none.
                         .filter(call -> !(nameExpression(method, call) instanceof MethodInvocationTree))
-                        .flatMap(call -> bindings(source, method, call).map(names -> meterRow(method, call, names))));
+                        .flatMap(call ->
+                                resolveBindings(source, method, call).map(names -> meterRow(method, call, names))));
     }
 
     /** What names stand for at the call: the file's constants, and where a parameter names the meter, the arguments of each caller. */
-    private static Stream<Map<String, ExpressionTree>> bindings(
-            Source source, MethodTree method, MethodInvocationTree call) {
+    private static Stream<Map<String, ExpressionTree>> resolveBindings(
+            SourceFile source, MethodTree method, MethodInvocationTree call) {
         Map<String, ExpressionTree> constants = new HashMap<>();
-        Source.find(source.unit(), VariableTree.class)
+        SourceFile.findAll(source.unit(), VariableTree.class)
                 .filter(field ->
                         field.getModifiers().getFlags().contains(Modifier.STATIC) && field.getInitializer() != null)
                 .forEach(field -> constants.put(field.getName().toString(), field.getInitializer()));
         List<String> parameters = method.getParameters().stream()
                 .map(each -> each.getName().toString())
                 .toList();
-        if (Source.find(nameExpression(method, call), IdentifierTree.class)
+        if (SourceFile.findAll(nameExpression(method, call), IdentifierTree.class)
                 .noneMatch(each -> parameters.contains(each.toString()))) {
             return Stream.of(constants);
         }
-        return Source.find(source.unit(), MethodInvocationTree.class)
+        return SourceFile.findAll(source.unit(), MethodInvocationTree.class)
                 .filter(caller -> caller.getMethodSelect().toString().contentEquals(method.getName())
                         && caller.getArguments().size() == parameters.size())
                 .map(caller -> {
@@ -118,38 +119,39 @@ final class MetricReference {
     private static List<String> meterRow(
             MethodTree method, MethodInvocationTree call, Map<String, ExpressionTree> names) {
         String start = call.getMethodSelect().toString();
-        String type = Objects.requireNonNull(METER_TYPES.get(start));
+        String type = Objects.requireNonNull(METER_TYPES_BY_FACTORY_CALL.get(start));
         String suffix = switch (type) {
             case "counter" -> "_total";
             case "timer" -> "_seconds";
             default ->
-                chainedArgument(method, call, "baseUnit")
+                findChainedArgument(method, call, "baseUnit")
                         .map(unit -> "_" + evaluate(unit, names))
                         .orElse("");
         };
-        Optional<ExpressionTree> meaning = start.equals("gauges.add")
+        Optional<ExpressionTree> description = start.equals("gauges.add")
                 ? Optional.of(call.getArguments().get(1))
-                : chainedArgument(method, call, "description").or(() -> chainedArgument(method, call, "help"));
+                : findChainedArgument(method, call, "description").or(() -> findChainedArgument(method, call, "help"));
         return List.of(
                 Markdown.code(evaluate(nameExpression(method, call), names).replace('.', '_') + suffix),
                 type,
-                meaning.map(text -> Markdown.escape(evaluate(text, names))).orElse(""));
+                description.map(text -> Markdown.escape(evaluate(text, names))).orElse(""));
     }
 
     private static ExpressionTree nameExpression(MethodTree method, MethodInvocationTree call) {
         return call.getArguments().isEmpty()
-                ? chainedArgument(method, call, "name").orElseThrow()
+                ? findChainedArgument(method, call, "name").orElseThrow()
                 : call.getArguments().getFirst();
     }
 
     /** The argument of a later call on the builder. */
-    private static Optional<ExpressionTree> chainedArgument(
+    private static Optional<ExpressionTree> findChainedArgument(
             MethodTree method, MethodInvocationTree builder, String step) {
-        return Source.find(method, MethodInvocationTree.class)
+        return SourceFile.findAll(method, MethodInvocationTree.class)
                 .filter(call -> call.getMethodSelect() instanceof MemberSelectTree select
                         && select.getIdentifier().contentEquals(step)
                         && call.getArguments().size() == 1
-                        && Source.find(select, MethodInvocationTree.class).anyMatch(builder::equals))
+                        && SourceFile.findAll(select, MethodInvocationTree.class)
+                                .anyMatch(builder::equals))
                 .<ExpressionTree>map(call -> call.getArguments().getFirst())
                 .findFirst();
     }

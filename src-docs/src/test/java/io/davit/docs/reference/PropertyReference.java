@@ -16,11 +16,11 @@ final class PropertyReference {
 
     private PropertyReference() {}
 
-    static String render(List<Source> sources) {
+    static String render(List<SourceFile> sources) {
         Map<String, String> sections = new TreeMap<>();
-        for (Source source : sources) {
+        for (SourceFile source : sources) {
             source.topLevelType()
-                    .forEach(type -> Source.annotation(type.getModifiers(), "ConfigurationProperties")
+                    .forEach(type -> SourceFile.findAnnotationArguments(type.getModifiers(), "ConfigurationProperties")
                             .ifPresent(prefix -> sections.put(
                                     prefix,
                                     "## " + prefix + "\n\n" + Markdown.fromJavadoc(source.javadoc(type)) + "\n\n"
@@ -32,7 +32,7 @@ final class PropertyReference {
                 + String.join("", sections.values());
     }
 
-    private static Stream<List<String>> propertyRows(Source source, ClassTree record, String prefix) {
+    private static Stream<List<String>> propertyRows(SourceFile source, ClassTree record, String prefix) {
         return record.getMembers().stream()
                 .filter(VariableTree.class::isInstance)
                 .map(VariableTree.class::cast)
@@ -44,7 +44,7 @@ final class PropertyReference {
                                     .replaceAll("[A-Z]", "-$0")
                                     .toLowerCase(Locale.ROOT);
                     String type = field.getType().toString();
-                    Optional<ClassTree> nested = Source.find(source.unit(), ClassTree.class)
+                    Optional<ClassTree> nested = SourceFile.findAll(source.unit(), ClassTree.class)
                             .filter(each -> each.getKind() == Tree.Kind.RECORD)
                             .filter(each -> type.contentEquals(each.getSimpleName())
                                     || type.equals("Map<String, " + each.getSimpleName() + ">"))
@@ -55,13 +55,14 @@ final class PropertyReference {
                     return Stream.of(List.of(
                             Markdown.code(name),
                             Markdown.code(type),
-                            Markdown.code(Source.annotation(field.getModifiers(), "DefaultValue")
+                            Markdown.code(SourceFile.findAnnotationArguments(field.getModifiers(), "DefaultValue")
                                     .orElse("")),
-                            description(source.javadoc(record), field.getName().toString())));
+                            findParamDescription(
+                                    source.javadoc(record), field.getName().toString())));
                 });
     }
 
-    private static String description(String javadoc, String component) {
+    private static String findParamDescription(String javadoc, String component) {
         String[] around = javadoc.split("@param " + component + "\\s", 2);
         return around.length == 2 ? Markdown.fromJavadoc(around[1]) : "";
     }

@@ -16,11 +16,11 @@ class ReferenceTest {
     private static final String GENERATED_NOTICE =
             "This page is generated from the code; `CONTRIBUTING.md` has the command.";
 
-    private static List<Source> sources = List.of();
+    private static List<SourceFile> sources = List.of();
 
     @BeforeAll
     static void parseSources() throws IOException {
-        sources = Source.parseAll(Path.of(".."));
+        sources = SourceFile.parseAll(Path.of(".."));
     }
 
     @Test

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Links in every Markdown file of the checkout. External links are not requested. */
 class LinksTest {
 
-    private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
-    private static final Path GUIDE = Path.of("guide");
-    private static final Map<Path, Page> PAGES = new ConcurrentHashMap<>();
+    private static final Path REPOSITORY_ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path GUIDE_DIRECTORY = Path.of("guide");
+    private static final Map<Path, MarkdownPage> PAGE_CACHE = new ConcurrentHashMap<>();
 
     @Test
     void linksResolveToFilesAndHeadings() throws IOException {
@@ -30,8 +30,9 @@ class LinksTest {
 
         assertThat(files)
                 .contains(
-                        CHECKOUT.resolve("README.md"), GUIDE.resolve("index.md").toAbsolutePath());
-        assertThat(files.stream().flatMap(LinksTest::brokenLinks)).isEmpty();
+                        REPOSITORY_ROOT.resolve("README.md"),
+                        GUIDE_DIRECTORY.resolve("index.md").toAbsolutePath());
+        assertThat(files.stream().flatMap(LinksTest::findBrokenLinks)).isEmpty();
     }
 
     @Test
@@ -41,29 +42,31 @@ class LinksTest {
                 [good](#the-a-page-again) [good](a.md) [good](https://example.com) [file](b.md) [heading](a.md#b) [plain](http://example.com)
                 """);
 
-        assertThat(brokenLinks(page))
+        assertThat(findBrokenLinks(page))
                 .containsExactly(page + ": b.md", page + ": a.md#b", page + ": http://example.com");
     }
 
     @Test
     void theIndexListsEveryPage() throws IOException {
-        try (Stream<Path> files = Files.list(GUIDE)) {
-            assertThat(page(GUIDE.resolve("index.md")).links())
+        try (Stream<Path> files = Files.list(GUIDE_DIRECTORY)) {
+            assertThat(loadPage(GUIDE_DIRECTORY.resolve("index.md")).links())
                     .containsAll(files.map(file -> String.valueOf(file.getFileName()))
                             .filter(name -> name.endsWith(".md") && !name.equals("index.md"))
                             .toList());
         }
     }
 
-    private static Stream<String> brokenLinks(Path file) {
-        return page(file).links().stream().filter(link -> !resolves(file, link)).map(link -> file + ": " + link);
+    private static Stream<String> findBrokenLinks(Path file) {
+        return loadPage(file).links().stream()
+                .filter(link -> !isResolvable(file, link))
+                .map(link -> file + ": " + link);
     }
 
-    private static Page page(Path file) {
-        return PAGES.computeIfAbsent(file.normalize(), Page::read);
+    private static MarkdownPage loadPage(Path file) {
+        return PAGE_CACHE.computeIfAbsent(file.normalize(), MarkdownPage::read);
     }
 
-    private static boolean resolves(Path file, String link) {
+    private static boolean isResolvable(Path file, String link) {
         if (link.contains("://")) {
             String host = URI.create(link).getHost();
             return host != null && (link.startsWith("https://") || host.equals("localhost") || host.startsWith("127."));
@@ -71,17 +74,19 @@ class LinksTest {
         String[] parts = link.split("#", 2);
         Path target = parts[0].isEmpty() ? file : file.resolveSibling(parts[0]);
         return Files.exists(target)
-                && (parts.length == 1 || page(target).anchors().contains(parts[1]));
+                && (parts.length == 1 || loadPage(target).anchors().contains(parts[1]));
     }
 
     private static List<Path> markdownFiles() throws IOException {
         List<Path> files = new ArrayList<>();
-        Files.walkFileTree(CHECKOUT, new SimpleFileVisitor<>() {
+        Files.walkFileTree(REPOSITORY_ROOT, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
                 String name = String.valueOf(directory.getFileName());
                 boolean built = name.startsWith(".") || name.equals("target") || name.equals("node_modules");
-                return built && !directory.equals(CHECKOUT) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+                return built && !directory.equals(REPOSITORY_ROOT)
+                        ? FileVisitResult.SKIP_SUBTREE
+                        : FileVisitResult.CONTINUE;
             }
 
             @Override

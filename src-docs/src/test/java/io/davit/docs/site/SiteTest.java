@@ -20,20 +20,20 @@ class SiteTest {
     private static final String SOURCE_URL = "https://git.example.com/davit/blob/main";
 
     @TempDir
-    static Path site;
+    static Path siteDirectory;
 
     @TempDir
-    static Path temp;
+    static Path tempDirectory;
 
     @BeforeAll
-    static void build() throws Exception {
-        run(List.of("env", "SOURCE_URL=" + SOURCE_URL, "site/build", site.toString()));
+    static void buildSite() throws Exception {
+        runCommand(List.of("env", "SOURCE_URL=" + SOURCE_URL, "site/build", siteDirectory.toString()));
     }
 
     @Test
     void navigationHasEveryPage() throws IOException {
         try (Stream<Path> pages = Files.list(Path.of("guide"))) {
-            assertThat(page("history"))
+            assertThat(readPage("history"))
                     .contains(pages.map(file -> String.valueOf(file.getFileName()))
                             .map(name -> name.replace(".md", ".html\" class=\"md-nav__link"))
                             .toList());
@@ -42,19 +42,19 @@ class SiteTest {
 
     @Test
     void highlightsCode() throws IOException {
-        assertThat(page("first-operator")).contains("<span class=\"nd\">@Operator</span>");
+        assertThat(readPage("first-operator")).contains("<span class=\"nd\">@Operator</span>");
     }
 
     @Test
     void rendersListsAndTablesAsCodeHostsDo() throws IOException {
-        assertThat(page("reference-commands")).contains("NUMBER|FILE");
-        assertThat(page("etcd-snapshots")).containsPattern("<li>\\s*<p>Start etcd");
-        assertThat(page("runbook-upgrade")).containsPattern("</pre></div>\\s*</li>");
+        assertThat(readPage("reference-commands")).contains("NUMBER|FILE");
+        assertThat(readPage("etcd-snapshots")).containsPattern("<li>\\s*<p>Start etcd");
+        assertThat(readPage("runbook-upgrade")).containsPattern("</pre></div>\\s*</li>");
     }
 
     @Test
     void linksToDecisionRecordsAndSourceFiles() throws IOException {
-        assertThat(page("existing-application"))
+        assertThat(readPage("existing-application"))
                 .contains("decisions/080-spring-boot-4-only.html", SOURCE_URL + "/operators/e2e/");
     }
 
@@ -72,25 +72,25 @@ class SiteTest {
                 "--disable-sync",
                 "--host-resolver-rules=MAP * ~NOTFOUND",
                 "--virtual-time-budget=10000",
-                "--user-data-dir=" + temp.resolve("profile"),
+                "--user-data-dir=" + tempDirectory.resolve("profile"),
                 "--dump-dom"));
         if ("root".equals(System.getProperty("user.name"))) {
             command.add("--no-sandbox");
         }
-        command.add(site.resolve("operator-sdk.html").toUri().toString());
+        command.add(siteDirectory.resolve("operator-sdk.html").toUri().toString());
 
-        assertThat(run(command))
+        assertThat(runCommand(command))
                 .contains("<div class=\"mermaid\">")
                 .doesNotContain("flowchart LR")
                 .doesNotContainPattern("<(script|link)[^>]*\"https?://");
     }
 
-    private static String page(String name) throws IOException {
-        return Files.readString(site.resolve(name + ".html"));
+    private static String readPage(String name) throws IOException {
+        return Files.readString(siteDirectory.resolve(name + ".html"));
     }
 
-    private static String run(List<String> command) throws Exception {
-        Path log = temp.resolve("output");
+    private static String runCommand(List<String> command) throws Exception {
+        Path log = tempDirectory.resolve("output");
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())

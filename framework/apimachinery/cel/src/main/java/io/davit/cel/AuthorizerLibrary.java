@@ -17,30 +17,31 @@ import java.util.List;
  */
 public final class AuthorizerLibrary {
 
-    private static final CelType AUTHORIZER = StructTypeReference.create("kubernetes.authorization.Authorizer");
-    private static final CelType PATH_CHECK = StructTypeReference.create("kubernetes.authorization.PathCheck");
-    private static final CelType GROUP_CHECK = StructTypeReference.create("kubernetes.authorization.GroupCheck");
-    private static final CelType RESOURCE_CHECK = StructTypeReference.create("kubernetes.authorization.ResourceCheck");
-    private static final CelType DECISION = StructTypeReference.create("kubernetes.authorization.Decision");
+    private static final CelType AUTHORIZER_TYPE = StructTypeReference.create("kubernetes.authorization.Authorizer");
+    private static final CelType PATH_CHECK_TYPE = StructTypeReference.create("kubernetes.authorization.PathCheck");
+    private static final CelType GROUP_CHECK_TYPE = StructTypeReference.create("kubernetes.authorization.GroupCheck");
+    private static final CelType RESOURCE_CHECK_TYPE =
+            StructTypeReference.create("kubernetes.authorization.ResourceCheck");
+    private static final CelType DECISION_TYPE = StructTypeReference.create("kubernetes.authorization.Decision");
 
-    private record Asker(Authorizer authorizer) implements Opaque {
+    private record AuthorizerValue(Authorizer authorizer) implements Opaque {
         @Override
         public String typeName() {
-            return AUTHORIZER.name();
+            return AUTHORIZER_TYPE.name();
         }
     }
 
     private record Path(Authorizer authorizer, String path) implements Opaque {
         @Override
         public String typeName() {
-            return PATH_CHECK.name();
+            return PATH_CHECK_TYPE.name();
         }
     }
 
     private record Group(Authorizer authorizer, String group) implements Opaque {
         @Override
         public String typeName() {
-            return GROUP_CHECK.name();
+            return GROUP_CHECK_TYPE.name();
         }
     }
 
@@ -48,14 +49,14 @@ public final class AuthorizerLibrary {
     private record Resource(Authorizer authorizer, Authorizer.Resource attributes) implements Opaque {
         @Override
         public String typeName() {
-            return RESOURCE_CHECK.name();
+            return RESOURCE_CHECK_TYPE.name();
         }
     }
 
     private record Decision(Authorizer.Decision decision) implements Opaque {
         @Override
         public String typeName() {
-            return DECISION.name();
+            return DECISION_TYPE.name();
         }
     }
 
@@ -63,7 +64,7 @@ public final class AuthorizerLibrary {
 
     /** Returns the value of the {@code authorizer} variable. */
     public static Opaque value(Authorizer authorizer) {
-        return new Asker(authorizer);
+        return new AuthorizerValue(authorizer);
     }
 
     /** Returns the value of {@code authorizer.requestResource}. */
@@ -86,31 +87,32 @@ public final class AuthorizerLibrary {
                 Function.named("path")
                         .member(
                                 "authorizer_path",
-                                PATH_CHECK,
-                                List.of(AUTHORIZER, SimpleType.STRING),
+                                PATH_CHECK_TYPE,
+                                List.of(AUTHORIZER_TYPE, SimpleType.STRING),
                                 a -> stringArgument(a).isBlank()
                                         ? new Failure("path must not be empty")
-                                        : new Path(((Asker) a[0]).authorizer(), stringArgument(a)))
+                                        : new Path(((AuthorizerValue) a[0]).authorizer(), stringArgument(a)))
                         .build(),
                 Function.named("group")
                         .member(
                                 "authorizer_group",
-                                GROUP_CHECK,
-                                List.of(AUTHORIZER, SimpleType.STRING),
-                                a -> new Group(((Asker) a[0]).authorizer(), stringArgument(a)))
+                                GROUP_CHECK_TYPE,
+                                List.of(AUTHORIZER_TYPE, SimpleType.STRING),
+                                a -> new Group(((AuthorizerValue) a[0]).authorizer(), stringArgument(a)))
                         .build(),
                 Function.named("serviceAccount")
                         .member(
                                 "authorizer_serviceaccount",
-                                AUTHORIZER,
-                                List.of(AUTHORIZER, SimpleType.STRING, SimpleType.STRING),
-                                a -> serviceAccount(((Asker) a[0]).authorizer(), stringArgument(a), (String) a[2]))
+                                AUTHORIZER_TYPE,
+                                List.of(AUTHORIZER_TYPE, SimpleType.STRING, SimpleType.STRING),
+                                a -> serviceAccountAuthorizer(
+                                        ((AuthorizerValue) a[0]).authorizer(), stringArgument(a), (String) a[2]))
                         .build(),
                 Function.named("resource")
                         .member(
                                 "groupcheck_resource",
-                                RESOURCE_CHECK,
-                                List.of(GROUP_CHECK, SimpleType.STRING),
+                                RESOURCE_CHECK_TYPE,
+                                List.of(GROUP_CHECK_TYPE, SimpleType.STRING),
                                 a -> stringArgument(a).isBlank()
                                         ? new Failure("resource must not be empty")
                                         : new Resource(
@@ -131,16 +133,20 @@ public final class AuthorizerLibrary {
                 builderFunction("fieldSelector", "authorizer_fieldselector", Authorizer.Resource::withFieldSelector),
                 builderFunction("labelSelector", "authorizer_labelselector", Authorizer.Resource::withLabelSelector),
                 Function.named("check")
-                        .member("pathcheck_check", DECISION, List.of(PATH_CHECK, SimpleType.STRING), a -> {
+                        .member("pathcheck_check", DECISION_TYPE, List.of(PATH_CHECK_TYPE, SimpleType.STRING), a -> {
                             Path path = (Path) a[0];
                             return new Decision(
                                     path.authorizer().authorize(new Authorizer.Path(path.path(), stringArgument(a))));
                         })
-                        .member("resourcecheck_check", DECISION, List.of(RESOURCE_CHECK, SimpleType.STRING), a -> {
-                            Resource check = (Resource) a[0];
-                            return new Decision(check.authorizer()
-                                    .authorize(check.attributes().withVerb(stringArgument(a))));
-                        })
+                        .member(
+                                "resourcecheck_check",
+                                DECISION_TYPE,
+                                List.of(RESOURCE_CHECK_TYPE, SimpleType.STRING),
+                                a -> {
+                                    Resource check = (Resource) a[0];
+                                    return new Decision(check.authorizer()
+                                            .authorize(check.attributes().withVerb(stringArgument(a))));
+                                })
                         .build(),
                 decisionFunction("errored", "decision_errored", SimpleType.BOOL, decision -> decision.error() != null),
                 decisionFunction(
@@ -156,14 +162,14 @@ public final class AuthorizerLibrary {
         return (String) arguments[1];
     }
 
-    private static Object serviceAccount(Authorizer authorizer, String namespace, String name) {
+    private static Object serviceAccountAuthorizer(Authorizer authorizer, String namespace, String name) {
         if (!Names.dns1123Subdomain(name).isEmpty()) {
             return new Failure("Invalid service account name");
         }
         if (!Names.dns1123Label(namespace).isEmpty()) {
             return new Failure("Invalid service account namespace");
         }
-        return new Asker(authorizer.forServiceAccount(namespace, name));
+        return new AuthorizerValue(authorizer.forServiceAccount(namespace, name));
     }
 
     private interface AttributeSetter {
@@ -172,7 +178,7 @@ public final class AuthorizerLibrary {
 
     private static Function builderFunction(String name, String id, AttributeSetter setter) {
         return Function.named(name)
-                .member(id, RESOURCE_CHECK, List.of(RESOURCE_CHECK, SimpleType.STRING), a -> {
+                .member(id, RESOURCE_CHECK_TYPE, List.of(RESOURCE_CHECK_TYPE, SimpleType.STRING), a -> {
                     Resource check = (Resource) a[0];
                     return new Resource(check.authorizer(), setter.with(check.attributes(), stringArgument(a)));
                 })
@@ -185,7 +191,7 @@ public final class AuthorizerLibrary {
 
     private static Function decisionFunction(String name, String id, CelType type, DecisionAccessor accessor) {
         return Function.named(name)
-                .member(id, type, List.of(DECISION), a -> accessor.get(((Decision) a[0]).decision()))
+                .member(id, type, List.of(DECISION_TYPE), a -> accessor.get(((Decision) a[0]).decision()))
                 .build();
     }
 }

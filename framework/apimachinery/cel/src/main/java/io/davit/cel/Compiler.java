@@ -50,7 +50,7 @@ public final class Compiler {
                 declarations.bindMacroEnabled());
     }
 
-    private static CostEstimate estimate(CelAbstractSyntaxTree ast, Declarations declarations) {
+    private static CostEstimate estimateCost(CelAbstractSyntaxTree ast, Declarations declarations) {
         Range cost = CostEstimator.estimate(ast, declarations.variables());
         return new CostEstimate(cost.min(), cost.max());
     }
@@ -64,7 +64,7 @@ public final class Compiler {
         Object plan = Plan.of(ast, declarations.library()::function, Patches::maker);
         return plan instanceof Plan ready
                 ? new Compilation.Compiled(
-                        new Program(ready, declarations.variables()), result, estimate(ast, declarations))
+                        new Program(ready, declarations.variables()), result, estimateCost(ast, declarations))
                 : new Compilation.Rejected(Compilation.Stage.PLAN, ((Failure) plan).message());
     }
 }

@@ -9,13 +9,14 @@ public final class Declarations {
 
     private final Map<String, Type> variables;
     private final LibrarySet library;
-    private final boolean mutation;
+    private final boolean supportsPatches;
     private final boolean bindMacroEnabled;
 
-    private Declarations(Map<String, Type> variables, LibrarySet library, boolean mutation, boolean bindMacroEnabled) {
+    private Declarations(
+            Map<String, Type> variables, LibrarySet library, boolean supportsPatches, boolean bindMacroEnabled) {
         this.variables = variables;
         this.library = library;
-        this.mutation = mutation;
+        this.supportsPatches = supportsPatches;
         this.bindMacroEnabled = bindMacroEnabled;
     }
 
@@ -33,7 +34,7 @@ public final class Declarations {
     public Declarations with(String name, Type type) {
         Map<String, Type> more = new LinkedHashMap<>(variables);
         more.put(name, type);
-        return new Declarations(more, library, mutation, bindMacroEnabled);
+        return new Declarations(more, library, supportsPatches, bindMacroEnabled);
     }
 
     /** Returns a copy with the types and functions for mutations. */
@@ -43,7 +44,7 @@ public final class Declarations {
 
     /** Returns a copy with {@code cel.bind}, which only device selectors have. */
     public Declarations withBind() {
-        return new Declarations(variables, library, mutation, true);
+        return new Declarations(variables, library, supportsPatches, true);
     }
 
     public Map<String, Type> variables() {
@@ -55,7 +56,7 @@ public final class Declarations {
     }
 
     boolean supportsPatches() {
-        return mutation;
+        return supportsPatches;
     }
 
     boolean bindMacroEnabled() {

@@ -93,13 +93,13 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
             return cache.computeIfAbsent(name, any -> value.get());
         }
 
-        private Domains groupByDomain(Map<String, ?> values, Function<Object, Object> read) {
+        private Domains groupByDomain(Map<String, ?> values, Function<Object, Object> converter) {
             Map<Object, Object> domains = new HashMap<>();
             values.forEach((name, value) -> {
                 int slash = name.indexOf('/');
                 String domain = slash < 0 ? facts.driver() : name.substring(0, slash);
                 ((PlainMap) domains.computeIfAbsent(domain, any -> new PlainMap()))
-                        .put(name.substring(slash + 1), read.apply(value));
+                        .put(name.substring(slash + 1), converter.apply(value));
             });
             return new Domains(domains);
         }

@@ -17,11 +17,11 @@ import tools.jackson.databind.JsonNode;
 public final class Program {
 
     private final Plan plan;
-    private final Map<String, Type> types;
+    private final Map<String, Type> variableTypes;
 
-    Program(Plan plan, Map<String, Type> types) {
+    Program(Plan plan, Map<String, Type> variableTypes) {
         this.plan = plan;
-        this.types = types;
+        this.variableTypes = variableTypes;
     }
 
     /**
@@ -51,9 +51,10 @@ public final class Program {
      * returns null for a missing one.
      */
     public Outcome evaluate(Function<String, @Nullable Object> variables, Budget budget) {
-        Plan.Run run = plan.run(name -> toCelValue(variables.apply(name), types.get(name)), budget.perCallLimit());
-        boolean paid = budget.spend(run.cost());
-        if (!paid) {
+        Plan.Run run =
+                plan.run(name -> toCelValue(variables.apply(name), variableTypes.get(name)), budget.perCallLimit());
+        boolean withinBudget = budget.spend(run.cost());
+        if (!withinBudget) {
             return new Outcome.OverBudget(Outcome.Limit.TOTAL);
         }
         return switch (run) {

@@ -31,15 +31,15 @@ final class SchemaTypes {
     private static final String QUANTITY_DEFINITION = "io.k8s.apimachinery.pkg.api.resource.Quantity";
 
     /** A shared instance, because most fields of most CRDs have this type. */
-    private static final Type PLAIN_STRING = Type.string(MAX_STRING_LENGTH);
+    private static final Type DEFAULT_STRING_TYPE = Type.string(MAX_STRING_LENGTH);
 
     /** The definitions being resolved. A recursive reference becomes an object without fields. */
     private final Set<String> referencesInProgress = new HashSet<>();
 
-    private final @Nullable Schema metadata;
+    private final @Nullable Schema metadataSchema;
 
-    private SchemaTypes(@Nullable Schema metadata) {
-        this.metadata = metadata;
+    private SchemaTypes(@Nullable Schema metadataSchema) {
+        this.metadataSchema = metadataSchema;
     }
 
     /**
@@ -70,7 +70,7 @@ final class SchemaTypes {
     private @Nullable Type convertResolvedSchema(Schema schema, boolean root, String name) {
         if (schema.intOrString()) {
             return Type.builder(Type.Kind.INT_OR_STRING, SimpleType.DYN)
-                    .sizes(1, stringLength(schema, MAX_STRING_LENGTH))
+                    .sizes(1, maxStringBytes(schema, MAX_STRING_LENGTH))
                     .nullable(schema.nullable())
                     .build();
         }
@@ -139,10 +139,13 @@ final class SchemaTypes {
         long size = 2;
         Map<String, Schema> properties = root ? withObjectMeta(schema.properties()) : schema.properties();
         for (Map.Entry<String, Schema> property : properties.entrySet()) {
-            Schema of = property.getValue();
+            Schema propertySchema = property.getValue();
             String member = property.getKey();
             String escaped = Escaping.escape(member);
-            Type type = convertSchema(of, of.embeddedResource(), name + "." + (escaped == null ? member : escaped));
+            Type type = convertSchema(
+                    propertySchema,
+                    propertySchema.embeddedResource(),
+                    name + "." + (escaped == null ? member : escaped));
             if (type == null) {
                 members.put(member, HIDDEN_TYPE);
                 continue;
@@ -151,7 +154,7 @@ final class SchemaTypes {
             if (escaped != null) {
                 fields.put(escaped, type);
             }
-            if (schema.required().contains(member) && of.defaultValue() == null) {
+            if (schema.required().contains(member) && propertySchema.defaultValue() == null) {
                 size += member.getBytes(StandardCharsets.UTF_8).length + type.minimumSize() + 4;
             }
         }
@@ -168,10 +171,10 @@ final class SchemaTypes {
     private Map<String, Schema> withObjectMeta(Map<String, Schema> properties) {
         Map<String, Schema> all = new LinkedHashMap<>(properties);
         Schema string = Schema.builder().type("string").build();
-        if (metadata != null) {
+        if (metadataSchema != null) {
             all.put("kind", string);
             all.put("apiVersion", string);
-            all.put("metadata", metadata);
+            all.put("metadata", metadataSchema);
             return all;
         }
         Schema declared = all.get("metadata");
@@ -214,10 +217,10 @@ final class SchemaTypes {
             case "date" -> sizedType(schema, Type.Kind.DATE, SimpleType.TIMESTAMP, MAX_DATE_LENGTH, MAX_DATE_LENGTH);
             case "date-time" -> sizedType(schema, Type.Kind.TIMESTAMP, SimpleType.TIMESTAMP, 21, MAX_TIME_LENGTH);
             default -> {
-                long length = stringLength(
+                long length = maxStringBytes(
                         schema, schema.enumeration().isEmpty() ? MAX_STRING_LENGTH : maxLength(schema.enumeration()));
                 yield length == MAX_STRING_LENGTH && !schema.nullable()
-                        ? PLAIN_STRING
+                        ? DEFAULT_STRING_TYPE
                         : sizedType(schema, Type.Kind.STRING, SimpleType.STRING, 2, length);
             }
         };
@@ -231,7 +234,7 @@ final class SchemaTypes {
     }
 
     /** Schemas count characters, but costs count bytes, up to four per character. */
-    private static long stringLength(Schema schema, long fallback) {
+    private static long maxStringBytes(Schema schema, long fallback) {
         Long maxLength = schema.constraints().maxLength();
         return maxLength == null ? fallback : nonNegative(maxLength) * 4;
     }

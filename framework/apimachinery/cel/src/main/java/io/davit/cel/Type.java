@@ -48,7 +48,7 @@ public final class Type implements DeclaredType {
     /** The maximum request size that Kubernetes assumes. */
     static final long MAX_REQUEST_BYTES = 3L * 1024 * 1024;
 
-    static final long UNBOUNDED = Long.MAX_VALUE;
+    static final long UNBOUNDED_SIZE = Long.MAX_VALUE;
 
     public static final Type DYN = simpleType(Kind.DYN, SimpleType.DYN, 1);
     public static final Type NULL = simpleType(Kind.NULL, SimpleType.NULL_TYPE, 4);
@@ -93,17 +93,17 @@ public final class Type implements DeclaredType {
         record Map(List<String> names) implements ListKeys {}
     }
 
-    private Type(Builder from) {
-        this.kind = from.kind;
-        this.celType = from.celType;
-        this.minimumSize = from.minimumSize;
-        this.maxElements = from.maxElements;
-        this.key = from.key;
-        this.element = from.element;
-        this.fields = from.fields;
-        this.members = from.members;
-        this.nullable = from.nullable;
-        this.listKeys = from.listKeys;
+    private Type(Builder builder) {
+        this.kind = builder.kind;
+        this.celType = builder.celType;
+        this.minimumSize = builder.minimumSize;
+        this.maxElements = builder.maxElements;
+        this.key = builder.key;
+        this.element = builder.element;
+        this.fields = builder.fields;
+        this.members = builder.members;
+        this.nullable = builder.nullable;
+        this.listKeys = builder.listKeys;
     }
 
     /**
@@ -138,7 +138,7 @@ public final class Type implements DeclaredType {
     }
 
     public static Type list(Type element) {
-        return list(element, UNBOUNDED);
+        return list(element, UNBOUNDED_SIZE);
     }
 
     public static Type list(Type element, long maxItems) {
@@ -149,7 +149,7 @@ public final class Type implements DeclaredType {
     }
 
     public static Type map(Type key, Type value) {
-        return map(key, value, UNBOUNDED);
+        return map(key, value, UNBOUNDED_SIZE);
     }
 
     public static Type map(Type key, Type value, long maxProperties) {

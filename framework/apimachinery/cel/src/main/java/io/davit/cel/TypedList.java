@@ -52,17 +52,17 @@ final class TypedList extends JsonList {
     /** A list of type set or map, indexed by element identity. */
     static final class KeyedList extends PlainList {
 
-        private final Type.ListKeys keys;
+        private final Type.ListKeys listKeys;
 
-        private KeyedList(List<Object> elements, Type.ListKeys keys) {
+        private KeyedList(List<Object> elements, Type.ListKeys listKeys) {
             super(elements);
-            this.keys = keys;
+            this.listKeys = listKeys;
         }
 
-        static KeyedList of(ListValue list, Type.ListKeys keys) {
+        static KeyedList of(ListValue list, Type.ListKeys listKeys) {
             List<Object> elements = new ArrayList<>(list.size());
             list.forEach(elements::add);
-            return new KeyedList(elements, keys);
+            return new KeyedList(elements, listKeys);
         }
 
         /** Existing elements keep their position. In a map list, the later value wins. */
@@ -79,13 +79,13 @@ final class TypedList extends JsonList {
                 if (index == null) {
                     indexes.put(key, all.size());
                     all.add(element);
-                } else if (keys instanceof Type.ListKeys.Map && index < elements.size()) {
+                } else if (listKeys instanceof Type.ListKeys.Map && index < elements.size()) {
                     all.set(index, element);
-                } else if (keys instanceof Type.ListKeys.Map) {
+                } else if (listKeys instanceof Type.ListKeys.Map) {
                     all.add(element);
                 }
             }
-            return new KeyedList(all, keys);
+            return new KeyedList(all, listKeys);
         }
 
         /** Ignores the order of elements. */
@@ -94,7 +94,7 @@ final class TypedList extends JsonList {
             if (size() != other.size()) {
                 return false;
             }
-            if (keys instanceof Type.ListKeys.Set) {
+            if (listKeys instanceof Type.ListKeys.Set) {
                 Set<Object> ownElements = new HashSet<>(elements);
                 for (Object element : other) {
                     if (!ownElements.contains(element)) {
@@ -119,7 +119,7 @@ final class TypedList extends JsonList {
         }
 
         private Object keyOf(Object element) {
-            if (!(keys instanceof Type.ListKeys.Map map)) {
+            if (!(listKeys instanceof Type.ListKeys.Map map)) {
                 return element;
             }
             List<Object> key = new ArrayList<>(map.names().size());

@@ -86,19 +86,19 @@ final class TypedMap extends JsonMap {
                 if (!(other instanceof TypedMap map)) {
                     return Failure.NO_SUCH_OVERLOAD;
                 }
-                JsonNode theirs = map.node().get(name);
-                if (theirs != null && !Json.same(entry.getValue(), theirs)) {
+                JsonNode otherValue = map.node().get(name);
+                if (otherValue != null && !Json.same(entry.getValue(), otherValue)) {
                     return false;
                 }
                 continue;
             }
             Object ownValue = find(name);
-            Object theirs = other.find(name);
-            if ((ownValue == null) != (theirs == null)) {
+            Object otherValue = other.find(name);
+            if ((ownValue == null) != (otherValue == null)) {
                 return false;
             }
-            if (ownValue != null && theirs != null) {
-                Object equal = Equality.equal(ownValue, theirs);
+            if (ownValue != null && otherValue != null) {
+                Object equal = Equality.equal(ownValue, otherValue);
                 if (equal != Boolean.TRUE) {
                     return equal;
                 }

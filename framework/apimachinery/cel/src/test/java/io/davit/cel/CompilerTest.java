@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 
 class CompilerTest {
 
-    private static final String SCHEMA = """
+    private static final String SCHEMA_JSON = """
             {"type": "object", "properties": {"n": {"type": "integer"}, "s": {"type": "string", "maxLength": 9}, "b": {"type": "boolean"},
              "l": {"type": "array", "maxItems": 3, "items": {"type": "string", "maxLength": 3}},
              "m": {"type": "object", "maxProperties": 3, "additionalProperties": {"type": "string", "maxLength": 3}},
@@ -23,8 +23,8 @@ class CompilerTest {
     private static final Declarations DECLARATIONS = Declarations.none()
             .with(
                     "self",
-                    Objects.requireNonNull(
-                            Type.of(Schema.read(Json.parseObject(SCHEMA.getBytes(StandardCharsets.UTF_8))), false)));
+                    Objects.requireNonNull(Type.of(
+                            Schema.read(Json.parseObject(SCHEMA_JSON.getBytes(StandardCharsets.UTF_8))), false)));
 
     private static Outcome eval(String expression, String self) {
         Compilation compilation = Compiler.compile(expression, DECLARATIONS);

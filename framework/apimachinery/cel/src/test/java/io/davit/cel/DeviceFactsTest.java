@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DeviceFactsTest {
 
-    private static final DeviceFacts GPU = new DeviceFacts(
+    private static final DeviceFacts GPU_DEVICE = new DeviceFacts(
             "gpu.example.com",
             false,
             Map.of(
@@ -45,7 +45,7 @@ class DeviceFactsTest {
                 .isInstanceOfSatisfying(
                         Compilation.Compiled.class,
                         compiled -> assertThat(compiled.program()
-                                        .evaluate(Map.of(DeviceFacts.DEVICE, GPU.value()), Budget.perObject()))
+                                        .evaluate(Map.of(DeviceFacts.DEVICE, GPU_DEVICE.value()), Budget.perObject()))
                                 .isInstanceOfSatisfying(
                                         Outcome.Result.class,
                                         result -> assertThat(result.value().isTrue())

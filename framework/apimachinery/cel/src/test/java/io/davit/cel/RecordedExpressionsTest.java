@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 class RecordedExpressionsTest {
 
     @TestFactory
-    Stream<DynamicNode> evaluatesExpressionsAsRecorded() throws IOException {
+    Stream<DynamicNode> matchesRecordedKubernetesCelResults() throws IOException {
         JsonNode suites;
         try (InputStream stream =
                 Objects.requireNonNull(RecordedExpressionsTest.class.getResourceAsStream("facts.json"))) {
@@ -37,24 +37,24 @@ class RecordedExpressionsTest {
             Declarations declarations = Declarations.none().with("self", self);
             return suite.get("facts")
                     .valueStream()
-                    .map(fact -> DynamicTest.dynamicTest(
-                            fact.get("expr").stringValue(),
-                            () -> assertMatchesRecording(fact, declarations, suite.get("self"))));
+                    .map(testCase -> DynamicTest.dynamicTest(
+                            testCase.get("expr").stringValue(),
+                            () -> assertMatchesRecording(testCase, declarations, suite.get("self"))));
         });
     }
 
-    private static void assertMatchesRecording(JsonNode fact, Declarations declarations, JsonNode self) {
-        Compilation compilation = Compiler.compile(fact.get("expr").stringValue(), declarations);
-        if (fact.has("reject")) {
+    private static void assertMatchesRecording(JsonNode testCase, Declarations declarations, JsonNode self) {
+        Compilation compilation = Compiler.compile(testCase.get("expr").stringValue(), declarations);
+        if (testCase.has("reject")) {
             assertThat(compilation)
                     .isEqualTo(new Compilation.Rejected(
-                            Compilation.Stage.CHECK, fact.get("reject").stringValue()));
+                            Compilation.Stage.CHECK, testCase.get("reject").stringValue()));
             return;
         }
-        if (fact.has("plan")) {
+        if (testCase.has("plan")) {
             assertThat(compilation)
                     .isEqualTo(new Compilation.Rejected(
-                            Compilation.Stage.PLAN, fact.get("plan").stringValue()));
+                            Compilation.Stage.PLAN, testCase.get("plan").stringValue()));
             return;
         }
         assertThat(compilation).isInstanceOf(Compilation.Compiled.class);
@@ -63,34 +63,35 @@ class RecordedExpressionsTest {
         Outcome outcome = compiled.program().evaluate(Map.of("self", self), budget);
         switch (outcome) {
             case Outcome.Failed(String message) ->
-                assertThat(message).isEqualTo(fact.path("error").asString());
+                assertThat(message).isEqualTo(testCase.path("error").asString());
             case Outcome.OverBudget ignored ->
                 assertThat(Outcome.OverBudget.STOPPED)
-                        .isEqualTo(fact.path("error").asString());
+                        .isEqualTo(testCase.path("error").asString());
             case Outcome.Result(Value value) -> {
-                if (fact.has("value")) {
-                    assertThat(Json.text(value.toJson())).isEqualTo(Json.text(fact.get("value")));
-                } else if (fact.path("text").asString().startsWith("?")) {
+                if (testCase.has("value")) {
+                    assertThat(Json.text(value.toJson())).isEqualTo(Json.text(testCase.get("value")));
+                } else if (testCase.path("text").asString().startsWith("?")) {
                     assertThat("?" + value.typeName())
-                            .isEqualTo(fact.get("text").stringValue());
-                } else if (fact.has("text")) {
+                            .isEqualTo(testCase.get("text").stringValue());
+                } else if (testCase.has("text")) {
                     // upstream's JSON has no fraction that is 0
                     assertThat(Json.text(value.toJson()).replaceAll("\\.0(?![0-9])", ""))
-                            .isEqualTo(Json.text(Json.parse(fact.get("text").stringValue())));
+                            .isEqualTo(Json.text(Json.parse(testCase.get("text").stringValue())));
                 }
-                assertThat(fact.has("error"))
-                        .as("fails upstream with " + fact.path("error"))
+                assertThat(testCase.has("error"))
+                        .as("fails upstream with " + testCase.path("error"))
                         .isFalse();
             }
         }
         assertThat(Budget.PER_OBJECT - budget.remaining())
                 .as("cost")
-                .isEqualTo(fact.path("cost").asLong());
+                .isEqualTo(testCase.path("cost").asLong());
         assertThat(compiled.estimate())
-                .isEqualTo(new CostEstimate(estimate(fact.path("min")), estimate(fact.path("max"))));
+                .isEqualTo(new CostEstimate(
+                        recordedCostEstimate(testCase.path("min")), recordedCostEstimate(testCase.path("max"))));
     }
 
-    private static long estimate(JsonNode node) {
+    private static long recordedCostEstimate(JsonNode node) {
         return node.isMissingNode() ? 0 : node.bigIntegerValue().bitLength() > 63 ? Long.MAX_VALUE : node.asLong();
     }
 }

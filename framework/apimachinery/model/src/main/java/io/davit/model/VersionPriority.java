@@ -17,13 +17,14 @@ public final class VersionPriority {
     public static final Comparator<String> BEST_FIRST = (one, other) -> compare(parse(one), parse(other));
 
     /** Each number has at most nine digits, so that it fits an int. Longer versions sort as ordinary names. */
-    private static final Pattern PATTERN = Pattern.compile("v([1-9][0-9]{0,8})(?:(alpha|beta)([1-9][0-9]{0,8}))?");
+    private static final Pattern VERSION_PATTERN =
+            Pattern.compile("v([1-9][0-9]{0,8})(?:(alpha|beta)([1-9][0-9]{0,8}))?");
 
     private VersionPriority() {}
 
     private static int compare(ParsedVersion one, ParsedVersion other) {
         if (one.stage == 0 || other.stage == 0) {
-            return one.stage == other.stage ? one.text.compareTo(other.text) : Integer.compare(other.stage, one.stage);
+            return one.stage == other.stage ? one.name.compareTo(other.name) : Integer.compare(other.stage, one.stage);
         }
         int byStage = Integer.compare(other.stage, one.stage);
         int byMajor = byStage != 0 ? byStage : Integer.compare(other.major, one.major);
@@ -31,7 +32,7 @@ public final class VersionPriority {
     }
 
     private static ParsedVersion parse(String version) {
-        Matcher matcher = PATTERN.matcher(version);
+        Matcher matcher = VERSION_PATTERN.matcher(version);
         if (!matcher.matches()) {
             return new ParsedVersion(version, 0, 0, 0);
         }
@@ -41,5 +42,5 @@ public final class VersionPriority {
     }
 
     /** @param stage 3 stable, 2 beta, 1 alpha, 0 none of these */
-    private record ParsedVersion(String text, int stage, int major, int minor) {}
+    private record ParsedVersion(String name, int stage, int major, int minor) {}
 }

@@ -42,18 +42,18 @@ public final class JsonPatch {
     }
 
     public static JsonPatch parse(byte[] document) {
-        JsonDocument read = PatchErrors.parseOrThrow(document);
-        if (read.root().isNull()) {
+        JsonDocument parsed = PatchErrors.parseOrThrow(document);
+        if (parsed.root().isNull()) {
             return new JsonPatch(List.of(), List.of());
         }
-        if (!(read.root() instanceof ArrayNode list)) {
-            throw PatchErrors.wrongType(read.root(), "value of type []handlers.jsonPatchOp");
+        if (!(parsed.root() instanceof ArrayNode list)) {
+            throw PatchErrors.wrongType(parsed.root(), "value of type []handlers.jsonPatchOp");
         }
         List<String> problems = new ArrayList<>();
-        read.duplicates().forEach(path -> problems.add("json patch duplicate field " + Json.quote(path)));
+        parsed.duplicates().forEach(path -> problems.add("json patch duplicate field " + Json.quote(path)));
         List<Operation> operations = new ArrayList<>();
         for (int i = 0; i < list.size(); i++) {
-            operations.add(Operation.of(list.get(i), i, problems));
+            operations.add(Operation.parse(list.get(i), i, problems));
         }
         if (operations.size() > MAX_OPERATIONS) {
             throw new ApiException(
@@ -81,7 +81,7 @@ public final class JsonPatch {
     public static JsonPatch of(ArrayNode operations) {
         List<Operation> all = new ArrayList<>();
         for (int i = 0; i < operations.size(); i++) {
-            all.add(Operation.of(operations.get(i), i, new ArrayList<>()));
+            all.add(Operation.parse(operations.get(i), i, new ArrayList<>()));
         }
         return new JsonPatch(all, List.of());
     }
@@ -104,12 +104,12 @@ public final class JsonPatch {
     }
 
     private ObjectNode apply(ObjectNode object) {
-        Applier run = new Applier(object.deepCopy());
-        operations.forEach(run::apply);
-        if (run.root instanceof ObjectNode result) {
+        PatchApplier applier = new PatchApplier(object.deepCopy());
+        operations.forEach(applier::apply);
+        if (applier.root instanceof ObjectNode result) {
             return JsonTrees.checkDepth(result);
         }
-        throw PatchErrors.notAnObject(run.root);
+        throw PatchErrors.notAnObject(applier.root);
     }
 
     /** The result of applying a patch. */
@@ -152,19 +152,19 @@ public final class JsonPatch {
 
     /** Formats the patched object for an error message. The patch must be applicable. */
     public String shown(ObjectNode object) {
-        Applier run = new Applier(object.deepCopy());
-        operations.forEach(run::apply);
-        run.traversedNodes.add(run.root);
-        return PatchPrinter.toJson(run.root, run.traversedNodes);
+        PatchApplier applier = new PatchApplier(object.deepCopy());
+        operations.forEach(applier::apply);
+        applier.traversedNodes.add(applier.root);
+        return PatchPrinter.toJson(applier.root, applier.traversedNodes);
     }
 
     private record Operation(String op, boolean hasFrom, String from, boolean hasPath, String path, JsonNode value) {
 
-        private static final Operation NONE = new Operation("", false, "", false, "", NullNode.getInstance());
+        private static final Operation EMPTY = new Operation("", false, "", false, "", NullNode.getInstance());
 
-        static Operation of(JsonNode node, int index, List<String> problems) {
+        static Operation parse(JsonNode node, int index, List<String> problems) {
             if (node.isNull()) {
-                return NONE;
+                return EMPTY;
             }
             if (!node.isObject()) {
                 throw PatchErrors.wrongType(node, "value of type handlers.jsonPatchOp");
@@ -192,7 +192,7 @@ public final class JsonPatch {
     }
 
     /** The state of one application of the patch: the document after the operations so far. */
-    private static final class Applier {
+    private static final class PatchApplier {
 
         /** The objects that paths have traversed. */
         private final Set<JsonNode> traversedNodes = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -200,7 +200,7 @@ public final class JsonPatch {
         private JsonNode root;
         private int copiedBytes;
 
-        Applier(ObjectNode root) {
+        PatchApplier(ObjectNode root) {
             this.root = root;
         }
 
@@ -232,8 +232,8 @@ public final class JsonPatch {
                     "error in add for path: '" + path + "': ");
         }
 
-        private static void add(JsonNode parent, String path, JsonNode value, String error) {
-            String key = Pointer.lastSegment(path);
+        private static void add(JsonNode parent, String path, JsonNode value, String errorPrefix) {
+            String key = JsonPointers.lastSegment(path);
             switch (parent) {
                 case ObjectNode object -> object.set(key, value);
                 case ArrayNode array ->
@@ -244,10 +244,11 @@ public final class JsonPatch {
                                             key,
                                             array.size() + 1,
                                             isNumber(key)
-                                                    ? error
-                                                    : error + "value was not a proper array index: '" + key + "': "),
+                                                    ? errorPrefix
+                                                    : errorPrefix + "value was not a proper array index: '" + key
+                                                            + "': "),
                             value);
-                default -> throw OperationException.of(error);
+                default -> throw OperationException.of(errorPrefix);
             }
         }
 
@@ -258,12 +259,13 @@ public final class JsonPatch {
                     "error in remove for path: '" + path + "': ");
         }
 
-        private static void remove(JsonNode parent, String path, String error) {
-            String key = Pointer.lastSegment(path);
+        private static void remove(JsonNode parent, String path, String errorPrefix) {
+            String key = JsonPointers.lastSegment(path);
             switch (parent) {
                 case ObjectNode object when object.has(key) -> object.remove(key);
-                case ArrayNode array -> array.remove(parseIndex(key, array.size(), error));
-                default -> throw OperationException.missingValue(error + "Unable to remove nonexistent key: " + key);
+                case ArrayNode array -> array.remove(parseIndex(key, array.size(), errorPrefix));
+                default ->
+                    throw OperationException.missingValue(errorPrefix + "Unable to remove nonexistent key: " + key);
             }
         }
 
@@ -275,7 +277,7 @@ public final class JsonPatch {
                 root = value;
                 return;
             }
-            String key = Pointer.lastSegment(path);
+            String key = JsonPointers.lastSegment(path);
             switch (resolveParent(path, "replace operation does not apply: doc is missing path: " + path)) {
                 case ObjectNode object -> object.set(key, value);
                 case ArrayNode array ->
@@ -291,9 +293,9 @@ public final class JsonPatch {
 
         private void move(String from, String path) {
             JsonNode source = resolveParent(from, "move operation does not apply: doc is missing from path: " + from);
-            String error = "error in move for path: '" + Pointer.lastSegment(from) + "': ";
-            JsonNode moved = valueAt(source, from, error);
-            remove(source, from, error);
+            String errorPrefix = "error in move for path: '" + JsonPointers.lastSegment(from) + "': ";
+            JsonNode moved = valueAt(source, from, errorPrefix);
+            remove(source, from, errorPrefix);
             add(
                     resolveParent(path, "move operation does not apply: doc is missing destination path: " + path),
                     path,
@@ -330,21 +332,22 @@ public final class JsonPatch {
         }
 
         /** Returns the value at the last segment of a path, or null if the member is absent. */
-        private static JsonNode valueAt(JsonNode parent, String path, String error) {
-            JsonNode found = resolveChild(parent, Pointer.lastSegment(path), error);
+        private static JsonNode valueAt(JsonNode parent, String path, String errorPrefix) {
+            JsonNode found = resolveChild(parent, JsonPointers.lastSegment(path), errorPrefix);
             return found == null ? NullNode.getInstance() : found;
         }
 
         /** Returns the container of the last path segment. */
-        private JsonNode resolveParent(String path, String missing) {
+        private JsonNode resolveParent(String path, String missingMessage) {
             JsonNode at = root;
-            for (String part : Pointer.parentSegments(path, () -> OperationException.missingValue(missing))) {
+            for (String part :
+                    JsonPointers.parentSegments(path, () -> OperationException.missingValue(missingMessage))) {
                 traversedNodes.add(at);
                 at = at instanceof ArrayNode array && !isIndex(part, array.size())
                         ? null
-                        : resolveChild(at, part, missing);
+                        : resolveChild(at, part, missingMessage);
                 if (at == null || !at.isContainer()) {
-                    throw OperationException.missingValue(missing);
+                    throw OperationException.missingValue(missingMessage);
                 }
             }
             traversedNodes.add(at);
@@ -360,11 +363,11 @@ public final class JsonPatch {
             }
         }
 
-        private static @Nullable JsonNode resolveChild(JsonNode parent, String key, String error) {
+        private static @Nullable JsonNode resolveChild(JsonNode parent, String key, String errorPrefix) {
             return switch (parent) {
                 case ObjectNode object -> object.get(key);
-                case ArrayNode array -> array.get(parseIndex(key, array.size(), error));
-                default -> throw OperationException.of(error);
+                case ArrayNode array -> array.get(parseIndex(key, array.size(), errorPrefix));
+                default -> throw OperationException.of(errorPrefix);
             };
         }
 
@@ -372,11 +375,11 @@ public final class JsonPatch {
             return key.matches("[+-]?[0-9]+");
         }
 
-        private static int parseIndex(String key, int size, String error) {
+        private static int parseIndex(String key, int size, String errorPrefix) {
             String reason = isNumber(key)
                     ? "Unable to access invalid index: " + key + ": invalid index referenced"
                     : "strconv.Atoi: parsing " + Json.quote(key) + ": invalid syntax";
-            return Pointer.parseIndex(key, size, () -> OperationException.of(error + reason));
+            return JsonPointers.parseIndex(key, size, () -> OperationException.of(errorPrefix + reason));
         }
     }
 }

@@ -31,16 +31,16 @@ public final class MergePatch {
     }
 
     public static MergePatch parse(byte[] document) {
-        JsonDocument read = PatchErrors.parseOrThrow(document);
-        if (read.root().isNull()) {
+        JsonDocument parsed = PatchErrors.parseOrThrow(document);
+        if (parsed.root().isNull()) {
             throw ApiException.badRequest("Invalid JSON Patch");
         }
-        if (!(read.root() instanceof ObjectNode patch)) {
-            throw PatchErrors.wrongType(read.root(), "value of type map[string]interface {}");
+        if (!(parsed.root() instanceof ObjectNode patch)) {
+            throw PatchErrors.wrongType(parsed.root(), "value of type map[string]interface {}");
         }
         return new MergePatch(
                 patch,
-                read.duplicates().stream()
+                parsed.duplicates().stream()
                         .map(path -> "duplicate field " + Json.quote(path))
                         .toList());
     }
@@ -71,40 +71,40 @@ public final class MergePatch {
 
     /** Formats the patched object for an error message. */
     public String shown(ObjectNode object) {
-        Set<JsonNode> opened = Collections.newSetFromMap(new IdentityHashMap<>());
+        Set<JsonNode> traversedNodes = Collections.newSetFromMap(new IdentityHashMap<>());
         ObjectNode result = object.deepCopy();
         ObjectNode copy = patch.deepCopy();
-        collectTraversed(result, copy, opened);
+        collectTraversed(result, copy, traversedNodes);
         merge(result, copy);
-        return PatchPrinter.toJson(result, opened);
+        return PatchPrinter.toJson(result, traversedNodes);
     }
 
-    private static void collectTraversed(ObjectNode into, ObjectNode patch, Set<JsonNode> traversedNodes) {
-        traversedNodes.add(into);
+    private static void collectTraversed(ObjectNode target, ObjectNode patch, Set<JsonNode> traversedNodes) {
+        traversedNodes.add(target);
         for (Map.Entry<String, JsonNode> member : patch.properties()) {
-            JsonNode existing = into.get(member.getKey());
-            if (!(existing instanceof ObjectNode below)) {
+            JsonNode existing = target.get(member.getKey());
+            if (!(existing instanceof ObjectNode targetChild)) {
                 PatchPrinter.collectObjects(member.getValue(), traversedNodes);
-            } else if (member.getValue() instanceof ObjectNode deeper) {
-                collectTraversed(below, deeper, traversedNodes);
+            } else if (member.getValue() instanceof ObjectNode patchChild) {
+                collectTraversed(targetChild, patchChild, traversedNodes);
             }
         }
     }
 
-    private static void merge(ObjectNode into, ObjectNode patch) {
+    private static void merge(ObjectNode target, ObjectNode patch) {
         for (Map.Entry<String, JsonNode> member : patch.properties()) {
             JsonNode value = member.getValue();
             if (value.isNull()) {
-                into.remove(member.getKey());
-            } else if (into.get(member.getKey()) instanceof ObjectNode below) {
-                if (value instanceof ObjectNode deeper) {
-                    merge(below, deeper);
+                target.remove(member.getKey());
+            } else if (target.get(member.getKey()) instanceof ObjectNode targetChild) {
+                if (value instanceof ObjectNode patchChild) {
+                    merge(targetChild, patchChild);
                 } else {
-                    into.set(member.getKey(), value);
+                    target.set(member.getKey(), value);
                 }
             } else {
                 dropNulls(value);
-                into.set(member.getKey(), value);
+                target.set(member.getKey(), value);
             }
         }
     }

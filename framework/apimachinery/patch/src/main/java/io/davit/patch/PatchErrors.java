@@ -19,21 +19,21 @@ final class PatchErrors {
         try {
             return JsonDocument.read(document);
         } catch (ApiException e) {
-            throw undecodable(e.message());
+            throw decodingError(e.message());
         }
     }
 
-    static ApiException undecodable(String reason) {
+    static ApiException decodingError(String reason) {
         return ApiException.badRequest("error decoding patch: " + reason);
     }
 
     /** The patch has the wrong JSON type for {@code goType}. */
     static ApiException wrongType(JsonNode actual, String goType) {
-        return undecodable(unmarshalMessage(actual, goType));
+        return decodingError(unmarshalMessage(actual, goType));
     }
 
     /** Like {@code wrongType}, for cases where Kubernetes reports only the decoder's message. */
-    static ApiException wrongRoot(JsonNode actual, String goType) {
+    static ApiException wrongRootType(JsonNode actual, String goType) {
         return ApiException.badRequest(unmarshalMessage(actual, goType));
     }
 

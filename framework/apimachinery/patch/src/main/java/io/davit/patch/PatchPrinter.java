@@ -69,14 +69,14 @@ final class PatchPrinter {
     }
 
     /** Formats a tree as Go prints it, such as {@code map[a:1 b:[x <nil>]]}. */
-    static String print(JsonNode node) {
+    static String toGoString(JsonNode node) {
         return switch (node) {
             case ObjectNode object ->
                 sortedFields(object).entrySet().stream()
-                        .map(each -> each.getKey() + ":" + print(each.getValue()))
+                        .map(each -> each.getKey() + ":" + toGoString(each.getValue()))
                         .collect(Collectors.joining(" ", "map[", "]"));
             case ArrayNode array ->
-                array.valueStream().map(PatchPrinter::print).collect(Collectors.joining(" ", "[", "]"));
+                array.valueStream().map(PatchPrinter::toGoString).collect(Collectors.joining(" ", "[", "]"));
             default ->
                 node.isNull()
                         ? "<nil>"

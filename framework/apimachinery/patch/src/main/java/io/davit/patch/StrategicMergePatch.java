@@ -31,9 +31,9 @@ public final class StrategicMergePatch {
 
     static final String PATCH_DIRECTIVE = "$patch";
 
-    private static final String RETAIN_KEYS = "$retainKeys";
-    private static final String DELETE_FROM_PRIMITIVE_LIST = "$deleteFromPrimitiveList";
-    private static final String SET_ELEMENT_ORDER = "$setElementOrder";
+    private static final String RETAIN_KEYS_DIRECTIVE = "$retainKeys";
+    private static final String DELETE_FROM_PRIMITIVE_LIST_DIRECTIVE = "$deleteFromPrimitiveList";
+    private static final String SET_ELEMENT_ORDER_DIRECTIVE = "$setElementOrder";
 
     private final ObjectNode patch;
     private final List<String> problems;
@@ -52,7 +52,7 @@ public final class StrategicMergePatch {
             return new StrategicMergePatch(Json.object(), problems);
         }
         if (!(read.root() instanceof ObjectNode patch)) {
-            throw PatchErrors.wrongRoot(read.root(), "value of type map[string]interface {}");
+            throw PatchErrors.wrongRootType(read.root(), "value of type map[string]interface {}");
         }
         return new StrategicMergePatch(patch, problems);
     }
@@ -82,7 +82,7 @@ public final class StrategicMergePatch {
 
     /** Formats the patch itself for an error message. */
     public String shown() {
-        return PatchPrinter.print(patch);
+        return PatchPrinter.toGoString(patch);
     }
 
     private static void retainField(ObjectNode object, ObjectNode result, String field) {
@@ -95,25 +95,25 @@ public final class StrategicMergePatch {
     }
 
     /** Merges {@code patch} into {@code into}, modifying both. */
-    static ObjectNode mergeMap(ObjectNode into, ObjectNode patch, @Nullable Schema schema) {
+    static ObjectNode mergeMap(ObjectNode target, ObjectNode patch, @Nullable Schema schema) {
         JsonNode directive = patch.get(PATCH_DIRECTIVE);
         if (directive != null) {
             return replaceOrDelete(directive, patch);
         }
-        retainKeys(into, patch);
-        orderLists(into, patch, schema);
+        applyRetainKeys(target, patch);
+        applyElementOrder(target, patch, schema);
         for (Map.Entry<String, JsonNode> member : patch.properties()) {
-            if (member.getKey().startsWith(DELETE_FROM_PRIMITIVE_LIST)) {
+            if (member.getKey().startsWith(DELETE_FROM_PRIMITIVE_LIST_DIRECTIVE)) {
                 deleteFromPrimitiveList(
-                        into,
+                        target,
                         directiveTarget(member.getKey(), "invalid patch format of primitive list"),
                         member.getValue(),
                         schema);
             } else {
-                mergeMember(into, member.getKey(), member.getValue(), fieldSchema(schema, member.getKey()));
+                mergeMember(target, member.getKey(), member.getValue(), fieldSchema(schema, member.getKey()));
             }
         }
-        return into;
+        return target;
     }
 
     private static ObjectNode replaceOrDelete(JsonNode directive, ObjectNode patch) {
@@ -126,22 +126,22 @@ public final class StrategicMergePatch {
         };
     }
 
-    private static void mergeMember(ObjectNode into, String name, JsonNode value, @Nullable Schema schema) {
+    private static void mergeMember(ObjectNode target, String name, JsonNode value, @Nullable Schema schema) {
         if (value.isNull()) {
-            into.remove(name);
+            target.remove(name);
             return;
         }
-        JsonNode existing = into.get(name);
+        JsonNode existing = target.get(name);
         if (existing instanceof ObjectNode map && value instanceof ObjectNode patch) {
-            into.set(name, hasReplaceStrategy(schema) ? patch : mergeMap(map, patch, schema));
+            target.set(name, hasReplaceStrategy(schema) ? patch : mergeMap(map, patch, schema));
         } else if (existing instanceof ArrayNode list && value instanceof ArrayNode patch) {
-            into.set(
+            target.set(
                     name,
-                    hasMergeStrategy(schema) ? StrategicListMerge.of(schema).merge(list, patch) : patch);
+                    hasMergeStrategy(schema) ? StrategicListMerger.of(schema).merge(list, patch) : patch);
         } else if (isDirective(value)) {
-            into.remove(name);
+            target.remove(name);
         } else {
-            into.set(name, prepareNewValue(value));
+            target.set(name, prepareNewValue(value));
         }
     }
 
@@ -198,8 +198,8 @@ public final class StrategicMergePatch {
         return value instanceof ObjectNode object && object.has(PATCH_DIRECTIVE);
     }
 
-    private static void retainKeys(ObjectNode into, ObjectNode patch) {
-        JsonNode directive = patch.remove(RETAIN_KEYS);
+    private static void applyRetainKeys(ObjectNode target, ObjectNode patch) {
+        JsonNode directive = patch.remove(RETAIN_KEYS_DIRECTIVE);
         if (directive == null) {
             return;
         }
@@ -211,40 +211,41 @@ public final class StrategicMergePatch {
         patch.properties().forEach(member -> {
             String name = member.getKey();
             boolean sets = !member.getValue().isNull()
-                    && !name.startsWith(DELETE_FROM_PRIMITIVE_LIST)
-                    && !name.startsWith(SET_ELEMENT_ORDER);
+                    && !name.startsWith(DELETE_FROM_PRIMITIVE_LIST_DIRECTIVE)
+                    && !name.startsWith(SET_ELEMENT_ORDER_DIRECTIVE);
             if (sets && !retained.contains(name)) {
                 throw ApiException.badRequest("invalid patch format of retainKeys");
             }
         });
-        into.retain(retained);
+        target.retain(retained);
     }
 
     private static void deleteFromPrimitiveList(
-            ObjectNode into, String name, JsonNode values, @Nullable Schema schema) {
+            ObjectNode target, String name, JsonNode values, @Nullable Schema schema) {
         if (values.isNull()) {
-            into.remove(name);
-        } else if (into.get(name) instanceof ArrayNode list && values instanceof ArrayNode deletions) {
-            into.set(name, StrategicListMerge.of(fieldSchema(schema, name)).deleteElements(list, deletions));
+            target.remove(name);
+        } else if (target.get(name) instanceof ArrayNode list && values instanceof ArrayNode deletions) {
+            target.set(name, StrategicListMerger.of(fieldSchema(schema, name)).deleteElements(list, deletions));
         }
     }
 
-    private static void orderLists(ObjectNode into, ObjectNode patch, @Nullable Schema schema) {
+    private static void applyElementOrder(ObjectNode target, ObjectNode patch, @Nullable Schema schema) {
         for (String directive : List.copyOf(patch.propertyNames())) {
-            if (!directive.startsWith(SET_ELEMENT_ORDER)) {
+            if (!directive.startsWith(SET_ELEMENT_ORDER_DIRECTIVE)) {
                 continue;
             }
             if (!(patch.remove(directive) instanceof ArrayNode order)) {
                 throw ApiException.badRequest("invalid patch format of setElementOrder list");
             }
             String name = directiveTarget(directive, "invalid patch format of setElementOrder list");
-            ArrayNode live = requireListOrNull(into.get(name));
+            ArrayNode live = requireListOrNull(target.get(name));
             ArrayNode changes = requireListOrNull(patch.remove(name));
             if (live != null || changes != null) {
-                Schema below = fieldSchema(schema, name);
-                into.set(
+                Schema listSchema = fieldSchema(schema, name);
+                target.set(
                         name,
-                        StrategicListMerge.of(below).mergeWithOrder(live, changes, order, hasMergeStrategy(below)));
+                        StrategicListMerger.of(listSchema)
+                                .mergeWithOrder(live, changes, order, hasMergeStrategy(listSchema)));
             }
         }
     }
@@ -258,10 +259,12 @@ public final class StrategicMergePatch {
     }
 
     /** Returns the name of the list that a directive such as {@code $setElementOrder/ports} refers to. */
-    private static String directiveTarget(String directive, String malformed) {
+    private static String directiveTarget(String directive, String errorMessage) {
         int slash = directive.indexOf('/');
-        if (slash < 0 || (slash != DELETE_FROM_PRIMITIVE_LIST.length() && slash != SET_ELEMENT_ORDER.length())) {
-            throw ApiException.badRequest(malformed);
+        if (slash < 0
+                || (slash != DELETE_FROM_PRIMITIVE_LIST_DIRECTIVE.length()
+                        && slash != SET_ELEMENT_ORDER_DIRECTIVE.length())) {
+            throw ApiException.badRequest(errorMessage);
         }
         return directive.substring(slash + 1);
     }

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class JsonPatchTest {
 
-    private static final String OBJECT = "{'data':{'a':'1'},'list':['b'],'odd':{'a/b':1,'m~n':2}}";
+    private static final String TARGET_JSON = "{'data':{'a':'1'},'list':['b'],'odd':{'a/b':1,'m~n':2}}";
 
     @ParameterizedTest
     @CsvSource(
@@ -38,13 +38,13 @@ class JsonPatchTest {
                 "null|/data|{'a':'1'}",
                 "[]|/data|{'a':'1'}",
             })
-    void appliesOperations(String patch, String at, String expected) {
-        ObjectNode object = (ObjectNode) json(OBJECT);
+    void appliesOperations(String patch, String pointer, String expected) {
+        ObjectNode object = (ObjectNode) json(TARGET_JSON);
 
         ObjectNode result = JsonPatch.apply(object, bytes(patch));
 
-        assertThat(result.at(at)).isEqualTo(json(expected));
-        assertThat(object).isEqualTo(json(OBJECT));
+        assertThat(result.at(pointer)).isEqualTo(json(expected));
+        assertThat(object).isEqualTo(json(TARGET_JSON));
     }
 
     @Test
@@ -120,8 +120,9 @@ class JsonPatchTest {
                 "'😀'|'\\ud83d\\ude00'",
                 "{'a':1,'b':[2]}|{ 'b' : [2.0], 'a':1 }",
             })
-    void testOperationComparesParsedValues(String stored, String texts) {
-        for (String text : texts.startsWith("{") ? List.of(texts) : List.of(texts.split(","))) {
+    void testOperationComparesParsedValues(String stored, String equivalentValues) {
+        for (String text :
+                equivalentValues.startsWith("{") ? List.of(equivalentValues) : List.of(equivalentValues.split(","))) {
             assertThat(testOperationPasses(stored, text)).as(text).isTrue();
             assertThat(testOperationPasses("{'in':[" + stored + "]}", "{'in':[" + text + "]}"))
                     .as("inside: " + text)
@@ -165,7 +166,7 @@ class JsonPatchTest {
     }
 
     @Test
-    void reportsUnknownAndRepeatedMembersOfOperations() {
+    void reportsUnknownAndDuplicateOperationFields() {
         String patch = "[{'op':'add','path':'/x','value':1,'value':2,'why':'not'}]";
 
         assertThat(JsonPatch.parse(bytes(patch)).problems())
@@ -245,12 +246,12 @@ class JsonPatchTest {
                     + "{'op':'copy','from':'/list/" + index + "','path':'/copy'},"
                     + "{'op':'test','path':'/copy','value':{'n':" + i + "}},"
                     + "{'op':'remove','path':'/copy'},{'op':'remove','path':'/list/" + index + "'}]";
-            assertThat(apply(patch)).isEqualTo(json(OBJECT));
+            assertThat(apply(patch)).isEqualTo(json(TARGET_JSON));
         }
     }
 
     private static ObjectNode apply(String patch) {
-        return JsonPatch.apply((ObjectNode) json(OBJECT), bytes(patch));
+        return JsonPatch.apply((ObjectNode) json(TARGET_JSON), bytes(patch));
     }
 
     private static JsonNode json(String text) {

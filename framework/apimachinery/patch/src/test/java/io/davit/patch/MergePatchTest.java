@@ -62,7 +62,7 @@ class MergePatchTest {
     }
 
     @Test
-    void reportsRepeatedFields() {
+    void reportsDuplicateFields() {
         assertThat(MergePatch.parse(bytes("{'spec':{'a':1,'a':2}}")).problems())
                 .containsExactly("duplicate field \"spec.a\"");
     }
@@ -126,7 +126,7 @@ class MergePatchTest {
     }
 
     @Test
-    void errorsSortTheKeysOfTraversedObjects() {
+    void sortsKeysOfTraversedObjectsInErrorOutput() {
         ObjectNode object = (ObjectNode) Json.parse("""
                 {"kind":"K","spec":{"b":1,"a":{"z":"<","y":2}},"data":{"d":1,"c":2}}""");
         MergePatch patch = MergePatch.parse("""

@@ -23,28 +23,34 @@ import tools.jackson.databind.node.ObjectNode;
 
 class StrategicMergePatchTest {
 
-    private static final Schema STRING = Schema.builder().type("string").build();
-    private static final Schema NUMBER = Schema.builder().type("integer").build();
-    private static final Schema STRING_LIST = listSchema(STRING).build();
-    private static final Schema ENV = objectSchema(Map.of("name", STRING, "value", STRING));
-    private static final Schema CONTAINER = objectSchema(Map.of(
-            "name", STRING,
-            "image", STRING,
-            "args", STRING_LIST,
-            "env", mergeListSchema(ENV, "name"),
-            "ports", mergeListSchema(objectSchema(Map.of("port", NUMBER, "protocol", STRING)), "port")));
+    private static final Schema STRING_SCHEMA = Schema.builder().type("string").build();
+    private static final Schema INTEGER_SCHEMA =
+            Schema.builder().type("integer").build();
+    private static final Schema STRING_LIST_SCHEMA = listSchema(STRING_SCHEMA).build();
+    private static final Schema ENV_VAR_SCHEMA = objectSchema(Map.of("name", STRING_SCHEMA, "value", STRING_SCHEMA));
+    private static final Schema CONTAINER_SCHEMA = objectSchema(Map.of(
+            "name", STRING_SCHEMA,
+            "image", STRING_SCHEMA,
+            "args", STRING_LIST_SCHEMA,
+            "env", mergeListSchema(ENV_VAR_SCHEMA, "name"),
+            "ports", mergeListSchema(objectSchema(Map.of("port", INTEGER_SCHEMA, "protocol", STRING_SCHEMA)), "port")));
     private static final Schema SCHEMA = objectSchema(Map.of(
-            "kind", STRING,
-            "replicas", NUMBER,
+            "kind", STRING_SCHEMA,
+            "replicas", INTEGER_SCHEMA,
             "labels",
-                    Schema.builder().type("object").additionalProperties(STRING).build(),
-            "finalizers", listSchema(STRING).patchStrategies(Set.of("merge")).build(),
-            "tolerations", listSchema(ENV).build(),
-            "containers", mergeListSchema(CONTAINER, "name"),
+                    Schema.builder()
+                            .type("object")
+                            .additionalProperties(STRING_SCHEMA)
+                            .build(),
+            "finalizers",
+                    listSchema(STRING_SCHEMA).patchStrategies(Set.of("merge")).build(),
+            "tolerations", listSchema(ENV_VAR_SCHEMA).build(),
+            "containers", mergeListSchema(CONTAINER_SCHEMA, "name"),
             "strategy",
                     Schema.builder()
                             .type("object")
-                            .properties(Map.of("type", STRING, "parameters", objectSchema(Map.of("a", NUMBER))))
+                            .properties(Map.of(
+                                    "type", STRING_SCHEMA, "parameters", objectSchema(Map.of("a", INTEGER_SCHEMA))))
                             .patchStrategies(Set.of("retainKeys"))
                             .build(),
             "whole",
@@ -53,10 +59,11 @@ class StrategicMergePatchTest {
                             .patchStrategies(Set.of("replace"))
                             .build()));
 
-    private static final String OBJECT = "{'kind':'K','replicas':3,'labels':{'a':'1','b':'2'},'finalizers':['x','y'],"
-            + "'tolerations':[{'name':'t'}],'strategy':{'type':'A','parameters':{'a':1}},'whole':{'a':1},"
-            + "'containers':[{'name':'main','image':'m:1','args':['one','two','two'],'env':[{'name':'A','value':'1'},{'name':'B','value':'2'}]},"
-            + "{'name':'side','image':'s:1','ports':[{'port':53,'protocol':'UDP'},{'port':53,'protocol':'TCP'}]}]}";
+    private static final String TARGET_JSON =
+            "{'kind':'K','replicas':3,'labels':{'a':'1','b':'2'},'finalizers':['x','y'],"
+                    + "'tolerations':[{'name':'t'}],'strategy':{'type':'A','parameters':{'a':1}},'whole':{'a':1},"
+                    + "'containers':[{'name':'main','image':'m:1','args':['one','two','two'],'env':[{'name':'A','value':'1'},{'name':'B','value':'2'}]},"
+                    + "{'name':'side','image':'s:1','ports':[{'port':53,'protocol':'UDP'},{'port':53,'protocol':'TCP'}]}]}";
 
     @ParameterizedTest
     @CsvSource(
@@ -95,17 +102,17 @@ class StrategicMergePatchTest {
                 "{'replicas':2.0}|/replicas|2",
                 "{'labels':'text'}|/labels|'text'",
             })
-    void appliesStrategicMergePatches(String patch, String at, String expected) {
-        ObjectNode object = (ObjectNode) json(OBJECT);
+    void appliesStrategicMergePatches(String patch, String pointer, String expected) {
+        ObjectNode object = (ObjectNode) json(TARGET_JSON);
 
         ObjectNode result = StrategicMergePatch.apply(object, bytes(patch), SCHEMA);
 
         if (expected.equals("MISSING")) {
-            assertThat(result.at(at).isMissingNode()).isTrue();
+            assertThat(result.at(pointer).isMissingNode()).isTrue();
         } else {
-            assertThat(Json.text(result.at(at))).isEqualTo(Json.text(json(expected)));
+            assertThat(Json.text(result.at(pointer))).isEqualTo(Json.text(json(expected)));
         }
-        assertThat(object).isEqualTo(json(OBJECT));
+        assertThat(object).isEqualTo(json(TARGET_JSON));
     }
 
     @ParameterizedTest
@@ -121,7 +128,7 @@ class StrategicMergePatchTest {
                 "[]|400|json: cannot unmarshal array into Go value of type map[string]interface {}",
             })
     void rejectsMalformedDirectives(String patch, int code, String message) {
-        assertThatThrownBy(() -> StrategicMergePatch.apply((ObjectNode) json(OBJECT), bytes(patch), SCHEMA))
+        assertThatThrownBy(() -> StrategicMergePatch.apply((ObjectNode) json(TARGET_JSON), bytes(patch), SCHEMA))
                 .asInstanceOf(type(ApiException.class))
                 .satisfies(e -> assertThat(e.code()).isEqualTo(code))
                 .extracting(ApiException::message)
@@ -144,16 +151,16 @@ class StrategicMergePatchTest {
                 "{'labels':{'$patch':'merge'}}",
             })
     void rejectsInapplicablePatches(String patch) {
-        assertThatThrownBy(() -> StrategicMergePatch.apply((ObjectNode) json(OBJECT), bytes(patch), SCHEMA))
+        assertThatThrownBy(() -> StrategicMergePatch.apply((ObjectNode) json(TARGET_JSON), bytes(patch), SCHEMA))
                 .asInstanceOf(type(ApiException.class))
                 .extracting(ApiException::code)
                 .isEqualTo(422);
     }
 
     @Test
-    void mergingTheObjectIntoItselfChangesNothing() {
-        ObjectNode object =
-                (ObjectNode) json(OBJECT.replace("'two','two'", "'two'").replace(",{'port':53,'protocol':'TCP'}", ""));
+    void patchEqualToTargetIsNoOp() {
+        ObjectNode object = (ObjectNode)
+                json(TARGET_JSON.replace("'two','two'", "'two'").replace(",{'port':53,'protocol':'TCP'}", ""));
 
         assertThat(StrategicMergePatch.apply(object, Json.bytes(object), SCHEMA))
                 .isEqualTo(object);
@@ -185,13 +192,13 @@ class StrategicMergePatchTest {
     }
 
     @Test
-    void longListsMergeFast() {
+    void mergesLargeListsIdempotently() {
         StringBuilder env = new StringBuilder();
         for (int i = 0; i < 50_000; i++) {
             env.append(i == 0 ? "" : ",").append("{'name':'n").append(i).append("'}");
         }
         String containers = "{'containers':[{'name':'main','env':[" + env + "]}]}";
-        ObjectNode once = StrategicMergePatch.apply((ObjectNode) json(OBJECT), bytes(containers), SCHEMA);
+        ObjectNode once = StrategicMergePatch.apply((ObjectNode) json(TARGET_JSON), bytes(containers), SCHEMA);
 
         ObjectNode twice = StrategicMergePatch.apply(once, bytes(containers), SCHEMA);
 
@@ -200,13 +207,13 @@ class StrategicMergePatchTest {
 
     /** Whatever is generated, the patch either applies or is refused in the words of the API. */
     @Test
-    void throwsOnlyApiExceptions() {
+    void randomPatchesThrowOnlyApiExceptions() {
         Random random = new Random(13);
         int applied = 0;
         for (int i = 0; i < 30_000; i++) {
             byte[] patch = Json.bytes(randomMap(random, 4));
             try {
-                StrategicMergePatch.apply((ObjectNode) json(OBJECT), patch, SCHEMA);
+                StrategicMergePatch.apply((ObjectNode) json(TARGET_JSON), patch, SCHEMA);
                 applied++;
             } catch (ApiException e) {
                 assertThat(e.code()).isBetween(400, 499);

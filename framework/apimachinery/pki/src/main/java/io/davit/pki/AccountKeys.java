@@ -27,7 +27,7 @@ public final class AccountKeys {
 
     private static final String PRIVATE_KEY_FILE = "sa.key";
     private static final String PUBLIC_KEY_FILE = "sa.pub";
-    private static final FileTime NEVER = FileTime.fromMillis(0);
+    private static final FileTime MISSING_FILE_TIME = FileTime.fromMillis(0);
 
     private final @Nullable Path directory;
     private @Nullable RSAPrivateCrtKey signingKey;
@@ -66,7 +66,7 @@ public final class AccountKeys {
         addTrustedKey(created, currentKeys);
         writeFile(PRIVATE_KEY_FILE, Pem.encodePrivateKey(created));
         signingKey = created;
-        modifiedTimes = modifiedTimes();
+        modifiedTimes = readModifiedTimes();
         return created;
     }
 
@@ -76,7 +76,7 @@ public final class AccountKeys {
      * @throws PkiException if they cannot be read, in which case nothing has changed
      */
     public synchronized void takeOver() {
-        if (trustedKeys == null || modifiedTimes.equals(modifiedTimes())) {
+        if (trustedKeys == null || modifiedTimes.equals(readModifiedTimes())) {
             return;
         }
         AccountKeys keys = new AccountKeys(directory);
@@ -85,13 +85,13 @@ public final class AccountKeys {
         modifiedTimes = keys.modifiedTimes;
     }
 
-    private List<FileTime> modifiedTimes() {
+    private List<FileTime> readModifiedTimes() {
         List<FileTime> times = new ArrayList<>();
         for (String name : List.of(PRIVATE_KEY_FILE, PUBLIC_KEY_FILE)) {
             try {
-                times.add(directory == null ? NEVER : Files.getLastModifiedTime(directory.resolve(name)));
+                times.add(directory == null ? MISSING_FILE_TIME : Files.getLastModifiedTime(directory.resolve(name)));
             } catch (IOException missing) {
-                times.add(NEVER);
+                times.add(MISSING_FILE_TIME);
             }
         }
         return times;
@@ -100,7 +100,7 @@ public final class AccountKeys {
     /** Returns the verification keys, newest first. Empty until the first key is generated. */
     public synchronized List<RSAPublicKey> trusted() {
         if (trustedKeys == null) {
-            modifiedTimes = modifiedTimes();
+            modifiedTimes = readModifiedTimes();
             List<RSAPublicKey> currentKeys = readFile(PUBLIC_KEY_FILE, Pem::decodePublicKeys);
             trustedKeys = currentKeys == null ? List.of() : currentKeys;
             signingKey = readFile(PRIVATE_KEY_FILE, AccountKeys::parseSigningKey);
@@ -148,15 +148,15 @@ public final class AccountKeys {
         }
     }
 
-    private static RSAPrivateCrtKey parseSigningKey(byte[] text) throws GeneralSecurityException {
-        if (Pem.decodePrivateKey(text) instanceof RSAPrivateCrtKey rsa) {
+    private static RSAPrivateCrtKey parseSigningKey(byte[] pem) throws GeneralSecurityException {
+        if (Pem.decodePrivateKey(pem) instanceof RSAPrivateCrtKey rsa) {
             return rsa;
         }
         throw new GeneralSecurityException("not an RSA key");
     }
 
     private interface Parser<T> {
-        T parse(byte[] text) throws GeneralSecurityException;
+        T parse(byte[] pem) throws GeneralSecurityException;
     }
 
     private <T> @Nullable T readFile(String name, Parser<T> parser) {
@@ -175,12 +175,12 @@ public final class AccountKeys {
         }
     }
 
-    private void writeFile(String name, String text) {
+    private void writeFile(String name, String pem) {
         if (directory == null) {
             return;
         }
         try {
-            PrivateFiles.replace(directory.resolve(name), text);
+            PrivateFiles.replace(directory.resolve(name), pem);
         } catch (IOException e) {
             throw new PkiException("cannot write " + directory.resolve(name) + ": " + PrivateFiles.describe(e), e);
         }

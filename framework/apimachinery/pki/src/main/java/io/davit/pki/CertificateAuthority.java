@@ -52,7 +52,7 @@ record CertificateAuthority(Credential credential) {
     private static final String SIGNATURE_ALGORITHM = "SHA256withECDSA";
 
     static CertificateAuthority create(String commonName, Instant now) {
-        return selfSigned(newKeyPair(), commonName(commonName), now);
+        return createSelfSigned(newKeyPair(), toX500Name(commonName), now);
     }
 
     /**
@@ -60,8 +60,8 @@ record CertificateAuthority(Credential credential) {
      * under both.
      */
     CertificateAuthority renew(Instant now) {
-        X500Name name = subject(credential.certificate());
-        return selfSigned(new KeyPair(credential.certificate().getPublicKey(), credential.key()), name, now);
+        X500Name name = subjectOf(credential.certificate());
+        return createSelfSigned(new KeyPair(credential.certificate().getPublicKey(), credential.key()), name, now);
     }
 
     Credential issueApiServerCertificate(KeyPair keys, HostNames hosts, Instant now) {
@@ -69,7 +69,7 @@ record CertificateAuthority(Credential credential) {
     }
 
     Credential issueServerCertificate(KeyPair keys, String name, HostNames hosts, Instant now) {
-        return issue(keys, commonName(name), List.of(KeyPurposeId.id_kp_serverAuth), subjectAltNames(hosts), now);
+        return issue(keys, toX500Name(name), List.of(KeyPurposeId.id_kp_serverAuth), subjectAltNames(hosts), now);
     }
 
     /** Returns the time at which a certificate was issued by this class. */
@@ -81,7 +81,7 @@ record CertificateAuthority(Credential credential) {
     Credential issuePeerCertificate(KeyPair keys, String name, HostNames hosts, Instant now) {
         return issue(
                 keys,
-                commonName(name),
+                toX500Name(name),
                 List.of(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth),
                 subjectAltNames(hosts),
                 now);
@@ -106,15 +106,15 @@ record CertificateAuthority(Credential credential) {
     }
 
     /** Signs a certificate signing request. */
-    X509Certificate sign(SigningRequest request, KeyUsages usages, Instant now, Instant end) {
+    X509Certificate sign(SigningRequest request, KeyUsages usages, Instant now, Instant notAfter) {
         X509Certificate issuer = credential.certificate();
         try {
             X509v3CertificateBuilder builder = certificateBuilder(
-                            subject(issuer),
+                            subjectOf(issuer),
                             request.subject(),
-                            request.key(),
+                            request.publicKey(),
                             now,
-                            capAtIssuerExpiry(issuer, end),
+                            capAtIssuerExpiry(issuer, notAfter),
                             issuer.getPublicKey())
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             if (usages.bits() != 0) {
@@ -136,9 +136,9 @@ record CertificateAuthority(Credential credential) {
         }
     }
 
-    private static Instant capAtIssuerExpiry(X509Certificate issuer, Instant end) {
-        Instant issuersEnd = issuer.getNotAfter().toInstant();
-        return end.isAfter(issuersEnd) ? issuersEnd : end;
+    private static Instant capAtIssuerExpiry(X509Certificate issuer, Instant notAfter) {
+        Instant issuerNotAfter = issuer.getNotAfter().toInstant();
+        return notAfter.isAfter(issuerNotAfter) ? issuerNotAfter : notAfter;
     }
 
     static KeyPair newKeyPair() {
@@ -160,7 +160,7 @@ record CertificateAuthority(Credential credential) {
         }
     }
 
-    private static CertificateAuthority selfSigned(KeyPair keys, X500Name name, Instant now) {
+    private static CertificateAuthority createSelfSigned(KeyPair keys, X500Name name, Instant now) {
         try {
             X509v3CertificateBuilder builder = certificateBuilder(
                             name, name, keys.getPublic(), now, now.plus(CA_VALIDITY), keys.getPublic())
@@ -185,7 +185,7 @@ record CertificateAuthority(Credential credential) {
         X509Certificate issuer = credential.certificate();
         try {
             X509v3CertificateBuilder builder = certificateBuilder(
-                            subject(issuer),
+                            subjectOf(issuer),
                             subject,
                             keys.getPublic(),
                             now,
@@ -207,7 +207,7 @@ record CertificateAuthority(Credential credential) {
     }
 
     private static X509v3CertificateBuilder certificateBuilder(
-            X500Name issuer, X500Name subject, PublicKey key, Instant now, Instant end, PublicKey issuersKey)
+            X500Name issuer, X500Name subject, PublicKey key, Instant now, Instant notAfter, PublicKey issuerKey)
             throws CertIOException {
         try {
             JcaX509ExtensionUtils extensions = new JcaX509ExtensionUtils();
@@ -215,14 +215,14 @@ record CertificateAuthority(Credential credential) {
                             issuer,
                             new BigInteger(127, new SecureRandom()),
                             Date.from(now.minus(CLOCK_SKEW)),
-                            Date.from(end),
+                            Date.from(notAfter),
                             subject,
                             key)
                     .addExtension(Extension.subjectKeyIdentifier, false, extensions.createSubjectKeyIdentifier(key))
                     .addExtension(
                             Extension.authorityKeyIdentifier,
                             false,
-                            extensions.createAuthorityKeyIdentifier(issuersKey));
+                            extensions.createAuthorityKeyIdentifier(issuerKey));
         } catch (GeneralSecurityException e) {
             throw signingError(e);
         }
@@ -237,11 +237,11 @@ record CertificateAuthority(Credential credential) {
         }
     }
 
-    private static X500Name commonName(String name) {
+    private static X500Name toX500Name(String name) {
         return new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, name).build();
     }
 
-    private static X500Name subject(X509Certificate certificate) {
+    private static X500Name subjectOf(X509Certificate certificate) {
         return X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
     }
 

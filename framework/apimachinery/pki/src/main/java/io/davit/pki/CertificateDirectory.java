@@ -13,31 +13,31 @@ public final class CertificateDirectory {
     /** All possible certificate names, which are the file names without extension. */
     public static final List<String> NAMES = Stream.of(
                     List.of(
-                            KeyringFiles.CA,
+                            KeyringFiles.CA_CERT_NAME,
                             KeyringFiles.SERVING_CERT_NAME,
                             KeyringFiles.ADMIN_CERT_NAME,
-                            KeyringFiles.FRONT_PROXY),
-                    EtcdCertificates.NAMES)
+                            KeyringFiles.FRONT_PROXY_CA_NAME),
+                    EtcdCertificates.CERT_NAMES)
             .flatMap(List::stream)
             .toList();
 
     private final Path directory;
-    private final KeyringFiles files;
+    private final KeyringFiles keyringFiles;
     private final Clock clock;
 
-    private CertificateDirectory(Path directory, KeyringFiles files, Clock clock) {
+    private CertificateDirectory(Path directory, KeyringFiles keyringFiles, Clock clock) {
         this.directory = directory;
-        this.files = files;
+        this.keyringFiles = keyringFiles;
         this.clock = clock;
     }
 
     /** @throws PkiException when there are no certificates */
     public static CertificateDirectory open(Path directory, Clock clock) {
         KeyringFiles files = new KeyringFiles(directory, clock);
-        if (!Files.isReadable(files.file(KeyringFiles.CA, ".key"))) {
+        if (!Files.isReadable(files.file(KeyringFiles.CA_CERT_NAME, ".key"))) {
             throw new PkiException(
-                    Files.exists(files.file(KeyringFiles.CA, ".key"))
-                            ? "permission denied on " + files.file(KeyringFiles.CA, ".key")
+                    Files.exists(files.file(KeyringFiles.CA_CERT_NAME, ".key"))
+                            ? "permission denied on " + files.file(KeyringFiles.CA_CERT_NAME, ".key")
                             : "there are no certificates in " + directory
                                     + ": ./davit up generates them; specify its data directory with --data");
         }
@@ -46,17 +46,17 @@ public final class CertificateDirectory {
 
     /** Returns the names of the existing certificates. */
     public List<String> names() {
-        return NAMES.stream().filter(files::hasPair).toList();
+        return NAMES.stream().filter(keyringFiles::hasPair).toList();
     }
 
     /** Returns the certificate for one of the {@link #names}. */
     public X509Certificate certificate(String name) {
-        return files.readPair(name).certificate();
+        return keyringFiles.readPair(name).certificate();
     }
 
     /** Reissues a certificate for the same key. Previously issued certificates stay valid. */
     public X509Certificate renew(String name) {
-        return files.renew(name).certificate();
+        return keyringFiles.renew(name).certificate();
     }
 
     /**
@@ -65,7 +65,7 @@ public final class CertificateDirectory {
      * @param hosts the hosts of the servers
      */
     public void makeForEtcd(HostNames hosts) {
-        new EtcdCertificates(files, clock).issueAll(hosts);
+        new EtcdCertificates(keyringFiles, clock).issueAll(hosts);
     }
 
     /** Rotates the service account signing key. Existing tokens stay valid. */
@@ -75,7 +75,8 @@ public final class CertificateDirectory {
 
     /** Issues a client certificate with a new key. It is valid for a year and cannot be revoked. */
     public Credential issue(String user, List<String> groups) {
-        return files.readCa(KeyringFiles.CA)
+        return keyringFiles
+                .readCa(KeyringFiles.CA_CERT_NAME)
                 .issueClientCertificate(CertificateAuthority.newRsaKeyPair(), user, groups, clock.instant());
     }
 }

@@ -20,22 +20,23 @@ public final class ClientTls {
      * Returns a context that trusts the given CAs.
      *
      * @param caCertificates the CAs, or empty for the JDK's default trust store
-     * @param user the client certificate, or null for none
+     * @param clientCredential the client certificate, or null for none
      * @throws PkiException if the certificates cannot be used
      */
-    public static SSLContext trusting(List<X509Certificate> caCertificates, @Nullable Credential user) {
+    public static SSLContext trusting(List<X509Certificate> caCertificates, @Nullable Credential clientCredential) {
         try {
-            return context(
-                    caCertificates.isEmpty() ? null : new TrustManager[] {Authorities.trusting(caCertificates)}, user);
+            return createSslContext(
+                    caCertificates.isEmpty() ? null : new TrustManager[] {Authorities.trusting(caCertificates)},
+                    clientCredential);
         } catch (GeneralSecurityException e) {
             throw new PkiException("the certificates cannot be used: " + e.getMessage(), e);
         }
     }
 
     /** Returns an insecure context that skips server verification. */
-    public static SSLContext trustingAnybody(@Nullable Credential user) {
+    public static SSLContext trustingAnybody(@Nullable Credential clientCredential) {
         try {
-            return context(new TrustManager[] {new InsecureTrustManager()}, user);
+            return createSslContext(new TrustManager[] {new InsecureTrustManager()}, clientCredential);
         } catch (GeneralSecurityException e) {
             throw new PkiException("the certificate cannot be used: " + e.getMessage(), e);
         }
@@ -46,9 +47,9 @@ public final class ClientTls {
      *
      * @param fingerprint as returned by {@link PinnedCertificate#fingerprint}
      */
-    public static SSLContext trustingOnly(String fingerprint, @Nullable Credential user) {
+    public static SSLContext trustingOnly(String fingerprint, @Nullable Credential clientCredential) {
         try {
-            return context(new TrustManager[] {new PinnedCertificate(fingerprint)}, user);
+            return createSslContext(new TrustManager[] {new PinnedCertificate(fingerprint)}, clientCredential);
         } catch (GeneralSecurityException e) {
             throw new PkiException("the certificate cannot be used: " + e.getMessage(), e);
         }
@@ -57,20 +58,24 @@ public final class ClientTls {
     /**
      * Returns a context that pins a CA, which the server must include in its chain.
      *
-     * @param hash as returned by {@link PinnedAuthority#hash}
+     * @param hash as returned by {@link PinnedAuthority#pinnedCaHash}
      */
     public static SSLContext trustingAuthority(String hash) {
         try {
-            return context(new TrustManager[] {new PinnedAuthority(hash)}, null);
+            return createSslContext(new TrustManager[] {new PinnedAuthority(hash)}, null);
         } catch (GeneralSecurityException e) {
             throw new PkiException("TLS cannot be used: " + e.getMessage(), e);
         }
     }
 
-    private static SSLContext context(TrustManager @Nullable [] trust, @Nullable Credential user)
+    private static SSLContext createSslContext(
+            TrustManager @Nullable [] trustManagers, @Nullable Credential clientCredential)
             throws GeneralSecurityException {
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(user == null ? null : new KeyManager[] {new FixedKeyManager(user)}, trust, null);
+        tls.init(
+                clientCredential == null ? null : new KeyManager[] {new FixedKeyManager(clientCredential)},
+                trustManagers,
+                null);
         return tls;
     }
 

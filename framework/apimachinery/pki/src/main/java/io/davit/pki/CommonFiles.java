@@ -73,9 +73,9 @@ public final class CommonFiles {
         }
     }
 
-    private static void requireSameCa(Path caFile, String theirs) throws IOException {
+    private static void requireSameCa(Path caFile, String expectedCaPem) throws IOException {
         if (!Files.exists(caFile)
-                || !Files.readString(caFile, StandardCharsets.US_ASCII).equals(theirs)) {
+                || !Files.readString(caFile, StandardCharsets.US_ASCII).equals(expectedCaPem)) {
             throw new PkiException(
                     caFile.getParent() + " has the certificates of another cluster: choose another data directory");
         }

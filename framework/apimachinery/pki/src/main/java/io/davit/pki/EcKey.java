@@ -13,36 +13,36 @@ import java.util.HexFormat;
  */
 final class EcKey {
 
-    private static final int SEQUENCE = 0x30;
-    private static final int INTEGER = 0x02;
-    private static final int OCTET_STRING = 0x04;
-    private static final int PARAMETERS = 0xa0;
+    private static final int SEQUENCE_TAG = 0x30;
+    private static final int INTEGER_TAG = 0x02;
+    private static final int OCTET_STRING_TAG = 0x04;
+    private static final int PARAMETERS_TAG = 0xa0;
     private static final byte[] EC_PUBLIC_KEY_OID = HexFormat.of().parseHex("06072a8648ce3d0201");
-    private static final byte[] VERSION = HexFormat.of().parseHex("020100");
+    private static final byte[] PKCS8_VERSION_DER = HexFormat.of().parseHex("020100");
 
     private EcKey() {}
 
     static byte[] toPkcs8(byte[] key) throws GeneralSecurityException {
         try {
-            ByteBuffer parts = ByteBuffer.wrap(readElement(ByteBuffer.wrap(key), SEQUENCE));
-            readElement(parts, INTEGER);
-            readElement(parts, OCTET_STRING);
-            byte[] curve = readElement(parts, PARAMETERS);
+            ByteBuffer parts = ByteBuffer.wrap(readElement(ByteBuffer.wrap(key), SEQUENCE_TAG));
+            readElement(parts, INTEGER_TAG);
+            readElement(parts, OCTET_STRING_TAG);
+            byte[] curve = readElement(parts, PARAMETERS_TAG);
             return encodeElement(
-                    SEQUENCE,
-                    VERSION,
-                    encodeElement(SEQUENCE, EC_PUBLIC_KEY_OID, curve),
-                    encodeElement(OCTET_STRING, key));
+                    SEQUENCE_TAG,
+                    PKCS8_VERSION_DER,
+                    encodeElement(SEQUENCE_TAG, EC_PUBLIC_KEY_OID, curve),
+                    encodeElement(OCTET_STRING_TAG, key));
         } catch (BufferUnderflowException e) {
             throw new GeneralSecurityException("the EC private key is truncated", e);
         }
     }
 
-    private static byte[] readElement(ByteBuffer from, int tag) throws GeneralSecurityException {
-        if ((from.get() & 0xff) != tag) {
+    private static byte[] readElement(ByteBuffer buffer, int tag) throws GeneralSecurityException {
+        if ((buffer.get() & 0xff) != tag) {
             throw new GeneralSecurityException("the EC private key does not name its curve");
         }
-        int length = from.get() & 0xff;
+        int length = buffer.get() & 0xff;
         if (length > 0x82) {
             throw new GeneralSecurityException("the EC private key is too long");
         }
@@ -50,14 +50,14 @@ final class EcKey {
             int bytes = length - 0x80;
             length = 0;
             for (int i = 0; i < bytes; i++) {
-                length = (length << 8) | (from.get() & 0xff);
+                length = (length << 8) | (buffer.get() & 0xff);
             }
         }
-        if (length > from.remaining()) {
+        if (length > buffer.remaining()) {
             throw new BufferUnderflowException();
         }
         byte[] content = new byte[length];
-        from.get(content);
+        buffer.get(content);
         return content;
     }
 

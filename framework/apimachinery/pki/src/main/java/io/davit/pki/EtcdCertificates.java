@@ -16,27 +16,28 @@ import java.util.List;
  */
 final class EtcdCertificates {
 
-    private static final String DIRECTORY = "etcd";
-    private static final String CA = "etcd/ca";
-    private static final String SERVER = "etcd/server";
-    private static final String PEER = "etcd/peer";
-    private static final String HEALTHCHECK_CLIENT = "etcd/healthcheck-client";
-    private static final String API_SERVER = "apiserver-etcd-client";
+    private static final String ETCD_DIRECTORY = "etcd";
+    private static final String CA_CERT_NAME = "etcd/ca";
+    private static final String SERVER_CERT_NAME = "etcd/server";
+    private static final String PEER_CERT_NAME = "etcd/peer";
+    private static final String HEALTHCHECK_CLIENT_CERT_NAME = "etcd/healthcheck-client";
+    private static final String API_SERVER_CLIENT_CERT_NAME = "apiserver-etcd-client";
 
     /** The CA comes first, because it signs the others. */
-    static final List<String> NAMES = List.of(CA, SERVER, PEER, HEALTHCHECK_CLIENT, API_SERVER);
+    static final List<String> CERT_NAMES = List.of(
+            CA_CERT_NAME, SERVER_CERT_NAME, PEER_CERT_NAME, HEALTHCHECK_CLIENT_CERT_NAME, API_SERVER_CLIENT_CERT_NAME);
 
-    private final KeyringFiles files;
+    private final KeyringFiles keyringFiles;
     private final Clock clock;
 
-    EtcdCertificates(KeyringFiles files, Clock clock) {
-        this.files = files;
+    EtcdCertificates(KeyringFiles keyringFiles, Clock clock) {
+        this.keyringFiles = keyringFiles;
         this.clock = clock;
     }
 
     /** Creates missing certificates and reissues the others for these hosts with the same keys. The CA is unchanged. */
     void issueAll(HostNames hosts) {
-        Path directory = files.file(DIRECTORY, "");
+        Path directory = keyringFiles.file(ETCD_DIRECTORY, "");
         try {
             if (!Files.isDirectory(directory)) {
                 PrivateFiles.createDirectory(directory);
@@ -44,32 +45,35 @@ final class EtcdCertificates {
         } catch (IOException e) {
             throw new PkiException("cannot write certificates to " + directory + ": " + PrivateFiles.describe(e), e);
         }
-        if (!files.hasPair(CA)) {
-            files.writePair(
-                    CA, CertificateAuthority.create("etcd-ca", clock.instant()).credential());
+        if (!keyringFiles.hasPair(CA_CERT_NAME)) {
+            keyringFiles.writePair(
+                    CA_CERT_NAME,
+                    CertificateAuthority.create("etcd-ca", clock.instant()).credential());
         }
-        for (String name : NAMES.subList(1, NAMES.size())) {
-            KeyPair keys = files.hasPair(name) ? files.readPair(name).keyPair() : CertificateAuthority.newRsaKeyPair();
-            files.writePair(name, issue(name, keys, hosts));
+        for (String name : CERT_NAMES.subList(1, CERT_NAMES.size())) {
+            KeyPair keys = keyringFiles.hasPair(name)
+                    ? keyringFiles.readPair(name).keyPair()
+                    : CertificateAuthority.newRsaKeyPair();
+            keyringFiles.writePair(name, issue(name, keys, hosts));
         }
     }
 
     /** Issues a new certificate with the same key, subject and hosts. */
     Credential renewCertificate(String name) {
-        if (name.equals(CA)) {
-            return files.readCa(CA).renew(clock.instant()).credential();
+        if (name.equals(CA_CERT_NAME)) {
+            return keyringFiles.readCa(CA_CERT_NAME).renew(clock.instant()).credential();
         }
-        Credential credential = files.readPair(name);
+        Credential credential = keyringFiles.readPair(name);
         return issue(name, credential.keyPair(), HostNames.of(credential.certificate()));
     }
 
     /** Issues a certificate. Server and peer certificates are also valid for client authentication. */
     private Credential issue(String name, KeyPair keys, HostNames hosts) {
-        CertificateAuthority ca = files.readCa(CA);
+        CertificateAuthority ca = keyringFiles.readCa(CA_CERT_NAME);
         return switch (name) {
-            case SERVER -> ca.issuePeerCertificate(keys, "kube-etcd", hosts, clock.instant());
-            case PEER -> ca.issuePeerCertificate(keys, "kube-etcd-peer", hosts, clock.instant());
-            case HEALTHCHECK_CLIENT ->
+            case SERVER_CERT_NAME -> ca.issuePeerCertificate(keys, "kube-etcd", hosts, clock.instant());
+            case PEER_CERT_NAME -> ca.issuePeerCertificate(keys, "kube-etcd-peer", hosts, clock.instant());
+            case HEALTHCHECK_CLIENT_CERT_NAME ->
                 ca.issueClientCertificate(keys, "kube-etcd-healthcheck-client", List.of(), clock.instant());
             default -> ca.issueClientCertificate(keys, "kube-apiserver-etcd-client", List.of(), clock.instant());
         };

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FixedKeyManager extends X509ExtendedKeyManager {
 
-    private static final String ALIAS = "user";
+    private static final String KEY_ALIAS = "user";
 
     private final Credential credential;
 
@@ -32,7 +32,7 @@ final class FixedKeyManager extends X509ExtendedKeyManager {
         return accepted
                         && keyTypes.contains(
                                 credential.certificate().getPublicKey().getAlgorithm())
-                ? ALIAS
+                ? KEY_ALIAS
                 : null;
     }
 
@@ -61,7 +61,7 @@ final class FixedKeyManager extends X509ExtendedKeyManager {
 
     @Override
     public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
-        return chooseAlias(List.of(keyType), issuers) == null ? null : new String[] {ALIAS};
+        return chooseAlias(List.of(keyType), issuers) == null ? null : new String[] {KEY_ALIAS};
     }
 
     @Override

@@ -19,12 +19,12 @@ public final class FrontProxy {
     /** The common name of the client certificate, as in kubeadm. */
     public static final String CLIENT = "front-proxy-client";
 
-    static final String CA_NAME = "davit-front-proxy-ca";
+    static final String CA_COMMON_NAME = "davit-front-proxy-ca";
 
     private final Supplier<CertificateAuthority> caSupplier;
     private final Clock clock;
     private @Nullable CertificateAuthority ca;
-    private @Nullable Credential client;
+    private @Nullable Credential clientCredential;
 
     FrontProxy(Supplier<CertificateAuthority> caSupplier, Clock clock) {
         this.caSupplier = caSupplier;
@@ -38,11 +38,12 @@ public final class FrontProxy {
 
     /** Returns the client certificate, which is issued lazily and renewed before it expires. */
     public synchronized Credential client() {
-        if (client == null || Validity.of(client.certificate(), clock).needsRenewal()) {
-            client = issuer().issueClientCertificate(
+        if (clientCredential == null
+                || Validity.of(clientCredential.certificate(), clock).needsRenewal()) {
+            clientCredential = issuer().issueClientCertificate(
                             CertificateAuthority.newKeyPair(), CLIENT, List.of(), clock.instant());
         }
-        return client;
+        return clientCredential;
     }
 
     private synchronized CertificateAuthority issuer() {

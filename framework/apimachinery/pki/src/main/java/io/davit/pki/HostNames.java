@@ -21,8 +21,8 @@ import java.util.TreeSet;
  */
 public record HostNames(Set<String> names, Set<String> addresses) {
 
-    private static final int DNS_NAME = 2;
-    private static final int IP_ADDRESS = 7;
+    private static final int SAN_TYPE_DNS_NAME = 2;
+    private static final int SAN_TYPE_IP_ADDRESS = 7;
 
     public HostNames {
         names = Set.copyOf(names);
@@ -58,8 +58,8 @@ public record HostNames(Set<String> names, Set<String> addresses) {
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();
             if (names != null) {
                 names.stream()
-                        .filter(name -> name.getFirst().equals(DNS_NAME)
-                                || name.getFirst().equals(IP_ADDRESS))
+                        .filter(name -> name.getFirst().equals(SAN_TYPE_DNS_NAME)
+                                || name.getFirst().equals(SAN_TYPE_IP_ADDRESS))
                         .forEach(name -> hosts.add((String) name.get(1)));
             }
         } catch (CertificateParsingException unreadable) {
@@ -92,7 +92,7 @@ public record HostNames(Set<String> names, Set<String> addresses) {
         return new HostNames(union(names, other.names), union(addresses, other.addresses));
     }
 
-    boolean covers(HostNames desired) {
+    boolean containsAll(HostNames desired) {
         return names.containsAll(desired.names) && addresses.containsAll(desired.addresses);
     }
 
@@ -115,12 +115,12 @@ public record HostNames(Set<String> names, Set<String> addresses) {
             return false;
         }
         for (String label : name.split("\\.", -1)) {
-            boolean shaped = !label.isEmpty()
+            boolean validLabel = !label.isEmpty()
                     && label.length() <= 63
                     && label.chars().allMatch(c -> c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || c == '-')
                     && !label.startsWith("-")
                     && !label.endsWith("-");
-            if (!shaped) {
+            if (!validLabel) {
                 return false;
             }
         }

@@ -8,31 +8,31 @@ import org.jspecify.annotations.Nullable;
 final class InMemoryKeyring {
 
     private final Clock clock;
-    private final KeyPair servingKeys = CertificateAuthority.newKeyPair();
+    private final KeyPair servingKeyPair = CertificateAuthority.newKeyPair();
     private CertificateAuthority ca;
-    private @Nullable KeyPair administratorKeys;
+    private @Nullable KeyPair adminKeyPair;
 
     InMemoryKeyring(Clock clock) {
 
         this.clock = clock;
-        this.ca = CertificateAuthority.create(KeyringFiles.CA_NAME, clock.instant());
+        this.ca = CertificateAuthority.create(KeyringFiles.CA_COMMON_NAME, clock.instant());
     }
 
-    Keyring.CertificateSet issue(HostNames hosts) {
+    Keyring.CertificateSet issueCertificates(HostNames hosts) {
         if (Validity.ofCa(ca.credential().certificate(), clock).needsRenewal()) {
             ca = ca.renew(clock.instant());
         }
         CertificateAuthority issuer = ca;
         return new Keyring.CertificateSet(
                 issuer,
-                issuer.issueApiServerCertificate(servingKeys, hosts, clock.instant()),
-                () -> issuer.issueAdminCertificate(administratorKeys(), clock.instant()));
+                issuer.issueApiServerCertificate(servingKeyPair, hosts, clock.instant()),
+                () -> issuer.issueAdminCertificate(adminKeyPair(), clock.instant()));
     }
 
-    private synchronized KeyPair administratorKeys() {
-        if (administratorKeys == null) {
-            administratorKeys = CertificateAuthority.newRsaKeyPair();
+    private synchronized KeyPair adminKeyPair() {
+        if (adminKeyPair == null) {
+            adminKeyPair = CertificateAuthority.newRsaKeyPair();
         }
-        return administratorKeys;
+        return adminKeyPair;
     }
 }

@@ -17,7 +17,7 @@ import org.bouncycastle.asn1.x509.KeyUsage;
  */
 record KeyUsages(int bits, List<KeyPurposeId> purposes) {
 
-    private static final Map<String, Integer> BITS = Map.ofEntries(
+    private static final Map<String, Integer> BITS_BY_USAGE = Map.ofEntries(
             entry("signing", KeyUsage.digitalSignature),
             entry("digital signature", KeyUsage.digitalSignature),
             entry("content commitment", KeyUsage.nonRepudiation),
@@ -29,7 +29,7 @@ record KeyUsages(int bits, List<KeyPurposeId> purposes) {
             entry("encipher only", KeyUsage.encipherOnly),
             entry("decipher only", KeyUsage.decipherOnly));
 
-    private static final Map<String, KeyPurposeId> PURPOSES = Map.ofEntries(
+    private static final Map<String, KeyPurposeId> PURPOSES_BY_USAGE = Map.ofEntries(
             entry("any", KeyPurposeId.anyExtendedKeyUsage),
             entry("server auth", KeyPurposeId.id_kp_serverAuth),
             entry("client auth", KeyPurposeId.id_kp_clientAuth),
@@ -45,14 +45,14 @@ record KeyUsages(int bits, List<KeyPurposeId> purposes) {
             entry("netscape sgc", KeyPurposeId.id_kp_nsSGC));
 
     /** Parses Kubernetes key usage names. */
-    static KeyUsages of(Collection<String> words) {
+    static KeyUsages parse(Collection<String> usages) {
         int bits = 0;
         List<KeyPurposeId> purposes = new ArrayList<>();
-        for (String word : words) {
-            Integer bit = BITS.get(word);
-            KeyPurposeId purpose = PURPOSES.get(word);
+        for (String usage : usages) {
+            Integer bit = BITS_BY_USAGE.get(usage);
+            KeyPurposeId purpose = PURPOSES_BY_USAGE.get(usage);
             if (bit == null && purpose == null) {
-                throw new PkiException("unrecognized usage value: " + word);
+                throw new PkiException("unrecognized usage value: " + usage);
             }
             bits |= bit == null ? 0 : bit;
             if (purpose != null && !purposes.contains(purpose)) {

@@ -29,8 +29,8 @@ public final class Keyring {
     private final AccountKeys accountKeys;
     private final FrontProxy frontProxy;
     private final Function<HostNames, CertificateSet> reloader;
-    private final @Nullable KeyringFiles files;
-    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final @Nullable KeyringFiles keyringFiles;
+    private final List<Runnable> renewalListeners = new CopyOnWriteArrayList<>();
     private volatile CertificateSet currentCertificates;
     private HostNames addedHosts = HostNames.of(List.of());
 
@@ -46,8 +46,8 @@ public final class Keyring {
         this(Clock.systemUTC(), new CertificateSet(ca, null, serving, () -> administrator));
     }
 
-    private Keyring(Clock clock, CertificateSet held) {
-        this(clock, AccountKeys.inMemory(), frontProxyInMemory(clock), held, added -> held, null);
+    private Keyring(Clock clock, CertificateSet certificates) {
+        this(clock, AccountKeys.inMemory(), createInMemoryFrontProxy(clock), certificates, added -> certificates, null);
     }
 
     private Keyring(
@@ -56,13 +56,13 @@ public final class Keyring {
             FrontProxy frontProxy,
             CertificateSet currentCertificates,
             Function<HostNames, CertificateSet> reloader,
-            @Nullable KeyringFiles files) {
+            @Nullable KeyringFiles keyringFiles) {
         this.clock = clock;
         this.accountKeys = accountKeys;
         this.frontProxy = frontProxy;
         this.currentCertificates = currentCertificates;
         this.reloader = reloader;
-        this.files = files;
+        this.keyringFiles = keyringFiles;
     }
 
     /**
@@ -89,7 +89,7 @@ public final class Keyring {
         return new Keyring(
                 clock,
                 AccountKeys.inDirectory(directory),
-                new FrontProxy(files::frontProxyCa, clock),
+                new FrontProxy(files::loadOrCreateFrontProxyCa, clock),
                 files.open(hosts),
                 added -> files.open(hosts.and(added)),
                 files);
@@ -97,18 +97,18 @@ public final class Keyring {
 
     /** Creates a keyring that is not persisted. */
     public static Keyring inMemory(HostNames hosts, Clock clock) {
-        InMemoryKeyring retained = new InMemoryKeyring(clock);
+        InMemoryKeyring inMemoryKeyring = new InMemoryKeyring(clock);
         return new Keyring(
                 clock,
                 AccountKeys.inMemory(),
-                frontProxyInMemory(clock),
-                retained.issue(hosts),
-                added -> retained.issue(hosts.and(added)),
+                createInMemoryFrontProxy(clock),
+                inMemoryKeyring.issueCertificates(hosts),
+                added -> inMemoryKeyring.issueCertificates(hosts.and(added)),
                 null);
     }
 
-    private static FrontProxy frontProxyInMemory(Clock clock) {
-        return new FrontProxy(() -> CertificateAuthority.create(FrontProxy.CA_NAME, clock.instant()), clock);
+    private static FrontProxy createInMemoryFrontProxy(Clock clock) {
+        return new FrontProxy(() -> CertificateAuthority.create(FrontProxy.CA_COMMON_NAME, clock.instant()), clock);
     }
 
     /** Returns the CA for the serving certificate and for client certificates. */
@@ -167,7 +167,7 @@ public final class Keyring {
      * @throws PkiException if files cannot be read or written, in which case nothing has changed
      */
     public synchronized boolean renew() {
-        if (!currentCertificates.needsRenewal(clock) && (files == null || !files.isModified())) {
+        if (!currentCertificates.needsRenewal(clock) && (keyringFiles == null || !keyringFiles.isModified())) {
             return false;
         }
         reissue();
@@ -177,8 +177,8 @@ public final class Keyring {
     /** Adds hosts to the serving certificate, which is reissued if it lacks one. An externally issued certificate stays as it is. */
     public synchronized void addHosts(HostNames hosts) {
         addedHosts = addedHosts.and(hosts);
-        if (!HostNames.of(serving().certificate()).covers(hosts)) {
-            if (files != null) {
+        if (!HostNames.of(serving().certificate()).containsAll(hosts)) {
+            if (keyringFiles != null) {
                 administrator(); // another thread may still be writing its files
             }
             reissue();
@@ -187,12 +187,12 @@ public final class Keyring {
 
     private void reissue() {
         currentCertificates = reloader.apply(addedHosts);
-        listeners.forEach(Runnable::run);
+        renewalListeners.forEach(Runnable::run);
     }
 
     /** Registers a listener that is called after each renewal. */
     public void whenRenewed(Runnable listener) {
-        this.listeners.add(listener);
+        this.renewalListeners.add(listener);
     }
 
     /** A consistent set of certificates. */

@@ -27,14 +27,14 @@ import java.util.function.Supplier;
  */
 final class KeyringFiles {
 
-    static final String CA_NAME = "davit-ca";
+    static final String CA_COMMON_NAME = "davit-ca";
 
-    static final String CA = "ca";
+    static final String CA_CERT_NAME = "ca";
     static final String SERVING_CERT_NAME = "apiserver";
     static final String ADMIN_CERT_NAME = "admin";
 
     /** The file name that kubeadm uses. */
-    static final String FRONT_PROXY = "front-proxy-ca";
+    static final String FRONT_PROXY_CA_NAME = "front-proxy-ca";
 
     private static final Logger LOG = System.getLogger(KeyringFiles.class.getName());
 
@@ -42,7 +42,7 @@ final class KeyringFiles {
     private final Clock clock;
 
     /** Certificates that were found to be not yet valid. */
-    private final List<String> notYetValid = new ArrayList<>();
+    private final List<String> notYetValidCertificates = new ArrayList<>();
 
     /** The modification times of the loaded certificates. */
     private volatile List<FileTime> modifiedTimes = List.of();
@@ -54,18 +54,18 @@ final class KeyringFiles {
 
     Keyring.CertificateSet open(HostNames hosts) {
         Keyring.CertificateSet opened = loadOrCreate(hosts);
-        modifiedTimes = modifiedTimes();
+        modifiedTimes = readModifiedTimes();
         return opened;
     }
 
     /** Returns whether the certificates were modified externally. */
     boolean isModified() {
-        return !modifiedTimes.equals(modifiedTimes());
+        return !modifiedTimes.equals(readModifiedTimes());
     }
 
-    private List<FileTime> modifiedTimes() {
+    private List<FileTime> readModifiedTimes() {
         List<FileTime> times = new ArrayList<>();
-        for (String name : List.of(CA, SERVING_CERT_NAME, ADMIN_CERT_NAME)) {
+        for (String name : List.of(CA_CERT_NAME, SERVING_CERT_NAME, ADMIN_CERT_NAME)) {
             try {
                 times.add(Files.getLastModifiedTime(file(name, ".crt")));
             } catch (IOException unreadable) {
@@ -83,10 +83,11 @@ final class KeyringFiles {
     }
 
     private Credential renewCertificate(String name) {
-        CertificateAuthority ca = readCa(CA);
+        CertificateAuthority ca = readCa(CA_CERT_NAME);
         Credential credential = readPair(name);
         return switch (name) {
-            case CA, FRONT_PROXY -> readCa(name).renew(clock.instant()).credential();
+            case CA_CERT_NAME, FRONT_PROXY_CA_NAME ->
+                readCa(name).renew(clock.instant()).credential();
             case SERVING_CERT_NAME ->
                 ca.issueApiServerCertificate(
                         credential.keyPair(), HostNames.of(credential.certificate()), clock.instant());
@@ -96,11 +97,11 @@ final class KeyringFiles {
     }
 
     private Keyring.CertificateSet loadOrCreate(HostNames hosts) {
-        if (Files.exists(file(CA, ".crt")) || Files.exists(file(CA, ".key"))) {
+        if (Files.exists(file(CA_CERT_NAME, ".crt")) || Files.exists(file(CA_CERT_NAME, ".key"))) {
             return load(hosts);
         }
         if (Files.exists(file(SERVING_CERT_NAME, ".crt")) || Files.exists(file(ADMIN_CERT_NAME, ".crt"))) {
-            throw invalidFile(file(CA, ".crt"), "is missing, but other certificates exist");
+            throw invalidFileError(file(CA_CERT_NAME, ".crt"), "is missing, but other certificates exist");
         }
         return create(hosts);
     }
@@ -114,12 +115,12 @@ final class KeyringFiles {
                 Files.createDirectories(parent);
             }
             if (PrivateFiles.hasEntries(directory)) {
-                throw invalidFile(directory, "contains files that Davit did not create");
+                throw invalidFileError(directory, "contains files that Davit did not create");
             }
             PrivateFiles.createDirectory(prepared);
             KeyringFiles files = new KeyringFiles(prepared, clock);
-            CertificateAuthority ca = CertificateAuthority.create(CA_NAME, clock.instant());
-            files.writePair(CA, ca.credential());
+            CertificateAuthority ca = CertificateAuthority.create(CA_COMMON_NAME, clock.instant());
+            files.writePair(CA_CERT_NAME, ca.credential());
             Credential serving =
                     ca.issueApiServerCertificate(CertificateAuthority.newKeyPair(), hosts, clock.instant());
             files.writePair(SERVING_CERT_NAME, serving);
@@ -137,18 +138,18 @@ final class KeyringFiles {
                 ADMIN_CERT_NAME,
                 CertificateAuthority.newRsaKeyPair(),
                 keys -> ca.issueAdminCertificate(keys, clock.instant()));
-        modifiedTimes = modifiedTimes();
+        modifiedTimes = readModifiedTimes();
         return created;
     }
 
     private Keyring.CertificateSet load(HostNames hosts) {
-        CertificateAuthority ca = loadCa(CA);
+        CertificateAuthority ca = loadCa(CA_CERT_NAME);
         X509Certificate issuer = ca.credential().certificate();
         Credential serving = loadOrIssue(
                 SERVING_CERT_NAME,
                 issuer,
                 CertificateAuthority::newKeyPair,
-                credential -> HostNames.of(credential.certificate()).covers(hosts),
+                credential -> HostNames.of(credential.certificate()).containsAll(hosts),
                 keys -> ca.issueApiServerCertificate(keys, hosts, clock.instant()));
         Credential administrator = loadAdminCredential(ca);
         warnAboutClockSkew();
@@ -170,20 +171,20 @@ final class KeyringFiles {
     }
 
     /** Created if it is missing, as in directories from earlier releases. */
-    CertificateAuthority frontProxyCa() {
-        if (hasPair(FRONT_PROXY)) {
-            return loadCa(FRONT_PROXY);
+    CertificateAuthority loadOrCreateFrontProxyCa() {
+        if (hasPair(FRONT_PROXY_CA_NAME)) {
+            return loadCa(FRONT_PROXY_CA_NAME);
         }
-        CertificateAuthority created = CertificateAuthority.create(FrontProxy.CA_NAME, clock.instant());
-        delete(file(FRONT_PROXY, ".crt"));
-        writePair(FRONT_PROXY, created.credential());
+        CertificateAuthority created = CertificateAuthority.create(FrontProxy.CA_COMMON_NAME, clock.instant());
+        delete(file(FRONT_PROXY_CA_NAME, ".crt"));
+        writePair(FRONT_PROXY_CA_NAME, created.credential());
         return created;
     }
 
     CertificateAuthority readCa(String name) {
         CertificateAuthority ca = new CertificateAuthority(readPair(name));
         if (ca.credential().certificate().getBasicConstraints() < 0) {
-            throw invalidFile(file(name, ".crt"), "is not a CA certificate");
+            throw invalidFileError(file(name, ".crt"), "is not a CA certificate");
         }
         return ca;
     }
@@ -193,7 +194,7 @@ final class KeyringFiles {
         X509Certificate certificate = ca.credential().certificate();
         Validity validity = Validity.ofCa(certificate, clock);
         if (validity.needsRenewal()) {
-            recordValidity(name, certificate, validity);
+            recordIfNotYetValid(name, certificate, validity);
             CertificateAuthority renewed = ca.renew(clock.instant());
             write(file(name, ".crt"), renewed.credential().certificatePem());
             return renewed;
@@ -205,7 +206,7 @@ final class KeyringFiles {
             String name,
             X509Certificate issuer,
             Supplier<KeyPair> newKeys,
-            Predicate<Credential> good,
+            Predicate<Credential> reusable,
             Function<KeyPair, Credential> issue) {
         if (!hasPair(name)) {
             // Only this pair is missing, so it is safe to reissue.
@@ -215,13 +216,13 @@ final class KeyringFiles {
         try {
             credential.certificate().verify(issuer.getPublicKey());
         } catch (GeneralSecurityException e) {
-            throw invalidFile(file(name, ".crt"), "was not signed by " + file(CA, ".crt"));
+            throw invalidFileError(file(name, ".crt"), "was not signed by " + file(CA_CERT_NAME, ".crt"));
         }
         Validity validity = Validity.of(credential.certificate(), clock);
-        if (good.test(credential) && !validity.needsRenewal()) {
+        if (reusable.test(credential) && !validity.needsRenewal()) {
             return credential;
         }
-        recordValidity(name, credential.certificate(), validity);
+        recordIfNotYetValid(name, credential.certificate(), validity);
         Credential renewed = issue.apply(credential.keyPair());
         write(file(name, ".crt"), renewed.certificatePem());
         return renewed;
@@ -235,9 +236,10 @@ final class KeyringFiles {
         return created;
     }
 
-    private void recordValidity(String name, X509Certificate certificate, Validity validity) {
+    private void recordIfNotYetValid(String name, X509Certificate certificate, Validity validity) {
         if (validity == Validity.NOT_YET_VALID) {
-            notYetValid.add(name + ".crt (" + certificate.getNotBefore().toInstant() + ")");
+            notYetValidCertificates.add(
+                    name + ".crt (" + certificate.getNotBefore().toInstant() + ")");
         }
     }
 
@@ -245,12 +247,12 @@ final class KeyringFiles {
      * Warns about certificates that were not yet valid, because clients with a copy are rejected without explanation.
      */
     private void warnAboutClockSkew() {
-        if (!notYetValid.isEmpty()) {
+        if (!notYetValidCertificates.isEmpty()) {
             LOG.log(
                     Level.WARNING,
-                    "certificates in " + directory + " are not valid yet: " + String.join(", ", notYetValid)
+                    "certificates in " + directory + " are not valid yet: " + String.join(", ", notYetValidCertificates)
                             + ". The clock was ahead when they were issued, or it is behind now. Reissuing them; replace any earlier copies of the kubeconfig");
-            notYetValid.clear();
+            notYetValidCertificates.clear();
         }
     }
 
@@ -260,7 +262,7 @@ final class KeyringFiles {
         List<X509Certificate> chain = read(certificateFile, Pem::certificates);
         PrivateKey key = read(keyFile, Pem::decodePrivateKey);
         if (!new Credential(key, chain).keyMatchesCertificate()) {
-            throw invalidFile(keyFile, "does not match " + certificateFile);
+            throw invalidFileError(keyFile, "does not match " + certificateFile);
         }
         return new Credential(key, chain);
     }
@@ -272,14 +274,14 @@ final class KeyringFiles {
 
     private <T> T read(Path file, Parser<T> parser) {
         if (!Files.exists(file)) {
-            throw invalidFile(file, "is missing");
+            throw invalidFileError(file, "is missing");
         }
         try {
             return parser.parse(Files.readAllBytes(file));
         } catch (IOException e) {
             throw new PkiException("cannot read " + file + ": " + PrivateFiles.describe(e), e);
         } catch (GeneralSecurityException e) {
-            throw invalidFile(file, "is damaged");
+            throw invalidFileError(file, "is damaged");
         }
     }
 
@@ -307,7 +309,7 @@ final class KeyringFiles {
         return directory.resolve(name + extension);
     }
 
-    private PkiException invalidFile(Path file, String description) {
+    private PkiException invalidFileError(Path file, String description) {
         return new PkiException(
                 file + " " + description + ": restore it, or delete " + directory + " to regenerate all certificates");
     }

@@ -22,7 +22,7 @@ import java.util.List;
  */
 public record Kubeconfig(URI server, X509Certificate authority, Credential user, String namespace) {
 
-    private static final String NAME = "davit";
+    private static final String ENTRY_NAME = "davit";
 
     /** Creates a kubeconfig for the namespace {@code default}. */
     public Kubeconfig(URI server, X509Certificate ca, Credential user) {
@@ -52,7 +52,7 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
                     user: %6$s
                 current-context: %1$s
                 """.formatted(
-                        NAME,
+                        ENTRY_NAME,
                         server,
                         base64(Pem.certificates(List.of(authority))),
                         base64(user.certificatePem()),
@@ -64,7 +64,8 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
     /** Returns the name of the user entry. */
     private String userEntryName() {
         String name = user.owner();
-        return NAME + "-" + (name.equals(Keyring.ADMINISTRATOR) ? "admin" : name.replaceAll("[^A-Za-z0-9._@-]", "-"));
+        return ENTRY_NAME + "-"
+                + (name.equals(Keyring.ADMINISTRATOR) ? "admin" : name.replaceAll("[^A-Za-z0-9._@-]", "-"));
     }
 
     /**
@@ -104,7 +105,7 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
      * Returns whether all entries have Davit's names. Also true for an empty file and after kubectl has rewritten it.
      */
     private static boolean isGeneratedByDavit(String text, String user) {
-        boolean ours = true;
+        boolean onlyDavitEntries = true;
         boolean kubeconfig = text.isBlank();
         for (String line : text.lines().toList()) {
             String entry = line.strip();
@@ -112,10 +113,10 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
             String item = entry.startsWith("- ") ? entry.substring(2).strip() : entry;
             if (item.startsWith("name:")) {
                 String name = item.substring("name:".length()).strip();
-                ours &= name.equals(NAME) || name.equals(user);
+                onlyDavitEntries &= name.equals(ENTRY_NAME) || name.equals(user);
             }
         }
-        return ours && kubeconfig;
+        return onlyDavitEntries && kubeconfig;
     }
 
     private static String base64(String text) {

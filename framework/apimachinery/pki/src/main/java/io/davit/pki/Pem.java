@@ -27,13 +27,13 @@ import java.util.stream.Collectors;
 public final class Pem {
 
     private static final Base64.Encoder BASE64_ENCODER = Base64.getMimeEncoder(64, new byte[] {'\n'});
-    private static final String PRIVATE_KEY = "PRIVATE KEY";
-    private static final String RSA_KEY = "RSA PRIVATE KEY";
-    private static final String EC_KEY = "EC PRIVATE KEY";
-    private static final String PUBLIC_KEY = "PUBLIC KEY";
+    private static final String PKCS8_KEY_LABEL = "PRIVATE KEY";
+    private static final String RSA_KEY_LABEL = "RSA PRIVATE KEY";
+    private static final String EC_KEY_LABEL = "EC PRIVATE KEY";
+    private static final String PUBLIC_KEY_LABEL = "PUBLIC KEY";
 
     /** Davit's own algorithms come first. */
-    private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA");
+    private static final List<String> KEY_ALGORITHMS = List.of("EC", "RSA", "EdDSA");
 
     private Pem() {}
 
@@ -51,12 +51,14 @@ public final class Pem {
     }
 
     static String encodePrivateKey(PrivateKey key) {
-        return encodeBlock(PRIVATE_KEY, key.getEncoded());
+        return encodeBlock(PKCS8_KEY_LABEL, key.getEncoded());
     }
 
     /** Encodes a private key, using PKCS #1 for RSA because some client libraries support no other format. */
     static String encodeClientKey(PrivateKey key) {
-        return key.getAlgorithm().equals("RSA") ? encodeBlock(RSA_KEY, RsaKey.toPkcs1(key)) : encodePrivateKey(key);
+        return key.getAlgorithm().equals("RSA")
+                ? encodeBlock(RSA_KEY_LABEL, RsaKey.toPkcs1(key))
+                : encodePrivateKey(key);
     }
 
     /** Parses all certificates in PEM data, which must contain at least one. */
@@ -74,11 +76,11 @@ public final class Pem {
     static PrivateKey decodePrivateKey(byte[] text) throws GeneralSecurityException {
         String pem = new String(text, StandardCharsets.US_ASCII);
         try {
-            Optional<byte[]> curve = decodeBlock(EC_KEY, pem);
+            Optional<byte[]> curve = decodeBlock(EC_KEY_LABEL, pem);
             byte[] encoded = curve.isPresent()
                     ? EcKey.toPkcs8(curve.get())
-                    : decodeBlock(PRIVATE_KEY, pem)
-                            .or(() -> decodeBlock(RSA_KEY, pem).map(RsaKey::toPkcs8))
+                    : decodeBlock(PKCS8_KEY_LABEL, pem)
+                            .or(() -> decodeBlock(RSA_KEY_LABEL, pem).map(RsaKey::toPkcs8))
                             .orElseThrow(() -> new GeneralSecurityException("no PKCS #8, RSA or EC private key found"));
             return decodePrivateKey(new PKCS8EncodedKeySpec(encoded));
         } catch (IllegalArgumentException e) {
@@ -88,15 +90,15 @@ public final class Pem {
 
     static String encodePublicKeys(Collection<RSAPublicKey> keys) {
         return keys.stream()
-                .map(key -> encodeBlock(PUBLIC_KEY, key.getEncoded()))
+                .map(key -> encodeBlock(PUBLIC_KEY_LABEL, key.getEncoded()))
                 .collect(Collectors.joining());
     }
 
     static List<RSAPublicKey> decodePublicKeys(byte[] text) throws GeneralSecurityException {
         List<RSAPublicKey> keys = new ArrayList<>();
-        String end = "-----END " + PUBLIC_KEY + "-----";
+        String end = "-----END " + PUBLIC_KEY_LABEL + "-----";
         for (String part : new String(text, StandardCharsets.US_ASCII).split(end, -1)) {
-            Optional<byte[]> encoded = decodeBlock(PUBLIC_KEY, part + end);
+            Optional<byte[]> encoded = decodeBlock(PUBLIC_KEY_LABEL, part + end);
             if (encoded.isPresent()) {
                 keys.add((RSAPublicKey)
                         KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(encoded.get())));
@@ -116,7 +118,7 @@ public final class Pem {
 
     private static PrivateKey decodePrivateKey(PKCS8EncodedKeySpec encoded) throws GeneralSecurityException {
         InvalidKeySpecException wrong = new InvalidKeySpecException("unsupported private key type");
-        for (String algorithm : ALGORITHMS) {
+        for (String algorithm : KEY_ALGORITHMS) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(encoded);
             } catch (InvalidKeySpecException e) {

@@ -19,10 +19,10 @@ import javax.net.ssl.X509ExtendedTrustManager;
  */
 public final class PinnedAuthority extends X509ExtendedTrustManager {
 
-    private final String hash;
+    private final String pinnedCaHash;
 
-    PinnedAuthority(String hash) {
-        this.hash = hash;
+    PinnedAuthority(String pinnedCaHash) {
+        this.pinnedCaHash = pinnedCaHash;
     }
 
     /** Returns the hash of a CA's public key in kubeadm's format: {@code sha256:} and lowercase hexadecimal. */
@@ -42,7 +42,7 @@ public final class PinnedAuthority extends X509ExtendedTrustManager {
     private X509ExtendedTrustManager trustManagerFor(X509Certificate[] chain) throws CertificateException {
         List<X509Certificate> certificates = Stream.of(chain)
                 .skip(1)
-                .filter(each -> hash(each).equalsIgnoreCase(hash))
+                .filter(each -> hash(each).equalsIgnoreCase(pinnedCaHash))
                 .toList();
         if (certificates.isEmpty()) {
             throw new CertificateException("the server's CA does not match the pinned hash");

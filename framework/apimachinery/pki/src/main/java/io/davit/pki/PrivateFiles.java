@@ -24,14 +24,14 @@ final class PrivateFiles {
     private PrivateFiles() {}
 
     /** Replaces a file with one that is private from its creation and synced before the rename. */
-    static void replace(Path file, String text) throws IOException {
+    static void replace(Path file, String content) throws IOException {
         Path prepared = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(prepared);
         try (FileChannel channel = FileChannel.open(
                 prepared,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PortableFiles.ownerOnlyFile(file))) {
-            ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+            ByteBuffer bytes = ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8));
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
             }

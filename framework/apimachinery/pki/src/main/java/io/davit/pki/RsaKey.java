@@ -14,24 +14,25 @@ import java.util.HexFormat;
  */
 final class RsaKey {
 
-    private static final byte[] HEADER =
+    private static final byte[] PKCS8_HEADER =
             HexFormat.of().parseHex("30820000" + "020100" + "300d06092a864886f70d0101010500" + "04820000");
 
     private static final int TOTAL_LENGTH_OFFSET = 2;
-    private static final int KEY_LENGTH_OFFSET = HEADER.length - 2;
+    private static final int KEY_LENGTH_OFFSET = PKCS8_HEADER.length - 2;
 
     private RsaKey() {}
 
     static byte[] toPkcs1(PrivateKey key) {
         byte[] encoded = key.getEncoded();
-        return Arrays.copyOfRange(encoded, HEADER.length, encoded.length);
+        return Arrays.copyOfRange(encoded, PKCS8_HEADER.length, encoded.length);
     }
 
     static byte[] toPkcs8(byte[] key) {
-        return ByteBuffer.allocate(HEADER.length + key.length)
-                .put(HEADER)
+        return ByteBuffer.allocate(PKCS8_HEADER.length + key.length)
+                .put(PKCS8_HEADER)
                 .put(key)
-                .putShort(TOTAL_LENGTH_OFFSET, (short) (HEADER.length + key.length - TOTAL_LENGTH_OFFSET - Short.BYTES))
+                .putShort(TOTAL_LENGTH_OFFSET, (short)
+                        (PKCS8_HEADER.length + key.length - TOTAL_LENGTH_OFFSET - Short.BYTES))
                 .putShort(KEY_LENGTH_OFFSET, (short) key.length)
                 .array();
     }

@@ -24,10 +24,10 @@ import java.util.stream.Stream;
  */
 public record ServerIdentity(List<X509Certificate> authorities, PrivateKey authorityKey, Credential serving) {
 
-    private static final String CA_BUNDLE = "ca.crt";
-    private static final String CA_KEY = "ca.key";
-    private static final String CERTIFICATE = "tls.crt";
-    private static final String KEY = "tls.key";
+    private static final String CA_BUNDLE_ENTRY = "ca.crt";
+    private static final String CA_KEY_ENTRY = "ca.key";
+    private static final String TLS_CERT_ENTRY = "tls.crt";
+    private static final String TLS_KEY_ENTRY = "tls.key";
 
     public ServerIdentity {
         authorities = List.copyOf(authorities);
@@ -70,7 +70,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
                     serving);
         }
         Instant cutoff = clock.instant().minus(overlap);
-        if (isOutdated(newest, hosts, clock)) {
+        if (needsNewServingCertificate(newest, hosts, clock)) {
             boolean canWait = isValid(serving.certificate(), clock);
             return canWait && CertificateAuthority.issuedAt(newest).isAfter(cutoff)
                     ? this
@@ -87,9 +87,9 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
                 : new ServerIdentity(List.of(newest), authorityKey, serving);
     }
 
-    private boolean isOutdated(X509Certificate newest, HostNames hosts, Clock clock) {
+    private boolean needsNewServingCertificate(X509Certificate newest, HostNames hosts, Clock clock) {
         return Validity.of(serving.certificate(), clock).needsRenewal()
-                || !HostNames.of(serving.certificate()).covers(hosts)
+                || !HostNames.of(serving.certificate()).containsAll(hosts)
                 || !isSignedBy(newest);
     }
 
@@ -110,10 +110,10 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
     /** Returns the PEM data under the keys of a {@code kubernetes.io/tls} Secret. */
     public Map<String, String> toPem() {
         return Map.of(
-                CA_BUNDLE, Pem.certificates(authorities),
-                CA_KEY, Pem.encodePrivateKey(authorityKey),
-                CERTIFICATE, serving.certificatePem(),
-                KEY, serving.keyPem());
+                CA_BUNDLE_ENTRY, Pem.certificates(authorities),
+                CA_KEY_ENTRY, Pem.encodePrivateKey(authorityKey),
+                TLS_CERT_ENTRY, serving.certificatePem(),
+                TLS_KEY_ENTRY, serving.keyPem());
     }
 
     /**
@@ -121,20 +121,22 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
      *
      * @throws PkiException if an entry is missing, corrupt or mismatched
      */
-    public static ServerIdentity fromPem(Map<String, String> texts) {
+    public static ServerIdentity fromPem(Map<String, String> pemByName) {
         try {
             ServerIdentity read = new ServerIdentity(
-                    Pem.certificates(requiredEntry(texts, CA_BUNDLE)),
-                    Pem.decodePrivateKey(requiredEntry(texts, CA_KEY)),
-                    Credential.fromPem(requiredEntry(texts, CERTIFICATE), requiredEntry(texts, KEY)));
+                    Pem.certificates(requiredEntry(pemByName, CA_BUNDLE_ENTRY)),
+                    Pem.decodePrivateKey(requiredEntry(pemByName, CA_KEY_ENTRY)),
+                    Credential.fromPem(
+                            requiredEntry(pemByName, TLS_CERT_ENTRY), requiredEntry(pemByName, TLS_KEY_ENTRY)));
             if (!read.serving.keyMatchesCertificate()) {
-                throw new PkiException("%s does not match %s".formatted(KEY, CERTIFICATE));
+                throw new PkiException("%s does not match %s".formatted(TLS_KEY_ENTRY, TLS_CERT_ENTRY));
             }
             if (!new Credential(read.authorityKey, read.authorities).keyMatchesCertificate()) {
-                throw new PkiException("%s does not match the first certificate in %s".formatted(CA_KEY, CA_BUNDLE));
+                throw new PkiException(
+                        "%s does not match the first certificate in %s".formatted(CA_KEY_ENTRY, CA_BUNDLE_ENTRY));
             }
             if (read.authorities.stream().noneMatch(read::isSignedBy)) {
-                throw new PkiException("none of the CAs in %s signed %s".formatted(CA_BUNDLE, CERTIFICATE));
+                throw new PkiException("none of the CAs in %s signed %s".formatted(CA_BUNDLE_ENTRY, TLS_CERT_ENTRY));
             }
             return read;
         } catch (GeneralSecurityException e) {
@@ -142,8 +144,8 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
         }
     }
 
-    private static byte[] requiredEntry(Map<String, String> texts, String name) throws GeneralSecurityException {
-        String text = texts.get(name);
+    private static byte[] requiredEntry(Map<String, String> pemByName, String name) throws GeneralSecurityException {
+        String text = pemByName.get(name);
         if (text == null) {
             throw new GeneralSecurityException("missing " + name);
         }

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 public final class ServingKeyManager extends X509ExtendedKeyManager {
 
     private final Supplier<Credential> credentialSupplier;
-    private volatile Generations generations;
+    private volatile CredentialGenerations generations;
 
     /**
      * A handshake fetches the chain and the key separately, and both must come from the same credential even if it
      * changes in between.
      */
-    private record Generations(long number, Credential latest, Credential previous) {
+    private record CredentialGenerations(long number, Credential latest, Credential previous) {
 
         String alias() {
             return "serving-" + number;
@@ -39,13 +39,13 @@ public final class ServingKeyManager extends X509ExtendedKeyManager {
     public ServingKeyManager(Supplier<Credential> credentialSupplier) {
         this.credentialSupplier = credentialSupplier;
         Credential first = credentialSupplier.get();
-        this.generations = new Generations(0, first, first);
+        this.generations = new CredentialGenerations(0, first, first);
     }
 
-    private synchronized Generations currentGenerations() {
+    private synchronized CredentialGenerations currentGenerations() {
         Credential now = credentialSupplier.get();
         if (now != generations.latest()) {
-            generations = new Generations(generations.number() + 1, now, generations.latest());
+            generations = new CredentialGenerations(generations.number() + 1, now, generations.latest());
         }
         return generations;
     }
@@ -53,7 +53,7 @@ public final class ServingKeyManager extends X509ExtendedKeyManager {
     @Override
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        Generations current = currentGenerations();
+        CredentialGenerations current = currentGenerations();
         return current.latest().key().getAlgorithm().equals(keyType) ? current.alias() : null;
     }
 

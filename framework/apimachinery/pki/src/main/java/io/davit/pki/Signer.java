@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 /** Signs certificate signing requests with the current CA. */
 public final class Signer {
 
-    private final Supplier<CertificateAuthority> ca;
+    private final Supplier<CertificateAuthority> caSupplier;
 
-    Signer(Supplier<CertificateAuthority> ca) {
-        this.ca = ca;
+    Signer(Supplier<CertificateAuthority> caSupplier) {
+        this.caSupplier = caSupplier;
     }
 
     /**
@@ -23,6 +23,6 @@ public final class Signer {
      * @param validity the requested lifetime
      */
     public X509Certificate sign(SigningRequest request, Collection<String> usages, Duration validity, Instant now) {
-        return ca.get().sign(request, KeyUsages.of(usages), now, now.plus(validity));
+        return caSupplier.get().sign(request, KeyUsages.parse(usages), now, now.plus(validity));
     }
 }

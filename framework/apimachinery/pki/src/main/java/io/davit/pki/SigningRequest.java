@@ -44,13 +44,13 @@ public final class SigningRequest {
     }
 
     private final X500Name subject;
-    private final PublicKey key;
-    private final List<GeneralName> names;
+    private final PublicKey publicKey;
+    private final List<GeneralName> alternativeNames;
 
     private SigningRequest(JcaPKCS10CertificationRequest request) throws GeneralSecurityException {
         this.subject = request.getSubject();
-        this.key = request.getPublicKey();
-        this.names = parseAlternativeNames(request.getRequestedExtensions());
+        this.publicKey = request.getPublicKey();
+        this.alternativeNames = parseAlternativeNames(request.getRequestedExtensions());
     }
 
     /**
@@ -69,7 +69,7 @@ public final class SigningRequest {
             JcaPKCS10CertificationRequest request = new JcaPKCS10CertificationRequest(
                     Base64.getMimeDecoder().decode(text.substring(start + PEM_HEADER.length(), end)));
             SigningRequest read = new SigningRequest(request);
-            if (!request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(read.key))) {
+            if (!request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(read.publicKey))) {
                 throw new PkiException("the request's signature does not match its public key");
             }
             return read;
@@ -95,7 +95,7 @@ public final class SigningRequest {
     /** Returns the types of subject alternative names in the request. */
     public Set<NameKind> names() {
         EnumSet<NameKind> kinds = EnumSet.noneOf(NameKind.class);
-        names.forEach(name -> kinds.add(toNameKind(name.getTagNo())));
+        alternativeNames.forEach(name -> kinds.add(toNameKind(name.getTagNo())));
         return kinds;
     }
 
@@ -103,13 +103,13 @@ public final class SigningRequest {
         return subject;
     }
 
-    PublicKey key() {
-        return key;
+    PublicKey publicKey() {
+        return publicKey;
     }
 
     /** Returns the subject alternative names that can be copied to a certificate. */
     GeneralName[] alternativeNames() {
-        return names.toArray(GeneralName[]::new);
+        return alternativeNames.toArray(GeneralName[]::new);
     }
 
     private Stream<String> subjectValues(ASN1ObjectIdentifier type) {

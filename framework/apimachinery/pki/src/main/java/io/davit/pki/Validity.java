@@ -28,11 +28,11 @@ enum Validity {
         return of(certificate, CERTIFICATE_RENEW_BEFORE, clock.instant());
     }
 
-    private static Validity of(X509Certificate certificate, Duration early, Instant now) {
+    private static Validity of(X509Certificate certificate, Duration renewBefore, Instant now) {
         if (certificate.getNotBefore().toInstant().isAfter(now)) {
             return NOT_YET_VALID;
         }
-        return certificate.getNotAfter().toInstant().isAfter(now.plus(early)) ? VALID : EXPIRING;
+        return certificate.getNotAfter().toInstant().isAfter(now.plus(renewBefore)) ? VALID : EXPIRING;
     }
 
     boolean needsRenewal() {

@@ -47,7 +47,7 @@ class AccountKeysTest {
     }
 
     @Test
-    void aRunningServerReloadsANewKey() throws IOException {
+    void reloadsRotatedSigningKeyFromDisk() throws IOException {
         AccountKeys running = AccountKeys.inDirectory(directory);
         RSAPrivateCrtKey before = running.signing();
         running.takeOver();
@@ -67,7 +67,7 @@ class AccountKeysTest {
     }
 
     @Test
-    void trustsAManuallyAddedKey() throws IOException {
+    void derivesPublicKeyWhenPublicKeyFileIsMissing() throws IOException {
         AccountKeys.inDirectory(directory).signing();
         Files.delete(directory.resolve("sa.pub"));
 
@@ -75,7 +75,7 @@ class AccountKeysTest {
     }
 
     @Test
-    void reportsWhichFileIsDamaged() throws IOException {
+    void reportsCorruptKeyFileByName() throws IOException {
         Files.writeString(directory.resolve("sa.key"), "nothing");
 
         assertThatExceptionOfType(PkiException.class)

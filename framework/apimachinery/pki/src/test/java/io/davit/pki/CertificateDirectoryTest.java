@@ -20,13 +20,13 @@ class CertificateDirectoryTest {
     private static final HostNames HOSTS = HostNames.of(List.of("localhost", "192.0.2.7"));
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     @Test
     void issuesClientCertificatesWithGroups() throws Exception {
-        Keyring keyring = Keyring.in(temp.resolve("pki"), HOSTS, Clock.systemUTC());
+        Keyring keyring = Keyring.in(tempDir.resolve("pki"), HOSTS, Clock.systemUTC());
 
-        Credential jane = directory(Clock.systemUTC()).issue("jane", List.of("dev", "ops, night"));
+        Credential jane = openDirectory(Clock.systemUTC()).issue("jane", List.of("dev", "ops, night"));
 
         jane.certificate().verify(keyring.authority().getPublicKey());
         assertThat(jane.owner()).isEqualTo("jane");
@@ -38,38 +38,38 @@ class CertificateDirectoryTest {
 
     @Test
     void aRunningServerReloadsRenewedCertificates() throws Exception {
-        Keyring keyring = Keyring.in(temp.resolve("pki"), HOSTS, Clock.systemUTC());
-        List<String> told = new ArrayList<>();
-        keyring.whenRenewed(() -> told.add("renewed"));
+        Keyring keyring = Keyring.in(tempDir.resolve("pki"), HOSTS, Clock.systemUTC());
+        List<String> notifications = new ArrayList<>();
+        keyring.whenRenewed(() -> notifications.add("renewed"));
         assertThat(keyring.renew()).isFalse();
         X509Certificate before = keyring.serving().certificate();
-        Files.setLastModifiedTime(temp.resolve("pki/apiserver.crt"), FileTime.from(Instant.EPOCH));
+        Files.setLastModifiedTime(tempDir.resolve("pki/apiserver.crt"), FileTime.from(Instant.EPOCH));
         assertThat(keyring.renew()).as("a new time").isTrue();
 
-        X509Certificate renewed = directory(Clock.systemUTC()).renew("apiserver");
+        X509Certificate renewed = openDirectory(Clock.systemUTC()).renew("apiserver");
 
         assertThat(keyring.renew()).isTrue();
         assertThat(keyring.renew()).isFalse();
         assertThat(keyring.serving().certificate()).isEqualTo(renewed).isNotEqualTo(before);
         assertThat(renewed.getPublicKey()).isEqualTo(before.getPublicKey());
         assertThat(renewed.getSubjectAlternativeNames()).hasSameElementsAs(before.getSubjectAlternativeNames());
-        assertThat(told).hasSize(2);
+        assertThat(notifications).hasSize(2);
     }
 
     @Test
     void aRenewedCaStillVerifiesOldCertificates() throws Exception {
-        Keyring keyring = Keyring.in(temp.resolve("pki"), HOSTS, Clock.systemUTC());
-        X509Certificate renewed =
-                directory(Clock.offset(Clock.systemUTC(), Duration.ofDays(2))).renew("ca");
+        Keyring keyring = Keyring.in(tempDir.resolve("pki"), HOSTS, Clock.systemUTC());
+        X509Certificate renewed = openDirectory(Clock.offset(Clock.systemUTC(), Duration.ofDays(2)))
+                .renew("ca");
 
         assertThat(renewed.getNotAfter()).isAfter(keyring.authority().getNotAfter());
         keyring.administrator().certificate().verify(renewed.getPublicKey());
     }
 
     @Test
-    void onlyMakeForEtcdIssuesEtcdCertificates() throws Exception {
-        Keyring.in(temp.resolve("pki"), HOSTS, Clock.systemUTC());
-        CertificateDirectory directory = directory(Clock.systemUTC());
+    void issuesEtcdCertificatesOnlyOnRequest() throws Exception {
+        Keyring.in(tempDir.resolve("pki"), HOSTS, Clock.systemUTC());
+        CertificateDirectory directory = openDirectory(Clock.systemUTC());
         assertThat(directory.names()).containsExactly("ca", "apiserver", "admin");
 
         directory.makeForEtcd(HOSTS);
@@ -100,14 +100,14 @@ class CertificateDirectoryTest {
     }
 
     @Test
-    void aMissingDirectoryIsReportedWithTheRemedy() {
-        assertThatThrownBy(() -> directory(Clock.systemUTC()))
+    void reportsMissingPkiDirectoryWithHint() {
+        assertThatThrownBy(() -> openDirectory(Clock.systemUTC()))
                 .isInstanceOf(PkiException.class)
-                .hasMessage("there are no certificates in " + temp.resolve("pki")
+                .hasMessage("there are no certificates in " + tempDir.resolve("pki")
                         + ": ./davit up generates them; specify its data directory with --data");
     }
 
-    private CertificateDirectory directory(Clock clock) {
-        return CertificateDirectory.open(temp.resolve("pki"), clock);
+    private CertificateDirectory openDirectory(Clock clock) {
+        return CertificateDirectory.open(tempDir.resolve("pki"), clock);
     }
 }

@@ -26,20 +26,20 @@ class ClientTlsTest {
     private final Keyring otherKeyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
 
     @Test
-    void trustsItsCa() throws Exception {
+    void trustsServerSignedByConfiguredCa() throws Exception {
         assertThat(readGreeting(ClientTls.trusting(List.of(keyring.authority()), null)))
                 .isEqualTo("hello");
     }
 
     @Test
-    void trustsAnyOfItsCas() throws Exception {
+    void trustsServerSignedByAnyConfiguredCa() throws Exception {
         List<X509Certificate> both = List.of(otherKeyring.authority(), keyring.authority());
         assertThat(readGreeting(ClientTls.trusting(both, keyring.administrator())))
                 .isEqualTo("hello");
     }
 
     @Test
-    void rejectsOtherCas() {
+    void rejectsServerSignedByUntrustedCa() {
         assertThatThrownBy(() -> readGreeting(ClientTls.trusting(List.of(otherKeyring.authority()), null)))
                 .isInstanceOf(SSLException.class);
         assertThatThrownBy(() -> readGreeting(ClientTls.trusting(List.of(), null)))
@@ -89,17 +89,17 @@ class ClientTlsTest {
         try (SSLServerSocket server = (SSLServerSocket) serverContext(credential)
                 .getServerSocketFactory()
                 .createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            CompletableFuture<Void> greeted = CompletableFuture.runAsync(() -> greet(server));
+            CompletableFuture<Void> greeted = CompletableFuture.runAsync(() -> sendGreeting(server));
             try (SSLSocket socket = (SSLSocket)
                     client.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), server.getLocalPort())) {
-                String said = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+                String greeting = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
                 greeted.get(10, TimeUnit.SECONDS);
-                return said;
+                return greeting;
             }
         }
     }
 
-    private static void greet(SSLServerSocket server) {
+    private static void sendGreeting(SSLServerSocket server) {
         try (SSLSocket socket = (SSLSocket) server.accept()) {
             socket.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
         } catch (IOException rejection) {
@@ -108,11 +108,11 @@ class ClientTlsTest {
     }
 
     /** With the authority, as the API server shows it. */
-    private SSLContext serverContext(Credential own) throws Exception {
+    private SSLContext serverContext(Credential credential) throws Exception {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
-        Certificate[] chain = {own.certificate(), keyring.authority()};
-        store.setKeyEntry("server", own.key(), new char[0], chain);
+        Certificate[] chain = {credential.certificate(), keyring.authority()};
+        store.setKeyEntry("server", credential.key(), new char[0], chain);
         KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         managers.init(store, new char[0]);
         SSLContext tls = SSLContext.getInstance("TLS");

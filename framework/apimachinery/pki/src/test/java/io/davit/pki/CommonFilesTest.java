@@ -16,13 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 class CommonFilesTest {
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     @Test
-    void anotherServerHasTheSameKeysAndItsOwnCertificate() throws Exception {
-        Keyring first = completeKeyring("first");
-        Path second = temp.resolve("second");
-        CommonFiles.write(second, CommonFiles.read(temp.resolve("first")));
+    void sharesCaAndSigningKeysButNotServingCertificate() throws Exception {
+        Keyring first = createFullKeyring("first");
+        Path second = tempDir.resolve("second");
+        CommonFiles.write(second, CommonFiles.read(tempDir.resolve("first")));
         Keyring other = Keyring.in(second, HostNames.ofThisMachine(), Clock.systemUTC());
 
         assertThat(other.authority()).isEqualTo(first.authority());
@@ -32,37 +32,37 @@ class CommonFilesTest {
         other.serving().certificate().verify(first.authority().getPublicKey());
         CertificateDirectory.open(second, Clock.systemUTC()).makeForEtcd(HostNames.ofThisMachine());
         assertThat(Files.readString(second.resolve("etcd/ca.crt")))
-                .isEqualTo(Files.readString(temp.resolve("first/etcd/ca.crt")));
+                .isEqualTo(Files.readString(tempDir.resolve("first/etcd/ca.crt")));
     }
 
     @Test
     void neverReplacesTheKeysOfAnotherCluster() {
-        completeKeyring("first");
-        completeKeyring("second");
-        Map<String, String> files = CommonFiles.read(temp.resolve("first"));
+        createFullKeyring("first");
+        createFullKeyring("second");
+        Map<String, String> files = CommonFiles.read(tempDir.resolve("first"));
 
-        assertThatThrownBy(() -> CommonFiles.write(temp.resolve("second"), files))
+        assertThatThrownBy(() -> CommonFiles.write(tempDir.resolve("second"), files))
                 .isInstanceOf(PkiException.class)
                 .hasMessageContaining("certificates of another cluster");
-        CommonFiles.write(temp.resolve("first"), files);
+        CommonFiles.write(tempDir.resolve("first"), files);
     }
 
     @Test
-    void requiresAllFiles() {
-        completeKeyring("first");
-        Map<String, String> files = new TreeMap<>(CommonFiles.read(temp.resolve("first")));
+    void rejectsIncompleteFileSet() {
+        createFullKeyring("first");
+        Map<String, String> files = new TreeMap<>(CommonFiles.read(tempDir.resolve("first")));
         files.remove("sa.key");
 
-        assertThatThrownBy(() -> CommonFiles.write(temp.resolve("second"), files))
+        assertThatThrownBy(() -> CommonFiles.write(tempDir.resolve("second"), files))
                 .hasMessageContaining("sa.key");
-        assertThat(temp.resolve("second")).doesNotExist();
+        assertThat(tempDir.resolve("second")).doesNotExist();
     }
 
-    private Keyring completeKeyring(String name) {
-        Keyring keyring = Keyring.in(temp.resolve(name), HostNames.ofThisMachine(), Clock.systemUTC());
+    private Keyring createFullKeyring(String name) {
+        Keyring keyring = Keyring.in(tempDir.resolve(name), HostNames.ofThisMachine(), Clock.systemUTC());
         keyring.frontProxy().authority();
         keyring.accountKeys().signing();
-        CertificateDirectory.open(temp.resolve(name), Clock.systemUTC()).makeForEtcd(HostNames.ofThisMachine());
+        CertificateDirectory.open(tempDir.resolve(name), Clock.systemUTC()).makeForEtcd(HostNames.ofThisMachine());
         return keyring;
     }
 }

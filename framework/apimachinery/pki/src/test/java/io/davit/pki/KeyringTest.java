@@ -31,24 +31,24 @@ class KeyringTest {
     private static final HostNames HOSTS = HostNames.of(List.of("localhost", "127.0.0.1", "::1", "10.0.0.1"));
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
-    private Path pki;
+    private Path pkiDir;
 
     @BeforeEach
     void setUp() {
-        pki = temp.resolve("data/pki");
+        pkiDir = tempDir.resolve("data/pki");
     }
 
     @Test
     void administratorIsAMemberOfSystemMasters() {
-        X509Certificate certificate = open().administrator().certificate();
+        X509Certificate certificate = openKeyring().administrator().certificate();
 
         assertThat(certificate.getSubjectX500Principal().getName()).isEqualTo("CN=kubernetes-admin,O=system:masters");
     }
 
     @Test
-    void servesSuppliedCertificatesAndIssuesNone() {
+    void usesExternalCertificatesWithoutRenewingOrIssuing() {
         Keyring created = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
 
         Keyring keyring = new Keyring(created.authority(), created.serving(), created.administrator());
@@ -60,8 +60,8 @@ class KeyringTest {
     }
 
     @Test
-    void servingCertificateNamesEveryHost() throws Exception {
-        X509Certificate certificate = open().serving().certificate();
+    void includesAllHostsInServingCertificateSans() throws Exception {
+        X509Certificate certificate = openKeyring().serving().certificate();
 
         assertThat(certificate.getSubjectAlternativeNames())
                 .extracting(name -> String.valueOf(name.get(1)))
@@ -71,7 +71,7 @@ class KeyringTest {
 
     @Test
     void allCertificatesAreSignedByTheCa() throws Exception {
-        KeyringContents keyring = open();
+        KeyringContents keyring = openKeyring();
 
         keyring.serving().certificate().verify(keyring.ca().getPublicKey());
         keyring.administrator().certificate().verify(keyring.ca().getPublicKey());
@@ -81,14 +81,14 @@ class KeyringTest {
 
     @Test
     void reusesCertificatesAfterARestart() {
-        assertThat(open()).isEqualTo(open());
+        assertThat(openKeyring()).isEqualTo(openKeyring());
     }
 
     @Test
     void filesAreReadableOnlyByTheOwner() throws IOException {
-        open();
+        openKeyring();
 
-        try (Stream<Path> files = Files.list(pki)) {
+        try (Stream<Path> files = Files.list(pkiDir)) {
             assertThat(files)
                     .hasSize(6)
                     .allSatisfy(file -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -98,23 +98,23 @@ class KeyringTest {
 
     @Test
     void renewsAnExpiringCertificateWithTheSameKey() {
-        KeyringContents first = open();
+        KeyringContents first = openKeyring();
 
-        KeyringContents later = openAt(NOW.plus(Duration.ofDays(320)));
+        KeyringContents later = openKeyringAt(NOW.plus(Duration.ofDays(320)));
 
         assertThat(later.ca()).isEqualTo(first.ca());
         assertThat(later.serving().certificate()).isNotEqualTo(first.serving().certificate());
         assertThat(later.serving().key()).isEqualTo(first.serving().key());
         assertThat(later.administrator().certificate().getNotAfter().toInstant())
                 .isEqualTo(NOW.plus(Duration.ofDays(320 + 365)));
-        assertThat(openAt(NOW.plus(Duration.ofDays(321)))).isEqualTo(later);
+        assertThat(openKeyringAt(NOW.plus(Duration.ofDays(321)))).isEqualTo(later);
     }
 
     @Test
     void renewsAnExpiringCaAndKeepsOldCertificatesValid() throws Exception {
-        KeyringContents first = open();
+        KeyringContents first = openKeyring();
 
-        KeyringContents later = openAt(NOW.plus(Duration.ofDays(9 * 365)));
+        KeyringContents later = openKeyringAt(NOW.plus(Duration.ofDays(9 * 365)));
 
         assertThat(later.ca()).isNotEqualTo(first.ca());
         assertThat(later.ca().getSubjectX500Principal()).isEqualTo(first.ca().getSubjectX500Principal());
@@ -124,9 +124,9 @@ class KeyringTest {
 
     @Test
     void reissuesNotYetValidCertificatesWithTheSameKeys() throws Exception {
-        KeyringContents ahead = openAt(NOW.plus(Duration.ofDays(400)));
+        KeyringContents ahead = openKeyringAt(NOW.plus(Duration.ofDays(400)));
 
-        KeyringContents now = open();
+        KeyringContents now = openKeyring();
 
         for (X509Certificate certificate : List.of(
                 now.ca(), now.serving().certificate(), now.administrator().certificate())) {
@@ -135,18 +135,18 @@ class KeyringTest {
         assertThat(now.serving().key()).isEqualTo(ahead.serving().key());
         assertThat(now.administrator().key()).isEqualTo(ahead.administrator().key());
         now.serving().certificate().verify(ahead.ca().getPublicKey());
-        assertThat(open()).isEqualTo(now);
+        assertThat(openKeyring()).isEqualTo(now);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void renewsCertificatesOfAnOpenKeyringAndNotifiesListeners(boolean retained) throws Exception {
+    void renewsCertificatesOfAnOpenKeyringAndNotifiesListeners(boolean persistent) throws Exception {
         Instant[] now = {NOW};
         Clock clock = ((InstantSource) () -> now[0]).withZone(ZoneOffset.UTC);
-        Keyring keyring = retained ? Keyring.in(pki, HOSTS, clock) : Keyring.inMemory(HOSTS, clock);
+        Keyring keyring = persistent ? Keyring.in(pkiDir, HOSTS, clock) : Keyring.inMemory(HOSTS, clock);
         KeyringContents first = KeyringContents.of(keyring);
-        List<KeyringContents> openeds = new ArrayList<>();
-        keyring.whenRenewed(() -> openeds.add(KeyringContents.of(keyring)));
+        List<KeyringContents> notifications = new ArrayList<>();
+        keyring.whenRenewed(() -> notifications.add(KeyringContents.of(keyring)));
 
         assertThat(keyring.renew()).isFalse();
         now[0] = NOW.plus(Duration.ofDays(310));
@@ -154,7 +154,7 @@ class KeyringTest {
         assertThat(keyring.renew()).isFalse();
 
         KeyringContents second = KeyringContents.of(keyring);
-        assertThat(openeds).containsExactly(second);
+        assertThat(notifications).containsExactly(second);
         assertThat(second.ca()).isEqualTo(first.ca());
         assertThat(second.serving().key()).isEqualTo(first.serving().key());
         assertThat(second.administrator().certificate().getNotAfter().toInstant())
@@ -179,118 +179,118 @@ class KeyringTest {
 
     @Test
     void reissuesTheServingCertificateForANewHost() {
-        KeyringContents first = open();
+        KeyringContents first = openKeyring();
 
         HostNames more = HOSTS.and(HostNames.of(List.of("api.example.com")));
-        KeyringContents second = KeyringContents.of(Keyring.in(pki, more, clockAt(NOW)));
+        KeyringContents second = KeyringContents.of(Keyring.in(pkiDir, more, clockAt(NOW)));
 
         assertThat(second.serving()).isNotEqualTo(first.serving());
         assertThat(second.administrator()).isEqualTo(first.administrator());
-        assertThat(KeyringContents.of(Keyring.in(pki, more, clockAt(NOW)))).isEqualTo(second);
+        assertThat(KeyringContents.of(Keyring.in(pkiDir, more, clockAt(NOW)))).isEqualTo(second);
     }
 
     @Test
     void openIssuesTheAdminCertificateLazily() {
-        Keyring keyring = Keyring.open(pki, HOSTS, clockAt(NOW));
-        assertThat(pki.resolve("admin.crt")).doesNotExist();
+        Keyring keyring = Keyring.open(pkiDir, HOSTS, clockAt(NOW));
+        assertThat(pkiDir.resolve("admin.crt")).doesNotExist();
 
         Credential administrator = keyring.administrator();
 
-        assertThat(open().administrator()).isEqualTo(administrator);
+        assertThat(openKeyring().administrator()).isEqualTo(administrator);
         assertThat(keyring.renew()).as("nobody else has changed anything").isFalse();
     }
 
     @Test
     void reissuesAMissingClientCertificate() throws IOException {
-        KeyringContents first = open();
-        Files.delete(pki.resolve("admin.crt"));
+        KeyringContents first = openKeyring();
+        Files.delete(pkiDir.resolve("admin.crt"));
 
-        KeyringContents second = open();
+        KeyringContents second = openKeyring();
 
         assertThat(second.administrator()).isNotEqualTo(first.administrator());
-        assertThat(open()).isEqualTo(second);
+        assertThat(openKeyring()).isEqualTo(second);
     }
 
     @Test
     void removesAPartiallyWrittenPkiDirectory() throws IOException {
-        Path unfinished = temp.resolve("data/pki.new");
+        Path unfinished = tempDir.resolve("data/pki.new");
         Files.createDirectories(unfinished);
         Files.writeString(unfinished.resolve("ca.key"), "half");
 
-        assertThat(open()).isEqualTo(open());
+        assertThat(openKeyring()).isEqualTo(openKeyring());
         assertThat(unfinished).doesNotExist();
     }
 
     @Test
-    void anAdministratorWithAnEcKeyGetsAnRsaKey() throws Exception {
-        KeyringContents first = open();
+    void replacesEcAdminKeyWithRsaKey() throws Exception {
+        KeyringContents first = openKeyring();
         CertificateAuthority ca = new CertificateAuthority(Credential.fromPem(
-                Files.readAllBytes(pki.resolve("ca.crt")), Files.readAllBytes(pki.resolve("ca.key"))));
+                Files.readAllBytes(pkiDir.resolve("ca.crt")), Files.readAllBytes(pkiDir.resolve("ca.key"))));
         Credential old = ca.issueAdminCertificate(CertificateAuthority.newKeyPair(), NOW);
-        Files.writeString(pki.resolve("admin.key"), old.keyPem());
-        Files.writeString(pki.resolve("admin.crt"), old.certificatePem());
+        Files.writeString(pkiDir.resolve("admin.key"), old.keyPem());
+        Files.writeString(pkiDir.resolve("admin.crt"), old.certificatePem());
 
-        KeyringContents second = open();
+        KeyringContents second = openKeyring();
 
         assertThat(second.administrator().key().getAlgorithm()).isEqualTo("RSA");
         assertThat(second.ca()).isEqualTo(first.ca());
-        assertThat(open()).isEqualTo(second);
+        assertThat(openKeyring()).isEqualTo(second);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ca.crt", "ca.key", "apiserver.crt", "apiserver.key", "admin.crt", "admin.key"})
-    void aDamagedFileIsReported(String name) throws IOException {
-        open();
-        Files.writeString(pki.resolve(name), "-----BEGIN nothing");
+    void reportsCorruptPemFile(String name) throws IOException {
+        openKeyring();
+        Files.writeString(pkiDir.resolve(name), "-----BEGIN nothing");
 
-        assertOneLine(pki.resolve(name) + " is damaged");
+        assertOpenFailsWith(pkiDir.resolve(name) + " is damaged");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ca.crt", "ca.key"})
     void reportsAMissingCaKeyOrCertificate(String name) throws IOException {
-        open();
-        Files.delete(pki.resolve(name));
+        openKeyring();
+        Files.delete(pkiDir.resolve(name));
 
-        assertOneLine(pki.resolve(name) + " is missing");
+        assertOpenFailsWith(pkiDir.resolve(name) + " is missing");
     }
 
     @Test
-    void aKeyOfAnotherCertificateIsRejected() throws IOException {
-        open();
-        Files.copy(pki.resolve("admin.key"), pki.resolve("ca.key"), StandardCopyOption.REPLACE_EXISTING);
+    void rejectsKeyThatDoesNotMatchCertificate() throws IOException {
+        openKeyring();
+        Files.copy(pkiDir.resolve("admin.key"), pkiDir.resolve("ca.key"), StandardCopyOption.REPLACE_EXISTING);
 
-        assertOneLine(pki.resolve("ca.key") + " does not match " + pki.resolve("ca.crt"));
+        assertOpenFailsWith(pkiDir.resolve("ca.key") + " does not match " + pkiDir.resolve("ca.crt"));
     }
 
     @Test
-    void aCertificateOfAnotherCaIsRejected() throws IOException {
-        open();
-        Files.delete(pki.resolve("ca.crt"));
-        Files.delete(pki.resolve("ca.key"));
-        assertOneLine(pki.resolve("ca.crt") + " is missing, but other certificates exist");
+    void rejectsCertificateSignedByDifferentCa() throws IOException {
+        openKeyring();
+        Files.delete(pkiDir.resolve("ca.crt"));
+        Files.delete(pkiDir.resolve("ca.key"));
+        assertOpenFailsWith(pkiDir.resolve("ca.crt") + " is missing, but other certificates exist");
 
-        Keyring.in(temp.resolve("other"), HOSTS, clockAt(NOW));
-        Files.copy(temp.resolve("other/ca.crt"), pki.resolve("ca.crt"));
-        Files.copy(temp.resolve("other/ca.key"), pki.resolve("ca.key"));
-        assertOneLine(pki.resolve("apiserver.crt") + " was not signed by " + pki.resolve("ca.crt"));
+        Keyring.in(tempDir.resolve("other"), HOSTS, clockAt(NOW));
+        Files.copy(tempDir.resolve("other/ca.crt"), pkiDir.resolve("ca.crt"));
+        Files.copy(tempDir.resolve("other/ca.key"), pkiDir.resolve("ca.key"));
+        assertOpenFailsWith(pkiDir.resolve("apiserver.crt") + " was not signed by " + pkiDir.resolve("ca.crt"));
     }
 
     @Test
     void doesNotModifyADirectoryWithUnrelatedFiles() throws IOException {
-        Files.createDirectories(pki);
-        Files.writeString(pki.resolve("diary.txt"), "mine");
+        Files.createDirectories(pkiDir);
+        Files.writeString(pkiDir.resolve("diary.txt"), "mine");
 
-        assertOneLine(pki + " contains files that Davit did not create");
+        assertOpenFailsWith(pkiDir + " contains files that Davit did not create");
     }
 
     @Test
-    void reportsAFileInPlaceOfADirectoryInOneLine() throws IOException {
-        Files.writeString(temp.resolve("data"), "a file");
+    void reportsConciseErrorWhenDataDirectoryIsAFile() throws IOException {
+        Files.writeString(tempDir.resolve("data"), "a file");
 
-        assertThatThrownBy(this::open)
+        assertThatThrownBy(this::openKeyring)
                 .isInstanceOf(PkiException.class)
-                .hasMessageContaining(temp.resolve("data").toString())
+                .hasMessageContaining(tempDir.resolve("data").toString())
                 .hasMessageNotContaining("\n")
                 .hasMessageNotContaining("Exception");
     }
@@ -309,20 +309,20 @@ class KeyringTest {
                 .isEqualTo(new HostNames(Set.of("example.com"), Set.of("10.0.0.1")));
     }
 
-    private void assertOneLine(String prefix) {
-        assertThatThrownBy(this::open)
+    private void assertOpenFailsWith(String prefix) {
+        assertThatThrownBy(this::openKeyring)
                 .isInstanceOf(PkiException.class)
                 .hasMessageStartingWith(prefix)
-                .hasMessageContaining("delete " + pki)
+                .hasMessageContaining("delete " + pkiDir)
                 .hasMessageNotContaining("\n");
     }
 
-    private KeyringContents open() {
-        return openAt(NOW);
+    private KeyringContents openKeyring() {
+        return openKeyringAt(NOW);
     }
 
-    private KeyringContents openAt(Instant now) {
-        return KeyringContents.of(Keyring.in(pki, HOSTS, clockAt(now)));
+    private KeyringContents openKeyringAt(Instant now) {
+        return KeyringContents.of(Keyring.in(pkiDir, HOSTS, clockAt(now)));
     }
 
     private static Clock clockAt(Instant now) {

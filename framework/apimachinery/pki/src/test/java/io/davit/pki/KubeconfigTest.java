@@ -25,7 +25,7 @@ class KubeconfigTest {
     private static final Keyring KEYRING = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     private final Kubeconfig kubeconfig =
             new Kubeconfig(URI.create("https://127.0.0.1:6443"), KEYRING.authority(), KEYRING.administrator());
@@ -36,15 +36,15 @@ class KubeconfigTest {
 
         assertThat(text)
                 .contains("server: https://127.0.0.1:6443\n", "    namespace: default\n", "current-context: davit\n");
-        assertThat(embeddedData(text, "certificate-authority-data"))
+        assertThat(decodeEmbeddedData(text, "certificate-authority-data"))
                 .isEqualTo(Pem.certificates(List.of(KEYRING.authority())));
-        assertThat(embeddedData(text, "client-certificate-data"))
+        assertThat(decodeEmbeddedData(text, "client-certificate-data"))
                 .isEqualTo(KEYRING.administrator().certificatePem());
     }
 
     @Test
     void encodesTheClientKeyAsPkcs1() throws Exception {
-        String key = embeddedData(kubeconfig.text(), "client-key-data");
+        String key = decodeEmbeddedData(kubeconfig.text(), "client-key-data");
 
         assertThat(key).startsWith("-----BEGIN RSA PRIVATE KEY-----\n").endsWith("\n-----END RSA PRIVATE KEY-----\n");
         assertThat(Pem.decodePrivateKey(key.getBytes(StandardCharsets.US_ASCII)))
@@ -53,7 +53,7 @@ class KubeconfigTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1024, 2048})
-    void rsaKeyEncodingMatchesOtherTools(int bits) throws Exception {
+    void rsaKeyEncodingMatchesBouncyCastle(int bits) throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(bits);
         PrivateKey key = generator.generateKeyPair().getPrivate();
@@ -69,8 +69,8 @@ class KubeconfigTest {
     }
 
     @Test
-    void isReadableByItsOwnerOnly() throws IOException {
-        Path file = temp.resolve("made/on/the/way/kubeconfig");
+    void writesFileWithOwnerOnlyPermissions() throws IOException {
+        Path file = tempDir.resolve("made/on/the/way/kubeconfig");
 
         kubeconfig.writeTo(file);
 
@@ -80,8 +80,8 @@ class KubeconfigTest {
     }
 
     @Test
-    void replacesItsOwnFile() throws IOException {
-        Path file = temp.resolve("kubeconfig");
+    void overwritesPreviouslyGeneratedKubeconfig() throws IOException {
+        Path file = tempDir.resolve("kubeconfig");
         Files.writeString(file, "");
         kubeconfig.writeTo(file);
         Files.writeString(file, kubeconfig.text().replace("6443", "1234"));
@@ -100,26 +100,27 @@ class KubeconfigTest {
 
     @Test
     void neverReplacesAForeignKubeconfig() throws IOException {
-        Path file = temp.resolve("config");
-        String theirs = kubeconfig.text().replace("- name: davit\n  context", "- name: production\n  context");
-        Files.writeString(file, theirs);
+        Path file = tempDir.resolve("config");
+        String foreignKubeconfig =
+                kubeconfig.text().replace("- name: davit\n  context", "- name: production\n  context");
+        Files.writeString(file, foreignKubeconfig);
 
         assertThatThrownBy(() -> kubeconfig.writeTo(file))
                 .isInstanceOf(PkiException.class)
                 .hasMessageStartingWith(file + " has entries that Davit did not write");
-        assertThat(file).hasContent(theirs);
+        assertThat(file).hasContent(foreignKubeconfig);
     }
 
     @Test
     void neverReplacesAFileThatIsNotAKubeconfig() throws IOException {
-        Path file = temp.resolve("thesis.txt");
+        Path file = tempDir.resolve("thesis.txt");
         Files.writeString(file, "Chapter 1");
 
         assertThatThrownBy(() -> kubeconfig.writeTo(file)).isInstanceOf(PkiException.class);
         assertThat(file).hasContent("Chapter 1");
     }
 
-    private static String embeddedData(String text, String key) {
+    private static String decodeEmbeddedData(String text, String key) {
         String line = text.lines()
                 .filter(candidate -> candidate.strip().startsWith(key + ": "))
                 .findFirst()

@@ -19,7 +19,7 @@ class ServerIdentityTest {
 
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
     private static final HostNames HOSTS = HostNames.of(List.of("pages.web.svc"));
-    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration OVERLAP = Duration.ofHours(1);
 
     private final ServerIdentity initialIdentity = ServerIdentity.create("pages", HOSTS, clockAt(START));
 
@@ -29,13 +29,13 @@ class ServerIdentityTest {
 
     @Test
     void isUnchangedUntilRenewalIsDue() {
-        assertThat(initialIdentity.renewed(HOSTS, HOUR, clockAt(START.plus(Duration.ofDays(300)))))
+        assertThat(initialIdentity.renewed(HOSTS, OVERLAP, clockAt(START.plus(Duration.ofDays(300)))))
                 .isSameAs(initialIdentity);
     }
 
     @Test
     void renewsAnExpiringCertificateWithTheSameCa() {
-        ServerIdentity next = initialIdentity.renewed(HOSTS, HOUR, clockAt(START.plus(Duration.ofDays(306))));
+        ServerIdentity next = initialIdentity.renewed(HOSTS, OVERLAP, clockAt(START.plus(Duration.ofDays(306))));
         assertThat(next.authorities()).isEqualTo(initialIdentity.authorities());
         assertThat(next.serving()).isNotEqualTo(initialIdentity.serving());
         assertThat(next.serving().certificate().getNotAfter())
@@ -48,7 +48,8 @@ class ServerIdentityTest {
         List<ServerIdentity> steps = new ArrayList<>(List.of(initialIdentity));
         for (Instant now = START; now.isBefore(START.plus(Duration.ofDays(3000))); now = now.plus(Duration.ofDays(5))) {
             for (int hours = 0; hours < 4; hours++) {
-                ServerIdentity next = steps.getLast().renewed(HOSTS, HOUR, clockAt(now.plus(HOUR.multipliedBy(hours))));
+                ServerIdentity next =
+                        steps.getLast().renewed(HOSTS, OVERLAP, clockAt(now.plus(OVERLAP.multipliedBy(hours))));
                 if (next != steps.getLast()) {
                     steps.add(next);
                 }
@@ -76,8 +77,8 @@ class ServerIdentityTest {
     @Test
     void reissuesImmediatelyForNewHostsIfTheCaIsTrusted() {
         HostNames more = HOSTS.and(HostNames.of(List.of("other.web.svc")));
-        ServerIdentity next = initialIdentity.renewed(more, HOUR, clockAt(START.plus(HOUR.multipliedBy(2))));
-        assertThat(HostNames.of(next.serving().certificate()).covers(more)).isTrue();
+        ServerIdentity next = initialIdentity.renewed(more, OVERLAP, clockAt(START.plus(OVERLAP.multipliedBy(2))));
+        assertThat(HostNames.of(next.serving().certificate()).containsAll(more)).isTrue();
     }
 
     @Test
@@ -96,9 +97,9 @@ class ServerIdentityTest {
     }
 
     private void assertRejected(String name, String text, String message) {
-        Map<String, String> texts = new HashMap<>(initialIdentity.toPem());
-        texts.put(name, text);
-        assertThatThrownBy(() -> ServerIdentity.fromPem(texts))
+        Map<String, String> pemByName = new HashMap<>(initialIdentity.toPem());
+        pemByName.put(name, text);
+        assertThatThrownBy(() -> ServerIdentity.fromPem(pemByName))
                 .isInstanceOf(PkiException.class)
                 .hasMessageContaining(message);
     }

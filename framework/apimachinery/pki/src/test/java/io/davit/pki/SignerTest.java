@@ -30,23 +30,23 @@ import org.junit.jupiter.api.Test;
 class SignerTest {
 
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
-    private static final List<String> CLIENT = List.of("client auth", "digital signature");
+    private static final List<String> CLIENT_USAGES = List.of("client auth", "digital signature");
 
     private final Keyring keyring =
             Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.fixed(NOW, ZoneOffset.UTC));
-    private final KeyPair keys = CertificateAuthority.newKeyPair();
+    private final KeyPair keyPair = CertificateAuthority.newKeyPair();
 
     @Test
-    void aCertificateHasTheSubjectNamesAndKeyOfItsRequest() throws Exception {
-        SigningRequest request = SigningRequest.fromPem(request(keys, keys, "O=devs+O=ops,CN=jane"));
+    void copiesSubjectSansAndPublicKeyFromCsr() throws Exception {
+        SigningRequest request = SigningRequest.fromPem(createCsrPem(keyPair, keyPair, "O=devs+O=ops,CN=jane"));
 
-        X509Certificate signed = keyring.signer().sign(request, CLIENT, Duration.ofHours(1), NOW);
+        X509Certificate signed = keyring.signer().sign(request, CLIENT_USAGES, Duration.ofHours(1), NOW);
 
         signed.verify(keyring.authority().getPublicKey());
         assertThat(request.commonName()).isEqualTo("jane");
         assertThat(request.organizations()).containsExactlyInAnyOrder("devs", "ops");
         assertThat(request.names()).containsExactly(NameKind.DNS, NameKind.ADDRESS);
-        assertThat(signed.getPublicKey()).isEqualTo(keys.getPublic());
+        assertThat(signed.getPublicKey()).isEqualTo(keyPair.getPublic());
         assertThat(signed.getSubjectAlternativeNames())
                 .extracting(name -> String.valueOf(name.get(1)))
                 .containsExactly("one.example.com", "192.0.2.1");
@@ -57,9 +57,9 @@ class SignerTest {
 
     @Test
     void neverIssuesACaCertificate() throws Exception {
-        SigningRequest request = SigningRequest.fromPem(request(keys, keys, "CN=jane"));
+        SigningRequest request = SigningRequest.fromPem(createCsrPem(keyPair, keyPair, "CN=jane"));
 
-        X509Certificate signed = keyring.signer().sign(request, CLIENT, Duration.ofDays(36500), NOW);
+        X509Certificate signed = keyring.signer().sign(request, CLIENT_USAGES, Duration.ofDays(36500), NOW);
 
         assertThat(signed.getBasicConstraints()).isEqualTo(-1);
         assertThat(signed.getNotAfter()).isEqualTo(keyring.authority().getNotAfter());
@@ -67,7 +67,7 @@ class SignerTest {
 
     @Test
     void rejectsACsrSignedWithAnotherKey() throws Exception {
-        byte[] stolen = request(keys, CertificateAuthority.newKeyPair(), "CN=jane");
+        byte[] stolen = createCsrPem(keyPair, CertificateAuthority.newKeyPair(), "CN=jane");
 
         assertThatThrownBy(() -> SigningRequest.fromPem(stolen))
                 .isInstanceOf(PkiException.class)
@@ -79,13 +79,13 @@ class SignerTest {
         assertThatThrownBy(() -> SigningRequest.fromPem("hello".getBytes(StandardCharsets.US_ASCII)))
                 .isInstanceOf(PkiException.class)
                 .hasMessage("PEM block type must be CERTIFICATE REQUEST");
-        assertThatThrownBy(() -> SigningRequest.fromPem(pem(new byte[] {0x30, 1, 0})))
+        assertThatThrownBy(() -> SigningRequest.fromPem(toPem(new byte[] {0x30, 1, 0})))
                 .isInstanceOf(PkiException.class)
                 .hasMessageStartingWith("the request cannot be read: ");
     }
 
     /** It asks to be an authority, too. */
-    private static byte[] request(KeyPair pair, KeyPair signing, String subject)
+    private static byte[] createCsrPem(KeyPair pair, KeyPair signing, String subject)
             throws IOException, OperatorCreationException {
         ExtensionsGenerator extensions = new ExtensionsGenerator();
         extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
@@ -93,13 +93,13 @@ class SignerTest {
             new GeneralName(GeneralName.dNSName, "one.example.com"), new GeneralName(GeneralName.iPAddress, "192.0.2.1")
         }));
         Extensions all = extensions.generate();
-        return pem(new JcaPKCS10CertificationRequestBuilder(new X500Name(subject), pair.getPublic())
+        return toPem(new JcaPKCS10CertificationRequestBuilder(new X500Name(subject), pair.getPublic())
                 .addAttribute(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, all)
                 .build(new JcaContentSignerBuilder("SHA256withECDSA").build(signing.getPrivate()))
                 .getEncoded());
     }
 
-    private static byte[] pem(byte[] der) {
+    private static byte[] toPem(byte[] der) {
         String text = "-----BEGIN CERTIFICATE REQUEST-----\n"
                 + Base64.getMimeEncoder().encodeToString(der)
                 + "\n-----END CERTIFICATE REQUEST-----\n";

@@ -26,11 +26,11 @@ public final class ApplyConfigurationMerger {
         Typed patch = new Typed(configuration, type, apiVersion);
         List<String> errors = patch.complaintsAlsoOfNulls();
         if (!errors.isEmpty()) {
-            throw failure("failed to convert patch object to typed object: " + formatErrors(errors));
+            throw patchError("failed to convert patch object to typed object: " + formatErrors(errors));
         }
         List<String> atomics = patch.atomics();
         if (!atomics.isEmpty()) {
-            throw failure("invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: "
+            throw patchError("invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: "
                     + String.join(", ", atomics));
         }
         return new Typed(object, type, apiVersion).merge(patch).object().deepCopy();
@@ -41,12 +41,12 @@ public final class ApplyConfigurationMerger {
     }
 
     /** Creates the exception for a kind whose schema is unknown. */
-    public static MutationException unknownType(GroupVersionKind kind) {
-        return failure("failed to convert patch object to typed object: no corresponding type for " + kind.group() + "/"
-                + kind.version() + ", Kind=" + kind.kind());
+    public static MutationException unknownTypeError(GroupVersionKind kind) {
+        return patchError("failed to convert patch object to typed object: no corresponding type for " + kind.group()
+                + "/" + kind.version() + ", Kind=" + kind.kind());
     }
 
-    private static MutationException failure(String reason) {
+    private static MutationException patchError(String reason) {
         return new MutationException("error applying patch: " + reason);
     }
 }

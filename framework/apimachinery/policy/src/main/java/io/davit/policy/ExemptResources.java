@@ -9,12 +9,12 @@ import java.util.Set;
  */
 public final class ExemptResources {
 
-    private static final String GROUP = "admissionregistration.k8s.io";
+    private static final String ADMISSION_REGISTRATION_GROUP = "admissionregistration.k8s.io";
     private static final Set<GroupResource> RESOURCES = Set.of(
-            new GroupResource(GROUP, "validatingadmissionpolicies"),
-            new GroupResource(GROUP, "validatingadmissionpolicybindings"),
-            new GroupResource(GROUP, "mutatingadmissionpolicies"),
-            new GroupResource(GROUP, "mutatingadmissionpolicybindings"),
+            new GroupResource(ADMISSION_REGISTRATION_GROUP, "validatingadmissionpolicies"),
+            new GroupResource(ADMISSION_REGISTRATION_GROUP, "validatingadmissionpolicybindings"),
+            new GroupResource(ADMISSION_REGISTRATION_GROUP, "mutatingadmissionpolicies"),
+            new GroupResource(ADMISSION_REGISTRATION_GROUP, "mutatingadmissionpolicybindings"),
             new GroupResource("authentication.k8s.io", "tokenreviews"),
             new GroupResource("authentication.k8s.io", "selfsubjectreviews"),
             new GroupResource("authorization.k8s.io", "localsubjectaccessreviews"),

@@ -13,11 +13,11 @@ final class ExpressionEvaluator {
     private final Budget budget;
 
     /**
-     * @param names resolves the CEL variables, other than the policy's own
+     * @param activation resolves the CEL variables, other than the policy's own
      */
     ExpressionEvaluator(
-            Function<String, @Nullable Object> names, Map<String, PolicyExpression> variables, Budget budget) {
-        this.variables = new PolicyVariables(variables, names, budget);
+            Function<String, @Nullable Object> activation, Map<String, PolicyExpression> variables, Budget budget) {
+        this.variables = new PolicyVariables(variables, activation, budget);
         this.budget = budget;
     }
 
@@ -33,17 +33,17 @@ final class ExpressionEvaluator {
     private ExpressionResult evaluate(PolicyExpression.Compiled expression) throws BudgetExceededException {
         return switch (expression.program().evaluate(variables::resolve, budget)) {
             case Outcome.Result result -> new ExpressionResult.Success(result.value());
-            case Outcome.Failed failed -> failed(expression, failed.message());
+            case Outcome.Failed failed -> evaluationError(expression, failed.message());
             case Outcome.OverBudget e -> {
                 if (e.limit() == Outcome.Limit.TOTAL) {
                     throw new BudgetExceededException();
                 }
-                yield failed(expression, Outcome.OverBudget.STOPPED);
+                yield evaluationError(expression, Outcome.OverBudget.STOPPED);
             }
         };
     }
 
-    private static ExpressionResult failed(PolicyExpression.Compiled expression, String reason) {
-        return new ExpressionResult.Failed("expression '" + expression.text() + "' resulted in error: " + reason);
+    private static ExpressionResult evaluationError(PolicyExpression.Compiled expression, String reason) {
+        return new ExpressionResult.Failed("expression '" + expression.source() + "' resulted in error: " + reason);
     }
 }

@@ -23,14 +23,14 @@ public sealed interface MatchConditionResult {
     /** No condition is false, but some failed to evaluate. */
     record Failed(String reason) implements MatchConditionResult {}
 
-    static MatchConditionResult of(
+    static MatchConditionResult evaluate(
             List<PolicyExpression> conditions,
             Map<String, PolicyExpression> variables,
-            Function<String, @Nullable Object> names) {
+            Function<String, @Nullable Object> activation) {
         if (conditions.isEmpty()) {
             return new Matched();
         }
-        ExpressionEvaluator evaluator = new ExpressionEvaluator(names, variables, Budget.matchConditions());
+        ExpressionEvaluator evaluator = new ExpressionEvaluator(activation, variables, Budget.matchConditions());
         List<ExpressionResult> outcomes = new ArrayList<>();
         try {
             for (PolicyExpression condition : conditions) {
@@ -43,8 +43,8 @@ public sealed interface MatchConditionResult {
         for (ExpressionResult outcome : outcomes) {
             switch (outcome) {
                 case ExpressionResult.Failed failed -> failures.add(failed.reason());
-                case ExpressionResult.Success is -> {
-                    if (!is.value().isTrue()) {
+                case ExpressionResult.Success success -> {
+                    if (!success.value().isTrue()) {
                         return new NotMatched();
                     }
                 }

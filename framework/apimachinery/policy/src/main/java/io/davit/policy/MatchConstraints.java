@@ -26,7 +26,7 @@ public record MatchConstraints(
         LabelSelector objectSelector) {
 
     /** Matches every request. */
-    public static final MatchConstraints ANY =
+    public static final MatchConstraints MATCH_ALL =
             new MatchConstraints(List.of(), List.of(), false, LabelSelector.everything(), LabelSelector.everything());
 
     public static MatchConstraints of(JsonNode match) {
@@ -40,20 +40,20 @@ public record MatchConstraints(
 
     /** Returns the version under which the request matches, or null if it does not. */
     public @Nullable MatchedVersion match(PolicyRequest request) {
-        if (!selectsObject(request) || findMatch(excludeRules, request) != null) {
+        if (!matchesObjectSelector(request) || findMatch(excludeRules, request) != null) {
             return null;
         }
         MatchedVersion match = rules.isEmpty() ? request.requestVersion() : findMatch(rules, request);
-        return match != null && selectsNamespace(request) ? match : null;
+        return match != null && matchesNamespaceSelector(request) ? match : null;
     }
 
-    private boolean selectsObject(PolicyRequest request) {
+    private boolean matchesObjectSelector(PolicyRequest request) {
         return objectSelector.isEverything()
                 || matches(objectSelector, request.labels())
                 || matches(objectSelector, request.oldLabels());
     }
 
-    private boolean selectsNamespace(PolicyRequest request) {
+    private boolean matchesNamespaceSelector(PolicyRequest request) {
         return namespaceSelector.isEverything()
                 || !request.hasNamespace()
                 || namespaceSelector.matches(request.namespaceLabels());
@@ -65,7 +65,7 @@ public record MatchConstraints(
 
     private @Nullable MatchedVersion findMatch(List<ResourceRule> candidates, PolicyRequest request) {
         for (ResourceRule rule : candidates) {
-            if (rule.covers(request.name()) && covers(rule, request, request.requestVersion())) {
+            if (rule.matchesName(request.name()) && matchesRule(rule, request, request.requestVersion())) {
                 return request.requestVersion();
             }
         }
@@ -75,7 +75,7 @@ public record MatchConstraints(
     private static @Nullable MatchedVersion findEquivalentMatch(List<ResourceRule> candidates, PolicyRequest request) {
         for (ResourceRule rule : candidates) {
             for (MatchedVersion other : request.equivalentVersions()) {
-                if (rule.covers(request.name()) && covers(rule, request, other)) {
+                if (rule.matchesName(request.name()) && matchesRule(rule, request, other)) {
                     return other;
                 }
             }
@@ -83,8 +83,8 @@ public record MatchConstraints(
         return null;
     }
 
-    private static boolean covers(ResourceRule rule, PolicyRequest request, MatchedVersion version) {
-        return rule.covers(request.operation(), version.resource(), request.subresource(), request.namespace());
+    private static boolean matchesRule(ResourceRule rule, PolicyRequest request, MatchedVersion version) {
+        return rule.matches(request.operation(), version.resource(), request.subresource(), request.namespace());
     }
 
     private static List<ResourceRule> parseRules(JsonNode list) {

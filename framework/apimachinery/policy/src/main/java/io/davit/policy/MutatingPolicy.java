@@ -38,7 +38,7 @@ public record MutatingPolicy(
     public static MutatingPolicy of(ObjectNode object) {
         JsonNode spec = object.path("spec");
         ParamKind params = ParamKind.of(spec.path("paramKind"));
-        PolicyExpressions expressions = PolicyExpressions.forMutatingPolicy(params != null);
+        PolicyCompiler expressions = PolicyCompiler.forMutatingPolicy(params != null);
         Map<String, PolicyExpression> variables = ValidatingPolicy.compileVariables(spec, expressions);
         return new MutatingPolicy(
                 object.path("metadata").path("name").asString(""),
@@ -51,32 +51,32 @@ public record MutatingPolicy(
                 compileMutations(spec, expressions));
     }
 
-    public MutatingPolicy withVariables(Map<String, PolicyExpression> others) {
+    public MutatingPolicy withVariables(Map<String, PolicyExpression> newVariables) {
         return new MutatingPolicy(
                 name,
                 matchConstraints,
                 paramKind,
                 ignoresFailures,
                 reinvokeIfNeeded,
-                others,
+                newVariables,
                 matchConditions,
                 mutations);
     }
 
-    private static List<Mutation> compileMutations(JsonNode spec, PolicyExpressions expressions) {
+    private static List<Mutation> compileMutations(JsonNode spec, PolicyCompiler expressions) {
         List<Mutation> mutations = new ArrayList<>();
         for (JsonNode each : spec.path("mutations")) {
             if (each.path("patchType").asString("").equals("JSONPatch")) {
-                mutations.add(new Mutation.Patch(expressions.compileJsonPatch(text(each.path("jsonPatch")))));
+                mutations.add(new Mutation.Patch(expressions.compileJsonPatch(expressionOf(each.path("jsonPatch")))));
             } else {
                 mutations.add(new Mutation.Apply(
-                        expressions.compileApplyConfiguration(text(each.path("applyConfiguration")))));
+                        expressions.compileApplyConfiguration(expressionOf(each.path("applyConfiguration")))));
             }
         }
         return mutations;
     }
 
-    private static String text(JsonNode patch) {
+    private static String expressionOf(JsonNode patch) {
         return patch.path("expression").asString("");
     }
 }

@@ -15,7 +15,7 @@ public final class MutationEvaluator {
 
     /** Evaluates a mutation to an apply configuration. */
     public static ObjectNode evaluateApplyConfiguration(
-            Mutation.Apply mutation, Invocation.Ready<MutatingPolicy> invocation, PolicyRequest request)
+            Mutation.Apply mutation, PolicyInvocation.Ready<MutatingPolicy> invocation, PolicyRequest request)
             throws MutationException {
         Value value = evaluate(mutation, invocation, request);
         if (toJson(value) instanceof ObjectNode configuration) {
@@ -26,7 +26,7 @@ public final class MutationEvaluator {
 
     /** Evaluates a mutation to JSON Patch operations. */
     public static ArrayNode evaluateJsonPatch(
-            Mutation.Patch mutation, Invocation.Ready<MutatingPolicy> invocation, PolicyRequest request)
+            Mutation.Patch mutation, PolicyInvocation.Ready<MutatingPolicy> invocation, PolicyRequest request)
             throws MutationException {
         if (toJson(evaluate(mutation, invocation, request)) instanceof ArrayNode operations) {
             return operations;
@@ -34,7 +34,8 @@ public final class MutationEvaluator {
         throw new MutationException("type mismatch: JSONPatchType.expression should evaluate to array");
     }
 
-    private static Value evaluate(Mutation mutation, Invocation.Ready<MutatingPolicy> invocation, PolicyRequest request)
+    private static Value evaluate(
+            Mutation mutation, PolicyInvocation.Ready<MutatingPolicy> invocation, PolicyRequest request)
             throws MutationException {
         if (mutation.expression() instanceof PolicyExpression.Invalid rejected) {
             throw new MutationException(rejected.reason());
@@ -43,7 +44,7 @@ public final class MutationEvaluator {
                 invocation.activation(request), invocation.policy().variables(), Budget.perObject());
         try {
             return switch (evaluator.evaluate(mutation.expression())) {
-                case ExpressionResult.Success is -> is.value();
+                case ExpressionResult.Success success -> success.value();
                 case ExpressionResult.Failed failed -> throw new MutationException(failed.reason());
             };
         } catch (BudgetExceededException e) {

@@ -24,7 +24,7 @@ public final class PoliciesByResource<T> {
      */
     public PoliciesByResource(List<T> policies, Function<T, MatchConstraints> constraints) {
         for (T policy : policies) {
-            Set<String> resources = resources(constraints.apply(policy));
+            Set<String> resources = matchedResourceNames(constraints.apply(policy));
             if (resources.isEmpty() || resources.contains("*")) {
                 wildcardPolicies.add(policy);
                 byResource.values().forEach(each -> each.add(policy));
@@ -36,7 +36,7 @@ public final class PoliciesByResource<T> {
         }
     }
 
-    private static Set<String> resources(MatchConstraints constraints) {
+    private static Set<String> matchedResourceNames(MatchConstraints constraints) {
         return constraints.rules().stream()
                 .flatMap(rule -> rule.resources().stream())
                 .map(resource -> resource.split("/", 2)[0])

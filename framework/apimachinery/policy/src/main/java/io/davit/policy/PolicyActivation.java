@@ -24,7 +24,7 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
     private final PolicyRequest request;
     private final MatchedVersion matchedVersion;
     private final GroupVersionResource matchedResource;
-    private final @Nullable ObjectNode namespace;
+    private final @Nullable ObjectNode namespaceObject;
     private final @Nullable ObjectNode param;
     private @Nullable Fields requestValue;
     private @Nullable ObjectNode namespaceValue;
@@ -32,19 +32,19 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
     /**
      * @param matchedVersion the version to which the objects are converted for the policy
      * @param matchedResource the resource that matched, exposed as {@code request.resource}
-     * @param namespace the Namespace; null if there is none or it is not exposed
+     * @param namespaceObject the Namespace; null if there is none or it is not exposed
      * @param param the parameter object; null if there is none
      */
     PolicyActivation(
             PolicyRequest request,
             MatchedVersion matchedVersion,
             GroupVersionResource matchedResource,
-            @Nullable ObjectNode namespace,
+            @Nullable ObjectNode namespaceObject,
             @Nullable ObjectNode param) {
         this.request = request;
         this.matchedVersion = matchedVersion;
         this.matchedResource = matchedResource;
-        this.namespace = namespace;
+        this.namespaceObject = namespaceObject;
         this.param = param;
     }
 
@@ -52,31 +52,31 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
     @Override
     public @Nullable Object apply(String name) {
         return switch (name) {
-            case "object" -> orNull(request.object(matchedVersion));
-            case "oldObject" -> orNull(request.oldObject(matchedVersion));
-            case "params" -> orNull(param);
+            case "object" -> orCelNull(request.object(matchedVersion));
+            case "oldObject" -> orCelNull(request.oldObject(matchedVersion));
+            case "params" -> orCelNull(param);
             case "request" -> requestValue();
-            case "namespaceObject" -> orNull(namespaceValue());
+            case "namespaceObject" -> orCelNull(namespaceValue());
             case "authorizer" -> request.authorizer();
             case "authorizer.requestResource" -> requestResourceCheck(request);
             default -> request.variable(name);
         };
     }
 
-    private static Object orNull(@Nullable ObjectNode object) {
+    private static Object orCelNull(@Nullable ObjectNode object) {
         return object == null ? Null.NULL : object;
     }
 
     private Fields requestValue() {
         if (requestValue == null) {
-            requestValue = withNullOptions(admissionRequest(request, matchedVersion.kind(), matchedResource));
+            requestValue = withNullOptions(toAdmissionRequest(request, matchedVersion.kind(), matchedResource));
         }
         return requestValue;
     }
 
     private @Nullable ObjectNode namespaceValue() {
-        if (namespaceValue == null && namespace != null) {
-            namespaceValue = toNamespaceObject(namespace);
+        if (namespaceValue == null && namespaceObject != null) {
+            namespaceValue = toNamespaceObject(namespaceObject);
         }
         return namespaceValue;
     }
@@ -119,7 +119,7 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
     }
 
     /** Returns the AdmissionRequest for expressions and webhooks, without its objects. */
-    static ObjectNode admissionRequest(PolicyRequest request, GroupVersionKind kind, GroupVersionResource resource) {
+    static ObjectNode toAdmissionRequest(PolicyRequest request, GroupVersionKind kind, GroupVersionResource resource) {
         ObjectNode result = Json.object();
         result.set("kind", kindToJson(kind));
         result.set("resource", resourceToJson(resource));
@@ -150,9 +150,9 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
                 .put("resource", resource.resource());
     }
 
-    private static void putIfNotEmpty(ObjectNode into, String field, String text) {
+    private static void putIfNotEmpty(ObjectNode target, String field, String text) {
         if (!text.isEmpty()) {
-            into.put(field, text);
+            target.put(field, text);
         }
     }
 }

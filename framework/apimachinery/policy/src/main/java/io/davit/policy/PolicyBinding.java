@@ -28,7 +28,7 @@ public record PolicyBinding(
         return new PolicyBinding(
                 object.path("metadata").path("name").asString(""),
                 spec.path("policyName").asString(""),
-                match == null ? MatchConstraints.ANY : MatchConstraints.of(match),
+                match == null ? MatchConstraints.MATCH_ALL : MatchConstraints.of(match),
                 reference == null ? null : ParamReference.of(reference),
                 List.copyOf(actions));
     }

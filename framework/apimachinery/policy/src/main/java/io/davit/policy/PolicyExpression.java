@@ -5,8 +5,8 @@ import io.davit.cel.Program;
 /** An expression of a policy or webhook: either compiled, or a compile error. */
 public sealed interface PolicyExpression {
 
-    /** @param text the expression as it was written */
-    record Compiled(String text, Program program) implements PolicyExpression {}
+    /** @param source the expression as it was written */
+    record Compiled(String source, Program program) implements PolicyExpression {}
 
     /**
      * The expression does not compile or has the wrong result type.

@@ -16,7 +16,7 @@ final class PolicyVariables implements Fields {
     private final Map<String, PolicyExpression> expressions;
     private final Function<String, @Nullable Object> activation;
     private final Budget budget;
-    private final Map<String, Outcome> outcomes = new HashMap<>();
+    private final Map<String, Outcome> cachedOutcomes = new HashMap<>();
 
     /**
      * @param activation resolves the other CEL variables that the expressions can use
@@ -40,27 +40,27 @@ final class PolicyVariables implements Fields {
         if (expression == null) {
             return null;
         }
-        Outcome cached = outcomes.get(name);
+        Outcome cached = cachedOutcomes.get(name);
         if (cached == null) {
-            cached = compute(name, expression);
-            outcomes.put(name, cached);
+            cached = evaluateVariable(name, expression);
+            cachedOutcomes.put(name, cached);
         }
         return cached;
     }
 
-    private Outcome compute(String name, PolicyExpression expression) {
+    private Outcome evaluateVariable(String name, PolicyExpression expression) {
         return switch (expression) {
-            case PolicyExpression.Invalid rejected -> failed(name, "compile", rejected.reason());
+            case PolicyExpression.Invalid rejected -> variableError(name, "compile", rejected.reason());
             case PolicyExpression.Compiled compiled ->
                 switch (compiled.program().evaluate(this::resolve, budget)) {
                     case Outcome.Result result -> result;
-                    case Outcome.Failed failed -> failed(name, "evaluate", failed.message());
-                    case Outcome.OverBudget e -> failed(name, "evaluate", Outcome.OverBudget.STOPPED);
+                    case Outcome.Failed failed -> variableError(name, "evaluate", failed.message());
+                    case Outcome.OverBudget e -> variableError(name, "evaluate", Outcome.OverBudget.STOPPED);
                 };
         };
     }
 
-    private static Outcome failed(String name, String action, String reason) {
+    private static Outcome variableError(String name, String action, String reason) {
         return new Outcome.Failed("composited variable \"" + name + "\" fails to " + action + ": " + reason);
     }
 }

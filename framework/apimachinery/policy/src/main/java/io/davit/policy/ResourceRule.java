@@ -32,17 +32,17 @@ public record ResourceRule(
     }
 
     /** Returns whether the rule matches this operation and resource, regardless of the object's name. */
-    boolean covers(String operation, GroupVersionResource resource, String subresource, String namespace) {
+    boolean matches(String operation, GroupVersionResource resource, String subresource, String namespace) {
         return containsOrWildcard(operations, operation)
                 && containsOrWildcard(groups, resource.group())
                 && containsOrWildcard(versions, resource.version())
-                && coversScope(resource, namespace)
-                && coversResource(resource.resource(), subresource);
+                && matchesScope(resource, namespace)
+                && matchesResource(resource.resource(), subresource);
     }
 
-    private boolean coversResource(String resource, String subresource) {
+    private boolean matchesResource(String resource, String subresource) {
         for (String each : resources) {
-            if (covers(each, resource, subresource)) {
+            if (matchesResourcePattern(each, resource, subresource)) {
                 return true;
             }
         }
@@ -50,20 +50,20 @@ public record ResourceRule(
     }
 
     /** Returns whether the rule can match the creation of a resource's objects. */
-    public boolean coversCreate(GroupVersionResource resource, boolean namespaced) {
-        return covers("CREATE", resource, "", namespaced ? "any" : "");
+    public boolean matchesCreate(GroupVersionResource resource, boolean namespaced) {
+        return matches("CREATE", resource, "", namespaced ? "any" : "");
     }
 
     /** Returns whether the rule can match any request for a resource or its subresources. */
-    public boolean coversAny(GroupVersionResource resource, boolean namespaced) {
+    public boolean matchesAnyOperation(GroupVersionResource resource, boolean namespaced) {
         return containsOrWildcard(groups, resource.group())
                 && containsOrWildcard(versions, resource.version())
-                && coversScope(resource, namespaced ? "any" : "")
+                && matchesScope(resource, namespaced ? "any" : "")
                 && containsOrWildcard(
                         resources.stream().map(each -> each.split("/", -1)[0]).toList(), resource.resource());
     }
 
-    boolean covers(String name) {
+    boolean matchesName(String name) {
         return resourceNames.isEmpty() || resourceNames.contains(name);
     }
 
@@ -71,7 +71,7 @@ public record ResourceRule(
      * Returns whether the scope matches. A Namespace is cluster-scoped, although its requests carry its name as the
      * namespace.
      */
-    private boolean coversScope(GroupVersionResource resource, String namespace) {
+    private boolean matchesScope(GroupVersionResource resource, String namespace) {
         boolean cluster = namespace.isEmpty()
                 || (resource.group().isEmpty() && resource.resource().equals("namespaces"));
         return switch (scope) {
@@ -81,7 +81,7 @@ public record ResourceRule(
         };
     }
 
-    private static boolean covers(String rule, String resource, String subresource) {
+    private static boolean matchesResourcePattern(String rule, String resource, String subresource) {
         int slash = rule.indexOf('/');
         String ruleResource = slash < 0 ? rule : rule.substring(0, slash);
         String ruleSubresource = slash < 0 ? "" : rule.substring(slash + 1);
@@ -94,8 +94,8 @@ public record ResourceRule(
     }
 
     private static List<String> toStringList(JsonNode list) {
-        List<String> texts = new ArrayList<>();
-        list.forEach(each -> texts.add(each.asString("")));
-        return List.copyOf(texts);
+        List<String> values = new ArrayList<>();
+        list.forEach(each -> values.add(each.asString("")));
+        return List.copyOf(values);
     }
 }

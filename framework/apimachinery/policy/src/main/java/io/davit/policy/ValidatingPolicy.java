@@ -22,30 +22,30 @@ public record ValidatingPolicy(
         Map<String, PolicyExpression> variables,
         List<PolicyExpression> matchConditions,
         List<Validation> validations,
-        List<Annotation> auditAnnotations)
+        List<AuditAnnotation> auditAnnotations)
         implements Policy {
 
     /**
      * A validation.
      *
-     * @param text the source of the expression
+     * @param source the source of the expression
      * @param message the failure message, which may be empty
      * @param messageExpression computes the failure message; may be null
      */
     record Validation(
             PolicyExpression expression,
-            String text,
+            String source,
             String message,
             @Nullable PolicyExpression messageExpression,
             Reason reason) {}
 
     /** An audit annotation. */
-    record Annotation(String key, PolicyExpression value) {}
+    record AuditAnnotation(String key, PolicyExpression value) {}
 
     public static ValidatingPolicy of(ObjectNode object) {
         JsonNode spec = object.path("spec");
         ParamKind params = ParamKind.of(spec.path("paramKind"));
-        PolicyExpressions expressions = PolicyExpressions.forValidatingPolicy(params != null, true);
+        PolicyCompiler expressions = PolicyCompiler.forValidatingPolicy(params != null, true);
         Map<String, PolicyExpression> variables = compileVariables(spec, expressions);
         return new ValidatingPolicy(
                 object.path("metadata").path("name").asString(""),
@@ -58,19 +58,19 @@ public record ValidatingPolicy(
                 compileAuditAnnotations(spec, expressions));
     }
 
-    public ValidatingPolicy withVariables(Map<String, PolicyExpression> others) {
+    public ValidatingPolicy withVariables(Map<String, PolicyExpression> newVariables) {
         return new ValidatingPolicy(
                 name,
                 matchConstraints,
                 paramKind,
                 ignoresFailures,
-                others,
+                newVariables,
                 matchConditions,
                 validations,
                 auditAnnotations);
     }
 
-    static Map<String, PolicyExpression> compileVariables(JsonNode spec, PolicyExpressions expressions) {
+    static Map<String, PolicyExpression> compileVariables(JsonNode spec, PolicyCompiler expressions) {
         Map<String, PolicyExpression> variables = new LinkedHashMap<>();
         for (JsonNode variable : spec.path("variables")) {
             String name = stringField(variable, "name");
@@ -79,7 +79,7 @@ public record ValidatingPolicy(
         return variables;
     }
 
-    static List<PolicyExpression> compileMatchConditions(JsonNode spec, PolicyExpressions expressions) {
+    static List<PolicyExpression> compileMatchConditions(JsonNode spec, PolicyCompiler expressions) {
         List<PolicyExpression> conditions = new ArrayList<>();
         spec.path("matchConditions")
                 .forEach(condition ->
@@ -87,7 +87,7 @@ public record ValidatingPolicy(
         return conditions;
     }
 
-    private static List<Validation> compileValidations(JsonNode spec, PolicyExpressions expressions) {
+    private static List<Validation> compileValidations(JsonNode spec, PolicyCompiler expressions) {
         List<Validation> validations = new ArrayList<>();
         for (JsonNode each : spec.path("validations")) {
             String text = stringField(each, "expression");
@@ -97,12 +97,12 @@ public record ValidatingPolicy(
                     text,
                     stringField(each, "message"),
                     message.isEmpty() ? null : expressions.compileMessage(message),
-                    reason(stringField(each, "reason"))));
+                    parseReason(stringField(each, "reason"))));
         }
         return validations;
     }
 
-    private static Reason reason(String reason) {
+    private static Reason parseReason(String reason) {
         return switch (reason) {
             case "Forbidden" -> Reason.FORBIDDEN;
             case "Unauthorized" -> Reason.UNAUTHORIZED;
@@ -111,16 +111,16 @@ public record ValidatingPolicy(
         };
     }
 
-    private static List<Annotation> compileAuditAnnotations(JsonNode spec, PolicyExpressions expressions) {
-        List<Annotation> annotations = new ArrayList<>();
+    private static List<AuditAnnotation> compileAuditAnnotations(JsonNode spec, PolicyCompiler expressions) {
+        List<AuditAnnotation> annotations = new ArrayList<>();
         spec.path("auditAnnotations")
-                .forEach(each -> annotations.add(new Annotation(
+                .forEach(each -> annotations.add(new AuditAnnotation(
                         stringField(each, "key"),
                         expressions.compileAuditAnnotation(stringField(each, "valueExpression")))));
         return annotations;
     }
 
-    static String stringField(JsonNode from, String field) {
-        return from.path(field).asString("");
+    static String stringField(JsonNode node, String field) {
+        return node.path(field).asString("");
     }
 }

@@ -59,21 +59,21 @@ public record ValidationResults(
     private static final int MAX_ANNOTATION_LENGTH = 10 * 1024;
 
     /** Evaluates the policies for a request, and applies their bindings' actions to the failures. */
-    public static ValidationResults of(
+    public static ValidationResults evaluatePolicies(
             List<BoundPolicy<ValidatingPolicy>> policies, PolicyRequest request, ParamSource params) {
-        return of(policies, request, params, true);
+        return evaluatePolicies(policies, request, params, true);
     }
 
     /**
-     * Like {@link #of}, but evaluates only the message expressions of failed validations. The result differs only where
+     * Like {@link #evaluatePolicies}, but evaluates only the message expressions of failed validations. The result differs only where
      * the others would exceed the cost budget.
      */
-    public static ValidationResults withLazyMessages(
+    public static ValidationResults evaluateWithLazyMessages(
             List<BoundPolicy<ValidatingPolicy>> policies, PolicyRequest request, ParamSource params) {
-        return of(policies, request, params, false);
+        return evaluatePolicies(policies, request, params, false);
     }
 
-    private static ValidationResults of(
+    private static ValidationResults evaluatePolicies(
             List<BoundPolicy<ValidatingPolicy>> policies,
             PolicyRequest request,
             ParamSource params,
@@ -89,9 +89,10 @@ public record ValidationResults(
     private void evaluate(
             BoundPolicy<ValidatingPolicy> bound, PolicyRequest request, ParamSource params, boolean allMessages) {
         Map<String, Set<String>> values = new LinkedHashMap<>();
-        for (Invocation<ValidatingPolicy> invocation : Invocation.forRequest(List.of(bound), request, params)) {
+        for (PolicyInvocation<ValidatingPolicy> invocation :
+                PolicyInvocation.forRequest(List.of(bound), request, params)) {
             switch (invocation) {
-                case Invocation.Misconfigured<ValidatingPolicy>(
+                case PolicyInvocation.Misconfigured<ValidatingPolicy>(
                         ValidatingPolicy policy,
                         PolicyBinding binding,
                         String reason) -> {
@@ -99,7 +100,7 @@ public record ValidationResults(
                         reject(policy, binding, reason, Reason.INVALID);
                     }
                 }
-                case Invocation.Ready<ValidatingPolicy> ready -> {
+                case PolicyInvocation.Ready<ValidatingPolicy> ready -> {
                     Verdict verdict = evaluateInvocation(ready, request, allMessages);
                     applyActions(ready.policy(), ready.binding(), verdict);
                     verdict.annotations()
@@ -113,12 +114,12 @@ public record ValidationResults(
     }
 
     private Verdict evaluateInvocation(
-            Invocation.Ready<ValidatingPolicy> invocation, PolicyRequest request, boolean allMessages) {
+            PolicyInvocation.Ready<ValidatingPolicy> invocation, PolicyRequest request, boolean allMessages) {
         ValidatingPolicy policy = invocation.policy();
         return switch (invocation.evaluateMatchConditions(request)) {
-            case MatchConditionResult.Matched hold -> {
+            case MatchConditionResult.Matched matched -> {
                 evaluatedPolicies.add(policy.name());
-                yield new ValidationRun(policy, invocation.activation(request), allMessages).evaluate();
+                yield new ValidationEvaluator(policy, invocation.activation(request), allMessages).evaluate();
             }
             case MatchConditionResult.NotMatched notMatched -> Verdict.EMPTY;
             case MatchConditionResult.Failed fail ->

@@ -12,22 +12,23 @@ import tools.jackson.databind.node.ObjectNode;
 class PoliciesByResourceTest {
 
     /** Each policy is the list of its resources. */
-    private final PoliciesByResource<String> policies = new PoliciesByResource<>(
+    private final PoliciesByResource<String> policyIndex = new PoliciesByResource<>(
             List.of("pods", "*", "services,pods/status,pods", "*/scale", "secrets"),
             PoliciesByResourceTest::constraintsFor);
 
     @Test
     void keepsWildcardAndExactMatchesInPolicyOrder() {
-        assertThat(policies.candidatesFor(new GroupResource("", "pods")))
+        assertThat(policyIndex.candidatesFor(new GroupResource("", "pods")))
                 .containsExactly("pods", "*", "services,pods/status,pods", "*/scale");
-        assertThat(policies.candidatesFor(new GroupResource("", "secrets"))).containsExactly("*", "*/scale", "secrets");
-        assertThat(policies.candidatesFor(new GroupResource("apps", "deployments")))
+        assertThat(policyIndex.candidatesFor(new GroupResource("", "secrets")))
+                .containsExactly("*", "*/scale", "secrets");
+        assertThat(policyIndex.candidatesFor(new GroupResource("apps", "deployments")))
                 .containsExactly("*", "*/scale");
     }
 
     @Test
     void returnsNoPoliciesForExemptResources() {
-        assertThat(policies.candidatesFor(new GroupResource("authentication.k8s.io", "tokenreviews")))
+        assertThat(policyIndex.candidatesFor(new GroupResource("authentication.k8s.io", "tokenreviews")))
                 .isEmpty();
     }
 

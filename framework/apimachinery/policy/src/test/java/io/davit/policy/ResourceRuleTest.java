@@ -10,61 +10,65 @@ import tools.jackson.databind.node.ObjectNode;
 
 class ResourceRuleTest {
 
-    private static final GroupVersionResource DEPLOYMENTS = new GroupVersionResource("apps", "v1", "deployments");
-    private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
+    private static final GroupVersionResource DEPLOYMENTS_RESOURCE =
+            new GroupVersionResource("apps", "v1", "deployments");
+    private static final GroupVersionResource NAMESPACES_RESOURCE = new GroupVersionResource("", "v1", "namespaces");
 
     @Test
     void aPlainResourceExcludesSubresources() {
         ResourceRule rule = rule("deployments", "*");
-        assertThat(covers(rule, DEPLOYMENTS, "", "a")).isTrue();
-        assertThat(covers(rule, DEPLOYMENTS, "scale", "a")).isFalse();
+        assertThat(matchesCreate(rule, DEPLOYMENTS_RESOURCE, "", "a")).isTrue();
+        assertThat(matchesCreate(rule, DEPLOYMENTS_RESOURCE, "scale", "a")).isFalse();
     }
 
     @Test
     void aSubresourceWildcardMatchesTheResourceAndAllSubresources() {
         ResourceRule rule = rule("deployments/*", "*");
-        assertThat(covers(rule, DEPLOYMENTS, "", "a")).isTrue();
-        assertThat(covers(rule, DEPLOYMENTS, "scale", "a")).isTrue();
+        assertThat(matchesCreate(rule, DEPLOYMENTS_RESOURCE, "", "a")).isTrue();
+        assertThat(matchesCreate(rule, DEPLOYMENTS_RESOURCE, "scale", "a")).isTrue();
     }
 
     @Test
     void aResourceWildcardMatchesThatSubresourceOfAnyResource() {
         ResourceRule rule = rule("*/scale", "*");
-        assertThat(covers(rule, DEPLOYMENTS, "", "a")).isFalse();
-        assertThat(covers(rule, DEPLOYMENTS, "scale", "a")).isTrue();
+        assertThat(matchesCreate(rule, DEPLOYMENTS_RESOURCE, "", "a")).isFalse();
+        assertThat(matchesCreate(rule, DEPLOYMENTS_RESOURCE, "scale", "a")).isTrue();
     }
 
     @Test
     void matchesOperationsGroupsAndVersions() {
         ResourceRule rule = rule("deployments", "*");
-        assertThat(rule.covers("DELETE", DEPLOYMENTS, "", "a")).isFalse();
-        assertThat(covers(rule, new GroupVersionResource("apps", "v1beta1", "deployments"), "", "a"))
+        assertThat(rule.matches("DELETE", DEPLOYMENTS_RESOURCE, "", "a")).isFalse();
+        assertThat(matchesCreate(rule, new GroupVersionResource("apps", "v1beta1", "deployments"), "", "a"))
                 .isFalse();
-        assertThat(covers(rule, new GroupVersionResource("extensions", "v1", "deployments"), "", "a"))
+        assertThat(matchesCreate(rule, new GroupVersionResource("extensions", "v1", "deployments"), "", "a"))
                 .isFalse();
     }
 
     @Test
     void namespacesAreClusterScoped() {
-        assertThat(covers(namespaceRule("Cluster"), NAMESPACES, "", "a")).isTrue();
-        assertThat(covers(namespaceRule("Namespaced"), NAMESPACES, "", "a")).isFalse();
-        assertThat(covers(rule("deployments", "Namespaced"), DEPLOYMENTS, "", "a"))
+        assertThat(matchesCreate(namespaceRule("Cluster"), NAMESPACES_RESOURCE, "", "a"))
                 .isTrue();
-        assertThat(covers(rule("deployments", "Cluster"), DEPLOYMENTS, "", "a")).isFalse();
+        assertThat(matchesCreate(namespaceRule("Namespaced"), NAMESPACES_RESOURCE, "", "a"))
+                .isFalse();
+        assertThat(matchesCreate(rule("deployments", "Namespaced"), DEPLOYMENTS_RESOURCE, "", "a"))
+                .isTrue();
+        assertThat(matchesCreate(rule("deployments", "Cluster"), DEPLOYMENTS_RESOURCE, "", "a"))
+                .isFalse();
     }
 
     @Test
     void matchesResourceNamesIfSpecified() {
-        assertThat(rule("deployments", "*").covers("anything")).isTrue();
+        assertThat(rule("deployments", "*").matchesName("anything")).isTrue();
         ResourceRule named = ResourceRule.of(parse("{\"resourceNames\":[\"one\"]}"));
-        assertThat(named.covers("one")).isTrue();
-        assertThat(named.covers("two")).isFalse();
-        assertThat(named.covers("")).isFalse();
+        assertThat(named.matchesName("one")).isTrue();
+        assertThat(named.matchesName("two")).isFalse();
+        assertThat(named.matchesName("")).isFalse();
     }
 
-    private static boolean covers(
+    private static boolean matchesCreate(
             ResourceRule rule, GroupVersionResource resource, String subresource, String namespace) {
-        return rule.covers("CREATE", resource, subresource, namespace);
+        return rule.matches("CREATE", resource, subresource, namespace);
     }
 
     private static ResourceRule rule(String resource, String scope) {

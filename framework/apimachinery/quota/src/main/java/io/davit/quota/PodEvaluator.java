@@ -14,11 +14,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** Counts pods with their requests and limits. Terminated pods count only as objects. */
 final class PodEvaluator implements QuotaEvaluator {
 
-    private static final String POD_COUNT = "count/pods";
+    private static final String POD_COUNT_RESOURCE = "count/pods";
     private static final String REQUESTS_PREFIX = "requests.";
     private static final String LIMITS_PREFIX = "limits.";
-    private static final String HUGE_PAGES = "hugepages-";
-    private static final String DEVICE_CLASS = "requests.deviceclass.resource.kubernetes.io/";
+    private static final String HUGE_PAGES_PREFIX = "hugepages-";
+    private static final String DEVICE_CLASS_REQUESTS_PREFIX = "requests.deviceclass.resource.kubernetes.io/";
 
     /** The resources that a quota can name plainly, or with the prefix {@code requests.} or {@code limits.}. */
     private static final Set<String> COMPUTE_RESOURCES = Set.of("cpu", "memory", "ephemeral-storage");
@@ -31,13 +31,14 @@ final class PodEvaluator implements QuotaEvaluator {
 
     @Override
     public boolean matchesResource(String resource) {
-        return resource.equals(POD_COUNT)
+        return resource.equals(POD_COUNT_RESOURCE)
                 || resource.equals("pods")
                 || COMPUTE_RESOURCES.contains(withoutPrefix(resource))
-                || resource.startsWith(HUGE_PAGES)
-                || resource.startsWith(REQUESTS_PREFIX + HUGE_PAGES)
-                || resource.startsWith(DEVICE_CLASS)
-                || resource.startsWith(REQUESTS_PREFIX) && isExtended(resource.substring(REQUESTS_PREFIX.length()));
+                || resource.startsWith(HUGE_PAGES_PREFIX)
+                || resource.startsWith(REQUESTS_PREFIX + HUGE_PAGES_PREFIX)
+                || resource.startsWith(DEVICE_CLASS_REQUESTS_PREFIX)
+                || resource.startsWith(REQUESTS_PREFIX)
+                        && isExtendedResource(resource.substring(REQUESTS_PREFIX.length()));
     }
 
     private static String withoutPrefix(String resource) {
@@ -49,7 +50,7 @@ final class PodEvaluator implements QuotaEvaluator {
     }
 
     /** Returns whether this is an extended resource. */
-    private static boolean isExtended(String resource) {
+    private static boolean isExtendedResource(String resource) {
         return resource.contains("/") && !resource.contains("kubernetes.io/");
     }
 
@@ -57,13 +58,13 @@ final class PodEvaluator implements QuotaEvaluator {
     public boolean matchesScope(JsonNode scope, ObjectNode pod) {
         String qos = pod.path("status").path("qosClass").asString("");
         return switch (scope.path("scopeName").asString("")) {
-            case "Terminating" -> hasDeadline(pod);
-            case "NotTerminating" -> !hasDeadline(pod);
+            case "Terminating" -> hasActiveDeadline(pod);
+            case "NotTerminating" -> !hasActiveDeadline(pod);
             case "BestEffort" -> qos.equals("BestEffort");
             case "NotBestEffort" -> !qos.equals("BestEffort");
             case "PriorityClass" -> {
                 String name = pod.path("spec").path("priorityClassName").asString("");
-                yield ScopeValues.of(scope).matches(name.isEmpty() ? Set.of() : Set.of(name));
+                yield ScopeRequirement.of(scope).matches(name.isEmpty() ? Set.of() : Set.of(name));
             }
             case "CrossNamespacePodAffinity" ->
                 usesCrossNamespaceAffinity(pod.path("spec").path("affinity"));
@@ -71,7 +72,7 @@ final class PodEvaluator implements QuotaEvaluator {
         };
     }
 
-    private static boolean hasDeadline(ObjectNode pod) {
+    private static boolean hasActiveDeadline(ObjectNode pod) {
         return pod.path("spec").path("activeDeadlineSeconds").asLong(-1) >= 0;
     }
 
@@ -103,7 +104,7 @@ final class PodEvaluator implements QuotaEvaluator {
         Stream.concat(stream(spec.path("containers")), stream(spec.path("initContainers")))
                 .forEach(container -> {
                     JsonNode resources = container.path("resources");
-                    Set<String> stated = usage(
+                    Set<String> stated = computeUsage(
                                     ResourceList.of(resources.path("requests")),
                                     ResourceList.of(resources.path("limits")))
                             .names();
@@ -121,27 +122,27 @@ final class PodEvaluator implements QuotaEvaluator {
 
     @Override
     public ResourceList usage(ObjectNode pod) {
-        ResourceList object = ResourceList.of(POD_COUNT, Quantity.of(1));
+        ResourceList object = ResourceList.of(POD_COUNT_RESOURCE, Quantity.of(1));
         if (TERMINAL_PHASES.contains(pod.path("status").path("phase").asString(""))) {
             return object;
         }
         JsonNode spec = pod.path("spec");
         ResourceList overhead = ResourceList.of(spec.path("overhead"));
         ResourceList limits = ResourceList.ofPod(spec, "limits");
-        return object.plus(usage(
+        return object.plus(computeUsage(
                 ResourceList.ofPod(spec, "requests").plus(overhead),
                 limits.plus(overhead.mask(limits.withoutZeros().names()))));
     }
 
-    private static ResourceList usage(ResourceList requests, ResourceList limits) {
+    private static ResourceList computeUsage(ResourceList requests, ResourceList limits) {
         Map<String, Quantity> usage = new TreeMap<>();
         usage.put("pods", Quantity.of(1));
         requests.forEach((resource, amount) -> {
-            boolean both = COMPUTE_RESOURCES.contains(resource) || resource.startsWith(HUGE_PAGES);
+            boolean both = COMPUTE_RESOURCES.contains(resource) || resource.startsWith(HUGE_PAGES_PREFIX);
             if (both) {
                 usage.put(resource, amount);
             }
-            if (both || isExtended(resource)) {
+            if (both || isExtendedResource(resource)) {
                 usage.put(REQUESTS_PREFIX + resource, amount);
             }
         });

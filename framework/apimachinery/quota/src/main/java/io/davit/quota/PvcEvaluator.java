@@ -13,65 +13,65 @@ import tools.jackson.databind.node.ObjectNode;
 /** Counts PersistentVolumeClaims and their requested storage, in total and by storage class. */
 final class PvcEvaluator implements QuotaEvaluator {
 
-    private static final String CLAIMS = "persistentvolumeclaims";
-    private static final String STORAGE = "requests.storage";
+    private static final String PVC_RESOURCE = "persistentvolumeclaims";
+    private static final String STORAGE_REQUESTS_RESOURCE = "requests.storage";
     private static final String STORAGE_CLASS_SUFFIX = ".storageclass.storage.k8s.io/";
-    private static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
+    private static final String STORAGE_CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
     @Override
     public boolean matchesResource(String resource) {
-        return resource.equals("count/" + CLAIMS)
-                || resource.equals(CLAIMS)
-                || resource.equals(STORAGE)
-                || resource.endsWith(STORAGE_CLASS_SUFFIX + CLAIMS)
-                || resource.endsWith(STORAGE_CLASS_SUFFIX + STORAGE);
+        return resource.equals("count/" + PVC_RESOURCE)
+                || resource.equals(PVC_RESOURCE)
+                || resource.equals(STORAGE_REQUESTS_RESOURCE)
+                || resource.endsWith(STORAGE_CLASS_SUFFIX + PVC_RESOURCE)
+                || resource.endsWith(STORAGE_CLASS_SUFFIX + STORAGE_REQUESTS_RESOURCE);
     }
 
     @Override
-    public boolean matchesScope(JsonNode scope, ObjectNode claim) {
+    public boolean matchesScope(JsonNode scope, ObjectNode pvc) {
         if (!scope.path("scopeName").asString("").equals("VolumeAttributesClass")) {
             return false;
         }
         Set<String> classes = new TreeSet<>();
-        JsonNode status = claim.path("status");
+        JsonNode status = pvc.path("status");
         for (JsonNode name : List.of(
-                claim.path("spec").path("volumeAttributesClassName"),
+                pvc.path("spec").path("volumeAttributesClassName"),
                 status.path("currentVolumeAttributesClassName"),
                 status.path("modifyVolumeStatus").path("targetVolumeAttributesClassName"))) {
             if (!name.asString("").isEmpty()) {
                 classes.add(name.asString());
             }
         }
-        return ScopeValues.of(scope).matches(classes);
+        return ScopeRequirement.of(scope).matches(classes);
     }
 
     @Override
-    public ResourceList usage(ObjectNode claim) {
-        String storageClass = storageClass(claim);
-        List<String> each = new ArrayList<>(List.of(CLAIMS, "count/" + CLAIMS));
+    public ResourceList usage(ObjectNode pvc) {
+        String storageClass = storageClass(pvc);
+        List<String> each = new ArrayList<>(List.of(PVC_RESOURCE, "count/" + PVC_RESOURCE));
         if (!storageClass.isEmpty()) {
-            each.add(storageClass + STORAGE_CLASS_SUFFIX + CLAIMS);
+            each.add(storageClass + STORAGE_CLASS_SUFFIX + PVC_RESOURCE);
         }
         ResourceList usage = ResourceList.ofEach(each, 1);
         ResourceList resources =
-                ResourceList.of(claim.path("spec").path("resources").path("requests"));
+                ResourceList.of(pvc.path("spec").path("resources").path("requests"));
         if (!resources.has("storage")) {
             return usage;
         }
         Quantity allocated =
-                ResourceList.of(claim.path("status").path("allocatedResources")).get("storage");
+                ResourceList.of(pvc.path("status").path("allocatedResources")).get("storage");
         Quantity storage = roundUpToBytes(resources.get("storage").max(allocated));
-        usage = usage.plus(ResourceList.of(STORAGE, storage));
+        usage = usage.plus(ResourceList.of(STORAGE_REQUESTS_RESOURCE, storage));
         return storageClass.isEmpty()
                 ? usage
-                : usage.plus(ResourceList.of(storageClass + STORAGE_CLASS_SUFFIX + STORAGE, storage));
+                : usage.plus(ResourceList.of(storageClass + STORAGE_CLASS_SUFFIX + STORAGE_REQUESTS_RESOURCE, storage));
     }
 
-    private static String storageClass(ObjectNode claim) {
-        String annotated = Meta.of(claim).annotations().get(CLASS_ANNOTATION);
+    private static String storageClass(ObjectNode pvc) {
+        String annotated = Meta.of(pvc).annotations().get(STORAGE_CLASS_ANNOTATION);
         return annotated != null
                 ? annotated
-                : claim.path("spec").path("storageClassName").asString("");
+                : pvc.path("spec").path("storageClassName").asString("");
     }
 
     private static Quantity roundUpToBytes(Quantity storage) {

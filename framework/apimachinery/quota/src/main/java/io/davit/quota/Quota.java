@@ -20,17 +20,17 @@ import tools.jackson.databind.node.ObjectNode;
 public record Quota(String name, ResourceList hard, ResourceList used, List<JsonNode> scopes) {
 
     /** Reads the quota from its status, which admission enforces. */
-    public static Quota of(ObjectNode quota) {
+    public static Quota fromStatus(ObjectNode quota) {
         JsonNode status = quota.path("status");
-        return read(quota, status.path("hard"), ResourceList.of(status.path("used")));
+        return parse(quota, status.path("hard"), ResourceList.of(status.path("used")));
     }
 
     /** Reads the quota from its spec, with zero usage. */
     public static Quota fromSpec(ObjectNode quota) {
-        return read(quota, quota.path("spec").path("hard"), ResourceList.empty());
+        return parse(quota, quota.path("spec").path("hard"), ResourceList.empty());
     }
 
-    private static Quota read(ObjectNode quota, JsonNode hard, ResourceList used) {
+    private static Quota parse(ObjectNode quota, JsonNode hard, ResourceList used) {
         JsonNode spec = quota.path("spec");
         List<JsonNode> scopes = new ArrayList<>();
         spec.path("scopes")

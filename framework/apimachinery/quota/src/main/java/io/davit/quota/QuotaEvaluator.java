@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 public interface QuotaEvaluator {
 
     /** Returns the meter for a resource, which by default counts objects. */
-    static QuotaEvaluator of(GroupResource resource) {
+    static QuotaEvaluator forResource(GroupResource resource) {
         QuotaEvaluator special = QuotaEvaluators.BY_RESOURCE.get(resource);
         return special == null ? new ObjectCountEvaluator(resource) : special;
     }

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class QuotaEvaluators {
 
     /** A no-op meter for Events and for resources that are never stored. */
-    private static final QuotaEvaluator NONE = new QuotaEvaluator() {
+    private static final QuotaEvaluator NO_OP_EVALUATOR = new QuotaEvaluator() {
         @Override
         public boolean matchesResource(String resource) {
             return false;
@@ -25,10 +25,10 @@ final class QuotaEvaluators {
             Map.entry(new GroupResource("", "services"), new ServiceEvaluator()),
             Map.entry(new GroupResource("", "persistentvolumeclaims"), new PvcEvaluator()),
             Map.entry(new GroupResource("resource.k8s.io", "resourceclaims"), new ResourceClaimEvaluator()),
-            Map.entry(new GroupResource("", "bindings"), NONE),
-            Map.entry(new GroupResource("", "events"), NONE),
-            Map.entry(new GroupResource("events.k8s.io", "events"), NONE),
-            Map.entry(new GroupResource("authorization.k8s.io", "localsubjectaccessreviews"), NONE));
+            Map.entry(new GroupResource("", "bindings"), NO_OP_EVALUATOR),
+            Map.entry(new GroupResource("", "events"), NO_OP_EVALUATOR),
+            Map.entry(new GroupResource("events.k8s.io", "events"), NO_OP_EVALUATOR),
+            Map.entry(new GroupResource("authorization.k8s.io", "localsubjectaccessreviews"), NO_OP_EVALUATOR));
 
     private QuotaEvaluators() {}
 }

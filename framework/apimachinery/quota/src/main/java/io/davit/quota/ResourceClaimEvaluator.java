@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Counts ResourceClaims and the maximum number of devices of each class that they can be allocated. */
 final class ResourceClaimEvaluator implements QuotaEvaluator {
 
-    private static final String CLAIM_COUNT = "count/resourceclaims.resource.k8s.io";
+    private static final String CLAIM_COUNT_RESOURCE = "count/resourceclaims.resource.k8s.io";
     private static final String DEVICE_CLASS_SUFFIX = ".deviceclass.resource.k8s.io/devices";
 
     /** The maximum number of devices that one ResourceClaim can be allocated. */
@@ -17,13 +17,13 @@ final class ResourceClaimEvaluator implements QuotaEvaluator {
 
     @Override
     public boolean matchesResource(String resource) {
-        return resource.equals(CLAIM_COUNT) || resource.endsWith(DEVICE_CLASS_SUFFIX);
+        return resource.equals(CLAIM_COUNT_RESOURCE) || resource.endsWith(DEVICE_CLASS_SUFFIX);
     }
 
     /** For alternative subrequests, each device class is charged the maximum that any of them requests. */
     @Override
     public ResourceList usage(ObjectNode claim) {
-        ResourceList usage = ResourceList.ofEach(List.of(CLAIM_COUNT), 1);
+        ResourceList usage = ResourceList.ofEach(List.of(CLAIM_COUNT_RESOURCE), 1);
         for (JsonNode request : claim.path("spec").path("devices").path("requests")) {
             Map<String, Long> max = new TreeMap<>();
             for (JsonNode alternative : request.path("firstAvailable")) {

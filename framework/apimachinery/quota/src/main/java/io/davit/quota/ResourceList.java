@@ -106,15 +106,15 @@ public final class ResourceList {
         return quantities.isEmpty();
     }
 
-    public ResourceList plus(ResourceList others) {
+    public ResourceList plus(ResourceList other) {
         ResourceList sum = of(quantities);
-        sum.add(others);
+        sum.add(other);
         return sum;
     }
 
-    public ResourceList minus(ResourceList others) {
+    public ResourceList minus(ResourceList other) {
         ResourceList difference = of(quantities);
-        others.forEach((resource, amount) ->
+        other.forEach((resource, amount) ->
                 difference.quantities.put(resource, get(resource).minus(amount)));
         return difference;
     }
@@ -165,11 +165,11 @@ public final class ResourceList {
         return retained;
     }
 
-    private void add(ResourceList others) {
-        others.quantities.forEach((resource, amount) -> quantities.merge(resource, amount, Quantity::plus));
+    private void add(ResourceList other) {
+        other.quantities.forEach((resource, amount) -> quantities.merge(resource, amount, Quantity::plus));
     }
 
-    private void mergeMax(ResourceList others) {
-        others.quantities.forEach((resource, amount) -> quantities.merge(resource, amount, Quantity::max));
+    private void mergeMax(ResourceList other) {
+        other.quantities.forEach((resource, amount) -> quantities.merge(resource, amount, Quantity::max));
     }
 }

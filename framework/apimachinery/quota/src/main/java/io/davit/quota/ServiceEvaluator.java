@@ -8,27 +8,30 @@ import tools.jackson.databind.node.ObjectNode;
 /** Counts Services, LoadBalancer Services, and their node ports. */
 final class ServiceEvaluator implements QuotaEvaluator {
 
-    private static final String LOAD_BALANCERS = "services.loadbalancers";
-    private static final String NODE_PORTS = "services.nodeports";
+    private static final String LOAD_BALANCERS_RESOURCE = "services.loadbalancers";
+    private static final String NODE_PORTS_RESOURCE = "services.nodeports";
     private static final List<String> COUNT_RESOURCES = List.of("count/services", "services");
 
     @Override
     public boolean matchesResource(String resource) {
-        return COUNT_RESOURCES.contains(resource) || resource.equals(LOAD_BALANCERS) || resource.equals(NODE_PORTS);
+        return COUNT_RESOURCES.contains(resource)
+                || resource.equals(LOAD_BALANCERS_RESOURCE)
+                || resource.equals(NODE_PORTS_RESOURCE);
     }
 
     @Override
     public ResourceList usage(ObjectNode service) {
         JsonNode spec = service.path("spec");
         String type = spec.path("type").asString("");
-        boolean balanced = type.equals("LoadBalancer");
+        boolean isLoadBalancer = type.equals("LoadBalancer");
         boolean allocates = spec.path("allocateLoadBalancerNodePorts").asBoolean(true);
         JsonNode ports = spec.path("ports");
-        long nodePorts =
-                type.equals("NodePort") || balanced && allocates ? ports.size() : balanced ? countNodePorts(ports) : 0;
+        long nodePorts = type.equals("NodePort") || isLoadBalancer && allocates
+                ? ports.size()
+                : isLoadBalancer ? countNodePorts(ports) : 0;
         return ResourceList.ofEach(COUNT_RESOURCES, 1)
-                .plus(ResourceList.ofEach(List.of(LOAD_BALANCERS), balanced ? 1 : 0))
-                .plus(ResourceList.ofEach(List.of(NODE_PORTS), nodePorts));
+                .plus(ResourceList.ofEach(List.of(LOAD_BALANCERS_RESOURCE), isLoadBalancer ? 1 : 0))
+                .plus(ResourceList.ofEach(List.of(NODE_PORTS_RESOURCE), nodePorts));
     }
 
     private static long countNodePorts(JsonNode ports) {

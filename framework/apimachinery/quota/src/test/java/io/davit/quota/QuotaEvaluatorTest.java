@@ -15,7 +15,7 @@ class QuotaEvaluatorTest {
 
     @Test
     void sumsContainerRequests() {
-        ObjectNode pod = object("""
+        ObjectNode pod = parseObject("""
                 {"spec": {"containers": [
                   {"name": "a", "resources": {"requests": {"cpu": "100m", "memory": "1Gi"}, "limits": {"cpu": "1"}}},
                   {"name": "b", "resources": {"requests": {"cpu": "200m", "example.com/gpu": "2"}}}]}}""");
@@ -27,7 +27,7 @@ class QuotaEvaluatorTest {
 
     @Test
     void addsPodOverhead() {
-        ObjectNode pod = object("""
+        ObjectNode pod = parseObject("""
                 {"spec": {"overhead": {"cpu": "50m", "memory": "10Mi"}, "containers": [
                   {"name": "a", "resources": {"requests": {"cpu": "100m"}, "limits": {"cpu": "1"}}}]}}""");
 
@@ -37,7 +37,7 @@ class QuotaEvaluatorTest {
 
     @Test
     void aTerminatedPodCountsOnlyAsAnObject() {
-        ObjectNode pod = object("""
+        ObjectNode pod = parseObject("""
                 {"status": {"phase": "Succeeded"}, "spec": {"containers": [
                   {"name": "a", "resources": {"requests": {"cpu": "100m"}}}]}}""");
 
@@ -46,7 +46,7 @@ class QuotaEvaluatorTest {
 
     @Test
     void containersMustSpecifyLimitedResources() {
-        ObjectNode pod = object("""
+        ObjectNode pod = parseObject("""
                 {"spec": {"containers": [{"name": "b"}, {"name": "a", "resources": {"requests": {"cpu": "1"}}}]}}""");
 
         assertThat(evaluator("", "pods").missingRequirements(Set.of("requests.cpu", "limits.memory", "pods"), pod))
@@ -55,7 +55,7 @@ class QuotaEvaluatorTest {
 
     @Test
     void podLevelRequestsMakeContainerRequestsOptional() {
-        ObjectNode pod = object("""
+        ObjectNode pod = parseObject("""
                 {"spec": {"resources": {"requests": {"cpu": "1"}}, "containers": [{"name": "b"}]}}""");
 
         assertThat(evaluator("", "pods").missingRequirements(Set.of("requests.cpu"), pod))
@@ -74,10 +74,11 @@ class QuotaEvaluatorTest {
         "CrossNamespacePodAffinity, '{\"spec\": {\"affinity\": {\"podAffinity\": {\"preferredDuringSchedulingIgnoredDuringExecution\": [{\"podAffinityTerm\": {\"namespaceSelector\": {}}}]}}}}', true",
         "CrossNamespacePodAffinity, '{\"spec\": {\"affinity\": {\"podAffinity\": {\"requiredDuringSchedulingIgnoredDuringExecution\": [{\"topologyKey\": \"x\"}]}}}}', false"
     })
-    void scopesSelectPods(String scope, String pod, boolean selected) {
+    void matchesPodsByQuotaScope(String scope, String pod, boolean selected) {
         ObjectNode desired = Json.object().put("scopeName", scope).put("operator", "Exists");
 
-        assertThat(evaluator("", "pods").matchesScope(desired, object(pod))).isEqualTo(selected);
+        assertThat(evaluator("", "pods").matchesScope(desired, parseObject(pod)))
+                .isEqualTo(selected);
     }
 
     @ParameterizedTest
@@ -87,8 +88,9 @@ class QuotaEvaluatorTest {
         "LoadBalancer, true, 'count/services=1,services=1,services.loadbalancers=1,services.nodeports=2'",
         "LoadBalancer, false, 'count/services=1,services=1,services.loadbalancers=1,services.nodeports=1'"
     })
-    void aServiceUsesNodePortsByItsType(String type, boolean allocates, String usage) {
-        ObjectNode service = object("{\"spec\": {\"ports\": [{\"port\": 1}, {\"port\": 2, \"nodePort\": 30001}]}}");
+    void countsNodePortsByServiceType(String type, boolean allocates, String usage) {
+        ObjectNode service =
+                parseObject("{\"spec\": {\"ports\": [{\"port\": 1}, {\"port\": 2, \"nodePort\": 30001}]}}");
         ((ObjectNode) service.get("spec")).put("type", type).put("allocateLoadBalancerNodePorts", allocates);
 
         assertThat(evaluator("", "services").usage(service)).hasToString(usage);
@@ -96,10 +98,10 @@ class QuotaEvaluatorTest {
 
     @Test
     void chargesPvcsToTheirStorageClassInWholeBytes() {
-        ObjectNode claim = object("""
+        ObjectNode resource = parseObject("""
                 {"spec": {"storageClassName": "gold", "resources": {"requests": {"storage": "1500m"}}}}""");
 
-        assertThat(evaluator("", "persistentvolumeclaims").usage(claim))
+        assertThat(evaluator("", "persistentvolumeclaims").usage(resource))
                 .hasToString("count/persistentvolumeclaims=1,"
                         + "gold.storageclass.storage.k8s.io/persistentvolumeclaims=1,"
                         + "gold.storageclass.storage.k8s.io/requests.storage=2,"
@@ -108,14 +110,14 @@ class QuotaEvaluatorTest {
 
     @Test
     void chargesTheLargestDeviceAlternative() {
-        ObjectNode claim = object("""
+        ObjectNode resource = parseObject("""
                 {"spec": {"devices": {"requests": [
                   {"firstAvailable": [
                     {"deviceClassName": "a", "allocationMode": "ExactCount", "count": 2},
                     {"deviceClassName": "a", "allocationMode": "ExactCount", "count": 3}]},
                   {"exactly": {"deviceClassName": "b", "allocationMode": "All"}}]}}}""");
 
-        assertThat(evaluator("resource.k8s.io", "resourceclaims").usage(claim))
+        assertThat(evaluator("resource.k8s.io", "resourceclaims").usage(resource))
                 .hasToString("a.deviceclass.resource.k8s.io/devices=3,b.deviceclass.resource.k8s.io/devices=32,"
                         + "count/resourceclaims.resource.k8s.io=1");
     }
@@ -128,10 +130,10 @@ class QuotaEvaluatorTest {
     }
 
     private static QuotaEvaluator evaluator(String group, String resource) {
-        return QuotaEvaluator.of(new GroupResource(group, resource));
+        return QuotaEvaluator.forResource(new GroupResource(group, resource));
     }
 
-    private static ObjectNode object(String json) {
+    private static ObjectNode parseObject(String json) {
         return (ObjectNode) Json.parse(json);
     }
 }

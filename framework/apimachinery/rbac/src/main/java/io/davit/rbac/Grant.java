@@ -5,7 +5,7 @@ final class Grant {
 
     private final Binding binding;
     private final Subject subject;
-    private final Decision decision = new Decision.Allow(this);
+    private final Decision allowDecision = new Decision.Allow(this);
 
     Grant(Binding binding, Subject subject) {
         this.binding = binding;
@@ -18,7 +18,7 @@ final class Grant {
 
     /** Returns an allow decision with this grant as the reason. */
     Decision decision() {
-        return decision;
+        return allowDecision;
     }
 
     @Override

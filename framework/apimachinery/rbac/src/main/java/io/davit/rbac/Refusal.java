@@ -7,7 +7,7 @@ import io.davit.model.json.Json;
 /** Builds Forbidden errors with kube-apiserver's messages, which users search for. */
 public final class Refusal {
 
-    private static final GroupResource NONE = new GroupResource("", "");
+    private static final GroupResource NO_RESOURCE = new GroupResource("", "");
 
     private Refusal() {}
 
@@ -20,7 +20,9 @@ public final class Refusal {
         return switch (action) {
             case Action.OnPath on ->
                 ApiException.forbidden(
-                        NONE, "", escapeHtml(describeUser(user, action) + " path " + Json.quote(on.path())) + reason);
+                        NO_RESOURCE,
+                        "",
+                        escapeHtml(describeUser(user, action) + " path " + Json.quote(on.path())) + reason);
             case Action.OnResource on ->
                 ApiException.forbidden(
                         on.groupResource(),
@@ -33,11 +35,12 @@ public final class Refusal {
         return "User " + Json.quote(user.name()) + " cannot " + action.verb();
     }
 
-    private static String describeResource(Action.OnResource on) {
-        return " resource " + Json.quote(on.combinedResource()) + " in API group " + Json.quote(on.group())
-                + (on.namespace().isEmpty()
+    private static String describeResource(Action.OnResource resourceAction) {
+        return " resource " + Json.quote(resourceAction.combinedResource()) + " in API group "
+                + Json.quote(resourceAction.group())
+                + (resourceAction.namespace().isEmpty()
                         ? " at the cluster scope"
-                        : " in the namespace " + Json.quote(on.namespace()));
+                        : " in the namespace " + Json.quote(resourceAction.namespace()));
     }
 
     /** Escapes client-supplied names and paths, because a browser may display the response. */

@@ -49,7 +49,7 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
         Set<String> missing = missingRules(desired);
         return missing.isEmpty()
                 ? ""
-                : "user " + Json.quote(user.name()) + " (groups=" + Rule.quote(user.groups())
+                : "user " + Json.quote(user.name()) + " (groups=" + Rule.formatQuotedList(user.groups())
                         + ") is attempting to grant RBAC permissions not currently held:\n"
                         + String.join("\n", missing)
                         + (problem.isEmpty() ? "" : "; resolution errors: [" + problem + "]");
@@ -57,14 +57,14 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
 
     /** Returns the missing rules, broken down per resource with their verbs combined, and sorted. */
     private Set<String> missingRules(List<Rule> desired) {
-        List<Rule> inParts = desired.stream().filter(this::isMissing).toList();
-        if (inParts.stream().mapToDouble(Rights::countCombinations).sum() > MAX_COMBINATIONS) {
+        List<Rule> uncovered = desired.stream().filter(this::isMissing).toList();
+        if (uncovered.stream().mapToDouble(Rights::countCombinations).sum() > MAX_COMBINATIONS) {
             return Set.of("rules with more than " + MAX_COMBINATIONS
                     + " combinations of verbs, groups, resources and names: split them into several roles");
         }
         Map<Rule, Set<String>> verbs = new LinkedHashMap<>();
         Set<String> missing = new TreeSet<>();
-        for (Rule rule : inParts) {
+        for (Rule rule : uncovered) {
             for (String verb : rule.verbs()) {
                 for (String path : rule.paths()) {
                     Rule part = new Rule(List.of(verb), List.of(), List.of(), List.of(), List.of(path));

@@ -9,7 +9,7 @@ import java.util.Map;
 final class Role {
 
     private final List<Rule> rules;
-    private final Map<String, List<Rule>> byResource = new HashMap<>();
+    private final Map<String, List<Rule>> rulesByResource = new HashMap<>();
     private final List<Rule> nonResourceRules;
 
     Role(List<Rule> rules) {
@@ -18,7 +18,9 @@ final class Role {
                 rules.stream().filter(rule -> !rule.paths().isEmpty()).toList();
         for (Rule rule : rules) {
             for (String resource : rule.resources()) {
-                byResource.computeIfAbsent(resource, any -> new ArrayList<>()).add(rule);
+                rulesByResource
+                        .computeIfAbsent(resource, any -> new ArrayList<>())
+                        .add(rule);
             }
         }
     }
@@ -37,11 +39,11 @@ final class Role {
         };
     }
 
-    private boolean anyRuleAllows(String resource, Action.OnResource on) {
-        List<Rule> rules = byResource.get(resource);
+    private boolean anyRuleAllows(String resource, Action.OnResource action) {
+        List<Rule> rules = rulesByResource.get(resource);
         if (rules != null) {
             for (Rule rule : rules) {
-                if (rule.allowsMatchedResource(on)) {
+                if (rule.allowsMatchedResource(action)) {
                     return true;
                 }
             }

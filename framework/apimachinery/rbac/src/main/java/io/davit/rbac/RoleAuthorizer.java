@@ -27,8 +27,8 @@ public final class RoleAuthorizer implements Authorizer {
     private static final String ALL_NAMESPACES = "";
 
     private final Map<RoleRef, Role> roles = new ConcurrentHashMap<>();
-    private final Map<String, Map<String, Binding>> bindings = new ConcurrentHashMap<>();
-    private final Map<String, Grants> grants = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Binding>> bindingsByNamespace = new ConcurrentHashMap<>();
+    private final Map<String, GrantIndex> grantsByNamespace = new ConcurrentHashMap<>();
 
     /** Adds or updates a role. */
     public void role(RoleRef role, List<Rule> rules) {
@@ -49,12 +49,13 @@ public final class RoleAuthorizer implements Authorizer {
     }
 
     private void replaceBinding(String namespace, String name, @Nullable Binding replacement) {
-        Map<String, Binding> existing = bindings.computeIfAbsent(namespace, any -> new ConcurrentHashMap<>());
+        Map<String, Binding> existing =
+                bindingsByNamespace.computeIfAbsent(namespace, any -> new ConcurrentHashMap<>());
         Binding before = replacement == null ? existing.remove(name) : existing.put(name, replacement);
-        grants.computeIfAbsent(namespace, any -> new Grants()).replace(before, replacement);
+        grantsByNamespace.computeIfAbsent(namespace, any -> new GrantIndex()).replace(before, replacement);
         if (existing.isEmpty()) {
-            bindings.remove(namespace);
-            grants.remove(namespace);
+            bindingsByNamespace.remove(namespace);
+            grantsByNamespace.remove(namespace);
         }
     }
 
@@ -86,7 +87,7 @@ public final class RoleAuthorizer implements Authorizer {
     }
 
     private @Nullable Grant findGrant(String namespace, User user, Action action) {
-        Grants existing = grants.get(namespace);
+        GrantIndex existing = grantsByNamespace.get(namespace);
         return existing == null
                 ? null
                 : existing.find(user, grant -> {
@@ -111,7 +112,7 @@ public final class RoleAuthorizer implements Authorizer {
     private Set<RoleRef> boundRoles(User user, String namespace) {
         Set<RoleRef> bound = new LinkedHashSet<>();
         for (String scope : namespace.isEmpty() ? List.of(ALL_NAMESPACES) : List.of(ALL_NAMESPACES, namespace)) {
-            Grants existing = grants.get(scope);
+            GrantIndex existing = grantsByNamespace.get(scope);
             if (existing != null) {
                 existing.find(user, grant -> {
                     bound.add(grant.binding().role());

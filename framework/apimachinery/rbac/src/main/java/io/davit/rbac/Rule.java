@@ -59,9 +59,9 @@ public record Rule(
     }
 
     static List<String> toStringList(JsonNode list) {
-        List<String> texts = new ArrayList<>();
-        list.forEach(item -> texts.add(item.asString("")));
-        return texts;
+        List<String> values = new ArrayList<>();
+        list.forEach(item -> values.add(item.asString("")));
+        return values;
     }
 
     /** Returns whether the rule allows an action, given that it matches the action's resource. */
@@ -77,8 +77,8 @@ public record Rule(
 
     /** Returns whether this rule allows everything that the other one does. */
     public boolean covers(Rule other) {
-        return hasAll(verbs, other.verbs)
-                && hasAll(groups, other.groups)
+        return containsAllOrWildcard(verbs, other.verbs)
+                && containsAllOrWildcard(groups, other.groups)
                 && other.resources.stream().allMatch(this::coversResource)
                 && (names.isEmpty() || (!other.names.isEmpty() && names.containsAll(other.names)))
                 && other.paths.stream().allMatch(this::coversPath);
@@ -104,7 +104,7 @@ public record Rule(
         return values.contains(one) || values.contains(WILDCARD);
     }
 
-    private static boolean hasAll(List<String> values, List<String> others) {
+    private static boolean containsAllOrWildcard(List<String> values, List<String> others) {
         return values.contains(WILDCARD) || values.containsAll(others);
     }
 
@@ -122,12 +122,12 @@ public record Rule(
 
     private static void appendField(String name, List<String> values, List<String> parts) {
         if (!values.isEmpty()) {
-            parts.add(name + ":" + quote(values));
+            parts.add(name + ":" + formatQuotedList(values));
         }
     }
 
     /** Formats a list as Go prints it. */
-    static String quote(List<String> values) {
+    static String formatQuotedList(List<String> values) {
         return values.stream().map(Json::quote).collect(Collectors.joining(" ", "[", "]"));
     }
 }

@@ -25,7 +25,7 @@ public sealed interface Subject {
     record ServiceAccount(String namespace, String name) implements Subject {
 
         /** Returns the subject's user name. */
-        String user() {
+        String username() {
             return "system:serviceaccount:" + namespace + ":" + name;
         }
 
@@ -36,15 +36,15 @@ public sealed interface Subject {
     }
 
     /**
-     * @param homeNamespace the binding's namespace, which is the default for a service account
+     * @param bindingNamespace the binding's namespace, which is the default for a service account
      */
-    static Subject of(JsonNode subject, String homeNamespace) {
+    static Subject of(JsonNode subject, String bindingNamespace) {
         String name = subject.path("name").asString("");
         return switch (subject.path("kind").asString("")) {
             case "Group" -> new Group(name);
             case "ServiceAccount" -> {
                 String namespace = subject.path("namespace").asString("");
-                yield new ServiceAccount(namespace.isEmpty() ? homeNamespace : namespace, name);
+                yield new ServiceAccount(namespace.isEmpty() ? bindingNamespace : namespace, name);
             }
             default -> new Person(name);
         };

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class RightsTest {
 
-    private static final User ALICE = new User() {
+    private static final User TEST_USER = new User() {
         @Override
         public String name() {
             return "alice";
@@ -59,7 +59,7 @@ class RightsTest {
     }
 
     @Test
-    void aNamedPermissionDoesNotCoverAllObjects() {
+    void resourceNamesRuleDoesNotCoverUnrestrictedRule() {
         assertThat(rejectionMessage(rule("get", "", "secrets", "")))
                 .isEqualTo(REJECTION_PREFIX + "{APIGroups:[\"\"], Resources:[\"secrets\"], Verbs:[\"get\"]}");
     }
@@ -74,7 +74,7 @@ class RightsTest {
     }
 
     private String rejectionMessage(Rule... desired) {
-        return permissions.refusalToGrant(ALICE, List.of(desired));
+        return permissions.refusalToGrant(TEST_USER, List.of(desired));
     }
 
     private static Rule rule(String verbs, String group, String resources, String names) {

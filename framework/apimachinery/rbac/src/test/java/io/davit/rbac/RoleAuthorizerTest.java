@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class RoleAuthorizerTest {
 
-    private static final String ROLES = """
+    private static final String ROLES_JSON = """
             {"kind":"ClusterRole","metadata":{"name":"viewer"},"rules":[
               {"verbs":["get","list"],"apiGroups":["","apps"],"resources":["pods","pods/log","deployments"]},
               {"verbs":["get"],"nonResourceURLs":["/metrics","/logs/*"]}]}
@@ -26,7 +26,7 @@ class RoleAuthorizerTest {
               {"verbs":["*"],"apiGroups":[""],"resources":["pods/*","config*"]}]}
             """;
 
-    private static final String BINDINGS = """
+    private static final String BINDINGS_JSON = """
             {"metadata":{"name":"a"},"roleRef":{"kind":"ClusterRole","name":"viewer"},"subjects":[{"kind":"User","name":"vera"}]}
             {"metadata":{"name":"b"},"roleRef":{"kind":"ClusterRole","name":"scaler"},"subjects":[{"kind":"Group","name":"ops"}]}
             {"metadata":{"name":"c","namespace":"shop"},"roleRef":{"kind":"ClusterRole","name":"viewer"},"subjects":[{"kind":"User","name":"jane"}]}
@@ -39,14 +39,14 @@ class RoleAuthorizerTest {
     private final RoleAuthorizer authorizer = new RoleAuthorizer();
 
     RoleAuthorizerTest() {
-        for (ObjectNode each : objects(ROLES)) {
+        for (ObjectNode each : parseObjects(ROLES_JSON)) {
             authorizer.role(
                     new RoleRef(
                             each.path("metadata").path("namespace").asString(""),
                             each.path("metadata").path("name").asString()),
                     Rule.all(each.path("rules")));
         }
-        objects(BINDINGS).forEach(each -> authorizer.binding(Binding.of(each)));
+        parseObjects(BINDINGS_JSON).forEach(each -> authorizer.binding(Binding.of(each)));
     }
 
     @ParameterizedTest(name = "{0} {1} {2} {3} in {4}: {5}")
@@ -94,7 +94,7 @@ class RoleAuthorizerTest {
                 namespace,
                 name);
 
-        assertThat(authorizer.decide(user(user), action).allowed()).isEqualTo(allowed);
+        assertThat(authorizer.decide(parseUser(user), action).allowed()).isEqualTo(allowed);
     }
 
     @ParameterizedTest(name = "{0} {1} {2}: {3}")
@@ -109,76 +109,83 @@ class RoleAuthorizerTest {
         "root:system:masters, get, /metrics, true"
     })
     void authorizesNonResourceRequests(String user, String verb, String path, boolean allowed) {
-        assertThat(authorizer.decide(user(user), new Action.OnPath(verb, path)).allowed())
+        assertThat(authorizer
+                        .decide(parseUser(user), new Action.OnPath(verb, path))
+                        .allowed())
                 .isEqualTo(allowed);
     }
 
     @Test
     void theDecisionReasonNamesTheBindingAndRole() {
         assertThat(authorizer
-                        .decide(user("sa:lab:far"), getAction("secrets", "key"))
+                        .decide(parseUser("sa:lab:far"), getAction("secrets", "key"))
                         .reason())
                 .isEqualTo(
                         "RBAC: allowed by RoleBinding \"d/shop\" of Role \"one-secret\" to ServiceAccount \"far/lab\"");
         assertThat(authorizer
-                        .decide(user("olaf:ops"), new Action.OnResource("get", "batch", "jobs", "", "", ""))
+                        .decide(parseUser("olaf:ops"), new Action.OnResource("get", "batch", "jobs", "", "", ""))
                         .reason())
                 .isEqualTo("RBAC: allowed by ClusterRoleBinding \"b\" of ClusterRole \"scaler\" to Group \"ops\"");
-        assertThat(authorizer.decide(user("vera"), getAction("secrets", "key")).reason())
+        assertThat(authorizer
+                        .decide(parseUser("vera"), getAction("secrets", "key"))
+                        .reason())
                 .isEmpty();
-        assertThat(authorizer.decide(user("dora"), getAction("secrets", "key")).reason())
+        assertThat(authorizer
+                        .decide(parseUser("dora"), getAction("secrets", "key"))
+                        .reason())
                 .isEqualTo("RBAC: role.rbac.authorization.k8s.io \"gone\" not found");
     }
 
     @Test
     void deniesWithUpstreamsMessage() {
-        assertThatThrownBy(() -> authorizer.require(user("jane"), getAction("secrets", "key")))
+        assertThatThrownBy(() -> authorizer.require(parseUser("jane"), getAction("secrets", "key")))
                 .hasMessage("secrets \"key\" is forbidden: User \"jane\" cannot get resource \"secrets\" in API group"
                         + " \"\" in the namespace \"shop\"");
         assertThatThrownBy(() -> authorizer.require(
-                        user("dora"), new Action.OnResource("list", "apps", "deployments", "scale", "shop", "")))
+                        parseUser("dora"), new Action.OnResource("list", "apps", "deployments", "scale", "shop", "")))
                 .hasMessage("deployments.apps is forbidden: User \"dora\" cannot list resource \"deployments/scale\" in"
                         + " API group \"apps\" in the namespace \"shop\": RBAC: role.rbac.authorization.k8s.io \"gone\""
                         + " not found");
-        assertThatThrownBy(() -> authorizer.require(user("<b>"), new Action.OnPath("get", "/x")))
+        assertThatThrownBy(() -> authorizer.require(parseUser("<b>"), new Action.OnPath("get", "/x")))
                 .hasMessage("forbidden: User \"&lt;b&gt;\" cannot get path \"/x\"");
     }
 
     @Test
-    void reflectsRoleChanges() {
+    void reflectsRoleAndBindingUpdates() {
         Action action = getAction("pods", "p");
-        Binding binding = Binding.of(objects(BINDINGS).get(2));
-        assertThat(authorizer.decide(user("jane"), action).allowed()).isTrue();
+        Binding binding = Binding.of(parseObjects(BINDINGS_JSON).get(2));
+        assertThat(authorizer.decide(parseUser("jane"), action).allowed()).isTrue();
 
         authorizer.binding(new Binding("shop", "c", binding.role(), List.of(new Subject.Person("joe"))));
-        assertThat(authorizer.decide(user("jane"), action).allowed()).isFalse();
-        assertThat(authorizer.decide(user("joe"), action).allowed()).isTrue();
+        assertThat(authorizer.decide(parseUser("jane"), action).allowed()).isFalse();
+        assertThat(authorizer.decide(parseUser("joe"), action).allowed()).isTrue();
 
         authorizer.role(binding.role(), List.of());
-        assertThat(authorizer.decide(user("joe"), action).allowed()).isFalse();
+        assertThat(authorizer.decide(parseUser("joe"), action).allowed()).isFalse();
 
         authorizer.withoutRole(binding.role());
-        assertThat(authorizer.decide(user("joe"), action).reason()).contains("\"viewer\" not found");
+        assertThat(authorizer.decide(parseUser("joe"), action).reason()).contains("\"viewer\" not found");
 
         authorizer.withoutBinding("shop", "c");
-        assertThat(authorizer.decide(user("joe"), action).reason()).isEmpty();
+        assertThat(authorizer.decide(parseUser("joe"), action).reason()).isEmpty();
     }
 
     @Test
-    void aServiceAccountIsAlsoAUser() {
+    void matchesServiceAccountBoundAsUserSubject() {
         Action action = getAction("secrets", "key");
-        Binding binding = Binding.of(objects(BINDINGS).get(3));
+        Binding binding = Binding.of(parseObjects(BINDINGS_JSON).get(3));
         authorizer.binding(
                 new Binding("shop", "d", binding.role(), List.of(new Subject.Person("system:serviceaccount:lab:far"))));
 
-        assertThat(authorizer.decide(user("sa:lab:far"), action).allowed()).isTrue();
-        assertThat(authorizer.decide(user("sa:shop:robot"), action).allowed()).isFalse();
+        assertThat(authorizer.decide(parseUser("sa:lab:far"), action).allowed()).isTrue();
+        assertThat(authorizer.decide(parseUser("sa:shop:robot"), action).allowed())
+                .isFalse();
         authorizer.binding(binding);
-        assertThat(authorizer.decide(user("sa:lab:far"), action).allowed()).isTrue();
+        assertThat(authorizer.decide(parseUser("sa:lab:far"), action).allowed()).isTrue();
     }
 
     @Test
-    void evaluatesOnlyTheUsersBindings() {
+    void decisionTimeIsIndependentOfUnrelatedBindings() {
         Action action = getAction("pods", "p");
         long few = measureDenialNanos(action);
         for (int i = 0; i < 10_000; i++) {
@@ -193,7 +200,7 @@ class RoleAuthorizerTest {
 
     /** What a thousand refusals take, which must look at everything that could allow. */
     private long measureDenialNanos(Action action) {
-        User stranger = user("zoe:a:b");
+        User stranger = parseUser("zoe:a:b");
         long best = Long.MAX_VALUE;
         for (int round = 0; round < 20; round++) {
             long start = System.nanoTime();
@@ -211,7 +218,7 @@ class RoleAuthorizerTest {
     }
 
     /** {@code name:group}, or {@code sa:namespace:name}. */
-    private static User user(String text) {
+    private static User parseUser(String text) {
         if (text.startsWith("sa:")) {
             return new TestUser("system:serviceaccount:" + text.substring(3), List.of("system:serviceaccounts"));
         }
@@ -221,7 +228,7 @@ class RoleAuthorizerTest {
                 : new TestUser(text.substring(0, colon), List.of("others", text.substring(colon + 1)));
     }
 
-    private static List<ObjectNode> objects(String text) {
+    private static List<ObjectNode> parseObjects(String text) {
         return List.of(text.strip().split("\n(?=\\{)")).stream()
                 .map(each -> (ObjectNode) Json.parse(each))
                 .toList();

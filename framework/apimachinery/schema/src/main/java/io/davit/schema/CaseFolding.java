@@ -32,7 +32,7 @@ final class CaseFolding {
 
     private final String pattern;
     private final StringBuilder out = new StringBuilder();
-    private final Deque<Boolean> groups = new ArrayDeque<>();
+    private final Deque<Boolean> enclosingCaseFlags = new ArrayDeque<>();
     private int position;
     private boolean ignoresCase;
 
@@ -52,17 +52,17 @@ final class CaseFolding {
             switch (pattern.charAt(position)) {
                 case '(' -> openGroup();
                 case ')' -> {
-                    ignoresCase = groups.isEmpty() ? ignoresCase : groups.pop();
+                    ignoresCase = enclosingCaseFlags.isEmpty() ? ignoresCase : enclosingCaseFlags.pop();
                     copyUpTo(position + 1);
                 }
                 case '[' -> copyCharacterClass();
                 default -> {
                     int start = position;
                     int letter = copyCharacter();
-                    String others = letter == NONE ? "" : caseVariants(letter, letter);
-                    if (!others.isEmpty()) {
+                    String variants = letter == NONE ? "" : caseVariants(letter, letter);
+                    if (!variants.isEmpty()) {
                         out.insert(out.length() - (position - start), '[')
-                                .append(others)
+                                .append(variants)
                                 .append(']');
                     }
                 }
@@ -84,7 +84,7 @@ final class CaseFolding {
             }
         }
         if (!pattern.startsWith(")", end) || end == position + 1) {
-            groups.push(ignoresCase);
+            enclosingCaseFlags.push(ignoresCase);
         } else {
             end++;
         }
@@ -93,7 +93,7 @@ final class CaseFolding {
     }
 
     private void copyCharacterClass() {
-        StringBuilder others = new StringBuilder();
+        StringBuilder variants = new StringBuilder();
         copyUpTo(pattern.startsWith("[^", position) ? position + 2 : position + 1);
         boolean first = true;
         while (position < pattern.length() && (first || pattern.charAt(position) != ']')) {
@@ -109,9 +109,9 @@ final class CaseFolding {
                 copyUpTo(position + 1);
                 to = copyCharacter();
             }
-            others.append(from == NONE || to == NONE ? "" : caseVariants(from, to));
+            variants.append(from == NONE || to == NONE ? "" : caseVariants(from, to));
         }
-        out.append(others);
+        out.append(variants);
         copyUpTo(position + 1);
     }
 
@@ -144,21 +144,21 @@ final class CaseFolding {
         if (!ignoresCase || to < 'ß') {
             return "";
         }
-        TreeSet<Integer> others = new TreeSet<>();
+        TreeSet<Integer> variants = new TreeSet<>();
         for (String same : MULTI_LETTER_FOLDS) {
             if (same.codePoints().anyMatch(letter -> from <= letter && letter <= to)) {
-                same.codePoints().forEach(others::add);
+                same.codePoints().forEach(variants::add);
             }
         }
         for (int[] script : UNSUPPORTED_SCRIPTS) {
             for (int letter = Math.max(from, script[0]); letter <= Math.min(to, script[1]); letter++) {
-                others.add(Character.toLowerCase(letter));
-                others.add(Character.toUpperCase(letter));
+                variants.add(Character.toLowerCase(letter));
+                variants.add(Character.toUpperCase(letter));
             }
         }
-        others.removeIf(letter -> from <= letter && letter <= to);
+        variants.removeIf(letter -> from <= letter && letter <= to);
         StringBuilder written = new StringBuilder();
-        others.forEach(written::appendCodePoint);
+        variants.forEach(written::appendCodePoint);
         return written.toString();
     }
 

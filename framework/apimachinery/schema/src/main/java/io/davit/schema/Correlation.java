@@ -20,7 +20,7 @@ public final class Correlation {
     private final JsonNode oldValue;
     private final Schema schema;
     private final Map<Object, Correlation> children = new HashMap<>();
-    private @Nullable OldElements elements;
+    private @Nullable OldElements oldElements;
     private @Nullable Boolean unchanged;
 
     private Correlation(JsonNode value, JsonNode oldValue, Schema schema) {
@@ -38,13 +38,13 @@ public final class Correlation {
         if (!(value instanceof ObjectNode map) || !(oldValue instanceof ObjectNode before)) {
             return null;
         }
-        JsonNode now = map.get(name);
-        JsonNode then = before.get(name);
+        JsonNode newChild = map.get(name);
+        JsonNode oldChild = before.get(name);
         Schema property = schema.property(name);
         Schema childSchema = property == null ? schema.additionalProperties() : property;
-        return now == null || then == null || childSchema == null
+        return newChild == null || oldChild == null || childSchema == null
                 ? null
-                : children.computeIfAbsent(name, any -> new Correlation(now, then, childSchema));
+                : children.computeIfAbsent(name, any -> new Correlation(newChild, oldChild, childSchema));
     }
 
     /** Returns the correlation for a map list element whose keys exist in the old list; otherwise null. */
@@ -56,10 +56,10 @@ public final class Correlation {
                 || index >= list.size()) {
             return null;
         }
-        JsonNode then = elements().like(list.get(index));
-        return then == null
+        JsonNode oldChild = oldElements().like(list.get(index));
+        return oldChild == null
                 ? null
-                : children.computeIfAbsent(index, any -> new Correlation(list.get(index), then, items));
+                : children.computeIfAbsent(index, any -> new Correlation(list.get(index), oldChild, items));
     }
 
     /**
@@ -77,15 +77,15 @@ public final class Correlation {
 
     private boolean computeUnchanged() {
         if (value instanceof ArrayNode list && oldValue instanceof ArrayNode before) {
-            return list.size() == before.size() && sameElements(list, before);
+            return list.size() == before.size() && areElementsUnchanged(list, before);
         }
         if (value instanceof ObjectNode map && oldValue instanceof ObjectNode before) {
-            return map.size() == before.size() && sameMembers(map);
+            return map.size() == before.size() && areFieldsUnchanged(map);
         }
         return Json.same(value, oldValue);
     }
 
-    private boolean sameElements(ArrayNode list, ArrayNode before) {
+    private boolean areElementsUnchanged(ArrayNode list, ArrayNode before) {
         if (schema.items() == null
                 || schema.listType() != ListType.MAP
                 || schema.listMapKeys().isEmpty()) {
@@ -100,7 +100,7 @@ public final class Correlation {
         return true;
     }
 
-    private boolean sameMembers(ObjectNode map) {
+    private boolean areFieldsUnchanged(ObjectNode map) {
         for (String name : map.propertyNames()) {
             Correlation member = key(name);
             if (member == null || !member.isUnchanged()) {
@@ -110,11 +110,11 @@ public final class Correlation {
         return true;
     }
 
-    private OldElements elements() {
-        OldElements cached = elements;
+    private OldElements oldElements() {
+        OldElements cached = oldElements;
         if (cached == null) {
             cached = OldElements.of(oldValue, schema);
-            elements = cached;
+            oldElements = cached;
         }
         return cached;
     }

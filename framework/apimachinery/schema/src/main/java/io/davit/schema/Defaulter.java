@@ -28,7 +28,7 @@ public final class Defaulter {
 
     /** Sets defaults, also in place of nulls in fields that are not nullable. Such nulls stay where there is no default. */
     public static void fill(ObjectNode object, Schema schema) {
-        defaultValue(object, schema);
+        applyDefaults(object, schema);
     }
 
     /** Removes nulls from fields that are not nullable, except in lists and where there is a default. */
@@ -37,34 +37,36 @@ public final class Defaulter {
             return;
         }
         if (value instanceof ObjectNode map) {
-            Schema others = schema.additionalProperties();
+            Schema additionalProperties = schema.additionalProperties();
             map.properties().removeIf(member -> {
                 Schema property = schema.property(member.getKey());
-                Schema below = property == null ? others : property;
-                return below != null && isNonNullableNull(member.getValue(), below) && below.defaultValue() == null;
+                Schema fieldSchema = property == null ? additionalProperties : property;
+                return fieldSchema != null
+                        && isNonNullableNull(member.getValue(), fieldSchema)
+                        && fieldSchema.defaultValue() == null;
             });
             map.forEachEntry((name, member) -> {
                 Schema property = schema.property(name);
-                dropNulls(member, property == null ? others : property);
+                dropNulls(member, property == null ? additionalProperties : property);
             });
         } else if (value instanceof ArrayNode list) {
             list.forEach(element -> dropNulls(element, schema.items()));
         }
     }
 
-    private static void defaultValue(JsonNode value, @Nullable Schema schema) {
+    private static void applyDefaults(JsonNode value, @Nullable Schema schema) {
         if (schema == null) {
             return;
         }
         if (value instanceof ObjectNode map) {
-            defaultMap(map, schema);
+            applyObjectDefaults(map, schema);
         } else if (value instanceof ArrayNode list) {
-            defaultList(list, schema.items());
+            applyListDefaults(list, schema.items());
         }
     }
 
-    private static void defaultMap(ObjectNode map, Schema schema) {
-        Schema others = schema.additionalProperties();
+    private static void applyObjectDefaults(ObjectNode map, Schema schema) {
+        Schema additionalProperties = schema.additionalProperties();
         schema.properties().forEach((name, property) -> {
             JsonNode fallback = property.defaultValue();
             JsonNode existing = map.get(name);
@@ -74,17 +76,19 @@ public final class Defaulter {
         });
         for (Map.Entry<String, JsonNode> member : map.properties()) {
             Schema property = schema.property(member.getKey());
-            if (property == null && others != null && isNonNullableNull(member.getValue(), others)) {
-                JsonNode fallback = others.defaultValue();
+            if (property == null
+                    && additionalProperties != null
+                    && isNonNullableNull(member.getValue(), additionalProperties)) {
+                JsonNode fallback = additionalProperties.defaultValue();
                 if (fallback != null) {
                     member.setValue(fallback.deepCopy());
                 }
             }
-            defaultValue(member.getValue(), property == null ? others : property);
+            applyDefaults(member.getValue(), property == null ? additionalProperties : property);
         }
     }
 
-    private static void defaultList(ArrayNode list, @Nullable Schema items) {
+    private static void applyListDefaults(ArrayNode list, @Nullable Schema items) {
         if (items == null) {
             return;
         }
@@ -93,7 +97,7 @@ public final class Defaulter {
             if (fallback != null && isNonNullableNull(list.get(i), items)) {
                 list.set(i, fallback.deepCopy());
             }
-            defaultValue(list.get(i), items);
+            applyDefaults(list.get(i), items);
         }
     }
 

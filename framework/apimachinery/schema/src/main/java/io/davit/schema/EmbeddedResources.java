@@ -34,14 +34,14 @@ final class EmbeddedResources {
      * Like {@link #coerce(ObjectNode, Schema)}, for a default value, which is not modified. {@code root} is true if the
      * default is itself a resource.
      */
-    static void coerceDefault(FieldPath at, JsonNode value, Schema schema, boolean root, FieldErrors errors) {
-        EmbeddedResources all = new EmbeddedResources();
+    static void coerceDefault(FieldPath path, JsonNode value, Schema schema, boolean root, FieldErrors errors) {
+        EmbeddedResources coercer = new EmbeddedResources();
         JsonNode copy = value.deepCopy();
         try {
             if (root && copy instanceof ObjectNode object && !schema.embeddedResource()) {
-                all.coerce(at, object);
+                coercer.coerce(path, object);
             }
-            walk(copy, schema, at, all::coerce);
+            walk(copy, schema, path, coercer::coerce);
         } catch (MalformedValueException e) {
             errors.invalid(e.path, e.value, e.reason);
         }
@@ -101,11 +101,11 @@ final class EmbeddedResources {
             throw new MalformedValueException(
                     path.child("metadata"),
                     metadata,
-                    "json: cannot unmarshal " + ObjectMetaShape.typeName(metadata)
+                    "json: cannot unmarshal " + EmbeddedObjectMeta.typeName(metadata)
                             + " into Go value of type v1.ObjectMeta");
         }
         JsonNode sorted = Json.sorted(metadata);
-        ObjectMetaShape.coerce(map, droppedPaths, path.child("metadata").toString(), problem -> {
+        EmbeddedObjectMeta.coerce(map, droppedPaths, path.child("metadata").toString(), problem -> {
             throw new MalformedValueException(path.child("metadata"), sorted, problem);
         });
     }
@@ -150,7 +150,7 @@ final class EmbeddedResources {
             validateKind(path.child("kind"), kind, errors);
         }
         if (embedded.get("metadata") instanceof ObjectNode metadata) {
-            ObjectMetaShape.validate(path.child("metadata"), metadata, errors);
+            EmbeddedObjectMeta.validate(path.child("metadata"), metadata, errors);
         }
     }
 

@@ -27,54 +27,54 @@ public final class Formats {
 
     private static final Set<String> NUMBER_FORMATS = Set.of("int32", "int64", "float", "double");
 
-    private static final Pattern UUID =
-            hexPattern("^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$");
-    private static final Pattern UUID3 =
-            hexPattern("^[0-9a-f]{8}-?[0-9a-f]{4}-?3[0-9a-f]{3}-?[0-9a-f]{4}-?[0-9a-f]{12}$");
-    private static final Pattern UUID4 =
-            hexPattern("^[0-9a-f]{8}-?[0-9a-f]{4}-?4[0-9a-f]{3}-?[89ab][0-9a-f]{3}-?[0-9a-f]{12}$");
-    private static final Pattern UUID5 =
-            hexPattern("^[0-9a-f]{8}-?[0-9a-f]{4}-?5[0-9a-f]{3}-?[89ab][0-9a-f]{3}-?[0-9a-f]{12}$");
-    private static final Pattern OBJECT_ID = hexPattern("^[0-9a-f]{24}$");
-    private static final Pattern HEX_COLOR = hexPattern("^#?([0-9a-f]{3}|[0-9a-f]{6})$");
-    private static final Pattern MAC =
-            hexPattern("^([0-9a-f]{2}(:[0-9a-f]{2}){5}|[0-9a-f]{2}(-[0-9a-f]{2}){5}|[0-9a-f]{4}(\\.[0-9a-f]{4}){2}"
+    private static final Pattern UUID_PATTERN =
+            compileCaseInsensitive("^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$");
+    private static final Pattern UUID3_PATTERN =
+            compileCaseInsensitive("^[0-9a-f]{8}-?[0-9a-f]{4}-?3[0-9a-f]{3}-?[0-9a-f]{4}-?[0-9a-f]{12}$");
+    private static final Pattern UUID4_PATTERN =
+            compileCaseInsensitive("^[0-9a-f]{8}-?[0-9a-f]{4}-?4[0-9a-f]{3}-?[89ab][0-9a-f]{3}-?[0-9a-f]{12}$");
+    private static final Pattern UUID5_PATTERN =
+            compileCaseInsensitive("^[0-9a-f]{8}-?[0-9a-f]{4}-?5[0-9a-f]{3}-?[89ab][0-9a-f]{3}-?[0-9a-f]{12}$");
+    private static final Pattern BSON_OBJECT_ID_PATTERN = compileCaseInsensitive("^[0-9a-f]{24}$");
+    private static final Pattern HEX_COLOR_PATTERN = compileCaseInsensitive("^#?([0-9a-f]{3}|[0-9a-f]{6})$");
+    private static final Pattern MAC_ADDRESS_PATTERN = compileCaseInsensitive(
+            "^([0-9a-f]{2}(:[0-9a-f]{2}){5}|[0-9a-f]{2}(-[0-9a-f]{2}){5}|[0-9a-f]{4}(\\.[0-9a-f]{4}){2}"
                     + "|[0-9a-f]{2}(:[0-9a-f]{2}){7}|[0-9a-f]{2}(-[0-9a-f]{2}){7}|[0-9a-f]{4}(\\.[0-9a-f]{4}){3}"
                     + "|[0-9a-f]{2}(:[0-9a-f]{2}){19}|[0-9a-f]{2}(-[0-9a-f]{2}){19}|[0-9a-f]{4}(\\.[0-9a-f]{4}){9}"
                     + "|[0-9a-f]{12}|[0-9a-f]{16}|[0-9a-f]{40})$");
-    private static final String BYTE_VALUE = "(0|[1-9][0-9]?|1[0-9]{2}|2[0-4][0-9]|25[0-5])";
-    private static final Pattern RGB_COLOR = Pattern.compile(
-            "^rgb\\(\\s*" + BYTE_VALUE + "\\s*,\\s*" + BYTE_VALUE + "\\s*,\\s*" + BYTE_VALUE + "\\s*\\)$");
-    private static final Pattern SSN = Pattern.compile("^[0-9]{3}[- ]?[0-9]{2}[- ]?[0-9]{4}$");
-    private static final Pattern CREDIT_CARD =
+    private static final String BYTE_VALUE_REGEX = "(0|[1-9][0-9]?|1[0-9]{2}|2[0-4][0-9]|25[0-5])";
+    private static final Pattern RGB_COLOR_PATTERN = Pattern.compile("^rgb\\(\\s*" + BYTE_VALUE_REGEX + "\\s*,\\s*"
+            + BYTE_VALUE_REGEX + "\\s*,\\s*" + BYTE_VALUE_REGEX + "\\s*\\)$");
+    private static final Pattern SSN_PATTERN = Pattern.compile("^[0-9]{3}[- ]?[0-9]{2}[- ]?[0-9]{4}$");
+    private static final Pattern CREDIT_CARD_PATTERN =
             Pattern.compile("^(?:4[0-9]{12}(?:[0-9]{3})?|5[1-5][0-9]{14}|6(?:011|5[0-9][0-9])[0-9]{12}"
                     + "|3[47][0-9]{13}|3(?:0[0-5]|[68][0-9])[0-9]{11}|(?:2131|1800|35\\d{3})\\d{11})$");
-    private static final Pattern TIME =
+    private static final Pattern TIME_PATTERN =
             Pattern.compile("^[0-9]{2}:[0-9]{2}:[0-9]{2}(.[0-9]+)?(z|[+-][0-9]{2}:[0-9]{2})$");
     /** One label with at most one hyphen, which is its second character; or several labels, the last of letters only. */
-    private static final TextPattern HOSTNAME = new TextPattern(
+    private static final TextPattern HOSTNAME_PATTERN = new TextPattern(
             "^([\\p{L}\\p{S}0-9]-?[\\p{L}\\p{S}0-9]{0,62}|([\\p{L}\\p{S}0-9](-*[\\p{L}\\p{S}0-9])*\\.)+\\p{L}{2,63})$");
 
-    private static final Map<String, Predicate<String>> CHECKS = Map.ofEntries(
-            Map.entry("bsonobjectid", OBJECT_ID::matches),
+    private static final Map<String, Predicate<String>> VALIDATORS_BY_FORMAT = Map.ofEntries(
+            Map.entry("bsonobjectid", BSON_OBJECT_ID_PATTERN::matches),
             Map.entry("uri", Url::isRequest),
             Map.entry("email", MailAddress::isOne),
             Map.entry("hostname", Formats::isHostname),
             Map.entry("ipv4", text -> text.indexOf('.') >= 0 && Ip.lenient(text) != null),
             Map.entry("ipv6", text -> text.indexOf(':') >= 0 && Ip.standard(text) != null),
             Map.entry("cidr", text -> Cidr.lenient(text) != null),
-            Map.entry("mac", MAC::matches),
-            Map.entry("uuid", UUID::matches),
-            Map.entry("uuid3", UUID3::matches),
-            Map.entry("uuid4", UUID4::matches),
-            Map.entry("uuid5", UUID5::matches),
+            Map.entry("mac", MAC_ADDRESS_PATTERN::matches),
+            Map.entry("uuid", UUID_PATTERN::matches),
+            Map.entry("uuid3", UUID3_PATTERN::matches),
+            Map.entry("uuid4", UUID4_PATTERN::matches),
+            Map.entry("uuid5", UUID5_PATTERN::matches),
             Map.entry("isbn", text -> isIsbn10(text) || isIsbn13(text)),
             Map.entry("isbn10", Formats::isIsbn10),
             Map.entry("isbn13", Formats::isIsbn13),
             Map.entry("creditcard", Formats::isCreditCard),
-            Map.entry("ssn", text -> text.length() == 11 && SSN.matches(text)),
-            Map.entry("hexcolor", HEX_COLOR::matches),
-            Map.entry("rgbcolor", RGB_COLOR::matches),
+            Map.entry("ssn", text -> text.length() == 11 && SSN_PATTERN.matches(text)),
+            Map.entry("hexcolor", HEX_COLOR_PATTERN::matches),
+            Map.entry("rgbcolor", RGB_COLOR_PATTERN::matches),
             Map.entry("byte", Formats::isBase64),
             Map.entry("password", text -> true),
             Map.entry("date", Formats::isDate),
@@ -86,19 +86,19 @@ public final class Formats {
     private Formats() {}
 
     /** Whether strings of this format are checked. */
-    static boolean isSupported(String format) {
-        return !format.isEmpty() && CHECKS.containsKey(normalize(format));
+    static boolean isSupportedStringFormat(String format) {
+        return !format.isEmpty() && VALIDATORS_BY_FORMAT.containsKey(normalize(format));
     }
 
     /** Whether the format is known for strings or numbers. */
     public static boolean supported(String format) {
-        return NUMBER_FORMATS.contains(format) || isSupported(format);
+        return NUMBER_FORMATS.contains(format) || isSupportedStringFormat(format);
     }
 
     /** Returns whether a format applies to values of a type, which defaults to string. */
     public static boolean supported(String format, String type) {
         return switch (type) {
-            case "", "string" -> isSupported(format) && !NUMBER_FORMATS.contains(format);
+            case "", "string" -> isSupportedStringFormat(format) && !NUMBER_FORMATS.contains(format);
             case "integer" -> format.equals("int32") || format.equals("int64");
             case "number" -> format.equals("float") || format.equals("double");
             default -> false;
@@ -107,7 +107,7 @@ public final class Formats {
 
     /** Returns whether a string matches a format. An unknown format matches any string. */
     public static boolean matches(String format, String value) {
-        Predicate<String> check = CHECKS.get(normalize(format));
+        Predicate<String> check = VALIDATORS_BY_FORMAT.get(normalize(format));
         return check == null || check.test(value);
     }
 
@@ -115,12 +115,12 @@ public final class Formats {
         return format.replace("-", "");
     }
 
-    private static Pattern hexPattern(String pattern) {
+    private static Pattern compileCaseInsensitive(String pattern) {
         return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE);
     }
 
     private static boolean isHostname(String text) {
-        if (byteLength(text) > 255 || !HOSTNAME.foundIn(text)) {
+        if (byteLength(text) > 255 || !HOSTNAME_PATTERN.foundIn(text)) {
             return false;
         }
         for (String label : text.split("\\.", -1)) {
@@ -162,7 +162,7 @@ public final class Formats {
 
     private static boolean isCreditCard(String text) {
         String digits = text.replaceAll("[^0-9]+", "");
-        if (!CREDIT_CARD.matches(digits)) {
+        if (!CREDIT_CARD_PATTERN.matches(digits)) {
             return false;
         }
         int sum = 0;
@@ -210,7 +210,7 @@ public final class Formats {
         if (parts.length < 2 || !isDate(parts[0])) {
             return false;
         }
-        return TIME.matches(parts[1])
+        return TIME_PATTERN.matches(parts[1])
                 && parts[1].substring(0, 2).compareTo("23") <= 0
                 && parts[1].substring(3, 5).compareTo("59") <= 0
                 && parts[1].substring(6, 8).compareTo("59") <= 0;

@@ -11,11 +11,11 @@ import tools.jackson.databind.node.ArrayNode;
 /** Finds the old version of a list element by its keys, in lists of type {@code map}. Of several with the same keys, the first counts. */
 public final class OldElements {
 
-    private final List<String> keys;
-    private final Map<String, JsonNode> elements = new HashMap<>();
+    private final List<String> listMapKeys;
+    private final Map<String, JsonNode> elementsByKey = new HashMap<>();
 
-    private OldElements(List<String> keys) {
-        this.keys = keys;
+    private OldElements(List<String> listMapKeys) {
+        this.listMapKeys = listMapKeys;
     }
 
     /** Returns an empty index if the list is not a map list or had no old value. */
@@ -26,7 +26,7 @@ public final class OldElements {
             for (JsonNode each : before) {
                 String key = all.keyOf(each);
                 if (key != null) {
-                    all.elements.putIfAbsent(key, each);
+                    all.elementsByKey.putIfAbsent(key, each);
                 }
             }
         }
@@ -35,13 +35,13 @@ public final class OldElements {
 
     /** Returns the old element with the same keys; null if there is none, or if the element lacks keys. */
     public @Nullable JsonNode like(JsonNode element) {
-        String key = elements.isEmpty() ? null : keyOf(element);
-        return key == null ? null : elements.get(key);
+        String key = elementsByKey.isEmpty() ? null : keyOf(element);
+        return key == null ? null : elementsByKey.get(key);
     }
 
     private @Nullable String keyOf(JsonNode element) {
         StringBuilder values = new StringBuilder();
-        for (String name : keys) {
+        for (String name : listMapKeys) {
             JsonNode value = element.path(name);
             if (!value.isValueNode() || value.isNull()) {
                 return null;

@@ -17,17 +17,17 @@ public final class PatternLimits {
     private static final long MAX_PROGRAM_SIZE = 300_000;
 
     private final String pattern;
-    private final Deque<Integer> groups = new ArrayDeque<>();
+    private final Deque<Integer> enclosingMaxRepeats = new ArrayDeque<>();
     /** The maximum repeat count of the last element, and the highest of all elements in the group so far. */
     private int lastRepeat = 1;
 
     private int maxRepeat = 1;
 
     /** The compiled size of this group's elements except the last, and that of the enclosing groups. */
-    private long size;
+    private long groupSize;
 
-    private long lastSize;
-    private final Deque<Long> sizes = new ArrayDeque<>();
+    private long lastElementSize;
+    private final Deque<Long> enclosingSizes = new ArrayDeque<>();
 
     private PatternLimits(String pattern) {
         this.pattern = pattern;
@@ -52,21 +52,22 @@ public final class PatternLimits {
                     addElement();
                 }
                 case '(' -> {
-                    groups.push(maxRepeat);
-                    if (groups.size() > MAX_DEPTH) {
+                    enclosingMaxRepeats.push(maxRepeat);
+                    if (enclosingMaxRepeats.size() > MAX_DEPTH) {
                         return "error parsing regexp: expression nests too deeply: `" + pattern + "`";
                     }
                     lastRepeat = 1;
                     maxRepeat = 1;
-                    sizes.push(size + lastSize);
-                    size = 0;
-                    lastSize = 0;
+                    enclosingSizes.push(groupSize + lastElementSize);
+                    groupSize = 0;
+                    lastElementSize = 0;
                 }
                 case ')' -> {
-                    lastSize += size + 2;
-                    size = sizes.isEmpty() ? 0 : sizes.pop();
+                    lastElementSize += groupSize + 2;
+                    groupSize = enclosingSizes.isEmpty() ? 0 : enclosingSizes.pop();
                     lastRepeat = maxRepeat;
-                    maxRepeat = groups.isEmpty() ? maxRepeat : Math.max(groups.pop(), lastRepeat);
+                    maxRepeat =
+                            enclosingMaxRepeats.isEmpty() ? maxRepeat : Math.max(enclosingMaxRepeats.pop(), lastRepeat);
                 }
                 case '{' -> {
                     int end = pattern.indexOf('}', i);
@@ -78,7 +79,7 @@ public final class PatternLimits {
                             return "error parsing regexp: invalid repeat count: `" + pattern.substring(i, end + 1)
                                     + "`";
                         }
-                        lastSize *= Math.max(1, times);
+                        lastElementSize *= Math.max(1, times);
                         lastRepeat = Math.max(1, lastRepeat * times);
                         maxRepeat = Math.max(maxRepeat, lastRepeat);
                         i = end;
@@ -89,7 +90,7 @@ public final class PatternLimits {
                 }
                 default -> addElement();
             }
-            if (size + lastSize > MAX_PROGRAM_SIZE) {
+            if (groupSize + lastElementSize > MAX_PROGRAM_SIZE) {
                 return "error parsing regexp: expression too large";
             }
         }
@@ -98,8 +99,8 @@ public final class PatternLimits {
 
     private void addElement() {
         lastRepeat = 1;
-        size += lastSize;
-        lastSize = 1;
+        groupSize += lastElementSize;
+        lastElementSize = 1;
     }
 
     /** Returns the end of the escape that starts here: one character, or an entire quoted sequence. */

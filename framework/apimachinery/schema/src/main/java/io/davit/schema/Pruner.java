@@ -50,37 +50,38 @@ public final class Pruner {
     }
 
     /**
-     * @param retained whether an enclosing list preserves unknown fields, which applies to its elements but not to their
+     * @param preserveUnknown whether an enclosing list preserves unknown fields, which applies to its elements but not to their
      *     nested values
      */
-    private void pruneNode(JsonNode value, @Nullable Schema schema, String path, boolean retained) {
-        boolean keeps = retained || (schema != null && schema.preservesUnknownFields());
+    private void pruneNode(JsonNode value, @Nullable Schema schema, String path, boolean preserveUnknown) {
+        boolean preservesUnknown = preserveUnknown || (schema != null && schema.preservesUnknownFields());
         if (value instanceof ObjectNode map) {
-            pruneMap(map, schema, path, schema != null && schema.embeddedResource(), keeps);
+            pruneMap(map, schema, path, schema != null && schema.embeddedResource(), preservesUnknown);
         } else if (value instanceof ArrayNode list) {
             for (int i = 0; i < list.size(); i++) {
-                pruneNode(list.get(i), schema == null ? null : schema.items(), path + "[" + i + "]", keeps);
+                pruneNode(list.get(i), schema == null ? null : schema.items(), path + "[" + i + "]", preservesUnknown);
             }
         }
     }
 
-    private void pruneMap(ObjectNode map, @Nullable Schema schema, String path, boolean embedded, boolean retained) {
+    private void pruneMap(
+            ObjectNode map, @Nullable Schema schema, String path, boolean embedded, boolean preserveUnknown) {
         List<String> removed = new ArrayList<>();
         for (Map.Entry<String, JsonNode> member : map.properties()) {
             String name = member.getKey();
-            String below = path.isEmpty() ? name : path + "." + name;
+            String fieldPath = path.isEmpty() ? name : path + "." + name;
             if (embedded && META_FIELDS.contains(name)) {
                 continue;
             }
             Schema property = schema == null ? null : schema.property(name);
             if (property != null) {
-                pruneNode(member.getValue(), property, below, false);
+                pruneNode(member.getValue(), property, fieldPath, false);
             } else if (schema != null
                     && (schema.additionalProperties() != null || schema.additionalPropertiesAllowed() != null)) {
-                pruneNode(member.getValue(), schema.additionalProperties(), below, false);
-            } else if (!retained && (schema == null || !schema.preservesUnknownFields())) {
+                pruneNode(member.getValue(), schema.additionalProperties(), fieldPath, false);
+            } else if (!preserveUnknown && (schema == null || !schema.preservesUnknownFields())) {
                 removed.add(name);
-                prunedPaths.add(below);
+                prunedPaths.add(fieldPath);
             }
         }
         removed.forEach(map::remove);

@@ -26,11 +26,11 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Schema {
 
     private final Builder builder;
-    private final @Nullable Supplier<Schema> definition;
+    private final @Nullable Supplier<Schema> referenceResolver;
 
     private Schema(Builder builder) {
         this.builder = builder;
-        this.definition = builder.definition;
+        this.referenceResolver = builder.referenceResolver;
     }
 
     /** Reads the schema of a CustomResourceDefinition. Malformed parts are treated as absent. */
@@ -41,10 +41,10 @@ public final class Schema {
     /**
      * Reads a schema whose subschemas the caller provides.
      *
-     * @param parts returns the schemas of properties, items and additional properties
+     * @param subschemaReader returns the schemas of properties, items and additional properties
      */
-    public static Schema read(ObjectNode openApiV3Schema, Function<ObjectNode, Schema> parts) {
-        return SchemaReader.read(openApiV3Schema, parts);
+    public static Schema read(ObjectNode openApiV3Schema, Function<ObjectNode, Schema> subschemaReader) {
+        return SchemaReader.read(openApiV3Schema, subschemaReader);
     }
 
     public static Builder builder() {
@@ -56,11 +56,15 @@ public final class Schema {
      * if any type is allowed.
      */
     public String type() {
-        return definition == null ? builder.type : definition.get().type();
+        return referenceResolver == null
+                ? builder.type
+                : referenceResolver.get().type();
     }
 
     public Map<String, Schema> properties() {
-        return definition == null ? builder.properties : definition.get().properties();
+        return referenceResolver == null
+                ? builder.properties
+                : referenceResolver.get().properties();
     }
 
     public @Nullable Schema property(String name) {
@@ -69,18 +73,22 @@ public final class Schema {
 
     /** Returns the schema of an array's elements. */
     public @Nullable Schema items() {
-        return definition == null ? builder.items : definition.get().items();
+        return referenceResolver == null
+                ? builder.items
+                : referenceResolver.get().items();
     }
 
     /** Returns the schema of a map's values. */
     public @Nullable Schema additionalProperties() {
-        return definition == null
+        return referenceResolver == null
                 ? builder.additionalProperties
-                : definition.get().additionalProperties();
+                : referenceResolver.get().additionalProperties();
     }
 
     public Set<String> required() {
-        return definition == null ? builder.required : definition.get().required();
+        return referenceResolver == null
+                ? builder.required
+                : referenceResolver.get().required();
     }
 
     /**
@@ -88,19 +96,21 @@ public final class Schema {
      * absent.
      */
     public String format() {
-        return definition == null ? builder.format : definition.get().format();
+        return referenceResolver == null
+                ? builder.format
+                : referenceResolver.get().format();
     }
 
     public List<JsonNode> enumeration() {
-        return definition == null || !builder.enumeration.isEmpty()
+        return referenceResolver == null || !builder.enumeration.isEmpty()
                 ? builder.enumeration
-                : definition.get().enumeration();
+                : referenceResolver.get().enumeration();
     }
 
     /** Returns whether a value is in the {@code enum}. Null never is, even if it is listed. */
     boolean enumContains(JsonNode value) {
-        if (definition != null && builder.enumeration.isEmpty()) {
-            return definition.get().enumContains(value);
+        if (referenceResolver != null && builder.enumeration.isEmpty()) {
+            return referenceResolver.get().enumContains(value);
         }
         return value.isString()
                 ? builder.enumStrings.contains(value.stringValue())
@@ -109,15 +119,15 @@ public final class Schema {
     }
 
     public @Nullable JsonNode defaultValue() {
-        return definition == null || builder.defaultValue != null
+        return referenceResolver == null || builder.defaultValue != null
                 ? builder.defaultValue
-                : definition.get().defaultValue();
+                : referenceResolver.get().defaultValue();
     }
 
     public String description() {
-        return definition == null || !builder.description.isEmpty()
+        return referenceResolver == null || !builder.description.isEmpty()
                 ? builder.description
-                : definition.get().description();
+                : referenceResolver.get().description();
     }
 
     public ListType listType() {
@@ -133,7 +143,8 @@ public final class Schema {
      */
     public boolean atomicMap() {
         return !builder.granularMap
-                && (builder.atomicMap || (definition != null && definition.get().atomicMap()));
+                && (builder.atomicMap
+                        || (referenceResolver != null && referenceResolver.get().atomicMap()));
     }
 
     /** {@code x-kubernetes-patch-strategy}: any of {@code merge}, {@code replace}, {@code retainKeys}. */
@@ -147,7 +158,8 @@ public final class Schema {
     }
 
     public boolean intOrString() {
-        return builder.intOrString || (definition != null && definition.get().intOrString());
+        return builder.intOrString
+                || (referenceResolver != null && referenceResolver.get().intOrString());
     }
 
     /** Returns whether null is a valid value, distinct from an absent field. */
@@ -171,7 +183,9 @@ public final class Schema {
     }
 
     public Constraints constraints() {
-        return definition == null ? builder.constraints : definition.get().constraints();
+        return referenceResolver == null
+                ? builder.constraints
+                : referenceResolver.get().constraints();
     }
 
     public List<Schema> allOf() {
@@ -229,7 +243,7 @@ public final class Schema {
         private String patchMergeKey = "";
         private boolean intOrString;
         private String reference = "";
-        private @Nullable Supplier<Schema> definition;
+        private @Nullable Supplier<Schema> referenceResolver;
         private boolean nullable;
         private boolean preservesUnknownFields;
         private boolean embeddedResource;
@@ -383,7 +397,7 @@ public final class Schema {
         /** Sets a lazily resolved reference, so that definitions may be cyclic. */
         public Builder reference(String name, Supplier<Schema> target) {
             reference = name;
-            definition = target;
+            referenceResolver = target;
             return this;
         }
 

@@ -22,8 +22,8 @@ final class SchemaReader {
         return read(json, SchemaReader::read);
     }
 
-    /** @param parts reads the schemas of properties, items and additional properties */
-    static Schema read(ObjectNode json, Function<ObjectNode, Schema> parts) {
+    /** @param subschemaReader reads the schemas of properties, items and additional properties */
+    static Schema read(ObjectNode json, Function<ObjectNode, Schema> subschemaReader) {
         Schema.Builder schema = Schema.builder()
                 .source(json)
                 .type(json.path("type").asString(""))
@@ -31,7 +31,7 @@ final class SchemaReader {
                 .description(json.path("description").asString(""))
                 .nullable(booleanField(json, "nullable"))
                 .required(readStrings(json.path("required")))
-                .properties(readProperties(json.path("properties"), parts))
+                .properties(readProperties(json.path("properties"), subschemaReader))
                 .enumeration(List.copyOf(json.path("enum").values()))
                 .listType(
                         parseListType(json.path(EXTENSION_PREFIX + "list-type").asString("")))
@@ -49,14 +49,14 @@ final class SchemaReader {
             schema.defaultValue(value);
         }
         if (json.get("items") instanceof ObjectNode items) {
-            schema.items(parts.apply(items));
+            schema.items(subschemaReader.apply(items));
         }
         if (json.get("not") instanceof ObjectNode not) {
             schema.not(read(not));
         }
         JsonNode additional = json.path("additionalProperties");
         if (additional instanceof ObjectNode values) {
-            schema.additionalProperties(parts.apply(values));
+            schema.additionalProperties(subschemaReader.apply(values));
         } else if (additional.isBoolean()) {
             schema.additionalPropertiesAllowed(additional.booleanValue());
         }
@@ -82,11 +82,11 @@ final class SchemaReader {
         return read.equals(Constraints.NONE) ? Constraints.NONE : read;
     }
 
-    private static Map<String, Schema> readProperties(JsonNode json, Function<ObjectNode, Schema> parts) {
+    private static Map<String, Schema> readProperties(JsonNode json, Function<ObjectNode, Schema> subschemaReader) {
         Map<String, Schema> properties = new LinkedHashMap<>();
         json.properties().forEach(each -> {
             if (each.getValue() instanceof ObjectNode schema) {
-                properties.put(each.getKey(), parts.apply(schema));
+                properties.put(each.getKey(), subschemaReader.apply(schema));
             }
         });
         return properties;
@@ -103,9 +103,9 @@ final class SchemaReader {
     }
 
     private static Set<String> readStrings(JsonNode list) {
-        Set<String> texts = new LinkedHashSet<>();
-        list.forEach(each -> texts.add(each.asString("")));
-        return texts.isEmpty() ? Set.of() : texts;
+        Set<String> values = new LinkedHashSet<>();
+        list.forEach(each -> values.add(each.asString("")));
+        return values.isEmpty() ? Set.of() : values;
     }
 
     private static ListType parseListType(String word) {

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TextPattern {
 
-    private final String text;
+    private final String regex;
     private volatile @Nullable Pattern compiled;
 
-    public TextPattern(String text) {
-        this.text = text;
+    public TextPattern(String regex) {
+        this.regex = regex;
     }
 
     /** Returns the syntax error with the message of Go's {@code regexp} package, or null if the pattern is valid. */
@@ -49,7 +49,7 @@ public final class TextPattern {
     }
 
     public String text() {
-        return text;
+        return regex;
     }
 
     /** Returns whether the pattern matches anywhere in the value. An invalid pattern never matches. */
@@ -57,7 +57,7 @@ public final class TextPattern {
         Pattern pattern = compiled;
         if (pattern == null) {
             try {
-                pattern = compile(text);
+                pattern = compile(regex);
             } catch (PatternSyntaxException e) {
                 return false;
             }
@@ -68,6 +68,6 @@ public final class TextPattern {
 
     @Override
     public String toString() {
-        return text;
+        return regex;
     }
 }

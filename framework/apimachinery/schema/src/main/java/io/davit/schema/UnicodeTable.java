@@ -21,7 +21,7 @@ final class UnicodeTable {
 
     private static final class TableHolder {
         /** Maps each name to its ranges, or to an equals sign and its short name. */
-        static final Map<String, String> ALL = loadTable();
+        static final Map<String, String> RANGES_BY_NAME = loadTable();
     }
 
     private UnicodeTable() {}
@@ -40,12 +40,12 @@ final class UnicodeTable {
      * unknown name.
      */
     static String formatRanges(String name) {
-        boolean others = name.startsWith("^");
-        BitSet characters = codePointsOfClass(others ? name.substring(1) : name);
+        boolean negated = name.startsWith("^");
+        BitSet characters = codePointsOfClass(negated ? name.substring(1) : name);
         if (characters == null) {
             return "";
         }
-        if (others) {
+        if (negated) {
             characters.flip(0, CODE_POINT_LIMIT);
         }
         StringBuilder ranges = new StringBuilder();
@@ -82,7 +82,7 @@ final class UnicodeTable {
     }
 
     private static List<String> subcategories(String group) {
-        return TableHolder.ALL.keySet().stream()
+        return TableHolder.RANGES_BY_NAME.keySet().stream()
                 .filter(name -> name.length() == 2 && name.startsWith(group))
                 .toList();
     }
@@ -100,7 +100,7 @@ final class UnicodeTable {
     }
 
     private static @Nullable BitSet codePointsFromTable(String name) {
-        String line = TableHolder.ALL.get(name);
+        String line = TableHolder.RANGES_BY_NAME.get(name);
         if (line == null) {
             return null;
         }

@@ -26,9 +26,9 @@ public final class Validator {
 
     public static List<Cause> validate(JsonNode object, Schema schema) {
         FieldErrors errors = new FieldErrors();
-        errors.addAll(ValueValidator.check(FieldPath.root(), object, null, schema));
+        errors.addAll(ValueValidator.validate(FieldPath.root(), object, null, schema));
         EmbeddedResources.validate(FieldPath.root(), object, schema, errors);
-        ListRules.validate(FieldPath.root(), object, schema, errors);
+        ListTypeValidator.validate(FieldPath.root(), object, schema, errors);
         return errors.causes();
     }
 
@@ -37,23 +37,25 @@ public final class Validator {
     }
 
     /**
-     * @param change the correlation of the new and old objects
+     * @param correlation the correlation of the new and old objects
      */
-    public static List<Cause> validateUpdate(JsonNode object, JsonNode old, Correlation change, Schema schema) {
+    public static List<Cause> validateUpdate(JsonNode object, JsonNode old, Correlation correlation, Schema schema) {
         FieldErrors errors = new FieldErrors();
-        errors.addAll(ValueValidator.check(FieldPath.root(), object, change, schema));
+        errors.addAll(ValueValidator.validate(FieldPath.root(), object, correlation, schema));
         EmbeddedResources.validate(FieldPath.root(), object, schema, errors);
         validateListTypes(object, old, schema, errors);
         return errors.causes();
     }
 
     /** Validates an update of the status subresource. */
-    public static List<Cause> validateStatusUpdate(JsonNode object, JsonNode old, Correlation change, Schema schema) {
+    public static List<Cause> validateStatusUpdate(
+            JsonNode object, JsonNode old, Correlation correlation, Schema schema) {
         FieldErrors errors = new FieldErrors();
         JsonNode status = object.get("status");
         Schema statusSchema = schema.property("status");
         if (status != null && statusSchema != null) {
-            errors.addAll(ValueValidator.check(FieldPath.of("status"), status, change.key("status"), statusSchema));
+            errors.addAll(
+                    ValueValidator.validate(FieldPath.of("status"), status, correlation.key("status"), statusSchema));
         }
         validateListTypes(object, old, schema, errors);
         return errors.causes();
@@ -61,9 +63,9 @@ public final class Validator {
 
     private static void validateListTypes(JsonNode object, JsonNode old, Schema schema, FieldErrors errors) {
         FieldErrors before = new FieldErrors();
-        ListRules.validate(FieldPath.root(), old, schema, before);
+        ListTypeValidator.validate(FieldPath.root(), old, schema, before);
         if (before.isEmpty()) {
-            ListRules.validate(FieldPath.root(), object, schema, errors);
+            ListTypeValidator.validate(FieldPath.root(), object, schema, errors);
         }
     }
 
@@ -71,22 +73,22 @@ public final class Validator {
      * Validates a default for unknown fields and invalid values. {@code root} is true for the default of the entire
      * object.
      */
-    public static List<Cause> validateDefault(FieldPath at, JsonNode value, Schema schema, boolean root) {
+    public static List<Cause> validateDefault(FieldPath path, JsonNode value, Schema schema, boolean root) {
         FieldErrors errors = new FieldErrors();
         JsonNode pruned = value.deepCopy();
         Pruner.pruneValue(pruned, schema);
         if (!Json.same(pruned, value)) {
-            errors.invalid(at, Json.sorted(value), "must not have unknown fields");
+            errors.invalid(path, Json.sorted(value), "must not have unknown fields");
         }
         FieldErrors embedded = new FieldErrors();
-        EmbeddedResources.coerceDefault(at, value, schema, root, embedded);
+        EmbeddedResources.coerceDefault(path, value, schema, root, embedded);
         if (embedded.isEmpty()) {
             if (root && value instanceof ObjectNode object) {
-                EmbeddedResources.validateResource(at, object, embedded);
+                EmbeddedResources.validateResource(path, object, embedded);
             }
-            EmbeddedResources.validate(at, value, schema, embedded);
+            EmbeddedResources.validate(path, value, schema, embedded);
         }
-        errors.addAll(embedded.isEmpty() ? ValueValidator.checkDefault(at, value, schema) : embedded.causes());
+        errors.addAll(embedded.isEmpty() ? ValueValidator.validateDefault(path, value, schema) : embedded.causes());
         return errors.causes();
     }
 }

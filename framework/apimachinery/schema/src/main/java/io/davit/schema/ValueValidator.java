@@ -53,24 +53,24 @@ final class ValueValidator {
         this.enforceIntOrString = enforceIntOrString;
     }
 
-    static List<Cause> check(FieldPath at, JsonNode value, @Nullable Correlation old, Schema schema) {
+    static List<Cause> validate(FieldPath at, JsonNode value, @Nullable Correlation correlation, Schema schema) {
         return new ValueValidator(at, true)
-                .validateValue("", value, old, schema)
+                .validateValue("", value, correlation, schema)
                 .reportedCauses();
     }
 
     /** Validates a default value. As in Kubernetes, int-or-string accepts any type here. */
-    static List<Cause> checkDefault(FieldPath at, JsonNode value, Schema schema) {
+    static List<Cause> validateDefault(FieldPath at, JsonNode value, Schema schema) {
         return new ValueValidator(at, false)
                 .validateValue("", value, null, schema)
                 .reportedCauses();
     }
 
     /** The errors found, without duplicates and limited in number, and how many checks were made. */
-    private static final class Outcome {
+    private static final class ValidationResult {
 
         private final Set<Cause> causes = new LinkedHashSet<>();
-        private int checks;
+        private int matchScore;
         private long omittedCount;
 
         boolean isValid() {
@@ -101,14 +101,14 @@ final class ValueValidator {
     }
 
     /** Adds the errors of another outcome. Copying them counts as work. */
-    private void merge(Outcome outcome, Outcome other) {
+    private void merge(ValidationResult outcome, ValidationResult other) {
         other.causes.forEach(outcome::addCause);
         outcome.omittedCount += other.omittedCount;
-        outcome.checks += other.checks;
-        countChecks(other.causes.size());
+        outcome.matchScore += other.matchScore;
+        consumeCheckBudget(other.causes.size());
     }
 
-    private void countChecks(long work) {
+    private void consumeCheckBudget(long work) {
         checkCount += work;
         if (checkCount > MAX_CHECKS) {
             throw new ApiException(
@@ -118,11 +118,12 @@ final class ValueValidator {
         }
     }
 
-    private Outcome validateValue(String name, JsonNode value, @Nullable Correlation old, Schema schema) {
-        countChecks(1);
-        Outcome outcome = new Outcome();
+    private ValidationResult validateValue(
+            String name, JsonNode value, @Nullable Correlation correlation, Schema schema) {
+        consumeCheckBudget(1);
+        ValidationResult outcome = new ValidationResult();
         if (value.isNull()) {
-            outcome.checks++;
+            outcome.matchScore++;
             if (hasType(schema) && !schema.nullable()) {
                 reportTypeError(outcome, name, expectedTypes(schema), "null");
             }
@@ -130,35 +131,35 @@ final class ValueValidator {
         } else {
             if (hasType(schema) || !schema.format().isEmpty()) {
                 validateType(outcome, name, value, schema);
-                outcome.checks += 2;
+                outcome.matchScore += 2;
             }
             validateJunctors(outcome, name, value, schema);
-            outcome.checks += 2;
+            outcome.matchScore += 2;
             if (value.isString()) {
                 validateString(outcome, name, value.stringValue(), schema.constraints());
-                outcome.checks++;
-                if (Formats.isSupported(schema.format())) {
+                outcome.matchScore++;
+                if (Formats.isSupportedStringFormat(schema.format())) {
                     validateFormat(outcome, name, value, schema);
-                    outcome.checks++;
+                    outcome.matchScore++;
                 }
             }
             if (value.isNumber()) {
                 validateNumber(outcome, name, value, schema);
-                outcome.checks += 2;
+                outcome.matchScore += 2;
             }
             if (value instanceof ArrayNode list) {
-                validateList(outcome, name, list, old, schema);
-                outcome.checks += 2;
+                validateList(outcome, name, list, correlation, schema);
+                outcome.matchScore += 2;
             }
             validateEnum(outcome, name, value, schema);
-            outcome.checks++;
+            outcome.matchScore++;
             if (value instanceof ObjectNode map) {
-                validateMap(outcome, name, map, old, schema);
-                outcome.checks += 2;
+                validateMap(outcome, name, map, correlation, schema);
+                outcome.matchScore += 2;
             }
-            outcome.checks++;
+            outcome.matchScore++;
         }
-        if (old != null && !outcome.isValid() && old.isUnchanged()) {
+        if (correlation != null && !outcome.isValid() && correlation.isUnchanged()) {
             outcome.clear();
         }
         return outcome;
@@ -176,13 +177,13 @@ final class ValueValidator {
         return isIntOrString(schema) ? "integer,string" : schema.type();
     }
 
-    private void validateType(Outcome outcome, String name, JsonNode value, Schema schema) {
+    private void validateType(ValidationResult outcome, String name, JsonNode value, Schema schema) {
         String actual = typeName(value);
         String format = formatName(value);
         String expected = Formats.supported(schema.format(), schema.type()) ? schema.format() : "";
         boolean expectsInteger = isIntOrString(schema) || schema.type().equals("integer");
         boolean expectsNumber = schema.type().equals("number");
-        boolean is = isIntOrString(schema)
+        boolean typeMatches = isIntOrString(schema)
                 ? actual.equals("integer") || actual.equals("string")
                 : schema.type().equals(actual);
         boolean isIntegralFloat =
@@ -190,7 +191,7 @@ final class ValueValidator {
         boolean integerForNumber = actual.equals("integer") && expectsNumber;
         boolean list = value.isArray();
         if (!value.isString() && !list && !expected.isEmpty()) {
-            if (!is && !format.equals(expected) && !isIntegralFloat && !integerForNumber) {
+            if (!typeMatches && !format.equals(expected) && !isIntegralFloat && !integerForNumber) {
                 reportTypeError(outcome, name, expected, format);
                 return;
             }
@@ -198,7 +199,7 @@ final class ValueValidator {
         if (!expectsInteger && !expectsNumber && !expected.isEmpty() && (value.isString() || list)) {
             return;
         }
-        if (hasType(schema) && !is && !isIntegralFloat && !integerForNumber) {
+        if (hasType(schema) && !typeMatches && !isIntegralFloat && !integerForNumber) {
             reportTypeError(outcome, name, expectedTypes(schema), actual);
         }
     }
@@ -222,7 +223,7 @@ final class ValueValidator {
      * Checks {@code allOf}, {@code anyOf}, {@code oneOf} and {@code not} without the old value, because ratcheting
      * applies only to the entire value.
      */
-    private void validateJunctors(Outcome outcome, String name, JsonNode value, Schema schema) {
+    private void validateJunctors(ValidationResult outcome, String name, JsonNode value, Schema schema) {
         if (!schema.anyOf().isEmpty()) {
             validateAnyOf(outcome, name, value, schema.anyOf());
         }
@@ -238,15 +239,15 @@ final class ValueValidator {
         }
     }
 
-    private void validateAnyOf(Outcome outcome, String name, JsonNode value, List<Schema> schemas) {
-        Outcome best = null;
+    private void validateAnyOf(ValidationResult outcome, String name, JsonNode value, List<Schema> schemas) {
+        ValidationResult best = null;
         for (Schema each : schemas) {
-            Outcome result = validateValue(name, value, null, each);
+            ValidationResult result = validateValue(name, value, null, each);
             if (result.isValid()) {
                 merge(outcome, result);
                 return;
             }
-            if (best == null || result.checks > best.checks) {
+            if (best == null || result.matchScore > best.matchScore) {
                 best = result;
             }
         }
@@ -256,17 +257,17 @@ final class ValueValidator {
         }
     }
 
-    private void validateOneOf(Outcome outcome, String name, JsonNode value, List<Schema> schemas) {
-        Outcome best = null;
-        Outcome success = null;
+    private void validateOneOf(ValidationResult outcome, String name, JsonNode value, List<Schema> schemas) {
+        ValidationResult best = null;
+        ValidationResult success = null;
         int validCount = 0;
         for (Schema each : schemas) {
-            Outcome result = validateValue(name, value, null, each);
+            ValidationResult result = validateValue(name, value, null, each);
             if (result.isValid()) {
                 validCount++;
                 best = null;
                 success = success == null ? result : success;
-            } else if (validCount == 0 && (best == null || result.checks > best.checks)) {
+            } else if (validCount == 0 && (best == null || result.matchScore > best.matchScore)) {
                 best = result;
             }
         }
@@ -281,10 +282,10 @@ final class ValueValidator {
         }
     }
 
-    private void validateAllOf(Outcome outcome, String name, JsonNode value, List<Schema> schemas) {
+    private void validateAllOf(ValidationResult outcome, String name, JsonNode value, List<Schema> schemas) {
         int validCount = 0;
         for (Schema each : schemas) {
-            Outcome result = validateValue(name, value, null, each);
+            ValidationResult result = validateValue(name, value, null, each);
             validCount += result.isValid() ? 1 : 0;
             merge(outcome, result);
         }
@@ -296,7 +297,7 @@ final class ValueValidator {
         }
     }
 
-    private void validateString(Outcome outcome, String name, String value, Constraints limits) {
+    private void validateString(ValidationResult outcome, String name, String value, Constraints limits) {
         int length = value.codePointCount(0, value.length());
         if (limits.maxLength() != null && length > limits.maxLength()) {
             addCause(
@@ -307,18 +308,18 @@ final class ValueValidator {
                             + (limits.maxLength() == 1 ? " byte" : " bytes"));
         } else if (limits.minLength() != null && length < limits.minLength()) {
             reportInvalid(outcome, name, Quoted.of(value), "should be at least " + limits.minLength() + " chars long");
-        } else if (limits.pattern() != null && !findsMatch(limits.pattern(), value)) {
+        } else if (limits.pattern() != null && !matchesPattern(limits.pattern(), value)) {
             reportInvalid(outcome, name, Quoted.of(value), "should match '" + limits.pattern() + "'");
         }
     }
 
     /** Searches for the pattern, at a cost proportional to the string's length. */
-    private boolean findsMatch(TextPattern pattern, String value) {
-        countChecks(value.length() / 16);
+    private boolean matchesPattern(TextPattern pattern, String value) {
+        consumeCheckBudget(value.length() / 16);
         return pattern.foundIn(value);
     }
 
-    private void validateFormat(Outcome outcome, String name, JsonNode value, Schema schema) {
+    private void validateFormat(ValidationResult outcome, String name, JsonNode value, Schema schema) {
         if (!Formats.matches(schema.format(), value.stringValue())) {
             String quoted = Quoted.of(value.stringValue());
             addCause(
@@ -334,7 +335,7 @@ final class ValueValidator {
      * A bound outside the range of the type or format is an error for every value, and is still compared, as a
      * floating-point number.
      */
-    private void validateNumber(Outcome outcome, String name, JsonNode value, Schema schema) {
+    private void validateNumber(ValidationResult outcome, String name, JsonNode value, Schema schema) {
         validateRepresentable(outcome, name, value.decimalValue(), schema, "Checked");
         Constraints limits = schema.constraints();
         Double factor = limits.multipleOf();
@@ -349,9 +350,9 @@ final class ValueValidator {
             boolean integer = fits && areIntegers(value, minimum);
             int order = compare(value, minimum, integer);
             if (limits.exclusiveMinimum() ? order <= 0 : order < 0) {
-                String words =
+                String detail =
                         limits.exclusiveMinimum() ? "should be greater than " : "should be greater than or equal to ";
-                reportInvalid(outcome, name, formatNumber(value, integer), words + formatLimit(minimum, integer));
+                reportInvalid(outcome, name, formatNumber(value, integer), detail + formatLimit(minimum, integer));
             }
         }
         Double maximum = limits.maximum();
@@ -360,17 +361,18 @@ final class ValueValidator {
             boolean integer = fits && areIntegers(value, maximum);
             int order = compare(value, maximum, integer);
             if (limits.exclusiveMaximum() ? order >= 0 : order > 0) {
-                String words = limits.exclusiveMaximum() ? "should be less than " : "should be less than or equal to ";
-                reportInvalid(outcome, name, formatNumber(value, integer), words + formatLimit(maximum, integer));
+                String detail = limits.exclusiveMaximum() ? "should be less than " : "should be less than or equal to ";
+                reportInvalid(outcome, name, formatNumber(value, integer), detail + formatLimit(maximum, integer));
             }
         }
     }
 
-    private void validateMultipleOf(Outcome outcome, String name, JsonNode value, double factor, boolean integer) {
+    private void validateMultipleOf(
+            ValidationResult outcome, String name, JsonNode value, double factor, boolean integer) {
         String quoted = formatLimit(factor, integer);
         if (integer ? (long) factor <= 0 : factor <= 0) {
-            String words = "factor MultipleOf declared for " + name + " must be positive: " + quoted;
-            addCause(outcome, "FieldValueInvalid", name, "Invalid value: " + quoted + ": " + words);
+            String detail = "factor MultipleOf declared for " + name + " must be positive: " + quoted;
+            addCause(outcome, "FieldValueInvalid", name, "Invalid value: " + quoted + ": " + detail);
         } else if (!isMultiple(value, factor, integer)) {
             reportInvalid(outcome, name, formatNumber(value, integer), "should be a multiple of " + quoted);
         }
@@ -378,7 +380,7 @@ final class ValueValidator {
 
     /** Returns whether the type and format can represent a number exactly, and reports an error if not. */
     private boolean validateRepresentable(
-            Outcome outcome, String name, BigDecimal number, Schema schema, String description) {
+            ValidationResult outcome, String name, BigDecimal number, Schema schema, String description) {
         boolean fits = isRepresentable(number, schema);
         if (!fits) {
             String format = schema.format().isEmpty() ? " (default format)" : " with format " + schema.format();
@@ -431,12 +433,13 @@ final class ValueValidator {
         return integer ? GoNumber.text(value) : GoNumber.text(value.doubleValue());
     }
 
-    private void validateList(Outcome outcome, String name, ArrayNode list, @Nullable Correlation old, Schema schema) {
+    private void validateList(
+            ValidationResult outcome, String name, ArrayNode list, @Nullable Correlation correlation, Schema schema) {
         Schema items = schema.items();
         if (items != null) {
             for (int i = 0; i < list.size(); i++) {
-                Correlation was = old == null ? null : old.index(i);
-                merge(outcome, validateValue(name + "[" + i + "]", list.get(i), was, items));
+                Correlation itemCorrelation = correlation == null ? null : correlation.index(i);
+                merge(outcome, validateValue(name + "[" + i + "]", list.get(i), itemCorrelation, items));
             }
         }
         Constraints limits = schema.constraints();
@@ -448,7 +451,8 @@ final class ValueValidator {
         }
     }
 
-    private void validateMap(Outcome outcome, String name, ObjectNode map, @Nullable Correlation old, Schema schema) {
+    private void validateMap(
+            ValidationResult outcome, String name, ObjectNode map, @Nullable Correlation correlation, Schema schema) {
         Constraints limits = schema.constraints();
         if (limits.minProperties() != null && map.size() < limits.minProperties()) {
             reportInvalid(outcome, name, map.size(), "should have at least " + limits.minProperties() + " properties");
@@ -456,7 +460,7 @@ final class ValueValidator {
         if (limits.maxProperties() != null && map.size() > limits.maxProperties()) {
             reportTooMany(outcome, name, map.size(), limits.maxProperties());
         }
-        Schema others = schema.additionalProperties();
+        Schema additionalProperties = schema.additionalProperties();
         boolean closed = Boolean.FALSE.equals(schema.additionalPropertiesAllowed());
         for (Map.Entry<String, JsonNode> member : map.properties()) {
             String key = member.getKey();
@@ -464,19 +468,23 @@ final class ValueValidator {
                 continue;
             }
             if (closed) {
-                String words = name + "." + key + " in body is a forbidden property";
-                addCause(outcome, "FieldValueInvalid", name, "Invalid value: " + Quoted.of(key) + ": " + words);
-            } else if (others != null) {
+                String detail = name + "." + key + " in body is a forbidden property";
+                addCause(outcome, "FieldValueInvalid", name, "Invalid value: " + Quoted.of(key) + ": " + detail);
+            } else if (additionalProperties != null) {
                 merge(
                         outcome,
-                        validateValue(name + "." + key, member.getValue(), fieldCorrelation(old, name, key), others));
+                        validateValue(
+                                name + "." + key,
+                                member.getValue(),
+                                fieldCorrelation(correlation, name, key),
+                                additionalProperties));
             }
         }
         schema.properties().forEach((key, property) -> {
             JsonNode value = map.get(key);
             if (value != null) {
-                String below = name.isEmpty() ? key : name + "." + key;
-                merge(outcome, validateValue(below, value, fieldCorrelation(old, name, key), property));
+                String fieldName = name.isEmpty() ? key : name + "." + key;
+                merge(outcome, validateValue(fieldName, value, fieldCorrelation(correlation, name, key), property));
             }
         });
         for (String key : schema.required()) {
@@ -490,16 +498,16 @@ final class ValueValidator {
      * Returns a field's correlation. {@code apiVersion} and {@code kind} have none, because both objects were converted
      * to the same values.
      */
-    private @Nullable Correlation fieldCorrelation(@Nullable Correlation old, String name, String key) {
+    private @Nullable Correlation fieldCorrelation(@Nullable Correlation correlation, String name, String key) {
         boolean type = name.isEmpty() && (key.equals("apiVersion") || key.equals("kind"));
-        return old == null || type ? null : old.key(key);
+        return correlation == null || type ? null : correlation.key(key);
     }
 
-    private void validateEnum(Outcome outcome, String name, JsonNode value, Schema schema) {
+    private void validateEnum(ValidationResult outcome, String name, JsonNode value, Schema schema) {
         if (schema.enumeration().isEmpty() || schema.enumContains(value)) {
             return;
         }
-        countChecks(schema.enumeration().size() / 16);
+        consumeCheckBudget(schema.enumeration().size() / 16);
         String quoted = value.isNumber() ? GoNumber.text(value) : Quoted.value(Json.sorted(value));
         addCause(
                 outcome,
@@ -532,7 +540,7 @@ final class ValueValidator {
         return value.isNumber() ? text.toLowerCase(Locale.ROOT) : text;
     }
 
-    private void reportTypeError(Outcome outcome, String name, String expected, String actual) {
+    private void reportTypeError(ValidationResult outcome, String name, String expected, String actual) {
         String quoted = Json.quote(actual);
         addCause(
                 outcome,
@@ -541,25 +549,25 @@ final class ValueValidator {
                 "Invalid value: " + quoted + ": " + name + " in body must be of type " + expected + ": " + quoted);
     }
 
-    private void reportInvalid(Outcome outcome, String name, Object badValue, String detail) {
+    private void reportInvalid(ValidationResult outcome, String name, Object badValue, String detail) {
         addCause(outcome, "FieldValueInvalid", name, "Invalid value: " + badValue + ": " + name + " in body " + detail);
     }
 
-    private void reportTooMany(Outcome outcome, String name, int actual, long max) {
+    private void reportTooMany(ValidationResult outcome, String name, int actual, long max) {
         String items = max == 1 ? " item" : " items";
         addCause(outcome, "FieldValueTooMany", name, "Too many: " + actual + ": must have at most " + max + items);
     }
 
     /** Reports an error about the value as a whole, at the path where validation began. */
-    private void reportCompositeError(Outcome outcome, String detail) {
+    private void reportCompositeError(ValidationResult outcome, String detail) {
         outcome.addCause(new Cause("FieldValueInvalid", "Invalid value: \"\": " + detail, rootPath.toString()));
     }
 
-    private void addCause(Outcome outcome, String reason, String name, String message) {
-        String below = name.startsWith(".") ? name.substring(1) : name;
+    private void addCause(ValidationResult outcome, String reason, String name, String message) {
+        String fieldName = name.startsWith(".") ? name.substring(1) : name;
         String field = rootPath.isRoot()
-                ? below.isEmpty() ? rootPath.toString() : below
-                : below.isEmpty() ? rootPath.toString() : rootPath + "." + below;
+                ? fieldName.isEmpty() ? rootPath.toString() : fieldName
+                : fieldName.isEmpty() ? rootPath.toString() : rootPath + "." + fieldName;
         outcome.addCause(new Cause(reason, message, field));
     }
 }

@@ -59,7 +59,7 @@ class CorrelationTest {
         assertThat(correlate("{\"open\":{}}", "{\"open\":{}}").isUnchanged()).isTrue();
     }
 
-    private static Correlation correlate(String old, String now) {
-        return Correlation.of(Json.parse(now), Json.parse(old), SCHEMA);
+    private static Correlation correlate(String old, String updated) {
+        return Correlation.of(Json.parse(updated), Json.parse(old), SCHEMA);
     }
 }

@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 class CustomObjectsTest {
 
-    private static final String TYPE_INVALID = "FieldValueTypeInvalid";
-    private static final String INVALID = "FieldValueInvalid";
+    private static final String TYPE_INVALID_REASON = "FieldValueTypeInvalid";
+    private static final String INVALID_REASON = "FieldValueInvalid";
 
     @ParameterizedTest
     @CsvSource(
@@ -97,41 +97,41 @@ class CustomObjectsTest {
     }
 
     @Test
-    void reportsNumbersOutOfRangeAtTheRoot() {
+    void reportsUnrepresentableIntegersAtRootPath() {
         assertThat(validate("{'type':'integer'}", "1.5"))
                 .containsExactly(
                         new Cause(
-                                TYPE_INVALID,
+                                TYPE_INVALID_REASON,
                                 "Invalid value: \"number\": v in body must be of type integer: \"number\"",
                                 "v"),
                         new Cause(
-                                INVALID,
+                                INVALID_REASON,
                                 "Invalid value: \"\": Checked value must be of type integer (default format) in v",
                                 "<nil>"));
         assertThat(validate("{'type':'integer','format':'int64'}", "9223372036854775808"))
                 .containsExactly(
                         new Cause(
-                                TYPE_INVALID,
+                                TYPE_INVALID_REASON,
                                 "Invalid value: \"float64\": v in body must be of type int64: \"float64\"",
                                 "v"),
                         new Cause(
-                                INVALID,
+                                INVALID_REASON,
                                 "Invalid value: \"\": Checked value must be of type integer with format int64 in v",
                                 "<nil>"));
     }
 
     @Test
-    void reportsWhichAlternativeCameClosest() {
+    void reportsErrorsOfClosestOneOfAlternative() {
         assertThat(validate("{'type':'string','oneOf':[{'pattern':'^a'},{'pattern':'^b'}]}", "'c'"))
                 .containsExactly(
                         new Cause(
-                                INVALID,
+                                INVALID_REASON,
                                 "Invalid value: \"\": \"v\" must validate one and only one schema (oneOf). Found none valid",
                                 "<nil>"),
-                        new Cause(INVALID, "Invalid value: \"c\": v in body should match '^a'", "v"));
+                        new Cause(INVALID_REASON, "Invalid value: \"c\": v in body should match '^a'", "v"));
         assertThat(validate("{'type':'string','oneOf':[{'pattern':'a'},{'pattern':'b'}]}", "'ab'"))
                 .containsExactly(new Cause(
-                        INVALID,
+                        INVALID_REASON,
                         "Invalid value: \"\": \"v\" must validate one and only one schema (oneOf). Found 2 valid alternatives",
                         "<nil>"));
     }
@@ -150,7 +150,7 @@ class CustomObjectsTest {
     void ratchetsUnchangedInvalidValues(String old, String updated, int causes) {
         String element = "{'type':'object','properties':{'k':{'type':'string'},'v':{'type':'string','pattern':'^x'}}}";
         Schema schema =
-                schema("{'type':'object','properties':{'s':{'type':'string','maxLength':3},'n':{'type':'integer'},"
+                parseSchema("{'type':'object','properties':{'s':{'type':'string','maxLength':3},'n':{'type':'integer'},"
                         + "'m':{'type':'array','x-kubernetes-list-type':'map','x-kubernetes-list-map-keys':['k'],'items':"
                         + element
                         + "},'a':{'type':'array','items':" + element + "}}}");
@@ -169,14 +169,14 @@ class CustomObjectsTest {
                 "{'od':{}}|{'od':{'a':'y'},'d':'x','dn':'x'}",
                 "{'l':['a',null]}|{'l':['a',null],'d':'x','dn':'x','od':{'a':'z'}}",
             })
-    void fillsInDefaults(String object, String expected) {
-        Schema schema = schema("{'type':'object','properties':{'d':{'type':'string','default':'x'},"
+    void appliesSchemaDefaultsIdempotently(String object, String expected) {
+        Schema schema = parseSchema("{'type':'object','properties':{'d':{'type':'string','default':'x'},"
                 + "'dn':{'type':'string','default':'x','nullable':true},'s':{'type':'string'},"
                 + "'od':{'type':'object','properties':{'a':{'type':'string','default':'y'}},'default':{'a':'z'}},"
                 + "'m':{'type':'object','additionalProperties':{'type':'string'}},"
                 + "'md':{'type':'object','additionalProperties':{'type':'string','default':'v'}},"
                 + "'l':{'type':'array','items':{'type':'string'}}}}");
-        ObjectNode filled = object(object);
+        ObjectNode filled = parseObject(object);
 
         Defaulter.apply(filled, schema);
         ObjectNode twice = filled.deepCopy();
@@ -188,13 +188,13 @@ class CustomObjectsTest {
 
     @Test
     void prunesAndReportsUnknownFields() {
-        Schema schema = schema(
+        Schema schema = parseSchema(
                 "{'type':'object','properties':{'spec':{'type':'object','properties':{"
                         + "'l':{'type':'array','items':{'type':'object','properties':{'x':{'type':'integer'}}}},"
                         + "'any':{'type':'object','additionalProperties':true},"
                         + "'free':{'type':'object','x-kubernetes-preserve-unknown-fields':true,'properties':{'known':{'type':'object'}}}}}}}");
         ObjectNode object =
-                object("{'apiVersion':'v1','metadata':{'x':1},'spex':{},'spec':{'zzz':1,'l':[{'x':1,'y':2}],"
+                parseObject("{'apiVersion':'v1','metadata':{'x':1},'spex':{},'spec':{'zzz':1,'l':[{'x':1,'y':2}],"
                         + "'any':{'k':{'gone':1}},'free':{'q':{'r':1},'known':{'gone':1}}}}");
 
         assertThat(Pruner.prune(object, schema))
@@ -218,22 +218,22 @@ class CustomObjectsTest {
         assertThat(validate(schema, "{'apiVersion':'a/b/c','kind':''}"))
                 .containsExactly(
                         new Cause(
-                                INVALID,
+                                INVALID_REASON,
                                 "Invalid value: \"a/b/c\": unexpected GroupVersion string: a/b/c",
                                 "v.apiVersion"),
-                        new Cause(INVALID, "Invalid value: \"\": must not be empty", "v.kind"));
+                        new Cause(INVALID_REASON, "Invalid value: \"\": must not be empty", "v.kind"));
     }
 
     @Test
     void prunesUnknownEmbeddedMetadata() {
-        Schema schema =
-                schema("{'type':'object','properties':{'v':{'type':'object','x-kubernetes-embedded-resource':true}}}");
+        Schema schema = parseSchema(
+                "{'type':'object','properties':{'v':{'type':'object','x-kubernetes-embedded-resource':true}}}");
         ObjectNode object =
-                object("{'v':{'apiVersion':'v1','kind':'Pod','metadata':{'name':'a','nonsense':1,'uid':null}}}");
+                parseObject("{'v':{'apiVersion':'v1','kind':'Pod','metadata':{'name':'a','nonsense':1,'uid':null}}}");
 
         assertThat(Pruner.prune(object, schema)).containsExactly("v.metadata.nonsense");
         assertThat(object.at("/v/metadata")).isEqualTo(json("{'name':'a'}"));
-        assertThatThrownBy(() -> Pruner.prune(object("{'v':{'kind':5}}"), schema))
+        assertThatThrownBy(() -> Pruner.prune(parseObject("{'v':{'kind':5}}"), schema))
                 .isInstanceOf(ApiException.class)
                 .hasMessage("v.kind: Invalid value: 5: must be a string");
     }
@@ -243,7 +243,7 @@ class CustomObjectsTest {
     void pruningAndDefaultingRandomObjectsIsIdempotent() {
         Random random = new Random(17);
         for (int i = 0; i < 5_000; i++) {
-            Schema schema = Schema.read(randomObject(random, 4, SCHEMA_NAMES));
+            Schema schema = Schema.read(randomObject(random, 4, SCHEMA_KEYWORDS));
             ObjectNode object =
                     randomObject(random, 4, new String[] {"a", "b", "kind", "apiVersion", "metadata", "items"});
             ObjectNode old = object.deepCopy();
@@ -260,7 +260,7 @@ class CustomObjectsTest {
         }
     }
 
-    private static final String[] SCHEMA_NAMES = {
+    private static final String[] SCHEMA_KEYWORDS = {
         "type",
         "properties",
         "items",
@@ -305,15 +305,15 @@ class CustomObjectsTest {
     }
 
     private static List<Cause> validate(String schema, String value) {
-        Schema whole = schema("{'type':'object','properties':{'v':" + schema + "}}");
+        Schema whole = parseSchema("{'type':'object','properties':{'v':" + schema + "}}");
         return Validator.validate(json("{'v':" + value + "}"), whole);
     }
 
-    private static Schema schema(String text) {
-        return Schema.read(object(text));
+    private static Schema parseSchema(String text) {
+        return Schema.read(parseObject(text));
     }
 
-    private static ObjectNode object(String text) {
+    private static ObjectNode parseObject(String text) {
         return (ObjectNode) json(text);
     }
 

@@ -19,22 +19,22 @@ import tools.jackson.databind.node.ObjectNode;
 /** In which order fields stand, in an object or in its schema, changes nothing about what becomes of the object. */
 class FieldOrderTest {
 
-    private static final List<String> NAMES = List.of("a", "b", "c", "d", "apiVersion", "kind", "metadata");
+    private static final List<String> FIELD_NAMES = List.of("a", "b", "c", "d", "apiVersion", "kind", "metadata");
 
     @RepeatedTest(300)
     void resultsDoNotDependOnFieldOrder(RepetitionInfo repetition) {
         Random random = new Random(repetition.getCurrentRepetition());
-        ObjectNode schema = randomObject(random, 4);
+        ObjectNode schema = randomObjectSchema(random, 4);
         ObjectNode object = Json.object();
-        NAMES.forEach(name -> {
+        FIELD_NAMES.forEach(name -> {
             if (random.nextBoolean()) {
                 object.set(name, randomValue(random, 4));
             }
         });
         object.remove(List.of("apiVersion", "kind", "metadata"));
         ObjectNode shuffled = (ObjectNode) shuffle(object, random);
-        Outcome one = outcome(object, Schema.read(schema));
-        Outcome other = outcome(shuffled, Schema.read((ObjectNode) shuffle(schema, random)));
+        Outcome one = pruneDefaultAndValidate(object, Schema.read(schema));
+        Outcome other = pruneDefaultAndValidate(shuffled, Schema.read((ObjectNode) shuffle(schema, random)));
         assertThat(other.prunedPaths()).isEqualTo(one.prunedPaths());
         assertThat(other.object()).isEqualTo(one.object());
         assertThat(other.causes()).isEqualTo(one.causes());
@@ -42,7 +42,7 @@ class FieldOrderTest {
 
     private record Outcome(List<String> prunedPaths, JsonNode object, Set<Cause> causes) {}
 
-    private static Outcome outcome(ObjectNode object, Schema schema) {
+    private static Outcome pruneDefaultAndValidate(ObjectNode object, Schema schema) {
         List<String> pruned = Pruner.prune(object, schema);
         Defaulter.apply(object, schema);
         return new Outcome(pruned, object, Set.copyOf(Validator.validate(object, schema)));
@@ -85,11 +85,11 @@ class FieldOrderTest {
                 map.set("additionalProperties", randomSchema(random, depth - 1));
                 yield map;
             }
-            default -> randomObject(random, depth);
+            default -> randomObjectSchema(random, depth);
         };
     }
 
-    private static ObjectNode randomObject(Random random, int depth) {
+    private static ObjectNode randomObjectSchema(Random random, int depth) {
         ObjectNode object = Json.object().put("type", "object");
         if (random.nextInt(4) == 0) {
             object.put("x-kubernetes-preserve-unknown-fields", true);

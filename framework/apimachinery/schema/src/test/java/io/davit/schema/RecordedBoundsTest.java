@@ -17,11 +17,11 @@ import tools.jackson.databind.node.ObjectNode;
 class RecordedBoundsTest {
 
     @Test
-    void rejectsWhatUpstreamRejects() throws IOException {
+    void matchesUpstreamErrorsForNumericBounds() throws IOException {
         List<String> differing = new ArrayList<>();
         for (String line : recordedCases()) {
             String[] parts = line.split("\t");
-            List<String> found = problems(parts[0], parts[1]);
+            List<String> found = validationMessages(parts[0], parts[1]);
             List<String> desired = new ArrayList<>();
             Json.parse(parts[2]).forEach(each -> desired.add(each.stringValue()));
             if (!found.equals(desired)) {
@@ -33,12 +33,15 @@ class RecordedBoundsTest {
 
     @Test
     void comparesWithBoundsBeyond64Bits() {
-        assertThat(problems("{\"type\":\"number\",\"minimum\":1e39}", "7")).hasSize(1);
-        assertThat(problems("{\"type\":\"number\",\"maximum\":1e39}", "7")).isEmpty();
-        assertThat(problems("{\"type\":\"number\",\"multipleOf\":1e39}", "7")).hasSize(1);
+        assertThat(validationMessages("{\"type\":\"number\",\"minimum\":1e39}", "7"))
+                .hasSize(1);
+        assertThat(validationMessages("{\"type\":\"number\",\"maximum\":1e39}", "7"))
+                .isEmpty();
+        assertThat(validationMessages("{\"type\":\"number\",\"multipleOf\":1e39}", "7"))
+                .hasSize(1);
     }
 
-    private static List<String> problems(String schema, String value) {
+    private static List<String> validationMessages(String schema, String value) {
         return Validator.validate(Json.parse(value), Schema.read((ObjectNode) Json.parse(schema))).stream()
                 .map(Cause::message)
                 .toList();

@@ -18,23 +18,23 @@ class RecordedFormatsTest {
     @TestFactory
     List<DynamicTest> acceptsTheSameValuesAsKubernetes() throws IOException {
         List<String> lines = recordedCases();
-        List<String> texts = strings(lines.getLast().split("\t")[1]);
+        List<String> values = parseStringArray(lines.getLast().split("\t")[1]);
         return lines.stream()
                 .limit(lines.size() - 1L)
                 .map(line -> line.split("\t"))
                 .map(parts -> DynamicTest.dynamicTest(parts[0], () -> {
                     String format = parts[0].substring("format ".length());
-                    assertThat(texts)
+                    assertThat(values)
                             .filteredOn(text -> Formats.matches(format, text))
-                            .hasSameElementsAs(strings(parts[1]));
+                            .hasSameElementsAs(parseStringArray(parts[1]));
                 }))
                 .toList();
     }
 
-    private static List<String> strings(String json) {
-        List<String> texts = new ArrayList<>();
-        Json.parse(json).forEach(each -> texts.add(each.stringValue()));
-        return texts;
+    private static List<String> parseStringArray(String json) {
+        List<String> values = new ArrayList<>();
+        Json.parse(json).forEach(each -> values.add(each.stringValue()));
+        return values;
     }
 
     private static List<String> recordedCases() throws IOException {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestFactory;
 class RecordedPatternsTest {
 
     @TestFactory
-    List<DynamicTest> matchesLikeGo() throws IOException {
+    List<DynamicTest> matchesUnicodeClassesLikeGoRegexp() throws IOException {
         List<String[]> lines = recordedCases();
         List<String> characters = Json.parse(lines.getLast()[2])
                 .stringValue()
@@ -34,7 +34,7 @@ class RecordedPatternsTest {
     }
 
     @Test
-    void supportsMultiWordClassNames() {
+    void supportsMultiWordUnicodeClassNames() {
         assertThat(new TextPattern("^\\p{Old_Italic}$").foundIn("𐌀")).isTrue();
         assertThat(new TextPattern("^\\p{old italic}$").foundIn("𐌀")).isTrue();
     }

@@ -18,24 +18,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Admission<T extends HasMetadata> {
 
-    private final @Nullable T old;
+    private final @Nullable T oldObject;
     private final UserInfo user;
     private final boolean dryRun;
     private final List<String> warnings = new ArrayList<>();
     private final Map<String, String> auditAnnotations = new LinkedHashMap<>();
 
     /**
-     * @param old the object before the write, or null for a create request
+     * @param oldObject the object before the write, or null for a create request
      */
-    public Admission(@Nullable T old, UserInfo user, boolean dryRun) {
-        this.old = old;
+    public Admission(@Nullable T oldObject, UserInfo user, boolean dryRun) {
+        this.oldObject = oldObject;
         this.user = user;
         this.dryRun = dryRun;
     }
 
     /** Returns the stored object ({@code oldObject}), or empty for a create request. */
     public Optional<T> old() {
-        return Optional.ofNullable(old);
+        return Optional.ofNullable(oldObject);
     }
 
     /** Returns the user who sent the request. */

@@ -21,8 +21,8 @@ final class Names {
     private Names() {}
 
     /** Returns the string unchanged if it fits, otherwise a prefix followed by a hash of the full string. */
-    static String truncate(String text) {
-        return text.length() <= MAX_LENGTH ? text : withHashSuffix(text, text, MAX_LENGTH);
+    static String truncate(String value) {
+        return value.length() <= MAX_LENGTH ? value : withHashSuffix(value, value, MAX_LENGTH);
     }
 
     /**
@@ -46,17 +46,17 @@ final class Names {
                 : withHashSuffix(name.replace('.', '-'), name, limit);
     }
 
-    private static String withHashSuffix(String readable, String fullName, int limit) {
-        String start = readable.substring(0, Math.min(readable.length(), limit - HASH_LENGTH - 1));
-        while (!Character.isLetterOrDigit(start.charAt(start.length() - 1))) {
-            start = start.substring(0, start.length() - 1);
+    private static String withHashSuffix(String readableName, String fullName, int limit) {
+        String prefix = readableName.substring(0, Math.min(readableName.length(), limit - HASH_LENGTH - 1));
+        while (!Character.isLetterOrDigit(prefix.charAt(prefix.length() - 1))) {
+            prefix = prefix.substring(0, prefix.length() - 1);
         }
-        return start + "-" + hash(fullName);
+        return prefix + "-" + hash(fullName);
     }
 
-    private static String hash(String text) {
+    private static String hash(String value) {
         try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(value.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest).substring(0, HASH_LENGTH);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);

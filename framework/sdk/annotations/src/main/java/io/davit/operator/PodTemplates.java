@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Lets the users of an operator customize its pods. */
 public final class PodTemplates {
 
-    private static final KubernetesSerialization JSON = new KubernetesSerialization();
+    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
     /** The {@code patchMergeKey} of each list in a pod template that has one. */
     private static final Map<String, String> MERGE_KEYS = Map.ofEntries(
@@ -31,7 +31,7 @@ public final class PodTemplates {
             Map.entry("topologySpreadConstraints", "topologyKey"));
 
     /** Lists whose items have mutually exclusive fields, such as {@code value} and {@code valueFrom}. */
-    private static final Set<String> ATOMIC_ITEMS = Set.of("env", "volumes", "resourceClaims");
+    private static final Set<String> ATOMIC_ITEM_LISTS = Set.of("env", "volumes", "resourceClaims");
 
     /** A probe or a lifecycle hook has exactly one of these. */
     private static final List<String> HANDLER_FIELDS = List.of("exec", "httpGet", "tcpSocket", "grpc", "sleep");
@@ -44,17 +44,17 @@ public final class PodTemplates {
      * name, and lists without a key are replaced. The operator's labels win, because selectors depend on them.
      */
     public static PodTemplateSpec merge(PodTemplateSpec template, @Nullable PodTemplateSpec overrides) {
-        ObjectNode merged = JSON.convertValue(template, ObjectNode.class);
+        ObjectNode merged = SERIALIZATION.convertValue(template, ObjectNode.class);
         if (overrides != null) {
             JsonNode labels = merged.at("/metadata/labels").deepCopy();
-            merge(merged, JSON.convertValue(overrides, ObjectNode.class));
+            merge(merged, SERIALIZATION.convertValue(overrides, ObjectNode.class));
             if (labels instanceof ObjectNode existing) {
                 merged.withObjectProperty("metadata")
                         .withObjectProperty("labels")
                         .setAll(existing);
             }
         }
-        return JSON.convertValue(merged, PodTemplateSpec.class);
+        return SERIALIZATION.convertValue(merged, PodTemplateSpec.class);
     }
 
     private static void merge(ObjectNode target, ObjectNode overrides) {
@@ -67,7 +67,7 @@ public final class PodTemplates {
             if (existing instanceof ObjectNode object && field.getValue() instanceof ObjectNode other) {
                 merge(object, other);
             } else if (existing instanceof ArrayNode items && MERGE_KEYS.get(name) instanceof String key) {
-                field.getValue().forEach(item -> merge(items, item, key, ATOMIC_ITEMS.contains(name)));
+                field.getValue().forEach(item -> merge(items, item, key, ATOMIC_ITEM_LISTS.contains(name)));
             } else {
                 target.set(name, field.getValue());
             }

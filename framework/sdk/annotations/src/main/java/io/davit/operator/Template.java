@@ -22,8 +22,8 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
  */
 public final class Template {
 
-    private static final KubernetesSerialization JSON = new KubernetesSerialization();
-    private static final Pattern PLACEHOLDER = Pattern.compile("(\\$?)\\$\\{(\\w+)}");
+    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
+    private static final Pattern PLACEHOLDER_PATTERN = Pattern.compile("(\\$?)\\$\\{(\\w+)}");
 
     private final List<Object> documents;
     private final Map<String, @Nullable Object> values;
@@ -46,9 +46,9 @@ public final class Template {
 
     /** Returns a copy with a value for a placeholder. */
     public Template with(String name, @Nullable Object value) {
-        Map<String, @Nullable Object> more = new HashMap<>(values);
-        more.put(name, value);
-        return new Template(documents, more);
+        Map<String, @Nullable Object> newValues = new HashMap<>(values);
+        newValues.put(name, value);
+        return new Template(documents, newValues);
     }
 
     /** Renders the only document, which needs no {@code apiVersion} or {@code kind}. */
@@ -57,7 +57,7 @@ public final class Template {
             throw new IllegalArgumentException(
                     "the template has %d documents instead of one; use objects()".formatted(documents.size()));
         }
-        return JSON.convertValue(render(documents.getFirst()), type);
+        return SERIALIZATION.convertValue(render(documents.getFirst()), type);
     }
 
     /** Renders all documents. A kind without a model class becomes a {@code GenericKubernetesResource}. */
@@ -69,7 +69,7 @@ public final class Template {
         if (render(document) instanceof Map<?, ?> fields
                 && fields.containsKey("apiVersion")
                 && fields.containsKey("kind")) {
-            return JSON.convertValue(fields, HasMetadata.class);
+            return SERIALIZATION.convertValue(fields, HasMetadata.class);
         }
         throw new IllegalArgumentException("document %d of the template needs an apiVersion and a kind"
                 .formatted(documents.indexOf(document) + 1));
@@ -103,7 +103,7 @@ public final class Template {
     }
 
     private @Nullable Object substitute(String text) {
-        Matcher matcher = PLACEHOLDER.matcher(text);
+        Matcher matcher = PLACEHOLDER_PATTERN.matcher(text);
         if (matcher.matches() && matcher.group(1).isEmpty()) {
             return requireValue(matcher.group(2));
         }

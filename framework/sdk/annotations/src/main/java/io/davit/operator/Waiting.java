@@ -15,7 +15,7 @@ public final class Waiting extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final String reason;
-    private @Nullable Duration delay;
+    private @Nullable Duration retryDelay;
 
     public Waiting(String reason, String message) {
         super(message);
@@ -24,7 +24,7 @@ public final class Waiting extends RuntimeException {
 
     /** Retries after the given delay instead of using exponential backoff. */
     public Waiting retryAfter(Duration newDelay) {
-        delay = newDelay;
+        retryDelay = newDelay;
         return this;
     }
 
@@ -33,6 +33,6 @@ public final class Waiting extends RuntimeException {
     }
 
     public Optional<Duration> retryAfter() {
-        return Optional.ofNullable(delay);
+        return Optional.ofNullable(retryDelay);
     }
 }

@@ -20,7 +20,7 @@ class PodTemplatesTest {
             """;
 
     @Test
-    void mergesListsByTheirKeys() {
+    void mergesListsByMergeKey() {
         PodTemplateSpec base = parseTemplate(BASE_TEMPLATE);
 
         assertThat(PodTemplates.merge(base, parseTemplate("""
@@ -51,7 +51,7 @@ class PodTemplatesTest {
     }
 
     @Test
-    void absentOverridesChangeNothing() {
+    void leavesTemplateUnchangedWithoutOverrides() {
         assertThat(PodTemplates.merge(parseTemplate(BASE_TEMPLATE), null)).isEqualTo(parseTemplate(BASE_TEMPLATE));
         assertThat(PodTemplates.merge(parseTemplate(BASE_TEMPLATE), parseTemplate("spec: {}")))
                 .isEqualTo(parseTemplate(BASE_TEMPLATE));

@@ -30,7 +30,7 @@ class ResourcesTest {
     }
 
     @Test
-    void longNamesAreShortenedAndStayDistinct() {
+    void truncatesLongNamesWithoutCollisions() {
         String one = Resources.name(configMap("a".repeat(60)), "html");
         String other = Resources.name(configMap("a".repeat(60)), "http");
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class TemplateTest {
 
     @Test
-    void aValueCannotInjectFieldsOrPlaceholders() {
+    void preventsValuesFromInjectingFieldsOrPlaceholders() {
         String hostile = "a\"}\nimmutable: true\n${value} $1 \\";
         ConfigMap map = Template.of("data: {whole: '${value}', part: '<${value}>', literal: '$${value} $(HOME)'}")
                 .with("value", hostile)
@@ -26,7 +26,7 @@ class TemplateTest {
     }
 
     @Test
-    void aWholeValuePlaceholderKeepsItsType() {
+    void preservesValueTypeOfStandalonePlaceholder() {
         Deployment server = Template.of("""
                 metadata:
                   labels: ${labels}
@@ -54,7 +54,7 @@ class TemplateTest {
     }
 
     @Test
-    void rendersSeveralKinds() {
+    void rendersDocumentsOfDifferentKinds() {
         List<HasMetadata> objects = Template.of(
                         "{apiVersion: v1, kind: ConfigMap}\n---\n---\n{apiVersion: example.com/v1, kind: Other}")
                 .objects();

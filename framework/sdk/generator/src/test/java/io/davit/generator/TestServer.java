@@ -32,7 +32,7 @@ public final class TestServer implements AutoCloseable {
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         server = DavitServer.start(DavitServerOptions.of(store, keyring)
                 .withTokens(List.of(new StaticToken("admin-token", Caller.of("admin", "system:masters")))));
-        client = new KubernetesClientBuilder().withConfig(config()).build();
+        client = new KubernetesClientBuilder().withConfig(createClientConfig()).build();
     }
 
     public static TestServer start() {
@@ -45,24 +45,23 @@ public final class TestServer implements AutoCloseable {
     }
 
     /** Creates definitions and waits until their resources are served. */
-    public void install(List<CustomResourceDefinition> definitions) {
-        definitions.forEach(each -> client.resource(each).create());
-        definitions.forEach(
-                each -> client.resource(each).waitUntilCondition(TestServer::isEstablished, 10, TimeUnit.SECONDS));
+    public void installCrds(List<CustomResourceDefinition> crds) {
+        crds.forEach(each -> client.resource(each).create());
+        crds.forEach(each -> client.resource(each).waitUntilCondition(TestServer::isEstablished, 10, TimeUnit.SECONDS));
     }
 
     private static boolean isEstablished(HasMetadata object) {
-        return object instanceof CustomResourceDefinition definition
-                && definition.getStatus() != null
-                && definition.getStatus().getConditions().stream()
+        return object instanceof CustomResourceDefinition crd
+                && crd.getStatus() != null
+                && crd.getStatus().getConditions().stream()
                         .anyMatch(each -> each.getType().equals("Established")
                                 && each.getStatus().equals("True"));
     }
 
-    private Config config() {
+    private Config createClientConfig() {
         return new ConfigBuilder(Config.empty())
                 .withMasterUrl(server.url().toString())
-                .withCaCertData(caCertificate())
+                .withCaCertData(caCertificateBase64())
                 .withOauthToken("admin-token")
                 .withNamespace("default")
                 .withRequestRetryBackoffLimit(0)
@@ -81,10 +80,10 @@ public final class TestServer implements AutoCloseable {
                 contexts:
                 - {name: test, context: {cluster: test, user: test, namespace: default}}
                 current-context: test
-                """.formatted(server.url(), caCertificate());
+                """.formatted(server.url(), caCertificateBase64());
     }
 
-    private String caCertificate() {
+    private String caCertificateBase64() {
         try {
             String body = Base64.getMimeEncoder(64, new byte[] {'\n'})
                     .encodeToString(server.options().keyring().authority().getEncoded());

@@ -40,7 +40,7 @@ public final class DavitPlugin implements Plugin<Project> {
         SourceSet main =
                 project.getExtensions().getByType(SourceSetContainer.class).getByName(SourceSet.MAIN_SOURCE_SET_NAME);
         Provider<Directory> resources = project.getLayout().getBuildDirectory().dir("davit/resources");
-        Configuration generator = generatorClassPath(project);
+        Configuration generator = createGeneratorConfiguration(project);
 
         TaskProvider<JavaExec> generate = project.getTasks().register("davitGenerate", JavaExec.class, task -> {
             task.setGroup("build");
@@ -68,7 +68,7 @@ public final class DavitPlugin implements Plugin<Project> {
                     "sources",
                     main.getAllSource().getSourceDirectories(),
                     "libraries",
-                    libraries(project, generator),
+                    applicationLibraries(project, generator),
                     "classes",
                     main.getOutput().getClassesDirs()));
             paths.forEach((name, files) -> task.getInputs().files(files).withPropertyName(name));
@@ -92,7 +92,7 @@ public final class DavitPlugin implements Plugin<Project> {
 
     /** The task declares no outputs, so it always runs: the base image's tag may have moved. */
     private static void registerImageTask(Project project, DavitExtension davit) {
-        Configuration builder = toolClassPath(project, "davitImageBuilder", "davit-image");
+        Configuration builder = createToolConfiguration(project, "davitImageBuilder", "davit-image");
         project.getTasks().register("davitImage", JavaExec.class, task -> {
             task.setGroup("build");
             task.setDescription("Builds the operator's container image, and pushes it with -Pdavit.push.");
@@ -105,7 +105,7 @@ public final class DavitPlugin implements Plugin<Project> {
             values.put("project", project.getProjectDir().getPath());
             values.put(
                     "output",
-                    project.getLayout().getBuildDirectory().dir("davit/image").map(DavitPlugin::path));
+                    project.getLayout().getBuildDirectory().dir("davit/image").map(DavitPlugin::toPathString));
             values.put("image", davit.getImage());
             values.put("version", project.provider(() -> project.getVersion().toString()));
             values.put("baseImage", davit.getBaseImage().orElse(""));
@@ -169,31 +169,32 @@ public final class DavitPlugin implements Plugin<Project> {
         values.put("namespace", davit.getNamespace().orElse(""));
         values.put("update", davit.getUpdateBaseline().map(String::valueOf));
         values.put("strict", davit.getStrict().map(String::valueOf));
-        values.put("definitions", resources.map(directory -> path(directory.dir("META-INF/fabric8"))));
-        values.put("chart", davit.getChart().map(DavitPlugin::path));
+        values.put("definitions", resources.map(directory -> toPathString(directory.dir("META-INF/fabric8"))));
+        values.put("chart", davit.getChart().map(DavitPlugin::toPathString));
         values.put(
                 "manifests",
-                davit.getManifests().zip(davit.getSkipManifests(), (directory, skip) -> skip ? "" : path(directory)));
+                davit.getManifests()
+                        .zip(davit.getSkipManifests(), (directory, skip) -> skip ? "" : toPathString(directory)));
         values.put(
                 "bundle",
-                davit.getBundle().zip(davit.getSkipBundle(), (directory, skip) -> skip ? "" : path(directory)));
+                davit.getBundle().zip(davit.getSkipBundle(), (directory, skip) -> skip ? "" : toPathString(directory)));
         return values;
     }
 
-    private static String path(Directory directory) {
+    private static String toPathString(Directory directory) {
         return directory.getAsFile().getPath();
     }
 
     /** The project's dependencies plus the generator, resolved together so that each library has one version. */
-    private static Configuration generatorClassPath(Project project) {
-        Configuration generator = toolClassPath(project, "davitGenerator", "davit-generator");
+    private static Configuration createGeneratorConfiguration(Project project) {
+        Configuration generator = createToolConfiguration(project, "davitGenerator", "davit-generator");
         for (String name : List.of("implementation", "compileOnly", "runtimeOnly")) {
             generator.extendsFrom(project.getConfigurations().getByName(name));
         }
         return generator;
     }
 
-    private static Configuration toolClassPath(Project project, String name, String artifact) {
+    private static Configuration createToolConfiguration(Project project, String name, String artifact) {
         Configuration tool = project.getConfigurations().create(name);
         tool.setCanBeConsumed(false);
         ObjectFactory objects = project.getObjects();
@@ -209,7 +210,7 @@ public final class DavitPlugin implements Plugin<Project> {
     }
 
     /** Operators in other projects of the build, and in modules of the project's group, belong to the application. */
-    private static FileCollection libraries(Project project, Configuration classPath) {
+    private static FileCollection applicationLibraries(Project project, Configuration classPath) {
         Provider<String> group = project.provider(() -> project.getGroup().toString());
         return classPath
                 .getIncoming()

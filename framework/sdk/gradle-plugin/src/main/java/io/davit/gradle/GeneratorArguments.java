@@ -10,23 +10,23 @@ import org.gradle.process.CommandLineArgumentProvider;
 /** The generator's settings as {@code NAME=VALUE} arguments, resolved when the task runs. */
 final class GeneratorArguments implements CommandLineArgumentProvider {
 
-    private final Provider<Map<String, String>> values;
-    private final Map<String, FileCollection> paths;
+    private final Provider<Map<String, String>> settings;
+    private final Map<String, FileCollection> pathSettings;
 
-    GeneratorArguments(Provider<Map<String, String>> values, Map<String, FileCollection> paths) {
-        this.values = values;
-        this.paths = paths;
+    GeneratorArguments(Provider<Map<String, String>> settings, Map<String, FileCollection> pathSettings) {
+        this.settings = settings;
+        this.pathSettings = pathSettings;
     }
 
     @Override
     public Iterable<String> asArguments() {
         List<String> arguments = new ArrayList<>();
-        values.get().forEach((name, value) -> {
+        settings.get().forEach((name, value) -> {
             if (!value.isEmpty()) {
                 arguments.add(name + "=" + value);
             }
         });
-        paths.forEach((name, files) -> arguments.add(name + "=" + files.getAsPath()));
+        pathSettings.forEach((name, files) -> arguments.add(name + "=" + files.getAsPath()));
         return arguments;
     }
 }

@@ -27,7 +27,7 @@ public enum Architecture {
         return architectures;
     }
 
-    public static Architecture ofThisMachine() {
+    public static Architecture ofHost() {
         return System.getProperty("os.arch").equals("aarch64") ? ARM64 : AMD64;
     }
 

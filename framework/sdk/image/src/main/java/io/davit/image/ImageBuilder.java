@@ -22,20 +22,20 @@ public final class ImageBuilder implements AutoCloseable {
 
     private static final String ARCHIVE_SCHEME = "tar://";
 
-    private final TempDirectoryProvider directories = new TempDirectoryProvider();
+    private final TempDirectoryProvider tempDirectories = new TempDirectoryProvider();
     private final Path parentDirectory;
 
     /** Never reused by another build: Jib detects changes by modification times, which are fixed here. */
-    private final Path layerCache;
+    private final Path layerCacheDirectory;
 
     /** Keeps temporary files in the given directory, because the system's may be small or mounted {@code noexec}. */
     public ImageBuilder(Path parentDirectory) throws IOException {
         this.parentDirectory = Files.createDirectories(parentDirectory.toAbsolutePath());
-        this.layerCache = newDirectory();
+        this.layerCacheDirectory = createTempDirectory();
     }
 
-    public Path newDirectory() throws IOException {
-        return directories.newDirectory(parentDirectory);
+    public Path createTempDirectory() throws IOException {
+        return tempDirectories.newDirectory(parentDirectory);
     }
 
     /**
@@ -45,8 +45,8 @@ public final class ImageBuilder implements AutoCloseable {
      */
     public SavedImage pull(String image, Architecture architecture) throws IOException {
         String source = image.replace("{arch}", architecture.toString());
-        Path file = newDirectory().resolve("image.tar");
-        Containerizer target = tarContainerizer(file, ImageRegistry.parse("base"));
+        Path file = createTempDirectory().resolve("image.tar");
+        Containerizer target = tarContainerizer(file, ImageRegistry.parseReference("base"));
         JibContainerBuilder base;
         if (source.startsWith(ARCHIVE_SCHEME)) {
             Path archive = Path.of(source.substring(ARCHIVE_SCHEME.length()));
@@ -55,9 +55,9 @@ public final class ImageBuilder implements AutoCloseable {
             }
             base = Jib.from(TarImage.at(archive));
         } else {
-            ImageReference reference = ImageRegistry.parse(source);
+            ImageReference reference = ImageRegistry.parseReference(source);
             base = Jib.from(RegistryImage.named(reference)
-                    .addCredentialRetriever(() -> ImageRegistry.storedCredential(reference)));
+                    .addCredentialRetriever(() -> ImageRegistry.findDockerCredential(reference)));
             target.setAllowInsecureRegistries(ImageRegistry.isLoopback(reference))
                     .setBaseImageLayersCache(Containerizer.DEFAULT_BASE_CACHE_DIRECTORY);
         }
@@ -74,34 +74,34 @@ public final class ImageBuilder implements AutoCloseable {
         return pulled;
     }
 
-    /** Saves an image that runs as {@link Layers#USER}. */
+    /** Saves an image that runs as {@link Layers#IMAGE_USER}. */
     public SavedImage save(JibContainerBuilder image, ImageReference name, Path file) throws IOException {
-        containerize(image.setUser(Layers.USER), tarContainerizer(file, name), "cannot build " + name);
+        containerize(image.setUser(Layers.IMAGE_USER), tarContainerizer(file, name), "cannot build " + name);
         return SavedImage.read(file);
     }
 
     private Containerizer tarContainerizer(Path file, ImageReference name) {
         return Containerizer.to(TarImage.at(file).named(name))
-                .setApplicationLayersCache(layerCache)
-                .setBaseImageLayersCache(layerCache);
+                .setApplicationLayersCache(layerCacheDirectory)
+                .setBaseImageLayersCache(layerCacheDirectory);
     }
 
-    private static void containerize(JibContainerBuilder image, Containerizer target, String failure)
+    private static void containerize(JibContainerBuilder image, Containerizer target, String failureMessage)
             throws IOException {
         try {
             image.containerize(target);
         } catch (ExecutionException e) {
-            throw new ImageBuildException(failure, Objects.requireNonNullElse(e.getCause(), e));
+            throw new ImageBuildException(failureMessage, Objects.requireNonNullElse(e.getCause(), e));
         } catch (IOException | RegistryException | CacheDirectoryCreationException e) {
-            throw new ImageBuildException(failure, e);
+            throw new ImageBuildException(failureMessage, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException(failure);
+            throw new InterruptedIOException(failureMessage);
         }
     }
 
     @Override
     public void close() {
-        directories.close();
+        tempDirectories.close();
     }
 }

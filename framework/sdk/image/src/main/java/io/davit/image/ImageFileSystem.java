@@ -28,24 +28,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ImageFileSystem {
 
-    private static final String DEFAULT_PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-    private static final String WHITEOUT = ".wh.";
-    private static final String OPAQUE_WHITEOUT = ".wh..wh..opq";
-    private static final int MAX_LINKS = 40;
+    private static final String DEFAULT_PATH_VARIABLE =
+            "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    private static final String WHITEOUT_PREFIX = ".wh.";
+    private static final String OPAQUE_WHITEOUT_NAME = ".wh..wh..opq";
+    private static final int MAX_SYMLINK_DEPTH = 40;
 
     /** A file or symbolic link, by its position in the image. */
-    private record Entry(int layer, String name, @Nullable String link) {}
+    private record Entry(int layer, String name, @Nullable String linkTarget) {}
 
-    private interface Visitor {
+    private interface TarEntryVisitor {
         void visit(TarArchiveEntry header, InputStream content) throws IOException;
     }
 
     private final SavedImage image;
-    private final NavigableMap<String, Entry> entries = new TreeMap<>();
+    private final NavigableMap<String, Entry> entriesByPath = new TreeMap<>();
 
     public ImageFileSystem(SavedImage image) throws IOException {
         this.image = image;
-        for (int index = 0; index < image.layers().size(); index++) {
+        for (int index = 0; index < image.layerEntryNames().size(); index++) {
             int layer = index;
             readLayer(layer, (header, content) -> applyTarEntry(layer, header));
         }
@@ -56,10 +57,10 @@ public final class ImageFileSystem {
         String path = image.environment().stream()
                 .filter(variable -> variable.startsWith("PATH="))
                 .findFirst()
-                .orElse(DEFAULT_PATH);
+                .orElse(DEFAULT_PATH_VARIABLE);
         return Stream.of(path.substring("PATH=".length()).split(":"))
-                .flatMap(directory -> realPath(directory + "/" + program).stream())
-                .filter(entries::containsKey)
+                .flatMap(directory -> resolveRealPath(directory + "/" + program).stream())
+                .filter(entriesByPath::containsKey)
                 .findFirst();
     }
 
@@ -84,8 +85,8 @@ public final class ImageFileSystem {
     }
 
     private void collectCopyTargets(String path, Path target, Set<String> ancestors, Map<Entry, List<Path>> targets) {
-        realPath(path).ifPresent(real -> {
-            Entry file = entries.get(real);
+        resolveRealPath(path).ifPresent(real -> {
+            Entry file = entriesByPath.get(real);
             if (file != null) {
                 targets.computeIfAbsent(file, any -> new ArrayList<>()).add(target);
             } else if (ancestors.add(real)) {
@@ -108,19 +109,21 @@ public final class ImageFileSystem {
         if (Set.of("", ".", "..").contains(file)) {
             return;
         }
-        realPath(name.substring(0, slash)).ifPresent(directory -> {
+        resolveRealPath(name.substring(0, slash)).ifPresent(directory -> {
             String path = directory + "/" + file;
-            if (file.equals(OPAQUE_WHITEOUT)) {
+            if (file.equals(OPAQUE_WHITEOUT_NAME)) {
                 applyWhiteout(directory, layer);
-            } else if (file.startsWith(WHITEOUT)) {
-                applyWhiteout(directory + "/" + file.substring(WHITEOUT.length()), layer);
+            } else if (file.startsWith(WHITEOUT_PREFIX)) {
+                applyWhiteout(directory + "/" + file.substring(WHITEOUT_PREFIX.length()), layer);
             } else if (header.isDirectory()) {
-                entries.remove(path);
+                entriesByPath.remove(path);
             } else if (header.isLink()) {
-                realPath(header.getLinkName()).map(entries::get).ifPresent(original -> entries.put(path, original));
+                resolveRealPath(header.getLinkName())
+                        .map(entriesByPath::get)
+                        .ifPresent(original -> entriesByPath.put(path, original));
             } else {
                 applyWhiteout(path, layer);
-                entries.put(
+                entriesByPath.put(
                         path,
                         new Entry(layer, header.getName(), header.isSymbolicLink() ? header.getLinkName() : null));
             }
@@ -129,28 +132,28 @@ public final class ImageFileSystem {
 
     /** Removes what lower layers have at or below a path. */
     private void applyWhiteout(String path, int layer) {
-        entries.computeIfPresent(path, (any, entry) -> entry.layer() < layer ? null : entry);
+        entriesByPath.computeIfPresent(path, (any, entry) -> entry.layer() < layer ? null : entry);
         entriesUnder(path).values().removeIf(entry -> entry.layer() < layer);
     }
 
     private Map<String, Entry> entriesUnder(String directory) {
-        return entries.subMap(directory + "/", directory + "/" + Character.MAX_VALUE);
+        return entriesByPath.subMap(directory + "/", directory + "/" + Character.MAX_VALUE);
     }
 
     /** Returns the path without links, or nothing if they form a loop. The root is the empty string. */
-    private Optional<String> realPath(String path) {
+    private Optional<String> resolveRealPath(String path) {
         List<String> remaining = new ArrayList<>(List.of(path.split("/")));
         String real = "";
         int links = 0;
         while (!remaining.isEmpty()) {
             String name = remaining.removeFirst();
-            Entry entry = entries.get(real + "/" + name);
-            if (entry != null && entry.link() != null) {
-                if (++links > MAX_LINKS) {
+            Entry entry = entriesByPath.get(real + "/" + name);
+            if (entry != null && entry.linkTarget() != null) {
+                if (++links > MAX_SYMLINK_DEPTH) {
                     return Optional.empty();
                 }
-                remaining.addAll(0, List.of(entry.link().split("/")));
-                real = entry.link().startsWith("/") ? "" : real;
+                remaining.addAll(0, List.of(entry.linkTarget().split("/")));
+                real = entry.linkTarget().startsWith("/") ? "" : real;
             } else if (name.equals("..")) {
                 real = real.substring(0, Math.max(0, real.lastIndexOf('/')));
             } else if (!name.isEmpty() && !name.equals(".")) {
@@ -160,11 +163,13 @@ public final class ImageFileSystem {
         return Optional.of(real);
     }
 
-    private void readLayer(int layer, Visitor visitor) throws IOException {
+    private void readLayer(int layer, TarEntryVisitor visitor) throws IOException {
         try (TarFile archive = new TarFile(image.file());
                 TarArchiveInputStream content = new TarArchiveInputStream(
                         new GZIPInputStream(
-                                SavedImage.openEntry(archive, image.layers().get(layer)), 1 << 16),
+                                SavedImage.openEntry(
+                                        archive, image.layerEntryNames().get(layer)),
+                                1 << 16),
                         "UTF-8")) {
             for (TarArchiveEntry header = content.getNextEntry(); header != null; header = content.getNextEntry()) {
                 visitor.visit(header, content);

@@ -38,7 +38,7 @@ public final class ImageRegistry {
 
     private ImageRegistry() {}
 
-    public static ImageReference parse(String reference) throws ImageBuildException {
+    public static ImageReference parseReference(String reference) throws ImageBuildException {
         try {
             return ImageReference.parse(reference);
         } catch (InvalidImageReferenceException e) {
@@ -76,7 +76,7 @@ public final class ImageRegistry {
             throws IOException, RegistryException, CredentialRetrievalException {
         String username = System.getenv().getOrDefault(USERNAME_VARIABLE, "");
         Optional<Credential> credential = username.isEmpty()
-                ? storedCredential(name)
+                ? findDockerCredential(name)
                 : Optional.of(Credential.from(username, System.getenv().getOrDefault(PASSWORD_VARIABLE, "")));
         RegistryClient registry = RegistryClient.factory(
                         EventHandlers.NONE, name.getRegistry(), name.getRepository(), http)
@@ -95,11 +95,11 @@ public final class ImageRegistry {
             throws IOException, RegistryException {
         V22ManifestTemplate manifest = new V22ManifestTemplate();
         try (TarFile archive = new TarFile(image.file())) {
-            for (String name : image.layers()) {
+            for (String name : image.layerEntryNames()) {
                 BlobDescriptor layer = pushBlob(registry, archive, name);
                 manifest.addLayer(layer.getSize(), layer.getDigest());
             }
-            BlobDescriptor configuration = pushBlob(registry, archive, image.configuration());
+            BlobDescriptor configuration = pushBlob(registry, archive, image.configurationEntryName());
             manifest.setContainerConfiguration(configuration.getSize(), configuration.getDigest());
         }
         BlobDescriptor content = Digests.computeDigest(manifest);
@@ -122,7 +122,7 @@ public final class ImageRegistry {
     }
 
     /** Returns the credential from Docker's configuration file, or from a credential helper that it names. */
-    static Optional<Credential> storedCredential(ImageReference image) throws CredentialRetrievalException {
+    static Optional<Credential> findDockerCredential(ImageReference image) throws CredentialRetrievalException {
         CredentialRetrieverFactory credentials = CredentialRetrieverFactory.forImage(image, event -> {});
         String directory = System.getenv().getOrDefault("DOCKER_CONFIG", "");
         return (directory.isEmpty()

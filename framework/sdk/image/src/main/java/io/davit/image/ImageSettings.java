@@ -7,9 +7,9 @@ import java.util.Set;
 
 /** The validated parameters of the Maven goal {@code davit:image} and the Gradle task {@code davitImage}. */
 record ImageSettings(
-        Path project,
+        Path projectDirectory,
         Path jar,
-        Path output,
+        Path outputDirectory,
         ImageReference name,
         String baseImage,
         Set<Architecture> architectures,
@@ -45,10 +45,10 @@ record ImageSettings(
                 Path.of(values.getProperty("project")),
                 Path.of(values.getProperty("jar")),
                 Path.of(values.getProperty("output")),
-                ImageRegistry.parse(image + ":" + version),
+                ImageRegistry.parseReference(image + ":" + version),
                 values.getProperty("baseImage", "eclipse-temurin:25-jre"),
                 Architecture.parse(values.getProperty(
-                        "platforms", push ? "linux/amd64,linux/arm64" : "linux/" + Architecture.ofThisMachine())),
+                        "platforms", push ? "linux/amd64,linux/arm64" : "linux/" + Architecture.ofHost())),
                 push,
                 Boolean.parseBoolean(values.getProperty("aot", "true")));
     }

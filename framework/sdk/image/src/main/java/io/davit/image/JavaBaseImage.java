@@ -14,7 +14,7 @@ import java.util.Properties;
  * @param usesMusl whether the runtime uses musl instead of glibc
  * @param trainingJvm a copy of the image's own JVM, because an AOT cache is valid for no other; empty if the image gets no cache
  */
-public record JavaBaseImage(SavedImage image, ImageFileSystem files, boolean usesMusl, Optional<Jvm> trainingJvm) {
+public record JavaBaseImage(SavedImage image, ImageFileSystem fileSystem, boolean usesMusl, Optional<Jvm> trainingJvm) {
 
     private static final int MIN_JAVA_FOR_AOT_CACHE = 25;
 
@@ -26,8 +26,8 @@ public record JavaBaseImage(SavedImage image, ImageFileSystem files, boolean use
                 .orElseThrow(() -> new ImageBuildException(
                         "davit.baseImage: the image for " + image.platform() + " has no java on its PATH"));
         boolean nativePlatform = System.getProperty("os.name").equals("Linux")
-                && image.platform().equals("linux/" + Architecture.ofThisMachine());
-        Path home = builder.newDirectory();
+                && image.platform().equals("linux/" + Architecture.ofHost());
+        Path home = builder.createTempDirectory();
         String required = aot && nativePlatform ? "" : "release";
         files.copy(java + "/../../" + required, home.resolve(required));
 
@@ -49,10 +49,10 @@ public record JavaBaseImage(SavedImage image, ImageFileSystem files, boolean use
                 files,
                 release.getProperty("LIBC", "").contains("musl"),
                 Optional.of(new Jvm(home))
-                        .filter(jvm -> aot && canTrain(jvm, feature, nativePlatform, image.platform())));
+                        .filter(jvm -> aot && canTrainAotCache(jvm, feature, nativePlatform, image.platform())));
     }
 
-    private static boolean canTrain(Jvm jvm, int version, boolean nativePlatform, String platform) {
+    private static boolean canTrainAotCache(Jvm jvm, int version, boolean nativePlatform, String platform) {
         String reason;
         if (version < MIN_JAVA_FOR_AOT_CACHE) {
             reason = "that needs Java " + MIN_JAVA_FOR_AOT_CACHE + " in the base image";

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A Java runtime that runs on this machine. */
-public record Jvm(Path home) {
+public record Jvm(Path javaHome) {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(15);
-    private static final int REPORTED_LINES = 60;
+    private static final Duration PROCESS_TIMEOUT = Duration.ofMinutes(15);
+    private static final int MAX_REPORTED_OUTPUT_LINES = 60;
 
     public static Jvm current() {
         return new Jvm(Path.of(System.getProperty("java.home")));
@@ -21,7 +21,7 @@ public record Jvm(Path home) {
 
     /** Returns the command for a short-lived process. */
     public ProcessBuilder command(String... arguments) {
-        ProcessBuilder command = new ProcessBuilder(home.resolve("bin/java").toString(), "-XX:TieredStopAtLevel=1");
+        ProcessBuilder command = new ProcessBuilder(javaHome.resolve("bin/java").toString(), "-XX:TieredStopAtLevel=1");
         command.command().addAll(List.of(arguments));
         return command.redirectErrorStream(true);
     }
@@ -60,20 +60,20 @@ public record Jvm(Path home) {
         command.environment().clear();
         command.environment().putAll(Map.of("PATH", "/usr/bin:/bin", "LANG", "C.UTF-8"));
         command.environment().putAll(environment);
-        String failure = "the training run for the AOT cache failed (davit.aot=false skips it)";
-        run(command.directory(directory.toFile()), failure);
+        String failureMessage = "the training run for the AOT cache failed (davit.aot=false skips it)";
+        run(command.directory(directory.toFile()), failureMessage);
         if (Files.notExists(cache)) {
-            throw new ImageBuildException(failure + ": the JVM wrote no cache");
+            throw new ImageBuildException(failureMessage + ": the JVM wrote no cache");
         }
     }
 
     /** Runs a command, and reports the end of its output if it fails. */
-    public static void run(ProcessBuilder command, String failure) throws IOException {
+    public static void run(ProcessBuilder command, String failureMessage) throws IOException {
         Path log = Files.createTempFile("davit-image", ".log");
         try {
             Process process = command.redirectOutput(log.toFile()).start();
             process.onExit()
-                    .completeOnTimeout(process, TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .completeOnTimeout(process, PROCESS_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .join();
             String result = process.isAlive() ? "timed out" : "exit code " + process.exitValue();
             if (process.destroyForcibly().onExit().join().exitValue() != 0) {
@@ -81,8 +81,10 @@ public record Jvm(Path home) {
                         .lines()
                         .filter(line -> !line.startsWith("\tat "))
                         .toList();
-                throw new ImageBuildException(failure + ": " + result + "\n"
-                        + String.join("\n", lines.subList(Math.max(0, lines.size() - REPORTED_LINES), lines.size())));
+                throw new ImageBuildException(failureMessage + ": " + result + "\n"
+                        + String.join(
+                                "\n",
+                                lines.subList(Math.max(0, lines.size() - MAX_REPORTED_OUTPUT_LINES), lines.size())));
             }
         } finally {
             Files.delete(log);

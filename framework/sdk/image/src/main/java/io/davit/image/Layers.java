@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 public final class Layers {
 
     /** Numeric, so that the kubelet can verify {@code runAsNonRoot}. */
-    public static final String USER = "1000:1000";
+    public static final String IMAGE_USER = "1000:1000";
 
-    private static final FilePermissions EXECUTABLE = FilePermissions.fromOctalString("755");
+    private static final FilePermissions EXECUTABLE_PERMISSIONS = FilePermissions.fromOctalString("755");
 
     private final Instant modificationTime;
 
@@ -29,7 +29,7 @@ public final class Layers {
 
     /** Sets the modification times that the files will have in the image. An AOT cache is only valid with the same times. */
     public void setModificationTimes(Path root) throws IOException {
-        for (Path file : descendants(root)) {
+        for (Path file : listDescendants(root)) {
             Files.setLastModifiedTime(file, FileTime.from(modificationTime));
         }
     }
@@ -42,7 +42,7 @@ public final class Layers {
     /** Returns a layer with the files whose paths in the image match a filter. */
     public FileEntriesLayer createLayer(Path root, Predicate<String> filter) throws IOException {
         FileEntriesLayer.Builder layer = FileEntriesLayer.builder().setName(String.valueOf(root.getFileName()));
-        for (Path file : descendants(root)) {
+        for (Path file : listDescendants(root)) {
             String path = "/"
                     + root.relativize(file)
                             .toString()
@@ -51,7 +51,9 @@ public final class Layers {
                 layer.addEntry(
                         file,
                         AbsoluteUnixPath.get(path),
-                        path.startsWith("/usr/bin/") ? EXECUTABLE : FilePermissions.DEFAULT_FILE_PERMISSIONS,
+                        path.startsWith("/usr/bin/")
+                                ? EXECUTABLE_PERMISSIONS
+                                : FilePermissions.DEFAULT_FILE_PERMISSIONS,
                         modificationTime);
             }
         }
@@ -59,7 +61,7 @@ public final class Layers {
     }
 
     /** Returns an empty directory that is writable by the image's user, and by group 0 for OpenShift's arbitrary UIDs. */
-    public FileEntriesLayer writableDirectory(String path) {
+    public FileEntriesLayer createWritableDirectoryLayer(String path) {
         // Jib takes only the file type from the source.
         return FileEntriesLayer.builder()
                 .setName(path)
@@ -72,7 +74,7 @@ public final class Layers {
                 .build();
     }
 
-    private static List<Path> descendants(Path root) throws IOException {
+    private static List<Path> listDescendants(Path root) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
             return files.skip(1).sorted().toList();
         }

@@ -26,19 +26,19 @@ import org.apache.commons.io.FileUtils;
 public final class OperatorImage {
 
     private static final Layers LAYERS = new Layers(Instant.parse("2000-01-01T00:00:00Z"));
-    private static final String HOME = "/operator";
+    private static final String APPLICATION_DIRECTORY = "/operator";
     private static final int CLASS_VERSION_OFFSET = 44;
 
     private final ImageSettings settings;
     private final ImageBuilder builder;
-    private final Path root;
-    private final Path home;
+    private final Path stagingRoot;
+    private final Path stagedApplicationDirectory;
 
     private OperatorImage(ImageSettings settings, ImageBuilder builder) throws IOException {
         this.settings = settings;
         this.builder = builder;
-        this.root = builder.newDirectory().resolve("application");
-        this.home = root.resolve("operator");
+        this.stagingRoot = builder.createTempDirectory().resolve("application");
+        this.stagedApplicationDirectory = stagingRoot.resolve("operator");
     }
 
     public static void main(String... arguments) throws IOException {
@@ -51,15 +51,15 @@ public final class OperatorImage {
     }
 
     static void build(ImageSettings settings) throws IOException {
-        try (ImageBuilder builder = new ImageBuilder(settings.output())) {
-            Map<Architecture, SavedImage> images = new OperatorImage(settings, builder).save();
+        try (ImageBuilder builder = new ImageBuilder(settings.outputDirectory())) {
+            Map<Architecture, SavedImage> images = new OperatorImage(settings, builder).saveImages();
             if (settings.push()) {
                 System.out.println("Pushed " + ImageRegistry.push(settings.name(), images));
             }
         }
     }
 
-    private Map<Architecture, SavedImage> save() throws IOException {
+    private Map<Architecture, SavedImage> saveImages() throws IOException {
         for (Architecture architecture : Architecture.values()) {
             Files.deleteIfExists(archivePath(architecture));
         }
@@ -69,7 +69,7 @@ public final class OperatorImage {
             SavedImage base = builder.pull(settings.baseImage(), architecture);
             bases.put(architecture, JavaBaseImage.inspect(base, javaVersion, settings.aot(), builder));
         }
-        List<FileEntriesLayer> layers = applicationLayers();
+        List<FileEntriesLayer> layers = createApplicationLayers();
         Map<Architecture, SavedImage> images = new EnumMap<>(Architecture.class);
         for (var base : bases.entrySet()) {
             Path file = archivePath(base.getKey());
@@ -80,56 +80,56 @@ public final class OperatorImage {
     }
 
     private Path archivePath(Architecture architecture) {
-        return settings.output().resolve(architecture + ".tar");
+        return settings.outputDirectory().resolve(architecture + ".tar");
     }
 
-    private List<FileEntriesLayer> applicationLayers() throws IOException {
-        Jvm.current().extractJar(settings.jar(), home.resolve("operator.jar"));
-        Path additions = settings.project().resolve("src/main/image");
+    private List<FileEntriesLayer> createApplicationLayers() throws IOException {
+        Jvm.current().extractJar(settings.jar(), stagedApplicationDirectory.resolve("operator.jar"));
+        Path additions = settings.projectDirectory().resolve("src/main/image");
         if (Files.isDirectory(additions)) {
-            FileUtils.copyDirectory(additions.toFile(), home.toFile());
+            FileUtils.copyDirectory(additions.toFile(), stagedApplicationDirectory.toFile());
         }
         try (DirectoryStream<Path> licenses =
-                Files.newDirectoryStream(settings.project(), "{LICENSE,NOTICE,THIRD-PARTY}*")) {
+                Files.newDirectoryStream(settings.projectDirectory(), "{LICENSE,NOTICE,THIRD-PARTY}*")) {
             for (Path license : licenses) {
-                FileUtils.copyToDirectory(license.toFile(), home.toFile());
+                FileUtils.copyToDirectory(license.toFile(), stagedApplicationDirectory.toFile());
             }
         }
-        LAYERS.setModificationTimes(root);
-        Predicate<String> library = path -> path.startsWith(HOME + "/lib/");
-        return List.of(LAYERS.createLayer(root, library), LAYERS.createLayer(root, library.negate()));
+        LAYERS.setModificationTimes(stagingRoot);
+        Predicate<String> library = path -> path.startsWith(APPLICATION_DIRECTORY + "/lib/");
+        return List.of(LAYERS.createLayer(stagingRoot, library), LAYERS.createLayer(stagingRoot, library.negate()));
     }
 
     private JibContainerBuilder newImageBuilder(JavaBaseImage base, List<FileEntriesLayer> layers) throws IOException {
         JibContainerBuilder image = base.image().toBuilder().setFileEntriesLayers(layers);
         List<String> command = new ArrayList<>(List.of("java"));
-        command.addAll(argumentFiles("jvm.options"));
+        command.addAll(existingArgumentFiles("jvm.options"));
         if (base.trainingJvm().isPresent()) {
-            image.addFileEntriesLayer(aotCacheLayer(base.trainingJvm().get()));
-            command.add("-XX:AOTCache=" + HOME + "/operator.aot");
+            image.addFileEntriesLayer(createAotCacheLayer(base.trainingJvm().get()));
+            command.add("-XX:AOTCache=" + APPLICATION_DIRECTORY + "/operator.aot");
         }
-        command.addAll(List.of("-jar", HOME + "/operator.jar"));
+        command.addAll(List.of("-jar", APPLICATION_DIRECTORY + "/operator.jar"));
         return image.setEntrypoint(command)
-                .setWorkingDirectory(AbsoluteUnixPath.get(HOME))
+                .setWorkingDirectory(AbsoluteUnixPath.get(APPLICATION_DIRECTORY))
                 .addLabel("org.opencontainers.image.version", settings.name().getQualifier());
     }
 
-    private FileEntriesLayer aotCacheLayer(Jvm jvm) throws IOException {
-        Path cache = root.resolveSibling("cache");
+    private FileEntriesLayer createAotCacheLayer(Jvm jvm) throws IOException {
+        Path cache = stagingRoot.resolveSibling("cache");
         // One processor selects the serial collector, as in the chart's pods, unless jvm.options selects another.
         List<String> arguments = new ArrayList<>(List.of("-XX:ActiveProcessorCount=1"));
-        arguments.addAll(argumentFiles("jvm.options", "training.options"));
+        arguments.addAll(existingArgumentFiles("jvm.options", "training.options"));
         arguments.addAll(List.of(
                 "-Dspring.context.exit=onRefresh",
                 "-jar",
-                home.resolve("operator.jar").toString()));
-        jvm.trainAotCache(home, cache.resolve("operator/operator.aot"), Map.of(), arguments);
+                stagedApplicationDirectory.resolve("operator.jar").toString()));
+        jvm.trainAotCache(stagedApplicationDirectory, cache.resolve("operator/operator.aot"), Map.of(), arguments);
         return LAYERS.createLayer(cache);
     }
 
-    private List<String> argumentFiles(String... names) {
+    private List<String> existingArgumentFiles(String... names) {
         return Stream.of(names)
-                .filter(name -> Files.exists(home.resolve(name)))
+                .filter(name -> Files.exists(stagedApplicationDirectory.resolve(name)))
                 .map(name -> "@" + name)
                 .toList();
     }

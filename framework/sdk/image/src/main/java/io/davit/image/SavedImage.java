@@ -18,20 +18,24 @@ import org.apache.commons.compress.archivers.tar.TarFile;
  *
  * @param platform such as {@code linux/amd64}
  * @param environment variables as {@code NAME=VALUE}
- * @param configuration the name of the image configuration in the archive
- * @param layers the names of the gzipped layers in the archive, lowest first
+ * @param configurationEntryName the name of the image configuration in the archive
+ * @param layerEntryNames the names of the gzipped layers in the archive, lowest first
  */
 public record SavedImage(
-        Path file, String platform, List<String> environment, String configuration, List<String> layers) {
+        Path file,
+        String platform,
+        List<String> environment,
+        String configurationEntryName,
+        List<String> layerEntryNames) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     static SavedImage read(Path file) throws IOException {
         try (TarFile archive = new TarFile(file)) {
             JsonNode manifest =
-                    JSON.readTree(openEntry(archive, "manifest.json")).path(0);
+                    MAPPER.readTree(openEntry(archive, "manifest.json")).path(0);
             String name = manifest.path("Config").asText();
-            JsonNode configuration = JSON.readTree(openEntry(archive, name));
+            JsonNode configuration = MAPPER.readTree(openEntry(archive, name));
             return new SavedImage(
                     file,
                     configuration.path("os").asText() + "/"

@@ -28,29 +28,29 @@ class BaseImageTest {
             """;
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     private ImageBuilder builder;
 
     @BeforeEach
     void createBuilder() throws IOException {
-        builder = new ImageBuilder(temp.resolve("with space"));
+        builder = new ImageBuilder(tempDir.resolve("with space"));
     }
 
     @AfterEach
-    void deletesTemporaryFiles() {
+    void closeBuilderAndAssertNoTempFiles() {
         builder.close();
-        assertThat(temp.resolve("with space")).isEmptyDirectory();
+        assertThat(tempDir.resolve("with space")).isEmptyDirectory();
     }
 
-    private SavedImage pull(Architecture architecture, String... layers) throws IOException {
-        TestImages.write(temp.resolve(architecture + ".tar"), architecture, layers);
-        return builder.pull("tar://" + temp.resolve("{arch}.tar"), architecture);
+    private SavedImage pullTestImage(Architecture architecture, String... layers) throws IOException {
+        TestImages.writeArchive(tempDir.resolve(architecture + ".tar"), architecture, layers);
+        return builder.pull("tar://" + tempDir.resolve("{arch}.tar"), architecture);
     }
 
     private Map<String, String> extractFiles(String path, String... layers) throws IOException {
-        Path target = temp.resolve("copy");
-        new ImageFileSystem(pull(Architecture.AMD64, layers)).copy(path, target);
+        Path target = tempDir.resolve("copy");
+        new ImageFileSystem(pullTestImage(Architecture.AMD64, layers)).copy(path, target);
         Map<String, String> files = new HashMap<>();
         for (var entry : new Layers(Instant.EPOCH).createLayer(target).getEntries()) {
             files.put(entry.getExtractionPath().toString(), Files.readString(entry.getSourceFile()));
@@ -89,10 +89,10 @@ class BaseImageTest {
 
     @ParameterizedTest
     @EnumSource
-    void omitsTheAotCacheIfTheImagesJvmCannotRunHere(Architecture architecture) throws IOException {
-        JavaBaseImage base = JavaBaseImage.inspect(pull(architecture, JAVA_LAYER), 25, true, builder);
+    void omitsAotCacheWhenImageJvmCannotRunOnHost(Architecture architecture) throws IOException {
+        JavaBaseImage base = JavaBaseImage.inspect(pullTestImage(architecture, JAVA_LAYER), 25, true, builder);
 
-        assertThat(base.files().findExecutable("java")).contains("/opt/jre/bin/java");
+        assertThat(base.fileSystem().findExecutable("java")).contains("/opt/jre/bin/java");
         assertThat(base.trainingJvm()).isEmpty();
     }
 
@@ -102,16 +102,16 @@ class BaseImageTest {
             opt/jre/.wh.release = -                 | is not in a Java runtime
             opt/.wh.jre = -                         | has no java on its PATH
             """)
-    void rejectsABaseThatCannotRunTheApplication(String change, String message) throws IOException {
-        SavedImage image = pull(Architecture.ARM64, JAVA_LAYER, change);
+    void rejectsBaseImageWithoutSuitableJavaRuntime(String change, String message) throws IOException {
+        SavedImage image = pullTestImage(Architecture.ARM64, JAVA_LAYER, change);
 
         assertThatThrownBy(() -> JavaBaseImage.inspect(image, 25, false, builder))
                 .hasMessageContaining(message);
     }
 
     @Test
-    void rejectsABaseForAnotherArchitecture() throws IOException {
-        String base = TestImages.write(temp.resolve("base.tar"), Architecture.ARM64, JAVA_LAYER);
+    void rejectsBaseImageForAnotherArchitecture() throws IOException {
+        String base = TestImages.writeArchive(tempDir.resolve("base.tar"), Architecture.ARM64, JAVA_LAYER);
 
         assertThatThrownBy(() -> builder.pull(base, Architecture.AMD64))
                 .hasMessageContaining("is for linux/arm64, not linux/amd64");
@@ -119,7 +119,7 @@ class BaseImageTest {
 
     @Test
     void rejectsAFileThatIsNotAnImage() throws IOException {
-        Path file = Files.writeString(temp.resolve("base.tar"), "text");
+        Path file = Files.writeString(tempDir.resolve("base.tar"), "text");
 
         assertThatThrownBy(() -> builder.pull("tar://" + file, Architecture.AMD64))
                 .isInstanceOf(ImageBuildException.class)

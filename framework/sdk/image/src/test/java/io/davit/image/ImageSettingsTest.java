@@ -22,9 +22,9 @@ class ImageSettingsTest {
     }
 
     @Test
-    void pushesBothArchitecturesButSavesOnlyTheNativeOne() throws IOException {
+    void defaultsToAllArchitecturesOnlyWhenPushing() throws IOException {
         assertThat(parse("platforms=").architectures()).containsExactly(Architecture.values());
-        assertThat(parse("push=false").architectures()).containsExactly(Architecture.ofThisMachine());
+        assertThat(parse("push=false").architectures()).containsExactly(Architecture.ofHost());
     }
 
     @ParameterizedTest

@@ -20,12 +20,12 @@ final class TestImages {
     private TestImages() {}
 
     /** Each line of a layer is {@code NAME = CONTENT}, {@code NAME -> SYMLINK_TARGET} or {@code NAME => HARD_LINK_TARGET}. */
-    static String write(Path file, Architecture architecture, String... layers) throws IOException {
+    static String writeArchive(Path file, Architecture architecture, String... layers) throws IOException {
         List<String> names = new ArrayList<>();
         List<String> digests = new ArrayList<>();
         try (TarArchiveOutputStream archive = new TarArchiveOutputStream(Files.newOutputStream(file))) {
             for (String layer : layers) {
-                byte[] content = layer(layer);
+                byte[] content = createLayerTar(layer);
                 names.add(names.size() + ".tar");
                 digests.add(Digests.computeDigest(out -> out.write(content))
                         .getDigest()
@@ -49,7 +49,7 @@ final class TestImages {
         return "tar://" + file;
     }
 
-    private static byte[] layer(String lines) throws IOException {
+    private static byte[] createLayerTar(String lines) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (TarArchiveOutputStream layer = new TarArchiveOutputStream(bytes)) {
             for (String line : lines.lines().toList()) {

@@ -34,11 +34,11 @@ public final class BuildDefaults extends AbstractMavenLifecycleParticipant {
         if (davit.getExecutions().isEmpty()) {
             PluginExecution generate = new PluginExecution();
             generate.addGoal("generate");
-            merge(davit, generate);
+            mergeConfiguration(davit, generate);
             davit.addExecution(generate);
         }
         if (new File(project.getBasedir(), "src/main/image/jvm.options").isFile()) {
-            imagePlugins().forEach(defaults -> addPlugin(defaults, project));
+            loadImagePlugins().forEach(defaults -> addPlugin(defaults, project));
         }
     }
 
@@ -49,22 +49,22 @@ public final class BuildDefaults extends AbstractMavenLifecycleParticipant {
             project.getBuild().flushPluginMap();
             return;
         }
-        merge(defaults, declared);
-        declared.getExecutions().forEach(execution -> merge(defaults, execution));
+        mergeConfiguration(defaults, declared);
+        declared.getExecutions().forEach(execution -> mergeConfiguration(defaults, execution));
         defaults.getDependencies().stream()
                 .filter(required -> declared.getDependencies().stream()
                         .noneMatch(dependency -> dependency.getManagementKey().equals(required.getManagementKey())))
                 .forEach(declared::addDependency);
     }
 
-    private static void merge(Plugin defaults, ConfigurationContainer target) {
+    private static void mergeConfiguration(Plugin defaults, ConfigurationContainer target) {
         if (defaults.getConfiguration() instanceof Xpp3Dom configuration) {
             target.setConfiguration(
                     Xpp3Dom.mergeXpp3Dom((Xpp3Dom) target.getConfiguration(), new Xpp3Dom(configuration)));
         }
     }
 
-    private static List<Plugin> imagePlugins() {
+    private static List<Plugin> loadImagePlugins() {
         try (InputStream in = BuildDefaults.class.getResourceAsStream("image-plugins.xml")) {
             return new MavenXpp3Reader().read(in).getBuild().getPlugins();
         } catch (IOException | XmlPullParserException e) {

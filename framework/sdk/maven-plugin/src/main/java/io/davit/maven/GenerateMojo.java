@@ -123,15 +123,15 @@ public final class GenerateMojo extends AbstractMojo {
         ProjectClassPath classPath = new ProjectClassPath(classes, project.getArtifacts(), pluginArtifacts);
         List<String> changes;
         try {
-            changes = new Generator(classPath.files()).run(settings(classes, classPath), getLog()::warn);
+            changes = new Generator(classPath.files()).run(generatorSettings(classes, classPath), getLog()::warn);
         } catch (IllegalArgumentException | UncheckedIOException e) {
             String.valueOf(e.getMessage()).lines().forEach(getLog()::error);
             throw new MojoFailureException("generation failed; see the errors above");
         }
-        reportChanges(changes);
+        reportBreakingChanges(changes);
     }
 
-    private Map<String, String> settings(File classes, ProjectClassPath classPath) {
+    private Map<String, String> generatorSettings(File classes, ProjectClassPath classPath) {
         Map<String, String> settings = new HashMap<>();
         settings.put("classes", classes.getPath());
         settings.put("libraries", classPath.classPathOfGroup(project.getGroupId()));
@@ -170,7 +170,7 @@ public final class GenerateMojo extends AbstractMojo {
         return settings;
     }
 
-    private void reportChanges(List<String> changes) throws MojoFailureException {
+    private void reportBreakingChanges(List<String> changes) throws MojoFailureException {
         boolean fails = strict && !updateBaseline;
         changes.forEach(fails ? getLog()::error : getLog()::warn);
         if (changes.isEmpty() || updateBaseline) {

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 final class Generator {
 
-    private static final String CLASS_NAME = "io.davit.generator.build.Generation";
+    private static final String GENERATION_CLASS_NAME = "io.davit.generator.build.Generation";
 
     private final Collection<File> classPath;
 
@@ -34,23 +34,24 @@ final class Generator {
     @SuppressWarnings("unchecked")
     List<String> run(Map<String, String> settings, Consumer<String> warnings) {
         Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
+        ClassLoader previousLoader = thread.getContextClassLoader();
         // Suppresses SLF4J's warning for projects without a logging provider.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         URL[] urls = classPath.stream().map(Generator::toUrl).toArray(URL[]::new);
         try (URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader())) {
             thread.setContextClassLoader(loader);
-            return (List<String>) Class.forName(CLASS_NAME, true, loader)
+            return (List<String>) Class.forName(GENERATION_CLASS_NAME, true, loader)
                     .getMethod("run", Map.class, Consumer.class)
                     .invoke(null, settings, warnings);
         } catch (InvocationTargetException e) {
             throw unwrap(e.getTargetException());
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("no " + CLASS_NAME + " of this plugin's release on the class path", e);
+            throw new IllegalStateException(
+                    "no " + GENERATION_CLASS_NAME + " of this plugin's release on the class path", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
-            thread.setContextClassLoader(before);
+            thread.setContextClassLoader(previousLoader);
         }
     }
 

@@ -71,8 +71,9 @@ public final class ImageMojo extends AbstractMojo {
     @Override
     public void execute() throws MojoExecutionException, MojoFailureException {
         try {
-            Process builder =
-                    new ProcessBuilder(command()).redirectErrorStream(true).start();
+            Process builder = new ProcessBuilder(builderCommand())
+                    .redirectErrorStream(true)
+                    .start();
             try (BufferedReader output = builder.inputReader()) {
                 output.lines().forEach(getLog()::info);
             }
@@ -84,11 +85,11 @@ public final class ImageMojo extends AbstractMojo {
         }
     }
 
-    private List<String> command() throws DependencyResolutionException {
+    private List<String> builderCommand() throws DependencyResolutionException {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-classpath",
-                builderClassPath(),
+                resolveBuilderClassPath(),
                 "io.davit.image.OperatorImage",
                 "project=" + project.getBasedir(),
                 "output=" + Path.of(project.getBuild().getDirectory(), "davit", "image"),
@@ -102,7 +103,7 @@ public final class ImageMojo extends AbstractMojo {
     }
 
     /** Resolved on demand, so that other goals neither download Jib nor put it on the project's class path. */
-    private String builderClassPath() throws DependencyResolutionException {
+    private String resolveBuilderClassPath() throws DependencyResolutionException {
         Dependency builder =
                 new Dependency(new DefaultArtifact("io.davit:davit-image:" + plugin.getVersion()), "runtime");
         CollectRequest request = new CollectRequest(builder, project.getRemotePluginRepositories());

@@ -16,12 +16,12 @@ import org.apache.maven.artifact.ArtifactUtils;
  */
 final class ProjectClassPath {
 
-    private final File classes;
+    private final File classesDirectory;
     private final List<Artifact> projectArtifacts;
     private final Collection<Artifact> generatorArtifacts;
 
-    ProjectClassPath(File classes, Collection<Artifact> project, Collection<Artifact> generatorArtifacts) {
-        this.classes = classes;
+    ProjectClassPath(File classesDirectory, Collection<Artifact> project, Collection<Artifact> generatorArtifacts) {
+        this.classesDirectory = classesDirectory;
         this.projectArtifacts = project.stream()
                 .filter(each -> !Artifact.SCOPE_TEST.equals(each.getScope()))
                 .toList();
@@ -31,20 +31,21 @@ final class ProjectClassPath {
     List<File> files() {
         Map<String, File> files = new LinkedHashMap<>();
         Stream.concat(projectArtifacts.stream(), generatorArtifacts.stream())
-                .filter(ProjectClassPath::isClasses)
+                .filter(ProjectClassPath::isOnClassPath)
                 .forEach(each -> files.putIfAbsent(artifactKey(each), each.getFile()));
-        return Stream.concat(Stream.of(classes), files.values().stream()).toList();
+        return Stream.concat(Stream.of(classesDirectory), files.values().stream())
+                .toList();
     }
 
     /** Returns the project's dependencies with the given group ID, as a class path. */
     String classPathOfGroup(String group) {
         return projectArtifacts.stream()
-                .filter(each -> isClasses(each) && each.getGroupId().equals(group))
+                .filter(each -> isOnClassPath(each) && each.getGroupId().equals(group))
                 .map(each -> each.getFile().getPath())
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private static boolean isClasses(Artifact artifact) {
+    private static boolean isOnClassPath(Artifact artifact) {
         return artifact.getFile() != null && artifact.getArtifactHandler().isAddedToClasspath();
     }
 

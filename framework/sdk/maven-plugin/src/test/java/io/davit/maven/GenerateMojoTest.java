@@ -34,10 +34,10 @@ class GenerateMojoTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     @TempDir
-    private Path folder;
+    private Path projectDir;
 
     private final GenerateMojo mojo = new GenerateMojo();
-    private final List<String> log = new ArrayList<>();
+    private final List<String> logLines = new ArrayList<>();
 
     @BeforeEach
     void createProject() throws IOException {
@@ -46,44 +46,45 @@ class GenerateMojoTest {
         project.setArtifactId("ships");
         project.setVersion("1.0");
         project.setBuild(new Build());
-        project.getBuild().setOutputDirectory(folder.resolve("classes").toString());
-        project.setArtifacts(libraries());
+        project.getBuild().setOutputDirectory(projectDir.resolve("classes").toString());
+        project.setArtifacts(classPathArtifacts());
 
         mojo.project = project;
         mojo.pluginArtifacts = List.of();
-        mojo.definitions = folder.resolve("definitions").toFile();
-        mojo.chart = folder.resolve("chart").toFile();
-        mojo.chartFiles = folder.resolve("src/main/chart").toFile();
-        mojo.rights = folder.resolve("src/main/rights.yaml").toFile();
-        mojo.baseline = folder.resolve("src/main/crds").toFile();
-        mojo.manifests = folder.resolve("manifests").toFile();
-        mojo.manifestValues = folder.resolve("src/main/manifest-values.yaml").toFile();
-        mojo.bundle = folder.resolve("bundle").toFile();
-        mojo.bundleFiles = folder.resolve("src/main/bundle").toFile();
+        mojo.definitions = projectDir.resolve("definitions").toFile();
+        mojo.chart = projectDir.resolve("chart").toFile();
+        mojo.chartFiles = projectDir.resolve("src/main/chart").toFile();
+        mojo.rights = projectDir.resolve("src/main/rights.yaml").toFile();
+        mojo.baseline = projectDir.resolve("src/main/crds").toFile();
+        mojo.manifests = projectDir.resolve("manifests").toFile();
+        mojo.manifestValues =
+                projectDir.resolve("src/main/manifest-values.yaml").toFile();
+        mojo.bundle = projectDir.resolve("bundle").toFile();
+        mojo.bundleFiles = projectDir.resolve("src/main/bundle").toFile();
         mojo.image = "ships";
         mojo.setLog(new RecordingLog());
-        compileKind("int crew");
+        compileResourceAndOperator("int crew");
     }
 
     @Test
-    void prefersTheConfiguredPermissionsFileThenTheDeprecatedOne() throws IOException {
-        Path sources = Files.createDirectories(folder.resolve("src/main"));
+    void prefersConfiguredPermissionsFileThenDeprecatedDefault() throws IOException {
+        Path sources = Files.createDirectories(projectDir.resolve("src/main"));
         String malformed = "unknown: []";
         Files.writeString(sources.resolve("permissions.yaml"), malformed);
         assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
-        assertThat(log).anyMatch(line -> line.contains("permissions.yaml: unknown field"));
+        assertThat(logLines).anyMatch(line -> line.contains("permissions.yaml: unknown field"));
 
         Files.writeString(sources.resolve("rights.yaml"), malformed);
         assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
-        assertThat(log).anyMatch(line -> line.contains("rights.yaml: unknown field"));
+        assertThat(logLines).anyMatch(line -> line.contains("rights.yaml: unknown field"));
 
         mojo.permissions =
                 Files.writeString(sources.resolve("custom.yaml"), malformed).toFile();
         assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
-        assertThat(log).anyMatch(line -> line.contains("custom.yaml: unknown field"));
+        assertThat(logLines).anyMatch(line -> line.contains("custom.yaml: unknown field"));
     }
 
-    private static Set<Artifact> libraries() {
+    private static Set<Artifact> classPathArtifacts() {
         Set<Artifact> libraries = new LinkedHashSet<>();
         DefaultArtifactHandler jar = new DefaultArtifactHandler("jar");
         jar.setAddedToClasspath(true);
@@ -96,7 +97,7 @@ class GenerateMojoTest {
         return libraries;
     }
 
-    private void compileKind(String spec) throws IOException {
+    private void compileResourceAndOperator(String spec) throws IOException {
         compile("Ship", """
                 import io.fabric8.kubernetes.api.model.Namespaced;
                 import io.fabric8.kubernetes.client.CustomResource;
@@ -119,8 +120,8 @@ class GenerateMojoTest {
     }
 
     private void compile(String name, String source) throws IOException {
-        Path classes = Files.createDirectories(folder.resolve("classes"));
-        Path file = folder.resolve(name + ".java");
+        Path classes = Files.createDirectories(projectDir.resolve("classes"));
+        Path file = projectDir.resolve(name + ".java");
         Files.writeString(file, source);
         int result = ToolProvider.getSystemJavaCompiler()
                 .run(
@@ -141,19 +142,21 @@ class GenerateMojoTest {
     void generatesCrdsAndAChart() throws Exception {
         mojo.execute();
 
-        assertThat(log).isEmpty();
-        assertThat(folder.resolve("definitions/ships.example.com-v1.yml"))
+        assertThat(logLines).isEmpty();
+        assertThat(projectDir.resolve("definitions/ships.example.com-v1.yml"))
                 .content()
                 .contains("crew:");
-        assertThat(folder.resolve("chart/files/rbac/watched.yaml")).content().contains("# Ships.log");
-        assertThat(folder.resolve("manifests/kustomization.yaml")).exists();
-        assertThat(folder.resolve("bundle/manifests/ships.clusterserviceversion.yaml"))
+        assertThat(projectDir.resolve("chart/files/rbac/watched.yaml"))
+                .content()
+                .contains("# Ships.log");
+        assertThat(projectDir.resolve("manifests/kustomization.yaml")).exists();
+        assertThat(projectDir.resolve("bundle/manifests/ships.clusterserviceversion.yaml"))
                 .exists();
     }
 
     @Test
-    void shipsTheCrdsThatJavaGeneratorReads() throws Exception {
-        Files.writeString(folder.resolve("ships.yaml"), """
+    void includesSourceCrdsOfJavaGeneratorPlugin() throws Exception {
+        Files.writeString(projectDir.resolve("ships.yaml"), """
                 apiVersion: apiextensions.k8s.io/v1
                 kind: CustomResourceDefinition
                 metadata: {name: ships.example.com}
@@ -171,11 +174,11 @@ class GenerateMojoTest {
         plugin.setArtifactId("java-generator-maven-plugin");
         plugin.addExecution(execution);
         mojo.project.getBuild().addPlugin(plugin);
-        mojo.project.setFile(folder.resolve("pom.xml").toFile());
+        mojo.project.setFile(projectDir.resolve("pom.xml").toFile());
 
         mojo.execute();
 
-        assertThat(folder.resolve("chart/files/crds/ships.example.com.yaml"))
+        assertThat(projectDir.resolve("chart/files/crds/ships.example.com.yaml"))
                 .content()
                 .contains("vessel")
                 .doesNotContain("crew");
@@ -194,7 +197,7 @@ class GenerateMojoTest {
                 """);
 
         assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
-        assertThat(log).containsExactly("error Fleets.list: no method named 'lst' provides this parameter");
+        assertThat(logLines).containsExactly("error Fleets.list: no method named 'lst' provides this parameter");
     }
 
     @Test
@@ -202,19 +205,19 @@ class GenerateMojoTest {
         mojo.updateBaseline = true;
         mojo.execute();
         mojo.updateBaseline = false;
-        compileKind("int sailors");
+        compileResourceAndOperator("int sailors");
         String change =
                 "ships.example.com v1 spec.crew was removed, so its stored values are pruned; keep it, or add a version";
 
         mojo.execute();
-        assertThat(log).startsWith("warn " + change);
+        assertThat(logLines).startsWith("warn " + change);
 
-        log.clear();
+        logLines.clear();
         mojo.strict = true;
         assertThatThrownBy(mojo::execute)
                 .isInstanceOf(MojoFailureException.class)
                 .hasMessageContaining("-Ddavit.baseline.update");
-        assertThat(log).containsExactly("error " + change);
+        assertThat(logLines).containsExactly("error " + change);
 
         mojo.updateBaseline = true;
         assertThatCode(mojo::execute).doesNotThrowAnyException();
@@ -222,12 +225,12 @@ class GenerateMojoTest {
 
     @Test
     void skipsProjectsWithoutClasses() throws Exception {
-        mojo.project.getBuild().setOutputDirectory(folder.resolve("none").toString());
+        mojo.project.getBuild().setOutputDirectory(projectDir.resolve("none").toString());
 
         mojo.execute();
 
-        try (Stream<Path> created = Files.list(folder)) {
-            assertThat(created).doesNotContain(folder.resolve("definitions"), folder.resolve("chart"));
+        try (Stream<Path> created = Files.list(projectDir)) {
+            assertThat(created).doesNotContain(projectDir.resolve("definitions"), projectDir.resolve("chart"));
         }
     }
 
@@ -235,12 +238,12 @@ class GenerateMojoTest {
 
         @Override
         public void warn(CharSequence text) {
-            log.add("warn " + text);
+            logLines.add("warn " + text);
         }
 
         @Override
         public void error(CharSequence text) {
-            log.add("error " + text);
+            logLines.add("error " + text);
         }
     }
 }

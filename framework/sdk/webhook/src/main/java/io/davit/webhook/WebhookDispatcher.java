@@ -22,11 +22,11 @@ import org.slf4j.LoggerFactory;
 public final class WebhookDispatcher implements Function<WebhookRequest, WebhookResponse> {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookDispatcher.class);
-    private static final int BAD_REQUEST = 400;
-    private static final int NOT_FOUND = 404;
-    private static final int INTERNAL_SERVER_ERROR = 500;
+    private static final int HTTP_BAD_REQUEST = 400;
+    private static final int HTTP_NOT_FOUND = 404;
+    private static final int HTTP_INTERNAL_SERVER_ERROR = 500;
 
-    private final Map<String, Webhook> webhooks = new HashMap<>();
+    private final Map<String, Webhook> webhooksByPath = new HashMap<>();
     private final WebhookMeters meters;
 
     private record Webhook(String name, Handler handler) {}
@@ -39,30 +39,36 @@ public final class WebhookDispatcher implements Function<WebhookRequest, Webhook
     }
 
     public WebhookDispatcher(
-            List<AdmissionWebhook> webhooks,
+            List<AdmissionWebhook> webhooksByPath,
             List<ReviewEndpoint> endpoints,
             AdmissionReviews reviews,
             ConversionReviews conversions,
             MeterRegistry registry) {
         this.meters = new WebhookMeters(registry);
-        webhooks.forEach(webhook -> {
-            register(WebhookPaths.CHECK + webhook.name(), webhook.name(), body -> handle(reviews.check(webhook, body)));
+        webhooksByPath.forEach(webhook -> {
             register(
-                    WebhookPaths.DEFAULTS + webhook.name(),
+                    WebhookPaths.CHECK_PATH_PREFIX + webhook.name(),
+                    webhook.name(),
+                    body -> handle(reviews.check(webhook, body)));
+            register(
+                    WebhookPaths.DEFAULTS_PATH_PREFIX + webhook.name(),
                     webhook.name(),
                     body -> handle(reviews.mutate(webhook, body)));
         });
         endpoints.forEach(endpoint ->
                 register(WebhookPaths.pathFor(endpoint), endpoint.name(), body -> handle(endpoint.answer(body))));
         register(
-                WebhookPaths.CONVERT,
+                WebhookPaths.CONVERT_PATH,
                 "convert",
                 body -> new HandlerResult(Verdict.CONVERTED, conversions.handle(body)));
-        register(WebhookPaths.PROBE, "trial", body -> handle(reviews.reject(body, Registration.PROBE_DENIAL_MESSAGE)));
+        register(
+                WebhookPaths.PROBE_PATH,
+                "trial",
+                body -> handle(reviews.reject(body, Registration.PROBE_DENIAL_MESSAGE)));
     }
 
-    private void register(String path, String name, Handler work) {
-        webhooks.put(path, new Webhook(name, work));
+    private void register(String path, String name, Handler handler) {
+        webhooksByPath.put(path, new Webhook(name, handler));
     }
 
     private static HandlerResult handle(AdmissionReviews.Answer result) {
@@ -72,9 +78,9 @@ public final class WebhookDispatcher implements Function<WebhookRequest, Webhook
     /** Returns an error response for any failure, so that the {@code failurePolicy} applies. */
     @Override
     public WebhookResponse apply(WebhookRequest webhookRequest) {
-        Webhook webhook = webhooks.get(webhookRequest.path());
+        Webhook webhook = webhooksByPath.get(webhookRequest.path());
         if (webhook == null) {
-            return WebhookResponse.text(NOT_FOUND, "there is no webhook at " + webhookRequest.path());
+            return WebhookResponse.text(HTTP_NOT_FOUND, "there is no webhook at " + webhookRequest.path());
         }
         long startTime = System.nanoTime();
         Verdict verdict = Verdict.FAILED;
@@ -83,14 +89,14 @@ public final class WebhookDispatcher implements Function<WebhookRequest, Webhook
             verdict = response.verdict();
             return WebhookResponse.json(response.body());
         } catch (MalformedReviewException e) {
-            return WebhookResponse.text(BAD_REQUEST, String.valueOf(e.getMessage()));
+            return WebhookResponse.text(HTTP_BAD_REQUEST, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return WebhookResponse.text(INTERNAL_SERVER_ERROR, webhook.name() + " was interrupted");
+            return WebhookResponse.text(HTTP_INTERNAL_SERVER_ERROR, webhook.name() + " was interrupted");
         } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
             LOG.error("The webhook {} failed", webhook.name(), e);
             return WebhookResponse.text(
-                    INTERNAL_SERVER_ERROR,
+                    HTTP_INTERNAL_SERVER_ERROR,
                     "%s failed: %s"
                             .formatted(
                                     webhook.name(),

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 final class WebhookMeters {
 
-    private static final Duration[] BUCKETS = Stream.of(1, 2, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10_000)
+    private static final Duration[] LATENCY_BUCKETS = Stream.of(1, 2, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10_000)
             .map(Duration::ofMillis)
             .toArray(Duration[]::new);
 
@@ -43,16 +43,16 @@ final class WebhookMeters {
      * @param webhook its name, {@code convert} for a conversion, or {@code trial} for the connectivity check at startup
      */
     void recordLatency(String webhook, Verdict verdict, long nanos) {
-        timers.computeIfAbsent(webhook + " " + verdict.label, any -> timer(webhook, verdict))
+        timers.computeIfAbsent(webhook + " " + verdict.label, any -> registerTimer(webhook, verdict))
                 .record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    private Timer timer(String webhook, Verdict verdict) {
+    private Timer registerTimer(String webhook, Verdict verdict) {
         return Timer.builder("controller.runtime.webhook.latency")
                 .description("Latency of webhook requests")
                 .tag("webhook", webhook)
                 .tag("verdict", verdict.label)
-                .serviceLevelObjectives(BUCKETS)
+                .serviceLevelObjectives(LATENCY_BUCKETS)
                 .register(registry);
     }
 }

@@ -36,71 +36,71 @@ public final class Webhooks implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(Webhooks.class);
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(4);
+    private static final Duration MIN_BACKOFF_TO_LOG = Duration.ofSeconds(4);
 
     private final Settings settings;
-    private final Supplier<Certificates> certificates;
-    private final Function<WebhookRequest, WebhookResponse> answers;
-    private final IntFunction<@Nullable Registration> registration;
-    private final Semaphore refreshes = new Semaphore(0);
-    private volatile CountDownLatch registered = new CountDownLatch(1);
+    private final Supplier<Certificates> certificatesSupplier;
+    private final Function<WebhookRequest, WebhookResponse> requestHandler;
+    private final IntFunction<@Nullable Registration> registrationFactory;
+    private final Semaphore refreshRequests = new Semaphore(0);
+    private volatile CountDownLatch registeredLatch = new CountDownLatch(1);
     private volatile @Nullable Thread thread;
-    private volatile @Nullable String problem;
-    private volatile @Nullable Registration current;
-    private @Nullable String told;
+    private volatile @Nullable String lastError;
+    private volatile @Nullable Registration currentRegistration;
+    private @Nullable String lastLoggedError;
 
     /**
      * The webhook server's settings.
      *
-     * @param needed whether the application has any webhooks
+     * @param enabled whether the application has any webhooks
      * @param host the address to listen on
      * @param port 0 for any free port
      * @param startTimeout how long startup waits for the registration
-     * @param interval the interval between checks of certificates and configurations
-     * @param silence how long the server must be idle before it closes the last connection
-     * @param unregisters whether the last replica unregisters the webhooks on shutdown
+     * @param checkInterval the interval between checks of certificates and configurations
+     * @param drainIdleTimeout how long the server must be idle before it closes the last connection
+     * @param unregisterOnShutdown whether the last replica unregisters the webhooks on shutdown
      */
     public record Settings(
-            boolean needed,
+            boolean enabled,
             String host,
             int port,
             Duration startTimeout,
-            Duration interval,
-            Duration silence,
-            boolean unregisters) {
+            Duration checkInterval,
+            Duration drainIdleTimeout,
+            boolean unregisterOnShutdown) {
 
         public Settings(
                 boolean required,
                 String host,
                 int port,
                 Duration startTimeout,
-                Duration interval,
+                Duration checkInterval,
                 Duration idleTimeout) {
-            this(required, host, port, startTimeout, interval, idleTimeout, true);
+            this(required, host, port, startTimeout, checkInterval, idleTimeout, true);
         }
     }
 
     /**
      * Performs no I/O until it is started.
      *
-     * @param certificates retried until it first succeeds
-     * @param registration creates the registration for the server's port, or returns null if an installer registers the webhooks
+     * @param certificatesSupplier retried until it first succeeds
+     * @param registrationFactory creates the registration for the server's port, or returns null if an installer registers the webhooks
      */
     public Webhooks(
             Settings settings,
-            Supplier<Certificates> certificates,
-            Function<WebhookRequest, WebhookResponse> answers,
-            IntFunction<@Nullable Registration> registration) {
+            Supplier<Certificates> certificatesSupplier,
+            Function<WebhookRequest, WebhookResponse> requestHandler,
+            IntFunction<@Nullable Registration> registrationFactory) {
         this.settings = settings;
-        this.certificates = certificates;
-        this.answers = answers;
-        this.registration = registration;
+        this.certificatesSupplier = certificatesSupplier;
+        this.requestHandler = requestHandler;
+        this.registrationFactory = registrationFactory;
     }
 
     /** An application without webhooks opens no port. */
     @Override
     public boolean isAutoStartup() {
-        return settings.needed();
+        return settings.enabled();
     }
 
     /**
@@ -114,14 +114,14 @@ public final class Webhooks implements SmartLifecycle {
 
     @Override
     public void start() {
-        registered = new CountDownLatch(1);
-        Thread started = Thread.ofPlatform().name("webhooks").unstarted(this::run);
+        registeredLatch = new CountDownLatch(1);
+        Thread started = Thread.ofPlatform().name("webhooks").unstarted(this::serveUntilStopped);
         thread = started;
         started.start();
         try {
-            if (!registered.await(settings.startTimeout().toNanos(), TimeUnit.NANOSECONDS)
+            if (!registeredLatch.await(settings.startTimeout().toNanos(), TimeUnit.NANOSECONDS)
                     && settings.startTimeout().isPositive()) {
-                String reason = problem().orElse("registration is still in progress");
+                String reason = lastError().orElse("registration is still in progress");
                 stop();
                 throw new IllegalStateException(
                         "the webhooks were not registered within %s: %s".formatted(settings.startTimeout(), reason));
@@ -152,52 +152,53 @@ public final class Webhooks implements SmartLifecycle {
 
     /** Runs the next periodic check now, without waiting for it. */
     public void refresh() {
-        refreshes.release();
+        refreshRequests.release();
     }
 
     /** Returns whether the webhooks have been registered. */
-    public boolean areRegistered() {
-        return registered.getCount() == 0;
+    public boolean isRegistered() {
+        return registeredLatch.getCount() == 0;
     }
 
     /** Returns whether the last periodic check confirmed or restored the registration. */
     public boolean hasConfirmedRegistration() {
-        return areRegistered() && problem == null;
+        return isRegistered() && lastError == null;
     }
 
     /** Returns the error of the last periodic check, if any. */
-    public Optional<String> problem() {
-        return Optional.ofNullable(problem);
+    public Optional<String> lastError() {
+        return Optional.ofNullable(lastError);
     }
 
     /** Returns when a watchdog last unregistered the webhooks, which may have been before this process started. */
     public Optional<Instant> lastUnregistered() {
-        return Optional.ofNullable(current).flatMap(Registration::lastUnregistered);
+        return Optional.ofNullable(currentRegistration).flatMap(Registration::lastUnregistered);
     }
 
-    private void run() {
-        Certificates servingCertificates = retry(certificates::get);
-        ReviewServer server = servingCertificates == null ? null : retry(() -> startServer(servingCertificates));
+    private void serveUntilStopped() {
+        Certificates servingCertificates = retryWithBackoff(certificatesSupplier::get);
+        ReviewServer server =
+                servingCertificates == null ? null : retryWithBackoff(() -> startServer(servingCertificates));
         if (servingCertificates == null || server == null) {
             return;
         }
-        Registration registry = registration.apply(server.port());
-        current = registry;
+        Registration registration = registrationFactory.apply(server.port());
+        currentRegistration = registration;
         try {
             while (isRunning()) {
-                retry(() -> {
-                    sync(servingCertificates, registry);
+                retryWithBackoff(() -> {
+                    syncRegistration(servingCertificates, registration);
                     return true;
                 });
-                if (refreshes.tryAcquire(settings.interval().toNanos(), TimeUnit.NANOSECONDS)) {
-                    refreshes.drainPermits();
+                if (refreshRequests.tryAcquire(settings.checkInterval().toNanos(), TimeUnit.NANOSECONDS)) {
+                    refreshRequests.drainPermits();
                 }
             }
         } catch (InterruptedException e) {
             // The application is shutting down.
         } finally {
             Thread.interrupted();
-            shutDown(server, settings.unregisters() ? registry : null);
+            shutDown(server, settings.unregisterOnShutdown() ? registration : null);
         }
     }
 
@@ -207,15 +208,16 @@ public final class Webhooks implements SmartLifecycle {
                 settings.port(),
                 new ServingKeyManager(servingCertificates::servingCertificate),
                 ReviewLimits.DEFAULT,
-                answers);
+                requestHandler);
         LOG.info("Webhook server is listening on port {}", server.port());
         return server;
     }
 
     /** Publishes a new CA bundle immediately, so that the next step of a rotation need not wait for the next check. */
-    private void sync(Certificates servingCertificates, @Nullable Registration registry) throws InterruptedException {
-        if (registry == null) {
-            registered.countDown();
+    private void syncRegistration(Certificates servingCertificates, @Nullable Registration registration)
+            throws InterruptedException {
+        if (registration == null) {
+            registeredLatch.countDown();
             servingCertificates.refresh();
             return;
         }
@@ -223,15 +225,15 @@ public final class Webhooks implements SmartLifecycle {
         do {
             trusted = servingCertificates.caBundle();
             try {
-                registry.ensureRegistered(trusted);
+                registration.ensureRegistered(trusted);
             } catch (ConnectivityCheckException e) {
                 // The certificate may be the cause, such as one that expired while nothing ran.
                 servingCertificates.refresh();
                 throw e;
             }
-            if (!areRegistered()) {
+            if (!isRegistered()) {
                 LOG.info("Registered the webhooks with the API server");
-                registered.countDown();
+                registeredLatch.countDown();
             }
             servingCertificates.refresh();
         } while (!servingCertificates.caBundle().equals(trusted));
@@ -244,20 +246,20 @@ public final class Webhooks implements SmartLifecycle {
     }
 
     /** Retries until the attempt succeeds, and returns null if the application stops first. */
-    private <T> @Nullable T retry(Attempt<T> attempt) {
+    private <T> @Nullable T retryWithBackoff(Attempt<T> attempt) {
         Duration delay = INITIAL_BACKOFF;
         try {
             while (isRunning()) {
                 try {
                     T actual = attempt.get();
-                    problem = null;
-                    told = null;
+                    lastError = null;
+                    lastLoggedError = null;
                     return actual;
                 } catch (RuntimeException e) {
                     logFailure(e, delay);
                 }
                 Thread.sleep(delay);
-                delay = Collections.min(List.of(delay.multipliedBy(2), settings.interval()));
+                delay = Collections.min(List.of(delay.multipliedBy(2), settings.checkInterval()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -268,11 +270,12 @@ public final class Webhooks implements SmartLifecycle {
     /** Logs a failure, except for the first few: a new pod is not reachable immediately. */
     private void logFailure(RuntimeException e, Duration delay) {
         String message = Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
-        problem = message;
-        boolean shouldLog = areRegistered() || delay.compareTo(MAX_BACKOFF) >= 0 || delay.equals(settings.interval());
-        if (isRunning() && shouldLog && !message.equals(told)) {
-            told = message;
-            LOG.warn("Webhooks {}: {}", areRegistered() ? "could not be refreshed" : "are not registered yet", message);
+        lastError = message;
+        boolean shouldLog =
+                isRegistered() || delay.compareTo(MIN_BACKOFF_TO_LOG) >= 0 || delay.equals(settings.checkInterval());
+        if (isRunning() && shouldLog && !message.equals(lastLoggedError)) {
+            lastLoggedError = message;
+            LOG.warn("Webhooks {}: {}", isRegistered() ? "could not be refreshed" : "are not registered yet", message);
         }
         LOG.debug("Webhook registration failed", e);
     }
@@ -281,18 +284,18 @@ public final class Webhooks implements SmartLifecycle {
      * Replicas that stop together still see each other at first, so one that left the webhooks registered checks again
      * after the endpoints have been updated.
      */
-    private void shutDown(ReviewServer server, @Nullable Registration registry) {
-        boolean withdrawn = unregister(registry);
-        server.drain(settings.silence());
-        if (!withdrawn && settings.silence().isPositive()) {
-            unregister(registry);
+    private void shutDown(ReviewServer server, @Nullable Registration registration) {
+        boolean unregistered = unregister(registration);
+        server.drain(settings.drainIdleTimeout());
+        if (!unregistered && settings.drainIdleTimeout().isPositive()) {
+            unregister(registration);
         }
         server.close();
     }
 
-    private boolean unregister(@Nullable Registration registry) {
+    private boolean unregister(@Nullable Registration registration) {
         try {
-            return registry == null || registry.unregister();
+            return registration == null || registration.unregister();
         } catch (RuntimeException e) {
             LOG.warn(
                     "Failed to unregister the webhooks on shutdown; the API server may keep calling them: {}",

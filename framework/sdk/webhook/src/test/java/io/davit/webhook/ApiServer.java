@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 /** An API layer that asks webhooks, for the tests of this module. */
 public final class ApiServer implements AutoCloseable {
 
-    private static final String TOKEN = "test-token";
+    private static final String ADMIN_TOKEN = "test-token";
 
     private final Store store = MemoryStore.create();
     private final DavitServer server;
@@ -31,7 +31,7 @@ public final class ApiServer implements AutoCloseable {
     private final KubernetesClient client;
 
     public ApiServer() {
-        StaticToken admin = new StaticToken(TOKEN, new Caller("admin", "", List.of("system:masters"), Map.of()));
+        StaticToken admin = new StaticToken(ADMIN_TOKEN, new Caller("admin", "", List.of("system:masters"), Map.of()));
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         server = DavitServer.start(DavitServerOptions.of(store, keyring).withTokens(List.of(admin)));
         client = new KubernetesClientBuilder()
@@ -45,7 +45,7 @@ public final class ApiServer implements AutoCloseable {
         return new ConfigBuilder(Config.empty())
                 .withMasterUrl(server.url().toString())
                 .withTrustCerts(true)
-                .withOauthToken(TOKEN)
+                .withOauthToken(ADMIN_TOKEN)
                 .withNamespace("default")
                 .withRequestRetryBackoffLimit(0)
                 .build();
@@ -59,7 +59,7 @@ public final class ApiServer implements AutoCloseable {
         return json;
     }
 
-    public void addNamespace(String name) {
+    public void createNamespaceIfAbsent(String name) {
         if (client.namespaces().withName(name).get() == null) {
             client.resource(new NamespaceBuilder()
                             .withNewMetadata()
@@ -71,9 +71,9 @@ public final class ApiServer implements AutoCloseable {
     }
 
     public void installCrds(Class<?>... kinds) {
-        CrdGenerator.of(List.of(kinds)).forEach(definition -> {
-            client.resource(definition).serverSideApply();
-            client.resource(definition)
+        CrdGenerator.of(List.of(kinds)).forEach(crd -> {
+            client.resource(crd).serverSideApply();
+            client.resource(crd)
                     .waitUntilCondition(
                             each -> each.getStatus() != null
                                     && each.getStatus().getConditions().stream()

@@ -46,7 +46,7 @@ class LockOutTest {
 
     private static ApiServer server;
     private static KubernetesClient client;
-    private static final HostNames LOOPBACK = HostNames.of(List.of("127.0.0.1"));
+    private static final HostNames LOOPBACK_HOST_NAMES = HostNames.of(List.of("127.0.0.1"));
 
     /** A policy that refuses what it cannot look at: the dangerous kind. */
     @Webhook(name = "image-policy", failurePolicy = FailurePolicy.Fail)
@@ -67,14 +67,14 @@ class LockOutTest {
         }
     }
 
-    private final List<AdmissionWebhook> policies =
+    private final List<AdmissionWebhook> policyWebhooks =
             AdmissionWebhook.of(Map.of(), Map.of(WebhookPlan.of(ImagePolicy.class), new ImagePolicy()));
 
     @BeforeAll
     static void startServer() {
         server = new ApiServer();
         client = server.client();
-        List.of("kube-system", "kube-node-lease", "guard", "shop").forEach(server::addNamespace);
+        List.of("kube-system", "kube-node-lease", "guard", "shop").forEach(server::createNamespaceIfAbsent);
     }
 
     @AfterEach
@@ -93,19 +93,19 @@ class LockOutTest {
         return newRegistration(port, Set.of());
     }
 
-    private Registration newRegistration(int port, Set<String> converted) {
+    private Registration newRegistration(int port, Set<String> crdNames) {
         return new Registration(
                 client,
                 server.json().mapper(),
                 "policies",
                 "guard",
-                new WebhookLocation.Beside("127.0.0.1", port),
-                WebhookEntries.create(policies.getFirst(), NamespaceScope.of(Set.of(), List.of("guard"))),
-                converted);
+                new WebhookLocation.OutOfCluster("127.0.0.1", port),
+                WebhookEntries.create(policyWebhooks.getFirst(), NamespaceScope.of(Set.of(), List.of("guard"))),
+                crdNames);
     }
 
     /** The policies in a namespace of their own, {@code guard}. */
-    private Webhooks start() {
+    private Webhooks startWebhooks() {
         Webhooks webhooks = newWebhooks(Duration.ofSeconds(30), this::newRegistration);
         webhooks.start();
         return webhooks;
@@ -115,12 +115,12 @@ class LockOutTest {
         return new Webhooks(
                 new Webhooks.Settings(true, "127.0.0.1", 0, startTimeout, Duration.ofMillis(50), Duration.ZERO),
                 () -> new InMemoryCertificates(
-                        ServerIdentity.create("policies", LOOPBACK, Clock.systemUTC()),
-                        LOOPBACK,
+                        ServerIdentity.create("policies", LOOPBACK_HOST_NAMES, Clock.systemUTC()),
+                        LOOPBACK_HOST_NAMES,
                         Duration.ofMinutes(1),
                         Clock.systemUTC()),
                 new WebhookDispatcher(
-                        policies,
+                        policyWebhooks,
                         List.of(),
                         new AdmissionReviews(server.json().mapper(), ConstraintCheck.none()),
                         new ConversionReviews(server.json().mapper()),
@@ -129,8 +129,8 @@ class LockOutTest {
     }
 
     /** What is left when all replicas are killed at once: configurations, and nobody who answers. */
-    private void startAndKill() {
-        Webhooks webhooks = start();
+    private void leaveStaleRegistration() {
+        Webhooks webhooks = startWebhooks();
         var left = client.admissionRegistration()
                 .v1()
                 .validatingWebhookConfigurations()
@@ -143,7 +143,7 @@ class LockOutTest {
         client.resource(left).create();
     }
 
-    private static Pod run(String namespace, String image) {
+    private static Pod createPod(String namespace, String image) {
         return client.resource(new PodBuilder()
                         .withNewMetadata()
                         .withNamespace(namespace)
@@ -161,17 +161,17 @@ class LockOutTest {
 
     /** 1. Nobody can start the pods that would answer, since nobody answers. */
     @Test
-    void aClusterStartsAgainAfterAllReplicasWereKilled() {
-        startAndKill();
-        assertThatThrownBy(() -> run("shop", "nginx:1.29"))
+    void admitsPodsInExemptNamespacesWhileWebhookIsDown() {
+        leaveStaleRegistration();
+        assertThatThrownBy(() -> createPod("shop", "nginx:1.29"))
                 .hasMessageContaining("failed calling webhook \"image-policy.pods.core\"");
 
-        assertThat(run("kube-system", "network")).isNotNull();
-        assertThat(run("guard", "policies")).isNotNull();
-        Webhooks again = start();
+        assertThat(createPod("kube-system", "network")).isNotNull();
+        assertThat(createPod("guard", "policies")).isNotNull();
+        Webhooks again = startWebhooks();
 
-        assertThat(run("shop", "nginx:1.29")).isNotNull();
-        assertThatThrownBy(() -> run("shop", "nginx")).hasMessageContaining("'nginx' has no tag");
+        assertThat(createPod("shop", "nginx:1.29")).isNotNull();
+        assertThatThrownBy(() -> createPod("shop", "nginx")).hasMessageContaining("'nginx' has no tag");
         again.stop();
     }
 
@@ -179,16 +179,16 @@ class LockOutTest {
     @Test
     void staysRegisteredOnlyWhileAReplicaServes() {
         assertThatThrownBy(() -> newRegistration(1)
-                        .ensureRegistered(ServerIdentity.create("policies", LOOPBACK, Clock.systemUTC())
+                        .ensureRegistered(ServerIdentity.create("policies", LOOPBACK_HOST_NAMES, Clock.systemUTC())
                                 .authorities()))
                 .hasMessageStartingWith("the connectivity check failed: ")
                 .hasMessageContaining("https://127.0.0.1:1/trial");
-        assertThat(run("shop", "nginx")).isNotNull();
+        assertThat(createPod("shop", "nginx")).isNotNull();
 
-        Webhooks webhooks = start();
-        assertThatThrownBy(() -> run("shop", "nginx")).hasMessageContaining("'nginx' has no tag");
+        Webhooks webhooks = startWebhooks();
+        assertThatThrownBy(() -> createPod("shop", "nginx")).hasMessageContaining("'nginx' has no tag");
         webhooks.stop();
-        assertThat(run("shop", "nginx")).isNotNull();
+        assertThat(createPod("shop", "nginx")).isNotNull();
         assertThat(client.admissionRegistration()
                         .v1()
                         .validatingWebhookConfigurations()
@@ -199,42 +199,42 @@ class LockOutTest {
 
     /** 1. Told of some webhooks, but never of all, since one definition is missing. */
     @Test
-    void aFailedStartLeavesNoRegistration() {
+    void removesPartialRegistrationOnStop() {
         Webhooks webhooks = newWebhooks(Duration.ZERO, port -> newRegistration(port, Set.of("ships.example.com")));
         webhooks.start();
         var left = client.admissionRegistration().v1().validatingWebhookConfigurations();
         left.withName("policies")
                 .waitUntilCondition(
-                        known -> known != null
-                                && known.getWebhooks().stream()
+                        configuration -> configuration != null
+                                && configuration.getWebhooks().stream()
                                         .anyMatch(each -> each.getName().equals("image-policy.pods.core")),
                         30,
                         TimeUnit.SECONDS);
-        assertThat(webhooks.areRegistered()).isFalse();
+        assertThat(webhooks.isRegistered()).isFalse();
 
         webhooks.stop();
 
         assertThat(left.list().getItems()).isEmpty();
-        assertThat(run("shop", "nginx")).isNotNull();
+        assertThat(createPod("shop", "nginx")).isNotNull();
     }
 
     @Test
-    void enforcesAsSoonAsARestartReturns() {
-        Webhooks webhooks = start();
+    void enforcesWebhookImmediatelyAfterRestart() {
+        Webhooks webhooks = startWebhooks();
         webhooks.stop();
-        assertThat(run("shop", "nginx")).isNotNull();
+        assertThat(createPod("shop", "nginx")).isNotNull();
         webhooks.start();
-        assertThatThrownBy(() -> run("shop", "nginx")).hasMessageContaining("'nginx' has no tag");
+        assertThatThrownBy(() -> createPod("shop", "nginx")).hasMessageContaining("'nginx' has no tag");
         webhooks.stop();
     }
 
     /** 1. Namespaces that never go, since the finalizers of what is in them cannot be removed. */
     @Test
     void deletionsCompleteWhileTheWebhookIsDown() {
-        Pod pod = run("shop", "nginx:1.29");
+        Pod pod = createPod("shop", "nginx:1.29");
         pod.getMetadata().setFinalizers(List.of("example.com/wait"));
         client.resource(pod).update();
-        startAndKill();
+        leaveStaleRegistration();
         var deletion =
                 client.pods().inNamespace("shop").withName(pod.getMetadata().getName());
         deletion.delete();
@@ -248,33 +248,33 @@ class LockOutTest {
 
     /** 2. Nodes that are replaced over and over, since their heartbeats are refused. */
     @Test
-    void systemWritesAreNotBlocked() {
-        startAndKill();
+    void admitsSystemNamespaceWritesWhileWebhookIsDown() {
+        leaveStaleRegistration();
         for (String namespace : List.of("kube-system", "kube-node-lease")) {
-            assertThatCode(() -> run(namespace, "anything")).doesNotThrowAnyException();
+            assertThatCode(() -> createPod(namespace, "anything")).doesNotThrowAnyException();
         }
     }
 
     /** 3. Reports that fill the store. */
     @Test
-    void rejectionsLeaveNothingInTheStore() {
-        Webhooks webhooks = start();
-        String before = revision();
+    void doesNotWriteToStoreOnDenial() {
+        Webhooks webhooks = startWebhooks();
+        String before = currentResourceVersion();
         for (int i = 0; i < 20; i++) {
-            assertThatThrownBy(() -> run("shop", "nginx")).hasMessageContaining("has no tag");
+            assertThatThrownBy(() -> createPod("shop", "nginx")).hasMessageContaining("has no tag");
         }
-        assertThat(revision()).isEqualTo(before);
+        assertThat(currentResourceVersion()).isEqualTo(before);
         webhooks.stop();
     }
 
-    private static String revision() {
+    private static String currentResourceVersion() {
         return client.pods().inAnyNamespace().list().getMetadata().getResourceVersion();
     }
 
     /** 4. A certificate that the API server does not trust, for a day. */
     @Test
     void repairsTheCaBundle() {
-        Webhooks webhooks = start();
+        Webhooks webhooks = startWebhooks();
         var configuration = client.admissionRegistration()
                 .v1()
                 .validatingWebhookConfigurations()
@@ -286,7 +286,7 @@ class LockOutTest {
         });
         configuration.waitUntilCondition(
                 repaired -> repaired != null && caBundle(repaired.getWebhooks()).equals(right), 20, TimeUnit.SECONDS);
-        assertThat(run("shop", "nginx:1.29")).isNotNull();
+        assertThat(createPod("shop", "nginx:1.29")).isNotNull();
         webhooks.stop();
     }
 
@@ -298,8 +298,8 @@ class LockOutTest {
     @Tag("slow")
     @Test
     void reportsASlowCheckBeforeTheApiServerTimesOut() {
-        Webhooks webhooks = start();
-        assertThatThrownBy(() -> run("shop", "slow"))
+        Webhooks webhooks = startWebhooks();
+        assertThatThrownBy(() -> createPod("shop", "slow"))
                 .hasMessageContaining("failed calling webhook \"image-policy.pods.core\"")
                 .hasMessageContaining("the webhook did not respond within 2700 ms");
         webhooks.stop();
@@ -307,8 +307,8 @@ class LockOutTest {
 
     @Test
     void reportsAStackOverflowInACheck() {
-        Webhooks webhooks = start();
-        assertThatThrownBy(() -> run("shop", "deep"))
+        Webhooks webhooks = startWebhooks();
+        assertThatThrownBy(() -> createPod("shop", "deep"))
                 .hasMessageContaining("image-policy.pods.core failed: java.lang.StackOverflowError: too deep");
         webhooks.stop();
     }

@@ -37,7 +37,7 @@ import io.davit.apiserver.server.SecuredHandler;
 import io.davit.apiserver.server.ServerTls;
 import io.davit.apiserver.tracing.Tracing;
 import io.davit.apiserver.tracing.TracingSettings;
-import io.davit.apiserver.webhook.HttpWebhooks;
+import io.davit.apiserver.webhook.HttpWebhookClientFactory;
 import io.davit.model.GroupVersionResource;
 import io.davit.pki.FrontProxy;
 import io.davit.pki.HostNames;
@@ -87,8 +87,8 @@ public class ApiServerConfiguration {
     private static final int MAX_HEADER_BYTES = 64 * 1024;
 
     @Bean
-    HttpWebhooks webhooks(DavitServerOptions options) {
-        return new HttpWebhooks(options.admission().webhookUsers());
+    HttpWebhookClientFactory webhooks(DavitServerOptions options) {
+        return new HttpWebhookClientFactory(options.admissionSettings().webhookUsers());
     }
 
     @Bean
@@ -99,7 +99,8 @@ public class ApiServerConfiguration {
     }
 
     @Bean
-    Registry registry(DavitServerOptions options, HttpWebhooks webhooks, ObjectProvider<Encryption> encryption) {
+    Registry registry(
+            DavitServerOptions options, HttpWebhookClientFactory webhooks, ObjectProvider<Encryption> encryption) {
         Encryption configured = encryption.getIfAvailable();
         Store store = configured == null ? options.store() : configured.over(options.store());
         Registry registry =
@@ -151,9 +152,9 @@ public class ApiServerConfiguration {
 
     @Bean
     LegacyTokenTracker tokenUse(DavitServerOptions options, Registry registry) {
-        LegacyTokenTracker use = new LegacyTokenTracker(registry, options.clock());
-        use.startTracking();
-        return use;
+        LegacyTokenTracker tracker = new LegacyTokenTracker(registry, options.clock());
+        tracker.startTracking();
+        return tracker;
     }
 
     @Bean
@@ -194,15 +195,15 @@ public class ApiServerConfiguration {
     /** Created before the server, so that it is closed after the last request completes. */
     @Bean
     Audit audit(DavitServerOptions options) {
-        AuditOptions desired = options.audit();
-        return desired == null ? Audit.NONE : Audit.start(desired, options.clock());
+        AuditOptions auditOptions = options.audit();
+        return auditOptions == null ? Audit.NONE : Audit.start(auditOptions, options.clock());
     }
 
     /** Closed after the last request completes, like the audit backend. */
     @Bean
     Tracing tracing(DavitServerOptions options) {
-        TracingSettings desired = options.tracing();
-        return desired == null ? Tracing.NONE : Tracing.start(desired);
+        TracingSettings tracingSettings = options.tracing();
+        return tracingSettings == null ? Tracing.NONE : Tracing.start(tracingSettings);
     }
 
     @Bean
@@ -234,7 +235,7 @@ public class ApiServerConfiguration {
                 ServerWebExchangeMatchers.anyExchange(),
                 frontend == null
                         ? List.of(filter)
-                        : List.of(new FrontendFilter(frontend, authenticators, flows.timeout()), filter));
+                        : List.of(new FrontendFilter(frontend, authenticators, flows.requestTimeout()), filter));
     }
 
     @Bean

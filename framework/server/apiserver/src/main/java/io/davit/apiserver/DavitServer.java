@@ -29,14 +29,14 @@ public final class DavitServer implements AutoCloseable {
 
     private final DavitServerOptions options;
     private final ConfigurableApplicationContext context;
-    private final CertificateRenewal renewal;
+    private final CertificateRenewal certificateRenewal;
     private @Nullable ServerLease lease;
     private @Nullable AllocationRepairController allocationRepair;
 
     private DavitServer(DavitServerOptions options, ConfigurableApplicationContext context) {
         this.options = options;
         this.context = context;
-        this.renewal = CertificateRenewal.start(options.keyring());
+        this.certificateRenewal = CertificateRenewal.start(options.keyring());
     }
 
     /** Starts a server with the given options. */
@@ -72,18 +72,18 @@ public final class DavitServer implements AutoCloseable {
     /** Returns the URL for clients on this machine. */
     public URI url() {
         return switch (options.address()) {
-            case "0.0.0.0" -> url("127.0.0.1");
-            case "::" -> url("::1");
-            default -> url(options.address());
+            case "0.0.0.0" -> urlForHost("127.0.0.1");
+            case "::" -> urlForHost("::1");
+            default -> urlForHost(options.address());
         };
     }
 
     /** Returns the URL that is advertised to clients on other machines. */
     public URI advertisedUrl() {
-        return options.advertised().isEmpty() ? url() : url(options.advertised());
+        return options.advertised().isEmpty() ? url() : urlForHost(options.advertised());
     }
 
-    private URI url(String host) {
+    private URI urlForHost(String host) {
         return URI.create("https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port());
     }
 
@@ -92,10 +92,10 @@ public final class DavitServer implements AutoCloseable {
      * renewals.
      */
     public Kubeconfig kubeconfig() {
-        return kubeconfig(url());
+        return createKubeconfig(url());
     }
 
-    private Kubeconfig kubeconfig(URI address) {
+    private Kubeconfig createKubeconfig(URI address) {
         Keyring keyring = options.keyring();
         return new Kubeconfig(address, keyring.authority(), keyring.administrator());
     }
@@ -107,13 +107,13 @@ public final class DavitServer implements AutoCloseable {
      * @throws PkiException if the file cannot be written, or is not this server's kubeconfig
      */
     public void keepKubeconfig(Path file, URI address) {
-        kubeconfig(address).writeTo(file);
+        createKubeconfig(address).writeTo(file);
         options.keyring().whenRenewed(() -> rewriteKubeconfig(file, address));
     }
 
     private void rewriteKubeconfig(Path file, URI address) {
         try {
-            kubeconfig(address).writeTo(file);
+            createKubeconfig(address).writeTo(file);
             LOG.info("renewed the certificates and rewrote {}", file);
         } catch (PkiException e) {
             LOG.warn(
@@ -148,7 +148,7 @@ public final class DavitServer implements AutoCloseable {
     /** Closes open watches and stops the server. The store stays open. */
     @Override
     public void close() {
-        renewal.close();
+        certificateRenewal.close();
         if (allocationRepair != null) {
             allocationRepair.close();
         }

@@ -5,7 +5,7 @@ import io.davit.apiserver.aggregation.TrustedProxies;
 import io.davit.apiserver.audit.AuditOptions;
 import io.davit.apiserver.authorization.Authorization;
 import io.davit.apiserver.discovery.HealthCheck;
-import io.davit.apiserver.images.ImageReviews;
+import io.davit.apiserver.images.ImagePolicyWebhookClient;
 import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.Frontend;
 import io.davit.apiserver.security.StaticToken;
@@ -38,31 +38,31 @@ public final class DavitServerOptions implements Cloneable {
     private final Keyring keyring;
     private Clock clock;
     private String address;
-    private String advertised = "";
+    private String advertisedAddress = "";
     private int port;
     private List<StaticToken> tokens;
     private List<Authenticator> authenticators = List.of();
     private Predicate<String> anonymousPaths = path -> true;
     private @Nullable Frontend frontend;
-    private boolean bootstrapTokens;
+    private boolean bootstrapTokensEnabled;
     private Cidr serviceClusterIpRange = Bootstrap.DEFAULT_SERVICE_RANGE;
-    private @Nullable Credential serving;
+    private @Nullable Credential servingCredential;
     private List<X509Certificate> clientAuthorities = List.of();
-    private @Nullable TrustedProxies proxies;
+    private @Nullable TrustedProxies trustedProxies;
     private Duration eventTtl = EventExpiry.DEFAULT_TTL;
-    private boolean serviceAccounts;
-    private boolean asOnEtcd;
+    private boolean serviceAccountAdmissionEnabled;
+    private boolean etcdSizeLimitEnforced;
     private List<HealthCheck> healthChecks = List.of();
     private @Nullable AuditOptions audit;
     private @Nullable TracingSettings tracing;
-    private int seats = 600;
+    private int concurrencyLimit = 600;
     private Duration requestTimeout = Duration.ofMinutes(1);
-    private @Nullable Path encryption;
+    private @Nullable Path encryptionConfigFile;
     private Authorization authorization = Authorization.USUAL;
-    private UnaryOperator<Authorizer> authorizer = UnaryOperator.identity();
+    private UnaryOperator<Authorizer> authorizerDecorator = UnaryOperator.identity();
     private List<AdmissionStep> admissionSteps = List.of();
     private ImagePolicy imagePolicy = ImagePolicy.MISSING;
-    private AdmissionSettings admission = AdmissionSettings.NONE;
+    private AdmissionSettings admissionSettings = AdmissionSettings.NONE;
     private List<String> enabledPlugins = List.of();
     private List<String> disabledPlugins = List.of();
 
@@ -104,7 +104,7 @@ public final class DavitServerOptions implements Cloneable {
 
     /** Sets the clock for all timestamps, expiry and time comparisons, for tests that advance time. */
     public DavitServerOptions withClock(Clock other) {
-        return with(copy -> copy.clock = other);
+        return copyWith(copy -> copy.clock = other);
     }
 
     public String address() {
@@ -112,12 +112,12 @@ public final class DavitServerOptions implements Cloneable {
     }
 
     public DavitServerOptions withAddress(String other) {
-        return with(copy -> copy.address = other);
+        return copyWith(copy -> copy.address = other);
     }
 
     /** Returns the IP address that is advertised to other machines; empty if there is none. */
     public String advertised() {
-        return advertised;
+        return advertisedAddress;
     }
 
     /**
@@ -125,7 +125,7 @@ public final class DavitServerOptions implements Cloneable {
      * must include it.
      */
     public DavitServerOptions withAdvertised(String other) {
-        return with(copy -> copy.advertised = other);
+        return copyWith(copy -> copy.advertisedAddress = other);
     }
 
     public int port() {
@@ -133,7 +133,7 @@ public final class DavitServerOptions implements Cloneable {
     }
 
     public DavitServerOptions withPort(int other) {
-        return with(copy -> copy.port = other);
+        return copyWith(copy -> copy.port = other);
     }
 
     public List<StaticToken> tokens() {
@@ -141,7 +141,7 @@ public final class DavitServerOptions implements Cloneable {
     }
 
     public DavitServerOptions withTokens(List<StaticToken> others) {
-        return with(copy -> copy.tokens = List.copyOf(others));
+        return copyWith(copy -> copy.tokens = List.copyOf(others));
     }
 
     /** Returns the additional authenticators. */
@@ -154,7 +154,7 @@ public final class DavitServerOptions implements Cloneable {
      * server.
      */
     public DavitServerOptions withAuthenticators(List<Authenticator> others) {
-        return with(copy -> copy.authenticators = List.copyOf(others));
+        return copyWith(copy -> copy.authenticators = List.copyOf(others));
     }
 
     /**
@@ -170,7 +170,7 @@ public final class DavitServerOptions implements Cloneable {
      * runtime.
      */
     public DavitServerOptions withAnonymousPaths(Predicate<String> allowed) {
-        return with(copy -> copy.anonymousPaths = allowed);
+        return copyWith(copy -> copy.anonymousPaths = allowed);
     }
 
     /** Returns the frontend that sees requests before the API does, or null. */
@@ -179,7 +179,7 @@ public final class DavitServerOptions implements Cloneable {
     }
 
     public DavitServerOptions withFrontend(Frontend other) {
-        return with(copy -> copy.frontend = other);
+        return copyWith(copy -> copy.frontend = other);
     }
 
     /**
@@ -187,11 +187,11 @@ public final class DavitServerOptions implements Cloneable {
      * nodes.
      */
     public boolean bootstrapTokens() {
-        return bootstrapTokens;
+        return bootstrapTokensEnabled;
     }
 
     public DavitServerOptions withBootstrapTokens() {
-        return with(copy -> copy.bootstrapTokens = true);
+        return copyWith(copy -> copy.bootstrapTokensEnabled = true);
     }
 
     Cidr serviceClusterIpRange() {
@@ -203,21 +203,21 @@ public final class DavitServerOptions implements Cloneable {
         if (!other.isV4()) {
             throw new IllegalArgumentException("the range of cluster IPs must be IPv4, but is " + other);
         }
-        return with(copy -> copy.serviceClusterIpRange = other);
+        return copyWith(copy -> copy.serviceClusterIpRange = other);
     }
 
     /** Returns the trusted authenticating proxies, or null. */
     public @Nullable TrustedProxies proxies() {
-        return proxies;
+        return trustedProxies;
     }
 
     public DavitServerOptions withProxies(TrustedProxies trusted) {
-        return with(copy -> copy.proxies = trusted);
+        return copyWith(copy -> copy.trustedProxies = trusted);
     }
 
     /** Returns the serving certificate and key. */
     public Credential serving() {
-        return serving == null ? keyring.servingWithAuthority() : serving;
+        return servingCredential == null ? keyring.servingWithAuthority() : servingCredential;
     }
 
     /**
@@ -225,7 +225,7 @@ public final class DavitServerOptions implements Cloneable {
      * trust it.
      */
     public DavitServerOptions withServing(Credential other) {
-        return with(copy -> copy.serving = other);
+        return copyWith(copy -> copy.servingCredential = other);
     }
 
     /** Returns the CAs that are trusted for client certificates in addition to the keyring's CA. */
@@ -234,7 +234,7 @@ public final class DavitServerOptions implements Cloneable {
     }
 
     public DavitServerOptions withClientAuthorities(List<X509Certificate> others) {
-        return with(copy -> copy.clientAuthorities = List.copyOf(others));
+        return copyWith(copy -> copy.clientAuthorities = List.copyOf(others));
     }
 
     /** Returns how long Events are retained after their last write; zero retains them forever. */
@@ -247,12 +247,12 @@ public final class DavitServerOptions implements Cloneable {
             throw new IllegalArgumentException(
                     "the Event TTL must be positive, or zero to disable expiry, but is " + other);
         }
-        return with(copy -> copy.eventTtl = other);
+        return copyWith(copy -> copy.eventTtl = other);
     }
 
     /** Returns whether the ServiceAccount admission plugin is enabled. */
     public boolean serviceAccounts() {
-        return serviceAccounts;
+        return serviceAccountAdmissionEnabled;
     }
 
     /**
@@ -260,7 +260,7 @@ public final class DavitServerOptions implements Cloneable {
      * account in each namespace.
      */
     public DavitServerOptions withServiceAccounts() {
-        return with(copy -> copy.serviceAccounts = true);
+        return copyWith(copy -> copy.serviceAccountAdmissionEnabled = true);
     }
 
     /** Returns the checks that the health endpoints run in addition to the server's own. */
@@ -270,17 +270,17 @@ public final class DavitServerOptions implements Cloneable {
 
     /** Adds a health check. Unlike one added to {@link DavitServer#health()}, it applies from the first request. */
     public DavitServerOptions withHealthCheck(HealthCheck check) {
-        return with(copy -> copy.healthChecks =
+        return copyWith(copy -> copy.healthChecks =
                 Stream.concat(healthChecks.stream(), Stream.of(check)).toList());
     }
 
     /** Returns whether objects over 1.5 MiB are rejected, as on etcd, instead of causing a warning. */
     public boolean asOnEtcd() {
-        return asOnEtcd;
+        return etcdSizeLimitEnforced;
     }
 
     public DavitServerOptions withObjectsAsOnEtcd() {
-        return with(copy -> copy.asOnEtcd = true);
+        return copyWith(copy -> copy.etcdSizeLimitEnforced = true);
     }
 
     /** Returns the audit options, or null if auditing is disabled. */
@@ -289,7 +289,7 @@ public final class DavitServerOptions implements Cloneable {
     }
 
     public DavitServerOptions withAudit(@Nullable AuditOptions other) {
-        return with(copy -> copy.audit = other);
+        return copyWith(copy -> copy.audit = other);
     }
 
     /** Returns the tracing settings, or null if tracing is disabled. */
@@ -299,19 +299,19 @@ public final class DavitServerOptions implements Cloneable {
 
     /** Enables tracing. Requires {@code io.opentelemetry:opentelemetry-exporter-otlp} on the class path. */
     public DavitServerOptions withTracing(@Nullable TracingSettings other) {
-        return with(copy -> copy.tracing = other);
+        return copyWith(copy -> copy.tracing = other);
     }
 
     /** Returns the server's concurrency limit, in API Priority and Fairness seats. */
     public int seats() {
-        return seats;
+        return concurrencyLimit;
     }
 
     public DavitServerOptions withSeats(int other) {
         if (other < 1) {
             throw new IllegalArgumentException("the number of seats must be positive, but is " + other);
         }
-        return with(copy -> copy.seats = other);
+        return copyWith(copy -> copy.concurrencyLimit = other);
     }
 
     /** Returns the timeout for requests that are not long-running. */
@@ -323,19 +323,19 @@ public final class DavitServerOptions implements Cloneable {
         if (!other.isPositive()) {
             throw new IllegalArgumentException("the request timeout must be positive, but is " + other);
         }
-        return with(copy -> copy.requestTimeout = other);
+        return copyWith(copy -> copy.requestTimeout = other);
     }
 
     /** Returns the EncryptionConfiguration file, or null if encryption at rest is disabled. */
     public @Nullable Path encryption() {
-        return encryption;
+        return encryptionConfigFile;
     }
 
     /**
      * @param file an EncryptionConfiguration in kube-apiserver's format; it is reloaded when it changes
      */
     public DavitServerOptions withEncryption(Path file) {
-        return with(copy -> copy.encryption = file);
+        return copyWith(copy -> copy.encryptionConfigFile = file);
     }
 
     /** Returns the authorizer chain. */
@@ -345,7 +345,7 @@ public final class DavitServerOptions implements Cloneable {
 
     /** Sets the authorizer chain, which is closed with the server. */
     public DavitServerOptions withAuthorization(Authorization other) {
-        return with(copy -> copy.authorization = other);
+        return copyWith(copy -> copy.authorization = other);
     }
 
     /**
@@ -358,37 +358,38 @@ public final class DavitServerOptions implements Cloneable {
      * @param other receives the authorizer of {@link #authorization}, by default RBAC, and returns the one to use
      */
     public DavitServerOptions withAuthorizer(UnaryOperator<Authorizer> other) {
-        return with(copy -> copy.authorizer = other);
+        return copyWith(copy -> copy.authorizerDecorator = other);
     }
 
     /** Adds admission steps that may mutate or reject writes, in addition to the built-in plugins. */
     public DavitServerOptions withAdmissionSteps(List<AdmissionStep> steps) {
-        return with(copy -> copy.admissionSteps = List.copyOf(steps));
+        return copyWith(copy -> copy.admissionSteps = List.copyOf(steps));
     }
 
     /**
      * Sets the backend of the {@code ImagePolicyWebhook} admission plugin, which takes effect if the plugin is enabled.
      */
     public DavitServerOptions withImagePolicy(ImagePolicy policy) {
-        return with(copy -> copy.imagePolicy = policy);
+        return copyWith(copy -> copy.imagePolicy = policy);
     }
 
-    AdmissionSettings admission() {
-        return admission;
+    AdmissionSettings admissionSettings() {
+        return admissionSettings;
     }
 
     /** Configures the built-in admission plugins, including the image policy backend. */
     public DavitServerOptions withAdmissionSettings(AdmissionSettings settings) {
-        ImageReviews.Settings imagePolicy = settings.images();
-        return with(copy -> {
-            copy.admission = settings;
-            copy.imagePolicy = imagePolicy == null ? copy.imagePolicy : new ImageReviews(imagePolicy, copy.clock);
+        ImagePolicyWebhookClient.Settings imagePolicy = settings.images();
+        return copyWith(copy -> {
+            copy.admissionSettings = settings;
+            copy.imagePolicy =
+                    imagePolicy == null ? copy.imagePolicy : new ImagePolicyWebhookClient(imagePolicy, copy.clock);
         });
     }
 
     /** Enables and disables built-in admission plugins by their kube-apiserver names. */
     public DavitServerOptions withAdmissionPlugins(List<String> enabled, List<String> disabled) {
-        return with(copy -> {
+        return copyWith(copy -> {
             copy.enabledPlugins = List.copyOf(enabled);
             copy.disabledPlugins = List.copyOf(disabled);
         });
@@ -405,13 +406,13 @@ public final class DavitServerOptions implements Cloneable {
     /** Returns the application's extensions to the registry. */
     Extensions extensions() {
         return new Extensions(
-                delegate -> authorizer.apply(authorization.over(delegate)),
+                delegate -> authorizerDecorator.apply(authorization.over(delegate)),
                 admissionSteps,
                 imagePolicy,
-                admission.plugins());
+                admissionSettings.plugins());
     }
 
-    private DavitServerOptions with(Consumer<DavitServerOptions> change) {
+    private DavitServerOptions copyWith(Consumer<DavitServerOptions> change) {
         try {
             DavitServerOptions copy = (DavitServerOptions) clone();
             change.accept(copy);

@@ -24,14 +24,14 @@ final class ServerContext {
     private ServerContext() {}
 
     static ConfigurableApplicationContext start(DavitServerOptions options) {
-        ClassLoader classes = ServerContext.class.getClassLoader();
+        ClassLoader classLoader = ServerContext.class.getClassLoader();
         ConfigurableEnvironment noProperties = new AbstractEnvironment() {};
-        setUpLogging(classes, noProperties);
+        setUpLogging(classLoader, noProperties);
         ReactiveWebServerApplicationContext context = new ReactiveWebServerApplicationContext();
-        context.setClassLoader(classes);
+        context.setClassLoader(classLoader);
         context.setEnvironment(noProperties);
         context.getBeanFactory()
-                .registerSingleton(AbstractApplicationContext.MESSAGE_SOURCE_BEAN_NAME, new NoMessages());
+                .registerSingleton(AbstractApplicationContext.MESSAGE_SOURCE_BEAN_NAME, new EmptyMessageSource());
         context.registerBean(DavitServerOptions.class, () -> options);
         context.registerBean(ApiServerConfiguration.class, ApiServerConfiguration::new);
         context.registerBean(ConfigurationClassPostProcessor.class, ConfigurationClassPostProcessor::new);
@@ -40,8 +40,8 @@ final class ServerContext {
     }
 
     /** Initializes logging as Spring Boot does, unless it is already initialized. */
-    private static void setUpLogging(ClassLoader classes, ConfigurableEnvironment environment) {
-        LoggingSystem logging = LoggingSystem.get(classes);
+    private static void setUpLogging(ClassLoader classLoader, ConfigurableEnvironment environment) {
+        LoggingSystem logging = LoggingSystem.get(classLoader);
         logging.beforeInitialize();
         logging.getSystemProperties(environment).apply();
         logging.initialize(new LoggingInitializationContext(environment), null, null);
@@ -50,7 +50,7 @@ final class ServerContext {
     }
 
     /** Replaces Spring's empty message source, which loads the list of all locales. */
-    private static final class NoMessages implements MessageSource {
+    private static final class EmptyMessageSource implements MessageSource {
 
         @Override
         public @Nullable String getMessage(

@@ -24,42 +24,42 @@ import tools.jackson.databind.node.ObjectNode;
 /** An extension API server with weather, behind the service {@code weather} of the namespace {@code sky}. */
 class AggregationTest {
 
-    private static final String SERVICES = "/api/v1/namespaces/sky/services";
-    private static final String API_SERVICES = "/apis/apiregistration.k8s.io/v1/apiservices";
-    private static final String NAME = "/v1.weather.example.com";
-    private static final String WEATHER = "/apis/weather.example.com/v1";
-    private static final String RESOURCES = """
+    private static final String SERVICES_PATH = "/api/v1/namespaces/sky/services";
+    private static final String API_SERVICES_PATH = "/apis/apiregistration.k8s.io/v1/apiservices";
+    private static final String API_SERVICE_NAME_SEGMENT = "/v1.weather.example.com";
+    private static final String WEATHER_API_PATH = "/apis/weather.example.com/v1";
+    private static final String RESOURCE_LIST_JSON = """
             {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": "weather.example.com/v1", "resources": [
               {"name": "winds", "singularName": "wind", "namespaced": true, "kind": "Wind", "verbs": ["get", "list", "calm"],
                "shortNames": ["wi"]},
               {"name": "winds/gust", "singularName": "", "namespaced": true, "kind": "Gust", "verbs": ["get"]}]}
             """;
 
-    private final LocalServer server = LocalServer.start();
-    private TlsServer extension;
+    private final TestApiServer server = TestApiServer.start();
+    private TlsServer extensionServer;
 
     @BeforeEach
     void start() throws Exception {
-        extension = new TlsServer(
+        extensionServer = new TlsServer(
                 "weather.sky.svc",
                 List.of(server.keyring().frontProxy().authority()),
                 AggregationTest::serveWeatherApi);
         sendAsAdmin("POST", "/api/v1/namespaces", "{'metadata': {'name': 'sky'}}");
         sendAsAdmin(
                 "POST",
-                SERVICES,
+                SERVICES_PATH,
                 "{'metadata': {'name': 'weather'}, 'spec': {'type': 'ExternalName', 'externalName': 'localhost'}}");
     }
 
     @AfterEach
     void stop() {
-        extension.close();
+        extensionServer.close();
         server.close();
     }
 
     private static void serveWeatherApi(HttpExchange exchange) throws IOException {
         switch (exchange.getRequestURI().getPath()) {
-            case WEATHER -> respond(exchange, 200, RESOURCES);
+            case WEATHER_API_PATH -> respond(exchange, 200, RESOURCE_LIST_JSON);
             case "/openapi/v3" ->
                 respond(
                         exchange,
@@ -69,7 +69,7 @@ class AggregationTest {
                     {"paths": {"/apis/": {}, "/apis/weather.example.com/v1/winds": {"get": {}}},
                      "definitions": {"com.example.Wind": {"type": "object"}}}
                     """);
-            case WEATHER + "/away" -> {
+            case WEATHER_API_PATH + "/away" -> {
                 exchange.getResponseHeaders().set("Location", "https://elsewhere.example.com/");
                 respond(exchange, 302, "");
             }
@@ -78,7 +78,7 @@ class AggregationTest {
     }
 
     private static String describeRequest(HttpExchange exchange) throws IOException {
-        ObjectNode seen = Json.object()
+        ObjectNode received = Json.object()
                 .put("method", exchange.getRequestMethod())
                 .put("uri", exchange.getRequestURI().toString())
                 .put(
@@ -88,8 +88,8 @@ class AggregationTest {
                                 .getPeerPrincipal()
                                 .getName())
                 .put("body", new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-        exchange.getRequestHeaders().forEach((name, values) -> seen.put(name, String.join(",", values)));
-        return Json.text(seen);
+        exchange.getRequestHeaders().forEach((name, values) -> received.put(name, String.join(",", values)));
+        return Json.text(received);
     }
 
     private static void respond(HttpExchange exchange, int code, String body) throws IOException {
@@ -101,18 +101,18 @@ class AggregationTest {
     }
 
     private JsonNode sendAsAdmin(String method, String path, String body) throws Exception {
-        return Json.parse(server.send(method, path, body.replace('\'', '"'), LocalServer.ADMIN_TOKEN)
+        return Json.parse(server.send(method, path, body.replace('\'', '"'), TestApiServer.ADMIN_TOKEN)
                 .body());
     }
 
     private void registerApiService(String trust) throws Exception {
-        registerApiService(extension.port(), trust);
+        registerApiService(extensionServer.port(), trust);
     }
 
     private void registerApiService(int port, String trust) throws Exception {
         sendAsAdmin(
                 "POST",
-                API_SERVICES,
+                API_SERVICES_PATH,
                 "{'metadata': {'name': 'v1.weather.example.com'}, 'spec': {'group': 'weather.example.com', 'version': 'v1',"
                         + " 'groupPriorityMinimum': 100, 'versionPriority': 10, 'service': {'namespace': 'sky', 'name':"
                         + " 'weather', 'port': %d}, %s}}".formatted(port, trust));
@@ -120,10 +120,11 @@ class AggregationTest {
 
     private String caBundleField() {
         return "'caBundle': '%s'"
-                .formatted(Base64.getEncoder().encodeToString(extension.caPem().getBytes(StandardCharsets.UTF_8)));
+                .formatted(Base64.getEncoder()
+                        .encodeToString(extensionServer.caPem().getBytes(StandardCharsets.UTF_8)));
     }
 
-    private JsonNode await(String path, Predicate<JsonNode> condition) {
+    private JsonNode awaitResponse(String path, Predicate<JsonNode> condition) {
         return Await.atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(50))
                 .alias(path)
@@ -135,8 +136,8 @@ class AggregationTest {
     }
 
     private void awaitAvailable() throws Exception {
-        await(
-                API_SERVICES + NAME,
+        awaitResponse(
+                API_SERVICES_PATH + API_SERVICE_NAME_SEGMENT,
                 found -> availableCondition(found).path("status").asString("").equals("True"));
     }
 
@@ -145,21 +146,22 @@ class AggregationTest {
         registerApiService(caBundleField());
         awaitAvailable();
 
-        HttpRequest request = server.request(WEATHER + "/namespaces/sky/winds?watch=0&x=%2F", LocalServer.ADMIN_TOKEN)
+        HttpRequest request = server.newRequest(
+                        WEATHER_API_PATH + "/namespaces/sky/winds?watch=0&x=%2F", TestApiServer.ADMIN_TOKEN)
                 .header("X-Remote-User", "somebody-else")
                 .header("X-Remote-Extra-Secret", "smuggled")
                 .method("POST", HttpRequest.BodyPublishers.ofString("{}"))
                 .build();
-        JsonNode seen = Json.parse(server.send(request).body());
+        JsonNode received = Json.parse(server.send(request).body());
 
-        assertThat(seen.path("client").asString()).isEqualTo("CN=front-proxy-client");
-        assertThat(seen.path("X-remote-user").asString()).isEqualTo("admin");
-        assertThat(seen.path("X-remote-group").asString()).isEqualTo("system:masters,system:authenticated");
-        assertThat(seen.has("X-remote-extra-secret")).isFalse();
-        assertThat(seen.has("Authorization")).isFalse();
-        assertThat(seen.path("method").asString()).isEqualTo("POST");
-        assertThat(seen.path("uri").asString()).isEqualTo(WEATHER + "/namespaces/sky/winds?watch=0&x=%2F");
-        assertThat(seen.path("body").asString()).isEqualTo("{}");
+        assertThat(received.path("client").asString()).isEqualTo("CN=front-proxy-client");
+        assertThat(received.path("X-remote-user").asString()).isEqualTo("admin");
+        assertThat(received.path("X-remote-group").asString()).isEqualTo("system:masters,system:authenticated");
+        assertThat(received.has("X-remote-extra-secret")).isFalse();
+        assertThat(received.has("Authorization")).isFalse();
+        assertThat(received.path("method").asString()).isEqualTo("POST");
+        assertThat(received.path("uri").asString()).isEqualTo(WEATHER_API_PATH + "/namespaces/sky/winds?watch=0&x=%2F");
+        assertThat(received.path("body").asString()).isEqualTo("{}");
     }
 
     @Test
@@ -168,7 +170,7 @@ class AggregationTest {
         awaitAvailable();
 
         HttpResponse<String> rejected =
-                server.send("GET", WEATHER + "/namespaces/sky/winds", "", LocalServer.ALICE_TOKEN);
+                server.send("GET", WEATHER_API_PATH + "/namespaces/sky/winds", "", TestApiServer.ALICE_TOKEN);
 
         assertThat(rejected.statusCode()).isEqualTo(403);
         assertThat(rejected.body())
@@ -176,12 +178,12 @@ class AggregationTest {
     }
 
     @Test
-    void addsTheApiToDiscoveryAndOpenApi() throws Exception {
+    void addsAggregatedApiToDiscoveryAndOpenApi() throws Exception {
         registerApiService(caBundleField());
         awaitAvailable();
 
-        await("/apis", groups -> groups.path("groups").toString().contains("weather.example.com/v1"));
-        HttpRequest request = server.request("/apis", LocalServer.ADMIN_TOKEN)
+        awaitResponse("/apis", groups -> groups.path("groups").toString().contains("weather.example.com/v1"));
+        HttpRequest request = server.newRequest("/apis", TestApiServer.ADMIN_TOKEN)
                 .header("Accept", "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList")
                 .build();
         JsonNode last = Json.parse(server.send(request).body())
@@ -200,7 +202,7 @@ class AggregationTest {
                         .path("subresource")
                         .asString())
                 .isEqualTo("gust");
-        assertThat(sendAsAdmin("GET", WEATHER, "")
+        assertThat(sendAsAdmin("GET", WEATHER_API_PATH, "")
                         .path("resources")
                         .path(0)
                         .path("name")
@@ -216,23 +218,23 @@ class AggregationTest {
                         .asString())
                 .isEqualTo("/openapi/v3/apis/weather.example.com/v1");
         JsonNode old = sendAsAdmin("GET", "/openapi/v2", "");
-        assertThat(old.path("paths").has(WEATHER + "/winds")).isTrue();
+        assertThat(old.path("paths").has(WEATHER_API_PATH + "/winds")).isTrue();
         assertThat(old.path("paths").path("/apis/").has("get")).isTrue();
         assertThat(old.path("definitions").has("com.example.Wind")).isTrue();
     }
 
     @Test
     void proxiesUpgradedConnections() throws Exception {
-        try (EchoExtensionServer repeating =
+        try (EchoExtensionServer echoServer =
                 new EchoExtensionServer(server.keyring().frontProxy().authority())) {
-            registerApiService(repeating.port(), "'insecureSkipTLSVerify': true");
+            registerApiService(echoServer.port(), "'insecureSkipTLSVerify': true");
             awaitAvailable();
-            try (Socket client = server.tls().getSocketFactory().createSocket("127.0.0.1", server.port())) {
+            try (Socket client = server.sslContext().getSocketFactory().createSocket("127.0.0.1", server.port())) {
                 client.setSoTimeout(20_000);
                 client.getOutputStream()
                         .write(
                                 "GET %s HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nConnection: Upgrade\r\nUpgrade: echo\r\n\r\n"
-                                        .formatted(WEATHER + "/winds/x/listen?y=1", LocalServer.ADMIN_TOKEN)
+                                        .formatted(WEATHER_API_PATH + "/winds/x/listen?y=1", TestApiServer.ADMIN_TOKEN)
                                         .getBytes(StandardCharsets.US_ASCII));
 
                 assertThat(EchoExtensionServer.readHead(client.getInputStream()))
@@ -241,23 +243,23 @@ class AggregationTest {
                 assertThat(new String(client.getInputStream().readNBytes(5), StandardCharsets.US_ASCII))
                         .isEqualTo("hello");
             }
-            assertThat(repeating.lastUpgradeRequest())
-                    .startsWith("GET " + WEATHER + "/winds/x/listen?y=1 HTTP/1.1")
+            assertThat(echoServer.lastUpgradeRequest())
+                    .startsWith("GET " + WEATHER_API_PATH + "/winds/x/listen?y=1 HTTP/1.1")
                     .containsIgnoringCase("X-Remote-User: admin")
                     .doesNotContain("Bearer");
         }
     }
 
     @Test
-    void anUnavailableServerAffectsOnlyItsGroup() throws Exception {
+    void returns503OnlyForGroupOfUnavailableExtensionServer() throws Exception {
         registerApiService(caBundleField());
         awaitAvailable();
-        extension.close();
+        extensionServer.close();
 
-        HttpResponse<String> rejected = server.send("GET", WEATHER + "/winds", "", LocalServer.ADMIN_TOKEN);
+        HttpResponse<String> rejected = server.send("GET", WEATHER_API_PATH + "/winds", "", TestApiServer.ADMIN_TOKEN);
         assertThat(rejected.statusCode()).isEqualTo(503);
         assertThat(rejected.body()).contains("the extension API server of v1.weather.example.com is not available");
-        assertThat(server.send("GET", "/apis/apps/v1", "", LocalServer.ADMIN_TOKEN)
+        assertThat(server.send("GET", "/apis/apps/v1", "", TestApiServer.ADMIN_TOKEN)
                         .statusCode())
                 .isEqualTo(200);
     }
@@ -270,19 +272,19 @@ class AggregationTest {
                                         List.of(server.keyring().authority()))
                                 .getBytes(StandardCharsets.UTF_8))));
 
-        JsonNode condition = availableCondition(await(
-                API_SERVICES + NAME,
+        JsonNode condition = availableCondition(awaitResponse(
+                API_SERVICES_PATH + API_SERVICE_NAME_SEGMENT,
                 found -> availableCondition(found).path("status").asString("").equals("False")));
 
         assertThat(condition.path("reason").asString()).isEqualTo("FailedDiscoveryCheck");
         assertThat(condition.path("message").asString())
                 .isEqualTo(
                         "failing or missing response from https://weather.sky.svc:%d/apis/weather.example.com/v1: tls:"
-                                        .formatted(extension.port())
+                                        .formatted(extensionServer.port())
                                 + " failed to verify certificate: x509: certificate signed by unknown authority");
-        sendAsAdmin("DELETE", SERVICES + "/weather", "");
-        await(
-                API_SERVICES + NAME,
+        sendAsAdmin("DELETE", SERVICES_PATH + "/weather", "");
+        awaitResponse(
+                API_SERVICES_PATH + API_SERVICE_NAME_SEGMENT,
                 found -> availableCondition(found)
                         .path("message")
                         .asString("")
@@ -290,11 +292,11 @@ class AggregationTest {
     }
 
     @Test
-    void followsNoRedirect() throws Exception {
+    void rejectsRedirectFromExtensionServer() throws Exception {
         registerApiService(caBundleField());
         awaitAvailable();
 
-        HttpResponse<String> rejected = server.send("GET", WEATHER + "/away", "", LocalServer.ADMIN_TOKEN);
+        HttpResponse<String> rejected = server.send("GET", WEATHER_API_PATH + "/away", "", TestApiServer.ADMIN_TOKEN);
 
         assertThat(rejected.statusCode()).isEqualTo(503);
         assertThat(rejected.body()).contains("attempted to redirect this request, which is not permitted");

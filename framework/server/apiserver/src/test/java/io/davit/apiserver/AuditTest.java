@@ -23,9 +23,9 @@ import tools.jackson.databind.JsonNode;
 /** What the log says of requests. */
 class AuditTest {
 
-    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
 
-    private static final String POLICY = """
+    private static final String POLICY_YAML = """
             apiVersion: audit.k8s.io/v1
             kind: Policy
             omitManagedFields: true
@@ -38,13 +38,13 @@ class AuditTest {
     @TempDir
     static Path directory;
 
-    private static LocalServer server;
+    private static TestApiServer server;
 
     @BeforeAll
     static void start() {
         AuditOptions.Log log = new AuditOptions.Log(directory.resolve("audit.log"), 0, 0, 0, false);
-        server =
-                LocalServer.start(options -> options.withAudit(new AuditOptions(AuditPolicy.parse(POLICY), log, null)));
+        server = TestApiServer.start(
+                options -> options.withAudit(new AuditOptions(AuditPolicy.parse(POLICY_YAML), log, null)));
     }
 
     @AfterAll
@@ -53,15 +53,16 @@ class AuditTest {
     }
 
     @Test
-    void logsTheUserAndTheAction() throws Exception {
-        HttpResponse<String> created = server.send(server.request(CONFIG_MAPS + "?note=a%0Ab", LocalServer.ADMIN_TOKEN)
-                .header("Audit-ID", "its-name")
-                .header("X-Forwarded-For", "192.0.2.7, nonsense")
-                .header("User-Agent", "kubectl/v1")
-                .POST(
-                        java.net.http.HttpRequest.BodyPublishers.ofString(
-                                "{\"metadata\":{\"name\":\"told\"},\"data\":{\"text\":\"one\\n{\\\"kind\\\":\\\"Event\\\"}\"}}"))
-                .build());
+    void logsUserVerbAndObjectRefOfRequest() throws Exception {
+        HttpResponse<String> created =
+                server.send(server.newRequest(CONFIG_MAPS_PATH + "?note=a%0Ab", TestApiServer.ADMIN_TOKEN)
+                        .header("Audit-ID", "its-name")
+                        .header("X-Forwarded-For", "192.0.2.7, nonsense")
+                        .header("User-Agent", "kubectl/v1")
+                        .POST(
+                                java.net.http.HttpRequest.BodyPublishers.ofString(
+                                        "{\"metadata\":{\"name\":\"told\"},\"data\":{\"text\":\"one\\n{\\\"kind\\\":\\\"Event\\\"}\"}}"))
+                        .build());
         assertThat(created.headers().firstValue("Audit-Id")).hasValue("its-name");
 
         List<JsonNode> events = awaitEvents("its-name", 2);
@@ -70,7 +71,7 @@ class AuditTest {
                 .containsExactly("RequestReceived", "ResponseComplete");
         JsonNode event = events.getLast();
         assertThat(stringField(event, "level")).isEqualTo("RequestResponse");
-        assertThat(stringField(event, "requestURI")).isEqualTo(CONFIG_MAPS + "?note=a%0Ab");
+        assertThat(stringField(event, "requestURI")).isEqualTo(CONFIG_MAPS_PATH + "?note=a%0Ab");
         assertThat(stringField(event, "verb")).isEqualTo("create");
         assertThat(event.path("user"))
                 .isEqualTo(Json.parse(
@@ -98,8 +99,8 @@ class AuditTest {
                 {"metadata": {"name": "web"}, "unknown": 1, "spec": {"ports": [{"port": 80}]}}""";
 
         for (String id : List.of(
-                send("POST", services, service, LocalServer.ADMIN_TOKEN),
-                send("PUT", services + "/web", service, LocalServer.ADMIN_TOKEN))) {
+                sendAndGetAuditId("POST", services, service, TestApiServer.ADMIN_TOKEN),
+                sendAndGetAuditId("PUT", services + "/web", service, TestApiServer.ADMIN_TOKEN))) {
             assertThat(awaitEvents(id, 2).getLast().path("requestObject")).isEqualTo(Json.parse("""
                     {"kind": "Service", "apiVersion": "v1", "metadata": {"name": "web"}, "status": {"loadBalancer": {}},
                      "spec": {"ports": [{"protocol": "TCP", "port": 80, "targetPort": 80}], "type": "ClusterIP",
@@ -108,15 +109,16 @@ class AuditTest {
     }
 
     @Test
-    void linksAnIssuedTokenToTheRequestsThatUseIt() throws Exception {
+    void logsSameCredentialIdForTokenIssueAndUse() throws Exception {
         String accounts = "/api/v1/namespaces/default/serviceaccounts";
-        send("POST", accounts, "{\"metadata\":{\"name\":\"robot\"}}", LocalServer.ADMIN_TOKEN);
-        HttpResponse<String> issued = server.send("POST", accounts + "/robot/token", "{}", LocalServer.ADMIN_TOKEN);
+        sendAndGetAuditId("POST", accounts, "{\"metadata\":{\"name\":\"robot\"}}", TestApiServer.ADMIN_TOKEN);
+        HttpResponse<String> issued = server.send("POST", accounts + "/robot/token", "{}", TestApiServer.ADMIN_TOKEN);
         String token = Json.parse(issued.body()).at("/status/token").asString();
 
         JsonNode issue = awaitEvents(issued.headers().firstValue("Audit-Id").orElseThrow(), 2)
                 .getLast();
-        JsonNode use = awaitEvents(send("GET", CONFIG_MAPS, "", token), 2).getLast();
+        JsonNode use = awaitEvents(sendAndGetAuditId("GET", CONFIG_MAPS_PATH, "", token), 2)
+                .getLast();
 
         assertThat(stringField(issue.path("annotations"), "authentication.kubernetes.io/issued-credential-id"))
                 .startsWith("JTI=")
@@ -126,9 +128,9 @@ class AuditTest {
     }
 
     @Test
-    void reportsWhyARequestWasRejected() throws Exception {
-        String forbidden = send("GET", CONFIG_MAPS, "", LocalServer.ALICE_TOKEN);
-        String unknown = send("GET", CONFIG_MAPS, "", "nobody's");
+    void logsResponseStatusOfForbiddenAndUnauthorizedRequests() throws Exception {
+        String forbidden = sendAndGetAuditId("GET", CONFIG_MAPS_PATH, "", TestApiServer.ALICE_TOKEN);
+        String unknown = sendAndGetAuditId("GET", CONFIG_MAPS_PATH, "", "nobody's");
 
         JsonNode rejected = awaitEvents(forbidden, 2).getLast();
         assertThat(rejected.path("responseStatus").path("code").asInt()).isEqualTo(403);
@@ -144,29 +146,29 @@ class AuditTest {
 
     @Test
     void neverLogsSecretBodies() throws Exception {
-        String secret = send(
+        String secret = sendAndGetAuditId(
                 "POST",
                 "/api/v1/namespaces/default/secrets",
                 "{\"metadata\":{\"name\":\"hidden\"},\"stringData\":{\"password\":\"xyzzy\"}}",
-                LocalServer.ADMIN_TOKEN);
-        String review = send(
+                TestApiServer.ADMIN_TOKEN);
+        String review = sendAndGetAuditId(
                 "POST",
                 "/apis/authentication.k8s.io/v1/tokenreviews",
-                "{\"spec\":{\"token\":\"" + LocalServer.ALICE_TOKEN + "\"}}",
-                LocalServer.ADMIN_TOKEN);
+                "{\"spec\":{\"token\":\"" + TestApiServer.ALICE_TOKEN + "\"}}",
+                TestApiServer.ADMIN_TOKEN);
 
         JsonNode event = awaitEvents(secret, 2).getLast();
         assertThat(stringField(event, "level")).isEqualTo("Metadata");
         assertThat(stringField(event.path("objectRef"), "name")).isEqualTo("hidden");
         awaitEvents(review, 2);
-        assertThat(readLog()).doesNotContain("xyzzy", "eHl6enk=", LocalServer.ALICE_TOKEN, LocalServer.ADMIN_TOKEN);
+        assertThat(readLog()).doesNotContain("xyzzy", "eHl6enk=", TestApiServer.ALICE_TOKEN, TestApiServer.ADMIN_TOKEN);
     }
 
     @Test
     void logsTheStartAndEndOfAWatch() throws Exception {
         HttpResponse<InputStream> watch = server.client()
                 .send(
-                        server.request(CONFIG_MAPS + "?watch=true", LocalServer.ADMIN_TOKEN)
+                        server.newRequest(CONFIG_MAPS_PATH + "?watch=true", TestApiServer.ADMIN_TOKEN)
                                 .build(),
                         BodyHandlers.ofInputStream());
         String id = watch.headers().firstValue("Audit-Id").orElseThrow();
@@ -180,7 +182,7 @@ class AuditTest {
 
     @Test
     void logsTheImpersonatedUser() throws Exception {
-        HttpResponse<String> response = server.send(server.request(CONFIG_MAPS, LocalServer.ADMIN_TOKEN)
+        HttpResponse<String> response = server.send(server.newRequest(CONFIG_MAPS_PATH, TestApiServer.ADMIN_TOKEN)
                 .header("Impersonate-User", "jane")
                 .build());
 
@@ -194,10 +196,10 @@ class AuditTest {
     void flushesAllEventsOnShutdown() throws Exception {
         Path path = directory.resolve("last.log");
         AuditOptions.Log log = new AuditOptions.Log(path, 0, 0, 0, false);
-        LocalServer other =
-                LocalServer.start(options -> options.withAudit(new AuditOptions(AuditPolicy.parse(POLICY), log, null)));
+        TestApiServer other = TestApiServer.start(
+                options -> options.withAudit(new AuditOptions(AuditPolicy.parse(POLICY_YAML), log, null)));
         for (int i = 0; i < 50; i++) {
-            other.send("GET", CONFIG_MAPS, "", LocalServer.ADMIN_TOKEN);
+            other.send("GET", CONFIG_MAPS_PATH, "", TestApiServer.ADMIN_TOKEN);
         }
         other.close();
 
@@ -205,7 +207,7 @@ class AuditTest {
     }
 
     /** Returns the request's name. */
-    private static String send(String method, String path, String body, String token) throws Exception {
+    private static String sendAndGetAuditId(String method, String path, String body, String token) throws Exception {
         return server.send(method, path, body, token)
                 .headers()
                 .firstValue("Audit-Id")
@@ -213,17 +215,17 @@ class AuditTest {
     }
 
     /** The events of a request, once there are so many. */
-    private static List<JsonNode> awaitEvents(String id, int number) {
+    private static List<JsonNode> awaitEvents(String id, int count) {
         List<JsonNode> found = Await.atMost(Duration.ofSeconds(10))
-                .alias(number + " audit events")
+                .alias(count + " audit events")
                 .until(
                         () -> readLog()
                                 .lines()
                                 .filter(line -> line.contains("\"auditID\":\"" + id + "\""))
                                 .map(Json::parse)
                                 .toList(),
-                        events -> events.size() >= number);
-        assertThat(found).hasSize(number);
+                        events -> events.size() >= count);
+        assertThat(found).hasSize(count);
         return found;
     }
 

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AuthorizationTest {
 
-    private static final String CONFIGURATION = """
+    private static final String AUTHORIZATION_CONFIG_YAML = """
             apiVersion: apiserver.config.k8s.io/v1
             kind: AuthorizationConfiguration
             authorizers:
@@ -50,23 +50,23 @@ class AuthorizationTest {
                 - expression: request.?resourceAttributes.resource.orValue('') == 'secrets'
             """;
 
-    private final List<JsonNode> requests = new CopyOnWriteArrayList<>();
+    private final List<JsonNode> receivedReviews = new CopyOnWriteArrayList<>();
     private TlsServer webhook;
     private TlsServer unavailableWebhook;
-    private LocalServer server;
+    private TestApiServer server;
 
     @BeforeAll
     void start() throws IOException {
-        webhook = new TlsServer(this::review);
+        webhook = new TlsServer(this::handleAccessReview);
         unavailableWebhook = new TlsServer(exchange -> {
             exchange.sendResponseHeaders(503, -1);
             exchange.close();
         });
         Authorization authorization = Authorization.follow(
-                () -> CONFIGURATION,
-                file -> file.equals(Path.of("/office")) ? webhook.target() : unavailableWebhook.target(),
+                () -> AUTHORIZATION_CONFIG_YAML,
+                file -> file.equals(Path.of("/office")) ? webhook.webhookTarget() : unavailableWebhook.webhookTarget(),
                 Clock.systemUTC());
-        server = LocalServer.start(options -> options.withAuthorization(authorization));
+        server = TestApiServer.start(options -> options.withAuthorization(authorization));
     }
 
     @AfterAll
@@ -77,10 +77,10 @@ class AuthorizationTest {
     }
 
     /** Alice may list ConfigMaps of the team blue; what is named hidden nobody may see. */
-    private void review(HttpExchange exchange) throws IOException {
+    private void handleAccessReview(HttpExchange exchange) throws IOException {
         try (exchange) {
             JsonNode review = Json.parse(exchange.getRequestBody().readAllBytes());
-            requests.add(review);
+            receivedReviews.add(review);
             JsonNode resource = review.path("spec").path("resourceAttributes");
             String selected =
                     resource.path("labelSelector").path("requirements").toString();
@@ -98,14 +98,14 @@ class AuthorizationTest {
     }
 
     @Test
-    void aWebhookCanAllowWithoutARole() throws Exception {
-        assertThat(get("/api/v1/namespaces/default/configmaps?labelSelector=team%3Dblue"))
+    void allowsRequestByWebhookWithoutRbacRole() throws Exception {
+        assertThat(getAsAlice("/api/v1/namespaces/default/configmaps?labelSelector=team%3Dblue"))
                 .startsWith("200");
-        int before = requests.size();
-        assertThat(get("/api/v1/namespaces/default/configmaps?labelSelector=team%3Dblue"))
+        int before = receivedReviews.size();
+        assertThat(getAsAlice("/api/v1/namespaces/default/configmaps?labelSelector=team%3Dblue"))
                 .startsWith("200");
-        assertThat(requests).as("its answer is remembered").hasSize(before);
-        assertThat(Json.text(requests.getLast())).isEqualTo(Json.text(Json.parse("""
+        assertThat(receivedReviews).as("its answer is remembered").hasSize(before);
+        assertThat(Json.text(receivedReviews.getLast())).isEqualTo(Json.text(Json.parse("""
                 {"apiVersion": "authorization.k8s.io/v1", "kind": "SubjectAccessReview", "spec": {
                   "user": "alice", "groups": ["system:authenticated"], "resourceAttributes": {
                     "namespace": "default", "verb": "list", "version": "v1", "resource": "configmaps",
@@ -114,44 +114,44 @@ class AuthorizationTest {
     }
 
     @Test
-    void aWebhookDenialOverridesRbac() throws Exception {
-        assertThat(get("/api/v1/namespaces/default/configmaps/hidden"))
+    void webhookDenialOverridesRbac() throws Exception {
+        assertThat(getAsAlice("/api/v1/namespaces/default/configmaps/hidden"))
                 .startsWith("403")
                 .contains("in the namespace \\\"default\\\": as the office says");
     }
 
     @Test
     void matchConditionsSkipTheWebhook() throws Exception {
-        int before = requests.size();
-        assertThat(get("/api/v1/namespaces/kube-public/configmaps?labelSelector=team%3Dblue"))
+        int before = receivedReviews.size();
+        assertThat(getAsAlice("/api/v1/namespaces/kube-public/configmaps?labelSelector=team%3Dblue"))
                 .startsWith("403");
-        assertThat(get("/livez")).as("the roles allow it").startsWith("200");
-        assertThat(requests).hasSize(before);
+        assertThat(getAsAlice("/livez")).as("the roles allow it").startsWith("200");
+        assertThat(receivedReviews).hasSize(before);
     }
 
     @Test
-    void reportsAnUnavailableWebhook() throws Exception {
-        assertThat(get("/api/v1/namespaces/kube-public/secrets"))
+    void returns500WhenWebhookIsUnavailable() throws Exception {
+        assertThat(getAsAlice("/api/v1/namespaces/kube-public/secrets"))
                 .startsWith("500")
                 .contains("answered 503");
     }
 
     @Test
     void administratorsBypassWebhooks() throws Exception {
-        int before = requests.size();
-        assertThat(server.send("GET", "/api/v1/secrets", "", LocalServer.ADMIN_TOKEN)
+        int before = receivedReviews.size();
+        assertThat(server.send("GET", "/api/v1/secrets", "", TestApiServer.ADMIN_TOKEN)
                         .statusCode())
                 .isEqualTo(200);
-        assertThat(requests).hasSize(before);
+        assertThat(receivedReviews).hasSize(before);
     }
 
     @Test
-    void accessReviewsUseTheSameAuthorizers() throws Exception {
+    void reportsIncompleteRulesReviewWithWebhookAuthorizer() throws Exception {
         String rules = server.send(
                         "POST",
                         "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews",
                         "{\"spec\":{\"namespace\":\"kube-public\"}}",
-                        LocalServer.ALICE_TOKEN)
+                        TestApiServer.ALICE_TOKEN)
                 .body();
         assertThat(rules)
                 .contains("\"incomplete\":true")
@@ -159,8 +159,8 @@ class AuthorizationTest {
     }
 
     /** Code and body. */
-    private String get(String path) throws Exception {
-        var response = server.send("GET", path, "", LocalServer.ALICE_TOKEN);
+    private String getAsAlice(String path) throws Exception {
+        var response = server.send("GET", path, "", TestApiServer.ALICE_TOKEN);
         return response.statusCode() + " " + response.body();
     }
 }

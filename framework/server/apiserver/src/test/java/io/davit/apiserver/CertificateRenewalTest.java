@@ -25,26 +25,26 @@ class CertificateRenewalTest {
 
     @Test
     void servesWithRenewedCertificatesWithoutARestart() throws Exception {
-        AtomicReference<Duration> behind = new AtomicReference<>(CERTIFICATE_AGE);
-        InstantSource clock = () -> Instant.now().minus(behind.get());
+        AtomicReference<Duration> clockLag = new AtomicReference<>(CERTIFICATE_AGE);
+        InstantSource clock = () -> Instant.now().minus(clockLag.get());
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), clock.withZone(ZoneOffset.UTC));
         try (Store store = MemoryStore.create();
                 DavitServer server = DavitServer.start(DavitServerOptions.of(store, keyring))) {
-            assertThat(presentedCertificate(server, keyring))
+            assertThat(fetchServingCertificate(server, keyring))
                     .isEqualTo(keyring.serving().certificate());
             X509Certificate first = keyring.serving().certificate();
 
-            behind.set(Duration.ZERO);
+            clockLag.set(Duration.ZERO);
             assertThat(keyring.renew()).isTrue();
 
-            assertThat(presentedCertificate(server, keyring))
+            assertThat(fetchServingCertificate(server, keyring))
                     .isEqualTo(keyring.serving().certificate())
                     .isNotEqualTo(first);
         }
     }
 
     /** The certificate that a new client, known by its own, is shown. */
-    private static X509Certificate presentedCertificate(DavitServer server, Keyring keyring) throws Exception {
+    private static X509Certificate fetchServingCertificate(DavitServer server, Keyring keyring) throws Exception {
         try (HttpClient client = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(keyring.authority()), keyring.administrator()))
                 .build()) {

@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 /** Large answers are compressed for those who accept it. */
 class CompressionTest {
 
-    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
 
-    private LocalServer server;
+    private TestApiServer server;
 
     @BeforeEach
     void start() throws Exception {
-        server = LocalServer.start();
-        write("large", "x".repeat(200_000));
-        write("small", "x");
+        server = TestApiServer.start();
+        createConfigMap("large", "x".repeat(200_000));
+        createConfigMap("small", "x");
     }
 
     @AfterEach
@@ -33,8 +33,8 @@ class CompressionTest {
 
     @Test
     void gzipsALargeObjectIfAccepted() throws Exception {
-        HttpResponse<byte[]> plain = get(CONFIG_MAPS + "/large", "identity");
-        HttpResponse<byte[]> small = get(CONFIG_MAPS + "/large", "gzip");
+        HttpResponse<byte[]> plain = get(CONFIG_MAPS_PATH + "/large", "identity");
+        HttpResponse<byte[]> small = get(CONFIG_MAPS_PATH + "/large", "gzip");
 
         assertThat(small.headers().firstValue("content-encoding")).hasValue("gzip");
         assertThat(small.headers().allValues("vary")).contains("accept-encoding");
@@ -44,33 +44,33 @@ class CompressionTest {
 
     @Test
     void gzipsALargeListIfAccepted() throws Exception {
-        assertThat(gunzip(get(CONFIG_MAPS, "deflate, gzip").body()))
-                .isEqualTo(get(CONFIG_MAPS, "identity").body());
+        assertThat(gunzip(get(CONFIG_MAPS_PATH, "deflate, gzip").body()))
+                .isEqualTo(get(CONFIG_MAPS_PATH, "identity").body());
     }
 
     @Test
     void skipsGzipIfSmallOrNotAccepted() throws Exception {
-        assertThat(encoding(CONFIG_MAPS + "/small", "gzip")).isEmpty();
-        assertThat(encoding(CONFIG_MAPS + "/large", "br")).isEmpty();
-        assertThat(encoding("/openapi/v3/api/v1", "gzip")).isEmpty();
+        assertThat(getContentEncoding(CONFIG_MAPS_PATH + "/small", "gzip")).isEmpty();
+        assertThat(getContentEncoding(CONFIG_MAPS_PATH + "/large", "br")).isEmpty();
+        assertThat(getContentEncoding("/openapi/v3/api/v1", "gzip")).isEmpty();
     }
 
-    private Optional<String> encoding(String path, String accepted) throws Exception {
-        return get(path, accepted).headers().firstValue("content-encoding");
+    private Optional<String> getContentEncoding(String path, String acceptEncoding) throws Exception {
+        return get(path, acceptEncoding).headers().firstValue("content-encoding");
     }
 
-    private HttpResponse<byte[]> get(String path, String accepted) throws Exception {
+    private HttpResponse<byte[]> get(String path, String acceptEncoding) throws Exception {
         return server.client()
                 .send(
-                        server.request(path, LocalServer.ADMIN_TOKEN)
-                                .header("Accept-Encoding", accepted)
+                        server.newRequest(path, TestApiServer.ADMIN_TOKEN)
+                                .header("Accept-Encoding", acceptEncoding)
                                 .build(),
                         BodyHandlers.ofByteArray());
     }
 
-    private void write(String name, String text) throws Exception {
+    private void createConfigMap(String name, String text) throws Exception {
         String body = "{\"metadata\":{\"name\":\"%s\"},\"data\":{\"text\":\"%s\"}}".formatted(name, text);
-        assertThat(server.send("POST", CONFIG_MAPS, body, LocalServer.ADMIN_TOKEN)
+        assertThat(server.send("POST", CONFIG_MAPS_PATH, body, TestApiServer.ADMIN_TOKEN)
                         .statusCode())
                 .isEqualTo(201);
     }

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 
 class DavitServerTest {
 
-    private static LocalServer server;
+    private static TestApiServer server;
 
     @BeforeAll
     static void start() throws Exception {
-        server = LocalServer.start();
+        server = TestApiServer.start();
     }
 
     @AfterAll
@@ -27,18 +27,18 @@ class DavitServerTest {
         String body =
                 "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"a\"},\"data\":{\"k\":\"v\"}}";
         HttpResponse<String> created =
-                server.send("POST", "/api/v1/namespaces/default/configmaps", body, LocalServer.ADMIN_TOKEN);
+                server.send("POST", "/api/v1/namespaces/default/configmaps", body, TestApiServer.ADMIN_TOKEN);
         assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
         HttpResponse<String> read =
-                server.send("GET", "/api/v1/namespaces/default/configmaps/a", "", LocalServer.ADMIN_TOKEN);
+                server.send("GET", "/api/v1/namespaces/default/configmaps/a", "", TestApiServer.ADMIN_TOKEN);
         assertThat(read.body()).isEqualTo(created.body());
-        HttpResponse<String> listed = server.send("GET", "/api/v1/configmaps", "", LocalServer.ADMIN_TOKEN);
+        HttpResponse<String> listed = server.send("GET", "/api/v1/configmaps", "", TestApiServer.ADMIN_TOKEN);
         assertThat(listed.body()).startsWith("{\"kind\":\"ConfigMapList\"").contains("\"k\":\"v\"");
     }
 
     @Test
     void rejectsUnauthorizedUsers() throws Exception {
-        assertThat(server.send("GET", "/api/v1/configmaps", "", LocalServer.ALICE_TOKEN)
+        assertThat(server.send("GET", "/api/v1/configmaps", "", TestApiServer.ALICE_TOKEN)
                         .statusCode())
                 .isEqualTo(403);
         assertThat(server.send("GET", "/api/v1/configmaps", "", "").statusCode())
@@ -50,8 +50,8 @@ class DavitServerTest {
     }
 
     @Test
-    void anAdministratorCanImpersonate() throws Exception {
-        HttpRequest request = server.request("/api/v1/configmaps", LocalServer.ADMIN_TOKEN)
+    void allowsAdministratorToImpersonate() throws Exception {
+        HttpRequest request = server.newRequest("/api/v1/configmaps", TestApiServer.ADMIN_TOKEN)
                 .header("Impersonate-User", "bob")
                 .build();
         HttpResponse<String> rejected = server.send(request);
@@ -60,27 +60,27 @@ class DavitServerTest {
     }
 
     @Test
-    void aBindingTakesEffectImmediately() throws Exception {
+    void appliesRoleBindingChangesImmediately() throws Exception {
         String pods = "/api/v1/namespaces/default/pods";
         String rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/";
-        assertThat(server.send("GET", pods, "", LocalServer.ALICE_TOKEN).statusCode())
+        assertThat(server.send("GET", pods, "", TestApiServer.ALICE_TOKEN).statusCode())
                 .isEqualTo(403);
 
         server.send("POST", rbac + "roles", """
-                {"metadata":{"name":"pod-reader"},"rules":[{"apiGroups":[""],"resources":["pods"],"verbs":["get","list"]}]}""", LocalServer.ADMIN_TOKEN);
+                {"metadata":{"name":"pod-reader"},"rules":[{"apiGroups":[""],"resources":["pods"],"verbs":["get","list"]}]}""", TestApiServer.ADMIN_TOKEN);
         server.send("POST", rbac + "rolebindings", """
                 {"metadata":{"name":"read-pods"},"roleRef":{"kind":"Role","name":"pod-reader"},
-                 "subjects":[{"kind":"User","name":"alice"}]}""", LocalServer.ADMIN_TOKEN);
+                 "subjects":[{"kind":"User","name":"alice"}]}""", TestApiServer.ADMIN_TOKEN);
 
-        assertThat(server.send("GET", pods, "", LocalServer.ALICE_TOKEN).statusCode())
+        assertThat(server.send("GET", pods, "", TestApiServer.ALICE_TOKEN).statusCode())
                 .isEqualTo(200);
-        assertThat(server.send("GET", "/api/v1/pods", "", LocalServer.ALICE_TOKEN)
+        assertThat(server.send("GET", "/api/v1/pods", "", TestApiServer.ALICE_TOKEN)
                         .statusCode())
                 .isEqualTo(403);
-        assertThat(server.send("DELETE", pods, "", LocalServer.ALICE_TOKEN).statusCode())
+        assertThat(server.send("DELETE", pods, "", TestApiServer.ALICE_TOKEN).statusCode())
                 .isEqualTo(403);
-        server.send("DELETE", rbac + "rolebindings/read-pods", "", LocalServer.ADMIN_TOKEN);
-        assertThat(server.send("GET", pods, "", LocalServer.ALICE_TOKEN).statusCode())
+        server.send("DELETE", rbac + "rolebindings/read-pods", "", TestApiServer.ADMIN_TOKEN);
+        assertThat(server.send("GET", pods, "", TestApiServer.ALICE_TOKEN).statusCode())
                 .isEqualTo(403);
     }
 }

@@ -25,18 +25,18 @@ import tools.jackson.databind.node.ObjectNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DeadlineTest {
 
-    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
     private static final String TIMEOUT_MESSAGE =
             "\"message\":\"Timeout: request did not complete within requested timeout - context deadline exceeded\",\"reason\":\"Timeout\"";
 
     private final CountDownLatch testFinished = new CountDownLatch(1);
     private TlsServer webhook;
-    private LocalServer server;
+    private TestApiServer server;
 
     @BeforeAll
     void start() throws Exception {
         webhook = new TlsServer(this::respondLate);
-        server = LocalServer.start(options -> options.withRequestTimeout(Duration.ofSeconds(1)));
+        server = TestApiServer.start(options -> options.withRequestTimeout(Duration.ofSeconds(1)));
         ObjectNode configuration = (ObjectNode) Json.parse("""
                 {"metadata": {"name": "slow"}, "webhooks": [{"name": "slow.davit.io", "sideEffects": "None",
                  "admissionReviewVersions": ["v1"], "failurePolicy": "Ignore", "timeoutSeconds": 30,
@@ -53,7 +53,7 @@ class DeadlineTest {
                 "POST",
                 "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
                 Json.text(configuration),
-                LocalServer.ADMIN_TOKEN);
+                TestApiServer.ADMIN_TOKEN);
         assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
     }
 
@@ -75,32 +75,33 @@ class DeadlineTest {
     @ParameterizedTest
     @ValueSource(strings = {"?timeout=200ms", "?timeout=0s", "?timeout=1h", ""})
     @Tag("slow")
-    void nothingIsStoredWhenAWebhookTakesTooLong(String timeout) throws Exception {
+    void returns504WithoutPersistingWhenWebhookExceedsDeadline(String timeout) throws Exception {
         HttpResponse<String> late = server.send(
                 "POST",
-                CONFIG_MAPS + timeout,
+                CONFIG_MAPS_PATH + timeout,
                 "{\"metadata\":{\"name\":\"late\",\"labels\":{\"slow\":\"yes\"}}}",
-                LocalServer.ADMIN_TOKEN);
+                TestApiServer.ADMIN_TOKEN);
 
         assertThat(late.statusCode()).isEqualTo(504);
         assertThat(late.body()).contains(TIMEOUT_MESSAGE);
-        assertThat(server.send("GET", CONFIG_MAPS + "/late", "", LocalServer.ADMIN_TOKEN)
+        assertThat(server.send("GET", CONFIG_MAPS_PATH + "/late", "", TestApiServer.ADMIN_TOKEN)
                         .statusCode())
                 .isEqualTo(404);
     }
 
     @Test
     void rejectsAnInvalidTimeout() throws Exception {
-        HttpResponse<String> rejected = server.send("GET", CONFIG_MAPS + "?timeout=soon", "", LocalServer.ADMIN_TOKEN);
+        HttpResponse<String> rejected =
+                server.send("GET", CONFIG_MAPS_PATH + "?timeout=soon", "", TestApiServer.ADMIN_TOKEN);
 
         assertThat(rejected.statusCode()).isEqualTo(400);
         assertThat(rejected.body())
                 .contains("invalid timeout specified in the request URL - time: invalid duration \\\"soon\\\"");
         assertThat(server.send(
                                 "GET",
-                                CONFIG_MAPS + "?watch=1&timeoutSeconds=1&timeout=soon",
+                                CONFIG_MAPS_PATH + "?watch=1&timeoutSeconds=1&timeout=soon",
                                 "",
-                                LocalServer.ADMIN_TOKEN)
+                                TestApiServer.ADMIN_TOKEN)
                         .statusCode())
                 .as("a watch lasts as long as its client wants")
                 .isEqualTo(200);
@@ -108,10 +109,11 @@ class DeadlineTest {
 
     @Test
     void timesOutOnAStalledBody() throws Exception {
-        try (SSLSocket socket = (SSLSocket) server.tls().getSocketFactory().createSocket("127.0.0.1", server.port())) {
+        try (SSLSocket socket =
+                (SSLSocket) server.sslContext().getSocketFactory().createSocket("127.0.0.1", server.port())) {
             socket.setSoTimeout(20_000);
-            String head = "POST " + CONFIG_MAPS + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer "
-                    + LocalServer.ADMIN_TOKEN + "\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{";
+            String head = "POST " + CONFIG_MAPS_PATH + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer "
+                    + TestApiServer.ADMIN_TOKEN + "\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{";
             socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
 
             byte[] response = socket.getInputStream().readNBytes(12);

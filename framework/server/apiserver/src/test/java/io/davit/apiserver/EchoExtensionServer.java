@@ -17,20 +17,20 @@ import javax.net.ssl.SSLServerSocket;
 /** An extension API server without resources. Connections that change their protocol get back what they send. */
 final class EchoExtensionServer implements AutoCloseable {
 
-    private static final String EMPTY_DISCOVERY =
+    private static final String EMPTY_RESOURCE_LIST_JSON =
             "{\"kind\": \"APIResourceList\", \"groupVersion\": \"weather.example.com/v1\", \"resources\": []}";
 
     private final SSLServerSocket serverSocket;
     private volatile String lastUpgradeRequest = "";
 
-    /** @param ofClients signs the certificates of those who may come */
-    EchoExtensionServer(X509Certificate ofClients) throws IOException {
+    /** @param clientCa signs the certificates of those who may come */
+    EchoExtensionServer(X509Certificate clientCa) throws IOException {
         Keyring keyring = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
-        serverSocket = (SSLServerSocket) ClientTls.trusting(List.of(ofClients), keyring.serving())
+        serverSocket = (SSLServerSocket) ClientTls.trusting(List.of(clientCa), keyring.serving())
                 .getServerSocketFactory()
                 .createServerSocket(0, 10, InetAddress.getLoopbackAddress());
         serverSocket.setNeedClientAuth(true);
-        Thread.ofVirtual().start(this::accept);
+        Thread.ofVirtual().start(this::acceptConnections);
     }
 
     int port() {
@@ -42,7 +42,7 @@ final class EchoExtensionServer implements AutoCloseable {
         return lastUpgradeRequest;
     }
 
-    private void accept() {
+    private void acceptConnections() {
         while (!serverSocket.isClosed()) {
             try {
                 Socket client = serverSocket.accept();
@@ -64,7 +64,7 @@ final class EchoExtensionServer implements AutoCloseable {
                 send(
                         client,
                         "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s"
-                                .formatted(EMPTY_DISCOVERY.length(), EMPTY_DISCOVERY));
+                                .formatted(EMPTY_RESOURCE_LIST_JSON.length(), EMPTY_RESOURCE_LIST_JSON));
             }
         } catch (IOException e) {
             // the client is gone

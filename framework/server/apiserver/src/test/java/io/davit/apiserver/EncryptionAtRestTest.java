@@ -19,20 +19,20 @@ import tools.jackson.databind.node.ObjectNode;
 
 class EncryptionAtRestTest {
 
-    private static final String SECRETS = "/api/v1/namespaces/default/secrets";
-    private static final String STORED = "/registry/secrets/default/";
+    private static final String SECRETS_PATH = "/api/v1/namespaces/default/secrets";
+    private static final String STORAGE_KEY_PREFIX = "/registry/secrets/default/";
 
     @TempDir
     private Path directory;
 
-    private Path file;
-    private LocalServer server;
+    private Path configFile;
+    private TestApiServer server;
 
     @BeforeEach
     void start() throws IOException {
-        file = directory.resolve("encryption.yaml");
-        configure("{aesgcm: {keys: [" + key(1) + "]}}");
-        server = LocalServer.start(options -> options.withEncryption(file));
+        configFile = directory.resolve("encryption.yaml");
+        writeEncryptionConfig("{aesgcm: {keys: [" + keyYaml(1) + "]}}");
+        server = TestApiServer.start(options -> options.withEncryption(configFile));
     }
 
     @AfterEach
@@ -40,76 +40,84 @@ class EncryptionAtRestTest {
         server.close();
     }
 
-    private void configure(String providers) throws IOException {
-        Files.writeString(file, """
+    private void writeEncryptionConfig(String providers) throws IOException {
+        Files.writeString(configFile, """
                 {apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration,
                  resources: [{resources: [secrets], providers: [%s]}]}
                 """.formatted(providers));
     }
 
-    private static String key(int number) {
+    private static String keyYaml(int number) {
         byte[] key = new byte[32];
         key[0] = (byte) number;
         return "{name: key%d, secret: %s}".formatted(number, Base64.getEncoder().encodeToString(key));
     }
 
     private String storedValue(String name) {
-        return new String(server.store().get(STORED + name).orElseThrow().value(), StandardCharsets.UTF_8);
+        return new String(
+                server.store().get(STORAGE_KEY_PREFIX + name).orElseThrow().value(), StandardCharsets.UTF_8);
     }
 
-    private static String secret(String name) {
+    private static String secretJson(String name) {
         return "{\"metadata\":{\"name\":\"" + name + "\"},\"stringData\":{\"password\":\"hush\"}}";
     }
 
-    private ObjectNode send(int code, String method, String path, String body) throws Exception {
-        HttpResponse<String> response = server.send(method, path, body, LocalServer.ADMIN_TOKEN);
+    private ObjectNode sendExpecting(int code, String method, String path, String body) throws Exception {
+        HttpResponse<String> response = server.send(method, path, body, TestApiServer.ADMIN_TOKEN);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(code);
         return Json.parseObject(response.body().getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
-    void aNoOpWriteReencryptsWithTheNewKey() throws Exception {
-        ObjectNode created = send(201, "POST", SECRETS, secret("one"));
+    void reencryptsWithRotatedKeyOnNoOpUpdate() throws Exception {
+        ObjectNode created = sendExpecting(201, "POST", SECRETS_PATH, secretJson("one"));
         assertThat(storedValue("one")).startsWith("k8s:enc:aesgcm:v1:key1:");
-        assertThat(send(200, "PUT", SECRETS + "/one", created.toString())).isEqualTo(created);
+        assertThat(sendExpecting(200, "PUT", SECRETS_PATH + "/one", created.toString()))
+                .isEqualTo(created);
 
-        configure("{aesgcm: {keys: [" + key(2) + ", " + key(1) + "]}}");
+        writeEncryptionConfig("{aesgcm: {keys: [" + keyYaml(2) + ", " + keyYaml(1) + "]}}");
         Await.atMost(Duration.ofSeconds(20)).alias("the new key is in use").until(() -> {
-            send(200, "PUT", SECRETS + "/one", secret("one"));
+            sendExpecting(200, "PUT", SECRETS_PATH + "/one", secretJson("one"));
             return !storedValue("one").contains(":key1:");
         });
 
         assertThat(storedValue("one")).startsWith("k8s:enc:aesgcm:v1:key2:");
-        String then = "?resourceVersionMatch=Exact&resourceVersion="
+        String exactVersionQuery = "?resourceVersionMatch=Exact&resourceVersion="
                 + created.at("/metadata/resourceVersion").asString();
-        assertThat(send(200, "GET", SECRETS + "/one" + then, "")).isEqualTo(created);
+        assertThat(sendExpecting(200, "GET", SECRETS_PATH + "/one" + exactVersionQuery, ""))
+                .isEqualTo(created);
     }
 
     @Test
-    void anUnreadableObjectIsReportedAndCanBeDeleted() throws Exception {
-        send(201, "POST", SECRETS, secret("one"));
-        send(201, "POST", SECRETS, secret("two"));
-        long revision = server.store().get(STORED + "one").orElseThrow().modRevision();
-        byte[] others = server.store().get(STORED + "two").orElseThrow().value();
-        server.store().compareAndSet(STORED + "one", revision, others);
+    void reportsUndecryptableObjectAndAllowsUnsafeDelete() throws Exception {
+        sendExpecting(201, "POST", SECRETS_PATH, secretJson("one"));
+        sendExpecting(201, "POST", SECRETS_PATH, secretJson("two"));
+        long revision =
+                server.store().get(STORAGE_KEY_PREFIX + "one").orElseThrow().modRevision();
+        byte[] others =
+                server.store().get(STORAGE_KEY_PREFIX + "two").orElseThrow().value();
+        server.store().compareAndSet(STORAGE_KEY_PREFIX + "one", revision, others);
 
-        String problem = "unable to transform key \"" + STORED + "one\": the value was modified";
-        for (String path : new String[] {SECRETS + "/one", SECRETS, SECRETS + "?labelSelector=a"}) {
-            assertThat(send(500, "GET", path, "").get("message").asString()).contains(problem);
+        String problem = "unable to transform key \"" + STORAGE_KEY_PREFIX + "one\": the value was modified";
+        for (String path : new String[] {SECRETS_PATH + "/one", SECRETS_PATH, SECRETS_PATH + "?labelSelector=a"}) {
+            assertThat(sendExpecting(500, "GET", path, "").get("message").asString())
+                    .contains(problem);
         }
-        assertThat(send(500, "PUT", SECRETS + "/one", secret("one"))
+        assertThat(sendExpecting(500, "PUT", SECRETS_PATH + "/one", secretJson("one"))
                         .get("message")
                         .asString())
                 .contains(problem);
-        assertThat(send(500, "DELETE", SECRETS + "/one", "").get("message").asString())
+        assertThat(sendExpecting(500, "DELETE", SECRETS_PATH + "/one", "")
+                        .get("message")
+                        .asString())
                 .contains(problem);
-        send(200, "GET", SECRETS + "/two", "");
-        send(200, "PUT", SECRETS + "/two", secret("two"));
+        sendExpecting(200, "GET", SECRETS_PATH + "/two", "");
+        sendExpecting(200, "PUT", SECRETS_PATH + "/two", secretJson("two"));
 
-        String anyway = "?ignoreStoreReadErrorWithClusterBreakingPotential=true";
-        send(400, "DELETE", SECRETS + "/two" + anyway, "");
-        send(200, "DELETE", SECRETS + "/one" + anyway, "");
+        String ignoreReadErrorQuery = "?ignoreStoreReadErrorWithClusterBreakingPotential=true";
+        sendExpecting(400, "DELETE", SECRETS_PATH + "/two" + ignoreReadErrorQuery, "");
+        sendExpecting(200, "DELETE", SECRETS_PATH + "/one" + ignoreReadErrorQuery, "");
 
-        assertThat(send(200, "GET", SECRETS, "").get("items")).hasSize(1);
+        assertThat(sendExpecting(200, "GET", SECRETS_PATH, "").get("items")).hasSize(1);
     }
 }

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 @Tag("e2e")
 class EventLoopTest {
 
-    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
-    private static final int OBJECTS = 4_000;
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
+    private static final int OBJECT_COUNT = 4_000;
     private static final Duration MAX_BLOCKING_TIME = Duration.ofMillis(100);
 
     private static final List<String> MEDIA_TYPES = List.of(
@@ -40,37 +40,37 @@ class EventLoopTest {
     /** How much each event loop has computed for us without turning to anything else. */
     private final Map<Long, Long> cpuTimeByThread = new HashMap<>();
 
-    private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    private final ThreadMXBean threadMxBean = ManagementFactory.getThreadMXBean();
 
     @Test
     void isNeverBlockedUnderMixedLoad() throws Exception {
-        try (LocalServer server = LocalServer.start();
+        try (TestApiServer server = TestApiServer.start();
                 ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
-            fill(server.store());
-            List<Future<HttpResponse<Void>>> asked = new ArrayList<>();
-            for (String form : MEDIA_TYPES) {
-                asked.add(clients.submit(() -> list(server, CONFIG_MAPS, form)));
-                asked.add(clients.submit(() -> list(server, CONFIG_MAPS + "?labelSelector=a%3Db", form)));
+            seedConfigMaps(server.store());
+            List<Future<HttpResponse<Void>>> responses = new ArrayList<>();
+            for (String mediaType : MEDIA_TYPES) {
+                responses.add(clients.submit(() -> list(server, CONFIG_MAPS_PATH, mediaType)));
+                responses.add(clients.submit(() -> list(server, CONFIG_MAPS_PATH + "?labelSelector=a%3Db", mediaType)));
             }
-            asked.add(clients.submit(() -> list(server, "/openapi/v2", "application/json")));
+            responses.add(clients.submit(() -> list(server, "/openapi/v2", "application/json")));
 
             List<String> blocked = new ArrayList<>();
             Await.atMost(Duration.ofMinutes(5))
                     .pollInterval(Duration.ofMillis(2))
                     .until(() -> {
-                        blocked.addAll(blockedEventLoops());
-                        return asked.stream().allMatch(Future::isDone);
+                        blocked.addAll(findBlockedEventLoops());
+                        return responses.stream().allMatch(Future::isDone);
                     });
 
-            for (Future<HttpResponse<Void>> each : asked) {
+            for (Future<HttpResponse<Void>> each : responses) {
                 assertThat(each.get().statusCode()).isEqualTo(200);
             }
             assertThat(blocked).isEmpty();
         }
     }
 
-    private static void fill(Store store) {
-        for (int i = 0; i < OBJECTS; i++) {
+    private static void seedConfigMaps(Store store) {
+        for (int i = 0; i < OBJECT_COUNT; i++) {
             String object =
                     "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"map-%d\",\"namespace\":\"default\",\"labels\":{\"a\":\"b\"}},\"data\":{\"text\":\"%s\"}}"
                             .formatted(i, "x".repeat(1_000));
@@ -78,27 +78,27 @@ class EventLoopTest {
         }
     }
 
-    private static HttpResponse<Void> list(LocalServer server, String path, String form) throws Exception {
+    private static HttpResponse<Void> list(TestApiServer server, String path, String mediaType) throws Exception {
         return server.client()
                 .send(
-                        server.request(path, LocalServer.ADMIN_TOKEN)
-                                .header("Accept", form)
+                        server.newRequest(path, TestApiServer.ADMIN_TOKEN)
+                                .header("Accept", mediaType)
                                 .build(),
                         BodyHandlers.discarding());
     }
 
     /** The event loops that have been in our code for long, other than to send what is ready; processor time counts, since a machine may stand still for other reasons. */
-    private List<String> blockedEventLoops() {
+    private List<String> findBlockedEventLoops() {
         List<String> blocked = new ArrayList<>();
-        for (ThreadInfo thread : threads.dumpAllThreads(false, false)) {
+        for (ThreadInfo thread : threadMxBean.dumpAllThreads(false, false)) {
             if (!thread.getThreadName().startsWith("davit-http")) {
                 continue;
             }
-            long used = threads.getThreadCpuTime(thread.getThreadId());
-            boolean ours = Arrays.stream(thread.getStackTrace())
+            long used = threadMxBean.getThreadCpuTime(thread.getThreadId());
+            boolean inDavitCode = Arrays.stream(thread.getStackTrace())
                     .map(StackTraceElement::getClassName)
                     .anyMatch(name -> name.startsWith("io.davit") && !name.contains("BackpressuredBody"));
-            if (!ours) {
+            if (!inDavitCode) {
                 cpuTimeByThread.put(thread.getThreadId(), used);
             } else if (used - cpuTimeByThread.getOrDefault(thread.getThreadId(), used) > MAX_BLOCKING_TIME.toNanos()) {
                 blocked.add(thread.toString());

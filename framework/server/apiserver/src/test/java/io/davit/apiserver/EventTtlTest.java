@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 
 class EventTtlTest {
 
-    private static final String EVENT =
+    private static final String EVENT_JSON =
             "{\"apiVersion\":\"v1\",\"kind\":\"Event\",\"metadata\":{\"name\":\"e\",\"namespace\":\"default\"}}";
 
     @Test
     void honorsTheConfiguredTtl() throws Exception {
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         try (MemoryStore store = MemoryStore.create()) {
-            store.compareAndSet("/registry/events/default/e", 0, EVENT.getBytes(StandardCharsets.UTF_8));
+            store.compareAndSet("/registry/events/default/e", 0, EVENT_JSON.getBytes(StandardCharsets.UTF_8));
             DavitServerOptions options = DavitServerOptions.of(store, keyring);
             try (DavitServer server = DavitServer.start(options.withEventTtl(Duration.ofMillis(50)))) {
                 assertThat(server.options().eventTtl()).isEqualTo(Duration.ofMillis(50));
@@ -33,7 +33,7 @@ class EventTtlTest {
     }
 
     @Test
-    void theDefaultTtlIsOneHour() {
+    void defaultsTtlToOneHour() {
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         try (MemoryStore store = MemoryStore.create()) {
             assertThat(DavitServerOptions.of(store, keyring).eventTtl()).isEqualTo(Duration.ofHours(1));

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 /** An application's own admission steps and authorizer. */
 class ExtensionsTest {
 
-    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
-    private static LocalServer server;
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
+    private static TestApiServer server;
 
     /** Names the writer, and wants a team that a later step gives. */
-    private static final class Author implements AdmissionStep {
+    private static final class AuthorLabelStep implements AdmissionStep {
 
         @Override
         public boolean isFirst() {
@@ -44,7 +44,7 @@ class ExtensionsTest {
     }
 
     /** Gives what a first step has marked to a team, except in the namespace kube-public. */
-    private static final class Team implements AdmissionStep {
+    private static final class TeamLabelStep implements AdmissionStep {
 
         @Override
         public void mutate(AdmissionRequest request) {
@@ -62,7 +62,7 @@ class ExtensionsTest {
     }
 
     /** Alice may read ConfigMaps, whatever the roles say; nobody may read the one called {@code hidden}. */
-    private record OwnRules(Authorizer rbac) implements Authorizer {
+    private record CustomAuthorizer(Authorizer rbac) implements Authorizer {
 
         @Override
         public Decision decide(User user, Action action) {
@@ -85,8 +85,8 @@ class ExtensionsTest {
 
     @BeforeAll
     static void start() {
-        server = LocalServer.start(
-                options -> options.withAuthorizer(OwnRules::new).withAdmissionSteps(List.of(new Author(), new Team())));
+        server = TestApiServer.start(options -> options.withAuthorizer(CustomAuthorizer::new)
+                .withAdmissionSteps(List.of(new AuthorLabelStep(), new TeamLabelStep())));
     }
 
     @AfterAll
@@ -96,7 +96,7 @@ class ExtensionsTest {
 
     @Test
     void admissionStepsMutateAndValidateInOrder() throws Exception {
-        HttpResponse<String> created = create("default", "changed");
+        HttpResponse<String> created = createConfigMap("default", "changed");
 
         assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
         assertThat(created.body()).contains("\"author\":\"admin\"").contains("\"team\":\"of-admin\"");
@@ -104,8 +104,8 @@ class ExtensionsTest {
     }
 
     @Test
-    void anAdmissionStepDeniesWithTheStandardMessage() throws Exception {
-        HttpResponse<String> rejected = create("kube-public", "refused");
+    void admissionStepDenialUsesStandardForbiddenMessage() throws Exception {
+        HttpResponse<String> rejected = createConfigMap("kube-public", "refused");
 
         assertThat(rejected.statusCode()).isEqualTo(403);
         assertThat(rejected.body()).contains("configmaps \\\"refused\\\" is forbidden: it needs the label team");
@@ -113,31 +113,32 @@ class ExtensionsTest {
 
     @Test
     void admissionStepsDoNotRunOnDelete() throws Exception {
-        create("default", "brief");
+        createConfigMap("default", "brief");
 
-        assertThat(server.send("DELETE", CONFIG_MAPS + "/brief", "", LocalServer.ADMIN_TOKEN)
+        assertThat(server.send("DELETE", CONFIG_MAPS_PATH + "/brief", "", TestApiServer.ADMIN_TOKEN)
                         .headers()
                         .firstValue("Warning"))
                 .isEmpty();
     }
 
     @Test
-    void aCustomAuthorizerComplementsRbac() throws Exception {
-        assertThat(server.send("GET", CONFIG_MAPS, "", LocalServer.ALICE_TOKEN).statusCode())
+    void customAuthorizerDecidesBeforeRbac() throws Exception {
+        assertThat(server.send("GET", CONFIG_MAPS_PATH, "", TestApiServer.ALICE_TOKEN)
+                        .statusCode())
                 .isEqualTo(200);
-        assertThat(server.send("GET", CONFIG_MAPS + "/any", "", LocalServer.ALICE_TOKEN)
+        assertThat(server.send("GET", CONFIG_MAPS_PATH + "/any", "", TestApiServer.ALICE_TOKEN)
                         .statusCode())
                 .isEqualTo(403);
-        assertThat(server.send("GET", CONFIG_MAPS + "/hidden", "", LocalServer.ADMIN_TOKEN)
+        assertThat(server.send("GET", CONFIG_MAPS_PATH + "/hidden", "", TestApiServer.ADMIN_TOKEN)
                         .body())
                 .contains("it is hidden");
     }
 
-    private static HttpResponse<String> create(String namespace, String name) throws Exception {
+    private static HttpResponse<String> createConfigMap(String namespace, String name) throws Exception {
         return server.send(
                 "POST",
                 "/api/v1/namespaces/" + namespace + "/configmaps",
                 "{\"metadata\":{\"name\":\"" + name + "\"}}",
-                LocalServer.ADMIN_TOKEN);
+                TestApiServer.ADMIN_TOKEN);
     }
 }

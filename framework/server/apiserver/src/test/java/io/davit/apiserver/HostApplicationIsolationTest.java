@@ -16,7 +16,7 @@ import reactor.netty.http.HttpResources;
 /** Tests and development start a server inside another Spring Boot application. */
 class HostApplicationIsolationTest {
 
-    private static final String WEB_APPLICATION_TYPE = "spring.main.web-application-type";
+    private static final String WEB_APPLICATION_TYPE_PROPERTY = "spring.main.web-application-type";
 
     @Test
     void doesNotStartTheApplicationsWebServer() {
@@ -25,17 +25,17 @@ class HostApplicationIsolationTest {
 
     @Test
     void doesNotReadTheConfigurationOfTheApplication() throws Exception {
-        System.setProperty(WEB_APPLICATION_TYPE, "none");
-        try (LocalServer server = LocalServer.start()) {
+        System.setProperty(WEB_APPLICATION_TYPE_PROPERTY, "none");
+        try (TestApiServer server = TestApiServer.start()) {
             assertThat(readinessStatus(server)).isEqualTo(200);
         } finally {
-            System.clearProperty(WEB_APPLICATION_TYPE);
+            System.clearProperty(WEB_APPLICATION_TYPE_PROPERTY);
         }
     }
 
     @Test
     void survivesDisposalOfTheApplicationsEventLoops() throws Exception {
-        try (LocalServer server = LocalServer.start()) {
+        try (TestApiServer server = TestApiServer.start()) {
             HttpResources.disposeLoopsAndConnectionsLater(Duration.ZERO, Duration.ofSeconds(5))
                     .block();
 
@@ -46,12 +46,12 @@ class HostApplicationIsolationTest {
     @Test
     void doesNotReconfigureLoggingOrMetrics() {
         LoggingSystem logging = LoggingSystem.get(HostApplicationIsolationTest.class.getClassLoader());
-        LongAdder seats = FlowMetrics.SEATS.withLabels("leader-election");
-        LocalServer.start().close();
+        LongAdder seats = FlowMetrics.CURRENT_LIMIT_SEATS.withLabels("leader-election");
+        TestApiServer.start().close();
         logging.setLogLevel("com.example", LogLevel.TRACE);
         long before = seats.sum();
 
-        LocalServer.start().close();
+        TestApiServer.start().close();
 
         assertThat(logging.getLoggerConfiguration("com.example"))
                 .extracting(LoggerConfiguration::getConfiguredLevel)
@@ -59,7 +59,7 @@ class HostApplicationIsolationTest {
         assertThat(seats.sum()).isEqualTo(before).isZero();
     }
 
-    private static int readinessStatus(LocalServer server) throws Exception {
+    private static int readinessStatus(TestApiServer server) throws Exception {
         return server.send("GET", "/readyz", "", "").statusCode();
     }
 }

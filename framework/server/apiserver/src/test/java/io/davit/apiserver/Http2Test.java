@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
 /** HTTP/2 is offered beside HTTP/1.1; its streams don't hold up each other. */
 class Http2Test {
 
-    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
 
-    private LocalServer server;
+    private TestApiServer server;
 
     @BeforeEach
     void start() {
-        server = LocalServer.start();
+        server = TestApiServer.start();
     }
 
     @AfterEach
@@ -35,10 +35,10 @@ class Http2Test {
     }
 
     @Test
-    void negotiatesTheProtocol() throws Exception {
-        HttpRequest request = server.request("/readyz", "").build();
+    void negotiatesHttp2OrHttp11() throws Exception {
+        HttpRequest request = server.newRequest("/readyz", "").build();
         try (HttpClient old = HttpClient.newBuilder()
-                .sslContext(server.tls())
+                .sslContext(server.sslContext())
                 .version(Version.HTTP_1_1)
                 .build()) {
             assertThat(server.send(request).version()).isEqualTo(Version.HTTP_2);
@@ -48,11 +48,11 @@ class Http2Test {
 
     @Test
     void preservesTheRawRequestPath() throws Exception {
-        assertThat(server.send("GET", CONFIG_MAPS + "?labelSelector=a%3Db&limit=5", "", LocalServer.ADMIN_TOKEN)
+        assertThat(server.send("GET", CONFIG_MAPS_PATH + "?labelSelector=a%3Db&limit=5", "", TestApiServer.ADMIN_TOKEN)
                         .statusCode())
                 .isEqualTo(200);
-        assertThat(server.send(server.request("/readyz", "")
-                                .header("davit-request-target", CONFIG_MAPS)
+        assertThat(server.send(server.newRequest("/readyz", "")
+                                .header("davit-request-target", CONFIG_MAPS_PATH)
                                 .build())
                         .body())
                 .isEqualTo("ok");
@@ -60,32 +60,32 @@ class Http2Test {
 
     @Test
     @Tag("e2e")
-    void aStalledWatchDoesNotBlockItsConnection() throws Exception {
-        write("POST", CONFIG_MAPS, 0);
-        try (InputStream stopped = watch();
-                BufferedReader read = new BufferedReader(new InputStreamReader(watch(), StandardCharsets.UTF_8))) {
+    void stalledWatchDoesNotBlockOtherStreams() throws Exception {
+        writeLargeConfigMap("POST", CONFIG_MAPS_PATH, 0);
+        try (InputStream stopped = openWatch();
+                BufferedReader read = new BufferedReader(new InputStreamReader(openWatch(), StandardCharsets.UTF_8))) {
             assertThat(read.readLine()).startsWith("{\"type\":\"ADDED\"");
             for (int i = 1; i <= 40; i++) {
-                write("PUT", CONFIG_MAPS + "/big", i);
+                writeLargeConfigMap("PUT", CONFIG_MAPS_PATH + "/big", i);
                 assertThat(read.readLine()).contains("\"i\":\"" + i + "\"");
             }
             assertThat(stopped.read()).isEqualTo('{');
         }
     }
 
-    private InputStream watch() throws Exception {
+    private InputStream openWatch() throws Exception {
         return server.client()
                 .send(
-                        server.request(CONFIG_MAPS + "?watch=true", LocalServer.ADMIN_TOKEN)
+                        server.newRequest(CONFIG_MAPS_PATH + "?watch=true", TestApiServer.ADMIN_TOKEN)
                                 .build(),
                         BodyHandlers.ofInputStream())
                 .body();
     }
 
-    private void write(String method, String path, int i) throws Exception {
+    private void writeLargeConfigMap(String method, String path, int i) throws Exception {
         String body = "{\"metadata\":{\"name\":\"big\"},\"data\":{\"i\":\"%d\",\"text\":\"%s\"}}"
                 .formatted(i, "x".repeat(1_000_000));
-        HttpResponse<String> done = server.send(server.request(path, LocalServer.ADMIN_TOKEN)
+        HttpResponse<String> done = server.send(server.newRequest(path, TestApiServer.ADMIN_TOKEN)
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .header("Content-Type", "application/json")
                 .timeout(Duration.ofSeconds(20))

@@ -3,7 +3,7 @@ package io.davit.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.davit.apiserver.images.ImageReviews;
+import io.davit.apiserver.images.ImagePolicyWebhookClient;
 import io.davit.model.json.Json;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -21,29 +21,30 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ImagePolicyTest {
 
-    private final List<JsonNode> requests = new CopyOnWriteArrayList<>();
-    private TlsServer scanner;
-    private LocalServer server;
+    private final List<JsonNode> receivedSpecs = new CopyOnWriteArrayList<>();
+    private TlsServer imagePolicyWebhook;
+    private TestApiServer server;
 
     @BeforeAll
     void start() throws IOException {
-        scanner = new TlsServer(this::review);
+        imagePolicyWebhook = new TlsServer(this::handleImageReview);
         Duration minute = Duration.ofMinutes(1);
-        server = LocalServer.start(options -> options.withAdmissionPlugins(List.of("ImagePolicyWebhook"), List.of())
-                .withImagePolicy(new ImageReviews(
-                        new ImageReviews.Settings(scanner.target(), minute, minute, true), Clock.systemUTC())));
+        server = TestApiServer.start(options -> options.withAdmissionPlugins(List.of("ImagePolicyWebhook"), List.of())
+                .withImagePolicy(new ImagePolicyWebhookClient(
+                        new ImagePolicyWebhookClient.Settings(imagePolicyWebhook.webhookTarget(), minute, minute, true),
+                        Clock.systemUTC())));
     }
 
     @AfterAll
     void stop() {
         server.close();
-        scanner.close();
+        imagePolicyWebhook.close();
     }
 
-    private void review(HttpExchange exchange) throws IOException {
+    private void handleImageReview(HttpExchange exchange) throws IOException {
         try (exchange) {
             JsonNode spec = Json.parse(exchange.getRequestBody().readAllBytes()).path("spec");
-            requests.add(spec);
+            receivedSpecs.add(spec);
             String images = spec.path("containers").toString();
             if (images.contains("broken")) {
                 exchange.sendResponseHeaders(500, -1);
@@ -60,19 +61,19 @@ class ImagePolicyTest {
 
     @Test
     void admitsImagesThatTheWebhookAllows() throws Exception {
-        assertThat(create("good", "shop:2").statusCode()).isEqualTo(201);
-        int before = requests.size();
-        assertThat(create("again", "shop:2").statusCode()).isEqualTo(201);
-        assertThat(requests).as("its answer is remembered").hasSize(before);
-        assertThat(Json.text(requests.getLast())).isEqualTo(Json.text(Json.parse("""
+        assertThat(createPod("good", "shop:2").statusCode()).isEqualTo(201);
+        int before = receivedSpecs.size();
+        assertThat(createPod("again", "shop:2").statusCode()).isEqualTo(201);
+        assertThat(receivedSpecs).as("its answer is remembered").hasSize(before);
+        assertThat(Json.text(receivedSpecs.getLast())).isEqualTo(Json.text(Json.parse("""
                 {"containers": [{"image": "shop:2"}, {"image": "first:1"}],
                  "annotations": {"shop.image-policy.k8s.io/ticket": "7"}, "namespace": "default"}
                 """)));
     }
 
     @Test
-    void deniesOtherImagesWithTheWebhooksReason() throws Exception {
-        HttpResponse<String> rejected = create("aged", "shop:old");
+    void rejectsDeniedImageWithWebhookReason() throws Exception {
+        HttpResponse<String> rejected = createPod("aged", "shop:old");
 
         assertThat(rejected.statusCode()).isEqualTo(403);
         assertThat(rejected.body())
@@ -82,14 +83,14 @@ class ImagePolicyTest {
 
     @Test
     void appliesDefaultAllowWhenTheWebhookFails() throws Exception {
-        assertThat(create("hopeful", "broken:1").statusCode()).isEqualTo(201);
+        assertThat(createPod("hopeful", "broken:1").statusCode()).isEqualTo(201);
     }
 
-    private HttpResponse<String> create(String name, String image) throws Exception {
+    private HttpResponse<String> createPod(String name, String image) throws Exception {
         return server.send(
                 "POST", "/api/v1/namespaces/default/pods", """
                 {"metadata": {"name": "%s", "annotations": {"shop.image-policy.k8s.io/ticket": "7", "other": "x"}},
                  "spec": {"containers": [{"name": "c", "image": "%s"}], "initContainers": [{"name": "i", "image": "first:1"}]}}
-                """.formatted(name, image), LocalServer.ADMIN_TOKEN);
+                """.formatted(name, image), TestApiServer.ADMIN_TOKEN);
     }
 }

@@ -16,20 +16,20 @@ import tools.jackson.databind.node.ObjectNode;
 /** Long Tables and lists of metadata are sent while they are made, and partly copied from the stored bytes. */
 class LargeListTest {
 
-    private static final int OBJECTS = 2_500;
+    private static final int OBJECT_COUNT = 2_500;
 
     @ParameterizedTest
     @ValueSource(strings = {"Table", "PartialObjectMetadataList"})
-    void compactAndPrettyListsHaveTheSameItems(String form) throws Exception {
-        try (LocalServer server = LocalServer.start()) {
-            for (int i = 0; i < OBJECTS; i++) {
-                server.store().compareAndSet("/registry/configmaps/default/map-" + i, 0, configMap(i));
+    void compactAndPrettyListsHaveTheSameItems(String listKind) throws Exception {
+        try (TestApiServer server = TestApiServer.start()) {
+            for (int i = 0; i < OBJECT_COUNT; i++) {
+                server.store().compareAndSet("/registry/configmaps/default/map-" + i, 0, configMapJson(i));
             }
 
-            JsonNode compact = elements(server, form, "");
+            JsonNode compact = listElements(server, listKind, "");
 
-            assertThat(compact).hasSize(OBJECTS).isEqualTo(elements(server, form, "?pretty=true"));
-            assertThat(compact.findValuesAsString("manager")).hasSize(OBJECTS);
+            assertThat(compact).hasSize(OBJECT_COUNT).isEqualTo(listElements(server, listKind, "?pretty=true"));
+            assertThat(compact.findValuesAsString("manager")).hasSize(OBJECT_COUNT);
         }
     }
 
@@ -37,50 +37,50 @@ class LargeListTest {
     @Test
     @Tag("slow")
     void largeListsAreCompleteInJsonAndProtobuf() throws Exception {
-        try (LocalServer server = LocalServer.start()) {
-            for (int i = 0; i < OBJECTS; i++) {
-                ObjectNode map = Json.parseObject(configMap(i));
-                map.withObjectProperty("data").put("file", file("map-" + i));
+        try (TestApiServer server = TestApiServer.start()) {
+            for (int i = 0; i < OBJECT_COUNT; i++) {
+                ObjectNode map = Json.parseObject(configMapJson(i));
+                map.withObjectProperty("data").put("file", fileContent("map-" + i));
                 server.store().compareAndSet("/registry/configmaps/default/map-" + i, 0, Json.bytes(map));
             }
 
             JsonNode json = Json.parse(list(server, "application/json")).path("items");
 
             assertThat(json)
-                    .hasSize(OBJECTS)
+                    .hasSize(OBJECT_COUNT)
                     .allSatisfy(item -> assertThat(item.at("/data/file").asString())
-                            .isEqualTo(file(item.at("/metadata/name").asString())));
+                            .isEqualTo(fileContent(item.at("/metadata/name").asString())));
             assertThat(Protobuf.decode(list(server, Protobuf.MEDIA_TYPE)).path("items"))
                     .isEqualTo(json);
         }
     }
 
-    private static String file(String name) {
+    private static String fileContent(String name) {
         return (name + "=ä\n").repeat(800);
     }
 
-    private static byte[] list(LocalServer server, String mediaType) throws Exception {
+    private static byte[] list(TestApiServer server, String mediaType) throws Exception {
         return server.client()
                 .send(
-                        server.request("/api/v1/namespaces/default/configmaps", LocalServer.ADMIN_TOKEN)
+                        server.newRequest("/api/v1/namespaces/default/configmaps", TestApiServer.ADMIN_TOKEN)
                                 .header("Accept", mediaType)
                                 .build(),
                         HttpResponse.BodyHandlers.ofByteArray())
                 .body();
     }
 
-    private static byte[] configMap(int number) {
+    private static byte[] configMapJson(int number) {
         return """
             {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"map-%d","namespace":"default","annotations":{"a":"größe ]\\"}"},\
             "managedFields":[{"manager":"m","operation":"Update","fieldsV1":{"f:data":{}}}]},"data":{"one":"1","two":"2"}}""".formatted(number).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static JsonNode elements(LocalServer server, String form, String query) throws Exception {
-        HttpResponse<String> response =
-                server.send(server.request("/api/v1/namespaces/default/configmaps" + query, LocalServer.ADMIN_TOKEN)
-                        .header("Accept", "application/json;as=" + form + ";v=v1;g=meta.k8s.io")
+    private static JsonNode listElements(TestApiServer server, String listKind, String query) throws Exception {
+        HttpResponse<String> response = server.send(
+                server.newRequest("/api/v1/namespaces/default/configmaps" + query, TestApiServer.ADMIN_TOKEN)
+                        .header("Accept", "application/json;as=" + listKind + ";v=v1;g=meta.k8s.io")
                         .build());
         assertThat(response.headers().firstValue("Content-Length")).isEmpty();
-        return Json.parse(response.body()).path(form.equals("Table") ? "rows" : "items");
+        return Json.parse(response.body()).path(listKind.equals("Table") ? "rows" : "items");
     }
 }

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 /** What kube-apiserver's dashboards and alerts read. The numbers are those of the whole process, other tests' included. */
 class MetricsTest {
 
-    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
 
-    private static LocalServer server;
+    private static TestApiServer server;
 
     @BeforeAll
     static void start() {
-        server = LocalServer.start();
+        server = TestApiServer.start();
     }
 
     @AfterAll
@@ -35,10 +35,10 @@ class MetricsTest {
         String posts = """
                 apiserver_request_total{code="201",component="apiserver",dry_run="",group="",resource="configmaps",\
                 scope="resource",subresource="",verb="POST",version="v1"}""";
-        double before = value(posts);
-        server.send("POST", CONFIG_MAPS, "{\"metadata\":{\"name\":\"counted\"}}", LocalServer.ADMIN_TOKEN);
+        double before = scrapeValue(posts);
+        server.send("POST", CONFIG_MAPS_PATH, "{\"metadata\":{\"name\":\"counted\"}}", TestApiServer.ADMIN_TOKEN);
 
-        assertThat(value(posts)).isEqualTo(before + 1);
+        assertThat(scrapeValue(posts)).isEqualTo(before + 1);
     }
 
     @Test
@@ -48,15 +48,15 @@ class MetricsTest {
                 scope="namespace",subresource="",verb="LIST",version="v1"}""";
         String unauthorized = forbidden.replace("403", "401");
         String denied = "authorization_attempts_total{result=\"no-opinion\"}";
-        double forbiddenBefore = value(forbidden);
-        double unauthorizedBefore = value(unauthorized);
-        double deniedBefore = value(denied);
-        server.send("GET", "/api/v1/namespaces/default/secrets", "", LocalServer.ALICE_TOKEN);
+        double forbiddenBefore = scrapeValue(forbidden);
+        double unauthorizedBefore = scrapeValue(unauthorized);
+        double deniedBefore = scrapeValue(denied);
+        server.send("GET", "/api/v1/namespaces/default/secrets", "", TestApiServer.ALICE_TOKEN);
         server.send("GET", "/api/v1/namespaces/default/secrets", "", "nobody's");
 
-        assertThat(value(forbidden)).isEqualTo(forbiddenBefore + 1);
-        assertThat(value(unauthorized)).isEqualTo(unauthorizedBefore + 1);
-        assertThat(value(denied)).isEqualTo(deniedBefore + 1);
+        assertThat(scrapeValue(forbidden)).isEqualTo(forbiddenBefore + 1);
+        assertThat(scrapeValue(unauthorized)).isEqualTo(unauthorizedBefore + 1);
+        assertThat(scrapeValue(denied)).isEqualTo(deniedBefore + 1);
     }
 
     @Test
@@ -64,26 +64,26 @@ class MetricsTest {
         String other = """
                 apiserver_request_total{code="403",component="apiserver",dry_run="",group="",resource="",scope="",\
                 subresource="",verb="GET",version=""}""";
-        double before = value(other);
-        server.send("GET", "/apis/made.up/v7/things/x", "", LocalServer.ALICE_TOKEN);
-        server.send("GET", "/api/v1/namespaces/default/pods/x/made-up", "", LocalServer.ALICE_TOKEN);
+        double before = scrapeValue(other);
+        server.send("GET", "/apis/made.up/v7/things/x", "", TestApiServer.ALICE_TOKEN);
+        server.send("GET", "/api/v1/namespaces/default/pods/x/made-up", "", TestApiServer.ALICE_TOKEN);
 
-        assertThat(value(other)).isEqualTo(before + 2);
+        assertThat(scrapeValue(other)).isEqualTo(before + 2);
     }
 
     @Test
     void usesUpstreamBucketsForDurationsAndSizes() throws Exception {
         String labels = """
                 group="",resource="secrets",scope="namespace",subresource="",verb="LIST",version="v1",le=""";
-        server.send("GET", "/api/v1/namespaces/default/secrets", "", LocalServer.ADMIN_TOKEN);
+        server.send("GET", "/api/v1/namespaces/default/secrets", "", TestApiServer.ADMIN_TOKEN);
 
-        assertThat(value(
+        assertThat(scrapeValue(
                         "apiserver_request_sli_duration_seconds_bucket{component=\"apiserver\"," + labels + "\"5.0\"}"))
                 .isPositive();
-        assertThat(value("apiserver_request_duration_seconds_bucket{component=\"apiserver\",dry_run=\"\"," + labels
-                        + "\"60.0\"}"))
+        assertThat(scrapeValue("apiserver_request_duration_seconds_bucket{component=\"apiserver\",dry_run=\"\","
+                        + labels + "\"60.0\"}"))
                 .isPositive();
-        assertThat(value("apiserver_response_sizes_bucket{component=\"apiserver\"," + labels + "\"1000.0\"}"))
+        assertThat(scrapeValue("apiserver_response_sizes_bucket{component=\"apiserver\"," + labels + "\"1000.0\"}"))
                 .isPositive();
     }
 
@@ -95,55 +95,57 @@ class MetricsTest {
         String path = "/api/v1/limitranges?watch=true";
         WebSocket socket = server.client()
                 .newWebSocketBuilder()
-                .header("Authorization", "Bearer " + LocalServer.ADMIN_TOKEN)
+                .header("Authorization", "Bearer " + TestApiServer.ADMIN_TOKEN)
                 .buildAsync(URI.create("wss://127.0.0.1:" + server.port() + path), new WebSocket.Listener() {})
                 .join();
         HttpResponse<InputStream> stream = server.client()
-                .send(server.request(path, LocalServer.ADMIN_TOKEN).build(), HttpResponse.BodyHandlers.ofInputStream());
-        assertThat(value(watches)).isEqualTo(2);
+                .send(
+                        server.newRequest(path, TestApiServer.ADMIN_TOKEN).build(),
+                        HttpResponse.BodyHandlers.ofInputStream());
+        assertThat(scrapeValue(watches)).isEqualTo(2);
 
         socket.abort();
         stream.body().close();
         Await.atMost(Duration.ofSeconds(10))
-                .untilAsserted(() -> assertThat(value(watches)).isZero());
+                .untilAsserted(() -> assertThat(scrapeValue(watches)).isZero());
     }
 
     @Test
-    void countsStoredObjectsOfUnreadResources() throws Exception {
-        assertThat(value("apiserver_resource_objects{group=\"\",resource=\"namespaces\"}"))
+    void countsStoredObjectsOfUncachedResources() throws Exception {
+        assertThat(scrapeValue("apiserver_resource_objects{group=\"\",resource=\"namespaces\"}"))
                 .isEqualTo(4);
-        assertThat(value("apiserver_storage_objects{resource=\"deployments.apps\"}"))
+        assertThat(scrapeValue("apiserver_storage_objects{resource=\"deployments.apps\"}"))
                 .isZero();
     }
 
     @Test
     void exportsHealthChecksAsMetrics() throws Exception {
-        assertThat(server.send("GET", "/metrics/slis", "", LocalServer.ADMIN_TOKEN)
+        assertThat(server.send("GET", "/metrics/slis", "", TestApiServer.ADMIN_TOKEN)
                         .body())
                 .contains("kubernetes_healthcheck{name=\"etcd\",type=\"readyz\"} 1.0\n");
     }
 
     @Test
     void negotiatesTheExpositionFormat() throws Exception {
-        HttpResponse<String> open = server.send(server.request("/metrics", LocalServer.ADMIN_TOKEN)
+        HttpResponse<String> open = server.send(server.newRequest("/metrics", TestApiServer.ADMIN_TOKEN)
                 .header("Accept", "application/openmetrics-text;version=1.0.0,text/plain;version=0.0.4;q=0.5")
                 .build());
 
         assertThat(open.headers().firstValue("Content-Type"))
                 .hasValue("application/openmetrics-text; version=1.0.0; charset=utf-8; escaping=underscores");
         assertThat(open.body()).endsWith("# EOF\n");
-        assertThat(metrics().headers().firstValue("Content-Type"))
+        assertThat(scrapeMetrics().headers().firstValue("Content-Type"))
                 .hasValue("text/plain; version=0.0.4; charset=utf-8; escaping=underscores");
     }
 
-    private static double value(String series) throws Exception {
-        return Arrays.stream(metrics().body().split("\n"))
+    private static double scrapeValue(String series) throws Exception {
+        return Arrays.stream(scrapeMetrics().body().split("\n"))
                 .filter(line -> line.startsWith(series + " "))
                 .mapToDouble(line -> Double.parseDouble(line.substring(series.length() + 1)))
                 .sum();
     }
 
-    private static HttpResponse<String> metrics() throws Exception {
-        return server.send("GET", "/metrics", "", LocalServer.ADMIN_TOKEN);
+    private static HttpResponse<String> scrapeMetrics() throws Exception {
+        return server.send("GET", "/metrics", "", TestApiServer.ADMIN_TOKEN);
     }
 }

@@ -41,23 +41,23 @@ class NodeLogsTest {
                     HostNames.of(List.of("localhost")), Clock.systemUTC())
             .serving();
 
-    private static LocalServer server;
-    private static HttpsServer node;
+    private static TestApiServer server;
+    private static HttpsServer kubelet;
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
-        server = LocalServer.start();
-        node = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        node.setHttpsConfigurator(
+        server = TestApiServer.start();
+        kubelet = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        kubelet.setHttpsConfigurator(
                 new HttpsConfigurator(ClientTls.trusting(List.of(NODE_CERTIFICATE.certificate()), NODE_CERTIFICATE)) {
                     @Override
                     public void configure(HttpsParameters parameters) {
                         parameters.setSSLParameters(getSSLContext().getDefaultSSLParameters());
                     }
                 });
-        node.createContext("/containerLogs/default/there/c", NodeLogsTest::respond);
-        node.start();
-        int port = node.getAddress().getPort();
+        kubelet.createContext("/containerLogs/default/there/c", NodeLogsTest::respond);
+        kubelet.start();
+        int port = kubelet.getAddress().getPort();
         createNode("known", port, PinnedCertificate.fingerprint(NODE_CERTIFICATE.certificate()));
         createNode("changed", port, "00");
         createNode("silent", FreePort.next(), "");
@@ -69,7 +69,7 @@ class NodeLogsTest {
 
     @AfterAll
     static void stop() {
-        node.stop(0);
+        kubelet.stop(0);
         server.close();
     }
 
@@ -97,13 +97,13 @@ class NodeLogsTest {
     }
 
     private static void post(String path, String body) throws IOException, InterruptedException {
-        HttpResponse<String> created = server.send("POST", path, body, LocalServer.ADMIN_TOKEN);
+        HttpResponse<String> created = server.send("POST", path, body, TestApiServer.ADMIN_TOKEN);
         assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
     }
 
     private static HttpResponse<String> getLog(String pod, String query) throws IOException, InterruptedException {
         return server.send(
-                "GET", "/api/v1/namespaces/default/pods/" + pod + "/log" + query, "", LocalServer.ADMIN_TOKEN);
+                "GET", "/api/v1/namespaces/default/pods/" + pod + "/log" + query, "", TestApiServer.ADMIN_TOKEN);
     }
 
     @Test
@@ -122,7 +122,7 @@ class NodeLogsTest {
         CompletableFuture<Integer> closed = new CompletableFuture<>();
         WebSocket socket = server.client()
                 .newWebSocketBuilder()
-                .header("Authorization", "Bearer " + LocalServer.ADMIN_TOKEN)
+                .header("Authorization", "Bearer " + TestApiServer.ADMIN_TOKEN)
                 .subprotocols(protocol)
                 .buildAsync(
                         URI.create("wss://127.0.0.1:" + server.port() + "/api/v1/namespaces/default/pods/there/log"),
@@ -173,12 +173,12 @@ class NodeLogsTest {
     }
 
     @Test
-    void streamingRequiresAConnectionUpgrade() throws IOException, InterruptedException {
+    void rejectsExecWithoutConnectionUpgrade() throws IOException, InterruptedException {
         HttpResponse<String> exec = server.send(
                 "POST",
                 "/api/v1/namespaces/default/pods/there/exec?command=ls&stdout=true",
                 "",
-                LocalServer.ADMIN_TOKEN);
+                TestApiServer.ADMIN_TOKEN);
 
         assertThat(exec.statusCode()).isEqualTo(400);
         assertThat(exec.body()).contains("Upgrade request required");

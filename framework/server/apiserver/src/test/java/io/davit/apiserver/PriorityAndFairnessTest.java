@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Test;
 /** What becomes of many requests at a time, in priority levels that have one seat each. */
 class PriorityAndFairnessTest {
 
-    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
-    private static final String FLOW_CONTROL_API = "/apis/flowcontrol.apiserver.k8s.io/v1/";
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
+    private static final String FLOW_CONTROL_API_PATH = "/apis/flowcontrol.apiserver.k8s.io/v1/";
 
-    private static LocalServer server;
+    private static TestApiServer server;
 
     @BeforeAll
     static void start() throws Exception {
-        server = LocalServer.start(options -> options.withSeats(10));
+        server = TestApiServer.start(options -> options.withSeats(10));
         create(
                 "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings",
                 "{'metadata':{'name':'all'},'roleRef':{'apiGroup':'rbac.authorization.k8s.io','kind':'ClusterRole',"
@@ -50,45 +50,46 @@ class PriorityAndFairnessTest {
 
     @Test
     void reportsTheFlowSchemaAndPriorityLevel() throws Exception {
-        HttpResponse<String> admin = server.send("GET", CONFIG_MAPS, "", LocalServer.ADMIN_TOKEN);
-        HttpResponse<String> alone = get("alone", CONFIG_MAPS).join();
+        HttpResponse<String> admin = server.send("GET", CONFIG_MAPS_PATH, "", TestApiServer.ADMIN_TOKEN);
+        HttpResponse<String> alone = get("alone", CONFIG_MAPS_PATH).join();
 
-        assertThat(admin.headers().firstValue("X-Kubernetes-PF-FlowSchema-UID")).hasValue(uid("flowschemas/exempt"));
-        assertThat(alone.headers().firstValue("X-Kubernetes-PF-FlowSchema-UID")).hasValue(uid("flowschemas/refusing"));
+        assertThat(admin.headers().firstValue("X-Kubernetes-PF-FlowSchema-UID")).hasValue(getUid("flowschemas/exempt"));
+        assertThat(alone.headers().firstValue("X-Kubernetes-PF-FlowSchema-UID"))
+                .hasValue(getUid("flowschemas/refusing"));
         assertThat(alone.headers().firstValue("X-Kubernetes-PF-PriorityLevel-UID"))
-                .hasValue(uid("prioritylevelconfigurations/refusing"));
+                .hasValue(getUid("prioritylevelconfigurations/refusing"));
     }
 
     @Test
     void rejectsRequestsWhenNoSeatIsFree() throws Exception {
         try (SSLSocket ignored = occupySeat("alone")) {
             awaitExecuting("refusing", 1);
-            HttpResponse<String> second = get("alone", CONFIG_MAPS).join();
+            HttpResponse<String> second = get("alone", CONFIG_MAPS_PATH).join();
 
             assertThat(second.statusCode()).isEqualTo(429);
             assertThat(second.headers().firstValue("Retry-After")).hasValue("1");
             assertThat(Json.parse(second.body()).path("reason").asString()).isEqualTo("TooManyRequests");
-            assertThat(server.send("GET", CONFIG_MAPS, "", LocalServer.ADMIN_TOKEN)
+            assertThat(server.send("GET", CONFIG_MAPS_PATH, "", TestApiServer.ADMIN_TOKEN)
                             .statusCode())
                     .isEqualTo(200);
         }
         awaitExecuting("refusing", 0);
-        assertThat(get("alone", CONFIG_MAPS).join().statusCode()).isEqualTo(200);
+        assertThat(get("alone", CONFIG_MAPS_PATH).join().statusCode()).isEqualTo(200);
     }
 
     @Test
-    void aGreedyClientDelaysOnlyItself() throws Exception {
+    void servesOtherFlowsFairlyWhenOneFlowFillsItsQueues() throws Exception {
         List<String> served = new CopyOnWriteArrayList<>();
         List<CompletableFuture<?>> all = new ArrayList<>();
         try (SSLSocket ignored = occupySeat("greedy")) {
             awaitExecuting("queuing", 1);
             for (int i = 0; i < 12; i++) {
-                all.add(get("greedy", CONFIG_MAPS).thenAccept(response -> served.add("greedy")));
+                all.add(get("greedy", CONFIG_MAPS_PATH).thenAccept(response -> served.add("greedy")));
             }
-            await(FlowMetrics.WAITING_REQUESTS, "queuing", 12);
-            assertThat(get("greedy", CONFIG_MAPS).join().statusCode()).isEqualTo(429);
-            all.add(get("polite", CONFIG_MAPS).thenAccept(response -> served.add("polite")));
-            await(FlowMetrics.WAITING_REQUESTS, "queuing", 13);
+            awaitGaugeValue(FlowMetrics.WAITING_REQUESTS, "queuing", 12);
+            assertThat(get("greedy", CONFIG_MAPS_PATH).join().statusCode()).isEqualTo(429);
+            all.add(get("polite", CONFIG_MAPS_PATH).thenAccept(response -> served.add("polite")));
+            awaitGaugeValue(FlowMetrics.WAITING_REQUESTS, "queuing", 13);
         }
         all.forEach(CompletableFuture::join);
 
@@ -97,53 +98,53 @@ class PriorityAndFairnessTest {
     }
 
     @Test
-    void aWatchReleasesItsSeatAfterInitialization() throws Exception {
-        HttpResponse<InputStream> watch =
-                server.client().send(request("alone", CONFIG_MAPS + "?watch=true"), BodyHandlers.ofInputStream());
+    void releasesWatchSeatAfterInitialization() throws Exception {
+        HttpResponse<InputStream> watch = server.client()
+                .send(impersonatedRequest("alone", CONFIG_MAPS_PATH + "?watch=true"), BodyHandlers.ofInputStream());
         awaitExecuting("refusing", 0);
 
-        assertThat(get("alone", CONFIG_MAPS).join().statusCode()).isEqualTo(200);
+        assertThat(get("alone", CONFIG_MAPS_PATH).join().statusCode()).isEqualTo(200);
         watch.body().close();
     }
 
     /** A request that lasts until its connection is closed: the end of its body never comes. */
     private static SSLSocket occupySeat(String user) throws Exception {
-        SSLSocket socket = (SSLSocket) server.tls().getSocketFactory().createSocket("127.0.0.1", server.port());
-        String request = "POST " + CONFIG_MAPS + " HTTP/1.1\r\nHost: davit\r\nAuthorization: Bearer "
-                + LocalServer.ADMIN_TOKEN + "\r\nImpersonate-User: " + user + "\r\nContent-Length: 100\r\n\r\n{";
+        SSLSocket socket = (SSLSocket) server.sslContext().getSocketFactory().createSocket("127.0.0.1", server.port());
+        String request = "POST " + CONFIG_MAPS_PATH + " HTTP/1.1\r\nHost: davit\r\nAuthorization: Bearer "
+                + TestApiServer.ADMIN_TOKEN + "\r\nImpersonate-User: " + user + "\r\nContent-Length: 100\r\n\r\n{";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         return socket;
     }
 
     private static CompletableFuture<HttpResponse<String>> get(String user, String path) {
-        return server.client().sendAsync(request(user, path), BodyHandlers.ofString());
+        return server.client().sendAsync(impersonatedRequest(user, path), BodyHandlers.ofString());
     }
 
-    private static HttpRequest request(String user, String path) {
-        return server.request(path, LocalServer.ADMIN_TOKEN)
+    private static HttpRequest impersonatedRequest(String user, String path) {
+        return server.newRequest(path, TestApiServer.ADMIN_TOKEN)
                 .header("Impersonate-User", user)
                 .build();
     }
 
-    private static void awaitExecuting(String level, int number) throws Exception {
-        await(FlowMetrics.EXECUTING_REQUESTS, level, number);
+    private static void awaitExecuting(String level, int expected) throws Exception {
+        awaitGaugeValue(FlowMetrics.EXECUTING_REQUESTS, level, expected);
     }
 
-    private static void await(Gauge gauge, String level, int number) {
+    private static void awaitGaugeValue(Gauge gauge, String level, int expected) {
         Await.atMost(Duration.ofSeconds(10))
                 .untilAsserted(
-                        () -> assertThat(gauge.withLabels(level, level).sum()).isEqualTo(number));
+                        () -> assertThat(gauge.withLabels(level, level).sum()).isEqualTo(expected));
     }
 
-    private static String uid(String object) throws Exception {
-        String body = server.send("GET", FLOW_CONTROL_API + object, "", LocalServer.ADMIN_TOKEN)
+    private static String getUid(String object) throws Exception {
+        String body = server.send("GET", FLOW_CONTROL_API_PATH + object, "", TestApiServer.ADMIN_TOKEN)
                 .body();
         return Json.parse(body).path("metadata").path("uid").asString();
     }
 
     private static void createPriorityLevel(String name, String response) throws Exception {
         create(
-                FLOW_CONTROL_API + "prioritylevelconfigurations",
+                FLOW_CONTROL_API_PATH + "prioritylevelconfigurations",
                 "{'metadata':{'name':'" + name + "'},'spec':{'type':'Limited','limited':{'nominalConcurrencyShares':1,"
                         + "'borrowingLimitPercent':0,'limitResponse':" + response + "}}}");
     }
@@ -154,7 +155,7 @@ class PriorityAndFairnessTest {
             subjects.add("{'kind':'User','user':{'name':'" + user + "'}}");
         }
         create(
-                FLOW_CONTROL_API + "flowschemas",
+                FLOW_CONTROL_API_PATH + "flowschemas",
                 "{'metadata':{'name':'" + name
                         + "'},'spec':{'matchingPrecedence':10,'priorityLevelConfiguration':{'name':'"
                         + name + "'},'distinguisherMethod':{'type':'ByUser'},'rules':[{'subjects':" + subjects
@@ -163,7 +164,7 @@ class PriorityAndFairnessTest {
     }
 
     private static void create(String path, String json) throws Exception {
-        assertThat(server.send("POST", path, json.replace('\'', '"'), LocalServer.ADMIN_TOKEN)
+        assertThat(server.send("POST", path, json.replace('\'', '"'), TestApiServer.ADMIN_TOKEN)
                         .statusCode())
                 .isEqualTo(201);
     }

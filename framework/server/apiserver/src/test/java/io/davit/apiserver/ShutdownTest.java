@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 class ShutdownTest {
 
     @Test
-    void endsWatchesWithTheLastChunk() throws Exception {
-        LocalServer server = LocalServer.start();
-        try (SSLSocket watch = watch(server)) {
+    void endsWatchesWithTerminalChunkOnShutdown() throws Exception {
+        TestApiServer server = TestApiServer.start();
+        try (SSLSocket watch = openWatch(server)) {
             long startTime = System.nanoTime();
             server.close();
 
@@ -25,15 +25,15 @@ class ShutdownTest {
     }
 
     /** An open watch, of which the head and the first event have come. */
-    private static SSLSocket watch(LocalServer server) throws Exception {
-        SSLSocket socket = (SSLSocket) server.tls().getSocketFactory().createSocket("127.0.0.1", server.port());
+    private static SSLSocket openWatch(TestApiServer server) throws Exception {
+        SSLSocket socket = (SSLSocket) server.sslContext().getSocketFactory().createSocket("127.0.0.1", server.port());
         String request = "GET /api/v1/namespaces?watch=true HTTP/1.1\r\nHost: davit\r\nAuthorization: Bearer "
-                + LocalServer.ADMIN_TOKEN + "\r\n\r\n";
+                + TestApiServer.ADMIN_TOKEN + "\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         InputStream in = socket.getInputStream();
-        StringBuilder seen = new StringBuilder();
-        while (seen.indexOf("\"ADDED\"") < 0) {
-            seen.append((char) in.read());
+        StringBuilder received = new StringBuilder();
+        while (received.indexOf("\"ADDED\"") < 0) {
+            received.append((char) in.read());
         }
         return socket;
     }

@@ -21,16 +21,16 @@ import org.junit.jupiter.api.Test;
 @Tag("e2e")
 class StalledClientsTest {
 
-    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
-    private static final int CLIENTS = 10;
-    private static final int MEGABYTES = 20;
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
+    private static final int CLIENT_COUNT = 10;
+    private static final int PAYLOAD_MEGABYTES = 20;
 
     private final List<SSLSocket> stalledSockets = new ArrayList<>();
-    private LocalServer server;
+    private TestApiServer server;
 
     @BeforeEach
     void start() {
-        server = LocalServer.start();
+        server = TestApiServer.start();
     }
 
     @AfterEach
@@ -42,64 +42,65 @@ class StalledClientsTest {
     }
 
     @Test
-    void aStalledWatchBuffersOnlyOneFrame() throws Exception {
-        assertThat(write("POST", CONFIG_MAPS, 0)).isEqualTo(201);
+    void buffersOnlyOneFrameForStalledWatch() throws Exception {
+        assertThat(writeLargeConfigMap("POST", CONFIG_MAPS_PATH, 0)).isEqualTo(201);
         long before = usedDirectMemory();
-        for (int i = 0; i < CLIENTS; i++) {
-            startRequest(CONFIG_MAPS + "?watch=true");
+        for (int i = 0; i < CLIENT_COUNT; i++) {
+            startStalledRequest(CONFIG_MAPS_PATH + "?watch=true");
         }
 
-        for (int i = 1; i < MEGABYTES; i++) {
-            assertThat(write("PUT", CONFIG_MAPS + "/big", i)).isEqualTo(200);
+        for (int i = 1; i < PAYLOAD_MEGABYTES; i++) {
+            assertThat(writeLargeConfigMap("PUT", CONFIG_MAPS_PATH + "/big", i)).isEqualTo(200);
         }
 
-        assertThat(usedDirectMemory() - before).isLessThan((CLIENTS * 2L) << 20);
+        assertThat(usedDirectMemory() - before).isLessThan((CLIENT_COUNT * 2L) << 20);
     }
 
     @Test
-    void aStalledListBuffersOnlyOneChunk() throws Exception {
-        for (int i = 0; i < MEGABYTES; i++) {
-            assertThat(write("POST", CONFIG_MAPS, "big-" + i, i)).isEqualTo(201);
+    void buffersOnlyOneChunkForStalledList() throws Exception {
+        for (int i = 0; i < PAYLOAD_MEGABYTES; i++) {
+            assertThat(writeLargeConfigMap("POST", CONFIG_MAPS_PATH, "big-" + i, i))
+                    .isEqualTo(201);
         }
         long before = usedDirectMemory();
 
-        for (int i = 0; i < CLIENTS; i++) {
-            startRequest(CONFIG_MAPS);
+        for (int i = 0; i < CLIENT_COUNT; i++) {
+            startStalledRequest(CONFIG_MAPS_PATH);
         }
 
-        assertThat(server.send("GET", CONFIG_MAPS + "/big-1", "", LocalServer.ADMIN_TOKEN)
+        assertThat(server.send("GET", CONFIG_MAPS_PATH + "/big-1", "", TestApiServer.ADMIN_TOKEN)
                         .statusCode())
                 .isEqualTo(200);
-        assertThat(usedDirectMemory() - before).isLessThan((CLIENTS * 2L) << 20);
+        assertThat(usedDirectMemory() - before).isLessThan((CLIENT_COUNT * 2L) << 20);
     }
 
     private static long usedDirectMemory() {
         return PooledByteBufAllocator.DEFAULT.metric().usedDirectMemory();
     }
 
-    private int write(String method, String path, int seed) throws Exception {
-        return write(method, path, "big", seed);
+    private int writeLargeConfigMap(String method, String path, int seed) throws Exception {
+        return writeLargeConfigMap(method, path, "big", seed);
     }
 
-    private int write(String method, String path, String name, int seed) throws Exception {
+    private int writeLargeConfigMap(String method, String path, String name, int seed) throws Exception {
         String text = new Random(seed)
                 .ints(1_000_000, 'a', 'z')
                 .mapToObj(letter -> String.valueOf((char) letter))
                 .collect(Collectors.joining());
         String body = "{\"metadata\":{\"name\":\"%s\"},\"data\":{\"text\":\"%s\"}}".formatted(name, text);
-        return server.send(method, path, body, LocalServer.ADMIN_TOKEN).statusCode();
+        return server.send(method, path, body, TestApiServer.ADMIN_TOKEN).statusCode();
     }
 
     /** Sends a request and reads the first bytes of its answer, so that it has begun. */
-    private void startRequest(String path) throws IOException {
+    private void startStalledRequest(String path) throws IOException {
         Socket plain = new Socket();
         plain.setReceiveBufferSize(4096);
         plain.connect(new java.net.InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
-        SSLSocket socket =
-                (SSLSocket) server.tls().getSocketFactory().createSocket(plain, "localhost", server.port(), true);
+        SSLSocket socket = (SSLSocket)
+                server.sslContext().getSocketFactory().createSocket(plain, "localhost", server.port(), true);
         stalledSockets.add(socket);
         String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer "
-                + LocalServer.ADMIN_TOKEN + "\r\n\r\n";
+                + TestApiServer.ADMIN_TOKEN + "\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
     }

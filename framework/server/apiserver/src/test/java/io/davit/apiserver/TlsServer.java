@@ -34,15 +34,15 @@ public final class TlsServer implements AutoCloseable {
      *
      * @param host whom its own certificate is for
      */
-    TlsServer(String host, List<X509Certificate> ofClients, HttpHandler handler) throws IOException {
+    TlsServer(String host, List<X509Certificate> clientCas, HttpHandler handler) throws IOException {
         keyring = Keyring.inMemory(HostNames.of(List.of(host)), Clock.systemUTC());
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(ClientTls.trusting(ofClients, keyring.serving())) {
+        server.setHttpsConfigurator(new HttpsConfigurator(ClientTls.trusting(clientCas, keyring.serving())) {
             @Override
             public void configure(HttpsParameters parameters) {
-                SSLParameters ours = getSSLContext().getDefaultSSLParameters();
-                ours.setNeedClientAuth(!ofClients.isEmpty());
-                parameters.setSSLParameters(ours);
+                SSLParameters sslParameters = getSSLContext().getDefaultSSLParameters();
+                sslParameters.setNeedClientAuth(!clientCas.isEmpty());
+                parameters.setSSLParameters(sslParameters);
             }
         });
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
@@ -59,16 +59,16 @@ public final class TlsServer implements AutoCloseable {
     }
 
     /** How it is called as a webhook. */
-    public WebhookTarget target() {
-        return new WebhookTarget(URI.create(url()), ClientTls.trusting(List.of(ca()), null), "");
+    public WebhookTarget webhookTarget() {
+        return new WebhookTarget(URI.create(url()), ClientTls.trusting(List.of(caCertificate()), null), "");
     }
 
-    public X509Certificate ca() {
+    public X509Certificate caCertificate() {
         return keyring.authority();
     }
 
     public String caPem() {
-        return Pem.certificates(List.of(ca()));
+        return Pem.certificates(List.of(caCertificate()));
     }
 
     @Override

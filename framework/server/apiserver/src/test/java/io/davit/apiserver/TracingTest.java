@@ -26,37 +26,37 @@ class TracingTest {
     private static final String TRACE_ID = "4bf92f3577b34da6a3ce929d0e0e4736";
     private static final String OTHER_TRACE_ID = "aaaabbbbccccdddd1111222233334444";
 
-    private final List<byte[]> collected = new CopyOnWriteArrayList<>();
-    private final List<String> propagated = new CopyOnWriteArrayList<>();
+    private final List<byte[]> exportedPayloads = new CopyOnWriteArrayList<>();
+    private final List<String> propagatedTraceparents = new CopyOnWriteArrayList<>();
 
     @Test
     void continuesAndPropagatesClientTraces() throws Exception {
         DisposableServer collector = startCollector();
-        try (TlsServer webhook = new TlsServer(this::admit)) {
-            try (LocalServer server = LocalServer.start(
+        try (TlsServer webhook = new TlsServer(this::handleAdmissionReview)) {
+            try (TestApiServer server = TestApiServer.start(
                     options -> options.withTracing(new TracingSettings("127.0.0.1:" + collector.port(), 0)))) {
-                register(server, webhook);
-                HttpResponse<String> created = server.send(server.request(
-                                "/api/v1/namespaces/default/configmaps", LocalServer.ADMIN_TOKEN)
+                registerWebhook(server, webhook);
+                HttpResponse<String> created = server.send(server.newRequest(
+                                "/api/v1/namespaces/default/configmaps", TestApiServer.ADMIN_TOKEN)
                         .header("traceparent", "00-" + TRACE_ID + "-00f067aa0ba902b7-01")
                         .header("Content-Type", "application/json")
                         .POST(java.net.http.HttpRequest.BodyPublishers.ofString("{\"metadata\":{\"name\":\"traced\"}}"))
                         .build());
                 assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
-                server.send(server.request("/version", LocalServer.ALICE_TOKEN)
+                server.send(server.newRequest("/version", TestApiServer.ALICE_TOKEN)
                         .header("traceparent", "00-" + OTHER_TRACE_ID + "-00f067aa0ba902b7-01")
                         .build());
             }
-            String told = collected.stream()
+            String exported = exportedPayloads.stream()
                     .map(each -> new String(each, StandardCharsets.ISO_8859_1))
                     .collect(Collectors.joining());
-            assertThat(told)
+            assertThat(exported)
                     .contains("POST /api/v1/namespaces/{:namespace}/configmaps")
                     .contains("POST " + webhook.url())
                     .contains(decodeHex(TRACE_ID))
                     .as("only administrators may have each of their requests told of")
                     .doesNotContain(decodeHex(OTHER_TRACE_ID));
-            assertThat(propagated)
+            assertThat(propagatedTraceparents)
                     .singleElement()
                     .asString()
                     .startsWith("00-" + TRACE_ID)
@@ -79,7 +79,7 @@ class TracingTest {
                 .handle((request, response) -> request.receive()
                         .aggregate()
                         .asByteArray()
-                        .doOnNext(collected::add)
+                        .doOnNext(exportedPayloads::add)
                         .then(Mono.defer(() -> response.header("Content-Type", "application/grpc")
                                 .header("Trailer", "grpc-status")
                                 .trailerHeaders(trailers -> trailers.set("grpc-status", "0"))
@@ -88,9 +88,9 @@ class TracingTest {
                 .bindNow();
     }
 
-    private void admit(HttpExchange exchange) throws IOException {
+    private void handleAdmissionReview(HttpExchange exchange) throws IOException {
         try (exchange) {
-            propagated.add(exchange.getRequestHeaders().getFirst("traceparent"));
+            propagatedTraceparents.add(exchange.getRequestHeaders().getFirst("traceparent"));
             String uid = Json.parse(exchange.getRequestBody().readAllBytes())
                     .path("request")
                     .path("uid")
@@ -104,7 +104,7 @@ class TracingTest {
         }
     }
 
-    private static void register(LocalServer server, TlsServer webhook) throws Exception {
+    private static void registerWebhook(TestApiServer server, TlsServer webhook) throws Exception {
         ObjectNode configuration = (ObjectNode) Json.parse("""
                 {"metadata": {"name": "traced"}, "webhooks": [{"name": "traced.davit.io", "sideEffects": "None",
                  "admissionReviewVersions": ["v1"],
@@ -120,7 +120,7 @@ class TracingTest {
                 "POST",
                 "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
                 Json.text(configuration),
-                LocalServer.ADMIN_TOKEN);
+                TestApiServer.ADMIN_TOKEN);
         assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import io.davit.apiserver.webhook.HttpWebhooks;
+import io.davit.apiserver.webhook.HttpWebhookClientFactory;
 import io.davit.apiserver.webhook.WebhookUsers;
 import io.davit.model.json.Json;
 import io.davit.pki.HostNames;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class WebhookCallsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final int CALLS = 20;
+    private static final int CALL_COUNT = 20;
 
     private final Keyring clientKeyring = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
     private final List<Integer> clientPorts = new CopyOnWriteArrayList<>();
@@ -41,11 +41,12 @@ class WebhookCallsTest {
         WebhookUsers users = new WebhookUsers(
                 Map.of("*", new WebhookUsers.User(clientKeyring.client("davit", List.of()), "Bearer secret")));
         try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(clientKeyring.authority()), this::handleReview);
-                HttpWebhooks webhooks = new HttpWebhooks(Map.of("ValidatingAdmissionWebhook", users))) {
-            WebhookEndpoint endpoint = endpoint(webhook);
+                HttpWebhookClientFactory webhooks =
+                        new HttpWebhookClientFactory(Map.of("ValidatingAdmissionWebhook", users))) {
+            WebhookEndpoint endpoint = endpointOf(webhook);
 
-            for (int call = 0; call < CALLS; call++) {
-                assertThat(webhooks.client(new Catalog(), "ValidatingAdmissionWebhook")
+            for (int call = 0; call < CALL_COUNT; call++) {
+                assertThat(webhooks.createClient(new Catalog(), "ValidatingAdmissionWebhook")
                                 .call(endpoint, Json.object().put("a", "question"), TIMEOUT))
                         .hasToString("{\"a\":\"question\"}");
             }
@@ -54,7 +55,7 @@ class WebhookCallsTest {
             assertThat(clientPorts.stream().distinct()).hasSize(1);
             assertThatExceptionOfType(WebhookCallException.class)
                     .as("other calls are nobody's")
-                    .isThrownBy(() -> webhooks.client(new Catalog(), "").call(endpoint, Json.object(), TIMEOUT));
+                    .isThrownBy(() -> webhooks.createClient(new Catalog(), "").call(endpoint, Json.object(), TIMEOUT));
         }
     }
 
@@ -68,16 +69,16 @@ class WebhookCallsTest {
             }
         };
         try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(), onlyOnce);
-                HttpWebhooks webhooks = new HttpWebhooks(Map.of())) {
+                HttpWebhookClientFactory webhooks = new HttpWebhookClientFactory(Map.of())) {
             for (int call = 0; call < 3; call++) {
-                assertThat(webhooks.client(new Catalog(), "").call(endpoint(webhook), Json.object(), TIMEOUT))
+                assertThat(webhooks.createClient(new Catalog(), "").call(endpointOf(webhook), Json.object(), TIMEOUT))
                         .hasToString("{}");
             }
         }
     }
 
     @Test
-    void timesOutWithoutAHandshake() throws IOException {
+    void timesOutWhenTlsHandshakeStalls() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertTimesOut(new WebhookEndpoint("https://127.0.0.1:" + silent.getLocalPort(), null, ""));
         }
@@ -91,7 +92,7 @@ class WebhookCallsTest {
             exchange.getResponseBody().flush();
         };
         try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(), half)) {
-            assertTimesOut(endpoint(webhook));
+            assertTimesOut(endpointOf(webhook));
         }
     }
 
@@ -99,16 +100,16 @@ class WebhookCallsTest {
     @Test
     void normalizesPathsFollowsRedirectsAndRetries() throws IOException {
         try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(), this::respondByPath);
-                HttpWebhooks webhooks = new HttpWebhooks(Map.of())) {
+                HttpWebhookClientFactory webhooks = new HttpWebhookClientFactory(Map.of())) {
             Function<String, List<String>> call = path -> {
                 requests.clear();
                 try {
-                    webhooks.client(new Catalog(), "")
+                    webhooks.createClient(new Catalog(), "")
                             .call(
                                     new WebhookEndpoint(
                                             webhook.url() + path,
                                             null,
-                                            endpoint(webhook).caBundle()),
+                                            endpointOf(webhook).caBundle()),
                                     Json.object(),
                                     TIMEOUT);
                 } catch (WebhookCallException e) {
@@ -157,15 +158,15 @@ class WebhookCallsTest {
     }
 
     private static void assertTimesOut(WebhookEndpoint endpoint) {
-        try (HttpWebhooks webhooks = new HttpWebhooks(Map.of())) {
+        try (HttpWebhookClientFactory webhooks = new HttpWebhookClientFactory(Map.of())) {
             assertThatExceptionOfType(WebhookCallException.class)
-                    .isThrownBy(() ->
-                            webhooks.client(new Catalog(), "").call(endpoint, Json.object(), Duration.ofSeconds(1)))
+                    .isThrownBy(() -> webhooks.createClient(new Catalog(), "")
+                            .call(endpoint, Json.object(), Duration.ofSeconds(1)))
                     .withMessageContaining("context deadline exceeded");
         }
     }
 
-    private static WebhookEndpoint endpoint(TlsServer webhook) {
+    private static WebhookEndpoint endpointOf(TlsServer webhook) {
         byte[] trusted = webhook.caPem().getBytes(StandardCharsets.US_ASCII);
         return new WebhookEndpoint(webhook.url(), null, Base64.getEncoder().encodeToString(trusted));
     }

@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
 /** What only the wire shows: request targets as clients may spell them, and watches over WebSocket. */
 class WireProtocolTest {
 
-    private static final String TOKEN = "Bearer admin-token";
+    private static final String ADMIN_AUTHORIZATION_HEADER = "Bearer admin-token";
 
-    private static LocalServer server;
+    private static TestApiServer server;
 
     @BeforeAll
     static void start() throws Exception {
-        server = LocalServer.start();
+        server = TestApiServer.start();
     }
 
     @AfterAll
@@ -36,19 +36,27 @@ class WireProtocolTest {
 
     @Test
     void servesEquivalentPathEncodings() throws Exception {
-        assertThat(get("/api/v1/namespaces/default/configmaps//", TOKEN)).startsWith("HTTP/1.1 200");
-        assertThat(get("/api/v1/namespaces/default/%63onfigmaps", TOKEN)).startsWith("HTTP/1.1 200");
-        assertThat(get("/api/v1/namespaces/default%2Fconfigmaps", TOKEN)).startsWith("HTTP/1.1 200");
-        assertThat(get("/api/v1/namespaces/default/configmaps?limit=1&x=%zz", TOKEN))
+        assertThat(sendRawGet("/api/v1/namespaces/default/configmaps//", ADMIN_AUTHORIZATION_HEADER))
                 .startsWith("HTTP/1.1 200");
-        assertThat(get("/api/v1/namespaces/default/configmaps;x=y", TOKEN)).startsWith("HTTP/1.1 404");
-        assertThat(get("//api/v1", TOKEN)).startsWith("HTTP/1.1 404").endsWith("404 page not found\n");
-        assertThat(get("/api/v1/namespaces/default/configmaps/%zz", TOKEN)).startsWith("HTTP/1.1 400");
-        assertThat(get("/api/v1/namespaces/default/configmaps/a|b{", TOKEN)).startsWith("HTTP/1.1 404");
+        assertThat(sendRawGet("/api/v1/namespaces/default/%63onfigmaps", ADMIN_AUTHORIZATION_HEADER))
+                .startsWith("HTTP/1.1 200");
+        assertThat(sendRawGet("/api/v1/namespaces/default%2Fconfigmaps", ADMIN_AUTHORIZATION_HEADER))
+                .startsWith("HTTP/1.1 200");
+        assertThat(sendRawGet("/api/v1/namespaces/default/configmaps?limit=1&x=%zz", ADMIN_AUTHORIZATION_HEADER))
+                .startsWith("HTTP/1.1 200");
+        assertThat(sendRawGet("/api/v1/namespaces/default/configmaps;x=y", ADMIN_AUTHORIZATION_HEADER))
+                .startsWith("HTTP/1.1 404");
+        assertThat(sendRawGet("//api/v1", ADMIN_AUTHORIZATION_HEADER))
+                .startsWith("HTTP/1.1 404")
+                .endsWith("404 page not found\n");
+        assertThat(sendRawGet("/api/v1/namespaces/default/configmaps/%zz", ADMIN_AUTHORIZATION_HEADER))
+                .startsWith("HTTP/1.1 400");
+        assertThat(sendRawGet("/api/v1/namespaces/default/configmaps/a|b{", ADMIN_AUTHORIZATION_HEADER))
+                .startsWith("HTTP/1.1 404");
     }
 
     @Test
-    void noPathEncodingBypassesAuthorization() throws Exception {
+    void enforcesAuthorizationForEveryPathEncoding() throws Exception {
         for (String path : List.of(
                 "//api/v1/secrets",
                 "/version/../api/v1/secrets",
@@ -56,30 +64,30 @@ class WireProtocolTest {
                 "/api/v1/namespaces/default/secrets/",
                 "/livez/%2e%2e/api/v1/secrets",
                 "/api/v1/watch/secrets")) {
-            assertThat(get(path, "Bearer alice-token")).as(path).startsWith("HTTP/1.1 403");
+            assertThat(sendRawGet(path, "Bearer alice-token")).as(path).startsWith("HTTP/1.1 403");
         }
     }
 
     @Test
     void ignoresASpoofedRequestTarget() throws Exception {
-        String response = get("/api/v1/secrets", "Bearer alice-token\r\ndavit-request-target: /version");
+        String response = sendRawGet("/api/v1/secrets", "Bearer alice-token\r\ndavit-request-target: /version");
 
         assertThat(response).startsWith("HTTP/1.1 403");
     }
 
     @Test
-    void sendsEachEventOfAWatchAsOneMessage() throws Exception {
+    void sendsEachWatchEventAsOneWebSocketMessage() throws Exception {
         BlockingQueue<String> events = new LinkedBlockingQueue<>();
         WebSocket socket = server.client()
                 .newWebSocketBuilder()
-                .header("Authorization", TOKEN)
+                .header("Authorization", ADMIN_AUTHORIZATION_HEADER)
                 .buildAsync(
                         URI.create("wss://127.0.0.1:" + server.port()
                                 + "/api/v1/namespaces/default/configmaps?watch=true&fieldSelector=metadata.name%3Dw"),
-                        new Listener(events))
+                        new QueueingListener(events))
                 .get(10, TimeUnit.SECONDS);
         String body = "{\"metadata\":{\"name\":\"w\"}}";
-        assertThat(server.send("POST", "/api/v1/namespaces/default/configmaps", body, LocalServer.ADMIN_TOKEN)
+        assertThat(server.send("POST", "/api/v1/namespaces/default/configmaps", body, TestApiServer.ADMIN_TOKEN)
                         .statusCode())
                 .isEqualTo(201);
         assertThat(events.poll(10, TimeUnit.SECONDS))
@@ -90,8 +98,9 @@ class WireProtocolTest {
     }
 
     /** A whole answer, as text; the connection is closed after it. */
-    private static String get(String target, String authorization) throws IOException {
-        try (SSLSocket socket = (SSLSocket) server.tls().getSocketFactory().createSocket("127.0.0.1", server.port())) {
+    private static String sendRawGet(String target, String authorization) throws IOException {
+        try (SSLSocket socket =
+                (SSLSocket) server.sslContext().getSocketFactory().createSocket("127.0.0.1", server.port())) {
             String request = "GET " + target + " HTTP/1.1\r\nHost: davit\r\nConnection: close\r\nAuthorization: "
                     + authorization + "\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
@@ -99,7 +108,7 @@ class WireProtocolTest {
         }
     }
 
-    private record Listener(BlockingQueue<String> events) implements WebSocket.Listener {
+    private record QueueingListener(BlockingQueue<String> events) implements WebSocket.Listener {
 
         @Override
         public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean last) {

@@ -21,7 +21,7 @@ public final class AdmissionBench {
 
     private static final String WEBHOOK_NAMESPACE = "reviewed";
     private static final Duration ROUND_DURATION = Duration.ofMillis(150);
-    private static final int ROUNDS = 45;
+    private static final int ROUND_COUNT = 45;
 
     /** One client alone would take minutes to warm up the server. */
     private static final int WARMUP_CLIENTS = 16;
@@ -29,7 +29,7 @@ public final class AdmissionBench {
     private AdmissionBench() {}
 
     /** Medians in milliseconds. */
-    private record Round(double withWebhook, double withoutWebhook, double roundTrip) {}
+    private record Round(double withWebhookMillis, double withoutWebhookMillis, double roundTripMillis) {}
 
     /** Runs the benchmark and returns the result table. Prints a progress line for each step. */
     public static String run(BenchOptions options, PrintStream progress) throws IOException {
@@ -46,18 +46,18 @@ public final class AdmissionBench {
                 server.measureCreates(options.measurementTime().multipliedBy(4), WEBHOOK_NAMESPACE, WARMUP_CLIENTS);
                 progress.println("  measuring");
                 List<Round> rounds = new ArrayList<>();
-                for (int i = 0; i < 2 * ROUNDS; i++) {
+                for (int i = 0; i < 2 * ROUND_COUNT; i++) {
                     rounds.add(runRound(server, direct));
                 }
-                return formatTable(rounds.subList(ROUNDS, rounds.size()));
+                return formatTable(rounds.subList(ROUND_COUNT, rounds.size()));
             }
         }
     }
 
     private static void registerWebhook(SecuredServer server, ServerProcess webhook, Path caFile) throws IOException {
-        server.send("/api/v1/namespaces", "{\"metadata\":{\"name\":\"" + WEBHOOK_NAMESPACE + "\"}}")
+        server.createAsAdmin("/api/v1/namespaces", "{\"metadata\":{\"name\":\"" + WEBHOOK_NAMESPACE + "\"}}")
                 .block(LoadTarget.TIMEOUT);
-        server.send("/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations", """
+        server.createAsAdmin("/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations", """
                 {"metadata":{"name":"bench"},"webhooks":[{"name":"bench.davit.io","sideEffects":"None","admissionReviewVersions":["v1"],\
                 "namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"%s"}},"clientConfig":{"url":"%s","caBundle":"%s"},\
                 "rules":[{"apiGroups":[""],"apiVersions":["v1"],"operations":["CREATE"],"resources":["configmaps"]}]}]}""".formatted(
@@ -71,20 +71,22 @@ public final class AdmissionBench {
         String object = new String(Payload.configMap("one"), StandardCharsets.UTF_8);
         byte[] review = ("{\"uid\":\"1\"," + object.substring(1)).getBytes(StandardCharsets.UTF_8);
         return new Round(
-                server.measureCreates(ROUND_DURATION, WEBHOOK_NAMESPACE, 1).percentile(0.5),
-                server.measureCreates(ROUND_DURATION, "default", 1).percentile(0.5),
+                server.measureCreates(ROUND_DURATION, WEBHOOK_NAMESPACE, 1).percentileMillis(0.5),
+                server.measureCreates(ROUND_DURATION, "default", 1).percentileMillis(0.5),
                 ClosedLoopLoad.run(webhook.usage(), 1, ROUND_DURATION, client -> webhook.create("/echo/review", review))
-                        .percentile(0.5));
+                        .percentileMillis(0.5));
     }
 
     private static String formatTable(List<Round> rounds) {
         return String.format(
                 Locale.ROOT,
                 "create through a webhook, 1 client: %.2f ms; without it %.2f, a round trip %.2f: %.2f ms more%n",
-                median(rounds, Round::withWebhook),
-                median(rounds, Round::withoutWebhook),
-                median(rounds, Round::roundTrip),
-                median(rounds, round -> round.withWebhook() - round.withoutWebhook() - round.roundTrip()));
+                median(rounds, Round::withWebhookMillis),
+                median(rounds, Round::withoutWebhookMillis),
+                median(rounds, Round::roundTripMillis),
+                median(
+                        rounds,
+                        round -> round.withWebhookMillis() - round.withoutWebhookMillis() - round.roundTripMillis()));
     }
 
     private static double median(List<Round> rounds, ToDoubleFunction<Round> metric) {

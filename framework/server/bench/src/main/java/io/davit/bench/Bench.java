@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Bench {
 
-    private static final int CONNECTIONS = 64;
-    private static final int CLIENTS = 16;
-    private static final int LISTERS = 4;
-    private static final int FEW_WATCHERS = 100;
+    private static final int CONNECTION_COUNT = 64;
+    private static final int CLIENT_COUNT = 16;
+    private static final int LIST_CLIENT_COUNT = 4;
+    private static final int SMALL_FANOUT_WATCHER_COUNT = 100;
 
     private static final Duration LONG_TIMEOUT = Duration.ofMinutes(5);
 
@@ -75,21 +75,22 @@ public final class Bench {
     private String run(boolean cold) {
         String machine = describeMachine();
         BenchOptions.Peer other = options.peer();
-        boolean custom = other != null && !hasConfigMaps(other);
+        boolean useCustomResources = other != null && !hasConfigMaps(other);
         try (ServerProcess raw = startRawServer();
                 LoadTarget rawTarget = new LoadTarget(
-                        raw.address(), "raw", readFile(directory.resolve("raw.crt")), CONNECTIONS, raw.usage())) {
+                        raw.address(), "raw", readFile(directory.resolve("raw.crt")), CONNECTION_COUNT, raw.usage())) {
             measureFirstResponse(rawTarget, "/bytes/2", raw, baselineResults, Measurement.STARTUP_EMPTY);
             copyResult(baselineResults, Measurement.STARTUP_EMPTY, Measurement.STARTUP_WITH_DATA);
             warmUpClient(raw, rawTarget);
             if (cold) {
-                measureCold(custom);
+                measureCold(useCustomResources);
             } else {
-                measureDavit(raw, rawTarget, custom);
+                measureDavit(raw, rawTarget, useCustomResources);
             }
         }
-        String kinds =
-                custom ? "the peer has no ConfigMaps: both servers got custom resources, and ran no controllers\n" : "";
+        String kinds = useCustomResources
+                ? "the peer has no ConfigMaps: both servers got custom resources, and ran no controllers\n"
+                : "";
         return machine + kinds + ResultTable.render(davitResults, baselineResults, peerResults) + peerProblem;
     }
 
@@ -99,14 +100,14 @@ public final class Bench {
         byte[] object = Payload.configMap("object-0000000");
         ClosedLoopLoad.run(
                 raw.usage(),
-                CLIENTS,
+                CLIENT_COUNT,
                 options.measurementTime().multipliedBy(3),
                 client -> client % 2 == 0 ? target.get("/bytes/" + object.length) : target.create("/echo", object));
     }
 
     private static boolean hasConfigMaps(BenchOptions.Peer peer) {
         try (LoadTarget target = new LoadTarget(peer.address(), peer.credentials(), 1, new ProcessUsage(List.of()))) {
-            return target.serves("/api/v1/namespaces/default/configmaps?limit=1");
+            return target.pathExists("/api/v1/namespaces/default/configmaps?limit=1");
         } catch (BenchException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -130,29 +131,30 @@ public final class Bench {
         return token;
     }
 
-    private void measureCold(boolean custom) {
-        SampleObjects samples = SampleObjects.of(custom);
+    private void measureCold(boolean useCustomResources) {
+        SampleObjects samples = SampleObjects.of(useCustomResources);
         String token = createToken();
-        try (ServerProcess server = startServerUnderTest(custom);
+        try (ServerProcess server = startServerUnderTest(useCustomResources);
                 LoadTarget target = newLoadTarget(server, token)) {
             measureFirstResponse(target, "/api/v1/namespaces", server, davitResults, Measurement.STARTUP_EMPTY);
             waitForServerToSettle();
             TurnScheduler turns = new TurnScheduler(options.peer() == null ? 1 : 2);
-            BenchSuite suite = new BenchSuite(target, samples, options, options.objects(), turns, progress, () -> 0);
+            BenchSuite suite =
+                    new BenchSuite(target, samples, options, options.objectCount(), turns, progress, () -> 0);
             BenchResults measured = runWithPeer(suite, samples, turns, BenchSuite::runCold);
-            for (Measurement figure : Measurement.values()) {
-                measured.get(figure).ifPresent(value -> davitResults.put(figure, value));
+            for (Measurement measurement : Measurement.values()) {
+                measured.get(measurement).ifPresent(value -> davitResults.put(measurement, value));
             }
         }
     }
 
-    private void measureDavit(ServerProcess raw, LoadTarget rawTarget, boolean custom) {
-        SampleObjects samples = SampleObjects.of(custom);
+    private void measureDavit(ServerProcess raw, LoadTarget rawTarget, boolean useCustomResources) {
+        SampleObjects samples = SampleObjects.of(useCustomResources);
         progress.println("Davit");
         String token = createToken();
         measureRestarts(token);
         measureCrds(token);
-        try (ServerProcess server = startServerUnderTest(custom);
+        try (ServerProcess server = startServerUnderTest(useCustomResources);
                 LoadTarget target = newLoadTarget(server, token)) {
             measureFirstResponse(target, "/api/v1/namespaces", server, davitResults, Measurement.STARTUP_EMPTY);
             waitForServerToSettle();
@@ -160,11 +162,17 @@ public final class Bench {
             baselineResults.put(Measurement.MEMORY_IDLE, raw.usage().residentBytes() / 1e6);
             TurnScheduler turns = new TurnScheduler(options.peer() == null ? 1 : 2);
             BenchSuite suite = new BenchSuite(
-                    target, samples, options, options.objects(), turns, progress, () -> Heap.liveBytes(server.pid()));
+                    target,
+                    samples,
+                    options,
+                    options.objectCount(),
+                    turns,
+                    progress,
+                    () -> HeapProbe.measureLiveBytes(server.pid()));
             BenchResults measured = runWithPeer(suite, samples, turns, BenchSuite::run);
-            for (Measurement figure : Measurement.values()) {
-                measured.get(figure).ifPresent(value -> davitResults.put(figure, value));
-                suite.smallStoreResults().get(figure).ifPresent(value -> baselineResults.put(figure, value));
+            for (Measurement measurement : Measurement.values()) {
+                measured.get(measurement).ifPresent(value -> davitResults.put(measurement, value));
+                suite.smallStoreResults().get(measurement).ifPresent(value -> baselineResults.put(measurement, value));
             }
             davitResults.put(
                     Measurement.LONGEST_GC_PAUSE,
@@ -174,9 +182,9 @@ public final class Bench {
             baselineResults.put(Measurement.HEAP_PER_OBJECT, bytesPerObject);
         }
         progress.println("  restarting with all objects");
-        try (ServerProcess server = startServerUnderTest(custom);
+        try (ServerProcess server = startServerUnderTest(useCustomResources);
                 LoadTarget target = newLoadTarget(server, token)) {
-            target.read(samples.collectionPath()).block(LONG_TIMEOUT);
+            target.getBodyLength(samples.collectionPath()).block(LONG_TIMEOUT);
             waitForServerToSettle();
             davitResults.put(Measurement.MEMORY_RESTARTED, server.usage().residentBytes() / 1e6);
         }
@@ -202,22 +210,22 @@ public final class Bench {
     }
 
     private void measureCrds(String token) {
-        progress.println("  " + options.crds() + " large CRDs");
+        progress.println("  " + options.crdCount() + " large CRDs");
         try (ServerProcess server = startDavit(directory.resolve("definitions"));
                 LoadTarget target = newLoadTarget(server, token)) {
-            new LargeCrds().create(target, options.crds());
+            new LargeCrds().create(target, options.crdCount());
             waitForServerToSettle();
             waitForServerToSettle(); // the garbage collector first waits for the process to be idle
             davitResults.put(Measurement.MEMORY_WITH_CRDS, server.usage().residentBytes() / 1e6);
-            davitResults.put(Measurement.CRD_COUNT, options.crds());
+            davitResults.put(Measurement.CRD_COUNT, options.crdCount());
         }
     }
 
     /** Measures the median startup time with existing data. */
     private void measureRestarts(String token) {
-        progress.println("  starting " + (options.starts() + 1) + " times");
-        double[] seconds = new double[options.starts()];
-        for (int start = -1; start < options.starts(); start++) {
+        progress.println("  starting " + (options.startCount() + 1) + " times");
+        double[] seconds = new double[options.startCount()];
+        for (int start = -1; start < options.startCount(); start++) {
             try (ServerProcess server = startDavit(directory.resolve("restarted"));
                     LoadTarget target = newLoadTarget(server, token)) {
                 BenchResults once = new BenchResults();
@@ -235,52 +243,60 @@ public final class Bench {
         progress.println("beside it");
         progress.println("  raw server");
         String object = "/bytes/" + objectBytes;
-        ClosedLoopLoad.run(raw.usage(), CLIENTS, options.measurementTime(), client -> target.get(object));
+        ClosedLoopLoad.run(raw.usage(), CLIENT_COUNT, options.measurementTime(), client -> target.get(object));
         LoadResult get =
-                ClosedLoopLoad.run(raw.usage(), CLIENTS, options.measurementTime(), client -> target.get(object));
-        baselineResults.put(Measurement.GET_RATE, get.perSecond());
-        baselineResults.put(Measurement.GET_CPU, get.perCpuSecond());
-        baselineResults.put(Measurement.GET_P50, get.percentile(0.5));
-        baselineResults.put(Measurement.GET_P99, get.percentile(0.99));
+                ClosedLoopLoad.run(raw.usage(), CLIENT_COUNT, options.measurementTime(), client -> target.get(object));
+        baselineResults.put(Measurement.GET_RATE, get.requestsPerSecond());
+        baselineResults.put(Measurement.GET_CPU, get.requestsPerCpuSecond());
+        baselineResults.put(Measurement.GET_P50, get.percentileMillis(0.5));
+        baselineResults.put(Measurement.GET_P99, get.percentileMillis(0.99));
         byte[] sent = Payload.configMap("object-0000000");
         baselineResults.put(
                 Measurement.CREATE_CPU,
                 ClosedLoopLoad.run(
-                                raw.usage(), CLIENTS, options.measurementTime(), client -> target.create("/echo", sent))
-                        .perCpuSecond());
+                                raw.usage(),
+                                CLIENT_COUNT,
+                                options.measurementTime(),
+                                client -> target.create("/echo", sent))
+                        .requestsPerCpuSecond());
         String page = "/bytes/" + 500L * objectBytes;
-        LoadResult pages =
-                ClosedLoopLoad.run(raw.usage(), LISTERS, options.measurementTime(), client -> target.get(page));
-        baselineResults.put(Measurement.LIST_PAGES, pages.perSecond());
-        baselineResults.put(Measurement.LIST_PAGES_CPU, pages.perCpuSecond());
+        LoadResult pages = ClosedLoopLoad.run(
+                raw.usage(), LIST_CLIENT_COUNT, options.measurementTime(), client -> target.get(page));
+        baselineResults.put(Measurement.LIST_PAGES, pages.requestsPerSecond());
+        baselineResults.put(Measurement.LIST_PAGES_CPU, pages.requestsPerCpuSecond());
         String fullListPath =
                 "/bytes/" + (long) (davitResults.get(Measurement.LIST_SIZE).orElseThrow() * 1e6);
         baselineResults.put(
                 Measurement.LIST_ALL,
-                ClosedLoopLoad.run(raw.usage(), 1, options.measurementTime(), client -> target.read(fullListPath))
-                        .percentile(0));
+                ClosedLoopLoad.run(
+                                raw.usage(), 1, options.measurementTime(), client -> target.getBodyLength(fullListPath))
+                        .percentileMillis(0));
         byte[] line = (new String(sent, StandardCharsets.UTF_8) + "\n").getBytes(StandardCharsets.UTF_8);
         baselineResults.put(
                 Measurement.WATCH_EMPTY_CPU,
-                measureFanout(target, FEW_WATCHERS, options.measurementTime().dividedBy(2), line)
+                measureFanout(
+                                target,
+                                SMALL_FANOUT_WATCHER_COUNT,
+                                options.measurementTime().dividedBy(2),
+                                line)
                         .cpuMicrosPerDelivery());
         FanoutResults.addTo(
-                baselineResults, measureFanout(target, options.watchers(), options.measurementTime(), line));
+                baselineResults, measureFanout(target, options.watcherCount(), options.measurementTime(), line));
         baselineResults.put(Measurement.MEMORY_LOADED, raw.usage().residentBytes() / 1e6);
         progress.println("  fsync baseline");
         byte[] entry = new byte[objectBytes];
         baselineResults.put(
                 Measurement.CREATE_1,
                 FsyncBaseline.run(directory, entry, 1, options.measurementTime())
-                        .perSecond());
+                        .requestsPerSecond());
         baselineResults.put(
                 Measurement.CREATE_16,
-                FsyncBaseline.run(directory, entry, CLIENTS, options.measurementTime())
-                        .perSecond());
+                FsyncBaseline.run(directory, entry, CLIENT_COUNT, options.measurementTime())
+                        .requestsPerSecond());
         baselineResults.put(
                 Measurement.CREATE_64,
-                FsyncBaseline.run(directory, entry, CONNECTIONS, options.measurementTime())
-                        .perSecond());
+                FsyncBaseline.run(directory, entry, CONNECTION_COUNT, options.measurementTime())
+                        .requestsPerSecond());
         useAsBaseline(Measurement.GET_HTTP2_RATE, Measurement.GET_RATE);
         useAsBaseline(Measurement.GET_HTTP2_CPU, Measurement.GET_CPU);
         useAsBaseline(Measurement.GET_FULL_RATE, Measurement.GET_RATE);
@@ -355,17 +371,17 @@ public final class Bench {
 
     private LoadTarget newLoadTarget(ServerProcess server, String token) {
         return new LoadTarget(
-                server.address(), token, caData(directory.resolve("kubeconfig")), CONNECTIONS, server.usage());
+                server.address(), token, readCaData(directory.resolve("kubeconfig")), CONNECTION_COUNT, server.usage());
     }
 
     private static void measureFirstResponse(
             LoadTarget target, String path, ServerProcess server, BenchResults results, Measurement measurement) {
         target.get(path).block(LoadTarget.TIMEOUT);
-        results.put(measurement, (System.nanoTime() - server.startedAt()) / 1e9);
+        results.put(measurement, (System.nanoTime() - server.startNanos()) / 1e9);
     }
 
     /** Returns the CA certificate in a kubeconfig. */
-    private static @Nullable String caData(Path kubeconfig) {
+    private static @Nullable String readCaData(Path kubeconfig) {
         String key = "certificate-authority-data:";
         return readFile(kubeconfig)
                 .lines()

@@ -10,22 +10,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param serverCommand the command that starts an API server, to which {@code --data}, {@code --port} and so on are added
  * @param rawServerCommand the command that runs {@link RawServer}
- * @param objects the number of 1.5 KB objects to create before measuring lists
- * @param watchers the number of watch connections
- * @param crds the number of large CRDs for the memory measurement
+ * @param objectCount the number of 1.5 KB objects to create before measuring lists
+ * @param watcherCount the number of watch connections
+ * @param crdCount the number of large CRDs for the memory measurement
  * @param measurementTime time per measurement
- * @param starts the number of server starts to measure
+ * @param startCount the number of server starts to measure
  * @param storeFlags flags that select an external store for the server; the benchmark's data is left there
  * @param peer another API server to put under the same load
  */
 public record BenchOptions(
         List<String> serverCommand,
         List<String> rawServerCommand,
-        int objects,
-        int watchers,
-        int crds,
+        int objectCount,
+        int watcherCount,
+        int crdCount,
         Duration measurementTime,
-        int starts,
+        int startCount,
         List<String> storeFlags,
         @Nullable Peer peer) {
 

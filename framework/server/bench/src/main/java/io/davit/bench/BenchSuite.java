@@ -18,14 +18,14 @@ import reactor.core.publisher.Mono;
 /** The load that every API server gets: the same requests in the same order. */
 final class BenchSuite {
 
-    private static final int SEED_OBJECTS = 1000;
-    private static final int CLIENTS = 16;
-    static final int FILL_CLIENTS = 64;
-    private static final int MIN_FILL = 2000;
-    private static final int LISTERS = 4;
+    private static final int SEED_OBJECT_COUNT = 1000;
+    private static final int CLIENT_COUNT = 16;
+    static final int FILL_CLIENT_COUNT = 64;
+    private static final int MIN_FILL_OBJECT_COUNT = 2000;
+    private static final int LIST_CLIENT_COUNT = 4;
     private static final int PAGE_SIZE = 500;
-    private static final int FULL_LISTS = 3;
-    private static final int FEW_WATCHERS = 100;
+    private static final int FULL_LIST_ATTEMPTS = 3;
+    private static final int SMALL_FANOUT_WATCHER_COUNT = 100;
     private static final Duration LONG_TIMEOUT = Duration.ofMinutes(5);
     private static final long SLOWEST_CREATE_MILLIS = 2;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
@@ -36,13 +36,13 @@ final class BenchSuite {
     private final LoadTarget target;
     private final BenchOptions options;
     private final int objectCount;
-    private final TurnScheduler turns;
+    private final TurnScheduler turnScheduler;
     private final PrintStream progress;
-    private final LongSupplier liveHeap;
+    private final LongSupplier liveHeapBytes;
     private final SampleObjects samples;
     private final String collectionPath;
     private final String watchPath;
-    private final String[] resourceVersions = new String[CLIENTS];
+    private final String[] resourceVersions = new String[CLIENT_COUNT];
     private final AtomicInteger createdCount = new AtomicInteger();
     private final AtomicInteger payloadCounter = new AtomicInteger();
     private final AtomicInteger eventCounter = new AtomicInteger();
@@ -52,21 +52,21 @@ final class BenchSuite {
 
     /**
      * @param objectCount the number of objects to create before measuring lists
-     * @param liveHeap supplies the server's live heap in bytes, or 0 if it is unknown
+     * @param liveHeapBytes supplies the server's live heap in bytes, or 0 if it is unknown
      */
     BenchSuite(
             LoadTarget target,
             SampleObjects samples,
             BenchOptions options,
             int objectCount,
-            TurnScheduler turns,
+            TurnScheduler turnScheduler,
             PrintStream progress,
-            LongSupplier liveHeap) {
-        this.liveHeap = liveHeap;
+            LongSupplier liveHeapBytes) {
+        this.liveHeapBytes = liveHeapBytes;
         this.objectCount = objectCount;
         this.target = target;
         this.options = options;
-        this.turns = turns;
+        this.turnScheduler = turnScheduler;
         this.progress = progress;
         this.samples = samples;
         this.collectionPath = samples.collectionPath();
@@ -76,9 +76,9 @@ final class BenchSuite {
 
     void run() {
         logProgress("preparing");
-        turns.run(() -> {
+        turnScheduler.run(() -> {
             samples.prepare(target);
-            fillStore(SEED_OBJECTS);
+            fillStore(SEED_OBJECT_COUNT);
         });
         measureReads();
         measureWrites();
@@ -95,16 +95,16 @@ final class BenchSuite {
     void runCold() {
         logProgress("create, 1 client and then 16");
         Duration time = options.measurementTime().multipliedBy(4).dividedBy(5);
-        turns.run(() -> {
+        turnScheduler.run(() -> {
             samples.prepare(target);
             results.put(
                     Measurement.CREATE_COLD_1,
                     ClosedLoopLoad.run(target.usage(), 1, time, client -> createNext())
-                            .perSecond());
+                            .requestsPerSecond());
             results.put(
                     Measurement.CREATE_COLD_16,
-                    ClosedLoopLoad.run(target.usage(), CLIENTS, time, client -> createNext())
-                            .perSecond());
+                    ClosedLoopLoad.run(target.usage(), CLIENT_COUNT, time, client -> createNext())
+                            .requestsPerSecond());
         });
     }
 
@@ -132,25 +132,25 @@ final class BenchSuite {
      *
      * @return the objects that remain after the timeout; empty if there are none
      */
-    String removeAll() {
+    String deleteCreatedObjects() {
         Instant end = Instant.now().plus(LONG_TIMEOUT);
         List<String> left = new ArrayList<>();
         for (String each : Stream.concat(Stream.of(collectionPath, watchPath), celLoad.collectionPaths())
                 .toList()) {
-            if (!isDeleted(each, end)) {
+            if (!deleteWithRetry(each, end)) {
                 left.add(each);
             }
         }
         for (String object : Stream.concat(celLoad.crdPaths(), samples.preparedPaths().stream())
                 .toList()) {
-            if (!isDeleted(object, Instant.now().plus(LoadTarget.TIMEOUT))) {
+            if (!deleteWithRetry(object, Instant.now().plus(LoadTarget.TIMEOUT))) {
                 left.add(object);
             }
         }
         return String.join(", ", left);
     }
 
-    private boolean isDeleted(String path, Instant end) {
+    private boolean deleteWithRetry(String path, Instant end) {
         while (Instant.now().isBefore(end)) {
             try {
                 Integer code = target.delete(path).block(LONG_TIMEOUT);
@@ -167,51 +167,61 @@ final class BenchSuite {
 
     private void measureReads() {
         logProgress("consistent GET");
-        turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(SEED_OBJECTS));
-        LoadResult get = turns.runLoad(
-                target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(SEED_OBJECTS));
-        results.put(Measurement.GET_RATE, get.perSecond());
-        putIfMeasured(Measurement.GET_CPU, get.perCpuSecond());
-        results.put(Measurement.GET_P50, get.percentile(0.5));
-        results.put(Measurement.GET_P99, get.percentile(0.99));
+        turnScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime(), client -> getRandomObject(SEED_OBJECT_COUNT));
+        LoadResult get = turnScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime(), client -> getRandomObject(SEED_OBJECT_COUNT));
+        results.put(Measurement.GET_RATE, get.requestsPerSecond());
+        putIfMeasured(Measurement.GET_CPU, get.requestsPerCpuSecond());
+        results.put(Measurement.GET_P50, get.percentileMillis(0.5));
+        results.put(Measurement.GET_P99, get.percentileMillis(0.99));
         logProgress("consistent GET over HTTP/2");
-        turns.runLoad(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), client -> getOverHttp2());
-        LoadResult http2 = turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), client -> getOverHttp2());
-        results.put(Measurement.GET_HTTP2_RATE, http2.perSecond());
-        putIfMeasured(Measurement.GET_HTTP2_CPU, http2.perCpuSecond());
+        turnScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime().dividedBy(2), client -> getOverHttp2());
+        LoadResult http2 = turnScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime(), client -> getOverHttp2());
+        results.put(Measurement.GET_HTTP2_RATE, http2.requestsPerSecond());
+        putIfMeasured(Measurement.GET_HTTP2_CPU, http2.requestsPerCpuSecond());
     }
 
     private void measureWrites() {
         logProgress("create, 16 clients");
-        turns.runLoad(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), client -> createNext());
-        LoadResult many = turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), client -> createNext());
-        results.put(Measurement.CREATE_16, many.perSecond());
-        putIfMeasured(Measurement.CREATE_CPU, many.perCpuSecond());
+        turnScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime().dividedBy(2), client -> createNext());
+        LoadResult many =
+                turnScheduler.runLoad(target.usage(), CLIENT_COUNT, options.measurementTime(), client -> createNext());
+        results.put(Measurement.CREATE_16, many.requestsPerSecond());
+        putIfMeasured(Measurement.CREATE_CPU, many.requestsPerCpuSecond());
         logProgress("create, 1 client");
         results.put(
                 Measurement.CREATE_1,
-                turns.runLoad(target.usage(), 1, options.measurementTime(), client -> createNext())
-                        .perSecond());
+                turnScheduler
+                        .runLoad(target.usage(), 1, options.measurementTime(), client -> createNext())
+                        .requestsPerSecond());
     }
 
     /** Measures both kinds of update, with each client repeatedly changing its own object. */
     private void measureUpdates() {
-        for (int client = 0; client < CLIENTS; client++) {
-            target.create(collectionPath, samples.object("updated-" + client)).block(LoadTarget.TIMEOUT);
+        for (int client = 0; client < CLIENT_COUNT; client++) {
+            target.create(collectionPath, samples.objectJson("updated-" + client))
+                    .block(LoadTarget.TIMEOUT);
             byte[] stored = target.get(collectionPath + "/updated-" + client).block(LoadTarget.TIMEOUT);
             resourceVersions[client] = stored == null ? "" : MetadataScanner.objectResourceVersion(stored);
         }
         logProgress("update, 16 clients");
-        turns.runLoad(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), this::updateClientObject);
-        LoadResult updates =
-                turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), this::updateClientObject);
-        results.put(Measurement.UPDATE_16, updates.perSecond());
-        putIfMeasured(Measurement.UPDATE_CPU, updates.perCpuSecond());
+        turnScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime().dividedBy(2), this::updateClientObject);
+        LoadResult updates = turnScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime(), this::updateClientObject);
+        results.put(Measurement.UPDATE_16, updates.requestsPerSecond());
+        putIfMeasured(Measurement.UPDATE_CPU, updates.requestsPerCpuSecond());
         logProgress("server-side apply, 16 clients");
-        turns.runLoad(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), this::applyClientObject);
-        LoadResult applies = turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), this::applyClientObject);
-        results.put(Measurement.APPLY_16, applies.perSecond());
-        putIfMeasured(Measurement.APPLY_CPU, applies.perCpuSecond());
+        turnScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime().dividedBy(2), this::applyClientObject);
+        LoadResult applies =
+                turnScheduler.runLoad(target.usage(), CLIENT_COUNT, options.measurementTime(), this::applyClientObject);
+        results.put(Measurement.APPLY_16, applies.requestsPerSecond());
+        putIfMeasured(Measurement.APPLY_CPU, applies.requestsPerCpuSecond());
     }
 
     private Mono<Void> updateClientObject(int client) {
@@ -219,7 +229,7 @@ final class BenchSuite {
             String name = "updated-" + client;
             return target.update(
                             collectionPath + "/" + name,
-                            samples.object(name, payloadCounter.getAndIncrement(), resourceVersions[client]))
+                            samples.objectJson(name, payloadCounter.getAndIncrement(), resourceVersions[client]))
                     .doOnNext(stored -> resourceVersions[client] = MetadataScanner.objectResourceVersion(stored))
                     .then();
         });
@@ -230,75 +240,82 @@ final class BenchSuite {
             String name = "applied-" + client;
             return target.apply(
                     collectionPath + "/" + name + "?fieldManager=bench",
-                    samples.object(name, payloadCounter.getAndIncrement(), ""));
+                    samples.objectJson(name, payloadCounter.getAndIncrement(), ""));
         });
     }
 
     private void measureGrowth() {
         // one turn, because the condition differs between servers
-        turns.run(() -> {
+        turnScheduler.run(() -> {
             if (objectCount > 2 * createdCount.get()) {
                 TurnScheduler alone = new TurnScheduler(1);
-                putCosts(smallStoreResults, createdCount.get(), measureRandomGets(alone), measureCreates(alone));
+                putCpuCosts(smallStoreResults, createdCount.get(), measureRandomGets(alone), measureCreates(alone));
             }
         });
         // a fast server already has most objects, and a short fill would mostly measure warm-up
-        int missing = Math.max(Math.max(MIN_FILL, objectCount / 2), objectCount - createdCount.get());
+        int missing = Math.max(Math.max(MIN_FILL_OBJECT_COUNT, objectCount / 2), objectCount - createdCount.get());
         logProgress("create, 64 clients, until there are " + (createdCount.get() + missing) + " objects");
-        turns.run(() -> {
-            long heapBefore = liveHeap.getAsLong();
+        turnScheduler.run(() -> {
+            long heapBefore = liveHeapBytes.getAsLong();
             long filling = System.nanoTime();
             fillStore(missing);
             results.put(Measurement.CREATE_64, missing * 1e9 / (System.nanoTime() - filling));
-            putIfMeasured(Measurement.HEAP_PER_OBJECT, (double) (liveHeap.getAsLong() - heapBefore) / missing);
+            putIfMeasured(Measurement.HEAP_PER_OBJECT, (double) (liveHeapBytes.getAsLong() - heapBefore) / missing);
         });
         int all = createdCount.get();
-        LoadResult get = measureRandomGets(turns);
-        results.put(Measurement.GET_FULL_RATE, get.perSecond());
-        putIfMeasured(Measurement.GET_FULL_CPU, get.perCpuSecond());
-        LoadResult create = measureCreates(turns);
-        putCosts(results, all, get, create);
-        results.put(Measurement.CREATE_FULL_16, create.perSecond());
-        putIfMeasured(Measurement.CREATE_FULL_CPU, create.perCpuSecond());
+        LoadResult get = measureRandomGets(turnScheduler);
+        results.put(Measurement.GET_FULL_RATE, get.requestsPerSecond());
+        putIfMeasured(Measurement.GET_FULL_CPU, get.requestsPerCpuSecond());
+        LoadResult create = measureCreates(turnScheduler);
+        putCpuCosts(results, all, get, create);
+        results.put(Measurement.CREATE_FULL_16, create.requestsPerSecond());
+        putIfMeasured(Measurement.CREATE_FULL_CPU, create.requestsPerCpuSecond());
         results.put(
                 Measurement.CREATE_FULL_1,
-                turns.runLoad(target.usage(), 1, options.measurementTime(), client -> createNext())
-                        .perSecond());
+                turnScheduler
+                        .runLoad(target.usage(), 1, options.measurementTime(), client -> createNext())
+                        .requestsPerSecond());
         measureWatch(Measurement.WATCH_FULL_CPU);
     }
 
-    private LoadResult measureRandomGets(TurnScheduler turns) {
+    private LoadResult measureRandomGets(TurnScheduler turnScheduler) {
         int all = createdCount.get();
         logProgress("consistent GET and create among " + all + " objects");
-        turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(all));
-        return turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(all));
+        turnScheduler.runLoad(target.usage(), CLIENT_COUNT, options.measurementTime(), client -> getRandomObject(all));
+        return turnScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime(), client -> getRandomObject(all));
     }
 
-    private LoadResult measureCreates(TurnScheduler turns) {
-        return turns.runLoad(target.usage(), CLIENTS, options.measurementTime(), client -> createNext());
+    private LoadResult measureCreates(TurnScheduler turnScheduler) {
+        return turnScheduler.runLoad(target.usage(), CLIENT_COUNT, options.measurementTime(), client -> createNext());
     }
 
-    private static void putCosts(BenchResults into, int stored, LoadResult get, LoadResult create) {
-        into.put(Measurement.GET_COST, 1e6 / get.perCpuSecond());
-        into.put(Measurement.CREATE_COST, 1e6 / create.perCpuSecond());
-        into.put(Measurement.STORED_OBJECTS, stored);
+    private static void putCpuCosts(BenchResults targetResults, int stored, LoadResult get, LoadResult create) {
+        targetResults.put(Measurement.GET_COST, 1e6 / get.requestsPerCpuSecond());
+        targetResults.put(Measurement.CREATE_COST, 1e6 / create.requestsPerCpuSecond());
+        targetResults.put(Measurement.STORED_OBJECTS, stored);
     }
 
     private void measureLists() {
         logProgress("LIST 500 per page");
-        String[] next = new String[LISTERS];
-        Arrays.fill(next, "");
-        LoadResult pages =
-                turns.runLoad(target.usage(), LISTERS, options.measurementTime(), client -> nextPage(next, client));
-        results.put(Measurement.LIST_PAGES, pages.perSecond());
-        putIfMeasured(Measurement.LIST_PAGES_CPU, pages.perCpuSecond());
-        turns.run(this::measureFullLists);
+        String[] continueTokens = new String[LIST_CLIENT_COUNT];
+        Arrays.fill(continueTokens, "");
+        LoadResult pages = turnScheduler.runLoad(
+                target.usage(),
+                LIST_CLIENT_COUNT,
+                options.measurementTime(),
+                client -> fetchNextPage(continueTokens, client));
+        results.put(Measurement.LIST_PAGES, pages.requestsPerSecond());
+        putIfMeasured(Measurement.LIST_PAGES_CPU, pages.requestsPerCpuSecond());
+        turnScheduler.run(this::measureFullLists);
     }
 
     private void measureFullLists() {
         logProgress("LIST of " + createdCount.get() + " objects");
         AtomicLong bytes = new AtomicLong();
-        results.put(Measurement.LIST_ALL, bestMillis(target.read(collectionPath).doOnNext(bytes::set)));
+        results.put(
+                Measurement.LIST_ALL,
+                measureBestMillis(target.getBodyLength(collectionPath).doOnNext(bytes::set)));
         results.put(Measurement.LIST_SIZE, bytes.get() / 1e6);
         measureListAs(TABLE_MEDIA_TYPE, Measurement.LIST_TABLE, Measurement.LIST_TABLE_STALL);
         if (!samples.usesCustomResources()) {
@@ -312,14 +329,14 @@ final class BenchSuite {
         AtomicLong maxLatency = new AtomicLong();
         Disposable bystander = Mono.defer(() -> {
                     long sentAt = System.nanoTime();
-                    return getRandomObject(SEED_OBJECTS)
+                    return getRandomObject(SEED_OBJECT_COUNT)
                             .doFinally(end -> maxLatency.accumulateAndGet(System.nanoTime() - sentAt, Math::max));
                 })
                 .then(Mono.delay(STALL_PROBE_INTERVAL))
                 .repeat()
                 .subscribe();
         try {
-            results.put(time, bestMillis(target.read(collectionPath, mediaType)));
+            results.put(time, measureBestMillis(target.getBodyLength(collectionPath, mediaType)));
         } finally {
             bystander.dispose();
         }
@@ -327,9 +344,9 @@ final class BenchSuite {
     }
 
     /** Returns the best time of a few attempts, in milliseconds. */
-    private static double bestMillis(Mono<Long> list) {
+    private static double measureBestMillis(Mono<Long> list) {
         long best = Long.MAX_VALUE;
-        for (int i = 0; i < FULL_LISTS; i++) {
+        for (int i = 0; i < FULL_LIST_ATTEMPTS; i++) {
             long start = System.nanoTime();
             list.block(LONG_TIMEOUT);
             best = Math.min(best, System.nanoTime() - start);
@@ -339,20 +356,22 @@ final class BenchSuite {
 
     private void measureCelRules() {
         logProgress("create with CEL rules");
-        turns.run(() -> celLoad.run(results, CLIENTS, options.measurementTime()));
+        turnScheduler.run(() -> celLoad.run(results, CLIENT_COUNT, options.measurementTime()));
     }
 
     private void measureWatches() {
-        logProgress("watch, " + options.watchers() + " connections");
-        FanoutResults.addTo(results, measureWatch(options.watchers(), options.measurementTime()));
+        logProgress("watch, " + options.watcherCount() + " connections");
+        FanoutResults.addTo(results, measureWatch(options.watcherCount(), options.measurementTime()));
     }
 
     /** Measures only the CPU cost of a small fan-out on a changing object. */
     private void measureWatch(Measurement cpuPerDelivery) {
-        measureWatch(FEW_WATCHERS, options.measurementTime().dividedBy(4));
+        measureWatch(SMALL_FANOUT_WATCHER_COUNT, options.measurementTime().dividedBy(4));
         putIfMeasured(
                 cpuPerDelivery,
-                measureWatch(FEW_WATCHERS, options.measurementTime().dividedBy(2))
+                measureWatch(
+                                SMALL_FANOUT_WATCHER_COUNT,
+                                options.measurementTime().dividedBy(2))
                         .cpuMicrosPerDelivery());
     }
 
@@ -360,39 +379,40 @@ final class BenchSuite {
     private Fanout.Result measureWatch(int watchers, Duration time) {
         byte[] list = target.get(watchPath + "?limit=1").block(LoadTarget.TIMEOUT);
         String version = list == null ? "" : MetadataScanner.listResourceVersion(list);
-        return turns.runInTurn(() -> Fanout.run(
+        return turnScheduler.runInTurn(() -> Fanout.run(
                 target,
                 watchPath + "?watch=true&resourceVersion=" + version,
                 watchers,
                 time,
-                event -> Mono.defer(() ->
-                        target.create(watchPath, samples.watchedObject("event-" + eventCounter.getAndIncrement())))));
+                event -> Mono.defer(() -> target.create(
+                        watchPath, samples.watchedObjectJson("event-" + eventCounter.getAndIncrement())))));
     }
 
     private void fillStore(int count) {
         Flux.range(0, count)
-                .flatMap(i -> createNext(), FILL_CLIENTS)
+                .flatMap(i -> createNext(), FILL_CLIENT_COUNT)
                 .blockLast(LONG_TIMEOUT.plusMillis(count * SLOWEST_CREATE_MILLIS));
     }
 
     private Mono<byte[]> getRandomObject(int objects) {
         return target.get(
-                collectionPath + "/" + name(ThreadLocalRandom.current().nextInt(objects)));
+                collectionPath + "/" + objectName(ThreadLocalRandom.current().nextInt(objects)));
     }
 
     private Mono<byte[]> getOverHttp2() {
         return target.getOverHttp2(
-                collectionPath + "/" + name(ThreadLocalRandom.current().nextInt(SEED_OBJECTS)));
+                collectionPath + "/" + objectName(ThreadLocalRandom.current().nextInt(SEED_OBJECT_COUNT)));
     }
 
     private Mono<Void> createNext() {
-        return Mono.defer(() -> target.create(collectionPath, samples.object(name(createdCount.getAndIncrement()))));
+        return Mono.defer(
+                () -> target.create(collectionPath, samples.objectJson(objectName(createdCount.getAndIncrement()))));
     }
 
-    private Mono<Void> nextPage(String[] next, int lister) {
+    private Mono<Void> fetchNextPage(String[] continueTokens, int lister) {
         return Mono.defer(() -> target.get(collectionPath + "?limit=" + PAGE_SIZE
-                                + (next[lister].isEmpty() ? "" : "&continue=" + next[lister]))
-                        .doOnNext(page -> next[lister] = MetadataScanner.continueToken(page)))
+                                + (continueTokens[lister].isEmpty() ? "" : "&continue=" + continueTokens[lister]))
+                        .doOnNext(page -> continueTokens[lister] = MetadataScanner.continueToken(page)))
                 .then();
     }
 
@@ -406,7 +426,7 @@ final class BenchSuite {
         progress.println("  " + description);
     }
 
-    private static String name(int number) {
+    private static String objectName(int number) {
         return "object-%07d".formatted(number);
     }
 }

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  */
 final class CelRuleLoad {
 
-    private static final int RULES = 10;
-    private static final int ROUNDS = 5;
+    private static final int RULE_COUNT = 10;
+    private static final int ROUND_COUNT = 5;
     private static final List<String> KINDS = List.of("Plain", "Ruled");
     private static final String PADDING = "0123456789abcdef".repeat(60);
 
@@ -33,15 +33,15 @@ final class CelRuleLoad {
     }
 
     /** Measures both rates and adds them to the figures. */
-    void run(BenchResults results, int clients, Duration slice) {
+    void run(BenchResults results, int clients, Duration measurementTime) {
         createCrd("Plain", 0);
-        createCrd("Ruled", RULES);
-        Duration roundDuration = slice.dividedBy(ROUNDS);
-        measureCreateRate("Plain", clients, slice.dividedBy(2));
-        measureCreateRate("Ruled", clients, slice.dividedBy(2));
+        createCrd("Ruled", RULE_COUNT);
+        Duration roundDuration = measurementTime.dividedBy(ROUND_COUNT);
+        measureCreateRate("Plain", clients, measurementTime.dividedBy(2));
+        measureCreateRate("Ruled", clients, measurementTime.dividedBy(2));
         List<Double> plain = new ArrayList<>();
         List<Double> ruled = new ArrayList<>();
-        for (int i = 0; i < ROUNDS; i++) {
+        for (int i = 0; i < ROUND_COUNT; i++) {
             plain.add(measureCreateRate("Plain", clients, roundDuration));
             ruled.add(measureCreateRate("Ruled", clients, roundDuration));
         }
@@ -61,7 +61,7 @@ final class CelRuleLoad {
     private double measureCreateRate(String kind, int clients, Duration time) {
         return ClosedLoopLoad.run(
                         target.usage(), clients, time, client -> target.create(collectionPath(kind), newObject(kind)))
-                .perSecond();
+                .requestsPerSecond();
     }
 
     private String collectionPath(String kind) {
@@ -77,7 +77,7 @@ final class CelRuleLoad {
 
     private void createCrd(String kind, int rules) {
         String validations = IntStream.range(0, rules)
-                .mapToObj(CelRuleLoad::rule)
+                .mapToObj(CelRuleLoad::validationRuleJson)
                 .collect(Collectors.joining(",", "\"x-kubernetes-validations\":[", "],"));
         BenchCrds.create(target, group, kind, """
                 {"type":"object","properties":{"spec":{"type":"object",\
@@ -88,7 +88,7 @@ final class CelRuleLoad {
     }
 
     /** Returns a typical rule, cycling through several patterns. */
-    private static String rule(int number) {
+    private static String validationRuleJson(int number) {
         List<String> rules = List.of(
                 "self.replicas >= 0 && self.replicas < 1000",
                 "self.image.startsWith('registry.example.com/')",

@@ -24,7 +24,7 @@ final class ClosedLoopLoad {
      */
     static LoadResult run(ProcessUsage usage, int clients, Duration time, IntFunction<Mono<?>> request) {
         ConcurrentLinkedQueue<List<Long>> latencies = new ConcurrentLinkedQueue<>();
-        Duration cpuBefore = usage.cpu();
+        Duration cpuBefore = usage.cpuTime();
         long start = System.nanoTime();
         long deadline = start + time.toNanos();
         AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
@@ -39,7 +39,7 @@ final class ClosedLoopLoad {
                 .blockLast(time.plus(LoadTarget.TIMEOUT));
         rethrow(failure.get());
         Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
-        Duration cpu = usage.cpu().minus(cpuBefore);
+        Duration cpu = usage.cpuTime().minus(cpuBefore);
         long[] nanos = latencies.stream()
                 .flatMap(List::stream)
                 .mapToLong(Long::longValue)

@@ -38,14 +38,14 @@ final class Fanout {
      * The result of a run.
      *
      * @param eventLatency the latency of each event, from sending the write until the last watcher received it
-     * @param expectedDeliveries the expected number of deliveries
-     * @param deliveries the actual number of deliveries
-     * @param connectionBytes server memory per connection
+     * @param expectedDeliveryCount the expected number of deliveries
+     * @param deliveryCount the actual number of deliveries
+     * @param bytesPerConnection server memory per connection
      */
-    record Result(LoadResult eventLatency, long expectedDeliveries, long deliveries, long connectionBytes) {
+    record Result(LoadResult eventLatency, long expectedDeliveryCount, long deliveryCount, long bytesPerConnection) {
 
         double cpuMicrosPerDelivery() {
-            return deliveries == 0 ? 0 : eventLatency.cpu().toNanos() / 1e3 / deliveries;
+            return deliveryCount == 0 ? 0 : eventLatency.cpuTime().toNanos() / 1e3 / deliveryCount;
         }
     }
 
@@ -55,22 +55,23 @@ final class Fanout {
      * @param watchPath a stream with one event per line
      * @param write performs the numbered write, which causes one event
      */
-    static Result run(LoadTarget target, String watchPath, int watchers, Duration time, IntFunction<Mono<Void>> write) {
-        int events = (int) Math.max(1, time.toMillis() * EVENTS_PER_SECOND / 1000);
-        Arrivals arrivals = new Arrivals(events, watchers);
+    static Result run(
+            LoadTarget target, String watchPath, int watcherCount, Duration time, IntFunction<Mono<Void>> write) {
+        int eventCount = (int) Math.max(1, time.toMillis() * EVENTS_PER_SECOND / 1000);
+        DeliveryTracker tracker = new DeliveryTracker(eventCount, watcherCount);
         long memoryBefore = target.usage().residentBytes();
-        ConnectionProvider connections = LoadTarget.newConnectionProvider("watchers", watchers);
+        ConnectionProvider connections = LoadTarget.newConnectionProvider("watchers", watcherCount);
         Disposable.Composite streams = Disposables.composite();
         try {
-            HttpClient client = target.client(connections);
-            for (int watcher = 1; watcher <= watchers; watcher++) {
-                streams.add(watch(client, watchPath, arrivals));
-                if (watcher % HANDSHAKE_CONCURRENCY == 0 || watcher == watchers) {
-                    arrivals.awaitOpen(watcher);
+            HttpClient client = target.createClient(connections);
+            for (int watcher = 1; watcher <= watcherCount; watcher++) {
+                streams.add(watch(client, watchPath, tracker));
+                if (watcher % HANDSHAKE_CONCURRENCY == 0 || watcher == watcherCount) {
+                    tracker.awaitOpen(watcher);
                 }
             }
-            long memory = Math.max(0, target.usage().residentBytes() - memoryBefore) / watchers;
-            return measure(target, arrivals, events, watchers, write, memory);
+            long memory = Math.max(0, target.usage().residentBytes() - memoryBefore) / watcherCount;
+            return measure(target, tracker, eventCount, watcherCount, write, memory);
         } finally {
             streams.dispose();
             connections.disposeLater().block(LoadTarget.TIMEOUT);
@@ -79,29 +80,29 @@ final class Fanout {
 
     private static Result measure(
             LoadTarget target,
-            Arrivals arrivals,
-            int events,
-            int watchers,
+            DeliveryTracker tracker,
+            int eventCount,
+            int watcherCount,
             IntFunction<Mono<Void>> write,
             long memory) {
-        Duration cpuBefore = target.usage().cpu();
+        Duration cpuBefore = target.usage().cpuTime();
         long start = System.nanoTime();
-        for (int event = 0; event < events; event++) {
-            arrivals.recordSend(event);
+        for (int event = 0; event < eventCount; event++) {
+            tracker.recordSend(event);
             write.apply(event).block(LoadTarget.TIMEOUT);
             sleepUntil(start + (event + 1) * TimeUnit.SECONDS.toNanos(1) / EVENTS_PER_SECOND);
         }
-        arrivals.awaitAll();
+        tracker.awaitAll();
         Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
-        Duration cpu = target.usage().cpu().minus(cpuBefore);
+        Duration cpu = target.usage().cpuTime().minus(cpuBefore);
         return new Result(
-                new LoadResult(events, elapsed, cpu, arrivals.lastArrivalLatencies()),
-                (long) events * watchers,
-                arrivals.deliveries(),
+                new LoadResult(eventCount, elapsed, cpu, tracker.lastArrivalLatencies()),
+                (long) eventCount * watcherCount,
+                tracker.deliveryCount(),
                 memory);
     }
 
-    private static Disposable watch(HttpClient client, String path, Arrivals arrivals) {
+    private static Disposable watch(HttpClient client, String path, DeliveryTracker tracker) {
         AtomicInteger lines = new AtomicInteger();
         return client.get()
                 .uri(path)
@@ -110,48 +111,48 @@ final class Fanout {
                         return Mono.error(new BenchException(
                                 "a watch failed with HTTP " + response.status().code()));
                     }
-                    arrivals.recordOpen();
-                    return body.doOnNext(part -> countLines(part, lines, arrivals));
+                    tracker.recordOpen();
+                    return body.doOnNext(part -> countLines(part, lines, tracker));
                 })
-                .subscribe(part -> {}, arrivals::recordFailure);
+                .subscribe(part -> {}, tracker::recordFailure);
     }
 
-    private static void countLines(ByteBuf part, AtomicInteger lines, Arrivals arrivals) {
+    private static void countLines(ByteBuf part, AtomicInteger lines, DeliveryTracker tracker) {
         long now = System.nanoTime();
         int end = part.writerIndex();
         for (int at = part.indexOf(part.readerIndex(), end, NEWLINE);
                 at >= 0;
                 at = part.indexOf(at + 1, end, NEWLINE)) {
-            arrivals.recordArrival(lines.getAndIncrement(), now);
+            tracker.recordArrival(lines.getAndIncrement(), now);
         }
     }
 
     /** Sleeps until the next write is due, to pace the load. */
-    private static void sleepUntil(long until) {
-        long left = until - System.nanoTime();
+    private static void sleepUntil(long deadlineNanos) {
+        long left = deadlineNanos - System.nanoTime();
         if (left > 0) {
             LockSupport.parkNanos(left);
         }
     }
 
     /** The send and arrival times of each event. */
-    private static final class Arrivals {
+    private static final class DeliveryTracker {
 
-        private final int watchers;
-        private final long[] sendTimes;
-        private final AtomicLongArray lastArrivals;
-        private final AtomicIntegerArray counts;
-        private final AtomicLong deliveries = new AtomicLong();
+        private final int watcherCount;
+        private final long[] sendTimeNanos;
+        private final AtomicLongArray lastArrivalNanos;
+        private final AtomicIntegerArray deliveryCountsByEvent;
+        private final AtomicLong deliveryCount = new AtomicLong();
         private final Semaphore openedWatches = new Semaphore(0);
         private final CountDownLatch pendingEvents;
         private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
-        Arrivals(int events, int watchers) {
-            this.watchers = watchers;
-            this.sendTimes = new long[events];
-            this.lastArrivals = new AtomicLongArray(events);
-            this.counts = new AtomicIntegerArray(events);
-            this.pendingEvents = new CountDownLatch(events);
+        DeliveryTracker(int eventCount, int watcherCount) {
+            this.watcherCount = watcherCount;
+            this.sendTimeNanos = new long[eventCount];
+            this.lastArrivalNanos = new AtomicLongArray(eventCount);
+            this.deliveryCountsByEvent = new AtomicIntegerArray(eventCount);
+            this.pendingEvents = new CountDownLatch(eventCount);
         }
 
         void recordOpen() {
@@ -159,23 +160,23 @@ final class Fanout {
         }
 
         void recordSend(int event) {
-            sendTimes[event] = System.nanoTime();
+            sendTimeNanos[event] = System.nanoTime();
         }
 
         void recordArrival(int event, long time) {
-            if (event >= sendTimes.length) {
+            if (event >= sendTimeNanos.length) {
                 return;
             }
-            deliveries.incrementAndGet();
-            lastArrivals.accumulateAndGet(event, time, Math::max);
-            if (counts.incrementAndGet(event) == watchers) {
+            deliveryCount.incrementAndGet();
+            lastArrivalNanos.accumulateAndGet(event, time, Math::max);
+            if (deliveryCountsByEvent.incrementAndGet(event) == watcherCount) {
                 pendingEvents.countDown();
             }
         }
 
         void recordFailure(Throwable thrown) {
             failure.compareAndSet(null, thrown);
-            openedWatches.release(watchers);
+            openedWatches.release(watcherCount);
         }
 
         /** Waits until the given number of watches are open. Later ones have not been started yet. */
@@ -203,13 +204,13 @@ final class Fanout {
             await(pendingEvents);
         }
 
-        long deliveries() {
-            return deliveries.get();
+        long deliveryCount() {
+            return deliveryCount.get();
         }
 
         long[] lastArrivalLatencies() {
-            long[] nanos = new long[sendTimes.length];
-            Arrays.setAll(nanos, event -> Math.max(0, lastArrivals.get(event) - sendTimes[event]));
+            long[] nanos = new long[sendTimeNanos.length];
+            Arrays.setAll(nanos, event -> Math.max(0, lastArrivalNanos.get(event) - sendTimeNanos[event]));
             return nanos;
         }
 

@@ -6,12 +6,12 @@ final class FanoutResults {
     private FanoutResults() {}
 
     static void addTo(BenchResults results, Fanout.Result result) {
-        results.put(Measurement.WATCH_LATENCY, result.eventLatency().percentile(0.5));
-        results.put(Measurement.WATCH_LATENCY_P99, result.eventLatency().percentile(0.99));
-        results.put(Measurement.WATCH_LOST_EVENTS, result.expectedDeliveries() - result.deliveries());
-        if (!result.eventLatency().cpu().isZero()) {
+        results.put(Measurement.WATCH_LATENCY, result.eventLatency().percentileMillis(0.5));
+        results.put(Measurement.WATCH_LATENCY_P99, result.eventLatency().percentileMillis(0.99));
+        results.put(Measurement.WATCH_LOST_EVENTS, result.expectedDeliveryCount() - result.deliveryCount());
+        if (!result.eventLatency().cpuTime().isZero()) {
             results.put(Measurement.WATCH_CPU, result.cpuMicrosPerDelivery());
-            results.put(Measurement.WATCH_MEMORY, result.connectionBytes() / 1e3);
+            results.put(Measurement.WATCH_MEMORY, result.bytesPerConnection() / 1e3);
         }
     }
 }

@@ -13,36 +13,36 @@ import java.util.List;
 /** The baseline for durable writes: appends records to a preallocated file and calls fsync. */
 final class FsyncBaseline {
 
-    private static final int SIZE = 64 << 20;
+    private static final int FILE_SIZE_BYTES = 64 << 20;
 
     private FsyncBaseline() {}
 
     /**
      * Appends records for the given time.
      *
-     * @param group the number of records per fsync, which is the best case for that many concurrent clients
+     * @param batchSize the number of records per fsync, which is the best case for that many concurrent clients
      */
-    static LoadResult run(Path directory, byte[] entry, int group, Duration time) {
+    static LoadResult run(Path directory, byte[] entry, int batchSize, Duration time) {
         Path file = directory.resolve("bare.log");
         List<Long> nanos = new ArrayList<>();
         long start = System.nanoTime();
         try (FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.READ)) {
             preallocate(channel);
-            ByteBuffer buffer = ByteBuffer.allocateDirect(entry.length * group);
+            ByteBuffer buffer = ByteBuffer.allocateDirect(entry.length * batchSize);
             start = System.nanoTime();
             long position = 0;
             while (System.nanoTime() - start < time.toNanos()) {
                 long writeStart = System.nanoTime();
                 buffer.clear();
-                for (int i = 0; i < group; i++) {
+                for (int i = 0; i < batchSize; i++) {
                     buffer.put(entry);
                 }
                 buffer.flip();
-                position = position + buffer.remaining() > SIZE ? 0 : position;
+                position = position + buffer.remaining() > FILE_SIZE_BYTES ? 0 : position;
                 position += channel.write(buffer, position);
                 channel.force(false);
-                for (int i = 0; i < group; i++) {
+                for (int i = 0; i < batchSize; i++) {
                     nanos.add(System.nanoTime() - writeStart);
                 }
             }
@@ -64,7 +64,7 @@ final class FsyncBaseline {
 
     private static void preallocate(FileChannel channel) throws IOException {
         ByteBuffer zeros = ByteBuffer.allocateDirect(1 << 20);
-        for (long at = 0; at < SIZE; at += zeros.capacity()) {
+        for (long at = 0; at < FILE_SIZE_BYTES; at += zeros.capacity()) {
             zeros.clear();
             channel.write(zeros, at);
         }

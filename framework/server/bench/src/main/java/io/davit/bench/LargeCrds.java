@@ -12,10 +12,10 @@ import java.util.stream.IntStream;
 final class LargeCrds {
 
     private static final int KINDS_PER_GROUP = 10;
-    private static final int SECTIONS = 10;
-    private static final int PARTS = 5;
-    private static final int FIELDS = 10;
-    private static final int WORDS = 30;
+    private static final int SECTION_COUNT = 10;
+    private static final int PARTS_PER_SECTION = 5;
+    private static final int FIELDS_PER_PART = 10;
+    private static final int WORDS_PER_DESCRIPTION = 30;
 
     private final Random random = new Random(1);
 
@@ -29,18 +29,18 @@ final class LargeCrds {
             target.create(BenchCrds.collectionPath(group, kind, "default"), object.getBytes(StandardCharsets.UTF_8))
                     .block(LoadTarget.TIMEOUT);
         }
-        target.read("/apis").block(LoadTarget.TIMEOUT);
-        target.read("/openapi/v3").block(LoadTarget.TIMEOUT);
+        target.getBodyLength("/apis").block(LoadTarget.TIMEOUT);
+        target.getBodyLength("/openapi/v3").block(LoadTarget.TIMEOUT);
     }
 
     private String schema() {
-        return "{\"type\":\"object\",\"properties\":{\"spec\":" + objectSchema("section", SECTIONS, "") + "}}";
+        return "{\"type\":\"object\",\"properties\":{\"spec\":" + objectSchema("section", SECTION_COUNT, "") + "}}";
     }
 
-    private String objectSchema(String name, int count, String more) {
+    private String objectSchema(String name, int count, String extraKeywords) {
         return IntStream.range(0, count)
                 .mapToObj(number -> "\"" + name + number + "\":" + propertySchema(name))
-                .collect(Collectors.joining(",", "{\"type\":\"object\"," + more + "\"properties\":{", "}}"));
+                .collect(Collectors.joining(",", "{\"type\":\"object\"," + extraKeywords + "\"properties\":{", "}}"));
     }
 
     private String propertySchema(String name) {
@@ -48,15 +48,15 @@ final class LargeCrds {
             case "section" ->
                 objectSchema(
                         "part",
-                        PARTS,
+                        PARTS_PER_SECTION,
                         "\"x-kubernetes-validations\":[{\"rule\":\"has(self.part0) || has(self.part1)\"}],");
-            case "part" -> objectSchema("field", FIELDS, "");
-            default -> "{\"type\":\"string\",\"description\":\"" + description() + "\"}";
+            case "part" -> objectSchema("field", FIELDS_PER_PART, "");
+            default -> "{\"type\":\"string\",\"description\":\"" + randomDescription() + "\"}";
         };
     }
 
-    private String description() {
-        return IntStream.range(0, WORDS)
+    private String randomDescription() {
+        return IntStream.range(0, WORDS_PER_DESCRIPTION)
                 .mapToObj(word -> Integer.toString(random.nextInt(Integer.MAX_VALUE), Character.MAX_RADIX))
                 .collect(Collectors.joining(" "));
     }

@@ -7,12 +7,12 @@ import java.util.List;
 /**
  * The result of one load run against one server.
  *
- * @param count the number of successful requests
+ * @param requestCount the number of successful requests
  * @param elapsed the elapsed time
- * @param cpu the CPU time of the server's processes
+ * @param cpuTime the CPU time of the server's processes
  * @param latencyNanos the request latencies, ascending
  */
-record LoadResult(long count, Duration elapsed, Duration cpu, long[] latencyNanos) {
+record LoadResult(long requestCount, Duration elapsed, Duration cpuTime, long[] latencyNanos) {
 
     LoadResult {
         latencyNanos = latencyNanos.clone();
@@ -28,25 +28,25 @@ record LoadResult(long count, Duration elapsed, Duration cpu, long[] latencyNano
         return new LoadResult(nanos.length, time, cpu, nanos);
     }
 
-    double perSecond() {
-        return count / seconds(elapsed);
+    double requestsPerSecond() {
+        return requestCount / toSeconds(elapsed);
     }
 
     /** Returns the requests per second of CPU time, or 0 if the CPU time is unknown. */
-    double perCpuSecond() {
-        return cpu.isZero() ? 0 : count / seconds(cpu);
+    double requestsPerCpuSecond() {
+        return cpuTime.isZero() ? 0 : requestCount / toSeconds(cpuTime);
     }
 
     /** Returns a latency percentile in milliseconds. */
-    double percentile(double share) {
+    double percentileMillis(double quantile) {
         if (latencyNanos.length == 0) {
             return 0;
         }
-        int index = (int) Math.ceil(share * latencyNanos.length) - 1;
+        int index = (int) Math.ceil(quantile * latencyNanos.length) - 1;
         return latencyNanos[Math.max(0, index)] / 1e6;
     }
 
-    private static double seconds(Duration duration) {
+    private static double toSeconds(Duration duration) {
         return Math.max(1, duration.toNanos()) / 1e9;
     }
 }

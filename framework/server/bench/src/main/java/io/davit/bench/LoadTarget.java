@@ -30,7 +30,7 @@ final class LoadTarget implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static final ApplicationProtocolConfig HTTP2 = new ApplicationProtocolConfig(
+    private static final ApplicationProtocolConfig HTTP2_ALPN_CONFIG = new ApplicationProtocolConfig(
             Protocol.ALPN,
             SelectorFailureBehavior.NO_ADVERTISE,
             SelectedListenerFailureBehavior.ACCEPT,
@@ -38,29 +38,30 @@ final class LoadTarget implements AutoCloseable {
 
     private final URI address;
     private final String token;
-    private final SslContext tls;
-    private final ConnectionProvider connections;
+    private final SslContext sslContext;
+    private final ConnectionProvider connectionPool;
     private final HttpClient client;
-    private final ConnectionProvider singleConnection = newConnectionProvider("bench-http2", 1);
+    private final ConnectionProvider http2ConnectionPool = newConnectionProvider("bench-http2", 1);
     private final HttpClient http2Client;
     private final ProcessUsage usage;
 
-    LoadTarget(URI address, String token, @Nullable String caData, int clients, ProcessUsage usage) {
-        this(address, new ClientCredentials(token, null, caData), clients, usage);
+    LoadTarget(URI address, String token, @Nullable String caData, int maxConnections, ProcessUsage usage) {
+        this(address, new ClientCredentials(token, null, caData), maxConnections, usage);
     }
 
     /**
-     * @param clients the maximum number of connections
+     * @param maxConnections the maximum number of connections
      */
-    LoadTarget(URI address, ClientCredentials credentials, int clients, ProcessUsage usage) {
+    LoadTarget(URI address, ClientCredentials credentials, int maxConnections, ProcessUsage usage) {
         this.address = address;
         this.token = credentials.token();
-        this.tls = tls(tlsOf(credentials));
+        this.sslContext = buildSslContext(sslContextBuilder(credentials));
         this.usage = usage;
-        this.connections = newConnectionProvider("bench", clients);
-        this.client = client(connections);
-        SslContext multiplexed = tls(tlsOf(credentials).applicationProtocolConfig(HTTP2));
-        this.http2Client = client(singleConnection)
+        this.connectionPool = newConnectionProvider("bench", maxConnections);
+        this.client = createClient(connectionPool);
+        SslContext multiplexed =
+                buildSslContext(sslContextBuilder(credentials).applicationProtocolConfig(HTTP2_ALPN_CONFIG));
+        this.http2Client = createClient(http2ConnectionPool)
                 .protocol(HttpProtocol.H2)
                 .secure(spec -> spec.sslContext(multiplexed).handshakeTimeout(TIMEOUT));
     }
@@ -74,7 +75,7 @@ final class LoadTarget implements AutoCloseable {
     }
 
     /** Returns a client for this server that uses another connection pool. */
-    HttpClient client(ConnectionProvider provider) {
+    HttpClient createClient(ConnectionProvider provider) {
         return HttpClient.create(provider)
                 .baseUrl(address.toString())
                 .headers(headers -> {
@@ -84,7 +85,7 @@ final class LoadTarget implements AutoCloseable {
                         headers.set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token);
                     }
                 })
-                .secure(spec -> spec.sslContext(tls).handshakeTimeout(TIMEOUT));
+                .secure(spec -> spec.sslContext(sslContext).handshakeTimeout(TIMEOUT));
     }
 
     ProcessUsage usage() {
@@ -111,16 +112,16 @@ final class LoadTarget implements AutoCloseable {
     }
 
     /** Sends a GET, expects 200 and returns the length of the discarded body. */
-    Mono<Long> read(String path) {
-        return read(client, path);
+    Mono<Long> getBodyLength(String path) {
+        return getBodyLength(client, path);
     }
 
-    Mono<Long> read(String path, String mediaType) {
-        return read(client.headers(headers -> headers.set(HttpHeaderNames.ACCEPT, mediaType)), path);
+    Mono<Long> getBodyLength(String path, String mediaType) {
+        return getBodyLength(client.headers(headers -> headers.set(HttpHeaderNames.ACCEPT, mediaType)), path);
     }
 
     /** Returns whether the path exists. */
-    boolean serves(String path) {
+    boolean pathExists(String path) {
         Integer code = client.get()
                 .uri(path)
                 .responseSingle((response, body) ->
@@ -132,7 +133,7 @@ final class LoadTarget implements AutoCloseable {
         return code == 200;
     }
 
-    private static Mono<Long> read(HttpClient httpClient, String path) {
+    private static Mono<Long> getBodyLength(HttpClient httpClient, String path) {
         return httpClient
                 .get()
                 .uri(path)
@@ -146,7 +147,7 @@ final class LoadTarget implements AutoCloseable {
     }
 
     /** Sends an AdmissionReview and expects 200, regardless of the decision. */
-    Mono<Void> review(String path, byte[] review) {
+    Mono<Void> sendAdmissionReview(String path, byte[] review) {
         return send(client, HttpMethod.POST, path, review, List.of(200));
     }
 
@@ -192,8 +193,8 @@ final class LoadTarget implements AutoCloseable {
 
     @Override
     public void close() {
-        connections.disposeLater().block(TIMEOUT);
-        singleConnection.disposeLater().block(TIMEOUT);
+        connectionPool.disposeLater().block(TIMEOUT);
+        http2ConnectionPool.disposeLater().block(TIMEOUT);
     }
 
     private static Mono<Void> expectStatus(int code, int expectedStatus, String path) {
@@ -204,7 +205,7 @@ final class LoadTarget implements AutoCloseable {
         return new BenchException(path + " returned HTTP " + code + (text.isEmpty() ? "" : ": " + text.strip()));
     }
 
-    private static SslContextBuilder tlsOf(ClientCredentials credentials) {
+    private static SslContextBuilder sslContextBuilder(ClientCredentials credentials) {
         SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
         Credential clientCertificate = credentials.certificate();
         if (clientCertificate != null) {
@@ -216,7 +217,7 @@ final class LoadTarget implements AutoCloseable {
                 : builder.trustManager(new ByteArrayInputStream(caData.getBytes(StandardCharsets.US_ASCII)));
     }
 
-    private static SslContext tls(SslContextBuilder builder) {
+    private static SslContext buildSslContext(SslContextBuilder builder) {
         try {
             return builder.build();
         } catch (SSLException e) {

@@ -55,12 +55,12 @@ enum Measurement {
 
     private final String title;
     private final String unit;
-    private final String baseline;
+    private final String baselineName;
 
-    Measurement(String title, String unit, String baseline) {
+    Measurement(String title, String unit, String baselineName) {
         this.title = title;
         this.unit = unit;
-        this.baseline = baseline;
+        this.baselineName = baselineName;
     }
 
     String title() {
@@ -72,7 +72,7 @@ enum Measurement {
     }
 
     /** Returns the name of the figure's baseline from the same run. */
-    String baseline() {
-        return baseline;
+    String baselineName() {
+        return baselineName;
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 final class Payload {
 
     private static final int SETTINGS_PER_FILE = 30;
-    private static final List<String> FILES =
+    private static final List<String> PROPERTIES_FILES =
             IntStream.range(0, 4096).mapToObj(Payload::propertiesFile).toList();
 
     private Payload() {}
@@ -41,7 +41,7 @@ final class Payload {
         return ("""
                 {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s","labels":{"app":"bench","tier":"a"}},\
                 "data":{"config.properties":"%s"}}""")
-                .formatted(name, FILES.get(Math.floorMod(name.hashCode(), FILES.size())))
+                .formatted(name, PROPERTIES_FILES.get(Math.floorMod(name.hashCode(), PROPERTIES_FILES.size())))
                 .getBytes(StandardCharsets.UTF_8);
     }
 

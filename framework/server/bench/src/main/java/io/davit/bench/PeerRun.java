@@ -15,7 +15,7 @@ final class PeerRun implements AutoCloseable {
     private final StringBuilder problems = new StringBuilder();
     private final LoadTarget target;
     private final BenchSuite suite;
-    private final TurnScheduler turns;
+    private final TurnScheduler turnScheduler;
     private final PrintStream progress;
     private final CompletableFuture<Void> completion;
 
@@ -24,16 +24,22 @@ final class PeerRun implements AutoCloseable {
             BenchOptions.Peer peer,
             SampleObjects samples,
             BenchOptions options,
-            TurnScheduler turns,
+            TurnScheduler turnScheduler,
             PrintStream progress,
             Consumer<BenchSuite> load) {
-        this.turns = turns;
+        this.turnScheduler = turnScheduler;
         this.progress = progress;
         this.target = new LoadTarget(
-                peer.address(), peer.credentials(), BenchSuite.FILL_CLIENTS, new ProcessUsage(peer.pids()));
+                peer.address(), peer.credentials(), BenchSuite.FILL_CLIENT_COUNT, new ProcessUsage(peer.pids()));
         PrintStream nullOutput = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         this.suite = new BenchSuite(
-                target, samples, options, Math.min(options.objects(), MAX_OBJECTS), turns, nullOutput, () -> 0);
+                target,
+                samples,
+                options,
+                Math.min(options.objectCount(), MAX_OBJECTS),
+                turnScheduler,
+                nullOutput,
+                () -> 0);
         this.completion = CompletableFuture.runAsync(
                 () -> measure(load), Thread.ofPlatform().name("peer")::start);
     }
@@ -47,13 +53,13 @@ final class PeerRun implements AutoCloseable {
             load.accept(suite);
         } catch (RuntimeException e) {
             // The earlier results took minutes, so they are kept.
-            report("the peer's measurements are incomplete: " + e.getMessage());
+            reportProblem("the peer's measurements are incomplete: " + e.getMessage());
         } finally {
-            turns.leave();
+            turnScheduler.leave();
         }
     }
 
-    private void report(String problem) {
+    private void reportProblem(String problem) {
         progress.println(problem);
         problems.append(problem).append('\n');
     }
@@ -71,13 +77,13 @@ final class PeerRun implements AutoCloseable {
 
     @Override
     public void close() {
-        turns.cancel();
+        turnScheduler.cancel();
         try (target) {
             completion.join();
             progress.println("  cleaning up the peer");
-            String left = suite.removeAll();
+            String left = suite.deleteCreatedObjects();
             if (!left.isEmpty()) {
-                report("the peer has not yet removed " + left);
+                reportProblem("the peer has not yet removed " + left);
             }
         }
     }

@@ -15,7 +15,7 @@ record ProcessUsage(List<Long> pids) {
         pids = List.copyOf(pids);
     }
 
-    Duration cpu() {
+    Duration cpuTime() {
         return pids.stream()
                 .flatMap(process -> ProcessHandle.of(process).stream())
                 .flatMap(process -> process.info().totalCpuDuration().stream())
@@ -27,8 +27,8 @@ record ProcessUsage(List<Long> pids) {
         return pids.stream().mapToLong(ProcessUsage::readRss).sum();
     }
 
-    private static long readRss(long process) {
-        Path status = Path.of("/proc/" + process + "/status");
+    private static long readRss(long pid) {
+        Path status = Path.of("/proc/" + pid + "/status");
         if (!Files.isReadable(status)) {
             return 0;
         }

@@ -40,10 +40,10 @@ public final class RawServer {
     /** Longer responses are sent in chunks. */
     private static final int CHUNK_SIZE = 256 * 1024;
 
-    private static final byte[] FULL_CHUNK = text(CHUNK_SIZE);
+    private static final byte[] FULL_CHUNK = fillerBytes(CHUNK_SIZE);
 
-    private final Map<Integer, byte[]> bodies = new ConcurrentHashMap<>();
-    private final Sinks.Many<byte[]> events = Sinks.many().multicast().directAllOrNothing();
+    private final Map<Integer, byte[]> bodiesBySize = new ConcurrentHashMap<>();
+    private final Sinks.Many<byte[]> eventSink = Sinks.many().multicast().directAllOrNothing();
 
     RawServer() {}
 
@@ -62,7 +62,7 @@ public final class RawServer {
     }
 
     DisposableServer start(Credential serving) {
-        SslContext tls = tls(serving);
+        SslContext tls = createSslContext(serving);
         return HttpServer.create()
                 .host("127.0.0.1")
                 .port(0)
@@ -84,13 +84,13 @@ public final class RawServer {
         response.header(HttpHeaderNames.CONTENT_TYPE, "application/json")
                 .header(HttpHeaderNames.CONTENT_LENGTH, String.valueOf(length));
         if (length > CHUNK_SIZE) {
-            return response.send(chunks(length)).then();
+            return response.send(generateChunks(length)).then();
         }
-        byte[] body = bodies.computeIfAbsent((int) length, RawServer::text);
+        byte[] body = bodiesBySize.computeIfAbsent((int) length, RawServer::fillerBytes);
         return response.sendObject(Unpooled.wrappedBuffer(body)).then();
     }
 
-    private static Flux<ByteBuf> chunks(long length) {
+    private static Flux<ByteBuf> generateChunks(long length) {
         return Flux.generate(() -> length, (left, sink) -> {
             int next = (int) Math.min(left, CHUNK_SIZE);
             sink.next(Unpooled.wrappedBuffer(FULL_CHUNK, 0, next));
@@ -104,7 +104,9 @@ public final class RawServer {
     private Mono<Void> serveWatch(HttpServerRequest request, HttpServerResponse response) {
         return response.header(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED)
                 .send(
-                        Flux.concat(Mono.just(new byte[] {' '}), events.asFlux().onBackpressureBuffer(10_000))
+                        Flux.concat(
+                                        Mono.just(new byte[] {' '}),
+                                        eventSink.asFlux().onBackpressureBuffer(10_000))
                                 .map(Unpooled::wrappedBuffer),
                         each -> true)
                 .then();
@@ -114,17 +116,17 @@ public final class RawServer {
         return request.receive()
                 .aggregate()
                 .asByteArray()
-                .doOnNext(body -> events.emitNext(body, Sinks.EmitFailureHandler.FAIL_FAST))
+                .doOnNext(body -> eventSink.emitNext(body, Sinks.EmitFailureHandler.FAIL_FAST))
                 .then(response.status(201).send());
     }
 
-    private static byte[] text(int size) {
+    private static byte[] fillerBytes(int size) {
         byte[] body = new byte[size];
         Arrays.fill(body, (byte) 'x');
         return body;
     }
 
-    static SslContext tls(Credential serving) {
+    static SslContext createSslContext(Credential serving) {
         try {
             return SslContextBuilder.forServer(serving.key(), serving.chain())
                     .sslProvider(SslProvider.JDK)

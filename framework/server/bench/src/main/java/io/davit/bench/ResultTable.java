@@ -21,23 +21,23 @@ final class ResultTable {
                 "ratio",
                 peer == null ? "" : "peer",
                 peer == null ? "" : "ratio");
-        for (Measurement figure : Measurement.values()) {
-            OptionalDouble ours = davit.get(figure);
-            OptionalDouble theirs = peer == null ? OptionalDouble.empty() : peer.get(figure);
-            if (ours.isEmpty() && theirs.isEmpty()) {
+        for (Measurement measurement : Measurement.values()) {
+            OptionalDouble davitValue = davit.get(measurement);
+            OptionalDouble peerValue = peer == null ? OptionalDouble.empty() : peer.get(measurement);
+            if (davitValue.isEmpty() && peerValue.isEmpty()) {
                 continue;
             }
-            OptionalDouble other = baseline.get(figure);
+            OptionalDouble other = baseline.get(measurement);
             appendLine(
                     text,
-                    figure.title(),
-                    formatNumber(ours),
-                    figure.unit(),
+                    measurement.title(),
+                    formatNumber(davitValue),
+                    measurement.unit(),
                     formatNumber(other),
-                    other.isPresent() ? figure.baseline() : "",
-                    formatRatio(ours, other),
-                    formatNumber(theirs),
-                    formatRatio(ours, theirs));
+                    other.isPresent() ? measurement.baselineName() : "",
+                    formatRatio(davitValue, other),
+                    formatNumber(peerValue),
+                    formatRatio(davitValue, peerValue));
         }
         return text.toString();
     }
@@ -52,9 +52,9 @@ final class ResultTable {
         return String.format(Locale.ROOT, format, number);
     }
 
-    private static String formatRatio(OptionalDouble ours, OptionalDouble other) {
-        boolean comparable = ours.isPresent() && other.isPresent() && other.getAsDouble() != 0;
-        return comparable ? String.format(Locale.ROOT, "%.2f×", ours.getAsDouble() / other.getAsDouble()) : "";
+    private static String formatRatio(OptionalDouble davitValue, OptionalDouble other) {
+        boolean comparable = davitValue.isPresent() && other.isPresent() && other.getAsDouble() != 0;
+        return comparable ? String.format(Locale.ROOT, "%.2f×", davitValue.getAsDouble() / other.getAsDouble()) : "";
     }
 
     private static void appendLine(StringBuilder text, Object... columns) {

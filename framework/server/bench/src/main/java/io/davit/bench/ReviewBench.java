@@ -18,9 +18,9 @@ import java.util.function.ToDoubleFunction;
 public final class ReviewBench {
 
     private static final String RAW_SERVER_TITLE = "raw server";
-    private static final int CLIENTS = 16;
+    private static final int CLIENT_COUNT = 16;
     private static final int WARMUP_ROUNDS = 4;
-    private static final int ROUNDS = 5;
+    private static final int ROUND_COUNT = 5;
     private static final double P50 = 0.5;
     private static final double P99 = 0.99;
 
@@ -36,9 +36,10 @@ public final class ReviewBench {
     public static String run(Map<String, URI> webhooks, byte[] review, Duration roundDuration, PrintStream progress) {
         Map<String, List<LoadResult>> rounds = new LinkedHashMap<>();
         try (ReviewServer raw = new ReviewServer();
-                LoadTarget target = target(webhooks.values().iterator().next().resolve("/"));
-                LoadTarget baseline = target(URI.create(raw.url()))) {
-            for (int i = -WARMUP_ROUNDS; i < ROUNDS; i++) {
+                LoadTarget target =
+                        newLoadTarget(webhooks.values().iterator().next().resolve("/"));
+                LoadTarget baseline = newLoadTarget(URI.create(raw.url()))) {
+            for (int i = -WARMUP_ROUNDS; i < ROUND_COUNT; i++) {
                 progress.println(i < 0 ? "  warming up" : "  round " + (i + 1));
                 if (i == 0) {
                     rounds.clear();
@@ -47,22 +48,25 @@ public final class ReviewBench {
                         rounds,
                         RAW_SERVER_TITLE,
                         ClosedLoopLoad.run(
-                                baseline.usage(), CLIENTS, roundDuration, client -> baseline.review("/", review)));
+                                baseline.usage(),
+                                CLIENT_COUNT,
+                                roundDuration,
+                                client -> baseline.sendAdmissionReview("/", review)));
                 webhooks.forEach((title, url) -> addRound(
                         rounds,
                         title,
                         ClosedLoopLoad.run(
                                 target.usage(),
-                                CLIENTS,
+                                CLIENT_COUNT,
                                 roundDuration,
-                                client -> target.review(url.getPath(), review))));
+                                client -> target.sendAdmissionReview(url.getPath(), review))));
             }
         }
-        double rawRate = median(rounds.getOrDefault(RAW_SERVER_TITLE, List.of()), LoadResult::perSecond);
+        double rawRate = median(rounds.getOrDefault(RAW_SERVER_TITLE, List.of()), LoadResult::requestsPerSecond);
         StringBuilder table = new StringBuilder(String.format(
                 Locale.ROOT,
                 "%-28s %13s %7s %11s %9s%n",
-                CLIENTS + " clients",
+                CLIENT_COUNT + " clients",
                 "reviews per s",
                 "ratio",
                 "median, ms",
@@ -72,23 +76,23 @@ public final class ReviewBench {
     }
 
     private static void addRound(Map<String, List<LoadResult>> rounds, String title, LoadResult loadResult) {
-        rounds.computeIfAbsent(title, any -> new ArrayList<>()).add(loadResult);
+        rounds.computeIfAbsent(title, key -> new ArrayList<>()).add(loadResult);
     }
 
-    private static LoadTarget target(URI address) {
-        return new LoadTarget(address, "", null, CLIENTS, new ProcessUsage(List.of()));
+    private static LoadTarget newLoadTarget(URI address) {
+        return new LoadTarget(address, "", null, CLIENT_COUNT, new ProcessUsage(List.of()));
     }
 
     private static String formatLine(String title, List<LoadResult> rounds, double rawRate) {
-        double rate = median(rounds, LoadResult::perSecond);
+        double rate = median(rounds, LoadResult::requestsPerSecond);
         return String.format(
                 Locale.ROOT,
                 "%-28s %,13.0f %6.2f× %11.1f %9.1f%n",
                 title,
                 rate,
                 rate / rawRate,
-                median(rounds, each -> each.percentile(P50)),
-                median(rounds, each -> each.percentile(P99)));
+                median(rounds, each -> each.percentileMillis(P50)),
+                median(rounds, each -> each.percentileMillis(P99)));
     }
 
     private static double median(List<LoadResult> rounds, ToDoubleFunction<LoadResult> metric) {

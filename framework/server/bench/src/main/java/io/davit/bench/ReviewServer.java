@@ -15,13 +15,13 @@ import reactor.netty.http.server.HttpServerResponse;
 /** An admission webhook that immediately allows everything. {@code /echo} responds in the same way, with status 201. */
 final class ReviewServer implements AutoCloseable {
 
-    private static final String UID = "\"uid\":\"";
+    private static final String UID_PREFIX = "\"uid\":\"";
 
     private final Keyring keyring = Keyring.inMemory(HostNames.of(List.of("127.0.0.1")), Clock.systemUTC());
     private final DisposableServer server;
 
     ReviewServer() {
-        SslContext tls = RawServer.tls(keyring.serving());
+        SslContext tls = RawServer.createSslContext(keyring.serving());
         server = HttpServer.create()
                 .host("127.0.0.1")
                 .port(0)
@@ -33,14 +33,14 @@ final class ReviewServer implements AutoCloseable {
     static Mono<Void> allow(HttpServerRequest request, HttpServerResponse response) {
         return response.status(request.uri().startsWith("/echo") ? 201 : 200)
                 .header("Content-Type", "application/json")
-                .sendByteArray(request.receive().aggregate().asByteArray().map(ReviewServer::respond))
+                .sendByteArray(request.receive().aggregate().asByteArray().map(ReviewServer::buildAllowedResponse))
                 .then();
     }
 
     /** The uid of the request comes first in a review. */
-    private static byte[] respond(byte[] review) {
+    private static byte[] buildAllowedResponse(byte[] review) {
         String text = new String(review, 0, Math.min(review.length, 500), StandardCharsets.UTF_8);
-        int start = text.indexOf(UID) + UID.length();
+        int start = text.indexOf(UID_PREFIX) + UID_PREFIX.length();
         String uid = text.substring(start, text.indexOf('"', start));
         return ("{\"apiVersion\":\"admission.k8s.io/v1\",\"kind\":\"AdmissionReview\",\"response\":{\"uid\":\"" + uid
                         + "\",\"allowed\":true}}")

@@ -6,12 +6,12 @@ import java.util.List;
 /**
  * The objects of one run: ConfigMaps, or custom resources of the same size for CRD-only servers.
  *
- * @param run a unique name for the run
+ * @param runName a unique name for the run
  * @param usesCustomResources whether they are custom resources
  */
-record SampleObjects(String run, boolean usesCustomResources) {
+record SampleObjects(String runName, boolean usesCustomResources) {
 
-    private static final String NAMESPACES = "/api/v1/namespaces";
+    private static final String NAMESPACES_PATH = "/api/v1/namespaces";
     private static final String SCHEMA = """
             {"type":"object","properties":{"data":{"type":"object","additionalProperties":{"type":"string"}}}}""";
 
@@ -21,12 +21,12 @@ record SampleObjects(String run, boolean usesCustomResources) {
 
     /** A CRD-only server cannot create namespaces, so custom resources use one that every cluster has. */
     String namespace() {
-        return usesCustomResources ? "default" : run;
+        return usesCustomResources ? "default" : runName;
     }
 
     /** The API group of this run's custom resources. */
     String group() {
-        return run + ".davit.io";
+        return runName + ".davit.io";
     }
 
     /** Creates the namespaces or CRDs. */
@@ -35,8 +35,9 @@ record SampleObjects(String run, boolean usesCustomResources) {
             BenchCrds.create(target, group(), "Sample", SCHEMA);
             BenchCrds.create(target, group(), "Signal", SCHEMA);
         } else {
-            target.create(NAMESPACES, Payload.namespace(run)).block(LoadTarget.TIMEOUT);
-            target.create(NAMESPACES, Payload.namespace(run + "-watched")).block(LoadTarget.TIMEOUT);
+            target.create(NAMESPACES_PATH, Payload.namespace(runName)).block(LoadTarget.TIMEOUT);
+            target.create(NAMESPACES_PATH, Payload.namespace(runName + "-watched"))
+                    .block(LoadTarget.TIMEOUT);
         }
     }
 
@@ -44,35 +45,35 @@ record SampleObjects(String run, boolean usesCustomResources) {
     List<String> preparedPaths() {
         return usesCustomResources
                 ? List.of(BenchCrds.crdPath(group(), "Sample"), BenchCrds.crdPath(group(), "Signal"))
-                : List.of(NAMESPACES + "/" + run, NAMESPACES + "/" + run + "-watched");
+                : List.of(NAMESPACES_PATH + "/" + runName, NAMESPACES_PATH + "/" + runName + "-watched");
     }
 
     /** The collection that is filled, read and listed. */
     String collectionPath() {
         return usesCustomResources
                 ? BenchCrds.collectionPath(group(), "Sample", namespace())
-                : NAMESPACES + "/" + run + "/configmaps";
+                : NAMESPACES_PATH + "/" + runName + "/configmaps";
     }
 
     /** The collection that is watched. */
     String watchPath() {
         return usesCustomResources
                 ? BenchCrds.collectionPath(group(), "Signal", namespace())
-                : NAMESPACES + "/" + run + "-watched/configmaps";
+                : NAMESPACES_PATH + "/" + runName + "-watched/configmaps";
     }
 
-    byte[] object(String name) {
+    byte[] objectJson(String name) {
         return withKind(Payload.configMap(name), "Sample");
     }
 
     /**
      * @param resourceVersion the version of the object to replace; empty for an unconditional write
      */
-    byte[] object(String name, int generation, String resourceVersion) {
+    byte[] objectJson(String name, int generation, String resourceVersion) {
         return withKind(Payload.configMap(name, generation, resourceVersion), "Sample");
     }
 
-    byte[] watchedObject(String name) {
+    byte[] watchedObjectJson(String name) {
         return withKind(Payload.configMap(name), "Signal");
     }
 

@@ -17,7 +17,7 @@ import java.util.function.DoubleSupplier;
  */
 public final class SecurityBench {
 
-    private static final int ROUNDS = 7;
+    private static final int ROUND_COUNT = 7;
 
     /**
      * The number of warm-up rounds. A new server is slow until JIT compilation is done, especially with encryption,
@@ -25,9 +25,9 @@ public final class SecurityBench {
      */
     private static final int WARMUP_ROUNDS = 20;
 
-    private static final int CLIENTS = 16;
-    private static final int FEW_BINDINGS = 10;
-    private static final int MANY_BINDINGS = 10_000;
+    private static final int CLIENT_COUNT = 16;
+    private static final int SMALL_BINDING_COUNT = 10;
+    private static final int LARGE_BINDING_COUNT = 10_000;
 
     private final BenchOptions options;
     private final PrintStream progress;
@@ -48,16 +48,16 @@ public final class SecurityBench {
     }
 
     private String run() throws IOException {
-        try (SecuredServer plain = start("plain", FEW_BINDINGS)) {
-            try (SecuredServer bound = start("bound", MANY_BINDINGS)) {
+        try (SecuredServer plain = startServer("plain", SMALL_BINDING_COUNT)) {
+            try (SecuredServer bound = startServer("bound", LARGE_BINDING_COUNT)) {
                 compareRates(
                         "consistent GET, 10,000 role bindings",
                         "10",
                         () -> measureReads(bound),
                         () -> measureReads(plain));
             }
-            try (SecuredServer encrypted =
-                    start("encrypted", FEW_BINDINGS, "--encryption-provider-config", writeEncryptionConfig())) {
+            try (SecuredServer encrypted = startServer(
+                    "encrypted", SMALL_BINDING_COUNT, "--encryption-provider-config", writeEncryptionConfig())) {
                 compareRates(
                         "create, encrypted at rest",
                         "plain",
@@ -65,8 +65,13 @@ public final class SecurityBench {
                         () -> measureCreates(plain));
             }
             String log = directory.resolve("audit.log").toString();
-            try (SecuredServer audited = start(
-                    "audited", FEW_BINDINGS, "--audit-policy-file", writeAuditPolicy(), "--audit-log-path", log)) {
+            try (SecuredServer audited = startServer(
+                    "audited",
+                    SMALL_BINDING_COUNT,
+                    "--audit-policy-file",
+                    writeAuditPolicy(),
+                    "--audit-log-path",
+                    log)) {
                 compareRates(
                         "create, audited at Metadata level",
                         "off",
@@ -78,18 +83,18 @@ public final class SecurityBench {
         return table.toString();
     }
 
-    private SecuredServer start(String name, int bindings, String... arguments) {
+    private SecuredServer startServer(String name, int bindingCount, String... arguments) {
         progress.println("  " + name);
-        return SecuredServer.start(options, directory, name, bindings, List.of(arguments));
+        return SecuredServer.start(options, directory, name, bindingCount, List.of(arguments));
     }
 
     private double measureReads(SecuredServer server) {
-        return server.measureReads(options).perCpuSecond();
+        return server.measureReads(options).requestsPerCpuSecond();
     }
 
     private double measureCreates(SecuredServer server) {
-        return server.measureCreates(SecuredServer.roundDuration(options), "default", CLIENTS)
-                .perCpuSecond();
+        return server.measureCreates(SecuredServer.roundDuration(options), "default", CLIENT_COUNT)
+                .requestsPerCpuSecond();
     }
 
     /** Reports both rates per second of server CPU time, and their ratio. */
@@ -108,8 +113,8 @@ public final class SecurityBench {
 
     /** Runs the measurements in interleaved rounds and returns their results. */
     private static double[][] runRounds(List<DoubleSupplier> measurements) {
-        double[][] results = new double[measurements.size()][ROUNDS];
-        for (int round = -WARMUP_ROUNDS; round < ROUNDS; round++) {
+        double[][] results = new double[measurements.size()][ROUND_COUNT];
+        for (int round = -WARMUP_ROUNDS; round < ROUND_COUNT; round++) {
             for (int i = 0; i < results.length; i++) {
                 double result = measurements.get(i).getAsDouble();
                 if (round >= 0) {

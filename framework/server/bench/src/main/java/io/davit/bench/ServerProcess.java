@@ -22,29 +22,29 @@ public final class ServerProcess implements AutoCloseable {
 
     private final Process process;
     private final URI address;
-    private final long startedAt;
+    private final long startNanos;
 
-    private ServerProcess(Process process, URI address, long startedAt) {
+    private ServerProcess(Process process, URI address, long startNanos) {
         this.process = process;
         this.address = address;
-        this.startedAt = startedAt;
+        this.startNanos = startNanos;
     }
 
     /**
      * Starts the command and waits until it is ready.
      *
-     * @param errors the file that receives its standard error
+     * @param stderrFile the file that receives its standard error
      */
-    public static ServerProcess start(List<String> command, Path errors) {
-        long startedAt = System.nanoTime();
-        Process process = launch(command, errors);
+    public static ServerProcess start(List<String> command, Path stderrFile) {
+        long startNanos = System.nanoTime();
+        Process process = launch(command, stderrFile);
         CompletableFuture<URI> address = new CompletableFuture<>();
         Thread.ofVirtual().name("output").start(() -> readOutput(process, address));
         try {
-            return new ServerProcess(process, address.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS), startedAt);
+            return new ServerProcess(process, address.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS), startNanos);
         } catch (ExecutionException | TimeoutException e) {
             process.destroyForcibly();
-            throw new BenchException("a server did not start: " + errorOutput(errors), e);
+            throw new BenchException("a server did not start: " + readErrorOutput(stderrFile), e);
         } catch (InterruptedException e) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
@@ -57,8 +57,8 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /** Returns the {@link System#nanoTime()} at which the process was started. */
-    long startedAt() {
-        return startedAt;
+    long startNanos() {
+        return startNanos;
     }
 
     public long pid() {
@@ -66,13 +66,13 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /** Returns the CPU time used, or zero if it is unknown. */
-    public Duration cpu() {
-        return usage().cpu();
+    public Duration cpuTime() {
+        return usage().cpuTime();
     }
 
     /** Triggers a full GC and returns the live heap in bytes. */
-    public long liveHeap() {
-        return Heap.liveBytes(pid());
+    public long measureLiveHeapBytes() {
+        return HeapProbe.measureLiveBytes(pid());
     }
 
     ProcessUsage usage() {
@@ -93,9 +93,11 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    private static Process launch(List<String> command, Path errors) {
+    private static Process launch(List<String> command, Path stderrFile) {
         try {
-            return new ProcessBuilder(command).redirectError(errors.toFile()).start();
+            return new ProcessBuilder(command)
+                    .redirectError(stderrFile.toFile())
+                    .start();
         } catch (IOException e) {
             throw new BenchException("cannot run " + command.getFirst() + ": " + e.getMessage(), e);
         }
@@ -117,9 +119,9 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    private static String errorOutput(Path errors) {
+    private static String readErrorOutput(Path stderrFile) {
         try {
-            String text = Files.readString(errors).strip();
+            String text = Files.readString(stderrFile).strip();
             return text.isEmpty() ? "it wrote nothing to standard error" : text;
         } catch (IOException e) {
             return "cannot read its standard error: " + e.getMessage();

@@ -18,18 +18,18 @@ final class TurnScheduler {
 
     private static final Duration ROUND_DURATION = Duration.ofSeconds(1);
 
-    private final Phaser rounds;
+    private final Phaser phaser;
     private final Lock turnLock = new ReentrantLock();
     private final int serverCount;
 
     TurnScheduler(int serverCount) {
         this.serverCount = serverCount;
-        this.rounds = new Phaser(serverCount);
+        this.phaser = new Phaser(serverCount);
     }
 
     /** Waits until all servers have finished the previous round, and runs the step while the others are idle. */
     <T> T runInTurn(Supplier<T> step) {
-        if (rounds.arriveAndAwaitAdvance() < 0) {
+        if (phaser.arriveAndAwaitAdvance() < 0) {
             throw new BenchException("the benchmark was canceled");
         }
         turnLock.lock();
@@ -54,20 +54,20 @@ final class TurnScheduler {
     LoadResult runLoad(ProcessUsage usage, int clients, Duration time, IntFunction<Mono<?>> request) {
         long count = serverCount == 1 ? 1 : Math.max(1, time.dividedBy(ROUND_DURATION));
         List<LoadResult> results = new ArrayList<>();
-        Duration cpuBefore = runInTurn(usage::cpu);
+        Duration cpuBefore = runInTurn(usage::cpuTime);
         for (int turn = 0; turn < count; turn++) {
             results.add(runInTurn(() -> ClosedLoopLoad.run(usage, clients, time.dividedBy(count), request)));
         }
-        return LoadResult.sum(results, usage.cpu().minus(cpuBefore));
+        return LoadResult.sum(results, usage.cpuTime().minus(cpuBefore));
     }
 
     /** Lets the other servers continue without the calling thread's server. */
     void leave() {
-        rounds.arriveAndDeregister();
+        phaser.arriveAndDeregister();
     }
 
     /** Makes all further turns fail. */
     void cancel() {
-        rounds.forceTermination();
+        phaser.forceTermination();
     }
 }

@@ -18,7 +18,7 @@ import reactor.netty.DisposableServer;
 
 class ClosedLoopLoadTest {
 
-    private static final Duration DURATION = Duration.ofMillis(300);
+    private static final Duration LOAD_DURATION = Duration.ofMillis(300);
 
     private static DisposableServer server;
     private static LoadTarget target;
@@ -27,11 +27,11 @@ class ClosedLoopLoadTest {
     static void startServer() {
         Keyring keyring = Keyring.inMemory(HostNames.of(List.of("127.0.0.1")), Clock.systemUTC());
         server = new RawServer().start(keyring.serving());
-        String authority = new Credential(keyring.serving().key(), List.of(keyring.authority())).certificatePem();
+        String caPem = new Credential(keyring.serving().key(), List.of(keyring.authority())).certificatePem();
         target = new LoadTarget(
                 URI.create("https://127.0.0.1:" + server.port()),
                 "token",
-                authority,
+                caPem,
                 8,
                 new ProcessUsage(List.of(ProcessHandle.current().pid())));
     }
@@ -44,29 +44,33 @@ class ClosedLoopLoadTest {
 
     @Test
     void countsCompletedRequests() {
-        LoadResult loadResult = ClosedLoopLoad.run(target.usage(), 4, DURATION, client -> target.get("/bytes/100"));
+        LoadResult loadResult =
+                ClosedLoopLoad.run(target.usage(), 4, LOAD_DURATION, client -> target.get("/bytes/100"));
 
-        assertThat(loadResult.count()).isPositive();
-        assertThat(loadResult.latencyNanos()).hasSize((int) loadResult.count());
-        assertThat(loadResult.elapsed()).isBetween(DURATION, DURATION.plusSeconds(30));
-        assertThat(loadResult.percentile(0.5)).isPositive().isLessThanOrEqualTo(loadResult.percentile(0.99));
+        assertThat(loadResult.requestCount()).isPositive();
+        assertThat(loadResult.latencyNanos()).hasSize((int) loadResult.requestCount());
+        assertThat(loadResult.elapsed()).isBetween(LOAD_DURATION, LOAD_DURATION.plusSeconds(30));
+        assertThat(loadResult.percentileMillis(0.5))
+                .isPositive()
+                .isLessThanOrEqualTo(loadResult.percentileMillis(0.99));
     }
 
     @Test
-    void anUnexpectedResponseEndsTheLoad() {
-        assertThatThrownBy(() -> ClosedLoopLoad.run(target.usage(), 2, DURATION, client -> target.get("/nothing")))
+    void abortsLoadOnUnexpectedStatusCode() {
+        assertThatThrownBy(() -> ClosedLoopLoad.run(target.usage(), 2, LOAD_DURATION, client -> target.get("/nothing")))
                 .isInstanceOf(BenchException.class)
                 .hasMessageContaining("/nothing returned HTTP 404");
     }
 
     @Test
-    void everyWatcherGetsEveryEvent() {
+    void deliversEveryEventToEveryWatcher() {
         byte[] event = "an event\n".getBytes(StandardCharsets.UTF_8);
 
-        Fanout.Result result = Fanout.run(target, "/watch", 5, DURATION, number -> target.create("/events", event));
+        Fanout.Result result =
+                Fanout.run(target, "/watch", 5, LOAD_DURATION, number -> target.create("/events", event));
 
-        assertThat(result.expectedDeliveries()).isEqualTo(30);
-        assertThat(result.deliveries()).isEqualTo(30);
-        assertThat(result.eventLatency().percentile(0.5)).isPositive();
+        assertThat(result.expectedDeliveryCount()).isEqualTo(30);
+        assertThat(result.deliveryCount()).isEqualTo(30);
+        assertThat(result.eventLatency().percentileMillis(0.5)).isPositive();
     }
 }

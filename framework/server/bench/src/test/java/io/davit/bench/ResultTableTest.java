@@ -41,20 +41,21 @@ class ResultTableTest {
                 4, Duration.ofSeconds(2), Duration.ofSeconds(1), new long[] {4_000_000, 1_000_000, 3_000_000, 2_000_000
                 });
 
-        assertThat(loadResult.percentile(0.5)).isEqualTo(2);
-        assertThat(loadResult.percentile(1)).isEqualTo(4);
-        assertThat(loadResult.perSecond()).isEqualTo(2);
-        assertThat(loadResult.perCpuSecond()).isEqualTo(4);
+        assertThat(loadResult.percentileMillis(0.5)).isEqualTo(2);
+        assertThat(loadResult.percentileMillis(1)).isEqualTo(4);
+        assertThat(loadResult.requestsPerSecond()).isEqualTo(2);
+        assertThat(loadResult.requestsPerCpuSecond()).isEqualTo(4);
     }
 
     @Test
-    void readsUsedHeapOfEveryCollector() {
-        assertThat(Heap.parseUsedBytes(
+    void parsesUsedHeapForEachGarbageCollector() {
+        assertThat(HeapProbe.parseUsedBytes(
                         " garbage-first heap   total reserved 6092800K, committed 391168K, used 4466K [0x0]"))
                 .isEqualTo(4466L << 10);
-        assertThat(Heap.parseUsedBytes(" Tenured  total 174784K, used 2M [0x0, 0x1)"))
+        assertThat(HeapProbe.parseUsedBytes(" Tenured  total 174784K, used 2M [0x0, 0x1)"))
                 .isEqualTo(2L << 20);
-        assertThat(Heap.parseUsedBytes("  region size 4096K, 1 young (4096K)")).isZero();
+        assertThat(HeapProbe.parseUsedBytes("  region size 4096K, 1 young (4096K)"))
+                .isZero();
     }
 
     @Test

@@ -10,40 +10,40 @@ import org.junit.jupiter.api.Test;
 
 class TurnSchedulerTest {
 
-    private final TurnScheduler turns = new TurnScheduler(2);
-    private final List<String> log = new CopyOnWriteArrayList<>();
+    private final TurnScheduler turnScheduler = new TurnScheduler(2);
+    private final List<String> stepLog = new CopyOnWriteArrayList<>();
 
     private CompletableFuture<Void> takeTurns(int count) {
         return CompletableFuture.runAsync(
                 () -> {
                     for (int round = 1; round <= count; round++) {
                         String name = Integer.toString(round);
-                        turns.run(() -> {
-                            log.add("start " + name);
+                        turnScheduler.run(() -> {
+                            stepLog.add("start " + name);
                             Thread.yield();
-                            log.add("end " + name);
+                            stepLog.add("end " + name);
                         });
                     }
-                    turns.leave();
+                    turnScheduler.leave();
                 },
                 Thread.ofPlatform()::start);
     }
 
     @Test
-    void serversAlternateUntilOneLeaves() {
+    void alternatesServersUntilOneDeregisters() {
         CompletableFuture.allOf(takeTurns(2), takeTurns(3)).join();
 
-        assertThat(String.join(", ", log))
+        assertThat(String.join(", ", stepLog))
                 .isEqualTo("start 1, end 1, start 1, end 1, start 2, end 2, start 2, end 2, start 3, end 3");
     }
 
     @Test
-    void cancelingReleasesAWaitingServer() {
+    void failsWaitingTurnOnCancel() {
         CompletableFuture<Void> waiting = takeTurns(1);
 
-        turns.cancel();
+        turnScheduler.cancel();
 
         assertThatThrownBy(waiting::join).hasRootCauseMessage("the benchmark was canceled");
-        assertThat(log).isEmpty();
+        assertThat(stepLog).isEmpty();
     }
 }

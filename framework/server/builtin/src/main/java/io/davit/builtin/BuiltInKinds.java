@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class BuiltInKinds {
 
     /** The API groups in discovery order. Unlisted groups come after them. */
-    private static final List<String> GROUPS = List.of(
+    private static final List<String> GROUP_DISCOVERY_ORDER = List.of(
             "",
             "apiregistration.k8s.io",
             "apps",
@@ -65,12 +65,12 @@ public final class BuiltInKinds {
             "resource.k8s.io",
             "flowcontrol.apiserver.k8s.io");
 
-    private final List<BuiltInKind> all;
-    private final Map<GroupVersionResource, BuiltInKind> byResource = new HashMap<>();
+    private final List<BuiltInKind> kinds;
+    private final Map<GroupVersionResource, BuiltInKind> kindsByResource = new HashMap<>();
 
-    private BuiltInKinds(List<BuiltInKind> all) {
-        this.all = all;
-        all.forEach(kind -> byResource.put(kind.definition().resource(), kind));
+    private BuiltInKinds(List<BuiltInKind> kinds) {
+        this.kinds = kinds;
+        kinds.forEach(kind -> kindsByResource.put(kind.definition().resource(), kind));
     }
 
     /** Collects the kinds that the {@code …Kinds} classes declare. */
@@ -109,26 +109,27 @@ public final class BuiltInKinds {
     }
 
     private static int groupOrder(BuiltInKind kind) {
-        int index = GROUPS.indexOf(kind.definition().groupVersion().group());
-        return index < 0 ? GROUPS.size() : index;
+        int index =
+                GROUP_DISCOVERY_ORDER.indexOf(kind.definition().groupVersion().group());
+        return index < 0 ? GROUP_DISCOVERY_ORDER.size() : index;
     }
 
     /** Returns all kinds, with groups in discovery order and each group's preferred version first. */
     public List<BuiltInKind> all() {
-        return all;
+        return kinds;
     }
 
-    /** Returns the resource definitions of all kinds, in the order of {@link #all}. */
+    /** Returns the resource definitions of all kinds, in the order of {@link #kinds}. */
     public List<ResourceDefinition> resources() {
-        return all.stream().map(BuiltInKind::definition).toList();
+        return kinds.stream().map(BuiltInKind::definition).toList();
     }
 
-    public @Nullable BuiltInKind kind(GroupVersionResource resource) {
-        return byResource.get(resource);
+    public @Nullable BuiltInKind findKind(GroupVersionResource resource) {
+        return kindsByResource.get(resource);
     }
 
-    public @Nullable ResourceDefinition resource(GroupVersionResource resource) {
-        BuiltInKind kind = kind(resource);
+    public @Nullable ResourceDefinition findResourceDefinition(GroupVersionResource resource) {
+        BuiltInKind kind = findKind(resource);
         return kind == null ? null : kind.definition();
     }
 }

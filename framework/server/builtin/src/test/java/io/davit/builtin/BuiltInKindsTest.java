@@ -19,13 +19,13 @@ import tools.jackson.databind.node.StringNode;
 
 class BuiltInKindsTest {
 
-    private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
+    private static final GroupVersionResource PODS_RESOURCE = new GroupVersionResource("", "v1", "pods");
 
     private final BuiltInKinds kinds = BuiltInKinds.load();
 
     @Test
     void declaresResourceNamesScopeAndVerbs() {
-        ResourceDefinition pods = definition(PODS);
+        ResourceDefinition pods = resourceDefinition(PODS_RESOURCE);
         assertThat(pods.kind()).isEqualTo(new GroupVersionKind("", "v1", "Pod"));
         assertThat(pods.listKind()).isEqualTo("PodList");
         assertThat(pods.singular()).isEqualTo("pod");
@@ -38,21 +38,23 @@ class BuiltInKindsTest {
 
     @Test
     void declaresSubresourcesWithTheirKinds() {
-        Subresource eviction = Objects.requireNonNull(definition(PODS).subresource("eviction"));
+        Subresource eviction =
+                Objects.requireNonNull(resourceDefinition(PODS_RESOURCE).subresource("eviction"));
         assertThat(eviction.kind()).isEqualTo(new GroupVersionKind("policy", "v1", "Eviction"));
         assertThat(eviction.hasOwnGroupVersion()).isTrue();
-        Subresource status = Objects.requireNonNull(definition(PODS).subresource("status"));
-        assertThat(status.kind()).isEqualTo(definition(PODS).kind());
+        Subresource status =
+                Objects.requireNonNull(resourceDefinition(PODS_RESOURCE).subresource("status"));
+        assertThat(status.kind()).isEqualTo(resourceDefinition(PODS_RESOURCE).kind());
         assertThat(status.hasOwnGroupVersion()).isFalse();
     }
 
     @Test
-    void everyResourceAndListHasATraversableSchema() {
+    void providesSchemaForEveryResourceAndListKind() {
         Set<String> seen = new HashSet<>();
         for (ResourceDefinition definition : kinds.resources()) {
             assertThat(definition.schema().properties()).as("%s", definition).containsKeys("apiVersion", "kind");
-            walk(definition.schema(), seen);
-            if (definition.allows("list")) {
+            collectSchemaReferences(definition.schema(), seen);
+            if (definition.supportsVerb("list")) {
                 GroupVersionKind list = definition.groupVersion().kind(definition.listKind());
                 assertThat(BuiltInSchemas.schemaFor(list).properties())
                         .as("%s", list)
@@ -64,7 +66,7 @@ class BuiltInKindsTest {
     }
 
     @Test
-    void everySubresourceKindHasASchema() {
+    void providesSchemaForEverySubresourceKind() {
         for (ResourceDefinition definition : kinds.resources()) {
             for (Subresource subresource : definition.subresources().values()) {
                 assertThat(BuiltInSchemas.schemaFor(subresource.kind()).properties())
@@ -76,33 +78,34 @@ class BuiltInKindsTest {
 
     @Test
     void schemasCarryTypesFormatsAndMergeStrategies() {
-        Schema spec = property(definition(PODS).schema(), "spec");
+        Schema spec = requireProperty(resourceDefinition(PODS_RESOURCE).schema(), "spec");
         assertThat(spec.reference()).isEqualTo("io.k8s.api.core.v1.PodSpec");
         assertThat(spec.required()).containsExactly("containers");
-        Schema containers = property(spec, "containers");
+        Schema containers = requireProperty(spec, "containers");
         assertThat(containers.type()).isEqualTo("array");
         assertThat(containers.listType()).isEqualTo(ListType.MAP);
         assertThat(containers.listMapKeys()).containsExactly("name");
         assertThat(containers.patchStrategies()).containsExactly("merge");
         assertThat(containers.patchMergeKey()).isEqualTo("name");
-        Schema port = Objects.requireNonNull(
-                property(Objects.requireNonNull(containers.items()), "ports").items());
-        assertThat(property(port, "containerPort").format()).isEqualTo("int32");
-        assertThat(property(port, "protocol").defaultValue()).isEqualTo(StringNode.valueOf("TCP"));
-        assertThat(property(port, "protocol").enumeration())
+        Schema port = Objects.requireNonNull(requireProperty(Objects.requireNonNull(containers.items()), "ports")
+                .items());
+        assertThat(requireProperty(port, "containerPort").format()).isEqualTo("int32");
+        assertThat(requireProperty(port, "protocol").defaultValue()).isEqualTo(StringNode.valueOf("TCP"));
+        assertThat(requireProperty(port, "protocol").enumeration())
                 .containsExactly(StringNode.valueOf("SCTP"), StringNode.valueOf("TCP"), StringNode.valueOf("UDP"));
-        assertThat(property(spec, "volumes").patchStrategies()).containsExactlyInAnyOrder("merge", "retainKeys");
-        assertThat(property(spec, "nodeSelector").atomicMap()).isTrue();
+        assertThat(requireProperty(spec, "volumes").patchStrategies()).containsExactlyInAnyOrder("merge", "retainKeys");
+        assertThat(requireProperty(spec, "nodeSelector").atomicMap()).isTrue();
     }
 
     @Test
     void schemasMarkIntOrStringAndDateTimeFields() {
         GroupVersionKind service = new GroupVersionKind("", "v1", "Service");
-        Schema ports = property(property(BuiltInSchemas.schemaFor(service), "spec"), "ports");
-        Schema target = property(Objects.requireNonNull(ports.items()), "targetPort");
+        Schema ports = requireProperty(requireProperty(BuiltInSchemas.schemaFor(service), "spec"), "ports");
+        Schema target = requireProperty(Objects.requireNonNull(ports.items()), "targetPort");
         assertThat(target.intOrString()).isTrue();
         assertThat(target.reference()).isEqualTo("io.k8s.apimachinery.pkg.util.intstr.IntOrString");
-        Schema created = property(property(definition(PODS).schema(), "metadata"), "creationTimestamp");
+        Schema created = requireProperty(
+                requireProperty(resourceDefinition(PODS_RESOURCE).schema(), "metadata"), "creationTimestamp");
         assertThat(created.format()).isEqualTo("date-time");
     }
 
@@ -114,33 +117,33 @@ class BuiltInKindsTest {
 
     @Test
     void selectableFieldsReadTheirPathOrADefault() {
-        assertThat(definition(PODS).selectableFields())
-                .extracting(SelectableField::label, SelectableField::absent)
+        assertThat(resourceDefinition(PODS_RESOURCE).selectableFields())
+                .extracting(SelectableField::label, SelectableField::defaultValue)
                 .contains(org.assertj.core.api.Assertions.tuple("spec.hostNetwork", "false"));
-        ResourceDefinition events = definition(new GroupVersionResource("", "v1", "events"));
+        ResourceDefinition events = resourceDefinition(new GroupVersionResource("", "v1", "events"));
         assertThat(events.selectableFields())
                 .anySatisfy(field -> assertThat(entry(field.label(), String.join(".", field.path())))
                         .isEqualTo(entry("source", "source.component")));
     }
 
-    private ResourceDefinition definition(GroupVersionResource resource) {
-        return Objects.requireNonNull(kinds.resource(resource), resource::toString);
+    private ResourceDefinition resourceDefinition(GroupVersionResource resource) {
+        return Objects.requireNonNull(kinds.findResourceDefinition(resource), resource::toString);
     }
 
-    private static Schema property(Schema schema, String name) {
+    private static Schema requireProperty(Schema schema, String name) {
         return Objects.requireNonNull(schema.property(name), name);
     }
 
-    private static void walk(Schema schema, Set<String> seen) {
+    private static void collectSchemaReferences(Schema schema, Set<String> seen) {
         if (!schema.reference().isEmpty() && !seen.add(schema.reference())) {
             return;
         }
-        schema.properties().values().forEach(property -> walk(property, seen));
+        schema.properties().values().forEach(property -> collectSchemaReferences(property, seen));
         if (schema.items() != null) {
-            walk(schema.items(), seen);
+            collectSchemaReferences(schema.items(), seen);
         }
         if (schema.additionalProperties() != null) {
-            walk(schema.additionalProperties(), seen);
+            collectSchemaReferences(schema.additionalProperties(), seen);
         }
     }
 }

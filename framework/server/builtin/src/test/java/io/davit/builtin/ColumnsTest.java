@@ -22,15 +22,15 @@ class ColumnsTest {
 
     private static final BuiltInKinds KINDS = BuiltInKinds.load();
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
-    private static final String META = "metadata: {name: x, creationTimestamp: '2026-03-01T11:55:00Z'}\n";
+    private static final String METADATA_YAML = "metadata: {name: x, creationTimestamp: '2026-03-01T11:55:00Z'}\n";
 
-    private final YAMLMapper yaml = new YAMLMapper();
+    private final YAMLMapper yamlMapper = new YAMLMapper();
 
     @Test
-    void hasTheColumnsOfEveryBuiltInResource() throws Exception {
+    void definesExpectedColumnsForEveryBuiltInResource() throws Exception {
         try (InputStream in = ColumnsTest.class.getResourceAsStream("table-columns.yaml")) {
             Map<String, JsonNode> expected = new java.util.TreeMap<>();
-            yaml.readTree(in).properties().forEach(e -> expected.put(e.getKey(), e.getValue()));
+            yamlMapper.readTree(in).properties().forEach(e -> expected.put(e.getKey(), e.getValue()));
             assertThat(expected).hasSizeGreaterThan(50);
             expected.forEach((resource, columns) -> {
                 List<String> want = new ArrayList<>();
@@ -38,7 +38,7 @@ class ColumnsTest {
                         + c.path("type").asString() + " " + c.path("format").asString("") + " "
                         + c.path("priority").asInt()));
                 String[] parts = resource.split("/");
-                assertThat(printer(parts[0].equals("core") ? "" : parts[0], parts[1], parts[2])
+                assertThat(tablePrinter(parts[0].equals("core") ? "" : parts[0], parts[1], parts[2])
                                 .columns())
                         .as(resource)
                         .extracting(c -> c.name() + " " + c.type() + " " + c.format() + " " + c.priority())
@@ -48,17 +48,17 @@ class ColumnsTest {
     }
 
     @Test
-    void printsAnObjectWithoutAnyContent() {
-        assertThat(cells("", "configmaps", "{}")).isEqualTo("[\"\",0,\"<unknown>\"]");
-        assertThat(cells("", "secrets", "{}")).isEqualTo("[\"\",\"\",0,\"<unknown>\"]");
-        assertThat(cells("", "limitranges", "{}")).isEqualTo("[\"\",\"0001-01-01T00:00:00Z\"]");
-        assertThat(cells("", "pods", "{}")).startsWith("[\"\",\"0/0\",\"\",\"0\",\"<unknown>\"");
+    void printsEmptyObject() {
+        assertThat(printCells("", "configmaps", "{}")).isEqualTo("[\"\",0,\"<unknown>\"]");
+        assertThat(printCells("", "secrets", "{}")).isEqualTo("[\"\",\"\",0,\"<unknown>\"]");
+        assertThat(printCells("", "limitranges", "{}")).isEqualTo("[\"\",\"0001-01-01T00:00:00Z\"]");
+        assertThat(printCells("", "pods", "{}")).startsWith("[\"\",\"0/0\",\"\",\"0\",\"<unknown>\"");
     }
 
     @Test
     void sortsFlowSchemasByPrecedence() {
-        TablePrinter printer = printer("flowcontrol.apiserver.k8s.io", "v1", "flowschemas");
-        var order = Objects.requireNonNull(printer.order());
+        TablePrinter printer = tablePrinter("flowcontrol.apiserver.k8s.io", "v1", "flowschemas");
+        var order = Objects.requireNonNull(printer.rowComparator());
         assertThat(java.util.stream.Stream.of(flowSchema("b", 9), flowSchema("a", 10), flowSchema("a", 9))
                         .sorted(order)
                         .map(each -> each.path("metadata").path("name").asString()
@@ -103,7 +103,7 @@ class ColumnsTest {
     }
 
     @Test
-    void fallsBackFromCompletedWhileAContainerRuns() {
+    void doesNotPrintCompletedWhileAnotherContainerIsRunning() {
         String statuses = """
                   containerStatuses:
                   - {name: a, state: {terminated: {exitCode: 0, reason: Completed}}}
@@ -162,11 +162,11 @@ class ColumnsTest {
     }
 
     @Test
-    void marksCompletedPodsInTheRow() {
-        TablePrinter pods = printer("", "v1", "pods");
-        assertThat(pods.conditions(object("status: {phase: Failed}")))
+    void addsCompletedRowConditionForFinishedPod() {
+        TablePrinter pods = tablePrinter("", "v1", "pods");
+        assertThat(pods.conditions(parseYaml("status: {phase: Failed}")))
                 .containsExactly(new RowCondition("Completed", "True", "Failed", "The pod failed."));
-        assertThat(pods.conditions(object("status: {phase: Running}"))).isEmpty();
+        assertThat(pods.conditions(parseYaml("status: {phase: Running}"))).isEmpty();
     }
 
     @Test
@@ -189,37 +189,37 @@ class ColumnsTest {
     }
 
     @Test
-    void printsTheFirstFewAddresses() {
-        assertThat(cells("", "endpoints", META + """
+    void truncatesEndpointAddressList() {
+        assertThat(printCells("", "endpoints", METADATA_YAML + """
                 subsets:
                 - addresses: [{ip: 1.1.1.1}, {ip: '::2'}]
                   ports: [{port: 80}, {port: 81}]
                 """))
                 .isEqualTo("[\"x\",\"1.1.1.1:80,[::2]:80,1.1.1.1:81 + 1 more...\",\"5m\"]");
-        assertThat(cells("", "endpoints", META)).contains("<none>");
-        assertThat(cells(
+        assertThat(printCells("", "endpoints", METADATA_YAML)).contains("<none>");
+        assertThat(printCells(
                         "discovery.k8s.io",
                         "endpointslices",
-                        META + "addressType: IPv4\nports: [{name: a}, {port: 8}, {}]"))
+                        METADATA_YAML + "addressType: IPv4\nports: [{name: a}, {port: 8}, {}]"))
                 .isEqualTo("[\"x\",\"IPv4\",\"a,8,*\",\"<unset>\",\"5m\"]");
     }
 
     @Test
     void printsHostsOfIngresses() {
         assertThat(
-                        cells(
+                        printCells(
                                 "networking.k8s.io",
                                 "ingresses",
-                                META
+                                METADATA_YAML
                                         + "spec: {tls: [{}], ingressClassName: n, rules: [{host: a}, {host: b}, {host: c}, {host: d}, {host: e}]}"))
                 .isEqualTo("[\"x\",\"n\",\"a,b,c + 2 more...\",\"\",\"80, 443\",\"5m\"]");
-        assertThat(cells("networking.k8s.io", "ingresses", META + "spec: {rules: [{}]}"))
+        assertThat(printCells("networking.k8s.io", "ingresses", METADATA_YAML + "spec: {rules: [{}]}"))
                 .isEqualTo("[\"x\",\"<none>\",\"*\",\"\",\"80\",\"5m\"]");
     }
 
     @Test
     void printsWorkloads() {
-        assertThat(cells("apps", "deployments", META + """
+        assertThat(printCells("apps", "deployments", METADATA_YAML + """
                 spec:
                   replicas: 3
                   selector: {matchLabels: {app: web}, matchExpressions: [{key: a, operator: NotIn, values: [z, b]}, {key: q, operator: DoesNotExist}]}
@@ -227,10 +227,10 @@ class ColumnsTest {
                 status: {readyReplicas: 2, updatedReplicas: 1}
                 """))
                 .isEqualTo("[\"x\",\"2/3\",1,0,\"5m\",\"a,b\",\"i,j\",\"a notin (b,z),app=web,!q\"]");
-        assertThat(cells(
+        assertThat(printCells(
                         "apps",
                         "controllerrevisions",
-                        META.replace(
+                        METADATA_YAML.replace(
                                         "}",
                                         ", ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, controller: true}]}")
                                 + "revision: 7"))
@@ -253,17 +253,17 @@ class ColumnsTest {
                         "status: {conditions: [{type: Suspended, status: 'True'}, {type: Failed, status: 'False'}]}"))
                 .startsWith("[\"x\",\"Suspended\",\"0/1\",\"\"");
         assertThat(
-                        cells(
+                        printCells(
                                 "batch",
                                 "cronjobs",
-                                META
+                                METADATA_YAML
                                         + "spec: {schedule: '@daily'}\nstatus: {active: [{}], lastScheduleTime: '2026-03-01T09:00:00Z'}"))
                 .startsWith("[\"x\",\"@daily\",\"<none>\",\"<unset>\",1,\"3h\",\"5m\"");
     }
 
     @Test
     void printsTargetsOfAutoscalers() {
-        assertThat(cells("autoscaling", "horizontalpodautoscalers", META + """
+        assertThat(printCells("autoscaling", "horizontalpodautoscalers", METADATA_YAML + """
                 spec:
                   minReplicas: 2
                   maxReplicas: 9
@@ -279,72 +279,75 @@ class ColumnsTest {
     }
 
     @Test
-    void printsVolumes() {
-        assertThat(cells("", "persistentvolumes", META + """
+    void printsPersistentVolumesPvcsAndStorageClasses() {
+        assertThat(printCells("", "persistentvolumes", METADATA_YAML + """
                 spec: {capacity: {storage: 5Gi}, accessModes: [ReadOnlyMany, ReadWriteOnce], claimRef: {namespace: n, name: c}, persistentVolumeReclaimPolicy: Retain, volumeMode: Block}
                 status: {phase: Bound}
                 """))
                 .isEqualTo(
                         "[\"x\",\"5Gi\",\"RWO,ROX\",\"Retain\",\"Bound\",\"n/c\",\"\",\"<unset>\",\"\",\"5m\",\"Block\"]");
-        assertThat(cells(
+        assertThat(printCells(
                         "",
                         "persistentvolumeclaims",
-                        META + "spec: {storageClassName: s}\nstatus: {phase: Pending, capacity: {storage: 1Gi}}"))
+                        METADATA_YAML
+                                + "spec: {storageClassName: s}\nstatus: {phase: Pending, capacity: {storage: 1Gi}}"))
                 .isEqualTo("[\"x\",\"Pending\",\"\",\"\",\"\",\"s\",\"<unset>\",\"5m\",\"<unset>\"]");
-        assertThat(cells(
+        assertThat(printCells(
                         "storage.k8s.io",
                         "storageclasses",
-                        META.replace("}", ", annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}")
+                        METADATA_YAML.replace(
+                                        "}", ", annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}")
                                 + "provisioner: p"))
                 .isEqualTo("[\"x (default)\",\"p\",\"Delete\",\"Immediate\",false,\"5m\"]");
     }
 
     @Test
-    void printsEventsOfBothGroupsAlike() {
+    void printsCoreAndEventsV1EventsIdentically() {
         String core =
                 "{metadata: {name: e}, involvedObject: {kind: Pod, name: p}, reason: R, type: Normal, message: ' m ', source: {component: c, host: h}, lastTimestamp: '2026-03-01T11:59:00Z', count: 3}";
         String other =
                 "{metadata: {name: e}, regarding: {kind: Pod, name: p}, reason: R, type: Normal, note: ' m ', deprecatedSource: {component: c, host: h}, deprecatedLastTimestamp: '2026-03-01T11:59:00Z', deprecatedCount: 3}";
-        assertThat(cells("", "events", core))
+        assertThat(printCells("", "events", core))
                 .isEqualTo("[\"60s\",\"Normal\",\"R\",\"pod/p\",\"\",\"c, h\",\"m\",\"<unknown>\",3,\"e\"]")
-                .isEqualTo(cells("events.k8s.io", "events", other));
+                .isEqualTo(printCells("events.k8s.io", "events", other));
     }
 
     @Test
-    void printsScales() {
-        assertThat(TablePrinters.scale().cells(object(META + "spec: {replicas: 4}\nstatus: {replicas: 2}"), NOW))
+    void printsScaleSubresource() {
+        assertThat(TablePrinters.scalePrinter()
+                        .cells(parseYaml(METADATA_YAML + "spec: {replicas: 4}\nstatus: {replicas: 2}"), NOW))
                 .hasToString("[\"x\",4,2,\"5m\"]");
     }
 
-    private String singleContainerPodCells(String rest) {
-        return podCells("spec: {containers: [{name: a}]}\n" + rest);
+    private String singleContainerPodCells(String extraYaml) {
+        return podCells("spec: {containers: [{name: a}]}\n" + extraYaml);
     }
 
     private String podCells(String text) {
-        JsonNode row = Json.parse(cells("", "pods", text));
+        JsonNode row = Json.parse(printCells("", "pods", text));
         return row.get(1).asString() + " " + row.get(2).asString() + " "
                 + row.get(3).asString();
     }
 
     private String serviceCells(String spec, String status) {
-        return cells("", "services", META + "spec: " + spec + "\nstatus: " + status);
+        return printCells("", "services", METADATA_YAML + "spec: " + spec + "\nstatus: " + status);
     }
 
-    private String jobCells(String rest) {
-        return cells("batch", "jobs", META + rest);
+    private String jobCells(String extraYaml) {
+        return printCells("batch", "jobs", METADATA_YAML + extraYaml);
     }
 
-    private String cells(String group, String resource, String text) {
-        return Json.text(printer(group, "v1", resource).cells(object(text), NOW));
+    private String printCells(String group, String resource, String text) {
+        return Json.text(tablePrinter(group, "v1", resource).cells(parseYaml(text), NOW));
     }
 
-    private ObjectNode object(String text) {
-        return (ObjectNode) yaml.readTree(text);
+    private ObjectNode parseYaml(String text) {
+        return (ObjectNode) yamlMapper.readTree(text);
     }
 
-    private static TablePrinter printer(String group, String version, String resource) {
+    private static TablePrinter tablePrinter(String group, String version, String resource) {
         GroupVersionResource desired = new GroupVersionResource(group, version, resource);
-        return Objects.requireNonNull(KINDS.resource(desired), desired::toString)
-                .table();
+        return Objects.requireNonNull(KINDS.findResourceDefinition(desired), desired::toString)
+                .tablePrinter();
     }
 }

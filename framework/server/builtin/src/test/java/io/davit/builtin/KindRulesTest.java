@@ -26,13 +26,13 @@ class KindRulesTest {
         ObjectNode created = prepareForCreate(namespaces, "{'metadata':{'name':'a'}}");
         assertThat(created)
                 .isEqualTo(
-                        object(
+                        parseObject(
                                 "{'metadata':{'name':'a','labels':{'kubernetes.io/metadata.name':'a'}},'status':{'phase':'Active'},'spec':{'finalizers':['kubernetes']}}"));
         assertThat(DeletionRules.of(namespaces).shouldDeleteDuringUpdate(created))
                 .isFalse();
 
         Strategy finalize = Objects.requireNonNull(namespaces.subresource("finalize"));
-        ObjectNode emptied = object("{'metadata':{'name':'a'},'spec':{'finalizers':[]}}");
+        ObjectNode emptied = parseObject("{'metadata':{'name':'a'},'spec':{'finalizers':[]}}");
         finalize.prepareForUpdate(emptied, created);
         assertThat(DeletionRules.of(namespaces).shouldDeleteDuringUpdate(emptied))
                 .isTrue();
@@ -40,18 +40,18 @@ class KindRulesTest {
     }
 
     @Test
-    void namespacePhaseFollowsItsDeletion() {
+    void rejectsTerminatingNamespacePhaseWithoutDeletionTimestamp() {
         Strategy status =
                 Objects.requireNonNull(strategy("", "v1", "namespaces").subresource("status"));
-        ObjectNode terminating = object("{'metadata':{'name':'a'},'status':{'phase':'Terminating'}}");
-        assertThat(updateErrors(status, terminating, object("{'metadata':{'name':'a'}}")))
+        ObjectNode terminating = parseObject("{'metadata':{'name':'a'},'status':{'phase':'Terminating'}}");
+        assertThat(updateErrors(status, terminating, parseObject("{'metadata':{'name':'a'}}")))
                 .containsExactly(
                         "status.Phase: Invalid value: \"Terminating\": may only be 'Active' if `deletionTimestamp` is empty");
     }
 
     @Test
     void hpaRoundTripsThroughAutoscalingV1() {
-        ObjectNode stored = object("""
+        ObjectNode stored = parseObject("""
                 {'apiVersion':'autoscaling/v2','kind':'HorizontalPodAutoscaler','metadata':{'name':'a','annotations':{'mine':'kept'}},
                  'spec':{'maxReplicas':3,'metrics':[
                    {'type':'Pods','pods':{'metric':{'name':'rps'},'target':{'type':'AverageValue','averageValue':'100m'}}},
@@ -62,70 +62,72 @@ class KindRulesTest {
                    {'type':'Resource','resource':{'name':'cpu','current':{'averageUtilization':90,'averageValue':'450m'}}}]}}
                 """);
         Converter converter =
-                kind("autoscaling", "v1", "horizontalpodautoscalers").converter();
-        ObjectNode served = converter.toServed(stored.deepCopy());
+                builtInKind("autoscaling", "v1", "horizontalpodautoscalers").converter();
+        ObjectNode served = converter.toServedVersion(stored.deepCopy());
         assertThat(served.path("spec").path("targetCPUUtilizationPercentage").intValue())
                 .isEqualTo(42);
         assertThat(served.path("status").path("currentCPUUtilizationPercentage").intValue())
                 .isEqualTo(90);
-        assertThat(converter.toStored(served)).isEqualTo(stored);
+        assertThat(converter.toStorageVersion(served)).isEqualTo(stored);
     }
 
     @Test
     void convertsEventFieldNamesBetweenApiGroups() {
-        ObjectNode stored = object(
+        ObjectNode stored = parseObject(
                 "{'apiVersion':'v1','kind':'Event','involvedObject':{'name':'a'},'message':'m','count':2,'reportingComponent':''}");
-        Converter converter = kind("events.k8s.io", "v1", "events").converter();
-        assertThat(converter.toServed(stored.deepCopy()))
+        Converter converter = builtInKind("events.k8s.io", "v1", "events").converter();
+        assertThat(converter.toServedVersion(stored.deepCopy()))
                 .isEqualTo(
-                        object(
+                        parseObject(
                                 "{'apiVersion':'events.k8s.io/v1','kind':'Event','regarding':{'name':'a'},'note':'m','deprecatedCount':2}"));
     }
 
     @Test
     void validatesPersistentVolumeSourcesLikePodVolumes() {
-        assertThat(sourceErrors("'gcePersistentDisk':{'pdName':'a','partition':256}"))
+        assertThat(volumeSourceErrors("'gcePersistentDisk':{'pdName':'a','partition':256}"))
                 .containsExactly(
                         "spec.persistentDisk.partition: Invalid value: 256: must be between 1 and 255, inclusive");
-        assertThat(sourceErrors("'flexVolume':{'driver':'a','options':{'x.k8s.io/a':'b'}}"))
+        assertThat(volumeSourceErrors("'flexVolume':{'driver':'a','options':{'x.k8s.io/a':'b'}}"))
                 .containsExactly(
                         "spec.flexVolume.options[x.k8s.io/a]: Invalid value: \"x.k8s.io/a\": kubernetes.io and k8s.io namespaces are reserved");
-        assertThat(sourceErrors("'azureDisk':{'diskName':'a','diskURI':'b'}")).isEmpty();
-        assertThat(sourceErrors("'cinder':{'volumeID':'a','secretRef':{'name':'b'}}"))
+        assertThat(volumeSourceErrors("'azureDisk':{'diskName':'a','diskURI':'b'}"))
+                .isEmpty();
+        assertThat(volumeSourceErrors("'cinder':{'volumeID':'a','secretRef':{'name':'b'}}"))
                 .containsExactly("spec.cinder.secretRef.namespace: Required value");
     }
 
-    private static List<String> sourceErrors(String source) {
+    private static List<String> volumeSourceErrors(String source) {
         return createErrors(
                 strategy("", "v1", "persistentvolumes"),
-                object("{'metadata':{'name':'a'},'spec':{'accessModes':['ReadWriteOnce'],'capacity':{'storage':'1Gi'},"
-                        + source + "}}"));
+                parseObject(
+                        "{'metadata':{'name':'a'},'spec':{'accessModes':['ReadWriteOnce'],'capacity':{'storage':'1Gi'},"
+                                + source + "}}"));
     }
 
     @Test
-    void onlyEventsV1ValidatesStrictly() {
-        ObjectNode loose = object("{'metadata':{'name':'a','namespace':'n'},'involvedObject':{'namespace':'n'}}");
+    void validatesEventsStrictlyOnlyInEventsApiGroup() {
+        ObjectNode loose = parseObject("{'metadata':{'name':'a','namespace':'n'},'involvedObject':{'namespace':'n'}}");
         assertThat(createErrors(strategy("", "v1", "events"), loose)).isEmpty();
         assertThat(createErrors(strategy("events.k8s.io", "v1", "events"), loose))
                 .containsExactly("eventTime: Required value", "type: Invalid value: \"\": has invalid value: ");
     }
 
     @Test
-    void limitRangeDerivesDefaults() {
+    void derivesLimitRangeDefaultsFromMinAndMax() {
         Strategy ranges = strategy("", "v1", "limitranges");
         ObjectNode range =
-                object("{'spec':{'limits':[{'type':'Container','max':{'cpu':'1'},'min':{'memory':'1Mi'}}]}}");
+                parseObject("{'spec':{'limits':[{'type':'Container','max':{'cpu':'1'},'min':{'memory':'1Mi'}}]}}");
         ranges.setDefaults(range);
-        assertThat(range.path("spec").path("limits").path(0).path("default")).isEqualTo(object("{'cpu':'1'}"));
+        assertThat(range.path("spec").path("limits").path(0).path("default")).isEqualTo(parseObject("{'cpu':'1'}"));
         assertThat(range.path("spec").path("limits").path(0).path("defaultRequest"))
-                .isEqualTo(object("{'cpu':'1','memory':'1Mi'}"));
+                .isEqualTo(parseObject("{'cpu':'1','memory':'1Mi'}"));
     }
 
     @Test
-    void quotaScopeMustApplyToItsResources() {
+    void rejectsQuotaScopeWithUnsupportedResource() {
         assertThat(createErrors(
                         strategy("", "v1", "resourcequotas"),
-                        object("{'spec':{'hard':{'pods':'1','services':'1'},'scopes':['BestEffort']}}")))
+                        parseObject("{'spec':{'hard':{'pods':'1','services':'1'},'scopes':['BestEffort']}}")))
                 .containsExactly("spec.scopes: Invalid value: [\"BestEffort\"]: unsupported scope applied to resource");
     }
 
@@ -134,7 +136,7 @@ class KindRulesTest {
         assertThat(
                         createErrors(
                                 strategy("", "v1", "nodes"),
-                                object(
+                                parseObject(
                                         "{'spec':{'taints':[{'key':'a','effect':'NoSchedule'},{'key':'a','effect':'NoSchedule','value':'x'}]}}")))
                 .containsExactly(
                         "metadata.taints[1]: Duplicate value: {\"Key\":\"a\",\"Value\":\"x\",\"Effect\":\"NoSchedule\",\"TimeAdded\":null}:"
@@ -142,12 +144,12 @@ class KindRulesTest {
     }
 
     @Test
-    void storageClassIsImmutable() {
+    void rejectsStorageClassProvisionerUpdate() {
         Strategy classes = strategy("storage.k8s.io", "v1", "storageclasses");
         assertThat(updateErrors(
                         classes,
-                        object("{'provisioner':'b','volumeBindingMode':'Immediate'}"),
-                        object("{'provisioner':'a','volumeBindingMode':'Immediate'}")))
+                        parseObject("{'provisioner':'b','volumeBindingMode':'Immediate'}"),
+                        parseObject("{'provisioner':'a','volumeBindingMode':'Immediate'}")))
                 .containsExactly("provisioner: Invalid value: \"b\": field is immutable");
     }
 
@@ -155,7 +157,7 @@ class KindRulesTest {
     void pdbRejectsBothMinAvailableAndMaxUnavailable() {
         assertThat(createErrors(
                         strategy("policy", "v1", "poddisruptionbudgets"),
-                        object("{'spec':{'minAvailable':1,'maxUnavailable':'200%'}}")))
+                        parseObject("{'spec':{'minAvailable':1,'maxUnavailable':'200%'}}")))
                 .containsExactly(
                         "spec: Invalid value: {\"MinAvailable\":1,\"Selector\":null,\"MaxUnavailable\":\"200%\",\"UnhealthyPodEvictionPolicy\":null}:"
                                 + " minAvailable and maxUnavailable cannot be both set",
@@ -166,14 +168,14 @@ class KindRulesTest {
     void highestPrioritiesAreReservedForSystemClasses() {
         assertThat(createErrors(
                         strategy("scheduling.k8s.io", "v1", "priorityclasses"),
-                        object("{'metadata':{'name':'mine'},'value':1000000001}")))
+                        parseObject("{'metadata':{'name':'mine'},'value':1000000001}")))
                 .containsExactly("value: Forbidden: maximum allowed value of a user defined priority is 1000000000");
     }
 
     @Test
     void webhookUrlMustUseHttps() {
         Strategy hooks = strategy("admissionregistration.k8s.io", "v1", "validatingwebhookconfigurations");
-        ObjectNode configuration = object(
+        ObjectNode configuration = parseObject(
                 "{'webhooks':[{'name':'a.example.com','sideEffects':'None','admissionReviewVersions':['v1'],'clientConfig':{'url':'http://x/y?z'}}]}");
         hooks.setDefaults(configuration);
         assertThat(createErrors(hooks, configuration))
@@ -187,17 +189,17 @@ class KindRulesTest {
     void policyBindingRejectsDuplicateAndConflictingActions() {
         assertThat(createErrors(
                         strategy("admissionregistration.k8s.io", "v1", "validatingadmissionpolicybindings"),
-                        object("{'spec':{'policyName':'p','validationActions':['Warn','Warn']}}")))
+                        parseObject("{'spec':{'policyName':'p','validationActions':['Warn','Warn']}}")))
                 .containsExactly("spec.validationActions[1]: Duplicate value: \"Warn\"");
     }
 
     @Test
-    void limitsShuffleShardingEntropy() {
+    void rejectsPriorityLevelExceedingShuffleShardingEntropy() {
         Strategy levels = strategy("flowcontrol.apiserver.k8s.io", "v1", "prioritylevelconfigurations");
         assertThat(
                         createErrors(
                                 levels,
-                                object(
+                                parseObject(
                                         "{'metadata':{'name':'a'},'spec':{'type':'Limited','limited':{'limitResponse':{'type':'Queue','queuing':{'queues':1000000,'handSize':10,'queueLengthLimit':1}}}}}")))
                 .containsExactly(
                         "spec.limited.limitResponse.queuing.handSize: Invalid value: 10: required entropy bits of deckSize 1000000 and"
@@ -205,14 +207,14 @@ class KindRulesTest {
     }
 
     @Test
-    void csrDecisionsAreImmutable() {
+    void rejectsRemovalOfCsrApprovedCondition() {
         Strategy requests = strategy("certificates.k8s.io", "v1", "certificatesigningrequests");
         Strategy approval = Objects.requireNonNull(requests.subresource("approval"));
-        ObjectNode approved = object("{'status':{'conditions':[{'type':'Approved','status':'True'}]}}");
-        approval.prepareForUpdate(approved, object("{}"));
+        ObjectNode approved = parseObject("{'status':{'conditions':[{'type':'Approved','status':'True'}]}}");
+        approval.prepareForUpdate(approved, parseObject("{}"));
         assertThat(approved.path("status").path("conditions").path(0).has("lastTransitionTime"))
                 .isTrue();
-        assertThat(updateErrors(approval, object("{'status':{'conditions':[]}}"), approved))
+        assertThat(updateErrors(approval, parseObject("{'status':{'conditions':[]}}"), approved))
                 .containsExactly(
                         "status.conditions: Forbidden: updates may not remove a condition of type \"Approved\"");
     }
@@ -221,7 +223,7 @@ class KindRulesTest {
     void resourceClaimDefaultsToOneDevice() {
         Strategy claims = strategy("resource.k8s.io", "v1", "resourceclaims");
         ObjectNode claim =
-                object("{'spec':{'devices':{'requests':[{'name':'r','exactly':{'deviceClassName':'gpu'}}]}}}");
+                parseObject("{'spec':{'devices':{'requests':[{'name':'r','exactly':{'deviceClassName':'gpu'}}]}}}");
         claims.setDefaults(claim);
         assertThat(claim.path("spec")
                         .path("devices")
@@ -234,16 +236,16 @@ class KindRulesTest {
         assertThat(createErrors(claims, claim)).isEmpty();
     }
 
-    private static BuiltInKind kind(String group, String version, String plural) {
-        return Objects.requireNonNull(KINDS.kind(new GroupVersionResource(group, version, plural)));
+    private static BuiltInKind builtInKind(String group, String version, String plural) {
+        return Objects.requireNonNull(KINDS.findKind(new GroupVersionResource(group, version, plural)));
     }
 
     private static Strategy strategy(String group, String version, String plural) {
-        return kind(group, version, plural).strategy();
+        return builtInKind(group, version, plural).strategy();
     }
 
     private static ObjectNode prepareForCreate(Strategy strategy, String json) {
-        ObjectNode object = object(json);
+        ObjectNode object = parseObject(json);
         strategy.setDefaults(object);
         strategy.prepareForCreate(object);
         return object;
@@ -252,16 +254,16 @@ class KindRulesTest {
     private static List<String> createErrors(Strategy strategy, ObjectNode object) {
         FieldErrors errors = new FieldErrors();
         strategy.validate(object, errors);
-        return strings(errors);
+        return formatErrors(errors);
     }
 
     private static List<String> updateErrors(Strategy strategy, ObjectNode object, ObjectNode old) {
         FieldErrors errors = new FieldErrors();
         strategy.validateUpdate(object, old, errors);
-        return strings(errors);
+        return formatErrors(errors);
     }
 
-    private static List<String> strings(FieldErrors errors) {
+    private static List<String> formatErrors(FieldErrors errors) {
         return errors.causes().stream().map(KindRulesTest::formatCause).toList();
     }
 
@@ -270,7 +272,7 @@ class KindRulesTest {
     }
 
     /** Written with single quotes, where the text has no others. */
-    private static ObjectNode object(String json) {
+    private static ObjectNode parseObject(String json) {
         String quoted = json.contains("'") ? json.replace('\'', '"') : json;
         return Json.parseObject(quoted.getBytes(java.nio.charset.StandardCharsets.UTF_8));
     }

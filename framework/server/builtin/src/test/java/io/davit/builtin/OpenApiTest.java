@@ -25,27 +25,28 @@ import tools.jackson.databind.node.ObjectNode;
 
 class OpenApiTest {
 
-    private static final List<ResourceDefinition> BUILT_IN = BuiltInKinds.load().resources();
-    private static final OpenApi API = OpenApi.of(BUILT_IN);
-    private static final Pattern ENUM_ENTRY = Pattern.compile("(?m)^ - `\"(.*?)\"`");
-    private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
+    private static final List<ResourceDefinition> BUILT_IN_RESOURCES =
+            BuiltInKinds.load().resources();
+    private static final OpenApi OPEN_API = OpenApi.of(BUILT_IN_RESOURCES);
+    private static final Pattern ENUM_ENTRY_PATTERN = Pattern.compile("(?m)^ - `\"(.*?)\"`");
+    private static final String META_V1_PREFIX = "io.k8s.apimachinery.pkg.apis.meta.v1.";
 
     /** What kubectl explain shows and what a client checks against must be the same values. */
     @Test
     void descriptionsListExactlyTheEnumValues() {
         int compared = 0;
-        for (JsonNode definition : Json.parse(API.v2().json()).path("definitions")) {
-            compared += listedValues(definition);
+        for (JsonNode definition : Json.parse(OPEN_API.v2Document().json()).path("definitions")) {
+            compared += assertDescriptionsListEnumValues(definition);
         }
-        for (String path : Json.parse(API.v3Root()).path("paths").propertyNames()) {
-            for (JsonNode definition : v3(path).path("components").path("schemas")) {
-                compared += listedValues(definition);
+        for (String path : Json.parse(OPEN_API.v3Index()).path("paths").propertyNames()) {
+            for (JsonNode definition : parseV3Document(path).path("components").path("schemas")) {
+                compared += assertDescriptionsListEnumValues(definition);
             }
         }
         assertThat(compared).isGreaterThan(200);
     }
 
-    private static int listedValues(JsonNode definition) {
+    private static int assertDescriptionsListEnumValues(JsonNode definition) {
         int compared = 0;
         for (Map.Entry<String, JsonNode> property :
                 definition.path("properties").properties()) {
@@ -53,46 +54,47 @@ class OpenApiTest {
             int list = text.indexOf("Possible enum values:\n");
             List<String> values = new ArrayList<>();
             property.getValue().path("enum").forEach(value -> values.add(value.asString()));
-            List<String> told = list < 0
+            List<String> describedValues = list < 0
                     ? List.of()
-                    : ENUM_ENTRY
+                    : ENUM_ENTRY_PATTERN
                             .matcher(text.substring(list))
                             .results()
                             .map(entry -> entry.group(1))
                             .toList();
-            assertThat(told).as(property.getKey() + ": " + text).isEqualTo(values);
-            compared += told.isEmpty() ? 0 : 1;
+            assertThat(describedValues).as(property.getKey() + ": " + text).isEqualTo(values);
+            compared += describedValues.isEmpty() ? 0 : 1;
         }
         return compared;
     }
 
     @Test
-    void theIndexListsEveryDocumentWithItsHash() {
-        JsonNode paths = Json.parse(API.v3Root()).path("paths");
+    void listsEveryV3DocumentWithHashInIndex() {
+        JsonNode paths = Json.parse(OPEN_API.v3Index()).path("paths");
         assertThat(paths.propertyNames())
                 .contains("api", "api/v1", "apis", "apis/apps", "apis/apps/v1", "apis/autoscaling/v2", "version");
         assertThat(paths.path("apis/apps/v1").path("serverRelativeURL").asString())
                 .isEqualTo("/openapi/v3/apis/apps/v1?hash="
-                        + document("apis/apps/v1").hash());
-        assertThat(API.v3("apis/apps/v9")).isNull();
+                        + v3Document("apis/apps/v1").hash());
+        assertThat(OPEN_API.v3Document("apis/apps/v9")).isNull();
     }
 
     @Test
-    void everyReferenceResolves() {
-        for (String path : Json.parse(API.v3Root()).path("paths").propertyNames()) {
-            JsonNode json = Json.parse(document(path).json());
+    void resolvesEverySchemaReference() {
+        for (String path : Json.parse(OPEN_API.v3Index()).path("paths").propertyNames()) {
+            JsonNode json = Json.parse(v3Document(path).json());
             Set<String> names =
                     new TreeSet<>(json.path("components").path("schemas").propertyNames());
-            assertThat(names).as(path).containsAll(references(json, "#/components/schemas/"));
+            assertThat(names).as(path).containsAll(collectReferences(json, "#/components/schemas/"));
         }
-        JsonNode v2 = Json.parse(API.v2().json());
-        assertThat(new TreeSet<>(v2.path("definitions").propertyNames())).containsAll(references(v2, "#/definitions/"));
+        JsonNode v2 = Json.parse(OPEN_API.v2Document().json());
+        assertThat(new TreeSet<>(v2.path("definitions").propertyNames()))
+                .containsAll(collectReferences(v2, "#/definitions/"));
     }
 
     @Test
     void operationIdsAreUnique() {
         Set<String> seen = new HashSet<>();
-        JsonNode paths = Json.parse(API.v2().json()).path("paths");
+        JsonNode paths = Json.parse(OPEN_API.v2Document().json()).path("paths");
         for (JsonNode path : paths) {
             for (JsonNode operation : path) {
                 String id = operation.path("operationId").asString("");
@@ -114,39 +116,41 @@ class OpenApiTest {
 
     @Test
     void operationsCarryActionKindAndParameters() {
-        JsonNode path =
-                v3("apis/apps/v1").path("paths").path("/apis/apps/v1/namespaces/{namespace}/deployments/{name}");
+        JsonNode path = parseV3Document("apis/apps/v1")
+                .path("paths")
+                .path("/apis/apps/v1/namespaces/{namespace}/deployments/{name}");
         JsonNode delete = path.path("delete");
         assertThat(delete.path("x-kubernetes-action").asString()).isEqualTo("delete");
         assertThat(delete.path("x-kubernetes-group-version-kind"))
                 .isEqualTo(parseTree("{'group':'apps','version':'v1','kind':'Deployment'}"));
-        assertThat(names(delete.path("parameters")))
+        assertThat(parameterNames(delete.path("parameters")))
                 .containsExactly(
                         "dryRun",
                         "gracePeriodSeconds",
                         "ignoreStoreReadErrorWithClusterBreakingPotential",
                         "orphanDependents",
                         "propagationPolicy");
-        assertThat(names(path.path("parameters"))).containsExactly("name", "namespace", "pretty");
+        assertThat(parameterNames(path.path("parameters"))).containsExactly("name", "namespace", "pretty");
     }
 
     @Test
     void parametersUseTheDescriptionsOfOptionFields() {
-        JsonNode pods = v3("api/v1").path("paths").path("/api/v1/namespaces/{namespace}/pods");
-        assertThat(parameter(pods.path("get"), "limit"))
+        JsonNode pods = parseV3Document("api/v1").path("paths").path("/api/v1/namespaces/{namespace}/pods");
+        assertThat(parameterDescription(pods.path("get"), "limit"))
                 .startsWith("limit is a maximum number of responses to return for a list call.");
-        assertThat(parameter(pods.path("post"), "fieldManager")).doesNotContain("apply-patch");
-        JsonNode pod = v3("api/v1").path("paths").path("/api/v1/namespaces/{namespace}/pods/{name}");
-        assertThat(parameter(pod.path("patch"), "fieldManager")).contains("required for apply requests");
-        assertThat(parameter(pod, "name")).isEqualTo("name of the Pod");
-        JsonNode log = v3("api/v1").path("paths").path("/api/v1/namespaces/{namespace}/pods/{name}/log");
-        assertThat(parameter(log, "follow")).isEqualTo("Follow the log stream of the pod. Defaults to false.");
-        assertThat(parameter(log, "sinceTime")).isEmpty();
+        assertThat(parameterDescription(pods.path("post"), "fieldManager")).doesNotContain("apply-patch");
+        JsonNode pod = parseV3Document("api/v1").path("paths").path("/api/v1/namespaces/{namespace}/pods/{name}");
+        assertThat(parameterDescription(pod.path("patch"), "fieldManager")).contains("required for apply requests");
+        assertThat(parameterDescription(pod, "name")).isEqualTo("name of the Pod");
+        JsonNode log = parseV3Document("api/v1").path("paths").path("/api/v1/namespaces/{namespace}/pods/{name}/log");
+        assertThat(parameterDescription(log, "follow"))
+                .isEqualTo("Follow the log stream of the pod. Defaults to false.");
+        assertThat(parameterDescription(log, "sinceTime")).isEmpty();
     }
 
     @Test
     void operationsHaveDescriptions() {
-        JsonNode paths = v3("api/v1").path("paths");
+        JsonNode paths = parseV3Document("api/v1").path("paths");
         assertThat(Map.of(
                         "/api/v1/componentstatuses", "list objects of kind ComponentStatus",
                         "/api/v1/pods", "list or watch objects of kind Pod",
@@ -155,31 +159,34 @@ class OpenApiTest {
                                         + " with a list operation instead.",
                         "/api/v1/namespaces/{namespace}/pods/{name}/exec", "connect GET requests to exec of Pod"))
                 .allSatisfy((path, text) ->
-                        assertThat(description(paths, path, "get")).isEqualTo(text));
-        assertThat(description(paths, "/api/v1/namespaces/{namespace}/events", "post"))
+                        assertThat(operationDescription(paths, path, "get")).isEqualTo(text));
+        assertThat(operationDescription(paths, "/api/v1/namespaces/{namespace}/events", "post"))
                 .isEqualTo("create an Event");
-        assertThat(description(paths, "/api/v1/namespaces/{namespace}/endpoints", "post"))
+        assertThat(operationDescription(paths, "/api/v1/namespaces/{namespace}/endpoints", "post"))
                 .isEqualTo("create Endpoints");
-        assertThat(description(paths, "/api/v1/namespaces/{namespace}/pods/{name}/eviction", "post"))
+        assertThat(operationDescription(paths, "/api/v1/namespaces/{namespace}/pods/{name}/eviction", "post"))
                 .isEqualTo("create eviction of a Pod");
-        assertThat(description(paths, "/api/v1/namespaces/{namespace}/pods/{name}/status", "put"))
+        assertThat(operationDescription(paths, "/api/v1/namespaces/{namespace}/pods/{name}/status", "put"))
                 .isEqualTo("replace status of the specified Pod");
     }
 
     @Test
     void v2SharesCommonParameters() {
-        JsonNode v2 = Json.parse(API.v2().json());
+        JsonNode v2 = Json.parse(OPEN_API.v2Document().json());
         JsonNode pods = v2.path("paths").path("/api/v1/namespaces/{namespace}/pods");
-        assertThat(references(pods.path("parameters"), "#/parameters/"))
+        assertThat(collectReferences(pods.path("parameters"), "#/parameters/"))
                 .contains("namespace-vgWSWtn3", "pretty-tJGM1-ng");
-        assertThat(names(pods.path("post").path("parameters"))).contains("body", "dryRun", "fieldValidation");
-        assertThat(new TreeSet<>(v2.path("parameters").propertyNames())).isEqualTo(references(v2, "#/parameters/"));
+        assertThat(parameterNames(pods.path("post").path("parameters"))).contains("body", "dryRun", "fieldValidation");
+        assertThat(new TreeSet<>(v2.path("parameters").propertyNames()))
+                .isEqualTo(collectReferences(v2, "#/parameters/"));
     }
 
     @Test
-    void inlinedFieldsKeepTheirAttributes() {
-        JsonNode ephemeral =
-                v3("api/v1").path("components").path("schemas").path("io.k8s.api.core.v1.EphemeralContainer");
+    void preservesSchemaAttributesOfInlinedFields() {
+        JsonNode ephemeral = parseV3Document("api/v1")
+                .path("components")
+                .path("schemas")
+                .path("io.k8s.api.core.v1.EphemeralContainer");
         assertThat(ephemeral.path("required")).isEqualTo(parseTree("['name']"));
         assertThat(ephemeral.at("/properties/env/x-kubernetes-list-map-keys")).isEqualTo(parseTree("['name']"));
         assertThat(ephemeral.at("/properties/imagePullPolicy/enum"))
@@ -188,7 +195,7 @@ class OpenApiTest {
 
     @Test
     void patchOperationsSupportServerSideApply() {
-        JsonNode patch = v3("apis/apps/v1")
+        JsonNode patch = parseV3Document("apis/apps/v1")
                 .path("paths")
                 .path("/apis/apps/v1/namespaces/{namespace}/deployments/{name}")
                 .path("patch");
@@ -202,7 +209,7 @@ class OpenApiTest {
 
     @Test
     void schemasCarryDefaultsEnumsAndMergeStrategies() {
-        JsonNode schemas = v3("api/v1").path("components").path("schemas");
+        JsonNode schemas = parseV3Document("api/v1").path("components").path("schemas");
         assertThat(withoutDescriptions(schemas.path("io.k8s.api.core.v1.ServicePort")
                         .path("properties")
                         .path("protocol")))
@@ -231,10 +238,10 @@ class OpenApiTest {
 
     @Test
     void watchEventListsTheGroupVersionOfItsDocument() {
-        assertThat(v3("apis/apps/v1")
+        assertThat(parseV3Document("apis/apps/v1")
                         .path("components")
                         .path("schemas")
-                        .path(META + "WatchEvent")
+                        .path(META_V1_PREFIX + "WatchEvent")
                         .path("x-kubernetes-group-version-kind"))
                 .isEqualTo(
                         parseTree(
@@ -243,7 +250,7 @@ class OpenApiTest {
 
     @Test
     void v2UsesPlainReferencesAndNoDefaults() {
-        JsonNode spec = Json.parse(API.v2().json())
+        JsonNode spec = Json.parse(OPEN_API.v2Document().json())
                 .path("definitions")
                 .path("io.k8s.api.apps.v1.DeploymentSpec")
                 .path("properties");
@@ -256,15 +263,15 @@ class OpenApiTest {
     }
 
     @Test
-    void customResourcesGetKindMetadataListAndPaths() {
-        ResourceDefinition things =
-                things("{'type':'object','description':'A thing.','properties':{'spec':{'type':'object',"
+    void publishesSchemasAndPathsForCustomResource() {
+        ResourceDefinition things = thingResourceDefinition(
+                "{'type':'object','description':'A thing.','properties':{'spec':{'type':'object',"
                         + "'properties':{'ios':{'x-kubernetes-int-or-string':true},'emb':{'type':'object',"
                         + "'x-kubernetes-embedded-resource':true,'x-kubernetes-preserve-unknown-fields':true},"
                         + "'n':{'type':'integer','default':3,'nullable':true}}}}}");
         OpenApi api = OpenApi.of(List.of(things));
-        JsonNode json = Json.parse(
-                Objects.requireNonNull(api.v3("apis/stable.example.com/v1")).json());
+        JsonNode json = Json.parse(Objects.requireNonNull(api.v3Document("apis/stable.example.com/v1"))
+                .json());
         JsonNode thing = json.path("components").path("schemas").path("com.example.stable.v1.Thing");
         assertThat(thing.path("properties").propertyNames()).contains("apiVersion", "kind", "metadata", "spec");
         assertThat(thing.path("x-kubernetes-group-version-kind"))
@@ -275,7 +282,7 @@ class OpenApiTest {
         assertThat(spec.path("emb").path("properties").propertyNames()).contains("apiVersion", "kind", "metadata");
         assertThat(json.path("info")).isEqualTo(parseTree("{'title':'Kubernetes CRD Swagger','version':'v0.1.0'}"));
         assertThat(thing.path("x-kubernetes-selectable-fields")).isEqualTo(parseTree("[{'fieldPath':'spec.n'}]"));
-        assertThat(names(json.path("paths")
+        assertThat(parameterNames(json.path("paths")
                         .path("/apis/stable.example.com/v1/namespaces/{namespace}/things/{name}")
                         .path("get")
                         .path("parameters")))
@@ -290,7 +297,7 @@ class OpenApiTest {
                 .contains(
                         "/apis/stable.example.com/v1/namespaces/{namespace}/things/{name}/status",
                         "/apis/stable.example.com/v1/things");
-        JsonNode v2 = Json.parse(api.v2().json()).path("definitions").path("com.example.stable.v1.Thing");
+        JsonNode v2 = Json.parse(api.v2Document().json()).path("definitions").path("com.example.stable.v1.Thing");
         assertThat(v2.path("properties")
                         .path("spec")
                         .path("properties")
@@ -298,32 +305,33 @@ class OpenApiTest {
                         .has("type"))
                 .isFalse();
         assertThat(v2.path("properties").path("metadata").path("$ref").asString())
-                .isEqualTo("#/definitions/" + META + "ObjectMeta");
+                .isEqualTo("#/definitions/" + META_V1_PREFIX + "ObjectMeta");
     }
 
     @Test
-    void aChangeRegeneratesOnlyAffectedDocuments() {
-        List<ResourceDefinition> served = new ArrayList<>(BUILT_IN);
-        served.add(things("{'type':'object'}"));
+    void regeneratesOnlyDocumentsAffectedByCrdChange() {
+        List<ResourceDefinition> served = new ArrayList<>(BUILT_IN_RESOURCES);
+        served.add(thingResourceDefinition("{'type':'object'}"));
         OpenApi before = OpenApi.of(served);
-        OpenApiDocument apps = before.v3("apis/apps/v1");
-        served.set(served.size() - 1, things("{'type':'object','description':'Changed.'}"));
+        OpenApiDocument apps = before.v3Document("apis/apps/v1");
+        served.set(served.size() - 1, thingResourceDefinition("{'type':'object','description':'Changed.'}"));
         OpenApi after = before.withResources(served);
-        assertThat(after.v3("apis/apps/v1")).isSameAs(apps);
+        assertThat(after.v3Document("apis/apps/v1")).isSameAs(apps);
         assertThat(after.v3Hash("apis/stable.example.com/v1"))
                 .isNotNull()
                 .isNotEqualTo(before.v3Hash("apis/stable.example.com/v1"));
-        assertThat(after.v2().hash()).isNotEqualTo(before.v2().hash());
+        assertThat(after.v2Document().hash()).isNotEqualTo(before.v2Document().hash());
     }
 
     @Test
     void hashesAreDeterministic() {
-        assertThat(OpenApi.of(BuiltInKinds.load().resources()).v3Hash("api/v1")).isEqualTo(API.v3Hash("api/v1"));
+        assertThat(OpenApi.of(BuiltInKinds.load().resources()).v3Hash("api/v1")).isEqualTo(OPEN_API.v3Hash("api/v1"));
     }
 
     @Test
-    void protobufMatchesJson() {
-        for (byte[] protobuf : List.of(API.v2().protobuf(), document("api/v1").protobuf())) {
+    void includesSchemasAndOperationsInProtobufDocuments() {
+        for (byte[] protobuf :
+                List.of(OPEN_API.v2Document().protobuf(), v3Document("api/v1").protobuf())) {
             String text = new String(protobuf, StandardCharsets.ISO_8859_1);
             // readable by a person: names, texts and extensions are plain in the wire format
             assertThat(text)
@@ -335,7 +343,7 @@ class OpenApiTest {
         }
     }
 
-    private static ResourceDefinition things(String schema) {
+    private static ResourceDefinition thingResourceDefinition(String schema) {
         GroupVersionKind kind = new GroupVersionKind("stable.example.com", "v1", "Thing");
         Schema read = Schema.read((ObjectNode) parseTree(schema));
         return ResourceDefinition.builder(kind, "things")
@@ -348,15 +356,15 @@ class OpenApiTest {
                 .build();
     }
 
-    private static OpenApiDocument document(String path) {
-        return Objects.requireNonNull(API.v3(path), path);
+    private static OpenApiDocument v3Document(String path) {
+        return Objects.requireNonNull(OPEN_API.v3Document(path), path);
     }
 
-    private static JsonNode v3(String path) {
-        return Json.parse(document(path).json());
+    private static JsonNode parseV3Document(String path) {
+        return Json.parse(v3Document(path).json());
     }
 
-    private static Set<String> references(JsonNode node, String prefix) {
+    private static Set<String> collectReferences(JsonNode node, String prefix) {
         Set<String> found = new TreeSet<>();
         node.findValues("$ref").stream()
                 .filter(reference -> reference.asString("").startsWith(prefix))
@@ -364,8 +372,9 @@ class OpenApiTest {
         return found;
     }
 
-    private static String parameter(JsonNode at, String name) {
-        return at.path("parameters")
+    private static String parameterDescription(JsonNode operation, String name) {
+        return operation
+                .path("parameters")
                 .valueStream()
                 .filter(parameter -> parameter.path("name").asString("").equals(name))
                 .map(parameter -> parameter.path("description").asString(""))
@@ -373,11 +382,11 @@ class OpenApiTest {
                 .orElse("");
     }
 
-    private static String description(JsonNode paths, String path, String method) {
+    private static String operationDescription(JsonNode paths, String path, String method) {
         return paths.path(path).path(method).path("description").asString("");
     }
 
-    private static List<String> names(JsonNode parameters) {
+    private static List<String> parameterNames(JsonNode parameters) {
         List<String> names = new ArrayList<>();
         parameters.forEach(parameter -> names.add(parameter.path("name").asString()));
         return names;

@@ -25,7 +25,7 @@ class WriteCasesTest {
     private static final BuiltInKinds KINDS = BuiltInKinds.load();
 
     @TestFactory
-    Stream<DynamicTest> writesAsKubeApiserverDoes() throws Exception {
+    Stream<DynamicTest> matchesKubeApiserverForEachWriteCase() throws Exception {
         try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("write-cases.yaml"))) {
             return YamlBody.read(in.readAllBytes())
                     .root()
@@ -34,14 +34,14 @@ class WriteCasesTest {
                             .propertyStream()
                             .map(each -> dynamicTest(
                                     group.path("resource").asString() + " " + each.getKey(),
-                                    () -> run(group, each.getValue()))));
+                                    () -> runWriteCase(group, each.getValue()))));
         }
     }
 
-    private static void run(JsonNode group, JsonNode write) {
+    private static void runWriteCase(JsonNode group, JsonNode write) {
         String[] resource = group.path("resource").asString().split("/", -1);
         Strategy kind = Objects.requireNonNull(
-                        KINDS.kind(new GroupVersionResource(resource[0], resource[1], resource[2])))
+                        KINDS.findKind(new GroupVersionResource(resource[0], resource[1], resource[2])))
                 .strategy();
         String verb = write.path("verb").asString("create");
         Strategy strategy =
@@ -51,9 +51,9 @@ class WriteCasesTest {
         if (!verb.equals("create")) {
             kind.setDefaults(object);
             kind.prepareForCreate(object);
-            old = set(object, write.path("stored")).deepCopy();
+            old = setValuesByPointer(object, write.path("stored")).deepCopy();
         }
-        strategy.setDefaults(set(object, write.path("set")));
+        strategy.setDefaults(setValuesByPointer(object, write.path("set")));
         FieldErrors errors = new FieldErrors();
         if (old == null) {
             strategy.prepareForCreate(object);
@@ -77,7 +77,7 @@ class WriteCasesTest {
                         .isEqualTo(Json.text(value)));
     }
 
-    private static ObjectNode set(ObjectNode object, JsonNode values) {
+    private static ObjectNode setValuesByPointer(ObjectNode object, JsonNode values) {
         values.forEachEntry((text, value) -> {
             JsonPointer pointer = JsonPointer.compile(text);
             ObjectNode parent = object.withObject(pointer.head());

@@ -10,17 +10,17 @@ public interface Converter {
     /** The converter for a version that is itself the storage version. */
     Converter IDENTITY = new Converter() {
         @Override
-        public ObjectNode toStored(ObjectNode served) {
+        public ObjectNode toStorageVersion(ObjectNode served) {
             return served;
         }
 
         @Override
-        public ObjectNode toServed(ObjectNode stored) {
+        public ObjectNode toServedVersion(ObjectNode stored) {
             return stored;
         }
     };
 
-    ObjectNode toStored(ObjectNode served);
+    ObjectNode toStorageVersion(ObjectNode served);
 
-    ObjectNode toServed(ObjectNode stored);
+    ObjectNode toServedVersion(ObjectNode stored);
 }

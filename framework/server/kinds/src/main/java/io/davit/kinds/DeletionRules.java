@@ -19,7 +19,7 @@ public interface DeletionRules {
      *
      * @param requested the grace period in the request; null if there is none
      */
-    default @Nullable Long gracePeriod(ObjectNode object, @Nullable Long requested) {
+    default @Nullable Long gracePeriodSeconds(ObjectNode object, @Nullable Long requested) {
         return null;
     }
 

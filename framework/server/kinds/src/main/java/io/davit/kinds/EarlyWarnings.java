@@ -7,5 +7,5 @@ import tools.jackson.databind.node.ObjectNode;
 public interface EarlyWarnings {
 
     /** Adds {@code Warning} headers. Called before the object is prepared for creation. */
-    void warnEarly(ObjectNode object, Consumer<String> warn);
+    void warnBeforeCreate(ObjectNode object, Consumer<String> warn);
 }

@@ -5,11 +5,11 @@ package io.davit.kinds;
  * an update's metadata generically and again per kind, and reports the errors of each pass.
  *
  * @param timing when the metadata of a new object is validated
- * @param immutabilityChecks how many times an update is checked for changes to immutable metadata
- * @param fullChecks how many times an update's metadata is validated as on create, in addition to the generic pass
- * @param finalizerChecks how many times an update is checked for unknown finalizers
+ * @param immutabilityCheckCount how many times an update is checked for changes to immutable metadata
+ * @param fullCheckCount how many times an update's metadata is validated as on create, in addition to the generic pass
+ * @param finalizerCheckCount how many times an update is checked for unknown finalizers
  */
-public record MetadataChecks(Timing timing, int immutabilityChecks, int fullChecks, int finalizerChecks) {
+public record MetadataChecks(Timing timing, int immutabilityCheckCount, int fullCheckCount, int finalizerCheckCount) {
 
     /** The checks of most kinds. */
     public static final MetadataChecks DEFAULT = new MetadataChecks(Timing.FIRST, 2, 0, 1);

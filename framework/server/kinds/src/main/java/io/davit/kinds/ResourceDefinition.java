@@ -23,7 +23,7 @@ public final class ResourceDefinition {
 
     private final Builder builder;
     private final GroupVersionResource resource;
-    private volatile @Nullable TablePrinter table;
+    private volatile @Nullable TablePrinter tablePrinter;
 
     private ResourceDefinition(Builder builder) {
         this.builder = builder;
@@ -80,7 +80,7 @@ public final class ResourceDefinition {
         return builder.verbs;
     }
 
-    public boolean allows(String verb) {
+    public boolean supportsVerb(String verb) {
         return builder.verbs.contains(verb);
     }
 
@@ -97,11 +97,11 @@ public final class ResourceDefinition {
     }
 
     /** Returns the printer for Table responses. */
-    public TablePrinter table() {
-        TablePrinter cached = table;
+    public TablePrinter tablePrinter() {
+        TablePrinter cached = tablePrinter;
         if (cached == null) {
-            cached = builder.table.get();
-            table = cached;
+            cached = builder.tablePrinter.get();
+            tablePrinter = cached;
         }
         return cached;
     }
@@ -141,8 +141,8 @@ public final class ResourceDefinition {
     }
 
     /** Returns the schema with descriptions, for OpenAPI. It may be reloaded on every call. */
-    public Schema describedSchema() {
-        return builder.describedSchema == null ? schema() : builder.describedSchema.get();
+    public Schema schemaWithDescriptions() {
+        return builder.schemaWithDescriptions == null ? schema() : builder.schemaWithDescriptions.get();
     }
 
     /** Returns whether a CustomResourceDefinition defines the resource. */
@@ -173,7 +173,7 @@ public final class ResourceDefinition {
         private Set<String> verbs = Set.of();
         private final Map<String, Subresource> subresources = new LinkedHashMap<>();
         private List<SelectableField> selectableFields = List.of();
-        private Supplier<TablePrinter> table = TablePrinters::createdAt;
+        private Supplier<TablePrinter> tablePrinter = TablePrinters::createdAtPrinter;
         private boolean allowCreateOnUpdate;
         private boolean requiresResourceVersion;
         private boolean returnsDeletedObject;
@@ -181,7 +181,7 @@ public final class ResourceDefinition {
         private MetadataChecks metadataChecks = MetadataChecks.DEFAULT;
         private GroupVersionKind storageVersionHashKind;
         private Supplier<Schema> schema = () -> Schema.builder().build();
-        private @Nullable Supplier<Schema> describedSchema;
+        private @Nullable Supplier<Schema> schemaWithDescriptions;
         private boolean customResource;
         private String deprecationWarning = "";
 
@@ -233,8 +233,8 @@ public final class ResourceDefinition {
             return this;
         }
 
-        public Builder table(Supplier<TablePrinter> value) {
-            table = value;
+        public Builder tablePrinter(Supplier<TablePrinter> value) {
+            tablePrinter = value;
             return this;
         }
 
@@ -274,8 +274,8 @@ public final class ResourceDefinition {
         }
 
         /** Sets the schema with descriptions. Needed only if {@link #schema} has none. */
-        public Builder describedSchema(Supplier<Schema> value) {
-            describedSchema = value;
+        public Builder schemaWithDescriptions(Supplier<Schema> value) {
+            schemaWithDescriptions = value;
             return this;
         }
 

@@ -8,10 +8,10 @@ import tools.jackson.databind.JsonNode;
  *
  * @param label the field's name in selectors, such as {@code spec.nodeName}
  * @param path the field's path in the object, such as {@code [spec, nodeName]}
- * @param absent the value to use if the field is absent, such as {@code false} for {@code spec.unschedulable}; a value
+ * @param defaultValue the value to use if the field is absent, such as {@code false} for {@code spec.unschedulable}; a value
  *     that starts with a dot is the path of a fallback field
  */
-public record SelectableField(String label, List<String> path, String absent) {
+public record SelectableField(String label, List<String> path, String defaultValue) {
 
     public SelectableField {
         path = List.copyOf(path);
@@ -25,22 +25,23 @@ public record SelectableField(String label, List<String> path, String absent) {
     /** Parses {@code label}, {@code label=absent}, {@code label:path} or {@code label:path=absent}. */
     public static SelectableField parse(String text) {
         int equals = text.indexOf('=');
-        String absent = equals < 0 ? "" : text.substring(equals + 1);
+        String defaultValue = equals < 0 ? "" : text.substring(equals + 1);
         String fieldPath = equals < 0 ? text : text.substring(0, equals);
         int colon = fieldPath.indexOf(':');
         String label = colon < 0 ? fieldPath : fieldPath.substring(0, colon);
-        return new SelectableField(label, List.of(fieldPath.substring(colon + 1).split("\\.")), absent);
+        return new SelectableField(label, List.of(fieldPath.substring(colon + 1).split("\\.")), defaultValue);
     }
 
     /** Returns the field's value as the string that selectors compare. */
-    public String valueIn(JsonNode object) {
+    public String extractValue(JsonNode object) {
         JsonNode value = valueAt(object, path);
         if (value.isValueNode() && !value.asString("").isEmpty()) {
             return value.asString("");
         }
-        return absent.startsWith(".")
-                ? valueAt(object, List.of(absent.substring(1).split("\\."))).asString("")
-                : absent;
+        return defaultValue.startsWith(".")
+                ? valueAt(object, List.of(defaultValue.substring(1).split("\\.")))
+                        .asString("")
+                : defaultValue;
     }
 
     private static JsonNode valueAt(JsonNode object, List<String> path) {

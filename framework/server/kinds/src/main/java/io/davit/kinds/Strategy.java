@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * #prepareForUpdate}, {@link #validateUpdate}, {@link #addWarnings}.
  *
  * <p>For less common behavior, a strategy can also implement {@link DeletionRules}, {@link EarlyWarnings}, {@link
- * DecodingCheck}, {@link HiddenFields} or {@link CompletedByUpdate}.
+ * DecodingCheck}, {@link HiddenFields} or {@link FirstUpdateStrategy}.
  */
 public interface Strategy {
 
@@ -52,7 +52,7 @@ public interface Strategy {
     }
 
     /** Adds {@code Warning} headers. {@code old} is null on create. */
-    default void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {}
+    default void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warningHandler) {}
 
     /**
      * Returns the strategy for a subresource such as {@code status}, {@code ephemeralcontainers} or {@code resize}, or

@@ -24,11 +24,11 @@ public final class PopulatedObjects {
         ObjectNode object = Json.object();
         object.put("kind", kind.simpleName());
         object.put("apiVersion", kind.kind().apiVersion());
-        object.setAll(new PopulatedObjects().struct(kind));
+        object.setAll(new PopulatedObjects().populateStruct(kind));
         return object;
     }
 
-    private ObjectNode struct(StructType type) {
+    private ObjectNode populateStruct(StructType type) {
         typeStack.push(type);
         ObjectNode object = Json.object();
         for (Field field : type.fields()) {
@@ -36,7 +36,7 @@ public final class PopulatedObjects {
                 // a kind inside another is not named in protobuf
                 continue;
             }
-            JsonNode value = value(field.type(), field.name());
+            JsonNode value = sampleValue(field.type(), field.name());
             if (value != null) {
                 object.set(field.name(), value);
             }
@@ -45,7 +45,7 @@ public final class PopulatedObjects {
         return object;
     }
 
-    private @Nullable JsonNode value(GoType type, String name) {
+    private @Nullable JsonNode sampleValue(GoType type, String name) {
         return switch (type) {
             case GoType.Basic basic ->
                 switch (basic.primitive()) {
@@ -57,11 +57,11 @@ public final class PopulatedObjects {
                 };
             case GoType.Bytes ignored -> StringNode.valueOf("AP8=");
             case GoType.ListOf list -> {
-                JsonNode element = value(list.element(), name);
+                JsonNode element = sampleValue(list.element(), name);
                 yield element == null ? null : Json.array().add(element).add(element.deepCopy());
             }
             case GoType.MapOf map -> {
-                JsonNode element = value(map.value(), name);
+                JsonNode element = sampleValue(map.value(), name);
                 ObjectNode object = Json.object();
                 if (element != null) {
                     object.set("a", element);
@@ -69,8 +69,8 @@ public final class PopulatedObjects {
                 }
                 yield element == null ? null : object;
             }
-            case GoType.Pointer pointer -> value(pointer.target(), name);
-            case StructType struct -> typeStack.contains(struct) ? null : struct(struct);
+            case GoType.Pointer pointer -> sampleValue(pointer.target(), name);
+            case StructType struct -> typeStack.contains(struct) ? null : populateStruct(struct);
             case GoType.Any ignored -> StringNode.valueOf("anything");
             case GoType.Custom custom ->
                 switch (custom.encoding()) {

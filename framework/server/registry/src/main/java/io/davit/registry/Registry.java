@@ -41,22 +41,23 @@ import java.util.function.BooleanSupplier;
  */
 public final class Registry implements AutoCloseable {
 
-    private static final GroupResource CRDS = new GroupResource("apiextensions.k8s.io", "customresourcedefinitions");
+    private static final GroupResource CRDS_RESOURCE =
+            new GroupResource("apiextensions.k8s.io", "customresourcedefinitions");
 
     private final Store store;
     private final Catalog catalog = new Catalog();
-    private final AdmissionChain admission;
+    private final AdmissionChain admissionChain;
     private final Clock clock;
-    private final RevisionAuthors authors;
+    private final RevisionAuthors revisionAuthors;
     private final Writer writer;
     private final Deleter deleter;
     private final CrdController crdController;
-    private final TypeCheckingController typeChecks;
-    private final ScaleSubresource scales;
-    private final BindingSubresource binding;
-    private final EvictionSubresource eviction;
-    private final ConnectAdmission connect;
-    private final StoredRbacAuthorizer roles;
+    private final TypeCheckingController typeCheckingController;
+    private final ScaleSubresource scaleSubresource;
+    private final BindingSubresource bindingSubresource;
+    private final EvictionSubresource evictionSubresource;
+    private final ConnectAdmission connectAdmission;
+    private final StoredRbacAuthorizer rbacAuthorizer;
     private final Authorizer authorizer;
 
     private Registry(Store store, WebhookClientFactory webhooks, Extensions extensions, Clock clock) {
@@ -64,30 +65,36 @@ public final class Registry implements AutoCloseable {
         this.clock = clock;
 
         // served resources and authorization
-        BuiltInResources.register(BuiltInKinds.load(), Map.of(CRDS, new CrdStrategy(clock)), store, catalog);
-        this.roles = new StoredRbacAuthorizer(catalog);
-        this.authorizer = extensions.authorizer().apply(new NodeAuthorizer(catalog, roles));
+        BuiltInResources.register(BuiltInKinds.load(), Map.of(CRDS_RESOURCE, new CrdStrategy(clock)), store, catalog);
+        this.rbacAuthorizer = new StoredRbacAuthorizer(catalog);
+        this.authorizer = extensions.authorizer().apply(new NodeAuthorizer(catalog, rbacAuthorizer));
 
         // the write path
         Map<GroupResource, WriteHook> hooks = new HashMap<>();
-        this.admission = AdmissionPlugins.buildChain(
-                catalog, roles, authorizer, extensions, webhooks, new StoredQuotaStatusWriter(catalog, this::writer));
-        this.authors = new RevisionAuthors(clock);
-        this.writer = new Writer(admission, hooks, catalog, authors, clock);
-        this.deleter = new Deleter(admission, hooks, authors, clock);
+        this.admissionChain = AdmissionPlugins.buildChain(
+                catalog,
+                rbacAuthorizer,
+                authorizer,
+                extensions,
+                webhooks,
+                new StoredQuotaStatusWriter(catalog, this::writer));
+        this.revisionAuthors = new RevisionAuthors(clock);
+        this.writer = new Writer(admissionChain, hooks, catalog, revisionAuthors, clock);
+        this.deleter = new Deleter(admissionChain, hooks, revisionAuthors, clock);
 
         // subresources with a kind of their own
-        this.scales = new ScaleSubresource(writer, catalog);
-        this.connect = new ConnectAdmission(admission);
-        this.binding = new BindingSubresource(admission, writer, clock);
-        this.eviction = new EvictionSubresource(admission, writer, deleter, catalog, clock);
+        this.scaleSubresource = new ScaleSubresource(writer, catalog);
+        this.connectAdmission = new ConnectAdmission(admissionChain);
+        this.bindingSubresource = new BindingSubresource(admissionChain, writer, clock);
+        this.evictionSubresource = new EvictionSubresource(admissionChain, writer, deleter, catalog, clock);
 
         // background controllers
-        this.crdController = new CrdController(store, catalog, writer, deleter, webhooks.client(catalog, ""), clock);
-        this.typeChecks = new TypeCheckingController(catalog, writer, clock);
+        this.crdController =
+                new CrdController(store, catalog, writer, deleter, webhooks.createClient(catalog, ""), clock);
+        this.typeCheckingController = new TypeCheckingController(catalog, writer, clock);
 
         // write hooks
-        hooks.put(CRDS, crdController.writeHook());
+        hooks.put(CRDS_RESOURCE, crdController.writeHook());
         hooks.put(new GroupResource("", "services"), new ServiceHook(catalog, writer, deleter, store));
     }
 
@@ -111,19 +118,19 @@ public final class Registry implements AutoCloseable {
             Store store, WebhookClientFactory webhooks, Extensions extensions, Cidr serviceRange, Clock clock) {
         Registry registry = new Registry(store, webhooks, extensions, clock);
         new Bootstrap(registry.catalog, registry.writer, clock).run(serviceRange);
-        registry.roles.currentAuthorizer();
+        registry.rbacAuthorizer.currentAuthorizer();
         registry.crdController.start();
-        registry.typeChecks.start();
+        registry.typeCheckingController.start();
         return registry;
     }
 
     /** Enables an admission plugin that is disabled by default. */
     public void enableAdmission(String plugin) {
-        admission.enable(plugin);
+        admissionChain.enable(plugin);
     }
 
     public void disableAdmission(String plugin) {
-        admission.disable(plugin);
+        admissionChain.disable(plugin);
     }
 
     /**
@@ -139,7 +146,7 @@ public final class Registry implements AutoCloseable {
     }
 
     public RevisionAuthors authors() {
-        return authors;
+        return revisionAuthors;
     }
 
     public Writer writer() {
@@ -151,24 +158,24 @@ public final class Registry implements AutoCloseable {
     }
 
     public ScaleSubresource scales() {
-        return scales;
+        return scaleSubresource;
     }
 
     public BindingSubresource binding() {
-        return binding;
+        return bindingSubresource;
     }
 
     /** Returns the {@code token} subresource of service accounts, backed by the given issuer. */
     public TokenSubresource tokenRequests(TokenGrant.Issuer issuer) {
-        return new TokenSubresource(admission, catalog, issuer, clock);
+        return new TokenSubresource(admissionChain, catalog, issuer, clock);
     }
 
     public ConnectAdmission connect() {
-        return connect;
+        return connectAdmission;
     }
 
     public EvictionSubresource eviction() {
-        return eviction;
+        return evictionSubresource;
     }
 
     public Store store() {
@@ -184,17 +191,17 @@ public final class Registry implements AutoCloseable {
     /**
      * Periodically releases leaked cluster IPs and node ports, until the result is closed.
      *
-     * @param selected whether this registry is the one that runs the task, among all that share the store
+     * @param isLeader whether this registry is the one that runs the task, among all that share the store
      */
-    public AllocationRepairController freeUnused(BooleanSupplier selected) {
-        return AllocationRepairController.start(catalog, writer, deleter, store, selected);
+    public AllocationRepairController freeUnused(BooleanSupplier isLeader) {
+        return AllocationRepairController.start(catalog, writer, deleter, store, isLeader);
     }
 
     @Override
     public void close() {
-        typeChecks.close();
+        typeCheckingController.close();
         crdController.close();
-        roles.close();
-        catalog.all().stream().map(ServedVersion::stored).distinct().forEach(resource -> resource.close());
+        rbacAuthorizer.close();
+        catalog.all().stream().map(ServedVersion::storage).distinct().forEach(resource -> resource.close());
     }
 }

@@ -20,15 +20,15 @@ public final class RacingStore extends ForwardingStore {
     }
 
     /** From now on this runs before each write, those that it makes itself aside. */
-    public void beforeEachWrite(Runnable other) {
-        beforeWrite = other;
+    public void beforeEachWrite(Runnable action) {
+        beforeWrite = action;
     }
 
     /** This runs before the next write. */
-    public void beforeNextWrite(Runnable other) {
+    public void beforeNextWrite(Runnable action) {
         beforeWrite = () -> {
             beforeWrite = () -> {};
-            other.run();
+            action.run();
         };
     }
 

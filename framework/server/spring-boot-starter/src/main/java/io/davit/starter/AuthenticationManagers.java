@@ -18,13 +18,13 @@ import org.springframework.util.ClassUtils;
  */
 final class AuthenticationManagers {
 
-    private static final String PROPERTY = "davit.server.authentication-manager.bean-name";
-    private static final String BEARER_TOKEN =
+    private static final String BEAN_NAME_PROPERTY = "davit.server.authentication-manager.bean-name";
+    private static final String BEARER_TOKEN_CLASS_NAME =
             "org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken";
 
     private AuthenticationManagers() {}
 
-    static Authenticator authenticator(ListableBeanFactory beans, String name, String prefix, Clock clock) {
+    static Authenticator createAuthenticator(ListableBeanFactory beans, String name, String prefix, Clock clock) {
         if (!beans.containsBean(name) || !(beans.getBean(name) instanceof ReactiveAuthenticationManager manager)) {
             List<String> candidates = List.of(
                     BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, ReactiveAuthenticationManager.class));
@@ -32,11 +32,12 @@ final class AuthenticationManagers {
                     "The API server cannot start: there is no ReactiveAuthenticationManager bean named \"" + name
                             + "\".",
                     candidates.isEmpty()
-                            ? "Define the bean, or remove " + PROPERTY + "."
-                            : "Set " + PROPERTY + " to one of: " + String.join(", ", candidates) + ".",
+                            ? "Define the bean, or remove " + BEAN_NAME_PROPERTY + "."
+                            : "Set " + BEAN_NAME_PROPERTY + " to one of: " + String.join(", ", candidates) + ".",
                     null);
         }
-        boolean hasResourceServer = ClassUtils.isPresent(BEARER_TOKEN, AuthenticationManagers.class.getClassLoader());
+        boolean hasResourceServer =
+                ClassUtils.isPresent(BEARER_TOKEN_CLASS_NAME, AuthenticationManagers.class.getClassLoader());
         return new AuthenticationManagerAdapter(
                 manager, hasResourceServer ? BearerTokens.converter() : null, prefix, clock);
     }

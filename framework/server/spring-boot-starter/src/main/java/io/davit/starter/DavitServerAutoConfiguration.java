@@ -52,16 +52,17 @@ public final class DavitServerAutoConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(DavitServerAutoConfiguration.class);
 
     /** The cluster IP of the {@code kubernetes} Service, which is the first address of the default Service CIDR. */
-    private static final String SERVICE_ADDRESS = "10.0.0.1";
+    private static final String KUBERNETES_SERVICE_IP = "10.0.0.1";
 
-    private static final String DATA_PROPERTY = "davit.server.data";
+    private static final String DATA_DIRECTORY_PROPERTY = "davit.server.data";
 
     /** Locked while the application runs. */
     @Bean
-    @ConditionalOnProperty(DATA_PROPERTY)
+    @ConditionalOnProperty(DATA_DIRECTORY_PROPERTY)
     DataDirectory davitDataDirectory(DavitServerProperties properties) {
         Path path = properties.data() == null ? Path.of("") : properties.data();
-        return StartFailure.createOrFail(DATA_PROPERTY, () -> DataDirectory.open(path, DATA_PROPERTY));
+        return StartFailure.createOrFail(
+                DATA_DIRECTORY_PROPERTY, () -> DataDirectory.open(path, DATA_DIRECTORY_PROPERTY));
     }
 
     @Bean
@@ -70,7 +71,8 @@ public final class DavitServerAutoConfiguration {
         DataDirectory directory = data.getIfAvailable();
         return directory == null
                 ? MemoryStore.create()
-                : StartFailure.createOrFail(DATA_PROPERTY, () -> EmbeddedStore.open(directory.store()));
+                : StartFailure.createOrFail(
+                        DATA_DIRECTORY_PROPERTY, () -> EmbeddedStore.open(directory.storeDirectory()));
     }
 
     @Bean
@@ -82,14 +84,14 @@ public final class DavitServerAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     Keyring davitKeyring(ObjectProvider<DataDirectory> data, DavitServerProperties properties) {
-        List<String> more = new ArrayList<>(properties.hostNames());
-        more.add(properties.address());
-        HostNames hosts = HostNames.ofApiServer(SERVICE_ADDRESS).and(HostNames.of(more));
+        List<String> extraHostNames = new ArrayList<>(properties.hostNames());
+        extraHostNames.add(properties.address());
+        HostNames hosts = HostNames.ofApiServer(KUBERNETES_SERVICE_IP).and(HostNames.of(extraHostNames));
         DataDirectory directory = data.getIfAvailable();
         return directory == null
                 ? Keyring.inMemory(hosts, Clock.systemUTC())
                 : StartFailure.createOrFail(
-                        DATA_PROPERTY, () -> Keyring.in(directory.certificates(), hosts, Clock.systemUTC()));
+                        DATA_DIRECTORY_PROPERTY, () -> Keyring.in(directory.pkiDirectory(), hosts, Clock.systemUTC()));
     }
 
     /** A fallback bean, so that an application's own authorizer takes precedence. */
@@ -118,7 +120,7 @@ public final class DavitServerAutoConfiguration {
                 new ArrayList<>(authenticators.orderedStream().toList());
         String manager = properties.authenticationManager().beanName();
         if (manager != null && !manager.isEmpty()) {
-            additional.add(AuthenticationManagers.authenticator(
+            additional.add(AuthenticationManagers.createAuthenticator(
                     beans, manager, properties.authenticationManager().prefix(), time));
         }
         DavitServerOptions options = new DavitServerOptions(

@@ -16,12 +16,12 @@ import java.util.concurrent.atomic.LongAdder;
 final class DavitServerMetrics implements MeterBinder {
 
     /** Maps the first digit of a status code to the outcome tag of Spring Boot's {@code http.server.requests}. */
-    private static final Map<String, String> OUTCOMES =
+    private static final Map<String, String> OUTCOME_BY_STATUS_CLASS =
             Map.of("2", "SUCCESS", "3", "REDIRECTION", "4", "CLIENT_ERROR", "5", "SERVER_ERROR");
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        OUTCOMES.forEach((digit, outcome) -> FunctionCounter.builder(
+        OUTCOME_BY_STATUS_CLASS.forEach((digit, outcome) -> FunctionCounter.builder(
                         "davit.server.requests", Metrics.REQUESTS, requests -> countByStatusClass(requests, digit))
                 .description("Requests that the API server has completed")
                 .tag("outcome", outcome)
@@ -35,7 +35,7 @@ final class DavitServerMetrics implements MeterBinder {
     }
 
     private static double countByStatusClass(Counter requests, String digit) {
-        int code = requests.labels().indexOf("code");
+        int code = requests.labelNames().indexOf("code");
         return requests.series().entrySet().stream()
                 .filter(cell -> cell.getKey().get(code).startsWith(digit))
                 .mapToLong(cell -> cell.getValue().sum())

@@ -27,9 +27,9 @@ final class StartFailure extends RuntimeException {
     }
 
     /** Creates a component, attributing a failure to the given property. */
-    static <T> T createOrFail(String property, Supplier<T> part) {
+    static <T> T createOrFail(String property, Supplier<T> factory) {
         try {
-            return part.get();
+            return factory.get();
         } catch (UnusableFileException | PkiException | StoreException e) {
             throw new StartFailure(
                     "The API server cannot start: " + e.getMessage() + ".",
@@ -48,7 +48,7 @@ final class StartFailure extends RuntimeException {
             }
             throw new StartFailure(
                     "The API server cannot listen on " + properties.address() + ", port " + properties.port() + ": "
-                            + reason(e) + ".",
+                            + rootCauseMessage(e) + ".",
                     "Stop the process that uses the port, or change davit.server.port or davit.server.address; port 0 picks a free one.",
                     e);
         }
@@ -63,7 +63,7 @@ final class StartFailure extends RuntimeException {
         return false;
     }
 
-    private static String reason(Throwable failure) {
+    private static String rootCauseMessage(Throwable failure) {
         Throwable innermost = failure;
         while (innermost.getCause() != null) {
             innermost = innermost.getCause();

@@ -43,15 +43,15 @@ import reactor.core.publisher.Mono;
 /** Authentication with an application's own Spring Security beans. */
 class AuthenticationManagerTest {
 
-    private static final String BEAN_NAME = "davit.server.authentication-manager.bean-name=";
-    private static final String UNAUTHORIZED = "\"code\":401";
+    private static final String BEAN_NAME_PROPERTY_PREFIX = "davit.server.authentication-manager.bean-name=";
+    private static final String UNAUTHORIZED_STATUS_JSON = "\"code\":401";
 
-    private final ApplicationContextRunner application = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(DavitServerAutoConfiguration.class))
             .withPropertyValues("davit.server.port=0");
 
     @Configuration(proxyBeanMethods = false)
-    static class Passwords {
+    static class PasswordAuthenticationConfiguration {
 
         @Bean
         ReactiveUserDetailsService users() {
@@ -73,25 +73,29 @@ class AuthenticationManagerTest {
     }
 
     @Test
-    void ignoresABeanThatIsNotSelected() {
-        application
-                .withUserConfiguration(Passwords.class)
-                .run(context -> assertThat(whoAmI(context, basic("jane:pass:wörd")))
+    void ignoresAuthenticationManagerWithoutBeanNameProperty() {
+        contextRunner
+                .withUserConfiguration(PasswordAuthenticationConfiguration.class)
+                .run(context -> assertThat(whoAmI(context, basicAuthHeader("jane:pass:wörd")))
                         .contains("User \\\"system:anonymous\\\" cannot"));
     }
 
     @Test
     void authenticatesPasswords() {
-        application
-                .withUserConfiguration(Passwords.class)
-                .withPropertyValues(BEAN_NAME + "apiUsers")
+        contextRunner
+                .withUserConfiguration(PasswordAuthenticationConfiguration.class)
+                .withPropertyValues(BEAN_NAME_PROPERTY_PREFIX + "apiUsers")
                 .run(context -> {
-                    assertThat(whoAmI(context, basic("jane:pass:wörd")))
+                    assertThat(whoAmI(context, basicAuthHeader("jane:pass:wörd")))
                             .contains("\"username\":\"app:jane\"")
                             .contains("\"groups\":[\"app:ROLE_DEV\",\"system:authenticated\"]");
                     for (String problem : List.of(
-                            basic("jane:wrong"), basic("joe:secret"), basic("jane"), "Basic %", "Bearer jane")) {
-                        assertThat(whoAmI(context, problem)).as(problem).contains(UNAUTHORIZED);
+                            basicAuthHeader("jane:wrong"),
+                            basicAuthHeader("joe:secret"),
+                            basicAuthHeader("jane"),
+                            "Basic %",
+                            "Bearer jane")) {
+                        assertThat(whoAmI(context, problem)).as(problem).contains(UNAUTHORIZED_STATUS_JSON);
                     }
                     assertThat(whoAmI(context, "")).contains("system:anonymous");
                 });
@@ -112,8 +116,8 @@ class AuthenticationManagerTest {
                     assertThat(whoAmI(context, "Bearer janes"))
                             .contains("\"username\":\"jane\"")
                             .contains("\"groups\":[\"SCOPE_deploy\",\"system:authenticated\"]");
-                    assertThat(whoAmI(context, "Bearer other")).contains(UNAUTHORIZED);
-                    assertThat(whoAmI(context, basic("jane:janes"))).contains(UNAUTHORIZED);
+                    assertThat(whoAmI(context, "Bearer other")).contains(UNAUTHORIZED_STATUS_JSON);
+                    assertThat(whoAmI(context, basicAuthHeader("jane:janes"))).contains(UNAUTHORIZED_STATUS_JSON);
                 });
     }
 
@@ -130,13 +134,15 @@ class AuthenticationManagerTest {
         };
         runnerWith(odd).run(context -> {
             for (String name : List.of("unchanged", "anonymous", "nameless", "unavailable", "empty")) {
-                assertThat(whoAmI(context, basic(name + ":x"))).as(name).contains(UNAUTHORIZED);
+                assertThat(whoAmI(context, basicAuthHeader(name + ":x")))
+                        .as(name)
+                        .contains(UNAUTHORIZED_STATUS_JSON);
             }
         });
     }
 
     @Test
-    void cachesASuccessForTenSeconds() {
+    void cachesSuccessfulAuthenticationForTenSeconds() {
         AtomicInteger calls = new AtomicInteger();
         Instant start = Instant.now();
         AtomicReference<Instant> now = new AtomicReference<>(start);
@@ -155,9 +161,9 @@ class AuthenticationManagerTest {
     @Test
     void listsCandidatesIfTheBeanIsMissingOrOfAnotherType() {
         for (String name : List.of("none", "users")) {
-            application
-                    .withUserConfiguration(Passwords.class)
-                    .withPropertyValues(BEAN_NAME + name)
+            contextRunner
+                    .withUserConfiguration(PasswordAuthenticationConfiguration.class)
+                    .withPropertyValues(BEAN_NAME_PROPERTY_PREFIX + name)
                     .run(context -> {
                         FailureAnalysis analysis = Objects.requireNonNull(new StartFailure.Analyzer()
                                 .analyze(Objects.requireNonNull(context.getStartupFailure())));
@@ -169,12 +175,12 @@ class AuthenticationManagerTest {
     }
 
     private ApplicationContextRunner runnerWith(ReactiveAuthenticationManager manager) {
-        return application
+        return contextRunner
                 .withBean("manager", ReactiveAuthenticationManager.class, () -> manager)
-                .withPropertyValues(BEAN_NAME + "manager");
+                .withPropertyValues(BEAN_NAME_PROPERTY_PREFIX + "manager");
     }
 
-    private static String basic(String credentials) {
+    private static String basicAuthHeader(String credentials) {
         return "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
     }
 

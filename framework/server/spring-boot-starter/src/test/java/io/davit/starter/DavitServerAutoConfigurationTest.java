@@ -49,30 +49,30 @@ import org.springframework.context.annotation.Configuration;
 
 class DavitServerAutoConfigurationTest {
 
-    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
 
     @TempDir
     Path tempDir;
 
-    private final ApplicationContextRunner application = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(DavitServerAutoConfiguration.class))
             .withPropertyValues("davit.server.port=0");
 
     @Test
-    void followsTheApplicationLifecycleAndReportsItsState() {
+    void startsAndStopsWithContextAndExposesHealthAndMetrics() {
         List<URI> address = new ArrayList<>();
         Path kubeconfig = tempDir.resolve("sub/kubeconfig");
-        Path tokens = write("tokens.csv", "janes-token,jane,u-1,\"system:masters\"\n");
-        application
+        Path tokens = writeFile("tokens.csv", "janes-token,jane,u-1,\"system:masters\"\n");
+        contextRunner
                 .withPropertyValues("davit.server.kubeconfig=" + kubeconfig, "davit.server.token-auth-file=" + tokens)
                 .run(context -> {
                     URI url = context.getBean(DavitServer.class).url();
                     address.add(url);
                     assertThat(url.getHost()).isEqualTo("127.0.0.1");
                     assertThat(kubeconfig).content().contains("server: " + url + "\n");
-                    assertThat(send(context, null, "GET", CONFIG_MAPS, "").statusCode())
+                    assertThat(send(context, null, "GET", CONFIG_MAPS_PATH, "").statusCode())
                             .isEqualTo(403);
-                    assertThat(send(context, "janes-token", "GET", CONFIG_MAPS, "")
+                    assertThat(send(context, "janes-token", "GET", CONFIG_MAPS_PATH, "")
                                     .statusCode())
                             .isEqualTo(200);
 
@@ -94,7 +94,7 @@ class DavitServerAutoConfigurationTest {
 
     /** An application with parts of its own. */
     @Configuration(proxyBeanMethods = false)
-    static class OwnParts {
+    static class CustomBeansConfiguration {
 
         @Bean
         Store store() {
@@ -143,67 +143,70 @@ class DavitServerAutoConfigurationTest {
     }
 
     @Test
-    void usesTheApplicationsBeans() {
-        application.withUserConfiguration(OwnParts.class).run(context -> {
+    void usesCustomBeansFromApplicationContext() {
+        contextRunner.withUserConfiguration(CustomBeansConfiguration.class).run(context -> {
             assertThat(context).hasSingleBean(Store.class);
             assertThat(context.getBean(DavitServer.class).url().getHost()).isEqualTo("localhost");
-            HttpResponse<String> created = send(context, "", "POST", CONFIG_MAPS, "{\"metadata\":{\"name\":\"mine\"}}");
+            HttpResponse<String> created =
+                    send(context, "", "POST", CONFIG_MAPS_PATH, "{\"metadata\":{\"name\":\"mine\"}}");
             assertThat(created.body()).contains("\"author\":\"kubernetes-admin\"");
-            assertThat(send(context, "", "DELETE", CONFIG_MAPS + "/mine", "").body())
+            assertThat(send(context, "", "DELETE", CONFIG_MAPS_PATH + "/mine", "")
+                            .body())
                     .contains("they stay");
-            assertThat(send(context, "", "GET", CONFIG_MAPS + "/mine", "").statusCode())
+            assertThat(send(context, "", "GET", CONFIG_MAPS_PATH + "/mine", "").statusCode())
                     .isEqualTo(200);
-            assertThat(send(context, "guest", "GET", CONFIG_MAPS, "").body())
+            assertThat(send(context, "guest", "GET", CONFIG_MAPS_PATH, "").body())
                     .contains("User \\\"guest\\\" cannot list");
         });
     }
 
     @Test
-    void keepsObjectsInTheDataDirectory() {
+    void persistsObjectsInDataDirectoryAcrossRestarts() {
         ApplicationContextRunner keeping =
-                application.withPropertyValues("davit.server.data=" + tempDir.resolve("data"));
+                contextRunner.withPropertyValues("davit.server.data=" + tempDir.resolve("data"));
         keeping.run(context -> {
-            send(context, "", "POST", CONFIG_MAPS, "{\"metadata\":{\"name\":\"kept\"}}");
-            keeping.run(second -> assertThat(analysis(second).getDescription())
+            send(context, "", "POST", CONFIG_MAPS_PATH, "{\"metadata\":{\"name\":\"kept\"}}");
+            keeping.run(second -> assertThat(analyzeStartupFailure(second).getDescription())
                     .contains("is in use by another Davit")
                     .contains("choose another directory with davit.server.data"));
         });
         keeping.run(context -> assertThat(
-                        send(context, "", "GET", CONFIG_MAPS + "/kept", "").statusCode())
+                        send(context, "", "GET", CONFIG_MAPS_PATH + "/kept", "").statusCode())
                 .isEqualTo(200));
     }
 
     @Test
     void reportsTheInvalidFileAndProperty() {
-        application
+        contextRunner
                 .withPropertyValues("davit.server.token-auth-file=" + tempDir.resolve("none.csv"))
                 .run(context -> {
-                    assertThat(analysis(context).getDescription())
+                    assertThat(analyzeStartupFailure(context).getDescription())
                             .isEqualTo("The API server cannot start: the token file " + tempDir.resolve("none.csv")
                                     + " does not exist.");
-                    assertThat(analysis(context).getAction()).startsWith("Correct davit.server.token-auth-file");
+                    assertThat(analyzeStartupFailure(context).getAction())
+                            .startsWith("Correct davit.server.token-auth-file");
                 });
     }
 
     @Test
     void reportsAPortInUse() throws IOException {
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            application
+            contextRunner
                     .withPropertyValues("davit.server.port=" + other.getLocalPort())
                     .run(context -> {
-                        assertThat(analysis(context).getDescription())
+                        assertThat(analyzeStartupFailure(context).getDescription())
                                 .startsWith("The API server cannot listen on 127.0.0.1, port " + other.getLocalPort()
                                         + ": ")
                                 .contains("Address already in use");
-                        assertThat(analysis(context).getAction()).contains("davit.server.port");
+                        assertThat(analyzeStartupFailure(context).getAction()).contains("davit.server.port");
                     });
         }
     }
 
     @Test
-    void rejectsInvalidValues() {
+    void rejectsInvalidPropertyValues() {
         for (String problem : List.of("port=70000", "keep-history=0s", "event-ttl=-1h")) {
-            application
+            contextRunner
                     .withPropertyValues("davit.server." + problem)
                     .run(context -> assertThat(context)
                             .getFailure()
@@ -213,13 +216,13 @@ class DavitServerAutoConfigurationTest {
     }
 
     @Test
-    void canBeTurnedOff() {
-        application
+    void doesNotStartServerWhenDisabled() {
+        contextRunner
                 .withPropertyValues("davit.server.enabled=false")
                 .run(context -> assertThat(context).doesNotHaveBean(DavitServer.class));
     }
 
-    private static FailureAnalysis analysis(AssertableApplicationContext context) {
+    private static FailureAnalysis analyzeStartupFailure(AssertableApplicationContext context) {
         Throwable failure = Objects.requireNonNull(context.getStartupFailure());
         return Objects.requireNonNull(new StartFailure.Analyzer().analyze(failure));
     }
@@ -244,7 +247,7 @@ class DavitServerAutoConfigurationTest {
         }
     }
 
-    private Path write(String name, String text) {
+    private Path writeFile(String name, String text) {
         try {
             return Files.writeString(tempDir.resolve(name), text);
         } catch (IOException e) {

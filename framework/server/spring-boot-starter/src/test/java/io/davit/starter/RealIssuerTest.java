@@ -43,7 +43,8 @@ import org.springframework.security.oauth2.server.authorization.token.OAuth2Toke
 @Tag("slow")
 class RealIssuerTest {
 
-    private static final String CLIENT = "spring.security.oauth2.authorizationserver.client.ship.registration.";
+    private static final String CLIENT_PROPERTY_PREFIX =
+            "spring.security.oauth2.authorizationserver.client.ship.registration.";
 
     private final Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
 
@@ -52,7 +53,7 @@ class RealIssuerTest {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration(exclude = DavitServerAutoConfiguration.class)
-    static class Login {
+    static class AuthorizationServerConfiguration {
 
         @Bean
         OAuth2TokenCustomizer<JwtEncodingContext> groups() {
@@ -61,8 +62,8 @@ class RealIssuerTest {
     }
 
     @Test
-    void authenticatesTokensOfARealIssuer() throws Exception {
-        try (ConfigurableApplicationContext login = start();
+    void authenticatesSpringAuthorizationServerTokens() throws Exception {
+        try (ConfigurableApplicationContext login = startAuthorizationServer();
                 HttpClient client = HttpClient.newBuilder()
                         .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
                         .build();
@@ -71,10 +72,10 @@ class RealIssuerTest {
                     + Objects.requireNonNull(((WebServerApplicationContext) login).getWebServer())
                             .getPort());
             ReloadingJwtAuthenticator users =
-                    ReloadingJwtAuthenticator.watch(() -> configuration(issuer), Clock.systemUTC());
+                    ReloadingJwtAuthenticator.start(() -> authenticationConfigYaml(issuer), Clock.systemUTC());
             try (DavitServer server =
                     DavitServer.start(DavitServerOptions.of(store, keyring).withAuthenticators(List.of(users)))) {
-                String token = token(client, issuer);
+                String token = fetchAccessToken(client, issuer);
 
                 assertThat(whoAmI(client, server, token))
                         .contains("\"username\":\"acme:ship\"")
@@ -86,12 +87,12 @@ class RealIssuerTest {
         }
     }
 
-    private ConfigurableApplicationContext start() throws Exception {
+    private ConfigurableApplicationContext startAuthorizationServer() throws Exception {
         Path certificate = Files.writeString(
                 tempDir.resolve("login.crt"), keyring.serving().certificatePem());
         Path key = Files.writeString(
                 tempDir.resolve("login.key"), keyring.serving().keyPem());
-        SpringApplication login = new SpringApplication(Login.class);
+        SpringApplication login = new SpringApplication(AuthorizationServerConfiguration.class);
         login.setWebApplicationType(WebApplicationType.SERVLET);
         login.setRegisterShutdownHook(false);
         login.setDefaultProperties(Map.of(
@@ -103,18 +104,18 @@ class RealIssuerTest {
                 certificate.toUri().toString(),
                 "server.ssl.certificate-private-key",
                 key.toUri().toString(),
-                CLIENT + "client-id",
+                CLIENT_PROPERTY_PREFIX + "client-id",
                 "ship",
-                CLIENT + "client-secret",
+                CLIENT_PROPERTY_PREFIX + "client-secret",
                 "{noop}ahoy",
-                CLIENT + "client-authentication-methods",
+                CLIENT_PROPERTY_PREFIX + "client-authentication-methods",
                 "client_secret_basic",
-                CLIENT + "authorization-grant-types",
+                CLIENT_PROPERTY_PREFIX + "authorization-grant-types",
                 "client_credentials"));
         return login.run();
     }
 
-    private String configuration(URI issuer) {
+    private String authenticationConfigYaml(URI issuer) {
         return """
                 apiVersion: apiserver.config.k8s.io/v1
                 kind: AuthenticationConfiguration
@@ -130,7 +131,7 @@ class RealIssuerTest {
                         issuer, Pem.certificates(List.of(keyring.authority())).replace("\n", "\\n"));
     }
 
-    private static String token(HttpClient client, URI issuer) throws Exception {
+    private static String fetchAccessToken(HttpClient client, URI issuer) throws Exception {
         String secret = Base64.getEncoder().encodeToString("ship:ahoy".getBytes(StandardCharsets.US_ASCII));
         HttpResponse<byte[]> response = client.send(
                 HttpRequest.newBuilder(issuer.resolve("/oauth2/token"))

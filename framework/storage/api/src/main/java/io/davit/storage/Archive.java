@@ -28,7 +28,7 @@ public final class Archive {
             store.checkpoint(directory);
             ZipOutputStream zip = new ZipOutputStream(out);
             zip.setLevel(Deflater.NO_COMPRESSION);
-            for (Path file : filesUnder(directory)) {
+            for (Path file : listRecursively(directory)) {
                 if (Files.isRegularFile(file)) {
                     zip.putNextEntry(
                             new ZipEntry(directory.relativize(file).toString().replace('\\', '/')));
@@ -59,13 +59,13 @@ public final class Archive {
     /** Deletes a directory recursively, if it exists. */
     public static void delete(Path directory) throws IOException {
         if (Files.exists(directory)) {
-            for (Path file : filesUnder(directory).reversed()) {
+            for (Path file : listRecursively(directory).reversed()) {
                 Files.delete(file);
             }
         }
     }
 
-    private static List<Path> filesUnder(Path directory) throws IOException {
+    private static List<Path> listRecursively(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.sorted(Comparator.naturalOrder()).toList();
         }

@@ -5,21 +5,21 @@ public final class CompactedException extends StoreException {
 
     private static final long serialVersionUID = 1L;
 
-    private final long requested;
-    private final long compacted;
+    private final long requestedRevision;
+    private final long compactedRevision;
 
-    public CompactedException(long requested, long compacted) {
-        super("revision " + requested + " has been compacted; the compacted revision is " + compacted);
-        this.requested = requested;
-        this.compacted = compacted;
+    public CompactedException(long requestedRevision, long compactedRevision) {
+        super("revision " + requestedRevision + " has been compacted; the compacted revision is " + compactedRevision);
+        this.requestedRevision = requestedRevision;
+        this.compactedRevision = compactedRevision;
     }
 
     public long asked() {
-        return requested;
+        return requestedRevision;
     }
 
     /** Returns the revision up to which history has been compacted. */
     public long compacted() {
-        return compacted;
+        return compactedRevision;
     }
 }

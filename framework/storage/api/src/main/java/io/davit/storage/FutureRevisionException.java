@@ -5,20 +5,20 @@ public final class FutureRevisionException extends StoreException {
 
     private static final long serialVersionUID = 1L;
 
-    private final long requested;
-    private final long current;
+    private final long requestedRevision;
+    private final long currentRevision;
 
-    public FutureRevisionException(long requested, long current) {
-        super("revision " + requested + " is a future revision; the current revision is " + current);
-        this.requested = requested;
-        this.current = current;
+    public FutureRevisionException(long requestedRevision, long currentRevision) {
+        super("revision " + requestedRevision + " is a future revision; the current revision is " + currentRevision);
+        this.requestedRevision = requestedRevision;
+        this.currentRevision = currentRevision;
     }
 
     public long asked() {
-        return requested;
+        return requestedRevision;
     }
 
     public long current() {
-        return current;
+        return currentRevision;
     }
 }

@@ -21,14 +21,14 @@ public final class KeyOrder implements Comparator<String>, Serializable {
             char a = one.charAt(i);
             char b = other.charAt(i);
             if (a != b) {
-                return Character.compare(rank(a), rank(b));
+                return Character.compare(utf8SortRank(a), utf8SortRank(b));
             }
         }
         return Integer.compare(one.length(), other.length());
     }
 
     /* UTF-16 puts surrogates (code points from U+10000 on) before U+E000..U+FFFF; UTF-8 puts them after. */
-    private static char rank(char unit) {
+    private static char utf8SortRank(char unit) {
         if (unit < Character.MIN_SURROGATE) {
             return unit;
         }

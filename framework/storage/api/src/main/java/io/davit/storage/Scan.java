@@ -15,13 +15,13 @@ import java.util.function.Function;
 public record Scan<T>(List<T> items, long revision) {
 
     /** Scans with a single list call, releasing each entry once it has been mapped. */
-    static <T> Scan<T> of(Store store, String prefix, Function<Entry, T> keep) {
-        PendingPage unread = PendingPage.of(store.list(prefix, null, 0, 0));
-        List<T> items = new ArrayList<>(unread.entries().size());
-        while (!unread.entries().isEmpty()) {
-            items.add(keep.apply(unread.entries().remove()));
+    static <T> Scan<T> of(Store store, String prefix, Function<Entry, T> mapper) {
+        PendingPage pendingPage = PendingPage.of(store.list(prefix, null, 0, 0));
+        List<T> items = new ArrayList<>(pendingPage.entries().size());
+        while (!pendingPage.entries().isEmpty()) {
+            items.add(mapper.apply(pendingPage.entries().remove()));
         }
-        return new Scan<>(items, unread.revision());
+        return new Scan<>(items, pendingPage.revision());
     }
 
     private record PendingPage(Queue<Entry> entries, long revision) {

@@ -86,20 +86,20 @@ public interface Store extends AutoCloseable {
      * Maps all entries whose keys start with {@code prefix}, at the latest revision. An engine may stream the entries,
      * so that they are never all in memory at once.
      *
-     * @param keep maps an entry to a result item; it may be called twice for the same entry
+     * @param mapper maps an entry to a result item; it may be called twice for the same entry
      */
-    default <T> Scan<T> scan(String prefix, Function<Entry, T> keep) {
-        return Scan.of(this, prefix, keep);
+    default <T> Scan<T> scan(String prefix, Function<Entry, T> mapper) {
+        return Scan.of(this, prefix, mapper);
     }
 
     /**
      * Writes the key if its last modification revision is {@code expected}.
      *
-     * @param expected the {@link Entry#modRevision()} that the caller has read; 0 if the key must not exist
+     * @param expectedModRevision the {@link Entry#modRevision()} that the caller has read; 0 if the key must not exist
      * @param value the new value; null deletes the key. Deleting a missing key writes nothing and returns a stale
      *     outcome.
      */
-    Outcome compareAndSet(String key, long expected, byte @Nullable [] value);
+    Outcome compareAndSet(String key, long expectedModRevision, byte @Nullable [] value);
 
     /**
      * Delivers every change after {@code revision} to keys that start with {@code prefix}, in order and without gaps,

@@ -5,16 +5,16 @@ public final class UnknownOutcomeException extends StoreException {
 
     private static final long serialVersionUID = 1L;
 
-    private final boolean timeout;
+    private final boolean timedOut;
 
     /** The store did not respond in time. */
     public UnknownOutcomeException(String message, Throwable cause) {
         this(message, cause, true);
     }
 
-    private UnknownOutcomeException(String message, Throwable cause, boolean timeout) {
+    private UnknownOutcomeException(String message, Throwable cause, boolean timedOut) {
         super(message, cause);
-        this.timeout = timeout;
+        this.timedOut = timedOut;
     }
 
     /** The store responded with an error that it also reports for applied writes. */
@@ -23,6 +23,6 @@ public final class UnknownOutcomeException extends StoreException {
     }
 
     public boolean isTimeout() {
-        return timeout;
+        return timedOut;
     }
 }

@@ -19,7 +19,7 @@ class ArchiveTest {
     Path tempDir;
 
     @Test
-    void writesNothingOutsideOfItsDirectory() throws IOException {
+    void rejectsEntryOutsideTargetDirectory() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             zip.putNextEntry(new ZipEntry("../outside"));

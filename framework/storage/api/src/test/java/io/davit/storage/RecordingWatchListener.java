@@ -11,15 +11,15 @@ public final class RecordingWatchListener implements WatchListener {
 
     private final List<Change> changes = new ArrayList<>();
     private final AtomicInteger activeDeliveries = new AtomicInteger();
-    private boolean overlapped;
-    private long progress;
+    private boolean deliveriesOverlapped;
+    private long progressRevision;
     private @Nullable StoreException failure;
 
     @Override
     public void changed(Change change) {
         boolean alone = activeDeliveries.getAndIncrement() == 0;
         synchronized (this) {
-            overlapped |= !alone;
+            deliveriesOverlapped |= !alone;
             changes.add(change);
             notifyAll();
         }
@@ -28,7 +28,7 @@ public final class RecordingWatchListener implements WatchListener {
 
     @Override
     public synchronized void progress(long revision) {
-        progress = revision;
+        progressRevision = revision;
         notifyAll();
     }
 
@@ -46,12 +46,12 @@ public final class RecordingWatchListener implements WatchListener {
         return changes.stream().map(Change::revision).toList();
     }
 
-    public synchronized boolean overlapped() {
-        return overlapped;
+    public synchronized boolean deliveriesOverlapped() {
+        return deliveriesOverlapped;
     }
 
-    public synchronized long progress() {
-        return progress;
+    public synchronized long progressRevision() {
+        return progressRevision;
     }
 
     public synchronized @Nullable StoreException failure() {
@@ -59,7 +59,7 @@ public final class RecordingWatchListener implements WatchListener {
     }
 
     /** Waits, for engines that deliver the past from another thread. */
-    public synchronized List<Change> await(int count) {
+    public synchronized List<Change> awaitChanges(int count) {
         long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
         try {
             while (changes.size() < count && System.nanoTime() < deadline) {

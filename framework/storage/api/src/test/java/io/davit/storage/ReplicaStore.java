@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaStore extends ForwardingStore {
 
     private final Duration maxDelay;
-    private final BlockingQueue<Change> changes = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Change> pendingChanges = new LinkedBlockingQueue<>();
     private final Subscription subscription;
     private final Watches watches;
-    private final Thread publisher = Thread.ofVirtual().name("replica-store").unstarted(this::publish);
+    private final Thread publisher = Thread.ofVirtual().name("replica-store").unstarted(this::runPublishLoop);
     private volatile long visibleRevision;
     private long publishedRevision;
     private boolean closed;
@@ -34,7 +34,7 @@ public final class ReplicaStore extends ForwardingStore {
         this.publishedRevision = shared.revision();
         this.visibleRevision = publishedRevision;
         this.watches = new Watches(publishedRevision, this::replay);
-        this.subscription = shared.watch("", publishedRevision, changes::add);
+        this.subscription = shared.watch("", publishedRevision, pendingChanges::add);
         publisher.start();
     }
 
@@ -51,7 +51,7 @@ public final class ReplicaStore extends ForwardingStore {
 
     @Override
     public void catchUp() {
-        await(store.revision());
+        awaitPublished(store.revision());
     }
 
     @Override
@@ -96,7 +96,7 @@ public final class ReplicaStore extends ForwardingStore {
         requireOpen();
         Outcome outcome = store.compareAndSet(key, expected, value);
         if (outcome instanceof Outcome.Committed committed) {
-            await(committed.revision());
+            awaitPublished(committed.revision());
         }
         return outcome;
     }
@@ -121,14 +121,14 @@ public final class ReplicaStore extends ForwardingStore {
         watches.end(closedException());
     }
 
-    private void publish() {
+    private void runPublishLoop() {
         try {
             while (true) {
-                List<Change> some = new ArrayList<>(List.of(changes.take()));
+                List<Change> batch = new ArrayList<>(List.of(pendingChanges.take()));
                 Thread.sleep(Duration.ofNanos(ThreadLocalRandom.current().nextLong(maxDelay.toNanos() + 1)));
-                changes.drainTo(some);
-                watches.publish(some, revision -> visibleRevision = revision);
-                markPublished(some.getLast().revision());
+                pendingChanges.drainTo(batch);
+                watches.publish(batch, revision -> visibleRevision = revision);
+                markPublished(batch.getLast().revision());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -140,7 +140,7 @@ public final class ReplicaStore extends ForwardingStore {
         notifyAll();
     }
 
-    private synchronized void await(long revision) {
+    private synchronized void awaitPublished(long revision) {
         try {
             while (publishedRevision < revision) {
                 requireOpen();

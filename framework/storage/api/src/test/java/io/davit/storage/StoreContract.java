@@ -85,7 +85,7 @@ public abstract class StoreContract {
     // Reading and writing
 
     @Test
-    void anEmptyStoreHasARevisionAndNoKeys() {
+    void emptyStoreHasPositiveRevisionAndNoKeys() {
         assertThat(store.revision()).isPositive();
         assertThat(store.compactedRevision()).isZero();
         assertThat(store.get("/a")).isEmpty();
@@ -109,7 +109,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void updatesWithTheNewestRevision() {
+    void updatesKeyWithCurrentModRevision() {
         long created = put("/a", 0, "one");
         long updated = put("/a", created, "two");
         assertThat(updated).isGreaterThan(created);
@@ -130,7 +130,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void aDeletionIsAWriteWithItsOwnRevision() {
+    void deleteAdvancesRevisionAndRemovesKey() {
         long created = put("/a", 0, "one");
         long deleted = delete("/a", created);
         assertThat(deleted).isGreaterThan(created).isEqualTo(store.revision());
@@ -154,7 +154,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void aKeyCreatedAgainHasANewCreateRevision() {
+    void assignsNewCreateRevisionToRecreatedKey() {
         long created = put("/a", 0, "one");
         delete("/a", created);
         long again = put("/a", 0, "two");
@@ -162,13 +162,13 @@ public abstract class StoreContract {
     }
 
     @Test
-    void revisionsAreUniqueAcrossKeys() {
+    void rejectsWriteWithModRevisionOfAnotherKey() {
         long first = put("/a", 0, "one");
         assertThat(store.compareAndSet("/b", first, bytes("two"))).isEqualTo(new Outcome.Stale(null));
     }
 
     @Test
-    void keepsEmptyAndLargeValues() {
+    void storesEmptyAndLargeValues() {
         byte[] large = new byte[3 << 20];
         new Random(1).nextBytes(large);
         long empty = put("/empty", 0, "");
@@ -247,7 +247,8 @@ public abstract class StoreContract {
         keys.forEach(key -> put(key, 0, key));
         keys.sort((one, other) -> java.util.Arrays.compareUnsigned(one.getBytes(UTF_8), other.getBytes(UTF_8)));
         assertThat(keys(store.list("", null, 0, 0))).isEqualTo(keys);
-        keys.forEach(key -> assertThat(store.get(key).map(StoreContract::text)).contains(key));
+        keys.forEach(key ->
+                assertThat(store.get(key).map(StoreContract::valueAsString)).contains(key));
     }
 
     @Test
@@ -295,23 +296,25 @@ public abstract class StoreContract {
                 Random random = new Random(w);
                 writers.add(threads.submit(() -> {
                     while (!done.get()) {
-                        writeRandomly("/x/%03d".formatted(random.nextInt(keys + 20)), random);
+                        writeOrDeleteRandomly("/x/%03d".formatted(random.nextInt(keys + 20)), random);
                     }
                 }));
             }
             for (int round = 0; round < 30; round++) {
-                Page whole = store.list("/x/", null, 0, 0);
-                List<Entry> pieced = new ArrayList<>();
+                Page fullList = store.list("/x/", null, 0, 0);
+                List<Entry> pagedEntries = new ArrayList<>();
                 Page page;
                 do {
-                    String after = pieced.isEmpty() ? null : pieced.getLast().key();
-                    page = store.list("/x/", after, 17, whole.revision());
-                    pieced.addAll(page.entries());
-                    assertThat(page.revision()).isEqualTo(whole.revision());
-                    assertThat(pieced.size() + page.remaining())
-                            .isEqualTo(whole.entries().size());
+                    String after = pagedEntries.isEmpty()
+                            ? null
+                            : pagedEntries.getLast().key();
+                    page = store.list("/x/", after, 17, fullList.revision());
+                    pagedEntries.addAll(page.entries());
+                    assertThat(page.revision()).isEqualTo(fullList.revision());
+                    assertThat(pagedEntries.size() + page.remaining())
+                            .isEqualTo(fullList.entries().size());
                 } while (page.more());
-                assertSameEntries(pieced, whole.entries());
+                assertSameEntries(pagedEntries, fullList.entries());
             }
             done.set(true);
             for (Future<?> writer : writers) {
@@ -349,7 +352,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void aRejectedWriteEmitsNoEvent() {
+    void emitsNoWatchEventForRejectedWrite() {
         put("/a", 0, "one");
         RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", store.revision(), recorder);
@@ -381,13 +384,13 @@ public abstract class StoreContract {
         RecordingWatchListener some = new RecordingWatchListener();
         store.watch("", start, all);
         store.watch("", created, some);
-        all.await(2);
-        some.await(1);
+        all.awaitChanges(2);
+        some.awaitChanges(1);
         long deleted = delete("/a", updated);
         assertThat(all.revisions()).containsExactly(created, updated, deleted);
         assertThat(some.revisions()).containsExactly(updated, deleted);
         assertEntry(Optional.ofNullable(some.changes().getFirst().previous()), "/a", "one", created, created);
-        assertThat(all.progress()).isEqualTo(deleted);
+        assertThat(all.progressRevision()).isEqualTo(deleted);
     }
 
     @Test
@@ -405,25 +408,25 @@ public abstract class StoreContract {
     void aClosedWatchReceivesNoEvents() {
         RecordingWatchListener recorder = new RecordingWatchListener();
         Subscription subscription = store.watch("", store.revision(), recorder);
-        long told = put("/a", 0, "one");
+        long deliveredRevision = put("/a", 0, "one");
         subscription.close();
         subscription.close();
         put("/b", 0, "two");
-        assertThat(recorder.revisions()).containsExactly(told);
+        assertThat(recorder.revisions()).containsExactly(deliveredRevision);
         assertThat(recorder.failure()).isNull();
     }
 
     @Test
-    void aListenerMayCloseItsOwnWatch() {
-        List<Subscription> own = new ArrayList<>();
-        List<Long> told = new ArrayList<>();
-        own.add(store.watch("", store.revision(), change -> {
-            told.add(change.revision());
-            own.getFirst().close();
+    void allowsListenerToCloseItsSubscription() {
+        List<Subscription> subscriptions = new ArrayList<>();
+        List<Long> deliveredRevisions = new ArrayList<>();
+        subscriptions.add(store.watch("", store.revision(), change -> {
+            deliveredRevisions.add(change.revision());
+            subscriptions.getFirst().close();
         }));
         long first = put("/a", 0, "one");
         put("/b", 0, "two");
-        assertThat(told).containsExactly(first);
+        assertThat(deliveredRevisions).containsExactly(first);
     }
 
     @Test
@@ -449,7 +452,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void aListenerMustNotWrite() {
+    void rejectsWritesFromWatchListener() {
         List<RuntimeException> rejections = new ArrayList<>();
         store.watch("", store.revision(), change -> {
             try {
@@ -473,12 +476,12 @@ public abstract class StoreContract {
         long b2 = put("/b", b, "b2");
         store.compact(a2);
         assertThat(store.compactedRevision()).isEqualTo(a2);
-        for (long gone : List.of(a, b, a2)) {
+        for (long compactedRevision : List.of(a, b, a2)) {
             assertThatExceptionOfType(CompactedException.class)
-                    .isThrownBy(() -> store.list("/", null, 0, gone))
-                    .satisfies(e -> assertThat(e.asked()).isEqualTo(gone))
+                    .isThrownBy(() -> store.list("/", null, 0, compactedRevision))
+                    .satisfies(e -> assertThat(e.asked()).isEqualTo(compactedRevision))
                     .satisfies(e -> assertThat(e.compacted()).isEqualTo(a2));
-            assertThatExceptionOfType(CompactedException.class).isThrownBy(() -> store.get("/a", gone));
+            assertThatExceptionOfType(CompactedException.class).isThrownBy(() -> store.get("/a", compactedRevision));
         }
         assertThat(values(store.list("/", null, 0, b2))).containsExactly("a2", "b2");
         assertEntry(store.get("/a"), "/a", "a2", a, a2);
@@ -493,7 +496,7 @@ public abstract class StoreContract {
         store.compact(a2);
         RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", a2, recorder);
-        recorder.await(2);
+        recorder.awaitChanges(2);
         assertThat(recorder.revisions()).containsExactly(a3, a4);
         assertEntry(Optional.ofNullable(recorder.changes().getFirst().entry()), "/a", "a3", a, a3);
         assertEntry(Optional.ofNullable(recorder.changes().get(1).previous()), "/a", "a3", a, a3);
@@ -509,7 +512,7 @@ public abstract class StoreContract {
         store.compact(newest);
         assertThat(values(store.list("/", null, 0, 0))).containsExactly("one", "two");
         assertThat(store.list("/", null, 0, 0).revision()).isEqualTo(newest);
-        assertThat(store.get("/a").map(StoreContract::text)).contains("one");
+        assertThat(store.get("/a").map(StoreContract::valueAsString)).contains("one");
         RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", newest, recorder);
         long next = put("/c", 0, "three");
@@ -518,7 +521,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void compactsWhenADeletionIsAtTheBoundary() {
+    void keepsRecreatedKeyWhenCompactingAtDeletionRevision() {
         long created = put("/a", 0, "one");
         long deleted = delete("/a", created);
         long again = put("/a", 0, "two");
@@ -527,20 +530,20 @@ public abstract class StoreContract {
         assertEntry(store.get("/a", again), "/a", "two", again, again);
         RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("/a", deleted, recorder);
-        recorder.await(1);
+        recorder.awaitChanges(1);
         assertThat(recorder.revisions()).containsExactly(again);
         assertThat(recorder.changes().getFirst().isCreate()).isTrue();
         assertThat(recorder.changes().getFirst().previous()).isNull();
     }
 
     @Test
-    void compactsJustBeforeADeletion() {
+    void replaysPreviousValueOfDeletionAfterCompaction() {
         long created = put("/a", 0, "one");
         long deleted = delete("/a", created);
         store.compact(created);
         RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", created, recorder);
-        recorder.await(1);
+        recorder.awaitChanges(1);
         Change change = recorder.changes().getFirst();
         assertThat(change.revision()).isEqualTo(deleted);
         assertThat(change.isDelete()).isTrue();
@@ -549,7 +552,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void aCompactedDeletionLeavesTheKeyAbsent() {
+    void deletedKeyStaysAbsentAfterCompaction() {
         long created = put("/a", 0, "one");
         long deleted = delete("/a", created);
         put("/b", 0, "two");
@@ -572,7 +575,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void aRunningWatchOutlivesCompaction() {
+    void activeWatchSurvivesCompaction() {
         RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", store.revision(), recorder);
         long a = put("/a", 0, "one");
@@ -654,7 +657,7 @@ public abstract class StoreContract {
         long start = store.revision();
         RecordingWatchListener fromTheStart = new RecordingWatchListener();
         store.watch("", start, fromTheStart);
-        List<RecordingWatchListener> latecomers = new ArrayList<>();
+        List<RecordingWatchListener> lateWatchers = new ArrayList<>();
         List<Long> committed = Collections.synchronizedList(new ArrayList<>());
         CountDownLatch running = new CountDownLatch(writers);
         try (ExecutorService threads = Executors.newFixedThreadPool(writers)) {
@@ -664,20 +667,21 @@ public abstract class StoreContract {
                 futures.add(threads.submit(() -> {
                     running.countDown();
                     for (int i = 0; i < writes; i++) {
-                        writeRandomly("/k/" + random.nextInt(20), random).ifPresent(revision -> {
-                            committed.add(revision);
-                            if (!fromTheStart.revisions().contains(revision)) {
-                                throw new AssertionError(
-                                        "revision " + revision + " was acknowledged before the watch was told");
-                            }
-                        });
+                        writeOrDeleteRandomly("/k/" + random.nextInt(20), random)
+                                .ifPresent(revision -> {
+                                    committed.add(revision);
+                                    if (!fromTheStart.revisions().contains(revision)) {
+                                        throw new AssertionError(
+                                                "revision " + revision + " was acknowledged before the watch was told");
+                                    }
+                                });
                     }
                 }));
             }
             running.await();
             for (int i = 0; i < 10; i++) {
                 RecordingWatchListener recorder = new RecordingWatchListener();
-                latecomers.add(recorder);
+                lateWatchers.add(recorder);
                 store.watch("", start, recorder);
             }
             for (Future<?> future : futures) {
@@ -689,11 +693,11 @@ public abstract class StoreContract {
                 .isSorted()
                 .doesNotHaveDuplicates()
                 .containsExactlyInAnyOrderElementsOf(committed);
-        assertThat(fromTheStart.overlapped()).isFalse();
-        for (RecordingWatchListener recorder : latecomers) {
-            recorder.await(committed.size());
+        assertThat(fromTheStart.deliveriesOverlapped()).isFalse();
+        for (RecordingWatchListener recorder : lateWatchers) {
+            recorder.awaitChanges(committed.size());
             assertThat(recorder.revisions()).isEqualTo(fromTheStart.revisions());
-            assertThat(recorder.overlapped()).isFalse();
+            assertThat(recorder.deliveriesOverlapped()).isFalse();
         }
     }
 
@@ -708,7 +712,7 @@ public abstract class StoreContract {
             for (int w = 0; w < 3; w++) {
                 Random random = new Random(w);
                 writers.add(threads.submit(() -> IntStream.range(0, 300)
-                        .forEach(i -> writeRandomly("/k/" + random.nextInt(10), random)
+                        .forEach(i -> writeOrDeleteRandomly("/k/" + random.nextInt(10), random)
                                 .ifPresent(committed::add))));
             }
             Future<?> watcher = threads.submit(() -> {
@@ -719,7 +723,7 @@ public abstract class StoreContract {
                     long last = seen.isEmpty() ? start : seen.getLast();
                     RecordingWatchListener recorder = new RecordingWatchListener();
                     Subscription subscription = store.watch("", last, recorder);
-                    recorder.await(newest > last ? 1 : 0);
+                    recorder.awaitChanges(newest > last ? 1 : 0);
                     subscription.close();
                     seen.addAll(recorder.revisions());
                 } while (!finished);
@@ -737,7 +741,7 @@ public abstract class StoreContract {
     // Closing
 
     @Test
-    void aClosedStoreRejectsEverythingAndEndsItsWatches() {
+    void rejectsCallsAndFailsWatchesAfterClose() {
         RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", store.revision(), recorder);
         store.close();
@@ -787,7 +791,7 @@ public abstract class StoreContract {
     // Checkpoints
 
     @Test
-    void aCheckpointIsAPointInTimeStore() {
+    void checkpointPreservesStateAndHistoryAtItsRevision() {
         long a = put("/a", 0, "a1");
         long b = put("/b", 0, "b1");
         long a2 = put("/a", a, "a2");
@@ -803,7 +807,7 @@ public abstract class StoreContract {
             assertThat(values(copy.list("/", null, 0, a2))).containsExactly("a2", "b1");
             RecordingWatchListener recorder = new RecordingWatchListener();
             copy.watch("", b, recorder);
-            recorder.await(2);
+            recorder.awaitChanges(2);
             assertThat(recorder.revisions()).containsExactly(a2, b2);
             assertThat(copy.compareAndSet("/a", a2, bytes("a3"))).isInstanceOf(Outcome.Committed.class);
         }
@@ -811,7 +815,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void aCheckpointCanBeSentAsAStream() throws Exception {
+    void restoresFromStreamedCheckpoint() throws Exception {
         long a = put("/a", 0, "a1");
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
         store.checkpoint(sent);
@@ -824,7 +828,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void aCheckpointDoesNotOverwriteADirectory() throws Exception {
+    void rejectsCheckpointIntoExistingDirectory() throws Exception {
         Path directory = Files.createDirectory(tempDir.resolve("taken"));
         assertThatThrownBy(() -> store.checkpoint(directory))
                 .isInstanceOf(StoreException.class)
@@ -840,9 +844,9 @@ public abstract class StoreContract {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void behavesLikeTheNaiveModel(long seed) {
+    void matchesReferenceModelUnderRandomOperations(long seed) {
         Random random = new Random(seed);
-        NaiveModel model = new NaiveModel();
+        ReferenceModel model = new ReferenceModel();
         long start = store.revision();
         RecordingWatchListener live = new RecordingWatchListener();
         store.watch("", start, live);
@@ -866,7 +870,7 @@ public abstract class StoreContract {
                     long from = Math.max(start, oldest - 1 + (past == 0 ? 0 : random.nextLong(newest - oldest + 2)));
                     List<Change> expected = model.changesAfter(from, prefix);
                     Subscription subscription = store.watch(prefix, from, recorder);
-                    recorder.await(expected.size());
+                    recorder.awaitChanges(expected.size());
                     subscription.close();
                     assertThat(describe(recorder.changes())).isEqualTo(describe(expected));
                 }
@@ -881,7 +885,7 @@ public abstract class StoreContract {
         assertSamePage(model, "", null, 0, 0);
     }
 
-    private void writeToStoreAndModel(NaiveModel model, String key, Random random, int step) {
+    private void writeToStoreAndModel(ReferenceModel model, String key, Random random, int step) {
         Optional<Entry> current = model.getAt(Long.MAX_VALUE, key);
         long actual = current.map(Entry::modRevision).orElse(0L);
         long expected = random.nextInt(5) == 0 ? random.nextLong(store.revision() + 1) : actual;
@@ -899,7 +903,7 @@ public abstract class StoreContract {
         }
     }
 
-    private void assertSamePage(NaiveModel model, String prefix, @Nullable String after, int limit, long revision) {
+    private void assertSamePage(ReferenceModel model, String prefix, @Nullable String after, int limit, long revision) {
         Page page = store.list(prefix, after, limit, revision);
         List<Entry> all = model.list(prefix, after, revision == 0 ? Long.MAX_VALUE : revision);
         int shown = limit == 0 ? all.size() : Math.min(limit, all.size());
@@ -912,7 +916,7 @@ public abstract class StoreContract {
     // Words of the tests
 
     /** Creates, updates or deletes the key, whichever is possible and comes up; the revision when it did. */
-    private Optional<Long> writeRandomly(String key, Random random) {
+    private Optional<Long> writeOrDeleteRandomly(String key, Random random) {
         long expected = store.get(key).map(Entry::modRevision).orElse(0L);
         byte[] value = expected != 0 && random.nextInt(3) == 0 ? null : bytes("v" + random.nextInt());
         return store.compareAndSet(key, expected, value) instanceof Outcome.Committed(long revision)
@@ -965,7 +969,7 @@ public abstract class StoreContract {
     }
 
     private static String describe(Entry entry) {
-        return entry.key() + "=" + text(entry) + " created " + entry.createRevision() + " modified "
+        return entry.key() + "=" + valueAsString(entry) + " created " + entry.createRevision() + " modified "
                 + entry.modRevision();
     }
 
@@ -974,10 +978,10 @@ public abstract class StoreContract {
     }
 
     private static List<String> values(Page page) {
-        return page.entries().stream().map(StoreContract::text).toList();
+        return page.entries().stream().map(StoreContract::valueAsString).toList();
     }
 
-    private static String text(Entry entry) {
+    private static String valueAsString(Entry entry) {
         return new String(entry.value(), UTF_8);
     }
 

@@ -22,11 +22,11 @@ record BoltMeta(int pageSize, long rootPage, long freelistPage, long pageCount, 
     static final long NO_FREELIST = -1;
 
     private static final int MAGIC = 0xED0CDAED;
-    private static final int VERSION = 2;
-    private static final int SIZE = 64;
+    private static final int FORMAT_VERSION = 2;
+    private static final int META_SIZE_BYTES = 64;
 
     /** The offset of the checksum, which comes last and covers all preceding bytes. */
-    private static final int CHECKSUM_OFFSET = SIZE - Long.BYTES;
+    private static final int CHECKSUM_OFFSET = META_SIZE_BYTES - Long.BYTES;
 
     private static final int MIN_PAGE_BYTES = 1024;
     private static final int MAX_PAGE_BYTES = 64 * 1024;
@@ -74,7 +74,9 @@ record BoltMeta(int pageSize, long rootPage, long freelistPage, long pageCount, 
 
     private static Optional<BoltMeta> readAt(SnapshotFile file, long page) {
         long at = page + BoltPage.HEADER_SIZE;
-        if (file.databaseSize() < at + SIZE || (int) file.readU32(at) != MAGIC || file.readU32(at + 4) != VERSION) {
+        if (file.databaseSize() < at + META_SIZE_BYTES
+                || (int) file.readU32(at) != MAGIC
+                || file.readU32(at + 4) != FORMAT_VERSION) {
             return Optional.empty();
         }
         long pageSize = file.readU32(at + 8);
@@ -95,10 +97,10 @@ record BoltMeta(int pageSize, long rootPage, long freelistPage, long pageCount, 
 
     /** Returns the encoded form, which follows the page header. */
     byte[] toBytes() {
-        ByteBuffer bytes = ByteBuffer.allocate(SIZE)
+        ByteBuffer bytes = ByteBuffer.allocate(META_SIZE_BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putInt(MAGIC)
-                .putInt(VERSION)
+                .putInt(FORMAT_VERSION)
                 .putInt(pageSize)
                 .putInt(0)
                 .putLong(rootPage)

@@ -6,17 +6,17 @@ import java.nio.ByteOrder;
 /**
  * A bbolt page: a header, a table of elements, and the keys and values that they point to.
  *
- * @param start the offset of the page in the file
- * @param end the end offset, including overflow pages
+ * @param startOffset the offset of the page in the file
+ * @param endOffset the end offset, including overflow pages
  * @param elements the element table, with 16 bytes per element
  */
-record BoltPage(long start, long end, int flags, int elementCount, ByteBuffer elements) {
+record BoltPage(long startOffset, long endOffset, int flags, int elementCount, ByteBuffer elements) {
 
     static final int HEADER_SIZE = 16;
-    static final int BRANCH = 0x01;
-    static final int LEAF = 0x02;
-    static final int META = 0x04;
-    static final int FREELIST = 0x10;
+    static final int BRANCH_PAGE_FLAG = 0x01;
+    static final int LEAF_PAGE_FLAG = 0x02;
+    static final int META_PAGE_FLAG = 0x04;
+    static final int FREELIST_PAGE_FLAG = 0x10;
 
     /** The size of an element in the table. */
     static final int ELEMENT_SIZE = 16;
@@ -36,10 +36,10 @@ record BoltPage(long start, long end, int flags, int elementCount, ByteBuffer el
         }
         int flags = file.readU16(start + 8);
         int count = file.readU16(start + 10);
-        if (flags != BRANCH && flags != LEAF) {
+        if (flags != BRANCH_PAGE_FLAG && flags != LEAF_PAGE_FLAG) {
             throw file.corruptionError(start, "expected a branch or leaf page");
         }
-        if (flags == BRANCH && count == 0) {
+        if (flags == BRANCH_PAGE_FLAG && count == 0) {
             throw file.corruptionError(start, "this branch page is empty");
         }
         if (start + HEADER_SIZE + (long) count * ELEMENT_SIZE > end) {
@@ -50,7 +50,7 @@ record BoltPage(long start, long end, int flags, int elementCount, ByteBuffer el
     }
 
     boolean isLeaf() {
-        return flags == LEAF;
+        return flags == LEAF_PAGE_FLAG;
     }
 
     /** Returns the ID of a branch element's child page. */
@@ -64,7 +64,7 @@ record BoltPage(long start, long end, int flags, int elementCount, ByteBuffer el
 
     long keyOffset(int element) {
         int field = isLeaf() ? 4 : 0;
-        return start + HEADER_SIZE + (long) element * ELEMENT_SIZE + readUnsigned(element * ELEMENT_SIZE + field);
+        return startOffset + HEADER_SIZE + (long) element * ELEMENT_SIZE + readUnsigned(element * ELEMENT_SIZE + field);
     }
 
     long keySize(int element) {
@@ -79,8 +79,8 @@ record BoltPage(long start, long end, int flags, int elementCount, ByteBuffer el
     boolean isInBounds(int element) {
         return keySize(element) <= MAX_KEY_SIZE
                 && valueSize(element) <= MAX_VALUE_SIZE
-                && keyOffset(element) >= start + HEADER_SIZE + (long) elementCount * ELEMENT_SIZE
-                && keyOffset(element) + keySize(element) + valueSize(element) <= end;
+                && keyOffset(element) >= startOffset + HEADER_SIZE + (long) elementCount * ELEMENT_SIZE
+                && keyOffset(element) + keySize(element) + valueSize(element) <= endOffset;
     }
 
     private long readUnsigned(int at) {

@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
 public final class BoltWriter implements Closeable {
 
     private static final int PAGE_SIZE = 4096;
-    private static final long FREELIST_PAGE = 2;
+    private static final long FREELIST_PAGE_ID = 2;
 
     private final FileChannel file;
-    private final Map<String, Long> buckets = new TreeMap<>();
-    private long nextPageId = FREELIST_PAGE + 1;
+    private final Map<String, Long> rootPageIdByBucket = new TreeMap<>();
+    private long nextPageId = FREELIST_PAGE_ID + 1;
 
     /**
      * @param path the file to create, which must not exist
@@ -40,7 +40,7 @@ public final class BoltWriter implements Closeable {
     }
 
     /** A key with its value in a leaf page, or with its child page ID in a branch page. */
-    private record Element(byte[] key, byte[] value, long page, int flags) {
+    private record Element(byte[] key, byte[] value, long childPageId, int flags) {
         int size() {
             return BoltPage.ELEMENT_SIZE + key.length + value.length;
         }
@@ -50,7 +50,7 @@ public final class BoltWriter implements Closeable {
     public final class Bucket implements Closeable {
 
         private final String name;
-        private final Level leaves = new Level(BoltPage.LEAF);
+        private final Level leaves = new Level(BoltPage.LEAF_PAGE_FLAG);
 
         private Bucket(String name) {
             this.name = name;
@@ -62,7 +62,7 @@ public final class BoltWriter implements Closeable {
 
         @Override
         public void close() throws IOException {
-            buckets.put(name, leaves.finish());
+            rootPageIdByBucket.put(name, leaves.finish());
         }
     }
 
@@ -74,49 +74,54 @@ public final class BoltWriter implements Closeable {
     /** One level of a B+ tree. Only its last page is held in memory. */
     private final class Level {
 
-        private final int type;
+        private final int pageType;
         private final List<Element> pendingElements = new ArrayList<>();
         private @Nullable Level parentLevel;
-        private int size = BoltPage.HEADER_SIZE;
+        private int pageSizeBytes = BoltPage.HEADER_SIZE;
 
-        Level(int type) {
-            this.type = type;
+        Level(int pageType) {
+            this.pageType = pageType;
         }
 
         void add(Element element) throws IOException {
-            if (!pendingElements.isEmpty() && size + element.size() > PAGE_SIZE) {
-                write();
+            if (!pendingElements.isEmpty() && pageSizeBytes + element.size() > PAGE_SIZE) {
+                flushPage();
             }
             pendingElements.add(element);
-            size += element.size();
+            pageSizeBytes += element.size();
         }
 
         /** Writes the current page, and returns the parent level. */
-        private Level write() throws IOException {
-            Level parent = parentLevel == null ? new Level(BoltPage.BRANCH) : parentLevel;
+        private Level flushPage() throws IOException {
+            Level parent = parentLevel == null ? new Level(BoltPage.BRANCH_PAGE_FLAG) : parentLevel;
             parentLevel = parent;
             parent.add(new Element(
-                    pendingElements.getFirst().key(), new byte[0], writePage(type, pendingElements, size), 0));
+                    pendingElements.getFirst().key(),
+                    new byte[0],
+                    writePage(pageType, pendingElements, pageSizeBytes),
+                    0));
             pendingElements.clear();
-            size = BoltPage.HEADER_SIZE;
+            pageSizeBytes = BoltPage.HEADER_SIZE;
             return parent;
         }
 
         /** Writes the remaining pages of this level and those above it, and returns the ID of the root page. */
         long finish() throws IOException {
-            return parentLevel == null ? writePage(type, pendingElements, size) : write().finish();
+            return parentLevel == null
+                    ? writePage(pageType, pendingElements, pageSizeBytes)
+                    : flushPage().finish();
         }
     }
 
     /** Writes a page. Each element header holds the relative offset of its key, and each value follows its key. */
     private long writePage(int type, List<Element> elements, int size) throws IOException {
         int pages = Math.ceilDiv(size, PAGE_SIZE);
-        ByteBuffer page = page(nextPageId, type, elements.size(), pages - 1);
+        ByteBuffer page = allocatePage(nextPageId, type, elements.size(), pages - 1);
         int data = BoltPage.HEADER_SIZE + elements.size() * BoltPage.ELEMENT_SIZE;
         for (Element element : elements) {
             int position = data - page.position();
-            if (type == BoltPage.BRANCH) {
-                page.putInt(position).putInt(element.key().length).putLong(element.page());
+            if (type == BoltPage.BRANCH_PAGE_FLAG) {
+                page.putInt(position).putInt(element.key().length).putLong(element.childPageId());
             } else {
                 page.putInt(element.flags())
                         .putInt(position)
@@ -132,7 +137,7 @@ public final class BoltWriter implements Closeable {
         return number;
     }
 
-    private static ByteBuffer page(long number, int type, int count, int overflow) {
+    private static ByteBuffer allocatePage(long number, int type, int count, int overflow) {
         return ByteBuffer.allocate((overflow + 1) * PAGE_SIZE)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putLong(number)
@@ -150,8 +155,8 @@ public final class BoltWriter implements Closeable {
 
     /** Completes the file and syncs it to disk. */
     public void finish() throws IOException {
-        Level root = new Level(BoltPage.LEAF);
-        for (Map.Entry<String, Long> bucket : buckets.entrySet()) {
+        Level root = new Level(BoltPage.LEAF_PAGE_FLAG);
+        for (Map.Entry<String, Long> bucket : rootPageIdByBucket.entrySet()) {
             byte[] header = ByteBuffer.allocate(BoltPage.HEADER_SIZE)
                     .order(ByteOrder.LITTLE_ENDIAN)
                     .putLong(bucket.getValue())
@@ -159,10 +164,10 @@ public final class BoltWriter implements Closeable {
             root.add(new Element(bucket.getKey().getBytes(StandardCharsets.UTF_8), header, 0, BoltPage.BUCKET_FLAG));
         }
         long top = root.finish();
-        write(FREELIST_PAGE, page(FREELIST_PAGE, BoltPage.FREELIST, 0, 0));
+        write(FREELIST_PAGE_ID, allocatePage(FREELIST_PAGE_ID, BoltPage.FREELIST_PAGE_FLAG, 0, 0));
         for (int copy = 0; copy < 2; copy++) {
-            BoltMeta meta = new BoltMeta(PAGE_SIZE, top, FREELIST_PAGE, nextPageId, copy, true);
-            write(copy, page(copy, BoltPage.META, 0, 0).put(meta.toBytes()));
+            BoltMeta meta = new BoltMeta(PAGE_SIZE, top, FREELIST_PAGE_ID, nextPageId, copy, true);
+            write(copy, allocatePage(copy, BoltPage.META_PAGE_FLAG, 0, 0).put(meta.toBytes()));
         }
         file.force(true);
     }

@@ -11,7 +11,7 @@ import java.util.Deque;
  */
 final class BucketCursor {
 
-    private final PageTraversal pages;
+    private final PageTraversal pageTraversal;
     private final SnapshotFile file;
     private final Deque<Frame> stack = new ArrayDeque<>();
 
@@ -20,36 +20,36 @@ final class BucketCursor {
 
     private boolean lowerBoundInclusive = true;
     private BoltPage page;
-    private int element = -1;
+    private int elementIndex = -1;
 
-    BucketCursor(PageTraversal pages, BoltPage root) {
-        this.pages = pages;
-        this.file = pages.file();
+    BucketCursor(PageTraversal pageTraversal, BoltPage root) {
+        this.pageTraversal = pageTraversal;
+        this.file = pageTraversal.file();
         this.page = root;
     }
 
     /** Advances to the next key; returns false at the end. */
     boolean next() {
         while (true) {
-            element++;
-            if (element < page.elementCount()) {
-                if (!page.isInBounds(element)) {
-                    throw file.corruptionError(page.start(), "key " + element + " extends beyond its page");
+            elementIndex++;
+            if (elementIndex < page.elementCount()) {
+                if (!page.isInBounds(elementIndex)) {
+                    throw file.corruptionError(page.startOffset(), "key " + elementIndex + " extends beyond its page");
                 }
-                advance(file.readBytes(page.keyOffset(element), keySize()));
+                checkKeyOrderAndAdvance(file.readBytes(page.keyOffset(elementIndex), keySize()));
                 if (page.isLeaf()) {
                     return true;
                 }
                 lowerBoundInclusive = true;
-                stack.push(new Frame(page, element));
-                page = pages.page(page.childPageId(element), page.start());
-                element = -1;
+                stack.push(new Frame(page, elementIndex));
+                page = pageTraversal.readPage(page.childPageId(elementIndex), page.startOffset());
+                elementIndex = -1;
             } else if (stack.isEmpty()) {
                 return false;
             } else {
                 Frame up = stack.pop();
                 page = up.page;
-                element = up.element;
+                elementIndex = up.elementIndex;
             }
         }
     }
@@ -66,18 +66,18 @@ final class BucketCursor {
     /** Moves to the last key; returns false if the bucket is empty. */
     boolean seekToLast() {
         while (true) {
-            element = page.elementCount() - 1;
-            if (element < 0) {
+            elementIndex = page.elementCount() - 1;
+            if (elementIndex < 0) {
                 return false;
             }
-            if (!page.isInBounds(element)) {
-                throw file.corruptionError(page.start(), "key " + element + " extends beyond its page");
+            if (!page.isInBounds(elementIndex)) {
+                throw file.corruptionError(page.startOffset(), "key " + elementIndex + " extends beyond its page");
             }
             if (page.isLeaf()) {
-                lowerBound = file.readBytes(page.keyOffset(element), keySize());
+                lowerBound = file.readBytes(page.keyOffset(elementIndex), keySize());
                 return true;
             }
-            page = pages.page(page.childPageId(element), page.start());
+            page = pageTraversal.readPage(page.childPageId(elementIndex), page.startOffset());
         }
     }
 
@@ -85,51 +85,51 @@ final class BucketCursor {
         return lowerBound;
     }
 
-    String keyText() {
+    String keyAsString() {
         return new String(lowerBound, StandardCharsets.UTF_8);
     }
 
     long valueOffset() {
-        return page.keyOffset(element) + page.keySize(element);
+        return page.keyOffset(elementIndex) + page.keySize(elementIndex);
     }
 
     long valueSize() {
-        return page.valueSize(element);
+        return page.valueSize(elementIndex);
     }
 
     boolean isBucket() {
-        return page.isBucket(element);
+        return page.isBucket(elementIndex);
     }
 
     /**
      * Returns a cursor for the nested bucket at the current key. Small buckets are inline; larger ones have their own
      * pages.
      */
-    BucketCursor bucket() {
+    BucketCursor openNestedBucket() {
         long at = valueOffset();
         if (valueSize() < BoltPage.HEADER_SIZE) {
             throw file.corruptionError(at, "expected a bucket");
         }
         long root = file.readS64(at);
         return new BucketCursor(
-                pages,
+                pageTraversal,
                 root == 0
                         ? BoltPage.read(file, at + BoltPage.HEADER_SIZE, at + valueSize())
-                        : pages.page(root, page.start()));
+                        : pageTraversal.readPage(root, page.startOffset()));
     }
 
     private int keySize() {
-        return (int) page.keySize(element);
+        return (int) page.keySize(elementIndex);
     }
 
-    private void advance(byte[] key) {
+    private void checkKeyOrderAndAdvance(byte[] key) {
         int order = Arrays.compareUnsigned(lowerBound, key);
         if (order > 0 || (order == 0 && !lowerBoundInclusive)) {
-            throw file.corruptionError(page.start(), "the keys of this page are out of order");
+            throw file.corruptionError(page.startOffset(), "the keys of this page are out of order");
         }
         lowerBound = key;
         lowerBoundInclusive = false;
     }
 
-    private record Frame(BoltPage page, int element) {}
+    private record Frame(BoltPage page, int elementIndex) {}
 }

@@ -43,12 +43,12 @@ public final class EtcdDatabase implements Closeable {
 
     /** Returns the revision before which history has been compacted, or 0 if there was no compaction. */
     public long compactedRevision() {
-        return RevisionCursor.compactedRevision(new PageTraversal(file));
+        return RevisionCursor.readCompactedRevision(new PageTraversal(file));
     }
 
     /** Returns all problems of the snapshot; empty if it can be restored. */
     public List<Finding> verify() {
-        return new SnapshotVerifier(file).findings();
+        return new SnapshotVerifier(file).verify();
     }
 
     /** Returns the latest value of a key; empty if the key does not exist. */
@@ -63,13 +63,13 @@ public final class EtcdDatabase implements Closeable {
      * @throws IllegalArgumentException if the revision has been compacted or does not exist yet
      */
     public Optional<KeyValue> get(String key, long revision) {
-        byte[] desired = key.getBytes(StandardCharsets.UTF_8);
+        byte[] keyBytes = key.getBytes(StandardCharsets.UTF_8);
         long until = resolveRevision(revision);
         KeyValue keyValue = null;
         RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
         while (revisionCursor.next() && revisionCursor.revision() <= until) {
             KeyValue write = revisionCursor.read();
-            if (Arrays.equals(write.rawKey(), desired)) {
+            if (Arrays.equals(write.rawKey(), keyBytes)) {
                 keyValue = revisionCursor.isDeletion() ? null : write;
             }
         }
@@ -115,17 +115,17 @@ public final class EtcdDatabase implements Closeable {
      *
      * @return their zero-based positions among the entries of the {@code key} bucket that have a value
      */
-    public BitSet latestWritesAt(long revision) {
-        return latestWritesAt(revision, new KeyStates());
+    public BitSet findLatestWritesAt(long revision) {
+        return findLatestWritesAt(revision, new KeyStates());
     }
 
-    BitSet latestWritesAt(long revision, KeyStates states) {
+    BitSet findLatestWritesAt(long revision, KeyStates states) {
         BitSet current = new BitSet();
         do {
             RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
             for (int position = 0; revisionCursor.next() && revisionCursor.revision() <= revision; position++) {
                 int slot = states.findSlot(revisionCursor.read().rawKey());
-                if (slot != KeyStates.OTHER_PASS) {
+                if (slot != KeyStates.OTHER_PASS_SLOT) {
                     states.set(slot, position, revisionCursor.isDeletion() ? 0 : 1);
                 }
             }
@@ -137,7 +137,7 @@ public final class EtcdDatabase implements Closeable {
     /** Returns the leases that were granted and not revoked, ordered by ID. */
     public List<Lease> leases() {
         List<Lease> leases = new ArrayList<>();
-        new PageTraversal(file).bucket("lease").ifPresent(bucket -> {
+        new PageTraversal(file).findBucket("lease").ifPresent(bucket -> {
             while (bucket.nextValue()) {
                 leases.add(Lease.read(file, bucket.valueOffset(), bucket.valueSize()));
             }
@@ -148,9 +148,9 @@ public final class EtcdDatabase implements Closeable {
     /** Returns the names of all buckets, such as {@code key}, {@code lease} and {@code auth}. */
     public List<String> buckets() {
         List<String> names = new ArrayList<>();
-        BucketCursor buckets = new PageTraversal(file).buckets();
+        BucketCursor buckets = new PageTraversal(file).openRootBucket();
         while (buckets.next()) {
-            names.add(buckets.keyText());
+            names.add(buckets.keyAsString());
         }
         return names;
     }
@@ -163,7 +163,7 @@ public final class EtcdDatabase implements Closeable {
 
     /** Reads the raw entries of a bucket in key order, for rewriting a database. A missing bucket has no entries. */
     public void forEachEntry(String bucket, EntryConsumer entries) throws IOException {
-        Optional<BucketCursor> cursor = new PageTraversal(file).bucket(bucket);
+        Optional<BucketCursor> cursor = new PageTraversal(file).findBucket(bucket);
         while (cursor.isPresent() && cursor.get().nextValue()) {
             BucketCursor entry = cursor.get();
             entries.accept(entry.key(), file.readBytes(entry.valueOffset(), (int) entry.valueSize()));

@@ -6,7 +6,7 @@ import java.util.BitSet;
 final class Freelist {
 
     /** If the count in the page header has this maximum value, the first entry holds the actual count. */
-    private static final int COUNT_OVERFLOW = 0xffff;
+    private static final int COUNT_OVERFLOW_MARKER = 0xffff;
 
     private Freelist() {}
 
@@ -19,13 +19,13 @@ final class Freelist {
         }
         SnapshotFile file = pages.file();
         long start = pages.markVisited(pages.meta().freelistPage(), 0);
-        if (file.readU16(start + 8) != BoltPage.FREELIST) {
+        if (file.readU16(start + 8) != BoltPage.FREELIST_PAGE_FLAG) {
             throw file.corruptionError(start, "expected the freelist page");
         }
-        int small = file.readU16(start + 10);
-        long first = start + BoltPage.HEADER_SIZE + (small == COUNT_OVERFLOW ? Long.BYTES : 0);
-        long count = small == COUNT_OVERFLOW ? file.readS64(start + BoltPage.HEADER_SIZE) : small;
-        BitSet visited = pages.visited();
+        int headerCount = file.readU16(start + 10);
+        long first = start + BoltPage.HEADER_SIZE + (headerCount == COUNT_OVERFLOW_MARKER ? Long.BYTES : 0);
+        long count = headerCount == COUNT_OVERFLOW_MARKER ? file.readS64(start + BoltPage.HEADER_SIZE) : headerCount;
+        BitSet visited = pages.visitedPages();
         if (count < 0 || count > pages.meta().pageCount()) {
             throw file.corruptionError(start, "the freelist has more entries than there are pages");
         }

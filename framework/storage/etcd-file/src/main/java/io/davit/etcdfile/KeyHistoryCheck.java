@@ -7,7 +7,7 @@ final class KeyHistoryCheck {
 
     private final SnapshotFile file;
     private final long compactedRevision;
-    private final KeyStates states = new KeyStates();
+    private final KeyStates keyStates = new KeyStates();
 
     private KeyHistoryCheck(SnapshotFile file, long compactedRevision) {
         this.file = file;
@@ -15,9 +15,10 @@ final class KeyHistoryCheck {
     }
 
     static void check(SnapshotFile file, RevisionCursor revisionCursor) {
-        KeyHistoryCheck history = new KeyHistoryCheck(file, RevisionCursor.compactedRevision(new PageTraversal(file)));
+        KeyHistoryCheck history =
+                new KeyHistoryCheck(file, RevisionCursor.readCompactedRevision(new PageTraversal(file)));
         history.check(revisionCursor);
-        while (history.states.nextPass()) {
+        while (history.keyStates.nextPass()) {
             history.check(new RevisionCursor(new PageTraversal(file)));
         }
     }
@@ -35,50 +36,50 @@ final class KeyHistoryCheck {
     }
 
     private void checkDelete(long revision, KeyValue write) {
-        int state = states.findSlot(write.rawKey());
-        if (state == KeyStates.OTHER_PASS) {
+        int state = keyStates.findSlot(write.rawKey());
+        if (state == KeyStates.OTHER_PASS_SLOT) {
             return;
         }
-        boolean existed = states.isKnown(state) ? states.version(state) > 0 : revision <= compactedRevision;
+        boolean existed = keyStates.isOccupied(state) ? keyStates.version(state) > 0 : revision <= compactedRevision;
         if (!existed) {
-            throw corruption(revision, write, "deletes a key that did not exist");
+            throw historyError(revision, write, "deletes a key that did not exist");
         }
-        states.set(state, 0, 0);
+        keyStates.set(state, 0, 0);
     }
 
     private void checkPut(long revision, KeyValue write) {
         long created = write.createRevision();
         long version = write.version();
         if (write.modRevision() != revision) {
-            throw corruption(revision, write, "has the modification revision " + write.modRevision());
+            throw historyError(revision, write, "has the modification revision " + write.modRevision());
         }
         boolean possible = created >= 1
                 && version >= 1
                 && version <= revision - created + 1
                 && (version > 1 || created == revision);
         if (!possible) {
-            throw corruption(
+            throw historyError(
                     revision, write, "cannot be version " + version + " of a key created at revision " + created);
         }
-        int state = states.findSlot(write.rawKey());
-        if (state == KeyStates.OTHER_PASS) {
+        int state = keyStates.findSlot(write.rawKey());
+        if (state == KeyStates.OTHER_PASS_SLOT) {
             return;
         }
         boolean follows;
-        if (!states.isKnown(state)) {
+        if (!keyStates.isOccupied(state)) {
             follows = version == 1 || revision <= compactedRevision;
-        } else if (states.version(state) == 0) {
+        } else if (keyStates.version(state) == 0) {
             follows = version == 1;
         } else {
-            follows = version == states.version(state) + 1 && created == states.createRevision(state);
+            follows = version == keyStates.version(state) + 1 && created == keyStates.createRevision(state);
         }
         if (!follows) {
-            throw corruption(revision, write, "is version " + version + ", but the previous version is missing");
+            throw historyError(revision, write, "is version " + version + ", but the previous version is missing");
         }
-        states.set(state, created, version);
+        keyStates.set(state, created, version);
     }
 
-    private DamagedException corruption(long revision, KeyValue write, String problem) {
+    private DamagedException historyError(long revision, KeyValue write, String problem) {
         return file.corruptionError(
                 Kind.HISTORY, write.offset(), "revision " + revision + " of " + write.key() + " " + problem);
     }

@@ -16,11 +16,11 @@ import java.util.function.LongConsumer;
 final class KeyStates {
 
     /** The slot number returned for keys that belong to another pass. */
-    static final int OTHER_PASS = -1;
+    static final int OTHER_PASS_SLOT = -1;
 
-    private static final long UNKNOWN = -1;
+    private static final long EMPTY_SLOT_VERSION = -1;
     private static final int SLOT_BYTES = 3 * Long.BYTES;
-    private static final int INITIAL_SLOTS = 1024;
+    private static final int INITIAL_SLOT_COUNT = 1024;
 
     /** The keys whose hashes have these bits under the mask. */
     private record Partition(long mask, long bits) {
@@ -33,9 +33,9 @@ final class KeyStates {
     private final long maxSlots;
     private final Deque<Partition> remainingPartitions = new ArrayDeque<>();
     private Partition partition = new Partition(0, 0);
-    private long[] hashes = new long[INITIAL_SLOTS];
-    private long[] createRevisions = new long[INITIAL_SLOTS];
-    private long[] versions = newVersionArray(INITIAL_SLOTS);
+    private long[] hashes = new long[INITIAL_SLOT_COUNT];
+    private long[] createRevisions = new long[INITIAL_SLOT_COUNT];
+    private long[] versions = newVersionArray(INITIAL_SLOT_COUNT);
     private int size;
 
     /** Uses at most a fifth of the heap, and twice that while rehashing. */
@@ -47,17 +47,17 @@ final class KeyStates {
         this.maxSlots = maxSlots;
     }
 
-    /** Returns the slot of a key, which is valid until the next lookup, or {@link #OTHER_PASS}. */
+    /** Returns the slot of a key, which is valid until the next lookup, or {@link #OTHER_PASS_SLOT}. */
     int findSlot(byte[] key) {
         if (size > hashes.length / 4 * 3) {
             if (hashes.length * 2L <= maxSlots) {
-                rebuild(hashes.length * 2);
+                rehash(hashes.length * 2);
             } else {
                 splitPartition();
             }
         }
         long hash = hash(key);
-        return partition.contains(hash) ? findSlot(hash) : OTHER_PASS;
+        return partition.contains(hash) ? findSlot(hash) : OTHER_PASS_SLOT;
     }
 
     /** Clears the table and selects the next partition; returns false if all partitions are done. */
@@ -66,13 +66,13 @@ final class KeyStates {
             return false;
         }
         partition = remainingPartitions.pop();
-        Arrays.fill(versions, UNKNOWN);
+        Arrays.fill(versions, EMPTY_SLOT_VERSION);
         size = 0;
         return true;
     }
 
-    boolean isKnown(int slot) {
-        return versions[slot] != UNKNOWN;
+    boolean isOccupied(int slot) {
+        return versions[slot] != EMPTY_SLOT_VERSION;
     }
 
     long createRevision(int slot) {
@@ -85,7 +85,7 @@ final class KeyStates {
     }
 
     void set(int slot, long created, long version) {
-        if (!isKnown(slot)) {
+        if (!isOccupied(slot)) {
             size++;
         }
         this.createRevisions[slot] = created;
@@ -103,7 +103,7 @@ final class KeyStates {
 
     private int findSlot(long hash) {
         int slot = (int) hash & (hashes.length - 1);
-        while (versions[slot] != UNKNOWN && hashes[slot] != hash) {
+        while (versions[slot] != EMPTY_SLOT_VERSION && hashes[slot] != hash) {
             slot = (slot + 1) & (hashes.length - 1);
         }
         hashes[slot] = hash;
@@ -115,10 +115,10 @@ final class KeyStates {
         long bit = Long.highestOneBit(~partition.mask());
         remainingPartitions.push(new Partition(partition.mask() | bit, partition.bits() | bit));
         partition = new Partition(partition.mask() | bit, partition.bits());
-        rebuild(hashes.length);
+        rehash(hashes.length);
     }
 
-    private void rebuild(int slots) {
+    private void rehash(int slots) {
         long[] oldHashes = hashes;
         long[] oldCreated = createRevisions;
         long[] oldVersions = versions;
@@ -127,7 +127,7 @@ final class KeyStates {
         versions = newVersionArray(slots);
         size = 0;
         for (int i = 0; i < oldHashes.length; i++) {
-            if (oldVersions[i] != UNKNOWN && partition.contains(oldHashes[i])) {
+            if (oldVersions[i] != EMPTY_SLOT_VERSION && partition.contains(oldHashes[i])) {
                 set(findSlot(oldHashes[i]), oldCreated[i], oldVersions[i]);
             }
         }
@@ -144,7 +144,7 @@ final class KeyStates {
 
     private static long[] newVersionArray(int length) {
         long[] versions = new long[length];
-        Arrays.fill(versions, UNKNOWN);
+        Arrays.fill(versions, EMPTY_SLOT_VERSION);
         return versions;
     }
 }

@@ -45,7 +45,7 @@ public final class KeyValue {
         long lease = 0;
         long valueAt = at;
         int valueSize = 0;
-        ProtobufFields fields = new ProtobufFields(file, at, size);
+        ProtobufFieldCursor fields = new ProtobufFieldCursor(file, at, size);
         while (fields.next()) {
             switch ((int) fields.fieldNumber()) {
                 case 1 -> key = file.readBytes(fields.valueOffset(), fields.size());

@@ -12,7 +12,7 @@ public record Lease(long id, Duration timeToLive) {
     static Lease read(SnapshotFile file, long at, long size) {
         long id = 0;
         long seconds = 0;
-        ProtobufFields fields = new ProtobufFields(file, at, size);
+        ProtobufFieldCursor fields = new ProtobufFieldCursor(file, at, size);
         while (fields.next()) {
             if (fields.fieldNumber() == 1) {
                 id = fields.value();

@@ -9,7 +9,7 @@ final class PageTraversal {
 
     private final SnapshotFile file;
     private final BoltMeta meta;
-    private final BitSet visited = new BitSet();
+    private final BitSet visitedPages = new BitSet();
 
     PageTraversal(SnapshotFile file) {
         this.file = file;
@@ -25,38 +25,38 @@ final class PageTraversal {
     }
 
     /** Returns the IDs of the visited pages. */
-    BitSet visited() {
-        return visited;
+    BitSet visitedPages() {
+        return visitedPages;
     }
 
     /** Returns the bucket with this name, if it exists. */
-    Optional<BucketCursor> bucket(String name) {
-        BucketCursor buckets = buckets();
+    Optional<BucketCursor> findBucket(String name) {
+        BucketCursor buckets = openRootBucket();
         while (buckets.next()) {
-            if (buckets.isBucket() && buckets.keyText().equals(name)) {
-                return Optional.of(buckets.bucket());
+            if (buckets.isBucket() && buckets.keyAsString().equals(name)) {
+                return Optional.of(buckets.openNestedBucket());
             }
         }
         return Optional.empty();
     }
 
     /** Returns a cursor over all top-level buckets. */
-    BucketCursor buckets() {
-        return new BucketCursor(this, page(meta.rootPage(), 0));
+    BucketCursor openRootBucket() {
+        return new BucketCursor(this, readPage(meta.rootPage(), 0));
     }
 
     /**
-     * @param from the referring page, for error messages
+     * @param referringOffset the referring page, for error messages
      */
-    BoltPage page(long id, long from) {
-        long start = markVisited(id, from);
+    BoltPage readPage(long id, long referringOffset) {
+        long start = markVisited(id, referringOffset);
         return BoltPage.read(file, start, start + (file.readU32(start + 12) + 1) * meta.pageSize());
     }
 
     /** Marks a page and its overflow pages as visited, and returns its file offset. */
-    long markVisited(long id, long from) {
+    long markVisited(long id, long referringOffset) {
         if (id < 2 || id >= meta.pageCount()) {
-            throw file.corruptionError(from, "reference to invalid page " + id);
+            throw file.corruptionError(referringOffset, "reference to invalid page " + id);
         }
         requireComplete(id);
         long start = id * meta.pageSize();
@@ -70,19 +70,19 @@ final class PageTraversal {
         requireComplete(id + overflow);
         int first = (int) id;
         int end = (int) (id + overflow + 1);
-        int duplicate = visited.nextSetBit(first);
+        int duplicate = visitedPages.nextSetBit(first);
         if (duplicate >= 0 && duplicate < end) {
             throw file.corruptionError(start, "page " + duplicate + " is used twice");
         }
-        visited.set(first, end);
+        visitedPages.set(first, end);
         return start;
     }
 
     /**
-     * @param last the ID of the last page that the file must contain
+     * @param lastPageId the ID of the last page that the file must contain
      */
-    void requireComplete(long last) {
-        if (last >= file.databaseSize() / meta.pageSize()) {
+    void requireComplete(long lastPageId) {
+        if (lastPageId >= file.databaseSize() / meta.pageSize()) {
             throw file.invalidFileError(
                     Kind.CUT_OFF,
                     "is truncated: only " + file.databaseSize() + " of " + meta.pageCount() * meta.pageSize()

@@ -8,7 +8,7 @@ import java.util.Set;
 /** Iterates over all writes that etcd has retained, in revision order. */
 final class RevisionCursor {
 
-    private static final String BUCKET = "key";
+    private static final String KEY_BUCKET_NAME = "key";
 
     private static final Set<String> COMPACTION_KEYS = Set.of("scheduledCompactRev", "finishedCompactRev");
 
@@ -16,7 +16,7 @@ final class RevisionCursor {
     private final BucketCursor cursor;
 
     RevisionCursor(PageTraversal pages) {
-        this(pages.file(), pages.bucket(BUCKET).orElseThrow(() -> missingBucketError(pages.file())));
+        this(pages.file(), pages.findBucket(KEY_BUCKET_NAME).orElseThrow(() -> missingBucketError(pages.file())));
     }
 
     RevisionCursor(SnapshotFile file, BucketCursor cursor) {
@@ -25,12 +25,12 @@ final class RevisionCursor {
     }
 
     static boolean isKeyBucket(String bucket) {
-        return bucket.equals(BUCKET);
+        return bucket.equals(KEY_BUCKET_NAME);
     }
 
     static DamagedException missingBucketError(SnapshotFile file) {
         return file.invalidFileError(
-                Kind.NOT_A_SNAPSHOT, "is not an etcd snapshot: its database has no bucket named " + BUCKET);
+                Kind.NOT_A_SNAPSHOT, "is not an etcd snapshot: its database has no bucket named " + KEY_BUCKET_NAME);
     }
 
     boolean next() {
@@ -48,10 +48,10 @@ final class RevisionCursor {
     }
 
     long revision() {
-        return key().revision();
+        return revisionKey().revision();
     }
 
-    private RevisionKey key() {
+    private RevisionKey revisionKey() {
         try {
             return RevisionKey.read(cursor.key());
         } catch (IllegalArgumentException e) {
@@ -62,12 +62,12 @@ final class RevisionCursor {
     /**
      * Returns the compacted revision, or 0 if there is none. A compaction that has started but not finished counts too.
      */
-    static long compactedRevision(PageTraversal pages) {
+    static long readCompactedRevision(PageTraversal pages) {
         long compacted = 0;
-        Optional<BucketCursor> meta = pages.bucket("meta");
+        Optional<BucketCursor> meta = pages.findBucket("meta");
         while (meta.isPresent() && meta.get().nextValue()) {
             BucketCursor entry = meta.get();
-            if (COMPACTION_KEYS.contains(entry.keyText()) && entry.valueSize() >= Long.BYTES) {
+            if (COMPACTION_KEYS.contains(entry.keyAsString()) && entry.valueSize() >= Long.BYTES) {
                 byte[] revision = pages.file().readBytes(entry.valueOffset(), Long.BYTES);
                 compacted = Math.max(compacted, ByteBuffer.wrap(revision).getLong());
             }
@@ -77,7 +77,7 @@ final class RevisionCursor {
 
     /** Whether the key was deleted. */
     boolean isDeletion() {
-        return key().deletion();
+        return revisionKey().deletion();
     }
 
     KeyValue read() {

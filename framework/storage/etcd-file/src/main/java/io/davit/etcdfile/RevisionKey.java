@@ -12,17 +12,17 @@ import java.nio.ByteBuffer;
 public record RevisionKey(long revision, long subRevision, boolean deletion) {
 
     /** The size of the main revision, an underscore, and the sub-revision. */
-    private static final int SIZE = 17;
+    private static final int KEY_SIZE_BYTES = 17;
 
     /** The suffix of a tombstone. */
-    private static final byte DELETION = 't';
+    private static final byte TOMBSTONE_MARKER = 't';
 
     /**
      * @throws IllegalArgumentException if the bytes are not a revision key
      */
     public static RevisionKey read(byte[] key) {
-        boolean deletion = key.length == SIZE + 1 && key[SIZE] == DELETION;
-        if ((key.length != SIZE && !deletion) || key[Long.BYTES] != '_') {
+        boolean deletion = key.length == KEY_SIZE_BYTES + 1 && key[KEY_SIZE_BYTES] == TOMBSTONE_MARKER;
+        if ((key.length != KEY_SIZE_BYTES && !deletion) || key[Long.BYTES] != '_') {
             throw new IllegalArgumentException("a key in the etcd database is not a valid revision");
         }
         ByteBuffer numbers = ByteBuffer.wrap(key);
@@ -30,10 +30,10 @@ public record RevisionKey(long revision, long subRevision, boolean deletion) {
     }
 
     public byte[] toBytes() {
-        ByteBuffer key = ByteBuffer.allocate(deletion ? SIZE + 1 : SIZE)
+        ByteBuffer key = ByteBuffer.allocate(deletion ? KEY_SIZE_BYTES + 1 : KEY_SIZE_BYTES)
                 .putLong(revision)
                 .put((byte) '_')
                 .putLong(subRevision);
-        return deletion ? key.put(DELETION).array() : key.array();
+        return deletion ? key.put(TOMBSTONE_MARKER).array() : key.array();
     }
 }

@@ -30,10 +30,10 @@ final class SnapshotFile implements Closeable {
     private final Path path;
     private final FileChannel channel;
     private final long size;
-    private final ByteBuffer window = ByteBuffer.allocateDirect(MAX_READ_SIZE)
+    private final ByteBuffer readBuffer = ByteBuffer.allocateDirect(MAX_READ_SIZE)
             .order(ByteOrder.LITTLE_ENDIAN)
             .limit(0);
-    private long windowStart;
+    private long readBufferOffset;
     private int readAheadBytes = MIN_READ_SIZE;
 
     private SnapshotFile(Path path, FileChannel channel, long size) {
@@ -61,40 +61,40 @@ final class SnapshotFile implements Closeable {
         return hasChecksum() ? size - CHECKSUM_SIZE : size;
     }
 
-    int readU16(long at) {
-        return window.getShort(loadWindow(at, Short.BYTES)) & 0xffff;
+    int readU16(long fileOffset) {
+        return readBuffer.getShort(fillReadBuffer(fileOffset, Short.BYTES)) & 0xffff;
     }
 
-    long readU32(long at) {
-        return window.getInt(loadWindow(at, Integer.BYTES)) & 0xffffffffL;
+    long readU32(long fileOffset) {
+        return readBuffer.getInt(fillReadBuffer(fileOffset, Integer.BYTES)) & 0xffffffffL;
     }
 
-    long readS64(long at) {
-        return window.getLong(loadWindow(at, Long.BYTES));
+    long readS64(long fileOffset) {
+        return readBuffer.getLong(fillReadBuffer(fileOffset, Long.BYTES));
     }
 
-    int readU8(long at) {
-        return window.get(loadWindow(at, 1)) & 0xff;
+    int readU8(long fileOffset) {
+        return readBuffer.get(fillReadBuffer(fileOffset, 1)) & 0xff;
     }
 
-    byte[] readBytes(long at, int length) {
+    byte[] readBytes(long fileOffset, int length) {
         if (length > MAX_READ_SIZE - MIN_READ_SIZE) {
-            requireInBounds(at, length);
+            requireInBounds(fileOffset, length);
             ByteBuffer bytes = ByteBuffer.allocate(length);
-            read(bytes, at);
+            read(bytes, fileOffset);
             return bytes.array();
         }
         byte[] bytes = new byte[length];
         if (length > 0) {
-            window.get(loadWindow(at, length), bytes);
+            readBuffer.get(fillReadBuffer(fileOffset, length), bytes);
         }
         return bytes;
     }
 
     /** Fills the buffer from the file, starting at an offset. Thread-safe. */
-    void read(ByteBuffer buffer, long at) {
+    void read(ByteBuffer buffer, long fileOffset) {
         try {
-            long next = at;
+            long next = fileOffset;
             int limit = buffer.limit();
             while (buffer.position() < limit) {
                 // The JDK copies through a temporary buffer of the requested size.
@@ -107,19 +107,19 @@ final class SnapshotFile implements Closeable {
             }
         } catch (IOException e) {
             throw new DamagedException(
-                    Kind.UNREADABLE, path + " cannot be read at byte " + at + ": " + e.getMessage(), e);
+                    Kind.UNREADABLE, path + " cannot be read at byte " + fileOffset + ": " + e.getMessage(), e);
         }
     }
 
     /**
      * @param problem the problem at that offset, phrased as the end of a sentence
      */
-    DamagedException corruptionError(Kind kind, long at, String problem) {
-        return new DamagedException(kind, path + " is damaged at byte " + at + ": " + problem);
+    DamagedException corruptionError(Kind kind, long fileOffset, String problem) {
+        return new DamagedException(kind, path + " is damaged at byte " + fileOffset + ": " + problem);
     }
 
-    DamagedException corruptionError(long at, String problem) {
-        return corruptionError(Kind.STRUCTURE, at, problem);
+    DamagedException corruptionError(long fileOffset, String problem) {
+        return corruptionError(Kind.STRUCTURE, fileOffset, problem);
     }
 
     /**
@@ -135,29 +135,29 @@ final class SnapshotFile implements Closeable {
     }
 
     /** Returns the position of these bytes in the read buffer. */
-    private int loadWindow(long at, int length) {
-        long offset = at - windowStart;
-        if (offset >= 0 && offset + length <= window.limit()) {
+    private int fillReadBuffer(long fileOffset, int length) {
+        long offset = fileOffset - readBufferOffset;
+        if (offset >= 0 && offset + length <= readBuffer.limit()) {
             return (int) offset;
         }
-        requireInBounds(at, length);
-        long start = at - at % MIN_READ_SIZE;
-        boolean isSequential = start >= windowStart && start <= windowStart + window.limit();
+        requireInBounds(fileOffset, length);
+        long start = fileOffset - fileOffset % MIN_READ_SIZE;
+        boolean isSequential = start >= readBufferOffset && start <= readBufferOffset + readBuffer.limit();
         readAheadBytes = isSequential ? Math.min(MAX_READ_SIZE, readAheadBytes * 2) : MIN_READ_SIZE;
-        long end = Math.max(at + length, Math.min(start + readAheadBytes, databaseSize()));
-        windowStart = start;
-        window.clear().limit((int) (end - start));
+        long end = Math.max(fileOffset + length, Math.min(start + readAheadBytes, databaseSize()));
+        readBufferOffset = start;
+        readBuffer.clear().limit((int) (end - start));
         try {
-            read(window, start);
+            read(readBuffer, start);
         } catch (DamagedException e) {
-            window.limit(0);
+            readBuffer.limit(0);
             throw e;
         }
-        return (int) (at - start);
+        return (int) (fileOffset - start);
     }
 
-    private void requireInBounds(long at, int length) {
-        if (at < 0 || length < 0 || at > databaseSize() - length) {
+    private void requireInBounds(long fileOffset, int length) {
+        if (fileOffset < 0 || length < 0 || fileOffset > databaseSize() - length) {
             throw truncationError(databaseSize());
         }
     }

@@ -17,7 +17,7 @@ final class SnapshotVerifier {
     private static final int CHUNK_SIZE = 1024 * 1024;
 
     /** The problems that make a checksum finding meaningless. */
-    private static final Set<Kind> INVALIDATES_CHECKSUM = Set.of(Kind.CUT_OFF, Kind.NOT_A_SNAPSHOT);
+    private static final Set<Kind> KINDS_THAT_SUPPRESS_CHECKSUM_FINDING = Set.of(Kind.CUT_OFF, Kind.NOT_A_SNAPSHOT);
 
     private final SnapshotFile file;
     private final List<Finding> findings = new ArrayList<>();
@@ -26,11 +26,11 @@ final class SnapshotVerifier {
         this.file = file;
     }
 
-    List<Finding> findings() {
+    List<Finding> verify() {
         CompletableFuture<Optional<Finding>> checksum = CompletableFuture.supplyAsync(this::verifyChecksum);
         runCheck(this::verifyDatabase);
         Optional<Finding> mismatch = checksum.join();
-        if (findings.stream().noneMatch(finding -> INVALIDATES_CHECKSUM.contains(finding.kind()))) {
+        if (findings.stream().noneMatch(finding -> KINDS_THAT_SUPPRESS_CHECKSUM_FINDING.contains(finding.kind()))) {
             mismatch.ifPresent(findings::add);
         }
         return List.copyOf(findings);
@@ -40,21 +40,21 @@ final class SnapshotVerifier {
         PageTraversal pages = new PageTraversal(file);
         BoltMeta.findCorruption(file, pages.meta()).ifPresent(findings::add);
         pages.requireComplete(pages.meta().pageCount() - 1);
-        BucketCursor buckets = pages.buckets();
-        boolean keys = false;
+        BucketCursor buckets = pages.openRootBucket();
+        boolean hasKeyBucket = false;
         while (buckets.next()) {
-            String name = buckets.keyText();
+            String name = buckets.keyAsString();
             if (!buckets.isBucket()) {
                 throw file.corruptionError(buckets.valueOffset(), "expected a bucket");
             }
             if (RevisionCursor.isKeyBucket(name)) {
-                keys = true;
-                runCheck(() -> KeyHistoryCheck.check(file, new RevisionCursor(file, buckets.bucket())));
+                hasKeyBucket = true;
+                runCheck(() -> KeyHistoryCheck.check(file, new RevisionCursor(file, buckets.openNestedBucket())));
             } else {
-                runCheck(() -> verifyAll(buckets.bucket()));
+                runCheck(() -> verifyBucket(buckets.openNestedBucket()));
             }
         }
-        if (!keys) {
+        if (!hasKeyBucket) {
             throw RevisionCursor.missingBucketError(file);
         }
         if (findings.isEmpty()) {
@@ -62,7 +62,7 @@ final class SnapshotVerifier {
         }
     }
 
-    private static void verifyAll(BucketCursor bucket) {
+    private static void verifyBucket(BucketCursor bucket) {
         while (bucket.nextValue()) {
             // Advancing the cursor performs the checks.
         }

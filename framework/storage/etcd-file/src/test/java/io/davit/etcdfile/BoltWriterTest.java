@@ -17,13 +17,13 @@ class BoltWriterTest {
 
     /** Enough for branches of branches, and values that are larger than a page. */
     @Test
-    void roundTrips() throws IOException {
+    void writesDatabaseThatEtcdDatabaseCanRead() throws IOException {
         int count = 100_000;
         Path file = tempDir.resolve("db");
         try (BoltWriter writer = new BoltWriter(file)) {
             try (BoltWriter.Bucket bucket = writer.startBucket("numbers")) {
                 for (int i = 0; i < count; i++) {
-                    bucket.put(number(i), new byte[i % 10_000 == 0 ? 9000 : i % 7]);
+                    bucket.put(encodeInt(i), new byte[i % 10_000 == 0 ? 9000 : i % 7]);
                 }
             }
             writer.startBucket("nothing").close();
@@ -33,14 +33,14 @@ class BoltWriterTest {
         try (EtcdDatabase database = EtcdDatabase.open(file)) {
             assertThat(database.buckets()).containsExactly("nothing", "numbers");
             database.forEachEntry("numbers", (key, value) -> {
-                assertThat(key).isEqualTo(number(sizes.size()));
+                assertThat(key).isEqualTo(encodeInt(sizes.size()));
                 sizes.add(value.length);
             });
         }
         assertThat(sizes).hasSize(count).startsWith(9000, 1, 2, 3, 4, 5, 6, 0);
     }
 
-    private static byte[] number(int number) {
+    private static byte[] encodeInt(int number) {
         return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
     }
 }

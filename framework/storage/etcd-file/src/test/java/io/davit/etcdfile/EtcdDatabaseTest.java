@@ -19,14 +19,14 @@ class EtcdDatabaseTest {
     @ParameterizedTest
     @EnumSource
     void matchesRecordedEtcdctlOutput(RecordedSnapshot recorded) throws IOException {
-        JsonNode response = recorded.expected();
+        JsonNode response = recorded.readEtcdctlOutput();
         try (EtcdDatabase snapshot = open(recorded)) {
             assertThat(snapshot.verify()).isEmpty();
             assertThat(snapshot.revision())
                     .isEqualTo(response.path("header").path("revision").longValue());
             assertThat(snapshot.compactedRevision()).isEqualTo(4);
             assertThat(snapshot.leases()).hasSize(1);
-            EtcdctlAssertions.assertSame(snapshot.list("", 0), response.path("kvs"));
+            EtcdctlAssertions.assertSameKeyValues(snapshot.list("", 0), response.path("kvs"));
         }
     }
 
@@ -49,6 +49,6 @@ class EtcdDatabaseTest {
     }
 
     private EtcdDatabase open(RecordedSnapshot recorded) throws IOException {
-        return EtcdDatabase.open(Files.write(tempDir.resolve("snapshot.db"), recorded.snapshot()));
+        return EtcdDatabase.open(Files.write(tempDir.resolve("snapshot.db"), recorded.readSnapshotBytes()));
     }
 }

@@ -12,14 +12,14 @@ final class EtcdctlAssertions {
 
     private EtcdctlAssertions() {}
 
-    /** @param theirs the member {@code kvs} of what {@code etcdctl get -w json} says */
-    static void assertSame(List<KeyValue> ours, JsonNode theirs) {
-        assertThat(ours).hasSize(theirs.size());
-        for (int i = 0; i < theirs.size(); i++) {
-            KeyValue key = ours.get(i);
-            JsonNode expected = theirs.get(i);
-            assertThat(key.key()).isEqualTo(new String(bytes(expected, "key"), StandardCharsets.UTF_8));
-            assertThat(key.value()).isEqualTo(bytes(expected, "value"));
+    /** @param etcdctlKvs the member {@code kvs} of what {@code etcdctl get -w json} says */
+    static void assertSameKeyValues(List<KeyValue> actual, JsonNode etcdctlKvs) {
+        assertThat(actual).hasSize(etcdctlKvs.size());
+        for (int i = 0; i < etcdctlKvs.size(); i++) {
+            KeyValue key = actual.get(i);
+            JsonNode expected = etcdctlKvs.get(i);
+            assertThat(key.key()).isEqualTo(new String(decodeBase64Field(expected, "key"), StandardCharsets.UTF_8));
+            assertThat(key.value()).isEqualTo(decodeBase64Field(expected, "value"));
             assertThat(key.createRevision())
                     .isEqualTo(expected.path("create_revision").longValue());
             assertThat(key.modRevision())
@@ -29,7 +29,7 @@ final class EtcdctlAssertions {
         }
     }
 
-    private static byte[] bytes(JsonNode key, String name) {
+    private static byte[] decodeBase64Field(JsonNode key, String name) {
         return Base64.getDecoder().decode(key.path(name).stringValue(""));
     }
 }

@@ -11,38 +11,38 @@ import org.junit.jupiter.api.io.TempDir;
 
 class KeyStatesTest {
 
-    private static final int KEYS = 10_000;
+    private static final int KEY_COUNT = 10_000;
 
     /** Each key is written twice, and then every second one is deleted. */
     @Test
-    void keysThatDoNotFitTakeSeveralPasses(@TempDir Path folder) throws IOException {
+    void findsLatestWritesInMultiplePassesWhenTableIsFull(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("db");
         try (BoltWriter writer = new BoltWriter(file)) {
             try (BoltWriter.Bucket bucket = writer.startBucket("key")) {
-                for (int i = 0; i < 2 * KEYS; i++) {
-                    bucket.put(new RevisionKey(i + 1, 0, false).toBytes(), keyValue(i % KEYS));
+                for (int i = 0; i < 2 * KEY_COUNT; i++) {
+                    bucket.put(new RevisionKey(i + 1, 0, false).toBytes(), encodeKeyValue(i % KEY_COUNT));
                 }
-                for (int key = 0; key < KEYS; key += 2) {
-                    bucket.put(new RevisionKey(2 * KEYS + 1, key, true).toBytes(), keyValue(key));
+                for (int key = 0; key < KEY_COUNT; key += 2) {
+                    bucket.put(new RevisionKey(2 * KEY_COUNT + 1, key, true).toBytes(), encodeKeyValue(key));
                 }
             }
             writer.finish();
         }
 
         try (EtcdDatabase database = EtcdDatabase.open(file)) {
-            assertThat(database.latestWritesAt(2 * KEYS, new KeyStates(1024)).stream()
+            assertThat(database.findLatestWritesAt(2 * KEY_COUNT, new KeyStates(1024)).stream()
                             .toArray())
-                    .isEqualTo(IntStream.range(KEYS, 2 * KEYS).toArray());
-            assertThat(database.latestWritesAt(2 * KEYS + 1, new KeyStates(1024)).stream()
+                    .isEqualTo(IntStream.range(KEY_COUNT, 2 * KEY_COUNT).toArray());
+            assertThat(database.findLatestWritesAt(2 * KEY_COUNT + 1, new KeyStates(1024)).stream()
                             .toArray())
-                    .isEqualTo(IntStream.range(KEYS, 2 * KEYS)
+                    .isEqualTo(IntStream.range(KEY_COUNT, 2 * KEY_COUNT)
                             .filter(i -> i % 2 == 1)
                             .toArray());
         }
     }
 
     /** Protobuf's field 1 with five bytes. */
-    private static byte[] keyValue(int key) {
+    private static byte[] encodeKeyValue(int key) {
         return "\n\5%05d".formatted(key).getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 @NeedsEtcd
 class RealEtcdTest {
 
-    private static final int MANY_KEYS = 5000;
+    private static final int KEY_COUNT = 5000;
 
     @TempDir
     Path tempDir;
@@ -27,24 +27,24 @@ class RealEtcdTest {
     @Test
     void matchesEtcdctlOutput() throws IOException, InterruptedException {
         try (EtcdServer etcd = EtcdServer.start(tempDir, "--max-txn-ops=10000")) {
-            etcd.transact(puts(MANY_KEYS, "first"));
-            etcd.transact(puts(MANY_KEYS / 2, "second"));
-            etcd.run("put", "/registry/large", "x".repeat(100_000));
-            etcd.run("put", "/registry/lärm", "");
-            etcd.run("del", "--prefix", "/registry/pods/default/pod-1");
-            etcd.run("put", "/registry/pods/default/pod-1", "again");
-            String lease = etcd.run("lease", "grant", "600").split(" ")[1];
-            etcd.run("put", "--lease=" + lease, "/registry/leased", "for a while");
+            etcd.runTransaction(putCommands(KEY_COUNT, "first"));
+            etcd.runTransaction(putCommands(KEY_COUNT / 2, "second"));
+            etcd.runEtcdctl("put", "/registry/large", "x".repeat(100_000));
+            etcd.runEtcdctl("put", "/registry/lärm", "");
+            etcd.runEtcdctl("del", "--prefix", "/registry/pods/default/pod-1");
+            etcd.runEtcdctl("put", "/registry/pods/default/pod-1", "again");
+            String lease = etcd.runEtcdctl("lease", "grant", "600").split(" ")[1];
+            etcd.runEtcdctl("put", "--lease=" + lease, "/registry/leased", "for a while");
 
-            Path whole = etcd.save("whole.db");
-            try (EtcdDatabase snapshot = EtcdDatabase.open(whole)) {
+            Path uncompacted = etcd.saveSnapshot("whole.db");
+            try (EtcdDatabase snapshot = EtcdDatabase.open(uncompacted)) {
                 assertThat(snapshot.verify()).isEmpty();
                 assertThat(snapshot.compactedRevision()).isZero();
                 assertThat(snapshot.leases())
                         .containsExactly(new Lease(Long.parseLong(lease, 16), Duration.ofMinutes(10)));
                 for (long revision = 2; revision <= snapshot.revision(); revision++) {
-                    EtcdctlAssertions.assertSame(
-                            snapshot.list("/registry/", revision), list(etcd, "/registry/", revision));
+                    EtcdctlAssertions.assertSameKeyValues(
+                            snapshot.list("/registry/", revision), listWithEtcdctl(etcd, "/registry/", revision));
                 }
                 assertThat(snapshot.get("/registry/pods/default/pod-1")
                                 .orElseThrow()
@@ -57,27 +57,27 @@ class RealEtcdTest {
                         .isEqualTo(100_000);
             }
 
-            etcd.run("compact", "--physical", "5");
-            etcd.transact(puts(10, "third"));
-            Path compacted = etcd.save("compacted.db");
+            etcd.runEtcdctl("compact", "--physical", "5");
+            etcd.runTransaction(putCommands(10, "third"));
+            Path compacted = etcd.saveSnapshot("compacted.db");
             try (EtcdDatabase snapshot = EtcdDatabase.open(compacted)) {
                 assertThat(snapshot.verify()).isEmpty();
                 assertThat(snapshot.compactedRevision()).isEqualTo(5);
                 assertThat(snapshot.revision()).isEqualTo(9);
-                EtcdctlAssertions.assertSame(snapshot.list("", 0), list(etcd, "", 0));
+                EtcdctlAssertions.assertSameKeyValues(snapshot.list("", 0), listWithEtcdctl(etcd, "", 0));
                 assertThatThrownBy(() -> snapshot.list("", 4))
                         .hasMessage("revision 4 is not in the snapshot, which has revisions 5 to 9");
             }
         }
     }
 
-    private static JsonNode list(EtcdServer etcd, String prefix, long revision)
+    private static JsonNode listWithEtcdctl(EtcdServer etcd, String prefix, long revision)
             throws IOException, InterruptedException {
-        return Json.parse(etcd.run("get", "--prefix", "--rev=" + revision, "-w", "json", prefix))
+        return Json.parse(etcd.runEtcdctl("get", "--prefix", "--rev=" + revision, "-w", "json", prefix))
                 .path("kvs");
     }
 
-    private static List<String> puts(int count, String value) {
+    private static List<String> putCommands(int count, String value) {
         List<String> puts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             puts.add("put /registry/pods/default/pod-" + i + " \"" + value + " value of pod " + i + "\"");

@@ -12,25 +12,25 @@ enum RecordedSnapshot {
     ETCD_3_4("etcd-3.4"),
     ETCD_3_6("etcd-3.6");
 
-    private final String name;
+    private final String resourceBaseName;
 
-    RecordedSnapshot(String name) {
-        this.name = name;
+    RecordedSnapshot(String resourceBaseName) {
+        this.resourceBaseName = resourceBaseName;
     }
 
-    byte[] snapshot() throws IOException {
+    byte[] readSnapshotBytes() throws IOException {
         try (InputStream in = new GZIPInputStream(open(".db.gz"))) {
             return in.readAllBytes();
         }
     }
 
-    JsonNode expected() throws IOException {
+    JsonNode readEtcdctlOutput() throws IOException {
         try (InputStream in = open(".json")) {
             return Json.parse(in.readAllBytes());
         }
     }
 
-    private InputStream open(String end) {
-        return Objects.requireNonNull(RecordedSnapshot.class.getResourceAsStream(name + end));
+    private InputStream open(String extension) {
+        return Objects.requireNonNull(RecordedSnapshot.class.getResourceAsStream(resourceBaseName + extension));
     }
 }

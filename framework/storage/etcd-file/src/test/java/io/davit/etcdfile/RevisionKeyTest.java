@@ -10,23 +10,30 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RevisionKeyTest {
 
-    private static final String WRITE = "0000000000000102" + "5f" + "0000000000000003";
+    private static final String PUT_KEY_HEX = "0000000000000102" + "5f" + "0000000000000003";
 
     @Test
     void matchesEtcdsEncoding() {
-        assertThat(new RevisionKey(258, 3, false).toBytes()).asHexString().isEqualToIgnoringCase(WRITE);
-        assertThat(new RevisionKey(258, 3, true).toBytes()).asHexString().isEqualToIgnoringCase(WRITE + "74");
-        assertThat(read(WRITE)).isEqualTo(new RevisionKey(258, 3, false));
-        assertThat(read(WRITE + "74")).isEqualTo(new RevisionKey(258, 3, true));
+        assertThat(new RevisionKey(258, 3, false).toBytes()).asHexString().isEqualToIgnoringCase(PUT_KEY_HEX);
+        assertThat(new RevisionKey(258, 3, true).toBytes()).asHexString().isEqualToIgnoringCase(PUT_KEY_HEX + "74");
+        assertThat(parseHexKey(PUT_KEY_HEX)).isEqualTo(new RevisionKey(258, 3, false));
+        assertThat(parseHexKey(PUT_KEY_HEX + "74")).isEqualTo(new RevisionKey(258, 3, true));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "0000000000000102", WRITE + "75", WRITE + "7474", "0000000000000102000000000000000003"})
+    @ValueSource(
+            strings = {
+                "",
+                "0000000000000102",
+                PUT_KEY_HEX + "75",
+                PUT_KEY_HEX + "7474",
+                "0000000000000102000000000000000003"
+            })
     void rejectsMalformedKeys(String key) {
-        assertThatThrownBy(() -> read(key)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> parseHexKey(key)).isInstanceOf(IllegalArgumentException.class);
     }
 
-    private static RevisionKey read(String hex) {
+    private static RevisionKey parseHexKey(String hex) {
         return RevisionKey.read(HexFormat.of().parseHex(hex));
     }
 }

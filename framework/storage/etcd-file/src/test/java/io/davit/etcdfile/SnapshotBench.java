@@ -18,8 +18,8 @@ import java.util.Random;
  */
 final class SnapshotBench {
 
-    private static final int TRANSACTIONS = 820;
-    private static final int KEYS = 250;
+    private static final int TRANSACTION_COUNT = 820;
+    private static final int KEYS_PER_TRANSACTION = 250;
     private static final int VALUE_BYTES = 5000;
 
     private SnapshotBench() {}
@@ -28,31 +28,35 @@ final class SnapshotBench {
         Path directory = Path.of(arguments[0]);
         Path file = directory.resolve("snapshot.db");
         if (Files.notExists(file)) {
-            generate(directory);
+            generateSnapshot(directory);
         }
         System.out.printf(Locale.ROOT, "%d MB%n", Files.size(file) >> 20);
         for (int round = 0; round < 3; round++) {
-            long bare = measure("read", () -> read(file));
+            long baselineNanos = measure("read", () -> read(file));
             try (EtcdDatabase snapshot = EtcdDatabase.open(file)) {
                 printRatio(
-                        bare, measure("verify", () -> expect(snapshot.verify().isEmpty())));
+                        baselineNanos,
+                        measure("verify", () -> expect(snapshot.verify().isEmpty())));
                 printRatio(
-                        bare,
+                        baselineNanos,
                         measure(
                                 "get",
-                                () -> expect(snapshot.get(key(KEYS * TRANSACTIONS / 2))
+                                () -> expect(snapshot.get(key(KEYS_PER_TRANSACTION * TRANSACTION_COUNT / 2))
                                         .isPresent())));
                 printRatio(
-                        bare, measure("list", () -> expect(snapshot.list("", 0).size() == KEYS * TRANSACTIONS)));
+                        baselineNanos,
+                        measure(
+                                "list",
+                                () -> expect(snapshot.list("", 0).size() == KEYS_PER_TRANSACTION * TRANSACTION_COUNT)));
             }
         }
     }
 
-    private interface Work {
+    private interface IoTask {
         void run() throws IOException;
     }
 
-    private static long measure(String description, Work work) throws IOException {
+    private static long measure(String description, IoTask work) throws IOException {
         long start = System.nanoTime();
         work.run();
         long elapsed = System.nanoTime() - start;
@@ -63,8 +67,8 @@ final class SnapshotBench {
         return elapsed;
     }
 
-    private static void printRatio(long bare, long elapsed) {
-        System.out.printf(Locale.ROOT, "  %.1f times as long as to read the file%n", (double) elapsed / bare);
+    private static void printRatio(long baselineNanos, long elapsed) {
+        System.out.printf(Locale.ROOT, "  %.1f times as long as to read the file%n", (double) elapsed / baselineNanos);
     }
 
     private static void expect(boolean condition) {
@@ -82,19 +86,20 @@ final class SnapshotBench {
         }
     }
 
-    private static void generate(Path directory) throws IOException, InterruptedException {
+    private static void generateSnapshot(Path directory) throws IOException, InterruptedException {
         Files.createDirectories(directory);
         Random random = new Random(1);
         try (EtcdServer etcd = EtcdServer.start(directory, "--max-txn-ops=10000")) {
-            for (int transaction = 0; transaction < TRANSACTIONS; transaction++) {
+            for (int transaction = 0; transaction < TRANSACTION_COUNT; transaction++) {
                 List<String> puts = new ArrayList<>();
-                for (int i = 0; i < KEYS; i++) {
+                for (int i = 0; i < KEYS_PER_TRANSACTION; i++) {
                     String value = Long.toString(random.nextLong(Long.MAX_VALUE), 36);
-                    puts.add("put " + key(transaction * KEYS + i) + " " + value.repeat(VALUE_BYTES / value.length()));
+                    puts.add("put " + key(transaction * KEYS_PER_TRANSACTION + i) + " "
+                            + value.repeat(VALUE_BYTES / value.length()));
                 }
-                etcd.transact(puts);
+                etcd.runTransaction(puts);
             }
-            etcd.save("snapshot.db");
+            etcd.saveSnapshot("snapshot.db");
         }
     }
 

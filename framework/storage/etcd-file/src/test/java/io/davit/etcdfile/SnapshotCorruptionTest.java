@@ -25,60 +25,66 @@ class SnapshotCorruptionTest {
     Path tempDir;
 
     @Test
-    void detectsAChangedValue() throws IOException {
-        byte[] bytes = snapshot();
-        bytes[find(bytes, "pod 50 of round 3")] ^= 1;
+    void reportsChecksumMismatchForChangedValue() throws IOException {
+        byte[] bytes = recordedSnapshotBytes();
+        bytes[lastIndexOf(bytes, "pod 50 of round 3")] ^= 1;
         assertThat(verify(bytes))
                 .containsExactly(new Finding(
                         Kind.WRONG_CHECKSUM,
-                        file() + " has changed since it was saved: its content does not match its SHA-256 checksum"));
+                        snapshotPath()
+                                + " has changed since it was saved: its content does not match its SHA-256 checksum"));
     }
 
     @Test
     void detectsAMissingChecksum() throws IOException {
-        assertThat(verify(withoutChecksum(snapshot())))
+        assertThat(verify(withoutChecksum(recordedSnapshotBytes())))
                 .containsExactly(new Finding(
                         Kind.NO_CHECKSUM,
-                        file() + " has no SHA-256 checksum, so its integrity cannot be verified; etcd"
+                        snapshotPath() + " has no SHA-256 checksum, so its integrity cannot be verified; etcd"
                                 + " restores it only with --skip-hash-check"));
     }
 
     @Test
     void detectsTruncation() throws IOException {
-        byte[] bytes = snapshot();
-        int whole = bytes.length - CHECKSUM_SIZE;
+        byte[] bytes = recordedSnapshotBytes();
+        int databaseSize = bytes.length - CHECKSUM_SIZE;
         assertThat(verify(Arrays.copyOf(bytes, 50_000)))
                 .containsExactly(new Finding(
                         Kind.CUT_OFF,
-                        file() + " is truncated: only 50000 of " + whole + " bytes of the database are present"));
+                        snapshotPath() + " is truncated: only 50000 of " + databaseSize
+                                + " bytes of the database are present"));
     }
 
     @Test
     void rejectsAFileThatIsNotASnapshot() throws IOException {
         assertThat(verify(new byte[0]))
-                .containsExactly(new Finding(Kind.NOT_A_SNAPSHOT, file() + " is not an etcd snapshot: it is empty"));
+                .containsExactly(
+                        new Finding(Kind.NOT_A_SNAPSHOT, snapshotPath() + " is not an etcd snapshot: it is empty"));
         assertThat(verify("apiVersion: v1\n".repeat(1000).getBytes(StandardCharsets.UTF_8)))
                 .containsExactly(new Finding(
-                        Kind.NOT_A_SNAPSHOT, file() + " is not an etcd snapshot, or its first two pages are damaged"));
+                        Kind.NOT_A_SNAPSHOT,
+                        snapshotPath() + " is not an etcd snapshot, or its first two pages are damaged"));
     }
 
     @Test
     void toleratesOneCorruptMetaPage() throws IOException {
-        byte[] bytes = withoutChecksum(snapshot());
+        byte[] bytes = withoutChecksum(recordedSnapshotBytes());
         bytes[40] ^= 1;
         assertThat(verify(bytes))
                 .contains(new Finding(
                         Kind.STRUCTURE,
-                        file() + " is damaged at byte 0: this meta page has an invalid checksum; the other meta page"
+                        snapshotPath()
+                                + " is damaged at byte 0: this meta page has an invalid checksum; the other meta page"
                                 + " is valid"));
-        assertThat(read(bytes)).isEqualTo(read(snapshot()));
+        assertThat(dumpContent(bytes)).isEqualTo(dumpContent(recordedSnapshotBytes()));
     }
 
     @Test
-    void detectsAMissingVersion() throws IOException {
-        byte[] bytes = withoutChecksum(snapshot());
+    void detectsGapInKeyVersions() throws IOException {
+        byte[] bytes = withoutChecksum(recordedSnapshotBytes());
         // The field for the version, behind the name and two revisions of one byte each.
-        int version = find(bytes, "/registry/pods/default/pod-50") + "/registry/pods/default/pod-50".length() + 5;
+        int version =
+                lastIndexOf(bytes, "/registry/pods/default/pod-50") + "/registry/pods/default/pod-50".length() + 5;
         assertThat(bytes[version]).isEqualTo((byte) 3);
         bytes[version] = 7;
         assertThat(verify(bytes)).extracting(Finding::kind).contains(Kind.HISTORY);
@@ -88,9 +94,9 @@ class SnapshotCorruptionTest {
     @Test
     void detectsAWrongProtobufWireType() throws IOException {
         for (int field : new int[] {1, 5}) {
-            byte[] bytes = withoutChecksum(snapshot());
+            byte[] bytes = withoutChecksum(recordedSnapshotBytes());
             byte[] number = {(byte) (field << 3), -1, -1, -1, -1, 0x0f};
-            System.arraycopy(number, 0, bytes, find(bytes, "/registry/pods/default/pod-50") - 2, number.length);
+            System.arraycopy(number, 0, bytes, lastIndexOf(bytes, "/registry/pods/default/pod-50") - 2, number.length);
             assertThat(verify(bytes))
                     .extracting(Finding::message)
                     .anyMatch(message -> message.endsWith("expected an etcd protobuf message"));
@@ -100,11 +106,11 @@ class SnapshotCorruptionTest {
     /** With the checksum every change is found. Without it reading ends, too, and with nothing but a finding. */
     @Test
     @Timeout(120)
-    void terminatesOnAnyCorruption() throws IOException {
-        byte[] whole = snapshot();
+    void reportsFindingsWithoutCrashingOnRandomCorruption() throws IOException {
+        byte[] original = recordedSnapshotBytes();
         Random random = new Random(20);
         for (int round = 0; round < 300; round++) {
-            byte[] bytes = whole.clone();
+            byte[] bytes = original.clone();
             int flips = 1 + random.nextInt(3);
             for (int i = 0; i < flips; i++) {
                 bytes[corruptionOffset(bytes, random)] ^= (byte) (1 << random.nextInt(8));
@@ -112,16 +118,16 @@ class SnapshotCorruptionTest {
             if (round % 5 == 0) {
                 bytes = Arrays.copyOf(bytes, random.nextInt(bytes.length));
             }
-            if (!Arrays.equals(bytes, whole)) {
+            if (!Arrays.equals(bytes, original)) {
                 assertThat(verify(bytes))
                         .as("round " + round)
                         .isNotEmpty()
                         .allSatisfy(finding -> assertThat(finding.message())
-                                .startsWith(file() + " ")
+                                .startsWith(snapshotPath() + " ")
                                 .doesNotContain("Exception"));
             }
             verify(withoutChecksum(bytes));
-            read(withoutChecksum(bytes));
+            dumpContent(withoutChecksum(bytes));
         }
     }
 
@@ -132,15 +138,15 @@ class SnapshotCorruptionTest {
     }
 
     private List<Finding> verify(byte[] bytes) throws IOException {
-        try (EtcdDatabase snapshot = EtcdDatabase.open(Files.write(file(), bytes))) {
+        try (EtcdDatabase snapshot = EtcdDatabase.open(Files.write(snapshotPath(), bytes))) {
             return snapshot.verify();
         }
     }
 
     /** All that can be asked for, as far as it can be read. */
-    private String read(byte[] bytes) throws IOException {
+    private String dumpContent(byte[] bytes) throws IOException {
         StringBuilder read = new StringBuilder();
-        try (EtcdDatabase snapshot = EtcdDatabase.open(Files.write(file(), bytes))) {
+        try (EtcdDatabase snapshot = EtcdDatabase.open(Files.write(snapshotPath(), bytes))) {
             read.append(snapshot.revision()).append(snapshot.leases());
             for (KeyValue key : snapshot.list("", 0)) {
                 read.append(key).append(ByteBuffer.wrap(key.value()).hashCode());
@@ -152,12 +158,12 @@ class SnapshotCorruptionTest {
         return read.toString();
     }
 
-    private Path file() {
+    private Path snapshotPath() {
         return tempDir.resolve("snapshot.db");
     }
 
-    private static byte[] snapshot() throws IOException {
-        return RecordedSnapshot.ETCD_3_4.snapshot();
+    private static byte[] recordedSnapshotBytes() throws IOException {
+        return RecordedSnapshot.ETCD_3_4.readSnapshotBytes();
     }
 
     private static byte[] withoutChecksum(byte[] bytes) {
@@ -165,7 +171,7 @@ class SnapshotCorruptionTest {
     }
 
     /** The last place: pages that are no longer used come first. */
-    private static int find(byte[] bytes, String text) {
+    private static int lastIndexOf(byte[] bytes, String text) {
         int at = new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf(text);
         assertThat(at).isPositive();
         return at;

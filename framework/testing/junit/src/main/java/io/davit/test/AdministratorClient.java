@@ -10,9 +10,8 @@ import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
 /** The client that is injected into tests. It has administrator permissions, unlike the operators' client. */
 record AdministratorClient(KubernetesClient client) implements AutoCloseable {
 
-    static AdministratorClient of(Config administrator, String namespace, KubernetesJson json) {
-        Config config =
-                new ConfigBuilder(administrator).withNamespace(namespace).build();
+    static AdministratorClient of(Config adminConfig, String namespace, KubernetesJson json) {
+        Config config = new ConfigBuilder(adminConfig).withNamespace(namespace).build();
         return new AdministratorClient(Connections.clientBuilder(config, json).build());
     }
 

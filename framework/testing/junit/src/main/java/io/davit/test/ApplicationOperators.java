@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The operators of an application context. They are idle only if the cluster's own controllers are too.
  *
- * @param rights null if permissions are not checked
+ * @param permissions null if permissions are not checked
  * @param verifiesCaches whether being idle includes having received all watch events, which costs one list request per
  *     watch
  */
 record ApplicationOperators(
         Operators operators,
         SharedCluster cluster,
-        @Nullable TestedPermissions rights,
+        @Nullable TestedPermissions permissions,
         boolean verifiesCaches) implements RunningOperators {
 
     @Override
@@ -38,8 +38,8 @@ record ApplicationOperators(
     }
 
     @Override
-    public Optional<String> problem() {
-        return operators.problem();
+    public Optional<String> startupProblem() {
+        return operators.startupError();
     }
 
     @Override
@@ -59,16 +59,16 @@ record ApplicationOperators(
 
     @Override
     public List<String> describeDeniedRequests() {
-        return rights == null ? List.of() : rights.describeDeniedRequests();
+        return permissions == null ? List.of() : permissions.describeDeniedRequests();
     }
 
     @Override
     public List<String> unusedPermissions() {
-        return rights == null
+        return permissions == null
                 ? List.of()
-                : rights.unused().stream()
-                        .map(right ->
-                                PermissionReport.describe(right) + " (" + String.join("; ", right.reasons()) + ")")
+                : permissions.unusedPermissions().stream()
+                        .map(permission -> PermissionReport.describe(permission) + " ("
+                                + String.join("; ", permission.reasons()) + ")")
                         .toList();
     }
 }

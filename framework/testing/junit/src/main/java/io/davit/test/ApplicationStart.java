@@ -9,16 +9,16 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 /** Starts a test's application and reports a failure in one line, instead of Spring's long context description. */
 final class ApplicationStart {
 
-    private static final Namespace FAILURES = Namespace.create(ApplicationStart.class);
+    private static final Namespace FAILURES_NAMESPACE = Namespace.create(ApplicationStart.class);
 
     private ApplicationStart() {}
 
     /**
      * @throws IllegalStateException with the cause, for every test of the class
      */
-    static void await(ExtensionContext context) {
-        Class<?> testClass = OperatorTestLifecycle.namespaceOwner(context.getRequiredTestClass());
-        ExtensionContext.Store failures = context.getRoot().getStore(FAILURES);
+    static void ensureStarted(ExtensionContext context) {
+        Class<?> testClass = OperatorTestLifecycle.findNamespaceOwner(context.getRequiredTestClass());
+        ExtensionContext.Store failures = context.getRoot().getStore(FAILURES_NAMESPACE);
         IllegalStateException previousFailure = failures.get(testClass, IllegalStateException.class);
         if (previousFailure != null) {
             throw previousFailure;
@@ -42,7 +42,7 @@ final class ApplicationStart {
                                 test.getSimpleName(),
                                 message,
                                 message.contains(root) ? "" : ": " + root,
-                                TestWebhooks.remedy(message)),
+                                TestWebhooks.registrationFailureHint(message)),
                 isSpringException(cause) ? null : cause);
     }
 

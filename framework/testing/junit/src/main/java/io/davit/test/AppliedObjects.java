@@ -9,25 +9,25 @@ import java.util.List;
  */
 final class AppliedObjects {
 
-    private final List<ObjectRef> all = new ArrayList<>();
-    private final List<ObjectRef> created = new ArrayList<>();
+    private final List<ObjectRef> appliedRefs = new ArrayList<>();
+    private final List<ObjectRef> createdRefs = new ArrayList<>();
 
     synchronized void add(ObjectRef object, boolean existed) {
-        if (!all.contains(object)) {
-            all.add(object);
+        if (!appliedRefs.contains(object)) {
+            appliedRefs.add(object);
         }
-        if (!existed && !created.contains(object)) {
-            created.add(object);
+        if (!existed && !createdRefs.contains(object)) {
+            createdRefs.add(object);
         }
     }
 
     /** Returns all objects, oldest first. */
-    synchronized List<ObjectRef> all() {
-        return List.copyOf(all);
+    synchronized List<ObjectRef> allOldestFirst() {
+        return List.copyOf(appliedRefs);
     }
 
     /** Returns the objects that did not exist before, newest first. */
-    synchronized List<ObjectRef> created() {
-        return List.copyOf(created).reversed();
+    synchronized List<ObjectRef> createdNewestFirst() {
+        return List.copyOf(createdRefs).reversed();
     }
 }

@@ -21,7 +21,7 @@ final class ClassMetadataCache implements MetadataReaderFactory {
             "org.springframework.boot.autoconfigure.internalCachingMetadataReaderFactory";
 
     private final MetadataReaderFactory readerFactory;
-    private final Map<String, MetadataReader> readers = new ConcurrentHashMap<>();
+    private final Map<String, MetadataReader> readersByClassName = new ConcurrentHashMap<>();
 
     ClassMetadataCache(ClassLoader loader) {
         this.readerFactory = MetadataReaderFactory.create(loader);
@@ -33,10 +33,10 @@ final class ClassMetadataCache implements MetadataReaderFactory {
 
     @Override
     public MetadataReader getMetadataReader(String className) throws IOException {
-        MetadataReader reader = readers.get(className);
+        MetadataReader reader = readersByClassName.get(className);
         if (reader == null) {
             reader = readerFactory.getMetadataReader(className);
-            readers.put(className, reader);
+            readersByClassName.put(className, reader);
         }
         return reader;
     }

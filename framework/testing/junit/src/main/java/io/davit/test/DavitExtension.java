@@ -33,7 +33,7 @@ public final class DavitExtension implements BeforeAllCallback, AfterAllCallback
 
     private final Builder builder;
     private int nestingDepth;
-    private @Nullable RunningDavit running;
+    private @Nullable RunningDavit runningDavit;
 
     /** Creates an extension without users or manifests, for {@code @ExtendWith}. */
     public DavitExtension() {
@@ -50,7 +50,7 @@ public final class DavitExtension implements BeforeAllCallback, AfterAllCallback
 
     /** Returns the API server of the current test class. */
     public RunningDavit running() {
-        RunningDavit existing = running;
+        RunningDavit existing = runningDavit;
         if (existing == null) {
             throw new IllegalStateException(
                     "Davit is started once per test class: register the extension as a static field");
@@ -66,7 +66,7 @@ public final class DavitExtension implements BeforeAllCallback, AfterAllCallback
     @Override
     public void beforeAll(ExtensionContext context) {
         if (nestingDepth++ == 0) {
-            running = RunningDavit.start(builder.users, builder.manifests);
+            runningDavit = RunningDavit.start(builder.users, builder.manifests);
         }
     }
 
@@ -74,7 +74,7 @@ public final class DavitExtension implements BeforeAllCallback, AfterAllCallback
     public void afterAll(ExtensionContext context) {
         if (--nestingDepth == 0) {
             RunningDavit stopping = running();
-            running = null;
+            runningDavit = null;
             stopping.close();
         }
     }

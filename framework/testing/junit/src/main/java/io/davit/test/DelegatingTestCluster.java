@@ -10,23 +10,23 @@ import org.springframework.aop.target.HotSwappableTargetSource;
 final class DelegatingTestCluster {
 
     private final TestCluster defaultCluster;
-    private final HotSwappableTargetSource target;
+    private final HotSwappableTargetSource targetSource;
 
     DelegatingTestCluster(TestCluster defaultCluster) {
         this.defaultCluster = defaultCluster;
-        this.target = new HotSwappableTargetSource(defaultCluster);
+        this.targetSource = new HotSwappableTargetSource(defaultCluster);
     }
 
     /** Returns a proxy that always delegates to the current cluster. */
-    TestCluster cluster() {
-        return ProxyFactory.getProxy(TestCluster.class, target);
+    TestCluster createProxy() {
+        return ProxyFactory.getProxy(TestCluster.class, targetSource);
     }
 
-    void setDelegate(TestCluster ofRun) {
-        target.swap(ofRun);
+    void setDelegate(TestCluster delegate) {
+        targetSource.swap(delegate);
     }
 
     void resetDelegate() {
-        target.swap(defaultCluster);
+        targetSource.swap(defaultCluster);
     }
 }

@@ -43,22 +43,24 @@ final class DeniedRequests {
         return NAMED_OBJECT_VERBS.contains(action.verb()) ? action.name() : "";
     }
 
-    /** @param watched the namespace that the operators watch */
-    static List<String> describe(AccountRequests requests, Supplier<PermissionAdvice> remedy, String watched) {
+    /** @param watchedNamespace the namespace that the operators watch */
+    static List<String> describe(
+            ServiceAccountRequestLog requests, Supplier<PermissionAdvice> adviceSupplier, String watchedNamespace) {
         Map<RuleScope, List<String>> verbs = new LinkedHashMap<>();
         for (Action.OnResource each : requests.drainDenied()) {
             String resource =
                     each.subresource().isEmpty() ? each.resource() : each.resource() + "/" + each.subresource();
-            boolean outsideWatchedNamespaces = !each.namespace().equals(watched);
+            boolean outsideWatchedNamespaces = !each.namespace().equals(watchedNamespace);
             RuleScope scope = new RuleScope(
                     each.group(), resource, resourceNameOf(each), outsideWatchedNamespaces, requests.callerOf(each));
-            List<String> existing = verbs.computeIfAbsent(scope, any -> new ArrayList<>());
+            List<String> existing = verbs.computeIfAbsent(scope, ignored -> new ArrayList<>());
             if (!existing.contains(each.verb())) {
                 existing.add(each.verb());
             }
         }
-        List<String> sentences = new ArrayList<>();
-        verbs.forEach((scope, scopeVerbs) -> sentences.add(remedy.get()
+        List<String> messages = new ArrayList<>();
+        verbs.forEach((scope, scopeVerbs) -> messages.add(adviceSupplier
+                .get()
                 .adviceFor(new DeniedRequest(
                         scopeVerbs,
                         scope.group(),
@@ -66,6 +68,6 @@ final class DeniedRequests {
                         scope.name(),
                         scope.outsideWatchedNamespaces(),
                         scope.caller()))));
-        return sentences;
+        return messages;
     }
 }

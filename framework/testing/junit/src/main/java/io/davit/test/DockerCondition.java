@@ -12,7 +12,7 @@ import org.testcontainers.DockerClientFactory;
 /** Skips tests that are configured for k3s if Docker is not available. */
 final class DockerCondition implements ExecutionCondition {
 
-    private final Supplier<@Nullable String> image;
+    private final Supplier<@Nullable String> k3sImageSupplier;
     private final BooleanSupplier dockerAvailable;
 
     /** For {@code @ExtendWith}. */
@@ -24,8 +24,8 @@ final class DockerCondition implements ExecutionCondition {
     /**
      * @param dockerAvailable called only if an image is configured
      */
-    DockerCondition(Supplier<@Nullable String> image, BooleanSupplier dockerAvailable) {
-        this.image = image;
+    DockerCondition(Supplier<@Nullable String> k3sImageSupplier, BooleanSupplier dockerAvailable) {
+        this.k3sImageSupplier = k3sImageSupplier;
         this.dockerAvailable = dockerAvailable;
     }
 
@@ -38,8 +38,8 @@ final class DockerCondition implements ExecutionCondition {
 
     /** Returns the reason why the tests cannot run, if any. */
     Optional<String> disabledReason() {
-        return Optional.ofNullable(image.get())
-                .filter(any -> !dockerAvailable.getAsBoolean())
+        return Optional.ofNullable(k3sImageSupplier.get())
+                .filter(ignored -> !dockerAvailable.getAsBoolean())
                 .map("Docker is not available to run %s"::formatted);
     }
 }

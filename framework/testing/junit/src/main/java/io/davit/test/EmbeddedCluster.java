@@ -27,7 +27,7 @@ final class EmbeddedCluster extends SharedCluster {
     private static final List<String> EXTRA_ADMISSION_PLUGINS = List.of("OwnerReferencesPermissionEnforcement");
 
     private final OperatorClock clock = new OperatorClock(Clock.systemUTC());
-    private final Map<String, AccountRequests> accounts = new ConcurrentHashMap<>();
+    private final Map<String, ServiceAccountRequestLog> requestLogsByUser = new ConcurrentHashMap<>();
     private final RunningDavit davit;
     private final List<TestControllers.Running> controllers;
 
@@ -39,7 +39,7 @@ final class EmbeddedCluster extends SharedCluster {
         davit = RunningDavit.start(
                 clock,
                 !testControllers.isEmpty(),
-                options -> options.withAuthorizer(delegate -> new RecordingAuthorizer(delegate, accounts))
+                options -> options.withAuthorizer(delegate -> new RecordingAuthorizer(delegate, requestLogsByUser))
                         .withAdmissionPlugins(EXTRA_ADMISSION_PLUGINS, List.of()));
         controllers = testControllers.stream()
                 .map(each -> each.start(davit.config("admin"), settings.nodes(), clock, davit.signer()))
@@ -52,13 +52,13 @@ final class EmbeddedCluster extends SharedCluster {
     }
 
     @Override
-    boolean tryRecordRequests(String user, AccountRequests requests) {
-        accounts.put(user, requests);
+    boolean tryRecordRequests(String user, ServiceAccountRequestLog requests) {
+        requestLogsByUser.put(user, requests);
         return true;
     }
 
     @Override
-    Config config() {
+    Config adminConfig() {
         return davit.config("admin");
     }
 
@@ -78,7 +78,7 @@ final class EmbeddedCluster extends SharedCluster {
     }
 
     @Override
-    boolean awaitsDeletionOf(String namespace) {
+    boolean shouldAwaitNamespaceDeletion(String namespace) {
         return true;
     }
 
@@ -102,7 +102,7 @@ final class EmbeddedCluster extends SharedCluster {
     void discardNamespace(String namespace) {
         Store store = davit.store();
         // Remove the namespace first, so that no new objects are admitted to it.
-        remove(store, "/registry/namespaces/" + namespace);
+        deleteKey(store, "/registry/namespaces/" + namespace);
         Pattern inside = Pattern.compile(".*/" + Pattern.quote(namespace) + "/[^/]+");
         List<String> keys = store.list("/registry/", null, 0, 0).entries().stream()
                 .map(Entry::key)
@@ -111,10 +111,10 @@ final class EmbeddedCluster extends SharedCluster {
         if (keys.stream().anyMatch(key -> key.startsWith("/registry/services/"))) {
             client().services().inNamespace(namespace).delete(); // only the API frees addresses and ports
         }
-        keys.forEach(key -> remove(store, key));
+        keys.forEach(key -> deleteKey(store, key));
     }
 
-    private static void remove(Store store, String key) {
+    private static void deleteKey(Store store, String key) {
         for (Optional<Entry> entry = store.get(key); entry.isPresent(); entry = store.get(key)) {
             store.compareAndSet(key, entry.get().modRevision(), null);
         }

@@ -25,7 +25,7 @@ final class ExistingCluster extends SharedCluster {
         super(settings);
         this.config = KubeconfigFiles.read(List.of(kubeconfig))
                 .resolveContext(null, "", Clock.systemUTC())
-                .config(unused -> {});
+                .toFabric8Config(unused -> {});
         try {
             this.runsPods = !client().nodes().list(LIMIT_ONE).getItems().isEmpty();
         } catch (KubernetesClientException e) {
@@ -36,7 +36,7 @@ final class ExistingCluster extends SharedCluster {
     }
 
     @Override
-    Config config() {
+    Config adminConfig() {
         return config;
     }
 

@@ -21,8 +21,8 @@ interface Expectation {
     Optional<String> describeMismatch(@Nullable GenericKubernetesResource object);
 
     static Expectation ready(ObjectAccess objects) {
-        return existsAnd(object -> ObjectRef.of(object).isCustom()
-                ? ReadyCondition.of(object)
+        return requireExistsAnd(object -> ObjectRef.of(object).isCustomResource()
+                ? ReadyCondition.findCurrent(object)
                         .map(ready -> ready.isTrue() ? Optional.<String>empty() : Optional.of(ready.toString()))
                         .orElseGet(() -> Optional.of("it has no Ready condition for generation "
                                 + object.getMetadata().getGeneration()))
@@ -30,8 +30,8 @@ interface Expectation {
     }
 
     static Expectation notReady(String reason) {
-        return existsAnd(object -> {
-            Optional<ReadyCondition> ready = ReadyCondition.of(object);
+        return requireExistsAnd(object -> {
+            Optional<ReadyCondition> ready = ReadyCondition.findCurrent(object);
             return ready.filter(it -> !it.isTrue() && it.reason().equals(reason))
                             .isPresent()
                     ? Optional.empty()
@@ -39,10 +39,10 @@ interface Expectation {
         });
     }
 
-    static <T extends HasMetadata> Expectation matching(Class<T> kind, Predicate<T> holds, ObjectAccess objects) {
-        return existsAnd(object -> {
+    static <T extends HasMetadata> Expectation matching(Class<T> kind, Predicate<T> predicate, ObjectAccess objects) {
+        return requireExistsAnd(object -> {
             try {
-                return holds.test(objects.convert(object, kind))
+                return predicate.test(objects.convert(object, kind))
                         ? Optional.empty()
                         : Optional.of("the condition is false");
             } catch (RuntimeException e) {
@@ -68,7 +68,7 @@ interface Expectation {
                         + object.getMetadata().getFinalizers();
     }
 
-    private static Expectation existsAnd(Function<GenericKubernetesResource, Optional<String>> mismatch) {
+    private static Expectation requireExistsAnd(Function<GenericKubernetesResource, Optional<String>> mismatch) {
         return object -> object == null ? Optional.of("it does not exist") : mismatch.apply(object);
     }
 }

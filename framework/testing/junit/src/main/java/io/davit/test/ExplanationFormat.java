@@ -8,18 +8,19 @@ final class ExplanationFormat {
 
     private ExplanationFormat() {}
 
-    static String format(Explanation last) {
+    static String format(Explanation explanation) {
         StringJoiner lines = new StringJoiner("\n  ");
-        lines.add("The last reconcile of %s ran because %s:".formatted(last.resource(), last.trigger()));
-        last.actions()
+        lines.add("The last reconcile of %s ran because %s:".formatted(explanation.resource(), explanation.trigger()));
+        explanation
+                .actions()
                 .forEach(action -> lines.add(action.method() + ": " + action.verb() + " " + action.object()
                         + (action.fields().isEmpty() ? "" : " (" + String.join(", ", action.fields()) + ")")));
-        last.waitingFor().forEach(problem -> lines.add("not ready: " + problem));
-        if (last.actions().isEmpty() && last.waitingFor().isEmpty()) {
+        explanation.waitingFor().forEach(problem -> lines.add("not ready: " + problem));
+        if (explanation.actions().isEmpty() && explanation.waitingFor().isEmpty()) {
             lines.add("no changes were needed");
         }
-        if (last.next() != null) {
-            lines.add("the next reconcile is scheduled for " + last.next());
+        if (explanation.next() != null) {
+            lines.add("the next reconcile is scheduled for " + explanation.next());
         }
         return lines.toString();
     }

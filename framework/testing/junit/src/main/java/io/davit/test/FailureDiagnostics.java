@@ -22,23 +22,24 @@ final class FailureDiagnostics {
     private static final int MAX_EXPLANATIONS = 3;
     private static final int MAX_LINES = 60;
 
-    private final TestRun run;
-    private final ObjectAccess objects;
+    private final TestRun testRun;
+    private final ObjectAccess objectAccess;
 
-    FailureDiagnostics(TestRun run) {
-        this.run = run;
-        this.objects = run.objects();
+    FailureDiagnostics(TestRun testRun) {
+        this.testRun = testRun;
+        this.objectAccess = testRun.objectAccess();
     }
 
     /** Returns the lines to append to a failure message. */
     String describe(ObjectRef objectRef) {
         StringJoiner joiner = new StringJoiner("\n", "\n", "").setEmptyValue("");
         try {
-            GenericKubernetesResource object = objects.resource(objectRef).get();
+            GenericKubernetesResource object = objectAccess.resource(objectRef).get();
             joiner.add(object == null ? describeOtherObjects(objectRef) : toYaml(object));
-            List<ObjectRef> explained =
-                    run.operators().explain(objectRef).isPresent() ? List.of(objectRef) : appliedResources();
-            explanations(explained).forEach(joiner::add);
+            List<ObjectRef> explained = testRun.operators().explain(objectRef).isPresent()
+                    ? List.of(objectRef)
+                    : recentlyAppliedResources();
+            formatExplanations(explained).forEach(joiner::add);
             describeNotReady(objectRef, explained).ifPresent(joiner::add);
             describeEvents(objectRef.namespace()).ifPresent(joiner::add);
         } catch (KubernetesClientException e) {
@@ -50,7 +51,7 @@ final class FailureDiagnostics {
     /** Lists the existing objects of a kind. */
     String describeOtherObjects(ObjectRef objectRef) {
         List<String> names =
-                objects
+                objectAccess
                         .resources(objectRef.apiVersion(), objectRef.kind(), objectRef.namespace())
                         .list()
                         .getItems()
@@ -69,41 +70,47 @@ final class FailureDiagnostics {
 
     /** Describes the operators' last actions, for the message that they are still busy. */
     String describeOperators() {
-        return explanations(appliedResources()).map(account -> "\n" + account).collect(Collectors.joining());
+        return formatExplanations(recentlyAppliedResources())
+                .map(account -> "\n" + account)
+                .collect(Collectors.joining());
     }
 
     /** Returns the first of the test's resources that is in a write loop. */
     Optional<String> findWriteLoop() {
-        return run.applied().all().stream()
-                .flatMap(resource -> run.operators().explain(resource).stream())
+        return testRun.appliedObjects().allOldestFirst().stream()
+                .flatMap(resource -> testRun.operators().explain(resource).stream())
                 .flatMap(last -> last.waitingFor().stream())
                 .filter(problem -> problem.reason().equals("WriteLoop"))
                 .map(Problem::message)
                 .findFirst();
     }
 
-    private Stream<String> explanations(List<ObjectRef> resources) {
+    private Stream<String> formatExplanations(List<ObjectRef> resources) {
         return Stream.concat(
-                run.operators().problem().map(problem -> "The operators have not started: " + problem).stream(),
+                testRun
+                        .operators()
+                        .startupProblem()
+                        .map(problem -> "The operators have not started: " + problem)
+                        .stream(),
                 resources.stream()
-                        .flatMap(resource -> run.operators().explain(resource).stream())
+                        .flatMap(resource -> testRun.operators().explain(resource).stream())
                         .map(ExplanationFormat::format));
     }
 
     /** The operators' resources that the test applied last. */
-    private List<ObjectRef> appliedResources() {
-        return run.applied().all().reversed().stream()
-                .filter(each -> run.operators().explain(each).isPresent())
+    private List<ObjectRef> recentlyAppliedResources() {
+        return testRun.appliedObjects().allOldestFirst().reversed().stream()
+                .filter(each -> testRun.operators().explain(each).isPresent())
                 .limit(MAX_EXPLANATIONS)
                 .toList();
     }
 
     private Optional<String> describeNotReady(ObjectRef except, List<ObjectRef> explained) {
-        String all = run.applied().all().stream()
+        String all = testRun.appliedObjects().allOldestFirst().stream()
                 .filter(objectRef -> !objectRef.equals(except) && !explained.contains(objectRef))
                 .flatMap(objectRef ->
-                        Optional.ofNullable(objects.resource(objectRef).get()).stream())
-                .flatMap(object -> ReadyCondition.of(object).stream()
+                        Optional.ofNullable(objectAccess.resource(objectRef).get()).stream())
+                .flatMap(object -> ReadyCondition.findCurrent(object).stream()
                         .filter(ready -> !ready.isTrue())
                         .map(ready -> "\n  " + ObjectRef.of(object) + ": " + ready))
                 .collect(Collectors.joining());
@@ -112,8 +119,8 @@ final class FailureDiagnostics {
 
     private Optional<String> describeEvents(@Nullable String namespace) {
         var all = namespace == null
-                ? objects.client().v1().events().inAnyNamespace()
-                : objects.client().v1().events().inNamespace(namespace);
+                ? objectAccess.client().v1().events().inAnyNamespace()
+                : objectAccess.client().v1().events().inNamespace(namespace);
         String last = all.list().getItems().stream()
                 .sorted(Comparator.comparing(FailureDiagnostics::eventTime).reversed())
                 .limit(MAX_EVENTS)
@@ -138,7 +145,7 @@ final class FailureDiagnostics {
         if (object.getKind().equals("Secret")) {
             object.getAdditionalProperties().computeIfPresent("data", (name, data) -> ((Map<?, ?>) data).keySet());
         }
-        List<String> lines = objects.serialization().asYaml(object).lines().toList();
+        List<String> lines = objectAccess.serialization().asYaml(object).lines().toList();
         String more = lines.size() > MAX_LINES ? "\n…" : "";
         return lines.stream().limit(MAX_LINES).collect(Collectors.joining("\n")) + more;
     }

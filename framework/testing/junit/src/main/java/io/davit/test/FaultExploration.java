@@ -32,53 +32,54 @@ final class FaultExploration {
     private static final Duration CLOCK_OFFSET = Duration.ofSeconds(90_061);
 
     /** The time after which operators have resynced everything. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(11);
+    private static final Duration RESYNC_CLOCK_ADVANCE = Duration.ofMinutes(11);
 
     private static final String SEED_PROPERTY = "davit.faults.seed";
 
-    private static final String ONLY_PROPERTY = "davit.faults.only";
+    private static final String ONLY_FAULTS_PROPERTY = "davit.faults.only";
 
-    private final List<String> selected;
+    private final List<String> selectedFaultNames;
     private final List<OptionalFault> includedFaults;
     private final List<OptionalFault> onlyFaults;
     private final List<String> ignoredFields;
     private final List<String> disposableObjects;
-    private final boolean attemptsWrites;
-    private final Deque<PlannedFault> faults = new ArrayDeque<>();
+    private final boolean injectsAtWrites;
+    private final Deque<PlannedFault> remainingFaults = new ArrayDeque<>();
     private @Nullable Baseline firstBaseline;
     private @Nullable Baseline secondBaseline;
     private @Nullable ExpectedEnding expectedState;
     private @Nullable PlannedFault currentFault;
     private boolean shouldContinue = true;
-    private boolean keepsProcesses;
+    private boolean reusesProcesses;
 
     /** The record of a fault-free run. */
     private record Baseline(
-            List<Write> writes, Ending finalState, RunHistory.Snapshot history, OptionalFaults optionalFaults) {
+            List<Write> writes, Ending finalState, RunHistory.Snapshot history, OptionalFaultPlanner optionalFaults) {
 
         static Baseline of(FaultRun run) {
-            Ending finalState = run.finalState();
+            Ending finalState = run.awaitFinalState();
             return new Baseline(
                     run.plan().writes(),
                     finalState,
                     run.history(),
-                    new OptionalFaults(run.plan(), !run.dependents().isEmpty()));
+                    new OptionalFaultPlanner(run.plan(), !run.findDependents().isEmpty()));
         }
     }
 
     /** A seed or fault kinds on the command line override the annotation. */
     FaultExploration(ExploreFaults annotation) {
         String seed = System.getProperty(SEED_PROPERTY);
-        this.onlyFaults = parseFaults(System.getProperty(ONLY_PROPERTY, ""));
+        this.onlyFaults = parseFaults(System.getProperty(ONLY_FAULTS_PROPERTY, ""));
         this.includedFaults = List.of(annotation.include());
         this.ignoredFields = List.of(annotation.ignore());
         this.disposableObjects = List.of(annotation.disposable());
-        this.attemptsWrites = annotation.atWrites() && annotation.value().length == 0;
+        this.injectsAtWrites = annotation.atWrites() && annotation.value().length == 0;
         if (!annotation.atWrites() && includedFaults.isEmpty() && annotation.value().length == 0) {
             throw new IllegalArgumentException("@ExploreFaults(atWrites = false) has no fault to try: set include");
         }
-        this.selected = seed != null ? List.of(seed) : onlyFaults.isEmpty() ? List.of(annotation.value()) : List.of();
-        this.keepsProcesses = this.selected.isEmpty();
+        this.selectedFaultNames =
+                seed != null ? List.of(seed) : onlyFaults.isEmpty() ? List.of(annotation.value()) : List.of();
+        this.reusesProcesses = this.selectedFaultNames.isEmpty();
     }
 
     private static List<OptionalFault> parseFaults(String names) {
@@ -91,27 +92,27 @@ final class FaultExploration {
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "%s is '%s': expected one or more of %s"
-                            .formatted(ONLY_PROPERTY, names, List.of(OptionalFault.values())),
+                            .formatted(ONLY_FAULTS_PROPERTY, names, List.of(OptionalFault.values())),
                     e);
         }
     }
 
     /** Returns whether the last run passed and another one remains. */
     boolean hasNext() {
-        return shouldContinue && (expectedState == null || !faults.isEmpty());
+        return shouldContinue && (expectedState == null || !remainingFaults.isEmpty());
     }
 
     /** Begins the next run, and returns its name. */
-    String next() {
+    String beginNextRun() {
         shouldContinue = false;
-        currentFault = faults.poll();
+        currentFault = remainingFaults.poll();
         if (currentFault != null) {
             return currentFault.toString();
         }
         return firstBaseline == null ? "without a fault" : "without a fault again, to detect nondeterministic values";
     }
 
-    FaultPlan plan() {
+    FaultPlan createFaultPlan() {
         return new FaultPlan(currentFault);
     }
 
@@ -135,7 +136,7 @@ final class FaultExploration {
      * @throws AssertionError that names the fault, if that fault can prevent the operators from starting
      */
     void onStartFailure(Throwable reason) {
-        if (needsOwnProcess(currentFault)) {
+        if (needsFreshProcess(currentFault)) {
             throw new AssertionError(
                     "When " + currentFault + ", the operators do not start:\n" + reason.getMessage() + rerunHint(),
                     reason);
@@ -165,19 +166,22 @@ final class FaultExploration {
                 throw e;
             }
         }
-        if (keepsProcesses && !faults.isEmpty() && !needsOwnProcess(currentFault) && !needsOwnProcess(faults.peek())) {
+        if (reusesProcesses
+                && !remainingFaults.isEmpty()
+                && !needsFreshProcess(currentFault)
+                && !needsFreshProcess(remainingFaults.peek())) {
             run.keepProcess();
         }
         shouldContinue = true;
     }
 
-    private static boolean needsOwnProcess(@Nullable PlannedFault planned) {
+    private static boolean needsFreshProcess(@Nullable PlannedFault planned) {
         return planned != null && planned.fault().needsOwnProcess();
     }
 
     private TestAbortedException abortAndRepeat(Throwable cause) {
-        faults.addFirst(Objects.requireNonNull(currentFault));
-        keepsProcesses &= cause instanceof TestAbortedException;
+        remainingFaults.addFirst(Objects.requireNonNull(currentFault));
+        reusesProcesses &= cause instanceof TestAbortedException;
         shouldContinue = true;
         return new TestAbortedException(
                 "will be repeated in a new process, because this one was reused from earlier runs");
@@ -189,51 +193,56 @@ final class FaultExploration {
         if (!differences.isEmpty()) {
             throw new AssertionError(
                     "Two runs without a fault end in different states, so there is no baseline to compare faulty runs with:"
-                            + indent(differences));
+                            + formatIndentedLines(differences));
         }
         expectedState = both;
         List<PlannedFault> atWrites = PlannedFault.all(one.writes(), other.writes());
         List<PlannedFault> all = new ArrayList<>(atWrites);
         Stream.of(OptionalFault.values())
                 .forEach(kind -> all.addAll(other.optionalFaults().plan(kind)));
-        for (String each : selected) {
-            faults.add(all.stream()
+        for (String each : selectedFaultNames) {
+            remainingFaults.add(all.stream()
                     .filter(fault ->
                             fault.toString().equals(each) || fault.seed().equals(each))
                     .findFirst()
                     .orElseThrow(() -> new AssertionError(
                             "@ExploreFaults names \"%s\", which cannot happen in this test. Possible faults:%s"
-                                    .formatted(each, indent(all)))));
+                                    .formatted(each, formatIndentedLines(all)))));
         }
         if (System.getProperty(SEED_PROPERTY) != null) {
             return;
         }
         if (!onlyFaults.isEmpty()) {
-            onlyFaults.forEach(kind -> faults.addAll(other.optionalFaults().plan(kind)));
+            onlyFaults.forEach(
+                    kind -> remainingFaults.addAll(other.optionalFaults().plan(kind)));
             return;
         }
-        if (attemptsWrites) {
-            faults.addAll(atWrites);
+        if (injectsAtWrites) {
+            remainingFaults.addAll(atWrites);
         }
         for (OptionalFault kind : includedFaults) {
             List<PlannedFault> optional = other.optionalFaults().plan(kind);
             if (optional.isEmpty()) {
                 throw new AssertionError("@ExploreFaults includes %s, which cannot happen here: %s"
-                        .formatted(kind, OptionalFaults.unavailableReason(kind)));
+                        .formatted(kind, OptionalFaultPlanner.unavailableReason(kind)));
             }
-            faults.addAll(optional);
+            remainingFaults.addAll(optional);
         }
     }
 
-    private void compareFinalState(FaultRun run, ExpectedEnding desired) {
-        if (desired.differences(run.provisionalState()).isEmpty() && run.plan().isDone()) {
+    private void compareFinalState(FaultRun run, ExpectedEnding expected) {
+        if (expected.differences(run.awaitProvisionalState()).isEmpty()
+                && run.plan().isDone()) {
             return;
         }
-        List<String> differences = desired.differences(run.finalState());
-        if (!differences.isEmpty() && !convergesInTime(run, desired)) {
+        List<String> differences = expected.differences(run.awaitFinalState());
+        if (!differences.isEmpty() && !convergesAfterResync(run, expected)) {
             throw new AssertionError("When %s, the test ends in a different state:%s\nThe operators wrote:%s%s"
                     .formatted(
-                            currentFault, indent(differences), indent(run.plan().writes()), rerunHint()));
+                            currentFault,
+                            formatIndentedLines(differences),
+                            formatIndentedLines(run.plan().writes()),
+                            rerunHint()));
         }
         if (!run.plan().isDone()) {
             shouldContinue = true;
@@ -251,16 +260,16 @@ final class FaultExploration {
                                     + "If that loses no data, list the kind or the fake's field in @ExploreFaults(disposable).\nThe operators wrote:%s%s")
                             .formatted(
                                     currentFault,
-                                    indent(steps),
-                                    indent(run.plan().writes()),
+                                    formatIndentedLines(steps),
+                                    formatIndentedLines(run.plan().writes()),
                                     rerunHint()));
         }
     }
 
-    private static boolean convergesInTime(FaultRun run, ExpectedEnding desired) {
-        run.advanceClock(TIMEOUT);
+    private static boolean convergesAfterResync(FaultRun run, ExpectedEnding expected) {
+        run.advanceClock(RESYNC_CLOCK_ADVANCE);
         try {
-            return desired.differences(run.finalState()).isEmpty();
+            return expected.differences(run.awaitFinalState()).isEmpty();
         } catch (AssertionError e) {
             return false; // The operators never become idle; the state difference is more informative.
         }
@@ -272,7 +281,7 @@ final class FaultExploration {
                 .formatted(fault, SEED_PROPERTY, fault.seed());
     }
 
-    private static String indent(List<?> lines) {
+    private static String formatIndentedLines(List<?> lines) {
         return lines.stream().map(line -> "\n  " + line).collect(Collectors.joining());
     }
 }

@@ -24,7 +24,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 /** Runs an {@link ExploreFaults} test once per fault, as a JUnit test template. */
 final class FaultExtension implements TestTemplateInvocationContextProvider {
 
-    private static final Namespace RUNS = Namespace.create(FaultExtension.class);
+    private static final Namespace RUNS_NAMESPACE = Namespace.create(FaultExtension.class);
 
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
@@ -39,20 +39,21 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         FaultExploration exploration =
                 new FaultExploration(context.getRequiredTestMethod().getAnnotation(ExploreFaults.class));
-        ApplicationStart.await(context);
-        ExploredApplication application = ExploredApplication.of(
-                OperatorTestLifecycle.namespaceOwner(context.getRequiredTestClass()),
+        ApplicationStart.ensureStarted(context);
+        ApplicationUnderFaults application = ApplicationUnderFaults.of(
+                OperatorTestLifecycle.findNamespaceOwner(context.getRequiredTestClass()),
                 (ConfigurableApplicationContext) SpringExtension.getApplicationContext(context));
-        return StreamSupport.stream(new Runs(exploration, application), false).onClose(application::close);
+        return StreamSupport.stream(new RunSpliterator(exploration, application), false)
+                .onClose(application::close);
     }
 
     /** Determines each run lazily, after the previous one has finished. */
-    private static final class Runs extends Spliterators.AbstractSpliterator<TestTemplateInvocationContext> {
+    private static final class RunSpliterator extends Spliterators.AbstractSpliterator<TestTemplateInvocationContext> {
 
         private final FaultExploration exploration;
-        private final ExploredApplication application;
+        private final ApplicationUnderFaults application;
 
-        Runs(FaultExploration exploration, ExploredApplication application) {
+        RunSpliterator(FaultExploration exploration, ApplicationUnderFaults application) {
             super(Long.MAX_VALUE, Spliterator.ORDERED | Spliterator.NONNULL);
             this.exploration = exploration;
             this.application = application;
@@ -63,7 +64,7 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
             if (!exploration.hasNext()) {
                 return false;
             }
-            action.accept(new Invocation(exploration.next(), new FaultRunExtension(exploration, application)));
+            action.accept(new Invocation(exploration.beginNextRun(), new FaultRunExtension(exploration, application)));
             return true;
         }
     }
@@ -81,14 +82,15 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
         }
     }
 
-    private record FaultRunExtension(FaultExploration exploration, ExploredApplication application)
+    private record FaultRunExtension(FaultExploration exploration, ApplicationUnderFaults application)
             implements BeforeEachCallback, InvocationInterceptor {
 
         /** JUnit's extension store closes the run when the test ends. */
         @Override
         public void beforeEach(ExtensionContext context) {
             try {
-                context.getStore(RUNS).put(FaultRun.class, new FaultRun(application, exploration.plan()));
+                context.getStore(RUNS_NAMESPACE)
+                        .put(FaultRun.class, new FaultRun(application, exploration.createFaultPlan()));
             } catch (AssertionError | RuntimeException e) {
                 exploration.onStartFailure(e);
                 throw e;
@@ -108,23 +110,23 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
                 throws Throwable {
             proceed(test, context);
             try {
-                run(context).finish();
+                currentRun(context).finish();
             } catch (AssertionError e) {
-                throw exploration.wrapFailure(e, run(context));
+                throw exploration.wrapFailure(e, currentRun(context));
             }
-            exploration.verifyFinalState(run(context));
+            exploration.verifyFinalState(currentRun(context));
         }
 
         private void proceed(Invocation<@Nullable Void> part, ExtensionContext context) throws Throwable {
             try {
                 part.proceed();
             } catch (Throwable e) {
-                throw exploration.wrapFailure(e, run(context));
+                throw exploration.wrapFailure(e, currentRun(context));
             }
         }
 
-        private static FaultRun run(ExtensionContext context) {
-            return Objects.requireNonNull(context.getStore(RUNS).get(FaultRun.class, FaultRun.class));
+        private static FaultRun currentRun(ExtensionContext context) {
+            return Objects.requireNonNull(context.getStore(RUNS_NAMESPACE).get(FaultRun.class, FaultRun.class));
         }
     }
 }

@@ -36,16 +36,16 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private static final List<Duration> CLOCK_JUMPS =
             List.of(Duration.ofSeconds(10), Duration.ofMinutes(1), Duration.ofMinutes(11), Duration.ofHours(1));
 
-    private final ExploredApplication application;
-    private final FaultPlan plan;
+    private final ApplicationUnderFaults application;
+    private final FaultPlan faultPlan;
     private final String namespace;
-    private final TestRun run;
-    private final ObjectReadCache objects;
+    private final TestRun testRun;
+    private final ObjectReadCache objectCache;
     private final ProcessEnvironment environment;
     private final Ending initialState;
     private final RunRecorder recorder;
     private final boolean inheritedProcess;
-    private final long deadline;
+    private final long deadlineNanos;
     private final Queue<Duration> clockJumps = new ArrayDeque<>(CLOCK_JUMPS);
     private final List<OperatorProcess> crashedProcesses = new ArrayList<>();
     private @Nullable OperatorProcess currentProcess;
@@ -56,16 +56,17 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     /**
      * Starts the application unless the previous run's process can be reused, and blocks until the operators are ready.
      */
-    FaultRun(ExploredApplication application, FaultPlan plan) {
+    FaultRun(ApplicationUnderFaults application, FaultPlan faultPlan) {
         this.application = application;
-        this.plan = plan;
-        OperatorProcess left = application.processes().takeReusable();
-        this.currentProcess = left;
-        this.inheritedProcess = left != null;
-        this.namespace = left != null ? left.namespace() : TestNamespace.nameFor(application.testClass());
-        this.run = application.run(this);
-        this.objects = new ObjectReadCache(SharedCluster.get(), run.objects());
-        this.deadline = System.nanoTime() + 2 * application.timeout().toNanos();
+        this.faultPlan = faultPlan;
+        OperatorProcess reusedProcess = application.processPool().takeReusable();
+        this.currentProcess = reusedProcess;
+        this.inheritedProcess = reusedProcess != null;
+        this.namespace =
+                reusedProcess != null ? reusedProcess.namespace() : TestNamespace.nameFor(application.testClass());
+        this.testRun = application.createTestRun(this);
+        this.objectCache = new ObjectReadCache(SharedCluster.get(), testRun.objectAccess());
+        this.deadlineNanos = System.nanoTime() + 2 * application.timeout().toNanos();
         this.environment = new ProcessEnvironment(
                 namespace,
                 application.config(),
@@ -73,21 +74,21 @@ final class FaultRun implements RunningOperators, AutoCloseable {
                 application.externalBeans(),
                 ExternalCallInterceptor.NONE);
         application.initialState().restore();
-        this.initialState = externalState();
-        this.recorder = new RunRecorder(namespace, this::externalState, this::onCrash);
-        application.permissions().requests().addNamespace(namespace);
-        application.cluster().setDelegate(new LiveCluster(run, namespace));
+        this.initialState = captureExternalState();
+        this.recorder = new RunRecorder(namespace, this::captureExternalState, this::onCrash);
+        application.permissions().requestLog().addNamespace(namespace);
+        application.cluster().setDelegate(new LiveCluster(testRun, namespace));
         try {
-            if (left != null) {
-                left.proxy().follow(plan, recorder);
+            if (reusedProcess != null) {
+                reusedProcess.proxy().follow(faultPlan, recorder);
             }
-            TestNamespace.create(namespace, run.objects().client());
-            if (left == null) {
-                start();
+            TestNamespace.create(namespace, testRun.objectAccess().client());
+            if (reusedProcess == null) {
+                startProcess();
             } else {
-                left.restoreStateKeys(run.objects().client());
+                reusedProcess.restoreStateKeys(testRun.objectAccess().client());
             }
-            new Waits(run).untilIdle(1);
+            new ClusterWaiter(testRun).awaitIdle(1);
         } catch (RuntimeException | AssertionError e) {
             close();
             throw e;
@@ -95,7 +96,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     FaultPlan plan() {
-        return plan;
+        return faultPlan;
     }
 
     /** Returns whether the run reused the process of an earlier run, which may have leftover state. */
@@ -107,7 +108,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     synchronized void keepProcess() {
         keepsProcess = application.dependsOnlyOnOperators();
         if (keepsProcess && currentProcess != null) {
-            currentProcess.saveStateKeys(run.objects().client());
+            currentProcess.saveStateKeys(testRun.objectAccess().client());
         }
     }
 
@@ -115,11 +116,11 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     public GenericKubernetesResource apply(ObjectRef object, Supplier<GenericKubernetesResource> request) {
         GenericKubernetesResource applied = performTestChange("apply", object, () -> {
             GenericKubernetesResource stored = request.get();
-            recorder.recordApply(
-                    Objects.requireNonNull(run.objects().serialization().convertValue(stored, JsonNode.class)));
+            recorder.recordApply(Objects.requireNonNull(
+                    testRun.objectAccess().serialization().convertValue(stored, JsonNode.class)));
             return stored;
         });
-        plan.applied(applied);
+        faultPlan.applied(applied);
         return applied;
     }
 
@@ -134,12 +135,12 @@ final class FaultRun implements RunningOperators, AutoCloseable {
                 Objects.requireNonNullElse(object.namespace(), namespace).replace(namespace, Write.HOME);
         String name = Objects.toString(object.name(), "").replace(namespace, Write.HOME);
         recorder.beforeTestStep();
-        Fault fault = plan.beforeChange(new Write(verb, "", object.apiVersion(), object.kind(), location, name));
+        Fault fault = faultPlan.beforeChange(new Write(verb, "", object.apiVersion(), object.kind(), location, name));
         if (fault == Fault.DOWN_DURING) {
-            return whileStopped(request);
+            return runWhileOperatorsStopped(request);
         }
         if (fault == Fault.RESTART_BEFORE) {
-            whileStopped(() -> true);
+            runWhileOperatorsStopped(() -> true);
         } else if (fault == Fault.RESTORE_BEFORE) {
             restoreDependents();
         }
@@ -149,30 +150,30 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     /** Call after the last statement of the test. */
     void finish() {
         recorder.beforeTestStep();
-        if (plan.atEnd() == Fault.RESTORE_AT_END) {
+        if (faultPlan.atEnd() == Fault.RESTORE_AT_END) {
             restoreDependents();
         }
     }
 
     private void restoreDependents() {
-        whileStopped(() -> RestoredDependents.restore(run.objects(), dependents()))
-                .verifySecrets();
+        runWhileOperatorsStopped(() -> RestoredDependents.restore(testRun.objectAccess(), findDependents()))
+                .verifySecretDataUnchanged();
     }
 
     /** The existing objects that the operators have created, oldest first. */
-    List<ObjectRef> dependents() {
-        return plan.objects().stream()
+    List<ObjectRef> findDependents() {
+        return faultPlan.objects().stream()
                 .filter(Write::mayCreate)
-                .flatMap(write -> objectRef(write).stream())
+                .flatMap(write -> toObjectRef(write).stream())
                 .distinct()
-                .filter(objectRef -> !run.applied().all().contains(objectRef)
-                        && objects.get(objectRef).isPresent())
+                .filter(objectRef -> !testRun.appliedObjects().allOldestFirst().contains(objectRef)
+                        && objectCache.get(objectRef).isPresent())
                 .toList();
     }
 
     /** Stops the operators once they are idle, and returns when a new process is idle again. */
-    private <T> T whileStopped(Supplier<T> action) {
-        new Waits(run).untilIdle();
+    private <T> T runWhileOperatorsStopped(Supplier<T> action) {
+        new ClusterWaiter(testRun).awaitIdle();
         OperatorProcess stopped;
         synchronized (this) {
             stopped = Objects.requireNonNull(currentProcess);
@@ -183,33 +184,33 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         try {
             result = action.get();
         } finally {
-            start(); // the test may expect the action to throw
+            startProcess(); // the test may expect the action to throw
         }
-        new Waits(run).untilIdle();
+        new ClusterWaiter(testRun).awaitIdle();
         return result;
     }
 
     /** Returns the final state once the operators are idle. */
-    Ending finalState() {
-        new Waits(run).untilIdle(IDLE_CHECKS);
-        return currentState();
+    Ending awaitFinalState() {
+        new ClusterWaiter(testRun).awaitIdle(DEFAULT_IDLE_CHECK_COUNT);
+        return captureState();
     }
 
     /** Returns the state after a single idle check, which may be premature on a busy machine. */
-    Ending provisionalState() {
-        new Waits(run).untilIdle(1);
-        return currentState();
+    Ending awaitProvisionalState() {
+        new ClusterWaiter(testRun).awaitIdle(1);
+        return captureState();
     }
 
     RunHistory.Snapshot history() {
-        return recorder.history(currentState());
+        return recorder.snapshotHistory(captureState());
     }
 
-    private Ending currentState() {
+    private Ending captureState() {
         List<Item> items = writtenObjects()
                 .flatMap(objectRef -> readItem(objectRef).stream())
                 .toList();
-        return Ending.of(items, namespace).with(externalState().without(initialState));
+        return Ending.of(items, namespace).with(captureExternalState().without(initialState));
     }
 
     @Override
@@ -239,7 +240,8 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         if (objectRef.namespace() != null && !objectRef.namespace().equals(namespace)) {
             return true;
         }
-        return objects.get(objectRef)
+        return objectCache
+                .get(objectRef)
                 .map(it -> proxy.hasTold(
                         objectRef.apiVersion(),
                         objectRef.kind(),
@@ -248,10 +250,10 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     @Override
-    public synchronized Optional<String> problem() {
+    public synchronized Optional<String> startupProblem() {
         return currentProcess == null
                 ? Optional.of("the application is starting again")
-                : currentProcess.operators().problem();
+                : currentProcess.operators().startupProblem();
     }
 
     @Override
@@ -273,17 +275,17 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     @Override
     public boolean tryUnblock() {
-        if (hasFailed() || System.nanoTime() - deadline > 0) {
+        if (hasFailed() || System.nanoTime() - deadlineNanos > 0) {
             return false;
         }
-        if (!plan.hasFault() || !isIdle()) {
+        if (!faultPlan.hasFault() || !isIdle()) {
             return true;
         }
-        Duration leap = clockJumps.poll();
-        if (leap != null) {
-            advanceClock(leap);
+        Duration clockJump = clockJumps.poll();
+        if (clockJump != null) {
+            advanceClock(clockJump);
         }
-        return leap != null || !application.dependsOnlyOnOperators();
+        return clockJump != null || !application.dependsOnlyOnOperators();
     }
 
     private synchronized boolean hasFailed() {
@@ -295,7 +297,10 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     public void close() {
         application.cluster().resetDelegate();
         try {
-            application.testContext().getBean(TestNamespace.class).recordDenial(new TestCleanup(run, namespace).run());
+            application
+                    .testContext()
+                    .getBean(TestNamespace.class)
+                    .recordDenial(new TestCleanup(testRun, namespace).run());
             if (keepsProcess && becomesIdle()) {
                 // An in-flight write may have arrived after the namespace was discarded.
                 SharedCluster.get().discardNamespace(namespace);
@@ -308,7 +313,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     private boolean becomesIdle() {
         try {
-            new Waits(run).untilIdle(1);
+            new ClusterWaiter(testRun).awaitIdle(1);
             return true;
         } catch (AssertionError e) {
             return false;
@@ -317,7 +322,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     private synchronized void releaseProcess() {
         if (currentProcess != null) {
-            application.processes().release(currentProcess);
+            application.processPool().release(currentProcess);
             currentProcess = null;
         }
     }
@@ -330,11 +335,11 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         }
     }
 
-    private void start() {
-        ApiProxy proxy = new ApiProxy(application.server(), namespace, plan, recorder);
+    private void startProcess() {
+        ApiProxy proxy = new ApiProxy(application.server(), namespace, faultPlan, recorder);
         OperatorProcess started;
         try {
-            started = OperatorProcess.start(application.processes().takeNew(), environment, proxy);
+            started = OperatorProcess.start(application.processPool().takeNew(), environment, proxy);
         } catch (RuntimeException e) {
             boolean died = proxy.isDead();
             proxy.close();
@@ -362,7 +367,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         currentProcess = null;
         Thread.ofPlatform().name("restart").start(() -> {
             try {
-                start();
+                startProcess();
             } catch (RuntimeException e) {
                 synchronized (this) {
                     failure = e;
@@ -371,19 +376,20 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         });
     }
 
-    private Ending externalState() {
-        return Ending.of(OutsideWorld.of(application.externalBeans().byName().values()), namespace);
+    private Ending captureExternalState() {
+        return Ending.of(
+                OutsideWorld.of(application.externalBeans().beansByName().values()), namespace);
     }
 
     /** All objects that the operators or the test have written. */
     private Stream<ObjectRef> writtenObjects() {
         return Stream.concat(
-                        plan.objects().stream().flatMap(write -> objectRef(write).stream()),
-                        run.applied().all().stream())
+                        faultPlan.objects().stream().flatMap(write -> toObjectRef(write).stream()),
+                        testRun.appliedObjects().allOldestFirst().stream())
                 .distinct();
     }
 
-    private Optional<ObjectRef> objectRef(Write write) {
+    private Optional<ObjectRef> toObjectRef(Write write) {
         return write.name().endsWith("*")
                 ? Optional.empty()
                 : Optional.of(new ObjectRef(
@@ -396,9 +402,11 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private Optional<Item> readItem(ObjectRef objectRef) {
         boolean inOtherNamespace =
                 objectRef.namespace() != null && !objectRef.namespace().equals(namespace);
-        return objects.get(objectRef)
+        return objectCache
+                .get(objectRef)
                 .map(it -> ClusterObject.of(
                         (inOtherNamespace ? objectRef.namespace() + "/" : "") + objectRef.name(),
-                        Objects.requireNonNull(run.objects().serialization().convertValue(it, JsonNode.class))));
+                        Objects.requireNonNull(
+                                testRun.objectAccess().serialization().convertValue(it, JsonNode.class))));
     }
 }

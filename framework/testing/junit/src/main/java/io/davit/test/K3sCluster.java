@@ -25,7 +25,7 @@ final class K3sCluster extends SharedCluster {
     }
 
     @Override
-    Config config() {
+    Config adminConfig() {
         return config;
     }
 

@@ -24,16 +24,16 @@ final class LiveCluster implements TestCluster {
 
     private static final String FIELD_MANAGER = "davit-test";
 
-    private final TestRun run;
+    private final TestRun testRun;
     private final String namespace;
-    private final ObjectAccess objects;
-    private final Waits waits;
+    private final ObjectAccess objectAccess;
+    private final ClusterWaiter waits;
 
-    LiveCluster(TestRun run, String namespace) {
-        this.run = run;
+    LiveCluster(TestRun testRun, String namespace) {
+        this.testRun = testRun;
         this.namespace = namespace;
-        this.objects = run.objects();
-        this.waits = new Waits(run);
+        this.objectAccess = testRun.objectAccess();
+        this.waits = new ClusterWaiter(testRun);
     }
 
     @Override
@@ -43,22 +43,23 @@ final class LiveCluster implements TestCluster {
 
     @Override
     public TestCluster in(String other) {
-        return new LiveCluster(run, other);
+        return new LiveCluster(testRun, other);
     }
 
     @Override
     @SuppressWarnings("unchecked")
     public <T extends HasMetadata> T apply(String yaml) {
-        List<GenericKubernetesResource> applied = Manifest.read(yaml, run.test(), objects.serialization()).stream()
-                .map(each -> apply(each, Validation.STRICT))
-                .toList();
-        return (T) objects.convert(applied.getFirst());
+        List<GenericKubernetesResource> applied =
+                ManifestReader.read(yaml, testRun.testClass(), objectAccess.serialization()).stream()
+                        .map(each -> apply(each, Validation.STRICT))
+                        .toList();
+        return (T) objectAccess.convert(applied.getFirst());
     }
 
     @Override
     @SuppressWarnings("unchecked")
     public <T extends HasMetadata> T apply(T object) {
-        return (T) objects.convert(apply(objects.toGeneric(object), Validation.WARN), object.getClass());
+        return (T) objectAccess.convert(apply(objectAccess.toGeneric(object), Validation.WARN), object.getClass());
     }
 
     private GenericKubernetesResource apply(GenericKubernetesResource desired, Validation unknownFields) {
@@ -69,25 +70,27 @@ final class LiveCluster implements TestCluster {
         meta.setCreationTimestamp(null);
         meta.setGeneration(null);
         desired.getAdditionalProperties().remove("status");
-        String homeNamespace = Objects.requireNonNullElse(meta.getNamespace(), namespace);
-        var target = objects.resources(desired.getApiVersion(), desired.getKind(), homeNamespace)
+        String targetNamespace = Objects.requireNonNullElse(meta.getNamespace(), namespace);
+        var target = objectAccess
+                .resources(desired.getApiVersion(), desired.getKind(), targetNamespace)
                 .resource(desired);
         boolean existed = target.get() != null;
-        GenericKubernetesResource applied = run.operators()
+        GenericKubernetesResource applied = testRun.operators()
                 .apply(
-                        new ObjectRef(desired.getApiVersion(), desired.getKind(), homeNamespace, meta.getName()),
+                        new ObjectRef(desired.getApiVersion(), desired.getKind(), targetNamespace, meta.getName()),
                         () -> target.fieldValidation(unknownFields)
                                 .forceConflicts()
                                 .fieldManager(FIELD_MANAGER)
                                 .serverSideApply());
-        run.applied().add(ObjectRef.of(applied), existed);
+        testRun.appliedObjects().add(ObjectRef.of(applied), existed);
         return applied;
     }
 
     @Override
     public void delete(HasMetadata object) {
         ObjectRef objectRef = objectRef(object);
-        run.operators().delete(objectRef, () -> objects.resource(objectRef).delete());
+        testRun.operators()
+                .delete(objectRef, () -> objectAccess.resource(objectRef).delete());
     }
 
     @Override
@@ -95,73 +98,79 @@ final class LiveCluster implements TestCluster {
         return find(kind, name).orElseThrow(() -> {
             ObjectRef objectRef = objectRef(kind, name);
             return new AssertionError(
-                    objectRef + " does not exist. " + new FailureDiagnostics(run).describeOtherObjects(objectRef));
+                    objectRef + " does not exist. " + new FailureDiagnostics(testRun).describeOtherObjects(objectRef));
         });
     }
 
     @Override
     public <T extends HasMetadata> Optional<T> find(Class<T> kind, String name) {
-        return Optional.ofNullable(objects.resource(objectRef(kind, name)).get())
-                .map(object -> objects.convert(object, kind));
+        return Optional.ofNullable(objectAccess.resource(objectRef(kind, name)).get())
+                .map(object -> objectAccess.convert(object, kind));
     }
 
     @Override
     public <T extends HasMetadata> List<T> list(Class<T> kind) {
-        ObjectRef any = objectRef(kind, "");
-        return objects.resources(any.apiVersion(), any.kind(), any.namespace()).list().getItems().stream()
+        ObjectRef kindRef = objectRef(kind, "");
+        return objectAccess
+                .resources(kindRef.apiVersion(), kindRef.kind(), kindRef.namespace())
+                .list()
+                .getItems()
+                .stream()
                 .sorted(Comparator.comparing(each -> each.getMetadata().getName()))
-                .map(each -> objects.convert(each, kind))
+                .map(each -> objectAccess.convert(each, kind))
                 .toList();
     }
 
     @Override
     @SuppressWarnings("unchecked")
     public <T extends HasMetadata> T awaitReady(T object) {
-        GenericKubernetesResource ready =
-                Objects.requireNonNull(waits.until(objectRef(object), Expectation.ready(objects), "is not ready"));
-        return (T) objects.convert(ready, object.getClass());
+        GenericKubernetesResource ready = Objects.requireNonNull(
+                waits.awaitExpectation(objectRef(object), Expectation.ready(objectAccess), "is not ready"));
+        return (T) objectAccess.convert(ready, object.getClass());
     }
 
     @Override
     public Condition awaitReason(HasMetadata object, String reason) {
-        GenericKubernetesResource found = Objects.requireNonNull(waits.until(
+        GenericKubernetesResource found = Objects.requireNonNull(waits.awaitExpectation(
                 objectRef(object), Expectation.notReady(reason), "does not report Ready=False with reason " + reason));
-        return ReadyCondition.of(found).orElseThrow().asCondition();
+        return ReadyCondition.findCurrent(found).orElseThrow().toCondition();
     }
 
     @Override
     public <T extends HasMetadata> T await(Class<T> kind, String name, Predicate<T> until) {
-        Expectation expectation = Expectation.matching(kind, until, objects);
-        return objects.convert(
-                Objects.requireNonNull(waits.until(objectRef(kind, name), expectation, "is not as expected")), kind);
+        Expectation expectation = Expectation.matching(kind, until, objectAccess);
+        return objectAccess.convert(
+                Objects.requireNonNull(
+                        waits.awaitExpectation(objectRef(kind, name), expectation, "is not as expected")),
+                kind);
     }
 
     @Override
     @Deprecated
     public void awaitGone(HasMetadata object) {
-        waits.until(objectRef(object), Expectation.deleted(object), "still exists");
+        waits.awaitExpectation(objectRef(object), Expectation.deleted(object), "still exists");
     }
 
     @Override
     @Deprecated
     public void awaitQuiet() {
-        waits.untilIdle();
+        waits.awaitIdle();
     }
 
     @Override
     @Deprecated
     public <T extends HasMetadata> T pretendReady(Class<T> kind, String name) {
         T object = await(kind, name);
-        if (run.runsPods()) {
+        if (testRun.runsPods()) {
             return awaitController(kind, object);
         }
-        if (SimulatedStatus.runsPods(object) && hasNodes()) {
+        if (SimulatedStatus.dependsOnPods(object) && hasNodes()) {
             return awaitReady(object);
         }
-        if (SimulatedStatus.runsPods(object)
+        if (SimulatedStatus.dependsOnPods(object)
                 && !(object instanceof Pod)
                 && SharedCluster.get().hasControllerManager()) {
-            try (var ignored = SimulatedKubelet.start(objects, objects.toGeneric(object))) {
+            try (var ignored = SimulatedKubelet.start(objectAccess, objectAccess.toGeneric(object))) {
                 return awaitController(kind, object);
             }
         }
@@ -171,15 +180,16 @@ final class LiveCluster implements TestCluster {
         awaitIdle();
         ObjectRef objectRef = objectRef(kind, name);
         GenericKubernetesResource existing =
-                Objects.requireNonNull(objects.resource(objectRef).get());
+                Objects.requireNonNull(objectAccess.resource(objectRef).get());
         Object status = SimulatedStatus.statusFor(
-                ObjectRef.of(existing).isCustom() ? existing : objects.convert(existing, kind));
-        return objects.convert(
-                objects.resource(objectRef)
+                ObjectRef.of(existing).isCustomResource() ? existing : objectAccess.convert(existing, kind));
+        return objectAccess.convert(
+                objectAccess
+                        .resource(objectRef)
                         .subresource("status")
                         .patch(
                                 PatchContext.of(PatchType.JSON_MERGE),
-                                objects.serialization().asJson(Map.of("status", status))),
+                                objectAccess.serialization().asJson(Map.of("status", status))),
                 kind);
     }
 
@@ -192,32 +202,32 @@ final class LiveCluster implements TestCluster {
             return awaitReady(object);
         }
         Expectation complete =
-                Expectation.matching(Job.class, job -> job.getStatus().getCompletionTime() != null, objects);
+                Expectation.matching(Job.class, job -> job.getStatus().getCompletionTime() != null, objectAccess);
         // The operators may delete a finished Job at once.
-        GenericKubernetesResource last = waits.until(
+        GenericKubernetesResource last = waits.awaitExpectation(
                 objectRef(object),
                 job -> job == null ? Optional.empty() : complete.describeMismatch(job),
                 "is not complete");
-        return last == null ? object : objects.convert(last, kind);
+        return last == null ? object : objectAccess.convert(last, kind);
     }
 
     private boolean hasNodes() {
-        return !objects.client().nodes().list().getItems().isEmpty();
+        return !objectAccess.client().nodes().list().getItems().isEmpty();
     }
 
     @Override
     @Deprecated
     public List<String> unusedRights() {
-        return run.operators().unusedPermissions();
+        return testRun.operators().unusedPermissions();
     }
 
     @Override
     public void advance(Duration by) {
-        run.operators().advanceClock(by);
+        testRun.operators().advanceClock(by);
     }
 
     private <T extends HasMetadata> ObjectRef objectRef(Class<T> kind, String name) {
-        objects.serialization().registerKubernetesResource(kind);
+        objectAccess.serialization().registerKubernetesResource(kind);
         return ObjectRef.of(kind, namespace, name);
     }
 

@@ -22,7 +22,7 @@ record NamespaceContent(KubernetesClient client, String namespace) {
                                     .map(group -> group.getPreferredVersion().getGroupVersion()))
                     .anyMatch(apiVersion -> listObjects(apiVersion)
                             .anyMatch(object -> !object.getFinalizers().isEmpty()
-                                    || new ObjectRef(apiVersion, "", namespace, "").isCustom()));
+                                    || new ObjectRef(apiVersion, "", namespace, "").isCustomResource()));
         } catch (KubernetesClientException e) {
             return true; // such as an unavailable aggregated API
         }

@@ -20,10 +20,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param client a client without custom resource classes, which would drop undeclared fields
  * @param serialization a serialization that has those classes
- * @param kinds the kinds discovered so far
+ * @param definitionContextsByKind the kinds discovered so far
  */
 record ObjectAccess(
-        KubernetesClient client, KubernetesSerialization serialization, Map<String, ResourceDefinitionContext> kinds) {
+        KubernetesClient client,
+        KubernetesSerialization serialization,
+        Map<String, ResourceDefinitionContext> definitionContextsByKind) {
 
     ObjectAccess(KubernetesClient client, KubernetesSerialization serialization) {
         this(client, serialization, new ConcurrentHashMap<>());
@@ -36,12 +38,12 @@ record ObjectAccess(
 
     NonNamespaceOperation<GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
             resources(String apiVersion, String kind, @Nullable String namespace) {
-        var resources = client.genericKubernetesResources(
-                kinds.computeIfAbsent(apiVersion + "/" + kind, any -> discover(apiVersion, kind)));
+        var resources = client.genericKubernetesResources(definitionContextsByKind.computeIfAbsent(
+                apiVersion + "/" + kind, ignored -> discoverResource(apiVersion, kind)));
         return namespace == null ? resources : resources.inNamespace(namespace);
     }
 
-    private ResourceDefinitionContext discover(String apiVersion, String kind) {
+    private ResourceDefinitionContext discoverResource(String apiVersion, String kind) {
         return Stream.ofNullable(client.getApiResources(apiVersion))
                 .flatMap(served -> served.getResources().stream())
                 .filter(resource ->

@@ -10,24 +10,24 @@ import java.util.OptionalLong;
 final class ObjectReadCache {
 
     private final SharedCluster cluster;
-    private final ObjectAccess objects;
+    private final ObjectAccess objectAccess;
     private final Map<ObjectRef, Optional<GenericKubernetesResource>> cache = new HashMap<>();
-    private OptionalLong revision = OptionalLong.empty();
+    private OptionalLong cachedRevision = OptionalLong.empty();
 
-    ObjectReadCache(SharedCluster cluster, ObjectAccess objects) {
+    ObjectReadCache(SharedCluster cluster, ObjectAccess objectAccess) {
         this.cluster = cluster;
-        this.objects = objects;
+        this.objectAccess = objectAccess;
     }
 
     /** Returns the current state of an object. */
     synchronized Optional<GenericKubernetesResource> get(ObjectRef objectRef) {
         OptionalLong now = cluster.revision();
-        if (now.isEmpty() || !now.equals(revision)) {
+        if (now.isEmpty() || !now.equals(cachedRevision)) {
             cache.clear();
-            revision = now;
+            cachedRevision = now;
         }
         return cache.computeIfAbsent(
                 objectRef,
-                any -> Optional.ofNullable(objects.resource(objectRef).get()));
+                ignored -> Optional.ofNullable(objectAccess.resource(objectRef).get()));
     }
 }

@@ -33,7 +33,7 @@ record ObjectRef(String apiVersion, String kind, @Nullable String namespace, Str
     }
 
     /** Returns whether the kind is a custom resource. Built-in groups have no dot, or end with {@code .k8s.io}. */
-    boolean isCustom() {
+    boolean isCustomResource() {
         String group = apiVersion.contains("/") ? apiVersion.substring(0, apiVersion.indexOf('/')) : "";
         return group.contains(".") && !group.endsWith(".k8s.io");
     }

@@ -20,14 +20,14 @@ import org.springframework.util.ClassUtils;
 /**
  * The kinds that an application's operators use.
  *
- * @param primary the kinds that they reconcile or convert
- * @param secondary the kinds that their methods create, reference or validate
- * @param converted the kinds that have a conversion webhook
+ * @param primaryKinds the kinds that they reconcile or convert
+ * @param secondaryKinds the kinds that their methods create, reference or validate
+ * @param convertedKinds the kinds that have a conversion webhook
  */
 record OperatedKinds(
-        Set<Class<? extends HasMetadata>> primary,
-        Set<Class<? extends HasMetadata>> secondary,
-        Set<Class<? extends HasMetadata>> converted) {
+        Set<Class<? extends HasMetadata>> primaryKinds,
+        Set<Class<? extends HasMetadata>> secondaryKinds,
+        Set<Class<? extends HasMetadata>> convertedKinds) {
 
     static OperatedKinds of(ConfigurableListableBeanFactory beans) {
         OperatedKinds kinds = new OperatedKinds(new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
@@ -37,35 +37,35 @@ record OperatedKinds(
                 kinds.addKindsOf(ClassUtils.getUserClass(type));
             }
         }
-        kinds.secondary().removeAll(kinds.primary());
+        kinds.secondaryKinds().removeAll(kinds.primaryKinds());
         return kinds;
     }
 
     private void addKindsOf(Class<?> bean) {
         if (bean.isAnnotationPresent(Operator.class)) {
             OperatorPlan plan = OperatorPlan.of(bean);
-            primary.add(plan.resource());
+            primaryKinds.add(plan.resource());
             // An untyped kind has no schema, and must not replace a model class in the test's serialization.
             plan.steps().stream()
                     .flatMap(step -> step.kinds().stream())
                     .filter(kind -> !GenericKubernetesResource.class.isAssignableFrom(kind))
-                    .forEach(secondary::add);
+                    .forEach(secondaryKinds::add);
         }
         if (bean.isAnnotationPresent(ControllerFor.class)) {
-            primary.add(bean.getAnnotation(ControllerFor.class).value());
+            primaryKinds.add(bean.getAnnotation(ControllerFor.class).value());
         }
         if (bean.isAnnotationPresent(Webhook.class)) {
             WebhookPlan.of(bean)
                     .steps()
-                    .forEach(step -> addTo(secondary, step.method().getParameterTypes()[0]));
+                    .forEach(step -> addIfResource(secondaryKinds, step.method().getParameterTypes()[0]));
         }
-        typeArguments(bean, Reconciler.class).forEach(kind -> addTo(primary, kind));
+        typeArguments(bean, Reconciler.class).forEach(kind -> addIfResource(primaryKinds, kind));
         Reconcilers.dependentsOf(bean)
-                .filter(Reconcilers.Dependent::isTyped)
-                .forEach(dependent -> addTo(secondary, dependent.kind()));
+                .filter(Reconcilers.Dependent::isTypedKubernetesResource)
+                .forEach(dependent -> addIfResource(secondaryKinds, dependent.kind()));
         typeArguments(bean, Conversion.class).forEach(kind -> {
-            addTo(primary, kind);
-            addTo(converted, kind);
+            addIfResource(primaryKinds, kind);
+            addIfResource(convertedKinds, kind);
         });
     }
 
@@ -76,7 +76,7 @@ record OperatedKinds(
                 : Stream.empty();
     }
 
-    private static void addTo(Set<Class<? extends HasMetadata>> kinds, Class<?> type) {
+    private static void addIfResource(Set<Class<? extends HasMetadata>> kinds, Class<?> type) {
         if (HasMetadata.class.isAssignableFrom(type)) {
             kinds.add(type.asSubclass(HasMetadata.class));
         }

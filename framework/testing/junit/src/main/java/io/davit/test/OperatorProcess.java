@@ -22,14 +22,14 @@ import org.springframework.context.ConfigurableApplicationContext;
  *
  * @param namespace the namespace that its operators watch
  * @param operators the context's operators
- * @param stateKeys the Secrets whose keys it has cached, kept while its namespace is replaced
+ * @param stateKeySecrets the Secrets whose keys it has cached, kept while its namespace is replaced
  */
 record OperatorProcess(
         ConfigurableApplicationContext context,
         String namespace,
         ApiProxy proxy,
         RunningOperators operators,
-        List<Secret> stateKeys)
+        List<Secret> stateKeySecrets)
         implements AutoCloseable {
 
     /**
@@ -42,7 +42,7 @@ record OperatorProcess(
             Config config,
             KubernetesJson json,
             ProvidedBeans externalBeans,
-            ExternalCallInterceptor calls) {
+            ExternalCallInterceptor callInterceptor) {
 
         /** Routes requests through the proxy, with immediate retries. */
         ProcessEnvironment withProxy(ApiProxy proxy) {
@@ -68,7 +68,7 @@ record OperatorProcess(
             beans.registerBeanDefinition(
                     "davitTestOutside", new RootBeanDefinition(ProvidedBeans.class, () -> externalBeans));
             beans.registerBeanDefinition(
-                    "davitTestCalls", new RootBeanDefinition(ExternalCallInterceptor.class, () -> calls));
+                    "davitTestCalls", new RootBeanDefinition(ExternalCallInterceptor.class, () -> callInterceptor));
             RootBeanDefinition shared = new RootBeanDefinition(KubernetesJson.class, () -> json);
             shared.setPrimary(true);
             beans.registerBeanDefinition("davitTestJson", shared);
@@ -76,11 +76,11 @@ record OperatorProcess(
     }
 
     /** Returns when the context has started; its operators may need a moment more. */
-    static OperatorProcess start(PreparedProcess next, ProcessEnvironment found, ApiProxy proxy) {
-        ConfigurableApplicationContext context = next.start(found.withProxy(proxy));
+    static OperatorProcess start(PreparedProcess preparedProcess, ProcessEnvironment environment, ApiProxy proxy) {
+        ConfigurableApplicationContext context = preparedProcess.start(environment.withProxy(proxy));
         return new OperatorProcess(
                 context,
-                found.namespace(),
+                environment.namespace(),
                 proxy,
                 new ApplicationOperators(context.getBean(Operators.class), SharedCluster.get(), null, false),
                 new ArrayList<>());
@@ -88,19 +88,19 @@ record OperatorProcess(
 
     /** Returns whether no request or event is in flight between the process and the API server. */
     boolean isIdle() {
-        return proxy.isIdle(
-                context.getBean(Operators.class).clusters().stream().flatMapToLong(OperatorCluster::revisions));
+        return proxy.isIdle(context.getBean(Operators.class).clusters().stream()
+                .flatMapToLong(OperatorCluster::watchResourceVersions));
     }
 
     void saveStateKeys(KubernetesClient client) {
-        stateKeys.clear();
+        stateKeySecrets.clear();
         client.secrets().inNamespace(namespace).list().getItems().stream()
                 .filter(secret -> secret.getMetadata().getName().endsWith(ApiProxy.STATE_KEY))
-                .forEach(stateKeys::add);
+                .forEach(stateKeySecrets::add);
     }
 
     void restoreStateKeys(KubernetesClient client) {
-        for (Secret key : stateKeys) {
+        for (Secret key : stateKeySecrets) {
             key.setMetadata(new ObjectMetaBuilder()
                     .withNamespace(namespace)
                     .withName(key.getMetadata().getName())

@@ -44,7 +44,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith({DockerCondition.class, OperatorTestExtension.class})
-@SpringBootTest(properties = OperatorTestWebEnvironment.MARKER + "=true")
+@SpringBootTest(properties = OperatorTestWebEnvironment.MARKER_PROPERTY + "=true")
 public @interface OperatorTest {
 
     /** The operators to run. Defaults to all of the application's operators. */

@@ -51,8 +51,8 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
         RootBeanDefinition clusterConfig = new RootBeanDefinition(
                 Config.class,
                 () -> process == null
-                        ? context.getBean(OperatorAccount.class).connect(cluster.config())
-                        : process.environment().orElseThrow().config());
+                        ? context.getBean(OperatorServiceAccount.class).createAndGetConfig(cluster.adminConfig())
+                        : process.awaitEnvironment().orElseThrow().config());
         clusterConfig.setPrimary(true);
         beans.registerBeanDefinition("davitTestConfig", clusterConfig);
         RootBeanDefinition clock = new RootBeanDefinition(OperatorClock.class, cluster::clock);
@@ -60,10 +60,10 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
         beans.registerBeanDefinition("davitTestClock", clock);
         if (process != null) {
             properties.put(TestWebhooks.ENABLED_PROPERTY, false); // the context of the test class serves them
-            process.classFiles().register(beans);
+            process.metadataCache().register(beans);
             context.addBeanFactoryPostProcessor(process);
-            context.addBeanFactoryPostProcessor(any ->
-                    process.environment().ifPresent(found -> properties.put(NAMESPACES_PROPERTY, found.namespace())));
+            context.addBeanFactoryPostProcessor(any -> process.awaitEnvironment()
+                    .ifPresent(environment -> properties.put(NAMESPACES_PROPERTY, environment.namespace())));
             return;
         }
         TestWebhooks webhooks = new TestWebhooks(cluster, namespace, properties);
@@ -73,7 +73,8 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                 "davitTestApplication", new RootBeanDefinition(MergedContextConfiguration.class, () -> configuration));
         registerPermissions(cluster, namespace, context.getBeanFactory(), beans);
         beans.registerBeanDefinition(
-                "davitTestRun", new RootBeanDefinition(TestRun.class, () -> run(cluster, context.getBeanFactory())));
+                "davitTestRun",
+                new RootBeanDefinition(TestRun.class, () -> createTestRun(cluster, context.getBeanFactory())));
         beans.registerBeanDefinition(
                 "davitTestNamespace",
                 new RootBeanDefinition(
@@ -82,10 +83,10 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                                 context.getBean(TestRun.class),
                                 namespace,
                                 context.getBeanFactory(),
-                                context.getBean(OperatorAccount.class))));
+                                context.getBean(OperatorServiceAccount.class))));
         RootBeanDefinition client = new RootBeanDefinition(
                 AdministratorClient.class,
-                () -> AdministratorClient.of(cluster.config(), namespace, context.getBean(KubernetesJson.class)));
+                () -> AdministratorClient.of(cluster.adminConfig(), namespace, context.getBean(KubernetesJson.class)));
         client.setLazyInit(true);
         beans.registerBeanDefinition("davitTestClient", client);
         beans.registerBeanDefinition(
@@ -97,7 +98,7 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                 "davitTestCluster",
                 new RootBeanDefinition(
                         TestCluster.class,
-                        () -> context.getBean(DelegatingTestCluster.class).cluster()));
+                        () -> context.getBean(DelegatingTestCluster.class).createProxy()));
     }
 
     /** Registers the operators' service account and the recorder of its requests. */
@@ -109,31 +110,35 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
         beans.registerBeanDefinition(
                 "davitTestRights",
                 new RootBeanDefinition(
-                        TestedPermissions.class, () -> cluster.permissions().startTestClass(application, namespace)));
+                        TestedPermissions.class,
+                        () -> cluster.permissionReport().startTestClass(application, namespace)));
         beans.registerBeanDefinition(
                 "davitTestObserver",
                 new RootBeanDefinition(
                         Interceptor.class,
-                        () -> requestObserver(cluster, namespace, application.getBean(TestedPermissions.class))));
+                        () -> createRequestInterceptor(
+                                cluster, namespace, application.getBean(TestedPermissions.class))));
         beans.registerBeanDefinition(
                 "davitTestAccount",
                 new RootBeanDefinition(
-                        OperatorAccount.class,
-                        () -> new OperatorAccount(
+                        OperatorServiceAccount.class,
+                        () -> new OperatorServiceAccount(
                                 cluster.client(),
                                 namespace,
                                 application.getBean(TestedPermissions.class).serviceAccountPermissions(),
-                                cluster.permissions().isRecording())));
+                                cluster.permissionReport().isRecording())));
     }
 
-    private Interceptor requestObserver(SharedCluster cluster, String namespace, TestedPermissions permissions) {
-        boolean recorded = cluster.tryRecordRequests(OperatorAccount.username(namespace), permissions.requests());
-        String base = URI.create(cluster.config().getMasterUrl()).getPath();
-        return permissions.requestObserver(
+    private Interceptor createRequestInterceptor(
+            SharedCluster cluster, String namespace, TestedPermissions permissions) {
+        boolean recorded =
+                cluster.tryRecordRequests(OperatorServiceAccount.username(namespace), permissions.requestLog());
+        String base = URI.create(cluster.adminConfig().getMasterUrl()).getPath();
+        return permissions.createRequestInterceptor(
                 testClass, base.endsWith("/") ? base.substring(0, base.length() - 1) : base, !recorded);
     }
 
-    private TestRun run(SharedCluster cluster, BeanFactory beans) {
+    private TestRun createTestRun(SharedCluster cluster, BeanFactory beans) {
         return new TestRun(
                 testClass,
                 new ObjectAccess(

@@ -16,6 +16,7 @@ final class OperatorTestCustomizerFactory implements ContextCustomizerFactory {
         OperatorTest annotation = TestContextAnnotationUtils.findMergedAnnotation(test, OperatorTest.class);
         return annotation == null
                 ? null
-                : new OperatorTestCustomizer(OperatorTestLifecycle.namespaceOwner(test), List.of(annotation.value()));
+                : new OperatorTestCustomizer(
+                        OperatorTestLifecycle.findNamespaceOwner(test), List.of(annotation.value()));
     }
 }

@@ -29,7 +29,7 @@ final class OperatorTestExtension implements BeforeAllCallback, TestInstancePost
 
     OperatorTestExtension() {
         List<String> missing = REQUIRED_DEPENDENCIES.entrySet().stream()
-                .filter(each -> !isPresent(each.getKey()))
+                .filter(each -> !isClassPresent(each.getKey()))
                 .map(Map.Entry::getValue)
                 .distinct()
                 .sorted()
@@ -40,7 +40,7 @@ final class OperatorTestExtension implements BeforeAllCallback, TestInstancePost
         }
     }
 
-    private static boolean isPresent(String type) {
+    private static boolean isClassPresent(String type) {
         try {
             Class.forName(type, false, OperatorTestExtension.class.getClassLoader());
             return true;
@@ -60,7 +60,7 @@ final class OperatorTestExtension implements BeforeAllCallback, TestInstancePost
     /** Runs before Spring's own post-processing. */
     @Override
     public void postProcessTestInstance(Object test, ExtensionContext context) {
-        ApplicationStart.await(context);
+        ApplicationStart.ensureStarted(context);
     }
 
     /** Spring resolves the parameters that are annotated for it, such as with {@code @Autowired}. */

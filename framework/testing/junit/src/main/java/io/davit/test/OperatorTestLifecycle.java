@@ -10,7 +10,7 @@ import org.springframework.test.context.TestExecutionListener;
 final class OperatorTestLifecycle implements TestExecutionListener {
 
     /** Returns the class whose namespace a test uses: its own, or the enclosing {@code @OperatorTest} class. */
-    static Class<?> namespaceOwner(Class<?> test) {
+    static Class<?> findNamespaceOwner(Class<?> test) {
         AnnotationDescriptor<OperatorTest> found =
                 TestContextAnnotationUtils.findAnnotationDescriptor(test, OperatorTest.class);
         Class<?> owner = test;
@@ -37,7 +37,7 @@ final class OperatorTestLifecycle implements TestExecutionListener {
     public void afterTestClass(TestContext context) {
         Class<?> test = context.getTestClass();
         if (TestContextAnnotationUtils.hasAnnotation(test, OperatorTest.class)
-                && namespaceOwner(test) == test
+                && findNamespaceOwner(test) == test
                 && context.hasApplicationContext()) {
             TestNamespace namespace = context.getApplicationContext().getBean(TestNamespace.class);
             context.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);

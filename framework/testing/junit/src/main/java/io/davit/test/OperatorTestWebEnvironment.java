@@ -13,14 +13,14 @@ import org.springframework.util.ClassUtils;
  */
 final class OperatorTestWebEnvironment implements EnvironmentPostProcessor {
 
-    static final String MARKER = "io.davit.test.OperatorTest";
+    static final String MARKER_PROPERTY = "io.davit.test.OperatorTest";
 
     private static final String SPRING_SECURITY_CLASS =
             "org.springframework.security.config.web.server.ServerHttpSecurity";
 
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-        if (environment.containsProperty(MARKER)
+        if (environment.containsProperty(MARKER_PROPERTY)
                 && application.getWebApplicationType() == WebApplicationType.REACTIVE
                 && !ClassUtils.isPresent(SPRING_SECURITY_CLASS, application.getClassLoader())) {
             application.setWebApplicationType(WebApplicationType.NONE);

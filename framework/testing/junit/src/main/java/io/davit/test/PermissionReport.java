@@ -26,15 +26,15 @@ final class PermissionReport {
     private static final Logger LOG = LoggerFactory.getLogger(PermissionReport.class);
 
     private final boolean recording = TestSettings.recordsPermissions();
-    private final Path file = PermissionsFile.locate(Path.of(""));
-    private final List<TestedPermissions> tested = new ArrayList<>();
+    private final Path permissionsFile = PermissionsFile.locate(Path.of(""));
+    private final List<TestedPermissions> testedPermissions = new ArrayList<>();
 
     /** Returns the permissions for the next test class. */
-    synchronized TestedPermissions startTestClass(ConfigurableListableBeanFactory beans, String watched) {
-        RecordedPermissions permissions = recording ? RecordedPermissions.NONE : PermissionsFile.read(file);
-        TestedPermissions rights = TestedPermissions.of(beans, watched, permissions);
-        tested.add(rights);
-        return rights;
+    synchronized TestedPermissions startTestClass(ConfigurableListableBeanFactory beans, String watchedNamespace) {
+        RecordedPermissions permissions = recording ? RecordedPermissions.NONE : PermissionsFile.read(permissionsFile);
+        TestedPermissions classPermissions = TestedPermissions.of(beans, watchedNamespace, permissions);
+        testedPermissions.add(classPermissions);
+        return classPermissions;
     }
 
     /** Returns whether tests are recording permissions, in which case operators have full access. */
@@ -56,7 +56,7 @@ final class PermissionReport {
         Map<String, List<String>> unused = new LinkedHashMap<>();
         unusedPermissions()
                 .forEach(permission -> unused.computeIfAbsent(
-                                String.join("; ", permission.reasons()), any -> new ArrayList<>())
+                                String.join("; ", permission.reasons()), ignored -> new ArrayList<>())
                         .add(describe(permission)));
         unused.forEach((reason, permissions) ->
                 LOG.info("{}: no test needed permission to {}", reason, String.join(", or to ", permissions)));
@@ -69,23 +69,23 @@ final class PermissionReport {
 
     /** Updates the permissions file that authors commit. */
     private void updateFile() {
-        RecordedPermissions before = PermissionsFile.read(file);
+        RecordedPermissions before = PermissionsFile.read(permissionsFile);
         RecordedPermissions after = before.update(
-                collectPermissions(TestedPermissions::declared),
+                collectPermissions(TestedPermissions::declaredPermissions),
                 unusedPermissions(),
-                collectPermissions(TestedPermissions::ungranted));
+                collectPermissions(TestedPermissions::ungrantedPermissions));
         if (!after.equals(before)) {
-            PermissionsFile.write(file, after);
-            LOG.info("Updated {} with the permissions that the tests recorded", file);
+            PermissionsFile.write(permissionsFile, after);
+            LOG.info("Updated {} with the permissions that the tests recorded", permissionsFile);
         }
     }
 
     /** Returns the {@code @RbacRule} permissions that no test class used. */
     private List<Permission> unusedPermissions() {
         Map<Permission, Set<String>> used = new LinkedHashMap<>();
-        for (TestedPermissions each : tested) {
-            List<Permission> unused = each.unused();
-            each.granted().stream().filter(Permission::isExplicit).forEach(permission -> {
+        for (TestedPermissions each : testedPermissions) {
+            List<Permission> unused = each.unusedPermissions();
+            each.grantedPermissions().stream().filter(Permission::isExplicit).forEach(permission -> {
                 Set<String> verbs = unused.stream()
                         .filter(permission::isSameRule)
                         .flatMap(it -> it.verbs().stream())
@@ -104,6 +104,8 @@ final class PermissionReport {
     }
 
     private List<Permission> collectPermissions(Function<TestedPermissions, Collection<Permission>> extractor) {
-        return tested.stream().flatMap(each -> extractor.apply(each).stream()).toList();
+        return testedPermissions.stream()
+                .flatMap(each -> extractor.apply(each).stream())
+                .toList();
     }
 }

@@ -24,7 +24,7 @@ import org.springframework.test.context.web.WebMergedContextConfiguration;
 final class PreparedProcess implements BeanFactoryPostProcessor {
 
     /** Makes runs sequential and so repeatable, with short delays and little logging. */
-    private static final List<String> PROPERTIES = List.of(
+    private static final List<String> PROPERTY_OVERRIDES = List.of(
             "davit.operator.max-concurrent-reconciles=1",
             "davit.operator.shutdown-timeout=10ms",
             "davit.operator.retry.initial-interval=5ms",
@@ -32,43 +32,43 @@ final class PreparedProcess implements BeanFactoryPostProcessor {
             "spring.main.banner-mode=off",
             "spring.main.log-startup-info=false");
 
-    private static final ThreadLocal<PreparedProcess> STARTING = new ThreadLocal<>();
+    private static final ThreadLocal<PreparedProcess> STARTING_PROCESS = new ThreadLocal<>();
 
     /** Empty if the process is not needed after all. */
     private final CompletableFuture<Optional<ProcessEnvironment>> environment = new CompletableFuture<>();
 
     private final CompletableFuture<ConfigurableApplicationContext> context = new CompletableFuture<>();
-    private final Class<?> test;
-    private final ClassMetadataCache classFiles;
+    private final Class<?> testClass;
+    private final ClassMetadataCache metadataCache;
 
-    private PreparedProcess(Class<?> test, ClassMetadataCache classFiles) {
-        this.test = test;
-        this.classFiles = classFiles;
+    private PreparedProcess(Class<?> testClass, ClassMetadataCache metadataCache) {
+        this.testClass = testClass;
+        this.metadataCache = metadataCache;
     }
 
     static PreparedProcess prepare(MergedContextConfiguration application, ClassMetadataCache classFiles) {
         PreparedProcess next = new PreparedProcess(application.getTestClass(), classFiles);
-        Thread.ofPlatform().name("next process").daemon().start(() -> next.load(application));
+        Thread.ofPlatform().name("next process").daemon().start(() -> next.loadContext(application));
         return next;
     }
 
     /** Returns the instance whose context is starting in this thread, or null for a test class's context. */
     static @Nullable PreparedProcess current() {
-        return STARTING.get();
+        return STARTING_PROCESS.get();
     }
 
-    ClassMetadataCache classFiles() {
-        return classFiles;
+    ClassMetadataCache metadataCache() {
+        return metadataCache;
     }
 
     /** Creates the beans and blocks until the context has started. */
-    ConfigurableApplicationContext start(ProcessEnvironment found) {
-        environment.complete(Optional.of(found));
+    ConfigurableApplicationContext start(ProcessEnvironment processEnvironment) {
+        environment.complete(Optional.of(processEnvironment));
         try {
             return context.join();
         } catch (CompletionException e) {
             throw ApplicationStart.toStartFailure(
-                    test, new IllegalStateException(Objects.requireNonNullElse(e.getCause(), e)));
+                    testClass, new IllegalStateException(Objects.requireNonNullElse(e.getCause(), e)));
         }
     }
 
@@ -81,7 +81,7 @@ final class PreparedProcess implements BeanFactoryPostProcessor {
     }
 
     /** Waits for {@link #start}; empty after {@link #discard}. */
-    Optional<ProcessEnvironment> environment() {
+    Optional<ProcessEnvironment> awaitEnvironment() {
         return environment.join();
     }
 
@@ -89,16 +89,16 @@ final class PreparedProcess implements BeanFactoryPostProcessor {
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
         BeanDefinitionRegistry definitions = (BeanDefinitionRegistry) beans;
-        environment()
+        awaitEnvironment()
                 .ifPresentOrElse(
-                        found -> found.register(definitions),
+                        processEnvironment -> processEnvironment.register(definitions),
                         // An empty context closes silently, whereas an aborted startup would log a warning.
                         () -> Stream.of(beans.getBeanDefinitionNames()).forEach(definitions::removeBeanDefinition));
     }
 
-    private void load(MergedContextConfiguration application) {
+    private void loadContext(MergedContextConfiguration application) {
         try {
-            STARTING.set(this);
+            STARTING_PROCESS.set(this);
             context.complete((ConfigurableApplicationContext)
                     ((SmartContextLoader) application.getContextLoader()).loadContext(withProperties(application)));
         } catch (Throwable e) {
@@ -114,7 +114,7 @@ final class PreparedProcess implements BeanFactoryPostProcessor {
                 application.getContextInitializerClasses(),
                 application.getActiveProfiles(),
                 application.getPropertySourceDescriptors(),
-                Stream.concat(Stream.of(application.getPropertySourceProperties()), PROPERTIES.stream())
+                Stream.concat(Stream.of(application.getPropertySourceProperties()), PROPERTY_OVERRIDES.stream())
                         .toArray(String[]::new),
                 application.getContextCustomizers(),
                 application.getContextLoader(),

@@ -9,17 +9,18 @@ import org.springframework.test.context.MergedContextConfiguration;
 /** The pool of processes for runs: one left by an earlier run, and new ones prepared for a start and a restart. */
 final class ProcessPool implements AutoCloseable {
 
-    private static final int PREPARED_PROCESSES = 2;
+    private static final int PREPARED_PROCESS_COUNT = 2;
 
-    private final MergedContextConfiguration application;
-    private final ClassMetadataCache classFiles;
+    private final MergedContextConfiguration contextConfiguration;
+    private final ClassMetadataCache metadataCache;
     private final Queue<PreparedProcess> preparedProcesses = new ArrayDeque<>();
     private @Nullable OperatorProcess reusableProcess;
     private boolean closed;
 
-    ProcessPool(MergedContextConfiguration application) {
-        this.application = application;
-        this.classFiles = new ClassMetadataCache(application.getTestClass().getClassLoader());
+    ProcessPool(MergedContextConfiguration contextConfiguration) {
+        this.contextConfiguration = contextConfiguration;
+        this.metadataCache =
+                new ClassMetadataCache(contextConfiguration.getTestClass().getClassLoader());
     }
 
     /** Keeps a running process for the next run. */
@@ -36,10 +37,10 @@ final class ProcessPool implements AutoCloseable {
 
     synchronized PreparedProcess takeNew() {
         PreparedProcess next = preparedProcesses.isEmpty()
-                ? PreparedProcess.prepare(application, classFiles)
+                ? PreparedProcess.prepare(contextConfiguration, metadataCache)
                 : preparedProcesses.remove();
-        while (!closed && preparedProcesses.size() < PREPARED_PROCESSES) {
-            preparedProcesses.add(PreparedProcess.prepare(application, classFiles));
+        while (!closed && preparedProcesses.size() < PREPARED_PROCESS_COUNT) {
+            preparedProcesses.add(PreparedProcess.prepare(contextConfiguration, metadataCache));
         }
         return next;
     }

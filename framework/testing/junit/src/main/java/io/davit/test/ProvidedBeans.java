@@ -21,7 +21,7 @@ import org.springframework.util.ClassUtils;
 /**
  * The beans that a test provides, by name. They represent external systems, which survive a crash of the application.
  */
-record ProvidedBeans(Map<String, Object> byName) implements BeanFactoryPostProcessor {
+record ProvidedBeans(Map<String, Object> beansByName) implements BeanFactoryPostProcessor {
 
     /** Collects bean overrides such as {@code @TestBean} and the beans of test configurations, except operators. */
     static ProvidedBeans of(Class<?> test, ConfigurableListableBeanFactory beans) {
@@ -63,7 +63,7 @@ record ProvidedBeans(Map<String, Object> byName) implements BeanFactoryPostProce
     /** Registers the beans in another context, which does not close them. */
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-        byName.forEach((name, bean) -> {
+        beansByName.forEach((name, bean) -> {
             ((DefaultListableBeanFactory) beans).destroySingleton(name);
             beans.registerSingleton(name, bean);
         });

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerator, ?>> generators) {
 
-    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final JsonNodeFactory NODE_FACTORY = JsonNodeFactory.instance;
 
     /** Includes whitespace, punctuation and non-ASCII characters that careless code splits on or drops. */
     private static final List<String> SAMPLE_STRINGS =
@@ -38,27 +38,27 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
     private JsonNode randomValue(JSONSchemaProps schema, String path, int depth) {
         Function<RandomGenerator, ?> generator = generators.get(path);
         if (generator != null && "string".equals(schema.getType())) {
-            return JSON.textNode(String.valueOf(generator.apply(random)));
+            return NODE_FACTORY.textNode(String.valueOf(generator.apply(random)));
         }
         if (schema.getEnum() != null && !schema.getEnum().isEmpty()) {
-            return pick(schema.getEnum());
+            return pickRandom(schema.getEnum());
         }
         if (Boolean.TRUE.equals(schema.getXKubernetesIntOrString())) {
-            return JSON.textNode(String.valueOf(1 + random.nextInt(9)));
+            return NODE_FACTORY.textNode(String.valueOf(1 + random.nextInt(9)));
         }
         return switch (Objects.requireNonNullElse(schema.getType(), "")) {
             case "object" -> randomObject(schema, path, depth);
             case "array" -> randomArray(schema, path, depth);
-            case "boolean" -> JSON.booleanNode(random.nextBoolean());
-            case "integer" -> JSON.numberNode(randomNumber(schema).longValue());
-            case "number" -> JSON.numberNode(randomNumber(schema).doubleValue());
-            case "string" -> JSON.textNode(randomString(schema, path));
-            default -> JSON.objectNode().put("any", random.nextInt());
+            case "boolean" -> NODE_FACTORY.booleanNode(random.nextBoolean());
+            case "integer" -> NODE_FACTORY.numberNode(randomNumber(schema).longValue());
+            case "number" -> NODE_FACTORY.numberNode(randomNumber(schema).doubleValue());
+            case "string" -> NODE_FACTORY.textNode(randomString(schema, path));
+            default -> NODE_FACTORY.objectNode().put("any", random.nextInt());
         };
     }
 
     private ObjectNode randomObject(JSONSchemaProps schema, String path, int depth) {
-        ObjectNode object = JSON.objectNode();
+        ObjectNode object = NODE_FACTORY.objectNode();
         Optional.ofNullable(schema.getProperties()).orElse(Map.of()).forEach((name, field) -> {
             String at = path.isEmpty() ? name : path + "." + name;
             boolean isNeeded =
@@ -80,7 +80,7 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
     }
 
     private ArrayNode randomArray(JSONSchemaProps schema, String path, int depth) {
-        ArrayNode array = JSON.arrayNode();
+        ArrayNode array = NODE_FACTORY.arrayNode();
         long min = Objects.requireNonNullElse(schema.getMinItems(), 0L);
         long max = Math.min(
                 Objects.requireNonNullElse(schema.getMaxItems(), Long.MAX_VALUE),
@@ -138,7 +138,7 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
         };
     }
 
-    private JsonNode pick(List<JsonNode> values) {
+    private JsonNode pickRandom(List<JsonNode> values) {
         return values.get(random.nextInt(values.size()));
     }
 }

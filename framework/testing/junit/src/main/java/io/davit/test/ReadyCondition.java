@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 record ReadyCondition(boolean isTrue, String reason, String message) {
 
     /** Returns the condition for the object's current generation, ignoring a stale one. */
-    static Optional<ReadyCondition> of(GenericKubernetesResource object) {
+    static Optional<ReadyCondition> findCurrent(GenericKubernetesResource object) {
         long generation = Objects.requireNonNullElse(object.getMetadata().getGeneration(), 0L);
         return conditionsOf(object).stream()
                 .filter(each -> "Ready".equals(each.get("type")))
@@ -29,7 +29,7 @@ record ReadyCondition(boolean isTrue, String reason, String message) {
                         toStringOrEmpty(each.get("message"))));
     }
 
-    Condition asCondition() {
+    Condition toCondition() {
         return new ConditionBuilder()
                 .withType("Ready")
                 .withStatus(isTrue ? "True" : "False")
@@ -46,8 +46,8 @@ record ReadyCondition(boolean isTrue, String reason, String message) {
     /** Returns the condition's observed generation. A condition without one counts as current. */
     private static long observedGeneration(GenericKubernetesResource object, Map<String, Object> condition) {
         @Nullable Object conditionGeneration = condition.get("observedGeneration");
-        @Nullable Object all = object.get("status", "observedGeneration");
-        return (conditionGeneration == null ? all : conditionGeneration) instanceof Number observed
+        @Nullable Object statusGeneration = object.get("status", "observedGeneration");
+        return (conditionGeneration == null ? statusGeneration : conditionGeneration) instanceof Number observed
                 ? observed.longValue()
                 : Long.MAX_VALUE;
     }

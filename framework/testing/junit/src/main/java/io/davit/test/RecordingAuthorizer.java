@@ -1,6 +1,6 @@
 package io.davit.test;
 
-import io.davit.apiserver.review.Reviews;
+import io.davit.apiserver.review.ReviewEvaluator;
 import io.davit.rbac.Action;
 import io.davit.rbac.Authorizer;
 import io.davit.rbac.Decision;
@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /** An authorizer that delegates, and records the decisions for selected accounts. */
-record RecordingAuthorizer(Authorizer usual, Map<String, AccountRequests> accounts) implements Authorizer {
+record RecordingAuthorizer(Authorizer delegate, Map<String, ServiceAccountRequestLog> requestLogsByUser)
+        implements Authorizer {
 
     /** The admission plugins that reject a request unless the user has additional permissions. */
     private static final Set<Class<?>> AUTHORIZING_PLUGINS =
@@ -20,10 +21,10 @@ record RecordingAuthorizer(Authorizer usual, Map<String, AccountRequests> accoun
 
     @Override
     public Decision decide(User user, Action action) {
-        Decision decision = usual.decide(user, action);
-        AccountRequests requests = accounts.get(user.name());
-        if (requests != null && action instanceof Action.OnResource on) {
-            recordRequest(requests, on, decision.allowed());
+        Decision decision = delegate.decide(user, action);
+        ServiceAccountRequestLog requests = requestLogsByUser.get(user.name());
+        if (requests != null && action instanceof Action.OnResource resourceAction) {
+            recordRequest(requests, resourceAction, decision.allowed());
         }
         return decision;
     }
@@ -32,9 +33,9 @@ record RecordingAuthorizer(Authorizer usual, Map<String, AccountRequests> accoun
      * Only real requests have an API version. Checks without one come from admission for the same request, or from
      * access reviews.
      */
-    private static void recordRequest(AccountRequests requests, Action.OnResource action, boolean allowed) {
+    private static void recordRequest(ServiceAccountRequestLog requests, Action.OnResource action, boolean allowed) {
         boolean isRequest = !action.version().isEmpty();
-        if (allowed && (isRequest || !isCalledFrom(Set.of(Reviews.class)))) {
+        if (allowed && (isRequest || !isCalledFrom(Set.of(ReviewEvaluator.class)))) {
             requests.recordAllowed(action);
         } else if (!allowed && (isRequest || isCalledFrom(AUTHORIZING_PLUGINS))) {
             requests.recordDenied(action);
@@ -48,6 +49,6 @@ record RecordingAuthorizer(Authorizer usual, Map<String, AccountRequests> accoun
 
     @Override
     public Rights rights(User user, String namespace) {
-        return usual.rights(user, namespace);
+        return delegate.rights(user, namespace);
     }
 }

@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 /**
  * Replaces objects with what a restore from a backup yields: the same content and status, a new UID, and no owner references or managed fields.
  *
- * @param backup the objects as they were, oldest first
+ * @param backedUpObjects the objects as they were, oldest first
  */
-record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> backup) {
+record RestoredDependents(ObjectAccess objectAccess, List<GenericKubernetesResource> backedUpObjects) {
 
-    private static final PatchContext MERGE_PATCH = PatchContext.of(PatchType.JSON_MERGE);
+    private static final PatchContext MERGE_PATCH_CONTEXT = PatchContext.of(PatchType.JSON_MERGE);
     private static final List<String> JOB_UID_LABELS = List.of("controller-uid", "batch.kubernetes.io/controller-uid");
 
     /** Call while the operators are down. */
@@ -32,28 +32,28 @@ record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> 
                                 Stream.ofNullable(objects.resource(objectRef).get()))
                         .filter(object -> !object.isMarkedForDeletion())
                         .toList());
-        restored.backup.reversed().forEach(restored::delete);
-        restored.backup.forEach(restored::create);
+        restored.backedUpObjects.reversed().forEach(restored::delete);
+        restored.backedUpObjects.forEach(restored::create);
         return restored;
     }
 
     /** @throws AssertionError if the operators have replaced the data of a restored Secret, such as a generated password */
-    void verifySecrets() {
-        for (GenericKubernetesResource before : backup) {
-            GenericKubernetesResource now = hasKind(before, "v1", "Secret")
-                    ? objects.resource(ObjectRef.of(before)).get()
+    void verifySecretDataUnchanged() {
+        for (GenericKubernetesResource before : backedUpObjects) {
+            GenericKubernetesResource current = hasKind(before, "v1", "Secret")
+                    ? objectAccess.resource(ObjectRef.of(before)).get()
                     : null;
-            if (now != null && !Objects.equals(before.get("data"), now.get("data"))) {
+            if (current != null && !Objects.equals(before.get("data"), current.get("data"))) {
                 throw new AssertionError("the operators replaced the data of the restored " + ObjectRef.of(before));
             }
         }
     }
 
     private void delete(GenericKubernetesResource object) {
-        var resource = objects.resource(ObjectRef.of(object));
+        var resource = objectAccess.resource(ObjectRef.of(object));
         if (hasKind(object, "v1", "Namespace")) {
             // Its content would be deleted with it, so it only loses its owners.
-            resource.patch(MERGE_PATCH, "{\"metadata\":{\"ownerReferences\":null}}");
+            resource.patch(MERGE_PATCH_CONTEXT, "{\"metadata\":{\"ownerReferences\":null}}");
             return;
         }
         resource.withGracePeriod(0).delete();
@@ -68,7 +68,7 @@ record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> 
         if (hasKind(object, "v1", "Namespace")) {
             return;
         }
-        ObjectNode copy = objects.serialization().convertValue(object, ObjectNode.class);
+        ObjectNode copy = objectAccess.serialization().convertValue(object, ObjectNode.class);
         copy.withObjectProperty("metadata").retain("name", "namespace", "labels", "annotations", "finalizers");
         if (hasKind(object, "batch/v1", "Job")
                 && !copy.at("/spec/manualSelector").asBoolean()) {
@@ -77,20 +77,20 @@ record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> 
             copy.withObject("/metadata/labels").remove(JOB_UID_LABELS);
             copy.withObject("/spec/template/metadata/labels").remove(JOB_UID_LABELS);
         }
-        if (copy.at("/spec/claimRef") instanceof ObjectNode claim && hasKind(object, "v1", "PersistentVolume")) {
-            claim.remove(List.of("uid", "resourceVersion"));
+        if (copy.at("/spec/claimRef") instanceof ObjectNode claimRef && hasKind(object, "v1", "PersistentVolume")) {
+            claimRef.remove(List.of("uid", "resourceVersion"));
         }
         JsonNode status = copy.get("status");
         ObjectRef objectRef = ObjectRef.of(object);
-        GenericKubernetesResource created = objects.resources(
-                        objectRef.apiVersion(), objectRef.kind(), objectRef.namespace())
-                .resource(objects.serialization().convertValue(copy, GenericKubernetesResource.class))
+        GenericKubernetesResource created = objectAccess
+                .resources(objectRef.apiVersion(), objectRef.kind(), objectRef.namespace())
+                .resource(objectAccess.serialization().convertValue(copy, GenericKubernetesResource.class))
                 .create();
         if (status instanceof ObjectNode fields && !fields.isEmpty()) {
             if (fields.has("observedGeneration")) {
                 fields.put("observedGeneration", created.getMetadata().getGeneration());
             }
-            patchIfFound(objectRef, "status", objects.serialization().asJson(Map.of("status", fields)));
+            patchIfFound(objectRef, "status", objectAccess.serialization().asJson(Map.of("status", fields)));
         }
     }
 
@@ -98,9 +98,9 @@ record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> 
     private void patchIfFound(ObjectRef objectRef, String subresource, String patch) {
         try {
             if (subresource.isEmpty()) {
-                objects.resource(objectRef).patch(MERGE_PATCH, patch);
+                objectAccess.resource(objectRef).patch(MERGE_PATCH_CONTEXT, patch);
             } else {
-                objects.resource(objectRef).subresource(subresource).patch(MERGE_PATCH, patch);
+                objectAccess.resource(objectRef).subresource(subresource).patch(MERGE_PATCH_CONTEXT, patch);
             }
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {

@@ -38,13 +38,13 @@ import org.springframework.core.GenericTypeResolver;
 public final class RoundTrip {
 
     private static final int OBJECT_COUNT = 10_000;
-    private static final long SEED = 20_260_101;
+    private static final long RANDOM_SEED = 20_260_101;
 
     private final ObjectMapper mapper = new KubernetesJson().mapper();
-    private final ConversionReviews conversions = new ConversionReviews(mapper);
+    private final ConversionReviews conversionReviews = new ConversionReviews(mapper);
     private final Class<? extends CustomResource<?, ?>> storageVersion;
     private final Class<? extends CustomResource<?, ?>> otherVersion;
-    private final Map<String, Function<RandomGenerator, ?>> generators = new HashMap<>();
+    private final Map<String, Function<RandomGenerator, ?>> generatorsByField = new HashMap<>();
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // The interface's type parameters guarantee the types.
     private RoundTrip(Conversion conversion) {
@@ -56,7 +56,7 @@ public final class RoundTrip {
         }
         storageVersion = (Class<? extends CustomResource<?, ?>>) versions[0];
         otherVersion = (Class<? extends CustomResource<?, ?>>) versions[1];
-        conversions.register(conversion, (Class) storageVersion, (Class) otherVersion);
+        conversionReviews.register(conversion, (Class) storageVersion, (Class) otherVersion);
     }
 
     public static RoundTrip of(Conversion<?, ?> conversion) {
@@ -69,16 +69,16 @@ public final class RoundTrip {
      * @param field its path in both versions, such as {@code spec.schedule}
      */
     public RoundTrip with(String field, Function<RandomGenerator, String> values) {
-        generators.put(field, values);
+        generatorsByField.put(field, values);
         return this;
     }
 
     /** Converts 10,000 objects of each version. */
     public void verify() {
-        CustomResourceDefinition definition =
+        CustomResourceDefinition crd =
                 CrdGenerator.of(List.of(storageVersion, otherVersion)).getFirst();
-        verify(definition, storageVersion, otherVersion);
-        verify(definition, otherVersion, storageVersion);
+        verify(crd, storageVersion, otherVersion);
+        verify(crd, otherVersion, storageVersion);
     }
 
     /** @deprecated use {@link #verify()} */
@@ -88,27 +88,28 @@ public final class RoundTrip {
         verify();
     }
 
-    private void verify(CustomResourceDefinition definition, Class<?> from, Class<?> to) {
-        JSONSchemaProps schema = definition.getSpec().getVersions().stream()
+    private void verify(CustomResourceDefinition crd, Class<?> from, Class<?> to) {
+        JSONSchemaProps schema = crd.getSpec().getVersions().stream()
                 .filter(version -> version.getName().equals(HasMetadata.getVersion(from)))
                 .findFirst()
                 .orElseThrow()
                 .getSchema()
                 .getOpenAPIV3Schema();
-        RandomObjects objects = new RandomObjects(new Random(SEED), generators);
+        RandomObjects objects = new RandomObjects(new Random(RANDOM_SEED), generatorsByField);
         for (int i = 0; i < OBJECT_COUNT; i++) {
             ObjectNode object = (ObjectNode) objects.randomValue(schema, "");
             object.put("apiVersion", HasMetadata.getApiVersion(from)).put("kind", HasMetadata.getKind(from));
             object.putObject("metadata").put("name", "object-" + i);
-            check(object, from, to);
+            verifyRoundTrip(object, from, to);
         }
     }
 
-    private void check(ObjectNode object, Class<?> from, Class<?> to) {
+    private void verifyRoundTrip(ObjectNode object, Class<?> from, Class<?> to) {
         try {
-            ObjectNode converted = conversions.convert(object, HasMetadata.getApiVersion(to));
+            ObjectNode converted = conversionReviews.convert(object, HasMetadata.getApiVersion(to));
             JsonNode expected = normalize(object, from);
-            JsonNode roundTripped = normalize(conversions.convert(converted, HasMetadata.getApiVersion(from)), from);
+            JsonNode roundTripped =
+                    normalize(conversionReviews.convert(converted, HasMetadata.getApiVersion(from)), from);
             if (!roundTripped.equals(expected)) {
                 throw new AssertionError("%s loses data in a conversion to %s and back:%n%s%nbecomes%n%s%nand then%n%s"
                         .formatted(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Feeds a {@link RunHistory} with the writes and the external calls of a run. */
 final class RunRecorder implements RunObserver {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
 
     /** Kinds that hold no data, and that controllers replace routinely. */
     private static final Set<String> REPLACEABLE_KINDS = Set.of("Pod", "EndpointSlice");
@@ -27,7 +27,7 @@ final class RunRecorder implements RunObserver {
     private final String namespace;
     private final Supplier<Ending> externalState;
     private final Runnable onCrash;
-    private int runningCalls;
+    private int runningCallCount;
 
     /** @param externalState reads the state of the fakes */
     RunRecorder(String namespace, Supplier<Ending> externalState, Runnable onCrash) {
@@ -43,7 +43,7 @@ final class RunRecorder implements RunObserver {
 
     @Override
     public void wrote(Write write, byte[] response) {
-        readExternalState(false);
+        recordExternalState(false);
         if (!write.part().isEmpty() || REPLACEABLE_KINDS.contains(write.kind())) {
             return;
         }
@@ -53,7 +53,7 @@ final class RunRecorder implements RunObserver {
         }
         JsonNode object;
         try {
-            object = JSON.readTree(response);
+            object = OBJECT_MAPPER.readTree(response);
         } catch (IOException e) {
             return; // the client has requested another encoding
         }
@@ -63,18 +63,18 @@ final class RunRecorder implements RunObserver {
 
     @Override
     public synchronized void callStarted() {
-        readExternalState(false);
-        runningCalls++;
+        recordExternalState(false);
+        runningCallCount++;
     }
 
     @Override
     public synchronized void callEnded() {
-        runningCalls--;
-        readExternalState(false);
+        runningCallCount--;
+        recordExternalState(false);
     }
 
     void beforeTestStep() {
-        readExternalState(true);
+        recordExternalState(true);
     }
 
     void recordApply(JsonNode object) {
@@ -82,16 +82,16 @@ final class RunRecorder implements RunObserver {
     }
 
     /** Returns the history up to this final state. */
-    RunHistory.Snapshot history(Ending finalState) {
-        readExternalState(false);
+    RunHistory.Snapshot snapshotHistory(Ending finalState) {
+        recordExternalState(false);
         finalState.items().forEach(history::exists);
         return history.snapshot();
     }
 
     /** Skips the transient states within a call, which only some runs would see. */
-    private synchronized void readExternalState(boolean atTestStep) {
+    private synchronized void recordExternalState(boolean atTestStep) {
         try {
-            if (runningCalls == 0) {
+            if (runningCallCount == 0) {
                 history.outside(externalState.get().items(), atTestStep);
             }
         } catch (ConcurrentModificationException e) {
@@ -109,7 +109,7 @@ final class RunRecorder implements RunObserver {
     }
 
     private String itemName(@Nullable String location, String name) {
-        boolean home = location == null || location.equals(namespace) || location.equals(Write.HOME);
-        return (home ? name : location + "/" + name).replace(namespace, Write.HOME);
+        boolean inRunNamespace = location == null || location.equals(namespace) || location.equals(Write.HOME);
+        return (inRunNamespace ? name : location + "/" + name).replace(namespace, Write.HOME);
     }
 }

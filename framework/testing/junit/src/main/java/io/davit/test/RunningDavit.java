@@ -37,22 +37,25 @@ import java.util.function.UnaryOperator;
 /** An in-memory API server that runs for one test class. */
 public final class RunningDavit implements AutoCloseable {
 
-    private static final String ADMINISTRATOR = "admin";
-    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final String ADMIN_USERNAME = "admin";
+    private static final int REQUEST_TIMEOUT_MILLIS = 60_000;
 
     /** The timeout in milliseconds, which allows for the initial handshakes of a hundred watches on a busy machine. */
     private static final int CONNECTION_TIMEOUT_MILLIS = 60_000;
 
     private final Store store = MemoryStore.create();
-    private final Map<String, String> tokens = new HashMap<>();
+    private final Map<String, String> tokensByUser = new HashMap<>();
     private final List<KubernetesClient> clients = new ArrayList<>();
     private DavitServer server;
     private final KubernetesClient client;
 
     private RunningDavit(
-            Map<String, List<String>> users, boolean controllers, Clock clock, UnaryOperator<DavitServerOptions> more) {
+            Map<String, List<String>> users,
+            boolean withControllers,
+            Clock clock,
+            UnaryOperator<DavitServerOptions> optionsCustomizer) {
         List<StaticToken> all = new ArrayList<>();
-        all.add(createToken(ADMINISTRATOR, List.of("system:masters")));
+        all.add(createToken(ADMIN_USERNAME, List.of("system:masters")));
         users.forEach((name, groups) -> all.add(createToken(name, groups)));
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         // Applies etcd's limits, so that whatever an operator stores here fits into any cluster.
@@ -60,30 +63,31 @@ public final class RunningDavit implements AutoCloseable {
                 .withClock(clock)
                 .withTokens(all)
                 .withObjectsAsOnEtcd();
-        server = DavitServer.start(more.apply(controllers ? options.withServiceAccounts() : options));
-        client = client(ADMINISTRATOR);
+        server = DavitServer.start(optionsCustomizer.apply(withControllers ? options.withServiceAccounts() : options));
+        client = client(ADMIN_USERNAME);
     }
 
     static RunningDavit start(Map<String, List<String>> users, List<String> manifests) {
         SpringBootVersions.check(warning -> {});
         RunningDavit started = new RunningDavit(users, false, Clock.systemUTC(), UnaryOperator.identity());
-        manifests.forEach(started::create);
+        manifests.forEach(started::createFromManifest);
         return started;
     }
 
     /**
      * Starts a server with an externally controlled clock.
      *
-     * @param controllers whether controllers will run against it
-     * @param more customizes the options
+     * @param withControllers whether controllers will run against it
+     * @param optionsCustomizer customizes the options
      */
-    static RunningDavit start(Clock clock, boolean controllers, UnaryOperator<DavitServerOptions> more) {
-        return new RunningDavit(Map.of(), controllers, clock, more);
+    static RunningDavit start(
+            Clock clock, boolean withControllers, UnaryOperator<DavitServerOptions> optionsCustomizer) {
+        return new RunningDavit(Map.of(), withControllers, clock, optionsCustomizer);
     }
 
     private StaticToken createToken(String name, List<String> groups) {
         String token = UUID.randomUUID().toString();
-        tokens.put(name, token);
+        tokensByUser.put(name, token);
         return new StaticToken(token, new Caller(name, "", groups, Map.of()));
     }
 
@@ -108,8 +112,8 @@ public final class RunningDavit implements AutoCloseable {
     /** Returns the user's client configuration, with timeouts that suit busy machines. */
     public Config config(String user) {
         return new ConfigBuilder(Config.empty())
-                .withConnectionTimeout(TIMEOUT_MILLIS)
-                .withRequestTimeout(TIMEOUT_MILLIS)
+                .withConnectionTimeout(REQUEST_TIMEOUT_MILLIS)
+                .withRequestTimeout(REQUEST_TIMEOUT_MILLIS)
                 .withMasterUrl(url().toString())
                 .withCaCertData(caData())
                 .withOauthToken(tokenOf(user))
@@ -120,7 +124,7 @@ public final class RunningDavit implements AutoCloseable {
 
     /** The bearer token of that user; {@code admin} is the administrator. */
     public String tokenOf(String user) {
-        String token = tokens.get(user);
+        String token = tokensByUser.get(user);
         if (token == null) {
             throw new IllegalArgumentException("no user " + user + ": add it with DavitExtension.builder().user(…)");
         }
@@ -151,7 +155,7 @@ public final class RunningDavit implements AutoCloseable {
         store.close();
     }
 
-    private void create(String resource) {
+    private void createFromManifest(String resource) {
         try (InputStream in = RunningDavit.class.getResourceAsStream(resource)) {
             if (in == null) {
                 throw new IllegalArgumentException("no resource " + resource + " on the class path");
@@ -170,10 +174,10 @@ public final class RunningDavit implements AutoCloseable {
     }
 
     private static boolean isEstablished(HasMetadata object) {
-        return object instanceof CustomResourceDefinition definition
-                && definition.getStatus() != null
-                && definition.getStatus().getConditions() != null
-                && definition.getStatus().getConditions().stream()
+        return object instanceof CustomResourceDefinition crd
+                && crd.getStatus() != null
+                && crd.getStatus().getConditions() != null
+                && crd.getStatus().getConditions().stream()
                         .anyMatch(each -> each.getType().equals("Established")
                                 && each.getStatus().equals("True"));
     }

@@ -12,18 +12,18 @@ import java.util.function.Supplier;
 interface RunningOperators {
 
     /** The number of consecutive idle checks that suffices on a busy machine. */
-    int IDLE_CHECKS = 5;
+    int DEFAULT_IDLE_CHECK_COUNT = 5;
 
     /** Returns whether the operators have seen all changes and are idle. */
     boolean isIdle();
 
     /** Returns the number of consecutive idle checks required before a test continues. */
     default int requiredIdleChecks() {
-        return IDLE_CHECKS;
+        return DEFAULT_IDLE_CHECK_COUNT;
     }
 
     /** Returns the error that keeps the operators from starting, if any. */
-    Optional<String> problem();
+    Optional<String> startupProblem();
 
     /** Returns the explanation of the resource's last reconciliation, or empty if there was none. */
     Optional<Explanation> explain(ObjectRef resource);

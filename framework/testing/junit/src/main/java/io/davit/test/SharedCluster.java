@@ -25,7 +25,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
 
     private final TestSettings settings;
     private final TestCrds crds = new TestCrds();
-    private final PermissionReport permissions = new PermissionReport();
+    private final PermissionReport permissionReport = new PermissionReport();
     private @Nullable KubernetesClient client;
 
     SharedCluster(TestSettings settings) {
@@ -42,7 +42,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     }
 
     private static SharedCluster start(TestSettings settings) {
-        if (settings.webhooks() == null) {
+        if (settings.webhookAddress() == null) {
             LOG.warn(
                     "Admission and conversion webhooks are disabled, because {} is set to none",
                     TestSettings.WEBHOOK_ADDRESS_PROPERTY);
@@ -50,7 +50,9 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
         if (settings.kubeconfig() != null) {
             return new ExistingCluster(settings.kubeconfig(), settings);
         }
-        return settings.k3s() == null ? new EmbeddedCluster(settings) : K3sCluster.start(settings.k3s(), settings);
+        return settings.k3sImageName() == null
+                ? new EmbeddedCluster(settings)
+                : K3sCluster.start(settings.k3sImageName(), settings);
     }
 
     /** Returns an administrator's client without custom resource classes, which therefore drops no fields. */
@@ -59,7 +61,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
         if (existing == null) {
             // Each wait is a watch, and as a WebSocket that would take a connection and a handshake.
             Config config =
-                    new ConfigBuilder(config()).withOnlyHttpWatches(true).build();
+                    new ConfigBuilder(adminConfig()).withOnlyHttpWatches(true).build();
             existing = Connections.clientBuilder(config, new KubernetesJson())
                     .withKubernetesSerialization(
                             new KubernetesSerialization(KotlinClasses.registerJacksonModule(new ObjectMapper()), true))
@@ -74,19 +76,19 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
         SharedCluster existing = instance;
         instance = null;
         if (existing != null) {
-            existing.permissions.finish();
+            existing.permissionReport.finish();
             existing.close();
             existing.client().close();
         }
     }
 
     /** Records every request of a user. Returns false if the cluster cannot, so that clients have to observe them. */
-    boolean tryRecordRequests(String user, AccountRequests requests) {
+    boolean tryRecordRequests(String user, ServiceAccountRequestLog requests) {
         return false;
     }
 
     /** Returns the administrator's client configuration. */
-    abstract Config config();
+    abstract Config adminConfig();
 
     /** Returns whether pods run in this cluster, so that their status need not be simulated. */
     abstract boolean runsPods();
@@ -119,7 +121,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     }
 
     /** Whether the operators keep running until this namespace is gone. Kubernetes takes at least five seconds to delete one. */
-    boolean awaitsDeletionOf(String namespace) {
+    boolean shouldAwaitNamespaceDeletion(String namespace) {
         return new NamespaceContent(client(), namespace).mayNeedOperators();
     }
 
@@ -134,8 +136,8 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     }
 
     /** Returns the permission usage aggregated over all tests. */
-    PermissionReport permissions() {
-        return permissions;
+    PermissionReport permissionReport() {
+        return permissionReport;
     }
 
     TestCrds crds() {

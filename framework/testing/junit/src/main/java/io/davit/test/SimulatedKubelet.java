@@ -20,41 +20,44 @@ import java.util.Set;
  */
 final class SimulatedKubelet implements ResourceEventHandler<Pod>, AutoCloseable {
 
-    private final ObjectAccess objects;
-    private final boolean completes;
-    private final SharedIndexInformer<Pod> pods;
+    private final ObjectAccess objectAccess;
+    private final boolean runsToCompletion;
+    private final SharedIndexInformer<Pod> podInformer;
     private volatile boolean closed;
 
-    private SimulatedKubelet(ObjectAccess objects, GenericKubernetesResource workload) {
-        this.objects = objects;
-        this.completes = workload.getKind().equals("Job");
-        this.pods = objects.client()
+    private SimulatedKubelet(ObjectAccess objectAccess, GenericKubernetesResource workload) {
+        this.objectAccess = objectAccess;
+        this.runsToCompletion = workload.getKind().equals("Job");
+        this.podInformer = objectAccess
+                .client()
                 .pods()
                 .inNamespace(workload.getMetadata().getNamespace())
-                .withLabelSelector(
-                        objects.serialization().convertValue(workload.get("spec", "selector"), LabelSelector.class))
+                .withLabelSelector(objectAccess
+                        .serialization()
+                        .convertValue(workload.get("spec", "selector"), LabelSelector.class))
                 .runnableInformer(0);
     }
 
     static SimulatedKubelet start(ObjectAccess objects, GenericKubernetesResource workload) {
         SimulatedKubelet kubelet = new SimulatedKubelet(objects, workload);
-        kubelet.pods.addEventHandler(kubelet).run();
+        kubelet.podInformer.addEventHandler(kubelet).run();
         return kubelet;
     }
 
     @Override
     public void onAdd(Pod pod) {
-        Set<String> unfinished = completes ? Set.of("Pending", "Running") : Set.of("Pending");
+        Set<String> unfinished = runsToCompletion ? Set.of("Pending", "Running") : Set.of("Pending");
         if (!unfinished.contains(pod.getStatus().getPhase())) {
             return;
         }
-        Object status = completes ? Map.of("phase", "Succeeded") : SimulatedStatus.statusFor(pod);
+        Object status = runsToCompletion ? Map.of("phase", "Succeeded") : SimulatedStatus.statusFor(pod);
         try {
-            objects.resource(ObjectRef.of(pod))
+            objectAccess
+                    .resource(ObjectRef.of(pod))
                     .subresource("status")
                     .patch(
                             PatchContext.of(PatchType.JSON_MERGE),
-                            objects.serialization().asJson(Map.of("status", status)));
+                            objectAccess.serialization().asJson(Map.of("status", status)));
         } catch (KubernetesClientException e) {
             // Closing interrupts a request whose response is still in flight.
             if (!closed && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
@@ -76,6 +79,6 @@ final class SimulatedKubelet implements ResourceEventHandler<Pod>, AutoCloseable
     @Override
     public void close() {
         closed = true;
-        pods.close();
+        podInformer.close();
     }
 }

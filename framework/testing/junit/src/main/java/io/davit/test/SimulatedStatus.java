@@ -33,12 +33,12 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedStatus {
 
     /** An address from the range reserved for documentation. */
-    private static final String ADDRESS = "192.0.2.1";
+    private static final String LOAD_BALANCER_IP = "192.0.2.1";
 
     private SimulatedStatus() {}
 
     /** Returns whether the object's readiness depends on its pods, and so on a node. */
-    static boolean runsPods(HasMetadata object) {
+    static boolean dependsOnPods(HasMetadata object) {
         return object instanceof Deployment
                 || object instanceof StatefulSet
                 || object instanceof ReplicaSet
@@ -68,10 +68,10 @@ final class SimulatedStatus {
                         .withAccessModes(it.getSpec().getAccessModes())
                         .withCapacity(it.getSpec().getResources().getRequests())
                         .build();
-            case Service it -> Map.of("loadBalancer", Map.of("ingress", List.of(Map.of("ip", ADDRESS))));
-            case Ingress it -> Map.of("loadBalancer", Map.of("ingress", List.of(Map.of("ip", ADDRESS))));
+            case Service it -> Map.of("loadBalancer", Map.of("ingress", List.of(Map.of("ip", LOAD_BALANCER_IP))));
+            case Ingress it -> Map.of("loadBalancer", Map.of("ingress", List.of(Map.of("ip", LOAD_BALANCER_IP))));
             case GenericKubernetesResource it
-            when ObjectRef.of(it).isCustom() ->
+            when ObjectRef.of(it).isCustomResource() ->
                 Map.of(
                         "observedGeneration",
                         generation,

@@ -16,12 +16,12 @@ final class TestCleanup {
 
     private static final Logger LOG = LoggerFactory.getLogger(TestCleanup.class);
 
-    private final TestRun run;
+    private final TestRun testRun;
     private final String namespace;
-    private @Nullable MissingPermissionsError rejection;
+    private @Nullable MissingPermissionsError permissionsError;
 
-    TestCleanup(TestRun run, String namespace) {
-        this.run = run;
+    TestCleanup(TestRun testRun, String namespace) {
+        this.testRun = testRun;
         this.namespace = namespace;
     }
 
@@ -32,64 +32,66 @@ final class TestCleanup {
      */
     @Nullable
     MissingPermissionsError run() {
-        List<ObjectRef> created = run.applied().created();
-        deleteObjects(created.stream().filter(ObjectRef::isCustom).toList());
+        List<ObjectRef> created = testRun.appliedObjects().createdNewestFirst();
+        deleteObjects(created.stream().filter(ObjectRef::isCustomResource).toList());
         deleteObjects(created.stream()
-                .filter(objectRef -> !objectRef.isCustom() && !namespace.equals(objectRef.namespace()))
+                .filter(objectRef -> !objectRef.isCustomResource() && !namespace.equals(objectRef.namespace()))
                 .toList());
-        if (run.collectsGarbage() && SharedCluster.get().awaitsDeletionOf(namespace)) {
+        if (testRun.collectsGarbage() && SharedCluster.get().shouldAwaitNamespaceDeletion(namespace)) {
             deleteObjects(List.of(new ObjectRef("v1", "Namespace", null, namespace)));
         } else {
             SharedCluster.get().discardNamespace(namespace);
         }
         try {
-            DeniedRequests.assertNone(run.operators());
+            DeniedRequests.assertNone(testRun.operators());
         } catch (MissingPermissionsError e) {
             recordDenial(e);
         }
-        return rejection;
+        return permissionsError;
     }
 
     private void deleteObjects(List<ObjectRef> refs) {
-        refs.forEach(objectRef -> run.objects().resource(objectRef).delete());
+        refs.forEach(objectRef -> testRun.objectAccess().resource(objectRef).delete());
         for (ObjectRef objectRef : refs) {
             try {
-                new Waits(run).until(objectRef, Expectation.ABSENT, "still exists");
+                new ClusterWaiter(testRun).awaitExpectation(objectRef, Expectation.ABSENT, "still exists");
             } catch (AssertionError e) {
                 if (e instanceof MissingPermissionsError missing) {
                     recordDenial(missing);
                 }
-                LOG.warn("After {}: {}\nRemoving its finalizers.", run.test().getSimpleName(), e.getMessage());
+                LOG.warn(
+                        "After {}: {}\nRemoving its finalizers.",
+                        testRun.testClass().getSimpleName(),
+                        e.getMessage());
                 removeFinalizers(objectRef);
             }
         }
     }
 
     private void recordDenial(MissingPermissionsError error) {
-        if (rejection == null) {
-            rejection = error;
+        if (permissionsError == null) {
+            permissionsError = error;
         } else {
-            rejection.addSuppressed(error);
+            permissionsError.addSuppressed(error);
         }
     }
 
     /** Removes an object's finalizers, so that nothing is left in the cluster even if the operators fail. */
     private void removeFinalizers(ObjectRef objectRef) {
         if (objectRef.kind().equals("Namespace")) {
-            run.definitions().kinds().stream()
-                    .flatMap(
-                            kind -> run
-                                    .objects()
-                                    .resources(kind.apiVersion(), kind.kind(), objectRef.name())
-                                    .list()
-                                    .getItems()
-                                    .stream())
+            testRun.crds().installedKinds().stream()
+                    .flatMap(kind -> testRun
+                            .objectAccess()
+                            .resources(kind.apiVersion(), kind.kind(), objectRef.name())
+                            .list()
+                            .getItems()
+                            .stream())
                     .map(ObjectRef::of)
                     .forEach(this::removeFinalizers);
             return;
         }
         try {
-            run.objects()
+            testRun.objectAccess()
                     .resource(objectRef)
                     .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"finalizers\":null}}");
         } catch (KubernetesClientException e) {

@@ -21,7 +21,7 @@ final class TestCrds {
     private static final Logger LOG = LoggerFactory.getLogger(TestCrds.class);
     private static final String FIELD_MANAGER = "davit-test";
 
-    private final Map<String, CustomResourceDefinition> installed = new HashMap<>();
+    private final Map<String, CustomResourceDefinition> installedCrdsByName = new HashMap<>();
     private final Set<String> createdNames = new HashSet<>();
 
     /**
@@ -32,9 +32,9 @@ final class TestCrds {
     synchronized void install(Collection<? extends Class<?>> kinds, KubernetesClient client) {
         for (CustomResourceDefinition desired : CrdGenerator.of(kinds)) {
             String name = desired.getMetadata().getName();
-            if (!desired.equals(installed.get(name))) {
+            if (!desired.equals(installedCrdsByName.get(name))) {
                 install(desired, client);
-                installed.put(name, desired);
+                installedCrdsByName.put(name, desired);
             }
         }
     }
@@ -44,19 +44,19 @@ final class TestCrds {
         for (CustomResourceDefinition desired : CrdGenerator.of(kinds)) {
             if (client.resource(desired).get() == null) {
                 install(desired, client);
-                installed.put(desired.getMetadata().getName(), desired);
+                installedCrdsByName.put(desired.getMetadata().getName(), desired);
             }
         }
     }
 
     private void install(CustomResourceDefinition desired, KubernetesClient client) {
         String name = desired.getMetadata().getName();
-        Resource<CustomResourceDefinition> definition = client.resource(desired);
-        CustomResourceDefinition existing = definition.get();
+        Resource<CustomResourceDefinition> crdResource = client.resource(desired);
+        CustomResourceDefinition existing = crdResource.get();
         if (existing == null) {
             createdNames.add(name);
         } else if (!isInstalledByTests(existing)) {
-            CustomResourceDefinition merged = definition
+            CustomResourceDefinition merged = crdResource
                     .dryRun()
                     .forceConflicts()
                     .fieldManager(FIELD_MANAGER)
@@ -69,31 +69,31 @@ final class TestCrds {
                                     + " classes describe; update or delete it, because tests do not modify CRDs that they did not install")
                             .formatted(client.getMasterUrl(), name));
         }
-        definition.forceConflicts().fieldManager(FIELD_MANAGER).serverSideApply();
-        definition.waitUntilCondition(TestCrds::isEstablished, 10, TimeUnit.SECONDS);
+        crdResource.forceConflicts().fieldManager(FIELD_MANAGER).serverSideApply();
+        crdResource.waitUntilCondition(TestCrds::isEstablished, 10, TimeUnit.SECONDS);
     }
 
     /** Returns the installed kinds, as references without names. */
-    synchronized List<ObjectRef> kinds() {
-        return installed.values().stream().map(TestCrds::toKindRef).toList();
+    synchronized List<ObjectRef> installedKinds() {
+        return installedCrdsByName.values().stream().map(TestCrds::toKindRef).toList();
     }
 
     /** Returns the CRD's kind in its storage version, which is readable without a conversion webhook. */
-    private static ObjectRef toKindRef(CustomResourceDefinition definition) {
-        String version = definition.getSpec().getVersions().stream()
+    private static ObjectRef toKindRef(CustomResourceDefinition crd) {
+        String version = crd.getSpec().getVersions().stream()
                 .filter(CustomResourceDefinitionVersion::getStorage)
                 .findFirst()
                 .orElseThrow()
                 .getName();
         return new ObjectRef(
-                definition.getSpec().getGroup() + "/" + version,
-                definition.getSpec().getNames().getKind(),
+                crd.getSpec().getGroup() + "/" + version,
+                crd.getSpec().getNames().getKind(),
                 null,
                 "");
     }
 
     /** Whether the cluster has a CRD of this name that no test installed. */
-    static boolean isForeign(String name, KubernetesClient client) {
+    static boolean isPreexisting(String name, KubernetesClient client) {
         CustomResourceDefinition existing = client.apiextensions()
                 .v1()
                 .customResourceDefinitions()
@@ -102,33 +102,33 @@ final class TestCrds {
         return existing != null && !isInstalledByTests(existing);
     }
 
-    private static boolean isInstalledByTests(CustomResourceDefinition definition) {
-        return definition.getMetadata().getManagedFields().stream()
+    private static boolean isInstalledByTests(CustomResourceDefinition crd) {
+        return crd.getMetadata().getManagedFields().stream()
                 .anyMatch(entry -> FIELD_MANAGER.equals(entry.getManager()));
     }
 
-    static boolean isEstablished(CustomResourceDefinition definition) {
-        return definition != null
-                && definition.getStatus() != null
-                && definition.getStatus().getConditions() != null
-                && definition.getStatus().getConditions().stream()
+    static boolean isEstablished(CustomResourceDefinition crd) {
+        return crd != null
+                && crd.getStatus() != null
+                && crd.getStatus().getConditions() != null
+                && crd.getStatus().getConditions().stream()
                         .anyMatch(each -> each.getType().equals("Established")
                                 && each.getStatus().equals("True"));
     }
 
     /** Deletes the CRDs that the tests installed, except those that are now in use. */
     synchronized void uninstall(KubernetesClient client) {
-        installed.forEach((name, definition) -> {
-            if (createdNames.contains(name) && isUnused(toKindRef(definition), client)) {
-                client.resource(definition).delete();
-            } else if (definition.getSpec().getVersions().size() > 1 && !isForeign(name, client)) {
+        installedCrdsByName.forEach((name, crd) -> {
+            if (createdNames.contains(name) && isUnused(toKindRef(crd), client)) {
+                client.resource(crd).delete();
+            } else if (crd.getSpec().getVersions().size() > 1 && !isPreexisting(name, client)) {
                 LOG.warn(
                         "The CRD {} stays in the cluster. A conversion webhook that the tests registered for it has stopped",
                         name);
             }
         });
         createdNames.clear();
-        installed.clear();
+        installedCrdsByName.clear();
     }
 
     private static boolean isUnused(ObjectRef kind, KubernetesClient client) {

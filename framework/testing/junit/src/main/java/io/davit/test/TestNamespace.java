@@ -25,24 +25,28 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
 
     private static final int MAX_PREFIX_LENGTH = 50;
 
-    private final TestRun run;
+    private final TestRun testRun;
     private final String name;
-    private final ConfigurableListableBeanFactory beans;
-    private final OperatorAccount account;
+    private final ConfigurableListableBeanFactory beanFactory;
+    private final OperatorServiceAccount serviceAccount;
     private volatile boolean exists;
-    private volatile @Nullable MissingPermissionsError refusal;
+    private volatile @Nullable MissingPermissionsError permissionsError;
 
-    TestNamespace(TestRun run, String name, ConfigurableListableBeanFactory beans, OperatorAccount account) {
-        this.run = run;
+    TestNamespace(
+            TestRun testRun,
+            String name,
+            ConfigurableListableBeanFactory beanFactory,
+            OperatorServiceAccount serviceAccount) {
+        this.testRun = testRun;
         this.name = name;
-        this.beans = beans;
-        this.account = account;
+        this.beanFactory = beanFactory;
+        this.serviceAccount = serviceAccount;
     }
 
     /** Returns a unique name, such as {@code webpagestest-1f3a9c} for {@code WebPagesTest}. */
     static String nameFor(Class<?> test) {
-        String words = test.getSimpleName().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
-        return words.substring(0, Math.min(words.length(), MAX_PREFIX_LENGTH)) + "-"
+        String prefix = test.getSimpleName().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+        return prefix.substring(0, Math.min(prefix.length(), MAX_PREFIX_LENGTH)) + "-"
                 + UUID.randomUUID().toString().substring(0, 6);
     }
 
@@ -57,18 +61,18 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
         if (exists) {
             return;
         }
-        KubernetesClient client = run.objects().client();
-        OperatedKinds kinds = OperatedKinds.of(beans);
-        Stream.of(kinds.primary(), kinds.secondary())
+        KubernetesClient client = testRun.objectAccess().client();
+        OperatedKinds kinds = OperatedKinds.of(beanFactory);
+        Stream.of(kinds.primaryKinds(), kinds.secondaryKinds())
                 .flatMap(Set::stream)
-                .forEach(run.objects().serialization()::registerKubernetesResource);
-        run.definitions().install(kinds.primary(), client);
-        if (!run.runsPods()) {
-            run.definitions().installMissing(kinds.secondary(), client);
+                .forEach(testRun.objectAccess().serialization()::registerKubernetesResource);
+        testRun.crds().install(kinds.primaryKinds(), client);
+        if (!testRun.runsPods()) {
+            testRun.crds().installMissing(kinds.secondaryKinds(), client);
         }
         create(name, client);
         exists = true;
-        account.grantInNamespace();
+        serviceAccount.grantInNamespace();
     }
 
     static void create(String name, KubernetesClient client) {
@@ -101,27 +105,27 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
 
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
-        remove();
+        deleteNamespace();
     }
 
     /** Called without a {@code ContextClosedEvent} if the application failed to start. */
     @Override
     public void destroy() {
-        remove();
+        deleteNamespace();
     }
 
-    private void remove() {
+    private void deleteNamespace() {
         if (exists) {
             exists = false;
-            account.grantClusterWide();
-            recordDenial(new TestCleanup(run, name).run());
+            serviceAccount.grantClusterWide();
+            recordDenial(new TestCleanup(testRun, name).run());
         }
     }
 
     /** Stores the denied requests of a cleanup, which are null if there were none. */
-    void recordDenial(@Nullable MissingPermissionsError rejected) {
-        if (refusal == null) {
-            refusal = rejected;
+    void recordDenial(@Nullable MissingPermissionsError error) {
+        if (permissionsError == null) {
+            permissionsError = error;
         }
     }
 
@@ -129,9 +133,9 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
      * @throws MissingPermissionsError if an operator request was denied during a cleanup
      */
     void assertNoDenials() {
-        MissingPermissionsError rejected = refusal;
-        if (rejected != null) {
-            throw rejected;
+        MissingPermissionsError error = permissionsError;
+        if (error != null) {
+            throw error;
         }
     }
 }

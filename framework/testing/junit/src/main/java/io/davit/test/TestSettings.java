@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
  * DAVIT_TEST_KUBECONFIG}.
  *
  * @param kubeconfig {@code davit.test.kubeconfig}: an existing cluster, or null for an API server in this JVM
- * @param k3s {@code davit.test.k3s}: an image such as {@code rancher/k3s:v1.35.1-k3s1} to start with Testcontainers, or
+ * @param k3sImageName {@code davit.test.k3s}: an image such as {@code rancher/k3s:v1.35.1-k3s1} to start with Testcontainers, or
  *     null
  * @param nodes {@code davit.test.nodes}: the number of nodes to simulate in this JVM, or a file that describes them, so
  *     that Deployments become available and Jobs complete
  * @param timeout {@code davit.test.timeout}: the timeout for waits, such as {@code 30s}
- * @param webhooks {@code davit.test.webhook-address}: where the API server reaches this JVM; null for {@code none},
+ * @param webhookAddress {@code davit.test.webhook-address}: where the API server reaches this JVM; null for {@code none},
  *     which disables webhooks
  */
 record TestSettings(
         @Nullable Path kubeconfig,
-        @Nullable String k3s,
+        @Nullable String k3sImageName,
         TestNodes nodes,
         Duration timeout,
-        @Nullable WebhookAddress webhooks) {
+        @Nullable WebhookAddress webhookAddress) {
 
     static final String WEBHOOK_ADDRESS_PROPERTY = "davit.test.webhook-address";
 
@@ -74,10 +74,10 @@ record TestSettings(
             throw new IllegalArgumentException(
                     KUBECONFIG_PROPERTY + " and " + K3S_PROPERTY + " are both set: tests run against one cluster");
         }
-        boolean real = kubeconfig.isPresent() || k3s.isPresent();
+        boolean externalCluster = kubeconfig.isPresent() || k3s.isPresent();
         Duration timeout = setting.apply(TIMEOUT_PROPERTY)
                 .map(TestSettings::parseDuration)
-                .orElse(Duration.ofSeconds(real ? 120 : 10));
+                .orElse(Duration.ofSeconds(externalCluster ? 120 : 10));
         TestNodes nodes =
                 setting.apply(NODES_PROPERTY).map(TestSettings::parseNodes).orElse(TestNodes.NONE);
         Optional<String> address = setting.apply(WEBHOOK_ADDRESS_PROPERTY);

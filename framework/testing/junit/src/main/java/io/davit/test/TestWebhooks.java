@@ -14,10 +14,10 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  * Configures the admission and conversion webhooks of a test class. They register by URL with a CA bundle before the first test, and unregister after
  * the last.
  *
- * @param name of the webhook configurations
+ * @param configurationName of the webhook configurations
  * @param properties override the application's
  */
-record TestWebhooks(SharedCluster cluster, String name, Map<String, Object> properties)
+record TestWebhooks(SharedCluster cluster, String configurationName, Map<String, Object> properties)
         implements BeanFactoryPostProcessor {
 
     static final String ENABLED_PROPERTY = "davit.webhook.enabled";
@@ -29,12 +29,12 @@ record TestWebhooks(SharedCluster cluster, String name, Map<String, Object> prop
 
     /** Call before the application's auto-configurations are evaluated. */
     void configure() {
-        WebhookAddress address = cluster.settings().webhooks();
+        WebhookAddress address = cluster.settings().webhookAddress();
         properties.put(ENABLED_PROPERTY, address != null);
         if (address == null) {
             return;
         }
-        properties.put("davit.webhook.name", name);
+        properties.put("davit.webhook.name", configurationName);
         properties.put("davit.webhook.host", address.host());
         if (address.port() != 0) {
             properties.put("davit.webhook.port", address.port());
@@ -46,34 +46,34 @@ record TestWebhooks(SharedCluster cluster, String name, Map<String, Object> prop
     /** Skips CRDs that the tests did not install, because a conversion webhook applies to the whole cluster. */
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-        if (!(cluster instanceof ExistingCluster) || cluster.settings().webhooks() == null) {
+        if (!(cluster instanceof ExistingCluster) || cluster.settings().webhookAddress() == null) {
             return;
         }
-        List<String> converted = OperatedKinds.of(beans).converted().stream()
+        List<String> converted = OperatedKinds.of(beans).convertedKinds().stream()
                 .map(HasMetadata::getFullResourceName)
                 .distinct()
                 .toList();
-        List<String> foreign = converted.stream()
-                .filter(crd -> TestCrds.isForeign(crd, cluster.client()))
+        List<String> preexisting = converted.stream()
+                .filter(crd -> TestCrds.isPreexisting(crd, cluster.client()))
                 .toList();
-        if (foreign.isEmpty()) {
+        if (preexisting.isEmpty()) {
             return;
         }
-        if (foreign.size() < converted.size()) {
+        if (preexisting.size() < converted.size()) {
             throw new IllegalStateException(
                     ("the application converts the CRDs %s, but the cluster already has %s, which tests do not change;"
                                     + " install all of them or none")
-                            .formatted(converted, foreign));
+                            .formatted(converted, preexisting));
         }
         properties.put("davit.webhook.conversions", false);
         LOG.warn(
                 "The application's conversion webhook is not tested: the cluster already has the CRDs {}, and tests do not change"
                         + " their spec.conversion",
-                foreign);
+                preexisting);
     }
 
     /** The remedy to append if this startup failure is a failed webhook registration; otherwise empty. */
-    static String remedy(String failure) {
+    static String registrationFailureHint(String failure) {
         return failure.startsWith("the webhooks were not registered")
                 ? ". Set -D%s to the address at which the API server reaches this JVM, or to none to test without webhooks"
                         .formatted(TestSettings.WEBHOOK_ADDRESS_PROPERTY)

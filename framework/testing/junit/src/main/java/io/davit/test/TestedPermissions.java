@@ -33,7 +33,7 @@ final class TestedPermissions {
     private static final Logger LOG = LoggerFactory.getLogger(TestedPermissions.class);
 
     /** The API server checks these during admission; no request has them as its verb. */
-    private static final Set<String> CHECKED_IN_ADMISSION =
+    private static final Set<String> ADMISSION_CHECKED_VERBS =
             Set.of("bind", "escalate", "impersonate", "approve", "sign", "attest");
 
     private static final String WEBHOOK_CONFIGURATION_CLASS = "io.davit.webhook.boot.WebhookAutoConfiguration";
@@ -59,19 +59,19 @@ final class TestedPermissions {
 
     private final String namespace;
     private final List<Class<?>> classes;
-    private final List<Permission> declared;
-    private final List<Permission> granted;
+    private final List<Permission> declaredPermissions;
+    private final List<Permission> grantedPermissions;
     private final Map<HeldRule, Permission> permissionsByRule = new HashMap<>();
-    private final AccountRequests requests;
-    private volatile boolean seesOnlyRequests;
+    private final ServiceAccountRequestLog requestLog;
+    private volatile boolean observesClientSideOnly;
 
     private TestedPermissions(String namespace, List<Class<?>> classes, RecordedPermissions permissions) {
         this.namespace = namespace;
         this.classes = classes;
-        this.declared = RunningOperatorPermissions.collect(classes);
-        this.granted = permissions.applyTo(declared);
-        granted.forEach(permission -> permissionsByRule.put(toHeldRule(permission), permission));
-        this.requests = new AccountRequests(
+        this.declaredPermissions = RunningOperatorPermissions.collect(classes);
+        this.grantedPermissions = permissions.applyTo(declaredPermissions);
+        grantedPermissions.forEach(permission -> permissionsByRule.put(toHeldRule(permission), permission));
+        this.requestLog = new ServiceAccountRequestLog(
                 namespace,
                 serviceAccountPermissions().stream().map(this::toHeldRule).toList());
     }
@@ -79,11 +79,11 @@ final class TestedPermissions {
     /**
      * Computes the permissions of an application.
      *
-     * @param watched the only namespace that the operators watch
+     * @param watchedNamespace the only namespace that the operators watch
      * @param permissions the permissions recorded by earlier tests, which the chart follows
      */
     static TestedPermissions of(
-            ConfigurableListableBeanFactory beans, String watched, RecordedPermissions permissions) {
+            ConfigurableListableBeanFactory beans, String watchedNamespace, RecordedPermissions permissions) {
         List<Class<?>> classes = new ArrayList<>();
         for (String name : beans.getBeanDefinitionNames()) {
             Class<?> type = beans.getType(name, false);
@@ -91,7 +91,7 @@ final class TestedPermissions {
                 classes.add(ClassUtils.getUserClass(type));
             }
         }
-        return new TestedPermissions(watched, classes, permissions);
+        return new TestedPermissions(watchedNamespace, classes, permissions);
     }
 
     private static boolean needsPermissions(Class<?> type) {
@@ -113,16 +113,16 @@ final class TestedPermissions {
     }
 
     /** Returns the permissions that the chart would grant, unmerged. */
-    List<Permission> granted() {
-        return granted;
+    List<Permission> grantedPermissions() {
+        return grantedPermissions;
     }
 
     /** Returns the granted permissions plus those that the chart's templates add for webhooks. */
     List<Permission> serviceAccountPermissions() {
-        return granted.isEmpty()
+        return grantedPermissions.isEmpty()
                         || !ClassUtils.isPresent(WEBHOOK_CONFIGURATION_CLASS, TestedPermissions.class.getClassLoader())
-                ? granted
-                : Stream.concat(granted.stream(), WEBHOOK_REGISTRATION_PERMISSIONS.stream())
+                ? grantedPermissions
+                : Stream.concat(grantedPermissions.stream(), WEBHOOK_REGISTRATION_PERMISSIONS.stream())
                         .toList();
     }
 
@@ -131,12 +131,12 @@ final class TestedPermissions {
     }
 
     /** Returns the permissions that the classes declare, unmerged. */
-    List<Permission> declared() {
-        return declared;
+    List<Permission> declaredPermissions() {
+        return declaredPermissions;
     }
 
-    AccountRequests requests() {
-        return requests;
+    ServiceAccountRequestLog requestLog() {
+        return requestLog;
     }
 
     /**
@@ -146,13 +146,18 @@ final class TestedPermissions {
      * @param base the path prefix of the API server's URL
      * @param recordsDecisions whether this is the only source of authorization results
      */
-    Interceptor requestObserver(Class<?> test, String base, boolean recordsDecisions) {
-        seesOnlyRequests = recordsDecisions;
-        Set<CodeSource> homes = Stream.concat(Stream.of(test), classes.stream())
+    Interceptor createRequestInterceptor(Class<?> test, String base, boolean recordsDecisions) {
+        observesClientSideOnly = recordsDecisions;
+        Set<CodeSource> applicationCodeSources = Stream.concat(Stream.of(test), classes.stream())
                 .flatMap(type -> codeSource(type).stream())
                 .collect(Collectors.toSet());
-        return new ObservedRequests(
-                requests, base, type -> codeSource(type).filter(homes::contains).isPresent(), recordsDecisions);
+        return new RequestRecordingInterceptor(
+                requestLog,
+                base,
+                type -> codeSource(type)
+                        .filter(applicationCodeSources::contains)
+                        .isPresent(),
+                recordsDecisions);
     }
 
     private static Optional<CodeSource> codeSource(Class<?> type) {
@@ -161,15 +166,16 @@ final class TestedPermissions {
 
     /** Returns a message for each request denied since the last call, with the rule that would allow it. */
     List<String> describeDeniedRequests() {
-        return DeniedRequests.describe(requests, () -> PermissionAdvice.forClasses(classes), namespace);
+        return DeniedRequests.describe(requestLog, () -> PermissionAdvice.forClasses(classes), namespace);
     }
 
     /** Returns the granted permissions that no request has used. */
-    List<Permission> unused() {
-        Map<Boolean, List<Permission>> byUnknown = requests.unusedPermissions().stream()
+    List<Permission> unusedPermissions() {
+        Map<Boolean, List<Permission>> byUnknown = requestLog.unusedPermissions().stream()
                 .flatMap(each -> Stream.ofNullable(permissionsByRule.get(each.held()))
                         .map(permission -> permission.retainVerbs(each.verbs())))
-                .collect(Collectors.partitioningBy(permission -> seesOnlyRequests && isCheckedInAdmission(permission)));
+                .collect(Collectors.partitioningBy(
+                        permission -> observesClientSideOnly && isCheckedInAdmission(permission)));
         List<Permission> unknown = byUnknown.getOrDefault(true, List.of());
         if (!unknown.isEmpty()) {
             LOG.info(
@@ -181,16 +187,16 @@ final class TestedPermissions {
 
     private static boolean isCheckedInAdmission(Permission permission) {
         return permission.resource().endsWith("/finalizers")
-                || !Collections.disjoint(permission.verbs(), CHECKED_IN_ADMISSION);
+                || !Collections.disjoint(permission.verbs(), ADMISSION_CHECKED_VERBS);
     }
 
     /** Returns the permissions that requests needed but were not granted. */
-    List<Permission> ungranted() {
-        return requests.ungranted().stream().map(this::toPermission).toList();
+    List<Permission> ungrantedPermissions() {
+        return requestLog.ungrantedActions().stream().map(this::toPermission).toList();
     }
 
     private Permission toPermission(Action.OnResource action) {
-        PermissionAdvice.Caller by = requests.callerOf(action);
+        PermissionAdvice.Caller by = requestLog.callerOf(action);
         String name = DeniedRequests.resourceNameOf(action);
         return new Permission(
                 action.namespace().equals(namespace) ? PermissionScope.WATCHED : PermissionScope.CLUSTER,

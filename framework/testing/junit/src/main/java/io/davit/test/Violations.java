@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Violations {
 
-    private static final ObjectMapper MAPPER = new KubernetesJson().mapper();
+    private static final ObjectMapper OBJECT_MAPPER = new KubernetesJson().mapper();
 
     private Violations() {}
 
@@ -68,7 +68,7 @@ public final class Violations {
     /** Converts from the client's Jackson tree to the server's. */
     private static ObjectNode toJson(Object value) {
         try {
-            return Json.parseObject(MAPPER.writeValueAsBytes(value));
+            return Json.parseObject(OBJECT_MAPPER.writeValueAsBytes(value));
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("cannot be written as JSON: " + e.getOriginalMessage(), e);
         }

@@ -33,9 +33,9 @@ import tools.jackson.databind.node.ObjectNode;
 class AdmissionWebhookTest {
 
     private final KubernetesClient client;
-    private final List<ObjectNode> requests = Collections.synchronizedList(new ArrayList<>());
-    private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
-    private final WebhookServer webhook = new WebhookServer(List.of("127.0.0.1"), this::respond);
+    private final List<ObjectNode> admissionRequests = Collections.synchronizedList(new ArrayList<>());
+    private final CompletableFuture<Boolean> testFinished = new CompletableFuture<>();
+    private final WebhookServer webhookServer = new WebhookServer(List.of("127.0.0.1"), this::handleAdmissionRequest);
     private final List<HasMetadata> configurations = new ArrayList<>();
 
     AdmissionWebhookTest(RunningDavit davit) {
@@ -48,15 +48,15 @@ class AdmissionWebhookTest {
     }
 
     @AfterEach
-    void stop() {
-        finished.complete(true);
+    void tearDown() {
+        testFinished.complete(true);
         configurations.forEach(each -> client.resource(each).delete());
-        webhook.close();
+        webhookServer.close();
         client.close();
     }
 
     @Test
-    void allowsAndDenies() {
+    void appliesValidatingWebhookDecision() {
         registerValidating("");
 
         assertThat(createConfigMap("fine", Map.of()).getMetadata().getUid()).isNotEmpty();
@@ -67,7 +67,7 @@ class AdmissionWebhookTest {
                             .isEqualTo("admission webhook \"judge.example.com\" denied the request: not today");
                     assertThat(rejection.getCode()).isEqualTo(403);
                 });
-        assertThat(requests).first().satisfies(request -> {
+        assertThat(admissionRequests).first().satisfies(request -> {
             assertThat(request.path("operation").asString()).isEqualTo("CREATE");
             assertThat(request.path("kind").path("kind").asString()).isEqualTo("ConfigMap");
             assertThat(request.path("userInfo").path("username").asString()).isEqualTo("admin");
@@ -78,23 +78,23 @@ class AdmissionWebhookTest {
     }
 
     @Test
-    void mutatesAndIsReinvokedAfterOtherMutations() {
+    void reinvokesMutatingWebhookAfterLaterMutation() {
         registerMutating("first", "IfNeeded");
         registerMutating("second", "Never");
 
         ConfigMap created = createConfigMap("counted", Map.of("count", "0"));
 
         assertThat(created.getData()).as("first, second, and first again").containsEntry("count", "3");
-        assertThat(requests).hasSize(3);
+        assertThat(admissionRequests).hasSize(3);
     }
 
     @Test
-    void passesDryRunAndStoresNothing() {
+    void callsWebhookOnDryRunWithoutStoringObject() {
         registerValidating("");
 
         client.configMaps().resource(configMap("dry", Map.of())).dryRun().create();
 
-        assertThat(requests)
+        assertThat(admissionRequests)
                 .singleElement()
                 .satisfies(request ->
                         assertThat(request.path("dryRun").asBoolean()).isTrue());
@@ -102,7 +102,7 @@ class AdmissionWebhookTest {
     }
 
     @Test
-    void waitsNoLongerThanItsTimeout() {
+    void failsRequestWhenWebhookTimesOut() {
         registerValidating("\"timeoutSeconds\":1,");
 
         assertThatExceptionOfType(KubernetesClientException.class)
@@ -113,7 +113,7 @@ class AdmissionWebhookTest {
 
     @Test
     void failsOpenWithTheIgnorePolicy() {
-        webhook.close();
+        webhookServer.close();
         registerValidating("\"failurePolicy\":\"Ignore\",");
 
         assertThat(createConfigMap("unasked", Map.of("deny", "never heard"))
@@ -123,7 +123,7 @@ class AdmissionWebhookTest {
     }
 
     @Test
-    void trustsOnlyTheCaBundle() {
+    void rejectsWebhookCertificateNotSignedByCaBundle() {
         Keyring others = Keyring.inMemory(HostNames.of(List.of("127.0.0.1")), Clock.systemUTC());
         createConfiguration("Validating", "judge", WebhookServer.caBundle(others), "");
 
@@ -133,9 +133,9 @@ class AdmissionWebhookTest {
     }
 
     @Test
-    void cannotBlockItsOwnDeletion() {
-        webhook.close();
-        HasMetadata everything = createConfiguration("Validating", "judge", webhook.caBundle(), "");
+    void skipsWebhookWhenDeletingWebhookConfiguration() {
+        webhookServer.close();
+        HasMetadata everything = createConfiguration("Validating", "judge", webhookServer.caBundle(), "");
         assertThatExceptionOfType(KubernetesClientException.class)
                 .isThrownBy(() -> createConfigMap("refused", Map.of()));
 
@@ -144,21 +144,22 @@ class AdmissionWebhookTest {
         assertThat(createConfigMap("taken", Map.of()).getMetadata().getUid()).isNotEmpty();
     }
 
-    private void registerValidating(String more) {
-        createConfiguration("Validating", "judge", webhook.caBundle(), more);
+    private void registerValidating(String extraFields) {
+        createConfiguration("Validating", "judge", webhookServer.caBundle(), extraFields);
     }
 
     private void registerMutating(String name, String reinvocation) {
-        createConfiguration("Mutating", name, webhook.caBundle(), "\"reinvocationPolicy\":\"" + reinvocation + "\",");
+        createConfiguration(
+                "Mutating", name, webhookServer.caBundle(), "\"reinvocationPolicy\":\"" + reinvocation + "\",");
     }
 
-    private HasMetadata createConfiguration(String kind, String name, String bundle, String more) {
+    private HasMetadata createConfiguration(String kind, String name, String bundle, String extraFields) {
         HasMetadata created = client.resource("""
                 {"apiVersion":"admissionregistration.k8s.io/v1","kind":"%sWebhookConfiguration","metadata":{"name":"%s"},
                  "webhooks":[{"name":"%s.example.com","admissionReviewVersions":["v1"],"sideEffects":"None",%s
                   "clientConfig":{"url":"%s","caBundle":"%s"},
                   "rules":[{"apiGroups":["*"],"apiVersions":["*"],"operations":["CREATE","DELETE"],
-                   "resources":["configmaps","validatingwebhookconfigurations"]}]}]}""".formatted(kind, name, name, more, webhook.url(), bundle))
+                   "resources":["configmaps","validatingwebhookconfigurations"]}]}]}""".formatted(kind, name, name, extraFields, webhookServer.url(), bundle))
                 .create();
         configurations.add(created);
         return created;
@@ -178,11 +179,11 @@ class AdmissionWebhookTest {
                 .build();
     }
 
-    private ObjectNode respond(ObjectNode request) {
-        requests.add(request);
+    private ObjectNode handleAdmissionRequest(ObjectNode request) {
+        admissionRequests.add(request);
         var data = request.path("object").path("data");
         if (data.has("hang")) {
-            finished.join();
+            testFinished.join();
         }
         ObjectNode response = Json.object().put("allowed", !data.has("deny"));
         if (data.has("deny")) {

@@ -10,7 +10,7 @@ class ApplicationStartTest {
 
     private static final String MESSAGE_PREFIX = "the application of ApplicationStartTest did not start: ";
 
-    private static IllegalStateException reportedFailure(Throwable cause) {
+    private static IllegalStateException toStartFailure(Throwable cause) {
         return ApplicationStart.toStartFailure(
                 ApplicationStartTest.class,
                 new IllegalStateException(
@@ -20,21 +20,21 @@ class ApplicationStartTest {
     @Test
     void reportsTheCauseInOneLine() {
         IllegalArgumentException cause = new IllegalArgumentException("two mistakes:\n\n    one\n    two");
-        assertThat(reportedFailure(new BeanCreationException("operators", "it failed", cause)))
+        assertThat(toStartFailure(new BeanCreationException("operators", "it failed", cause)))
                 .hasMessage(MESSAGE_PREFIX + "two mistakes: one two")
                 .hasCause(cause);
     }
 
     @Test
     void includesTheRootCause() {
-        assertThat(reportedFailure(
+        assertThat(toStartFailure(
                         new IllegalStateException("the cluster cannot be used", new RuntimeException("refused"))))
                 .hasMessage(MESSAGE_PREFIX + "the cluster cannot be used: refused");
     }
 
     @Test
     void reportsMissingSpringDependencies() {
-        assertThat(reportedFailure(
+        assertThat(toStartFailure(
                         new BeanCreationException("schemas", "it failed", new NoSuchBeanDefinitionException("mysql"))))
                 .hasMessage(MESSAGE_PREFIX + "No bean named 'mysql' available")
                 .hasNoCause();

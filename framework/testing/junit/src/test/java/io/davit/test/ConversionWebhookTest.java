@@ -45,8 +45,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Timeout(60)
 class ConversionWebhookTest {
 
-    private final WebhookServer webhook =
-            new WebhookServer(List.of("127.0.0.1", "converter.default.svc"), ConversionWebhookTest::respond);
+    private final WebhookServer webhookServer = new WebhookServer(
+            List.of("127.0.0.1", "converter.default.svc"), ConversionWebhookTest::handleConversionRequest);
     private final KubernetesClient client;
 
     ConversionWebhookTest(RunningDavit davit) {
@@ -59,8 +59,8 @@ class ConversionWebhookTest {
     }
 
     @AfterEach
-    void stop() {
-        webhook.close();
+    void tearDown() {
+        webhookServer.close();
         client.apiextensions()
                 .v1()
                 .customResourceDefinitions()
@@ -70,15 +70,15 @@ class ConversionWebhookTest {
                 .v1()
                 .customResourceDefinitions()
                 .withName("routes.example.com")
-                .waitUntilCondition(gone -> gone == null, 10, TimeUnit.SECONDS);
+                .waitUntilCondition(crd -> crd == null, 10, TimeUnit.SECONDS);
         client.close();
     }
 
     @Test
-    void convertsWhatIsReadListedWatchedAndWritten() throws InterruptedException {
+    void convertsObjectsOnGetListWatchAndWrite() throws InterruptedException {
         createCrd(urlField(), caBundle());
-        BlockingQueue<String> seen = new LinkedBlockingQueue<>();
-        try (var watch = routes("v2").watch(recordingWatcher(seen))) {
+        BlockingQueue<String> events = new LinkedBlockingQueue<>();
+        try (var watch = routes("v2").watch(recordingWatcher(events))) {
             createRoute("v1", "a", Map.of("hostPort", "h:1"));
             createRoute("v2", "b", Map.of("host", "g", "port", "2"));
 
@@ -87,17 +87,17 @@ class ConversionWebhookTest {
             assertThat(routes("v2").list().getItems())
                     .extracting(each -> each.get("spec", "host"))
                     .containsExactly("h", "g");
-            assertThat(seen.poll(10, TimeUnit.SECONDS)).isEqualTo("ADDED a {host=h, port=1}");
-            assertThat(seen.poll(10, TimeUnit.SECONDS)).isEqualTo("ADDED b {host=g, port=2}");
+            assertThat(events.poll(10, TimeUnit.SECONDS)).isEqualTo("ADDED a {host=h, port=1}");
+            assertThat(events.poll(10, TimeUnit.SECONDS)).isEqualTo("ADDED b {host=g, port=2}");
 
             routes("v2").withName("a").patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"port\":\"8\"}}");
-            assertThat(seen.poll(10, TimeUnit.SECONDS)).isEqualTo("MODIFIED a {host=h, port=8}");
+            assertThat(events.poll(10, TimeUnit.SECONDS)).isEqualTo("MODIFIED a {host=h, port=8}");
             assertThat(routeSpec("v1", "a")).isEqualTo("{hostPort=h:8}");
         }
     }
 
     @Test
-    void resolvesAServiceAndVerifiesItsName() throws SocketException {
+    void callsWebhookThroughServiceReference() throws SocketException {
         client.resource("""
                 {"apiVersion":"v1","kind":"Service","metadata":{"name":"converter","namespace":"default"},
                  "spec":{"ports":[{"name":"https","port":443}]}}""").create();
@@ -105,14 +105,15 @@ class ConversionWebhookTest {
                 {"apiVersion":"discovery.k8s.io/v1","kind":"EndpointSlice","addressType":"IPv4",
                  "metadata":{"name":"converter-1","namespace":"default","labels":{"kubernetes.io/service-name":"converter"}},
                  "ports":[{"name":"https","port":%d,"protocol":"TCP"}],
-                 "endpoints":[{"addresses":["%s"],"conditions":{"ready":true}}]}""".formatted(webhook.port(), localAddress())).create();
+                 "endpoints":[{"addresses":["%s"],"conditions":{"ready":true}}]}""".formatted(webhookServer.port(), findNonLoopbackAddress()))
+                .create();
         createCrd("\"service\":{\"namespace\":\"default\",\"name\":\"converter\",\"path\":\"/convert\"}", caBundle());
         createRoute("v2", "a", Map.of("host", "h", "port", "1"));
         assertThat(routeSpec("v1", "a")).isEqualTo("{hostPort=h:1}");
     }
 
     @Test
-    void trustsOnlyTheCaBundle() {
+    void rejectsWebhookCertificateNotSignedByCaBundle() {
         Keyring others = Keyring.inMemory(HostNames.of(List.of("127.0.0.1")), Clock.systemUTC());
         createCrd(urlField(), WebhookServer.caBundle(others));
         assertThatThrownBy(() -> createRoute("v2", "a", Map.of("host", "h", "port", "1")))
@@ -163,7 +164,7 @@ class ConversionWebhookTest {
     }
 
     /** An address of this machine that an endpoint may have: loopback ones it may not. */
-    private static String localAddress() throws SocketException {
+    private static String findNonLoopbackAddress() throws SocketException {
         Optional<String> address = NetworkInterface.networkInterfaces()
                 .flatMap(NetworkInterface::inetAddresses)
                 .filter(each -> each instanceof Inet4Address && !each.isLoopbackAddress() && !each.isLinkLocalAddress())
@@ -174,11 +175,11 @@ class ConversionWebhookTest {
     }
 
     private String urlField() {
-        return "\"url\":\"" + webhook.url() + "\"";
+        return "\"url\":\"" + webhookServer.url() + "\"";
     }
 
     private String caBundle() {
-        return webhook.caBundle();
+        return webhookServer.caBundle();
     }
 
     private MixedOperation<
@@ -219,22 +220,22 @@ class ConversionWebhookTest {
                 .toString();
     }
 
-    private static Watcher<GenericKubernetesResource> recordingWatcher(BlockingQueue<String> seen) {
+    private static Watcher<GenericKubernetesResource> recordingWatcher(BlockingQueue<String> events) {
         return new Watcher<>() {
             @Override
             public void eventReceived(Action action, GenericKubernetesResource route) {
-                seen.add(action + " " + route.getMetadata().getName() + " "
+                events.add(action + " " + route.getMetadata().getName() + " "
                         + new java.util.TreeMap<>(route.<Map<String, Object>>get("spec")));
             }
 
             @Override
             public void onClose(WatcherException cause) {
-                seen.add(String.valueOf(cause.getMessage()));
+                events.add(String.valueOf(cause.getMessage()));
             }
         };
     }
 
-    private static ObjectNode respond(ObjectNode request) {
+    private static ObjectNode handleConversionRequest(ObjectNode request) {
         String desired = request.path("desiredAPIVersion").asString();
         ObjectNode response = Json.object();
         response.putObject("result").put("status", "Success");

@@ -124,7 +124,7 @@ class ExistingClusterTest {
     static class FailingToStart extends Admitting {}
 
     @BeforeEach
-    void useTheGivenCluster(@TempDir Path directory) throws IOException {
+    void writeKubeconfigAndSetProperty(@TempDir Path directory) throws IOException {
         SharedCluster.stop();
         Config config = davit.config("admin");
         Path kubeconfig = Files.writeString(directory.resolve("kubeconfig"), """
@@ -138,14 +138,14 @@ class ExistingClusterTest {
     }
 
     @AfterEach
-    void stop() {
+    void tearDown() {
         List.of(KUBECONFIG_PROPERTY, TIMEOUT_PROPERTY, TestSettings.WEBHOOK_ADDRESS_PROPERTY)
                 .forEach(System::clearProperty);
         SharedCluster.stop();
         davit.close();
     }
 
-    private static List<String> failuresOf(Class<?> test, Map<String, String> properties) {
+    private static List<String> runAndCollectFailures(Class<?> test, Map<String, String> properties) {
         properties.forEach(System::setProperty);
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create().execute(request().selectors(selectClass(test)).build(), listener);
@@ -157,8 +157,8 @@ class ExistingClusterTest {
 
     @Test
     void callsWebhooksAndUnregistersThem() {
-        assertThat(failuresOf(Admitting.class, Map.of())).isEmpty();
-        assertThat(failuresOf(Converting.class, Map.of(TestSettings.WEBHOOK_ADDRESS_PROPERTY, "localhost")))
+        assertThat(runAndCollectFailures(Admitting.class, Map.of())).isEmpty();
+        assertThat(runAndCollectFailures(Converting.class, Map.of(TestSettings.WEBHOOK_ADDRESS_PROPERTY, "localhost")))
                 .isEmpty();
 
         var admission = client.admissionRegistration().v1();
@@ -175,7 +175,7 @@ class ExistingClusterTest {
                 CrdGenerator.of(List.of(Rope.class, RopeV2.class)).getFirst();
         CustomResourceDefinition installed = client.resource(crd).create();
 
-        assertThat(failuresOf(Admitting.class, Map.of())).isEmpty();
+        assertThat(runAndCollectFailures(Admitting.class, Map.of())).isEmpty();
 
         assertThat(client.resource(crd).get().getSpec()).isEqualTo(installed.getSpec());
     }
@@ -185,7 +185,7 @@ class ExistingClusterTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             String address = "127.0.0.1:" + taken.getLocalPort();
 
-            assertThat(failuresOf(
+            assertThat(runAndCollectFailures(
                             FailingToStart.class,
                             Map.of(TestSettings.WEBHOOK_ADDRESS_PROPERTY, address, TIMEOUT_PROPERTY, "2s")))
                     .singleElement()
@@ -199,7 +199,7 @@ class ExistingClusterTest {
 
     @Test
     void disablesWebhooksIfTheAddressIsNone() {
-        assertThat(failuresOf(Admitting.class, Map.of(TestSettings.WEBHOOK_ADDRESS_PROPERTY, "none")))
+        assertThat(runAndCollectFailures(Admitting.class, Map.of(TestSettings.WEBHOOK_ADDRESS_PROPERTY, "none")))
                 .singleElement()
                 .asString()
                 .contains("Expecting code to raise a throwable");

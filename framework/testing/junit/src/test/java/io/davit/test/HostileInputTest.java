@@ -33,16 +33,16 @@ class HostileInputTest {
 
     private static final String CRDS_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final String OBJECTS_PATH = "/apis/hostile.example.com/v1/namespaces/default/";
-    private static final String JSON = "application/json";
-    private static final String APPLY_PATCH = "application/apply-patch+yaml";
+    private static final String JSON_MEDIA_TYPE = "application/json";
+    private static final String APPLY_PATCH_MEDIA_TYPE = "application/apply-patch+yaml";
 
     @RegisterExtension
     static final DavitExtension davit = DavitExtension.builder().build();
 
-    private final HttpClient http =
+    private final HttpClient httpClient =
             HttpClient.newBuilder().sslContext(ClientTls.trustingAnybody(null)).build();
 
-    private record Reply(int code, JsonNode body) {
+    private record ApiResponse(int code, JsonNode body) {
 
         String message() {
             return body.path("message").asString("");
@@ -52,13 +52,15 @@ class HostileInputTest {
     @Test
     void prunesOrReportsManyUnknownFields() throws Exception {
         createCrd("Unknown", "'spec':{'type':'object','properties':{'a':{'type':'string'}}}");
-        String body = objectJson("Unknown", "{" + join(100_000, i -> "'f" + i + "':1") + "}");
+        String body = objectJson("Unknown", "{" + joinGenerated(100_000, i -> "'f" + i + "':1") + "}");
 
-        Reply dropped = sendConcurrently("POST", OBJECTS_PATH + "unknowns", JSON, body);
+        ApiResponse dropped =
+                sendAndAssertServerStaysResponsive("POST", OBJECTS_PATH + "unknowns", JSON_MEDIA_TYPE, body);
         assertThat(dropped.code()).as(dropped.message()).isEqualTo(201);
         assertThat(dropped.body().path("spec")).isEmpty();
 
-        Reply strict = sendConcurrently("POST", OBJECTS_PATH + "unknowns?fieldValidation=Strict", JSON, body);
+        ApiResponse strict = sendAndAssertServerStaysResponsive(
+                "POST", OBJECTS_PATH + "unknowns?fieldValidation=Strict", JSON_MEDIA_TYPE, body);
         assertThat(strict.code()).isEqualTo(400);
         assertThat(strict.message()).contains("unknown field \"spec.f0\"");
     }
@@ -70,17 +72,20 @@ class HostileInputTest {
                 "'spec':{'type':'object','properties':{'l':{'type':'array','x-kubernetes-list-type':'map',"
                         + "'x-kubernetes-list-map-keys':['n'],'items':{'type':'object','required':['n'],"
                         + "'properties':{'n':{'type':'string'}}}}}}");
-        String many =
-                objectJson("Keyed", "{'l':[" + join(40_000, i -> "{'n':'element-of-a-long-list-" + i + "'}") + "]}");
-        String some = objectJson("Keyed", "{'l':[" + join(3_000, i -> "{'n':'" + i + "'}") + "]}");
+        String many = objectJson(
+                "Keyed", "{'l':[" + joinGenerated(40_000, i -> "{'n':'element-of-a-long-list-" + i + "'}") + "]}");
+        String some = objectJson("Keyed", "{'l':[" + joinGenerated(3_000, i -> "{'n':'" + i + "'}") + "]}");
 
-        Reply rejected = sendConcurrently("PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=one", APPLY_PATCH, many);
+        ApiResponse rejected = sendAndAssertServerStaysResponsive(
+                "PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=one", APPLY_PATCH_MEDIA_TYPE, many);
         assertThat(rejected.code()).isEqualTo(413);
         assertThat(rejected.message()).contains("Request entity too large").contains("limit is");
-        assertThat(sendConcurrently("PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=one", APPLY_PATCH, some)
+        assertThat(sendAndAssertServerStaysResponsive(
+                                "PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=one", APPLY_PATCH_MEDIA_TYPE, some)
                         .code())
                 .isEqualTo(201);
-        assertThat(sendConcurrently("PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=two", APPLY_PATCH, some)
+        assertThat(sendAndAssertServerStaysResponsive(
+                                "PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=two", APPLY_PATCH_MEDIA_TYPE, some)
                         .code())
                 .isEqualTo(200);
     }
@@ -95,7 +100,7 @@ class HostileInputTest {
         String body = objectJson(
                 "Colliding",
                 "{'s':["
-                        + join(
+                        + joinGenerated(
                                 1 << 14,
                                 i -> "'"
                                         + IntStream.range(0, 14)
@@ -104,22 +109,23 @@ class HostileInputTest {
                                         + "'")
                         + "]}");
 
-        Reply reply = sendConcurrently("POST", OBJECTS_PATH + "collidings", JSON, body);
+        ApiResponse reply =
+                sendAndAssertServerStaysResponsive("POST", OBJECTS_PATH + "collidings", JSON_MEDIA_TYPE, body);
         assertThat(reply.code()).as(reply.message()).isEqualTo(201);
     }
 
     @Test
-    void abortsExponentialAlternatives() throws Exception {
+    void rejectsObjectThatIsTooExpensiveToValidate() throws Exception {
         createCrd(
                 "Alternating",
                 "'spec':{'type':'object','properties':{'l':{'type':'array','items':{'type':'integer','allOf':["
-                        + join(2_000, i -> "{'minimum':" + (1_000_000 + i) + "}") + "]}}}}");
+                        + joinGenerated(2_000, i -> "{'minimum':" + (1_000_000 + i) + "}") + "]}}}}");
 
-        Reply reply = sendConcurrently(
+        ApiResponse reply = sendAndAssertServerStaysResponsive(
                 "POST",
                 OBJECTS_PATH + "alternatings",
-                JSON,
-                objectJson("Alternating", "{'l':[" + join(5_000, i -> "1") + "]}"));
+                JSON_MEDIA_TYPE,
+                objectJson("Alternating", "{'l':[" + joinGenerated(5_000, i -> "1") + "]}"));
 
         assertThat(reply.code()).isEqualTo(413);
         assertThat(reply.message()).startsWith("the object is too large to be validated");
@@ -130,20 +136,20 @@ class HostileInputTest {
         createCrd(
                 "Enumerated",
                 "'spec':{'type':'object','properties':{'l':{'type':'array','items':{'type':'string','enum':["
-                        + join(20_000, i -> "'value-" + i + "'") + "]}}}}");
+                        + joinGenerated(20_000, i -> "'value-" + i + "'") + "]}}}}");
 
-        Reply fine = sendConcurrently(
+        ApiResponse fine = sendAndAssertServerStaysResponsive(
                 "POST",
                 OBJECTS_PATH + "enumerateds",
-                JSON,
-                objectJson("Enumerated", "{'l':[" + join(20_000, i -> "'value-19999'") + "]}"));
+                JSON_MEDIA_TYPE,
+                objectJson("Enumerated", "{'l':[" + joinGenerated(20_000, i -> "'value-19999'") + "]}"));
         assertThat(fine.code()).isEqualTo(201);
 
-        Reply reply = sendConcurrently(
+        ApiResponse reply = sendAndAssertServerStaysResponsive(
                 "POST",
                 OBJECTS_PATH + "enumerateds",
-                JSON,
-                objectJson("Enumerated", "{'l':[" + join(2_000, i -> "'none'") + "]}")
+                JSON_MEDIA_TYPE,
+                objectJson("Enumerated", "{'l':[" + joinGenerated(2_000, i -> "'none'") + "]}")
                         .replace("'a'", "'b'"));
         assertThat(reply.code()).isEqualTo(422);
         assertThat(reply.message()).hasSizeLessThan(20_000_000).contains("Unsupported value: \"none\"");
@@ -151,7 +157,7 @@ class HostileInputTest {
     }
 
     @Test
-    void tooExpensivePrinterColumnsAreEmpty() throws Exception {
+    void servesTableDespiteExpensivePrinterColumns() throws Exception {
         String columns = IntStream.range(1, 9)
                 .mapToObj(i -> "{'name':'c" + i + "','type':'string','jsonPath':'.spec" + "..b".repeat(i) + "'}")
                 .collect(Collectors.joining(","));
@@ -160,12 +166,13 @@ class HostileInputTest {
                 "'spec':{'type':'object','x-kubernetes-preserve-unknown-fields':true}",
                 ",'additionalPrinterColumns':[" + columns + "]");
         String nested = "{'a':1,'b':".repeat(60) + "1" + "}".repeat(60);
-        assertThat(sendConcurrently("POST", OBJECTS_PATH + "everywheres", JSON, objectJson("Everywhere", nested))
+        assertThat(sendAndAssertServerStaysResponsive(
+                                "POST", OBJECTS_PATH + "everywheres", JSON_MEDIA_TYPE, objectJson("Everywhere", nested))
                         .code())
                 .isEqualTo(201);
 
-        HttpResponse<byte[]> table = http.send(
-                request("GET", OBJECTS_PATH + "everywheres", JSON, "")
+        HttpResponse<byte[]> table = httpClient.send(
+                request("GET", OBJECTS_PATH + "everywheres", JSON_MEDIA_TYPE, "")
                         .setHeader("Accept", "application/json;as=Table;v=v1;g=meta.k8s.io")
                         .build(),
                 BodyHandlers.ofByteArray());
@@ -174,8 +181,8 @@ class HostileInputTest {
     }
 
     @Test
-    void rulesThatCostTooMuchAreRejected() throws Exception {
-        Reply reply = createCrd(
+    void rejectsCelRulesOverCostBudget() throws Exception {
+        ApiResponse reply = createCrd(
                 CRDS_PATH + "?dryRun=All",
                 "Costly",
                 "'spec':{'type':'object','properties':{'a':{'type':'array','items':{'type':'string'}}},"
@@ -189,43 +196,44 @@ class HostileInputTest {
 
     @Test
     void rejectsExcessiveNesting() throws Exception {
-        Reply object = sendConcurrently(
+        ApiResponse object = sendAndAssertServerStaysResponsive(
                 "POST",
                 "/api/v1/namespaces/default/configmaps",
-                JSON,
+                JSON_MEDIA_TYPE,
                 "{'a':".repeat(200_000) + "1" + "}".repeat(200_000));
         assertThat(object.code()).isEqualTo(400);
         assertThat(object.message()).contains("exceeded max depth");
     }
 
     @Test
-    void rejectsAmplifyingPatches() throws Exception {
+    void rejectsJsonPatchThatGrowsExponentially() throws Exception {
         createCrd("Growing", "'spec':{'type':'object','x-kubernetes-preserve-unknown-fields':true}");
-        assertThat(sendConcurrently(
+        assertThat(sendAndAssertServerStaysResponsive(
                                 "POST",
                                 OBJECTS_PATH + "growings",
-                                JSON,
+                                JSON_MEDIA_TYPE,
                                 objectJson("Growing", "{'a':{'x':'yyyyyyyyyy'}}"))
                         .code())
                 .isEqualTo(201);
-        String patch = "[" + join(40, i -> "{'op':'copy','from':'/spec','path':'/spec/c" + i + "'}") + "]";
+        String patch = "[" + joinGenerated(40, i -> "{'op':'copy','from':'/spec','path':'/spec/c" + i + "'}") + "]";
 
-        assertThat(sendConcurrently("PATCH", OBJECTS_PATH + "growings/a", "application/json-patch+json", patch)
+        assertThat(sendAndAssertServerStaysResponsive(
+                                "PATCH", OBJECTS_PATH + "growings/a", "application/json-patch+json", patch)
                         .code())
                 .isEqualTo(422);
     }
 
     @Test
-    void warnsOfThousandsOfDuplicatePorts() throws Exception {
-        String containers = join(
+    void acceptsDeploymentWithThousandsOfDuplicatePorts() throws Exception {
+        String containers = joinGenerated(
                 1_000,
                 i -> "{'name':'c" + i + "','image':'i','ports':["
-                        + join(5, port -> "{'containerPort':" + (port + 1) + "}") + "]}");
+                        + joinGenerated(5, port -> "{'containerPort':" + (port + 1) + "}") + "]}");
 
-        Reply reply = sendConcurrently(
+        ApiResponse reply = sendAndAssertServerStaysResponsive(
                 "POST",
                 "/apis/apps/v1/namespaces/default/deployments?dryRun=All",
-                JSON,
+                JSON_MEDIA_TYPE,
                 "{'metadata':{'name':'ports'},'spec':{'selector':{'matchLabels':{'a':'b'}},'template':{'metadata':"
                         + "{'labels':{'a':'b'}},'spec':{'containers':[" + containers + "]}}}}");
 
@@ -236,10 +244,10 @@ class HostileInputTest {
     void matchesLongStringsAgainstExponentialPatterns() throws Exception {
         createCrd("Patterned", "'spec':{'type':'object','properties':{'s':{'type':'string','pattern':'^(a+)+$'}}}");
 
-        Reply reply = sendConcurrently(
+        ApiResponse reply = sendAndAssertServerStaysResponsive(
                 "POST",
                 OBJECTS_PATH + "patterneds",
-                JSON,
+                JSON_MEDIA_TYPE,
                 objectJson("Patterned", "{'s':'" + "a".repeat(500_000) + "!'}"));
 
         assertThat(reply.code()).isEqualTo(422);
@@ -247,17 +255,19 @@ class HostileInputTest {
     }
 
     /** The answer to a request, while another one is answered too. */
-    private Reply sendConcurrently(String method, String path, String type, String body) throws Exception {
+    private ApiResponse sendAndAssertServerStaysResponsive(String method, String path, String type, String body)
+            throws Exception {
         CompletableFuture<HttpResponse<byte[]>> result =
-                http.sendAsync(request(method, path, type, body).build(), BodyHandlers.ofByteArray());
-        assertThat(http.send(
-                                request("GET", "/api/v1/namespaces/default", JSON, "")
+                httpClient.sendAsync(request(method, path, type, body).build(), BodyHandlers.ofByteArray());
+        assertThat(httpClient
+                        .send(
+                                request("GET", "/api/v1/namespaces/default", JSON_MEDIA_TYPE, "")
                                         .build(),
                                 BodyHandlers.ofByteArray())
                         .statusCode())
                 .isEqualTo(200);
         HttpResponse<byte[]> response = result.get();
-        return new Reply(response.statusCode(), Json.parse(response.body()));
+        return new ApiResponse(response.statusCode(), Json.parse(response.body()));
     }
 
     private static HttpRequest.Builder request(String method, String path, String type, String body) {
@@ -265,7 +275,7 @@ class HostileInputTest {
         return HttpRequest.newBuilder(URI.create(running.url() + path))
                 .timeout(Duration.ofSeconds(50))
                 .header("Authorization", "Bearer " + running.tokenOf("admin"))
-                .header("Accept", JSON)
+                .header("Accept", JSON_MEDIA_TYPE)
                 .header("Content-Type", type)
                 .method(
                         method,
@@ -276,28 +286,29 @@ class HostileInputTest {
         createCrd(kind, properties, "");
     }
 
-    private void createCrd(String kind, String properties, String more) throws Exception {
-        assertThat(createCrd(CRDS_PATH, kind, properties, more).code()).isEqualTo(201);
-        HttpRequest list = request("GET", OBJECTS_PATH + plural(kind), JSON, "").build();
+    private void createCrd(String kind, String properties, String extraFields) throws Exception {
+        assertThat(createCrd(CRDS_PATH, kind, properties, extraFields).code()).isEqualTo(201);
+        HttpRequest list =
+                request("GET", OBJECTS_PATH + plural(kind), JSON_MEDIA_TYPE, "").build();
         Await.atMost(Duration.ofMinutes(1))
                 .alias(kind + " is served")
-                .until(() -> http.send(list, BodyHandlers.ofByteArray()).statusCode(), code -> code == 200);
+                .until(() -> httpClient.send(list, BodyHandlers.ofByteArray()).statusCode(), code -> code == 200);
     }
 
-    private Reply createCrd(String path, String kind, String properties, String more) throws Exception {
-        ObjectNode definition = Json.object();
-        definition.putObject("metadata").put("name", plural(kind) + ".hostile.example.com");
+    private ApiResponse createCrd(String path, String kind, String properties, String extraFields) throws Exception {
+        ObjectNode crd = Json.object();
+        crd.putObject("metadata").put("name", plural(kind) + ".hostile.example.com");
         ObjectNode spec =
-                definition.putObject("spec").put("group", "hostile.example.com").put("scope", "Namespaced");
+                crd.putObject("spec").put("group", "hostile.example.com").put("scope", "Namespaced");
         spec.putObject("names")
                 .put("kind", kind)
                 .put("plural", plural(kind))
                 .put("singular", kind.toLowerCase(java.util.Locale.ROOT));
         spec.putArray("versions")
                 .add(Json.parse(("{'name':'v1','served':true,'storage':true,'schema':{'openAPIV3Schema':"
-                                + "{'type':'object','properties':{" + properties + "}}}" + more + "}")
+                                + "{'type':'object','properties':{" + properties + "}}}" + extraFields + "}")
                         .replace('\'', '"')));
-        return sendConcurrently("POST", path, JSON, Json.text(definition));
+        return sendAndAssertServerStaysResponsive("POST", path, JSON_MEDIA_TYPE, Json.text(crd));
     }
 
     private static String plural(String kind) {
@@ -309,7 +320,7 @@ class HostileInputTest {
                 + "}";
     }
 
-    private static String join(int count, IntFunction<String> each) {
+    private static String joinGenerated(int count, IntFunction<String> each) {
         return IntStream.range(0, count).mapToObj(each).collect(Collectors.joining(","));
     }
 }

@@ -55,7 +55,7 @@ class KubernetesClientTest {
     }
 
     @Test
-    void createsReadsUpdatesAndDeletes() {
+    void createsReadsUpdatesAndDeletesConfigMap() {
         ConfigMap created = client.resource(configMap("a", "1")).create();
         assertThat(created.getMetadata().getUid()).isNotBlank();
         assertThat(getConfigMap("a").getData()).containsEntry("k", "1");
@@ -77,7 +77,7 @@ class KubernetesClientTest {
     }
 
     @Test
-    void rejectsAStaleVersion() {
+    void rejectsUpdateWithStaleResourceVersion() {
         ConfigMap first = client.resource(configMap("a", "1")).create();
         client.resource(new ConfigMapBuilder(first).addToData("k", "2").build()).update();
         assertThatThrownBy(() -> client.resource(
@@ -99,7 +99,7 @@ class KubernetesClientTest {
     }
 
     @Test
-    void listsPageByPage() {
+    void paginatesListWithContinueToken() {
         for (String name : List.of("a", "b", "c", "d", "e")) {
             client.resource(configMap(name, "1")).create();
         }
@@ -145,13 +145,13 @@ class KubernetesClientTest {
     }
 
     @Test
-    void watchesChanges() throws Exception {
+    void watchDeliversAddedModifiedAndDeletedEvents() throws Exception {
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
         // A server that is busy must not answer before it knows the state that the watch begins with.
         client.configMaps().inNamespace(namespace).list();
         long busyUntil = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(500);
         for (int i = 0; i < 4 + Runtime.getRuntime().availableProcessors(); i++) {
-            WorkerPools.SHORT_TASKS.execute(() -> LockSupport.parkNanos(busyUntil - System.nanoTime()));
+            WorkerPools.SHORT_TASK_EXECUTOR.execute(() -> LockSupport.parkNanos(busyUntil - System.nanoTime()));
         }
         try (Watch watch = client.configMaps().inNamespace(namespace).watch(new Watcher<ConfigMap>() {
             @Override

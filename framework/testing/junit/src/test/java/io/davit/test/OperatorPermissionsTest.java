@@ -75,7 +75,7 @@ class OperatorPermissionsTest {
                     + " or add @RbacRule\\(resources = \"endpoints\", verbs = \"get\"\\) to Curious";
 
     @Test
-    void namesTheMissingPermission(@Autowired Curious curious, @Autowired TestRun run) {
+    void describesDeniedRequestWithSuggestedRbacRule(@Autowired Curious curious, @Autowired TestRun run) {
         curious.sendRequests();
 
         assertThat(run.operators().describeDeniedRequests())
@@ -95,9 +95,9 @@ class OperatorPermissionsTest {
     }
 
     @Test
-    void exploredRunsLeaveNoPermissionsBehind(
+    void revokesClusterWideAccessAfterFaultExploration(
             @Autowired Curious curious, @Autowired TestRun run, @Autowired ConfigurableApplicationContext context) {
-        ExploredApplication.of(OperatorPermissionsTest.class, context).close();
+        ApplicationUnderFaults.of(OperatorPermissionsTest.class, context).close();
 
         curious.readOtherNamespace();
         assertThat(run.operators().describeDeniedRequests())
@@ -107,7 +107,7 @@ class OperatorPermissionsTest {
     }
 
     @Test
-    void testsHaveFullAccess(KubernetesClient client, TestCluster cluster) {
+    void injectedClientHasAdminPermissions(KubernetesClient client, TestCluster cluster) {
         assertThat(client.endpoints().inAnyNamespace().list().getItems()).isNotNull();
         cluster.apply("""
                 apiVersion: v1
@@ -123,6 +123,7 @@ class OperatorPermissionsTest {
     static void reportsUnusedPermissions(TestCluster cluster) {
         assertThat(cluster.unusedPermissions())
                 .contains("list services (Curious, @RbacRule)", "delete secrets (Logins.login)")
-                .noneMatch(right -> right.startsWith("create secrets") || right.contains("get services"));
+                .noneMatch(
+                        permission -> permission.startsWith("create secrets") || permission.contains("get services"));
     }
 }

@@ -33,7 +33,7 @@ class TestClusterTest {
 
     static final String CONFIG_MAP_YAML = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n";
 
-    static final KubernetesJson JSON = new KubernetesJson();
+    static final KubernetesJson KUBERNETES_JSON = new KubernetesJson();
 
     TestCluster cluster;
 
@@ -45,11 +45,11 @@ class TestClusterTest {
     @BeforeEach
     void createNamespace(TestInfo test) {
         String name = test.getTestMethod().orElseThrow().getName().toLowerCase(java.util.Locale.ROOT);
-        cluster = cluster(name, Duration.ofSeconds(10));
+        cluster = newCluster(name, Duration.ofSeconds(10));
         cluster.apply("apiVersion: v1\nkind: Namespace\nmetadata: {name: " + name + "}");
     }
 
-    static TestCluster cluster(String namespace, Duration timeout) {
+    static TestCluster newCluster(String namespace, Duration timeout) {
         RunningOperators none = new RunningOperators() {
             @Override
             public boolean isIdle() {
@@ -57,7 +57,7 @@ class TestClusterTest {
             }
 
             @Override
-            public Optional<String> problem() {
+            public Optional<String> startupProblem() {
                 return Optional.empty();
             }
 
@@ -71,7 +71,7 @@ class TestClusterTest {
         };
         TestRun run = new TestRun(
                 TestClusterTest.class,
-                new ObjectAccess(SharedCluster.get().client(), JSON.serialization()),
+                new ObjectAccess(SharedCluster.get().client(), KUBERNETES_JSON.serialization()),
                 SharedCluster.get().crds(),
                 false,
                 false,
@@ -91,7 +91,7 @@ class TestClusterTest {
     }
 
     @Test
-    void appliesAFileBesideTheTest() {
+    void appliesYamlFileFromTestPackage() {
         ConfigMap first = cluster.apply("settings.yaml");
         assertThat(first.getData()).containsEntry("colour", "blue");
         assertThat(cluster.list(ConfigMap.class))
@@ -104,7 +104,7 @@ class TestClusterTest {
     }
 
     @Test
-    void appliesAChangedCopy() {
+    void appliesModifiedCopyOfReadObject() {
         cluster.apply(CONFIG_MAP_YAML + "data: {colour: blue, size: '1'}");
         ConfigMap read = cluster.get(ConfigMap.class, "settings");
         ConfigMap changed =
@@ -135,7 +135,7 @@ class TestClusterTest {
     }
 
     @Test
-    void waitsForAChange() {
+    void awaitReturnsObjectOncePredicateHolds() {
         cluster.apply(CONFIG_MAP_YAML);
         Thread.startVirtualThread(() -> cluster.apply(CONFIG_MAP_YAML + "data: {colour: red}"));
         ConfigMap changed = cluster.await(
@@ -146,7 +146,7 @@ class TestClusterTest {
     @Test
     void reportsWhyAWaitFailed() {
         cluster.apply(CONFIG_MAP_YAML);
-        TestCluster impatient = cluster("reportswhyawaitfailed", Duration.ofMillis(300));
+        TestCluster impatient = newCluster("reportswhyawaitfailed", Duration.ofMillis(300));
         assertThatThrownBy(() -> impatient.await(ConfigMap.class, "settings", it -> false))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("ConfigMap settings is not as expected after 0.3 s: the condition is false");

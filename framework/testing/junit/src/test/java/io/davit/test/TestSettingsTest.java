@@ -20,7 +20,7 @@ class TestSettingsTest {
     }
 
     @Test
-    void runsInThisJvmByDefault() {
+    void defaultsToEmbeddedApiServer() {
         assertThat(settings(Map.of()))
                 .isEqualTo(
                         new TestSettings(null, null, TestNodes.NONE, Duration.ofSeconds(10), WebhookAddress.LOOPBACK));
@@ -50,7 +50,8 @@ class TestSettingsTest {
                 .isEqualTo(new WebhookAddress("host.docker.internal", 0));
         assertThat(parseWebhookAddress("[fd00::5]:9443")).isEqualTo(new WebhookAddress("fd00::5", 9443));
         assertThat(parseWebhookAddress("none")).isNull();
-        assertThat(settings(Map.of("davit.test.k3s", "rancher/k3s")).webhooks()).isEqualTo(WebhookAddress.DOCKER_HOST);
+        assertThat(settings(Map.of("davit.test.k3s", "rancher/k3s")).webhookAddress())
+                .isEqualTo(WebhookAddress.DOCKER_HOST);
         for (String invalid : List.of("https://example.com", "example.com/path", "example.com:70000", "a b", ":1")) {
             assertThatThrownBy(() -> parseWebhookAddress(invalid))
                     .hasMessageStartingWith("davit.test.webhook-address is '%s': expected a host", invalid);
@@ -59,7 +60,7 @@ class TestSettingsTest {
 
     private static @Nullable WebhookAddress parseWebhookAddress(String value) {
         return TestSettings.from(name -> null, Map.of("DAVIT_TEST_WEBHOOK_ADDRESS", value)::get)
-                .webhooks();
+                .webhookAddress();
     }
 
     @Test

@@ -26,16 +26,18 @@ class TestedPermissionsTest {
     }
 
     @Test
-    void recordsBindPermissionForOneRoleOnly() {
+    void restrictsRecordedBindAndSignToResourceName() {
         permissions
-                .requests()
+                .requestLog()
                 .recordAllowed(new Action.OnResource("bind", RBAC_GROUP, "clusterroles", "", TEST_NAMESPACE, "view"));
         permissions
-                .requests()
+                .requestLog()
                 .recordAllowed(new Action.OnResource("sign", CERTIFICATES_GROUP, "signers", "", "", "example.com/web"));
-        permissions.requests().recordAllowed(new Action.OnResource("get", "", "secrets", "", TEST_NAMESPACE, "login"));
+        permissions
+                .requestLog()
+                .recordAllowed(new Action.OnResource("get", "", "secrets", "", TEST_NAMESPACE, "login"));
 
-        assertThat(permissions.ungranted())
+        assertThat(permissions.ungrantedPermissions())
                 .containsExactlyInAnyOrder(
                         recordedPermission(
                                 PermissionScope.WATCHED, RBAC_GROUP, "clusterroles", List.of("view"), "bind"),
@@ -49,14 +51,14 @@ class TestedPermissionsTest {
     }
 
     @Test
-    void attributesAnExploredRunToItsTestClass() {
-        permissions.requests().addNamespace("webpagestest-2b4d8e");
+    void treatsFaultRunNamespaceAsWatchedNamespace() {
+        permissions.requestLog().addNamespace("webpagestest-2b4d8e");
         permissions
-                .requests()
+                .requestLog()
                 .recordAllowed(new Action.OnResource("get", "", "secrets", "", "webpagestest-2b4d8e", "login"));
-        permissions.requests().recordAllowed(new Action.OnResource("get", "", "services", "", "elsewhere", "web"));
+        permissions.requestLog().recordAllowed(new Action.OnResource("get", "", "services", "", "elsewhere", "web"));
 
-        assertThat(permissions.ungranted())
+        assertThat(permissions.ungrantedPermissions())
                 .containsExactlyInAnyOrder(
                         recordedPermission(PermissionScope.WATCHED, "", "secrets", List.of(), "get"),
                         recordedPermission(PermissionScope.CLUSTER, "", "services", List.of(), "get"));

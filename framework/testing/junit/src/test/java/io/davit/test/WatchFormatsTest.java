@@ -36,24 +36,24 @@ class WatchFormatsTest {
         HttpClient http = HttpClient.newBuilder()
                 .sslContext(ClientTls.trustingAnybody(null))
                 .build();
-        try (BufferedReader json = lineReader(watch(http, davit, "application/json"));
-                BufferedReader metadata = lineReader(watch(http, davit, "application/json" + AS_PARTIAL_METADATA));
-                DataInputStream protobuf = new DataInputStream(watch(http, davit, Protobuf.MEDIA_TYPE));
+        try (BufferedReader json = lineReader(openWatch(http, davit, "application/json"));
+                BufferedReader metadata = lineReader(openWatch(http, davit, "application/json" + AS_PARTIAL_METADATA));
+                DataInputStream protobuf = new DataInputStream(openWatch(http, davit, Protobuf.MEDIA_TYPE));
                 DataInputStream binaryMetadata =
-                        new DataInputStream(watch(http, davit, Protobuf.MEDIA_TYPE + AS_PARTIAL_METADATA))) {
+                        new DataInputStream(openWatch(http, davit, Protobuf.MEDIA_TYPE + AS_PARTIAL_METADATA))) {
             for (int number = 0; number < OBJECT_COUNT; number++) {
                 createConfigMap(client, number);
             }
 
             for (int number = 0; number < OBJECT_COUNT; number++) {
                 String line = json.readLine();
-                JsonNode whole = Json.parse(line).path("object");
-                assertThat(whole.at("/metadata/name").asString()).isEqualTo(configMapName(number));
-                assertThat(whole.at("/data/value").asString()).isEqualTo(configMapValue(number));
+                JsonNode fullObject = Json.parse(line).path("object");
+                assertThat(fullObject.at("/metadata/name").asString()).isEqualTo(configMapName(number));
+                assertThat(fullObject.at("/data/value").asString()).isEqualTo(configMapValue(number));
 
                 JsonNode partial = Json.parse(metadata.readLine()).path("object");
                 assertThat(partial.path("kind").asString()).isEqualTo("PartialObjectMetadata");
-                assertThat(partial.path("metadata")).isEqualTo(whole.path("metadata"));
+                assertThat(partial.path("metadata")).isEqualTo(fullObject.path("metadata"));
 
                 assertThat(readFrame(protobuf)).contains("ConfigMap", configMapName(number), configMapValue(number));
                 assertThat(readFrame(binaryMetadata))
@@ -65,7 +65,7 @@ class WatchFormatsTest {
         }
     }
 
-    private static InputStream watch(HttpClient http, RunningDavit davit, String accept)
+    private static InputStream openWatch(HttpClient http, RunningDavit davit, String accept)
             throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(
                         davit.url().resolve("/api/v1/namespaces/default/configmaps?watch=true&labelSelector=forms"))

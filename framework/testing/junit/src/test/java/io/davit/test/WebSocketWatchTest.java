@@ -36,7 +36,7 @@ class WebSocketWatchTest {
                         URI.create(
                                 davit.url().toString().replace("https", "wss")
                                         + "/api/v1/namespaces/default/configmaps?watch=true&fieldSelector=metadata.name%3Dseen"),
-                        new Collector(messages))
+                        new MessageCollector(messages))
                 .get(10, TimeUnit.SECONDS);
         client.resource(new ConfigMapBuilder()
                         .withNewMetadata()
@@ -54,10 +54,10 @@ class WebSocketWatchTest {
         socket.abort();
     }
 
-    private record Collector(BlockingQueue<String> messages, StringBuilder partialMessage)
+    private record MessageCollector(BlockingQueue<String> messages, StringBuilder partialMessage)
             implements WebSocket.Listener {
 
-        Collector(BlockingQueue<String> messages) {
+        MessageCollector(BlockingQueue<String> messages) {
             this(messages, new StringBuilder());
         }
 

@@ -28,7 +28,7 @@ final class WebhookServer implements AutoCloseable {
 
     private final Keyring keyring;
     private final Function<ObjectNode, ObjectNode> handler;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpsServer server;
 
     /**
@@ -40,11 +40,11 @@ final class WebhookServer implements AutoCloseable {
         this.handler = handler;
         try {
             server = HttpsServer.create(new InetSocketAddress(0), 0);
-            server.setHttpsConfigurator(new HttpsConfigurator(sslContext()));
+            server.setHttpsConfigurator(new HttpsConfigurator(createSslContext()));
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("cannot serve a webhook", e);
         }
-        server.setExecutor(threads);
+        server.setExecutor(executor);
         server.createContext("/", this::handle);
         server.start();
     }
@@ -71,10 +71,10 @@ final class WebhookServer implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
-        threads.shutdownNow();
+        executor.shutdownNow();
     }
 
-    private SSLContext sslContext() throws IOException, GeneralSecurityException {
+    private SSLContext createSslContext() throws IOException, GeneralSecurityException {
         KeyStore keys = KeyStore.getInstance("PKCS12");
         keys.load(null, null);
         keys.setKeyEntry(
@@ -94,11 +94,11 @@ final class WebhookServer implements AutoCloseable {
         ObjectNode request = (ObjectNode) review.path("request");
         ObjectNode response = handler.apply(request);
         response.put("uid", request.path("uid").asString());
-        ObjectNode whole = Json.object()
+        ObjectNode reviewResponse = Json.object()
                 .put("kind", review.path("kind").asString())
                 .put("apiVersion", review.path("apiVersion").asString());
-        whole.set("response", response);
-        byte[] bytes = Json.bytes(whole);
+        reviewResponse.set("response", response);
+        byte[] bytes = Json.bytes(reviewResponse);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(200, bytes.length);
         exchange.getResponseBody().write(bytes);

@@ -30,13 +30,13 @@ enum AddOn {
      * Finds a workload that runs this add-on. Workload names are matched too, because some images are just called
      * {@code agent} or {@code controller}.
      */
-    Optional<ClusterObject> findIn(Cluster cluster) {
-        Set<String> known = Set.of(imageNames.split(" "));
+    Optional<ClusterObject> findWorkload(Cluster cluster) {
+        Set<String> names = Set.of(imageNames.split(" "));
         return Workload.listAll(cluster)
                 .filter(each -> each.replicas() > 0)
-                .filter(each -> known.contains(each.object().name())
+                .filter(each -> names.contains(each.object().name())
                         || each.containers()
-                                .anyMatch(container -> known.contains(ImageReference.of(
+                                .anyMatch(container -> names.contains(ImageReference.of(
                                                 container.path("image").asString(""))
                                         .baseName())))
                 .map(Workload::object)
@@ -45,8 +45,8 @@ enum AddOn {
 
     /** Returns a pass if the add-on is running, otherwise {@code missing}. */
     Outcome passIfRunning(Cluster cluster, Outcome missing) {
-        return findIn(cluster)
-                .<Outcome>map(object -> new Outcome.Passed("found " + object.title()))
+        return findWorkload(cluster)
+                .<Outcome>map(object -> new Outcome.Passed("found " + object.displayName()))
                 .orElse(missing);
     }
 }

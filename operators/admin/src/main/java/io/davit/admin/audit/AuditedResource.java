@@ -60,7 +60,7 @@ enum AuditedResource {
         this.optional = optional;
     }
 
-    String path() {
+    String listPath() {
         return (apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion + "/" + plural;
     }
 
@@ -69,7 +69,7 @@ enum AuditedResource {
     }
 
     /** Returns whether a 404 response is treated as an empty list. */
-    boolean optional() {
+    boolean isOptional() {
         return optional;
     }
 

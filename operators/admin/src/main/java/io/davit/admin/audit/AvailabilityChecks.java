@@ -10,8 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Checks that the cluster survives the loss of a machine or a zone. */
 final class AvailabilityChecks {
 
-    private static final int MIN_COUNT = 3;
-    private static final String ZONE = "topology.kubernetes.io/zone";
+    private static final int MIN_CONTROL_PLANE_SIZE = 3;
+    private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
 
     static final List<Check> CHECKS = List.of(
             new Check(
@@ -30,13 +30,13 @@ final class AvailabilityChecks {
         long nodes = cluster.listAll(AuditedResource.NODES)
                 .filter(ControlPlane::isControlPlaneNode)
                 .count();
-        long servers = nodes >= MIN_COUNT ? nodes : Math.max(nodes, ControlPlane.countApiServers(cluster));
+        long servers = nodes >= MIN_CONTROL_PLANE_SIZE ? nodes : Math.max(nodes, ControlPlane.countApiServers(cluster));
         if (servers == 0) {
             return new Outcome.Manual(
                     "The control plane is not visible in any Node or Lease. Does it run on at least 3 machines?",
                     "kubectl cluster-info");
         }
-        return servers >= MIN_COUNT
+        return servers >= MIN_CONTROL_PLANE_SIZE
                 ? new Outcome.Passed("the control plane runs on " + servers + " machines")
                 : Outcome.failed(
                         "the control plane runs on only " + servers + (servers == 1 ? " machine" : " machines"),
@@ -54,7 +54,7 @@ final class AvailabilityChecks {
             return new Outcome.Manual(
                     "etcd is not visible in any Pod or Node. Does it have 3, 5 or 7 members?", "etcdctl member list");
         }
-        return members >= MIN_COUNT && members % 2 == 1
+        return members >= MIN_CONTROL_PLANE_SIZE && members % 2 == 1
                 ? new Outcome.Passed(members + " members")
                 : Outcome.failed(
                         "etcd has " + members + (members == 1 ? " member" : " members") + ", of which "
@@ -70,7 +70,7 @@ final class AvailabilityChecks {
                         .filter(node -> !ControlPlane.isControlPlaneNode(node))
                         .toList();
         Set<String> zones = workers.stream()
-                .map(node -> node.labels().getOrDefault(ZONE, ""))
+                .map(node -> node.labels().getOrDefault(ZONE_LABEL, ""))
                 .filter(zone -> !zone.isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
         if (zones.size() > 1) {
@@ -78,13 +78,14 @@ final class AvailabilityChecks {
         }
         return Outcome.of(
                 workers.stream()
-                        .filter(node -> !node.labels().containsKey(ZONE))
-                        .map(node -> node.finding("has no zone", node.kubectlCommand("label") + " " + ZONE + "=ZONE")),
+                        .filter(node -> !node.labels().containsKey(ZONE_LABEL))
+                        .map(node -> node.createFinding(
+                                "has no zone", node.kubectlCommand("label") + " " + ZONE_LABEL + "=ZONE")),
                 Outcome.failed(
                         zones.isEmpty()
                                 ? "there are no worker nodes"
                                 : "all worker nodes are in zone " + String.join("", zones),
-                        "kubectl get nodes -L " + ZONE));
+                        "kubectl get nodes -L " + ZONE_LABEL));
     }
 
     private static Outcome checkReplicas(Cluster cluster) {
@@ -92,7 +93,8 @@ final class AvailabilityChecks {
                 Workload.listReplicated(cluster)
                         .filter(each -> each.replicas() == 1)
                         .map(each -> each.object()
-                                .finding("has 1 replica", each.object().kubectlCommand("scale") + " --replicas=2")),
+                                .createFinding(
+                                        "has 1 replica", each.object().kubectlCommand("scale") + " --replicas=2")),
                 "no Deployment or StatefulSet has a single replica");
     }
 
@@ -107,14 +109,14 @@ final class AvailabilityChecks {
                                         .path("topologySpreadConstraints")
                                         .isEmpty())
                         .map(each -> each.object()
-                                .finding(
+                                .createFinding(
                                         "has neither podAntiAffinity nor topologySpreadConstraints, so all replicas may share a node",
                                         each.object().kubectlCommand("patch") + " -p "
-                                                + ClusterObject.quote(spreadCommand(each)))),
+                                                + ClusterObject.shellQuote(topologySpreadPatch(each)))),
                 "every replicated workload has anti-affinity or a topology spread constraint");
     }
 
-    private static String spreadCommand(Workload workload) {
+    private static String topologySpreadPatch(Workload workload) {
         ObjectNode patch = Json.object();
         patch.withArray("/spec/template/spec/topologySpreadConstraints")
                 .addObject()

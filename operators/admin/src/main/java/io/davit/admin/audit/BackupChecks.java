@@ -35,9 +35,9 @@ final class BackupChecks {
                         .filter(BackupChecks::backsUpEtcd)
                         .findFirst());
         if (schedule.isPresent()) {
-            return new Outcome.Passed("found " + schedule.get().title());
+            return new Outcome.Passed("found " + schedule.get().displayName());
         }
-        return cluster.serves(AuditedResource.ETCD_SCHEDULES)
+        return cluster.isServed(AuditedResource.ETCD_SCHEDULES)
                         || !ControlPlane.componentPods(cluster, "etcd").isEmpty()
                 ? Outcome.failed(
                         "no EtcdSnapshotSchedule or CronJob takes snapshots of etcd",
@@ -59,85 +59,88 @@ final class BackupChecks {
                                 !each.object().at("/spec/volumeClaimTemplates").isEmpty())
                         .filter(each -> !hasDataBackup(cluster, each))
                         .map(each -> each.object()
-                                .finding(
+                                .createFinding(
                                         "no scheduled backup covers its volumes or dumps its data",
                                         EXPLAIN_SOURCES_COMMAND)),
                 "every StatefulSet with volumes has a scheduled backup");
     }
 
-    private static boolean hasDataBackup(Cluster cluster, Workload set) {
-        String namespace = set.object().namespace();
-        Map<String, String> labels = ClusterObject.toStringMap(set.template().at("/metadata/labels"));
+    private static boolean hasDataBackup(Cluster cluster, Workload statefulSet) {
+        String namespace = statefulSet.object().namespace();
+        Map<String, String> labels =
+                ClusterObject.toStringMap(statefulSet.template().at("/metadata/labels"));
         Predicate<JsonNode> claimed =
-                volume -> isPvcOf(set, volume.path("claimName").asString(""));
+                volume -> isPvcOf(statefulSet, volume.path("claimName").asString(""));
         return scheduledSources(cluster, "command", namespace)
                         .anyMatch(command -> !command.has("podSelector")
                                 || LabelSelector.of(command.path("podSelector")).matches(labels))
                 || scheduledSources(cluster, "volume", namespace).anyMatch(claimed)
                 || cluster.listAll(AuditedResource.CLAIMS)
                         .anyMatch(claim -> claim.namespace().equals(namespace)
-                                && isPvcOf(set, claim.name())
-                                && isDiscovered(cluster, claim))
+                                && isPvcOf(statefulSet, claim.name())
+                                && isSelectedByScheduledBackup(cluster, claim))
                 || veleroBacksUpVolumes(cluster, namespace);
     }
 
-    private static boolean isPvcOf(Workload set, String claim) {
-        return set.object()
+    private static boolean isPvcOf(Workload statefulSet, String pvcName) {
+        return statefulSet
+                .object()
                 .elementsAt("/spec/volumeClaimTemplates")
-                .anyMatch(template -> claim.startsWith(template.at("/metadata/name")
-                                .asString("") + "-" + set.object().name() + "-"));
+                .anyMatch(template -> pvcName.startsWith(template.at("/metadata/name")
+                                .asString("") + "-" + statefulSet.object().name() + "-"));
     }
 
     /** Returns whether the {@code volumes} of a scheduled Backup select the PVC. */
-    private static boolean isDiscovered(Cluster cluster, ClusterObject claim) {
+    private static boolean isSelectedByScheduledBackup(Cluster cluster, ClusterObject pvc) {
         return !"true"
-                        .equals(ClusterObject.toStringMap(claim.at("/metadata/annotations"))
+                        .equals(ClusterObject.toStringMap(pvc.at("/metadata/annotations"))
                                 .get("davit.io/exclude-volume-data"))
                 && activeSchedules(cluster, AuditedResource.BACKUPS)
                         .anyMatch(backup -> backup.elementsAt("/spec/sources")
                                 .anyMatch(source -> source.has("volumes")
-                                        && selects(source.path("selector"), claim)
-                                        && selects(source.at("/volumes/selector"), claim)
-                                        && covers(cluster, source, backup.namespace(), claim.namespace())));
+                                        && matchesSelector(source.path("selector"), pvc)
+                                        && matchesSelector(source.at("/volumes/selector"), pvc)
+                                        && coversNamespace(cluster, source, backup.namespace(), pvc.namespace())));
     }
 
-    private static boolean covers(Cluster cluster, JsonNode source, String homeNamespace, String namespace) {
+    private static boolean coversNamespace(Cluster cluster, JsonNode source, String backupNamespace, String namespace) {
         JsonNode names = source.path("namespaces");
         JsonNode selector = source.path("namespaceSelector");
-        boolean named =
-                names.isEmpty() ? selector.isObject() || namespace.equals(homeNamespace) : matches(names, namespace);
+        boolean named = names.isEmpty()
+                ? selector.isObject() || namespace.equals(backupNamespace)
+                : matchesAnyGlob(names, namespace);
         return (named || source.path("cluster").asBoolean(false))
-                && !matches(source.path("excludedNamespaces"), namespace)
+                && !matchesAnyGlob(source.path("excludedNamespaces"), namespace)
                 && (!selector.isObject()
                         || cluster.listAll(AuditedResource.NAMESPACES)
-                                .anyMatch(each -> each.name().equals(namespace) && selects(selector, each)));
+                                .anyMatch(each -> each.name().equals(namespace) && matchesSelector(selector, each)));
     }
 
-    private static boolean matches(JsonNode globs, String namespace) {
+    private static boolean matchesAnyGlob(JsonNode globs, String namespace) {
         return NamespacePatterns.matcher(
                         globs.valueStream().map(glob -> glob.asString("")).toList())
                 .test(namespace);
     }
 
-    private static boolean selects(JsonNode selector, ClusterObject object) {
+    private static boolean matchesSelector(JsonNode selector, ClusterObject object) {
         return !selector.isObject() || LabelSelector.of(selector).matches(object.labels());
     }
 
     static Outcome checkVolumeBackups(Cluster cluster) {
         return Outcome.of(
-                cluster.listAudited(AuditedResource.CLAIMS)
-                        .filter(claim ->
-                                !veleroBacksUpVolumes(cluster, claim.namespace()) && !isDiscovered(cluster, claim))
+                cluster.listInAuditedNamespaces(AuditedResource.CLAIMS)
+                        .filter(claim -> !veleroBacksUpVolumes(cluster, claim.namespace())
+                                && !isSelectedByScheduledBackup(cluster, claim))
                         .filter(claim -> scheduledSources(cluster, "volume", claim.namespace())
                                 .noneMatch(volume ->
                                         volume.path("claimName").asString("").equals(claim.name())))
-                        .map(claim ->
-                                claim.finding("no scheduled backup covers it", EXPLAIN_SOURCES_COMMAND + ".volume")),
+                        .map(claim -> claim.createFinding(
+                                "no scheduled backup covers it", EXPLAIN_SOURCES_COMMAND + ".volume")),
                 "every PVC has a scheduled backup");
     }
 
     private static Outcome checkRestoreTests(Cluster cluster) {
-        Optional<ClusterObject> proof = Stream.of(
+        Optional<ClusterObject> successfulRestore = Stream.of(
                         cluster.listAll(AuditedResource.RESTORES)
                                 .filter(restore -> !restore.at("/spec/dryRun").asBoolean(false)
                                         && restore.findCondition("Ready", "True")
@@ -151,12 +154,13 @@ final class BackupChecks {
                 Stream.of(AuditedResource.BACKUPS, AuditedResource.ETCD_SCHEDULES)
                         .flatMap(resource -> activeSchedules(cluster, resource))
                         .filter(each -> each.textAt("/status/lastVerifiedTime").isEmpty())
-                        .map(each -> each.finding(
+                        .map(each -> each.createFinding(
                                 "none of its backups has been verified",
                                 each.resource() == AuditedResource.BACKUPS
                                         ? "davit backup now " + each.name() + each.namespaceFlag()
                                         : each.kubectlCommand("describe"))),
-                proof.<Outcome>map(restore -> new Outcome.Passed(restore.title() + " succeeded"))
+                successfulRestore
+                        .<Outcome>map(restore -> new Outcome.Passed(restore.displayName() + " succeeded"))
                         .orElse(new Outcome.Manual(
                                 "No restore is recorded in the cluster. When was a backup last restored and the result tested?",
                                 "davit backup restore NAME --map NAMESPACE=TRIAL_NAMESPACE")));
@@ -168,9 +172,9 @@ final class BackupChecks {
                         .anyMatch(source -> source.path("cluster").asBoolean(false)))
                 .findFirst()
                 .or(() -> activeSchedules(cluster, AuditedResource.VELERO_SCHEDULES)
-                        .filter(each -> includes(each, "*"))
+                        .filter(each -> includesNamespace(each, "*"))
                         .findFirst())
-                .<Outcome>map(object -> new Outcome.Passed("found " + object.title()))
+                .<Outcome>map(object -> new Outcome.Passed("found " + object.displayName()))
                 .orElseGet(() -> AddOn.GITOPS.passIfRunning(
                         cluster,
                         Outcome.failed(
@@ -200,10 +204,10 @@ final class BackupChecks {
         return activeSchedules(cluster, AuditedResource.VELERO_SCHEDULES)
                 .filter(each -> each.at("/spec/template/snapshotVolumes").asBoolean(true)
                         || each.at("/spec/template/defaultVolumesToFsBackup").asBoolean(false))
-                .anyMatch(each -> includes(each, namespace));
+                .anyMatch(each -> includesNamespace(each, namespace));
     }
 
-    private static boolean includes(ClusterObject schedule, String namespace) {
+    private static boolean includesNamespace(ClusterObject schedule, String namespace) {
         JsonNode included = schedule.at("/spec/template/includedNamespaces");
         return (included.isEmpty() || ClusterObject.containsAny(included, "*", namespace))
                 && !ClusterObject.containsAny(schedule.at("/spec/template/excludedNamespaces"), namespace);

@@ -39,7 +39,7 @@ final class CapacityChecks {
         return Outcome.of(
                 Workload.listAudited(cluster)
                         .flatMap(each -> each.containerFindings(
-                                container -> missingResources(
+                                container -> findMissingRequestsAndLimits(
                                         each,
                                         container,
                                         ranges.getOrDefault(each.object().namespace(), List.of())),
@@ -52,7 +52,8 @@ final class CapacityChecks {
      * Returns the missing requests and limits. A CPU limit is not required, because it throttles a container even on an
      * idle node. A limit also serves as the default request.
      */
-    private static List<String> missingResources(Workload workload, JsonNode container, List<ClusterObject> ranges) {
+    private static List<String> findMissingRequestsAndLimits(
+            Workload workload, JsonNode container, List<ClusterObject> ranges) {
         List<JsonNode> defaults = ranges.stream()
                 .flatMap(range -> range.elementsAt("/spec/limits"))
                 .filter(limit -> limit.path("type").asString("").equals("Container"))
@@ -83,7 +84,7 @@ final class CapacityChecks {
         return Outcome.of(
                 cluster.listAll(AuditedResource.NAMESPACES)
                         .filter(namespace -> unlimited.contains(namespace.name()))
-                        .map(namespace -> namespace.finding(
+                        .map(namespace -> namespace.createFinding(
                                 "has workloads but no ResourceQuota",
                                 "kubectl create quota default -n " + namespace.name()
                                         + " --hard=requests.cpu=CPU,requests.memory=MEMORY")),
@@ -92,14 +93,14 @@ final class CapacityChecks {
 
     private static Outcome checkAutoscalers(Cluster cluster) {
         List<ClusterObject> autoscalers =
-                cluster.listAudited(AuditedResource.AUTOSCALERS).toList();
-        Optional<Workload> any = Workload.listReplicated(cluster).findFirst();
+                cluster.listInAuditedNamespaces(AuditedResource.AUTOSCALERS).toList();
+        Optional<Workload> firstWorkload = Workload.listReplicated(cluster).findFirst();
         if (autoscalers.isEmpty()) {
-            return any.isEmpty()
+            return firstWorkload.isEmpty()
                     ? new Outcome.Passed("there is nothing to scale")
                     : Outcome.failed(
                             "no workload has a HorizontalPodAutoscaler",
-                            any.get().object().kubectlCommand("autoscale") + " --min=2 --max=MAX");
+                            firstWorkload.get().object().kubectlCommand("autoscale") + " --min=2 --max=MAX");
         }
         return Outcome.of(
                 autoscalers.stream()
@@ -108,11 +109,11 @@ final class CapacityChecks {
                                 .filter(condition ->
                                         !condition.path("reason").asString("").equals("ScalingDisabled"))
                                 .limit(1)
-                                .map(condition -> each.finding(
+                                .map(condition -> each.createFinding(
                                         "cannot scale: "
                                                 + condition.path("message").asString(""),
                                         each.kubectlCommand("describe")))),
-                "found " + autoscalers.getFirst().title());
+                "found " + autoscalers.getFirst().displayName());
     }
 
     private static Outcome checkPriorityClasses(Cluster cluster) {
@@ -135,7 +136,7 @@ final class CapacityChecks {
                 ranked.stream()
                         .filter(each -> !classes.contains(priorityClassName(each)))
                         .map(each -> each.object()
-                                .finding(
+                                .createFinding(
                                         "references PriorityClass " + priorityClassName(each)
                                                 + ", which does not exist",
                                         "kubectl create priorityclass " + priorityClassName(each) + " --value=1000")),

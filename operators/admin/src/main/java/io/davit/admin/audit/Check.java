@@ -7,7 +7,7 @@ import java.util.function.Function;
  *
  * @param id the ID used in {@code --skip}, JSON and SARIF; stable across releases
  */
-record Check(String id, String title, Function<Cluster, Outcome> check) {
+record Check(String id, String title, Function<Cluster, Outcome> evaluator) {
 
     /** Creates a check that can only be answered manually. */
     static Check manual(String id, String title, String question, String command) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A check and its outcome. */
-record CheckResult(String area, Check check, Outcome outcome) {
+record CheckResult(String category, Check check, Outcome outcome) {
 
     List<Finding> findings() {
         return outcome instanceof Outcome.Failed failed ? failed.findings() : List.of();
@@ -23,7 +23,7 @@ record CheckResult(String area, Check check, Outcome outcome) {
     }
 
     /** Returns the suggested command for a manual or unknown check. Findings carry their own commands. */
-    Optional<String> command() {
+    Optional<String> suggestedCommand() {
         return switch (outcome) {
             case Outcome.Manual request -> Optional.of(request.command());
             case Outcome.Unknown unknown -> Optional.of(unknown.command());

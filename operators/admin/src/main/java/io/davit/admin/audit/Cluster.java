@@ -22,18 +22,18 @@ import tools.jackson.databind.node.ObjectNode;
 final class Cluster {
 
     private static final int PAGE_SIZE = 500;
-    private static final int MAX_ATTEMPTS = 3;
-    private static final int UNAUTHORIZED = 401;
-    private static final int NOT_FOUND = 404;
-    private static final int EXPIRED = 410;
+    private static final int MAX_LIST_ATTEMPTS = 3;
+    private static final int HTTP_UNAUTHORIZED = 401;
+    private static final int HTTP_NOT_FOUND = 404;
+    private static final int HTTP_GONE = 410;
     private static final Set<String> SYSTEM_NAMESPACES = Set.of("kube-system", "kube-public", "kube-node-lease");
 
     /** Thrown when a resource cannot be listed, so that checks do not mistake it for having no objects. */
-    static final class UnreadableException extends RuntimeException {
+    static final class ListFailedException extends RuntimeException {
 
         private final Outcome.Unknown outcome;
 
-        UnreadableException(String resource, String reason) {
+        ListFailedException(String resource, String reason) {
             super(reason, null, false, false);
             this.outcome = new Outcome.Unknown(
                     "cannot list " + resource + ": " + reason, "kubectl auth can-i list " + resource + " -A");
@@ -44,34 +44,34 @@ final class Cluster {
         }
     }
 
-    private final Function<String, RawApiClient.ApiResponse> server;
+    private final Function<String, RawApiClient.ApiResponse> httpGet;
     private final Set<String> excludedNamespaces;
     private final Instant now;
     private final Map<AuditedResource, Optional<List<ClusterObject>>> listCache = new EnumMap<>(AuditedResource.class);
-    private final Map<AuditedResource, UnreadableException> listFailures = new EnumMap<>(AuditedResource.class);
+    private final Map<AuditedResource, ListFailedException> listFailures = new EnumMap<>(AuditedResource.class);
     private final String version;
     private final boolean isDavit;
 
     /**
-     * @param server performs a GET request for a path
+     * @param httpGet performs a GET request for a path
      * @param excludedNamespaces namespaces to exclude from workload checks, in addition to the system namespaces
      * @throws ClientException if the server's version cannot be read
      */
-    Cluster(Function<String, RawApiClient.ApiResponse> server, Set<String> excludedNamespaces, Instant now) {
-        this.server = server;
+    Cluster(Function<String, RawApiClient.ApiResponse> httpGet, Set<String> excludedNamespaces, Instant now) {
+        this.httpGet = httpGet;
         this.excludedNamespaces = Set.copyOf(excludedNamespaces);
         this.now = now;
         RawApiClient.ApiResponse response = get("/version");
         this.version = response.body().path("gitVersion").asString("");
         this.isDavit = response.body().path("compiler").asString("").startsWith("java");
-        if (!response.isOk() || ComponentVersion.of(version).isEmpty()) {
+        if (!response.isOk() || ComponentVersion.parse(version).isEmpty()) {
             throw new ClientException("cannot read the cluster's version: " + response.message());
         }
     }
 
     /** Returns the version of the API server that responded. */
     ComponentVersion version() {
-        return ComponentVersion.of(version).orElseThrow();
+        return ComponentVersion.parse(version).orElseThrow();
     }
 
     String gitVersion() {
@@ -88,34 +88,34 @@ final class Cluster {
     }
 
     /** Returns whether workloads in this namespace are audited. */
-    boolean isAudited(String namespace) {
+    boolean isNamespaceAudited(String namespace) {
         return !SYSTEM_NAMESPACES.contains(namespace) && !excludedNamespaces.contains(namespace);
     }
 
     /**
-     * @throws UnreadableException if the list request is denied or fails
+     * @throws ListFailedException if the list request is denied or fails
      */
     Stream<ClusterObject> listAll(AuditedResource resource) {
         return tryList(resource).orElse(List.of()).stream();
     }
 
     /** Returns the objects in the audited namespaces. */
-    Stream<ClusterObject> listAudited(AuditedResource resource) {
-        return listAll(resource).filter(each -> isAudited(each.namespace()));
+    Stream<ClusterObject> listInAuditedNamespaces(AuditedResource resource) {
+        return listAll(resource).filter(each -> isNamespaceAudited(each.namespace()));
     }
 
-    boolean serves(AuditedResource resource) {
+    boolean isServed(AuditedResource resource) {
         return tryList(resource).isPresent();
     }
 
     private Optional<List<ClusterObject>> tryList(AuditedResource resource) {
-        UnreadableException previous = listFailures.get(resource);
+        ListFailedException previous = listFailures.get(resource);
         if (previous != null) {
             throw previous;
         }
         try {
             return listCache.computeIfAbsent(resource, this::list);
-        } catch (UnreadableException e) {
+        } catch (ListFailedException e) {
             listFailures.put(resource, e);
             throw e;
         }
@@ -123,20 +123,22 @@ final class Cluster {
 
     private Optional<List<ClusterObject>> list(AuditedResource resource) {
         List<ClusterObject> items = new ArrayList<>();
-        String next = "";
+        String continueToken = "";
         for (int attempts = 1; ; ) {
-            RawApiClient.ApiResponse page = get(resource.path() + "?limit=" + PAGE_SIZE
-                    + (next.isEmpty() ? "" : "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8)));
-            if (page.code() == EXPIRED && attempts++ < MAX_ATTEMPTS) {
+            RawApiClient.ApiResponse page = get(resource.listPath() + "?limit=" + PAGE_SIZE
+                    + (continueToken.isEmpty()
+                            ? ""
+                            : "&continue=" + URLEncoder.encode(continueToken, StandardCharsets.UTF_8)));
+            if (page.code() == HTTP_GONE && attempts++ < MAX_LIST_ATTEMPTS) {
                 items.clear();
-                next = "";
+                continueToken = "";
                 continue;
             }
-            if (page.code() == NOT_FOUND && resource.optional()) {
+            if (page.code() == HTTP_NOT_FOUND && resource.isOptional()) {
                 return Optional.empty();
             }
             if (!page.isOk()) {
-                throw new UnreadableException(resource.qualifiedName(), page.message());
+                throw new ListFailedException(resource.qualifiedName(), page.message());
             }
             page.body()
                     .path("items")
@@ -144,16 +146,16 @@ final class Cluster {
                     .map(each -> new ClusterObject(resource, each))
                     .filter(Cluster::isRelevant)
                     .forEach(each -> items.add(stripUnusedFields(each)));
-            next = page.body().at("/metadata/continue").asString("");
-            if (next.isEmpty()) {
+            continueToken = page.body().at("/metadata/continue").asString("");
+            if (continueToken.isEmpty()) {
                 return Optional.of(items);
             }
         }
     }
 
     private RawApiClient.ApiResponse get(String path) {
-        RawApiClient.ApiResponse response = server.apply(path);
-        if (response.code() == UNAUTHORIZED) {
+        RawApiClient.ApiResponse response = httpGet.apply(path);
+        if (response.code() == HTTP_UNAUTHORIZED) {
             throw new ClientException("the server rejected the kubeconfig's credentials: " + response.message());
         }
         return response;

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 /** An object listed from the cluster. */
 record ClusterObject(AuditedResource resource, JsonNode json) {
 
-    private static final Pattern SHELL_WORD = Pattern.compile("[\\w.:@/=+-]+");
+    private static final Pattern SHELL_SAFE_PATTERN = Pattern.compile("[\\w.:@/=+-]+");
 
     String name() {
         return textAt("/metadata/name");
@@ -47,25 +47,25 @@ record ClusterObject(AuditedResource resource, JsonNode json) {
     }
 
     /** Returns a display name such as {@code Deployment shop/web}. */
-    String title() {
+    String displayName() {
         return resource.kind() + " " + (namespace().isEmpty() ? "" : namespace() + "/") + name();
     }
 
     /** Returns a kubectl command for this object. The name is quoted, because role names may contain any character. */
     String kubectlCommand(String verb) {
-        return "kubectl " + verb + " " + resource.qualifiedName() + "/" + quote(name()) + namespaceFlag();
+        return "kubectl " + verb + " " + resource.qualifiedName() + "/" + shellQuote(name()) + namespaceFlag();
     }
 
     String namespaceFlag() {
-        return namespace().isEmpty() ? "" : " -n " + quote(namespace());
+        return namespace().isEmpty() ? "" : " -n " + shellQuote(namespace());
     }
 
-    Finding finding(String message, String command) {
+    Finding createFinding(String message, String command) {
         return new Finding(this, message, command);
     }
 
-    static String quote(String word) {
-        return SHELL_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    static String shellQuote(String word) {
+        return SHELL_SAFE_PATTERN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     static Map<String, String> toStringMap(JsonNode map) {

@@ -8,14 +8,14 @@ import java.util.regex.Pattern;
 /** A component version, without vendor suffixes. */
 record ComponentVersion(int major, int minor, int patch) implements Comparable<ComponentVersion> {
 
-    private static final Pattern VERSION = Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?");
-    private static final Comparator<ComponentVersion> ORDER = Comparator.comparingInt(ComponentVersion::major)
+    private static final Pattern VERSION_PATTERN = Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?");
+    private static final Comparator<ComponentVersion> COMPARATOR = Comparator.comparingInt(ComponentVersion::major)
             .thenComparingInt(ComponentVersion::minor)
             .thenComparingInt(ComponentVersion::patch);
 
     /** Parses versions such as {@code v1.33.4-eks-1} and {@code 3.5.21-0}. */
-    static Optional<ComponentVersion> of(String text) {
-        Matcher matcher = VERSION.matcher(text);
+    static Optional<ComponentVersion> parse(String text) {
+        Matcher matcher = VERSION_PATTERN.matcher(text);
         if (!matcher.lookingAt()) {
             return Optional.empty();
         }
@@ -36,7 +36,7 @@ record ComponentVersion(int major, int minor, int patch) implements Comparable<C
 
     @Override
     public int compareTo(ComponentVersion other) {
-        return ORDER.compare(this, other);
+        return COMPARATOR.compare(this, other);
     }
 
     @Override

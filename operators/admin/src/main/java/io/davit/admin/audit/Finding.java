@@ -14,7 +14,7 @@ record Finding(@Nullable ClusterObject object, String message, String command) {
         return new Finding(null, message, command);
     }
 
-    String text() {
-        return object == null ? message : object.title() + ": " + message;
+    String displayMessage() {
+        return object == null ? message : object.displayName() + ": " + message;
     }
 }

@@ -20,22 +20,23 @@ final class JsonReport {
                             .filter(each -> each.outcome().status().equals(status))
                             .count());
         }
-        ArrayNode points = report.putArray("points");
+        ArrayNode checksJson = report.putArray("points");
         for (CheckResult result : results) {
-            ObjectNode point = points.addObject()
+            ObjectNode checkJson = checksJson
+                    .addObject()
                     .put("id", result.check().id())
-                    .put("area", result.area())
+                    .put("area", result.category())
                     .put("title", result.check().title())
                     .put("status", result.outcome().status())
                     .put("message", result.message());
-            result.command().ifPresent(command -> point.put("command", command));
-            ArrayNode findings = point.putArray("findings");
-            result.findings().forEach(finding -> write(finding, findings.addObject()));
+            result.suggestedCommand().ifPresent(command -> checkJson.put("command", command));
+            ArrayNode findings = checkJson.putArray("findings");
+            result.findings().forEach(finding -> writeFinding(finding, findings.addObject()));
         }
         return report;
     }
 
-    private static void write(Finding finding, ObjectNode json) {
+    private static void writeFinding(Finding finding, ObjectNode json) {
         ClusterObject clusterObject = finding.object();
         if (clusterObject != null) {
             ObjectNode object = json.putObject("object")

@@ -21,29 +21,29 @@ final class LeastPrivilegeCheck {
         Map<String, ClusterObject> roles = new HashMap<>();
         Stream.of(AuditedResource.CLUSTER_ROLES, AuditedResource.ROLES)
                 .flatMap(cluster::listAll)
-                .forEach(role -> roles.put(role.title(), role));
+                .forEach(role -> roles.put(role.displayName(), role));
         Stream<Finding> bindings = Stream.of(AuditedResource.CLUSTER_ROLE_BINDINGS, AuditedResource.ROLE_BINDINGS)
                 .flatMap(cluster::listAll)
                 .filter(binding -> !binding.labels().containsKey("kubernetes.io/bootstrapping"))
-                .flatMap(binding -> Stream.ofNullable(roles.get(roleOf(binding)))
-                        .flatMap(role -> excessPermissions(cluster, binding, role)));
+                .flatMap(binding -> Stream.ofNullable(roles.get(roleDisplayName(binding)))
+                        .flatMap(role -> findExcessPermissions(cluster, binding, role)));
         Stream<Finding> servers = ControlPlane.componentPods(cluster, "kube-apiserver").stream()
                 .filter(pod -> ControlPlane.flagValue(pod, "--authorization-mode")
                         .orElse("")
                         .contains("AlwaysAllow"))
-                .map(pod -> pod.finding(
+                .map(pod -> pod.createFinding(
                         "allows every request; set --authorization-mode=Node,RBAC", pod.kubectlCommand("describe")));
         return Outcome.of(
                 Stream.concat(servers, bindings),
                 "no service account has full permissions, and no catch-all built-in group can write objects or read Secrets");
     }
 
-    private static String roleOf(ClusterObject binding) {
+    private static String roleDisplayName(ClusterObject binding) {
         String kind = binding.textAt("/roleRef/kind");
         return kind + " " + (kind.equals("Role") ? binding.namespace() + "/" : "") + binding.textAt("/roleRef/name");
     }
 
-    private static Stream<Finding> excessPermissions(Cluster cluster, ClusterObject binding, ClusterObject role) {
+    private static Stream<Finding> findExcessPermissions(Cluster cluster, ClusterObject binding, ClusterObject role) {
         boolean isWildcard = role.elementsAt("/rules")
                 .anyMatch(rule -> ClusterObject.containsAny(rule.path("verbs"), "*")
                         && ClusterObject.containsAny(rule.path("resources"), "*")
@@ -53,14 +53,16 @@ final class LeastPrivilegeCheck {
             String name = subject.path("name").asString("");
             String account = serviceAccountName(subject, binding);
             if (account.isEmpty() && PUBLIC_SUBJECTS.contains(name) && sensitive) {
-                return Stream.of(binding.finding(
-                        "lets " + name + " write objects or read Secrets through " + role.title(),
+                return Stream.of(binding.createFinding(
+                        "lets " + name + " write objects or read Secrets through " + role.displayName(),
                         binding.kubectlCommand("edit")));
             }
-            if (!account.isEmpty() && isWildcard && cluster.isAudited(account.substring(0, account.indexOf('/')))) {
-                return Stream.of(binding.finding(
-                        "grants service account " + account + " full permissions through " + role.title(),
-                        "davit permissions compare " + ClusterObject.quote(account) + " AUDIT_LOG"));
+            if (!account.isEmpty()
+                    && isWildcard
+                    && cluster.isNamespaceAudited(account.substring(0, account.indexOf('/')))) {
+                return Stream.of(binding.createFinding(
+                        "grants service account " + account + " full permissions through " + role.displayName(),
+                        "davit permissions compare " + ClusterObject.shellQuote(account) + " AUDIT_LOG"));
             }
             return Stream.empty();
         });

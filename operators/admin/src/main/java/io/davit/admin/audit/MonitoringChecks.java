@@ -54,7 +54,7 @@ final class MonitoringChecks {
      * Operator's PrometheusRules.
      */
     static Outcome checkAlerts(Cluster cluster, String subject, String... words) {
-        if (!cluster.serves(AuditedResource.PROMETHEUS_RULES)) {
+        if (!cluster.isServed(AuditedResource.PROMETHEUS_RULES)) {
             return new Outcome.Manual("Are there alerts for " + subject + "?", "promtool check rules RULES_FILE");
         }
         return cluster.listAll(AuditedResource.PROMETHEUS_RULES)
@@ -64,7 +64,7 @@ final class MonitoringChecks {
                         .map(rule -> rule.path("expr").asString("").toLowerCase(Locale.ROOT))
                         .anyMatch(expression -> Stream.of(words).anyMatch(expression::contains)))
                 .findFirst()
-                .<Outcome>map(object -> new Outcome.Passed("found " + object.title()))
+                .<Outcome>map(object -> new Outcome.Passed("found " + object.displayName()))
                 .orElseGet(() -> Outcome.failed("no PrometheusRule has an alert for " + subject, GET_RULES_COMMAND));
     }
 }

@@ -38,8 +38,8 @@ final class NetworkChecks {
     private static Outcome checkCni(Cluster cluster) {
         List<ClusterObject> nodes = cluster.listAll(AuditedResource.NODES).toList();
         String plugin = AddOn.CNI
-                .findIn(cluster)
-                .map(object -> " (" + object.title() + ")")
+                .findWorkload(cluster)
+                .map(object -> " (" + object.displayName() + ")")
                 .orElse("");
         return Outcome.of(
                 nodes.stream()
@@ -49,7 +49,7 @@ final class NetworkChecks {
                                         .filter(ready -> ready.path("message")
                                                 .asString("")
                                                 .contains("NetworkPluginNotReady")))
-                                .map(condition -> node.finding(
+                                .map(condition -> node.createFinding(
                                         "has no pod network: "
                                                 + condition.path("message").asString(""),
                                         node.kubectlCommand("describe")))
@@ -80,14 +80,14 @@ final class NetworkChecks {
                     .flatMap(text -> Stream.ofNullable(Cidr.lenient(text.asString(""))))
                     .forEach(range -> {
                         services.stream()
-                                .filter(other -> overlap(range, other))
+                                .filter(other -> cidrsOverlap(range, other))
                                 .forEach(other ->
                                         problems.add("its pod CIDR " + range + " overlaps the Service CIDR " + other));
                         pods.entrySet().stream()
-                                .filter(other -> overlap(range, other.getKey()))
+                                .filter(other -> cidrsOverlap(range, other.getKey()))
                                 .limit(1)
                                 .forEach(other -> problems.add("its pod CIDR " + range + " overlaps that of "
-                                        + other.getValue().title()));
+                                        + other.getValue().displayName()));
                         long capacity = node.at("/status/capacity/pods").asLong(0);
                         if (range.isV4() && (1L << (Integer.SIZE - range.length())) - 2 < capacity) {
                             problems.add("its pod CIDR " + range + " is too small for " + capacity + " pods");
@@ -101,7 +101,7 @@ final class NetworkChecks {
                             .filter(range -> range.contains(address))
                             .forEach(range ->
                                     problems.add("its address " + address + " is in the Service CIDR " + range)));
-            problems.forEach(problem -> findings.add(node.finding(problem, node.kubectlCommand("describe"))));
+            problems.forEach(problem -> findings.add(node.createFinding(problem, node.kubectlCommand("describe"))));
         }
         return Outcome.of(
                 findings.stream(),
@@ -113,13 +113,13 @@ final class NetworkChecks {
                                 "pod CIDRs are large enough, and overlap neither each other nor the Service CIDR"));
     }
 
-    private static boolean overlap(Cidr one, Cidr other) {
+    private static boolean cidrsOverlap(Cidr one, Cidr other) {
         return one.contains(other.address()) || other.contains(one.address());
     }
 
     private static Outcome checkIngresses(Cluster cluster) {
         List<ClusterObject> ingresses =
-                cluster.listAudited(AuditedResource.INGRESSES).toList();
+                cluster.listInAuditedNamespaces(AuditedResource.INGRESSES).toList();
         if (ingresses.isEmpty()) {
             return new Outcome.Manual("There is no Ingress. Does external traffic use TLS?", "kubectl get services -A");
         }
@@ -142,8 +142,8 @@ final class NetworkChecks {
                                 : each.name().equals(desired));
         return served
                 ? Stream.empty()
-                : Stream.of(
-                        ingress.finding("has no existing IngressClass and no address", "kubectl get ingressclasses"));
+                : Stream.of(ingress.createFinding(
+                        "has no existing IngressClass and no address", "kubectl get ingressclasses"));
     }
 
     private static Stream<Finding> missingTlsFindings(ClusterObject ingress) {
@@ -151,7 +151,7 @@ final class NetworkChecks {
         String command =
                 "kubectl create secret tls " + ingress.name() + "-tls --cert=CERT --key=KEY" + ingress.namespaceFlag();
         if (tls.isEmpty()) {
-            return Stream.of(ingress.finding("has no spec.tls", command));
+            return Stream.of(ingress.createFinding("has no spec.tls", command));
         }
         return ingress.elementsAt("/spec/rules")
                 .map(rule -> rule.path("host").asString(""))
@@ -161,6 +161,6 @@ final class NetworkChecks {
                         .noneMatch(each -> each.path("hosts").isEmpty()
                                 || ClusterObject.containsAny(
                                         each.path("hosts"), host, "*." + host.substring(host.indexOf('.') + 1))))
-                .map(host -> ingress.finding("has no certificate for " + host + " in spec.tls", command));
+                .map(host -> ingress.createFinding("has no certificate for " + host + " in spec.tls", command));
     }
 }

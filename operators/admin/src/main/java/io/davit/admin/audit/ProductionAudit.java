@@ -9,26 +9,26 @@ import tools.jackson.databind.node.ObjectNode;
 /** The results of running the production checklist against one cluster. The audit only lists objects. */
 public final class ProductionAudit {
 
-    private record Area(String name, List<Check> checks) {}
+    private record Category(String name, List<Check> checks) {}
 
-    private static final List<Area> CHECKLIST = List.of(
-            new Area("Availability", AvailabilityChecks.CHECKS),
-            new Area("Security", SecurityChecks.CHECKS),
-            new Area("Monitoring", MonitoringChecks.CHECKS),
-            new Area("Backup", BackupChecks.CHECKS),
-            new Area("Resources", CapacityChecks.CHECKS),
-            new Area("Network", NetworkChecks.CHECKS),
-            new Area("Storage", StorageChecks.CHECKS),
-            new Area("Upgrades", UpgradeChecks.CHECKS),
-            new Area("Versions", VersionChecks.CHECKS));
+    private static final List<Category> CHECKLIST = List.of(
+            new Category("Availability", AvailabilityChecks.CHECKS),
+            new Category("Security", SecurityChecks.CHECKS),
+            new Category("Monitoring", MonitoringChecks.CHECKS),
+            new Category("Backup", BackupChecks.CHECKS),
+            new Category("Resources", CapacityChecks.CHECKS),
+            new Category("Network", NetworkChecks.CHECKS),
+            new Category("Storage", StorageChecks.CHECKS),
+            new Category("Upgrades", UpgradeChecks.CHECKS),
+            new Category("Versions", VersionChecks.CHECKS));
 
-    private final String server;
-    private final String version;
+    private final String serverUrl;
+    private final String serverVersion;
     private final List<CheckResult> results;
 
-    private ProductionAudit(String server, String version, List<CheckResult> results) {
-        this.server = server;
-        this.version = version;
+    private ProductionAudit(String serverUrl, String serverVersion, List<CheckResult> results) {
+        this.serverUrl = serverUrl;
+        this.serverVersion = serverVersion;
         this.results = results;
     }
 
@@ -47,7 +47,7 @@ public final class ProductionAudit {
      * @param excluded namespaces to exclude from workload checks
      * @throws ClientException if the server is unreachable or rejects the credentials
      */
-    public static ProductionAudit of(RawApiClient api, Set<String> skipped, Set<String> excluded, Instant now) {
+    public static ProductionAudit run(RawApiClient api, Set<String> skipped, Set<String> excluded, Instant now) {
         Cluster cluster = new Cluster(api::get, excluded, now);
         return new ProductionAudit(
                 api.server().toString(),
@@ -65,8 +65,8 @@ public final class ProductionAudit {
 
     private static Outcome runCheck(Check check, Cluster cluster) {
         try {
-            return check.check().apply(cluster);
-        } catch (Cluster.UnreadableException e) {
+            return check.evaluator().apply(cluster);
+        } catch (Cluster.ListFailedException e) {
             return e.outcome();
         }
     }
@@ -82,11 +82,11 @@ public final class ProductionAudit {
 
     /** Returns the text report, with at most {@code maxFindings} findings per check. */
     public List<String> toTextLines(int maxFindings) {
-        return TextReport.formatLines(server, version, results, maxFindings);
+        return TextReport.formatLines(serverUrl, serverVersion, results, maxFindings);
     }
 
     public ObjectNode toJson() {
-        return JsonReport.render(server, version, results);
+        return JsonReport.render(serverUrl, serverVersion, results);
     }
 
     public ObjectNode toSarif() {

@@ -18,10 +18,10 @@ final class SarifResults {
         for (CheckResult result : results) {
             ObjectNode rule = report.addRule(result.check().id());
             rule.putObject("shortDescription").put("text", result.check().title());
-            rule.putObject("properties").putArray("tags").add(result.area());
+            rule.putObject("properties").putArray("tags").add(result.category());
             result.findings().forEach(finding -> addResult(report, result, "fail", finding));
             String kind = result.outcome() instanceof Outcome.Manual ? "review" : "open";
-            result.command()
+            result.suggestedCommand()
                     .ifPresent(
                             command -> addResult(report, result, kind, Finding.ofCluster(result.message(), command)));
         }
@@ -40,11 +40,11 @@ final class SarifResults {
                                 clusterObject.resource().qualifiedName(),
                                 clusterObject.name())
                         .filter(segment -> !segment.isEmpty());
-        String message = finding.text() + "\nCommand: " + finding.command();
+        String message = finding.displayMessage() + "\nCommand: " + finding.command();
         report.addResult(checkResult.check().id(), kind.equals("fail") ? "error" : "none", message, path)
                 .put("kind", kind)
                 .withObject("/locations/0/logicalLocations/0")
-                .put("fullyQualifiedName", clusterObject == null ? "cluster" : clusterObject.title())
+                .put("fullyQualifiedName", clusterObject == null ? "cluster" : clusterObject.displayName())
                 .put("kind", "resource");
     }
 }

@@ -16,7 +16,7 @@ final class SecurityChecks {
     /** The oldest Kubernetes minor release that still receives patches, as of 1.36. */
     private static final ComponentVersion OLDEST_SUPPORTED_VERSION = new ComponentVersion(1, 34, 0);
 
-    private static final String ENFORCE_LABEL = "pod-security.kubernetes.io/enforce";
+    private static final String POD_SECURITY_ENFORCE_LABEL = "pod-security.kubernetes.io/enforce";
 
     static final List<Check> CHECKS = List.of(
             new Check("least-privilege", "RBAC with least privilege", LeastPrivilegeCheck::check),
@@ -37,7 +37,7 @@ final class SecurityChecks {
                         .filter(each -> policies.getOrDefault(each.object().namespace(), List.of()).stream()
                                 .noneMatch(policy -> each.isSelectedBy(policy, "/spec/podSelector")))
                         .map(each -> each.object()
-                                .finding(
+                                .createFinding(
                                         "no NetworkPolicy restricts ingress to its pods",
                                         "kubectl get networkpolicies"
                                                 + each.object().namespaceFlag())),
@@ -48,12 +48,12 @@ final class SecurityChecks {
         return Outcome.of(
                 Workload.listAudited(cluster)
                         .flatMap(each -> each.containerFindings(
-                                container -> findRisks(each.podSpec(), container.path("securityContext")),
+                                container -> findSecurityRisks(each.podSpec(), container.path("securityContext")),
                                 _ -> each.object().kubectlCommand("edit"))),
                 "no container is privileged, can run as root or uses host namespaces");
     }
 
-    private static List<String> findRisks(JsonNode pod, JsonNode context) {
+    private static List<String> findSecurityRisks(JsonNode pod, JsonNode context) {
         List<String> risks = new ArrayList<>();
         if (context.path("privileged").asBoolean(false)) {
             risks.add("is privileged");
@@ -86,7 +86,7 @@ final class SecurityChecks {
         return Outcome.of(
                 servers.stream()
                         .filter(writes.negate())
-                        .map(pod -> pod.finding(
+                        .map(pod -> pod.createFinding(
                                 "writes no audit log; set --audit-policy-file, and --audit-log-path or --audit-webhook-config-file",
                                 pod.kubectlCommand("describe"))),
                 !servers.isEmpty() && servers.stream().allMatch(sends)
@@ -131,11 +131,12 @@ final class SecurityChecks {
                         .filter(namespace -> used.contains(namespace.name()))
                         .filter(namespace -> namespace
                                 .labels()
-                                .getOrDefault(ENFORCE_LABEL, "privileged")
+                                .getOrDefault(POD_SECURITY_ENFORCE_LABEL, "privileged")
                                 .equals("privileged"))
-                        .map(namespace -> namespace.finding(
+                        .map(namespace -> namespace.createFinding(
                                 "admits any pod: no Pod Security level, admission policy or webhook applies",
-                                namespace.kubectlCommand("label") + " --overwrite " + ENFORCE_LABEL + "=baseline"));
+                                namespace.kubectlCommand("label") + " --overwrite " + POD_SECURITY_ENFORCE_LABEL
+                                        + "=baseline"));
         return Outcome.of(
                 open,
                 AddOn.IMAGE_SCANNER.passIfRunning(

@@ -15,7 +15,7 @@ final class SkewPolicy {
 
     /** Checks a kubelet or kube-proxy against the oldest and the newest API server. */
     static Optional<String> checkNodeAgent(ComponentVersion agent, ComponentVersion oldest, ComponentVersion newest) {
-        int allowed = allowedSkew(agent);
+        int allowed = allowedMinorVersionSkew(agent);
         if (agent.minor() > oldest.minor()) {
             return Optional.of(agent + " is newer than the API server " + oldest);
         }
@@ -26,13 +26,13 @@ final class SkewPolicy {
     }
 
     static Optional<String> checkProxyAndKubelet(ComponentVersion proxy, ComponentVersion kubelet) {
-        return Math.abs(proxy.minor() - kubelet.minor()) > allowedSkew(proxy)
-                ? Optional.of(proxy + " is more than " + allowedSkew(proxy) + " minor versions from its node's kubelet "
-                        + kubelet)
+        return Math.abs(proxy.minor() - kubelet.minor()) > allowedMinorVersionSkew(proxy)
+                ? Optional.of(proxy + " is more than " + allowedMinorVersionSkew(proxy)
+                        + " minor versions from its node's kubelet " + kubelet)
                 : Optional.empty();
     }
 
-    private static int allowedSkew(ComponentVersion agent) {
+    private static int allowedMinorVersionSkew(ComponentVersion agent) {
         return agent.minor() < 25 ? 2 : 3;
     }
 
@@ -62,7 +62,7 @@ final class SkewPolicy {
     /** @param runtime as a node reports it: {@code containerd}, {@code cri-o} or {@code docker} */
     static Optional<String> checkRuntime(String runtime, ComponentVersion version, ComponentVersion kubelet) {
         return switch (runtime) {
-            case "containerd" -> checkMinVersion(runtime, version, minContainerd(kubelet.minor()), kubelet);
+            case "containerd" -> checkMinVersion(runtime, version, minContainerdVersion(kubelet.minor()), kubelet);
             case "cri-o" -> checkMinVersion(runtime, version, new ComponentVersion(1, kubelet.minor(), 0), kubelet);
             default ->
                 kubelet.minor() >= 24
@@ -72,7 +72,7 @@ final class SkewPolicy {
         };
     }
 
-    private static ComponentVersion minContainerd(int minor) {
+    private static ComponentVersion minContainerdVersion(int minor) {
         return switch (Math.clamp(minor, 21, 36)) {
             case 21 -> new ComponentVersion(1, 4, 0);
             case 22, 23 -> new ComponentVersion(1, 5, 0);

@@ -31,22 +31,23 @@ final class StorageChecks {
         Set<String> classes = cluster.listAll(AuditedResource.STORAGE_CLASSES)
                 .map(ClusterObject::name)
                 .collect(Collectors.toSet());
-        Stream<Finding> claims = cluster.listAudited(AuditedResource.CLAIMS).flatMap(claim -> {
-            String desired = claim.textAt("/spec/storageClassName");
-            String phase = claim.textAt("/status/phase");
-            if (phase.equals("Lost")) {
-                return Stream.of(claim.finding("has lost its volume", claim.kubectlCommand("describe")));
-            }
-            return !phase.equals("Bound") && !desired.isEmpty() && !classes.contains(desired)
-                    ? Stream.of(claim.finding(
-                            "is waiting for StorageClass " + desired + ", which does not exist",
-                            "kubectl get storageclasses"))
-                    : Stream.empty();
-        });
+        Stream<Finding> claims = cluster.listInAuditedNamespaces(AuditedResource.CLAIMS)
+                .flatMap(claim -> {
+                    String desired = claim.textAt("/spec/storageClassName");
+                    String phase = claim.textAt("/status/phase");
+                    if (phase.equals("Lost")) {
+                        return Stream.of(claim.createFinding("has lost its volume", claim.kubectlCommand("describe")));
+                    }
+                    return !phase.equals("Bound") && !desired.isEmpty() && !classes.contains(desired)
+                            ? Stream.of(claim.createFinding(
+                                    "is waiting for StorageClass " + desired + ", which does not exist",
+                                    "kubectl get storageclasses"))
+                            : Stream.empty();
+                });
         Stream<Finding> volumes = cluster.listAll(AuditedResource.VOLUMES)
                 .filter(volume -> volume.at("/spec/hostPath").isObject()
-                        && cluster.isAudited(volume.textAt("/spec/claimRef/namespace")))
-                .map(volume -> volume.finding(
+                        && cluster.isNamespaceAudited(volume.textAt("/spec/claimRef/namespace")))
+                .map(volume -> volume.createFinding(
                         "is a hostPath, whose data is lost with its node", volume.kubectlCommand("describe")));
         return Outcome.of(
                 Stream.concat(claims, volumes),
@@ -76,7 +77,7 @@ final class StorageChecks {
             case 1 -> new Outcome.Passed("the default is " + defaults.getFirst().name());
             default ->
                 new Outcome.Failed(defaults.stream()
-                        .map(each -> each.finding(
+                        .map(each -> each.createFinding(
                                 "is one of " + defaults.size() + " default StorageClasses",
                                 each.kubectlCommand("annotate") + " " + DEFAULT_CLASS_ANNOTATION + "-"))
                         .toList());

@@ -12,25 +12,25 @@ final class TextReport {
 
     private TextReport() {}
 
-    static List<String> formatLines(String server, String version, List<CheckResult> results, int max) {
+    static List<String> formatLines(String server, String version, List<CheckResult> results, int maxFindings) {
         List<String> lines = new ArrayList<>(List.of("Audit of " + server + ", Kubernetes " + version));
         String area = "";
         for (CheckResult result : results) {
             if (result.outcome() instanceof Outcome.Manual) {
                 continue;
             }
-            if (!result.area().equals(area)) {
-                area = result.area();
+            if (!result.category().equals(area)) {
+                area = result.category();
                 lines.addAll(List.of("", area));
             }
-            appendResult(lines, result, max);
+            appendResult(lines, result, maxFindings);
         }
         List<CheckResult> questions = results.stream()
                 .filter(each -> each.outcome() instanceof Outcome.Manual)
                 .toList();
         if (!questions.isEmpty()) {
             lines.addAll(List.of("", "Manual checks"));
-            questions.forEach(request -> appendResult(lines, request, max));
+            questions.forEach(request -> appendResult(lines, request, maxFindings));
         }
         Function<String, Long> count = status -> results.stream()
                 .filter(each -> each.outcome().status().equals(status))
@@ -46,7 +46,7 @@ final class TextReport {
         return lines;
     }
 
-    private static void appendResult(List<String> lines, CheckResult result, int max) {
+    private static void appendResult(List<String> lines, CheckResult result, int maxFindings) {
         lines.add("  %-8s %s (%s)"
                 .formatted(
                         result.outcome().status().toUpperCase(Locale.ROOT),
@@ -55,14 +55,14 @@ final class TextReport {
         List<Finding> findings = result.findings();
         if (findings.isEmpty()) {
             lines.add(INDENT + result.message());
-            result.command().ifPresent(command -> lines.add(INDENT + "  $ " + command));
+            result.suggestedCommand().ifPresent(command -> lines.add(INDENT + "  $ " + command));
         }
-        findings.stream().limit(max).forEach(finding -> {
-            lines.add(INDENT + finding.text());
+        findings.stream().limit(maxFindings).forEach(finding -> {
+            lines.add(INDENT + finding.displayMessage());
             lines.add(INDENT + "  $ " + finding.command());
         });
-        if (findings.size() > max) {
-            lines.add(INDENT + "and " + (findings.size() - max) + " more; --all shows them");
+        if (findings.size() > maxFindings) {
+            lines.add(INDENT + "and " + (findings.size() - maxFindings) + " more; --all shows them");
         }
     }
 }

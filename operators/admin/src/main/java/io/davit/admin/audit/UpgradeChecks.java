@@ -41,12 +41,12 @@ final class UpgradeChecks {
                 .filter(each -> each.replicas() > 1
                         && budgets.stream().noneMatch(budget -> each.isSelectedBy(budget, "/spec/selector")))
                 .map(each -> each.object()
-                        .finding(
+                        .createFinding(
                                 "has no PodDisruptionBudget, so a drain may evict all replicas at once",
                                 "kubectl create poddisruptionbudget "
                                         + each.object().name() + each.object().namespaceFlag()
                                         + " --max-unavailable=1 --selector="
-                                        + ClusterObject.quote(
+                                        + ClusterObject.shellQuote(
                                                 LabelSelector.of(each.object().at("/spec/selector"))
                                                         .toString())));
         Stream<Finding> blocking = budgets.stream()
@@ -56,7 +56,7 @@ final class UpgradeChecks {
                                 .filter(each -> each.isSelectedBy(budget, "/spec/selector"))
                                 .mapToInt(Workload::replicas)
                                 .sum()))
-                .map(budget -> budget.finding(
+                .map(budget -> budget.createFinding(
                         "never allows an eviction, so a drain blocks forever", budget.kubectlCommand("edit")));
         return Outcome.of(
                 Stream.concat(unguarded, blocking),
@@ -79,7 +79,7 @@ final class UpgradeChecks {
                 Workload.listReplicated(cluster)
                         .map(Workload::object)
                         .filter(each -> each.at("/spec/revisionHistoryLimit").asInt(1) == 0)
-                        .map(each -> each.finding(
+                        .map(each -> each.createFinding(
                                 "keeps no revision history, so kubectl rollout undo cannot work",
                                 each.kubectlCommand("patch") + " -p '{\"spec\":{\"revisionHistoryLimit\":10}}'")),
                 new Outcome.Manual(

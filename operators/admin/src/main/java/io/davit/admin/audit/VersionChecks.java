@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class VersionChecks {
 
     private static final String GET_NODES_COMMAND = "kubectl get nodes -o wide";
-    private static final Set<String> RUNTIMES = Set.of("containerd", "cri-o", "docker");
+    private static final Set<String> CONTAINER_RUNTIME_NAMES = Set.of("containerd", "cri-o", "docker");
 
     static final List<Check> CHECKS = List.of(
             new Check(
@@ -111,8 +111,8 @@ final class VersionChecks {
         return checkVersions(
                 cluster.listAll(AuditedResource.NODES).toList(),
                 node -> Optional.of(runtime.apply(node))
-                        .filter(parts -> parts.length == 2 && RUNTIMES.contains(parts[0]))
-                        .flatMap(parts -> ComponentVersion.of(parts[1])),
+                        .filter(parts -> parts.length == 2 && CONTAINER_RUNTIME_NAMES.contains(parts[0]))
+                        .flatMap(parts -> ComponentVersion.parse(parts[1])),
                 (node, version) -> SkewPolicy.checkRuntime(
                         runtime.apply(node)[0], version, kubeletVersion(node).orElse(cluster.version())),
                 GET_NODES_COMMAND,
@@ -127,7 +127,7 @@ final class VersionChecks {
             BiFunction<ClusterObject, ComponentVersion, Optional<String>> rule,
             String command,
             Outcome.Manual manualFallback) {
-        boolean seen = !components.isEmpty()
+        boolean allVersionsReported = !components.isEmpty()
                 && components.stream().allMatch(each -> version.apply(each).isPresent());
         String found = components.stream()
                 .flatMap(each -> version.apply(each).stream())
@@ -140,9 +140,9 @@ final class VersionChecks {
                         .flatMap(each -> version
                                 .apply(each)
                                 .flatMap(componentVersion -> rule.apply(each, componentVersion))
-                                .map(problem -> each.finding(problem, command))
+                                .map(problem -> each.createFinding(problem, command))
                                 .stream()),
-                seen ? new Outcome.Passed(found) : manualFallback);
+                allVersionsReported ? new Outcome.Passed(found) : manualFallback);
     }
 
     /** Returns the API server versions, oldest first. */
@@ -156,12 +156,12 @@ final class VersionChecks {
     }
 
     private static Optional<ComponentVersion> imageVersion(ClusterObject pod) {
-        return ComponentVersion.of(
+        return ComponentVersion.parse(
                 ImageReference.of(pod.at("/spec/containers/0/image").asString(""))
                         .tag());
     }
 
     private static Optional<ComponentVersion> kubeletVersion(ClusterObject node) {
-        return ComponentVersion.of(node.textAt("/status/nodeInfo/kubeletVersion"));
+        return ComponentVersion.parse(node.textAt("/status/nodeInfo/kubeletVersion"));
     }
 }

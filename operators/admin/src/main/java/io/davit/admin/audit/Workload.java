@@ -15,7 +15,7 @@ record Workload(ClusterObject object, JsonNode template) {
 
     /** Returns the workloads in all namespaces, excluding finished pods and Jobs. */
     static Stream<Workload> listAll(Cluster cluster) {
-        return of(
+        return list(
                 cluster,
                 AuditedResource.DEPLOYMENTS,
                 AuditedResource.STATEFUL_SETS,
@@ -27,16 +27,16 @@ record Workload(ClusterObject object, JsonNode template) {
     }
 
     static Stream<Workload> listAudited(Cluster cluster) {
-        return listAll(cluster).filter(each -> cluster.isAudited(each.object.namespace()));
+        return listAll(cluster).filter(each -> cluster.isNamespaceAudited(each.object.namespace()));
     }
 
     /** Returns the audited Deployments and StatefulSets that are not scaled to zero. */
     static Stream<Workload> listReplicated(Cluster cluster) {
-        return of(cluster, AuditedResource.DEPLOYMENTS, AuditedResource.STATEFUL_SETS)
-                .filter(each -> cluster.isAudited(each.object.namespace()) && each.replicas() > 0);
+        return list(cluster, AuditedResource.DEPLOYMENTS, AuditedResource.STATEFUL_SETS)
+                .filter(each -> cluster.isNamespaceAudited(each.object.namespace()) && each.replicas() > 0);
     }
 
-    static Stream<Workload> of(Cluster cluster, AuditedResource... resources) {
+    static Stream<Workload> list(Cluster cluster, AuditedResource... resources) {
         return Stream.of(resources)
                 .flatMap(cluster::listAll)
                 .filter(each -> !isFromTemplate(each) && !isFinished(each))
@@ -100,7 +100,7 @@ record Workload(ClusterObject object, JsonNode template) {
             List<String> messages = errors.apply(container);
             return messages.isEmpty()
                     ? Stream.empty()
-                    : Stream.of(object.finding(
+                    : Stream.of(object.createFinding(
                             "container " + name + " " + String.join(", ", messages), command.apply(name)));
         });
     }

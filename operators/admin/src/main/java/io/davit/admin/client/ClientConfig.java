@@ -23,14 +23,14 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's address and a user's credentials at one time. Those from a kubeconfig can be {@linkplain #refreshed
+ * A server's address and a user's credentials at one time. Those from a kubeconfig can be {@linkplain #withRefreshedCredentials
  * refreshed}.
  *
  * @param caCertificates the trusted CA certificates; empty for the JDK's trust store
  * @param insecure whether to skip server certificate verification
  * @param token the bearer token, or empty
  * @param namespace the context's namespace, or {@code default}
- * @param origin null unless the configuration is from a kubeconfig
+ * @param kubeconfigSource null unless the configuration is from a kubeconfig
  */
 public record ClientConfig(
         URI server,
@@ -39,10 +39,10 @@ public record ClientConfig(
         @Nullable Credential credential,
         String token,
         String namespace,
-        @Nullable Origin origin) {
+        @Nullable KubeconfigSource kubeconfigSource) {
 
     /** A kubeconfig's context, and the credentials that were taken from it. */
-    public record Origin(KubeconfigContext context, UserCredentials credentials) {}
+    public record KubeconfigSource(KubeconfigContext context, UserCredentials credentials) {}
 
     public ClientConfig {
         caCertificates = List.copyOf(caCertificates);
@@ -64,12 +64,12 @@ public record ClientConfig(
      * @throws ClientException if the file is missing, is incomplete, or has a credential plugin or impersonation
      */
     public static ClientConfig read(Path kubeconfig) {
-        return Kubeconfigs.forServer(kubeconfig);
+        return Kubeconfigs.loadForServer(kubeconfig);
     }
 
     /** Reads the current context of a user's file, and runs its credential plugin. */
-    public static ClientConfig readAsKubectl(Path kubeconfig) {
-        return Kubeconfigs.forUser(List.of(kubeconfig), null, "", Clock.systemUTC());
+    public static ClientConfig readUserKubeconfig(Path kubeconfig) {
+        return Kubeconfigs.loadForUser(List.of(kubeconfig), null, "", Clock.systemUTC());
     }
 
     /**
@@ -104,26 +104,28 @@ public record ClientConfig(
      * Returns the configuration with the kubeconfig's current credentials, or this one if they have not changed. May
      * run the credential plugin.
      */
-    public ClientConfig refreshed() {
-        if (origin == null) {
+    public ClientConfig withRefreshedCredentials() {
+        if (kubeconfigSource == null) {
             return this;
         }
-        UserCredentials now = Kubeconfigs.translateErrors(origin.context()::credentials);
-        return now.equals(origin.credentials())
+        UserCredentials currentCredentials = Kubeconfigs.translateErrors(kubeconfigSource.context()::credentials);
+        return currentCredentials.equals(kubeconfigSource.credentials())
                 ? this
                 : new ClientConfig(
                         server,
                         caCertificates,
                         insecure,
-                        Kubeconfigs.certificate(now, origin.context().user()),
-                        now.token(),
+                        Kubeconfigs.parseClientCertificate(
+                                currentCredentials, kubeconfigSource.context().user()),
+                        currentCredentials.token(),
                         namespace,
-                        new Origin(origin.context(), now));
+                        new KubeconfigSource(kubeconfigSource.context(), currentCredentials));
     }
 
     /** Returns the same server with a bearer token as the only credential. */
     public ClientConfig withToken(String bearerToken) {
-        KubeconfigContext context = origin == null ? null : origin.context().withToken(bearerToken);
+        KubeconfigContext context =
+                kubeconfigSource == null ? null : kubeconfigSource.context().withToken(bearerToken);
         return new ClientConfig(
                 server,
                 caCertificates,
@@ -131,47 +133,52 @@ public record ClientConfig(
                 null,
                 bearerToken,
                 namespace,
-                context == null ? null : new Origin(context, context.credentials()));
+                context == null ? null : new KubeconfigSource(context, context.credentials()));
     }
 
-    /** Reports a 401 response, so that {@link #refreshed} obtains new credentials. Does not block. */
+    /** Reports a 401 response, so that {@link #withRefreshedCredentials} obtains new credentials. Does not block. */
     public void onUnauthorized() {
-        if (origin != null) {
-            origin.context().onUnauthorized(origin.credentials());
+        if (kubeconfigSource != null) {
+            kubeconfigSource.context().onUnauthorized(kubeconfigSource.credentials());
         }
     }
 
     /** Returns the headers that authenticate a request and name the identity to impersonate. */
     public Map<String, List<String>> headers() {
-        if (origin != null) {
-            return origin.context().headers(origin.credentials());
+        if (kubeconfigSource != null) {
+            return kubeconfigSource.context().headers(kubeconfigSource.credentials());
         }
         return token.isEmpty() ? Map.of() : Map.of("Authorization", List.of("Bearer " + token));
     }
 
     public boolean impersonates() {
-        return origin != null && !origin.context().impersonation().isEmpty();
+        return kubeconfigSource != null
+                && !kubeconfigSource.context().impersonation().isEmpty();
     }
 
     /** Returns the kubeconfig's {@code proxy-url}, or null. */
-    public @Nullable URI proxy() {
-        return origin == null ? null : origin.context().cluster().proxy();
+    public @Nullable URI proxyUrl() {
+        return kubeconfigSource == null
+                ? null
+                : kubeconfigSource.context().cluster().proxy();
     }
 
     /** Returns the kubeconfig's {@code tls-server-name}, or an empty string. */
-    public String serverName() {
-        return origin == null ? "" : origin.context().cluster().serverName();
+    public String tlsServerName() {
+        return kubeconfigSource == null
+                ? ""
+                : kubeconfigSource.context().cluster().serverName();
     }
 
-    /** Returns a context with the CAs and the client certificate, but without the {@link #serverName}. */
+    /** Returns a context with the CAs and the client certificate, but without the {@link #tlsServerName}. */
     public SSLContext sslContext() {
         return insecure ? ClientTls.trustingAnybody(credential) : ClientTls.trusting(caCertificates, credential);
     }
 
     /** Returns the configuration for fabric8's client. */
     public Config toFabric8Config() {
-        if (origin != null) {
-            return Kubeconfigs.translateErrors(() -> origin.context().config(_ -> {}));
+        if (kubeconfigSource != null) {
+            return Kubeconfigs.translateErrors(() -> kubeconfigSource.context().toFabric8Config(_ -> {}));
         }
         Config config = toConnectionConfig();
         if (!token.isEmpty()) {
@@ -187,21 +194,21 @@ public record ClientConfig(
                 .withTrustCerts(insecure)
                 .withDisableHostnameVerification(insecure);
         if (!caCertificates.isEmpty()) {
-            builder.withCaCertData(base64(Pem.certificates(caCertificates)));
+            builder.withCaCertData(encodeBase64(Pem.certificates(caCertificates)));
         }
         if (credential != null) {
-            builder.withClientCertData(base64(credential.certificatePem()))
-                    .withClientKeyData(base64(credential.keyPem()))
+            builder.withClientCertData(encodeBase64(credential.certificatePem()))
+                    .withClientKeyData(encodeBase64(credential.keyPem()))
                     .withClientKeyAlgo(credential.key().getAlgorithm());
         }
         Config config = builder.build();
-        if (origin != null) {
-            origin.context().cluster().applyServerNameAndProxy(config);
+        if (kubeconfigSource != null) {
+            kubeconfigSource.context().cluster().applyServerNameAndProxy(config);
         }
         return config;
     }
 
-    private static String base64(String pem) {
+    private static String encodeBase64(String pem) {
         return Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII));
     }
 

@@ -30,9 +30,9 @@ public final class Kubeconfigs {
      * Reads a user's files as kubectl does, and runs the credential plugin.
      *
      * @param context null for the current context
-     * @param impersonatedUser the user to impersonate instead of the kubeconfig's {@code impersonatedUser}, or empty
+     * @param impersonatedUser the user to impersonate instead of the kubeconfig's {@code as}, or empty
      */
-    public static ClientConfig forUser(
+    public static ClientConfig loadForUser(
             List<Path> files, @Nullable String context, String impersonatedUser, Clock clock) {
         return translateErrors(() -> {
             KubeconfigFiles merged = read(files);
@@ -40,8 +40,9 @@ public final class Kubeconfigs {
         });
     }
 
-    /** Like {@link #forUser}, but reads no credentials and runs no credential plugin. */
-    public static ClientConfig withoutCredentials(List<Path> files, @Nullable String context, String impersonatedUser) {
+    /** Like {@link #loadForUser}, but reads no credentials and runs no credential plugin. */
+    public static ClientConfig loadWithoutCredentials(
+            List<Path> files, @Nullable String context, String impersonatedUser) {
         return translateErrors(() -> {
             KubeconfigFiles merged = read(files);
             return toClientConfig(
@@ -51,15 +52,15 @@ public final class Kubeconfigs {
         });
     }
 
-    static ClientConfig forServer(Path file) {
+    static ClientConfig loadForServer(Path file) {
         return translateErrors(() -> {
-            KubeconfigFiles one = read(List.of(file));
-            KubeconfigContext context = one.resolveContext(null, "", Clock.systemUTC());
+            KubeconfigFiles kubeconfig = read(List.of(file));
+            KubeconfigContext context = kubeconfig.resolveContext(null, "", Clock.systemUTC());
             requireNoPlugin(context.user());
             if (!context.impersonation().isEmpty()) {
-                throw new ClientException(one + " uses impersonation (as), which is not supported here");
+                throw new ClientException(kubeconfig + " uses impersonation (as), which is not supported here");
             }
-            return toClientConfig(one, context);
+            return toClientConfig(kubeconfig, context);
         });
     }
 
@@ -67,18 +68,20 @@ public final class Kubeconfigs {
      * Returns the credentials for admission webhooks, by user name. The current context's user is also mapped to {@code
      * *}, unless another user has that name.
      */
-    public static Map<String, WebhookUsers.User> webhookUsers(Path file) {
+    public static Map<String, WebhookUsers.User> loadWebhookUsers(Path file) {
         return translateErrors(() -> {
-            KubeconfigFiles one = read(List.of(file));
+            KubeconfigFiles kubeconfig = read(List.of(file));
             Map<String, WebhookUsers.User> users = new HashMap<>();
-            one.users().forEach((name, user) -> {
+            kubeconfig.users().forEach((name, user) -> {
                 requireNoPlugin(user);
                 requireNoAuthProvider(user);
-                UserCredentials credentials = user.credentials();
+                UserCredentials credentials = user.readCredentials();
                 users.put(
-                        name, new WebhookUsers.User(certificate(credentials, user), credentials.authorizationHeader()));
+                        name,
+                        new WebhookUsers.User(
+                                parseClientCertificate(credentials, user), credentials.authorizationHeader()));
             });
-            one.currentUser().map(users::get).ifPresent(current -> users.putIfAbsent("*", current));
+            kubeconfig.currentUserName().map(users::get).ifPresent(current -> users.putIfAbsent("*", current));
             return users;
         });
     }
@@ -94,22 +97,22 @@ public final class Kubeconfigs {
     private static ClientConfig toClientConfig(KubeconfigFiles files, KubeconfigContext context) {
         requireNoAuthProvider(context.user());
         KubeconfigCluster cluster = context.cluster();
-        List<X509Certificate> caCertificates = caCertificates(cluster, files);
+        List<X509Certificate> caCertificates = parseCaCertificates(cluster, files);
         UserCredentials credentials = context.credentials();
         return new ClientConfig(
                 cluster.server(),
                 caCertificates,
-                cluster.insecure(),
-                certificate(credentials, context.user()),
+                cluster.skipsTlsVerify(),
+                parseClientCertificate(credentials, context.user()),
                 credentials.token(),
                 context.namespace().isEmpty() ? "default" : context.namespace(),
-                new ClientConfig.Origin(context, credentials));
+                new ClientConfig.KubeconfigSource(context, credentials));
     }
 
     private static void requireNoPlugin(KubeconfigUser user) {
-        if (user.hasPlugin()) {
+        if (user.hasExecPlugin()) {
             throw new ClientException(
-                    user.origin()
+                    user.sourceDescription()
                             + " uses an exec credential plugin, which is not supported here: use a client certificate or a token");
         }
     }
@@ -117,13 +120,13 @@ public final class Kubeconfigs {
     private static void requireNoAuthProvider(KubeconfigUser user) {
         if (user.hasAuthProvider()) {
             throw new ClientException(
-                    user.origin()
+                    user.sourceDescription()
                             + " uses the deprecated auth-provider, which is not supported: use an exec credential plugin, a client certificate or a token");
         }
     }
 
-    private static List<X509Certificate> caCertificates(KubeconfigCluster cluster, KubeconfigFiles files) {
-        String pem = cluster.caCertificates();
+    private static List<X509Certificate> parseCaCertificates(KubeconfigCluster cluster, KubeconfigFiles files) {
+        String pem = cluster.readCaCertificates();
         try {
             return pem.isEmpty() ? List.of() : Pem.certificates(pem.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
@@ -131,17 +134,17 @@ public final class Kubeconfigs {
         }
     }
 
-    static @Nullable Credential certificate(UserCredentials credentials, KubeconfigUser user) {
-        if (credentials.certificate().isEmpty()) {
+    static @Nullable Credential parseClientCertificate(UserCredentials credentials, KubeconfigUser user) {
+        if (credentials.certificatePem().isEmpty()) {
             return null;
         }
         try {
             return Credential.fromPem(
-                    credentials.certificate().getBytes(StandardCharsets.UTF_8),
-                    credentials.key().getBytes(StandardCharsets.UTF_8));
+                    credentials.certificatePem().getBytes(StandardCharsets.UTF_8),
+                    credentials.privateKeyPem().getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
             throw new ClientException(
-                    "the client certificate in " + user.origin() + " cannot be used: " + e.getMessage(), e);
+                    "the client certificate in " + user.sourceDescription() + " cannot be used: " + e.getMessage(), e);
         }
     }
 

@@ -32,16 +32,16 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class RawApiClient implements AutoCloseable {
 
-    private static final int UNAUTHORIZED = 401;
-    private static final int NOT_FOUND = 404;
-    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int HTTP_UNAUTHORIZED = 401;
+    private static final int HTTP_NOT_FOUND = 404;
+    private static final int HTTP_TOO_MANY_REQUESTS = 429;
     private static final int MAX_RETRIES = 10;
     private static final String JSON_MEDIA_TYPE = "application/json";
 
     private final Function<ClientConfig, Transport> transportFactory;
 
     /** By client certificate, because a renewed one needs new connections. */
-    private final Map<String, Transport> transports = new ConcurrentHashMap<>();
+    private final Map<String, Transport> transportsByCertificate = new ConcurrentHashMap<>();
 
     private volatile ClientConfig clientConfig;
 
@@ -55,7 +55,7 @@ public final class RawApiClient implements AutoCloseable {
      */
     public RawApiClient(ClientConfig clientConfig, @Nullable SSLContext tls) {
         this.clientConfig = clientConfig;
-        this.transportFactory = _ -> new DirectTransport(tls);
+        this.transportFactory = _ -> new JdkTransport(tls);
     }
 
     /** A response. The body is a JSON object for every status code. */
@@ -111,17 +111,18 @@ public final class RawApiClient implements AutoCloseable {
         } catch (IOException e) {
             throw toClientException(e);
         } catch (ApiException e) {
-            if (response.code() == NOT_FOUND) {
+            if (response.code() == HTTP_NOT_FOUND) {
                 // API servers respond like this for API groups that they do not serve
                 return new ApiResponse(
-                        NOT_FOUND, Json.object().put("message", "the server could not find the requested resource"));
+                        HTTP_NOT_FOUND,
+                        Json.object().put("message", "the server could not find the requested resource"));
             }
         }
         throw nonJsonResponseError(response.code());
     }
 
     /** Reads a stream of JSON objects to its end. The query must set {@code timeoutSeconds} so that the stream ends. */
-    public Iterable<JsonNode> stream(String path) {
+    public Iterable<JsonNode> streamJson(String path) {
         BufferedReader lines = new BufferedReader(
                 new InputStreamReader(send("GET", path, JSON_MEDIA_TYPE, null).body(), StandardCharsets.UTF_8));
         return () -> lines.lines().map(Json::parse).iterator();
@@ -143,7 +144,7 @@ public final class RawApiClient implements AutoCloseable {
 
     @Override
     public void close() {
-        transports.values().forEach(Transport::close);
+        transportsByCertificate.values().forEach(Transport::close);
     }
 
     private Response send(String method, String path, String accept, @Nullable Body body) {
@@ -151,9 +152,9 @@ public final class RawApiClient implements AutoCloseable {
         try {
             for (int retries = 0; ; retries++) {
                 ClientConfig used = refreshConfig();
-                Response response = transport(used).send(buildRequest(used, method, path, accept, body));
+                Response response = transportFor(used).send(buildRequest(used, method, path, accept, body));
                 Optional<Duration> delay = retries < MAX_RETRIES ? retryDelay(response) : Optional.empty();
-                if (response.code() == UNAUTHORIZED && !reauthenticated) {
+                if (response.code() == HTTP_UNAUTHORIZED && !reauthenticated) {
                     reauthenticated = true;
                     used.onUnauthorized();
                     delay = refreshConfig().equals(used) ? Optional.empty() : Optional.of(Duration.ZERO);
@@ -173,15 +174,16 @@ public final class RawApiClient implements AutoCloseable {
     }
 
     private ClientConfig refreshConfig() {
-        ClientConfig now = clientConfig.refreshed();
-        clientConfig = now;
-        return now;
+        ClientConfig refreshedConfig = clientConfig.withRefreshedCredentials();
+        clientConfig = refreshedConfig;
+        return refreshedConfig;
     }
 
-    private Transport transport(ClientConfig config) {
-        String certificate =
-                config.origin() == null ? "" : config.origin().credentials().certificate();
-        return transports.computeIfAbsent(certificate, _ -> transportFactory.apply(config));
+    private Transport transportFor(ClientConfig config) {
+        String certificate = config.kubeconfigSource() == null
+                ? ""
+                : config.kubeconfigSource().credentials().certificatePem();
+        return transportsByCertificate.computeIfAbsent(certificate, _ -> transportFactory.apply(config));
     }
 
     private static Request buildRequest(
@@ -195,13 +197,13 @@ public final class RawApiClient implements AutoCloseable {
     /** Returns how long a 429 response asks to wait, unless that is longer than a user would. */
     private static Optional<Duration> retryDelay(Response response) {
         return Optional.of(response.retryAfter().strip())
-                .filter(seconds -> response.code() == TOO_MANY_REQUESTS && seconds.matches("[0-9]{1,9}"))
+                .filter(seconds -> response.code() == HTTP_TOO_MANY_REQUESTS && seconds.matches("[0-9]{1,9}"))
                 .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))
                 .filter(delay -> delay.compareTo(Transport.TIMEOUT) <= 0);
     }
 
     private ClientException toClientException(IOException e) {
-        URI proxy = clientConfig.proxy();
+        URI proxy = clientConfig.proxyUrl();
         String message = switch (e) {
             case SSLException _ ->
                 "TLS handshake with " + server() + " failed: does the kubeconfig belong to this server? ("
@@ -220,7 +222,7 @@ public final class RawApiClient implements AutoCloseable {
 
     private ClientException nonJsonResponseError(int code) {
         return new ClientException(
-                code == TOO_MANY_REQUESTS
+                code == HTTP_TOO_MANY_REQUESTS
                         ? server() + " has too many requests: try again later"
                         : server() + " is not a Kubernetes API server: it returned HTTP " + code
                                 + " without a JSON body");

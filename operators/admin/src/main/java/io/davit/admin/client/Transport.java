@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Sends HTTP requests to one server, without retries. */
-sealed interface Transport extends AutoCloseable permits DirectTransport, RoutedTransport {
+sealed interface Transport extends AutoCloseable permits JdkTransport, Fabric8Transport {
 
     /** How long to wait for a connection, and for the headers of a response. */
     Duration TIMEOUT = Duration.ofSeconds(30);
@@ -20,7 +20,7 @@ sealed interface Transport extends AutoCloseable permits DirectTransport, Routed
             Map<String, List<String>> headers,
             @Nullable Body body) {}
 
-    record Body(String contentType, String text) {}
+    record Body(String contentType, String content) {}
 
     /**
      * @param retryAfter the {@code Retry-After} header, or an empty string
@@ -30,10 +30,10 @@ sealed interface Transport extends AutoCloseable permits DirectTransport, Routed
 
     /** The JDK's client starts faster than fabric8's, but has no SOCKS proxies and always sends the URL's host with SNI. */
     static Transport create(ClientConfig config) {
-        if (config.proxy() != null || !config.serverName().isEmpty()) {
-            return new RoutedTransport(config.toConnectionConfig());
+        if (config.proxyUrl() != null || !config.tlsServerName().isEmpty()) {
+            return new Fabric8Transport(config.toConnectionConfig());
         }
-        return new DirectTransport(config.server().getScheme().equals("https") ? config.sslContext() : null);
+        return new JdkTransport(config.server().getScheme().equals("https") ? config.sslContext() : null);
     }
 
     Response send(Request request) throws IOException, InterruptedException;

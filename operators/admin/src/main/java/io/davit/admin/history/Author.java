@@ -30,7 +30,7 @@ record Author(String manager, String operation, String subresource, String time)
      *
      * @param before null if the object was created
      */
-    static @Nullable Author of(@Nullable ObjectNode before, ObjectNode after, List<FieldChange> changes) {
+    static @Nullable Author infer(@Nullable ObjectNode before, ObjectNode after, List<FieldChange> changes) {
         List<JsonNode> old = before == null ? List.of() : managedFieldsEntries(before);
         List<JsonNode> now = managedFieldsEntries(after);
         List<JsonNode> written = now.stream()
@@ -38,42 +38,45 @@ record Author(String manager, String operation, String subresource, String time)
                 .toList();
         if (!written.isEmpty()) {
             return written.stream()
-                    .max(Comparator.comparing(entry -> text(entry, "time")))
-                    .map(Author::of)
+                    .max(Comparator.comparing(entry -> stringField(entry, "time")))
+                    .map(Author::fromManagedFieldsEntry)
                     .orElseThrow();
         }
         return now.stream()
                 .filter(entry -> countOwnedChanges(entry, changes) > 0)
                 .max(Comparator.<JsonNode>comparingLong(entry -> countOwnedChanges(entry, changes))
-                        .thenComparing(entry -> text(entry, "time")))
-                .map(Author::of)
+                        .thenComparing(entry -> stringField(entry, "time")))
+                .map(Author::fromManagedFieldsEntry)
                 .orElse(null);
     }
 
     /** Returns the latest timestamp recorded in the object, falling back to its creation time. */
     static String latestTimestamp(ObjectNode state) {
         return managedFieldsEntries(state).stream()
-                .map(entry -> text(entry, "time"))
+                .map(entry -> stringField(entry, "time"))
                 .reduce(Meta.of(state).creationTimestamp(), (one, other) -> one.compareTo(other) < 0 ? other : one);
     }
 
-    private static Author of(JsonNode entry) {
+    private static Author fromManagedFieldsEntry(JsonNode entry) {
         return new Author(
-                text(entry, "manager"), text(entry, "operation"), text(entry, "subresource"), text(entry, "time"));
+                stringField(entry, "manager"),
+                stringField(entry, "operation"),
+                stringField(entry, "subresource"),
+                stringField(entry, "time"));
     }
 
     private static boolean isSameWrite(JsonNode entry, JsonNode other) {
         return List.of("manager", "operation", "subresource", "apiVersion", "time").stream()
-                .allMatch(field -> text(entry, field).equals(text(other, field)));
+                .allMatch(field -> stringField(entry, field).equals(stringField(other, field)));
     }
 
     private static long countOwnedChanges(JsonNode entry, List<FieldChange> changes) {
         return changes.stream()
-                .filter(change -> change.after() != null && owns(entry.path("fieldsV1"), change.path()))
+                .filter(change -> change.after() != null && ownsPath(entry.path("fieldsV1"), change.path()))
                 .count();
     }
 
-    private static boolean owns(JsonNode fields, List<FieldPathSegment> path) {
+    private static boolean ownsPath(JsonNode fields, List<FieldPathSegment> path) {
         JsonNode at = fields;
         for (FieldPathSegment fieldPathSegment : path) {
             JsonNode next = childFields(at, fieldPathSegment);
@@ -88,23 +91,23 @@ record Author(String manager, String operation, String subresource, String time)
 
     private static JsonNode childFields(JsonNode fields, FieldPathSegment fieldPathSegment) {
         return switch (fieldPathSegment) {
-            case FieldPathSegment.Member member -> fields.path("f:" + member.name());
+            case FieldPathSegment.Field member -> fields.path("f:" + member.name());
             case FieldPathSegment.Index index -> fields.path("i:" + index.index());
-            case FieldPathSegment.Keyed keyed -> fieldsOfElement(fields, keyed.element());
+            case FieldPathSegment.ListKey keyed -> fieldsOfElement(fields, keyed.element());
         };
     }
 
     private static JsonNode fieldsOfElement(JsonNode fields, ObjectNode element) {
         for (Map.Entry<String, JsonNode> field : fields.properties()) {
             if (field.getKey().startsWith("k:")
-                    && hasKeys(element, field.getKey().substring(2))) {
+                    && matchesListKeys(element, field.getKey().substring(2))) {
                 return field.getValue();
             }
         }
         return fields.path("none");
     }
 
-    private static boolean hasKeys(ObjectNode element, String keys) {
+    private static boolean matchesListKeys(ObjectNode element, String keys) {
         try {
             return Json.parse(keys).properties().stream()
                     .allMatch(key -> element.has(key.getKey()) && Json.same(key.getValue(), element.get(key.getKey())));
@@ -121,7 +124,7 @@ record Author(String manager, String operation, String subresource, String time)
         return entries;
     }
 
-    private static String text(JsonNode entry, String field) {
+    private static String stringField(JsonNode entry, String field) {
         return entry.path(field).asString("");
     }
 }

@@ -12,13 +12,13 @@ record DiscoveredResource(String group, String version, String plural, String ki
     }
 
     /** Returns the collection path. The namespace is ignored for cluster-scoped resources. */
-    String path(String namespace) {
+    String collectionPath(String namespace) {
         String root = group.isEmpty() ? "/api/" + version : "/apis/" + group + "/" + version;
         return root + (namespaced ? "/namespaces/" + encodePathSegment(namespace) : "") + "/" + plural;
     }
 
-    String path(String namespace, String name) {
-        return path(namespace) + "/" + encodePathSegment(name);
+    String objectPath(String namespace, String name) {
+        return collectionPath(namespace) + "/" + encodePathSegment(name);
     }
 
     /** Returns whether the objects' values must be redacted. */

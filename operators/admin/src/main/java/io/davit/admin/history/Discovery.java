@@ -16,22 +16,23 @@ import tools.jackson.databind.JsonNode;
  */
 final class Discovery {
 
-    private static final String ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
+    private static final String AGGREGATED_DISCOVERY_MEDIA_TYPE =
+            "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
     private final RawApiClient api;
     private final ResourceNameMatcher matcher;
     private @Nullable DiscoveredResource bestMatch;
-    private int bestRank = ResourceNameMatcher.NO_MATCH;
+    private int bestRank = ResourceNameMatcher.NO_MATCH_RANK;
 
     private Discovery(RawApiClient api, String requested) {
         this.api = api;
         this.matcher = new ResourceNameMatcher(requested);
     }
 
-    static DiscoveredResource find(RawApiClient api, String requested) {
+    static DiscoveredResource resolveResource(RawApiClient api, String requested) {
         Discovery discovery = new Discovery(api, requested);
-        discovery.read("/api");
-        discovery.read("/apis");
+        discovery.scanDiscoveryDocument("/api");
+        discovery.scanDiscoveryDocument("/apis");
         DiscoveredResource resource = discovery.bestMatch;
         if (resource == null) {
             throw new ClientException("the server doesn't have a resource type \"" + requested + "\"");
@@ -39,8 +40,8 @@ final class Discovery {
         return resource;
     }
 
-    private void read(String path) {
-        ApiResponse response = api.get(path, ACCEPT);
+    private void scanDiscoveryDocument(String path) {
+        ApiResponse response = api.get(path, AGGREGATED_DISCOVERY_MEDIA_TYPE);
         if (!response.isOk()) {
             throw new ClientException("API discovery on " + api.server() + " failed: " + response.message());
         }
@@ -55,7 +56,7 @@ final class Discovery {
     }
 
     private void updateBestMatch(String group, String version, JsonNode resource) {
-        if (!matcher.allows(group, version)) {
+        if (!matcher.matchesGroupVersion(group, version)) {
             return;
         }
         int rank = rank(resource);

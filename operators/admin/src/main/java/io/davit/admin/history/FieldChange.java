@@ -9,19 +9,19 @@ import tools.jackson.databind.JsonNode;
  *
  * @param before null if the field was added
  * @param after null if the field was removed
- * @param secret whether the values must be redacted
+ * @param sensitive whether the values must be redacted
  */
 record FieldChange(
         List<FieldPathSegment> path,
         @Nullable JsonNode before,
         @Nullable JsonNode after,
-        boolean secret) {
+        boolean sensitive) {
 
     FieldChange {
         path = List.copyOf(path);
     }
 
-    FieldChange redacted() {
+    FieldChange asRedacted() {
         return new FieldChange(path, before, after, true);
     }
 }

@@ -45,7 +45,7 @@ final class FieldDiff {
 
     private FieldDiff() {}
 
-    static List<FieldChange> between(ObjectNode before, ObjectNode after) {
+    static List<FieldChange> compute(ObjectNode before, ObjectNode after) {
         FieldDiff fieldDiff = new FieldDiff();
         fieldDiff.compare(withoutIgnoredFields(before), withoutIgnoredFields(after));
         return List.copyOf(fieldDiff.changes);
@@ -61,7 +61,7 @@ final class FieldDiff {
 
     private void compare(@Nullable JsonNode before, @Nullable JsonNode after) {
         if (before instanceof ObjectNode left && after instanceof ObjectNode right) {
-            diffMembers(left, right);
+            diffFields(left, right);
         } else if (before instanceof ArrayNode left && after instanceof ArrayNode right) {
             diffElements(left, right);
         } else if (before == null || after == null || !Json.same(before, after)) {
@@ -69,12 +69,12 @@ final class FieldDiff {
         }
     }
 
-    private void diffMembers(ObjectNode before, ObjectNode after) {
+    private void diffFields(ObjectNode before, ObjectNode after) {
         Set<String> names = new LinkedHashSet<>(before.propertyNames());
         names.addAll(after.propertyNames());
         for (String name : names) {
             if (before.has(name) || after.has(name)) {
-                diffAt(new FieldPathSegment.Member(name), before.get(name), after.get(name));
+                diffAt(new FieldPathSegment.Field(name), before.get(name), after.get(name));
             }
         }
     }
@@ -103,12 +103,12 @@ final class FieldDiff {
         int previousSize = changes.size();
         for (JsonNode element : before) {
             if (element instanceof ObjectNode object) {
-                diffAt(new FieldPathSegment.Keyed(keys, object), object, now.get(keyValues(keys, object)));
+                diffAt(new FieldPathSegment.ListKey(keys, object), object, now.get(keyValues(keys, object)));
             }
         }
         for (JsonNode element : after) {
             if (element instanceof ObjectNode object && !old.containsKey(keyValues(keys, object))) {
-                diffAt(new FieldPathSegment.Keyed(keys, object), null, object);
+                diffAt(new FieldPathSegment.ListKey(keys, object), null, object);
             }
         }
         if (changes.size() == previousSize) {

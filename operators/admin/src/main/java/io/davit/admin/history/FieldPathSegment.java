@@ -10,18 +10,18 @@ import tools.jackson.databind.node.ObjectNode;
 sealed interface FieldPathSegment {
 
     /** An object field or a map key. */
-    record Member(String name) implements FieldPathSegment {
+    record Field(String name) implements FieldPathSegment {
 
-        private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z_$][A-Za-z0-9_-]*");
+        private static final Pattern IDENTIFIER_PATTERN = Pattern.compile("[A-Za-z_$][A-Za-z0-9_-]*");
 
         @Override
         public String toString() {
-            return PLAIN_NAME.matcher(name).matches() ? "." + name : "[" + Json.quote(name) + "]";
+            return IDENTIFIER_PATTERN.matcher(name).matches() ? "." + name : "[" + Json.quote(name) + "]";
         }
     }
 
     /** A list element, identified by its key values. */
-    record Keyed(List<String> keys, ObjectNode element) implements FieldPathSegment {
+    record ListKey(List<String> keys, ObjectNode element) implements FieldPathSegment {
 
         @Override
         public String toString() {

@@ -42,12 +42,15 @@ public final class ObjectHistory implements AutoCloseable {
      * @param resource a resource name in any form that kubectl accepts
      * @param namespace null for the kubeconfig context's namespace
      */
-    public static ObjectHistory of(
+    public static ObjectHistory open(
             ClientConfig clientConfig, String resource, @Nullable String namespace, String name) {
         RawApiClient api = new RawApiClient(clientConfig);
         try {
             return new ObjectHistory(
-                    api, Discovery.find(api, resource), namespace == null ? clientConfig.namespace() : namespace, name);
+                    api,
+                    Discovery.resolveResource(api, resource),
+                    namespace == null ? clientConfig.namespace() : namespace,
+                    name);
         } catch (RuntimeException e) {
             api.close();
             throw e;
@@ -69,27 +72,27 @@ public final class ObjectHistory implements AutoCloseable {
     /**
      * Emits the revisions, newest first.
      *
-     * @param at the revision to start from; 0 for the latest
+     * @param startRevision the revision to start from; 0 for the latest
      * @param limit the maximum number of revisions; 0 for all
      * @return true if the walk reached the object's creation or the limit, false if it reached compacted history
      */
-    boolean emitRevisions(long at, int limit, Consumer<Revision> to) {
-        int left = limit == 0 ? Integer.MAX_VALUE : limit;
-        ObjectNode state = at == 0 ? currentObject() : stateAt(at);
+    boolean emitRevisions(long startRevision, int limit, Consumer<Revision> consumer) {
+        int remaining = limit == 0 ? Integer.MAX_VALUE : limit;
+        ObjectNode state = startRevision == 0 ? fetchCurrentObject() : fetchAtRevision(startRevision);
         if (state == null) {
             Deletion deletion = findLastDeletion();
-            to.accept(deletion.revision());
-            left--;
+            consumer.accept(deletion.revision());
+            remaining--;
             state = deletion.lastState();
         }
-        while (left-- > 0) {
-            Predecessor previous = predecessorOf(state);
-            to.accept(toRevision(state, previous));
+        while (remaining-- > 0) {
+            Predecessor previous = fetchPredecessor(state);
+            consumer.accept(toRevision(state, previous));
             switch (previous) {
                 case Predecessor.NoPredecessor none -> {
                     return true;
                 }
-                case Predecessor.Compacted forgotten -> {
+                case Predecessor.Compacted compacted -> {
                     return false;
                 }
                 case Predecessor.State before -> state = before.object();
@@ -116,25 +119,25 @@ public final class ObjectHistory implements AutoCloseable {
     private record Deletion(Revision revision, ObjectNode lastState) {}
 
     private Revision toRevision(ObjectNode state, Predecessor previous) {
-        ObjectNode before = previous instanceof Predecessor.State known ? known.object() : null;
-        List<FieldChange> changes = before == null ? List.of() : changes(before, state);
-        Author author = Author.of(before, state, changes);
+        ObjectNode before = previous instanceof Predecessor.State found ? found.object() : null;
+        List<FieldChange> changes = before == null ? List.of() : computeChanges(before, state);
+        Author author = Author.infer(before, state, changes);
         Event event = switch (previous) {
-            case Predecessor.State known -> Event.CHANGED;
+            case Predecessor.State found -> Event.CHANGED;
             case Predecessor.NoPredecessor none -> Event.CREATED;
-            case Predecessor.Compacted forgotten -> Event.OLDEST_KEPT;
+            case Predecessor.Compacted compacted -> Event.OLDEST_KEPT;
         };
         String time = event == Event.CREATED ? Meta.of(state).creationTimestamp() : author == null ? "" : author.time();
         String notBefore = time.isEmpty() ? Author.latestTimestamp(before == null ? state : before) : "";
         return new Revision(parseResourceVersion(state), event, time, notBefore, author, changes);
     }
 
-    private List<FieldChange> changes(ObjectNode before, ObjectNode after) {
-        List<FieldChange> changes = FieldDiff.between(before, after);
+    private List<FieldChange> computeChanges(ObjectNode before, ObjectNode after) {
+        List<FieldChange> changes = FieldDiff.compute(before, after);
         return resource.isSecret() ? SecretRedaction.redactChanges(changes) : changes;
     }
 
-    private Predecessor predecessorOf(ObjectNode state) {
+    private Predecessor fetchPredecessor(ObjectNode state) {
         long revision = parseResourceVersion(state);
         if (revision <= 1) {
             return new Predecessor.NoPredecessor();
@@ -156,21 +159,22 @@ public final class ObjectHistory implements AutoCloseable {
     }
 
     /** Returns the current object, or null if it does not exist. */
-    private @Nullable ObjectNode currentObject() {
-        ApiResponse response = api.get(resource.path(namespace, name));
+    private @Nullable ObjectNode fetchCurrentObject() {
+        ApiResponse response = api.get(resource.objectPath(namespace, name));
         if (!response.isOk() && response.code() != 404) {
             throw new ClientException(response.message());
         }
         return response.isOk() ? response.body() : null;
     }
 
-    private ObjectNode stateAt(long revision) {
+    private ObjectNode fetchAtRevision(long revision) {
         ApiResponse response = api.get(pathAtRevision(revision));
         if (response.code() == 404) {
             throw new ClientException(displayName() + " did not exist at resourceVersion " + revision);
         }
         if (response.code() == 410) {
-            throw new ClientException("resourceVersion " + revision + " has been compacted" + oldestRevision(response));
+            throw new ClientException(
+                    "resourceVersion " + revision + " has been compacted" + oldestRevisionHint(response));
         }
         if (response.code() == 504) {
             throw new ClientException("resourceVersion " + revision + " is in the future");
@@ -192,8 +196,9 @@ public final class ObjectHistory implements AutoCloseable {
         Matcher oldest = OLDEST_REVISION_PATTERN.matcher(response.message());
         long from = response.code() == 410 && oldest.find() ? Math.max(1, Long.parseLong(oldest.group(1)) - 1) : 1;
         ObjectNode deleted = null;
-        for (JsonNode event : api.stream(resource.path(namespace) + "?watch=true&timeoutSeconds=1&resourceVersion="
-                + from + "&fieldSelector=metadata.name%3D" + DiscoveredResource.encodePathSegment(name))) {
+        for (JsonNode event :
+                api.streamJson(resource.collectionPath(namespace) + "?watch=true&timeoutSeconds=1&resourceVersion="
+                        + from + "&fieldSelector=metadata.name%3D" + DiscoveredResource.encodePathSegment(name))) {
             if (event.path("type").asString("").equals("DELETED")
                     && event.path("object") instanceof ObjectNode object) {
                 deleted = object;
@@ -203,21 +208,21 @@ public final class ObjectHistory implements AutoCloseable {
             throw new ClientException(displayName() + " not found, now or in the retained history");
         }
         long revision = parseResourceVersion(deleted);
-        ObjectNode last = stateAt(revision - 1);
+        ObjectNode last = fetchAtRevision(revision - 1);
         String time = Meta.of(last).deletionTimestamp();
         String notBefore = time.isEmpty() ? Author.latestTimestamp(last) : "";
         return new Deletion(new Revision(revision, Event.DELETED, time, notBefore, null, List.of()), last);
     }
 
     private String pathAtRevision(long revision) {
-        return resource.path(namespace, name) + "?resourceVersion=" + revision + "&resourceVersionMatch=Exact";
+        return resource.objectPath(namespace, name) + "?resourceVersion=" + revision + "&resourceVersionMatch=Exact";
     }
 
     private String displayName() {
         return resource.qualifiedName() + " \"" + name + "\"" + (resource.namespaced() ? " in " + namespace : "");
     }
 
-    private static String oldestRevision(ApiResponse expired) {
+    private static String oldestRevisionHint(ApiResponse expired) {
         Matcher oldest = OLDEST_REVISION_PATTERN.matcher(expired.message());
         return oldest.find() ? ": the oldest available is " + oldest.group(1) : "";
     }

@@ -12,13 +12,13 @@ public enum OutputFormat {
     /**
      * Prints a history, newest revision first.
      *
-     * @param at the revision to start from; 0 for the latest
+     * @param startRevision the revision to start from; 0 for the latest
      * @param limit the maximum number of revisions; 0 for all
      * @param charset the writer's charset; characters outside it are escaped
      */
-    public void print(ObjectHistory history, long at, int limit, PrintWriter out, Charset charset) {
+    public void print(ObjectHistory history, long startRevision, int limit, PrintWriter out, Charset charset) {
         Report report = this == TEXT ? new TextReport(history, out, charset) : new StructuredReport(history, this, out);
-        report.finish(history.emitRevisions(at, limit, report));
+        report.finish(history.emitRevisions(startRevision, limit, report));
         out.flush();
     }
 }

@@ -10,7 +10,7 @@ import java.util.Locale;
 public final class ResourceNameMatcher {
 
     /** The rank of a resource that does not match. */
-    public static final int NO_MATCH = 3;
+    public static final int NO_MATCH_RANK = 3;
 
     private final String name;
     private final String group;
@@ -22,7 +22,7 @@ public final class ResourceNameMatcher {
     }
 
     /** Returns whether the name can refer to a resource in this group and version. */
-    public boolean allows(String group, String version) {
+    public boolean matchesGroupVersion(String group, String version) {
         return this.group.isEmpty()
                 || this.group.equals(group)
                 || this.group.equals(version)
@@ -37,6 +37,6 @@ public final class ResourceNameMatcher {
         if (singular.equals(name) || kind.toLowerCase(Locale.ROOT).equals(name)) {
             return 1;
         }
-        return shortNames.contains(name) ? 2 : NO_MATCH;
+        return shortNames.contains(name) ? 2 : NO_MATCH_RANK;
     }
 }

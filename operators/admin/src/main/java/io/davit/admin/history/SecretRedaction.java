@@ -19,10 +19,10 @@ final class SecretRedaction {
     static List<FieldChange> redactChanges(List<FieldChange> changes) {
         List<FieldChange> retained = new ArrayList<>();
         for (FieldChange change : changes) {
-            String root = name(change.path(), 0);
+            String root = fieldNameAt(change.path(), 0);
             if (SECRET_FIELDS.contains(root)) {
                 redactEachKey(change, retained);
-            } else if (root.equals("metadata") && name(change.path(), 1).equals("annotations")) {
+            } else if (root.equals("metadata") && fieldNameAt(change.path(), 1).equals("annotations")) {
                 redactAnnotations(change, retained);
             } else {
                 retained.add(change);
@@ -32,24 +32,25 @@ final class SecretRedaction {
     }
 
     /** Splits an added or removed data map into one change per key. */
-    private static void redactEachKey(FieldChange change, List<FieldChange> to) {
-        if (change.path().size() > 1 || !(isMap(change.before()) && isMap(change.after()))) {
-            to.add(change.redacted());
+    private static void redactEachKey(FieldChange change, List<FieldChange> result) {
+        if (change.path().size() > 1 || !(isMapOrAbsent(change.before()) && isMapOrAbsent(change.after()))) {
+            result.add(change.asRedacted());
             return;
         }
         for (FieldChange each : splitByKey(change)) {
-            to.add(each.redacted());
+            result.add(each.asRedacted());
         }
     }
 
     /** The last-applied-configuration annotation also contains the data. */
-    private static void redactAnnotations(FieldChange change, List<FieldChange> to) {
-        List<FieldChange> each = change.path().size() == 2 && isMap(change.before()) && isMap(change.after())
-                ? splitByKey(change)
-                : List.of(change);
+    private static void redactAnnotations(FieldChange change, List<FieldChange> result) {
+        List<FieldChange> each =
+                change.path().size() == 2 && isMapOrAbsent(change.before()) && isMapOrAbsent(change.after())
+                        ? splitByKey(change)
+                        : List.of(change);
         for (FieldChange one : each) {
-            String name = name(one.path(), 2);
-            to.add(name.equals(LAST_APPLIED_ANNOTATION) || name.isEmpty() ? one.redacted() : one);
+            String name = fieldNameAt(one.path(), 2);
+            result.add(name.equals(LAST_APPLIED_ANNOTATION) || name.isEmpty() ? one.asRedacted() : one);
         }
     }
 
@@ -61,7 +62,7 @@ final class SecretRedaction {
         List<FieldChange> members = new ArrayList<>();
         for (String name : names) {
             List<FieldPathSegment> path = new ArrayList<>(change.path());
-            path.add(new FieldPathSegment.Member(name));
+            path.add(new FieldPathSegment.Field(name));
             members.add(new FieldChange(
                     path,
                     orEmpty(change.before()).get(name),
@@ -71,7 +72,7 @@ final class SecretRedaction {
         return members;
     }
 
-    private static boolean isMap(@Nullable JsonNode node) {
+    private static boolean isMapOrAbsent(@Nullable JsonNode node) {
         return node == null || node instanceof ObjectNode;
     }
 
@@ -79,7 +80,7 @@ final class SecretRedaction {
         return node == null ? io.davit.model.json.Json.object() : node;
     }
 
-    private static String name(List<FieldPathSegment> path, int at) {
-        return path.size() > at && path.get(at) instanceof FieldPathSegment.Member member ? member.name() : "";
+    private static String fieldNameAt(List<FieldPathSegment> path, int index) {
+        return path.size() > index && path.get(index) instanceof FieldPathSegment.Field member ? member.name() : "";
     }
 }

@@ -39,7 +39,7 @@ final class StructuredReport implements Report {
     public void accept(Revision revision) {
         ObjectNode node = revisions.addObject();
         node.put("resourceVersion", Long.toString(revision.resourceVersion()));
-        node.put("event", event(revision.event()));
+        node.put("event", formatEvent(revision.event()));
         putIfNotEmpty(node, "time", revision.time());
         putIfNotEmpty(node, "notBefore", revision.notBefore());
         Author author = revision.author();
@@ -67,7 +67,7 @@ final class StructuredReport implements Report {
 
     private static ObjectNode toJson(FieldChange change) {
         ObjectNode node = Json.object().put("path", FieldPathSegment.format(change.path()));
-        if (change.secret()) {
+        if (change.sensitive()) {
             return node.put("secret", true);
         }
         if (change.before() != null) {
@@ -79,7 +79,7 @@ final class StructuredReport implements Report {
         return node;
     }
 
-    private static String event(Revision.Event event) {
+    private static String formatEvent(Revision.Event event) {
         return switch (event) {
             case CREATED, CHANGED, DELETED ->
                 event.name().charAt(0) + event.name().substring(1).toLowerCase(Locale.ROOT);

@@ -8,25 +8,25 @@ final class TextReport implements Report {
 
     private final ObjectHistory history;
     private final PrintWriter out;
-    private final ChangeLines lines;
-    private boolean started;
+    private final FieldChangeFormatter formatter;
+    private boolean headerPrinted;
 
     TextReport(ObjectHistory history, PrintWriter out, Charset charset) {
         this.history = history;
         this.out = out;
-        this.lines = new ChangeLines(charset);
+        this.formatter = new FieldChangeFormatter(charset);
     }
 
     @Override
     public void accept(Revision revision) {
-        if (!started) {
-            started = true;
+        if (!headerPrinted) {
+            headerPrinted = true;
             String namespace = history.namespace();
-            out.println(lines.escapeUnprintable(history.resource().qualifiedName() + "/" + history.name()
+            out.println(formatter.escapeUnprintable(history.resource().qualifiedName() + "/" + history.name()
                     + (namespace.isEmpty() ? "" : " in " + namespace)));
         }
         out.println();
-        out.println(lines.escapeUnprintable(headerLine(revision)));
+        out.println(formatter.escapeUnprintable(headerLine(revision)));
         switch (revision.event()) {
             case CREATED -> out.println("  created");
             case DELETED -> out.println("  deleted");
@@ -49,7 +49,7 @@ final class TextReport implements Report {
             out.println("  (only field ownership changed)");
         }
         for (FieldChange change : revision.changes()) {
-            out.println("  " + lines.formatChange(change));
+            out.println("  " + formatter.formatChange(change));
         }
     }
 

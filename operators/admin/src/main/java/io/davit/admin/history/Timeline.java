@@ -1,6 +1,6 @@
 package io.davit.admin.history;
 
-import io.davit.admin.history.KeyChanges.KeyWrite;
+import io.davit.admin.history.KeyWriteCollector.KeyWrite;
 import io.davit.apiserver.request.Query;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
@@ -29,9 +29,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Serves the console's timeline from the in-process server's retained revisions: what changed, when, and by whom. */
 public final class Timeline {
 
-    private static final String ALL_KEYS = "/registry/";
+    private static final String REGISTRY_KEY_PREFIX = "/registry/";
     private static final int PAGE_SIZE = 100;
-    private static final int MAX_FIELDS = 4;
+    private static final int MAX_FIELDS_PER_CHANGE = 4;
 
     /** The size of the first revision window that a request scans. Later windows grow. */
     private static final int INITIAL_WINDOW_SIZE = 1_000;
@@ -42,26 +42,26 @@ public final class Timeline {
     private static final int MAX_TIMESTAMP_DISTANCE = 100;
 
     /** Leases are renewed every few seconds, so they are only shown on explicit request. */
-    private static final String LEASES = "leases.coordination.k8s.io";
+    private static final String LEASES_RESOURCE = "leases.coordination.k8s.io";
 
     /** The user name prefixes of controllers, service accounts and bundled operators. */
     private static final List<String> SYSTEM_USER_PREFIXES = List.of("system:", "davit-");
 
-    private static final String EVENTS = "events";
-    private static final String SECRETS = "secrets";
+    private static final String EVENTS_RESOURCE = "events";
+    private static final String SECRETS_RESOURCE = "secrets";
 
     private final Registry registry;
     private final Store store;
     private final TreeMap<String, StoredResource> resourcesByPrefix = new TreeMap<>();
     private final Map<Action, Boolean> authorizationCache = new HashMap<>();
-    private final ChangeLines lines = new ChangeLines(StandardCharsets.UTF_8);
+    private final FieldChangeFormatter formatter = new FieldChangeFormatter(StandardCharsets.UTF_8);
 
     /** Creates a timeline for a single request. */
     public Timeline(Registry registry) {
         this.registry = registry;
         this.store = registry.store();
         registry.catalog().all().stream()
-                .map(ServedVersion::stored)
+                .map(ServedVersion::storage)
                 .forEach(stored -> resourcesByPrefix.put(stored.prefix(), stored));
     }
 
@@ -73,7 +73,7 @@ public final class Timeline {
      */
     private record Filter(String namespace, String resource, String name, boolean humansOnly) {}
 
-    private record ObjectKey(StoredResource stored, String resource, String namespace, String name) {}
+    private record ObjectKey(StoredResource storedResource, String resource, String namespace, String name) {}
 
     /**
      * Returns the {@code oldest} and {@code newest} readable revisions, and the {@code time} of revision {@code at} if
@@ -120,7 +120,7 @@ public final class Timeline {
     /** Adds changes until the page is full, and returns the newest revision not yet scanned. */
     private long fillPage(ArrayNode items, Filter filter, Caller caller, long after, long upTo) {
         for (KeyWrite written :
-                KeyChanges.read(store, keyPrefix(filter), after, upTo).reversed()) {
+                KeyWriteCollector.collect(store, keyPrefix(filter), after, upTo).reversed()) {
             if (items.size() == PAGE_SIZE) {
                 return written.revision();
             }
@@ -134,10 +134,10 @@ public final class Timeline {
 
     private String keyPrefix(Filter filter) {
         return resourcesByPrefix.values().stream()
-                .filter(stored -> nameOf(stored).equals(filter.resource()))
+                .filter(stored -> qualifiedName(stored).equals(filter.resource()))
                 .map(stored -> stored.keyPrefix(filter.namespace()))
                 .findFirst()
-                .orElse(ALL_KEYS);
+                .orElse(REGISTRY_KEY_PREFIX);
     }
 
     /** Resolves a storage key, or returns null if it does not belong to a served resource. */
@@ -150,7 +150,7 @@ public final class Timeline {
         String namespace = stored.namespaceOf(key);
         return new ObjectKey(
                 stored,
-                nameOf(stored),
+                qualifiedName(stored),
                 namespace,
                 key.substring(stored.keyPrefix(namespace).length()));
     }
@@ -158,8 +158,8 @@ public final class Timeline {
     private boolean matches(Filter filter, ObjectKey objectKey, KeyWrite keyWrite) {
         boolean isTheNamespace =
                 objectKey.resource().equals("namespaces") && objectKey.name().equals(filter.namespace());
-        boolean isNoise =
-                objectKey.resource().equals(LEASES) || (objectKey.resource().equals(EVENTS) && !keyWrite.created());
+        boolean isNoise = objectKey.resource().equals(LEASES_RESOURCE)
+                || (objectKey.resource().equals(EVENTS_RESOURCE) && !keyWrite.created());
         return (filter.namespace().isEmpty() || filter.namespace().equals(objectKey.namespace()) || isTheNamespace)
                 && (filter.resource().isEmpty() ? !isNoise : filter.resource().equals(objectKey.resource()))
                 && (filter.name().isEmpty() || filter.name().equals(objectKey.name()))
@@ -180,8 +180,8 @@ public final class Timeline {
     private boolean canRead(Caller caller, Filter filter, ObjectKey objectKey) {
         Action action = new Action.OnResource(
                 filter.name().isEmpty() ? "list" : "get",
-                objectKey.stored().resource().group(),
-                objectKey.stored().resource().resource(),
+                objectKey.storedResource().resource().group(),
+                objectKey.storedResource().resource().resource(),
                 "",
                 objectKey.namespace(),
                 filter.name());
@@ -194,38 +194,41 @@ public final class Timeline {
         ObjectNode after = keyWrite.deleted() ? null : objectAt(objectKey, keyWrite.key(), keyWrite.revision());
         ObjectNode item = Json.object()
                 .put("revision", keyWrite.revision())
-                .put("verb", verb(keyWrite, before, after))
+                .put("verb", changeVerb(keyWrite, before, after))
                 .put("resource", objectKey.resource())
                 .put("namespace", objectKey.namespace())
                 .put("name", objectKey.name());
         if (after != null) {
-            describeState(item, objectKey, before, after);
+            putFieldChanges(item, objectKey, before, after);
         }
-        registry.authors().authorOf(keyWrite.revision()).ifPresent(write -> describeAuthor(item, write));
+        registry.authors().authorOf(keyWrite.revision()).ifPresent(write -> putAuthor(item, write));
         return item;
     }
 
-    private void describeState(ObjectNode item, ObjectKey objectKey, @Nullable ObjectNode before, ObjectNode after) {
-        List<FieldChange> changes = before == null ? List.of() : FieldDiff.between(before, after);
-        Author author = Author.of(before, after, changes);
+    private void putFieldChanges(ObjectNode item, ObjectKey objectKey, @Nullable ObjectNode before, ObjectNode after) {
+        List<FieldChange> changes = before == null ? List.of() : FieldDiff.compute(before, after);
+        Author author = Author.infer(before, after, changes);
         if (author != null) {
             item.put("manager", author.manager()).put("time", author.time());
         }
         List<FieldChange> fieldChanges =
-                objectKey.resource().equals(SECRETS) ? SecretRedaction.redactChanges(changes) : changes;
-        fieldChanges.stream().limit(MAX_FIELDS).map(lines::formatChange).forEach(item.putArray("fields")::add);
-        item.put("moreFields", Math.max(0, fieldChanges.size() - MAX_FIELDS));
-        if (objectKey.resource().equals(EVENTS)) {
+                objectKey.resource().equals(SECRETS_RESOURCE) ? SecretRedaction.redactChanges(changes) : changes;
+        fieldChanges.stream()
+                .limit(MAX_FIELDS_PER_CHANGE)
+                .map(formatter::formatChange)
+                .forEach(item.putArray("fields")::add);
+        item.put("moreFields", Math.max(0, fieldChanges.size() - MAX_FIELDS_PER_CHANGE));
+        if (objectKey.resource().equals(EVENTS_RESOURCE)) {
             item.set("event", after.retain(Set.of("type", "reason", "message", "involvedObject")));
         }
     }
 
-    private static void describeAuthor(ObjectNode item, RevisionAuthors.Write write) {
+    private static void putAuthor(ObjectNode item, RevisionAuthors.Authorship write) {
         item.put("user", write.user()).put("time", write.time().toString());
     }
 
     /** A graceful deletion takes two writes, and the first one identifies who requested it. */
-    private static String verb(KeyWrite keyWrite, @Nullable ObjectNode before, @Nullable ObjectNode after) {
+    private static String changeVerb(KeyWrite keyWrite, @Nullable ObjectNode before, @Nullable ObjectNode after) {
         if (keyWrite.created() || keyWrite.deleted()) {
             return keyWrite.created() ? "created" : "deleted";
         }
@@ -240,7 +243,7 @@ public final class Timeline {
     private static @Nullable ObjectNode objectAt(ObjectKey objectKey, String key, long revision) {
         try {
             return objectKey
-                    .stored()
+                    .storedResource()
                     .store()
                     .get(key, revision)
                     .filter(entry -> entry.unreadable() == null)
@@ -251,7 +254,7 @@ public final class Timeline {
         }
     }
 
-    private static String nameOf(StoredResource stored) {
+    private static String qualifiedName(StoredResource stored) {
         String group = stored.resource().group();
         return stored.resource().resource() + (group.isEmpty() ? "" : "." + group);
     }

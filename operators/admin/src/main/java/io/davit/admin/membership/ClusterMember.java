@@ -28,14 +28,14 @@ public final class ClusterMember implements AutoCloseable {
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
     /** The renewal interval. Certificates are valid for a year, and etcd reloads them on each handshake. */
-    private static final Duration RENEWAL_INTERVAL = Duration.ofDays(30);
+    private static final Duration CERTIFICATE_RENEWAL_INTERVAL = Duration.ofDays(30);
 
     private static final String REMOVED_MESSAGE =
             "this server was removed from its cluster: to rejoin, start with an empty data directory";
 
     private final MemberSettings settings;
     private final MemberDirectory directory;
-    private final Consumer<String> reporter;
+    private final Consumer<String> progressReporter;
     private final CompletableFuture<StoreException> failure = new CompletableFuture<>();
     private final Thread supervisorThread = Thread.ofVirtual().name("etcd").unstarted(this::supervise);
     private final Thread renewalThread =
@@ -44,12 +44,12 @@ public final class ClusterMember implements AutoCloseable {
     private volatile EtcdProcess process;
     private volatile boolean closed;
 
-    private ClusterMember(MemberSettings settings, MemberDirectory directory, Consumer<String> reporter)
+    private ClusterMember(MemberSettings settings, MemberDirectory directory, Consumer<String> progressReporter)
             throws IOException {
         this.settings = settings;
         this.directory = directory;
-        this.reporter = reporter;
-        this.process = run(initialCommand());
+        this.progressReporter = progressReporter;
+        this.process = startEtcd(prepareStartCommand());
     }
 
     /**
@@ -57,10 +57,10 @@ public final class ClusterMember implements AutoCloseable {
      * a quorum.
      *
      * @param data the data directory, which no other process may use meanwhile
-     * @param reporter receives progress messages for slow steps
+     * @param progressReporter receives progress messages for slow steps
      * @throws ClusterException if the member cannot start
      */
-    public static ClusterMember start(MemberSettings settings, Path data, Consumer<String> reporter) {
+    public static ClusterMember start(MemberSettings settings, Path data, Consumer<String> progressReporter) {
         MemberDirectory directory = new MemberDirectory(data);
         if (!MemberDirectory.isMemberDirectory(data)) {
             MemberInitializer.initialize(settings, directory);
@@ -68,7 +68,7 @@ public final class ClusterMember implements AutoCloseable {
         directory.generateCertificates(settings.hosts());
         ClusterMember member;
         try {
-            member = new ClusterMember(settings, directory, reporter);
+            member = new ClusterMember(settings, directory, progressReporter);
         } catch (IOException e) {
             throw new ClusterException("cannot start etcd: " + e.getMessage(), e);
         }
@@ -85,7 +85,7 @@ public final class ClusterMember implements AutoCloseable {
 
     /** Returns the etcd connection settings for the local API server. */
     public EtcdOptions etcdOptions() {
-        return directory.localEtcd();
+        return directory.localEtcdOptions();
     }
 
     /**
@@ -107,37 +107,38 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     private EtcdCommandLine commandLine() {
-        return new EtcdCommandLine(settings.etcdExecutable(), directory.member(), settings.bindAddress(), directory);
+        return new EtcdCommandLine(
+                settings.etcdExecutable(), directory.readMemberFile(), settings.bindAddress(), directory);
     }
 
-    private List<String> initialCommand() throws IOException {
+    private List<String> prepareStartCommand() throws IOException {
         if (directory.isImportPending()) {
             EtcdProcess.stopOrphan(commandLine().dataDirFlag(), directory.etcdDirectory());
             deletePartialImport(commandLine().dataDirectory());
         }
         if (Files.exists(commandLine().dataDirectory().resolve("member"))) {
             return settings.forceNewCluster()
-                    ? commandLine().forNewCluster()
-                    : commandLine().forRestart();
+                    ? commandLine().forceNewClusterCommand()
+                    : commandLine().restartCommand();
         }
-        MemberFile member = directory.member();
+        MemberFile member = directory.readMemberFile();
         if (!member.hasJoined()) {
-            return commandLine().forFirstMember(UUID.randomUUID().toString());
+            return commandLine().bootstrapCommand(UUID.randomUUID().toString());
         }
-        try (Membership others = Membership.of(directory.etcdOptions(member.otherMembers()))) {
+        try (Membership others = Membership.of(directory.etcdOptions(member.otherMemberUrls()))) {
             LearnerJoin learnerJoin = new LearnerJoin(others, member.peerUrl(), directory::isReachable);
             if (!settings.replacedMember().isEmpty()) {
                 learnerJoin.removeLostMember(settings.replacedMember());
             }
-            Optional<String> conflict = learnerJoin.peerConflict();
+            Optional<String> conflict = learnerJoin.findPeerConflict();
             if (conflict.isPresent()) {
                 MemberFile.delete(directory.etcdDirectory()); // the next start chooses another address
                 throw new ClusterException(conflict.get());
             }
-            learnerJoin.addLearner(reporter);
+            learnerJoin.addLearner(progressReporter);
             String name = learnerJoin.uniqueName(member.name());
             member.withName(name).write(directory.etcdDirectory());
-            return commandLine().forJoin(learnerJoin.initialCluster(name));
+            return commandLine().joinCommand(learnerJoin.initialClusterFlagValue(name));
         }
     }
 
@@ -152,25 +153,25 @@ public final class ClusterMember implements AutoCloseable {
         }
     }
 
-    private EtcdProcess run(List<String> command) throws IOException {
+    private EtcdProcess startEtcd(List<String> command) throws IOException {
         return EtcdProcess.start(command, commandLine().dataDirFlag(), directory.etcdDirectory());
     }
 
     private void awaitVotingMember() {
         try (Membership local = Membership.of(etcdOptions())) {
-            if (!awaitResponse(local)) {
+            if (!awaitLearnerStatus(local)) {
                 return;
             }
         }
         try (Membership others =
-                Membership.of(directory.etcdOptions(directory.member().otherMembers()))) {
-            new LearnerJoin(others, directory.member().peerUrl(), directory::isReachable)
-                    .promote(this::requireRunning, reporter);
+                Membership.of(directory.etcdOptions(directory.readMemberFile().otherMemberUrls()))) {
+            new LearnerJoin(others, directory.readMemberFile().peerUrl(), directory::isReachable)
+                    .promote(this::requireRunning, progressReporter);
         }
     }
 
     /** Waits until etcd responds, and returns whether this member is still a learner. */
-    private boolean awaitResponse(Membership local) {
+    private boolean awaitLearnerStatus(Membership local) {
         boolean reported = false;
         while (true) {
             requireRunning();
@@ -178,7 +179,8 @@ public final class ClusterMember implements AutoCloseable {
                 return local.isLearner();
             } catch (UnavailableException e) {
                 if (!reported) {
-                    reporter.accept("Waiting for etcd quorum: more than half of the cluster's servers must be running");
+                    progressReporter.accept(
+                            "Waiting for etcd quorum: more than half of the cluster's servers must be running");
                     reported = true;
                 }
             }
@@ -191,7 +193,7 @@ public final class ClusterMember implements AutoCloseable {
             throw new ClusterException(
                     log.showsMemberRemoved()
                             ? REMOVED_MESSAGE
-                            : "etcd exited: " + log.reason() + " (see " + log.file() + ")");
+                            : "etcd exited: " + log.exitReason() + " (see " + log.file() + ")");
         }
     }
 
@@ -208,13 +210,13 @@ public final class ClusterMember implements AutoCloseable {
                     failure.complete(new StoreException(REMOVED_MESSAGE));
                     return;
                 }
-                boolean elapsed = System.nanoTime() - startTime > MAX_BACKOFF.toNanos();
-                delay = elapsed ? MIN_BACKOFF : delay.multipliedBy(2);
+                boolean ranPastMaxBackoff = System.nanoTime() - startTime > MAX_BACKOFF.toNanos();
+                delay = ranPastMaxBackoff ? MIN_BACKOFF : delay.multipliedBy(2);
                 delay = delay.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : delay;
                 LOG.warn(
                         "etcd exited; restarting it in {} s: {}",
                         delay.toSeconds(),
-                        process.log().reason());
+                        process.log().exitReason());
                 Thread.sleep(delay);
                 restart();
             }
@@ -228,7 +230,7 @@ public final class ClusterMember implements AutoCloseable {
             return;
         }
         try {
-            process = run(commandLine().forRestart());
+            process = startEtcd(commandLine().restartCommand());
         } catch (IOException e) {
             LOG.warn("etcd cannot be started: {}", e.getMessage());
         }
@@ -237,7 +239,7 @@ public final class ClusterMember implements AutoCloseable {
     private void renewCertificates() {
         try {
             while (true) {
-                Thread.sleep(RENEWAL_INTERVAL);
+                Thread.sleep(CERTIFICATE_RENEWAL_INTERVAL);
                 directory.generateCertificates(settings.hosts());
             }
         } catch (InterruptedException e) {

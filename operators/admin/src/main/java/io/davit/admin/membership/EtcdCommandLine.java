@@ -13,7 +13,7 @@ import java.util.Set;
 final class EtcdCommandLine {
 
     /** The backend quota. Above this size, etcd warns of slow startup. */
-    private static final long QUOTA_BYTES = 8L << 30;
+    private static final long BACKEND_QUOTA_BYTES = 8L << 30;
 
     private final Path executable;
     private final MemberFile member;
@@ -37,7 +37,7 @@ final class EtcdCommandLine {
     }
 
     /** Returns the command that restarts etcd with its existing data. */
-    List<String> forRestart() {
+    List<String> restartCommand() {
         List<String> line = new ArrayList<>(List.of(
                 executable.toString(),
                 dataDirFlag(),
@@ -45,36 +45,40 @@ final class EtcdCommandLine {
                 "--listen-client-urls=" + listenClientUrls(),
                 "--advertise-client-urls=" + member.clientUrl(),
                 "--listen-peer-urls="
-                        + MemberSettings.url(bindAddress, member.peerUrl().getPort()),
+                        + MemberSettings.httpsUrl(bindAddress, member.peerUrl().getPort()),
                 "--initial-advertise-peer-urls=" + member.peerUrl()));
         line.addAll(tlsFlags("", "etcd/server"));
         line.addAll(tlsFlags("peer-", "etcd/peer"));
         line.addAll(List.of(
-                "--logger=zap", "--log-level=warn", "--snapshot-count=10000", "--quota-backend-bytes=" + QUOTA_BYTES));
+                "--logger=zap",
+                "--log-level=warn",
+                "--snapshot-count=10000",
+                "--quota-backend-bytes=" + BACKEND_QUOTA_BYTES));
         return line;
     }
 
     /** Returns the command that keeps the existing data but drops all other members. */
-    List<String> forNewCluster() {
-        List<String> line = forRestart();
+    List<String> forceNewClusterCommand() {
+        List<String> line = restartCommand();
         line.add("--force-new-cluster");
         return line;
     }
 
     /** Returns the command for the first member of a new cluster. */
-    List<String> forFirstMember(String cluster) {
-        return withInitialCluster("new", member.name() + "=" + member.peerUrl(), "--initial-cluster-token=" + cluster);
+    List<String> bootstrapCommand(String clusterToken) {
+        return commandWithInitialCluster(
+                "new", member.name() + "=" + member.peerUrl(), "--initial-cluster-token=" + clusterToken);
     }
 
     /**
      * @param members the existing cluster's members with their peer URLs
      */
-    List<String> forJoin(String members) {
-        return withInitialCluster("existing", members);
+    List<String> joinCommand(String members) {
+        return commandWithInitialCluster("existing", members);
     }
 
-    private List<String> withInitialCluster(String state, String members, String... extraFlags) {
-        List<String> line = forRestart();
+    private List<String> commandWithInitialCluster(String state, String members, String... extraFlags) {
+        List<String> line = restartCommand();
         line.add("--initial-cluster-state=" + state);
         line.add("--initial-cluster=" + members);
         line.addAll(List.of(extraFlags));
@@ -84,9 +88,9 @@ final class EtcdCommandLine {
     /** Returns the client URLs to listen on. The local API server always connects over loopback. */
     private String listenClientUrls() {
         int port = member.clientUrl().getPort();
-        URI all = MemberSettings.url(bindAddress, port);
+        URI all = MemberSettings.httpsUrl(bindAddress, port);
         boolean coversLoopback = Set.of("127.0.0.1", "0.0.0.0", "::", "::1").contains(bindAddress);
-        return coversLoopback ? all.toString() : all + "," + MemberSettings.url("127.0.0.1", port);
+        return coversLoopback ? all.toString() : all + "," + MemberSettings.httpsUrl("127.0.0.1", port);
     }
 
     private List<String> tlsFlags(String prefix, String pair) {

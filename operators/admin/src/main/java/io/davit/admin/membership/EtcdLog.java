@@ -15,21 +15,21 @@ import tools.jackson.databind.node.MissingNode;
 /** The log output of etcd since its last start. */
 final class EtcdLog {
 
-    private static final long MAX_BYTES = 8L << 20;
+    private static final long ROTATION_THRESHOLD_BYTES = 8L << 20;
     private static final int TAIL_BYTES = 64 << 10;
 
     private final Path file;
-    private final long start;
+    private final long startOffset;
 
-    private EtcdLog(Path file, long start) {
+    private EtcdLog(Path file, long startOffset) {
         this.file = file;
-        this.start = start;
+        this.startOffset = startOffset;
     }
 
     /** Appends to the log file, or rotates it first if it is large. The previous file is kept. */
     static EtcdLog open(Path file) throws IOException {
         long size = Files.exists(file) ? Files.size(file) : 0;
-        if (size > MAX_BYTES) {
+        if (size > ROTATION_THRESHOLD_BYTES) {
             Files.move(file, file.resolveSibling(file.getFileName() + ".old"), StandardCopyOption.REPLACE_EXISTING);
             size = 0;
         }
@@ -42,12 +42,12 @@ final class EtcdLog {
 
     /** Returns whether the log shows that this member was permanently removed from the cluster. */
     boolean showsMemberRemoved() {
-        return lines().stream().anyMatch(line -> line.contains("permanently removed"));
+        return readTailLines().stream().anyMatch(line -> line.contains("permanently removed"));
     }
 
     /** Returns the reason why etcd exited, as far as the log shows it. */
-    String reason() {
-        List<String> lines = lines();
+    String exitReason() {
+        List<String> lines = readTailLines();
         for (String line : lines.reversed()) {
             JsonNode entry = parseEntry(line);
             String error = entry.path("error").asString("");
@@ -66,9 +66,9 @@ final class EtcdLog {
         }
     }
 
-    private List<String> lines() {
+    private List<String> readTailLines() {
         try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {
-            long from = Math.max(start, log.length() - TAIL_BYTES);
+            long from = Math.max(startOffset, log.length() - TAIL_BYTES);
             byte[] tail = new byte[(int) Math.max(0, log.length() - from)];
             log.seek(from);
             log.readFully(tail);

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class EtcdProcess implements AutoCloseable {
 
     /* Ctrl-C is for this process: it still needs etcd to say goodbye. */
-    private static final String EXIT_WITH_PARENT = """
+    private static final String EXIT_WITH_PARENT_SCRIPT = """
             trap '' INT HUP
             exec 3<&0
             "$@" </dev/null 3<&- >&2 &
@@ -34,61 +34,61 @@ final class EtcdProcess implements AutoCloseable {
             """;
 
     private static final String PID_FILE = "pid";
-    private static final long TIMEOUT_SECONDS = 15;
+    private static final long SHUTDOWN_TIMEOUT_SECONDS = 15;
 
-    private final Process shell;
-    private final Optional<ProcessHandle> etcd;
+    private final Process shellProcess;
+    private final Optional<ProcessHandle> etcdHandle;
     private final EtcdLog log;
 
-    private EtcdProcess(Process shell, Optional<ProcessHandle> etcd, EtcdLog log) {
-        this.shell = shell;
-        this.etcd = etcd;
+    private EtcdProcess(Process shellProcess, Optional<ProcessHandle> etcdHandle, EtcdLog log) {
+        this.shellProcess = shellProcess;
+        this.etcdHandle = etcdHandle;
         this.log = log;
     }
 
     /**
      * @param command the etcd command line, which includes {@code data}
-     * @param data the data directory flag, which identifies the process
-     * @param home the directory for the log and the PID file
+     * @param dataDirFlag the data directory flag, which identifies the process
+     * @param etcdDirectory the directory for the log and the PID file
      */
-    static EtcdProcess start(List<String> command, String data, Path home) throws IOException {
-        stopOrphan(data, home);
+    static EtcdProcess start(List<String> command, String dataDirFlag, Path etcdDirectory) throws IOException {
+        stopOrphan(dataDirFlag, etcdDirectory);
         List<String> line = new ArrayList<>();
-        Executables.find("setsid").ifPresent(own -> line.add(own.toString()));
-        line.addAll(List.of("sh", "-c", EXIT_WITH_PARENT, "etcd"));
+        Executables.find("setsid").ifPresent(setsid -> line.add(setsid.toString()));
+        line.addAll(List.of("sh", "-c", EXIT_WITH_PARENT_SCRIPT, "etcd"));
         line.addAll(command);
-        EtcdLog log = EtcdLog.open(home.resolve("etcd.log"));
+        EtcdLog log = EtcdLog.open(etcdDirectory.resolve("etcd.log"));
         Process shell = new ProcessBuilder(line)
                 .redirectError(ProcessBuilder.Redirect.appendTo(log.file().toFile()))
                 .start();
         String pid = shell.inputReader().readLine();
         if (pid == null) {
-            throw new IOException("cannot start a shell: " + log.reason());
+            throw new IOException("cannot start a shell: " + log.exitReason());
         }
-        Files.writeString(home.resolve(PID_FILE), pid);
+        Files.writeString(etcdDirectory.resolve(PID_FILE), pid);
         return new EtcdProcess(shell, ProcessHandle.of(Long.parseLong(pid)), log);
     }
 
     /** Stops an orphaned etcd that is still using the data directory. */
-    static void stopOrphan(String data, Path home) throws IOException {
-        Path number = home.resolve(PID_FILE);
-        if (!Files.exists(number)) {
+    static void stopOrphan(String dataDirFlag, Path etcdDirectory) throws IOException {
+        Path pidFile = etcdDirectory.resolve(PID_FILE);
+        if (!Files.exists(pidFile)) {
             return;
         }
-        String pid = Files.readString(number).strip();
+        String pid = Files.readString(pidFile).strip();
         if (pid.matches("[0-9]{1,18}")) {
             ProcessHandle.of(Long.parseLong(pid))
                     .filter(process -> Stream.of(process.info().arguments().orElse(new String[0]))
-                            .anyMatch(data::equals))
+                            .anyMatch(dataDirFlag::equals))
                     .ifPresent(EtcdProcess::terminate);
         }
-        Files.delete(number);
+        Files.delete(pidFile);
     }
 
     private static void terminate(ProcessHandle process) {
         process.destroy();
         try {
-            process.onExit().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            process.onExit().get(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException frozen) {
             process.destroyForcibly();
             process.onExit().join();
@@ -100,12 +100,12 @@ final class EtcdProcess implements AutoCloseable {
     }
 
     boolean isAlive() {
-        return shell.isAlive();
+        return shellProcess.isAlive();
     }
 
     /** Waits until the process exits. */
     void awaitExit() throws InterruptedException {
-        shell.waitFor();
+        shellProcess.waitFor();
     }
 
     EtcdLog log() {
@@ -116,13 +116,13 @@ final class EtcdProcess implements AutoCloseable {
     @Override
     public void close() {
         try {
-            shell.getOutputStream().close();
-            if (!shell.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                etcd.ifPresent(ProcessHandle::destroyForcibly);
-                shell.waitFor();
+            shellProcess.getOutputStream().close();
+            if (!shellProcess.waitFor(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                etcdHandle.ifPresent(ProcessHandle::destroyForcibly);
+                shellProcess.waitFor();
             }
         } catch (IOException e) {
-            etcd.ifPresent(ProcessHandle::destroy);
+            etcdHandle.ifPresent(ProcessHandle::destroy);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

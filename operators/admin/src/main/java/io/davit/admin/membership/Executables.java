@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Locates the executables that a cluster member needs. */
 public final class Executables {
 
-    private static final String PATH = System.getenv().getOrDefault("PATH", "");
+    private static final String SEARCH_PATH = System.getenv().getOrDefault("PATH", "");
 
     private Executables() {}
 
@@ -27,7 +27,7 @@ public final class Executables {
             }
             return configured.toAbsolutePath();
         }
-        return find("etcd", PATH)
+        return find("etcd", SEARCH_PATH)
                 .orElseThrow(() ->
                         new ClusterException("a cluster needs etcd, which is not on the PATH: install it with apt-get"
                                 + " install etcd-server (Debian, Ubuntu) or brew install etcd (macOS), or download it from"
@@ -36,7 +36,7 @@ public final class Executables {
 
     /** Searches the PATH for an executable. */
     public static Optional<Path> find(String name) {
-        return find(name, PATH);
+        return find(name, SEARCH_PATH);
     }
 
     static Optional<Path> find(String name, String path) {

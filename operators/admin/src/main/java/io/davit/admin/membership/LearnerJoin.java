@@ -23,40 +23,40 @@ import java.util.stream.Collectors;
 final class LearnerJoin {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration ADD_LEARNER_TIMEOUT = Duration.ofMinutes(2);
 
-    private final Membership cluster;
+    private final Membership membership;
     private final URI peerUrl;
     private final Predicate<Belonging> isRunning;
 
     /**
-     * @param cluster the membership API of the voting members
+     * @param membership the membership API of the voting members
      * @param peerUrl the new member's peer URL
      * @param isRunning tests whether a member is reachable
      */
-    LearnerJoin(Membership cluster, URI peerUrl, Predicate<Belonging> isRunning) {
-        this.cluster = cluster;
+    LearnerJoin(Membership membership, URI peerUrl, Predicate<Belonging> isRunning) {
+        this.membership = membership;
         this.peerUrl = peerUrl;
         this.isRunning = isRunning;
     }
 
     /** Removes a lost member. */
     void removeLostMember(String name) {
-        List<Belonging> all = cluster.list();
+        List<Belonging> all = membership.list();
         Belonging lost = all.stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new ClusterException("--replace: the cluster has no member \"" + name
-                        + "\" (members: " + names(all) + "); if it was already removed, omit --replace"));
+                        + "\" (members: " + joinMemberNames(all) + "); if it was already removed, omit --replace"));
         if (isRunning.test(lost)) {
             throw new ClusterException("--replace: " + name + " is running: stop it first, or omit --replace");
         }
-        cluster.remove(lost.id());
+        membership.remove(lost.id());
     }
 
     /** Returns why the new member cannot use its peer address, if there is a conflict. */
-    Optional<String> peerConflict() {
-        return findOwnMember().filter(Belonging::hasStarted).flatMap(before -> {
+    Optional<String> findPeerConflict() {
+        return findLocalMember().filter(Belonging::hasStarted).flatMap(before -> {
             if (isRunning.test(before)) {
                 return Optional.of("the address " + peerUrl.getHost() + " belongs to " + before.name()
                         + ": specify this machine's address with --advertise-address");
@@ -74,16 +74,16 @@ final class LearnerJoin {
      * to have lost its data.
      */
     void addLearner(Consumer<String> reporter) {
-        Optional<Belonging> before = findOwnMember();
+        Optional<Belonging> before = findLocalMember();
         if (before.isPresent()) {
             if (!before.get().hasStarted()) {
                 return;
             }
-            cluster.remove(before.get().id());
+            membership.remove(before.get().id());
         }
         await(
-                () -> cluster.addLearner(peerUrl),
-                TIMEOUT,
+                () -> membership.addLearner(peerUrl),
+                ADD_LEARNER_TIMEOUT,
                 () -> reporter.accept("Waiting for the cluster to accept a new member"),
                 this::blockingReason);
     }
@@ -93,7 +93,7 @@ final class LearnerJoin {
      * unreachable.
      */
     String blockingReason() {
-        List<Belonging> all = cluster.list();
+        List<Belonging> all = membership.list();
         String learners = all.stream()
                 .filter(Belonging::learner)
                 .map(each -> each.hasStarted() ? each.name() : Long.toHexString(each.id()))
@@ -114,7 +114,7 @@ final class LearnerJoin {
 
     /** Returns a unique member name based on the preferred one. */
     String uniqueName(String preferredName) {
-        Set<String> used = cluster.list().stream()
+        Set<String> used = membership.list().stream()
                 .filter(each -> !each.peer().equals(peerUrl))
                 .map(Belonging::name)
                 .collect(Collectors.toSet());
@@ -126,9 +126,9 @@ final class LearnerJoin {
     }
 
     /** Returns all members in the format of etcd's {@code --initial-cluster} flag. */
-    String initialCluster(String ownName) {
-        return cluster.list().stream()
-                .map(each -> (each.peer().equals(peerUrl) ? ownName : nameOf(each)) + "=" + each.peer())
+    String initialClusterFlagValue(String localName) {
+        return membership.list().stream()
+                .map(each -> (each.peer().equals(peerUrl) ? localName : nameOf(each)) + "=" + each.peer())
                 .collect(Collectors.joining(","));
     }
 
@@ -138,7 +138,7 @@ final class LearnerJoin {
 
     /** Promotes the learner to a voting member as soon as it has caught up. */
     void promote(Runnable requireRunning, Consumer<String> reporter) {
-        long id = findOwnMember()
+        long id = findLocalMember()
                 .orElseThrow(
                         () -> new ClusterException(
                                 "this server was removed from its cluster before it finished joining: delete its data directory and join again"))
@@ -146,15 +146,15 @@ final class LearnerJoin {
         await(
                 () -> {
                     requireRunning.run();
-                    return cluster.promote(id);
+                    return membership.promote(id);
                 },
                 Duration.ofDays(1),
                 () -> reporter.accept("Replicating data from the other servers"),
                 () -> "the new member is not catching up with the others");
     }
 
-    private Optional<Belonging> findOwnMember() {
-        return cluster.list().stream()
+    private Optional<Belonging> findLocalMember() {
+        return membership.list().stream()
                 .filter(each -> each.peer().equals(peerUrl))
                 .findFirst();
     }
@@ -163,7 +163,7 @@ final class LearnerJoin {
             BooleanSupplier done, Duration timeout, Runnable onWait, Supplier<String> timeoutMessage) {
         long startTime = System.nanoTime();
         boolean reported = false;
-        while (!isDone(done)) {
+        while (!isConditionMet(done)) {
             long waited = System.nanoTime() - startTime;
             if (waited > timeout.toNanos()) {
                 throw new ClusterException(timeoutMessage.get());
@@ -182,7 +182,7 @@ final class LearnerJoin {
     }
 
     /** etcd rejects membership changes for a few seconds after the previous one. */
-    private static boolean isDone(BooleanSupplier done) {
+    private static boolean isConditionMet(BooleanSupplier done) {
         try {
             return done.getAsBoolean();
         } catch (UnavailableException e) {
@@ -190,7 +190,7 @@ final class LearnerJoin {
         }
     }
 
-    private static String names(List<Belonging> members) {
+    private static String joinMemberNames(List<Belonging> members) {
         return members.stream().map(LearnerJoin::nameOf).collect(Collectors.joining(", "));
     }
 }

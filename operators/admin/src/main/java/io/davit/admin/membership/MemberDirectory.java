@@ -37,13 +37,13 @@ public record MemberDirectory(Path data) {
         return data.resolve("pki");
     }
 
-    MemberFile member() {
+    MemberFile readMemberFile() {
         return MemberFile.read(etcdDirectory());
     }
 
     /** Returns the IP address at which the other members reach this one. */
-    public InetAddress address() {
-        return InetAddress.ofLiteral(member().peerUrl().getHost().replaceAll("[\\[\\]]", ""));
+    public InetAddress peerAddress() {
+        return InetAddress.ofLiteral(readMemberFile().peerUrl().getHost().replaceAll("[\\[\\]]", ""));
     }
 
     /** Generates the etcd certificates, renewing any that exist. */
@@ -52,7 +52,7 @@ public record MemberDirectory(Path data) {
     }
 
     /** Returns whether the directory contains the embedded store of a standalone server. */
-    boolean hasStore() {
+    boolean hasEmbeddedStore() {
         return Files.exists(storeDirectory());
     }
 
@@ -64,26 +64,26 @@ public record MemberDirectory(Path data) {
     void markImportPending() {
         try {
             Files.createDirectories(etcdDirectory());
-            Files.writeString(importMarker(), "");
+            Files.writeString(importMarkerFile(), "");
         } catch (IOException e) {
-            throw new ClusterException("cannot write " + importMarker() + ": " + e.getMessage(), e);
+            throw new ClusterException("cannot write " + importMarkerFile() + ": " + e.getMessage(), e);
         }
     }
 
-    private Path importMarker() {
+    private Path importMarkerFile() {
         return etcdDirectory().resolve("copying");
     }
 
     /** Returns whether the embedded store still has to be imported. */
     boolean isImportPending() {
-        return Files.exists(importMarker());
+        return Files.exists(importMarkerFile());
     }
 
     /** Records that the import has finished. The embedded store is moved aside, not deleted. */
     void finishImport() {
         Path retained = data.resolve("store-before-cluster");
         try {
-            Files.delete(importMarker());
+            Files.delete(importMarkerFile());
             Files.move(storeDirectory(), retained, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new ClusterException(
@@ -103,20 +103,20 @@ public record MemberDirectory(Path data) {
     }
 
     /** Returns the settings for the local API server, which only connects to its own etcd member. */
-    EtcdOptions localEtcd() {
-        URI client = member().clientUrl();
-        boolean six = client.getHost().equals("[::1]");
-        return etcdOptions(List.of(MemberSettings.url(six ? "::1" : "127.0.0.1", client.getPort())));
+    EtcdOptions localEtcdOptions() {
+        URI client = readMemberFile().clientUrl();
+        boolean ipv6 = client.getHost().equals("[::1]");
+        return etcdOptions(List.of(MemberSettings.httpsUrl(ipv6 ? "::1" : "127.0.0.1", client.getPort())));
     }
 
     /** Returns the cluster membership as seen by the local member, which must be running. */
-    public Membership membership() {
+    public Membership openMembership() {
         if (!isMemberDirectory(data)) {
             throw new ClusterException(
                     data
                             + " is not the data directory of a cluster member: create one with ./davit up --cluster, or specify another with --data");
         }
-        return Membership.of(localEtcd());
+        return Membership.of(localEtcdOptions());
     }
 
     /**
@@ -125,7 +125,7 @@ public record MemberDirectory(Path data) {
      * @param kubeconfig the admin kubeconfig
      */
     public JoinCredentials createJoinCredentials(Path kubeconfig) {
-        try (Membership membership = membership()) {
+        try (Membership membership = openMembership()) {
             List<URI> members = membership.list().stream()
                     .filter(each -> !each.learner())
                     .map(Belonging::clients)

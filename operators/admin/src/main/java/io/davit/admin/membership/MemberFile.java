@@ -19,18 +19,18 @@ import tools.jackson.databind.node.ObjectNode;
  * @param name the member name, unique within the cluster
  * @param peerUrl the etcd peer URL
  * @param clientUrl the etcd client URL
- * @param otherMembers the members' URLs at the time of joining; empty for the first member
+ * @param otherMemberUrls the members' URLs at the time of joining; empty for the first member
  */
-record MemberFile(String name, URI peerUrl, URI clientUrl, List<URI> otherMembers) {
+record MemberFile(String name, URI peerUrl, URI clientUrl, List<URI> otherMemberUrls) {
 
-    private static final String FILE = "member.json";
+    private static final String FILE_NAME = "member.json";
 
-    static boolean existsIn(Path home) {
-        return Files.exists(home.resolve(FILE));
+    static boolean existsIn(Path etcdDirectory) {
+        return Files.exists(etcdDirectory.resolve(FILE_NAME));
     }
 
-    static MemberFile read(Path home) {
-        Path file = home.resolve(FILE);
+    static MemberFile read(Path etcdDirectory) {
+        Path file = etcdDirectory.resolve(FILE_NAME);
         try {
             JsonNode content = Json.parse(Files.readAllBytes(file));
             List<URI> otherMembers = new ArrayList<>();
@@ -48,15 +48,15 @@ record MemberFile(String name, URI peerUrl, URI clientUrl, List<URI> otherMember
     }
 
     /** Writes the file atomically. */
-    void write(Path home) {
+    void write(Path etcdDirectory) {
         ObjectNode content =
                 Json.object().put("name", name).put("peer", peerUrl.toString()).put("client", clientUrl.toString());
         ArrayNode list = content.putArray("others");
-        otherMembers.forEach(each -> list.add(each.toString()));
-        Path file = home.resolve(FILE);
-        Path prepared = home.resolve(FILE + ".new");
+        otherMemberUrls.forEach(each -> list.add(each.toString()));
+        Path file = etcdDirectory.resolve(FILE_NAME);
+        Path prepared = etcdDirectory.resolve(FILE_NAME + ".new");
         try {
-            Files.createDirectories(home);
+            Files.createDirectories(etcdDirectory);
             Files.writeString(prepared, content.toPrettyString() + "\n");
             Files.move(prepared, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
@@ -64,8 +64,8 @@ record MemberFile(String name, URI peerUrl, URI clientUrl, List<URI> otherMember
         }
     }
 
-    static void delete(Path home) {
-        Path file = home.resolve(FILE);
+    static void delete(Path etcdDirectory) {
+        Path file = etcdDirectory.resolve(FILE_NAME);
         try {
             Files.delete(file);
         } catch (IOException e) {
@@ -74,10 +74,10 @@ record MemberFile(String name, URI peerUrl, URI clientUrl, List<URI> otherMember
     }
 
     MemberFile withName(String other) {
-        return new MemberFile(other, peerUrl, clientUrl, otherMembers);
+        return new MemberFile(other, peerUrl, clientUrl, otherMemberUrls);
     }
 
     boolean hasJoined() {
-        return !otherMembers.isEmpty();
+        return !otherMemberUrls.isEmpty();
     }
 }

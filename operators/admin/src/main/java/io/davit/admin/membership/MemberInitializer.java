@@ -15,16 +15,16 @@ import java.util.List;
 final class MemberInitializer {
 
     /** etcd's default client port. Higher ports are tried if it is in use. */
-    private static final int FIRST_PORT = 2379;
+    private static final int MIN_CLIENT_PORT = 2379;
 
-    private static final int LAST_PORT = 2579;
+    private static final int MAX_CLIENT_PORT = 2579;
 
     private MemberInitializer() {}
 
     /** Initializes the directory, reusing any files left by a crashed attempt. */
     static void initialize(MemberSettings settings, MemberDirectory directory) {
         JoinCredentials joinCredentials = settings.joinCredentials();
-        if (joinCredentials != null && directory.hasStore()) {
+        if (joinCredentials != null && directory.hasEmbeddedStore()) {
             throw new ClusterException(
                     directory.data()
                             + " already contains objects, which only a cluster's first member can import: choose another data directory with --data");
@@ -36,19 +36,19 @@ final class MemberInitializer {
             others = common.etcdEndpoints();
         }
         var _ = Keyring.open(directory.pkiDirectory(), settings.hosts(), Clock.systemUTC());
-        if (directory.hasStore()) {
+        if (directory.hasEmbeddedStore()) {
             directory.markImportPending();
         }
         int port = findFreePortPair(settings.bindAddress());
         new MemberFile(
-                        host(),
-                        MemberSettings.url(settings.advertiseAddress(), port + 1),
-                        MemberSettings.url(settings.advertiseAddress(), port),
+                        localHostName(),
+                        MemberSettings.httpsUrl(settings.advertiseAddress(), port + 1),
+                        MemberSettings.httpsUrl(settings.advertiseAddress(), port),
                         others)
                 .write(directory.etcdDirectory());
     }
 
-    private static String host() {
+    private static String localHostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
@@ -57,19 +57,19 @@ final class MemberInitializer {
     }
 
     /** Returns the first of two free ports: the client port, which is also bound on loopback, and the peer port. */
-    static int findFreePortPair(String bind) {
-        for (int port = FIRST_PORT; port < LAST_PORT; port += 2) {
-            if (isFree(bind, port) && isFree("127.0.0.1", port) && isFree(bind, port + 1)) {
+    static int findFreePortPair(String bindAddress) {
+        for (int port = MIN_CLIENT_PORT; port < MAX_CLIENT_PORT; port += 2) {
+            if (isPortFree(bindAddress, port) && isPortFree("127.0.0.1", port) && isPortFree(bindAddress, port + 1)) {
                 return port;
             }
         }
-        throw new ClusterException("etcd needs two free ports, but found none between " + FIRST_PORT + " and "
-                + LAST_PORT + " on " + bind);
+        throw new ClusterException("etcd needs two free ports, but found none between " + MIN_CLIENT_PORT + " and "
+                + MAX_CLIENT_PORT + " on " + bindAddress);
     }
 
-    private static boolean isFree(String bind, int port) {
+    private static boolean isPortFree(String bindAddress, int port) {
         try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(InetAddress.ofLiteral(bind), port));
+            socket.bind(new InetSocketAddress(InetAddress.ofLiteral(bindAddress), port));
             return true;
         } catch (IOException e) {
             return false;

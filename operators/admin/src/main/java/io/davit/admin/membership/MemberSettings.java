@@ -26,7 +26,7 @@ public record MemberSettings(
         String replacedMember,
         boolean forceNewCluster) {
 
-    static URI url(String host, int port) {
+    static URI httpsUrl(String host, int port) {
         return URI.create("https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port);
     }
 }

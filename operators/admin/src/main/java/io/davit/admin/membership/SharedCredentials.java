@@ -37,13 +37,13 @@ import tools.jackson.databind.node.ObjectNode;
 record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
 
     /** The same lifetime as kubeadm's uploaded certificates. */
-    private static final Duration TTL = Duration.ofHours(2);
+    private static final Duration TOKEN_TTL = Duration.ofHours(2);
 
     /** The token ID is fixed, so each new token replaces the previous one. */
     private static final String TOKEN_ID = "davit0";
 
     private static final String SECRET_NAME = "bootstrap-token-" + TOKEN_ID;
-    private static final String ROLE = "davit:join";
+    private static final String ROLE_NAME = "davit:join";
     private static final String CORE_API_PATH = "/api/v1/namespaces/kube-system/";
     private static final String RBAC_API_PATH = "/apis/rbac.authorization.k8s.io/v1/namespaces/kube-system/";
     private static final String SEALED_KEYS_FIELD = "sealed-keys";
@@ -52,28 +52,30 @@ record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
     /**
      * Uploads the credentials so that another machine can download them for a limited time.
      *
-     * @param administrator admin access to a server, at an address that the other machine can also reach
+     * @param adminConfig admin access to a server, at an address that the other machine can also reach
      */
-    static JoinCredentials upload(SharedCredentials secrets, ClientConfig administrator, Clock clock) {
+    static JoinCredentials upload(SharedCredentials secrets, ClientConfig adminConfig, Clock clock) {
         String token = new SecureRandom()
                 .ints(16, 0, TOKEN_ALPHABET.length())
                 .mapToObj(letter -> TOKEN_ALPHABET.substring(letter, letter + 1))
                 .collect(Collectors.joining());
         String key = StringEncryption.newKey();
-        try (RawApiClient api = new RawApiClient(administrator)) {
-            apply(api, RBAC_API_PATH + "roles/" + ROLE, role());
-            apply(api, RBAC_API_PATH + "rolebindings/" + ROLE, binding());
-            String end =
-                    clock.instant().plus(TTL).truncatedTo(ChronoUnit.SECONDS).toString();
+        try (RawApiClient api = new RawApiClient(adminConfig)) {
+            apply(api, RBAC_API_PATH + "roles/" + ROLE_NAME, joinRole());
+            apply(api, RBAC_API_PATH + "rolebindings/" + ROLE_NAME, joinRoleBinding());
+            String end = clock.instant()
+                    .plus(TOKEN_TTL)
+                    .truncatedTo(ChronoUnit.SECONDS)
+                    .toString();
             apply(
                     api,
                     CORE_API_PATH + "secrets/" + SECRET_NAME,
                     bootstrapTokenSecret(token, end, StringEncryption.encrypt(secrets.toJson(), key)));
         }
         return new JoinCredentials(
-                administrator.server(),
+                adminConfig.server(),
                 TOKEN_ID + "." + token,
-                PinnedAuthority.hash(administrator.caCertificates().getFirst()),
+                PinnedAuthority.hash(adminConfig.caCertificates().getFirst()),
                 key);
     }
 
@@ -85,7 +87,8 @@ record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
     }
 
     private static ObjectNode bootstrapTokenSecret(String token, String expiration, String sealed) {
-        ObjectNode secret = object("v1", "Secret", SECRET_NAME).put("type", "bootstrap.kubernetes.io/token");
+        ObjectNode secret =
+                newKubeSystemObject("v1", "Secret", SECRET_NAME).put("type", "bootstrap.kubernetes.io/token");
         ObjectNode data = secret.putObject("data");
         Map.of(
                         "token-id",
@@ -105,8 +108,8 @@ record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
         return secret;
     }
 
-    private static ObjectNode role() {
-        ObjectNode role = object("rbac.authorization.k8s.io/v1", "Role", ROLE);
+    private static ObjectNode joinRole() {
+        ObjectNode role = newKubeSystemObject("rbac.authorization.k8s.io/v1", "Role", ROLE_NAME);
         ObjectNode rule = role.putArray("rules").addObject();
         rule.putArray("apiGroups").add("");
         rule.putArray("resources").add("secrets");
@@ -115,12 +118,12 @@ record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
         return role;
     }
 
-    private static ObjectNode binding() {
-        ObjectNode binding = object("rbac.authorization.k8s.io/v1", "RoleBinding", ROLE);
+    private static ObjectNode joinRoleBinding() {
+        ObjectNode binding = newKubeSystemObject("rbac.authorization.k8s.io/v1", "RoleBinding", ROLE_NAME);
         binding.putObject("roleRef")
                 .put("apiGroup", "rbac.authorization.k8s.io")
                 .put("kind", "Role")
-                .put("name", ROLE);
+                .put("name", ROLE_NAME);
         binding.putArray("subjects")
                 .addObject()
                 .put("apiGroup", "rbac.authorization.k8s.io")
@@ -129,7 +132,7 @@ record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
         return binding;
     }
 
-    private static ObjectNode object(String version, String kind, String name) {
+    private static ObjectNode newKubeSystemObject(String version, String kind, String name) {
         ObjectNode object = Json.object().put("apiVersion", version).put("kind", kind);
         object.putObject("metadata").put("name", name).put("namespace", "kube-system");
         return object;
@@ -149,8 +152,8 @@ record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
             }
             byte[] sealed = Base64.getDecoder()
                     .decode(response.body().path("data").path(SEALED_KEYS_FIELD).asString(""));
-            return fromJson(
-                    StringEncryption.decrypt(new String(sealed, StandardCharsets.US_ASCII), joinCredentials.key()));
+            return fromJson(StringEncryption.decrypt(
+                    new String(sealed, StandardCharsets.US_ASCII), joinCredentials.certificateKey()));
         } catch (ClientException e) {
             if (e.getCause() instanceof SSLException) {
                 throw new ClusterException(
@@ -187,6 +190,6 @@ record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
     /** Omits the credentials. */
     @Override
     public String toString() {
-        return "CommonSecrets[" + etcdEndpoints + "]";
+        return "SharedCredentials[" + etcdEndpoints + "]";
     }
 }

@@ -27,7 +27,8 @@ final class StringEncryption {
     static String encrypt(String text, String key) {
         byte[] nonce = randomBytes(NONCE_LENGTH);
         try {
-            byte[] sealed = cipher(Cipher.ENCRYPT_MODE, key, nonce).doFinal(text.getBytes(StandardCharsets.UTF_8));
+            byte[] sealed =
+                    createCipher(Cipher.ENCRYPT_MODE, key, nonce).doFinal(text.getBytes(StandardCharsets.UTF_8));
             byte[] all = Arrays.copyOf(nonce, NONCE_LENGTH + sealed.length);
             System.arraycopy(sealed, 0, all, NONCE_LENGTH, sealed.length);
             return Base64.getEncoder().encodeToString(all);
@@ -44,12 +45,12 @@ final class StringEncryption {
         if (all.length < NONCE_LENGTH) {
             throw new GeneralSecurityException("the ciphertext is too short");
         }
-        byte[] text = cipher(Cipher.DECRYPT_MODE, key, Arrays.copyOf(all, NONCE_LENGTH))
+        byte[] text = createCipher(Cipher.DECRYPT_MODE, key, Arrays.copyOf(all, NONCE_LENGTH))
                 .doFinal(all, NONCE_LENGTH, all.length - NONCE_LENGTH);
         return new String(text, StandardCharsets.UTF_8);
     }
 
-    private static Cipher cipher(int mode, String key, byte[] nonce) throws GeneralSecurityException {
+    private static Cipher createCipher(int mode, String key, byte[] nonce) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(
                 mode, new SecretKeySpec(HexFormat.of().parseHex(key), "AES"), new GCMParameterSpec(TAG_BITS, nonce));

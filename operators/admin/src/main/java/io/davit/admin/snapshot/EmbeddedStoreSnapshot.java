@@ -70,7 +70,7 @@ final class EmbeddedStoreSnapshot implements Snapshot {
     @Override
     public List<String> verify() {
         try {
-            read(0, entry -> {});
+            forEachEntry(0, entry -> {});
             return List.of();
         } catch (StoreException e) {
             return List.of(path + " is corrupt: " + e.getMessage());
@@ -78,16 +78,16 @@ final class EmbeddedStoreSnapshot implements Snapshot {
     }
 
     @Override
-    public List<StoredValue> values(Predicate<String> desired, long revision) {
+    public List<StoredValue> listValues(Predicate<String> keyFilter, long revision) {
         List<StoredValue> values = new ArrayList<>();
         try {
-            read(revision, entry -> {
-                if (desired.test(entry.key())) {
+            forEachEntry(revision, entry -> {
+                if (keyFilter.test(entry.key())) {
                     values.add(new StoredValue(
                             entry.key(),
                             entry.modRevision(),
                             entry.value().length,
-                            () -> value(entry.key(), revision)));
+                            () -> readValue(entry.key(), revision)));
                 }
             });
         } catch (CompactedException | FutureRevisionException e) {
@@ -108,7 +108,7 @@ final class EmbeddedStoreSnapshot implements Snapshot {
         }
     }
 
-    private void read(long revision, Consumer<Entry> each) {
+    private void forEachEntry(long revision, Consumer<Entry> each) {
         @Nullable String last = null;
         Page page;
         do {
@@ -118,7 +118,7 @@ final class EmbeddedStoreSnapshot implements Snapshot {
         } while (page.more());
     }
 
-    private byte[] value(String key, long revision) {
+    private byte[] readValue(String key, long revision) {
         return (revision == 0 ? store.get(key) : store.get(key, revision))
                 .orElseThrow(() -> new SnapshotException(key + " is missing from " + path))
                 .value();

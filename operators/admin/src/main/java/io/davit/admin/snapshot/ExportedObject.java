@@ -22,29 +22,30 @@ public final class ExportedObject {
             "uid",
             // Recreated owners have new UIDs, so the garbage collector would delete the object immediately.
             "ownerReferences");
-    private static final List<String> ANNOTATIONS =
+    private static final List<String> GENERATED_ANNOTATIONS =
             List.of("kubectl.kubernetes.io/last-applied-configuration", "deployment.kubernetes.io/revision");
-    private static final List<String> JOB_LABELS = List.of("controller-uid", "batch.kubernetes.io/controller-uid");
+    private static final List<String> JOB_CONTROLLER_UID_LABELS =
+            List.of("controller-uid", "batch.kubernetes.io/controller-uid");
 
     /** Deliberately invalid base64, so that it cannot be applied by mistake. */
-    private static final String REDACTED = "(hidden)";
+    private static final String REDACTED_VALUE = "(hidden)";
 
     private ExportedObject() {}
 
     /**
-     * @param hide whether to redact Secret values
+     * @param redactSecrets whether to redact Secret values
      */
-    public static ObjectNode export(ObjectName name, ObjectNode stored, boolean hide) {
+    public static ObjectNode export(ObjectName name, ObjectNode stored, boolean redactSecrets) {
         ObjectNode plain = stored.deepCopy();
         plain.remove("status");
         if (plain.get("metadata") instanceof ObjectNode metadata) {
             metadata.remove(SERVER_POPULATED_FIELDS);
-            remove(metadata, "annotations", ANNOTATIONS);
+            removeMapKeys(metadata, "annotations", GENERATED_ANNOTATIONS);
         }
         if (plain.get("spec") instanceof ObjectNode spec) {
-            removeAllocated(name, spec);
+            removeAllocatedFields(name, spec);
         }
-        if (hide && name.isSecret()) {
+        if (redactSecrets && name.isSecret()) {
             redact(plain, "data");
             redact(plain, "stringData");
         }
@@ -52,7 +53,7 @@ public final class ExportedObject {
     }
 
     /** Removes allocated values such as cluster IPs, which another object may hold by now. */
-    private static void removeAllocated(ObjectName name, ObjectNode spec) {
+    private static void removeAllocatedFields(ObjectName name, ObjectNode spec) {
         switch (name.resource().toString()) {
             case "pods" -> spec.remove("nodeName");
             case "services" -> {
@@ -70,7 +71,7 @@ public final class ExportedObject {
                 if (!spec.path("manualSelector").asBoolean(false)) {
                     spec.remove("selector");
                     if (spec.path("template").path("metadata") instanceof ObjectNode metadata) {
-                        remove(metadata, "labels", JOB_LABELS);
+                        removeMapKeys(metadata, "labels", JOB_CONTROLLER_UID_LABELS);
                     }
                 }
             }
@@ -80,7 +81,7 @@ public final class ExportedObject {
         }
     }
 
-    private static void remove(ObjectNode object, String map, List<String> keys) {
+    private static void removeMapKeys(ObjectNode object, String map, List<String> keys) {
         if (object.get(map) instanceof ObjectNode values) {
             values.remove(keys);
             if (values.isEmpty()) {
@@ -92,7 +93,7 @@ public final class ExportedObject {
     private static void redact(ObjectNode secret, String map) {
         if (secret.get(map) instanceof ObjectNode values) {
             ObjectNode hidden = Json.object();
-            values.propertyNames().forEach(key -> hidden.put(key, REDACTED));
+            values.propertyNames().forEach(key -> hidden.put(key, REDACTED_VALUE));
             secret.set(map, hidden);
         }
     }

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyLayout {
 
-    private static final List<String> WELL_KNOWN_KEYS = List.of("/namespaces/default", "/namespaces/kube-system");
+    private static final List<String> WELL_KNOWN_KEY_SUFFIXES =
+            List.of("/namespaces/default", "/namespaces/kube-system");
 
     /** The legacy key paths that kube-apiserver still uses for renamed resources. */
     private static final Map<String, String> LEGACY_PREFIXES = Map.of(
@@ -26,38 +27,38 @@ final class KeyLayout {
             "controllers", "replicationcontrollers",
             "ingress", "ingresses");
 
-    private final String root;
+    private final String keyPrefix;
     private final Map<String, GroupResource> builtInResources = new HashMap<>();
 
-    private KeyLayout(String root, List<ResourceDefinition> definitions) {
-        this.root = root;
+    private KeyLayout(String keyPrefix, List<ResourceDefinition> definitions) {
+        this.keyPrefix = keyPrefix;
         definitions.forEach(each -> builtInResources.putIfAbsent(each.plural(), each.groupResource()));
     }
 
     /**
      * @param keys all keys, or at least the {@linkplain #isWellKnownKey landmarks}
      */
-    static KeyLayout of(Collection<String> keys, List<ResourceDefinition> definitions) {
-        String root = keys.stream()
-                .flatMap(key -> WELL_KNOWN_KEYS.stream()
+    static KeyLayout detect(Collection<String> keys, List<ResourceDefinition> definitions) {
+        String keyPrefix = keys.stream()
+                .flatMap(key -> WELL_KNOWN_KEY_SUFFIXES.stream()
                         .filter(key::endsWith)
                         .map(end -> key.substring(0, key.length() - end.length() + 1)))
                 .min(Comparator.comparingInt(String::length))
                 .orElse("/registry/");
-        return new KeyLayout(root, definitions);
+        return new KeyLayout(keyPrefix, definitions);
     }
 
     /** Returns whether the key prefix can be derived from this key. */
     static boolean isWellKnownKey(String key) {
-        return WELL_KNOWN_KEYS.stream().anyMatch(key::endsWith);
+        return WELL_KNOWN_KEY_SUFFIXES.stream().anyMatch(key::endsWith);
     }
 
     /** Returns the object stored under a key, or empty for other data such as IP allocation ranges. */
     Optional<ObjectName> parseObjectName(String key) {
-        if (!key.startsWith(root)) {
+        if (!key.startsWith(keyPrefix)) {
             return Optional.empty();
         }
-        String[] parts = key.substring(root.length()).split("/", -1);
+        String[] parts = key.substring(keyPrefix.length()).split("/", -1);
         if (parts.length > 2) {
             String two = parts[0] + "/" + parts[1];
             if (parts[0].indexOf('.') >= 0) {

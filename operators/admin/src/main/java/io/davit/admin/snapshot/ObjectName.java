@@ -10,7 +10,7 @@ import java.util.Comparator;
  */
 public record ObjectName(GroupResource resource, String namespace, String name) implements Comparable<ObjectName> {
 
-    private static final Comparator<ObjectName> ORDER = Comparator.comparing(
+    private static final Comparator<ObjectName> COMPARATOR = Comparator.comparing(
                     (ObjectName object) -> object.resource.toString())
             .thenComparing(ObjectName::namespace)
             .thenComparing(ObjectName::name);
@@ -22,7 +22,7 @@ public record ObjectName(GroupResource resource, String namespace, String name) 
 
     @Override
     public int compareTo(ObjectName other) {
-        return ORDER.compare(this, other);
+        return COMPARATOR.compare(this, other);
     }
 
     /** Returns the name used in messages, such as {@code deployments.apps/shop/web}. */

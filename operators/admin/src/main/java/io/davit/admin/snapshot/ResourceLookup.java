@@ -17,21 +17,22 @@ final class ResourceLookup {
 
     /** Returns the first match. A plural beats a singular, which beats a short name. */
     static Optional<ResourceDefinition> find(String requested, List<ResourceDefinition> candidates) {
-        ResourceNameMatcher word = new ResourceNameMatcher(requested);
+        ResourceNameMatcher matcher = new ResourceNameMatcher(requested);
         return candidates.stream()
-                .filter(each -> word.allows(
+                .filter(each -> matcher.matchesGroupVersion(
                         each.groupVersion().group(), each.groupVersion().version()))
-                .filter(each -> rank(word, each) < ResourceNameMatcher.NO_MATCH)
-                .min(Comparator.comparingInt(each -> rank(word, each)));
+                .filter(each -> rank(matcher, each) < ResourceNameMatcher.NO_MATCH_RANK)
+                .min(Comparator.comparingInt(each -> rank(matcher, each)));
     }
 
-    private static int rank(ResourceNameMatcher word, ResourceDefinition resource) {
-        return word.rank(resource.plural(), resource.singular(), resource.kind().kind(), resource.shortNames());
+    private static int rank(ResourceNameMatcher matcher, ResourceDefinition resource) {
+        return matcher.rank(
+                resource.plural(), resource.singular(), resource.kind().kind(), resource.shortNames());
     }
 
     /** Returns a definition for each version of a CRD. */
-    static List<ResourceDefinition> versionsOf(ObjectNode definition) {
-        JsonNode spec = definition.path("spec");
+    static List<ResourceDefinition> definitionsFromCrd(ObjectNode crd) {
+        JsonNode spec = crd.path("spec");
         JsonNode names = spec.path("names");
         List<String> shortNames = new ArrayList<>();
         names.path("shortNames").forEach(name -> shortNames.add(name.asString("")));

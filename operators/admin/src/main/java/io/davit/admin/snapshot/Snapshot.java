@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** A snapshot of all of a cluster's keys, including some history. */
-public sealed interface Snapshot extends AutoCloseable permits EtcdFile, EmbeddedStoreSnapshot {
+public sealed interface Snapshot extends AutoCloseable permits EtcdFileSnapshot, EmbeddedStoreSnapshot {
 
     /**
      * Opens an etcd snapshot file, a directory written by {@code davit snapshot save}, or the data directory of a
@@ -26,7 +26,7 @@ public sealed interface Snapshot extends AutoCloseable permits EtcdFile, Embedde
             if (Files.isDirectory(path)) {
                 return EmbeddedStoreSnapshot.openDirectory(path);
             }
-            return isArchive(path) ? EmbeddedStoreSnapshot.unpack(path) : EtcdFile.open(path);
+            return isArchive(path) ? EmbeddedStoreSnapshot.unpack(path) : EtcdFileSnapshot.open(path);
         } catch (IOException e) {
             throw new SnapshotException("cannot read " + path + ": " + DataDirectory.describeError(e), e);
         }
@@ -44,7 +44,7 @@ public sealed interface Snapshot extends AutoCloseable permits EtcdFile, Embedde
      * @param revision 0 for the latest
      * @throws SnapshotException if the snapshot does not contain the revision
      */
-    List<StoredValue> values(Predicate<String> desired, long revision);
+    List<StoredValue> listValues(Predicate<String> keyFilter, long revision);
 
     @Override
     void close();

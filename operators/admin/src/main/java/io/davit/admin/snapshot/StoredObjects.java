@@ -16,12 +16,13 @@ import tools.jackson.databind.node.ObjectNode;
 /** The objects in a snapshot at a revision. */
 public final class StoredObjects {
 
-    private static final GroupResource CRDS = new GroupResource("apiextensions.k8s.io", "customresourcedefinitions");
+    private static final GroupResource CRD_RESOURCE =
+            new GroupResource("apiextensions.k8s.io", "customresourcedefinitions");
 
     private final Path path;
     private final List<ResourceDefinition> builtInResources;
     private final SortedMap<ObjectName, StoredValue> valuesByName = new TreeMap<>();
-    private final List<StoredValue> otherValues = new ArrayList<>();
+    private final List<StoredValue> nonObjectValues = new ArrayList<>();
 
     private StoredObjects(Path path, List<ResourceDefinition> builtInResources) {
         this.path = path;
@@ -29,30 +30,31 @@ public final class StoredObjects {
     }
 
     public static StoredObjects loadAll(Snapshot snapshot, Path path, long revision) {
-        return of(snapshot, path, key -> true, revision);
+        return load(snapshot, path, key -> true, revision);
     }
 
     /** Loads only the CRDs and the objects with the given name, across all namespaces and resources. */
     public static StoredObjects loadByName(Snapshot snapshot, Path path, String name, long revision) {
-        return of(
+        return load(
                 snapshot,
                 path,
                 key -> key.endsWith("/" + name)
                         || KeyLayout.isWellKnownKey(key)
-                        || key.contains("/" + CRDS.resource() + "/"),
+                        || key.contains("/" + CRD_RESOURCE.resource() + "/"),
                 revision);
     }
 
-    private static StoredObjects of(Snapshot snapshot, Path path, Predicate<String> desired, long revision) {
+    private static StoredObjects load(Snapshot snapshot, Path path, Predicate<String> keyFilter, long revision) {
         StoredObjects objects = new StoredObjects(path, BuiltInKinds.load().resources());
-        List<StoredValue> values = snapshot.values(desired, revision);
-        KeyLayout layout = KeyLayout.of(values.stream().map(StoredValue::key).toList(), objects.builtInResources);
+        List<StoredValue> values = snapshot.listValues(keyFilter, revision);
+        KeyLayout layout =
+                KeyLayout.detect(values.stream().map(StoredValue::key).toList(), objects.builtInResources);
         for (StoredValue value : values) {
             Optional<ObjectName> name = layout.parseObjectName(value.key());
             if (name.isPresent()) {
                 objects.valuesByName.put(name.get(), value);
             } else {
-                objects.otherValues.add(value);
+                objects.nonObjectValues.add(value);
             }
         }
         return objects;
@@ -63,8 +65,8 @@ public final class StoredObjects {
     }
 
     /** Returns the values that are not objects, such as IP allocation ranges. */
-    public List<StoredValue> otherValues() {
-        return otherValues;
+    public List<StoredValue> nonObjectValues() {
+        return nonObjectValues;
     }
 
     /**
@@ -97,7 +99,7 @@ public final class StoredObjects {
         if (value == null) {
             throw new SnapshotException(name + " is not in " + path + otherNamespacesHint(name));
         }
-        return StorageDecoder.read(name, value);
+        return StorageDecoder.decode(name, value);
     }
 
     private String otherNamespacesHint(ObjectName name) {
@@ -131,8 +133,8 @@ public final class StoredObjects {
     private List<ResourceDefinition> customResources() {
         List<ResourceDefinition> custom = new ArrayList<>();
         valuesByName.forEach((name, value) -> {
-            if (name.resource().equals(CRDS)) {
-                custom.addAll(ResourceLookup.versionsOf(StorageDecoder.read(name, value)));
+            if (name.resource().equals(CRD_RESOURCE)) {
+                custom.addAll(ResourceLookup.definitionsFromCrd(StorageDecoder.decode(name, value)));
             }
         });
         return custom;

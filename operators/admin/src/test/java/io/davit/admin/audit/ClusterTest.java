@@ -20,8 +20,8 @@ class ClusterTest {
     private final List<String> requests = new ArrayList<>();
 
     @Test
-    void listsInPagesAndOnlyOnce() {
-        Cluster cluster = clusterWith(page("a", "x/y="), page("b", ""));
+    void paginatesAndCachesLists() {
+        Cluster cluster = clusterWith(nodeListPage("a", "x/y="), nodeListPage("b", ""));
 
         assertThat(cluster.listAll(AuditedResource.NODES).map(ClusterObject::name))
                 .containsExactly("a", "b");
@@ -32,7 +32,7 @@ class ClusterTest {
 
     @Test
     void restartsAnExpiredList() {
-        Cluster cluster = clusterWith(page("a", "next"), status(410), page("b", ""));
+        Cluster cluster = clusterWith(nodeListPage("a", "next"), errorResponse(410), nodeListPage("b", ""));
 
         assertThat(cluster.listAll(AuditedResource.NODES).map(ClusterObject::name))
                 .containsExactly("b");
@@ -40,24 +40,24 @@ class ClusterTest {
 
     @Test
     void discardsAPartialList() {
-        Cluster cluster = clusterWith(page("a", "next"), status(503));
+        Cluster cluster = clusterWith(nodeListPage("a", "next"), errorResponse(503));
 
         assertThatThrownBy(() -> cluster.listAll(AuditedResource.NODES))
-                .isInstanceOf(Cluster.UnreadableException.class);
+                .isInstanceOf(Cluster.ListFailedException.class);
     }
 
     @Test
-    void onlyOptionalResourcesMayBeMissing() {
-        Cluster cluster = clusterWith(status(404), status(404));
+    void toleratesNotFoundOnlyForOptionalResources() {
+        Cluster cluster = clusterWith(errorResponse(404), errorResponse(404));
 
-        assertThat(cluster.serves(AuditedResource.BACKUPS)).isFalse();
+        assertThat(cluster.isServed(AuditedResource.BACKUPS)).isFalse();
         assertThatThrownBy(() -> cluster.listAll(AuditedResource.NODES))
-                .isInstanceOf(Cluster.UnreadableException.class);
+                .isInstanceOf(Cluster.ListFailedException.class);
     }
 
     @Test
-    void rejectedCredentialsEndTheAudit() {
-        Cluster cluster = clusterWith(status(401));
+    void abortsAuditOnUnauthorizedResponse() {
+        Cluster cluster = clusterWith(errorResponse(401));
 
         assertThatThrownBy(() -> cluster.listAll(AuditedResource.NODES))
                 .isInstanceOf(ClientException.class)
@@ -76,14 +76,14 @@ class ClusterTest {
                 Instant.EPOCH);
     }
 
-    private static RawApiClient.ApiResponse page(String name, String next) {
+    private static RawApiClient.ApiResponse nodeListPage(String name, String next) {
         ObjectNode list = Json.object();
         list.putObject("metadata").put("continue", next);
         list.putArray("items").addObject().putObject("metadata").put("name", name);
         return new RawApiClient.ApiResponse(200, list);
     }
 
-    private static RawApiClient.ApiResponse status(int code) {
+    private static RawApiClient.ApiResponse errorResponse(int code) {
         return new RawApiClient.ApiResponse(code, Json.object());
     }
 }

@@ -21,7 +21,7 @@ class SkewPolicyTest {
     }
 
     @Test
-    void controlPlaneComponentsHaveOneVersion() {
+    void reportsVersionSkewBetweenControlPlaneComponents() {
         ComponentVersion older = version("1.35.2");
         ComponentVersion newer = version("1.36.0");
 
@@ -65,6 +65,6 @@ class SkewPolicyTest {
     }
 
     private static ComponentVersion version(String version) {
-        return ComponentVersion.of(version).orElseThrow();
+        return ComponentVersion.parse(version).orElseThrow();
     }
 }

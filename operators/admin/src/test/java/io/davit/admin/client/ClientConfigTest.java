@@ -17,9 +17,9 @@ class ClientConfigTest {
     Path directory;
 
     @Test
-    void findsAllUsersOfAKubeconfig() throws IOException {
+    void loadsWebhookUsersFromKubeconfig() throws IOException {
         Files.writeString(directory.resolve("token"), "from-a-file\n");
-        Map<String, WebhookUsers.User> users = Kubeconfigs.webhookUsers(kubeconfig("tokenFile: token"));
+        Map<String, WebhookUsers.User> users = Kubeconfigs.loadWebhookUsers(writeKubeconfig("tokenFile: token"));
 
         assertThat(users).containsOnlyKeys("check.shop.svc", "*.example.com", "*");
         assertThat(users.get("check.shop.svc")).isEqualTo(new WebhookUsers.User(null, "Basic YWRhOnB3"));
@@ -28,24 +28,24 @@ class ClientConfigTest {
     }
 
     @Test
-    void runsNoCredentialPlugins() throws IOException {
-        Path kubeconfig = kubeconfig("exec: {command: login}");
+    void rejectsExecPluginForWebhookUsers() throws IOException {
+        Path kubeconfig = writeKubeconfig("exec: {command: login}");
 
         assertThatExceptionOfType(ClientException.class)
-                .isThrownBy(() -> Kubeconfigs.webhookUsers(kubeconfig))
+                .isThrownBy(() -> Kubeconfigs.loadWebhookUsers(kubeconfig))
                 .withMessageContaining("uses an exec credential plugin");
     }
 
     @Test
     void rejectsImpersonationInServerKubeconfigs() throws IOException {
-        Path kubeconfig = kubeconfig("token: admin, as: carol");
+        Path kubeconfig = writeKubeconfig("token: admin, as: carol");
 
         assertThatExceptionOfType(ClientException.class)
                 .isThrownBy(() -> ClientConfig.read(kubeconfig))
                 .withMessageContaining("uses impersonation (as)");
     }
 
-    private Path kubeconfig(String user) throws IOException {
+    private Path writeKubeconfig(String user) throws IOException {
         return Files.writeString(directory.resolve("kubeconfig"), """
                 apiVersion: v1
                 kind: Config

@@ -26,34 +26,34 @@ class CredentialPluginTest {
 
     @Test
     void receivesArgsEnvAndClusterInfo() throws IOException {
-        Path kubeconfig = kubeconfig("""
+        Path kubeconfig = writeKubeconfigWithPlugin("""
                 echo "$KUBERNETES_EXEC_INFO" > "$0.request"
                 echo '{"kind":"ExecCredential","status":{"token":"'$1-$REGION'"}}'""");
 
-        assertThat(ClientConfig.readAsKubectl(kubeconfig).token()).isEqualTo("shop-west");
+        assertThat(ClientConfig.readUserKubeconfig(kubeconfig).token()).isEqualTo("shop-west");
         assertThat(directory.resolve("login.request"))
                 .content()
                 .contains("\"interactive\":false", "https://127.0.0.1:1", "\"config\":{\"audience\":\"shop\"}");
     }
 
     @Test
-    void isRunAgainOnlyWhenItsTokenExpires() throws IOException {
+    void rerunsPluginOnlyAfterTokenExpires() throws IOException {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));
         InstantSource time = now::get;
-        Path kubeconfig = kubeconfig("""
+        Path kubeconfig = writeKubeconfigWithPlugin("""
                 echo '{"status": {"token": "'$$'", "expirationTimestamp": "2026-01-01T01:00:00Z"}}'""");
-        ClientConfig access = Kubeconfigs.forUser(List.of(kubeconfig), null, "", time.withZone(ZoneOffset.UTC));
+        ClientConfig access = Kubeconfigs.loadForUser(List.of(kubeconfig), null, "", time.withZone(ZoneOffset.UTC));
 
         String first = access.token();
-        assertThat(access.refreshed().token()).isEqualTo(first);
+        assertThat(access.withRefreshedCredentials().token()).isEqualTo(first);
 
         now.set(Instant.parse("2026-01-01T01:00:00Z"));
-        assertThat(access.refreshed().token()).isNotEqualTo(first);
+        assertThat(access.withRefreshedCredentials().token()).isNotEqualTo(first);
     }
 
     @Test
-    void isNotRunForServerKubeconfigs() throws IOException {
-        Path kubeconfig = kubeconfig("touch \"$0.ran\"");
+    void doesNotRunPluginForServerKubeconfig() throws IOException {
+        Path kubeconfig = writeKubeconfigWithPlugin("touch \"$0.ran\"");
 
         assertThatThrownBy(() -> ClientConfig.read(kubeconfig)).hasMessageContaining("uses an exec credential plugin");
         assertThat(directory.resolve("login.ran")).doesNotExist();
@@ -65,10 +65,10 @@ class CredentialPluginTest {
         "echo s3cret, did not return JSON",
         "echo {}, neither a token nor"
     })
-    void failsWithoutShowingItsResponse(String script, String message) throws IOException {
-        Path kubeconfig = kubeconfig(script);
+    void omitsPluginOutputFromErrorMessage(String script, String message) throws IOException {
+        Path kubeconfig = writeKubeconfigWithPlugin(script);
 
-        assertThatThrownBy(() -> ClientConfig.readAsKubectl(kubeconfig))
+        assertThatThrownBy(() -> ClientConfig.readUserKubeconfig(kubeconfig))
                 .isInstanceOf(ClientException.class)
                 .hasMessageContaining(message)
                 .hasMessageNotContaining("s3cret");
@@ -76,14 +76,14 @@ class CredentialPluginTest {
 
     @Test
     void reportsAMissingPluginWithItsInstallHint() throws IOException {
-        Path kubeconfig = kubeconfig("");
+        Path kubeconfig = writeKubeconfigWithPlugin("");
         Files.delete(directory.resolve("login"));
 
-        assertThatThrownBy(() -> ClientConfig.readAsKubectl(kubeconfig))
+        assertThatThrownBy(() -> ClientConfig.readUserKubeconfig(kubeconfig))
                 .hasMessageContainingAll("\"./login\"", "is it installed? Ask Jane.");
     }
 
-    private Path kubeconfig(String script) throws IOException {
+    private Path writeKubeconfigWithPlugin(String script) throws IOException {
         Path login = Files.writeString(directory.resolve("login"), "#!/bin/sh\n" + script + "\n");
         assertThat(login.toFile().setExecutable(true)).isTrue();
         return Files.writeString(directory.resolve("kubeconfig"), """

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RawApiClientTest {
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-    private final List<String> bodies = new CopyOnWriteArrayList<>();
+    private final List<String> requestBodies = new CopyOnWriteArrayList<>();
 
     RawApiClientTest() throws IOException {}
 
@@ -36,7 +36,7 @@ class RawApiClientTest {
             assertThat(api.create("/things", Json.object().put("a", 1)).isOk()).isTrue();
 
             assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(1_000_000_000L);
-            assertThat(bodies).containsExactly("{\"a\":1}", "{\"a\":1}");
+            assertThat(requestBodies).containsExactly("{\"a\":1}", "{\"a\":1}");
         }
     }
 
@@ -45,7 +45,7 @@ class RawApiClientTest {
     void givesUpIfTheServerKeepsThrottling(String retryAfter, int requests) {
         try (RawApiClient api = throttledClient(Integer.MAX_VALUE, retryAfter)) {
             assertThatThrownBy(() -> api.get("/things")).hasMessageEndingWith("has too many requests: try again later");
-            assertThat(bodies).hasSize(requests);
+            assertThat(requestBodies).hasSize(requests);
         }
     }
 
@@ -53,8 +53,8 @@ class RawApiClientTest {
     private RawApiClient throttledClient(int times, String retryAfter) {
         server.createContext("/", exchange -> {
             try (exchange) {
-                bodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-                boolean rejects = bodies.size() <= times;
+                requestBodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+                boolean rejects = requestBodies.size() <= times;
                 byte[] body = (rejects ? "Too many requests" : "{}").getBytes(StandardCharsets.UTF_8);
                 exchange.getResponseHeaders().add("Retry-After", retryAfter);
                 exchange.sendResponseHeaders(rejects ? 429 : 200, body.length);

@@ -10,69 +10,82 @@ import tools.jackson.databind.node.ObjectNode;
 
 class AuthorTest {
 
-    private static final String EARLY = "2026-01-01T00:00:00Z";
-    private static final String LATE = "2026-01-01T00:00:09Z";
+    private static final String EARLIER_TIMESTAMP = "2026-01-01T00:00:00Z";
+    private static final String LATER_TIMESTAMP = "2026-01-01T00:00:09Z";
 
     @Test
     void selectsTheManagerWithANewEntry() {
-        ObjectNode before = object("{}", entry("maker", EARLY, "{}"));
-        ObjectNode after = object("{'x':1}", entry("maker", EARLY, "{}") + "," + entry("editor", LATE, "{'f:x':{}}"));
+        ObjectNode before = objectWithManagedFields("{}", managedFieldsEntry("maker", EARLIER_TIMESTAMP, "{}"));
+        ObjectNode after = objectWithManagedFields(
+                "{'x':1}",
+                managedFieldsEntry("maker", EARLIER_TIMESTAMP, "{}") + ","
+                        + managedFieldsEntry("editor", LATER_TIMESTAMP, "{'f:x':{}}"));
 
-        assertThat(author(before, after)).isEqualTo(new Author("editor", "Update", "", LATE));
+        assertThat(inferAuthor(before, after)).isEqualTo(new Author("editor", "Update", "", LATER_TIMESTAMP));
     }
 
     @Test
     void selectsTheManagerWithANewTimestamp() {
-        ObjectNode before = object("{}", entry("a", EARLY, "{}") + "," + entry("b", EARLY, "{}"));
-        ObjectNode after = object("{'x':1}", entry("a", EARLY, "{}") + "," + entry("b", LATE, "{'f:x':{}}"));
+        ObjectNode before = objectWithManagedFields(
+                "{}",
+                managedFieldsEntry("a", EARLIER_TIMESTAMP, "{}") + ","
+                        + managedFieldsEntry("b", EARLIER_TIMESTAMP, "{}"));
+        ObjectNode after = objectWithManagedFields(
+                "{'x':1}",
+                managedFieldsEntry("a", EARLIER_TIMESTAMP, "{}") + ","
+                        + managedFieldsEntry("b", LATER_TIMESTAMP, "{'f:x':{}}"));
 
-        assertThat(author(before, after)).extracting(Author::manager).isEqualTo("b");
+        assertThat(inferAuthor(before, after)).extracting(Author::manager).isEqualTo("b");
     }
 
     @Test
     void breaksTimestampTiesByFieldOwnership() {
-        String entries = entry("a", EARLY, "{'f:y':{}}") + ","
-                + entry("b", EARLY, "{'f:list':{'k:{\\'name\\':\\'n\\'}':{'f:v':{}}}}");
-        ObjectNode before = object("{'y':1,'list':[{'name':'n','v':1}]}", entries);
-        ObjectNode after = object("{'y':1,'list':[{'name':'n','v':2}]}", entries);
+        String entries = managedFieldsEntry("a", EARLIER_TIMESTAMP, "{'f:y':{}}") + ","
+                + managedFieldsEntry("b", EARLIER_TIMESTAMP, "{'f:list':{'k:{\\'name\\':\\'n\\'}':{'f:v':{}}}}");
+        ObjectNode before = objectWithManagedFields("{'y':1,'list':[{'name':'n','v':1}]}", entries);
+        ObjectNode after = objectWithManagedFields("{'y':1,'list':[{'name':'n','v':2}]}", entries);
 
-        assertThat(author(before, after)).extracting(Author::manager).isEqualTo("b");
+        assertThat(inferAuthor(before, after)).extracting(Author::manager).isEqualTo("b");
     }
 
     @Test
     void attributesAnAtomicValueToItsOwner() {
-        String entries = entry("a", EARLY, "{'f:selector':{}}");
-        ObjectNode before = object("{'selector':{'k':'1'}}", entries);
-        ObjectNode after = object("{'selector':{'k':'2'}}", entries);
+        String entries = managedFieldsEntry("a", EARLIER_TIMESTAMP, "{'f:selector':{}}");
+        ObjectNode before = objectWithManagedFields("{'selector':{'k':'1'}}", entries);
+        ObjectNode after = objectWithManagedFields("{'selector':{'k':'2'}}", entries);
 
-        assertThat(author(before, after)).extracting(Author::manager).isEqualTo("a");
+        assertThat(inferAuthor(before, after)).extracting(Author::manager).isEqualTo("a");
     }
 
     @Test
     void findsNoAuthorWhenFieldsWereOnlyRemoved() {
-        ObjectNode before = object("{'x':1}", entry("a", EARLY, "{'f:x':{}}"));
-        ObjectNode after = object("{}", entry("a", EARLY, "{}"));
+        ObjectNode before =
+                objectWithManagedFields("{'x':1}", managedFieldsEntry("a", EARLIER_TIMESTAMP, "{'f:x':{}}"));
+        ObjectNode after = objectWithManagedFields("{}", managedFieldsEntry("a", EARLIER_TIMESTAMP, "{}"));
 
-        assertThat(author(before, after)).isNull();
+        assertThat(inferAuthor(before, after)).isNull();
     }
 
     @Test
     void attributesACreationToItsOnlyManager() {
-        assertThat(Author.of(null, object("{}", entry("maker", EARLY, "{}")), java.util.List.of()))
-                .isEqualTo(new Author("maker", "Update", "", EARLY));
+        assertThat(Author.infer(
+                        null,
+                        objectWithManagedFields("{}", managedFieldsEntry("maker", EARLIER_TIMESTAMP, "{}")),
+                        java.util.List.of()))
+                .isEqualTo(new Author("maker", "Update", "", EARLIER_TIMESTAMP));
     }
 
-    private static @Nullable Author author(ObjectNode before, ObjectNode after) {
-        return Author.of(before, after, FieldDiff.between(before, after));
+    private static @Nullable Author inferAuthor(ObjectNode before, ObjectNode after) {
+        return Author.infer(before, after, FieldDiff.compute(before, after));
     }
 
-    private static ObjectNode object(String json, String entries) {
+    private static ObjectNode objectWithManagedFields(String json, String entries) {
         ObjectNode object = parse(json);
         object.set("metadata", parse("{'managedFields':[" + entries + "]}"));
         return object;
     }
 
-    private static String entry(String manager, String time, String fields) {
+    private static String managedFieldsEntry(String manager, String time, String fields) {
         return "{'manager':'" + manager + "','operation':'Update','time':'" + time + "','fieldsV1':" + fields + "}";
     }
 

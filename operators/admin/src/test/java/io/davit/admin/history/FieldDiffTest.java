@@ -35,21 +35,21 @@ class FieldDiffTest {
                 "{'metadata':{'resourceVersion':'1','generation':1,'managedFields':[]}} | {'metadata':{'resourceVersion':'2','generation':2}} | ",
             })
     void listsChangedFields(String before, String after, String expected) {
-        List<FieldChange> changes = FieldDiff.between(object(before), object(after));
+        List<FieldChange> changes = FieldDiff.compute(parseObject(before), parseObject(after));
 
-        assertThat(changes.stream().map(FieldDiffTest::text).toList())
+        assertThat(changes.stream().map(FieldDiffTest::formatChange).toList())
                 .isEqualTo(expected == null ? List.of() : List.of(expected.replace('\'', '"')));
     }
 
     @Test
     void redactsSecretValues() {
-        List<FieldChange> changes = SecretRedaction.redactChanges(FieldDiff.between(
-                object("{'type':'Opaque','metadata':{'annotations':{'a':'1'}},'data':{'p':'b2xk','q':'x'}}"),
-                object(
+        List<FieldChange> changes = SecretRedaction.redactChanges(FieldDiff.compute(
+                parseObject("{'type':'Opaque','metadata':{'annotations':{'a':'1'}},'data':{'p':'b2xk','q':'x'}}"),
+                parseObject(
                         "{'type':'Other','metadata':{'annotations':{'a':'2','kubectl.kubernetes.io/last-applied-configuration':'secret'}},"
                                 + "'data':{'p':'bmV3'}}")));
 
-        assertThat(changes.stream().map(change -> FieldPathSegment.format(change.path()) + " " + change.secret()))
+        assertThat(changes.stream().map(change -> FieldPathSegment.format(change.path()) + " " + change.sensitive()))
                 .containsExactly(
                         ".type false",
                         ".metadata.annotations.a false",
@@ -60,14 +60,15 @@ class FieldDiffTest {
 
     @Test
     void listsAddedOrRemovedSecretDataByKey() {
-        ObjectNode without = object("{'metadata':{}}");
-        ObjectNode with = object(
+        ObjectNode without = parseObject("{'metadata':{}}");
+        ObjectNode with = parseObject(
                 "{'metadata':{'annotations':{'kubectl.kubernetes.io/last-applied-configuration':'s','b':'1'}},'data':{'p':'b2xk'}}");
 
         for (List<FieldChange> changes : List.of(
-                SecretRedaction.redactChanges(FieldDiff.between(without, with)),
-                SecretRedaction.redactChanges(FieldDiff.between(with, without)))) {
-            assertThat(changes.stream().map(change -> FieldPathSegment.format(change.path()) + " " + change.secret()))
+                SecretRedaction.redactChanges(FieldDiff.compute(without, with)),
+                SecretRedaction.redactChanges(FieldDiff.compute(with, without)))) {
+            assertThat(changes.stream()
+                            .map(change -> FieldPathSegment.format(change.path()) + " " + change.sensitive()))
                     .containsExactly(
                             ".metadata.annotations[\"kubectl.kubernetes.io/last-applied-configuration\"] true",
                             ".metadata.annotations.b false",
@@ -75,13 +76,13 @@ class FieldDiffTest {
         }
     }
 
-    private static String text(FieldChange change) {
+    private static String formatChange(FieldChange change) {
         return FieldPathSegment.format(change.path()) + ": "
                 + (change.before() == null ? "null" : Json.text(change.before())) + " to "
                 + (change.after() == null ? "null" : Json.text(change.after()));
     }
 
-    private static ObjectNode object(String json) {
+    private static ObjectNode parseObject(String json) {
         return Json.parseObject(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     }
 }

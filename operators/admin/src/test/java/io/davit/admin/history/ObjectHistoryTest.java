@@ -41,12 +41,12 @@ import tools.jackson.databind.JsonNode;
 class ObjectHistoryTest {
 
     private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
-    private static final String DEPLOYMENT = """
+    private static final String DEPLOYMENT_TEMPLATE = """
             {"metadata":{"name":"web"},"spec":{"replicas":%d,"selector":{"matchLabels":{"a":"b"}},\
             "template":{"metadata":{"labels":{"a":"b"}},"spec":{"containers":[{"name":"c","image":"%s"}]}}}}""";
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     private Store store;
     private DavitServer server;
@@ -58,7 +58,7 @@ class ObjectHistoryTest {
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         store = MemoryStore.create();
         server = DavitServer.start(DavitServerOptions.of(store, keyring));
-        Path kubeconfig = temp.resolve("kubeconfig");
+        Path kubeconfig = tempDir.resolve("kubeconfig");
         new Kubeconfig(server.url(), keyring.authority(), keyring.administrator()).writeTo(kubeconfig);
         clientConfig = ClientConfig.read(kubeconfig);
         client = HttpClient.newBuilder().sslContext(clientConfig.sslContext()).build();
@@ -72,13 +72,13 @@ class ObjectHistoryTest {
     }
 
     @Test
-    void reportsWhoChangedWhatNewestFirst() throws Exception {
+    void listsManagersAndChangedFieldsNewestFirst() throws Exception {
         String deployments = "/apis/apps/v1/namespaces/default/deployments";
-        write("POST", deployments + "?fieldManager=maker", DEPLOYMENT.formatted(1, "i:1"));
-        write("PUT", deployments + "/web?fieldManager=roller", DEPLOYMENT.formatted(1, "i:2"));
-        write("PUT", deployments + "/web?fieldManager=scaler", DEPLOYMENT.formatted(3, "i:2"));
+        write("POST", deployments + "?fieldManager=maker", DEPLOYMENT_TEMPLATE.formatted(1, "i:1"));
+        write("PUT", deployments + "/web?fieldManager=roller", DEPLOYMENT_TEMPLATE.formatted(1, "i:2"));
+        write("PUT", deployments + "/web?fieldManager=scaler", DEPLOYMENT_TEMPLATE.formatted(3, "i:2"));
 
-        assertThat(text("deploy", "web"))
+        assertThat(renderTextLines("deploy", "web"))
                 .containsExactly(
                         "deployments.apps/web in default",
                         "",
@@ -93,7 +93,7 @@ class ObjectHistoryTest {
     }
 
     @Test
-    void neverShowsASecret() throws Exception {
+    void redactsSecretValuesInEveryFormat() throws Exception {
         String secrets = "/api/v1/namespaces/default/secrets";
         write("POST", secrets, "{\"metadata\":{\"name\":\"s\"},\"data\":{\"p\":\"b2xkLXNlY3JldA==\"}}");
         write(
@@ -101,7 +101,7 @@ class ObjectHistoryTest {
                 secrets + "/s",
                 "{\"metadata\":{\"name\":\"s\"},\"stringData\":{\"p\":\"new-secret\",\"q\":\"q-secret\"}}");
 
-        assertThat(text("secret", "s")).contains("  .data.p: (secret) changed", "  .data.q: (secret) added");
+        assertThat(renderTextLines("secret", "s")).contains("  .data.p: (secret) changed", "  .data.q: (secret) added");
         for (OutputFormat format : OutputFormat.values()) {
             assertThat(render(format, "secret", "s", 0, 0))
                     .doesNotContain("old-secret", "new-secret", "b2xk", "bmV3", "cS1z");
@@ -114,7 +114,7 @@ class ObjectHistoryTest {
         write("PUT", CONFIG_MAPS_PATH + "/m", configMap("2"));
         write("DELETE", CONFIG_MAPS_PATH + "/m", "");
 
-        assertThat(text("cm", "m"))
+        assertThat(renderTextLines("cm", "m"))
                 .containsSubsequence("  deleted", "  .data.v: \"1\" → \"2\"", "  created")
                 .contains("N  T or later");
     }
@@ -125,8 +125,8 @@ class ObjectHistoryTest {
         long second = write("PUT", CONFIG_MAPS_PATH + "/m", configMap("2"));
         write("PUT", CONFIG_MAPS_PATH + "/m", configMap("3"));
 
-        String told = render(OutputFormat.TEXT, "configmaps", "m", second, 1);
-        assertThat(told).contains("\"1\" → \"2\"").doesNotContain("\"3\"", "created");
+        String output = render(OutputFormat.TEXT, "configmaps", "m", second, 1);
+        assertThat(output).contains("\"1\" → \"2\"").doesNotContain("\"3\"", "created");
         assertThatThrownBy(() -> render(OutputFormat.TEXT, "cm", "m", 1, 0))
                 .hasMessage("configmaps \"m\" in default did not exist at resourceVersion 1");
         assertThatThrownBy(() -> render(OutputFormat.TEXT, "cm", "m", 999_999, 0))
@@ -140,7 +140,7 @@ class ObjectHistoryTest {
         long third = write("PUT", CONFIG_MAPS_PATH + "/m", configMap("3"));
         store.compact(second - 1);
 
-        assertThat(text("cm", "m"))
+        assertThat(renderTextLines("cm", "m"))
                 .containsSubsequence(
                         "  .data.v: \"2\" → \"3\"",
                         "  (changes unknown: the previous revision has been compacted)",
@@ -180,8 +180,10 @@ class ObjectHistoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"namespaces", "namespace", "ns", "Namespace", "namespaces.v1"})
-    void resolvesEveryNameOfAResource(String name) throws Exception {
-        assertThat(text(name, "default")).startsWith("namespaces/default").contains("  created");
+    void resolvesPluralSingularShortNameAndKind(String name) throws Exception {
+        assertThat(renderTextLines(name, "default"))
+                .startsWith("namespaces/default")
+                .contains("  created");
     }
 
     @Test
@@ -207,10 +209,12 @@ class ObjectHistoryTest {
 
     @Test
     void reportsMissingObjects() {
-        assertThatThrownBy(() -> text("boats", "b")).hasMessage("the server doesn't have a resource type \"boats\"");
-        assertThatThrownBy(() -> text("cm", "nope"))
+        assertThatThrownBy(() -> renderTextLines("boats", "b"))
+                .hasMessage("the server doesn't have a resource type \"boats\"");
+        assertThatThrownBy(() -> renderTextLines("cm", "nope"))
                 .hasMessage("configmaps \"nope\" in default not found, now or in the retained history");
-        assertThatThrownBy(() -> text("node", "n")).hasMessage("nodes \"n\" not found, now or in the retained history");
+        assertThatThrownBy(() -> renderTextLines("node", "n"))
+                .hasMessage("nodes \"n\" not found, now or in the retained history");
     }
 
     @Test
@@ -218,16 +222,17 @@ class ObjectHistoryTest {
         URI url = server.url();
         server.close();
 
-        assertThatThrownBy(() -> text("cm", "m")).hasMessage("cannot reach " + url + ": is it running? (./davit up)");
+        assertThatThrownBy(() -> renderTextLines("cm", "m"))
+                .hasMessage("cannot reach " + url + ": is it running? (./davit up)");
     }
 
     @Test
     void suggestsThatTheKubeconfigIsForAnotherServer() throws Exception {
         Keyring other = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
-        Path kubeconfig = temp.resolve("other");
+        Path kubeconfig = tempDir.resolve("other");
         new Kubeconfig(server.url(), other.authority(), other.administrator()).writeTo(kubeconfig);
 
-        assertThatThrownBy(() -> ObjectHistory.of(ClientConfig.read(kubeconfig), "cm", null, "m"))
+        assertThatThrownBy(() -> ObjectHistory.open(ClientConfig.read(kubeconfig), "cm", null, "m"))
                 .hasMessageContaining("does the kubeconfig belong to this server?");
     }
 
@@ -244,14 +249,14 @@ class ObjectHistoryTest {
                 "{current-context: a, contexts: [{name: a, context: {cluster: c, user: u}}], clusters: [{name: c, cluster: {server: 'https://x'}}], users: [{name: u, user: {client-certificate-data: eA==, client-key-data: eA==}}]}",
             })
     void reportsAnIncompleteKubeconfig(String text) throws Exception {
-        Path file = Files.writeString(temp.resolve("broken"), text);
+        Path file = Files.writeString(tempDir.resolve("broken"), text);
 
         assertThatThrownBy(() -> ClientConfig.read(file))
                 .isInstanceOf(ClientException.class)
                 .hasMessageContaining("kubeconfig " + file);
     }
 
-    private List<String> text(String resource, String name) {
+    private List<String> renderTextLines(String resource, String name) {
         return render(OutputFormat.TEXT, resource, name, 0, 0)
                 .replaceAll("(?m)^\\d+  ", "N  ")
                 .replaceAll("\\d{4}-\\d\\d-\\d\\dT[0-9:]+Z", "T")
@@ -266,7 +271,7 @@ class ObjectHistoryTest {
     private String render(
             OutputFormat format, String resource, String name, long at, int limit, @Nullable String namespace) {
         StringWriter out = new StringWriter();
-        try (ObjectHistory history = ObjectHistory.of(clientConfig, resource, namespace, name)) {
+        try (ObjectHistory history = ObjectHistory.open(clientConfig, resource, namespace, name)) {
             format.print(history, at, limit, new PrintWriter(out), StandardCharsets.UTF_8);
         }
         return out.toString();

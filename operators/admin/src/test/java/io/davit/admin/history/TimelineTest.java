@@ -50,11 +50,11 @@ class TimelineTest {
     }
 
     @Test
-    void reportsTheUserTheTimeAndTheFieldsOfEachChangeNewestFirst() {
-        put("ConfigMap", "default", "a", "one");
-        long revision = put("ConfigMap", "default", "a", "two");
+    void listsUserTimeAndChangedFieldsNewestFirst() {
+        applyWithData("ConfigMap", "default", "a", "one");
+        long revision = applyWithData("ConfigMap", "default", "a", "two");
 
-        JsonNode items = changes("resource=configmaps&namespace=default&name=a", Caller.SYSTEM)
+        JsonNode items = listChanges("resource=configmaps&namespace=default&name=a", Caller.SYSTEM)
                 .path("items");
 
         assertThat(items.findValuesAsString("verb")).containsExactly("changed", "created");
@@ -68,16 +68,16 @@ class TimelineTest {
 
     @Test
     void omitsTheValuesOfSecrets() {
-        put("Secret", "default", "db", "b2xk");
-        put("Secret", "default", "db", "bmV3");
+        applyWithData("Secret", "default", "db", "b2xk");
+        applyWithData("Secret", "default", "db", "bmV3");
 
-        assertThat(changes("", Caller.SYSTEM).toString())
+        assertThat(listChanges("", Caller.SYSTEM).toString())
                 .contains(".data.key: (secret) changed")
                 .doesNotContain("b2xk", "bmV3");
     }
 
     @Test
-    void showsOnlyWhatTheCallerMayRead() {
+    void filtersChangesByCallerPermissions() {
         String rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/kube-public/";
         apply(rbac + "roles/jane", """
                 {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role", "metadata": {"name": "jane"}, "rules": [
@@ -86,21 +86,21 @@ class TimelineTest {
         apply(rbac + "rolebindings/jane", """
                 {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "RoleBinding", "metadata": {"name": "jane"},
                  "roleRef": {"kind": "Role", "name": "jane"}, "subjects": [{"kind": "User", "name": "jane"}]}""");
-        put("ConfigMap", "kube-public", "seen", "x");
-        put("ConfigMap", "default", "elsewhere", "x");
-        put("Secret", "kube-public", "hers", "eA==");
-        put("Secret", "kube-public", "others", "eA==");
+        applyWithData("ConfigMap", "kube-public", "seen", "x");
+        applyWithData("ConfigMap", "default", "elsewhere", "x");
+        applyWithData("Secret", "kube-public", "hers", "eA==");
+        applyWithData("Secret", "kube-public", "others", "eA==");
 
-        assertThat(names("", JANE)).containsExactly("seen");
-        assertThat(names("resource=secrets&namespace=kube-public&name=hers", JANE))
+        assertThat(changedObjectNames("", JANE)).containsExactly("seen");
+        assertThat(changedObjectNames("resource=secrets&namespace=kube-public&name=hers", JANE))
                 .containsExactly("hers");
-        assertThat(names("resource=secrets&namespace=kube-public&name=others", JANE))
+        assertThat(changedObjectNames("resource=secrets&namespace=kube-public&name=others", JANE))
                 .isEmpty();
-        assertThat(names("resource=secrets", JANE)).isEmpty();
+        assertThat(changedObjectNames("resource=secrets", JANE)).isEmpty();
     }
 
     @Test
-    void pagesThroughRevisionsWhoseAuthorsItDoesNotKnow() {
+    void paginatesRevisionsWithoutRecordedAuthors() {
         long from = store.revision();
         for (int each = 0; each < 1250; each++) {
             String namespace = each % 5 == 0 ? "paged" : "noise";
@@ -111,7 +111,7 @@ class TimelineTest {
 
         List<JsonNode> all = new ArrayList<>();
         for (long to = store.revision(); to > 0; ) {
-            JsonNode page = changes("namespace=paged&from=" + from + "&to=" + to, Caller.SYSTEM);
+            JsonNode page = listChanges("namespace=paged&from=" + from + "&to=" + to, Caller.SYSTEM);
             page.path("items").forEach(all::add);
             to = page.path("next").asLong(0);
         }
@@ -121,19 +121,19 @@ class TimelineTest {
 
     @Test
     void rejectsAnInvalidRevision() {
-        assertThatThrownBy(() -> changes("from=yesterday", JANE))
+        assertThatThrownBy(() -> listChanges("from=yesterday", JANE))
                 .hasMessage("from must be a revision, not \"yesterday\"");
     }
 
-    private static JsonNode changes(String query, Caller caller) {
+    private static JsonNode listChanges(String query, Caller caller) {
         return new Timeline(server.registry()).listChanges(Query.parse(query), caller);
     }
 
-    private static List<String> names(String query, Caller caller) {
-        return changes(query, caller).findValuesAsString("name");
+    private static List<String> changedObjectNames(String query, Caller caller) {
+        return listChanges(query, caller).findValuesAsString("name");
     }
 
-    private static long put(String kind, String namespace, String name, String value) {
+    private static long applyWithData(String kind, String namespace, String name, String value) {
         return apply(
                 "/api/v1/namespaces/%s/%s/%s"
                         .formatted(namespace, kind.equals("Secret") ? "secrets" : "configmaps", name),

@@ -9,31 +9,32 @@ import org.junit.jupiter.api.Test;
 class JoinCredentialsTest {
 
     private static final String TOKEN = "davit0.0123456789abcdef";
-    private static final String HASH = "sha256:" + "0".repeat(64);
+    private static final String CA_HASH = "sha256:" + "0".repeat(64);
 
     @Test
-    void roundTripsTheJoinCommandWithTheKeyOutsideTheArguments() {
+    void joinCommandPassesCertificateKeyInEnvironment() {
         String key = StringEncryption.newKey();
-        JoinCredentials joinCredentials = JoinCredentials.of("10.0.0.1:6443", TOKEN, HASH, key);
+        JoinCredentials joinCredentials = JoinCredentials.parse("10.0.0.1:6443", TOKEN, CA_HASH, key);
 
-        assertThat(joinCredentials.command())
+        assertThat(joinCredentials.joinCommand())
                 .isEqualTo("DAVIT_CERTIFICATE_KEY=" + key + " ./davit up --join 10.0.0.1:6443 --token " + TOKEN
-                        + " --discovery-token-ca-cert-hash " + HASH);
+                        + " --discovery-token-ca-cert-hash " + CA_HASH);
         assertThat(joinCredentials.toString()).doesNotContain(TOKEN).doesNotContain(key);
-        assertThat(JoinCredentials.of("[::1]:6443", TOKEN, HASH, key).isLocal()).isTrue();
+        assertThat(JoinCredentials.parse("[::1]:6443", TOKEN, CA_HASH, key).isLoopback())
+                .isTrue();
     }
 
     @Test
     void reportsAMissingPartWithoutRevealingSecrets() {
         String key = StringEncryption.newKey();
-        assertThatThrownBy(() -> JoinCredentials.of("10.0.0.1:6443", "", HASH, key))
+        assertThatThrownBy(() -> JoinCredentials.parse("10.0.0.1:6443", "", CA_HASH, key))
                 .isInstanceOf(ClusterException.class)
                 .hasMessage("--join needs --token: copy the full join command that the other server printed");
-        assertThatThrownBy(() -> JoinCredentials.of("10.0.0.1:6443", TOKEN, HASH, key.substring(1)))
+        assertThatThrownBy(() -> JoinCredentials.parse("10.0.0.1:6443", TOKEN, CA_HASH, key.substring(1)))
                 .hasMessageStartingWith("the certificate key is malformed")
                 .hasMessageNotContaining(key.substring(1));
         for (String server : new String[] {"10.0.0.1", "https://10.0.0.1:6443", "10.0.0.1:6443/x", "a b:1"}) {
-            assertThatThrownBy(() -> JoinCredentials.of(server, TOKEN, HASH, key))
+            assertThatThrownBy(() -> JoinCredentials.parse(server, TOKEN, CA_HASH, key))
                     .hasMessage("--join must be a host and a port such as 10.0.0.1:6443, not " + server);
         }
     }

@@ -18,26 +18,26 @@ import org.junit.jupiter.api.io.TempDir;
 class LearnerJoinTest {
 
     @TempDir
-    Path scratch;
+    Path tempDir;
 
     @Test
-    void doesNotRemoveAStoppedMember() throws Exception {
-        try (LocalEtcd etcd = LocalEtcd.start(scratch);
+    void reportsPeerUrlConflictWithExistingMember() throws Exception {
+        try (LocalEtcd etcd = LocalEtcd.start(tempDir);
                 Membership cluster = Membership.of(EtcdOptions.at(etcd.url()))) {
             Belonging stopped = cluster.list().getFirst();
 
-            assertThat(new LearnerJoin(cluster, stopped.peer(), member -> false).peerConflict())
+            assertThat(new LearnerJoin(cluster, stopped.peer(), member -> false).findPeerConflict())
                     .hasValue(stopped.peer().getRawAuthority() + " is the address of " + stopped.name()
                             + ", which is unreachable: start it, or pass --replace " + stopped.name()
                             + " if it is lost");
-            assertThat(new LearnerJoin(cluster, stopped.peer(), member -> true).peerConflict())
+            assertThat(new LearnerJoin(cluster, stopped.peer(), member -> true).findPeerConflict())
                     .hasValueSatisfying(reason -> assertThat(reason).contains("--advertise-address"));
         }
     }
 
     @Test
     void reportsTheMemberThatBlocksJoining() throws Exception {
-        try (LocalEtcd etcd = LocalEtcd.start(scratch);
+        try (LocalEtcd etcd = LocalEtcd.start(tempDir);
                 Membership cluster = Membership.of(EtcdOptions.at(etcd.url()));
                 ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             URI peer = URI.create("http://127.0.0.1:" + silent.getLocalPort());
@@ -45,7 +45,7 @@ class LearnerJoinTest {
             String name = cluster.list().getFirst().name();
             assertThat(learnerJoin.blockingReason()).contains("is unreachable: start " + name + ", or");
 
-            learnerJoin.addLearner(said -> {});
+            learnerJoin.addLearner(message -> {});
             String learner = cluster.list().stream()
                     .filter(Belonging::learner)
                     .map(each -> Long.toHexString(each.id()))

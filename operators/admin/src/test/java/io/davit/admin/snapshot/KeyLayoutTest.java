@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class KeyLayoutTest {
 
-    private static final List<ResourceDefinition> KINDS = BuiltInKinds.load().resources();
+    private static final List<ResourceDefinition> BUILT_IN_RESOURCES =
+            BuiltInKinds.load().resources();
 
     @ParameterizedTest
     @CsvSource({
@@ -30,7 +31,7 @@ class KeyLayoutTest {
     })
     void mapsAKeyToItsResource(String key, String object) {
         for (String root : List.of("/registry/", "/clusters/one/", "/kubernetes.io/")) {
-            KeyLayout layout = KeyLayout.of(List.of(root + "namespaces/default"), KINDS);
+            KeyLayout layout = KeyLayout.detect(List.of(root + "namespaces/default"), BUILT_IN_RESOURCES);
             assertThat(layout.parseObjectName(root + key)
                             .map(ObjectName::toString)
                             .orElse(null))
@@ -39,8 +40,8 @@ class KeyLayoutTest {
     }
 
     @Test
-    void ignoresForeignKeys() {
-        assertThat(KeyLayout.of(List.of(), KINDS).parseObjectName("compact_rev_key"))
+    void ignoresKeysOutsideRegistryPrefix() {
+        assertThat(KeyLayout.detect(List.of(), BUILT_IN_RESOURCES).parseObjectName("compact_rev_key"))
                 .isEmpty();
     }
 }

@@ -23,7 +23,7 @@ public final class AccessChecker {
     /** The built-in ClusterRole that has all permissions. */
     public static final String CLUSTER_ADMIN_ROLE = "cluster-admin";
 
-    private static final String ANY = "*";
+    private static final String WILDCARD = "*";
     private static final String SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:";
 
     private final KubernetesClient client;
@@ -38,9 +38,9 @@ public final class AccessChecker {
     public boolean hasAllPermissions(@Nullable String namespace) {
         return isAllowed(new ResourceAttributesBuilder()
                 .withNamespace(namespace)
-                .withVerb(ANY)
-                .withGroup(ANY)
-                .withResource(ANY)
+                .withVerb(WILDCARD)
+                .withGroup(WILDCARD)
+                .withResource(WILDCARD)
                 .build());
     }
 
@@ -69,7 +69,7 @@ public final class AccessChecker {
                 .withResource("pods")
                 .withSubresource("exec")
                 .build())) {
-            throw forbidden("run commands in pods of namespace " + namespace, EDIT_ROLE, namespace);
+            throw forbiddenException("run commands in pods of namespace " + namespace, EDIT_ROLE, namespace);
         }
     }
 
@@ -80,12 +80,13 @@ public final class AccessChecker {
      * @param role a ClusterRole that grants the permission
      * @param namespace null for cluster scope
      */
-    public BackupException forbidden(String description, String role, @Nullable String namespace) {
+    public BackupException forbiddenException(String description, String role, @Nullable String namespace) {
         String user = currentUser();
         String[] account = user.startsWith(SERVICE_ACCOUNT_PREFIX)
                 ? user.substring(SERVICE_ACCOUNT_PREFIX.length()).split(":", 2)
                 : new String[0];
-        String who = account.length == 2 ? "--serviceaccount=" + account[0] + ":" + account[1] : "--user=" + user;
+        String subjectOption =
+                account.length == 2 ? "--serviceaccount=" + account[0] + ":" + account[1] : "--user=" + user;
         return new BackupException(
                 "NotAllowed",
                 "%s may not %s. To allow it: %skubectl create %s davit-%s --clusterrole=%s %s%s"
@@ -98,7 +99,7 @@ public final class AccessChecker {
                                 namespace == null ? "clusterrolebinding" : "rolebinding",
                                 role,
                                 role,
-                                who,
+                                subjectOption,
                                 namespace == null ? "" : " -n " + namespace));
     }
 

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 public final class Disruptions {
 
     /** The reason of a failure that says nothing about the work itself. */
-    public static final String REASON = "Disrupted";
+    public static final String DISRUPTED_REASON = "Disrupted";
 
     private static final Logger LOG = LoggerFactory.getLogger(Disruptions.class);
     private static final int MAX_RETRIES = 5;
@@ -35,7 +35,7 @@ public final class Disruptions {
             case KubernetesClientException api ->
                 (api.getCode() <= 0 || api.getCode() >= 429 || FailureCause.isRbacDenial(api))
                         && !FailureCause.describe(api).contains("failed calling webhook");
-            case BackupException backup when backup.reason().equals(REASON) -> true;
+            case BackupException backup when backup.reason().equals(DISRUPTED_REASON) -> true;
             default -> failure.getCause() != null && isDisruption(failure.getCause());
         };
     }

@@ -15,15 +15,15 @@ import org.slf4j.LoggerFactory;
  * The cause of a failed backup or restore.
  *
  * @param reason the condition reason
- * @param passes whether the failure is transient, so that a retry may succeed
+ * @param retryable whether the failure is transient, so that a retry may succeed
  */
-public record FailureCause(String reason, String message, boolean passes) {
+public record FailureCause(String reason, String message, boolean retryable) {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailureCause.class);
 
     private static final Set<String> RETRYABLE_REASONS = Set.of(
             "CommandFailed",
-            Disruptions.REASON,
+            Disruptions.DISRUPTED_REASON,
             "Interrupted",
             "NoReadyPod",
             "NotAllowed",

@@ -16,26 +16,26 @@ import org.jspecify.annotations.Nullable;
 /** Runs one attempt of a task, and has transient failures retried until they have persisted for an hour. */
 public final class TaskRetries<S> {
 
-    private static final Duration TIMEOUT = Duration.ofHours(1);
+    private static final Duration RETRY_TIMEOUT = Duration.ofHours(1);
     private static final Duration MIN_BACKOFF = Duration.ofSeconds(5);
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
 
     /** An attempt that makes progress for this long shows that earlier failures have passed. */
     private static final Duration RECOVERY_THRESHOLD = Duration.ofMinutes(10);
 
-    private final TaskContext<S> task;
+    private final TaskContext<S> taskContext;
     private final InstantSource clock;
     private final Instant startTime;
     private volatile @Nullable S recoveredStatus;
 
-    public TaskRetries(TaskContext<S> task, InstantSource clock) {
-        this.task = task;
+    public TaskRetries(TaskContext<S> taskContext, InstantSource clock) {
+        this.taskContext = taskContext;
         this.clock = clock;
         this.startTime = clock.instant();
     }
 
     public void report(S status) {
-        task.report(status);
+        taskContext.report(status);
         if (clock.instant().isAfter(startTime.plus(RECOVERY_THRESHOLD))) {
             recoveredStatus = status;
         }
@@ -44,7 +44,7 @@ public final class TaskRetries<S> {
     /** Stores a step that later attempts do not repeat. The hour starts again. */
     public void checkpoint(S status) {
         try {
-            task.checkpoint(status);
+            taskContext.checkpoint(status);
             recoveredStatus = null;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -68,10 +68,11 @@ public final class TaskRetries<S> {
                 throw new Waiting("Interrupted", cause.message());
             }
             Optional.ofNullable(recoveredStatus).ifPresent(this::checkpoint);
-            Duration failing = task.waitingSince()
+            Duration failing = taskContext
+                    .waitingSince()
                     .map(since -> Duration.between(since, clock.instant()))
                     .orElse(Duration.ZERO);
-            if (!cause.passes() || failing.compareTo(TIMEOUT) > 0) {
+            if (!cause.retryable() || failing.compareTo(RETRY_TIMEOUT) > 0) {
                 throw new Stalled(cause.reason(), cause.message());
             }
             throw cause.toRequeueException(resource)
@@ -81,7 +82,7 @@ public final class TaskRetries<S> {
     }
 
     /** Returns the failure of a task as it appears in a status. */
-    public static Optional<Failure> failure(TaskState<?> state) {
+    public static Optional<Failure> toStatusFailure(TaskState<?> state) {
         return state.failure().map(cause -> new Failure(cause.time(), cause.reason(), cause.message()));
     }
 }

@@ -18,7 +18,7 @@ class TaskRetriesTest implements TaskContext<String> {
     private Instant now = Instant.EPOCH.plus(Duration.ofDays(1));
     private Optional<Instant> waitingSince = Optional.empty();
 
-    private void failAfter(Duration work) {
+    private void runAttemptFailingAfter(Duration work) {
         TaskRetries<String> retries = new TaskRetries<>(this, () -> now);
         retries.run(new BackupRun(), () -> {
             now = now.plus(work);
@@ -29,24 +29,24 @@ class TaskRetriesTest implements TaskContext<String> {
 
     @Test
     void retriesTheFirstFailureOfALongRunningTask() {
-        assertThatThrownBy(() -> failAfter(Duration.ZERO)).isInstanceOf(Waiting.class);
+        assertThatThrownBy(() -> runAttemptFailingAfter(Duration.ZERO)).isInstanceOf(Waiting.class);
     }
 
     @Test
     void givesUpAfterAnHourOfFailuresUnlessAnAttemptMadeProgress() {
         waitingSince = Optional.of(now.minus(Duration.ofMinutes(61)));
 
-        assertThatThrownBy(() -> failAfter(Duration.ZERO)).isInstanceOf(Stalled.class);
-        assertThatThrownBy(() -> failAfter(Duration.ofHours(3))).isInstanceOf(Waiting.class);
-        assertThatThrownBy(() -> failAfter(Duration.ZERO)).isInstanceOf(Waiting.class);
+        assertThatThrownBy(() -> runAttemptFailingAfter(Duration.ZERO)).isInstanceOf(Stalled.class);
+        assertThatThrownBy(() -> runAttemptFailingAfter(Duration.ofHours(3))).isInstanceOf(Waiting.class);
+        assertThatThrownBy(() -> runAttemptFailingAfter(Duration.ZERO)).isInstanceOf(Waiting.class);
     }
 
     @Test
-    void anInterruptionIsNotAFailure() {
+    void requeuesInterruptedTaskEvenAfterRetryTimeout() {
         waitingSince = Optional.of(Instant.EPOCH);
         Thread.currentThread().interrupt();
         try {
-            assertThatThrownBy(() -> failAfter(Duration.ZERO)).isInstanceOf(Waiting.class);
+            assertThatThrownBy(() -> runAttemptFailingAfter(Duration.ZERO)).isInstanceOf(Waiting.class);
         } finally {
             assertThat(Thread.interrupted()).isTrue();
         }

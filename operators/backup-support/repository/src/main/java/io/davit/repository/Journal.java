@@ -42,9 +42,9 @@ public final class Journal {
      *
      * @return false if a record with this number exists; it is left unchanged
      */
-    public boolean add(long number, byte[] record) {
-        String file = file(number);
-        return blobStore.create(file, derivedKeys.seal(file, Zstd.compress(record, COMPRESSION_LEVEL)));
+    public boolean append(long number, byte[] record) {
+        String file = fileName(number);
+        return blobStore.create(file, derivedKeys.encrypt(file, Zstd.compress(record, COMPRESSION_LEVEL)));
     }
 
     public NavigableSet<Long> recordNumbers() {
@@ -60,9 +60,9 @@ public final class Journal {
      * @throws RepositoryException if the record is missing or corrupt
      */
     public byte[] read(long number) {
-        String file = file(number);
-        byte[] packed = derivedKeys.open(blobStore, file, blobStore.read(file));
-        return Zstd.decompress(packed, (int) Zstd.getFrameContentSize(packed));
+        String file = fileName(number);
+        byte[] compressed = derivedKeys.decrypt(blobStore, file, blobStore.openVolume(file));
+        return Zstd.decompress(compressed, (int) Zstd.getFrameContentSize(compressed));
     }
 
     /**
@@ -86,12 +86,12 @@ public final class Journal {
 
     public void delete(Collection<Long> numbers) {
         Parallel.map(blobStore.concurrency(), List.copyOf(numbers), number -> {
-            blobStore.delete(file(number));
+            blobStore.delete(fileName(number));
             return number;
         });
     }
 
-    private String file(long number) {
+    private String fileName(long number) {
         return prefix + HexFormat.of().toHexDigits(number);
     }
 }

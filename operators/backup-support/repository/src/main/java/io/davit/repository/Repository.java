@@ -13,9 +13,9 @@ import io.davit.repository.gc.PackCollector;
 import io.davit.repository.index.IndexReader;
 import io.davit.repository.pack.BlockReader;
 import io.davit.repository.restic.VolumeRepositories;
-import io.davit.repository.run.ClusterChoice;
+import io.davit.repository.run.ClusterSelection;
 import io.davit.repository.run.DefaultRunReader;
-import io.davit.repository.run.IntegrityCheck;
+import io.davit.repository.run.IntegrityChecker;
 import io.davit.repository.run.Manifest;
 import io.davit.repository.run.Origin;
 import io.davit.repository.run.Run;
@@ -43,26 +43,26 @@ import java.util.function.Predicate;
  */
 public final class Repository implements AutoCloseable {
 
-    private static final Duration GRACE_PERIOD = Duration.ofDays(1);
+    private static final Duration GC_GRACE_PERIOD = Duration.ofDays(1);
     private static final String PROBE_PREFIX = "probe/";
 
     private final BlobStore blobStore;
     private final InstantSource clock;
-    private final KeyFiles keys;
+    private final KeyFiles keyFiles;
     private final DerivedKeys derivedKeys;
     private final EncryptedDocuments documents;
     private final RunCatalog catalog;
-    private final RunSlotNames names;
+    private final RunSlotNames slotNames;
     private final Optional<Function<List<Run>, Origin>> originResolver;
 
     private Repository(Repository other, Function<List<Run>, Origin> identity) {
         this.blobStore = other.blobStore;
         this.clock = other.clock;
-        this.keys = other.keys;
+        this.keyFiles = other.keyFiles;
         this.derivedKeys = other.derivedKeys;
         this.documents = other.documents;
         this.catalog = other.catalog;
-        this.names = other.names;
+        this.slotNames = other.slotNames;
         this.originResolver = Optional.of(identity);
     }
 
@@ -70,17 +70,17 @@ public final class Repository implements AutoCloseable {
         this.originResolver = Optional.empty();
         this.blobStore = blobStore;
         this.clock = clock;
-        this.keys = new KeyFiles(blobStore);
-        this.derivedKeys = new DerivedKeys(keys.unwrapRepositoryKey(key));
+        this.keyFiles = new KeyFiles(blobStore);
+        this.derivedKeys = new DerivedKeys(keyFiles.unwrapRepositoryKey(key));
         this.documents = new EncryptedDocuments(blobStore, derivedKeys);
         this.catalog = new RunCatalog(blobStore, documents);
-        this.names = new RunSlotNames(derivedKeys);
+        this.slotNames = new RunSlotNames(derivedKeys);
     }
 
     /** Opens the repository in a blob store, and initializes one if the store is empty. */
     public static Repository open(BlobStore blobStore, KeyEncryptionKey key, InstantSource clock) {
         KeyFiles keys = new KeyFiles(blobStore);
-        if (!keys.exist()) {
+        if (!keys.hasKeyFiles()) {
             keys.initialize(key);
         }
         return new Repository(blobStore, key, clock);
@@ -88,7 +88,7 @@ public final class Repository implements AutoCloseable {
 
     /** Opens an existing repository, for commands that only read. */
     public static Repository openExisting(BlobStore blobStore, KeyEncryptionKey key, InstantSource clock) {
-        if (!new KeyFiles(blobStore).exist()) {
+        if (!new KeyFiles(blobStore).hasKeyFiles()) {
             throw new RepositoryException(
                     Reason.Missing, "there is no repository in " + blobStore + "; check the location");
         }
@@ -117,12 +117,12 @@ public final class Repository implements AutoCloseable {
     /**
      * Begins a run. Whoever began the same one earlier and did not complete it can't do so any more.
      *
-     * <p>If another cluster uses the ID, the writer gets a {@linkplain RunId#qualified qualified} one.
+     * <p>If another cluster uses the ID, the writer gets a {@linkplain RunId#withClusterSuffix qualified} one.
      *
      * @throws RepositoryException with {@link Reason#Exists} if the run is there
      */
     public RunWriter beginRun(RunId id) {
-        return new RunInitializer(blobStore, derivedKeys, documents, catalog, names, clock)
+        return new RunInitializer(blobStore, derivedKeys, documents, catalog, slotNames, clock)
                 .begin(id, originResolver.map(each -> each.apply(runs(id.series()))));
     }
 
@@ -133,7 +133,7 @@ public final class Repository implements AutoCloseable {
 
     /** Returns the committed runs of a series, newest first. */
     public List<Run> runs(String series) {
-        return catalog.list(names.seriesPrefix(series)).runs();
+        return catalog.list(slotNames.seriesPrefix(series)).runs();
     }
 
     /**
@@ -151,19 +151,19 @@ public final class Repository implements AutoCloseable {
     }
 
     /**
-     * Returns the run that a restore uses by default: the newest verified run of the {@linkplain ClusterChoice chosen cluster}.
+     * Returns the run that a restore uses by default: the newest verified run of the {@linkplain ClusterSelection chosen cluster}.
      *
      * @param warnings receives a warning if a newer run is skipped
      * @throws RepositoryException if the cluster is ambiguous, or a run that may be newer is corrupt or lost
      */
-    public Optional<Run> newestVerified(String series, Consumer<String> warnings) {
+    public Optional<Run> findNewestVerifiedRun(String series, Consumer<String> warnings) {
         List<Run> all = readableRuns(series);
-        ClusterChoice choice = ClusterChoice.of(all, clusterId(all));
+        ClusterSelection choice = ClusterSelection.select(all, clusterId(all));
         List<Run> runs =
                 all.stream().filter(run -> choice.includes(run.cluster())).toList();
         Optional<Run> newest = runs.stream().filter(Run::isVerified).findFirst();
         catalog.findCorruptionAfter(
-                        names.seriesPrefix(series), newest.map(Run::started).orElse(Instant.MIN))
+                        slotNames.seriesPrefix(series), newest.map(Run::started).orElse(Instant.MIN))
                 .ifPresent(damage -> {
                     String alternative = newest.map(
                                     run -> ". To restore the older " + run.id().name() + ", specify it by name")
@@ -202,24 +202,28 @@ public final class Repository implements AutoCloseable {
                         newer.verification().isEmpty() ? "is not verified" : "failed verification"));
     }
 
-    /** Returns the matching run with this ID, or with a {@linkplain RunId#qualified qualified} form of it. */
-    public Optional<Run> run(RunId id, Predicate<Run> matches) {
-        return run(id).filter(matches)
+    /** Returns the matching run with this ID, or with a {@linkplain RunId#withClusterSuffix qualified} form of it. */
+    public Optional<Run> findRun(RunId id, Predicate<Run> matches) {
+        return findRun(id)
+                .filter(matches)
                 .or(() -> readableRuns(id.series()).stream()
-                        .filter(run -> run.id().unqualified().equals(id) && matches.test(run))
+                        .filter(run -> run.id().withoutClusterSuffix().equals(id) && matches.test(run))
                         .findFirst());
     }
 
     /** Returns the ID under which a run that a user names is stored. If several clusters used the name, this cluster's run wins. */
-    public RunId resolve(RunId id) {
+    public RunId resolveRunId(RunId id) {
         List<Run> runs = readableRuns(id.series());
         List<RunId> matching = runs.stream()
                 .map(Run::id)
-                .filter(each -> each.unqualified().equals(id))
+                .filter(each -> each.withoutClusterSuffix().equals(id))
                 .toList();
         return matching.size() == 1
                 ? matching.getFirst()
-                : clusterId(runs).map(id::qualified).filter(matching::contains).orElse(id);
+                : clusterId(runs)
+                        .map(id::withClusterSuffix)
+                        .filter(matching::contains)
+                        .orElse(id);
     }
 
     /** Returns the runs of all series, including as unverified those whose verification record alone is corrupt. */
@@ -229,17 +233,17 @@ public final class Repository implements AutoCloseable {
 
     /** Like {@link #readableRuns()}, for one series. */
     public List<Run> readableRuns(String series) {
-        return catalog.list(names.seriesPrefix(series)).readableRuns();
+        return catalog.list(slotNames.seriesPrefix(series)).readableRuns();
     }
 
     /** Returns an error for each corrupt manifest and verification record of a series. */
     public List<RepositoryException> unreadableRunErrors(String series) {
-        return catalog.list(names.seriesPrefix(series)).problems();
+        return catalog.list(slotNames.seriesPrefix(series)).problems();
     }
 
     /** Returns a run. If only its verification record is corrupt, it counts as unverified. */
-    public Optional<Run> run(RunId id) {
-        RunCatalog.Listing listing = catalog.list(names.runPrefix(id));
+    public Optional<Run> findRun(RunId id) {
+        RunCatalog.Listing listing = catalog.list(slotNames.runPrefix(id));
         List<Run> readable = listing.readableRuns();
         if (readable.isEmpty() && !listing.problems().isEmpty()) {
             throw listing.problems().getFirst();
@@ -247,12 +251,12 @@ public final class Repository implements AutoCloseable {
         return readable.stream().findFirst();
     }
 
-    public RunReader read(RunId id) {
+    public RunReader openRun(RunId id) {
         Manifest manifest = catalog.readManifest(requireSlot(id));
         return new DefaultRunReader(
                 manifest.run(),
                 new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.indexRoot()),
-                volumes());
+                volumeRepositories());
     }
 
     /** Records the result of verifying a run. */
@@ -262,7 +266,7 @@ public final class Repository implements AutoCloseable {
 
     /** Returns the journal that is stored alongside the runs of a series. */
     public Journal journal(String series) {
-        return new Journal(blobStore, derivedKeys, names.seriesPrefix(series));
+        return new Journal(blobStore, derivedKeys, slotNames.seriesPrefix(series));
     }
 
     /**
@@ -270,12 +274,14 @@ public final class Repository implements AutoCloseable {
      * its manifest marks the run as lost.
      */
     public void deleteVerification(RunId id) {
-        blobStore.list(RunSlot.VERIFICATIONS + names.runPrefix(id)).forEach(file -> blobStore.delete(file.name()));
+        blobStore
+                .list(RunSlot.VERIFICATIONS_FOLDER + slotNames.runPrefix(id))
+                .forEach(file -> blobStore.delete(file.name()));
     }
 
     /** Deletes a run if it exists, even a corrupt one. Its data is reclaimed by {@link #collectGarbage}. */
     public void delete(RunId id) {
-        for (RunSlot slot : catalog.listSlots(names.runPrefix(id))) {
+        for (RunSlot slot : catalog.listSlots(slotNames.runPrefix(id))) {
             blobStore.delete(slot.manifestFile());
             blobStore.list(slot.verificationPrefix()).forEach(file -> blobStore.delete(file.name()));
         }
@@ -286,17 +292,18 @@ public final class Repository implements AutoCloseable {
      * writers.
      */
     public CollectionResult collectGarbage() {
-        return collectGarbage(GRACE_PERIOD);
+        return collectGarbage(GC_GRACE_PERIOD);
     }
 
     /**
      * Collects garbage with a custom grace period.
      *
-     * @param grace how long unreferenced data is kept for readers that still use it; writers that have been inactive
+     * @param gracePeriod how long unreferenced data is kept for readers that still use it; writers that have been inactive
      *     for this long are abandoned
      */
-    public CollectionResult collectGarbage(Duration grace) {
-        return new PackCollector(blobStore, documents, catalog, volumes(), clock.instant(), grace).run();
+    public CollectionResult collectGarbage(Duration gracePeriod) {
+        return new PackCollector(blobStore, documents, catalog, volumeRepositories(), clock.instant(), gracePeriod)
+                .collect();
     }
 
     /**
@@ -304,7 +311,7 @@ public final class Repository implements AutoCloseable {
      * all data.
      */
     public List<RepositoryException> findCorruption() {
-        return new IntegrityCheck(blobStore, catalog, volumes()).findCorruption();
+        return new IntegrityChecker(blobStore, catalog, volumeRepositories()).findCorruption();
     }
 
     /**
@@ -316,7 +323,7 @@ public final class Repository implements AutoCloseable {
         List<Run> runs = localRuns(series);
         return runs.isEmpty() || isReadOnly()
                 ? List.of()
-                : volumes()
+                : volumeRepositories()
                         .scrub(
                                 runs.stream()
                                         .flatMap(run -> run.volumes().stream())
@@ -328,10 +335,10 @@ public final class Repository implements AutoCloseable {
 
     /** Returns the password with which plain restic opens the repositories of all volumes. It never changes. */
     public String resticPassword() {
-        return volumes().password();
+        return volumeRepositories().password();
     }
 
-    private VolumeRepositories volumes() {
+    private VolumeRepositories volumeRepositories() {
         return new VolumeRepositories(blobStore, derivedKeys);
     }
 
@@ -342,16 +349,18 @@ public final class Repository implements AutoCloseable {
 
     /** Like {@link #invalidateDamagedRuns()}, for one series. */
     public void invalidateDamagedRuns(String series) {
-        invalidateRunsWithLostPacks(names.seriesPrefix(series));
+        invalidateRunsWithLostPacks(slotNames.seriesPrefix(series));
     }
 
     private void invalidateRunsWithLostPacks(String prefix) {
-        new IntegrityCheck(blobStore, catalog, volumes()).lostPacks(prefix).forEach((slot, damage) -> {
-            if (catalog.list(slot.name()).runs().stream().anyMatch(Run::isVerified)) {
-                catalog.recordVerification(
-                        slot, new Verification(clock.instant(), false, 0, String.valueOf(damage.getMessage())));
-            }
-        });
+        new IntegrityChecker(blobStore, catalog, volumeRepositories())
+                .findLostPacks(prefix)
+                .forEach((slot, damage) -> {
+                    if (catalog.list(slot.name()).runs().stream().anyMatch(Run::isVerified)) {
+                        catalog.recordVerification(
+                                slot, new Verification(clock.instant(), false, 0, String.valueOf(damage.getMessage())));
+                    }
+                });
     }
 
     /**
@@ -370,7 +379,7 @@ public final class Repository implements AutoCloseable {
 
     /** Returns whether the store denies deleting the run. Tries its writer's marker, which a committed run does not need. */
     public boolean isLocked(RunId id) {
-        return !catalog.listSlots(names.runPrefix(id)).stream()
+        return !catalog.listSlots(slotNames.runPrefix(id)).stream()
                 .allMatch(slot -> blobStore.deleteIfAllowed(slot.markerFile()));
     }
 
@@ -381,17 +390,17 @@ public final class Repository implements AutoCloseable {
 
     /** Adds a key that can open the repository. */
     public void addKey(KeyEncryptionKey key) {
-        keys.addKey(key, derivedKeys);
+        keyFiles.addKey(key, derivedKeys);
     }
 
     /** Replaces a key. One of the two opens the repository at all times, and an interrupted call can be repeated. */
     public void rotateKey(KeyEncryptionKey previous, KeyEncryptionKey next) {
-        keys.rotate(previous, next, derivedKeys);
+        keyFiles.rotate(previous, next, derivedKeys);
     }
 
     /** Revokes all keys except this one. */
     public void removeOtherKeys(KeyEncryptionKey key) {
-        keys.removeAllExcept(key);
+        keyFiles.removeAllExcept(key);
     }
 
     @Override
@@ -400,7 +409,7 @@ public final class Repository implements AutoCloseable {
     }
 
     private RunSlot requireSlot(RunId id) {
-        return catalog.listSlots(names.runPrefix(id)).stream().findFirst().orElseThrow(() -> runNotFound(id));
+        return catalog.listSlots(slotNames.runPrefix(id)).stream().findFirst().orElseThrow(() -> runNotFound(id));
     }
 
     private static RepositoryException runNotFound(RunId id) {

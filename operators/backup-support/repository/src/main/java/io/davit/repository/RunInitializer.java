@@ -16,7 +16,7 @@ import io.davit.repository.pack.PackUsage;
 import io.davit.repository.pack.PackWriter;
 import io.davit.repository.restic.VolumeRepositories;
 import io.davit.repository.run.DefaultRunWriter;
-import io.davit.repository.run.IntegrityCheck;
+import io.davit.repository.run.IntegrityChecker;
 import io.davit.repository.run.Manifest;
 import io.davit.repository.run.Origin;
 import io.davit.repository.run.Run;
@@ -49,7 +49,7 @@ final class RunInitializer {
     private final DerivedKeys derivedKeys;
     private final EncryptedDocuments documents;
     private final RunCatalog catalog;
-    private final RunSlotNames names;
+    private final RunSlotNames slotNames;
     private final InstantSource clock;
 
     RunInitializer(
@@ -57,18 +57,18 @@ final class RunInitializer {
             DerivedKeys derivedKeys,
             EncryptedDocuments documents,
             RunCatalog catalog,
-            RunSlotNames names,
+            RunSlotNames slotNames,
             InstantSource clock) {
         this.blobStore = blobStore;
         this.derivedKeys = derivedKeys;
         this.documents = documents;
         this.catalog = catalog;
-        this.names = names;
+        this.slotNames = slotNames;
         this.clock = clock;
     }
 
     RunWriter begin(RunId id, Optional<Origin> origin) {
-        Optional<RunId> qualified = origin.map(each -> id.qualified(each.cluster()));
+        Optional<RunId> qualified = origin.map(each -> id.withClusterSuffix(each.cluster()));
         qualified.ifPresent(each -> fenceEarlierWriters(each, null, origin));
         return tryToBegin(id, origin)
                 .or(() -> qualified.flatMap(each -> tryToBegin(each, origin)))
@@ -78,8 +78,8 @@ final class RunInitializer {
     /** Returns empty if another cluster has written, or is writing, a run with this ID. */
     private Optional<RunWriter> tryToBegin(RunId id, Optional<Origin> origin) {
         long writer = ThreadLocalRandom.current().nextLong();
-        RunSlot slot = names.slotFor(id, writer);
-        WriterMarker mark = WriterMarker.create(blobStore, slot, pseudonym(origin), clock);
+        RunSlot slot = slotNames.slotFor(id, writer);
+        WriterMarker marker = WriterMarker.create(blobStore, slot, clusterPseudonym(origin), clock);
         try {
             if (!fenceEarlierWriters(id, slot, origin)) {
                 WriterMarker.remove(blobStore, slot);
@@ -95,23 +95,23 @@ final class RunInitializer {
                     id,
                     origin,
                     slot,
-                    mark,
+                    marker,
                     new Chunker(derivedKeys),
                     packWriter,
                     new RunVolumes(
                             new VolumeRepositories(blobStore, derivedKeys),
                             catalog,
                             slot,
-                            mark,
-                            this::markedForDeletion)));
+                            marker,
+                            this::loadDeletionMarks)));
         } catch (RuntimeException e) {
             WriterMarker.remove(blobStore, slot);
             throw e;
         }
     }
 
-    private String pseudonym(Optional<Origin> origin) {
-        return origin.map(each -> derivedKeys.pseudonym("cluster " + each.cluster(), Long.BYTES))
+    private String clusterPseudonym(Optional<Origin> origin) {
+        return origin.map(each -> derivedKeys.derivePseudonym("cluster " + each.cluster(), Long.BYTES))
                 .orElse("");
     }
 
@@ -122,22 +122,22 @@ final class RunInitializer {
      */
     private boolean fenceEarlierWriters(RunId id, @Nullable RunSlot ownSlot, Optional<Origin> origin) {
         boolean free = true;
-        for (BlobInfo mark : blobStore.list(RunSlot.MARKERS + names.runPrefix(id))) {
-            RunSlot other = RunSlot.of(mark.name());
+        for (BlobInfo marker : blobStore.list(RunSlot.MARKERS_FOLDER + slotNames.runPrefix(id))) {
+            RunSlot other = RunSlot.fromFileName(marker.name());
             if (other.equals(ownSlot)) {
                 continue;
             }
-            if (WriterMarker.belongsToOtherCluster(blobStore, other, pseudonym(origin))) {
+            if (WriterMarker.belongsToOtherCluster(blobStore, other, clusterPseudonym(origin))) {
                 free = false;
-            } else if (blobStore.create(other.manifestFile(), RunSlot.ABANDONED)) {
+            } else if (blobStore.create(other.manifestFile(), RunSlot.ABANDONED_MANIFEST_CONTENT)) {
                 WriterMarker.remove(blobStore, other);
             }
         }
-        if (catalog.listSlots(names.runPrefix(id)).isEmpty()) {
+        if (catalog.listSlots(slotNames.runPrefix(id)).isEmpty()) {
             return free;
         }
         boolean foreign = origin.isPresent()
-                && catalog.list(names.runPrefix(id)).readableRuns().stream()
+                && catalog.list(slotNames.runPrefix(id)).readableRuns().stream()
                         .flatMap(run -> run.cluster().stream())
                         .anyMatch(cluster -> !cluster.equals(origin.get().cluster()));
         if (!foreign) {
@@ -156,16 +156,16 @@ final class RunInitializer {
      * reveal their contents.
      */
     private Map<PackId, PackUsage> indexPreviousRuns(RunId id, ChunkIndex chunkIndex) {
-        Map<String, Long> good = reusablePacks();
+        Map<String, Long> packSizes = reusablePacks();
         Map<PackId, PackUsage> packs = new HashMap<>();
         Set<String> series = new HashSet<>();
         List<Run> runs =
-                new ArrayList<>(catalog.list(names.ownerPrefix(id.series())).runs());
+                new ArrayList<>(catalog.list(slotNames.ownerPrefix(id.series())).runs());
         // The run's own series is the most similar, so the others must not fill the index first.
         runs.sort(Comparator.comparing(run -> !run.id().series().equals(id.series())));
         for (Run run : runs) {
             if (!chunkIndex.isFull() && series.add(run.id().series())) {
-                indexChunks(run.id(), good, chunkIndex, packs);
+                indexChunks(run.id(), packSizes, chunkIndex, packs);
             }
         }
         return packs;
@@ -173,16 +173,16 @@ final class RunInitializer {
 
     /** Returns the sizes of the packs that new runs may reuse. Must be called before any manifest is read. */
     private Map<String, Long> reusablePacks() {
-        Predicate<String> isMarkedForDeletion = markedForDeletion();
-        Map<String, Long> good = IntegrityCheck.packSizes(blobStore);
-        good.keySet().removeIf(isMarkedForDeletion);
+        Predicate<String> isMarkedForDeletion = loadDeletionMarks();
+        Map<String, Long> packSizes = IntegrityChecker.listPackSizes(blobStore);
+        packSizes.keySet().removeIf(isMarkedForDeletion);
         blobStore
                 .list(BlockReader.CORRUPT_MARKER_FOLDER)
-                .forEach(file -> good.remove(BlockReader.packOfMarker(file.name())));
-        return good;
+                .forEach(file -> packSizes.remove(BlockReader.packFileForMarker(file.name())));
+        return packSizes;
     }
 
-    private Predicate<String> markedForDeletion() {
+    private Predicate<String> loadDeletionMarks() {
         Collection<UnreferencedPacks> all =
                 UnreferencedPacks.readAll(blobStore, documents).values();
         return file ->
@@ -193,18 +193,18 @@ final class RunInitializer {
     private void indexChunks(
             RunId run, Map<String, Long> usablePacks, ChunkIndex chunkIndex, Map<PackId, PackUsage> packs) {
         try {
-            for (RunSlot slot : catalog.listSlots(names.runPrefix(run))) {
+            for (RunSlot slot : catalog.listSlots(slotNames.runPrefix(run))) {
                 Manifest manifest = catalog.readManifest(slot);
-                Map<PackId, PackUsage> fit = new HashMap<>(manifest.packs());
-                fit.entrySet()
+                Map<PackId, PackUsage> reusable = new HashMap<>(manifest.packs());
+                reusable.entrySet()
                         .removeIf(each -> !each.getValue().isWorthReusing()
                                 || !Objects.equals(
-                                        usablePacks.get(each.getKey().file()),
+                                        usablePacks.get(each.getKey().fileName()),
                                         each.getValue().storedBytes()));
-                packs.putAll(fit);
+                packs.putAll(reusable);
                 new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.indexRoot())
                         .visitChunks((hash, location) -> {
-                            if (fit.containsKey(location.pack())) {
+                            if (reusable.containsKey(location.pack())) {
                                 chunkIndex.add(hash, location);
                             }
                         });

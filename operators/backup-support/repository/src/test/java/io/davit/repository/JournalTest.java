@@ -21,10 +21,10 @@ class JournalTest {
             blobStore, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), InstantSource.system());
 
     @Test
-    void theFirstOfTwoWritersWins() {
+    void rejectsSecondRecordWithSameNumber() {
         Journal journal = repository.journal("shop/etcd");
-        assertThat(journal.add(7, "first".getBytes(UTF_8))).isTrue();
-        assertThat(journal.add(7, "second".getBytes(UTF_8))).isFalse();
+        assertThat(journal.append(7, "first".getBytes(UTF_8))).isTrue();
+        assertThat(journal.append(7, "second".getBytes(UTF_8))).isFalse();
 
         assertThat(journal.read(7)).asString(UTF_8).isEqualTo("first");
     }
@@ -32,9 +32,9 @@ class JournalTest {
     @Test
     void recordsAreSortedAndSeparatedBySeries() {
         Journal journal = repository.journal("shop/etcd");
-        journal.add(300, new byte[0]);
-        journal.add(20, new byte[0]);
-        repository.journal("shop/other").add(5, new byte[0]);
+        journal.append(300, new byte[0]);
+        journal.append(20, new byte[0]);
+        repository.journal("shop/other").append(5, new byte[0]);
 
         assertThat(journal.recordNumbers()).containsExactly(20L, 300L);
         journal.delete(List.of(20L));
@@ -45,7 +45,7 @@ class JournalTest {
     void readsManyRecordsInOrder() {
         Journal journal = repository.journal("shop/etcd");
         List<Long> numbers = LongStream.range(0, 200).boxed().toList();
-        numbers.forEach(number -> journal.add(number, new byte[] {number.byteValue()}));
+        numbers.forEach(number -> journal.append(number, new byte[] {number.byteValue()}));
 
         List<Long> read = new ArrayList<>();
         for (Optional<byte[]> record : (Iterable<Optional<byte[]>>) journal.read(numbers)::iterator) {
@@ -58,12 +58,12 @@ class JournalTest {
     @Test
     void detectsSwappedRecords() {
         Journal journal = repository.journal("shop/etcd");
-        journal.add(1, "one".getBytes(UTF_8));
-        journal.add(2, "two".getBytes(UTF_8));
+        journal.append(1, "one".getBytes(UTF_8));
+        journal.append(2, "two".getBytes(UTF_8));
         List<String> files = blobStore.list("journals/").stream()
                 .map(BlobStore.BlobInfo::name)
                 .toList();
-        blobStore.files.put(files.getLast(), blobStore.read(files.getFirst()));
+        blobStore.files.put(files.getLast(), blobStore.openVolume(files.getFirst()));
 
         assertThatThrownBy(() -> journal.read(2)).hasMessageContaining("is damaged");
     }

@@ -13,54 +13,55 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyRotationTest {
 
-    private final KeyEncryptionKey previous = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
-    private final KeyEncryptionKey next = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
+    private final KeyEncryptionKey previousKey = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
+    private final KeyEncryptionKey nextKey = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
     private int writesLeft = Integer.MAX_VALUE;
 
     private final InMemoryBlobStore store = new InMemoryBlobStore() {
         @Override
         public boolean create(String name, byte[] content) {
-            write();
+            countWriteOrCrash();
             return super.create(name, content);
         }
 
         @Override
         public void delete(String name) {
-            write();
+            countWriteOrCrash();
             super.delete(name);
         }
     };
 
-    private void write() {
+    private void countWriteOrCrash() {
         if (writesLeft-- == 0) {
             throw new IllegalStateException("killed");
         }
     }
 
-    private Repository open(KeyEncryptionKey key) {
+    private Repository openRepository(KeyEncryptionKey key) {
         return Repository.open(store, key, InstantSource.system());
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void resumesAfterACrashAtAnyWrite(int writes) {
-        open(previous).journal("shop/log").add(0, new byte[] {7});
+        openRepository(previousKey).journal("shop/log").append(0, new byte[] {7});
         writesLeft = writes;
-        assertThatThrownBy(() -> open(previous).rotateKey(previous, next)).hasMessage("killed");
+        assertThatThrownBy(() -> openRepository(previousKey).rotateKey(previousKey, nextKey))
+                .hasMessage("killed");
 
-        open(previous).rotateKey(previous, next);
+        openRepository(previousKey).rotateKey(previousKey, nextKey);
 
-        assertThat(open(next).journal("shop/log").read(0)).containsExactly(7);
-        assertThat(store.list(Prefixes.KEYS)).hasSize(2);
-        assertThatThrownBy(() -> open(previous)).hasMessageContaining("cannot be opened with this key");
+        assertThat(openRepository(nextKey).journal("shop/log").read(0)).containsExactly(7);
+        assertThat(store.list(Prefixes.KEYS_PREFIX)).hasSize(2);
+        assertThatThrownBy(() -> openRepository(previousKey)).hasMessageContaining("cannot be opened with this key");
     }
 
     @Test
-    void rotatingAKeyToItselfRevokesNoKey() {
-        open(previous).addKey(next);
+    void keepsAllKeysWhenRotatingToSameKey() {
+        openRepository(previousKey).addKey(nextKey);
 
-        open(previous).rotateKey(previous, previous);
+        openRepository(previousKey).rotateKey(previousKey, previousKey);
 
-        assertThat(store.list(Prefixes.KEYS)).hasSize(4);
+        assertThat(store.list(Prefixes.KEYS_PREFIX)).hasSize(4);
     }
 }

@@ -26,16 +26,16 @@ import org.junit.jupiter.api.Test;
 class LargeEntryTest {
 
     private final InMemoryBlobStore blobStore = new InMemoryBlobStore();
-    private final DerivedKeys derivedKeys = new DerivedKeys(new byte[KeyEncryptionKey.LENGTH]);
+    private final DerivedKeys derivedKeys = new DerivedKeys(new byte[KeyEncryptionKey.KEY_LENGTH_BYTES]);
     private final PackWriter packWriter = new PackWriter(blobStore, derivedKeys, 1, new ChunkIndex(), Map.of());
-    private final Map<ContentHash, ChunkLocation> written = new HashMap<>();
+    private final Map<ContentHash, ChunkLocation> writtenChunks = new HashMap<>();
 
     private ChunkLocation store(byte[] chunk) {
         ContentHash hash = ContentHash.of(chunk, chunk.length);
         PendingChunk pending = packWriter.store(hash, chunk);
         packWriter.flush();
         ChunkLocation location = pending.location();
-        written.put(hash, location);
+        writtenChunks.put(hash, location);
         return location;
     }
 
@@ -62,7 +62,7 @@ class LargeEntryTest {
         IndexReader indexReader = new IndexReader(new BlockReader(blobStore, derivedKeys), list);
         Map<ContentHash, ChunkLocation> visited = new HashMap<>();
         indexReader.visitChunks(visited::put);
-        assertThat(visited).containsAllEntriesOf(written).hasSize(written.size() + 1);
+        assertThat(visited).containsAllEntriesOf(writtenChunks).hasSize(writtenChunks.size() + 1);
         assertThat(indexReader.open(large).readAllBytes()).isEqualTo(content);
     }
 }

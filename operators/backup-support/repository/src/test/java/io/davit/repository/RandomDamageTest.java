@@ -48,7 +48,7 @@ class RandomDamageTest {
     }
 
     private final InMemoryBlobStore blobStore = new InMemoryBlobStore();
-    private final Map<RunId, Map<String, byte[]>> written = new HashMap<>();
+    private final Map<RunId, Map<String, byte[]>> contentsByRun = new HashMap<>();
     private Instant now = Instant.parse("2026-12-21T01:00:00Z");
 
     static LongStream seeds() {
@@ -58,7 +58,7 @@ class RandomDamageTest {
     @ParameterizedTest
     @MethodSource("seeds")
     @Tag("slow")
-    void aRestoreIsExactOrReportsCorruption(long seed) {
+    void restoresExactlyOrReportsCorruptFile(long seed) {
         Random random = new Random(seed);
         RunId newest = writeRuns(random);
         Map<String, byte[]> intact = new TreeMap<>(blobStore.files);
@@ -71,15 +71,15 @@ class RandomDamageTest {
                 corrupt(file.getValue(), damage, random).ifPresent(bytes -> blobStore.files.put(file.getKey(), bytes));
                 String description = damage + " " + file.getKey();
                 try {
-                    Repository repository = open();
+                    Repository repository = openRepository();
                     RunId selected = repository
-                            .newestVerified(SERIES, Assertions::fail)
+                            .findNewestVerifiedRun(SERIES, Assertions::fail)
                             .orElseThrow()
                             .id();
                     assertThat(selected).as(description).isEqualTo(newest);
-                    assertThat(read(repository, selected))
+                    assertThat(readRun(repository, selected))
                             .as(description)
-                            .containsExactlyInAnyOrderEntriesOf(written.get(selected));
+                            .containsExactlyInAnyOrderEntriesOf(contentsByRun.get(selected));
                 } catch (RepositoryException e) {
                     assertThat(e).as(description).hasMessageContaining(file.getKey());
                     failures++;
@@ -91,80 +91,88 @@ class RandomDamageTest {
 
     @Test
     void reportsAManifestTruncatedAtAnyLength() {
-        String manifest = manifestOf(writeRuns(new Random(1)));
-        byte[] intact = blobStore.read(manifest);
+        String manifest = manifestFileOf(writeRuns(new Random(1)));
+        byte[] intact = blobStore.openVolume(manifest);
         for (int length = 0; length < 40; length++) {
             blobStore.files.put(manifest, Arrays.copyOf(intact, length));
-            assertThatThrownBy(() -> open().newestVerified(SERIES, Assertions::fail))
+            assertThatThrownBy(() -> openRepository().findNewestVerifiedRun(SERIES, Assertions::fail))
                     .hasMessageContaining(manifest);
         }
     }
 
     @Test
-    void aLostRunIsReportedUntilThereIsANewerOne() {
-        String manifest = manifestOf(writeRuns(new Random(1)));
+    void reportsLostRunUntilNewerRunExists() {
+        String manifest = manifestFileOf(writeRuns(new Random(1)));
         blobStore.delete(manifest);
-        open().collectGarbage();
-        assertThatThrownBy(() -> open().newestVerified(SERIES, Assertions::fail))
+        openRepository().collectGarbage();
+        assertThatThrownBy(() -> openRepository().findNewestVerifiedRun(SERIES, Assertions::fail))
                 .hasMessageContainingAll(manifest, "specify it by name");
 
-        RunId next = write("next", Map.of("a", new byte[1]));
-        open().collectGarbage();
-        assertThat(open().newestVerified(SERIES, Assertions::fail).map(Run::id)).contains(next);
-        assertThat(blobStore.list(RunSlot.of(manifest).verificationPrefix())).isEmpty();
+        RunId next = writeVerifiedRun("next", Map.of("a", new byte[1]));
+        openRepository().collectGarbage();
+        assertThat(openRepository()
+                        .findNewestVerifiedRun(SERIES, Assertions::fail)
+                        .map(Run::id))
+                .contains(next);
+        assertThat(blobStore.list(RunSlot.fromFileName(manifest).verificationPrefix()))
+                .isEmpty();
     }
 
     @Test
-    void damageToAnOlderRunDoesNotBlockTheNewest() {
+    void selectsNewestRunDespiteCorruptOlderRun() {
         RunId newest = writeRuns(new Random(1));
-        blobStore.files.put(manifestOf(new RunId(SERIES, "run-1")), new byte[100]);
-        assertThat(open().newestVerified(SERIES, Assertions::fail).map(Run::id)).contains(newest);
+        blobStore.files.put(manifestFileOf(new RunId(SERIES, "run-1")), new byte[100]);
+        assertThat(openRepository()
+                        .findNewestVerifiedRun(SERIES, Assertions::fail)
+                        .map(Run::id))
+                .contains(newest);
     }
 
-    private String manifestOf(RunId id) {
+    private String manifestFileOf(RunId id) {
         RunSlotNames names = new RunSlotNames(new DerivedKeys(new KeyFiles(blobStore).unwrapRepositoryKey(KEY)));
         return blobStore
-                .list(RunSlot.MANIFESTS + names.runPrefix(id))
+                .list(RunSlot.MANIFESTS_FOLDER + names.runPrefix(id))
                 .getFirst()
                 .name();
     }
 
-    private Repository open() {
+    private Repository openRepository() {
         return Repository.open(blobStore, KEY, () -> now);
     }
 
     /** Runs that share content, and the garbage of a deleted one. Returns the newest. */
     private RunId writeRuns(Random random) {
         Map<String, byte[]> contents = new TreeMap<>();
-        RunId last = write("run-0", Map.of("deleted", bytes(random, 100)));
-        open().delete(last);
+        RunId last = writeVerifiedRun("run-0", Map.of("deleted", randomBytes(random, 100)));
+        openRepository().delete(last);
         for (int run = 1; run <= 3; run++) {
             for (int change = 0; change < 10; change++) {
-                contents.put("objects/" + random.nextInt(20), bytes(random, random.nextInt(2000)));
+                contents.put("objects/" + random.nextInt(20), randomBytes(random, random.nextInt(2000)));
             }
-            contents.put("volumes/" + random.nextInt(2), bytes(random, random.nextInt(2 * Chunker.MIN_SIZE)));
-            last = write("run-" + run, contents);
+            contents.put(
+                    "volumes/" + random.nextInt(2), randomBytes(random, random.nextInt(2 * Chunker.MIN_CHUNK_SIZE)));
+            last = writeVerifiedRun("run-" + run, contents);
         }
-        open().collectGarbage();
+        openRepository().collectGarbage();
         return last;
     }
 
-    private RunId write(String name, Map<String, byte[]> contents) {
+    private RunId writeVerifiedRun(String name, Map<String, byte[]> contents) {
         now = now.plus(Duration.ofHours(1));
         RunId id = new RunId(SERIES, name);
-        Repository repository = open();
+        Repository repository = openRepository();
         try (RunWriter writer = repository.beginRun(id)) {
             contents.forEach(writer::add);
             writer.commit(Json.object());
         }
         repository.recordVerification(id, new Verification(now, true, contents.size(), "equal"));
-        written.put(id, Map.copyOf(contents));
+        contentsByRun.put(id, Map.copyOf(contents));
         return id;
     }
 
-    private static Map<String, byte[]> read(Repository repository, RunId id) {
+    private static Map<String, byte[]> readRun(Repository repository, RunId id) {
         Map<String, byte[]> contents = new HashMap<>();
-        try (RunReader reader = repository.read(id)) {
+        try (RunReader reader = repository.openRun(id)) {
             reader.entries().forEach(entry -> contents.put(entry.path(), reader.read(entry)));
         }
         return contents;
@@ -181,11 +189,11 @@ class RandomDamageTest {
             case TRUNCATE -> Optional.of(Arrays.copyOf(intact, random.nextInt(intact.length)));
             case EMPTY -> Optional.of(new byte[0]);
             case APPEND -> Optional.of(Arrays.copyOf(intact, intact.length + 1 + random.nextInt(100)));
-            case OVERWRITE -> Optional.of(bytes(random, intact.length));
+            case OVERWRITE -> Optional.of(randomBytes(random, intact.length));
         };
     }
 
-    private static byte[] bytes(Random random, int length) {
+    private static byte[] randomBytes(Random random, int length) {
         byte[] bytes = new byte[length];
         random.nextBytes(bytes);
         return bytes;

@@ -39,7 +39,7 @@ final class RepositoryBenchmark {
     private RepositoryBenchmark(int count) {
         objects = new String[count];
         for (int i = 0; i < count; i++) {
-            objects[i] = object(i, 0);
+            objects[i] = randomDeploymentJson(i, 0);
         }
     }
 
@@ -62,12 +62,12 @@ final class RepositoryBenchmark {
         long before = repository.storedBytes();
         for (int day = 1; day <= runs; day++) {
             String name = "day-" + day;
-            Timed<Run> written = Timed.of(() -> write(repository, new RunId(SERIES, name)));
+            Timed<Run> written = Timed.of(() -> writeRun(repository, new RunId(SERIES, name)));
             Timed<Long> zipped = Timed.of(this::gzippedSize);
             gzip += zipped.result;
             long size = repository.storedBytes();
             if (day == 1 || day == 2 || day == runs) {
-                Timed<Long> read = Timed.of(() -> read(repository, new RunId(SERIES, name)));
+                Timed<Long> read = Timed.of(() -> readRun(repository, new RunId(SERIES, name)));
                 System.out.printf(
                         "run %d: %,d objects, %,d bytes; +%,d stored, gzip %,d; written in %,d ms (%,.0f/s), read in %,d ms (%,.0f/s), gzip took %,d ms%n",
                         day,
@@ -84,7 +84,7 @@ final class RepositoryBenchmark {
             before = size;
             for (int changes = objects.length / 100; changes > 0; changes--) {
                 int changed = random.nextInt(objects.length);
-                objects[changed] = object(changed, day);
+                objects[changed] = randomDeploymentJson(changed, day);
             }
         }
         System.out.printf(
@@ -92,7 +92,7 @@ final class RepositoryBenchmark {
                 runs, before, gzip, (double) gzip / before);
     }
 
-    private Run write(Repository repository, RunId id) {
+    private Run writeRun(Repository repository, RunId id) {
         try (RunWriter writer = repository.beginRun(id)) {
             for (int i = 0; i < objects.length; i++) {
                 writer.add("objects/apps/v1/deployments/shop-" + i % 50 + "/web-" + i, objects[i].getBytes(UTF_8));
@@ -101,8 +101,8 @@ final class RepositoryBenchmark {
         }
     }
 
-    private static long read(Repository repository, RunId id) {
-        try (RunReader reader = repository.read(id)) {
+    private static long readRun(Repository repository, RunId id) {
+        try (RunReader reader = repository.openRun(id)) {
             return reader.entries()
                     .mapToLong(entry -> {
                         try (InputStream content = reader.open(entry)) {
@@ -128,7 +128,7 @@ final class RepositoryBenchmark {
     }
 
     /** A Deployment as a cluster has it, with what is different in each. */
-    private String object(int number, int generation) {
+    private String randomDeploymentJson(int number, int generation) {
         byte[] uid = new byte[16];
         random.nextBytes(uid);
         String id = HexFormat.of().formatHex(uid);

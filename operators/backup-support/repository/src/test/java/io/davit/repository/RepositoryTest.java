@@ -31,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RepositoryTest {
 
-    private static final RunId MONDAY = new RunId("shop/nightly", "monday");
-    private static final RunId TUESDAY = new RunId("shop/nightly", "tuesday");
+    private static final RunId MONDAY_RUN = new RunId("shop/nightly", "monday");
+    private static final RunId TUESDAY_RUN = new RunId("shop/nightly", "tuesday");
     private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
 
     @TempDir
@@ -42,11 +42,11 @@ class RepositoryTest {
     private Repository repository;
 
     @BeforeEach
-    void open() {
+    void openRepository() {
         repository = Repository.open(new FileBlobStore(directory), KEY, () -> now);
     }
 
-    private Run write(RunId id, String... contents) {
+    private Run writeRun(RunId id, String... contents) {
         try (RunWriter writer = repository.beginRun(id)) {
             for (int i = 0; i < contents.length; i++) {
                 writer.add("objects/" + i, contents[i].getBytes(UTF_8));
@@ -55,8 +55,8 @@ class RepositoryTest {
         }
     }
 
-    private String read(RunId id, String path) {
-        try (RunReader reader = repository.read(id)) {
+    private String readEntry(RunId id, String path) {
+        try (RunReader reader = repository.openRun(id)) {
             return reader.entries()
                     .filter(entry -> entry.path().equals(path))
                     .map(entry -> new String(reader.read(entry), UTF_8))
@@ -66,16 +66,16 @@ class RepositoryTest {
     }
 
     @Test
-    void aRunRoundTrips() {
-        Run run = write(MONDAY, "one", "two", "");
+    void roundTripsRunEntriesAndMetadata() {
+        Run run = writeRun(MONDAY_RUN, "one", "two", "");
 
         assertThat(run.entryCount()).isEqualTo(3);
         assertThat(run.bytes()).isEqualTo(6);
         assertThat(repository.runs()).containsExactly(run);
-        assertThat(read(MONDAY, "objects/1")).isEqualTo("two");
-        assertThat(read(MONDAY, "objects/2")).isEmpty();
+        assertThat(readEntry(MONDAY_RUN, "objects/1")).isEqualTo("two");
+        assertThat(readEntry(MONDAY_RUN, "objects/2")).isEmpty();
         assertThat(repository
-                        .run(MONDAY)
+                        .findRun(MONDAY_RUN)
                         .orElseThrow()
                         .metadata()
                         .path("revision")
@@ -87,11 +87,11 @@ class RepositoryTest {
     void largeContentsAreStreamed() throws IOException {
         byte[] content = new byte[5 << 20];
         new Random(1).nextBytes(content);
-        try (RunWriter writer = repository.beginRun(MONDAY)) {
+        try (RunWriter writer = repository.beginRun(MONDAY_RUN)) {
             writer.add("volumes/data", new ByteArrayInputStream(content));
             writer.commit(Json.object());
         }
-        try (RunReader reader = repository.read(MONDAY)) {
+        try (RunReader reader = repository.openRun(MONDAY_RUN)) {
             Entry entry = reader.entries().findFirst().orElseThrow();
             assertThat(entry.size()).isEqualTo(content.length);
             assertThat(reader.read(entry)).isEqualTo(content);
@@ -104,13 +104,13 @@ class RepositoryTest {
                 .mapToObj(i -> "objects/" + i % 7 + "/é-" + i)
                 .toList());
         Collections.shuffle(paths, new Random(4));
-        try (RunWriter writer = repository.beginRun(MONDAY)) {
+        try (RunWriter writer = repository.beginRun(MONDAY_RUN)) {
             writer.add(paths.get(5), "replaced".getBytes(UTF_8));
             paths.forEach(path -> writer.add(path, path.getBytes(UTF_8)));
             writer.commit(Json.object());
         }
         Collections.sort(paths);
-        try (RunReader reader = repository.read(MONDAY)) {
+        try (RunReader reader = repository.openRun(MONDAY_RUN)) {
             assertThat(reader.run().entryCount()).isEqualTo(paths.size());
             assertThat(reader.entries().map(Entry::path)).isEqualTo(paths);
             assertThat(reader.entries().filter(entry -> entry.path().endsWith("77")))
@@ -124,17 +124,17 @@ class RepositoryTest {
     void deduplicatesUnchangedData() {
         String[] contents =
                 IntStream.range(0, 2000).mapToObj(i -> "content " + i * 7919).toArray(String[]::new);
-        long first = write(MONDAY, contents).storedBytes();
+        long first = writeRun(MONDAY_RUN, contents).storedBytes();
         contents[1000] = "changed";
-        assertThat(write(TUESDAY, contents).storedBytes()).isLessThan(first / 10);
-        assertThat(read(TUESDAY, "objects/1000")).isEqualTo("changed");
-        assertThat(read(TUESDAY, "objects/1001")).isEqualTo(contents[1001]);
+        assertThat(writeRun(TUESDAY_RUN, contents).storedBytes()).isLessThan(first / 10);
+        assertThat(readEntry(TUESDAY_RUN, "objects/1000")).isEqualTo("changed");
+        assertThat(readEntry(TUESDAY_RUN, "objects/1001")).isEqualTo(contents[1001]);
     }
 
     @Test
-    void anUncommittedWriterLeavesNothing() {
+    void deletesDataOfUncommittedRunOnClose() {
         long before = repository.storedBytes();
-        try (RunWriter writer = repository.beginRun(MONDAY)) {
+        try (RunWriter writer = repository.beginRun(MONDAY_RUN)) {
             writer.add("one", new byte[300_000]);
         }
         assertThat(repository.runs()).isEmpty();
@@ -143,36 +143,36 @@ class RepositoryTest {
 
     @Test
     void restartingARunFencesThePreviousWriter() {
-        try (RunWriter slow = repository.beginRun(MONDAY)) {
+        try (RunWriter slow = repository.beginRun(MONDAY_RUN)) {
             slow.add("one", new byte[1]);
-            write(MONDAY, "again");
+            writeRun(MONDAY_RUN, "again");
             assertThatThrownBy(() -> slow.commit(Json.object()))
                     .isInstanceOfSatisfying(
                             RepositoryException.class,
                             e -> assertThat(e.reason()).isEqualTo(Reason.Abandoned));
         }
-        assertThat(read(MONDAY, "objects/0")).isEqualTo("again");
+        assertThat(readEntry(MONDAY_RUN, "objects/0")).isEqualTo("again");
     }
 
     @Test
-    void aRunIsWrittenOnce() {
-        write(MONDAY, "one");
-        assertThatThrownBy(() -> repository.beginRun(MONDAY))
+    void rejectsDuplicateRunId() {
+        writeRun(MONDAY_RUN, "one");
+        assertThatThrownBy(() -> repository.beginRun(MONDAY_RUN))
                 .isInstanceOfSatisfying(
                         RepositoryException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Exists));
     }
 
     @Test
     void deletesGarbageADayAfterMarkingIt() {
-        write(MONDAY, "one");
-        write(TUESDAY, "two");
-        repository.delete(MONDAY);
+        writeRun(MONDAY_RUN, "one");
+        writeRun(TUESDAY_RUN, "two");
+        repository.delete(MONDAY_RUN);
 
         assertThat(repository.collectGarbage()).isEqualTo(new CollectionResult(1, 0, 0));
         now = now.plus(Duration.ofHours(23));
         assertThat(repository.collectGarbage()).isEqualTo(new CollectionResult(0, 0, 0));
         now = now.plus(Duration.ofHours(1));
         assertThat(repository.collectGarbage().deletedFiles()).isEqualTo(1);
-        assertThat(read(TUESDAY, "objects/0")).isEqualTo("two");
+        assertThat(readEntry(TUESDAY_RUN, "objects/0")).isEqualTo("two");
     }
 }

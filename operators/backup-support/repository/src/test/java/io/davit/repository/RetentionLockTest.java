@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** A store that denies deletes. */
 class RetentionLockTest {
 
-    private static final RunId RUN = new RunId("shop/nightly", "monday");
+    private static final RunId RUN_ID = new RunId("shop/nightly", "monday");
 
     private boolean locked = true;
 
@@ -46,18 +46,18 @@ class RetentionLockTest {
     }
 
     @Test
-    void aRunIsRetriedAndVerifiedAgain() {
-        repository.beginRun(RUN).close();
-        try (RunWriter writer = repository.beginRun(RUN)) {
+    void retriesAndReverifiesRunWhileDeletesAreDenied() {
+        repository.beginRun(RUN_ID).close();
+        try (RunWriter writer = repository.beginRun(RUN_ID)) {
             writer.add("data", new byte[1]);
             writer.commit(Json.object());
         }
-        repository.recordVerification(RUN, new Verification(Instant.EPOCH, false, 1, "damaged"));
-        repository.recordVerification(RUN, new Verification(Instant.EPOCH.plusSeconds(1), true, 1, "intact"));
+        repository.recordVerification(RUN_ID, new Verification(Instant.EPOCH, false, 1, "damaged"));
+        repository.recordVerification(RUN_ID, new Verification(Instant.EPOCH.plusSeconds(1), true, 1, "intact"));
 
-        assertThat(repository.isLocked(RUN)).isTrue();
+        assertThat(repository.isLocked(RUN_ID)).isTrue();
         locked = false;
-        assertThat(repository.isLocked(RUN)).isFalse();
+        assertThat(repository.isLocked(RUN_ID)).isFalse();
         assertThat(repository.runs()).singleElement().matches(Run::isVerified);
     }
 }

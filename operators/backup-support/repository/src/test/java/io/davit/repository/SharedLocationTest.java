@@ -21,76 +21,78 @@ import org.junit.jupiter.api.Test;
 class SharedLocationTest {
 
     private static final String SERIES = "shop/nightly";
-    private static final RunId MONDAY = new RunId(SERIES, "monday");
+    private static final RunId MONDAY_RUN = new RunId(SERIES, "monday");
 
     private final InMemoryBlobStore blobStore = new InMemoryBlobStore();
     private final List<String> warnings = new ArrayList<>();
     private Instant now = Instant.EPOCH;
 
     /** Like the CLI and earlier releases, it has no cluster. */
-    private final Repository withoutCluster =
+    private final Repository repositoryWithoutCluster =
             Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), () -> now);
 
-    private final Repository west = withoutCluster.forCluster(_ -> new Origin("west", 1));
-    private final Repository east = withoutCluster.forCluster(_ -> new Origin("east", 1));
+    private final Repository westRepository = repositoryWithoutCluster.forCluster(_ -> new Origin("west", 1));
+    private final Repository eastRepository = repositoryWithoutCluster.forCluster(_ -> new Origin("east", 1));
 
-    private Run commit(Repository repository, String name) {
+    private Run commitRun(Repository repository, String name) {
         now = now.plusSeconds(60);
         try (RunWriter writer = repository.beginRun(new RunId(SERIES, name))) {
             return writer.commit(Json.object());
         }
     }
 
-    private void write(Repository repository, String name, boolean passed) {
-        repository.recordVerification(commit(repository, name).id(), new Verification(now, passed, 0, "compared"));
+    private void commitAndVerifyRun(Repository repository, String name, boolean passed) {
+        repository.recordVerification(commitRun(repository, name).id(), new Verification(now, passed, 0, "compared"));
     }
 
-    private String newest(Repository repository) {
+    private String newestVerifiedRunName(Repository repository) {
         return repository
-                .newestVerified(SERIES, warnings::add)
+                .findNewestVerifiedRun(SERIES, warnings::add)
                 .orElseThrow()
                 .id()
                 .name();
     }
 
     @Test
-    void clustersThatUseTheSameNameKeepBothRuns() {
-        commit(west, "monday");
-        Run second = commit(east, "monday");
+    void keepsSameNamedRunsOfDifferentClusters() {
+        commitRun(westRepository, "monday");
+        Run second = commitRun(eastRepository, "monday");
 
         assertThat(second.id().name()).isEqualTo("monday@east");
-        assertThat(east.run(MONDAY, run -> run.cluster().equals(second.cluster()))
+        assertThat(eastRepository
+                        .findRun(MONDAY_RUN, run -> run.cluster().equals(second.cluster()))
                         .map(Run::id))
                 .contains(second.id());
-        assertThat(east.resolve(MONDAY)).isEqualTo(second.id());
-        assertThat(west.resolve(MONDAY)).isEqualTo(MONDAY);
-        assertThatThrownBy(() -> west.beginRun(MONDAY)).hasMessageContaining("already exists");
+        assertThat(eastRepository.resolveRunId(MONDAY_RUN)).isEqualTo(second.id());
+        assertThat(westRepository.resolveRunId(MONDAY_RUN)).isEqualTo(MONDAY_RUN);
+        assertThatThrownBy(() -> westRepository.beginRun(MONDAY_RUN)).hasMessageContaining("already exists");
 
-        west.delete(MONDAY);
-        assertThatThrownBy(() -> east.beginRun(MONDAY)).hasMessageContaining("already exists");
+        westRepository.delete(MONDAY_RUN);
+        assertThatThrownBy(() -> eastRepository.beginRun(MONDAY_RUN)).hasMessageContaining("already exists");
     }
 
     @Test
-    void aWriterFencesOnlyWritersOfTheSameCluster() {
-        try (RunWriter ofWest = west.beginRun(MONDAY);
-                RunWriter slow = east.beginRun(MONDAY);
-                RunWriter ofEast = east.beginRun(MONDAY)) {
-            assertThat(ofWest.commit(Json.object()).id()).isEqualTo(MONDAY);
-            assertThat(ofEast.commit(Json.object()).id()).isEqualTo(MONDAY.qualified("east"));
+    void fencesOnlyWritersOfSameCluster() {
+        try (RunWriter ofWest = westRepository.beginRun(MONDAY_RUN);
+                RunWriter slow = eastRepository.beginRun(MONDAY_RUN);
+                RunWriter ofEast = eastRepository.beginRun(MONDAY_RUN)) {
+            assertThat(ofWest.commit(Json.object()).id()).isEqualTo(MONDAY_RUN);
+            assertThat(ofEast.commit(Json.object()).id()).isEqualTo(MONDAY_RUN.withClusterSuffix("east"));
             assertThatThrownBy(() -> slow.commit(Json.object())).hasMessageContaining("started again");
         }
     }
 
     @Test
-    void aRestorePrefersItsOwnClusterAndListsAmbiguousChoices() {
-        write(west, "production", true);
-        assertThat(newest(east)).isEqualTo("production");
+    void prefersLocalClusterRunsAndReportsAmbiguousClusters() {
+        commitAndVerifyRun(westRepository, "production", true);
+        assertThat(newestVerifiedRunName(eastRepository)).isEqualTo("production");
 
-        write(east, "rehearsal", true);
+        commitAndVerifyRun(eastRepository, "rehearsal", true);
 
-        assertThat(newest(west)).isEqualTo("production");
-        for (Repository third : List.of(withoutCluster, withoutCluster.forCluster(_ -> new Origin("north", 1)))) {
-            assertThatThrownBy(() -> newest(third))
+        assertThat(newestVerifiedRunName(westRepository)).isEqualTo("production");
+        for (Repository third :
+                List.of(repositoryWithoutCluster, repositoryWithoutCluster.forCluster(_ -> new Origin("north", 1)))) {
+            assertThatThrownBy(() -> newestVerifiedRunName(third))
                     .hasMessageContainingAll("production (cluster west", "rehearsal (cluster east");
         }
         assertThat(warnings).isEmpty();
@@ -98,32 +100,36 @@ class SharedLocationTest {
 
     @Test
     void runsWithoutAClusterIdAreAmbiguousOnlyIfTheyAreNewer() {
-        write(withoutCluster, "before-upgrade", true);
-        write(west, "after-upgrade", true);
-        assertThat(newest(withoutCluster)).isEqualTo("after-upgrade");
+        commitAndVerifyRun(repositoryWithoutCluster, "before-upgrade", true);
+        commitAndVerifyRun(westRepository, "after-upgrade", true);
+        assertThat(newestVerifiedRunName(repositoryWithoutCluster)).isEqualTo("after-upgrade");
 
-        write(withoutCluster, "not-upgraded", true);
-        assertThatThrownBy(() -> newest(withoutCluster)).hasMessageContaining("not-upgraded (cluster unknown");
+        commitAndVerifyRun(repositoryWithoutCluster, "not-upgraded", true);
+        assertThatThrownBy(() -> newestVerifiedRunName(repositoryWithoutCluster))
+                .hasMessageContaining("not-upgraded (cluster unknown");
     }
 
     @Test
-    void aLostVerificationOfAnEarlierReleaseFailsTheRestore() {
-        write(withoutCluster, "monday", true);
+    void failsWhenLegacyRunHasLostVerificationFile() {
+        commitAndVerifyRun(repositoryWithoutCluster, "monday", true);
         List<String> previous = List.copyOf(blobStore.files.keySet());
-        write(withoutCluster, "tuesday", true);
-        blobStore.files.keySet().removeIf(file -> file.startsWith(RunSlot.VERIFICATIONS) && !previous.contains(file));
+        commitAndVerifyRun(repositoryWithoutCluster, "tuesday", true);
+        blobStore
+                .files
+                .keySet()
+                .removeIf(file -> file.startsWith(RunSlot.VERIFICATIONS_FOLDER) && !previous.contains(file));
 
-        assertThatThrownBy(() -> newest(west))
+        assertThatThrownBy(() -> newestVerifiedRunName(westRepository))
                 .hasMessageContainingAll("tuesday", "verifications/", "the older verified monday");
     }
 
     @Test
     void skippedRunsAreReported() {
-        write(west, "monday", true);
-        write(west, "tuesday", false);
-        commit(west, "wednesday");
+        commitAndVerifyRun(westRepository, "monday", true);
+        commitAndVerifyRun(westRepository, "tuesday", false);
+        commitRun(westRepository, "wednesday");
 
-        assertThat(newest(west)).isEqualTo("monday");
+        assertThat(newestVerifiedRunName(westRepository)).isEqualTo("monday");
         assertThat(warnings)
                 .containsExactly(
                         "using run monday, because the newer wednesday is not verified",

@@ -69,26 +69,26 @@ public class BackupApplication {
 
     @Bean
     BackupController backupPlans(BackupOperators operators) {
-        return operators.backups();
+        return operators.backupController();
     }
 
     @Bean
     BackupRunController backupRuns(BackupOperators operators) {
-        return operators.runs();
+        return operators.runController();
     }
 
     @Bean
     RestoreController restores(BackupOperators operators) {
-        return operators.restores();
+        return operators.restoreController();
     }
 
     @Bean
     BackupLocationController backupLocations(BackupOperators operators) {
-        return operators.locations();
+        return operators.locationController();
     }
 
     @Bean
     BackupRunDeletionController backupRunDeletions(BackupOperators operators) {
-        return operators.deletions();
+        return operators.deletionController();
     }
 }

@@ -48,6 +48,6 @@ public record DataMoverProperties(
                 DataMover.of(image, imagePullSecrets, requests, limits).withTemplate(podTemplate);
         return serverAddress == null
                 ? mover
-                : mover.withServer(new ResticServer(serverAddress, serverPort, Clock.systemUTC()), parallelism);
+                : mover.withResticServer(new ResticServer(serverAddress, serverPort, Clock.systemUTC()), parallelism);
     }
 }

@@ -9,14 +9,14 @@ import java.util.function.Consumer;
  * Connects a capture to its BackupRun.
  *
  * @param runUid the UID of the BackupRun
- * @param meter counts the application data
- * @param progress receives a description of the current step
+ * @param transferMeter counts the application data
+ * @param progressListener receives a description of the current step
  */
-public record CaptureContext(String runUid, TransferMeter meter, Consumer<String> progress) {
+public record CaptureContext(String runUid, TransferMeter transferMeter, Consumer<String> progressListener) {
 
     /** Returns the context of a capture that has no BackupRun. */
-    public static CaptureContext of(Consumer<String> progress) {
+    public static CaptureContext standalone(Consumer<String> progressListener) {
         return new CaptureContext(
-                UUID.randomUUID().toString(), new TransferMeter(InstantSource.system(), _ -> {}), progress);
+                UUID.randomUUID().toString(), new TransferMeter(InstantSource.system(), _ -> {}), progressListener);
     }
 }

@@ -30,17 +30,17 @@ final class ConsistentLister {
     private static final int CONCURRENCY = 8;
 
     private static final int MAX_ATTEMPTS = 5;
-    private static final int GONE = 410;
+    private static final int HTTP_GONE = 410;
 
     /**
      * Status codes worth a retry at a new revision: no response, resource not found, revision expired, too many
      * requests.
      */
-    private static final Set<Integer> RETRYABLE_CODES = Set.of(0, 404, GONE, 429);
+    private static final Set<Integer> RETRYABLE_CODES = Set.of(0, 404, HTTP_GONE, 429);
 
     private final ClusterClient api;
     private final Spool spool;
-    private final Map<String, MissingResource> missing = new ConcurrentSkipListMap<>();
+    private final Map<String, MissingResource> missingResources = new ConcurrentSkipListMap<>();
 
     /** @param spool holds the lists that are read */
     ConsistentLister(ClusterClient api, Spool spool) {
@@ -53,8 +53,8 @@ final class ConsistentLister {
 
         private static final long serialVersionUID = 1;
 
-        StaleRevisionException(ListRequest part, Throwable cause) {
-            super(part + ": " + cause.getMessage(), cause);
+        StaleRevisionException(ListRequest request, Throwable cause) {
+            super(request + ": " + cause.getMessage(), cause);
         }
     }
 
@@ -67,65 +67,66 @@ final class ConsistentLister {
     }
 
     /** Returns the resources that {@link #read} skipped because they are unavailable. */
-    List<MissingResource> missing() {
-        return List.copyOf(missing.values());
+    List<MissingResource> missingResources() {
+        return List.copyOf(missingResources.values());
     }
 
     /**
      * @param strict whether an expired revision throws {@link StaleRevisionException}; otherwise such lists are read at their own
      *     revision
      */
-    List<ListResult> read(List<ListRequest> parts, String revision, boolean strict) {
-        return parts.stream()
-                .gather(Gatherers.mapConcurrent(CONCURRENCY, part -> read(part, revision, strict)))
+    List<ListResult> read(List<ListRequest> requests, String revision, boolean strict) {
+        return requests.stream()
+                .gather(Gatherers.mapConcurrent(CONCURRENCY, request -> read(request, revision, strict)))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private Optional<ListResult> read(ListRequest part, String revision, boolean strict) {
-        String resource = ObjectPath.resource(part.resource());
-        if (missing.containsKey(resource)) {
+    private Optional<ListResult> read(ListRequest request, String revision, boolean strict) {
+        String resource = ObjectPath.resource(request.resource());
+        if (missingResources.containsKey(resource)) {
             // Each further namespace could cost another timeout.
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    readAllPages(part, "resourceVersionMatch=Exact&resourceVersion=" + ListRequest.encode(revision)));
+            return Optional.of(readAllPages(
+                    request, "resourceVersionMatch=Exact&resourceVersion=" + ListRequest.urlEncode(revision)));
         } catch (KubernetesClientException e) {
             if (!strict || !(RETRYABLE_CODES.contains(e.getCode()) || e.getCode() >= 500)) {
-                return listAtOwnRevision(part);
+                return listAtOwnRevision(request);
             }
             if (ExtensionResources.isUnavailable(resource, e)
-                    && listAtOwnRevision(part).isEmpty()) {
+                    && listAtOwnRevision(request).isEmpty()) {
                 return Optional.empty();
             }
-            throw new StaleRevisionException(part, e);
+            throw new StaleRevisionException(request, e);
         }
     }
 
     /** Reads all pages of a list at its own revision; empty if its resource is unavailable. */
-    private Optional<ListResult> listAtOwnRevision(ListRequest part) {
-        String resource = ObjectPath.resource(part.resource());
+    private Optional<ListResult> listAtOwnRevision(ListRequest request) {
+        String resource = ObjectPath.resource(request.resource());
         for (int attempt = 1; ; attempt++) {
             try {
-                return Optional.of(readAllPages(part, ""));
+                return Optional.of(readAllPages(request, ""));
             } catch (KubernetesClientException e) {
                 if (ExtensionResources.isUnavailable(resource, e)) {
-                    missing.putIfAbsent(resource, new MissingResource(resource, String.valueOf(e.getMessage())));
+                    missingResources.putIfAbsent(
+                            resource, new MissingResource(resource, String.valueOf(e.getMessage())));
                     return Optional.empty();
                 }
-                if (e.getCode() != GONE || attempt == MAX_ATTEMPTS) {
+                if (e.getCode() != HTTP_GONE || attempt == MAX_ATTEMPTS) {
                     throw new BackupException(
                             "Unreadable",
                             "%s cannot be listed: %s. Repair the API service that serves them, or add %s to excludedResources"
-                                    .formatted(part, e.getMessage(), resource),
+                                    .formatted(request, e.getMessage(), resource),
                             e);
                 }
             }
         }
     }
 
-    private ListResult readAllPages(ListRequest part, String at) {
-        return new ListResult(part, SpooledList.read(api, part.resource(), part::url, at, spool));
+    private ListResult readAllPages(ListRequest request, String revisionQuery) {
+        return new ListResult(request, SpooledList.read(api, request.resource(), request::url, revisionQuery, spool));
     }
 }

@@ -15,10 +15,10 @@ final class CrdDiscoveryCheck {
     private CrdDiscoveryCheck() {}
 
     /** Returns whether discovery includes every CRD that existed at the list's revision. */
-    static boolean areServed(ListResult definitions, List<ApiResource> served) {
+    static boolean areAllCrdsDiscovered(ListResult crds, List<ApiResource> served) {
         Set<String> discovered = served.stream().map(ObjectPath::resource).collect(Collectors.toSet());
         Set<String> missing = new HashSet<>();
-        definitions.forEachObject((path, json) -> {
+        crds.forEachObject((path, json) -> {
             if (!discovered.contains(path.name()) && isServed(ObjectJson.read(path.toString(), json))) {
                 missing.add(path.name());
             }
@@ -26,12 +26,12 @@ final class CrdDiscoveryCheck {
         return missing.isEmpty();
     }
 
-    private static boolean isServed(JsonNode definition) {
+    private static boolean isServed(JsonNode crd) {
         boolean served = false;
-        for (JsonNode version : definition.path("spec").path("versions")) {
+        for (JsonNode version : crd.path("spec").path("versions")) {
             served |= version.path("served").asBoolean();
         }
-        for (JsonNode condition : definition.path("status").path("conditions")) {
+        for (JsonNode condition : crd.path("status").path("conditions")) {
             if (condition.path("type").asText().equals("Established")) {
                 return served && condition.path("status").asText().equals("True");
             }

@@ -20,14 +20,14 @@ import java.util.stream.StreamSupport;
  * Finds the class of CSI volume snapshots, and deletes them. {@link PendingSnapshot} takes one.
  *
  * <p>Only the VolumeSnapshotContent is kept, with the {@code Retain} policy, so that the snapshot survives the deletion
- * of its namespace. It is deleted when its run is {@linkplain #release released}.
+ * of its namespace. It is deleted when its run is {@linkplain #deleteSnapshotContent released}.
  */
 final class CsiSnapshotter {
 
     static final String JSON_MEDIA_TYPE = "application/json";
-    static final String MERGE_PATCH = "application/merge-patch+json";
+    static final String MERGE_PATCH_MEDIA_TYPE = "application/merge-patch+json";
     private static final String DEFAULT_CLASS_ANNOTATION = "snapshot.storage.kubernetes.io/is-default-class";
-    private static final int NOT_FOUND = 404;
+    private static final int HTTP_NOT_FOUND = 404;
 
     private final KubernetesClient client;
     private final ClusterClient api;
@@ -42,8 +42,8 @@ final class CsiSnapshotter {
      *
      * @param preferred the classes that take precedence over their driver's default
      */
-    Optional<String> findSnapshotClass(PersistentVolumeClaim claim, List<String> preferred) {
-        String name = claim.getSpec().getStorageClassName();
+    Optional<String> findSnapshotClass(PersistentVolumeClaim pvc, List<String> preferred) {
+        String name = pvc.getSpec().getStorageClassName();
         StorageClass storage = name == null || name.isEmpty()
                 ? null
                 : client.storage().v1().storageClasses().withName(name).get();
@@ -54,7 +54,7 @@ final class CsiSnapshotter {
             JsonNode classes = api.read(VolumeSnapshots.classesPath().listUrl(), JsonNode.class)
                     .path("items");
             for (String desired : preferred) {
-                if (classes.valueStream().noneMatch(each -> name(each).equals(desired))) {
+                if (classes.valueStream().noneMatch(each -> objectName(each).equals(desired))) {
                     throw new BackupException(
                             "SnapshotClassNotFound",
                             "spec.snapshots.classNames: VolumeSnapshotClass %s does not exist".formatted(desired));
@@ -62,12 +62,12 @@ final class CsiSnapshotter {
             }
             return StreamSupport.stream(classes.spliterator(), false)
                     .filter(each -> each.path("driver").asText().equals(storage.getProvisioner()))
-                    .min(Comparator.comparing((JsonNode each) -> !preferred.contains(name(each)))
+                    .min(Comparator.comparing((JsonNode each) -> !preferred.contains(objectName(each)))
                             .thenComparing(each -> !isDefault(each))
-                            .thenComparing(CsiSnapshotter::name))
-                    .map(CsiSnapshotter::name);
+                            .thenComparing(CsiSnapshotter::objectName))
+                    .map(CsiSnapshotter::objectName);
         } catch (KubernetesClientException e) {
-            if (e.getCode() == NOT_FOUND) {
+            if (e.getCode() == HTTP_NOT_FOUND) {
                 return Optional.empty();
             }
             throw e;
@@ -83,7 +83,7 @@ final class CsiSnapshotter {
                 .equals("true");
     }
 
-    private static String name(JsonNode object) {
+    private static String objectName(JsonNode object) {
         return object.path("metadata").path("name").asText();
     }
 
@@ -91,17 +91,17 @@ final class CsiSnapshotter {
      * Deletes the snapshot, unless it belongs to a Backup in another namespace: the backup that references it is
      * untrusted.
      *
-     * @param homeNamespace the namespace of the Backup
+     * @param backupNamespace the namespace of the Backup
      */
-    static void release(ClusterClient api, String content, String homeNamespace) {
-        ObjectPath path = VolumeSnapshots.contentPath(content);
+    static void deleteSnapshotContent(ClusterClient api, String contentName, String backupNamespace) {
+        ObjectPath path = VolumeSnapshots.contentPath(contentName);
         ObjectNode released = ObjectJson.newObject();
         released.withObject("/spec").put("deletionPolicy", "Delete");
         sendUninterruptibly(() -> {
             JsonNode labels =
                     api.read(path.url(), JsonNode.class).path("metadata").path("labels");
-            if (labels.path(VolumeSnapshots.LABEL).asText().equals(homeNamespace)) {
-                api.send("PATCH", path.url(), MERGE_PATCH, released, JsonNode.class);
+            if (labels.path(VolumeSnapshots.BACKUP_SNAPSHOT_LABEL).asText().equals(backupNamespace)) {
+                api.send("PATCH", path.url(), MERGE_PATCH_MEDIA_TYPE, released, JsonNode.class);
                 delete(api, path);
             }
         });
@@ -128,7 +128,7 @@ final class CsiSnapshotter {
         try {
             request.run();
         } catch (KubernetesClientException e) {
-            if (e.getCode() != NOT_FOUND) {
+            if (e.getCode() != HTTP_NOT_FOUND) {
                 throw e;
             }
         } finally {

@@ -33,166 +33,177 @@ import org.jspecify.annotations.Nullable;
 /** Writes the files of volumes and the output of commands to one run. Thread-safe. */
 final class DataCapture {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration POD_START_TIMEOUT = Duration.ofMinutes(5);
 
     private final KubernetesClient client;
     private final ClusterClient api;
-    private final DataMover mover;
-    private final String homeNamespace;
+    private final DataMover dataMover;
+    private final String backupNamespace;
     private final List<Hook> preHooks;
-    private final RunWriter run;
-    private final TransferMeter meter;
-    private final ExecPods pods;
-    private final DataEntries entries;
-    private final DataProgress progress;
+    private final RunWriter runWriter;
+    private final TransferMeter transferMeter;
+    private final ExecPods execPods;
+    private final DataEntries dataEntries;
+    private final DataProgress dataProgress;
 
     DataCapture(
             KubernetesClient client,
             ClusterClient api,
-            DataMover mover,
+            DataMover dataMover,
             Backup backup,
-            RunWriter run,
-            TransferMeter meter) {
+            RunWriter runWriter,
+            TransferMeter transferMeter) {
         this.client = client;
         this.api = api;
-        this.mover = mover;
-        this.homeNamespace = backup.getMetadata().getNamespace();
+        this.dataMover = dataMover;
+        this.backupNamespace = backup.getMetadata().getNamespace();
         this.preHooks = Optional.ofNullable(backup.getSpec().hooks())
                 .map(Backup.Hooks::pre)
                 .orElse(List.of());
-        this.run = run;
-        this.meter = meter;
-        this.entries = new DataEntries(run);
-        this.progress = new DataProgress(meter);
-        this.pods = new ExecPods(
-                client, runId().toString(), new ExecPods.Requester("BackupRun", homeNamespace, runId().name()), mover);
+        this.runWriter = runWriter;
+        this.transferMeter = transferMeter;
+        this.dataEntries = new DataEntries(runWriter);
+        this.dataProgress = new DataProgress(transferMeter);
+        this.execPods = new ExecPods(
+                client,
+                runId().toString(),
+                new ExecPods.Requester("BackupRun", backupNamespace, runId().name()),
+                dataMover);
     }
 
-    String homeNamespace() {
-        return homeNamespace;
+    String backupNamespace() {
+        return backupNamespace;
     }
 
     RunId runId() {
-        return run.id().unqualified();
+        return runWriter.id().withoutClusterSuffix();
     }
 
     /** Sets the number of volumes and commands that will be copied. */
-    void expectStreams(long count) {
-        progress.expectTransfers(count);
+    void setExpectedStreamCount(long count) {
+        dataProgress.setExpectedTransferCount(count);
     }
 
     /** Returns whether a failure has left an incomplete entry in the run, which then must not be committed. */
     boolean isIncomplete(DataPath path) {
-        return entries.isIncomplete(path);
+        return dataEntries.isIncomplete(path);
     }
 
     int parallelism() {
-        return mover.parallelism();
+        return dataMover.parallelism();
     }
 
     void captureCommand(Command command, Consumer<String> warnings) {
 
-        String namespace = Objects.requireNonNullElse(command.namespace(), homeNamespace);
-        DataPath path = new DataPath(DataPath.COMMANDS, namespace, command.name());
+        String namespace = Objects.requireNonNullElse(command.namespace(), backupNamespace);
+        DataPath path = new DataPath(DataPath.COMMANDS_KIND, namespace, command.name());
         String image = command.image();
         if (image == null) {
-            Pod pod = pods.awaitReadyPod(namespace, Objects.requireNonNull(command.podSelector()), Duration.ZERO);
+            Pod pod = execPods.awaitReadyPod(namespace, Objects.requireNonNull(command.podSelector()), Duration.ZERO);
             streamCommandOutput(ExecPods.resolveContainer(pod, command.container()), command.dump(), path, warnings);
         } else {
             List<io.fabric8.kubernetes.api.model.EnvVar> environment =
                     Objects.requireNonNullElse(command.env(), List.of());
-            try (HelperPod pod =
-                    pods.start(HelperPodSpecs.withImage(namespace, image, environment), PodUser.NOBODY, TIMEOUT)) {
+            try (HelperPod pod = execPods.start(
+                    HelperPodSpecs.buildIdlePod(namespace, image, environment), PodUser.NOBODY, POD_START_TIMEOUT)) {
                 streamCommandOutput(pod.container(), command.dump(), path, warnings);
             }
         }
-        entries.addDescriptor(path, api.toTree(command));
-        progress.finish(path);
+        dataEntries.addDescriptor(path, api.toTree(command));
+        dataProgress.finish(path);
     }
 
     /** Adds a volume whose data is in a snapshot. */
     void addSnapshot(SelectedVolume volume, ObjectNode snapshot) {
-        entries.addDescriptor(volume.path(), ((ObjectNode) api.toTree(volume.settings())).set("snapshot", snapshot));
+        dataEntries.addDescriptor(
+                volume.path(), ((ObjectNode) api.toTree(volume.settings())).set("snapshot", snapshot));
     }
 
     /** Reads the files of the volume itself. */
-    FileCopy copyFiles(SelectedVolume volume) {
+    VolumeFileCopy copyFiles(SelectedVolume volume) {
 
         DataPath path = volume.path();
-        Optional<Pod> workload = pods.findPodUsing(path.namespace(), path.name());
-        if (workload.isPresent() && volume.claim().getSpec().getAccessModes().contains("ReadWriteOncePod")) {
-            throw inUseError(path, workload.get());
+        Optional<Pod> workload = execPods.findPodUsingPvc(path.namespace(), path.name());
+        if (workload.isPresent() && volume.pvc().getSpec().getAccessModes().contains("ReadWriteOncePod")) {
+            throw volumeInUseException(path, workload.get());
         }
-        Pod desired = HelperPodSpecs.withVolume(
+        Pod desired = HelperPodSpecs.buildVolumePod(
                 path.namespace(), dataMoverImage(volume), path.name(), true, workload.orElse(null));
-        FileCopy.Mount inUse = preHooks.stream()
-                        .anyMatch(hook -> hook.namespaceOr(homeNamespace).equals(path.namespace()))
-                ? FileCopy.Mount.FROZEN
-                : FileCopy.Mount.LIVE;
+        VolumeFileCopy.MountMode inUse = preHooks.stream()
+                        .anyMatch(hook -> hook.namespaceOr(backupNamespace).equals(path.namespace()))
+                ? VolumeFileCopy.MountMode.FROZEN
+                : VolumeFileCopy.MountMode.LIVE;
         return copyVolume(
                 volume,
                 desired,
                 workload,
-                workload.filter(pod -> !ExecPods.isHelperPod(pod)).isPresent() ? inUse : FileCopy.Mount.UNUSED,
-                TIMEOUT);
+                workload.filter(pod -> !ExecPods.isHelperPod(pod)).isPresent()
+                        ? inUse
+                        : VolumeFileCopy.MountMode.UNUSED,
+                POD_START_TIMEOUT);
     }
 
     /** Reads the files of a clone, to be stored as those of the original. */
-    FileCopy copyFiles(SelectedVolume volume, VolumeClone clone, Duration timeout) {
+    VolumeFileCopy copyFiles(SelectedVolume volume, VolumeClone clone, Duration timeout) {
 
         DataPath path = volume.path();
-        Optional<Pod> workload = pods.findPodUsing(path.namespace(), path.name());
+        Optional<Pod> workload = execPods.findPodUsingPvc(path.namespace(), path.name());
         return copyVolume(
                 volume,
-                clone.dataMoverPod(dataMoverImage(volume), workload.orElse(null)),
+                clone.buildDataMoverPod(dataMoverImage(volume), workload.orElse(null)),
                 workload,
-                FileCopy.Mount.CLONE,
+                VolumeFileCopy.MountMode.CLONE,
                 timeout);
     }
 
     private String dataMoverImage(SelectedVolume volume) {
-        return mover.imageFor(volume.settings().image(), volume.settings().image());
+        return dataMover.imageFor(volume.settings().image(), volume.settings().image());
     }
 
     /** @param workload the pod that mounts the original */
-    private FileCopy copyVolume(
-            SelectedVolume volume, Pod desired, Optional<Pod> workload, FileCopy.Mount mount, Duration timeout) {
+    private VolumeFileCopy copyVolume(
+            SelectedVolume volume,
+            Pod desired,
+            Optional<Pod> workload,
+            VolumeFileCopy.MountMode mount,
+            Duration timeout) {
         DataPath path = volume.path();
-        FileCopy copy = new FileCopy(
+        VolumeFileCopy copy = new VolumeFileCopy(
                 volume,
                 mount,
                 dataMoverImage(volume),
-                mover,
-                entries,
-                bytes -> progress.addTransferredBytes(path, bytes));
+                dataMover,
+                dataEntries,
+                bytes -> dataProgress.addTransferredBytes(path, bytes));
         try {
             return Disruptions.retry(
-                    () -> copyOnce(path, copy, desired, workload, timeout), () -> !entries.hasStream(path));
+                    () -> copyOnce(path, copy, desired, workload, timeout), () -> !dataEntries.hasStream(path));
         } catch (BackupException e) {
             if (copy.hasStartedUpload() && Disruptions.isDisruption(e)) {
-                entries.markIncomplete(path);
+                dataEntries.markIncomplete(path);
             }
             throw e;
         } finally {
-            progress.finish(path);
+            dataProgress.finish(path);
         }
     }
 
-    private FileCopy copyOnce(DataPath path, FileCopy copy, Pod desired, Optional<Pod> workload, Duration timeout) {
+    private VolumeFileCopy copyOnce(
+            DataPath path, VolumeFileCopy copy, Pod desired, Optional<Pod> workload, Duration timeout) {
         PodUser user = workload.flatMap(pod -> PodUser.of(pod, path.name())).orElse(null);
         try {
-            HelperPod first = pods.start(desired, Objects.requireNonNullElse(user, PodUser.NOBODY), timeout);
+            HelperPod first = execPods.start(desired, Objects.requireNonNullElse(user, PodUser.NOBODY), timeout);
             try (VolumeFiles files = new VolumeFiles(client, first)) {
                 if (user != null) {
                     return readFiles(path, copy, files, user);
                 }
                 user = files.findNonRootOwner().orElse(null);
-                if (files.isRoot() || user == null) {
-                    return readFiles(path, copy, files, files.isRoot() ? user : PodUser.NOBODY);
+                if (files.runsAsRoot() || user == null) {
+                    return readFiles(path, copy, files, files.runsAsRoot() ? user : PodUser.NOBODY);
                 }
             }
             // Without root, only the files' owner is guaranteed to have read access.
-            HelperPod second = pods.start(desired, user, timeout);
+            HelperPod second = execPods.start(desired, user, timeout);
             try (VolumeFiles files = new VolumeFiles(client, second)) {
                 return readFiles(path, copy, files, user);
             }
@@ -201,7 +212,7 @@ final class DataCapture {
         }
     }
 
-    private static BackupException inUseError(DataPath path, Pod pod) {
+    private static BackupException volumeInUseException(DataPath path, Pod pod) {
         String message =
                 "PVC %s/%s has the access mode ReadWriteOncePod and is mounted by pod %s, so no other pod can read its files"
                         .formatted(
@@ -215,12 +226,12 @@ final class DataCapture {
                                 + ": create a VolumeSnapshotClass for its driver, back it up with a command in that pod, or stop the pod");
     }
 
-    private FileCopy readFiles(DataPath path, FileCopy copy, VolumeFiles files, @Nullable PodUser user)
+    private VolumeFileCopy readFiles(DataPath path, VolumeFileCopy copy, VolumeFiles files, @Nullable PodUser user)
             throws IOException {
-        if (progress.needsSize(parallelism())) {
-            files.estimateSize().ifPresent(bytes -> progress.setRemaining(path, bytes));
+        if (dataProgress.needsSizeEstimate(parallelism())) {
+            files.estimateSize().ifPresent(bytes -> dataProgress.setRemainingBytes(path, bytes));
         }
-        copy.read(files, user);
+        copy.copyFiles(files, user);
         return copy;
     }
 
@@ -229,13 +240,13 @@ final class DataCapture {
         try {
             if (AcknowledgedCommand.isSupported(client, container)) {
                 try (AcknowledgedCommand running = AcknowledgedCommand.start(client, container, command)) {
-                    entries.addStream(path, meter.countingStream(running.output()));
+                    dataEntries.addStream(path, transferMeter.countingStream(running.output()));
                 }
             } else {
                 warnings.accept("%s: %s has no sh, so the output may be truncated; use an image with a shell"
                         .formatted(path, container));
                 try (RunningCommand running = RunningCommand.start(client, container, command, false)) {
-                    entries.addStream(path, meter.countingStream(running.output()));
+                    dataEntries.addStream(path, transferMeter.countingStream(running.output()));
                 }
             }
         } catch (IOException e) {

@@ -19,12 +19,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Adds application data to a run, one stream at a time, because each takes large buffers. Thread-safe. */
 final class DataEntries {
 
-    private final RunWriter run;
+    private final RunWriter runWriter;
     private final Set<DataPath> streamedPaths = ConcurrentHashMap.newKeySet();
     private final Set<DataPath> incompletePaths = ConcurrentHashMap.newKeySet();
 
-    DataEntries(RunWriter run) {
-        this.run = run;
+    DataEntries(RunWriter runWriter) {
+        this.runWriter = runWriter;
     }
 
     /** Returns whether a stream was begun, which cannot be repeated within the run. */
@@ -51,22 +51,22 @@ final class DataEntries {
         output.unread(first);
         streamedPaths.add(path);
         markIncomplete(path);
-        run.add(path.dataPath(), output);
+        runWriter.add(path.dataPath(), output);
     }
 
     Optional<VolumeWriter> beginVolume(DataPath path) {
-        return run.beginVolume(path.qualifiedName());
+        return runWriter.beginVolume(path.qualifiedName());
     }
 
     void addTree(DataPath path, StoredVolume volume) {
         markIncomplete(path);
-        run.add(path.treePath(), volume.tree().getBytes(US_ASCII));
+        runWriter.add(path.treePath(), volume.tree().getBytes(US_ASCII));
     }
 
     /** Completes the data with its descriptor. */
     void addDescriptor(DataPath path, JsonNode descriptor) {
         markIncomplete(path);
-        run.add(path.descriptorPath(), ObjectJson.write(descriptor));
+        runWriter.add(path.descriptorPath(), ObjectJson.write(descriptor));
         incompletePaths.remove(path);
     }
 }

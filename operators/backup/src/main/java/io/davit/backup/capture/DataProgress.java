@@ -8,48 +8,49 @@ import java.util.Map;
 /** Estimates the total size of a run that has no previous one, as soon as all remaining transfers have begun. Thread-safe. */
 final class DataProgress {
 
-    private final TransferMeter meter;
+    private final TransferMeter transferMeter;
 
     /** The bytes that each unfinished transfer has left; absent until its size is known. */
-    private final Map<DataPath, Long> remainingBytes = new HashMap<>();
+    private final Map<DataPath, Long> remainingBytesByPath = new HashMap<>();
 
-    private long pendingTransfers;
+    private long pendingTransferCount;
 
-    DataProgress(TransferMeter meter) {
-        this.meter = meter;
+    DataProgress(TransferMeter transferMeter) {
+        this.transferMeter = transferMeter;
     }
 
-    synchronized void expectTransfers(long count) {
-        pendingTransfers = count;
+    synchronized void setExpectedTransferCount(long count) {
+        pendingTransferCount = count;
     }
 
     /** Returns whether a volume's size can contribute to the estimate. */
-    synchronized boolean needsSize(int parallelism) {
-        return pendingTransfers <= parallelism && meter.currentProgress().totalBytes() == null;
+    synchronized boolean needsSizeEstimate(int parallelism) {
+        return pendingTransferCount <= parallelism
+                && transferMeter.currentProgress().totalBytes() == null;
     }
 
-    synchronized void setRemaining(DataPath path, long bytes) {
-        remainingBytes.put(path, bytes);
+    synchronized void setRemainingBytes(DataPath path, long bytes) {
+        remainingBytesByPath.put(path, bytes);
         updateEstimate();
     }
 
     synchronized void addTransferredBytes(DataPath path, long bytes) {
-        remainingBytes.computeIfPresent(path, (_, left) -> Math.max(0, left - bytes));
-        meter.addBytes(bytes);
+        remainingBytesByPath.computeIfPresent(path, (_, left) -> Math.max(0, left - bytes));
+        transferMeter.addBytes(bytes);
     }
 
     synchronized void finish(DataPath path) {
-        pendingTransfers--;
-        remainingBytes.remove(path);
+        pendingTransferCount--;
+        remainingBytesByPath.remove(path);
         updateEstimate();
     }
 
     private void updateEstimate() {
-        if (pendingTransfers > 0
-                && remainingBytes.size() >= pendingTransfers
-                && meter.currentProgress().totalBytes() == null) {
-            meter.setExpectedBytes(meter.currentProgress().bytesDone()
-                    + remainingBytes.values().stream()
+        if (pendingTransferCount > 0
+                && remainingBytesByPath.size() >= pendingTransferCount
+                && transferMeter.currentProgress().totalBytes() == null) {
+            transferMeter.setExpectedBytes(transferMeter.currentProgress().bytesDone()
+                    + remainingBytesByPath.values().stream()
                             .mapToLong(Long::longValue)
                             .sum());
         }

@@ -13,7 +13,7 @@ import java.util.Set;
  */
 final class DefaultExclusions {
 
-    private static final Set<String> RESOURCES = Set.of(
+    private static final Set<String> EXCLUDED_RESOURCES = Set.of(
             "events",
             "events.events.k8s.io",
             "leases.coordination.k8s.io",
@@ -35,7 +35,7 @@ final class DefaultExclusions {
             "pods",
             "!" + ExecPods.HELPER_LABEL,
             "persistentvolumeclaims",
-            "!" + VolumeSnapshots.LABEL,
+            "!" + VolumeSnapshots.BACKUP_SNAPSHOT_LABEL,
             "endpoints",
             "endpoints.kubernetes.io/managed-by!=endpoint-controller",
             "endpointslices.discovery.k8s.io",
@@ -44,18 +44,18 @@ final class DefaultExclusions {
             "apiservices.apiregistration.k8s.io",
             "!kube-aggregator.kubernetes.io/automanaged",
             "volumesnapshots.snapshot.storage.k8s.io",
-            "!" + VolumeSnapshots.LABEL,
+            "!" + VolumeSnapshots.BACKUP_SNAPSHOT_LABEL,
             "volumesnapshotcontents.snapshot.storage.k8s.io",
-            "!" + VolumeSnapshots.LABEL);
+            "!" + VolumeSnapshots.BACKUP_SNAPSHOT_LABEL);
 
-    private static final Set<String> OBJECTS =
+    private static final Set<String> EXCLUDED_OBJECTS =
             Set.of("endpoints/default/kubernetes", "endpointslices.discovery.k8s.io/default/kubernetes");
 
     private DefaultExclusions() {}
 
     /** @param resource such as {@code leases.coordination.k8s.io} */
     static boolean excludesResource(String resource) {
-        return RESOURCES.contains(resource);
+        return EXCLUDED_RESOURCES.contains(resource);
     }
 
     /** Returns whether the API group serves only live metrics. */
@@ -69,7 +69,7 @@ final class DefaultExclusions {
     }
 
     static boolean excludesObject(ObjectPath object) {
-        return OBJECTS.contains(object.toString())
+        return EXCLUDED_OBJECTS.contains(object.toString())
                 || (object.plural().equals("configmaps") && object.name().equals("kube-root-ca.crt"));
     }
 }

@@ -32,7 +32,8 @@ record ListRequest(
 
     /** Returns whether an object of the response belongs in the backup. */
     boolean includes(ObjectPath object) {
-        String owner = object.resource().equals(SourceSelector.NAMESPACES) ? object.name() : object.namespace();
+        String owner =
+                object.resource().equals(SourceSelector.NAMESPACES_RESOURCE) ? object.name() : object.namespace();
         return (explicit || !DefaultExclusions.excludesObject(object))
                 && (scope == null || owner == null || scope.contains(owner));
     }
@@ -43,16 +44,16 @@ record ListRequest(
     String url(String extraQuery) {
         List<String> query = new ArrayList<>();
         if (!labelSelector.isEmpty()) {
-            query.add("labelSelector=" + encode(labelSelector));
+            query.add("labelSelector=" + urlEncode(labelSelector));
         }
         if (name != null) {
-            query.add("fieldSelector=" + encode("metadata.name=" + name));
+            query.add("fieldSelector=" + urlEncode("metadata.name=" + name));
         }
         query.add(extraQuery);
         return resource.path(namespace) + "?" + String.join("&", query);
     }
 
-    static String encode(String text) {
+    static String urlEncode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 

@@ -23,28 +23,28 @@ final class NamespaceScope {
 
     private final List<String> explicitNames;
     private final boolean clusterWide;
-    private final @Nullable Set<String> selected;
-    private final @Nullable Predicate<String> excluded;
+    private final @Nullable Set<String> selectedNamespaces;
+    private final @Nullable Predicate<String> isExcluded;
 
     /**
-     * @param selected null for all namespaces that are not excluded
+     * @param selectedNamespaces null for all namespaces that are not excluded
      */
     private NamespaceScope(
             List<String> explicitNames,
             boolean clusterWide,
-            @Nullable Set<String> selected,
-            @Nullable Predicate<String> excluded) {
+            @Nullable Set<String> selectedNamespaces,
+            @Nullable Predicate<String> isExcluded) {
         this.explicitNames = explicitNames;
         this.clusterWide = clusterWide;
-        this.selected = selected;
-        this.excluded = excluded;
+        this.selectedNamespaces = selectedNamespaces;
+        this.isExcluded = isExcluded;
     }
 
     /**
-     * @param homeNamespace the Backup's namespace
+     * @param backupNamespace the Backup's namespace
      * @param existing lists the cluster's namespaces; called only for patterns and label selectors
      */
-    static NamespaceScope of(Source source, String homeNamespace, Supplier<Stream<Namespace>> existing) {
+    static NamespaceScope of(Source source, String backupNamespace, Supplier<Stream<Namespace>> existing) {
         List<String> exclusions = Objects.requireNonNullElse(source.excludedNamespaces(), List.of());
         Predicate<String> excluded = NamespacePatterns.matcher(exclusions);
         if (source.cluster()) {
@@ -52,7 +52,7 @@ final class NamespaceScope {
         }
         List<String> items = source.namespaces() != null && !source.namespaces().isEmpty()
                 ? source.namespaces()
-                : List.of(source.namespaceSelector() == null ? homeNamespace : "*");
+                : List.of(source.namespaceSelector() == null ? backupNamespace : "*");
         List<String> names = items.stream()
                 .filter(item -> !NamespacePatterns.isPattern(item) && !excluded.test(item))
                 .toList();
@@ -76,14 +76,14 @@ final class NamespaceScope {
                 });
         for (String name : names) {
             if (!found.contains(name)) {
-                throw notFound(name);
+                throw namespaceNotFoundException(name);
             }
         }
         return new NamespaceScope(
                 names.stream().filter(selected::contains).toList(), hasPattern && !selected.isEmpty(), selected, null);
     }
 
-    static BackupException notFound(String namespace) {
+    static BackupException namespaceNotFoundException(String namespace) {
         return new BackupException(
                 "NamespaceNotFound",
                 "cannot back up namespace " + namespace + ": it does not exist or is being deleted");
@@ -100,14 +100,15 @@ final class NamespaceScope {
     }
 
     boolean isAllNamespaces() {
-        return selected == null && excluded == null;
+        return selectedNamespaces == null && isExcluded == null;
     }
 
     boolean isEmpty() {
-        return selected != null && selected.isEmpty();
+        return selectedNamespaces != null && selectedNamespaces.isEmpty();
     }
 
     boolean contains(String namespace) {
-        return (selected == null || selected.contains(namespace)) && (excluded == null || !excluded.test(namespace));
+        return (selectedNamespaces == null || selectedNamespaces.contains(namespace))
+                && (isExcluded == null || !isExcluded.test(namespace));
     }
 }

@@ -35,8 +35,8 @@ import java.util.stream.Stream;
 final class ObjectCapture {
 
     private static final int MAX_ATTEMPTS = 4;
-    private static final int PROGRESS_INTERVAL = 5_000;
-    private static final String API_SERVICES = "/apis/apiregistration.k8s.io/v1/apiservices";
+    private static final int PROGRESS_INTERVAL_OBJECTS = 5_000;
+    private static final String API_SERVICES_PATH = "/apis/apiregistration.k8s.io/v1/apiservices";
 
     private final ClusterClient api;
 
@@ -75,7 +75,7 @@ final class ObjectCapture {
                     return toResult(snapshot.get(), sources, writeObjects(snapshot.get(), run, progress, written));
                 }
             }
-            backoff();
+            sleepBeforeRetry();
         }
     }
 
@@ -109,25 +109,26 @@ final class ObjectCapture {
         String revision = consistentLister.currentRevision();
         ApiResources discovery = api.discover();
         List<ApiResource> served = discovery.resources();
-        sources.forEach(source -> SourceSelector.rejectUnknown(source, discovery));
-        List<ListRequest> parts = scopes.entrySet().stream()
-                .flatMap(each -> SourceSelector.listRequests(each.getKey(), each.getValue(), served).stream())
+        sources.forEach(source -> SourceSelector.rejectUnknownResources(source, discovery));
+        List<ListRequest> requests = scopes.entrySet().stream()
+                .flatMap(each -> SourceSelector.toListRequests(each.getKey(), each.getValue(), served).stream())
                 .distinct()
                 .toList();
-        progress.accept("reading %d lists at revision %s".formatted(parts.size(), revision));
+        progress.accept("reading %d lists at revision %s".formatted(requests.size(), revision));
         try {
-            List<ListResult> lists = consistentLister.read(parts, revision, !lastAttempt);
-            Optional<ListResult> definitions = listCrds(consistentLister, sources, served, revision, !lastAttempt);
-            if (lastAttempt || definitions.stream().allMatch(list -> CrdDiscoveryCheck.areServed(list, served))) {
+            List<ListResult> lists = consistentLister.read(requests, revision, !lastAttempt);
+            Optional<ListResult> crdList = listCrds(consistentLister, sources, served, revision, !lastAttempt);
+            if (lastAttempt
+                    || crdList.stream().allMatch(list -> CrdDiscoveryCheck.areAllCrdsDiscovered(list, served))) {
                 rejectMissingNamespaces(lists);
                 List<MissingResource> missing = Stream.concat(
                                 sources.stream()
                                         .flatMap(
                                                 source -> SourceSelector.unavailableGroups(source, discovery).stream()),
-                                consistentLister.missing().stream())
+                                consistentLister.missingResources().stream())
                         .toList();
                 return Optional.of(
-                        new ListSnapshot(revision, lists, definitions, listAggregatedResources(served), missing));
+                        new ListSnapshot(revision, lists, crdList, listAggregatedResources(served), missing));
             }
         } catch (StaleRevisionException e) {
             progress.accept("starting over, because " + e.getMessage());
@@ -135,7 +136,7 @@ final class ObjectCapture {
         return Optional.empty();
     }
 
-    private static void backoff() {
+    private static void sleepBeforeRetry() {
         try {
             TimeUnit.MILLISECONDS.sleep(500);
         } catch (InterruptedException e) {
@@ -150,14 +151,15 @@ final class ObjectCapture {
             List<ApiResource> served,
             String revision,
             boolean strict) {
-        boolean unwanted = sources.stream()
+        boolean crdsExcluded = sources.stream()
                 .allMatch(source ->
-                        !ResourceFilter.of(null, source.excludedResources()).includes(SourceSelector.CRDS));
+                        !ResourceFilter.of(null, source.excludedResources()).includes(SourceSelector.CRDS_RESOURCE));
         return served.stream()
-                .filter(resource -> !unwanted && ObjectPath.resource(resource).equals(SourceSelector.CRDS))
+                .filter(resource ->
+                        !crdsExcluded && ObjectPath.resource(resource).equals(SourceSelector.CRDS_RESOURCE))
                 .findFirst()
                 .map(resource -> new ListRequest(resource, null, "", null, false))
-                .flatMap(part -> consistentLister.read(List.of(part), revision, strict).stream()
+                .flatMap(request -> consistentLister.read(List.of(request), revision, strict).stream()
                         .findFirst());
     }
 
@@ -169,7 +171,7 @@ final class ObjectCapture {
     static void rejectEmpty(List<Source> sources, Set<String> found) {
         // The Namespace objects are backed up regardless of their labels.
         boolean selected = sources.stream().allMatch(source -> source.selector() != null && !source.cluster());
-        if (found.isEmpty() || (selected && found.equals(Set.of(SourceSelector.NAMESPACES)))) {
+        if (found.isEmpty() || (selected && found.equals(Set.of(SourceSelector.NAMESPACES_RESOURCE)))) {
             throw new BackupException("Empty", "the sources match no object, and empty backups are rejected");
         }
     }
@@ -185,7 +187,7 @@ final class ObjectCapture {
                     }
                 });
                 if (found.isEmpty()) {
-                    throw NamespaceScope.notFound(namespace);
+                    throw NamespaceScope.namespaceNotFoundException(namespace);
                 }
             }
         }
@@ -195,7 +197,7 @@ final class ObjectCapture {
     private Set<String> listAggregatedResources(List<ApiResource> served) {
         try {
             Set<String> versions = new HashSet<>();
-            for (JsonNode service : api.read(API_SERVICES, JsonNode.class).path("items")) {
+            for (JsonNode service : api.read(API_SERVICES_PATH, JsonNode.class).path("items")) {
                 JsonNode spec = service.path("spec");
                 if (!spec.path("service").isMissingNode()
                         && !spec.path("service").isNull()) {
@@ -228,7 +230,7 @@ final class ObjectCapture {
                     listener.accept(path);
                     run.add(path.path(), json);
                     counts.merge(path.resource(), 1L, Long::sum);
-                    if (written.size() % PROGRESS_INTERVAL == 0) {
+                    if (written.size() % PROGRESS_INTERVAL_OBJECTS == 0) {
                         progress.accept("backed up %d objects".formatted(written.size()));
                     }
                 }
@@ -236,7 +238,7 @@ final class ObjectCapture {
         }
         Set<String> used = Set.copyOf(counts.keySet());
         snapshot.crds()
-                .ifPresent(definitions -> definitions.forEachObject((path, json) -> {
+                .ifPresent(crdList -> crdList.forEachObject((path, json) -> {
                     if (used.contains(path.name()) && written.add(path.path())) {
                         run.add(path.path(), json);
                         counts.merge(path.resource(), 1L, Long::sum);

@@ -29,8 +29,8 @@ final class PendingSnapshot implements AutoCloseable {
     private final String uid;
     private final String snapshotClass;
     private final Backup.Snapshots timeouts;
-    private final String homeNamespace;
-    private final RunId run;
+    private final String backupNamespace;
+    private final RunId runId;
     private final long createdNanos = System.nanoTime();
     private @Nullable String contentName;
     private boolean retained;
@@ -38,39 +38,39 @@ final class PendingSnapshot implements AutoCloseable {
     /**
      * Creates the VolumeSnapshot.
      *
-     * @param homeNamespace the namespace of the Backup; only runs of that namespace may release the snapshot
-     * @param run the run that owns the snapshot, which must be {@linkplain UncommittedSnapshots#commitOrDelete settled} when the
+     * @param backupNamespace the namespace of the Backup; only runs of that namespace may release the snapshot
+     * @param runId the run that owns the snapshot, which must be {@linkplain UncommittedSnapshots#commitOrDelete settled} when the
      *     run completes
      */
     PendingSnapshot(
             ClusterClient api,
-            PersistentVolumeClaim claim,
+            PersistentVolumeClaim pvc,
             String snapshotClass,
             Backup.Snapshots timeouts,
-            String homeNamespace,
-            RunId run) {
+            String backupNamespace,
+            RunId runId) {
         this.timeouts = timeouts;
         this.api = api;
         this.snapshotClass = snapshotClass;
-        this.homeNamespace = homeNamespace;
-        this.run = run;
-        this.path = VolumeSnapshots.snapshotPath(claim.getMetadata().getNamespace(), "davit-" + UUID.randomUUID());
-        ObjectNode desired = withMarkerLabel("true", run);
+        this.backupNamespace = backupNamespace;
+        this.runId = runId;
+        this.path = VolumeSnapshots.snapshotPath(pvc.getMetadata().getNamespace(), "davit-" + UUID.randomUUID());
+        ObjectNode desired = withMarkerLabel("true", runId);
         desired.put("apiVersion", VolumeSnapshots.API_VERSION).put("kind", "VolumeSnapshot");
         desired.withObject("/metadata").put("name", path.name());
         desired.withObject("/spec")
                 .put("volumeSnapshotClassName", snapshotClass)
                 .putObject("source")
-                .put("persistentVolumeClaimName", claim.getMetadata().getName());
+                .put("persistentVolumeClaimName", pvc.getMetadata().getName());
         this.uid = api.send("POST", path.listUrl(), CsiSnapshotter.JSON_MEDIA_TYPE, desired, JsonNode.class)
                 .at("/metadata/uid")
                 .asText();
     }
 
-    private static ObjectNode withMarkerLabel(String label, RunId run) {
+    private static ObjectNode withMarkerLabel(String label, RunId runId) {
         ObjectNode object = ObjectJson.newObject();
-        object.withObject("/metadata/labels").put(VolumeSnapshots.LABEL, label);
-        object.withObject("/metadata/annotations").put(VolumeSnapshots.UNCOMMITTED_ANNOTATION, run.toString());
+        object.withObject("/metadata/labels").put(VolumeSnapshots.BACKUP_SNAPSHOT_LABEL, label);
+        object.withObject("/metadata/annotations").put(VolumeSnapshots.UNCOMMITTED_ANNOTATION, runId.toString());
         return object;
     }
 
@@ -83,8 +83,8 @@ final class PendingSnapshot implements AutoCloseable {
     }
 
     /** Waits until later writes no longer affect the snapshot. The driver may still be uploading it. */
-    void awaitTaken() {
-        await(
+    void awaitCreated() {
+        awaitStatus(
                 "taken",
                 createdNanos,
                 Duration.ofSeconds(timeouts.creationTimeoutSeconds()),
@@ -94,14 +94,14 @@ final class PendingSnapshot implements AutoCloseable {
 
     /** Waits until volumes can be created from the snapshot, and returns its status. */
     JsonNode awaitReady() {
-        return await(
+        return awaitStatus(
                 "ready",
                 System.nanoTime(),
                 Duration.ofSeconds(timeouts.readyTimeoutSeconds()),
                 status -> status.path("readyToUse").asBoolean());
     }
 
-    private JsonNode await(String state, long since, Duration timeout, Predicate<JsonNode> condition) {
+    private JsonNode awaitStatus(String state, long since, Duration timeout, Predicate<JsonNode> condition) {
         while (true) {
             JsonNode snapshot = Disruptions.retry(() -> api.read(path.url(), JsonNode.class));
             if (!snapshot.at("/metadata/uid").asText().equals(uid)) {
@@ -138,26 +138,30 @@ final class PendingSnapshot implements AutoCloseable {
     }
 
     private JsonNode setDeletionPolicy(String name, String policy) {
-        ObjectNode patch = withMarkerLabel(homeNamespace, run);
+        ObjectNode patch = withMarkerLabel(backupNamespace, runId);
         patch.withObject("/spec").put("deletionPolicy", policy);
         return api.send(
-                "PATCH", VolumeSnapshots.contentPath(name).url(), CsiSnapshotter.MERGE_PATCH, patch, JsonNode.class);
+                "PATCH",
+                VolumeSnapshots.contentPath(name).url(),
+                CsiSnapshotter.MERGE_PATCH_MEDIA_TYPE,
+                patch,
+                JsonNode.class);
     }
 
     /** Keeps the VolumeSnapshotContent once it is ready, and returns the record needed to restore and release it. */
     ObjectNode retain() {
         String size = awaitReady().path("restoreSize").asText("0");
         String name = Objects.requireNonNull(contentName);
-        JsonNode kept = setDeletionPolicy(name, "Retain");
+        JsonNode content = setDeletionPolicy(name, "Retain");
         retained = true;
         ObjectNode record = ObjectJson.newObject();
         record.put("content", name);
         record.put("class", snapshotClass);
         record.put("size", size);
-        record.put("driver", kept.at("/spec/driver").asText());
-        record.put("handle", kept.at("/status/snapshotHandle").asText());
-        if (kept.path("spec").has("sourceVolumeMode")) {
-            record.put("mode", kept.at("/spec/sourceVolumeMode").asText());
+        record.put("driver", content.at("/spec/driver").asText());
+        record.put("handle", content.at("/status/snapshotHandle").asText());
+        if (content.path("spec").has("sourceVolumeMode")) {
+            record.put("mode", content.at("/spec/sourceVolumeMode").asText());
         }
         return record;
     }
@@ -166,7 +170,7 @@ final class PendingSnapshot implements AutoCloseable {
     public void close() {
         CsiSnapshotter.deleteWithClone(api, path, uid);
         if (contentName != null && !retained) {
-            CsiSnapshotter.release(api, contentName, homeNamespace);
+            CsiSnapshotter.deleteSnapshotContent(api, contentName, backupNamespace);
         }
     }
 }

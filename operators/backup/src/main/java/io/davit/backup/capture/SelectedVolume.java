@@ -11,17 +11,17 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
  * @param source the item of the Backup that selects it
  * @param explicitNamespace whether that item names the PVC's namespace, rather than matching it
  */
-record SelectedVolume(Source source, PersistentVolumeClaim claim, Volume settings, boolean explicitNamespace) {
+record SelectedVolume(Source source, PersistentVolumeClaim pvc, Volume settings, boolean explicitNamespace) {
 
-    static DataPath path(PersistentVolumeClaim claim) {
+    static DataPath path(PersistentVolumeClaim pvc) {
         return new DataPath(
-                DataPath.VOLUMES,
-                claim.getMetadata().getNamespace(),
-                claim.getMetadata().getName());
+                DataPath.VOLUMES_KIND,
+                pvc.getMetadata().getNamespace(),
+                pvc.getMetadata().getName());
     }
 
     DataPath path() {
-        return path(claim);
+        return path(pvc);
     }
 
     /** Returns whether the PVC was found in a namespace, rather than named. */

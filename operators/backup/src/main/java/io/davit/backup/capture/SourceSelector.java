@@ -18,31 +18,31 @@ import org.jspecify.annotations.Nullable;
 /** Translates a backup source into list requests. */
 final class SourceSelector {
 
-    static final String CRDS = "customresourcedefinitions.apiextensions.k8s.io";
-    static final String NAMESPACES = "namespaces";
+    static final String CRDS_RESOURCE = "customresourcedefinitions.apiextensions.k8s.io";
+    static final String NAMESPACES_RESOURCE = "namespaces";
 
     private SourceSelector() {}
 
     /**
      * @param served all resources that the cluster serves
      */
-    static List<ListRequest> listRequests(Source source, NamespaceScope scope, List<ApiResource> served) {
+    static List<ListRequest> toListRequests(Source source, NamespaceScope scope, List<ApiResource> served) {
         ResourceFilter names = ResourceFilter.of(source.resources(), source.excludedResources());
         String labels = formatSelector(source.selector());
-        List<ListRequest> parts = new ArrayList<>();
+        List<ListRequest> requests = new ArrayList<>();
         for (ApiResource resource : served) {
             String name = ObjectPath.resource(resource);
             boolean explicit = names.isExplicitlyIncluded(name);
             if (!resource.supports("list", "get")
-                    || names.excluded().stream().anyMatch(not -> ResourceFilter.matches(not, name))) {
+                    || names.excluded().stream().anyMatch(exclusion -> ResourceFilter.matches(exclusion, name))) {
                 continue;
             }
-            if (!source.cluster() && name.equals(NAMESPACES)) {
+            if (!source.cluster() && name.equals(NAMESPACES_RESOURCE)) {
                 if (scope.isClusterWide()) {
-                    parts.add(new ListRequest(resource, null, "", null, false, scope));
+                    requests.add(new ListRequest(resource, null, "", null, false, scope));
                 } else {
                     scope.explicitNames()
-                            .forEach(namespace -> parts.add(new ListRequest(resource, null, "", namespace, false)));
+                            .forEach(namespace -> requests.add(new ListRequest(resource, null, "", namespace, false)));
                 }
             } else if (explicit
                     || (names.included().isEmpty()
@@ -50,16 +50,16 @@ final class SourceSelector {
                             && !DefaultExclusions.excludesResource(name))) {
                 String selected = explicit ? labels : joinSelectors(labels, DefaultExclusions.labelSelector(name));
                 if (source.cluster() || (scope.isClusterWide() && resource.namespaced())) {
-                    parts.add(new ListRequest(
+                    requests.add(new ListRequest(
                             resource, null, selected, null, explicit, scope.isAllNamespaces() ? null : scope));
                 } else if (resource.namespaced()) {
                     scope.explicitNames()
                             .forEach(namespace ->
-                                    parts.add(new ListRequest(resource, namespace, selected, null, explicit)));
+                                    requests.add(new ListRequest(resource, namespace, selected, null, explicit)));
                 }
             }
         }
-        return parts;
+        return requests;
     }
 
     /** Returns the source's API groups that cannot be discovered because their extension API server is unavailable. */
@@ -89,7 +89,7 @@ final class SourceSelector {
     }
 
     /** Rejects unknown resources, except in API groups that cannot be discovered. */
-    static void rejectUnknown(Source source, ApiResources discovery) {
+    static void rejectUnknownResources(Source source, ApiResources discovery) {
         List<String> unknown = ResourceFilter.of(source.resources(), null).included().stream()
                 .filter(name -> discovery.resources().stream()
                         .noneMatch(resource -> ResourceFilter.matches(name, ObjectPath.resource(resource))))

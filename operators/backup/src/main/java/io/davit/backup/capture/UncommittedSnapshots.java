@@ -26,8 +26,9 @@ import org.slf4j.LoggerFactory;
 public final class UncommittedSnapshots {
 
     private static final Logger LOG = LoggerFactory.getLogger(UncommittedSnapshots.class);
-    private static final String MERGE_PATCH = "application/merge-patch+json";
-    private static final String LABEL_QUERY = "?labelSelector=" + VolumeSnapshots.LABEL.replace("/", "%2F");
+    private static final String MERGE_PATCH_MEDIA_TYPE = "application/merge-patch+json";
+    private static final String LABEL_QUERY =
+            "?labelSelector=" + VolumeSnapshots.BACKUP_SNAPSHOT_LABEL.replace("/", "%2F");
 
     private UncommittedSnapshots() {}
 
@@ -48,14 +49,15 @@ public final class UncommittedSnapshots {
      * @param committedRun empty if the run is not committed
      */
     public static void commitOrDelete(ClusterClient api, RunId id, Optional<Run> committedRun) {
-        Set<String> required = committedRun.map(Capture::snapshotContentNames).orElse(Set.of());
+        Set<String> required =
+                committedRun.map(BackupCapture::snapshotContentNames).orElse(Set.of());
         listAll(api).filter(each -> each.run().equals(id.toString())).forEach(each -> {
             if (!each.isContent()) {
                 CsiSnapshotter.deleteWithClone(api, each.path(), each.uid());
             } else if (required.contains(each.path().name())) {
-                api.send("PATCH", each.path().url(), MERGE_PATCH, removeAnnotationPatch(), JsonNode.class);
+                api.send("PATCH", each.path().url(), MERGE_PATCH_MEDIA_TYPE, removeAnnotationPatch(), JsonNode.class);
             } else {
-                CsiSnapshotter.release(api, each.path().name(), Capture.backupNamespace(id));
+                CsiSnapshotter.deleteSnapshotContent(api, each.path().name(), BackupCapture.backupNamespace(id));
             }
         });
     }

@@ -42,10 +42,10 @@ final class VolumeCapture implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeCapture.class);
     private static final int MAX_MISSING_VOLUMES = 100;
-    private static final int QUOTA_ATTEMPTS = 20;
+    private static final int MAX_QUOTA_ATTEMPTS = 20;
 
     /** A volume that has been neither backed up nor given up. */
-    private static final class Task {
+    private static final class VolumeTask {
         final SelectedVolume volume;
         VolumeMethod method = VolumeMethod.Files;
         String snapshotClass = "";
@@ -57,9 +57,9 @@ final class VolumeCapture implements AutoCloseable {
         VolumeClone clone;
 
         @Nullable
-        FileCopy files;
+        VolumeFileCopy fileCopy;
 
-        Task(SelectedVolume volume) {
+        VolumeTask(SelectedVolume volume) {
             this.volume = volume;
         }
     }
@@ -67,44 +67,44 @@ final class VolumeCapture implements AutoCloseable {
     private final ClusterClient api;
     private final CsiSnapshotter snapshotter;
     private final AccessChecker accessChecker;
-    private final DataCapture data;
-    private final ObjectNode metadata;
-    private final Consumer<String> progress;
-    private final List<Task> tasks = new CopyOnWriteArrayList<>();
+    private final DataCapture dataCapture;
+    private final ObjectNode runMetadata;
+    private final Consumer<String> progressListener;
+    private final List<VolumeTask> tasks = new CopyOnWriteArrayList<>();
     private final Set<String> permittedNamespaces = new HashSet<>();
     private @Nullable Set<String> classesWithUnclaimedVolumes;
-    private final Backup.Snapshots snapshots;
+    private final Backup.Snapshots snapshotSettings;
     private final List<DataPath> copiedVolumes = new CopyOnWriteArrayList<>();
     private final List<DataPath> failedVolumes = new ArrayList<>();
 
     /**
-     * @param metadata the run's metadata
+     * @param runMetadata the run's metadata
      */
     VolumeCapture(
             KubernetesClient client,
             ClusterClient api,
-            DataCapture data,
-            Backup.Snapshots snapshots,
-            ObjectNode metadata,
-            Consumer<String> progress) {
+            DataCapture dataCapture,
+            Backup.Snapshots snapshotSettings,
+            ObjectNode runMetadata,
+            Consumer<String> progressListener) {
         this.api = api;
         this.snapshotter = new CsiSnapshotter(client, api);
         this.accessChecker = new AccessChecker(client);
-        this.data = data;
-        this.snapshots = snapshots;
-        this.metadata = metadata;
-        this.progress = progress;
+        this.dataCapture = dataCapture;
+        this.snapshotSettings = snapshotSettings;
+        this.runMetadata = runMetadata;
+        this.progressListener = progressListener;
     }
 
     /** Chooses the method of each volume and checks its prerequisites, without changing anything. */
     void prepare(List<SelectedVolume> volumes) {
-        volumes.forEach(volume -> tasks.add(new Task(volume)));
+        volumes.forEach(volume -> tasks.add(new VolumeTask(volume)));
         runStep(tasks, this::prepare);
     }
 
-    private void prepare(Task task) {
+    private void prepare(VolumeTask task) {
         SelectedVolume volume = task.volume;
-        if (volume.claim().isMarkedForDeletion()) {
+        if (volume.pvc().isMarkedForDeletion()) {
             throw new BackupException(
                     "VolumeTerminating",
                     volume + " is being deleted, so no new pod can mount it: save its data with a command in its pod");
@@ -113,12 +113,12 @@ final class VolumeCapture implements AutoCloseable {
         Optional<String> snapshotClass = requested == VolumeMethod.Files
                 ? Optional.empty()
                 : snapshotter.findSnapshotClass(
-                        volume.claim(), Objects.requireNonNullElse(snapshots.classNames(), List.of()));
+                        volume.pvc(), Objects.requireNonNullElse(snapshotSettings.classNames(), List.of()));
         if (snapshotClass.isPresent()) {
             task.snapshotClass = snapshotClass.get();
             task.method = Objects.requireNonNullElse(requested, VolumeMethod.Snapshot);
         }
-        boolean block = "Block".equals(volume.claim().getSpec().getVolumeMode());
+        boolean block = "Block".equals(volume.pvc().getSpec().getVolumeMode());
         if (block && task.method == VolumeMethod.SnapshotCopy && volume.isDiscovered()) {
             task.method = VolumeMethod.Snapshot;
         }
@@ -160,27 +160,33 @@ final class VolumeCapture implements AutoCloseable {
 
     /** Takes the snapshots of a source's volumes, all at once, and copies the files of its other volumes. */
     void captureLive(Source source) {
-        List<Task> matching = tasks.stream()
+        List<VolumeTask> matching = tasks.stream()
                 .filter(task -> task.volume.source().equals(source))
                 .toList();
-        List<Task> withSnapshot = matching.stream()
+        List<VolumeTask> withSnapshot = matching.stream()
                 .filter(task -> task.method != VolumeMethod.Files)
                 .toList();
         runStep(
                 withSnapshot,
                 task -> task.snapshot = new PendingSnapshot(
-                        api, task.volume.claim(), task.snapshotClass, snapshots, data.homeNamespace(), data.runId()));
+                        api,
+                        task.volume.pvc(),
+                        task.snapshotClass,
+                        snapshotSettings,
+                        dataCapture.backupNamespace(),
+                        dataCapture.runId()));
         runStep(withSnapshot, task -> {
-            progress.accept("taking a snapshot of " + task.volume);
-            Objects.requireNonNull(task.snapshot).awaitTaken();
+            progressListener.accept("taking a snapshot of " + task.volume);
+            Objects.requireNonNull(task.snapshot).awaitCreated();
         });
         runStepInParallel(
                 matching.stream()
                         .filter(task -> task.method == VolumeMethod.Files)
                         .toList(),
                 task -> {
-                    progress.accept("backing up volume " + task.volume.path().name());
-                    task.files = data.copyFiles(task.volume);
+                    progressListener.accept(
+                            "backing up volume " + task.volume.path().name());
+                    task.fileCopy = dataCapture.copyFiles(task.volume);
                 });
     }
 
@@ -190,29 +196,31 @@ final class VolumeCapture implements AutoCloseable {
             if (task.snapshot != null) {
                 finishSnapshot(task, task.snapshot);
             }
-            if (task.files != null) {
-                task.files.finish(api).forEach(this::warn);
+            if (task.fileCopy != null) {
+                task.fileCopy.finish(api).forEach(this::warn);
             }
             copiedVolumes.add(task.volume.path());
             finishTask(task);
         });
     }
 
-    private void finishSnapshot(Task task, PendingSnapshot snapshot) {
-        progress.accept("waiting for the snapshot of " + task.volume);
+    private void finishSnapshot(VolumeTask task, PendingSnapshot snapshot) {
+        progressListener.accept("waiting for the snapshot of " + task.volume);
         if (task.method == VolumeMethod.Snapshot) {
             var record = snapshot.retain();
             synchronized (this) {
-                metadata.withArrayProperty(Capture.SNAPSHOTS_KEY)
+                runMetadata
+                        .withArrayProperty(BackupCapture.SNAPSHOTS_KEY)
                         .add(record.path("content").asText());
             }
-            data.addSnapshot(task.volume, record);
+            dataCapture.addSnapshot(task.volume, record);
         } else {
             if (task.clone == null) {
                 task.clone = new VolumeClone(api, task.volume, snapshot);
             }
-            progress.accept("backing up a clone of " + task.volume);
-            task.files = data.copyFiles(task.volume, task.clone, Duration.ofSeconds(snapshots.cloneTimeoutSeconds()));
+            progressListener.accept("backing up a clone of " + task.volume);
+            task.fileCopy = dataCapture.copyFiles(
+                    task.volume, task.clone, Duration.ofSeconds(snapshotSettings.cloneTimeoutSeconds()));
         }
     }
 
@@ -225,25 +233,25 @@ final class VolumeCapture implements AutoCloseable {
     }
 
     /** Makes the run partial. */
-    synchronized void addMissing(DataPath volume, String cause) {
+    synchronized void recordFailedVolume(DataPath volume, String cause) {
         failedVolumes.add(volume);
         MissingResources.addToMetadata(
-                metadata,
+                runMetadata,
                 failedVolumes.size() <= MAX_MISSING_VOLUMES
                         ? new MissingResource(volume.toString(), cause)
                         : new MissingResource("volumes/*", "more volumes failed than can be listed"));
     }
 
     /** A quota or a node may have capacity for only one data mover or clone, so volumes that found none are repeated one by one. */
-    private void runStepInParallel(List<Task> candidates, Consumer<Task> step) {
-        List<Task> all = List.copyOf(candidates);
-        if (data.parallelism() == 1 || all.size() == 1) {
+    private void runStepInParallel(List<VolumeTask> candidates, Consumer<VolumeTask> step) {
+        List<VolumeTask> all = List.copyOf(candidates);
+        if (dataCapture.parallelism() == 1 || all.size() == 1) {
             runStep(all, step);
             return;
         }
-        List<Task> deferred = new CopyOnWriteArrayList<>();
+        List<VolumeTask> deferred = new CopyOnWriteArrayList<>();
         Parallel.forEach(
-                data.parallelism(),
+                dataCapture.parallelism(),
                 all,
                 task -> runStep(List.of(task), _ -> {
                     if (!tryStep(task, step, VolumeCapture::isOutOfCapacity)) {
@@ -257,11 +265,11 @@ final class VolumeCapture implements AutoCloseable {
         runStep(deferred, task -> {
             String namespace = task.volume.path().namespace();
             // The quota controller takes a moment to notice a deletion.
-            for (int attempts = 0; attempts < QUOTA_ATTEMPTS && !full.contains(namespace); attempts++) {
+            for (int attempts = 0; attempts < MAX_QUOTA_ATTEMPTS && !full.contains(namespace); attempts++) {
                 if (tryStep(task, step, VolumeCapture::exceedsQuota)) {
                     return;
                 }
-                ExecPods.sleep();
+                ExecPods.sleepPollInterval();
             }
             full.add(namespace);
             step.accept(task);
@@ -269,7 +277,7 @@ final class VolumeCapture implements AutoCloseable {
     }
 
     /** Returns false if the step has failed in the expected way. */
-    private static boolean tryStep(Task task, Consumer<Task> step, Predicate<FailureCause> expected) {
+    private static boolean tryStep(VolumeTask task, Consumer<VolumeTask> step, Predicate<FailureCause> expected) {
         try {
             step.accept(task);
             return true;
@@ -291,15 +299,15 @@ final class VolumeCapture implements AutoCloseable {
                 && cause.message().contains("exceeded quota");
     }
 
-    private void runStep(List<Task> candidates, Consumer<Task> step) {
-        for (Task task : candidates.stream().filter(tasks::contains).toList()) {
+    private void runStep(List<VolumeTask> candidates, Consumer<VolumeTask> step) {
+        for (VolumeTask task : candidates.stream().filter(tasks::contains).toList()) {
             try {
                 step.accept(task);
             } catch (BackupException | KubernetesClientException e) {
                 if (isFatal(task.volume, e)) {
                     throw e;
                 }
-                addMissing(task.volume.path(), FailureCause.describe(e));
+                recordFailedVolume(task.volume.path(), FailureCause.describe(e));
                 finishTask(task);
             }
         }
@@ -309,19 +317,19 @@ final class VolumeCapture implements AutoCloseable {
         FailureCause cause = FailureCause.of(failure);
         // A retry is better than a partial run if the API server is unavailable, or if a permission will be granted.
         boolean retry = failure instanceof KubernetesClientException
-                ? cause.passes()
+                ? cause.retryable()
                 : cause.reason().equals("NotAllowed") && volume.explicitNamespace();
         return retry
                 || !volume.isDiscovered()
-                || data.isIncomplete(volume.path())
+                || dataCapture.isIncomplete(volume.path())
                 || Thread.currentThread().isInterrupted();
     }
 
     private synchronized void warn(String warning) {
-        RunWarnings.addToMetadata(metadata, warning);
+        RunWarnings.addToMetadata(runMetadata, warning);
     }
 
-    private void finishTask(Task task) {
+    private void finishTask(VolumeTask task) {
         tasks.remove(task);
         try {
             if (task.snapshot != null) {

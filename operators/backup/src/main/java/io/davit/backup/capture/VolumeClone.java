@@ -29,24 +29,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class VolumeClone {
 
-    private static final String STORAGE = "storage";
+    private static final String STORAGE_RESOURCE = "storage";
 
     private final ClusterClient api;
-    private final SelectedVolume original;
+    private final SelectedVolume sourceVolume;
     private final String name;
 
     /** Waits until the snapshot is ready, and creates the PVC. */
-    VolumeClone(ClusterClient api, SelectedVolume original, PendingSnapshot snapshot) {
+    VolumeClone(ClusterClient api, SelectedVolume sourceVolume, PendingSnapshot snapshot) {
         this.api = api;
-        this.original = original;
+        this.sourceVolume = sourceVolume;
         this.name = snapshot.name();
         Quantity size = requiredSize(
-                original.claim(), snapshot.awaitReady().path("restoreSize").asText("0"));
+                sourceVolume.pvc(), snapshot.awaitReady().path("restoreSize").asText("0"));
         api.create(new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
-                .withNamespace(original.path().namespace())
+                .withNamespace(sourceVolume.path().namespace())
                 .withName(name)
-                .addToLabels(VolumeSnapshots.LABEL, "true")
+                .addToLabels(VolumeSnapshots.BACKUP_SNAPSHOT_LABEL, "true")
                 .addNewOwnerReference()
                 .withApiVersion(VolumeSnapshots.API_VERSION)
                 .withKind("VolumeSnapshot")
@@ -55,34 +55,34 @@ final class VolumeClone {
                 .endOwnerReference()
                 .endMetadata()
                 .withNewSpec()
-                .withStorageClassName(storageClass(original))
+                .withStorageClassName(cloneStorageClassName(sourceVolume))
                 // One data mover may still be terminating when the next one starts.
-                .withAccessModes(original.claim().getSpec().getAccessModes().stream()
+                .withAccessModes(sourceVolume.pvc().getSpec().getAccessModes().stream()
                         .map(mode -> mode.equals("ReadWriteOncePod") ? "ReadWriteOnce" : mode)
                         .toList())
                 .withNewDataSource(VolumeSnapshots.GROUP, "VolumeSnapshot", name)
                 .withNewResources()
-                .addToRequests(STORAGE, size)
+                .addToRequests(STORAGE_RESOURCE, size)
                 .endResources()
                 .endSpec()
                 .build());
     }
 
-    private static String storageClass(SelectedVolume volume) {
+    private static String cloneStorageClassName(SelectedVolume volume) {
         return Objects.requireNonNullElse(
                 volume.settings().cloneStorageClassName(),
-                volume.claim().getSpec().getStorageClassName());
+                volume.pvc().getSpec().getStorageClassName());
     }
 
     /** Returns the largest known size, because drivers reject a volume that is smaller than its snapshot. */
-    private static Quantity requiredSize(PersistentVolumeClaim claim, String restoreSize) {
+    private static Quantity requiredSize(PersistentVolumeClaim pvc, String restoreSize) {
         return Stream.of(
-                        claim.getSpec().getResources().getRequests(),
-                        Optional.ofNullable(claim.getStatus())
+                        pvc.getSpec().getResources().getRequests(),
+                        Optional.ofNullable(pvc.getStatus())
                                 .map(PersistentVolumeClaimStatus::getCapacity)
                                 .orElse(Map.of()),
-                        Map.of(STORAGE, new Quantity(restoreSize)))
-                .flatMap(sizes -> Stream.ofNullable(sizes.get(STORAGE)))
+                        Map.of(STORAGE_RESOURCE, new Quantity(restoreSize)))
+                .flatMap(sizes -> Stream.ofNullable(sizes.get(STORAGE_RESOURCE)))
                 .max(Comparator.comparing(Quantity::getNumericalAmount))
                 .orElseThrow();
     }
@@ -101,7 +101,7 @@ final class VolumeClone {
      * @param withUnclaimed see {@link #classesWithUnclaimedVolumes}
      */
     static void requireCloneable(ClusterClient api, SelectedVolume volume, Set<String> withUnclaimed) {
-        String name = storageClass(volume);
+        String name = cloneStorageClassName(volume);
         Optional<StorageClass> storageClass = api.get(StorageClass.class, null, name);
         String blocker;
         if (storageClass.isEmpty()) {
@@ -125,14 +125,14 @@ final class VolumeClone {
      *
      * @param workload the pod that mounts the original, if any
      */
-    Pod dataMoverPod(String image, @Nullable Pod workload) {
-        Pod pod = HelperPodSpecs.withVolume(original.path().namespace(), image, name, true, workload);
+    Pod buildDataMoverPod(String image, @Nullable Pod workload) {
+        Pod pod = HelperPodSpecs.buildVolumePod(sourceVolume.path().namespace(), image, name, true, workload);
         // With WaitForFirstConsumer, only the scheduler starts provisioning.
         pod.getSpec().setNodeName(null);
         // The file system must replay its journal. The container's mount stays read-only.
         pod.getSpec().getVolumes().getFirst().getPersistentVolumeClaim().setReadOnly(false);
         // The snapshot of a node-local volume exists only on that node.
-        Optional.ofNullable(original.claim().getSpec().getVolumeName())
+        Optional.ofNullable(sourceVolume.pvc().getSpec().getVolumeName())
                 .flatMap(volume -> api.get(PersistentVolume.class, null, volume))
                 .map(volume -> volume.getSpec().getNodeAffinity())
                 .map(VolumeNodeAffinity::getRequired)
@@ -143,7 +143,7 @@ final class VolumeClone {
     /** Deletes the clone of a VolumeSnapshot, if it has one. */
     static void delete(ClusterClient api, ObjectPath snapshot, String snapshotUid) {
         api.get(PersistentVolumeClaim.class, snapshot.namespace(), snapshot.name())
-                .filter(claim -> claim.hasOwnerReferenceFor(snapshotUid))
+                .filter(pvc -> pvc.hasOwnerReferenceFor(snapshotUid))
                 .ifPresent(api::delete);
     }
 }

@@ -34,24 +34,24 @@ final class VolumeSelector {
     static final String EXCLUDE_ANNOTATION = "davit.io/exclude-volume-data";
 
     private final ClusterClient api;
-    private final String homeNamespace;
+    private final String backupNamespace;
     private final Map<DataPath, SelectedVolume> selectedVolumes = new LinkedHashMap<>();
     private final Map<DataPath, String> omittedVolumes = new LinkedHashMap<>();
     private final Map<DataPath, String> missingVolumes = new LinkedHashMap<>();
 
     /**
-     * @param homeNamespace the Backup's namespace
+     * @param backupNamespace the Backup's namespace
      */
-    VolumeSelector(ClusterClient api, String homeNamespace) {
+    VolumeSelector(ClusterClient api, String backupNamespace) {
         this.api = api;
-        this.homeNamespace = homeNamespace;
+        this.backupNamespace = backupNamespace;
     }
 
     /** Notes an object of the backup. A PVC counts as omitted until it is selected. */
     void recordObject(ObjectPath object) {
         if (object.resource().equals("persistentvolumeclaims")) {
             omittedVolumes.put(
-                    new DataPath(DataPath.VOLUMES, String.valueOf(object.namespace()), object.name()),
+                    new DataPath(DataPath.VOLUMES_KIND, String.valueOf(object.namespace()), object.name()),
                     "no source selects it; see kubectl explain backup.spec.sources.volumes");
         }
     }
@@ -60,12 +60,12 @@ final class VolumeSelector {
     List<SelectedVolume> select(List<Source> sources, Map<Source, NamespaceScope> scopes) {
         for (Source source : sources) {
             if (source.volume() != null) {
-                add(new SelectedVolume(source, getNamedClaim(source.volume()), source.volume(), true));
+                add(new SelectedVolume(source, requireNamedPvc(source.volume()), source.volume(), true));
             }
         }
         scopes.forEach((source, scope) -> {
             if (source.volumes() != null) {
-                discover(source, source.volumes(), scope);
+                discoverVolumes(source, source.volumes(), scope);
             }
         });
         missingVolumes.keySet().removeAll(selectedVolumes.keySet());
@@ -88,26 +88,26 @@ final class VolumeSelector {
         selectedVolumes.putIfAbsent(volume.path(), volume);
     }
 
-    private PersistentVolumeClaim getNamedClaim(Volume volume) {
-        String namespace = Objects.requireNonNullElse(volume.namespace(), homeNamespace);
+    private PersistentVolumeClaim requireNamedPvc(Volume volume) {
+        String namespace = Objects.requireNonNullElse(volume.namespace(), backupNamespace);
         return api.get(PersistentVolumeClaim.class, namespace, volume.claimName())
                 .orElseThrow(() -> new BackupException(
                         "VolumeNotFound",
                         "PersistentVolumeClaim %s/%s does not exist".formatted(namespace, volume.claimName())));
     }
 
-    private void discover(Source source, Volumes volumes, NamespaceScope scope) {
-        Stream<PersistentVolumeClaim> claims = scope.isClusterWide()
+    private void discoverVolumes(Source source, Volumes volumes, NamespaceScope scope) {
+        Stream<PersistentVolumeClaim> pvcs = scope.isClusterWide()
                 ? api.list(PersistentVolumeClaim.class, null)
                 : scope.explicitNames().stream().flatMap(namespace -> api.list(PersistentVolumeClaim.class, namespace));
         Map<String, Set<String>> mounted = new HashMap<>();
         Predicate<DataPath> isMounted =
-                path -> mounted.computeIfAbsent(path.namespace(), namespace -> mountedClaims(source, namespace))
+                path -> mounted.computeIfAbsent(path.namespace(), namespace -> listMountedPvcNames(source, namespace))
                         .contains(path.name());
-        claims.filter(claim -> scope.contains(claim.getMetadata().getNamespace())
-                        && !claim.getMetadata().getLabels().containsKey(VolumeSnapshots.LABEL))
-                .forEach(claim -> {
-                    DataPath path = SelectedVolume.path(claim);
+        pvcs.filter(pvc -> scope.contains(pvc.getMetadata().getNamespace())
+                        && !pvc.getMetadata().getLabels().containsKey(VolumeSnapshots.BACKUP_SNAPSHOT_LABEL))
+                .forEach(pvc -> {
+                    DataPath path = SelectedVolume.path(pvc);
                     Volume settings = new Volume(
                             path.namespace(),
                             path.name(),
@@ -115,52 +115,52 @@ final class VolumeSelector {
                             Objects.requireNonNullElse(volumes.method(), VolumeMethod.SnapshotCopy),
                             volumes.cloneStorageClassName(),
                             volumes.excludedPaths());
-                    Optional<String> exclusion = exclusionReason(claim, volumes);
-                    Optional<String> reason = exclusion.or(() -> skipReason(claim, source));
+                    Optional<String> exclusion = exclusionReason(pvc, volumes);
+                    Optional<String> reason = exclusion.or(() -> skipReason(pvc, source));
                     if (reason.isEmpty()) {
                         add(new SelectedVolume(
-                                source, claim, settings, scope.explicitNames().contains(path.namespace())));
+                                source, pvc, settings, scope.explicitNames().contains(path.namespace())));
                     } else if (exclusion.isEmpty() && isMounted.test(path)) {
                         missingVolumes.put(
                                 path,
                                 "a pod mounts PVC %s/%s, but %s"
                                         .formatted(path.namespace(), path.name(), reason.get()));
-                    } else if (matches(source.selector(), claim)) {
+                    } else if (matches(source.selector(), pvc)) {
                         omittedVolumes.put(path, reason.get());
                     }
                 });
     }
 
     /** Returns the names of the PVCs that the source's scheduled pods mount. */
-    private Set<String> mountedClaims(Source source, String namespace) {
+    private Set<String> listMountedPvcNames(Source source, String namespace) {
         return api.list(Pod.class, namespace)
                 .filter(pod -> pod.getSpec().getNodeName() != null
                         && !ExecPods.isHelperPod(pod)
                         && matches(source.selector(), pod))
-                .flatMap(ExecPods::claimNames)
+                .flatMap(ExecPods::pvcNames)
                 .collect(Collectors.toSet());
     }
 
-    private static Optional<String> exclusionReason(PersistentVolumeClaim claim, Volumes volumes) {
-        if ("true".equals(claim.getMetadata().getAnnotations().get(EXCLUDE_ANNOTATION))) {
+    private static Optional<String> exclusionReason(PersistentVolumeClaim pvc, Volumes volumes) {
+        if ("true".equals(pvc.getMetadata().getAnnotations().get(EXCLUDE_ANNOTATION))) {
             return Optional.of("it has the annotation " + EXCLUDE_ANNOTATION);
         }
-        if (!matches(volumes.selector(), claim)) {
+        if (!matches(volumes.selector(), pvc)) {
             return Optional.of("it does not match volumes.selector");
         }
         return Optional.empty();
     }
 
-    private static Optional<String> skipReason(PersistentVolumeClaim claim, Source source) {
-        if (!matches(source.selector(), claim)) {
+    private static Optional<String> skipReason(PersistentVolumeClaim pvc, Source source) {
+        if (!matches(source.selector(), pvc)) {
             return Optional.of(
                     "it does not match the source's selector: label it, or annotate it with " + EXCLUDE_ANNOTATION);
         }
-        if (claim.isMarkedForDeletion()) {
+        if (pvc.isMarkedForDeletion()) {
             return Optional.of("it is being deleted");
         }
         // Mounting it would provision an empty volume.
-        return claim.getStatus() != null && "Bound".equals(claim.getStatus().getPhase())
+        return pvc.getStatus() != null && "Bound".equals(pvc.getStatus().getPhase())
                 ? Optional.empty()
                 : Optional.of("it is not bound to a volume");
     }

@@ -24,7 +24,7 @@ public record DeletionCandidate(RunId id, Optional<Run> run, List<Run> otherRuns
                 .filter(run -> !run.id().equals(id))
                 .toList();
         try {
-            return repository.run(id).map(run -> new DeletionCandidate(id, Optional.of(run), otherRuns));
+            return repository.findRun(id).map(run -> new DeletionCandidate(id, Optional.of(run), otherRuns));
         } catch (RepositoryException e) {
             if (e.reason() != RepositoryException.Reason.Damaged) {
                 throw e;

@@ -11,7 +11,7 @@ public final class KeyedLock {
     private final Set<String> lockedKeys = new HashSet<>();
 
     /** @throws Waiting if the thread is interrupted while it waits */
-    public <T> T call(String key, Supplier<T> work) {
+    public <T> T callWithLock(String key, Supplier<T> work) {
         acquire(key);
         try {
             return work.get();

@@ -37,12 +37,12 @@ public final class StoredRunSynchronizer {
     private static final int MAX_STORED_RUNS = 1000;
 
     private final ClusterClient api;
-    private final LocationResolver locations;
+    private final LocationResolver locationResolver;
     private final KeyedLock lock = new KeyedLock();
 
-    public StoredRunSynchronizer(ClusterClient api, LocationResolver locations) {
+    public StoredRunSynchronizer(ClusterClient api, LocationResolver locationResolver) {
         this.api = api;
-        this.locations = locations;
+        this.locationResolver = locationResolver;
     }
 
     /**
@@ -54,7 +54,7 @@ public final class StoredRunSynchronizer {
         if (location.getSpec().git() != null) {
             return synchronize(location, List::of, _ -> true);
         }
-        try (Repository repository = locations.open(
+        try (Repository repository = locationResolver.open(
                 location.getMetadata().getNamespace(), new LocalObjectReference(Resources.name(location)))) {
             return synchronize(location, repository::readableRuns, _ -> true);
         }
@@ -72,7 +72,10 @@ public final class StoredRunSynchronizer {
             return;
         }
         try {
-            synchronize(locations.find(namespace, reference), () -> repository.readableRuns(series), series::equals);
+            synchronize(
+                    locationResolver.requireLocation(namespace, reference),
+                    () -> repository.readableRuns(series),
+                    series::equals);
         } catch (RuntimeException e) {
             LOG.debug("Could not update the StoredRuns of Backup {}", series, e);
         }
@@ -81,7 +84,7 @@ public final class StoredRunSynchronizer {
     /** @param covered the Backups whose runs are supplied */
     private Optional<Condition> synchronize(
             BackupLocation location, Supplier<List<Run>> stored, Predicate<String> covered) {
-        return lock.call(Resources.describe(location), () -> {
+        return lock.callWithLock(Resources.describe(location), () -> {
             List<StoredRun.Spec> runs = new ArrayList<>(StoredRuns.toSpecs(Resources.name(location), stored.get()));
             try {
                 List<StoredRun> live = listExisting(location);
@@ -89,7 +92,7 @@ public final class StoredRunSynchronizer {
                         .map(StoredRun::getSpec)
                         .filter(run -> !covered.test(run.backup()))
                         .forEach(runs::add);
-                write(location, StoredRuns.selectNewest(runs, MAX_STORED_RUNS), live);
+                applyStoredRuns(location, StoredRuns.selectNewest(runs, MAX_STORED_RUNS), live);
             } catch (KubernetesClientException e) {
                 FailureCause cause = FailureCause.of(e);
                 return unlistedRunsCondition(cause.reason(), "Cannot update the StoredRuns: " + cause.message());
@@ -111,7 +114,7 @@ public final class StoredRunSynchronizer {
                 .toList();
     }
 
-    private void write(BackupLocation location, List<StoredRun.Spec> runs, List<StoredRun> live) {
+    private void applyStoredRuns(BackupLocation location, List<StoredRun.Spec> runs, List<StoredRun> live) {
         Map<String, StoredRun> missing = new LinkedHashMap<>();
         runs.forEach(run -> missing.put(StoredRuns.objectName(run), StoredRuns.toStoredRun(location, run)));
         for (StoredRun existing : live) {

@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 final class StoredRuns {
 
     /** The series of a Backup. Those of etcd snapshots do not match. */
-    private static final Pattern BACKUP_SERIES = Pattern.compile("[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*");
+    private static final Pattern BACKUP_SERIES_PATTERN = Pattern.compile("[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*");
 
-    private static final Pattern LABEL_VALUE = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?");
+    private static final Pattern LABEL_VALUE_PATTERN = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?");
     private static final int MAX_PREFIX_LENGTH = 200;
 
     private static final Comparator<StoredRun.Spec> NEWEST_FIRST = Comparator.comparing(StoredRun.Spec::startTime)
@@ -33,7 +33,7 @@ final class StoredRuns {
     /** Describes the runs of Backups. Messages are omitted, because they can quote the backed-up objects. */
     static List<StoredRun.Spec> toSpecs(String location, List<Run> runs) {
         return runs.stream()
-                .filter(run -> BACKUP_SERIES.matcher(run.id().series()).matches())
+                .filter(run -> BACKUP_SERIES_PATTERN.matcher(run.id().series()).matches())
                 .map(run -> new StoredRun.Spec(
                         run.id().series(),
                         run.id().name(),
@@ -70,7 +70,7 @@ final class StoredRuns {
                 "davit.io/backup-location", location.getMetadata().getName(),
                 "davit.io/backup-namespace", backup[0],
                 "davit.io/backup-name", backup[backup.length - 1]));
-        labels.values().removeIf(value -> !LABEL_VALUE.matcher(value).matches());
+        labels.values().removeIf(value -> !LABEL_VALUE_PATTERN.matcher(value).matches());
         StoredRun object = new StoredRun();
         object.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(location.getMetadata().getNamespace())

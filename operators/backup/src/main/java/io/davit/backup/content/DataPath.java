@@ -12,52 +12,52 @@ import java.util.Optional;
  */
 public record DataPath(String kind, String namespace, String name) {
 
-    public static final String VOLUMES = "volumes";
-    public static final String COMMANDS = "commands";
+    public static final String VOLUMES_KIND = "volumes";
+    public static final String COMMANDS_KIND = "commands";
 
-    private static final String DESCRIPTOR = "how.json";
-    private static final String CONTENT = "data";
-    private static final String TREE = "tree";
+    private static final String DESCRIPTOR_FILE = "how.json";
+    private static final String DATA_FILE = "data";
+    private static final String TREE_FILE = "tree";
 
     /** Parses the path of a descriptor; empty for any other path. */
-    public static Optional<DataPath> parse(String path) {
+    public static Optional<DataPath> parseDescriptorPath(String path) {
         String[] parts = path.split("/", -1);
         boolean described = parts.length == 4
-                && parts[3].equals(DESCRIPTOR)
-                && (parts[0].equals(VOLUMES) || parts[0].equals(COMMANDS));
+                && parts[3].equals(DESCRIPTOR_FILE)
+                && (parts[0].equals(VOLUMES_KIND) || parts[0].equals(COMMANDS_KIND));
         return described ? Optional.of(new DataPath(parts[0], parts[1], parts[2])) : Optional.empty();
     }
 
     static boolean isVolumeArchive(String path) {
-        return path.startsWith(VOLUMES + "/") && path.endsWith("/" + CONTENT);
+        return path.startsWith(VOLUMES_KIND + "/") && path.endsWith("/" + DATA_FILE);
     }
 
     /** Returns the path of the descriptor, which holds the source as specified in the Backup. */
     public String descriptorPath() {
-        return this + "/" + DESCRIPTOR;
+        return this + "/" + DESCRIPTOR_FILE;
     }
 
     /** Returns the path of the data: a tar archive of a volume, or the output of a command. */
     public String dataPath() {
-        return this + "/" + CONTENT;
+        return this + "/" + DATA_FILE;
     }
 
     /** Returns the path that holds the ID of a volume's root tree instead, if its files are in a restic repository. */
     public String treePath() {
-        return this + "/" + TREE;
+        return this + "/" + TREE_FILE;
     }
 
     /** Parses the path of a {@linkplain #treePath tree}; empty for any other path. */
-    public static Optional<DataPath> parseTree(String path) {
-        return path.endsWith("/" + TREE)
-                ? parse(path.substring(0, path.length() - TREE.length()) + DESCRIPTOR)
+    public static Optional<DataPath> parseTreePath(String path) {
+        return path.endsWith("/" + TREE_FILE)
+                ? parseDescriptorPath(path.substring(0, path.length() - TREE_FILE.length()) + DESCRIPTOR_FILE)
                 : Optional.empty();
     }
 
     /** Returns the restic snapshot of this volume, if the run has one. */
     public Optional<StoredVolume> findStoredVolume(Run run) {
         return run.volumes().stream()
-                .filter(volume -> kind.equals(VOLUMES) && volume.name().equals(qualifiedName()))
+                .filter(volume -> kind.equals(VOLUMES_KIND) && volume.name().equals(qualifiedName()))
                 .findFirst();
     }
 

@@ -13,13 +13,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record DataSummary(long volumeCount, long omittedVolumes, long bytes) {
 
-    private static final String KEY = "data";
+    private static final String METADATA_KEY = "data";
     private static final String VOLUMES_FIELD = "volumes";
     private static final String OMITTED_FIELD = "omittedVolumes";
     private static final String BYTES_FIELD = "bytes";
 
     public static DataSummary of(Run run) {
-        JsonNode data = run.metadata().path(KEY);
+        JsonNode data = run.metadata().path(METADATA_KEY);
         return new DataSummary(
                 data.path(VOLUMES_FIELD).asLong(0),
                 data.path(OMITTED_FIELD).asLong(0),
@@ -27,7 +27,7 @@ public record DataSummary(long volumeCount, long omittedVolumes, long bytes) {
     }
 
     public void writeTo(ObjectNode metadata) {
-        metadata.putObject(KEY)
+        metadata.putObject(METADATA_KEY)
                 .put(VOLUMES_FIELD, volumeCount)
                 .put(OMITTED_FIELD, omittedVolumes)
                 .put(BYTES_FIELD, bytes);

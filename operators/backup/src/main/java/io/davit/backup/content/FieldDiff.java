@@ -10,29 +10,29 @@ import java.util.TreeSet;
 public final class FieldDiff {
 
     private static final int MAX_DIFFERENCES = 5;
-    private static final int MAX_LENGTH = 40;
+    private static final int MAX_VALUE_LENGTH = 40;
     private static final int MAX_DETAILED_DIFFERENCES = 20;
-    private static final int MAX_DETAILED_LENGTH = 160;
+    private static final int MAX_DETAILED_VALUE_LENGTH = 160;
 
-    private final boolean secret;
+    private final boolean redactValues;
     private final boolean ignoreAdditions;
     private final boolean detailed;
     private final List<String> differences = new ArrayList<>();
     private int omittedCount;
 
-    private FieldDiff(boolean secret, boolean ignoreAdditions, boolean detailed) {
+    private FieldDiff(boolean redactValues, boolean ignoreAdditions, boolean detailed) {
         this.detailed = detailed;
-        this.secret = secret;
+        this.redactValues = redactValues;
         this.ignoreAdditions = ignoreAdditions;
     }
 
     /**
      * Returns the first few differences.
      *
-     * @param secret whether to omit the values
+     * @param redactValues whether to omit the values
      */
-    public static List<String> between(JsonNode backup, JsonNode existing, boolean secret) {
-        FieldDiff fieldDiff = new FieldDiff(secret, false, false);
+    public static List<String> diff(JsonNode backup, JsonNode existing, boolean redactValues) {
+        FieldDiff fieldDiff = new FieldDiff(redactValues, false, false);
         fieldDiff.compare("", backup, existing);
         return fieldDiff.differences;
     }
@@ -41,15 +41,15 @@ public final class FieldDiff {
      * Returns the first few fields of the backup that are missing or changed in a recreated object. Fields that the API
      * server added, such as newer defaults, are ignored.
      */
-    public static List<String> lostFields(JsonNode backup, JsonNode created, boolean secret) {
-        FieldDiff fieldDiff = new FieldDiff(secret, true, false);
+    public static List<String> lostFields(JsonNode backup, JsonNode created, boolean redactValues) {
+        FieldDiff fieldDiff = new FieldDiff(redactValues, true, false);
         fieldDiff.compare("", backup, created);
         return fieldDiff.differences;
     }
 
     /** Returns the changed values one by one, also within added and removed maps and lists, and counts the rest. */
-    public static List<String> detailedDiff(JsonNode backup, JsonNode changed, boolean secret) {
-        FieldDiff fieldDiff = new FieldDiff(secret, false, true);
+    public static List<String> detailedDiff(JsonNode backup, JsonNode changed, boolean redactValues) {
+        FieldDiff fieldDiff = new FieldDiff(redactValues, false, true);
         fieldDiff.compare("", backup, changed);
         if (fieldDiff.omittedCount > 0) {
             fieldDiff.differences.add("and %d more".formatted(fieldDiff.omittedCount));
@@ -84,7 +84,7 @@ public final class FieldDiff {
             omittedCount++;
         } else {
             differences.add(
-                    path + (secret ? "" : " (%s, was %s)".formatted(formatValue(existing), formatValue(backup))));
+                    path + (redactValues ? "" : " (%s, was %s)".formatted(formatValue(existing), formatValue(backup))));
         }
     }
 
@@ -119,7 +119,7 @@ public final class FieldDiff {
             return value.size() + (value.isArray() ? " items" : " fields");
         }
         String text = value.asText();
-        int maxLength = detailed ? MAX_DETAILED_LENGTH : MAX_LENGTH;
+        int maxLength = detailed ? MAX_DETAILED_VALUE_LENGTH : MAX_VALUE_LENGTH;
         return text.length() > maxLength ? text.substring(0, maxLength) + "…" : text;
     }
 }

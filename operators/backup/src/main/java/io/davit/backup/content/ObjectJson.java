@@ -62,7 +62,7 @@ public final class ObjectJson {
     }
 
     /** Parses the output of {@link #write}. */
-    public static JsonNode readAny(String json) {
+    public static JsonNode parseNode(String json) {
         try {
             return MAPPER.readTree(json);
         } catch (IOException e) {

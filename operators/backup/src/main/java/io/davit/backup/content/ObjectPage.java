@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Splits a page of a list response into the raw JSON of its objects. */
 public final class ObjectPage {
 
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON_FACTORY = new JsonFactory();
 
     private ObjectPage() {}
 
@@ -42,15 +42,15 @@ public final class ObjectPage {
      * @throws IOException if it is not a list, or is truncated
      */
     public static ListMetadata split(ApiResource resource, InputStream page, Visitor visitor) throws IOException {
-        ListMetadata head = new ListMetadata("", "");
+        ListMetadata listMetadata = new ListMetadata("", "");
         RecordingInputStream recorded = new RecordingInputStream(page);
-        try (JsonParser parser = JSON.createParser(recorded)) {
+        try (JsonParser parser = JSON_FACTORY.createParser(recorded)) {
             expect(parser, parser.nextToken(), JsonToken.START_OBJECT);
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 String field = parser.currentName();
                 JsonToken value = parser.nextToken();
                 if (field.equals("metadata") && value == JsonToken.START_OBJECT) {
-                    head = readMetadata(parser);
+                    listMetadata = readMetadata(parser);
                 } else if (field.equals("items") && value == JsonToken.START_ARRAY) {
                     while (parser.nextToken() == JsonToken.START_OBJECT) {
                         readItem(resource, recorded, parser, visitor);
@@ -63,7 +63,7 @@ public final class ObjectPage {
             // Closing a response before its end would reset the connection.
             page.transferTo(OutputStream.nullOutputStream());
         }
-        return head;
+        return listMetadata;
     }
 
     private static ListMetadata readMetadata(JsonParser parser) throws IOException {
@@ -73,8 +73,8 @@ public final class ObjectPage {
             String field = parser.currentName();
             parser.nextToken();
             switch (field) {
-                case "resourceVersion" -> revision = text(parser);
-                case "continue" -> next = text(parser);
+                case "resourceVersion" -> revision = readStringOrEmpty(parser);
+                case "continue" -> next = readStringOrEmpty(parser);
                 default -> parser.skipChildren();
             }
         }
@@ -96,11 +96,11 @@ public final class ObjectPage {
                 continue;
             }
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                String of = parser.currentName();
+                String metadataField = parser.currentName();
                 parser.nextToken();
-                switch (of) {
-                    case "namespace" -> namespace = text(parser);
-                    case "name" -> name = text(parser);
+                switch (metadataField) {
+                    case "namespace" -> namespace = readStringOrEmpty(parser);
+                    case "name" -> name = readStringOrEmpty(parser);
                     default -> parser.skipChildren();
                 }
             }
@@ -124,12 +124,12 @@ public final class ObjectPage {
                 .array();
     }
 
-    private static String text(JsonParser parser) throws IOException {
+    private static String readStringOrEmpty(JsonParser parser) throws IOException {
         return parser.currentToken() == JsonToken.VALUE_STRING ? parser.getText() : "";
     }
 
-    private static void expect(JsonParser parser, @Nullable JsonToken token, JsonToken desired) throws IOException {
-        if (token != desired) {
+    private static void expect(JsonParser parser, @Nullable JsonToken token, JsonToken expected) throws IOException {
+        if (token != expected) {
             throw new IOException(
                     "expected a list of objects, but found " + token + " at " + parser.currentTokenLocation());
         }

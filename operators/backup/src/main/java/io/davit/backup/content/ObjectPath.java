@@ -24,12 +24,12 @@ public record ObjectPath(
         String name) {
 
     /** The prefix of all object paths. */
-    public static final String ROOT = "objects/";
+    public static final String ROOT_PREFIX = "objects/";
 
-    private static final String CORE = "core";
+    private static final String CORE_GROUP_SEGMENT = "core";
 
     /** Matches a group, version, resource or namespace. */
-    private static final Pattern SEGMENT = Pattern.compile("[a-z0-9][a-z0-9.-]*");
+    private static final Pattern SEGMENT_PATTERN = Pattern.compile("[a-z0-9][a-z0-9.-]*");
 
     public static ObjectPath of(ApiResource resource, @Nullable String namespace, String name) {
         return new ObjectPath(resource.group(), resource.version(), resource.plural(), namespace, name);
@@ -41,7 +41,7 @@ public record ObjectPath(
      */
     public static Optional<ObjectPath> parse(String path) {
         String[] parts = path.split("/", -1);
-        if (!path.startsWith(ROOT) || parts.length < 5 || parts.length > 6) {
+        if (!path.startsWith(ROOT_PREFIX) || parts.length < 5 || parts.length > 6) {
             return Optional.empty();
         }
         String name = parts[parts.length - 1];
@@ -50,16 +50,16 @@ public record ObjectPath(
                 || name.equals("..")
                 || !Stream.of(parts)
                         .limit(parts.length - 1)
-                        .allMatch(part -> SEGMENT.matcher(part).matches())) {
+                        .allMatch(part -> SEGMENT_PATTERN.matcher(part).matches())) {
             return Optional.empty();
         }
-        String group = parts[1].equals(CORE) ? "" : parts[1];
+        String group = parts[1].equals(CORE_GROUP_SEGMENT) ? "" : parts[1];
         String namespace = parts.length == 6 ? parts[4] : null;
         return Optional.of(new ObjectPath(group, parts[2], parts[3], namespace, name));
     }
 
     public String path() {
-        return ROOT + (group.isEmpty() ? CORE : group) + "/" + version + "/" + plural + "/"
+        return ROOT_PREFIX + (group.isEmpty() ? CORE_GROUP_SEGMENT : group) + "/" + version + "/" + plural + "/"
                 + (namespace == null ? "" : namespace + "/") + name;
     }
 

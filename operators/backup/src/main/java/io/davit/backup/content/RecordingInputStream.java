@@ -8,12 +8,12 @@ import java.util.Arrays;
 final class RecordingInputStream extends InputStream {
 
     private final InputStream in;
-    private byte[] retained = new byte[1 << 14];
-    private int from;
-    private int to;
+    private byte[] buffer = new byte[1 << 14];
+    private int startIndex;
+    private int endIndex;
 
     /** The position in the stream of {@code retained[0]}. */
-    private long offset;
+    private long bufferStreamOffset;
 
     RecordingInputStream(InputStream in) {
         this.in = in;
@@ -30,27 +30,27 @@ final class RecordingInputStream extends InputStream {
         int read = in.read(into, at, length);
         if (read > 0) {
             ensureCapacity(read);
-            System.arraycopy(into, at, retained, to, read);
-            to += read;
+            System.arraycopy(into, at, buffer, endIndex, read);
+            endIndex += read;
         }
         return read;
     }
 
-    private void ensureCapacity(int more) {
-        if (to + more > retained.length) {
-            System.arraycopy(retained, from, retained, 0, to - from);
-            offset += from;
-            to -= from;
-            from = 0;
+    private void ensureCapacity(int additionalBytes) {
+        if (endIndex + additionalBytes > buffer.length) {
+            System.arraycopy(buffer, startIndex, buffer, 0, endIndex - startIndex);
+            bufferStreamOffset += startIndex;
+            endIndex -= startIndex;
+            startIndex = 0;
         }
-        if (to + more > retained.length) {
-            retained = Arrays.copyOf(retained, (to + more) * 3 / 2);
+        if (endIndex + additionalBytes > buffer.length) {
+            buffer = Arrays.copyOf(buffer, (endIndex + additionalBytes) * 3 / 2);
         }
     }
 
     /** Returns the bytes between two positions in the stream, and releases everything before the second. */
     byte[] extract(long start, long end) {
-        from = Math.toIntExact(end - offset);
-        return Arrays.copyOfRange(retained, Math.toIntExact(start - offset), from);
+        startIndex = Math.toIntExact(end - bufferStreamOffset);
+        return Arrays.copyOfRange(buffer, Math.toIntExact(start - bufferStreamOffset), startIndex);
     }
 }

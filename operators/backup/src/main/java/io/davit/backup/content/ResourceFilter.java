@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record ResourceFilter(List<String> included, List<String> excluded) {
 
-    public static ResourceFilter of(@Nullable List<String> only, @Nullable List<String> not) {
-        return new ResourceFilter(only == null ? List.of() : only, not == null ? List.of() : not);
+    public static ResourceFilter of(@Nullable List<String> includedNames, @Nullable List<String> excludedNames) {
+        return new ResourceFilter(
+                includedNames == null ? List.of() : includedNames, excludedNames == null ? List.of() : excludedNames);
     }
 
     /** @param resource such as {@code deployments.apps} */

@@ -14,10 +14,10 @@ public final class RunWarnings {
     private static final String COUNT_FIELD = "warningCount";
 
     /** The key that earlier releases wrote. */
-    private static final String FILE_WARNINGS = "fileWarnings";
+    private static final String LEGACY_FILE_WARNINGS_FIELD = "fileWarnings";
 
     private static final int MAX_WARNINGS = 100;
-    private static final int MAX_LENGTH = 1_000;
+    private static final int MAX_WARNING_LENGTH = 1_000;
 
     private RunWarnings() {}
 
@@ -25,13 +25,14 @@ public final class RunWarnings {
         metadata.put(COUNT_FIELD, metadata.path(COUNT_FIELD).asLong(0) + 1);
         ArrayNode retained = metadata.withArrayProperty(WARNINGS_FIELD);
         if (retained.size() < MAX_WARNINGS) {
-            retained.add(warning.length() > MAX_LENGTH ? warning.substring(0, MAX_LENGTH) + "…" : warning);
+            retained.add(
+                    warning.length() > MAX_WARNING_LENGTH ? warning.substring(0, MAX_WARNING_LENGTH) + "…" : warning);
         }
     }
 
     /** Returns the first 100 warnings. */
     public static List<String> read(Run run) {
-        return Stream.of(WARNINGS_FIELD, FILE_WARNINGS)
+        return Stream.of(WARNINGS_FIELD, LEGACY_FILE_WARNINGS_FIELD)
                 .flatMap(key -> run.metadata().path(key).valueStream())
                 .map(JsonNode::asString)
                 .limit(MAX_WARNINGS)
@@ -40,6 +41,6 @@ public final class RunWarnings {
 
     public static long count(Run run) {
         return run.metadata().path(COUNT_FIELD).asLong(0)
-                + run.metadata().path(FILE_WARNINGS).size();
+                + run.metadata().path(LEGACY_FILE_WARNINGS_FIELD).size();
     }
 }

@@ -38,7 +38,7 @@ public final class SpooledList {
     private static final Set<String> LARGE_RESOURCES = Set.of("secrets", "configmaps", "customresourcedefinitions");
 
     /** Small objects are spooled together, so that they compress well. */
-    private static final int BATCH_SIZE = 256 << 10;
+    private static final int BATCH_SIZE_BYTES = 256 << 10;
 
     private final ApiResource resource;
     private final List<Supplier<byte[]>> batches = new ArrayList<>();
@@ -52,21 +52,21 @@ public final class SpooledList {
      * Reads all pages.
      *
      * @param url turns the query parameters of a page into its URL
-     * @param version query parameters that select the revision; empty for the latest
+     * @param revisionQuery query parameters that select the revision; empty for the latest
      * @throws KubernetesClientException if a page cannot be read
      */
     public static SpooledList read(
-            ClusterClient api, ApiResource resource, UnaryOperator<String> url, String version, Spool spool) {
+            ClusterClient api, ApiResource resource, UnaryOperator<String> url, String revisionQuery, Spool spool) {
         SpooledList list = new SpooledList(resource);
         String limit = "limit=" + (LARGE_RESOURCES.contains(resource.plural()) ? SMALL_PAGE_SIZE : PAGE_SIZE);
         ByteArrayOutputStream batch = new ByteArrayOutputStream();
-        String query = version.isEmpty() ? limit : limit + "&" + version;
-        ListMetadata head;
+        String query = revisionQuery.isEmpty() ? limit : limit + "&" + revisionQuery;
+        ListMetadata listMetadata;
         do {
             try (InputStream page = api.open(url.apply(query))) {
-                head = ObjectPage.split(resource, page, (path, json) -> {
+                listMetadata = ObjectPage.split(resource, page, (path, json) -> {
                     write(batch, path, json);
-                    if (batch.size() >= BATCH_SIZE) {
+                    if (batch.size() >= BATCH_SIZE_BYTES) {
                         list.flush(batch, spool);
                     }
                 });
@@ -75,10 +75,10 @@ public final class SpooledList {
                         "the list of %s cannot be read: %s".formatted(ObjectPath.resource(resource), e.getMessage()),
                         e);
             }
-            query = limit + "&continue=" + URLEncoder.encode(head.continueToken(), StandardCharsets.UTF_8);
-        } while (!head.continueToken().isEmpty());
+            query = limit + "&continue=" + URLEncoder.encode(listMetadata.continueToken(), StandardCharsets.UTF_8);
+        } while (!listMetadata.continueToken().isEmpty());
         list.flush(batch, spool);
-        list.revision = head.revision();
+        list.revision = listMetadata.revision();
         return list;
     }
 

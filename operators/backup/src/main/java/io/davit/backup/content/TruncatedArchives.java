@@ -37,7 +37,7 @@ public final class TruncatedArchives {
 
     /** The parser stops at the end marker, so it reaches the end of the stream only if there is none. */
     private static boolean isTruncated(InputStream archive) {
-        Source source = new Source(archive);
+        EofTrackingInputStream source = new EofTrackingInputStream(archive);
         // With the default block size, the parser would also read padding, which BusyBox does not write.
         try (TarArchiveInputStream tar = new TarArchiveInputStream(source, TarConstants.DEFAULT_RCDSIZE)) {
             for (TarArchiveEntry file; (file = tar.getNextEntry()) != null && file.isCheckSumOK(); ) {
@@ -47,20 +47,20 @@ public final class TruncatedArchives {
                 }
                 source.remainingBytes = MAX_HEADER_BYTES;
             }
-            return source.finished;
+            return source.reachedEof;
         } catch (IOException e) {
-            return source.finished;
+            return source.reachedEof;
         }
     }
 
     /** Records whether the end was reached, and limits how much is read. */
-    private static final class Source extends InputStream {
+    private static final class EofTrackingInputStream extends InputStream {
 
         private final InputStream in;
         private long remainingBytes = MAX_HEADER_BYTES;
-        private boolean finished;
+        private boolean reachedEof;
 
-        Source(InputStream in) {
+        EofTrackingInputStream(InputStream in) {
             this.in = in;
         }
 
@@ -76,7 +76,7 @@ public final class TruncatedArchives {
                 throw new IOException("the headers of a file are too large");
             }
             int count = in.read(into, offset, length);
-            finished |= count < 0;
+            reachedEof |= count < 0;
             remainingBytes -= Math.max(count, 0);
             return count;
         }

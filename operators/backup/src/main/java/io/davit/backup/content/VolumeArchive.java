@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record VolumeArchive(Tar tar, String image, @Nullable PodUser user, List<String> warnings) {
 
     /** The name of this record's field in the volume's {@linkplain DataPath#descriptorPath descriptor}. */
-    public static final String FIELD = "archive";
+    public static final String DESCRIPTOR_FIELD = "archive";
 
     public VolumeArchive {
         warnings = Objects.requireNonNullElse(warnings, List.of());

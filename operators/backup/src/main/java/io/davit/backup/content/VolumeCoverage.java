@@ -53,9 +53,9 @@ public final class VolumeCoverage {
         if (run.metadata().has(COPIED_FIELD)) {
             return volumeNames(run, COPIED_FIELD).collect(Collectors.toSet());
         }
-        try (RunReader reader = repository.read(run.id());
+        try (RunReader reader = repository.openRun(run.id());
                 var entries = reader.entries()) {
-            return entries.flatMap(entry -> DataPath.parse(entry.path()).stream())
+            return entries.flatMap(entry -> DataPath.parseDescriptorPath(entry.path()).stream())
                     .map(DataPath::toString)
                     .collect(Collectors.toSet());
         }

@@ -16,7 +16,7 @@ public final class VolumeSnapshots {
      * Marks snapshots and clones that belong to a run, which excludes them from object backups. On a VolumeSnapshotContent, the
      * value is the Backup's namespace.
      */
-    public static final String LABEL = "davit.io/backup-snapshot";
+    public static final String BACKUP_SNAPSHOT_LABEL = "davit.io/backup-snapshot";
 
     /** The annotation that names a snapshot's run until the run is committed. */
     public static final String UNCOMMITTED_ANNOTATION = "davit.io/incomplete-backup-run";

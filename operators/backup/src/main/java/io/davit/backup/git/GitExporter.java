@@ -58,25 +58,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GitExporter implements RunWriter {
 
-    private static final String AUTHOR = "Davit";
+    private static final String AUTHOR_NAME = "Davit";
 
     private final GitRemote remote;
     private final RunId id;
     private final String folder;
     private final InstantSource clock;
-    private final Instant started;
+    private final Instant startTime;
     private final Path workDirectory;
     private final Git git;
-    private final KubernetesSerialization yaml = KubernetesClients.serialization();
-    private final Map<String, ObjectId> files = new ConcurrentSkipListMap<>();
-    private final AtomicLong bytes = new AtomicLong();
+    private final KubernetesSerialization serialization = KubernetesClients.serialization();
+    private final Map<String, ObjectId> blobIdsByPath = new ConcurrentSkipListMap<>();
+    private final AtomicLong exportedBytes = new AtomicLong();
 
     private GitExporter(GitRemote remote, RunId id, String folder, InstantSource clock) throws IOException {
         this.remote = remote;
         this.id = id;
         this.folder = folder;
         this.clock = clock;
-        this.started = clock.instant();
+        this.startTime = clock.instant();
         this.workDirectory = Files.createTempDirectory("davit-backup-git");
         try {
             this.git = Git.init()
@@ -92,13 +92,13 @@ public final class GitExporter implements RunWriter {
     }
 
     /** Checks that the repository is reachable. */
-    public static void checkReachable(BackupLocation.Git settings, @Nullable GitCredentials login) {
-        GitRemote.of(settings, login).branchExists();
+    public static void checkReachable(BackupLocation.Git settings, @Nullable GitCredentials credentials) {
+        GitRemote.of(settings, credentials).branchExists();
     }
 
     public static GitExporter begin(
-            BackupLocation.Git settings, @Nullable GitCredentials login, RunId id, InstantSource clock) {
-        return begin(GitRemote.of(settings, login), settings.path(), id, clock);
+            BackupLocation.Git settings, @Nullable GitCredentials credentials, RunId id, InstantSource clock) {
+        return begin(GitRemote.of(settings, credentials), settings.path(), id, clock);
     }
 
     static GitExporter begin(GitRemote remote, @Nullable String path, RunId id, InstantSource clock) {
@@ -127,13 +127,13 @@ public final class GitExporter implements RunWriter {
     public void add(String path, byte[] content) {
         Optional<ObjectPath> object = ObjectPath.parse(path);
         if (object.isEmpty()) {
-            throw dataNotSupported();
+            throw dataNotSupportedException();
         }
-        Optional<ObjectNode> plain = ManifestSanitizer.sanitize(object.get(), ObjectJson.read(path, content));
-        if (plain.isPresent()) {
-            byte[] text = yaml.asYaml(plain.get()).getBytes(StandardCharsets.UTF_8);
-            bytes.addAndGet(text.length);
-            files.put(folder + "/" + object.get().exportFilePath(), insertBlob(text));
+        Optional<ObjectNode> manifest = ManifestSanitizer.sanitize(object.get(), ObjectJson.read(path, content));
+        if (manifest.isPresent()) {
+            byte[] text = serialization.asYaml(manifest.get()).getBytes(StandardCharsets.UTF_8);
+            exportedBytes.addAndGet(text.length);
+            blobIdsByPath.put(folder + "/" + object.get().exportFilePath(), insertBlob(text));
         }
     }
 
@@ -149,17 +149,17 @@ public final class GitExporter implements RunWriter {
 
     @Override
     public void add(String path, InputStream content) {
-        throw dataNotSupported();
+        throw dataNotSupportedException();
     }
 
-    private static BackupException dataNotSupported() {
+    private static BackupException dataNotSupportedException() {
         return new BackupException(
                 "OnlyObjects", "a Git location stores only objects; back up volumes and commands to another location");
     }
 
     @Override
-    public long bytes() {
-        return bytes.get();
+    public long totalBytes() {
+        return exportedBytes.get();
     }
 
     @Override
@@ -174,7 +174,7 @@ public final class GitExporter implements RunWriter {
         try (ObjectInserter inserter = repository.newObjectInserter();
                 RevWalk commits = new RevWalk(repository)) {
             RevCommit before = parent == null ? null : commits.parseCommit(parent);
-            ObjectId tree = baseTree(repository, before, MissingResources.read(metadata))
+            ObjectId tree = buildIndex(repository, before, MissingResources.read(metadata))
                     .writeTree(inserter);
             if (before == null || !AnyObjectId.isEqual(before.getTree(), tree)) {
                 ObjectId commit = inserter.insert(buildCommit(tree, parent));
@@ -184,11 +184,12 @@ public final class GitExporter implements RunWriter {
         } catch (IOException e) {
             throw new RepositoryException(Reason.Unavailable, "cannot commit to Git: " + e.getMessage(), e);
         }
-        return new Run(id, started, clock.instant(), files.size(), bytes(), 0, metadata, Optional.empty());
+        return new Run(
+                id, startTime, clock.instant(), blobIdsByPath.size(), totalBytes(), 0, metadata, Optional.empty());
     }
 
     /** Returns the previous tree without the Backup's directory, except for the files of missing resources. */
-    private DirCache baseTree(Repository repository, @Nullable RevCommit before, List<MissingResource> missing)
+    private DirCache buildIndex(Repository repository, @Nullable RevCommit before, List<MissingResource> missing)
             throws IOException {
         DirCache index = DirCache.newInCore();
         DirCacheBuilder builder = index.builder();
@@ -198,25 +199,26 @@ public final class GitExporter implements RunWriter {
                 walk.setRecursive(true);
                 while (walk.next()) {
                     String path = walk.getPathString();
-                    if (!path.startsWith(folder + "/") || (!files.containsKey(path) && belongsTo(missing, path))) {
-                        builder.add(entry(path, walk.getFileMode(0), walk.getObjectId(0)));
+                    if (!path.startsWith(folder + "/")
+                            || (!blobIdsByPath.containsKey(path) && belongsToMissingResource(missing, path))) {
+                        builder.add(newIndexEntry(path, walk.getFileMode(0), walk.getObjectId(0)));
                     }
                 }
             }
         }
-        files.forEach((path, blob) -> builder.add(entry(path, FileMode.REGULAR_FILE, blob)));
+        blobIdsByPath.forEach((path, blob) -> builder.add(newIndexEntry(path, FileMode.REGULAR_FILE, blob)));
         builder.finish();
         return index;
     }
 
     /** Returns whether the file belongs to a missing resource. Its directory is named after the resource. */
-    private static boolean belongsTo(List<MissingResource> missing, String file) {
+    private static boolean belongsToMissingResource(List<MissingResource> missing, String file) {
         String directory = file.substring(0, file.lastIndexOf('/'));
         String resource = directory.substring(directory.lastIndexOf('/') + 1);
         return missing.stream().anyMatch(each -> ResourceFilter.matches(each.resource(), resource));
     }
 
-    private static DirCacheEntry entry(String path, FileMode mode, ObjectId content) {
+    private static DirCacheEntry newIndexEntry(String path, FileMode mode, ObjectId content) {
         DirCacheEntry entry = new DirCacheEntry(path);
         entry.setFileMode(mode);
         entry.setObjectId(content);
@@ -224,7 +226,7 @@ public final class GitExporter implements RunWriter {
     }
 
     private CommitBuilder buildCommit(ObjectId tree, @Nullable ObjectId parent) {
-        PersonIdent author = new PersonIdent(AUTHOR, "davit@localhost", clock.instant(), ZoneOffset.UTC);
+        PersonIdent author = new PersonIdent(AUTHOR_NAME, "davit@localhost", clock.instant(), ZoneOffset.UTC);
         CommitBuilder commit = new CommitBuilder();
         commit.setTreeId(tree);
         if (parent != null) {

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 /** Handles BackupLocations that are Git repositories. The files represent only the latest run. */
 public final class GitLocations {
 
-    private final LocationResolver locations;
+    private final LocationResolver locationResolver;
     private final InstantSource clock;
 
-    public GitLocations(LocationResolver locations, InstantSource clock) {
-        this.locations = locations;
+    public GitLocations(LocationResolver locationResolver, InstantSource clock) {
+        this.locationResolver = locationResolver;
         this.clock = clock;
     }
 
@@ -31,18 +31,19 @@ public final class GitLocations {
     /** Starts an export if the Backup's location is a Git repository. */
     public Optional<RunWriter> beginExport(Backup backup, RunId id) {
         return findGitLocation(backup)
-                .map(location -> GitExporter.begin(gitSpec(location), credentials(location), id, clock));
+                .map(location -> GitExporter.begin(gitSpec(location), loadCredentials(location), id, clock));
     }
 
     /** Checks that the location is usable. */
     public void check(BackupLocation location) {
-        GitExporter.checkReachable(gitSpec(location), credentials(location));
+        GitExporter.checkReachable(gitSpec(location), loadCredentials(location));
     }
 
     private Optional<BackupLocation> findGitLocation(Backup backup) {
         LocalObjectReference reference = backup.getSpec().locationRef();
         return Optional.ofNullable(reference)
-                .map(named -> locations.find(backup.getMetadata().getNamespace(), named))
+                .map(named ->
+                        locationResolver.requireLocation(backup.getMetadata().getNamespace(), named))
                 .filter(location -> location.getSpec().git() != null);
     }
 
@@ -50,12 +51,12 @@ public final class GitLocations {
         return Objects.requireNonNull(location.getSpec().git());
     }
 
-    private @Nullable GitCredentials credentials(BackupLocation location) {
+    private @Nullable GitCredentials loadCredentials(BackupLocation location) {
         LocalObjectReference reference = gitSpec(location).secretRef();
         if (reference == null) {
             return null;
         }
-        Secret secret = locations.getSecret(location, reference);
+        Secret secret = locationResolver.getSecret(location, reference);
         boolean hasUsername = secret.getData() != null && secret.getData().containsKey("username");
         return new GitCredentials(
                 hasUsername ? Resources.text(secret, "username") : "git", Resources.text(secret, "password"));

@@ -55,27 +55,27 @@ record GitRemote(String url, String branch, @Nullable UsernamePasswordCredential
                 login == null ? null : new UsernamePasswordCredentialsProvider(login.username(), login.password()));
     }
 
-    String ref() {
+    String refName() {
         return "refs/heads/" + branch;
     }
 
     /** Returns whether the branch exists, and fails if the repository is unreachable. */
     boolean branchExists() {
-        return call(() -> configure(Git.lsRemoteRepository().setRemote(url).setHeads(true))
+        return execute(() -> configure(Git.lsRemoteRepository().setRemote(url).setHeads(true))
                 .callAsMap()
-                .containsKey(ref()));
+                .containsKey(refName()));
     }
 
     /** Fetches the latest commit of the branch. */
-    ObjectId fetch(Repository into) {
-        call(() -> configure(new Git(into)
+    ObjectId fetch(Repository repository) {
+        execute(() -> configure(new Git(repository)
                         .fetch()
                         .setRemote(url)
                         .setDepth(1)
-                        .setRefSpecs(new RefSpec("+" + ref() + ":" + ref())))
+                        .setRefSpecs(new RefSpec("+" + refName() + ":" + refName())))
                 .call());
         try {
-            Ref ref = into.exactRef(ref());
+            Ref ref = repository.exactRef(refName());
             if (ref == null) {
                 throw new RepositoryException(Reason.Unavailable, "the Git repository has no branch " + branch);
             }
@@ -85,9 +85,11 @@ record GitRemote(String url, String branch, @Nullable UsernamePasswordCredential
         }
     }
 
-    void push(Repository from, ObjectId commit) {
-        Iterable<PushResult> results = call(() -> configure(
-                        new Git(from).push().setRemote(url).setRefSpecs(new RefSpec(commit.name() + ":" + ref())))
+    void push(Repository repository, ObjectId commit) {
+        Iterable<PushResult> results = execute(() -> configure(new Git(repository)
+                        .push()
+                        .setRemote(url)
+                        .setRefSpecs(new RefSpec(commit.name() + ":" + refName())))
                 .call());
         for (PushResult result : results) {
             for (RemoteRefUpdate update : result.getRemoteUpdates()) {
@@ -108,11 +110,11 @@ record GitRemote(String url, String branch, @Nullable UsernamePasswordCredential
         return command.setTimeout(TIMEOUT_SECONDS).setCredentialsProvider(credentials);
     }
 
-    private interface Call<T> {
+    private interface GitOperation<T> {
         T run() throws GitAPIException;
     }
 
-    private <T> T call(Call<T> call) {
+    private <T> T execute(GitOperation<T> call) {
         try {
             return call.run();
         } catch (GitAPIException e) {

@@ -20,16 +20,16 @@ final class ManifestSanitizer {
 
     /** Returns the manifest; empty for Secrets and for objects that controllers derive from other objects. */
     static Optional<ObjectNode> sanitize(ObjectPath path, ObjectNode object) {
-        boolean created = object.path("metadata")
+        boolean hasController = object.path("metadata")
                 .path("ownerReferences")
                 .valueStream()
                 .anyMatch(owner -> owner.path("controller").asBoolean());
-        if (created || EXCLUDED_RESOURCES.contains(path.resource())) {
+        if (hasController || EXCLUDED_RESOURCES.contains(path.resource())) {
             return Optional.empty();
         }
-        ObjectNode plain = ObjectJson.withoutServerMetadata(object);
-        plain.remove("status");
-        if (plain.get("metadata") instanceof ObjectNode metadata) {
+        ObjectNode manifest = ObjectJson.withoutServerMetadata(object);
+        manifest.remove("status");
+        if (manifest.get("metadata") instanceof ObjectNode metadata) {
             if (metadata.get("annotations") instanceof ObjectNode annotations) {
                 annotations.remove(VOLATILE_ANNOTATIONS);
                 if (annotations.isEmpty()) {
@@ -37,6 +37,6 @@ final class ManifestSanitizer {
                 }
             }
         }
-        return Optional.of(plain);
+        return Optional.of(manifest);
     }
 }

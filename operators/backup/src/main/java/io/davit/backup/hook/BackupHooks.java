@@ -50,13 +50,13 @@ public final class BackupHooks {
      *
      * @param warnings receives the failures of hooks whose policy is to continue
      */
-    public void runAround(
+    public void runWithHooks(
             Backup backup, String runUid, Consumer<String> progress, Consumer<String> warnings, Runnable work) {
-        String homeNamespace = backup.getMetadata().getNamespace();
-        List<Hook> pre = hooks(backup, Backup.Hooks::pre);
-        List<Hook> post = hooks(backup, Backup.Hooks::post);
+        String backupNamespace = backup.getMetadata().getNamespace();
+        List<Hook> pre = hooksForPhase(backup, Backup.Hooks::pre);
+        List<Hook> post = hooksForPhase(backup, Backup.Hooks::post);
         Stream.concat(pre.stream(), post.stream())
-                .map(hook -> hook.namespaceOr(homeNamespace))
+                .map(hook -> hook.namespaceOr(backupNamespace))
                 .distinct()
                 .forEach(new AccessChecker(client)::requireExecPermission);
         if (!post.isEmpty()) {
@@ -65,32 +65,32 @@ public final class BackupHooks {
         try {
             for (Hook hook : pre) {
                 progress.accept("running pre hook " + hook.name());
-                runner.runInAllPods(hook, homeNamespace).forEach(warnings);
+                runner.runInAllPods(hook, backupNamespace).forEach(warnings);
             }
             work.run();
         } catch (RuntimeException e) {
             if (!post.isEmpty()) {
-                runPostAndLog(backup, runUid);
+                runPostHooksAndLogFailures(backup, runUid);
             }
             throw e;
         }
         if (!post.isEmpty()) {
             progress.accept("running post hooks");
-            runPost(backup, runUid)
+            runPostHooksUninterruptibly(backup, runUid)
                     .forEach(failed -> warnings.accept(HookRunner.applyErrorPolicy(failed.hook(), failed.cause())));
         }
     }
 
     /** Runs the post hooks if an earlier attempt of the run still owes them. Failures are only logged. */
-    public void runPending(Backup backup, String runUid) {
+    public void runPendingPostHooks(Backup backup, String runUid) {
         if (PostHookFinalizer.pendingRunUids(backup).contains(runUid)) {
             LOG.info("Running the pending post hooks of {}", Resources.describe(backup));
-            runPostAndLog(backup, runUid);
+            runPostHooksAndLogFailures(backup, runUid);
         }
     }
 
     /** Runs the post hooks that are owed by runs that have ended or were deleted. */
-    public void runAbandoned(Predicate<BackupRun> isInProgress) {
+    public void runAbandonedPostHooks(Predicate<BackupRun> isInProgress) {
         List<Backup> pending;
         try {
             pending = api.list(Backup.class, null)
@@ -111,13 +111,13 @@ public final class BackupHooks {
             // Read again, because the run may have run its hooks and ended since the Backup was listed.
             abandoned.forEach(
                     uid -> api.get(Backup.class, namespace, listed.getMetadata().getName())
-                            .ifPresent(backup -> runPending(backup, uid)));
+                            .ifPresent(backup -> runPendingPostHooks(backup, uid)));
         }
     }
 
-    private void runPostAndLog(Backup backup, String runUid) {
+    private void runPostHooksAndLogFailures(Backup backup, String runUid) {
         try {
-            runPost(backup, runUid)
+            runPostHooksUninterruptibly(backup, runUid)
                     .forEach(failed -> LOG.warn(
                             "{}: post {}",
                             Resources.describe(backup),
@@ -128,9 +128,9 @@ public final class BackupHooks {
     }
 
     /** Runs the post hooks in another thread, so that canceling the run does not interrupt them. */
-    private List<FailedHook> runPost(Backup backup, String runUid) {
+    private List<FailedHook> runPostHooksUninterruptibly(Backup backup, String runUid) {
         try {
-            return CompletableFuture.supplyAsync(() -> runAllPost(backup, runUid), Thread::startVirtualThread)
+            return CompletableFuture.supplyAsync(() -> runAllPostHooks(backup, runUid), Thread::startVirtualThread)
                     .join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
@@ -138,12 +138,12 @@ public final class BackupHooks {
     }
 
     /** Runs all post hooks even if some fail, and removes the finalizer unless a pod was unreachable. */
-    private List<FailedHook> runAllPost(Backup backup, String runUid) {
-        String homeNamespace = backup.getMetadata().getNamespace();
+    private List<FailedHook> runAllPostHooks(Backup backup, String runUid) {
+        String backupNamespace = backup.getMetadata().getNamespace();
         List<FailedHook> failures = new ArrayList<>();
         boolean done = true;
-        for (Hook hook : hooks(backup, Backup.Hooks::post)) {
-            done &= runInAllPods(hook, homeNamespace, cause -> failures.add(new FailedHook(hook, cause)));
+        for (Hook hook : hooksForPhase(backup, Backup.Hooks::post)) {
+            done &= runInAllPods(hook, backupNamespace, cause -> failures.add(new FailedHook(hook, cause)));
         }
         if (done) {
             new PostHookFinalizer(api, backup, runUid).remove();
@@ -152,10 +152,10 @@ public final class BackupHooks {
     }
 
     /** Returns false if the hook has to run again. */
-    private boolean runInAllPods(Hook hook, String homeNamespace, Consumer<HookRunner.Failure> failures) {
-        List<Pod> pods = runner.selectPods(hook, homeNamespace);
+    private boolean runInAllPods(Hook hook, String backupNamespace, Consumer<HookRunner.Failure> failures) {
+        List<Pod> pods = runner.selectPods(hook, backupNamespace);
         if (pods.isEmpty()) {
-            failures.accept(new HookRunner.Failure(HookRunner.noPodMessage(hook, homeNamespace), false));
+            failures.accept(new HookRunner.Failure(HookRunner.noPodMessage(hook, backupNamespace), false));
         }
         boolean done = true;
         for (Pod pod : pods) {
@@ -168,7 +168,7 @@ public final class BackupHooks {
         return done;
     }
 
-    private static List<Hook> hooks(Backup backup, Function<Backup.Hooks, @Nullable List<Hook>> phase) {
+    private static List<Hook> hooksForPhase(Backup backup, Function<Backup.Hooks, @Nullable List<Hook>> phase) {
         return Optional.ofNullable(backup.getSpec().hooks()).map(phase).orElse(List.of());
     }
 }

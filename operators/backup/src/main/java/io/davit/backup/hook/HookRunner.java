@@ -46,17 +46,17 @@ public final class HookRunner {
     /**
      * Runs the hook in each running pod that it selects.
      *
-     * @param homeNamespace the namespace of the object that defines the hook
+     * @param defaultNamespace the namespace of the object that defines the hook
      * @return the failures, if the hook's policy is to continue
      * @throws BackupException at the first failure otherwise
      */
-    List<String> runInAllPods(Hook hook, String homeNamespace) {
+    List<String> runInAllPods(Hook hook, String defaultNamespace) {
         List<String> warnings = new ArrayList<>();
-        List<Pod> pods = selectPods(hook, homeNamespace).stream()
+        List<Pod> pods = selectPods(hook, defaultNamespace).stream()
                 .filter(pod -> !pod.isMarkedForDeletion())
                 .toList();
         if (pods.isEmpty()) {
-            warnings.add(applyErrorPolicy(hook, new Failure(noPodMessage(hook, homeNamespace), false)));
+            warnings.add(applyErrorPolicy(hook, new Failure(noPodMessage(hook, defaultNamespace), false)));
         }
         for (Pod pod : pods) {
             run(hook, pod).ifPresent(failure -> warnings.add(applyErrorPolicy(hook, failure)));
@@ -64,23 +64,24 @@ public final class HookRunner {
         return warnings;
     }
 
-    static String noPodMessage(Hook hook, String homeNamespace) {
+    static String noPodMessage(Hook hook, String defaultNamespace) {
         return "hook %s: no pod in namespace %s with the labels %s is running"
-                .formatted(hook.name(), hook.namespaceOr(homeNamespace), LabelSelectors.format(hook.podSelector()));
+                .formatted(hook.name(), hook.namespaceOr(defaultNamespace), LabelSelectors.format(hook.podSelector()));
     }
 
     static String applyErrorPolicy(Hook hook, Failure failure) {
         if (hook.onError() != Hook.OnError.Continue) {
-            throw new BackupException(failure.unreachable() ? Disruptions.REASON : FAILURE_REASON, failure.message());
+            throw new BackupException(
+                    failure.unreachable() ? Disruptions.DISRUPTED_REASON : FAILURE_REASON, failure.message());
         }
         return failure.message();
     }
 
     /** Returns the running pods that the hook selects. They need not be ready: a frozen application often is not. */
-    List<Pod> selectPods(Hook hook, String homeNamespace) {
+    List<Pod> selectPods(Hook hook, String defaultNamespace) {
         return client
                 .pods()
-                .inNamespace(hook.namespaceOr(homeNamespace))
+                .inNamespace(hook.namespaceOr(defaultNamespace))
                 .withLabelSelector(hook.podSelector())
                 .list()
                 .getItems()

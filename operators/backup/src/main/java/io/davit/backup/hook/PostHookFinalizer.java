@@ -22,39 +22,40 @@ import java.util.stream.Stream;
  */
 final class PostHookFinalizer {
 
-    private static final String PREFIX = "post-hooks.davit.io/";
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
-    private static final int CONFLICT = 409;
+    private static final String FINALIZER_PREFIX = "post-hooks.davit.io/";
+    private static final Duration ACQUIRE_TIMEOUT = Duration.ofMinutes(10);
+    private static final int HTTP_CONFLICT = 409;
 
     private final ClusterClient api;
     private final Backup backup;
-    private final String name;
+    private final String finalizerName;
 
     PostHookFinalizer(ClusterClient api, Backup backup, String runUid) {
         this.api = api;
         this.backup = backup;
-        this.name = PREFIX + runUid;
+        this.finalizerName = FINALIZER_PREFIX + runUid;
     }
 
     /** Returns the UIDs of the BackupRuns that owe the post hooks. */
     static List<String> pendingRunUids(Backup backup) {
         return backup.getFinalizers().stream()
-                .filter(each -> each.startsWith(PREFIX))
-                .map(each -> each.substring(PREFIX.length()))
+                .filter(each -> each.startsWith(FINALIZER_PREFIX))
+                .map(each -> each.substring(FINALIZER_PREFIX.length()))
                 .toList();
     }
 
     /** Adds the finalizer, once no other run has one. */
     void add(Consumer<String> progress) {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
+        long end = System.nanoTime() + ACQUIRE_TIMEOUT.toNanos();
         while (true) {
             Backup current = getLatestBackup()
                     .filter(each -> !each.isMarkedForDeletion())
                     .orElseThrow(() -> new Waiting("Missing", "the Backup was deleted before its hooks started"));
-            if (current.hasFinalizer(name)
+            if (current.hasFinalizer(finalizerName)
                     || (pendingRunUids(current).isEmpty()
                             && trySetFinalizers(
-                                    current, Stream.concat(current.getFinalizers().stream(), Stream.of(name))))) {
+                                    current,
+                                    Stream.concat(current.getFinalizers().stream(), Stream.of(finalizerName))))) {
                 return;
             }
             if (System.nanoTime() > end) {
@@ -62,7 +63,7 @@ final class PostHookFinalizer {
             }
             if (!pendingRunUids(current).isEmpty()) {
                 progress.accept("waiting for the post hooks of another run");
-                backoff();
+                sleepBeforeRetry();
             }
         }
     }
@@ -70,10 +71,11 @@ final class PostHookFinalizer {
     void remove() {
         Optional<Backup> current;
         do {
-            current = getLatestBackup().filter(each -> each.hasFinalizer(name));
+            current = getLatestBackup().filter(each -> each.hasFinalizer(finalizerName));
         } while (current.isPresent()
                 && !trySetFinalizers(
-                        current.get(), current.get().getFinalizers().stream().filter(each -> !each.equals(name))));
+                        current.get(),
+                        current.get().getFinalizers().stream().filter(each -> !each.equals(finalizerName))));
     }
 
     private Optional<Backup> getLatestBackup() {
@@ -104,14 +106,14 @@ final class PostHookFinalizer {
                                     finalizers.toList())));
             return true;
         } catch (KubernetesClientException e) {
-            if (e.getCode() != CONFLICT) {
+            if (e.getCode() != HTTP_CONFLICT) {
                 throw e;
             }
             return false;
         }
     }
 
-    private static void backoff() {
+    private static void sleepBeforeRetry() {
         try {
             TimeUnit.SECONDS.sleep(1);
         } catch (InterruptedException e) {

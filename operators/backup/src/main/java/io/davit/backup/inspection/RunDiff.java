@@ -15,31 +15,31 @@ import org.jspecify.annotations.Nullable;
 /** Compares two runs entry by entry. Both are sorted by path, so the comparison streams. */
 public final class RunDiff {
 
-    private final RunReader before;
-    private final RunReader after;
-    private final Consumer<String> lines;
+    private final RunReader oldRun;
+    private final RunReader newRun;
+    private final Consumer<String> lineConsumer;
 
-    private RunDiff(RunReader before, RunReader after, Consumer<String> lines) {
-        this.before = before;
-        this.after = after;
-        this.lines = lines;
+    private RunDiff(RunReader oldRun, RunReader newRun, Consumer<String> lineConsumer) {
+        this.oldRun = oldRun;
+        this.newRun = newRun;
+        this.lineConsumer = lineConsumer;
     }
 
     /**
      * Emits a line starting with {@code +}, {@code -} or {@code ~} for each added, removed or changed entry. Values of
      * Secrets are omitted.
      */
-    public static void between(RunReader before, RunReader after, Consumer<String> lines) {
-        new RunDiff(before, after, lines).compare();
+    public static void diff(RunReader oldRun, RunReader newRun, Consumer<String> lineConsumer) {
+        new RunDiff(oldRun, newRun, lineConsumer).compare();
     }
 
     private void compare() {
-        try (Stream<Entry> old = before.entries();
-                Stream<Entry> now = after.entries()) {
+        try (Stream<Entry> old = oldRun.entries();
+                Stream<Entry> now = newRun.entries()) {
             Iterator<Entry> left = old.iterator();
             Iterator<Entry> right = now.iterator();
-            Entry one = next(left);
-            Entry other = next(right);
+            Entry one = nextOrNull(left);
+            Entry other = nextOrNull(right);
             while (one != null && other != null) {
                 int order = one.path().compareTo(other.path());
                 if (order < 0) {
@@ -49,19 +49,19 @@ public final class RunDiff {
                 } else if (!one.sha256().equals(other.sha256())) {
                     emitChanged(one, other);
                 }
-                one = order <= 0 ? next(left) : one;
-                other = order >= 0 ? next(right) : other;
+                one = order <= 0 ? nextOrNull(left) : one;
+                other = order >= 0 ? nextOrNull(right) : other;
             }
-            for (; one != null; one = next(left)) {
+            for (; one != null; one = nextOrNull(left)) {
                 emit("- ", one, "");
             }
-            for (; other != null; other = next(right)) {
+            for (; other != null; other = nextOrNull(right)) {
                 emit("+ ", other, "");
             }
         }
     }
 
-    private static @Nullable Entry next(Iterator<Entry> entries) {
+    private static @Nullable Entry nextOrNull(Iterator<Entry> entries) {
         return entries.hasNext() ? entries.next() : null;
     }
 
@@ -72,9 +72,9 @@ public final class RunDiff {
             return;
         }
         boolean secret = object.get().resource().equals("secrets");
-        var fields = FieldDiff.between(
-                ObjectJson.withoutServerMetadata(ObjectJson.read(old.path(), before.read(old))),
-                ObjectJson.withoutServerMetadata(ObjectJson.read(current.path(), after.read(current))),
+        var fields = FieldDiff.diff(
+                ObjectJson.withoutServerMetadata(ObjectJson.read(old.path(), oldRun.read(old))),
+                ObjectJson.withoutServerMetadata(ObjectJson.read(current.path(), newRun.read(current))),
                 secret);
         if (!fields.isEmpty()) {
             emit("~ ", current, ": " + String.join(", ", fields));
@@ -82,14 +82,14 @@ public final class RunDiff {
     }
 
     private void emit(String sign, Entry entry, String detail) {
-        displayName(entry.path()).ifPresent(name -> lines.accept(sign + name + detail));
+        displayName(entry.path()).ifPresent(name -> lineConsumer.accept(sign + name + detail));
     }
 
     /** Returns the display name of an entry; empty for the descriptor of application data. */
     private static Optional<String> displayName(String path) {
         return ObjectPath.parse(path)
                 .map(ObjectPath::toString)
-                .or(() -> DataPath.parseTree(path).map(DataPath::dataPath))
-                .or(() -> DataPath.parse(path).isPresent() ? Optional.empty() : Optional.of(path));
+                .or(() -> DataPath.parseTreePath(path).map(DataPath::dataPath))
+                .or(() -> DataPath.parseDescriptorPath(path).isPresent() ? Optional.empty() : Optional.of(path));
     }
 }

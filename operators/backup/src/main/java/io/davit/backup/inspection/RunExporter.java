@@ -43,12 +43,12 @@ public final class RunExporter {
         }
         KubernetesSerialization yaml = KubernetesClients.serialization();
         long written = 0;
-        FileProblems damaged = FileProblems.errors();
+        FileProblems damaged = FileProblems.forErrors();
         try (Stream<Entry> entries = run.entries()) {
             for (Iterator<Entry> each = entries.iterator(); each.hasNext(); written++) {
                 Entry entry = each.next();
                 Optional<ObjectPath> object = ObjectPath.parse(entry.path());
-                Optional<DataPath> volume = DataPath.parseTree(entry.path());
+                Optional<DataPath> volume = DataPath.parseTreePath(entry.path());
                 Path file = resolveSafely(
                         directory,
                         object.map(ObjectPath::exportFilePath)
@@ -85,7 +85,9 @@ public final class RunExporter {
                         List.of(),
                         true,
                         (name, cause) -> damaged.add(
-                                FileProblems.NOT_RESTORED, path + "/" + name, String.valueOf(cause.getMessage())))) {
+                                FileProblems.NOT_RESTORED_PROBLEM,
+                                path + "/" + name,
+                                String.valueOf(cause.getMessage())))) {
             Files.copy(archive, file);
         }
     }

@@ -21,7 +21,7 @@ public final class RunSummary {
         try (Stream<Entry> entries = run.entries()) {
             entries.forEach(entry -> ObjectPath.parse(entry.path())
                     .map(ObjectPath::resource)
-                    .or(() -> DataPath.parse(entry.path()).map(data -> "(" + data.kind() + ")"))
+                    .or(() -> DataPath.parseDescriptorPath(entry.path()).map(data -> "(" + data.kind() + ")"))
                     .ifPresent(description -> counts.merge(description, 1L, Long::sum)));
         }
         return counts;

@@ -19,9 +19,10 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ImageRegistryMapping {
 
-    private static final String DOCKER_HUB = "docker.io";
-    private static final List<String> CONTAINERS = List.of("containers", "initContainers", "ephemeralContainers");
-    private static final Pattern PREFIX =
+    private static final String DOCKER_HUB_HOST = "docker.io";
+    private static final List<String> CONTAINER_LIST_FIELDS =
+            List.of("containers", "initContainers", "ephemeralContainers");
+    private static final Pattern REGISTRY_PREFIX_PATTERN =
             Pattern.compile("([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+\\])(:[0-9]+)?(/[a-z0-9._-]+)*/?");
 
     /** @param key {@code from} as the user wrote it */
@@ -35,14 +36,14 @@ final class ImageRegistryMapping {
         rules.sort(Comparator.comparing((Rule rule) -> -rule.from().length()).thenComparing(Rule::key));
     }
 
-    private static String parsePrefix(String text) {
-        if (!PREFIX.matches(text) || !isHost(firstComponent(text))) {
-            throw Migration.invalid(
+    private static String parsePrefix(String prefix) {
+        if (!REGISTRY_PREFIX_PATTERN.matches(prefix) || !isHost(firstComponent(prefix))) {
+            throw Migration.invalidSpecException(
                     "imageRegistryMapping",
                     "\"%s\" must be a registry host with an optional path, such as docker.io or registry.example.com/team"
-                            .formatted(text));
+                            .formatted(prefix));
         }
-        return text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
+        return prefix.endsWith("/") ? prefix.substring(0, prefix.length() - 1) : prefix;
     }
 
     boolean isEmpty() {
@@ -50,10 +51,10 @@ final class ImageRegistryMapping {
     }
 
     void apply(ObjectNode object) {
-        for (String list : CONTAINERS) {
-            Templates.find(object, list).forEach(container -> mapField(container, "image"));
+        for (String list : CONTAINER_LIST_FIELDS) {
+            Templates.findFieldValues(object, list).forEach(container -> mapField(container, "image"));
         }
-        Templates.find(object, "volumes").forEach(volume -> mapField(volume.path("image"), "reference"));
+        Templates.findFieldValues(object, "volumes").forEach(volume -> mapField(volume.path("image"), "reference"));
     }
 
     private void mapField(JsonNode parent, String field) {
@@ -64,7 +65,7 @@ final class ImageRegistryMapping {
     }
 
     String mapImage(String image) {
-        String full = qualify(image);
+        String full = toFullyQualifiedName(image);
         for (Rule rule : rules) {
             if (full.startsWith(rule.from()) && endsAtBoundary(full, rule.from())) {
                 matchedRules.add(rule);
@@ -81,16 +82,18 @@ final class ImageRegistryMapping {
     }
 
     /** Adds the implicit registry and path, as container runtimes do. */
-    private static String qualify(String image) {
+    private static String toFullyQualifiedName(String image) {
         boolean hasHost = image.contains("/") && isHost(firstComponent(image));
-        String full = hasHost ? withCanonicalHost(image) : DOCKER_HUB + "/" + image;
+        String full = hasHost ? withCanonicalHost(image) : DOCKER_HUB_HOST + "/" + image;
         String path = full.substring(full.indexOf('/') + 1);
-        return firstComponent(full).equals(DOCKER_HUB) && !path.contains("/") ? DOCKER_HUB + "/library/" + path : full;
+        return firstComponent(full).equals(DOCKER_HUB_HOST) && !path.contains("/")
+                ? DOCKER_HUB_HOST + "/library/" + path
+                : full;
     }
 
     private static String withCanonicalHost(String name) {
         String host = firstComponent(name).toLowerCase(Locale.ROOT);
-        return (host.equals("index.docker.io") ? DOCKER_HUB : host)
+        return (host.equals("index.docker.io") ? DOCKER_HUB_HOST : host)
                 + name.substring(firstComponent(name).length());
     }
 

@@ -14,15 +14,15 @@ import java.util.Optional;
 /** Applies the mappings and patches of a Restore, and records which of them match an object. Thread-safe. */
 public final class Migration {
 
-    private final StorageClassMapping storageClasses;
-    private final ImageRegistryMapping registries;
+    private final StorageClassMapping storageClassMapping;
+    private final ImageRegistryMapping registryMapping;
     private final List<ObjectPatch> patches = new ArrayList<>();
 
     /**
      * Whether the Restore lists its namespaces. The admission policy has then checked only permissions within them,
      * which do not allow changing a Namespace, such as its Pod Security labels.
      */
-    private final boolean namespaced;
+    private final boolean namespaceScoped;
 
     /**
      * A migrated object.
@@ -33,15 +33,15 @@ public final class Migration {
 
     /** @throws BackupException if a mapping or a patch is malformed */
     public Migration(Restore.Spec spec) {
-        storageClasses = new StorageClassMapping(Objects.requireNonNullElse(spec.storageClassMapping(), Map.of()));
-        registries = new ImageRegistryMapping(Objects.requireNonNullElse(spec.imageRegistryMapping(), Map.of()));
+        storageClassMapping = new StorageClassMapping(Objects.requireNonNullElse(spec.storageClassMapping(), Map.of()));
+        registryMapping = new ImageRegistryMapping(Objects.requireNonNullElse(spec.imageRegistryMapping(), Map.of()));
         for (RestorePatch patch : Objects.requireNonNullElse(spec.patches(), List.<RestorePatch>of())) {
             patches.add(new ObjectPatch("patches[%d]".formatted(patches.size()), patch));
         }
-        namespaced = spec.namespaces() != null && !spec.namespaces().isEmpty();
+        namespaceScoped = spec.namespaces() != null && !spec.namespaces().isEmpty();
     }
 
-    static BackupException invalid(String field, String problem) {
+    static BackupException invalidSpecException(String field, String problem) {
         return new BackupException("InvalidSpec", field + ": " + problem);
     }
 
@@ -52,13 +52,13 @@ public final class Migration {
      * @throws BackupException if a patch selects the object but does not apply to it
      */
     public Result apply(ObjectPath path, ObjectNode original) {
-        if ((storageClasses.isEmpty() && registries.isEmpty() && patches.isEmpty())
-                || (namespaced && path.namespace() == null)) {
+        if ((storageClassMapping.isEmpty() && registryMapping.isEmpty() && patches.isEmpty())
+                || (namespaceScoped && path.namespace() == null)) {
             return new Result(original, false, List.of());
         }
         ObjectNode mapped = original.deepCopy();
-        storageClasses.apply(path.resource(), mapped);
-        registries.apply(mapped);
+        storageClassMapping.apply(path.resource(), mapped);
+        registryMapping.apply(mapped);
         ObjectNode object = mapped;
         List<String> warnings = new ArrayList<>();
         for (ObjectPatch patch : patches) {
@@ -71,22 +71,22 @@ public final class Migration {
 
     /** Maps the image of a pod that the restore itself starts. */
     public String mapImage(String image) {
-        return registries.mapImage(image);
+        return registryMapping.mapImage(image);
     }
 
     /** Returns a warning for each mapping and patch that has not matched any object so far. */
     public List<String> unmatchedWarnings() {
         List<String> warnings = new ArrayList<>();
-        storageClasses
+        storageClassMapping
                 .unmatchedClasses()
                 .forEach(name -> warnings.add("storageClassMapping: %s matches nothing".formatted(name)));
-        registries
+        registryMapping
                 .unmatchedRules()
                 .forEach(name -> warnings.add("imageRegistryMapping: %s matches nothing".formatted(name)));
         patches.stream()
                 .filter(patch -> !patch.hasMatched())
                 .forEach(patch ->
-                        warnings.add(patch + " matches nothing" + (namespaced ? " within the namespaces" : "")));
+                        warnings.add(patch + " matches nothing" + (namespaceScoped ? " within the namespaces" : "")));
         return warnings;
     }
 }

@@ -32,30 +32,30 @@ final class ObjectPatch {
 
     private static final List<String> IDENTITY_FIELDS =
             List.of("/apiVersion", "/kind", "/metadata/namespace", "/metadata/name", "/metadata/uid");
-    private static final Set<String> OPERATIONS = Set.of("add", "remove", "replace", "move", "copy", "test");
+    private static final Set<String> JSON_PATCH_OPERATIONS = Set.of("add", "remove", "replace", "move", "copy", "test");
 
     /** The API server's limit for a request body. */
-    private static final int MAX_BYTES = 3 << 20;
+    private static final int MAX_OBJECT_BYTES = 3 << 20;
 
-    private final String field;
+    private final String specPath;
     private final PatchTarget target;
-    private final JsonNode document;
+    private final JsonNode patchDocument;
     private final @Nullable Type type;
     private volatile boolean matched;
 
     /**
-     * @param field the patch's path in the spec
+     * @param specPath the patch's path in the spec
      * @throws BackupException if the patch is malformed
      */
-    ObjectPatch(String field, RestorePatch patch) {
-        this.field = field;
-        this.target = new PatchTarget(field + ".target", patch.target());
+    ObjectPatch(String specPath, RestorePatch patch) {
+        this.specPath = specPath;
+        this.target = new PatchTarget(specPath + ".target", patch.target());
         this.type = patch.type();
-        this.document = parse(patch.patch());
-        if (type == Type.JSON || (type == null && document.isArray())) {
-            requireOperations();
-        } else if (!document.isObject()) {
-            throw invalid(
+        this.patchDocument = parse(patch.patch());
+        if (type == Type.JSON || (type == null && patchDocument.isArray())) {
+            requireJsonPatchOperations();
+        } else if (!patchDocument.isObject()) {
+            throw invalidPatchException(
                     type == null
                             ? "must be a map, or a list of JSON patch operations"
                             : "must be a map for type " + type);
@@ -66,33 +66,33 @@ final class ObjectPatch {
         try {
             List<YamlBody> documents = YamlBody.readAll(text.getBytes(StandardCharsets.UTF_8));
             if (documents.size() != 1) {
-                throw invalid("must be one YAML or JSON document");
+                throw invalidPatchException("must be one YAML or JSON document");
             }
             return documents.getFirst().root();
         } catch (YamlBody.InvalidYamlException e) {
-            throw invalid(e.message());
+            throw invalidPatchException(e.message());
         }
     }
 
-    private void requireOperations() {
-        if (!document.isArray()) {
-            throw invalid("must be a list of operations for type JSON");
+    private void requireJsonPatchOperations() {
+        if (!patchDocument.isArray()) {
+            throw invalidPatchException("must be a list of operations for type JSON");
         }
-        for (JsonNode operation : document) {
+        for (JsonNode operation : patchDocument) {
             if (!isOperation(operation)) {
-                throw invalid("each operation needs an op (add, remove, replace, move, copy or test)"
+                throw invalidPatchException("each operation needs an op (add, remove, replace, move, copy or test)"
                         + " and a path that starts with a slash");
             }
         }
     }
 
     private static boolean isOperation(JsonNode operation) {
-        return OPERATIONS.contains(operation.path("op").stringValue(""))
+        return JSON_PATCH_OPERATIONS.contains(operation.path("op").stringValue(""))
                 && operation.path("path").stringValue("").startsWith("/");
     }
 
-    private BackupException invalid(String problem) {
-        return Migration.invalid(field + ".patch", problem);
+    private BackupException invalidPatchException(String problem) {
+        return Migration.invalidSpecException(specPath + ".patch", problem);
     }
 
     boolean selects(ObjectPath path, com.fasterxml.jackson.databind.JsonNode original) {
@@ -111,36 +111,37 @@ final class ObjectPatch {
         try {
             // The patch module has Jackson 3 trees, and the Kubernetes client has Jackson 2 trees.
             ObjectNode before = Json.parseObject(ObjectJson.write(object));
-            Optional<ObjectNode> patched = patch(kind, before);
+            Optional<ObjectNode> patched = applyPatchDocument(kind, before);
             if (patched.isEmpty()) {
                 return Optional.empty();
             }
             matched = true;
             byte[] json = Json.bytes(patched.get());
-            if (json.length > MAX_BYTES) {
-                throw failure("the result is larger than 3 MiB");
+            if (json.length > MAX_OBJECT_BYTES) {
+                throw patchFailedException("the result is larger than 3 MiB");
             }
             requireSameIdentity(before, patched.get());
             checkFields(kind, before, patched.get(), warnings);
             return Optional.of(ObjectJson.read(path.toString(), json));
         } catch (ApiException e) {
             // The API server's messages can quote the object.
-            throw failure(path.resource().equals("secrets") ? "the result is not a valid Secret" : e.message());
+            throw patchFailedException(
+                    path.resource().equals("secrets") ? "the result is not a valid Secret" : e.message());
         }
     }
 
-    private Optional<ObjectNode> patch(GroupVersionKind kind, ObjectNode object) {
-        byte[] json = Json.bytes(document);
-        if (document.isArray()) {
+    private Optional<ObjectNode> applyPatchDocument(GroupVersionKind kind, ObjectNode object) {
+        byte[] json = Json.bytes(patchDocument);
+        if (patchDocument.isArray()) {
             return switch (JsonPatch.parse(json).tryOn(object)) {
                 case JsonPatch.Result.Patched(ObjectNode patched) -> Optional.of(patched);
                 case JsonPatch.Result.TestFailed _ -> Optional.empty();
-                case JsonPatch.Result.Unfit(String reason) -> throw failure(reason);
+                case JsonPatch.Result.Unfit(String reason) -> throw patchFailedException(reason);
             };
         }
-        boolean builtIn = KindCodec.of(kind) != null;
+        boolean builtIn = KindCodec.forKind(kind) != null;
         if (type == Type.Strategic && !builtIn) {
-            throw failure("only built-in kinds support strategic merge patches: use type Merge or JSON");
+            throw patchFailedException("only built-in kinds support strategic merge patches: use type Merge or JSON");
         }
         return Optional.of(
                 builtIn && type != Type.Merge
@@ -151,26 +152,27 @@ final class ObjectPatch {
     private void requireSameIdentity(ObjectNode before, ObjectNode after) {
         for (String pointer : IDENTITY_FIELDS) {
             if (!before.at(pointer).equals(after.at(pointer))) {
-                throw failure("it must not change " + pointer.substring(1).replace('/', '.'));
+                throw patchFailedException(
+                        "it must not change " + pointer.substring(1).replace('/', '.'));
             }
         }
     }
 
     /** Rejects values of the wrong type. An unknown field is only a warning, because a newer cluster may know it. */
     private void checkFields(GroupVersionKind kind, ObjectNode before, ObjectNode after, Consumer<String> warnings) {
-        KindCodec codec = KindCodec.of(kind);
+        KindCodec codec = KindCodec.forKind(kind);
         if (codec != null) {
-            List<String> existingProblems = codec.decode(before).problems();
-            codec.decode(after).problems().stream()
+            List<String> existingProblems = codec.decode(before).strictErrors();
+            codec.decode(after).strictErrors().stream()
                     .filter(problem -> !existingProblems.contains(problem))
                     .findFirst()
-                    .ifPresent(problem -> warnings.accept(field + ": " + problem));
+                    .ifPresent(problem -> warnings.accept(specPath + ": " + problem));
         }
     }
 
-    private BackupException failure(String cause) {
+    private BackupException patchFailedException(String cause) {
         matched = true;
-        return new BackupException("PatchFailed", field + " does not apply: " + cause);
+        return new BackupException("PatchFailed", specPath + " does not apply: " + cause);
     }
 
     boolean hasMatched() {
@@ -179,6 +181,6 @@ final class ObjectPatch {
 
     @Override
     public String toString() {
-        return field;
+        return specPath;
     }
 }

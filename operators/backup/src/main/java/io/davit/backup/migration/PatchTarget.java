@@ -16,47 +16,47 @@ import org.jspecify.annotations.Nullable;
 final class PatchTarget {
 
     private final RestorePatch.Target target;
-    private final Pattern namespace;
-    private final Pattern name;
-    private final LabelSelector labels;
-    private final LabelSelector annotations;
+    private final Pattern namespacePattern;
+    private final Pattern namePattern;
+    private final LabelSelector labelSelector;
+    private final LabelSelector annotationSelector;
 
     /** @param field the target's path in the spec */
     PatchTarget(String field, RestorePatch.Target target) {
         this.target = target;
-        namespace = pattern(field + ".namespace", target.namespace());
-        name = pattern(field + ".name", target.name());
-        labels = selector(field + ".labelSelector", target.labelSelector());
-        annotations = selector(field + ".annotationSelector", target.annotationSelector());
+        namespacePattern = compilePattern(field + ".namespace", target.namespace());
+        namePattern = compilePattern(field + ".name", target.name());
+        labelSelector = parseSelector(field + ".labelSelector", target.labelSelector());
+        annotationSelector = parseSelector(field + ".annotationSelector", target.annotationSelector());
     }
 
-    private static Pattern pattern(String field, @Nullable String expression) {
+    private static Pattern compilePattern(String field, @Nullable String expression) {
         try {
             return Pattern.compile(expression == null || expression.isEmpty() ? "(?s).*" : expression);
         } catch (PatternSyntaxException e) {
-            throw Migration.invalid(field, String.valueOf(e.getMessage()));
+            throw Migration.invalidSpecException(field, String.valueOf(e.getMessage()));
         }
     }
 
-    private static LabelSelector selector(String field, @Nullable String text) {
+    private static LabelSelector parseSelector(String field, @Nullable String expression) {
         try {
-            return text == null ? LabelSelector.everything() : LabelSelector.parse(text);
+            return expression == null ? LabelSelector.everything() : LabelSelector.parse(expression);
         } catch (ApiException e) {
-            throw Migration.invalid(field, e.message());
+            throw Migration.invalidSpecException(field, e.message());
         }
     }
 
     boolean matches(ObjectPath path, JsonNode object) {
-        return accepts(target.group(), path.group())
-                && accepts(target.version(), path.version())
-                && accepts(target.kind(), object.path("kind").asText())
-                && namespace.matches(Objects.requireNonNullElse(path.namespace(), ""))
-                && name.matches(path.name())
-                && labels.matches(toStringMap(object.at("/metadata/labels")))
-                && annotations.matches(toStringMap(object.at("/metadata/annotations")));
+        return matchesIfSet(target.group(), path.group())
+                && matchesIfSet(target.version(), path.version())
+                && matchesIfSet(target.kind(), object.path("kind").asText())
+                && namespacePattern.matches(Objects.requireNonNullElse(path.namespace(), ""))
+                && namePattern.matches(path.name())
+                && labelSelector.matches(toStringMap(object.at("/metadata/labels")))
+                && annotationSelector.matches(toStringMap(object.at("/metadata/annotations")));
     }
 
-    private static boolean accepts(@Nullable String desired, String value) {
+    private static boolean matchesIfSet(@Nullable String desired, String value) {
         return desired == null || desired.equals(value);
     }
 

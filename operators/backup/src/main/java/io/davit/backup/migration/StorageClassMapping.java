@@ -10,50 +10,50 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Replaces StorageClass names in PVCs, PVs, and the volume claim templates of objects of any kind. */
 public final class StorageClassMapping {
 
-    private static final String FIELD = "storageClassName";
-    private static final String ANNOTATION = "volume.beta.kubernetes.io/storage-class";
+    private static final String STORAGE_CLASS_FIELD = "storageClassName";
+    private static final String STORAGE_CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
-    private final Map<String, String> targets;
+    private final Map<String, String> targetsBySourceClass;
     private final Set<String> matchedClasses = ConcurrentHashMap.newKeySet();
 
-    StorageClassMapping(Map<String, String> targets) {
-        this.targets = targets;
+    StorageClassMapping(Map<String, String> targetsBySourceClass) {
+        this.targetsBySourceClass = targetsBySourceClass;
     }
 
     /** Returns the class of a PVC or PV. As in Kubernetes, the deprecated annotation takes precedence. */
-    public static String classOf(JsonNode object) {
+    public static String storageClassOf(JsonNode object) {
         return object.at("/metadata/annotations")
-                .path(ANNOTATION)
-                .asText(object.path("spec").path(FIELD).asText());
+                .path(STORAGE_CLASS_ANNOTATION)
+                .asText(object.path("spec").path(STORAGE_CLASS_FIELD).asText());
     }
 
     boolean isEmpty() {
-        return targets.isEmpty();
+        return targetsBySourceClass.isEmpty();
     }
 
     void apply(String resource, ObjectNode object) {
         if (resource.equals("persistentvolumeclaims") || resource.equals("persistentvolumes")) {
-            mapClaim(object);
+            mapStorageClass(object);
         }
-        Templates.find(object, "volumeClaimTemplate").forEach(this::mapClaim);
-        Templates.find(object, "volumeClaimTemplates").forEach(this::mapClaim);
+        Templates.findFieldValues(object, "volumeClaimTemplate").forEach(this::mapStorageClass);
+        Templates.findFieldValues(object, "volumeClaimTemplates").forEach(this::mapStorageClass);
     }
 
-    private void mapClaim(JsonNode claim) {
-        mapField(claim.path("spec"), FIELD);
-        mapField(claim.at("/metadata/annotations"), ANNOTATION);
+    private void mapStorageClass(JsonNode pvc) {
+        mapField(pvc.path("spec"), STORAGE_CLASS_FIELD);
+        mapField(pvc.at("/metadata/annotations"), STORAGE_CLASS_ANNOTATION);
     }
 
     private void mapField(JsonNode parent, String field) {
         String name = parent.path(field).textValue();
-        if (name != null && targets.containsKey(name) && parent instanceof ObjectNode object) {
+        if (name != null && targetsBySourceClass.containsKey(name) && parent instanceof ObjectNode object) {
             matchedClasses.add(name);
-            object.put(field, targets.get(name));
+            object.put(field, targetsBySourceClass.get(name));
         }
     }
 
     List<String> unmatchedClasses() {
-        return targets.keySet().stream()
+        return targetsBySourceClass.keySet().stream()
                 .filter(name -> !matchedClasses.contains(name))
                 .sorted()
                 .toList();

@@ -11,7 +11,7 @@ final class Templates {
     private Templates() {}
 
     /** Returns the values of the field at any depth outside the status. A list is replaced by its items. */
-    static List<JsonNode> find(ObjectNode object, String field) {
+    static List<JsonNode> findFieldValues(ObjectNode object, String field) {
         return object.propertyStream()
                 .filter(top -> !top.getKey().equals("status"))
                 .flatMap(top -> top.getKey().equals(field)

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransferMeter {
 
-    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(2);
     private static final Duration MAX_ESTIMATE = Duration.ofDays(365);
 
     private final InstantSource clock;
@@ -24,8 +24,8 @@ public final class TransferMeter {
     private long transferredBytes;
     private long initialBytes;
     private long totalBytes;
-    private @Nullable Instant started;
-    private Instant nextReport = Instant.MIN;
+    private @Nullable Instant firstByteTime;
+    private Instant nextReportTime = Instant.MIN;
 
     public TransferMeter(InstantSource clock, Consumer<Transfer> listener) {
         this.clock = clock;
@@ -35,19 +35,19 @@ public final class TransferMeter {
     /** Sets the expected number of bytes in total; zero if it is unknown. The rate is measured from the next byte. */
     public synchronized void setExpectedBytes(long bytes) {
         totalBytes = bytes;
-        started = null;
+        firstByteTime = null;
         initialBytes = transferredBytes;
     }
 
     /** Counts transferred bytes, and calls the listener if a report is due. */
     public synchronized void addBytes(long bytes) {
         Instant now = clock.instant();
-        if (started == null) {
-            started = now;
+        if (firstByteTime == null) {
+            firstByteTime = now;
         }
         transferredBytes += bytes;
-        if (!now.isBefore(nextReport)) {
-            nextReport = now.plus(INTERVAL);
+        if (!now.isBefore(nextReportTime)) {
+            nextReportTime = now.plus(REPORT_INTERVAL);
             listener.accept(currentProgress());
         }
     }
@@ -63,17 +63,18 @@ public final class TransferMeter {
             return new Transfer(transferredBytes, null, null, null);
         }
         Instant now = clock.instant();
-        Duration elapsed = started == null ? Duration.ZERO : Duration.between(started, now);
-        if (transferredBytes == initialBytes || elapsed.compareTo(INTERVAL) < 0) {
+        Duration elapsed = firstByteTime == null ? Duration.ZERO : Duration.between(firstByteTime, now);
+        if (transferredBytes == initialBytes || elapsed.compareTo(REPORT_INTERVAL) < 0) {
             return new Transfer(transferredBytes, totalBytes, null, null);
         }
         double seconds = Math.ceil(
                 elapsed.toMillis() / 1000.0 * (totalBytes - transferredBytes) / (transferredBytes - initialBytes));
         Duration left = Duration.ofSeconds((long) Math.min(seconds, (double) MAX_ESTIMATE.toSeconds()));
-        return new Transfer(transferredBytes, totalBytes, now.plus(left).truncatedTo(ChronoUnit.SECONDS), format(left));
+        return new Transfer(
+                transferredBytes, totalBytes, now.plus(left).truncatedTo(ChronoUnit.SECONDS), formatDuration(left));
     }
 
-    private static String format(Duration time) {
+    private static String formatDuration(Duration time) {
         if (time.toHours() > 0) {
             return "%dh%dm".formatted(time.toHours(), time.toMinutesPart());
         }

@@ -21,49 +21,49 @@ import java.util.concurrent.TimeUnit;
 /** Reads and writes objects of any kind in the target cluster. */
 final class ClusterObjects {
 
-    static final int NOT_FOUND = 404;
-    static final int CONFLICT = 409;
+    static final int HTTP_NOT_FOUND = 404;
+    static final int HTTP_CONFLICT = 409;
 
     private static final String JSON_MEDIA_TYPE = "application/json";
-    private static final String MERGE_PATCH = "application/merge-patch+json";
+    private static final String MERGE_PATCH_MEDIA_TYPE = "application/merge-patch+json";
     private static final String FIELD_MANAGER_QUERY = "fieldManager=davit-restore";
     private static final int MAX_POLLS = 300;
 
     private final ClusterClient api;
     private final String dryRunQuery;
     private final Map<String, Boolean> servedVersions = new ConcurrentHashMap<>();
-    private final Map<String, KubernetesClientException> unavailable = new ConcurrentHashMap<>();
+    private final Map<String, KubernetesClientException> failuresByUnavailableResource = new ConcurrentHashMap<>();
     private volatile Map<String, ApiResource> servedResources = Map.of();
 
     ClusterObjects(ClusterClient api, boolean dryRun) {
         this.api = api;
         this.dryRunQuery = dryRun ? "&dryRun=All" : "";
-        discover();
+        refreshDiscovery();
     }
 
     /** Refreshes API discovery. */
-    void discover() {
+    void refreshDiscovery() {
         Map<String, ApiResource> found = new HashMap<>();
         api.discover().resources().forEach(each -> found.put(ObjectPath.resource(each), each));
         servedResources = found;
-        unavailable.clear();
+        failuresByUnavailableResource.clear();
     }
 
-    boolean serves(String resource) {
+    boolean isServed(String resource) {
         return servedResources.containsKey(resource);
     }
 
     /** Returns the object's path in a served API version, preferring the version in the backup. */
     ObjectPath servedPath(ObjectPath object) {
         ApiResource resource = servedResources.get(object.resource());
-        if (resource == null || resource.version().equals(object.version()) || hasVersion(object.apiVersion())) {
+        if (resource == null || resource.version().equals(object.version()) || isVersionServed(object.apiVersion())) {
             return object;
         }
         return new ObjectPath(object.group(), resource.version(), object.plural(), object.namespace(), object.name());
     }
 
-    private boolean hasVersion(String apiVersion) {
-        return servedVersions.computeIfAbsent(apiVersion, any -> {
+    private boolean isVersionServed(String apiVersion) {
+        return servedVersions.computeIfAbsent(apiVersion, ignored -> {
             try {
                 api.readBytes((apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion);
                 return true;
@@ -88,16 +88,16 @@ final class ClusterObjects {
             return Optional.of(ObjectJson.read(
                     object.toString(), api.readBytes(servedPath(object).url())));
         } catch (KubernetesClientException e) {
-            if (e.getCode() == NOT_FOUND) {
+            if (e.getCode() == HTTP_NOT_FOUND) {
                 return Optional.empty();
             }
             throw e;
         }
     }
 
-    /** Like {@link #get}, but once a resource is unavailable, fails fast until the next {@link #discover}. */
+    /** Like {@link #get}, but once a resource is unavailable, fails fast until the next {@link #refreshDiscovery}. */
     Optional<ObjectNode> getIfAvailable(ObjectPath object) {
-        KubernetesClientException cached = unavailable.get(object.resource());
+        KubernetesClientException cached = failuresByUnavailableResource.get(object.resource());
         if (cached != null) {
             throw cached;
         }
@@ -105,7 +105,7 @@ final class ClusterObjects {
             return get(object);
         } catch (KubernetesClientException e) {
             if (ExtensionResources.isUnavailable(object.resource(), e)) {
-                unavailable.put(object.resource(), e);
+                failuresByUnavailableResource.put(object.resource(), e);
             }
             throw e;
         }
@@ -147,7 +147,7 @@ final class ClusterObjects {
                 "POST",
                 path.listUrl() + "?" + FIELD_MANAGER_QUERY + dryRunQuery,
                 JSON_MEDIA_TYPE,
-                ControllerRevisions.encode(body),
+                ControllerRevisions.withGoJsonEscaping(body),
                 ObjectNode.class);
     }
 
@@ -158,7 +158,7 @@ final class ClusterObjects {
         try {
             api.send("POST", path.listUrl() + "?" + FIELD_MANAGER_QUERY + "&dryRun=All", JSON_MEDIA_TYPE, body);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != CONFLICT) {
+            if (e.getCode() != HTTP_CONFLICT) {
                 throw e;
             }
         }
@@ -180,14 +180,14 @@ final class ClusterObjects {
                 "PUT",
                 path.url() + "?" + FIELD_MANAGER_QUERY + options,
                 JSON_MEDIA_TYPE,
-                ControllerRevisions.encode(body),
+                ControllerRevisions.withGoJsonEscaping(body),
                 ObjectNode.class);
     }
 
     /** @param subresource such as {@code /status}; empty for the object itself */
     ObjectNode mergePatch(ObjectPath object, String subresource, JsonNode patch) {
         String url = servedPath(object).url() + subresource + "?" + FIELD_MANAGER_QUERY + dryRunQuery;
-        return api.send("PATCH", url, MERGE_PATCH, patch, ObjectNode.class);
+        return api.send("PATCH", url, MERGE_PATCH_MEDIA_TYPE, patch, ObjectNode.class);
     }
 
     /** Deletes the object, orphaning its dependents for its replacement, and waits for the deletion. */
@@ -206,7 +206,7 @@ final class ClusterObjects {
                     JSON_MEDIA_TYPE,
                     options);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != NOT_FOUND && e.getCode() != CONFLICT) {
+            if (e.getCode() != HTTP_NOT_FOUND && e.getCode() != HTTP_CONFLICT) {
                 throw e;
             }
         }
@@ -229,16 +229,15 @@ final class ClusterObjects {
     }
 
     /** Waits up to 30 seconds for a CRD to be established. */
-    void awaitEstablished(ObjectPath definition) {
-        for (int i = 0; i < MAX_POLLS && !isEstablished(definition); i++) {
+    void awaitEstablished(ObjectPath crd) {
+        for (int i = 0; i < MAX_POLLS && !isEstablished(crd); i++) {
             sleep(i < 10 ? 20 : 100);
         }
     }
 
     /** Also returns true for a missing CRD: it could not be restored, so there is nothing to wait for. */
-    private boolean isEstablished(ObjectPath definition) {
-        return get(definition)
-                .map(existing -> existing.path("status")
+    private boolean isEstablished(ObjectPath crd) {
+        return get(crd).map(existing -> existing.path("status")
                         .path("conditions")
                         .valueStream()
                         .anyMatch(condition -> condition.path("type").asText().equals("Established")

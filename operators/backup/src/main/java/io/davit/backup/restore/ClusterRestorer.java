@@ -40,7 +40,7 @@ public final class ClusterRestorer {
 
     private final KubernetesClient client;
     private final ClusterClient api;
-    private final DataMover mover;
+    private final DataMover dataMover;
     private final int maxListedChanges;
 
     /**
@@ -50,20 +50,20 @@ public final class ClusterRestorer {
         this(client, api, DataMover.DEFAULT);
     }
 
-    public ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover mover) {
-        this(client, api, mover, RestoreProgress.MAX_LISTED_CHANGES);
+    public ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover dataMover) {
+        this(client, api, dataMover, RestoreProgress.MAX_LISTED_CHANGES);
     }
 
-    private ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover mover, int maxListedChanges) {
+    private ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover dataMover, int maxListedChanges) {
         this.maxListedChanges = maxListedChanges;
         this.client = client;
         this.api = api;
-        this.mover = mover;
+        this.dataMover = dataMover;
     }
 
     /** Returns a restorer whose status lists every change, and so may be too large for the API server. */
     public ClusterRestorer withAllChangesListed() {
-        return new ClusterRestorer(client, api, mover, Integer.MAX_VALUE);
+        return new ClusterRestorer(client, api, dataMover, Integer.MAX_VALUE);
     }
 
     /** Returns whether an earlier attempt restored the objects and data, so that only hooks remain. */
@@ -86,20 +86,20 @@ public final class ClusterRestorer {
             return hooks.resume(restore.getStatus());
         }
         Migration migration = new Migration(restore.getSpec());
-        ClusterObjects cluster = new ClusterObjects(api, dryRun);
+        ClusterObjects clusterObjects = new ClusterObjects(api, dryRun);
         ObjectPreparer objectPreparer = new ObjectPreparer(
-                ForeignSchedules.withSchedulesSuspended(run, api), restoreFilter, migration, cluster);
+                ScheduleSuspendingRunReader.wrapIfFromOtherCluster(run, api), restoreFilter, migration, clusterObjects);
         Map<String, Entry> data = dataEntries(run);
 
         RestoreProgress initialProgress = new RestoreProgress(name, 0, maxListedChanges, progress);
         initialProgress.beginStep("comparing the backup with the cluster");
-        RestorePlan plan = new RestorePlan(restoreFilter, cluster, objectPreparer);
+        RestorePlanner plan = new RestorePlanner(restoreFilter, clusterObjects, objectPreparer);
         List<PlannedAction> planned = plan.planAll(run);
-        if (!dryRun && awaitTerminatingNamespaces(planned, cluster, initialProgress)) {
+        if (!dryRun && awaitTerminatingNamespaces(planned, clusterObjects, initialProgress)) {
             planned = plan.planAll(run);
         }
         List<DataPath> paths = selectData(data.keySet(), planned, restoreFilter);
-        UnmatchedFilters.requireObjects(restoreFilter, planned, paths);
+        UnmatchedFilters.requireNamedObjectsExist(restoreFilter, planned, paths);
         hooks.requireRunnable(targetNamespaces(planned, paths, restoreFilter));
         RestoreProgress restoreProgress = new RestoreProgress(name, planned.size(), maxListedChanges, progress);
         MissingResources.read(run.run())
@@ -114,20 +114,20 @@ public final class ClusterRestorer {
         new WriteAccessCheck(client).requirePermissions(planned);
 
         OwnerReferenceMapper owners = new OwnerReferenceMapper(
-                planned.stream().map(PlannedAction::uid).collect(Collectors.toSet()), cluster::ownerExists);
+                planned.stream().map(PlannedAction::uid).collect(Collectors.toSet()), clusterObjects::ownerExists);
 
         String uid = Objects.requireNonNullElseGet(
                 restore.getMetadata().getUid(), () -> UUID.randomUUID().toString());
-        RestoreTransfer transfer = dryRun
-                ? RestoreTransfer.none(CLOCK)
-                : RestoreTransfer.of(planned, paths, data, run.run(), CLOCK, restoreProgress::recordTransfer);
-        ExecPods pods = execPods(restore, uid);
+        RestoreTransferTracker transfer = dryRun
+                ? RestoreTransferTracker.noop(CLOCK)
+                : RestoreTransferTracker.of(planned, paths, data, run.run(), CLOCK, restoreProgress::recordTransfer);
+        ExecPods pods = newExecPods(restore, uid);
         DataMoverPlacement placement = new DataMoverPlacement(
                 api,
                 pods,
                 new AccessChecker(client),
-                new VolumeConsumers(run, cluster, objectPreparer, restoreFilter, planned));
-        DataRestorer applications = new DataRestorer(
+                new VolumeConsumers(run, clusterObjects, objectPreparer, restoreFilter, planned));
+        DataRestorer dataRestorer = new DataRestorer(
                 client,
                 api,
                 pods,
@@ -140,26 +140,27 @@ public final class ClusterRestorer {
                 transfer,
                 migration,
                 dryRun);
-        RestorableVolumes volumes = RestorableVolumes.of(paths, applications::snapshotSize, name, uid);
+        RestorableVolumes volumes = RestorableVolumes.of(paths, dataRestorer::snapshotSize, name, uid);
         planned = planned.stream()
                 .map(each -> volumes.omitReplacedPv(each, objectPreparer))
                 .toList();
-        VolumeBinding binding = new VolumeBinding(cluster, volumes, planned, restoreProgress);
+        VolumeBinding binding = new VolumeBinding(clusterObjects, volumes, planned, restoreProgress);
         ObjectWriter writer =
-                new ObjectWriter(cluster, objectPreparer, restoreFilter, owners, plan, binding, restoreProgress);
+                new ObjectWriter(clusterObjects, objectPreparer, restoreFilter, owners, plan, binding, restoreProgress);
         RestoreExecutor restoreExecutor = new RestoreExecutor(
                 planned,
-                cluster,
+                clusterObjects,
                 writer,
                 restoreProgress,
                 transfer,
                 dryRun,
-                object -> applications.blockingReason(object, () -> objectPreparer.read(object.entry()), paths));
-        restoreExecutor.restoreAll(() -> applications.restoreVolumes(paths, restore));
-        applications.awaitForeignSnapshots(paths);
-        applications.restoreCommands(paths, restore);
+                object ->
+                        dataRestorer.blockingReason(object, () -> objectPreparer.readMigrated(object.entry()), paths));
+        restoreExecutor.restoreAll(() -> dataRestorer.restoreVolumes(paths, restore));
+        dataRestorer.awaitForeignSnapshots(paths);
+        dataRestorer.restoreCommands(paths, restore);
         transfer.reportFinalCount();
-        return hooks.run(restoreProgress.finish(dryRun), applications::findFailedData);
+        return hooks.run(restoreProgress.finish(dryRun), dataRestorer::findFailedData);
     }
 
     /** Returns the namespaces that objects or data are restored into. */
@@ -174,18 +175,18 @@ public final class ClusterRestorer {
     }
 
     /** A Restore from the command line does not exist in the cluster and has no UID. */
-    private ExecPods execPods(Restore restore, String uid) {
+    private ExecPods newExecPods(Restore restore, String uid) {
         var metadata = restore.getMetadata();
         ExecPods.Requester requester = metadata.getUid() == null
                 ? null
                 : new ExecPods.Requester("Restore", metadata.getNamespace(), metadata.getName());
-        return new ExecPods(client, uid, requester, mover);
+        return new ExecPods(client, uid, requester, dataMover);
     }
 
     /** Returns the entries that are not API objects. */
     private static Map<String, Entry> dataEntries(RunReader run) {
         try (var entries = run.entries()) {
-            return entries.filter(entry -> !entry.path().startsWith(ObjectPath.ROOT))
+            return entries.filter(entry -> !entry.path().startsWith(ObjectPath.ROOT_PREFIX))
                     .collect(Collectors.toMap(Entry::path, Function.identity()));
         }
     }
@@ -196,7 +197,7 @@ public final class ClusterRestorer {
                 planned.stream().map(each -> each.sourcePath().toString()).collect(Collectors.toSet());
         return data.stream()
                 .sorted()
-                .map(DataPath::parse)
+                .map(DataPath::parseDescriptorPath)
                 .flatMap(Optional::stream)
                 .filter(path -> restoreFilter.includes(path, objects))
                 .toList();
@@ -204,17 +205,18 @@ public final class ClusterRestorer {
 
     /** Waits for terminating namespaces to be deleted, because nothing can be created in them. */
     private static boolean awaitTerminatingNamespaces(
-            List<PlannedAction> planned, ClusterObjects cluster, RestoreProgress restoreProgress) {
+            List<PlannedAction> planned, ClusterObjects clusterObjects, RestoreProgress restoreProgress) {
         boolean waited = false;
         for (PlannedAction each : planned) {
             if (each.targetPath().resource().equals("namespaces")
                     && each.liveObject() != null
-                    && cluster.get(each.targetPath())
+                    && clusterObjects
+                            .get(each.targetPath())
                             .filter(existing -> existing.path("metadata").has("deletionTimestamp"))
                             .isPresent()) {
                 restoreProgress.beginStep(
                         "waiting until namespace " + each.targetPath().name() + " is deleted");
-                cluster.awaitDeleted(
+                clusterObjects.awaitDeleted(
                         each.targetPath(),
                         Objects.requireNonNull(each.liveObject()).uid());
                 waited = true;

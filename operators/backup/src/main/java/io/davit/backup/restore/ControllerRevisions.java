@@ -16,7 +16,7 @@ final class ControllerRevisions {
     private ControllerRevisions() {}
 
     /** Returns the request body for an object of any kind. */
-    static ObjectNode encode(ObjectNode object) {
+    static ObjectNode withGoJsonEscaping(ObjectNode object) {
         if (!object.path("kind").asText().equals("ControllerRevision")
                 || !object.path("apiVersion").asText().startsWith("apps/")
                 || !object.has("data")) {

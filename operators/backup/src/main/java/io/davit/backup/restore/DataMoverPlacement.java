@@ -42,42 +42,43 @@ import org.jspecify.annotations.Nullable;
 final class DataMoverPlacement {
 
     private final ClusterClient api;
-    private final ExecPods pods;
-    private final AccessChecker access;
-    private final VolumeConsumers consumers;
+    private final ExecPods execPods;
+    private final AccessChecker accessChecker;
+    private final VolumeConsumers volumeConsumers;
 
     /** A pod that does not exist yet, and whose volumes have been restored on a node. */
-    private record Peer(Map<String, String> labels, Set<String> claims, Map<String, String> nodeLabels) {}
+    private record Peer(Map<String, String> labels, Set<String> pvcNames, Map<String, String> nodeLabels) {}
 
-    DataMoverPlacement(ClusterClient api, ExecPods pods, AccessChecker access, VolumeConsumers consumers) {
+    DataMoverPlacement(
+            ClusterClient api, ExecPods execPods, AccessChecker accessChecker, VolumeConsumers volumeConsumers) {
         this.api = api;
-        this.pods = pods;
-        this.access = access;
-        this.consumers = consumers;
+        this.execPods = execPods;
+        this.accessChecker = accessChecker;
+        this.volumeConsumers = volumeConsumers;
     }
 
-    void applyConstraints(PodSpec mover, DataPath volume, PersistentVolumeClaim claim) {
+    void applyConstraints(PodSpec moverSpec, DataPath volume, PersistentVolumeClaim pvc) {
         JsonNode workload =
-                consumers.findConsumer(volume.namespace(), volume.name()).orElse(null);
+                volumeConsumers.findConsumer(volume.namespace(), volume.name()).orElse(null);
         if (workload == null) {
             return;
         }
         PodSpec spec = podTemplate(workload).getSpec();
-        PodPlacement.copyTolerations(mover, spec);
+        PodPlacement.copyTolerations(moverSpec, spec);
 
-        PodPlacement.addNodeSelector(mover, spec.getNodeSelector());
+        PodPlacement.addNodeSelector(moverSpec, spec.getNodeSelector());
         Affinity affinity = PodPlacement.ensureAffinity(spec);
-        PodPlacement.addNodeAffinity(mover, affinity.getNodeAffinity());
-        if (VolumeBinding.isBound(claim)) {
+        PodPlacement.addNodeAffinity(moverSpec, affinity.getNodeAffinity());
+        if (VolumeBinding.isBound(pvc)) {
             return;
         }
-        Set<String> mountedClaims = PvcReferences.mountedWith(workload, volume.name());
+        Set<String> mountedPvcs = PvcReferences.findPvcsMountedWith(workload, volume.name());
         Set<Peer> peers = new HashSet<>();
         for (PersistentVolumeClaim other : api.list(
-                        PersistentVolumeClaim.class, claim.getMetadata().getNamespace())
+                        PersistentVolumeClaim.class, pvc.getMetadata().getNamespace())
                 .toList()) {
             String name = other.getMetadata().getName();
-            if (!mountedClaims.contains(name)) {
+            if (!mountedPvcs.contains(name)) {
                 if (affinity.getPodAntiAffinity() != null
                         || affinity.getPodAffinity() != null
                         || !spec.getTopologySpreadConstraints().isEmpty()) {
@@ -85,78 +86,81 @@ final class DataMoverPlacement {
                 }
             } else if (!name.equals(volume.name()) && isSchedulable(other)) {
                 // The scheduler considers every volume of a pod, also one that no container mounts.
-                mover.getVolumes()
+                moverSpec
+                        .getVolumes()
                         .add(new VolumeBuilder()
-                                .withName("sibling-" + mover.getVolumes().size())
+                                .withName("sibling-" + moverSpec.getVolumes().size())
                                 .withNewPersistentVolumeClaim(name, false)
                                 .build());
             }
         }
-        Optional.ofNullable(affinity.getPodAntiAffinity()).ifPresent(terms -> addAntiAffinity(mover, terms, peers));
-        Optional.ofNullable(affinity.getPodAffinity()).ifPresent(terms -> addAffinity(mover, terms, peers));
+        Optional.ofNullable(affinity.getPodAntiAffinity()).ifPresent(terms -> addAntiAffinity(moverSpec, terms, peers));
+        Optional.ofNullable(affinity.getPodAffinity()).ifPresent(terms -> addAffinity(moverSpec, terms, peers));
         spec.getTopologySpreadConstraints()
                 .forEach(each -> addSpreadPreference(
-                        mover,
+                        moverSpec,
                         each.getTopologyKey(),
-                        peersByDomain(peers, each.getLabelSelector(), each.getTopologyKey())));
+                        countPeersByDomain(peers, each.getLabelSelector(), each.getTopologyKey())));
     }
 
     /** Returns false for a PVC that would keep the data mover pending. */
-    private boolean isSchedulable(PersistentVolumeClaim claim) {
-        if (claim.isMarkedForDeletion()) {
+    private boolean isSchedulable(PersistentVolumeClaim pvc) {
+        if (pvc.isMarkedForDeletion()) {
             return false;
         }
-        if (VolumeBinding.isBound(claim)) {
-            return !claim.getSpec().getAccessModes().contains("ReadWriteOncePod")
-                    || pods.findPodUsing(
-                                    claim.getMetadata().getNamespace(),
-                                    claim.getMetadata().getName())
+        if (VolumeBinding.isBound(pvc)) {
+            return !pvc.getSpec().getAccessModes().contains("ReadWriteOncePod")
+                    || execPods.findPodUsingPvc(
+                                    pvc.getMetadata().getNamespace(),
+                                    pvc.getMetadata().getName())
                             .isEmpty();
         }
-        boolean lacksSnapshot = claim.getSpec().getDataSource() != null
-                && claim.getMetadata().getAnnotations().containsKey(ServerPopulatedFields.AWAITS_FILES_ANNOTATION);
-        return claim.getSpec().getVolumeName() == null && !lacksSnapshot;
+        boolean lacksSnapshot = pvc.getSpec().getDataSource() != null
+                && pvc.getMetadata().getAnnotations().containsKey(ServerPopulatedFields.AWAITS_FILES_ANNOTATION);
+        return pvc.getSpec().getVolumeName() == null && !lacksSnapshot;
     }
 
     /** The scheduler avoids the pods that exist. Node affinity avoids those that will be restored. */
-    private static void addAntiAffinity(PodSpec mover, PodAntiAffinity terms, Set<Peer> peers) {
+    private static void addAntiAffinity(PodSpec moverSpec, PodAntiAffinity terms, Set<Peer> peers) {
         for (PodAffinityTerm term : terms.getRequiredDuringSchedulingIgnoredDuringExecution()) {
-            Set<String> used = peersByDomain(peers, term.getLabelSelector(), term.getTopologyKey())
+            Set<String> used = countPeersByDomain(peers, term.getLabelSelector(), term.getTopologyKey())
                     .keySet();
             if (!used.isEmpty()) {
-                PodPlacement.addRequiredTerms(mover, List.of(PodPlacement.term(term.getTopologyKey(), "NotIn", used)));
+                PodPlacement.addRequiredTerms(
+                        moverSpec, List.of(PodPlacement.nodeSelectorTerm(term.getTopologyKey(), "NotIn", used)));
             }
         }
         terms.getPreferredDuringSchedulingIgnoredDuringExecution().stream()
                 .map(WeightedPodAffinityTerm::getPodAffinityTerm)
                 .forEach(term -> addSpreadPreference(
-                        mover,
+                        moverSpec,
                         term.getTopologyKey(),
-                        peersByDomain(peers, term.getLabelSelector(), term.getTopologyKey())));
-        PodPlacement.ensureAffinity(mover).setPodAntiAffinity(terms);
+                        countPeersByDomain(peers, term.getLabelSelector(), term.getTopologyKey())));
+        PodPlacement.ensureAffinity(moverSpec).setPodAntiAffinity(terms);
     }
 
     /** Only prefers the pods that the workload requires, because they may not have been restored yet. */
-    private static void addAffinity(PodSpec mover, PodAffinity terms, Set<Peer> peers) {
+    private static void addAffinity(PodSpec moverSpec, PodAffinity terms, Set<Peer> peers) {
         PodAffinityBuilder preferred = new PodAffinityBuilder();
         for (PodAffinityTerm term : terms.getRequiredDuringSchedulingIgnoredDuringExecution()) {
             preferred.addToPreferredDuringSchedulingIgnoredDuringExecution(
                     new WeightedPodAffinityTerm(term, PodPlacement.MAX_WEIGHT));
-            Set<String> used = peersByDomain(peers, term.getLabelSelector(), term.getTopologyKey())
+            Set<String> used = countPeersByDomain(peers, term.getLabelSelector(), term.getTopologyKey())
                     .keySet();
             if (!used.isEmpty()) {
-                PodPlacement.addRequiredTerms(mover, List.of(PodPlacement.term(term.getTopologyKey(), "In", used)));
+                PodPlacement.addRequiredTerms(
+                        moverSpec, List.of(PodPlacement.nodeSelectorTerm(term.getTopologyKey(), "In", used)));
             }
         }
-        PodPlacement.ensureAffinity(mover).setPodAffinity(preferred.build());
+        PodPlacement.ensureAffinity(moverSpec).setPodAffinity(preferred.build());
     }
 
     /** Prefers the domains without a peer, and then those with the fewest. */
-    private static void addSpreadPreference(PodSpec mover, String key, Map<String, Long> peers) {
+    private static void addSpreadPreference(PodSpec moverSpec, String key, Map<String, Long> peers) {
         for (long count : new TreeSet<>(peers.values())) {
             PodPlacement.addPreferredTerm(
-                    mover,
-                    PodPlacement.term(
+                    moverSpec,
+                    PodPlacement.nodeSelectorTerm(
                             key,
                             "NotIn",
                             peers.entrySet().stream()
@@ -167,31 +171,30 @@ final class DataMoverPlacement {
     }
 
     /** Counts the selected peers in each domain of a topology key. */
-    private static Map<String, Long> peersByDomain(Set<Peer> peers, @Nullable LabelSelector selector, String key) {
+    private static Map<String, Long> countPeersByDomain(Set<Peer> peers, @Nullable LabelSelector selector, String key) {
         return peers.stream()
                 .filter(peer -> selector != null && LabelSelectors.matches(selector, peer.labels()))
                 .flatMap(peer -> Stream.ofNullable(peer.nodeLabels().get(key)))
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     }
 
-    private Optional<Peer> findPeer(String backedUpNamespace, PersistentVolumeClaim claim) {
-        String name = claim.getMetadata().getName();
+    private Optional<Peer> findPeer(String backedUpNamespace, PersistentVolumeClaim pvc) {
+        String name = pvc.getMetadata().getName();
         // A pod that is running may have moved since, and the scheduler knows where it is.
-        return Optional.ofNullable(
-                        claim.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_ON_ANNOTATION))
-                .filter(_ -> pods.findPodUsing(claim.getMetadata().getNamespace(), name)
+        return Optional.ofNullable(pvc.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_ON_ANNOTATION))
+                .filter(_ -> execPods.findPodUsingPvc(pvc.getMetadata().getNamespace(), name)
                         .isEmpty())
-                .flatMap(node -> consumers
+                .flatMap(node -> volumeConsumers
                         .findConsumer(backedUpNamespace, name)
                         .map(workload -> new Peer(
                                 podTemplate(workload).getMetadata().getLabels(),
-                                PvcReferences.mountedWith(workload, name),
-                                labelsOf(node))));
+                                PvcReferences.findPvcsMountedWith(workload, name),
+                                getNodeLabels(node))));
     }
 
     /** A CLI user may have permissions in only one namespace. */
-    private Map<String, String> labelsOf(String node) {
-        boolean allowed = access.isAllowed(new ResourceAttributesBuilder()
+    private Map<String, String> getNodeLabels(String node) {
+        boolean allowed = accessChecker.isAllowed(new ResourceAttributesBuilder()
                 .withVerb("get")
                 .withGroup("")
                 .withResource("nodes")

@@ -61,19 +61,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class DataRestorer {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration POD_WAIT_TIMEOUT = Duration.ofMinutes(5);
 
     private final KubernetesClient client;
     private final ClusterClient api;
-    private final ExecPods pods;
+    private final ExecPods execPods;
     private final DataMoverPlacement placement;
-    private final SnapshotRestorer snapshots;
-    private final String uid;
-    private final RunReader run;
-    private final Map<String, Entry> entries;
+    private final SnapshotRestorer snapshotRestorer;
+    private final String restoreUid;
+    private final RunReader runReader;
+    private final Map<String, Entry> dataEntriesByPath;
     private final RestoreFilter restoreFilter;
     private final RestoreProgress restoreProgress;
-    private final RestoreTransfer transfer;
+    private final RestoreTransferTracker transfer;
     private final Migration migration;
     private final boolean dryRun;
 
@@ -81,31 +81,31 @@ final class DataRestorer {
     private final List<DataPath> incompletePaths = new ArrayList<>();
 
     /** The first failure in each target namespace. */
-    private final Map<String, DataPath> failures = new HashMap<>();
+    private final Map<String, DataPath> firstFailureByNamespace = new HashMap<>();
 
-    private final Map<DataPath, FileSource> sources = new HashMap<>();
+    private final Map<DataPath, FileSource> fileSourcesByPath = new HashMap<>();
 
     DataRestorer(
             KubernetesClient client,
             ClusterClient api,
-            ExecPods pods,
+            ExecPods execPods,
             DataMoverPlacement placement,
-            String uid,
-            RunReader run,
-            Map<String, Entry> entries,
+            String restoreUid,
+            RunReader runReader,
+            Map<String, Entry> dataEntriesByPath,
             RestoreFilter restoreFilter,
             RestoreProgress restoreProgress,
-            RestoreTransfer transfer,
+            RestoreTransferTracker transfer,
             Migration migration,
             boolean dryRun) {
         this.client = client;
         this.api = api;
-        this.pods = pods;
+        this.execPods = execPods;
         this.placement = placement;
-        this.snapshots = new SnapshotRestorer(api);
-        this.uid = uid;
-        this.run = run;
-        this.entries = entries;
+        this.snapshotRestorer = new SnapshotRestorer(api);
+        this.restoreUid = restoreUid;
+        this.runReader = runReader;
+        this.dataEntriesByPath = dataEntriesByPath;
         this.restoreFilter = restoreFilter;
         this.restoreProgress = restoreProgress;
         this.transfer = transfer;
@@ -126,11 +126,11 @@ final class DataRestorer {
         }
         if (object.sourcePath().resource().equals("persistentvolumeclaims")) {
             DataPath path = new DataPath(
-                    DataPath.VOLUMES,
+                    DataPath.VOLUMES_KIND,
                     String.valueOf(object.sourcePath().namespace()),
                     object.sourcePath().name());
             return object.action() == Action.CREATE && data.contains(path) && !isSnapshot(path)
-                    ? inUseReason(namespace, path.name(), dryRun ? Duration.ZERO : TIMEOUT)
+                    ? inUseReason(namespace, path.name(), dryRun ? Duration.ZERO : POD_WAIT_TIMEOUT)
                     : Optional.empty();
         }
         List<DataPath> nearby = incompletePaths.stream()
@@ -141,32 +141,32 @@ final class DataRestorer {
         }
         JsonNode workload = content.get();
         return nearby.stream()
-                .filter(path -> PvcReferences.mounts(workload, path.name()))
+                .filter(path -> PvcReferences.mountsPvc(workload, path.name()))
                 .findFirst()
                 .map(path -> "it would start without the files of PVC %s: fix the failure of %s, then restore again"
                         .formatted(path.name(), path));
     }
 
-    private Optional<String> inUseReason(String namespace, String claim, Duration timeout) {
-        return pods.findBlockingPod(namespace, claim, timeout)
+    private Optional<String> inUseReason(String namespace, String pvc, Duration timeout) {
+        return execPods.findBlockingPod(namespace, pvc, timeout)
                 .map(pod ->
                         "pod %s/%s uses PVC %s, and must not run while its files are restored: stop it, such as with kubectl scale --replicas=0, then restore again"
-                                .formatted(namespace, pod.getMetadata().getName(), claim));
+                                .formatted(namespace, pod.getMetadata().getName(), pvc));
     }
 
     void restoreVolumes(List<DataPath> data, Restore restore) {
-        Set<String> done = alreadyRestored(restore);
+        Set<String> done = previouslyRestoredPaths(restore);
         // Snapshots come first, because a data mover waits for all volumes of its workload.
         for (DataPath path : data.stream()
                 .sorted(Comparator.comparing(each -> !isSnapshot(each)))
                 .toList()) {
-            if (path.kind().equals(DataPath.VOLUMES)) {
+            if (path.kind().equals(DataPath.VOLUMES_KIND)) {
                 if (done.contains(path.toString())) {
                     restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
                 } else {
                     restoreProgress.beginStep("restoring " + path);
                     incompletePaths.add(path);
-                    attempt(path, () -> restoreVolume(path));
+                    runAndRecordFailure(path, () -> restoreVolume(path));
                 }
                 transfer.finish(path);
             }
@@ -180,16 +180,16 @@ final class DataRestorer {
             if (!dryRun
                     && !incompletePaths.contains(path)
                     && isSnapshot(path)
-                    && !snapshots.isRegistered(snapshotDescriptor(path), path.namespace())) {
+                    && !snapshotRestorer.isRegistered(snapshotDescriptor(path), path.namespace())) {
                 restoreProgress.beginStep(
                         "waiting until PVC %s/%s is provisioned from its snapshot".formatted(namespace, path.name()));
-                attempt(path, () -> snapshots.awaitBound(namespace, path.name()));
+                runAndRecordFailure(path, () -> snapshotRestorer.awaitBound(namespace, path.name()));
             }
         }
     }
 
     /** Returns the data that an interrupted attempt already restored. Applications may have changed it since. */
-    private static Set<String> alreadyRestored(Restore restore) {
+    private static Set<String> previouslyRestoredPaths(Restore restore) {
         Restore.Status before = restore.getStatus();
         return before == null || before.changes() == null
                 ? Set.of()
@@ -200,16 +200,16 @@ final class DataRestorer {
     }
 
     void restoreCommands(List<DataPath> data, Restore restore) {
-        Set<String> done = alreadyRestored(restore);
+        Set<String> done = previouslyRestoredPaths(restore);
         String created = restore.getMetadata().getCreationTimestamp();
         Instant startTime = created == null ? Instant.now() : Instant.parse(created);
         for (DataPath path : data) {
-            if (path.kind().equals(DataPath.COMMANDS)) {
+            if (path.kind().equals(DataPath.COMMANDS_KIND)) {
                 if (done.contains(path.toString())) {
                     restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
                 } else {
                     restoreProgress.beginStep("restoring " + path);
-                    attempt(path, () -> restoreCommand(path, startTime));
+                    runAndRecordFailure(path, () -> restoreCommand(path, startTime));
                 }
                 transfer.finish(path);
             }
@@ -218,19 +218,19 @@ final class DataRestorer {
 
     /** Returns data that could not be restored into a target namespace. */
     Optional<DataPath> findFailedData(String namespace) {
-        return Optional.ofNullable(failures.get(namespace));
+        return Optional.ofNullable(firstFailureByNamespace.get(namespace));
     }
 
-    private void fail(DataPath path, String cause) {
-        failures.putIfAbsent(restoreFilter.targetNamespace(path.namespace()), path);
+    private void recordFailure(DataPath path, String cause) {
+        firstFailureByNamespace.putIfAbsent(restoreFilter.targetNamespace(path.namespace()), path);
         restoreProgress.recordOutcome(path.toString(), Outcome.Failed, cause);
     }
 
-    private interface Work {
+    private interface RestoreStep {
         void run() throws IOException;
     }
 
-    private void attempt(DataPath path, Work work) {
+    private void runAndRecordFailure(DataPath path, RestoreStep work) {
         try {
             Disruptions.retry(() -> {
                 work.run();
@@ -241,34 +241,35 @@ final class DataRestorer {
                 throw new BackupException("Interrupted", "interrupted while " + path + " was restored", e);
             }
             if (Disruptions.isDisruption(e)) {
-                throw new BackupException(Disruptions.REASON, path + ": " + FailureCause.describe(e), e);
+                throw new BackupException(Disruptions.DISRUPTED_REASON, path + ": " + FailureCause.describe(e), e);
             }
             if (e instanceof BackupException denied && denied.reason().equals("NotAllowed")) {
                 throw denied;
             }
-            fail(path, FailureCause.describe(e));
+            recordFailure(path, FailureCause.describe(e));
         }
     }
 
     private void restoreVolume(DataPath path) throws IOException {
         String namespace = restoreFilter.targetNamespace(path.namespace());
-        PersistentVolumeClaim claim = client.persistentVolumeClaims()
+        PersistentVolumeClaim pvc = client.persistentVolumeClaims()
                 .inNamespace(namespace)
                 .withName(path.name())
                 .get();
-        if (claim == null) {
+        if (pvc == null) {
             if (dryRun) {
                 incompletePaths.remove(path);
                 restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
             } else {
-                fail(path, "its PVC does not exist: create it, or include it in the restore");
+                recordFailure(path, "its PVC does not exist: create it, or include it in the restore");
             }
             return;
         }
-        boolean awaits = isAwaitingFiles(claim);
+        boolean awaits = isAwaitingFiles(pvc);
         if (!awaits) {
             incompletePaths.remove(path);
-            if (uid.equals(claim.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_BY_ANNOTATION))) {
+            if (restoreUid.equals(
+                    pvc.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_BY_ANNOTATION))) {
                 restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
                 return;
             }
@@ -284,18 +285,18 @@ final class DataRestorer {
         }
         List<String> warnings = List.of();
         if (!isSnapshot(path)) {
-            requireUnused(claim, dryRun ? Duration.ZERO : TIMEOUT);
-            warnings = dryRun ? warnings : writeFiles(path, claim, replace);
+            requireUnused(pvc, dryRun ? Duration.ZERO : POD_WAIT_TIMEOUT);
+            warnings = dryRun ? warnings : writeFiles(path, pvc, replace);
         } else if (!dryRun) {
-            restoreSnapshot(path, claim, awaits);
+            restoreSnapshot(path, pvc, awaits);
         }
         incompletePaths.remove(path);
         warnings.forEach(warning -> restoreProgress.warn(path + ": " + warning));
         restoreProgress.recordOutcome(path.toString(), Outcome.Restored, String.join("; ", warnings));
     }
 
-    private void requireUnused(PersistentVolumeClaim claim, Duration timeout) {
-        inUseReason(claim.getMetadata().getNamespace(), claim.getMetadata().getName(), timeout)
+    private void requireUnused(PersistentVolumeClaim pvc, Duration timeout) {
+        inUseReason(pvc.getMetadata().getNamespace(), pvc.getMetadata().getName(), timeout)
                 .ifPresent(message -> {
                     throw new BackupException("VolumeInUse", message);
                 });
@@ -305,51 +306,51 @@ final class DataRestorer {
      * Returns whether the PVC was created for the files of this run. If another run failed to fill it, pods may have
      * written to it since.
      */
-    private boolean isAwaitingFiles(PersistentVolumeClaim claim) {
-        Map<String, String> annotations = claim.getMetadata().getAnnotations();
+    private boolean isAwaitingFiles(PersistentVolumeClaim pvc) {
+        Map<String, String> annotations = pvc.getMetadata().getAnnotations();
         return annotations != null
-                && run.run().id().name().equals(annotations.get(ServerPopulatedFields.AWAITS_FILES_ANNOTATION));
+                && runReader.run().id().name().equals(annotations.get(ServerPopulatedFields.AWAITS_FILES_ANNOTATION));
     }
 
-    private void restoreSnapshot(DataPath path, PersistentVolumeClaim claim, boolean empty) throws IOException {
-        String namespace = claim.getMetadata().getNamespace();
+    private void restoreSnapshot(DataPath path, PersistentVolumeClaim pvc, boolean empty) throws IOException {
+        String namespace = pvc.getMetadata().getNamespace();
         JsonNode snapshot = snapshotDescriptor(path);
-        if (!empty || claim.getSpec().getDataSource() == null) {
+        if (!empty || pvc.getSpec().getDataSource() == null) {
             throw new IOException("a volume snapshot can be restored only into a new PVC: delete the PVC first");
         }
-        if (!restoreFilter.namespaces().isEmpty() && !snapshots.isRegistered(snapshot, path.namespace())) {
+        if (!restoreFilter.namespaces().isEmpty() && !snapshotRestorer.isRegistered(snapshot, path.namespace())) {
             throw new IOException(
                     "its volume snapshot is not registered for namespace %s in this cluster: only a Restore without spec.namespaces can restore it"
                             .formatted(path.namespace()));
         }
-        snapshots.restore(snapshot, claim);
+        snapshotRestorer.restore(snapshot, pvc);
         markRestored(namespace, path.name(), null);
     }
 
     /** Writes the files and returns warnings about those that were not restored exactly. */
-    private List<String> writeFiles(DataPath path, PersistentVolumeClaim claim, boolean replace) throws IOException {
-        String namespace = claim.getMetadata().getNamespace();
+    private List<String> writeFiles(DataPath path, PersistentVolumeClaim pvc, boolean replace) throws IOException {
+        String namespace = pvc.getMetadata().getNamespace();
         JsonNode descriptor = readDescriptor(path, JsonNode.class);
         String requested = descriptor.path("image").asText(DataMover.BUSYBOX_IMAGE);
-        VolumeArchive archive = descriptor.has(VolumeArchive.FIELD)
-                ? api.fromTree(descriptor.path(VolumeArchive.FIELD), VolumeArchive.class)
+        VolumeArchive archive = descriptor.has(VolumeArchive.DESCRIPTOR_FIELD)
+                ? api.fromTree(descriptor.path(VolumeArchive.DESCRIPTOR_FIELD), VolumeArchive.class)
                 : new VolumeArchive(Tar.OTHER, requested, null, List.of());
-        String image = pods.mover().imageFor(requested, archive.image());
-        if (!image.equals(pods.mover().image())) {
+        String image = execPods.dataMover().imageFor(requested, archive.image());
+        if (!image.equals(execPods.dataMover().image())) {
             image = migration.mapImage(image);
         }
-        FileSource source = fileSource(path);
+        FileSource source = getFileSource(path);
         if (replace) {
             source.requireIntact();
         }
         List<String> warnings = new ArrayList<>();
         archive.warnings().forEach(warning -> warnings.add("in the backup, " + warning));
-        Pod desired = HelperPodSpecs.withVolume(namespace, image, path.name(), false, null);
-        pods.deleteLeftovers(namespace);
-        placement.applyConstraints(desired.getSpec(), path, claim);
-        HelperPod mover = claim.getSpec().getVolumeName() == null
-                ? pods.startFirstConsumer(desired, archive.user(), TIMEOUT)
-                : pods.start(desired, archive.user(), TIMEOUT);
+        Pod desired = HelperPodSpecs.buildVolumePod(namespace, image, path.name(), false, null);
+        execPods.deleteLeftovers(namespace);
+        placement.applyConstraints(desired.getSpec(), path, pvc);
+        HelperPod mover = pvc.getSpec().getVolumeName() == null
+                ? execPods.startFirstConsumer(desired, archive.user(), POD_WAIT_TIMEOUT)
+                : execPods.start(desired, archive.user(), POD_WAIT_TIMEOUT);
         try (VolumeFiles files = new VolumeFiles(client, mover)) {
             Tar tar = files.detectTar();
             if (source instanceof FileSource.Archive && archive.tar() == Tar.GNU && tar != Tar.GNU) {
@@ -357,7 +358,7 @@ final class DataRestorer {
                         "GNU tar wrote the archive, and image %s has another tar, which would corrupt sparse files: use Davit's data mover image"
                                 .formatted(image));
             }
-            requireUnused(claim, TIMEOUT);
+            requireUnused(pvc, POD_WAIT_TIMEOUT);
             if (replace) {
                 markAwaitingFiles(namespace, path.name());
                 if (!incompletePaths.contains(path)) {
@@ -367,57 +368,60 @@ final class DataRestorer {
             }
             warnings.addAll(source.writeTo(files, tar));
             // A controller or a user may have created a pod in the meantime.
-            requireUnused(claim, TIMEOUT);
+            requireUnused(pvc, POD_WAIT_TIMEOUT);
         }
         markRestored(namespace, path.name(), mover.nodeName());
         return warnings;
     }
 
-    private FileSource fileSource(DataPath path) throws IOException {
-        Optional<StoredVolume> stored = path.findStoredVolume(run.run());
+    private FileSource getFileSource(DataPath path) throws IOException {
+        Optional<StoredVolume> stored = path.findStoredVolume(runReader.run());
         if (stored.isPresent()) {
-            return sources.computeIfAbsent(
+            return fileSourcesByPath.computeIfAbsent(
                     path,
                     _ -> new FileSource.Snapshot(
-                            run, stored.get(), new ResticTransfer(pods.mover()), transfer.newPosition()));
+                            runReader, stored.get(), new ResticTransfer(execPods.dataMover()), transfer.newPosition()));
         }
-        Entry data = entry(path.dataPath());
-        return new FileSource.Archive(run, data, TruncatedArchives.isTruncated(run, data), transfer.newPosition());
+        Entry data = requireEntry(path.dataPath());
+        return new FileSource.Archive(
+                runReader, data, TruncatedArchives.isTruncated(runReader, data), transfer.newPosition());
     }
 
-    private void markAwaitingFiles(String namespace, String claim) {
-        annotate(
+    private void markAwaitingFiles(String namespace, String pvc) {
+        annotatePvc(
                 namespace,
-                claim,
+                pvc,
                 ObjectJson.newObject()
                         .put(
                                 ServerPopulatedFields.AWAITS_FILES_ANNOTATION,
-                                run.run().id().name()));
+                                runReader.run().id().name()));
     }
 
-    private void markRestored(String namespace, String claim, @Nullable String node) {
-        annotate(
+    private void markRestored(String namespace, String pvc, @Nullable String node) {
+        annotatePvc(
                 namespace,
-                claim,
+                pvc,
                 ObjectJson.newObject()
                         .putNull(ServerPopulatedFields.AWAITS_FILES_ANNOTATION)
-                        .put(ServerPopulatedFields.RESTORED_BY_ANNOTATION, uid)
+                        .put(ServerPopulatedFields.RESTORED_BY_ANNOTATION, restoreUid)
                         .put(ServerPopulatedFields.RESTORED_ON_ANNOTATION, node));
     }
 
-    private void annotate(String namespace, String claim, ObjectNode annotations) {
+    private void annotatePvc(String namespace, String pvc, ObjectNode annotations) {
         ObjectNode patch = ObjectJson.newObject();
         patch.withObject("/metadata").set("annotations", annotations);
         api.send(
                 "PATCH",
-                new ObjectPath("", "v1", VolumeBinding.PVCS, namespace, claim).url(),
+                new ObjectPath("", "v1", VolumeBinding.PVCS_RESOURCE, namespace, pvc).url(),
                 "application/merge-patch+json",
                 patch);
     }
 
     /** Returns the size of the volume's snapshot; empty if its files were backed up. */
     Optional<Quantity> snapshotSize(DataPath path) {
-        return isSnapshot(path) ? Optional.of(snapshots.restoreSize(snapshotDescriptor(path))) : Optional.empty();
+        return isSnapshot(path)
+                ? Optional.of(snapshotRestorer.restoreSize(snapshotDescriptor(path)))
+                : Optional.empty();
     }
 
     private boolean isSnapshot(DataPath path) {
@@ -439,32 +443,32 @@ final class DataRestorer {
         ConflictPolicy policy = restoreFilter.dataConflictPolicy(path.kind());
         boolean overwrite = policy == ConflictPolicy.Update || policy == ConflictPolicy.Recreate;
         if (descriptor.podSelector() == null && !overwrite) {
-            skip(path, "live data would be overwritten");
+            recordSkippedCommand(path, "live data would be overwritten");
         } else if (dryRun) {
             restoreProgress.recordOutcome(
                     path.toString(), Outcome.Restored, overwrite ? "" : "only if its pod is created after the Restore");
         } else if (descriptor.podSelector() != null) {
-            Pod pod = pods.awaitReadyPod(namespace, descriptor.podSelector(), TIMEOUT);
+            Pod pod = execPods.awaitReadyPod(namespace, descriptor.podSelector(), POD_WAIT_TIMEOUT);
             if (!overwrite
                     && Instant.parse(pod.getMetadata().getCreationTimestamp()).isBefore(startTime)) {
-                skip(path, "its pod existed before the restore");
+                recordSkippedCommand(path, "its pod existed before the restore");
                 return;
             }
             streamToCommand(ExecPods.resolveContainer(pod, descriptor.container()), command, path);
             restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
         } else {
-            Pod desired = HelperPodSpecs.withImage(
+            Pod desired = HelperPodSpecs.buildIdlePod(
                     namespace,
                     migration.mapImage(Objects.requireNonNull(descriptor.image())),
                     Objects.requireNonNullElse(descriptor.env(), List.of()));
-            try (HelperPod pod = pods.start(desired, PodUser.NOBODY, TIMEOUT)) {
+            try (HelperPod pod = execPods.start(desired, PodUser.NOBODY, POD_WAIT_TIMEOUT)) {
                 streamToCommand(pod.container(), command, path);
             }
             restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
         }
     }
 
-    private void skip(DataPath path, String reason) {
+    private void recordSkippedCommand(DataPath path, String reason) {
         restoreProgress.recordOutcome(
                 path.toString(),
                 Outcome.Skipped,
@@ -472,12 +476,12 @@ final class DataRestorer {
     }
 
     private <T> T readDescriptor(DataPath path, Class<T> type) {
-        Entry entry = entry(path.descriptorPath());
-        return api.fromTree(ObjectJson.read(entry.path(), run.read(entry)), type);
+        Entry entry = requireEntry(path.descriptorPath());
+        return api.fromTree(ObjectJson.read(entry.path(), runReader.read(entry)), type);
     }
 
-    private Entry entry(String path) {
-        Entry entry = entries.get(path);
+    private Entry requireEntry(String path) {
+        Entry entry = dataEntriesByPath.get(path);
         if (entry == null) {
             throw new BackupException("Missing", "the run has no " + path);
         }
@@ -490,7 +494,7 @@ final class DataRestorer {
             restoreProgress.warn("%s: %s has no sh, so the input may be truncated; use an image with a shell"
                     .formatted(path, container));
         }
-        try (InputStream data = transfer.countingStream(run.open(entry(path.dataPath())));
+        try (InputStream data = transfer.countingStream(runReader.open(requireEntry(path.dataPath())));
                 RunningCommand running = hasShell
                         ? AcknowledgedCommand.startWithInput(client, container, command)
                         : RunningCommand.start(client, container, command, true)) {

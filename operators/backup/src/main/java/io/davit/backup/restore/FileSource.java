@@ -53,12 +53,12 @@ sealed interface FileSource {
     }
 
     /** A restic snapshot. If the data mover cannot use restic, it receives the files as a tar archive. */
-    record Snapshot(RunReader run, StoredVolume stored, ResticTransfer transfer, TransferPosition position)
+    record Snapshot(RunReader run, StoredVolume storedVolume, ResticTransfer transfer, TransferPosition position)
             implements FileSource {
 
         @Override
         public void requireIntact() throws IOException {
-            try (VolumeReader volume = run.open(stored)) {
+            try (VolumeReader volume = run.open(storedVolume)) {
                 volume.verify(true);
             } catch (RepositoryException e) {
                 if (e.reason() != RepositoryException.Reason.Damaged) {
@@ -70,23 +70,26 @@ sealed interface FileSource {
 
         @Override
         public List<String> writeTo(VolumeFiles files, Tar tar) throws IOException {
-            try (VolumeReader volume = run.open(stored)) {
+            try (VolumeReader volume = run.open(storedVolume)) {
                 Optional<Restic.Result> result = files.tryResticTransfer(
                         transfer,
-                        () -> Optional.of(volume.view()),
+                        () -> Optional.of(volume.openView()),
                         (restic, session) -> restic.restore(session, volume, position));
-                return result.isPresent() ? files.withLikelyCause(result.get().warnings()) : stream(volume, files, tar);
+                return result.isPresent()
+                        ? files.withLikelyCause(result.get().warnings())
+                        : streamAsTar(volume, files, tar);
             }
         }
 
-        private List<String> stream(VolumeReader volume, VolumeFiles files, Tar tar) throws IOException {
-            List<String> warnings = new ArrayList<>(transfer.warning().stream().toList());
-            FileProblems damaged = FileProblems.errors();
+        private List<String> streamAsTar(VolumeReader volume, VolumeFiles files, Tar tar) throws IOException {
+            List<String> warnings =
+                    new ArrayList<>(transfer.fallbackWarning().stream().toList());
+            FileProblems damaged = FileProblems.forErrors();
             try (InputStream content = volume.openTar(
                     List.of(),
                     tar == Tar.GNU,
                     (file, cause) ->
-                            damaged.add(FileProblems.NOT_RESTORED, file, String.valueOf(cause.getMessage())))) {
+                            damaged.add(FileProblems.NOT_RESTORED_PROBLEM, file, String.valueOf(cause.getMessage())))) {
                 warnings.addAll(files.extract(tar, position.countingStream(content)));
             }
             damaged.requireNone();

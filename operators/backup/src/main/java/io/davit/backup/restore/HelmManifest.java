@@ -25,15 +25,15 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  * Maps the namespaces in the rendered manifest of a Helm release, and removes the objects that stay with the original release: cluster-scoped ones, and
  * those in namespaces that are not mapped. All other text is unchanged.
  *
- * @param resources finds a resource by {@code apiVersion} and {@code kind}
+ * @param resourceResolver finds a resource by {@code apiVersion} and {@code kind}
  * @param onRemoved receives the kind and name of each removed object
  */
 record HelmManifest(
         NamespaceMapping mapping,
-        BiFunction<String, String, Optional<ApiResource>> resources,
+        BiFunction<String, String, Optional<ApiResource>> resourceResolver,
         Consumer<String> onRemoved) {
 
-    private static final String NAMESPACE = "namespace";
+    private static final String NAMESPACE_FIELD = "namespace";
 
     String mapManifest(String manifest) {
         return Stream.of(manifest.split("(?m)^(?=---)")).map(this::mapDocument).collect(Collectors.joining());
@@ -50,24 +50,24 @@ record HelmManifest(
         if (!(root.orElse(null) instanceof MappingNode object)) {
             return yaml;
         }
-        Node metadata = field(object, "metadata").orElse(object);
+        Node metadata = findField(object, "metadata").orElse(object);
         if (!isInMappedNamespace(object, metadata)) {
-            onRemoved.accept(text(object, "kind") + " " + text(metadata, "name"));
+            onRemoved.accept(scalarValue(object, "kind") + " " + scalarValue(metadata, "name"));
             return "";
         }
         Map<ScalarNode, String> edits =
-                new TreeMap<>(Comparator.comparingInt(HelmManifest::start).reversed());
-        edit(metadata, NAMESPACE, mapping::targetNamespace, edits);
-        if (text(object, "kind").equals("RoleBinding")
-                && field(object, "subjects").orElse(null) instanceof SequenceNode subjects) {
+                new TreeMap<>(Comparator.comparingInt(HelmManifest::startIndex).reversed());
+        recordEdit(metadata, NAMESPACE_FIELD, mapping::targetNamespace, edits);
+        if (scalarValue(object, "kind").equals("RoleBinding")
+                && findField(object, "subjects").orElse(null) instanceof SequenceNode subjects) {
             for (Node subject : subjects.getValue()) {
-                edit(subject, NAMESPACE, mapping::targetNamespace, edits);
-                edit(subject, "name", mapping::mapSubject, edits);
+                recordEdit(subject, NAMESPACE_FIELD, mapping::targetNamespace, edits);
+                recordEdit(subject, "name", mapping::mapSubject, edits);
             }
         }
         StringBuilder result = new StringBuilder(yaml);
         edits.forEach((node, value) -> result.replace(
-                yaml.offsetByCodePoints(0, start(node)),
+                yaml.offsetByCodePoints(0, startIndex(node)),
                 yaml.offsetByCodePoints(0, node.getEndMark().orElseThrow().getIndex()),
                 node.getAnchor().map(anchor -> "&" + anchor.getValue() + " ").orElse("") + '"' + value + '"'));
         return result.toString();
@@ -75,17 +75,18 @@ record HelmManifest(
 
     /** Returns whether the object is certain to be in a mapped namespace. A YAML merge key could hide its namespace. */
     private boolean isInMappedNamespace(Node object, Node metadata) {
-        Optional<Boolean> namespaced = resources
-                .apply(text(object, "apiVersion"), text(object, "kind"))
+        Optional<Boolean> namespaced = resourceResolver
+                .apply(scalarValue(object, "apiVersion"), scalarValue(object, "kind"))
                 .map(ApiResource::namespaced);
-        String namespace = text(metadata, NAMESPACE);
+        String namespace = scalarValue(metadata, NAMESPACE_FIELD);
         return namespace.isEmpty()
-                ? namespaced.orElse(false) && field(metadata, "<<").isEmpty()
+                ? namespaced.orElse(false) && findField(metadata, "<<").isEmpty()
                 : namespaced.orElse(true) && mapping.isMapped(namespace);
     }
 
-    private static void edit(Node parent, String name, UnaryOperator<String> change, Map<ScalarNode, String> edits) {
-        if (field(parent, name).orElse(null) instanceof ScalarNode scalar) {
+    private static void recordEdit(
+            Node parent, String name, UnaryOperator<String> change, Map<ScalarNode, String> edits) {
+        if (findField(parent, name).orElse(null) instanceof ScalarNode scalar) {
             String value = change.apply(scalar.getValue());
             if (!value.equals(scalar.getValue())) {
                 edits.put(scalar, value);
@@ -93,16 +94,16 @@ record HelmManifest(
         }
     }
 
-    private static int start(Node node) {
+    private static int startIndex(Node node) {
         return node.getStartMark().orElseThrow().getIndex();
     }
 
-    private static String text(Node parent, String name) {
-        return field(parent, name).orElse(null) instanceof ScalarNode scalar ? scalar.getValue() : "";
+    private static String scalarValue(Node parent, String name) {
+        return findField(parent, name).orElse(null) instanceof ScalarNode scalar ? scalar.getValue() : "";
     }
 
     /** Returns a field's value. If the key is duplicated, the last one wins. */
-    private static Optional<Node> field(Node parent, String name) {
+    private static Optional<Node> findField(Node parent, String name) {
         List<NodeTuple> fields = parent instanceof MappingNode map ? map.getValue() : List.of();
         return fields.reversed().stream()
                 .filter(field -> field.getKeyNode() instanceof ScalarNode key

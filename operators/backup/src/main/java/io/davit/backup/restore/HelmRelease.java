@@ -22,16 +22,16 @@ import java.util.zip.GZIPOutputStream;
  */
 final class HelmRelease {
 
-    private static final String RELEASE = "release";
-    private static final String MANIFEST = "manifest";
-    private static final int MAX_BYTES = 16 << 20;
+    private static final String RELEASE_KEY = "release";
+    private static final String MANIFEST_FIELD = "manifest";
+    private static final int MAX_RELEASE_BYTES = 16 << 20;
 
     private HelmRelease() {}
 
     static boolean isReleaseRecord(String resource, JsonNode object) {
         return (resource.equals("secrets") || resource.equals("configmaps"))
                 && object.at("/metadata/name").asText().startsWith("sh.helm.release.v1.")
-                && object.path("data").has(RELEASE);
+                && object.path("data").has(RELEASE_KEY);
     }
 
     /**
@@ -44,18 +44,20 @@ final class HelmRelease {
         ObjectNode data = object.withObject("/data");
         boolean secret = resource.equals("secrets");
         try {
-            byte[] stored = Base64.getDecoder().decode(data.path(RELEASE).asText());
+            byte[] stored = Base64.getDecoder().decode(data.path(RELEASE_KEY).asText());
             ObjectNode release = decompress(secret ? Base64.getDecoder().decode(stored) : stored);
             release.put(
                     "namespace",
                     mapping.targetNamespace(release.path("namespace").asText()));
-            release.put(MANIFEST, manifest.mapManifest(release.path(MANIFEST).asText()));
+            release.put(
+                    MANIFEST_FIELD,
+                    manifest.mapManifest(release.path(MANIFEST_FIELD).asText()));
             if (release.path("hooks") instanceof ArrayNode hooks) {
                 mapHookNamespaces(hooks, manifest);
             }
             byte[] moved = compress(release);
             data.put(
-                    RELEASE,
+                    RELEASE_KEY,
                     Base64.getEncoder()
                             .encodeToString(secret ? Base64.getEncoder().encode(moved) : moved));
         } catch (IOException | IllegalArgumentException e) {
@@ -67,8 +69,8 @@ final class HelmRelease {
     private static void mapHookNamespaces(ArrayNode hooks, HelmManifest manifest) {
         for (Iterator<JsonNode> each = hooks.iterator(); each.hasNext(); ) {
             if (each.next() instanceof ObjectNode hook) {
-                String mapped = manifest.mapManifest(hook.path(MANIFEST).asText());
-                hook.put(MANIFEST, mapped);
+                String mapped = manifest.mapManifest(hook.path(MANIFEST_FIELD).asText());
+                hook.put(MANIFEST_FIELD, mapped);
                 if (mapped.isBlank()) {
                     each.remove();
                 }
@@ -78,9 +80,9 @@ final class HelmRelease {
 
     private static ObjectNode decompress(byte[] gzip) throws IOException {
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(gzip))) {
-            byte[] json = in.readNBytes(MAX_BYTES);
+            byte[] json = in.readNBytes(MAX_RELEASE_BYTES);
             if (in.read() >= 0) {
-                throw new IOException("it is larger than %d MiB".formatted(MAX_BYTES >> 20));
+                throw new IOException("it is larger than %d MiB".formatted(MAX_RELEASE_BYTES >> 20));
             }
             return ObjectJson.read("its Helm release", json);
         }

@@ -41,27 +41,27 @@ final class HookPods {
     private final KubernetesClient client;
     private final Hook hook;
     private final String namespace;
-    private final boolean ready;
+    private final boolean waitForReady;
 
-    /** @param ready whether a pod must be ready, and not only running */
-    HookPods(KubernetesClient client, Hook hook, String namespace, boolean ready) {
+    /** @param waitForReady whether a pod must be ready, and not only running */
+    HookPods(KubernetesClient client, Hook hook, String namespace, boolean waitForReady) {
         this.client = client;
         this.hook = hook;
         this.namespace = namespace;
-        this.ready = ready;
+        this.waitForReady = waitForReady;
     }
 
     /** @param finished the names of the pods that the hook has run in */
     Step nextStep(Set<String> finished) {
         try {
-            return nextStep(list(), finished);
+            return nextStep(listCandidatePods(), finished);
         } catch (KubernetesClientException e) {
             FailureCause cause = FailureCause.of(e);
-            return cause.passes() ? new Step.Wait(cause.message()) : new Step.Fail(cause.message());
+            return cause.retryable() ? new Step.Wait(cause.message()) : new Step.Fail(cause.message());
         }
     }
 
-    private List<Pod> list() {
+    private List<Pod> listCandidatePods() {
         return client.pods().inNamespace(namespace).withLabelSelector(hook.podSelector()).list().getItems().stream()
                 .filter(pod -> !ExecPods.isHelperPod(pod)
                         && pod.getMetadata().getDeletionTimestamp() == null
@@ -89,7 +89,7 @@ final class HookPods {
         }
         if (!remaining.isEmpty()) {
             return new Step.Wait("pod %s/%s is not %s"
-                    .formatted(namespace, name(remaining.getFirst()), ready ? "ready" : "running"));
+                    .formatted(namespace, name(remaining.getFirst()), waitForReady ? "ready" : "running"));
         }
         if (finished.isEmpty()) {
             return new Step.Wait("no pod in namespace %s has the labels %s"
@@ -112,7 +112,7 @@ final class HookPods {
     private boolean canRun(Pod pod, String container) {
         Stream<ContainerStatus> statuses = Stream.concat(
                 pod.getStatus().getContainerStatuses().stream(), pod.getStatus().getInitContainerStatuses().stream());
-        return (!ready || Readiness.isPodReady(pod))
+        return (!waitForReady || Readiness.isPodReady(pod))
                 && statuses.anyMatch(status -> status.getName().equals(container)
                         && status.getState() != null
                         && status.getState().getRunning() != null);

@@ -21,13 +21,14 @@ import java.util.stream.Stream;
  */
 record NamespaceMapping(Map<String, String> targets) {
 
-    private static final String NAMESPACE = "namespace";
-    private static final String NAME_LABEL = "kubernetes.io/metadata.name";
-    private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+    private static final String NAMESPACE_FIELD = "namespace";
+    private static final String NAMESPACE_NAME_LABEL = "kubernetes.io/metadata.name";
+    private static final String LAST_APPLIED_ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration";
     private static final List<String> SUBJECT_PREFIXES = List.of("system:serviceaccount:", "system:serviceaccounts:");
 
     /** Labels and annotations whose value is a namespace. */
-    private static final List<String> NAMESPACE_VALUED_KEYS = List.of(NAME_LABEL, "meta.helm.sh/release-namespace");
+    private static final List<String> NAMESPACE_VALUED_KEYS =
+            List.of(NAMESPACE_NAME_LABEL, "meta.helm.sh/release-namespace");
 
     /** The prefixes of the labels with the namespace and name of the Flux object that manages an object. */
     private static final List<String> FLUX_LABEL_PREFIXES =
@@ -70,12 +71,13 @@ record NamespaceMapping(Map<String, String> targets) {
     void apply(String resource, ObjectNode object) {
         applyToFields(resource, object);
         if (object.path("metadata").path("annotations") instanceof ObjectNode annotations
-                && annotations.has(LAST_APPLIED)) {
+                && annotations.has(LAST_APPLIED_ANNOTATION)) {
             try {
                 ObjectNode applied = ObjectJson.read(
-                        LAST_APPLIED, annotations.path(LAST_APPLIED).asText().getBytes(StandardCharsets.UTF_8));
+                        LAST_APPLIED_ANNOTATION,
+                        annotations.path(LAST_APPLIED_ANNOTATION).asText().getBytes(StandardCharsets.UTF_8));
                 applyToFields(resource, applied);
-                annotations.put(LAST_APPLIED, applied + "\n");
+                annotations.put(LAST_APPLIED_ANNOTATION, applied + "\n");
             } catch (BackupException e) {
                 // kubectl cannot read it either.
             }
@@ -84,7 +86,7 @@ record NamespaceMapping(Map<String, String> targets) {
 
     private void applyToFields(String resource, ObjectNode object) {
         JsonNode metadata = object.path("metadata");
-        mapField(metadata, resource.equals("namespaces") ? "name" : NAMESPACE);
+        mapField(metadata, resource.equals("namespaces") ? "name" : NAMESPACE_FIELD);
         for (String key : NAMESPACE_VALUED_KEYS) {
             mapField(metadata.path("labels"), key);
             mapField(metadata.path("annotations"), key);
@@ -93,7 +95,7 @@ record NamespaceMapping(Map<String, String> targets) {
         removeTrackingKeys(metadata, "annotations");
         if (resource.equals("rolebindings.rbac.authorization.k8s.io")) {
             for (JsonNode each : object.path("subjects")) {
-                mapField(each, NAMESPACE);
+                mapField(each, NAMESPACE_FIELD);
                 if (each instanceof ObjectNode subject) {
                     subject.put("name", mapSubject(subject.path("name").asText()));
                 }
@@ -102,7 +104,7 @@ record NamespaceMapping(Map<String, String> targets) {
         if (resource.equals("networkpolicies.networking.k8s.io")) {
             object.path("spec").findValues("namespaceSelector").forEach(this::mapSelector);
         }
-        mapField(object.path("spec").path("claimRef"), NAMESPACE);
+        mapField(object.path("spec").path("claimRef"), NAMESPACE_FIELD);
     }
 
     private void removeTrackingKeys(JsonNode metadata, String field) {
@@ -110,10 +112,10 @@ record NamespaceMapping(Map<String, String> targets) {
             values.remove(TRACKING_KEYS);
             for (String prefix : FLUX_LABEL_PREFIXES) {
                 // A Flux object that is copied too manages the copy.
-                if (isMapped(values.path(prefix + NAMESPACE).asText())) {
-                    mapField(values, prefix + NAMESPACE);
+                if (isMapped(values.path(prefix + NAMESPACE_FIELD).asText())) {
+                    mapField(values, prefix + NAMESPACE_FIELD);
                 } else {
-                    values.remove(List.of(prefix + NAMESPACE, prefix + "name"));
+                    values.remove(List.of(prefix + NAMESPACE_FIELD, prefix + "name"));
                 }
             }
             if (values.isEmpty()) {
@@ -123,9 +125,9 @@ record NamespaceMapping(Map<String, String> targets) {
     }
 
     private void mapSelector(JsonNode selector) {
-        mapField(selector.path("matchLabels"), NAME_LABEL);
+        mapField(selector.path("matchLabels"), NAMESPACE_NAME_LABEL);
         for (JsonNode requirement : selector.path("matchExpressions")) {
-            if (requirement.path("key").asText().equals(NAME_LABEL)
+            if (requirement.path("key").asText().equals(NAMESPACE_NAME_LABEL)
                     && requirement.path("values") instanceof ArrayNode values) {
                 for (int i = 0; i < values.size(); i++) {
                     values.set(i, targetNamespace(values.get(i).asText()));
@@ -144,7 +146,7 @@ record NamespaceMapping(Map<String, String> targets) {
      * Finds the fields of a mapped object that still name an original namespace or one of its Services. Only the application knows what they mean, so
      * they are reported and not rewritten.
      */
-    List<String> remainingReferences(String resource, ObjectNode object) {
+    List<String> findUnmappedReferences(String resource, ObjectNode object) {
         List<String> found = new ArrayList<>();
         object.properties().stream()
                 .filter(field -> !field.getKey().equals("metadata"))
@@ -157,7 +159,7 @@ record NamespaceMapping(Map<String, String> targets) {
     }
 
     private void collectReferences(String path, JsonNode node, boolean base64, List<String> found) {
-        if (node.isTextual() && refersToOriginal(path, base64 ? decode(node.asText()) : node.asText())) {
+        if (node.isTextual() && refersToOriginal(path, base64 ? decodeBase64(node.asText()) : node.asText())) {
             found.add(path);
         } else if (node.isArray()) {
             for (int i = 0; i < node.size(); i++) {
@@ -173,14 +175,14 @@ record NamespaceMapping(Map<String, String> targets) {
         String field = path.substring(path.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
         return sourceNamespaces()
                 .anyMatch(namespace -> value.contains("." + namespace + ".svc")
-                        || (field.contains(NAMESPACE) && value.equals(namespace)));
+                        || (field.contains(NAMESPACE_FIELD) && value.equals(namespace)));
     }
 
     private Stream<String> sourceNamespaces() {
         return targets.keySet().stream().filter(namespace -> !targets.containsValue(namespace));
     }
 
-    private static String decode(String base64) {
+    private static String decodeBase64(String base64) {
         try {
             return new String(Base64.getDecoder().decode(base64), StandardCharsets.ISO_8859_1);
         } catch (IllegalArgumentException e) {

@@ -19,44 +19,45 @@ import java.util.function.Consumer;
 /** Prepares the objects of a run for writing to the cluster and for comparison with live objects. */
 final class ObjectPreparer {
 
-    private static final int MAX_LISTED = 5;
+    private static final int MAX_LISTED_NAMES = 5;
 
-    private final RunReader run;
+    private final RunReader runReader;
     private final RestoreFilter restoreFilter;
-    private final ClusterObjects cluster;
-    private final NamespaceMapping mapping;
+    private final ClusterObjects clusterObjects;
+    private final NamespaceMapping namespaceMapping;
     private final Migration migration;
 
-    ObjectPreparer(RunReader run, RestoreFilter restoreFilter, Migration migration, ClusterObjects cluster) {
+    ObjectPreparer(
+            RunReader runReader, RestoreFilter restoreFilter, Migration migration, ClusterObjects clusterObjects) {
         this.migration = migration;
-        this.run = run;
+        this.runReader = runReader;
         this.restoreFilter = restoreFilter;
-        this.cluster = cluster;
-        this.mapping = new NamespaceMapping(restoreFilter.namespaceMapping());
+        this.clusterObjects = clusterObjects;
+        this.namespaceMapping = new NamespaceMapping(restoreFilter.namespaceMapping());
     }
 
     /** Returns the object as it was backed up. */
     ObjectNode readOriginal(Entry entry) {
-        return ObjectJson.read(entry.path(), run.read(entry));
+        return ObjectJson.read(entry.path(), runReader.read(entry));
     }
 
     /** Returns the object as if it had been backed up after its migration. */
-    ObjectNode read(Entry entry) {
+    ObjectNode readMigrated(Entry entry) {
         return migrate(ObjectPath.parse(entry.path()).orElseThrow(), readOriginal(entry))
                 .object();
     }
 
     /** @throws BackupException if a patch does not apply */
-    Migration.Result migrate(ObjectPath from, ObjectNode original) {
-        return migration.apply(from, original);
+    Migration.Result migrate(ObjectPath sourcePath, ObjectNode original) {
+        return migration.apply(sourcePath, original);
     }
 
     /** Describes a migration's effect on what is restored. */
-    Changes describeChanges(ObjectPath from, ObjectNode original, Migration.Result result) {
+    Changes describeChanges(ObjectPath sourcePath, ObjectNode original, Migration.Result result) {
         if (result.object().equals(original)) {
             return Changes.NONE;
         }
-        String resource = from.resource();
+        String resource = sourcePath.resource();
         List<String> fields = FieldDiff.detailedDiff(
                 restorableFields(resource, original),
                 restorableFields(resource, result.object()),
@@ -65,8 +66,10 @@ final class ObjectPreparer {
         if (fields.isEmpty() && result.patched()) {
             warnings.add("its patches change only fields that are not restored");
         }
-        boolean storageClass = (resource.equals(VolumeBinding.PVCS) || resource.equals(VolumeBinding.PVS))
-                && !StorageClassMapping.classOf(original).equals(StorageClassMapping.classOf(result.object()));
+        boolean storageClass =
+                (resource.equals(VolumeBinding.PVCS_RESOURCE) || resource.equals(VolumeBinding.PVS_RESOURCE))
+                        && !StorageClassMapping.storageClassOf(original)
+                                .equals(StorageClassMapping.storageClassOf(result.object()));
         return new Changes(fields, List.copyOf(warnings), storageClass);
     }
 
@@ -77,7 +80,7 @@ final class ObjectPreparer {
         if (resource.equals("services")) {
             retained.set("spec", object.path("spec"));
         }
-        if (resource.equals(VolumeBinding.PVCS) && object.path("spec").has("volumeName")) {
+        if (resource.equals(VolumeBinding.PVCS_RESOURCE) && object.path("spec").has("volumeName")) {
             retained.withObject("/spec").set("volumeName", object.at("/spec/volumeName"));
         }
         if (object.path("metadata").has("ownerReferences")) {
@@ -97,7 +100,7 @@ final class ObjectPreparer {
             if (planned.sourcePath().resource().equals("services")) {
                 ServerPopulatedFields.removeAddresses(body.withObject("/spec"));
             }
-            ObjectNode one = cluster.dryRunReplace(planned.targetPath(), body);
+            ObjectNode one = clusterObjects.dryRunReplace(planned.targetPath(), body);
             ObjectNode other = existing.deepCopy();
             sanitize(planned.sourcePath().resource(), one);
             sanitize(planned.sourcePath().resource(), other);
@@ -114,20 +117,21 @@ final class ObjectPreparer {
      * @param warnings receives warnings about references from a mapped object to the original
      */
     ObjectNode prepare(PlannedAction planned, Consumer<String> warnings) {
-        ObjectNode object = read(planned.entry());
+        ObjectNode object = readMigrated(planned.entry());
         String resource = planned.sourcePath().resource();
         // A Released PV keeps the UID in its claimRef: without it, the next PVC of that name would get its data.
-        boolean released = resource.equals(VolumeBinding.PVS) && VolumeBinding.isReleased(object);
+        boolean released = resource.equals(VolumeBinding.PVS_RESOURCE) && VolumeBinding.isReleased(object);
         sanitize(resource, object);
         if (released || resource.equals("services")) {
-            object.set("spec", read(planned.entry()).withObject("/spec"));
+            object.set("spec", readMigrated(planned.entry()).withObject("/spec"));
         }
         List<String> shared = mapNamespaces(planned.sourcePath(), object);
         if (!shared.isEmpty()) {
             warnings.accept("the copy of the Helm release omits what belongs to the original: " + abbreviate(shared));
         }
-        List<String> references =
-                restoreFilter.namespaceMapping().isEmpty() ? List.of() : mapping.remainingReferences(resource, object);
+        List<String> references = restoreFilter.namespaceMapping().isEmpty()
+                ? List.of()
+                : namespaceMapping.findUnmappedReferences(resource, object);
         if (!references.isEmpty()) {
             warnings.accept("still refers to the original namespace in " + abbreviate(references));
         }
@@ -135,42 +139,43 @@ final class ObjectPreparer {
     }
 
     private static String abbreviate(List<String> names) {
-        return names.size() <= MAX_LISTED
+        return names.size() <= MAX_LISTED_NAMES
                 ? String.join(", ", names)
                 : "%s and %d more"
-                        .formatted(String.join(", ", names.subList(0, MAX_LISTED)), names.size() - MAX_LISTED);
+                        .formatted(
+                                String.join(", ", names.subList(0, MAX_LISTED_NAMES)), names.size() - MAX_LISTED_NAMES);
     }
 
     /**
      * Returns the fields that differ between the backup and a live object. Owner references and a PV's claimRef are
      * ignored.
      */
-    List<String> differences(ObjectPath from, JsonNode backedUp, JsonNode existing) {
+    List<String> diffAgainstLive(ObjectPath sourcePath, JsonNode backedUp, JsonNode existing) {
         ObjectNode one = backedUp.deepCopy();
         ObjectNode other = existing.deepCopy();
-        sanitize(from.resource(), one);
+        sanitize(sourcePath.resource(), one);
         try {
-            mapNamespaces(from, one);
+            mapNamespaces(sourcePath, one);
         } catch (BackupException e) {
             return List.of(String.valueOf(e.getMessage()));
         }
-        sanitize(from.resource(), other);
+        sanitize(sourcePath.resource(), other);
         other.set("apiVersion", one.get("apiVersion"));
-        if (from.resource().equals(VolumeBinding.PVCS)) {
-            SnapshotRestorer.keepRaisedRequest(existing, one);
+        if (sourcePath.resource().equals(VolumeBinding.PVCS_RESOURCE)) {
+            SnapshotRestorer.preserveRaisedStorageRequest(existing, one);
         }
-        if (from.resource().equals(VolumeBinding.PVS)) {
+        if (sourcePath.resource().equals(VolumeBinding.PVS_RESOURCE)) {
             one.withObject("/spec").remove("claimRef");
             other.withObject("/spec").remove("claimRef");
         }
-        return FieldDiff.between(one, other, from.resource().equals("secrets"));
+        return FieldDiff.diff(one, other, sourcePath.resource().equals("secrets"));
     }
 
     private void sanitize(String resource, ObjectNode object) {
         ServerPopulatedFields.removeCommon(object);
         ServerPopulatedFields.removeResourceSpecific(resource, object);
         if (!restoreFilter.statusResources().contains(resource)) {
-            object.remove(ServerPopulatedFields.STATUS);
+            object.remove(ServerPopulatedFields.STATUS_FIELD);
         }
     }
 
@@ -180,21 +185,25 @@ final class ObjectPreparer {
      *
      * @return the objects that were removed from a Helm release
      */
-    private List<String> mapNamespaces(ObjectPath from, ObjectNode object) {
+    private List<String> mapNamespaces(ObjectPath sourcePath, ObjectNode object) {
         List<String> removed = new ArrayList<>();
-        ObjectPath to = restoreFilter.targetPath(from);
-        if (!to.equals(from)
-                || mapping.isMapped(object.at("/spec/claimRef/namespace").asText())) {
-            mapping.apply(from.resource(), object);
+        ObjectPath targetPath = restoreFilter.targetPath(sourcePath);
+        if (!targetPath.equals(sourcePath)
+                || namespaceMapping.isMapped(
+                        object.at("/spec/claimRef/namespace").asText())) {
+            namespaceMapping.apply(sourcePath.resource(), object);
         }
         ObjectNode metadata = object.withObject("/metadata");
-        if (to.namespace() != null) {
-            metadata.put("namespace", to.namespace());
+        if (targetPath.namespace() != null) {
+            metadata.put("namespace", targetPath.namespace());
         }
-        metadata.put("name", to.name());
-        if (!to.equals(from) && HelmRelease.isReleaseRecord(from.resource(), object)) {
+        metadata.put("name", targetPath.name());
+        if (!targetPath.equals(sourcePath) && HelmRelease.isReleaseRecord(sourcePath.resource(), object)) {
             HelmRelease.mapNamespace(
-                    from.resource(), object, mapping, new HelmManifest(mapping, cluster::findResource, removed::add));
+                    sourcePath.resource(),
+                    object,
+                    namespaceMapping,
+                    new HelmManifest(namespaceMapping, clusterObjects::findResource, removed::add));
         }
         return removed.stream().distinct().toList();
     }

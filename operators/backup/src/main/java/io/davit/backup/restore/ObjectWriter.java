@@ -29,7 +29,7 @@ final class ObjectWriter {
     private static final Set<Integer> TRANSIENT_CODES = Set.of(-1, 0, 429, 500, 502, 503, 504);
     private static final Set<Integer> REJECTION_CODES = Set.of(400, 403, 422);
     private static final int MAX_ATTEMPTS = 3;
-    private static final String SERVICES = "services";
+    private static final String SERVICES_RESOURCE = "services";
 
     /** Immutable spec fields that were stripped from the backup or are specific to the source cluster. */
     private static final Map<String, List<String>> IMMUTABLE_FIELDS = Map.of(
@@ -39,28 +39,28 @@ final class ObjectWriter {
             "persistentvolumes", List.of("claimRef", "persistentVolumeReclaimPolicy"),
             "jobs.batch", List.of("selector", "template"));
 
-    private final ClusterObjects cluster;
+    private final ClusterObjects clusterObjects;
     private final ObjectPreparer objectPreparer;
     private final RestoreFilter restoreFilter;
     private final OwnerReferenceMapper owners;
-    private final RestorePlan plan;
-    private final VolumeBinding binding;
+    private final RestorePlanner plan;
+    private final VolumeBinding volumeBinding;
     private final RestoreProgress restoreProgress;
 
     ObjectWriter(
-            ClusterObjects cluster,
+            ClusterObjects clusterObjects,
             ObjectPreparer objectPreparer,
             RestoreFilter restoreFilter,
             OwnerReferenceMapper owners,
-            RestorePlan plan,
-            VolumeBinding binding,
+            RestorePlanner plan,
+            VolumeBinding volumeBinding,
             RestoreProgress restoreProgress) {
-        this.cluster = cluster;
+        this.clusterObjects = clusterObjects;
         this.objectPreparer = objectPreparer;
         this.restoreFilter = restoreFilter;
         this.owners = owners;
         this.plan = plan;
-        this.binding = binding;
+        this.volumeBinding = volumeBinding;
         this.restoreProgress = restoreProgress;
     }
 
@@ -76,11 +76,16 @@ final class ObjectWriter {
      * The outcome for one object.
      *
      * @param uid the object's current UID; empty if it was not restored
-     * @param owners its current owner references
+     * @param ownerReferences its current owner references
      * @param retriable whether a retry may succeed
      */
     record Result(
-            PlannedAction planned, Outcome outcome, String detail, String uid, JsonNode owners, boolean retriable) {
+            PlannedAction planned,
+            Outcome outcome,
+            String detail,
+            String uid,
+            JsonNode ownerReferences,
+            boolean retriable) {
 
         static Result notRestored(PlannedAction planned, Outcome outcome, String detail, boolean retriable) {
             return new Result(planned, outcome, detail, "", MissingNode.getInstance(), retriable);
@@ -88,18 +93,20 @@ final class ObjectWriter {
 
         Result withDetail(String more) {
             String both = detail.isEmpty() || more.isEmpty() ? detail + more : detail + "; " + more;
-            return new Result(planned, outcome, both, uid, owners, retriable);
+            return new Result(planned, outcome, both, uid, ownerReferences, retriable);
         }
     }
 
     /**
-     * @param reassign whether a new Service may be assigned different node ports
+     * @param allowPortReassignment whether a new Service may be assigned different node ports
      * @throws NodePortConflictException if it needs different ports and {@code reassign} is false
      */
-    Result restore(PlannedAction planned, boolean reassign) {
+    Result restore(PlannedAction planned, boolean allowPortReassignment) {
         try {
             Result result = postProcess(
-                    planned.action() == Action.CREATE ? create(planned, reassign) : attemptRestore(planned));
+                    planned.action() == Action.CREATE
+                            ? create(planned, allowPortReassignment)
+                            : attemptRestore(planned));
             if (!result.uid().isEmpty()) {
                 owners.mapUid(planned.uid(), result.uid());
             }
@@ -117,19 +124,20 @@ final class ObjectWriter {
         if (result.uid().isEmpty()) {
             return result;
         }
-        if (planned.targetPath().resource().equals(VolumeBinding.PVCS)) {
-            return result.withDetail(
-                    binding.rebind(planned, objectPreparer.read(planned.entry()), result.outcome() == Outcome.Created));
+        if (planned.targetPath().resource().equals(VolumeBinding.PVCS_RESOURCE)) {
+            return result.withDetail(volumeBinding.rebind(
+                    planned, objectPreparer.readMigrated(planned.entry()), result.outcome() == Outcome.Created));
         }
-        if (planned.targetPath().resource().equals(SERVICES)
+        if (planned.targetPath().resource().equals(SERVICES_RESOURCE)
                 && (result.outcome() == Outcome.Kept || result.outcome() == Outcome.Skipped)) {
-            cluster.get(planned.targetPath()).ifPresent(service -> reportPorts(planned, service));
+            clusterObjects.get(planned.targetPath()).ifPresent(service -> reportChangedNodePorts(planned, service));
         }
         return result;
     }
 
-    private List<String> reportPorts(PlannedAction planned, JsonNode service) {
-        List<String> changes = ServiceAddresses.changedPorts(objectPreparer.read(planned.entry()), service);
+    private List<String> reportChangedNodePorts(PlannedAction planned, JsonNode service) {
+        List<String> changes =
+                ServiceAddresses.describeChangedPorts(objectPreparer.readMigrated(planned.entry()), service);
         if (!changes.isEmpty()) {
             restoreProgress.warn(
                     planned.targetPath(), "has different node ports than in the backup: " + String.join(", ", changes));
@@ -142,20 +150,21 @@ final class ObjectWriter {
         if (planned.action() == Action.CREATE
                 && planned.targetPath().resource().equals("pods")
                 && REJECTION_CODES.contains(cause.getCode())
-                && owners.hasRestoredWorkloadOwner(planned.owners())) {
+                && owners.hasRestoredWorkloadOwner(planned.ownerReferences())) {
             // It has what admission added in its original namespace, such as a user ID. Its template does not.
             restoreProgress.warn(
                     planned.targetPath(),
                     "is left to its controller, because it was rejected: " + FailureCause.describe(cause));
             return Result.notRestored(planned, Outcome.Omitted, "its controller recreates it", false);
         }
-        boolean unknown = cause.getCode() == ClusterObjects.NOT_FOUND
-                && !cluster.serves(planned.targetPath().resource());
+        boolean unknown = cause.getCode() == ClusterObjects.HTTP_NOT_FOUND
+                && !clusterObjects.isServed(planned.targetPath().resource());
         String reason = unknown
                 ? "the cluster has no " + planned.targetPath().resource()
                         + ": install its CRD or API service, then restore again"
                 : Objects.toString(cause.getMessage());
-        boolean retriable = TRANSIENT_CODES.contains(cause.getCode()) || cause.getCode() == ClusterObjects.NOT_FOUND;
+        boolean retriable =
+                TRANSIENT_CODES.contains(cause.getCode()) || cause.getCode() == ClusterObjects.HTTP_NOT_FOUND;
         return Result.notRestored(planned, Outcome.Failed, reason, retriable);
     }
 
@@ -182,28 +191,28 @@ final class ObjectWriter {
 
     private static Result existingResult(PlannedAction planned, Outcome outcome) {
         LiveObject existing = Objects.requireNonNull(planned.liveObject());
-        return new Result(planned, outcome, planned.detail(), existing.uid(), existing.owners(), false);
+        return new Result(planned, outcome, planned.detail(), existing.uid(), existing.ownerReferences(), false);
     }
 
     /** Recreates an object. Nothing is deleted until a dry run shows that the cluster accepts the backed-up object. */
     private Result recreate(PlannedAction planned) {
-        ObjectNode body = newObject(planned);
-        if (planned.targetPath().resource().equals(SERVICES)) {
+        ObjectNode body = buildCreateBody(planned);
+        if (planned.targetPath().resource().equals(SERVICES_RESOURCE)) {
             // The existing object still holds these addresses.
             ServerPopulatedFields.removeAddresses(body.withObject("/spec"));
         }
-        cluster.dryRunCreate(planned.targetPath(), body);
-        cluster.delete(
+        clusterObjects.dryRunCreate(planned.targetPath(), body);
+        clusterObjects.delete(
                 planned.targetPath(),
                 Objects.requireNonNull(planned.liveObject()).uid());
         Result created = create(planned, true);
-        return new Result(planned, Outcome.Recreated, planned.detail(), created.uid(), created.owners(), false)
+        return new Result(planned, Outcome.Recreated, planned.detail(), created.uid(), created.ownerReferences(), false)
                 .withDetail(created.detail());
     }
 
-    private ObjectNode newObject(PlannedAction planned) {
+    private ObjectNode buildCreateBody(PlannedAction planned) {
         ObjectNode body = desiredObject(planned);
-        ArrayNode references = owners.restorableReferences(planned.owners(), planned.targetPath());
+        ArrayNode references = owners.restorableReferences(planned.ownerReferences(), planned.targetPath());
         if (!references.isEmpty()) {
             body.withObject("/metadata").set("ownerReferences", references);
         }
@@ -215,9 +224,9 @@ final class ObjectWriter {
     }
 
     /** Sends the request, and retries a Service without the addresses that are already allocated or out of range. */
-    private static ObjectNode send(
-            PlannedAction planned, ObjectNode body, boolean reassign, UnaryOperator<ObjectNode> request) {
-        if (!planned.targetPath().resource().equals(SERVICES)) {
+    private static ObjectNode sendWithAddressFallback(
+            PlannedAction planned, ObjectNode body, boolean allowPortReassignment, UnaryOperator<ObjectNode> request) {
+        if (!planned.targetPath().resource().equals(SERVICES_RESOURCE)) {
             return request.apply(body);
         }
         ObjectNode original = body.deepCopy();
@@ -229,27 +238,33 @@ final class ObjectWriter {
                     throw e;
                 }
             }
-            if (!reassign && !ServiceAddresses.changedPorts(original, body).isEmpty()) {
+            if (!allowPortReassignment
+                    && !ServiceAddresses.describeChangedPorts(original, body).isEmpty()) {
                 throw new NodePortConflictException();
             }
         }
     }
 
-    private Result create(PlannedAction planned, boolean reassign) {
+    private Result create(PlannedAction planned, boolean allowPortReassignment) {
         if (planned.action() == Action.CREATE && planned.liveObject() != null) {
-            cluster.awaitDeleted(planned.targetPath(), planned.liveObject().uid());
+            clusterObjects.awaitDeleted(
+                    planned.targetPath(), planned.liveObject().uid());
         }
-        ObjectNode body = newObject(planned);
-        String detail = planned.targetPath().resource().equals(VolumeBinding.PVCS)
-                ? binding.prepareClaim(planned, objectPreparer.read(planned.entry()), body)
+        ObjectNode body = buildCreateBody(planned);
+        String detail = planned.targetPath().resource().equals(VolumeBinding.PVCS_RESOURCE)
+                ? volumeBinding.preparePvc(planned, objectPreparer.readMigrated(planned.entry()), body)
                 : "";
         for (int attempt = 1; ; attempt++) {
             try {
-                ObjectNode created = send(planned, body, reassign, each -> cluster.create(planned.targetPath(), each));
+                ObjectNode created = sendWithAddressFallback(
+                        planned,
+                        body,
+                        allowPortReassignment,
+                        each -> clusterObjects.create(planned.targetPath(), each));
                 return writtenResult(planned, Outcome.Created, detail, created);
             } catch (KubernetesClientException e) {
-                if (e.getCode() == ClusterObjects.CONFLICT) {
-                    Optional<ObjectNode> existing = cluster.get(planned.targetPath());
+                if (e.getCode() == ClusterObjects.HTTP_CONFLICT) {
+                    Optional<ObjectNode> existing = clusterObjects.get(planned.targetPath());
                     if (existing.isPresent()) {
                         return handleConcurrentCreate(planned, existing.get());
                     }
@@ -270,35 +285,36 @@ final class ObjectWriter {
      * caused its creation.
      */
     private Result handleConcurrentCreate(PlannedAction planned, ObjectNode existing) {
-        List<String> differences =
-                objectPreparer.differences(planned.sourcePath(), objectPreparer.read(planned.entry()), existing);
+        List<String> differences = objectPreparer.diffAgainstLive(
+                planned.sourcePath(), objectPreparer.readMigrated(planned.entry()), existing);
         PlannedAction again = new PlannedAction(
                 planned.entry(),
                 planned.sourcePath(),
                 planned.targetPath(),
                 planned.uid(),
-                planned.owners(),
+                planned.ownerReferences(),
                 differences.isEmpty() ? Action.KEEP : Action.UPDATE,
                 String.join(", ", differences),
                 new LiveObject(
                         ClusterObjects.uid(existing), existing.path("metadata").path("ownerReferences")),
-                planned.migration());
+                planned.migrationChanges());
         return attemptRestore(again);
     }
 
     private Result update(PlannedAction planned) {
         for (int attempt = 1; ; attempt++) {
-            Optional<ObjectNode> existing = cluster.get(planned.targetPath());
+            Optional<ObjectNode> existing = clusterObjects.get(planned.targetPath());
             if (existing.isEmpty()) {
                 return create(planned, true);
             }
             ObjectNode body = desiredObject(planned);
             preserveAssignedValues(planned.targetPath(), existing.get(), body);
             try {
-                ObjectNode updated = send(planned, body, true, each -> cluster.replace(planned.targetPath(), each));
+                ObjectNode updated = sendWithAddressFallback(
+                        planned, body, true, each -> clusterObjects.replace(planned.targetPath(), each));
                 return writtenResult(planned, Outcome.Updated, planned.detail(), updated);
             } catch (KubernetesClientException e) {
-                boolean changed = e.getCode() == ClusterObjects.CONFLICT || TRANSIENT_CODES.contains(e.getCode());
+                boolean changed = e.getCode() == ClusterObjects.HTTP_CONFLICT || TRANSIENT_CODES.contains(e.getCode());
                 if (!changed || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
@@ -322,14 +338,15 @@ final class ObjectWriter {
                 spec.set(field, existing.path("spec").get(field));
             }
         }
-        if (path.resource().equals(VolumeBinding.PVS) && !existing.path("spec").has("claimRef")) {
+        if (path.resource().equals(VolumeBinding.PVS_RESOURCE)
+                && !existing.path("spec").has("claimRef")) {
             spec.remove("claimRef");
         }
-        if (path.resource().equals(VolumeBinding.PVCS)) {
-            SnapshotRestorer.keepRaisedRequest(existing, body);
-            ServerPopulatedFields.keepClaimAnnotations(existing, body);
+        if (path.resource().equals(VolumeBinding.PVCS_RESOURCE)) {
+            SnapshotRestorer.preserveRaisedStorageRequest(existing, body);
+            ServerPopulatedFields.copyPvcAnnotations(existing, body);
         }
-        if (path.resource().equals(SERVICES)) {
+        if (path.resource().equals(SERVICES_RESOURCE)) {
             // Cluster IPs are immutable, and are preserved if omitted.
             ServerPopulatedFields.removeClusterIps(spec);
             spec.remove("healthCheckNodePort");
@@ -338,57 +355,57 @@ final class ObjectWriter {
 
     private Result writtenResult(PlannedAction planned, Outcome outcome, String detail, ObjectNode response) {
         String uid = ClusterObjects.uid(response);
-        JsonNode has = response.path("metadata").path("ownerReferences");
+        JsonNode ownerReferences = response.path("metadata").path("ownerReferences");
         if (restoreFilter.statusResources().contains(planned.sourcePath().resource())) {
             restoreStatus(planned);
         }
-        ForeignSchedules.warning(planned.targetPath(), response)
+        ScheduleSuspendingRunReader.suspensionWarning(planned.targetPath(), response)
                 .ifPresent(warning -> restoreProgress.warn(planned.targetPath(), warning));
-        Result result = new Result(planned, outcome, detail, uid, has, false);
-        if (!planned.targetPath().resource().equals(SERVICES)) {
+        Result result = new Result(planned, outcome, detail, uid, ownerReferences, false);
+        if (!planned.targetPath().resource().equals(SERVICES_RESOURCE)) {
             return result;
         }
-        List<String> changes = new ArrayList<>(reportPorts(planned, response));
-        changes.addAll(ServiceAddresses.changedIps(objectPreparer.read(planned.entry()), response));
+        List<String> changes = new ArrayList<>(reportChangedNodePorts(planned, response));
+        changes.addAll(ServiceAddresses.describeChangedIps(objectPreparer.readMigrated(planned.entry()), response));
         return result.withDetail(String.join(", ", changes));
     }
 
     private void restoreStatus(PlannedAction planned) {
-        JsonNode copy = objectPreparer.read(planned.entry()).path(ServerPopulatedFields.STATUS);
+        JsonNode copy = objectPreparer.readMigrated(planned.entry()).path(ServerPopulatedFields.STATUS_FIELD);
         if (copy.isMissingNode()) {
             return;
         }
         ObjectNode status = ObjectJson.newObject();
-        status.set(ServerPopulatedFields.STATUS, copy);
+        status.set(ServerPopulatedFields.STATUS_FIELD, copy);
         try {
-            cluster.mergePatch(planned.targetPath(), "/status", status);
+            clusterObjects.mergePatch(planned.targetPath(), "/status", status);
         } catch (KubernetesClientException e) {
             // Without a status subresource, the status was written with the object.
-            if (e.getCode() != ClusterObjects.NOT_FOUND) {
+            if (e.getCode() != ClusterObjects.HTTP_NOT_FOUND) {
                 throw e;
             }
         }
     }
 
     /** Runs after all objects exist: sets the remaining owner references and restores managed fields. */
-    Optional<Result> finish(Result result) {
+    Optional<Result> restoreOwnersAndManagedFields(Result result) {
         PlannedAction planned = result.planned();
         if (result.outcome() == Outcome.Skipped) {
             // It may have been orphaned deliberately.
             return Optional.empty();
         }
         try {
-            ArrayNode references = owners.restorableReferences(planned.owners(), planned.targetPath());
-            if (OwnerReferenceMapper.merge(result.owners(), references).size()
-                    > result.owners().size()) {
-                restoreOwners(result, references);
+            ArrayNode references = owners.restorableReferences(planned.ownerReferences(), planned.targetPath());
+            if (OwnerReferenceMapper.merge(result.ownerReferences(), references).size()
+                    > result.ownerReferences().size()) {
+                restoreOwnerReferences(result, references);
             }
             if (result.outcome() != Outcome.Kept) {
                 restoreManagedFields(planned);
             }
             return Optional.empty();
         } catch (KubernetesClientException e) {
-            if (e.getCode() == ClusterObjects.NOT_FOUND) {
+            if (e.getCode() == ClusterObjects.HTTP_NOT_FOUND) {
                 // Its controller has replaced it since.
                 return Optional.empty();
             }
@@ -398,16 +415,16 @@ final class ObjectWriter {
         }
     }
 
-    private void restoreOwners(Result result, ArrayNode references) {
-        Optional<ObjectNode> existing = cluster.get(result.planned().targetPath());
+    private void restoreOwnerReferences(Result result, ArrayNode references) {
+        Optional<ObjectNode> existing = clusterObjects.get(result.planned().targetPath());
         if (existing.isPresent() && ClusterObjects.uid(existing.get()).equals(result.uid())) {
             // A controller may have adopted it in the meantime.
-            JsonNode has = existing.get().path("metadata").path("ownerReferences");
+            JsonNode ownerReferences = existing.get().path("metadata").path("ownerReferences");
             ObjectNode patch = ObjectJson.newObject();
             patch.withObject("/metadata")
                     .put("uid", result.uid())
-                    .set("ownerReferences", OwnerReferenceMapper.merge(has, references));
-            cluster.mergePatch(result.planned().targetPath(), "", patch);
+                    .set("ownerReferences", OwnerReferenceMapper.merge(ownerReferences, references));
+            clusterObjects.mergePatch(result.planned().targetPath(), "", patch);
         }
     }
 
@@ -418,18 +435,18 @@ final class ObjectWriter {
     private void restoreManagedFields(PlannedAction planned) {
         ArrayNode managers = ObjectJson.newObject().arrayNode();
         for (JsonNode manager :
-                objectPreparer.read(planned.entry()).path("metadata").path("managedFields")) {
+                objectPreparer.readMigrated(planned.entry()).path("metadata").path("managedFields")) {
             if (!manager.has("subresource")) {
                 managers.add(manager);
             }
         }
         if (!managers.isEmpty()) {
             String mapped = owners.replaceUids(
-                    new String(ObjectJson.write(managers), StandardCharsets.UTF_8), planned.owners());
+                    new String(ObjectJson.write(managers), StandardCharsets.UTF_8), planned.ownerReferences());
             ObjectNode patch = ObjectJson.newObject();
-            patch.withObject("/metadata").set("managedFields", ObjectJson.readAny(mapped));
+            patch.withObject("/metadata").set("managedFields", ObjectJson.parseNode(mapped));
             try {
-                cluster.mergePatch(planned.targetPath(), "", patch);
+                clusterObjects.mergePatch(planned.targetPath(), "", patch);
             } catch (KubernetesClientException e) {
                 // The object is still restored; its manager has to force one apply.
             }

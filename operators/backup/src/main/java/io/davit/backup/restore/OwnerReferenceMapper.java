@@ -19,7 +19,7 @@ import java.util.function.BiPredicate;
  */
 final class OwnerReferenceMapper {
 
-    private final Map<String, String> restoredUids = new ConcurrentHashMap<>();
+    private final Map<String, String> restoredUidsByOriginalUid = new ConcurrentHashMap<>();
     private final Set<String> uidsInRun;
     private final BiPredicate<JsonNode, ObjectPath> ownerExists;
 
@@ -36,7 +36,7 @@ final class OwnerReferenceMapper {
      * @param restoredUid the UID of the restored object
      */
     void mapUid(String originalUid, String restoredUid) {
-        restoredUids.put(originalUid, restoredUid);
+        restoredUidsByOriginalUid.put(originalUid, restoredUid);
     }
 
     /** Returns whether one of the owners is a built-in workload that is also being restored. */
@@ -52,11 +52,11 @@ final class OwnerReferenceMapper {
         for (JsonNode owner : owners) {
             String before = owner.path("uid").asText();
             if (!uidsInRun.contains(before)
-                    && !restoredUids.containsKey(before)
+                    && !restoredUidsByOriginalUid.containsKey(before)
                     && ownerExists.test(owner, dependent)) {
-                restoredUids.put(before, before);
+                restoredUidsByOriginalUid.put(before, before);
             }
-            String now = restoredUids.get(before);
+            String now = restoredUidsByOriginalUid.get(before);
             if (now != null) {
                 mapped.add(((ObjectNode) owner.deepCopy()).put("uid", now));
             }
@@ -81,11 +81,11 @@ final class OwnerReferenceMapper {
     }
 
     /** Replaces owner UIDs in a string. Managed fields contain them in their keys. */
-    String replaceUids(String text, JsonNode owners) {
-        String mapped = text;
+    String replaceUids(String json, JsonNode owners) {
+        String mapped = json;
         for (JsonNode owner : owners) {
             String before = owner.path("uid").asText();
-            mapped = mapped.replace(before, restoredUids.getOrDefault(before, before));
+            mapped = mapped.replace(before, restoredUidsByOriginalUid.getOrDefault(before, before));
         }
         return mapped;
     }

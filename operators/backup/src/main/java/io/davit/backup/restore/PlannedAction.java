@@ -12,21 +12,21 @@ import org.jspecify.annotations.Nullable;
  * @param sourcePath the object's path in the run
  * @param targetPath the path it is restored to
  * @param uid its UID in the backup
- * @param owners its owner references in the backup
+ * @param ownerReferences its owner references in the backup
  * @param detail the fields that differ, or the reason it is skipped
  * @param liveObject the live object, or null; if the action is still to create, the live object is terminating
- * @param migration what mappings and patches change in the object
+ * @param migrationChanges what mappings and patches change in the object
  */
 record PlannedAction(
         Entry entry,
         ObjectPath sourcePath,
         ObjectPath targetPath,
         String uid,
-        JsonNode owners,
+        JsonNode ownerReferences,
         Action action,
         String detail,
         @Nullable LiveObject liveObject,
-        Changes migration) {
+        Changes migrationChanges) {
 
     enum Action {
         CREATE,
@@ -47,11 +47,12 @@ record PlannedAction(
     }
 
     PlannedAction withAction(Action other, String reason) {
-        return new PlannedAction(entry, sourcePath, targetPath, uid, owners, other, reason, liveObject, migration);
+        return new PlannedAction(
+                entry, sourcePath, targetPath, uid, ownerReferences, other, reason, liveObject, migrationChanges);
     }
 
     /** Returns whether the object is restored into another namespace. */
-    boolean isMapped() {
+    boolean isNamespaceMapped() {
         return !sourcePath.equals(targetPath);
     }
 
@@ -66,5 +67,5 @@ record PlannedAction(
     }
 
     /** The live object of the same name. */
-    record LiveObject(String uid, JsonNode owners) {}
+    record LiveObject(String uid, JsonNode ownerReferences) {}
 }

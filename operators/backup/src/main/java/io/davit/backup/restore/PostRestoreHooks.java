@@ -34,18 +34,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class PostRestoreHooks {
 
-    private static final long POLL_MILLIS = 500;
+    private static final long POLL_INTERVAL_MILLIS = 500;
 
     /** Separates the summary of the objects from that of the hooks in {@code status.progress}. */
-    private static final String SEPARATOR = "; ";
+    private static final String PROGRESS_SEPARATOR = "; ";
 
     private final KubernetesClient client;
     private final RestoreHooks spec;
-    private final String homeNamespace;
+    private final String restoreNamespace;
     private final boolean dryRun;
     private final InstantSource clock;
-    private final Consumer<Restore.Status> listener;
-    private final Map<String, RestoreHooks.Status> results = new LinkedHashMap<>();
+    private final Consumer<Restore.Status> statusListener;
+    private final Map<String, RestoreHooks.Status> statusByHookName = new LinkedHashMap<>();
 
     /** @throws BackupException if the hooks are invalid */
     PostRestoreHooks(
@@ -53,15 +53,15 @@ final class PostRestoreHooks {
             Restore restore,
             RestoreFilter restoreFilter,
             InstantSource clock,
-            Consumer<Restore.Status> listener) {
+            Consumer<Restore.Status> statusListener) {
         this.client = client;
         this.spec = Objects.requireNonNullElse(restore.getSpec().hooks(), new RestoreHooks(List.of(), 1, false));
-        this.homeNamespace = Objects.requireNonNullElse(restore.getMetadata().getNamespace(), "default");
+        this.restoreNamespace = Objects.requireNonNullElse(restore.getMetadata().getNamespace(), "default");
         this.dryRun = restore.getSpec().dryRun();
         this.clock = clock;
-        this.listener = listener;
+        this.statusListener = statusListener;
         for (Hook hook : spec.post()) {
-            if (results.put(hook.name(), new RestoreHooks.Status(hook.name(), Phase.Pending, null, null, null))
+            if (statusByHookName.put(hook.name(), new RestoreHooks.Status(hook.name(), Phase.Pending, null, null, null))
                     != null) {
                 throw new BackupException("InvalidSpec", "hooks.post: two hooks are named " + hook.name());
             }
@@ -83,7 +83,7 @@ final class PostRestoreHooks {
         requireTargetNamespaces(targets);
         AccessChecker access = new AccessChecker(client);
         for (Hook hook : spec.post()) {
-            String namespace = hook.namespaceOr(homeNamespace);
+            String namespace = hook.namespaceOr(restoreNamespace);
             if (!access.isAllowed(new ResourceAttributesBuilder()
                     .withNamespace(namespace)
                     .withVerb("create")
@@ -91,7 +91,7 @@ final class PostRestoreHooks {
                     .withResource("pods")
                     .withSubresource("exec")
                     .build())) {
-                throw access.forbidden(
+                throw access.forbiddenException(
                         "run hooks in pods of namespace " + namespace, AccessChecker.CLUSTER_ADMIN_ROLE, namespace);
             }
         }
@@ -99,11 +99,11 @@ final class PostRestoreHooks {
 
     private void requireTargetNamespaces(Set<String> targets) {
         for (Hook hook : spec.post()) {
-            if (!targets.contains(hook.namespaceOr(homeNamespace))) {
+            if (!targets.contains(hook.namespaceOr(restoreNamespace))) {
                 throw new BackupException(
                         "InvalidSpec",
                         "hook %s: nothing is restored into namespace %s; set the hook's namespace to one that is, after namespaceMapping"
-                                .formatted(hook.name(), hook.namespaceOr(homeNamespace)));
+                                .formatted(hook.name(), hook.namespaceOr(restoreNamespace)));
             }
         }
     }
@@ -115,22 +115,24 @@ final class PostRestoreHooks {
      * @param failedData returns data that could not be restored into a namespace
      */
     Restore.Status run(Restore.Status restored, Function<String, Optional<DataPath>> failedData) {
-        if (results.isEmpty()) {
+        if (statusByHookName.isEmpty()) {
             return restored;
         }
         if (dryRun) {
-            results.replaceAll((_, result) -> result.in(Phase.Skipped, "hooks do not run in a dry run"));
-            return status(restored, "hooks not run");
+            statusByHookName.replaceAll((_, result) -> result.in(Phase.Skipped, "hooks do not run in a dry run"));
+            return withHookStatus(restored, "hooks not run");
         }
         for (Hook hook : spec.post()) {
-            failedData.apply(hook.namespaceOr(homeNamespace)).ifPresent(path -> skip(hook, path + " was not restored"));
+            failedData
+                    .apply(hook.namespaceOr(restoreNamespace))
+                    .ifPresent(path -> markSkipped(hook, path + " was not restored"));
         }
         return runPending(restored);
     }
 
     /** Continues with the hooks and pods that have no result in the status. */
     Restore.Status resume(Restore.Status before) {
-        Objects.requireNonNull(before.hooks()).forEach(result -> results.replace(result.name(), result));
+        Objects.requireNonNull(before.hooks()).forEach(result -> statusByHookName.replace(result.name(), result));
         return dryRun ? run(before, _ -> Optional.empty()) : runPending(before);
     }
 
@@ -138,16 +140,16 @@ final class PostRestoreHooks {
         List<String> warnings = new ArrayList<>();
         Failure failure = null;
         for (Hook hook : spec.post()) {
-            Phase phase = result(hook).phase();
+            Phase phase = hookStatus(hook).phase();
             if (phase == Phase.Pending || phase == Phase.Running) {
                 if (failure == null) {
-                    run(hook, step -> listener.accept(status(restored, step)));
+                    run(hook, step -> statusListener.accept(withHookStatus(restored, step)));
                 } else {
-                    skip(hook, "an earlier hook did not succeed");
+                    markSkipped(hook, "an earlier hook did not succeed");
                 }
             }
-            if (result(hook).phase() != Phase.Succeeded) {
-                String message = String.valueOf(result(hook).message());
+            if (hookStatus(hook).phase() != Phase.Succeeded) {
+                String message = String.valueOf(hookStatus(hook).message());
                 if (hook.onError() == Hook.OnError.Continue) {
                     warnings.add(message);
                 } else if (failure == null) {
@@ -156,21 +158,23 @@ final class PostRestoreHooks {
             }
         }
         warnings.addAll(Objects.requireNonNullElse(restored.warnings(), List.of()));
-        long succeeded = results.values().stream()
+        long succeeded = statusByHookName.values().stream()
                 .filter(result -> result.phase() == Phase.Succeeded)
                 .count();
-        Restore.Status status = status(restored, "%d of %d hooks succeeded".formatted(succeeded, results.size()))
+        Restore.Status status = withHookStatus(
+                        restored, "%d of %d hooks succeeded".formatted(succeeded, statusByHookName.size()))
                 .withWarnings(warnings);
         return failure == null ? status : status.withFailure(failure);
     }
 
     private void run(Hook hook, Consumer<String> report) {
-        HookPods pods = new HookPods(client, hook, hook.namespaceOr(homeNamespace), spec.waitForReady());
-        results.put(hook.name(), result(hook).in(Phase.Running, result(hook).message()));
+        HookPods pods = new HookPods(client, hook, hook.namespaceOr(restoreNamespace), spec.waitForReady());
+        statusByHookName.put(
+                hook.name(), hookStatus(hook).in(Phase.Running, hookStatus(hook).message()));
         Instant deadline = clock.instant().plusSeconds(spec.waitTimeoutSeconds());
-        while (result(hook).phase() == Phase.Running) {
-            Set<String> finished = new HashSet<>(orEmpty(result(hook).succeededPods()));
-            finished.addAll(orEmpty(result(hook).failedPods()));
+        while (hookStatus(hook).phase() == Phase.Running) {
+            Set<String> finished = new HashSet<>(orEmpty(hookStatus(hook).succeededPods()));
+            finished.addAll(orEmpty(hookStatus(hook).failedPods()));
             switch (pods.nextStep(finished)) {
                 case Step.Run(PodContainer container) -> {
                     report.accept("running hook %s in pod %s".formatted(hook.name(), container.pod()));
@@ -179,29 +183,30 @@ final class PostRestoreHooks {
                 }
                 case Step.Wait(String reason) -> {
                     if (clock.instant().isAfter(deadline)) {
-                        fail(
+                        markFailed(
                                 hook,
                                 "%s after %d seconds (waitTimeoutSeconds)"
                                         .formatted(reason, spec.waitTimeoutSeconds()));
                     } else {
                         report.accept("hook %s is waiting: %s".formatted(hook.name(), reason));
-                        ClusterObjects.sleep(POLL_MILLIS);
+                        ClusterObjects.sleep(POLL_INTERVAL_MILLIS);
                     }
                 }
-                case Step.Fail(String reason) -> fail(hook, reason);
+                case Step.Fail(String reason) -> markFailed(hook, reason);
                 case Step.Done _ -> {
-                    String message = result(hook).message();
-                    results.put(
-                            hook.name(), result(hook).in(message == null ? Phase.Succeeded : Phase.Failed, message));
+                    String message = hookStatus(hook).message();
+                    statusByHookName.put(
+                            hook.name(),
+                            hookStatus(hook).in(message == null ? Phase.Succeeded : Phase.Failed, message));
                 }
             }
         }
     }
 
     private void recordResult(Hook hook, String pod, Optional<String> failure) {
-        RestoreHooks.Status before = result(hook);
+        RestoreHooks.Status before = hookStatus(hook);
         boolean stops = failure.isPresent() && hook.onError() != Hook.OnError.Continue;
-        results.put(
+        statusByHookName.put(
                 hook.name(),
                 new RestoreHooks.Status(
                         hook.name(),
@@ -211,24 +216,25 @@ final class PostRestoreHooks {
                         before.message() == null ? failure.orElse(null) : before.message()));
     }
 
-    private void fail(Hook hook, String reason) {
+    private void markFailed(Hook hook, String reason) {
         String message =
-                Objects.requireNonNullElse(result(hook).message(), "hook %s: %s".formatted(hook.name(), reason));
-        results.put(hook.name(), result(hook).in(Phase.Failed, message));
+                Objects.requireNonNullElse(hookStatus(hook).message(), "hook %s: %s".formatted(hook.name(), reason));
+        statusByHookName.put(hook.name(), hookStatus(hook).in(Phase.Failed, message));
     }
 
-    private void skip(Hook hook, String reason) {
-        results.put(
-                hook.name(), result(hook).in(Phase.Skipped, "hook %s was skipped: %s".formatted(hook.name(), reason)));
+    private void markSkipped(Hook hook, String reason) {
+        statusByHookName.put(
+                hook.name(),
+                hookStatus(hook).in(Phase.Skipped, "hook %s was skipped: %s".formatted(hook.name(), reason)));
     }
 
-    private RestoreHooks.Status result(Hook hook) {
-        return Objects.requireNonNull(results.get(hook.name()));
+    private RestoreHooks.Status hookStatus(Hook hook) {
+        return Objects.requireNonNull(statusByHookName.get(hook.name()));
     }
 
-    private Restore.Status status(Restore.Status restored, String step) {
-        String summary = String.valueOf(restored.progress()).split(SEPARATOR, 2)[0];
-        return restored.withHooks(summary + SEPARATOR + step, List.copyOf(results.values()));
+    private Restore.Status withHookStatus(Restore.Status restored, String step) {
+        String summary = String.valueOf(restored.progress()).split(PROGRESS_SEPARATOR, 2)[0];
+        return restored.withHooks(summary + PROGRESS_SEPARATOR + step, List.copyOf(statusByHookName.values()));
     }
 
     private static List<String> append(@Nullable List<String> pods, String pod) {

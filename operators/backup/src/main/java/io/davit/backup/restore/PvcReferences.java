@@ -10,16 +10,16 @@ final class PvcReferences {
     private PvcReferences() {}
 
     /** Returns whether the object is a pod, or contains a pod template at any depth, that mounts the PVC. */
-    static boolean mounts(JsonNode object, String claim) {
+    static boolean mountsPvc(JsonNode object, String pvcName) {
         for (JsonNode volume : object.findValues("persistentVolumeClaim")) {
-            if (volume.path("claimName").asText().equals(claim)) {
+            if (volume.path("claimName").asText().equals(pvcName)) {
                 return true;
             }
         }
         String suffix = "-" + object.path("metadata").path("name").asText() + "-";
         for (JsonNode template : object.path("spec").path("volumeClaimTemplates")) {
             String prefix = template.path("metadata").path("name").asText() + suffix;
-            if (claim.startsWith(prefix) && claim.substring(prefix.length()).matches("[0-9]+")) {
+            if (pvcName.startsWith(prefix) && pvcName.substring(prefix.length()).matches("[0-9]+")) {
                 return true;
             }
         }
@@ -27,16 +27,16 @@ final class PvcReferences {
     }
 
     /** Returns all PVCs of the workload's pod that mounts this one. For a StatefulSet, these have the same ordinal. */
-    static Set<String> mountedWith(JsonNode workload, String claim) {
-        Set<String> claims = new TreeSet<>();
+    static Set<String> findPvcsMountedWith(JsonNode workload, String pvcName) {
+        Set<String> pvcNames = new TreeSet<>();
         workload.findValues("persistentVolumeClaim")
-                .forEach(volume -> claims.add(volume.path("claimName").asText()));
-        if (!claims.contains(claim)) {
-            String suffix = "-" + workload.at("/metadata/name").asText() + claim.substring(claim.lastIndexOf('-'));
+                .forEach(volume -> pvcNames.add(volume.path("claimName").asText()));
+        if (!pvcNames.contains(pvcName)) {
+            String suffix = "-" + workload.at("/metadata/name").asText() + pvcName.substring(pvcName.lastIndexOf('-'));
             workload.at("/spec/volumeClaimTemplates")
-                    .forEach(
-                            template -> claims.add(template.at("/metadata/name").asText() + suffix));
+                    .forEach(template ->
+                            pvcNames.add(template.at("/metadata/name").asText() + suffix));
         }
-        return claims;
+        return pvcNames;
     }
 }

@@ -22,59 +22,60 @@ import java.util.function.Function;
  *
  * @param pvcsWithData the PVCs whose files or snapshots are restored, as {@code namespace/name} in the backup
  * @param snapshotSizes the PVCs that are created from a snapshot, with its size
- * @param run the name of the run
+ * @param runName the name of the run
  * @param restoreId unique to each restore, so that restores do not share VolumeSnapshots
  */
-record RestorableVolumes(Set<String> pvcsWithData, Map<String, Quantity> snapshotSizes, String run, String restoreId) {
+record RestorableVolumes(
+        Set<String> pvcsWithData, Map<String, Quantity> snapshotSizes, String runName, String restoreId) {
 
     static RestorableVolumes of(
-            List<DataPath> data, Function<DataPath, Optional<Quantity>> snapshotSize, String run, String restore) {
+            List<DataPath> data, Function<DataPath, Optional<Quantity>> snapshotSize, String runName, String restore) {
         Set<String> withData = new HashSet<>();
         Map<String, Quantity> withSnapshot = new HashMap<>();
         for (DataPath path : data) {
-            if (path.kind().equals(DataPath.VOLUMES)) {
-                String claim = path.namespace() + "/" + path.name();
-                withData.add(claim);
-                snapshotSize.apply(path).ifPresent(size -> withSnapshot.put(claim, size));
+            if (path.kind().equals(DataPath.VOLUMES_KIND)) {
+                String pvc = path.namespace() + "/" + path.name();
+                withData.add(pvc);
+                snapshotSize.apply(path).ifPresent(size -> withSnapshot.put(pvc, size));
             }
         }
-        return new RestorableVolumes(withData, withSnapshot, run, restore);
+        return new RestorableVolumes(withData, withSnapshot, runName, restore);
     }
 
-    boolean hasData(ObjectPath claim) {
-        return pvcsWithData.contains(claim.namespace() + "/" + claim.name());
+    boolean hasData(ObjectPath pvc) {
+        return pvcsWithData.contains(pvc.namespace() + "/" + pvc.name());
     }
 
-    boolean hasSnapshot(ObjectPath claim) {
-        return snapshotSizes.containsKey(claim.namespace() + "/" + claim.name());
+    boolean hasSnapshot(ObjectPath pvc) {
+        return snapshotSizes.containsKey(pvc.namespace() + "/" + pvc.name());
     }
 
     /** Omits a PV whose data is restored into a new volume: its storage may be lost, or in use by the original. */
     PlannedAction omitReplacedPv(PlannedAction planned, ObjectPreparer objectPreparer) {
         if (planned.action() != Action.CREATE
-                || !planned.sourcePath().resource().equals(VolumeBinding.PVS)) {
+                || !planned.sourcePath().resource().equals(VolumeBinding.PVS_RESOURCE)) {
             return planned;
         }
-        JsonNode volume = objectPreparer.read(planned.entry());
-        String claim = volume.at("/spec/claimRef/namespace").asText() + "/"
+        JsonNode volume = objectPreparer.readMigrated(planned.entry());
+        String pvc = volume.at("/spec/claimRef/namespace").asText() + "/"
                 + volume.at("/spec/claimRef/name").asText();
-        return snapshotSizes.containsKey(claim) || (pvcsWithData.contains(claim) && VolumeBinding.isProvisioned(volume))
+        return snapshotSizes.containsKey(pvc) || (pvcsWithData.contains(pvc) && VolumeBinding.isProvisioned(volume))
                 ? planned.withAction(Action.OMIT, "its data is restored into a new volume")
                 : planned;
     }
 
     /** Marks a new PVC as awaiting its data. */
-    void markAwaitingData(PlannedAction planned, ObjectNode claim) {
+    void markAwaitingData(PlannedAction planned, ObjectNode pvc) {
         if (hasData(planned.sourcePath())) {
-            claim.withObject("/metadata")
+            pvc.withObject("/metadata")
                     .withObject("/annotations")
-                    .put(ServerPopulatedFields.AWAITS_FILES_ANNOTATION, run);
+                    .put(ServerPopulatedFields.AWAITS_FILES_ANNOTATION, runName);
         }
         Quantity size = snapshotSizes.get(
                 planned.sourcePath().namespace() + "/" + planned.sourcePath().name());
         if (size != null) {
-            SnapshotRestorer.ensureMinStorageRequest(claim, size);
-            claim.withObject("/spec")
+            SnapshotRestorer.ensureMinStorageRequest(pvc, size);
+            pvc.withObject("/spec")
                     .putObject("dataSource")
                     .put("apiGroup", VolumeSnapshots.GROUP)
                     .put("kind", "VolumeSnapshot")
@@ -83,8 +84,8 @@ record RestorableVolumes(Set<String> pvcsWithData, Map<String, Quantity> snapsho
     }
 
     /** Returns the name of the VolumeSnapshot, and of its content, that a PVC is created from. */
-    private String snapshotName(ObjectPath claim) {
-        return SnapshotRestorer.NAME_PREFIX
-                + UUID.nameUUIDFromBytes((restoreId + "/" + claim).getBytes(StandardCharsets.UTF_8));
+    private String snapshotName(ObjectPath pvc) {
+        return SnapshotRestorer.SNAPSHOT_NAME_PREFIX
+                + UUID.nameUUIDFromBytes((restoreId + "/" + pvc).getBytes(StandardCharsets.UTF_8));
     }
 }

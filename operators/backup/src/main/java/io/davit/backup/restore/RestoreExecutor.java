@@ -31,10 +31,10 @@ final class RestoreExecutor {
     private static final List<Integer> RETRY_DELAYS_MILLIS = List.of(500, 1_000, 2_000, 4_000, 8_000);
 
     private final List<PlannedAction> plannedActions;
-    private final ClusterObjects cluster;
-    private final ObjectWriter writer;
+    private final ClusterObjects clusterObjects;
+    private final ObjectWriter objectWriter;
     private final RestoreProgress restoreProgress;
-    private final RestoreTransfer transfer;
+    private final RestoreTransferTracker transfer;
 
     private final boolean dryRun;
 
@@ -51,16 +51,16 @@ final class RestoreExecutor {
 
     RestoreExecutor(
             List<PlannedAction> plannedActions,
-            ClusterObjects cluster,
-            ObjectWriter writer,
+            ClusterObjects clusterObjects,
+            ObjectWriter objectWriter,
             RestoreProgress restoreProgress,
-            RestoreTransfer transfer,
+            RestoreTransferTracker transfer,
             boolean dryRun,
             Function<PlannedAction, Optional<String>> blockingReason) {
         this.blockingReason = blockingReason;
         this.plannedActions = plannedActions;
-        this.cluster = cluster;
-        this.writer = writer;
+        this.clusterObjects = clusterObjects;
+        this.objectWriter = objectWriter;
         this.restoreProgress = restoreProgress;
         this.transfer = transfer;
 
@@ -79,9 +79,9 @@ final class RestoreExecutor {
     }
 
     /**
-     * @param files restores volume files, before any workload uses them
+     * @param restoreVolumeFiles restores volume files, before any workload uses them
      */
-    void restoreAll(Runnable files) {
+    void restoreAll(Runnable restoreVolumeFiles) {
         Map<Integer, List<PlannedAction>> steps = plannedActions.stream()
                 .collect(Collectors.groupingBy(
                         each -> RestoreOrder.stepOf(each.sourcePath().resource()), TreeMap::new, Collectors.toList()));
@@ -97,15 +97,15 @@ final class RestoreExecutor {
             switch (step) {
                 case RestoreOrder.CRD_STEP -> awaitCrds(objects);
                 case RestoreOrder.NAMESPACE_STEP -> createMissingNamespaces();
-                case RestoreOrder.LAST_STEP_BEFORE_PODS -> files.run();
+                case RestoreOrder.LAST_STEP_BEFORE_PODS -> restoreVolumeFiles.run();
                 default -> {
                     // needs no follow-up
                 }
             }
         });
-        retry(postponed);
+        retryPostponed(postponed);
         if (!dryRun) {
-            finish();
+            restoreOwnersAndManagedFields();
         }
     }
 
@@ -137,7 +137,7 @@ final class RestoreExecutor {
     }
 
     private boolean mayBecomeServed(ObjectPath object) {
-        return cluster.serves(object.resource())
+        return clusterObjects.isServed(object.resource())
                 || pendingResources.contains(object.resource())
                 || pendingResources.contains("*." + object.group());
     }
@@ -152,13 +152,13 @@ final class RestoreExecutor {
         }
     }
 
-    private Result restore(PlannedAction object, boolean reassign) {
+    private Result restore(PlannedAction object, boolean allowPortReassignment) {
         Optional<String> blocker = blockingReason.apply(object);
         if (blocker.isPresent()) {
             return Result.notRestored(object, Outcome.Failed, blocker.get(), false);
         }
         if (dryRun) {
-            boolean isServed = cluster.serves(object.targetPath().resource())
+            boolean isServed = clusterObjects.isServed(object.targetPath().resource())
                     && !newNamespaces.contains(
                             String.valueOf(object.targetPath().namespace()));
             if (object.action() == Action.CREATE && (!isServed || object.liveObject() != null)) {
@@ -168,25 +168,26 @@ final class RestoreExecutor {
                 return Result.notRestored(object, Outcome.Recreated, object.detail(), false);
             }
         }
-        return InFlightBytes.withPermits(object.entry(), () -> writer.restore(object, reassign));
+        return InFlightBytesLimiter.withPermits(
+                object.entry(), () -> objectWriter.restore(object, allowPortReassignment));
     }
 
-    private void retry(List<PlannedAction> postponed) {
+    private void retryPostponed(List<PlannedAction> postponed) {
         List<PlannedAction> left = postponed;
         for (int i = 0; i < RETRY_DELAYS_MILLIS.size() && !left.isEmpty(); i++) {
             restoreProgress.beginStep("retrying %d objects".formatted(left.size()));
             ClusterObjects.sleep(RETRY_DELAYS_MILLIS.get(i));
-            cluster.discover();
+            clusterObjects.refreshDiscovery();
             left = restore(left, i < RETRY_DELAYS_MILLIS.size() - 1);
         }
     }
 
-    private void awaitCrds(List<PlannedAction> definitions) {
+    private void awaitCrds(List<PlannedAction> crds) {
         if (dryRun) {
             return;
         }
-        definitions.forEach(definition -> cluster.awaitEstablished(definition.targetPath()));
-        cluster.discover();
+        crds.forEach(crd -> clusterObjects.awaitEstablished(crd.targetPath()));
+        clusterObjects.refreshDiscovery();
     }
 
     /** Creates the target namespaces that are not in the run. */
@@ -197,7 +198,7 @@ final class RestoreExecutor {
                 .collect(Collectors.toSet());
         for (String name : all) {
             ObjectPath path = new ObjectPath("", "v1", "namespaces", null, name);
-            if (cluster.get(path).isEmpty()) {
+            if (clusterObjects.get(path).isEmpty()) {
                 newNamespaces.add(name);
                 if (!dryRun) {
                     createNamespace(path);
@@ -208,26 +209,27 @@ final class RestoreExecutor {
 
     private void createNamespace(ObjectPath namespace) {
         try {
-            cluster.create(namespace, RestorePlan.newNamespace(namespace.name()));
+            clusterObjects.create(namespace, RestorePlanner.newNamespace(namespace.name()));
             restoreProgress.addUnplanned(namespace, Outcome.Created, "it is not in the backup");
         } catch (KubernetesClientException e) {
             if (e.getCode() != 403 && Disruptions.isDisruption(e)) {
                 throw e;
             }
-            if (e.getCode() != ClusterObjects.CONFLICT) {
+            if (e.getCode() != ClusterObjects.HTTP_CONFLICT) {
                 restoreProgress.addUnplanned(namespace, Outcome.Failed, String.valueOf(e.getMessage()));
             }
         }
     }
 
-    private void finish() {
+    private void restoreOwnersAndManagedFields() {
         restoreProgress.beginStep("restoring owner references and managed fields");
         results.stream()
                 .filter(result -> !result.uid().isEmpty())
                 .gather(Gatherers.mapConcurrent(
                         CONCURRENCY,
-                        result -> InFlightBytes.withPermits(
-                                result.planned().entry(), () -> Disruptions.retry(() -> writer.finish(result)))))
+                        result -> InFlightBytesLimiter.withPermits(
+                                result.planned().entry(),
+                                () -> Disruptions.retry(() -> objectWriter.restoreOwnersAndManagedFields(result)))))
                 .flatMap(Optional::stream)
                 .forEach(failed -> restoreProgress.recordOutcome(
                         failed.planned().targetPath().toString(), failed.outcome(), failed.detail()));

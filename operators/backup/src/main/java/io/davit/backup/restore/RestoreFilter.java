@@ -28,14 +28,14 @@ record RestoreFilter(
         Map<String, String> namespaceMapping,
         @Nullable LabelSelector selector,
         ResourceFilter resourceFilter,
-        ConflictPolicy defaultPolicy,
-        Map<String, ConflictPolicy> policies,
+        ConflictPolicy defaultConflictPolicy,
+        Map<String, ConflictPolicy> conflictPolicies,
         Set<String> statusResources) {
 
-    private static final String NAMESPACES = "namespaces";
+    private static final String NAMESPACES_RESOURCE = "namespaces";
     private static final String DAVIT_GROUP = "davit.io";
-    private static final Set<String> NEVER_DELETED = Set.of(
-            NAMESPACES,
+    private static final Set<String> NEVER_RECREATED_RESOURCES = Set.of(
+            NAMESPACES_RESOURCE,
             "persistentvolumes",
             "persistentvolumeclaims",
             "customresourcedefinitions.apiextensions.k8s.io",
@@ -78,12 +78,12 @@ record RestoreFilter(
      * @param restored the display names of all objects being restored
      */
     boolean includes(DataPath data, Set<String> restored) {
-        boolean ofClaim = data.kind().equals(DataPath.VOLUMES)
+        boolean pvcRestored = data.kind().equals(DataPath.VOLUMES_KIND)
                 && restored.contains("persistentvolumeclaims/" + data.namespace() + "/" + data.name());
         return resourceFilter.includes(data.kind())
-                && (objects.isEmpty() || ofClaim || objects.contains(data.toString()))
+                && (objects.isEmpty() || pvcRestored || objects.contains(data.toString()))
                 && (namespaces.isEmpty() || namespaces.contains(data.namespace()))
-                && (selector == null || ofClaim);
+                && (selector == null || pvcRestored);
     }
 
     boolean matchesLabels(JsonNode object) {
@@ -97,14 +97,14 @@ record RestoreFilter(
 
     /** Returns the namespace of an object, or the name of a Namespace; empty for other cluster-scoped objects. */
     static String namespaceOf(ObjectPath object) {
-        return object.resource().equals(NAMESPACES)
+        return object.resource().equals(NAMESPACES_RESOURCE)
                 ? object.name()
                 : Objects.requireNonNullElse(object.namespace(), "");
     }
 
     /** Returns the path that an object is restored to. */
     ObjectPath targetPath(ObjectPath object) {
-        return object.resource().equals(NAMESPACES)
+        return object.resource().equals(NAMESPACES_RESOURCE)
                 ? object.withName(targetNamespace(object.name()))
                 : object.namespace() == null ? object : object.withNamespace(targetNamespace(object.namespace()));
     }
@@ -119,7 +119,7 @@ record RestoreFilter(
      * @param kind {@code volumes} or {@code commands}
      */
     ConflictPolicy dataConflictPolicy(String kind) {
-        return policies.getOrDefault(kind, ConflictPolicy.Skip);
+        return conflictPolicies.getOrDefault(kind, ConflictPolicy.Skip);
     }
 
     /**
@@ -128,7 +128,9 @@ record RestoreFilter(
      * @param resource such as {@code deployments.apps}
      */
     ConflictPolicy objectConflictPolicy(String resource) {
-        ConflictPolicy policy = policies.getOrDefault(resource, defaultPolicy);
-        return policy == ConflictPolicy.Recreate && NEVER_DELETED.contains(resource) ? ConflictPolicy.Update : policy;
+        ConflictPolicy policy = conflictPolicies.getOrDefault(resource, defaultConflictPolicy);
+        return policy == ConflictPolicy.Recreate && NEVER_RECREATED_RESOURCES.contains(resource)
+                ? ConflictPolicy.Update
+                : policy;
     }
 }

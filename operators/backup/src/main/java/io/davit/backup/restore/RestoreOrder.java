@@ -23,7 +23,7 @@ final class RestoreOrder {
      */
     static final int LAST_STEP_BEFORE_PODS = 12;
 
-    private static final List<Set<String>> STEPS = List.of(
+    private static final List<Set<String>> RESOURCES_BY_STEP = List.of(
             Set.of("customresourcedefinitions.apiextensions.k8s.io"),
             Set.of("namespaces"),
             Set.of(
@@ -74,8 +74,8 @@ final class RestoreOrder {
     private static final Map<String, Integer> STEP_BY_RESOURCE = new HashMap<>();
 
     static {
-        for (int step = 0; step < STEPS.size(); step++) {
-            for (String resource : STEPS.get(step)) {
+        for (int step = 0; step < RESOURCES_BY_STEP.size(); step++) {
+            for (String resource : RESOURCES_BY_STEP.get(step)) {
                 STEP_BY_RESOURCE.put(resource, step);
             }
         }

@@ -22,18 +22,18 @@ final class RestoreProgress {
     static final int MAX_LISTED_CHANGES = 100;
     private static final long REPORT_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private final String run;
-    private long total;
+    private final String runName;
+    private long totalObjectCount;
     private final int maxListedChanges;
-    private final Consumer<Restore.Status> listener;
-    private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
-    private final Map<Outcome, List<Change>> changes = new EnumMap<>(Outcome.class);
+    private final Consumer<Restore.Status> statusListener;
+    private final Map<Outcome, Long> countsByOutcome = new EnumMap<>(Outcome.class);
+    private final Map<Outcome, List<Change>> changesByOutcome = new EnumMap<>(Outcome.class);
     private final Map<Outcome, Long> objectCounts = new EnumMap<>(Outcome.class);
     private final Set<String> warnings = new LinkedHashSet<>();
     private boolean warningsTruncated;
     private @Nullable Transfer transfer;
-    private String progress = "";
-    private long lastReportTime = System.nanoTime();
+    private String progressMessage = "";
+    private long lastReportNanos = System.nanoTime();
 
     /** The outcome for an object, in descending order of importance. */
     enum Outcome {
@@ -51,15 +51,16 @@ final class RestoreProgress {
     }
 
     /** @param maxListedChanges the maximum number of changes in the status */
-    RestoreProgress(String run, long total, int maxListedChanges, Consumer<Restore.Status> listener) {
+    RestoreProgress(
+            String runName, long totalObjectCount, int maxListedChanges, Consumer<Restore.Status> statusListener) {
         this.maxListedChanges = maxListedChanges;
-        this.run = run;
-        this.total = total;
-        this.listener = listener;
+        this.runName = runName;
+        this.totalObjectCount = totalObjectCount;
+        this.statusListener = statusListener;
     }
 
     synchronized void beginStep(String step) {
-        progress = step;
+        progressMessage = step;
         report();
     }
 
@@ -82,7 +83,7 @@ final class RestoreProgress {
 
     /** Counts an object that is not in the backup. */
     synchronized void addUnplanned(ObjectPath object, Outcome outcome, String detail) {
-        total++;
+        totalObjectCount++;
         recordOutcome(object, outcome, detail, List.of());
     }
 
@@ -90,13 +91,15 @@ final class RestoreProgress {
     synchronized void recordOutcome(PlannedAction planned, Outcome outcome, String detail) {
         boolean written = outcome == Outcome.Created || outcome == Outcome.Updated || outcome == Outcome.Recreated;
         if (written) {
-            planned.migration().warnings().forEach(warning -> warn(planned.targetPath(), warning));
+            planned.migrationChanges().warnings().forEach(warning -> warn(planned.targetPath(), warning));
         }
         recordOutcome(
                 planned.targetPath(),
                 outcome,
                 detail,
-                written || outcome == Outcome.Failed ? planned.migration().fields() : List.of());
+                written || outcome == Outcome.Failed
+                        ? planned.migrationChanges().fields()
+                        : List.of());
     }
 
     private void recordOutcome(ObjectPath object, Outcome outcome, String detail, List<String> fields) {
@@ -110,17 +113,17 @@ final class RestoreProgress {
     }
 
     private void recordOutcome(String object, Outcome outcome, String detail, List<String> fields) {
-        counts.merge(outcome, 1L, Long::sum);
-        List<Change> same = changes.computeIfAbsent(outcome, any -> new ArrayList<>());
-        Change change =
-                new Change(object, action(outcome), detail.isEmpty() ? null : detail, fields.isEmpty() ? null : fields);
+        countsByOutcome.merge(outcome, 1L, Long::sum);
+        List<Change> same = changesByOutcome.computeIfAbsent(outcome, ignored -> new ArrayList<>());
+        Change change = new Change(
+                object, actionName(outcome), detail.isEmpty() ? null : detail, fields.isEmpty() ? null : fields);
         if (!hasNoDetails(change) && same.size() == maxListedChanges) {
             same.stream().filter(RestoreProgress::hasNoDetails).findFirst().ifPresent(same::remove);
         }
         if ((outcome != Outcome.Kept || !detail.isEmpty()) && same.size() < maxListedChanges) {
             same.add(change);
         }
-        if (System.nanoTime() - lastReportTime > REPORT_INTERVAL_NANOS) {
+        if (System.nanoTime() - lastReportNanos > REPORT_INTERVAL_NANOS) {
             report();
         }
     }
@@ -129,29 +132,29 @@ final class RestoreProgress {
         return change.detail() == null && change.fields() == null;
     }
 
-    private static String action(Outcome outcome) {
+    private static String actionName(Outcome outcome) {
         return (outcome == Outcome.Omitted || outcome == Outcome.Kept ? Outcome.Skipped : outcome).name();
     }
 
     private void report() {
-        lastReportTime = System.nanoTime();
-        listener.accept(status());
+        lastReportNanos = System.nanoTime();
+        statusListener.accept(status());
     }
 
     private long count(Outcome... outcomes) {
-        return sum(counts, outcomes);
+        return sum(countsByOutcome, outcomes);
     }
 
-    private static long sum(Map<Outcome, Long> counts, Outcome... outcomes) {
+    private static long sum(Map<Outcome, Long> countsByOutcome, Outcome... outcomes) {
         long sum = 0;
         for (Outcome each : outcomes) {
-            sum += counts.getOrDefault(each, 0L);
+            sum += countsByOutcome.getOrDefault(each, 0L);
         }
         return sum;
     }
 
     synchronized Restore.Status status() {
-        List<Change> first = changes.entrySet().stream()
+        List<Change> first = changesByOutcome.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .flatMap(each -> each.getValue().stream()
                         .sorted(Comparator.comparing(RestoreProgress::hasNoDetails)
@@ -159,9 +162,9 @@ final class RestoreProgress {
                 .limit(maxListedChanges)
                 .toList();
         return new Restore.Status(
-                        progress,
-                        run,
-                        total,
+                        progressMessage,
+                        runName,
+                        totalObjectCount,
                         count(Outcome.Created),
                         count(Outcome.Updated, Outcome.Recreated),
                         count(Outcome.Kept, Outcome.Skipped, Outcome.Omitted),
@@ -179,7 +182,7 @@ final class RestoreProgress {
         List<String> parts = new ArrayList<>();
         long restored = sum(objectCounts, Outcome.Created, Outcome.Updated, Outcome.Recreated, Outcome.Kept);
         parts.add("%s %d of %d objects"
-                .formatted(dryRun ? "would restore" : "restored", restored, total - count(Outcome.Omitted)));
+                .formatted(dryRun ? "would restore" : "restored", restored, totalObjectCount - count(Outcome.Omitted)));
         BiConsumer<Long, String> part = (count, description) -> {
             if (count > 0) {
                 parts.add(count + " " + description);
@@ -192,7 +195,7 @@ final class RestoreProgress {
         part.accept(
                 (long) warnings.size(),
                 warnings.size() == 1 ? "warning" : warningsTruncated ? "warnings and more" : "warnings");
-        progress = String.join(", ", parts);
+        progressMessage = String.join(", ", parts);
         return status();
     }
 }

@@ -23,12 +23,12 @@ final class ServerPopulatedFields {
     /** The node on which a PVC's files were written. */
     static final String RESTORED_ON_ANNOTATION = "davit.io/restored-on-node";
 
-    static final String STATUS = "status";
+    static final String STATUS_FIELD = "status";
 
-    private static final String METADATA = "metadata";
-    private static final String SPEC = "spec";
-    private static final String ANNOTATIONS = "annotations";
-    private static final String LABELS = "labels";
+    private static final String METADATA_FIELD = "metadata";
+    private static final String SPEC_FIELD = "spec";
+    private static final String ANNOTATIONS_FIELD = "annotations";
+    private static final String LABELS_FIELD = "labels";
     private static final String TOKEN_SECRET_TYPE = "kubernetes.io/service-account-token";
 
     private static final Set<String> DELETION_FINALIZERS = Set.of("foregroundDeletion", "orphan");
@@ -47,7 +47,7 @@ final class ServerPopulatedFields {
 
     /** Removes the fields common to all objects. Owner references are restored separately. */
     static void removeCommon(ObjectNode object) {
-        if (object.path(METADATA) instanceof ObjectNode metadata) {
+        if (object.path(METADATA_FIELD) instanceof ObjectNode metadata) {
             metadata.remove(ObjectJson.SERVER_METADATA_FIELDS);
             metadata.remove("ownerReferences");
             if (metadata.path("finalizers") instanceof ArrayNode finalizers) {
@@ -59,7 +59,7 @@ final class ServerPopulatedFields {
 
     /** Removes the fields specific to the resource. */
     static void removeResourceSpecific(String resource, ObjectNode object) {
-        ObjectNode spec = object.path(SPEC) instanceof ObjectNode found ? found : object.objectNode();
+        ObjectNode spec = object.path(SPEC_FIELD) instanceof ObjectNode found ? found : object.objectNode();
         switch (resource) {
             case "pods" -> {
                 spec.remove("ephemeralContainers");
@@ -71,26 +71,26 @@ final class ServerPopulatedFields {
             case "services" -> removeAddresses(spec);
             case "persistentvolumeclaims" -> {
                 spec.remove(List.of("volumeName", "dataSource", "dataSourceRef"));
-                remove(object, ANNOTATIONS, PVC_ANNOTATIONS);
+                removeMetadataKeys(object, ANNOTATIONS_FIELD, PVC_ANNOTATIONS);
             }
             case "persistentvolumes" -> {
-                remove(object, ANNOTATIONS, PVC_ANNOTATIONS);
-                if (spec.path("claimRef") instanceof ObjectNode claim) {
-                    claim.remove(List.of("uid", "resourceVersion"));
+                removeMetadataKeys(object, ANNOTATIONS_FIELD, PVC_ANNOTATIONS);
+                if (spec.path("claimRef") instanceof ObjectNode pvc) {
+                    pvc.remove(List.of("uid", "resourceVersion"));
                 }
             }
             case "jobs.batch" -> {
                 if (!spec.path("manualSelector").asBoolean()) {
                     spec.remove("selector");
                     if (spec.path("template") instanceof ObjectNode template) {
-                        remove(template, LABELS, JOB_LABELS);
+                        removeMetadataKeys(template, LABELS_FIELD, JOB_LABELS);
                     }
                 }
             }
             case "secrets" -> {
                 if (object.path("type").asText().equals(TOKEN_SECRET_TYPE)) {
                     object.remove("data");
-                    remove(object, ANNOTATIONS, List.of("kubernetes.io/service-account.uid"));
+                    removeMetadataKeys(object, ANNOTATIONS_FIELD, List.of("kubernetes.io/service-account.uid"));
                 }
             }
             default -> {
@@ -111,15 +111,15 @@ final class ServerPopulatedFields {
             for (JsonNode term : spec.path(field).findParents("labelSelector")) {
                 if (term.get("labelSelector") instanceof ObjectNode selector
                         && selector.get("matchExpressions") instanceof ArrayNode requirements) {
-                    term.path("matchLabelKeys").forEach(key -> removeLast(requirements, key, "In"));
-                    term.path("mismatchLabelKeys").forEach(key -> removeLast(requirements, key, "NotIn"));
+                    term.path("matchLabelKeys").forEach(key -> removeLastRequirement(requirements, key, "In"));
+                    term.path("mismatchLabelKeys").forEach(key -> removeLastRequirement(requirements, key, "NotIn"));
                     removeIfEmpty(selector, "matchExpressions");
                 }
             }
         }
     }
 
-    private static void removeLast(ArrayNode requirements, JsonNode key, String operator) {
+    private static void removeLastRequirement(ArrayNode requirements, JsonNode key, String operator) {
         for (int i = requirements.size() - 1; i >= 0; i--) {
             JsonNode each = requirements.get(i);
             if (each.path("key").equals(key)
@@ -132,11 +132,11 @@ final class ServerPopulatedFields {
     }
 
     /** Copies the annotations that record a live PVC's binding and the state of its data. */
-    static void keepClaimAnnotations(JsonNode live, ObjectNode claim) {
-        JsonNode annotations = live.path(METADATA).path(ANNOTATIONS);
+    static void copyPvcAnnotations(JsonNode live, ObjectNode pvc) {
+        JsonNode annotations = live.path(METADATA_FIELD).path(ANNOTATIONS_FIELD);
         PVC_ANNOTATIONS.stream()
                 .filter(annotations::has)
-                .forEach(key -> claim.withObject("/metadata/annotations").set(key, annotations.get(key)));
+                .forEach(key -> pvc.withObject("/metadata/annotations").set(key, annotations.get(key)));
     }
 
     /** Removes the addresses and ports assigned to a Service. */
@@ -152,8 +152,9 @@ final class ServerPopulatedFields {
         }
     }
 
-    private static void remove(ObjectNode object, String map, List<String> keys) {
-        if (object.path(METADATA) instanceof ObjectNode metadata && metadata.path(map) instanceof ObjectNode values) {
+    private static void removeMetadataKeys(ObjectNode object, String map, List<String> keys) {
+        if (object.path(METADATA_FIELD) instanceof ObjectNode metadata
+                && metadata.path(map) instanceof ObjectNode values) {
             values.remove(keys);
             removeIfEmpty(metadata, map);
         }
@@ -165,9 +166,9 @@ final class ServerPopulatedFields {
         }
     }
 
-    private static void removeIf(ArrayNode all, java.util.function.Predicate<JsonNode> unwanted) {
+    private static void removeIf(ArrayNode all, java.util.function.Predicate<JsonNode> filter) {
         for (Iterator<JsonNode> each = all.iterator(); each.hasNext(); ) {
-            if (unwanted.test(each.next())) {
+            if (filter.test(each.next())) {
                 each.remove();
             }
         }

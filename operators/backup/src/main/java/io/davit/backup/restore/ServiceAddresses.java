@@ -12,9 +12,9 @@ import java.util.Optional;
 /** Keeps the cluster IPs and node ports of a Service, except for those that the API server rejects as allocated or out of range. */
 final class ServiceAddresses {
 
-    private static final String NODE_PORT = "nodePort";
-    private static final String HEALTH_CHECK_NODE_PORT = "healthCheckNodePort";
-    private static final String CLUSTER_IP = "clusterIP";
+    private static final String NODE_PORT_FIELD = "nodePort";
+    private static final String HEALTH_CHECK_NODE_PORT_FIELD = "healthCheckNodePort";
+    private static final String CLUSTER_IP_FIELD = "clusterIP";
 
     private ServiceAddresses() {}
 
@@ -28,17 +28,17 @@ final class ServiceAddresses {
         ObjectNode before = spec.deepCopy();
         // Kubernetes reports this one as an internal error, without a field.
         if (String.valueOf(rejection.getMessage()).contains("HealthCheck NodePort")) {
-            spec.remove(HEALTH_CHECK_NODE_PORT);
+            spec.remove(HEALTH_CHECK_NODE_PORT_FIELD);
         }
         for (String field : rejectedFields(rejection)) {
             for (int i = 0; i < spec.path("ports").size(); i++) {
                 if (field.equals("spec.ports[%d].nodePort".formatted(i))
                         && spec.path("ports").get(i) instanceof ObjectNode port) {
-                    port.remove(NODE_PORT);
+                    port.remove(NODE_PORT_FIELD);
                 }
             }
-            if (field.equals("spec." + HEALTH_CHECK_NODE_PORT)) {
-                spec.remove(HEALTH_CHECK_NODE_PORT);
+            if (field.equals("spec." + HEALTH_CHECK_NODE_PORT_FIELD)) {
+                spec.remove(HEALTH_CHECK_NODE_PORT_FIELD);
             }
             if (field.startsWith("spec.clusterIP") || field.startsWith("spec.ipFamilies")) {
                 ServerPopulatedFields.removeClusterIps(spec);
@@ -61,24 +61,26 @@ final class ServiceAddresses {
     }
 
     /** Describes each node port in the backup that the Service no longer has. */
-    static List<String> changedPorts(JsonNode backup, JsonNode service) {
+    static List<String> describeChangedPorts(JsonNode backup, JsonNode service) {
         List<String> changes = new ArrayList<>();
         for (JsonNode port : backup.at("/spec/ports")) {
             service.at("/spec/ports")
                     .valueStream()
                     .filter(other -> other.path("port").equals(port.path("port"))
                             && other.path("protocol").equals(port.path("protocol")))
-                    .forEach(other -> describeChange(NODE_PORT, port, other).ifPresent(changes::add));
+                    .forEach(other ->
+                            describeChange(NODE_PORT_FIELD, port, other).ifPresent(changes::add));
         }
-        describeChange(HEALTH_CHECK_NODE_PORT, backup.path("spec"), service.path("spec"))
+        describeChange(HEALTH_CHECK_NODE_PORT_FIELD, backup.path("spec"), service.path("spec"))
                 .ifPresent(changes::add);
         return changes;
     }
 
     /** Describes the cluster IP and IP families if they differ from the backup. */
-    static List<String> changedIps(JsonNode backup, JsonNode service) {
+    static List<String> describeChangedIps(JsonNode backup, JsonNode service) {
         List<String> changes = new ArrayList<>();
-        describeChange(CLUSTER_IP, backup.path("spec"), service.path("spec")).ifPresent(changes::add);
+        describeChange(CLUSTER_IP_FIELD, backup.path("spec"), service.path("spec"))
+                .ifPresent(changes::add);
         describeChange("ipFamilies", backup.path("spec"), service.path("spec")).ifPresent(changes::add);
         return changes;
     }

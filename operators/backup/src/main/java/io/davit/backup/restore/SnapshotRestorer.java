@@ -21,9 +21,9 @@ import java.time.Duration;
  */
 public final class SnapshotRestorer {
 
-    static final String NAME_PREFIX = "davit-";
+    static final String SNAPSHOT_NAME_PREFIX = "davit-";
 
-    private static final String STORAGE_REQUEST = "/spec/resources/requests/storage";
+    private static final String STORAGE_REQUEST_POINTER = "/spec/resources/requests/storage";
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(30);
 
     /** The snapshot controller retries after an error, and clears it if that succeeds. */
@@ -38,13 +38,13 @@ public final class SnapshotRestorer {
     /** Returns whether a restored PVC has yet to be provisioned from the snapshot of this VolumeSnapshotContent. */
     public static boolean hasPendingPvc(ClusterClient api, String content) {
         JsonNode handle = new SnapshotRestorer(api)
-                .find(VolumeSnapshots.contentPath(content))
+                .getOrEmpty(VolumeSnapshots.contentPath(content))
                 .at("/status/snapshotHandle");
         if (handle.isMissingNode()) {
             return false;
         }
         String imported = VolumeSnapshots.contentsPath().listUrl() + "?labelSelector="
-                + URLEncoder.encode(VolumeSnapshots.LABEL + "=true", StandardCharsets.UTF_8);
+                + URLEncoder.encode(VolumeSnapshots.BACKUP_SNAPSHOT_LABEL + "=true", StandardCharsets.UTF_8);
         return api.read(imported, JsonNode.class)
                 .path("items")
                 .valueStream()
@@ -53,9 +53,9 @@ public final class SnapshotRestorer {
                 .anyMatch(snapshot -> api.list(
                                 PersistentVolumeClaim.class,
                                 snapshot.path("namespace").asText())
-                        .anyMatch(claim -> !VolumeBinding.isBound(claim)
-                                && claim.getSpec().getDataSource() != null
-                                && claim.getSpec()
+                        .anyMatch(pvc -> !VolumeBinding.isBound(pvc)
+                                && pvc.getSpec().getDataSource() != null
+                                && pvc.getSpec()
                                         .getDataSource()
                                         .getName()
                                         .equals(snapshot.path("name").asText())));
@@ -65,27 +65,28 @@ public final class SnapshotRestorer {
     Quantity restoreSize(JsonNode record) {
         return new Quantity((record.has("size")
                         ? record.path("size")
-                        : originalContent(record).at("/status/restoreSize"))
+                        : getOriginalContent(record).at("/status/restoreSize"))
                 .asText("0"));
     }
 
     /** Raises a PVC's request, because the provisioner rejects a volume that is smaller than its snapshot. */
-    static void ensureMinStorageRequest(ObjectNode claim, Quantity size) {
-        if (size.compareTo(new Quantity(claim.at(STORAGE_REQUEST).asText("0"))) > 0) {
-            claim.withObject("/spec/resources/requests").put("storage", size.toString());
+    static void ensureMinStorageRequest(ObjectNode pvc, Quantity size) {
+        if (size.compareTo(new Quantity(pvc.at(STORAGE_REQUEST_POINTER).asText("0"))) > 0) {
+            pvc.withObject("/spec/resources/requests").put("storage", size.toString());
         }
     }
 
     /** Gives a backed-up PVC the request of the live one if a restore has raised that. */
-    static void keepRaisedRequest(JsonNode live, ObjectNode claim) {
-        if (live.at("/spec/dataSource/name").asText().startsWith(NAME_PREFIX)) {
-            ensureMinStorageRequest(claim, new Quantity(live.at(STORAGE_REQUEST).asText("0")));
+    static void preserveRaisedStorageRequest(JsonNode live, ObjectNode pvc) {
+        if (live.at("/spec/dataSource/name").asText().startsWith(SNAPSHOT_NAME_PREFIX)) {
+            ensureMinStorageRequest(
+                    pvc, new Quantity(live.at(STORAGE_REQUEST_POINTER).asText("0")));
         }
     }
 
     /** Returns whether this cluster took the snapshot in this namespace. The record is untrusted. */
     boolean isRegistered(JsonNode record, String namespace) {
-        JsonNode originalSnapshot = originalContent(record);
+        JsonNode originalSnapshot = getOriginalContent(record);
         String handle = record.path("handle").asText();
         return !handle.isEmpty()
                 && originalSnapshot.at("/status/snapshotHandle").asText().equals(handle)
@@ -97,13 +98,13 @@ public final class SnapshotRestorer {
     }
 
     /** Creates the VolumeSnapshot that the PVC references, and waits until the driver confirms that it has the data. */
-    void restore(JsonNode record, PersistentVolumeClaim claim) {
-        String namespace = claim.getMetadata().getNamespace();
-        String name = claim.getSpec().getDataSource().getName();
+    void restore(JsonNode record, PersistentVolumeClaim pvc) {
+        String namespace = pvc.getMetadata().getNamespace();
+        String name = pvc.getSpec().getDataSource().getName();
         ObjectPath snapshot = VolumeSnapshots.snapshotPath(namespace, name);
         ObjectPath content = VolumeSnapshots.contentPath(name);
-        ObjectNode known = newLabeledObject("VolumeSnapshotContent", content);
-        ObjectNode spec = known.withObject("/spec");
+        ObjectNode desiredContent = newLabeledObject("VolumeSnapshotContent", content);
+        ObjectNode spec = desiredContent.withObject("/spec");
         spec.put("deletionPolicy", "Retain").put("driver", record.path("driver").asText());
         spec.put("volumeSnapshotClassName", record.path("class").asText());
         if (record.has("mode")) {
@@ -111,13 +112,13 @@ public final class SnapshotRestorer {
         }
         spec.putObject("source").put("snapshotHandle", record.path("handle").asText());
         spec.putObject("volumeSnapshotRef").put("namespace", namespace).put("name", snapshot.name());
-        create(content, known);
+        createIfAbsent(content, desiredContent);
         ObjectNode desired = newLabeledObject("VolumeSnapshot", snapshot);
         desired.withObject("/spec")
                 .put("volumeSnapshotClassName", record.path("class").asText())
                 .putObject("source")
                 .put("volumeSnapshotContentName", content.name());
-        create(snapshot, desired);
+        createIfAbsent(snapshot, desired);
         awaitReady(snapshot, content);
     }
 
@@ -130,7 +131,7 @@ public final class SnapshotRestorer {
                 return;
             }
             String error = status.at("/error/message")
-                    .asText(find(content).at("/status/error/message").asText());
+                    .asText(getOrEmpty(content).at("/status/error/message").asText());
             long now = System.nanoTime();
             withoutError = error.isEmpty() ? now : withoutError;
             if (now - start > READY_TIMEOUT.toNanos() || now - withoutError > ERROR_TIMEOUT.toNanos()) {
@@ -144,30 +145,30 @@ public final class SnapshotRestorer {
     }
 
     /** Waits until the PVC has a volume of its own. */
-    void awaitBound(String namespace, String claim) {
+    void awaitBound(String namespace, String pvc) {
         long end = System.nanoTime() + READY_TIMEOUT.toNanos();
-        while (api.get(PersistentVolumeClaim.class, namespace, claim)
+        while (api.get(PersistentVolumeClaim.class, namespace, pvc)
                 .filter(VolumeBinding::isBound)
                 .isEmpty()) {
             if (System.nanoTime() > end) {
                 throw new BackupException(
                         "SnapshotFailed",
                         "PVC %s/%s is still pending, and the cluster that took its snapshot may delete that: start a pod that mounts the PVC"
-                                .formatted(namespace, claim));
+                                .formatted(namespace, pvc));
             }
             ClusterObjects.sleep(500);
         }
     }
 
-    private JsonNode originalContent(JsonNode record) {
-        return find(VolumeSnapshots.contentPath(record.path("content").asText()));
+    private JsonNode getOriginalContent(JsonNode record) {
+        return getOrEmpty(VolumeSnapshots.contentPath(record.path("content").asText()));
     }
 
-    private JsonNode find(ObjectPath path) {
+    private JsonNode getOrEmpty(ObjectPath path) {
         try {
             return api.read(path.url(), JsonNode.class);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != ClusterObjects.NOT_FOUND) {
+            if (e.getCode() != ClusterObjects.HTTP_NOT_FOUND) {
                 throw e;
             }
             return ObjectJson.newObject();
@@ -180,15 +181,15 @@ public final class SnapshotRestorer {
         object.withObject("/metadata")
                 .put("name", path.name())
                 .putObject("labels")
-                .put(VolumeSnapshots.LABEL, "true");
+                .put(VolumeSnapshots.BACKUP_SNAPSHOT_LABEL, "true");
         return object;
     }
 
-    private void create(ObjectPath path, ObjectNode object) {
+    private void createIfAbsent(ObjectPath path, ObjectNode object) {
         try {
             api.send("POST", path.listUrl(), "application/json", object, JsonNode.class);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != ClusterObjects.CONFLICT) {
+            if (e.getCode() != ClusterObjects.HTTP_CONFLICT) {
                 throw e;
             }
         }

@@ -31,26 +31,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrialRestore {
 
-    private static final String NAMESPACES = "namespaces";
-    private static final String CRDS = "customresourcedefinitions.apiextensions.k8s.io";
-    private static final String OWNERS = "ownerReferences";
+    private static final String NAMESPACES_RESOURCE = "namespaces";
+    private static final String CRDS_RESOURCE = "customresourcedefinitions.apiextensions.k8s.io";
+    private static final String OWNER_REFERENCES_FIELD = "ownerReferences";
     private static final int CONCURRENCY = 8;
     private static final int WINDOW_SIZE = 1_000;
     private static final int MAX_ATTEMPTS = 3;
     private static final int MAX_CAUSE_LENGTH = 400;
 
-    private final RunReader run;
+    private final RunReader runReader;
     private final ClusterObjects persistingClient;
     private final ClusterObjects dryRunClient;
-    private final Map<String, Item> crds = new HashMap<>();
-    private String resource = "";
+    private final Map<String, Item> crdsByName = new HashMap<>();
+    private String currentResource = "";
     private @Nullable ObjectPath installedCrd;
 
     /**
      * @param api a client for a dedicated API server
      */
-    public TrialRestore(ClusterClient api, RunReader run) {
-        this.run = run;
+    public TrialRestore(ClusterClient api, RunReader runReader) {
+        this.runReader = runReader;
         this.persistingClient = new ClusterObjects(api, false);
         this.dryRunClient = new ClusterObjects(api, true);
     }
@@ -69,16 +69,17 @@ public final class TrialRestore {
      * @throws KubernetesClientException if the server does not respond, which does not indicate a problem with the run
      */
     public void restore(Set<String> skipped, Consumer<Unrestorable> failures) {
-        prepare(failures);
+        indexCrdsAndCreateNamespaces(failures);
         try (Stream<Item> items = items()) {
-            items.filter(item -> !item.resource().equals(NAMESPACES) && !skipped.contains(item.resource()))
+            items.filter(item -> !item.resource().equals(NAMESPACES_RESOURCE) && !skipped.contains(item.resource()))
                     .gather(Gatherers.windowFixed(WINDOW_SIZE))
                     .forEach(window -> window.stream()
                             .collect(Collectors.groupingBy(Item::resource, LinkedHashMap::new, Collectors.toList()))
                             .forEach((name, objects) -> {
                                 switchCrd(name);
                                 objects.stream()
-                                        .gather(Gatherers.mapConcurrent(CONCURRENCY, item -> check(dryRunClient, item)))
+                                        .gather(Gatherers.mapConcurrent(
+                                                CONCURRENCY, item -> verifyObject(dryRunClient, item)))
                                         .flatMap(Optional::stream)
                                         .forEach(failures);
                             }));
@@ -87,22 +88,23 @@ public final class TrialRestore {
 
     /** Returns the objects sorted by path, so that those of a resource are adjacent. */
     private Stream<Item> items() {
-        return run.entries()
+        return runReader
+                .entries()
                 .flatMap(entry -> ObjectPath.parse(entry.path()).map(path -> new Item(entry, path)).stream());
     }
 
     /** Finds the CRDs, and creates all namespaces that objects need. */
-    private void prepare(Consumer<Unrestorable> failures) {
+    private void indexCrdsAndCreateNamespaces(Consumer<Unrestorable> failures) {
         Set<String> required = new HashSet<>();
         Set<String> created = new HashSet<>();
         try (Stream<Item> items = items()) {
             items.forEach(item -> {
                 if (item.path().namespace() != null) {
                     required.add(item.path().namespace());
-                } else if (item.resource().equals(CRDS)) {
-                    crds.put(item.path().name(), item);
-                } else if (item.resource().equals(NAMESPACES)) {
-                    check(persistingClient, item)
+                } else if (item.resource().equals(CRDS_RESOURCE)) {
+                    crdsByName.put(item.path().name(), item);
+                } else if (item.resource().equals(NAMESPACES_RESOURCE)) {
+                    verifyObject(persistingClient, item)
                             .ifPresentOrElse(
                                     failures, () -> created.add(item.path().name()));
                 }
@@ -110,19 +112,19 @@ public final class TrialRestore {
         }
         required.removeAll(created);
         for (String name : required) {
-            ObjectPath path = new ObjectPath("", "v1", NAMESPACES, null, name);
+            ObjectPath path = new ObjectPath("", "v1", NAMESPACES_RESOURCE, null, name);
             if (persistingClient.get(path).isEmpty()) {
-                persistingClient.create(path, RestorePlan.newNamespace(name));
+                persistingClient.create(path, RestorePlanner.newNamespace(name));
             }
         }
     }
 
     /** Replaces the CRD of the previous resource with that of the next, because each CRD's schemas take memory. */
     private void switchCrd(String next) {
-        if (next.equals(resource)) {
+        if (next.equals(currentResource)) {
             return;
         }
-        resource = next;
+        currentResource = next;
         ObjectPath previous = installedCrd;
         installedCrd = null;
         if (previous != null) {
@@ -130,25 +132,25 @@ public final class TrialRestore {
                     .get(previous)
                     .ifPresent(crd -> persistingClient.delete(previous, ClusterObjects.uid(crd), "Background"));
         }
-        Item crd = crds.get(next);
+        Item crd = crdsByName.get(next);
         if (crd != null) {
             // A failure is reported when the CRD itself is verified.
-            check(persistingClient, crd);
+            verifyObject(persistingClient, crd);
             persistingClient.awaitEstablished(crd.path());
             installedCrd = crd.path();
         }
     }
 
-    private Optional<Unrestorable> check(ClusterObjects server, Item item) {
-        return InFlightBytes.withPermits(item.entry(), () -> failureCause(server, item))
+    private Optional<Unrestorable> verifyObject(ClusterObjects server, Item item) {
+        return InFlightBytesLimiter.withPermits(item.entry(), () -> createAndCompare(server, item))
                 .map(cause -> new Unrestorable(
                         item.path().toString(),
                         cause.length() > MAX_CAUSE_LENGTH ? cause.substring(0, MAX_CAUSE_LENGTH) + "…" : cause));
     }
 
-    private Optional<String> failureCause(ClusterObjects server, Item item) {
+    private Optional<String> createAndCompare(ClusterObjects server, Item item) {
         ObjectNode desired =
-                normalize(item.resource(), ObjectJson.read(item.entry().path(), run.read(item.entry())));
+                normalize(item.resource(), ObjectJson.read(item.entry().path(), runReader.read(item.entry())));
         ObjectPath path = item.path();
         if (ClusterOwnedObjects.isDefaultServiceCidr(path)) {
             // This server already has a ServiceCIDR of that name, with different immutable ranges.
@@ -157,15 +159,15 @@ public final class TrialRestore {
         }
         for (int attempt = 1; ; attempt++) {
             try {
-                ObjectNode created = normalize(item.resource(), write(server, path, desired));
+                ObjectNode created = normalize(item.resource(), createOrReplace(server, path, desired));
                 List<String> lost =
                         FieldDiff.lostFields(desired, created, item.resource().equals("secrets"));
                 return lost.isEmpty() ? Optional.empty() : Optional.of("differs: " + String.join(", ", lost));
             } catch (KubernetesClientException e) {
-                boolean unanswered = e.getCode() < 400 || e.getCode() == 429 || e.getCode() == 504;
-                if (!unanswered) {
+                boolean transientFailure = e.getCode() < 400 || e.getCode() == 429 || e.getCode() == 504;
+                if (!transientFailure) {
                     return Optional.of(
-                            e.getCode() == ClusterObjects.NOT_FOUND
+                            e.getCode() == ClusterObjects.HTTP_NOT_FOUND
                                     ? notServedReason(item)
                                     : String.valueOf(e.getMessage()));
                 }
@@ -178,18 +180,18 @@ public final class TrialRestore {
     }
 
     private String notServedReason(Item item) {
-        return crds.containsKey(item.resource())
+        return crdsByName.containsKey(item.resource())
                 ? "its CRD cannot be restored"
                 : "not verified: the run has no CRD %s, and the verifier has no such built-in resource in %s"
                         .formatted(item.resource(), item.path().apiVersion());
     }
 
     /** Creates or replaces the object, because a new server already has some, such as the default roles. */
-    private static ObjectNode write(ClusterObjects server, ObjectPath path, ObjectNode desired) {
+    private static ObjectNode createOrReplace(ClusterObjects server, ObjectPath path, ObjectNode desired) {
         try {
             return server.create(path, desired);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != ClusterObjects.CONFLICT) {
+            if (e.getCode() != ClusterObjects.HTTP_CONFLICT) {
                 throw e;
             }
             ObjectNode body = desired.deepCopy();
@@ -200,15 +202,15 @@ public final class TrialRestore {
 
     /** Removes server-populated fields and those that depend on the source cluster's network. */
     private static ObjectNode normalize(String resource, ObjectNode object) {
-        JsonNode owners = object.path("metadata").path(OWNERS);
+        JsonNode owners = object.path("metadata").path(OWNER_REFERENCES_FIELD);
         ServerPopulatedFields.removeCommon(object);
         ServerPopulatedFields.removeResourceSpecific(resource, object);
-        object.remove(ServerPopulatedFields.STATUS);
+        object.remove(ServerPopulatedFields.STATUS_FIELD);
         if (owners.isArray()) {
-            object.withObject("/metadata").set(OWNERS, owners);
+            object.withObject("/metadata").set(OWNER_REFERENCES_FIELD, owners);
         }
         if (object.path("spec") instanceof ObjectNode spec) {
-            if (resource.equals(CRDS)) {
+            if (resource.equals(CRDS_RESOURCE)) {
                 spec.remove("conversion");
             } else if (resource.equals("services")) {
                 spec.remove(List.of("ipFamilies", "ipFamilyPolicy"));

@@ -15,7 +15,8 @@ final class UnmatchedFilters {
     private UnmatchedFilters() {}
 
     /** Throws an exception if an object that the Restore names is not among those to restore. */
-    static void requireObjects(RestoreFilter restoreFilter, List<PlannedAction> objects, List<DataPath> data) {
+    static void requireNamedObjectsExist(
+            RestoreFilter restoreFilter, List<PlannedAction> objects, List<DataPath> data) {
         Set<String> missing = new TreeSet<>(restoreFilter.objects());
         objects.forEach(each -> missing.remove(each.sourcePath().toString()));
         data.forEach(each -> missing.remove(each.toString()));

@@ -30,34 +30,34 @@ import org.jspecify.annotations.Nullable;
  */
 final class VolumeBinding {
 
-    static final String PVCS = "persistentvolumeclaims";
-    static final String PVS = "persistentvolumes";
+    static final String PVCS_RESOURCE = "persistentvolumeclaims";
+    static final String PVS_RESOURCE = "persistentvolumes";
 
-    private static final String VOLUME_NAME = "/spec/volumeName";
-    private static final String STORAGE_CLASS_NAME = "/spec/storageClassName";
-    private static final String CLAIM_REF = "/spec/claimRef";
-    private static final int FORBIDDEN = 403;
+    private static final String VOLUME_NAME_POINTER = "/spec/volumeName";
+    private static final String STORAGE_CLASS_NAME_POINTER = "/spec/storageClassName";
+    private static final String CLAIM_REF_POINTER = "/spec/claimRef";
+    private static final int HTTP_FORBIDDEN = 403;
     private static final int MAX_ATTEMPTS = 3;
 
-    private final ClusterObjects cluster;
-    private final RestorableVolumes volumes;
+    private final ClusterObjects clusterObjects;
+    private final RestorableVolumes restorableVolumes;
     private final RestoreProgress restoreProgress;
-    private final Set<String> restored;
+    private final Set<String> restoredPvNames;
     private @Nullable List<UnclaimedVolume> unclaimedVolumes;
 
     private record UnclaimedVolume(String name, String storageClass, BigDecimal bytes) {}
 
     VolumeBinding(
-            ClusterObjects cluster,
-            RestorableVolumes volumes,
+            ClusterObjects clusterObjects,
+            RestorableVolumes restorableVolumes,
             List<PlannedAction> planned,
             RestoreProgress restoreProgress) {
-        this.cluster = cluster;
-        this.volumes = volumes;
+        this.clusterObjects = clusterObjects;
+        this.restorableVolumes = restorableVolumes;
         this.restoreProgress = restoreProgress;
-        this.restored = planned.stream()
+        this.restoredPvNames = planned.stream()
                 .filter(each -> each.action() == Action.CREATE
-                        && each.targetPath().resource().equals(PVS))
+                        && each.targetPath().resource().equals(PVS_RESOURCE))
                 .map(each -> each.targetPath().name())
                 .collect(Collectors.toSet());
     }
@@ -68,19 +68,19 @@ final class VolumeBinding {
      * @param backup the PVC as it was backed up
      * @return how it differs from the backup; empty if it does not
      */
-    String prepareClaim(PlannedAction planned, JsonNode backup, ObjectNode claim) {
-        String name = backup.at(VOLUME_NAME).asText();
-        boolean otherClass = planned.migration().storageClassChanged();
-        if (otherClass && volumes.hasSnapshot(planned.sourcePath())) {
+    String preparePvc(PlannedAction planned, JsonNode backup, ObjectNode pvc) {
+        String name = backup.at(VOLUME_NAME_POINTER).asText();
+        boolean otherClass = planned.migrationChanges().storageClassChanged();
+        if (otherClass && restorableVolumes.hasSnapshot(planned.sourcePath())) {
             restoreProgress.warn(
                     planned.targetPath(),
                     "is restored from a volume snapshot, and stays pending unless StorageClass %s has the same CSI driver"
-                            .formatted(StorageClassMapping.classOf(backup)));
+                            .formatted(StorageClassMapping.storageClassOf(backup)));
         }
-        if (name.isEmpty() || volumes.hasSnapshot(planned.sourcePath())) {
-            volumes.markAwaitingData(planned, claim);
-            if (volumes.hasSnapshot(planned.sourcePath())) {
-                findUnclaimedVolume(claim).ifPresent(other -> {
+        if (name.isEmpty() || restorableVolumes.hasSnapshot(planned.sourcePath())) {
+            restorableVolumes.markAwaitingData(planned, pvc);
+            if (restorableVolumes.hasSnapshot(planned.sourcePath())) {
+                findUnclaimedVolume(pvc).ifPresent(other -> {
                     throw new BackupException(
                             "SnapshotFailed",
                             "Kubernetes would bind the unclaimed PV %s instead of restoring the snapshot: reserve or delete that PV, or use storageClassMapping"
@@ -89,29 +89,29 @@ final class VolumeBinding {
             }
             return "";
         }
-        JsonNode volume = get(volumePath(name));
+        JsonNode volume = getOrMissing(volumePath(name));
         if (otherClass
                 && isLive(volume)
-                && !StorageClassMapping.classOf(volume).equals(StorageClassMapping.classOf(backup))) {
-            return replaceVolume(planned, backup, claim, "has another StorageClass", false);
+                && !StorageClassMapping.storageClassOf(volume).equals(StorageClassMapping.storageClassOf(backup))) {
+            return replaceVolume(planned, backup, pvc, "has another StorageClass", false);
         }
-        boolean free = isUnclaimed(volume) && !planned.isMapped();
+        boolean free = isUnclaimed(volume) && !planned.isNamespaceMapped();
         boolean released = isReleasedBy(planned.targetPath(), volume);
-        boolean hasData = volumes.hasData(planned.sourcePath());
+        boolean hasData = restorableVolumes.hasData(planned.sourcePath());
         if (released && hasData && isProvisioned(volume)) {
-            return replaceVolume(planned, backup, claim, "keeps its current files", false);
+            return replaceVolume(planned, backup, pvc, "keeps its current files", false);
         }
-        if (!free && !released && !isReservedFor(planned.targetPath(), volume) && !restored.contains(name)) {
-            return replaceVolume(planned, backup, claim, unavailableReason(volume), isUnclaimed(volume));
+        if (!free && !released && !isReservedFor(planned.targetPath(), volume) && !restoredPvNames.contains(name)) {
+            return replaceVolume(planned, backup, pvc, unavailableReason(volume), isUnclaimed(volume));
         }
-        claim.withObject("/spec").put("volumeName", name);
+        pvc.withObject("/spec").put("volumeName", name);
         if (hasData && (released || (free && isProvisioned(volume)))) {
             restoreProgress.warn(
                     planned.targetPath(),
                     "PV %s keeps its current files; conflictPolicies: {volumes: Recreate} restores those of the backup"
                             .formatted(name));
         } else {
-            volumes.markAwaitingData(planned, claim);
+            restorableVolumes.markAwaitingData(planned, pvc);
         }
         return "";
     }
@@ -120,18 +120,18 @@ final class VolumeBinding {
      * @param originalPvUnclaimed whether the original's PV is unclaimed, so that the restored PVC could be bound to it
      */
     private String replaceVolume(
-            PlannedAction planned, JsonNode backup, ObjectNode claim, String blocker, boolean originalPvUnclaimed) {
-        volumes.markAwaitingData(planned, claim);
-        String name = backup.at(VOLUME_NAME).asText();
+            PlannedAction planned, JsonNode backup, ObjectNode pvc, String blocker, boolean originalPvUnclaimed) {
+        restorableVolumes.markAwaitingData(planned, pvc);
+        String name = backup.at(VOLUME_NAME_POINTER).asText();
         String cause = "PV %s %s".formatted(name, blocker);
-        boolean hasData = volumes.hasData(planned.sourcePath());
+        boolean hasData = restorableVolumes.hasData(planned.sourcePath());
         JsonNode annotations = backup.at("/metadata/annotations");
         boolean provisioned = annotations.has("volume.kubernetes.io/storage-provisioner")
                 || annotations.has("volume.beta.kubernetes.io/storage-provisioner");
-        String className = StorageClassMapping.classOf(backup);
+        String className = StorageClassMapping.storageClassOf(backup);
         JsonNode storageClass = className.isEmpty()
                 ? MissingNode.getInstance()
-                : get(new ObjectPath("storage.k8s.io", "v1", "storageclasses", null, className));
+                : getOrMissing(new ObjectPath("storage.k8s.io", "v1", "storageclasses", null, className));
         boolean dynamic = storageClass.isMissingNode()
                 ? provisioned
                 : !storageClass.path("provisioner").asText().equals("kubernetes.io/no-provisioner");
@@ -152,12 +152,12 @@ final class VolumeBinding {
             return "gets a new volume: " + cause;
         }
         String awaited = name;
-        if (planned.isMapped()) {
+        if (planned.isNamespaceMapped()) {
             awaited += "-" + planned.targetPath().namespace();
-        } else if (planned.migration().storageClassChanged() && !className.isEmpty()) {
+        } else if (planned.migrationChanges().storageClassChanged() && !className.isEmpty()) {
             awaited += "-" + className;
         }
-        claim.withObject("/spec").put("volumeName", awaited);
+        pvc.withObject("/spec").put("volumeName", awaited);
         String detail = "stays pending until PV %s is available: %s%s"
                 .formatted(
                         awaited,
@@ -171,25 +171,25 @@ final class VolumeBinding {
     /**
      * Binds a pending PVC to its former, retained PV, which still refers to the UID of the deleted PVC.
      *
-     * @param created whether {@link #prepareClaim} has reported what else the PVC is waiting for
+     * @param created whether {@link #preparePvc} has reported what else the PVC is waiting for
      * @return a description of the change; empty if there was none
      */
     String rebind(PlannedAction planned, JsonNode backup, boolean created) {
         for (int attempt = 1; ; attempt++) {
-            JsonNode claim = get(planned.targetPath());
-            String name = claim.at(VOLUME_NAME).asText();
-            if (name.isEmpty() || claim.at("/status/phase").asText().equals("Bound")) {
+            JsonNode pvc = getOrMissing(planned.targetPath());
+            String name = pvc.at(VOLUME_NAME_POINTER).asText();
+            if (name.isEmpty() || pvc.at("/status/phase").asText().equals("Bound")) {
                 return "";
             }
-            JsonNode volume = get(volumePath(name));
-            String uid = ClusterObjects.uid(claim);
+            JsonNode volume = getOrMissing(volumePath(name));
+            String uid = ClusterObjects.uid(pvc);
             if (isUnclaimed(volume)
                     || isReservedFor(planned.targetPath(), volume)
-                    || volume.at(CLAIM_REF).path("uid").asText().equals(uid)) {
+                    || volume.at(CLAIM_REF_POINTER).path("uid").asText().equals(uid)) {
                 return "";
             }
             if (!isReleasedBy(planned.targetPath(), volume)
-                    || !name.equals(backup.at(VOLUME_NAME).asText())) {
+                    || !name.equals(backup.at(VOLUME_NAME_POINTER).asText())) {
                 if (!created) {
                     restoreProgress.warn(
                             planned.targetPath(), "is pending: PV %s %s".formatted(name, unavailableReason(volume)));
@@ -198,12 +198,12 @@ final class VolumeBinding {
             }
             ObjectNode patch = ObjectJson.newObject();
             patch.withObject("/metadata").set("resourceVersion", volume.at("/metadata/resourceVersion"));
-            patch.withObject(CLAIM_REF).put("uid", uid).putNull("resourceVersion");
+            patch.withObject(CLAIM_REF_POINTER).put("uid", uid).putNull("resourceVersion");
             try {
-                cluster.mergePatch(volumePath(name), "", patch);
+                clusterObjects.mergePatch(volumePath(name), "", patch);
                 return "bound to the Released PV %s again".formatted(name);
             } catch (KubernetesClientException e) {
-                if (e.getCode() != ClusterObjects.CONFLICT || attempt == MAX_ATTEMPTS) {
+                if (e.getCode() != ClusterObjects.HTTP_CONFLICT || attempt == MAX_ATTEMPTS) {
                     restoreProgress.warn(
                             planned.targetPath(),
                             "is pending until spec.claimRef.uid is removed from the Released PV %s: %s"
@@ -214,8 +214,8 @@ final class VolumeBinding {
         }
     }
 
-    static boolean isBound(PersistentVolumeClaim claim) {
-        return claim.getStatus() != null && "Bound".equals(claim.getStatus().getPhase());
+    static boolean isBound(PersistentVolumeClaim pvc) {
+        return pvc.getStatus() != null && "Bound".equals(pvc.getStatus().getPhase());
     }
 
     static boolean isProvisioned(JsonNode volume) {
@@ -232,22 +232,22 @@ final class VolumeBinding {
     }
 
     private static boolean isUnclaimed(JsonNode volume) {
-        return isLive(volume) && !volume.at(CLAIM_REF).has("name");
+        return isLive(volume) && !volume.at(CLAIM_REF_POINTER).has("name");
     }
 
-    private static boolean isReservedFor(ObjectPath claim, JsonNode volume) {
-        return refersTo(claim, volume) && !volume.at(CLAIM_REF).has("uid");
+    private static boolean isReservedFor(ObjectPath pvc, JsonNode volume) {
+        return refersTo(pvc, volume) && !volume.at(CLAIM_REF_POINTER).has("uid");
     }
 
-    private static boolean isReleasedBy(ObjectPath claim, JsonNode volume) {
-        return refersTo(claim, volume) && volume.at(CLAIM_REF).has("uid") && isRetained(volume);
+    private static boolean isReleasedBy(ObjectPath pvc, JsonNode volume) {
+        return refersTo(pvc, volume) && volume.at(CLAIM_REF_POINTER).has("uid") && isRetained(volume);
     }
 
-    private static boolean refersTo(ObjectPath claim, JsonNode volume) {
-        JsonNode reference = volume.at(CLAIM_REF);
+    private static boolean refersTo(ObjectPath pvc, JsonNode volume) {
+        JsonNode reference = volume.at(CLAIM_REF_POINTER);
         return isLive(volume)
-                && reference.path("name").asText().equals(claim.name())
-                && reference.path("namespace").asText().equals(claim.namespace());
+                && reference.path("name").asText().equals(pvc.name())
+                && reference.path("namespace").asText().equals(pvc.namespace());
     }
 
     private static boolean isLive(JsonNode volume) {
@@ -258,7 +258,7 @@ final class VolumeBinding {
         if (!isLive(volume)) {
             return volume.isMissingNode() ? "was not found" : "is being deleted";
         }
-        JsonNode reference = volume.at(CLAIM_REF);
+        JsonNode reference = volume.at(CLAIM_REF_POINTER);
         return isUnclaimed(volume)
                 ? "belongs to the original PVC"
                 : "is %s, with a claimRef to %s/%s"
@@ -269,37 +269,37 @@ final class VolumeBinding {
     }
 
     /** Finds a PV that Kubernetes would bind to the PVC rather than provision one. */
-    private synchronized Optional<String> findUnclaimedVolume(JsonNode claim) {
+    private synchronized Optional<String> findUnclaimedVolume(JsonNode pvc) {
         if (unclaimedVolumes == null) {
             unclaimedVolumes = listUnclaimed();
         }
-        BigDecimal requested = storageBytes(claim.at("/spec/resources/requests"));
+        BigDecimal requested = storageBytes(pvc.at("/spec/resources/requests"));
         return unclaimedVolumes.stream()
-                .filter(each ->
-                        each.storageClass().equals(claim.at(STORAGE_CLASS_NAME).asText())
-                                && each.bytes().compareTo(requested) >= 0)
+                .filter(each -> each.storageClass()
+                                .equals(pvc.at(STORAGE_CLASS_NAME_POINTER).asText())
+                        && each.bytes().compareTo(requested) >= 0)
                 .map(UnclaimedVolume::name)
                 .findFirst();
     }
 
     private List<UnclaimedVolume> listUnclaimed() {
-        List<UnclaimedVolume> unclaimeds = new ArrayList<>();
+        List<UnclaimedVolume> unclaimed = new ArrayList<>();
         try (Spool spool = new Spool()) {
-            cluster.list(volumePath("any"), spool, (path, json) -> {
+            clusterObjects.list(volumePath("any"), spool, (path, json) -> {
                 JsonNode volume = ObjectJson.read(path.toString(), json);
                 if (isUnclaimed(volume)) {
-                    unclaimeds.add(new UnclaimedVolume(
+                    unclaimed.add(new UnclaimedVolume(
                             path.name(),
-                            volume.at(STORAGE_CLASS_NAME).asText(),
+                            volume.at(STORAGE_CLASS_NAME_POINTER).asText(),
                             storageBytes(volume.at("/spec/capacity"))));
                 }
             });
         } catch (KubernetesClientException e) {
-            if (e.getCode() != FORBIDDEN) {
+            if (e.getCode() != HTTP_FORBIDDEN) {
                 throw e;
             }
         }
-        return unclaimeds;
+        return unclaimed;
     }
 
     private static BigDecimal storageBytes(JsonNode resources) {
@@ -307,11 +307,11 @@ final class VolumeBinding {
     }
 
     /** Tolerates a denied request, because a CLI user may have permissions in only one namespace. */
-    private JsonNode get(ObjectPath path) {
+    private JsonNode getOrMissing(ObjectPath path) {
         try {
-            return cluster.get(path).map(JsonNode.class::cast).orElse(MissingNode.getInstance());
+            return clusterObjects.get(path).map(JsonNode.class::cast).orElse(MissingNode.getInstance());
         } catch (KubernetesClientException e) {
-            if (e.getCode() != FORBIDDEN) {
+            if (e.getCode() != HTTP_FORBIDDEN) {
                 throw e;
             }
             return MissingNode.getInstance();
@@ -319,6 +319,6 @@ final class VolumeBinding {
     }
 
     private static ObjectPath volumePath(String name) {
-        return new ObjectPath("", "v1", PVS, null, name);
+        return new ObjectPath("", "v1", PVS_RESOURCE, null, name);
     }
 }

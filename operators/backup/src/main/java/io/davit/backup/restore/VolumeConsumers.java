@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** Finds the workload that will mount a restored PVC. It holds the workloads of one namespace at a time. */
 final class VolumeConsumers {
 
-    private static final List<ObjectPath> CONTROLLERS = List.of(
+    private static final List<ObjectPath> WORKLOAD_RESOURCES = List.of(
             new ObjectPath("apps", "v1", "statefulsets", null, ""),
             new ObjectPath("apps", "v1", "deployments", null, ""),
             new ObjectPath("apps", "v1", "daemonsets", null, ""),
@@ -26,7 +26,7 @@ final class VolumeConsumers {
             new ObjectPath("batch", "v1", "jobs", null, ""));
 
     /** Where a workload is from, in the order of precedence. */
-    private enum Source {
+    private enum WorkloadSource {
         /** A controller in the cluster that the restore does not overwrite. */
         LIVE,
         /** A controller that the restore's patches or mappings change. Its pods will be replaced. */
@@ -36,27 +36,27 @@ final class VolumeConsumers {
         CONTROLLER
     }
 
-    private record Workload(Source source, JsonNode object) {}
+    private record Workload(WorkloadSource source, JsonNode object) {}
 
-    private final RunReader run;
-    private final ClusterObjects cluster;
+    private final RunReader runReader;
+    private final ClusterObjects clusterObjects;
     private final ObjectPreparer preparer;
     private final RestoreFilter filter;
-    private final Set<ObjectPath> overwritten;
+    private final Set<ObjectPath> overwrittenPaths;
     private final List<Workload> workloads = new ArrayList<>();
     private String loadedNamespace = "";
 
     VolumeConsumers(
-            RunReader run,
-            ClusterObjects cluster,
+            RunReader runReader,
+            ClusterObjects clusterObjects,
             ObjectPreparer preparer,
             RestoreFilter filter,
             List<PlannedAction> planned) {
-        this.run = run;
-        this.cluster = cluster;
+        this.runReader = runReader;
+        this.clusterObjects = clusterObjects;
         this.preparer = preparer;
         this.filter = filter;
-        this.overwritten = planned.stream()
+        this.overwrittenPaths = planned.stream()
                 .filter(each ->
                         each.action() == PlannedAction.Action.UPDATE || each.action() == PlannedAction.Action.RECREATE)
                 .map(PlannedAction::targetPath)
@@ -68,7 +68,7 @@ final class VolumeConsumers {
      *
      * @param namespace the PVC's namespace in the backup
      */
-    Optional<JsonNode> findConsumer(String namespace, String claim) {
+    Optional<JsonNode> findConsumer(String namespace, String pvcName) {
         if (!loadedNamespace.equals(namespace)) {
             workloads.clear();
             loadLiveWorkloads(filter.targetNamespace(namespace));
@@ -76,20 +76,20 @@ final class VolumeConsumers {
             loadedNamespace = namespace;
         }
         return workloads.stream()
-                .filter(each -> PvcReferences.mounts(each.object(), claim))
+                .filter(each -> PvcReferences.mountsPvc(each.object(), pvcName))
                 .min(Comparator.comparing(Workload::source))
                 .map(Workload::object);
     }
 
     private void loadLiveWorkloads(String namespace) {
         try (Spool spool = new Spool()) {
-            for (ObjectPath kind : CONTROLLERS) {
-                cluster.list(kind.withNamespace(namespace), spool, (path, json) -> {
+            for (ObjectPath kind : WORKLOAD_RESOURCES) {
+                clusterObjects.list(kind.withNamespace(namespace), spool, (path, json) -> {
                     ObjectNode object = ObjectJson.read(path.toString(), json);
-                    if (!overwritten.contains(path)
+                    if (!overwrittenPaths.contains(path)
                             && FinishedObjects.skipReason(path.resource(), object)
                                     .isEmpty()) {
-                        addIfUsesPvcs(Source.LIVE, object);
+                        addIfUsesPvcs(WorkloadSource.LIVE, object);
                     }
                 });
             }
@@ -97,34 +97,39 @@ final class VolumeConsumers {
     }
 
     private void loadBackedUpWorkloads(String namespace) {
-        try (var entries = run.entries()) {
+        try (var entries = runReader.entries()) {
             entries.forEach(entry -> ObjectPath.parse(entry.path())
                     .filter(path -> namespace.equals(path.namespace()))
-                    .ifPresent(path -> load(entry, path)));
+                    .ifPresent(path -> loadWorkload(entry, path)));
         }
     }
 
-    private void load(Entry entry, ObjectPath path) {
+    private void loadWorkload(Entry entry, ObjectPath path) {
         boolean pod = path.resource().equals("pods");
-        if (!pod && CONTROLLERS.stream().noneMatch(kind -> kind.resource().equals(path.resource()))) {
+        if (!pod
+                && WORKLOAD_RESOURCES.stream().noneMatch(kind -> kind.resource().equals(path.resource()))) {
             return;
         }
         try {
             ObjectNode original = preparer.readOriginal(entry);
             ObjectNode object = preparer.migrate(path, original).object();
             if (FinishedObjects.skipReason(path.resource(), original).isEmpty()) {
-                addIfUsesPvcs(pod ? Source.POD : object.equals(original) ? Source.CONTROLLER : Source.MIGRATED, object);
+                addIfUsesPvcs(
+                        pod
+                                ? WorkloadSource.POD
+                                : object.equals(original) ? WorkloadSource.CONTROLLER : WorkloadSource.MIGRATED,
+                        object);
             }
         } catch (BackupException e) {
             // A patch does not apply, so the workload is not restored, which the plan reports.
         }
     }
 
-    private void addIfUsesPvcs(Source source, ObjectNode object) {
+    private void addIfUsesPvcs(WorkloadSource source, ObjectNode object) {
         if (object.findValue("persistentVolumeClaim") != null
                 || object.path("spec").has("volumeClaimTemplates")) {
             workloads.add(new Workload(
-                    source, ObjectJson.withoutServerMetadata(object).without(ServerPopulatedFields.STATUS)));
+                    source, ObjectJson.withoutServerMetadata(object).without(ServerPopulatedFields.STATUS_FIELD)));
         }
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
 /** Checks the permissions for all planned writes before the first one. */
 final class WriteAccessCheck {
 
-    private static final Map<Action, String> VERBS = new EnumMap<>(Map.of(
+    private static final Map<Action, String> VERBS_BY_ACTION = new EnumMap<>(Map.of(
             Action.CREATE, "create", Action.UNDECIDED, "create", Action.UPDATE, "update", Action.RECREATE, "delete"));
 
     private final AccessChecker accessChecker;
@@ -28,7 +28,7 @@ final class WriteAccessCheck {
     void requirePermissions(List<PlannedAction> planned) {
         Set<ResourceAttributes> required = new LinkedHashSet<>();
         for (PlannedAction each : planned) {
-            String verb = VERBS.get(each.action());
+            String verb = VERBS_BY_ACTION.get(each.action());
             if (verb != null) {
                 required.add(new ResourceAttributesBuilder()
                         .withNamespace(each.targetPath().namespace())
@@ -41,15 +41,15 @@ final class WriteAccessCheck {
         if (required.isEmpty() || accessChecker.hasAllPermissions(null)) {
             return;
         }
-        Set<String> open = new LinkedHashSet<>();
+        Set<String> fullAccessNamespaces = new LinkedHashSet<>();
         for (ResourceAttributes request : required) {
             String namespace = request.getNamespace();
-            boolean allowed =
-                    namespace != null && (open.contains(namespace) || accessChecker.hasAllPermissions(namespace));
+            boolean allowed = namespace != null
+                    && (fullAccessNamespaces.contains(namespace) || accessChecker.hasAllPermissions(namespace));
             if (allowed) {
-                open.add(Objects.requireNonNull(namespace));
+                fullAccessNamespaces.add(Objects.requireNonNull(namespace));
             } else if (!accessChecker.isAllowed(request)) {
-                throw accessChecker.forbidden(
+                throw accessChecker.forbiddenException(
                         "%s %s%s"
                                 .formatted(
                                         request.getVerb(),

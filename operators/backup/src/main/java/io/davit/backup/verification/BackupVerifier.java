@@ -38,10 +38,10 @@ public final class BackupVerifier {
 
     private static final Set<Reason> CORRUPTION_REASONS = Set.of(Reason.Damaged, Reason.Missing, Reason.WrongKey);
     private static final int MAX_NAMES_IN_MESSAGE = 3;
-    private static final int MAX_LISTED = 100;
+    private static final int MAX_LISTED_OBJECTS = 100;
 
     private final Clock clock;
-    private final boolean readReused;
+    private final boolean readReusedData;
 
     public BackupVerifier() {
         this(Clock.systemUTC());
@@ -51,10 +51,10 @@ public final class BackupVerifier {
         this(clock, true);
     }
 
-    /** @param readReused false to check only that volume data exists if an earlier verification has read it */
-    public BackupVerifier(Clock clock, boolean readReused) {
+    /** @param readReusedData false to check only that volume data exists if an earlier verification has read it */
+    public BackupVerifier(Clock clock, boolean readReusedData) {
         this.clock = clock;
-        this.readReused = readReused;
+        this.readReusedData = readReusedData;
     }
 
     /**
@@ -62,7 +62,7 @@ public final class BackupVerifier {
      */
     public Verification verify(RunReader run) {
         try {
-            return evaluate(run);
+            return runTestRestore(run);
         } catch (RepositoryException e) {
             if (!CORRUPTION_REASONS.contains(e.reason())) {
                 throw e;
@@ -76,14 +76,14 @@ public final class BackupVerifier {
         }
     }
 
-    private Verification evaluate(RunReader run) {
+    private Verification runTestRestore(RunReader run) {
         Set<String> extensions = new HashSet<>();
         for (JsonNode extension : run.run().metadata().path("extensions")) {
             extensions.add(extension.asString());
         }
         for (StoredVolume stored : run.run().volumes()) {
             try (VolumeReader volume = run.open(stored)) {
-                volume.verify(readReused);
+                volume.verify(readReusedData);
             }
         }
         long read = readRemainingEntries(run, extensions);
@@ -95,7 +95,7 @@ public final class BackupVerifier {
         List<Unrestorable> listed = new ArrayList<>();
         try (ScratchApiServer scratch = new ScratchApiServer()) {
             new TrialRestore(scratch.api(), run).restore(extensions, failure -> {
-                if (failures.incrementAndGet() <= MAX_LISTED) {
+                if (failures.incrementAndGet() <= MAX_LISTED_OBJECTS) {
                     listed.add(failure);
                 }
             });
@@ -128,7 +128,7 @@ public final class BackupVerifier {
                     .toList();
         }
         for (Entry entry : others) {
-            if (entry.path().startsWith(ObjectPath.ROOT)) {
+            if (entry.path().startsWith(ObjectPath.ROOT_PREFIX)) {
                 ObjectJson.read(entry.path(), run.read(entry));
                 continue;
             }

@@ -29,7 +29,7 @@ import java.util.UUID;
  */
 final class ScratchApiServer implements AutoCloseable {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(1);
     private static final List<String> DISABLED_PLUGINS = List.of(
             "DefaultIngressClass",
             "DefaultStorageClass",
@@ -67,11 +67,11 @@ final class ScratchApiServer implements AutoCloseable {
                 .withMasterUrl(server.url().toString())
                 .withCaCertData(Base64.getEncoder().encodeToString(caData.getBytes(StandardCharsets.US_ASCII)))
                 .withOauthToken(token)
-                .withConnectionTimeout((int) TIMEOUT.toMillis())
-                .withRequestTimeout((int) TIMEOUT.toMillis())
+                .withConnectionTimeout((int) REQUEST_TIMEOUT.toMillis())
+                .withRequestTimeout((int) REQUEST_TIMEOUT.toMillis())
                 .build();
         client = KubernetesClients.create(config);
-        api = ClusterClient.of(client, TIMEOUT);
+        api = ClusterClient.of(client, REQUEST_TIMEOUT);
     }
 
     ClusterClient api() {

@@ -25,7 +25,7 @@ class BackupFaultsTest {
     private static Path folder;
 
     @DynamicPropertySource
-    static void location(DynamicPropertyRegistry properties) {
+    static void registerLocationProperties(DynamicPropertyRegistry properties) {
         properties.add("davit.backup.directory", () -> folder.resolve("backups"));
         properties.add("davit.backup.key-file", () -> folder.resolve("key"));
     }

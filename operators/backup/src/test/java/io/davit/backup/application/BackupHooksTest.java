@@ -27,17 +27,17 @@ import org.springframework.test.context.DynamicPropertySource;
 @Tag("slow")
 class BackupHooksTest {
 
-    private static final String OBJECTS = "sources: [{resources: [pods]}], ";
+    private static final String OBJECT_SOURCES_YAML = "sources: [{resources: [pods]}], ";
 
     @TempDir
     private static Path folder;
 
     private TestCluster cluster;
     private KubernetesClient client;
-    private Workload shop;
+    private Workload workload;
 
     @DynamicPropertySource
-    static void location(DynamicPropertyRegistry properties) {
+    static void registerLocationProperties(DynamicPropertyRegistry properties) {
         properties.add("davit.backup.directory", () -> folder.resolve("backups"));
         properties.add("davit.backup.key-file", () -> folder.resolve("key"));
     }
@@ -46,47 +46,47 @@ class BackupHooksTest {
     void start(TestCluster cluster, KubernetesClient client) {
         this.cluster = cluster;
         this.client = client;
-        shop = new Workload(cluster, client);
-        shop.grantRole("edit");
+        workload = new Workload(cluster, client);
+        workload.grantRole("edit");
         for (String pod : new String[] {"a", "b"}) {
-            shop.start(pod, "", "accessModes: [ReadWriteOnce]");
-            shop.run(pod, "echo start > /data/log");
+            workload.createPvcAndStartPod(pod, "", "accessModes: [ReadWriteOnce]");
+            workload.exec(pod, "echo start > /data/log");
         }
     }
 
-    private static String hook(String name, String script, String more) {
+    private static String hookYaml(String name, String script, String extraFields) {
         return "{name: %1$s, podSelector: {matchLabels: {app: shop}}, command: [sh, -c, 'echo %1$s >> /data/log; %2$s'], %3$s}"
-                .formatted(name, script, more);
+                .formatted(name, script, extraFields);
     }
 
-    private static String hook(String name) {
-        return hook(name, "true", "");
+    private static String hookYaml(String name) {
+        return hookYaml(name, "true", "");
     }
 
-    private String log(String pod) {
-        return shop.run(pod, "cat /data/log").replace('\n', ' ');
+    private String readHookLog(String pod) {
+        return workload.exec(pod, "cat /data/log").replace('\n', ' ');
     }
 
     private void awaitLog(String pod, String expected) {
         Await.atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(log(pod)).isEqualTo(expected));
+                .untilAsserted(() -> assertThat(readHookLog(pod)).isEqualTo(expected));
     }
 
     @Test
-    void hooksRunInEveryPodAroundTheDataAndToleratedFailuresAreWarnings() {
+    void runsHooksInEveryPodAndWarnsAboutToleratedFailures() {
         String dump = "{command: {name: db, podSelector: {}, dump: [sh, -c, 'echo dump >> /data/log; echo rows']}}";
-        BackupRun.Status status = shop.awaitFinished(shop.backUp(
+        BackupRun.Status status = workload.awaitFinished(workload.backUp(
                 "good",
                 "sources: [%s], hooks: {pre: [%s, %s], post: [%s]}"
                         .formatted(
                                 dump,
-                                hook("flush", "echo busy >&2; exit 3 # password", "onError: Continue"),
-                                hook("freeze"),
-                                hook("thaw"))));
+                                hookYaml("flush", "echo busy >&2; exit 3 # password", "onError: Continue"),
+                                hookYaml("freeze"),
+                                hookYaml("thaw"))));
 
         assertThat(status.progress()).isEqualTo("verified");
-        assertThat(log("a")).isEqualTo("start flush freeze dump thaw");
-        assertThat(log("b")).isEqualTo("start flush freeze thaw");
+        assertThat(readHookLog("a")).isEqualTo("start flush freeze dump thaw");
+        assertThat(readHookLog("b")).isEqualTo("start flush freeze thaw");
         assertThat(status.warningCount()).isEqualTo(2);
         assertThat(status.warnings())
                 .first(STRING)
@@ -97,34 +97,35 @@ class BackupHooksTest {
 
     @Test
     void allPostHooksRunAfterAPreHookTimesOut() {
-        BackupRun.Status status = shop.awaitFinished(shop.backUp(
+        BackupRun.Status status = workload.awaitFinished(workload.backUp(
                 "slow",
-                OBJECTS
+                OBJECT_SOURCES_YAML
                         + "hooks: {pre: [{name: hang, podSelector: {}, command: [sleep, '600'], timeoutSeconds: 1}, %s], post: [%s, %s]}"
-                                .formatted(hook("never"), hook("broken", "exit 1", ""), hook("thaw"))));
+                                .formatted(hookYaml("never"), hookYaml("broken", "exit 1", ""), hookYaml("thaw"))));
 
         assertThat(status.progress()).contains("failed: hook hang", "did not finish within 1 seconds");
-        assertThat(log("a")).isEqualTo("start broken thaw");
-        assertThat(log("b")).isEqualTo("start broken thaw");
+        assertThat(readHookLog("a")).isEqualTo("start broken thaw");
+        assertThat(readHookLog("b")).isEqualTo("start broken thaw");
         assertThat(cluster.get(Backup.class, "slow").getFinalizers()).isEmpty();
     }
 
     @Test
-    void aPostHookThatFailsOrFindsNoPodFailsTheRun() {
-        BackupRun.Status status = shop.awaitFinished(shop.backUp(
+    void failsRunWhenPostHookSelectsNoPod() {
+        BackupRun.Status status = workload.awaitFinished(workload.backUp(
                 "typo",
-                OBJECTS + "hooks: {post: [{name: thaw, podSelector: {matchLabels: {app: shpo}}, command: [sync]}]}"));
+                OBJECT_SOURCES_YAML
+                        + "hooks: {post: [{name: thaw, podSelector: {matchLabels: {app: shpo}}, command: [sync]}]}"));
 
         assertThat(status.progress()).contains("failed: hook thaw: no pod", "app=shpo");
     }
 
     @Test
     void postHooksRunWhenTheRunAndItsBackupAreDeleted() {
-        BackupRun run = shop.backUp(
+        BackupRun run = workload.backUp(
                 "canceled",
-                OBJECTS
+                OBJECT_SOURCES_YAML
                         + "hooks: {pre: [%s], post: [%s]}"
-                                .formatted(hook("freeze", "sleep 600", "timeoutSeconds: 600"), hook("thaw")));
+                                .formatted(hookYaml("freeze", "sleep 600", "timeoutSeconds: 600"), hookYaml("thaw")));
         awaitLog("a", "start freeze");
         Backup backup = cluster.get(Backup.class, "canceled");
         assertThat(backup.getFinalizers())
@@ -134,22 +135,23 @@ class BackupHooksTest {
         client.resource(run).delete();
 
         cluster.awaitDeleted(backup);
-        assertThat(log("a")).startsWith("start freeze thaw");
+        assertThat(readHookLog("a")).startsWith("start freeze thaw");
     }
 
     @Test
-    void pendingPostHooksOfAKilledOperatorRunFirst() {
-        String spec = OBJECTS + "hooks: {pre: [%s], post: [%s]}".formatted(hook("freeze"), hook("thaw"));
-        Backup backup = shop.createBackup("killed", spec);
+    void runsPendingPostHooksBeforeNextRun() {
+        String spec =
+                OBJECT_SOURCES_YAML + "hooks: {pre: [%s], post: [%s]}".formatted(hookYaml("freeze"), hookYaml("thaw"));
+        Backup backup = workload.createBackup("killed", spec);
         client.resource(backup).patch(PatchContext.of(PatchType.JSON_MERGE), """
                 {"metadata": {"finalizers": ["post-hooks.davit.io/deleted-run"]}}""");
-        BackupRun next = shop.backUp("killed", spec);
+        BackupRun next = workload.backUp("killed", spec);
 
-        new BackupHooks(client, ClusterClient.of(client)).runAbandoned(_ -> true);
+        new BackupHooks(client, ClusterClient.of(client)).runAbandonedPostHooks(_ -> true);
 
-        assertThat(shop.awaitFinished(next).progress()).startsWith("verified");
+        assertThat(workload.awaitFinished(next).progress()).startsWith("verified");
         // The operator's own periodic cleanup may run them as well.
-        assertThat(log("a")).startsWith("start thaw").contains("freeze thaw");
+        assertThat(readHookLog("a")).startsWith("start thaw").contains("freeze thaw");
         assertThat(cluster.get(Backup.class, "killed").getFinalizers()).isEmpty();
     }
 }

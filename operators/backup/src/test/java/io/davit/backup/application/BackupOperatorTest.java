@@ -51,18 +51,18 @@ class BackupOperatorTest {
     private OperatorClock clock;
 
     @DynamicPropertySource
-    static void location(DynamicPropertyRegistry properties) {
+    static void registerLocationProperties(DynamicPropertyRegistry properties) {
         properties.add("davit.backup.directory", () -> folder.resolve("backups"));
         properties.add("davit.backup.key-file", () -> folder.resolve("key"));
     }
 
-    private static String backup(String name, String more) {
+    private static String backupYaml(String name, String extraFields) {
         return """
                 apiVersion: davit.io/v1
                 kind: Backup
                 metadata: {name: %s}
                 spec: {sources: [{resources: [configmaps, secrets]}], %s}
-                """.formatted(name, more);
+                """.formatted(name, extraFields);
     }
 
     /** Half an hour from now, so that nothing is due before the test moves the time. */
@@ -70,13 +70,13 @@ class BackupOperatorTest {
         return clock.now().plus(Duration.ofMinutes(30)).atZone(ZoneOffset.UTC);
     }
 
-    private static List<BackupRun> runs(TestCluster cluster, String backup) {
+    private static List<BackupRun> listRunsOf(TestCluster cluster, String backup) {
         return cluster.list(BackupRun.class).stream()
                 .filter(run -> run.getSpec().backupRef().getName().equals(backup))
                 .toList();
     }
 
-    private static String configMap(String name, String value) {
+    private static String configMapYaml(String name, String value) {
         return """
                 apiVersion: v1
                 kind: ConfigMap
@@ -98,19 +98,19 @@ class BackupOperatorTest {
 
     @Test
     void backsUpOnScheduleAppliesRetentionAndRestores(TestCluster cluster) {
-        cluster.apply(configMap("ship", "sound"));
-        cluster.apply(backup(
+        cluster.apply(configMapYaml("ship", "sound"));
+        cluster.apply(backupYaml(
                 "nightly",
                 "schedule: '%d %d * * *', retention: 2"
                         .formatted(inHalfAnHour().getMinute(), inHalfAnHour().getHour())));
         cluster.awaitIdle();
-        assertThat(runs(cluster, "nightly")).isEmpty();
+        assertThat(listRunsOf(cluster, "nightly")).isEmpty();
 
         for (int day = 0; day < 3; day++) {
             cluster.advance(DAY);
             cluster.awaitIdle();
         }
-        assertThat(runs(cluster, "nightly")).hasSize(2).allSatisfy(run -> {
+        assertThat(listRunsOf(cluster, "nightly")).hasSize(2).allSatisfy(run -> {
             assertThat(run.getStatus().verification())
                     .extracting(BackupRun.Verification::passed)
                     .isEqualTo(true);
@@ -124,7 +124,7 @@ class BackupOperatorTest {
         assertThat(nightly.getStatus().nextScheduleTime())
                 .isAfter(nightly.getStatus().lastScheduleTime());
 
-        cluster.apply(configMap("ship", "sunk"));
+        cluster.apply(configMapYaml("ship", "sunk"));
         cluster.delete(cluster.get(Backup.class, "nightly"));
         allowRestores(cluster);
         String salvage = """
@@ -139,7 +139,7 @@ class BackupOperatorTest {
 
         cluster.awaitIdle();
         cluster.awaitReady(restore);
-        cluster.apply(configMap("ship", "refitted"));
+        cluster.apply(configMapYaml("ship", "refitted"));
         cluster.delete(restore);
         cluster.awaitDeleted(restore);
         Restore recreated = cluster.apply(salvage);
@@ -150,21 +150,21 @@ class BackupOperatorTest {
 
     @Test
     void countsMissedRunsAndStartsTheLatest(TestCluster cluster) {
-        cluster.apply(backup(
+        cluster.apply(backupYaml(
                 "hourly", "schedule: '%d * * * *'".formatted(inHalfAnHour().getMinute())));
         cluster.awaitIdle();
         cluster.advance(Duration.ofHours(5));
         Backup hourly =
                 cluster.await(Backup.class, "hourly", each -> each.getStatus().runs() == 1);
         assertThat(hourly.getStatus().missedRuns()).isEqualTo(4);
-        assertThat(runs(cluster, "hourly")).hasSize(1);
+        assertThat(listRunsOf(cluster, "hourly")).hasSize(1);
         cluster.delete(hourly);
     }
 
     @Test
     void runsOnDemandAndReportsFailures(TestCluster cluster) {
-        cluster.apply(backup("manual", "locationRef: {name: box}"));
-        BackupRun early = cluster.apply(run("by-hand", "manual"));
+        cluster.apply(backupYaml("manual", "locationRef: {name: box}"));
+        BackupRun early = cluster.apply(backupRunYaml("by-hand", "manual"));
         assertThat(cluster.awaitReason(early, "Missing").getMessage()).contains("BackupLocation");
 
         BackupLocation box = cluster.apply("""
@@ -187,7 +187,7 @@ class BackupOperatorTest {
         assertThat(cluster.awaitReason(out, "InvalidPath").getMessage()).contains("without '..'");
     }
 
-    private static String run(String name, String backup) {
+    private static String backupRunYaml(String name, String backup) {
         return """
                 apiVersion: davit.io/v1
                 kind: BackupRun
@@ -198,16 +198,16 @@ class BackupOperatorTest {
 
     /** The second copy shares the objects of the first. */
     @Test
-    void corruptionFoundByOneVerificationMarksEarlierRuns(TestCluster cluster) throws IOException {
+    void reverifiesEarlierRunsWhenVerificationFindsCorruption(TestCluster cluster) throws IOException {
         BackupLocation cellar = cluster.apply("""
                 apiVersion: davit.io/v1
                 kind: BackupLocation
                 metadata: {name: cellar}
                 spec: {directory: {path: cellar}}
                 """);
-        cluster.apply(configMap("wine", "red"));
-        cluster.apply(backup("shared", "locationRef: {name: cellar}"));
-        BackupRun first = cluster.awaitReady(cluster.apply(run("first", "shared")));
+        cluster.apply(configMapYaml("wine", "red"));
+        cluster.apply(backupYaml("shared", "locationRef: {name: cellar}"));
+        BackupRun first = cluster.awaitReady(cluster.apply(backupRunYaml("first", "shared")));
         Path packs = folder.resolve("backups/namespaces")
                 .resolve(first.getMetadata().getNamespace())
                 .resolve("cellar/packs");
@@ -218,24 +218,24 @@ class BackupOperatorTest {
                 Files.write(pack, content);
             }
         }
-        BackupRun second = cluster.apply(run("second", "shared"));
+        BackupRun second = cluster.apply(backupRunYaml("second", "shared"));
         assertThat(cluster.awaitReason(second, "Different").getMessage()).contains("is damaged");
         assertThat(cluster.awaitReason(first, "Different").getMessage()).contains("is damaged");
-        cluster.awaitReady(cluster.apply(run("third", "shared")));
+        cluster.awaitReady(cluster.apply(backupRunYaml("third", "shared")));
         cluster.delete(cellar);
     }
 
     @Test
     void rejectsAnInvalidSchedule(TestCluster cluster) {
-        assertThatThrownBy(() -> cluster.apply(backup("none", "gfs: {}"))).hasMessageContaining("must be positive");
-        Backup noon = cluster.apply(backup("noon", "schedule: at noon"));
+        assertThatThrownBy(() -> cluster.apply(backupYaml("none", "gfs: {}"))).hasMessageContaining("must be positive");
+        Backup noon = cluster.apply(backupYaml("noon", "schedule: at noon"));
         assertThat(cluster.awaitReason(noon, "InvalidSchedule").getMessage()).contains("'at noon'");
-        Backup moon = cluster.apply(backup("moon", "schedule: '@daily', timeZone: Moon/Tranquility"));
+        Backup moon = cluster.apply(backupYaml("moon", "schedule: '@daily', timeZone: Moon/Tranquility"));
         assertThat(cluster.awaitReason(moon, "InvalidTimeZone").getMessage()).contains("Moon/Tranquility");
     }
 
     @Test
-    void aRunOpensAfterAKeyRotationAndIsUnverifiedAfterItsPackIsLost(TestCluster cluster) throws IOException {
+    void readsRunAfterKeyRotationAndInvalidatesItOnPackLoss(TestCluster cluster) throws IOException {
         String location = """
                 apiVersion: davit.io/v1
                 kind: BackupLocation
@@ -243,8 +243,8 @@ class BackupOperatorTest {
                 spec: {directory: {path: vault}, %s}
                 """;
         cluster.awaitReady(cluster.apply(location.formatted("")));
-        cluster.apply(backup("locked", "locationRef: {name: vault}"));
-        BackupRun run = cluster.awaitReady(cluster.apply(run("before", "locked")));
+        cluster.apply(backupYaml("locked", "locationRef: {name: vault}"));
+        BackupRun run = cluster.awaitReady(cluster.apply(backupRunYaml("before", "locked")));
         cluster.apply("""
                 apiVersion: v1
                 kind: Secret
@@ -270,10 +270,10 @@ class BackupOperatorTest {
     }
 
     @Test
-    void aHungRunBlocksNoOtherAndEndsByCancellationOrDeadline(TestCluster cluster, KubernetesClient client) {
+    void failsHungRunOnCancelOrDeadlineWithoutBlockingOthers(TestCluster cluster, KubernetesClient client) {
         Workload shop = new Workload(cluster, client);
         shop.grantRole("edit");
-        shop.start("db", "", "accessModes: [ReadWriteOnce]");
+        shop.createPvcAndStartPod("db", "", "accessModes: [ReadWriteOnce]");
         String hangs =
                 "activeDeadlineSeconds: 600, sources: [{command: {name: db, podSelector: {matchLabels: {app: shop}}, dump: [sleep, '86400']}}]";
         BackupRun canceled = shop.backUp("canceled", hangs);
@@ -305,10 +305,10 @@ class BackupOperatorTest {
     }
 
     @Test
-    void aHungRestoreEndsAtItsDeadline(TestCluster cluster, KubernetesClient client) {
+    void failsHungRestoreAtActiveDeadline(TestCluster cluster, KubernetesClient client) {
         Workload shop = new Workload(cluster, client);
         shop.grantRole("edit");
-        shop.start("db", "", "accessModes: [ReadWriteOnce]");
+        shop.createPvcAndStartPod("db", "", "accessModes: [ReadWriteOnce]");
         shop.awaitFinished(
                 shop.backUp(
                         "dump",

@@ -10,7 +10,7 @@ import io.davit.model.json.Json;
 import io.davit.operator.client.StandardStatus;
 import io.davit.repository.blobstore.Azurite;
 import io.davit.repository.blobstore.FakeGcsServer;
-import io.davit.repository.blobstore.LocalHttps;
+import io.davit.repository.blobstore.LocalHttpsServer;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.IOException;
@@ -29,9 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class ObjectStoresTest {
 
-    private static final List<String> AWS = List.of("software.amazon.");
-    private static final List<String> AZURE = List.of("com.azure.", "com.microsoft.");
-    private static final List<String> GOOGLE =
+    private static final List<String> AWS_PACKAGES = List.of("software.amazon.");
+    private static final List<String> AZURE_PACKAGES = List.of("com.azure.", "com.microsoft.");
+    private static final List<String> GOOGLE_PACKAGES =
             List.of("com.google.api.client.", "com.google.api.services.", "com.google.auth.", "io.opencensus.");
 
     private final TestServer server = new TestServer();
@@ -48,27 +48,27 @@ class ObjectStoresTest {
     void backsUpToEachStoreAndLoadsOnlyTheLibrariesInUse() throws Exception {
         try (Azurite azurite = new Azurite(directory);
                 FakeGcsServer gcs = new FakeGcsServer()) {
-            Process operator = start(azurite.workloadIdentity(Azurite.SERVICE_ACCOUNT_TOKEN));
+            Process operator = startOperator(azurite.workloadIdentityEnvironment(Azurite.SERVICE_ACCOUNT_TOKEN));
             try {
                 backUp("local", "{directory: {path: local}}");
                 assertThat(loadedClasses(List.of("io.davit.repository."))).isNotEmpty();
-                assertThat(loadedClasses(AWS)).isEmpty();
-                assertThat(loadedClasses(AZURE)).isEmpty();
-                assertThat(loadedClasses(GOOGLE)).isEmpty();
+                assertThat(loadedClasses(AWS_PACKAGES)).isEmpty();
+                assertThat(loadedClasses(AZURE_PACKAGES)).isEmpty();
+                assertThat(loadedClasses(GOOGLE_PACKAGES)).isEmpty();
 
                 createSecret("google", "serviceAccountKey", Json.text(gcs.serviceAccountKey()));
                 backUp(
                         "google",
                         "{gcs: {bucket: backups, secretRef: {name: google}, endpoint: '%s', caBundle: %s}}"
-                                .formatted(gcs.endpoint(), Json.quote(LocalHttps.CA_BUNDLE)));
-                assertThat(loadedClasses(GOOGLE)).isNotEmpty();
-                assertThat(loadedClasses(AZURE)).isEmpty();
+                                .formatted(gcs.endpoint(), Json.quote(LocalHttpsServer.CA_BUNDLE)));
+                assertThat(loadedClasses(GOOGLE_PACKAGES)).isNotEmpty();
+                assertThat(loadedClasses(AZURE_PACKAGES)).isEmpty();
 
                 String azure = "{azure: {account: davit, container: backups, endpoint: '%s', caBundle: %s"
-                        .formatted(azurite.endpoint(), Json.quote(LocalHttps.CA_BUNDLE));
+                        .formatted(azurite.endpoint(), Json.quote(LocalHttpsServer.CA_BUNDLE));
                 backUp("azure", azure + "}}");
-                assertThat(loadedClasses(AZURE)).isNotEmpty();
-                assertThat(loadedClasses(AWS)).isEmpty();
+                assertThat(loadedClasses(AZURE_PACKAGES)).isNotEmpty();
+                assertThat(loadedClasses(AWS_PACKAGES)).isEmpty();
 
                 // The operator's identity would work, but a location with a Secret must not use it.
                 createSecret("unrelated", "password", "hidden");
@@ -78,7 +78,7 @@ class ObjectStoresTest {
                 createSecret("forged", "sasToken", azurite.sasToken("rwdl").replace("sig=", "sig=hidden"));
                 createLocation("forged", azure + ", secretRef: {name: forged}}}");
                 awaitCondition(BackupLocation.class, "forged", "Ready=False Denied");
-                assertThat(conditions(BackupLocation.class, "forged") + log())
+                assertThat(describeConditions(BackupLocation.class, "forged") + readOperatorLog())
                         .contains("the server responded with 403")
                         .doesNotContain("hidden", Azurite.SERVICE_ACCOUNT_TOKEN, "az.sdk.message", "\tat ");
             } finally {
@@ -87,7 +87,7 @@ class ObjectStoresTest {
         }
     }
 
-    private Process start(Map<String, String> environment) throws IOException {
+    private Process startOperator(Map<String, String> environment) throws IOException {
         Path kubeconfig = Files.writeString(directory.resolve("kubeconfig"), """
                 current-context: test
                 contexts: [{name: test, context: {cluster: test, user: test, namespace: default}}]
@@ -116,7 +116,7 @@ class ObjectStoresTest {
     }
 
     private void createSecret(String name, String key, String value) {
-        server.admin()
+        server.adminClient()
                 .resource(new SecretBuilder()
                         .withNewMetadata()
                         .withName(name)
@@ -128,7 +128,7 @@ class ObjectStoresTest {
 
     private void create(String kind, String name, String spec) {
         server.create(
-                server.admin(),
+                server.adminClient(),
                 "apiVersion: davit.io/v1\nkind: %s\nmetadata: {name: %s}\nspec: %s".formatted(kind, name, spec));
     }
 
@@ -150,19 +150,23 @@ class ObjectStoresTest {
     private void awaitCondition(Class<? extends HasMetadata> kind, String name, String expected) {
         Await.atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofMillis(200))
-                .untilAsserted(
-                        () -> assertThat(conditions(kind, name)).as(log()).contains(expected));
+                .untilAsserted(() -> assertThat(describeConditions(kind, name))
+                        .as(readOperatorLog())
+                        .contains(expected));
     }
 
-    private String conditions(Class<? extends HasMetadata> kind, String name) {
-        return StandardStatus.of(server.admin().resources(kind).withName(name).require()).conditions().stream()
+    private String describeConditions(Class<? extends HasMetadata> kind, String name) {
+        return StandardStatus.of(
+                        server.adminClient().resources(kind).withName(name).require())
+                .conditions()
+                .stream()
                 .map(each ->
                         "%s=%s %s: %s".formatted(each.getType(), each.getStatus(), each.getReason(), each.getMessage()))
                 .toList()
                 .toString();
     }
 
-    private String log() throws IOException {
+    private String readOperatorLog() throws IOException {
         return Files.readString(directory.resolve("log"));
     }
 

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 /** The steps of a CSI driver and its snapshot controller, which a test takes one at a time. */
 record SimulatedCsiDriver(Workload workload) {
 
-    static final String CLASS = "disks";
+    static final String STORAGE_CLASS_NAME = "disks";
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final String VERSION = "snapshot.storage.k8s.io/v1";
-    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+    private static final String SNAPSHOT_API_VERSION = "snapshot.storage.k8s.io/v1";
+    private static final PatchContext MERGE_PATCH_CONTEXT = PatchContext.of(PatchType.JSON_MERGE);
 
     private TestCluster cluster() {
         return workload.cluster();
@@ -58,12 +58,12 @@ record SimulatedCsiDriver(Workload workload) {
                     metadata: {name: disks}
                     driver: disks.example.com
                     deletionPolicy: Retain
-                    """.formatted(VERSION));
+                    """.formatted(SNAPSHOT_API_VERSION));
         });
-        addClass(CLASS, "Delete");
+        addStorageClass(STORAGE_CLASS_NAME, "Delete");
     }
 
-    void addClass(String name, String reclaimPolicy) {
+    void addStorageClass(String name, String reclaimPolicy) {
         cluster().apply("""
                 apiVersion: storage.k8s.io/v1
                 kind: StorageClass
@@ -75,18 +75,18 @@ record SimulatedCsiDriver(Workload workload) {
     }
 
     /** Creates a PV for a PVC of the test's namespace. */
-    void provision(String claim, String spec) {
+    void provisionVolume(String pvc, String spec) {
         cluster().apply("""
                 apiVersion: v1
                 kind: PersistentVolume
                 metadata: {name: %1$s-%2$s, annotations: {pv.kubernetes.io/provisioned-by: disks.example.com}}
                 spec:
                   {capacity: {storage: 2Mi}, hostPath: {path: /simulated}, claimRef: {namespace: %1$s, name: %2$s}, %3$s}
-                """.formatted(cluster().namespace(), claim, spec));
+                """.formatted(cluster().namespace(), pvc, spec));
     }
 
     List<GenericKubernetesResource> list(String kind) {
-        return client().genericKubernetesResources(VERSION, kind)
+        return client().genericKubernetesResources(SNAPSHOT_API_VERSION, kind)
                 .inAnyNamespace()
                 .list()
                 .getItems();
@@ -108,7 +108,7 @@ record SimulatedCsiDriver(Workload workload) {
                 kind: VolumeSnapshotContent
                 metadata: {name: %s}
                 spec: {driver: disks.example.com, deletionPolicy: Retain}
-                """.formatted(VERSION, snapshot));
+                """.formatted(SNAPSHOT_API_VERSION, snapshot));
         setStatus(
                 snapshot,
                 "\"boundVolumeSnapshotContentName\": \"%s\", \"creationTime\": \"2026-01-01T00:00:00Z\""
@@ -120,24 +120,24 @@ record SimulatedCsiDriver(Workload workload) {
     }
 
     void setStatus(String snapshot, String fields) {
-        client().genericKubernetesResources(VERSION, "VolumeSnapshot")
+        client().genericKubernetesResources(SNAPSHOT_API_VERSION, "VolumeSnapshot")
                 .inNamespace(cluster().namespace())
                 .withName(snapshot)
-                .patch(MERGE, "{\"status\": {%s}}".formatted(fields));
+                .patch(MERGE_PATCH_CONTEXT, "{\"status\": {%s}}".formatted(fields));
     }
 
     /** Waits until the scheduler has selected a node for the first consumer of a PVC. */
-    PersistentVolumeClaim awaitConsumer(String claim) {
+    PersistentVolumeClaim awaitConsumer(String pvc) {
         return Await.atMost(TIMEOUT)
                 .until(
-                        () -> cluster().find(PersistentVolumeClaim.class, claim),
+                        () -> cluster().find(PersistentVolumeClaim.class, pvc),
                         found ->
                                 found.filter(each -> selectedNode(each) != null).isPresent())
                 .orElseThrow();
     }
 
-    private static @Nullable String selectedNode(PersistentVolumeClaim claim) {
-        return claim.getMetadata().getAnnotations().get("volume.kubernetes.io/selected-node");
+    private static @Nullable String selectedNode(PersistentVolumeClaim pvc) {
+        return pvc.getMetadata().getAnnotations().get("volume.kubernetes.io/selected-node");
     }
 
     /**
@@ -147,7 +147,7 @@ record SimulatedCsiDriver(Workload workload) {
     void provisionClone(PersistentVolumeClaim clone, String content) {
         String name = clone.getMetadata().getName();
         String node = Objects.requireNonNull(selectedNode(clone));
-        provision(
+        provisionVolume(
                 name,
                 "storageClassName: disks, accessModes: [ReadWriteOnce], nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: %s, operator: Exists}]}]}}"
                         .formatted(name));
@@ -162,10 +162,10 @@ record SimulatedCsiDriver(Workload workload) {
                   containers: [{name: app, image: app, volumeMounts: [{name: data, mountPath: /data}]}]
                 """.formatted(node, name));
         workload.awaitPod("driver");
-        workload.run("driver", "echo %s > /data/file".formatted(content));
+        workload.exec("driver", "echo %s > /data/file".formatted(content));
         client().pods().inNamespace(cluster().namespace()).withName("driver").delete();
         client().resources(Node.class)
                 .withName(node)
-                .patch(MERGE, "{\"metadata\": {\"labels\": {\"%s\": \"\"}}}".formatted(name));
+                .patch(MERGE_PATCH_CONTEXT, "{\"metadata\": {\"labels\": {\"%s\": \"\"}}}".formatted(name));
     }
 }

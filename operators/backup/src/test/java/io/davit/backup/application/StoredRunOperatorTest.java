@@ -46,7 +46,7 @@ class StoredRunOperatorTest {
     private static Path folder;
 
     @DynamicPropertySource
-    static void location(DynamicPropertyRegistry properties) {
+    static void registerLocationProperties(DynamicPropertyRegistry properties) {
         properties.add("davit.backup.directory", () -> folder);
     }
 
@@ -64,22 +64,24 @@ class StoredRunOperatorTest {
                 """.formatted(Base64.getEncoder().encodeToString(KEY)));
     }
 
-    private static Path directory(TestCluster cluster, String location) {
+    private static Path locationDirectory(TestCluster cluster, String location) {
         return folder.resolve("namespaces").resolve(cluster.namespace()).resolve(location);
     }
 
-    private static Repository open(TestCluster cluster, String location) {
+    private static Repository openRepository(TestCluster cluster, String location) {
         return Repository.open(
-                new FileBlobStore(directory(cluster, location)), KeyEncryptionKey.of(KEY), InstantSource.system());
+                new FileBlobStore(locationDirectory(cluster, location)),
+                KeyEncryptionKey.of(KEY),
+                InstantSource.system());
     }
 
-    private static List<Path> files(Path directory) throws IOException {
+    private static List<Path> listFiles(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile).sorted().toList();
         }
     }
 
-    private static BackupLocation location(TestCluster cluster, String name, boolean readOnly) {
+    private static BackupLocation applyLocation(TestCluster cluster, String name, boolean readOnly) {
         return cluster.apply("""
                 apiVersion: davit.io/v1
                 kind: BackupLocation
@@ -97,27 +99,30 @@ class StoredRunOperatorTest {
                 """.formatted(name, spec));
     }
 
-    private static List<StoredRun> storedRuns(TestCluster cluster, String location) {
+    private static List<StoredRun> listStoredRuns(TestCluster cluster, String location) {
         return cluster.list(StoredRun.class).stream()
                 .filter(run -> run.getSpec().locationRef().getName().equals(location))
                 .toList();
     }
 
     @Test
-    void listsTheReadableRunsOfAReadOnlyLocationAndChangesNothing(TestCluster cluster) throws IOException {
-        try (Repository repository = open(cluster, "archive")) {
+    void listsRunsOfReadOnlyLocationWithoutWriting(TestCluster cluster) throws IOException {
+        try (Repository repository = openRepository(cluster, "archive")) {
             RunFixtures.writeVerifiedRun(repository, "west", "shop/nightly", "corrupt");
-            Files.write(files(directory(cluster, "archive").resolve("runs")).getFirst(), new byte[100]);
+            Files.write(
+                    listFiles(locationDirectory(cluster, "archive").resolve("runs"))
+                            .getFirst(),
+                    new byte[100]);
             RunFixtures.writeVerifiedRun(repository, "west", "shop/nightly", "monday");
             repository.deleteVerification(RunFixtures.writeVerifiedRun(repository, "east", "shop/nightly", "monday")
                     .id());
         }
-        List<Path> before = files(directory(cluster, "archive"));
+        List<Path> before = listFiles(locationDirectory(cluster, "archive"));
 
-        BackupLocation archive = location(cluster, "archive", true);
+        BackupLocation archive = applyLocation(cluster, "archive", true);
 
         cluster.awaitReason(archive, "Damaged");
-        assertThat(storedRuns(cluster, "archive"))
+        assertThat(listStoredRuns(cluster, "archive"))
                 .map(StoredRun::getSpec)
                 .extracting(
                         StoredRun.Spec::backup,
@@ -130,22 +135,22 @@ class StoredRunOperatorTest {
                         tuple("shop/nightly", "monday@east", "east", false, "6"));
         String spec = "backup: shop/nightly, run: monday@east, cluster: east, locationRef: {name: archive}";
         cluster.awaitReason(createDeletion(cluster, "denied", spec), "ReadOnly");
-        StoredRun deleted = storedRuns(cluster, "archive").getFirst();
+        StoredRun deleted = listStoredRuns(cluster, "archive").getFirst();
         cluster.delete(deleted);
         cluster.awaitIdle();
         cluster.advance(Duration.ofMinutes(10));
         cluster.await(StoredRun.class, deleted.getMetadata().getName());
-        assertThat(files(directory(cluster, "archive"))).isEqualTo(before);
+        assertThat(listFiles(locationDirectory(cluster, "archive"))).isEqualTo(before);
 
         cluster.delete(archive);
         cluster.awaitDeleted(deleted);
     }
 
     @Test
-    void deletesARunOnlyOnRequestAndFreesItsSpaceWithoutABackup(TestCluster cluster) throws IOException {
-        BackupLocation disk = cluster.awaitReady(location(cluster, "disk", false));
+    void deletesRunOnRequestAndCollectsGarbageAfterBackupDeletion(TestCluster cluster) throws IOException {
+        BackupLocation disk = cluster.awaitReady(applyLocation(cluster, "disk", false));
         String series = cluster.namespace() + "/manual";
-        try (Repository repository = open(cluster, "disk")) {
+        try (Repository repository = openRepository(cluster, "disk")) {
             RunFixtures.writeVerifiedRun(repository, "west", series, "foreign");
         }
         String spec = "backup: manual, locationRef: {name: disk}, ";
@@ -155,7 +160,7 @@ class StoredRunOperatorTest {
         cluster.awaitIdle();
         cluster.advance(Duration.ofMinutes(10));
         cluster.awaitIdle();
-        assertThat(storedRuns(cluster, "disk")).hasSize(1);
+        assertThat(listStoredRuns(cluster, "disk")).hasSize(1);
 
         var backup = cluster.apply("""
                 apiVersion: davit.io/v1
@@ -169,9 +174,9 @@ class StoredRunOperatorTest {
                 metadata: {name: own}
                 spec: {backupRef: {name: manual}}
                 """));
-        assertThat(storedRuns(cluster, "disk")).hasSize(2);
-        try (Repository repository = open(cluster, "disk");
-                RunReader reader = repository.read(new RunId(series, "own"))) {
+        assertThat(listStoredRuns(cluster, "disk")).hasSize(2);
+        try (Repository repository = openRepository(cluster, "disk");
+                RunReader reader = repository.openRun(new RunId(series, "own"))) {
             assertThat(RunSummary.summarize(reader))
                     .containsKey("backups.davit.io")
                     .doesNotContainKeys("storedruns.davit.io", "backuprundeletions.davit.io");
@@ -183,14 +188,14 @@ class StoredRunOperatorTest {
         cluster.awaitReady(createDeletion(cluster, "own", spec + "run: own"));
         cluster.awaitDeleted(own);
         cluster.awaitReady(createDeletion(cluster, "named", spec + "run: foreign, cluster: west"));
-        assertThat(storedRuns(cluster, "disk")).isEmpty();
+        assertThat(listStoredRuns(cluster, "disk")).isEmpty();
 
         cluster.awaitIdle();
         for (int collection = 0; collection < 2; collection++) {
             cluster.advance(Duration.ofHours(25));
             cluster.awaitIdle();
         }
-        assertThat(files(directory(cluster, "disk")))
+        assertThat(listFiles(locationDirectory(cluster, "disk")))
                 .noneMatch(file -> file.toString().contains("/packs/"));
         cluster.delete(disk);
     }

@@ -33,7 +33,7 @@ import org.springframework.test.context.DynamicPropertySource;
 class VolumeBackupTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final String READ_WRITE_ONCE = "accessModes: [ReadWriteOnce]";
+    private static final String READ_WRITE_ONCE_SPEC = "accessModes: [ReadWriteOnce]";
     private static final String CSI_PVC_SPEC = "storageClassName: disks, accessModes: [ReadWriteOncePod]";
 
     @TempDir
@@ -42,11 +42,11 @@ class VolumeBackupTest {
     private TestCluster operatorNamespace;
     private TestCluster cluster;
     private KubernetesClient client;
-    private Workload shop;
+    private Workload workload;
     private SimulatedCsiDriver driver;
 
     @DynamicPropertySource
-    static void location(DynamicPropertyRegistry properties) {
+    static void registerLocationProperties(DynamicPropertyRegistry properties) {
         properties.add("davit.backup.directory", () -> folder.resolve("backups"));
         properties.add("davit.backup.key-file", () -> folder.resolve("key"));
         // Simulated containers have no restic, but volumes are then copied in parallel.
@@ -66,9 +66,9 @@ class VolumeBackupTest {
         this.operatorNamespace = operatorNamespace;
         this.cluster = operatorNamespace.in(namespace);
         this.client = client;
-        shop = new Workload(cluster, client);
-        shop.grantRole("edit");
-        driver = new SimulatedCsiDriver(shop);
+        workload = new Workload(cluster, client);
+        workload.grantRole("edit");
+        driver = new SimulatedCsiDriver(workload);
         driver.install();
     }
 
@@ -77,12 +77,12 @@ class VolumeBackupTest {
         return new Workload(operatorNamespace, client).backUp(name, spec.replace("SHOP", cluster.namespace()));
     }
 
-    private String claim(String name) {
+    private String describePvc(String name) {
         return "PVC " + cluster.namespace() + "/" + name;
     }
 
     private void createBoundPvc(String name, String spec) {
-        driver.provision(name, spec);
+        driver.provisionVolume(name, spec);
         cluster.apply("""
                 apiVersion: v1
                 kind: PersistentVolumeClaim
@@ -95,25 +95,26 @@ class VolumeBackupTest {
                 each -> "Bound".equals(each.getStatus().getPhase()));
     }
 
-    private void awaitNoLeftovers(String... claims) {
+    private void awaitSnapshotsAndClonesDeleted(String... pvcNames) {
         Await.atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(driver.list("VolumeSnapshot")).isEmpty();
             assertThat(cluster.list(PersistentVolumeClaim.class))
                     .extracting(each -> each.getMetadata().getName())
-                    .containsExactly(claims);
+                    .containsExactly(pvcNames);
         });
     }
 
     @Test
-    void aRunBacksUpTheDiscoveredVolumesAndReportsEachThatItOmits() {
-        shop.start("files", "", READ_WRITE_ONCE);
-        shop.start("cache", "annotations: {davit.io/exclude-volume-data: 'true'}", READ_WRITE_ONCE);
-        shop.start("logs", "labels: {kind: logs}", READ_WRITE_ONCE);
-        shop.start("db", "", READ_WRITE_ONCE);
-        shop.run("db", "touch /data/PG_VERSION");
-        driver.addClass("retained", "Retain");
-        createBoundPvc("kept", "storageClassName: retained, " + READ_WRITE_ONCE);
-        createBoundPvc("raw", "storageClassName: '', volumeMode: Block, " + READ_WRITE_ONCE);
+    void backsUpDiscoveredVolumesAndReportsOmittedPvcs() {
+        workload.createPvcAndStartPod("files", "", READ_WRITE_ONCE_SPEC);
+        workload.createPvcAndStartPod(
+                "cache", "annotations: {davit.io/exclude-volume-data: 'true'}", READ_WRITE_ONCE_SPEC);
+        workload.createPvcAndStartPod("logs", "labels: {kind: logs}", READ_WRITE_ONCE_SPEC);
+        workload.createPvcAndStartPod("db", "", READ_WRITE_ONCE_SPEC);
+        workload.exec("db", "touch /data/PG_VERSION");
+        driver.addStorageClass("retained", "Retain");
+        createBoundPvc("kept", "storageClassName: retained, " + READ_WRITE_ONCE_SPEC);
+        createBoundPvc("raw", "storageClassName: '', volumeMode: Block, " + READ_WRITE_ONCE_SPEC);
         cluster.apply("""
                 apiVersion: v1
                 kind: PersistentVolumeClaim
@@ -121,7 +122,7 @@ class VolumeBackupTest {
                 spec: {resources: {requests: {storage: 1Mi}}, %s}
                 """.formatted(CSI_PVC_SPEC));
 
-        BackupRun.Status status = shop.awaitFinished(
+        BackupRun.Status status = workload.awaitFinished(
                 backUp(
                         "all",
                         "sources: [{namespaces: [SHOP], volumes: {selector: {matchExpressions: [{key: kind, operator: NotIn, values: [logs]}]}}}]"));
@@ -129,17 +130,17 @@ class VolumeBackupTest {
         assertThat(status.progress()).startsWith("verified, partial").endsWith("without the data of 6 PVCs");
         assertThat(status.volumes()).isOne();
         assertThat(status.warnings())
-                .anyMatch(each -> each.contains(claim("cache")) && each.contains("annotation"))
-                .anyMatch(each -> each.contains(claim("logs")) && each.contains("volumes.selector"))
-                .anyMatch(each -> each.contains(claim("unused")) && each.contains("not bound"));
+                .anyMatch(each -> each.contains(describePvc("cache")) && each.contains("annotation"))
+                .anyMatch(each -> each.contains(describePvc("logs")) && each.contains("volumes.selector"))
+                .anyMatch(each -> each.contains(describePvc("unused")) && each.contains("not bound"));
         assertThat(status.missing())
                 .extracting(BackupRun.MissingResource::cause)
                 .satisfiesExactlyInAnyOrder(
-                        cause -> assertThat(cause).contains(claim("db"), "running database"),
-                        cause -> assertThat(cause).contains(claim("kept"), "reclaim policy Retain"),
-                        cause -> assertThat(cause).contains(claim("raw"), "raw block volume"));
+                        cause -> assertThat(cause).contains(describePvc("db"), "running database"),
+                        cause -> assertThat(cause).contains(describePvc("kept"), "reclaim policy Retain"),
+                        cause -> assertThat(cause).contains(describePvc("raw"), "raw block volume"));
 
-        BackupRun.Status objects = shop.awaitFinished(backUp("objects", "source: SHOP"));
+        BackupRun.Status objects = workload.awaitFinished(backUp("objects", "source: SHOP"));
 
         assertThat(objects.progress()).isEqualTo("verified, without the data of 7 PVCs");
         assertThat(objects.omittedVolumes()).isEqualTo(7);
@@ -147,29 +148,30 @@ class VolumeBackupTest {
     }
 
     @Test
-    void aSnapshotIsCopiedAfterThePostHooksAndRestoredWithoutItsStorage() {
+    void copiesSnapshotAfterPostHooksAndRestoresWithoutSnapshot() {
         createBoundPvc("files", CSI_PVC_SPEC);
-        shop.startPodWithPvc("files");
-        shop.run("files", "echo live > /data/file; touch /data/PG_VERSION");
+        workload.startPodWithPvc("files");
+        workload.exec("files", "echo live > /data/file; touch /data/PG_VERSION");
         BackupRun run = backUp("offsite", """
                 sources: [{namespaces: [SHOP], resources: [persistentvolumeclaims], volumes: {}}], hooks: {
                   pre: [{name: freeze, namespace: SHOP, podSelector: {matchLabels: {app: shop}}, command: [sh, -c, 'echo frozen > /data/state']}],
                   post: [{name: thaw, namespace: SHOP, podSelector: {matchLabels: {app: shop}}, command: [sh, -c, 'echo thawed > /data/state']}]}""");
 
         String snapshot = driver.awaitSnapshot();
-        assertThat(shop.run("files", "cat /data/state")).isEqualTo("frozen");
+        assertThat(workload.exec("files", "cat /data/state")).isEqualTo("frozen");
         driver.markTaken(snapshot);
-        Await.atMost(TIMEOUT).until(() -> shop.run("files", "cat /data/state").equals("thawed"));
+        Await.atMost(TIMEOUT)
+                .until(() -> workload.exec("files", "cat /data/state").equals("thawed"));
         driver.markReady(snapshot);
         PersistentVolumeClaim clone = driver.awaitConsumer(snapshot);
         assertThat(clone.getSpec().getDataSource().getName()).isEqualTo(snapshot);
         assertThat(clone.getSpec().getResources().getRequests()).containsEntry("storage", new Quantity("2Mi"));
         driver.provisionClone(clone, "snapshot");
 
-        BackupRun.Status status = shop.awaitFinished(run);
+        BackupRun.Status status = workload.awaitFinished(run);
         assertThat(status.progress()).isEqualTo("verified");
         assertThat(status.volumes()).isOne();
-        awaitNoLeftovers("files");
+        awaitSnapshotsAndClonesDeleted("files");
         assertThat(driver.list("VolumeSnapshotContent"))
                 .noneMatch(each -> each.getMetadata().getName().equals(snapshot));
 
@@ -178,11 +180,11 @@ class VolumeBackupTest {
             cluster.delete(lost);
             cluster.awaitDeleted(lost);
         }
-        shop.start("files", "", READ_WRITE_ONCE);
+        workload.createPvcAndStartPod("files", "", READ_WRITE_ONCE_SPEC);
         Pod pod = cluster.get(Pod.class, "files");
         cluster.delete(pod);
         cluster.awaitDeleted(pod);
-        shop.grantRole("cluster-admin");
+        workload.grantRole("cluster-admin");
         Restore restore = operatorNamespace.apply("""
                 apiVersion: davit.io/v1
                 kind: Restore
@@ -190,12 +192,12 @@ class VolumeBackupTest {
                 spec: {backup: offsite, namespaces: [%s], conflictPolicy: Skip, conflictPolicies: {volumes: Recreate}}
                 """.formatted(cluster.namespace()));
         operatorNamespace.awaitReady(restore);
-        shop.startPodWithPvc("files");
-        assertThat(shop.run("files", "cat /data/file")).isEqualTo("snapshot");
+        workload.startPodWithPvc("files");
+        assertThat(workload.exec("files", "cat /data/file")).isEqualTo("snapshot");
     }
 
     @Test
-    void aDiscoveredBlockVolumeKeepsItsSnapshotAndReportsIt() {
+    void retainsSnapshotOfDiscoveredBlockVolumeAndWarns() {
         createBoundPvc("raw", "volumeMode: Block, " + CSI_PVC_SPEC);
         BackupRun run = backUp("block", "sources: [{namespaces: [SHOP], volumes: {}}]");
 
@@ -203,14 +205,14 @@ class VolumeBackupTest {
         driver.markTaken(snapshot);
         driver.markReady(snapshot);
 
-        assertThat(shop.awaitFinished(run).warnings())
+        assertThat(workload.awaitFinished(run).warnings())
                 .singleElement(STRING)
-                .contains(claim("raw"), "only in a snapshot");
+                .contains(describePvc("raw"), "only in a snapshot");
         assertThat(driver.list("VolumeSnapshotContent"))
                 .filteredOn(each -> each.getMetadata().getName().equals(snapshot))
                 .extracting(each -> each.<String>get("spec", "deletionPolicy"))
                 .containsExactly("Retain");
-        awaitNoLeftovers("raw");
+        awaitSnapshotsAndClonesDeleted("raw");
     }
 
     @Test
@@ -239,33 +241,33 @@ class VolumeBackupTest {
         UncommittedSnapshots.deleteTemporary(api, (_, _) -> true);
 
         cluster.awaitDeleted(clone);
-        awaitNoLeftovers("files");
+        awaitSnapshotsAndClonesDeleted("files");
         operatorNamespace.delete(run);
         Await.atMost(TIMEOUT).until(() -> cluster.list(Pod.class).isEmpty());
     }
 
     @Test
-    void aMountedPvcThatIsSkippedMakesTheRunPartial() {
-        shop.start("deleted", "labels: {app: shop}", READ_WRITE_ONCE);
-        shop.start("unlabeled", "", READ_WRITE_ONCE);
+    void marksRunPartialWhenMountedPvcIsSkipped() {
+        workload.createPvcAndStartPod("deleted", "labels: {app: shop}", READ_WRITE_ONCE_SPEC);
+        workload.createPvcAndStartPod("unlabeled", "", READ_WRITE_ONCE_SPEC);
         client.resource(cluster.get(PersistentVolumeClaim.class, "deleted")).delete();
 
-        BackupRun.Status status = shop.awaitFinished(
+        BackupRun.Status status = workload.awaitFinished(
                 backUp("skips", "sources: [{namespaces: [SHOP], selector: {matchLabels: {app: shop}}, volumes: {}}]"));
 
         assertThat(status.missing())
                 .extracting(BackupRun.MissingResource::cause)
                 .satisfiesExactlyInAnyOrder(
-                        cause -> assertThat(cause).contains(claim("deleted"), "being deleted"),
-                        cause -> assertThat(cause).contains(claim("unlabeled"), "does not match"));
+                        cause -> assertThat(cause).contains(describePvc("deleted"), "being deleted"),
+                        cause -> assertThat(cause).contains(describePvc("unlabeled"), "does not match"));
     }
 
     @Test
-    void theFilesOfADatabaseAreCopiedAfterAPreHook() {
-        shop.start("db", "", READ_WRITE_ONCE);
-        shop.run("db", "touch /data/PG_VERSION");
+    void copiesDatabaseFilesWhenPreHookIsSet() {
+        workload.createPvcAndStartPod("db", "", READ_WRITE_ONCE_SPEC);
+        workload.exec("db", "touch /data/PG_VERSION");
 
-        BackupRun.Status status = shop.awaitFinished(backUp("frozen", """
+        BackupRun.Status status = workload.awaitFinished(backUp("frozen", """
                 sources: [{volume: {namespace: SHOP, claimName: db}}],
                   hooks: {pre: [{name: freeze, namespace: SHOP, podSelector: {matchLabels: {app: shop}}, command: [echo]}]}"""));
 
@@ -273,7 +275,7 @@ class VolumeBackupTest {
     }
 
     @Test
-    void theClassAndTheTimeoutsOfSnapshotsAreConfigurable() {
+    void usesConfiguredSnapshotClassAndTimeouts() {
         createBoundPvc("files", CSI_PVC_SPEC);
         cluster.apply("""
                 apiVersion: snapshot.storage.k8s.io/v1
@@ -290,26 +292,26 @@ class VolumeBackupTest {
                 .isEqualTo("regional");
         driver.markTaken(snapshot);
 
-        assertThat(shop.awaitFinished(run).missing())
+        assertThat(workload.awaitFinished(run).missing())
                 .singleElement()
                 .asString()
                 .contains("is not ready after 1 seconds");
-        awaitNoLeftovers("files");
+        awaitSnapshotsAndClonesDeleted("files");
     }
 
     @Test
     @Tag("e2e")
-    void aRestoreFailsIfTheStorageSystemHasLostTheSnapshot() {
+    void failsRestoreWhenStorageSystemLostSnapshot() {
         createBoundPvc("files", CSI_PVC_SPEC);
         BackupRun run = backUp("lost", "sources: [{namespaces: [SHOP], volumes: {method: Snapshot}}]");
         String snapshot = driver.awaitSnapshot();
         driver.markTaken(snapshot);
         driver.markReady(snapshot);
-        shop.awaitFinished(run);
+        workload.awaitFinished(run);
         PersistentVolumeClaim claim = cluster.get(PersistentVolumeClaim.class, "files");
         cluster.delete(claim);
         cluster.awaitDeleted(claim);
-        shop.grantRole("cluster-admin");
+        workload.grantRole("cluster-admin");
         Restore restore = operatorNamespace.apply("""
                 apiVersion: davit.io/v1
                 kind: Restore

@@ -26,13 +26,13 @@ record Workload(TestCluster cluster, KubernetesClient client) {
     }
 
     /** Starts a pod with the label {@code app: shop} that mounts a new PVC of the same name at {@code /data}. */
-    void start(String name, String claimMetadata, String claimSpec) {
+    void createPvcAndStartPod(String name, String pvcMetadata, String pvcSpec) {
         cluster.apply("""
                 apiVersion: v1
                 kind: PersistentVolumeClaim
                 metadata: {name: %s, %s}
                 spec: {resources: {requests: {storage: 1Mi}}, %s}
-                """.formatted(name, claimMetadata, claimSpec));
+                """.formatted(name, pvcMetadata, pvcSpec));
         startPodWithPvc(name);
     }
 
@@ -53,7 +53,7 @@ record Workload(TestCluster cluster, KubernetesClient client) {
         client.pods().inNamespace(cluster.namespace()).withName(name).waitUntilReady(1, TimeUnit.MINUTES);
     }
 
-    String run(String pod, String script) {
+    String exec(String pod, String script) {
         PodContainer container = new PodContainer(cluster.namespace(), pod, "app");
         try (RunningCommand running = RunningCommand.start(client, container, List.of("sh", "-c", script), false)) {
             return new String(running.output().readAllBytes(), StandardCharsets.UTF_8).strip();

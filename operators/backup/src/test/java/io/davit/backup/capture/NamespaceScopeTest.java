@@ -27,7 +27,7 @@ class NamespaceScopeTest {
     static void start() {
         server = new TestServer();
         Map.of("team-a", "gold", "team-b", "silver", "team-cc", "gold", "shop", "gold")
-                .forEach((name, tier) -> server.create(server.admin(), """
+                .forEach((name, tier) -> server.create(server.adminClient(), """
                         apiVersion: v1
                         kind: Namespace
                         metadata: {name: %1$s, labels: {tier: %2$s}}
@@ -46,11 +46,11 @@ class NamespaceScopeTest {
     private static InMemoryRun backUp(String... sources) {
         InMemoryRun run = new InMemoryRun();
         Source[] parsed = Stream.of(sources)
-                .map(fields -> server.admin()
+                .map(fields -> server.adminClient()
                         .getKubernetesSerialization()
                         .unmarshal("resources: [secrets, namespaces]\n" + fields.replace("; ", "\n"), Source.class))
                 .toArray(Source[]::new);
-        run.commit(new Capture(server.admin(), ClusterClient.of(server.admin()))
+        run.commit(new BackupCapture(server.adminClient(), ClusterClient.of(server.adminClient()))
                 .captureStandalone(BackupFixtures.backupOf(parsed), run, _ -> {})
                 .metadata());
         return run;
@@ -81,7 +81,7 @@ class NamespaceScopeTest {
     }
 
     @Test
-    void aPatternMayMatchNothingButANameMustExist() {
+    void warnsOnUnmatchedPatternAndFailsOnMissingNamespace() {
         assertThat(RunWarnings.read(
                         backUp("namespaces: [shop]", "namespaces: ['none-*']").run()))
                 .containsExactly("an item of spec.sources matches no namespace");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class SourceSelectorTest {
 
-    private static final List<ApiResource> SERVED = List.of(
+    private static final List<ApiResource> SERVED_RESOURCES = List.of(
             resource("", "namespaces", false),
             resource("", "secrets", true),
             resource("", "events", true),
@@ -34,20 +34,21 @@ class SourceSelectorTest {
     private static Source source(
             @Nullable List<String> namespaces,
             boolean cluster,
-            @Nullable List<String> only,
-            @Nullable List<String> not) {
-        return new Source(namespaces, cluster, null, only, not, null, null);
+            @Nullable List<String> includedResources,
+            @Nullable List<String> excludedResources) {
+        return new Source(namespaces, cluster, null, includedResources, excludedResources, null, null);
     }
 
-    private static List<String> urls(Source source) {
-        return SourceSelector.listRequests(source, NamespaceScope.of(source, "home", Stream::empty), SERVED).stream()
+    private static List<String> listUrls(Source source) {
+        return SourceSelector.toListRequests(source, NamespaceScope.of(source, "home", Stream::empty), SERVED_RESOURCES)
+                .stream()
                 .map(part -> part.url("limit=1"))
                 .toList();
     }
 
     @Test
     void selectsANamespaceAndItsContents() {
-        assertThat(urls(source(List.of("shop"), false, null, null)))
+        assertThat(listUrls(source(List.of("shop"), false, null, null)))
                 .containsExactly(
                         "/api/v1/namespaces?fieldSelector=metadata.name%3Dshop&limit=1",
                         "/api/v1/namespaces/shop/secrets?limit=1",
@@ -59,15 +60,15 @@ class SourceSelectorTest {
 
     @Test
     void defaultsToTheBackupsNamespace() {
-        assertThat(urls(source(null, false, List.of("secrets"), null)))
+        assertThat(listUrls(source(null, false, List.of("secrets"), null)))
                 .containsExactly(
                         "/api/v1/namespaces?fieldSelector=metadata.name%3Dhome&limit=1",
                         "/api/v1/namespaces/home/secrets?limit=1");
     }
 
     @Test
-    void aClusterBackupExcludesRegeneratedResources() {
-        assertThat(urls(source(null, true, null, List.of("*.discovery.k8s.io"))))
+    void excludesRegeneratedResourcesFromClusterBackup() {
+        assertThat(listUrls(source(null, true, null, List.of("*.discovery.k8s.io"))))
                 .containsExactly(
                         "/api/v1/namespaces?limit=1",
                         "/api/v1/secrets?limit=1",
@@ -76,8 +77,8 @@ class SourceSelectorTest {
     }
 
     @Test
-    void anExplicitlyIncludedResourceIsNeverExcluded() {
-        assertThat(urls(source(null, true, List.of("events", "nodes"), null)))
+    void explicitResourceOverridesDefaultExclusions() {
+        assertThat(listUrls(source(null, true, List.of("events", "nodes"), null)))
                 .containsExactly("/api/v1/events?limit=1", "/api/v1/nodes?limit=1");
     }
 
@@ -92,22 +93,22 @@ class SourceSelectorTest {
                 null,
                 null);
 
-        assertThat(urls(source)).contains("/api/v1/namespaces/shop/secrets?labelSelector=app%3Dweb&limit=1");
+        assertThat(listUrls(source)).contains("/api/v1/namespaces/shop/secrets?labelSelector=app%3Dweb&limit=1");
     }
 
     @Test
     void failsIfSelectorsMatchNothing() {
         Source selecting = new Source(
                 List.of("shop"), false, new LabelSelector(List.of(), Map.of("app", "web")), null, null, null, null);
-        Set<String> onlyItself = Set.of("namespaces");
+        Set<String> onlyNamespaceObjects = Set.of("namespaces");
 
-        assertThatThrownBy(() -> ObjectCapture.rejectEmpty(List.of(selecting), onlyItself))
+        assertThatThrownBy(() -> ObjectCapture.rejectEmpty(List.of(selecting), onlyNamespaceObjects))
                 .hasMessageContaining("sources match no object");
         assertThatThrownBy(
                         () -> ObjectCapture.rejectEmpty(List.of(source(null, false, null, onlyNamespaces())), Set.of()))
                 .hasMessageContaining("sources match no object");
         ObjectCapture.rejectEmpty(List.of(selecting), Set.of("namespaces", "secrets"));
-        ObjectCapture.rejectEmpty(List.of(source(List.of("shop"), false, null, null)), onlyItself);
+        ObjectCapture.rejectEmpty(List.of(source(List.of("shop"), false, null, null)), onlyNamespaceObjects);
     }
 
     private static List<String> onlyNamespaces() {
@@ -115,13 +116,13 @@ class SourceSelectorTest {
     }
 
     @Test
-    void anExtensionServerThatIsDownIsReported() {
+    void reportsUnavailableAggregatedApiGroup() {
         ApiResources discovery = new ApiResources(
-                SERVED,
+                SERVED_RESOURCES,
                 Map.of("boats.example.com/v1", "stale", "apps/v1beta1", "stale", "custom.metrics.k8s.io/v1", "stale"));
 
         Source named = source(null, true, List.of("sails.boats.example.com"), null);
-        SourceSelector.rejectUnknown(named, discovery);
+        SourceSelector.rejectUnknownResources(named, discovery);
         for (Source source : List.of(named, source(null, true, null, null))) {
             assertThat(SourceSelector.unavailableGroups(source, discovery))
                     .containsExactly(new MissingResource(
@@ -136,8 +137,8 @@ class SourceSelectorTest {
 
     @Test
     void failsForAMisspelledResource() {
-        assertThatThrownBy(() -> SourceSelector.rejectUnknown(
-                        source(null, true, List.of("deployments"), null), new ApiResources(SERVED, Map.of())))
+        assertThatThrownBy(() -> SourceSelector.rejectUnknownResources(
+                        source(null, true, List.of("deployments"), null), new ApiResources(SERVED_RESOURCES, Map.of())))
                 .hasMessageContaining("the cluster has no resource deployments")
                 .hasMessageContaining("deployments.apps");
     }

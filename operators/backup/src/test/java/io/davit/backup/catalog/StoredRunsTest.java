@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class StoredRunsTest {
 
-    private static Run run(String series, String name, int second, boolean passed) {
+    private static Run newRun(String series, String name, int second, boolean passed) {
         Instant time = Instant.ofEpochSecond(second);
         return new Run(
                 new RunId(series, name),
@@ -34,8 +34,8 @@ class StoredRunsTest {
     @Test
     void keepsTheLastVerifiedRunOfEachBackupWithinTheLimit() {
         List<Run> runs = new ArrayList<>(
-                List.of(run("shop/yearly", "old", 0, true), run("shop/hourly", "last-verified", 1, true)));
-        IntStream.range(2, 5000).forEach(i -> runs.add(run("shop/hourly", "r" + i, i, false)));
+                List.of(newRun("shop/yearly", "old", 0, true), newRun("shop/hourly", "last-verified", 1, true)));
+        IntStream.range(2, 5000).forEach(i -> runs.add(newRun("shop/hourly", "r" + i, i, false)));
 
         assertThat(StoredRuns.selectNewest(StoredRuns.toSpecs("offsite", runs), 4))
                 .extracting(StoredRun.Spec::run)
@@ -48,10 +48,10 @@ class StoredRunsTest {
         location.getMetadata().setName("offsite");
         String longName = "a.".repeat(126) + "a";
         List<Run> runs = List.of(
-                run("shop/" + longName, longName, 0, true),
-                run("shop/" + longName, longName + "@0a1b2c3d", 0, true),
-                run("mail/" + longName, longName, 0, true),
-                run("shop/etcd/hourly", "snapshot", 0, true));
+                newRun("shop/" + longName, longName, 0, true),
+                newRun("shop/" + longName, longName + "@0a1b2c3d", 0, true),
+                newRun("mail/" + longName, longName, 0, true),
+                newRun("shop/etcd/hourly", "snapshot", 0, true));
 
         List<StoredRun> objects = StoredRuns.toSpecs("offsite", runs).stream()
                 .map(run -> StoredRuns.toStoredRun(location, run))

@@ -26,7 +26,7 @@ class ObjectPageTest {
         Map<String, String> objects = new LinkedHashMap<>();
         ObjectPage.split(
                 CONFIG_MAPS,
-                stream(page),
+                toInputStream(page),
                 (path, json) -> objects.put(path.path(), new String(json, StandardCharsets.UTF_8)));
         return objects;
     }
@@ -52,11 +52,11 @@ class ObjectPageTest {
         String page = """
                 {"items":[{"metadata":{"name":"a"}}],"metadata":{"continue":"next","resourceVersion":"9"}}""";
 
-        assertThat(ObjectPage.split(CONFIG_MAPS, stream(page), (path, json) -> {}))
+        assertThat(ObjectPage.split(CONFIG_MAPS, toInputStream(page), (path, json) -> {}))
                 .isEqualTo(new ObjectPage.ListMetadata("9", "next"));
     }
 
-    private static InputStream stream(String page) {
+    private static InputStream toInputStream(String page) {
         return new ByteArrayInputStream(page.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -91,14 +91,14 @@ class ObjectPageTest {
     @Test
     void pathsRoundTrip() {
         ObjectPath inNamespace = new ObjectPath("apps", "v1", "deployments", "shop", "web");
-        ObjectPath inNone = new ObjectPath("", "v1", "namespaces", null, "shop");
+        ObjectPath clusterScoped = new ObjectPath("", "v1", "namespaces", null, "shop");
 
         assertThat(ObjectPath.parse(inNamespace.path())).contains(inNamespace);
-        assertThat(ObjectPath.parse(inNone.path())).contains(inNone);
+        assertThat(ObjectPath.parse(clusterScoped.path())).contains(clusterScoped);
         assertThat(ObjectPath.parse("volumes/shop/data/how.json")).isEmpty();
         assertThat(inNamespace).hasToString("deployments.apps/shop/web");
         assertThat(inNamespace.url()).isEqualTo("/apis/apps/v1/namespaces/shop/deployments/web");
-        assertThat(inNone.url()).isEqualTo("/api/v1/namespaces/shop");
+        assertThat(clusterScoped.url()).isEqualTo("/api/v1/namespaces/shop");
     }
 
     @ParameterizedTest

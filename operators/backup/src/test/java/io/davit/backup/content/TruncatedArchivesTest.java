@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class TruncatedArchivesTest {
 
-    private static final String VOLUME = "volumes/shop/uploads/data";
+    private static final String VOLUME_DATA_PATH = "volumes/shop/uploads/data";
 
     /** The files contain zeros, like the end marker. */
     private static byte[] archive(String... comments) throws IOException {
@@ -33,26 +33,26 @@ class TruncatedArchivesTest {
         return bytes.toByteArray();
     }
 
-    private static InMemoryRun run(String path, byte[] content) {
+    private static InMemoryRun runWithEntry(String path, byte[] content) {
         InMemoryRun run = new InMemoryRun();
         run.add(path, content);
         return run;
     }
 
     private static boolean isTruncated(String path, byte[] content) throws IOException {
-        InMemoryRun run = run(path, content);
+        InMemoryRun run = runWithEntry(path, content);
         return TruncatedArchives.isTruncated(run, run.entries().findFirst().orElseThrow());
     }
 
     @Test
     void detectsTruncationAtAnyPosition() throws IOException {
-        byte[] whole = archive("first", "second", "third");
+        byte[] complete = archive("first", "second", "third");
 
-        assertThat(whole.length % 10_240).as("not padded, as by BusyBox").isPositive();
-        assertThat(isTruncated(VOLUME, whole)).isFalse();
-        for (int length = 0; length < whole.length; length += 128) {
-            assertThat(isTruncated(VOLUME, Arrays.copyOf(whole, length)))
-                    .as("%d of %d bytes", length, whole.length)
+        assertThat(complete.length % 10_240).as("not padded, as by BusyBox").isPositive();
+        assertThat(isTruncated(VOLUME_DATA_PATH, complete)).isFalse();
+        for (int length = 0; length < complete.length; length += 128) {
+            assertThat(isTruncated(VOLUME_DATA_PATH, Arrays.copyOf(complete, length)))
+                    .as("%d of %d bytes", length, complete.length)
                     .isTrue();
         }
     }
@@ -61,20 +61,26 @@ class TruncatedArchivesTest {
     void doesNotReportUnparsableDataAsTruncated() throws IOException {
         byte[] oversizedHeader = archive("n".repeat(2 << 20));
 
-        assertThat(isTruncated(VOLUME, Arrays.copyOf(oversizedHeader, 2 << 20))).isFalse();
-        assertThat(isTruncated(VOLUME, "no archive ".repeat(100).getBytes(StandardCharsets.UTF_8)))
+        assertThat(isTruncated(VOLUME_DATA_PATH, Arrays.copyOf(oversizedHeader, 2 << 20)))
+                .isFalse();
+        assertThat(isTruncated(VOLUME_DATA_PATH, "no archive ".repeat(100).getBytes(StandardCharsets.UTF_8)))
                 .isFalse();
         assertThat(isTruncated("commands/shop/orders/data", new byte[1])).isFalse();
     }
 
     @Test
-    void aTruncatedArchiveFailsVerification() throws IOException {
-        byte[] whole = archive("first", "second");
+    void failsVerificationOfTruncatedArchive() throws IOException {
+        byte[] complete = archive("first", "second");
 
-        Verification verification = new BackupVerifier().verify(run(VOLUME, Arrays.copyOf(whole, whole.length - 1024)));
+        Verification verification = new BackupVerifier()
+                .verify(runWithEntry(VOLUME_DATA_PATH, Arrays.copyOf(complete, complete.length - 1024)));
 
         assertThat(verification.passed()).isFalse();
-        assertThat(verification.message()).isEqualTo(VOLUME + " is truncated: it lost its end during the backup");
-        assertThat(new BackupVerifier().verify(run(VOLUME, whole)).passed()).isTrue();
+        assertThat(verification.message())
+                .isEqualTo(VOLUME_DATA_PATH + " is truncated: it lost its end during the backup");
+        assertThat(new BackupVerifier()
+                        .verify(runWithEntry(VOLUME_DATA_PATH, complete))
+                        .passed())
+                .isTrue();
     }
 }

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class VolumeCoverageTest {
 
-    private static final DataPath DATA = new DataPath(DataPath.VOLUMES, "shop", "data");
+    private static final DataPath VOLUME_PATH = new DataPath(DataPath.VOLUMES_KIND, "shop", "data");
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
@@ -29,11 +29,11 @@ class VolumeCoverageTest {
                 new FileBlobStore(folder),
                 KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()),
                 InstantSource.system());
-        ObjectNode copied = recorded ? metadata(List.of(DATA), List.of()) : Json.object();
-        Run older = write(repository, "older", DATA.descriptorPath(), copied);
-        Run last = write(repository, "last", DATA.descriptorPath(), copied);
-        Run skipped = write(repository, "skipped", "other", metadata(List.of(), List.of(DATA)));
-        Run deleted = write(repository, "deleted", "other", metadata(List.of(), List.of()));
+        ObjectNode copied = recorded ? metadata(List.of(VOLUME_PATH), List.of()) : Json.object();
+        Run older = writeVerifiedRun(repository, "older", VOLUME_PATH.descriptorPath(), copied);
+        Run last = writeVerifiedRun(repository, "last", VOLUME_PATH.descriptorPath(), copied);
+        Run skipped = writeVerifiedRun(repository, "skipped", "other", metadata(List.of(), List.of(VOLUME_PATH)));
+        Run deleted = writeVerifiedRun(repository, "deleted", "other", metadata(List.of(), List.of()));
 
         assertThat(VolumeCoverage.withoutLastVolumeBackups(
                         List.of(last, older), List.of(skipped, last, older), repository))
@@ -49,12 +49,12 @@ class VolumeCoverageTest {
         return metadata;
     }
 
-    private static Run write(Repository repository, String name, String entry, ObjectNode metadata) {
+    private static Run writeVerifiedRun(Repository repository, String name, String entry, ObjectNode metadata) {
         try (RunWriter writer = repository.beginRun(new RunId("shop/nightly", name))) {
             writer.add(entry, new byte[1]);
             repository.recordVerification(
                     writer.id(), new Verification(writer.commit(metadata).completed(), true, 1, "intact"));
-            return repository.run(writer.id()).orElseThrow();
+            return repository.findRun(writer.id()).orElseThrow();
         }
     }
 }

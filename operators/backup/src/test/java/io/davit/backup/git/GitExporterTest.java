@@ -37,16 +37,16 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 class GitExporterTest {
 
-    private static final RunId RUN = new RunId("shop/nightly", "nightly-1");
-    private static final String WEB = """
+    private static final RunId RUN_ID = new RunId("shop/nightly", "nightly-1");
+    private static final String DEPLOYMENT_JSON_TEMPLATE = """
             {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web","namespace":"shop","uid":"u","resourceVersion":"%s",
             "annotations":{"deployment.kubernetes.io/revision":"3"},"managedFields":[]},"spec":{"replicas":2,"paused":"no"},"status":{"replicas":%s}}
             """;
-    private static final String SECRET =
+    private static final String SECRET_JSON =
             "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"login\",\"namespace\":\"shop\"},\"data\":{\"a\":\"YQ==\"}}";
-    private static final String ROLE =
+    private static final String CLUSTER_ROLE_JSON =
             "{\"apiVersion\":\"rbac.authorization.k8s.io/v1\",\"kind\":\"ClusterRole\",\"metadata\":{\"name\":\"system:reader\"},\"rules\":[]}";
-    private static final String POD =
+    private static final String OWNED_JOB_JSON =
             "{\"apiVersion\":\"batch/v1\",\"kind\":\"Job\",\"metadata\":{\"name\":\"j\",\"namespace\":\"shop\",\"ownerReferences\":[{\"controller\":true}]}}";
 
     @TempDir
@@ -60,15 +60,15 @@ class GitExporterTest {
         remote = new GitRemote(folder.toUri().toString(), "main", null);
     }
 
-    private void write(@Nullable String path, Map<String, String> objects) {
-        try (RunWriter run = GitExporter.begin(remote, path, RUN, InstantSource.fixed(Instant.EPOCH))) {
+    private void exportObjects(@Nullable String path, Map<String, String> objects) {
+        try (RunWriter run = GitExporter.begin(remote, path, RUN_ID, InstantSource.fixed(Instant.EPOCH))) {
             objects.forEach((name, json) -> run.add(name, json.getBytes(StandardCharsets.UTF_8)));
             run.commit(JsonNodeFactory.instance.objectNode());
         }
     }
 
     /** The files of the branch with their texts, and its commits. */
-    private Map<String, String> files(List<String> commits) throws IOException {
+    private Map<String, String> readBranchFiles(List<String> commits) throws IOException {
         Map<String, String> files = new TreeMap<>();
         try (Git git = Git.open(folder.toFile());
                 RevWalk walk = new RevWalk(git.getRepository())) {
@@ -91,41 +91,41 @@ class GitExporterTest {
     }
 
     @Test
-    void aPartialRunKeepsTheFilesOfMissingResources() throws IOException {
-        write(
+    void keepsFilesOfMissingResourcesInPartialRun() throws IOException {
+        exportObjects(
                 null,
                 Map.of(
-                        "objects/apps/v1/deployments/shop/web", WEB.formatted(7, 1),
-                        "objects/example.com/v1/boats/shop/vasa", WEB.formatted(7, 1)));
+                        "objects/apps/v1/deployments/shop/web", DEPLOYMENT_JSON_TEMPLATE.formatted(7, 1),
+                        "objects/example.com/v1/boats/shop/vasa", DEPLOYMENT_JSON_TEMPLATE.formatted(7, 1)));
         var metadata = JsonNodeFactory.instance.objectNode();
         MissingResources.addToMetadata(metadata, new MissingResource("*.example.com", "unavailable"));
 
-        try (RunWriter run = GitExporter.begin(remote, null, RUN, InstantSource.fixed(Instant.EPOCH))) {
+        try (RunWriter run = GitExporter.begin(remote, null, RUN_ID, InstantSource.fixed(Instant.EPOCH))) {
             run.commit(metadata);
         }
 
-        assertThat(files(new ArrayList<>()))
+        assertThat(readBranchFiles(new ArrayList<>()))
                 .containsOnlyKeys("shop/nightly/namespaces/shop/boats.example.com/vasa.yaml");
     }
 
     @Test
     void writesPlainManifestsAndCommitsOnlyChanges() throws Exception {
         Map<String, String> objects = Map.of(
-                "objects/apps/v1/deployments/shop/web", WEB.formatted(7, 1),
-                "objects/core/v1/secrets/shop/login", SECRET,
-                "objects/batch/v1/jobs/shop/j", POD,
-                "objects/rbac.authorization.k8s.io/v1/clusterroles/system:reader", ROLE);
-        write("clusters/west", objects);
-        write(
+                "objects/apps/v1/deployments/shop/web", DEPLOYMENT_JSON_TEMPLATE.formatted(7, 1),
+                "objects/core/v1/secrets/shop/login", SECRET_JSON,
+                "objects/batch/v1/jobs/shop/j", OWNED_JOB_JSON,
+                "objects/rbac.authorization.k8s.io/v1/clusterroles/system:reader", CLUSTER_ROLE_JSON);
+        exportObjects("clusters/west", objects);
+        exportObjects(
                 "clusters/west",
                 Map.of(
                         "objects/apps/v1/deployments/shop/web",
-                        WEB.formatted(9, 2),
+                        DEPLOYMENT_JSON_TEMPLATE.formatted(9, 2),
                         "objects/rbac.authorization.k8s.io/v1/clusterroles/system:reader",
-                        ROLE));
+                        CLUSTER_ROLE_JSON));
 
         List<String> commits = new ArrayList<>();
-        Map<String, String> files = files(commits);
+        Map<String, String> files = readBranchFiles(commits);
         assertThat(commits).containsExactly("Back up shop/nightly");
         assertThat(files)
                 .containsOnlyKeys(
@@ -138,12 +138,13 @@ class GitExporterTest {
 
     @Test
     void removesFilesOfDeletedObjectsAndLeavesOthers() throws Exception {
-        write("west", Map.of("objects/apps/v1/deployments/shop/web", WEB.formatted(7, 1)));
-        write(null, Map.of("objects/apps/v1/deployments/shop/web", WEB.formatted(7, 1)));
-        write(null, Map.of());
+        exportObjects("west", Map.of("objects/apps/v1/deployments/shop/web", DEPLOYMENT_JSON_TEMPLATE.formatted(7, 1)));
+        exportObjects(null, Map.of("objects/apps/v1/deployments/shop/web", DEPLOYMENT_JSON_TEMPLATE.formatted(7, 1)));
+        exportObjects(null, Map.of());
 
         List<String> commits = new ArrayList<>();
-        assertThat(files(commits)).containsOnlyKeys("west/shop/nightly/namespaces/shop/deployments.apps/web.yaml");
+        assertThat(readBranchFiles(commits))
+                .containsOnlyKeys("west/shop/nightly/namespaces/shop/deployments.apps/web.yaml");
         assertThat(commits).hasSize(3);
     }
 
@@ -161,9 +162,9 @@ class GitExporterTest {
 
     @Test
     void rejectsPathTraversalAndStreams() throws Exception {
-        assertThatThrownBy(() -> GitExporter.begin(remote, "a/../..", RUN, InstantSource.system()))
+        assertThatThrownBy(() -> GitExporter.begin(remote, "a/../..", RUN_ID, InstantSource.system()))
                 .hasMessageContaining("spec.git.path");
-        try (RunWriter run = GitExporter.begin(remote, null, RUN, InstantSource.system())) {
+        try (RunWriter run = GitExporter.begin(remote, null, RUN_ID, InstantSource.system())) {
             assertThatThrownBy(() -> run.add("volumes/a", new ByteArrayInputStream(new byte[1])))
                     .hasMessageContaining("another location");
         }
@@ -171,8 +172,8 @@ class GitExporterTest {
 
     @Test
     void reportsAMissingRepository() {
-        GitRemote gone = new GitRemote(folder.resolve("gone").toUri().toString(), "main", null);
-        assertThatThrownBy(gone::branchExists)
+        GitRemote missingRemote = new GitRemote(folder.resolve("gone").toUri().toString(), "main", null);
+        assertThatThrownBy(missingRemote::branchExists)
                 .isInstanceOf(RepositoryException.class)
                 .hasMessageContaining("cannot access the Git repository");
         assertThat(Files.exists(folder.resolve("gone"))).isFalse();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class RunDiffTest {
 
-    private static InMemoryRun run(int revision, int replicas) {
+    private static InMemoryRun runWithDeployment(int revision, int replicas) {
         InMemoryRun run = new InMemoryRun();
         run.add("objects/apps/v1/deployments/shop/web", """
                 {"metadata":{"generation":%1$d,"resourceVersion":"%1$d","managedFields":[%1$d]},"spec":{"replicas":%2$d}}""".formatted(revision, replicas)
@@ -22,8 +22,8 @@ class RunDiffTest {
     void reportsOnlyUserChanges() {
         List<String> lines = new ArrayList<>();
 
-        RunDiff.between(run(1, 2), run(2, 2), lines::add);
-        RunDiff.between(run(2, 2), run(3, 4), lines::add);
+        RunDiff.diff(runWithDeployment(1, 2), runWithDeployment(2, 2), lines::add);
+        RunDiff.diff(runWithDeployment(2, 2), runWithDeployment(3, 4), lines::add);
 
         assertThat(lines).containsExactly("~ deployments.apps/shop/web: spec.replicas (4, was 2)");
     }

@@ -17,11 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MigrationTest {
 
-    private static final KubernetesSerialization YAML = new KubernetesJson().serialization();
-    private static final ObjectPath WEB = new ObjectPath("apps", "v1", "deployments", "shop", "web");
-    private static final ObjectPath CUSTOM = new ObjectPath("example.com", "v1", "sites", "shop", "web");
+    private static final KubernetesSerialization SERIALIZATION = new KubernetesJson().serialization();
+    private static final ObjectPath DEPLOYMENT_PATH = new ObjectPath("apps", "v1", "deployments", "shop", "web");
+    private static final ObjectPath CUSTOM_RESOURCE_PATH = new ObjectPath("example.com", "v1", "sites", "shop", "web");
 
-    private static final String DEPLOYMENT = """
+    private static final String DEPLOYMENT_YAML = """
             apiVersion: apps/v1
             kind: Deployment
             metadata: {name: web, namespace: shop, uid: one, labels: {tier: front}, annotations: {team: sales}}
@@ -30,15 +30,15 @@ class MigrationTest {
               template: {spec: {containers: [{name: web, image: nginx}, {name: log, image: busybox}]}}
             """;
 
-    private static ObjectNode object(String yaml) {
-        return YAML.convertValue(YAML.unmarshal("---\n" + yaml, Map.class), ObjectNode.class);
+    private static ObjectNode parseYaml(String yaml) {
+        return SERIALIZATION.convertValue(SERIALIZATION.unmarshal("---\n" + yaml, Map.class), ObjectNode.class);
     }
 
     private static Migration migration(String spec) {
-        return new Migration(YAML.unmarshal("backup: nightly\n" + spec, Restore.Spec.class));
+        return new Migration(SERIALIZATION.unmarshal("backup: nightly\n" + spec, Restore.Spec.class));
     }
 
-    private static Migration patch(String type, String patch) {
+    private static Migration migrationWithPatch(String type, String patch) {
         return migration("patches: [{target: {}, type: %s, patch: '%s'}]".formatted(type, patch));
     }
 
@@ -102,9 +102,9 @@ class MigrationTest {
                 migration("imageRegistryMapping: {old.io: new.io}\nstorageClassMapping: {slow: fast, fast: x}");
 
         assertThat((JsonNode) migration
-                        .apply(CUSTOM, object(site.formatted("old.io", "slow")))
+                        .apply(CUSTOM_RESOURCE_PATH, parseYaml(site.formatted("old.io", "slow")))
                         .object())
-                .isEqualTo(object(site.formatted("new.io", "fast")));
+                .isEqualTo(parseYaml(site.formatted("new.io", "fast")));
         assertThat(migration.unmatchedWarnings()).containsExactly("storageClassMapping: fast matches nothing");
     }
 
@@ -116,10 +116,10 @@ class MigrationTest {
                 spec: {storageClassName: %1$s}
                 """;
         JsonNode mapped = migration("storageClassMapping: {slow: fast}")
-                .apply(new ObjectPath("", "v1", resource, null, "a"), object(volume.formatted("slow")))
+                .apply(new ObjectPath("", "v1", resource, null, "a"), parseYaml(volume.formatted("slow")))
                 .object();
 
-        assertThat(mapped).isEqualTo(object(volume.formatted("fast")));
+        assertThat(mapped).isEqualTo(parseYaml(volume.formatted("fast")));
     }
 
     @ParameterizedTest
@@ -131,18 +131,23 @@ class MigrationTest {
             JSON      | [{op: test, path: /spec/replicas, value: 1}, {op: remove, path: /spec/template}]  | nginx busybox
             """)
     void appliesEachTypeOfPatch(String type, String patch, String images) {
-        assertThat(patch(type, patch).apply(WEB, object(DEPLOYMENT)).object().findValuesAsText("image"))
+        assertThat(migrationWithPatch(type, patch)
+                        .apply(DEPLOYMENT_PATH, parseYaml(DEPLOYMENT_YAML))
+                        .object()
+                        .findValuesAsText("image"))
                 .containsExactly(images.split(" "));
     }
 
     @Test
     void patchesCustomResourcesWithAMergePatch() {
-        ObjectNode site = object("{kind: Site, spec: {size: 1, color: red}}");
+        ObjectNode site = parseYaml("{kind: Site, spec: {size: 1, color: red}}");
 
-        assertThat((JsonNode)
-                        patch("null", "{spec: {size: 2}}").apply(CUSTOM, site).object())
-                .isEqualTo(object("{kind: Site, spec: {size: 2, color: red}}"));
-        assertThatThrownBy(() -> patch("Strategic", "{spec: {size: 2}}").apply(CUSTOM, site))
+        assertThat((JsonNode) migrationWithPatch("null", "{spec: {size: 2}}")
+                        .apply(CUSTOM_RESOURCE_PATH, site)
+                        .object())
+                .isEqualTo(parseYaml("{kind: Site, spec: {size: 2, color: red}}"));
+        assertThatThrownBy(() ->
+                        migrationWithPatch("Strategic", "{spec: {size: 2}}").apply(CUSTOM_RESOURCE_PATH, site))
                 .hasMessageContaining("use type Merge or JSON");
     }
 
@@ -161,7 +166,8 @@ class MigrationTest {
     void selectsObjectsAsKustomizeDoes(String target, boolean selected) {
         Migration migration = migration("patches: [{target: %s, patch: 'spec: {replicas: 0}'}]".formatted(target));
 
-        assertThat(migration.apply(WEB, object(DEPLOYMENT)).patched()).isEqualTo(selected);
+        assertThat(migration.apply(DEPLOYMENT_PATH, parseYaml(DEPLOYMENT_YAML)).patched())
+                .isEqualTo(selected);
         assertThat(migration.unmatchedWarnings().contains("patches[0] matches nothing"))
                 .isEqualTo(!selected);
     }
@@ -178,10 +184,10 @@ class MigrationTest {
             null  | [{op: remove, path: /spec/paused}]                   | nonexistent key: paused
             Merge | {spec: {replicas: many}}                             | replicas
             """)
-    void failsAnObjectThatAPatchWouldMoveOrBreak(String type, String patch, String cause) {
-        Migration migration = patch(type, patch);
+    void rejectsPatchThatChangesIdentityOrInvalidatesObject(String type, String patch, String cause) {
+        Migration migration = migrationWithPatch(type, patch);
 
-        assertThatThrownBy(() -> migration.apply(WEB, object(DEPLOYMENT)))
+        assertThatThrownBy(() -> migration.apply(DEPLOYMENT_PATH, parseYaml(DEPLOYMENT_YAML)))
                 .isInstanceOf(BackupException.class)
                 .hasMessageStartingWith("patches[0] does not apply")
                 .hasMessageContaining(cause);
@@ -191,7 +197,7 @@ class MigrationTest {
     @Test
     void patchesANamespaceOnlyInARestoreOfTheWholeCluster() {
         ObjectPath path = new ObjectPath("", "v1", "namespaces", null, "shop");
-        ObjectNode namespace = object("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
+        ObjectNode namespace = parseYaml("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
         String patches = "patches: [{target: {}, patch: 'metadata: {labels: {a: b}}'}]";
 
         assertThat(migration(patches).apply(path, namespace).patched()).isTrue();
@@ -203,8 +209,8 @@ class MigrationTest {
 
     @Test
     void warnsAboutAMisspelledField() {
-        assertThat(patch("null", "{spec: {replica: 0}}")
-                        .apply(WEB, object(DEPLOYMENT))
+        assertThat(migrationWithPatch("null", "{spec: {replica: 0}}")
+                        .apply(DEPLOYMENT_PATH, parseYaml(DEPLOYMENT_YAML))
                         .warnings())
                 .containsExactly("patches[0]: unknown field \"spec.replica\"");
     }

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.BackupFixtures;
 import io.davit.backup.InMemoryRun;
-import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.crds.backup.Backup;
@@ -53,7 +53,7 @@ class ClusterRestorerTest {
     @EnableAutoConfiguration
     static class Application {}
 
-    private static final String SHOP = """
+    private static final String SHOP_MANIFEST_TEMPLATE = """
             apiVersion: v1
             kind: Namespace
             metadata: {name: %1$s, labels: {team: sales}}
@@ -98,13 +98,13 @@ class ClusterRestorerTest {
 
     private InMemoryRun capture(KubernetesClient client, Backup.Source... sources) {
         InMemoryRun run = new InMemoryRun();
-        run.commit(new Capture(client, api)
+        run.commit(new BackupCapture(client, api)
                 .captureStandalone(BackupFixtures.backupOf(sources), run, any -> {})
                 .metadata());
         return run;
     }
 
-    private static Restore restore(ConflictPolicy policy, @Nullable Map<String, String> mapping, boolean dryRun) {
+    private static Restore newRestore(ConflictPolicy policy, @Nullable Map<String, String> mapping, boolean dryRun) {
         Restore restore = new Restore();
         restore.setMetadata(new ObjectMetaBuilder()
                 .withNamespace("default")
@@ -117,7 +117,7 @@ class ClusterRestorerTest {
     }
 
     private void createShop(TestCluster cluster, String name) {
-        cluster.apply(SHOP.formatted(name));
+        cluster.apply(SHOP_MANIFEST_TEMPLATE.formatted(name));
         cluster.in(name).await(Deployment.class, "web", each -> each.getStatus().getReadyReplicas() == 2);
         cluster.awaitIdle();
     }
@@ -133,13 +133,13 @@ class ClusterRestorerTest {
                   topologySpreadConstraints:
                   - {maxSkew: 1, topologyKey: zone, whenUnsatisfiable: ScheduleAnyway, labelSelector: {}, matchLabelKeys: [hash]}
                 """);
-        InMemoryRun run = capture(client, BackupFixtures.namespace(cluster.namespace()));
+        InMemoryRun run = capture(client, BackupFixtures.namespaceSource(cluster.namespace()));
         run.add("objects/core/v1/pods/" + cluster.namespace() + "/static", """
                 {"apiVersion":"v1","kind":"Pod","metadata":{"name":"static","annotations":{"kubernetes.io/config.mirror":"a"}},
                  "spec":{"nodeName":"first","containers":[{"name":"etcd","image":"etcd"}]}}""".getBytes(StandardCharsets.UTF_8));
 
         Restore.Status status = new ClusterRestorer(client, api)
-                .restore(restore(ConflictPolicy.Skip, Map.of(cluster.namespace(), "spread"), false), run, any -> {});
+                .restore(newRestore(ConflictPolicy.Skip, Map.of(cluster.namespace(), "spread"), false), run, any -> {});
 
         assertThat(status.failed()).isZero();
         assertThat(client.pods().inNamespace("spread").list().getItems())
@@ -172,7 +172,7 @@ class ClusterRestorerTest {
             ServerPopulatedFields.removeCommon(object);
             ServerPopulatedFields.removeResourceSpecific(
                     ObjectPath.parse(path).orElseThrow().resource(), object);
-            object.remove(ServerPopulatedFields.STATUS);
+            object.remove(ServerPopulatedFields.STATUS_FIELD);
             object.withObject("/metadata").set("ownerReferences", owners);
             all.put(path, object);
         });
@@ -182,17 +182,17 @@ class ClusterRestorerTest {
     @Test
     void restoresADeletedNamespace(TestCluster cluster, KubernetesClient client) {
         createShop(cluster, "lost");
-        InMemoryRun run = capture(client, BackupFixtures.namespace("lost"));
+        InMemoryRun run = capture(client, BackupFixtures.namespaceSource("lost"));
         deleteNamespace(cluster, client, "lost");
 
         Restore.Status status =
-                new ClusterRestorer(client, api).restore(restore(ConflictPolicy.Skip, null, false), run, any -> {});
+                new ClusterRestorer(client, api).restore(newRestore(ConflictPolicy.Skip, null, false), run, any -> {});
 
         assertThat(status.failed()).as(status.toString()).isZero();
         cluster.in("lost")
                 .await(Deployment.class, "web", each -> each.getStatus().getReadyReplicas() == 2);
         cluster.awaitIdle();
-        assertThat(normalizedObjects(capture(client, BackupFixtures.namespace("lost"))))
+        assertThat(normalizedObjects(capture(client, BackupFixtures.namespaceSource("lost"))))
                 .isEqualTo(normalizedObjects(run));
         assertThat(cluster.in("lost").list(Pod.class)).hasSize(2);
         assertThat(cluster.in("lost").list(ReplicaSet.class))
@@ -216,51 +216,51 @@ class ClusterRestorerTest {
                 .isNotEmpty();
 
         Restore.Status again =
-                new ClusterRestorer(client, api).restore(restore(ConflictPolicy.Fail, null, false), run, any -> {});
+                new ClusterRestorer(client, api).restore(newRestore(ConflictPolicy.Fail, null, false), run, any -> {});
         assertThat(again.skipped()).as(again.toString()).isEqualTo(again.total());
     }
 
     @Test
     void resumesAfterAnInterruption(TestCluster cluster, KubernetesClient client) {
         createShop(cluster, "cut");
-        InMemoryRun run = capture(client, BackupFixtures.namespace("cut"));
+        InMemoryRun run = capture(client, BackupFixtures.namespaceSource("cut"));
         deleteNamespace(cluster, client, "cut");
         ClusterRestorer clusterRestorer = new ClusterRestorer(client, api);
 
-        assertThatThrownBy(() -> clusterRestorer.restore(restore(ConflictPolicy.Fail, null, false), run, status -> {
+        assertThatThrownBy(() -> clusterRestorer.restore(newRestore(ConflictPolicy.Fail, null, false), run, status -> {
                     if (String.valueOf(status.progress()).equals("restoring services")) {
                         throw new IllegalStateException("killed");
                     }
                 }))
                 .hasMessage("killed");
         assertThat(cluster.in("cut").find(Deployment.class, "web")).isEmpty();
-        Restore.Status status = clusterRestorer.restore(restore(ConflictPolicy.Fail, null, false), run, any -> {});
+        Restore.Status status = clusterRestorer.restore(newRestore(ConflictPolicy.Fail, null, false), run, any -> {});
 
         assertThat(status.failed()).as(status.toString()).isZero();
         assertThat(status.skipped()).as(status.toString()).isGreaterThan(5);
         cluster.in("cut")
                 .await(Deployment.class, "web", each -> each.getStatus().getReadyReplicas() == 2);
         cluster.awaitIdle();
-        assertThat(normalizedObjects(capture(client, BackupFixtures.namespace("cut"))))
+        assertThat(normalizedObjects(capture(client, BackupFixtures.namespaceSource("cut"))))
                 .isEqualTo(normalizedObjects(run));
     }
 
     @Test
     void resolvesConflictsByPolicy(TestCluster cluster, KubernetesClient client) {
         createShop(cluster, "open");
-        InMemoryRun run = capture(client, BackupFixtures.namespace("open"));
+        InMemoryRun run = capture(client, BackupFixtures.namespaceSource("open"));
         TestCluster open = cluster.in("open");
         open.apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: prices}\ndata: {tea: \"4\", coffee: \"9\"}");
         open.delete(open.get(Secret.class, "key"));
         ClusterRestorer clusterRestorer = new ClusterRestorer(client, api);
 
-        assertThatThrownBy(() -> clusterRestorer.restore(restore(ConflictPolicy.Fail, null, false), run, any -> {}))
+        assertThatThrownBy(() -> clusterRestorer.restore(newRestore(ConflictPolicy.Fail, null, false), run, any -> {}))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("configmaps/open/prices")
                 .hasMessageContaining("Nothing was changed");
         assertThat(open.find(Secret.class, "key")).isEmpty();
 
-        Restore.Status tried = clusterRestorer.restore(restore(ConflictPolicy.Update, null, true), run, any -> {});
+        Restore.Status tried = clusterRestorer.restore(newRestore(ConflictPolicy.Update, null, true), run, any -> {});
         assertThat(tried.changes())
                 .extracting(Change::object, Change::action, Change::detail)
                 .contains(
@@ -268,27 +268,28 @@ class ClusterRestorerTest {
                         tuple("secrets/open/key", "Created", null));
         assertThat(open.get(ConfigMap.class, "prices").getData()).containsEntry("tea", "4");
 
-        Restore.Status skipped = clusterRestorer.restore(restore(ConflictPolicy.Skip, null, false), run, any -> {});
+        Restore.Status skipped = clusterRestorer.restore(newRestore(ConflictPolicy.Skip, null, false), run, any -> {});
         assertThat(skipped.created()).as(skipped.toString()).isEqualTo(1);
         assertThat(open.get(ConfigMap.class, "prices").getData()).containsEntry("tea", "4");
 
-        Restore.Status updated = clusterRestorer.restore(restore(ConflictPolicy.Update, null, false), run, any -> {});
+        Restore.Status updated =
+                clusterRestorer.restore(newRestore(ConflictPolicy.Update, null, false), run, any -> {});
         assertThat(updated.updated()).as(updated.toString()).isEqualTo(1);
         assertThat(open.get(ConfigMap.class, "prices").getData()).isEqualTo(Map.of("tea", "3"));
     }
 
     @Test
-    void deletesNothingThatCannotBeRecreated(TestCluster cluster, KubernetesClient client) {
+    void keepsLiveObjectWhenRecreateDryRunFails(TestCluster cluster, KubernetesClient client) {
         createShop(cluster, "risky");
-        InMemoryRun run = capture(client, BackupFixtures.namespace("risky"));
+        InMemoryRun run = capture(client, BackupFixtures.namespaceSource("risky"));
         TestCluster risky = cluster.in("risky");
         risky.apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: prices}\ndata: {tea: \"4\"}");
-        run.put("objects/core/v1/secrets/risky/key", ObjectJson.write(ObjectJson.readAny("""
+        run.put("objects/core/v1/secrets/risky/key", ObjectJson.write(ObjectJson.parseNode("""
                         {"apiVersion":"v1","kind":"Secret","metadata":{"name":"key","namespace":"risky"},"data":{"a/b":"Yw=="}}""")));
         String before = risky.get(ConfigMap.class, "prices").getMetadata().getUid();
 
-        Restore.Status status =
-                new ClusterRestorer(client, api).restore(restore(ConflictPolicy.Recreate, null, false), run, any -> {});
+        Restore.Status status = new ClusterRestorer(client, api)
+                .restore(newRestore(ConflictPolicy.Recreate, null, false), run, any -> {});
 
         assertThat(status.failed()).as(status.toString()).isEqualTo(1);
         assertThat(risky.find(Secret.class, "key")).isPresent();
@@ -309,14 +310,14 @@ class ClusterRestorerTest {
                 kind: ConfigMap
                 metadata: {name: slow, namespace: leaving, finalizers: [example.com/slow]}
                 """);
-        InMemoryRun run = capture(client, BackupFixtures.namespace("leaving"));
+        InMemoryRun run = capture(client, BackupFixtures.namespaceSource("leaving"));
         var slow = client.configMaps().inNamespace("leaving").withName("slow");
         String before = slow.get().getMetadata().getUid();
         slow.delete();
 
         Restore.Status status = new ClusterRestorer(client, api)
-                .restore(restore(ConflictPolicy.Fail, null, false), run, told -> {
-                    if (String.valueOf(told.progress()).equals("restoring configmaps")) {
+                .restore(newRestore(ConflictPolicy.Fail, null, false), run, reported -> {
+                    if (String.valueOf(reported.progress()).equals("restoring configmaps")) {
                         slow.patch("{\"metadata\":{\"finalizers\":null}}");
                     }
                 });
@@ -329,7 +330,7 @@ class ClusterRestorerTest {
     }
 
     @Test
-    void aLabelSelectorLeavesTheNamespaceUnchanged(TestCluster cluster, KubernetesClient client) {
+    void leavesNamespaceUnchangedWithLabelSelector(TestCluster cluster, KubernetesClient client) {
         cluster.apply("""
                 apiVersion: v1
                 kind: Namespace
@@ -339,9 +340,9 @@ class ClusterRestorerTest {
                 kind: ConfigMap
                 metadata: {name: prices, namespace: chosen, labels: {app: web}}
                 """);
-        InMemoryRun run = capture(client, BackupFixtures.namespace("chosen"));
+        InMemoryRun run = capture(client, BackupFixtures.namespaceSource("chosen"));
         cluster.apply("apiVersion: v1\nkind: Namespace\nmetadata: {name: chosen, labels: {team: support}}");
-        Restore restore = restore(ConflictPolicy.Update, null, false);
+        Restore restore = newRestore(ConflictPolicy.Update, null, false);
         LabelSelector web = new LabelSelector(List.of(), Map.of("app", "web"));
         restore.setSpec(new Restore.Spec(
                 "nightly", null, null, null, null, web, null, null, ConflictPolicy.Update, null, null, false));
@@ -355,10 +356,10 @@ class ClusterRestorerTest {
     @Test
     void restoresIntoAnotherNamespace(TestCluster cluster, KubernetesClient client) {
         createShop(cluster, "first");
-        InMemoryRun run = capture(client, BackupFixtures.namespace("first"));
+        InMemoryRun run = capture(client, BackupFixtures.namespaceSource("first"));
 
         Restore.Status status = new ClusterRestorer(client, api)
-                .restore(restore(ConflictPolicy.Fail, Map.of("first", "second"), false), run, any -> {});
+                .restore(newRestore(ConflictPolicy.Fail, Map.of("first", "second"), false), run, any -> {});
 
         assertThat(status.failed()).as(status.toString()).isZero();
         cluster.in("second")
@@ -373,13 +374,13 @@ class ClusterRestorerTest {
     @Test
     void reportsUnrestorableObjectsAndContinues(TestCluster cluster, KubernetesClient client) {
         createShop(cluster, "partly");
-        InMemoryRun run = capture(client, BackupFixtures.namespace("partly"));
+        InMemoryRun run = capture(client, BackupFixtures.namespaceSource("partly"));
         deleteNamespace(cluster, client, "partly");
-        run.put("objects/example.org/v1/wrecks/partly/vasa", ObjectJson.write(ObjectJson.readAny("""
+        run.put("objects/example.org/v1/wrecks/partly/vasa", ObjectJson.write(ObjectJson.parseNode("""
                         {"apiVersion":"example.org/v1","kind":"Wreck","metadata":{"name":"vasa","namespace":"partly"}}""")));
 
         Restore.Status status =
-                new ClusterRestorer(client, api).restore(restore(ConflictPolicy.Skip, null, false), run, any -> {});
+                new ClusterRestorer(client, api).restore(newRestore(ConflictPolicy.Skip, null, false), run, any -> {});
 
         assertThat(status.failed()).isEqualTo(1);
         assertThat(status.changes())
@@ -418,32 +419,32 @@ class ClusterRestorerTest {
                 """);
         TestCluster data = cluster.in("data");
         data.await(Deployment.class, "db", each -> each.getStatus().getReadyReplicas() == 1);
-        run(client, "echo hello > /files/letter; echo 42 > /table");
+        execInDatabasePod(client, "echo hello > /files/letter; echo 42 > /table");
         LabelSelector db = new LabelSelector(List.of(), Map.of("app", "db"));
         InMemoryRun run = capture(
                 client,
-                BackupFixtures.namespace("data"),
-                BackupFixtures.volume("data", "files"),
-                BackupFixtures.command(new Backup.Command(
+                BackupFixtures.namespaceSource("data"),
+                BackupFixtures.volumeSource("data", "files"),
+                BackupFixtures.commandSource(new Backup.Command(
                         "table", "data", db, null, null, null, List.of("cat", "/table"), List.of("tee", "/table"))));
         assertThat(new String(run.get("commands/data/table/data"), StandardCharsets.UTF_8))
                 .isEqualTo("42\n");
-        run(client, "echo 18 > /files/PG_VERSION");
-        assertThatThrownBy(() -> capture(client, BackupFixtures.volume("data", "files")))
+        execInDatabasePod(client, "echo 18 > /files/PG_VERSION");
+        assertThatThrownBy(() -> capture(client, BackupFixtures.volumeSource("data", "files")))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("data/files contains the files of a running database (PG_VERSION)");
         deleteNamespace(cluster, client, "data");
 
         Restore.Status status =
-                new ClusterRestorer(client, api).restore(restore(ConflictPolicy.Skip, null, false), run, any -> {});
+                new ClusterRestorer(client, api).restore(newRestore(ConflictPolicy.Skip, null, false), run, any -> {});
 
         assertThat(status.failed()).as(status.toString()).isZero();
-        assertThat(run(client, "cat /files/letter /table")).isEqualTo("hello\n42\n");
+        assertThat(execInDatabasePod(client, "cat /files/letter /table")).isEqualTo("hello\n42\n");
         assertThat(data.get(PersistentVolumeClaim.class, "files").getMetadata().getAnnotations())
                 .doesNotContainKey(ServerPopulatedFields.AWAITS_FILES_ANNOTATION);
     }
 
-    private static String run(KubernetesClient client, String script) {
+    private static String execInDatabasePod(KubernetesClient client, String script) {
         Pod pod = client.pods().inNamespace("data").withLabel("app", "db").list().getItems().stream()
                 .filter(each -> each.getMetadata().getDeletionTimestamp() == null)
                 .findFirst()

@@ -10,10 +10,10 @@ class ControllerRevisionsTest {
 
     @Test
     void escapesDataAsGoDoes() {
-        ObjectNode revision = (ObjectNode) ObjectJson.readAny("""
+        ObjectNode revision = (ObjectNode) ObjectJson.parseNode("""
                 {"apiVersion": "apps/v1", "kind": "ControllerRevision", "data": {"command": "a <b && c >d"}}""");
 
-        assertThat(ControllerRevisions.encode(revision).toString())
+        assertThat(ControllerRevisions.withGoJsonEscaping(revision).toString())
                 .endsWith("\"data\":{\"command\":\"a \\u003cb \\u0026\\u0026 c \\u003ed\"}}");
         assertThat(revision.at("/data/command").asText()).isEqualTo("a <b && c >d");
     }

@@ -37,13 +37,13 @@ class DataMoverPlacementTest {
 
     private RestoreScenario scenario;
     private KubernetesClient client;
-    private List<String> nodes;
+    private List<String> nodeNames;
 
     @BeforeEach
-    void createClass(TestCluster cluster, KubernetesClient client) {
+    void createStorageClass(TestCluster cluster, KubernetesClient client) {
         this.client = client;
         scenario = new RestoreScenario(cluster, client);
-        nodes = client.nodes().list().getItems().stream()
+        nodeNames = client.nodes().list().getItems().stream()
                 .map(node -> node.getMetadata().getName())
                 .toList();
         cluster.apply("""
@@ -52,10 +52,10 @@ class DataMoverPlacementTest {
                 metadata: {name: %s}
                 provisioner: kubernetes.io/no-provisioner
                 volumeBindingMode: WaitForFirstConsumer
-                """.formatted(scenario.source));
+                """.formatted(scenario.sourceNamespace));
     }
 
-    private void addVolumes(String node, int count) {
+    private void createLocalVolumes(String node, int count) {
         for (int i = 0; i < count; i++) {
             client.resource("""
                     apiVersion: v1
@@ -67,14 +67,14 @@ class DataMoverPlacementTest {
                       accessModes: [ReadWriteOnce]
                       local: {path: /simulated}
                       nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [%s]}]}]}}
-                    """.formatted(UUID.randomUUID(), scenario.source, node))
+                    """.formatted(UUID.randomUUID(), scenario.sourceNamespace, node))
                     .create();
         }
     }
 
     /** Backs up replicas with two PVCs each, which must run on different nodes and prefer the first. */
     private void backUp(int replicas) {
-        nodes.subList(0, replicas).forEach(node -> addVolumes(node, 2));
+        nodeNames.subList(0, replicas).forEach(node -> createLocalVolumes(node, 2));
         scenario.cluster.apply("""
                 apiVersion: apps/v1
                 kind: StatefulSet
@@ -95,32 +95,32 @@ class DataMoverPlacementTest {
                   volumeClaimTemplates:
                   - {metadata: {name: data}, spec: {storageClassName: %3$s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
                   - {metadata: {name: logs}, spec: {storageClassName: %3$s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
-                """.formatted(replicas, nodes.getFirst(), scenario.source));
-        awaitNodes(scenario.source);
+                """.formatted(replicas, nodeNames.getFirst(), scenario.sourceNamespace));
+        awaitPodNodeNames(scenario.sourceNamespace);
         scenario.backUp(
                 List.of("statefulsets.apps", "persistentvolumeclaims"),
                 scenario.cluster.list(PersistentVolumeClaim.class).stream()
-                        .map(claim -> BackupFixtures.volume(
-                                scenario.source, claim.getMetadata().getName()))
+                        .map(claim -> BackupFixtures.volumeSource(
+                                scenario.sourceNamespace, claim.getMetadata().getName()))
                         .toArray(Backup.Source[]::new));
     }
 
-    private List<String> awaitNodes(String namespace) {
+    private List<String> awaitPodNodeNames(String namespace) {
         client.apps().statefulSets().inNamespace(namespace).withName("db").waitUntilReady(1, TimeUnit.MINUTES);
         return client.pods().inNamespace(namespace).withLabel("app").list().getItems().stream()
                 .map(pod -> pod.getSpec().getNodeName())
                 .toList();
     }
 
-    private List<String> restore(String more) {
-        Restore.Status status = scenario.restore("namespaceMapping: {SOURCE: COPY}\n" + more);
+    private List<String> restoreAndGetPodNodes(String extraSpec) {
+        Restore.Status status = scenario.restore("namespaceMapping: {SOURCE: COPY}\n" + extraSpec);
         assertThat(status.failed()).as("%s", status).isZero();
-        return awaitNodes(scenario.target);
+        return awaitPodNodeNames(scenario.targetNamespace);
     }
 
-    private void cordon(boolean unschedulable) {
+    private void setFirstNodeUnschedulable(boolean unschedulable) {
         client.nodes()
-                .withName(nodes.getFirst())
+                .withName(nodeNames.getFirst())
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
                         "{\"spec\": {\"unschedulable\": %s}}".formatted(unschedulable));
@@ -128,56 +128,60 @@ class DataMoverPlacementTest {
 
     @AfterEach
     void uncordon() {
-        cordon(false);
+        setFirstNodeUnschedulable(false);
     }
 
     @Test
     void separatesReplicasThatMustNotShareANode() {
         backUp(2);
-        nodes.forEach(node -> addVolumes(node, 4));
+        nodeNames.forEach(node -> createLocalVolumes(node, 4));
 
-        assertThat(restore("")).hasSize(2).doesNotHaveDuplicates();
+        assertThat(restoreAndGetPodNodes("")).hasSize(2).doesNotHaveDuplicates();
     }
 
     @Test
     void choosesANodeThatFitsAllVolumesOfThePod() {
         backUp(1);
-        addVolumes(nodes.getFirst(), 1);
-        addVolumes(nodes.getLast(), 2);
+        createLocalVolumes(nodeNames.getFirst(), 1);
+        createLocalVolumes(nodeNames.getLast(), 2);
 
-        assertThat(restore("")).containsExactly(nodes.getLast());
+        assertThat(restoreAndGetPodNodes("")).containsExactly(nodeNames.getLast());
     }
 
     @Test
     @Tag("e2e")
     void followsAPatchedNodeSelector() {
         backUp(1);
-        nodes.forEach(node -> addVolumes(node, 2));
+        nodeNames.forEach(node -> createLocalVolumes(node, 2));
 
-        assertThat(restore(
+        assertThat(restoreAndGetPodNodes(
                         "patches: [{target: {kind: StatefulSet}, patch: 'spec: {template: {spec: {nodeSelector: {kubernetes.io/hostname: %s}}}}'}]"
-                                .formatted(nodes.getLast())))
-                .containsExactly(nodes.getLast());
+                                .formatted(nodeNames.getLast())))
+                .containsExactly(nodeNames.getLast());
     }
 
     @Test
     @Tag("e2e")
     void avoidsACordonedNode() {
         backUp(1);
-        nodes.forEach(node -> addVolumes(node, 2));
-        cordon(true);
+        nodeNames.forEach(node -> createLocalVolumes(node, 2));
+        setFirstNodeUnschedulable(true);
 
-        assertThat(restore("")).hasSize(1).doesNotContain(nodes.getFirst());
+        assertThat(restoreAndGetPodNodes("")).hasSize(1).doesNotContain(nodeNames.getFirst());
     }
 
     @Test
     @Tag("e2e")
     void usesACordonedNodeForItsLocalVolume() {
         backUp(1);
-        client.apps().statefulSets().inNamespace(scenario.source).withName("db").scale(0);
+        client.apps()
+                .statefulSets()
+                .inNamespace(scenario.sourceNamespace)
+                .withName("db")
+                .scale(0);
         Await.atMost(Duration.ofMinutes(1))
                 .until(() -> scenario.cluster.list(Pod.class).isEmpty());
-        cordon(true);
+        setFirstNodeUnschedulable(true);
 
         assertThat(scenario.restore("objects: [volumes/SOURCE/data-db-0]\nconflictPolicies: {volumes: Recreate}")
                         .changes())

@@ -20,9 +20,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class OwnerReferenceMapperTest {
 
-    private static final ObjectPath DEPENDENT = new ObjectPath("", "v1", "configmaps", "shop", "any");
+    private static final ObjectPath DEPENDENT_PATH = new ObjectPath("", "v1", "configmaps", "shop", "any");
 
-    private static ArrayNode references(Iterable<String> uids) {
+    private static ArrayNode ownerReferences(Iterable<String> uids) {
         ArrayNode references = ObjectJson.newObject().arrayNode();
         uids.forEach(uid ->
                 references.addObject().put("kind", "Any").put("name", "n" + uid).put("uid", uid));
@@ -63,13 +63,14 @@ class OwnerReferenceMapperTest {
 
         Map<String, ArrayNode> created = new HashMap<>();
         graph.forEach((uid, of) -> {
-            created.put(uid, owners.restorableReferences(references(of), DEPENDENT));
+            created.put(uid, owners.restorableReferences(ownerReferences(of), DEPENDENT_PATH));
             owners.mapUid(uid, uid.replace("old", "new"));
         });
 
         graph.forEach((uid, of) -> {
             ArrayNode all = OwnerReferenceMapper.merge(
-                    Objects.requireNonNull(created.get(uid)), owners.restorableReferences(references(of), DEPENDENT));
+                    Objects.requireNonNull(created.get(uid)),
+                    owners.restorableReferences(ownerReferences(of), DEPENDENT_PATH));
             List<String> desired = of.stream()
                     .filter(owner -> inRun.contains(owner) || alive.contains(owner))
                     .map(owner -> owner.replace("old", "new"))
@@ -79,13 +80,13 @@ class OwnerReferenceMapperTest {
     }
 
     @Test
-    void aReferenceKeepsItsOtherFields() {
+    void preservesOtherOwnerReferenceFields() {
         OwnerReferenceMapper owners = new OwnerReferenceMapper(Set.of("a"), (reference, of) -> false);
         owners.mapUid("a", "b");
-        ArrayNode reference = references(List.of("a"));
+        ArrayNode reference = ownerReferences(List.of("a"));
         ((com.fasterxml.jackson.databind.node.ObjectNode) reference.get(0)).put("controller", true);
 
-        JsonNode mapped = owners.restorableReferences(reference, DEPENDENT).get(0);
+        JsonNode mapped = owners.restorableReferences(reference, DEPENDENT_PATH).get(0);
 
         assertThat(mapped.path("controller").asBoolean()).isTrue();
         assertThat(mapped.path("name").asText()).isEqualTo("na");

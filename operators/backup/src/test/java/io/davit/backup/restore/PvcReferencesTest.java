@@ -18,7 +18,7 @@ class PvcReferencesTest {
                           "template": {"spec": {"volumes": [{"persistentVolumeClaim": {"claimName": "shared"}}]}}}}""");
 
         assertThat(Stream.of("data-db-0", "data-db-12", "shared", "data", "data-db-replica-0")
-                        .filter(claim -> PvcReferences.mounts(set, claim)))
+                        .filter(claim -> PvcReferences.mountsPvc(set, claim)))
                 .containsExactly("data-db-0", "data-db-12", "shared");
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RestoreDecisionsTest {
 
     private static JsonNode json(String text) {
-        return ObjectJson.readAny(text);
+        return ObjectJson.parseNode(text);
     }
 
     @ParameterizedTest
@@ -37,22 +37,22 @@ class RestoreDecisionsTest {
         "true, false, Recreate, RECREATE",
         "true, false, Fail, REFUSE"
     })
-    void theConflictPolicyAppliesOnlyToDifferences(
+    void appliesConflictPolicyOnlyToDifferingObjects(
             boolean present, boolean equal, ConflictPolicy policy, Action action) {
-        assertThat(RestorePlan.chooseAction(present, equal, policy)).isEqualTo(action);
+        assertThat(RestorePlanner.chooseAction(present, equal, policy)).isEqualTo(action);
     }
 
     @Test
     void restoresBackupResourcesOnlyInAFullRestore() {
         ObjectPath backup = new ObjectPath("davit.io", "v1", "backups", "shop", "nightly");
 
-        assertThat(filter(null).includes(backup)).isTrue();
-        assertThat(filter(List.of("shop")).includes(backup)).isFalse();
-        assertThat(filter(List.of("shop")).includes(new ObjectPath("", "v1", "secrets", "shop", "login")))
+        assertThat(filterForNamespaces(null).includes(backup)).isTrue();
+        assertThat(filterForNamespaces(List.of("shop")).includes(backup)).isFalse();
+        assertThat(filterForNamespaces(List.of("shop")).includes(new ObjectPath("", "v1", "secrets", "shop", "login")))
                 .isTrue();
     }
 
-    private static RestoreFilter filter(@Nullable List<String> namespaces) {
+    private static RestoreFilter filterForNamespaces(@Nullable List<String> namespaces) {
         return RestoreFilter.of(new Restore.Spec(
                 "nightly", null, null, namespaces, null, null, null, null, ConflictPolicy.Skip, null, null, false));
     }
@@ -101,22 +101,22 @@ class RestoreDecisionsTest {
                 null,
                 false));
 
-        assertThat(restoreFilter.dataConflictPolicy(DataPath.VOLUMES)).isEqualTo(ConflictPolicy.Skip);
-        assertThat(restoreFilter.dataConflictPolicy(DataPath.COMMANDS)).isEqualTo(ConflictPolicy.Update);
+        assertThat(restoreFilter.dataConflictPolicy(DataPath.VOLUMES_KIND)).isEqualTo(ConflictPolicy.Skip);
+        assertThat(restoreFilter.dataConflictPolicy(DataPath.COMMANDS_KIND)).isEqualTo(ConflictPolicy.Update);
     }
 
     @Test
-    void theLabelSelectorFiltersRestoredPvcData() {
+    void filtersPvcDataByLabelSelector() {
         LabelSelector web = new LabelSelector(List.of(), Map.of("app", "web"));
         RestoreFilter restoreFilter = RestoreFilter.of(new Restore.Spec(
                 "nightly", null, null, null, null, web, null, null, ConflictPolicy.Skip, null, null, false));
         Set<String> restored = Set.of("persistentvolumeclaims/shop/files");
 
-        assertThat(restoreFilter.includes(new DataPath(DataPath.VOLUMES, "shop", "files"), restored))
+        assertThat(restoreFilter.includes(new DataPath(DataPath.VOLUMES_KIND, "shop", "files"), restored))
                 .isTrue();
-        assertThat(restoreFilter.includes(new DataPath(DataPath.VOLUMES, "shop", "others"), restored))
+        assertThat(restoreFilter.includes(new DataPath(DataPath.VOLUMES_KIND, "shop", "others"), restored))
                 .isFalse();
-        assertThat(restoreFilter.includes(new DataPath(DataPath.COMMANDS, "shop", "files"), restored))
+        assertThat(restoreFilter.includes(new DataPath(DataPath.COMMANDS_KIND, "shop", "files"), restored))
                 .isFalse();
     }
 
@@ -125,10 +125,10 @@ class RestoreDecisionsTest {
         JsonNode backup = json("{\"spec\":{\"replicas\":3,\"names\":[\"a\",\"b\"]},\"same\":1.0}");
         JsonNode existing = json("{\"spec\":{\"replicas\":2,\"names\":[\"a\",\"c\"],\"more\":{}},\"same\":1}");
 
-        assertThat(FieldDiff.between(backup, existing, false))
+        assertThat(FieldDiff.diff(backup, existing, false))
                 .containsExactly(
                         "spec.more (0 fields, was nothing)", "spec.names[1] (c, was b)", "spec.replicas (2, was 3)");
-        assertThat(FieldDiff.between(backup, existing, true))
+        assertThat(FieldDiff.diff(backup, existing, true))
                 .containsExactly("spec.more", "spec.names[1]", "spec.replicas");
     }
 
@@ -155,18 +155,18 @@ class RestoreDecisionsTest {
     void serverPopulatedFieldsDoNotConflict() {
         Random random = new Random(42);
         for (int i = 0; i < 100; i++) {
-            ObjectNode service = service(random);
-            ObjectNode again = service(random);
+            ObjectNode service = randomService(random);
+            ObjectNode again = randomService(random);
             for (ObjectNode each : List.of(service, again)) {
                 ServerPopulatedFields.removeCommon(each);
                 ServerPopulatedFields.removeResourceSpecific("services", each);
-                each.remove(ServerPopulatedFields.STATUS);
+                each.remove(ServerPopulatedFields.STATUS_FIELD);
             }
-            assertThat(FieldDiff.between(service, again, false)).isEmpty();
+            assertThat(FieldDiff.diff(service, again, false)).isEmpty();
         }
     }
 
-    private static ObjectNode service(Random random) {
+    private static ObjectNode randomService(Random random) {
         ObjectNode service = (ObjectNode) json("""
                 {"metadata":{"name":"web","labels":{"app":"web"}},"spec":{"type":"NodePort","ports":[{"port":80}]}}""");
         ObjectNode metadata = service.withObject("/metadata");
@@ -187,7 +187,7 @@ class RestoreDecisionsTest {
     }
 
     @Test
-    void aSnapshotIsRestoredOnlyIfItRefersToExistingData() {
+    void restoresOnlyPreProvisionedVolumeSnapshots() {
         String snapshots = "volumesnapshots.snapshot.storage.k8s.io";
 
         assertThat(FinishedObjects.skipReason(
@@ -199,7 +199,7 @@ class RestoreDecisionsTest {
     }
 
     @Test
-    void aMappedObjectLosesItsGitOpsTrackingMetadata() {
+    void removesGitOpsTrackingMetadataOnNamespaceMapping() {
         ObjectNode object = (ObjectNode) json("""
                 {"metadata": {"annotations": {"argocd.argoproj.io/tracking-id": "shop:/Service:shop/web"}, "labels": {
                   "kustomize.toolkit.fluxcd.io/namespace": "flux-system", "kustomize.toolkit.fluxcd.io/name": "apps",

@@ -33,7 +33,7 @@ import org.springframework.test.context.ContextConfiguration;
 @Tag("slow")
 class RestoreHooksTest {
 
-    private static final String DATABASE = """
+    private static final String STATEFUL_SET_TEMPLATE = """
             apiVersion: apps/v1
             kind: StatefulSet
             metadata: {name: db}
@@ -46,7 +46,7 @@ class RestoreHooksTest {
                 spec: {terminationGracePeriodSeconds: 0, containers: [{name: db, image: 'busybox:1.37', command: [sleep, '3600']}]}
             """;
 
-    private static final String MAPPED = "namespaceMapping: {SOURCE: COPY}\n";
+    private static final String NAMESPACE_MAPPING_YAML = "namespaceMapping: {SOURCE: COPY}\n";
 
     private RestoreScenario scenario;
     private KubernetesClient client;
@@ -58,27 +58,27 @@ class RestoreHooksTest {
     }
 
     private void backUp(int replicas, Backup.Source... data) {
-        scenario.cluster.apply(DATABASE.formatted(replicas));
+        scenario.cluster.apply(STATEFUL_SET_TEMPLATE.formatted(replicas));
         if (data.length > 0) {
             scenario.cluster.await(Pod.class, "db-0", Readiness::isPodReady);
         }
         scenario.backUp(List.of("statefulsets.apps"), data);
     }
 
-    private static String hook(String name, String namespace, String script, String more) {
+    private static String hookYaml(String name, String namespace, String script, String extraFields) {
         return "{name: %s, namespace: %s, podSelector: {matchLabels: {app: db}}, command: [sh, -c, '%s'], timeoutSeconds: 120, %s}"
-                .formatted(name, namespace, script, more);
+                .formatted(name, namespace, script, extraFields);
     }
 
     private static String loggingHook(String name, String namespace) {
-        return hook(name, namespace, "echo %s >> /tmp/log".formatted(name), "");
+        return hookYaml(name, namespace, "echo %s >> /tmp/log".formatted(name), "");
     }
 
-    private static String hooks(String... hooks) {
+    private static String hooksYaml(String... hooks) {
         return "hooks: {waitTimeoutSeconds: 120, post: %s}\n".formatted(List.of(hooks));
     }
 
-    private List<String> log(String namespace, String pod) throws IOException {
+    private List<String> readHookLog(String namespace, String pod) throws IOException {
         List<String> command = List.of("sh", "-c", "touch /tmp/log; cat /tmp/log");
         try (RunningCommand cat =
                 RunningCommand.start(client, new PodContainer(namespace, pod, "db"), command, false)) {
@@ -89,8 +89,8 @@ class RestoreHooksTest {
     @Test
     void waitsForEveryReplicaAndResumesWithoutRepeatingACommand() throws IOException {
         backUp(2);
-        Restore restore = scenario.newRestore(
-                MAPPED + "conflictPolicy: Recreate\n" + hooks(loggingHook("a", "COPY"), loggingHook("b", "COPY")));
+        Restore restore = scenario.newRestore(NAMESPACE_MAPPING_YAML + "conflictPolicy: Recreate\n"
+                + hooksYaml(loggingHook("a", "COPY"), loggingHook("b", "COPY")));
 
         Restore.Status status = scenario.restore(restore);
 
@@ -100,26 +100,26 @@ class RestoreHooksTest {
                 .containsExactly(
                         new RestoreHooks.Status("a", Phase.Succeeded, List.of("db-0", "db-1"), null, null),
                         new RestoreHooks.Status("b", Phase.Succeeded, List.of("db-0", "db-1"), null, null));
-        assertThat(log(scenario.target, "db-1")).containsExactly("a", "b");
+        assertThat(readHookLog(scenario.targetNamespace, "db-1")).containsExactly("a", "b");
 
-        restore.setStatus(scenario.reports.stream()
+        restore.setStatus(scenario.reportedStatuses.stream()
                 .filter(report -> requireNonNull(report.progress()).endsWith("running hook b in pod db-1"))
                 .findFirst()
                 .orElseThrow());
         assertThat(scenario.restore(restore)).isEqualTo(status);
-        assertThat(log(scenario.target, "db-0")).containsExactly("a", "b");
-        assertThat(log(scenario.target, "db-1")).containsExactly("a", "b", "b");
+        assertThat(readHookLog(scenario.targetNamespace, "db-0")).containsExactly("a", "b");
+        assertThat(readHookLog(scenario.targetNamespace, "db-1")).containsExactly("a", "b", "b");
     }
 
     @Test
-    void reportsFailuresAndSkipsTheHooksAfterARequiredOne() throws IOException {
+    void skipsRemainingHooksAfterRequiredHookFails() throws IOException {
         backUp(1);
 
-        Restore.Status status = scenario.restore(hooks(
-                hook("optional", "SOURCE", "echo no cache >&2; exit 3", "onError: Continue"),
-                hook("typo", "SOURCE", "true", "container: bd, onError: Continue"),
+        Restore.Status status = scenario.restore(hooksYaml(
+                hookYaml("optional", "SOURCE", "echo no cache >&2; exit 3", "onError: Continue"),
+                hookYaml("typo", "SOURCE", "true", "container: bd, onError: Continue"),
                 loggingHook("first", "SOURCE"),
-                hook("slow", "SOURCE", "sleep 600", "").replace("timeoutSeconds: 120", "timeoutSeconds: 1"),
+                hookYaml("slow", "SOURCE", "sleep 600", "").replace("timeoutSeconds: 120", "timeoutSeconds: 1"),
                 loggingHook("last", "SOURCE")));
 
         assertThat(status.hooks())
@@ -132,13 +132,13 @@ class RestoreHooksTest {
                         second -> assertThat(second).contains("hook typo", "db-0 has no container bd"));
         assertThat(requireNonNull(status.failure()).reason()).isEqualTo("HookFailed");
         assertThat(requireNonNull(status.failure()).message()).contains("hook slow", "timeoutSeconds");
-        assertThat(log(scenario.source, "db-0")).containsExactly("first");
+        assertThat(readHookLog(scenario.sourceNamespace, "db-0")).containsExactly("first");
     }
 
     @Test
     void failsAHookWithoutPodsButNotItsDryRun() {
         backUp(0);
-        String spec = hooks(loggingHook("a", "SOURCE")).replace("waitTimeoutSeconds: 120", "waitTimeoutSeconds: 1");
+        String spec = hooksYaml(loggingHook("a", "SOURCE")).replace("waitTimeoutSeconds: 120", "waitTimeoutSeconds: 1");
 
         Restore.Status planned = scenario.restore(spec + "dryRun: true");
         assertThat(planned.failure()).isNull();
@@ -153,37 +153,43 @@ class RestoreHooksTest {
     @Test
     void rejectsHooksOutsideTheTargetNamespacesBeforeChangingAnything() {
         backUp(0);
-        String original = MAPPED + hooks(loggingHook("a", "SOURCE"));
+        String original = NAMESPACE_MAPPING_YAML + hooksYaml(loggingHook("a", "SOURCE"));
         Restore resumed = scenario.newRestore(original + "namespaces: [SOURCE]");
         resumed.setStatus(new Restore.Status("", "run", null, null, null, null, null, null).withHooks("", List.of()));
 
         for (Restore restore : List.of(scenario.newRestore(original), resumed)) {
             assertThatThrownBy(() -> scenario.restore(restore))
-                    .hasMessageContaining("hook a: nothing is restored into namespace " + scenario.source);
+                    .hasMessageContaining("hook a: nothing is restored into namespace " + scenario.sourceNamespace);
         }
-        assertThatThrownBy(() -> scenario.restore(MAPPED + hooks(loggingHook("a", "COPY"), loggingHook("a", "COPY"))))
+        assertThatThrownBy(() -> scenario.restore(
+                        NAMESPACE_MAPPING_YAML + hooksYaml(loggingHook("a", "COPY"), loggingHook("a", "COPY"))))
                 .hasMessageContaining("two hooks are named a");
-        assertThat(client.namespaces().withName(scenario.target).get()).isNull();
+        assertThat(client.namespaces().withName(scenario.targetNamespace).get()).isNull();
     }
 
     @Test
     void countsTheBytesOfDataAndSkipsHooksIfDataFails() throws IOException {
-        backUp(1, dump("orders", List.of("sh", "-c", "cat > /tmp/orders; exit 1")), dump("unused", List.of()));
+        backUp(
+                1,
+                dumpSource("orders", List.of("sh", "-c", "cat > /tmp/orders; exit 1")),
+                dumpSource("unused", List.of()));
 
         Restore.Status status =
-                scenario.restore("conflictPolicies: {commands: Update}\n" + hooks(loggingHook("a", "SOURCE")));
+                scenario.restore("conflictPolicies: {commands: Update}\n" + hooksYaml(loggingHook("a", "SOURCE")));
 
-        assertThat(scenario.reports).extracting(Restore.Status::transfer).contains(new Transfer(6, 12L, null, null));
+        assertThat(scenario.reportedStatuses)
+                .extracting(Restore.Status::transfer)
+                .contains(new Transfer(6, 12L, null, null));
         assertThat(status.transfer()).isEqualTo(new Transfer(6, 6L, null, null));
         assertThat(status.hooks()).extracting(RestoreHooks.Status::phase).containsExactly(Phase.Skipped);
         assertThat(requireNonNull(status.failure()).message())
                 .contains("hook a was skipped", "/orders was not restored");
-        assertThat(log(scenario.source, "db-0")).isEmpty();
+        assertThat(readHookLog(scenario.sourceNamespace, "db-0")).isEmpty();
     }
 
-    private Backup.Source dump(String name, List<String> restore) {
+    private Backup.Source dumpSource(String name, List<String> restore) {
         LabelSelector pods = new LabelSelector(List.of(), Map.of("app", "db"));
-        return BackupFixtures.command(
-                new Backup.Command(name, scenario.source, pods, null, null, null, List.of("echo", "12345"), restore));
+        return BackupFixtures.commandSource(new Backup.Command(
+                name, scenario.sourceNamespace, pods, null, null, null, List.of("echo", "12345"), restore));
     }
 }

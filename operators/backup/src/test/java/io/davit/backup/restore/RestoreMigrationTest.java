@@ -25,7 +25,7 @@ import org.springframework.test.context.ContextConfiguration;
 @ContextConfiguration(classes = ClusterRestorerTest.Application.class)
 class RestoreMigrationTest {
 
-    private static final String OBJECTS = """
+    private static final String OBJECTS_MANIFEST = """
             apiVersion: apps/v1
             kind: StatefulSet
             metadata: {name: db}
@@ -56,7 +56,7 @@ class RestoreMigrationTest {
             data: {url: old}
             """;
 
-    private static final String MIGRATION = """
+    private static final String MIGRATION_SPEC_YAML = """
             namespaceMapping: {SOURCE: COPY}
             storageClassMapping: {slow: fast, tape: fast}
             imageRegistryMapping: {docker.io: mirror.example.com/hub, quay.io: mirror.example.com/quay}
@@ -79,48 +79,52 @@ class RestoreMigrationTest {
     }
 
     private void backUpObjects() {
-        scenario.cluster.apply(OBJECTS);
+        scenario.cluster.apply(OBJECTS_MANIFEST);
         scenario.backUp(List.of("statefulsets.apps", "secrets", "configmaps"));
     }
 
-    private Change change(Restore.Status status, String resource, String name) {
+    private Change findChange(Restore.Status status, String resource, String name) {
         return requireNonNull(status.changes()).stream()
-                .filter(each -> each.object().equals(resource + "/" + scenario.target + "/" + name))
+                .filter(each -> each.object().equals(resource + "/" + scenario.targetNamespace + "/" + name))
                 .findFirst()
                 .orElseThrow();
     }
 
     private ConfigMap restoredConfigMap(String name) {
-        return client.configMaps().inNamespace(scenario.target).withName(name).get();
+        return client.configMaps()
+                .inNamespace(scenario.targetNamespace)
+                .withName(name)
+                .get();
     }
 
     @Test
-    void showsEachFieldInADryRunAndThenRestoresIt() {
+    void reportsMigratedFieldsInDryRunAndAppliesOnRestore() {
         backUpObjects();
 
-        Restore.Status planned = scenario.restore(MIGRATION + "dryRun: true");
+        Restore.Status planned = scenario.restore(MIGRATION_SPEC_YAML + "dryRun: true");
 
-        assertThat(change(planned, "statefulsets.apps", "db").fields())
+        assertThat(findChange(planned, "statefulsets.apps", "db").fields())
                 .containsExactly(
                         "spec.template.spec.containers[0].image (mirror.example.com/hub/library/postgres:17, was postgres:17)",
                         "spec.template.spec.initContainers[0].image (busybox, was nothing)",
                         "spec.template.spec.initContainers[0].name (init, was nothing)",
                         "spec.volumeClaimTemplates[0].spec.storageClassName (fast, was slow)");
-        assertThat(change(planned, "secrets", "login").fields()).containsExactly("data.password");
-        assertThat(change(planned, "configmaps", "a").fields()).isNull();
+        assertThat(findChange(planned, "secrets", "login").fields()).containsExactly("data.password");
+        assertThat(findChange(planned, "configmaps", "a").fields()).isNull();
         assertThat(planned.warnings())
                 .containsExactly(
                         "storageClassMapping: tape matches nothing",
                         "imageRegistryMapping: quay.io matches nothing",
                         "patches[2] matches nothing");
-        assertThat(client.namespaces().withName(scenario.target).get()).isNull();
+        assertThat(client.namespaces().withName(scenario.targetNamespace).get()).isNull();
 
-        Restore.Status done = scenario.restore(MIGRATION);
+        Restore.Status done = scenario.restore(MIGRATION_SPEC_YAML);
 
         assertThat(done.failed()).isZero();
-        assertThat(change(done, "statefulsets.apps", "db")).isEqualTo(change(planned, "statefulsets.apps", "db"));
+        assertThat(findChange(done, "statefulsets.apps", "db"))
+                .isEqualTo(findChange(planned, "statefulsets.apps", "db"));
         var spec = scenario.cluster
-                .in(scenario.target)
+                .in(scenario.targetNamespace)
                 .get(StatefulSet.class, "db")
                 .getSpec();
         assertThat(spec.getTemplate().getSpec().getContainers().getFirst().getImage())
@@ -134,7 +138,8 @@ class RestoreMigrationTest {
 
         // The API server has added defaults to the init container, which a resumed restore must not take for a
         // conflict.
-        Restore.Status resumed = scenario.restore(MIGRATION + "conflictPolicy: Fail\nresources: [statefulsets.apps]");
+        Restore.Status resumed =
+                scenario.restore(MIGRATION_SPEC_YAML + "conflictPolicy: Fail\nresources: [statefulsets.apps]");
         assertThat(resumed.skipped()).isEqualTo(resumed.total());
     }
 
@@ -153,8 +158,8 @@ class RestoreMigrationTest {
                 """);
 
         assertThat(status.failed()).isEqualTo(2);
-        assertThat(change(status, "configmaps", "b").detail()).contains("patches[0] does not apply", "debug");
-        assertThat(change(status, "secrets", "login").detail()).contains("must not change metadata.namespace");
+        assertThat(findChange(status, "configmaps", "b").detail()).contains("patches[0] does not apply", "debug");
+        assertThat(findChange(status, "secrets", "login").detail()).contains("must not change metadata.namespace");
         assertThat(restoredConfigMap("a").getData()).containsOnlyKeys("url");
         assertThat(restoredConfigMap("b")).isNull();
         assertThat(client.secrets().inNamespace("default").withName("login").get())
@@ -167,14 +172,14 @@ class RestoreMigrationTest {
         String spec = "namespaceMapping: {SOURCE: COPY}\nobjects: [%s]";
 
         assertThatThrownBy(() -> scenario.restore(spec.formatted("configmaps/SOURCE/a, configmaps/SOURCE/c")))
-                .hasMessageContaining("objects: configmaps/%s/c is not in the backup", scenario.source);
+                .hasMessageContaining("objects: configmaps/%s/c is not in the backup", scenario.sourceNamespace);
         assertThat(restoredConfigMap("a")).isNull();
 
         assertThat(scenario.restore(spec.formatted("configmaps/SOURCE/a")).changes())
                 .extracting(Change::object, Change::action)
                 .containsExactlyInAnyOrder(
-                        tuple("namespaces/" + scenario.target, "Created"),
-                        tuple("configmaps/" + scenario.target + "/a", "Created"));
+                        tuple("namespaces/" + scenario.targetNamespace, "Created"),
+                        tuple("configmaps/" + scenario.targetNamespace + "/a", "Created"));
     }
 
     @Test
@@ -200,7 +205,7 @@ class RestoreMigrationTest {
                 kind: PersistentVolumeClaim
                 metadata: {name: orders}
                 spec: {storageClassName: %1$s, volumeName: %1$s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-                """.formatted(scenario.source));
+                """.formatted(scenario.sourceNamespace));
         PersistentVolumeClaim claim = scenario.cluster.await(
                 PersistentVolumeClaim.class,
                 "orders",
@@ -209,14 +214,14 @@ class RestoreMigrationTest {
         client.resource(claim).withTimeout(1, TimeUnit.MINUTES).delete();
         scenario.cluster.await(
                 PersistentVolume.class,
-                scenario.source,
+                scenario.sourceNamespace,
                 each -> "Released".equals(each.getStatus().getPhase()));
 
         Restore.Status status = scenario.restore("storageClassMapping: {SOURCE: SOURCE-new}");
 
         var restored =
                 scenario.cluster.get(PersistentVolumeClaim.class, "orders").getSpec();
-        assertThat(restored.getStorageClassName()).isEqualTo(scenario.source + "-new");
+        assertThat(restored.getStorageClassName()).isEqualTo(scenario.sourceNamespace + "-new");
         assertThat(restored.getVolumeName()).isNull();
         assertThat(status.warnings()).singleElement().asString().contains("empty volume", "has another StorageClass");
     }

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.BackupFixtures;
 import io.davit.backup.InMemoryRun;
-import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.content.ObjectJson;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.Change;
@@ -72,8 +72,8 @@ class RestoreSafetyTest {
 
     private InMemoryRun backUp() {
         InMemoryRun run = new InMemoryRun();
-        run.commit(new Capture(client, api)
-                .captureStandalone(BackupFixtures.backupOf(BackupFixtures.namespace(namespace)), run, any -> {})
+        run.commit(new BackupCapture(client, api)
+                .captureStandalone(BackupFixtures.backupOf(BackupFixtures.namespaceSource(namespace)), run, any -> {})
                 .metadata());
         return run;
     }
@@ -90,12 +90,12 @@ class RestoreSafetyTest {
         return status;
     }
 
-    private String mapping() {
+    private String namespaceMappingYaml() {
         return "namespaceMapping: {%1$s: %1$s-copy}".formatted(namespace);
     }
 
     /** Backs up a PVC that is bound to the PV of the namespace's name, beside a smaller PV that fits, too. */
-    private InMemoryRun backUpClaim() {
+    private InMemoryRun backUpBoundPvc() {
         for (String volume : new String[] {namespace + ": 2Gi", namespace + "-payroll: 1Gi"}) {
             cluster.apply("""
                     apiVersion: v1
@@ -115,11 +115,11 @@ class RestoreSafetyTest {
                 metadata: {name: orders}
                 spec: {storageClassName: %1$s, volumeName: %1$s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
                 """.formatted(namespace));
-        assertThat(boundVolume()).isEqualTo(namespace);
+        assertThat(awaitBoundVolumeName()).isEqualTo(namespace);
         return backUp();
     }
 
-    private String boundVolume() {
+    private String awaitBoundVolumeName() {
         return cluster.await(
                         PersistentVolumeClaim.class,
                         "orders",
@@ -128,12 +128,12 @@ class RestoreSafetyTest {
                 .getVolumeName();
     }
 
-    private void deleteClaim() {
+    private void deletePvc() {
         cluster.delete(cluster.get(PersistentVolumeClaim.class, "orders"));
-        awaitVolume("Released");
+        awaitVolumePhase("Released");
     }
 
-    private void awaitVolume(String phase) {
+    private void awaitVolumePhase(String phase) {
         client.persistentVolumes()
                 .withName(namespace)
                 .waitUntilCondition(volume -> phase.equals(volume.getStatus().getPhase()), 30, TimeUnit.SECONDS);
@@ -144,35 +144,35 @@ class RestoreSafetyTest {
                 "PATCH",
                 "/api/v1/persistentvolumes/" + namespace,
                 "application/merge-patch+json",
-                ObjectJson.readAny("{\"spec\":" + spec + "}"),
+                ObjectJson.parseNode("{\"spec\":" + spec + "}"),
                 JsonNode.class);
     }
 
     @Test
     void bindsAPvcToItsAvailablePv() {
-        InMemoryRun run = backUpClaim();
-        deleteClaim();
+        InMemoryRun run = backUpBoundPvc();
+        deletePvc();
         patchVolume("{\"claimRef\":null}");
 
         assertThat(restore(run, "").warnings()).isNull();
-        assertThat(boundVolume()).isEqualTo(namespace);
+        assertThat(awaitBoundVolumeName()).isEqualTo(namespace);
     }
 
     @Test
     void rebindsAReleasedVolume() {
-        InMemoryRun run = backUpClaim();
-        deleteClaim();
+        InMemoryRun run = backUpBoundPvc();
+        deletePvc();
 
         assertThat(restore(run, "").changes())
                 .extracting(Change::detail)
                 .contains("bound to the Released PV %s again".formatted(namespace));
-        assertThat(boundVolume()).isEqualTo(namespace);
+        assertThat(awaitBoundVolumeName()).isEqualTo(namespace);
     }
 
     @Test
     void reportsAPvcWhosePvIsBoundElsewhere() {
-        InMemoryRun run = backUpClaim();
-        deleteClaim();
+        InMemoryRun run = backUpBoundPvc();
+        deletePvc();
         patchVolume("{\"claimRef\":{\"name\":\"other\"}}");
 
         assertThat(restore(run, "").warnings())
@@ -184,13 +184,14 @@ class RestoreSafetyTest {
 
     @Test
     void aMappedPvcBindsToNoExistingPv() {
-        InMemoryRun run = backUpClaim();
+        InMemoryRun run = backUpBoundPvc();
         String path = "/api/v1/persistentvolumes/" + namespace;
         ObjectNode volume = ObjectJson.read(path, api.readBytes(path));
         volume.withObject("/metadata/labels").put("tier", "gold");
         run.add("objects/core/v1/persistentvolumes/" + namespace, ObjectJson.write(volume));
 
-        assertThat(restore(run, "conflictPolicy: Update, " + mapping()).warnings())
+        assertThat(restore(run, "conflictPolicy: Update, " + namespaceMappingYaml())
+                        .warnings())
                 .singleElement(STRING)
                 .contains("stays pending");
         PersistentVolume original =
@@ -247,14 +248,14 @@ class RestoreSafetyTest {
                 - {kind: Group, name: "system:serviceaccounts:%1$s"}
                 - {kind: User, name: "system:serviceaccount:%1$s:ci"}
                 - {kind: Group, name: "system:serviceaccounts:%1$s2"}
-                """.formatted(namespace, encode(release)));
+                """.formatted(namespace, encodeHelmRelease(release)));
         InMemoryRun run = backUp();
 
-        Restore.Status status = restore(run, mapping());
+        Restore.Status status = restore(run, namespaceMappingYaml());
 
         String target = namespace + "-copy";
         TestCluster copy = cluster.in(target);
-        JsonNode moved = decode(copy.get(Secret.class, "sh.helm.release.v1.shop.v1"));
+        JsonNode moved = decodeHelmRelease(copy.get(Secret.class, "sh.helm.release.v1.shop.v1"));
         assertThat(moved.path("namespace").asText()).isEqualTo(target);
         assertThat(moved.path("manifest").asText()).isEqualTo(manifest.formatted('"' + target + '"'));
         assertThat(moved.path("hooks")).isEmpty();
@@ -270,10 +271,12 @@ class RestoreSafetyTest {
                 .hasSize(2)
                 .anyMatch(warning -> warning.contains("ClusterRole shop"))
                 .anyMatch(warning -> warning.endsWith("original namespace in data.database"));
-        assertThat(restore(run, "conflictPolicy: Fail, " + mapping()).created()).isZero();
+        assertThat(restore(run, "conflictPolicy: Fail, " + namespaceMappingYaml())
+                        .created())
+                .isZero();
     }
 
-    private static String encode(JsonNode release) throws IOException {
+    private static String encodeHelmRelease(JsonNode release) throws IOException {
         ByteArrayOutputStream gzip = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(gzip)) {
             out.write(ObjectJson.write(release));
@@ -281,7 +284,7 @@ class RestoreSafetyTest {
         return Base64.getEncoder().encodeToString(gzip.toByteArray());
     }
 
-    private static JsonNode decode(Secret secret) throws IOException {
+    private static JsonNode decodeHelmRelease(Secret secret) throws IOException {
         byte[] gzip = Base64.getDecoder()
                 .decode(Base64.getDecoder().decode(secret.getData().get("release")));
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(gzip))) {

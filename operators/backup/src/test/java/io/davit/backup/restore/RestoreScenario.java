@@ -2,7 +2,7 @@ package io.davit.backup.restore;
 
 import io.davit.backup.BackupFixtures;
 import io.davit.backup.InMemoryRun;
-import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.BackupCapture;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.client.ClusterClient;
@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 /** A new namespace that is backed up and restored. In a spec, {@code SOURCE} and {@code COPY} stand for namespaces. */
 final class RestoreScenario {
 
-    final String source;
-    final String target;
+    final String sourceNamespace;
+    final String targetNamespace;
     final TestCluster cluster;
     final InMemoryRun run = new InMemoryRun();
-    final List<Restore.Status> reports = new CopyOnWriteArrayList<>();
+    final List<Restore.Status> reportedStatuses = new CopyOnWriteArrayList<>();
 
     private final KubernetesClient client;
     private final ClusterClient api;
@@ -31,7 +31,7 @@ final class RestoreScenario {
     RestoreScenario(TestCluster testCluster, KubernetesClient client) {
         this.client = client;
         api = ClusterClient.of(client, Duration.ofMinutes(1));
-        source = client.resource(new NamespaceBuilder()
+        sourceNamespace = client.resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withGenerateName("scenario-")
                         .endMetadata()
@@ -39,18 +39,19 @@ final class RestoreScenario {
                 .create()
                 .getMetadata()
                 .getName();
-        target = source + "-copy";
-        cluster = testCluster.in(source);
+        targetNamespace = sourceNamespace + "-copy";
+        cluster = testCluster.in(sourceNamespace);
         cluster.await(ServiceAccount.class, "default", _ -> true);
     }
 
     /** Backs up the given resources of the namespace, and application data. */
     void backUp(List<String> resources, Backup.Source... data) {
-        Backup.Source objects = new Backup.Source(List.of(source), false, null, resources, null, null, null);
+        Backup.Source objects = new Backup.Source(List.of(sourceNamespace), false, null, resources, null, null, null);
         Backup backup = BackupFixtures.backupOf(
                 Stream.concat(Stream.of(objects), Stream.of(data)).toArray(Backup.Source[]::new));
-        run.commit(
-                new Capture(client, api).captureStandalone(backup, run, _ -> {}).metadata());
+        run.commit(new BackupCapture(client, api)
+                .captureStandalone(backup, run, _ -> {})
+                .metadata());
     }
 
     Restore newRestore(String spec) {
@@ -59,8 +60,8 @@ final class RestoreScenario {
                 .unmarshal(
                         "apiVersion: davit.io/v1\nkind: Restore\nmetadata: {name: back, namespace: default}\nspec:\n"
                                 + ("backup: nightly\n" + spec)
-                                        .replace("SOURCE", source)
-                                        .replace("COPY", target)
+                                        .replace("SOURCE", sourceNamespace)
+                                        .replace("COPY", targetNamespace)
                                         .indent(2),
                         Restore.class);
     }
@@ -70,6 +71,6 @@ final class RestoreScenario {
     }
 
     Restore.Status restore(Restore restore) {
-        return new ClusterRestorer(client, api).restore(restore, run, reports::add);
+        return new ClusterRestorer(client, api).restore(restore, run, reportedStatuses::add);
     }
 }

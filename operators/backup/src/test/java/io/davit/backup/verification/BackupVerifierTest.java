@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.BackupFixtures;
 import io.davit.backup.InMemoryRun;
-import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.operator.client.ClusterClient;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class BackupVerifierTest {
 
-    private static final String OBJECTS = """
+    private static final String OBJECTS_JSON = """
             {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop"}}
             {"apiVersion":"v1","kind":"ServiceAccount","metadata":{"name":"web","namespace":"shop"}}
             {"apiVersion":"v1","kind":"LimitRange","metadata":{"name":"small","namespace":"shop"},
@@ -82,11 +82,11 @@ class BackupVerifierTest {
         try (KubernetesClient client =
                 Connections.clientBuilder(davit.running().config("admin"), json).build()) {
             ClusterClient api = ClusterClient.of(client, Duration.ofMinutes(1));
-            for (String object : OBJECTS.split("\n(?=\\{)")) {
-                create(api, ObjectJson.readAny(object));
+            for (String object : OBJECTS_JSON.split("\n(?=\\{)")) {
+                create(api, ObjectJson.parseNode(object));
             }
-            run.commit(new Capture(client, api)
-                    .captureStandalone(BackupFixtures.backupOf(BackupFixtures.cluster()), run, any -> {})
+            run.commit(new BackupCapture(client, api)
+                    .captureStandalone(BackupFixtures.backupOf(BackupFixtures.clusterSource()), run, any -> {})
                     .metadata());
         }
     }
@@ -168,7 +168,7 @@ class BackupVerifierTest {
              "metadata":{"creationTimestamp":null,"labels":{"app":"web"}},"spec":{"containers":[{"name":"web","image":"nginx"}]}}}}
             """;
 
-    private static final String STRICTER_SCHEMA = """
+    private static final String SCHEMA_VIOLATING_OBJECTS = """
             apiextensions.k8s.io/v1/customresourcedefinitions/pools.example.org {"kind":"CustomResourceDefinition","spec":{
              "group":"example.org","scope":"Namespaced","names":{"plural":"pools","kind":"Pool"},"versions":[{"name":"v1",
               "served":true,"storage":true,"schema":{"openAPIV3Schema":{"type":"object",
@@ -184,8 +184,9 @@ class BackupVerifierTest {
         InMemoryRun created = new InMemoryRun();
         for (String object : objects.split("\n(?=[a-z])", -1)) {
             String[] parts = object.split(" ", 2);
-            ObjectPath path = ObjectPath.parse(ObjectPath.ROOT + parts[0]).orElseThrow();
-            ObjectNode json = (ObjectNode) ObjectJson.readAny(parts[1]);
+            ObjectPath path =
+                    ObjectPath.parse(ObjectPath.ROOT_PREFIX + parts[0]).orElseThrow();
+            ObjectNode json = (ObjectNode) ObjectJson.parseNode(parts[1]);
             json.put("apiVersion", path.apiVersion()).withObject("/metadata").put("name", path.name());
             created.add(path.path(), ObjectJson.write(json));
         }
@@ -202,7 +203,7 @@ class BackupVerifierTest {
 
     @Test
     void reportsUnrestorableObjectsAndKeepsTheRunUsable(@TempDir Path directory) {
-        InMemoryRun objects = runOf(STRICTER_SCHEMA);
+        InMemoryRun objects = runOf(SCHEMA_VIOLATING_OBJECTS);
         Verification verification = new BackupVerifier().verify(objects);
 
         assertThat(verification.passed()).isTrue();
@@ -226,13 +227,13 @@ class BackupVerifierTest {
                 writer.commit(objects.run().metadata());
             }
             repository.recordVerification(objects.id(), verification);
-            assertThat(repository.run(objects.id()).orElseThrow().verification())
+            assertThat(repository.findRun(objects.id()).orElseThrow().verification())
                     .contains(verification);
         }
     }
 
     @Test
-    void aFlippedBitInTheRepositoryFailsTheRun(@TempDir Path directory) throws IOException {
+    void failsVerificationOnFlippedBitInRepository(@TempDir Path directory) throws IOException {
         RunId id = new RunId("shop/nightly", "nightly-1");
         KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
         try (Repository repository = Repository.open(new FileBlobStore(directory), key, InstantSource.system())) {
@@ -240,7 +241,7 @@ class BackupVerifierTest {
                 run.paths().forEach(path -> writer.add(path, run.get(path)));
                 writer.commit(run.run().metadata());
             }
-            try (RunReader reader = repository.read(id)) {
+            try (RunReader reader = repository.openRun(id)) {
                 assertThat(new BackupVerifier().verify(reader).message()).endsWith("objects were restored unchanged");
             }
         }
@@ -251,7 +252,7 @@ class BackupVerifierTest {
 
         try (Repository repository =
                         Repository.openExisting(new FileBlobStore(directory), key, InstantSource.system());
-                RunReader reader = repository.read(id)) {
+                RunReader reader = repository.openRun(id)) {
             Verification verification = new BackupVerifier().verify(reader);
             assertThat(verification.passed()).isFalse();
             assertThat(verification.message()).contains(largest.getFileName().toString());

@@ -17,7 +17,7 @@ final class Assets {
 
     private static final String RESOURCE_ROOT = "io/davit/console/";
     private static final String LIBRARY_PREFIX = "lib/";
-    private static final Pattern NAME_PATTERN = Pattern.compile("([a-z]+/)?[a-z-]+\\.(html|js|css|svg)");
+    private static final Pattern ASSET_NAME_PATTERN = Pattern.compile("([a-z]+/)?[a-z-]+\\.(html|js|css|svg)");
 
     private static final Map<String, String> CONTENT_TYPES = Map.of(
             "html", "text/html; charset=utf-8",
@@ -36,7 +36,7 @@ final class Assets {
 
         private Asset(String name, byte[] content) {
             this.contentType = CONTENT_TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "");
-            this.etag = "W/\"" + RandomSecrets.digest(content).substring(0, 20) + "\"";
+            this.etag = "W/\"" + RandomSecrets.sha256Hex(content).substring(0, 20) + "\"";
             this.uncompressed = content;
             this.gzipped = gzip(content);
         }
@@ -44,7 +44,7 @@ final class Assets {
 
     /** Finds a file by its relative path, such as {@code views/list.js}. */
     Optional<Asset> find(String name) {
-        if (!NAME_PATTERN.matcher(name).matches()) {
+        if (!ASSET_NAME_PATTERN.matcher(name).matches()) {
             return Optional.empty();
         }
         return Optional.ofNullable(cache.computeIfAbsent(
@@ -64,12 +64,12 @@ final class Assets {
                 .map(line -> line.split(" "))
                 .filter(words -> words[0].equals(name))
                 .findFirst()
-                .map(words -> rewriteForCsp(readVerified(words[2], words[1])));
+                .map(words -> rewriteForCsp(readVerifiedResource(words[2], words[1])));
     }
 
-    private static byte[] readVerified(String resource, String checksum) {
+    private static byte[] readVerifiedResource(String resource, String checksum) {
         return readResource(resource)
-                .filter(content -> RandomSecrets.digest(content).equals(checksum))
+                .filter(content -> RandomSecrets.sha256Hex(content).equals(checksum))
                 .orElseThrow(() ->
                         new IllegalStateException(resource + " is missing, or its checksum is not in libraries.lock"));
     }

@@ -2,7 +2,7 @@ package io.davit.console;
 
 import io.davit.apiserver.security.Frontend.Visit;
 import io.davit.apiserver.status.Statuses;
-import io.davit.console.Upstream.Access;
+import io.davit.console.Upstream.RequestCredentials;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -37,24 +37,24 @@ import reactor.netty.transport.ProxyProvider;
  */
 final class ClusterProxy implements AutoCloseable {
 
-    private static final List<String> REQUEST_HEADERS = List.of("Accept", "Content-Type", "Content-Length");
-    private static final List<String> RESPONSE_HEADERS = List.of("Content-Type", "Warning", "Retry-After");
+    private static final List<String> FORWARDED_REQUEST_HEADERS = List.of("Accept", "Content-Type", "Content-Length");
+    private static final List<String> FORWARDED_RESPONSE_HEADERS = List.of("Content-Type", "Warning", "Retry-After");
     private static final int MAX_FRAME_BYTES = 1 << 20;
 
     private final Upstream upstream;
     private final HttpClient baseClient;
-    private final ConnectionProvider connections = ConnectionProvider.builder("davit-console")
+    private final ConnectionProvider connectionProvider = ConnectionProvider.builder("davit-console")
             .maxConnections(200)
             .maxIdleTime(Duration.ofSeconds(30))
             .build();
 
-    private @Nullable SSLContext tls;
+    private @Nullable SSLContext currentSslContext;
     private HttpClient client;
 
     ClusterProxy(Upstream upstream) {
         this.upstream = upstream;
-        URI proxy = upstream.proxy();
-        HttpClient direct = HttpClient.create(connections);
+        URI proxy = upstream.proxyUrl();
+        HttpClient direct = HttpClient.create(connectionProvider);
         this.baseClient = proxy == null ? direct : direct.proxy(spec -> configureProxy(proxy, spec));
         this.client = baseClient;
     }
@@ -84,7 +84,7 @@ final class ClusterProxy implements AutoCloseable {
     Mono<Void> forward(Visit visit, String token) {
         // any other target could extend the cluster's host name
         if (!visit.target().startsWith("/")) {
-            return Responses.reject(visit, Statuses.pathNotFound());
+            return Responses.sendError(visit, Statuses.pathNotFound());
         }
         String url = upstream.server() + visit.target();
         return tryForward(visit, url, token, visit.request().method().equals(HttpMethod.GET))
@@ -93,14 +93,15 @@ final class ClusterProxy implements AutoCloseable {
 
     private Mono<Void> tryForward(Visit visit, String url, String token, boolean retryOnUnauthorized) {
         boolean isSocket = visit.request().requestHeaders().contains(HttpHeaderNames.UPGRADE, "websocket", true);
-        return ConsoleRoutes.runBlocking(() ->
-                        token.isEmpty() ? upstream.access() : upstream.access().withToken(token))
+        return ConsoleRoutes.runBlocking(() -> token.isEmpty()
+                        ? upstream.credentials()
+                        : upstream.credentials().withToken(token))
                 .flatMap(access -> isSocket
                         ? proxyWebSocket(authorizedClient(access), visit, url)
                         : proxyHttpRequest(access, visit, url, token, retryOnUnauthorized));
     }
 
-    private HttpClient authorizedClient(Access access) {
+    private HttpClient authorizedClient(RequestCredentials access) {
         return clientFor(access.tls()).headers(headers -> {
             headers.set(HttpHeaderNames.USER_AGENT, "davit-console");
             access.headers().forEach(headers::set);
@@ -109,8 +110,8 @@ final class ClusterProxy implements AutoCloseable {
 
     /** Reuses the client, and so its connections, until the client certificate changes. */
     private synchronized HttpClient clientFor(@Nullable SSLContext sslContext) {
-        if (!Objects.equals(sslContext, tls)) {
-            tls = sslContext;
+        if (!Objects.equals(sslContext, currentSslContext)) {
+            currentSslContext = sslContext;
             client = sslContext == null ? baseClient : withTls(baseClient, sslContext);
         }
         return client;
@@ -118,10 +119,10 @@ final class ClusterProxy implements AutoCloseable {
 
     /** @param retryOnUnauthorized whether to send the request again with refreshed credentials after a 401 response */
     private Mono<Void> proxyHttpRequest(
-            Access access, Visit visit, String url, String token, boolean retryOnUnauthorized) {
+            RequestCredentials access, Visit visit, String url, String token, boolean retryOnUnauthorized) {
         HttpServerRequest request = visit.request();
         HttpClient.RequestSender sender = authorizedClient(access)
-                .headers(headers -> copyHeaders(REQUEST_HEADERS, request.requestHeaders(), headers))
+                .headers(headers -> copyHeaders(FORWARDED_REQUEST_HEADERS, request.requestHeaders(), headers))
                 .request(request.method())
                 .uri(url);
         return (request.method().equals(HttpMethod.GET)
@@ -135,7 +136,7 @@ final class ClusterProxy implements AutoCloseable {
                         }
                     }
                     copyHeaders(
-                            RESPONSE_HEADERS,
+                            FORWARDED_RESPONSE_HEADERS,
                             response.responseHeaders(),
                             visit.response().responseHeaders());
                     return visit.response()
@@ -167,13 +168,14 @@ final class ClusterProxy implements AutoCloseable {
         Sinks.Empty<Void> closed = Sinks.empty();
         return visit.response()
                 .sendWebsocket(
-                        (fromPage, toPage) -> Mono.firstWithSignal(pipe(fromCluster, toPage), pipe(fromPage, toCluster))
+                        (fromPage, toPage) -> Mono.firstWithSignal(
+                                        relayFrames(fromCluster, toPage), relayFrames(fromPage, toCluster))
                                 .doFinally(unused -> closed.tryEmitEmpty()),
                         WebsocketServerSpec.builder().protocols(protocol).build())
                 .then(closed.asMono());
     }
 
-    private static Mono<Void> pipe(WebsocketInbound from, WebsocketOutbound to) {
+    private static Mono<Void> relayFrames(WebsocketInbound from, WebsocketOutbound to) {
         return to.sendObject(
                         from.aggregateFrames(MAX_FRAME_BYTES).receive().retain().map(BinaryWebSocketFrame::new))
                 .then();
@@ -183,7 +185,7 @@ final class ClusterProxy implements AutoCloseable {
         if (visit.response().hasSentHeaders()) {
             return Mono.empty();
         }
-        return Responses.reject(
+        return Responses.sendError(
                 visit,
                 new ApiException(
                         Reason.SERVICE_UNAVAILABLE, "cannot reach " + upstream.server() + ": " + failure.getMessage()));
@@ -195,6 +197,6 @@ final class ClusterProxy implements AutoCloseable {
 
     @Override
     public void close() {
-        connections.dispose();
+        connectionProvider.dispose();
     }
 }

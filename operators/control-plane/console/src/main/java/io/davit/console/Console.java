@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Console implements Frontend, Authenticator {
 
-    public static final String PATH = ConsoleRoutes.ROOT;
+    public static final String PATH = ConsoleRoutes.ROOT_PATH;
 
     /**
      * The path to which an authenticated client POSTs for a one-time {@code code} that signs a browser in as that
@@ -48,7 +48,7 @@ public final class Console implements Frontend, Authenticator {
     public static DavitServerOptions addTo(
             DavitServerOptions options, QueryHandler queryHandler, @Nullable IdentityProvider provider) {
         // A new CA invalidates all client certificates, so it must also end the sessions that they started.
-        String clusterId = RandomSecrets.digest(
+        String clusterId = RandomSecrets.sha256Hex(
                 options.keyring().authority().getPublicKey().getEncoded());
         Console console =
                 new Console(queryHandler, provider, new ConsoleStorage(options.store(), clusterId, options.clock()));
@@ -71,20 +71,20 @@ public final class Console implements Frontend, Authenticator {
         }
         // keeps nginx from buffering watches and logs
         visit.response().header("X-Accel-Buffering", "no");
-        return routes.authorize(visit, secret.get())
+        return routes.applySessionToken(visit, secret.get())
                 .switchIfEmpty(Mono.error(Statuses::unauthorized))
                 .then();
     }
 
     @Override
     public boolean waits(Credentials credentials) {
-        return Sessions.isSecret(credentials.token());
+        return SessionManager.isSessionSecret(credentials.token());
     }
 
     /** Authenticates sessions that have no token, such as those of a client certificate. */
     @Override
     public @Nullable Identity identify(Credentials credentials) {
-        if (!Sessions.isSecret(credentials.token())) {
+        if (!SessionManager.isSessionSecret(credentials.token())) {
             return null;
         }
         return routes.sessions()
@@ -97,12 +97,12 @@ public final class Console implements Frontend, Authenticator {
     private record EmbeddedHost(QueryHandler queryHandler) implements ConsoleRoutes.Host {
 
         @Override
-        public ObjectNode describe() {
+        public ObjectNode describeConsole() {
             return Json.object().put("local", false);
         }
 
         @Override
-        public Mono<Visitor> sessionUser(Visit visit, Visitor ofSession) {
+        public Mono<Visitor> findSessionUser(Visit visit, Visitor sessionVisitor) {
             return visit.visitor();
         }
 

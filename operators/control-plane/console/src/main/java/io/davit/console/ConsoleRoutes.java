@@ -22,18 +22,18 @@ import tools.jackson.databind.node.ObjectNode;
 /** Routes the requests under {@code /console/}, both on the API server's port and on a standalone port. */
 final class ConsoleRoutes {
 
-    static final String ROOT = "/console/";
+    static final String ROOT_PATH = "/console/";
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleRoutes.class);
     private static final String CODE_HEADER = "Davit-Console-Code";
-    private static final String QUERY_PATH = "ask/";
+    private static final String QUERY_PATH_PREFIX = "ask/";
 
     /** Console queries bypass API Priority and Fairness, so they have their own concurrency limit. */
     private static final int MAX_CONCURRENT_QUERIES = 8;
 
     private final Assets assets = new Assets();
     private final Semaphore queryPermits = new Semaphore(MAX_CONCURRENT_QUERIES);
-    private final Sessions sessions;
+    private final SessionManager sessions;
     private final ExpiringSecretStore signInCodes;
     private final Host host;
     private final Optional<LoginRoutes> loginRoutes;
@@ -42,10 +42,10 @@ final class ConsoleRoutes {
     interface Host extends QueryHandler {
 
         /** Returns the information that the page needs before sign-in. */
-        ObjectNode describe();
+        ObjectNode describeConsole();
 
         /** Returns the user of the request's valid session. */
-        Mono<Visitor> sessionUser(Visit visit, Visitor ofSession);
+        Mono<Visitor> findSessionUser(Visit visit, Visitor sessionVisitor);
 
         default void onCodeRedeemed() {}
     }
@@ -57,19 +57,19 @@ final class ConsoleRoutes {
             Duration codeLifetime,
             ConsoleStorage storage) {
         this.host = host;
-        this.sessions = new Sessions(storage, provider, secure);
+        this.sessions = new SessionManager(storage, provider, secure);
         this.loginRoutes = Optional.ofNullable(provider).map(each -> new LoginRoutes(each, sessions, storage, secure));
         this.signInCodes = new ExpiringSecretStore(storage, "codes", codeLifetime);
     }
 
-    Sessions sessions() {
+    SessionManager sessions() {
         return sessions;
     }
 
     /** Returns a one-time code that signs a browser in as this user. Blocks. */
-    String newCode(Visitor visitor) {
+    String createSignInCode(Visitor visitor) {
         String code = RandomSecrets.newCode();
-        signInCodes.add(RandomSecrets.normalize(code), Session.of(visitor));
+        signInCodes.add(RandomSecrets.normalizeCode(code), Session.of(visitor));
         return code;
     }
 
@@ -78,10 +78,10 @@ final class ConsoleRoutes {
     Mono<Void> handle(Visit visit) {
         String target = visit.target();
         if (CsrfCheck.isForbidden(visit.request())) {
-            return Responses.reject(visit, new ApiException(Reason.FORBIDDEN, "cross-site requests are forbidden"));
+            return Responses.sendError(visit, new ApiException(Reason.FORBIDDEN, "cross-site requests are forbidden"));
         }
-        if (!target.startsWith(ROOT)) {
-            return target.equals("/console") ? Responses.redirect(visit, ROOT) : null;
+        if (!target.startsWith(ROOT_PATH)) {
+            return target.equals("/console") ? Responses.redirect(visit, ROOT_PATH) : null;
         }
         return Mono.defer(() -> route(visit)).onErrorResume(failure -> reject(visit, failure));
     }
@@ -92,7 +92,7 @@ final class ConsoleRoutes {
      *
      * @return the session's user; empty if the session does not exist
      */
-    Mono<Visitor> authorize(Visit visit, String secret) {
+    Mono<Visitor> applySessionToken(Visit visit, String secret) {
         return runBlocking(() -> sessions.findUser(secret))
                 .flatMap(Mono::justOrEmpty)
                 .doOnNext(user -> visit.request()
@@ -103,29 +103,30 @@ final class ConsoleRoutes {
     }
 
     private Mono<Void> route(Visit visit) {
-        String[] parts = visit.target().substring(ROOT.length()).split("\\?", 2);
+        String[] parts = visit.target().substring(ROOT_PATH.length()).split("\\?", 2);
         String name = parts[0];
         Query query = Query.parse(parts.length > 1 ? parts[1] : "");
         String method = visit.request().method().name();
-        if (method.equals("GET") && name.startsWith(QUERY_PATH)) {
-            return handleQuery(visit, name.substring(QUERY_PATH.length()), query);
+        if (method.equals("GET") && name.startsWith(QUERY_PATH_PREFIX)) {
+            return handleQuery(visit, name.substring(QUERY_PATH_PREFIX.length()), query);
         }
         return switch (method + " " + name) {
             case "GET session" ->
-                sessionUser(visit)
+                findSessionUser(visit)
                         .hasElement()
                         // A session outlasts an outage of its provider, and the page shows the error of each request.
                         .onErrorReturn(
                                 failure ->
                                         failure instanceof ApiException e && e.reason() == Reason.SERVICE_UNAVAILABLE,
                                 true)
-                        .flatMap(known -> Responses.sendJson(visit, describe().put("signedIn", known)));
+                        .flatMap(signedIn ->
+                                Responses.sendJson(visit, describeConsole().put("signedIn", signedIn)));
             case "POST session" -> signIn(visit);
             case "DELETE session" -> signOut(visit);
             case "POST login" ->
                 loginRoutes
                         .orElseThrow(Statuses::pathNotFound)
-                        .start(visit, query.booleanValue("silent"))
+                        .startLogin(visit, query.booleanValue("silent"))
                         .flatMap(next -> Responses.sendJson(visit, next));
             case "POST " + LoginRoutes.CALLBACK_PATH ->
                 loginRoutes
@@ -145,22 +146,22 @@ final class ConsoleRoutes {
         };
     }
 
-    private ObjectNode describe() {
-        ObjectNode description = host.describe();
+    private ObjectNode describeConsole() {
+        ObjectNode description = host.describeConsole();
         loginRoutes.ifPresent(each -> description.put("provider", each.providerName()));
         return description;
     }
 
     private Mono<Void> signIn(Visit visit) {
         String code = visit.request().requestHeaders().get(CODE_HEADER);
-        return (code == null ? authenticate(visit).map(Session::of) : runBlocking(() -> redeem(code)))
+        return (code == null ? authenticate(visit).map(Session::of) : runBlocking(() -> redeemCode(code)))
                 .flatMap(session -> runBlocking(() -> sessions.create(visit, session)))
                 .flatMap(session -> Responses.sendJson(visit, session));
     }
 
-    private Session redeem(String code) {
+    private Session redeemCode(String code) {
         Session session = signInCodes
-                .consume(RandomSecrets.normalize(code))
+                .consume(RandomSecrets.normalizeCode(code))
                 .orElseThrow(
                         () -> new ApiException(Reason.UNAUTHORIZED, "the code is invalid, already used or expired"));
         host.onCodeRedeemed();
@@ -179,7 +180,7 @@ final class ConsoleRoutes {
 
     private Mono<Void> issueCode(Visit visit) {
         return authenticate(visit)
-                .flatMap(visitor -> runBlocking(() -> newCode(visitor)))
+                .flatMap(visitor -> runBlocking(() -> createSignInCode(visitor)))
                 .flatMap(code -> Responses.sendJson(visit, Json.object().put("code", code)));
     }
 
@@ -189,19 +190,19 @@ final class ConsoleRoutes {
      */
     private Mono<Visitor> authenticate(Visit visit) {
         return visit.visitor()
-                .filter(visitor -> !Sessions.isSecret(visitor.token()))
+                .filter(visitor -> !SessionManager.isSessionSecret(visitor.token()))
                 .switchIfEmpty(Mono.error(Statuses::unauthorized));
     }
 
     /** Returns the session's user; empty if there is no session or the token that created it is no longer valid. */
-    Mono<Visitor> sessionUser(Visit visit) {
+    Mono<Visitor> findSessionUser(Visit visit) {
         return sessions.extractSecret(visit)
-                .map(secret -> authorize(visit, secret).flatMap(user -> host.sessionUser(visit, user)))
+                .map(secret -> applySessionToken(visit, secret).flatMap(user -> host.findSessionUser(visit, user)))
                 .orElseGet(Mono::empty);
     }
 
     private Mono<Void> handleQuery(Visit visit, String topic, Query query) {
-        return sessionUser(visit)
+        return findSessionUser(visit)
                 .switchIfEmpty(Mono.error(Statuses::unauthorized))
                 .flatMap(visitor -> runWithPermit(queryPermits, () -> host.handle(topic, query, visitor)))
                 .flatMap(response -> Responses.sendJson(visit, response));
@@ -234,6 +235,6 @@ final class ConsoleRoutes {
         if (!(failure instanceof ApiException)) {
             LOG.error("console request failed", failure);
         }
-        return Responses.reject(visit, Statuses.toApiException(failure));
+        return Responses.sendError(visit, Statuses.toApiException(failure));
     }
 }

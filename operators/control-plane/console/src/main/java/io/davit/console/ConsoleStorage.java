@@ -11,5 +11,5 @@ import java.time.Clock;
 record ConsoleStorage(Store store, String clusterId, Clock clock) {
 
     /** No API resource has this prefix. */
-    static final String PREFIX = "/registry/davit/console/";
+    static final String KEY_PREFIX = "/registry/davit/console/";
 }

@@ -22,11 +22,11 @@ import tools.jackson.databind.JsonNode;
  */
 final class ExpiringSecretStore {
 
-    static final int MAX_PER_USER = 32;
+    static final int MAX_SECRETS_PER_USER = 32;
 
     private final Store store;
     private final String clusterId;
-    private final String prefix;
+    private final String keyPrefix;
     private final Duration lifetime;
     private final Clock clock;
 
@@ -36,13 +36,13 @@ final class ExpiringSecretStore {
     ExpiringSecretStore(ConsoleStorage storage, String name, Duration lifetime) {
         this.store = storage.store();
         this.clusterId = storage.clusterId();
-        this.prefix = ConsoleStorage.PREFIX + name + "/";
+        this.keyPrefix = ConsoleStorage.KEY_PREFIX + name + "/";
         this.lifetime = lifetime;
         this.clock = storage.clock();
     }
 
     void add(String secret, Session session) {
-        evict(user(session));
+        evict(userDigest(session));
         Instant end = clock.instant().plus(lifetime);
         Instant notAfter = session.visitor().notAfter();
         write(secret, session, notAfter.isBefore(end) ? notAfter : end, 0);
@@ -53,15 +53,15 @@ final class ExpiringSecretStore {
             JsonNode value = Json.parse(entry.value());
             return encryptor(secret)
                     .decrypt(value.path("session").asString(""), Session.class)
-                    .map(session -> new StoredSession(session, expiry(value), entry.modRevision()))
+                    .map(session -> new StoredSession(session, parseExpiry(value), entry.modRevision()))
                     .filter(stored -> !stored.expiry().isBefore(clock.instant()));
         });
     }
 
     /** Replaces a session. Returns empty if it has changed or ended since it was read. */
-    Optional<StoredSession> replace(String secret, StoredSession read, Session session) {
-        return write(secret, session, read.expiry(), read.revision()) instanceof Outcome.Committed committed
-                ? Optional.of(new StoredSession(session, read.expiry(), committed.revision()))
+    Optional<StoredSession> replace(String secret, StoredSession previous, Session session) {
+        return write(secret, session, previous.expiry(), previous.revision()) instanceof Outcome.Committed committed
+                ? Optional.of(new StoredSession(session, previous.expiry(), committed.revision()))
                 : Optional.empty();
     }
 
@@ -79,7 +79,7 @@ final class ExpiringSecretStore {
 
     private Outcome write(String secret, Session session, Instant expiry, long revision) {
         JsonNode value = Json.object()
-                .put("user", user(session))
+                .put("user", userDigest(session))
                 .put("expiry", expiry.toEpochMilli())
                 .put("session", encryptor(secret).encrypt(session));
         return store.compareAndSet(storageKey(secret), revision, Json.bytes(value));
@@ -87,31 +87,32 @@ final class ExpiringSecretStore {
 
     /** Deletes all expired secrets, and enough of the user's own to leave space for another. */
     private void evict(String user) {
-        List<Entry> newestFirst = new ArrayList<>(store.list(prefix, null, 0, 0).entries());
+        List<Entry> newestFirst =
+                new ArrayList<>(store.list(keyPrefix, null, 0, 0).entries());
         newestFirst.sort(Comparator.comparingLong(Entry::createRevision).reversed());
         int count = 0;
         for (Entry entry : newestFirst) {
             JsonNode value = Json.parse(entry.value());
-            if (expiry(value).isBefore(clock.instant())
-                    || (value.path("user").asString("").equals(user) && ++count >= MAX_PER_USER)) {
+            if (parseExpiry(value).isBefore(clock.instant())
+                    || (value.path("user").asString("").equals(user) && ++count >= MAX_SECRETS_PER_USER)) {
                 store.compareAndSet(entry.key(), entry.modRevision(), null);
             }
         }
     }
 
     private String storageKey(String secret) {
-        return prefix + RandomSecrets.digest(secret);
+        return keyPrefix + RandomSecrets.sha256Hex(secret);
     }
 
     private JsonEncryptor encryptor(String secret) {
         return new JsonEncryptor(clusterId + secret);
     }
 
-    private static Instant expiry(JsonNode value) {
+    private static Instant parseExpiry(JsonNode value) {
         return Instant.ofEpochMilli(value.path("expiry").asLong(0));
     }
 
-    private static String user(Session session) {
-        return RandomSecrets.digest(session.visitor().caller().name());
+    private static String userDigest(Session session) {
+        return RandomSecrets.sha256Hex(session.visitor().caller().name());
     }
 }

@@ -21,18 +21,18 @@ public interface IdentityProvider {
      *
      * @param silent whether the provider must fail instead of prompting the user
      */
-    Redirect start(String redirectUri, boolean silent);
+    Redirect startLogin(String redirectUri, boolean silent);
 
     /**
      * Completes a login, or starts another attempt.
      *
-     * @param pending as returned by {@link #start} for the same browser
+     * @param pending as returned by {@link #startLogin} for the same browser
      * @param response the query that the provider added to the redirect URI
      */
-    Step completeLogin(String pending, Query response);
+    LoginStep completeLogin(String pending, Query response);
 
     /** Verifies the ID token and returns its user. */
-    Caller user(Tokens tokens);
+    Caller authenticate(Tokens tokens);
 
     /** Redeems the refresh token, which may be valid only once. */
     Tokens refresh(Tokens tokens);
@@ -48,14 +48,14 @@ public interface IdentityProvider {
     Optional<String> logoutUrl(Tokens tokens, String returnUri);
 
     /** The progress of a login. */
-    sealed interface Step {}
+    sealed interface LoginStep {}
 
     /**
      * The browser has to visit the provider.
      *
      * @param pending the secrets that are needed when it returns
      */
-    record Redirect(String location, String pending) implements Step {}
+    record Redirect(String location, String pending) implements LoginStep {}
 
     /**
      * A completed login.
@@ -63,7 +63,7 @@ public interface IdentityProvider {
      * @param expiry that of the ID token
      * @param refreshToken empty if the provider issued none
      */
-    record Tokens(String subject, String idToken, Instant expiry, String refreshToken) implements Step {
+    record Tokens(String subject, String idToken, Instant expiry, String refreshToken) implements LoginStep {
 
         /** Omits the tokens. */
         @Override

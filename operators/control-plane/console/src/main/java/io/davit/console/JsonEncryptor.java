@@ -20,7 +20,7 @@ final class JsonEncryptor {
 
     /** @param secret random, so that a single hash suffices to derive the key */
     JsonEncryptor(String secret) {
-        this.key = HexFormat.of().parseHex(RandomSecrets.digest("encryption:" + secret));
+        this.key = HexFormat.of().parseHex(RandomSecrets.sha256Hex("encryption:" + secret));
     }
 
     String encrypt(Object value) {

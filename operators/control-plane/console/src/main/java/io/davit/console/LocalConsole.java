@@ -33,13 +33,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class LocalConsole implements AutoCloseable {
 
-    private static final String LOOPBACK = "127.0.0.1";
-    private static final Visitor OWNER = new Visitor(Caller.of("kubeconfig"), "", Instant.MAX);
+    private static final String LOOPBACK_ADDRESS = "127.0.0.1";
+    private static final Visitor KUBECONFIG_USER = new Visitor(Caller.of("kubeconfig"), "", Instant.MAX);
 
     /** Only one sign-in code exists at a time, printed on the user's terminal. It is valid until used. */
     private static final Duration CODE_LIFETIME = Duration.ofDays(365);
 
-    private final Store sessions = MemoryStore.create();
+    private final Store sessionStore = MemoryStore.create();
     private final ConsoleRoutes routes;
     private final ClusterProxy clusterProxy;
     private final DisposableServer server;
@@ -51,12 +51,12 @@ public final class LocalConsole implements AutoCloseable {
      * @param tls null for plain HTTP
      * @param token called for each request and may block; returns an empty string if there is no token
      */
-    public record Cluster(URI server, @Nullable SSLContext tls, Supplier<String> token) implements Upstream {
+    public record DirectUpstream(URI server, @Nullable SSLContext tls, Supplier<String> token) implements Upstream {
 
         @Override
-        public Access access() {
+        public RequestCredentials credentials() {
             String now = token.get();
-            return new Access(
+            return new RequestCredentials(
                     tls, now.isEmpty() ? Map.of() : Map.of("Authorization", List.of("Bearer " + now)), () -> {});
         }
     }
@@ -79,11 +79,11 @@ public final class LocalConsole implements AutoCloseable {
             @Nullable IdentityProvider provider) {
         this.onNewCode = onNewCode;
         String id = port == 0 ? RandomSecrets.newToken() : Integer.toString(port);
-        ConsoleStorage storage = new ConsoleStorage(sessions, RandomSecrets.digest(id), Clock.systemUTC());
+        ConsoleStorage storage = new ConsoleStorage(sessionStore, RandomSecrets.sha256Hex(id), Clock.systemUTC());
         this.routes = new ConsoleRoutes(new LoopbackHost(queryHandler), provider, false, CODE_LIFETIME, storage);
         this.clusterProxy = new ClusterProxy(cluster);
         this.server = HttpServer.create()
-                .host(LOOPBACK)
+                .host(LOOPBACK_ADDRESS)
                 .port(port)
                 .handle(this::handle)
                 .bindNow();
@@ -95,13 +95,13 @@ public final class LocalConsole implements AutoCloseable {
      * @param cluster must have no credentials, because a client certificate takes precedence over a token
      * @param port 0 picks a free port
      */
-    public static LocalConsole withLogin(
+    public static LocalConsole startWithIdentityProvider(
             Upstream cluster, int port, QueryHandler queryHandler, IdentityProvider provider) {
         return new LocalConsole(cluster, port, queryHandler, unused -> {}, provider);
     }
 
     public URI url() {
-        return URI.create("http://" + LOOPBACK + ":" + server.port() + ConsoleRoutes.ROOT);
+        return URI.create("http://" + LOOPBACK_ADDRESS + ":" + server.port() + ConsoleRoutes.ROOT_PATH);
     }
 
     /** Returns the URI to which an identity provider redirects the browser. */
@@ -110,24 +110,24 @@ public final class LocalConsole implements AutoCloseable {
     }
 
     /** Returns a new one-time sign-in code. */
-    public String newCode() {
-        return routes.newCode(OWNER);
+    public String createSignInCode() {
+        return routes.createSignInCode(KUBECONFIG_USER);
     }
 
     private Mono<Void> handle(HttpServerRequest request, HttpServerResponse response) {
         Visit visit = new Visit(request.uri(), request, response, Mono.empty());
         if (visit.target().equals("/")) {
-            return Responses.redirect(visit, ConsoleRoutes.ROOT);
+            return Responses.redirect(visit, ConsoleRoutes.ROOT_PATH);
         }
         Mono<Void> handled = routes.handle(visit);
         if (handled != null) {
             return handled;
         }
-        return routes.sessionUser(visit)
+        return routes.findSessionUser(visit)
                 .switchIfEmpty(Mono.error(Statuses::unauthorized))
                 .onErrorResume(
                         ApiException.class,
-                        failure -> Responses.reject(visit, failure).then(Mono.empty()))
+                        failure -> Responses.sendError(visit, failure).then(Mono.empty()))
                 .flatMap(user -> clusterProxy.forward(visit, user.token()));
     }
 
@@ -135,7 +135,7 @@ public final class LocalConsole implements AutoCloseable {
     public void close() {
         server.disposeNow();
         clusterProxy.close();
-        sessions.close();
+        sessionStore.close();
     }
 
     private final class LoopbackHost implements ConsoleRoutes.Host {
@@ -147,18 +147,18 @@ public final class LocalConsole implements AutoCloseable {
         }
 
         @Override
-        public ObjectNode describe() {
+        public ObjectNode describeConsole() {
             return Json.object().put("local", true);
         }
 
         @Override
-        public Mono<Visitor> sessionUser(Visit visit, Visitor ofSession) {
+        public Mono<Visitor> findSessionUser(Visit visit, Visitor ofSession) {
             return Mono.just(ofSession);
         }
 
         @Override
         public void onCodeRedeemed() {
-            onNewCode.accept(newCode());
+            onNewCode.accept(createSignInCode());
         }
 
         @Override

@@ -31,23 +31,23 @@ final class LoginRoutes {
     /** The redirect URI, relative to the console's root. It serves the page. */
     static final String CALLBACK_PATH = "callback";
 
-    private static final String PENDING_HEADER = "Davit-Console-Login";
-    private static final String RESPONSE_HEADER = "Davit-Console-Callback";
+    private static final String PENDING_LOGIN_HEADER = "Davit-Console-Login";
+    private static final String CALLBACK_QUERY_HEADER = "Davit-Console-Callback";
 
     /** Unauthenticated clients can start logins, and each calls the provider. */
-    private static final int MAX_CONCURRENT_CALLS = 32;
+    private static final int MAX_CONCURRENT_PROVIDER_CALLS = 32;
 
-    private final Semaphore callPermits = new Semaphore(MAX_CONCURRENT_CALLS);
+    private final Semaphore callPermits = new Semaphore(MAX_CONCURRENT_PROVIDER_CALLS);
     private final IdentityProvider provider;
-    private final Sessions sessions;
-    private final PendingLogins pendingLogins;
+    private final SessionManager sessions;
+    private final PendingLoginEncryptor pendingLogins;
     private final Clock clock;
     private final String scheme;
 
     /** @param secure whether the page is served over TLS */
-    LoginRoutes(IdentityProvider provider, Sessions sessions, ConsoleStorage storage, boolean secure) {
+    LoginRoutes(IdentityProvider provider, SessionManager sessions, ConsoleStorage storage, boolean secure) {
         this.sessions = sessions;
-        this.pendingLogins = new PendingLogins(storage);
+        this.pendingLogins = new PendingLoginEncryptor(storage);
         this.clock = storage.clock();
         this.provider = provider;
         this.scheme = secure ? "https://" : "http://";
@@ -61,18 +61,18 @@ final class LoginRoutes {
     private String consoleUrl(Visit visit) {
         HttpHeaders headers = visit.request().requestHeaders();
         String origin = headers.get(HttpHeaderNames.ORIGIN, "");
-        return (origin.contains("://") ? origin : scheme + CsrfCheck.externalHost(headers)) + ConsoleRoutes.ROOT;
+        return (origin.contains("://") ? origin : scheme + CsrfCheck.externalHost(headers)) + ConsoleRoutes.ROOT_PATH;
     }
 
-    Mono<JsonNode> start(Visit visit, boolean silent) {
-        return callProvider(visit, () -> toJson(provider.start(consoleUrl(visit) + CALLBACK_PATH, silent)));
+    Mono<JsonNode> startLogin(Visit visit, boolean silent) {
+        return callProvider(visit, () -> toJson(provider.startLogin(consoleUrl(visit) + CALLBACK_PATH, silent)));
     }
 
     Mono<JsonNode> completeLogin(Visit visit) {
         HttpHeaders headers = visit.request().requestHeaders();
         return callProvider(visit, () -> {
-            String pending = pendingLogins.decrypt(headers.get(PENDING_HEADER, ""));
-            return switch (provider.completeLogin(pending, Query.parse(headers.get(RESPONSE_HEADER)))) {
+            String pending = pendingLogins.decrypt(headers.get(PENDING_LOGIN_HEADER, ""));
+            return switch (provider.completeLogin(pending, Query.parse(headers.get(CALLBACK_QUERY_HEADER)))) {
                 case Redirect retry -> toJson(retry);
                 case Tokens tokens -> startSession(visit, tokens);
             };
@@ -89,7 +89,8 @@ final class LoginRoutes {
     private JsonNode startSession(Visit visit, Tokens tokens) {
         ObjectNode response = sessions.create(
                 visit,
-                Session.of(new Visitor(provider.user(tokens), "", Instant.MAX)).with(tokens));
+                Session.of(new Visitor(provider.authenticate(tokens), "", Instant.MAX))
+                        .with(tokens));
         return tokens.refreshToken().isEmpty()
                 ? response.put(
                         "expiresIn",

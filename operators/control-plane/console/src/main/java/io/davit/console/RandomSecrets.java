@@ -29,7 +29,7 @@ final class RandomSecrets {
     }
 
     /** Normalizes a code as typed by a user. */
-    static String normalize(String code) {
+    static String normalizeCode(String code) {
         return code.toUpperCase(Locale.ROOT)
                 .replace("-", "")
                 .replace(" ", "")
@@ -38,11 +38,11 @@ final class RandomSecrets {
                 .replace('L', '1');
     }
 
-    static String digest(String secret) {
-        return digest(secret.getBytes(UTF_8));
+    static String sha256Hex(String secret) {
+        return sha256Hex(secret.getBytes(UTF_8));
     }
 
-    static String digest(byte[] content) {
+    static String sha256Hex(byte[] content) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
         } catch (NoSuchAlgorithmException e) {

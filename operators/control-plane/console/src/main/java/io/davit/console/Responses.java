@@ -27,7 +27,7 @@ final class Responses {
         return sendJson(visit, HttpResponseStatus.OK.code(), body);
     }
 
-    static Mono<Void> reject(Visit visit, ApiException rejection) {
+    static Mono<Void> sendError(Visit visit, ApiException rejection) {
         return sendJson(visit, rejection.code(), Statuses.fromException(rejection));
     }
 

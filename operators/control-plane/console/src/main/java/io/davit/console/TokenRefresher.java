@@ -25,7 +25,7 @@ final class TokenRefresher {
     private static final Logger LOG = LoggerFactory.getLogger(TokenRefresher.class);
 
     /** Keeps a token from expiring between the decision not to refresh it and its verification. */
-    private static final Duration REFRESH_AHEAD = Duration.ofSeconds(10);
+    private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(10);
 
     /** Exceeds the timeouts of the calls to the provider, so it elapses only if a server has stopped. */
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(40);
@@ -50,8 +50,8 @@ final class TokenRefresher {
      */
     Optional<Visitor> resolveUser(String secret, StoredSession stored) {
         try {
-            return currentTokens(secret, stored)
-                    .map(tokens -> new Visitor(provider.user(tokens), tokens.idToken(), Instant.MAX));
+            return getOrRefreshTokens(secret, stored)
+                    .map(tokens -> new Visitor(provider.authenticate(tokens), tokens.idToken(), Instant.MAX));
         } catch (ApiException e) {
             if (e.reason() != Reason.UNAUTHORIZED) {
                 throw e;
@@ -65,13 +65,13 @@ final class TokenRefresher {
         }
     }
 
-    private Optional<Tokens> currentTokens(String secret, StoredSession first) {
+    private Optional<Tokens> getOrRefreshTokens(String secret, StoredSession first) {
         for (Optional<StoredSession> read = Optional.of(first); read.isPresent(); read = store.find(secret)) {
             Session session = read.get().session();
             Tokens tokens = Objects.requireNonNull(session.tokens());
             Instant now = clock.instant();
             if (tokens.refreshToken().isEmpty()
-                    || now.plus(REFRESH_AHEAD).isBefore(tokens.expiry())
+                    || now.plus(EXPIRY_MARGIN).isBefore(tokens.expiry())
                     || !tokens.equals(first.session().tokens())) {
                 return Optional.of(tokens);
             }

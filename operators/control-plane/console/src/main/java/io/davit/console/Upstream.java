@@ -17,27 +17,27 @@ public interface Upstream {
      * @param headers authenticate the request, and name the identity to impersonate
      * @param onUnauthorized called after a 401 response; must not block
      */
-    record Access(@Nullable SSLContext tls, Map<String, List<String>> headers, Runnable onUnauthorized) {
+    record RequestCredentials(@Nullable SSLContext tls, Map<String, List<String>> headers, Runnable onUnauthorized) {
 
-        Access withToken(String token) {
+        RequestCredentials withToken(String token) {
             Map<String, List<String>> all = new HashMap<>(headers);
             all.put("Authorization", List.of("Bearer " + token));
-            return new Access(tls, all, () -> {});
+            return new RequestCredentials(tls, all, () -> {});
         }
 
         @Override
         public String toString() {
-            return "Access[redacted]";
+            return "RequestCredentials[redacted]";
         }
     }
 
     URI server();
 
     /** Returns an {@code http} or {@code socks5} URL with a port, or null to connect directly. */
-    default @Nullable URI proxy() {
+    default @Nullable URI proxyUrl() {
         return null;
     }
 
     /** Called for each request. May block. */
-    Access access();
+    RequestCredentials credentials();
 }

@@ -36,12 +36,12 @@ class ConsoleTest {
     private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
     private static final String QUERY_PATH = "/console/ask/who";
     private static final String SESSION_PATH = "/console/session";
-    private static final Set<String> TOKENS = ConcurrentHashMap.newKeySet();
+    private static final Set<String> VALID_TOKENS = ConcurrentHashMap.newKeySet();
 
     private static Store store;
     private static Keyring keyring;
     private static DavitServer server;
-    private static HttpClient browser;
+    private static HttpClient browserClient;
     private static HttpClient adminClient;
 
     @BeforeAll
@@ -49,13 +49,13 @@ class ConsoleTest {
         keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         store = MemoryStore.create();
         DavitServerOptions options = DavitServerOptions.of(store, keyring)
-                .withAuthenticators(List.of(
-                        credentials -> TOKENS.contains(credentials.token()) ? Identity.of(Caller.of("jane")) : null));
+                .withAuthenticators(List.of(credentials ->
+                        VALID_TOKENS.contains(credentials.token()) ? Identity.of(Caller.of("jane")) : null));
         server = DavitServer.start(Console.addTo(
                 options,
                 (topic, query, visitor) ->
                         Json.object().put("user", visitor.caller().name())));
-        browser = HttpClient.newBuilder()
+        browserClient = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
                 .build();
         adminClient = HttpClient.newBuilder()
@@ -65,7 +65,7 @@ class ConsoleTest {
 
     @AfterAll
     static void stop() {
-        browser.close();
+        browserClient.close();
         adminClient.close();
         server.close();
         store.close();
@@ -73,16 +73,16 @@ class ConsoleTest {
 
     @Test
     void servesThePageAnonymouslyWithAStrictCsp() {
-        HttpResponse<String> page = send(browser, "GET", "/console/");
+        HttpResponse<String> page = send(browserClient, "GET", "/console/");
 
         assertThat(page.body()).contains("<script type=\"module\" src=\"main.js\">");
         assertThat(header(page, "Content-Security-Policy"))
                 .contains("default-src 'none'", "script-src 'self';", "frame-ancestors 'none'")
                 .doesNotContain("unsafe");
-        assertThat(send(browser, "GET", "/console/", "If-None-Match", header(page, "ETag"))
+        assertThat(send(browserClient, "GET", "/console/", "If-None-Match", header(page, "ETag"))
                         .statusCode())
                 .isEqualTo(304);
-        assertThat(header(send(browser, "GET", "/console"), "Location")).isEqualTo("/console/");
+        assertThat(header(send(browserClient, "GET", "/console"), "Location")).isEqualTo("/console/");
     }
 
     @ParameterizedTest
@@ -90,11 +90,11 @@ class ConsoleTest {
             strings = {"none.js", "../libraries.lock", "%2e%2e/ConsoleRoutes.class", "lib/none.js", "views/", "a%00.js"
             })
     void returns404ForPathsThatAreNotAssets(String name) {
-        assertThat(send(browser, "GET", "/console/" + name).statusCode()).isEqualTo(404);
+        assertThat(send(browserClient, "GET", "/console/" + name).statusCode()).isEqualTo(404);
     }
 
     @Test
-    void aOneTimeCodeSignsInAsTheClientCertificateUser() {
+    void signsInAsClientCertificateUserWithOneTimeCode() {
         String code = requestCode();
 
         HttpResponse<String> signedIn =
@@ -103,75 +103,79 @@ class ConsoleTest {
         assertThat(header(signedIn, "Set-Cookie"))
                 .startsWith("__Host-")
                 .contains("HttpOnly", "SameSite=Strict", "Secure");
-        assertThat(send(browser, "GET", CONFIG_MAPS_PATH, sessionHeaders(signedIn))
+        assertThat(send(browserClient, "GET", CONFIG_MAPS_PATH, sessionHeaders(signedIn))
                         .statusCode())
                 .isEqualTo(200);
-        assertThat(send(browser, "GET", QUERY_PATH, sessionHeaders(signedIn)).body())
+        assertThat(send(browserClient, "GET", QUERY_PATH, sessionHeaders(signedIn))
+                        .body())
                 .contains("kubernetes-admin");
         assertThat(signInWithCode(code).statusCode()).isEqualTo(401);
     }
 
     @Test
     void rejectsUnauthenticatedRequests() {
-        assertThat(send(browser, "POST", Console.CODE_PATH).statusCode()).isEqualTo(401);
-        assertThat(send(browser, "POST", SESSION_PATH).statusCode()).isEqualTo(401);
-        assertThat(send(browser, "POST", SESSION_PATH, "Authorization", "Bearer wrong")
+        assertThat(send(browserClient, "POST", Console.CODE_PATH).statusCode()).isEqualTo(401);
+        assertThat(send(browserClient, "POST", SESSION_PATH).statusCode()).isEqualTo(401);
+        assertThat(send(browserClient, "POST", SESSION_PATH, "Authorization", "Bearer wrong")
                         .statusCode())
                 .isEqualTo(401);
-        assertThat(send(browser, "GET", QUERY_PATH).statusCode()).isEqualTo(401);
+        assertThat(send(browserClient, "GET", QUERY_PATH).statusCode()).isEqualTo(401);
     }
 
     @Test
-    void aSessionRequiresBothItsCookieAndItsKeyHeader() {
+    void requiresBothSessionCookieAndKeyHeader() {
         String[] session = sessionHeaders(signInWithCode(requestCode()));
 
-        assertThat(send(browser, "GET", CONFIG_MAPS_PATH, session[0], session[1])
+        assertThat(send(browserClient, "GET", CONFIG_MAPS_PATH, session[0], session[1])
                         .body())
                 .contains("system:anonymous");
-        assertThat(send(browser, "GET", CONFIG_MAPS_PATH, session[2], session[3])
+        assertThat(send(browserClient, "GET", CONFIG_MAPS_PATH, session[2], session[3])
                         .statusCode())
                 .isEqualTo(401);
     }
 
     @Test
-    void aSessionCannotCreateAnother() {
+    void rejectsSignInAuthenticatedBySession() {
         String[] session = sessionHeaders(signInWithCode(requestCode()));
         String secret = "davit-console." + session[1].split("=")[1] + "." + session[3];
 
-        assertThat(send(browser, "POST", Console.CODE_PATH, session).statusCode())
+        assertThat(send(browserClient, "POST", Console.CODE_PATH, session).statusCode())
                 .isEqualTo(401);
-        assertThat(send(browser, "POST", SESSION_PATH, "Authorization", "Bearer " + secret)
+        assertThat(send(browserClient, "POST", SESSION_PATH, "Authorization", "Bearer " + secret)
                         .statusCode())
                 .isEqualTo(401);
     }
 
     @Test
-    void aSessionHasThePermissionsOfItsTokenAndEndsWithIt() {
-        TOKENS.add("janes");
-        String[] session = sessionHeaders(send(browser, "POST", SESSION_PATH, "Authorization", "Bearer janes"));
-        assertThat(send(browser, "GET", CONFIG_MAPS_PATH, session).body()).contains("User \\\"jane\\\" cannot list");
+    void appliesTokenPermissionsAndRevocationToSession() {
+        VALID_TOKENS.add("janes");
+        String[] session = sessionHeaders(send(browserClient, "POST", SESSION_PATH, "Authorization", "Bearer janes"));
+        assertThat(send(browserClient, "GET", CONFIG_MAPS_PATH, session).body())
+                .contains("User \\\"jane\\\" cannot list");
 
-        TOKENS.remove("janes");
+        VALID_TOKENS.remove("janes");
 
-        assertThat(send(browser, "GET", CONFIG_MAPS_PATH, session).statusCode()).isEqualTo(401);
-        assertThat(send(browser, "GET", QUERY_PATH, session).statusCode()).isEqualTo(401);
-        assertThat(send(browser, "GET", SESSION_PATH, session).body()).contains("\"signedIn\":false");
+        assertThat(send(browserClient, "GET", CONFIG_MAPS_PATH, session).statusCode())
+                .isEqualTo(401);
+        assertThat(send(browserClient, "GET", QUERY_PATH, session).statusCode()).isEqualTo(401);
+        assertThat(send(browserClient, "GET", SESSION_PATH, session).body()).contains("\"signedIn\":false");
     }
 
     @Test
     void signingOutEndsTheSession() {
         String[] session = sessionHeaders(signInWithCode(requestCode()));
 
-        assertThat(header(send(browser, "DELETE", SESSION_PATH, session), "Set-Cookie"))
+        assertThat(header(send(browserClient, "DELETE", SESSION_PATH, session), "Set-Cookie"))
                 .contains("Max-Age=0");
 
-        assertThat(send(browser, "GET", CONFIG_MAPS_PATH, session).statusCode()).isEqualTo(401);
+        assertThat(send(browserClient, "GET", CONFIG_MAPS_PATH, session).statusCode())
+                .isEqualTo(401);
     }
 
     @Test
     void rejectsCrossSiteRequestsWithAClientCertificate() {
         String mozilla = "Mozilla/5.0";
-        String own = server.url().toString();
+        String serverOrigin = server.url().toString();
 
         assertThat(List.of(
                         send(
@@ -201,7 +205,7 @@ class ConsoleTest {
                                 "cross-site",
                                 "Sec-Fetch-Dest",
                                 "document"),
-                        send(adminClient, "GET", CONFIG_MAPS_PATH, "Origin", own, "User-Agent", mozilla),
+                        send(adminClient, "GET", CONFIG_MAPS_PATH, "Origin", serverOrigin, "User-Agent", mozilla),
                         send(
                                 adminClient,
                                 "GET",
@@ -224,58 +228,61 @@ class ConsoleTest {
     }
 
     @Test
-    void aLocalConsoleRequiresItsLoginCode() {
-        List<String> next = new CopyOnWriteArrayList<>();
-        try (LocalConsole local = startLocalConsole(server.url(), next)) {
+    void localConsoleRequiresSignInCode() {
+        List<String> issuedCodes = new CopyOnWriteArrayList<>();
+        try (LocalConsole local = startLocalConsole(server.url(), issuedCodes)) {
             String root = local.url().resolve("/").toString().replaceAll("/$", "");
-            assertThat(send(browser, "GET", root + CONFIG_MAPS_PATH).statusCode())
+            assertThat(send(browserClient, "GET", root + CONFIG_MAPS_PATH).statusCode())
                     .isEqualTo(401);
-            assertThat(send(browser, "POST", root + SESSION_PATH).statusCode()).isEqualTo(401);
-            assertThat(send(browser, "POST", root + Console.CODE_PATH).statusCode())
+            assertThat(send(browserClient, "POST", root + SESSION_PATH).statusCode())
+                    .isEqualTo(401);
+            assertThat(send(browserClient, "POST", root + Console.CODE_PATH).statusCode())
                     .isEqualTo(401);
 
-            String[] session =
-                    sessionHeaders(send(browser, "POST", root + SESSION_PATH, "Davit-Console-Code", local.newCode()));
+            String[] session = sessionHeaders(
+                    send(browserClient, "POST", root + SESSION_PATH, "Davit-Console-Code", local.createSignInCode()));
 
-            assertThat(send(browser, "GET", root + CONFIG_MAPS_PATH, session).body())
+            assertThat(send(browserClient, "GET", root + CONFIG_MAPS_PATH, session)
+                            .body())
                     .contains("ConfigMapList");
-            assertThat(send(browser, "POST", root + Console.CODE_PATH, session).statusCode())
+            assertThat(send(browserClient, "POST", root + Console.CODE_PATH, session)
+                            .statusCode())
                     .isEqualTo(401);
-            assertThat(next).hasSize(1);
+            assertThat(issuedCodes).hasSize(1);
         }
     }
 
     @Test
-    void aLocalConsoleVerifiesTheApiServerHostname() {
+    void localConsoleVerifiesApiServerHostname() {
         Keyring other = Keyring.inMemory(HostNames.of(List.of("other.example")), Clock.systemUTC());
         try (Store empty = MemoryStore.create();
                 DavitServer misnamed = DavitServer.start(DavitServerOptions.of(empty, other));
                 LocalConsole local = new LocalConsole(
-                        new LocalConsole.Cluster(
+                        new LocalConsole.DirectUpstream(
                                 misnamed.url(),
                                 ClientTls.trusting(List.of(other.authority()), other.administrator()),
                                 () -> ""),
                         0,
                         (topic, query, visitor) -> Json.object(),
                         unused -> {})) {
-            String[] session = sessionHeaders(
-                    send(browser, "POST", local.url() + "session", "Davit-Console-Code", local.newCode()));
+            String[] session = sessionHeaders(send(
+                    browserClient, "POST", local.url() + "session", "Davit-Console-Code", local.createSignInCode()));
 
-            HttpResponse<String> rejected =
-                    send(browser, "GET", local.url().resolve(CONFIG_MAPS_PATH).toString(), session);
+            HttpResponse<String> rejected = send(
+                    browserClient, "GET", local.url().resolve(CONFIG_MAPS_PATH).toString(), session);
 
             assertThat(rejected.statusCode()).isEqualTo(503);
             assertThat(rejected.body()).contains("cannot reach " + misnamed.url(), "127.0.0.1 found");
         }
     }
 
-    private static LocalConsole startLocalConsole(URI cluster, List<String> next) {
+    private static LocalConsole startLocalConsole(URI cluster, List<String> issuedCodes) {
         return new LocalConsole(
-                new LocalConsole.Cluster(
+                new LocalConsole.DirectUpstream(
                         cluster, ClientTls.trusting(List.of(keyring.authority()), keyring.administrator()), () -> ""),
                 0,
                 (topic, query, visitor) -> Json.object(),
-                next::add);
+                issuedCodes::add);
     }
 
     private static String requestCode() {
@@ -285,7 +292,7 @@ class ConsoleTest {
     }
 
     private static HttpResponse<String> signInWithCode(String code) {
-        return send(browser, "POST", SESSION_PATH, "Davit-Console-Code", code);
+        return send(browserClient, "POST", SESSION_PATH, "Davit-Console-Code", code);
     }
 
     /** The headers of a signed-in page. */
@@ -293,7 +300,7 @@ class ConsoleTest {
         return new String[] {
             "Cookie",
             header(signedIn, "Set-Cookie").split(";")[0],
-            Sessions.KEY_HEADER,
+            SessionManager.SESSION_KEY_HEADER,
             Json.parse(signedIn.body()).path("key").asString()
         };
     }

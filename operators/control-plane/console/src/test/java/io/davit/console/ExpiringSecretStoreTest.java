@@ -17,12 +17,14 @@ class ExpiringSecretStoreTest {
 
     private Instant now = Instant.EPOCH;
     private final InstantSource time = () -> now;
-    private final Store storage = MemoryStore.create();
-    private final ExpiringSecretStore store = open("cluster");
+    private final Store backingStore = MemoryStore.create();
+    private final ExpiringSecretStore store = openSecretStore("cluster");
 
-    private ExpiringSecretStore open(String clusterId) {
+    private ExpiringSecretStore openSecretStore(String clusterId) {
         return new ExpiringSecretStore(
-                new ConsoleStorage(storage, clusterId, time.withZone(ZoneOffset.UTC)), "sessions", Duration.ofHours(1));
+                new ConsoleStorage(backingStore, clusterId, time.withZone(ZoneOffset.UTC)),
+                "sessions",
+                Duration.ofHours(1));
     }
 
     @Test
@@ -30,17 +32,17 @@ class ExpiringSecretStoreTest {
         Session session = Session.of(new Visitor(Caller.of("jane", "dev"), "her token", Instant.MAX));
         store.add("her secret", session);
 
-        assertThat(storage.list("", null, 0, 0).entries())
+        assertThat(backingStore.list("", null, 0, 0).entries())
                 .singleElement()
                 .satisfies(entry ->
                         assertThat(entry.key() + Json.parse(entry.value())).doesNotContain("her token", "her secret"));
-        assertThat(open("another CA").find("her secret")).isEmpty();
-        assertThat(open("cluster").consume("her secret")).hasValue(session);
+        assertThat(openSecretStore("another CA").find("her secret")).isEmpty();
+        assertThat(openSecretStore("cluster").consume("her secret")).hasValue(session);
         assertThat(store.consume("her secret")).isEmpty();
     }
 
     @Test
-    void sessionsExpireWithTheirTtlOrCertificate() {
+    void expiresSessionAtTtlOrCertificateExpiry() {
         store.add("long", session("jane", Instant.MAX));
         store.add("short", session("jane", now.plusSeconds(60)));
 
@@ -52,14 +54,14 @@ class ExpiringSecretStoreTest {
         assertThat(store.find("long")).isEmpty();
 
         store.add("next", session("joe", Instant.MAX));
-        assertThat(storage.list("", null, 0, 0).entries()).hasSize(1);
+        assertThat(backingStore.list("", null, 0, 0).entries()).hasSize(1);
     }
 
     @Test
-    void aUserEvictsOnlyTheirOwnSessions() {
+    void evictsOldestSessionOfSameUserOnly() {
         store.add("joes", session("joe", Instant.MAX));
 
-        for (int each = 0; each <= ExpiringSecretStore.MAX_PER_USER; each++) {
+        for (int each = 0; each <= ExpiringSecretStore.MAX_SECRETS_PER_USER; each++) {
             store.add("janes-" + each, session("jane", Instant.MAX));
         }
 

@@ -15,10 +15,11 @@ import org.junit.jupiter.api.Test;
 class PageTest {
 
     private static final Path RESOURCE_ROOT = Path.of("src/main/resources/io/davit/console");
-    private static final Path PAGE = RESOURCE_ROOT.resolve("page");
-    private static final Pattern IMPORT = Pattern.compile("(?:from |import\\()'([^']+)'");
-    private static final Pattern MARKUP_SINK = Pattern.compile("(?i)innerHTML|outerHTML|insertAdjacentHTML|https?://");
-    private static final Pattern HARDCODED_UI_STRING =
+    private static final Path PAGE_DIRECTORY = RESOURCE_ROOT.resolve("page");
+    private static final Pattern IMPORT_PATTERN = Pattern.compile("(?:from |import\\()'([^']+)'");
+    private static final Pattern MARKUP_SINK_PATTERN =
+            Pattern.compile("(?i)innerHTML|outerHTML|insertAdjacentHTML|https?://");
+    private static final Pattern HARDCODED_UI_STRING_PATTERN =
             Pattern.compile("(?<!=)>[A-Za-z]{2}[^<>$`]*</|(aria-label|title|placeholder)=\"[A-Za-z]");
 
     private final Assets assets = new Assets();
@@ -40,8 +41,8 @@ class PageTest {
 
     @Test
     void everyImportIsServed() throws IOException {
-        for (String name : scripts()) {
-            assertThat(IMPORT.matcher(text(name)).results().map(match -> match.group(1)))
+        for (String name : listScripts()) {
+            assertThat(IMPORT_PATTERN.matcher(readAsset(name)).results().map(match -> match.group(1)))
                     .as(name)
                     .allMatch(target -> assets.find(toUnixPath(
                                     Path.of(name).resolveSibling(target).normalize()))
@@ -51,30 +52,30 @@ class PageTest {
 
     @Test
     void scriptsHaveNoHtmlSinksOrExternalUrls() throws IOException {
-        for (String name : scripts()) {
-            assertThat(text(name)).as(name).doesNotContainPattern(MARKUP_SINK);
+        for (String name : listScripts()) {
+            assertThat(readAsset(name)).as(name).doesNotContainPattern(MARKUP_SINK_PATTERN);
         }
     }
 
     @Test
-    void uiStringsAreInOneFile() throws IOException {
-        for (String name : scripts()) {
-            assertThat(text(name)).as(name).doesNotContainPattern(HARDCODED_UI_STRING);
+    void scriptsHaveNoHardcodedUiStrings() throws IOException {
+        for (String name : listScripts()) {
+            assertThat(readAsset(name)).as(name).doesNotContainPattern(HARDCODED_UI_STRING_PATTERN);
         }
     }
 
-    private static String text(String name) throws IOException {
-        return Files.readString(PAGE.resolve(name));
+    private static String readAsset(String name) throws IOException {
+        return Files.readString(PAGE_DIRECTORY.resolve(name));
     }
 
-    private static List<String> scripts() throws IOException {
+    private static List<String> listScripts() throws IOException {
         return firstPartyFiles().stream().filter(name -> name.endsWith(".js")).toList();
     }
 
     private static List<String> firstPartyFiles() throws IOException {
-        try (Stream<Path> files = Files.walk(PAGE)) {
+        try (Stream<Path> files = Files.walk(PAGE_DIRECTORY)) {
             return files.filter(Files::isRegularFile)
-                    .map(file -> toUnixPath(PAGE.relativize(file)))
+                    .map(file -> toUnixPath(PAGE_DIRECTORY.relativize(file)))
                     .toList();
         }
     }

@@ -84,7 +84,7 @@ public final class ControlPlane implements AutoCloseable {
     private static final Duration STARTUP_POLL_INTERVAL = Duration.ofMillis(10);
 
     private final OperatorCluster cluster;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final CountDownLatch closedLatch = new CountDownLatch(1);
 
     private ControlPlane(OperatorCluster cluster) {
         this.cluster = cluster;
@@ -172,7 +172,7 @@ public final class ControlPlane implements AutoCloseable {
                 config,
                 http.apply(config),
                 accounts::createMissingAccounts,
-                settings(new ControllerTokens(accounts.tokens()), lease),
+                createSettings(new ControllerTokens(accounts.tokensByController()), lease),
                 controllers,
                 new OperatorClock(Clock.systemUTC()),
                 new Telemetry(ObservationRegistry.NOOP, meters));
@@ -189,7 +189,7 @@ public final class ControlPlane implements AutoCloseable {
                 config,
                 Connections.httpClientFactory(config),
                 client -> {},
-                settings(ControllerTokens.NONE, Optional.empty()),
+                createSettings(ControllerTokens.NONE, Optional.empty()),
                 controllers,
                 clock,
                 Telemetry.none());
@@ -235,7 +235,7 @@ public final class ControlPlane implements AutoCloseable {
         }
     }
 
-    private static Settings settings(ControllerTokens accounts, Optional<Settings.Lease> lease) {
+    private static Settings createSettings(ControllerTokens accounts, Optional<Settings.Lease> lease) {
         return new Settings(
                 Set.of(),
                 50,
@@ -263,7 +263,7 @@ public final class ControlPlane implements AutoCloseable {
         try {
             while (!missing.isEmpty()
                     && System.nanoTime() - progress < timeout.toNanos()
-                    && !closed.await(STARTUP_POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                    && !closedLatch.await(STARTUP_POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 List<String> before = missing;
                 missing = failingStartupChecks();
                 if (!missing.equals(before)) {
@@ -300,7 +300,7 @@ public final class ControlPlane implements AutoCloseable {
 
     @Override
     public void close() {
-        closed.countDown();
+        closedLatch.countDown();
         cluster.close();
     }
 }

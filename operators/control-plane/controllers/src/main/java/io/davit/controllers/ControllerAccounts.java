@@ -61,10 +61,10 @@ public final class ControllerAccounts {
             Map.entry("taint-eviction-controller", "node-controller"),
             Map.entry("token-cleaner-controller", "token-cleaner"));
 
-    private final Map<String, Account> accounts = new TreeMap<>();
+    private final Map<String, Account> accountsByController = new TreeMap<>();
 
     public ControllerAccounts(List<Controller> controllers) {
-        controllers.forEach(controller -> accounts.put(
+        controllers.forEach(controller -> accountsByController.put(
                 controller.name(), accountFor(controller, UUID.randomUUID().toString())));
     }
 
@@ -90,13 +90,13 @@ public final class ControllerAccounts {
         return new Account(ACCOUNT_NAME_OVERRIDES.getOrDefault(controller.name(), controller.name()), token);
     }
 
-    public Collection<Account> all() {
-        return accounts.values();
+    public Collection<Account> accounts() {
+        return accountsByController.values();
     }
 
     /** Creates the missing service accounts. The tokens work without them, so a rejection does not stop the controllers. */
     void createMissingAccounts(KubernetesClient client) {
-        List<String> names = accounts.values().stream()
+        List<String> names = accountsByController.values().stream()
                 .filter(Account::isServiceAccount)
                 .map(Account::name)
                 .distinct()
@@ -108,14 +108,14 @@ public final class ControllerAccounts {
             Set<String> existing = client.serviceAccounts().inNamespace(NAMESPACE).list().getItems().stream()
                     .map(account -> account.getMetadata().getName())
                     .collect(Collectors.toSet());
-            names.stream().filter(name -> !existing.contains(name)).forEach(name -> create(client, name));
+            names.stream().filter(name -> !existing.contains(name)).forEach(name -> createServiceAccount(client, name));
         } catch (KubernetesClientException e) {
             LoggerFactory.getLogger(ControllerAccounts.class)
                     .warn("Cannot create the controllers' ServiceAccounts: {}", e.getMessage());
         }
     }
 
-    private static void create(KubernetesClient client, String name) {
+    private static void createServiceAccount(KubernetesClient client, String name) {
         try {
             ClusterClient.of(client)
                     .create(new ServiceAccountBuilder()
@@ -131,8 +131,8 @@ public final class ControllerAccounts {
         }
     }
 
-    Map<String, String> tokens() {
-        return accounts.entrySet().stream()
+    Map<String, String> tokensByController() {
+        return accountsByController.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, each -> each.getValue().token()));
     }

@@ -45,7 +45,7 @@ class ControlPlaneTest {
         return client.resource(object).get() == null;
     }
 
-    private static Namespace namespace(String name) {
+    private static Namespace createNamespace(String name) {
         return client.resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withName(name)
@@ -54,7 +54,7 @@ class ControlPlaneTest {
                 .create();
     }
 
-    private static ConfigMap configMap(String namespace, String name, HasMetadata... owners) {
+    private static ConfigMap createConfigMap(String namespace, String name, HasMetadata... owners) {
         ConfigMap map = new ConfigMapBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
@@ -76,8 +76,8 @@ class ControlPlaneTest {
     }
 
     @Test
-    void populatesANewNamespaceAndDeletesItsContent() throws Exception {
-        Namespace life = namespace("life");
+    void createsNamespaceDefaultsAndDeletesContentOnDeletion() throws Exception {
+        Namespace life = createNamespace("life");
         await(
                 "service account",
                 () -> client.serviceAccounts()
@@ -92,7 +92,7 @@ class ControlPlaneTest {
                                 .withName("kube-root-ca.crt")
                                 .get()
                         != null);
-        configMap("life", "one");
+        createConfigMap("life", "one");
 
         client.resource(life).delete();
 
@@ -101,11 +101,11 @@ class ControlPlaneTest {
     }
 
     @Test
-    void deletesDependentsWithTheirLastOwner() throws Exception {
-        ConfigMap one = configMap("default", "one");
-        ConfigMap other = configMap("default", "other");
-        ConfigMap both = configMap("default", "both", one, other);
-        ConfigMap child = configMap("default", "child", both);
+    void deletesDependentsWhenLastOwnerIsDeleted() throws Exception {
+        ConfigMap one = createConfigMap("default", "one");
+        ConfigMap other = createConfigMap("default", "other");
+        ConfigMap both = createConfigMap("default", "both", one, other);
+        ConfigMap child = createConfigMap("default", "child", both);
 
         client.resource(one).delete();
         await(
@@ -123,8 +123,8 @@ class ControlPlaneTest {
 
     @Test
     void foregroundDeletionRemovesTheOwnerLast() throws Exception {
-        ConfigMap owner = configMap("default", "owner");
-        ConfigMap dependent = configMap("default", "dependent", owner);
+        ConfigMap owner = createConfigMap("default", "owner");
+        ConfigMap dependent = createConfigMap("default", "dependent", owner);
         dependent.getMetadata().getFinalizers().add("example.com/wait");
         client.resource(dependent).update();
 
@@ -144,8 +144,8 @@ class ControlPlaneTest {
 
     @Test
     void keepsOrphanedDependents() throws Exception {
-        ConfigMap parent = configMap("default", "parent");
-        ConfigMap orphan = configMap("default", "orphan", parent);
+        ConfigMap parent = createConfigMap("default", "parent");
+        ConfigMap orphan = createConfigMap("default", "orphan", parent);
 
         client.resource(parent)
                 .withPropagationPolicy(DeletionPropagation.ORPHAN)

@@ -62,7 +62,7 @@ class ManyObjectsTest {
         controllers.close();
     }
 
-    private static Namespace namespace(String name) {
+    private static Namespace createNamespace(String name) {
         return client.resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withName(name)
@@ -71,7 +71,7 @@ class ManyObjectsTest {
                 .create();
     }
 
-    private static void create(int count, Function<Integer, HasMetadata> object) {
+    private static void createConcurrently(int count, Function<Integer, HasMetadata> object) {
         Concurrently.map(
                         IntStream.range(0, count).boxed().toList(),
                         8,
@@ -91,9 +91,9 @@ class ManyObjectsTest {
 
     @ParameterizedTest
     @EnumSource
-    void deletesManyDependentsWithTheirOwner(DeletionPropagation policy) {
+    void appliesPropagationPolicyToManyDependents(DeletionPropagation policy) {
         String name = "many-" + policy.toString().toLowerCase(Locale.ROOT);
-        namespace(name);
+        createNamespace(name);
         ConfigMap owner = client.resource(new ConfigMapBuilder()
                         .withNewMetadata()
                         .withNamespace(name)
@@ -101,7 +101,7 @@ class ManyObjectsTest {
                         .endMetadata()
                         .build())
                 .create();
-        create(OBJECT_COUNT, number -> {
+        createConcurrently(OBJECT_COUNT, number -> {
             HasMetadata dependent = new SecretBuilder()
                     .withNewMetadata()
                     .withNamespace(name)
@@ -135,9 +135,9 @@ class ManyObjectsTest {
     }
 
     @Test
-    void aNamespaceReportsRemainingContentUntilDeleted() {
-        Namespace crowd = namespace("crowd");
-        create(
+    void reportsRemainingContentOfTerminatingNamespace() {
+        Namespace crowd = createNamespace("crowd");
+        createConcurrently(
                 OBJECT_COUNT,
                 number -> OBJECT_FACTORIES
                         .get(number % OBJECT_FACTORIES.size())
@@ -149,24 +149,24 @@ class ManyObjectsTest {
 
         client.resource(crowd).delete();
 
-        awaitMessage(
+        awaitConditionMessage(
                 crowd,
                 "NamespaceContentRemaining",
                 "Some resources are remaining: configmaps. has 1 resource instances, secrets. has 1 resource instances");
-        awaitMessage(
+        awaitConditionMessage(
                 crowd,
                 "NamespaceFinalizersRemaining",
                 "Some content in the namespace has finalizers remaining: example.com/hold in 2 resource instances");
         removeFinalizer(
                 client.configMaps().inNamespace("crowd").withName("object-0").get());
-        awaitMessage(
+        awaitConditionMessage(
                 crowd, "NamespaceContentRemaining", "Some resources are remaining: secrets. has 1 resource instances");
         removeFinalizer(
                 client.secrets().inNamespace("crowd").withName("object-1").get());
         awaitDeleted(crowd);
     }
 
-    private static void awaitMessage(Namespace namespace, String condition, String message) {
+    private static void awaitConditionMessage(Namespace namespace, String condition, String message) {
         client.resource(namespace)
                 .waitUntilCondition(
                         found -> found.getStatus().getConditions().stream()
@@ -179,7 +179,7 @@ class ManyObjectsTest {
 
     @Test
     void namespaceDeletionIncludesUnwatchedResourcesSuchAsEvents() {
-        Namespace quiet = namespace("quiet");
+        Namespace quiet = createNamespace("quiet");
         Event event = client.resource(new EventBuilder()
                         .withNewMetadata()
                         .withNamespace("quiet")
@@ -194,7 +194,7 @@ class ManyObjectsTest {
 
         client.resource(quiet).delete();
 
-        awaitMessage(
+        awaitConditionMessage(
                 quiet,
                 "NamespaceContentRemaining",
                 "Some resources are remaining: events. has 1 resource instances,"

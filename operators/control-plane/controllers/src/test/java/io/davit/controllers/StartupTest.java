@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(DavitExtension.class)
 class StartupTest {
 
-    private static final String QUOTA = """
+    private static final String ZERO_SERVICE_ACCOUNT_QUOTA = """
             apiVersion: v1
             kind: ResourceQuota
             metadata: {name: none, namespace: default}
@@ -23,13 +23,13 @@ class StartupTest {
 
     @Test
     void isNotReadyWhileAQuotaBlocksTheDefaultServiceAccount(RunningDavit davit) {
-        davit.client().resource(QUOTA).create();
-        davit.client().resource(QUOTA).updateStatus();
+        davit.client().resource(ZERO_SERVICE_ACCOUNT_QUOTA).create();
+        davit.client().resource(ZERO_SERVICE_ACCOUNT_QUOTA).updateStatus();
 
         try (ControlPlane plane = ControlPlane.start(davit.config("admin"), List.of(new ServiceAccountController()))) {
             assertThat(plane.awaitReady(Duration.ofMillis(200))).contains("ServiceAccount default/default");
 
-            davit.client().resource(QUOTA).delete();
+            davit.client().resource(ZERO_SERVICE_ACCOUNT_QUOTA).delete();
 
             assertThat(plane.awaitReady()).isEmpty();
         }

@@ -13,12 +13,12 @@ import java.util.List;
 /** Registers the metrics API with the API server through a Service and an APIService. */
 final class ApiServiceRegistration {
 
-    private static final String NAMESPACE = "kube-system";
-    private static final String SERVICE = "davit-metrics";
-    private static final String API_SERVICE = "v1beta1.metrics.k8s.io";
+    private static final String SERVICE_NAMESPACE = "kube-system";
+    private static final String SERVICE_NAME = "davit-metrics";
+    private static final String API_SERVICE_NAME = "v1beta1.metrics.k8s.io";
 
     /** The host name that the serving certificate must have. */
-    static final String HOST = SERVICE + "." + NAMESPACE + ".svc";
+    static final String SERVICE_HOST = SERVICE_NAME + "." + SERVICE_NAMESPACE + ".svc";
 
     private final KubernetesClient client;
 
@@ -29,17 +29,17 @@ final class ApiServiceRegistration {
     /** Returns whether no other metrics server is registered. One that a user installs takes precedence. */
     boolean canRegister() {
         APIService existing =
-                client.resources(APIService.class).withName(API_SERVICE).get();
+                client.resources(APIService.class).withName(API_SERVICE_NAME).get();
         return existing == null
                 || (existing.getSpec().getService() != null
-                        && SERVICE.equals(existing.getSpec().getService().getName()));
+                        && SERVICE_NAME.equals(existing.getSpec().getService().getName()));
     }
 
     void register(int port, X509Certificate ca) {
         client.resource(new ServiceBuilder()
                         .withNewMetadata()
-                        .withNamespace(NAMESPACE)
-                        .withName(SERVICE)
+                        .withNamespace(SERVICE_NAMESPACE)
+                        .withName(SERVICE_NAME)
                         .endMetadata()
                         .withNewSpec()
                         .withType("ExternalName")
@@ -50,7 +50,7 @@ final class ApiServiceRegistration {
                 .serverSideApply();
         client.resource(new APIServiceBuilder()
                         .withNewMetadata()
-                        .withName(API_SERVICE)
+                        .withName(API_SERVICE_NAME)
                         .endMetadata()
                         .withNewSpec()
                         .withGroup("metrics.k8s.io")
@@ -60,8 +60,8 @@ final class ApiServiceRegistration {
                         .withCaBundle(Base64.getEncoder()
                                 .encodeToString(Pem.certificates(List.of(ca)).getBytes(StandardCharsets.US_ASCII)))
                         .withNewService()
-                        .withNamespace(NAMESPACE)
-                        .withName(SERVICE)
+                        .withNamespace(SERVICE_NAMESPACE)
+                        .withName(SERVICE_NAME)
                         .withPort(port)
                         .endService()
                         .endSpec()

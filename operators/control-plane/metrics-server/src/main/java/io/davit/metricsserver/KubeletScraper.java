@@ -21,29 +21,31 @@ final class KubeletScraper {
 
     private static final Logger LOG = LoggerFactory.getLogger(KubeletScraper.class);
     private static final Duration CACHE_TTL = Duration.ofSeconds(10);
-    private static final int CONCURRENCY = 16;
+    private static final int SCRAPE_CONCURRENCY = 16;
 
-    private final ClusterClient api;
+    private final ClusterClient clusterClient;
     private final Supplier<Instant> clock;
-    private final Map<String, ScrapeResult> responses = new ConcurrentHashMap<>();
+    private final Map<String, ScrapeResult> resultsByNode = new ConcurrentHashMap<>();
 
-    KubeletScraper(ClusterClient api, Supplier<Instant> clock) {
-        this.api = api;
+    KubeletScraper(ClusterClient clusterClient, Supplier<Instant> clock) {
+        this.clusterClient = clusterClient;
         this.clock = clock;
     }
 
     private record ScrapeResult(Instant time, JsonNode summary) {}
 
     /** Returns the stats summary of each node that responds. */
-    Map<String, JsonNode> statsSummaries(Collection<String> nodes) {
-        responses.values().removeIf(response -> isExpired(response));
+    Map<String, JsonNode> fetchStatsSummaries(Collection<String> nodes) {
+        resultsByNode.values().removeIf(response -> isExpired(response));
         Map<String, JsonNode> summaries = new HashMap<>();
         Concurrently.map(
                         Set.copyOf(nodes),
-                        CONCURRENCY,
+                        SCRAPE_CONCURRENCY,
                         node -> Map.entry(
                                 node,
-                                responses.computeIfAbsent(node, this::scrape).summary()))
+                                resultsByNode
+                                        .computeIfAbsent(node, this::scrape)
+                                        .summary()))
                 .stream()
                 .filter(each -> !each.getValue().isMissingNode())
                 .forEach(each -> summaries.put(each.getKey(), each.getValue()));
@@ -57,7 +59,7 @@ final class KubeletScraper {
     private ScrapeResult scrape(String node) {
         JsonNode summary;
         try {
-            summary = api.read("/api/v1/nodes/" + node + "/proxy/stats/summary", JsonNode.class);
+            summary = clusterClient.read("/api/v1/nodes/" + node + "/proxy/stats/summary", JsonNode.class);
         } catch (KubernetesClientException e) {
             LOG.warn("cannot scrape node {}: {}", node, e.getMessage());
             summary = MissingNode.getInstance();

@@ -30,11 +30,11 @@ import org.slf4j.LoggerFactory;
 final class MetricsApi implements HttpHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(MetricsApi.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String VERSION = "metrics.k8s.io/v1beta1";
-    private static final String BASE_PATH = "/apis/" + VERSION;
-    private static final String WINDOW = "10s";
-    private static final long KIBI = 1024;
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
+    private static final String API_VERSION = "metrics.k8s.io/v1beta1";
+    private static final String BASE_PATH = "/apis/" + API_VERSION;
+    private static final String METRICS_WINDOW = "10s";
+    private static final long BYTES_PER_KIB = 1024;
 
     private final KubernetesClient client;
     private final KubeletScraper kubeletScraper;
@@ -61,7 +61,7 @@ final class MetricsApi implements HttpHandler {
                         e);
                 response = errorStatus(500, "InternalError", "Internal error occurred: " + e.getMessage());
             }
-            byte[] body = JSON.writeValueAsBytes(response);
+            byte[] body = OBJECT_MAPPER.writeValueAsBytes(response);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             exchange.sendResponseHeaders(response.path("code").asInt(200), body.length);
             exchange.getResponseBody().write(body);
@@ -87,14 +87,16 @@ final class MetricsApi implements HttpHandler {
                 ? path.substring(BASE_PATH.length() + 1).split("/")
                 : new String[0];
         return switch (parts.length == 0 ? "" : parts[0] + parts.length) {
-            case "nodes1" -> nodeMetrics(options);
-            case "nodes2" -> singleItem(nodeMetrics(listOptionsForName(parts[1])), "nodes", parts[1]);
-            case "pods1" -> podMetrics("", options);
-            case "namespaces3" -> parts[2].equals("pods") ? podMetrics(parts[1], options) : notFound();
+            case "nodes1" -> listNodeMetrics(options);
+            case "nodes2" -> singleItemOrNotFound(listNodeMetrics(listOptionsForName(parts[1])), "nodes", parts[1]);
+            case "pods1" -> listPodMetrics("", options);
+            case "namespaces3" -> parts[2].equals("pods") ? listPodMetrics(parts[1], options) : notFound();
             case "namespaces4" ->
                 parts[2].equals("pods")
-                        ? singleItem(
-                                podMetrics(parts[1], listOptionsForName(parts[3])), "pods", parts[1] + "/" + parts[3])
+                        ? singleItemOrNotFound(
+                                listPodMetrics(parts[1], listOptionsForName(parts[3])),
+                                "pods",
+                                parts[1] + "/" + parts[3])
                         : notFound();
             default -> notFound();
         };
@@ -105,10 +107,11 @@ final class MetricsApi implements HttpHandler {
     }
 
     private static ObjectNode apiResourceList() {
-        ObjectNode list = JSON.createObjectNode()
+        ObjectNode list = OBJECT_MAPPER
+                .createObjectNode()
                 .put("kind", "APIResourceList")
                 .put("apiVersion", "v1")
-                .put("groupVersion", VERSION);
+                .put("groupVersion", API_VERSION);
         ArrayNode resources = list.putArray("resources");
         describeResource(resources.addObject(), "nodes", false, "NodeMetrics");
         describeResource(resources.addObject(), "pods", true, "PodMetrics");
@@ -144,24 +147,24 @@ final class MetricsApi implements HttpHandler {
                 .build();
     }
 
-    private ObjectNode nodeMetrics(ListOptions options) {
+    private ObjectNode listNodeMetrics(ListOptions options) {
         List<Node> nodes = client.nodes().list(options).getItems();
-        Map<String, JsonNode> summaries = kubeletScraper.statsSummaries(
+        Map<String, JsonNode> summaries = kubeletScraper.fetchStatsSummaries(
                 nodes.stream().map(node -> node.getMetadata().getName()).toList());
         ObjectNode list = newList("NodeMetricsList");
         for (Node node : nodes) {
-            JsonNode of = summaries
-                    .getOrDefault(node.getMetadata().getName(), JSON.createObjectNode())
+            JsonNode stats = summaries
+                    .getOrDefault(node.getMetadata().getName(), OBJECT_MAPPER.createObjectNode())
                     .path("node");
-            if (hasMetrics(of)) {
-                ObjectNode item = addItem(list, "NodeMetrics", node.getMetadata(), of);
-                writeUsage(item.putObject("usage"), of);
+            if (hasMetrics(stats)) {
+                ObjectNode item = addItem(list, "NodeMetrics", node.getMetadata(), stats);
+                writeUsage(item.putObject("usage"), stats);
             }
         }
         return list;
     }
 
-    private ObjectNode podMetrics(String namespace, ListOptions options) {
+    private ObjectNode listPodMetrics(String namespace, ListOptions options) {
         List<Pod> pods = (namespace.isEmpty()
                         ? client.pods().inAnyNamespace()
                         : client.pods().inNamespace(namespace))
@@ -169,21 +172,21 @@ final class MetricsApi implements HttpHandler {
                         .filter(pod -> pod.getSpec().getNodeName() != null
                                 && !pod.getSpec().getNodeName().isEmpty())
                         .toList();
-        Map<String, JsonNode> measured = new HashMap<>();
+        Map<String, JsonNode> statsByPodUid = new HashMap<>();
         kubeletScraper
-                .statsSummaries(
+                .fetchStatsSummaries(
                         pods.stream().map(pod -> pod.getSpec().getNodeName()).toList())
                 .values()
                 .forEach(summary -> summary.path("pods")
                         .forEach(pod ->
-                                measured.put(pod.path("podRef").path("uid").asText(), pod)));
+                                statsByPodUid.put(pod.path("podRef").path("uid").asText(), pod)));
         ObjectNode list = newList("PodMetricsList");
         for (Pod pod : pods) {
-            JsonNode of = measured.get(pod.getMetadata().getUid());
-            if (of != null && of.path("containers").valueStream().anyMatch(MetricsApi::hasMetrics)) {
-                ObjectNode item = addItem(list, "PodMetrics", pod.getMetadata(), of);
+            JsonNode stats = statsByPodUid.get(pod.getMetadata().getUid());
+            if (stats != null && stats.path("containers").valueStream().anyMatch(MetricsApi::hasMetrics)) {
+                ObjectNode item = addItem(list, "PodMetrics", pod.getMetadata(), stats);
                 ArrayNode containers = item.putArray("containers");
-                of.path("containers")
+                stats.path("containers")
                         .valueStream()
                         .filter(MetricsApi::hasMetrics)
                         .forEach(each -> writeUsage(
@@ -202,7 +205,7 @@ final class MetricsApi implements HttpHandler {
     }
 
     private static ObjectNode newList(String kind) {
-        ObjectNode list = JSON.createObjectNode().put("kind", kind).put("apiVersion", VERSION);
+        ObjectNode list = OBJECT_MAPPER.createObjectNode().put("kind", kind).put("apiVersion", API_VERSION);
         list.putObject("metadata");
         list.putArray("items");
         return list;
@@ -213,33 +216,34 @@ final class MetricsApi implements HttpHandler {
                 ? stats.path("cpu").path("time")
                 : stats.path("containers").path(0).path("cpu").path("time");
         ObjectNode item =
-                ((ArrayNode) list.path("items")).addObject().put("kind", kind).put("apiVersion", VERSION);
+                ((ArrayNode) list.path("items")).addObject().put("kind", kind).put("apiVersion", API_VERSION);
         ObjectNode metadata = item.putObject("metadata").put("name", object.getName());
         if (object.getNamespace() != null) {
             metadata.put("namespace", object.getNamespace());
         }
         metadata.put("creationTimestamp", time.asText());
         if (object.getLabels() != null && !object.getLabels().isEmpty()) {
-            metadata.set("labels", JSON.valueToTree(object.getLabels()));
+            metadata.set("labels", OBJECT_MAPPER.valueToTree(object.getLabels()));
         }
-        return item.put("timestamp", time.asText()).put("window", WINDOW);
+        return item.put("timestamp", time.asText()).put("window", METRICS_WINDOW);
     }
 
     /** Writes the usage in the units that metrics-server uses. */
     private static void writeUsage(ObjectNode usage, JsonNode stats) {
         usage.put("cpu", stats.path("cpu").path("usageNanoCores").asLong() + "n")
-                .put("memory", stats.path("memory").path("workingSetBytes").asLong() / KIBI + "Ki");
+                .put("memory", stats.path("memory").path("workingSetBytes").asLong() / BYTES_PER_KIB + "Ki");
     }
 
     /** Returns the only item of a list. */
-    private static ObjectNode singleItem(ObjectNode list, String resource, String name) {
+    private static ObjectNode singleItemOrNotFound(ObjectNode list, String resource, String name) {
         return list.path("items").isEmpty()
                 ? errorStatus(404, "NotFound", resource + ".metrics.k8s.io \"" + name + "\" not found")
                 : (ObjectNode) list.path("items").path(0);
     }
 
     private static ObjectNode errorStatus(int code, String reason, String message) {
-        ObjectNode status = JSON.createObjectNode().put("kind", "Status").put("apiVersion", "v1");
+        ObjectNode status =
+                OBJECT_MAPPER.createObjectNode().put("kind", "Status").put("apiVersion", "v1");
         status.putObject("metadata");
         return status.put("status", "Failure")
                 .put("message", message)

@@ -30,7 +30,7 @@ import javax.net.ssl.SSLParameters;
 public final class MetricsServer implements Controller {
 
     private static final Key SERVER_KEY = new Key(null, "metrics");
-    private static final Key READER_ROLE = new Key(null, "system:davit-metrics-reader");
+    private static final Key READER_ROLE_KEY = new Key(null, "system:davit-metrics-reader");
 
     @Override
     public String name() {
@@ -40,13 +40,13 @@ public final class MetricsServer implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         cluster.enqueue(SERVER_KEY);
-        cluster.enqueue(READER_ROLE);
+        cluster.enqueue(READER_ROLE_KEY);
         return key -> {
             ApiServiceRegistration registration = new ApiServiceRegistration(cluster.client());
-            if (key.equals(READER_ROLE)) {
+            if (key.equals(READER_ROLE_KEY)) {
                 cluster.api().apply(readerRole(), name());
             } else if (registration.canRegister()) {
-                serve(cluster, registration);
+                startAndRegisterServer(cluster, registration);
             }
             return Result.done();
         };
@@ -56,7 +56,7 @@ public final class MetricsServer implements Controller {
     private static ClusterRole readerRole() {
         return new ClusterRoleBuilder()
                 .withNewMetadata()
-                .withName(READER_ROLE.name())
+                .withName(READER_ROLE_KEY.name())
                 .addToLabels("rbac.authorization.k8s.io/aggregate-to-view", "true")
                 .endMetadata()
                 .addNewRule()
@@ -67,23 +67,25 @@ public final class MetricsServer implements Controller {
                 .build();
     }
 
-    private static void serve(Cluster cluster, ApiServiceRegistration registration) throws IOException {
-        Keyring keyring = Keyring.inMemory(HostNames.of(List.of(ApiServiceRegistration.HOST)), Clock.systemUTC());
-        RequestHeaderAuthentication proxies = RequestHeaderAuthentication.of(cluster.client());
+    private static void startAndRegisterServer(Cluster cluster, ApiServiceRegistration registration)
+            throws IOException {
+        Keyring keyring =
+                Keyring.inMemory(HostNames.of(List.of(ApiServiceRegistration.SERVICE_HOST)), Clock.systemUTC());
+        RequestHeaderAuthentication authentication = RequestHeaderAuthentication.load(cluster.client());
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(
-                new HttpsConfigurator(ClientTls.trusting(proxies.caCertificates(), keyring.serving())) {
+                new HttpsConfigurator(ClientTls.trusting(authentication.caCertificates(), keyring.serving())) {
                     @Override
                     public void configure(HttpsParameters parameters) {
-                        SSLParameters ours = getSSLContext().getDefaultSSLParameters();
-                        ours.setNeedClientAuth(true);
-                        parameters.setSSLParameters(ours);
+                        SSLParameters sslParameters = getSSLContext().getDefaultSSLParameters();
+                        sslParameters.setNeedClientAuth(true);
+                        parameters.setSSLParameters(sslParameters);
                     }
                 });
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         server.setExecutor(threads);
         server.createContext(
-                "/", new MetricsApi(cluster.client(), new KubeletScraper(cluster.api(), cluster::now), proxies));
+                "/", new MetricsApi(cluster.client(), new KubeletScraper(cluster.api(), cluster::now), authentication));
         server.start();
         cluster.onStop(() -> {
             server.stop(0);

@@ -19,9 +19,9 @@ import java.util.Map;
  */
 record RequestHeaderAuthentication(List<X509Certificate> caCertificates, List<String> allowedNames) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
 
-    static RequestHeaderAuthentication of(KubernetesClient client) {
+    static RequestHeaderAuthentication load(KubernetesClient client) {
         ConfigMap published = client.configMaps()
                 .inNamespace("kube-system")
                 .withName("extension-apiserver-authentication")
@@ -31,7 +31,8 @@ record RequestHeaderAuthentication(List<X509Certificate> caCertificates, List<St
             return new RequestHeaderAuthentication(
                     Pem.certificates(data.getOrDefault("requestheader-client-ca-file", "")
                             .getBytes(StandardCharsets.US_ASCII)),
-                    List.of(JSON.readValue(data.getOrDefault("requestheader-allowed-names", "[]"), String[].class)));
+                    List.of(OBJECT_MAPPER.readValue(
+                            data.getOrDefault("requestheader-allowed-names", "[]"), String[].class)));
         } catch (GeneralSecurityException | JsonProcessingException e) {
             throw new IllegalStateException(
                     "cannot read the ConfigMap kube-system/extension-apiserver-authentication: " + e.getMessage(), e);

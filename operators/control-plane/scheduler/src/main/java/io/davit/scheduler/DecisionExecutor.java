@@ -2,7 +2,7 @@ package io.davit.scheduler;
 
 import io.davit.operator.controller.Controller.Result;
 import io.davit.scheduler.binding.Binder;
-import io.davit.scheduler.binding.PodStatusPatch;
+import io.davit.scheduler.binding.PodStatusPatcher;
 import io.davit.scheduler.binding.VictimEvictor;
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.decision.Decision;
@@ -23,15 +23,15 @@ record DecisionExecutor(
         VolumeBinder volumeBinder,
         DeviceBinder deviceBinder,
         VictimEvictor victimEvictor,
-        PodStatusPatch statusPatch) {
+        PodStatusPatcher statusPatcher) {
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
     Result execute(Pod pod, Profile profile, Decision decision) {
         return switch (decision) {
-            case Decision.Chosen(String node) -> onNodeSelected(pod, profile, node);
+            case Decision.NodeSelected(String nodeName) -> onNodeSelected(pod, profile, nodeName);
             case Decision.Unschedulable(String message) -> {
-                schedulingLoop.claimToDeallocate(pod).ifPresent(deviceBinder::deallocate);
+                schedulingLoop.findClaimToDeallocate(pod).ifPresent(deviceBinder::deallocate);
                 yield requeue(pod, "Unschedulable", message, "");
             }
             case Decision.Failed(String message) -> requeue(pod, "SchedulerError", message, PodInfo.nominatedNode(pod));
@@ -40,34 +40,34 @@ record DecisionExecutor(
             case Decision.Preempting preempting -> {
                 victimEvictor.evict(preempting.victims(), pod, preempting.node());
                 schedulingLoop
-                        .displacedNominations(pod, preempting.node())
-                        .forEach(other -> statusPatch.nominate(other.pod(), ""));
+                        .findLowerPriorityNominatedPods(pod, preempting.node())
+                        .forEach(other -> statusPatcher.setNominatedNode(other.pod(), ""));
                 yield requeue(pod, "Unschedulable", preempting.message(), preempting.node());
             }
         };
     }
 
-    private Result onNodeSelected(Pod pod, Profile profile, String node) {
-        VolumePlan plan = schedulingLoop.volumePlan(pod, node);
+    private Result onNodeSelected(Pod pod, Profile profile, String nodeName) {
+        VolumePlan plan = schedulingLoop.planVolumeBindings(pod, nodeName);
         if (!plan.isFullyBound()) {
             queue.markWaitingForClaims(pod);
-            volumeBinder.requestBinding(plan, node);
-            nominate(pod, node);
+            volumeBinder.requestBinding(plan, nodeName);
+            nominate(pod, nodeName);
             return Result.done(); // the message is about a claim
         }
         if (!deviceBinder.bindClaims(schedulingLoop.assumedClaimsOf(pod))) {
             schedulingLoop.forgetPod(pod);
             return Result.requeueAfter(RETRY_DELAY);
         }
-        schedulingLoop.confirmClaims(pod);
+        schedulingLoop.finishClaimBinding(pod);
         try {
             Optional<Duration> preparation = deviceBinder.remainingBindingWait(schedulingLoop.resourceClaims(pod));
             if (preparation.isPresent()) {
                 queue.markWaitingForClaims(pod);
-                nominate(pod, node);
+                nominate(pod, nodeName);
                 return Result.requeueAfter(preparation.get());
             }
-            if (!binder.bind(pod, profile, node)) {
+            if (!binder.bind(pod, profile, nodeName)) {
                 schedulingLoop.forgetPod(pod);
                 return Result.requeueAfter(RETRY_DELAY); // retried unless it is deleted or bound by then
             }
@@ -79,15 +79,15 @@ record DecisionExecutor(
     }
 
     /** Nominates the node, so that the next attempt uses it again. */
-    private void nominate(Pod pod, String node) {
-        if (!node.equals(PodInfo.nominatedNode(pod))) {
-            statusPatch.nominate(pod, node);
+    private void nominate(Pod pod, String nodeName) {
+        if (!nodeName.equals(PodInfo.nominatedNode(pod))) {
+            statusPatcher.setNominatedNode(pod, nodeName);
         }
     }
 
-    private Result requeue(Pod pod, String reason, String message, String nominated) {
+    private Result requeue(Pod pod, String reason, String message, String nominatedNodeName) {
         queue.recordFailure(pod, reason.equals("SchedulerError"));
-        binder.reportFailure(pod, reason, message, nominated);
-        return Result.requeueAfter(queue.backoff(pod));
+        binder.reportFailure(pod, reason, message, nominatedNodeName);
+        return Result.requeueAfter(queue.remainingBackoff(pod));
     }
 }

@@ -7,7 +7,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
 import io.davit.scheduler.binding.Binder;
-import io.davit.scheduler.binding.PodStatusPatch;
+import io.davit.scheduler.binding.PodStatusPatcher;
 import io.davit.scheduler.binding.VictimEvictor;
 import io.davit.scheduler.configuration.SchedulerConfiguration;
 import io.davit.scheduler.decision.SchedulerRandom;
@@ -30,7 +30,7 @@ public final class Scheduler implements Controller {
     public static final String DEFAULT_SCHEDULER_NAME = "default-scheduler";
 
     private final SchedulerConfiguration configuration;
-    private final Map<String, Profile> profiles;
+    private final Map<String, Profile> profilesBySchedulerName;
 
     /**
      * @param schedulerName the {@code schedulerName} of the pods to schedule
@@ -44,7 +44,8 @@ public final class Scheduler implements Controller {
      */
     public Scheduler(SchedulerConfiguration configuration) {
         this.configuration = configuration;
-        this.profiles = Profile.of(configuration).stream().collect(toMap(Profile::schedulerName, Function.identity()));
+        this.profilesBySchedulerName = Profile.fromConfiguration(configuration).stream()
+                .collect(toMap(Profile::schedulerName, Function.identity()));
     }
 
     @Override
@@ -60,7 +61,7 @@ public final class Scheduler implements Controller {
         Cache<ResourceClaim> claims = cluster.cache(ResourceClaim.class);
         SchedulingLoop schedulingLoop =
                 new SchedulingLoop(cluster, pods, claims, queue, new SchedulerRandom(new Random().nextLong()));
-        PodStatusPatch status = new PodStatusPatch(cluster);
+        PodStatusPatcher status = new PodStatusPatcher(cluster);
         DecisionExecutor decisionExecutor = new DecisionExecutor(
                 schedulingLoop,
                 queue,
@@ -75,8 +76,8 @@ public final class Scheduler implements Controller {
                 queue.forget(key);
                 return Result.done();
             }
-            if (!queue.isDue(pod)) {
-                return Result.requeueAfter(queue.backoff(pod));
+            if (!queue.isReadyForAttempt(pod)) {
+                return Result.requeueAfter(queue.remainingBackoff(pod));
             }
             queue.markInFlight(pod);
             try {
@@ -84,12 +85,12 @@ public final class Scheduler implements Controller {
                     queue.markWaitingForClaims(pod);
                     return Result.done();
                 }
-                Profile profile = profiles.get(pod.getSpec().getSchedulerName());
+                Profile profile = profilesBySchedulerName.get(pod.getSpec().getSchedulerName());
                 return profile == null
                         ? Result.done()
-                        : decisionExecutor.execute(pod, profile, schedulingLoop.decide(pod, profile));
+                        : decisionExecutor.execute(pod, profile, schedulingLoop.schedulePod(pod, profile));
             } finally {
-                queue.done(pod);
+                queue.markDone(pod);
             }
         };
     }
@@ -97,7 +98,7 @@ public final class Scheduler implements Controller {
     private boolean needsScheduling(Pod pod) {
         String node = pod.getSpec().getNodeName();
         return (node == null || node.isEmpty())
-                && profiles.containsKey(pod.getSpec().getSchedulerName())
+                && profilesBySchedulerName.containsKey(pod.getSpec().getSchedulerName())
                 && pod.getMetadata().getDeletionTimestamp() == null
                 && pod.getSpec().getSchedulingGates().isEmpty();
     }

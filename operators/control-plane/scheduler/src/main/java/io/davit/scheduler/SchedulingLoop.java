@@ -12,7 +12,7 @@ import io.davit.scheduler.cluster.SchedulerCache;
 import io.davit.scheduler.decision.Decision;
 import io.davit.scheduler.decision.SchedulerRandom;
 import io.davit.scheduler.plugin.devices.ClaimAssumeCache;
-import io.davit.scheduler.plugin.devices.DevicePlan;
+import io.davit.scheduler.plugin.devices.DevicePlanner;
 import io.davit.scheduler.plugin.devices.DynamicResourcesFilter;
 import io.davit.scheduler.plugin.devices.PodResourceClaims;
 import io.davit.scheduler.plugin.volumes.VolumeBindingFilter;
@@ -35,8 +35,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /** Runs the scheduling cycle for one pod at a time, against an up-to-date cache of the cluster. */
 final class SchedulingLoop {
 
-    private final Cache<Pod> pods;
-    private final Cache<Node> nodes;
+    private final Cache<Pod> podCache;
+    private final Cache<Node> nodeCache;
     private final ClaimAssumeCache assumedClaims;
     private final Listers listers;
     private final SchedulingQueue queue;
@@ -50,51 +50,51 @@ final class SchedulingLoop {
     private final Queue<Runnable> pendingChanges = new ConcurrentLinkedQueue<>();
 
     /**
-     * @param deviceClaims the ResourceClaim cache, which may lag behind scheduling decisions
+     * @param resourceClaimCache the ResourceClaim cache, which may lag behind scheduling decisions
      */
     SchedulingLoop(
             Cluster cluster,
-            Cache<Pod> pods,
-            Cache<ResourceClaim> deviceClaims,
+            Cache<Pod> podCache,
+            Cache<ResourceClaim> resourceClaimCache,
             SchedulingQueue queue,
             SchedulerRandom schedulerRandom) {
-        this.pods = pods;
-        this.assumedClaims = new ClaimAssumeCache(ObjectLister.of(deviceClaims));
-        this.nodes = cluster.cache(Node.class);
+        this.podCache = podCache;
+        this.assumedClaims = new ClaimAssumeCache(ObjectLister.of(resourceClaimCache));
+        this.nodeCache = cluster.cache(Node.class);
         this.listers = Listers.of(cluster).withResourceClaims(assumedClaims);
         this.queue = queue;
         this.schedulerRandom = schedulerRandom;
-        pods.onChange(this::onPodChange);
-        nodes.onChange(this::onNodeChange);
+        podCache.onChange(this::onPodChange);
+        nodeCache.onChange(this::onNodeChange);
         cluster.cache(PersistentVolume.class).onChange(change -> queue.onCapacityChange());
         cluster.cache(PersistentVolumeClaim.class).onChange(change -> queue.onPvcChange(change.object()));
         cluster.cache(ResourceSlice.class).onChange(change -> queue.onDeviceChange());
         cluster.cache(DeviceClass.class).onChange(change -> queue.onDeviceChange());
-        deviceClaims.onChange(change -> queue.onResourceClaimChange(change.object()));
+        resourceClaimCache.onChange(change -> queue.onResourceClaimChange(change.object()));
     }
 
     /** Selects a node for the pod and assumes the pod on it, which reserves its resources. */
-    Decision decide(Pod pod, Profile profile) {
+    Decision schedulePod(Pod pod, Profile profile) {
         cycleLock.lock();
         try {
             applyPendingChanges();
-            PodInfo demand = PodInfo.of(pod);
-            schedulerCache.unassign(demand.uid()); // its resources stay reserved while its volumes are provisioned
-            assumedClaims.forget(demand.uid());
+            PodInfo podInfo = PodInfo.of(pod);
+            schedulerCache.unassign(podInfo.uid()); // its resources stay reserved while its volumes are provisioned
+            assumedClaims.forget(podInfo.uid());
             ClusterSnapshot cluster = schedulerCache.snapshot(listers);
-            Decision decision = Decision.of(demand, cluster, profile, schedulerRandom);
+            Decision decision = Decision.schedule(podInfo, cluster, profile, schedulerRandom);
             switch (decision) {
-                case Decision.Chosen(String node) -> {
+                case Decision.NodeSelected(String node) -> {
                     if (PodResourceClaims.hasClaims(pod)) {
                         findNode(node)
                                 .ifPresent(selected -> assumedClaims.assume(
-                                        demand.uid(), DevicePlan.allocateAndReserve(demand, selected, cluster)));
+                                        podInfo.uid(), DevicePlanner.allocateAndReserve(podInfo, selected, cluster)));
                     }
-                    schedulerCache.assign(demand, node);
+                    schedulerCache.assign(podInfo, node);
                 }
-                case Decision.Preempting preempting -> schedulerCache.nominate(demand, preempting.node());
-                case Decision.Unschedulable ignored -> schedulerCache.removePod(demand.uid());
-                case Decision.Failed ignored -> schedulerCache.removePod(demand.uid());
+                case Decision.Preempting preempting -> schedulerCache.nominate(podInfo, preempting.node());
+                case Decision.Unschedulable ignored -> schedulerCache.removePod(podInfo.uid());
+                case Decision.Failed ignored -> schedulerCache.removePod(podInfo.uid());
                 case Decision.AwaitingVictims ignored -> {
                     // Its resources stay reserved on that node.
                 }
@@ -106,11 +106,11 @@ final class SchedulingLoop {
     }
 
     /** Returns the volume bindings and provisioning that the pod needs on the node. */
-    VolumePlan volumePlan(Pod pod, String node) {
+    VolumePlan planVolumeBindings(Pod pod, String node) {
         cycleLock.lock();
         try {
             ClusterSnapshot cluster = schedulerCache.snapshot(listers);
-            List<PersistentVolumeClaim> claims = VolumeBindingFilter.delayedBindingClaims(PodInfo.of(pod), cluster);
+            List<PersistentVolumeClaim> claims = VolumeBindingFilter.delayedBindingPvcs(PodInfo.of(pod), cluster);
             return claims.isEmpty()
                     ? VolumePlan.EMPTY
                     : findNode(node)
@@ -144,25 +144,25 @@ final class SchedulingLoop {
     }
 
     /** Records that the pod's assumed ResourceClaims have been written. */
-    void confirmClaims(Pod pod) {
+    void finishClaimBinding(Pod pod) {
         assumedClaims.forget(pod.getMetadata().getUid());
     }
 
     /** Returns an allocated but unused ResourceClaim that keeps the pod off nodes where it would fit. */
-    Optional<ResourceClaim> claimToDeallocate(Pod pod) {
+    Optional<ResourceClaim> findClaimToDeallocate(Pod pod) {
         if (!PodResourceClaims.hasClaims(pod)) {
             return Optional.empty();
         }
         cycleLock.lock();
         try {
-            return DynamicResourcesFilter.claimToDeallocate(PodInfo.of(pod), schedulerCache.snapshot(listers));
+            return DynamicResourcesFilter.findClaimToDeallocate(PodInfo.of(pod), schedulerCache.snapshot(listers));
         } finally {
             cycleLock.unlock();
         }
     }
 
     /** Returns the lower-priority pods that are nominated to the node and lose their nomination to this pod. */
-    List<PodInfo> displacedNominations(Pod preemptor, String node) {
+    List<PodInfo> findLowerPriorityNominatedPods(Pod preemptor, String node) {
         int priority = PodInfo.of(preemptor).priority();
         cycleLock.lock();
         try {
@@ -198,8 +198,8 @@ final class SchedulingLoop {
 
     private void applyPendingChanges() {
         if (!initialized) {
-            nodes.all().forEach(schedulerCache::put);
-            pods.all().forEach(schedulerCache::put);
+            nodeCache.all().forEach(schedulerCache::put);
+            podCache.all().forEach(schedulerCache::put);
             initialized = true;
         }
         for (Runnable change = pendingChanges.poll(); change != null; change = pendingChanges.poll()) {
@@ -213,8 +213,8 @@ final class SchedulingLoop {
         if (after == null) {
             assumedClaims.forget(change.object().getMetadata().getUid());
         }
-        boolean isOn = after != null && SchedulerCache.consumesResources(after);
-        boolean wasOn = before != null && SchedulerCache.consumesResources(before);
+        boolean isAssigned = after != null && SchedulerCache.consumesResources(after);
+        boolean wasAssigned = before != null && SchedulerCache.consumesResources(before);
         enqueueChange(() -> {
             if (after == null) {
                 schedulerCache.removePod(change.object().getMetadata().getUid());
@@ -222,9 +222,9 @@ final class SchedulingLoop {
                 schedulerCache.put(after);
             }
         });
-        if (wasOn && !isOn) {
+        if (wasAssigned && !isAssigned) {
             queue.onCapacityChange();
-        } else if (isOn && !wasOn) {
+        } else if (isAssigned && !wasAssigned) {
             queue.onPodAssigned();
         }
     }

@@ -28,13 +28,13 @@ final class SchedulingQueue {
     private final Cluster cluster;
     private final Duration initialBackoff;
     private final Duration maxBackoff;
-    private final Map<Key, Attempt> attempts = new HashMap<>();
+    private final Map<Key, Attempt> lastAttempts = new HashMap<>();
 
     /** Pods in a scheduling cycle. */
     private final Map<Key, Pod> inFlightPods = new HashMap<>();
 
     /** In-flight pods for which the cluster changed during the cycle, so that the decision may be stale. */
-    private final Set<Key> changedInFlight = new HashSet<>();
+    private final Set<Key> inFlightKeysWithEvents = new HashSet<>();
 
     /**
      * @param count the number of attempts
@@ -57,16 +57,16 @@ final class SchedulingQueue {
         this.maxBackoff = maxBackoff;
     }
 
-    synchronized boolean isDue(Pod pod) {
-        Attempt last = attempts.get(Key.of(pod));
+    synchronized boolean isReadyForAttempt(Pod pod) {
+        Attempt last = lastAttempts.get(Key.of(pod));
         return last == null
                 || !last.uid().equals(pod.getMetadata().getUid())
                 || generation(last.pod()) != generation(pod)
                 || !last.nextAttempt().isAfter(cluster.now());
     }
 
-    synchronized Duration backoff(Pod pod) {
-        Attempt last = attempts.get(Key.of(pod));
+    synchronized Duration remainingBackoff(Pod pod) {
+        Attempt last = lastAttempts.get(Key.of(pod));
         Duration left = last == null ? Duration.ZERO : Duration.between(cluster.now(), last.nextAttempt());
         return left.isNegative() ? Duration.ZERO : left;
     }
@@ -76,9 +76,9 @@ final class SchedulingQueue {
         inFlightPods.put(Key.of(pod), pod);
     }
 
-    synchronized void done(Pod pod) {
+    synchronized void markDone(Pod pod) {
         inFlightPods.remove(Key.of(pod));
-        changedInFlight.remove(Key.of(pod));
+        inFlightKeysWithEvents.remove(Key.of(pod));
     }
 
     /**
@@ -88,25 +88,27 @@ final class SchedulingQueue {
      */
     synchronized void recordFailure(Pod pod, boolean retriable) {
         Key key = Key.of(pod);
-        Attempt last = attempts.get(key);
+        Attempt last = lastAttempts.get(key);
         int count = last != null && last.uid().equals(pod.getMetadata().getUid()) ? last.count() + 1 : 1;
         Attempt failed = new Attempt(pod, count, cluster.now(), cluster.now().plus(MAX_UNSCHEDULABLE_DURATION));
-        attempts.put(
+        lastAttempts.put(
                 key,
-                retriable || changedInFlight.contains(key) ? failed.withNextAttempt(backoffExpiry(failed)) : failed);
+                retriable || inFlightKeysWithEvents.contains(key)
+                        ? failed.withNextAttempt(backoffExpiry(failed))
+                        : failed);
     }
 
     /** Records that the pod only waits for its PVCs or ResourceClaims. */
     synchronized void markWaitingForClaims(Pod pod) {
         Key key = Key.of(pod);
-        attempts.put(key, new Attempt(pod, 0, cluster.now(), cluster.now()));
-        if (changedInFlight.contains(key)) {
+        lastAttempts.put(key, new Attempt(pod, 0, cluster.now(), cluster.now()));
+        if (inFlightKeysWithEvents.contains(key)) {
             cluster.enqueue(key);
         }
     }
 
     synchronized void forget(Key key) {
-        attempts.remove(key);
+        lastAttempts.remove(key);
     }
 
     /** Requeues pods because capacity may have become available. */
@@ -120,11 +122,11 @@ final class SchedulingQueue {
     }
 
     /** Requeues the pods of a PVC that may now be bound. Only they wait for it, so no backoff applies. */
-    void onPvcChange(PersistentVolumeClaim claim) {
+    void onPvcChange(PersistentVolumeClaim pvc) {
         activatePodsUsing(
-                claim,
+                pvc,
                 pod -> PvcReference.of(pod).stream()
-                        .anyMatch(use -> use.name().equals(claim.getMetadata().getName())));
+                        .anyMatch(use -> use.name().equals(pvc.getMetadata().getName())));
     }
 
     /** Requeues pods because devices may have become available. */
@@ -142,7 +144,7 @@ final class SchedulingQueue {
         String namespace = claim.getMetadata().getNamespace();
         Predicate<Pod> affected = pod -> namespace.equals(pod.getMetadata().getNamespace()) && uses.test(pod);
         markChangedInFlight(affected);
-        attempts.replaceAll((key, last) -> {
+        lastAttempts.replaceAll((key, last) -> {
             if (!affected.test(last.pod())) {
                 return last;
             }
@@ -153,7 +155,7 @@ final class SchedulingQueue {
 
     private synchronized void requeueMatching(Predicate<Pod> filter) {
         markChangedInFlight(filter);
-        attempts.replaceAll((key, last) -> {
+        lastAttempts.replaceAll((key, last) -> {
             Instant earliest = backoffExpiry(last);
             if (!earliest.isBefore(last.nextAttempt()) || !filter.test(last.pod())) {
                 return last;
@@ -166,7 +168,7 @@ final class SchedulingQueue {
     private void markChangedInFlight(Predicate<Pod> filter) {
         inFlightPods.forEach((key, pod) -> {
             if (filter.test(pod)) {
-                changedInFlight.add(key);
+                inFlightKeysWithEvents.add(key);
             }
         });
     }

@@ -17,61 +17,62 @@ import org.junit.jupiter.api.Test;
 
 class SchedulingQueueTest {
 
-    private static final Duration BACKOFF = Duration.ofSeconds(1);
-    private static final Pod WEB = pod("web", "data");
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+    private static final Pod WEB_POD = pod("web", "data");
 
-    private final List<Object> requeued = new ArrayList<>();
-    private final SchedulingQueue queue = new SchedulingQueue(cluster(), BACKOFF, BACKOFF.multipliedBy(10));
+    private final List<Object> requeuedKeys = new ArrayList<>();
+    private final SchedulingQueue queue =
+            new SchedulingQueue(fakeCluster(), INITIAL_BACKOFF, INITIAL_BACKOFF.multipliedBy(10));
 
     @Test
-    void anUnschedulablePodWaitsForAClusterChange() {
-        queue.markInFlight(WEB);
-        queue.recordFailure(WEB, false);
-        queue.done(WEB);
-        assertThat(queue.backoff(WEB)).isEqualTo(Duration.ofMinutes(5));
+    void requeuesUnschedulablePodOnCapacityChange() {
+        queue.markInFlight(WEB_POD);
+        queue.recordFailure(WEB_POD, false);
+        queue.markDone(WEB_POD);
+        assertThat(queue.remainingBackoff(WEB_POD)).isEqualTo(Duration.ofMinutes(5));
 
         queue.onCapacityChange();
 
-        assertThat(queue.backoff(WEB)).isEqualTo(BACKOFF);
-        assertThat(requeued).containsExactly(Key.of(WEB));
+        assertThat(queue.remainingBackoff(WEB_POD)).isEqualTo(INITIAL_BACKOFF);
+        assertThat(requeuedKeys).containsExactly(Key.of(WEB_POD));
     }
 
     @Test
     void aChangeDuringASchedulingCycleRequeuesThePod() {
-        queue.markInFlight(WEB);
+        queue.markInFlight(WEB_POD);
         queue.onCapacityChange();
-        queue.recordFailure(WEB, false);
-        queue.done(WEB);
+        queue.recordFailure(WEB_POD, false);
+        queue.markDone(WEB_POD);
 
-        assertThat(queue.backoff(WEB)).isEqualTo(BACKOFF);
+        assertThat(queue.remainingBackoff(WEB_POD)).isEqualTo(INITIAL_BACKOFF);
     }
 
     @Test
-    void aClaimCreatedDuringACycleRequeuesItsPods() {
+    void requeuesInFlightPodWhenItsPvcChanges() {
         Pod other = pod("other", "logs");
-        queue.markInFlight(WEB);
+        queue.markInFlight(WEB_POD);
         queue.markInFlight(other);
-        queue.onPvcChange(claim("data"));
-        queue.markWaitingForClaims(WEB);
+        queue.onPvcChange(pvc("data"));
+        queue.markWaitingForClaims(WEB_POD);
         queue.markWaitingForClaims(other);
 
-        assertThat(requeued).containsExactly(Key.of(WEB));
+        assertThat(requeuedKeys).containsExactly(Key.of(WEB_POD));
     }
 
     @Test
-    void aChangeBeforeTheCycleDoesNotRequeue() {
-        queue.markInFlight(WEB);
+    void ignoresClusterEventsFromEarlierSchedulingCycle() {
+        queue.markInFlight(WEB_POD);
         queue.onCapacityChange();
-        queue.done(WEB);
+        queue.markDone(WEB_POD);
 
-        queue.markInFlight(WEB);
-        queue.recordFailure(WEB, false);
-        queue.done(WEB);
+        queue.markInFlight(WEB_POD);
+        queue.recordFailure(WEB_POD, false);
+        queue.markDone(WEB_POD);
 
-        assertThat(queue.backoff(WEB)).isEqualTo(Duration.ofMinutes(5));
+        assertThat(queue.remainingBackoff(WEB_POD)).isEqualTo(Duration.ofMinutes(5));
     }
 
-    private static Pod pod(String name, String claim) {
+    private static Pod pod(String name, String pvcName) {
         return new PodBuilder()
                 .withNewMetadata()
                 .withNamespace("default")
@@ -81,13 +82,13 @@ class SchedulingQueueTest {
                 .withNewSpec()
                 .addNewVolume()
                 .withName("volume")
-                .withNewPersistentVolumeClaim(claim, false)
+                .withNewPersistentVolumeClaim(pvcName, false)
                 .endVolume()
                 .endSpec()
                 .build();
     }
 
-    private static PersistentVolumeClaim claim(String name) {
+    private static PersistentVolumeClaim pvc(String name) {
         return new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withNamespace("default")
@@ -97,14 +98,14 @@ class SchedulingQueueTest {
     }
 
     /** Time stands still, and those who are woken are noted. */
-    private Cluster cluster() {
+    private Cluster fakeCluster() {
         return (Cluster) Proxy.newProxyInstance(
                 Cluster.class.getClassLoader(), new Class<?>[] {Cluster.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("now")) {
                         return Instant.EPOCH;
                     }
                     assertThat(method.getName()).isEqualTo("enqueue");
-                    requeued.add(arguments[0]);
+                    requeuedKeys.add(arguments[0]);
                     return null;
                 });
     }

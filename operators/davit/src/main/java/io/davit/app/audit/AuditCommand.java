@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         exitCodeOnExecutionException = ExitCode.USAGE)
 public final class AuditCommand implements Callable<Integer> {
 
-    private static final int MAX_FINDINGS = 5;
+    private static final int MAX_FINDINGS_PER_CHECK = 5;
 
     @Mixin
     private KubeconfigOption kubeconfig = new KubeconfigOption();
@@ -38,7 +38,7 @@ public final class AuditCommand implements Callable<Integer> {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             description = "Output format: text, json or sarif (default: text).")
-    private Output output = Output.TEXT;
+    private Output outputFormat = Output.TEXT;
 
     @Option(
             names = "--skip",
@@ -57,7 +57,7 @@ public final class AuditCommand implements Callable<Integer> {
 
     @Option(
             names = "--all",
-            description = "Shows all findings in the text report (default: " + MAX_FINDINGS + " per check).")
+            description = "Shows all findings in the text report (default: " + MAX_FINDINGS_PER_CHECK + " per check).")
     private boolean all;
 
     @Spec
@@ -72,22 +72,24 @@ public final class AuditCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Logging.setVerbosity(0);
-        for (String point : skippedChecks) {
-            if (!ProductionAudit.checkIds().contains(point)) {
+        for (String checkId : skippedChecks) {
+            if (!ProductionAudit.checkIds().contains(checkId)) {
                 throw new ParameterException(
                         spec.commandLine(),
-                        "--skip: unknown check \"" + point + "\"; valid checks: "
+                        "--skip: unknown check \"" + checkId + "\"; valid checks: "
                                 + String.join(", ", ProductionAudit.checkIds()));
             }
         }
         ProductionAudit audit;
         try (RawApiClient api = new RawApiClient(kubeconfig.clientConfig())) {
-            audit = ProductionAudit.of(api, skippedChecks, excludedNamespaces, Instant.now());
+            audit = ProductionAudit.run(api, skippedChecks, excludedNamespaces, Instant.now());
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(
-                switch (output) {
-                    case TEXT -> PolicyCommand.joinAndEscape(audit.toTextLines(all ? Integer.MAX_VALUE : MAX_FINDINGS));
+                switch (outputFormat) {
+                    case TEXT ->
+                        PolicyCommand.joinAndEscape(
+                                audit.toTextLines(all ? Integer.MAX_VALUE : MAX_FINDINGS_PER_CHECK));
                     case JSON -> audit.toJson().toPrettyString() + "\n";
                     case SARIF -> audit.toSarif().toPrettyString() + "\n";
                 });

@@ -47,15 +47,16 @@ final class ArchiveExtractor {
      */
     ArchiveExtractor(Path directory, List<String> paths, Consumer<String> onSkipped) {
         this.target = new TargetDirectory(directory);
-        this.selectedPaths =
-                paths.stream().map(ArchiveExtractor::normalize).collect(Collectors.toCollection(LinkedHashSet::new));
+        this.selectedPaths = paths.stream()
+                .map(ArchiveExtractor::normalizePath)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
         this.missingPaths = new LinkedHashSet<>(selectedPaths);
         this.missingPaths.remove("");
         this.onSkipped = onSkipped;
     }
 
     /** Removes empty and {@code .} components, and keeps {@code ..} for the target directory to reject. */
-    static String normalize(String path) {
+    static String normalizePath(String path) {
         return Stream.of(path.split("/"))
                 .filter(part -> !part.isEmpty() && !part.equals("."))
                 .collect(Collectors.joining("/"));
@@ -63,16 +64,16 @@ final class ArchiveExtractor {
 
     /** @param archive opens the archive; called again if a hard link needs content that came before it */
     Result extract(Supplier<InputStream> archive) throws IOException {
-        try (TarArchiveInputStream tar = open(archive)) {
-            Set<String> open = new LinkedHashSet<>(selectedPaths.isEmpty() ? Set.of("") : selectedPaths);
+        try (TarArchiveInputStream tar = openTar(archive)) {
+            Set<String> pendingPaths = new LinkedHashSet<>(selectedPaths.isEmpty() ? Set.of("") : selectedPaths);
             TarArchiveEntry entry;
-            while (!open.isEmpty() && (entry = next(tar)) != null) {
-                String name = normalize(entry.getName());
+            while (!pendingPaths.isEmpty() && (entry = nextEntry(tar)) != null) {
+                String name = normalizePath(entry.getName());
                 if (isSelected(name)) {
                     missingPaths.removeIf(path -> VolumeReader.isSameOrAncestor(path, name));
-                    extract(entry, name, tar);
+                    extractEntry(entry, name, tar);
                     if (!entry.isDirectory() && !name.isEmpty()) {
-                        open.remove(name);
+                        pendingPaths.remove(name);
                     }
                 }
             }
@@ -83,11 +84,11 @@ final class ArchiveExtractor {
         return new Result(writtenCount, skippedCount, List.copyOf(missingPaths));
     }
 
-    static TarArchiveInputStream open(Supplier<InputStream> archive) {
+    static TarArchiveInputStream openTar(Supplier<InputStream> archive) {
         return new TarArchiveInputStream(new BufferedInputStream(archive.get(), 1 << 16), "UTF-8");
     }
 
-    static @Nullable TarArchiveEntry next(TarArchiveInputStream tar) throws IOException {
+    static @Nullable TarArchiveEntry nextEntry(TarArchiveInputStream tar) throws IOException {
         try {
             return tar.getNextEntry();
         } catch (IOException e) {
@@ -107,18 +108,18 @@ final class ArchiveExtractor {
                 || selectedPaths.stream().anyMatch(path -> VolumeReader.isSameOrAncestor(path, name));
     }
 
-    private void extract(TarArchiveEntry entry, String name, InputStream content) throws IOException {
-        String linked = normalize(entry.getLinkName());
+    private void extractEntry(TarArchiveEntry entry, String name, InputStream content) throws IOException {
+        String linked = normalizePath(entry.getLinkName());
         if (entry.isLink() && !isSelected(linked)) {
             detachedLinks.computeIfAbsent(linked, _ -> new ArrayList<>()).add(name);
         } else if (entry.isLink()) {
-            write(name, () -> target.createHardLink(name, linked));
+            tryWrite(name, () -> target.createHardLink(name, linked));
         } else if (entry.isSymbolicLink()) {
-            write(name, () -> target.createSymbolicLink(name, entry.getLinkName()));
+            tryWrite(name, () -> target.createSymbolicLink(name, entry.getLinkName()));
         } else if (entry.isDirectory()) {
-            attempt(name, () -> target.createDirectory(name, entry.getMode()));
+            runOrSkip(name, () -> target.createDirectory(name, entry.getMode()));
         } else if (isRegularFile(entry)) {
-            write(name, () -> target.createFile(name, content, entry.getMode(), entry.getLastModifiedTime()));
+            tryWrite(name, () -> target.createFile(name, content, entry.getMode(), entry.getLastModifiedTime()));
         } else {
             skip(name, "it is a device or a FIFO");
         }
@@ -134,23 +135,25 @@ final class ArchiveExtractor {
     }
 
     private void extractDetachedLinks(Supplier<InputStream> archive) throws IOException {
-        try (TarArchiveInputStream tar = open(archive)) {
+        try (TarArchiveInputStream tar = openTar(archive)) {
             TarArchiveEntry entry;
-            while (!detachedLinks.isEmpty() && (entry = next(tar)) != null) {
-                List<String> names = isRegularFile(entry) ? detachedLinks.remove(normalize(entry.getName())) : null;
+            while (!detachedLinks.isEmpty() && (entry = nextEntry(tar)) != null) {
+                List<String> names = isRegularFile(entry) ? detachedLinks.remove(normalizePath(entry.getName())) : null;
                 if (names != null) {
-                    extract(entry, names.getFirst(), tar);
+                    extractEntry(entry, names.getFirst(), tar);
                     for (String name : names.subList(1, names.size())) {
-                        write(name, () -> target.createHardLink(name, names.getFirst()));
+                        tryWrite(name, () -> target.createHardLink(name, names.getFirst()));
                     }
                 }
             }
         }
-        detachedLinks.values().stream().flatMap(List::stream).forEach(name -> skip(name, TargetDirectory.NOT_A_FILE));
+        detachedLinks.values().stream()
+                .flatMap(List::stream)
+                .forEach(name -> skip(name, TargetDirectory.INVALID_HARD_LINK_MESSAGE));
     }
 
     /** Deletes an extracted file whose content was corrupt, and returns whether there was one. */
-    boolean discard(String name) throws IOException {
+    boolean deleteCorruptFile(String name) throws IOException {
         try {
             return target.deleteFile(name);
         } catch (TargetDirectory.UnsafeEntryException | InvalidPathException neverWritten) {
@@ -158,17 +161,17 @@ final class ArchiveExtractor {
         }
     }
 
-    private interface Action {
+    private interface IoAction {
         void run() throws IOException;
     }
 
-    private void write(String name, Action action) throws IOException {
-        if (attempt(name, action)) {
+    private void tryWrite(String name, IoAction action) throws IOException {
+        if (runOrSkip(name, action)) {
             writtenCount++;
         }
     }
 
-    private boolean attempt(String name, Action action) throws IOException {
+    private boolean runOrSkip(String name, IoAction action) throws IOException {
         try {
             action.run();
             return true;

@@ -30,32 +30,32 @@ final class BackedUpVolume implements AutoCloseable {
 
     record ListedFile(String path, boolean directory, int mode, long uid, long gid, long size, Instant modified) {}
 
-    private final RunReader run;
-    private final Entry descriptor;
-    private final Entry archive;
-    private final @Nullable VolumeReader snapshot;
+    private final RunReader runReader;
+    private final Entry descriptorEntry;
+    private final Entry archiveEntry;
+    private final @Nullable VolumeReader snapshotReader;
     private final Map<String, String> corruptFiles = new LinkedHashMap<>();
 
     /**
      * @param name {@code NAMESPACE/PVC}
      * @throws CommandException if the run does not have the volume's files
      */
-    BackedUpVolume(RunReader run, String name) {
+    BackedUpVolume(RunReader runReader, String name) {
         Map<String, Entry> entries;
-        try (Stream<Entry> all = run.entries()) {
-            entries = all.filter(entry -> entry.path().startsWith(DataPath.VOLUMES + "/"))
+        try (Stream<Entry> all = runReader.entries()) {
+            entries = all.filter(entry -> entry.path().startsWith(DataPath.VOLUMES_KIND + "/"))
                     .collect(Collectors.toMap(Entry::path, Function.identity()));
         }
         List<DataPath> volumes = entries.keySet().stream()
                 .sorted()
-                .flatMap(path -> DataPath.parse(path).stream())
+                .flatMap(path -> DataPath.parseDescriptorPath(path).stream())
                 .toList();
         DataPath volume = volumes.stream()
                 .filter(each -> each.qualifiedName().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new CommandException("run %s has no volume %s; it has %s"
                         .formatted(
-                                run.run().id().name(),
+                                runReader.run().id().name(),
                                 name,
                                 volumes.isEmpty()
                                         ? "none"
@@ -69,20 +69,21 @@ final class BackedUpVolume implements AutoCloseable {
                     "volume %s was backed up as a VolumeSnapshot, so the location does not have its files: restore it into a cluster"
                             .formatted(name));
         }
-        this.run = run;
-        this.descriptor = descriptor;
-        this.archive = data;
-        this.snapshot = volume.findStoredVolume(run.run()).map(run::open).orElse(null);
+        this.runReader = runReader;
+        this.descriptorEntry = descriptor;
+        this.archiveEntry = data;
+        this.snapshotReader =
+                volume.findStoredVolume(runReader.run()).map(runReader::open).orElse(null);
     }
 
     /** Returns the names of the volumes whose files the run has; at least one. */
-    static List<String> namesWithFiles(RunReader run) {
+    static List<String> listVolumeNames(RunReader run) {
         try (Stream<Entry> entries = run.entries()) {
             Set<String> paths = entries.map(Entry::path)
-                    .filter(path -> path.startsWith(DataPath.VOLUMES + "/"))
+                    .filter(path -> path.startsWith(DataPath.VOLUMES_KIND + "/"))
                     .collect(Collectors.toSet());
             List<String> names = paths.stream()
-                    .flatMap(path -> DataPath.parse(path).stream())
+                    .flatMap(path -> DataPath.parseDescriptorPath(path).stream())
                     .filter(volume -> paths.contains(volume.dataPath()) || paths.contains(volume.treePath()))
                     .map(DataPath::qualifiedName)
                     .sorted()
@@ -95,19 +96,21 @@ final class BackedUpVolume implements AutoCloseable {
         }
     }
 
-    long size() {
-        return snapshot == null ? archive.size() : snapshot.totalBytes();
+    long sizeBytes() {
+        return snapshotReader == null ? archiveEntry.size() : snapshotReader.totalBytes();
     }
 
     /** Opens a tar archive that has at least these normalized paths, or all if there are none. */
-    InputStream open(List<String> paths) {
-        return snapshot == null ? run.open(archive) : snapshot.openTar(paths, false, this::onDamage);
+    InputStream openTar(List<String> paths) {
+        return snapshotReader == null
+                ? runReader.open(archiveEntry)
+                : snapshotReader.openTar(paths, false, this::recordCorruptFile);
     }
 
     /** Visits the entries of that archive. */
-    void list(List<String> paths, Consumer<ListedFile> files) throws IOException {
-        if (snapshot != null) {
-            snapshot.list(
+    void forEachFile(List<String> paths, Consumer<ListedFile> files) throws IOException {
+        if (snapshotReader != null) {
+            snapshotReader.forEachFile(
                     paths,
                     file -> files.accept(new ListedFile(
                             file.path(),
@@ -116,14 +119,14 @@ final class BackedUpVolume implements AutoCloseable {
                             file.uid(),
                             file.gid(),
                             file.size(),
-                            file.modified())),
-                    this::onDamage);
+                            file.modificationTime())),
+                    this::recordCorruptFile);
             return;
         }
-        try (TarArchiveInputStream tar = ArchiveExtractor.open(() -> open(paths))) {
-            for (TarArchiveEntry file; (file = ArchiveExtractor.next(tar)) != null; ) {
+        try (TarArchiveInputStream tar = ArchiveExtractor.openTar(() -> openTar(paths))) {
+            for (TarArchiveEntry file; (file = ArchiveExtractor.nextEntry(tar)) != null; ) {
                 files.accept(new ListedFile(
-                        ArchiveExtractor.normalize(file.getName()),
+                        ArchiveExtractor.normalizePath(file.getName()),
                         file.isDirectory(),
                         file.getMode() & 07777,
                         file.getLongUserId(),
@@ -137,7 +140,7 @@ final class BackedUpVolume implements AutoCloseable {
         }
     }
 
-    private void onDamage(String path, FormatException cause) {
+    private void recordCorruptFile(String path, FormatException cause) {
         corruptFiles.put(path, String.valueOf(cause.getMessage()));
     }
 
@@ -147,13 +150,13 @@ final class BackedUpVolume implements AutoCloseable {
     }
 
     boolean isTruncated() throws IOException {
-        return TruncatedArchives.isTruncated(run, archive);
+        return TruncatedArchives.isTruncated(runReader, archiveEntry);
     }
 
     /** Returns the warnings about files that were not archived exactly. */
     List<String> warnings() {
-        return Json.parse(run.read(descriptor))
-                .path(VolumeArchive.FIELD)
+        return Json.parse(runReader.read(descriptorEntry))
+                .path(VolumeArchive.DESCRIPTOR_FIELD)
                 .path("warnings")
                 .valueStream()
                 .map(JsonNode::asString)
@@ -162,8 +165,8 @@ final class BackedUpVolume implements AutoCloseable {
 
     @Override
     public void close() {
-        if (snapshot != null) {
-            snapshot.close();
+        if (snapshotReader != null) {
+            snapshotReader.close();
         }
     }
 }

@@ -5,7 +5,7 @@ import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.OperatorClient;
 import io.davit.backup.RunDeleter;
-import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.catalog.DeletionCandidate;
 import io.davit.locations.FailureCause;
 import io.davit.locations.location.ClusterIdentity;
@@ -42,10 +42,10 @@ final class BackupDeleteCommand implements Runnable {
             index = "0",
             paramLabel = "BACKUP",
             description = "The name of the Backup, or NAMESPACE/NAME outside the default namespace.")
-    private String backup = "";
+    private String backupName = "";
 
     @Parameters(index = "1", paramLabel = "RUN", description = "The name of the run.")
-    private String name = "";
+    private String runName = "";
 
     @Option(
             names = {"-y", "--yes"},
@@ -57,7 +57,7 @@ final class BackupDeleteCommand implements Runnable {
             paramLabel = "ID",
             description = "The cluster that wrote the run. Required if several clusters have runs of the Backup. Use"
                     + " unknown for a run that records none or is corrupt.")
-    private @Nullable String cluster;
+    private @Nullable String clusterId;
 
     @Option(names = "--allow-last-verified", description = "Deletes the run even if no other verified run replaces it.")
     private boolean allowLastVerified;
@@ -69,7 +69,7 @@ final class BackupDeleteCommand implements Runnable {
     private @Nullable Boolean cascade;
 
     @Mixin
-    private RepositoryOption location = new RepositoryOption();
+    private RepositoryOption repositoryOption = new RepositoryOption();
 
     @Mixin
     private KubeconfigOption kubeconfig = new KubeconfigOption();
@@ -81,15 +81,15 @@ final class BackupDeleteCommand implements Runnable {
     public void run() {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
-        RunId id = new RunId(RunOption.seriesName(backup), name);
-        try (Repository repository = location.open()) {
+        RunId id = new RunId(RunOption.seriesName(backupName), runName);
+        try (Repository repository = repositoryOption.open()) {
             if (!confirmed) {
-                confirm(check(repository, id));
+                confirm(requireDeletable(repository, id));
             }
             // The location may have changed during the prompt.
-            Optional<Run> run = check(repository, id).run();
+            Optional<Run> run = requireDeletable(repository, id).run();
             if (Boolean.TRUE.equals(cascade) && run.isPresent()) {
-                deleteWithObjects(repository, run.get());
+                deleteCascading(repository, run.get());
             } else {
                 repository.deleteVerification(id);
                 repository.delete(id);
@@ -101,14 +101,14 @@ final class BackupDeleteCommand implements Runnable {
         }
     }
 
-    private DeletionCandidate check(Repository repository, RunId id) {
+    private DeletionCandidate requireDeletable(Repository repository, RunId id) {
         DeletionCandidate candidate = DeletionCandidate.find(repository, id)
                 .orElseThrow(() -> new CommandException(
                         "run \"%s\" of %s not found: see davit backup list".formatted(id.name(), id.series())));
-        if (cluster == null) {
-            requireOnlyCluster(candidate);
-        } else if (!cluster.equals(candidate.cluster())) {
-            throw new CommandException("run %s is of cluster %s, not %s".formatted(id, candidate.cluster(), cluster));
+        if (clusterId == null) {
+            requireUnambiguousCluster(candidate);
+        } else if (!clusterId.equals(candidate.cluster())) {
+            throw new CommandException("run %s is of cluster %s, not %s".formatted(id, candidate.cluster(), clusterId));
         }
         if (candidate.isLastVerified() && !allowLastVerified) {
             throw new CommandException(
@@ -117,7 +117,7 @@ final class BackupDeleteCommand implements Runnable {
         if (cascade == null
                 && candidate
                         .run()
-                        .filter(run -> !Capture.snapshotContentNames(run).isEmpty())
+                        .filter(run -> !BackupCapture.snapshotContentNames(run).isEmpty())
                         .isPresent()) {
             throw new CommandException(
                     "run %s has volume snapshots: add --cascade to delete them, or --cascade=false to leave them"
@@ -126,7 +126,7 @@ final class BackupDeleteCommand implements Runnable {
         return candidate;
     }
 
-    private static void requireOnlyCluster(DeletionCandidate candidate) {
+    private static void requireUnambiguousCluster(DeletionCandidate candidate) {
         String remedy = ": to delete it, add --cluster " + candidate.cluster();
         Run run = candidate
                 .run()
@@ -149,10 +149,10 @@ final class BackupDeleteCommand implements Runnable {
         }
     }
 
-    private void deleteWithObjects(Repository repository, Run run) {
+    private void deleteCascading(Repository repository, Run run) {
         try (OperatorClient client = new OperatorClient(
                 kubeconfig.clientConfigForWrite(spec.commandLine().getErr()))) {
-            ClusterClient api = client.clusterClient();
+            ClusterClient api = client.newClusterClient();
             Optional<String> uid = api.get(Namespace.class, null, "kube-system")
                     .map(namespace -> namespace.getMetadata().getUid());
             if (run.cluster().isPresent()

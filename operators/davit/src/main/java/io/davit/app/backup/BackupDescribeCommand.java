@@ -22,10 +22,10 @@ import picocli.CommandLine.Spec;
 final class BackupDescribeCommand implements Runnable {
 
     @Mixin
-    private RunOption run = new RunOption();
+    private RunOption runOption = new RunOption();
 
     @Mixin
-    private RepositoryOption location = new RepositoryOption();
+    private RepositoryOption repositoryOption = new RepositoryOption();
 
     @Spec
     private CommandSpec spec;
@@ -34,8 +34,8 @@ final class BackupDescribeCommand implements Runnable {
     public void run() {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
-        try (Repository repository = location.open()) {
-            Run found = run.find(repository);
+        try (Repository repository = repositoryOption.open()) {
+            Run found = runOption.resolveRun(repository);
             out.println("Run:        " + found.id());
             out.println("Cluster:    " + found.cluster().orElse("unknown"));
             out.println("Started:    " + found.started());
@@ -62,7 +62,7 @@ final class BackupDescribeCommand implements Runnable {
                                 volume.repository()));
             }
             out.println("Contents:");
-            try (RunReader reader = repository.read(found.id())) {
+            try (RunReader reader = repository.openRun(found.id())) {
                 RunSummary.summarize(reader)
                         .forEach((description, count) -> out.printf("  %-50s %,9d%n", description, count));
             }

@@ -27,20 +27,20 @@ final class BackupDiffCommand implements Runnable {
             index = "0",
             paramLabel = "BACKUP",
             description = "The name of the Backup, or NAMESPACE/NAME outside the default namespace.")
-    private String backup = "";
+    private String backupName = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "FROM",
             description = "The earlier run (default: the second newest).")
-    private @Nullable String from;
+    private @Nullable String fromRunName;
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "TO", description = "The later run (default: the newest).")
-    private @Nullable String to;
+    private @Nullable String toRunName;
 
     @Mixin
-    private RepositoryOption location = new RepositoryOption();
+    private RepositoryOption repositoryOption = new RepositoryOption();
 
     @Spec
     private CommandSpec spec;
@@ -49,17 +49,17 @@ final class BackupDiffCommand implements Runnable {
     public void run() {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
-        try (Repository repository = location.open()) {
-            List<Run> runs = RunOption.listRuns(repository, backup);
-            if (from == null && runs.size() == 1) {
+        try (Repository repository = repositoryOption.open()) {
+            List<Run> runs = RunOption.listRuns(repository, backupName);
+            if (fromRunName == null && runs.size() == 1) {
                 throw new CommandException("nothing to compare: there is only one run");
             }
-            Run before = from == null ? runs.get(1) : RunOption.find(runs, from);
-            Run after = to == null ? runs.getFirst() : RunOption.find(runs, to);
+            Run before = fromRunName == null ? runs.get(1) : RunOption.requireRun(runs, fromRunName);
+            Run after = toRunName == null ? runs.getFirst() : RunOption.requireRun(runs, toRunName);
             out.println(before.id().name() + " to " + after.id().name());
-            try (RunReader old = repository.read(before.id());
-                    RunReader now = repository.read(after.id())) {
-                RunDiff.between(old, now, out::println);
+            try (RunReader old = repository.openRun(before.id());
+                    RunReader now = repository.openRun(after.id())) {
+                RunDiff.diff(old, now, out::println);
             }
             out.flush();
         }

@@ -29,10 +29,10 @@ import picocli.CommandLine.Spec;
 final class BackupFilesCommand implements Callable<Integer> {
 
     @Mixin
-    private RunOption run = new RunOption();
+    private RunOption runOption = new RunOption();
 
     @Mixin
-    private RepositoryOption location = new RepositoryOption();
+    private RepositoryOption repositoryOption = new RepositoryOption();
 
     @Option(names = "--volume", paramLabel = "NAMESPACE/PVC", description = "Lists only this volume.")
     private @Nullable String volume;
@@ -50,15 +50,17 @@ final class BackupFilesCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
-        List<String> selected = paths.stream().map(ArchiveExtractor::normalize).toList();
+        List<String> selected =
+                paths.stream().map(ArchiveExtractor::normalizePath).toList();
         Set<String> missing = new LinkedHashSet<>(selected);
         List<String> failures = new ArrayList<>();
-        try (Repository repository = location.open();
-                RunReader reader = repository.read(run.find(repository).id())) {
-            for (String name : volume == null ? BackedUpVolume.namesWithFiles(reader) : List.of(volume)) {
+        try (Repository repository = repositoryOption.open();
+                RunReader reader =
+                        repository.openRun(runOption.resolveRun(repository).id())) {
+            for (String name : volume == null ? BackedUpVolume.listVolumeNames(reader) : List.of(volume)) {
                 try (BackedUpVolume files = new BackedUpVolume(reader, name)) {
                     out.println(name + ":");
-                    files.list(selected, file -> {
+                    files.forEachFile(selected, file -> {
                         missing.remove(file.path());
                         if (selected.isEmpty()
                                 || selected.stream()

@@ -26,10 +26,10 @@ final class BackupListCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "BACKUP",
             description = "Lists only the runs of this Backup. Use NAMESPACE/NAME outside the default namespace.")
-    private @Nullable String backup;
+    private @Nullable String backupName;
 
     @Mixin
-    private RepositoryOption location = new RepositoryOption();
+    private RepositoryOption repositoryOption = new RepositoryOption();
 
     @Spec
     private CommandSpec spec;
@@ -39,8 +39,9 @@ final class BackupListCommand implements Callable<Integer> {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
-        try (Repository repository = location.open()) {
-            List<Run> runs = backup == null ? repository.readableRuns() : RunOption.listRuns(repository, backup);
+        try (Repository repository = repositoryOption.open()) {
+            List<Run> runs =
+                    backupName == null ? repository.readableRuns() : RunOption.listRuns(repository, backupName);
             out.print(RunTable.render(runs));
             out.flush();
             List<RepositoryException> problems = repository.findCorruption();

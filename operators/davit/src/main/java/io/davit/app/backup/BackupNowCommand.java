@@ -34,13 +34,13 @@ final class BackupNowCommand implements Callable<Integer> {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     @Parameters(paramLabel = "BACKUP", description = "The name of the Backup.")
-    private String name = "";
+    private String backupName = "";
 
     @Option(names = "--no-wait", description = "Returns as soon as the BackupRun is created.")
     private boolean noWait;
 
     @Mixin
-    private NamespaceOption namespace = new NamespaceOption();
+    private NamespaceOption namespaceOption = new NamespaceOption();
 
     @Mixin
     private KubeconfigOption kubeconfig = new KubeconfigOption();
@@ -53,14 +53,14 @@ final class BackupNowCommand implements Callable<Integer> {
         Logging.setVerbosity(0);
         ClientConfig clientConfig =
                 kubeconfig.clientConfigForWrite(spec.commandLine().getErr());
-        String location = namespace.resolve(clientConfig);
+        String namespaceName = namespaceOption.resolve(clientConfig);
         try (RawApiClient api = new RawApiClient(clientConfig)) {
-            if (!api.get(API_PATH + location + "/backups/" + name).isOk()) {
-                throw new CommandException(notFoundMessage(api, location));
+            if (!api.get(API_PATH + namespaceName + "/backups/" + backupName).isOk()) {
+                throw new CommandException(notFoundMessage(api, namespaceName));
             }
-            String run = name + "-" + TimeSuffix.format(Instant.now());
-            String path = API_PATH + location + "/backupruns/" + run;
-            RawApiClient.ApiResponse created = api.apply(path, run(run));
+            String run = backupName + "-" + TimeSuffix.format(Instant.now());
+            String path = API_PATH + namespaceName + "/backupruns/" + run;
+            RawApiClient.ApiResponse created = api.apply(path, newBackupRun(run));
             if (created.code() >= 300) {
                 throw new CommandException(created.message());
             }
@@ -69,17 +69,17 @@ final class BackupNowCommand implements Callable<Integer> {
         }
     }
 
-    private String notFoundMessage(RawApiClient api, String location) {
-        return api.get(API_PATH + location + "/backups").isOk()
+    private String notFoundMessage(RawApiClient api, String namespaceName) {
+        return api.get(API_PATH + namespaceName + "/backups").isOk()
                 ? "Backup \"%s\" not found in namespace %s: select another namespace with -n, or see kubectl get backups -A"
-                        .formatted(name, location)
+                        .formatted(backupName, namespaceName)
                 : api.server() + " serves no Backups that you can read: is the backup operator installed?";
     }
 
-    private ObjectNode run(String run) {
+    private ObjectNode newBackupRun(String run) {
         ObjectNode object = Json.object().put("apiVersion", "davit.io/v1").put("kind", "BackupRun");
         object.putObject("metadata").put("name", run);
-        object.putObject("spec").putObject("backupRef").put("name", name);
+        object.putObject("spec").putObject("backupRef").put("name", backupName);
         return object;
     }
 

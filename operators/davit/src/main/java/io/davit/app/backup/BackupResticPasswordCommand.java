@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 final class BackupResticPasswordCommand implements Runnable {
 
     @Mixin
-    private RepositoryOption location = new RepositoryOption();
+    private RepositoryOption repositoryOption = new RepositoryOption();
 
     @Spec
     private CommandSpec spec;
@@ -24,7 +24,7 @@ final class BackupResticPasswordCommand implements Runnable {
     @Override
     public void run() {
         Logging.setVerbosity(0);
-        try (Repository repository = location.open()) {
+        try (Repository repository = repositoryOption.open()) {
             spec.commandLine().getOut().println(repository.resticPassword());
             spec.commandLine().getOut().flush();
         }

@@ -53,10 +53,10 @@ import picocli.CommandLine.Spec;
 final class BackupRestoreCommand implements Callable<Integer> {
 
     @Mixin
-    private RunOption run = new RunOption();
+    private RunOption runOption = new RunOption();
 
     @Mixin
-    private RepositoryOption location = new RepositoryOption();
+    private RepositoryOption repositoryOption = new RepositoryOption();
 
     @Option(
             names = "--to",
@@ -100,13 +100,13 @@ final class BackupRestoreCommand implements Callable<Integer> {
             names = "--map-storage-class",
             paramLabel = "FROM=TO",
             description = "Replaces a StorageClass. Can be repeated.")
-    private Map<String, String> storageClasses = Map.of();
+    private Map<String, String> storageClassMapping = Map.of();
 
     @Option(
             names = "--map-registry",
             paramLabel = "FROM=TO",
             description = "Replaces an image registry, or a path in one. Can be repeated.")
-    private Map<String, String> registries = Map.of();
+    private Map<String, String> registryMapping = Map.of();
 
     @Option(
             names = "--patches",
@@ -141,20 +141,20 @@ final class BackupRestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Logging.setVerbosity(0);
-        checkOptions();
+        validateOptions();
         List<RestorePatch> patches = patchFile == null ? List.of() : PatchFile.read(patchFile);
         PrintWriter out = spec.commandLine().getOut();
-        try (Repository repository = location.open()) {
-            Run found = run.find(repository);
-            try (RunReader reader = repository.read(found.id())) {
-                SelectedEntries selected = new SelectedEntries(reader, includedNamespaces, objects);
+        try (Repository repository = repositoryOption.open()) {
+            Run found = runOption.resolveRun(repository);
+            try (RunReader reader = repository.openRun(found.id())) {
+                FilteredRunReader selected = new FilteredRunReader(reader, includedNamespaces, objects);
                 selected.requireAllMatched();
                 if (targetDirectory == null) {
                     return restore(found, reader, patches, out);
                 }
                 if (volume != null) {
                     try (BackedUpVolume source = new BackedUpVolume(reader, volume)) {
-                        return extract(source, targetDirectory, out);
+                        return extractVolume(source, targetDirectory, out);
                     }
                 }
                 out.printf("Wrote %,d files into %s%n", RunExporter.write(selected, targetDirectory), targetDirectory);
@@ -168,7 +168,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
         }
     }
 
-    private void checkOptions() {
+    private void validateOptions() {
         if (targetDirectory != null) {
             rejectCombination(
                     "--to", "--map", "--map-storage-class", "--map-registry", "--patches", "--resources", "--dry-run");
@@ -198,7 +198,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
         }
     }
 
-    private int extract(BackedUpVolume source, Path directory, PrintWriter out) throws IOException {
+    private int extractVolume(BackedUpVolume source, Path directory, PrintWriter out) throws IOException {
         ArchiveExtractor.Result result;
         long discarded = 0;
         try (ProgressBar bar = new ProgressBar(spec.commandLine().getErr())) {
@@ -210,14 +210,14 @@ final class BackupRestoreCommand implements Callable<Integer> {
             try {
                 result = extractor.extract(() -> {
                     TransferMeter meter = new TransferMeter(InstantSource.system(), each -> showProgress(bar, each));
-                    meter.setExpectedBytes(source.size());
-                    return meter.countingStream(source.open(
-                            paths.stream().map(ArchiveExtractor::normalize).toList()));
+                    meter.setExpectedBytes(source.sizeBytes());
+                    return meter.countingStream(source.openTar(
+                            paths.stream().map(ArchiveExtractor::normalizePath).toList()));
                 });
             } finally {
                 bar.clear();
                 for (Map.Entry<String, String> damaged : source.corruptFiles().entrySet()) {
-                    discarded += extractor.discard(damaged.getKey()) ? 1 : 0;
+                    discarded += extractor.deleteCorruptFile(damaged.getKey()) ? 1 : 0;
                     out.println("Failed "
                             + ArchiveExtractor.escapeUnprintable(damaged.getKey() + ": " + damaged.getValue()));
                 }
@@ -261,8 +261,8 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 null,
                 dryRun,
                 objects,
-                storageClasses,
-                registries,
+                storageClassMapping,
+                registryMapping,
                 patches,
                 null));
         ClientConfig target = dryRun
@@ -270,7 +270,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 : kubeconfig.clientConfigForWrite(spec.commandLine().getErr());
         try (OperatorClient cluster = new OperatorClient(target);
                 ProgressBar bar = new ProgressBar(spec.commandLine().getErr())) {
-            ClusterRestorer restorer = new ClusterRestorer(cluster.client(), cluster.clusterClient());
+            ClusterRestorer restorer = new ClusterRestorer(cluster.kubernetesClient(), cluster.newClusterClient());
             Restore.Status status = (dryRun ? restorer.withAllChangesListed() : restorer)
                     .restore(restore, reader, step -> showProgress(bar, step.transfer()));
             bar.clear();

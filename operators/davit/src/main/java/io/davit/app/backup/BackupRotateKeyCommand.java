@@ -31,23 +31,23 @@ final class BackupRotateKeyCommand implements Runnable {
     private @Nullable Path passwordFile;
 
     @Mixin
-    private RepositoryOption location = new RepositoryOption();
+    private RepositoryOption repositoryOption = new RepositoryOption();
 
     @Spec
     private CommandSpec spec;
 
     @Override
     public void run() {
-        KeyEncryptionKey next = newKey();
-        KeyEncryptionKey previous = location.key();
-        try (Repository repository = location.open()) {
+        KeyEncryptionKey next = readNewKey();
+        KeyEncryptionKey previous = repositoryOption.resolveKey();
+        try (Repository repository = repositoryOption.open()) {
             repository.rotateKey(previous, next);
         }
         spec.commandLine().getOut().println("The location now opens with the new key instead of the previous one.");
         spec.commandLine().getOut().flush();
     }
 
-    private KeyEncryptionKey newKey() {
+    private KeyEncryptionKey readNewKey() {
         if ((keyFile == null) == (passwordFile == null)) {
             throw new CommandException("specify either --new-key-file or --new-password-file");
         }
@@ -55,6 +55,6 @@ final class BackupRotateKeyCommand implements Runnable {
         if (!Files.isReadable(file)) {
             throw new CommandException("cannot read the new key in " + file);
         }
-        return keyFile == null ? RepositoryOption.readPasswordKey(file) : RepositoryOption.key(file);
+        return keyFile == null ? RepositoryOption.readPasswordKey(file) : RepositoryOption.readKey(file);
     }
 }

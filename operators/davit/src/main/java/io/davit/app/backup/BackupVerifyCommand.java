@@ -24,10 +24,10 @@ import picocli.CommandLine.Spec;
 final class BackupVerifyCommand implements Callable<Integer> {
 
     @Mixin
-    private RunOption run = new RunOption();
+    private RunOption runOption = new RunOption();
 
     @Mixin
-    private RepositoryOption location = new RepositoryOption();
+    private RepositoryOption repositoryOption = new RepositoryOption();
 
     @Spec
     private CommandSpec spec;
@@ -36,10 +36,10 @@ final class BackupVerifyCommand implements Callable<Integer> {
     public Integer call() {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
-        try (Repository repository = location.open()) {
-            Run found = run.find(repository);
+        try (Repository repository = repositoryOption.open()) {
+            Run found = runOption.resolveRun(repository);
             Verification verification;
-            try (RunReader reader = repository.read(found.id())) {
+            try (RunReader reader = repository.openRun(found.id())) {
                 verification = new BackupVerifier().verify(reader);
             }
             out.println(found.id()

@@ -12,7 +12,7 @@ import io.davit.repository.blobstore.GcsBucket;
 import io.davit.repository.blobstore.GcsCredentials;
 import io.davit.repository.blobstore.S3BlobStore;
 import io.davit.repository.blobstore.S3Bucket;
-import io.davit.repository.blobstore.S3Upload;
+import io.davit.repository.blobstore.S3UploadOptions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -108,7 +108,7 @@ final class ObjectStoreOptions {
                         caCertificates().or(() -> settings.caBundle().map(ObjectStoreOptions::readCaBundle)),
                         Optional.ofNullable(profile),
                         Optional.ofNullable(pathStyle)),
-                new S3Upload(null, serverSideEncryption, kmsKeyId));
+                new S3UploadOptions(null, serverSideEncryption, kmsKeyId));
     }
 
     private BlobStore openAzure(String[] path) {
@@ -118,14 +118,18 @@ final class ObjectStoreOptions {
                 path[1],
                 path[2],
                 Optional.ofNullable(endpoint),
-                AzureCredentials.of(System.getenv()).orElseGet(AzureCredentials.AzureCli::new),
+                AzureCredentials.fromEnvironment(System.getenv()).orElseGet(AzureCredentials.AzureCli::new),
                 caCertificates()));
     }
 
     private BlobStore openGcs(String[] path) {
         rejectS3Options();
         return new GcsBlobStore(new GcsBucket(
-                path[0], path[1], Optional.ofNullable(endpoint), GcsCredentials.of(System.getenv()), caCertificates()));
+                path[0],
+                path[1],
+                Optional.ofNullable(endpoint),
+                GcsCredentials.fromEnvironment(System.getenv()),
+                caCertificates()));
     }
 
     private void rejectS3Options() {

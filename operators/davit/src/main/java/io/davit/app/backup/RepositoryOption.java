@@ -27,7 +27,7 @@ public final class RepositoryOption {
     private @Nullable String location;
 
     @Mixin
-    private ObjectStoreOptions objectStore = new ObjectStoreOptions();
+    private ObjectStoreOptions objectStoreOptions = new ObjectStoreOptions();
 
     @Option(
             names = "--key-file",
@@ -42,28 +42,28 @@ public final class RepositoryOption {
             names = "--kms-endpoint",
             paramLabel = "SOCKET",
             description = "The socket of a KMS v2 plugin, such as unix:///run/kms.sock, instead of a key.")
-    private @Nullable String kms;
+    private @Nullable String kmsEndpoint;
 
     public Repository open() {
-        KeyEncryptionKey key = key();
-        return Repository.openExisting(blobStore(), key, InstantSource.system());
+        KeyEncryptionKey key = resolveKey();
+        return Repository.openExisting(openBlobStore(), key, InstantSource.system());
     }
 
-    KeyEncryptionKey key() {
-        if (kms == null) {
+    KeyEncryptionKey resolveKey() {
+        if (kmsEndpoint == null) {
             return passwordFile != null
                     ? readPasswordKey(passwordFile)
-                    : key(keyFile == null ? BackupFlags.DEFAULT_KEY : keyFile);
+                    : readKey(keyFile == null ? BackupFlags.DEFAULT_KEY_FILE : keyFile);
         }
         if (keyFile != null || passwordFile != null) {
             throw new CommandException("--kms-endpoint replaces the key: omit --key-file and --password-file");
         }
-        return KeyEncryptionKey.ofKms(Path.of(kms.replaceFirst("^unix://", "")));
+        return KeyEncryptionKey.ofKms(Path.of(kmsEndpoint.replaceFirst("^unix://", "")));
     }
 
-    private BlobStore blobStore() {
+    private BlobStore openBlobStore() {
         if (location != null && location.contains("://")) {
-            return objectStore.open(location);
+            return objectStoreOptions.open(location);
         }
         Path directory = location == null ? BackupFlags.DEFAULT_LOCATION : Path.of(location);
         if (!Files.isDirectory(directory)) {
@@ -81,26 +81,26 @@ public final class RepositoryOption {
         }
     }
 
-    static KeyEncryptionKey key(Path file) {
+    static KeyEncryptionKey readKey(Path file) {
         try {
             byte[] bytes = Files.readAllBytes(file);
-            return KeyEncryptionKey.of(bytes.length == KeyEncryptionKey.LENGTH ? bytes : readKeyFile(file));
+            return KeyEncryptionKey.of(bytes.length == KeyEncryptionKey.KEY_LENGTH_BYTES ? bytes : readBase64Key(file));
         } catch (IOException e) {
             throw new CommandException("cannot read the key in " + file + ": specify the key file with --key-file", e);
         }
     }
 
-    private static byte[] readKeyFile(Path file) {
+    private static byte[] readBase64Key(Path file) {
         try {
             byte[] key = Base64.getMimeDecoder()
                     .decode(TextFiles.read("the key file", file).strip());
-            if (key.length == KeyEncryptionKey.LENGTH) {
+            if (key.length == KeyEncryptionKey.KEY_LENGTH_BYTES) {
                 return key;
             }
         } catch (IllegalArgumentException e) {
             // reported below
         }
         throw new CommandException(
-                file + " must contain a key of " + KeyEncryptionKey.LENGTH + " bytes, raw or base64-encoded");
+                file + " must contain a key of " + KeyEncryptionKey.KEY_LENGTH_BYTES + " bytes, raw or base64-encoded");
     }
 }

@@ -19,17 +19,17 @@ final class RunOption {
             index = "0",
             paramLabel = "BACKUP",
             description = "The name of the Backup, or NAMESPACE/NAME outside the default namespace.")
-    private String backup = "";
+    private String backupName = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "RUN",
             description = "The name of the run (default: the newest verified run).")
-    private @Nullable String run;
+    private @Nullable String runName;
 
     @Spec(Spec.Target.MIXEE)
-    private CommandSpec command;
+    private CommandSpec commandSpec;
 
     /** Returns all runs of the Backup, newest first. */
     static List<Run> listRuns(Repository repository, String backup) {
@@ -45,7 +45,7 @@ final class RunOption {
         return backup.contains("/") ? backup : "default/" + backup;
     }
 
-    static Run find(List<Run> runs, String name) {
+    static Run requireRun(List<Run> runs, String name) {
         return runs.stream()
                 .filter(each -> each.id().name().equals(name))
                 .findFirst()
@@ -53,19 +53,22 @@ final class RunOption {
                         .formatted(name, runs.getFirst().id().series())));
     }
 
-    Run find(Repository repository) {
-        String series = seriesName(backup);
-        String name = run;
+    Run resolveRun(Repository repository) {
+        String series = seriesName(backupName);
+        String name = runName;
         if (name != null) {
-            return repository.run(new RunId(series, name)).orElseGet(() -> find(listRuns(repository, backup), name));
+            return repository
+                    .findRun(new RunId(series, name))
+                    .orElseGet(() -> requireRun(listRuns(repository, backupName), name));
         }
-        PrintWriter err = command.commandLine().getErr();
-        Optional<Run> verified = repository.newestVerified(series, warning -> err.println("Warning: " + warning));
+        PrintWriter err = commandSpec.commandLine().getErr();
+        Optional<Run> verified =
+                repository.findNewestVerifiedRun(series, warning -> err.println("Warning: " + warning));
         err.flush();
         return verified.orElseThrow(() ->
                 new CommandException("%s has no verified run: specify a run by name, such as %s"
                         .formatted(
                                 series,
-                                listRuns(repository, backup).getFirst().id().name())));
+                                listRuns(repository, backupName).getFirst().id().name())));
     }
 }

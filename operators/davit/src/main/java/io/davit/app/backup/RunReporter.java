@@ -15,25 +15,25 @@ final class RunReporter implements AutoCloseable {
 
     private final PrintWriter out;
     private final PrintWriter err;
-    private final ProgressBar bar;
+    private final ProgressBar progressBar;
     private String lastStep = "";
 
     RunReporter(PrintWriter out, PrintWriter err) {
         this.out = out;
         this.err = err;
-        this.bar = new ProgressBar(err);
+        this.progressBar = new ProgressBar(err);
     }
 
     /** Returns the exit code once the run has ended. */
     OptionalInt report(JsonNode status) {
         String step = status.path("progress")
-                .asString(condition(status, "Ready").path("message").asString(""));
+                .asString(findCondition(status, "Ready").path("message").asString(""));
         if (!step.isEmpty() && !step.equals(lastStep)) {
             print(out, step);
             lastStep = step;
         }
         showTransfer(status.path("transfer"));
-        JsonNode verified = condition(status, "Verified");
+        JsonNode verified = findCondition(status, "Verified");
         String result = verified.path("status").asString("Unknown");
         boolean exported = status.has("completionTime") && !status.has("verification"); // Git exports are not verified
         if (result.equals("Unknown") && !exported) {
@@ -63,10 +63,10 @@ final class RunReporter implements AutoCloseable {
 
     private void showTransfer(JsonNode transfer) {
         if (!transfer.isObject()) {
-            bar.clear();
+            progressBar.clear();
             return;
         }
-        bar.update(
+        progressBar.update(
                 transfer.path("bytesDone").asLong(0),
                 transfer.hasNonNull("totalBytes") ? transfer.path("totalBytes").asLong() : null,
                 transfer.path("estimatedCompletionTime")
@@ -75,7 +75,7 @@ final class RunReporter implements AutoCloseable {
                         .orElse(null));
     }
 
-    private static JsonNode condition(JsonNode status, String type) {
+    private static JsonNode findCondition(JsonNode status, String type) {
         for (JsonNode condition : status.path("conditions")) {
             if (condition.path("type").asString("").equals(type)) {
                 return condition;
@@ -85,13 +85,13 @@ final class RunReporter implements AutoCloseable {
     }
 
     private void print(PrintWriter stream, String line) {
-        bar.clear();
+        progressBar.clear();
         stream.println(line);
         stream.flush();
     }
 
     @Override
     public void close() {
-        bar.close();
+        progressBar.close();
     }
 }

@@ -24,10 +24,10 @@ import java.util.stream.Stream;
  */
 final class TargetDirectory {
 
-    static final String NOT_A_FILE = "it is a hard link to something other than a restored file";
+    static final String INVALID_HARD_LINK_MESSAGE = "it is a hard link to something other than a restored file";
 
     private static final int BLOCK_SIZE = 1 << 16;
-    private static final byte[] ZEROS = new byte[BLOCK_SIZE];
+    private static final byte[] ZERO_BLOCK = new byte[BLOCK_SIZE];
     private static final int PERMISSION_MASK = 0777;
     private static final int OWNER_PERMISSIONS = 0700;
 
@@ -42,8 +42,8 @@ final class TargetDirectory {
     }
 
     private final Path root;
-    private final byte[] block = new byte[BLOCK_SIZE];
-    private boolean created;
+    private final byte[] buffer = new byte[BLOCK_SIZE];
+    private boolean rootCreated;
 
     /** @throws CommandException if the directory exists, or its parent does not */
     TargetDirectory(Path root) {
@@ -64,19 +64,19 @@ final class TargetDirectory {
             return;
         }
         Path directory = resolve(name);
-        requireDirectory(directory);
+        ensureDirectory(directory);
         setMode(directory, mode | OWNER_PERMISSIONS);
     }
 
     /** Writes a file with holes in place of blocks of zeros. An incomplete file is deleted. */
     void createFile(String name, InputStream content, int mode, FileTime modified) throws IOException {
-        Path file = resolveNew(name);
+        Path file = resolveUnusedPath(name);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         try (channel) {
             long size = 0;
-            for (int count; (count = content.readNBytes(block, 0, BLOCK_SIZE)) > 0; size += count) {
-                if (!Arrays.equals(block, 0, count, ZEROS, 0, count)) {
-                    write(channel, ByteBuffer.wrap(block, 0, count), size);
+            for (int count; (count = content.readNBytes(buffer, 0, BLOCK_SIZE)) > 0; size += count) {
+                if (!Arrays.equals(buffer, 0, count, ZERO_BLOCK, 0, count)) {
+                    write(channel, ByteBuffer.wrap(buffer, 0, count), size);
                 }
             }
             if (channel.size() < size) {
@@ -117,15 +117,15 @@ final class TargetDirectory {
             throw new UnsafeEntryException(
                     "it is a symbolic link to %s, and the file system is not POSIX".formatted(destination));
         }
-        Files.createSymbolicLink(resolveNew(name), root.getFileSystem().getPath(destination));
+        Files.createSymbolicLink(resolveUnusedPath(name), root.getFileSystem().getPath(destination));
     }
 
     void createHardLink(String name, String existing) throws IOException {
         Path file = resolve(existing);
         if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) {
-            throw new UnsafeEntryException(NOT_A_FILE);
+            throw new UnsafeEntryException(INVALID_HARD_LINK_MESSAGE);
         }
-        Files.createLink(resolveNew(name), file);
+        Files.createLink(resolveUnusedPath(name), file);
     }
 
     boolean deleteFile(String name) throws IOException {
@@ -133,7 +133,7 @@ final class TargetDirectory {
         return Files.isRegularFile(file, NOFOLLOW_LINKS) && Files.deleteIfExists(file);
     }
 
-    private Path resolveNew(String name) throws IOException {
+    private Path resolveUnusedPath(String name) throws IOException {
         Path path = resolve(name);
         if (Files.exists(path, NOFOLLOW_LINKS)) {
             throw new UnsafeEntryException("another entry has the same name");
@@ -155,19 +155,19 @@ final class TargetDirectory {
         Path path = root;
         for (String part : parts.subList(0, parts.size() - 1)) {
             path = path.resolve(part);
-            requireDirectory(path);
+            ensureDirectory(path);
         }
         return path.resolve(parts.getLast());
     }
 
     private void createRoot() throws IOException {
-        if (!created) {
+        if (!rootCreated) {
             Files.createDirectory(root, PortableFiles.ownerOnlyDirectory(root));
-            created = true;
+            rootCreated = true;
         }
     }
 
-    private static void requireDirectory(Path directory) throws IOException {
+    private static void ensureDirectory(Path directory) throws IOException {
         if (Files.isDirectory(directory, NOFOLLOW_LINKS)) {
             return;
         }

@@ -16,7 +16,7 @@ import io.davit.bench.operator.autoscaling.AutoscalingBench;
 import io.davit.bench.operator.controllers.ControllersBench;
 import io.davit.bench.operator.scheduling.SchedulingBench;
 import io.davit.bench.operator.webhooks.WebhookBench;
-import io.davit.bench.operator.workloads.Scale;
+import io.davit.bench.operator.workloads.BenchmarkScale;
 import io.davit.bench.operator.workloads.WorkloadsBench;
 import io.davit.storage.embedded.bench.StoreBench;
 import io.davit.storage.etcd.EtcdOptions;
@@ -53,16 +53,16 @@ import picocli.CommandLine.Spec;
 public final class BenchCommand implements Callable<Integer> {
 
     /** The launcher enables huge pages from this node count upwards, and so does the benchmark. */
-    private static final int HUGE_PAGES_THRESHOLD = 100;
+    private static final int HUGE_PAGES_MIN_NODES = 100;
 
-    private static final int OBJECTS = 50_000;
-    private static final int OBJECTS_SHORT = 3_000;
+    private static final int DEFAULT_OBJECT_COUNT = 50_000;
+    private static final int SHORT_OBJECT_COUNT = 3_000;
 
     /** Three times an object's size, to leave headroom for garbage collection. */
-    private static final long HEAP_PER_OBJECT = 5_000;
+    private static final long HEAP_BYTES_PER_OBJECT = 5_000;
 
-    private static final int WATCHERS = 1_000;
-    private static final int WATCHERS_SHORT = 100;
+    private static final int DEFAULT_WATCHER_COUNT = 1_000;
+    private static final int SHORT_WATCHER_COUNT = 100;
 
     /** The store and the baseline logs are measured in alternating turns of this length. */
     private static final Duration ROUND_DURATION = Duration.ofMillis(250);
@@ -70,26 +70,26 @@ public final class BenchCommand implements Callable<Integer> {
     /** The duration of a measurement that has a single turn. */
     private static final Duration SINGLE_ROUND_DURATION = Duration.ofSeconds(2);
 
-    private static final int ROUNDS = 30;
-    private static final int SHORT_ROUNDS = 4;
+    private static final int ROUND_COUNT = 30;
+    private static final int SHORT_ROUND_COUNT = 4;
 
     /** The number of custom resources that operators reconcile. */
-    private static final int RESOURCES = 10_000;
+    private static final int CUSTOM_RESOURCE_COUNT = 10_000;
 
-    private static final int RESOURCES_SHORT = 1_000;
+    private static final int SHORT_CUSTOM_RESOURCE_COUNT = 1_000;
 
     /** The number of dependents that are garbage collected with their owner. */
-    private static final int DEPENDENTS = 10_000;
+    private static final int DEPENDENT_COUNT = 10_000;
 
     /** The number of objects that are deleted with their namespace. */
-    private static final int NAMESPACE_OBJECTS = 5_000;
+    private static final int NAMESPACE_OBJECT_COUNT = 5_000;
 
     private static final int AUTOSCALERS = 10_000;
 
-    private static final int CRDS = 490;
-    private static final int SHORT_CRDS = 20;
+    private static final int CRD_COUNT = 490;
+    private static final int SHORT_CRD_COUNT = 20;
 
-    private static final int STARTS = 9;
+    private static final int STARTUP_SAMPLE_COUNT = 9;
 
     private final String etcdKeyPrefix =
             "/davit-bench-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
@@ -103,14 +103,16 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--objects",
             paramLabel = "N",
-            description = "Number of 1.5 KB objects to list (default: " + OBJECTS + ", short: " + OBJECTS_SHORT + ").")
-    private @Nullable Integer objects;
+            description = "Number of 1.5 KB objects to list (default: " + DEFAULT_OBJECT_COUNT + ", short: "
+                    + SHORT_OBJECT_COUNT + ").")
+    private @Nullable Integer objectCount;
 
     @Option(
             names = "--watchers",
             paramLabel = "N",
-            description = "Number of watch connections (default: " + WATCHERS + ", short: " + WATCHERS_SHORT + ").")
-    private @Nullable Integer watchers;
+            description = "Number of watch connections (default: " + DEFAULT_WATCHER_COUNT + ", short: "
+                    + SHORT_WATCHER_COUNT + ").")
+    private @Nullable Integer watcherCount;
 
     @Option(
             names = "--only",
@@ -118,17 +120,17 @@ public final class BenchCommand implements Callable<Integer> {
             split = ",",
             description =
                     "Runs only these benchmarks: server, cold, security, admission, store, operators, webhooks, scheduler, autoscalers, workloads, controllers.")
-    private @Nullable List<Part> selectedParts;
+    private @Nullable List<Part> selectedBenchmarks;
 
     @Option(
             names = "--etcd-servers",
             paramLabel = "URL",
             description =
                     "Stores Davit's objects in this etcd, without TLS, under temporary keys. Davit compacts this etcd's history.")
-    private @Nullable String etcd;
+    private @Nullable String etcdServers;
 
     @Mixin
-    private PeerFlags peer = new PeerFlags();
+    private PeerFlags peerFlags = new PeerFlags();
 
     @Spec
     private CommandSpec spec;
@@ -156,7 +158,9 @@ public final class BenchCommand implements Callable<Integer> {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         for (Part part : Part.values()) {
-            if (selectedParts == null ? !(shortRun && Part.SLOW_PARTS.contains(part)) : selectedParts.contains(part)) {
+            if (selectedBenchmarks == null
+                    ? !(shortRun && Part.SLOW_PARTS.contains(part))
+                    : selectedBenchmarks.contains(part)) {
                 System.err.println(part.name().toLowerCase(Locale.ROOT));
                 out.println(measure(part, System.err));
                 out.flush();
@@ -167,12 +171,12 @@ public final class BenchCommand implements Callable<Integer> {
 
     private String measure(Part part, PrintStream progress) throws Exception {
         Duration roundDuration = shortRun ? ROUND_DURATION : SINGLE_ROUND_DURATION;
-        Scale scale = shortRun ? Scale.SHORT : Scale.FULL;
+        BenchmarkScale scale = shortRun ? BenchmarkScale.SHORT : BenchmarkScale.FULL;
         return switch (part) {
-            case SERVER -> measureServer(() -> Bench.run(options(), progress));
-            case COLD -> measureServer(() -> Bench.runCold(options(), progress));
-            case SECURITY -> "security overhead\n" + SecurityBench.run(options(), progress);
-            case ADMISSION -> AdmissionBench.run(options(), progress);
+            case SERVER -> runWithEtcdCleanup(() -> Bench.run(createBenchOptions(), progress));
+            case COLD -> runWithEtcdCleanup(() -> Bench.runCold(createBenchOptions(), progress));
+            case SECURITY -> "security overhead\n" + SecurityBench.run(createBenchOptions(), progress);
+            case ADMISSION -> AdmissionBench.run(createBenchOptions(), progress);
             case STORE -> "durable creates, store only\n" + benchmarkStore();
             case OPERATORS -> measureOperators(progress);
             case WEBHOOKS -> "webhooks\n" + WebhookBench.run(roundDuration, progress);
@@ -181,27 +185,27 @@ public final class BenchCommand implements Callable<Integer> {
                 String.format(Locale.ROOT, "%,d autoscalers, with a stub API server%n", AUTOSCALERS)
                         + AutoscalingBench.run(AUTOSCALERS, progress);
             case WORKLOADS ->
-                String.format(Locale.ROOT, "workloads on %,d simulated nodes%n", scale.nodes())
+                String.format(Locale.ROOT, "workloads on %,d simulated nodes%n", scale.nodeCount())
                         + measureAgainstServer(
-                                scale.nodes(),
+                                scale.nodeCount(),
                                 (kubeconfig, server) -> WorkloadsBench.run(kubeconfig, server, scale, progress),
                                 progress);
             case CONTROLLERS ->
                 "controllers\n"
                         + measureAgainstServer(
                                 1,
-                                (kubeconfig, server) ->
-                                        ControllersBench.run(kubeconfig, DEPENDENTS, NAMESPACE_OBJECTS, progress),
+                                (kubeconfig, server) -> ControllersBench.run(
+                                        kubeconfig, DEPENDENT_COUNT, NAMESPACE_OBJECT_COUNT, progress),
                                 progress);
         };
     }
 
-    private String measureServer(Supplier<String> benchmark) {
-        if (etcd == null) {
+    private String runWithEtcdCleanup(Supplier<String> benchmark) {
+        if (etcdServers == null) {
             return benchmark.get();
         }
-        EtcdOptions keys =
-                new EtcdOptions(new EtcdClientFlags().toOptions(etcd).servers(), null, null, null, etcdKeyPrefix);
+        EtcdOptions keys = new EtcdOptions(
+                new EtcdClientFlags().toOptions(etcdServers).servers(), null, null, null, etcdKeyPrefix);
         EtcdStore.open(keys).close(); // fail early; an open client would be sent every change
         try {
             return benchmark.get();
@@ -213,11 +217,11 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private String measureOperators(PrintStream progress) throws Exception {
-        int resources = shortRun ? RESOURCES_SHORT : RESOURCES;
+        int resources = shortRun ? SHORT_CUSTOM_RESOURCE_COUNT : CUSTOM_RESOURCE_COUNT;
         return String.format(
                         Locale.ROOT,
                         "API server startup in a warm JVM: %.2f s%n%noperators%n",
-                        WarmStart.medianStartupSeconds(STARTS))
+                        WarmStart.medianStartupSeconds(STARTUP_SAMPLE_COUNT))
                 + measureAgainstServer(
                         1, (kubeconfig, server) -> OperatorBench.run(kubeconfig, resources, progress), progress);
     }
@@ -231,8 +235,8 @@ public final class BenchCommand implements Callable<Integer> {
         Path directory = Files.createTempDirectory("davit-bench");
         Path kubeconfig = directory.resolve("kubeconfig");
         Path errors = directory.resolve("errors");
-        List<String> command = new ArrayList<>(options().serverCommand());
-        if (nodes >= HUGE_PAGES_THRESHOLD && hasHugePages()) {
+        List<String> command = new ArrayList<>(createBenchOptions().serverCommand());
+        if (nodes >= HUGE_PAGES_MIN_NODES && hasHugePages()) {
             command.add(1, "-XX:+UseTransparentHugePages");
         }
         command.addAll(List.of("--in-memory", "--port", "0", "--kubeconfig", kubeconfig.toString()));
@@ -257,7 +261,7 @@ public final class BenchCommand implements Callable<Integer> {
         try {
             StringWriter table = new StringWriter();
             StoreBench.print(
-                    StoreBench.run(directory, ROUND_DURATION, shortRun ? SHORT_ROUNDS : ROUNDS, 1, 16),
+                    StoreBench.run(directory, ROUND_DURATION, shortRun ? SHORT_ROUND_COUNT : ROUND_COUNT, 1, 16),
                     new PrintWriter(table));
             return table.toString();
         } catch (IOException e) {
@@ -265,8 +269,9 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private BenchOptions options() {
-        int filled = atLeast("--objects", objects, shortRun ? OBJECTS_SHORT : OBJECTS, 1000);
+    private BenchOptions createBenchOptions() {
+        int filled =
+                requireAtLeast("--objects", objectCount, shortRun ? SHORT_OBJECT_COUNT : DEFAULT_OBJECT_COUNT, 1000);
         List<String> server = JvmCommandLine.forDavit();
         server.addAll(1, heapFlagsFor(filled));
         server.add("up");
@@ -274,19 +279,21 @@ public final class BenchCommand implements Callable<Integer> {
                 server,
                 JvmCommandLine.forMainClass(RawServer.class),
                 filled,
-                atLeast("--watchers", watchers, shortRun ? WATCHERS_SHORT : WATCHERS, 1),
-                shortRun ? SHORT_CRDS : CRDS,
+                requireAtLeast("--watchers", watcherCount, shortRun ? SHORT_WATCHER_COUNT : DEFAULT_WATCHER_COUNT, 1),
+                shortRun ? SHORT_CRD_COUNT : CRD_COUNT,
                 Duration.ofSeconds(shortRun ? 2 : 10),
                 shortRun ? 1 : 5,
-                etcd == null ? List.of() : List.of("--etcd-servers", etcd, "--etcd-prefix", etcdKeyPrefix),
-                peer.read());
+                etcdServers == null
+                        ? List.of()
+                        : List.of("--etcd-servers", etcdServers, "--etcd-prefix", etcdKeyPrefix),
+                peerFlags.toPeer());
     }
 
-    private int atLeast(String option, @Nullable Integer value, int normal, int min) {
+    private int requireAtLeast(String option, @Nullable Integer value, int defaultValue, int min) {
         if (value != null && value < min) {
             throw new ParameterException(spec.commandLine(), option + " must be at least " + min);
         }
-        return value == null ? normal : value;
+        return value == null ? defaultValue : value;
     }
 
     /**
@@ -294,7 +301,7 @@ public final class BenchCommand implements Callable<Integer> {
      * small.
      */
     private static List<String> heapFlagsFor(int objects) {
-        long required = objects * HEAP_PER_OBJECT;
+        long required = objects * HEAP_BYTES_PER_OBJECT;
         return required <= Runtime.getRuntime().maxMemory() ? List.of() : List.of("-Xmx" + (required >> 20) + "m");
     }
 }

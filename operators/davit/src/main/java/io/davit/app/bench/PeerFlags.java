@@ -26,16 +26,16 @@ final class PeerFlags {
             paramLabel = "URL|KUBECONFIG",
             description =
                     "Runs the same load against this API server in alternating turns, and cleans up afterwards. If given by URL, its certificate is not verified.")
-    private @Nullable String peer;
+    private @Nullable String urlOrKubeconfig;
 
     @Option(names = "--token", paramLabel = "TOKEN", description = "The bearer token for the peer.")
     private String token = "";
 
     @Option(names = "--client-certificate", paramLabel = "FILE", description = "The client certificate for the peer.")
-    private @Nullable Path certificate;
+    private @Nullable Path certificateFile;
 
     @Option(names = "--client-key", paramLabel = "FILE", description = "The private key for --client-certificate.")
-    private @Nullable Path key;
+    private @Nullable Path keyFile;
 
     @Option(
             names = "--peer-process",
@@ -47,12 +47,12 @@ final class PeerFlags {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    BenchOptions.@Nullable Peer read() {
-        if (peer == null) {
+    BenchOptions.@Nullable Peer toPeer() {
+        if (urlOrKubeconfig == null) {
             return null;
         }
-        if (!peer.contains("://")) {
-            ClientConfig clientConfig = ClientConfig.readAsKubectl(Path.of(peer));
+        if (!urlOrKubeconfig.contains("://")) {
+            ClientConfig clientConfig = ClientConfig.readUserKubeconfig(Path.of(urlOrKubeconfig));
             requireDirectConnection(clientConfig);
             String caData =
                     clientConfig.insecure() || clientConfig.caCertificates().isEmpty()
@@ -63,21 +63,22 @@ final class PeerFlags {
                     new ClientCredentials(clientConfig.token(), clientConfig.credential(), caData),
                     pids);
         }
-        if (token.isEmpty() && certificate == null && key == null) {
+        if (token.isEmpty() && certificateFile == null && keyFile == null) {
             throw new ParameterException(
                     spec.commandLine(), "--peer needs --token, or --client-certificate and --client-key");
         }
-        return new BenchOptions.Peer(parseUrl(peer), new ClientCredentials(token, credential(), null), pids);
+        return new BenchOptions.Peer(
+                parseUrl(urlOrKubeconfig), new ClientCredentials(token, loadClientCredential(), null), pids);
     }
 
     /** The load generator has its own HTTP client. */
     private void requireDirectConnection(ClientConfig config) {
         boolean basic = config.token().isEmpty() && config.headers().containsKey("Authorization");
         if (config.impersonates()
-                || config.proxy() != null
-                || !config.serverName().isEmpty()
+                || config.proxyUrl() != null
+                || !config.tlsServerName().isEmpty()
                 || basic) {
-            throw new CommandException("the kubeconfig " + peer
+            throw new CommandException("the kubeconfig " + urlOrKubeconfig
                     + " has as, proxy-url, tls-server-name or a password, which the benchmark does not support");
         }
     }
@@ -91,18 +92,18 @@ final class PeerFlags {
         }
     }
 
-    private @Nullable Credential credential() {
-        if (certificate == null && key == null) {
+    private @Nullable Credential loadClientCredential() {
+        if (certificateFile == null && keyFile == null) {
             return null;
         }
-        if (certificate == null || key == null) {
+        if (certificateFile == null || keyFile == null) {
             throw new ParameterException(
                     spec.commandLine(), "--client-certificate and --client-key must be specified together");
         }
         try {
-            return Credential.fromPem(Files.readAllBytes(certificate), Files.readAllBytes(key));
+            return Credential.fromPem(Files.readAllBytes(certificateFile), Files.readAllBytes(keyFile));
         } catch (IOException | GeneralSecurityException e) {
-            throw new CommandException("cannot use " + certificate + " with " + key + ": " + e.getMessage(), e);
+            throw new CommandException("cannot use " + certificateFile + " with " + keyFile + ": " + e.getMessage(), e);
         }
     }
 }

@@ -34,11 +34,11 @@ public final class KubeconfigOption {
 
     /** Returns these options, completed by those that were given before the subcommand. */
     public KubeconfigOption withDefaultsFrom(KubeconfigOption parent) {
-        KubeconfigOption both = new KubeconfigOption();
-        both.file = file == null ? parent.file : file;
-        both.context = context == null ? parent.context : context;
-        both.impersonatedUser = impersonatedUser == null ? parent.impersonatedUser : impersonatedUser;
-        return both;
+        KubeconfigOption merged = new KubeconfigOption();
+        merged.file = file == null ? parent.file : file;
+        merged.context = context == null ? parent.context : context;
+        merged.impersonatedUser = impersonatedUser == null ? parent.impersonatedUser : impersonatedUser;
+        return merged;
     }
 
     public ClientConfig clientConfig() {
@@ -46,7 +46,7 @@ public final class KubeconfigOption {
     }
 
     public ClientConfig clientConfig(Map<String, String> environment) {
-        return Kubeconfigs.forUser(
+        return Kubeconfigs.loadForUser(
                 resolveFiles(environment, DefaultPaths.DATA_DIRECTORY),
                 context,
                 Objects.requireNonNullElse(impersonatedUser, ""),
@@ -55,7 +55,7 @@ public final class KubeconfigOption {
 
     /** For commands that obtain their own credentials. */
     public ClientConfig clientConfigWithoutCredentials() {
-        return Kubeconfigs.withoutCredentials(
+        return Kubeconfigs.loadWithoutCredentials(
                 resolveFiles(System.getenv(), DefaultPaths.DATA_DIRECTORY),
                 context,
                 Objects.requireNonNullElse(impersonatedUser, ""));
@@ -65,7 +65,7 @@ public final class KubeconfigOption {
     public ClientConfig clientConfigForWrite(PrintWriter err) {
         ClientConfig config = clientConfig();
         err.println("Using the cluster " + config.server() + " (context "
-                + Objects.requireNonNull(config.origin()).context().name() + ")");
+                + Objects.requireNonNull(config.kubeconfigSource()).context().name() + ")");
         err.flush();
         return config;
     }
@@ -86,8 +86,8 @@ public final class KubeconfigOption {
             return paths;
         }
         String home = environment.getOrDefault("HOME", environment.getOrDefault("USERPROFILE", ""));
-        Path ofKubectl = Path.of(home, ".kube", "config");
-        boolean fallsBack = !home.isEmpty() && Files.notExists(data) && Files.exists(ofKubectl);
-        return List.of(fallsBack ? ofKubectl : data.resolve("kubeconfig"));
+        Path kubectlConfig = Path.of(home, ".kube", "config");
+        boolean fallsBack = !home.isEmpty() && Files.notExists(data) && Files.exists(kubectlConfig);
+        return List.of(fallsBack ? kubectlConfig : data.resolve("kubeconfig"));
     }
 }

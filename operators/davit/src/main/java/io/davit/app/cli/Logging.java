@@ -19,8 +19,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
     private static final String VERBOSITY_PROPERTY = "davit.verbosity";
 
     /** Sets the log level from the number of {@code -v} flags. Must be called before anything logs. */
-    public static void setVerbosity(int flags) {
-        System.setProperty(VERBOSITY_PROPERTY, String.valueOf(flags));
+    public static void setVerbosity(int verbosity) {
+        System.setProperty(VERBOSITY_PROPERTY, String.valueOf(verbosity));
         // Otherwise Spring Boot reconfigures Logback and prints a banner to stdout.
         System.setProperty("org.springframework.boot.logging.LoggingSystem", "none");
     }
@@ -59,8 +59,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    private static Level davitLevel(int flags) {
-        return switch (flags) {
+    private static Level davitLevel(int verbosity) {
+        return switch (verbosity) {
             case 0 -> Level.WARN;
             case 1 -> Level.INFO;
             default -> Level.DEBUG;

@@ -11,10 +11,10 @@ public final class NamespaceOption {
             names = {"-n", "--namespace"},
             paramLabel = "NAMESPACE",
             description = "The namespace (default: the kubeconfig's namespace, or default).")
-    private @Nullable String name;
+    private @Nullable String namespace;
 
     /** Returns the specified namespace, else the kubeconfig's. */
     public String resolve(ClientConfig clientConfig) {
-        return name == null ? clientConfig.namespace() : name;
+        return namespace == null ? clientConfig.namespace() : namespace;
     }
 }

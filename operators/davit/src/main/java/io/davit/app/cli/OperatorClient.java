@@ -10,7 +10,7 @@ import java.time.Duration;
 /** A fabric8 client like the one that operators use, for commands that run operator logic. */
 public final class OperatorClient implements AutoCloseable {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
     private final KubernetesClient client;
     private final ClusterClient api;
@@ -19,10 +19,10 @@ public final class OperatorClient implements AutoCloseable {
         KubernetesJson json = new KubernetesJson();
         this.client =
                 Connections.clientBuilder(clientConfig.toFabric8Config(), json).build();
-        this.api = ClusterClient.of(client, TIMEOUT);
+        this.api = ClusterClient.of(client, REQUEST_TIMEOUT);
     }
 
-    public KubernetesClient client() {
+    public KubernetesClient kubernetesClient() {
         return client;
     }
 
@@ -30,8 +30,8 @@ public final class OperatorClient implements AutoCloseable {
         return api;
     }
 
-    public ClusterClient clusterClient() {
-        return ClusterClient.of(client, TIMEOUT);
+    public ClusterClient newClusterClient() {
+        return ClusterClient.of(client, REQUEST_TIMEOUT);
     }
 
     @Override

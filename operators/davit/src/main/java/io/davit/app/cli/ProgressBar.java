@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProgressBar implements AutoCloseable {
 
-    private static final int WIDTH = 25;
+    private static final int BAR_WIDTH = 25;
     private static final Duration REDRAW_INTERVAL = Duration.ofMillis(100);
     private static final Duration LINE_INTERVAL = Duration.ofSeconds(10);
 
@@ -41,17 +41,17 @@ public final class ProgressBar implements AutoCloseable {
     /**
      * Reports progress. Can be called at any rate.
      *
-     * @param done the number of bytes transferred
-     * @param total the expected number of bytes, if known
+     * @param bytesDone the number of bytes transferred
+     * @param totalBytes the expected number of bytes, if known
      * @param completion the estimated completion time, if known
      */
-    public synchronized void update(long done, @Nullable Long total, @Nullable Instant completion) {
+    public synchronized void update(long bytesDone, @Nullable Long totalBytes, @Nullable Instant completion) {
         Instant now = clock.instant();
         if (now.isBefore(nextDrawTime)) {
             return;
         }
         nextDrawTime = now.plus(terminal ? REDRAW_INTERVAL : LINE_INTERVAL);
-        String line = formatAmount(done, total);
+        String line = formatAmount(bytesDone, totalBytes);
         if (completion != null && completion.isAfter(now)) {
             line += ", " + Ages.humanDuration(Duration.between(now, completion)) + " left";
         }
@@ -64,14 +64,15 @@ public final class ProgressBar implements AutoCloseable {
         err.flush();
     }
 
-    private String formatAmount(long done, @Nullable Long total) {
-        if (total == null || total <= 0 || done > total) {
-            return TextTable.formatSize(done);
+    private String formatAmount(long bytesDone, @Nullable Long totalBytes) {
+        if (totalBytes == null || totalBytes <= 0 || bytesDone > totalBytes) {
+            return TextTable.formatSize(bytesDone);
         }
-        int percent = (int) (100.0 * done / total);
-        int filled = percent * WIDTH / 100;
-        String bar = terminal ? "[" + "=".repeat(filled) + " ".repeat(WIDTH - filled) + "] " : "";
-        return "%s%d%% %s of %s".formatted(bar, percent, TextTable.formatSize(done), TextTable.formatSize(total));
+        int percent = (int) (100.0 * bytesDone / totalBytes);
+        int filled = percent * BAR_WIDTH / 100;
+        String bar = terminal ? "[" + "=".repeat(filled) + " ".repeat(BAR_WIDTH - filled) + "] " : "";
+        return "%s%d%% %s of %s"
+                .formatted(bar, percent, TextTable.formatSize(bytesDone), TextTable.formatSize(totalBytes));
     }
 
     /** Erases the bar, so that other output can follow. The next update draws it again. */

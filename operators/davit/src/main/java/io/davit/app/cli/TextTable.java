@@ -6,7 +6,7 @@ import java.util.Locale;
 /** Formats text tables like kubectl's. */
 public final class TextTable {
 
-    private static final String GAP = "   ";
+    private static final String COLUMN_SEPARATOR = "   ";
 
     private TextTable() {}
 
@@ -26,7 +26,7 @@ public final class TextTable {
             for (int i = 0; i < widths.length; i++) {
                 line.append(row.get(i))
                         .repeat(' ', widths[i] - row.get(i).length())
-                        .append(GAP);
+                        .append(COLUMN_SEPARATOR);
             }
             table.append(line.toString().stripTrailing()).append('\n');
         }

@@ -39,7 +39,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     private int port = 8001;
 
     @Mixin
-    private LoginOptions login = new LoginOptions();
+    private LoginOptions loginOptions = new LoginOptions();
 
     @Spec
     private CommandSpec spec;
@@ -50,14 +50,14 @@ public final class ConsoleCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
         }
         Logging.setVerbosity(0);
-        if (login.isConfigured()) {
+        if (loginOptions.isConfigured()) {
             return serveWithLogin();
         }
-        ClientConfig access = kubeconfig.clientConfig();
-        requireReachable(access);
-        try (LocalConsole console = bind(() -> start(access))) {
-            print("The console for " + access.server() + " is at " + console.url());
-            print("Sign in with the code " + console.newCode());
+        ClientConfig clientConfig = kubeconfig.clientConfig();
+        requireReachable(clientConfig);
+        try (LocalConsole console = startOrReportPortInUse(() -> startConsole(clientConfig))) {
+            print("The console for " + clientConfig.server() + " is at " + console.url());
+            print("Sign in with the code " + console.createSignInCode());
             new CountDownLatch(1).await();
         }
         return ExitCode.OK;
@@ -66,11 +66,11 @@ public final class ConsoleCommand implements Callable<Integer> {
     /** Takes no credentials from the kubeconfig. Each user reaches its cluster with their own ID token. */
     private int serveWithLogin() throws InterruptedException {
         ClientConfig cluster = kubeconfig.clientConfigWithoutCredentials();
-        IdentityProvider provider = login.identityProvider(cluster);
+        IdentityProvider provider = loginOptions.createIdentityProvider(cluster);
         QueryHandler explanations = (topic, query, user) ->
                 new ConsoleExplanations(cluster.withToken(user.token()), null).handle(topic, query);
-        try (LocalConsole console =
-                bind(() -> LocalConsole.withLogin(new KubeconfigUpstream(cluster), port, explanations, provider))) {
+        try (LocalConsole console = startOrReportPortInUse(() -> LocalConsole.startWithIdentityProvider(
+                new KubeconfigUpstream(cluster), port, explanations, provider))) {
             print("The console for " + cluster.server() + " is at " + console.url());
             print("Sign in with " + provider.name() + ", which must allow the redirect URI " + console.redirectUri());
             new CountDownLatch(1).await();
@@ -107,7 +107,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         }
     }
 
-    private LocalConsole start(ClientConfig config) {
+    private LocalConsole startConsole(ClientConfig config) {
         return new LocalConsole(
                 new KubeconfigUpstream(config),
                 port,
@@ -115,7 +115,7 @@ public final class ConsoleCommand implements Callable<Integer> {
                 code -> print("A browser has signed in. The next code is " + code));
     }
 
-    private LocalConsole bind(Supplier<LocalConsole> start) {
+    private LocalConsole startOrReportPortInUse(Supplier<LocalConsole> start) {
         try {
             return start.get();
         } catch (RuntimeException e) {

@@ -54,7 +54,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record ConsoleExplanations(
         ClientConfig clientConfig, @Nullable Path schedulerConfigFile) {
 
-    private static final Pattern NAME = Pattern.compile("[a-z0-9][-a-z0-9.]{0,252}");
+    private static final Pattern DNS_NAME_PATTERN = Pattern.compile("[a-z0-9][-a-z0-9.]{0,252}");
     private static final String POLICY_API_VERSION = "admissionregistration.k8s.io/v1";
     private static final ScanReports.Limits SCAN_LIMITS = new ScanReports.Limits(500, 2000);
 
@@ -131,7 +131,7 @@ public record ConsoleExplanations(
     /** Returns a validated name parameter, which is safe to use in a URL path. */
     private static String requireNameParameter(Query query, String parameter) {
         String name = query.firstValue(parameter);
-        if (!NAME.matcher(name).matches()) {
+        if (!DNS_NAME_PATTERN.matcher(name).matches()) {
             throw ApiException.badRequest(parameter + " must be a DNS name, not " + Json.quote(name));
         }
         return name;
@@ -160,7 +160,7 @@ public record ConsoleExplanations(
     }
 
     private static JsonNode scanPolicies(RawApiClient api, boolean builtIn) {
-        ClusterReader cluster = (path, accept) -> PolicyScanCommand.body(api.get(path, accept));
+        ClusterReader cluster = (path, accept) -> PolicyScanCommand.requireOkBody(api.get(path, accept));
         PolicySet policies = builtIn
                 ? new PolicySelection().compile(BuiltInPolicies.DEFAULT_POLICIES)
                 : new PolicySet(installedPolicies(cluster), List.of(), Clock.systemUTC());
@@ -187,21 +187,22 @@ public record ConsoleExplanations(
 
     private static List<Manifest> installedPolicies(ClusterReader cluster) {
         List<Manifest> all = new ArrayList<>();
-        addAll(cluster, "validatingadmissionpolicies", PolicyObjects.VALIDATING_KIND, all);
-        addAll(
+        collectManifests(cluster, "validatingadmissionpolicies", PolicyObjects.VALIDATING_KIND, all);
+        collectManifests(
                 cluster,
                 "validatingadmissionpolicybindings",
-                PolicyObjects.VALIDATING_KIND + PolicyObjects.BINDING,
+                PolicyObjects.VALIDATING_KIND + PolicyObjects.BINDING_KIND_SUFFIX,
                 all);
         return all;
     }
 
-    private static void addAll(ClusterReader cluster, String resource, String kind, List<Manifest> to) {
+    private static void collectManifests(
+            ClusterReader cluster, String resource, String kind, List<Manifest> manifests) {
         for (JsonNode item : cluster.get("/apis/" + POLICY_API_VERSION + "/" + resource, "application/json")
                 .path("items")) {
             // The API server evaluates these policies, and it ignores the annotations of the webhook service.
             ((ObjectNode) item).withObjectProperty("metadata").remove("annotations");
-            to.add(new Manifest(
+            manifests.add(new Manifest(
                     resource,
                     1,
                     ((ObjectNode) item).put("apiVersion", POLICY_API_VERSION).put("kind", kind)));

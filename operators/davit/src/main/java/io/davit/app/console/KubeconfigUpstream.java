@@ -2,7 +2,7 @@ package io.davit.app.console;
 
 import io.davit.admin.client.ClientConfig;
 import io.davit.console.Upstream;
-import io.davit.operator.runtime.connection.ServerName;
+import io.davit.operator.runtime.connection.ServerNameSslContextSpi;
 import java.net.URI;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
@@ -12,20 +12,20 @@ import org.jspecify.annotations.Nullable;
 final class KubeconfigUpstream implements Upstream {
 
     private volatile ClientConfig config;
-    private @Nullable SSLContext tls;
+    private @Nullable SSLContext sslContext;
 
     KubeconfigUpstream(ClientConfig config) {
         this.config = config;
-        this.tls = createSslContext(config);
+        this.sslContext = createSslContext(config);
     }
 
     private static @Nullable SSLContext createSslContext(ClientConfig config) {
         if (!config.server().getScheme().equals("https")) {
             return null;
         }
-        return config.serverName().isEmpty()
+        return config.tlsServerName().isEmpty()
                 ? config.sslContext()
-                : ServerName.sslContextFor(config.serverName(), config.sslContext());
+                : ServerNameSslContextSpi.sslContextFor(config.tlsServerName(), config.sslContext());
     }
 
     @Override
@@ -34,17 +34,17 @@ final class KubeconfigUpstream implements Upstream {
     }
 
     @Override
-    public @Nullable URI proxy() {
-        return config.proxy();
+    public @Nullable URI proxyUrl() {
+        return config.proxyUrl();
     }
 
     @Override
-    public synchronized Access access() {
-        ClientConfig now = config.refreshed();
-        if (!Objects.equals(now.credential(), config.credential())) {
-            tls = createSslContext(now);
+    public synchronized RequestCredentials credentials() {
+        ClientConfig refreshed = config.withRefreshedCredentials();
+        if (!Objects.equals(refreshed.credential(), config.credential())) {
+            sslContext = createSslContext(refreshed);
         }
-        config = now;
-        return new Access(tls, now.headers(), now::onUnauthorized);
+        config = refreshed;
+        return new RequestCredentials(sslContext, refreshed.headers(), refreshed::onUnauthorized);
     }
 }

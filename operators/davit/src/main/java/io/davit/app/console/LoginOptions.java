@@ -65,7 +65,7 @@ final class LoginOptions {
     }
 
     /** Checks the options and that the issuer responds. */
-    IdentityProvider identityProvider(ClientConfig cluster) {
+    IdentityProvider createIdentityProvider(ClientConfig cluster) {
         if (issuer.isEmpty() || clientId.isEmpty()) {
             throw new CommandException("OpenID Connect login requires both --oidc-issuer-url and --oidc-client-id");
         }
@@ -81,14 +81,15 @@ final class LoginOptions {
                 OidcClientValues.validateScopes("--oidc-scopes", scopes),
                 logout);
         List<TrustedIssuer> issuers = List.of(discoverIssuer());
-        return new ClusterLogin(new OidcProvider(settings, () -> issuers, Clock.systemUTC()), settings, cluster);
+        return new ClusterVerifyingIdentityProvider(
+                new OidcProvider(settings, () -> issuers, Clock.systemUTC()), settings, cluster);
     }
 
     private TrustedIssuer discoverIssuer() {
         String caData = caFile == null ? "" : TextFiles.read("--oidc-ca-file", caFile);
         try {
             TrustedIssuer trusted = TrustedIssuer.of(issuer, clientId, caData, Clock.systemUTC());
-            trusted.discover();
+            trusted.fetchDiscoveryDocument();
             return trusted;
         } catch (ConfigurationException | IOException e) {
             throw new CommandException("the --oidc options cannot be used: " + e.getMessage(), e);

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 public final class OidcClientValues {
 
     /** A scope-token of RFC 6749. */
-    private static final Pattern SCOPE = Pattern.compile("[!#-\\[\\]-~]+");
+    private static final Pattern SCOPE_PATTERN = Pattern.compile("[!#-\\[\\]-~]+");
 
     private OidcClientValues() {}
 
     public static List<String> validateScopes(String option, List<String> scopes) {
         for (String scope : scopes) {
-            if (!SCOPE.matcher(scope).matches()) {
+            if (!SCOPE_PATTERN.matcher(scope).matches()) {
                 throw new CommandException(
                         option + ": " + Json.quote(scope) + " is not a scope; separate scopes with commas");
             }

@@ -32,7 +32,7 @@ public final class CertsCommand implements Runnable {
     private static final String ROW_FORMAT = "%-23s %-28s %-21s %s";
 
     /** The name of the service account signing key, which has no certificate. */
-    private static final String SERVICE_ACCOUNT_KEY = "sa";
+    private static final String SERVICE_ACCOUNT_KEY_NAME = "sa";
 
     @Spec
     private CommandSpec spec;
@@ -81,7 +81,7 @@ public final class CertsCommand implements Runnable {
         desired.forEach(name -> requireKnownName(name, certificates.names()));
         print(ROW_FORMAT.formatted("NAME", "OWNER", "VALID UNTIL", "LEFT"));
         for (String name : desired) {
-            if (name.equals(SERVICE_ACCOUNT_KEY)) {
+            if (name.equals(SERVICE_ACCOUNT_KEY_NAME)) {
                 certificates.renewAccountKey();
                 print(ROW_FORMAT.formatted(name, "service account tokens", "the next rotation", ""));
             } else {
@@ -92,11 +92,11 @@ public final class CertsCommand implements Runnable {
     }
 
     private void requireKnownName(String name, List<String> names) {
-        if (!name.equals(SERVICE_ACCOUNT_KEY) && !names.contains(name)) {
+        if (!name.equals(SERVICE_ACCOUNT_KEY_NAME) && !names.contains(name)) {
             throw new ParameterException(
                     spec.commandLine().getSubcommands().get("renew"),
                     "unknown certificate \"" + name + "\": must be " + String.join(", ", names) + " or "
-                            + SERVICE_ACCOUNT_KEY);
+                            + SERVICE_ACCOUNT_KEY_NAME);
         }
     }
 
@@ -136,8 +136,8 @@ public final class CertsCommand implements Runnable {
     }
 
     private void print(String line) {
-        PrintWriter to = spec.commandLine().getOut();
-        to.println(line);
-        to.flush();
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(line);
+        out.flush();
     }
 }

@@ -61,10 +61,10 @@ public final class KubeconfigCommand implements Callable<Integer> {
             names = {"-o", "--out"},
             paramLabel = "FILE",
             description = "The file to write (default: NAME.kubeconfig).")
-    private @Nullable Path out;
+    private @Nullable Path outputFile;
 
     @Option(names = "--data", paramLabel = "DIR", description = "The data directory (default: .davit).")
-    private Path data = DefaultPaths.DATA_DIRECTORY;
+    private Path dataDirectory = DefaultPaths.DATA_DIRECTORY;
 
     @Option(
             names = "--kubeconfig",
@@ -76,7 +76,7 @@ public final class KubeconfigCommand implements Callable<Integer> {
             names = "--server",
             paramLabel = "URL",
             description = "The server URL to write (default: the one in the admin kubeconfig).")
-    private @Nullable URI server;
+    private @Nullable URI serverUrl;
 
     @Spec
     private CommandSpec spec;
@@ -85,17 +85,17 @@ public final class KubeconfigCommand implements Callable<Integer> {
     public Integer call() {
         Logging.setVerbosity(0);
         validateOptions();
-        CertificateDirectory certificates = CertificateDirectory.open(data.resolve("pki"), Clock.systemUTC());
+        CertificateDirectory certificates = CertificateDirectory.open(dataDirectory.resolve("pki"), Clock.systemUTC());
         ClientConfig clientConfig =
-                ClientConfig.read(adminKubeconfig == null ? data.resolve("kubeconfig") : adminKubeconfig);
-        X509Certificate ca = verifiedCa(clientConfig, certificates);
+                ClientConfig.read(adminKubeconfig == null ? dataDirectory.resolve("kubeconfig") : adminKubeconfig);
+        X509Certificate ca = requireMatchingCa(clientConfig, certificates);
         if (role == null) {
-            write(clientConfig, ca, certificates);
+            writeKubeconfig(clientConfig, ca, certificates);
             return ExitCode.OK;
         }
         try (RawApiClient api = new RawApiClient(clientConfig)) {
             RoleGrant grant = RoleGrant.find(api, role, namespace);
-            write(clientConfig, ca, certificates);
+            writeKubeconfig(clientConfig, ca, certificates);
             grant.grantTo(api, user);
             print(user + " " + grant.describe());
         }
@@ -106,9 +106,9 @@ public final class KubeconfigCommand implements Callable<Integer> {
         if (user.isBlank() || groups.stream().anyMatch(String::isBlank)) {
             throw new ParameterException(spec.commandLine(), "--user and --group must not be empty");
         }
-        if (server != null && (!"https".equals(server.getScheme()) || server.getHost() == null)) {
+        if (serverUrl != null && (!"https".equals(serverUrl.getScheme()) || serverUrl.getHost() == null)) {
             throw new ParameterException(
-                    spec.commandLine(), "--server must be a URL such as https://192.0.2.7:6443, not " + server);
+                    spec.commandLine(), "--server must be a URL such as https://192.0.2.7:6443, not " + serverUrl);
         }
         if (user.equals(Keyring.ADMINISTRATOR)) {
             throw new ParameterException(
@@ -117,29 +117,29 @@ public final class KubeconfigCommand implements Callable<Integer> {
     }
 
     /** Returns the server's CA, after checking that the kubeconfig belongs to this data directory. */
-    private X509Certificate verifiedCa(ClientConfig clientConfig, CertificateDirectory certificates) {
+    private X509Certificate requireMatchingCa(ClientConfig clientConfig, CertificateDirectory certificates) {
         X509Certificate ca = certificates.certificate("ca");
         if (clientConfig.caCertificates().stream()
                 .noneMatch(each -> each.getPublicKey().equals(ca.getPublicKey()))) {
-            throw new CommandException("the admin kubeconfig belongs to a different server than " + data
+            throw new CommandException("the admin kubeconfig belongs to a different server than " + dataDirectory
                     + ": specify a matching --kubeconfig or --data");
         }
         return ca;
     }
 
-    private void write(ClientConfig clientConfig, X509Certificate ca, CertificateDirectory certificates) {
-        Path file = out == null ? Path.of(user.replaceAll("[^A-Za-z0-9._@-]", "-") + ".kubeconfig") : out;
+    private void writeKubeconfig(ClientConfig clientConfig, X509Certificate ca, CertificateDirectory certificates) {
+        Path file = outputFile == null ? Path.of(user.replaceAll("[^A-Za-z0-9._@-]", "-") + ".kubeconfig") : outputFile;
         Credential credential = certificates.issue(user, groups);
-        URI reached = server == null ? clientConfig.server() : server;
-        new Kubeconfig(reached, ca, credential, namespace == null ? "default" : namespace).writeTo(file);
+        URI targetUrl = serverUrl == null ? clientConfig.server() : serverUrl;
+        new Kubeconfig(targetUrl, ca, credential, namespace == null ? "default" : namespace).writeTo(file);
         print("Wrote " + file + " for " + user + ", valid until "
                 + credential.certificate().getNotAfter().toInstant());
         print(Kubeconfig.export(file.toAbsolutePath().normalize()));
     }
 
     private void print(String line) {
-        PrintWriter to = spec.commandLine().getOut();
-        to.println(line);
-        to.flush();
+        PrintWriter writer = spec.commandLine().getOut();
+        writer.println(line);
+        writer.flush();
     }
 }

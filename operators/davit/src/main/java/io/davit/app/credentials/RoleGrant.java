@@ -15,37 +15,42 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record RoleGrant(String kind, String name, @Nullable String namespace) {
 
-    private static final String GROUP = "rbac.authorization.k8s.io";
-    private static final String PATH = "/apis/" + GROUP + "/v1/";
+    private static final String RBAC_API_GROUP = "rbac.authorization.k8s.io";
+    private static final String RBAC_API_PATH = "/apis/" + RBAC_API_GROUP + "/v1/";
 
     /** Looks up a ClusterRole with this name, then a Role in the namespace. */
-    static RoleGrant find(RawApiClient server, String name, @Nullable String namespace) {
-        if (exists(server, PATH + "clusterroles/" + escape(name))) {
+    static RoleGrant find(RawApiClient api, String name, @Nullable String namespace) {
+        if (exists(api, RBAC_API_PATH + "clusterroles/" + encodePathSegment(name))) {
             return new RoleGrant("ClusterRole", name, namespace);
         }
         if (namespace == null) {
-            throw new CommandException("ClusterRole \"" + name + "\" not found on " + serverUrl(server)
+            throw new CommandException("ClusterRole \"" + name + "\" not found on " + serverUrl(api)
                     + ": see kubectl get clusterroles; for a Role, specify --namespace");
         }
-        if (exists(server, namespacePath(namespace) + "roles/" + escape(name))) {
+        if (exists(api, namespacePath(namespace) + "roles/" + encodePathSegment(name))) {
             return new RoleGrant("Role", name, namespace);
         }
         throw new CommandException("there is neither a ClusterRole \"" + name
-                + "\" nor a Role with that name in namespace \"" + namespace + "\" on " + serverUrl(server));
+                + "\" nor a Role with that name in namespace \"" + namespace + "\" on " + serverUrl(api));
     }
 
-    void grantTo(RawApiClient server, String user) {
+    void grantTo(RawApiClient api, String user) {
         String binding = namespace == null ? "ClusterRoleBinding" : "RoleBinding";
-        ObjectNode object = Json.object().put("apiVersion", GROUP + "/v1").put("kind", binding);
+        ObjectNode object =
+                Json.object().put("apiVersion", RBAC_API_GROUP + "/v1").put("kind", binding);
         object.putObject("metadata").put("name", bindingName(user));
-        object.putObject("roleRef").put("apiGroup", GROUP).put("kind", kind).put("name", name);
+        object.putObject("roleRef")
+                .put("apiGroup", RBAC_API_GROUP)
+                .put("kind", kind)
+                .put("name", name);
         object.putArray("subjects")
                 .addObject()
-                .put("apiGroup", GROUP)
+                .put("apiGroup", RBAC_API_GROUP)
                 .put("kind", "User")
                 .put("name", user);
-        String path = namespace == null ? PATH + "clusterrolebindings/" : namespacePath(namespace) + "rolebindings/";
-        RawApiClient.ApiResponse response = server.apply(path + escape(bindingName(user)), object);
+        String path =
+                namespace == null ? RBAC_API_PATH + "clusterrolebindings/" : namespacePath(namespace) + "rolebindings/";
+        RawApiClient.ApiResponse response = api.apply(path + encodePathSegment(bindingName(user)), object);
         if (response.code() >= 300) {
             throw new CommandException("cannot create the role binding: " + response.message());
         }
@@ -66,23 +71,23 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
         return plain.equals(user + "-" + name) ? plain : plain + "-" + Integer.toHexString(user.hashCode());
     }
 
-    private static boolean exists(RawApiClient server, String path) {
-        RawApiClient.ApiResponse response = server.get(path);
+    private static boolean exists(RawApiClient api, String path) {
+        RawApiClient.ApiResponse response = api.get(path);
         if (!response.isOk() && response.code() != 404) {
-            throw new CommandException("cannot look up the role on " + serverUrl(server) + ": " + response.message());
+            throw new CommandException("cannot look up the role on " + serverUrl(api) + ": " + response.message());
         }
         return response.isOk();
     }
 
-    private static String serverUrl(RawApiClient server) {
-        return server.server().toString();
+    private static String serverUrl(RawApiClient api) {
+        return api.server().toString();
     }
 
     private static String namespacePath(String namespace) {
-        return PATH + "namespaces/" + escape(namespace) + "/";
+        return RBAC_API_PATH + "namespaces/" + encodePathSegment(namespace) + "/";
     }
 
-    private static String escape(String name) {
+    private static String encodePathSegment(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

@@ -13,7 +13,7 @@ public final class Daemon {
 
     private static final String PROCESS_FILE = ".server.process";
     private static final String LOG_FILE = ".server.log";
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final Path directory;
@@ -25,11 +25,11 @@ public final class Daemon {
     /**
      * Starts the server and waits until it accepts requests. A running server is reused if it is from the same build.
      *
-     * @param build an identifier that changes whenever the command's code does
+     * @param buildId an identifier that changes whenever the command's code does
      * @return the process ID
      */
-    public long start(List<String> command, String build) throws IOException, InterruptedException {
-        Optional<ProcessHandle> existing = findRunning(build);
+    public long start(List<String> command, String buildId) throws IOException, InterruptedException {
+        Optional<ProcessHandle> existing = findRunning(buildId);
         if (existing.isPresent()) {
             return existing.get().pid();
         }
@@ -41,15 +41,15 @@ public final class Daemon {
                 .redirectOutput(log.toFile())
                 .start();
         process.getOutputStream().close();
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (!hasAddress()) {
+        long end = System.nanoTime() + STARTUP_TIMEOUT.toNanos();
+        while (!hasAddressFile()) {
             if (!process.isAlive() || System.nanoTime() - end > 0) {
                 process.destroy();
                 throw new IOException("it failed to start; see " + log);
             }
             Thread.sleep(POLL_INTERVAL);
         }
-        Files.writeString(directory.resolve(PROCESS_FILE), process.pid() + "\n" + build);
+        Files.writeString(directory.resolve(PROCESS_FILE), process.pid() + "\n" + buildId);
         return process.pid();
     }
 
@@ -59,15 +59,15 @@ public final class Daemon {
         Files.deleteIfExists(directory.resolve(PROCESS_FILE));
     }
 
-    private boolean hasAddress() {
+    private boolean hasAddressFile() {
         return Files.exists(directory.resolve(WarmServer.ADDRESS_FILE));
     }
 
-    private Optional<ProcessHandle> findRunning(String build) throws IOException {
+    private Optional<ProcessHandle> findRunning(String buildId) throws IOException {
         try {
             String[] recorded =
                     Files.readString(directory.resolve(PROCESS_FILE)).split("\n", 2);
-            return hasAddress() && recorded.length == 2 && recorded[1].equals(build)
+            return hasAddressFile() && recorded.length == 2 && recorded[1].equals(buildId)
                     ? ProcessHandle.of(Long.parseLong(recorded[0]))
                     : Optional.empty();
         } catch (NoSuchFileException | NumberFormatException e) {

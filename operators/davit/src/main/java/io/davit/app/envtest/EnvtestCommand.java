@@ -44,7 +44,7 @@ public final class EnvtestCommand implements Callable<Integer> {
             "-XX:Tier3CompileThreshold=300",
             "-XX:Tier0InvokeNotifyFreqLog=4");
 
-    private static final int IDLE_MINUTES = 30;
+    private static final int IDLE_TIMEOUT_MINUTES = 30;
 
     @Parameters(paramLabel = "DIR", description = "The output directory; created if missing.")
     private Path directory = Path.of("");
@@ -55,7 +55,7 @@ public final class EnvtestCommand implements Callable<Integer> {
     @Option(
             names = "--no-daemon",
             description = "Starts a JVM for each test, which is several times slower. By default one background JVM"
-                    + " runs the servers of all tests, and exits after " + IDLE_MINUTES
+                    + " runs the servers of all tests, and exits after " + IDLE_TIMEOUT_MINUTES
                     + " idle minutes.")
     private boolean noDaemon;
 
@@ -76,7 +76,7 @@ public final class EnvtestCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         try {
-            new Binaries(apiServerCommand(), etcdCommand(), kubectl(), ServerVersion.GIT_VERSION.substring(1))
+            new EnvtestScripts(apiServerCommand(), etcdCommand(), findKubectl(), ServerVersion.GIT_VERSION.substring(1))
                     .writeTo(target);
         } catch (FileAlreadyExistsException e) {
             throw new CommandException(
@@ -108,7 +108,7 @@ public final class EnvtestCommand implements Callable<Integer> {
         try {
             long process = new Daemon(target).start(command, command + " " + JvmCommandLine.buildTime());
             return "background process %d runs the test servers and exits after %d idle minutes"
-                    .formatted(process, IDLE_MINUTES);
+                    .formatted(process, IDLE_TIMEOUT_MINUTES);
         } catch (IOException e) {
             return "each test starts its own JVM, because the background JVM is unavailable: " + e.getMessage();
         }
@@ -123,12 +123,12 @@ public final class EnvtestCommand implements Callable<Integer> {
     private static void serve(Path target) throws IOException, InterruptedException {
         Logging.setVerbosity(0);
         WarmStart.warmUp();
-        WarmServer server = warmServer(target);
+        WarmServer server = createWarmServer(target);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "stop"));
-        server.serve(Duration.ofMinutes(IDLE_MINUTES));
+        server.serve(Duration.ofMinutes(IDLE_TIMEOUT_MINUTES));
     }
 
-    static WarmServer warmServer(Path target) throws IOException {
+    static WarmServer createWarmServer(Path target) throws IOException {
         WarmServer.Program etcd = (flags, _, _) -> EtcdStub.start(flags.toArray(String[]::new));
         return new WarmServer(
                 target,
@@ -157,12 +157,12 @@ public final class EnvtestCommand implements Callable<Integer> {
         return command;
     }
 
-    private @Nullable Path kubectl() throws IOException {
+    private @Nullable Path findKubectl() throws IOException {
         if (kubectl != null && (!Files.isExecutable(kubectl) || Files.isDirectory(kubectl))) {
             throw new CommandException("--kubectl: " + kubectl + " is not an executable file");
         }
         Path found = kubectl == null ? Executables.find("kubectl").orElse(null) : kubectl;
-        if (found != null && Binaries.isGenerated(found)) {
+        if (found != null && EnvtestScripts.isGenerated(found)) {
             throw new CommandException(
                     found + " was written by davit envtest: specify the real kubectl with --kubectl");
         }

@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class EtcdStub {
 
-    private static final String FLAG = "listen-client-urls";
+    private static final String LISTEN_CLIENT_URLS_FLAG = "listen-client-urls";
     private static final int DEFAULT_PORT = 2379;
     private static final int TIMEOUT_MILLIS = 1000;
     private static final String HEALTHY_RESPONSE =
@@ -53,7 +53,7 @@ public final class EtcdStub {
         for (int i = 0; i < flags.length; i++) {
             int equals = flags[i].indexOf('=');
             String name = equals < 0 ? flags[i] : flags[i].substring(0, equals);
-            if (name.endsWith(FLAG) && (equals >= 0 || i + 1 < flags.length)) {
+            if (name.endsWith(LISTEN_CLIENT_URLS_FLAG) && (equals >= 0 || i + 1 < flags.length)) {
                 String urls = equals < 0 ? flags[i + 1] : flags[i].substring(equals + 1);
                 return URI.create(urls.split(",")[0]).getPort();
             }

@@ -72,19 +72,19 @@ public final class KubeApiServerCommand implements Callable<Integer> {
     private @Nullable Path clientAuthorities;
 
     @Mixin
-    private AccessOptions access = new AccessOptions();
+    private AccessOptions accessOptions = new AccessOptions();
 
     @Mixin
-    private AdmissionFlags admission = new AdmissionFlags();
+    private AdmissionFlags admissionFlags = new AdmissionFlags();
 
     @Mixin
-    private AuditFlags audit = new AuditFlags();
+    private AuditFlags auditFlags = new AuditFlags();
 
     @Mixin
-    private FlowControlFlags flow = new FlowControlFlags();
+    private FlowControlFlags flowControlFlags = new FlowControlFlags();
 
     @Unmatched
-    private List<String> others = new ArrayList<>();
+    private List<String> unmatchedArguments = new ArrayList<>();
 
     @Spec
     private CommandSpec spec;
@@ -116,18 +116,20 @@ public final class KubeApiServerCommand implements Callable<Integer> {
     private Runnable start() {
         reportIgnoredFlags();
         Store store = MemoryStore.create();
-        Keyring keyring = Keyring.inMemory(RunningServer.hosts(ServerAddresses.LOOPBACK), Clock.systemUTC());
+        Keyring keyring = Keyring.inMemory(RunningServer.servingHostNames(ServerAddresses.LOOPBACK), Clock.systemUTC());
         DavitServerOptions options = DavitServerOptions.of(store, keyring)
-                .withAddress(access.bindAddress())
+                .withAddress(accessOptions.bindAddress())
                 .withPort(port)
-                .withServing(servingCertificate())
-                .withClientAuthorities(clientAuthorities())
+                .withServing(loadServingCertificate())
+                .withClientAuthorities(loadClientCaCertificates())
                 .withObjectsAsOnEtcd()
                 .withServiceAccounts()
-                .withAudit(audit.read());
-        DavitServer server = DavitServer.start(admission
-                .settings()
-                .apply(access.settings().apply(flow.settings().apply(options))));
+                .withAudit(auditFlags.toAuditOptions());
+        DavitServer server = DavitServer.start(admissionFlags
+                .toCustomizer()
+                .apply(accessOptions
+                        .toCustomizer()
+                        .apply(flowControlFlags.toCustomizer().apply(options))));
         CompactionSchedule compaction = CompactionSchedule.start(store, CompactionSchedule.DEFAULT_KEEP);
         return () -> {
             server.close();
@@ -138,7 +140,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
 
     private void reportIgnoredFlags() {
         PrintWriter err = spec.commandLine().getErr();
-        others.stream()
+        unmatchedArguments.stream()
                 .filter(word -> word.startsWith("-"))
                 .map(flag -> flag.split("=", 2)[0])
                 .filter(flag -> !IGNORED_FLAGS.contains(flag))
@@ -147,7 +149,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
         err.flush();
     }
 
-    private Credential servingCertificate() {
+    private Credential loadServingCertificate() {
         Path certificateFile = certificate == null ? certificates.resolve("apiserver.crt") : certificate;
         Path keyFile = key == null ? certificates.resolve("apiserver.key") : key;
         try {
@@ -159,7 +161,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
         }
     }
 
-    private List<X509Certificate> clientAuthorities() {
+    private List<X509Certificate> loadClientCaCertificates() {
         try {
             return clientAuthorities == null
                     ? List.of()

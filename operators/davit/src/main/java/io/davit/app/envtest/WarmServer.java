@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * Runs the programs of {@link Binaries} in this JVM, which saves a JVM startup per test.
+ * Runs the programs of {@link EnvtestScripts} in this JVM, which saves a JVM startup per test.
  *
  * <p>A script reads the port and a secret from a file that only its owner can read. It sends the secret, the program
  * name, the working directory, the flag count and the flags, each NUL-terminated. The program runs until the connection
@@ -41,7 +41,7 @@ public final class WarmServer implements AutoCloseable {
 
     private static final int MAX_ARGUMENT_LENGTH = 1 << 16;
     private static final int TIMEOUT_MILLIS = 10_000;
-    private static final int CHECK_MILLIS = 1_000;
+    private static final int IDLE_CHECK_INTERVAL_MILLIS = 1_000;
 
     /** An in-process replacement for one of the binaries. */
     public interface Program {
@@ -56,10 +56,10 @@ public final class WarmServer implements AutoCloseable {
     private final Map<String, Program> programs;
     private final Function<Throwable, String> errorFormatter;
     private final ServerSocket serverSocket;
-    private final Path file;
+    private final Path addressFile;
     private final String address;
-    private final AtomicInteger runningPrograms = new AtomicInteger();
-    private volatile long lastExitTime = System.nanoTime();
+    private final AtomicInteger runningProgramCount = new AtomicInteger();
+    private volatile long lastExitNanos = System.nanoTime();
 
     /**
      * @param errorFormatter formats an exception thrown while a program starts
@@ -69,25 +69,25 @@ public final class WarmServer implements AutoCloseable {
         this.programs = programs;
         this.errorFormatter = errorFormatter;
         this.serverSocket = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
-        this.file = directory.resolve(ADDRESS_FILE);
+        this.addressFile = directory.resolve(ADDRESS_FILE);
         Path written = Files.createTempFile(directory, ADDRESS_FILE, ""); // readable by its owner only
         this.address = serverSocket.getLocalPort() + " " + secret + "\n";
         Files.writeString(written, address);
-        Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(written, addressFile, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /**
      * Serves until closed or no longer needed.
      *
-     * @param idle the idle timeout
+     * @param idleTimeout the idle timeout
      */
-    public void serve(Duration idle) throws IOException {
+    public void serve(Duration idleTimeout) throws IOException {
         try {
-            serverSocket.setSoTimeout(CHECK_MILLIS);
-            while (runningPrograms.get() > 0
+            serverSocket.setSoTimeout(IDLE_CHECK_INTERVAL_MILLIS);
+            while (runningProgramCount.get() > 0
                     || (ownsAddressFile()
-                            && Duration.ofNanos(System.nanoTime() - lastExitTime)
-                                            .compareTo(idle)
+                            && Duration.ofNanos(System.nanoTime() - lastExitNanos)
+                                            .compareTo(idleTimeout)
                                     < 0)) {
                 accept();
             }
@@ -100,9 +100,9 @@ public final class WarmServer implements AutoCloseable {
 
     private void accept() throws IOException {
         try {
-            Socket script = serverSocket.accept();
-            runningPrograms.incrementAndGet();
-            Thread.ofPlatform().name("envtest").daemon().start(() -> run(script));
+            Socket socket = serverSocket.accept();
+            runningProgramCount.incrementAndGet();
+            Thread.ofPlatform().name("envtest").daemon().start(() -> handleConnection(socket));
         } catch (SocketTimeoutException e) {
             // time to check whether it is still needed
         }
@@ -110,16 +110,16 @@ public final class WarmServer implements AutoCloseable {
 
     private boolean ownsAddressFile() throws IOException {
         try {
-            return Files.readString(file).equals(address);
+            return Files.readString(addressFile).equals(address);
         } catch (NoSuchFileException e) {
             return false;
         }
     }
 
-    private void run(Socket script) {
-        try (script) {
-            script.setSoTimeout(TIMEOUT_MILLIS);
-            InputStream in = new BufferedInputStream(script.getInputStream());
+    private void handleConnection(Socket socket) {
+        try (socket) {
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            InputStream in = new BufferedInputStream(socket.getInputStream());
             if (!MessageDigest.isEqual(readArgument(in).getBytes(UTF_8), secret.getBytes(UTF_8))) {
                 return;
             }
@@ -129,9 +129,9 @@ public final class WarmServer implements AutoCloseable {
             for (int left = Integer.parseInt(readArgument(in)); left > 0; left--) {
                 flags.add(readArgument(in));
             }
-            script.setSoTimeout(0);
-            PrintWriter err = new PrintWriter(script.getOutputStream(), true, UTF_8);
-            try (AutoCloseable _ = program(name).start(flags, workingDirectory, err)) {
+            socket.setSoTimeout(0);
+            PrintWriter err = new PrintWriter(socket.getOutputStream(), true, UTF_8);
+            try (AutoCloseable _ = requireProgram(name).start(flags, workingDirectory, err)) {
                 in.transferTo(OutputStream.nullOutputStream());
             } catch (Exception e) {
                 err.println(name + ": " + errorFormatter.apply(e));
@@ -139,12 +139,12 @@ public final class WarmServer implements AutoCloseable {
         } catch (IOException e) {
             // the script exited before sending its request
         } finally {
-            lastExitTime = System.nanoTime();
-            runningPrograms.decrementAndGet();
+            lastExitNanos = System.nanoTime();
+            runningProgramCount.decrementAndGet();
         }
     }
 
-    private Program program(String name) throws IOException {
+    private Program requireProgram(String name) throws IOException {
         Program program = programs.get(name);
         if (program == null) {
             throw new IOException("no such program");
@@ -167,7 +167,7 @@ public final class WarmServer implements AutoCloseable {
     public void close() throws IOException {
         serverSocket.close();
         if (ownsAddressFile()) {
-            Files.deleteIfExists(file);
+            Files.deleteIfExists(addressFile);
         }
     }
 }

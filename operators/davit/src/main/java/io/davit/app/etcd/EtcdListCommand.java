@@ -3,7 +3,7 @@ package io.davit.app.etcd;
 import io.davit.app.backup.RepositoryOption;
 import io.davit.app.backup.RunTable;
 import io.davit.app.cli.Logging;
-import io.davit.etcd.repository.RecoveryPoints;
+import io.davit.etcd.repository.RecoveryPointResolver;
 import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 final class EtcdListCommand implements Runnable {
 
     @Mixin
-    private RepositoryOption location = new RepositoryOption();
+    private RepositoryOption repositoryOption = new RepositoryOption();
 
     @Spec
     private CommandSpec spec;
@@ -36,16 +36,16 @@ final class EtcdListCommand implements Runnable {
     public void run() {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
-        try (Repository repository = location.open()) {
+        try (Repository repository = repositoryOption.open()) {
             List<Run> runs = EtcdSnapshotOption.listSnapshots(repository);
             List<List<String>> rows = new ArrayList<>(List.of(
                     List.of("SCHEDULE", "SNAPSHOT", "TAKEN", "REVISION", "UP TO", "EARLIEST", "LATEST", "VERIFIED")));
-            Map<String, RecoveryPoints> points = new HashMap<>();
+            Map<String, RecoveryPointResolver> points = new HashMap<>();
             List<String> warnings = new ArrayList<>();
             for (Run run : runs) {
                 long revision = SnapshotMetadata.of(run).revision();
-                RecoveryPoints.Range range = points.computeIfAbsent(
-                                run.id().series(), series -> new RecoveryPoints(repository, series))
+                RecoveryPointResolver.Range range = points.computeIfAbsent(
+                                run.id().series(), series -> new RecoveryPointResolver(repository, series))
                         .restorableRange(run);
                 range.damage()
                         .ifPresent(damage -> warnings.add("Warning: %s %s: %s"
@@ -59,8 +59,8 @@ final class EtcdListCommand implements Runnable {
                         run.started().truncatedTo(ChronoUnit.SECONDS).toString(),
                         Long.toString(revision),
                         Long.toString(range.revision()),
-                        roundUp(run.started()),
-                        roundUp(range.time()),
+                        formatRoundedUp(run.started()),
+                        formatRoundedUp(range.time()),
                         run.isVerified() ? "yes" : "no"));
             }
             out.print(RunTable.format(rows, runs));
@@ -71,7 +71,7 @@ final class EtcdListCommand implements Runnable {
     }
 
     /** Rounds a time up, so that passing it to {@code --to-time} includes the changes made at that time. */
-    private static String roundUp(Instant time) {
+    private static String formatRoundedUp(Instant time) {
         return time.plusNanos(999_999_999).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 }

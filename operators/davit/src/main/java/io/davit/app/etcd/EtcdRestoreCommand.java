@@ -51,7 +51,7 @@ final class EtcdRestoreCommand implements Runnable {
     private EtcdSnapshotOption snapshotOption = new EtcdSnapshotOption();
 
     @Mixin
-    private RepositoryOption location = new RepositoryOption();
+    private RepositoryOption repositoryOption = new RepositoryOption();
 
     @Option(
             names = "--data-dir",
@@ -60,13 +60,13 @@ final class EtcdRestoreCommand implements Runnable {
             description =
                     "The etcd data directory, which must not contain a member directory yet. For a snapshot of the "
                             + "embedded store, the --data directory of davit up.")
-    private Path directory = Path.of(".");
+    private Path dataDirectory = Path.of(".");
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
             description = "The member's name, as in etcd (default: ${DEFAULT-VALUE}).")
-    private String name = "default";
+    private String memberName = "default";
 
     @Option(
             names = "--initial-cluster",
@@ -80,7 +80,7 @@ final class EtcdRestoreCommand implements Runnable {
             paramLabel = "TEXT",
             description =
                     "The cluster token, as in etcd. Must be the same for all members (default: derived from the snapshot).")
-    private @Nullable String token;
+    private @Nullable String initialClusterToken;
 
     @Option(names = "--to-revision", paramLabel = "NUMBER", description = "Omits the changes after this etcd revision.")
     private @Nullable Long toRevision;
@@ -109,26 +109,26 @@ final class EtcdRestoreCommand implements Runnable {
                     spec.commandLine(), "--bump-revision must be at least 1, so that revisions are not reused");
         }
         Instant instant = targetTime();
-        try (Repository repository = location.open()) {
+        try (Repository repository = repositoryOption.open()) {
             RecoveryPoint point = snapshotOption.findRecoveryPoint(repository, toRevision, instant);
             Run run = point.run();
             if (SnapshotMetadata.of(run).isFromEmbeddedStore()) {
-                restoreStore(repository, run);
+                restoreEmbeddedStore(repository, run);
                 return;
             }
-            InitialCluster cluster = InitialCluster.of(
-                    initialCluster == null ? name + "=http://localhost:2380" : initialCluster,
-                    token == null ? "restored-" + run.id() : token);
+            InitialCluster cluster = InitialCluster.parse(
+                    initialCluster == null ? memberName + "=http://localhost:2380" : initialCluster,
+                    initialClusterToken == null ? "restored-" + run.id() : initialClusterToken);
             EtcdSnapshotRepository.RestoreResult restored = new EtcdSnapshotRepository(
-                            repository, directory.toAbsolutePath(), InstantSource.system())
-                    .restore(run, Optional.of(point.revision()), cluster, name, revisionBump, directory);
+                            repository, dataDirectory.toAbsolutePath(), InstantSource.system())
+                    .restore(run, Optional.of(point.revision()), cluster, memberName, revisionBump, dataDirectory);
             PrintWriter out = spec.commandLine().getOut();
             out.printf(
                     "Restored revision %d from %s %s into %s%n",
                     restored.revision(),
                     EtcdSnapshotOption.scheduleName(run),
                     run.id().name(),
-                    directory);
+                    dataDirectory);
             out.printf("The cluster continues from revision %d%n", restored.bumpedRevision());
             if (cluster.peers().size() > 1) {
                 out.printf(
@@ -137,7 +137,7 @@ final class EtcdRestoreCommand implements Runnable {
             }
             out.flush();
         } catch (IOException e) {
-            throw new CommandException("cannot write to " + directory + ": " + e.getMessage(), e);
+            throw new CommandException("cannot write to " + dataDirectory + ": " + e.getMessage(), e);
         }
     }
 
@@ -156,26 +156,26 @@ final class EtcdRestoreCommand implements Runnable {
     }
 
     /** Restores a snapshot of the embedded store into a {@code davit up} data directory. */
-    private void restoreStore(Repository repository, Run run) throws IOException {
+    private void restoreEmbeddedStore(Repository repository, Run run) throws IOException {
         if ((toRevision != null && toRevision != SnapshotMetadata.of(run).revision()) || initialCluster != null) {
             throw new ParameterException(
                     spec.commandLine(),
                     "%s is a snapshot of Davit's embedded store, not of etcd: omit --to-revision and --initial-cluster"
                             .formatted(run.id().name()));
         }
-        try (DataDirectory data = DataDirectory.open(directory, "--data-dir")) {
-            Path saved = Files.createTempDirectory(directory, "snapshot-");
-            try (RunReader reader = repository.read(run.id());
-                    InputStream content = EmbeddedSnapshotRepository.open(reader)) {
+        try (DataDirectory data = DataDirectory.open(dataDirectory, "--data-dir")) {
+            Path saved = Files.createTempDirectory(dataDirectory, "snapshot-");
+            try (RunReader reader = repository.openRun(run.id());
+                    InputStream content = EmbeddedSnapshotRepository.openArchive(reader)) {
                 Archive.read(content, saved);
-                EmbeddedStore.Restored restored = EmbeddedStore.restore(saved, data.store());
+                EmbeddedStore.Restored restored = EmbeddedStore.restore(saved, data.storeDirectory());
                 PrintWriter out = spec.commandLine().getOut();
                 out.printf(
                         "Restored revision %d from %s %s into %s%n",
                         restored.revision(),
                         EtcdSnapshotOption.scheduleName(run),
                         run.id().name(),
-                        directory);
+                        dataDirectory);
                 if (restored.replaced() != null) {
                     out.println("The previous data was moved to " + restored.replaced());
                 }

@@ -2,7 +2,7 @@ package io.davit.app.etcd;
 
 import io.davit.app.cli.CommandException;
 import io.davit.etcd.repository.RecoveryPoint;
-import io.davit.etcd.repository.RecoveryPoints;
+import io.davit.etcd.repository.RecoveryPointResolver;
 import io.davit.etcd.repository.RecoveryTarget;
 import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.etcd.repository.SnapshotSeries;
@@ -35,7 +35,7 @@ final class EtcdSnapshotOption {
             arity = "0..1",
             paramLabel = "SNAPSHOT",
             description = "The name of the EtcdSnapshot (default: the newest verified one).")
-    private @Nullable String snapshot;
+    private @Nullable String snapshotName;
 
     /** Returns all etcd snapshots in a repository, newest first. */
     static List<Run> listSnapshots(Repository repository) {
@@ -52,8 +52,8 @@ final class EtcdSnapshotOption {
     /** Returns the state to restore: up to a revision or a time, or else the latest. */
     RecoveryPoint findRecoveryPoint(Repository repository, @Nullable Long revision, @Nullable Instant time)
             throws IOException {
-        return new RecoveryPoints(repository, resolveSeries(repository))
-                .find(new RecoveryTarget(snapshot, revision, time), Instant.now());
+        return new RecoveryPointResolver(repository, resolveSeries(repository))
+                .find(new RecoveryTarget(snapshotName, revision, time), Instant.now());
     }
 
     private String resolveSeries(Repository repository) {

@@ -82,7 +82,7 @@ public final class ExplainCommand implements Runnable {
                 name,
                 namespace,
                 kubeconfig,
-                (cluster, _, location, claim) -> Diagnosis.diagnosePvc(cluster, location, claim));
+                (cluster, _, namespaceName, claim) -> Diagnosis.diagnosePvc(cluster, namespaceName, claim));
     }
 
     private interface Explainer {
@@ -90,15 +90,16 @@ public final class ExplainCommand implements Runnable {
     }
 
     private void diagnose(
-            String kind, String name, NamespaceOption namespace, KubeconfigOption kubeconfig, Explainer doctor) {
+            String kind, String name, NamespaceOption namespace, KubeconfigOption kubeconfig, Explainer explainer) {
         Logging.setVerbosity(0);
         ClientConfig clientConfig = kubeconfig.clientConfig();
-        String location = namespace.resolve(clientConfig);
+        String namespaceName = namespace.resolve(clientConfig);
         PrintWriter out = spec.commandLine().getOut();
         try (RawApiClient api = new RawApiClient(clientConfig)) {
-            out.print(doctor.explain(ObjectSource.of(api::download), api::download, location, name)
+            out.print(explainer
+                    .explain(ObjectSource.of(api::download), api::download, namespaceName, name)
                     .orElseThrow(() -> new CommandException("%s \"%s\" not found%s"
-                            .formatted(kind, name, kind.equals("node") ? "" : " in namespace " + location))));
+                            .formatted(kind, name, kind.equals("node") ? "" : " in namespace " + namespaceName))));
             out.flush();
         }
     }
@@ -125,13 +126,13 @@ public final class ExplainCommand implements Runnable {
                 ? SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME)
                 : SchedulerFile.read(configuration);
         ClientConfig clientConfig = kubeconfig.clientConfig();
-        String location = namespace.resolve(clientConfig);
+        String namespaceName = namespace.resolve(clientConfig);
         PrintWriter out = spec.commandLine().getOut();
         try (RawApiClient api = new RawApiClient(clientConfig)) {
-            out.print(SchedulingExplanation.explain(location, name, schedulers, api::download)
+            out.print(SchedulingExplanation.explain(namespaceName, name, schedulers, api::download)
                     .orElseThrow(() -> new CommandException(
                             "pod \"%s\" not found in namespace %s: specify another namespace with -n, or see kubectl get pods -A"
-                                    .formatted(name, location))));
+                                    .formatted(name, namespaceName))));
             out.flush();
         }
     }

@@ -21,25 +21,27 @@ public final class GroupedUsage implements IModelTransformer {
         command.usageMessage()
                 .abbreviateSynopsis(true)
                 .sectionMap()
-                .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, GroupedUsage::commonOptions);
+                .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, GroupedUsage::renderCommonOptions);
         return command;
     }
 
     /** Makes the command's usage help list all of its options. */
     static void showAllOptions(CommandSpec command) {
         if (command.modelTransformer() instanceof GroupedUsage) {
-            command.usageMessage().sectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, GroupedUsage::allOptions);
+            command.usageMessage()
+                    .sectionMap()
+                    .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, GroupedUsage::renderAllOptions);
         }
     }
 
-    private static String commonOptions(Help help) {
+    private static String renderCommonOptions(Help help) {
         return formatOptions(help, Optional.empty())
                 + "%nRun \"davit help %s\" for all options."
                         .formatted(help.commandSpec().name())
                 + System.lineSeparator();
     }
 
-    private static String allOptions(Help help) {
+    private static String renderAllOptions(Help help) {
         StringBuilder text = new StringBuilder(formatOptions(help, Optional.empty()));
         for (Heading heading : Heading.values()) {
             text.append("%n%s:%n".formatted(heading.title())).append(formatOptions(help, Optional.of(heading)));
@@ -49,12 +51,12 @@ public final class GroupedUsage implements IModelTransformer {
 
     private static String formatOptions(Help help, Optional<Heading> heading) {
         List<OptionSpec> options = help.commandSpec().options().stream()
-                .filter(option -> !option.hidden() && heading(option).equals(heading))
+                .filter(option -> !option.hidden() && findHeading(option).equals(heading))
                 .toList();
         return help.optionListExcludingGroups(options);
     }
 
-    private static Optional<Heading> heading(OptionSpec option) {
+    private static Optional<Heading> findHeading(OptionSpec option) {
         return option.userObject() instanceof Field field
                 ? Optional.ofNullable(field.getAnnotation(OptionGroup.class))
                         .or(() -> Optional.ofNullable(field.getDeclaringClass().getAnnotation(OptionGroup.class)))

@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 public final class HelpCommand implements Runnable {
 
     @Parameters(paramLabel = "COMMAND", description = "The command, such as up or snapshot save.")
-    private List<String> names = List.of();
+    private List<String> commandPath = List.of();
 
     @Spec
     private CommandSpec spec;
@@ -21,10 +21,11 @@ public final class HelpCommand implements Runnable {
     @Override
     public void run() {
         CommandLine command = spec.root().commandLine();
-        for (String name : names) {
+        for (String name : commandPath) {
             CommandLine subcommand = command.getSubcommands().get(name);
             if (subcommand == null) {
-                throw new ParameterException(command, Suggestions.unknownCommand(command.getCommandSpec(), name));
+                throw new ParameterException(
+                        command, Suggestions.unknownCommandMessage(command.getCommandSpec(), name));
             }
             command = subcommand;
         }

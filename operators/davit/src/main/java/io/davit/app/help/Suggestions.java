@@ -12,12 +12,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Describes usage errors, and suggests the command or option that a mistyped argument resembles. */
 public final class Suggestions {
 
-    private static final int MAX_DISTANCE = 2;
+    private static final int MAX_EDIT_DISTANCE = 2;
     private static final int MAX_SUGGESTIONS = 3;
 
     private Suggestions() {}
 
-    public static String describe(ParameterException problem) {
+    public static String describeUsageError(ParameterException problem) {
         String message = String.valueOf(problem.getMessage());
         if (!(problem instanceof UnmatchedArgumentException unmatched)
                 || unmatched.getUnmatched().isEmpty()) {
@@ -31,10 +31,10 @@ public final class Suggestions {
                     .flatMap(option -> Stream.of(option.names()));
             return message + suggestSimilar(argument.replaceFirst("=.*", ""), options);
         }
-        return command.subcommands().isEmpty() ? message : unknownCommand(command, argument);
+        return command.subcommands().isEmpty() ? message : unknownCommandMessage(command, argument);
     }
 
-    static String unknownCommand(CommandSpec parent, String name) {
+    static String unknownCommandMessage(CommandSpec parent, String name) {
         Stream<String> commands = parent.subcommands().entrySet().stream()
                 .filter(each -> !each.getValue().getCommandSpec().usageMessage().hidden())
                 .map(Map.Entry::getKey);
@@ -42,7 +42,7 @@ public final class Suggestions {
     }
 
     private static String suggestSimilar(String typed, Stream<String> names) {
-        int maxDistance = Math.min(MAX_DISTANCE, typed.replace("-", "").length() / 2);
+        int maxDistance = Math.min(MAX_EDIT_DISTANCE, typed.replace("-", "").length() / 2);
         List<String> closest = names.filter(
                         name -> name.startsWith(typed) || EditDistance.distance(typed, name) <= maxDistance)
                 .sorted(Comparator.comparingInt(name -> EditDistance.distance(typed, name)))

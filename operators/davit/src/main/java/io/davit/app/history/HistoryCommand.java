@@ -62,7 +62,7 @@ public final class HistoryCommand implements Callable<Integer> {
             names = "--at",
             paramLabel = "REVISION",
             description = "Starts from the object's state at this resourceVersion; also works for deleted objects.")
-    private long revision;
+    private long startRevision;
 
     @Option(names = "--limit", paramLabel = "N", description = "The maximum number of revisions (default: all).")
     private int limit;
@@ -85,16 +85,16 @@ public final class HistoryCommand implements Callable<Integer> {
     public Integer call() {
         Logging.setVerbosity(verbose ? 1 : 0);
         OutputFormat format = outputFormat();
-        String[] words = resourceAndName();
-        if (revision < 0) {
+        String[] words = parseResourceAndName();
+        if (startRevision < 0) {
             throw usageError("--at must be a resourceVersion, a positive number");
         }
         if (limit < 0) {
             throw usageError("--limit must be 1 or more");
         }
         ClientConfig clientConfig = kubeconfig.clientConfig(environment);
-        try (ObjectHistory history = ObjectHistory.of(clientConfig, words[0], namespace, words[1])) {
-            format.print(history, revision, limit, spec.commandLine().getOut(), charset());
+        try (ObjectHistory history = ObjectHistory.open(clientConfig, words[0], namespace, words[1])) {
+            format.print(history, startRevision, limit, spec.commandLine().getOut(), terminalCharset());
         }
         return ExitCode.OK;
     }
@@ -109,7 +109,7 @@ public final class HistoryCommand implements Callable<Integer> {
     }
 
     /** Returns the resource and the name, given as {@code TYPE NAME} or {@code TYPE/NAME}. */
-    private String[] resourceAndName() {
+    private String[] parseResourceAndName() {
         String[] words = arguments.size() == 1 ? arguments.getFirst().split("/", 2) : arguments.toArray(String[]::new);
         if (words.length != 2 || words[0].isEmpty() || words[1].isEmpty()) {
             throw usageError("a resource and a name are required, such as: deployment web");
@@ -118,7 +118,7 @@ public final class HistoryCommand implements Callable<Integer> {
     }
 
     /** Returns the terminal's charset. */
-    private static Charset charset() {
+    private static Charset terminalCharset() {
         return System.out.charset();
     }
 

@@ -116,7 +116,7 @@ public final class HpaCommand implements Runnable {
         if (!List.of("text", "svg").contains(output)) {
             throw new ParameterException(spec.commandLine(), "-o must be text or svg, not " + output);
         }
-        PrometheusLoad history = prometheus.load(spec, Instant.now());
+        PrometheusLoad history = prometheus.toPrometheusLoad(spec, Instant.now());
         if (history != null && load != null) {
             throw new ParameterException(spec.commandLine(), "specify either --load or --prometheus");
         }
@@ -140,7 +140,7 @@ public final class HpaCommand implements Runnable {
                         : comparison.toAsciiChart() + "\n" + comparison.summary() + "\n");
     }
 
-    private <T> T withTarget(TargetOptions target, BiFunction<ClusterClient, HasMetadata, T> use) {
+    private <T> T withTarget(TargetOptions target, BiFunction<ClusterClient, HasMetadata, T> action) {
         Logging.setVerbosity(0);
         ClientConfig clientConfig = target.kubeconfig.clientConfig();
         String namespace = target.namespace.resolve(clientConfig);
@@ -157,7 +157,7 @@ public final class HpaCommand implements Runnable {
         };
         Kind<?> kind = findKind(clientConfig, kinds, namespace, name);
         try (OperatorClient client = new OperatorClient(clientConfig)) {
-            return use.apply(
+            return action.apply(
                     client.api(), client.api().get(kind.type(), namespace, name).orElseThrow());
         } catch (KubernetesClientException | ReplayException e) {
             throw new CommandException(String.valueOf(e.getMessage()), e);
@@ -166,9 +166,9 @@ public final class HpaCommand implements Runnable {
 
     /** Returns the first of the kinds that has an object with this name. */
     private Kind<?> findKind(ClientConfig clientConfig, List<Kind<?>> kinds, String namespace, String name) {
-        try (RawApiClient plain = new RawApiClient(clientConfig)) {
+        try (RawApiClient rawClient = new RawApiClient(clientConfig)) {
             List<Kind<?>> found = kinds.stream()
-                    .filter(kind -> plain.get(kind.path(namespace, name)).isOk())
+                    .filter(kind -> rawClient.get(kind.path(namespace, name)).isOk())
                     .toList();
             if (found.size() > 1) {
                 spec.commandLine()
@@ -179,7 +179,7 @@ public final class HpaCommand implements Runnable {
                 return found.getFirst();
             }
             Kind<?> first = kinds.getFirst();
-            RawApiClient.ApiResponse response = plain.get(first.path(namespace, name));
+            RawApiClient.ApiResponse response = rawClient.get(first.path(namespace, name));
             throw new CommandException(
                     response.code() == 404
                             ? "%s \"%s\" not found in namespace %s: specify another namespace with -n, or see kubectl get %s -A"

@@ -92,7 +92,7 @@ final class ImportCommand implements Callable<Integer> {
                     ? Manifests.read("standard input", System.in.readAllBytes())
                     : Manifests.read(Path.of(file))) {
                 if (!argument.isEmpty()
-                        && metadata(manifest.object(), "namespace").isEmpty()) {
+                        && metadataField(manifest.object(), "namespace").isEmpty()) {
                     manifest.object().withObjectProperty("metadata").put("namespace", argument);
                 }
                 objects.add(manifest.object());
@@ -101,10 +101,10 @@ final class ImportCommand implements Callable<Integer> {
         return convert(
                 objects,
                 (kind, inNamespace, name) -> objects.stream()
-                        .filter(object -> kind(object).equals(kind)
-                                && metadata(object, "name").equals(name))
+                        .filter(object -> kindOf(object).equals(kind)
+                                && metadataField(object, "name").equals(name))
                         .filter(object -> kind.startsWith("Cluster")
-                                || metadata(object, "namespace").equals(inNamespace))
+                                || metadataField(object, "namespace").equals(inNamespace))
                         .findFirst()
                         .map(ImportCommand::asMap));
     }
@@ -113,14 +113,14 @@ final class ImportCommand implements Callable<Integer> {
         ClientConfig config = kubeconfig.clientConfig();
         String scope = allNamespaces ? "" : namespace.resolve(config);
         try (RawApiClient client = new RawApiClient(config)) {
-            RawApiClient.ApiResponse scaledObjects = client.get(path("ScaledObject", scope));
+            RawApiClient.ApiResponse scaledObjects = client.get(collectionPath("ScaledObject", scope));
             if (!scaledObjects.isOk()) {
                 throw new CommandException(
                         scaledObjects.code() == 404
                                 ? "KEDA is not installed in this cluster: specify manifests with -f"
                                 : scaledObjects.message());
             }
-            List<ObjectNode> objects = Stream.of(scaledObjects, client.get(path("ScaledJob", scope)))
+            List<ObjectNode> objects = Stream.of(scaledObjects, client.get(collectionPath("ScaledJob", scope)))
                     .flatMap(list -> list.body().path("items").valueStream())
                     .map(ObjectNode.class::cast)
                     .toList();
@@ -128,27 +128,27 @@ final class ImportCommand implements Callable<Integer> {
                     objects,
                     (kind, inNamespace, name) -> Optional.of(name)
                             .filter(valid -> valid.matches("[a-z0-9][-a-z0-9.]*"))
-                            .map(valid -> client.get(path(kind, inNamespace) + "/" + valid))
+                            .map(valid -> client.get(collectionPath(kind, inNamespace) + "/" + valid))
                             .filter(RawApiClient.ApiResponse::isOk)
                             .map(response -> asMap(response.body())));
         }
     }
 
-    private static String path(String kind, String namespace) {
+    private static String collectionPath(String kind, String namespace) {
         return (kind.equals("Secret") ? "/api/v1" : KEDA_API_PATH)
                 + (namespace.isEmpty() ? "" : "/namespaces/" + namespace) + "/" + kind.toLowerCase(Locale.ROOT) + "s";
     }
 
     private int convert(List<ObjectNode> objects, KedaObjects referenced) {
-        List<ObjectNode> selected = select(objects);
+        List<ObjectNode> selected = selectScaledObjects(objects);
         PrintWriter out = spec.commandLine().getOut();
         Set<String> commands = new LinkedHashSet<>();
         Set<String> endpoints = new TreeSet<>();
         int converted = 0;
         for (ObjectNode object : selected) {
             Conversion conversion = Conversion.of(asMap(object), referenced, kedaNamespace);
-            report(Manifest.titleOf(object) + " is not converted:", conversion.errors());
-            report(Manifest.titleOf(object) + " is converted, with differences:", conversion.warnings());
+            printSection(Manifest.titleOf(object) + " is not converted:", conversion.errors());
+            printSection(Manifest.titleOf(object) + " is converted, with differences:", conversion.warnings());
             commands.addAll(conversion.commands());
             endpoints.addAll(conversion.endpoints());
             if (conversion.autoscaler() != null) {
@@ -157,8 +157,8 @@ final class ImportCommand implements Callable<Integer> {
                 converted++;
             }
         }
-        report("Prepare the Secrets:", commands);
-        report(
+        printSection("Prepare the Secrets:", commands);
+        printSection(
                 "Add these to the operator's davit.hpa.allowed-endpoints, with all brokers of a Kafka cluster:",
                 endpoints);
         spec.commandLine()
@@ -168,13 +168,14 @@ final class ImportCommand implements Callable<Integer> {
         return converted == selected.size() ? 0 : 1;
     }
 
-    private List<ObjectNode> select(List<ObjectNode> objects) {
+    private List<ObjectNode> selectScaledObjects(List<ObjectNode> objects) {
         List<ObjectNode> selected = objects.stream()
-                .filter(object -> Set.of("ScaledObject", "ScaledJob").contains(kind(object)))
-                .filter(object -> names.isEmpty() || names.contains(metadata(object, "name")))
+                .filter(object -> Set.of("ScaledObject", "ScaledJob").contains(kindOf(object)))
+                .filter(object -> names.isEmpty() || names.contains(metadataField(object, "name")))
                 .toList();
         for (String name : names) {
-            if (selected.stream().noneMatch(object -> metadata(object, "name").equals(name))) {
+            if (selected.stream()
+                    .noneMatch(object -> metadataField(object, "name").equals(name))) {
                 throw new CommandException(
                         "ScaledObject \"%s\" not found: specify manifests with -f, or a namespace with -n"
                                 .formatted(name));
@@ -187,7 +188,7 @@ final class ImportCommand implements Callable<Integer> {
         return selected;
     }
 
-    private void report(String heading, Collection<String> lines) {
+    private void printSection(String heading, Collection<String> lines) {
         if (!lines.isEmpty()) {
             PrintWriter err = spec.commandLine().getErr();
             err.println(heading);
@@ -195,11 +196,11 @@ final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private static String kind(ObjectNode object) {
+    private static String kindOf(ObjectNode object) {
         return Manifest.kindOf(object).kind();
     }
 
-    private static String metadata(ObjectNode object, String field) {
+    private static String metadataField(ObjectNode object, String field) {
         return object.path("metadata").path(field).asString("");
     }
 

@@ -21,7 +21,7 @@ import picocli.CommandLine.ParameterException;
 /** The options of {@code davit hpa replay} that select a time range in Prometheus. */
 final class PrometheusOptions {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
 
     @Option(names = "--prometheus", paramLabel = "URL", description = "Read the load from this Prometheus server.")
     private @Nullable String url;
@@ -59,7 +59,7 @@ final class PrometheusOptions {
 
     /** Returns null without {@code --prometheus}. */
     @Nullable
-    PrometheusLoad load(CommandSpec spec, Instant now) {
+    PrometheusLoad toPrometheusLoad(CommandSpec spec, Instant now) {
         if (url == null) {
             if (Stream.of(from, to, tokenFile, caFile).anyMatch(Objects::nonNull)
                     || !queries.isEmpty()
@@ -70,7 +70,7 @@ final class PrometheusOptions {
             return null;
         }
         try {
-            Endpoint.parse(url);
+            Endpoint.parseUrl(url);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--prometheus " + e.getMessage());
         }
@@ -78,7 +78,7 @@ final class PrometheusOptions {
         Instant start = from == null ? end.minus(Duration.ofDays(7)) : parseTime(spec, "--from", from, now);
         try {
             return new PrometheusLoad(
-                    new Prometheus(url, TIMEOUT, null, tokenFile, caFile, headers), start, end, queries);
+                    new Prometheus(url, QUERY_TIMEOUT, null, tokenFile, caFile, headers), start, end, queries);
         } catch (ReplayException e) {
             throw new ParameterException(spec.commandLine(), "--from and --to: " + e.getMessage());
         }

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class CacheableJars {
 
-    private static final List<String> SIGNATURES = List.of(".SF", ".RSA", ".DSA", ".EC");
+    private static final List<String> SIGNATURE_FILE_EXTENSIONS = List.of(".SF", ".RSA", ".DSA", ".EC");
 
-    private static final LocalDateTime TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
+    private static final LocalDateTime FIXED_ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     private CacheableJars() {}
 
@@ -44,7 +44,7 @@ final class CacheableJars {
         Path rewritten = file.resolveSibling(file.getFileName() + ".new");
         try (JarFile jar = new JarFile(file.toFile(), false)) {
             LegacyClassUpgrader classes = new LegacyClassUpgrader(jar);
-            if (jar.stream().noneMatch(entry -> isSignature(entry) || classes.isLegacyClass(entry))) {
+            if (jar.stream().noneMatch(entry -> isSignatureFile(entry) || classes.isLegacyClass(entry))) {
                 return;
             }
             try (OutputStream out = Files.newOutputStream(rewritten);
@@ -52,13 +52,13 @@ final class CacheableJars {
                 // written explicitly, because the stream would stamp it with the current time and break reproducible
                 // builds
                 JarEntry manifest = new JarEntry(JarFile.MANIFEST_NAME);
-                manifest.setTimeLocal(TIME);
+                manifest.setTimeLocal(FIXED_ENTRY_TIME);
                 copy.putNextEntry(manifest);
                 withoutDigests(jar.getManifest()).write(copy);
                 for (JarEntry entry : (Iterable<JarEntry>) jar.stream()::iterator) {
-                    if (!isSignature(entry) && !entry.getName().equals(JarFile.MANIFEST_NAME)) {
+                    if (!isSignatureFile(entry) && !entry.getName().equals(JarFile.MANIFEST_NAME)) {
                         JarEntry renewed = new JarEntry(entry.getName());
-                        renewed.setTimeLocal(TIME);
+                        renewed.setTimeLocal(FIXED_ENTRY_TIME);
                         copy.putNextEntry(renewed);
                         copy.write(classes.upgrade(entry));
                         copy.closeEntry();
@@ -69,11 +69,11 @@ final class CacheableJars {
         Files.move(rewritten, file, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    private static boolean isSignature(JarEntry entry) {
+    private static boolean isSignatureFile(JarEntry entry) {
         String name = entry.getName().toUpperCase(Locale.ROOT);
         return name.startsWith("META-INF/")
                 && name.indexOf('/', "META-INF/".length()) < 0
-                && SIGNATURES.stream().anyMatch(name::endsWith);
+                && SIGNATURE_FILE_EXTENSIONS.stream().anyMatch(name::endsWith);
     }
 
     /** Returns the manifest's main attributes, without the per-entry digests. */

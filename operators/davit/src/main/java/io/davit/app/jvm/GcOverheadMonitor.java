@@ -24,7 +24,7 @@ public final class GcOverheadMonitor {
     private static final double GC_TIME_THRESHOLD = 0.8;
 
     private final Consumer<String> onThrashing;
-    private long startTime = -1;
+    private long highUsageStartMillis = -1;
     private long pausedMillis;
 
     /**
@@ -35,10 +35,10 @@ public final class GcOverheadMonitor {
     }
 
     /** Subscribes to this JVM's GC notifications. */
-    public void watch() {
+    public void start() {
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
             if (collector instanceof NotificationEmitter emitter) {
-                emitter.addNotificationListener((notification, any) -> onCollection(notification), null, null);
+                emitter.addNotificationListener((notification, handback) -> onCollection(notification), null, null);
             }
         }
     }
@@ -47,8 +47,8 @@ public final class GcOverheadMonitor {
         if (notification.getUserData() instanceof CompositeData data) {
             GcInfo collection = GarbageCollectionNotificationInfo.from(data).getGcInfo();
             Runtime jvm = Runtime.getRuntime();
-            double used = (double) (jvm.totalMemory() - jvm.freeMemory()) / jvm.maxMemory();
-            onCollection(collection.getStartTime(), collection.getEndTime(), used);
+            double heapUsage = (double) (jvm.totalMemory() - jvm.freeMemory()) / jvm.maxMemory();
+            recordCollection(collection.getStartTime(), collection.getEndTime(), heapUsage);
         }
     }
 
@@ -56,23 +56,23 @@ public final class GcOverheadMonitor {
      * Records a garbage collection.
      *
      * @param start the start time in milliseconds, like {@code finish}
-     * @param used the fraction of the heap in use afterwards
+     * @param heapUsage the fraction of the heap in use afterwards
      */
-    synchronized void onCollection(long start, long finish, double used) {
-        if (used < HEAP_USAGE_THRESHOLD) {
-            startTime = -1;
+    synchronized void recordCollection(long start, long finish, double heapUsage) {
+        if (heapUsage < HEAP_USAGE_THRESHOLD) {
+            highUsageStartMillis = -1;
             return;
         }
-        if (startTime < 0) {
-            startTime = start;
+        if (highUsageStartMillis < 0) {
+            highUsageStartMillis = start;
             pausedMillis = 0;
         }
         pausedMillis += finish - start;
-        long elapsed = finish - startTime;
+        long elapsed = finish - highUsageStartMillis;
         if (elapsed < MAX_THRASHING_MILLIS) {
             return;
         }
-        startTime = -1;
+        highUsageStartMillis = -1;
         if (pausedMillis >= GC_TIME_THRESHOLD * elapsed) {
             onThrashing.accept(
                     "the heap of " + (Runtime.getRuntime().maxMemory() >> 20) + " MB is full: for " + elapsed / 1000

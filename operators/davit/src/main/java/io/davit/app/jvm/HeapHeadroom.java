@@ -21,19 +21,21 @@ final class HeapHeadroom {
     /** The minimum number of free bytes under load. */
     private static final int MIN_FREE_BYTES = 96 << 20;
 
-    private static final int REGION_SIZE = 1 << 20;
+    private static final int G1_REGION_BYTES = 1 << 20;
 
-    private final HotSpotDiagnosticMXBean jvm;
+    private final HotSpotDiagnosticMXBean diagnosticBean;
     private final int minFreePercent;
     private final int maxFreePercent;
 
     /** The last heap size that had enough free space. */
-    private long lastSufficientSize;
+    private long lastSufficientHeapBytes;
 
-    HeapHeadroom(HotSpotDiagnosticMXBean jvm) {
-        this.jvm = jvm;
-        this.minFreePercent = Integer.parseInt(jvm.getVMOption(MIN_FREE_OPTION).getValue());
-        this.maxFreePercent = Integer.parseInt(jvm.getVMOption(MAX_FREE_OPTION).getValue());
+    HeapHeadroom(HotSpotDiagnosticMXBean diagnosticBean) {
+        this.diagnosticBean = diagnosticBean;
+        this.minFreePercent =
+                Integer.parseInt(diagnosticBean.getVMOption(MIN_FREE_OPTION).getValue());
+        this.maxFreePercent =
+                Integer.parseInt(diagnosticBean.getVMOption(MAX_FREE_OPTION).getValue());
     }
 
     /**
@@ -54,7 +56,7 @@ final class HeapHeadroom {
         int percent = (int) (100L * MIN_FREE_BYTES / (size - runtime.freeMemory() + MIN_FREE_BYTES));
         setFreeRatios(Math.max(currentMinFreePercent(), percent), Math.max(maxFreePercent, percent));
         if (size < MIN_FREE_BYTES + MIN_FREE_BYTES / 4 && runtime.maxMemory() > 4L * MIN_FREE_BYTES) {
-            grow();
+            growHeap();
         }
     }
 
@@ -66,22 +68,22 @@ final class HeapHeadroom {
         Runtime runtime = Runtime.getRuntime();
         long size = runtime.totalMemory();
         if (100 * runtime.freeMemory() >= AMPLE_FREE_PERCENT * size) {
-            lastSufficientSize = size;
+            lastSufficientHeapBytes = size;
         }
-        return size == lastSufficientSize ? Math.min(TIGHT_FREE_PERCENT, minFreePercent) : minFreePercent;
+        return size == lastSufficientHeapBytes ? Math.min(TIGHT_FREE_PERCENT, minFreePercent) : minFreePercent;
     }
 
     /**
      * Grows the heap immediately by allocating humongous arrays. The free ratios only apply after a marking cycle,
      * which may never run.
      */
-    private static void grow() {
-        var _ = new byte[MIN_FREE_BYTES / REGION_SIZE][REGION_SIZE / 2];
+    private static void growHeap() {
+        var _ = new byte[MIN_FREE_BYTES / G1_REGION_BYTES][G1_REGION_BYTES / 2];
     }
 
     private void setFreeRatios(int minPercent, int maxPercent) {
-        jvm.setVMOption(MIN_FREE_OPTION, "0"); // the minimum free ratio must never exceed the maximum
-        jvm.setVMOption(MAX_FREE_OPTION, Integer.toString(maxPercent));
-        jvm.setVMOption(MIN_FREE_OPTION, Integer.toString(minPercent));
+        diagnosticBean.setVMOption(MIN_FREE_OPTION, "0"); // the minimum free ratio must never exceed the maximum
+        diagnosticBean.setVMOption(MAX_FREE_OPTION, Integer.toString(maxPercent));
+        diagnosticBean.setVMOption(MIN_FREE_OPTION, Integer.toString(minPercent));
     }
 }

@@ -13,23 +13,23 @@ import java.time.Duration;
  */
 public final class IdleGc {
 
-    private static final String INTERVAL_OPTION = "G1PeriodicGCInterval";
+    private static final String PERIODIC_GC_INTERVAL_OPTION = "G1PeriodicGCInterval";
     private static final Duration DELAY_AFTER_START = Duration.ofSeconds(2);
     private static final Duration DELAY_AFTER_WORK = Duration.ofSeconds(10);
     private static final Duration STARTUP_PERIOD = Duration.ofSeconds(6);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /** The number of idle checks after which the collections have had time to run. */
-    private static final int IDLE_CHECKS = 45;
+    private static final int IDLE_CHECK_COUNT = 45;
 
-    private static final int CHECKS_AFTER_START = 6;
+    private static final int STARTUP_CHECK_COUNT = 6;
 
     /** Allocating more than this many bytes within that many checks counts as work. */
-    private static final long WORK_BYTES = 32 << 20;
+    private static final long WORK_ALLOCATION_THRESHOLD_BYTES = 32 << 20;
 
     /* By the bytes allocated since the last check, the process is busy, quiet, or in between. */
-    private static final long BUSY_BYTES = 24 << 20;
-    private static final long IDLE_BYTES = 2 << 20;
+    private static final long BUSY_ALLOCATION_THRESHOLD_BYTES = 24 << 20;
+    private static final long IDLE_ALLOCATION_THRESHOLD_BYTES = 2 << 20;
 
     private IdleGc() {}
 
@@ -40,9 +40,9 @@ public final class IdleGc {
     private static void run() {
         try {
             Thread.sleep(DELAY_AFTER_START);
-            HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-            if (jvm.getVMOption(INTERVAL_OPTION).getOrigin() == VMOption.Origin.DEFAULT) {
-                monitor(jvm, ManagementFactory.getPlatformMXBean(ThreadMXBean.class));
+            HotSpotDiagnosticMXBean diagnosticBean = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+            if (diagnosticBean.getVMOption(PERIODIC_GC_INTERVAL_OPTION).getOrigin() == VMOption.Origin.DEFAULT) {
+                monitor(diagnosticBean, ManagementFactory.getPlatformMXBean(ThreadMXBean.class));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -51,23 +51,24 @@ public final class IdleGc {
         }
     }
 
-    private static void monitor(HotSpotDiagnosticMXBean jvm, ThreadMXBean threads) throws InterruptedException {
-        HeapHeadroom headroom = new HeapHeadroom(jvm);
-        MixedGcTrigger garbage = new MixedGcTrigger();
-        jvm.setVMOption(INTERVAL_OPTION, Long.toString(DELAY_AFTER_START.toMillis()));
+    private static void monitor(HotSpotDiagnosticMXBean diagnosticBean, ThreadMXBean threads)
+            throws InterruptedException {
+        HeapHeadroom headroom = new HeapHeadroom(diagnosticBean);
+        MixedGcTrigger mixedGcTrigger = new MixedGcTrigger();
+        diagnosticBean.setVMOption(PERIODIC_GC_INTERVAL_OPTION, Long.toString(DELAY_AFTER_START.toMillis()));
         Thread.sleep(STARTUP_PERIOD);
         long checked = threads.getTotalThreadAllocatedBytes();
         long lastCheck = checked;
         boolean collecting = true;
-        for (int left = CHECKS_AFTER_START; ; left--) {
+        for (int left = STARTUP_CHECK_COUNT; ; left--) {
             long allocated = threads.getTotalThreadAllocatedBytes();
-            if (allocated - lastCheck > BUSY_BYTES) {
+            if (allocated - lastCheck > BUSY_ALLOCATION_THRESHOLD_BYTES) {
                 headroom.adjustForLoad();
-                garbage.recordWork();
-            } else if (collecting && allocated - lastCheck < IDLE_BYTES) {
+                mixedGcTrigger.recordWork();
+            } else if (collecting && allocated - lastCheck < IDLE_ALLOCATION_THRESHOLD_BYTES) {
                 headroom.minimize();
                 long ownAllocation = threads.getCurrentThreadAllocatedBytes();
-                garbage.triggerIfDue();
+                mixedGcTrigger.triggerIfDue();
                 // This thread's own allocations do not count as work.
                 ownAllocation = threads.getCurrentThreadAllocatedBytes() - ownAllocation;
                 allocated += ownAllocation;
@@ -76,12 +77,13 @@ public final class IdleGc {
                 headroom.restoreDefaults();
             }
             lastCheck = allocated;
-            boolean worked = allocated - checked > WORK_BYTES;
+            boolean worked = allocated - checked > WORK_ALLOCATION_THRESHOLD_BYTES;
             if (worked || left == 0) {
-                jvm.setVMOption(INTERVAL_OPTION, worked ? Long.toString(DELAY_AFTER_WORK.toMillis()) : "0");
+                diagnosticBean.setVMOption(
+                        PERIODIC_GC_INTERVAL_OPTION, worked ? Long.toString(DELAY_AFTER_WORK.toMillis()) : "0");
                 collecting = worked;
                 checked = allocated;
-                left = IDLE_CHECKS;
+                left = IDLE_CHECK_COUNT;
             }
             Thread.sleep(CHECK_INTERVAL);
         }

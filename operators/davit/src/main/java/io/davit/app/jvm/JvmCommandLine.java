@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class JvmCommandLine {
 
     /** The launcher that runs a main class from the executable jar. */
-    private static final String LAUNCHER = "org.springframework.boot.loader.launch.PropertiesLauncher";
+    private static final String LAUNCHER_CLASS = "org.springframework.boot.loader.launch.PropertiesLauncher";
 
     private static final String LOADER_MAIN_FLAG = "-Dloader.main=";
 
@@ -25,15 +25,15 @@ public final class JvmCommandLine {
     private JvmCommandLine() {}
 
     public static List<String> forDavit() {
-        return withFlags(command(DAVIT_MAIN_CLASS));
+        return withCurrentJvmFlags(javaCommand(DAVIT_MAIN_CLASS));
     }
 
     /** Returns the command that runs a main class. Insert additional JVM flags after the first element. */
     public static List<String> forMainClass(Class<?> main) {
-        return withFlags(forMainClassWithoutFlags(main));
+        return withCurrentJvmFlags(forMainClassWithoutFlags(main));
     }
 
-    private static List<String> withFlags(List<String> command) {
+    private static List<String> withCurrentJvmFlags(List<String> command) {
         command.addAll(
                 1,
                 ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
@@ -44,14 +44,14 @@ public final class JvmCommandLine {
 
     /** Like {@link #forMainClass}, but without this JVM's flags. For small programs. */
     public static List<String> forMainClassWithoutFlags(Class<?> main) {
-        return command(main.getName());
+        return javaCommand(main.getName());
     }
 
-    private static List<String> command(String main) {
+    private static List<String> javaCommand(String main) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-cp", classPath()));
-        command.addAll(isExecutableJar() ? List.of(LOADER_MAIN_FLAG + main, LAUNCHER) : List.of(main));
+        command.addAll(isExecutableJar() ? List.of(LOADER_MAIN_FLAG + main, LAUNCHER_CLASS) : List.of(main));
         return command;
     }
 

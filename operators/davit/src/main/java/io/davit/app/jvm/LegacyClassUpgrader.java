@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 final class LegacyClassUpgrader {
 
     private final JarFile jar;
-    private final ClassFile format;
+    private final ClassFile classFileApi;
 
     LegacyClassUpgrader(JarFile jar) {
         this.jar = jar;
-        this.format = ClassFile.of(
+        this.classFileApi = ClassFile.of(
                 StackMapsOption.GENERATE_STACK_MAPS,
                 ClassHierarchyResolverOption.of(
-                        ClassHierarchyResolver.ofResourceParsing(type -> open(type.descriptorString()))
+                        ClassHierarchyResolver.ofResourceParsing(type -> openClassFile(type.descriptorString()))
                                 .orElse(ClassHierarchyResolver.defaultResolver())
                                 .cached()));
     }
@@ -53,13 +53,13 @@ final class LegacyClassUpgrader {
             }
             ClassTransform version = (builder, element) -> builder.with(
                     element instanceof ClassFileVersion ? ClassFileVersion.of(ClassFile.JAVA_6_VERSION, 0) : element);
-            return format.transformClass(
-                    format.parse(content),
+            return classFileApi.transformClass(
+                    classFileApi.parse(content),
                     version.andThen(ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL)));
         }
     }
 
-    private @Nullable InputStream open(String descriptor) {
+    private @Nullable InputStream openClassFile(String descriptor) {
         try {
             JarEntry entry = jar.getJarEntry(descriptor.substring(1, descriptor.length() - 1) + ".class");
             return entry == null ? null : jar.getInputStream(entry);

@@ -9,25 +9,25 @@ import java.lang.management.ManagementFactory;
  */
 final class MixedGcTrigger {
 
-    private static final String CONCURRENT_COLLECTOR = "G1 Concurrent GC";
-    private static final String YOUNG_COLLECTOR = "G1 Young Generation";
-    private static final String OLD_POOL = "G1 Old Gen";
+    private static final String CONCURRENT_COLLECTOR_NAME = "G1 Concurrent GC";
+    private static final String YOUNG_COLLECTOR_NAME = "G1 Young Generation";
+    private static final String OLD_GEN_POOL_NAME = "G1 Old Gen";
 
     /** A marking cycle has two pauses. */
     private static final int PAUSES_PER_MARKING_CYCLE = 2;
 
-    private static final int ARRAY_SIZE = 64 * 1024;
+    private static final int ALLOCATION_CHUNK_BYTES = 64 * 1024;
 
     private long markingPausesAtLastWork;
-    private boolean due;
+    private boolean mixedGcPending;
 
     @SuppressWarnings("UnusedVariable") // keeps the compiler from removing the allocation
-    private byte[] allocated = {};
+    private byte[] allocationSink = {};
 
     /** Records that work has produced garbage. */
     void recordWork() {
-        markingPausesAtLastWork = collectionCount(CONCURRENT_COLLECTOR);
-        due = true;
+        markingPausesAtLastWork = collectionCount(CONCURRENT_COLLECTOR_NAME);
+        mixedGcPending = true;
     }
 
     /**
@@ -35,28 +35,29 @@ final class MixedGcTrigger {
      * collector is G1.
      */
     void triggerIfDue() {
-        if (!due || collectionCount(CONCURRENT_COLLECTOR) < markingPausesAtLastWork + PAUSES_PER_MARKING_CYCLE) {
+        if (!mixedGcPending
+                || collectionCount(CONCURRENT_COLLECTOR_NAME) < markingPausesAtLastWork + PAUSES_PER_MARKING_CYCLE) {
             return;
         }
-        due = false;
-        collectYoung(); // the first collection only prepares the mixed ones
+        mixedGcPending = false;
+        triggerYoungCollection(); // the first collection only prepares the mixed ones
         long before;
         do {
-            before = oldBytes();
-            collectYoung();
-        } while (oldBytes() < before);
+            before = oldGenUsedBytes();
+            triggerYoungCollection();
+        } while (oldGenUsedBytes() < before);
     }
 
-    private void collectYoung() {
-        long before = collectionCount(YOUNG_COLLECTOR);
-        while (collectionCount(YOUNG_COLLECTOR) == before) {
-            allocated = new byte[ARRAY_SIZE];
+    private void triggerYoungCollection() {
+        long before = collectionCount(YOUNG_COLLECTOR_NAME);
+        while (collectionCount(YOUNG_COLLECTOR_NAME) == before) {
+            allocationSink = new byte[ALLOCATION_CHUNK_BYTES];
         }
     }
 
-    private static long oldBytes() {
+    private static long oldGenUsedBytes() {
         return ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(pool -> pool.getName().equals(OLD_POOL))
+                .filter(pool -> pool.getName().equals(OLD_GEN_POOL_NAME))
                 .mapToLong(pool -> pool.getUsage().getUsed())
                 .sum();
     }

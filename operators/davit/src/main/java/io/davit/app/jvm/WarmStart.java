@@ -30,7 +30,7 @@ public final class WarmStart {
     private static final String DISCOVERY_MEDIA_TYPE =
             "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
     private static final String CRD_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-    private static final String CRD = """
+    private static final String SAMPLE_CRD_JSON = """
             {"metadata":{"name":"rehearsals.example.com"},"spec":{"group":"example.com","scope":"Namespaced",\
             "names":{"plural":"rehearsals","kind":"Rehearsal"},"versions":[{"name":"v1","served":true,"storage":true,\
             "schema":{"openAPIV3Schema":{"type":"object","properties":{"size":{"type":"integer"}}}}}]}}""";
@@ -41,7 +41,7 @@ public final class WarmStart {
     public static double medianStartupSeconds(int starts) throws IOException, InterruptedException {
         double[] seconds = new double[starts];
         for (int i = -WARM_UP_STARTS; i < starts; i++) {
-            double once = measureOnce(WarmStart::keyring, false);
+            double once = measureStartupSeconds(WarmStart::newKeyring, false);
             if (i >= 0) {
                 seconds[i] = once;
             }
@@ -52,21 +52,21 @@ public final class WarmStart {
 
     /** Warms up the JIT compiler with the operations that tests perform. */
     public static void warmUp() throws IOException, InterruptedException {
-        Keyring keyring = keyring();
+        Keyring keyring = newKeyring();
         long end = System.nanoTime() + MAX_WARM_UP_DURATION.toNanos();
         for (int i = 0; i < WARM_UP_ROUNDS && System.nanoTime() - end < 0; i++) {
-            var _ = measureOnce(() -> keyring, true);
+            var _ = measureStartupSeconds(() -> keyring, true);
         }
     }
 
-    private static Keyring keyring() {
+    private static Keyring newKeyring() {
         return Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
     }
 
-    private static double measureOnce(Supplier<Keyring> keys, boolean createsCrd)
+    private static double measureStartupSeconds(Supplier<Keyring> keyringSupplier, boolean createsCrd)
             throws IOException, InterruptedException {
         long startTime = System.nanoTime();
-        Keyring keyring = keys.get();
+        Keyring keyring = keyringSupplier.get();
         Credential user = createsCrd ? keyring.client("rehearsal", List.of(Keyring.ADMINISTRATORS)) : null;
         try (Store store = MemoryStore.create();
                 DavitServer server = DavitServer.start(DavitServerOptions.of(store, keyring));
@@ -80,7 +80,7 @@ public final class WarmStart {
                         client,
                         HttpRequest.newBuilder(server.url().resolve(CRD_PATH))
                                 .header("Content-Type", "application/json")
-                                .POST(BodyPublishers.ofString(CRD)));
+                                .POST(BodyPublishers.ofString(SAMPLE_CRD_JSON)));
                 send(
                         client,
                         HttpRequest.newBuilder(server.url().resolve("/apis")).header("Accept", DISCOVERY_MEDIA_TYPE));

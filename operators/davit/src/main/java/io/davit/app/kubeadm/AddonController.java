@@ -38,13 +38,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class AddonController implements Controller {
 
-    public static final List<String> ADDONS = List.of("kube-proxy", "coredns");
+    public static final List<String> SUPPORTED_ADDONS = List.of("kube-proxy", "coredns");
 
     private static final Logger LOG = LoggerFactory.getLogger(AddonController.class);
-    private static final String NODE_LABEL = "davit.io/addons";
-    private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
-    private static final String MANAGER = "davit";
-    private static final String NAMESPACE = "kube-system";
+    private static final String ADDONS_NODE_LABEL = "davit.io/addons";
+    private static final String MANAGED_BY_LABEL = "app.kubernetes.io/managed-by";
+    private static final String FIELD_MANAGER = "davit";
+    private static final String SYSTEM_NAMESPACE = "kube-system";
 
     private final List<String> addons;
     private final KubeadmManifests manifests;
@@ -66,9 +66,9 @@ public final class AddonController implements Controller {
         Cache<Node> nodes = cluster.watch(Node.class, node -> isUnlabeledKubelet(node) ? Key.of(node) : null);
         cluster.watchAll(
                 Node.class,
-                node -> "true".equals(label(node, NODE_LABEL))
+                node -> "true".equals(labelValue(node, ADDONS_NODE_LABEL))
                         ? pending.stream()
-                                .map(addon -> new Key(NAMESPACE, addon))
+                                .map(addon -> new Key(SYSTEM_NAMESPACE, addon))
                                 .toList()
                         : List.of());
         return key -> {
@@ -86,15 +86,15 @@ public final class AddonController implements Controller {
     /** A cluster that had kubelets before it had kubeadm's configuration runs its own proxy and DNS. */
     private static Result labelNode(ClusterClient api, Cache<Node> nodes, Key key) {
         Optional<Instant> configured =
-                api.get(ConfigMap.class, NAMESPACE, "kubeadm-config").map(AddonController::creationTime);
+                api.get(ConfigMap.class, SYSTEM_NAMESPACE, "kubeadm-config").map(AddonController::creationTime);
         if (configured.isEmpty()) {
             return Result.requeueAfter(Duration.ofSeconds(5));
         }
         if (nodes.all().stream()
                 .noneMatch(
                         node -> isUnlabeledKubelet(node) && creationTime(node).isBefore(configured.get()))) {
-            var patch = Map.of("metadata", Map.of("labels", Map.of(NODE_LABEL, "true")));
-            String path = "/api/v1/nodes/" + key.name() + "?fieldManager=" + MANAGER;
+            var patch = Map.of("metadata", Map.of("labels", Map.of(ADDONS_NODE_LABEL, "true")));
+            String path = "/api/v1/nodes/" + key.name() + "?fieldManager=" + FIELD_MANAGER;
             nodes.get(key)
                     .filter(AddonController::isUnlabeledKubelet)
                     .ifPresent(_ -> api.send("PATCH", path, "application/merge-patch+json", patch));
@@ -103,7 +103,7 @@ public final class AddonController implements Controller {
     }
 
     private static boolean isUnlabeledKubelet(Node node) {
-        return label(node, NODE_LABEL) == null
+        return labelValue(node, ADDONS_NODE_LABEL) == null
                 && !node.getMetadata().getAnnotations().containsKey(LocalVolumeProvisioner.DIRECTORY_ANNOTATION)
                 && Optional.ofNullable(node.getStatus())
                         .map(NodeStatus::getNodeInfo)
@@ -113,11 +113,11 @@ public final class AddonController implements Controller {
     }
 
     private void install(ClusterClient api, String addon) {
-        URI server = ClusterInfo.serverUrl(
-                api.read(ClusterInfo.PATH, ConfigMap.class).getData().getOrDefault("kubeconfig", ""));
+        URI server = ClusterInfo.parseServerUrl(
+                api.read(ClusterInfo.CONFIG_MAP_PATH, ConfigMap.class).getData().getOrDefault("kubeconfig", ""));
         List<ObjectNode> objects = manifests.renderAddon(addon, server);
         objects.stream()
-                .map(BundledManifests::path)
+                .map(BundledManifests::apiPath)
                 .filter(path -> isManagedExternally(api, path))
                 .findFirst()
                 .ifPresentOrElse(
@@ -130,7 +130,7 @@ public final class AddonController implements Controller {
 
     private static boolean isManagedExternally(ClusterClient api, String path) {
         try {
-            return !MANAGER.equals(label(api.read(path, GenericKubernetesResource.class), MANAGED_BY));
+            return !FIELD_MANAGER.equals(labelValue(api.read(path, GenericKubernetesResource.class), MANAGED_BY_LABEL));
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404) {
                 throw e;
@@ -140,12 +140,12 @@ public final class AddonController implements Controller {
     }
 
     private static void apply(ClusterClient api, ObjectNode object) {
-        Meta.of(object).label(MANAGED_BY, MANAGER);
-        String path = BundledManifests.path(object);
+        Meta.of(object).label(MANAGED_BY_LABEL, FIELD_MANAGER);
+        String path = BundledManifests.apiPath(object);
         try {
             api.send(
                     "PATCH",
-                    path + "?fieldManager=" + MANAGER,
+                    path + "?fieldManager=" + FIELD_MANAGER,
                     "application/apply-patch+yaml",
                     JsonMapper.shared().convertValue(object, Map.class));
         } catch (KubernetesClientException e) {
@@ -156,7 +156,7 @@ public final class AddonController implements Controller {
         }
     }
 
-    private static @Nullable String label(HasMetadata object, String name) {
+    private static @Nullable String labelValue(HasMetadata object, String name) {
         return object.getMetadata().getLabels().get(name);
     }
 

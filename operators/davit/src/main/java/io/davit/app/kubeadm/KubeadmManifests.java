@@ -21,31 +21,31 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class KubeadmManifests {
 
-    public static final String DEFAULT_REPOSITORY = "registry.k8s.io";
-    public static final String CONFIG_PATH = "/api/v1/namespaces/kube-system/configmaps/kubeadm-config";
+    public static final String DEFAULT_IMAGE_REPOSITORY = "registry.k8s.io";
+    public static final String KUBEADM_CONFIG_PATH = "/api/v1/namespaces/kube-system/configmaps/kubeadm-config";
 
     /** kubeadm expects cluster DNS at this offset in the Service range. */
-    private static final int DNS_OFFSET = 10;
+    private static final int CLUSTER_DNS_IP_OFFSET = 10;
 
     private final Supplier<ClusterRanges> ranges;
-    private final String repository;
+    private final String imageRepository;
 
-    public KubeadmManifests(Supplier<ClusterRanges> ranges, String repository) {
+    public KubeadmManifests(Supplier<ClusterRanges> ranges, String imageRepository) {
         this.ranges = ranges;
-        this.repository = repository;
+        this.imageRepository = imageRepository;
     }
 
     /** Applies kubeadm's ConfigMaps and RBAC rules. An administrator's changes are kept, except in the record of the server's flags. */
     public void publishJoinConfiguration(Registry registry) {
-        for (ObjectNode object : BundledManifests.read(render("join"))) {
+        for (ObjectNode object : BundledManifests.parse(render("join"))) {
             BundledManifests.applyOrLog(
-                    registry, object, BundledManifests.path(object).equals(CONFIG_PATH));
+                    registry, object, BundledManifests.apiPath(object).equals(KUBEADM_CONFIG_PATH));
         }
     }
 
     /** @param server the URL at which nodes reach the API server */
     List<ObjectNode> renderAddon(String name, URI server) {
-        return BundledManifests.read(render(name).replace("${server}", server.toString()));
+        return BundledManifests.parse(render(name).replace("${server}", server.toString()));
     }
 
     private String render(String name) {
@@ -53,16 +53,18 @@ public final class KubeadmManifests {
         try (InputStream in = Objects.requireNonNull(KubeadmManifests.class.getResourceAsStream(name + ".yaml"))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .replace("${version}", ServerVersion.GIT_VERSION)
-                    .replace("${repository}", repository)
+                    .replace("${repository}", imageRepository)
                     // Mirrors are flat, as with kubeadm.
                     .replace(
                             "${dnsRepository}",
-                            repository.equals(DEFAULT_REPOSITORY) ? repository + "/coredns" : repository)
+                            imageRepository.equals(DEFAULT_IMAGE_REPOSITORY)
+                                    ? imageRepository + "/coredns"
+                                    : imageRepository)
                     .replace("${serviceSubnet}", cluster.services().toString())
                     .replace("${podSubnet}", cluster.pods().toString())
                     .replace(
                             "${clusterDNS}",
-                            cluster.services().addressAt(DNS_OFFSET).toString());
+                            cluster.services().addressAt(CLUSTER_DNS_IP_OFFSET).toString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

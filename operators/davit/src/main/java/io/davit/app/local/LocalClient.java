@@ -30,28 +30,28 @@ import org.springframework.http.HttpHeaders;
  * Dispatches requests directly to the in-process server. WebSockets, streamed uploads and proxied requests use the
  * network.
  */
-final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, LocalClients.Builder> {
+final class LocalClient extends StandardHttpClient<LocalClient, LocalClientFactory, LocalClientFactory.Builder> {
 
-    private static final byte[] EMPTY = {};
+    private static final byte[] EMPTY_BODY = {};
 
-    private final LocalCalls server;
-    private final LazyNetworkClient network;
+    private final LocalCalls localCalls;
+    private final LazyNetworkClient networkClient;
 
     /** Response bodies that are still open, such as watches. */
     private final Set<AsyncBody> openBodies;
 
-    LocalClient(LocalClients.Builder builder, LocalCalls server, LazyNetworkClient network) {
+    LocalClient(LocalClientFactory.Builder builder, LocalCalls localCalls, LazyNetworkClient networkClient) {
         super(builder, new AtomicBoolean());
-        this.server = server;
-        this.network = network;
+        this.localCalls = localCalls;
+        this.networkClient = networkClient;
         this.openBodies = ConcurrentHashMap.newKeySet();
     }
 
     /** Creates a derived client with different interceptors. It is closed together with {@code origin}. */
-    LocalClient(LocalClients.Builder builder, LocalClient origin) {
+    LocalClient(LocalClientFactory.Builder builder, LocalClient origin) {
         super(builder, origin.closed);
-        this.server = origin.server;
-        this.network = origin.network;
+        this.localCalls = origin.localCalls;
+        this.networkClient = origin.networkClient;
         this.openBodies = origin.openBodies;
     }
 
@@ -62,12 +62,12 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
             return CompletableFuture.failedFuture(new IllegalStateException("the client is closed"));
         }
         URI uri = request.uri();
-        byte[] body = body(request);
-        if (body == null || !server.serves(uri.getRawPath())) {
-            return network.client().consumeBytesDirect(request, consumer);
+        byte[] body = requestBodyBytes(request);
+        if (body == null || !localCalls.serves(uri.getRawPath())) {
+            return networkClient.client().consumeBytesDirect(request, consumer);
         }
         String target = uri.getRawQuery() == null ? uri.getRawPath() : uri.getRawPath() + "?" + uri.getRawQuery();
-        CompletableFuture<LocalResult> result = server.send(request.method(), target, headers(request), body);
+        CompletableFuture<LocalResult> result = localCalls.send(request.method(), target, headers(request), body);
         CompletableFuture<HttpResponse<AsyncBody>> response = new CompletableFuture<>();
         var _ = response.whenComplete((_, abandoned) -> {
             if (abandoned != null) {
@@ -90,9 +90,9 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
     }
 
     /** Returns the request body, or null if it is streamed. */
-    private static byte @Nullable [] body(StandardHttpRequest request) {
+    private static byte @Nullable [] requestBodyBytes(StandardHttpRequest request) {
         return switch (request.body()) {
-            case null -> EMPTY;
+            case null -> EMPTY_BODY;
             case StringBodyContent text -> text.getContent().getBytes(StandardCharsets.UTF_8);
             case ByteArrayBodyContent bytes -> bytes.getContent();
             default -> null;
@@ -111,13 +111,13 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
     @Override
     public CompletableFuture<WebSocketResponse> buildWebSocketDirect(
             StandardWebSocketBuilder socket, WebSocket.Listener listener) {
-        return network.client().buildWebSocketDirect(socket, listener);
+        return networkClient.client().buildWebSocketDirect(socket, listener);
     }
 
     @Override
     protected void doClose() {
         openBodies.forEach(AsyncBody::cancel);
-        network.close();
+        networkClient.close();
     }
 
     private record Response(HttpRequest request, LocalResult head, AsyncBody body) implements HttpResponse<AsyncBody> {

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "list|add|remove")
 public final class MemberCommand implements Runnable {
 
-    private static final String DATA_DESCRIPTION = "The data directory (default: .davit).";
+    private static final String DATA_OPTION_DESCRIPTION = "The data directory (default: .davit).";
     private static final String DEFAULT_DATA_DIRECTORY = ".davit";
 
     @Spec
@@ -45,7 +45,7 @@ public final class MemberCommand implements Runnable {
             @Option(
                             names = "--data",
                             paramLabel = "DIR",
-                            description = DATA_DESCRIPTION,
+                            description = DATA_OPTION_DESCRIPTION,
                             defaultValue = DEFAULT_DATA_DIRECTORY)
                     Path data) {
         Logging.setVerbosity(0);
@@ -79,7 +79,7 @@ public final class MemberCommand implements Runnable {
             @Option(
                             names = "--data",
                             paramLabel = "DIR",
-                            description = DATA_DESCRIPTION,
+                            description = DATA_OPTION_DESCRIPTION,
                             defaultValue = DEFAULT_DATA_DIRECTORY)
                     Path data,
             @Option(
@@ -102,11 +102,11 @@ public final class MemberCommand implements Runnable {
             @Option(
                             names = "--data",
                             paramLabel = "DIR",
-                            description = DATA_DESCRIPTION,
+                            description = DATA_OPTION_DESCRIPTION,
                             defaultValue = DEFAULT_DATA_DIRECTORY)
                     Path data) {
         Logging.setVerbosity(0);
-        try (Membership membership = new MemberDirectory(data).membership()) {
+        try (Membership membership = new MemberDirectory(data).openMembership()) {
             List<Belonging> all = membership.list();
             Belonging removed = all.stream()
                     .filter(each -> displayName(each).equals(name))
@@ -123,7 +123,7 @@ public final class MemberCommand implements Runnable {
     }
 
     private static List<Belonging> listMembers(MemberDirectory directory) {
-        try (Membership membership = directory.membership()) {
+        try (Membership membership = directory.openMembership()) {
             return membership.list();
         }
     }
@@ -134,8 +134,8 @@ public final class MemberCommand implements Runnable {
     }
 
     private void print(String text) {
-        PrintWriter to = spec.commandLine().getOut();
-        to.println(text);
-        to.flush();
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(text);
+        out.flush();
     }
 }

@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
 /** The address ranges of a cluster's Services and pods. */
 public record ClusterRanges(Cidr services, Cidr pods) {
 
-    public static final String SERVICES_FLAG = "--service-cluster-ip-range";
-    public static final String PODS_FLAG = "--cluster-cidr";
+    public static final String SERVICE_CIDR_FLAG = "--service-cluster-ip-range";
+    public static final String POD_CIDR_FLAG = "--cluster-cidr";
     public static final String DEFAULT_POD_CIDR = "10.244.0.0/16";
 
     /** In order of preference. */
@@ -30,13 +30,13 @@ public record ClusterRanges(Cidr services, Cidr pods) {
      *
      * @throws CommandException if a flag contradicts the default ServiceCIDR
      */
-    public static ClusterRanges choose(
-            Optional<Cidr> services, Optional<Cidr> pods, StoredRanges stored, List<HostNetwork> host) {
+    public static ClusterRanges resolve(
+            Optional<Cidr> services, Optional<Cidr> pods, StoredRanges stored, List<HostNetwork> hostNetworks) {
         if (services.isPresent() && stored.serviceCidr().isPresent() && !services.equals(stored.serviceCidr())) {
             throw new CommandException(
                     "%s is %s, but this cluster's ServiceCIDR \"kubernetes\" is %s: omit the flag, or use a new data directory"
                             .formatted(
-                                    SERVICES_FLAG,
+                                    SERVICE_CIDR_FLAG,
                                     services.get(),
                                     stored.serviceCidr().get()));
         }
@@ -44,18 +44,20 @@ public record ClusterRanges(Cidr services, Cidr pods) {
                 .orElseGet(() -> Cidr.of(DEFAULT_POD_CIDR));
         Cidr serviceRange = services.or(stored::serviceCidr)
                 .or(() -> stored.previousRanges().map(ClusterRanges::services))
-                .or(() -> firstFreeServiceCidr(podRange, host))
+                .or(() -> firstFreeServiceCidr(podRange, hostNetworks))
                 .or(() -> firstFreeServiceCidr(
                         podRange,
-                        host.stream().filter(HostNetwork::directlyAttached).toList()))
+                        hostNetworks.stream()
+                                .filter(HostNetwork::directlyAttached)
+                                .toList()))
                 .orElse(Bootstrap.DEFAULT_SERVICE_RANGE);
         return new ClusterRanges(serviceRange, podRange);
     }
 
-    private static Optional<Cidr> firstFreeServiceCidr(Cidr pods, List<HostNetwork> host) {
+    private static Optional<Cidr> firstFreeServiceCidr(Cidr pods, List<HostNetwork> hostNetworks) {
         return DEFAULT_SERVICE_CIDRS.stream()
                 .filter(range -> !range.overlaps(pods)
-                        && host.stream().map(HostNetwork::range).noneMatch(range::overlaps))
+                        && hostNetworks.stream().map(HostNetwork::range).noneMatch(range::overlaps))
                 .findFirst();
     }
 
@@ -65,28 +67,31 @@ public record ClusterRanges(Cidr services, Cidr pods) {
      * @return warnings about overlaps with routes and DNS servers, and about all overlaps of ranges that are already in use
      * @throws CommandException if a range that is new to nodes overlaps the other range or an attached network
      */
-    public List<String> check(StoredRanges stored, List<HostNetwork> host) {
-        boolean servicesInUse = stored.realNodes() && stored.serviceCidr().isPresent();
-        boolean podsInUse = stored.realNodes()
+    public List<String> checkOverlaps(StoredRanges stored, List<HostNetwork> hostNetworks) {
+        boolean servicesInUse = stored.hasRealNodes() && stored.serviceCidr().isPresent();
+        boolean podsInUse = stored.hasRealNodes()
                 && stored.previousRanges().map(last -> last.pods.equals(pods)).orElse(true);
         List<String> warnings = new ArrayList<>();
         if (pods.overlaps(services)) {
-            report(
-                    "%s %s overlaps with the addresses of Services, %s".formatted(PODS_FLAG, pods, services),
+            failOrWarn(
+                    "%s %s overlaps with the addresses of Services, %s".formatted(POD_CIDR_FLAG, pods, services),
                     !(servicesInUse && podsInUse && stored.previousRanges().isPresent()),
                     warnings);
         }
-        for (HostNetwork network : host) {
+        for (HostNetwork network : hostNetworks) {
             if (services.overlaps(network.range())) {
-                report(
-                        overlapMessage(SERVICES_FLAG, services, network),
+                failOrWarn(
+                        overlapMessage(SERVICE_CIDR_FLAG, services, network),
                         network.directlyAttached() && !servicesInUse,
                         warnings);
             }
             boolean mayBePodRoute =
                     !network.directlyAttached() && network.range().length() >= NODE_PREFIX_LENGTH;
             if (pods.overlaps(network.range()) && !mayBePodRoute) {
-                report(overlapMessage(PODS_FLAG, pods, network), network.directlyAttached() && !podsInUse, warnings);
+                failOrWarn(
+                        overlapMessage(POD_CIDR_FLAG, pods, network),
+                        network.directlyAttached() && !podsInUse,
+                        warnings);
             }
         }
         return warnings;
@@ -97,7 +102,7 @@ public record ClusterRanges(Cidr services, Cidr pods) {
                 .formatted(range, network.description(), flag);
     }
 
-    private static void report(String problem, boolean fatal, List<String> warnings) {
+    private static void failOrWarn(String problem, boolean fatal, List<String> warnings) {
         if (fatal) {
             throw new CommandException(problem);
         }
@@ -105,7 +110,7 @@ public record ClusterRanges(Cidr services, Cidr pods) {
     }
 
     /** Reads the ranges from the ConfigMap {@code kubeadm-config}; empty unless it has two valid IPv4 ranges. */
-    public static Optional<ClusterRanges> ofKubeadmConfig(JsonNode configMap) {
+    public static Optional<ClusterRanges> fromKubeadmConfig(JsonNode configMap) {
         try {
             JsonNode networking = YamlBody.read(configMap
                             .at("/data/ClusterConfiguration")
@@ -114,20 +119,20 @@ public record ClusterRanges(Cidr services, Cidr pods) {
                     .root()
                     .path("networking");
             return Optional.of(new ClusterRanges(
-                    parseServices(networking.path("serviceSubnet").asString("")),
-                    parsePods(networking.path("podSubnet").asString(""))));
+                    parseServiceCidr(networking.path("serviceSubnet").asString("")),
+                    parsePodCidr(networking.path("podSubnet").asString(""))));
         } catch (YamlBody.InvalidYamlException | CommandException invalid) {
             return Optional.empty();
         }
     }
 
     /** The smallest range still has a tenth address, which is for cluster DNS. */
-    public static Cidr parseServices(String text) {
-        return parse(SERVICES_FLAG, text, 28, "10.96.0.0/16");
+    public static Cidr parseServiceCidr(String text) {
+        return parse(SERVICE_CIDR_FLAG, text, 28, "10.96.0.0/16");
     }
 
-    public static Cidr parsePods(String text) {
-        return parse(PODS_FLAG, text, NODE_PREFIX_LENGTH, DEFAULT_POD_CIDR);
+    public static Cidr parsePodCidr(String text) {
+        return parse(POD_CIDR_FLAG, text, NODE_PREFIX_LENGTH, DEFAULT_POD_CIDR);
     }
 
     private static Cidr parse(String flag, String text, int maxPrefixLength, String example) {

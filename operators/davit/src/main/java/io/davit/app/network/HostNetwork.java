@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public record HostNetwork(Cidr range, String description, boolean directlyAttached) {
 
-    private static final Pattern CLUSTER_INTERFACE = Pattern.compile(
+    private static final Pattern CLUSTER_INTERFACE_PATTERN = Pattern.compile(
             "lo|cni\\d+|(veth|flannel|cali|vxlan\\.calico|tunl|cilium_|lxc[0-9a-f_]{4}|kube-|nodelocaldns).*");
 
     /** Shorter prefixes are default routes, which VPN clients split in halves. */
@@ -28,20 +28,20 @@ public record HostNetwork(Cidr range, String description, boolean directlyAttach
     /** Returns the machine's subnets and, on Linux, its routes, gateways and DNS servers. Sends no traffic. */
     public static List<HostNetwork> discover() {
         return Stream.of(
-                        subnets(),
-                        parseRoutes(HostInfo.readFile("/proc/net/route")),
-                        parseDnsServers(HostInfo.readFile("/etc/resolv.conf")),
-                        parseDnsServers(HostInfo.readFile("/run/systemd/resolve/resolv.conf")))
+                        listInterfaceSubnets(),
+                        parseRoutes(HostInfo.readFileOrEmpty("/proc/net/route")),
+                        parseDnsServers(HostInfo.readFileOrEmpty("/etc/resolv.conf")),
+                        parseDnsServers(HostInfo.readFileOrEmpty("/run/systemd/resolve/resolv.conf")))
                 .flatMap(List::stream)
                 .toList();
     }
 
     /** Returns whether a node agent, kube-proxy or a common CNI plugin puts the cluster's own addresses on the interface. */
     public static boolean isClusterInterface(String name) {
-        return CLUSTER_INTERFACE.matcher(name).matches();
+        return CLUSTER_INTERFACE_PATTERN.matcher(name).matches();
     }
 
-    private static List<HostNetwork> subnets() {
+    private static List<HostNetwork> listInterfaceSubnets() {
         try {
             return NetworkInterface.networkInterfaces()
                     .filter(link -> !isClusterInterface(link.getName()))

@@ -19,9 +19,9 @@ import tools.jackson.databind.JsonNode;
  *
  * @param serviceCidr the range of the default ServiceCIDR
  * @param previousRanges the ranges of the last start with real nodes; earlier releases did not record them
- * @param realNodes whether the cluster has been set up for real nodes
+ * @param hasRealNodes whether the cluster has been set up for real nodes
  */
-public record StoredRanges(Optional<Cidr> serviceCidr, Optional<ClusterRanges> previousRanges, boolean realNodes) {
+public record StoredRanges(Optional<Cidr> serviceCidr, Optional<ClusterRanges> previousRanges, boolean hasRealNodes) {
 
     public static final StoredRanges NONE = new StoredRanges(Optional.empty(), Optional.empty(), false);
 
@@ -36,18 +36,18 @@ public record StoredRanges(Optional<Cidr> serviceCidr, Optional<ClusterRanges> p
     }
 
     private static StoredRanges read(Store store) {
-        Optional<JsonNode> config = get(store, "", "configmaps", "kube-system/kubeadm-config");
+        Optional<JsonNode> config = readObject(store, "", "configmaps", "kube-system/kubeadm-config");
         return new StoredRanges(
-                get(store, "networking.k8s.io", "servicecidrs", "kubernetes")
+                readObject(store, "networking.k8s.io", "servicecidrs", "kubernetes")
                         .map(range -> Cidr.lenient(range.at("/spec/cidrs/0").asString("")))
                         .filter(Cidr::isV4),
-                config.flatMap(ClusterRanges::ofKubeadmConfig),
+                config.flatMap(ClusterRanges::fromKubeadmConfig),
                 config.isPresent()
-                        || get(store, "rbac.authorization.k8s.io", "clusterroles", "davit:node-network")
+                        || readObject(store, "rbac.authorization.k8s.io", "clusterroles", "davit:node-network")
                                 .isPresent());
     }
 
-    private static Optional<JsonNode> get(Store store, String group, String resource, String name) {
+    private static Optional<JsonNode> readObject(Store store, String group, String resource, String name) {
         Optional<Entry> stored =
                 store.keeping(new GroupResource(group, resource)).get("/registry/" + resource + "/" + name);
         try {

@@ -26,16 +26,16 @@ public final class AgentFlags {
     public static final int KUBELET_PORT = 10_250;
 
     @Mixin
-    private RuntimeEndpoint endpoint = new RuntimeEndpoint();
+    private RuntimeEndpointOption runtimeEndpoint = new RuntimeEndpointOption();
 
     @Option(names = "--node-name", paramLabel = "NAME", description = "The node's name (default: the host name).")
-    private @Nullable String name;
+    private @Nullable String nodeName;
 
     @Option(
             names = "--node-ip",
             paramLabel = "IP",
             description = "The node's IPv4 address (default: the address of the default route's interface).")
-    private @Nullable String address;
+    private @Nullable String nodeIp;
 
     @Option(
             names = "--max-pods",
@@ -53,7 +53,7 @@ public final class AgentFlags {
             names = "--pod-manifest-path",
             paramLabel = "DIR",
             description = "A directory of static pods (default: none).")
-    private @Nullable Path staticPods;
+    private @Nullable Path staticPodDirectory;
 
     @Option(names = "--cgroup-root", paramLabel = "PATH", description = "The parent cgroup of kubepods (default: /).")
     private String cgroupRoot = "/";
@@ -63,10 +63,10 @@ public final class AgentFlags {
             paramLabel = "THRESHOLDS",
             description =
                     "Hard eviction thresholds; empty disables eviction (default: memory.available<100Mi,nodefs.available<10%%).")
-    private String eviction = EvictionThresholds.DEFAULT;
+    private String evictionHard = EvictionThresholds.DEFAULT_THRESHOLDS;
 
     /** Returns the node's directory within a data directory. */
-    static Path directory(Path data) {
+    static Path nodeDirectory(Path data) {
         Path absolute = data.toAbsolutePath().normalize();
         try {
             return (Files.exists(absolute) ? absolute.toRealPath() : absolute).resolve("node");
@@ -79,38 +79,38 @@ public final class AgentFlags {
      * Validates the options, then runs the preflight checks.
      *
      * @param advertised the node's address unless {@code --node-ip} is set; may be empty
-     * @param local whether the API server listens on loopback only, so that the agent can too
+     * @param loopbackOnly whether the API server listens on loopback only, so that the agent can too
      */
-    public NodeSettings toSettings(Path data, String advertised, boolean local) {
+    public NodeSettings toSettings(Path data, String advertised, boolean loopbackOnly) {
         if (maxPods < 1 || maxPods > 250) {
             throw new CommandException("--max-pods must be between 1 and 250, not " + maxPods);
         }
-        if (staticPods != null && !Files.isDirectory(staticPods)) {
-            throw new CommandException("--pod-manifest-path " + staticPods + " is not a directory");
+        if (staticPodDirectory != null && !Files.isDirectory(staticPodDirectory)) {
+            throw new CommandException("--pod-manifest-path " + staticPodDirectory + " is not a directory");
         }
         if (resolvConf != null && (!Files.isReadable(resolvConf) || Files.isDirectory(resolvConf))) {
             throw new CommandException("--resolv-conf " + resolvConf + " cannot be read");
         }
-        if (name != null) {
-            validateName(name);
+        if (nodeName != null) {
+            validateName(nodeName);
         }
         EvictionThresholds thresholds = evictionThresholds();
-        NodeSetup.runPreflightChecks(endpoint.socket());
-        NodeSetup.checkOwnership(directory(data), endpoint.socket());
+        NodeSetup.runPreflightChecks(runtimeEndpoint.socketPath());
+        NodeSetup.checkOwnership(nodeDirectory(data), runtimeEndpoint.socketPath());
         String nodeAddress = resolveNodeIp(advertised);
         return new NodeSettings(
-                validateName(name != null ? name : HostInfo.name()),
+                validateName(nodeName != null ? nodeName : HostInfo.hostname()),
                 nodeAddress,
-                directory(data),
-                endpoint.socket(),
-                local
+                nodeDirectory(data),
+                runtimeEndpoint.socketPath(),
+                loopbackOnly
                         ? new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)
                         : new InetSocketAddress(nodeAddress, KUBELET_PORT),
                 resolvConf != null ? resolvConf : Path.of("/etc/resolv.conf"),
                 cgroupRoot,
                 maxPods,
                 thresholds,
-                Optional.ofNullable(staticPods));
+                Optional.ofNullable(staticPodDirectory));
     }
 
     private static String validateName(String name) {
@@ -123,32 +123,32 @@ public final class AgentFlags {
 
     private EvictionThresholds evictionThresholds() {
         try {
-            return EvictionThresholds.parse(eviction);
+            return EvictionThresholds.parse(evictionHard);
         } catch (IllegalArgumentException e) {
             throw new CommandException("--eviction-hard " + e.getMessage(), e);
         }
     }
 
     private String resolveNodeIp(String advertised) {
-        if (address == null) {
+        if (nodeIp == null) {
             return Optional.of(advertised)
-                    .filter(AgentFlags::isLocal)
-                    .or(HostInfo::address)
+                    .filter(AgentFlags::isHostIpv4Address)
+                    .or(HostInfo::findPrimaryAddress)
                     .orElseThrow(() -> new CommandException(
                             "a node needs a non-loopback IPv4 address, and this machine has none"));
         }
-        if (!isLocal(address)) {
+        if (!isHostIpv4Address(nodeIp)) {
             throw new CommandException(
-                    "--node-ip must be an IPv4 address of this machine other than loopback, not \"" + address + "\"");
+                    "--node-ip must be an IPv4 address of this machine other than loopback, not \"" + nodeIp + "\"");
         }
-        return address;
+        return nodeIp;
     }
 
-    private static boolean isLocal(String address) {
+    private static boolean isHostIpv4Address(String address) {
         Ip ip = Ip.strict(address);
         return ip != null
                 && ip.isV4()
                 && !ip.isLoopback()
-                && HostInfo.interfaceOf(address).isPresent();
+                && HostInfo.findInterfaceByAddress(address).isPresent();
     }
 }

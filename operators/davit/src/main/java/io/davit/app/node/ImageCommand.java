@@ -47,7 +47,7 @@ public final class ImageCommand implements Runnable {
                             description = "The name to give the image (default: the name in the archive).",
                             defaultValue = "")
                     String name,
-            @Mixin RuntimeEndpoint endpoint) {
+            @Mixin RuntimeEndpointOption endpoint) {
         Logging.setVerbosity(0);
         if (!name.isEmpty() && files.size() > 1) {
             throw new CommandException("--name requires exactly one file, not " + files.size());
@@ -58,7 +58,7 @@ public final class ImageCommand implements Runnable {
         }
         PrintWriter out = spec.commandLine().getOut();
         for (Path file : files) {
-            for (String loaded : new ImageArchive(endpoint.socket()).load(file, name)) {
+            for (String loaded : new ImageArchive(endpoint.socketPath()).load(file, name)) {
                 out.println("Loaded image: " + loaded
                         + (loaded.endsWith(":latest")
                                 ? " (pods need imagePullPolicy: IfNotPresent for the tag latest)"

@@ -33,12 +33,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record JoinToken(String bootstrapToken, String caHash) {
 
-    private static final Pattern PATTERN = Pattern.compile("([a-z0-9]{6}\\.[a-z0-9]{16})@(sha256:[0-9a-f]{64})");
+    private static final Pattern TOKEN_PATTERN = Pattern.compile("([a-z0-9]{6}\\.[a-z0-9]{16})@(sha256:[0-9a-f]{64})");
     private static final String TOKEN_ALPHABET = "abcdefghijklmnopqrstuvwxyz0123456789";
 
     /** Parses the format written by {@link #format}. */
     public static JoinToken parse(String text) {
-        Matcher parts = PATTERN.matcher(text.strip());
+        Matcher parts = TOKEN_PATTERN.matcher(text.strip());
         if (!parts.matches()) {
             throw new NodeException(
                     "--token must be the full token that ./davit node token prints: ID.SECRET@sha256:HASH");
@@ -47,19 +47,19 @@ public record JoinToken(String bootstrapToken, String caHash) {
     }
 
     /** Creates a token in the cluster, along with the RBAC rules that it and its nodes need. */
-    public static JoinToken create(ClientConfig administrator, Instant expiry) {
-        try (RawApiClient api = new RawApiClient(administrator)) {
+    public static JoinToken create(ClientConfig adminConfig, Instant expiry) {
+        try (RawApiClient api = new RawApiClient(adminConfig)) {
             NodeRbac.grantToAgents(api);
         }
-        return createForKubelets(administrator, expiry);
+        return createForKubelets(adminConfig, expiry);
     }
 
     /** Creates only the token. Unlike Davit's agent, a kubelet need not read the pods of other nodes. */
-    static JoinToken createForKubelets(ClientConfig administrator, Instant expiry) {
+    static JoinToken createForKubelets(ClientConfig adminConfig, Instant expiry) {
         String id = randomString(6);
         String secret = randomString(16);
-        ObjectNode object =
-                NodeRbac.object("v1", "Secret", "bootstrap-token-" + id).put("type", "bootstrap.kubernetes.io/token");
+        ObjectNode object = NodeRbac.newObject("v1", "Secret", "bootstrap-token-" + id)
+                .put("type", "bootstrap.kubernetes.io/token");
         ObjectNode data = object.putObject("data");
         Map.of(
                         "token-id",
@@ -77,13 +77,13 @@ public record JoinToken(String bootstrapToken, String caHash) {
                         "description",
                         "bootstrap token for nodes: davit node token")
                 .forEach((key, value) -> data.put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
-        try (RawApiClient api = new RawApiClient(administrator)) {
+        try (RawApiClient api = new RawApiClient(adminConfig)) {
 
             NodeRbac.requireSuccess(api.create("/api/v1/namespaces/kube-system/secrets", object));
         }
         return new JoinToken(
                 id + "." + secret,
-                PinnedAuthority.hash(administrator.caCertificates().getFirst()));
+                PinnedAuthority.hash(adminConfig.caCertificates().getFirst()));
     }
 
     /** Fetches the CA certificate from the server, and verifies the server against it. */

@@ -48,16 +48,16 @@ public final class NodeAgent {
     }
 
     /** Runs until the thread is interrupted, waiting whenever the API server or the runtime is unavailable. */
-    public void run(Kubeconfig first) throws InterruptedException {
-        Kubeconfig current = first;
+    public void run(Kubeconfig initialKubeconfig) throws InterruptedException {
+        Kubeconfig current = initialKubeconfig;
         while (true) {
             try (ControlPlane _ = start(current)) {
-                current = awaitRenewal(current);
+                current = awaitCertificateRenewal(current);
             }
         }
     }
 
-    private Kubeconfig awaitRenewal(Kubeconfig current) throws InterruptedException {
+    private Kubeconfig awaitCertificateRenewal(Kubeconfig current) throws InterruptedException {
         while (true) {
             try {
                 Kubeconfig next = identity.renewIfDue(current, Instant.now());
@@ -71,12 +71,12 @@ public final class NodeAgent {
         }
     }
 
-    private ControlPlane start(Kubeconfig access) throws InterruptedException {
+    private ControlPlane start(Kubeconfig kubeconfig) throws InterruptedException {
         Config config = new ConfigBuilder(Config.empty())
-                .withMasterUrl(access.server().toString())
-                .withCaCertData(base64(Pem.certificates(List.of(access.authority()))))
-                .withClientCertData(base64(access.user().certificatePem()))
-                .withClientKeyData(base64(access.user().keyPem()))
+                .withMasterUrl(kubeconfig.server().toString())
+                .withCaCertData(encodeBase64(Pem.certificates(List.of(kubeconfig.authority()))))
+                .withClientCertData(encodeBase64(kubeconfig.user().certificatePem()))
+                .withClientKeyData(encodeBase64(kubeconfig.user().keyPem()))
                 .withClientKeyAlgo("RSA")
                 .build();
         String lastMessage = "";
@@ -84,7 +84,7 @@ public final class NodeAgent {
             try {
                 return ControlPlane.start(
                         config,
-                        List.of(new ContainerNode(settings, List.of(access.authority()), onReady, onRelayAddress)));
+                        List.of(new ContainerNode(settings, List.of(kubeconfig.authority()), onReady, onRelayAddress)));
             } catch (RuntimeException e) {
                 if (!lastMessage.equals(e.toString()) && !Thread.currentThread().isInterrupted()) {
                     lastMessage = e.toString();
@@ -95,7 +95,7 @@ public final class NodeAgent {
         }
     }
 
-    private static String base64(String pem) {
+    private static String encodeBase64(String pem) {
         return Base64.getEncoder().encodeToString(pem.getBytes(UTF_8));
     }
 }

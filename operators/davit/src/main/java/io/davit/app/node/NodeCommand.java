@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "token|join|reset")
 public final class NodeCommand implements Runnable {
 
-    private static final String DATA_DESCRIPTION =
+    private static final String DATA_OPTION_DESCRIPTION =
             "The data directory; the node's certificate and pod files are in node/ (default: .davit).";
     private static final String DEFAULT_DATA_DIRECTORY = ".davit";
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
@@ -77,7 +77,7 @@ public final class NodeCommand implements Runnable {
             throw new CommandException("the kubeconfig has no CA certificate, which nodes need to verify the server");
         }
         if (kubeadm) {
-            String endpoint = kubeadmEndpoint(clientConfig);
+            String endpoint = resolveKubeadmEndpoint(clientConfig);
             JoinToken token =
                     JoinToken.createForKubelets(clientConfig, Instant.now().plus(valid));
             print(
@@ -116,7 +116,7 @@ public final class NodeCommand implements Runnable {
             @Option(
                             names = "--data",
                             paramLabel = "DIR",
-                            description = DATA_DESCRIPTION,
+                            description = DATA_OPTION_DESCRIPTION,
                             defaultValue = DEFAULT_DATA_DIRECTORY)
                     Path data,
             @Mixin AgentFlags flags,
@@ -130,7 +130,7 @@ public final class NodeCommand implements Runnable {
         URI url = server == null ? null : parseServerUrl(server);
         JoinToken parsed = token == null ? null : JoinToken.parse(token);
         NodeSettings settings = flags.toSettings(data, "", false);
-        try (Closeable _ = NodeSetup.lock(settings.directory(), settings.socket())) {
+        try (Closeable _ = NodeSetup.lock(settings.directory(), settings.runtimeSocket())) {
             NodeIdentity identity = new NodeIdentity(settings.directory(), settings.name());
             Kubeconfig nodeKubeconfig = url != null && parsed != null
                     ? joinCluster(identity, parsed.discoverCluster(url))
@@ -155,39 +155,39 @@ public final class NodeCommand implements Runnable {
             @Option(
                             names = "--data",
                             paramLabel = "DIR",
-                            description = DATA_DESCRIPTION,
+                            description = DATA_OPTION_DESCRIPTION,
                             defaultValue = DEFAULT_DATA_DIRECTORY)
                     Path data,
-            @Mixin RuntimeEndpoint endpoint,
+            @Mixin RuntimeEndpointOption endpoint,
             @Option(names = "--delete-volumes", description = "Also deletes the data of PersistentVolumes.")
                     boolean volumes,
             @Option(names = "--force", description = "Also removes pods whose data directory no longer exists.")
                     boolean force) {
         Logging.setVerbosity(0);
-        Path directory = AgentFlags.directory(data);
+        Path directory = AgentFlags.nodeDirectory(data);
         if (!force && !Files.isDirectory(directory)) {
             throw new CommandException("no node has run in " + data + ": specify its data directory with --data");
         }
-        int pods = NodeSetup.reset(directory, endpoint.socket(), volumes, force);
+        int pods = NodeSetup.reset(directory, endpoint.socketPath(), volumes, force);
         print(
                 spec.commandLine().getOut(),
                 "Removed %d %s and the node's network".formatted(pods, pods == 1 ? "pod" : "pods"));
     }
 
     /** Runs until it is interrupted. */
-    public interface Task {
+    public interface InterruptibleTask {
         void run() throws InterruptedException, IOException;
     }
 
     /** Starts the task in the background and returns a callback that stops it. */
-    public static Runnable startInBackground(Task task, Consumer<RuntimeException> failed) {
+    public static Runnable startInBackground(InterruptibleTask task, Consumer<RuntimeException> onFailure) {
         AtomicBoolean stopping = new AtomicBoolean();
         Thread thread = Thread.ofPlatform().name("node").start(() -> {
             try {
                 task.run();
             } catch (InterruptedException | IOException | RuntimeException e) {
                 if (!stopping.get()) {
-                    failed.accept(new CommandException("the node cannot run: " + CommandException.describe(e), e));
+                    onFailure.accept(new CommandException("the node cannot run: " + CommandException.describe(e), e));
                 }
             }
         });
@@ -206,13 +206,13 @@ public final class NodeCommand implements Runnable {
         print(out, "Node " + settings.name() + " is ready at " + settings.address());
     }
 
-    private static String kubeadmEndpoint(ClientConfig administrator) {
-        try (RawApiClient api = new RawApiClient(administrator)) {
-            if (api.get(KubeadmManifests.CONFIG_PATH).code() == 404) {
+    private static String resolveKubeadmEndpoint(ClientConfig adminConfig) {
+        try (RawApiClient api = new RawApiClient(adminConfig)) {
+            if (api.get(KubeadmManifests.KUBEADM_CONFIG_PATH).code() == 404) {
                 throw new CommandException(
                         "kubeadm cannot join this server: start it with --runtime none or containerd");
             }
-            URI server = ClusterInfo.serverUrl(NodeRbac.requireSuccess(api.get(ClusterInfo.PATH))
+            URI server = ClusterInfo.parseServerUrl(NodeRbac.requireSuccess(api.get(ClusterInfo.CONFIG_MAP_PATH))
                     .at("/data/kubeconfig")
                     .asString(""));
             Ip address = Ip.lenient(server.getHost());
@@ -228,9 +228,9 @@ public final class NodeCommand implements Runnable {
     private static Kubeconfig joinCluster(NodeIdentity identity, ClientConfig bootstrap) throws InterruptedException {
         if (identity.load(Instant.now()).isEmpty()) {
             try (RawApiClient api = new RawApiClient(bootstrap)) {
-                ClusterRanges.ofKubeadmConfig(
-                                api.get(KubeadmManifests.CONFIG_PATH).body())
-                        .ifPresent(ranges -> ranges.check(StoredRanges.NONE, HostNetwork.discover())
+                ClusterRanges.fromKubeadmConfig(
+                                api.get(KubeadmManifests.KUBEADM_CONFIG_PATH).body())
+                        .ifPresent(ranges -> ranges.checkOverlaps(StoredRanges.NONE, HostNetwork.discover())
                                 .forEach(LoggerFactory.getLogger(NodeCommand.class)::warn));
             }
         }

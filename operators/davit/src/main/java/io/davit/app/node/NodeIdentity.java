@@ -35,28 +35,28 @@ public final class NodeIdentity {
 
     private static final String CSR_PATH = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    private static final int MAX_ATTEMPTS = 1_200;
-    private static final Duration LIFETIME = Duration.ofDays(365);
-    private static final List<String> USAGES = List.of("digital signature", "key encipherment", "client auth");
+    private static final int MAX_POLL_ATTEMPTS = 1_200;
+    private static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(365);
+    private static final List<String> KEY_USAGES = List.of("digital signature", "key encipherment", "client auth");
 
-    private final Path file;
-    private final String user;
+    private final Path kubeconfigFile;
+    private final String userName;
 
     public NodeIdentity(Path directory, String node) {
-        this.file = directory.resolve("kubeconfig");
-        this.user = NodeAccounts.userName(node);
+        this.kubeconfigFile = directory.resolve("kubeconfig");
+        this.userName = NodeAccounts.userName(node);
     }
 
     /**
      * Returns the saved kubeconfig, or empty if the node has not joined under this name or its certificate has expired.
      */
     public Optional<Kubeconfig> load(Instant now) {
-        if (!Files.exists(file)) {
+        if (!Files.exists(kubeconfigFile)) {
             return Optional.empty();
         }
-        ClientConfig clientConfig = ClientConfig.read(file);
+        ClientConfig clientConfig = ClientConfig.read(kubeconfigFile);
         return Optional.ofNullable(clientConfig.credential())
-                .filter(credential -> credential.owner().equals(user)
+                .filter(credential -> credential.owner().equals(userName)
                         && credential.certificate().getNotAfter().toInstant().isAfter(now))
                 .map(credential -> new Kubeconfig(
                         clientConfig.server(), clientConfig.caCertificates().getFirst(), credential));
@@ -64,21 +64,21 @@ public final class NodeIdentity {
 
     /** Reuses the saved certificate if it belongs to the same cluster, and otherwise requests a new one. */
     public Kubeconfig join(ClientConfig bootstrap, Instant now) throws InterruptedException {
-        Optional<Credential> saved = savedCredential(bootstrap, now);
-        return saved.isPresent() ? save(bootstrap, saved.get()) : requestCertificate(bootstrap);
+        Optional<Credential> saved = findSavedCredential(bootstrap, now);
+        return saved.isPresent() ? saveKubeconfig(bootstrap, saved.get()) : requestCertificate(bootstrap);
     }
 
     /** Joins the server in this process. Its CA signs directly, because a webhook or a policy could reject a CSR. */
     public Kubeconfig joinLocally(ClientConfig cluster, Signer signer, Instant now) {
-        return save(cluster, savedCredential(cluster, now).orElseGet(() -> {
-            KeyRequest key = KeyRequest.of(user, NodeAccounts.GROUP);
-            X509Certificate issued =
-                    signer.sign(SigningRequest.fromPem(key.pem().getBytes(UTF_8)), USAGES, LIFETIME, now);
+        return saveKubeconfig(cluster, findSavedCredential(cluster, now).orElseGet(() -> {
+            KeyRequest key = KeyRequest.of(userName, NodeAccounts.NODES_GROUP);
+            X509Certificate issued = signer.sign(
+                    SigningRequest.fromPem(key.pem().getBytes(UTF_8)), KEY_USAGES, CERTIFICATE_LIFETIME, now);
             return key.with(Pem.certificates(List.of(issued)).getBytes(UTF_8));
         }));
     }
 
-    private Optional<Credential> savedCredential(ClientConfig cluster, Instant now) {
+    private Optional<Credential> findSavedCredential(ClientConfig cluster, Instant now) {
         return load(now)
                 .filter(kubeconfig -> cluster.caCertificates().contains(kubeconfig.authority()))
                 .map(Kubeconfig::user);
@@ -99,23 +99,24 @@ public final class NodeIdentity {
     }
 
     private Kubeconfig requestCertificate(ClientConfig clientConfig) throws InterruptedException {
-        KeyRequest key = KeyRequest.of(user, NodeAccounts.GROUP);
+        KeyRequest key = KeyRequest.of(userName, NodeAccounts.NODES_GROUP);
         String name = "node-csr-" + UUID.randomUUID();
-        ObjectNode request = NodeRbac.object("certificates.k8s.io/v1", "CertificateSigningRequest", name);
+        ObjectNode request = NodeRbac.newObject("certificates.k8s.io/v1", "CertificateSigningRequest", name);
         ArrayNode usages = request.putObject("spec")
                 .put("signerName", "kubernetes.io/kube-apiserver-client-kubelet")
                 .put("request", Base64.getEncoder().encodeToString(key.pem().getBytes(UTF_8)))
                 .putArray("usages");
-        USAGES.forEach(usages::add);
+        KEY_USAGES.forEach(usages::add);
         try (RawApiClient api = new RawApiClient(clientConfig)) {
             NodeRbac.requireSuccess(api.create(CSR_PATH, request));
-            for (int i = 0; i < MAX_ATTEMPTS; i++) {
+            for (int i = 0; i < MAX_POLL_ATTEMPTS; i++) {
                 String issued = NodeRbac.requireSuccess(api.get(CSR_PATH + "/" + name))
                         .path("status")
                         .path("certificate")
                         .asString("");
                 if (!issued.isEmpty()) {
-                    return save(clientConfig, key.with(Base64.getDecoder().decode(issued)));
+                    return saveKubeconfig(
+                            clientConfig, key.with(Base64.getDecoder().decode(issued)));
                 }
                 Thread.sleep(POLL_INTERVAL);
             }
@@ -123,10 +124,10 @@ public final class NodeIdentity {
         throw new NodeException("no certificate was issued within two minutes: see kubectl describe csr " + name);
     }
 
-    private Kubeconfig save(ClientConfig cluster, Credential credential) {
+    private Kubeconfig saveKubeconfig(ClientConfig cluster, Credential credential) {
         Kubeconfig kubeconfig =
                 new Kubeconfig(cluster.server(), cluster.caCertificates().getFirst(), credential);
-        kubeconfig.writeTo(file);
+        kubeconfig.writeTo(kubeconfigFile);
         return kubeconfig;
     }
 }

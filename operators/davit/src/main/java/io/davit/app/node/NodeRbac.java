@@ -16,7 +16,7 @@ public final class NodeRbac {
     /** The group that join tokens authenticate as. */
     static final String BOOTSTRAP_GROUP = "system:bootstrappers:davit:node";
 
-    private static final String RBAC = "rbac.authorization.k8s.io";
+    private static final String RBAC_API_GROUP = "rbac.authorization.k8s.io";
     private static final String NETWORK_ROLE = "davit:node-network";
     private static final String CSR_ROLE_PREFIX = "system:certificates.k8s.io:certificatesigningrequests:";
 
@@ -24,26 +24,26 @@ public final class NodeRbac {
 
     /** Allows nodes to read what kube-proxy, CoreDNS and a network plugin read, and to renew their certificates. */
     public static void grantToNodes(Consumer<ObjectNode> apply) {
-        ObjectNode role = object(RBAC + "/v1", "ClusterRole", NETWORK_ROLE);
+        ObjectNode role = newObject(RBAC_API_GROUP + "/v1", "ClusterRole", NETWORK_ROLE);
         ArrayNode rules = role.putArray("rules");
         addWatchRule(rules, "", "namespaces", "nodes", "persistentvolumes", "pods", "services");
         addWatchRule(rules, "discovery.k8s.io", "endpointslices");
         addWatchRule(rules, "networking.k8s.io", "networkpolicies");
         apply.accept(role);
-        bindRoleToGroup(apply, NETWORK_ROLE, NETWORK_ROLE, NodeAccounts.GROUP);
+        bindRoleToGroup(apply, NETWORK_ROLE, NETWORK_ROLE, NodeAccounts.NODES_GROUP);
         bindRoleToGroup(
-                apply, "davit:node-certificate-renewal", CSR_ROLE_PREFIX + "selfnodeclient", NodeAccounts.GROUP);
+                apply, "davit:node-certificate-renewal", CSR_ROLE_PREFIX + "selfnodeclient", NodeAccounts.NODES_GROUP);
     }
 
     /** Grants what {@code davit node join} needs: the nodes' permissions, and node certificates for join tokens. */
     static void grantToAgents(RawApiClient api) {
-        Consumer<ObjectNode> apply = object -> requireSuccess(api.apply(BundledManifests.path(object), object));
+        Consumer<ObjectNode> apply = object -> requireSuccess(api.apply(BundledManifests.apiPath(object), object));
         grantToNodes(apply);
         bindRoleToGroup(apply, "davit:node-bootstrap", "system:node-bootstrapper", BOOTSTRAP_GROUP);
         bindRoleToGroup(apply, "davit:node-bootstrap-approval", CSR_ROLE_PREFIX + "nodeclient", BOOTSTRAP_GROUP);
     }
 
-    static ObjectNode object(String version, String kind, String name) {
+    static ObjectNode newObject(String version, String kind, String name) {
         ObjectNode object = Json.object().put("apiVersion", version).put("kind", kind);
         object.putObject("metadata").put("name", name);
         return object;
@@ -67,14 +67,14 @@ public final class NodeRbac {
     }
 
     private static void bindRoleToGroup(Consumer<ObjectNode> apply, String name, String role, String group) {
-        ObjectNode binding = object(RBAC + "/v1", "ClusterRoleBinding", name);
+        ObjectNode binding = newObject(RBAC_API_GROUP + "/v1", "ClusterRoleBinding", name);
         binding.putObject("roleRef")
-                .put("apiGroup", RBAC)
+                .put("apiGroup", RBAC_API_GROUP)
                 .put("kind", "ClusterRole")
                 .put("name", role);
         binding.putArray("subjects")
                 .addObject()
-                .put("apiGroup", RBAC)
+                .put("apiGroup", RBAC_API_GROUP)
                 .put("kind", "Group")
                 .put("name", group);
         apply.accept(binding);

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 record AuditedRequest(String user, Action action, Outcome outcome, boolean complete, String time) {
 
     /** The audit event fields that are needed. */
-    static final Set<String> FIELDS = Set.of(
+    static final Set<String> AUDIT_EVENT_FIELDS = Set.of(
             "verb",
             "requestURI",
             "stageTimestamp",
@@ -28,32 +28,32 @@ record AuditedRequest(String user, Action action, Outcome outcome, boolean compl
 
     static AuditedRequest of(ObjectNode event) {
         return new AuditedRequest(
-                text(event.path(event.has("impersonatedUser") ? "impersonatedUser" : "user"), "username"),
-                action(event),
-                outcome(event),
-                !text(event, "stage").equals("ResponseStarted"),
-                text(event, "stageTimestamp"));
+                stringField(event.path(event.has("impersonatedUser") ? "impersonatedUser" : "user"), "username"),
+                parseAction(event),
+                parseOutcome(event),
+                !stringField(event, "stage").equals("ResponseStarted"),
+                stringField(event, "stageTimestamp"));
     }
 
-    private static Action action(ObjectNode event) {
-        String verb = text(event, "verb");
+    private static Action parseAction(ObjectNode event) {
+        String verb = stringField(event, "verb");
         JsonNode object = event.get("objectRef");
         if (object == null) {
-            return new Action.OnPath(verb, text(event, "requestURI").split("\\?", 2)[0]);
+            return new Action.OnPath(verb, stringField(event, "requestURI").split("\\?", 2)[0]);
         }
-        String subresource = text(object, "subresource");
+        String subresource = stringField(object, "subresource");
         // resourceNames cannot restrict create requests: the name is unknown at authorization time.
         boolean isNameless = verb.equals("create") && subresource.isEmpty();
         return new Action.OnResource(
                 verb,
-                text(object, "apiGroup"),
-                text(object, "resource"),
+                stringField(object, "apiGroup"),
+                stringField(object, "resource"),
                 subresource,
-                text(object, "namespace"),
-                isNameless ? "" : text(object, "name"));
+                stringField(object, "namespace"),
+                isNameless ? "" : stringField(object, "name"));
     }
 
-    private static Outcome outcome(ObjectNode event) {
+    private static Outcome parseOutcome(ObjectNode event) {
         return switch (event.at("/responseStatus/code").asInt(0)) {
             case HttpURLConnection.HTTP_FORBIDDEN ->
                 event.path("annotations")
@@ -67,8 +67,8 @@ record AuditedRequest(String user, Action action, Outcome outcome, boolean compl
         };
     }
 
-    private static String text(JsonNode from, String field) {
-        return from.path(field).asString("");
+    private static String stringField(JsonNode node, String field) {
+        return node.path(field).asString("");
     }
 
     /** The outcome of a request with respect to authorization. */

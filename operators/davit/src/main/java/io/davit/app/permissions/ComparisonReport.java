@@ -12,29 +12,32 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Renders a comparison as text or JSON. */
-record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long malformedLines) {
+record ComparisonReport(ServiceAccount account, PermissionDiff permissionDiff, long malformedLineCount) {
 
     /** Renders the report as text. Rules use RBAC syntax so that they can be pasted into a role. */
     String toText() {
         List<String> lines = new ArrayList<>();
         lines.add("%s made %,d requests from %s to %s"
                 .formatted(
-                        account, comparison.requestCount(), comparison.firstTimestamp(), comparison.lastTimestamp()));
-        if (malformedLines > 0) {
-            lines.add("Skipped %,d log lines that are not valid JSON".formatted(malformedLines));
+                        account,
+                        permissionDiff.requestCount(),
+                        permissionDiff.firstTimestamp(),
+                        permissionDiff.lastTimestamp()));
+        if (malformedLineCount > 0) {
+            lines.add("Skipped %,d log lines that are not valid JSON".formatted(malformedLineCount));
         }
         lines.add("");
-        if (comparison.missing().isEmpty()) {
+        if (permissionDiff.missingPermissions().isEmpty()) {
             lines.add("No permissions are missing.");
         } else {
             lines.add("Missing permissions: add these rules to allow the logged requests");
-            comparison
-                    .missing()
+            permissionDiff
+                    .missingPermissions()
                     .forEach((rule, missing) ->
                             lines.add("- " + toFlowYaml(rule) + "  # " + formatOccurrences(missing)));
         }
         lines.add("");
-        List<UnusedRight> unused = comparison.unusedPermissions();
+        List<UnusedRight> unused = permissionDiff.unusedPermissions();
         if (unused.isEmpty()) {
             lines.add("All permissions were used.");
         } else {
@@ -72,8 +75,8 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
                 : "{nonResourceURLs: %s, verbs: %s}".formatted(formatList(rule.paths()), formatList(rule.verbs()));
     }
 
-    private static String formatList(List<String> texts) {
-        return texts.stream()
+    private static String formatList(List<String> values) {
+        return values.stream()
                 .map(text -> text.matches("[a-z][-a-z0-9./]*") ? text : "'" + text.replace("'", "''") + "'")
                 .collect(Collectors.joining(", ", "[", "]"));
     }
@@ -81,12 +84,13 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
     ObjectNode toJson() {
         ObjectNode report = Json.object()
                 .put("account", account.toString())
-                .put("requests", comparison.requestCount())
-                .put("from", comparison.firstTimestamp())
-                .put("to", comparison.lastTimestamp())
-                .put("damagedLines", malformedLines);
+                .put("requests", permissionDiff.requestCount())
+                .put("from", permissionDiff.firstTimestamp())
+                .put("to", permissionDiff.lastTimestamp())
+                .put("damagedLines", malformedLineCount);
         ArrayNode missing = report.putArray("missing");
-        for (Map.Entry<Rule, MissingPermission> each : comparison.missing().entrySet()) {
+        for (Map.Entry<Rule, MissingPermission> each :
+                permissionDiff.missingPermissions().entrySet()) {
             ObjectNode entry = ruleToJson(each.getKey());
             entry.put("requests", each.getValue().requestCount())
                     .put("refused", each.getValue().rejectedCount());
@@ -94,7 +98,7 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
             missing.add(entry);
         }
         ArrayNode unused = report.putArray("unused");
-        for (UnusedRight each : comparison.unusedPermissions()) {
+        for (UnusedRight each : permissionDiff.unusedPermissions()) {
             boolean isPath = each.held().rule().resources().isEmpty();
             List<String> key = List.of(each.resource());
             unused.add(ruleToJson(new Rule(
@@ -118,9 +122,9 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
         return node;
     }
 
-    private static void putIfNotEmpty(ObjectNode node, String name, List<String> texts) {
-        if (!texts.isEmpty()) {
-            texts.forEach(node.putArray(name)::add);
+    private static void putIfNotEmpty(ObjectNode node, String name, List<String> values) {
+        if (!values.isEmpty()) {
+            values.forEach(node.putArray(name)::add);
         }
     }
 }

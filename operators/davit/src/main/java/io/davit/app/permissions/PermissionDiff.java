@@ -30,15 +30,15 @@ final class PermissionDiff {
     private static final Set<String> UPSERT_VERBS = Set.of("patch", "update");
 
     private final String user;
-    private final RightsInUse permissions;
-    private final Map<Rule, MissingPermission> missing = new LinkedHashMap<>();
+    private final RightsInUse usageTracker;
+    private final Map<Rule, MissingPermission> missingByRule = new LinkedHashMap<>();
     private long requestCount;
     private String firstTimestamp = "";
     private String lastTimestamp = "";
 
-    PermissionDiff(String user, Collection<HeldRule> permissions) {
+    PermissionDiff(String user, Collection<HeldRule> usageTracker) {
         this.user = user;
-        this.permissions = new RightsInUse(permissions);
+        this.usageTracker = new RightsInUse(usageTracker);
     }
 
     /** Counts the requests for one missing permission. */
@@ -92,19 +92,21 @@ final class PermissionDiff {
             recordRequest(creation, false, true);
         } else if (isUpsert
                 && request.outcome() == Outcome.REJECTED_AFTER_AUTHORIZATION
-                && !permissions.use(creation)) {
+                && !usageTracker.use(creation)) {
             recordRequest(creation, true, true);
         }
     }
 
     private void recordRequest(Action action, boolean isRejected, boolean incrementCount) {
-        if (permissions.use(action) || EverybodysRights.allow(action)) {
+        if (usageTracker.use(action) || EverybodysRights.allow(action)) {
             return;
         }
         Rule exact = Rule.allowing(action);
         Rule desired = new Rule(exact.verbs(), exact.groups(), exact.resources(), List.of(), exact.paths());
-        if (missing.containsKey(desired) || missing.size() < MAX_MISSING_PERMISSIONS) {
-            missing.computeIfAbsent(desired, any -> new MissingPermission()).add(action, isRejected, incrementCount);
+        if (missingByRule.containsKey(desired) || missingByRule.size() < MAX_MISSING_PERMISSIONS) {
+            missingByRule
+                    .computeIfAbsent(desired, any -> new MissingPermission())
+                    .add(action, isRejected, incrementCount);
         }
     }
 
@@ -123,8 +125,8 @@ final class PermissionDiff {
     }
 
     /** Returns the permissions that requests needed but no rule grants, one entry per verb and resource. */
-    Map<Rule, MissingPermission> missing() {
-        return missing;
+    Map<Rule, MissingPermission> missingPermissions() {
+        return missingByRule;
     }
 
     /**
@@ -132,7 +134,7 @@ final class PermissionDiff {
      * not reported.
      */
     List<UnusedRight> unusedPermissions() {
-        return permissions.unused().stream()
+        return usageTracker.unused().stream()
                 .filter(each -> !each.held().source().isEmpty())
                 .map(PermissionDiff::withoutUnauditedVerbs)
                 .filter(each -> !each.verbs().isEmpty())
@@ -140,11 +142,11 @@ final class PermissionDiff {
     }
 
     /** Removes the verbs whose use an audit log cannot show. */
-    private static UnusedRight withoutUnauditedVerbs(UnusedRight right) {
-        List<String> seen = right.verbs().stream()
+    private static UnusedRight withoutUnauditedVerbs(UnusedRight unused) {
+        List<String> auditedVerbs = unused.verbs().stream()
                 .filter(verb ->
-                        !UNAUDITED_VERBS.contains(verb) && !right.resource().endsWith("/finalizers"))
+                        !UNAUDITED_VERBS.contains(verb) && !unused.resource().endsWith("/finalizers"))
                 .toList();
-        return new UnusedRight(right.held(), right.group(), right.resource(), seen);
+        return new UnusedRight(unused.held(), unused.group(), unused.resource(), auditedVerbs);
     }
 }

@@ -24,5 +24,5 @@ public sealed class PermissionsCommand implements Runnable {
 
     /** The deprecated name. Unlike a picocli alias, a hidden command stays out of the help. */
     @Command(name = "rights", hidden = true, description = "Deprecated: use davit permissions.")
-    public static final class FormerName extends PermissionsCommand {}
+    public static final class DeprecatedAlias extends PermissionsCommand {}
 }

@@ -1,7 +1,7 @@
 package io.davit.app.policy;
 
 import io.davit.admission.manifest.Documents;
-import io.davit.admission.manifest.ManifestTree;
+import io.davit.admission.manifest.ManifestTreeReader;
 import io.davit.app.cli.CommandException;
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -28,11 +28,12 @@ final class InputFiles {
             paramLabel = "GLOB",
             description =
                     "Omits the files and directories whose path ends with the pattern, such as .github or 'values*.yaml'.")
-    private List<String> excluded = List.of();
+    private List<String> excludePatterns = List.of();
 
     Documents read() throws IOException {
-        List<PathMatcher> matchers = excluded.stream().map(InputFiles::matcher).toList();
-        Documents documents = ManifestTree.read(
+        List<PathMatcher> matchers =
+                excludePatterns.stream().map(InputFiles::globMatcher).toList();
+        Documents documents = ManifestTreeReader.read(
                 paths.stream()
                         .filter(each -> !each.equals(STANDARD_INPUT))
                         .map(Path::of)
@@ -44,7 +45,7 @@ final class InputFiles {
         return documents;
     }
 
-    private static PathMatcher matcher(String glob) {
+    private static PathMatcher globMatcher(String glob) {
         try {
             return FileSystems.getDefault().getPathMatcher("glob:{,**/}" + glob.replaceAll("^\\./|/$", ""));
         } catch (PatternSyntaxException e) {

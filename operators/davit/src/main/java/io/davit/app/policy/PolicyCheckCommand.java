@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
 final class PolicyCheckCommand implements Callable<Integer> {
 
     @Mixin
-    private InputFiles input = new InputFiles();
+    private InputFiles inputFiles = new InputFiles();
 
     @Mixin
     private PolicySelection.PolicyOption policyOption = new PolicySelection.PolicyOption();
@@ -57,10 +57,10 @@ final class PolicyCheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Logging.setVerbosity(0);
-        Documents documents = input.read();
+        Documents documents = inputFiles.read();
         List<Manifest> manifests = documents.manifests();
         if (manifests.isEmpty() && documents.skipped().stream().noneMatch(SkippedDocument::invalid)) {
-            throw new CommandException(input + " contains no manifests"
+            throw new CommandException(inputFiles + " contains no manifests"
                     + documents.skipped().stream()
                             .findFirst()
                             .map(each -> ": " + each.file() + " " + each.reason())
@@ -75,7 +75,7 @@ final class PolicyCheckCommand implements Callable<Integer> {
                 checked.replaceAll(CheckedManifest::asStrict);
             }
             PrintWriter out = spec.commandLine().getOut();
-            String report = format.write(checked);
+            String report = format.render(checked);
             out.print(
                     format == ReportFormat.TEXT
                             ? PolicyCommand.joinAndEscape(report.lines().toList())
@@ -88,20 +88,20 @@ final class PolicyCheckCommand implements Callable<Integer> {
     /** Returns the policies to evaluate. A built-in policy that is among the manifests keeps its own binding. */
     private List<Manifest> policiesFor(List<Manifest> checked) {
         for (String policy : policyOption.policies) {
-            Optional<String> missing = selection.missingParameter(policy);
-            if (missing.isPresent() && !contains(checked, "ConfigMap", policy)) {
+            Optional<String> missing = selection.findMissingParameter(policy);
+            if (missing.isPresent() && !containsManifest(checked, "ConfigMap", policy)) {
                 throw new CommandException(policy + " requires parameters: add the ConfigMap " + policy
                         + " in namespace default to the manifests, or pass --param " + missing.get() + "=…");
             }
         }
         return selection.loadManifests(
                 policyOption.policies.stream()
-                        .filter(each -> !contains(checked, PolicyObjects.VALIDATING_KIND, each))
+                        .filter(each -> !containsManifest(checked, PolicyObjects.VALIDATING_KIND, each))
                         .toList(),
                 Action.Deny);
     }
 
-    private static boolean contains(List<Manifest> manifests, String kind, String name) {
+    private static boolean containsManifest(List<Manifest> manifests, String kind, String name) {
         return manifests.stream()
                 .anyMatch(each -> each.kind().kind().equals(kind)
                         && Meta.of(each.object()).name().equals(name));

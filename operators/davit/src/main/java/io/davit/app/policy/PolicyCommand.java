@@ -1,6 +1,6 @@
 package io.davit.app.policy;
 
-import io.davit.admin.history.ChangeLines;
+import io.davit.admin.history.FieldChangeFormatter;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -36,7 +36,7 @@ public final class PolicyCommand implements Runnable {
 
     /** Joins lines and escapes them for a terminal, because messages can contain user-supplied object content. */
     public static String joinAndEscape(List<String> lines) {
-        ChangeLines terminal = new ChangeLines(System.out.charset());
+        FieldChangeFormatter terminal = new FieldChangeFormatter(System.out.charset());
         return lines.stream().map(terminal::escapeUnprintable).collect(Collectors.joining("\n", "", "\n"));
     }
 }

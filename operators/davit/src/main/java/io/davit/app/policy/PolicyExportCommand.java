@@ -32,7 +32,7 @@ final class PolicyExportCommand implements Runnable {
             paramLabel = "POLICY",
             description =
                     "Built-in policies, or files or directories of policies and exceptions (default: those marked in davit policy list).")
-    private List<String> names = BuiltInPolicies.DEFAULT_POLICIES;
+    private List<String> policyNames = BuiltInPolicies.DEFAULT_POLICIES;
 
     @Option(
             names = "--action",
@@ -49,13 +49,13 @@ final class PolicyExportCommand implements Runnable {
     @Override
     public void run() {
         Logging.setVerbosity(0);
-        List<Manifest> manifests = selection.loadManifests(names, action);
+        List<Manifest> manifests = selection.loadManifests(policyNames, action);
         PolicyFiles.validate(manifests, BuiltInPolicies.JAVA_POLICIES);
         List<ObjectNode> objects = PolicyExport.export(manifests, BuiltInPolicies.JAVA_POLICIES, Clock.systemUTC());
         // Only a warning: the parameter may already exist in the cluster.
         PrintWriter err = spec.commandLine().getErr();
-        names.forEach(policy -> selection
-                .missingParameter(policy)
+        policyNames.forEach(policy -> selection
+                .findMissingParameter(policy)
                 .ifPresent(
                         name -> err.println(policy + " has no effect without its parameter: --param " + name + "=…")));
         err.flush();

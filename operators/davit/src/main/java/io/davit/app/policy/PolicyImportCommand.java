@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 final class PolicyImportCommand implements Callable<Integer> {
 
     @Mixin
-    private InputFiles input = new InputFiles();
+    private InputFiles inputFiles = new InputFiles();
 
     @Option(
             names = "--native",
@@ -45,7 +45,7 @@ final class PolicyImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Logging.setVerbosity(0);
-        Documents documents = input.read();
+        Documents documents = inputFiles.read();
         List<Outcome> outcomes = new ArrayList<>(
                 PolicyImport.convertAll(documents.manifests(), nativeKinds ? Format.NATIVE : Format.RESOURCES));
         List<String> lines = new ArrayList<>();
@@ -58,7 +58,7 @@ final class PolicyImportCommand implements Callable<Integer> {
             }
         }
         if (outcomes.isEmpty()) {
-            throw new CommandException(input + " contains no policies of Kyverno or Gatekeeper");
+            throw new CommandException(inputFiles + " contains no policies of Kyverno or Gatekeeper");
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(outcomes.stream()

@@ -2,7 +2,7 @@ package io.davit.app.policy;
 
 import io.davit.admission.replay.AuditLogReplay;
 import io.davit.admission.replay.DenialSummary;
-import io.davit.app.auditlog.AuditLog;
+import io.davit.app.auditlog.AuditLogReader;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DurationFlag;
 import io.davit.app.cli.Logging;
@@ -36,7 +36,7 @@ final class PolicyReplayCommand implements Callable<Integer> {
             arity = "1..*",
             paramLabel = "LOG",
             description = "API server audit logs, oldest first, optionally compressed; - for standard input.")
-    private List<Path> logs = List.of();
+    private List<Path> auditLogs = List.of();
 
     @Mixin
     private PolicySelection.PolicyOption policyOption = new PolicySelection.PolicyOption();
@@ -71,8 +71,8 @@ final class PolicyReplayCommand implements Callable<Integer> {
                 ? Instant.MIN
                 : Instant.now().minus(DurationFlag.parseWithDays(spec, "--since", since, Duration.ZERO));
         AuditLogReplay replay = new AuditLogReplay(selection.compile(policyOption.policies), first);
-        AuditLog log = new AuditLog(AuditLogReplay.FIELDS, replay::replayEvent);
-        logs.forEach(log::read);
+        AuditLogReader log = new AuditLogReader(AuditLogReplay.AUDIT_EVENT_FIELDS, replay::replayEvent);
+        auditLogs.forEach(log::read);
         DenialSummary denialSummary = replay.summary();
         if (log.eventCount() == 0) {
             throw new CommandException("there are no audit events in the log");
@@ -81,9 +81,9 @@ final class PolicyReplayCommand implements Callable<Integer> {
             throw new CommandException(
                     "the log does not contain the written objects: the audit policy must log these writes at level RequestResponse");
         }
-        List<String> lines = new ArrayList<>(denialSummary.lines());
-        if (log.malformedLines() > 0) {
-            lines.add("Lines that are not valid JSON: " + log.malformedLines());
+        List<String> lines = new ArrayList<>(denialSummary.toLines());
+        if (log.malformedLineCount() > 0) {
+            lines.add("Lines that are not valid JSON: " + log.malformedLineCount());
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(
@@ -91,7 +91,7 @@ final class PolicyReplayCommand implements Callable<Integer> {
                         ? PolicyCommand.joinAndEscape(lines)
                         : denialSummary
                                         .toJson()
-                                        .put("damagedLines", log.malformedLines())
+                                        .put("damagedLines", log.malformedLineCount())
                                         .toPrettyString() + "\n");
         out.flush();
         return denialSummary.hasDenials() ? ExitCode.SOFTWARE : ExitCode.OK;

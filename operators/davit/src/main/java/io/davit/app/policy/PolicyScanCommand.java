@@ -62,7 +62,7 @@ public final class PolicyScanCommand implements Callable<Integer> {
         PolicySet policies = selection.compile(policyOption.policies);
         ScanReports reports = new ScanReports(ScanReports.Limits.NONE, Instant.now());
         try (RawApiClient api = new RawApiClient(kubeconfig.clientConfig())) {
-            ClusterScan.run(policies, (path, accept) -> body(api.get(path, accept)), reports);
+            ClusterScan.run(policies, (path, accept) -> requireOkBody(api.get(path, accept)), reports);
         } catch (ClusterReader.RequestFailedException e) {
             throw new CommandException("cannot scan: " + e.getMessage(), e);
         }
@@ -86,7 +86,7 @@ public final class PolicyScanCommand implements Callable<Integer> {
         return !reports.skippedResources().isEmpty() ? ExitCode.USAGE : rejected > 0 ? ExitCode.SOFTWARE : ExitCode.OK;
     }
 
-    public static ObjectNode body(RawApiClient.ApiResponse response) {
+    public static ObjectNode requireOkBody(RawApiClient.ApiResponse response) {
         if (!response.isOk()) {
             throw new ClusterReader.RequestFailedException(response.code(), response.message());
         }

@@ -1,7 +1,7 @@
 package io.davit.app.policy;
 
 import io.davit.admission.library.BuiltInPolicies;
-import io.davit.admission.library.TestedPolicy;
+import io.davit.admission.library.PolicyTestSuite;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyException;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 /** Selects the policies and parameters for a command. */
 public final class PolicySelection {
 
-    private static final String NONE = "none";
+    private static final String NO_POLICIES_KEYWORD = "none";
 
     @Option(
             names = "--param",
@@ -51,23 +51,23 @@ public final class PolicySelection {
      * @param action the validation action for policies without a binding
      */
     List<Manifest> loadManifests(List<String> paths, Action action) {
-        Map<String, Action> ready = new LinkedHashMap<>();
+        Map<String, Action> builtIn = new LinkedHashMap<>();
         List<Manifest> custom = new ArrayList<>();
         for (String each : paths) {
             if (!BuiltInPolicies.names().contains(each) && Files.exists(Path.of(each))) {
-                custom.addAll(read(each, action));
-            } else if (!each.equals(NONE)) {
-                ready.put(each, action);
+                custom.addAll(readPolicyManifests(each, action));
+            } else if (!each.equals(NO_POLICIES_KEYWORD)) {
+                builtIn.put(each, action);
             }
         }
         return PolicyObjects.withMissingBindings(
-                Stream.concat(BuiltInPolicies.manifestsFor(ready, parameters).stream(), custom.stream())
+                Stream.concat(BuiltInPolicies.manifestsFor(builtIn, parameters).stream(), custom.stream())
                         .toList(),
                 action);
     }
 
-    private static List<Manifest> read(String path, Action action) {
-        List<Manifest> manifests = PolicyResources.expand(TestedPolicy.readWithoutExamples(Path.of(path)), action);
+    private static List<Manifest> readPolicyManifests(String path, Action action) {
+        List<Manifest> manifests = PolicyResources.expand(PolicyTestSuite.readWithoutExamples(Path.of(path)), action);
         if (manifests.stream()
                 .map(Manifest::kind)
                 .noneMatch(kind -> PolicyObjects.isPolicyOrBinding(kind) || kind.equals(PolicyException.KIND))) {
@@ -78,7 +78,7 @@ public final class PolicySelection {
     }
 
     /** Returns the name of a required parameter of a built-in policy that has no value. */
-    Optional<String> missingParameter(String policy) {
+    Optional<String> findMissingParameter(String policy) {
         return BuiltInPolicies.names().contains(policy)
                 ? BuiltInPolicies.parameterName(policy).filter(name -> !parameters.containsKey(name))
                 : Optional.empty();
@@ -86,7 +86,7 @@ public final class PolicySelection {
 
     /** Validates and compiles the policies. */
     public PolicySet compile(List<String> paths) {
-        paths.forEach(policy -> missingParameter(policy).ifPresent(name -> {
+        paths.forEach(policy -> findMissingParameter(policy).ifPresent(name -> {
             throw new CommandException(policy + " requires a parameter: --param " + name + "=…");
         }));
         PolicySet policies = new PolicySet(

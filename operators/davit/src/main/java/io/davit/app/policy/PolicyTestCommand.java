@@ -4,7 +4,7 @@ import io.davit.admission.check.CheckedManifest;
 import io.davit.admission.check.Finding;
 import io.davit.admission.check.ManifestCheck;
 import io.davit.admission.check.MutationCheck;
-import io.davit.admission.library.TestedPolicy;
+import io.davit.admission.library.PolicyTestSuite;
 import io.davit.admission.manifest.Manifest;
 import io.davit.app.cli.Logging;
 import java.io.PrintWriter;
@@ -36,13 +36,13 @@ final class PolicyTestCommand implements Callable<Integer> {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         int failures = 0;
-        for (TestedPolicy policy : TestedPolicy.findAll(directory)) {
+        for (PolicyTestSuite policy : PolicyTestSuite.findAll(directory)) {
             out.println(policy.name());
             // one API server per directory, so that mutating policies do not affect other directories
             try (ManifestCheck check = new ManifestCheck()) {
                 for (CheckedManifest good : check.check(policy.manifests(), policy.goodExamples())) {
                     if (good.isInputObject()) {
-                        failures += report(out, good, good.findings().isEmpty(), "passes", "should pass");
+                        failures += printResult(out, good, good.findings().isEmpty(), "passes", "should pass");
                     } else {
                         good.findings()
                                 .forEach(each -> out.println(
@@ -54,13 +54,13 @@ final class PolicyTestCommand implements Callable<Integer> {
                             .anyMatch(finding ->
                                     finding.rejected() && !finding.policy().isEmpty());
                     if (bad.isInputObject()) {
-                        failures += report(out, bad, evaluated, "is denied", "should be denied by a policy");
+                        failures += printResult(out, bad, evaluated, "is denied", "should be denied by a policy");
                     }
                 }
             }
             for (CheckedManifest each :
                     MutationCheck.compare(policy.manifests(), policy.goodExamples(), policy.expectedObjects())) {
-                failures += report(out, each, each.findings().isEmpty(), "is the result", "should be the result");
+                failures += printResult(out, each, each.findings().isEmpty(), "is the result", "should be the result");
             }
         }
         out.println(failures == 0 ? "all as expected" : failures + " not as expected");
@@ -68,7 +68,7 @@ final class PolicyTestCommand implements Callable<Integer> {
         return failures == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
-    private static int report(
+    private static int printResult(
             PrintWriter out, CheckedManifest example, boolean passed, String actual, String expected) {
         Manifest manifest = example.manifest();
         List<String> reason = example.findings().stream().map(Finding::message).toList();

@@ -21,19 +21,19 @@ final class BuildWrappers {
     private BuildWrappers() {}
 
     static void writeMavenWrapper(Path project) throws IOException {
-        String[] shebangAndBody = read("mvnw").split("\n", 2);
+        String[] shebangAndBody = readWrapperFile("mvnw").split("\n", 2);
         writeScript(project.resolve("mvnw"), shebangAndBody[0] + "\n" + FIND_JDK_SCRIPT + shebangAndBody[1]);
         writeBatchFile(project, "mvnw.cmd");
     }
 
     static void writeGradleWrapper(Path project) throws IOException {
-        writeScript(project.resolve("gradlew"), read("gradlew"));
+        writeScript(project.resolve("gradlew"), readWrapperFile("gradlew"));
         writeBatchFile(project, "gradlew.bat");
         Path directory = Files.createDirectories(project.resolve("gradle/wrapper"));
         Files.write(
                 directory.resolve("gradle-wrapper.jar"),
-                resource("gradle-wrapper.jar").getContentAsByteArray());
-        Files.writeString(directory.resolve("gradle-wrapper.properties"), read("gradle-wrapper.properties"));
+                wrapperResource("gradle-wrapper.jar").getContentAsByteArray());
+        Files.writeString(directory.resolve("gradle-wrapper.properties"), readWrapperFile("gradle-wrapper.properties"));
     }
 
     private static void writeScript(Path file, String text) throws IOException {
@@ -44,14 +44,14 @@ final class BuildWrappers {
     }
 
     private static void writeBatchFile(Path project, String name) throws IOException {
-        Files.writeString(project.resolve(name), read(name).replace("\n", "\r\n"));
+        Files.writeString(project.resolve(name), readWrapperFile(name).replace("\n", "\r\n"));
     }
 
-    private static String read(String name) throws IOException {
-        return resource(name).getContentAsString(UTF_8).replace("\r\n", "\n");
+    private static String readWrapperFile(String name) throws IOException {
+        return wrapperResource(name).getContentAsString(UTF_8).replace("\r\n", "\n");
     }
 
-    private static ClassPathResource resource(String name) {
+    private static ClassPathResource wrapperResource(String name) {
         return new ClassPathResource("/wrappers/" + name, BuildWrappers.class);
     }
 }

@@ -35,14 +35,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class BundledLibraries {
 
-    private static final String SNAPSHOT = "-SNAPSHOT";
-    private static final Pattern DEPENDENCY = Pattern.compile(
+    private static final String SNAPSHOT_SUFFIX = "-SNAPSHOT";
+    private static final Pattern DEPENDENCY_PATTERN = Pattern.compile(
             "(?s)<dependency>\\s*<groupId>io\\.davit</groupId>\\s*<artifactId>(.+?)</artifactId>(.*?)</dependency>");
-    private static final DateTimeFormatter TIMESTAMP =
+    private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd.HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /** What an operator project may depend on directly. */
-    private static final List<String> LIBRARIES = List.of(
+    private static final List<String> ROOT_ARTIFACT_IDS = List.of(
             "davit-operator-spring-boot-starter",
             "davit-webhook",
             "davit-crds",
@@ -54,11 +54,11 @@ final class BundledLibraries {
 
     private final String version;
     private final String timestamp;
-    private final Set<String> written = new HashSet<>();
+    private final Set<String> writtenArtifactIds = new HashSet<>();
 
     private BundledLibraries(String version, Instant now) {
         this.version = version;
-        this.timestamp = TIMESTAMP.format(now);
+        this.timestamp = TIMESTAMP_FORMAT.format(now);
     }
 
     /**
@@ -68,29 +68,29 @@ final class BundledLibraries {
      */
     static Optional<BundledLibraries> find(Instant now) {
         return Optional.ofNullable(BundledLibraries.class.getPackage().getImplementationVersion())
-                .filter(version -> version.endsWith(SNAPSHOT))
+                .filter(version -> version.endsWith(SNAPSHOT_SUFFIX))
                 .map(version -> new BundledLibraries(version, now));
     }
 
     void writeTo(Path repository) throws IOException {
-        write(repository, "davit", read(resource("/libraries/parent/pom.xml")), null);
-        write(repository, "davit-bom", read(resource("/libraries/bom/pom.xml")), null);
-        for (String library : LIBRARIES) {
+        writeArtifact(repository, "davit", read(requireResource("/libraries/parent/pom.xml")), null);
+        writeArtifact(repository, "davit-bom", read(requireResource("/libraries/bom/pom.xml")), null);
+        for (String library : ROOT_ARTIFACT_IDS) {
             writeWithDependencies(repository, library);
         }
     }
 
     private void writeWithDependencies(Path repository, String artifact) throws IOException {
-        if (!written.add(artifact)) {
+        if (!writtenArtifactIds.add(artifact)) {
             return;
         }
         String path = "META-INF/maven/io.davit/" + artifact + "/pom.xml";
         URL embedded = BundledLibraries.class.getResource("/libraries/" + artifact + ".jar");
-        byte[] jar = read(embedded != null ? embedded : jarOf(resource("/" + path)));
-        byte[] pom = entry(jar, path);
-        write(repository, artifact, pom, jar);
+        byte[] jar = read(embedded != null ? embedded : jarOf(requireResource("/" + path)));
+        byte[] pom = readJarEntry(jar, path);
+        writeArtifact(repository, artifact, pom, jar);
         // The build section has only the dependencies of plugins.
-        Matcher dependency = DEPENDENCY.matcher(new String(pom, UTF_8).split("<build>", 2)[0]);
+        Matcher dependency = DEPENDENCY_PATTERN.matcher(new String(pom, UTF_8).split("<build>", 2)[0]);
         while (dependency.find()) {
             if (!dependency.group(2).matches("(?s).*<scope>(test|provided)</scope>.*")) {
                 writeWithDependencies(repository, dependency.group(1));
@@ -98,13 +98,13 @@ final class BundledLibraries {
         }
     }
 
-    private void write(Path repository, String artifact, byte[] pom, byte @Nullable [] jar) throws IOException {
+    private void writeArtifact(Path repository, String artifact, byte[] pom, byte @Nullable [] jar) throws IOException {
         Path directory = Files.createDirectories(repository.resolve("io/davit/" + artifact + "/" + version));
-        String name = artifact + "-" + version.replace(SNAPSHOT, "-" + timestamp + "-1");
+        String name = artifact + "-" + version.replace(SNAPSHOT_SUFFIX, "-" + timestamp + "-1");
         String resolved = new String(pom, UTF_8).replace("${revision}", version);
-        write(directory.resolve(name + ".pom"), resolved.getBytes(UTF_8));
+        writeWithChecksum(directory.resolve(name + ".pom"), resolved.getBytes(UTF_8));
         if (jar != null) {
-            write(directory.resolve(name + ".jar"), jar);
+            writeWithChecksum(directory.resolve(name + ".jar"), jar);
         }
         String metadata = """
                 <?xml version="1.0" encoding="UTF-8"?>
@@ -121,11 +121,11 @@ final class BundledLibraries {
                   </versioning>
                 </metadata>
                 """.formatted(artifact, version, timestamp, timestamp.replace(".", ""));
-        write(directory.resolve("maven-metadata.xml"), metadata.getBytes(UTF_8));
+        writeWithChecksum(directory.resolve("maven-metadata.xml"), metadata.getBytes(UTF_8));
     }
 
     /** Maven warns about a file without a checksum. */
-    private static void write(Path file, byte[] content) throws IOException {
+    private static void writeWithChecksum(Path file, byte[] content) throws IOException {
         Files.write(file, content);
         try {
             Files.writeString(
@@ -136,7 +136,7 @@ final class BundledLibraries {
         }
     }
 
-    private static URL resource(String path) throws IOException {
+    private static URL requireResource(String path) throws IOException {
         URL url = BundledLibraries.class.getResource(path);
         if (url == null) {
             throw new FileNotFoundException("this build of Davit lacks " + path);
@@ -154,7 +154,7 @@ final class BundledLibraries {
         }
     }
 
-    private static byte[] entry(byte[] jar, String path) throws IOException {
+    private static byte[] readJarEntry(byte[] jar, String path) throws IOException {
         try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(jar))) {
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
                 if (entry.getName().equals(path)) {

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record ExampleResource(ObjectNode object, List<String> violations) {
 
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final JsonNodeFactory NODE_FACTORY = JsonNodeFactory.instance;
 
     static ExampleResource of(ExistingCrd crd) {
         ObjectNode object = Json.object()
@@ -34,7 +34,7 @@ record ExampleResource(ObjectNode object, List<String> violations) {
             object.set("spec", exampleValue(crd.schema().at("/properties/spec")));
         }
         addRequiredFields(object, crd.schema());
-        return new ExampleResource(object, violations(object.deepCopy(), Schema.read(crd.schema())));
+        return new ExampleResource(object, findViolations(object.deepCopy(), Schema.read(crd.schema())));
     }
 
     private static void addRequiredFields(ObjectNode object, JsonNode schema) {
@@ -59,14 +59,15 @@ record ExampleResource(ObjectNode object, List<String> violations) {
                 ArrayNode array = Json.array();
                 yield schema.path("minItems").asInt(0) > 0 ? array.add(exampleValue(schema.path("items"))) : array;
             }
-            case "integer", "number" -> NODES.numberNode(schema.path("minimum").asLong(1));
-            case "boolean" -> NODES.booleanNode(false);
-            case "string" -> NODES.stringNode("example");
-            default -> schema.has("x-kubernetes-int-or-string") ? NODES.numberNode(1) : Json.object();
+            case "integer", "number" ->
+                NODE_FACTORY.numberNode(schema.path("minimum").asLong(1));
+            case "boolean" -> NODE_FACTORY.booleanNode(false);
+            case "string" -> NODE_FACTORY.stringNode("example");
+            default -> schema.has("x-kubernetes-int-or-string") ? NODE_FACTORY.numberNode(1) : Json.object();
         };
     }
 
-    private static List<String> violations(ObjectNode object, Schema schema) {
+    private static List<String> findViolations(ObjectNode object, Schema schema) {
         Defaulter.apply(object, schema);
         FieldErrors errors = new FieldErrors();
         errors.addAll(Validator.validate(object, schema));

@@ -38,16 +38,16 @@ record ExistingCrd(String group, String kind, boolean namespaced, String version
 
     private static ExistingCrd of(Manifest manifest) {
         if (!manifest.object().path("apiVersion").asString("").equals("apiextensions.k8s.io/v1")) {
-            throw invalid(manifest, "convert the CRD to apiextensions.k8s.io/v1");
+            throw invalidCrdError(manifest, "convert the CRD to apiextensions.k8s.io/v1");
         }
         JsonNode spec = manifest.object().path("spec");
         JsonNode version = spec.path("versions")
                 .valueStream()
                 .filter(each -> each.path("served").asBoolean(false))
                 .max(Comparator.comparing(each -> each.path("storage").asBoolean(false)))
-                .orElseThrow(() -> invalid(manifest, "the CRD serves no version"));
+                .orElseThrow(() -> invalidCrdError(manifest, "the CRD serves no version"));
         if (!(version.at("/schema/openAPIV3Schema") instanceof ObjectNode schema)) {
-            throw invalid(manifest, "the CRD has no schema.openAPIV3Schema");
+            throw invalidCrdError(manifest, "the CRD has no schema.openAPIV3Schema");
         }
         ExistingCrd crd = new ExistingCrd(
                 spec.path("group").asString(""),
@@ -56,13 +56,13 @@ record ExistingCrd(String group, String kind, boolean namespaced, String version
                 version.path("name").asString(""),
                 schema);
         if (!SourceVersion.isName(crd.className())) {
-            throw invalid(
+            throw invalidCrdError(
                     manifest, "the CRD's group, version and kind do not form a Java class name: " + crd.className());
         }
         return crd;
     }
 
-    private static CommandException invalid(Manifest manifest, String reason) {
+    private static CommandException invalidCrdError(Manifest manifest, String reason) {
         return new CommandException("--crd: %s:%d: %s".formatted(manifest.file(), manifest.line(), reason));
     }
 

@@ -48,7 +48,7 @@ public final class NewCommand implements Callable<Integer> {
             names = "--crd",
             paramLabel = "FILE",
             description = "A file with existing CRDs. The build generates classes from them, and ships them unchanged.")
-    private @Nullable Path crd;
+    private @Nullable Path crdFile;
 
     @Option(names = "--gradle", description = "Builds with Gradle instead of Maven.")
     private boolean gradle;
@@ -62,20 +62,20 @@ public final class NewCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Path target = directory.toAbsolutePath().normalize();
-        if (crd != null && group != null) {
+        if (crdFile != null && group != null) {
             throw new ParameterException(
                     spec.commandLine(), "--group cannot be combined with --crd, which defines the group");
         }
         Optional<BundledLibraries> libraries = BundledLibraries.find(Instant.now());
         ProjectVariant variant = new ProjectVariant(
-                gradle, kotlin, crd == null ? List.of() : ExistingCrd.read(crd), libraries.isPresent());
+                gradle, kotlin, crdFile == null ? List.of() : ExistingCrd.read(crdFile), libraries.isPresent());
         ProjectNames names = projectNames(target, variant.crds());
         writeProject(new ProjectTemplate(names, variant), libraries, target);
         PrintWriter out = spec.commandLine().getOut();
         out.println("Created project " + names.project() + ". Next steps:");
         out.println();
         out.println("  cd " + (directory.toString().contains(" ") ? "\"" + directory + "\"" : directory));
-        variant.commands(target.getFileSystem().getSeparator()).forEach(command -> out.println("  " + command));
+        variant.nextStepCommands(target.getFileSystem().getSeparator()).forEach(command -> out.println("  " + command));
         out.flush();
         return ExitCode.OK;
     }
@@ -100,18 +100,18 @@ public final class NewCommand implements Callable<Integer> {
             if (Files.exists(target) && !Files.isDirectory(target)) {
                 throw new CommandException(directory + " is a file: choose a new directory");
             }
-            Optional<String> blocker = ProjectTemplate.conflictingEntry(target);
+            Optional<String> blocker = ProjectTemplate.findConflictingEntry(target);
             if (blocker.isPresent()) {
                 throw new CommandException(
                         directory + " is not empty (it has " + blocker.get() + "): choose a new or empty directory");
             }
             template.writeTo(target);
-            if (crd != null) {
+            if (crdFile != null) {
                 Path sources = Files.createDirectories(target.resolve("src/main/api"));
                 Files.copy(
-                        crd,
+                        crdFile,
                         sources.resolve(
-                                String.valueOf(crd.getFileName()).replaceFirst("(\\.(ya?ml|json))?$", ".yaml")));
+                                String.valueOf(crdFile.getFileName()).replaceFirst("(\\.(ya?ml|json))?$", ".yaml")));
             }
             if (libraries.isPresent()) {
                 libraries.get().writeTo(target.resolve(".davit/repository"));

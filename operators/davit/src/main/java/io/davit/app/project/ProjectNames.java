@@ -14,24 +14,24 @@ import org.jspecify.annotations.Nullable;
  */
 public record ProjectNames(String project, String group, String packageName) {
 
-    private static final Pattern PROJECT = Pattern.compile("[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
-    private static final Pattern GROUP =
+    private static final Pattern PROJECT_NAME_PATTERN = Pattern.compile("[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
+    private static final Pattern GROUP_PATTERN =
             Pattern.compile("[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)+");
-    private static final Pattern RESERVED_GROUPS = Pattern.compile("(.*\\.)?(k8s|kubernetes)\\.io");
+    private static final Pattern RESERVED_GROUP_PATTERN = Pattern.compile("(.*\\.)?(k8s|kubernetes)\\.io");
 
     /**
      * @throws IllegalArgumentException if a name is invalid; the message gives a valid example
      */
     public ProjectNames {
         require(
-                PROJECT.matcher(project).matches(),
+                PROJECT_NAME_PATTERN.matcher(project).matches(),
                 "the directory name is the project name and must consist of lowercase letters, digits and dashes, such as web-pages, not "
                         + project);
         require(
-                GROUP.matcher(group).matches() && group.length() <= 253,
+                GROUP_PATTERN.matcher(group).matches() && group.length() <= 253,
                 "--group must be a lowercase domain, such as example.com, not " + group);
         require(
-                !RESERVED_GROUPS.matcher(group).matches(),
+                !RESERVED_GROUP_PATTERN.matcher(group).matches(),
                 "--group " + group + " is reserved for Kubernetes: use your own domain");
         require(
                 SourceVersion.isName(packageName) && packageName.indexOf('.') > 0,

@@ -28,10 +28,10 @@ import java.util.stream.Stream;
  */
 final class ProjectTemplate {
 
-    private static final String ROOT = "/project";
-    private static final String KIND = "MyKind";
+    private static final String TEMPLATE_ROOT = "/project";
+    private static final String KIND_PLACEHOLDER = "MyKind";
 
-    private static final Pattern PLACEHOLDER_NAMES = Pattern.compile(
+    private static final Pattern PLACEHOLDER_PATTERN = Pattern.compile(
             "com[./]example[./]webpages|com\\.example|example\\.com|web-pages|my\\.api\\.MyKind|MyKind|mykind"
                     + "|WebPagesApplication|hello\\.yaml|target/davit");
 
@@ -50,13 +50,13 @@ final class ProjectTemplate {
      * @throws IOException if a file cannot be written
      */
     void writeTo(Path directory) throws IOException {
-        URI root = root();
+        URI root = templateRootUri();
         if (root.getScheme().equals("jar")) {
             try (FileSystem jar = FileSystems.newFileSystem(root, Map.of())) {
-                copy(jar.getPath(ROOT), directory);
+                renderTemplate(jar.getPath(TEMPLATE_ROOT), directory);
             }
         } else {
-            copy(Path.of(root), directory);
+            renderTemplate(Path.of(root), directory);
         }
         if (variant.gradle()) {
             BuildWrappers.writeGradleWrapper(directory);
@@ -66,7 +66,7 @@ final class ProjectTemplate {
     }
 
     /** Returns an existing entry that prevents using the directory, if any. */
-    static Optional<String> conflictingEntry(Path directory) throws IOException {
+    static Optional<String> findConflictingEntry(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return Optional.empty();
         }
@@ -78,28 +78,28 @@ final class ProjectTemplate {
         }
     }
 
-    private static URI root() {
+    private static URI templateRootUri() {
         try {
-            return Objects.requireNonNull(ProjectTemplate.class.getResource(ROOT))
+            return Objects.requireNonNull(ProjectTemplate.class.getResource(TEMPLATE_ROOT))
                     .toURI();
         } catch (URISyntaxException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private void copy(Path template, Path directory) throws IOException {
+    private void renderTemplate(Path template, Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(template)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String path = template.relativize(file).toString().replace('\\', '/');
-                if (variant.includes(path) && !path.contains(KIND)) {
+                if (variant.includesFile(path) && !path.contains(KIND_PLACEHOLDER)) {
                     write(
                             directory,
                             path,
                             applyConditions(Files.readString(file), variant.conditions()),
                             replacements());
-                } else if (variant.includes(path)) {
+                } else if (variant.includesFile(path)) {
                     for (ExistingCrd crd : variant.crds()) {
-                        writeFor(crd, directory, path, Files.readString(file));
+                        writeForCrd(crd, directory, path, Files.readString(file));
                     }
                 }
             }
@@ -108,24 +108,25 @@ final class ProjectTemplate {
             for (String path : List.of("src/test/resources", "src/main/bundle/examples")) {
                 Path resources = Files.createDirectories(directory.resolve(path));
                 Files.writeString(
-                        resources.resolve(lowercase(crd) + ".yaml"),
+                        resources.resolve(lowercaseKind(crd) + ".yaml"),
                         ExampleResource.of(crd).toYaml());
             }
         }
     }
 
-    private void writeFor(ExistingCrd crd, Path directory, String path, String text) throws IOException {
+    private void writeForCrd(ExistingCrd crd, Path directory, String path, String text) throws IOException {
         Set<String> conditions = variant.conditions();
         conditions.add(crd.namespaced() ? "namespaced" : "cluster");
         if (ExampleResource.of(crd).violations().isEmpty()) {
             conditions.add("example");
         }
         Map<String, String> replacements = replacements();
-        replacements.putAll(Map.of("my.api.MyKind", crd.className(), KIND, crd.kind(), "mykind", lowercase(crd)));
+        replacements.putAll(
+                Map.of("my.api.MyKind", crd.className(), KIND_PLACEHOLDER, crd.kind(), "mykind", lowercaseKind(crd)));
         write(directory, path, applyConditions(text, conditions), replacements);
     }
 
-    private static String lowercase(ExistingCrd crd) {
+    private static String lowercaseKind(ExistingCrd crd) {
         return crd.kind().toLowerCase(Locale.ROOT);
     }
 
@@ -157,7 +158,7 @@ final class ProjectTemplate {
     }
 
     private static String substituteNames(String text, Map<String, String> replacements) {
-        return PLACEHOLDER_NAMES
+        return PLACEHOLDER_PATTERN
                 .matcher(text)
                 .replaceAll(match -> Matcher.quoteReplacement(replacements.getOrDefault(match.group(), match.group())));
     }
@@ -171,7 +172,7 @@ final class ProjectTemplate {
                 "web-pages", names.project()));
         if (!variant.crds().isEmpty()) {
             replacements.put("WebPagesApplication", "OperatorApplication");
-            replacements.put("hello.yaml", lowercase(variant.crds().getFirst()) + ".yaml");
+            replacements.put("hello.yaml", lowercaseKind(variant.crds().getFirst()) + ".yaml");
         }
         if (variant.gradle()) {
             replacements.put("target/davit", "build/davit");

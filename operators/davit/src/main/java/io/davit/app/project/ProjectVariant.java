@@ -8,22 +8,22 @@ import java.util.Set;
  * The choices that select among the template's files and lines.
  *
  * @param crds the existing CRDs to write operators for; empty for the WebPage sample
- * @param bundled whether the project contains Davit's libraries
+ * @param librariesBundled whether the project contains Davit's libraries
  */
-record ProjectVariant(boolean gradle, boolean kotlin, List<ExistingCrd> crds, boolean bundled) {
+record ProjectVariant(boolean gradle, boolean kotlin, List<ExistingCrd> crds, boolean librariesBundled) {
 
     /** Returns the conditions that hold for {@code #if} lines. */
     Set<String> conditions() {
         Set<String> conditions = new HashSet<>(
                 Set.of(gradle ? "gradle" : "maven", kotlin ? "kotlin" : "java", crds.isEmpty() ? "sample" : "crd"));
-        if (bundled) {
+        if (librariesBundled) {
             conditions.add("bundled");
         }
         return conditions;
     }
 
     /** Returns whether the project has this file of the template. */
-    boolean includes(String path) {
+    boolean includesFile(String path) {
         if (path.endsWith(".gradle.kts")) {
             return gradle;
         }
@@ -35,7 +35,7 @@ record ProjectVariant(boolean gradle, boolean kotlin, List<ExistingCrd> crds, bo
     }
 
     /** Returns the commands that test and run the project, on a system with this name separator. */
-    List<String> commands(String separator) {
+    List<String> nextStepCommands(String separator) {
         String wrapper = "." + separator + (gradle ? "gradlew" : "mvnw");
         return List.of(wrapper + " test", wrapper + (gradle ? " bootRun" : " spring-boot:run"));
     }

@@ -22,29 +22,30 @@ final class BackgroundStarter implements AutoCloseable {
         Runnable start() throws InterruptedException;
     }
 
-    private final String name;
+    private final String componentName;
     private @Nullable Thread starterThread;
     private @Nullable Runnable stopCallback;
     private boolean closed;
 
     /**
-     * @param name a plural noun for log messages
+     * @param componentName a plural noun for log messages
      */
-    BackgroundStarter(String name) {
-        this.name = name;
+    BackgroundStarter(String componentName) {
+        this.componentName = componentName;
     }
 
     /**
-     * @param failed called after the last failed attempt
+     * @param onFailure called after the last failed attempt
      */
-    synchronized void start(StartAttempt part, Runnable failed) {
-        starterThread = Thread.ofPlatform().name("start-" + name).start(() -> run(part, failed));
+    synchronized void start(StartAttempt attempt, Runnable onFailure) {
+        starterThread =
+                Thread.ofPlatform().name("start-" + componentName).start(() -> startWithRetries(attempt, onFailure));
     }
 
-    private void run(StartAttempt part, Runnable failed) {
+    private void startWithRetries(StartAttempt attempt, Runnable onFailure) {
         for (int left = MAX_ATTEMPTS; !isClosed(); left--) {
             try {
-                register(part.start());
+                registerStopCallback(attempt.start());
                 return;
             } catch (InterruptedException e) {
                 return; // only close() interrupts
@@ -53,23 +54,23 @@ final class BackgroundStarter implements AutoCloseable {
                     return;
                 }
                 if (left == 1) {
-                    LOG.error("The {} did not start: {}", name, e.getMessage(), e);
-                    failed.run();
+                    LOG.error("The {} did not start: {}", componentName, e.getMessage(), e);
+                    onFailure.run();
                     return;
                 }
-                LOG.warn("Retrying to start the {}: {}", name, e.getMessage());
+                LOG.warn("Retrying to start the {}: {}", componentName, e.getMessage());
             }
         }
     }
 
-    private void register(Runnable started) {
+    private void registerStopCallback(Runnable stopAction) {
         synchronized (this) {
             if (!closed) {
-                stopCallback = started;
+                stopCallback = stopAction;
                 return;
             }
         }
-        started.run();
+        stopAction.run();
     }
 
     private synchronized boolean isClosed() {

@@ -23,7 +23,7 @@ public final class BundledManifests {
 
     private BundledManifests() {}
 
-    public static List<ObjectNode> read(String manifests) {
+    public static List<ObjectNode> parse(String manifests) {
         try {
             return YamlBody.readAll(manifests.getBytes(StandardCharsets.UTF_8)).stream()
                     .map(YamlBody::root)
@@ -36,13 +36,13 @@ public final class BundledManifests {
     }
 
     /** @param force whether to take over the fields of other field managers, instead of failing with a conflict */
-    static void apply(Registry registry, ObjectNode object, String manager, boolean force) {
+    static void apply(Registry registry, ObjectNode object, String fieldManager, boolean force) {
         registry.writer()
                 .apply(
-                        target(registry, object),
+                        resolveTarget(registry, object),
                         new AppliedBody(object, List.of()),
                         force,
-                        WriteOptions.system(manager));
+                        WriteOptions.system(fieldManager));
     }
 
     /**
@@ -56,13 +56,13 @@ public final class BundledManifests {
         } catch (ApiException e) {
             if (e.reason() != Reason.CONFLICT) {
                 LoggerFactory.getLogger(BundledManifests.class)
-                        .warn("Failed to apply {}: {}", path(object), e.getMessage());
+                        .warn("Failed to apply {}: {}", apiPath(object), e.getMessage());
             }
         }
     }
 
     /** Returns the API path of an object whose kind has a regular plural. */
-    public static String path(ObjectNode object) {
+    public static String apiPath(ObjectNode object) {
         String version = object.path("apiVersion").asString();
         Meta meta = Meta.of(object);
         return "/%s/%s%s/%ss/%s"
@@ -74,7 +74,7 @@ public final class BundledManifests {
                         meta.name());
     }
 
-    private static ResourceTarget target(Registry registry, ObjectNode object) {
+    private static ResourceTarget resolveTarget(Registry registry, ObjectNode object) {
         GroupVersionKind kind = GroupVersion.parse(object.path("apiVersion").asString())
                 .kind(object.path("kind").asString());
         ServedVersion servedVersion =

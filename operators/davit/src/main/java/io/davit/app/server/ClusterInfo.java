@@ -18,9 +18,9 @@ import java.util.List;
  */
 public final class ClusterInfo {
 
-    public static final String PATH = "/api/v1/namespaces/kube-public/configmaps/cluster-info";
+    public static final String CONFIG_MAP_PATH = "/api/v1/namespaces/kube-public/configmaps/cluster-info";
 
-    private static final String MANIFESTS = """
+    private static final String MANIFEST_TEMPLATE = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: Role
             metadata: {name: "davit:cluster-info", namespace: kube-public}
@@ -53,14 +53,14 @@ public final class ClusterInfo {
     /** Applies the ConfigMap and the permission to read it. Changes by an administrator, such as a load balancer's URL, are kept. */
     static void publish(DavitServer server, URI address) {
         String caData = Pem.certificates(List.of(server.options().keyring().authority()));
-        String manifests = MANIFESTS.formatted(
+        String manifests = MANIFEST_TEMPLATE.formatted(
                 address, Base64.getEncoder().encodeToString(caData.getBytes(StandardCharsets.US_ASCII)));
-        BundledManifests.read(manifests)
+        BundledManifests.parse(manifests)
                 .forEach(object -> BundledManifests.applyOrLog(server.registry(), object, false));
     }
 
     /** Returns the server's URL in the ConfigMap's kubeconfig. */
-    public static URI serverUrl(String kubeconfig) {
+    public static URI parseServerUrl(String kubeconfig) {
         try {
             URI server = new URI(YamlBody.read(kubeconfig.getBytes(StandardCharsets.UTF_8))
                     .root()

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ControllerHealthCheck implements Supplier<String> {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration DISCONNECT_GRACE_PERIOD = Duration.ofSeconds(10);
 
     private final RunningController controller;
-    private @Nullable Long lostSince;
+    private @Nullable Long disconnectedSinceNanos;
 
     private ControllerHealthCheck(RunningController controller) {
         this.controller = controller;
@@ -27,12 +27,12 @@ final class ControllerHealthCheck implements Supplier<String> {
     @Override
     public synchronized String get() {
         if (controller.isHealthy()) {
-            lostSince = null;
+            disconnectedSinceNanos = null;
             return "";
         }
         long now = System.nanoTime();
-        long since = lostSince == null ? now : lostSince;
-        lostSince = since;
-        return now - since < TIMEOUT.toNanos() ? "" : "a watch is disconnected";
+        long since = disconnectedSinceNanos == null ? now : disconnectedSinceNanos;
+        disconnectedSinceNanos = since;
+        return now - since < DISCONNECT_GRACE_PERIOD.toNanos() ? "" : "a watch is disconnected";
     }
 }

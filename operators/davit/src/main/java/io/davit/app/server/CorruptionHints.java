@@ -11,7 +11,7 @@ final class CorruptionHints {
     private CorruptionHints() {}
 
     /** Returns the failure, with recovery instructions added if corruption caused it. */
-    static RuntimeException explain(RuntimeException failure, @Nullable Path data) {
+    static RuntimeException addRecoveryHint(RuntimeException failure, @Nullable Path data) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof DamagedException damaged) {
                 String location = data == null ? "" : " --data " + data;

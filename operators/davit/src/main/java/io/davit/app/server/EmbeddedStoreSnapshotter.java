@@ -29,11 +29,11 @@ record EmbeddedStoreSnapshotter(EmbeddedStore store) implements EmbeddedStoreSou
     }
 
     @Override
-    public KeyValueHash read(InputStream saved, Path directory) throws IOException {
+    public KeyValueHash readAndHash(InputStream saved, Path directory) throws IOException {
         try {
             Archive.read(saved, directory);
             try (EmbeddedStore copy = EmbeddedStore.open(directory)) {
-                return new KeyValueHash(copy.revision(), 0, hash(copy));
+                return new KeyValueHash(copy.revision(), 0, computeHash(copy));
             }
         } catch (StoreException e) {
             throw new EtcdException(Reason.Damaged, String.valueOf(e.getMessage()), e);
@@ -43,7 +43,7 @@ record EmbeddedStoreSnapshotter(EmbeddedStore store) implements EmbeddedStoreSou
     }
 
     /** Returns a hash of all keys with their values and revisions. */
-    private static int hash(EmbeddedStore copy) {
+    private static int computeHash(EmbeddedStore copy) {
         CRC32C hash = new CRC32C();
         @Nullable String last = null;
         Page page;

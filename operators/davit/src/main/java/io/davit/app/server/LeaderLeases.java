@@ -11,26 +11,26 @@ import org.jspecify.annotations.Nullable;
 /** The leader election settings for processes that share a store. */
 public final class LeaderLeases {
 
-    private static final String NAMESPACE = "kube-system";
+    private static final String LEASE_NAMESPACE = "kube-system";
 
     /** No leader election: the process always leads. */
     public static final LeaderLeases DISABLED = new LeaderLeases("", null);
 
-    private final String identity;
+    private final String holderIdentity;
     private final @Nullable LeaseTimes times;
 
-    private LeaderLeases(String identity, @Nullable LeaseTimes times) {
-        this.identity = identity;
+    private LeaderLeases(String holderIdentity, @Nullable LeaseTimes times) {
+        this.holderIdentity = holderIdentity;
         this.times = times;
     }
 
     /** Enables leader election with the given timings. */
     public static LeaderLeases enabled(LeaseTimes times) {
-        return new LeaderLeases(host() + "_" + UUID.randomUUID(), times);
+        return new LeaderLeases(localHostName() + "_" + UUID.randomUUID(), times);
     }
 
     /** Returns the host name for the holder identity, as kube-controller-manager does. */
-    private static String host() {
+    private static String localHostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
@@ -39,7 +39,8 @@ public final class LeaderLeases {
     }
 
     /** Returns the settings for the named Lease, or empty if leader election is disabled. */
-    Optional<Settings.Lease> forName(String name) {
-        return Optional.ofNullable(times).map(times -> new Settings.Lease(NAMESPACE, name, identity, times));
+    Optional<Settings.Lease> leaseSettings(String name) {
+        return Optional.ofNullable(times)
+                .map(times -> new Settings.Lease(LEASE_NAMESPACE, name, holderIdentity, times));
     }
 }

@@ -3,7 +3,7 @@ package io.davit.app.server;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.discovery.HealthCheck;
 import io.davit.apiserver.security.StaticToken;
-import io.davit.app.local.LocalClients;
+import io.davit.app.local.LocalClientFactory;
 import io.davit.controllers.ControlPlane;
 import io.davit.controllers.ControllerAccounts;
 import io.davit.kubelet.KubeletController;
@@ -30,15 +30,15 @@ final class RunningControllers implements AutoCloseable {
     private static final Caller SHARED_INFORMER_IDENTITY =
             new Caller("system:kube-controller-manager", "", List.of(), Map.of());
 
-    private final String token = UUID.randomUUID().toString();
+    private final String informerToken = UUID.randomUUID().toString();
     private final List<Controller> controllers;
     private final ControllerAccounts accounts;
-    private final SharedMeters meters;
+    private final SharedMeterRegistry meters;
     private final LeaderLeases leases;
     private final BackgroundStarter starter = new BackgroundStarter("controllers");
-    private final CompletableFuture<ControlPlane> controlPlane = new CompletableFuture<>();
+    private final CompletableFuture<ControlPlane> controlPlaneFuture = new CompletableFuture<>();
 
-    RunningControllers(List<Controller> controllers, LeaderLeases leases, SharedMeters meters) {
+    RunningControllers(List<Controller> controllers, LeaderLeases leases, SharedMeterRegistry meters) {
         this.controllers = controllers;
         this.leases = leases;
         this.meters = meters;
@@ -48,20 +48,20 @@ final class RunningControllers implements AutoCloseable {
     /** Returns the controllers' bearer tokens, which are valid for the life of the process. */
     List<StaticToken> tokens() {
         List<StaticToken> tokens = new ArrayList<>();
-        tokens.add(new StaticToken(token, SHARED_INFORMER_IDENTITY));
-        accounts.all().forEach(each -> tokens.add(new StaticToken(each.token(), caller(each))));
+        tokens.add(new StaticToken(informerToken, SHARED_INFORMER_IDENTITY));
+        accounts.accounts().forEach(each -> tokens.add(new StaticToken(each.token(), toCaller(each))));
         controllers.stream()
                 .filter(KubeletController.class::isInstance)
-                .flatMap(nodes -> ((KubeletController) nodes).accounts().tokens().entrySet().stream())
+                .flatMap(nodes -> ((KubeletController) nodes).accounts().tokensByNode().entrySet().stream())
                 .forEach(node -> tokens.add(new StaticToken(node.getValue(), nodeCaller(node.getKey()))));
         return tokens;
     }
 
     private static Caller nodeCaller(String name) {
-        return new Caller(NodeAccounts.userName(name), "", List.of(NodeAccounts.GROUP), Map.of());
+        return new Caller(NodeAccounts.userName(name), "", List.of(NodeAccounts.NODES_GROUP), Map.of());
     }
 
-    private static Caller caller(ControllerAccounts.Account account) {
+    private static Caller toCaller(ControllerAccounts.Account account) {
         if (account.isServiceAccount()) {
             return Caller.serviceAccount(ControllerAccounts.NAMESPACE, account.name());
         }
@@ -73,8 +73,8 @@ final class RunningControllers implements AutoCloseable {
         if (controllers.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
-        starter.start(() -> startNow(server), () -> addFailingHealthChecks(server));
-        return controlPlane
+        starter.start(() -> startControlPlane(server), () -> addFailingHealthChecks(server));
+        return controlPlaneFuture
                 .thenApplyAsync(
                         ControlPlane::awaitReady,
                         task -> Thread.ofVirtual().name("await-ready").start(task))
@@ -86,28 +86,28 @@ final class RunningControllers implements AutoCloseable {
                 .add(controllers.stream()
                         .map(each -> HealthCheck.of(each.name(), () -> "failed to start"))
                         .toList());
-        controlPlane.cancel(false);
+        controlPlaneFuture.cancel(false);
     }
 
-    private Runnable startNow(DavitServer server) {
+    private Runnable startControlPlane(DavitServer server) {
         ControlPlane started = ControlPlane.start(
                 server.url(),
                 Pem.certificates(List.of(server.options().keyring().authority())),
-                token,
-                config -> new LocalClients(server.localCalls(), config),
+                informerToken,
+                config -> new LocalClientFactory(server.localCalls(), config),
                 accounts,
                 controllers,
-                leases.forName(ControlPlane.NAME),
+                leases.leaseSettings(ControlPlane.NAME),
                 meters.registryFor(server));
         server.health()
                 .add(started.running().stream().map(ControllerHealthCheck::of).toList());
-        controlPlane.complete(started);
+        controlPlaneFuture.complete(started);
         return started::close;
     }
 
     @Override
     public void close() {
         starter.close();
-        controlPlane.cancel(false);
+        controlPlaneFuture.cancel(false);
     }
 }

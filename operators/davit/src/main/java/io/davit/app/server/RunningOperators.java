@@ -53,26 +53,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunningOperators implements AutoCloseable {
 
-    private static final String NAME = "davit-backup";
+    private static final String OPERATOR_NAME = "davit-backup";
     private static final String KEY_PREFIX = "/registry/davit.io/";
 
     /** The operators' identity. Backup and restore need access to everything. */
-    private static final Caller CALLER = new Caller(NAME, "", List.of("system:masters"), Map.of());
+    private static final Caller OPERATOR_USER = new Caller(OPERATOR_NAME, "", List.of("system:masters"), Map.of());
 
     /** The scratch directory for test restores of etcd snapshots. */
-    private static final Path SCRATCH = Path.of(System.getProperty("java.io.tmpdir"));
+    private static final Path SCRATCH_DIRECTORY = Path.of(System.getProperty("java.io.tmpdir"));
 
     private static final int MAX_CONCURRENT_RUNS = 1;
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
     private final String token = UUID.randomUUID().toString();
     private final DefaultLocation defaultLocation;
-    private final SharedMeters meters;
+    private final SharedMeterRegistry meters;
     private final LeaderLeases leases;
     private final BackgroundStarter starter = new BackgroundStarter("operators");
-    private final CompletableFuture<List<String>> installation = new CompletableFuture<>();
+    private final CompletableFuture<List<String>> crdInstallation = new CompletableFuture<>();
 
-    RunningOperators(DefaultLocation defaultLocation, LeaderLeases leases, SharedMeters meters) {
+    RunningOperators(DefaultLocation defaultLocation, LeaderLeases leases, SharedMeterRegistry meters) {
         this.defaultLocation = defaultLocation;
         this.leases = leases;
         this.meters = meters;
@@ -80,25 +80,27 @@ final class RunningOperators implements AutoCloseable {
 
     /** Returns the operators' bearer token, which is valid for the life of the process. */
     StaticToken token() {
-        return new StaticToken(token, CALLER);
+        return new StaticToken(token, OPERATOR_USER);
     }
 
     /** @return completes when the CRDs are installed, or with a description of them if that has failed */
     CompletableFuture<List<String>> start(DavitServer server, Store store) {
-        starter.start(() -> startNow(server, store), () -> installation.complete(List.of("the backup CRDs")));
-        return installation;
+        starter.start(
+                () -> installAndStartOperators(server, store),
+                () -> crdInstallation.complete(List.of("the backup CRDs")));
+        return crdInstallation;
     }
 
-    private Runnable startNow(DavitServer server, Store store) throws InterruptedException {
+    private Runnable installAndStartOperators(DavitServer server, Store store) throws InterruptedException {
         Stream.of(
                         Manifests.ofBackups(),
                         Manifests.ofEtcdSnapshots(),
                         Manifests.ofAccess(BackupOperators.class),
                         Manifests.ofAccess(EtcdOperators.class))
-                .flatMap(manifests -> BundledManifests.read(manifests).stream())
-                .forEach(object -> BundledManifests.apply(server.registry(), object, NAME, true));
-        installation.complete(List.of());
-        awaitFirstObject(store);
+                .flatMap(manifests -> BundledManifests.parse(manifests).stream())
+                .forEach(object -> BundledManifests.apply(server.registry(), object, OPERATOR_NAME, true));
+        crdInstallation.complete(List.of());
+        awaitFirstCustomResource(store);
         KubernetesJson json = new KubernetesJson();
         KubernetesClient client =
                 Connections.clientBuilder(clientConfig(server), json).build();
@@ -112,11 +114,11 @@ final class RunningOperators implements AutoCloseable {
                     store instanceof EmbeddedStore embedded ? new EmbeddedStoreSnapshotter(embedded) : null,
                     meters.registryFor(server));
             cluster.start();
-            OrphanedPodCleaner leftovers = new OrphanedPodCleaner(client, api);
-            leftovers.start();
+            OrphanedPodCleaner podCleaner = new OrphanedPodCleaner(client, api);
+            podCleaner.start();
             OperatorCluster started = cluster;
             return () -> {
-                leftovers.close();
+                podCleaner.close();
                 started.close();
             };
         } finally {
@@ -128,7 +130,7 @@ final class RunningOperators implements AutoCloseable {
         }
     }
 
-    private static void awaitFirstObject(Store store) throws InterruptedException {
+    private static void awaitFirstCustomResource(Store store) throws InterruptedException {
         Page existing = store.list(KEY_PREFIX, null, 1, 0);
         if (existing.entries().isEmpty()) {
             CountDownLatch written = new CountDownLatch(1);
@@ -145,17 +147,25 @@ final class RunningOperators implements AutoCloseable {
             @Nullable EmbeddedStoreSource embeddedSource,
             MeterRegistry registry) {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
-        Events events = new EventRecorder(new ApiClient(client, json, REQUEST_TIMEOUT), clock).from(NAME);
+        Events events = new EventRecorder(new ApiClient(client, json, REQUEST_TIMEOUT), clock).from(OPERATOR_NAME);
         Map<OperatorPlan, Object> plans = new HashMap<>();
         Stream.of(
                         BackupOperators.of(client, api, events, defaultLocation, MAX_CONCURRENT_RUNS, clock, registry)
-                                .all(),
-                        EtcdOperators.of(client, api, events, defaultLocation, embeddedSource, SCRATCH, clock, registry)
-                                .all())
+                                .controllers(),
+                        EtcdOperators.of(
+                                        client,
+                                        api,
+                                        events,
+                                        defaultLocation,
+                                        embeddedSource,
+                                        SCRATCH_DIRECTORY,
+                                        clock,
+                                        registry)
+                                .controllers())
                 .flatMap(List::stream)
                 .forEach(operator -> plans.put(OperatorPlan.of(operator.getClass()), operator));
         return new OperatorCluster(
-                NAME,
+                OPERATOR_NAME,
                 client,
                 json,
                 settings(),
@@ -172,7 +182,7 @@ final class RunningOperators implements AutoCloseable {
                 REQUEST_TIMEOUT,
                 Duration.ofSeconds(2),
                 new Settings.Retry(Duration.ofSeconds(1), Duration.ofMinutes(1), 2),
-                leases.forName(NAME),
+                leases.leaseSettings(OPERATOR_NAME),
                 ControllerTokens.NONE);
     }
 

@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 public final class RunningServer implements AutoCloseable {
 
     /** The default cluster IP of the {@code kubernetes} Service. If it has another, the server adds that to its certificate. */
-    private static final String SERVICE_ADDRESS = "10.0.0.1";
+    private static final String DEFAULT_KUBERNETES_SERVICE_IP = "10.0.0.1";
 
     /** How long to wait for etcd, which may start later when machines boot together. */
     private static final Duration ETCD_TIMEOUT = Duration.ofMinutes(1);
@@ -55,7 +55,7 @@ public final class RunningServer implements AutoCloseable {
 
     private final Deque<AutoCloseable> closeables = new ArrayDeque<>();
     private final CompletableFuture<StoreException> storeFailure = new CompletableFuture<>();
-    private final CompletableFuture<List<String>> startup = new CompletableFuture<>();
+    private final CompletableFuture<List<String>> startupFuture = new CompletableFuture<>();
     private @Nullable DavitServer davitServer;
     private @Nullable URI address;
     private @Nullable Path kubeconfig;
@@ -65,29 +65,29 @@ public final class RunningServer implements AutoCloseable {
     /**
      * The startup configuration.
      *
-     * @param data the data directory; null to write nothing to disk, which requires {@code inMemory}
+     * @param dataDirectory the data directory; null to write nothing to disk, which requires {@code inMemory}
      * @param kubeconfig where to write the admin kubeconfig; null for the data directory
-     * @param retention the history retention period
+     * @param historyRetention the history retention period
      * @param controllers the controllers to run
      * @param backupLocation the default backup location; null to disable the backup operator
-     * @param salvage whether to open a corrupt store at its last readable revision
-     * @param settings all other server options
+     * @param openDamaged whether to open a corrupt store at its last readable revision
+     * @param optionsCustomizer all other server options
      * @param sharedStore the etcd settings; null to store objects in the data directory
      */
     public record StartupConfig(
-            @Nullable Path data,
+            @Nullable Path dataDirectory,
             boolean inMemory,
             int port,
             @Nullable Path kubeconfig,
-            Duration retention,
+            Duration historyRetention,
             List<Controller> controllers,
             @Nullable DefaultLocation backupLocation,
-            boolean salvage,
+            boolean openDamaged,
             ServerAddresses addresses,
-            UnaryOperator<DavitServerOptions> settings,
+            UnaryOperator<DavitServerOptions> optionsCustomizer,
             @Nullable SharedStoreSettings sharedStore) {}
 
-    public static RunningServer of(StartupConfig config) {
+    public static RunningServer launch(StartupConfig config) {
         RunningServer runningServer = new RunningServer();
         try {
             runningServer.start(config, Clock.systemUTC());
@@ -110,7 +110,7 @@ public final class RunningServer implements AutoCloseable {
                                 + " is in use: stop the process that is listening on it, or choose another port with --port",
                         e);
             }
-            throw CorruptionHints.explain(e, config.data());
+            throw CorruptionHints.addRecoveryHint(e, config.dataDirectory());
         }
     }
 
@@ -133,7 +133,8 @@ public final class RunningServer implements AutoCloseable {
      * @return descriptions of what could not be created; empty if the cluster is ready
      */
     public List<String> awaitReady() {
-        return startup.applyToEither(storeFailure.thenApply(cause -> List.of("the store")), missing -> missing)
+        return startupFuture
+                .applyToEither(storeFailure.thenApply(cause -> List.of("the store")), missing -> missing)
                 .join();
     }
 
@@ -157,28 +158,28 @@ public final class RunningServer implements AutoCloseable {
     }
 
     /** Returns the host names and addresses for the serving certificate. */
-    public static HostNames hosts(ServerAddresses serverAddresses) {
-        return HostNames.ofApiServer(SERVICE_ADDRESS).and(serverAddresses.hosts());
+    public static HostNames servingHostNames(ServerAddresses serverAddresses) {
+        return HostNames.ofApiServer(DEFAULT_KUBERNETES_SERVICE_IP).and(serverAddresses.subjectAltNames());
     }
 
     private void start(StartupConfig config, Clock clock) {
-        HostNames hosts = hosts(config.addresses());
-        Path configured = config.data();
+        HostNames hosts = servingHostNames(config.addresses());
+        Path configured = config.dataDirectory();
         DataDirectory directory =
                 configured == null ? null : registerCloseable(DataDirectory.open(configured, "--data"));
         EtcdOptions shared = config.sharedStore() == null ? null : prepareEtcd(config.sharedStore(), configured);
-        CompletableFuture<Store> opening = openAsync(() -> openStore(config, directory, shared));
+        CompletableFuture<Store> opening = openStoreAsync(() -> openStore(config, directory, shared));
         Keyring keyring = directory == null
                 ? Keyring.inMemory(hosts, clock)
-                : Keyring.open(directory.certificates(), hosts, clock);
+                : Keyring.open(directory.pkiDirectory(), hosts, clock);
         // Generate the admin key in the background: RSA is slow, and the kubeconfig only needs it at the end.
         Thread.ofPlatform().name("administrator").daemon().start(keyring::administrator);
         Store store = opening.join();
         registerCloseable(
                 store instanceof EtcdStore etcd
-                        ? manageSharedStore(etcd, config.retention())
-                        : CompactionSchedule.start(store, config.retention()));
-        SharedMeters meters = new SharedMeters();
+                        ? monitorAndCompactEtcd(etcd, config.historyRetention())
+                        : CompactionSchedule.start(store, config.historyRetention()));
+        SharedMeterRegistry meters = new SharedMeterRegistry();
         LeaderLeases leases = config.sharedStore() == null
                 ? LeaderLeases.DISABLED
                 : config.sharedStore().leases();
@@ -194,7 +195,7 @@ public final class RunningServer implements AutoCloseable {
         if (operators != null) {
             tokens.add(operators.token());
         }
-        DavitServerOptions options = config.settings()
+        DavitServerOptions options = config.optionsCustomizer()
                 .apply(new DavitServerOptions(
                                 store, config.addresses().bindAddress(), config.port(), keyring, tokens, clock)
                         .withAdvertised(config.addresses().advertiseAddress()));
@@ -202,15 +203,15 @@ public final class RunningServer implements AutoCloseable {
             options = options.withBootstrapTokens(); // other servers join with a bootstrap token
         }
         DavitServer server = registerCloseable(DavitServer.start(options.withHealthCheck(HealthCheck.ofReadiness(
-                "poststarthook/start-controllers", () -> startup.isDone() ? "" : "not finished"))));
-        Path file = config.kubeconfig() == null ? requireStarted(directory).kubeconfig() : config.kubeconfig();
-        URI reached = config.addresses().isLocal() ? server.url() : server.advertisedUrl();
-        server.keepKubeconfig(file, reached);
+                "poststarthook/start-controllers", () -> startupFuture.isDone() ? "" : "not finished"))));
+        Path file = config.kubeconfig() == null ? requireStarted(directory).kubeconfigFile() : config.kubeconfig();
+        URI serverUrl = config.addresses().isLoopbackOnly() ? server.url() : server.advertisedUrl();
+        server.keepKubeconfig(file, serverUrl);
         if (options.bootstrapTokens()) {
-            ClusterInfo.publish(server, config.addresses().urlForNodes(reached));
+            ClusterInfo.publish(server, config.addresses().urlForNodes(serverUrl));
         }
         this.kubeconfig = file.toAbsolutePath().normalize();
-        this.address = reached;
+        this.address = serverUrl;
         this.davitServer = server;
         var _ = registerCloseable(controllers)
                 .start(server)
@@ -220,10 +221,10 @@ public final class RunningServer implements AutoCloseable {
                                 : registerCloseable(operators).start(server, store),
                         (some, more) ->
                                 Stream.concat(some.stream(), more.stream()).toList())
-                .thenAccept(startup::complete);
+                .thenAccept(startupFuture::complete);
     }
 
-    private AutoCloseable manageSharedStore(EtcdStore store, Duration retention) {
+    private AutoCloseable monitorAndCompactEtcd(EtcdStore store, Duration retention) {
         store.whenLost(storeFailure::complete);
         return store.compactKeeping(retention);
     }
@@ -255,13 +256,13 @@ public final class RunningServer implements AutoCloseable {
         if (directory == null || config.inMemory()) {
             return MemoryStore.create();
         }
-        return config.salvage()
-                ? EmbeddedStore.openReadable(directory.store(), LOG::warn)
-                : EmbeddedStore.open(directory.store());
+        return config.openDamaged()
+                ? EmbeddedStore.openReadable(directory.storeDirectory(), LOG::warn)
+                : EmbeddedStore.open(directory.storeDirectory());
     }
 
     /** Opens the store asynchronously, in parallel with loading the certificates. */
-    private CompletableFuture<Store> openAsync(Supplier<Store> opener) {
+    private CompletableFuture<Store> openStoreAsync(Supplier<Store> opener) {
         CompletableFuture<Store> opening = CompletableFuture.supplyAsync(
                 opener, task -> Thread.ofPlatform().name("open-store").start(task));
         closeables.push(() -> opening.handle((store, failed) -> Optional.ofNullable(store))

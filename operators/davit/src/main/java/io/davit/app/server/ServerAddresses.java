@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  * @param bindAddress the IP address to listen on
  * @param advertiseAddress the IP address that other machines use; empty for a loopback-only server
  * @param alternativeNames additional names and addresses, such as a load balancer's
- * @param endpoint the URL that nodes use instead of the advertised address; null if there is none
+ * @param controlPlaneEndpoint the URL that nodes use instead of the advertised address; null if there is none
  */
 public record ServerAddresses(
         String bindAddress,
         String advertiseAddress,
         List<String> alternativeNames,
-        @Nullable URI endpoint) {
+        @Nullable URI controlPlaneEndpoint) {
 
     public ServerAddresses(String bind, String advertised) {
         this(bind, advertised, List.of(), null);
@@ -63,7 +63,7 @@ public record ServerAddresses(
                 throw new CommandException("--tls-san must be a host name or an IP address, not \"" + name + "\"");
             }
         }
-        return new ServerAddresses(bindAddress, advertiseAddress, List.copyOf(names), endpoint);
+        return new ServerAddresses(bindAddress, advertiseAddress, List.copyOf(names), controlPlaneEndpoint);
     }
 
     /** Returns a copy whose nodes connect to a host and an optional port, which the serving certificate then includes. */
@@ -88,21 +88,23 @@ public record ServerAddresses(
                         + hostAndPort + "\"");
     }
 
-    /** @param ownUrl the URL of this server */
-    URI urlForNodes(URI ownUrl) {
-        if (endpoint == null) {
-            return ownUrl;
+    /** @param serverUrl the URL of this server */
+    URI urlForNodes(URI serverUrl) {
+        if (controlPlaneEndpoint == null) {
+            return serverUrl;
         }
-        return endpoint.getPort() < 0 ? URI.create(endpoint + ":" + ownUrl.getPort()) : endpoint;
+        return controlPlaneEndpoint.getPort() < 0
+                ? URI.create(controlPlaneEndpoint + ":" + serverUrl.getPort())
+                : controlPlaneEndpoint;
     }
 
     /** Returns whether only local clients can connect directly. Others may still connect through a proxy. */
-    public boolean isLocal() {
+    public boolean isLoopbackOnly() {
         return parseAddress("--bind-address", bindAddress).isLoopbackAddress();
     }
 
     /** Returns the subject alternative names for the serving certificate. */
-    HostNames hosts() {
+    HostNames subjectAltNames() {
         return HostNames.of(Stream.concat(Stream.of(bindAddress, advertiseAddress), alternativeNames.stream())
                 .filter(each -> !each.isEmpty())
                 .toList());

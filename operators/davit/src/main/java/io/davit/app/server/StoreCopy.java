@@ -55,7 +55,7 @@ public final class StoreCopy {
                 page = from.list(KEY_PREFIX, after, PAGE_SIZE, 0);
                 List<Future<?>> writes = new ArrayList<>();
                 for (Entry entry : page.entries()) {
-                    writes.add(writers.submit(() -> write(to, entry)));
+                    writes.add(writers.submit(() -> createEntry(to, entry)));
                     after = entry.key();
                 }
                 for (Future<?> write : writes) {
@@ -79,7 +79,7 @@ public final class StoreCopy {
         return copied;
     }
 
-    private static void write(Store to, Entry entry) {
+    private static void createEntry(Store to, Entry entry) {
         if (!(to.compareAndSet(entry.key(), 0, entry.value()) instanceof Outcome.Committed)) {
             throw new CommandException(
                     "another process is writing to the destination: " + entry.key() + " already exists");

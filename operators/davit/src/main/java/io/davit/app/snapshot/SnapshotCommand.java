@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "save|restore|verify|list|get|diff")
 public final class SnapshotCommand implements Runnable {
 
-    private static final String PATH = "/davit/snapshot";
+    private static final String SNAPSHOT_API_PATH = "/davit/snapshot";
 
     @Spec
     private CommandSpec spec;
@@ -67,14 +67,14 @@ public final class SnapshotCommand implements Runnable {
             throws IOException {
         Logging.setVerbosity(0);
         ClientConfig clientConfig = kubeconfig.clientConfig();
-        create(directory);
+        createPrivateDirectory(directory);
         boolean saved = false;
         try (RawApiClient server = new RawApiClient(clientConfig);
-                InputStream snapshot = server.download(PATH)) {
+                InputStream snapshot = server.download(SNAPSHOT_API_PATH)) {
             Archive.read(snapshot, directory);
-            Path ofEtcd = directory.resolve(EtcdStore.SNAPSHOT);
-            if (Files.exists(ofEtcd)) {
-                print("Saved a snapshot of the etcd behind " + clientConfig.server() + " as " + ofEtcd
+            Path etcdSnapshot = directory.resolve(EtcdStore.SNAPSHOT);
+            if (Files.exists(etcdSnapshot)) {
+                print("Saved a snapshot of the etcd behind " + clientConfig.server() + " as " + etcdSnapshot
                         + ": restore it with etcdutl snapshot restore");
                 saved = true;
                 return;
@@ -83,7 +83,7 @@ public final class SnapshotCommand implements Runnable {
                 throw new CommandException(
                         clientConfig.server() + " keeps its objects in memory only: there is nothing to save");
             }
-            print("Saved revision " + revision(directory) + " of " + clientConfig.server() + " into " + directory);
+            print("Saved revision " + readRevision(directory) + " of " + clientConfig.server() + " into " + directory);
             saved = true;
         } catch (IOException e) {
             throw new CommandException("the snapshot download is incomplete: " + e.getMessage() + ": try again", e);
@@ -107,7 +107,7 @@ public final class SnapshotCommand implements Runnable {
         Logging.setVerbosity(0);
         try (DataDirectory directory =
                 DataDirectory.open(data == null ? DefaultPaths.DATA_DIRECTORY : data, "--data")) {
-            EmbeddedStore.Restored restored = EmbeddedStore.restore(snapshot, directory.store());
+            EmbeddedStore.Restored restored = EmbeddedStore.restore(snapshot, directory.storeDirectory());
             print("Restored revision " + restored.revision() + " from " + snapshot);
             if (restored.replaced() != null) {
                 print("The previous store was moved to " + restored.replaced());
@@ -116,13 +116,13 @@ public final class SnapshotCommand implements Runnable {
     }
 
     /** Returns the snapshot's revision. Opening it also validates it. */
-    private static long revision(Path snapshot) {
+    private static long readRevision(Path snapshot) {
         try (EmbeddedStore store = EmbeddedStore.open(snapshot)) {
             return store.revision();
         }
     }
 
-    private static void create(Path directory) {
+    private static void createPrivateDirectory(Path directory) {
         try {
             Files.createDirectory(directory, PortableFiles.ownerOnlyDirectory(directory));
         } catch (FileAlreadyExistsException e) {

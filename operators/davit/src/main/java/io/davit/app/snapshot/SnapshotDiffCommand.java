@@ -1,8 +1,8 @@
 package io.davit.app.snapshot;
 
-import io.davit.admin.history.ChangeLines;
+import io.davit.admin.history.FieldChangeFormatter;
 import io.davit.admin.snapshot.Snapshot;
-import io.davit.admin.snapshot.SnapshotDifferences;
+import io.davit.admin.snapshot.SnapshotDiffPrinter;
 import io.davit.admin.snapshot.StoredObjects;
 import io.davit.app.cli.Logging;
 import io.davit.model.GroupResource;
@@ -55,18 +55,21 @@ final class SnapshotDiffCommand implements Runnable {
     public void run() {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
-        ChangeLines lines = new ChangeLines(System.out.charset());
+        FieldChangeFormatter formatter = new FieldChangeFormatter(System.out.charset());
         try (Snapshot before = Snapshot.open(oldSnapshot);
                 Snapshot after = Snapshot.open(newSnapshot)) {
             if (resource != null && name != null) {
                 StoredObjects objects = StoredObjects.loadByName(after, newSnapshot, name, 0);
-                new SnapshotDifferences(
-                                StoredObjects.loadByName(before, oldSnapshot, name, 0), objects, lines, out::println)
+                new SnapshotDiffPrinter(
+                                StoredObjects.loadByName(before, oldSnapshot, name, 0),
+                                objects,
+                                formatter,
+                                out::println)
                         .printFields(objects.resolveName(resource, namespace == null ? "default" : namespace, name));
             } else {
                 StoredObjects objects = StoredObjects.loadAll(after, newSnapshot, 0);
                 GroupResource desired = resource == null ? null : objects.resolveResource(resource);
-                new SnapshotDifferences(StoredObjects.loadAll(before, oldSnapshot, 0), objects, lines, out::println)
+                new SnapshotDiffPrinter(StoredObjects.loadAll(before, oldSnapshot, 0), objects, formatter, out::println)
                         .print(each -> (desired == null || desired.equals(each.resource()))
                                 && (namespace == null || namespace.equals(each.namespace())));
             }

@@ -1,6 +1,6 @@
 package io.davit.app.snapshot;
 
-import io.davit.admin.history.ChangeLines;
+import io.davit.admin.history.FieldChangeFormatter;
 import io.davit.admin.snapshot.ObjectName;
 import io.davit.admin.snapshot.Snapshot;
 import io.davit.admin.snapshot.StoredObjects;
@@ -59,17 +59,17 @@ final class SnapshotListCommand implements Runnable {
     public void run() {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
-        ChangeLines lines = new ChangeLines(System.out.charset());
+        FieldChangeFormatter formatter = new FieldChangeFormatter(System.out.charset());
         try (Snapshot snapshot = Snapshot.open(file)) {
             StoredObjects objects = StoredObjects.loadAll(snapshot, file, revision);
             List<List<String>> rows =
-                    resource == null ? countRows(objects) : objectRows(objects, objects.resolveResource(resource));
-            TextTable.format(rows).lines().forEach(line -> out.println(lines.escapeUnprintable(line)));
+                    resource == null ? summaryRows(objects) : objectRows(objects, objects.resolveResource(resource));
+            TextTable.format(rows).lines().forEach(line -> out.println(formatter.escapeUnprintable(line)));
         }
         out.flush();
     }
 
-    private boolean matchesFilter(ObjectName name) {
+    private boolean matchesNamespace(ObjectName name) {
         return namespace == null || namespace.equals(name.namespace());
     }
 
@@ -77,49 +77,50 @@ final class SnapshotListCommand implements Runnable {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("NAMESPACE", "NAME", "REVISION", "SIZE"));
         objects.valuesByName().forEach((name, value) -> {
-            if (name.resource().equals(desired) && matchesFilter(name)) {
+            if (name.resource().equals(desired) && matchesNamespace(name)) {
                 rows.add(List.of(
                         name.namespace(),
                         name.name(),
-                        Long.toString(value.revision()),
-                        TextTable.formatSize(value.size())));
+                        Long.toString(value.modRevision()),
+                        TextTable.formatSize(value.sizeBytes())));
             }
         });
         return rows;
     }
 
     /** Returns one row per resource, largest first. */
-    private List<List<String>> countRows(StoredObjects objects) {
-        Map<String, Count> counts = new HashMap<>();
+    private List<List<String>> summaryRows(StoredObjects objects) {
+        Map<String, ResourceTotals> counts = new HashMap<>();
         objects.valuesByName().forEach((name, value) -> {
-            if (matchesFilter(name)) {
-                counts.merge(name.resource().toString(), Count.of(value), Count::plus);
+            if (matchesNamespace(name)) {
+                counts.merge(name.resource().toString(), ResourceTotals.of(value), ResourceTotals::plus);
             }
         });
         if (namespace == null) {
-            objects.otherValues().forEach(value -> counts.merge("(no objects)", Count.of(value), Count::plus));
+            objects.nonObjectValues()
+                    .forEach(value -> counts.merge("(no objects)", ResourceTotals.of(value), ResourceTotals::plus));
         }
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("RESOURCE", "OBJECTS", "SIZE"));
-        List<Map.Entry<String, Count>> sorted = new ArrayList<>(counts.entrySet());
-        sorted.sort(Map.Entry.<String, Count>comparingByValue(
-                        Comparator.comparingLong(Count::bytes).reversed())
+        List<Map.Entry<String, ResourceTotals>> sorted = new ArrayList<>(counts.entrySet());
+        sorted.sort(Map.Entry.<String, ResourceTotals>comparingByValue(
+                        Comparator.comparingLong(ResourceTotals::bytes).reversed())
                 .thenComparing(Map.Entry.comparingByKey()));
         sorted.forEach(each -> rows.add(List.of(
                 each.getKey(),
-                Long.toString(each.getValue().objects()),
+                Long.toString(each.getValue().objectCount()),
                 TextTable.formatSize(each.getValue().bytes()))));
         return rows;
     }
 
-    private record Count(long objects, long bytes) {
+    private record ResourceTotals(long objectCount, long bytes) {
 
-        static Count of(StoredValue value) {
-            return new Count(1, value.size());
+        static ResourceTotals of(StoredValue value) {
+            return new ResourceTotals(1, value.sizeBytes());
         }
 
-        Count plus(Count other) {
-            return new Count(objects + other.objects, bytes + other.bytes);
+        ResourceTotals plus(ResourceTotals other) {
+            return new ResourceTotals(objectCount + other.objectCount, bytes + other.bytes);
         }
     }
 }

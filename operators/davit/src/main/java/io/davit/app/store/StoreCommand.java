@@ -57,8 +57,8 @@ public final class StoreCommand implements Runnable {
         try (DataDirectory directory = DataDirectory.open(Path.of(path), isUrl(from) ? "--to" : "--from");
                 EtcdStore etcd = EtcdStore.open(access.toOptions(isUrl(from) ? from : to))) {
             long copied = isUrl(from)
-                    ? copyToDirectory(etcd, directory.store())
-                    : StoreCopy.copyToEtcd(directory.store(), etcd);
+                    ? copyToDirectory(etcd, directory.storeDirectory())
+                    : StoreCopy.copyToEtcd(directory.storeDirectory(), etcd);
             spec.commandLine().getOut().println("Copied " + copied + " objects from " + from + " to " + to);
             spec.commandLine().getOut().flush();
         }

@@ -23,50 +23,50 @@ import tools.jackson.databind.node.ObjectNode;
 @OptionGroup(Heading.SERVING)
 public final class KubeconfigSecret {
 
-    private static final Duration PERIOD = Duration.ofMinutes(1);
+    private static final Duration SYNC_INTERVAL = Duration.ofMinutes(1);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
     @Option(
             names = "--kubeconfig-secret",
             paramLabel = "NAME",
             description = "In a pod: also stores the admin kubeconfig in this Secret in the pod's namespace.")
-    private @Nullable String name;
+    private @Nullable String secretName;
 
     @Option(
             names = "--kubeconfig-secret-server",
             paramLabel = "URL",
             description = "The server URL to write to that Secret, such as that of the server's Service.")
-    private @Nullable URI server;
+    private @Nullable URI serverUrl;
 
     /** Validates the flags before anything is opened. */
     void validateFlags() {
-        if ((name == null) != (server == null)) {
+        if ((secretName == null) != (serverUrl == null)) {
             throw new CommandException("--kubeconfig-secret and --kubeconfig-secret-server must be specified together");
         }
-        if (name != null) {
+        if (secretName != null) {
             var _ = ClientConfig.inCluster();
         }
     }
 
     /** Writes the Secret now, and again whenever the file changes. */
     void startSync(Path kubeconfig) {
-        if (name != null && server != null) {
-            String secret = name;
-            URI reached = server;
+        if (secretName != null && serverUrl != null) {
+            String secret = secretName;
+            URI url = serverUrl;
             Thread.ofVirtual()
                     .name("kubeconfig-secret")
-                    .start(() -> syncLoop(secret, () -> renderKubeconfig(kubeconfig, reached)));
+                    .start(() -> syncLoop(secret, () -> renderKubeconfig(kubeconfig, url)));
         }
     }
 
     private static void syncLoop(String name, Supplier<String> kubeconfig) {
         String written = "";
         while (true) {
-            Duration delay = PERIOD;
+            Duration delay = SYNC_INTERVAL;
             try {
                 String text = kubeconfig.get();
                 if (!text.equals(written)) {
-                    write(ClientConfig.inCluster(), name, text);
+                    applySecret(ClientConfig.inCluster(), name, text);
                     written = text;
                 }
             } catch (RuntimeException e) {
@@ -88,14 +88,14 @@ public final class KubeconfigSecret {
                 .text();
     }
 
-    public static void write(ClientConfig host, String name, String kubeconfig) {
+    public static void applySecret(ClientConfig hostCluster, String name, String kubeconfig) {
         ObjectNode secret = Json.object().put("apiVersion", "v1").put("kind", "Secret");
         secret.putObject("metadata").put("name", name);
         secret.putObject("data")
                 .put("kubeconfig", Base64.getEncoder().encodeToString(kubeconfig.getBytes(StandardCharsets.UTF_8)));
-        try (RawApiClient api = new RawApiClient(host)) {
+        try (RawApiClient api = new RawApiClient(hostCluster)) {
             RawApiClient.ApiResponse response =
-                    api.apply("/api/v1/namespaces/" + host.namespace() + "/secrets/" + name, secret);
+                    api.apply("/api/v1/namespaces/" + hostCluster.namespace() + "/secrets/" + name, secret);
             if (response.code() >= 300) {
                 throw new CommandException(response.message());
             }

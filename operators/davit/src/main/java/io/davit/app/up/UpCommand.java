@@ -113,7 +113,7 @@ public final class UpCommand implements Callable<Integer> {
             description =
                     "Controllers to run, as for kube-controller-manager: '*' enables all, 'foo' enables foo, '-foo' disables foo"
                             + " (default: *).")
-    private List<String> controllers = List.of("*");
+    private List<String> controllerNames = List.of("*");
 
     @OptionGroup(Heading.CONTROLLERS)
     @Option(
@@ -124,46 +124,46 @@ public final class UpCommand implements Callable<Integer> {
     private @Nullable Path schedulerConfigFile;
 
     @Mixin
-    private KubeconfigSecret secret = new KubeconfigSecret();
+    private KubeconfigSecret kubeconfigSecret = new KubeconfigSecret();
 
     @Mixin
-    private SharedStoreFlags sharedStore = new SharedStoreFlags();
+    private SharedStoreFlags sharedStoreFlags = new SharedStoreFlags();
 
     @Mixin
-    private NodesFlag nodes = new NodesFlag();
+    private NodesFlag nodesFlag = new NodesFlag();
 
     @Mixin
-    private RuntimeFlags runtime = new RuntimeFlags();
+    private RuntimeFlags runtimeFlags = new RuntimeFlags();
 
     @Mixin
-    private ScalingFlags scaling = new ScalingFlags();
+    private ScalingFlags scalingFlags = new ScalingFlags();
 
     @Mixin
     private DnsFlag dnsFlag = new DnsFlag();
 
     @Mixin
-    private ConsoleFlag console = new ConsoleFlag();
+    private ConsoleFlag consoleFlag = new ConsoleFlag();
 
     @Mixin
-    private LoadBalancerFlag balancer = new LoadBalancerFlag();
+    private LoadBalancerFlag loadBalancerFlag = new LoadBalancerFlag();
 
     @Mixin
-    private BackupFlags backups = new BackupFlags();
+    private BackupFlags backupFlags = new BackupFlags();
 
     @Mixin
-    private AuditFlags audit = new AuditFlags();
+    private AuditFlags auditFlags = new AuditFlags();
 
     @Mixin
-    private TracingFlags tracing = new TracingFlags();
+    private TracingFlags tracingFlags = new TracingFlags();
 
     @Mixin
-    private FlowControlFlags flowControl = new FlowControlFlags();
+    private FlowControlFlags flowControlFlags = new FlowControlFlags();
 
     @Mixin
-    private AdmissionFlags admission = new AdmissionFlags();
+    private AdmissionFlags admissionFlags = new AdmissionFlags();
 
     @Mixin
-    private EvictionFlags eviction = new EvictionFlags();
+    private EvictionFlags evictionFlags = new EvictionFlags();
 
     @OptionGroup(Heading.STORAGE)
     @Option(
@@ -175,7 +175,7 @@ public final class UpCommand implements Callable<Integer> {
     private boolean[] verbosity = {};
 
     @Mixin
-    private AccessOptions access = new AccessOptions();
+    private AccessOptions accessOptions = new AccessOptions();
 
     @Spec
     private CommandSpec spec;
@@ -196,53 +196,55 @@ public final class UpCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
         }
         Logging.setVerbosity(verbosity.length);
-        secret.validateFlags();
+        kubeconfigSecret.validateFlags();
         Path directory = dataDirectory();
-        SharedStoreSettings shared = sharedStore.read(inMemory ? null : directory, access.serverAddresses());
+        SharedStoreSettings shared =
+                sharedStoreFlags.toSharedStoreSettings(inMemory ? null : directory, accessOptions.serverAddresses());
         if (shared != null && salvage) {
             throw new ParameterException(
                     spec.commandLine(), "--open-damaged only applies to a store in a data directory, not to etcd");
         }
         Duration events = DurationFlag.parseWithDays(spec, "--event-ttl", eventTtl, Duration.ZERO);
-        UnaryOperator<DavitServerOptions> customizer = access.settings();
+        UnaryOperator<DavitServerOptions> customizer = accessOptions.toCustomizer();
         UnaryOperator<DavitServerOptions> settings =
-                options -> customizer.apply(runtime.usesRealNodes() ? options.withBootstrapTokens() : options);
-        UnaryOperator<DavitServerOptions> pages = console.settings(access::issuers);
-        UnaryOperator<DavitServerOptions> network = runtime.networkSettings();
-        AuditOptions audited = audit.read();
-        List<Controller> real = runtime.controllers(
+                options -> customizer.apply(runtimeFlags.usesRealNodes() ? options.withBootstrapTokens() : options);
+        UnaryOperator<DavitServerOptions> consoleCustomizer = consoleFlag.toCustomizer(accessOptions::issuers);
+        UnaryOperator<DavitServerOptions> network = runtimeFlags.networkCustomizer();
+        AuditOptions audited = auditFlags.toAuditOptions();
+        List<Controller> nodeControllers = runtimeFlags.createNodeControllers(
                 data != null ? data : DefaultPaths.DATA_DIRECTORY,
-                access.serverAddresses(),
+                accessOptions.serverAddresses(),
                 port,
-                !balancer.isDisabled());
-        List<Node> simulated = runtime.usesRealNodes() ? List.of() : nodes.read();
-        List<Controller> outside = simulated.isEmpty() ? real : balancer.controllers();
+                !loadBalancerFlag.isDisabled());
+        List<Node> simulated = runtimeFlags.usesRealNodes() ? List.of() : nodesFlag.resolveNodes();
+        List<Controller> extraControllers =
+                simulated.isEmpty() ? nodeControllers : loadBalancerFlag.createControllers();
         Optional<ClusterDns> dns = dnsFlag.open();
-        List<Controller> running =
-                new ArrayList<>(ControllerNames.withNodes(selectedControllers(), simulated, scaling.read()));
-        running.addAll(outside);
+        List<Controller> running = new ArrayList<>(
+                ControllerNames.withSimulatedNodes(selectedControllers(), simulated, scalingFlags.toScaleDownDelays()));
+        running.addAll(extraControllers);
         dns.ifPresent(running::add);
-        TracingSettings traced = tracing.read();
-        UnaryOperator<DavitServerOptions> limits = flowControl.settings();
-        UnaryOperator<DavitServerOptions> plugins = admission.settings();
-        RunningServer runningServer = RunningServer.of(new RunningServer.StartupConfig(
+        TracingSettings traced = tracingFlags.toTracingSettings();
+        UnaryOperator<DavitServerOptions> limits = flowControlFlags.toCustomizer();
+        UnaryOperator<DavitServerOptions> plugins = admissionFlags.toCustomizer();
+        RunningServer runningServer = RunningServer.launch(new RunningServer.StartupConfig(
                 directory,
                 inMemory,
                 port,
                 kubeconfig,
                 DurationFlag.parseWithDays(spec, "--keep-history", keepHistory, Duration.ofSeconds(1)),
                 running,
-                backups.defaultLocation(directory),
+                backupFlags.defaultLocation(directory),
                 salvage,
-                access.serverAddresses(),
-                options -> network.apply(pages.apply(
+                accessOptions.serverAddresses(),
+                options -> network.apply(consoleCustomizer.apply(
                         plugins.apply(withEncryption(settings.apply(limits.apply(options.withServiceAccounts()
                                 .withEventTtl(events)
                                 .withAudit(audited)
                                 .withTracing(traced))))))),
                 shared));
         try {
-            runtime.applyNodeManifests(runningServer.server().registry());
+            runtimeFlags.applyNodeManifests(runningServer.server().registry());
         } catch (RuntimeException e) {
             runningServer.close();
             throw e;
@@ -259,9 +261,9 @@ public final class UpCommand implements Callable<Integer> {
                 .addShutdownHook(new Thread(() -> stop(stopNode.getNow(() -> {}), runningServer, stopped), "stop"));
         PrintWriter out = spec.commandLine().getOut();
         Optional<String> consoleLine =
-                console.serve(runningServer.server(), runningServer.address(), schedulerConfigFile);
-        secret.startSync(runningServer.kubeconfig());
-        new GcOverheadMonitor(this::exitOnOutOfMemory).watch();
+                consoleFlag.attachBackend(runningServer.server(), runningServer.address(), schedulerConfigFile);
+        kubeconfigSecret.startSync(runningServer.kubeconfig());
+        new GcOverheadMonitor(this::exitOnOutOfMemory).start();
         out.println(readyLine(runningServer.address(), runningServer.awaitReady()));
         out.println(Kubeconfig.export(runningServer.kubeconfig()));
         consoleLine.ifPresent(out::println);
@@ -270,7 +272,7 @@ public final class UpCommand implements Callable<Integer> {
                         out.println("DNS is at 127.0.0.1:" + each.address().getPort()));
         out.flush();
         if (directory != null) {
-            sharedStore.printJoinCommand(out, directory, runningServer.kubeconfig());
+            sharedStoreFlags.printJoinCommand(out, directory, runningServer.kubeconfig());
         }
         AtomicInteger code = new AtomicInteger(ExitCode.OK);
         Consumer<RuntimeException> fail = cause -> {
@@ -279,7 +281,7 @@ public final class UpCommand implements Callable<Integer> {
             stopped.countDown();
         };
         runningServer.onStoreFailure(fail::accept);
-        stopNode.complete(runtime.startNode(runningServer, out, fail));
+        stopNode.complete(runtimeFlags.startNode(runningServer, out, fail));
         stopped.await();
         return code.get();
     }
@@ -296,10 +298,10 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     private List<Controller> selectedControllers() {
-        List<Controller> selected = eviction.applyTo(ControllerNames.selectControllers(controllers));
+        List<Controller> selected = evictionFlags.applyTo(ControllerNames.selectControllers(controllerNames));
         return schedulerConfigFile == null
                 ? selected
-                : ControllerNames.withSchedulers(selected, SchedulerFile.read(schedulerConfigFile));
+                : ControllerNames.withSchedulerConfiguration(selected, SchedulerFile.read(schedulerConfigFile));
     }
 
     /**

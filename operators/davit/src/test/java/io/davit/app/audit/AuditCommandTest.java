@@ -36,21 +36,21 @@ class AuditCommandTest {
 
     private static RunningServer misconfiguredCluster;
 
-    private record Run(int code, String out, String err) {
+    private record CommandResult(int code, String out, String err) {
 
-        List<String> withStatus(String status) {
+        List<String> checkIdsWithStatus(String status) {
             return Json.parse(out)
                     .path("points")
                     .valueStream()
-                    .filter(point -> point.path("status").asString().equals(status))
-                    .map(point -> point.path("id").asString())
+                    .filter(check -> check.path("status").asString().equals(status))
+                    .map(check -> check.path("id").asString())
                     .toList();
         }
     }
 
     @BeforeAll
     static void start() throws Exception {
-        misconfiguredCluster = cluster("broken");
+        misconfiguredCluster = startCluster("broken");
     }
 
     @AfterAll
@@ -60,11 +60,11 @@ class AuditCommandTest {
 
     @Test
     void reportsFailedChecksAndListsManualOnes() {
-        Run run = audit(misconfiguredCluster.kubeconfig(), "-o", "json");
+        CommandResult run = audit(misconfiguredCluster.kubeconfig(), "-o", "json");
 
         assertThat(run.code()).as(run.err()).isEqualTo(1);
-        assertThat(run.withStatus("pass")).isEmpty();
-        assertThat(run.withStatus("question"))
+        assertThat(run.checkIdsWithStatus("pass")).isEmpty();
+        assertThat(run.checkIdsWithStatus("question"))
                 .containsExactly(
                         "tracing",
                         "recovery-plan",
@@ -76,7 +76,7 @@ class AuditCommandTest {
                         "upgrade-trial",
                         "declarative-management",
                         "version-kubectl");
-        assertThat(run.withStatus("fail")).hasSize(38);
+        assertThat(run.checkIdsWithStatus("fail")).hasSize(38);
         assertThat(ProductionAudit.checkIds().stream().filter(id -> !id.startsWith("version-")))
                 .hasSize(42)
                 .doesNotHaveDuplicates();
@@ -92,11 +92,11 @@ class AuditCommandTest {
 
     @Test
     void findsNothingInAClusterThatFollowsTheChecklist() throws Exception {
-        try (RunningServer sound = cluster("sound")) {
-            Run run = audit(sound.kubeconfig(), "-o", "json");
+        try (RunningServer sound = startCluster("sound")) {
+            CommandResult run = audit(sound.kubeconfig(), "-o", "json");
 
             assertThat(run.code()).as(run.out()).isZero();
-            assertThat(run.withStatus("question"))
+            assertThat(run.checkIdsWithStatus("question"))
                     .containsExactly(
                             "updates",
                             "recovery-plan",
@@ -107,7 +107,7 @@ class AuditCommandTest {
                             "upgrade-trial",
                             "rollback",
                             "version-kubectl");
-            assertThat(run.withStatus("pass")).hasSize(39);
+            assertThat(run.checkIdsWithStatus("pass")).hasSize(39);
         }
     }
 
@@ -134,9 +134,9 @@ class AuditCommandTest {
     }
 
     @Test
-    void forbiddenResourcesYieldUnknown() {
+    void reportsUnknownStatusForForbiddenResources() {
         Path kubeconfig = temp.resolve("jane");
-        Run created = run(
+        CommandResult created = run(
                 "kubeconfig",
                 "--user",
                 "jane",
@@ -146,29 +146,29 @@ class AuditCommandTest {
                 kubeconfig.toString());
         assertThat(created.code()).as(created.err()).isZero();
 
-        Run run = audit(kubeconfig, "-o", "json");
+        CommandResult run = audit(kubeconfig, "-o", "json");
 
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err()).contains("the audit is incomplete");
         assertThat(run.out()).contains("cannot list nodes: nodes is forbidden");
-        assertThat(run.withStatus("pass")).isEmpty();
-        assertThat(run.withStatus("fail")).isEmpty();
-        assertThat(run.withStatus("unknown")).hasSize(43);
+        assertThat(run.checkIdsWithStatus("pass")).isEmpty();
+        assertThat(run.checkIdsWithStatus("fail")).isEmpty();
+        assertThat(run.checkIdsWithStatus("unknown")).hasSize(43);
     }
 
     @Test
     void skipsExcludedChecksAndNamespaces() {
-        Run run = audit(
+        CommandResult run = audit(
                 misconfiguredCluster.kubeconfig(), "-o", "json", "--skip", "logs,cni", "--exclude-namespaces", "shop");
 
-        assertThat(run.withStatus("skipped")).containsExactly("logs", "cni");
-        assertThat(run.withStatus("pass")).contains("replicas", "quotas", "volume-backups");
+        assertThat(run.checkIdsWithStatus("skipped")).containsExactly("logs", "cni");
+        assertThat(run.checkIdsWithStatus("pass")).contains("replicas", "quotas", "volume-backups");
     }
 
     @Test
     void rejectsAnUnknownCheckAndAMissingKubeconfig() {
-        Run misspelt = audit(misconfiguredCluster.kubeconfig(), "--skip", "log");
-        Run missing = audit(temp.resolve("none"));
+        CommandResult misspelt = audit(misconfiguredCluster.kubeconfig(), "--skip", "log");
+        CommandResult missing = audit(temp.resolve("none"));
 
         assertThat(misspelt.code()).isEqualTo(2);
         assertThat(misspelt.err()).contains("unknown check \"log\"; valid checks: control-plane-nodes,");
@@ -177,7 +177,7 @@ class AuditCommandTest {
     }
 
     @Test
-    void theGuideListsEveryCheck() {
+    void guideListsEveryCheckId() {
         assertThat(Path.of("../../src-docs/guide/production-readiness.md"))
                 .content()
                 .contains(ProductionAudit.checkIds().stream()
@@ -185,8 +185,9 @@ class AuditCommandTest {
                         .toList());
     }
 
-    private static RunningServer cluster(String name) throws Exception {
-        RunningServer runningServer = RunningServer.of(RunningServerTest.startupConfig(temp.resolve(name), 0, null));
+    private static RunningServer startCluster(String name) throws Exception {
+        RunningServer runningServer =
+                RunningServer.launch(RunningServerTest.startupConfig(temp.resolve(name), 0, null));
         try (RawApiClient api = new RawApiClient(ClientConfig.read(runningServer.kubeconfig()))) {
             for (String plural : List.of("backups", "restores", "etcdsnapshotschedules")) {
                 apply(api, Path.of("../../crds/manifests", plural + ".davit.io-v1.yml"));
@@ -216,16 +217,16 @@ class AuditCommandTest {
         }
     }
 
-    private static Run audit(Path kubeconfig, String... options) {
+    private static CommandResult audit(Path kubeconfig, String... options) {
         return run(Stream.concat(Stream.of("audit", "--kubeconfig", kubeconfig.toString()), Stream.of(options))
                 .toArray(String[]::new));
     }
 
-    private static Run run(String... arguments) {
+    private static CommandResult run(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine davit =
                 Davit.commandLine(arguments).setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
-        return new Run(davit.execute(arguments), out.toString(), err.toString());
+        return new CommandResult(davit.execute(arguments), out.toString(), err.toString());
     }
 }

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ArchiveExtractorTest {
 
-    private final List<String> skipped = new ArrayList<>();
+    private final List<String> skippedEntries = new ArrayList<>();
 
     @TempDir
     Path temp;
 
     /** Each line is {@code dir/}, {@code file = content}, {@code symlink -> target} or {@code hardlink => file}. */
-    static byte[] tar(String lines) throws IOException {
+    static byte[] createTar(String lines) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
@@ -61,11 +61,11 @@ class ArchiveExtractorTest {
     }
 
     private ArchiveExtractor.Result extract(byte[] archive, String... paths) throws IOException {
-        return new ArchiveExtractor(temp.resolve("out"), List.of(paths), skipped::add)
+        return new ArchiveExtractor(temp.resolve("out"), List.of(paths), skippedEntries::add)
                 .extract(() -> new ByteArrayInputStream(archive));
     }
 
-    private List<String> files() throws IOException {
+    private List<String> listFiles() throws IOException {
         try (Stream<Path> all = Files.walk(temp)) {
             return all.filter(path -> Files.isSymbolicLink(path) || !Files.isDirectory(path))
                     .map(path -> temp.relativize(path).toString())
@@ -78,7 +78,7 @@ class ArchiveExtractorTest {
         try (FileSystem windows = Jimfs.newFileSystem(Configuration.windows())) {
             temp = Files.createDirectory(windows.getPath("C:\\My Files"));
 
-            extract(tar("""
+            extract(createTar("""
                     docs/console.txt = kept
                     docs/CONSOLE.TXT = collides
                     ..\\outside = traversal
@@ -89,15 +89,15 @@ class ArchiveExtractorTest {
                     link -> docs
                     """));
 
-            assertThat(files()).containsExactly("out\\docs\\console.txt");
+            assertThat(listFiles()).containsExactly("out\\docs\\console.txt");
             assertThat(temp.resolve("out/docs/console.txt")).hasContent("kept");
-            assertThat(skipped).hasSize(7);
+            assertThat(skippedEntries).hasSize(7);
         }
     }
 
     @Test
     void extractsTheSelectedFilesAndDirectories() throws IOException {
-        ArchiveExtractor.Result result = extract(tar("""
+        ArchiveExtractor.Result result = extract(createTar("""
                 ./
                 ./first = shared
                 ./docs/
@@ -111,7 +111,7 @@ class ArchiveExtractorTest {
                 """), "/docs/", "notes", "absent");
 
         assertThat(result).isEqualTo(new ArchiveExtractor.Result(6, 0, List.of("absent")));
-        assertThat(files())
+        assertThat(listFiles())
                 .containsExactlyInAnyOrder(
                         "out/docs/a", "out/docs/b", "out/docs/c", "out/docs/d", "out/docs/up", "out/notes");
         assertThat(temp.resolve("out/docs/b")).hasContent("one");
@@ -127,7 +127,7 @@ class ArchiveExtractorTest {
     void skipsEveryPathAndLinkThatCouldLeaveTheTarget() throws IOException {
         Files.writeString(temp.resolve("outside"), "mine");
 
-        ArchiveExtractor.Result result = extract(tar("""
+        ArchiveExtractor.Result result = extract(createTar("""
                 ../outside = changed
                 a/../../new = changed
                 absolute -> %s
@@ -143,25 +143,25 @@ class ArchiveExtractorTest {
                 /anchored = fine
                 """.formatted(temp)));
 
-        assertThat(files()).containsExactlyInAnyOrder("outside", "out/dir/link", "out/anchored");
+        assertThat(listFiles()).containsExactlyInAnyOrder("outside", "out/dir/link", "out/anchored");
         assertThat(temp.resolve("outside")).hasContent("mine");
         assertThat(result.skippedCount()).isEqualTo(11);
-        assertThat(skipped).hasSize(11);
+        assertThat(skippedEntries).hasSize(11);
     }
 
     @Test
-    void leavesNoIncompleteFile() throws IOException {
-        byte[] truncated = Arrays.copyOf(tar("big = " + "x".repeat(5_000)), 3_000);
+    void deletesPartialFileOfTruncatedArchive() throws IOException {
+        byte[] truncated = Arrays.copyOf(createTar("big = " + "x".repeat(5_000)), 3_000);
 
         assertThatThrownBy(() -> extract(truncated)).hasMessageContaining("cannot extract big");
-        assertThat(files()).isEmpty();
+        assertThat(listFiles()).isEmpty();
     }
 
     @Test
     void neverWritesIntoAnExistingDirectory() throws IOException {
         Files.createDirectory(temp.resolve("out"));
 
-        assertThatThrownBy(() -> extract(tar("a = b"))).hasMessageContaining("already exists");
+        assertThatThrownBy(() -> extract(createTar("a = b"))).hasMessageContaining("already exists");
     }
 
     @Test
@@ -169,7 +169,7 @@ class ArchiveExtractorTest {
     void readsTheSparseFilesAndLongNamesOfGnuTar() throws IOException, InterruptedException {
         String name = "n".repeat(200);
         byte[] archive =
-                gnuTar("truncate -s 3M holes; echo middle >> holes; truncate -s 9M holes; echo long > " + name);
+                createGnuTar("truncate -s 3M holes; echo middle >> holes; truncate -s 9M holes; echo long > " + name);
 
         assertThat(extract(archive, "holes", name).writtenCount()).isEqualTo(2);
         assertThat(Files.mismatch(temp.resolve("in/holes"), temp.resolve("out/holes")))
@@ -180,13 +180,13 @@ class ArchiveExtractorTest {
     @Test
     @Tag("e2e")
     void explainsHowToExtractASparseFileThatIsTooLarge() throws IOException, InterruptedException {
-        byte[] archive = gnuTar("truncate -s 2G holes");
+        byte[] archive = createGnuTar("truncate -s 2G holes");
 
         assertThatThrownBy(() -> extract(archive)).hasMessageContainingAll("2 GiB or more", "--object volumes/");
     }
 
     /** Archives the files that a script creates in the directory {@code in}. */
-    private byte[] gnuTar(String script) throws IOException, InterruptedException {
+    private byte[] createGnuTar(String script) throws IOException, InterruptedException {
         Process tar = new ProcessBuilder(
                         "sh", "-ec", script + "; tar --format=posix --sparse --xattrs --numeric-owner -cf - .")
                 .directory(Files.createDirectory(temp.resolve("in")).toFile())

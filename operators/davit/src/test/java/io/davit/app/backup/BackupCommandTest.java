@@ -31,7 +31,7 @@ import picocli.CommandLine;
 
 class BackupCommandTest {
 
-    private static final String BACKUP = """
+    private static final String BACKUP_MANIFEST = """
             apiVersion: davit.io/v1
             kind: Backup
             metadata: {name: nightly, namespace: default}
@@ -41,15 +41,15 @@ class BackupCommandTest {
     private StringWriter output = new StringWriter();
 
     @AutoClose
-    private final FileSystem windows = Jimfs.newFileSystem(Configuration.windows());
+    private final FileSystem windowsFileSystem = Jimfs.newFileSystem(Configuration.windows());
 
     @TempDir
     Path temp;
 
     @Test
-    void backsUpAndReadsTheBackup() throws IOException {
+    void backsUpThenListsVerifiesAndRestoresOffline() throws IOException {
         DefaultLocation defaultLocation = new DefaultLocation(temp.resolve("backups"), temp.resolve("backup.key"));
-        try (RunningServer runningServer = RunningServer.of(startupConfig(defaultLocation));
+        try (RunningServer runningServer = RunningServer.launch(startupConfig(defaultLocation));
                 KubernetesClient client = new KubernetesClientBuilder()
                         .withConfig(Config.fromKubeconfig(Files.readString(runningServer.kubeconfig())))
                         .build()) {
@@ -59,7 +59,7 @@ class BackupCommandTest {
                     .customResourceDefinitions()
                     .withName("backups.davit.io")
                     .waitUntilCondition(kind -> kind != null && kind.getStatus() != null, 30, TimeUnit.SECONDS);
-            client.resource(BACKUP).create();
+            client.resource(BACKUP_MANIFEST).create();
             client.resource(
                             "apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: 'shop:reader', namespace: default}")
                     .create();
@@ -85,8 +85,8 @@ class BackupCommandTest {
         assertThat(runOffline("diff", "nightly")).isZero();
         assertThat(output.toString()).contains("~ configmaps/default/greeting: data.text (after, was before)");
         assertThat(runOffline("verify", "nightly")).isZero();
-        String newest = newestRun();
-        damageVerifications();
+        String newest = newestRunName();
+        corruptVerificationFiles();
         assertThat(runOffline("list")).isEqualTo(1);
         assertThat(output.toString()).contains("not verified", "verifications/", "is damaged");
         assertThat(runOffline("verify", "nightly")).isEqualTo(1);
@@ -105,7 +105,7 @@ class BackupCommandTest {
                 .as(output::toString)
                 .isZero();
 
-        assertThat(windows.getPath(
+        assertThat(windowsFileSystem.getPath(
                         "C:\\My Export\\namespaces\\default\\roles.rbac.authorization.k8s.io\\shop%3Areader.yaml"))
                 .content()
                 .contains("shop:reader");
@@ -121,12 +121,12 @@ class BackupCommandTest {
                 .build();
     }
 
-    private String newestRun() {
+    private String newestRunName() {
         assertThat(runOffline("list")).isZero();
         return output.toString().lines().skip(1).findFirst().orElseThrow().split(" +")[1];
     }
 
-    private void damageVerifications() throws IOException {
+    private void corruptVerificationFiles() throws IOException {
         try (Stream<Path> files = Files.list(temp.resolve("backups/own/verifications"))) {
             for (Path file : files.toList()) {
                 byte[] content = Files.readAllBytes(file);
@@ -152,21 +152,22 @@ class BackupCommandTest {
     }
 
     /** Without a cluster. */
-    private int runOffline(String... words) {
-        List<String> arguments = new ArrayList<>(List.of(words));
+    private int runOffline(String... args) {
+        List<String> arguments = new ArrayList<>(List.of(args));
         arguments.addAll(List.of("--location", temp.resolve("backups/own").toString()));
         arguments.addAll(List.of("--key-file", temp.resolve("backup.key").toString()));
         return run(arguments.toArray(String[]::new));
     }
 
-    private int run(String... words) {
+    private int run(String... args) {
         output = new StringWriter();
         CommandLine davit = Davit.commandLine("backup")
-                .registerConverter(Path.class, path -> path.startsWith("C:") ? windows.getPath(path) : Path.of(path));
+                .registerConverter(
+                        Path.class, path -> path.startsWith("C:") ? windowsFileSystem.getPath(path) : Path.of(path));
         davit.setOut(new PrintWriter(output, true));
         davit.setErr(new PrintWriter(output, true));
         List<String> arguments = new ArrayList<>(List.of("backup"));
-        arguments.addAll(List.of(words));
+        arguments.addAll(List.of(args));
         return davit.execute(arguments.toArray(String[]::new));
     }
 }

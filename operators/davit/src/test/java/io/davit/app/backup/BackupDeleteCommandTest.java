@@ -47,17 +47,17 @@ class BackupDeleteCommandTest {
     }
 
     @Test
-    void deletesAConfirmedRunAndKeepsTheLastVerifiedOne() {
-        Run monday = write("west", "monday", Json.object());
-        write("west", "tuesday", Json.object());
+    void requiresConfirmationAndProtectsLastVerifiedRun() {
+        Run monday = writeVerifiedRun("west", "monday", Json.object());
+        writeVerifiedRun("west", "tuesday", Json.object());
 
-        assertThat(delete(1, "tuesday")).contains("add --yes");
-        assertThat(delete(1, "sunday", "--yes")).contains("run \"sunday\" of shop/nightly not found");
-        assertThat(delete(0, "tuesday", "--yes")).contains("Deleted shop/nightly/tuesday");
-        assertThat(delete(1, "monday", "--yes")).contains("add --allow-last-verified");
-        assertThat(repository.newestVerified("shop/nightly", _ -> {})).contains(monday);
+        assertThat(runDelete(1, "tuesday")).contains("add --yes");
+        assertThat(runDelete(1, "sunday", "--yes")).contains("run \"sunday\" of shop/nightly not found");
+        assertThat(runDelete(0, "tuesday", "--yes")).contains("Deleted shop/nightly/tuesday");
+        assertThat(runDelete(1, "monday", "--yes")).contains("add --allow-last-verified");
+        assertThat(repository.findNewestVerifiedRun("shop/nightly", _ -> {})).contains(monday);
 
-        delete(0, "monday", "--yes", "--allow-last-verified");
+        runDelete(0, "monday", "--yes", "--allow-last-verified");
         assertThat(repository.runs()).isEmpty();
     }
 
@@ -65,31 +65,31 @@ class BackupDeleteCommandTest {
     void requiresExplicitFlagsForSharedLocationsAndVolumeSnapshots() {
         ObjectNode snapshots = Json.object();
         snapshots.putArray("snapshots").add("disk");
-        write("west", "monday", snapshots);
-        write("west", "tuesday", Json.object());
-        write("east", "monday", Json.object());
+        writeVerifiedRun("west", "monday", snapshots);
+        writeVerifiedRun("west", "tuesday", Json.object());
+        writeVerifiedRun("east", "monday", Json.object());
 
-        assertThat(delete(1, "monday", "-y")).contains("add --cluster west");
-        assertThat(delete(1, "monday", "-y", "--cluster=east")).contains("is of cluster west, not east");
-        assertThat(delete(1, "monday", "-y", "--cluster=west")).contains("has volume snapshots");
-        assertThat(delete(0, "monday", "-y", "--cluster=west", "--cascade=false"))
+        assertThat(runDelete(1, "monday", "-y")).contains("add --cluster west");
+        assertThat(runDelete(1, "monday", "-y", "--cluster=east")).contains("is of cluster west, not east");
+        assertThat(runDelete(1, "monday", "-y", "--cluster=west")).contains("has volume snapshots");
+        assertThat(runDelete(0, "monday", "-y", "--cluster=west", "--cascade=false"))
                 .contains("remain in the cluster");
         assertThat(repository.runs()).map(run -> run.id().name()).containsExactlyInAnyOrder("tuesday", "monday@east");
     }
 
-    private Run write(String cluster, String name, ObjectNode metadata) {
+    private Run writeVerifiedRun(String cluster, String name, ObjectNode metadata) {
         try (RunWriter writer =
                 repository.forCluster(_ -> new Origin(cluster, 0)).beginRun(new RunId("shop/nightly", name))) {
             writer.add("data", new byte[10]);
             Run run = writer.commit(metadata);
             repository.recordVerification(run.id(), new Verification(run.completed(), true, 1, "intact"));
-            return repository.run(run.id()).orElseThrow();
+            return repository.findRun(run.id()).orElseThrow();
         }
     }
 
-    private String delete(int exitCode, String... words) {
+    private String runDelete(int exitCode, String... args) {
         List<String> arguments = new ArrayList<>(List.of("backup", "delete", "shop/nightly"));
-        arguments.addAll(List.of(words));
+        arguments.addAll(List.of(args));
         arguments.addAll(List.of("--location=" + temp.resolve("location"), "--key-file=" + temp.resolve("key")));
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);

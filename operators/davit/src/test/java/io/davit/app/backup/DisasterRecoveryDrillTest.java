@@ -35,43 +35,43 @@ import org.springframework.util.FileSystemUtils;
 @Tag("e2e")
 class DisasterRecoveryDrillTest {
 
-    private static final String BACKUP = "Backup";
-    private static final String SCHEDULE = "EtcdSnapshotSchedule";
+    private static final String BACKUP_KIND = "Backup";
+    private static final String SNAPSHOT_SCHEDULE_KIND = "EtcdSnapshotSchedule";
 
     @TempDir
     Path temp;
 
     @Test
-    void aRestoredClusterExpiresNothingUntilItTakesOver() throws IOException {
+    void restoredClusterRetainsForeignRunsUntilTakeover() throws IOException {
         try (Cluster production = new Cluster("production");
                 Cluster rehearsal = new Cluster("rehearsal")) {
-            production.create(BACKUP, "all", "{source: default, retention: 1}");
-            production.create(SCHEDULE, "all", "{schedule: '0 3 29 2 *', retention: 1}");
-            production.await(SCHEDULE, "all", "lastVerifiedTime");
+            production.create(BACKUP_KIND, "all", "{source: default, retention: 1}");
+            production.create(SNAPSHOT_SCHEDULE_KIND, "all", "{schedule: '0 3 29 2 *', retention: 1}");
+            production.awaitStatus(SNAPSHOT_SCHEDULE_KIND, "all", "lastVerifiedTime");
             production.createAndAwait("BackupRun", "of-production", "{backupRef: {name: all}}");
-            List<String> ofProduction = runsOf(production);
-            assertThat(ofProduction).hasSize(2);
+            List<String> productionRuns = listRunNames(production);
+            assertThat(productionRuns).hasSize(2);
 
             rehearsal.createAndAwait(
                     "Restore", "trial", "{backup: all, resources: [backups.davit.io, etcdsnapshotschedules.davit.io]}");
-            assertThat(rehearsal.isSuspended(BACKUP)).isTrue();
-            assertThat(rehearsal.isSuspended(SCHEDULE)).isTrue();
-            rehearsal.await("Restore", "trial", "backups.davit.io/default/all: suspended");
-            rehearsal.await("Restore", "trial", "etcdsnapshotschedules.davit.io/default/all: suspended");
+            assertThat(rehearsal.isSuspended(BACKUP_KIND)).isTrue();
+            assertThat(rehearsal.isSuspended(SNAPSHOT_SCHEDULE_KIND)).isTrue();
+            rehearsal.awaitStatus("Restore", "trial", "backups.davit.io/default/all: suspended");
+            rehearsal.awaitStatus("Restore", "trial", "etcdsnapshotschedules.davit.io/default/all: suspended");
 
             rehearsal.createAndAwait("BackupRun", "of-rehearsal", "{backupRef: {name: all}}");
             rehearsal.createAndAwait("EtcdSnapshot", "of-rehearsal", "{scheduleRef: {name: all}}");
-            for (String kind : List.of(BACKUP, SCHEDULE)) {
-                rehearsal.await(kind, "all", "{by: %s, from: [%s]}".formatted(rehearsal.uid(), production.uid()));
+            for (String kind : List.of(BACKUP_KIND, SNAPSHOT_SCHEDULE_KIND)) {
+                rehearsal.awaitStatus(kind, "all", "{by: %s, from: [%s]}".formatted(rehearsal.uid(), production.uid()));
             }
-            assertThat(runsOf(production)).isEqualTo(ofProduction);
+            assertThat(listRunNames(production)).isEqualTo(productionRuns);
 
-            production.resource(BACKUP, "all").delete();
+            production.resource(BACKUP_KIND, "all").delete();
             production.createAndAwait("Restore", "own", "{backup: all, resources: [backups.davit.io]}");
-            production.await("Restore", "own", "run=of-production");
-            assertThat(production.isSuspended(BACKUP)).isFalse();
+            production.awaitStatus("Restore", "own", "run=of-production");
+            assertThat(production.isSuspended(BACKUP_KIND)).isFalse();
 
-            for (String kind : List.of(BACKUP, SCHEDULE)) {
+            for (String kind : List.of(BACKUP_KIND, SNAPSHOT_SCHEDULE_KIND)) {
                 rehearsal
                         .resource(kind, "all")
                         .patch(
@@ -81,23 +81,23 @@ class DisasterRecoveryDrillTest {
             }
             Awaitility.await()
                     .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> runsOf(production).isEmpty());
-            assertThat(runsOf(rehearsal)).containsExactly("of-rehearsal", "of-rehearsal");
-            for (String kind : List.of(BACKUP, SCHEDULE)) {
-                rehearsal.await(kind, "all", status -> !status.contains("ForeignRuns"));
+                    .until(() -> listRunNames(production).isEmpty());
+            assertThat(listRunNames(rehearsal)).containsExactly("of-rehearsal", "of-rehearsal");
+            for (String kind : List.of(BACKUP_KIND, SNAPSHOT_SCHEDULE_KIND)) {
+                rehearsal.awaitStatus(kind, "all", status -> !status.contains("ForeignRuns"));
             }
-            restoresFromAReadOnlyLocation(rehearsal);
+            assertRestoresFromReadOnlyLocation(rehearsal);
         }
     }
 
     @Test
-    void aCloneFromASnapshotExpiresNothingOfTheOriginalAndMayReuseItsRunNames() throws IOException {
+    void clonedClusterRetainsOriginalRunsAndMayReuseRunNames() throws IOException {
         try (Cluster production = new Cluster("production")) {
-            production.create(BACKUP, "all", "{source: default, retention: 1}");
+            production.create(BACKUP_KIND, "all", "{source: default, retention: 1}");
             production.createAndAwait("BackupRun", "monday", "{backupRef: {name: all}}");
-            production.create(SCHEDULE, "all", "{schedule: '0 3 29 2 *', retention: 1}");
-            production.await(SCHEDULE, "all", "lastVerifiedTime");
-            List<String> ofProduction = runsOf(production);
+            production.create(SNAPSHOT_SCHEDULE_KIND, "all", "{schedule: '0 3 29 2 *', retention: 1}");
+            production.awaitStatus(SNAPSHOT_SCHEDULE_KIND, "all", "lastVerifiedTime");
+            List<String> productionRuns = listRunNames(production);
             assertThat(Davit.commandLine("etcd")
                             .execute(
                                     "etcd",
@@ -114,28 +114,28 @@ class DisasterRecoveryDrillTest {
                 assertThat(clone.uid()).isEqualTo(production.uid());
                 clone.createAndAwait("BackupRun", "tuesday", "{backupRef: {name: all}}");
                 clone.createAndAwait("EtcdSnapshot", "tuesday", "{scheduleRef: {name: all}}");
-                for (String kind : List.of(BACKUP, SCHEDULE)) {
-                    clone.await(kind, "all", "from: [%s]".formatted(production.uid()));
+                for (String kind : List.of(BACKUP_KIND, SNAPSHOT_SCHEDULE_KIND)) {
+                    clone.awaitStatus(kind, "all", "from: [%s]".formatted(production.uid()));
                 }
-                assertThat(runsOf(production)).hasSize(2).isEqualTo(ofProduction);
+                assertThat(listRunNames(production)).hasSize(2).isEqualTo(productionRuns);
 
                 production.createAndAwait("BackupRun", "tuesday", "{backupRef: {name: all}}");
                 production.createAndAwait("EtcdSnapshot", "tuesday", "{scheduleRef: {name: all}}");
-                assertThat(runsOf(production))
+                assertThat(listRunNames(production))
                         .filteredOn(name -> name.startsWith("tuesday@"))
                         .hasSize(2);
-                assertThat(runsOf(production)).doesNotContain("monday");
+                assertThat(listRunNames(production)).doesNotContain("monday");
 
                 String restore = "{backup: all, run: tuesday, resources: [configmaps]}";
                 production.createAndAwait("Restore", "own", restore);
-                production.await("Restore", "own", "run=tuesday@");
+                production.awaitStatus("Restore", "own", "run=tuesday@");
                 clone.createAndAwait("Restore", "own", restore);
-                clone.await("Restore", "own", "run=tuesday,");
+                clone.awaitStatus("Restore", "own", "run=tuesday,");
             }
         }
     }
 
-    private void restoresFromAReadOnlyLocation(Cluster cluster) throws IOException {
+    private void assertRestoresFromReadOnlyLocation(Cluster cluster) throws IOException {
         Path fixture = Path.of("../backup-support/repository/src/test/resources/releases/1271ef77");
         Path archive = temp.resolve("backups/namespaces/default/archive");
         FileSystemUtils.copyRecursively(fixture.resolve("repository"), archive);
@@ -149,7 +149,7 @@ class DisasterRecoveryDrillTest {
                                 Files.readString(fixture.resolve("backup.key")).strip()))
                 .create();
         cluster.create("BackupLocation", "archive", "{directory: {path: archive}, readOnly: true}");
-        cluster.await("BackupLocation", "archive", "runs=2");
+        cluster.awaitStatus("BackupLocation", "archive", "runs=2");
         cluster.createAndAwait(
                 "Restore", "old", "{backup: shop/nightly, locationRef: {name: archive}, resources: [configmaps]}");
         assertThat(cluster.client
@@ -160,14 +160,14 @@ class DisasterRecoveryDrillTest {
                         .getData())
                 .containsEntry("currency", "EUR");
 
-        cluster.create(BACKUP, "denied", "{source: default, retention: 1, locationRef: {name: archive}}");
+        cluster.create(BACKUP_KIND, "denied", "{source: default, retention: 1, locationRef: {name: archive}}");
         cluster.create("BackupRun", "denied", "{backupRef: {name: denied}}");
-        cluster.await("BackupRun", "denied", "failed: BackupLocation archive is read-only");
+        cluster.awaitStatus("BackupRun", "denied", "failed: BackupLocation archive is read-only");
         assertThat(new FileBlobStore(archive).list(""))
                 .isEqualTo(new FileBlobStore(fixture.resolve("repository")).list(""));
     }
 
-    private List<String> runsOf(Cluster cluster) throws IOException {
+    private List<String> listRunNames(Cluster cluster) throws IOException {
         String uid = cluster.uid();
         try (Repository repository = Repository.openExisting(
                 new FileBlobStore(temp.resolve("backups/own")),
@@ -185,7 +185,7 @@ class DisasterRecoveryDrillTest {
         private final KubernetesClient client;
 
         Cluster(String name) throws IOException {
-            runningServer = RunningServer.of(new RunningServer.StartupConfig(
+            runningServer = RunningServer.launch(new RunningServer.StartupConfig(
                     temp.resolve(name),
                     false,
                     0,
@@ -207,7 +207,12 @@ class DisasterRecoveryDrillTest {
                             .map(resource -> resource.getKind())
                             .toList()
                             .containsAll(List.of(
-                                    BACKUP, SCHEDULE, "BackupRun", "BackupLocation", "Restore", "EtcdSnapshot")));
+                                    BACKUP_KIND,
+                                    SNAPSHOT_SCHEDULE_KIND,
+                                    "BackupRun",
+                                    "BackupLocation",
+                                    "Restore",
+                                    "EtcdSnapshot")));
         }
 
         String uid() {
@@ -239,14 +244,14 @@ class DisasterRecoveryDrillTest {
 
         void createAndAwait(String kind, String name, String spec) {
             create(kind, name, spec);
-            await(kind, name, "completionTime");
+            awaitStatus(kind, name, "completionTime");
         }
 
-        void await(String kind, String name, String text) {
-            await(kind, name, status -> status.contains(text));
+        void awaitStatus(String kind, String name, String text) {
+            awaitStatus(kind, name, status -> status.contains(text));
         }
 
-        void await(String kind, String name, Predicate<String> status) {
+        void awaitStatus(String kind, String name, Predicate<String> status) {
             Awaitility.await()
                     .atMost(60, TimeUnit.SECONDS)
                     .until(

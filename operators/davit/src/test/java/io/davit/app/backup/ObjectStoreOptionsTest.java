@@ -12,7 +12,7 @@ import io.davit.repository.blobstore.FakeGcsServer;
 import io.davit.repository.blobstore.FileBlobStore;
 import io.davit.repository.blobstore.GcsBlobStore;
 import io.davit.repository.blobstore.GcsCredentials;
-import io.davit.repository.blobstore.LocalHttps;
+import io.davit.repository.blobstore.LocalHttpsServer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ObjectStoreOptionsTest {
 
     private static final Path FIXTURE = Path.of("../backup-support/repository/src/test/resources/releases/1271ef77");
-    private static final String KEY = FIXTURE.resolve("backup.key").toString();
+    private static final String KEY_FILE = FIXTURE.resolve("backup.key").toString();
 
     @TempDir
     private Path directory;
@@ -40,10 +40,11 @@ class ObjectStoreOptionsTest {
     @Tag("e2e")
     void readsFromGcsWithACredentialFile() throws Exception {
         try (FakeGcsServer server = new FakeGcsServer()) {
-            Path credentials = server.workloadIdentity(directory, FakeGcsServer.SERVICE_ACCOUNT_TOKEN);
-            upload(new GcsBlobStore(server.bucket("clusters/west", new GcsCredentials.CredentialFile(credentials))));
+            Path credentials = server.writeWorkloadIdentityConfig(directory, FakeGcsServer.SERVICE_ACCOUNT_TOKEN);
+            uploadFixture(
+                    new GcsBlobStore(server.bucket("clusters/west", new GcsCredentials.CredentialFile(credentials))));
 
-            assertThat(list(
+            assertThat(runBackupList(
                             "gs://backups/clusters/west",
                             server.endpoint(),
                             Map.of("GOOGLE_APPLICATION_CREDENTIALS", credentials.toString())))
@@ -53,11 +54,12 @@ class ObjectStoreOptionsTest {
 
     @Test
     @Tag("e2e")
-    void readsFromAzureWithTheLoginOfItsCli() throws Exception {
+    void readsFromAzureWithAzureCliCredentials() throws Exception {
         try (Azurite server = new Azurite(directory)) {
-            upload(new AzureBlobStore(server.container("", new AzureCredentials.AccountKey(Azurite.KEY))));
+            uploadFixture(
+                    new AzureBlobStore(server.container("", new AzureCredentials.AccountKey(Azurite.ACCOUNT_KEY))));
             Map<String, String> environment = Map.of("PATH", directory.toString());
-            assertThat(list("azure://davit/backups", server.endpoint(), environment))
+            assertThat(runBackupList("azure://davit/backups", server.endpoint(), environment))
                     .contains("no credentials found", "run az login")
                     .hasLineCount(1);
 
@@ -67,7 +69,7 @@ class ObjectStoreOptionsTest {
                     echo '{"accessToken": "%s", "expiresOn": "2100-01-01 00:00:00.000000", "expires_on": 4102444800}'
                     """.formatted(Azurite.accessToken())),
                     PosixFilePermissions.fromString("rwx------"));
-            assertThat(list("azure://davit/backups", server.endpoint(), environment))
+            assertThat(runBackupList("azure://davit/backups", server.endpoint(), environment))
                     .contains("nightly-1");
         }
     }
@@ -83,18 +85,18 @@ class ObjectStoreOptionsTest {
         StringWriter output = new StringWriter();
         int status = Davit.commandLine("backup")
                 .setErr(new PrintWriter(output, true))
-                .execute("backup", "list", "--key-file", KEY, "--location", location);
+                .execute("backup", "list", "--key-file", KEY_FILE, "--location", location);
 
         assertThat(status).isOne();
         assertThat(output.toString()).contains(message).doesNotContain("hidden");
     }
 
-    private static void upload(BlobStore target) {
+    private static void uploadFixture(BlobStore target) {
         BlobStore source = new FileBlobStore(FIXTURE.resolve("repository"));
-        source.list("").forEach(file -> target.create(file.name(), source.read(file.name())));
+        source.list("").forEach(file -> target.create(file.name(), source.openVolume(file.name())));
     }
 
-    private String list(String location, URI endpoint, Map<String, String> environment)
+    private String runBackupList(String location, URI endpoint, Map<String, String> environment)
             throws IOException, InterruptedException {
         ProcessBuilder command = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
@@ -108,8 +110,8 @@ class ObjectStoreOptionsTest {
                         "list",
                         "--location=" + location,
                         "--endpoint=" + endpoint,
-                        "--ca-bundle=" + Files.writeString(directory.resolve("ca.pem"), LocalHttps.CA_BUNDLE),
-                        "--key-file=" + KEY)
+                        "--ca-bundle=" + Files.writeString(directory.resolve("ca.pem"), LocalHttpsServer.CA_BUNDLE),
+                        "--key-file=" + KEY_FILE)
                 .redirectErrorStream(true);
         command.environment().clear();
         command.environment().putAll(environment);

@@ -34,7 +34,7 @@ import picocli.CommandLine;
 /** {@code davit backup restore} for one namespace, object or file. */
 class PartialRestoreCommandTest {
 
-    private static final String DEPLOYMENT = """
+    private static final String DEPLOYMENT_TEMPLATE = """
             {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"namespace": "%s", "name": "%s", "uid": "%1$s-%2$s"},
              "spec": {"replicas": 0, "selector": {"matchLabels": {"app": "a"}},
               "template": {"metadata": {"labels": {"app": "a"}}, "spec": {"containers": [{"name": "a", "image": "nginx"}]}}}}
@@ -55,13 +55,19 @@ class PartialRestoreCommandTest {
             for (String name : List.of("mail/smtp", "shop/cart", "shop/web")) {
                 run.add(
                         "objects/apps/v1/deployments/" + name,
-                        DEPLOYMENT.formatted((Object[]) name.split("/", -1)).getBytes(UTF_8));
+                        DEPLOYMENT_TEMPLATE
+                                .formatted((Object[]) name.split("/", -1))
+                                .getBytes(UTF_8));
             }
             run.add("volumes/media/disk/how.json", "{\"snapshot\": {}}".getBytes(UTF_8));
             run.add("volumes/media/uploads/how.json", "{}".getBytes(UTF_8));
-            run.add("volumes/media/uploads/data", ArchiveExtractorTest.tar("./images/logo = red\n./other = blue"));
+            run.add(
+                    "volumes/media/uploads/data",
+                    ArchiveExtractorTest.createTar("./images/logo = red\n./other = blue"));
             run.add("volumes/wiki/cut/how.json", "{}".getBytes(UTF_8));
-            run.add("volumes/wiki/cut/data", Arrays.copyOf(ArchiveExtractorTest.tar("./a = red\n./b = blue"), 1024));
+            run.add(
+                    "volumes/wiki/cut/data",
+                    Arrays.copyOf(ArchiveExtractorTest.createTar("./a = red\n./b = blue"), 1024));
             run.commit(Json.object());
         }
     }
@@ -116,7 +122,7 @@ class PartialRestoreCommandTest {
     @Test
     void restoresOneObjectOrNamespaceIntoACluster() throws IOException {
         Files.writeString(temp.resolve("patches.yaml"), "- {target: {name: web}, patch: 'spec: {paused: true}'}");
-        try (RunningServer server = RunningServer.of(new RunningServer.StartupConfig(
+        try (RunningServer server = RunningServer.launch(new RunningServer.StartupConfig(
                 null,
                 true,
                 0,
@@ -160,7 +166,7 @@ class PartialRestoreCommandTest {
             --dry-run --to TEMP/out                             | 2 | --to cannot be combined with --dry-run
             --patches TEMP/typo.yaml --kubeconfig TEMP/none     | 1 | patches[0]: unknown field "knid"
             """)
-    void explainsAnErrorAndWritesNothing(String options, int exitCode, String message) throws IOException {
+    void rejectsInvalidOptionsWithoutWritingFiles(String options, int exitCode, String message) throws IOException {
         Files.writeString(temp.resolve("typo.yaml"), "- {target: {knid: Pod}, patch: '{}'}");
 
         assertThat(restore(options)).as("%s", output).isEqualTo(exitCode);

@@ -108,7 +108,7 @@ class ReleasedRepositoryTest {
                 aws_secret_access_key = test-secret
                 aws_session_token = test-token
                 """);
-        HttpsServer server = serve(keyring.serving());
+        HttpsServer server = startS3Stub(keyring.serving());
         System.setProperty("aws.configFile", config.toString());
         try {
             for (String command : List.of("backup", "etcd")) {
@@ -139,7 +139,7 @@ class ReleasedRepositoryTest {
     @Tag("slow")
     void opensAVirtualHostedBucketWithAnSsoProfile() throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::respond);
+        server.createContext("/", this::handleS3Request);
         server.createContext("/federation/credentials", exchange -> {
             boolean loggedIn = "sso-token".equals(exchange.getRequestHeaders().getFirst("x-amz-sso_bearer_token"));
             byte[] body = """
@@ -220,7 +220,7 @@ class ReleasedRepositoryTest {
                 List.of("backup", "list", "--location", directory.toString(), "--kms-endpoint", "unix://" + socket);
         KeyEncryptionKey key =
                 KeyEncryptionKey.of(Base64.getMimeDecoder().decode(Files.readAllBytes(temp.resolve("backup.key"))));
-        try (var _ = new KmsPlugin(socket);
+        try (var _ = new FakeKmsPlugin(socket);
                 Repository repository =
                         Repository.openExisting(new FileBlobStore(directory), key, InstantSource.system())) {
             repository.addKey(KeyEncryptionKey.ofKms(socket));
@@ -250,13 +250,13 @@ class ReleasedRepositoryTest {
     }
 
     @Test
-    void rejectsTwoKindsOfKey() {
+    void rejectsKmsEndpointCombinedWithKeyFile() {
         assertThat(runWithLocalRepository("backup", "list", "--kms-endpoint", "unix://" + temp.resolve("kms.sock")))
                 .isOne();
         assertThat(output.toString()).contains("omit --key-file");
     }
 
-    private HttpsServer serve(Credential credential) throws IOException, GeneralSecurityException {
+    private HttpsServer startS3Stub(Credential credential) throws IOException, GeneralSecurityException {
         KeyStore keys = KeyStore.getInstance("PKCS12");
         keys.load(null, null);
         keys.setKeyEntry("s3", credential.key(), new char[0], credential.chain().toArray(Certificate[]::new));
@@ -266,18 +266,18 @@ class ReleasedRepositoryTest {
         tls.init(managers.getKeyManagers(), null, null);
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
-        server.createContext("/bucket", this::respond);
+        server.createContext("/bucket", this::handleS3Request);
         server.start();
         return server;
     }
 
     /** Serves the repository under the prefix {@code west}. */
-    private void respond(HttpExchange exchange) throws IOException {
+    private void handleS3Request(HttpExchange exchange) throws IOException {
         requests.add(exchange.getRequestHeaders().entrySet().toString());
         BlobStore blobStore = new FileBlobStore(temp.resolve("repository"));
         String query = exchange.getRequestURI().getQuery();
         byte[] body = query == null
-                ? blobStore.read(exchange.getRequestURI().getPath().replaceFirst("^(/bucket)?/west/", ""))
+                ? blobStore.openVolume(exchange.getRequestURI().getPath().replaceFirst("^(/bucket)?/west/", ""))
                 : blobStore.list("").stream()
                         .filter(file ->
                                 ("west/" + file.name()).startsWith(query.replaceFirst(".*prefix=([^&]*).*", "$1")))
@@ -291,22 +291,22 @@ class ReleasedRepositoryTest {
         }
     }
 
-    private int runWithLocalRepository(String... words) {
+    private int runWithLocalRepository(String... args) {
         return run(
-                List.of(words),
+                List.of(args),
                 "--location",
                 temp.resolve("repository").toString(),
                 "--key-file",
                 temp.resolve("backup.key").toString());
     }
 
-    private int run(List<String> words, String... more) {
+    private int run(List<String> args, String... extraArgs) {
         output = new StringWriter();
         CommandLine davit = Davit.commandLine();
         davit.setOut(new PrintWriter(output, true));
         davit.setErr(new PrintWriter(output, true));
-        List<String> arguments = new ArrayList<>(words);
-        arguments.addAll(List.of(more));
+        List<String> arguments = new ArrayList<>(args);
+        arguments.addAll(List.of(extraArgs));
         return davit.execute(arguments.toArray(String[]::new));
     }
 }

@@ -34,9 +34,9 @@ class ReleasedVolumeBackupTest {
     @ParameterizedTest
     @CsvSource({"nightly-1, first, true", "nightly-2, second, false"})
     void verifiesAndRestoresEachRun(String run, String note, boolean hasRemovedFile) throws IOException {
-        assertThat(backup("verify", "shop/nightly", run)).contains(run + " passed verification");
+        assertThat(runBackupCommand("verify", "shop/nightly", run)).contains(run + " passed verification");
 
-        assertThat(backup("files", "shop/nightly", run, "--path", "photos"))
+        assertThat(runBackupCommand("files", "shop/nightly", run, "--path", "photos"))
                 .contains("photos/logo")
                 .doesNotContain("note");
         Path files = restore(run);
@@ -47,10 +47,10 @@ class ReleasedVolumeBackupTest {
     }
 
     @Test
-    void deletingARunKeepsTheDataThatItShares() throws IOException {
-        backup("delete", "shop/nightly", "nightly-1", "--yes");
+    void keepsSharedDataWhenRunIsDeleted() throws IOException {
+        runBackupCommand("delete", "shop/nightly", "nightly-1", "--yes");
 
-        assertThat(backup("list")).doesNotContain("nightly-1");
+        assertThat(runBackupCommand("list")).doesNotContain("nightly-1");
         assertHasUnchangedFiles(restore("nightly-2"));
     }
 
@@ -71,12 +71,12 @@ class ReleasedVolumeBackupTest {
 
     private Path restore(String run) {
         Path files = temp.resolve("files");
-        backup("restore", "shop/nightly", run, "--volume", "shop/uploads", "--to", files.toString());
+        runBackupCommand("restore", "shop/nightly", run, "--volume", "shop/uploads", "--to", files.toString());
         return files;
     }
 
     /** Runs a subcommand of {@code davit backup}, which must succeed, and returns its output. */
-    private String backup(String... subcommand) {
+    private String runBackupCommand(String... subcommand) {
         List<String> arguments = new ArrayList<>(List.of(subcommand));
         arguments.addFirst("backup");
         arguments.add("--location=" + temp.resolve("repository"));

@@ -26,49 +26,50 @@ class ResticVolumeCommandsTest {
     @TempDir
     Path temp;
 
-    private Path files;
+    private Path outputDirectory;
 
     @BeforeEach
     void copyFixture() throws IOException {
         FileSystemUtils.copyRecursively(FIXTURE, temp);
-        files = temp.resolve("files");
+        outputDirectory = temp.resolve("files");
     }
 
     @Test
     void verifiesComparesAndExtractsRuns() throws IOException {
-        assertThat(backup(0, "verify")).contains("nightly-2 passed verification");
-        assertThat(backup(0, "diff")).contains("~ volumes/shop/uploads/data");
-        backup(0, "restore", "nightly-1", "--volume=shop/uploads", "--to=" + files);
+        assertThat(runBackupCommand(0, "verify")).contains("nightly-2 passed verification");
+        assertThat(runBackupCommand(0, "diff")).contains("~ volumes/shop/uploads/data");
+        runBackupCommand(0, "restore", "nightly-1", "--volume=shop/uploads", "--to=" + outputDirectory);
 
-        assertThat(files.resolve("note")).hasContent("first");
-        assertThat(files.resolve("sparse")).hasSize(4 << 20);
-        assertThat(Files.readSymbolicLink(files.resolve("link"))).hasToString("note");
-        assertThat(Files.isSameFile(files.resolve("hard-link"), files.resolve("photos/logo")))
+        assertThat(outputDirectory.resolve("note")).hasContent("first");
+        assertThat(outputDirectory.resolve("sparse")).hasSize(4 << 20);
+        assertThat(Files.readSymbolicLink(outputDirectory.resolve("link"))).hasToString("note");
+        assertThat(Files.isSameFile(outputDirectory.resolve("hard-link"), outputDirectory.resolve("photos/logo")))
                 .isTrue();
     }
 
     @Test
     void listsAndExtractsSelectedPaths() {
-        assertThat(backup(0, "files", "--path=/photos/logo"))
+        assertThat(runBackupCommand(0, "files", "--path=/photos/logo"))
                 .isEqualToNormalizingWhitespace("shop/uploads: 0640 1000:2000 20000 2026-01-02T03:04:05Z photos/logo");
-        assertThat(backup(1, "files", "--path=photo")).contains("Failed photo: not found");
-        assertThat(backup(0, "restore", "--volume=shop/uploads", "--path=photos/logo", "--to=" + files))
+        assertThat(runBackupCommand(1, "files", "--path=photo")).contains("Failed photo: not found");
+        assertThat(runBackupCommand(
+                        0, "restore", "--volume=shop/uploads", "--path=photos/logo", "--to=" + outputDirectory))
                 .contains("Wrote 1 files");
-        assertThat(files.resolve("photos/logo")).hasSize(20_000);
+        assertThat(outputDirectory.resolve("photos/logo")).hasSize(20_000);
     }
 
     @Test
     void exportsAVolumeAsATarArchive() throws IOException {
-        backup(0, "restore", "--to=" + files);
+        runBackupCommand(0, "restore", "--to=" + outputDirectory);
 
-        byte[] archive = Files.readAllBytes(files.resolve("volumes/shop/uploads/data"));
+        byte[] archive = Files.readAllBytes(outputDirectory.resolve("volumes/shop/uploads/data"));
         new ArchiveExtractor(temp.resolve("extracted"), List.of(), _ -> {})
                 .extract(() -> new ByteArrayInputStream(archive));
         assertThat(temp.resolve("extracted/note")).hasContent("second");
     }
 
     @Test
-    void aFlippedBitAffectsOnlyItsFile() throws IOException {
+    void restoresRemainingFilesWhenOnePackIsCorrupt() throws IOException {
         try (Stream<Path> stored = Files.walk(temp.resolve("repository"))) {
             Path pack = stored.max(
                             Comparator.comparingLong(file -> file.toFile().length()))
@@ -78,14 +79,14 @@ class ResticVolumeCommandsTest {
             Files.write(pack, content);
         }
 
-        assertThat(backup(1, "restore", "nightly-1", "--volume=shop/uploads", "--to=" + files))
+        assertThat(runBackupCommand(1, "restore", "nightly-1", "--volume=shop/uploads", "--to=" + outputDirectory))
                 .contains("Failed hard-link: pack", "Failed photos/logo: pack", "Wrote 3 files");
-        assertThat(files.resolve("photos")).isEmptyDirectory();
-        assertThat(files.resolve("note")).hasContent("first");
-        assertThat(backup(1, "verify", "nightly-2")).contains("failed verification", "is damaged");
+        assertThat(outputDirectory.resolve("photos")).isEmptyDirectory();
+        assertThat(outputDirectory.resolve("note")).hasContent("first");
+        assertThat(runBackupCommand(1, "verify", "nightly-2")).contains("failed verification", "is damaged");
     }
 
-    private String backup(int exitCode, String subcommand, String... options) {
+    private String runBackupCommand(int exitCode, String subcommand, String... options) {
         List<String> arguments = new ArrayList<>(List.of(
                 "backup",
                 subcommand,

@@ -15,7 +15,7 @@ class RunReporterTest {
     private final RunReporter reporter = new RunReporter(new PrintWriter(out), new PrintWriter(err));
 
     @Test
-    void showsTheTransferAndThenTheWarningsOnStandardError() {
+    void printsTransferProgressAndWarningsToStderr() {
         JsonNode copying = Json.parse("""
                 {"progress": "backing up volume uploads",
                  "transfer": {"bytesDone": 1024, "totalBytes": 4096, "estimatedCompletionTime": "2999-01-01T00:00:00Z"}}""");

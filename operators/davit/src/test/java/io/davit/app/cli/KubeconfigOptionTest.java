@@ -19,25 +19,26 @@ class KubeconfigOptionTest {
     Path home;
 
     @Test
-    void fallsBackToKubectlsFileOnlyWithoutADataDirectory() throws IOException {
+    void fallsBackToHomeKubeconfigOnlyWithoutDataDirectory() throws IOException {
         Path data = home.resolve(".davit");
         Map<String, String> environment = Map.of("HOME", home.toString());
-        assertThat(options().resolveFiles(environment, data)).containsExactly(data.resolve("kubeconfig"));
+        assertThat(parseOptions().resolveFiles(environment, data)).containsExactly(data.resolve("kubeconfig"));
 
-        Path ofKubectl =
+        Path kubectlConfig =
                 Files.createFile(Files.createDirectory(home.resolve(".kube")).resolve("config"));
-        assertThat(options().resolveFiles(environment, data)).containsExactly(ofKubectl);
+        assertThat(parseOptions().resolveFiles(environment, data)).containsExactly(kubectlConfig);
 
         Files.createDirectory(data);
-        assertThat(options().resolveFiles(environment, data)).containsExactly(data.resolve("kubeconfig"));
+        assertThat(parseOptions().resolveFiles(environment, data)).containsExactly(data.resolve("kubeconfig"));
     }
 
     @Test
-    void theOptionOverridesTheVariable() {
+    void kubeconfigFlagOverridesEnvironmentVariable() {
         Map<String, String> environment = Map.of("KUBECONFIG", String.join(File.pathSeparator, "", "a", "b"));
 
-        assertThat(options().resolveFiles(environment, home)).containsExactly(Path.of("a"), Path.of("b"));
-        assertThat(options("--kubeconfig=c").resolveFiles(environment, home)).containsExactly(Path.of("c"));
+        assertThat(parseOptions().resolveFiles(environment, home)).containsExactly(Path.of("a"), Path.of("b"));
+        assertThat(parseOptions("--kubeconfig=c").resolveFiles(environment, home))
+                .containsExactly(Path.of("c"));
     }
 
     @Test
@@ -48,8 +49,8 @@ class KubeconfigOptionTest {
                 """);
         StringWriter err = new StringWriter();
 
-        options("--context=production")
-                .withDefaultsFrom(options("--kubeconfig=" + file))
+        parseOptions("--context=production")
+                .withDefaultsFrom(parseOptions("--kubeconfig=" + file))
                 .clientConfigForWrite(new PrintWriter(err));
 
         assertThat(err.toString().lines())
@@ -57,12 +58,12 @@ class KubeconfigOptionTest {
     }
 
     @Test
-    void testsCannotReachTheDevelopersCluster() {
-        assertThat(options().resolveFiles(System.getenv(), DefaultPaths.DATA_DIRECTORY))
+    void testEnvironmentDoesNotResolveDeveloperKubeconfig() {
+        assertThat(parseOptions().resolveFiles(System.getenv(), DefaultPaths.DATA_DIRECTORY))
                 .containsExactly(DefaultPaths.DATA_DIRECTORY.resolve("kubeconfig"));
     }
 
-    private static KubeconfigOption options(String... words) {
+    private static KubeconfigOption parseOptions(String... words) {
         return CommandLine.populateCommand(new KubeconfigOption(), words);
     }
 }

@@ -60,13 +60,13 @@ import tools.jackson.databind.node.ObjectNode;
 @SuppressWarnings("NullAway.Init")
 class KubeconfigsAsKubectlTest {
 
-    private static final String REVIEWS = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
-    private static final ObjectNode REVIEW =
+    private static final String SELF_SUBJECT_REVIEW_PATH = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
+    private static final ObjectNode SELF_SUBJECT_REVIEW =
             Json.object().put("apiVersion", "authentication.k8s.io/v1").put("kind", "SelfSubjectReview");
-    private static final String NAMESPACES = "/api/v1/namespaces";
+    private static final String NAMESPACES_PATH = "/api/v1/namespaces";
 
     /** Each token authenticates an administrator of the same name. */
-    private static final Set<String> TOKENS = ConcurrentHashMap.newKeySet();
+    private static final Set<String> VALID_TOKENS = ConcurrentHashMap.newKeySet();
 
     private static Keyring keyring;
     private static Store store;
@@ -74,7 +74,7 @@ class KubeconfigsAsKubectlTest {
     private static TunnelProxy proxy;
 
     /** Reserves a port that refuses connections. */
-    private static Socket closedPort;
+    private static Socket closedPortSocket;
 
     @TempDir
     Path directory;
@@ -84,17 +84,17 @@ class KubeconfigsAsKubectlTest {
         keyring = Keyring.inMemory(HostNames.of(List.of("127.0.0.1", "api.example.test")), Clock.systemUTC());
         store = MemoryStore.create();
         server = DavitServer.start(DavitServerOptions.of(store, keyring)
-                .withAuthenticators(List.of(credentials -> TOKENS.contains(credentials.token())
+                .withAuthenticators(List.of(credentials -> VALID_TOKENS.contains(credentials.token())
                         ? Identity.of(Caller.of(credentials.token(), Keyring.ADMINISTRATORS))
                         : null)));
         proxy = new TunnelProxy(server.url().getPort());
-        closedPort = new Socket();
-        closedPort.bind(new InetSocketAddress("127.0.0.1", 0));
+        closedPortSocket = new Socket();
+        closedPortSocket.bind(new InetSocketAddress("127.0.0.1", 0));
     }
 
     @AfterAll
     static void stop() throws IOException {
-        closedPort.close();
+        closedPortSocket.close();
         proxy.close();
         server.close();
         store.close();
@@ -102,7 +102,7 @@ class KubeconfigsAsKubectlTest {
 
     @BeforeEach
     void writeCredentials() throws IOException {
-        TOKENS.addAll(List.of("ada", "bob", "eve"));
+        VALID_TOKENS.addAll(List.of("ada", "bob", "eve"));
         Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(keyring.authority())));
         Files.writeString(
                 directory.resolve("client.crt"), keyring.administrator().certificatePem());
@@ -133,19 +133,19 @@ class KubeconfigsAsKubectlTest {
             server: $CLOSED, proxy-url: 'socks5://$PROXY'                         | token: ada                   |                 | ada
             """)
     void allClientsAuthenticateAsTheSameUser(String cluster, String user, String option, String name) throws Exception {
-        String file = kubeconfig(cluster, user).toString();
+        String file = writeKubeconfig(cluster, user).toString();
         String[] options = option == null ? new String[0] : new String[] {option};
 
-        JsonNode expected = kubectl(file, options);
+        JsonNode expected = kubectlWhoami(file, options);
 
         assertThat(expected.path("username").asString("")).as("%s", expected).isEqualTo(name);
         ClientConfig config = clientConfig(file, options);
         try (RawApiClient command = new RawApiClient(config);
                 OperatorClient operator = new OperatorClient(config);
-                Console console = new Console(file, options)) {
-            assertThat(user(command)).as("a command").isEqualTo(expected);
-            assertThat(user(operator)).as("an operator").isEqualTo(expected);
-            assertThat(console.user()).as("the console").isEqualTo(expected);
+                ConsoleSession console = new ConsoleSession(file, options)) {
+            assertThat(fetchUserInfo(command)).as("a command").isEqualTo(expected);
+            assertThat(fetchUserInfo(operator)).as("an operator").isEqualTo(expected);
+            assertThat(console.fetchUserInfo()).as("the console").isEqualTo(expected);
         }
         assertThat(config.namespace()).isEqualTo("default");
     }
@@ -157,25 +157,25 @@ class KubeconfigsAsKubectlTest {
                 "server: $URL, tls-server-name: other.example.test",
                 "server: $URL, proxy-url: 'http://ada:wrong@$PROXY'"
             })
-    void noClientConnectsWhereKubectlDoesNot(String cluster) throws Exception {
-        String file = kubeconfig(cluster, "token: ada").toString();
+    void rejectsSameTlsAndProxyErrorsAsKubectl(String cluster) throws Exception {
+        String file = writeKubeconfig(cluster, "token: ada").toString();
 
-        assertThat(kubectl(file).asString()).containsAnyOf("x509", "Proxy Authentication Required");
+        assertThat(kubectlWhoami(file).asString()).containsAnyOf("x509", "Proxy Authentication Required");
         ClientConfig config = clientConfig(file);
         try (RawApiClient command = new RawApiClient(config);
                 OperatorClient operator = new OperatorClient(config)) {
-            operator.client().getConfiguration().setRequestRetryBackoffLimit(0);
-            assertThatThrownBy(() -> user(command))
+            operator.kubernetesClient().getConfiguration().setRequestRetryBackoffLimit(0);
+            assertThatThrownBy(() -> fetchUserInfo(command))
                     .isInstanceOf(ClientException.class)
                     .message()
                     .containsAnyOf("TLS handshake", "407")
                     .doesNotContain("wrong");
-            assertThatThrownBy(() -> user(operator)).isInstanceOf(KubernetesClientException.class);
+            assertThatThrownBy(() -> fetchUserInfo(operator)).isInstanceOf(KubernetesClientException.class);
         }
     }
 
     @Test
-    void theFirstFileToDefineAnEntryWins() throws Exception {
+    void mergesKubeconfigFilesWithFirstEntryWinning() throws Exception {
         Path folder = Files.createDirectory(directory.resolve("first"));
         Files.writeString(folder.resolve("token"), "ada");
         Path first = Files.writeString(
@@ -185,11 +185,11 @@ class KubeconfigsAsKubectlTest {
                 directory.resolve("missing").toString(),
                 first.toString(),
                 "",
-                kubeconfig("server: $URL", "token: bob").toString());
+                writeKubeconfig("server: $URL", "token: bob").toString());
 
         try (RawApiClient command = new RawApiClient(clientConfig(files))) {
-            JsonNode user = user(command);
-            assertThat(user).isEqualTo(kubectl(files));
+            JsonNode user = fetchUserInfo(command);
+            assertThat(user).isEqualTo(kubectlWhoami(files));
             assertThat(user.path("username").asString()).isEqualTo("ada");
         }
     }
@@ -197,26 +197,26 @@ class KubeconfigsAsKubectlTest {
     @ParameterizedTest
     @ValueSource(strings = {"tokenFile: token", "$EXEC"})
     void runningClientsUseARotatedToken(String user) throws Exception {
-        String file = kubeconfig("server: $URL", user).toString();
+        String file = writeKubeconfig("server: $URL", user).toString();
         try (RawApiClient command = new RawApiClient(clientConfig(file));
                 OperatorClient operator = new OperatorClient(clientConfig(file));
-                Console console = new Console(file)) {
-            assertThat(List.of(user(command), user(operator), console.user()))
+                ConsoleSession console = new ConsoleSession(file)) {
+            assertThat(List.of(fetchUserInfo(command), fetchUserInfo(operator), console.fetchUserInfo()))
                     .allMatch(each -> each.path("username").asString().equals("bob"));
 
             Files.writeString(directory.resolve("token"), "eve");
-            TOKENS.remove("bob");
+            VALID_TOKENS.remove("bob");
 
-            assertThat(console.send("GET", NAMESPACES, "").body()).contains("NamespaceList");
-            assertThat(List.of(user(command), user(operator), console.user()))
+            assertThat(console.send("GET", NAMESPACES_PATH, "").body()).contains("NamespaceList");
+            assertThat(List.of(fetchUserInfo(command), fetchUserInfo(operator), console.fetchUserInfo()))
                     .allMatch(each -> each.path("username").asString().equals("eve"));
         }
     }
 
     @Test
-    void aCommandWritesAndStreamsThroughAProxy() throws Exception {
-        Path file = kubeconfig("server: $CLOSED, proxy-url: 'socks5://$PROXY'", "token: ada");
-        String path = NAMESPACES + "/default/configmaps";
+    void writesAndStreamsThroughSocksProxy() throws Exception {
+        Path file = writeKubeconfig("server: $CLOSED, proxy-url: 'socks5://$PROXY'", "token: ada");
+        String path = NAMESPACES_PATH + "/default/configmaps";
         ObjectNode map = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
         map.putObject("metadata").put("name", "large");
         map.putObject("data").put("text", "ü".repeat(300_000));
@@ -226,7 +226,8 @@ class KubeconfigsAsKubectlTest {
             try (InputStream stream = command.download(path + "/large")) {
                 assertThat(Json.parse(stream.readAllBytes()).path("data")).isEqualTo(map.path("data"));
             }
-            JsonNode event = command.stream(path + "?watch=true&fieldSelector=metadata.name%3Dlarge&timeoutSeconds=60")
+            JsonNode event = command.streamJson(
+                            path + "?watch=true&fieldSelector=metadata.name%3Dlarge&timeoutSeconds=60")
                     .iterator()
                     .next();
             assertThat(event.path("type").asString()).isEqualTo("ADDED");
@@ -234,7 +235,7 @@ class KubeconfigsAsKubectlTest {
         }
     }
 
-    private Path kubeconfig(String cluster, String user) throws IOException {
+    private Path writeKubeconfig(String cluster, String user) throws IOException {
         String text = """
                 apiVersion: v1
                 kind: Config
@@ -249,8 +250,8 @@ class KubeconfigsAsKubectlTest {
                 """.formatted(cluster, user)
                 .replace("$URL", "'https://127.0.0.1:$PORT'")
                 .replace("$PORT", Integer.toString(server.url().getPort()))
-                .replace("$CLOSED", "'https://127.0.0.1:" + closedPort.getLocalPort() + "'")
-                .replace("$USER", TunnelProxy.USER)
+                .replace("$CLOSED", "'https://127.0.0.1:" + closedPortSocket.getLocalPort() + "'")
+                .replace("$USER", TunnelProxy.BASIC_CREDENTIALS)
                 .replace("$PROXY", proxy.address())
                 .replace(
                         "$EXEC",
@@ -259,7 +260,7 @@ class KubeconfigsAsKubectlTest {
     }
 
     /** Returns the user, or the error as a string. */
-    private JsonNode kubectl(String files, String... options) throws IOException, InterruptedException {
+    private JsonNode kubectlWhoami(String files, String... options) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of("kubectl", "auth", "whoami", "-o", "json"));
         words.addAll(List.of(options));
         Path errors = directory.resolve("errors");
@@ -278,24 +279,27 @@ class KubeconfigsAsKubectlTest {
         return CommandLine.populateCommand(new KubeconfigOption(), options).clientConfig(Map.of("KUBECONFIG", files));
     }
 
-    private static JsonNode user(RawApiClient command) {
-        return command.create(REVIEWS, REVIEW).body().at("/status/userInfo");
+    private static JsonNode fetchUserInfo(RawApiClient command) {
+        return command.create(SELF_SUBJECT_REVIEW_PATH, SELF_SUBJECT_REVIEW)
+                .body()
+                .at("/status/userInfo");
     }
 
-    private static JsonNode user(OperatorClient operator) {
-        return Json.parse(operator.client().raw(REVIEWS, "POST", Json.text(REVIEW)))
+    private static JsonNode fetchUserInfo(OperatorClient operator) {
+        return Json.parse(operator.kubernetesClient()
+                        .raw(SELF_SUBJECT_REVIEW_PATH, "POST", Json.text(SELF_SUBJECT_REVIEW)))
                 .at("/status/userInfo");
     }
 
     /** {@code davit console}, with a signed-in browser. */
-    private static final class Console implements AutoCloseable {
+    private static final class ConsoleSession implements AutoCloseable {
 
         private final HttpClient browser = HttpClient.newHttpClient();
         private final Thread command;
         private final URI url;
         private final String[] session;
 
-        Console(String file, String... options) {
+        ConsoleSession(String file, String... options) {
             String[] words = Stream.concat(Stream.of("console", "--port=0", "--kubeconfig", file), Stream.of(options))
                     .toArray(String[]::new);
             StringWriter output = new StringWriter();
@@ -320,8 +324,10 @@ class KubeconfigsAsKubectlTest {
             };
         }
 
-        JsonNode user() {
-            return Json.parse(send("POST", REVIEWS, Json.text(REVIEW)).body()).at("/status/userInfo");
+        JsonNode fetchUserInfo() {
+            return Json.parse(send("POST", SELF_SUBJECT_REVIEW_PATH, Json.text(SELF_SUBJECT_REVIEW))
+                            .body())
+                    .at("/status/userInfo");
         }
 
         HttpResponse<String> send(String method, String path, String body, String... headers) {

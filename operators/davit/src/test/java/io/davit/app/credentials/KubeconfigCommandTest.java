@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KubeconfigCommandTest {
 
-    private static final String PODS = "/api/v1/namespaces/%s/pods";
+    private static final String PODS_PATH_TEMPLATE = "/api/v1/namespaces/%s/pods";
 
     private Path temp;
     private RunningServer runningServer;
@@ -32,7 +32,7 @@ class KubeconfigCommandTest {
     @BeforeAll
     void start(@TempDir Path directory) {
         temp = directory;
-        runningServer = RunningServer.of(RunningServerTest.startupConfig(temp.resolve("data"), 0, null));
+        runningServer = RunningServer.launch(RunningServerTest.startupConfig(temp.resolve("data"), 0, null));
     }
 
     @AfterAll
@@ -42,92 +42,98 @@ class KubeconfigCommandTest {
 
     @Test
     void issuesAKubeconfigLimitedToTheRole() {
-        assertThat(run("--user", "jane", "--role", "cluster-admin", "--namespace", "default"))
+        assertThat(runKubeconfigCommand("--user", "jane", "--role", "cluster-admin", "--namespace", "default"))
                 .as(output)
                 .isZero();
 
         assertThat(output).contains("jane is bound to ClusterRole \"cluster-admin\" in namespace \"default\"");
-        assertThat(output).contains("export KUBECONFIG=" + file());
-        try (RawApiClient asJane = new RawApiClient(ClientConfig.read(file()))) {
-            assertThat(asJane.get(PODS.formatted("default")).code()).isEqualTo(200);
-            assertThat(asJane.get(PODS.formatted("kube-system")).message())
+        assertThat(output).contains("export KUBECONFIG=" + outputFile());
+        try (RawApiClient asJane = new RawApiClient(ClientConfig.read(outputFile()))) {
+            assertThat(asJane.get(PODS_PATH_TEMPLATE.formatted("default")).code())
+                    .isEqualTo(200);
+            assertThat(asJane.get(PODS_PATH_TEMPLATE.formatted("kube-system")).message())
                     .startsWith("pods is forbidden: User \"jane\"");
         }
-        assertThat(run("--user", "jane", "--role", "cluster-admin", "--namespace", "default"))
+        assertThat(runKubeconfigCommand("--user", "jane", "--role", "cluster-admin", "--namespace", "default"))
                 .as("again: " + output)
                 .isZero();
     }
 
     @Test
-    void groupsApplyWithoutARole() {
-        assertThat(run("--user", "root", "--group", "system:masters", "--group", "ops"))
+    void grantsGroupPermissionsWithoutRoleFlag() {
+        assertThat(runKubeconfigCommand("--user", "root", "--group", "system:masters", "--group", "ops"))
                 .as(output)
                 .isZero();
 
-        try (RawApiClient asRoot = new RawApiClient(ClientConfig.read(file()))) {
-            assertThat(asRoot.get(PODS.formatted("kube-system")).code()).isEqualTo(200);
+        try (RawApiClient asRoot = new RawApiClient(ClientConfig.read(outputFile()))) {
+            assertThat(asRoot.get(PODS_PATH_TEMPLATE.formatted("kube-system")).code())
+                    .isEqualTo(200);
         }
     }
 
     @Test
     void writesNothingForAMissingRole() {
-        assertThat(run("--user", "eve", "--role", "edti")).isEqualTo(1);
+        assertThat(runKubeconfigCommand("--user", "eve", "--role", "edti")).isEqualTo(1);
         assertThat(output).contains("ClusterRole \"edti\" not found on " + runningServer.address());
-        assertThat(run("--user", "eve", "--role", "edti", "-n", "default")).isEqualTo(1);
+        assertThat(runKubeconfigCommand("--user", "eve", "--role", "edti", "-n", "default"))
+                .isEqualTo(1);
         assertThat(output)
                 .contains("neither a ClusterRole \"edti\" nor a Role with that name in namespace \"default\"");
-        assertThat(file()).doesNotExist();
+        assertThat(outputFile()).doesNotExist();
     }
 
     @Test
     void reportsMissingInputs() throws IOException {
         Path nothing = temp.resolve("nothing");
-        assertThat(davit("kubeconfig", "--user", "eve", "--data", nothing.toString()))
+        assertThat(runDavit("kubeconfig", "--user", "eve", "--data", nothing.toString()))
                 .isEqualTo(1);
         assertThat(output)
                 .contains("there are no certificates in " + nothing.resolve("pki") + ": ./davit up generates them");
 
         Path other = temp.resolve("other");
-        RunningServer.of(RunningServerTest.startupConfig(other, 0, null)).close();
-        Path its = other.resolve("kubeconfig");
-        assertThat(run("--user", "eve", "--kubeconfig", its.toString())).isEqualTo(1);
+        RunningServer.launch(RunningServerTest.startupConfig(other, 0, null)).close();
+        Path otherKubeconfig = other.resolve("kubeconfig");
+        assertThat(runKubeconfigCommand("--user", "eve", "--kubeconfig", otherKubeconfig.toString()))
+                .isEqualTo(1);
         assertThat(output).contains("belongs to a different server than");
-        assertThat(davit("kubeconfig", "--user", "eve", "--role", "edit", "--data", other.toString()))
+        assertThat(runDavit("kubeconfig", "--user", "eve", "--role", "edit", "--data", other.toString()))
                 .isEqualTo(1);
         assertThat(output).contains("cannot reach https://127.0.0.1:").contains("is it running?");
-        assertThat(Files.exists(file())).isFalse();
+        assertThat(Files.exists(outputFile())).isFalse();
     }
 
     @Test
     void certificatesAreShownAndRenewed() {
         String data = temp.resolve("data").toString();
-        assertThat(davit("certs", "list", "--data", data)).as(output).isZero();
+        assertThat(runDavit("certs", "list", "--data", data)).as(output).isZero();
         assertThat(output.lines().map(line -> line.split(" ")[0]))
                 .containsExactly("NAME", "ca", "apiserver", "admin", "front-proxy-ca");
         assertThat(output).contains("kubernetes-admin", "364 days");
 
-        assertThat(davit("certs", "renew", "admin", "--data", data)).as(output).isZero();
+        assertThat(runDavit("certs", "renew", "admin", "--data", data))
+                .as(output)
+                .isZero();
         assertThat(output).contains("kubernetes-admin").doesNotContain("kube-apiserver");
     }
 
-    private Path file() {
+    private Path outputFile() {
         return temp.resolve("written");
     }
 
-    private int run(String... options) {
+    private int runKubeconfigCommand(String... options) {
         List<String> line = new ArrayList<>(
                 List.of("kubeconfig", "--data", temp.resolve("data").toString()));
-        line.addAll(List.of("--out", file().toString()));
+        line.addAll(List.of("--out", outputFile().toString()));
         line.addAll(List.of(options));
         try {
-            Files.deleteIfExists(file());
+            Files.deleteIfExists(outputFile());
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
-        return davit(line.toArray(String[]::new));
+        return runDavit(line.toArray(String[]::new));
     }
 
-    private int davit(String... line) {
+    private int runDavit(String... line) {
         StringWriter out = new StringWriter();
         var davit = Davit.commandLine(line);
         davit.setOut(new PrintWriter(out));

@@ -42,11 +42,11 @@ class EnvtestCommandTest {
 
     @Test
     @Tag("e2e")
-    void oneDaemonServesADirectoryUntilStopped() throws Exception {
+    void reusesDaemonForDirectoryUntilDetached() throws Exception {
         ProcessHandle daemon = installWithDaemon();
         try {
             assertThat(installWithDaemon()).isEqualTo(daemon);
-            useWithFabric8(temp);
+            assertWorksWithFabric8(temp);
 
             assertThat(install(temp)).isEqualTo(ExitCode.OK);
             assertThat(daemon.onExit()).succeedsWithin(Duration.ofSeconds(30));
@@ -68,8 +68,8 @@ class EnvtestCommandTest {
     }
 
     @Test
-    void aWarmServerExitsWhenIdle() throws Exception {
-        try (WarmServer server = EnvtestCommand.warmServer(temp)) {
+    void warmServerExitsWhenIdle() throws Exception {
+        try (WarmServer server = EnvtestCommand.createWarmServer(temp)) {
             server.serve(Duration.ofMillis(100));
         }
         assertThat(temp).isEmptyDirectory();
@@ -80,25 +80,25 @@ class EnvtestCommandTest {
     void fabric8RunsTheBinariesEvenAfterAWarmServerIsKilled() throws IOException {
         Path directory = temp.resolve("it's here");
         assertThat(install(directory)).isEqualTo(ExitCode.OK);
-        try (WarmServer _ = EnvtestCommand.warmServer(directory)) {
+        try (WarmServer _ = EnvtestCommand.createWarmServer(directory)) {
             Files.copy(directory.resolve(".server"), temp.resolve("left"));
         }
         Files.move(temp.resolve("left"), directory.resolve(".server"));
 
-        useWithFabric8(directory);
+        assertWorksWithFabric8(directory);
     }
 
     @Test
     @Tag("e2e")
-    void aWarmServerGivesEachTestAnEmptyApiServerAndReportsErrors() throws Exception {
+    void warmServerStartsEmptyApiServerPerTestAndReportsErrors() throws Exception {
         assertThat(install(temp)).isEqualTo(ExitCode.OK);
-        try (WarmServer server = EnvtestCommand.warmServer(temp)) {
+        try (WarmServer server = EnvtestCommand.createWarmServer(temp)) {
             var _ = Executors.newVirtualThreadPerTaskExecutor().submit(() -> {
                 server.serve(Duration.ofMinutes(5));
                 return null;
             });
-            useWithFabric8(temp);
-            useWithFabric8(temp);
+            assertWorksWithFabric8(temp);
+            assertWorksWithFabric8(temp);
 
             Process wrong = new ProcessBuilder(temp.resolve("kube-apiserver").toString(), "--cert-dir=none", "--v=4")
                     .directory(temp.toFile())
@@ -112,7 +112,7 @@ class EnvtestCommandTest {
         }
     }
 
-    private static void useWithFabric8(Path directory) {
+    private static void assertWorksWithFabric8(Path directory) {
         KubeAPIServer server = new KubeAPIServer(KubeAPIServerConfigBuilder.anAPIServerConfig()
                 .withTestDir(directory.toString())
                 .withOfflineMode(true)
@@ -174,7 +174,7 @@ class EnvtestCommandTest {
     }
 
     @Test
-    void replacesOnlyItsOwnBinaries() throws IOException {
+    void overwritesOnlyGeneratedBinaries() throws IOException {
         assertThat(install(temp)).isEqualTo(ExitCode.OK);
         assertThat(install(temp)).isEqualTo(ExitCode.OK);
         Files.writeString(temp.resolve("etcd"), "the real one");

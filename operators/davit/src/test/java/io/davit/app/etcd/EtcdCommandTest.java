@@ -8,7 +8,7 @@ import com.google.common.jimfs.Jimfs;
 import io.davit.app.Davit;
 import io.davit.etcd.datadir.RevisionHash;
 import io.davit.etcd.member.KeyValueHash;
-import io.davit.etcd.repository.RecoveryPoints;
+import io.davit.etcd.repository.RecoveryPointResolver;
 import io.davit.etcd.repository.RecoveryTarget;
 import io.davit.etcdfile.EtcdDatabase;
 import io.davit.model.json.Json;
@@ -44,14 +44,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 class EtcdCommandTest {
 
-    private static final Path RECORDED =
+    private static final Path RECORDED_SNAPSHOT =
             Path.of("../../framework/storage/etcd-file/src/test/resources/io/davit/etcdfile/etcd-3.6.db.gz");
 
     private final StringWriter output = new StringWriter();
     private long revision;
 
     @AutoClose
-    private final FileSystem windows = Jimfs.newFileSystem(Configuration.windows());
+    private final FileSystem windowsFileSystem = Jimfs.newFileSystem(Configuration.windows());
 
     @TempDir
     private Path temp;
@@ -59,7 +59,7 @@ class EtcdCommandTest {
     @BeforeEach
     void storeSnapshot() throws IOException {
         Path file = temp.resolve("snapshot");
-        try (InputStream recorded = new GZIPInputStream(Files.newInputStream(RECORDED))) {
+        try (InputStream recorded = new GZIPInputStream(Files.newInputStream(RECORDED_SNAPSHOT))) {
             Files.copy(recorded, file);
         }
         try (EtcdDatabase snapshot = EtcdDatabase.open(file)) {
@@ -92,7 +92,8 @@ class EtcdCommandTest {
                 "--key-file",
                 temp.resolve("key").toString()));
         CommandLine command = Davit.commandLine("etcd")
-                .registerConverter(Path.class, path -> path.startsWith("C:") ? windows.getPath(path) : Path.of(path));
+                .registerConverter(
+                        Path.class, path -> path.startsWith("C:") ? windowsFileSystem.getPath(path) : Path.of(path));
         command.setOut(new PrintWriter(output));
         command.setErr(new PrintWriter(output));
         return command.execute(all.toArray(String[]::new));
@@ -104,7 +105,8 @@ class EtcdCommandTest {
                 .as(output::toString)
                 .isZero();
 
-        assertThat(windows.getPath("C:\\My Snapshots\\data\\member\\snap\\db")).isNotEmptyFile();
+        assertThat(windowsFileSystem.getPath("C:\\My Snapshots\\data\\member\\snap\\db"))
+                .isNotEmptyFile();
     }
 
     @Test
@@ -127,7 +129,7 @@ class EtcdCommandTest {
     }
 
     /** Replaces the repository with one that release 1271ef77 wrote: a snapshot of revision 2, and changes up to 7. */
-    private void useEarlierRelease() throws IOException {
+    private void installLegacyRepository() throws IOException {
         Archive.delete(temp.resolve("copies"));
         Files.write(temp.resolve("key"), new byte[32]);
         try (ZipInputStream zip =
@@ -143,27 +145,27 @@ class EtcdCommandTest {
     }
 
     @Test
-    void restoresTheChangesOfAnEarlierReleaseButNotByTime() throws IOException {
-        useEarlierRelease();
+    void restoresLegacyChangeLogButRejectsTargetTime() throws IOException {
+        installLegacyRepository();
         String data = temp.resolve("data").toString();
 
         assertThat(run("restore", "--data-dir", data)).as(output.toString()).isZero();
         try (EtcdDatabase restored = EtcdDatabase.open(temp.resolve("data/member/snap/db"))) {
             KeyValueHash original = new KeyValueHash(7, -1, 1750484124);
-            assertThat(RevisionHash.of(restored, original).hash()).isEqualTo(original.hash());
+            assertThat(RevisionHash.compute(restored, original).hash()).isEqualTo(original.hash());
         }
         try (Repository repository = Repository.openExisting(
                 new FileBlobStore(temp.resolve("copies")), KeyEncryptionKey.of(new byte[32]), InstantSource.system())) {
             Instant later = repository.runs().getFirst().started().plusSeconds(3600);
-            assertThatThrownBy(() -> new RecoveryPoints(repository, "shop/etcd/main")
+            assertThatThrownBy(() -> new RecoveryPointResolver(repository, "shop/etcd/main")
                             .find(new RecoveryTarget(null, null, later), later))
                     .hasMessageContaining("not recorded when the changes after revision 2");
         }
     }
 
     @Test
-    void aCorruptChangeLogRequiresAnExplicitTargetRevision() throws IOException {
-        useEarlierRelease();
+    void requiresTargetRevisionForCorruptChangeLog() throws IOException {
+        installLegacyRepository();
         Path link = temp.resolve("copies/journals/adf10c530515f7af-b92f6e68ed294c43-0000000000000006");
         byte[] content = Files.readAllBytes(link);
         content[content.length - 1] ^= 1;
@@ -180,7 +182,7 @@ class EtcdCommandTest {
     }
 
     @Test
-    void restoresAtTheEarliestTimeThatItLists() {
+    void restoresToEarliestListedTime() {
         String data = temp.resolve("data").toString();
         assertThat(run("list")).isZero();
         assertThat(output.toString()).containsPattern("UP TO +EARLIEST +LATEST");
@@ -237,7 +239,7 @@ class EtcdCommandTest {
                         KeyEncryptionKey.of(Files.readAllBytes(temp.resolve("key"))),
                         InstantSource.system())
                 .forCluster(_ -> new Origin("production", 1))) {
-            assertThat(new RecoveryPoints(production, "shop/etcd/main")
+            assertThat(new RecoveryPointResolver(production, "shop/etcd/main")
                             .find(new RecoveryTarget(null, null, null), Instant.now())
                             .run()
                             .id()

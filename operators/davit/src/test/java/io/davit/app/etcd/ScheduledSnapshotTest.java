@@ -31,7 +31,7 @@ import picocli.CommandLine;
 @Tag("e2e")
 class ScheduledSnapshotTest {
 
-    private static final String SCHEDULE = """
+    private static final String SCHEDULE_MANIFEST = """
             apiVersion: davit.io/v1
             kind: EtcdSnapshotSchedule
             metadata: {name: store, namespace: default}
@@ -45,7 +45,7 @@ class ScheduledSnapshotTest {
 
     @Test
     void takesTheFirstSnapshotImmediatelyAndRestoresIt() throws IOException {
-        try (RunningServer runningServer = RunningServer.of(startupConfig());
+        try (RunningServer runningServer = RunningServer.launch(startupConfig());
                 KubernetesClient client = new KubernetesClientBuilder()
                         .withConfig(Config.fromKubeconfig(Files.readString(runningServer.kubeconfig())))
                         .build()) {
@@ -61,7 +61,7 @@ class ScheduledSnapshotTest {
                             .endMetadata()
                             .build())
                     .create();
-            client.resource(SCHEDULE).create();
+            client.resource(SCHEDULE_MANIFEST).create();
             GenericKubernetesResource schedule = client.genericKubernetesResources(
                             "davit.io/v1", "EtcdSnapshotSchedule")
                     .inNamespace("default")

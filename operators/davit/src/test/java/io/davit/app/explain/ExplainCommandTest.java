@@ -34,7 +34,7 @@ class ExplainCommandTest {
                     {"apiVersion":"v1","kind":"Pod","metadata":{"name":"web","namespace":"shop","uid":"1"},\
                     "spec":{"schedulerName":"default-scheduler","containers":[{"name":"web","image":"web"}]}}""");
         }
-        try (RunningServer runningServer = RunningServer.of(RunningServerTest.startupConfig(temp, 0, null))) {
+        try (RunningServer runningServer = RunningServer.launch(RunningServerTest.startupConfig(temp, 0, null))) {
             String kubeconfig = runningServer.kubeconfig().toString();
 
             assertThat(run("explain", "schedule", "web", "-n", "shop", "--kubeconfig", kubeconfig))
@@ -75,7 +75,7 @@ class ExplainCommandTest {
                     "labels":{"kubernetes.io/service-name":"db"}},"addressType":"IPv4","ports":[{"name":"","port":5432}],\
                     "endpoints":[{"addresses":["10.1.0.2"]}]}""");
         }
-        try (RunningServer runningServer = RunningServer.of(RunningServerTest.startupConfig(temp, 0, null))) {
+        try (RunningServer runningServer = RunningServer.launch(RunningServerTest.startupConfig(temp, 0, null))) {
             String kubeconfig = runningServer.kubeconfig().toString();
 
             assertThat(run(

@@ -42,7 +42,7 @@ import picocli.CommandLine;
 @Tag("e2e")
 class SymptomsTest {
 
-    private static final String OBJECTS = """
+    private static final String FAULTY_MANIFESTS = """
             apiVersion: v1
             kind: Pod
             metadata: {name: large}
@@ -118,7 +118,7 @@ class SymptomsTest {
         controllers.addAll(ControlPlane.workloads());
         controllers.add(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME));
         controllers.add(KubeletController.withTokens(KubeletController.defaultNodes(2), new SimulatedRuntime()));
-        runningServer = RunningServer.of(new RunningServer.StartupConfig(
+        runningServer = RunningServer.launch(new RunningServer.StartupConfig(
                 null,
                 true,
                 0,
@@ -138,7 +138,7 @@ class SymptomsTest {
                 .inNamespace("default")
                 .withName("default")
                 .waitUntilCondition(Objects::nonNull, 60, TimeUnit.SECONDS);
-        client.load(new ByteArrayInputStream(OBJECTS.getBytes(StandardCharsets.UTF_8)))
+        client.load(new ByteArrayInputStream(FAULTY_MANIFESTS.getBytes(StandardCharsets.UTF_8)))
                 .inNamespace("default")
                 .create();
     }
@@ -167,7 +167,7 @@ class SymptomsTest {
         return output.toString();
     }
 
-    private static List<String> events(String name) {
+    private static List<String> eventReasons(String name) {
         return client.v1().events().inAnyNamespace().list().getItems().stream()
                 .filter(event -> event.getInvolvedObject().getName().equals(name))
                 .map(Event::getReason)
@@ -180,7 +180,7 @@ class SymptomsTest {
         awaitExplanation("pod picky", "node(s) didn't match Pod's node affinity/selector", "PodScheduled=False");
         awaitExplanation("pod unbound", "PVC unknown is not bound: there is no storage class none, only broken");
         awaitExplanation("schedule large", "Insufficient cpu");
-        assertThat(events("large")).contains("FailedScheduling");
+        assertThat(eventReasons("large")).contains("FailedScheduling");
     }
 
     @Test
@@ -212,20 +212,20 @@ class SymptomsTest {
 
     @Test
     void explainsANotReadyNode() throws InterruptedException {
-        setFault("\"network\"");
+        setSimulatedNodeFault("\"network\"");
         awaitExplanation(
                 "node node2",
                 "node node2: it is not ready: container runtime network not ready",
                 "Ready=False",
                 "KubeletNotReady");
-        setFault("\"memory\"");
+        setSimulatedNodeFault("\"memory\"");
         awaitExplanation("node node2", "it is under resource pressure: kubelet has insufficient memory available");
-        setFault("null");
+        setSimulatedNodeFault("null");
         awaitExplanation("node node2", "node node2: nothing is wrong.");
     }
 
     /** A merge patch cannot conflict with the kubelet's status updates. */
-    private void setFault(String json) {
+    private void setSimulatedNodeFault(String json) {
         client.nodes()
                 .withName("node2")
                 .patch(

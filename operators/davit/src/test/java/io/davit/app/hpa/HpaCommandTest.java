@@ -52,7 +52,7 @@ class HpaCommandTest {
                     "spec":{"scaleTargetRef":{"apiVersion":"apps/v1","kind":"Deployment","name":"web"},"minReplicas":2,"maxReplicas":10,\
                     "metrics":[{"type":"Resource","resource":{"name":"cpu","target":{"type":"Utilization","averageUtilization":80}}}]}}""");
         }
-        try (RunningServer runningServer = RunningServer.of(RunningServerTest.startupConfig(temp, 0, null))) {
+        try (RunningServer runningServer = RunningServer.launch(RunningServerTest.startupConfig(temp, 0, null))) {
             String kubeconfig = runningServer.kubeconfig().toString();
 
             assertThat(run(kubeconfig, "explain", "web", "-n", "shop"))
@@ -72,13 +72,13 @@ class HpaCommandTest {
             assertThat(run(kubeconfig, "replay", "web", "-n", "shop", "--load", "steps", "-o", "svg"))
                     .startsWith("<svg");
 
-            explainsAndReplaysAnAutoscaler(kubeconfig);
-            replaysATimeRange(kubeconfig);
-            importsFromFilesAndFromTheCluster(kubeconfig);
+            assertExplainsAndReplaysAutoscaler(kubeconfig);
+            assertReplaysPrometheusTimeRange(kubeconfig);
+            assertImportsFromFilesAndCluster(kubeconfig);
         }
     }
 
-    private void explainsAndReplaysAnAutoscaler(String kubeconfig) {
+    private void assertExplainsAndReplaysAutoscaler(String kubeconfig) {
         try (KubernetesClient client = new KubernetesClientBuilder()
                 .withConfig(Config.fromKubeconfig(new File(kubeconfig)))
                 .build()) {
@@ -133,7 +133,7 @@ class HpaCommandTest {
     }
 
     /** The queue has 50 jobs at the start of the hour, and no samples afterward. */
-    private void replaysATimeRange(String kubeconfig) throws IOException {
+    private void assertReplaysPrometheusTimeRange(String kubeconfig) throws IOException {
         HttpServer prometheus = HttpServer.create(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/api/v1/query_range", exchange -> {
                     try (exchange) {
@@ -160,7 +160,7 @@ class HpaCommandTest {
         }
     }
 
-    private void importsFromFilesAndFromTheCluster(String kubeconfig) throws IOException {
+    private void assertImportsFromFilesAndCluster(String kubeconfig) throws IOException {
         String manifests = """
         apiVersion: keda.sh/v1alpha1
         kind: ScaledObject
@@ -223,13 +223,13 @@ class HpaCommandTest {
         store.compareAndSet(key, 0, value.getBytes(StandardCharsets.UTF_8));
     }
 
-    private String run(String kubeconfig, String... words) {
+    private String run(String kubeconfig, String... args) {
         output = new StringWriter();
         CommandLine davit = Davit.commandLine("hpa");
         davit.setOut(new PrintWriter(output, true));
         davit.setErr(new PrintWriter(output, true));
         List<String> arguments = new ArrayList<>(List.of("hpa"));
-        arguments.addAll(List.of(words));
+        arguments.addAll(List.of(args));
         arguments.addAll(List.of("--kubeconfig", kubeconfig));
         davit.execute(arguments.toArray(String[]::new));
         return output.toString();

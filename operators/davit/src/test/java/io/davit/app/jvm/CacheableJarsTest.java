@@ -27,7 +27,7 @@ class CacheableJarsTest {
     @Test
     void stripsSignaturesAndDigests(@TempDir Path directory) throws IOException {
         Path jar = directory.resolve("signed.jar");
-        write(
+        writeJar(
                 jar,
                 Map.of(
                         "META-INF/BC.SF",
@@ -99,9 +99,9 @@ class CacheableJarsTest {
     }
 
     @Test
-    void leavesOtherJarsAsTheyAre(@TempDir Path directory) throws IOException {
+    void leavesUnsignedJarUnchanged(@TempDir Path directory) throws IOException {
         Path jar = directory.resolve("plain.jar");
-        write(jar, Map.of("a.txt", "a"));
+        writeJar(jar, Map.of("a.txt", "a"));
         byte[] before = Files.readAllBytes(jar);
 
         CacheableJars.main(directory.toString());
@@ -110,7 +110,7 @@ class CacheableJarsTest {
         assertThat(directory).isDirectoryNotContaining("glob:**.new");
     }
 
-    private static void write(Path jar, Map<String, String> entries) throws IOException {
+    private static void writeJar(Path jar, Map<String, String> entries) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(java.util.jar.Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().putValue("Multi-Release", "true");

@@ -36,15 +36,15 @@ class GcOverheadMonitorTest {
     @Test
     void resetsOnceMemoryIsFreed() {
         simulateCollections(90, 95, 100, 0.97);
-        monitor.onCollection(9_000, 9_050, 0.5);
+        monitor.recordCollection(9_000, 9_050, 0.5);
         simulateCollections(90, 95, 100, 0.97);
         assertThat(exitReasons).isEmpty();
     }
 
     /** Collections that take {@code length} of each {@code period} milliseconds. */
-    private void simulateCollections(int count, long length, long period, double used) {
+    private void simulateCollections(int count, long pauseMillis, long periodMillis, double heapUsage) {
         for (int i = 0; i <= count; i++) {
-            monitor.onCollection(i * period, i * period + length, used);
+            monitor.recordCollection(i * periodMillis, i * periodMillis + pauseMillis, heapUsage);
         }
     }
 }

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterRangesTest {
 
-    private static final ClusterRanges DEFAULTS = new ClusterRanges(Cidr.of("10.0.0.0/16"), Cidr.of("10.244.0.0/16"));
+    private static final ClusterRanges DEFAULT_RANGES =
+            new ClusterRanges(Cidr.of("10.0.0.0/16"), Cidr.of("10.244.0.0/16"));
 
     @ParameterizedTest
     @CsvSource({
@@ -21,8 +22,8 @@ class ClusterRangesTest {
         "10.0.200.5/32, 10.96.0.0/16",
         "10.1.2.3/8, 172.30.0.0/16"
     })
-    void theDefaultServiceRangeAvoidsTheMachinesNetworks(String network, String expected) {
-        assertThat(ClusterRanges.choose(Optional.empty(), Optional.empty(), StoredRanges.NONE, subnet(network))
+    void defaultServiceCidrAvoidsHostNetworks(String network, String expected) {
+        assertThat(ClusterRanges.resolve(Optional.empty(), Optional.empty(), StoredRanges.NONE, subnet(network))
                         .services())
                 .hasToString(expected);
     }
@@ -33,23 +34,24 @@ class ClusterRangesTest {
         "10.244.7.5/24, --cluster-cidr",
         "10.240.0.5/12, --cluster-cidr"
     })
-    void aCidrOverlapIsFatalOnlyBeforeRealNodesExist(String network, String flag) {
-        StoredRanges simulated = new StoredRanges(Optional.of(DEFAULTS.services()), Optional.empty(), false);
-        StoredRanges real = new StoredRanges(Optional.of(DEFAULTS.services()), Optional.empty(), true);
+    void rejectsCidrOverlapOnlyBeforeRealNodesExist(String network, String flag) {
+        StoredRanges simulated = new StoredRanges(Optional.of(DEFAULT_RANGES.services()), Optional.empty(), false);
+        StoredRanges real = new StoredRanges(Optional.of(DEFAULT_RANGES.services()), Optional.empty(), true);
 
-        assertThatThrownBy(() -> DEFAULTS.check(StoredRanges.NONE, subnet(network)))
+        assertThatThrownBy(() -> DEFAULT_RANGES.checkOverlaps(StoredRanges.NONE, subnet(network)))
                 .hasMessageContainingAll(network, flag);
-        assertThatThrownBy(() -> DEFAULTS.check(simulated, subnet(network))).hasMessageContaining(flag);
-        assertThat(ClusterRanges.choose(Optional.empty(), Optional.empty(), real, subnet(network)))
-                .isEqualTo(DEFAULTS);
-        assertThat(DEFAULTS.check(real, subnet(network)))
+        assertThatThrownBy(() -> DEFAULT_RANGES.checkOverlaps(simulated, subnet(network)))
+                .hasMessageContaining(flag);
+        assertThat(ClusterRanges.resolve(Optional.empty(), Optional.empty(), real, subnet(network)))
+                .isEqualTo(DEFAULT_RANGES);
+        assertThat(DEFAULT_RANGES.checkOverlaps(real, subnet(network)))
                 .singleElement()
                 .asString()
                 .contains(flag);
     }
 
     @Test
-    void findsGatewaysAndRoutesButNotThoseOfPods() {
+    void parsesGatewaysAndRoutesAndIgnoresPodRoutes() {
         List<HostNetwork> routes = HostNetwork.parseRoutes("""
                 Iface Destination Gateway Flags RefCnt Use Metric Mask
                 eth0 00000000 0101A8C0 0003 0 0 0 00000000
@@ -62,7 +64,7 @@ class ClusterRangesTest {
         assertThat(routes)
                 .extracting(HostNetwork::description)
                 .containsExactly("gateway 192.168.1.1", "route to 10.0.5.0/24", "route to 10.244.1.0/24");
-        assertThat(DEFAULTS.check(StoredRanges.NONE, routes))
+        assertThat(DEFAULT_RANGES.checkOverlaps(StoredRanges.NONE, routes))
                 .singleElement()
                 .asString()
                 .contains("route to 10.0.5.0/24");
@@ -73,7 +75,7 @@ class ClusterRangesTest {
         List<HostNetwork> servers = HostNetwork.parseDnsServers(
                 "# nameserver 10.0.0.3\nnameserver\t10.0.0.2\nnameserver ::1\nnameserver\n");
 
-        assertThat(DEFAULTS.check(StoredRanges.NONE, servers))
+        assertThat(DEFAULT_RANGES.checkOverlaps(StoredRanges.NONE, servers))
                 .singleElement()
                 .asString()
                 .contains("DNS server 10.0.0.2");

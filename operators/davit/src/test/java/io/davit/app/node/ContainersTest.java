@@ -36,7 +36,7 @@ class ContainersTest {
     private static final boolean USES_IPTABLES = Boolean.getBoolean("davit.iptables");
 
     @TempDir
-    static Path folder;
+    static Path tempDir;
 
     private static TestMachine machine;
     private static @Nullable TestMachine secondMachine;
@@ -45,7 +45,7 @@ class ContainersTest {
     @BeforeAll
     static void start() throws Exception {
         TestMachine.requireContainers();
-        machine = new TestMachine(folder, "one");
+        machine = new TestMachine(tempDir, "one");
         machine.createVethPair();
         if (USES_IPTABLES) {
             machine.hideNftables();
@@ -58,12 +58,12 @@ class ContainersTest {
                 """);
         serverProcess = startServer();
         machine.sh("gzip --keep images/docker.tar").requireSuccess();
-        assertThat(machine.davit("image", "load", "images/docker.tar.gz").requireSuccess())
+        assertThat(machine.runDavit("image", "load", "images/docker.tar.gz").requireSuccess())
                 .contains("Loaded image: docker.io/library/busybox:1");
         serverProcess.awaitLine("Node one is ready at 192.168.77.1");
         eventually(() -> machine.kubectl("get serviceaccount/default configmap/kube-root-ca.crt storageclass/local"));
-        machine.apply(resource("pods.yaml"));
-        machine.apply(resource("scenario.yaml"));
+        machine.apply(readResource("pods.yaml"));
+        machine.apply(readResource("scenario.yaml"));
         machine.kubectl("wait --for=condition=Ready pod/client" + TIMEOUT_FLAG);
         machine.kubectl("patch configmap changing -p '{\"data\":{\"old\":null,\"new\":\"2\"}}'");
     }
@@ -82,7 +82,7 @@ class ContainersTest {
         }
     }
 
-    static String resource(String name) throws IOException {
+    static String readResource(String name) throws IOException {
         try (InputStream in = ContainersTest.class.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), UTF_8);
         }
@@ -93,11 +93,11 @@ class ContainersTest {
                 .requireSuccess();
     }
 
-    private static String field(String object, String path) {
+    private static String getJsonPath(String object, String path) {
         return machine.kubectl("get " + object + " -o 'jsonpath=" + path + "'");
     }
 
-    private static String events(String pod) {
+    private static String podEvents(String pod) {
         return machine.kubectl("get events --field-selector involvedObject.name=" + pod
                 + " -o 'jsonpath={range .items[*]}{.reason}: {.message}{\"\\n\"}{end}'");
     }
@@ -110,7 +110,7 @@ class ContainersTest {
                 cat /sys/fs/cgroup/memory/memory.limit_in_bytes /sys/fs/cgroup/memory.max 2>/dev/null; true""").lines())
                 .containsExactly(
                         "uid=1000 gid=3000 groups=2000,3000",
-                        "hello-blue " + field("pod/client", "{.status.podIP}"),
+                        "hello-blue " + getJsonPath("pod/client", "{.status.podIP}"),
                         "initialized",
                         "swordfishblue",
                         "touch: /file: Read-only file system",
@@ -123,7 +123,7 @@ class ContainersTest {
     }
 
     @Test
-    void aChangedConfigMapReachesTheVolume() {
+    void updatesVolumeWhenConfigMapChanges() {
         eventually(
                 () -> assertThat(execInClient("ls /changing; cat /changing/*")).isEqualTo("new\n2"));
     }
@@ -134,12 +134,12 @@ class ContainersTest {
                                 "head -c 3000000 /dev/urandom >sent; kubectl exec -i client -c main -- cat <sent | cmp - sent")
                         .requireSuccess())
                 .isEmpty();
-        assertThat(machine.sh("kubectl exec client -c main -- sh -c 'exit 7'").code())
+        assertThat(machine.sh("kubectl exec client -c main -- sh -c 'exit 7'").exitCode())
                 .isEqualTo(7);
         assertThat(machine.sh("kubectl exec client -c main -- absent").output()).contains("executable file not found");
         assertThat(machine.sh(
                                 "kubectl cp -c main images/layer.tar client:/shared/copy && kubectl cp -c main client:/shared/copy back && cmp back images/layer.tar")
-                        .code())
+                        .exitCode())
                 .isZero();
     }
 
@@ -155,7 +155,7 @@ class ContainersTest {
     }
 
     @Test
-    void aServiceIsReachableByNameAndExternally() {
+    void serviceIsReachableByDnsNameAndExternally() {
         machine.kubectl("rollout status deployment/web" + TIMEOUT_FLAG);
         eventually(() -> assertThat(execInClient("for i in $(seq 30); do wget -qO- web:8080/name; done | sort -u")
                         .lines())
@@ -169,7 +169,8 @@ class ContainersTest {
                         .requireSuccess()
                         .lines())
                 .containsExactly("it works", "it works", "it works");
-        assertThat(field("service/web", "{.status.loadBalancer.ingress[0].ip}")).isEqualTo("192.168.77.1");
+        assertThat(getJsonPath("service/web", "{.status.loadBalancer.ingress[0].ip}"))
+                .isEqualTo("192.168.77.1");
 
         Daemon forwarding = machine.start("forward", List.of("kubectl", "port-forward", "deployment/web", "9000:80"));
         forwarding.awaitLine("Forwarding from");
@@ -185,7 +186,7 @@ class ContainersTest {
                 pid=$(pgrep -f '^sleep 1000000$'); account=/proc/$pid/root/var/run/secrets/kubernetes.io/serviceaccount
                 nsenter -t $pid -n curl -s --cacert $account/ca.crt -H "Authorization: Bearer $(cat $account/token)" https://%s/api/v1/secrets""".formatted(address)).requireSuccess();
         assertThat(response).contains("system:serviceaccount:default:default").contains("cannot list");
-        assertThat(field("endpointslice/kubernetes", "{.endpoints[*].addresses[*]}"))
+        assertThat(getJsonPath("endpointslice/kubernetes", "{.endpoints[*].addresses[*]}"))
                 .isEqualTo("10.244.0.1");
     }
 
@@ -203,7 +204,7 @@ class ContainersTest {
 
     @Test
     void failuresShowInStatusesAndEvents() {
-        eventually(() -> assertThat(field(
+        eventually(() -> assertThat(getJsonPath(
                                 "pod/failing",
                                 "{range .status.containerStatuses[*]}{.name} {.state.*.reason} {.state.terminated.exitCode}{\"\\n\"}{end}")
                         .lines()
@@ -217,36 +218,37 @@ class ContainersTest {
                         "greedy OOMKilled 137",
                         "message Error 3",
                         "private Completed 0"));
-        assertThat(field("pod/failing", "{.status.containerStatuses[*].state.*.message}"))
+        assertThat(getJsonPath("pod/failing", "{.status.containerStatuses[*].state.*.message}"))
                 .contains("last words", "leads out of the volume", "image will run as root");
-        eventually(() -> assertThat(field("pod/late", "{.status.phase} {.status.reason}"))
+        eventually(() -> assertThat(getJsonPath("pod/late", "{.status.phase} {.status.reason}"))
                 .isEqualTo("Failed DeadlineExceeded"));
     }
 
     @Test
-    void aFailedLivenessProbeRestartsTheContainerAfterItsHook() {
-        eventually(() -> assertThat(field(
+    void restartsContainerAfterPreStopHookOnLivenessFailure() {
+        eventually(() -> assertThat(getJsonPath(
                         "pod/unhealthy",
                         "{.status.containerStatuses[0].restartCount} {.status.containerStatuses[0].ready}"))
                 .isEqualTo("1 true"));
         assertThat(machine.kubectl("logs unhealthy --previous")).isEqualTo("stopped after hooks: post pre");
-        assertThat(events("unhealthy"))
+        assertThat(podEvents("unhealthy"))
                 .contains(
                         "Unhealthy: Liveness probe failed",
                         "Killing: Container c failed liveness probe, will be restarted");
     }
 
     @Test
-    void aHostPortIsReachableOnTheNode() {
+    void hostPortIsReachableOnNode() {
         eventually(() ->
                 assertThat(machine.sh("curl -s 192.168.77.1:8181").output()).contains("it works"));
     }
 
     @Test
-    void aJobThatFailsBacksOff() {
+    void retriesFailedJobWithBackoff() {
         machine.kubectl("wait --for=condition=Failed job/retried" + TIMEOUT_FLAG);
-        List<Instant> created = Stream.of(field("pods -l job-name=retried", "{.items[*].metadata.creationTimestamp}")
-                        .split(" "))
+        List<Instant> created = Stream.of(
+                        getJsonPath("pods -l job-name=retried", "{.items[*].metadata.creationTimestamp}")
+                                .split(" "))
                 .map(Instant::parse)
                 .sorted()
                 .toList();
@@ -256,7 +258,7 @@ class ContainersTest {
     }
 
     @Test
-    void theSampleManifestsRun() {
+    void runsSampleManifests() {
         Path samples = Path.of("../../framework/testing/conformance/src/test/resources/manifests")
                 .toAbsolutePath();
         machine.kubectl("create namespace samples");
@@ -276,7 +278,7 @@ class ContainersTest {
         machine.kubectl(
                 "-n samples wait --for=condition=Ready pod/nginx-pod pod/security-context-demo pod/resource-demo"
                         + TIMEOUT_FLAG);
-        eventually(() -> assertThat(field("-n samples statefulset/web", "{.status.readyReplicas}"))
+        eventually(() -> assertThat(getJsonPath("-n samples statefulset/web", "{.status.readyReplicas}"))
                 .isEqualTo("3"));
         assertThat(machine.kubectl("-n samples exec security-context-demo -- id"))
                 .startsWith("uid=1000 gid=3000");
@@ -290,13 +292,13 @@ class ContainersTest {
     }
 
     @Test
-    void aStaticPodHasAMirrorPod() {
-        eventually(() -> assertThat(field("pod/clock-one", "{.status.phase} {.status.podIP}"))
+    void createsMirrorPodForStaticPod() {
+        eventually(() -> assertThat(getJsonPath("pod/clock-one", "{.status.phase} {.status.podIP}"))
                 .isEqualTo("Running 192.168.77.1"));
     }
 
     @Test
-    void aStatefulPodKeepsItsVolume() {
+    void keepsStatefulSetVolumeAcrossPodDeletion() {
         machine.kubectl("rollout status statefulset/db" + TIMEOUT_FLAG);
         machine.kubectl("exec db-0 -- sh -c 'echo kept >/data/file'");
         machine.kubectl("delete pod db-0" + TIMEOUT_FLAG);
@@ -312,18 +314,19 @@ class ContainersTest {
                 "up", "--port=0", "--in-memory", "--kubeconfig=simulated", "--load-balancer-range=none");
         simulated.awaitLine("export KUBECONFIG");
         eventually(() -> machine.kubectl("--kubeconfig=simulated get serviceaccount/default"));
-        machine.apply(resource("scenario.yaml"), "--kubeconfig=simulated");
+        machine.apply(readResource("scenario.yaml"), "--kubeconfig=simulated");
         eventually(() -> {
-            String real = runScenario("");
+            String real = describeScenarioState("");
             assertThat(real).contains("Succeeded", "BackoffLimitExceeded", "CreateContainerConfigError", "FailedMount");
-            String withoutHint = runScenario("--kubeconfig=simulated ").replaceFirst("\\. This pod is simulated.*", "");
+            String withoutHint =
+                    describeScenarioState("--kubeconfig=simulated ").replaceFirst("\\. This pod is simulated.*", "");
             assertThat(withoutHint).isEqualTo(real);
         });
         simulated.kill();
     }
 
     /** Everything but times, addresses and ids. */
-    private static String runScenario(String flags) {
+    private static String describeScenarioState(String flags) {
         String containers =
                 "{.name} {.ready} {.started} {.restartCount} {.state.*.reason} {.state.*.message} {.state.terminated.exitCode}; ";
         String pods =
@@ -340,7 +343,7 @@ class ContainersTest {
 
     @Test
     @Order(LATE_ORDER)
-    void aRollingUpdateLosesNoRequest() {
+    void rollingUpdateDropsNoRequests() {
         machine.kubectl("rollout status deployment/web" + TIMEOUT_FLAG);
         Daemon loop = machine.start(
                 "loop",
@@ -369,17 +372,17 @@ class ContainersTest {
 
     @Test
     @Order(LATE_ORDER + 1)
-    void aSecondNodeJoinsAndPoliciesHoldAcrossNodes() throws IOException {
+    void enforcesNetworkPoliciesAcrossJoinedNodes() throws IOException {
         serverProcess.kill();
         String before = machine.sh("pgrep -f '^sleep 1000000$'").requireSuccess();
         serverProcess =
                 machine.startNode("up", "--runtime=containerd", "--pod-manifest-path=static", "--bind-address=0.0.0.0");
-        TestMachine second = new TestMachine(folder, "two");
+        TestMachine second = new TestMachine(tempDir, "two");
         ContainersTest.secondMachine = second; // its end takes the first machine's cable along
         second.connectTo(machine);
         second.hideNftables();
         serverProcess.awaitLine("Node one is ready");
-        List<String> line = List.of(machine.davit("node", "token")
+        List<String> line = List.of(machine.runDavit("node", "token")
                 .requireSuccess()
                 .lines()
                 .toList()
@@ -390,7 +393,7 @@ class ContainersTest {
         machine.apply(
                 "{apiVersion: v1, kind: Pod, metadata: {name: far, labels: {role: far}}, spec: {nodeName: two, containers: [{name: c, image: 'busybox:1'}]}}");
         machine.kubectl("wait --for=condition=Ready pod/far" + TIMEOUT_FLAG);
-        assertThat(field("pod/far", "{.status.podIP}")).startsWith("10.244.1.");
+        assertThat(getJsonPath("pod/far", "{.status.podIP}")).startsWith("10.244.1.");
         Supplier<Boolean> fromFar = () -> machine.sh("kubectl exec far -- timeout 2 wget -qO- web:8080")
                 .output()
                 .contains("it works");
@@ -413,7 +416,7 @@ class ContainersTest {
         assertThat(machine.sh("pgrep -f '^sleep 1000000$'").requireSuccess())
                 .as("the agent's restart has stopped no pod")
                 .isEqualTo(before);
-        assertThat(field("pod/client", "{.status.containerStatuses[*].restartCount}"))
+        assertThat(getJsonPath("pod/client", "{.status.containerStatuses[*].restartCount}"))
                 .isEqualTo("0");
     }
 
@@ -425,7 +428,7 @@ class ContainersTest {
                                 + " 'labels.\"io.kubernetes.pod.name\"==client,labels.\"io.cri-containerd.kind\"==sandbox')")
                 .requireSuccess();
         eventually(() -> assertThat(
-                        field(
+                        getJsonPath(
                                 "pod/client",
                                 "{.status.initContainerStatuses[0].restartCount} {.status.containerStatuses[0].restartCount} {.status.containerStatuses[0].ready}"))
                 .isEqualTo("1 1 true"));
@@ -434,16 +437,16 @@ class ContainersTest {
 
     @Test
     @Order(LATE_ORDER + 3)
-    void resetRemovesEverythingOfTheNodeAndNothingElse() {
+    void resetRemovesNodeStateAndKeepsUnrelatedRules() {
         String nft = USES_IPTABLES ? "./nft" : "nft";
         machine.sh(
                         nft
                                 + " add table ip other && iptables -A INPUT -p tcp --dport 7 -j DROP && ip route add blackhole 10.99.0.0/24")
                 .requireSuccess();
         serverProcess.stop();
-        assertThat(machine.leftovers()).isNotEmpty();
-        assertThat(machine.davit("node", "reset").requireSuccess()).startsWith("Removed");
-        eventually(() -> assertThat(machine.leftovers()).isEmpty());
+        assertThat(machine.listLeakedResources()).isNotEmpty();
+        assertThat(machine.runDavit("node", "reset").requireSuccess()).startsWith("Removed");
+        eventually(() -> assertThat(machine.listLeakedResources()).isEmpty());
         assertThat(machine.sh(nft + " list tables; iptables-save; ip route; ip -o address; ls cni")
                         .requireSuccess())
                 .contains("table ip other", "--dport 7", "10.99.0.0/24")

@@ -13,9 +13,9 @@ final class JoinedNode {
     static Daemon start(TestMachine machine, String... agentFlags) {
         machine.createVethPair();
         Daemon server = machine.startDavit("up", "--runtime=none", "--bind-address=0.0.0.0");
-        machine.davit("image", "load", "images/docker.tar").requireSuccess();
+        machine.runDavit("image", "load", "images/docker.tar").requireSuccess();
         server.awaitLine("export KUBECONFIG");
-        List<String> arguments = new ArrayList<>(List.of(machine.davit("node", "token")
+        List<String> arguments = new ArrayList<>(List.of(machine.runDavit("node", "token")
                 .requireSuccess()
                 .lines()
                 .toList()

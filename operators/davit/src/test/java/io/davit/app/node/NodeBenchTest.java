@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
         disabledReason = "-Ddavit.node-bench=true runs it")
 class NodeBenchTest {
 
-    private static final int PODS = 100;
+    private static final int POD_COUNT = 100;
     private static final Duration SETTLE_TIME = Duration.ofSeconds(20);
     private static final Duration IDLE_TIME = Duration.ofSeconds(40);
 
@@ -26,8 +26,8 @@ class NodeBenchTest {
         TestMachine.requireContainers();
         try (TestMachine machine = new TestMachine(folder, "one")) {
             JoinedNode.start(machine);
-            System.out.println(machine.run(TestMachine.java(
-                                    PodStarts.class.getName(),
+            System.out.println(machine.run(TestMachine.javaCommand(
+                                    PodStartBenchmark.class.getName(),
                                     machine.file("containerd.sock").toString())
                             .toArray(String[]::new))
                     .requireSuccess());
@@ -39,23 +39,23 @@ class NodeBenchTest {
         TestMachine.requireContainers();
         try (TestMachine machine = new TestMachine(folder, "one")) {
             Daemon agent = JoinedNode.start(machine);
-            machine.kubectl("create deployment idle --image=busybox:1 --replicas=" + PODS);
+            machine.kubectl("create deployment idle --image=busybox:1 --replicas=" + POD_COUNT);
             TestMachine.eventually(
                     () -> assertThat(machine.kubectl("get deployment idle -o 'jsonpath={.status.readyReplicas}'"))
-                            .isEqualTo(Integer.toString(PODS)));
+                            .isEqualTo(Integer.toString(POD_COUNT)));
             Thread.sleep(SETTLE_TIME);
             ProcessHandle process = agent.process();
             Duration before = process.info().totalCpuDuration().orElseThrow();
             Thread.sleep(IDLE_TIME);
             Duration used = process.info().totalCpuDuration().orElseThrow().minus(before);
-            String resident = HostInfo.readFile("/proc/" + process.pid() + "/status")
+            String resident = HostInfo.readFileOrEmpty("/proc/" + process.pid() + "/status")
                     .lines()
                     .filter(line -> line.startsWith("VmRSS"))
                     .findFirst()
                     .orElseThrow();
             System.out.printf(
                     "agent with %d idle pods: %.1f%% of a core, %d MiB resident%n",
-                    PODS,
+                    POD_COUNT,
                     100.0 * used.toMillis() / IDLE_TIME.toMillis(),
                     Long.parseLong(resident.replaceAll("\\D", "")) / 1024);
         }

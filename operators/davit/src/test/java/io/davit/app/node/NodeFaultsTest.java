@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = "davit.kills", matches = "\\d+", disabledReason = "-Ddavit.kills=10 runs it")
 class NodeFaultsTest {
 
-    private static final String WORKLOADS = """
+    private static final String WORKLOAD_MANIFESTS = """
             {apiVersion: v1, kind: Pod, metadata: {name: steady}, spec: {containers: [{name: c, image: 'busybox:1'}]}}
             ---
             {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
@@ -31,7 +31,7 @@ class NodeFaultsTest {
     Path folder;
 
     @BeforeAll
-    static void needsContainers() throws Exception {
+    static void requireContainers() throws Exception {
         TestMachine.requireContainers();
     }
 
@@ -41,7 +41,7 @@ class NodeFaultsTest {
         Random random = new Random(seed);
         try (TestMachine machine = new TestMachine(folder, "one")) {
             Daemon agent = JoinedNode.start(machine);
-            machine.apply(WORKLOADS);
+            machine.apply(WORKLOAD_MANIFESTS);
             machine.kubectl("wait --for=condition=Ready pod/steady --timeout=180s");
             int rounds = 0;
             long end = System.nanoTime()
@@ -86,14 +86,14 @@ class NodeFaultsTest {
                             "get pod steady -o 'jsonpath={.status.phase} {.status.containerStatuses[0].restartCount}'"))
                     .isEqualTo("Running 0");
             machine.kubectl("delete deployments,pods --all --timeout=180s");
-            eventually(() -> assertThat(machine.leftovers()).isEmpty());
+            eventually(() -> assertThat(machine.listLeakedResources()).isEmpty());
             eventually(() -> assertThat(machine.sh("nft list table ip davit").requireSuccess())
                     .doesNotContain("default/web", "ingress-10."));
         }
     }
 
     @Test
-    void aNodeUnderMemoryPressureEvictsPods() throws IOException {
+    void evictsPodsUnderMemoryPressure() throws IOException {
         try (TestMachine machine = new TestMachine(folder, "one")) {
             Daemon agent = JoinedNode.start(machine);
             machine.apply(

@@ -41,7 +41,7 @@ class NodeOutagesTest {
                 .requireSuccess();
         serverProcess = machine.startNode("up", "--runtime=containerd", "--eviction-hard=nodefs.available<50%");
         serverProcess.awaitLine("Node one is ready");
-        start("idle", "true");
+        startPod("idle", "true");
     }
 
     @AfterAll
@@ -58,19 +58,19 @@ class NodeOutagesTest {
                 """.formatted(name, subnet));
     }
 
-    private static void create(String name, String script, String containerFields) {
+    private static void createPod(String name, String script, String containerFields) {
         machine.apply("""
                 {apiVersion: v1, kind: Pod, metadata: {name: %1$s, labels: {app: %1$s}}, spec: {terminationGracePeriodSeconds: 1, volumes: [{name: v}],
                  containers: [{name: c, image: 'busybox:1', command: [sh, -c, '%2$s; sleep 3000'], volumeMounts: [{name: v, mountPath: /v}], %3$s}]}}
                 """.formatted(name, script, containerFields));
     }
 
-    private static void start(String name, String script) {
-        create(name, script, "");
+    private static void startPod(String name, String script) {
+        createPod(name, script, "");
         machine.kubectl("wait --for=condition=Ready --timeout=180s pod/" + name);
     }
 
-    private static String status(String pod, String field) {
+    private static String podStatusField(String pod, String field) {
         return machine.kubectl("get pod %s -o 'jsonpath={.status.%s}'".formatted(pod, field));
     }
 
@@ -81,14 +81,14 @@ class NodeOutagesTest {
 
     @Test
     void podsDoNotUsePodmansNetwork() {
-        assertThat(status("idle", "podIP")).startsWith("10.244.");
+        assertThat(podStatusField("idle", "podIP")).startsWith("10.244.");
         assertResolvesNames("idle");
     }
 
     @Test
-    void aUdpClientThatKeepsItsSocketReachesTheNewEndpoint() {
-        start("old", "true");
-        start("new", "true");
+    void reroutesExistingUdpFlowToNewEndpoint() {
+        startPod("old", "true");
+        startPod("new", "true");
         machine.kubectl("expose pod old --name statsd --protocol UDP --port 8125");
         String address = machine.kubectl("get service statsd -o 'jsonpath={.spec.clusterIP}'");
         Daemon client = machine.start(
@@ -110,15 +110,15 @@ class NodeOutagesTest {
     }
 
     @Test
-    void theApiServersProxyRewritesLinks() {
-        start("page", "echo \"<a href=/next>\" >/v/index.html; httpd -h /v");
+    void podProxyRewritesHtmlLinks() {
+        startPod("page", "echo \"<a href=/next>\" >/v/index.html; httpd -h /v");
         String proxy = "/api/v1/namespaces/default/pods/page:80/proxy/";
         eventually(() -> assertThat(machine.kubectl("get --raw " + proxy)).isEqualTo("<a href=" + proxy + "next>"));
     }
 
     @Test
-    void aPodThatNeedsAnUnsupportedFeatureGetsAnEvent() {
-        create("rules", "true", "restartPolicy: Never");
+    void recordsEventForUnsupportedPodFeature() {
+        createPod("rules", "true", "restartPolicy: Never");
         eventually(() -> assertThat(machine.kubectl("get events --field-selector reason=UnsupportedFeature"))
                 .contains("pod/rules", "ignores a container's restartPolicy"));
     }
@@ -127,21 +127,22 @@ class NodeOutagesTest {
     @Order(LATE_ORDER)
     void podsOfAnotherCniPluginReachDns() throws IOException {
         configureBridge("05-other", "other", "10.89.0.0/16");
-        start("bridged", "true");
-        assertThat(status("bridged", "podIP")).startsWith("10.89.");
+        startPod("bridged", "true");
+        assertThat(podStatusField("bridged", "podIP")).startsWith("10.89.");
         assertResolvesNames("bridged");
     }
 
     @Test
     @Order(LATE_ORDER + 1)
-    void onlyThePodsThatFillTheDiskAreEvicted() {
-        create("limited", "dd if=/dev/zero of=/tmp/f bs=1M count=6", "resources: {limits: {ephemeral-storage: 5Mi}}");
-        eventually(
-                () -> assertThat(status("limited", "message")).contains("exceeds the total limit of containers 5Mi"));
-        create("writer", "dd if=/dev/zero of=/v/f bs=1M count=210", "");
+    void evictsOnlyPodsThatExhaustEphemeralStorage() {
+        createPod(
+                "limited", "dd if=/dev/zero of=/tmp/f bs=1M count=6", "resources: {limits: {ephemeral-storage: 5Mi}}");
         eventually(() ->
-                assertThat(status("writer", "message")).startsWith("The node was low on resource: ephemeral-storage."));
-        eventually(() -> assertThat(machine.leftovers()).doesNotContain("writer", "limited"));
+                assertThat(podStatusField("limited", "message")).contains("exceeds the total limit of containers 5Mi"));
+        createPod("writer", "dd if=/dev/zero of=/v/f bs=1M count=210", "");
+        eventually(() -> assertThat(podStatusField("writer", "message"))
+                .startsWith("The node was low on resource: ephemeral-storage."));
+        eventually(() -> assertThat(machine.listLeakedResources()).doesNotContain("writer", "limited"));
         assertThat(machine.kubectl("get pods --field-selector status.phase=Failed -o name")
                         .lines())
                 .containsExactly("pod/limited", "pod/writer");
@@ -153,17 +154,19 @@ class NodeOutagesTest {
         serverProcess.stop();
         String before = machine.sh(LIST_TASKS_COMMAND).requireSuccess();
 
-        assertThat(machine.davit("up", "--runtime=containerd", "--data=other").output())
+        assertThat(machine.runDavit("up", "--runtime=containerd", "--data=other")
+                        .output())
                 .contains("use --data " + machine.file(".davit"));
-        assertThat(machine.davit("node", "reset", "--data=other", "--force").output())
+        assertThat(machine.runDavit("node", "reset", "--data=other", "--force").output())
                 .contains("pods of another data directory");
         machine.sh("umount --recursive .davit").requireSuccess();
-        assertThat(machine.davit("up", "--runtime=containerd").output()).contains("davit node reset --force");
+        assertThat(machine.runDavit("up", "--runtime=containerd").output()).contains("davit node reset --force");
         assertThat(machine.sh(LIST_TASKS_COMMAND).requireSuccess())
                 .contains("RUNNING")
                 .isEqualTo(before);
 
-        assertThat(machine.davit("node", "reset", "--force").requireSuccess()).startsWith("Removed");
+        assertThat(machine.runDavit("node", "reset", "--force").requireSuccess())
+                .startsWith("Removed");
         assertThat(machine.sh(LIST_TASKS_COMMAND).requireSuccess()).doesNotContain("RUNNING");
         assertThat(machine.file("other")).doesNotExist();
         machine.startNode("up", "--runtime=containerd").awaitLine("Node one is ready");

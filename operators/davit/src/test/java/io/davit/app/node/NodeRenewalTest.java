@@ -22,8 +22,8 @@ class NodeRenewalTest {
     Path temp;
 
     @Test
-    void aNodeRenewsItsCertificateWithTheOldOne() throws Exception {
-        try (RunningServer runningServer = RunningServer.of(new RunningServer.StartupConfig(
+    void renewsNodeCertificateUsingCurrentCertificate() throws Exception {
+        try (RunningServer runningServer = RunningServer.launch(new RunningServer.StartupConfig(
                 temp.resolve("data"),
                 true,
                 0,

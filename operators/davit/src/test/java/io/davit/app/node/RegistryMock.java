@@ -17,7 +17,8 @@ import java.util.Base64;
  */
 public final class RegistryMock {
 
-    private static final String JANE = "Basic " + Base64.getEncoder().encodeToString("jane:secret".getBytes(UTF_8));
+    private static final String EXPECTED_AUTHORIZATION =
+            "Basic " + Base64.getEncoder().encodeToString("jane:secret".getBytes(UTF_8));
 
     private RegistryMock() {}
 
@@ -34,7 +35,8 @@ public final class RegistryMock {
         try (exchange) {
             String[] path = exchange.getRequestURI().getPath().split("/");
             if (path[2].equals("private")
-                    && !JANE.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+                    && !EXPECTED_AUTHORIZATION.equals(
+                            exchange.getRequestHeaders().getFirst("Authorization"))) {
                 exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=\"test\"");
                 exchange.sendResponseHeaders(401, -1);
                 return;

@@ -28,20 +28,20 @@ import java.util.stream.Stream;
 final class TestMachine implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final String CLOSED_PORT = "http://127.0.0.1:9";
+    private static final String UNREACHABLE_PROXY_URL = "http://127.0.0.1:9";
 
     private final Path directory;
     private final String name;
     private final String cgroup = "davit-test-" + UUID.randomUUID();
-    private final Process namespaces;
+    private final Process unshareProcess;
     private final long initPid;
     private Daemon containerd;
 
     /** Of a command. */
-    record Result(int code, String output) {
+    record Result(int exitCode, String output) {
 
         String requireSuccess() {
-            assertThat(code).as(output).isZero();
+            assertThat(exitCode).as(output).isZero();
             return output.strip();
         }
     }
@@ -93,7 +93,7 @@ final class TestMachine implements AutoCloseable {
         try (InputStream script = TestMachine.class.getResourceAsStream("machine.sh")) {
             Files.copy(script, file("machine.sh"));
         }
-        this.namespaces = new ProcessBuilder(
+        this.unshareProcess = new ProcessBuilder(
                         "unshare",
                         "--net",
                         "--mount",
@@ -107,12 +107,13 @@ final class TestMachine implements AutoCloseable {
                         name)
                 .redirectErrorStream(true)
                 .start();
-        assertThat(namespaces.inputReader().readLine()).isEqualTo("ready");
-        this.initPid = namespaces.children().findFirst().orElseThrow().pid();
+        assertThat(unshareProcess.inputReader().readLine()).isEqualTo("ready");
+        this.initPid = unshareProcess.children().findFirst().orElseThrow().pid();
         this.containerd = startContainerd();
         Daemon registry = start(
                 "registry",
-                java("-Xmx32m", RegistryMock.class.getName(), file("images").toString()));
+                javaCommand(
+                        "-Xmx32m", RegistryMock.class.getName(), file("images").toString()));
         registry.awaitLine("listening");
         eventually(() ->
                 run("ctr", "-a", file("containerd.sock").toString(), "version").requireSuccess());
@@ -158,14 +159,14 @@ final class TestMachine implements AutoCloseable {
 
     /** Gives it the address 192.168.77.1, on a cable whose other end is loose. */
     void createVethPair() {
-        sh("ip link add eth0 type veth peer name peer0 && ip link set peer0 up && " + configure("eth0", 1))
+        sh("ip link add eth0 type veth peer name peer0 && ip link set peer0 up && " + linkSetupScript("eth0", 1))
                 .requireSuccess();
     }
 
     /** Takes the other end of that cable, with the address 192.168.77.2. */
     void connectTo(TestMachine other) {
         other.runToCompletion(
-                        other.builder(List.of(
+                        other.newProcessBuilder(List.of(
                                 "nsenter",
                                 "--target",
                                 Long.toString(other.initPid),
@@ -178,10 +179,10 @@ final class TestMachine implements AutoCloseable {
                                 Long.toString(initPid))),
                         "")
                 .requireSuccess();
-        sh(configure("peer0", 2)).requireSuccess();
+        sh(linkSetupScript("peer0", 2)).requireSuccess();
     }
 
-    private static String configure(String link, int host) {
+    private static String linkSetupScript(String link, int host) {
         return "ip address add 192.168.77.%d/24 dev %s && ip link set %s up && ip route add default dev %s"
                 .formatted(host, link, link, link);
     }
@@ -203,8 +204,8 @@ final class TestMachine implements AutoCloseable {
                 "containerd",
                 List.of(
                         "env",
-                        "HTTP_PROXY=" + CLOSED_PORT,
-                        "HTTPS_PROXY=" + CLOSED_PORT,
+                        "HTTP_PROXY=" + UNREACHABLE_PROXY_URL,
+                        "HTTPS_PROXY=" + UNREACHABLE_PROXY_URL,
                         "containerd",
                         "--config",
                         file("containerd.toml").toString(),
@@ -231,12 +232,12 @@ final class TestMachine implements AutoCloseable {
         return start("davit", davitCommand(arguments));
     }
 
-    Result davit(String... arguments) {
-        return runToCompletion(builder(nsenterCommand(davitCommand(arguments))), "");
+    Result runDavit(String... arguments) {
+        return runToCompletion(newProcessBuilder(nsenterCommand(davitCommand(arguments))), "");
     }
 
     Result run(String... command) {
-        return runToCompletion(builder(nsenterCommand(List.of(command))), "");
+        return runToCompletion(newProcessBuilder(nsenterCommand(List.of(command))), "");
     }
 
     Result sh(String script) {
@@ -247,7 +248,7 @@ final class TestMachine implements AutoCloseable {
     void apply(String yaml, String... flags) {
         List<String> command = new ArrayList<>(List.of("kubectl", "apply", "--validate=false", "-f", "-"));
         command.addAll(List.of(flags));
-        runToCompletion(builder(nsenterCommand(command)), "---\n" + yaml)
+        runToCompletion(newProcessBuilder(nsenterCommand(command)), "---\n" + yaml)
                 .requireSuccess(); // kubectl takes a leading brace for JSON
     }
 
@@ -260,7 +261,7 @@ final class TestMachine implements AutoCloseable {
         try {
             Path log = Files.createTempFile(directory, logName, ".log");
             return new Daemon(
-                    builder(nsenterCommand(command))
+                    newProcessBuilder(nsenterCommand(command))
                             .redirectOutput(log.toFile())
                             .start(),
                     log);
@@ -270,7 +271,7 @@ final class TestMachine implements AutoCloseable {
     }
 
     /** What a node without pods must not have, one line each. An idle shim does not count: containerd may leave one when it is killed. */
-    String leftovers() {
+    String listLeakedResources() {
         return sh("""
                 ctr -a containerd.sock -n k8s.io containers list -q
                 grep -F "$PWD/.davit" /proc/self/mountinfo
@@ -286,7 +287,7 @@ final class TestMachine implements AutoCloseable {
         Await.atMost(TIMEOUT).pollInterval(Duration.ofMillis(300)).untilAsserted(assertions::run);
     }
 
-    static List<String> java(String... arguments) {
+    static List<String> javaCommand(String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 // Tests are over before the optimizing compiler pays; a benchmark runs as users do.
@@ -302,7 +303,7 @@ final class TestMachine implements AutoCloseable {
     }
 
     private static List<String> davitCommand(String... arguments) {
-        List<String> command = java("-Xms32m", "-Xmx400m", Davit.class.getName());
+        List<String> command = javaCommand("-Xms32m", "-Xmx400m", Davit.class.getName());
         if (Boolean.getBoolean("davit.node-bench")) {
             command.set(
                     command.indexOf("-XX:+UseSerialGC"),
@@ -328,7 +329,7 @@ final class TestMachine implements AutoCloseable {
         return all;
     }
 
-    private ProcessBuilder builder(List<String> command) {
+    private ProcessBuilder newProcessBuilder(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         Map<String, String> environment = builder.environment();
         environment.clear();
@@ -370,16 +371,19 @@ final class TestMachine implements AutoCloseable {
     /** Cgroups belong to no namespace, so they are removed one by one. */
     @Override
     public void close() throws IOException {
-        namespaces.getOutputStream().close();
-        namespaces.onExit().orTimeout(1, TimeUnit.MINUTES).join();
+        unshareProcess.getOutputStream().close();
+        unshareProcess.onExit().orTimeout(1, TimeUnit.MINUTES).join();
         Path all = Path.of("/sys/fs/cgroup");
         try (Stream<Path> hierarchies = Files.walk(all, 1)) {
-            for (Path own : hierarchies
+            for (Path cgroupPath : hierarchies
                     .map(each -> each.resolve(cgroup))
                     .filter(Files::exists)
                     .toList()) {
                 ProcessRunner.run(
-                        "sh", "-c", "[ ! -d \"$0\" ] || find \"$0\" -depth -type d -exec rmdir {} +", own.toString());
+                        "sh",
+                        "-c",
+                        "[ ! -d \"$0\" ] || find \"$0\" -depth -type d -exec rmdir {} +",
+                        cgroupPath.toString());
             }
         }
     }

@@ -62,7 +62,7 @@ class PermissionComparisonTest {
     }
 
     /** As kube-apiserver writes it, with more than is needed. */
-    private static String event(String verb, String group, String resource, int code, String decision) {
+    private static String auditEvent(String verb, String group, String resource, int code, String decision) {
         return """
                 {"kind":"Event","apiVersion":"audit.k8s.io/v1","level":"Metadata","auditID":"1","stage":"ResponseComplete",\
                 "requestURI":"/apis/…?x=1","verb":"%s","user":{"username":"system:serviceaccount:shop:web-pages","groups":["a"]},\
@@ -81,13 +81,13 @@ class PermissionComparisonTest {
                 "audit.log",
                 String.join(
                         "\n",
-                        event("list", "", "configmaps", 200, "allow"),
-                        event("watch", "", "configmaps", 200, "allow"),
-                        event("patch", "", "configmaps", 201, "allow"),
-                        event("list", "example.com", "webpages", 200, "allow"),
-                        event("get", "", "secrets", 403, "forbid"),
-                        event("get", "", "secrets", 403, "forbid"),
-                        event("update", "coordination.k8s.io", "leases", 200, "allow")));
+                        auditEvent("list", "", "configmaps", 200, "allow"),
+                        auditEvent("watch", "", "configmaps", 200, "allow"),
+                        auditEvent("patch", "", "configmaps", 201, "allow"),
+                        auditEvent("list", "example.com", "webpages", 200, "allow"),
+                        auditEvent("get", "", "secrets", 403, "forbid"),
+                        auditEvent("get", "", "secrets", 403, "forbid"),
+                        auditEvent("update", "coordination.k8s.io", "leases", 200, "allow")));
 
         assertThat(compare(log)).isEqualTo("""
                 shop/web-pages made 7 requests from 2026-12-01T10:00:00.000000Z to 2026-12-01T10:00:00.000000Z
@@ -102,7 +102,7 @@ class PermissionComparisonTest {
 
     @Test
     void readsCommonLogVariants() throws IOException {
-        String list = event("list", "", "configmaps", 200, "allow");
+        String list = auditEvent("list", "", "configmaps", 200, "allow");
         Path compressed = folder.resolve("audit-1.log.gz");
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(compressed))) {
             out.write((list + "\r\n" + list + "\r\n").getBytes(StandardCharsets.UTF_8));
@@ -111,8 +111,8 @@ class PermissionComparisonTest {
         Path laidOut = write("nice.json", "[" + Json.parse(list).toPrettyString() + "]");
         Path windows = write("windows.log", "\uFEFF" + list + "\n", StandardCharsets.UTF_16LE);
         Path cutWhileCompressed = folder.resolve("audit-2.log.gz");
-        byte[] whole = Files.readAllBytes(compressed);
-        Files.write(cutWhileCompressed, Arrays.copyOf(whole, whole.length - 20));
+        byte[] compressedBytes = Files.readAllBytes(compressed);
+        Files.write(cutWhileCompressed, Arrays.copyOf(compressedBytes, compressedBytes.length - 20));
         Path cut = write("cut.log", "{\"kind\": oops\n" + list + "\n" + list.substring(0, 300));
 
         assertThat(compare(compressed, sent, laidOut, windows, cut, cutWhileCompressed))
@@ -141,7 +141,7 @@ class PermissionComparisonTest {
                 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: pages}
                 subjects: [{kind: ServiceAccount, name: web-pages}]
                 """);
-        Path log = write("audit.log", event("get", "", "pods", 200, "allow"));
+        Path log = write("audit.log", auditEvent("get", "", "pods", 200, "allow"));
 
         JsonNode report = Json.parse(
                 PermissionComparison.ofFiles(ACCOUNT, manifest, List.of()).compareWith(List.of(log), Format.JSON));
@@ -156,7 +156,7 @@ class PermissionComparisonTest {
 
     @Test
     void reportsInvalidInput() throws IOException {
-        Path log = write("audit.log", event("get", "", "pods", 200, "allow"));
+        Path log = write("audit.log", auditEvent("get", "", "pods", 200, "allow"));
 
         assertThatThrownBy(() -> PermissionComparison.ofFiles("web-pages", chart, List.of()))
                 .hasMessage("the service account must be NAMESPACE/NAME, such as shop/web-pages, not 'web-pages'");

@@ -15,7 +15,7 @@ import picocli.CommandLine;
 
 class PolicyCommandTest {
 
-    private static final String POD = """
+    private static final String POD_MANIFEST = """
             apiVersion: v1
             kind: Pod
             metadata: {name: web}
@@ -25,34 +25,34 @@ class PolicyCommandTest {
     private final StringWriter output = new StringWriter();
 
     @TempDir
-    private Path files;
+    private Path tempDir;
 
     @Test
     void checkReportsFileLineAndPolicy() throws IOException {
-        write("web.yaml", "# ours\n" + POD);
-        assertThat(run("check", "--policy", "image-tags", files.toString())).isEqualTo(1);
+        write("web.yaml", "# ours\n" + POD_MANIFEST);
+        assertThat(run("check", "--policy", "image-tags", tempDir.toString())).isEqualTo(1);
         assertThat(output.toString()).isEqualTo("""
                 %s:2: Pod web: each image must have a tag other than latest: violated by container web with image nginx:latest (image-tags)
                 1 object, 1 refused
-                """.formatted(files.resolve("web.yaml")));
+                """.formatted(tempDir.resolve("web.yaml")));
     }
 
     @Test
-    void reportFormatsHaveLowercaseNames() throws IOException {
-        write("web.yaml", POD);
-        assertThat(run("check", "--policy", "image-tags", "-o", "sarif", files.toString()))
+    void acceptsLowercaseOutputFormatName() throws IOException {
+        write("web.yaml", POD_MANIFEST);
+        assertThat(run("check", "--policy", "image-tags", "-o", "sarif", tempDir.toString()))
                 .isEqualTo(1);
         assertThat(output.toString()).contains("\"ruleId\" : \"image-tags\"");
     }
 
     @Test
     void uncheckedDocumentsAreNotReportedAsRejected() throws IOException {
-        write("web.yaml", POD);
+        write("web.yaml", POD_MANIFEST);
         write("other/notes.yaml", "a: b\n");
-        assertThat(run("check", "--policy", files.resolve("other").toString(), files.toString()))
+        assertThat(run("check", "--policy", tempDir.resolve("other").toString(), tempDir.toString()))
                 .isEqualTo(2);
         assertThat(output.toString()).contains("contains no ValidatingAdmissionPolicy");
-        assertThat(run("check", "--policy", "image-registries", files.toString()))
+        assertThat(run("check", "--policy", "image-registries", tempDir.toString()))
                 .isEqualTo(2);
         assertThat(output.toString()).contains("add the ConfigMap image-registries in namespace default");
     }
@@ -60,7 +60,7 @@ class PolicyCommandTest {
     @Test
     void exitsWith2ForAnInvalidExceptionOrAnnotation() throws IOException {
         write("policy.yaml", "{apiVersion: davit.io/v1, kind: PolicyException, metadata: {name: a}, spec: {}}");
-        assertThat(run("check", "-p", "none", files.toString())).isEqualTo(2);
+        assertThat(run("check", "-p", "none", tempDir.toString())).isEqualTo(2);
         assertThat(output.toString()).contains("policy.yaml", "spec.until");
 
         for (String annotation : List.of("davit.io/pod-templates", "davit.io/lookups")) {
@@ -73,19 +73,19 @@ class PolicyCommandTest {
                         resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
                       validations: [{expression: "true"}]
                     """.formatted(annotation));
-            assertThat(run("check", "-p", "none", files.toString())).isEqualTo(2);
+            assertThat(run("check", "-p", "none", tempDir.toString())).isEqualTo(2);
             assertThat(output.toString()).contains(annotation);
         }
     }
 
     @Test
     void strictFailsForUncheckedDocumentsUnlessTheyAreExcluded() throws IOException {
-        write("web.yaml", POD);
+        write("web.yaml", POD_MANIFEST);
         write(".github/workflows/build.yml", "jobs: {}\n");
-        assertThat(run("check", "-p", "none", files.toString())).isZero();
+        assertThat(run("check", "-p", "none", tempDir.toString())).isZero();
         assertThat(output.toString()).endsWith("2 objects, none refused, 1 not checked\n");
-        assertThat(run("check", "-p", "none", "--strict", files.toString())).isEqualTo(1);
-        assertThat(run("check", "-p", "none", "--strict", "--exclude", ".github", files.toString()))
+        assertThat(run("check", "-p", "none", "--strict", tempDir.toString())).isEqualTo(1);
+        assertThat(run("check", "-p", "none", "--strict", "--exclude", ".github", tempDir.toString()))
                 .isZero();
     }
 
@@ -94,21 +94,21 @@ class PolicyCommandTest {
         assertThat(run("export", "image-registries", "--param", "registries=ghcr.io/acme"))
                 .isZero();
         write("policy.yaml", output.toString());
-        write("web.yaml", POD);
+        write("web.yaml", POD_MANIFEST);
         output.getBuffer().setLength(0);
-        assertThat(run("check", "--policy", "none", files.toString())).isZero();
+        assertThat(run("check", "--policy", "none", tempDir.toString())).isZero();
         assertThat(output.toString())
                 .contains(
                         "warning: Pod web: each image must come from ghcr.io/acme: violated by container web with image nginx:latest (image-registries)");
     }
 
     @Test
-    void testReportsTheFailingExample() throws IOException {
+    void policyTestReportsFailingExample() throws IOException {
         assertThat(run("export", "image-tags", "--action", "deny")).isZero();
         write("tags/policy.yaml", output.toString());
-        write("tags/good.yaml", POD);
+        write("tags/good.yaml", POD_MANIFEST);
         output.getBuffer().setLength(0);
-        assertThat(run("test", files.toString())).isEqualTo(1);
+        assertThat(run("test", tempDir.toString())).isEqualTo(1);
         assertThat(output.toString())
                 .contains("FAIL good.yaml:1 Pod web should pass: each image must have a tag")
                 .endsWith("1 not as expected\n");
@@ -122,8 +122,9 @@ class PolicyCommandTest {
                 metadata: {name: legacy}
                 spec: {policies: [image-tags], namespaces: [default], until: 2999-01-01, reason: an old vendor}
                 """);
-        write("own/bad.yaml", POD);
-        assertThat(run("export", "image-tags", files.resolve("own").toString())).isZero();
+        write("own/bad.yaml", POD_MANIFEST);
+        assertThat(run("export", "image-tags", tempDir.resolve("own").toString()))
+                .isZero();
         assertThat(output.toString())
                 .contains("name: exception.davit.io/legacy")
                 .doesNotContain("kind: Pod\n", "PolicyException");
@@ -131,8 +132,8 @@ class PolicyCommandTest {
         assertThat(run(
                         "check",
                         "-p",
-                        "image-tags," + files.resolve("own"),
-                        files.resolve("own/bad.yaml").toString()))
+                        "image-tags," + tempDir.resolve("own"),
+                        tempDir.resolve("own/bad.yaml").toString()))
                 .isZero();
         assertThat(run("export", "ingress-hosts")).isNotZero();
         assertThat(output.toString()).contains("ingress-hosts is written in Java");
@@ -153,12 +154,12 @@ class PolicyCommandTest {
                     match: {resources: {kinds: [Pod]}}
                     verifyImages: [{imageReferences: ["*"]}]
                 """);
-        assertThat(run("import", files.toString())).isEqualTo(1);
+        assertThat(run("import", tempDir.toString())).isEqualTo(1);
         assertThat(output.toString())
                 .contains("kind: ValidatingPolicy", "name: pods-has-labels", "- Audit", "davit.io/pod-templates")
                 .contains("kyverno.yaml:1: ClusterPolicy pods, rule signed: not converted: verifyImages")
                 .endsWith("1 of 2 converted\n");
-        assertThat(run("import", "--native", files.toString())).isEqualTo(1);
+        assertThat(run("import", "--native", tempDir.toString())).isEqualTo(1);
         assertThat(output.toString()).contains("kind: ValidatingAdmissionPolicyBinding", "policyName: pods-has-labels");
     }
 
@@ -170,7 +171,7 @@ class PolicyCommandTest {
                 "requestObject":{"apiVersion":"v1","kind":"Pod","metadata":{"generateName":"web-"},"spec":{"containers":[{"name":"web","image":"nginx"}]}}}
                 """;
         write("audit.log", event + event + "{\"cut");
-        String log = files.resolve("audit.log").toString();
+        String log = tempDir.resolve("audit.log").toString();
         assertThat(run("replay", "-p", "image-tags", log)).isEqualTo(1);
         assertThat(output.toString()).isEqualTo("""
                 image-tags would have denied 2 of 2 writes
@@ -191,7 +192,7 @@ class PolicyCommandTest {
     }
 
     private void write(String file, String text) throws IOException {
-        Path path = files.resolve(file);
+        Path path = tempDir.resolve(file);
         Files.createDirectories(path.getParent());
         Files.writeString(path, text);
     }

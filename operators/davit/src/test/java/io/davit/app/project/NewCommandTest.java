@@ -48,7 +48,7 @@ class NewCommandTest {
                     .content()
                     .containsPattern("distributionUrl=\\w+:.+/apache-maven-[0-9][^/]+-bin.zip");
             assertThat(temp.resolve("shop/.gitattributes")).content().contains("*.cmd text eol=crlf");
-            assertThat(files(temp.resolve("cart")))
+            assertThat(listFileNames(temp.resolve("cart")))
                     .contains(
                             "gradlew",
                             "gradlew.bat",
@@ -114,7 +114,7 @@ class NewCommandTest {
     }
 
     @Test
-    void rejectsNamesBeforeItWritesAnything() {
+    void rejectsInvalidGroupWithoutWritingFiles() {
         Path project = temp.resolve("pages");
 
         assertThat(run(project.toString(), "--group", "nodots")).isEqualTo(ExitCode.USAGE);
@@ -132,7 +132,7 @@ class NewCommandTest {
         assertThat(run(shop.toString(), "--gradle", "--kotlin")).isEqualTo(ExitCode.OK);
 
         assertThat(out.toString()).contains("./gradlew test");
-        assertThat(files(shop))
+        assertThat(listFileNames(shop))
                 .contains("build.gradle.kts", "WebPages.kt", "WebPagesTest.kt", "hello.yaml")
                 .noneMatch(name -> name.endsWith(".java") || name.matches("pom.xml|mvnw|MyKind.*"));
         assertThat(shop.resolve("build.gradle.kts"))
@@ -172,7 +172,7 @@ class NewCommandTest {
         assertThat(run(shop.toString(), "--crd", file.toString())).isEqualTo(ExitCode.OK);
 
         assertThat(shop.resolve("src/main/api/api.yaml")).hasSameBinaryContentAs(file);
-        assertThat(files(shop))
+        assertThat(listFileNames(shop))
                 .contains("OperatorApplication.java", "PoolOperator.java")
                 .noneMatch(name -> name.startsWith("WebPage"));
         assertThat(shop.resolve("pom.xml"))
@@ -189,7 +189,7 @@ class NewCommandTest {
     }
 
     @Test
-    void rejectsAFileWithoutAUsableCrdBeforeItWritesAnything() throws IOException {
+    void rejectsInvalidCrdFileWithoutWritingFiles() throws IOException {
         Path shop = temp.resolve("shop");
         Path file = temp.resolve("api.yaml");
 
@@ -205,7 +205,7 @@ class NewCommandTest {
         assertThat(shop).doesNotExist();
     }
 
-    private static List<String> files(Path project) throws IOException {
+    private static List<String> listFileNames(Path project) throws IOException {
         try (Stream<Path> files = Files.walk(project)) {
             return files.map(file -> String.valueOf(file.getFileName())).toList();
         }

@@ -10,13 +10,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ProjectNamesTest {
 
     @Test
-    void thePackageIsTheReversedGroupPlusTheProject() {
+    void derivesPackageFromReversedGroupAndProjectName() {
         assertThat(ProjectNames.of("web-pages", "my-shop.example.com", null))
                 .isEqualTo(new ProjectNames("web-pages", "my-shop.example.com", "com.example.myshop.webpages"));
     }
 
     @Test
-    void theMavenGroupIsTheParentPackage() {
+    void derivesMavenGroupIdFromParentPackage() {
         assertThat(ProjectNames.of("web-pages", "example.com", "org.acme.pages").groupId())
                 .isEqualTo("org.acme");
     }

@@ -28,42 +28,42 @@ public class RunningServerTest {
 
     @Test
     void writesAKubeconfigForItsAddress() {
-        try (RunningServer runningServer = RunningServer.of(onDisk())) {
+        try (RunningServer runningServer = RunningServer.launch(onDiskConfig())) {
             assertThat(runningServer.kubeconfig()).isEqualTo(temp.resolve("data/kubeconfig"));
             assertThat(runningServer.kubeconfig()).content().contains("server: " + runningServer.address() + "\n");
         }
     }
 
     @Test
-    void rejectsASecondServerOnTheSameData() {
-        try (RunningServer first = RunningServer.of(onDisk())) {
+    void rejectsSecondServerOnSameDataDirectory() {
+        try (RunningServer first = RunningServer.launch(onDiskConfig())) {
             assertThat(first.address().getPort()).isPositive();
-            assertThatThrownBy(() -> RunningServer.of(onDisk()))
+            assertThatThrownBy(() -> RunningServer.launch(onDiskConfig()))
                     .isInstanceOf(UnusableFileException.class)
                     .hasMessageContaining("is in use by another Davit");
         }
-        RunningServer.of(onDisk()).close();
+        RunningServer.launch(onDiskConfig()).close();
     }
 
     @Test
     void reportsAPortInUseAndReleasesTheDataDirectory() {
-        try (RunningServer first = RunningServer.of(inMemory(0, "first"))) {
+        try (RunningServer first = RunningServer.launch(inMemoryConfig(0, "first"))) {
             int port = first.address().getPort();
             RunningServer.StartupConfig second = startupConfig(temp.resolve("data"), port, null);
 
-            assertThatThrownBy(() -> RunningServer.of(second))
+            assertThatThrownBy(() -> RunningServer.launch(second))
                     .isInstanceOf(CommandException.class)
                     .hasMessage(
                             "port " + port
                                     + " is in use: stop the process that is listening on it, or choose another port with --port");
         }
-        RunningServer.of(onDisk()).close();
+        RunningServer.launch(onDiskConfig()).close();
     }
 
     @Test
     void inMemoryServersCoexistAndLeaveOnlyTheirKubeconfig() throws IOException {
-        try (RunningServer first = RunningServer.of(inMemory(0, "first"));
-                RunningServer second = RunningServer.of(inMemory(0, "second"))) {
+        try (RunningServer first = RunningServer.launch(inMemoryConfig(0, "first"));
+                RunningServer second = RunningServer.launch(inMemoryConfig(0, "second"))) {
             assertThat(first.address()).isNotEqualTo(second.address());
         }
         try (var files = Files.list(temp)) {
@@ -72,11 +72,12 @@ public class RunningServerTest {
     }
 
     @Test
-    void aForeignKubeconfigFailsStartup() throws IOException {
-        Path theirs = Files.writeString(temp.resolve("config"), "kind: Config\ncontexts:\n- name: production\n");
+    void failsStartupInsteadOfOverwritingForeignKubeconfig() throws IOException {
+        Path foreignKubeconfig =
+                Files.writeString(temp.resolve("config"), "kind: Config\ncontexts:\n- name: production\n");
 
-        assertThatThrownBy(() -> RunningServer.of(inMemory(0, "config")))
-                .hasMessageContaining(theirs + " has entries that Davit did not write");
+        assertThatThrownBy(() -> RunningServer.launch(inMemoryConfig(0, "config")))
+                .hasMessageContaining(foreignKubeconfig + " has entries that Davit did not write");
     }
 
     @Test
@@ -95,7 +96,7 @@ public class RunningServerTest {
                 return key -> Result.done();
             }
         };
-        RunningServer.StartupConfig plan = new RunningServer.StartupConfig(
+        RunningServer.StartupConfig config = new RunningServer.StartupConfig(
                 null,
                 true,
                 0,
@@ -107,7 +108,7 @@ public class RunningServerTest {
                 ServerAddresses.LOOPBACK,
                 UnaryOperator.identity(),
                 null);
-        try (RunningServer runningServer = RunningServer.of(plan)) {
+        try (RunningServer runningServer = RunningServer.launch(config)) {
             assertThat(runningServer.server().health().results())
                     .filteredOn(result -> !result.healthy())
                     .containsExactly(new Health.Result("poststarthook/start-controllers", "readyz", false));
@@ -119,11 +120,11 @@ public class RunningServerTest {
         }
     }
 
-    private RunningServer.StartupConfig onDisk() {
+    private RunningServer.StartupConfig onDiskConfig() {
         return startupConfig(temp.resolve("data"), 0, null);
     }
 
-    private RunningServer.StartupConfig inMemory(int port, String kubeconfig) {
+    private RunningServer.StartupConfig inMemoryConfig(int port, String kubeconfig) {
         return startupConfig(null, port, temp.resolve(kubeconfig));
     }
 

@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 class ServerAddressesTest {
 
     @Test
-    void theCertificateIncludesLoadBalancerNames() {
+    void includesAlternativeNamesInCertificateHosts() {
         ServerAddresses serverAddresses = ServerAddresses.of("0.0.0.0", "192.0.2.8")
                 .withAlternativeNames(List.of("api.example.com", "192.0.2.9"));
-        assertThat(serverAddresses.hosts().names()).contains("api.example.com");
-        assertThat(serverAddresses.hosts().addresses()).contains("192.0.2.8", "192.0.2.9");
+        assertThat(serverAddresses.subjectAltNames().names()).contains("api.example.com");
+        assertThat(serverAddresses.subjectAltNames().addresses()).contains("192.0.2.8", "192.0.2.9");
         assertThatThrownBy(() -> ServerAddresses.LOOPBACK.withAlternativeNames(List.of("not a name")))
                 .hasMessage("--tls-san must be a host name or an IP address, not \"not a name\"");
     }
@@ -25,10 +25,10 @@ class ServerAddressesTest {
     }
 
     @Test
-    void theAdvertisedAddressDefaultsToTheBindAddress() {
+    void defaultsAdvertiseAddressToBindAddress() {
         assertThat(ServerAddresses.of("192.0.2.7", null).advertiseAddress()).isEqualTo("192.0.2.7");
         assertThat(ServerAddresses.of("0.0.0.0", "192.0.2.8")).isEqualTo(new ServerAddresses("0.0.0.0", "192.0.2.8"));
-        assertThat(ServerAddresses.of("0.0.0.0", "192.0.2.8").hosts().addresses())
+        assertThat(ServerAddresses.of("0.0.0.0", "192.0.2.8").subjectAltNames().addresses())
                 .contains("192.0.2.8");
         assertThat(ServerAddresses.of("0.0.0.0", null).advertiseAddress())
                 .isNotEqualTo("0.0.0.0")

@@ -31,13 +31,12 @@ class WatchWithoutLeaderTest {
 
     @ParameterizedTest
     @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
-    void watchesEndAndAreRejectedUntilEtcdHasALeaderAgain(HttpClient.Version version, @TempDir Path temp)
-            throws Exception {
+    void closesAndRejectsWatchesWhileEtcdHasNoLeader(HttpClient.Version version, @TempDir Path temp) throws Exception {
         List<LocalEtcd> members = LocalEtcd.startCluster(2, temp);
         Keyring keyring = Keyring.inMemory(HostNames.ofThisMachine(), Clock.systemUTC());
-        try (LocalEtcd own = members.getFirst();
+        try (LocalEtcd connectedMember = members.getFirst();
                 LocalEtcd other = members.getLast();
-                EtcdStore store = EtcdStore.open(EtcdOptions.at(own.url()));
+                EtcdStore store = EtcdStore.open(EtcdOptions.at(connectedMember.url()));
                 HttpClient client = HttpClient.newBuilder()
                         .version(version)
                         .sslContext(ClientTls.trusting(List.of(keyring.authority()), keyring.administrator()))

@@ -37,8 +37,8 @@ class SnapshotCommandTest {
     void savesFromARunningServerAndRestores() throws IOException {
         Path data = temp.resolve("data");
         Path snapshot = temp.resolve("snapshot");
-        write(data);
-        try (RunningServer runningServer = RunningServer.of(startupConfig(data, false))) {
+        seedStore(data);
+        try (RunningServer runningServer = RunningServer.launch(startupConfig(data, false))) {
             String kubeconfig = runningServer.kubeconfig().toString();
             assertThat(run("snapshot", "save", snapshot.toString(), "--kubeconfig", kubeconfig))
                     .as(output.toString())
@@ -63,9 +63,9 @@ class SnapshotCommandTest {
     }
 
     @Test
-    void anInMemoryServerHasNothingToSave() {
+    void rejectsSaveFromInMemoryServer() {
         Path snapshot = temp.resolve("snapshot");
-        try (RunningServer runningServer = RunningServer.of(startupConfig(temp.resolve("data"), true))) {
+        try (RunningServer runningServer = RunningServer.launch(startupConfig(temp.resolve("data"), true))) {
             assertThat(run(
                             "snapshot",
                             "save",
@@ -93,7 +93,7 @@ class SnapshotCommandTest {
                 null);
     }
 
-    private static void write(Path data) {
+    private static void seedStore(Path data) {
         try (EmbeddedStore store = EmbeddedStore.open(data.resolve("store"))) {
             assertThat(store.compareAndSet(KEY, 0, VALUE)).isInstanceOf(Outcome.Committed.class);
         }

@@ -64,7 +64,7 @@ class SnapshotReadingTest {
     }
 
     @Test
-    void hidesValuesOfSecretsUnlessAsked() throws IOException {
+    void redactsSecretValuesWithoutShowSecretsFlag() throws IOException {
         String file = recordedSnapshot("before");
         assertThat(run("get", file, "secret", "login")).isZero();
         assertThat(output.toString())

@@ -27,53 +27,53 @@ class StoreCommandTest {
     private static final String KEY = "/registry/configmaps/default/a";
 
     @TempDir
-    Path scratch;
+    Path tempDir;
 
     @Test
     void migratesToEtcdAndBackWithIncreasingRevisions() throws Exception {
-        Path data = Files.createDirectory(scratch.resolve("data"));
-        long known;
+        Path data = Files.createDirectory(tempDir.resolve("data"));
+        long lastRevision;
         try (EmbeddedStore store = EmbeddedStore.open(data.resolve("store"))) {
             store.compareAndSet(KEY, 0, "1".getBytes(UTF_8));
             for (int i = 0; i < 50; i++) {
                 store.compareAndSet("/registry/b", i == 0 ? 0 : store.revision(), new byte[] {(byte) i});
             }
-            known = store.revision();
+            lastRevision = store.revision();
         }
-        try (LocalEtcd etcd = LocalEtcd.start(scratch.resolve("etcd"))) {
+        try (LocalEtcd etcd = LocalEtcd.start(tempDir.resolve("etcd"))) {
             String url = etcd.url().toString();
             assertThat(run("store", "copy", "--from", data.toString(), "--to", url))
                     .contains("Copied 2 objects");
             try (EtcdStore store = EtcdStore.open(EtcdOptions.at(etcd.url()))) {
-                known = assertContinuesAfter(known, store);
+                lastRevision = assertContinuesAfter(lastRevision, store);
             }
             assertThat(run("store", "copy", "--from", data.toString(), "--to", url))
                     .contains("has objects");
 
-            Path back = scratch.resolve("back");
+            Path back = tempDir.resolve("back");
             assertThat(run("store", "copy", "--from", url, "--to", back.toString()))
                     .contains("Copied 2 objects");
             try (EmbeddedStore store = EmbeddedStore.open(back.resolve("store"))) {
-                assertContinuesAfter(known, store);
+                assertContinuesAfter(lastRevision, store);
             }
         }
     }
 
     @Test
     void rejectsAMissingSource() {
-        Path mistyped = scratch.resolve("mistyped");
+        Path mistyped = tempDir.resolve("mistyped");
         assertThat(run("store", "copy", "--from", mistyped.toString(), "--to", "http://127.0.0.1:1"))
                 .contains("contains no Davit store");
         assertThat(mistyped).doesNotExist();
     }
 
     /** Who watches from a known revision has to list again, and finds a newer one. */
-    private static long assertContinuesAfter(long known, Store store) {
+    private static long assertContinuesAfter(long lastRevision, Store store) {
         Entry copied = store.get(KEY).orElseThrow();
         assertThat(copied.value()).isEqualTo("1".getBytes(UTF_8));
-        assertThat(copied.modRevision()).isGreaterThan(known);
+        assertThat(copied.modRevision()).isGreaterThan(lastRevision);
         assertThatExceptionOfType(CompactedException.class)
-                .isThrownBy(() -> store.watch("/registry/", known, change -> {}));
+                .isThrownBy(() -> store.watch("/registry/", lastRevision, change -> {}));
         return store.revision();
     }
 

@@ -28,9 +28,9 @@ import picocli.CommandLine;
 @Tag("slow")
 class RestartTest {
 
-    private static final String SERVICES = "--service-cluster-ip-range=198.51.100.0/24";
-    private static final String PODS = "--cluster-cidr=203.0.113.0/24";
-    private static final String KUBELET = """
+    private static final String SERVICE_CIDR_FLAG = "--service-cluster-ip-range=198.51.100.0/24";
+    private static final String POD_CIDR_FLAG = "--cluster-cidr=203.0.113.0/24";
+    private static final String KUBELET_NODE_MANIFEST = """
             apiVersion: v1
             kind: Node
             metadata: {name: kubelet}
@@ -71,7 +71,7 @@ class RestartTest {
 
     @Test
     void webhooksPoliciesAndQuotasDoNotPreventStartup() {
-        run(
+        runWithServer(
                 client -> {
                     client.services()
                             .inNamespace("default")
@@ -91,9 +91,9 @@ class RestartTest {
                             .forEach(object -> client.resource(object).create());
                 },
                 "--nodes=0",
-                SERVICES);
+                SERVICE_CIDR_FLAG);
 
-        run(
+        runWithServer(
                 client -> {
                     assertThat(clusterIp(client, "default", "kubernetes")).isEqualTo("198.51.100.1");
                     assertThat(client.rbac()
@@ -101,28 +101,30 @@ class RestartTest {
                                     .withName("system:node-proxier")
                                     .get())
                             .isNotNull();
-                    assertThat(config(client, "kubelet-config")).containsKey("kubelet");
-                    assertThatThrownBy(() -> client.resource(KUBELET).create()).hasMessageContaining("denied request");
+                    assertThat(systemConfigMapData(client, "kubelet-config")).containsKey("kubelet");
+                    assertThatThrownBy(
+                                    () -> client.resource(KUBELET_NODE_MANIFEST).create())
+                            .hasMessageContaining("denied request");
                 },
                 "--runtime=none",
-                PODS);
+                POD_CIDR_FLAG);
     }
 
     @Test
     @Tag("e2e")
-    void anEncryptedClusterKeepsItsRanges(@TempDir Path temp) throws IOException {
+    void keepsCidrRangesAcrossRestartWithEncryption(@TempDir Path temp) throws IOException {
         String encryption = "--encryption-provider-config=" + Files.writeString(temp.resolve("encryption.yaml"), """
                 apiVersion: apiserver.config.k8s.io/v1
                 kind: EncryptionConfiguration
                 resources: [{resources: ["*.*"], providers: [{aesgcm: {keys: [{name: a, secret: MDEyMzQ1Njc4OWFiY2RlZg==}]}}]}]
                 """);
-        run(client -> {}, encryption, "--runtime=none", SERVICES, PODS);
+        runWithServer(client -> {}, encryption, "--runtime=none", SERVICE_CIDR_FLAG, POD_CIDR_FLAG);
 
-        assertThatThrownBy(() -> run(client -> {}, encryption, "--service-cluster-ip-range=10.96.0.0/16"))
+        assertThatThrownBy(() -> runWithServer(client -> {}, encryption, "--service-cluster-ip-range=10.96.0.0/16"))
                 .hasMessageContaining("is 198.51.100.0/24: omit the flag");
-        run(
+        runWithServer(
                 client -> {
-                    client.resource(KUBELET).create();
+                    client.resource(KUBELET_NODE_MANIFEST).create();
                     eventually(() -> assertThat(client.nodes()
                                     .withName("kubelet")
                                     .require()
@@ -138,13 +140,13 @@ class RestartTest {
 
     @Test
     @Tag("e2e")
-    void addonsFollowTheFlagsButKeepAnAdministratorsChanges() {
-        run(
+    void updatesAddonsFromFlagsAndPreservesAdminEdits() {
+        runWithServer(
                 client -> {
-                    client.resource(KUBELET.replace(
+                    client.resource(KUBELET_NODE_MANIFEST.replace(
                                     "name: kubelet", "name: agent, annotations: {davit.io/volume-directory: /data}"))
                             .create();
-                    client.resource(KUBELET).create();
+                    client.resource(KUBELET_NODE_MANIFEST).create();
                     eventually(() -> assertThat(dnsImage(client)).startsWith("registry.k8s.io/coredns/coredns:v"));
                     client.configMaps()
                             .inNamespace("kube-system")
@@ -159,14 +161,15 @@ class RestartTest {
                 },
                 "--runtime=none",
                 "--addons=coredns",
-                PODS);
+                POD_CIDR_FLAG);
 
-        run(
+        runWithServer(
                 client -> {
                     eventually(() -> assertThat(dnsImage(client)).startsWith("registry.example.com/k8s/coredns:v"));
-                    eventually(() -> assertThat(config(client, "kube-proxy").get("kubeconfig.conf"))
+                    eventually(() -> assertThat(
+                                    systemConfigMapData(client, "kube-proxy").get("kubeconfig.conf"))
                             .contains("server: https://api.example.com:443"));
-                    assertThat(config(client, "coredns")).containsEntry("Corefile", "mine");
+                    assertThat(systemConfigMapData(client, "coredns")).containsEntry("Corefile", "mine");
                     assertThat(client.nodes()
                                     .withLabel("davit.io/addons")
                                     .list()
@@ -181,8 +184,8 @@ class RestartTest {
 
     @Test
     @Tag("e2e")
-    void anAddonThatSomeoneElseInstalledIsLeftAlone() {
-        run(
+    void skipsExternallyManagedAddon() {
+        runWithServer(
                 client -> {
                     client.resource(
                                     "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kube-proxy, namespace: kube-system}")
@@ -190,12 +193,12 @@ class RestartTest {
                 },
                 "--nodes=0");
 
-        run(
+        runWithServer(
                 client -> {
-                    client.resource(KUBELET).create();
+                    client.resource(KUBELET_NODE_MANIFEST).create();
                     eventually(() -> assertThat(clusterIp(client, "kube-system", "kube-dns"))
                             .endsWith(".10"));
-                    assertThat(config(client, "kube-proxy")).isEmpty();
+                    assertThat(systemConfigMapData(client, "kube-proxy")).isEmpty();
                     assertThat(client.apps()
                                     .daemonSets()
                                     .inAnyNamespace()
@@ -204,10 +207,10 @@ class RestartTest {
                             .isEmpty();
                 },
                 "--runtime=none",
-                PODS);
+                POD_CIDR_FLAG);
     }
 
-    private void run(Consumer<KubernetesClient> test, String... flags) {
+    private void runWithServer(Consumer<KubernetesClient> test, String... flags) {
         UpCommand up = new UpCommand();
         Stream<String> common = Stream.of(
                 "--port=0", "--controllers=", "--backup-dir=none", "--load-balancer-range=none", "--data=" + data);
@@ -238,7 +241,7 @@ class RestartTest {
                 .getClusterIP();
     }
 
-    private static Map<String, String> config(KubernetesClient client, String name) {
+    private static Map<String, String> systemConfigMapData(KubernetesClient client, String name) {
         return client.configMaps()
                 .inNamespace("kube-system")
                 .withName(name)

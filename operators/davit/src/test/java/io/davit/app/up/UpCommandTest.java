@@ -24,7 +24,7 @@ import picocli.CommandLine;
 
 class UpCommandTest {
 
-    private static final String POD = """
+    private static final String POD_MANIFEST = """
             apiVersion: v1
             kind: Pod
             metadata: {name: web, namespace: default}
@@ -35,15 +35,16 @@ class UpCommandTest {
     Path data;
 
     @Test
-    void isUsableWhenReady() {
+    void createsDefaultObjectsBeforeReady() {
         try (RunningServer runningServer = startServer("--nodes=2");
                 KubernetesClient client = client(runningServer)) {
             assertThat(runningServer.awaitReady()).isEmpty();
 
             assertThat(client.nodes().list().getItems()).hasSize(2);
-            assertThat(client.resource(object("ServiceAccount", "default")).get())
+            assertThat(client.resource(manifest("ServiceAccount", "default")).get())
                     .isNotNull();
-            assertThat(client.resource(object("ConfigMap", "kube-root-ca.crt")).get())
+            assertThat(client.resource(manifest("ConfigMap", "kube-root-ca.crt"))
+                            .get())
                     .isNotNull();
             assertThat(client.storage().v1().storageClasses().list().getItems()).hasSize(1);
             assertThat(client.rbac().clusterRoles().withName("admin").get().getRules())
@@ -66,19 +67,19 @@ class UpCommandTest {
         try (RunningServer runningServer = startServer("--controllers=", "--nodes=0", "--backup-dir=none");
                 KubernetesClient client = client(runningServer)) {
             assertThat(runningServer.awaitReady()).isEmpty();
-            assertThatThrownBy(() -> client.resource(POD).create())
+            assertThatThrownBy(() -> client.resource(POD_MANIFEST).create())
                     .hasMessageContaining("serviceaccount \"default\" not found");
 
-            client.resource(object("ServiceAccount", "default")).create();
+            client.resource(manifest("ServiceAccount", "default")).create();
 
-            assertThat(((Pod) client.resource(POD).create()).getSpec().getVolumes())
+            assertThat(((Pod) client.resource(POD_MANIFEST).create()).getSpec().getVolumes())
                     .singleElement()
                     .matches(volume -> volume.getName().startsWith("kube-api-access-"));
         }
     }
 
     @Test
-    void aLocalVolumeIsExpandedIfItsClassAllowsIt() {
+    void expandsLocalVolumeIfStorageClassAllowsExpansion() {
         try (RunningServer runningServer =
                         startServer("--controllers=persistentvolume-binder-controller", "--backup-dir=none");
                 KubernetesClient client = client(runningServer)) {
@@ -89,7 +90,7 @@ class UpCommandTest {
                     .withName("local")
                     .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"allowVolumeExpansion\": true}");
             for (String size : List.of("1Gi", "2Gi")) {
-                client.resource(object("PersistentVolumeClaim", "data")
+                client.resource(manifest("PersistentVolumeClaim", "data")
                                 + "spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: %s}}}"
                                         .formatted(size))
                         .serverSideApply();
@@ -126,7 +127,7 @@ class UpCommandTest {
                 .build();
     }
 
-    private static String object(String kind, String name) {
+    private static String manifest(String kind, String name) {
         return "apiVersion: v1\nkind: %s\nmetadata: {name: %s, namespace: default}\n".formatted(kind, name);
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class BuildDirectory {
 
     /** Maven's directory, with classes one level below, and Gradle's, with classes three levels below. */
-    private static final Set<String> NAMES = Set.of("target", "build");
+    private static final Set<String> BUILD_DIRECTORY_NAMES = Set.of("target", "build");
 
     private static final int MAX_DEPTH = 3;
 
@@ -24,7 +24,7 @@ final class BuildDirectory {
             Path directory =
                     Path.of(URI.create(source.getLocation().toString())).getParent();
             for (int level = 0; level < MAX_DEPTH && directory != null; level++) {
-                if (NAMES.stream().anyMatch(directory::endsWith)) {
+                if (BUILD_DIRECTORY_NAMES.stream().anyMatch(directory::endsWith)) {
                     return directory;
                 }
                 directory = directory.getParent();

@@ -22,31 +22,31 @@ import org.springframework.util.ClassUtils;
 final class CrdInstaller implements SmartInitializingSingleton {
 
     private static final Logger LOG = LoggerFactory.getLogger(CrdInstaller.class);
-    private static final int SECONDS_TO_ESTABLISH = 10;
+    private static final int ESTABLISH_TIMEOUT_SECONDS = 10;
 
-    private final ConfigurableListableBeanFactory beans;
-    private final Config server;
+    private final ConfigurableListableBeanFactory beanFactory;
+    private final Config clientConfig;
 
-    CrdInstaller(ConfigurableListableBeanFactory beans, Config server) {
-        this.beans = beans;
-        this.server = server;
+    CrdInstaller(ConfigurableListableBeanFactory beanFactory, Config clientConfig) {
+        this.beanFactory = beanFactory;
+        this.clientConfig = clientConfig;
     }
 
     @Override
     public void afterSingletonsInstantiated() {
-        List<CustomResourceDefinition> definitions = generateCrds();
-        if (definitions.isEmpty()) {
+        List<CustomResourceDefinition> crds = generateCrds();
+        if (crds.isEmpty()) {
             return;
         }
         try (KubernetesClient client =
-                new KubernetesClientBuilder().withConfig(server).build()) {
-            definitions.forEach(each -> install(each, client));
+                new KubernetesClientBuilder().withConfig(clientConfig).build()) {
+            crds.forEach(each -> install(each, client));
         }
     }
 
     private List<CustomResourceDefinition> generateCrds() {
-        List<Class<?>> classes = Arrays.stream(beans.getBeanDefinitionNames())
-                .<Class<?>>map(name -> beans.getType(name, false))
+        List<Class<?>> classes = Arrays.stream(beanFactory.getBeanDefinitionNames())
+                .<Class<?>>map(name -> beanFactory.getType(name, false))
                 .filter(Objects::nonNull)
                 .<Class<?>>map(ClassUtils::getUserClass)
                 .toList();
@@ -60,30 +60,30 @@ final class CrdInstaller implements SmartInitializingSingleton {
         }
     }
 
-    private void install(CustomResourceDefinition definition, KubernetesClient client) {
-        String name = definition.getMetadata().getName();
+    private void install(CustomResourceDefinition crd, KubernetesClient client) {
+        String name = crd.getMetadata().getName();
         try {
-            client.resource(definition)
+            client.resource(crd)
                     .fieldManager("davit-development")
                     .forceConflicts()
                     .serverSideApply();
-            client.resource(definition)
-                    .waitUntilCondition(CrdInstaller::isEstablished, SECONDS_TO_ESTABLISH, TimeUnit.SECONDS);
+            client.resource(crd)
+                    .waitUntilCondition(CrdInstaller::isEstablished, ESTABLISH_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (KubernetesClientException e) {
-            LOG.warn("CRD {} is not installed as generated from the classes: {}", name, reason(e));
+            LOG.warn("CRD {} is not installed as generated from the classes: {}", name, failureMessage(e));
         }
     }
 
-    private static boolean isEstablished(CustomResourceDefinition definition) {
-        return definition.getStatus() != null
-                && definition.getStatus().getConditions() != null
-                && definition.getStatus().getConditions().stream()
+    private static boolean isEstablished(CustomResourceDefinition crd) {
+        return crd.getStatus() != null
+                && crd.getStatus().getConditions() != null
+                && crd.getStatus().getConditions().stream()
                         .anyMatch(each -> each.getType().equals("Established")
                                 && each.getStatus().equals("True"));
     }
 
     /** Returns the server's error message, or why it is unreachable. */
-    private static String reason(KubernetesClientException e) {
+    private static String failureMessage(KubernetesClientException e) {
         if (e.getStatus() != null && e.getStatus().getMessage() != null) {
             return e.getStatus().getMessage().replaceAll("\\s+", " ");
         }

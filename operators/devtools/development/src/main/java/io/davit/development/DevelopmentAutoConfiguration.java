@@ -37,17 +37,18 @@ public final class DevelopmentAutoConfiguration {
         Path directory = Objects.requireNonNullElseGet(
                 properties.directory(),
                 () -> BuildDirectory.locate(applicationClass(beans)).resolve("davit"));
-        return DevelopmentServer.getOrStart(directory.toAbsolutePath().normalize(), properties, isReloaded(beans));
+        return DevelopmentServer.getOrStart(
+                directory.toAbsolutePath().normalize(), properties, isLiveReloadEnabled(beans));
     }
 
     @Bean
     Config developmentConfig(DevelopmentServer server) {
-        return server.config();
+        return server.clientConfig();
     }
 
     @Bean
     CrdInstaller definitionInstaller(ConfigurableListableBeanFactory beans, DevelopmentServer server) {
-        return new CrdInstaller(beans, server.config());
+        return new CrdInstaller(beans, server.clientConfig());
     }
 
     @Bean
@@ -55,7 +56,7 @@ public final class DevelopmentAutoConfiguration {
         return ready -> server.logConnectionInfo();
     }
 
-    private static boolean isReloaded(ConfigurableListableBeanFactory beans) {
+    private static boolean isLiveReloadEnabled(ConfigurableListableBeanFactory beans) {
         ClassLoader loader = beans.getBeanClassLoader();
         return loader != null && loader.getClass().getName().startsWith("org.springframework.boot.devtools.");
     }

@@ -37,7 +37,7 @@ final class DevelopmentConsole implements AutoCloseable {
         this.kubeconfigFile = kubeconfigFile;
         this.config = config;
         this.console = new LocalConsole(
-                new LocalConsole.Cluster(
+                new LocalConsole.DirectUpstream(
                         kubeconfig.server(),
                         ClientTls.trusting(List.of(kubeconfig.authority()), kubeconfig.user()),
                         () -> ""),
@@ -48,7 +48,7 @@ final class DevelopmentConsole implements AutoCloseable {
 
     /** Returns the line that tells how to open the console, with a new sign-in code. */
     String signInMessage() {
-        return "The console is at %s (sign in with the code %s)".formatted(console.url(), console.newCode());
+        return "The console is at %s (sign in with the code %s)".formatted(console.url(), console.createSignInCode());
     }
 
     private JsonNode explain(String topic, Query query) {

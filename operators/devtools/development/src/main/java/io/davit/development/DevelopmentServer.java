@@ -36,21 +36,21 @@ import org.slf4j.LoggerFactory;
 final class DevelopmentServer {
 
     private static final Logger LOG = LoggerFactory.getLogger(DevelopmentServer.class);
-    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final int CLIENT_TIMEOUT_MILLIS = 60_000;
     private static final Map<Path, DevelopmentServer> RUNNING_SERVERS = new HashMap<>();
 
     private final Path directory;
     private final CompactionSchedule compaction;
     private final DavitServer server;
     private final Kubeconfig kubeconfig;
-    private final CompletableFuture<ControlPlane> controllers;
+    private final CompletableFuture<ControlPlane> controlPlane;
     private final @Nullable DevelopmentConsole console;
     private boolean outlivesApplication;
     private boolean connectionInfoLogged;
 
     private DevelopmentServer(Path directory, DevelopmentProperties properties) {
         this.directory = directory;
-        List<Controller> selected = controllers(properties.nodes());
+        List<Controller> selected = createControllers(properties.nodes());
         // Persisted for the next run, because generating the kubeconfig's key dominates startup time.
         Keyring keyring = Keyring.in(directory.resolve("pki"), HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         MemoryStore store = MemoryStore.create();
@@ -60,9 +60,11 @@ final class DevelopmentServer {
         this.compaction = CompactionSchedule.start(store);
         this.kubeconfig = server.kubeconfig();
         kubeconfig.writeTo(kubeconfigFile());
-        this.console = properties.console() ? new DevelopmentConsole(kubeconfig, kubeconfigFile(), config()) : null;
-        this.controllers = CompletableFuture.supplyAsync(
-                        () -> ControlPlane.start(config(), CsrSigningController.withSigner(keyring.signer(), selected)),
+        this.console =
+                properties.console() ? new DevelopmentConsole(kubeconfig, kubeconfigFile(), clientConfig()) : null;
+        this.controlPlane = CompletableFuture.supplyAsync(
+                        () -> ControlPlane.start(
+                                clientConfig(), CsrSigningController.withSigner(keyring.signer(), selected)),
                         task -> Thread.ofPlatform().name("start-controllers").start(task))
                 .whenComplete((running, failed) -> {
                     if (failed != null) {
@@ -73,7 +75,7 @@ final class DevelopmentServer {
                 });
     }
 
-    private static List<Controller> controllers(int nodes) {
+    private static List<Controller> createControllers(int nodes) {
         List<Controller> all = new ArrayList<>(ControlPlane.controllers());
         if (nodes > 0) {
             all.addAll(ControlPlane.workloads());
@@ -87,21 +89,21 @@ final class DevelopmentServer {
     /**
      * Returns the server for this directory, starting it if necessary.
      *
-     * @param reloaded whether live reload is enabled, so that the server must survive the application context
+     * @param liveReloadEnabled whether live reload is enabled, so that the server must survive the application context
      */
-    static DevelopmentServer getOrStart(Path directory, DevelopmentProperties properties, boolean reloaded) {
+    static DevelopmentServer getOrStart(Path directory, DevelopmentProperties properties, boolean liveReloadEnabled) {
         synchronized (RUNNING_SERVERS) {
             DevelopmentServer running = RUNNING_SERVERS.computeIfAbsent(directory, path -> start(path, properties));
-            running.outlivesApplication = reloaded;
+            running.outlivesApplication = liveReloadEnabled;
             return running;
         }
     }
 
     /** Returns a client configuration that tolerates a machine busy with building and starting. */
-    Config config() {
+    Config clientConfig() {
         return new ConfigBuilder(Config.fromKubeconfig(kubeconfig.text()))
-                .withConnectionTimeout(TIMEOUT_MILLIS)
-                .withRequestTimeout(TIMEOUT_MILLIS)
+                .withConnectionTimeout(CLIENT_TIMEOUT_MILLIS)
+                .withRequestTimeout(CLIENT_TIMEOUT_MILLIS)
                 .build();
     }
 
@@ -109,7 +111,7 @@ final class DevelopmentServer {
     synchronized void logConnectionInfo() {
         if (!connectionInfoLogged) {
             connectionInfoLogged = true;
-            List<String> missing = controllers
+            List<String> missing = controlPlane
                     .thenApply(ControlPlane::awaitReady)
                     .exceptionally(neverStarted -> List.of("the controllers"))
                     .join();
@@ -132,7 +134,7 @@ final class DevelopmentServer {
                 if (console != null) {
                     console.close();
                 }
-                controllers
+                controlPlane
                         .thenAccept(ControlPlane::close)
                         .exceptionally(neverStarted -> null)
                         .join();
@@ -152,12 +154,12 @@ final class DevelopmentServer {
      */
     private static DevelopmentServer start(Path directory, DevelopmentProperties properties) {
         Thread current = Thread.currentThread();
-        ClassLoader reloaded = current.getContextClassLoader();
+        ClassLoader previousLoader = current.getContextClassLoader();
         current.setContextClassLoader(DevelopmentServer.class.getClassLoader());
         try {
             return new DevelopmentServer(directory, properties);
         } finally {
-            current.setContextClassLoader(reloaded);
+            current.setContextClassLoader(previousLoader);
         }
     }
 }

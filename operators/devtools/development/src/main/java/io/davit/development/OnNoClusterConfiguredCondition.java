@@ -44,9 +44,9 @@ final class OnNoClusterConfiguredCondition extends SpringBootCondition {
         return CLUSTER_PROPERTIES.stream()
                 .filter(each -> StringUtils.hasText(environment.getProperty(each)))
                 .findFirst()
-                .or(() -> configuredClusters(environment))
-                .or(OnNoClusterConfiguredCondition::serviceAccount)
-                .or(() -> defaultKubeconfig(environment))
+                .or(() -> findClustersProperty(environment))
+                .or(OnNoClusterConfiguredCondition::findServiceAccountToken)
+                .or(() -> findDefaultKubeconfig(environment))
                 .map(each -> ConditionOutcome.noMatch(each + " configures a cluster"))
                 .orElseGet(() -> ConditionOutcome.match("no cluster is configured"));
     }
@@ -55,7 +55,7 @@ final class OnNoClusterConfiguredCondition extends SpringBootCondition {
         return loader != null && loader.getClass().getName().startsWith("org.springframework.boot.loader.");
     }
 
-    private static Optional<String> configuredClusters(Environment environment) {
+    private static Optional<String> findClustersProperty(Environment environment) {
         return Binder.get(environment)
                         .bind(CLUSTERS_PROPERTY, Bindable.mapOf(String.class, Object.class))
                         .isBound()
@@ -63,12 +63,12 @@ final class OnNoClusterConfiguredCondition extends SpringBootCondition {
                 : Optional.empty();
     }
 
-    private static Optional<String> serviceAccount() {
+    private static Optional<String> findServiceAccountToken() {
         return Optional.of(Config.KUBERNETES_SERVICE_ACCOUNT_TOKEN_PATH).filter(file -> Files.exists(Path.of(file)));
     }
 
     /** Returns kubectl's default kubeconfig if it exists, unless the embedded server is explicitly enabled. */
-    private static Optional<String> defaultKubeconfig(Environment environment) {
+    private static Optional<String> findDefaultKubeconfig(Environment environment) {
         Path file = Path.of(environment.getProperty("user.home", ""), ".kube", "config");
         return environment.getProperty(DevelopmentProperties.ENABLED_PROPERTY, Boolean.class, false)
                         || !Files.exists(file)

@@ -47,27 +47,29 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 class DevelopmentAutoConfigurationTest {
 
     /** As on a machine without any cluster. */
-    private static final String[] NO_CLUSTER = {"kubeconfig=", "kubernetes.service.host=", "user.home=/nowhere"};
+    private static final String[] NO_CLUSTER_PROPERTIES = {
+        "kubeconfig=", "kubernetes.service.host=", "user.home=/nowhere"
+    };
 
     @TempDir
-    Path temp;
+    Path tempDir;
 
     private Path kubeconfig;
-    private ApplicationContextRunner application;
+    private ApplicationContextRunner contextRunner;
 
     @BeforeEach
     void configure() {
-        kubeconfig = temp.resolve("davit/kubeconfig");
-        application = new ApplicationContextRunner()
+        kubeconfig = tempDir.resolve("davit/kubeconfig");
+        contextRunner = new ApplicationContextRunner()
                 .withConfiguration(
                         AutoConfigurations.of(DevelopmentAutoConfiguration.class, OperatorAutoConfiguration.class))
                 .withPropertyValues("davit.development.directory=" + kubeconfig.getParent())
-                .withPropertyValues(NO_CLUSTER);
+                .withPropertyValues(NO_CLUSTER_PROPERTIES);
     }
 
     @Test
-    void startsAServerAndWritesItsKubeconfigForTheOwnerOnly() {
-        application.run(context -> {
+    void startsServerAndWritesKubeconfigWithOwnerOnlyPermissions() {
+        contextRunner.run(context -> {
             assertThat(context.getBean(KubernetesClient.class)
                             .namespaces()
                             .list()
@@ -83,7 +85,7 @@ class DevelopmentAutoConfigurationTest {
 
     @Test
     void runsPodsAndExplainsThemInTheConsole(CapturedOutput output) {
-        application.run(context -> {
+        contextRunner.run(context -> {
             context.getBean(DevelopmentServer.class).logConnectionInfo();
             KubernetesClient client = context.getBean(KubernetesClient.class);
             Resource<HasMetadata> deployment = client.resource("""
@@ -131,7 +133,7 @@ class DevelopmentAutoConfigurationTest {
 
     @Test
     void nodesAndConsoleCanBeDisabled(CapturedOutput output) {
-        application
+        contextRunner
                 .withPropertyValues("davit.development.nodes=0", "davit.development.console=false")
                 .run(context -> {
                     context.getBean(DevelopmentServer.class).logConnectionInfo();
@@ -167,7 +169,7 @@ class DevelopmentAutoConfigurationTest {
     @Test
     void stopsWithTheApplication() {
         List<String> address = new ArrayList<>();
-        application.run(context -> address.add(context.getBean(Config.class).getMasterUrl()));
+        contextRunner.run(context -> address.add(context.getBean(Config.class).getMasterUrl()));
 
         assertThatThrownBy(() ->
                         URI.create(address.getFirst()).toURL().openConnection().connect())
@@ -176,14 +178,14 @@ class DevelopmentAutoConfigurationTest {
 
     @Test
     void installsTheCrdsOfTheApplicationsOperators() {
-        application
+        contextRunner
                 .withBean(Boats.class)
                 .run(context -> assertThat(getCrd(context.getBean(KubernetesClient.class)))
                         .isNotNull());
     }
 
     @Test
-    void aChangeThatTheServerRejectsIsReportedInOneLine(CapturedOutput output) {
+    void logsRejectedCrdUpdateInOneLine(CapturedOutput output) {
         devToolsRunner().withBean(Boats.class).run(context -> {});
 
         devToolsRunner().withBean(ClusterBoats.class).run(context -> {
@@ -214,10 +216,10 @@ class DevelopmentAutoConfigurationTest {
 
     @Test
     void startsNoServerIfTheUserHasAKubeconfigUnlessEnabled() throws IOException {
-        Files.createDirectory(temp.resolve(".kube"));
-        Files.createFile(temp.resolve(".kube/config"));
+        Files.createDirectory(tempDir.resolve(".kube"));
+        Files.createFile(tempDir.resolve(".kube/config"));
         ApplicationContextRunner atHome = baseRunner()
-                .withPropertyValues("user.home=" + temp, "davit.development.directory=" + temp.resolve("davit"));
+                .withPropertyValues("user.home=" + tempDir, "davit.development.directory=" + tempDir.resolve("davit"));
 
         assertNoServer(atHome);
         atHome.withPropertyValues("davit.development.enabled=true")
@@ -238,22 +240,22 @@ class DevelopmentAutoConfigurationTest {
 
     /** As DevTools runs it. */
     private ApplicationContextRunner devToolsRunner() {
-        return application.withClassLoader(new RestartClassLoader(getClass().getClassLoader(), new URL[0]));
+        return contextRunner.withClassLoader(new RestartClassLoader(getClass().getClassLoader(), new URL[0]));
     }
 
     private static ApplicationContextRunner baseRunner() {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(DevelopmentAutoConfiguration.class))
-                .withPropertyValues(NO_CLUSTER);
+                .withPropertyValues(NO_CLUSTER_PROPERTIES);
     }
 
-    private static void assertNoServer(ApplicationContextRunner application) {
-        application.run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(DevelopmentServer.class));
+    private static void assertNoServer(ApplicationContextRunner contextRunner) {
+        contextRunner.run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(DevelopmentServer.class));
     }
 
     @Test
-    void leavesTheClusterOfAnApplicationAlone() {
-        application
+    void startsNoServerIfConfigBeanIsDefined() {
+        contextRunner
                 .withBean(Config.class, Config::empty)
                 .withPropertyValues("davit.operator.enabled=false")
                 .run(context -> assertThat(context)

@@ -24,9 +24,9 @@ final class ControlPlanes {
             "persistentvolumeclaim-protection-controller");
 
     /** On by default in the version that Davit follows. */
-    private static final String FEATURE_GATES = " --feature-gates DeploymentReplicaSetTerminatingReplicas=true";
+    private static final String FEATURE_GATES_FLAG = " --feature-gates DeploymentReplicaSetTerminatingReplicas=true";
 
-    private static final String NO_THROTTLING = " --kube-api-qps 1000 --kube-api-burst 1000";
+    private static final String NO_THROTTLING_FLAGS = " --kube-api-qps 1000 --kube-api-burst 1000";
 
     private final Path directory;
 
@@ -51,7 +51,7 @@ final class ControlPlanes {
     }
 
     private RunningCommand startDavit(String controllers) throws IOException, InterruptedException {
-        RunningCommand davit = Checkout.terminal()
+        RunningCommand davit = Checkout.newTerminal()
                 .start(
                         "exec %s up --data %s --port 0 --nodes 0 --no-console --load-balancer-range none --backup-dir none --controllers %s"
                                 .formatted(Checkout.DAVIT_COMMAND, quote(directory.resolve("davit")), controllers));
@@ -66,19 +66,20 @@ final class ControlPlanes {
 
     /** Runs kube-controller-manager against Davit's API server. */
     RunningCommand startControllerManager() throws IOException {
-        return Checkout.terminal()
+        return Checkout.newTerminal()
                 .start("exec kube-controller-manager --secure-port 0 --leader-elect=false --kubeconfig "
-                        + quote(davitKubeconfig()) + " --controllers " + WORKLOAD_CONTROLLERS + NO_THROTTLING);
+                        + quote(davitKubeconfig()) + " --controllers " + WORKLOAD_CONTROLLERS + NO_THROTTLING_FLAGS);
     }
 
     void startKubernetes() throws IOException, InterruptedException {
-        String flags =
-                "--controllers " + SUPPORTING_CONTROLLERS + "," + WORKLOAD_CONTROLLERS + NO_THROTTLING + FEATURE_GATES;
-        Checkout.terminal().run("CONTROLLER_FLAGS=" + quote(flags) + " " + controlPlaneCommand("up") + FEATURE_GATES);
+        String flags = "--controllers " + SUPPORTING_CONTROLLERS + "," + WORKLOAD_CONTROLLERS + NO_THROTTLING_FLAGS
+                + FEATURE_GATES_FLAG;
+        Checkout.newTerminal()
+                .run("CONTROLLER_FLAGS=" + quote(flags) + " " + controlPlaneCommand("up") + FEATURE_GATES_FLAG);
     }
 
     void stopKubernetes() throws IOException, InterruptedException {
-        Checkout.terminal().run(controlPlaneCommand("down"));
+        Checkout.newTerminal().run(controlPlaneCommand("down"));
     }
 
     private String controlPlaneCommand(String verb) {

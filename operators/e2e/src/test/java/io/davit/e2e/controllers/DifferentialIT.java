@@ -26,19 +26,20 @@ class DifferentialIT {
 
     /** One test, because most of its time goes to starting servers. */
     @Test
-    void controllersTakeOverFromKubernetesAndSettleInTheSameStates(@TempDir Path directory) throws Exception {
+    void adoptsWorkloadsAndConvergesToSameStateAsKubernetes(@TempDir Path directory) throws Exception {
         ControlPlanes planes = new ControlPlanes(directory);
-        Takeover takeover = Takeover.prepare(planes);
+        ControllerHandover takeover = ControllerHandover.prepare(planes);
         try (RunningCommand _ = planes.startDavit()) {
             planes.startKubernetes();
-            try (ApiServer davit = new ApiServer(planes.davitKubeconfig());
-                    ApiServer kubernetes = new ApiServer(planes.kubernetesKubeconfig())) {
+            try (ApiServerClient davit = new ApiServerClient(planes.davitKubeconfig());
+                    ApiServerClient kubernetes = new ApiServerClient(planes.kubernetesKubeconfig())) {
                 takeover.verify(davit);
                 ScenarioGenerator.nodes().forEach(kubernetes::createNode);
                 try (Heartbeat first = new Heartbeat(davit);
                         Heartbeat second = new Heartbeat(kubernetes)) {
-                    LongSupplier clock = () -> Math.min(first.confirmed(), second.confirmed());
-                    assertThat(differences(davit, kubernetes, clock).values()).isEmpty();
+                    LongSupplier clock = () -> Math.min(first.lastConfirmedNanos(), second.lastConfirmedNanos());
+                    assertThat(findDifferences(davit, kubernetes, clock).values())
+                            .isEmpty();
                 }
             }
         } finally {
@@ -47,20 +48,21 @@ class DifferentialIT {
     }
 
     /** Controllers race with each other, in Kubernetes too. A difference counts only if slower runs have it as well. */
-    private static Map<Long, String> differences(ApiServer davit, ApiServer kubernetes, LongSupplier clock) {
+    private static Map<Long, String> findDifferences(
+            ApiServerClient davit, ApiServerClient kubernetes, LongSupplier clock) {
         List<Long> seeds = parseSeeds(System.getProperty("davit.seeds", "1-8"));
         Map<Long, String> differences = new TreeMap<>();
-        for (Timing pace : Timing.values()) {
+        for (Timing timing : Timing.values()) {
             differences.clear();
             Instant start = Instant.now();
             seeds.stream()
                     .gather(Gatherers.mapConcurrent(
-                            CONCURRENCY, seed -> Map.entry(seed, compare(davit, kubernetes, clock, seed, pace))))
+                            CONCURRENCY, seed -> Map.entry(seed, compare(davit, kubernetes, clock, seed, timing))))
                     .forEach(result -> result.getValue().ifPresent(text -> differences.put(result.getKey(), text)));
             System.out.printf(
                     "%s: %d sequences in %d s, of which these differ: %s%n",
-                    pace, seeds.size(), Duration.between(start, Instant.now()).toSeconds(), differences.keySet());
-            if (pace == Timing.FAST) {
+                    timing, seeds.size(), Duration.between(start, Instant.now()).toSeconds(), differences.keySet());
+            if (timing == Timing.FAST) {
                 differences.values().forEach(System.out::print);
             }
             seeds = List.copyOf(differences.keySet());
@@ -82,9 +84,9 @@ class DifferentialIT {
     }
 
     private static Optional<String> compare(
-            ApiServer davit, ApiServer kubernetes, LongSupplier clock, long seed, Timing timing) {
+            ApiServerClient davit, ApiServerClient kubernetes, LongSupplier clock, long seed, Timing timing) {
         String name = "seed-" + seed + "-" + timing.ordinal();
-        return new Comparison(
+        return new LockstepComparison(
                         davit.createNamespace(name),
                         kubernetes.createNamespace(name),
                         clock,

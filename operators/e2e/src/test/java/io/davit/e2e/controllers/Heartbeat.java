@@ -13,27 +13,27 @@ final class Heartbeat implements AutoCloseable {
     private static final String NAME = "heartbeat";
     private static final int PERIOD_MILLIS = 100;
 
-    private final Namespace namespace;
+    private final NamespaceCache namespace;
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
     private int generation = 1;
-    private long sent = System.nanoTime();
-    private volatile long confirmed = sent;
+    private long lastSentNanos = System.nanoTime();
+    private volatile long lastConfirmedNanos = lastSentNanos;
 
     @SuppressWarnings("FutureReturnValueIgnored")
-    Heartbeat(ApiServer server) {
+    Heartbeat(ApiServerClient server) {
         namespace = server.createNamespace(NAME);
         server.sendOrFail("POST", Kind.ReplicaSet.path(NAME), Json.parseFormatted("""
                 {'metadata': {'name': '%s'}, 'spec': {'replicas': 0, 'selector': {'matchLabels': {'a': 'b'}},
                  'template': {'metadata': {'labels': {'a': 'b'}}, 'spec': {'containers': [{'name': 'app', 'image': 'app'}]}}}}
                 """, NAME));
-        scheduler.scheduleWithFixedDelay(this::beat, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        scheduler.scheduleWithFixedDelay(this::sendHeartbeat, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void beat() {
+    private void sendHeartbeat() {
         if (namespace.list(Kind.ReplicaSet).stream()
                 .anyMatch(set -> set.at("/status/observedGeneration").asInt(0) == generation)) {
-            confirmed = sent;
-            sent = System.nanoTime();
+            lastConfirmedNanos = lastSentNanos;
+            lastSentNanos = System.nanoTime();
             namespace.sendOrFail(
                     "PATCH",
                     Kind.ReplicaSet,
@@ -43,8 +43,8 @@ final class Heartbeat implements AutoCloseable {
     }
 
     /** When the last completed round trip began, on the scale of {@link System#nanoTime}. */
-    long confirmed() {
-        return confirmed;
+    long lastConfirmedNanos() {
+        return lastConfirmedNanos;
     }
 
     @Override

@@ -14,17 +14,18 @@ import tools.jackson.databind.node.ObjectNode;
 final class ScenarioGenerator {
 
     /** Of the workload and of the Service. */
-    static final String NAME = "web";
+    static final String WORKLOAD_NAME = "web";
 
-    private static final List<Kind> WORKLOADS = List.of(Kind.Deployment, Kind.StatefulSet, Kind.DaemonSet, Kind.Job);
+    private static final List<Kind> WORKLOAD_KINDS =
+            List.of(Kind.Deployment, Kind.StatefulSet, Kind.DaemonSet, Kind.Job);
     private static final int CHANGE_COUNT = 8;
-    private static final int UNTIL_DONE = 12;
+    private static final int MAX_SYNC_ROUNDS = 12;
 
     private final SplittableRandom random;
     private final Kind kind;
     private final boolean hasService;
     private final boolean indexed;
-    private final boolean hasClaims;
+    private final boolean hasVolumeClaimTemplates;
     private final List<ObjectNode> templates = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private boolean paused;
@@ -32,10 +33,10 @@ final class ScenarioGenerator {
 
     private ScenarioGenerator(long seed) {
         random = new SplittableRandom(seed);
-        kind = WORKLOADS.get(Math.floorMod(seed, WORKLOADS.size()));
+        kind = WORKLOAD_KINDS.get(Math.floorMod(seed, WORKLOAD_KINDS.size()));
         hasService = oneIn(3);
         indexed = oneIn(2);
-        hasClaims = oneIn(3);
+        hasVolumeClaimTemplates = oneIn(3);
     }
 
     static List<Step> generateSteps(long seed) {
@@ -56,33 +57,33 @@ final class ScenarioGenerator {
             createService();
         }
         createWorkload(newTemplate());
-        steps.add(new Step.Sync(oneIn(4) ? 1 : UNTIL_DONE));
+        steps.add(new Step.KubeletSync(oneIn(4) ? 1 : MAX_SYNC_ROUNDS));
         for (int i = 0; i < CHANGE_COUNT; i++) {
             addRandomChange();
         }
-        steps.add(new Step.Sync(UNTIL_DONE));
+        steps.add(new Step.KubeletSync(MAX_SYNC_ROUNDS));
         return List.copyOf(steps);
     }
 
     private void addRandomChange() {
         switch (random.nextInt(hasService ? 15 : 13)) {
-            case 0, 1 -> scale();
+            case 0, 1 -> addScaleStep();
             case 2, 3, 4 -> {
                 if (kind == Kind.Job) {
-                    onPod(pick(PodEvent.SUCCEEDS, PodEvent.SUCCEEDS, PodEvent.FAILS, PodEvent.FAILS_WITH_42));
+                    addPodEventStep(pick(PodEvent.SUCCEEDS, PodEvent.SUCCEEDS, PodEvent.FAILS, PodEvent.FAILS_WITH_42));
                 } else {
-                    patchSpec(Json.parseFormatted("{'template': %s}", nextTemplate()));
+                    addPatchStep(Json.parseFormatted("{'template': %s}", nextTemplate()));
                 }
             }
-            case 5 -> patchSpec(kind == Kind.Job ? togglePause() : randomStrategy());
+            case 5 -> addPatchStep(kind == Kind.Job ? togglePause() : randomStrategy());
             // Kubernetes deletes the ReplicaSet that it has just scaled up if a paused Deployment keeps no history.
             case 6 ->
-                patchSpec(
+                addPatchStep(
                         kind == Kind.Job || (kind == Kind.Deployment && historyLimit > 0)
                                 ? togglePause()
                                 : randomStrategy());
-            case 7, 8 -> onPod(pick(PodEvent.values()));
-            case 9, 10, 11 -> steps.add(new Step.Sync(pick(1, 1, 2, UNTIL_DONE)));
+            case 7, 8 -> addPodEventStep(pick(PodEvent.values()));
+            case 9, 10, 11 -> steps.add(new Step.KubeletSync(pick(1, 1, 2, MAX_SYNC_ROUNDS)));
             case 12 -> recreateWorkload();
             default -> changeService();
         }
@@ -103,7 +104,7 @@ final class ScenarioGenerator {
             spec.setAll(statefulSetSpec());
         }
         spec.set("template", template);
-        ObjectNode workload = Json.parseFormatted("{'metadata': {'name': '%s'}, 'spec': %s}", NAME, spec);
+        ObjectNode workload = Json.parseFormatted("{'metadata': {'name': '%s'}, 'spec': %s}", WORKLOAD_NAME, spec);
         if (kind == Kind.DaemonSet) {
             // Kubernetes takes an adopted pod for up to date if its template generation happens to be the same.
             workload.withObject("/metadata/annotations")
@@ -115,8 +116,8 @@ final class ScenarioGenerator {
     private ObjectNode statefulSetSpec() {
         ObjectNode spec = Json.parseFormatted(
                 "{'serviceName': '%s', 'replicas': %d, 'podManagementPolicy': '%s'}",
-                NAME, random.nextInt(1, 4), pick("OrderedReady", "Parallel"));
-        if (hasClaims) {
+                WORKLOAD_NAME, random.nextInt(1, 4), pick("OrderedReady", "Parallel"));
+        if (hasVolumeClaimTemplates) {
             spec.setAll(Json.parseFormatted("""
                     {'persistentVolumeClaimRetentionPolicy': {'whenDeleted': '%s', 'whenScaled': '%s'},
                      'volumeClaimTemplates': [{'metadata': {'name': 'data'}, 'spec':
@@ -156,17 +157,17 @@ final class ScenarioGenerator {
         return spec;
     }
 
-    private void scale() {
+    private void addScaleStep() {
         int size = random.nextInt(0, 5);
         switch (kind) {
             case Job ->
-                patchSpec(
+                addPatchStep(
                         indexed
                                 ? Json.parseFormatted("{'completions': %d, 'parallelism': %d}", size + 1, size + 1)
                                 : Json.parseFormatted("{'parallelism': %d}", size));
-            case DaemonSet -> onPod(pick(PodEvent.values()));
+            case DaemonSet -> addPodEventStep(pick(PodEvent.values()));
             default ->
-                patchSpec(
+                addPatchStep(
                         kind == Kind.StatefulSet && oneIn(4)
                                 ? Json.parseFormatted("{'ordinals': {'start': %d}}", size % 3)
                                 : Json.parseFormatted("{'replicas': %d}", size));
@@ -201,7 +202,7 @@ final class ScenarioGenerator {
     }
 
     private ObjectNode newTemplate() {
-        String image = (!templates.isEmpty() && oneIn(4) ? Kubelet.BROKEN_IMAGE : "app") + ":" + templates.size();
+        String image = (!templates.isEmpty() && oneIn(4) ? FakeKubelet.BROKEN_IMAGE : "app") + ":" + templates.size();
         String port = kind != Kind.DaemonSet && oneIn(3) ? "other" : "http";
         String placement = kind == Kind.DaemonSet
                 ? "'nodeSelector': {'pool': '%s'}, 'tolerations': [%s]"
@@ -221,7 +222,7 @@ final class ScenarioGenerator {
         steps.add(new Step.Request("DELETE", kind, Json.parseFormatted("{'propagationPolicy': '%s'}", policy)));
         // While the name of one pod is taken, Kubernetes creates none with a higher ordinal.
         if (policy.equals("Foreground") || oneIn(2) || (kind == Kind.StatefulSet && policy.equals("Background"))) {
-            steps.add(new Step.Sync(UNTIL_DONE));
+            steps.add(new Step.KubeletSync(MAX_SYNC_ROUNDS));
         }
         createWorkload(oneIn(2) ? templates.getLast() : newTemplate());
     }
@@ -232,7 +233,9 @@ final class ScenarioGenerator {
             spec.put("clusterIP", "None");
         }
         steps.add(new Step.Request(
-                "POST", Kind.Service, Json.parseFormatted("{'metadata': {'name': '%s'}, 'spec': %s}", NAME, spec)));
+                "POST",
+                Kind.Service,
+                Json.parseFormatted("{'metadata': {'name': '%s'}, 'spec': %s}", WORKLOAD_NAME, spec)));
     }
 
     private String randomPorts() {
@@ -259,12 +262,12 @@ final class ScenarioGenerator {
         steps.add(new Step.Request("PATCH", Kind.Service, patch));
     }
 
-    private void patchSpec(ObjectNode spec) {
+    private void addPatchStep(ObjectNode spec) {
         steps.add(new Step.Request("PATCH", kind, Json.parseFormatted("{'spec': %s}", spec)));
     }
 
-    private void onPod(PodEvent event) {
-        steps.add(new Step.OnPod(event, random.nextInt(60)));
+    private void addPodEventStep(PodEvent event) {
+        steps.add(new Step.PodAction(event, random.nextInt(60)));
         if (kind == Kind.StatefulSet && event == PodEvent.LOSES_ITS_LABEL) {
             // While the name of one pod is taken, Kubernetes does not manage those with higher ordinals.
             steps.add(new Step.Request("DELETE", Kind.Pod, Json.parseFormatted("{'gracePeriodSeconds': 0}")));

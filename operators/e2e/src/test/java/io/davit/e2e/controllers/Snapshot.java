@@ -40,7 +40,7 @@ final class Snapshot {
             "deletionTimestamp", "startTime", "completionTime", "controller-uid", "batch.kubernetes.io/controller-uid");
 
     /** Which of these reasons a rollout in progress has depends on how the controller's informers interleave. */
-    private static final Set<String> IN_PROGRESS =
+    private static final Set<String> IN_PROGRESS_REASONS =
             Set.of("NewReplicaSetCreated", "FoundNewReplicaSet", "ReplicaSetUpdated", "DeploymentResumed");
 
     private static final String IMAGE_POINTER = "/spec/containers/0/image";
@@ -50,8 +50,8 @@ final class Snapshot {
     private final Map<String, String> aliases =
             new TreeMap<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
     private final Map<String, String> podsByAddress = new HashMap<>();
-    private final Map<ObjectNode, String> keys = new IdentityHashMap<>();
-    private final Map<String, String> fields = new TreeMap<>();
+    private final Map<ObjectNode, String> keysByObject = new IdentityHashMap<>();
+    private final Map<String, String> valuesByFieldPath = new TreeMap<>();
 
     /** @param deletedPods the endpoints of a Service that has lost its selector still refer to them */
     Snapshot(List<ObjectNode> all, List<ObjectNode> deletedPods) {
@@ -66,14 +66,14 @@ final class Snapshot {
         Map<String, Integer> occurrences = new HashMap<>();
         Map<ObjectNode, JsonNode> normalized = new IdentityHashMap<>();
         objects.forEach(object -> normalized.put(object, normalize(withoutKnownDifferences(object))));
-        pairPodsOfNodes(normalized);
+        addNodeColocationDigests(normalized);
         normalized.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.comparing(JsonNode::toString)))
                 .forEach(entry -> {
                     String name = textAt(entry.getValue(), "/kind") + " " + Json.name(entry.getValue());
                     String key = name + " #" + occurrences.merge(name, 1, Integer::sum);
                     flatten(key + " ", entry.getValue());
-                    keys.put(entry.getKey(), key);
+                    keysByObject.put(entry.getKey(), key);
                 });
     }
 
@@ -81,7 +81,7 @@ final class Snapshot {
     List<ObjectNode> pods() {
         return objects.stream()
                 .filter(object -> Json.kind(object) == Kind.Pod)
-                .sorted(Comparator.comparing(keys::get))
+                .sorted(Comparator.comparing(keysByObject::get))
                 .toList();
     }
 
@@ -96,11 +96,11 @@ final class Snapshot {
     }
 
     boolean matches(Snapshot other) {
-        return fields.equals(other.fields);
+        return valuesByFieldPath.equals(other.valuesByFieldPath);
     }
 
     /** Whether every controller has seen the latest spec of its objects, no DaemonSet is backing off, and the garbage collector has orphaned what it should. */
-    boolean isObserved() {
+    boolean isFullyReconciled() {
         return objects.stream().allMatch(object -> {
             if (Json.isTerminating(object)) {
                 return !object.at("/metadata/finalizers").toString().contains("orphan");
@@ -116,26 +116,30 @@ final class Snapshot {
     }
 
     /** The fields that differ, this snapshot being Davit's. */
-    String differences(Snapshot kubernetes) {
-        Set<String> paths = new TreeSet<>(fields.keySet());
-        paths.addAll(kubernetes.fields.keySet());
-        Set<String> common = new TreeSet<>(keys.values());
-        common.retainAll(Set.copyOf(kubernetes.keys.values()));
+    String describeDifferences(Snapshot kubernetes) {
+        Set<String> paths = new TreeSet<>(valuesByFieldPath.keySet());
+        paths.addAll(kubernetes.valuesByFieldPath.keySet());
+        Set<String> common = new TreeSet<>(keysByObject.values());
+        common.retainAll(Set.copyOf(kubernetes.keysByObject.values()));
         return Stream.concat(
                         Stream.of("Davit:      " + summary(), "Kubernetes: " + kubernetes.summary()),
                         paths.stream()
                                 .filter(key -> common.contains(key.substring(0, key.indexOf(" /"))))
-                                .filter(key -> !Objects.equals(fields.get(key), kubernetes.fields.get(key)))
+                                .filter(key -> !Objects.equals(
+                                        valuesByFieldPath.get(key), kubernetes.valuesByFieldPath.get(key)))
                                 .limit(MAX_DIFFERENCES)
                                 .map(key -> "%s: Davit %s, Kubernetes %s"
-                                        .formatted(key, fields.get(key), kubernetes.fields.get(key))))
+                                        .formatted(
+                                                key,
+                                                valuesByFieldPath.get(key),
+                                                kubernetes.valuesByFieldPath.get(key))))
                 .collect(joining("\n"));
     }
 
     private String summary() {
         return objects.stream()
                 .map(object -> Stream.of(
-                                keys.get(object),
+                                keysByObject.get(object),
                                 textAt(object, IMAGE_POINTER),
                                 textAt(object, "/spec/replicas"),
                                 textAt(object, "/status/phase"),
@@ -184,7 +188,7 @@ final class Snapshot {
             case Deployment ->
                 object.at("/status/conditions")
                         .valueStream()
-                        .filter(condition -> IN_PROGRESS.contains(textAt(condition, "/reason")))
+                        .filter(condition -> IN_PROGRESS_REASONS.contains(textAt(condition, "/reason")))
                         .forEach(condition ->
                                 ((ObjectNode) condition).retain("type").put("reason", "in progress"));
             // Davit also puts the label of StatefulSet revisions on those of DaemonSets, as its first releases did.
@@ -205,7 +209,7 @@ final class Snapshot {
                 object.put(
                         "readyLongAgo",
                         textAt(object, "/status/conditions/0/lastTransitionTime")
-                                .equals(Kubelet.LONG_AGO));
+                                .equals(FakeKubelet.PAST_TIMESTAMP));
                 // A DaemonSet replaces outdated pods in any order, whichever revision they have.
                 if (object.at("/metadata/labels").has("pod-template-generation") && isOutdated(object)) {
                     object.withObject("/metadata/labels").retain("app");
@@ -224,7 +228,7 @@ final class Snapshot {
     }
 
     /** The nodes of a pool are interchangeable, but which selected pods share a node matters. */
-    private static void pairPodsOfNodes(Map<ObjectNode, JsonNode> normalized) {
+    private static void addNodeColocationDigests(Map<ObjectNode, JsonNode> normalized) {
         normalized.keySet().stream()
                 .filter(object -> object.at("/metadata/labels").has("pod-template-generation"))
                 .filter(pod -> pod.at("/metadata/labels").has("app"))
@@ -274,7 +278,7 @@ final class Snapshot {
         if (node.isObject()) {
             node.properties().forEach(field -> flatten(path + "/" + field.getKey(), field.getValue()));
         } else {
-            fields.put(path, node.toString());
+            valuesByFieldPath.put(path, node.toString());
         }
     }
 }

@@ -9,10 +9,10 @@ sealed interface Step {
     record Request(String method, Kind kind, ObjectNode body) implements Step {}
 
     /** Lets the kubelet sync all pods, and the controllers react, at most this many times. */
-    record Sync(int rounds) implements Step {}
+    record KubeletSync(int rounds) implements Step {}
 
     /** @param choice selects one of the active pods */
-    record OnPod(PodEvent event, int choice) implements Step {}
+    record PodAction(PodEvent event, int choice) implements Step {}
 
     enum PodEvent {
         SUCCEEDS,

@@ -27,7 +27,7 @@ class ApiServerComparisonIT {
 
     @Test
     void respondsAsKubeApiserverDoes(@TempDir Path temp) throws Exception {
-        Terminal terminal = Checkout.terminal();
+        Terminal terminal = Checkout.newTerminal();
         String controlPlane = Checkout.scriptPath("control-plane");
         Path reference = temp.resolve("kubernetes");
         String kubeconfig = quote(temp.resolve("kubeconfig"));

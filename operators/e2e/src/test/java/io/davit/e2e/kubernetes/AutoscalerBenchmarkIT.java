@@ -40,16 +40,19 @@ class AutoscalerBenchmarkIT {
 
     private static final int AUTOSCALER_COUNT = Integer.getInteger("davit.autoscalers", 0);
     private static final int WARM_UP_ROUNDS = 7;
-    private static final int ROUNDS = 6;
-    private static final Pattern QUERY = Pattern.compile("vector%28(\\d+)%29");
+    private static final int MEASURED_ROUNDS = 6;
+    private static final Pattern QUERY_PATTERN = Pattern.compile("vector%28(\\d+)%29");
 
     private final Map<Integer, List<Long>> queryTimes = new ConcurrentHashMap<>();
-    private final CountDownLatch end = new CountDownLatch(1);
+    private final CountDownLatch shutdownLatch = new CountDownLatch(1);
 
     @Test
     void evaluatesEveryAutoscaler(@TempDir Path temp) throws Exception {
         HttpServer prometheus = HttpServer.create(
-                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), AUTOSCALER_COUNT, "/", this::respond);
+                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
+                AUTOSCALER_COUNT,
+                "/",
+                this::handlePrometheusQuery);
         prometheus.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         prometheus.start();
         String url = "http://127.0.0.1:" + prometheus.getAddress().getPort();
@@ -67,14 +70,14 @@ class AutoscalerBenchmarkIT {
                 long writes = statusWriteCount(cluster);
                 Duration cpu = cpuTime(operator);
                 long startTime = System.nanoTime();
-                for (int round = 2; round <= ROUNDS; round += 2) {
+                for (int round = 2; round <= MEASURED_ROUNDS; round += 2) {
                     assertThat(cluster.countSeries("davit_autoscaler_ready")).isEqualTo(AUTOSCALER_COUNT);
                     awaitRounds(operator, WARM_UP_ROUNDS + round);
                 }
                 System.out.printf(
                         "%d status writes in %d evaluations, after %d during the warm-up; load average %s",
                         statusWriteCount(cluster) - writes,
-                        AUTOSCALER_COUNT * ROUNDS,
+                        AUTOSCALER_COUNT * MEASURED_ROUNDS,
                         writes,
                         Files.readString(Path.of("/proc/loadavg")));
                 printResults(
@@ -87,7 +90,7 @@ class AutoscalerBenchmarkIT {
                             .filter(i -> !isSlow(i))
                             .count());
         } finally {
-            end.countDown();
+            shutdownLatch.countDown();
             prometheus.stop(0);
             cluster.stop();
         }
@@ -118,13 +121,17 @@ class AutoscalerBenchmarkIT {
                 """.formatted(number, url);
     }
 
-    private void respond(HttpExchange exchange) throws IOException {
+    private void handlePrometheusQuery(HttpExchange exchange) throws IOException {
         try (exchange) {
             String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            int autoscaler = Integer.parseInt(
-                    QUERY.matcher(form).results().findFirst().orElseThrow().group(1));
+            int autoscaler = Integer.parseInt(QUERY_PATTERN
+                    .matcher(form)
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group(1));
             if (isSlow(autoscaler)) {
-                end.await();
+                shutdownLatch.await();
                 return;
             }
             List<Long> times = queryTimes.computeIfAbsent(autoscaler, _ -> new CopyOnWriteArrayList<>());
@@ -141,7 +148,7 @@ class AutoscalerBenchmarkIT {
     private void awaitRounds(RunningCommand operator, int rounds) {
         Await.atMost(Duration.ofMinutes(5))
                 .failFast(() -> assertThat(operator.process().isAlive())
-                        .as(Files.readString(operator.output()))
+                        .as(Files.readString(operator.outputFile()))
                         .isTrue())
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> IntStream.range(0, AUTOSCALER_COUNT)
@@ -155,7 +162,7 @@ class AutoscalerBenchmarkIT {
 
     private void printResults(RunningCommand operator, double cores) throws IOException {
         double[] intervals = queryTimes.values().stream()
-                .flatMapToDouble(times -> IntStream.range(WARM_UP_ROUNDS, WARM_UP_ROUNDS + ROUNDS)
+                .flatMapToDouble(times -> IntStream.range(WARM_UP_ROUNDS, WARM_UP_ROUNDS + MEASURED_ROUNDS)
                         .mapToDouble(i -> (times.get(i) - times.get(i - 1)) / 1e9))
                 .sorted()
                 .toArray();

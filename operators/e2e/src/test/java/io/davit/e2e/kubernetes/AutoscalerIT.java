@@ -33,7 +33,7 @@ class AutoscalerIT {
     private AutoscalingCluster cluster;
     private HttpServer exporter;
     private volatile int queueLength;
-    private int evaluations;
+    private int evaluationCount;
 
     @BeforeEach
     void start() throws Exception {
@@ -61,7 +61,7 @@ class AutoscalerIT {
     @Test
     void scalesFromZeroAndBackAndSurvivesAnOutage() throws Exception {
         String address = freeAddress();
-        String manifest = Guide.page("autoscaling.md")
+        String manifest = Guide.readPage("autoscaling.md")
                 .yamlContaining("kind: Autoscaler\n")
                 .replace("cooldownPeriod: 5m", "cooldownPeriod: 1s")
                 .replace("after: 45s", "after: 1s");
@@ -75,7 +75,7 @@ class AutoscalerIT {
                         metadata: {name: web, annotations: {hpa.davit.io/paused: "true"}}
                         spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}
                         """);
-                rejectsAuthorsWhoLackPermissions(manifest);
+                assertAdmissionRequiresAuthorPermissions(manifest);
                 awaitState("0 True");
                 queueLength = 40;
                 awaitState("4 True");
@@ -96,7 +96,7 @@ class AutoscalerIT {
             eventually(() -> assertThat(cluster.run("kubectl describe deployment worker"))
                     .contains("ReplicasRestored"));
             cluster.run("kubectl create --dry-run=server -f "
-                    + cluster.writeTempFile(Guide.page("autoscaling.md")
+                    + cluster.writeTempFile(Guide.readPage("autoscaling.md")
                             .yamlContaining("consumerGroup:")
                             .replace("spec:\n", manifest.substring(0, manifest.indexOf("  triggers:")))));
 
@@ -105,28 +105,28 @@ class AutoscalerIT {
                     .isEqualTo("2"));
             eventually(() -> assertThat(cluster.run("kubectl get events --field-selector reason=AnnotationIgnored"))
                     .contains("hpa.davit.io/paused has no effect"));
-            assertThat(Files.readString(operator.output())).doesNotContain("forbidden", "\tat ");
+            assertThat(Files.readString(operator.outputFile())).doesNotContain("forbidden", "\tat ");
         }
     }
 
-    private void rejectsAuthorsWhoLackPermissions(String manifest) throws Exception {
+    private void assertAdmissionRequiresAuthorPermissions(String manifest) throws Exception {
         String create = "kubectl create --dry-run=server --as dev -f "
                 + cluster.writeTempFile(
                         manifest.replaceFirst("name: worker", "name: other")
                                 .replace(
                                         "  - name: orders\n",
                                         "  - name: orders\n    url: https://metrics.example.com\n    secretRef: {name: login}\n"));
-        grant("autoscalers", "--verb create --resource autoscalers.davit.io");
+        grantToDevUser("autoscalers", "--verb create --resource autoscalers.davit.io");
         eventually(() -> assertThat(cluster.run(create + " || true"))
                 .contains("requires permission to update deployments/scale"));
-        grant("scale", "--verb update --resource deployments/scale --resource-name worker");
+        grantToDevUser("scale", "--verb update --resource deployments/scale --resource-name worker");
         eventually(() ->
                 assertThat(cluster.run(create + " || true")).contains("using a Secret requires permission to get it"));
-        grant("secret", "--verb get --resource secrets --resource-name login");
+        grantToDevUser("secret", "--verb get --resource secrets --resource-name login");
         eventually(() -> assertThat(cluster.run(create + " || true")).contains("created"));
     }
 
-    private void grant(String role, String rule) throws Exception {
+    private void grantToDevUser(String role, String rule) throws Exception {
         cluster.run("kubectl create role %1$s %2$s && kubectl create rolebinding %1$s --role %1$s --user dev"
                 .formatted(role, rule));
     }
@@ -137,7 +137,7 @@ class AutoscalerIT {
                 global: {scrape_interval: 500ms, scrape_timeout: 500ms}
                 scrape_configs: [{job_name: queue, static_configs: [{targets: ['127.0.0.1:%d']}]}]
                 """.formatted(exporter.getAddress().getPort()));
-        return Checkout.terminal()
+        return Checkout.newTerminal()
                 .start("exec prometheus --config.file=%s --storage.tsdb.path=%s --web.listen-address=%s"
                         .formatted(configuration, quote(temp.resolve("prometheus")), address));
     }
@@ -159,7 +159,7 @@ class AutoscalerIT {
         eventually(() -> {
             String ready = cluster.run(
                     "kubectl annotate --overwrite autoscaler worker evaluation=%d -o 'jsonpath={.status.conditions[?(@.type==\"Ready\")].status}'"
-                            .formatted(evaluations++));
+                            .formatted(evaluationCount++));
             assertThat(replicas("worker") + " " + ready).isEqualTo(expected);
         });
     }

@@ -16,7 +16,7 @@ final class AutoscalingCluster {
     /** Upgrading from this release's chart must install the CRD, its permissions and its admission policy. */
     private static final String RELEASE_COMMIT = "1271ef77";
 
-    private final Terminal terminal = Checkout.terminal();
+    private final Terminal terminal = Checkout.newTerminal();
     private final Path directory;
     private final int managementPort = FreePort.next();
 

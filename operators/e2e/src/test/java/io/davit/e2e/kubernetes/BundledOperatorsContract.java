@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * What the bundled operators must do on a real node, with the built images and the charts' default values, RBAC and memory limits. Every test also fails on
- * {@link Incidents}. The tests share one cluster: etcd's changes are recorded while the others run.
+ * {@link IncidentCollector}. The tests share one cluster: etcd's changes are recorded while the others run.
  */
 @Tag("e2e")
 @TestInstance(Lifecycle.PER_CLASS)
@@ -53,8 +53,8 @@ abstract class BundledOperatorsContract {
             """;
 
     Node node;
-    Incidents incidents;
-    ObjectStore store;
+    IncidentCollector incidents;
+    S3Server objectStore;
 
     abstract String kubernetesVersion();
 
@@ -72,14 +72,14 @@ abstract class BundledOperatorsContract {
     @BeforeAll
     void startAndInstall(@TempDir Path directory) throws Exception {
         node = new Node(directory);
-        incidents = new Incidents(node);
+        incidents = new IncidentCollector(node);
         node.start(kubernetesVersion());
         for (String image : IMAGES) {
             node.importImage(image);
         }
         install();
         node.run("kubectl wait deployments --all --all-namespaces --for condition=Available --timeout 5m");
-        store = ObjectStore.start(node);
+        objectStore = S3Server.start(node);
     }
 
     @AfterEach
@@ -96,7 +96,7 @@ abstract class BundledOperatorsContract {
     @Order(10)
     @Tag("main-job")
     void takesAVerifiedSnapshotOfEtcd() throws Exception {
-        Guide guide = Guide.page("etcd-snapshots.md");
+        Guide guide = Guide.readPage("etcd-snapshots.md");
         node.run("""
                 cd %s
                 cp healthcheck-client.crt tls.crt
@@ -117,10 +117,10 @@ abstract class BundledOperatorsContract {
     @Order(20)
     @Tag("main-job")
     void restoresADeletedNamespaceWithTheDataOfItsVolume() throws Exception {
-        Guide guide = Guide.page("backup.md");
-        Shop shop = new Shop(node);
+        Guide guide = Guide.readPage("backup.md");
+        ShopApplication shop = new ShopApplication(node);
         shop.deploy(volumeMegabytes());
-        String before = shop.state();
+        String before = shop.readPasswordAndChecksums();
         node.run("kubectl create rolebinding davit-edit --clusterrole=edit -n shop --serviceaccount="
                 + backupServiceAccount());
         node.apply(withOffsiteLocation(guide.yamlContaining("kind: Backup\n"))
@@ -134,7 +134,7 @@ abstract class BundledOperatorsContract {
         node.run("kubectl create clusterrolebinding restore --clusterrole=cluster-admin --serviceaccount="
                 + backupServiceAccount());
         try {
-            node.apply(withOffsiteLocation(Guide.page("restore.md").yamlContaining("kind: Restore")));
+            node.apply(withOffsiteLocation(Guide.readPage("restore.md").yamlContaining("kind: Restore")));
             assertThat(node.awaitCondition("restore/shop-again", "Ready").toString())
                     .doesNotContain(VolumeCluster.FALLBACK_WARNING);
         } finally {
@@ -142,19 +142,19 @@ abstract class BundledOperatorsContract {
         }
 
         assertThat(shop.exec("cat /uploads/pre && rm /uploads/pre")).contains("frozen");
-        assertThat(shop.state()).isEqualTo(before).contains("/uploads/photos/raw");
+        assertThat(shop.readPasswordAndChecksums()).isEqualTo(before).contains("/uploads/photos/raw");
         assertThat(shop.exec("md5sum < /dev/shm/dump"))
                 .isEqualTo(shop.exec("head -c 10000000 /uploads/photos/raw | md5sum"));
     }
 
     @Test
     @Order(30)
-    void theCommandLineRestoresIntoAnotherNamespace() throws Exception {
+    void cliRestoresIntoAnotherNamespace() throws Exception {
         node.apply(withOffsiteLocation(
-                Guide.page("backup.md").yamlContaining("kind: Backup\n").replace("nightly", "objects")));
+                Guide.readPage("backup.md").yamlContaining("kind: Backup\n").replace("nightly", "objects")));
         runBackup("objects");
 
-        store.runDavit("backup restore objects --map shop=shop-copy --kubeconfig \"$KUBECONFIG\"");
+        objectStore.runDavit("backup restore objects --map shop=shop-copy --kubeconfig \"$KUBECONFIG\"");
 
         assertThat(node.get("secret/login --namespace shop-copy").path("data"))
                 .isEqualTo(node.get("secret/login --namespace shop").path("data"));
@@ -179,7 +179,7 @@ abstract class BundledOperatorsContract {
         node.awaitCondition("backuprundeletion/objects", "Ready");
 
         eventually(() -> assertThat(node.run(list)).doesNotContain("objects-1"));
-        assertThat(store.runDavit("backup list")).contains("nightly-1").doesNotContain("objects-1");
+        assertThat(objectStore.runDavit("backup list")).contains("nightly-1").doesNotContain("objects-1");
     }
 
     @Test
@@ -199,13 +199,13 @@ abstract class BundledOperatorsContract {
     @Test
     @Order(60)
     @Tag("main-job")
-    void restoresEtcdWithTheChangesAfterItsSnapshot() throws Exception {
+    void restoresEtcdSnapshotWithSubsequentChanges() throws Exception {
         node.run("kubectl create configmap marker");
         String restored = quote(node.directory().resolve("restored"));
 
         eventually(() -> {
             node.run("rm -rf " + restored);
-            store.runDavit("etcd restore --data-dir " + restored);
+            objectStore.runDavit("etcd restore --data-dir " + restored);
             node.run("grep --quiet %s %s/member/snap/db".formatted(MARKER_KEY, restored));
         });
 
@@ -225,7 +225,7 @@ abstract class BundledOperatorsContract {
                 "kubectl run web --image nginx --overrides '{\"spec\": {\"hostNetwork\": true}}' --dry-run=server";
         assertThat(node.run(createPod)).contains("Warning:", "(image-tags)", "hostNetwork");
 
-        configurePolicies(Guide.page("webhook-service.md").yamlContaining("host-access: Deny"));
+        configurePolicies(Guide.readPage("webhook-service.md").yamlContaining("host-access: Deny"));
 
         eventually(() -> assertThat(node.run("! " + createPod)).contains("denied the request", "host-access"));
     }
@@ -278,7 +278,7 @@ abstract class BundledOperatorsContract {
 
     @Test
     @Order(90)
-    void leavesNoUnhealthyAutoscaler() throws Exception {
+    void reportsNoFailedHpaConditions() throws Exception {
         assertThat(node.get("horizontalpodautoscalers --all-namespaces").toString())
                 .doesNotContain("\"reason\":\"Failed");
     }

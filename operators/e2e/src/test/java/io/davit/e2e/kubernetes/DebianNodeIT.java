@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DebianNodeIT {
 
     @Test
-    void theNodeServiceRunsAPod(@TempDir Path temp) throws Exception {
+    void nodeSystemdUnitRunsPod(@TempDir Path temp) throws Exception {
         Node node = new Node(temp);
         try (AutoCloseable _ = node::stop) {
             node.startWithoutControlPlane(System.getProperty("kubernetes.newest"));

@@ -37,15 +37,15 @@ class DisasterRecoveryIT {
 
     @Test
     void restoresAHelmReleaseWithItsFilesIntoAnotherCluster() throws Exception {
-        Guide guide = Guide.page("backup.md");
+        Guide guide = Guide.readPage("backup.md");
         startWithOperator(lostNode, "10.96.0.0/16");
-        ObjectStore.start(lostNode, offsiteDirectory.resolve("buckets"));
+        S3Server.start(lostNode, offsiteDirectory.resolve("buckets"));
         lostNode.run(inOffsiteDirectory(guide.commandContaining("> backup.key")));
-        Ledger original = Ledger.provision(lostNode, "disk-a");
+        LedgerApplication original = LedgerApplication.provision(lostNode, "disk-a");
         original.install();
-        String id = original.id();
-        List<String> files = original.files();
-        Map<String, JsonNode> objects = original.objects();
+        String id = original.readInstanceId();
+        List<String> files = original.describeFiles();
+        Map<String, JsonNode> objects = original.normalizedObjects();
         lostNode.run("kubectl create rolebinding davit-edit --clusterrole=edit -n ledger"
                 + " --serviceaccount=davit-backup:davit-backup");
         lostNode.apply(withOffsiteLocation(guide.yamlContaining("kind: Backup\n"))
@@ -55,26 +55,26 @@ class DisasterRecoveryIT {
         lostNode.apply(
                 "{apiVersion: davit.io/v1, kind: BackupRun, metadata: {name: last}, spec: {backupRef: {name: nightly}}}");
         lostNode.awaitCondition("backuprun/last", "Verified");
-        assertThat(new Incidents(lostNode).collect()).isEmpty();
+        assertThat(new IncidentCollector(lostNode).collect()).isEmpty();
         lostNode.stop();
 
         startWithOperator(replacementNode, "172.20.0.0/16");
         replacementNode.run(inOffsiteDirectory(guide.commandContaining("--from-file=key=backup.key")));
-        ObjectStore.start(replacementNode, offsiteDirectory.resolve("buckets"));
+        S3Server.start(replacementNode, offsiteDirectory.resolve("buckets"));
         Node.eventually(() -> assertThat(replacementNode.run("kubectl get storedruns"))
                 .containsPattern("default/nightly .* last .* true"));
-        Ledger restored = Ledger.provision(replacementNode, "disk-b");
+        LedgerApplication restored = LedgerApplication.provision(replacementNode, "disk-b");
         replacementNode.run("kubectl create clusterrolebinding restore --clusterrole=cluster-admin"
                 + " --serviceaccount=davit-backup:davit-backup");
-        replacementNode.apply(withOffsiteLocation(Guide.page("restore.md").yamlContaining("kind: Restore")));
+        replacementNode.apply(withOffsiteLocation(Guide.readPage("restore.md").yamlContaining("kind: Restore")));
         replacementNode.awaitCondition("restore/shop-again", "Ready");
         restored.awaitReady();
 
-        assertThat(restored.id()).isEqualTo(id);
-        assertThat(restored.files()).containsExactlyElementsOf(files);
+        assertThat(restored.readInstanceId()).isEqualTo(id);
+        assertThat(restored.describeFiles()).containsExactlyElementsOf(files);
         assertThat(String.join("\n", files))
                 .contains("1000700000:1000700001 links=2", "user.checksum=0x00ff10", "./sparse is sparse");
-        assertThat(restored.objects()).isEqualTo(objects).containsKey("Secret/sh.helm.release.v1.ledger.v1");
+        assertThat(restored.normalizedObjects()).isEqualTo(objects).containsKey("Secret/sh.helm.release.v1.ledger.v1");
         assertThat(replacementNode
                         .get("service/ledger-public -n ledger")
                         .at("/spec/clusterIP")
@@ -88,13 +88,13 @@ class DisasterRecoveryIT {
                         .at("/data/currency")
                         .asString())
                 .isEqualTo("CHF");
-        assertThat(new Incidents(replacementNode).collect()).isEmpty();
+        assertThat(new IncidentCollector(replacementNode).collect()).isEmpty();
     }
 
     private static void startWithOperator(Node node, String serviceCidr) throws IOException, InterruptedException {
         node.start(System.getProperty("kubernetes.newest"), serviceCidr);
         node.importImage("davit-backup");
-        node.run(Guide.page("backup.md").commandContaining("helm install") + " --wait");
+        node.run(Guide.readPage("backup.md").commandContaining("helm install") + " --wait");
     }
 
     /** The command, run in the directory that outlives both clusters. */

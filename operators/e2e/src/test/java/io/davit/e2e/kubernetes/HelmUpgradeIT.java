@@ -25,7 +25,7 @@ class HelmUpgradeIT {
             + ",schedules.nightly.schedule=@daily,schedules.nightly.source=default,schedules.nightly.retention=";
     private static final String UPGRADE_COMMAND = "helm upgrade davit charts/backup" + NIGHTLY_BACKUP_FLAGS;
 
-    private final Terminal terminal = Checkout.terminal();
+    private final Terminal terminal = Checkout.newTerminal();
 
     @TempDir
     private Path temp;
@@ -47,7 +47,7 @@ class HelmUpgradeIT {
         install("operators");
         terminal.run("kubectl wait crd --all --for condition=Established");
         terminal.run("echo %s | kubectl apply -f -"
-                .formatted(quote(Guide.page("backup.md").yamlContaining("kind: Backup\n"))));
+                .formatted(quote(Guide.readPage("backup.md").yamlContaining("kind: Backup\n"))));
         terminal.run("kubectl create secret generic davit-backup-key --namespace operators --from-literal password=a");
         String uids =
                 "kubectl get backups,crds,deployments,secrets --all-namespaces -o jsonpath='{.items[*].metadata.uid}'";
@@ -71,7 +71,7 @@ class HelmUpgradeIT {
     }
 
     @Test
-    void helm4ChangesTheSchedulesThatHelm3Installed() throws Exception {
+    void helm4UpgradesSchedulesInstalledByHelm3() throws Exception {
         terminal.run("rm -r %2$s/charts; git archive %1$s charts | tar -x -C %2$s"
                 .formatted(RELEASE_WITH_SCHEDULES, quote(temp)));
         terminal.run("helm-3 install davit " + quote(temp.resolve("charts/backup")) + NIGHTLY_BACKUP_FLAGS
@@ -100,7 +100,7 @@ class HelmUpgradeIT {
     }
 
     @Test
-    void helm4ChangesItsOwnScheduleInPlaceAndWaitsForTheOperator() throws Exception {
+    void helm4UpdatesScheduleInPlaceAndWaitsForReadiness() throws Exception {
         terminal.run("helm install davit charts/backup" + NIGHTLY_BACKUP_FLAGS + "7,replicas=0");
         String installed = getBackupFields("{.metadata.uid}");
 

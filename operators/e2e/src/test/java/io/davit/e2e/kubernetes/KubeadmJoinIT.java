@@ -30,7 +30,7 @@ class KubeadmJoinIT {
 
     private static final String FIRST_NODE_IP = "10.0.0.1";
     private static final String SECOND_NODE_IP = "10.0.0.2";
-    private static final String CLIENT_CERTIFICATE = "/var/lib/kubelet/pki/kubelet-client-current.pem";
+    private static final String CLIENT_CERTIFICATE_PATH = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 
     private Guide guide;
     private Node firstNode;
@@ -38,8 +38,8 @@ class KubeadmJoinIT {
     private RunningCommand davit;
 
     @BeforeAll
-    void join(@TempDir Path temp) throws Exception {
-        guide = Guide.page("kubeadm.md");
+    void joinNodes(@TempDir Path temp) throws Exception {
+        guide = Guide.readPage("kubeadm.md");
         firstNode = new Node(temp.resolve("first"));
         secondNode = new Node(temp.resolve("second"));
         firstNode.startForKubeadm(System.getProperty("kubernetes.newest"), "first", FIRST_NODE_IP);
@@ -55,8 +55,8 @@ class KubeadmJoinIT {
         for (Node node : List.of(firstNode, secondNode)) {
             // That check is about the kernel of the machine that runs the test.
             node.run(printed.replace("sudo ", "") + " --ignore-preflight-errors SystemVerification");
-            provideImage(node, "docker.io/stand-in/kube-proxy:latest", "daemonset/kube-proxy");
-            provideImage(node, "docker.io/stand-in/coredns:latest", "deployment/coredns");
+            tagStandInImage(node, "docker.io/stand-in/kube-proxy:latest", "daemonset/kube-proxy");
+            tagStandInImage(node, "docker.io/stand-in/coredns:latest", "deployment/coredns");
         }
         installPodNetwork(firstNode, podCidr("first"), podCidr("second"), SECOND_NODE_IP);
         installPodNetwork(secondNode, podCidr("second"), podCidr("first"), FIRST_NODE_IP);
@@ -114,7 +114,7 @@ class KubeadmJoinIT {
 
     @Test
     @Order(3)
-    void runsEverydayManifests() throws Exception {
+    void runsSampleManifests() throws Exception {
         for (Node node : List.of(firstNode, secondNode)) {
             node.run(
                     "ctr -n k8s.io images tag docker.io/library/nginx:1.19 quay.io/fluentd_elasticsearch/fluentd:v2.5.2");
@@ -166,7 +166,7 @@ class KubeadmJoinIT {
 
     @Test
     @Order(4)
-    void aKubeletRotatesItsCertificate() throws Exception {
+    void rotatesKubeletClientCertificate() throws Exception {
         // The same key and subject, in a certificate that is near the end of its lifetime.
         secondNode.run("""
                 cd %s; pki=../first/davit/pki; current=%s; touch index
@@ -177,23 +177,23 @@ class KubeadmJoinIT {
                 openssl pkey -in $current >>aged.pem
                 cat aged.pem >$current
                 systemctl restart kubelet
-                """.formatted(quote(secondNode.directory()), CLIENT_CERTIFICATE));
+                """.formatted(quote(secondNode.directory()), CLIENT_CERTIFICATE_PATH));
 
         awaitOutput("kubectl get csr | grep system:node:second", "Approved,Issued");
-        Node.eventually(() -> secondNode.run("openssl x509 -checkend 30000000 -in " + CLIENT_CERTIFICATE));
+        Node.eventually(() -> secondNode.run("openssl x509 -checkend 30000000 -in " + CLIENT_CERTIFICATE_PATH));
         secondNode.run("kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node second");
     }
 
     @Test
     @Order(5)
     void nodesSurviveAnApiServerRestart() throws Exception {
-        assertThat(davit.output()).content().doesNotContain("ERROR", "\tat ");
+        assertThat(davit.outputFile()).content().doesNotContain("ERROR", "\tat ");
         davit.close();
         davit = startServer();
 
         firstNode.run("kubectl expose pod on-second --name after-restart");
         awaitOutput("kubectl exec on-first -- timeout 5 wget -qO- after-restart", "on-second");
-        assertThat(davit.output()).content().doesNotContain("overlaps", "Not updating", "Skipping");
+        assertThat(davit.outputFile()).content().doesNotContain("overlaps", "Not updating", "Skipping");
         assertThat(firstNode
                         .get("-n kube-system daemonset/kube-proxy")
                         .at("/metadata/generation")
@@ -244,7 +244,7 @@ class KubeadmJoinIT {
         return guide.commandContaining(part).replaceAll("sudo | +#.*", "").replace("./davit", Checkout.DAVIT_COMMAND);
     }
 
-    private void provideImage(Node node, String standIn, String workload) {
+    private void tagStandInImage(Node node, String standIn, String workload) {
         Node.eventually(() -> node.run("ctr -n k8s.io images tag %s %s"
                 .formatted(
                         standIn,

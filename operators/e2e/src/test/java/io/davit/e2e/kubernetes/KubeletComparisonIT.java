@@ -42,7 +42,7 @@ class KubeletComparisonIT {
     private final Set<String> performedActions = new HashSet<>();
 
     @Test
-    void podsBehaveAsOnTheKubelet(@TempDir Path temp) throws Exception {
+    void builtInNodeMatchesKubeletPodBehavior(@TempDir Path temp) throws Exception {
         Node kubelet = new Node(temp.resolve("kubelet"));
         Node builtIn = new Node(temp.resolve("davit"));
         try (AutoCloseable _ = kubelet::stop;
@@ -62,9 +62,9 @@ class KubeletComparisonIT {
     }
 
     private void compare(Node kubelet, Node builtIn) throws Exception {
-        List<PodScenario> scenarios = scenarios();
+        List<PodScenario> scenarios = loadScenarios();
         for (Node node : List.of(kubelet, builtIn)) {
-            node.run("mkdir " + PodScenario.JOURNALS);
+            node.run("mkdir " + PodScenario.JOURNAL_DIRECTORY);
             node.apply(scenarios.stream().map(PodScenario::manifest).collect(Collectors.joining("\n---\n")));
         }
         Node.eventually(() -> {
@@ -86,14 +86,14 @@ class KubeletComparisonIT {
         for (PodScenario scenario : scenarios) {
             String observation = observations.getOrDefault(scenario.name(), "");
             Files.writeString(saved.resolve(scenario.name()), observation + "\n");
-            if (scenario.isDue(observation) && performedActions.add(node.directory() + "/" + scenario.name())) {
+            if (scenario.isActionDue(observation) && performedActions.add(node.directory() + "/" + scenario.name())) {
                 node.run(scenario.actionCommand());
             }
         }
         return observations;
     }
 
-    private static List<PodScenario> scenarios() throws IOException {
+    private static List<PodScenario> loadScenarios() throws IOException {
         String yaml = Files.readString(Path.of("src/test/resources/kubelet-comparison.yaml"));
         return JsonMapper.shared()
                 .valueToTree(new KubernetesSerialization().unmarshal(yaml, Map.class))

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class KubeletJoinIT {
 
-    private static final String SERVER = Node.ADDRESS + ":6443";
+    private static final String SERVER_ADDRESS = Node.ADDRESS + ":6443";
 
     @Test
-    void aKubeletJoinsWithABootstrapToken(@TempDir Path temp) throws Exception {
+    void kubeletJoinsWithBootstrapToken(@TempDir Path temp) throws Exception {
         Node node = new Node(temp);
         try {
             node.startWithoutControlPlane(System.getProperty("kubernetes.newest"));
@@ -51,11 +51,11 @@ class KubeletJoinIT {
 
     /** The node starts its kubelet as soon as the file is complete. */
     private static void writeBootstrapKubeconfig(Node node, String token) throws Exception {
-        List<String> commands = Guide.page("kubeadm.md").commands().stream()
+        List<String> commands = Guide.readPage("kubeadm.md").commands().stream()
                 .filter(command -> command.startsWith("kubectl --kubeconfig bootstrap.conf"))
                 .toList();
         assertThat(commands).isNotEmpty();
         node.run("cd %s; mkdir pki; cp davit/pki/ca.crt pki; SERVER=https://%s TOKEN=%s; %s"
-                .formatted(quote(node.directory()), SERVER, token, String.join("; ", commands)));
+                .formatted(quote(node.directory()), SERVER_ADDRESS, token, String.join("; ", commands)));
     }
 }

@@ -25,7 +25,7 @@ final class Node {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    private final Terminal terminal = Checkout.terminal();
+    private final Terminal terminal = Checkout.newTerminal();
     private final Path directory;
 
     /** @param directory for everything that the node stores; its path must be short enough for sockets */
@@ -87,12 +87,12 @@ final class Node {
 
     /** Runs a shell command on the node, in the checkout. It must succeed; returns its output. */
     String run(String command) throws IOException, InterruptedException {
-        return terminal.run(onNode(command));
+        return terminal.run(wrapInNodeShell(command));
     }
 
     /** Runs a shell command on the node until it is closed. */
     RunningCommand spawn(String command) throws IOException {
-        return terminal.start(onNode(command));
+        return terminal.start(wrapInNodeShell(command));
     }
 
     /** Applies manifests; those without a namespace go to {@code default}. */
@@ -119,7 +119,7 @@ final class Node {
     }
 
     /** Returns a command that kills the containers of the selected pods with SIGKILL, unless they have exited. */
-    String killContainers(String pods) {
+    String killContainersCommand(String pods) {
         return """
                 for id in $(kubectl get pods %s -o jsonpath='{.items[*].status.containerStatuses[*].containerID}'); do
                   ctr -a %s -n k8s.io tasks kill --signal KILL "${id#containerd://}" || true
@@ -141,10 +141,10 @@ final class Node {
     JsonNode awaitCondition(String object, String type) throws IOException, InterruptedException {
         eventually(() -> {
             JsonNode status = get(object).path("status");
-            if (isTrue(status, "Stalled")) {
+            if (isConditionTrue(status, "Stalled")) {
                 throw new IllegalStateException(object + " is stalled: " + status);
             }
-            assertThat(isTrue(status, type))
+            assertThat(isConditionTrue(status, type))
                     .as("%s of %s: %s", type, object, status)
                     .isTrue();
         });
@@ -159,14 +159,14 @@ final class Node {
                 .untilAsserted(assertion);
     }
 
-    static boolean isTrue(JsonNode status, String type) {
+    static boolean isConditionTrue(JsonNode status, String type) {
         return status.path("conditions")
                 .valueStream()
                 .anyMatch(condition -> condition.path("type").asString().equals(type)
                         && condition.path("status").asString().equals("True"));
     }
 
-    private String onNode(String command) {
+    private String wrapInNodeShell(String command) {
         return clusterCommand("run") + " sh -ec " + quote(command);
     }
 

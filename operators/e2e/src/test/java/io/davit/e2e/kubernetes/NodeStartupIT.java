@@ -76,7 +76,7 @@ class NodeStartupIT {
             Files.delete(temp.resolve("davit/node/kubeconfig")); // as if its certificate had expired
             try (RunningCommand davit = node.spawn("exec " + up)) {
                 davit.awaitLine("Node node is ready");
-                assertThat(davit.output()).content().contains("Davit is ready", "network 10.244.200.0/24 on eth0");
+                assertThat(davit.outputFile()).content().contains("Davit is ready", "network 10.244.200.0/24 on eth0");
             }
         } finally {
             node.stop();

@@ -20,7 +20,7 @@ class OldestKubernetesIT extends BundledOperatorsContract {
     @Override
     void install() throws IOException, InterruptedException {
         for (String page : List.of("etcd-snapshots.md", "backup.md", "webhook-service.md")) {
-            node.run(Guide.page(page).commandContaining("helm install"));
+            node.run(Guide.readPage(page).commandContaining("helm install"));
         }
         node.run("helm install davit-hpa charts/hpa --namespace davit --create-namespace --set global.imageRegistry="
                 + Node.REGISTRY);
@@ -44,7 +44,7 @@ class OldestKubernetesIT extends BundledOperatorsContract {
 
     @Test
     @Order(0)
-    void isTheOldestVersionThatTheChartsAccept() {
+    void chartKubeVersionMatchesOldestTestedVersion() {
         assertThat(Checkout.ROOT.resolve("charts/operators/Chart.yaml"))
                 .content()
                 .containsPattern("kubeVersion: .*>= ?" + kubernetesVersion() + "\\.0");

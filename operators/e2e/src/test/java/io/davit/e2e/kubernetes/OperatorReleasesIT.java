@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class OperatorReleasesIT {
 
-    private static final Path PROJECTS = Path.of("src/test/projects").toAbsolutePath();
+    private static final Path PROJECTS_DIRECTORY = Path.of("src/test/projects").toAbsolutePath();
 
     private Node node;
     private Terminal terminal;
@@ -29,8 +29,8 @@ class OperatorReleasesIT {
     void start(@TempDir Path cluster, @TempDir Path project) throws Exception {
         node = new Node(cluster);
         node.start(System.getProperty("kubernetes.newest"));
-        guide = Guide.page("release-a-new-version.md");
-        terminal = Checkout.authorsTerminal(project);
+        guide = Guide.readPage("release-a-new-version.md");
+        terminal = Checkout.newProjectTerminal(project);
         copyProject("existing-application");
         terminal.run(
                 "rm -r src/test && mkdir src/main/image && echo -XX:TieredStopAtLevel=1 > src/main/image/jvm.options");
@@ -42,39 +42,39 @@ class OperatorReleasesIT {
     }
 
     @Test
-    void replacesAnApiVersionWithReversibleReleases() throws Exception {
-        build(1);
-        upgrade();
+    void migratesCrdVersionWithUpgradesAndRollbacks() throws Exception {
+        buildAndImportRelease(1);
+        helmUpgrade();
         node.apply(
                 "{apiVersion: example.com/v1, kind: Storefront, metadata: {name: eu, labels: {region: eu}}, spec: {title: Welcome}}");
         node.awaitCondition("storefront/eu", "Ready");
         String settings = node.get("configmap/eu").at("/metadata/uid").asString();
 
         addVersion();
-        assertThat(build(2)).doesNotContain("storefronts.example.com");
+        assertThat(buildAndImportRelease(2)).doesNotContain("storefronts.example.com");
         assertThat(runInProject("PATH=%s/bin:$PATH; %s || echo exit code $?"
                         .formatted(
                                 quote(System.getProperty("java.home")), guide.commandContaining("operator.preview"))))
                 .contains("create  Secret default/eu", "unknown settings: depends on productCount", "exit code 2");
         assertThat(node.run("kubectl get secret eu --ignore-not-found")).isEmpty();
-        upgrade();
+        helmUpgrade();
         awaitField("v2", "heading");
         node.run(guide.commandContaining("helm rollback"));
         awaitField("v1", "title");
-        upgrade();
+        helmUpgrade();
 
         changeStorageVersion();
-        assertThat(build(3)).doesNotContain("storefronts.example.com");
-        upgrade();
+        assertThat(buildAndImportRelease(3)).doesNotContain("storefronts.example.com");
+        helmUpgrade();
         awaitStoredVersions("v2");
         node.run(guide.commandContaining("helm rollback"));
         awaitStoredVersions("v1");
-        upgrade();
+        helmUpgrade();
         awaitStoredVersions("v2");
 
         removeVersion();
-        assertThat(build(4)).contains("v1 is no longer served");
-        upgrade();
+        assertThat(buildAndImportRelease(4)).contains("v1 is no longer served");
+        helmUpgrade();
         awaitField("v2", "heading");
         node.run("kubectl patch storefront eu --type merge -p '{\"spec\": {\"heading\": \"Sale\"}}'");
         node.run("kubectl wait configmap/eu --for jsonpath='{.data.title}'=Sale --timeout 2m");
@@ -116,7 +116,7 @@ class OperatorReleasesIT {
     }
 
     /** Builds and imports a release, and returns the build's output. */
-    private String build(int release) throws Exception {
+    private String buildAndImportRelease(int release) throws Exception {
         terminal.run("rm -rf target && sed -i 's|^  <version>.*<|  <version>%d.0.0<|' pom.xml".formatted(release));
         String output = terminal.run(
                 "MAVEN_OPTS=-XX:TieredStopAtLevel=1 %s -B -ntp package jib:buildTar -Ddavit.baseline.update -Djib.from.image=tar://%s"
@@ -125,7 +125,7 @@ class OperatorReleasesIT {
         return output;
     }
 
-    private void upgrade() throws Exception {
+    private void helmUpgrade() throws Exception {
         runInProject(guide.commandContaining("helm upgrade"));
     }
 
@@ -145,7 +145,7 @@ class OperatorReleasesIT {
     }
 
     private void copyProject(String project) throws Exception {
-        terminal.run("cp -r %s/. .".formatted(quote(PROJECTS.resolve(project))));
+        terminal.run("cp -r %s/. .".formatted(quote(PROJECTS_DIRECTORY.resolve(project))));
     }
 
     private void editSource(String type, String old, String replacement) throws IOException {

@@ -16,7 +16,7 @@ final class PodObservations {
             Set.of("startTime", "startedAt", "finishedAt", "lastTransitionTime", "lastProbeTime", "podIP", "podIPs");
 
     /** Warnings that depend on timing, such as a probe that runs before its server listens. */
-    private static final Pattern TIMING_DEPENDENT_WARNINGS =
+    private static final Pattern TIMING_DEPENDENT_WARNING_PATTERN =
             Pattern.compile("connection refused|/tmp/up|^FailedMount|^BackOff|combined from similar");
 
     private PodObservations() {}
@@ -24,7 +24,7 @@ final class PodObservations {
     /** Returns the status, the warnings and the journal of each pod. */
     static Map<String, String> collect(Node node) throws IOException, InterruptedException {
         JsonNode warnings = node.get("events --field-selector type=Warning").path("items");
-        List<String> journals = node.run("cd " + PodScenario.JOURNALS + "; grep -r '' || true")
+        List<String> journals = node.run("cd " + PodScenario.JOURNAL_DIRECTORY + "; grep -r '' || true")
                 .lines()
                 .toList();
         Map<String, String> all = new TreeMap<>();
@@ -38,7 +38,7 @@ final class PodObservations {
                             event.at("/involvedObject/name").asString("").equals(name))
                     .map(event -> event.path("reason").asString() + ": "
                             + normalize(event.path("message").asString("").strip()))
-                    .filter(TIMING_DEPENDENT_WARNINGS.asPredicate().negate())
+                    .filter(TIMING_DEPENDENT_WARNING_PATTERN.asPredicate().negate())
                     .distinct()
                     .sorted()
                     .forEach(lines::add);

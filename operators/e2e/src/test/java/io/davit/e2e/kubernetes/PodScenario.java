@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** An entry of {@code kubelet-comparison.yaml}, which describes the format. */
 record PodScenario(String name, JsonNode definition) {
 
-    static final String JOURNALS = "/run/journal";
+    static final String JOURNAL_DIRECTORY = "/run/journal";
 
     private static final String SHELL_FUNCTIONS = """
             note() { echo "$*" >>$JOURNAL; }
@@ -32,7 +32,7 @@ record PodScenario(String name, JsonNode definition) {
                 .addObject()
                 .put("name", "journal")
                 .putObject("hostPath")
-                .put("path", JOURNALS);
+                .put("path", JOURNAL_DIRECTORY);
         for (String list : List.of("initContainers", "containers")) {
             spec.path(list).forEach(container -> applyDefaults((ObjectNode) container));
         }
@@ -58,7 +58,7 @@ record PodScenario(String name, JsonNode definition) {
         }
     }
 
-    boolean isDue(String observation) {
+    boolean isActionDue(String observation) {
         return definition.has("then")
                 && Pattern.compile(definition.path("when").asString("/Ready/status: True"))
                         .matcher(observation)

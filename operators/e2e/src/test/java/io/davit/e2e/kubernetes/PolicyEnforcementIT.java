@@ -25,19 +25,19 @@ class PolicyEnforcementIT {
             "--namespace policies --selector app.kubernetes.io/name=davit-admission-webhooks";
     private static final String SCALE_COMMAND =
             "kubectl --namespace policies scale deployment/policies-davit-admission-webhooks --replicas ";
-    private static final String CREATE_POD = "kubectl run web --image nginx:1.29 --dry-run=server";
+    private static final String CREATE_POD_COMMAND = "kubectl run web --image nginx:1.29 --dry-run=server";
 
     private Node node;
     private Guide guide;
 
     @BeforeAll
     void install(@TempDir Path directory) throws Exception {
-        guide = Guide.page("policy-enforcement.md");
+        guide = Guide.readPage("policy-enforcement.md");
         node = new Node(directory);
         node.start(System.getProperty("kubernetes.oldest"));
         node.importImage("davit-admission-webhooks");
-        node.run(Guide.page("webhook-service.md").commandContaining("helm install") + " --wait");
-        node.apply(Guide.page("webhook-service.md").yamlContaining("name: team-label"));
+        node.run(Guide.readPage("webhook-service.md").commandContaining("helm install") + " --wait");
+        node.apply(Guide.readPage("webhook-service.md").yamlContaining("name: team-label"));
     }
 
     @AfterAll
@@ -48,7 +48,7 @@ class PolicyEnforcementIT {
     @Test
     @Order(1)
     void reportsThatTheApiServerCannotReachThePods() throws Exception {
-        awaitReason("team-label", "Active");
+        awaitConditionReason("team-label", "Active");
 
         node.run(
                 "iptables --insert OUTPUT --protocol tcp --destination 10.244.0.0/24 --dport 9443 --match conntrack --ctstate DNAT --jump DROP");
@@ -56,7 +56,7 @@ class PolicyEnforcementIT {
         node.run("! " + guide.commandContaining("helm test"));
         assertThat(node.run("kubectl --namespace policies logs policies-davit-admission-webhooks-test"))
                 .contains("Policies are not being evaluated");
-        awaitReason("team-label", "WebhookUnavailable");
+        awaitConditionReason("team-label", "WebhookUnavailable");
         eventually(() -> assertThat(node.run("kubectl --namespace policies get events"))
                 .contains("WebhookUnavailable", "WebhooksUnregistered"));
     }
@@ -80,7 +80,7 @@ class PolicyEnforcementIT {
     /** The cluster has 100 MB of ConfigMaps, which the policy both looks up and has scanned. */
     @Test
     @Order(3)
-    void aPolicyOverBudgetDoesNotAffectOthers() throws Exception {
+    void isolatesPolicyThatExceedsMemoryBudget() throws Exception {
         node.apply("""
         apiVersion: davit.io/v1
         kind: ValidatingPolicy
@@ -92,7 +92,7 @@ class PolicyEnforcementIT {
           validations: [{expression: "'settings' in variables.maps"}]
         """);
 
-        awaitReason("settings", "OverBudget");
+        awaitConditionReason("settings", "OverBudget");
         eventually(() -> assertThat(node.run("kubectl logs --tail -1 " + POD_SELECTOR_FLAGS))
                 .containsSubsequence("memory budget", "Scanned"));
         assertThat(node.get("pods " + POD_SELECTOR_FLAGS).findValuesAsString("restartCount"))
@@ -104,14 +104,14 @@ class PolicyEnforcementIT {
     @Test
     @Order(4)
     void recoversFromTheLossOfAllPodsAndARestartOfTheControlPlane() throws Exception {
-        node.run(node.killContainers("--all-namespaces") + """
+        node.run(node.killContainersCommand("--all-namespaces") + """
         kubectl delete pods --all --all-namespaces --force
         kubectl create deployment shop --image nginx:1.29 --dry-run=server 2>&1 | grep 'failed calling webhook'
         kill -KILL $(cat /run/kube-apiserver.pid /run/kube-controller-manager.pid /run/kubelet.pid)
         """);
 
         awaitRejection("(team-label)");
-        node.run(CREATE_POD + " --labels team=a");
+        node.run(CREATE_POD_COMMAND + " --labels team=a");
     }
 
     @Test
@@ -124,17 +124,17 @@ class PolicyEnforcementIT {
         node.run("kubectl create service clusterip web --tcp 80");
 
         node.run(guide.commandContaining("kubectl patch"));
-        eventually(() -> node.run(CREATE_POD));
+        eventually(() -> node.run(CREATE_POD_COMMAND));
 
         node.run(SCALE_COMMAND + 1);
         awaitRejection("(team-label)");
     }
 
     private void awaitRejection(String message) {
-        eventually(() -> assertThat(node.run("! " + CREATE_POD)).contains(message));
+        eventually(() -> assertThat(node.run("! " + CREATE_POD_COMMAND)).contains(message));
     }
 
-    private void awaitReason(String policy, String reason) {
+    private void awaitConditionReason(String policy, String reason) {
         eventually(() -> assertThat(node.get("validatingpolicies.davit.io/" + policy)
                         .at("/status/conditions")
                         .toString())

@@ -64,16 +64,16 @@ final class RestoreDrill {
     }
 
     private final Node node;
-    private final ObjectStore store;
+    private final S3Server objectStore;
     private final RandomGenerator random;
-    private final List<String> names;
+    private final List<String> applicationNames;
 
     /** @param applications how many are backed up and restored concurrently */
-    RestoreDrill(Node node, ObjectStore store, int seed, int applications) {
+    RestoreDrill(Node node, S3Server objectStore, int seed, int applications) {
         this.node = node;
-        this.store = store;
+        this.objectStore = objectStore;
         this.random = new SplittableRandom(seed);
-        this.names = IntStream.range(seed, seed + applications)
+        this.applicationNames = IntStream.range(seed, seed + applications)
                 .mapToObj(number -> "drill-" + number)
                 .toList();
     }
@@ -84,13 +84,13 @@ final class RestoreDrill {
         Collections.shuffle(victims, random);
         int duringBackup = random.nextInt(1, victims.size());
 
-        disrupt("BackupRun", "backupRef: {name: NAME}", victims.subList(0, duringBackup));
-        disrupt(
+        runWithKills("BackupRun", "backupRef: {name: NAME}", victims.subList(0, duringBackup));
+        runWithKills(
                 "Restore",
                 "backup: NAME, locationRef: {name: offsite}, namespaceMapping: {NAME: NAME-copy}",
                 victims.subList(duringBackup, victims.size()));
 
-        for (String name : names) {
+        for (String name : applicationNames) {
 
             assertThat(exec(name + "-copy", CHECKSUM_COMMAND))
                     .as(name)
@@ -103,14 +103,14 @@ final class RestoreDrill {
     }
 
     private Map<String, String> deploy() throws IOException, InterruptedException {
-        for (String name : names) {
+        for (String name : applicationNames) {
             for (int volume = 0; volume < 4; volume++) {
                 node.provisionVolume(name + "-" + volume);
             }
         }
         applyForEach(APPLICATION_YAML);
         Map<String, String> checksums = new HashMap<>();
-        for (String name : names) {
+        for (String name : applicationNames) {
             checksums.put(
                     name,
                     exec(
@@ -121,9 +121,10 @@ final class RestoreDrill {
         return checksums;
     }
 
-    private void disrupt(String kind, String spec, List<KillTarget> victims) throws IOException, InterruptedException {
+    private void runWithKills(String kind, String spec, List<KillTarget> victims)
+            throws IOException, InterruptedException {
         applyForEach("{apiVersion: davit.io/v1, kind: %s, metadata: {name: NAME}, spec: {%s}}\n".formatted(kind, spec));
-        String objects = kind + " " + String.join(" ", names);
+        String objects = kind + " " + String.join(" ", applicationNames);
         for (KillTarget victim : victims.stream().sorted().toList()) {
             if (victim == KillTarget.DATA_MOVER || random.nextBoolean()) {
                 awaitDataMover(objects);
@@ -133,7 +134,7 @@ final class RestoreDrill {
             kill(victim);
             LOG.log(System.Logger.Level.INFO, "Killed %s during %s: %s".formatted(victim, objects, steps));
         }
-        for (String name : names) {
+        for (String name : applicationNames) {
             JsonNode status = node.awaitCondition(kind + "/" + name, "Ready");
             assertThat(status.toString()).doesNotContain(VolumeCluster.FALLBACK_WARNING);
             assertThat(status.has("missing"))
@@ -149,21 +150,21 @@ final class RestoreDrill {
                   [ "$(kubectl get %s -o jsonpath='{..status.completionTime} {..failure.reason}' | wc -w)" -lt %d ] || exit 0
                   sleep 0.3
                 done
-                """.formatted(DATA_MOVER_SELECTOR, objects, names.size()));
+                """.formatted(DATA_MOVER_SELECTOR, objects, applicationNames.size()));
     }
 
     private void kill(KillTarget victim) throws IOException, InterruptedException {
         switch (victim) {
             // A new pod avoids the kubelet's growing restart delay.
             case OPERATOR ->
-                node.run(node.killContainers(OPERATOR_SELECTOR) + "kubectl delete pods --force " + OPERATOR_SELECTOR
-                        + " | grep deleted");
+                node.run(node.killContainersCommand(OPERATOR_SELECTOR) + "kubectl delete pods --force "
+                        + OPERATOR_SELECTOR + " | grep deleted");
             case DATA_MOVER ->
                 node.run(
                         random.nextBoolean()
-                                ? node.killContainers(DATA_MOVER_SELECTOR)
+                                ? node.killContainersCommand(DATA_MOVER_SELECTOR)
                                 : "kubectl delete pods --ignore-not-found --wait=false " + DATA_MOVER_SELECTOR);
-            case OBJECT_STORE -> store.restart(Duration.ofSeconds(random.nextInt(1, 8)));
+            case OBJECT_STORE -> objectStore.restart(Duration.ofSeconds(random.nextInt(1, 8)));
             case API_SERVER ->
                 node.run(
                         "kill -KILL $(cat /run/kube-apiserver.pid); until sleep 1 && kubectl get --raw /readyz; do :; done");
@@ -171,7 +172,9 @@ final class RestoreDrill {
     }
 
     private void applyForEach(String manifests) throws IOException, InterruptedException {
-        node.apply(names.stream().map(name -> manifests.replace("NAME", name)).collect(Collectors.joining("---\n")));
+        node.apply(applicationNames.stream()
+                .map(name -> manifests.replace("NAME", name))
+                .collect(Collectors.joining("---\n")));
     }
 
     private String exec(String namespace, String script) throws IOException, InterruptedException {

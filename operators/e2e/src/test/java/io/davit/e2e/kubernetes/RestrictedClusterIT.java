@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RestrictedClusterIT {
 
-    private static final String RESOURCES = "operators/e2e/src/test/resources/restricted-cluster/";
+    private static final String RESOURCES_DIRECTORY = "operators/e2e/src/test/resources/restricted-cluster/";
 
     private Node node;
 
@@ -32,7 +32,7 @@ class RestrictedClusterIT {
             node.importImage(image);
         }
         Files.writeString(node.provisionVolume("shop").resolve("orders"), "42");
-        node.run("kubectl apply -f " + RESOURCES + "cluster.yaml");
+        node.run("kubectl apply -f " + RESOURCES_DIRECTORY + "cluster.yaml");
         node.run("""
                 cd %1$s
                 mkdir -p buckets/backups
@@ -46,13 +46,13 @@ class RestrictedClusterIT {
                         quote(directory),
                         Node.ADDRESS,
                         node.writeTempFile("Port 3128\nBasicAuth davit example\nLogLevel Connect\n")));
-        helmInstall("davit charts/operators --values " + RESOURCES + "operators.yaml");
+        helmInstall("davit charts/operators --values " + RESOURCES_DIRECTORY + "operators.yaml");
     }
 
     @AfterAll
     void stop() throws Exception {
         try {
-            assertThat(new Incidents(node).collect()).isEmpty();
+            assertThat(new IncidentCollector(node).collect()).isEmpty();
         } finally {
             node.stop();
         }
@@ -78,7 +78,7 @@ class RestrictedClusterIT {
 
     /** The node's CNI plugin does not enforce NetworkPolicies, so they are evaluated. */
     @Test
-    void onlyDataMoversMayReachTheOperator() throws Exception {
+    void networkPoliciesAllowOnlyDataMoversToReachOperator() throws Exception {
         node.run("kubectl wait --namespace shop pod/mover pod/shop --for condition=Ready --timeout 3m");
         String operator = node.get("pods --namespace davit --selector app.kubernetes.io/name=backup")
                 .at("/items/0/metadata/name")
@@ -108,6 +108,7 @@ class RestrictedClusterIT {
     }
 
     private void helmInstall(String arguments) throws Exception {
-        node.run("helm install %s --namespace davit --values %sglobal.yaml --wait".formatted(arguments, RESOURCES));
+        node.run("helm install %s --namespace davit --values %sglobal.yaml --wait"
+                .formatted(arguments, RESOURCES_DIRECTORY));
     }
 }

@@ -34,7 +34,7 @@ class UmbrellaChartIT extends BundledOperatorsContract {
 
     @Override
     void install() throws IOException, InterruptedException {
-        node.run(Guide.page("install.md")
+        node.run(Guide.readPage("install.md")
                 .commandContaining("helm install davit charts/operators")
                 .replace("charts/operators", CHART));
     }
@@ -81,7 +81,7 @@ class UmbrellaChartIT extends BundledOperatorsContract {
                     .collect(Collectors.joining("\n"));
             node.run("kubectl create --validate=false --namespace releases -f " + node.writeTempFile(secrets));
         }
-        node.apply(withOffsiteLocation(Guide.page("backup.md")
+        node.apply(withOffsiteLocation(Guide.readPage("backup.md")
                 .yamlContaining("kind: Backup\n")
                 .replace("nightly", "releases")
                 .replace("source: shop", "source: releases")));
@@ -147,10 +147,10 @@ class UmbrellaChartIT extends BundledOperatorsContract {
     @Test
     @Order(95)
     @Tag("main-job")
-    void runsAControlPlaneThatKeepsItsObjectsAcrossARestart() throws Exception {
+    void controlPlaneChartPersistsObjectsAcrossRestart() throws Exception {
         node.importImage("davit");
         node.provisionVolume("blue");
-        node.run(Guide.page("install.md")
+        node.run(Guide.readPage("install.md")
                         .commandContaining("helm install blue")
                         .replace("charts/control-plane", Checkout.artifactPath("davit-control-plane", "tgz"))
                 + " --set persistence.size=1Gi --wait");
@@ -178,7 +178,7 @@ class UmbrellaChartIT extends BundledOperatorsContract {
     @Order(100)
     @Tag("main-job")
     void runsTheOperatorOfANewProject(@TempDir Path temp) throws Exception {
-        Terminal author = Checkout.authorsTerminal(temp);
+        Terminal author = Checkout.newProjectTerminal(temp);
         author.run("./davit new ../web-pages");
         author.run("cd ../web-pages");
         // The project's default base image would have to be pulled.
@@ -192,7 +192,7 @@ class UmbrellaChartIT extends BundledOperatorsContract {
             node.importArchive(quote(author.directory()) + "/" + image);
         }
         String inProject = "cd " + quote(author.directory()) + "\n";
-        Guide guide = Guide.page("first-chart.md");
+        Guide guide = Guide.readPage("first-chart.md");
 
         node.run(inProject + guide.commandContaining("helm install"));
         node.run(inProject + guide.commandContaining("kubectl apply"));
@@ -217,7 +217,7 @@ class UmbrellaChartIT extends BundledOperatorsContract {
                 + backupServiceAccount());
 
         for (int done = 0; done < drills; done += concurrency) {
-            new RestoreDrill(node, store, seed + done, Math.min(concurrency, drills - done)).run();
+            new RestoreDrill(node, objectStore, seed + done, Math.min(concurrency, drills - done)).run();
         }
 
         // Denied requests, lost Leases and logged errors are expected while the API server starts.

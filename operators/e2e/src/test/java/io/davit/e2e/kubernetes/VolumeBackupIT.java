@@ -33,7 +33,7 @@ class VolumeBackupIT {
     @AfterAll
     void stop() throws Exception {
         try {
-            assertThat(new Incidents(node).collect())
+            assertThat(new IncidentCollector(node).collect())
                     .allMatch(incident -> incident.contains("exceeded quota") || incident.contains("per Container"));
         } finally {
             node.stop();
@@ -41,7 +41,7 @@ class VolumeBackupIT {
     }
 
     @Test
-    void anUnchangedVolumeCausesLittleApiServerAndStoreTraffic() throws Exception {
+    void backsUpUnchangedVolumeWithMinimalTraffic() throws Exception {
         createApplication("unchanged", 100);
         cluster.backUp("unchanged", "1");
         long api = cluster.bytesRead("kube-apiserver");
@@ -55,7 +55,7 @@ class VolumeBackupIT {
     }
 
     @Test
-    void aCorruptPackDoesNotAffectOtherFiles() throws Exception {
+    void restoresRemainingFilesWhenOnePackIsCorrupt() throws Exception {
         Path files = createApplication("damaged", 20);
         cluster.backUp("damaged", "1");
         node.run("printf flip | dd conv=notrunc bs=1 seek=1000 of=\"$(find %s -newer %s -size +1M | head -n 1)\""
@@ -73,24 +73,24 @@ class VolumeBackupIT {
     }
 
     @Test
-    void theCommandLineAndPlainResticRestoreWithoutTheOperator() throws Exception {
+    void restoresWithCliAndPlainResticWithoutOperator() throws Exception {
         Path files = createApplication("plain", 3);
         cluster.backUp("plain", "1");
         Path copy = cluster.reserveVolume("plain-copy", "data");
-        cluster.store().runDavit("backup restore plain --map plain=plain-copy --kubeconfig \"$KUBECONFIG\"");
+        cluster.objectStore().runDavit("backup restore plain --map plain=plain-copy --kubeconfig \"$KUBECONFIG\"");
         cluster.assertSameFiles(files, copy);
 
-        Guide guide = Guide.page("backup-format.md");
-        cluster.store()
+        Guide guide = Guide.readPage("backup-format.md");
+        cluster.objectStore()
                 .runDavit(guide.commandContaining("backup restic-password").replace("./davit ", ""));
         String folder =
-                cluster.store().runDavit("backup describe plain").replaceFirst("(?s).* in restic/(\\S+).*", "$1");
+                cluster.objectStore().runDavit("backup describe plain").replaceFirst("(?s).* in restic/(\\S+).*", "$1");
         String recipe = guide.commands().stream()
                 .filter(line -> !line.startsWith("./davit"))
                 .collect(Collectors.joining("\n"))
-                .replace("s3:https://s3.example.com/backups/", ObjectStore.resticUrl(""))
+                .replace("s3:https://s3.example.com/backups/", S3Server.resticUrl(""))
                 .replace("FOLDER", folder);
-        assertThat(node.run(ObjectStore.exportCredentialsCommand() + "cd " + Terminal.quote(node.directory())
+        assertThat(node.run(S3Server.exportCredentialsCommand() + "cd " + Terminal.quote(node.directory())
                         + "\nexport RESTIC_CACHE_DIR=$PWD/restic-cache\n" + recipe))
                 .contains("plain/data", "default/plain/plain-1", "no errors were found");
         cluster.assertSameFiles(files, node.directory().resolve("files"));
@@ -98,7 +98,7 @@ class VolumeBackupIT {
 
     /** The node enforces no NetworkPolicies, so a rule in the operator's network namespace drops the packets. */
     @Test
-    void aDataMoverThatCannotReachTheOperatorUsesTheExecStream() throws Exception {
+    void fallsBackToExecStreamWhenOperatorIsUnreachable() throws Exception {
         Path files = createApplication("isolated", 3);
         cluster.backUp("isolated", "1");
         Path copy = cluster.reserveVolume("isolated-copy", "data");
@@ -126,10 +126,10 @@ class VolumeBackupIT {
     }
 
     @Test
-    void aQuotaForOneDataMoverIsEnoughForSeveralVolumes() throws Exception {
+    void backsUpMultipleVolumesUnderSinglePodQuota() throws Exception {
         createApplication("quota", 1);
-        cluster.createClaim("quota", "second");
-        cluster.createClaim("quota", "third");
+        cluster.createPvc("quota", "second");
+        cluster.createPvc("quota", "third");
         node.run("kubectl create quota one --namespace quota --hard pods=1");
 
         assertThat(cluster.backUp("quota", "1").toString())
@@ -146,17 +146,17 @@ class VolumeBackupIT {
         }
         cluster.createApplication("excluded", "{excludedPaths: [.cache, '*/*.gz']}");
         node.run("cd %s; mkdir .cache logs; touch .cache/a logs/old.gz logs/today"
-                .formatted(Terminal.quote(cluster.createClaim("excluded", "data"))));
+                .formatted(Terminal.quote(cluster.createPvc("excluded", "data"))));
         cluster.backUp("excluded", "1");
 
-        assertThat(cluster.store().runDavit("backup files excluded"))
+        assertThat(cluster.objectStore().runDavit("backup files excluded"))
                 .contains("logs/today")
                 .doesNotContain(".cache", "old.gz");
     }
 
     private Path createApplication(String name, int mebibytes) throws Exception {
         cluster.createApplication(name, "{}");
-        Path files = cluster.createClaim(name, "data");
+        Path files = cluster.createPvc(name, "data");
         node.run("for i in $(seq %d); do head -c 1M /dev/urandom >%s/part-$i; done"
                 .formatted(mebibytes, Terminal.quote(files)));
         return files;

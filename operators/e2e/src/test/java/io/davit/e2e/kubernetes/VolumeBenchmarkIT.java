@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 @EnabledIfSystemProperty(named = "davit.volumes", matches = ".+", disabledReason = "a benchmark")
 class VolumeBenchmarkIT {
 
-    private static final String STANDALONE_POD = """
+    private static final String STANDALONE_RESTIC_POD_YAML = """
             apiVersion: v1
             kind: Pod
             metadata: {name: restic}
@@ -72,15 +72,15 @@ class VolumeBenchmarkIT {
                 compare("small-" + number, SampleVolume.ofSmallFiles(number));
             }
         }
-        assertThat(new Incidents(node).collect()).isEmpty();
+        assertThat(new IncidentCollector(node).collect()).isEmpty();
     }
 
     private void compare(String name, SampleVolume volume) throws Exception {
         cluster.createApplication(name, "{}");
-        Path files = cluster.createClaim(name, "data");
+        Path files = cluster.createPvc(name, "data");
         Path copy = cluster.reserveVolume(name + "-copy", "data");
         volume.create(files);
-        node.apply(STANDALONE_POD.formatted(files, Checkout.VERSION));
+        node.apply(STANDALONE_RESTIC_POD_YAML.formatted(files, Checkout.VERSION));
         node.awaitCondition("pod/restic", "Ready");
         timeRestic(name, "restic init");
 
@@ -109,7 +109,7 @@ class VolumeBenchmarkIT {
         Instant start = Instant.now();
         assertThat(davit.call().toString()).doesNotContain(VolumeCluster.FALLBACK_WARNING);
         Instant end = Instant.now();
-        double seconds = Duration.between(firstCommandAfter(start), end).toMillis() / 1e3;
+        double seconds = Duration.between(firstExecTimeAfter(start), end).toMillis() / 1e3;
         System.out.printf(
                 "%-14s%9.1f%10.1f%7.2f%16.2f%11.2f%19s%n",
                 title,
@@ -122,7 +122,7 @@ class VolumeBenchmarkIT {
                         .strip());
     }
 
-    private Instant firstCommandAfter(Instant start) throws IOException {
+    private Instant firstExecTimeAfter(Instant start) throws IOException {
         try (Stream<String> events = Files.lines(node.directory().resolve("audit.log"))) {
             return events.filter(line -> line.contains("/exec?"))
                     .map(line -> Instant.parse(JsonMapper.shared()
@@ -137,9 +137,9 @@ class VolumeBenchmarkIT {
 
     /** Returns the seconds that the commands take. Unlike a data mover, the pod keeps restic's cache. */
     private double timeRestic(String repository, String commands) throws Exception {
-        String script = ObjectStore.exportCredentialsCommand()
+        String script = S3Server.exportCredentialsCommand()
                 + "export RESTIC_PASSWORD=example RESTIC_CACHE_DIR=/tmp/cache GOMAXPROCS=1 GOMEMLIMIT=192MiB RESTIC_REPOSITORY=%s\n"
-                        .formatted(ObjectStore.resticUrl(repository))
+                        .formatted(S3Server.resticUrl(repository))
                 + commands;
         node.run("sync --file-system " + Terminal.quote(node.directory()));
         long start = System.nanoTime();

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import tools.jackson.databind.JsonNode;
 
 /** A cluster with the backup chart's default values and an S3 server. Each application is a namespace with PVCs, and a Backup of the same name. */
-record VolumeCluster(Node node, ObjectStore store) {
+record VolumeCluster(Node node, S3Server objectStore) {
 
     /** The warning of a transfer that could not use restic. */
     static final String FALLBACK_WARNING = "all files were sent through the API server";
@@ -19,7 +19,7 @@ record VolumeCluster(Node node, ObjectStore store) {
         node.run(
                 "kubectl create clusterrolebinding backup --clusterrole=cluster-admin --serviceaccount=davit:davit-backup");
         node.run("helm install davit-backup charts/backup --namespace davit --create-namespace --wait");
-        return new VolumeCluster(node, ObjectStore.start(node));
+        return new VolumeCluster(node, S3Server.start(node));
     }
 
     /** @param volumes the source's field of that name */
@@ -37,7 +37,7 @@ record VolumeCluster(Node node, ObjectStore store) {
     }
 
     /** Creates a bound PVC, and returns its directory. */
-    Path createClaim(String namespace, String name) throws IOException, InterruptedException {
+    Path createPvc(String namespace, String name) throws IOException, InterruptedException {
         Path directory = reserveVolume(namespace, name);
         node.apply("""
                 apiVersion: v1
@@ -51,10 +51,10 @@ record VolumeCluster(Node node, ObjectStore store) {
     }
 
     /** Creates the volume of a future PVC, and returns its directory. */
-    Path reserveVolume(String namespace, String claim) throws IOException, InterruptedException {
-        Path directory = node.provisionVolume(namespace + "-" + claim);
+    Path reserveVolume(String namespace, String pvcName) throws IOException, InterruptedException {
+        Path directory = node.provisionVolume(namespace + "-" + pvcName);
         node.run("kubectl patch pv %1$s-%2$s --patch 'spec: {claimRef: {namespace: %1$s, name: %2$s}}'"
-                .formatted(namespace, claim));
+                .formatted(namespace, pvcName));
         return directory;
     }
 

@@ -18,8 +18,8 @@ class ExistingApplicationIT {
     private Terminal terminal;
 
     @BeforeEach
-    void copyTheProject(@TempDir Path temp) throws Exception {
-        terminal = Checkout.authorsTerminal(temp);
+    void copyProject(@TempDir Path temp) throws Exception {
+        terminal = Checkout.newProjectTerminal(temp);
         terminal.run("cp -r %s/. ."
                 .formatted(Terminal.quote(
                         Path.of("src/test/projects/existing-application").toAbsolutePath())));
@@ -45,7 +45,7 @@ class ExistingApplicationIT {
     }
 
     @Test
-    void namesTheSupportedVersionsOnSpringBoot3() throws Exception {
+    void rejectsSpringBoot3AndListsSupportedVersions() throws Exception {
         useSpringBoot("3.5.9");
         terminal.run(
                 "sed -i s/starter-webmvc/starter-web/ pom.xml && sed -i 's/HttpSecurity http)/& throws Exception/' src/main/java/com/example/shop/*");

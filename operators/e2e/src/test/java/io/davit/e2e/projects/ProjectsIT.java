@@ -32,8 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ProjectsIT {
 
     private static final String OPERATOR_SOURCE = "src/main/java/com/example/webpages/WebPages.java";
-    private static final String KIND_SOURCE = "src/main/java/com/example/webpages/WebPage.java";
-    private static final String DEPLOYMENT_SOURCE = "return new DeploymentBuilder().withNewSpec()";
+    private static final String CUSTOM_RESOURCE_SOURCE = "src/main/java/com/example/webpages/WebPage.java";
+    private static final String DEPLOYMENT_SNIPPET = "return new DeploymentBuilder().withNewSpec()";
     private static final String ORIGINAL_EXPRESSION = "page.getSpec().html())";
     private static final String EDITED_EXPRESSION = "page.getSpec().html() + \"<hr>\")";
     private static final String RUN_COMMAND = "./mvnw spring-boot:run";
@@ -48,19 +48,19 @@ class ProjectsIT {
 
     @BeforeAll
     static void prepare() throws IOException {
-        terminal = Checkout.authorsTerminal(temp);
+        terminal = Checkout.newProjectTerminal(temp);
     }
 
     @Test
     @Order(1)
-    void theGuideLeadsToARunningOperator() throws Exception {
-        List<String> commands = Guide.page("first-operator.md").commands();
+    void firstOperatorGuideRunsOperator() throws Exception {
+        List<String> commands = Guide.readPage("first-operator.md").commands();
         int run = commands.indexOf(RUN_COMMAND);
         runAll(commands.subList(0, run));
         try (RunningCommand application = terminal.start(RUN_COMMAND)) {
             Terminal second = terminal.duplicate();
             second.run(application.awaitLine("export KUBECONFIG="));
-            try (Cluster cluster = new Cluster(second)) {
+            try (WebPageCluster cluster = new WebPageCluster(second)) {
                 cluster.apply(PAGE_MANIFEST);
                 cluster.awaitPage("<h1>Ahoy</h1>");
                 for (String command : commands.subList(run + 1, commands.size())) {
@@ -81,22 +81,22 @@ class ProjectsIT {
 
     @Test
     @Order(2)
-    void theGuideLeadsToANewFieldWithTests() throws Exception {
-        List<String> code = Guide.page("first-test.md").javaBlocks();
+    void firstTestGuideAddsFieldWithPassingTests() throws Exception {
+        List<String> code = Guide.readPage("first-test.md").javaBlocks();
         assertThat(code).as("each block is used below").hasSize(4);
 
-        edit(KIND_SOURCE, "import jakarta", code.get(0) + "import jakarta");
-        edit(KIND_SOURCE, "public record Spec(@NotBlank String html) {}", code.get(1));
+        edit(CUSTOM_RESOURCE_SOURCE, "import jakarta", code.get(0) + "import jakarta");
+        edit(CUSTOM_RESOURCE_SOURCE, "public record Spec(@NotBlank String html) {}", code.get(1));
         Files.writeString(
                 terminal.directory().resolve("src/test/java/com/example/webpages/CopiesTest.java"), code.get(2));
-        edit(OPERATOR_SOURCE, DEPLOYMENT_SOURCE, DEPLOYMENT_SOURCE + code.get(3));
+        edit(OPERATOR_SOURCE, DEPLOYMENT_SNIPPET, DEPLOYMENT_SNIPPET + code.get(3));
         terminal.run("./mvnw test");
     }
 
     @Test
     @Order(3)
-    void theGuideLeadsToAnInstalledChart() throws Exception {
-        List<String> commands = Guide.page("first-chart.md").commands();
+    void firstChartGuideInstallsChart() throws Exception {
+        List<String> commands = Guide.readPage("first-chart.md").commands();
         int up = commands.indexOf("./davit up");
         int run = commands.indexOf(RUN_COMMAND);
 
@@ -117,9 +117,9 @@ class ProjectsIT {
 
     @Test
     @Order(4)
-    void theOperatorRunsInAnyCluster() throws Exception {
+    void operatorRunsAgainstExternalCluster() throws Exception {
         try (RunningCommand _ = startServer("one");
-                Cluster cluster = new Cluster(terminal)) {
+                WebPageCluster cluster = new WebPageCluster(terminal)) {
             cluster.installCrd(CRD_FILE);
             try (RunningCommand _ = terminal.start(RUN_COMMAND)) {
                 cluster.apply(PAGE_MANIFEST);
@@ -137,7 +137,7 @@ class ProjectsIT {
                     .noneMatch(name -> name.contains("davit-apiserver"));
         }
         try (RunningCommand _ = startServer("two");
-                Cluster cluster = new Cluster(terminal)) {
+                WebPageCluster cluster = new WebPageCluster(terminal)) {
             cluster.installCrd(CRD_FILE);
             int port = FreePort.next();
             try (RunningCommand _ =
@@ -180,7 +180,7 @@ class ProjectsIT {
 
     @Test
     @Order(6)
-    void springBootIsNotNeeded() throws Exception {
+    void buildsProjectsWithoutSpringBoot() throws Exception {
         try (RunningCommand _ = startServer("three")) {
             terminal.run("cp -r " + Terminal.quote(Path.of("src/test/projects").toAbsolutePath()) + " ..");
             terminal.run("./mvnw -f ../projects test");
@@ -190,8 +190,8 @@ class ProjectsIT {
     /** Gradle does not read Maven's local repository, so Davit's libraries come from the project alone. */
     @Test
     @Order(7)
-    void aKotlinProjectForAnExistingCrdBuildsWithGradle(@TempDir Path directory) throws Exception {
-        Terminal author = Checkout.terminal();
+    void buildsKotlinProjectForExistingCrdWithGradle(@TempDir Path directory) throws Exception {
+        Terminal author = Checkout.newTerminal();
         Path crd = Path.of("src/test/resources/caches.yaml").toAbsolutePath();
         author.run("cd " + Files.createDirectory(directory.resolve("My Projects")));
         author.run(Checkout.DAVIT_COMMAND + " new caches --gradle --kotlin --crd " + Terminal.quote(crd));
@@ -217,8 +217,8 @@ class ProjectsIT {
 
     @Test
     @Order(8)
-    void aProjectWithCrlfFilesBuildsInAPathWithSpaces(@TempDir Path directory) throws Exception {
-        Terminal author = Checkout.authorsTerminal(directory);
+    void buildsCrlfProjectInPathWithSpaces(@TempDir Path directory) throws Exception {
+        Terminal author = Checkout.newProjectTerminal(directory);
         author.run("./davit new 'My Projects (1)/web-pages'");
         author.run("cd My Projects (1)/web-pages");
         author.run("find pom.xml src -type f -exec sed -i 's/$/\\r/' {} +");

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TrialsIT {
 
     /** A line, with its here-document if it has one. */
-    private static final Pattern COMMAND = Pattern.compile(".*<<EOF(?s:.*?)\nEOF|.+");
+    private static final Pattern COMMAND_PATTERN = Pattern.compile(".*<<EOF(?s:.*?)\nEOF|.+");
 
     private final List<RunningCommand> runningCommands = new ArrayList<>();
 
@@ -50,22 +50,22 @@ class TrialsIT {
                 "autoscaling-overview.md",
                 "policies-overview.md"
             })
-    void printsWhatTheGuideShows(String page) throws Exception {
-        Terminal terminal = Checkout.authorsTerminal(temp);
-        terminal.run("export PATH=" + terminal.variable("JAVA_HOME") + "/bin:" + terminal.variable("PATH"));
+    void tryItCommandsPrintDocumentedOutput(String page) throws Exception {
+        Terminal terminal = Checkout.newProjectTerminal(temp);
+        terminal.run("export PATH=" + terminal.getEnv("JAVA_HOME") + "/bin:" + terminal.getEnv("PATH"));
         for (String directory : List.of("crds", "operators")) {
             Files.createSymbolicLink(terminal.directory().resolve(directory), Checkout.ROOT.resolve(directory));
         }
-        List<Guide.Block> blocks = Guide.page(page).section("Try it").blocks();
-        assertThat(blocks).extracting(Guide.Block::language).containsOnly("sh", "text");
+        List<Guide.CodeBlock> blocks = Guide.readPage(page).section("Try it").blocks();
+        assertThat(blocks).extracting(Guide.CodeBlock::language).containsOnly("sh", "text");
 
         String output = "";
-        for (Guide.Block block : blocks) {
+        for (Guide.CodeBlock block : blocks) {
             if (block.language().equals("text")) {
-                assertThat(output).contains(block.text().strip().split("\\s*…\\s*", -1));
+                assertThat(output).contains(block.markdown().strip().split("\\s*…\\s*", -1));
             } else {
                 for (MatchResult command :
-                        COMMAND.matcher(block.text()).results().toList()) {
+                        COMMAND_PATTERN.matcher(block.markdown()).results().toList()) {
                     output = run(terminal, command.group());
                 }
             }

@@ -62,26 +62,26 @@ public class EtcdSnapshotApplication {
 
     @Bean
     EtcdSnapshotController etcdSnapshots(EtcdOperators operators) {
-        return operators.snapshots();
+        return operators.snapshotController();
     }
 
     @Bean
     EtcdSnapshotScheduleController etcdSnapshotSchedules(EtcdOperators operators) {
-        return operators.schedules();
+        return operators.scheduleController();
     }
 
     @Bean
     EtcdMaintenanceController etcdMaintenances(EtcdOperators operators) {
-        return operators.maintenances();
+        return operators.maintenanceController();
     }
 
     @Bean
     EtcdRestoreController etcdRestores(EtcdOperators operators) {
-        return operators.restores();
+        return operators.restoreController();
     }
 
     @Bean
     LocationStatusController locationStatusController(EtcdOperators operators) {
-        return operators.locations();
+        return operators.locationStatusController();
     }
 }

@@ -42,15 +42,15 @@ public final class ChangeLog {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeLog.class);
 
     /** The number of the record that closes the log. It is higher than any revision. */
-    private static final long CLOSE_RECORD = Long.MAX_VALUE;
+    private static final long CLOSE_RECORD_NUMBER = Long.MAX_VALUE;
 
     /** The target size of merged segments, in bytes. */
     private static final int MERGED_SEGMENT_BYTES = 8 << 20;
 
     /** The number of segments that are read concurrently, and thus held in memory. Merged segments are larger. */
-    private static final int READ_AHEAD = 8;
+    private static final int READ_AHEAD_SEGMENTS = 8;
 
-    private static final int MERGED_READ_AHEAD = 2;
+    private static final int MERGED_READ_AHEAD_SEGMENTS = 2;
 
     private static final int MAX_ATTEMPTS = 5;
 
@@ -59,7 +59,7 @@ public final class ChangeLog {
 
     private final Journal journal;
     private final Journal mergedJournal;
-    private final Journal markers;
+    private final Journal markerJournal;
 
     /**
      * @param name the name of the history in the repository
@@ -67,14 +67,14 @@ public final class ChangeLog {
     public ChangeLog(Repository repository, String name) {
         this.journal = repository.journal(name);
         this.mergedJournal = repository.journal(name + "/merged");
-        this.markers = repository.journal(name + "/markers");
+        this.markerJournal = repository.journal(name + "/markers");
     }
 
     /** The location of a segment. */
     private record SegmentLocation(Journal journal, long number) {}
 
     private NavigableSet<Long> segmentNumbers() {
-        return journal.recordNumbers().headSet(CLOSE_RECORD, false);
+        return journal.recordNumbers().headSet(CLOSE_RECORD_NUMBER, false);
     }
 
     /**
@@ -87,28 +87,30 @@ public final class ChangeLog {
             return Optional.empty();
         }
         long number = numbers.last();
-        Optional<byte[]> link = journal.read(List.of(number)).findFirst().orElseThrow();
-        if (link.isEmpty()) {
+        Optional<byte[]> storedSegment =
+                journal.read(List.of(number)).findFirst().orElseThrow();
+        if (storedSegment.isEmpty()) {
             LOG.warn("The changes after revision {} are damaged; reading them from etcd again", number);
             writeMarker(number + 1);
             journal.delete(List.of(number));
         }
-        return Optional.of(
-                link.map(bytes -> ChangeLogSegment.read(bytes).lastRevision()).orElse(number));
+        return Optional.of(storedSegment
+                .map(bytes -> ChangeLogSegment.fromBytes(bytes).lastRevision())
+                .orElse(number));
     }
 
     /** Closes the log permanently, because etcd now has a different history, which starts with later snapshots. */
     public void close() {
-        journal.add(CLOSE_RECORD, new byte[0]);
+        journal.append(CLOSE_RECORD_NUMBER, new byte[0]);
     }
 
     public boolean isClosed() {
-        return journal.recordNumbers().contains(CLOSE_RECORD);
+        return journal.recordNumbers().contains(CLOSE_RECORD_NUMBER);
     }
 
     /** Deletes all segments, including the record that closes the log. */
     public void delete() {
-        markers.delete(markers.recordNumbers());
+        markerJournal.delete(markerJournal.recordNumbers());
         mergedJournal.delete(mergedJournal.recordNumbers());
         journal.delete(journal.recordNumbers());
     }
@@ -117,7 +119,7 @@ public final class ChangeLog {
      * @return false if another writer has already written the segment after that revision
      */
     boolean addSegment(ChangeLogSegment changeLogSegment) {
-        boolean added = journal.add(changeLogSegment.afterRevision(), changeLogSegment.toBytes());
+        boolean added = journal.append(changeLogSegment.afterRevision(), changeLogSegment.toBytes());
         if (added) {
             writeMarker(changeLogSegment.lastRevision());
         }
@@ -125,7 +127,7 @@ public final class ChangeLog {
     }
 
     private void writeMarker(long revision) {
-        markers.add(revision, new byte[0]);
+        markerJournal.append(revision, new byte[0]);
     }
 
     /** Reads segments with prefetching, because there may be thousands on high-latency storage. */
@@ -145,13 +147,13 @@ public final class ChangeLog {
                     Journal journal = locations.get(next).journal();
                     currentJournalRecords = journal.read(locations.subList(next, locations.size()).stream()
                                     .takeWhile(location -> location.journal() == journal)
-                                    .limit(journal == mergedJournal ? MERGED_READ_AHEAD : READ_AHEAD)
+                                    .limit(journal == mergedJournal ? MERGED_READ_AHEAD_SEGMENTS : READ_AHEAD_SEGMENTS)
                                     .map(SegmentLocation::number)
                                     .toList())
                             .iterator();
                 }
                 next++;
-                return currentJournalRecords.next().map(ChangeLogSegment::read);
+                return currentJournalRecords.next().map(ChangeLogSegment::fromBytes);
             }
         };
     }
@@ -195,11 +197,11 @@ public final class ChangeLog {
      */
     public ChangeSet changesAfter(long revision, long until) {
         // List the markers first, so that the segment of every listed marker already exists.
-        NavigableSet<Long> marked = markers.recordNumbers();
+        NavigableSet<Long> marked = markerJournal.recordNumbers();
         long recorded = marked.isEmpty() ? 0 : marked.last();
         List<SegmentLocation> locations = segmentsAfter(revision);
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
-            StoredChangeSet found = find(locations, revision, until, recorded);
+            StoredChangeSet found = readContiguousChanges(locations, revision, until, recorded);
             if (found.corruptionMessage().isEmpty()) {
                 return found;
             }
@@ -209,7 +211,7 @@ public final class ChangeLog {
             }
             locations = now; // Segments were merged while they were being read.
         }
-        throw corruptionError();
+        throw corruptionException();
     }
 
     private static Set<SegmentLocation> segmentsUpTo(long revision, List<SegmentLocation> locations) {
@@ -221,11 +223,12 @@ public final class ChangeLog {
     /**
      * @param highestMarker the highest marker; 0 if there is none
      */
-    private StoredChangeSet find(List<SegmentLocation> locations, long revision, long until, long highestMarker) {
+    private StoredChangeSet readContiguousChanges(
+            List<SegmentLocation> locations, long revision, long until, long highestMarker) {
         List<Part> parts = new ArrayList<>();
         Map<Long, Long> leases = new TreeMap<>();
         long last = revision;
-        Instant received = null;
+        Instant receivedAt = null;
         SegmentLocation unreadable = null;
         int next = 0;
         for (Optional<ChangeLogSegment> segment : read(locations)) {
@@ -239,7 +242,7 @@ public final class ChangeLog {
                 parts.add(new Part(location, last));
                 leases.putAll(changeLogSegment.leaseTtls());
                 last = Math.min(changeLogSegment.lastRevision(), until);
-                received = changeLogSegment.receivedAt(last);
+                receivedAt = changeLogSegment.receivedAt(last);
             }
         }
         last = Math.min(last, until);
@@ -247,7 +250,7 @@ public final class ChangeLog {
                 parts,
                 last,
                 leases,
-                received,
+                receivedAt,
                 last == until ? null : describeLoss(locations, last, unreadable, highestMarker));
     }
 
@@ -290,30 +293,30 @@ public final class ChangeLog {
         private final List<Part> parts;
         private final long lastRevision;
         private final Map<Long, Long> leases;
-        private final @Nullable Instant received;
-        private final @Nullable String damage;
+        private final @Nullable Instant receivedAt;
+        private final @Nullable String corruptionDetail;
 
         StoredChangeSet(
                 List<Part> parts,
                 long lastRevision,
                 Map<Long, Long> leases,
-                @Nullable Instant received,
-                @Nullable String damage) {
+                @Nullable Instant receivedAt,
+                @Nullable String corruptionDetail) {
             this.parts = parts;
             this.lastRevision = lastRevision;
             this.leases = leases;
-            this.received = received;
-            this.damage = damage;
+            this.receivedAt = receivedAt;
+            this.corruptionDetail = corruptionDetail;
         }
 
         @Override
         public Optional<Instant> lastReceivedAt() {
-            return Optional.ofNullable(received);
+            return Optional.ofNullable(receivedAt);
         }
 
         @Override
         public Optional<String> corruptionMessage() {
-            return Optional.ofNullable(damage);
+            return Optional.ofNullable(corruptionDetail);
         }
 
         @Override
@@ -322,15 +325,16 @@ public final class ChangeLog {
         }
 
         @Override
-        public void forEach(Reader reader) throws IOException {
+        public void forEach(Visitor reader) throws IOException {
             int next = 0;
-            for (Optional<ChangeLogSegment> link :
+            for (Optional<ChangeLogSegment> storedSegment :
                     read(parts.stream().map(Part::location).toList())) {
                 long after = parts.get(next++).afterRevision();
-                for (KeyChange change :
-                        link.orElseThrow(ChangeLog::corruptionError).changes()) {
+                for (KeyChange change : storedSegment
+                        .orElseThrow(ChangeLog::corruptionException)
+                        .changes()) {
                     if (change.revision() > after && change.revision() <= lastRevision) {
-                        reader.read(change);
+                        reader.visit(change);
                     }
                 }
             }
@@ -342,7 +346,7 @@ public final class ChangeLog {
         }
     }
 
-    private static EtcdException corruptionError() {
+    private static EtcdException corruptionException() {
         return new EtcdException(Reason.Damaged, "changes were damaged or deleted while they were read: try again");
     }
 
@@ -350,7 +354,7 @@ public final class ChangeLog {
      * Merges all segments except the last, from which the log continues. Must not run concurrently with another merge.
      */
     public void mergeSegments() {
-        deleteBefore(Long.MAX_VALUE, markers, markers.recordNumbers());
+        deleteBefore(Long.MAX_VALUE, markerJournal, markerJournal.recordNumbers());
         NavigableSet<Long> numbers = segmentNumbers();
         if (numbers.size() < 3) {
             return;
@@ -380,8 +384,8 @@ public final class ChangeLog {
 
     private void replaceWithMerged(List<ChangeLogSegment> segments) {
         if (segments.size() > 1) {
-            ChangeLogSegment sum = ChangeLogSegment.of(segments);
-            if (isMerged(sum) || mergedJournal.add(sum.afterRevision(), sum.toBytes())) {
+            ChangeLogSegment merged = ChangeLogSegment.merge(segments);
+            if (isMerged(merged) || mergedJournal.append(merged.afterRevision(), merged.toBytes())) {
                 journal.delete(
                         segments.stream().map(ChangeLogSegment::afterRevision).toList());
             }
@@ -399,7 +403,7 @@ public final class ChangeLog {
                         .read(List.of(before))
                         .flatMap(Optional::stream)
                         .anyMatch(bytes ->
-                                ChangeLogSegment.read(bytes).lastRevision() >= changeLogSegment.lastRevision());
+                                ChangeLogSegment.fromBytes(bytes).lastRevision() >= changeLogSegment.lastRevision());
     }
 
     /** Deletes the segments that no snapshot at or after the revision needs. */

@@ -27,15 +27,15 @@ import org.jspecify.annotations.Nullable;
 record ChangeLogSegment(long afterRevision, long lastRevision, List<KeyChange> changes, Map<Long, Long> leaseTtls) {
 
     /** Merges consecutive segments into one. */
-    static ChangeLogSegment of(List<ChangeLogSegment> links) {
+    static ChangeLogSegment merge(List<ChangeLogSegment> segments) {
         List<KeyChange> changes = new ArrayList<>();
         Map<Long, Long> leases = new TreeMap<>();
-        for (ChangeLogSegment changeLogSegment : links) {
+        for (ChangeLogSegment changeLogSegment : segments) {
             changes.addAll(changeLogSegment.changes());
             leases.putAll(changeLogSegment.leaseTtls());
         }
         return new ChangeLogSegment(
-                links.getFirst().afterRevision(), links.getLast().lastRevision(), changes, leases);
+                segments.getFirst().afterRevision(), segments.getLast().lastRevision(), changes, leases);
     }
 
     /** Returns the approximate heap size in bytes. */
@@ -62,7 +62,7 @@ record ChangeLogSegment(long afterRevision, long lastRevision, List<KeyChange> c
         return stored.build().toByteArray();
     }
 
-    static ChangeLogSegment read(byte[] bytes) {
+    static ChangeLogSegment fromBytes(byte[] bytes) {
         // With aliasing, the changes share the array instead of copying it.
         CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
         in.enableAliasing(true);

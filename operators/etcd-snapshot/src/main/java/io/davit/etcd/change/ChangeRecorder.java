@@ -33,7 +33,7 @@ public final class ChangeRecorder implements AutoCloseable {
     private static final Duration MAX_LAG = Duration.ofSeconds(5);
 
     /** A segment ends with the revision that makes it reach this size. */
-    private static final int SEGMENT_BYTES = 2 << 20;
+    private static final int TARGET_SEGMENT_BYTES = 2 << 20;
 
     /**
      * The maximum size of a segment. A revision cannot span segments, but only a range deletion of very many keys can
@@ -41,22 +41,22 @@ public final class ChangeRecorder implements AutoCloseable {
      */
     private static final int MAX_SEGMENT_BYTES = 48 << 20;
 
-    private static final int MAX_KNOWN_LEASES = 10_000;
+    private static final int MAX_CACHED_LEASES = 10_000;
 
     /** The TTL to record for a lease that has expired by the time it is queried, and so had little time left. */
-    private static final long EXPIRED_LEASE_TTL = 60;
+    private static final long EXPIRED_LEASE_TTL_SECONDS = 60;
 
     private final MemberClient member;
     private final ChangeLog changeLog;
     private final long flushInterval;
     private final InstantSource clock;
     private final EtcdWatch watch;
-    private final Map<Long, Long> leaseTtls = new HashMap<>();
+    private final Map<Long, Long> leaseTtlCache = new HashMap<>();
 
     private long writtenRevision;
     private long observedRevision;
     private long subRevision;
-    private int size;
+    private int pendingBytes;
 
     /** Whether more changes of the revision {@code observedRevision} may follow in the next fragment. */
     private boolean fragmented;
@@ -67,45 +67,45 @@ public final class ChangeRecorder implements AutoCloseable {
      */
     private long startRevision;
 
-    private long pendingSince;
-    private long lastResponseTime = System.nanoTime();
+    private long pendingSinceNanos;
+    private long lastResponseNanos = System.nanoTime();
 
     /** When the member was last known to have every recorded revision. */
-    private long lastInSyncTime = System.nanoTime();
+    private long lastInSyncNanos = System.nanoTime();
 
-    private List<KeyChange> changes = new ArrayList<>();
-    private Map<Long, Long> leases = new HashMap<>();
+    private List<KeyChange> pendingChanges = new ArrayList<>();
+    private Map<Long, Long> pendingLeaseTtls = new HashMap<>();
 
     /**
-     * @param after the revision of a snapshot, or the end of the change log
+     * @param afterRevision the revision of a snapshot, or the end of the change log
      */
-    public ChangeRecorder(MemberClient member, ChangeLog changeLog, long after) {
-        this(member, changeLog, after, InstantSource.system());
+    public ChangeRecorder(MemberClient member, ChangeLog changeLog, long afterRevision) {
+        this(member, changeLog, afterRevision, InstantSource.system());
     }
 
     /**
      * @param clock timestamps the changes
      */
-    public ChangeRecorder(MemberClient member, ChangeLog changeLog, long after, InstantSource clock) {
-        this(member, changeLog, after, FLUSH_INTERVAL, clock);
+    public ChangeRecorder(MemberClient member, ChangeLog changeLog, long afterRevision, InstantSource clock) {
+        this(member, changeLog, afterRevision, FLUSH_INTERVAL, clock);
     }
 
     /**
      * @param delay the flush interval
      */
-    ChangeRecorder(MemberClient member, ChangeLog changeLog, long after, Duration delay) {
-        this(member, changeLog, after, delay, InstantSource.system());
+    ChangeRecorder(MemberClient member, ChangeLog changeLog, long afterRevision, Duration delay) {
+        this(member, changeLog, afterRevision, delay, InstantSource.system());
     }
 
     private ChangeRecorder(
-            MemberClient member, ChangeLog changeLog, long after, Duration flushInterval, InstantSource clock) {
+            MemberClient member, ChangeLog changeLog, long afterRevision, Duration flushInterval, InstantSource clock) {
         this.clock = clock;
         this.member = member;
         this.changeLog = changeLog;
         this.flushInterval = flushInterval.toNanos();
-        this.writtenRevision = after;
-        this.observedRevision = after;
-        this.watch = member.watch(after + 1);
+        this.writtenRevision = afterRevision;
+        this.observedRevision = afterRevision;
+        this.watch = member.watch(afterRevision + 1);
     }
 
     /** Returns the last revision in the change log. */
@@ -130,34 +130,36 @@ public final class ChangeRecorder implements AutoCloseable {
             }
             throw e;
         }
-        if (!changes.isEmpty() && (size > SEGMENT_BYTES || System.nanoTime() - pendingSince >= flushInterval)) {
+        if (!pendingChanges.isEmpty()
+                && (pendingBytes > TARGET_SEGMENT_BYTES || System.nanoTime() - pendingSinceNanos >= flushInterval)) {
             flush();
         }
     }
 
     private void receive() throws InterruptedException {
-        long left =
-                changes.isEmpty() || fragmented ? flushInterval : flushInterval - (System.nanoTime() - pendingSince);
+        long left = pendingChanges.isEmpty() || fragmented
+                ? flushInterval
+                : flushInterval - (System.nanoTime() - pendingSinceNanos);
         Optional<WatchResponse> response = left > 0 ? watch.next(Duration.ofNanos(left)) : Optional.empty();
         if (response.isPresent()) {
-            lastResponseTime = System.nanoTime();
+            lastResponseNanos = System.nanoTime();
             long revision = response.get().getHeader().getRevision();
             startRevision = startRevision == 0 ? revision : startRevision;
             rejectRollback(revision);
-        } else if (System.nanoTime() - lastResponseTime > IDLE_TIMEOUT.toNanos()) {
+        } else if (System.nanoTime() - lastResponseNanos > IDLE_TIMEOUT.toNanos()) {
             throw new EtcdException(Reason.Unavailable, "etcd at %s stopped responding".formatted(member.endpoint()));
         } else {
             watch.requestProgress();
         }
         List<Event> events = response.map(WatchResponse::getEventsList).orElse(List.of());
-        if (leaseTtls.size() > MAX_KNOWN_LEASES) {
-            leaseTtls.clear();
+        if (leaseTtlCache.size() > MAX_CACHED_LEASES) {
+            leaseTtlCache.clear();
         }
         // This comes first because it can fail.
         for (Event event : events) {
             long lease = event.getKv().getLease();
-            if (lease != 0 && !leaseTtls.containsKey(lease)) {
-                leaseTtls.put(lease, leaseTtl(lease));
+            if (lease != 0 && !leaseTtlCache.containsKey(lease)) {
+                leaseTtlCache.put(lease, fetchLeaseTtl(lease));
             }
         }
         events.forEach(this::onEvent);
@@ -172,8 +174,8 @@ public final class ChangeRecorder implements AutoCloseable {
      */
     private void rejectRollback(long revision) {
         if (revision >= writtenRevision) {
-            lastInSyncTime = System.nanoTime();
-        } else if (System.nanoTime() - lastInSyncTime > MAX_LAG.toNanos()) {
+            lastInSyncNanos = System.nanoTime();
+        } else if (System.nanoTime() - lastInSyncNanos > MAX_LAG.toNanos()) {
             throw new EtcdException(
                     Reason.WentBack,
                     "etcd at %s is at revision %d, but changes up to %d are recorded: it was restored to an earlier state"
@@ -190,22 +192,22 @@ public final class ChangeRecorder implements AutoCloseable {
                     "etcd at %s sent revision %d after %d: the changes in between are missing"
                             .formatted(member.endpoint(), revision, observedRevision));
         }
-        if (revision != observedRevision && size > SEGMENT_BYTES) {
+        if (revision != observedRevision && pendingBytes > TARGET_SEGMENT_BYTES) {
             fragmented = false;
             flush();
         }
         fragmented = true;
         subRevision = revision == observedRevision ? subRevision + 1 : 0;
         observedRevision = revision;
-        if (changes.isEmpty()) {
-            pendingSince = System.nanoTime();
+        if (pendingChanges.isEmpty()) {
+            pendingSinceNanos = System.nanoTime();
         }
         KeyChange change = event.getType() == Event.EventType.DELETE
                 ? KeyChange.delete(revision, subRevision, keyValue.getKey())
                 : KeyChange.put(revision, subRevision, keyValue.toByteString());
-        changes.add(change.withReceivedTime(clock.instant(), revision > startRevision));
-        size += changes.getLast().estimatedBytes();
-        if (size > MAX_SEGMENT_BYTES) {
+        pendingChanges.add(change.withReceivedTime(clock.instant(), revision > startRevision));
+        pendingBytes += pendingChanges.getLast().estimatedBytes();
+        if (pendingBytes > MAX_SEGMENT_BYTES) {
             throw new EtcdException(
                     Reason.Gap,
                     "revision %d of etcd at %s changes too many keys to be recorded"
@@ -213,13 +215,13 @@ public final class ChangeRecorder implements AutoCloseable {
         }
         long lease = keyValue.getLease();
         if (lease != 0) {
-            leases.put(lease, leaseTtls.getOrDefault(lease, EXPIRED_LEASE_TTL));
+            pendingLeaseTtls.put(lease, leaseTtlCache.getOrDefault(lease, EXPIRED_LEASE_TTL_SECONDS));
         }
     }
 
-    private long leaseTtl(long lease) {
-        long seconds = member.grantedTtl(lease);
-        return seconds > 0 ? seconds : EXPIRED_LEASE_TTL;
+    private long fetchLeaseTtl(long lease) {
+        long seconds = member.grantedTtlSeconds(lease);
+        return seconds > 0 ? seconds : EXPIRED_LEASE_TTL_SECONDS;
     }
 
     /** Writes the revisions that have been received completely. */
@@ -228,17 +230,19 @@ public final class ChangeRecorder implements AutoCloseable {
         if (last <= writtenRevision) {
             return;
         }
-        List<KeyChange> complete =
-                changes.stream().takeWhile(change -> change.revision() <= last).toList();
-        if (!changeLog.addSegment(new ChangeLogSegment(writtenRevision, last, complete, leases))) {
+        List<KeyChange> complete = pendingChanges.stream()
+                .takeWhile(change -> change.revision() <= last)
+                .toList();
+        if (!changeLog.addSegment(new ChangeLogSegment(writtenRevision, last, complete, pendingLeaseTtls))) {
             throw new EtcdException(
                     Reason.Overtaken,
                     "another writer has already recorded the changes after revision %d".formatted(writtenRevision));
         }
         writtenRevision = last;
-        changes = new ArrayList<>(changes.subList(complete.size(), changes.size()));
-        leases = changes.isEmpty() ? new HashMap<>() : leases;
-        size = changes.stream().mapToInt(KeyChange::estimatedBytes).sum();
+        pendingChanges = new ArrayList<>(pendingChanges.subList(complete.size(), pendingChanges.size()));
+        pendingLeaseTtls = pendingChanges.isEmpty() ? new HashMap<>() : pendingLeaseTtls;
+        pendingBytes =
+                pendingChanges.stream().mapToInt(KeyChange::estimatedBytes).sum();
     }
 
     @Override

@@ -16,7 +16,7 @@ public interface ChangeSet {
         }
 
         @Override
-        public void forEach(Reader reader) {}
+        public void forEach(Visitor visitor) {}
 
         @Override
         public Map<Long, Long> leaseTtls() {
@@ -25,15 +25,15 @@ public interface ChangeSet {
     };
 
     /** Receives the changes one at a time. */
-    interface Reader {
-        void read(KeyChange change) throws IOException;
+    interface Visitor {
+        void visit(KeyChange change) throws IOException;
     }
 
     /** Returns the last revision; 0 if there are no changes. */
     long lastRevision();
 
     /** Visits the changes in revision order. The snapshot may already contain the first ones. */
-    void forEach(Reader reader) throws IOException;
+    void forEach(Visitor visitor) throws IOException;
 
     /** Returns the granted TTL in seconds of each lease that keys were written with. */
     Map<Long, Long> leaseTtls();

@@ -34,7 +34,7 @@ public final class DataDirectoryWriter {
     /** The default revision bump, as etcd's documentation recommends. It is more than a cluster writes in days. */
     public static final long DEFAULT_REVISION_BUMP = 1_000_000_000;
 
-    private static final String MEMBER = "member";
+    private static final String MEMBER_DIRECTORY = "member";
 
     private final EtcdDatabase snapshot;
     private final ChangeSet changes;
@@ -68,9 +68,10 @@ public final class DataDirectoryWriter {
                                 .formatted(
                                         name, String.join(", ", cluster.peers().keySet()))));
         requireEmpty(directory);
-        Path memberDirectory = directory.resolve(MEMBER);
+        Path memberDirectory = directory.resolve(MEMBER_DIRECTORY);
         Files.createDirectories(directory);
-        Path part = Files.createTempDirectory(directory, MEMBER + ".part", PortableFiles.ownerOnlyDirectory(directory));
+        Path part = Files.createTempDirectory(
+                directory, MEMBER_DIRECTORY + ".part", PortableFiles.ownerOnlyDirectory(directory));
         try {
             long revision = writeAll(self, part);
             Files.move(part, memberDirectory, StandardCopyOption.ATOMIC_MOVE);
@@ -83,7 +84,7 @@ public final class DataDirectoryWriter {
 
     /** Fails if the directory holds a member's data. Lets callers fail early, before reading a large snapshot. */
     public static void requireEmpty(Path directory) {
-        Path member = directory.resolve(MEMBER);
+        Path member = directory.resolve(MEMBER_DIRECTORY);
         if (Files.exists(member)) {
             throw new EtcdException(
                     Reason.NotEmpty,
@@ -101,7 +102,7 @@ public final class DataDirectoryWriter {
         try (BoltWriter database = new BoltWriter(snap.resolve("db"))) {
             for (String bucket : snapshot.buckets()) {
                 try (BoltWriter.Bucket copy = database.startBucket(bucket)) {
-                    write(bucket, copy, revision, raft.lastIndex());
+                    writeBucket(bucket, copy, revision, raft.lastIndex());
                 }
             }
             database.finish();
@@ -112,7 +113,7 @@ public final class DataDirectoryWriter {
         return revision;
     }
 
-    private void write(String bucket, BoltWriter.Bucket copy, long revision, long index) throws IOException {
+    private void writeBucket(String bucket, BoltWriter.Bucket copy, long revision, long index) throws IOException {
         switch (bucket) {
             case "key" -> {
                 snapshot.forEachEntry(bucket, copy::put);
@@ -154,13 +155,13 @@ public final class DataDirectoryWriter {
     private Map<byte[], byte[]> metaBucket(long revision, long index) {
         byte[] compacted = new RevisionKey(revision, 0, false).toBytes();
         ObjectNode voters = Json.object();
-        cluster.members().forEach(peer -> voters.withArray("voters").add(RaftFiles.unsigned(peer.id())));
+        cluster.members().forEach(peer -> voters.withArray("voters").add(RaftFiles.toUnsigned(peer.id())));
         Map<byte[], byte[]> meta = newSortedMap();
-        meta.put(ascii("consistent_index"), toBytes(index));
-        meta.put(ascii("term"), toBytes(RaftFiles.TERM));
-        meta.put(ascii("confState"), Json.bytes(voters.put("auto_leave", false)));
-        meta.put(ascii("scheduledCompactRev"), compacted);
-        meta.put(ascii("finishedCompactRev"), compacted);
+        meta.put(asciiBytes("consistent_index"), toBytes(index));
+        meta.put(asciiBytes("term"), toBytes(RaftFiles.INITIAL_TERM));
+        meta.put(asciiBytes("confState"), Json.bytes(voters.put("auto_leave", false)));
+        meta.put(asciiBytes("scheduledCompactRev"), compacted);
+        meta.put(asciiBytes("finishedCompactRev"), compacted);
         return meta;
     }
 
@@ -180,11 +181,11 @@ public final class DataDirectoryWriter {
         Map<byte[], byte[]> members = newSortedMap();
         cluster.members()
                 .forEach(peer ->
-                        members.put(ascii(Long.toHexString(peer.id())), Json.bytes(RaftFiles.memberJson(peer))));
+                        members.put(asciiBytes(Long.toHexString(peer.id())), Json.bytes(RaftFiles.memberJson(peer))));
         return members;
     }
 
-    private static byte[] ascii(String text) {
+    private static byte[] asciiBytes(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 

@@ -27,12 +27,12 @@ public record InitialCluster(Map<String, List<String>> peers, String token) {
     record Peer(String name, List<String> urls, long id) {}
 
     /**
-     * @param text in the format of etcd's {@code --initial-cluster}, {@code NAME=URL,NAME=URL}; a name with several
+     * @param initialCluster in the format of etcd's {@code --initial-cluster}, {@code NAME=URL,NAME=URL}; a name with several
      *     URLs is repeated
      */
-    public static InitialCluster of(String text, String token) {
+    public static InitialCluster parse(String initialCluster, String token) {
         Map<String, List<String>> peers = new TreeMap<>();
-        for (String part : text.split(",", -1)) {
+        for (String part : initialCluster.split(",", -1)) {
             int equals = part.indexOf('=');
             if (equals < 1 || EtcdUrl.parse(part.substring(equals + 1)).isEmpty()) {
                 throw new EtcdException(

@@ -39,12 +39,12 @@ final class RaftFiles {
     private static final int CHECKSUM_RECORD = 4;
     private static final int SNAPSHOT_RECORD = 5;
 
-    static final long TERM = 1;
+    static final long INITIAL_TERM = 1;
 
     /** The Raft entry type of membership changes ({@code EntryConfChange}). */
     private static final int ENTRY_CONF_CHANGE = 1;
 
-    private static final int ADD_NODE = 0;
+    private static final int CONF_CHANGE_ADD_NODE = 0;
     private static final String ZERO_TIME = "0001-01-01T00:00:00Z";
 
     private final InitialCluster cluster;
@@ -71,32 +71,33 @@ final class RaftFiles {
             index++;
             ByteString join = ConfChange.newBuilder()
                     .setId(0)
-                    .setType(ADD_NODE)
+                    .setType(CONF_CHANGE_ADD_NODE)
                     .setNodeId(member.id())
-                    .setContext(json(memberJson(member)))
+                    .setContext(toJsonBytes(memberJson(member)))
                     .build()
                     .toByteString();
             log.appendRecord(
                     ENTRY_RECORD,
                     Entry.newBuilder()
                             .setType(ENTRY_CONF_CHANGE)
-                            .setTerm(TERM)
+                            .setTerm(INITIAL_TERM)
                             .setIndex(index)
                             .setData(join));
         }
         long vote = members.getFirst().id();
         log.appendRecord(
-                STATE_RECORD, HardState.newBuilder().setTerm(TERM).setVote(vote).setCommit(index));
+                STATE_RECORD,
+                HardState.newBuilder().setTerm(INITIAL_TERM).setVote(vote).setCommit(index));
         log.appendRecord(
-                SNAPSHOT_RECORD, WalSnapshot.newBuilder().setIndex(index).setTerm(TERM));
+                SNAPSHOT_RECORD, WalSnapshot.newBuilder().setIndex(index).setTerm(INITIAL_TERM));
         write(folder.resolve("%016x-%016x.wal".formatted(0, 0)), log.bytes.toByteArray());
     }
 
     void writeSnapshot(Path folder) throws IOException {
-        var metadata = SnapshotMetadata.newBuilder().setIndex(lastIndex()).setTerm(TERM);
+        var metadata = SnapshotMetadata.newBuilder().setIndex(lastIndex()).setTerm(INITIAL_TERM);
         members.forEach(member -> metadata.getConfStateBuilder().addVoters(member.id()));
         ByteString snapshot = RaftSnapshot.newBuilder()
-                .setData(json(v2Store()))
+                .setData(toJsonBytes(buildV2Store()))
                 .setMetadata(metadata)
                 .build()
                 .toByteString();
@@ -104,28 +105,28 @@ final class RaftFiles {
         checksum.update(snapshot.asReadOnlyByteBuffer());
         var file = SnapFile.newBuilder().setCrc((int) checksum.getValue()).setData(snapshot);
         write(
-                folder.resolve("%016x-%016x.snap".formatted(TERM, lastIndex())),
+                folder.resolve("%016x-%016x.snap".formatted(INITIAL_TERM, lastIndex())),
                 file.build().toByteArray());
     }
 
     /** Returns a member as it is stored in the log and in the database. */
     static ObjectNode memberJson(Peer member) {
-        ObjectNode json = Json.object().put("id", unsigned(member.id()));
+        ObjectNode json = Json.object().put("id", toUnsigned(member.id()));
         member.urls().forEach(json.putArray("peerURLs")::add);
         return json.put("name", member.name());
     }
 
     /** Returns an ID as an unsigned number, as Go writes it. */
-    static BigInteger unsigned(long id) {
+    static BigInteger toUnsigned(long id) {
         return new BigInteger(Long.toUnsignedString(id));
     }
 
-    private static ByteString json(ObjectNode node) {
+    private static ByteString toJsonBytes(ObjectNode node) {
         return ByteString.copyFrom(Json.bytes(node));
     }
 
     /** Returns the v2 store, from which etcd reads the membership at startup. */
-    private ObjectNode v2Store() {
+    private ObjectNode buildV2Store() {
         ObjectNode root = directoryNode("/", 0);
         ObjectNode cluster = directoryNode("/0", 0);
         ObjectNode folder = directoryNode("/0/members", 1);
@@ -135,7 +136,7 @@ final class RaftFiles {
             String path = "/0/members/" + Long.toHexString(member.id());
             ObjectNode urls = Json.object();
             member.urls().forEach(urls.putArray("peerURLs")::add);
-            ObjectNode attributes = node(path + "/raftAttributes", index, Json.text(urls));
+            ObjectNode attributes = storeNode(path + "/raftAttributes", index, Json.text(urls));
             attributes.putNull("Children");
             ObjectNode memberNode = directoryNode(path, index);
             children(memberNode).set("raftAttributes", attributes);
@@ -150,7 +151,7 @@ final class RaftFiles {
     }
 
     private static ObjectNode directoryNode(String path, long index) {
-        ObjectNode folder = node(path, index, "");
+        ObjectNode folder = storeNode(path, index, "");
         folder.putObject("Children");
         return folder;
     }
@@ -159,7 +160,7 @@ final class RaftFiles {
         return (ObjectNode) folder.path("Children");
     }
 
-    private static ObjectNode node(String path, long index, String value) {
+    private static ObjectNode storeNode(String path, long index, String value) {
         return Json.object()
                 .put("Path", path)
                 .put("CreatedIndex", index)
@@ -195,15 +196,15 @@ final class RaftFiles {
             var header = WalRecord.newBuilder().setType(type).setCrc((int) checksum.getValue());
             byte[] record =
                     (data.isEmpty() ? header : header.setData(data)).build().toByteArray();
-            int filling = (FRAME_SIZE - record.length % FRAME_SIZE) % FRAME_SIZE;
+            int padding = (FRAME_SIZE - record.length % FRAME_SIZE) % FRAME_SIZE;
             // The highest byte holds the padding length.
-            long frame = record.length | (filling == 0 ? 0 : (0x80L | filling) << 56);
+            long frame = record.length | (padding == 0 ? 0 : (0x80L | padding) << 56);
             bytes.writeBytes(ByteBuffer.allocate(FRAME_SIZE)
                     .order(ByteOrder.LITTLE_ENDIAN)
                     .putLong(frame)
                     .array());
             bytes.writeBytes(record);
-            bytes.writeBytes(new byte[filling]);
+            bytes.writeBytes(new byte[padding]);
         }
     }
 }

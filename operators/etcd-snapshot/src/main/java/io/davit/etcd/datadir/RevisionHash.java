@@ -20,10 +20,12 @@ public record RevisionHash(int hash, long entryCount) {
     private static final String KEY_BUCKET = "key";
 
     /**
-     * @param like etcd's hash, whose revisions determine the range to hash
+     * @param reportedHash etcd's hash, whose revisions determine the range to hash
      */
-    public static RevisionHash of(EtcdDatabase database, KeyValueHash like) throws IOException {
-        BitSet retained = like.compactedRevision() > 0 ? database.latestWritesAt(like.revision()) : new BitSet();
+    public static RevisionHash compute(EtcdDatabase database, KeyValueHash reportedHash) throws IOException {
+        BitSet retained = reportedHash.compactedRevision() > 0
+                ? database.findLatestWritesAt(reportedHash.revision())
+                : new BitSet();
         CRC32C hash = new CRC32C();
         long[] writes = {0};
         int[] position = {0};
@@ -31,8 +33,8 @@ public record RevisionHash(int hash, long entryCount) {
         database.forEachEntry(KEY_BUCKET, (name, value) -> {
             RevisionKey at = RevisionKey.read(name);
             boolean current = value.length > 0 && retained.get(position[0]++);
-            boolean counts = at.revision() > like.compactedRevision() || retained.isEmpty() || current;
-            if (at.revision() <= like.revision() && counts) {
+            boolean counts = at.revision() > reportedHash.compactedRevision() || retained.isEmpty() || current;
+            if (at.revision() <= reportedHash.revision() && counts) {
                 hash.update(name);
                 hash.update(value);
                 writes[0]++;

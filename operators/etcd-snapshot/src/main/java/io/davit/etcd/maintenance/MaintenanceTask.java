@@ -17,27 +17,27 @@ public final class MaintenanceTask {
     private static final int MIN_RECLAIM_DIVISOR = 10;
 
     private final List<MemberClient> members;
-    private final long defragmentThreshold;
+    private final long defragmentThresholdBytes;
     private final boolean clearNoSpaceAlarm;
     private final boolean wasFull;
-    private final Consumer<String> progress;
+    private final Consumer<String> progressListener;
 
     /**
-     * @param defragmentThreshold the minimum number of bytes that a defragmentation must reclaim
+     * @param defragmentThresholdBytes the minimum number of bytes that a defragmentation must reclaim
      * @param clearNoSpaceAlarm whether the key history may be compacted to clear a {@code NOSPACE} alarm
      * @param wasFull whether the previous {@link Result} reported a full database
      */
     public MaintenanceTask(
             List<MemberClient> members,
-            long defragmentThreshold,
+            long defragmentThresholdBytes,
             boolean clearNoSpaceAlarm,
             boolean wasFull,
-            Consumer<String> progress) {
+            Consumer<String> progressListener) {
         this.members = members;
-        this.defragmentThreshold = defragmentThreshold;
+        this.defragmentThresholdBytes = defragmentThresholdBytes;
         this.clearNoSpaceAlarm = clearNoSpaceAlarm;
         this.wasFull = wasFull;
-        this.progress = progress;
+        this.progressListener = progressListener;
     }
 
     /** A member with its last reported status. */
@@ -57,14 +57,14 @@ public final class MaintenanceTask {
      *     only an administrator can decide which member is right
      */
     public Result run() {
-        List<Alarm> alarms = members.getFirst().alarms();
+        List<Alarm> alarms = members.getFirst().listAlarms();
         rejectCorruption(alarms);
         List<ObservedMember> observed = observeMembers();
         List<Alarm> noSpace = alarms.stream()
                 .filter(alarm -> alarm.type() == Alarm.Type.NOSPACE)
                 .toList();
         if (noSpace.isEmpty()) {
-            return new Result(observed, defragment(observed, defragmentThreshold), false);
+            return new Result(observed, defragment(observed, defragmentThresholdBytes), false);
         }
         if (!clearNoSpaceAlarm) {
             throw new EtcdException(Reason.NoSpace, "etcd rejects writes, because a database has reached its quota");
@@ -74,17 +74,20 @@ public final class MaintenanceTask {
 
     private Result reclaimSpace(List<ObservedMember> observed, List<Alarm> noSpace) {
         long before = maxDatabaseSize(observed);
-        progress.accept("compacting, because of a NOSPACE alarm");
+        progressListener.accept("compacting, because of a NOSPACE alarm");
         compact(observed);
         int defragmented = defragment(observed, wasFull ? before / MIN_RECLAIM_DIVISOR : 0);
         // Disarm even if the database is still full, because the quota may have been raised.
-        noSpace.forEach(members.getFirst()::disarm);
+        noSpace.forEach(members.getFirst()::disarmAlarm);
         List<ObservedMember> now = observeMembers();
         return new Result(now, defragmented, before - maxDatabaseSize(now) < before / MIN_RECLAIM_DIVISOR);
     }
 
     private static long maxDatabaseSize(List<ObservedMember> observed) {
-        return observed.stream().mapToLong(each -> each.status().size()).max().orElseThrow();
+        return observed.stream()
+                .mapToLong(each -> each.status().dbSizeBytes())
+                .max()
+                .orElseThrow();
     }
 
     private static void rejectCorruption(List<Alarm> alarms) {
@@ -132,13 +135,13 @@ public final class MaintenanceTask {
         }
     }
 
-    private int defragment(List<ObservedMember> observed, long min) {
+    private int defragment(List<ObservedMember> observed, long minReclaimableBytes) {
         List<ObservedMember> order = new ArrayList<>(observed);
         order.sort(Comparator.comparing(each -> each.status().isLeader()));
         int count = 0;
         for (ObservedMember each : order) {
-            if (each.member().status().reclaimableBytes() >= Math.max(1, min)) {
-                progress.accept("defragmenting " + each.member().endpoint());
+            if (each.member().status().reclaimableBytes() >= Math.max(1, minReclaimableBytes)) {
+                progressListener.accept("defragmenting " + each.member().endpoint());
                 each.member().defragment();
                 each.member().status(); // The member must respond again before the next one is paused.
                 count++;

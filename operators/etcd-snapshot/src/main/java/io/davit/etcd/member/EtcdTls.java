@@ -24,7 +24,7 @@ public record EtcdTls(byte[] caData, Optional<Credential> clientCertificate) {
      *
      * @param certificate empty for no client certificate
      */
-    public static EtcdTls of(byte[] caData, byte[] certificate, byte[] key) {
+    public static EtcdTls fromPem(byte[] caData, byte[] certificate, byte[] key) {
         try {
             Pem.certificates(caData);
             return new EtcdTls(
@@ -35,7 +35,7 @@ public record EtcdTls(byte[] caData, Optional<Credential> clientCertificate) {
         }
     }
 
-    ChannelCredentials credentials() {
+    ChannelCredentials toChannelCredentials() {
         TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder();
         try {
             tls.trustManager(new ByteArrayInputStream(caData));

@@ -26,10 +26,10 @@ public final class EtcdWatch implements AutoCloseable {
      * Requests responses no larger than etcd's {@code --max-request-bytes}. Otherwise a response holds up to 1,000
      * revisions, which may be gigabytes.
      */
-    private static final int REQUEST_FRAGMENT = 8;
+    private static final int REQUEST_FRAGMENT_FIELD = 8;
 
     /** {@code WatchResponse.fragment}. jetcd's messages declare neither field. */
-    private static final int RESPONSE_FRAGMENT = 7;
+    private static final int RESPONSE_FRAGMENT_FIELD = 7;
 
     private static final int MAX_RESPONSE_BYTES = 48 << 20;
 
@@ -67,7 +67,7 @@ public final class EtcdWatch implements AutoCloseable {
                 .setKey(ALL_KEYS)
                 .setRangeEnd(ALL_KEYS)
                 .setStartRevision(revision)
-                .setUnknownFields(MemberClient.unknownBoolField(REQUEST_FRAGMENT));
+                .setUnknownFields(MemberClient.unknownBoolField(REQUEST_FRAGMENT_FIELD));
         call.sendMessage(
                 WatchRequest.newBuilder().setCreateRequest(createRequest).build());
     }
@@ -75,7 +75,7 @@ public final class EtcdWatch implements AutoCloseable {
     /** Returns whether the next response continues this one, possibly within the same revision. */
     public static boolean isFragment(WatchResponse response) {
         return response.getUnknownFields()
-                .getField(RESPONSE_FRAGMENT)
+                .getField(RESPONSE_FRAGMENT_FIELD)
                 .getVarintList()
                 .contains(1L);
     }

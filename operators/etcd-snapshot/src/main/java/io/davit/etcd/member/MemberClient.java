@@ -72,7 +72,7 @@ public final class MemberClient implements AutoCloseable {
     private final io.davit.storage.etcd.connection.Member connection;
 
     private final @Nullable EtcdUser user;
-    private final TokenCredentials token = new TokenCredentials();
+    private final TokenCredentials tokenCredentials = new TokenCredentials();
 
     private MemberClient(String endpoint, URI url, ChannelCredentials credentials, @Nullable EtcdUser user) {
         this.endpoint = endpoint;
@@ -103,7 +103,7 @@ public final class MemberClient implements AutoCloseable {
                     endpoint + " needs certificates: specify a Secret with ca.crt, tls.crt and tls.key");
         }
         ChannelCredentials credentials =
-                secured ? Objects.requireNonNull(tls).credentials() : InsecureChannelCredentials.create();
+                secured ? Objects.requireNonNull(tls).toChannelCredentials() : InsecureChannelCredentials.create();
         return new MemberClient(endpoint, uri, credentials, user);
     }
 
@@ -142,7 +142,7 @@ public final class MemberClient implements AutoCloseable {
      *
      * @throws EtcdException with the reason {@code Compacted} if the revision has been compacted
      */
-    public KeyValueHash hash(long revision) {
+    public KeyValueHash hashKv(long revision) {
         try {
             return requestHash(revision);
         } catch (EtcdException e) {
@@ -196,7 +196,7 @@ public final class MemberClient implements AutoCloseable {
         call(MaintenanceGrpc.getDefragmentMethod(), DefragmentRequest.getDefaultInstance(), LONG_TIMEOUT);
     }
 
-    public List<Alarm> alarms() {
+    public List<Alarm> listAlarms() {
         return call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance(), SHORT_TIMEOUT)
                 .getAlarmsList()
                 .stream()
@@ -208,7 +208,7 @@ public final class MemberClient implements AutoCloseable {
         return number >= 0 && number < Alarm.Type.values().length ? Alarm.Type.values()[number] : Alarm.Type.CORRUPT;
     }
 
-    public void disarm(Alarm alarm) {
+    public void disarmAlarm(Alarm alarm) {
         AlarmRequest request = AlarmRequest.newBuilder()
                 .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                 .setMemberID(alarm.memberId())
@@ -224,7 +224,7 @@ public final class MemberClient implements AutoCloseable {
     }
 
     /** Lists all members of the cluster, including lost ones. */
-    public List<MemberInfo> members() {
+    public List<MemberInfo> listMembers() {
         var request = MemberListRequest.newBuilder().setUnknownFields(unknownBoolField(LINEARIZABLE_FIELD));
         return call(ClusterGrpc.getMemberListMethod(), request.build(), SHORT_TIMEOUT).getMembersList().stream()
                 .map(member -> new MemberInfo(
@@ -237,7 +237,7 @@ public final class MemberClient implements AutoCloseable {
     }
 
     /** Removes a member from the cluster permanently. */
-    public void remove(MemberInfo member) {
+    public void removeMember(MemberInfo member) {
         var request = MemberRemoveRequest.newBuilder().setID(member.id());
         call(ClusterGrpc.getMemberRemoveMethod(), request.build(), SHORT_TIMEOUT);
     }
@@ -265,7 +265,7 @@ public final class MemberClient implements AutoCloseable {
      *
      * @return false if it has not caught up yet
      */
-    public boolean promote(MemberInfo learner) {
+    public boolean promoteLearner(MemberInfo learner) {
         try {
             var request = MemberPromoteRequest.newBuilder().setID(learner.id());
             call(ClusterGrpc.getMemberPromoteMethod(), request.build(), SHORT_TIMEOUT);
@@ -280,7 +280,7 @@ public final class MemberClient implements AutoCloseable {
     }
 
     /** Returns a lease's granted TTL in seconds; 0 if the lease no longer exists. */
-    public long grantedTtl(long lease) {
+    public long grantedTtlSeconds(long lease) {
         var request = LeaseTimeToLiveRequest.newBuilder().setID(lease);
         return call(LeaseGrpc.getLeaseTimeToLiveMethod(), request.build(), SHORT_TIMEOUT)
                 .getGrantedTTL();
@@ -301,7 +301,7 @@ public final class MemberClient implements AutoCloseable {
     }
 
     CallOptions callOptions() {
-        return CallOptions.DEFAULT.withCallCredentials(token);
+        return CallOptions.DEFAULT.withCallCredentials(tokenCredentials);
     }
 
     /** Requests a new token, if a user is configured. */
@@ -312,14 +312,14 @@ public final class MemberClient implements AutoCloseable {
         var request = AuthenticateRequest.newBuilder().setName(user.name()).setPassword(user.password());
         try {
             Channel channel = connection.requiringLeader();
-            token.set(
+            tokenCredentials.setToken(
                     send(channel, AuthGrpc.getAuthenticateMethod(), request.build(), CallOptions.DEFAULT, SHORT_TIMEOUT)
                             .getToken());
         } catch (EtcdException e) {
             if (!String.valueOf(e.getMessage()).contains("authentication is not enabled")) {
                 throw e;
             }
-            token.set("");
+            tokenCredentials.setToken("");
         }
     }
 
@@ -327,23 +327,23 @@ public final class MemberClient implements AutoCloseable {
         return call(connection.channel(), method, request, timeout);
     }
 
-    private <Q, R> R call(Channel through, MethodDescriptor<Q, R> method, Q request, Duration timeout) {
+    private <Q, R> R call(Channel rpcChannel, MethodDescriptor<Q, R> method, Q request, Duration timeout) {
         try {
-            return send(through, method, request, callOptions(), timeout);
+            return send(rpcChannel, method, request, callOptions(), timeout);
         } catch (EtcdException e) {
             if (user == null || e.reason() != Reason.Denied) {
                 throw e;
             }
             // The token is missing or has expired, so etcd has not applied the request.
             authenticate();
-            return send(through, method, request, callOptions(), timeout);
+            return send(rpcChannel, method, request, callOptions(), timeout);
         }
     }
 
     private <Q, R> R send(
-            Channel through, MethodDescriptor<Q, R> method, Q request, CallOptions options, Duration timeout) {
+            Channel rpcChannel, MethodDescriptor<Q, R> method, Q request, CallOptions options, Duration timeout) {
         try {
-            return GrpcCalls.call(through, method, request, options, timeout);
+            return GrpcCalls.call(rpcChannel, method, request, options, timeout);
         } catch (StatusRuntimeException e) {
             throw toEtcdException(e.getStatus());
         }

@@ -5,25 +5,25 @@ import java.util.List;
 /**
  * A member's {@code Status} response.
  *
- * @param size the database size in bytes
- * @param used the bytes in use; defragmentation reclaims the rest
- * @param problems etcd's error messages, such as alarms
+ * @param dbSizeBytes the database size in bytes
+ * @param dbSizeInUseBytes the bytes in use; defragmentation reclaims the rest
+ * @param errors etcd's error messages, such as alarms
  */
 public record MemberStatus(
         long clusterId,
         long memberId,
         String version,
         long revision,
-        long size,
-        long used,
+        long dbSizeBytes,
+        long dbSizeInUseBytes,
         long leaderId,
-        List<String> problems) {
+        List<String> errors) {
 
     public boolean isLeader() {
         return memberId == leaderId;
     }
 
     public long reclaimableBytes() {
-        return Math.max(0, size - used);
+        return Math.max(0, dbSizeBytes - dbSizeInUseBytes);
     }
 }

@@ -9,21 +9,21 @@ import java.util.stream.Stream;
 /** Attaches a user's latest authentication token to each request. */
 final class TokenCredentials extends CallCredentials {
 
-    private static final Metadata.Key<String> HEADER = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> TOKEN_HEADER = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
-    private volatile String value = "";
+    private volatile String currentToken = "";
 
     /** @param token empty for none */
-    void set(String token) {
-        value = token;
+    void setToken(String token) {
+        currentToken = token;
     }
 
     @Override
     public void applyRequestMetadata(RequestInfo request, Executor executor, MetadataApplier applier) {
         Metadata headers = new Metadata();
-        String token = value;
+        String token = currentToken;
         if (!token.isEmpty()) {
-            headers.put(HEADER, token);
+            headers.put(TOKEN_HEADER, token);
         }
         applier.apply(headers);
     }

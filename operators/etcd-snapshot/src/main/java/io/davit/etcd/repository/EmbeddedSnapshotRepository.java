@@ -26,26 +26,26 @@ public final class EmbeddedSnapshotRepository {
 
     private final Repository repository;
     private final EmbeddedStoreSource store;
-    private final Path scratch;
+    private final Path scratchDirectory;
     private final InstantSource clock;
 
     /**
-     * @param scratch a directory with space for two copies of the store
+     * @param scratchDirectory a directory with space for two copies of the store
      */
     public EmbeddedSnapshotRepository(
-            Repository repository, EmbeddedStoreSource store, Path scratch, InstantSource clock) {
+            Repository repository, EmbeddedStoreSource store, Path scratchDirectory, InstantSource clock) {
         this.repository = repository;
         this.store = store;
-        this.scratch = scratch;
+        this.scratchDirectory = scratchDirectory;
         this.clock = clock;
     }
 
     /** Takes a snapshot of the store, and stores it if it can be opened. */
     public Run takeSnapshot(RunId id, String objectUid, Consumer<String> progress) throws IOException {
-        try (ScratchDirectory folder = ScratchDirectory.create(scratch);
+        try (ScratchDirectory folder = ScratchDirectory.create(scratchDirectory);
                 RunWriter run = repository.beginRun(id)) {
             progress.accept("taking the snapshot");
-            Path file = folder.file(ARCHIVE_NAME);
+            Path file = folder.resolve(ARCHIVE_NAME);
             try (OutputStream out = Files.newOutputStream(file)) {
                 store.save(out);
             }
@@ -54,7 +54,7 @@ public final class EmbeddedSnapshotRepository {
                 run.add(ARCHIVE_NAME, saved);
             }
             try (InputStream saved = Files.newInputStream(file)) {
-                KeyValueHash keyValueHash = store.read(saved, folder.file("store"));
+                KeyValueHash keyValueHash = store.readAndHash(saved, folder.resolve("store"));
                 return LatestSnapshot.save(
                         repository,
                         run.commit(SnapshotMetadata.forEmbeddedStore(
@@ -67,10 +67,10 @@ public final class EmbeddedSnapshotRepository {
     /** Opens the stored snapshot, and compares its contents with what was saved. */
     public Verification verify(Run run) throws IOException {
         long revision = SnapshotMetadata.of(run).revision();
-        try (ScratchDirectory folder = ScratchDirectory.create(scratch);
-                RunReader reader = repository.read(run.id());
-                InputStream saved = open(reader)) {
-            boolean same = store.read(saved, folder.file("store"))
+        try (ScratchDirectory folder = ScratchDirectory.create(scratchDirectory);
+                RunReader reader = repository.openRun(run.id());
+                InputStream saved = openArchive(reader)) {
+            boolean same = store.readAndHash(saved, folder.resolve("store"))
                     .equals(SnapshotMetadata.of(run).reportedHash());
             return verificationResult(
                     same,
@@ -89,7 +89,7 @@ public final class EmbeddedSnapshotRepository {
     }
 
     /** Streams what {@link EmbeddedStoreSource#save} wrote. */
-    public static InputStream open(RunReader run) {
+    public static InputStream openArchive(RunReader run) {
         Entry entry = run.entries()
                 .filter(each -> each.path().equals(ARCHIVE_NAME))
                 .findFirst()

@@ -17,5 +17,5 @@ public interface EmbeddedStoreSource {
      *
      * @param directory a temporary directory that does not exist yet
      */
-    KeyValueHash read(InputStream saved, Path directory) throws IOException;
+    KeyValueHash readAndHash(InputStream saved, Path directory) throws IOException;
 }

@@ -33,27 +33,28 @@ import java.util.function.Consumer;
 public final class EtcdSnapshotRepository {
 
     private static final String SNAPSHOT_FILE = "snapshot.db";
-    private static final InitialCluster SINGLE_MEMBER = InitialCluster.of("test=http://127.0.0.1:2380", "test");
-    private static final String MEMBER = "test";
+    private static final InitialCluster VERIFICATION_CLUSTER =
+            InitialCluster.parse("test=http://127.0.0.1:2380", "test");
+    private static final String VERIFICATION_MEMBER_NAME = "test";
 
     private final Repository repository;
-    private final Path scratch;
+    private final Path scratchDirectory;
     private final InstantSource clock;
 
     /**
-     * @param scratch a directory with space for two databases
+     * @param scratchDirectory a directory with space for two databases
      */
-    public EtcdSnapshotRepository(Repository repository, Path scratch, InstantSource clock) {
+    public EtcdSnapshotRepository(Repository repository, Path scratchDirectory, InstantSource clock) {
         this.repository = repository;
-        this.scratch = scratch;
+        this.scratchDirectory = scratchDirectory;
         this.clock = clock;
     }
 
     /** Takes a snapshot of a member, and stores it if it matches the hash that the member reports. */
     public Run takeSnapshot(MemberClient member, RunId id, String objectUid, Consumer<String> progress)
             throws IOException {
-        try (ScratchDirectory folder = ScratchDirectory.create(scratch)) {
-            Path file = folder.file(SNAPSHOT_FILE);
+        try (ScratchDirectory folder = ScratchDirectory.create(scratchDirectory)) {
+            Path file = folder.resolve(SNAPSHOT_FILE);
             MemberStatus status = member.status();
             Optional<String> history = resolveHistoryId(id, member, status.clusterId());
             member.saveSnapshot(file, bytes -> progress.accept("taking the snapshot: %d MB".formatted(bytes >> 20)));
@@ -103,8 +104,8 @@ public final class EtcdSnapshotRepository {
 
     private static KeyValueHash verifyHash(MemberClient member, Path file) throws IOException {
         try (EtcdDatabase snapshot = EtcdDatabase.open(file)) {
-            KeyValueHash keyValueHash = member.hash(snapshot.revision());
-            if (RevisionHash.of(snapshot, keyValueHash).hash() != keyValueHash.hash()) {
+            KeyValueHash keyValueHash = member.hashKv(snapshot.revision());
+            if (RevisionHash.compute(snapshot, keyValueHash).hash() != keyValueHash.hash()) {
                 throw new EtcdException(
                         Reason.Different,
                         "the hash of the snapshot from %s differs from etcd's at revision %d; compare the members with: etcdctl endpoint hashkv --cluster"
@@ -133,18 +134,19 @@ public final class EtcdSnapshotRepository {
     }
 
     private Verification verify(Run run, KeyValueHash expected, ChangeSet changes) throws IOException {
-        try (ScratchDirectory folder = ScratchDirectory.create(scratch)) {
-            Path data = folder.file("data");
-            try (EtcdDatabase snapshot = open(run, folder.file(SNAPSHOT_FILE))) {
+        try (ScratchDirectory folder = ScratchDirectory.create(scratchDirectory)) {
+            Path data = folder.resolve("data");
+            try (EtcdDatabase snapshot = downloadAndOpen(run, folder.resolve(SNAPSHOT_FILE))) {
                 long reached = Math.max(snapshot.revision(), changes.lastRevision());
                 if (reached != expected.revision()) {
                     return verificationResult(
                             false, 0, "it ends at revision %d instead of %d".formatted(reached, expected.revision()));
                 }
-                new DataDirectoryWriter(snapshot, changes, SINGLE_MEMBER, 0).write(MEMBER, data);
+                new DataDirectoryWriter(snapshot, changes, VERIFICATION_CLUSTER, 0)
+                        .write(VERIFICATION_MEMBER_NAME, data);
             }
             try (EtcdDatabase restored = EtcdDatabase.open(data.resolve("member/snap/db"))) {
-                RevisionHash hash = RevisionHash.of(restored, expected);
+                RevisionHash hash = RevisionHash.compute(restored, expected);
                 return hash.hash() == expected.hash()
                         ? verificationResult(
                                 true,
@@ -168,8 +170,8 @@ public final class EtcdSnapshotRepository {
     }
 
     /** Downloads the snapshot to a file, and checks it for corruption. */
-    private EtcdDatabase open(Run run, Path file) throws IOException {
-        try (RunReader reader = repository.read(run.id())) {
+    private EtcdDatabase downloadAndOpen(Run run, Path file) throws IOException {
+        try (RunReader reader = repository.openRun(run.id())) {
             Entry entry = reader.entries()
                     .filter(each -> each.path().equals(SNAPSHOT_FILE))
                     .findFirst()
@@ -205,10 +207,10 @@ public final class EtcdSnapshotRepository {
         long first = SnapshotMetadata.of(run).revision();
         ChangeSet changes = changeLog(repository, run).changesAfter(first, until.orElse(Long.MAX_VALUE));
         if (changes.corruptionMessage().isPresent()) {
-            throw RecoveryPoint.corruptionError(changes.corruptionMessage().get(), run, changes.lastRevision());
+            throw RecoveryPoint.corruptionException(changes.corruptionMessage().get(), run, changes.lastRevision());
         }
-        try (ScratchDirectory folder = ScratchDirectory.create(scratch);
-                EtcdDatabase snapshot = open(run, folder.file(SNAPSHOT_FILE))) {
+        try (ScratchDirectory folder = ScratchDirectory.create(scratchDirectory);
+                EtcdDatabase snapshot = downloadAndOpen(run, folder.resolve(SNAPSHOT_FILE))) {
             long revision = Math.max(snapshot.revision(), changes.lastRevision());
             if (until.isPresent() && until.get() != revision) {
                 throw new EtcdException(
@@ -235,8 +237,8 @@ public final class EtcdSnapshotRepository {
             long revisionBump,
             DirectoryConsumer receiver)
             throws IOException {
-        try (ScratchDirectory folder = ScratchDirectory.create(scratch)) {
-            Path data = folder.file("data");
+        try (ScratchDirectory folder = ScratchDirectory.create(scratchDirectory)) {
+            Path data = folder.resolve("data");
             RestoreResult restored = restore(run, until, cluster, member, revisionBump, data);
             receiver.accept(data);
             return restored;

@@ -31,7 +31,7 @@ record LatestSnapshot(String name, Instant started, String historyId, long revis
                 .put("revision", latest.revision)
                 .put("cluster", latest.cluster.orElse(null)));
         long number = before.isEmpty() ? 0 : before.last() + 1;
-        while (!journal.add(number, bytes)) {
+        while (!journal.append(number, bytes)) {
             number++;
         }
         journal.delete(before.stream()

@@ -7,7 +7,7 @@ import io.davit.repository.run.Run;
 /** A restorable state of etcd: a snapshot plus the changes up to a revision. */
 public record RecoveryPoint(Run run, long revision) {
 
-    static EtcdException corruptionError(String damage, Run run, long intact) {
+    static EtcdException corruptionException(String damage, Run run, long intact) {
         return new EtcdException(
                 Reason.Damaged,
                 "%s. The last intact revision is %d. %s".formatted(damage, intact, restoreHint(run, intact)));

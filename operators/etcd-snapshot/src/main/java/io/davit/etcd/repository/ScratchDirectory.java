@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 final class ScratchDirectory implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScratchDirectory.class);
-    private static final String PREFIX = "davit-etcd-snapshot-";
-    private static final String LOCK = "lock";
+    private static final String DIRECTORY_PREFIX = "davit-etcd-snapshot-";
+    private static final String LOCK_FILE = "lock";
 
     /** This process's directories. Even probing their lock files would release the locks. */
     private static final Set<Path> ACTIVE_DIRECTORIES = ConcurrentHashMap.newKeySet();
@@ -42,19 +42,19 @@ final class ScratchDirectory implements AutoCloseable {
     static ScratchDirectory create(Path parent) throws IOException {
         Files.createDirectories(parent);
         deleteLeftovers(parent);
-        Path path = Files.createTempDirectory(parent, PREFIX);
+        Path path = Files.createTempDirectory(parent, DIRECTORY_PREFIX);
         ACTIVE_DIRECTORIES.add(path);
         Path unlocked = path.resolve("new");
         FileChannel lock = FileChannel.open(unlocked, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         lock.lock();
-        Files.move(unlocked, path.resolve(LOCK)); // Other processes consider the directory only from now on.
+        Files.move(unlocked, path.resolve(LOCK_FILE)); // Other processes consider the directory only from now on.
         return new ScratchDirectory(path, lock);
     }
 
     private static void deleteLeftovers(Path parent) throws IOException {
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(parent, PREFIX + "*")) {
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(parent, DIRECTORY_PREFIX + "*")) {
             for (Path directory : found) {
-                if (!ACTIVE_DIRECTORIES.contains(directory) && isAbandoned(directory.resolve(LOCK))) {
+                if (!ACTIVE_DIRECTORIES.contains(directory) && isAbandoned(directory.resolve(LOCK_FILE))) {
                     LOG.info("Deleting {}, which a killed process left behind", directory);
                     Archive.delete(directory);
                 }
@@ -74,7 +74,7 @@ final class ScratchDirectory implements AutoCloseable {
         }
     }
 
-    Path file(String name) {
+    Path resolve(String name) {
         return path.resolve(name);
     }
 

@@ -24,7 +24,7 @@ public record SnapshotMetadata(
         String historyId,
         KeyValueHash reportedHash) {
 
-    private static final String ETCD = "etcd";
+    private static final String METADATA_KEY = "etcd";
 
     /** Replaces the etcd version in snapshots of the embedded store. */
     private static final String EMBEDDED_STORE_VERSION = "davit";
@@ -45,7 +45,7 @@ public record SnapshotMetadata(
 
     ObjectNode toJson() {
         ObjectNode metadata = Json.object();
-        metadata.putObject(ETCD)
+        metadata.putObject(METADATA_KEY)
                 .put("about", objectUid)
                 .put("endpoint", endpoint)
                 .put("version", version)
@@ -58,7 +58,7 @@ public record SnapshotMetadata(
     }
 
     public static SnapshotMetadata of(Run run) {
-        JsonNode metadata = run.metadata().path(ETCD);
+        JsonNode metadata = run.metadata().path(METADATA_KEY);
         return new SnapshotMetadata(
                 metadata.path("about").asString(""),
                 metadata.path("endpoint").asString(""),
@@ -73,6 +73,6 @@ public record SnapshotMetadata(
 
     /** Returns whether a run is a snapshot. The other runs in a repository are backups of objects. */
     public static boolean isSnapshot(Run run) {
-        return run.metadata().path(ETCD).isObject();
+        return run.metadata().path(METADATA_KEY).isObject();
     }
 }

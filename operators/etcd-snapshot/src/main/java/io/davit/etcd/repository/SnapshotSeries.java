@@ -3,7 +3,7 @@ package io.davit.etcd.repository;
 /** Names the repository series of scheduled and unscheduled snapshots. */
 public final class SnapshotSeries {
 
-    private static final String ETCD = "/etcd/";
+    private static final String ETCD_PATH_SEGMENT = "/etcd/";
 
     /** The prefix for unscheduled snapshots. No schedule has a slash in its name. */
     private static final String UNSCHEDULED_PREFIX = "snapshot/";
@@ -11,16 +11,16 @@ public final class SnapshotSeries {
     private SnapshotSeries() {}
 
     public static String ofSchedule(String namespace, String name) {
-        return namespace + ETCD + name;
+        return namespace + ETCD_PATH_SEGMENT + name;
     }
 
     /** Returns the series of a manually created EtcdSnapshot, which no schedule manages. */
-    public static String unscheduled(String namespace, String name) {
-        return namespace + ETCD + UNSCHEDULED_PREFIX + name;
+    public static String ofUnscheduled(String namespace, String name) {
+        return namespace + ETCD_PATH_SEGMENT + UNSCHEDULED_PREFIX + name;
     }
 
     /** Returns the display name: {@code NAMESPACE/NAME}, or {@code NAMESPACE/snapshot/NAME} without a schedule. */
     public static String displayName(String series) {
-        return series.replaceFirst(ETCD, "/");
+        return series.replaceFirst(ETCD_PATH_SEGMENT, "/");
     }
 }

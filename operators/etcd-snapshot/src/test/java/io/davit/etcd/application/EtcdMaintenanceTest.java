@@ -25,7 +25,7 @@ class EtcdMaintenanceTest {
     @TempDir
     private Path folder;
 
-    private static String maintenance(String name, String url) {
+    private static String maintenanceYaml(String name, String url) {
         return """
                 apiVersion: davit.io/v1
                 kind: EtcdMaintenance
@@ -36,7 +36,7 @@ class EtcdMaintenanceTest {
 
     @Test
     void reportsAnInvalidEndpoint(TestCluster cluster) {
-        EtcdMaintenance wrong = cluster.apply(maintenance("wrong", "etcd.example.com"));
+        EtcdMaintenance wrong = cluster.apply(maintenanceYaml("wrong", "etcd.example.com"));
         assertThat(cluster.awaitReason(wrong, "InvalidEndpoint").getMessage())
                 .contains("'etcd.example.com' is not a client URL");
     }
@@ -48,7 +48,7 @@ class EtcdMaintenanceTest {
                 MemberClient member = MemberClient.forEndpoint(etcd.url(), null)) {
             assertThatThrownBy(() -> {
                         for (int i = 0; i < 100; i++) {
-                            etcd.run("put", "key", LARGE_VALUE);
+                            etcd.runEtcdctl("put", "key", LARGE_VALUE);
                         }
                     })
                     .hasMessageContaining("database space exceeded");
@@ -69,11 +69,11 @@ class EtcdMaintenanceTest {
                     metadata: {name: no-space}
                     spec: {policyName: no-space, validationActions: [Deny]}
                     """);
-            EtcdMaintenance full = cluster.apply(maintenance("full", etcd.url()));
+            EtcdMaintenance full = cluster.apply(maintenanceYaml("full", etcd.url()));
 
             Await.atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofMillis(100))
-                    .untilAsserted(() -> assertThat(member.alarms()).isEmpty());
+                    .untilAsserted(() -> assertThat(member.listAlarms()).isEmpty());
             assertThat(cluster.await(EtcdMaintenance.class, "full").getStatus()).isNull();
 
             cluster.delete(binding);

@@ -40,7 +40,7 @@ import org.springframework.test.context.DynamicPropertySource;
 @NeedsEtcd
 class EtcdRestoreTest {
 
-    private static final List<String> FILES = List.of(
+    private static final List<String> DATA_DIRECTORY_FILES = List.of(
             "member/snap/db",
             "member/snap/0000000000000001-0000000000000001.snap",
             "member/wal/0000000000000000-0000000000000000.wal");
@@ -49,19 +49,19 @@ class EtcdRestoreTest {
     private static Path folder;
 
     @DynamicPropertySource
-    static void location(DynamicPropertyRegistry properties) {
+    static void registerLocationProperties(DynamicPropertyRegistry properties) {
         properties.add("davit.etcd-snapshot.directory", () -> folder.resolve("backups"));
         properties.add("davit.etcd-snapshot.key-file", () -> folder.resolve("key"));
         properties.add("davit.etcd-snapshot.scratch-directory", () -> folder.resolve("scratch"));
     }
 
-    private static String restore(String name, String more) {
+    private static String restoreYaml(String name, String spec) {
         return """
                 apiVersion: davit.io/v1
                 kind: EtcdRestore
                 metadata: {name: %s}
                 spec: {%s}
-                """.formatted(name, more);
+                """.formatted(name, spec);
     }
 
     /** The chart grants no right to run commands in pods: an administrator binds one for a restore. */
@@ -78,7 +78,7 @@ class EtcdRestoreTest {
     @Test
     void restoresALostClusterIntoItsPvcs(TestCluster cluster, KubernetesClient client) throws Exception {
         try (EtcdServer lost = EtcdServer.start(Files.createDirectory(folder.resolve("lost")))) {
-            lost.run("put", "ship", "sound");
+            lost.runEtcdctl("put", "ship", "sound");
             cluster.awaitReady(cluster.<EtcdSnapshot>apply("""
                     apiVersion: davit.io/v1
                     kind: EtcdSnapshot
@@ -96,23 +96,23 @@ class EtcdRestoreTest {
         String members = "snapshot: last, members: [{name: etcd-0, peerURLs: ['http://127.0.0.1:2380'],"
                 + " claimName: data-etcd-0, directory: default.etcd}]";
 
-        EtcdRestore restored = cluster.awaitReady(cluster.apply(restore("again", members)));
+        EtcdRestore restored = cluster.awaitReady(cluster.apply(restoreYaml("again", members)));
 
         assertThat(restored.getStatus().members()).containsExactly("etcd-0");
-        Path home = folder.resolve("restored");
-        read(client, cluster.namespace(), home.resolve("data"));
-        try (EtcdServer etcd =
-                EtcdServer.start(home, "--name=etcd-0", "--initial-cluster=etcd-0=http://127.0.0.1:2380")) {
-            assertThat(etcd.run("get", "ship", "--print-value-only")).isEqualTo("sound\n");
-            assertThatThrownBy(() -> etcd.run("get", "ship", "--rev=2")).hasMessageContaining("compacted");
-            assertThat(etcd.run("get", "ship", "-w", "fields"))
+        Path restoredDirectory = folder.resolve("restored");
+        downloadDataDirectory(client, cluster.namespace(), restoredDirectory.resolve("data"));
+        try (EtcdServer etcd = EtcdServer.start(
+                restoredDirectory, "--name=etcd-0", "--initial-cluster=etcd-0=http://127.0.0.1:2380")) {
+            assertThat(etcd.runEtcdctl("get", "ship", "--print-value-only")).isEqualTo("sound\n");
+            assertThatThrownBy(() -> etcd.runEtcdctl("get", "ship", "--rev=2")).hasMessageContaining("compacted");
+            assertThat(etcd.runEtcdctl("get", "ship", "-w", "fields"))
                     .as("the revision goes on a billion later")
                     .containsPattern("\"Revision\" : 1000000\\d{3}");
         }
 
-        EtcdRestore over = cluster.apply(restore("over", members));
+        EtcdRestore over = cluster.apply(restoreYaml("over", members));
         assertThat(cluster.awaitReason(over, "NotEmpty").getMessage()).contains("spec.overwrite");
-        String forced = restore("forced", "overwrite: true, " + members);
+        String forced = restoreYaml("forced", "overwrite: true, " + members);
         EtcdRestore first = cluster.awaitReady(cluster.apply(forced));
 
         cluster.delete(first);
@@ -122,12 +122,12 @@ class EtcdRestoreTest {
     }
 
     @Test
-    void aFailedRestoreThatIsCreatedAgainDoesNotRunUnlessItsSpecDiffers(TestCluster cluster) {
+    void doesNotRerunRecreatedFailedRestoreWithSameSpec(TestCluster cluster) {
         String members = ", overwrite: true, members: [{name: a, peerURLs: ['http://a:2380'], claimName: a}]";
         List<String> messages = new ArrayList<>();
         for (String source :
                 List.of("schedule: gone", "schedule: gone", "schedule: gone, toTime: '2020-01-01T01:00:00+01:00'")) {
-            EtcdRestore restore = cluster.apply(restore("last-year", source + members));
+            EtcdRestore restore = cluster.apply(restoreYaml("last-year", source + members));
             messages.add(cluster.awaitReason(restore, "NoSnapshot").getMessage());
             cluster.delete(restore);
             cluster.awaitDeleted(restore);
@@ -141,10 +141,10 @@ class EtcdRestoreTest {
     }
 
     @Test
-    void takesTheUserAndPasswordFromASecret(TestCluster cluster) throws Exception {
+    void authenticatesWithPasswordFromSecret(TestCluster cluster) throws Exception {
         try (EtcdServer etcd = EtcdServer.start(Files.createDirectory(folder.resolve("guarded")), "--bcrypt-cost=4")) {
-            etcd.run("user", "add", "root:sesame");
-            etcd.run("auth", "enable");
+            etcd.runEtcdctl("user", "add", "root:sesame");
+            etcd.runEtcdctl("auth", "enable");
             String secret =
                     "apiVersion: v1\nkind: Secret\nmetadata: {name: %s}\nstringData: {username: root, password: %s}";
             cluster.apply(secret.formatted("right", "\"sesame\\n\""));
@@ -166,12 +166,12 @@ class EtcdRestoreTest {
     }
 
     /** Copies the data directory out of its claim. */
-    private static void read(KubernetesClient client, String namespace, Path into) throws IOException {
+    private static void downloadDataDirectory(KubernetesClient client, String namespace, Path into) throws IOException {
         try (HelperPod pod = new ExecPods(client)
                 .start(
-                        HelperPodSpecs.withVolume(namespace, "busybox", "data-etcd-0", true, null),
+                        HelperPodSpecs.buildVolumePod(namespace, "busybox", "data-etcd-0", true, null),
                         Duration.ofSeconds(30))) {
-            for (String file : FILES) {
+            for (String file : DATA_DIRECTORY_FILES) {
                 Path target = into.resolve(file);
                 Files.createDirectories(target.getParent());
                 List<String> command = List.of("cat", HelperPodSpecs.MOUNT_PATH + "/default.etcd/" + file);
@@ -189,7 +189,7 @@ class EtcdRestoreTest {
         try (MemberClient first =
                         MemberClient.forEndpoint(members.getFirst().url().toString(), null);
                 ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            List<MemberInfo> before = first.members();
+            List<MemberInfo> before = first.listMembers();
             MemberInfo lost = before.stream()
                     .filter(member -> member.name().equals("member-2"))
                     .findFirst()
@@ -199,38 +199,38 @@ class EtcdRestoreTest {
                     .as("etcd takes a second learner")
                     .isFalse();
             members.getLast().kill();
-            String more = "etcd: {endpoints: ['%s', '%s']}, members: [{name: member-2, peerURLs: ['%s']}]"
+            String spec = "etcd: {endpoints: ['%s', '%s']}, members: [{name: member-2, peerURLs: ['%s']}]"
                     .formatted(
                             members.get(0).url(),
                             members.get(1).url(),
                             lost.peerUrls().getFirst());
 
-            EtcdRestore restore = cluster.apply(restore("third", more));
+            EtcdRestore restore = cluster.apply(restoreYaml("third", spec));
             assertThat(cluster.awaitReason(restore, "OtherLearner").getMessage())
                     .contains("one learner at a time");
-            assertThat(first.members()).contains(lost);
-            first.remove(other);
+            assertThat(first.listMembers()).contains(lost);
+            first.removeMember(other);
             assertThat(cluster.awaitReason(restore, "NotStarted").getMessage())
                     .contains("start member-2 with an empty data directory");
-            assertThat(first.members()).hasSize(3).noneMatch(member -> member.id() == lost.id());
+            assertThat(first.listMembers()).hasSize(3).noneMatch(member -> member.id() == lost.id());
 
             String peers = before.stream()
                     .map(member -> member.name() + "=" + member.peerUrls().getFirst())
                     .collect(Collectors.joining(","));
-            String own = lost.peerUrls().getFirst();
-            try (LocalEtcd anew = LocalEtcd.start(
+            String peerUrl = lost.peerUrls().getFirst();
+            try (LocalEtcd replacement = LocalEtcd.start(
                     folder.resolve("three/anew"),
                     "--name=member-2",
-                    "--listen-peer-urls=" + own,
-                    "--initial-advertise-peer-urls=" + own,
+                    "--listen-peer-urls=" + peerUrl,
+                    "--initial-advertise-peer-urls=" + peerUrl,
                     "--initial-cluster=" + peers,
                     "--initial-cluster-state=existing",
                     "--heartbeat-interval=100",
                     "--election-timeout=1000")) {
                 assertThat(cluster.awaitReady(restore).getStatus().progress())
                         .contains("has caught up and is a voting member");
-                assertThat(first.members()).hasSize(3).noneMatch(MemberInfo::learner);
-                assertThat(anew.url()).isNotNull();
+                assertThat(first.listMembers()).hasSize(3).noneMatch(MemberInfo::learner);
+                assertThat(replacement.url()).isNotNull();
             }
         } finally {
             members.forEach(LocalEtcd::close);
@@ -245,17 +245,21 @@ class EtcdRestoreTest {
                         && String.valueOf(e.getMessage()).contains("unhealthy cluster"))
                 .until(() -> member.addLearner(List.of(peer)), _ -> true);
         assertThat(added).isTrue();
-        return member.members().stream().filter(MemberInfo::learner).findFirst().orElseThrow();
+        return member.listMembers().stream()
+                .filter(MemberInfo::learner)
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
     void reportsMissingRestoreFields(TestCluster cluster) {
-        assertThatThrownBy(() -> cluster.apply(restore("wrong", "members: [{name: a, peerURLs: [x]}]")))
+        assertThatThrownBy(() -> cluster.apply(restoreYaml("wrong", "members: [{name: a, peerURLs: [x]}]")))
                 .hasMessageContaining("specify either schedule or snapshot");
-        assertThatThrownBy(() -> cluster.apply(restore("wrong", "schedule: main, members: [{name: a, peerURLs: [x]}]")))
+        assertThatThrownBy(() ->
+                        cluster.apply(restoreYaml("wrong", "schedule: main, members: [{name: a, peerURLs: [x]}]")))
                 .hasMessageContaining("every member needs a claimName");
-        EtcdRestore none = cluster.apply(
-                restore("none", "schedule: never, members: [{name: a, peerURLs: ['http://a:2380'], claimName: a}]"));
+        EtcdRestore none = cluster.apply(restoreYaml(
+                "none", "schedule: never, members: [{name: a, peerURLs: ['http://a:2380'], claimName: a}]"));
         assertThat(cluster.awaitReason(none, "NoSnapshot").getMessage()).contains("see davit etcd list");
     }
 }

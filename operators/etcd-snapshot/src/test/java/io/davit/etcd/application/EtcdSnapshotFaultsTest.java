@@ -26,7 +26,7 @@ class EtcdSnapshotFaultsTest {
     private static Path folder;
 
     @DynamicPropertySource
-    static void location(DynamicPropertyRegistry properties) {
+    static void registerLocationProperties(DynamicPropertyRegistry properties) {
         properties.add("davit.etcd-snapshot.directory", () -> folder.resolve("backups"));
         properties.add("davit.etcd-snapshot.key-file", () -> folder.resolve("key"));
     }

@@ -74,12 +74,12 @@ class EtcdSnapshotOperatorTest {
     }
 
     @DynamicPropertySource
-    static void location(DynamicPropertyRegistry properties) {
+    static void registerLocationProperties(DynamicPropertyRegistry properties) {
         properties.add("davit.etcd-snapshot.directory", () -> folder.resolve("backups"));
         properties.add("davit.etcd-snapshot.key-file", () -> folder.resolve("key"));
     }
 
-    private static String snapshot(String name, String url) {
+    private static String snapshotYaml(String name, String url) {
         return """
                 apiVersion: davit.io/v1
                 kind: EtcdSnapshot
@@ -88,7 +88,7 @@ class EtcdSnapshotOperatorTest {
                 """.formatted(name, url);
     }
 
-    private static Repository repository() throws IOException {
+    private static Repository openRepository() throws IOException {
         return Repository.openExisting(
                 new FileBlobStore(folder.resolve("backups/own")),
                 KeyEncryptionKey.of(Files.readAllBytes(folder.resolve("key"))),
@@ -97,8 +97,8 @@ class EtcdSnapshotOperatorTest {
 
     @Test
     void takesAndVerifiesASnapshot(TestCluster cluster) throws Exception {
-        etcd.run("put", "ship", "sound");
-        EtcdSnapshot taken = cluster.awaitReady(cluster.apply(snapshot("now", etcd.url())));
+        etcd.runEtcdctl("put", "ship", "sound");
+        EtcdSnapshot taken = cluster.awaitReady(cluster.apply(snapshotYaml("now", etcd.url())));
         assertThat(taken.getStatus().progress()).isEqualTo("verified");
         assertThat(taken.getStatus().revision()).isGreaterThan(1);
         assertThat(taken.getStatus().verification())
@@ -111,27 +111,28 @@ class EtcdSnapshotOperatorTest {
     void reportsConnectionErrors(TestCluster cluster) throws Exception {
         try (Socket silent = new Socket()) { // has the port, and does not listen
             silent.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            EtcdSnapshot away = cluster.apply(snapshot("away", "http://127.0.0.1:" + silent.getLocalPort()));
-            assertThat(cluster.awaitReason(away, "Unavailable").getMessage()).contains("Connection refused");
+            EtcdSnapshot unreachable = cluster.apply(snapshotYaml("away", "http://127.0.0.1:" + silent.getLocalPort()));
+            assertThat(cluster.awaitReason(unreachable, "Unavailable").getMessage())
+                    .contains("Connection refused");
         }
-        EtcdSnapshot wrong = cluster.apply(snapshot("wrong", "etcd.example.com"));
+        EtcdSnapshot wrong = cluster.apply(snapshotYaml("wrong", "etcd.example.com"));
         assertThat(cluster.awaitReason(wrong, "InvalidEndpoint").getMessage())
                 .startsWith("failed: 'etcd.example.com' is not a client URL such as");
-        EtcdSnapshot bare = cluster.apply(snapshot("bare", "https://127.0.0.1:1"));
+        EtcdSnapshot bare = cluster.apply(snapshotYaml("bare", "https://127.0.0.1:1"));
         assertThat(cluster.awaitReason(bare, "NoCertificates").getMessage()).contains("ca.crt");
     }
 
     @Test
-    void aRestartKeepsFinishedSnapshotsAndFailsTasksThatCrashedThreeTimes(
+    void keepsFinishedSnapshotsAndFailsCrashLoopingTasksOnRestart(
             TestCluster cluster, KubernetesClient client, @Autowired Operators operators) {
-        EtcdSnapshot finished = cluster.awaitReady(cluster.apply(snapshot("finished", etcd.url())));
+        EtcdSnapshot finished = cluster.awaitReady(cluster.apply(snapshotYaml("finished", etcd.url())));
         cluster.awaitIdle();
         String version =
                 cluster.get(EtcdSnapshot.class, "finished").getMetadata().getResourceVersion();
         operators.stop();
-        EtcdSnapshot crashed = cluster.apply(snapshot("crashed", etcd.url()));
-        EtcdRestore crashedRestore = cluster.apply(restore("crashed"));
-        EtcdRestore previous = cluster.apply(restore("of-an-earlier-release"));
+        EtcdSnapshot crashed = cluster.apply(snapshotYaml("crashed", etcd.url()));
+        EtcdRestore crashedRestore = cluster.apply(restoreYaml("crashed"));
+        EtcdRestore previous = cluster.apply(restoreYaml("of-an-earlier-release"));
         String running = """
                 {"conditions": [{"type": "%s", "status": "Unknown", "reason": "Running",
                   "message": "[failed attempts: 2] ", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}
@@ -155,7 +156,7 @@ class EtcdSnapshotOperatorTest {
                 .isEqualTo(version);
     }
 
-    private static String restore(String name) {
+    private static String restoreYaml(String name) {
         return """
                 apiVersion: davit.io/v1
                 kind: EtcdRestore
@@ -186,8 +187,8 @@ class EtcdSnapshotOperatorTest {
                         new LocalObjectReference("main").equals(each.getSpec().scheduleRef()))
                 .hasSize(1);
 
-        etcd.run("put", "ship", "changed");
-        try (Repository repository = repository()) {
+        etcd.runEtcdctl("put", "ship", "changed");
+        try (Repository repository = openRepository()) {
             Run first = repository.runs(namespace + "/etcd/main").getFirst();
             long snapshot = SnapshotMetadata.of(first).revision();
             ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
@@ -199,7 +200,7 @@ class EtcdSnapshotOperatorTest {
                     .isEqualTo(snapshot + 1);
 
             cluster.advance(Duration.ofMinutes(1)); // past the periodic checks of a running recording
-            etcd.run("put", "ship", "changed again");
+            etcd.runEtcdctl("put", "ship", "changed again");
             await().until(() -> changeLog.lastRevision().orElseThrow() == snapshot + 2);
         }
         cluster.delete(schedule);
@@ -228,7 +229,7 @@ class EtcdSnapshotOperatorTest {
         await().atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> {
-                    etcd.run("put", "ship", "moved");
+                    etcd.runEtcdctl("put", "ship", "moved");
                     // One file is the record of the snapshot.
                     return Files.exists(journals)
                             && new FileBlobStore(journals).list("").size() > 1;
@@ -279,7 +280,7 @@ class EtcdSnapshotOperatorTest {
                     """.formatted(name, etcd.url()))));
         }
         String series = cluster.namespace() + "/etcd/few";
-        try (Repository repository = repository()) {
+        try (Repository repository = openRepository()) {
             repository.recordVerification(
                     new RunId(series, "third"), new Verification(Instant.now(), false, 0, "damaged since"));
 
@@ -301,13 +302,13 @@ class EtcdSnapshotOperatorTest {
     }
 
     @Test
-    void maintainsMembers(TestCluster cluster) {
-        EtcdMaintenance well = cluster.awaitReady(cluster.apply("""
+    void reportsMembersInMaintenanceStatus(TestCluster cluster) {
+        EtcdMaintenance maintenance = cluster.awaitReady(cluster.apply("""
                 apiVersion: davit.io/v1
                 kind: EtcdMaintenance
                 metadata: {name: main}
                 spec: {etcd: {endpoints: ['%s']}}
                 """.formatted(etcd.url())));
-        assertThat(well.getStatus().members()).singleElement().matches(EtcdMaintenance.Member::leader);
+        assertThat(maintenance.getStatus().members()).singleElement().matches(EtcdMaintenance.Member::leader);
     }
 }

@@ -29,11 +29,11 @@ class LocationStatusTest {
     private static Path folder;
 
     @DynamicPropertySource
-    static void directory(DynamicPropertyRegistry properties) {
+    static void registerDirectoryProperty(DynamicPropertyRegistry properties) {
         properties.add("davit.etcd-snapshot.directory", () -> folder);
     }
 
-    private static BackupLocation apply(TestCluster cluster, String name, String path) {
+    private static BackupLocation applyLocation(TestCluster cluster, String name, String path) {
         BackupLocation location = cluster.apply("""
                 apiVersion: davit.io/v1
                 kind: BackupLocation
@@ -46,8 +46,8 @@ class LocationStatusTest {
     }
 
     @Test
-    void aLocationGetsItsStatusWithoutTheBackupOperator(TestCluster cluster) {
-        assertThat(cluster.awaitReady(apply(cluster, "alone", "etcd"))
+    void reportsLocationStatusWithoutBackupOperator(TestCluster cluster) {
+        assertThat(cluster.awaitReady(applyLocation(cluster, "alone", "etcd"))
                         .getStatus()
                         .runs())
                 .isZero();
@@ -55,7 +55,7 @@ class LocationStatusTest {
 
     @Test
     void leavesTheStatusToARunningBackupOperator(TestCluster cluster, KubernetesClient client) {
-        cluster.awaitReason(apply(cluster, "both", ".."), "InvalidPath");
+        cluster.awaitReason(applyLocation(cluster, "both", ".."), "InvalidPath");
         Resource<GenericKubernetesResource> location = client.genericKubernetesResources(
                         "davit.io/v1", "BackupLocation")
                 .inNamespace(cluster.namespace())
@@ -72,17 +72,17 @@ class LocationStatusTest {
                    {"type": "Ready", "status": "False", "reason": "Theirs", "message": "theirs", "lastTransitionTime": "2026-01-01T00:00:00Z"},
                    {"type": "Stalled", "status": "True", "reason": "Theirs", "message": "theirs", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}
                 """);
-        await().untilAsserted(() -> assertThat(reasons(location)).containsExactly("Theirs", "Theirs"));
+        await().untilAsserted(() -> assertThat(conditionReasons(location)).containsExactly("Theirs", "Theirs"));
         cluster.advance(Duration.ofMinutes(11));
         cluster.awaitIdle();
-        assertThat(reasons(location)).containsExactly("Theirs", "Theirs");
+        assertThat(conditionReasons(location)).containsExactly("Theirs", "Theirs");
 
         // The backup operator is uninstalled, and does not observe the next generation.
-        cluster.awaitReady(apply(cluster, "both", "etcd"));
-        assertThat(reasons(location)).containsExactly("Reconciled");
+        cluster.awaitReady(applyLocation(cluster, "both", "etcd"));
+        assertThat(conditionReasons(location)).containsExactly("Reconciled");
     }
 
-    private static List<String> reasons(Resource<GenericKubernetesResource> location) {
+    private static List<String> conditionReasons(Resource<GenericKubernetesResource> location) {
         List<Map<String, String>> conditions = location.get().get("status", "conditions");
         return conditions.stream()
                 .map(each -> String.valueOf(each.get("reason")))

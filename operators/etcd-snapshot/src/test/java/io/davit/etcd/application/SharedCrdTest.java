@@ -22,22 +22,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("e2e")
 class SharedCrdTest {
 
-    private static final String CHARTS = "../../charts/";
-    private static final String NAME = "backuplocations.davit.io";
+    private static final String CHARTS_DIRECTORY = "../../charts/";
+    private static final String CRD_NAME = "backuplocations.davit.io";
 
     @RegisterExtension
     static final DavitExtension DAVIT =
             DavitExtension.builder().user("helm", "system:masters").build();
 
     @TempDir
-    private Path home;
+    private Path helmHome;
 
     @ParameterizedTest
     @CsvSource({"etcd-snapshot,backup", "backup,etcd-snapshot"})
     void theFirstReleaseOwnsTheCrdsAndKeepsThemOnUninstall(String first, String second) throws Exception {
-        Helm helm = new Helm(home);
+        Helm helm = new Helm(helmHome);
         Config config = DAVIT.running().config("helm");
-        Files.writeString(home.resolve("kubeconfig"), """
+        Files.writeString(helmHome.resolve("kubeconfig"), """
                 current-context: test
                 contexts: [{name: test, context: {cluster: test, user: test}}]
                 clusters: [{name: test, cluster: {server: '%s', certificate-authority-data: %s}}]
@@ -45,16 +45,16 @@ class SharedCrdTest {
                 """.formatted(
                         config.getMasterUrl(), config.getCaCertData(), config.getOauthToken()));
 
-        helm.run("install", first, CHARTS + first);
-        assertThat(owners()).containsExactly(first, first, first);
+        helm.run("install", first, CHARTS_DIRECTORY + first);
+        assertThat(owningReleaseNames()).containsExactly(first, first, first);
 
-        helm.run("install", second, CHARTS + second);
-        helm.run("upgrade", first, CHARTS + first);
-        assertThat(helm.run("get", "manifest", first)).contains("name: " + NAME);
+        helm.run("install", second, CHARTS_DIRECTORY + second);
+        helm.run("upgrade", first, CHARTS_DIRECTORY + first);
+        assertThat(helm.run("get", "manifest", first)).contains("name: " + CRD_NAME);
 
         helm.run("uninstall", first);
-        helm.run("upgrade", second, CHARTS + second);
-        assertThat(owners()).containsExactly(first, first, first);
+        helm.run("upgrade", second, CHARTS_DIRECTORY + second);
+        assertThat(owningReleaseNames()).containsExactly(first, first, first);
 
         helm.run("uninstall", second);
         sharedObjects()
@@ -67,11 +67,11 @@ class SharedCrdTest {
     @Test
     void theUmbrellaChartRendersTheCrdsOnceWithEitherOperator() throws Exception {
         for (String values : List.of("backup.enabled=true", "backup.enabled=false", "etcd-snapshot.enabled=false")) {
-            assertThat(new Helm(home)
-                            .run("template", CHARTS + "operators", "--set", values)
+            assertThat(new Helm(helmHome)
+                            .run("template", CHARTS_DIRECTORY + "operators", "--set", values)
                             .lines())
                     .as(values)
-                    .filteredOn(line -> line.equals("  name: " + NAME))
+                    .filteredOn(line -> line.equals("  name: " + CRD_NAME))
                     .hasSize(3);
         }
     }
@@ -82,21 +82,21 @@ class SharedCrdTest {
                 client.apiextensions()
                         .v1()
                         .customResourceDefinitions()
-                        .withName(NAME)
+                        .withName(CRD_NAME)
                         .require(),
                 client.admissionRegistration()
                         .v1()
                         .validatingAdmissionPolicies()
-                        .withName(NAME)
+                        .withName(CRD_NAME)
                         .require(),
                 client.admissionRegistration()
                         .v1()
                         .validatingAdmissionPolicyBindings()
-                        .withName(NAME)
+                        .withName(CRD_NAME)
                         .require());
     }
 
-    private static List<String> owners() {
+    private static List<String> owningReleaseNames() {
         return sharedObjects()
                 .map(object ->
                         String.valueOf(object.getMetadata().getAnnotations().get("meta.helm.sh/release-name")))

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ChangeLogSegmentTest {
 
     /** Existing repositories hold these bytes, so they must never change. */
-    private static final byte[] STORED = HexFormat.of()
+    private static final byte[] STORED_BYTES = HexFormat.of()
             .parseHex("080410061a230a1100000000000000055f000000000000000012026b76188080e8ef9eca9cc31820011a19"
                     + "0a1200000000000000065f00000000000000017412030a016b220d08f9ffffffffffffffff01103c");
 
@@ -23,7 +23,7 @@ class ChangeLogSegmentTest {
         KeyChange delete = KeyChange.delete(6, 1, ByteString.copyFromUtf8("k"));
         ChangeLogSegment changeLogSegment = new ChangeLogSegment(4, 6, List.of(put, delete), Map.of(-7L, 60L));
 
-        assertThat(changeLogSegment.toBytes()).isEqualTo(STORED);
-        assertThat(ChangeLogSegment.read(STORED)).isEqualTo(changeLogSegment);
+        assertThat(changeLogSegment.toBytes()).isEqualTo(STORED_BYTES);
+        assertThat(ChangeLogSegment.fromBytes(STORED_BYTES)).isEqualTo(changeLogSegment);
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ChangeLogTest {
 
-    private static final int SEGMENTS = 40;
+    private static final int SEGMENT_COUNT = 40;
 
     @TempDir
     private Path folder;
@@ -35,7 +35,7 @@ class ChangeLogTest {
         Repository repository = Repository.open(
                 blobStore, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), InstantSource.system());
         changeLog = new ChangeLog(repository, "shop/etcd");
-        for (long after = 10; after < 10 + SEGMENTS; after++) {
+        for (long after = 10; after < 10 + SEGMENT_COUNT; after++) {
             assertThat(changeLog.addSegment(segment(after, after + 1))).isTrue();
         }
     }
@@ -47,7 +47,7 @@ class ChangeLogTest {
         return new ChangeLogSegment(after, last, changes, Map.of(after, 60L));
     }
 
-    private List<Long> revisions(long after, long until) throws IOException {
+    private List<Long> readRevisions(long after, long until) throws IOException {
         List<Long> found = new ArrayList<>();
         ChangeSet changes = changeLog.changesAfter(after, until);
         changes.forEach(change -> found.add(change.revision()));
@@ -59,7 +59,7 @@ class ChangeLogTest {
         return LongStream.rangeClosed(first, last).boxed().toList();
     }
 
-    private int files() {
+    private int countJournalFiles() {
         return blobStore.list("journals/").size();
     }
 
@@ -67,24 +67,24 @@ class ChangeLogTest {
     void mergedSegmentsHaveTheSameChanges() throws IOException {
         changeLog.mergeSegments();
 
-        assertThat(files()).as("two links and a marker").isEqualTo(3);
-        assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
-        assertThat(revisions(23, 30)).isEqualTo(range(24, 30));
-        assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).leaseTtls()).hasSize(SEGMENTS);
+        assertThat(countJournalFiles()).as("two links and a marker").isEqualTo(3);
+        assertThat(readRevisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
+        assertThat(readRevisions(23, 30)).isEqualTo(range(24, 30));
+        assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).leaseTtls()).hasSize(SEGMENT_COUNT);
         assertThat(changeLog.lastRevision()).contains(50L);
         assertThat(changeLog.addSegment(segment(50, 51))).isTrue();
-        assertThat(revisions(49, Long.MAX_VALUE)).isEqualTo(range(50, 51));
+        assertThat(readRevisions(49, Long.MAX_VALUE)).isEqualTo(range(50, 51));
     }
 
     @Test
-    void theLogEndsAtAMissingSegmentEvenIfMerged() throws IOException {
+    void stopsAtMissingSegmentAfterMerge() throws IOException {
         assertThat(changeLog.addSegment(segment(60, 70))).isTrue();
         assertThat(changeLog.addSegment(segment(70, 80))).isTrue();
         assertThat(changeLog.addSegment(segment(80, 81))).isTrue();
         changeLog.mergeSegments();
 
-        assertThat(revisions(20, Long.MAX_VALUE)).isEqualTo(range(21, 50));
-        assertThat(revisions(60, Long.MAX_VALUE)).isEqualTo(range(61, 81));
+        assertThat(readRevisions(20, Long.MAX_VALUE)).isEqualTo(range(21, 50));
+        assertThat(readRevisions(60, Long.MAX_VALUE)).isEqualTo(range(61, 81));
     }
 
     /** An old leader wakes up, and the numbers that would have stopped it are free again. */
@@ -94,10 +94,10 @@ class ChangeLogTest {
         assertThat(changeLog.addSegment(segment(20, 33))).isTrue();
         assertThat(changeLog.addSegment(segment(33, 34))).isTrue();
 
-        assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
-        assertThat(revisions(25, Long.MAX_VALUE)).isEqualTo(range(26, 50));
+        assertThat(readRevisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
+        assertThat(readRevisions(25, Long.MAX_VALUE)).isEqualTo(range(26, 50));
         changeLog.mergeSegments();
-        assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
+        assertThat(readRevisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
     }
 
     @Test
@@ -108,13 +108,13 @@ class ChangeLogTest {
         }
         changeLog.mergeSegments();
 
-        assertThat(files()).as("two links and a marker").isEqualTo(3);
-        assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
+        assertThat(countJournalFiles()).as("two links and a marker").isEqualTo(3);
+        assertThat(readRevisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
     }
 
     @Test
     void reportsTheRevisionsOfAMissingSegment() {
-        blobStore.delete(segment(20));
+        blobStore.delete(segmentFile(20));
 
         assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).lastRevision()).isEqualTo(20);
         assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).corruptionMessage())
@@ -126,7 +126,7 @@ class ChangeLogTest {
 
     @Test
     void detectsAMissingLastSegmentEvenIfMerged() {
-        String last = segment(49);
+        String last = segmentFile(49);
         changeLog.mergeSegments();
         blobStore.delete(last);
 
@@ -136,7 +136,7 @@ class ChangeLogTest {
 
     @Test
     void reportsACorruptSegmentOnlyWithinTheRequestedRevisions() {
-        String file = segment(20);
+        String file = segmentFile(20);
         blobStore.delete(file);
         blobStore.create(file, new byte[100]);
 
@@ -150,7 +150,7 @@ class ChangeLogTest {
     }
 
     /** The file of the link after a revision, which is larger than the marker of that revision. */
-    private String segment(long after) {
+    private String segmentFile(long after) {
         return blobStore.list("journals/").stream()
                 .filter(file -> file.name().endsWith("%016x".formatted(after)))
                 .max(Comparator.comparing(BlobStore.BlobInfo::size))
@@ -167,9 +167,9 @@ class ChangeLogTest {
         changeLog.mergeSegments();
         changeLog.deleteBefore(55);
 
-        assertThat(revisions(55, Long.MAX_VALUE)).isEqualTo(range(56, 60));
-        assertThat(files()).as("two links and a marker").isEqualTo(3);
+        assertThat(readRevisions(55, Long.MAX_VALUE)).isEqualTo(range(56, 60));
+        assertThat(countJournalFiles()).as("two links and a marker").isEqualTo(3);
         changeLog.delete();
-        assertThat(files()).isZero();
+        assertThat(countJournalFiles()).isZero();
     }
 }

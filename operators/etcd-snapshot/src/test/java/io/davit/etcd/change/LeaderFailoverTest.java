@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeaderFailoverTest {
 
     private static final String SERIES = "shop/etcd/main";
-    private static final Duration INTERVAL = Duration.ofMillis(20);
+    private static final Duration FLUSH_INTERVAL = Duration.ofMillis(20);
 
     @TempDir
     private Path folder;
@@ -38,7 +38,7 @@ class LeaderFailoverTest {
     private final Queue<EtcdException> unexpectedErrors = new ConcurrentLinkedQueue<>();
 
     @Test
-    void noChangeIsLostOrDuplicated() throws Exception {
+    void recordsEachChangeOnceAcrossLeaderFailovers() throws Exception {
         long seed = Long.getLong("davit.etcd.seed", 1);
         Random random = new Random(seed);
         try (EtcdServer etcd = EtcdServer.start(folder);
@@ -57,7 +57,7 @@ class LeaderFailoverTest {
                 Thread old = startLeader(member, changeLog, start);
                 Thread successor = startLeader(member, changeLog, start);
                 for (int i = random.nextInt(6); i >= 0; i--) {
-                    etcd.run(random.nextInt(4) == 0 ? "del" : "put", "key" + random.nextInt(5), "value " + i);
+                    etcd.runEtcdctl(random.nextInt(4) == 0 ? "del" : "put", "key" + random.nextInt(5), "value " + i);
                 }
                 old.interrupt();
                 successor.interrupt();
@@ -67,7 +67,7 @@ class LeaderFailoverTest {
             assertThat(unexpectedErrors).isEmpty();
             Run second = snapshotRepository.takeSnapshot(member, new RunId(SERIES, "second"), "test", action -> {});
             try (ChangeRecorder last = new ChangeRecorder(
-                    member, changeLog, changeLog.lastRevision().orElse(start), INTERVAL)) {
+                    member, changeLog, changeLog.lastRevision().orElse(start), FLUSH_INTERVAL)) {
                 while (last.writtenRevision() < SnapshotMetadata.of(second).revision()) {
                     last.poll();
                 }
@@ -88,7 +88,7 @@ class LeaderFailoverTest {
                         KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()),
                         InstantSource.system())) {
             ChangeLog changeLog = new ChangeLog(repository, SERIES);
-            etcd.run("put", "last", "words");
+            etcd.runEtcdctl("put", "last", "words");
             try (ChangeRecorder recorder = new ChangeRecorder(member, changeLog, 1, Duration.ofMinutes(1))) {
                 recorder.poll(); // the watch is created
                 recorder.poll();
@@ -106,7 +106,7 @@ class LeaderFailoverTest {
         return Thread.ofVirtual().start(() -> {
             while (!Thread.currentThread().isInterrupted()) {
                 try (ChangeRecorder recorder = new ChangeRecorder(
-                        member, changeLog, changeLog.lastRevision().orElse(start), INTERVAL)) {
+                        member, changeLog, changeLog.lastRevision().orElse(start), FLUSH_INTERVAL)) {
                     while (true) {
                         recorder.poll();
                     }

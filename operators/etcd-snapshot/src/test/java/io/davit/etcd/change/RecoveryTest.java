@@ -9,7 +9,7 @@ import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.MemberClient;
 import io.davit.etcd.repository.EtcdSnapshotRepository;
 import io.davit.etcd.repository.RecoveryPoint;
-import io.davit.etcd.repository.RecoveryPoints;
+import io.davit.etcd.repository.RecoveryPointResolver;
 import io.davit.etcd.repository.RecoveryTarget;
 import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.etcdfile.EtcdDatabase;
@@ -48,8 +48,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecoveryTest {
 
     private static final String SERIES = "shop/etcd/main";
-    private static final RecoveryTarget LATEST = new RecoveryTarget(null, null, null);
-    private static final Pattern INTACT =
+    private static final RecoveryTarget LATEST_TARGET = new RecoveryTarget(null, null, null);
+    private static final Pattern INTACT_REVISION_PATTERN =
             Pattern.compile("last intact revision is (\\d+)\\..* specify snapshot (\\S+)");
     private static final long SEED = Long.getLong("davit.etcd.seed", 1);
 
@@ -77,8 +77,8 @@ class RecoveryTest {
         etcd.close();
     }
 
-    private EtcdSnapshotRepository snapshotRepository(Repository of) {
-        return new EtcdSnapshotRepository(of, folder.resolve("scratch"), InstantSource.system());
+    private EtcdSnapshotRepository snapshotRepository(Repository backingRepository) {
+        return new EtcdSnapshotRepository(backingRepository, folder.resolve("scratch"), InstantSource.system());
     }
 
     private Run takeSnapshot(String name) throws IOException {
@@ -87,7 +87,7 @@ class RecoveryTest {
         return run;
     }
 
-    private ChangeRecorder recorder(Run run) throws InterruptedException {
+    private ChangeRecorder startRecorder(Run run) throws InterruptedException {
         ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, run);
         ChangeRecorder recorder = new ChangeRecorder(
                 member,
@@ -98,13 +98,13 @@ class RecoveryTest {
         return recorder;
     }
 
-    private long put() throws Exception {
-        etcd.run("put", "key" + random.nextInt(4), "value " + random.nextLong());
+    private long putRandomKey() throws Exception {
+        etcd.runEtcdctl("put", "key" + random.nextInt(4), "value " + random.nextLong());
         return member.status().revision();
     }
 
-    private long record(ChangeRecorder recorder) throws Exception {
-        long revision = put();
+    private long putAndRecord(ChangeRecorder recorder) throws Exception {
+        long revision = putRandomKey();
         while (recorder.writtenRevision() < revision) {
             recorder.poll();
         }
@@ -119,17 +119,17 @@ class RecoveryTest {
         Path data = Files.createTempDirectory(folder, "restored");
         try (Repository repository =
                 Repository.openExisting(new FileBlobStore(folder.resolve("copies")), key, InstantSource.system())) {
-            RecoveryPoint point = new RecoveryPoints(repository, SERIES).find(target, Instant.now());
-            InitialCluster cluster = InitialCluster.of("m1=http://127.0.0.1:2380", "restored");
+            RecoveryPoint point = new RecoveryPointResolver(repository, SERIES).find(target, Instant.now());
+            InitialCluster cluster = InitialCluster.parse("m1=http://127.0.0.1:2380", "restored");
             snapshotRepository(repository)
                     .restore(point.run(), Optional.of(point.revision()), cluster, "m1", 1000, data);
-            return state(data.resolve("member/snap/db"), point.revision());
+            return readState(data.resolve("member/snap/db"), point.revision());
         } finally {
             Archive.delete(data);
         }
     }
 
-    private static State state(Path file, long revision) throws IOException {
+    private static State readState(Path file, long revision) throws IOException {
         List<ByteString> keys = new ArrayList<>();
         try (EtcdDatabase database = EtcdDatabase.open(file)) {
             database.forEachEntry(
@@ -141,43 +141,45 @@ class RecoveryTest {
     @ParameterizedTest(name = "with changes: {0}")
     @ValueSource(booleans = {true, false})
     void restoresExactlyOrReportsAnyCorruptOrMissingFile(boolean withChanges) throws Exception {
-        put();
+        putRandomKey();
         Run first = takeSnapshot("first");
         if (withChanges) {
-            try (ChangeRecorder recorder = recorder(first)) {
-                record(recorder);
+            try (ChangeRecorder recorder = startRecorder(first)) {
+                putAndRecord(recorder);
                 takeSnapshot("second");
-                record(recorder);
-                record(recorder);
+                putAndRecord(recorder);
+                putAndRecord(recorder);
                 EtcdSnapshotRepository.changeLog(repository, first).mergeSegments();
-                record(recorder);
-                record(recorder);
+                putAndRecord(recorder);
+                putAndRecord(recorder);
             }
         } else {
-            put();
+            putRandomKey();
             takeSnapshot("second");
         }
-        State expected = state(etcd.save("expected.db"), member.status().revision());
-        assertThat(restore(LATEST)).isEqualTo(expected);
+        State expected =
+                readState(etcd.saveSnapshot("expected.db"), member.status().revision());
+        assertThat(restore(LATEST_TARGET)).isEqualTo(expected);
 
         int explicit = 0;
-        for (Path file : files()) {
+        for (Path file : listRepositoryFiles()) {
             byte[] content = Files.readAllBytes(file);
             byte[] flipped = content.clone();
             flipped[random.nextInt(flipped.length)] ^= (byte) (1 << random.nextInt(8));
             byte[] truncated = Arrays.copyOf(content, random.nextInt(content.length));
             Files.delete(file);
-            explicit += check(expected, "removed " + file);
+            explicit += assertExactRestoreOrError(expected, "removed " + file);
             for (byte[] damaged : List.of(flipped, truncated)) {
                 Files.write(file, damaged);
-                explicit += check(expected, "%d bytes of damaged %s".formatted(damaged.length, file));
+                explicit +=
+                        assertExactRestoreOrError(expected, "%d bytes of damaged %s".formatted(damaged.length, file));
             }
             Files.write(file, content);
         }
         assertThat(explicit).as("failures that offered an earlier revision").isGreaterThanOrEqualTo(6);
     }
 
-    private List<Path> files() throws IOException {
+    private List<Path> listRepositoryFiles() throws IOException {
         try (Stream<Path> files = Files.walk(folder.resolve("copies"))) {
             return files.filter(
                             file -> Files.isRegularFile(file) && file.toFile().length() > 0)
@@ -187,10 +189,10 @@ class RecoveryTest {
     }
 
     /** Returns 1 if the restore failed and offered an earlier revision, which must then be exact. */
-    private int check(State expected, String damage) throws IOException {
+    private int assertExactRestoreOrError(State expected, String damage) throws IOException {
         String description = "seed %d, %s".formatted(SEED, damage);
         try {
-            assertThat(restore(LATEST)).as(description).isEqualTo(expected);
+            assertThat(restore(LATEST_TARGET)).as(description).isEqualTo(expected);
             return 0;
         } catch (RepositoryException e) {
             assertThat(e.getMessage())
@@ -199,7 +201,7 @@ class RecoveryTest {
             return 0;
         } catch (EtcdException e) {
             assertThat(e.getMessage()).as(description).containsAnyOf("damaged", "missing");
-            Matcher offer = INTACT.matcher(String.valueOf(e.getMessage()));
+            Matcher offer = INTACT_REVISION_PATTERN.matcher(String.valueOf(e.getMessage()));
             assertThat(offer.find()).as("%s: %s", description, e.getMessage()).isTrue();
             long intact = Long.parseLong(offer.group(1));
             // Each revision after the first has one entry.
@@ -219,10 +221,10 @@ class RecoveryTest {
         Instant before = Instant.now();
         Run first = takeSnapshot("first");
         List<Instant> times = new ArrayList<>();
-        try (ChangeRecorder recorder = recorder(first)) {
+        try (ChangeRecorder recorder = startRecorder(first)) {
             for (int i = 0; i < 4; i++) {
                 times.add(Instant.now());
-                record(recorder);
+                putAndRecord(recorder);
                 if (i == 2) {
                     takeSnapshot("second");
                 }
@@ -234,7 +236,9 @@ class RecoveryTest {
             assertThat(revisionAt(times.get(i))).isEqualTo(i + 1);
         }
         assertThat(revisionAt(Instant.now())).isEqualTo(5);
-        assertThat(new RecoveryPoints(repository, SERIES).restorableRange(first).time())
+        assertThat(new RecoveryPointResolver(repository, SERIES)
+                        .restorableRange(first)
+                        .time())
                 .isBetween(times.getLast(), Instant.now());
         assertThatThrownBy(() -> revisionAt(before)).hasMessageContaining("no verified snapshot at or before");
         assertThatThrownBy(() -> revisionAt(Instant.now().plusSeconds(3600))).hasMessageContaining("in the future");
@@ -243,7 +247,7 @@ class RecoveryTest {
     @Test
     void rejectsATargetTimeInARecordingGap() throws Exception {
         Run first = takeSnapshot("first");
-        long revision = put();
+        long revision = putRandomKey();
         Instant later = Instant.now().plusSeconds(3600);
         try (ChangeRecorder late = new ChangeRecorder(
                 member, EtcdSnapshotRepository.changeLog(repository, first), 1, InstantSource.fixed(later))) {
@@ -251,7 +255,7 @@ class RecoveryTest {
                 late.poll();
             }
         }
-        RecoveryPoints points = new RecoveryPoints(repository, SERIES);
+        RecoveryPointResolver points = new RecoveryPointResolver(repository, SERIES);
 
         assertThatThrownBy(() -> points.find(new RecoveryTarget(null, null, later.minusSeconds(60)), later))
                 .hasMessageContaining("not recorded when the changes after revision 1");
@@ -262,10 +266,10 @@ class RecoveryTest {
     @Test
     void restoresANamedSnapshotWhoseChangesHaveExpired() throws Exception {
         Run first = takeSnapshot("first");
-        try (ChangeRecorder recorder = recorder(first)) {
-            record(recorder);
+        try (ChangeRecorder recorder = startRecorder(first)) {
+            putAndRecord(recorder);
             takeSnapshot("second");
-            record(recorder);
+            putAndRecord(recorder);
             takeSnapshot("third");
         }
         EtcdSnapshotRepository.changeLog(repository, first).deleteBefore(2);

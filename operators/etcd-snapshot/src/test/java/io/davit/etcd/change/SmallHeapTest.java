@@ -32,14 +32,14 @@ import org.junit.jupiter.api.io.TempDir;
 final class SmallHeapTest {
 
     private static final String SERIES = "shop/etcd/main";
-    private static final int TRANSACTIONS = 100;
+    private static final int TRANSACTION_COUNT = 100;
 
     @Test
     void recordsAndVerifiesMoreChangesThanFitIntoTheHeap(@TempDir Path folder) throws Exception {
         Files.write(folder.resolve("key"), KeyEncryptionKey.generateKeyBytes());
         try (EtcdServer etcd = EtcdServer.start(folder)) {
             try (MemberClient member = MemberClient.forEndpoint(etcd.url(), null);
-                    Repository repository = repository(folder)) {
+                    Repository repository = openRepository(folder)) {
                 snapshotRepository(repository, folder)
                         .takeSnapshot(member, new RunId(SERIES, "first"), "test", _ -> {});
             }
@@ -47,9 +47,12 @@ final class SmallHeapTest {
             Random random = new Random(1);
             try (HttpClient http =
                     HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-                for (int i = 0; i < TRANSACTIONS; i++) {
+                for (int i = 0; i < TRANSACTION_COUNT; i++) {
                     String body = "{\"success\": [%s, %s, %s]}"
-                            .formatted(put(i + "a", random), put(i + "b", random), put(i + "c", random));
+                            .formatted(
+                                    putRequestJson(i + "a", random),
+                                    putRequestJson(i + "b", random),
+                                    putRequestJson(i + "c", random));
                     HttpRequest request = HttpRequest.newBuilder(URI.create(etcd.url() + "/v3/kv/txn"))
                             .POST(HttpRequest.BodyPublishers.ofString(body))
                             .build();
@@ -79,11 +82,11 @@ final class SmallHeapTest {
             } finally {
                 process.destroyForcibly();
             }
-            assertThat(Files.readString(log)).contains("passed: true, writes: " + 3 * TRANSACTIONS);
+            assertThat(Files.readString(log)).contains("passed: true, writes: " + 3 * TRANSACTION_COUNT);
         }
     }
 
-    private static String put(String key, Random random) {
+    private static String putRequestJson(String key, Random random) {
         byte[] value = new byte[450_000];
         random.nextBytes(value);
         Base64.Encoder base64 = Base64.getEncoder();
@@ -91,7 +94,7 @@ final class SmallHeapTest {
                 .formatted(base64.encodeToString(key.getBytes(StandardCharsets.UTF_8)), base64.encodeToString(value));
     }
 
-    private static Repository repository(Path folder) throws IOException {
+    private static Repository openRepository(Path folder) throws IOException {
         return Repository.open(
                 new FileBlobStore(folder.resolve("copies")),
                 KeyEncryptionKey.of(Files.readAllBytes(folder.resolve("key"))),
@@ -110,7 +113,7 @@ final class SmallHeapTest {
         static void main(String... arguments) throws Exception {
             Path folder = Path.of(arguments[1]);
             try (MemberClient member = MemberClient.forEndpoint(arguments[0], null);
-                    Repository repository = repository(folder)) {
+                    Repository repository = openRepository(folder)) {
                 EtcdSnapshotRepository snapshotRepository = snapshotRepository(repository, folder);
                 Run first = repository.runs(SERIES).getFirst();
                 ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);

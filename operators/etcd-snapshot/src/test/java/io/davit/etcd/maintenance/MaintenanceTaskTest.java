@@ -29,24 +29,25 @@ class MaintenanceTaskTest {
                 MemberClient member = MemberClient.forEndpoint(etcd.url(), null)) {
             assertThatThrownBy(() -> {
                         for (int i = 0; i < 100; i++) {
-                            etcd.run("put", "key", LARGE_VALUE);
+                            etcd.runEtcdctl("put", "key", LARGE_VALUE);
                         }
                     })
                     .hasMessageContaining("database space exceeded");
-            assertThat(member.alarms()).hasSize(1);
+            assertThat(member.listAlarms()).hasSize(1);
             assertThatThrownBy(() -> new MaintenanceTask(List.of(member), 0, false, false, action -> {}).run())
                     .hasMessageContaining("has reached its quota");
 
-            List<String> done = new ArrayList<>();
+            List<String> reportedSteps = new ArrayList<>();
             MaintenanceTask.Result result =
-                    new MaintenanceTask(List.of(member), 1L << 40, true, false, done::add).run();
+                    new MaintenanceTask(List.of(member), 1L << 40, true, false, reportedSteps::add).run();
 
-            assertThat(done).containsExactly("compacting, because of a NOSPACE alarm", "defragmenting " + etcd.url());
-            assertThat(result.members().getFirst().status().size()).isLessThan(1_000_000);
+            assertThat(reportedSteps)
+                    .containsExactly("compacting, because of a NOSPACE alarm", "defragmenting " + etcd.url());
+            assertThat(result.members().getFirst().status().dbSizeBytes()).isLessThan(1_000_000);
             assertThat(result.isFull()).isFalse();
-            assertThat(member.alarms()).isEmpty();
-            etcd.run("put", "key", "written again");
-            assertThat(new MaintenanceTask(List.of(member), 1L << 40, true, false, done::add)
+            assertThat(member.listAlarms()).isEmpty();
+            etcd.runEtcdctl("put", "key", "written again");
+            assertThat(new MaintenanceTask(List.of(member), 1L << 40, true, false, reportedSteps::add)
                             .run()
                             .defragmentedCount())
                     .isZero();
@@ -60,30 +61,30 @@ class MaintenanceTaskTest {
             int keys = 0;
             boolean full = false;
             for (int round = 0; round < 20 && !full; round++) {
-                keys = fill(etcd, keys);
+                keys = fillToQuota(etcd, keys);
                 full = runMaintenance(member, false, new ArrayList<>()).isFull();
             }
             assertThat(full).isTrue();
-            assertThat(member.alarms()).isEmpty();
+            assertThat(member.listAlarms()).isEmpty();
 
-            keys = fill(etcd, keys);
-            List<String> done = new ArrayList<>();
-            assertThat(runMaintenance(member, true, done).isFull()).isTrue();
-            assertThat(done).containsExactly("compacting, because of a NOSPACE alarm");
+            keys = fillToQuota(etcd, keys);
+            List<String> reportedSteps = new ArrayList<>();
+            assertThat(runMaintenance(member, true, reportedSteps).isFull()).isTrue();
+            assertThat(reportedSteps).containsExactly("compacting, because of a NOSPACE alarm");
 
-            fill(etcd, keys);
-            etcd.run("del", "--prefix", "key");
+            fillToQuota(etcd, keys);
+            etcd.runEtcdctl("del", "--prefix", "key");
             // etcd counts what a compaction has freed a moment later, and with the next write.
             Await.atMost(Duration.ofMinutes(1)).until(() -> {
                 tryPut(etcd, "one more");
-                return !runMaintenance(member, true, done).isFull();
+                return !runMaintenance(member, true, reportedSteps).isFull();
             });
-            assertThat(done).contains("defragmenting " + etcd.url());
+            assertThat(reportedSteps).contains("defragmenting " + etcd.url());
         }
     }
 
     /** Writes until etcd takes no more, and returns the next number. */
-    private static int fill(EtcdServer etcd, int from) throws Exception {
+    private static int fillToQuota(EtcdServer etcd, int from) throws Exception {
         int number = from;
         while (tryPut(etcd, "key" + number)) {
             number++;
@@ -93,7 +94,7 @@ class MaintenanceTaskTest {
 
     private static boolean tryPut(EtcdServer etcd, String key) throws Exception {
         try {
-            etcd.run("put", key, MEDIUM_VALUE);
+            etcd.runEtcdctl("put", key, MEDIUM_VALUE);
             return true;
         } catch (IllegalStateException e) {
             assertThat(e).hasMessageContaining("database space exceeded");
@@ -101,7 +102,8 @@ class MaintenanceTaskTest {
         }
     }
 
-    private static MaintenanceTask.Result runMaintenance(MemberClient member, boolean wasFull, List<String> done) {
-        return new MaintenanceTask(List.of(member), 1L << 40, true, wasFull, done::add).run();
+    private static MaintenanceTask.Result runMaintenance(
+            MemberClient member, boolean wasFull, List<String> reportedSteps) {
+        return new MaintenanceTask(List.of(member), 1L << 40, true, wasFull, reportedSteps::add).run();
     }
 }

@@ -29,32 +29,32 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsEtcd
 class AuthenticationTest {
 
-    private static final EtcdUser ROOT = new EtcdUser("root", "sesame");
-    private static final String AS_ROOT = "--user=root:sesame";
-    private static final Duration TTL = Duration.ofSeconds(3);
+    private static final EtcdUser ROOT_USER = new EtcdUser("root", "sesame");
+    private static final String ROOT_USER_FLAG = "--user=root:sesame";
+    private static final Duration TOKEN_TTL = Duration.ofSeconds(3);
 
     @TempDir
     private Path folder;
 
     /** Its tokens expire however often they are used. */
-    private EtcdServer start() throws Exception {
+    private EtcdServer startEtcdWithJwtAuth() throws Exception {
         KeyPair keys = KeyPairGenerator.getInstance("RSA").generateKeyPair();
         EtcdServer etcd = EtcdServer.start(
                 folder,
                 "--bcrypt-cost=4",
                 "--auth-token=jwt,pub-key=%s,priv-key=%s,sign-method=RS256,ttl=%ds"
                         .formatted(
-                                pem("PUBLIC", keys.getPublic().getEncoded()),
-                                pem("PRIVATE", keys.getPrivate().getEncoded()),
-                                TTL.toSeconds()));
-        etcd.run("user", "add", "root:sesame");
-        etcd.run("user", "add", "guest:welcome");
-        etcd.run("role", "add", "root");
-        etcd.run("user", "grant-role", "root", "root");
+                                writePem("PUBLIC", keys.getPublic().getEncoded()),
+                                writePem("PRIVATE", keys.getPrivate().getEncoded()),
+                                TOKEN_TTL.toSeconds()));
+        etcd.runEtcdctl("user", "add", "root:sesame");
+        etcd.runEtcdctl("user", "add", "guest:welcome");
+        etcd.runEtcdctl("role", "add", "root");
+        etcd.runEtcdctl("user", "grant-role", "root", "root");
         return etcd;
     }
 
-    private Path pem(String kind, byte[] key) throws Exception {
+    private Path writePem(String kind, byte[] key) throws Exception {
         return Files.writeString(
                 folder.resolve(kind),
                 "-----BEGIN %1$s KEY-----\n%2$s\n-----END %1$s KEY-----\n"
@@ -62,31 +62,32 @@ class AuthenticationTest {
     }
 
     @Test
-    void snapshotsChangesAndMaintenanceOutliveTheirToken() throws Exception {
-        try (EtcdServer etcd = start();
-                MemberClient member = MemberClient.forEndpoint(etcd.url(), null, ROOT);
+    void reauthenticatesAfterTokenExpiry() throws Exception {
+        try (EtcdServer etcd = startEtcdWithJwtAuth();
+                MemberClient member = MemberClient.forEndpoint(etcd.url(), null, ROOT_USER);
                 Repository repository = Repository.open(
                         new FileBlobStore(folder.resolve("copies")),
                         KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()),
                         InstantSource.system())) {
-            etcd.run("auth", "enable");
+            etcd.runEtcdctl("auth", "enable");
             EtcdSnapshotRepository snapshotRepository =
                     new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
             Run first = snapshotRepository.takeSnapshot(member, new RunId("shop/etcd/main", "first"), "test", _ -> {});
             try (ChangeRecorder recorder =
                     new ChangeRecorder(member, EtcdSnapshotRepository.changeLog(repository, first), 1)) {
-                Instant expired = Instant.now().plus(TTL).plusSeconds(1);
+                Instant expired = Instant.now().plus(TOKEN_TTL).plusSeconds(1);
                 while (Instant.now().isBefore(expired)) {
                     recorder.poll();
                 }
-                String lease = etcd.run(AS_ROOT, "lease", "grant", "3600").split(" ", -1)[1];
-                etcd.run(AS_ROOT, "put", "ship", "sound", "--lease=" + lease);
+                String lease = etcd.runEtcdctl(ROOT_USER_FLAG, "lease", "grant", "3600")
+                        .split(" ", -1)[1];
+                etcd.runEtcdctl(ROOT_USER_FLAG, "put", "ship", "sound", "--lease=" + lease);
                 while (recorder.writtenRevision() < 2) {
                     recorder.poll();
                 }
             }
             // This makes all tokens invalid, too.
-            etcd.run(AS_ROOT, "user", "add", "other:word");
+            etcd.runEtcdctl(ROOT_USER_FLAG, "user", "add", "other:word");
             member.compact(2);
             member.defragment();
             assertThat(new MaintenanceTask(List.of(member), 0, true, false, _ -> {})
@@ -105,15 +106,15 @@ class AuthenticationTest {
 
     @Test
     void reportsWhyCredentialsAreRejected() throws Exception {
-        try (EtcdServer etcd = start();
-                MemberClient root = MemberClient.forEndpoint(etcd.url(), null, ROOT);
+        try (EtcdServer etcd = startEtcdWithJwtAuth();
+                MemberClient root = MemberClient.forEndpoint(etcd.url(), null, ROOT_USER);
                 MemberClient nobody = MemberClient.forEndpoint(etcd.url(), null);
                 MemberClient guest = MemberClient.forEndpoint(etcd.url(), null, new EtcdUser("guest", "welcome"));
                 MemberClient wrong = MemberClient.forEndpoint(etcd.url(), null, new EtcdUser("root", "guessed"))) {
             assertThat(root.streamSnapshot())
                     .as("before authentication is enabled")
                     .hasNext();
-            etcd.run("auth", "enable");
+            etcd.runEtcdctl("auth", "enable");
 
             root.catchUp();
             for (MemberClient member : List.of(nobody, guest, wrong)) {

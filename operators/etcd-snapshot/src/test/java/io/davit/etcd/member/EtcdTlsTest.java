@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsEtcd
 class EtcdTlsTest {
 
-    private static final byte[] NONE = {};
+    private static final byte[] EMPTY_PEM = {};
 
     @TempDir
     private static Path folder;
@@ -39,14 +39,16 @@ class EtcdTlsTest {
         etcd.close();
     }
 
-    private static byte[] read(String file) throws IOException {
+    private static byte[] readPkiFile(String file) throws IOException {
         return Files.readAllBytes(folder.resolve(file));
     }
 
     @Test
     void authenticatesWithAClientCertificate() throws IOException {
-        EtcdTls tls =
-                EtcdTls.of(read("etcd/ca.crt"), read("apiserver-etcd-client.crt"), read("apiserver-etcd-client.key"));
+        EtcdTls tls = EtcdTls.fromPem(
+                readPkiFile("etcd/ca.crt"),
+                readPkiFile("apiserver-etcd-client.crt"),
+                readPkiFile("apiserver-etcd-client.key"));
         try (MemberClient member = MemberClient.forEndpoint(etcd.url(), tls)) {
             assertThat(member.status().isLeader()).isTrue();
         }
@@ -54,9 +56,10 @@ class EtcdTlsTest {
 
     @Test
     void reportsWhichCertificateIsUntrusted() throws IOException {
-        try (MemberClient stranger = MemberClient.forEndpoint(etcd.url(), EtcdTls.of(read("ca.crt"), NONE, NONE));
-                MemberClient nobody =
-                        MemberClient.forEndpoint(etcd.url(), EtcdTls.of(read("etcd/ca.crt"), NONE, NONE))) {
+        try (MemberClient stranger = MemberClient.forEndpoint(
+                        etcd.url(), EtcdTls.fromPem(readPkiFile("ca.crt"), EMPTY_PEM, EMPTY_PEM));
+                MemberClient nobody = MemberClient.forEndpoint(
+                        etcd.url(), EtcdTls.fromPem(readPkiFile("etcd/ca.crt"), EMPTY_PEM, EMPTY_PEM))) {
             assertThatThrownBy(stranger::status)
                     .hasMessageContaining(etcd.url())
                     .hasMessageContaining("certif");
@@ -66,7 +69,7 @@ class EtcdTlsTest {
 
     @Test
     void rejectsAnInvalidCertificate() {
-        assertThatThrownBy(() -> EtcdTls.of(new byte[] {1, 2, 3}, NONE, NONE))
+        assertThatThrownBy(() -> EtcdTls.fromPem(new byte[] {1, 2, 3}, EMPTY_PEM, EMPTY_PEM))
                 .isInstanceOf(EtcdException.class)
                 .hasMessageContaining("invalid etcd certificates");
     }

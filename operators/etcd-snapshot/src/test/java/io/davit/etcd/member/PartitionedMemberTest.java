@@ -29,11 +29,12 @@ class PartitionedMemberTest {
                 ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 MemberClient member = MemberClient.forEndpoint(etcd.url(), null);
                 EtcdWatch watch = member.watch(1)) {
-            etcd.run("put", "ship", "sound");
+            etcd.runEtcdctl("put", "ship", "sound");
             member.catchUp();
 
             // With a second member that never answers, the first one is no majority.
-            etcd.run("member", "add", "m2", "--peer-urls=http://127.0.0.1:" + silent.getLocalPort(), "-w", "json");
+            etcd.runEtcdctl(
+                    "member", "add", "m2", "--peer-urls=http://127.0.0.1:" + silent.getLocalPort(), "-w", "json");
             assertThatThrownBy(() -> {
                         while (true) {
                             watch.next(Duration.ofSeconds(1));

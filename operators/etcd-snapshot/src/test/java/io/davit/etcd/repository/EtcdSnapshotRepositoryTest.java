@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EtcdSnapshotRepositoryTest {
 
     private static final String SERIES = "shop/etcd";
-    private static final InitialCluster CLUSTER = InitialCluster.of("m1=http://127.0.0.1:2380", "restored");
+    private static final InitialCluster INITIAL_CLUSTER = InitialCluster.parse("m1=http://127.0.0.1:2380", "restored");
 
     @TempDir
     Path folder;
@@ -50,7 +50,7 @@ class EtcdSnapshotRepositoryTest {
     void start() throws Exception {
         etcd = EtcdServer.start(Files.createDirectory(folder.resolve("lost")));
         member = MemberClient.forEndpoint(etcd.url(), null);
-        blobStore = blobStore();
+        blobStore = createBlobStore();
         repository = Repository.open(
                 blobStore, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), InstantSource.system());
         snapshotRepository = new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
@@ -64,7 +64,7 @@ class EtcdSnapshotRepositoryTest {
     }
 
     /** Where copies are kept. */
-    BlobStore blobStore() {
+    BlobStore createBlobStore() {
         return new FileBlobStore(folder.resolve("copies"));
     }
 
@@ -79,12 +79,12 @@ class EtcdSnapshotRepositoryTest {
     }
 
     private EtcdServer restoreAndStart(Run run, Optional<Long> until, Path directory) throws Exception {
-        snapshotRepository.restore(run, until, CLUSTER, "m1", 1000, directory.resolve("data"));
+        snapshotRepository.restore(run, until, INITIAL_CLUSTER, "m1", 1000, directory.resolve("data"));
         return EtcdServer.start(directory);
     }
 
     private long put(String key, String value) throws Exception {
-        String response = etcd.run("put", key, value, "-w", "fields");
+        String response = etcd.runEtcdctl("put", key, value, "-w", "fields");
         return response.lines()
                 .filter(line -> line.startsWith("\"Revision\""))
                 .mapToLong(line -> Long.parseLong(line.split(": ")[1]))
@@ -104,12 +104,12 @@ class EtcdSnapshotRepositoryTest {
         Run second;
         try (ChangeRecorder recorder =
                 new ChangeRecorder(member, changeLog, SnapshotMetadata.of(first).revision())) {
-            String lease = etcd.run("lease", "grant", "3600").split(" ")[1];
-            etcd.run("put", "leased", "new", "--lease=" + lease);
+            String lease = etcd.runEtcdctl("lease", "grant", "3600").split(" ")[1];
+            etcd.runEtcdctl("put", "leased", "new", "--lease=" + lease);
             middle = put("kept", "2");
-            etcd.run("del", "gone");
-            etcd.run("put", "ends", "soon", "--lease=" + lease);
-            etcd.run("lease", "revoke", lease);
+            etcd.runEtcdctl("del", "gone");
+            etcd.runEtcdctl("put", "ends", "soon", "--lease=" + lease);
+            etcd.runEtcdctl("lease", "revoke", lease);
             recordUntil(recorder, put("last", "1"));
             second = takeSnapshot("second");
         }
@@ -118,19 +118,19 @@ class EtcdSnapshotRepositoryTest {
         etcd.close();
 
         try (EtcdServer server = restoreAndStart(first, Optional.empty(), folder.resolve("all"))) {
-            assertThat(server.run("get", "", "--prefix", "--keys-only").split("\\s+"))
+            assertThat(server.runEtcdctl("get", "", "--prefix", "--keys-only").split("\\s+"))
                     .containsExactly("kept", "last");
-            assertThat(server.run("get", "kept", "--print-value-only")).isEqualTo("2\n");
+            assertThat(server.runEtcdctl("get", "kept", "--print-value-only")).isEqualTo("2\n");
         }
         try (EtcdServer server = restoreAndStart(first, Optional.of(middle), folder.resolve("earlier"))) {
-            assertThat(server.run("get", "", "--prefix", "--keys-only").split("\\s+"))
+            assertThat(server.runEtcdctl("get", "", "--prefix", "--keys-only").split("\\s+"))
                     .containsExactly("gone", "kept", "leased");
-            assertThat(server.run("lease", "list"))
+            assertThat(server.runEtcdctl("lease", "list"))
                     .as("the lease was granted after the snapshot")
                     .contains("found 1");
         }
         assertThatThrownBy(() -> snapshotRepository.restore(
-                        first, Optional.of(middle + 1000), CLUSTER, "m1", 1000, folder.resolve("future")))
+                        first, Optional.of(middle + 1000), INITIAL_CLUSTER, "m1", 1000, folder.resolve("future")))
                 .hasMessageContaining("cannot be restored");
     }
 
@@ -144,7 +144,7 @@ class EtcdSnapshotRepositoryTest {
             snapshotRepository.restore(
                     run,
                     Optional.empty(),
-                    InitialCluster.of(cluster, "restored"),
+                    InitialCluster.parse(cluster, "restored"),
                     name,
                     1000,
                     folder.resolve(name).resolve("data"));
@@ -152,9 +152,9 @@ class EtcdSnapshotRepositoryTest {
 
         List<EtcdServer> members = EtcdServer.startMembers(folder, cluster);
         try {
-            assertThat(members.getFirst().run("member", "list").lines()).hasSize(3);
-            members.getFirst().run("put", "new", "2");
-            assertThat(members.getLast().run("get", "", "--prefix", "--print-value-only"))
+            assertThat(members.getFirst().runEtcdctl("member", "list").lines()).hasSize(3);
+            members.getFirst().runEtcdctl("put", "new", "2");
+            assertThat(members.getLast().runEtcdctl("get", "", "--prefix", "--print-value-only"))
                     .isEqualTo("1\n2\n");
             members.getFirst().close();
             putWithRetry(members.getLast());
@@ -167,7 +167,7 @@ class EtcdSnapshotRepositoryTest {
     private static void putWithRetry(EtcdServer member) throws Exception {
         for (int attempts = 1; true; attempts++) {
             try {
-                member.run("put", "new", "written by the other two");
+                member.runEtcdctl("put", "new", "written by the other two");
                 return;
             } catch (IllegalStateException e) {
                 if (attempts == 5) {
@@ -209,16 +209,16 @@ class EtcdSnapshotRepositoryTest {
         long start = SnapshotMetadata.of(first).revision();
         put("a", "1");
         long last = put("a", "2");
-        etcd.run("compact", Long.toString(last));
+        etcd.runEtcdctl("compact", Long.toString(last));
         try (ChangeRecorder late = new ChangeRecorder(member, changeLog, start)) {
             assertThatThrownBy(() -> recordUntil(late, last))
                     .isInstanceOfSatisfying(
                             EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Compacted));
         }
         Run second = takeSnapshot("second");
-        try (ChangeRecorder anew = new ChangeRecorder(
+        try (ChangeRecorder restarted = new ChangeRecorder(
                 member, changeLog, SnapshotMetadata.of(second).revision())) {
-            recordUntil(anew, put("a", "3"));
+            recordUntil(restarted, put("a", "3"));
         }
         assertThat(changeLog.changesAfter(start, Long.MAX_VALUE).lastRevision()).isEqualTo(start);
         assertThat(snapshotRepository.verifyChanges(first, second).passed()).isFalse();
@@ -229,7 +229,7 @@ class EtcdSnapshotRepositoryTest {
     }
 
     @Test
-    void aRolledBackEtcdStartsANewHistory() throws Exception {
+    void startsNewHistoryAfterEtcdRollback() throws Exception {
         Run first = takeSnapshot("first");
         ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
         long start = SnapshotMetadata.of(first).revision();
@@ -241,7 +241,7 @@ class EtcdSnapshotRepositoryTest {
         }
         etcd.close();
         Path old = folder.resolve("old");
-        snapshotRepository.restore(first, Optional.of(start), CLUSTER, "m1", 1, old.resolve("data"));
+        snapshotRepository.restore(first, Optional.of(start), INITIAL_CLUSTER, "m1", 1, old.resolve("data"));
 
         try (EtcdServer restored = EtcdServer.start(old);
                 MemberClient back = MemberClient.forEndpoint(restored.url(), null);
@@ -258,7 +258,7 @@ class EtcdSnapshotRepositoryTest {
     }
 
     @Test
-    void aNewChangeLogFollowsAClosedOne() throws Exception {
+    void startsNewChangeLogAfterClose() throws Exception {
         Run first = takeSnapshot("first");
         EtcdSnapshotRepository.changeLog(repository, first).close();
         Run second = takeSnapshot("second");
@@ -271,7 +271,7 @@ class EtcdSnapshotRepositoryTest {
     }
 
     @Test
-    void corruptionEndsTheChangeLog() throws Exception {
+    void stopsReadingChangeLogAtCorruptSegment() throws Exception {
         Run first = takeSnapshot("first");
         ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
         long start = SnapshotMetadata.of(first).revision();
@@ -283,15 +283,15 @@ class EtcdSnapshotRepositoryTest {
             recordUntil(recorder, last);
         }
         assertThat(changeLog.changesAfter(start, Long.MAX_VALUE).lastRevision()).isEqualTo(last);
-        List<String> links = blobStore.list("journals/").stream()
+        List<String> segmentFiles = blobStore.list("journals/").stream()
                 .filter(file -> file.size() > 45) // markers are empty
                 .map(BlobStore.BlobInfo::name)
                 .filter(name -> name.endsWith("%016x".formatted(start)) || name.endsWith("%016x".formatted(middle)))
                 .sorted()
                 .toList();
-        assertThat(links).hasSize(2);
+        assertThat(segmentFiles).hasSize(2);
 
-        corrupt(links.getLast());
+        corrupt(segmentFiles.getLast());
         assertThat(changeLog.changesAfter(start, Long.MAX_VALUE).lastRevision()).isEqualTo(middle);
         assertThat(changeLog.lastRevision())
                 .as("goes on where the damaged link began")
@@ -301,7 +301,7 @@ class EtcdSnapshotRepositoryTest {
         }
         assertThat(changeLog.changesAfter(start, Long.MAX_VALUE).lastRevision()).isEqualTo(last);
 
-        corrupt(links.getFirst());
+        corrupt(segmentFiles.getFirst());
         assertThat(changeLog.changesAfter(start, Long.MAX_VALUE).lastRevision()).isEqualTo(start);
     }
 

@@ -33,7 +33,7 @@ class S3SnapshotRepositoryTest extends EtcdSnapshotRepositoryTest {
     }
 
     @Override
-    BlobStore blobStore() {
+    BlobStore createBlobStore() {
         return new S3BlobStore(server.bucket().withPrefix("place-" + STORE_COUNTER.incrementAndGet()));
     }
 }

@@ -24,8 +24,8 @@ class ScratchDirectoryTest {
                 ScratchDirectory next = ScratchDirectory.create(folder)) {
             assertThat(left).doesNotExist();
             assertThat(another).exists();
-            assertThat(used.file("")).exists();
-            assertThat(next.file("")).exists();
+            assertThat(used.resolve("")).exists();
+            assertThat(next.resolve("")).exists();
         }
         assertThat(folder.toFile().list()).containsExactly("somebody-else");
     }

@@ -26,8 +26,8 @@ import org.springframework.util.MimeTypeUtils;
 @Endpoint(id = "autoscalers")
 final class AutoscalersEndpoint {
 
-    private static final String RECORDED = "recorded";
-    private static final MimeType SVG = MimeType.valueOf("image/svg+xml");
+    private static final String RECORDED_LOAD = "recorded";
+    private static final MimeType SVG_MIME_TYPE = MimeType.valueOf("image/svg+xml");
 
     private final ClusterClient api;
     private final HpaSettings settings;
@@ -56,8 +56,8 @@ final class AutoscalersEndpoint {
     @ReadOperation
     WebEndpointResponse<String> replay(
             @Selector String namespace, @Selector String name, @Selector String load, @Nullable List<String> set) {
-        if (!load.equals(RECORDED) && !Replay.SYNTHETIC_LOADS.contains(load)) {
-            return rejection("unknown load \"" + load + "\": use recorded, steps, spike or daily");
+        if (!load.equals(RECORDED_LOAD) && !Replay.SYNTHETIC_LOADS.contains(load)) {
+            return badRequest("unknown load \"" + load + "\": use recorded, steps, spike or daily");
         }
         try {
             List<SpecChange> changes = set == null
@@ -65,15 +65,15 @@ final class AutoscalersEndpoint {
                     : set.stream().map(SpecChange::parse).toList();
             Replay replay = new Replay(api, settings, now.get());
             return api.get(HorizontalPodAutoscaler.class, namespace, name)
-                    .map(autoscaler -> replay.compare(autoscaler, changes, load.equals(RECORDED) ? null : load))
-                    .map(comparison -> new WebEndpointResponse<>(comparison.toSvg(), SVG))
+                    .map(autoscaler -> replay.compare(autoscaler, changes, load.equals(RECORDED_LOAD) ? null : load))
+                    .map(comparison -> new WebEndpointResponse<>(comparison.toSvg(), SVG_MIME_TYPE))
                     .orElseGet(() -> new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND));
         } catch (ReplayException | KubernetesClientException e) {
-            return rejection(String.valueOf(e.getMessage()));
+            return badRequest(String.valueOf(e.getMessage()));
         }
     }
 
-    private static WebEndpointResponse<String> rejection(String reason) {
+    private static WebEndpointResponse<String> badRequest(String reason) {
         return new WebEndpointResponse<>(reason, WebEndpointResponse.STATUS_BAD_REQUEST, MimeTypeUtils.TEXT_PLAIN);
     }
 }

@@ -68,7 +68,7 @@ public record HpaProperties(
                 return null;
             }
             try {
-                Endpoint.parse(url.replace("{namespace}", "default"));
+                Endpoint.parseUrl(url.replace("{namespace}", "default"));
             } catch (IllegalArgumentException e) {
                 throw new FailureAnalyzedException(
                         "davit.hpa.prometheus.url is not a valid server URL: " + Messages.redact(url),

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param hpaDecision the decision of the HPA algorithm; null if no metric was evaluated
  * @param adjustments one sentence for each rule that applies beyond the HPA algorithm, in order
  * @param activeReason the reason why the workload is active; null if it is inactive or that is unknown
- * @param failure the reason why metrics are unavailable or incomplete; null if they work
+ * @param failureMessage the reason why metrics are unavailable or incomplete; null if they work
  * @param isFallback whether the fallback is in effect
  */
 public record AutoscalerDecision(
@@ -28,7 +28,7 @@ public record AutoscalerDecision(
         @Nullable DesiredReplicas hpaDecision,
         List<String> adjustments,
         @Nullable String activeReason,
-        @Nullable String failure,
+        @Nullable String failureMessage,
         boolean isFallback,
         AutoscalerState state) {
 

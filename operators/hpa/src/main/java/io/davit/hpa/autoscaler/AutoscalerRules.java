@@ -1,17 +1,17 @@
 package io.davit.hpa.autoscaler;
 
 import io.davit.crds.autoscaling.Autoscaler;
-import io.davit.hpa.autoscaler.AutoscalerSpecs.Input;
+import io.davit.hpa.autoscaler.AutoscalerSpecs.MetricInput;
 import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.LimitedReplicas;
 import io.davit.hpa.decision.MetricResult;
 import io.davit.hpa.decision.Metrics;
-import io.davit.hpa.decision.Mode;
 import io.davit.hpa.decision.PodClassification;
 import io.davit.hpa.decision.Sample;
 import io.davit.hpa.decision.ScalingBehavior;
 import io.davit.hpa.decision.ScalingHistory;
+import io.davit.hpa.decision.ScalingMode;
 import io.davit.hpa.decision.Workload;
 import io.davit.hpa.recording.Load;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBehavior;
@@ -40,7 +40,7 @@ final class AutoscalerRules {
     private final HorizontalPodAutoscalerBehavior behavior;
     private final Instant now;
     private final int currentReplicas;
-    private final List<Input> inputs;
+    private final List<MetricInput> inputs;
     private final List<String> adjustments = new ArrayList<>();
     private ScalingHistory history;
     private int replicas;
@@ -58,13 +58,13 @@ final class AutoscalerRules {
         // A rollout's surge must not become the desired count, and only the metrics of pods need a selector.
         this.workload = new Workload(
                 workload.namespace(), currentReplicas, currentReplicas, workload.selector(), workload.pods());
-        this.inputs = AutoscalerSpecs.inputs(spec).stream()
+        this.inputs = AutoscalerSpecs.metricInputs(spec).stream()
                 .filter(input -> currentReplicas > 0 || !input.isPerPod())
                 .toList();
     }
 
     AutoscalerDecision decide(Metrics metrics) {
-        boolean wasScaledUp = accountForOtherScaling();
+        boolean wasScaledUp = recordExternalScaling();
         Optional<Autoscaler.Schedule> window = AutoscalerSpecs.activeSchedule(spec, now);
         int required =
                 Math.clamp(window.map(Autoscaler.Schedule::replicas).orElse(0), spec.minReplicas(), spec.maxReplicas());
@@ -90,20 +90,22 @@ final class AutoscalerRules {
         }
 
         String activity = window.map(open -> "the schedule '%s' is open".formatted(open.start()))
-                .or(() -> activeReason(results))
+                .or(() -> findActiveReason(results))
                 .orElse(null);
         String failure = results.stream()
                 .flatMap(result -> failureMessage(result).stream())
                 .findFirst()
                 .orElse(null);
-        boolean isKnown = failure == null && !hasUnmeasuredPods && results.size() == inputs.size();
-        Instant inactiveSince =
-                activity == null && isKnown ? orNow(wasScaledUp ? null : previousState.inactiveSince()) : null;
+        boolean hasCompleteMetrics = failure == null && !hasUnmeasuredPods && results.size() == inputs.size();
+        Instant inactiveSince = activity == null && hasCompleteMetrics
+                ? timestampOrNow(wasScaledUp ? null : previousState.inactiveSince())
+                : null;
         if (required == 0) {
             applyActivation(activity, inactiveSince);
         }
-        Instant failingSince =
-                results.stream().anyMatch(this::countsForFallback) ? orNow(previousState.failingSince()) : null;
+        Instant failingSince = results.stream().anyMatch(this::countsForFallback)
+                ? timestampOrNow(previousState.failingSince())
+                : null;
         boolean isFallback = failingSince != null && applyFallback(failingSince);
 
         return new AutoscalerDecision(
@@ -126,7 +128,7 @@ final class AutoscalerRules {
      * Adds scaling that the state does not record to the history, and returns whether it was a scale-up. It comes from a
      * user, or from an operator that crashed before it updated the status.
      */
-    private boolean accountForOtherScaling() {
+    private boolean recordExternalScaling() {
         Integer expected = previousState.replicas();
         if (expected == null) {
             if (!inputs.isEmpty() || hasScaleDownBehavior()) {
@@ -180,24 +182,24 @@ final class AutoscalerRules {
                 metrics,
                 history,
                 settings,
-                spec.safeMode() ? Mode.SAFE : Mode.STANDARD,
+                spec.safeMode() ? ScalingMode.SAFE : ScalingMode.STANDARD,
                 true,
                 now);
     }
 
-    private Instant orNow(@Nullable Instant previous) {
+    private Instant timestampOrNow(@Nullable Instant previous) {
         return previous == null ? now.truncatedTo(ChronoUnit.SECONDS) : previous;
     }
 
     private static boolean hasUnmeasuredPods(MetricResult result) {
         return result instanceof MetricResult.Proposed proposed
-                && proposed.pods().containsValue(PodClassification.UNMEASURED);
+                && proposed.podClassifications().containsValue(PodClassification.UNMEASURED);
     }
 
     /** The HPA algorithm multiplies such a ratio by the ready pods, so it would scale down an overloaded workload. */
     private static boolean exceedsValueTarget(MetricResult result) {
         return result instanceof MetricResult.Proposed proposed
-                && Load.target(proposed.spec()).getValue() != null
+                && Load.metricTarget(proposed.spec()).getValue() != null
                 && proposed.proposal().ratio() > 1;
     }
 
@@ -219,11 +221,11 @@ final class AutoscalerRules {
         }
     }
 
-    private Optional<String> activeReason(List<MetricResult> results) {
+    private Optional<String> findActiveReason(List<MetricResult> results) {
         return IntStream.range(0, results.size())
                 .filter(index -> results.get(index) instanceof MetricResult.Proposed proposed
                         && proposed.total() != null
-                        && proposed.total().value().compareTo(inputs.get(index).threshold()) > 0)
+                        && proposed.total().value().compareTo(inputs.get(index).activationThreshold()) > 0)
                 .mapToObj(index -> Load.metricId(results.get(index).spec()) + " is above its activation threshold")
                 .findFirst();
     }
@@ -241,7 +243,7 @@ final class AutoscalerRules {
     /** Pods that are still starting have no metrics, and more of them would not help. */
     private boolean countsForFallback(MetricResult result) {
         return failureMessage(result).isPresent()
-                && (!new Input(result.spec(), BigDecimal.ZERO).isPerPod()
+                && (!new MetricInput(result.spec(), BigDecimal.ZERO).isPerPod()
                         || workload.pods().stream().anyMatch(Readiness::isPodReady));
     }
 

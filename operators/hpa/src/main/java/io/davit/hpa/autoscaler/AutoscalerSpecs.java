@@ -33,9 +33,9 @@ public final class AutoscalerSpecs {
     /**
      * A metric or a trigger.
      *
-     * @param threshold the activation threshold
+     * @param activationThreshold the activation threshold
      */
-    record Input(MetricSpec spec, BigDecimal threshold) {
+    record MetricInput(MetricSpec spec, BigDecimal activationThreshold) {
 
         boolean isPerPod() {
             return spec.getObject() == null && spec.getExternal() == null;
@@ -43,14 +43,14 @@ public final class AutoscalerSpecs {
     }
 
     /** Returns the metrics, followed by the triggers as external metrics. */
-    static List<Input> inputs(Autoscaler.Spec spec) {
+    static List<MetricInput> metricInputs(Autoscaler.Spec spec) {
         return Stream.concat(
                         orEmpty(spec.metrics()).stream()
-                                .map(each ->
-                                        new Input(toMetricSpec(each), thresholdOrZero(each.activationThreshold()))),
+                                .map(each -> new MetricInput(
+                                        toMetricSpec(each), thresholdOrZero(each.activationThreshold()))),
                         triggers(spec).stream()
-                                .map(each ->
-                                        new Input(toMetricSpec(each), thresholdOrZero(each.activationThreshold()))))
+                                .map(each -> new MetricInput(
+                                        toMetricSpec(each), thresholdOrZero(each.activationThreshold()))))
                 .toList();
     }
 
@@ -92,16 +92,16 @@ public final class AutoscalerSpecs {
 
     /** Returns the spec of an HPA with the same bounds, metrics and behavior. */
     public static HorizontalPodAutoscalerSpec asHpa(Autoscaler.Spec spec) {
-        return asHpa(spec, inputs(spec), spec.minReplicas());
+        return asHpa(spec, metricInputs(spec), spec.minReplicas());
     }
 
     /** The behavior is never null, because only then is a scale-up independent of earlier recommendations. */
-    static HorizontalPodAutoscalerSpec asHpa(Autoscaler.Spec spec, List<Input> inputs, int minReplicas) {
+    static HorizontalPodAutoscalerSpec asHpa(Autoscaler.Spec spec, List<MetricInput> inputs, int minReplicas) {
         Autoscaler.ScaleTargetRef target = spec.scaleTargetRef();
         return new HorizontalPodAutoscalerSpec(
                 Objects.requireNonNullElseGet(spec.behavior(), HorizontalPodAutoscalerBehavior::new),
                 spec.maxReplicas(),
-                inputs.stream().map(Input::spec).toList(),
+                inputs.stream().map(MetricInput::spec).toList(),
                 minReplicas,
                 new CrossVersionObjectReference(target.apiVersion(), target.kind(), target.name()));
     }
@@ -123,7 +123,7 @@ public final class AutoscalerSpecs {
     }
 
     /** Returns the time of the next evaluation: after the polling interval, or when a schedule opens or closes. */
-    public static Instant nextEvaluation(Autoscaler.Spec spec, Instant last) {
+    public static Instant nextEvaluationTime(Autoscaler.Spec spec, Instant last) {
         Instant due = last.plus(pollingInterval(spec));
         Optional<Autoscaler.Schedule> open = activeSchedule(spec, last);
         return Stream.iterate(

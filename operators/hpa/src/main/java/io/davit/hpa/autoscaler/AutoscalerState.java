@@ -31,7 +31,7 @@ public record AutoscalerState(
                         status.currentReplicas());
     }
 
-    public static Recording recording(Autoscaler.@Nullable Status status, Instant now) {
+    public static Recording parseRecording(Autoscaler.@Nullable Status status, Instant now) {
         return Recording.parse(status == null ? null : status.history(), now);
     }
 }

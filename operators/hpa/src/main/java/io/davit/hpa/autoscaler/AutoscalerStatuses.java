@@ -33,7 +33,7 @@ public final class AutoscalerStatuses {
         AutoscalerState state = hasScaled ? decision.stateAfterScaling(spec, now) : decision.state();
         DesiredReplicas measured = decision.hpaDecision();
         Map<String, Load> loads =
-                new HashMap<>(AutoscalerState.recording(before, now).load());
+                new HashMap<>(AutoscalerState.parseRecording(before, now).load());
         loads.keySet()
                 .retainAll(AutoscalerSpecs.asHpa(spec).getMetrics().stream()
                         .map(Load::metricId)
@@ -76,11 +76,11 @@ public final class AutoscalerStatuses {
                 || !Objects.equals(stored.lastScaleTime(), latest.lastScaleTime())
                 || !Objects.equals(stored.inactiveSince(), latest.inactiveSince())
                 || !Objects.equals(stored.failingSince(), latest.failingSince())
-                || recommendation(spec, latest) > recommendation(spec, stored);
+                || latestRecommendation(spec, latest) > latestRecommendation(spec, stored);
     }
 
     /** Returns the last recommendation before stabilization. */
-    public static int recommendation(Autoscaler.Spec spec, Autoscaler.Status status) {
+    public static int latestRecommendation(Autoscaler.Spec spec, Autoscaler.Status status) {
         return Math.min(
                 spec.maxReplicas(),
                 Recording.parseHistory(status.history(), Instant.EPOCH).latestRecommendation());

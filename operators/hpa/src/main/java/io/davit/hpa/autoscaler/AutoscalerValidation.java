@@ -37,7 +37,7 @@ public final class AutoscalerValidation {
     private AutoscalerValidation() {}
 
     /** Returns the errors, each with the path of its field. */
-    public static List<String> errors(Autoscaler.Spec spec) {
+    public static List<String> validate(Autoscaler.Spec spec) {
         AutoscalerValidation validation = new AutoscalerValidation();
         validation.validateSpec(spec);
         return List.copyOf(validation.errors);
@@ -68,11 +68,13 @@ public final class AutoscalerValidation {
     }
 
     private void validateInputs(Autoscaler.Spec spec) {
-        List<AutoscalerSpecs.Input> inputs = AutoscalerSpecs.inputs(spec);
+        List<AutoscalerSpecs.MetricInput> inputs = AutoscalerSpecs.metricInputs(spec);
         boolean hasSchedules = !AutoscalerSpecs.orEmpty(spec.schedules()).isEmpty();
         require(hasSchedules || !inputs.isEmpty(), "spec: specify metrics, triggers or schedules");
         require(
-                spec.minReplicas() > 0 || hasSchedules || !inputs.stream().allMatch(AutoscalerSpecs.Input::isPerPod),
+                spec.minReplicas() > 0
+                        || hasSchedules
+                        || !inputs.stream().allMatch(AutoscalerSpecs.MetricInput::isPerPod),
                 "spec.minReplicas: 0 requires a trigger, a schedule, or an Object or External metric, because the metrics of pods cannot scale from zero");
         List<String> ids =
                 inputs.stream().map(input -> Load.metricId(input.spec())).toList();
@@ -100,7 +102,7 @@ public final class AutoscalerValidation {
                 metric.external() != null && hasName(metric.external().getMetric());
         };
         MetricSpec spec = AutoscalerSpecs.toMetricSpec(metric);
-        if (!isComplete || Load.target(spec) == null) {
+        if (!isComplete || Load.metricTarget(spec) == null) {
             errors.add("%s: a metric of type %s needs the field of that type, with its names and a target"
                     .formatted(path, metric.type()));
             return;
@@ -125,8 +127,10 @@ public final class AutoscalerValidation {
     }
 
     private void validateTarget(String path, MetricSpec metric, @Nullable Quantity threshold) {
-        MetricTarget target = Load.target(metric);
-        if (!isComputable(target.getValue()) || !isComputable(target.getAverageValue()) || !isComputable(threshold)) {
+        MetricTarget target = Load.metricTarget(metric);
+        if (!hasBoundedExponent(target.getValue())
+                || !hasBoundedExponent(target.getAverageValue())
+                || !hasBoundedExponent(threshold)) {
             errors.add(path + ": the exponent of a quantity must be an integer between -99 and 99");
             return;
         }
@@ -165,7 +169,7 @@ public final class AutoscalerValidation {
         }
         String url = trigger.url();
         if (url != null) {
-            validateParsable(path + ".url: ", () -> Endpoint.parse(url));
+            validateParsable(path + ".url: ", () -> Endpoint.parseUrl(url));
         }
         if (trigger.headers() != null) {
             trigger.headers()
@@ -191,7 +195,7 @@ public final class AutoscalerValidation {
                 path + ".selectPolicy: must be Max, Min or Disabled");
         require(
                 rules.getTolerance() == null
-                        || (isComputable(rules.getTolerance()) && Sample.toMilli(rules.getTolerance()) >= 0),
+                        || (hasBoundedExponent(rules.getTolerance()) && Sample.toMilli(rules.getTolerance()) >= 0),
                 path + ".tolerance: must be a non-negative number such as 0.05");
         validateEach(
                 path + ".policies",
@@ -205,7 +209,7 @@ public final class AutoscalerValidation {
     }
 
     /** The schema allows any exponent, but expanding a large one would exhaust the operator's CPU and memory. */
-    private static boolean isComputable(@Nullable Quantity quantity) {
+    private static boolean hasBoundedExponent(@Nullable Quantity quantity) {
         return quantity == null || !quantity.toString().matches(".*[eE][-+]?(\\d{3}|\\d*\\.).*");
     }
 

@@ -35,19 +35,23 @@ record ScheduleWindow(CronSchedule start, CronSchedule end, ZoneId zone) {
         }
         if (schedule.start().contains("TZ=") || schedule.end().contains("TZ=")) {
             // These expressions convert to their own time zones, which may differ.
-            return new ScheduleWindow(parse(schedule.start(), zone), parse(schedule.end(), zone), ZoneOffset.UTC);
+            return new ScheduleWindow(
+                    parseCron(schedule.start(), zone), parseCron(schedule.end(), zone), ZoneOffset.UTC);
         }
-        return new ScheduleWindow(parse(schedule.start(), ZoneOffset.UTC), parse(schedule.end(), ZoneOffset.UTC), zone);
+        return new ScheduleWindow(
+                parseCron(schedule.start(), ZoneOffset.UTC), parseCron(schedule.end(), ZoneOffset.UTC), zone);
     }
 
-    private static CronSchedule parse(String text, ZoneId zone) {
-        if (text.toLowerCase(Locale.ROOT).contains("@every")) {
-            throw new IllegalArgumentException("'%s' is an interval, not a time such as '0 8 * * 1-5'".formatted(text));
+    private static CronSchedule parseCron(String expression, ZoneId zone) {
+        if (expression.toLowerCase(Locale.ROOT).contains("@every")) {
+            throw new IllegalArgumentException(
+                    "'%s' is an interval, not a time such as '0 8 * * 1-5'".formatted(expression));
         }
         try {
-            return CronSchedule.parseExtended(text, zone);
+            return CronSchedule.parseExtended(expression, zone);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("'%s' is not a cron expression: %s".formatted(text, e.getMessage()), e);
+            throw new IllegalArgumentException(
+                    "'%s' is not a cron expression: %s".formatted(expression, e.getMessage()), e);
         }
     }
 
@@ -58,11 +62,11 @@ record ScheduleWindow(CronSchedule start, CronSchedule end, ZoneId zone) {
             return isOpenAt(wallClock.toInstant(ZoneOffset.UTC));
         }
         return now.isBefore(repetition.getInstant())
-                ? isEverOpen(repetition.getDateTimeAfter(), wallClock)
-                : isEverOpen(wallClock, repetition.getDateTimeBefore().minusNanos(1));
+                ? isOpenBetween(repetition.getDateTimeAfter(), wallClock)
+                : isOpenBetween(wallClock, repetition.getDateTimeBefore().minusNanos(1));
     }
 
-    private boolean isEverOpen(LocalDateTime from, LocalDateTime to) {
+    private boolean isOpenBetween(LocalDateTime from, LocalDateTime to) {
         Instant first = from.toInstant(ZoneOffset.UTC);
         return isOpenAt(first)
                 || start.latest(first, to.toInstant(ZoneOffset.UTC))

@@ -24,31 +24,31 @@ public final class TargetOwnership {
     private TargetOwnership() {}
 
     /** Returns a key for the target that is independent of its API version. */
-    public static String key(HorizontalPodAutoscaler hpa) {
+    public static String targetKey(HorizontalPodAutoscaler hpa) {
         CrossVersionObjectReference target = hpa.getSpec().getScaleTargetRef();
-        return key(hpa, Objects.toString(target.getApiVersion(), ""), target.getKind(), target.getName());
+        return targetKey(hpa, Objects.toString(target.getApiVersion(), ""), target.getKind(), target.getName());
     }
 
-    public static String key(Autoscaler autoscaler) {
+    public static String targetKey(Autoscaler autoscaler) {
         Autoscaler.ScaleTargetRef target = autoscaler.getSpec().scaleTargetRef();
-        return key(autoscaler, target.apiVersion(), target.kind(), target.name());
+        return targetKey(autoscaler, target.apiVersion(), target.kind(), target.name());
     }
 
-    private static String key(HasMetadata owner, String apiVersion, String kind, String name) {
+    private static String targetKey(HasMetadata owner, String apiVersion, String kind, String name) {
         String group = apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/')));
         return String.join("/", owner.getMetadata().getNamespace(), group, kind, name);
     }
 
     /** Returns the kind and name of the candidate that manages the target instead of this Autoscaler. */
-    public static Optional<String> conflictingOwner(
+    public static Optional<String> findConflictingOwner(
             Autoscaler autoscaler, List<HorizontalPodAutoscaler> hpas, List<Autoscaler> autoscalers) {
-        String target = key(autoscaler);
+        String target = targetKey(autoscaler);
         boolean yields = autoscaler.getSpec().recommendOnly();
         return Stream.<HasMetadata>concat(
-                        hpas.stream().filter(hpa -> key(hpa).equals(target)),
+                        hpas.stream().filter(hpa -> targetKey(hpa).equals(target)),
                         autoscalers.stream()
                                 .filter(other -> ClusterClient.readError(other).isEmpty()
-                                        && key(other).equals(target)
+                                        && targetKey(other).equals(target)
                                         && !other.getSpec().recommendOnly())
                                 .filter(other -> yields || OLDEST_FIRST.compare(other, autoscaler) < 0)
                                 .sorted(OLDEST_FIRST))

@@ -20,24 +20,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param triggers the values as they are reported in the status
  */
-public record TriggerMetrics(List<TriggerStatus> triggers, Metrics apis, Instant now) implements Metrics {
+public record TriggerMetrics(List<TriggerStatus> triggers, Metrics delegate, Instant now) implements Metrics {
 
     @Override
     public Map<String, Sample> resourceMetric(
             String namespace, LabelSelector pods, String resource, @Nullable String container) throws MissingException {
-        return apis.resourceMetric(namespace, pods, resource, container);
+        return delegate.resourceMetric(namespace, pods, resource, container);
     }
 
     @Override
     public Map<String, Sample> podsMetric(String namespace, LabelSelector pods, MetricIdentifier metric)
             throws MissingException {
-        return apis.podsMetric(namespace, pods, metric);
+        return delegate.podsMetric(namespace, pods, metric);
     }
 
     @Override
     public Sample objectMetric(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
             throws MissingException {
-        return apis.objectMetric(namespace, object, metric);
+        return delegate.objectMetric(namespace, object, metric);
     }
 
     @Override
@@ -56,6 +56,6 @@ public record TriggerMetrics(List<TriggerStatus> triggers, Metrics apis, Instant
                         trigger.maxReplicas()));
             }
         }
-        return apis.externalMetric(namespace, metric);
+        return delegate.externalMetric(namespace, metric);
     }
 }

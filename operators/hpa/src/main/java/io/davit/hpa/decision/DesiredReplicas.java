@@ -74,17 +74,17 @@ public record DesiredReplicas(
             Metrics metrics,
             ScalingHistory history,
             HpaSettings settings,
-            Mode mode,
+            ScalingMode mode,
             boolean scaledToZero,
             Instant now) {
         int current = workload.specReplicas();
         int min = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
         int max = spec.getMaxReplicas();
-        Duration memory = ScalingBehavior.recommendationRetention(spec.getBehavior(), settings);
+        Duration retention = ScalingBehavior.recommendationRetention(spec.getBehavior(), settings);
         ScalingHistory seeded =
-                history.recommendations().isEmpty() ? history.withRecommendation(current, now, memory) : history;
-        boolean wakes = current == 0 && scaledToZero && hasMetricsWithoutPods(spec);
-        if (current == 0 && !wakes && !(scaledToZero && min != 0)) {
+                history.recommendations().isEmpty() ? history.withRecommendation(current, now, retention) : history;
+        boolean scalesFromZero = current == 0 && scaledToZero && hasMetricsWithoutPods(spec);
+        if (current == 0 && !scalesFromZero && !(scaledToZero && min != 0)) {
             return withoutMetrics(current, current, "", new Outcome.Disabled(), seeded);
         }
         if (current > max) {
@@ -95,7 +95,7 @@ public record DesiredReplicas(
                     new Outcome.OutOfBounds(),
                     seeded);
         }
-        if (current < min && !wakes) {
+        if (current < min && !scalesFromZero) {
             return withoutMetrics(
                     current,
                     min,
@@ -103,8 +103,8 @@ public record DesiredReplicas(
                     new Outcome.OutOfBounds(),
                     seeded);
         }
-        if (workload.problem() != null) {
-            return withoutMetrics(current, current, "", unknown(workload.problem()), seeded);
+        if (workload.selectorProblem() != null) {
+            return withoutMetrics(current, current, "", toUnknownOutcome(workload.selectorProblem()), seeded);
         }
         Tolerances tolerances = Tolerances.of(spec.getBehavior(), settings);
         MetricEvaluator metricEvaluator = new MetricEvaluator(workload, metrics, tolerances, settings, mode, now);
@@ -112,12 +112,12 @@ public record DesiredReplicas(
                 spec.getMetrics().stream().map(metricEvaluator::evaluate).toList());
         if (highest.isUnusable(current)) {
             return new DesiredReplicas(
-                    current, current, "", highest.unknown(), highest.metricResults(), List.of(), seeded);
+                    current, current, "", highest.toUnknownOutcome(), highest.metricResults(), List.of(), seeded);
         }
         ScalingBehavior scalingBehavior = new ScalingBehavior(spec.getBehavior(), settings, seeded, now);
         LimitedReplicas stable = scalingBehavior.stabilize(current, highest.replicas());
         LimitedReplicas limited = scalingBehavior.applyLimits(current, stable.replicas(), min, max);
-        if (wakes && limited.replicas() < min) {
+        if (scalesFromZero && limited.replicas() < min) {
             limited = LimitedReplicas.tooFewReplicas(stable.replicas(), min);
         }
         return new DesiredReplicas(
@@ -127,7 +127,7 @@ public record DesiredReplicas(
                 new Outcome.Measured(highest.name()),
                 highest.metricResults(),
                 List.of(stable, limited),
-                seeded.withRecommendation(highest.replicas(), now, memory));
+                seeded.withRecommendation(highest.replicas(), now, retention));
     }
 
     private static boolean hasMetricsWithoutPods(HorizontalPodAutoscalerSpec spec) {
@@ -140,7 +140,7 @@ public record DesiredReplicas(
         return new DesiredReplicas(current, replicas, reason, outcome, List.of(), List.of(), history);
     }
 
-    private static Outcome unknown(Workload.SelectorProblem problem) {
+    private static Outcome toUnknownOutcome(Workload.SelectorProblem problem) {
         return new Outcome.Unknown(
                 Condition.scalingActive(false, problem.reason(), problem.conditionMessage()),
                 List.of(
@@ -158,7 +158,7 @@ public record DesiredReplicas(
     }
 
     /** Returns the current metrics for the HPA's status. */
-    public List<MetricStatus> metrics() {
+    public List<MetricStatus> metricStatuses() {
         return metricResults.stream().map(MetricResult::status).toList();
     }
 
@@ -185,8 +185,8 @@ public record DesiredReplicas(
     /** Returns the warning Events, in order. */
     public List<Warning> warnings() {
         List<Warning> warnings = new ArrayList<>();
-        for (MetricResult response : metricResults) {
-            if (response instanceof MetricResult.Failed failed) {
+        for (MetricResult metricResult : metricResults) {
+            if (metricResult instanceof MetricResult.Failed failed) {
                 warnings.add(
                         new Warning(failed.problem().reason(), failed.problem().message()));
             }
@@ -205,8 +205,8 @@ public record DesiredReplicas(
             int replicas = 0;
             String name = "";
             List<MetricEvaluationException> problems = new ArrayList<>();
-            for (MetricResult response : metricResults) {
-                switch (response) {
+            for (MetricResult metricResult : metricResults) {
+                switch (metricResult) {
                     case MetricResult.Failed failed -> problems.add(failed.problem());
                     case MetricResult.Proposed proposed -> {
                         int desired = proposed.proposal().replicas();
@@ -233,7 +233,7 @@ public record DesiredReplicas(
             return problems.size() >= metricResults.size() || (!problems.isEmpty() && replicas < current);
         }
 
-        Outcome unknown() {
+        Outcome toUnknownOutcome() {
             MetricEvaluationException first = problems.isEmpty()
                     ? new MetricEvaluationException(
                             "InvalidMetricSourceType", "the spec has no metrics", "invalid metric source")

@@ -14,22 +14,22 @@ import java.util.Map;
  */
 public final class HpaConditions {
 
-    private final Map<String, HorizontalPodAutoscalerCondition> conditions = new LinkedHashMap<>();
+    private final Map<String, HorizontalPodAutoscalerCondition> conditionsByType = new LinkedHashMap<>();
     private final String transitionTime;
 
     public HpaConditions(HorizontalPodAutoscaler autoscaler, Instant now) {
         this.transitionTime = now.truncatedTo(ChronoUnit.SECONDS).toString();
         if (autoscaler.getStatus() != null) {
-            autoscaler.getStatus().getConditions().forEach(each -> conditions.put(each.getType(), each));
+            autoscaler.getStatus().getConditions().forEach(each -> conditionsByType.put(each.getType(), each));
         }
     }
 
     public void set(Condition condition) {
         String status = condition.status() ? "True" : "False";
-        HorizontalPodAutoscalerCondition before = conditions.get(condition.type());
+        HorizontalPodAutoscalerCondition before = conditionsByType.get(condition.type());
         String since =
                 before != null && status.equals(before.getStatus()) ? before.getLastTransitionTime() : transitionTime;
-        conditions.put(
+        conditionsByType.put(
                 condition.type(),
                 new HorizontalPodAutoscalerCondition(
                         since, condition.message(), null, condition.reason(), status, condition.type()));
@@ -43,11 +43,11 @@ public final class HpaConditions {
     }
 
     /** Returns whether the condition is present, regardless of its status. */
-    public boolean has(String type) {
-        return conditions.containsKey(type);
+    public boolean hasCondition(String type) {
+        return conditionsByType.containsKey(type);
     }
 
     public List<HorizontalPodAutoscalerCondition> conditions() {
-        return List.copyOf(conditions.values());
+        return List.copyOf(conditionsByType.values());
     }
 }

@@ -16,14 +16,14 @@ public record LimitedReplicas(
         STABILIZATION("AbleToScale"),
         LIMITS("ScalingLimited");
 
-        private final String condition;
+        private final String conditionType;
 
-        Rule(String condition) {
-            this.condition = condition;
+        Rule(String conditionType) {
+            this.conditionType = conditionType;
         }
 
-        String condition() {
-            return condition;
+        String conditionType() {
+            return conditionType;
         }
     }
 
@@ -32,7 +32,7 @@ public record LimitedReplicas(
     }
 
     Condition condition() {
-        return new Condition(rule.condition(), rule == Rule.STABILIZATION || wasApplied(), reason, message);
+        return new Condition(rule.conditionType(), rule == Rule.STABILIZATION || wasApplied(), reason, message);
     }
 
     static LimitedReplicas stable(int replicas, String explanation) {

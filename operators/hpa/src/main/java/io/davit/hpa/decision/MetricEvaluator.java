@@ -23,17 +23,22 @@ import org.jspecify.annotations.Nullable;
 /** Evaluates each metric of an HPA independently. */
 final class MetricEvaluator {
 
-    private static final String NO_TARGET = "neither a value target nor an average value target was set";
+    private static final String NO_TARGET_MESSAGE = "neither a value target nor an average value target was set";
 
     private final Workload workload;
     private final Metrics metrics;
     private final HpaSettings settings;
     private final ReplicaCalculator calculator;
-    private final Mode mode;
+    private final ScalingMode mode;
     private final Instant now;
 
     MetricEvaluator(
-            Workload workload, Metrics metrics, Tolerances tolerances, HpaSettings settings, Mode mode, Instant now) {
+            Workload workload,
+            Metrics metrics,
+            Tolerances tolerances,
+            HpaSettings settings,
+            ScalingMode mode,
+            Instant now) {
         this.workload = workload;
         this.metrics = metrics;
         this.settings = settings;
@@ -89,30 +94,30 @@ final class MetricEvaluator {
             String reason,
             String description)
             throws MetricEvaluationException {
-        boolean ofRequests = target.getAverageValue() == null;
+        boolean isUtilizationTarget = target.getAverageValue() == null;
         String summary = "failed to get " + resource + " " + description + " metric value";
-        if (ofRequests && target.getAverageUtilization() == null) {
+        if (isUtilizationTarget && target.getAverageUtilization() == null) {
             throw new MetricEvaluationException(
                     reason,
                     "invalid resource metric source: neither an average utilization target nor an average value (usage) target was set",
                     summary);
         }
         String name = resource
-                + (container != null && ofRequests ? " container resource" : " resource")
-                + (ofRequests ? " utilization (percentage of request)" : "");
+                + (container != null && isUtilizationTarget ? " container resource" : " resource")
+                + (isUtilizationTarget ? " utilization (percentage of request)" : "");
         try {
             Map<String, Sample> samples = getOrFail(
                     () -> metrics.resourceMetric(workload.namespace(), workload.selector(), resource, container),
                     "unable to get metrics for resource " + resource);
             PodGroups groups = groupPods(samples, resource);
             Map<String, Long> requests =
-                    ofRequests ? PodRequests.calculate(workload.pods(), resource, container) : Map.of();
+                    isUtilizationTarget ? PodRequests.calculate(workload.pods(), resource, container) : Map.of();
             Proposal proposal = proposeForPods(
                     groups,
                     samples,
-                    ofRequests
-                            ? ReplicaCalculator.utilization(requests, target.getAverageUtilization())
-                            : ReplicaCalculator.average(Sample.toMilli(target.getAverageValue())));
+                    isUtilizationTarget
+                            ? ReplicaCalculator.utilizationTarget(requests, target.getAverageUtilization())
+                            : ReplicaCalculator.averageValueTarget(Sample.toMilli(target.getAverageValue())));
             return new MetricResult.Proposed(
                     spec,
                     name,
@@ -125,15 +130,16 @@ final class MetricEvaluator {
         } catch (Metrics.MissingException e) {
             throw new MetricEvaluationException(
                     reason,
-                    "failed to get " + resource + (ofRequests ? " utilization: " : " usage: ") + e.getMessage(),
+                    "failed to get " + resource + (isUtilizationTarget ? " utilization: " : " usage: ")
+                            + e.getMessage(),
                     summary);
         }
     }
 
-    private Proposal proposeForPods(PodGroups groups, Map<String, Sample> samples, ReplicaCalculator.Usage usage)
+    private Proposal proposeForPods(PodGroups groups, Map<String, Sample> samples, ReplicaCalculator.UsageTarget usage)
             throws Metrics.MissingException {
         return limitIfIncomplete(
-                mode == Mode.SAFE
+                mode == ScalingMode.SAFE
                         ? calculator.proposeForWarmPods(workload.specReplicas(), groups, samples, usage)
                         : calculator.proposeForPods(workload.specReplicas(), groups, samples, usage),
                 samples.values());
@@ -152,7 +158,7 @@ final class MetricEvaluator {
         if (workload.pods().isEmpty()) {
             throw new Metrics.MissingException("no pods returned by selector while calculating replica count");
         }
-        return mode == Mode.SAFE
+        return mode == ScalingMode.SAFE
                 ? PodGroups.forSafeMode(workload.pods(), samples)
                 : PodGroups.of(workload.pods(), samples, resource, settings, now);
     }
@@ -188,7 +194,8 @@ final class MetricEvaluator {
             Proposal proposal = proposeForPods(
                     groups,
                     samples,
-                    ReplicaCalculator.average(Sample.toMilli(source.getTarget().getAverageValue())));
+                    ReplicaCalculator.averageValueTarget(
+                            Sample.toMilli(source.getTarget().getAverageValue())));
             MetricStatus status = new MetricStatusBuilder()
                     .withType("Pods")
                     .withNewPods()
@@ -213,7 +220,8 @@ final class MetricEvaluator {
                     () -> metrics.objectMetric(workload.namespace(), source.getDescribedObject(), source.getMetric()),
                     "unable to get metric " + source.getMetric().getName());
             Proposal proposal = limitIfIncomplete(
-                    proposeForValue(target, sample, "invalid object metric source: " + NO_TARGET), List.of(sample));
+                    proposeForValue(target, sample, "invalid object metric source: " + NO_TARGET_MESSAGE),
+                    List.of(sample));
             MetricStatus status = new MetricStatusBuilder()
                     .withType("Object")
                     .withNewObject()
@@ -235,7 +243,7 @@ final class MetricEvaluator {
             throws MetricEvaluationException {
         String name = source.getMetric().getName();
         MetricTarget target = source.getTarget();
-        String selector = format(source.getMetric().getSelector());
+        String selector = formatSelector(source.getMetric().getSelector());
         try {
             List<Sample> samples = getOrFail(
                     () -> metrics.externalMetric(workload.namespace(), source.getMetric()),
@@ -246,7 +254,7 @@ final class MetricEvaluator {
                     : new Sample(
                             used, now, Duration.ZERO, Sample.firstGap(samples).orElse(null));
             Proposal proposal = limitIfIncomplete(
-                    proposeForValue(target, total, "invalid external metric source: " + NO_TARGET), samples);
+                    proposeForValue(target, total, "invalid external metric source: " + NO_TARGET_MESSAGE), samples);
             MetricStatus status = new MetricStatusBuilder()
                     .withType("External")
                     .withNewExternal()
@@ -278,14 +286,15 @@ final class MetricEvaluator {
     private Proposal proposeForValue(MetricTarget target, Sample used, String invalid) throws Metrics.MissingException {
         int current = workload.specReplicas();
         if (target.getAverageValue() != null) {
-            int replicas = mode == Mode.SAFE ? current : workload.statusReplicas();
+            int replicas = mode == ScalingMode.SAFE ? current : workload.statusReplicas();
             return propose(
                     used,
                     target.getAverageValue(),
                     (value, goal) -> calculator.proposeForAverageValue(replicas, value, goal));
         }
         if (target.getValue() != null) {
-            int ready = mode == Mode.SAFE || current == 0 ? current : ReplicaCalculator.countReady(workload.pods());
+            int ready =
+                    mode == ScalingMode.SAFE || current == 0 ? current : ReplicaCalculator.countReady(workload.pods());
             return propose(
                     used, target.getValue(), (value, goal) -> calculator.proposeForValue(current, ready, value, goal));
         }
@@ -315,7 +324,7 @@ final class MetricEvaluator {
                 : new MetricValueStatus(null, null, measured);
     }
 
-    private static String format(@Nullable LabelSelector selector) {
+    private static String formatSelector(@Nullable LabelSelector selector) {
         return selector == null ? "nil" : "&LabelSelector{MatchLabels:" + selector.getMatchLabels() + "}";
     }
 
@@ -326,11 +335,11 @@ final class MetricEvaluator {
                 : new Quantity(BigDecimal.valueOf(milli).toPlainString(), "m");
     }
 
-    private interface Source<T> {
+    private interface MetricSupplier<T> {
         T get() throws Metrics.MissingException;
     }
 
-    private static <T> T getOrFail(Source<T> source, String failed) throws Metrics.MissingException {
+    private static <T> T getOrFail(MetricSupplier<T> source, String failed) throws Metrics.MissingException {
         try {
             return source.get();
         } catch (Metrics.MissingException e) {

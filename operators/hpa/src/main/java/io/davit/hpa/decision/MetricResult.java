@@ -18,7 +18,7 @@ public sealed interface MetricResult {
      * A metric that produced a replica proposal.
      *
      * @param name the metric's name in reasons and conditions
-     * @param pods how each pod was classified; empty unless the metric is per pod
+     * @param podClassifications how each pod was classified; empty unless the metric is per pod
      * @param samples the samples by pod
      * @param requests the resource requests in milli-units by pod, for a utilization target
      * @param total the value of an object or external metric; null if the metric is per pod
@@ -28,7 +28,7 @@ public sealed interface MetricResult {
             String name,
             Proposal proposal,
             MetricStatus status,
-            Map<String, PodClassification> pods,
+            Map<String, PodClassification> podClassifications,
             Map<String, Sample> samples,
             Map<String, Long> requests,
             @Nullable Sample total)

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 record PodGroups(Map<String, PodClassification> classifications, int readyCount) {
 
     /** How long a pod must have been ready before it counts in safe mode. */
-    private static final Duration WARM_UP = Duration.ofMinutes(1);
+    private static final Duration WARM_UP_PERIOD = Duration.ofMinutes(1);
 
     /** Decides whether a pod's sample reflects its load. */
-    private interface Rule {
+    private interface PodClassifier {
         PodClassification classify(Pod pod, Sample sample);
     }
 
@@ -45,21 +45,21 @@ record PodGroups(Map<String, PodClassification> classifications, int readyCount)
         return of(pods, metrics, PodGroups::classifyForSafeMode);
     }
 
-    private static PodGroups of(Collection<Pod> pods, Map<String, Sample> metrics, Rule rule) {
-        Map<String, PodClassification> standings = LinkedHashMap.newLinkedHashMap(pods.size());
+    private static PodGroups of(Collection<Pod> pods, Map<String, Sample> metrics, PodClassifier rule) {
+        Map<String, PodClassification> classificationsByPod = LinkedHashMap.newLinkedHashMap(pods.size());
         int readyCount = 0;
         for (Pod pod : pods) {
             String name = pod.getMetadata().getName();
             PodClassification classification = classify(pod, metrics.get(name), rule);
-            standings.put(name, classification);
+            classificationsByPod.put(name, classification);
             if (classification.group() != Group.IGNORED && isReady(pod)) {
                 readyCount++;
             }
         }
-        return new PodGroups(standings, readyCount);
+        return new PodGroups(classificationsByPod, readyCount);
     }
 
-    private static PodClassification classify(Pod pod, @Nullable Sample sample, Rule rule) {
+    private static PodClassification classify(Pod pod, @Nullable Sample sample, PodClassifier rule) {
         if (pod.getMetadata().getDeletionTimestamp() != null) {
             return PodClassification.DELETED;
         }
@@ -102,7 +102,7 @@ record PodGroups(Map<String, PodClassification> classifications, int readyCount)
             return PodClassification.NOT_READY;
         }
         Instant since = parseTime(readyCondition(pod).orElseThrow().getLastTransitionTime());
-        return sample.timestamp().minus(sample.window()).isBefore(since.plus(WARM_UP))
+        return sample.timestamp().minus(sample.window()).isBefore(since.plus(WARM_UP_PERIOD))
                 ? PodClassification.WARMING_UP
                 : PodClassification.COUNTED;
     }
@@ -124,7 +124,7 @@ record PodGroups(Map<String, PodClassification> classifications, int readyCount)
                 .findFirst();
     }
 
-    int ready() {
+    int countedPodCount() {
         return podNames(Group.READY).size();
     }
 

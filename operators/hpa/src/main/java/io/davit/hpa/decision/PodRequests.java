@@ -29,14 +29,14 @@ final class PodRequests {
 
     private static long calculate(Pod pod, String resource, @Nullable String container)
             throws Metrics.MissingException {
-        Optional<Quantity> ofPod = request(pod.getSpec().getResources(), resource);
+        Optional<Quantity> ofPod = findRequest(pod.getSpec().getResources(), resource);
         if (container == null && ofPod.isPresent()) {
             return Sample.toMilli(ofPod.get());
         }
         long sum = 0;
-        for (Container each : containers(pod).toList()) {
+        for (Container each : longRunningContainers(pod).toList()) {
             if (container == null || container.equals(each.getName())) {
-                sum += Sample.toMilli(request(each.getResources(), resource)
+                sum += Sample.toMilli(findRequest(each.getResources(), resource)
                         .orElseThrow(
                                 () -> new Metrics.MissingException("missing request for %s in container %s of Pod %s"
                                         .formatted(
@@ -49,14 +49,14 @@ final class PodRequests {
     }
 
     /** Returns the containers that run for the pod's lifetime, including sidecars. */
-    private static Stream<Container> containers(Pod pod) {
-        List<Container> first = pod.getSpec().getInitContainers();
+    private static Stream<Container> longRunningContainers(Pod pod) {
+        List<Container> initContainers = pod.getSpec().getInitContainers();
         return Stream.concat(
                 pod.getSpec().getContainers().stream(),
-                first.stream().filter(each -> "Always".equals(each.getRestartPolicy())));
+                initContainers.stream().filter(each -> "Always".equals(each.getRestartPolicy())));
     }
 
-    private static Optional<Quantity> request(@Nullable ResourceRequirements resources, String resource) {
+    private static Optional<Quantity> findRequest(@Nullable ResourceRequirements resources, String resource) {
         return resources == null || resources.getRequests() == null
                 ? Optional.empty()
                 : Optional.ofNullable(resources.getRequests().get(resource));

@@ -23,7 +23,7 @@ final class ReplicaCalculator {
     }
 
     /** Relates the usage of pods to the target. */
-    interface Usage {
+    interface UsageTarget {
 
         Measurement measure(Map<String, Long> metrics) throws Metrics.MissingException;
 
@@ -46,8 +46,8 @@ final class ReplicaCalculator {
     /**
      * @param target a percentage of the pods' requests
      */
-    static Usage utilization(Map<String, Long> requests, int target) {
-        return new Usage() {
+    static UsageTarget utilizationTarget(Map<String, Long> requests, int target) {
+        return new UsageTarget() {
             @Override
             public Measurement measure(Map<String, Long> metrics) throws Metrics.MissingException {
                 return measureUtilization(metrics, requests, target);
@@ -87,8 +87,8 @@ final class ReplicaCalculator {
     /**
      * @param target the average in milli-units
      */
-    static Usage average(long target) {
-        return new Usage() {
+    static UsageTarget averageValueTarget(long target) {
+        return new UsageTarget() {
             @Override
             public Measurement measure(Map<String, Long> metrics) {
                 long average = metrics.values().stream().reduce(0L, ReplicaCalculator::saturatedAdd) / metrics.size();
@@ -109,7 +109,7 @@ final class ReplicaCalculator {
     }
 
     /** Calculates the proposal for a per-pod metric. */
-    Proposal proposeForPods(int current, PodGroups groups, Map<String, Sample> samples, Usage usage)
+    Proposal proposeForPods(int current, PodGroups groups, Map<String, Sample> samples, UsageTarget usage)
             throws Metrics.MissingException {
         Map<String, Long> metrics = groups.countedSamples(samples);
         if (metrics.isEmpty()) {
@@ -119,14 +119,14 @@ final class ReplicaCalculator {
         double ratio = measured.ratio();
         boolean growsWhileStarting = !groups.unreadyPods().isEmpty() && ratio > 1.0;
         if (!growsWhileStarting && groups.podsWithoutMetrics().isEmpty()) {
-            boolean holds = tolerances.isWithin(ratio);
-            int ready = groups.ready();
-            return proposal(
-                    holds ? current : ceil(ratio * ready),
+            boolean withinTolerance = tolerances.isWithin(ratio);
+            int ready = groups.countedPodCount();
+            return toProposal(
+                    withinTolerance ? current : ceil(ratio * ready),
                     measured,
                     null,
                     ready,
-                    holds ? Rule.TOLERANCE : Rule.PROPORTIONAL,
+                    withinTolerance ? Rule.TOLERANCE : Rule.PROPORTIONAL,
                     Map.of());
         }
         Map<String, Long> assumptions = assumedUsageByPod(groups, usage, ratio);
@@ -134,7 +134,7 @@ final class ReplicaCalculator {
         double conservativeRatio = usage.measure(metrics).ratio();
         int replicas = ceil(conservativeRatio * metrics.size());
         Rule rule = selectRule(current, ratio, conservativeRatio, replicas);
-        return proposal(
+        return toProposal(
                 rule == Rule.PROPORTIONAL ? replicas : current,
                 measured,
                 conservativeRatio,
@@ -157,7 +157,7 @@ final class ReplicaCalculator {
      * Returns conservative usage assumptions: pods without metrics dampen any change, and starting pods dampen a
      * scale-up.
      */
-    private static Map<String, Long> assumedUsageByPod(PodGroups groups, Usage usage, double ratio) {
+    private static Map<String, Long> assumedUsageByPod(PodGroups groups, UsageTarget usage, double ratio) {
         Map<String, Long> assumptions = new HashMap<>();
         if (ratio != 1.0) {
             groups.podsWithoutMetrics()
@@ -169,7 +169,7 @@ final class ReplicaCalculator {
         return assumptions;
     }
 
-    private static Proposal proposal(
+    private static Proposal toProposal(
             int replicas,
             Measurement measured,
             @Nullable Double conservativeRatio,
@@ -194,7 +194,7 @@ final class ReplicaCalculator {
      * be per pod or shared among the ready pods. A change must be justified under both assumptions, so a rollout alone
      * never causes one.
      */
-    Proposal proposeForWarmPods(int current, PodGroups groups, Map<String, Sample> samples, Usage usage)
+    Proposal proposeForWarmPods(int current, PodGroups groups, Map<String, Sample> samples, UsageTarget usage)
             throws Metrics.MissingException {
         Map<String, Long> metrics = groups.countedSamples(samples);
         if (metrics.isEmpty()) {
@@ -205,24 +205,25 @@ final class ReplicaCalculator {
         int replicas = Math.max(1, current);
         boolean isSteady = groups.areAllCounted() && groups.readyCount() == current;
         long level = measured.value();
-        long seen = level * metrics.size() / (metrics.size() + missing);
-        long min = isSteady ? level : Math.min(seen, seen * groups.readyCount() / replicas);
+        long averageLevel = level * metrics.size() / (metrics.size() + missing);
+        long min = isSteady ? level : Math.min(averageLevel, averageLevel * groups.readyCount() / replicas);
         long max = isSteady ? level : Math.max(level, Math.ceilDiv((level + 1) * groups.readyCount(), (long) replicas));
         double up = min / (double) measured.target();
         double down = max / (double) measured.target();
         if (up > 1.0 && !tolerances.isWithin(up)) {
-            return proposal(ceil(up * current), measured, up, current, Rule.PROPORTIONAL, Map.of());
+            return toProposal(ceil(up * current), measured, up, current, Rule.PROPORTIONAL, Map.of());
         }
         if (down < 1.0 && !tolerances.isWithin(down)) {
             return missing > 0
-                    ? proposal(current, measured, down, current, Rule.MISSING_METRICS, Map.of())
-                    : proposal(ceil(down * current), measured, down, current, Rule.PROPORTIONAL, Map.of());
+                    ? toProposal(current, measured, down, current, Rule.MISSING_METRICS, Map.of())
+                    : toProposal(ceil(down * current), measured, down, current, Rule.PROPORTIONAL, Map.of());
         }
-        return proposal(current, measured, null, current, Rule.TOLERANCE, Map.of());
+        return toProposal(current, measured, null, current, Rule.TOLERANCE, Map.of());
     }
 
     private static Proposal proposeWhileWarmingUp(
-            int current, PodGroups groups, Map<String, Sample> samples, Usage usage) throws Metrics.MissingException {
+            int current, PodGroups groups, Map<String, Sample> samples, UsageTarget usage)
+            throws Metrics.MissingException {
         Map<String, Long> all = new HashMap<>();
         samples.forEach((pod, sample) -> {
             if (groups.unreadyPods().contains(pod)) {
@@ -232,7 +233,7 @@ final class ReplicaCalculator {
         if (all.isEmpty()) {
             throw new Metrics.MissingException("did not receive metrics for targeted pods (pods might be unready)");
         }
-        return proposal(current, usage.measure(all), null, current, Rule.WARMING_UP, Map.of());
+        return toProposal(current, usage.measure(all), null, current, Rule.WARMING_UP, Map.of());
     }
 
     /**

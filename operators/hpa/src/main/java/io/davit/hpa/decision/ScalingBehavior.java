@@ -59,32 +59,35 @@ public final class ScalingBehavior {
         Recommendation recommendation = new Recommendation(now, desired);
         if (behavior == null) {
             Instant cutoff = now.minusSeconds(defaultValue);
-            Recommendation highest = recentRecommendations(
-                            recommendation, each -> !each.at().isBefore(cutoff))
-                    .stream()
-                    .max(BY_REPLICAS)
-                    .orElse(recommendation);
+            Recommendation highest =
+                    recentRecommendations(
+                                    recommendation, each -> !each.timestamp().isBefore(cutoff))
+                            .stream()
+                            .max(BY_REPLICAS)
+                            .orElse(recommendation);
             return highest.replicas() == desired
                     ? LimitedReplicas.stable(desired, "no higher recommendation in the last " + defaultValue + " s")
                     : LimitedReplicas.scaleDownStabilized(
-                            desired, highest.replicas(), explain("highest", defaultValue, highest));
+                            desired, highest.replicas(), describeRecommendation("highest", defaultValue, highest));
         }
         int up = stabilizationWindowSeconds(behavior.getScaleUp(), 0);
         int down = stabilizationWindowSeconds(behavior.getScaleDown(), defaultValue);
         Recommendation lowest =
-                recentRecommendations(recommendation, each -> each.at().isAfter(now.minusSeconds(up))).stream()
+                recentRecommendations(recommendation, each -> each.timestamp().isAfter(now.minusSeconds(up))).stream()
                         .min(BY_REPLICAS)
                         .orElse(recommendation);
         Recommendation highest =
-                recentRecommendations(recommendation, each -> each.at().isAfter(now.minusSeconds(down))).stream()
+                recentRecommendations(recommendation, each -> each.timestamp().isAfter(now.minusSeconds(down))).stream()
                         .max(BY_REPLICAS)
                         .orElse(recommendation);
         int stable = Math.min(Math.max(current, lowest.replicas()), highest.replicas());
         return stable == desired
                 ? LimitedReplicas.stable(desired, "no conflicting recommendation within the stabilization windows")
                 : desired >= current
-                        ? LimitedReplicas.scaleUpStabilized(desired, stable, explain("lowest", up, lowest))
-                        : LimitedReplicas.scaleDownStabilized(desired, stable, explain("highest", down, highest));
+                        ? LimitedReplicas.scaleUpStabilized(
+                                desired, stable, describeRecommendation("lowest", up, lowest))
+                        : LimitedReplicas.scaleDownStabilized(
+                                desired, stable, describeRecommendation("highest", down, highest));
     }
 
     /** Returns the scale-down stabilization window. */
@@ -93,13 +96,13 @@ public final class ScalingBehavior {
                 settings.downscaleStabilization().toSeconds()));
     }
 
-    private String explain(String adjective, int seconds, Recommendation recommendation) {
+    private String describeRecommendation(String adjective, int seconds, Recommendation recommendation) {
         return "the %s recommendation in the last %d s is %d%s"
                 .formatted(
                         adjective,
                         seconds,
                         recommendation.replicas(),
-                        recommendation.at().equals(now) ? "" : ", at " + recommendation.at());
+                        recommendation.timestamp().equals(now) ? "" : ", at " + recommendation.timestamp());
     }
 
     private List<Recommendation> recentRecommendations(
@@ -156,9 +159,9 @@ public final class ScalingBehavior {
     private record Bound(int replicas, String reason) {}
 
     private Bound scaleUpBound(int current, @Nullable HPAScalingRules rules) {
-        List<Bound> bounds = policies(rules, List.of(DEFAULT_PODS_POLICY, DEFAULT_PERCENT_POLICY)).stream()
+        List<Bound> bounds = policiesOrDefault(rules, List.of(DEFAULT_PODS_POLICY, DEFAULT_PERCENT_POLICY)).stream()
                 .map(policy -> {
-                    int start = start(current, policy);
+                    int start = periodStartReplicas(current, policy);
                     return policyBound(
                             policy,
                             start,
@@ -171,9 +174,9 @@ public final class ScalingBehavior {
     }
 
     private Bound scaleDownBound(int current, @Nullable HPAScalingRules rules) {
-        List<Bound> bounds = policies(rules, List.of(DEFAULT_PERCENT_POLICY)).stream()
+        List<Bound> bounds = policiesOrDefault(rules, List.of(DEFAULT_PERCENT_POLICY)).stream()
                 .map(policy -> {
-                    int start = start(current, policy);
+                    int start = periodStartReplicas(current, policy);
                     return policyBound(
                             policy,
                             start,
@@ -212,18 +215,19 @@ public final class ScalingBehavior {
     }
 
     /** Returns the replica count at the start of the policy's period. */
-    private int start(int current, HPAScalingPolicy policy) {
+    private int periodStartReplicas(int current, HPAScalingPolicy policy) {
         int seconds = policy.getPeriodSeconds();
         return current - history.replicasAdded(seconds, now) + history.replicasRemoved(seconds, now);
     }
 
-    private static List<HPAScalingPolicy> policies(@Nullable HPAScalingRules rules, List<HPAScalingPolicy> defaults) {
+    private static List<HPAScalingPolicy> policiesOrDefault(
+            @Nullable HPAScalingRules rules, List<HPAScalingPolicy> defaults) {
         return rules == null || rules.getPolicies().isEmpty() ? defaults : rules.getPolicies();
     }
 
     /** Returns the longest policy period for a direction. */
-    static int longestPeriod(@Nullable HPAScalingRules rules) {
-        return policies(rules, List.of(DEFAULT_PERCENT_POLICY)).stream()
+    static int longestPeriodSeconds(@Nullable HPAScalingRules rules) {
+        return policiesOrDefault(rules, List.of(DEFAULT_PERCENT_POLICY)).stream()
                 .mapToInt(HPAScalingPolicy::getPeriodSeconds)
                 .max()
                 .orElse(0);

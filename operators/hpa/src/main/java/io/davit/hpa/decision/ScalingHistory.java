@@ -14,24 +14,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param recommendations recommendations before stabilization; each is kept only while no later one is as high, or no
  *     later one as low
- * @param changes the scale events caused by this HPA
+ * @param scaleEvents the scale events caused by this HPA
  */
-public record ScalingHistory(List<Recommendation> recommendations, List<Change> changes) {
+public record ScalingHistory(List<Recommendation> recommendations, List<ScaleEvent> scaleEvents) {
 
     public static final ScalingHistory NONE = new ScalingHistory(List.of(), List.of());
 
     public ScalingHistory {
         recommendations = List.copyOf(recommendations);
-        changes = List.copyOf(changes);
+        scaleEvents = List.copyOf(scaleEvents);
     }
 
     /** A replica count that the metrics recommended. */
-    public record Recommendation(Instant at, int replicas) {}
+    public record Recommendation(Instant timestamp, int replicas) {}
 
     /**
-     * @param by the number of replicas added; negative if removed
+     * @param replicaDelta the number of replicas added; negative if removed
      */
-    public record Change(Instant at, int by) {}
+    public record ScaleEvent(Instant timestamp, int replicaDelta) {}
 
     /**
      * Approximates the history from an HPA's status, which shows only whether a recent recommendation was higher or
@@ -59,14 +59,14 @@ public record ScalingHistory(List<Recommendation> recommendations, List<Change> 
         int max = replicas;
         int min = replicas;
         for (Recommendation each : recommendations.reversed()) {
-            if (!each.at().isBefore(now.minus(retention)) && (each.replicas() > max || each.replicas() < min)) {
+            if (!each.timestamp().isBefore(now.minus(retention)) && (each.replicas() > max || each.replicas() < min)) {
                 retained.addFirst(each);
                 max = Math.max(max, each.replicas());
                 min = Math.min(min, each.replicas());
             }
         }
         retained.add(new Recommendation(now, replicas));
-        return new ScalingHistory(retained, changes);
+        return new ScalingHistory(retained, scaleEvents);
     }
 
     /**
@@ -77,16 +77,17 @@ public record ScalingHistory(List<Recommendation> recommendations, List<Change> 
         if (behavior == null) {
             return this;
         }
-        int longestPeriod = ScalingBehavior.longestPeriod(delta > 0 ? behavior.getScaleUp() : behavior.getScaleDown());
-        List<Change> all = new ArrayList<>(changes);
+        int longestPeriod =
+                ScalingBehavior.longestPeriodSeconds(delta > 0 ? behavior.getScaleUp() : behavior.getScaleDown());
+        List<ScaleEvent> all = new ArrayList<>(scaleEvents);
         for (int i = all.size() - 1; i >= 0; i--) {
-            Change old = all.get(i);
-            if (old.by() > 0 == delta > 0 && old.at().isBefore(now.minusSeconds(longestPeriod))) {
+            ScaleEvent old = all.get(i);
+            if (old.replicaDelta() > 0 == delta > 0 && old.timestamp().isBefore(now.minusSeconds(longestPeriod))) {
                 all.remove(i);
                 break;
             }
         }
-        all.add(new Change(now, delta));
+        all.add(new ScaleEvent(now, delta));
         return new ScalingHistory(recommendations, all);
     }
 
@@ -107,9 +108,9 @@ public record ScalingHistory(List<Recommendation> recommendations, List<Change> 
 
     private int sumReplicaChanges(int seconds, Instant now, int sign) {
         Instant cutoff = now.minusSeconds(seconds);
-        return changes.stream()
-                .filter(change -> change.at().isAfter(cutoff))
-                .mapToInt(change -> Math.max(0, sign * change.by()))
+        return scaleEvents.stream()
+                .filter(change -> change.timestamp().isAfter(cutoff))
+                .mapToInt(change -> Math.max(0, sign * change.replicaDelta()))
                 .sum();
     }
 }

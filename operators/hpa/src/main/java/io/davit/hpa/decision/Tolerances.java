@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBeh
 import org.jspecify.annotations.Nullable;
 
 /** The maximum deviations of the metric-to-target ratio from 1 that do not trigger scaling. */
-public record Tolerances(double up, double down) {
+public record Tolerances(double scaleUp, double scaleDown) {
 
     public static Tolerances of(@Nullable HorizontalPodAutoscalerBehavior behavior, HpaSettings settings) {
         return behavior == null
@@ -29,6 +29,6 @@ public record Tolerances(double up, double down) {
     }
 
     boolean isWithin(double ratio) {
-        return 1.0 - down <= ratio && ratio <= 1.0 + up;
+        return 1.0 - scaleDown <= ratio && ratio <= 1.0 + scaleUp;
     }
 }

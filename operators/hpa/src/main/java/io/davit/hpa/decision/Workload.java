@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param specReplicas the desired replica count
  * @param statusReplicas the actual replica count
  * @param selector the pod selector
- * @param problem the reason its pods cannot be determined
+ * @param selectorProblem the reason its pods cannot be determined
  */
 public record Workload(
         String namespace,
@@ -19,7 +19,7 @@ public record Workload(
         int statusReplicas,
         LabelSelector selector,
         List<Pod> pods,
-        @Nullable SelectorProblem problem) {
+        @Nullable SelectorProblem selectorProblem) {
 
     public Workload {
         pods = List.copyOf(pods);

@@ -11,7 +11,7 @@ import io.davit.hpa.autoscaler.TriggerMetrics;
 import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Tolerances;
-import io.davit.hpa.metrics.MetricsApis;
+import io.davit.hpa.metrics.MetricsApiClient;
 import io.davit.hpa.metrics.RestMapper;
 import io.davit.hpa.scale.ScaleTarget;
 import io.davit.operator.cache.Key;
@@ -42,35 +42,35 @@ public final class AutoscalerDryRun {
     /** Explains the current decision. */
     public String explain(Autoscaler autoscaler) {
         Autoscaler.Spec spec = autoscaler.getSpec();
-        String of = "Autoscaler %s scales %s %s"
+        String subject = "Autoscaler %s scales %s %s"
                 .formatted(
                         Key.of(autoscaler),
                         spec.scaleTargetRef().kind(),
                         spec.scaleTargetRef().name());
-        List<String> errors = AutoscalerValidation.errors(spec);
+        List<String> errors = AutoscalerValidation.validate(spec);
         if (!errors.isEmpty()) {
-            return "%s, but is invalid: %s%n".formatted(of, String.join("; ", errors));
+            return "%s, but is invalid: %s%n".formatted(subject, String.join("; ", errors));
         }
         ScaleTarget target;
         try {
             target = ScaleTarget.read(api, TargetOwnership.scalePath(autoscaler));
         } catch (KubernetesClientException e) {
-            return "%s, whose scale cannot be read: %s%n".formatted(of, e.getMessage());
+            return "%s, whose scale cannot be read: %s%n".formatted(subject, e.getMessage());
         }
         String namespace = autoscaler.getMetadata().getNamespace();
-        Optional<String> conflicting = TargetOwnership.conflictingOwner(
+        Optional<String> conflicting = TargetOwnership.findConflictingOwner(
                 autoscaler,
                 api.list(HorizontalPodAutoscaler.class, namespace).toList(),
                 api.list(Autoscaler.class, namespace).toList());
         if (conflicting.isPresent() && !spec.recommendOnly()) {
             return "%s, but changes nothing until the conflict is resolved.%nIn charge: %s.%n"
-                    .formatted(of, conflicting.get());
+                    .formatted(subject, conflicting.get());
         }
         AutoscalerDecision decision = decide(autoscaler, target);
         String age = AutoscalerSpecs.triggers(spec).isEmpty() ? "" : " The values of triggers may be five minutes old.";
         return "%s, which has %d of %d to %d replicas.%s%n%s%nIn charge: %s.%n"
                 .formatted(
-                        of,
+                        subject,
                         target.replicas(),
                         spec.minReplicas(),
                         spec.maxReplicas(),
@@ -105,9 +105,9 @@ public final class AutoscalerDryRun {
                 .toList();
         return AutoscalerDecision.of(
                 spec,
-                target.workload(selector ->
+                target.toWorkload(selector ->
                         DecisionDryRun.listPods(api, autoscaler.getMetadata().getNamespace(), selector)),
-                new TriggerMetrics(values, new MetricsApis(api, new RestMapper(api), () -> now), now),
+                new TriggerMetrics(values, new MetricsApiClient(api, new RestMapper(api), () -> now), now),
                 AutoscalerState.of(autoscaler.getStatus(), now),
                 settings,
                 now);

@@ -1,14 +1,14 @@
 package io.davit.hpa.explanation;
 
 import io.davit.hpa.ActiveHpaController;
-import io.davit.hpa.IgnoredAnnotations;
+import io.davit.hpa.IgnoredAnnotationReporter;
 import io.davit.hpa.PauseHandler;
 import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.HpaConditions;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.ScalingHistory;
 import io.davit.hpa.decision.Tolerances;
-import io.davit.hpa.metrics.MetricsApis;
+import io.davit.hpa.metrics.MetricsApiClient;
 import io.davit.hpa.metrics.RestMapper;
 import io.davit.hpa.recording.Load;
 import io.davit.hpa.recording.Recording;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class DecisionDryRun {
 
     /** The request assumed if no pod has one, in milli-units. */
-    private static final long DEFAULT_REQUEST = 1000;
+    private static final long DEFAULT_MILLI_REQUEST = 1000;
 
     private final ClusterClient api;
     private final RestMapper restMapper;
@@ -68,28 +68,29 @@ public final class DecisionDryRun {
                 .formatted(
                         explainDecision(effective, !isOther),
                         controller.description(),
-                        IgnoredAnnotations.warningsFor(autoscaler, controller).stream()
+                        IgnoredAnnotationReporter.warningsFor(autoscaler, controller).stream()
                                 .map("%s.%n"::formatted)
                                 .collect(Collectors.joining()));
     }
 
     private String explainDecision(HorizontalPodAutoscaler autoscaler, boolean canRecord) {
         CrossVersionObjectReference reference = autoscaler.getSpec().getScaleTargetRef();
-        String of = "%s scales %s %s".formatted(Key.of(autoscaler), reference.getKind(), reference.getName());
+        String subject = "%s scales %s %s".formatted(Key.of(autoscaler), reference.getKind(), reference.getName());
         ScaleTarget target;
         try {
             target = ScaleTarget.read(api, restMapper, autoscaler);
         } catch (KubernetesClientException e) {
-            return of + ", whose scale cannot be read: " + e.getMessage() + System.lineSeparator();
+            return subject + ", whose scale cannot be read: " + e.getMessage() + System.lineSeparator();
         }
         if (PauseHandler.isPaused(autoscaler)) {
-            return "%s, but is paused by the annotation %s: nothing changes.%n".formatted(of, PauseHandler.ANNOTATION);
+            return "%s, but is paused by the annotation %s: nothing changes.%n"
+                    .formatted(subject, PauseHandler.PAUSED_ANNOTATION);
         }
         DesiredReplicas decision = decide(autoscaler, target);
         Tolerances tolerances = Tolerances.of(autoscaler.getSpec().getBehavior(), settings);
         return "%s, which has %d of %d to %d replicas.%n%s%s"
                 .formatted(
-                        of,
+                        subject,
                         target.replicas(),
                         autoscaler.getSpec().getMinReplicas(),
                         autoscaler.getSpec().getMaxReplicas(),
@@ -103,11 +104,11 @@ public final class DecisionDryRun {
     private DesiredReplicas decide(HorizontalPodAutoscaler autoscaler, ScaleTarget target) {
         return DesiredReplicas.of(
                 autoscaler.getSpec(),
-                target.workload(new ListedPods(autoscaler)),
-                new MetricsApis(api, restMapper, () -> now),
-                history(autoscaler),
+                target.toWorkload(new ListingPodFinder(autoscaler)),
+                new MetricsApiClient(api, restMapper, () -> now),
+                loadHistory(autoscaler),
                 settings,
-                Recording.mode(autoscaler),
+                Recording.scalingModeOf(autoscaler),
                 HpaConditions.isScaledToZero(autoscaler),
                 now);
     }
@@ -122,13 +123,13 @@ public final class DecisionDryRun {
             HorizontalPodAutoscalerSpec spec, @Nullable DesiredReplicas decision, Instant now) {
         Map<String, Long> requests = new HashMap<>();
         for (MetricSpec metric : spec.getMetrics()) {
-            requests.put(Load.metricId(metric), DEFAULT_REQUEST);
+            requests.put(Load.metricId(metric), DEFAULT_MILLI_REQUEST);
         }
         (decision == null ? Recording.NONE : Recording.NONE.withDecision(decision, now))
                 .load()
                 .forEach((metric, load) -> {
-                    if (load.request() > 0) {
-                        requests.put(metric, load.request());
+                    if (load.milliRequest() > 0) {
+                        requests.put(metric, load.milliRequest());
                     }
                 });
         return requests;
@@ -139,17 +140,17 @@ public final class DecisionDryRun {
         return api.list(ApiResource.of(Pod.class).path(namespace) + query, Pod.class);
     }
 
-    private ScalingHistory history(HorizontalPodAutoscaler autoscaler) {
+    private ScalingHistory loadHistory(HorizontalPodAutoscaler autoscaler) {
         return Recording.isEnabled(autoscaler)
                 ? Recording.of(autoscaler, now).history()
                 : ScalingHistory.ofStatus(autoscaler.getStatus(), now);
     }
 
-    private final class ListedPods implements ScaleTarget.PodFinder {
+    private final class ListingPodFinder implements ScaleTarget.PodFinder {
 
         private final HorizontalPodAutoscaler autoscaler;
 
-        ListedPods(HorizontalPodAutoscaler autoscaler) {
+        ListingPodFinder(HorizontalPodAutoscaler autoscaler) {
             this.autoscaler = autoscaler;
         }
 
@@ -159,7 +160,7 @@ public final class DecisionDryRun {
         }
 
         @Override
-        public List<String> autoscalers(List<Pod> pods) {
+        public List<String> findAutoscalers(List<Pod> pods) {
             return pods.isEmpty()
                     ? List.of()
                     : api.list(
@@ -172,14 +173,14 @@ public final class DecisionDryRun {
         }
 
         private boolean selectsAny(HorizontalPodAutoscaler other, List<Pod> pods) {
-            return selector(other)
+            return readSelector(other)
                     .anyMatch(selector -> pods.stream()
                             .anyMatch(pod -> LabelSelectors.matches(
                                     selector, pod.getMetadata().getLabels())));
         }
 
         /** Returns an empty stream if the target does not exist or is not scalable. */
-        private Stream<LabelSelector> selector(HorizontalPodAutoscaler other) {
+        private Stream<LabelSelector> readSelector(HorizontalPodAutoscaler other) {
             try {
                 String text = ScaleTarget.read(api, restMapper, other).selector();
                 return text.isEmpty() ? Stream.empty() : Stream.of(LabelSelectors.parse(text));

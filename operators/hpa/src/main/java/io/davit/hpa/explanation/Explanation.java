@@ -25,9 +25,9 @@ import java.util.TreeMap;
 final class Explanation {
 
     private final Tolerances tolerances;
-    private final StringBuilder text = new StringBuilder();
+    private final StringBuilder output = new StringBuilder();
     private final boolean isAutoscaler;
-    private int step;
+    private int stepNumber;
 
     private Explanation(Tolerances tolerances, boolean isAutoscaler) {
         this.isAutoscaler = isAutoscaler;
@@ -69,20 +69,20 @@ final class Explanation {
     }
 
     private String formatResult(String label, int current, int replicas) {
-        text.append(
+        output.append(
                 current != replicas
                         ? "%n%s: scale from %d to %s.%n".formatted(label, current, formatReplicas(replicas))
                         : "%n%s: stay at %s.%n".formatted(label, formatReplicas(replicas)));
-        return text.toString();
+        return output.toString();
     }
 
     private void explainStep(String sentence) {
-        step++;
-        text.append("%n%d. %s%n".formatted(step, sentence));
+        stepNumber++;
+        output.append("%n%d. %s%n".formatted(stepNumber, sentence));
     }
 
     private void appendLine(String line) {
-        text.append("   ").append(line).append(System.lineSeparator());
+        output.append("   ").append(line).append(System.lineSeparator());
     }
 
     private void explainUnknown(DesiredReplicas decision, Outcome.Unknown unknown) {
@@ -135,14 +135,14 @@ final class Explanation {
             appendLine("The total of %s divided by the target per pod, %s, rounded up: %d."
                     .formatted(
                             MetricFormat.formatValue(metric, total.milliValue()),
-                            formatTarget(metric, Load.target(proposed.spec())),
+                            formatTarget(metric, Load.metricTarget(proposed.spec())),
                             proposal.replicas()));
             return;
         }
         appendLine("Current %s, target %s: the ratio is %s."
                 .formatted(
                         formatMeasurement(metric, proposal),
-                        formatTarget(metric, Load.target(proposed.spec())),
+                        formatTarget(metric, Load.metricTarget(proposed.spec())),
                         formatRatio(proposal.ratio())));
         Double conservativeRatio = proposal.conservativeRatio();
         if (conservativeRatio != null) {
@@ -164,7 +164,8 @@ final class Explanation {
                     case CAPPED -> "More replicas than partitions would be idle: " + proposal.replicas() + ".";
                     case TOLERANCE ->
                         "That is within the tolerance of %s to %s: no change."
-                                .formatted(formatRatio(1 - tolerances.down()), formatRatio(1 + tolerances.up()));
+                                .formatted(
+                                        formatRatio(1 - tolerances.scaleDown()), formatRatio(1 + tolerances.scaleUp()));
                     case DIRECTION_REVERSED ->
                         "Unready pods or missing metrics could reverse the scaling direction: no change.";
                     case MISSING_METRICS -> "Safe mode does not scale down while pods have no metrics: no change.";
@@ -190,19 +191,20 @@ final class Explanation {
     }
 
     private void explainPods(MetricResult.Proposed proposed) {
-        if (proposed.pods().isEmpty()) {
+        if (proposed.podClassifications().isEmpty()) {
             return;
         }
         String metric = resourceName(proposed.spec());
-        boolean ofRequests = !proposed.requests().isEmpty();
+        boolean isUtilizationTarget = !proposed.requests().isEmpty();
         TextTable textTable = new TextTable();
-        textTable.add(ofRequests ? List.of("POD", "USES", "REQUESTS", "") : List.of("POD", "USES", ""));
-        new TreeMap<>(proposed.pods()).forEach((pod, classification) -> {
+        textTable.add(isUtilizationTarget ? List.of("POD", "USES", "REQUESTS", "") : List.of("POD", "USES", ""));
+        new TreeMap<>(proposed.podClassifications()).forEach((pod, classification) -> {
             Sample sample = proposed.samples().get(pod);
             String uses = sample == null ? "?" : MetricFormat.formatValue(metric, sample.milliValue());
-            String reason = reason(classification, proposed.proposal().assumedUsage(), pod, metric);
+            String reason =
+                    describeClassification(classification, proposed.proposal().assumedUsage(), pod, metric);
             textTable.add(
-                    ofRequests
+                    isUtilizationTarget
                             ? List.of(
                                     pod,
                                     uses,
@@ -212,7 +214,7 @@ final class Explanation {
                             : List.of(pod, uses, reason));
         });
         textTable.toString().lines().forEach(this::appendLine);
-        if (ofRequests) {
+        if (isUtilizationTarget) {
             recommendRequest(metric, proposed.samples().values());
         }
     }
@@ -228,7 +230,7 @@ final class Explanation {
                 each -> appendLine("Based on current usage, each pod should request about " + each.target() + "."));
     }
 
-    private static String reason(
+    private static String describeClassification(
             PodClassification classification, Map<String, Long> assumptions, String pod, String metric) {
         Long assumed = assumptions.get(pod);
         return classification == PodClassification.COUNTED

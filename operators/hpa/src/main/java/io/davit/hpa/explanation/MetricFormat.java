@@ -8,7 +8,7 @@ import java.util.Locale;
 /** Formats metric values for display. */
 final class MetricFormat {
 
-    private static final List<String> UNITS = List.of("", "Ki", "Mi", "Gi", "Ti");
+    private static final List<String> BINARY_UNIT_SUFFIXES = List.of("", "Ki", "Mi", "Gi", "Ti");
 
     private MetricFormat() {}
 
@@ -25,7 +25,7 @@ final class MetricFormat {
     private static String formatBytes(long bytes) {
         int unit = 0;
         double amount = bytes;
-        while (amount >= 1024 && unit < UNITS.size() - 1) {
+        while (amount >= 1024 && unit < BINARY_UNIT_SUFFIXES.size() - 1) {
             amount /= 1024;
             unit++;
         }
@@ -33,7 +33,7 @@ final class MetricFormat {
                         .setScale(1, RoundingMode.HALF_UP)
                         .stripTrailingZeros()
                         .toPlainString()
-                + UNITS.get(unit);
+                + BINARY_UNIT_SUFFIXES.get(unit);
     }
 
     static String formatRatio(double ratio) {

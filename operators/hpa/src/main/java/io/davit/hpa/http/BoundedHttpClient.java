@@ -52,12 +52,12 @@ public final class BoundedHttpClient implements AutoCloseable {
     /** The client for pods and for servers that the administrator has configured. */
     public static final BoundedHttpClient TRUSTED = new BoundedHttpClient(unused -> true, Integer.MAX_VALUE);
 
-    private static final int MAX_BYTES = 2 << 20;
+    private static final int MAX_RESPONSE_BYTES = 2 << 20;
     private static final int LARGE_RESPONSE_THRESHOLD = 32 << 10;
     private static final int MAX_LARGE_RESPONSES = 8;
 
     private final CloseableHttpClient client;
-    private final Semaphore largeResponses;
+    private final Semaphore largeResponsePermits;
 
     /** A response, with its body decoded as UTF-8. */
     public record Response(int status, String body) {
@@ -74,10 +74,10 @@ public final class BoundedHttpClient implements AutoCloseable {
     }
 
     private BoundedHttpClient(Predicate<InetAddress> isAllowed, int maxLargeResponses) {
-        this.largeResponses = new Semaphore(maxLargeResponses);
+        this.largeResponsePermits = new Semaphore(maxLargeResponses);
         this.client = HttpClients.custom()
                 .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
-                        .setDnsResolver(new CheckingResolver(isAllowed))
+                        .setDnsResolver(new AllowlistDnsResolver(isAllowed))
                         .setTlsSocketStrategy(BoundedHttpClient::handshake)
                         .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
                                 .http1Config(Http1Config.custom()
@@ -111,7 +111,8 @@ public final class BoundedHttpClient implements AutoCloseable {
             Socket socket, String host, int port, @Nullable Object attachment, HttpContext context) throws IOException {
         Endpoint.Tls tls = (Endpoint.Tls) HttpClientContext.cast(context).getUserToken();
         try {
-            return new DefaultClientTlsStrategy(tls.context()).upgrade(socket, host, port, attachment, context);
+            return new DefaultClientTlsStrategy(tls.createSslContext())
+                    .upgrade(socket, host, port, attachment, context);
         } catch (GeneralSecurityException | PkiException e) {
             throw new SSLException("invalid ca.crt, tls.crt or tls.key: " + e.getMessage(), e);
         }
@@ -151,14 +152,14 @@ public final class BoundedHttpClient implements AutoCloseable {
         }
         HttpClientContext context = HttpClientContext.create();
         context.setUserToken(endpoint.tls()); // the pool leases a connection only to an equal token
-        return client.execute(request, context, response -> read(request, response));
+        return client.execute(request, context, response -> readResponse(request, response));
     }
 
     private static String decode(String text) {
         return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
-    private Response read(HttpUriRequestBase request, ClassicHttpResponse response) throws IOException {
+    private Response readResponse(HttpUriRequestBase request, ClassicHttpResponse response) throws IOException {
         if (response.getEntity() == null) {
             return new Response(response.getCode(), "");
         }
@@ -179,17 +180,17 @@ public final class BoundedHttpClient implements AutoCloseable {
     /** Only a few large responses are read at a time, so that they cannot exhaust the heap. */
     private void readLarge(InputStream content, ByteArrayOutputStream body) throws IOException {
         try {
-            largeResponses.acquire();
+            largeResponsePermits.acquire();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
         try {
-            body.writeBytes(content.readNBytes(MAX_BYTES - LARGE_RESPONSE_THRESHOLD + 1));
+            body.writeBytes(content.readNBytes(MAX_RESPONSE_BYTES - LARGE_RESPONSE_THRESHOLD + 1));
         } finally {
-            largeResponses.release();
+            largeResponsePermits.release();
         }
-        if (body.size() > MAX_BYTES) {
+        if (body.size() > MAX_RESPONSE_BYTES) {
             throw new IOException("the response is larger than 2 MiB");
         }
     }
@@ -205,7 +206,7 @@ public final class BoundedHttpClient implements AutoCloseable {
         } catch (TimeoutException e) {
             throw new MissingException("timed out after " + timeout.toMillis() + " ms");
         } catch (ExecutionException e) {
-            throw new MissingException(reason(Objects.requireNonNullElse(e.getCause(), e)));
+            throw new MissingException(describeFailure(Objects.requireNonNullElse(e.getCause(), e)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new MissingException("interrupted");
@@ -214,7 +215,7 @@ public final class BoundedHttpClient implements AutoCloseable {
         }
     }
 
-    private static String reason(Throwable failure) {
+    private static String describeFailure(Throwable failure) {
         return switch (failure) {
             case ConnectException ignored -> "connection refused";
             case SSLException ignored -> "TLS failed: " + failure.getMessage();

@@ -32,19 +32,19 @@ public record Endpoint(URI url, Map<String, String> headers, Tls tls) {
     /**
      * TLS settings in PEM format. Connections are shared only among requests with equal settings.
      *
-     * @param authorities the trusted CAs; null for those of the JDK
+     * @param caCertificates the trusted CAs; null for those of the JDK
      * @param certificate the client certificate; null for none
      */
     public record Tls(
-            @Nullable String authorities,
+            @Nullable String caCertificates,
             @Nullable String certificate,
             @Nullable String key) {
 
         public static final Tls DEFAULT = new Tls(null, null, null);
 
-        public SSLContext context() throws GeneralSecurityException {
+        public SSLContext createSslContext() throws GeneralSecurityException {
             return ClientTls.trusting(
-                    authorities == null ? List.of() : Pem.certificates(bytes(authorities)),
+                    caCertificates == null ? List.of() : Pem.certificates(bytes(caCertificates)),
                     certificate == null || key == null ? null : Credential.fromPem(bytes(certificate), bytes(key)));
         }
 
@@ -59,7 +59,7 @@ public record Endpoint(URI url, Map<String, String> headers, Tls tls) {
      *
      * @throws IllegalArgumentException if the string is not one; the message contains no credentials
      */
-    public static URI parse(String url) {
+    public static URI parseUrl(String url) {
         try {
             URI uri = new URI(url);
             if (uri.getHost() == null || !("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  */
 public final class EndpointAllowlist {
 
-    private static final Pattern ENTRY = Pattern.compile(
+    private static final Pattern ENTRY_PATTERN = Pattern.compile(
             "(?<scheme>https?|kafka)://(?<host>(?:\\*\\.)?[-a-zA-Z0-9.{}]+|\\[[0-9a-fA-F:]+])(?::(?<port>\\d{1,5}|\\*))?(?<path>/[^?#*]*)?");
-    private static final String NAMESPACE = "{namespace}";
+    private static final String NAMESPACE_PLACEHOLDER = "{namespace}";
     private static final int ANY_PORT = -1;
 
     /** Unspecified, loopback, link-local and multicast addresses, and the cloud metadata services outside of those. */
@@ -48,8 +48,8 @@ public final class EndpointAllowlist {
     private record UrlPattern(String scheme, String host, int port, String path) {
 
         static UrlPattern of(String text) {
-            Matcher parts = ENTRY.matcher(text);
-            if (!parts.matches() || text.replace(NAMESPACE, "").contains("{")) {
+            Matcher parts = ENTRY_PATTERN.matcher(text);
+            if (!parts.matches() || text.replace(NAMESPACE_PLACEHOLDER, "").contains("{")) {
                 throw new IllegalArgumentException(
                         "allowed-endpoints: '%s' is not a URL pattern such as https://mimir.example.com/prometheus or http://*.{namespace}.svc:*"
                                 .formatted(Messages.redact(text)));
@@ -64,16 +64,16 @@ public final class EndpointAllowlist {
         }
 
         boolean hasVariableHost() {
-            return host.startsWith("*") || host.contains(NAMESPACE);
+            return host.startsWith("*") || host.contains(NAMESPACE_PLACEHOLDER);
         }
 
         boolean matches(URI url, String namespace) {
-            String name = host.replace(NAMESPACE, namespace);
+            String name = host.replace(NAMESPACE_PLACEHOLDER, namespace);
             String urlHost = url.getHost().toLowerCase(Locale.ROOT);
             return scheme.equals(url.getScheme())
                     && (name.startsWith("*") ? urlHost.endsWith(name.substring(1)) : urlHost.equals(name))
                     && (port == ANY_PORT || port == (url.getPort() < 0 ? defaultPort(scheme) : url.getPort()))
-                    && (url.getRawPath() + "/").startsWith(path.replace(NAMESPACE, namespace) + "/");
+                    && (url.getRawPath() + "/").startsWith(path.replace(NAMESPACE_PLACEHOLDER, namespace) + "/");
         }
 
         private static int defaultPort(String scheme) {
@@ -109,7 +109,7 @@ public final class EndpointAllowlist {
     }
 
     /** Checks that an Autoscaler in the namespace may send requests to the endpoint. */
-    public void check(Endpoint endpoint, String namespace) throws MissingException {
+    public void requireAllowed(Endpoint endpoint, String namespace) throws MissingException {
         // A server may decode and normalize such a path to one outside of the allowed prefix.
         String path = endpoint.url().getPath();
         if (path.contains("..") || path.contains("\\") || path.contains("%")) {
@@ -125,7 +125,7 @@ public final class EndpointAllowlist {
 
     /** Returns the allowed addresses of a host. Connect to these, so that a second DNS response cannot replace them. */
     public InetAddress[] resolve(String host) throws UnknownHostException {
-        return new CheckingResolver(this::allows).resolve(host);
+        return new AllowlistDnsResolver(this::allows).resolve(host);
     }
 
     /** A restricted address is allowed only by a network within its range, not by one such as {@code 0.0.0.0/0}. */

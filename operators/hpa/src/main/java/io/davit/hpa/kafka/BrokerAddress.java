@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 /** The address of a Kafka broker. */
 public record BrokerAddress(String host, int port) {
 
-    private static final Pattern ADDRESS = Pattern.compile("([-A-Za-z0-9.]+|\\[[0-9A-Fa-f:]+]):(\\d{1,5})");
+    private static final Pattern ADDRESS_PATTERN = Pattern.compile("([-A-Za-z0-9.]+|\\[[0-9A-Fa-f:]+]):(\\d{1,5})");
 
     /**
      * @throws IllegalArgumentException unless the string has the form {@code host:port}
      */
     public static BrokerAddress parse(String text) {
-        Matcher parts = ADDRESS.matcher(text);
+        Matcher parts = ADDRESS_PATTERN.matcher(text);
         if (!parts.matches()
                 || Integer.parseInt(parts.group(2)) > 0xffff
                 || URI.create("kafka://" + text).getHost() == null) {
@@ -25,11 +25,11 @@ public record BrokerAddress(String host, int port) {
         return new BrokerAddress(parts.group(1), Integer.parseInt(parts.group(2)));
     }
 
-    static BrokerAddress advertised(String host, int port) {
+    static BrokerAddress ofAdvertised(String host, int port) {
         return parse((host.contains(":") ? "[" + host + "]" : host) + ":" + port);
     }
 
-    Endpoint endpoint() {
+    Endpoint toEndpoint() {
         return new Endpoint(URI.create("kafka://" + this), Map.of(), Endpoint.Tls.DEFAULT);
     }
 

@@ -28,8 +28,8 @@ final class BrokerConnection implements AutoCloseable {
     /** Kafka's own limit. */
     private static final int MAX_SCRAM_ITERATIONS = 16_384;
 
-    private final Socket transport = new Socket(Proxy.NO_PROXY);
-    private Socket socket = transport;
+    private final Socket tcpSocket = new Socket(Proxy.NO_PROXY);
+    private Socket socket = tcpSocket;
 
     private BrokerConnection() {}
 
@@ -40,14 +40,14 @@ final class BrokerConnection implements AutoCloseable {
             throws IOException {
         BrokerConnection connection = new BrokerConnection();
         try {
-            connection.transport.connect(new InetSocketAddress(address, broker.port()), (int) timeout.toMillis());
-            connection.transport.setSoTimeout((int) timeout.toMillis());
-            connection.transport.setTcpNoDelay(true);
+            connection.tcpSocket.connect(new InetSocketAddress(address, broker.port()), (int) timeout.toMillis());
+            connection.tcpSocket.setSoTimeout((int) timeout.toMillis());
+            connection.tcpSocket.setTcpNoDelay(true);
             if (security.tls() != null) {
                 connection.startTls(broker, security.tls());
             }
-            if (security.mechanism() != null) {
-                connection.authenticate(security.mechanism(), security.username(), security.password());
+            if (security.saslMechanism() != null) {
+                connection.authenticate(security.saslMechanism(), security.username(), security.password());
             }
             return connection;
         } catch (IOException | RuntimeException e) {
@@ -58,8 +58,9 @@ final class BrokerConnection implements AutoCloseable {
 
     private void startTls(BrokerAddress broker, Endpoint.Tls tls) throws IOException {
         try {
-            SSLSocket encrypted = (SSLSocket)
-                    tls.context().getSocketFactory().createSocket(transport, broker.host(), broker.port(), true);
+            SSLSocket encrypted = (SSLSocket) tls.createSslContext()
+                    .getSocketFactory()
+                    .createSocket(tcpSocket, broker.host(), broker.port(), true);
             SSLParameters parameters = encrypted.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             encrypted.setSSLParameters(parameters);
@@ -74,9 +75,11 @@ final class BrokerConnection implements AutoCloseable {
 
     private void authenticate(String mechanism, String username, String password) throws IOException {
         KafkaResponse.checkErrorCode(
-                send(new KafkaRequest(Api.SASL_HANDSHAKE).string(mechanism)).int16(), "SASL " + mechanism);
+                send(new KafkaRequest(Api.SASL_HANDSHAKE).writeString(mechanism))
+                        .readInt16(),
+                "SASL " + mechanism);
         if (mechanism.equals("PLAIN")) {
-            sendToken("\0" + username + "\0" + password);
+            sendSaslToken("\0" + username + "\0" + password);
             return;
         }
         try {
@@ -85,11 +88,11 @@ final class BrokerConnection implements AutoCloseable {
                     .username(username)
                     .password(password.toCharArray())
                     .build();
-            String challenge = sendToken(scram.clientFirstMessage().toString());
+            String challenge = sendSaslToken(scram.clientFirstMessage().toString());
             if (scram.serverFirstMessage(challenge).getIterationCount() > MAX_SCRAM_ITERATIONS) {
                 throw new IOException("SASL: the broker requires too many iterations");
             }
-            scram.serverFinalMessage(sendToken(scram.clientFinalMessage().toString()));
+            scram.serverFinalMessage(sendSaslToken(scram.clientFinalMessage().toString()));
         } catch (ScramException e) {
             throw new IOException("SASL: " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
@@ -99,16 +102,16 @@ final class BrokerConnection implements AutoCloseable {
         }
     }
 
-    private String sendToken(String token) throws IOException {
-        KafkaResponse response = send(new KafkaRequest(Api.SASL_AUTHENTICATE).bytes(token));
-        KafkaResponse.checkErrorCode(response.int16(), "SASL");
-        response.string(); // error_message
-        return response.bytesAsString();
+    private String sendSaslToken(String token) throws IOException {
+        KafkaResponse response = send(new KafkaRequest(Api.SASL_AUTHENTICATE).writeBytes(token));
+        KafkaResponse.checkErrorCode(response.readInt16(), "SASL");
+        response.readString(); // error_message
+        return response.readBytesAsString();
     }
 
     KafkaResponse send(KafkaRequest request) throws IOException {
         try {
-            socket.getOutputStream().write(request.frame());
+            socket.getOutputStream().write(request.toFrame());
             return KafkaResponse.read(new DataInputStream(socket.getInputStream()));
         } catch (EOFException e) {
             throw new IOException("the broker closed the connection: check kafka.tls and kafka.sasl", e);
@@ -119,7 +122,7 @@ final class BrokerConnection implements AutoCloseable {
     @Override
     public void close() {
         try {
-            transport.close();
+            tcpSocket.close();
         } catch (IOException e) {
             LOG.debug("Failed to close a connection to Kafka", e);
         }

@@ -14,15 +14,15 @@ import java.util.concurrent.TimeUnit;
 /** Sends requests to the brokers that the allowlist permits. Keeps one idle connection per broker and credentials. */
 public final class BrokerPool implements AutoCloseable {
 
-    private static final int IDLE_SECONDS = 70;
+    private static final int IDLE_TIMEOUT_SECONDS = 70;
 
-    private record Route(BrokerAddress broker, KafkaSecurity security) {}
+    private record ConnectionKey(BrokerAddress broker, KafkaSecurity security) {}
 
-    private record IdleConnection(BrokerConnection connection, long idleSince) {}
+    private record IdleConnection(BrokerConnection connection, long idleSinceNanos) {}
 
     private final EndpointAllowlist allowlist;
     private final Duration timeout;
-    private final Map<Route, IdleConnection> idleConnections = new ConcurrentHashMap<>();
+    private final Map<ConnectionKey, IdleConnection> idleConnections = new ConcurrentHashMap<>();
 
     /**
      * @param timeout the time after which one broker counts as unavailable
@@ -35,8 +35,8 @@ public final class BrokerPool implements AutoCloseable {
     KafkaResponse send(String namespace, BrokerAddress broker, KafkaSecurity security, KafkaRequest request)
             throws IOException {
         try {
-            allowlist.check(broker.endpoint(), namespace);
-            return send(new Route(broker, security), request);
+            allowlist.requireAllowed(broker.toEndpoint(), namespace);
+            return send(new ConnectionKey(broker, security), request);
         } catch (MissingException e) {
             throw new IOException(e.getMessage(), e);
         } catch (IOException e) {
@@ -44,7 +44,7 @@ public final class BrokerPool implements AutoCloseable {
         }
     }
 
-    private KafkaResponse send(Route route, KafkaRequest request) throws IOException {
+    private KafkaResponse send(ConnectionKey route, KafkaRequest request) throws IOException {
         IdleConnection reusable = idleConnections.remove(route);
         IOException failure = null;
         if (reusable != null) {
@@ -65,14 +65,15 @@ public final class BrokerPool implements AutoCloseable {
         throw Objects.requireNonNull(failure);
     }
 
-    private KafkaResponse exchange(Route route, BrokerConnection connection, KafkaRequest request) throws IOException {
+    private KafkaResponse exchange(ConnectionKey route, BrokerConnection connection, KafkaRequest request)
+            throws IOException {
         boolean isPooled = false;
         try {
             KafkaResponse response = connection.send(request);
             IdleConnection entry = new IdleConnection(connection, System.nanoTime());
             isPooled = idleConnections.putIfAbsent(route, entry) == null;
             if (isPooled) {
-                CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS)
+                CompletableFuture.delayedExecutor(IDLE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .execute(() -> evict(route, entry));
             }
             return response;
@@ -83,7 +84,7 @@ public final class BrokerPool implements AutoCloseable {
         }
     }
 
-    private void evict(Route route, IdleConnection entry) {
+    private void evict(ConnectionKey route, IdleConnection entry) {
         if (idleConnections.remove(route, entry)) {
             entry.connection().close();
         }

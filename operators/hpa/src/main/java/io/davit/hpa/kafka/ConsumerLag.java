@@ -1,7 +1,7 @@
 package io.davit.hpa.kafka;
 
 import io.davit.crds.autoscaling.Trigger;
-import io.davit.hpa.kafka.KafkaOffsets.Partition;
+import io.davit.hpa.kafka.KafkaOffsetClient.Partition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -22,17 +22,17 @@ import org.jspecify.annotations.Nullable;
  * @param gap the reason why some partitions are missing from the records; null if none is
  */
 public record ConsumerLag(
-        long records, int partitions, @Nullable String gap) {
+        long recordCount, int partitionCount, @Nullable String gap) {
 
-    private static final int CONCURRENT_BROKERS = 16;
+    private static final int MAX_CONCURRENT_BROKERS = 16;
 
     /** Reads the lag without joining the group or creating its topics. */
     public static ConsumerLag read(BrokerPool brokers, String namespace, Trigger.Kafka trigger, KafkaSecurity security)
             throws IOException, InterruptedException {
-        KafkaOffsets kafka = new KafkaOffsets(brokers, namespace, security);
+        KafkaOffsetClient kafka = new KafkaOffsetClient(brokers, namespace, security);
         BrokerAddress coordinator = findCoordinator(kafka, trigger);
         // These are read first, so that a valid offset is never beyond the end of its partition.
-        Map<Partition, Long> committed = kafka.committedOffsets(coordinator, trigger.consumerGroup());
+        Map<Partition, Long> committed = kafka.fetchCommittedOffsets(coordinator, trigger.consumerGroup());
         Set<String> topics = trigger.topics() == null || trigger.topics().isEmpty()
                 ? committed.keySet().stream().map(Partition::topic).collect(Collectors.toSet())
                 : Set.copyOf(trigger.topics());
@@ -41,11 +41,11 @@ public record ConsumerLag(
                     "group %s has no committed offsets: set kafka.topics".formatted(trigger.consumerGroup()));
         }
         List<Callable<ConsumerLag>> reads = new ArrayList<>();
-        kafka.partitionsByLeader(coordinator, topics)
+        kafka.fetchPartitionsByLeader(coordinator, topics)
                 .forEach((leader, partitions) ->
-                        reads.add(() -> readLeader(kafka, leader, partitions, committed, trigger)));
+                        reads.add(() -> readLagFromLeader(kafka, leader, partitions, committed, trigger)));
         try (ExecutorService threads = Executors.newFixedThreadPool(
-                CONCURRENT_BROKERS, Thread.ofVirtual().factory())) {
+                MAX_CONCURRENT_BROKERS, Thread.ofVirtual().factory())) {
             return threads.invokeAll(reads).stream()
                     .map(Future::resultNow)
                     .reduce(ConsumerLag::plus)
@@ -53,7 +53,7 @@ public record ConsumerLag(
         }
     }
 
-    private static BrokerAddress findCoordinator(KafkaOffsets kafka, Trigger.Kafka trigger) throws IOException {
+    private static BrokerAddress findCoordinator(KafkaOffsetClient kafka, Trigger.Kafka trigger) throws IOException {
         Set<String> failures = new LinkedHashSet<>();
         for (String server : trigger.bootstrapServers()) {
             try {
@@ -65,16 +65,16 @@ public record ConsumerLag(
         throw new IOException(String.join("; ", failures));
     }
 
-    private static ConsumerLag readLeader(
-            KafkaOffsets kafka,
+    private static ConsumerLag readLagFromLeader(
+            KafkaOffsetClient kafka,
             Optional<BrokerAddress> leader,
             List<Partition> partitions,
             Map<Partition, Long> committed,
             Trigger.Kafka trigger) {
         try {
             BrokerAddress broker = leader.orElseThrow(() -> new IOException("some partitions have no leader"));
-            Map<Partition, Long> starts = kafka.listOffsets(broker, partitions, KafkaOffsets.EARLIEST);
-            Map<Partition, Long> ends = kafka.listOffsets(broker, partitions, KafkaOffsets.LATEST);
+            Map<Partition, Long> starts = kafka.listOffsets(broker, partitions, KafkaOffsetClient.EARLIEST_TIMESTAMP);
+            Map<Partition, Long> ends = kafka.listOffsets(broker, partitions, KafkaOffsetClient.LATEST_TIMESTAMP);
             long records = 0;
             for (Partition partition : partitions) {
                 long start = starts.getOrDefault(partition, -1L);
@@ -99,6 +99,7 @@ public record ConsumerLag(
     }
 
     private ConsumerLag plus(ConsumerLag other) {
-        return new ConsumerLag(records + other.records, partitions + other.partitions, gap == null ? other.gap : gap);
+        return new ConsumerLag(
+                recordCount + other.recordCount, partitionCount + other.partitionCount, gap == null ? other.gap : gap);
     }
 }

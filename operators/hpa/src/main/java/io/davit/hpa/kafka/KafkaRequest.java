@@ -36,46 +36,46 @@ final class KafkaRequest {
     private final ByteArrayOutputStream content = new ByteArrayOutputStream();
 
     KafkaRequest(Api api) {
-        int16(api.key).int16(api.version).int32(CORRELATION_ID).string("davit-hpa");
+        writeInt16(api.key).writeInt16(api.version).writeInt32(CORRELATION_ID).writeString("davit-hpa");
     }
 
-    KafkaRequest int8(int value) {
+    KafkaRequest writeInt8(int value) {
         content.write(value);
         return this;
     }
 
-    private KafkaRequest int16(int value) {
-        return int8(value >> 8).int8(value);
+    private KafkaRequest writeInt16(int value) {
+        return writeInt8(value >> 8).writeInt8(value);
     }
 
-    KafkaRequest int32(int value) {
-        return int16(value >> 16).int16(value);
+    KafkaRequest writeInt32(int value) {
+        return writeInt16(value >> 16).writeInt16(value);
     }
 
-    KafkaRequest int64(long value) {
-        return int32((int) (value >> 32)).int32((int) value);
+    KafkaRequest writeInt64(long value) {
+        return writeInt32((int) (value >> 32)).writeInt32((int) value);
     }
 
-    KafkaRequest string(String value) {
+    KafkaRequest writeString(String value) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-        int16(bytes.length).content.writeBytes(bytes);
+        writeInt16(bytes.length).content.writeBytes(bytes);
         return this;
     }
 
-    KafkaRequest bytes(String value) {
+    KafkaRequest writeBytes(String value) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-        int32(bytes.length).content.writeBytes(bytes);
+        writeInt32(bytes.length).content.writeBytes(bytes);
         return this;
     }
 
-    <T> KafkaRequest array(Collection<T> items, BiConsumer<KafkaRequest, T> encoder) {
-        int32(items.size());
+    <T> KafkaRequest writeArray(Collection<T> items, BiConsumer<KafkaRequest, T> encoder) {
+        writeInt32(items.size());
         items.forEach(item -> encoder.accept(this, item));
         return this;
     }
 
     /** Returns the request with its length prefix. */
-    byte[] frame() {
+    byte[] toFrame() {
         return ByteBuffer.allocate(Integer.BYTES + content.size())
                 .putInt(content.size())
                 .put(content.toByteArray())

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 /** Decodes a response. No length in it can make the operator allocate more than the broker has sent. */
 final class KafkaResponse {
 
-    private static final int MAX_BYTES = 2 << 20;
+    private static final int MAX_RESPONSE_BYTES = 2 << 20;
 
     private final ByteBuffer content;
 
@@ -19,7 +19,7 @@ final class KafkaResponse {
 
     static KafkaResponse read(DataInputStream input) throws IOException {
         int length = input.readInt();
-        if (length < Integer.BYTES || length > MAX_BYTES || input.readInt() != KafkaRequest.CORRELATION_ID) {
+        if (length < Integer.BYTES || length > MAX_RESPONSE_BYTES || input.readInt() != KafkaRequest.CORRELATION_ID) {
             throw new IOException("not a Kafka response of at most 2 MiB: check the port and kafka.tls");
         }
         byte[] content = input.readNBytes(length - Integer.BYTES);
@@ -29,7 +29,7 @@ final class KafkaResponse {
         return new KafkaResponse(content);
     }
 
-    private ByteBuffer next(int length) throws IOException {
+    private ByteBuffer readSlice(int length) throws IOException {
         if (length < 0 || length > content.remaining()) {
             throw new IOException("the response is malformed");
         }
@@ -39,28 +39,30 @@ final class KafkaResponse {
     }
 
     void skip(int length) throws IOException {
-        next(length);
+        readSlice(length);
     }
 
-    int int16() throws IOException {
-        return next(Short.BYTES).getShort();
+    int readInt16() throws IOException {
+        return readSlice(Short.BYTES).getShort();
     }
 
-    int int32() throws IOException {
-        return next(Integer.BYTES).getInt();
+    int readInt32() throws IOException {
+        return readSlice(Integer.BYTES).getInt();
     }
 
-    long int64() throws IOException {
-        return next(Long.BYTES).getLong();
+    long readInt64() throws IOException {
+        return readSlice(Long.BYTES).getLong();
     }
 
     /** Reads a null string as an empty one. */
-    String string() throws IOException {
-        return StandardCharsets.UTF_8.decode(next(Math.max(0, int16()))).toString();
+    String readString() throws IOException {
+        return StandardCharsets.UTF_8
+                .decode(readSlice(Math.max(0, readInt16())))
+                .toString();
     }
 
-    String bytesAsString() throws IOException {
-        return StandardCharsets.UTF_8.decode(next(int32())).toString();
+    String readBytesAsString() throws IOException {
+        return StandardCharsets.UTF_8.decode(readSlice(readInt32())).toString();
     }
 
     /** Throws unless the error code means success. */

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
  * The encryption and authentication of connections to Kafka.
  *
  * @param tls null for plaintext
- * @param mechanism the SASL mechanism; null for none
+ * @param saslMechanism the SASL mechanism; null for none
  */
 public record KafkaSecurity(
-        Endpoint.@Nullable Tls tls, @Nullable String mechanism, String username, String password) {
+        Endpoint.@Nullable Tls tls, @Nullable String saslMechanism, String username, String password) {
 
     @Override
     public String toString() {

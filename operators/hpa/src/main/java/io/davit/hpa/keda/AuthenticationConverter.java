@@ -12,46 +12,48 @@ import java.util.TreeMap;
 /** Converts the TriggerAuthentication of one trigger to a Secret reference. No credential becomes part of the result. */
 final class AuthenticationConverter {
 
-    private static final String FIELD = "authenticationRef";
+    private static final String AUTHENTICATION_REF_FIELD = "authenticationRef";
 
     private record SecretKey(String secret, String key) {}
 
     private final ConversionContext context;
-    private final Fields trigger;
+    private final KedaFieldReader trigger;
     private final String secretNamespace;
     private final Map<String, SecretKey> unmappedKeys = new TreeMap<>();
     private final Map<String, SecretKey> mappedKeys = new TreeMap<>();
 
-    AuthenticationConverter(ConversionContext context, Fields trigger) {
+    AuthenticationConverter(ConversionContext context, KedaFieldReader trigger) {
         this.context = context;
         this.trigger = trigger;
-        Fields reference = trigger.object(FIELD);
-        boolean isClusterWide = reference.text("kind", "").equals("ClusterTriggerAuthentication");
+        KedaFieldReader reference = trigger.readObject(AUTHENTICATION_REF_FIELD);
+        boolean isClusterWide = reference.readString("kind", "").equals("ClusterTriggerAuthentication");
         this.secretNamespace = isClusterWide ? context.kedaNamespace : context.namespace;
-        if (trigger.has(FIELD)) {
+        if (trigger.has(AUTHENTICATION_REF_FIELD)) {
             String kind = isClusterWide ? "ClusterTriggerAuthentication" : "TriggerAuthentication";
-            String name = reference.requiredText("name");
+            String name = reference.readRequiredString("name");
             context.find(kind, isClusterWide ? "" : context.namespace, name)
                     .ifPresentOrElse(
-                            found -> read(new Fields(found.path("spec"), kind + " " + name + ": spec", context)),
-                            () -> trigger.addError(FIELD, "%s %s is missing or unreadable".formatted(kind, name)));
+                            found -> readAuthenticationSpec(
+                                    new KedaFieldReader(found.path("spec"), kind + " " + name + ": spec", context)),
+                            () -> trigger.addError(
+                                    AUTHENTICATION_REF_FIELD, "%s %s is missing or unreadable".formatted(kind, name)));
         }
     }
 
-    private void read(Fields spec) {
-        for (Fields entry : spec.list("secretTargetRef")) {
+    private void readAuthenticationSpec(KedaFieldReader spec) {
+        for (KedaFieldReader entry : spec.readList("secretTargetRef")) {
             unmappedKeys.put(
-                    entry.requiredText("parameter"),
-                    new SecretKey(entry.requiredText("name"), entry.requiredText("key")));
+                    entry.readRequiredString("parameter"),
+                    new SecretKey(entry.readRequiredString("name"), entry.readRequiredString("key")));
         }
         if (!spec.consume("podIdentity").path("provider").asText("none").equals("none")) {
             spec.addError("podIdentity", "has no equivalent: use a proxy that authenticates with the cloud provider");
         }
-        spec.rejectUnread();
+        spec.rejectUnreadFields();
     }
 
     /** Returns a parameter that KEDA keeps in a Secret, but that is not a credential. */
-    String setting(String parameter, String fallback) {
+    String readParameter(String parameter, String fallback) {
         SecretKey source = unmappedKeys.remove(parameter);
         if (source == null) {
             return fallback;
@@ -60,7 +62,7 @@ final class AuthenticationConverter {
                 .flatMap(secret -> secretValue(secret, source.key()));
         if (value.isEmpty()) {
             trigger.addError(
-                    FIELD,
+                    AUTHENTICATION_REF_FIELD,
                     "the parameter %s is in the key %s of Secret %s, which is missing or unreadable"
                             .formatted(parameter, source.key(), source.secret()));
         }
@@ -80,7 +82,8 @@ final class AuthenticationConverter {
 
     void mapRequiredParameter(String parameter, String targetKey) {
         if (!unmappedKeys.containsKey(parameter)) {
-            trigger.addError(FIELD, "needs the parameter %s in a secretTargetRef".formatted(parameter));
+            trigger.addError(
+                    AUTHENTICATION_REF_FIELD, "needs the parameter %s in a secretTargetRef".formatted(parameter));
         }
         mapOptionalParameter(parameter, targetKey);
     }
@@ -103,13 +106,14 @@ final class AuthenticationConverter {
     }
 
     /** References the existing Secret if it is the only one and in the same namespace, and otherwise a new one. */
-    void addTo(ObjectNode converted, int number) {
+    void addSecretRefTo(ObjectNode converted, int number) {
         if (unmappedKeys.containsKey("keyPassword")) {
-            trigger.addError(FIELD, "keyPassword has no equivalent: store the key unencrypted");
+            trigger.addError(AUTHENTICATION_REF_FIELD, "keyPassword has no equivalent: store the key unencrypted");
         }
         unmappedKeys
                 .keySet()
-                .forEach(parameter -> trigger.warn(FIELD, "the parameter %s is not used".formatted(parameter)));
+                .forEach(parameter ->
+                        trigger.warn(AUTHENTICATION_REF_FIELD, "the parameter %s is not used".formatted(parameter)));
         List<String> secrets =
                 mappedKeys.values().stream().map(SecretKey::secret).distinct().toList();
         if (secrets.isEmpty()) {
@@ -117,41 +121,41 @@ final class AuthenticationConverter {
         }
         String name = secrets.getFirst();
         if (secrets.size() == 1 && secretNamespace.equals(context.namespace)) {
-            mappedKeys.forEach(
-                    (use, source) -> converted.withObjectProperty("secretKeys").put(use, source.key()));
+            mappedKeys.forEach((targetKey, source) ->
+                    converted.withObjectProperty("secretKeys").put(targetKey, source.key()));
         } else {
             name = context.scaledObject.at("/metadata/name").asText() + "-trigger-" + number;
             context.commands.add(copyCommand(name));
             trigger.warn(
-                    FIELD,
+                    AUTHENTICATION_REF_FIELD,
                     "the credentials must be copied to Secret %s, and again whenever they are rotated".formatted(name));
         }
         converted.putObject("secretRef").put("name", name);
         context.commands.add("%s label --overwrite secret %s hpa.davit.io/credentials=true"
-                .formatted(kubectlCommand(context.namespace), shellWord(name)));
+                .formatted(kubectlCommand(context.namespace), requireShellSafe(name)));
     }
 
     private String copyCommand(String name) {
-        StringBuilder command =
-                new StringBuilder(kubectlCommand(context.namespace) + " create secret generic " + shellWord(name));
-        mappedKeys.forEach((use, source) -> command.append(
+        StringBuilder command = new StringBuilder(
+                kubectlCommand(context.namespace) + " create secret generic " + requireShellSafe(name));
+        mappedKeys.forEach((targetKey, source) -> command.append(
                 " --from-file=%s=<(%s get secret %s -o go-template='{{index .data \"%s\" | base64decode}}')"
                         .formatted(
-                                shellWord(use),
+                                requireShellSafe(targetKey),
                                 kubectlCommand(secretNamespace),
-                                shellWord(source.secret()),
-                                shellWord(source.key()))));
+                                requireShellSafe(source.secret()),
+                                requireShellSafe(source.key()))));
         return command.toString();
     }
 
     private String kubectlCommand(String namespace) {
-        return namespace.isEmpty() ? "kubectl" : "kubectl -n " + shellWord(namespace);
+        return namespace.isEmpty() ? "kubectl" : "kubectl -n " + requireShellSafe(namespace);
     }
 
     /** An administrator runs the commands, but a tenant may have written the names in them. */
-    private String shellWord(String text) {
+    private String requireShellSafe(String text) {
         if (!text.matches("[A-Za-z0-9_.][-A-Za-z0-9_.]*")) {
-            trigger.addError(FIELD, "has an invalid name, namespace or key");
+            trigger.addError(AUTHENTICATION_REF_FIELD, "has an invalid name, namespace or key");
         }
         return text;
     }

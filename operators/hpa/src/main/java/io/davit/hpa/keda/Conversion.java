@@ -30,6 +30,6 @@ public record Conversion(
             return new Conversion(null, List.of("an Autoscaler does not create Jobs"), List.of(), List.of(), List.of());
         }
         ConversionContext context = new ConversionContext(scaledObject, objects, kedaNamespace);
-        return context.result(new ScaledObjectConverter(context).convert());
+        return context.toResult(new ScaledObjectConverter(context).convert());
     }
 }

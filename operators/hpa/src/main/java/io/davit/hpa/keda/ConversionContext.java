@@ -12,7 +12,7 @@ import java.util.Set;
 /** The input of one conversion, and the messages that it collects. */
 final class ConversionContext {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
 
     final JsonNode scaledObject;
     final String namespace;
@@ -25,20 +25,20 @@ final class ConversionContext {
     private final KedaObjects objects;
 
     ConversionContext(Map<?, ?> scaledObject, KedaObjects objects, String kedaNamespace) {
-        this.scaledObject = JSON.valueToTree(scaledObject);
+        this.scaledObject = OBJECT_MAPPER.valueToTree(scaledObject);
         this.namespace = this.scaledObject.at("/metadata/namespace").asText("");
         this.objects = objects;
         this.kedaNamespace = kedaNamespace;
     }
 
     Optional<JsonNode> find(String kind, String inNamespace, String name) {
-        return objects.find(kind, inNamespace, name).map(JSON::valueToTree);
+        return objects.find(kind, inNamespace, name).map(OBJECT_MAPPER::valueToTree);
     }
 
-    Conversion result(ObjectNode autoscaler) {
+    Conversion toResult(ObjectNode autoscaler) {
         return errors.isEmpty()
                 ? new Conversion(
-                        JSON.convertValue(autoscaler, Map.class),
+                        OBJECT_MAPPER.convertValue(autoscaler, Map.class),
                         List.of(),
                         List.copyOf(warnings),
                         List.copyOf(commands),

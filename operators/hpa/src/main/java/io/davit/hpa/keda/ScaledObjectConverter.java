@@ -8,62 +8,62 @@ import java.util.regex.Pattern;
 /** Converts a ScaledObject, and writes out the defaults of KEDA where they differ from those of an Autoscaler. */
 final class ScaledObjectConverter {
 
-    private static final String ANNOTATION = "autoscaling.keda.sh/";
+    private static final String KEDA_ANNOTATION_PREFIX = "autoscaling.keda.sh/";
     private static final int HPA_PERIOD_SECONDS = 15;
 
     /** Deployment tools would prune an object that has their labels but is not in their manifests. */
-    private static final Pattern OWNER_LABEL = Pattern.compile(
+    private static final Pattern OWNER_LABEL_PATTERN = Pattern.compile(
             ".*(keda\\.sh|fluxcd\\.io|argoproj\\.io|helm\\.sh)/.*|app\\.kubernetes\\.io/(managed-by|instance)");
 
     private final ConversionContext context;
-    private final Fields source;
+    private final KedaFieldReader source;
     private final ObjectNode spec = JsonNodeFactory.instance.objectNode();
 
     ScaledObjectConverter(ConversionContext context) {
         this.context = context;
-        this.source = new Fields(context.scaledObject.path("spec"), "spec", context);
+        this.source = new KedaFieldReader(context.scaledObject.path("spec"), "spec", context);
     }
 
     ObjectNode convert() {
         ObjectNode autoscaler =
                 spec.objectNode().put("apiVersion", "davit.io/v1").put("kind", "Autoscaler");
-        Fields metadata = new Fields(context.scaledObject.path("metadata"), "metadata", context);
+        KedaFieldReader metadata = new KedaFieldReader(context.scaledObject.path("metadata"), "metadata", context);
         convertMetadata(metadata, autoscaler.putObject("metadata"));
         spec.put("recommendOnly", true);
-        convertTarget(source.object("scaleTargetRef"));
+        convertTarget(source.readObject("scaleTargetRef"));
         if (source.consume("triggers").isEmpty()) {
             source.addError("triggers", "must list at least one trigger");
         }
-        source.list("triggers").forEach(trigger -> new TriggerConverter(context, trigger, spec).convert());
+        source.readList("triggers").forEach(trigger -> new TriggerConverter(context, trigger, spec).convert());
         convertBounds();
         convertTiming();
         if (source.has("fallback")) {
-            convertFallback(source.object("fallback"));
+            convertFallback(source.readObject("fallback"));
         }
-        convertAdvanced(source.object("advanced"));
-        convertAnnotations(metadata.object("annotations"));
-        source.rejectUnread();
+        convertAdvanced(source.readObject("advanced"));
+        convertAnnotations(metadata.readObject("annotations"));
+        source.rejectUnreadFields();
         return autoscaler.set("spec", spec);
     }
 
-    private void convertMetadata(Fields metadata, ObjectNode converted) {
-        converted.put("name", metadata.requiredText("name"));
+    private void convertMetadata(KedaFieldReader metadata, ObjectNode converted) {
+        converted.put("name", metadata.readRequiredString("name"));
         if (!context.namespace.isEmpty()) {
             converted.put("namespace", context.namespace);
         }
         metadata.consume("labels").forEachEntry((name, value) -> {
-            if (!OWNER_LABEL.matcher(name).matches()) {
+            if (!OWNER_LABEL_PATTERN.matcher(name).matches()) {
                 converted.withObjectProperty("labels").put(name, value.asText());
             }
         });
     }
 
-    private void convertTarget(Fields target) {
-        String kind = target.text("kind", "Deployment");
+    private void convertTarget(KedaFieldReader target) {
+        String kind = target.readString("kind", "Deployment");
         spec.putObject("scaleTargetRef")
-                .put("apiVersion", target.text("apiVersion", "apps/v1"))
+                .put("apiVersion", target.readString("apiVersion", "apps/v1"))
                 .put("kind", kind)
-                .put("name", target.requiredText("name"));
+                .put("name", target.readRequiredString("name"));
         if (kind.matches(".*(s|x|ch|sh|[^aeiou]y)")) {
             target.warn("kind", "set scaleTargetRef.resource to the plural of " + kind);
         }
@@ -71,12 +71,12 @@ final class ScaledObjectConverter {
     }
 
     private void convertBounds() {
-        int min = source.nonNegativeInt("minReplicaCount", 0);
-        int max = source.nonNegativeInt("maxReplicaCount", 100);
+        int min = source.readNonNegativeInt("minReplicaCount", 0);
+        int max = source.readNonNegativeInt("maxReplicaCount", 100);
         if (max < Math.max(1, min)) {
             source.addError("maxReplicaCount", "must be at least " + Math.max(1, min));
         }
-        int idle = source.nonNegativeInt("idleReplicaCount", min);
+        int idle = source.readNonNegativeInt("idleReplicaCount", min);
         if (idle < min && min > 1) {
             source.warn("idleReplicaCount", "is dropped: an inactive workload keeps %d replicas".formatted(min));
         } else {
@@ -87,10 +87,10 @@ final class ScaledObjectConverter {
     }
 
     private void convertTiming() {
-        spec.put("cooldownPeriod", source.nonNegativeInt("cooldownPeriod", 300) + "s");
+        spec.put("cooldownPeriod", source.readNonNegativeInt("cooldownPeriod", 300) + "s");
         source.drop("initialCooldownPeriod", "the first cooldown is as long as the others");
         if (source.has("pollingInterval")) {
-            int seconds = Math.clamp(source.nonNegativeInt("pollingInterval", 0), 1, 3600);
+            int seconds = Math.clamp(source.readNonNegativeInt("pollingInterval", 0), 1, 3600);
             spec.put("pollingInterval", seconds + "s");
             if (seconds > 2 * HPA_PERIOD_SECONDS) {
                 source.warn("pollingInterval", "now applies to all scaling, not only to scaling from zero");
@@ -98,10 +98,10 @@ final class ScaledObjectConverter {
         }
     }
 
-    private void convertFallback(Fields fallback) {
-        int replicas = fallback.nonNegativeInt("replicas", 0);
-        long seconds = (long) fallback.nonNegativeInt("failureThreshold", 3) * HPA_PERIOD_SECONDS;
-        String behavior = fallback.text("behavior", "static");
+    private void convertFallback(KedaFieldReader fallback) {
+        int replicas = fallback.readNonNegativeInt("replicas", 0);
+        long seconds = (long) fallback.readNonNegativeInt("failureThreshold", 3) * HPA_PERIOD_SECONDS;
+        String behavior = fallback.readString("behavior", "static");
         if (replicas > 0 && !Set.of("currentReplicas", "currentReplicasIfLower").contains(behavior)) {
             spec.putObject("fallback").put("replicas", replicas).put("after", seconds + "s");
         }
@@ -110,8 +110,8 @@ final class ScaledObjectConverter {
         }
     }
 
-    private void convertAdvanced(Fields advanced) {
-        Fields hpa = advanced.object("horizontalPodAutoscalerConfig");
+    private void convertAdvanced(KedaFieldReader advanced) {
+        KedaFieldReader hpa = advanced.readObject("horizontalPodAutoscalerConfig");
         hpa.consume("name"); // there is no HPA
         if (hpa.has("behavior") && hpa.consume("behavior") instanceof ObjectNode behavior) {
             spec.set("behavior", behavior);
@@ -121,7 +121,7 @@ final class ScaledObjectConverter {
         } else if (hpa.has("behavior")) {
             hpa.addError("behavior", "must be an object");
         }
-        if (advanced.flag("restoreToOriginalReplicaCount", false)) {
+        if (advanced.readBoolean("restoreToOriginalReplicaCount", false)) {
             int original = Math.max(
                     1,
                     context.scaledObject
@@ -135,21 +135,25 @@ final class ScaledObjectConverter {
         }
     }
 
-    private void convertAnnotations(Fields annotations) {
-        if (annotations.has(ANNOTATION + "paused-replicas")) {
+    private void convertAnnotations(KedaFieldReader annotations) {
+        if (annotations.has(KEDA_ANNOTATION_PREFIX + "paused-replicas")) {
             spec.put("paused", true)
-                    .put("pausedReplicas", annotations.nonNegativeInt(ANNOTATION + "paused-replicas", 0));
-        } else if (annotations.flag(ANNOTATION + "paused", false)) {
+                    .put(
+                            "pausedReplicas",
+                            annotations.readNonNegativeInt(KEDA_ANNOTATION_PREFIX + "paused-replicas", 0));
+        } else if (annotations.readBoolean(KEDA_ANNOTATION_PREFIX + "paused", false)) {
             spec.put("paused", true);
         }
-        if (annotations.flag(ANNOTATION + "paused-scale-in", false)) {
+        if (annotations.readBoolean(KEDA_ANNOTATION_PREFIX + "paused-scale-in", false)) {
             spec.withObjectProperty("behavior").putObject("scaleDown").put("selectPolicy", "Disabled");
         }
-        if (annotations.flag(ANNOTATION + "paused-scale-out", false)) {
+        if (annotations.readBoolean(KEDA_ANNOTATION_PREFIX + "paused-scale-out", false)) {
             spec.withObjectProperty("behavior").putObject("scaleUp").put("selectPolicy", "Disabled");
-            annotations.warn(ANNOTATION + "paused-scale-out", "activation, schedules and the fallback still scale up");
+            annotations.warn(
+                    KEDA_ANNOTATION_PREFIX + "paused-scale-out",
+                    "activation, schedules and the fallback still scale up");
         }
-        if (annotations.flag(ANNOTATION + "force-activation", false)) {
+        if (annotations.readBoolean(KEDA_ANNOTATION_PREFIX + "force-activation", false)) {
             spec.put("minReplicas", Math.max(1, spec.path("minReplicas").asInt()));
         }
     }

@@ -15,20 +15,20 @@ import java.util.stream.Collectors;
 final class TriggerConverter {
 
     private final ConversionContext context;
-    private final Fields source;
-    private final Fields metadata;
+    private final KedaFieldReader source;
+    private final KedaFieldReader metadata;
     private final ObjectNode spec;
 
-    TriggerConverter(ConversionContext context, Fields source, ObjectNode spec) {
+    TriggerConverter(ConversionContext context, KedaFieldReader source, ObjectNode spec) {
         this.context = context;
         this.source = source;
-        this.metadata = source.object("metadata");
+        this.metadata = source.readObject("metadata");
         this.spec = spec;
     }
 
     void convert() {
-        String type = source.requiredText("type");
-        String name = source.text("name", type);
+        String type = source.readRequiredString("type");
+        String name = source.readString("name", type);
         source.consume("useCachedMetrics"); // each trigger is read once per polling interval
         switch (type) {
             case "cpu", "memory" -> convertResource(type);
@@ -40,7 +40,7 @@ final class TriggerConverter {
                 source.addError(
                         "type",
                         "'%s' is not supported: read the value with a prometheus or http trigger".formatted(type));
-                source.skipRest();
+                source.consumeRemainingFields();
             }
         }
     }
@@ -57,30 +57,30 @@ final class TriggerConverter {
         ObjectNode resource = metadata.has("containerName")
                 ? metric.put("type", "ContainerResource")
                         .putObject("containerResource")
-                        .put("container", metadata.requiredText("containerName"))
+                        .put("container", metadata.readRequiredString("containerName"))
                 : metric.put("type", "Resource").putObject("resource");
-        String type = source.text("metricType", metadata.text("type", ""));
-        String value = metadata.requiredText("value");
+        String type = source.readString("metricType", metadata.readString("type", ""));
+        String value = metadata.readRequiredString("value");
         ObjectNode target = resource.put("name", name).putObject("target").put("type", type);
         switch (type) {
-            case "Utilization" -> target.put("averageUtilization", metadata.nonNegativeInt("value", 1));
+            case "Utilization" -> target.put("averageUtilization", metadata.readNonNegativeInt("value", 1));
             case "AverageValue" -> target.put("averageValue", value);
             default -> source.addError("metricType", "must be Utilization or AverageValue");
         }
     }
 
     private void convertSchedule() {
-        metadata.requiredText("desiredReplicas");
+        metadata.readRequiredString("desiredReplicas");
         source.consume("metricType");
-        int replicas = metadata.nonNegativeInt("desiredReplicas", 1);
+        int replicas = metadata.readNonNegativeInt("desiredReplicas", 1);
         if (replicas == 0) {
             metadata.addError(
                     "desiredReplicas", "0 has no effect, because the highest replica count wins: remove the trigger");
         }
         addListItem("schedules", 32)
-                .put("start", metadata.requiredText("start"))
-                .put("end", metadata.requiredText("end"))
-                .put("timeZone", metadata.requiredText("timezone"))
+                .put("start", metadata.readRequiredString("start"))
+                .put("end", metadata.readRequiredString("end"))
+                .put("timeZone", metadata.readRequiredString("timezone"))
                 .put("replicas", replicas);
     }
 
@@ -98,35 +98,35 @@ final class TriggerConverter {
         ObjectNode trigger = addListItem("triggers", 8).put("name", name);
         AuthenticationConverter authentication = new AuthenticationConverter(context, source);
         converter.accept(trigger, authentication);
-        authentication.addTo(trigger, spec.path("triggers").size());
+        authentication.addSecretRefTo(trigger, spec.path("triggers").size());
         metadata.drop("unsafeSsl", "the certificate is always verified, so add its CA to the Secret as ca.crt");
         metadata.drop("timeout", "the operator's davit.hpa.trigger-timeout applies");
     }
 
     private void convertTarget(ObjectNode trigger, String field, String fallback, String activation) {
-        String type = source.text("metricType", "AverageValue");
+        String type = source.readString("metricType", "AverageValue");
         if (!type.equals("AverageValue") && (!type.equals("Value") || trigger.has("kafka"))) {
             source.addError("metricType", type + " is not supported for this trigger");
         }
-        String value = metadata.quantity(field, fallback);
+        String value = metadata.readQuantity(field, fallback);
         if (new BigDecimal(value).signum() <= 0) {
             metadata.addError(field, "must be positive");
         }
         trigger.putObject("target").put(type.equals("Value") ? "value" : "averageValue", value);
         if (metadata.has(activation)) {
-            trigger.put("activationThreshold", metadata.quantity(activation, "0"));
+            trigger.put("activationThreshold", metadata.readQuantity(activation, "0"));
         }
     }
 
     private void convertUrl(ObjectNode trigger, String field, Map<String, String> parameters) {
-        StringBuilder url = new StringBuilder(metadata.text(field, ""));
+        StringBuilder url = new StringBuilder(metadata.readString(field, ""));
         parameters.forEach((name, value) -> url.append(url.indexOf("?") < 0 ? '?' : '&')
                 .append(URLEncoder.encode(name, StandardCharsets.UTF_8))
                 .append('=')
                 .append(URLEncoder.encode(value, StandardCharsets.UTF_8)));
         try {
             context.endpoints.add(
-                    new Endpoint(Endpoint.parse(url.toString()), Map.of(), Endpoint.Tls.DEFAULT).toString());
+                    new Endpoint(Endpoint.parseUrl(url.toString()), Map.of(), Endpoint.Tls.DEFAULT).toString());
         } catch (IllegalArgumentException e) {
             metadata.addError(field, String.valueOf(e.getMessage()));
         }
@@ -134,15 +134,15 @@ final class TriggerConverter {
     }
 
     private void convertPrometheus(ObjectNode trigger, AuthenticationConverter authentication) {
-        Map<String, String> parameters = metadata.keyValuePairs("queryParameters");
+        Map<String, String> parameters = metadata.readKeyValuePairs("queryParameters");
         if (metadata.has("namespace")) {
-            parameters.put("namespace", metadata.requiredText("namespace"));
+            parameters.put("namespace", metadata.readRequiredString("namespace"));
         }
         convertUrl(trigger, "serverAddress", parameters);
-        String query = metadata.requiredText("query");
+        String query = metadata.readRequiredString("query");
         boolean isNeverEmpty =
                 query.endsWith("or vector(0)") || query.startsWith("scalar(") || query.matches("[0-9.]+");
-        if (metadata.flag("ignoreNullValues", true) && !isNeverEmpty) {
+        if (metadata.readBoolean("ignoreNullValues", true) && !isNeverEmpty) {
             // No operator has a lower precedence, but a comment extends to the end of its line.
             query += (query.contains("#") ? "\n" : " ") + "or vector(0)";
             metadata.warn(
@@ -152,20 +152,20 @@ final class TriggerConverter {
         trigger.putObject("prometheus").put("query", query);
         convertTarget(trigger, "threshold", "", "activationThreshold");
         metadata.consume("metricName"); // it only named the external metric
-        Map<String, String> headers = metadata.keyValuePairs("customHeaders");
+        Map<String, String> headers = metadata.readKeyValuePairs("customHeaders");
         if (metadata.has("cortexOrgID")) {
-            headers.put("X-Scope-OrgID", metadata.requiredText("cortexOrgID"));
+            headers.put("X-Scope-OrgID", metadata.readRequiredString("cortexOrgID"));
         }
         headers.forEach((name, value) -> trigger.withObjectProperty("headers").put(name, value));
         authentication.mapOptionalParameter("ca", "ca.crt");
-        for (String mode : metadata.commaSeparatedValues("authModes")) {
+        for (String mode : metadata.readCommaSeparated("authModes")) {
             switch (mode) {
                 case "bearer" -> authentication.mapRequiredParameter("bearerToken", "token");
                 case "basic" -> authentication.mapPassword();
                 case "tls" -> authentication.mapCertificate();
                 case "custom" ->
                     authentication.mapRequiredParameter(
-                            "customAuthValue", "header." + authentication.setting("customAuthHeader", ""));
+                            "customAuthValue", "header." + authentication.readParameter("customAuthHeader", ""));
                 default -> metadata.addError("authModes", mode + " is not supported");
             }
         }
@@ -173,10 +173,10 @@ final class TriggerConverter {
 
     private void convertHttp(ObjectNode trigger, AuthenticationConverter authentication) {
         convertUrl(trigger, "url", Map.of());
-        if (!metadata.text("format", "json").equals("json")) {
+        if (!metadata.readString("format", "json").equals("json")) {
             metadata.addError("format", "only json is supported");
         }
-        String location = metadata.requiredText("valueLocation");
+        String location = metadata.readRequiredString("valueLocation");
         if (location.replace("\\.", "").matches(".*[#*?@|!\\[{\\\\].*")) {
             metadata.addError("valueLocation", "only a path of keys and indexes can become a JSON Pointer");
         }
@@ -190,17 +190,17 @@ final class TriggerConverter {
                                         .replace("\\.", "."));
         convertTarget(trigger, "targetValue", "", "activationTargetValue");
         authentication.mapOptionalParameter("ca", "ca.crt");
-        if (!metadata.text("method", "header").equals("header")) {
+        if (!metadata.readString("method", "header").equals("header")) {
             metadata.addError("method", "an API key can only be sent in a header");
         }
-        for (String mode : metadata.commaSeparatedValues("authMode")) {
+        for (String mode : metadata.readCommaSeparated("authMode")) {
             switch (mode) {
                 case "bearer" -> authentication.mapRequiredParameter("token", "token");
                 case "basic" -> authentication.mapPassword();
                 case "tls" -> authentication.mapCertificate();
                 case "apiKey" ->
                     authentication.mapRequiredParameter(
-                            "apiKey", "header." + metadata.text("keyParamName", "X-API-KEY"));
+                            "apiKey", "header." + metadata.readString("keyParamName", "X-API-KEY"));
                 default -> metadata.addError("authMode", mode + " is not supported");
             }
         }
@@ -208,8 +208,8 @@ final class TriggerConverter {
 
     private void convertKafka(ObjectNode trigger, AuthenticationConverter authentication) {
         ObjectNode kafka = trigger.putObject("kafka");
-        metadata.requiredText("bootstrapServers");
-        for (String server : metadata.commaSeparatedValues("bootstrapServers")) {
+        metadata.readRequiredString("bootstrapServers");
+        for (String server : metadata.readCommaSeparated("bootstrapServers")) {
             try {
                 context.endpoints.add("kafka://" + BrokerAddress.parse(server));
             } catch (IllegalArgumentException e) {
@@ -217,11 +217,11 @@ final class TriggerConverter {
             }
             kafka.withArrayProperty("bootstrapServers").add(server);
         }
-        kafka.put("consumerGroup", metadata.requiredText("consumerGroup"));
-        metadata.commaSeparatedValues("topic")
+        kafka.put("consumerGroup", metadata.readRequiredString("consumerGroup"));
+        metadata.readCommaSeparated("topic")
                 .forEach(topic -> kafka.withArrayProperty("topics").add(topic));
-        kafka.put("offsetResetPolicy", metadata.text("offsetResetPolicy", "latest"));
-        if (metadata.flag("allowIdleConsumers", false)) {
+        kafka.put("offsetResetPolicy", metadata.readString("offsetResetPolicy", "latest"));
+        if (metadata.readBoolean("allowIdleConsumers", false)) {
             kafka.put("allowIdleConsumers", true);
         }
         convertTarget(trigger, "lagThreshold", "10", "activationLagThreshold");
@@ -234,7 +234,9 @@ final class TriggerConverter {
     }
 
     private void convertKafkaSecurity(ObjectNode kafka, AuthenticationConverter authentication) {
-        switch (metadata.has("tls") ? metadata.requiredText("tls") : authentication.setting("tls", "disable")) {
+        switch (metadata.has("tls")
+                ? metadata.readRequiredString("tls")
+                : authentication.readParameter("tls", "disable")) {
             case "disable" -> kafka.put("tls", false);
             case "enable" -> {
                 authentication.mapOptionalParameter("ca", "ca.crt");
@@ -243,7 +245,9 @@ final class TriggerConverter {
             }
             default -> metadata.addError("tls", "must be enable or disable");
         }
-        switch (metadata.has("sasl") ? metadata.requiredText("sasl") : authentication.setting("sasl", "none")) {
+        switch (metadata.has("sasl")
+                ? metadata.readRequiredString("sasl")
+                : authentication.readParameter("sasl", "none")) {
             case "none" -> {}
             case "plaintext" -> kafka.put("sasl", "PLAIN");
             case "scram_sha256" -> kafka.put("sasl", "SCRAM-SHA-256");

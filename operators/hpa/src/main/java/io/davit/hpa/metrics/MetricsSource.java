@@ -10,7 +10,7 @@ import java.util.Collection;
 public interface MetricsSource {
 
     /** Uses only the Kubernetes metrics APIs. */
-    MetricsSource APIS = (autoscaler, pods, apis) -> apis;
+    MetricsSource METRICS_APIS = (autoscaler, pods, apis) -> apis;
 
     /**
      * Returns the metrics for one decision.
@@ -18,5 +18,5 @@ public interface MetricsSource {
      * @param pods the pods of the HPA's target
      * @param apis the Kubernetes metrics APIs
      */
-    Metrics of(HorizontalPodAutoscaler autoscaler, Collection<Pod> pods, Metrics apis);
+    Metrics metricsFor(HorizontalPodAutoscaler autoscaler, Collection<Pod> pods, Metrics apis);
 }

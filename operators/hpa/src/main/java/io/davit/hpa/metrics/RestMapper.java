@@ -10,21 +10,21 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class RestMapper {
 
     private final ClusterClient api;
-    private final Map<String, String> cache = new ConcurrentHashMap<>();
+    private final Map<String, String> pluralsByKind = new ConcurrentHashMap<>();
 
     public RestMapper(ClusterClient api) {
         this.api = api;
     }
 
     /** Returns the API path of an object. */
-    public String path(String apiVersion, String kind, String namespace, String name) {
-        return basePath(apiVersion) + "/namespaces/" + namespace + "/" + plural(apiVersion, kind) + "/" + name;
+    public String objectPath(String apiVersion, String kind, String namespace, String name) {
+        return basePath(apiVersion) + "/namespaces/" + namespace + "/" + resolvePlural(apiVersion, kind) + "/" + name;
     }
 
     /** Returns the group-qualified resource name, such as {@code deployments.apps}. */
     String groupResource(String apiVersion, String kind) {
         int slash = apiVersion.indexOf('/');
-        String plural = plural(apiVersion, kind);
+        String plural = resolvePlural(apiVersion, kind);
         return slash < 0 ? plural : plural + "." + apiVersion.substring(0, slash);
     }
 
@@ -32,9 +32,9 @@ public final class RestMapper {
         return (apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion;
     }
 
-    private String plural(String apiVersion, String kind) {
+    private String resolvePlural(String apiVersion, String kind) {
         String id = apiVersion + "/" + kind;
-        String found = cache.get(id);
+        String found = pluralsByKind.get(id);
         if (found == null) {
             found = api.read(basePath(apiVersion), JsonNode.class)
                     .path("resources")
@@ -45,7 +45,7 @@ public final class RestMapper {
                     .findFirst()
                     .orElseThrow(() -> new KubernetesClientException(
                             "no matches for kind \"" + kind + "\" in version \"" + apiVersion + "\""));
-            cache.put(id, found);
+            pluralsByKind.put(id, found);
         }
         return found;
     }

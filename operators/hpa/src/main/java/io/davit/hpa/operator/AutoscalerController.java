@@ -25,11 +25,11 @@ public final class AutoscalerController implements Controller {
     /** Also the field manager, so it must not change. */
     static final String NAME = "autoscalers.davit.io";
 
-    private final TriggerReader triggers;
+    private final TriggerReader triggerReader;
     private final HpaSettings settings;
 
-    public AutoscalerController(TriggerReader triggers, HpaSettings settings) {
-        this.triggers = triggers;
+    public AutoscalerController(TriggerReader triggerReader, HpaSettings settings) {
+        this.triggerReader = triggerReader;
         this.settings = settings;
     }
 
@@ -40,7 +40,7 @@ public final class AutoscalerController implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        AutoscalerReconciler reconciler = new AutoscalerReconciler(cluster, triggers, settings);
+        AutoscalerReconciler reconciler = new AutoscalerReconciler(cluster, triggerReader, settings);
         cluster.onStop(reconciler);
         return reconciler;
     }

@@ -29,7 +29,7 @@ record AutoscalerDeletion(ClusterView cluster) {
     }
 
     /** Restores the replicas, and then removes the finalizer. */
-    void finish(Autoscaler autoscaler) {
+    void finalizeDeletion(Autoscaler autoscaler) {
         if (autoscaler.hasFinalizer(FINALIZER) && ownsTarget(autoscaler)) {
             try {
                 findTarget(autoscaler).ifPresent(target -> restoreReplicas(autoscaler, target));
@@ -47,7 +47,7 @@ record AutoscalerDeletion(ClusterView cluster) {
             target.scaleUnlessChanged(cluster.api(), replicas);
             cluster.events()
                     .normal(
-                            workload(autoscaler, target),
+                            workloadReference(autoscaler, target),
                             "ReplicasRestored",
                             "New size: %d; reason: Autoscaler %s was deleted"
                                     .formatted(
@@ -62,7 +62,7 @@ record AutoscalerDeletion(ClusterView cluster) {
                         .filter(target -> target.replicas() == 0)
                         .ifPresent(target -> cluster.events()
                                 .warning(
-                                        workload(deleted, target),
+                                        workloadReference(deleted, target),
                                         "LeftAtZeroReplicas",
                                         "Autoscaler %s was deleted without spec.replicasOnDeletion: the workload has no replicas until you scale it"
                                                 .formatted(deleted.getMetadata().getName())));
@@ -78,7 +78,7 @@ record AutoscalerDeletion(ClusterView cluster) {
     private boolean ownsTarget(Autoscaler autoscaler) {
         return ClusterClient.readError(autoscaler).isEmpty()
                 && !autoscaler.getSpec().recommendOnly()
-                && cluster.conflictingOwner(autoscaler).isEmpty();
+                && cluster.findConflictingOwner(autoscaler).isEmpty();
     }
 
     private Optional<ScaleTarget> findTarget(Autoscaler autoscaler) {
@@ -93,7 +93,7 @@ record AutoscalerDeletion(ClusterView cluster) {
     }
 
     /** A scale has the UID of its workload, so {@code kubectl describe} finds the Event. */
-    private static HasMetadata workload(Autoscaler autoscaler, ScaleTarget target) {
+    private static HasMetadata workloadReference(Autoscaler autoscaler, ScaleTarget target) {
         GenericKubernetesResource workload = new GenericKubernetesResource();
         workload.setApiVersion(autoscaler.getSpec().scaleTargetRef().apiVersion());
         workload.setKind(autoscaler.getSpec().scaleTargetRef().kind());

@@ -1,6 +1,6 @@
 package io.davit.hpa.operator;
 
-import static io.davit.hpa.operator.Evaluation.ABLE_TO_SCALE;
+import static io.davit.hpa.operator.Evaluation.ABLE_TO_SCALE_CONDITION;
 import static io.davit.hpa.operator.Evaluation.condition;
 
 import io.davit.crds.autoscaling.Autoscaler;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Gathers the inputs of an Autoscaler's decision, and carries it out. */
 record AutoscalerEvaluator(
-        ClusterView cluster, AutoscalerDeletion deletion, TriggerReader triggers, HpaSettings settings) {
+        ClusterView cluster, AutoscalerDeletion deletion, TriggerReader triggerReader, HpaSettings settings) {
 
     /** The annotation that pauses any resource of a Davit operator. Unlike {@code spec.paused}, it makes it unready. */
     private static final String PAUSED_ANNOTATION = "davit.io/paused";
@@ -47,11 +47,11 @@ record AutoscalerEvaluator(
     private Evaluation checkAndScale(Autoscaler autoscaler, Autoscaler.Status before, Instant now) {
         Optional<String> readError = ClusterClient.readError(autoscaler);
         if (readError.isPresent()) {
-            return unableToScale(before, Evaluation.UNREADABLE, readError.get());
+            return unableToScale(before, Evaluation.UNREADABLE_REASON, readError.get());
         }
-        List<String> errors = AutoscalerValidation.errors(autoscaler.getSpec());
+        List<String> errors = AutoscalerValidation.validate(autoscaler.getSpec());
         if (!errors.isEmpty()) {
-            return unableToScale(before, Evaluation.INVALID_SPEC, String.join("; ", errors));
+            return unableToScale(before, Evaluation.INVALID_SPEC_REASON, String.join("; ", errors));
         }
         Map<String, String> annotations = autoscaler.getMetadata().getAnnotations();
         if (annotations != null && "true".equals(annotations.get(PAUSED_ANNOTATION))) {
@@ -72,7 +72,7 @@ record AutoscalerEvaluator(
 
     private Evaluation scale(Autoscaler autoscaler, Autoscaler.Status before, Instant now) {
         Autoscaler.Spec spec = autoscaler.getSpec();
-        Optional<String> conflicting = cluster.conflictingOwner(autoscaler);
+        Optional<String> conflicting = cluster.findConflictingOwner(autoscaler);
         if (conflicting.isPresent() && !spec.recommendOnly()) {
             return unableToScale(
                     before,
@@ -87,7 +87,8 @@ record AutoscalerEvaluator(
         // Triggers may be slow, so they are read first: the scale is then fresh when it is updated.
         List<TriggerStatus> values = isPaused
                 ? List.of()
-                : triggers.read(cluster.api(), autoscaler.getMetadata().getNamespace(), AutoscalerSpecs.triggers(spec));
+                : triggerReader.read(
+                        cluster.api(), autoscaler.getMetadata().getNamespace(), AutoscalerSpecs.triggers(spec));
         ScaleTarget target;
         try {
             target = cluster.scaleLimiter(autoscaler)
@@ -102,7 +103,7 @@ record AutoscalerEvaluator(
                 ? AutoscalerDecision.paused(spec, target.replicas())
                 : AutoscalerDecision.of(
                         spec,
-                        cluster.workload(target),
+                        cluster.toWorkload(target),
                         new TriggerMetrics(values, cluster.metrics(), now),
                         AutoscalerState.of(before, now),
                         settings,
@@ -114,7 +115,7 @@ record AutoscalerEvaluator(
         boolean hasScaled = ableToScale.getReason().equals("SucceededRescale");
         return new Evaluation(
                 AutoscalerStatuses.afterDecision(spec, before, decision, hasScaled, values, now),
-                Stream.concat(Stream.of(ableToScale), Evaluation.conditions(autoscaler, decision).stream())
+                Stream.concat(Stream.of(ableToScale), Evaluation.conditionsFor(autoscaler, decision).stream())
                         .toList());
     }
 
@@ -126,22 +127,25 @@ record AutoscalerEvaluator(
             if (decision.changesReplicas() && !Objects.equals(before.desiredReplicas(), decision.replicas())) {
                 cluster.events().normal(autoscaler, "RecommendedRescale", change);
             }
-            return condition(ABLE_TO_SCALE, true, "RecommendOnly", "the desired replica count is only reported");
+            return condition(
+                    ABLE_TO_SCALE_CONDITION, true, "RecommendOnly", "the desired replica count is only reported");
         }
         if (!decision.changesReplicas() || !cluster.canStillScale(autoscaler)) {
-            return condition(ABLE_TO_SCALE, true, "ReadyForNewScale", "the target's scale can be read");
+            return condition(ABLE_TO_SCALE_CONDITION, true, "ReadyForNewScale", "the target's scale can be read");
         }
         try {
             target.scaleUnlessChanged(cluster.api(), decision.replicas());
         } catch (KubernetesClientException e) {
-            return condition(ABLE_TO_SCALE, false, "FailedUpdateScale", change + "; error: " + e.getMessage());
+            return condition(
+                    ABLE_TO_SCALE_CONDITION, false, "FailedUpdateScale", change + "; error: " + e.getMessage());
         }
         cluster.events().normal(autoscaler, "SuccessfulRescale", change);
-        return condition(ABLE_TO_SCALE, true, "SucceededRescale", change);
+        return condition(ABLE_TO_SCALE_CONDITION, true, "SucceededRescale", change);
     }
 
     private static Evaluation unableToScale(Autoscaler.Status before, String reason, String message) {
         return new Evaluation(
-                AutoscalerStatuses.withoutDecision(before), List.of(condition(ABLE_TO_SCALE, false, reason, message)));
+                AutoscalerStatuses.withoutDecision(before),
+                List.of(condition(ABLE_TO_SCALE_CONDITION, false, reason, message)));
     }
 }

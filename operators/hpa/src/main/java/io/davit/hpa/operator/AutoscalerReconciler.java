@@ -31,20 +31,20 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
     private static final Duration STAGGER_INTERVAL = Duration.ofMillis(7);
 
     private final Cluster cluster;
-    private final ClusterView view;
+    private final ClusterView clusterView;
     private final AutoscalerEvaluator evaluator;
     private final AutoscalerDeletion deletion;
     private final Map<Key, TrackedAutoscaler> trackedAutoscalers = new ConcurrentHashMap<>();
-    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+    private final ExecutorService executor = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("autoscaler").factory());
-    private Instant lastStart = Instant.EPOCH;
+    private Instant lastStaggeredStart = Instant.EPOCH;
 
     /** The state of one Autoscaler. It belongs to the evaluation while one is running, and otherwise to the reconciler. */
     private final class TrackedAutoscaler {
-        final StatusBuffer status = new StatusBuffer(view);
+        final StatusBuffer statusBuffer = new StatusBuffer(clusterView);
         final EvaluationMeters meters;
         Autoscaler autoscaler;
-        Instant nextEvaluation = staggeredStart();
+        Instant nextEvaluation = nextStaggeredStart();
         volatile boolean isRunning;
 
         TrackedAutoscaler(Autoscaler autoscaler) {
@@ -55,15 +55,17 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
 
     AutoscalerReconciler(Cluster cluster, TriggerReader triggers, HpaSettings settings) {
         this.cluster = cluster;
-        this.view = new ClusterView(cluster);
-        this.deletion = new AutoscalerDeletion(view);
-        this.evaluator = new AutoscalerEvaluator(view, deletion, triggers, settings);
+        this.clusterView = new ClusterView(cluster);
+        this.deletion = new AutoscalerDeletion(clusterView);
+        this.evaluator = new AutoscalerEvaluator(clusterView, deletion, triggers, settings);
     }
 
-    private synchronized Instant staggeredStart() {
+    private synchronized Instant nextStaggeredStart() {
         Instant now = cluster.now();
-        lastStart = lastStart.plus(STAGGER_INTERVAL).isAfter(now) ? lastStart.plus(STAGGER_INTERVAL) : now;
-        return lastStart;
+        lastStaggeredStart = lastStaggeredStart.plus(STAGGER_INTERVAL).isAfter(now)
+                ? lastStaggeredStart.plus(STAGGER_INTERVAL)
+                : now;
+        return lastStaggeredStart;
     }
 
     @Override
@@ -72,7 +74,7 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
         if (existing != null && existing.isRunning) {
             return Result.done(); // the evaluation enqueues the key when it ends
         }
-        Autoscaler autoscaler = view.autoscalers().getOrPlaceholder(key).orElse(null);
+        Autoscaler autoscaler = clusterView.autoscalers().getOrPlaceholder(key).orElse(null);
         if (existing != null && (autoscaler == null || !ClusterView.hasSameUid(existing.autoscaler, autoscaler))) {
             trackedAutoscalers.remove(key);
             existing.meters.close();
@@ -85,17 +87,17 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
         boolean isEdited = isEdited(state.autoscaler, autoscaler);
         state.autoscaler = autoscaler;
         if (autoscaler.isMarkedForDeletion()) {
-            deletion.finish(autoscaler);
+            deletion.finalizeDeletion(autoscaler);
             return Result.done();
         }
         Instant now = cluster.now();
         if (isEdited) {
-            state.status.forceNextWrite();
+            state.statusBuffer.forceNextWrite();
         } else if (now.isBefore(state.nextEvaluation)) {
             return Result.requeueAfter(Duration.between(now, state.nextEvaluation));
         }
         state.isRunning = true;
-        threads.execute(() -> evaluate(key, state, now));
+        executor.execute(() -> evaluate(key, state, now));
         return Result.done();
     }
 
@@ -113,17 +115,17 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
         state.nextEvaluation = now.plus(MAX_RETRY_DELAY);
         try {
             long startTime = System.nanoTime();
-            Evaluation evaluation = evaluator.evaluate(autoscaler, state.status.latestStatus(autoscaler), now);
+            Evaluation evaluation = evaluator.evaluate(autoscaler, state.statusBuffer.latestStatus(autoscaler), now);
             state.meters.record(autoscaler, evaluation, Duration.ofNanos(System.nanoTime() - startTime));
-            state.status.update(autoscaler, evaluation, now);
+            state.statusBuffer.update(autoscaler, evaluation, now);
             if (!evaluation.isStalled()) {
-                Instant next = AutoscalerSpecs.nextEvaluation(autoscaler.getSpec(), now);
-                state.nextEvaluation = evaluation.problem().isEmpty() || next.isBefore(state.nextEvaluation)
+                Instant next = AutoscalerSpecs.nextEvaluationTime(autoscaler.getSpec(), now);
+                state.nextEvaluation = evaluation.findFailedCondition().isEmpty() || next.isBefore(state.nextEvaluation)
                         ? next
                         : state.nextEvaluation;
             }
         } catch (RuntimeException e) {
-            if (cluster.isLeading() && !threads.isShutdown()) {
+            if (cluster.isLeading() && !executor.isShutdown()) {
                 LOG.warn("Failed to update the status of Autoscaler {}: {}", key, Messages.describe(e));
             }
         } finally {
@@ -134,8 +136,8 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
 
     @Override
     public void close() {
-        threads.shutdownNow();
-        threads.close();
+        executor.shutdownNow();
+        executor.close();
         trackedAutoscalers.values().forEach(state -> state.meters.close());
     }
 }

@@ -5,7 +5,7 @@ import io.davit.hpa.autoscaler.AutoscalerSpecs;
 import io.davit.hpa.autoscaler.TargetOwnership;
 import io.davit.hpa.decision.Metrics;
 import io.davit.hpa.decision.Workload;
-import io.davit.hpa.metrics.MetricsApis;
+import io.davit.hpa.metrics.MetricsApiClient;
 import io.davit.hpa.metrics.RestMapper;
 import io.davit.hpa.scale.PodIndex;
 import io.davit.hpa.scale.ScaleTarget;
@@ -21,7 +21,7 @@ import java.util.Optional;
 /** The clients and caches of one cluster. */
 final class ClusterView {
 
-    private static final String BY_TARGET = "scale-target";
+    private static final String SCALE_TARGET_INDEX = "scale-target";
 
     private final ClusterClient api;
     private final RequestLimiter statusWriteLimiter = new RequestLimiter();
@@ -36,13 +36,16 @@ final class ClusterView {
     ClusterView(Cluster cluster) {
         this.api = cluster.api();
         this.events = cluster.events();
-        this.metrics = new MetricsApis(api, new RestMapper(api), cluster::now);
+        this.metrics = new MetricsApiClient(api, new RestMapper(api), cluster::now);
         this.pods = new PodIndex(cluster);
-        this.hpas = cluster.indexed(HorizontalPodAutoscaler.class, BY_TARGET, hpa -> List.of(TargetOwnership.key(hpa)));
+        this.hpas = cluster.indexed(
+                HorizontalPodAutoscaler.class, SCALE_TARGET_INDEX, hpa -> List.of(TargetOwnership.targetKey(hpa)));
         this.autoscalers = cluster.watch(Autoscaler.class);
         autoscalers.addIndex(
-                BY_TARGET,
-                each -> ClusterClient.readError(each).isPresent() ? List.of() : List.of(TargetOwnership.key(each)));
+                SCALE_TARGET_INDEX,
+                each -> ClusterClient.readError(each).isPresent()
+                        ? List.of()
+                        : List.of(TargetOwnership.targetKey(each)));
     }
 
     ClusterClient api() {
@@ -82,28 +85,28 @@ final class ClusterView {
         return one.getMetadata().getUid().equals(other.getMetadata().getUid());
     }
 
-    Optional<Autoscaler> latest(Autoscaler autoscaler) {
+    Optional<Autoscaler> findLatest(Autoscaler autoscaler) {
         return autoscalers.getOrPlaceholder(Key.of(autoscaler)).filter(found -> hasSameUid(found, autoscaler));
     }
 
-    Optional<String> conflictingOwner(Autoscaler autoscaler) {
-        String target = TargetOwnership.key(autoscaler);
-        return TargetOwnership.conflictingOwner(
-                autoscaler, hpas.find(BY_TARGET, target), autoscalers.find(BY_TARGET, target));
+    Optional<String> findConflictingOwner(Autoscaler autoscaler) {
+        String target = TargetOwnership.targetKey(autoscaler);
+        return TargetOwnership.findConflictingOwner(
+                autoscaler, hpas.find(SCALE_TARGET_INDEX, target), autoscalers.find(SCALE_TARGET_INDEX, target));
     }
 
     /** Returns false if the Autoscaler was changed, paused, deleted or superseded while its metrics were read. */
     boolean canStillScale(Autoscaler autoscaler) {
-        return conflictingOwner(autoscaler).isEmpty()
-                && latest(autoscaler)
+        return findConflictingOwner(autoscaler).isEmpty()
+                && findLatest(autoscaler)
                         .filter(latest -> latest.getMetadata().getGeneration()
                                 <= autoscaler.getMetadata().getGeneration())
                         .filter(latest -> AutoscalerSpecs.isPaused(latest) == AutoscalerSpecs.isPaused(autoscaler))
                         .isPresent();
     }
 
-    Workload workload(ScaleTarget target) {
-        return target.workload(
+    Workload toWorkload(ScaleTarget target) {
+        return target.toWorkload(
                 selector -> pods.select(target.scale().getMetadata().getNamespace(), selector));
     }
 }

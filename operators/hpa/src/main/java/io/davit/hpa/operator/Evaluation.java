@@ -15,12 +15,12 @@ import java.util.Set;
 /** The status and conditions that result from one evaluation of an Autoscaler. */
 record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
 
-    static final String ABLE_TO_SCALE = "AbleToScale";
-    static final String SCALING_ACTIVE = "ScalingActive";
-    static final String FALLBACK = "Fallback";
-    static final String INVALID_SPEC = "InvalidSpec";
-    static final String UNREADABLE = "Unreadable";
-    static final String PAUSED = "ScalingPaused";
+    static final String ABLE_TO_SCALE_CONDITION = "AbleToScale";
+    static final String SCALING_ACTIVE_CONDITION = "ScalingActive";
+    static final String FALLBACK_CONDITION = "Fallback";
+    static final String INVALID_SPEC_REASON = "InvalidSpec";
+    static final String UNREADABLE_REASON = "Unreadable";
+    static final String PAUSED_REASON = "ScalingPaused";
 
     static Condition condition(String type, boolean status, String reason, String message) {
         return new ConditionBuilder()
@@ -32,16 +32,17 @@ record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
     }
 
     /** Returns the conditions that follow from a decision, whether or not it is carried out. */
-    static List<Condition> conditions(Autoscaler autoscaler, AutoscalerDecision decision) {
+    static List<Condition> conditionsFor(Autoscaler autoscaler, AutoscalerDecision decision) {
         if (AutoscalerSpecs.isPaused(autoscaler)) {
-            return List.of(condition(SCALING_ACTIVE, false, PAUSED, decision.reason()));
+            return List.of(condition(SCALING_ACTIVE_CONDITION, false, PAUSED_REASON, decision.reason()));
         }
         List<Condition> conditions = new ArrayList<>();
-        String failure = decision.failure();
+        String failure = decision.failureMessage();
         conditions.add(
                 failure == null
-                        ? condition(SCALING_ACTIVE, true, "ValidMetricFound", "the replica count was calculated")
-                        : condition(SCALING_ACTIVE, false, "FailedGetMetric", failure));
+                        ? condition(
+                                SCALING_ACTIVE_CONDITION, true, "ValidMetricFound", "the replica count was calculated")
+                        : condition(SCALING_ACTIVE_CONDITION, false, "FailedGetMetric", failure));
         String activity = decision.activeReason();
         if (activity != null) {
             conditions.add(condition("Active", true, "Activated", activity));
@@ -56,31 +57,33 @@ record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
                             conditions.add(condition(each.type(), each.status(), each.reason(), each.message())));
         }
         if (decision.isFallback()) {
-            conditions.add(condition(FALLBACK, true, "MetricsFailing", "the fallback applies while metrics fail"));
+            conditions.add(
+                    condition(FALLBACK_CONDITION, true, "MetricsFailing", "the fallback applies while metrics fail"));
         }
         return conditions;
     }
 
     /** Returns the condition that reports why the Autoscaler cannot do its job, if any. */
-    Optional<Condition> problem() {
+    Optional<Condition> findFailedCondition() {
         return conditions.stream()
-                .filter(each -> Set.of(ABLE_TO_SCALE, SCALING_ACTIVE).contains(each.getType()))
+                .filter(each -> Set.of(ABLE_TO_SCALE_CONDITION, SCALING_ACTIVE_CONDITION)
+                        .contains(each.getType()))
                 .filter(each ->
-                        each.getStatus().equals("False") && !each.getReason().equals(PAUSED))
+                        each.getStatus().equals("False") && !each.getReason().equals(PAUSED_REASON))
                 .findFirst();
     }
 
     /** Returns whether the spec is unusable. */
     boolean isStalled() {
-        return problem()
+        return findFailedCondition()
                 .map(Condition::getReason)
-                .filter(Set.of(INVALID_SPEC, UNREADABLE)::contains)
+                .filter(Set.of(INVALID_SPEC_REASON, UNREADABLE_REASON)::contains)
                 .isPresent();
     }
 
     /** Returns the cause for the {@code Ready} condition. */
     Optional<RuntimeException> notReadyCause() {
-        return problem()
+        return findFailedCondition()
                 .map(problem -> isStalled()
                         ? new Stalled(problem.getReason(), problem.getMessage())
                         : new Waiting(problem.getReason(), problem.getMessage()));

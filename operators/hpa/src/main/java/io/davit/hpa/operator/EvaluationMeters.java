@@ -23,7 +23,7 @@ final class EvaluationMeters implements AutoCloseable {
     private final MeterRegistry registry;
     private final Tags tags;
     private final List<Gauge> registeredGauges = new ArrayList<>();
-    private List<String> triggers = List.of();
+    private List<String> triggerNames = List.of();
     private volatile Autoscaler.Status status = AutoscalerStatuses.NONE;
     private volatile @Nullable Integer maxReplicas;
     private volatile boolean isReady;
@@ -37,18 +37,23 @@ final class EvaluationMeters implements AutoCloseable {
     void record(Autoscaler autoscaler, Evaluation evaluation, Duration duration) {
         Timer.builder("davit.autoscaler.evaluation.duration")
                 .description("Duration of an Autoscaler evaluation, by the reason of its error")
-                .tag("error", evaluation.problem().map(Condition::getReason).orElse("none"))
+                .tag(
+                        "error",
+                        evaluation
+                                .findFailedCondition()
+                                .map(Condition::getReason)
+                                .orElse("none"))
                 .register(registry)
                 .record(duration);
         status = evaluation.status();
         maxReplicas = evaluation.isStalled() ? null : autoscaler.getSpec().maxReplicas();
-        isReady = evaluation.problem().isEmpty();
+        isReady = evaluation.findFailedCondition().isEmpty();
         isFallback =
-                evaluation.conditions().stream().anyMatch(each -> each.getType().equals(Evaluation.FALLBACK));
+                evaluation.conditions().stream().anyMatch(each -> each.getType().equals(Evaluation.FALLBACK_CONDITION));
         List<String> names = triggerStatuses().map(TriggerStatus::name).toList();
-        if (registeredGauges.isEmpty() || !names.equals(triggers)) {
+        if (registeredGauges.isEmpty() || !names.equals(triggerNames)) {
             close();
-            triggers = names;
+            triggerNames = names;
             registerGauges();
         }
     }
@@ -76,7 +81,7 @@ final class EvaluationMeters implements AutoCloseable {
                 "Whether the fallback of an Autoscaler applies",
                 tags,
                 () -> isFallback ? 1 : 0);
-        for (String name : triggers) {
+        for (String name : triggerNames) {
             Tags ofTrigger = tags.and("trigger", name);
             registerGauge(
                     "davit.autoscaler.trigger.value",

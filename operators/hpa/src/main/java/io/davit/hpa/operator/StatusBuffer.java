@@ -13,10 +13,10 @@ import java.util.Optional;
 final class StatusBuffer {
 
     /** For a changed message or a lower recommendation. */
-    private static final Duration SHORT_DELAY = Duration.ofMinutes(1);
+    private static final Duration SHORT_WRITE_INTERVAL = Duration.ofMinutes(1);
 
     /** For values and the recorded load. */
-    private static final Duration LONG_DELAY = Duration.ofMinutes(5);
+    private static final Duration LONG_WRITE_INTERVAL = Duration.ofMinutes(5);
 
     private final ClusterView cluster;
     private Autoscaler.Status latestStatus = AutoscalerStatuses.NONE;
@@ -45,15 +45,15 @@ final class StatusBuffer {
 
     void update(Autoscaler autoscaler, Evaluation evaluation, Instant now) {
         latestStatus = evaluation.status();
-        if (!isDue(autoscaler, evaluation, now)) {
+        if (!isWriteDue(autoscaler, evaluation, now)) {
             return;
         }
         forceNextWrite(); // in case the write fails
         evaluation
-                .problem()
+                .findFailedCondition()
                 .ifPresent(problem -> cluster.events().warning(autoscaler, problem.getReason(), problem.getMessage()));
         Optional<Autoscaler> written = cluster.statusWriteLimiter()
-                .call(() -> cluster.latest(autoscaler)
+                .call(() -> cluster.findLatest(autoscaler)
                         .flatMap(live -> cluster.api()
                                 .reportStatus(
                                         autoscaler,
@@ -68,9 +68,9 @@ final class StatusBuffer {
         storedAt = now;
     }
 
-    private boolean isDue(Autoscaler autoscaler, Evaluation evaluation, Instant now) {
-        if (hasElapsed(LONG_DELAY, autoscaler, now)
-                || !summary(evaluation.conditions()).equals(summary(storedConditions))) {
+    private boolean isWriteDue(Autoscaler autoscaler, Evaluation evaluation, Instant now) {
+        if (hasElapsed(LONG_WRITE_INTERVAL, autoscaler, now)
+                || !summarizeConditions(evaluation.conditions()).equals(summarizeConditions(storedConditions))) {
             return true;
         }
         if (evaluation.isStalled()) {
@@ -78,10 +78,10 @@ final class StatusBuffer {
         }
         Autoscaler.Spec spec = autoscaler.getSpec();
         return AutoscalerStatuses.needsImmediateWrite(spec, storedStatus, latestStatus)
-                || (hasElapsed(SHORT_DELAY, autoscaler, now)
+                || (hasElapsed(SHORT_WRITE_INTERVAL, autoscaler, now)
                         && (!evaluation.conditions().equals(storedConditions)
-                                || AutoscalerStatuses.recommendation(spec, latestStatus)
-                                        != AutoscalerStatuses.recommendation(spec, storedStatus)));
+                                || AutoscalerStatuses.latestRecommendation(spec, latestStatus)
+                                        != AutoscalerStatuses.latestRecommendation(spec, storedStatus)));
     }
 
     /** The periods of each Autoscaler begin at a different time, which spreads the writes. */
@@ -92,7 +92,7 @@ final class StatusBuffer {
     }
 
     /** Omits the messages, which may differ with each response of a failing server. */
-    private static List<String> summary(List<Condition> conditions) {
+    private static List<String> summarizeConditions(List<Condition> conditions) {
         return conditions.stream()
                 .map(each -> each.getStatus().equals("True") ? each.getType() : each.getType() + "/" + each.getReason())
                 .toList();

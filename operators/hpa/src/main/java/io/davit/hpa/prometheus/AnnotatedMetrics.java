@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Fetches each metric of an HPA from the source that its annotations specify. */
 record AnnotatedMetrics(
-        String autoscaler,
+        String autoscalerUid,
         Map<String, String> annotations,
         Collection<Pod> pods,
         @Nullable Prometheus prometheus,
         PodScraper scraper,
-        Metrics apis)
+        Metrics delegate)
         implements Metrics {
 
     @Override
     public Map<String, Sample> resourceMetric(
             String namespace, LabelSelector selector, String resource, @Nullable String container)
             throws MissingException {
-        return apis.resourceMetric(namespace, selector, resource, container);
+        return delegate.resourceMetric(namespace, selector, resource, container);
     }
 
     @Override
@@ -41,10 +41,10 @@ record AnnotatedMetrics(
         }
         String endpoint = annotations.get(DirectMetrics.SCRAPE_ANNOTATION);
         if (endpoint == null) {
-            return apis.podsMetric(namespace, selector, metric);
+            return delegate.podsMetric(namespace, selector, metric);
         }
         try {
-            return scraper.scrape(autoscaler, endpoint, pods, metric);
+            return scraper.scrape(autoscalerUid, endpoint, pods, metric);
         } catch (MissingException e) {
             throw new MissingException("unable to fetch metrics from pods: " + e.getMessage());
         }
@@ -89,7 +89,7 @@ record AnnotatedMetrics(
             throws MissingException {
         String query = annotations.get(DirectMetrics.QUERY_ANNOTATION_PREFIX + metric.getName());
         if (query == null) {
-            return apis.objectMetric(namespace, object, metric);
+            return delegate.objectMetric(namespace, object, metric);
         }
         List<Sample> series = runQuery(namespace, query, metric).samples();
         if (series.size() > 1) {
@@ -103,7 +103,7 @@ record AnnotatedMetrics(
     public List<Sample> externalMetric(String namespace, MetricIdentifier metric) throws MissingException {
         String query = annotations.get(DirectMetrics.QUERY_ANNOTATION_PREFIX + metric.getName());
         return query == null
-                ? apis.externalMetric(namespace, metric)
+                ? delegate.externalMetric(namespace, metric)
                 : runQuery(namespace, query, metric).samples();
     }
 

@@ -36,7 +36,7 @@ public final class DirectMetrics implements MetricsSource {
     }
 
     @Override
-    public Metrics of(HorizontalPodAutoscaler autoscaler, Collection<Pod> pods, Metrics apis) {
+    public Metrics metricsFor(HorizontalPodAutoscaler autoscaler, Collection<Pod> pods, Metrics apis) {
         Map<String, String> annotations = autoscaler.getMetadata().getAnnotations();
         return annotations == null
                         || annotations.keySet().stream()

@@ -53,22 +53,22 @@ final class PodScraper {
     /**
      * Returns the metric by pod name, for the pods that expose it.
      *
-     * @param reader identifies the caller, whose counter state is tracked separately
+     * @param callerId identifies the caller, whose counter state is tracked separately
      * @param endpoint a port and a path, such as {@code 8080/actuator/prometheus}
      */
-    Map<String, Sample> scrape(String reader, String endpoint, Collection<Pod> pods, MetricIdentifier metric)
+    Map<String, Sample> scrape(String callerId, String endpoint, Collection<Pod> pods, MetricIdentifier metric)
             throws MissingException {
         counterSamples
                 .values()
                 .removeIf(each -> each.timestamp().plus(SAMPLE_TTL).isBefore(clock.get()));
-        Map<Pod, Future<BoundedHttpClient.Response>> pages = new LinkedHashMap<>();
+        Map<Pod, Future<BoundedHttpClient.Response>> responses = new LinkedHashMap<>();
         String problem = "no running pod has its own IP address";
         for (Pod pod : pods) {
             if (isSimulated(pod)) {
                 problem = "pod %s is simulated and has no metrics endpoint: scale on CPU or memory, or %s"
                         .formatted(pod.getMetadata().getName(), Simulation.USE_REAL_NODES);
             } else if (isScrapable(pod)) {
-                pages.put(
+                responses.put(
                         pod,
                         BoundedHttpClient.TRUSTED.sendAsync(
                                 new Endpoint(
@@ -81,18 +81,18 @@ final class PodScraper {
         Instant deadline = Instant.now().plus(timeout);
         Map<String, Sample> samples = new HashMap<>();
         String gap = null;
-        for (Map.Entry<Pod, Future<BoundedHttpClient.Response>> page : pages.entrySet()) {
-            String name = page.getKey().getMetadata().getName();
+        for (Map.Entry<Pod, Future<BoundedHttpClient.Response>> podResponse : responses.entrySet()) {
+            String name = podResponse.getKey().getMetadata().getName();
             try {
                 Duration left = Duration.between(Instant.now(), deadline);
-                String text = requireOkBody(BoundedHttpClient.await(page.getValue(), left, timeout));
-                String key = reader + " " + page.getKey().getMetadata().getUid() + " " + metric;
+                String text = requireOkBody(BoundedHttpClient.await(podResponse.getValue(), left, timeout));
+                String key = callerId + " " + podResponse.getKey().getMetadata().getUid() + " " + metric;
                 Optional<Sample> sample = parseSample(key, text, metric);
                 sample.ifPresent(found -> samples.put(name, found));
                 problem = "a counter needs two scrapes before its rate is known";
             } catch (MissingException e) {
                 problem = "pod " + name + " at " + endpoint + ": " + e.getMessage();
-                gap = Readiness.isPodReady(page.getKey()) ? problem : gap;
+                gap = Readiness.isPodReady(podResponse.getKey()) ? problem : gap;
             }
         }
         if (samples.isEmpty()) {
@@ -145,7 +145,7 @@ final class PodScraper {
 
     private Optional<Sample> parseSample(String key, String metricsText, MetricIdentifier metric)
             throws MissingException {
-        PrometheusText text = PrometheusText.of(metricsText, metric.getName());
+        PrometheusText text = PrometheusText.parse(metricsText, metric.getName());
         List<PrometheusText.Value> selected = text.values().stream()
                 .filter(each ->
                         metric.getSelector() == null || LabelSelectors.matches(metric.getSelector(), each.labels()))
@@ -179,9 +179,11 @@ final class PodScraper {
             return before;
         }
         // A decrease means that the counter was reset.
-        double grown = current.value() < before.value() ? current.value() : current.value() - before.value();
-        double speed = grown * 1000 / window.toMillis();
+        double increase = current.value() < before.value() ? current.value() : current.value() - before.value();
+        double ratePerSecond = increase * 1000 / window.toMillis();
         return new CounterSample(
-                current.value(), current.timestamp(), new Sample(Sample.toMilli(speed), current.timestamp(), window));
+                current.value(),
+                current.timestamp(),
+                new Sample(Sample.toMilli(ratePerSecond), current.timestamp(), window));
     }
 }

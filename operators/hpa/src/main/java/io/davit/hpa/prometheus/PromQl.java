@@ -17,15 +17,15 @@ import java.util.regex.Pattern;
  */
 final class PromQl {
 
-    private static final String STRING = "\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'|`[^`]*+`";
-    private static final String COMMENT = "#[^\\n]*+";
+    private static final String STRING_REGEX = "\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'|`[^`]*+`";
+    private static final String COMMENT_REGEX = "#[^\\n]*+";
 
     /** Label matchers and ranges are single tokens. Whitespace is skipped. */
-    private static final Pattern TOKEN = Pattern.compile(String.join(
+    private static final Pattern TOKEN_PATTERN = Pattern.compile(String.join(
             "|",
-            COMMENT,
-            STRING,
-            "\\{(?:" + STRING + "|" + COMMENT + "|[^}])*+}",
+            COMMENT_REGEX,
+            STRING_REGEX,
+            "\\{(?:" + STRING_REGEX + "|" + COMMENT_REGEX + "|[^}])*+}",
             "\\[[^\\]]*+]",
             "[0-9.]++[eE][-+][0-9]++",
             "[\\w:.]++",
@@ -44,7 +44,8 @@ final class PromQl {
 
     private PromQl(String query) {
         this.query = query;
-        this.tokens = TOKEN.matcher(query)
+        this.tokens = TOKEN_PATTERN
+                .matcher(query)
                 .results()
                 .filter(token -> !token.group().startsWith("#"))
                 .toList();
@@ -60,19 +61,19 @@ final class PromQl {
         int next = 0;
         while (next < tokens.size()) {
             int first = next;
-            if (LABEL_LIST_KEYWORDS.contains(keywordAt(first))) {
-                next = keywordAt(first + 1).equals("(") ? indexAfterParenthesis(first + 1) : first + 1;
+            if (LABEL_LIST_KEYWORDS.contains(lowerCaseTokenAt(first))) {
+                next = lowerCaseTokenAt(first + 1).equals("(") ? indexAfterParenthesis(first + 1) : first + 1;
             } else if (!startsSelector(first)) {
                 next++;
             } else {
-                int modifiers = !keywordAt(first).startsWith("{")
-                                && keywordAt(first + 1).startsWith("{")
+                int modifiers = !lowerCaseTokenAt(first).startsWith("{")
+                                && lowerCaseTokenAt(first + 1).startsWith("{")
                         ? first + 2
                         : first + 1;
                 next = indexAfterModifiers(modifiers);
-                boolean isInspected =
-                        keywordAt(first - 1).equals("(") && SELECTOR_FUNCTIONS.contains(keywordAt(first - 2));
-                if (!keywordAt(modifiers).startsWith("[") && !isInspected) {
+                boolean isInspected = lowerCaseTokenAt(first - 1).equals("(")
+                        && SELECTOR_FUNCTIONS.contains(lowerCaseTokenAt(first - 2));
+                if (!lowerCaseTokenAt(modifiers).startsWith("[") && !isInspected) {
                     int start = tokens.get(first).start();
                     int middle = tokens.get(modifiers - 1).end();
                     int end = tokens.get(next - 1).end();
@@ -91,21 +92,24 @@ final class PromQl {
     }
 
     private boolean startsSelector(int at) {
-        char first = keywordAt(at).charAt(0);
-        boolean isCall = Set.of("(", "by", "without").contains(keywordAt(at + 1));
+        char first = lowerCaseTokenAt(at).charAt(0);
+        boolean isCall = Set.of("(", "by", "without").contains(lowerCaseTokenAt(at + 1));
         return first == '{'
                 || ((Character.isLetter(first) || first == '_' || first == ':')
-                        && !KEYWORDS.contains(keywordAt(at))
+                        && !KEYWORDS.contains(lowerCaseTokenAt(at))
                         && !isCall);
     }
 
     /** Skips modifiers such as {@code offset -5m} and {@code @ end()}. */
     private int indexAfterModifiers(int from) {
         int at = from;
-        while (keywordAt(at).equals("offset") || keywordAt(at).equals("@")) {
-            at += keywordAt(at + 1).equals("-") || keywordAt(at + 1).equals("+") ? 2 : 1;
-            at += keywordAt(at).equals("(") ? 0 : 1;
-            at = keywordAt(at).equals("(") ? indexAfterParenthesis(at) : at;
+        while (lowerCaseTokenAt(at).equals("offset") || lowerCaseTokenAt(at).equals("@")) {
+            at += lowerCaseTokenAt(at + 1).equals("-")
+                            || lowerCaseTokenAt(at + 1).equals("+")
+                    ? 2
+                    : 1;
+            at += lowerCaseTokenAt(at).equals("(") ? 0 : 1;
+            at = lowerCaseTokenAt(at).equals("(") ? indexAfterParenthesis(at) : at;
         }
         return Math.min(at, tokens.size());
     }
@@ -114,14 +118,14 @@ final class PromQl {
         int at = open;
         int depth = 0;
         do {
-            depth += keywordAt(at).equals("(") ? 1 : keywordAt(at).equals(")") ? -1 : 0;
+            depth += lowerCaseTokenAt(at).equals("(") ? 1 : lowerCaseTokenAt(at).equals(")") ? -1 : 0;
             at++;
         } while (depth > 0 && at < tokens.size());
         return at;
     }
 
     /** Returns the token in lower case, because keywords ignore case; empty beyond either end. */
-    private String keywordAt(int at) {
+    private String lowerCaseTokenAt(int at) {
         return at < 0 || at >= tokens.size() ? "" : tokens.get(at).group().toLowerCase(Locale.ROOT);
     }
 }

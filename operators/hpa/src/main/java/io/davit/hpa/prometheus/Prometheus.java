@@ -30,22 +30,22 @@ public record Prometheus(
         @Nullable Path caFile,
         Map<String, String> headers) {
 
-    private static final String NAMESPACE = "{namespace}";
+    private static final String NAMESPACE_PLACEHOLDER = "{namespace}";
 
     /** Runs an instant query. */
     public QueryResult query(String namespace, String query) throws MissingException {
-        return api(namespace).query(query);
+        return apiForNamespace(namespace).query(query);
     }
 
     /** Returns a client for the queries of a namespace, with the current credentials. */
-    public PrometheusApi api(String namespace) throws MissingException {
+    public PrometheusApi apiForNamespace(String namespace) throws MissingException {
         Map<String, String> all = new HashMap<>();
-        headers.forEach((name, value) -> all.put(name, value.replace(NAMESPACE, namespace)));
+        headers.forEach((name, value) -> all.put(name, value.replace(NAMESPACE_PLACEHOLDER, namespace)));
         if (tokenFile != null) {
             all.put("Authorization", "Bearer " + readFile("token", tokenFile));
         }
         Endpoint.Tls tls = new Endpoint.Tls(caFile == null ? null : readFile("CA", caFile), null, null);
-        Endpoint server = new Endpoint(URI.create(url.replace(NAMESPACE, namespace)), all, tls);
+        Endpoint server = new Endpoint(URI.create(url.replace(NAMESPACE_PLACEHOLDER, namespace)), all, tls);
         return new PrometheusApi(BoundedHttpClient.TRUSTED, server, timeout, maxAge);
     }
 

@@ -28,7 +28,7 @@ public record PrometheusApi(
         Duration timeout,
         @Nullable Duration maxAge) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
     private static final String FAILURE_PREFIX = "unable to fetch metrics from Prometheus: ";
     private static final Duration DEFAULT_LOOKBACK = Duration.ofMinutes(5);
 
@@ -100,12 +100,12 @@ public record PrometheusApi(
     }
 
     private static JsonNode parseResponse(BoundedHttpClient.Response response) throws MissingException {
-        String foreign = "not a Prometheus API response: " + response.describeStatus();
+        String unexpectedResponseMessage = "not a Prometheus API response: " + response.describeStatus();
         JsonNode body;
         try {
-            body = JSON.readTree(response.body());
+            body = OBJECT_MAPPER.readTree(response.body());
         } catch (JsonProcessingException e) {
-            throw new MissingException(foreign);
+            throw new MissingException(unexpectedResponseMessage);
         }
         if (body.path("error").has("message")) { // the format of Google's APIs
             throw new MissingException(response.describeStatus() + ": "
@@ -116,7 +116,7 @@ public record PrometheusApi(
                     body.has("error")
                             ? body.path("errorType").asText() + ": "
                                     + body.path("error").asText()
-                            : foreign);
+                            : unexpectedResponseMessage);
         }
         return body;
     }
@@ -130,7 +130,7 @@ public record PrometheusApi(
                 result.valueStream()
                         .map(each -> parseSeries(each.path("metric"), each.path("value")))
                         .toList();
-            case "scalar" -> List.of(parseSeries(JSON.createObjectNode(), result));
+            case "scalar" -> List.of(parseSeries(OBJECT_MAPPER.createObjectNode(), result));
             default -> throw new MissingException("the query returned a " + type + " instead of one value per series");
         };
         return new QueryResult(series, partialResponseReason(body));

@@ -14,30 +14,31 @@ import java.util.Set;
  */
 record PrometheusText(boolean isCounter, List<Value> values) {
 
-    private static final List<String> SUFFIXES = List.of("_total", "_count", "_sum", "_bucket");
+    private static final List<String> FAMILY_SUFFIXES = List.of("_total", "_count", "_sum", "_bucket");
     private static final Set<String> CUMULATIVE_TYPES = Set.of("counter", "histogram", "summary");
-    private static final String TYPE = "# TYPE ";
+    private static final String TYPE_LINE_PREFIX = "# TYPE ";
 
     record Value(Map<String, String> labels, double number) {}
 
-    static PrometheusText of(String page, String metric) {
-        String family = SUFFIXES.stream()
+    static PrometheusText parse(String exposition, String metric) {
+        String family = FAMILY_SUFFIXES.stream()
                 .filter(metric::endsWith)
                 .findFirst()
                 .map(suffix -> metric.substring(0, metric.length() - suffix.length()))
                 .orElse(metric);
         boolean counter = false;
         List<Value> values = new ArrayList<>();
-        for (String line : page.lines().toList()) {
-            if (line.startsWith(TYPE)) {
-                String[] typeFields = line.substring(TYPE.length()).strip().split("\\s+");
+        for (String line : exposition.lines().toList()) {
+            if (line.startsWith(TYPE_LINE_PREFIX)) {
+                String[] typeFields =
+                        line.substring(TYPE_LINE_PREFIX.length()).strip().split("\\s+");
                 counter |= typeFields.length > 1
                         && (typeFields[0].equals(metric) && typeFields[1].equals("counter")
                                 || !family.equals(metric)
                                         && typeFields[0].equals(family)
                                         && CUMULATIVE_TYPES.contains(typeFields[1]));
             } else if (isSampleOf(line, metric)) {
-                values.add(new LineParser(line, metric.length()).value());
+                values.add(new LineParser(line, metric.length()).parseValue());
             }
         }
         return new PrometheusText(counter, values);
@@ -60,7 +61,7 @@ record PrometheusText(boolean isCounter, List<Value> values) {
             this.position = position;
         }
 
-        Value value() {
+        Value parseValue() {
             Map<String, String> labels = new HashMap<>();
             if (text.charAt(position) == '{') {
                 position++;

@@ -12,10 +12,10 @@ import java.util.List;
 /**
  * The load over time for one metric: the total usage of all pods, or the value of an object metric per pod.
  *
- * @param request the per-pod request in milli-units; 0 unless the target is a utilization
+ * @param milliRequest the per-pod request in milli-units; 0 unless the target is a utilization
  * @param points the changes in load, each of which holds until the next
  */
-public record Load(long request, List<Point> points) {
+public record Load(long milliRequest, List<Point> points) {
 
     public static final Load NONE = new Load(0, List.of());
 
@@ -49,7 +49,7 @@ public record Load(long request, List<Point> points) {
                 };
     }
 
-    public static MetricTarget target(MetricSpec spec) {
+    public static MetricTarget metricTarget(MetricSpec spec) {
         return switch (spec.getType()) {
             case "Resource" -> spec.getResource().getTarget();
             case "ContainerResource" -> spec.getContainerResource().getTarget();
@@ -69,7 +69,7 @@ public record Load(long request, List<Point> points) {
     }
 
     private static long totalMilliValue(MetricResult.Proposed result, int replicas) {
-        if (result.total() != null && target(result.spec()).getAverageValue() != null) {
+        if (result.total() != null && metricTarget(result.spec()).getAverageValue() != null) {
             return result.total().milliValue();
         }
         return result.samples().isEmpty()

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.MetricResult;
-import io.davit.hpa.decision.Mode;
 import io.davit.hpa.decision.ScalingHistory;
-import io.davit.hpa.decision.ScalingHistory.Change;
 import io.davit.hpa.decision.ScalingHistory.Recommendation;
+import io.davit.hpa.decision.ScalingHistory.ScaleEvent;
+import io.davit.hpa.decision.ScalingMode;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -41,7 +41,7 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
 
     public static final Recording NONE = new Recording(ScalingHistory.NONE, Map.of());
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
 
     public Recording {
         load = Map.copyOf(load);
@@ -52,20 +52,20 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
      *
      * @param asked the recommendations; the last has the time 0, because it held until the recording ended
      */
-    private record Written(List<long[]> asked, List<long[]> changed, Map<String, WrittenLoad> load) {}
+    private record SerializedRecording(List<long[]> asked, List<long[]> changed, Map<String, SerializedLoad> load) {}
 
-    private record WrittenLoad(long request, List<long[]> points) {}
+    private record SerializedLoad(long request, List<long[]> points) {}
 
-    public static Mode mode(HorizontalPodAutoscaler autoscaler) {
-        return isTrue(autoscaler, SAFE_ANNOTATION) ? Mode.SAFE : Mode.STANDARD;
+    public static ScalingMode scalingModeOf(HorizontalPodAutoscaler autoscaler) {
+        return isAnnotationTrue(autoscaler, SAFE_ANNOTATION) ? ScalingMode.SAFE : ScalingMode.STANDARD;
     }
 
     /** Returns whether recording is enabled for the HPA. */
     public static boolean isEnabled(HorizontalPodAutoscaler autoscaler) {
-        return isTrue(autoscaler, SAFE_ANNOTATION) || isTrue(autoscaler, RECORD_ANNOTATION);
+        return isAnnotationTrue(autoscaler, SAFE_ANNOTATION) || isAnnotationTrue(autoscaler, RECORD_ANNOTATION);
     }
 
-    private static boolean isTrue(HorizontalPodAutoscaler autoscaler, String name) {
+    private static boolean isAnnotationTrue(HorizontalPodAutoscaler autoscaler, String name) {
         return "true".equals(annotations(autoscaler).get(name));
     }
 
@@ -84,7 +84,7 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
             return NONE;
         }
         try {
-            Written written = JSON.readValue(text, Written.class);
+            SerializedRecording written = OBJECT_MAPPER.readValue(text, SerializedRecording.class);
             Map<String, Load> load = new HashMap<>();
             written.load()
                     .forEach((metric, each) -> load.put(
@@ -101,7 +101,7 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
                                             pair[0] == 0 ? now : Instant.ofEpochSecond(pair[0]), (int) pair[1]))
                                     .toList(),
                             written.changed().stream()
-                                    .map(pair -> new Change(Instant.ofEpochSecond(pair[0]), (int) pair[1]))
+                                    .map(pair -> new ScaleEvent(Instant.ofEpochSecond(pair[0]), (int) pair[1]))
                                     .toList()),
                     load);
         } catch (JsonProcessingException
@@ -134,7 +134,7 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
         return new Recording(decision.history(), decision.metricResults().isEmpty() ? load : all);
     }
 
-    public Recording withDecision(ScalingHistory changed) {
+    public Recording withHistory(ScalingHistory changed) {
         return new Recording(changed, load);
     }
 
@@ -142,23 +142,24 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
     public String serialize() {
         List<long[]> recommendations = new ArrayList<>();
         history.recommendations()
-                .forEach(each -> recommendations.add(new long[] {each.at().getEpochSecond(), each.replicas()}));
+                .forEach(
+                        each -> recommendations.add(new long[] {each.timestamp().getEpochSecond(), each.replicas()}));
         if (!recommendations.isEmpty()) {
             recommendations.getLast()[0] = 0;
         }
-        Map<String, WrittenLoad> loads = new TreeMap<>();
+        Map<String, SerializedLoad> loads = new TreeMap<>();
         load.forEach((metric, each) -> loads.put(
                 metric,
-                new WrittenLoad(
-                        each.request(),
+                new SerializedLoad(
+                        each.milliRequest(),
                         each.points().stream()
                                 .map(point -> new long[] {point.timestamp().getEpochSecond(), point.milliValue()})
                                 .toList())));
         try {
-            return JSON.writeValueAsString(new Written(
+            return OBJECT_MAPPER.writeValueAsString(new SerializedRecording(
                     recommendations,
-                    history.changes().stream()
-                            .map(each -> new long[] {each.at().getEpochSecond(), each.by()})
+                    history.scaleEvents().stream()
+                            .map(each -> new long[] {each.timestamp().getEpochSecond(), each.replicaDelta()})
                             .toList(),
                     loads));
         } catch (JsonProcessingException e) {

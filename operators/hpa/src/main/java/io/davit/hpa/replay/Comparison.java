@@ -1,6 +1,6 @@
 package io.davit.hpa.replay;
 
-import io.davit.hpa.replay.Curve.CurvePoint;
+import io.davit.hpa.replay.ReplicaCurve.CurvePoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param changedCurve null if only the current spec was simulated
  */
-public record Comparison(Curve currentCurve, @Nullable Curve changedCurve) {
+public record Comparison(
+        ReplicaCurve currentCurve, @Nullable ReplicaCurve changedCurve) {
 
-    private static final int WIDTH = 96;
-    private static final int HEIGHT = 14;
+    private static final int CHART_WIDTH = 96;
+    private static final int CHART_HEIGHT = 14;
 
     /** Summarizes the effect of the change in one sentence. */
     public String summary() {
@@ -58,25 +59,25 @@ public record Comparison(Curve currentCurve, @Nullable Curve changedCurve) {
     /** Renders the load and both curves as an ASCII chart. */
     public String toAsciiChart() {
         double max = maxValue();
-        char[][] cells = new char[HEIGHT + 1][WIDTH];
+        char[][] cells = new char[CHART_HEIGHT + 1][CHART_WIDTH];
         Arrays.stream(cells).forEach(row -> Arrays.fill(row, ' '));
-        draw(cells, currentCurve, CurvePoint::load, max, '.');
+        draw(cells, currentCurve, CurvePoint::requiredReplicas, max, '.');
         draw(cells, currentCurve, CurvePoint::replicas, max, '-');
         if (changedCurve != null) {
             draw(cells, changedCurve, CurvePoint::replicas, max, '+');
         }
         StringBuilder text = new StringBuilder();
-        for (int row = HEIGHT; row >= 0; row--) {
+        for (int row = CHART_HEIGHT; row >= 0; row--) {
             boolean isLabelled = row % 2 == 0;
-            text.append(isLabelled ? String.format(Locale.ROOT, "%6.1f |", max * row / HEIGHT) : "       |")
+            text.append(isLabelled ? String.format(Locale.ROOT, "%6.1f |", max * row / CHART_HEIGHT) : "       |")
                     .append(new String(cells[row]).stripTrailing())
                     .append('\n');
         }
         String end = formatDuration(currentCurve.duration());
         return text.append("       +")
-                .append("-".repeat(WIDTH))
+                .append("-".repeat(CHART_WIDTH))
                 .append("\n        0")
-                .append(" ".repeat(WIDTH - 1 - end.length()))
+                .append(" ".repeat(CHART_WIDTH - 1 - end.length()))
                 .append(end)
                 .append("\n        . replicas needed for the load   - with the current spec")
                 .append(changedCurve == null ? "" : "   + with the change   = with both")
@@ -90,21 +91,22 @@ public record Comparison(Curve currentCurve, @Nullable Curve changedCurve) {
                         Math.max(1, currentCurve.peakReplicas()),
                         changedCurve == null ? 0 : changedCurve.peakReplicas()),
                 Math.ceil(currentCurve.points().stream()
-                        .mapToDouble(CurvePoint::load)
+                        .mapToDouble(CurvePoint::requiredReplicas)
                         .max()
                         .orElse(1)));
     }
 
-    private static void draw(char[][] cells, Curve curve, ToDoubleFunction<CurvePoint> value, double max, char sign) {
-        List<CurvePoint> moments = curve.points();
-        for (int column = 0; column < WIDTH; column++) {
-            int from = column * moments.size() / WIDTH;
-            int to = Math.max(from + 1, (column + 1) * moments.size() / WIDTH);
-            double highest = moments.subList(from, Math.min(to, moments.size())).stream()
+    private static void draw(
+            char[][] cells, ReplicaCurve curve, ToDoubleFunction<CurvePoint> value, double max, char sign) {
+        List<CurvePoint> points = curve.points();
+        for (int column = 0; column < CHART_WIDTH; column++) {
+            int from = column * points.size() / CHART_WIDTH;
+            int to = Math.max(from + 1, (column + 1) * points.size() / CHART_WIDTH);
+            double highest = points.subList(from, Math.min(to, points.size())).stream()
                     .mapToDouble(value)
                     .max()
                     .orElse(0);
-            int row = (int) Math.round(highest * HEIGHT / max);
+            int row = (int) Math.round(highest * CHART_HEIGHT / max);
             cells[row][column] = sign == '+' && cells[row][column] == '-' ? '=' : sign;
         }
     }
@@ -125,7 +127,7 @@ public record Comparison(Curve currentCurve, @Nullable Curve changedCurve) {
                     y + 4,
                     max * part / 4));
         }
-        lines.add(svgPath(currentCurve, CurvePoint::load, max, "#999", "stroke-dasharray=\"2 3\""));
+        lines.add(svgPath(currentCurve, CurvePoint::requiredReplicas, max, "#999", "stroke-dasharray=\"2 3\""));
         lines.add(svgPath(currentCurve, CurvePoint::replicas, max, "#1f77b4", "stroke-width=\"2\""));
         if (changedCurve != null) {
             lines.add(svgPath(changedCurve, CurvePoint::replicas, max, "#d62728", "stroke-width=\"2\""));
@@ -142,7 +144,7 @@ public record Comparison(Curve currentCurve, @Nullable Curve changedCurve) {
     }
 
     private static String svgPath(
-            Curve curve, ToDoubleFunction<CurvePoint> value, double max, String color, String style) {
+            ReplicaCurve curve, ToDoubleFunction<CurvePoint> value, double max, String color, String style) {
         StringBuilder path = new StringBuilder();
         int size = curve.points().size();
         double last = -1;

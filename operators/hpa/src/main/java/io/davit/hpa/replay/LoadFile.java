@@ -157,7 +157,7 @@ final class LoadFile {
                             requests.getOrDefault(metric, 0L),
                             parsePoints(metric, data, columns.get(index), times, values)));
         }
-        checkLength(loads.values().stream()
+        checkTimeSpan(loads.values().stream()
                 .flatMap(load -> load.points().stream())
                 .map(Point::timestamp)
                 .sorted()
@@ -207,14 +207,14 @@ final class LoadFile {
         return points;
     }
 
-    private static void checkLength(List<Instant> times) {
+    private static void checkTimeSpan(List<Instant> times) {
         Duration length = Duration.between(times.getFirst(), times.getLast());
         if (length.compareTo(MAX_DURATION) > 0) {
             throw new ReplayException(
                     "the load spans %d days, but at most %d can be simulated: check that all times have the same unit"
                             .formatted(length.toDays(), MAX_DURATION.toDays()));
         }
-        if (length.isPositive() && length.compareTo(Simulation.PERIOD) < 0) {
+        if (length.isPositive() && length.compareTo(Simulation.SYNC_PERIOD) < 0) {
             throw new ReplayException(
                     "the load spans only %d ms, less than one evaluation period: numbers in the first column are read as seconds, so format dates as 2026-01-31 12:00:00"
                             .formatted(length.toMillis()));

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<String, String> queries) {
 
     /** The name of the query for the past replica count. */
-    private static final String REPLICAS = "replicas";
+    private static final String REPLICAS_QUERY_NAME = "replicas";
 
     private static final Duration MAX_DURATION = Duration.ofDays(92);
 
@@ -69,9 +69,9 @@ public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<St
             Map<String, String> customQueries,
             Map<String, Long> requests) {
         List<String> names =
-                spec.getMetrics().stream().map(PrometheusLoad::name).toList();
+                spec.getMetrics().stream().map(PrometheusLoad::metricName).toList();
         for (String name : queries.keySet()) {
-            if (!name.equals(REPLICAS) && !names.contains(name)) {
+            if (!name.equals(REPLICAS_QUERY_NAME) && !names.contains(name)) {
                 throw new ReplayException(
                         "--query %s matches none of the metrics and triggers %s".formatted(name, names));
             }
@@ -79,19 +79,20 @@ public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<St
         Map<String, Load> loads = new LinkedHashMap<>();
         for (MetricSpec metric : spec.getMetrics()) {
             String id = Load.metricId(metric);
-            Map<Instant, Double> values = query(namespace, name(metric), customQueries.get(id), "the total of " + id);
-            if (Capacity.isTotalValue(metric)) {
-                Map<Instant, Double> replicas =
-                        query(namespace, REPLICAS, null, "the past replica count, on which " + id + " depended");
+            Map<Instant, Double> values =
+                    query(namespace, metricName(metric), customQueries.get(id), "the total of " + id);
+            if (ReplicaCapacity.hasValueTarget(metric)) {
+                Map<Instant, Double> replicas = query(
+                        namespace, REPLICAS_QUERY_NAME, null, "the past replica count, on which " + id + " depended");
                 values.replaceAll((time, value) -> value * Math.max(1, replicas.getOrDefault(time, Double.NaN)));
             }
-            loads.put(id, new Load(requests.getOrDefault(id, 0L), points(values)));
+            loads.put(id, new Load(requests.getOrDefault(id, 0L), toPoints(values)));
         }
         // Without metrics, the load only sets the period during which schedules are simulated.
-        return loads.isEmpty() ? Map.of("", new Load(0, points(Map.of()))) : loads;
+        return loads.isEmpty() ? Map.of("", new Load(0, toPoints(Map.of()))) : loads;
     }
 
-    private static String name(MetricSpec metric) {
+    private static String metricName(MetricSpec metric) {
         return Load.metricId(metric).substring(metric.getType().length() + 1);
     }
 
@@ -102,7 +103,8 @@ public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<St
             throw new ReplayException("specify --query %s=PROMQL for %s".formatted(name, description));
         }
         try {
-            Map<Instant, Double> values = server.api(namespace).queryRange(query, from, to, Simulation.PERIOD);
+            Map<Instant, Double> values =
+                    server.apiForNamespace(namespace).queryRange(query, from, to, Simulation.SYNC_PERIOD);
             if (values.values().stream().noneMatch(Double::isFinite)) {
                 throw new ReplayException(
                         "Prometheus has no value for %s between %s and %s: specify another query with --query %s=PROMQL"
@@ -114,12 +116,12 @@ public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<St
         }
     }
 
-    private List<Load.Point> points(Map<Instant, Double> values) {
+    private List<Load.Point> toPoints(Map<Instant, Double> values) {
         List<Load.Point> points = new ArrayList<>();
-        for (Instant time = from; !time.isAfter(to); time = time.plus(Simulation.PERIOD)) {
+        for (Instant time = from; !time.isAfter(to); time = time.plus(Simulation.SYNC_PERIOD)) {
             double value = values.getOrDefault(time, Double.NaN);
             points.add(new Load.Point(
-                    time, Double.isFinite(value) && value >= 0 ? Sample.toMilli(value) : Simulation.UNAVAILABLE));
+                    time, Double.isFinite(value) && value >= 0 ? Sample.toMilli(value) : Simulation.UNAVAILABLE_LOAD));
         }
         return points;
     }

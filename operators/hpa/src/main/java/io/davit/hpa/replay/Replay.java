@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Replays a load against an HPA or an Autoscaler, with its current spec and with changes. Does not modify the cluster. */
 public final class Replay {
 
-    private static final ApiResource AUTOSCALERS = ApiResource.of(HorizontalPodAutoscaler.class);
+    private static final ApiResource HPA_RESOURCE = ApiResource.of(HorizontalPodAutoscaler.class);
 
     /** The names of the synthetic loads. */
     public static final Set<String> SYNTHETIC_LOADS = Set.of("steps", "spike", "daily");
@@ -60,7 +60,7 @@ public final class Replay {
                         ", or start recording with the annotation %s=true".formatted(Recording.RECORD_ANNOTATION))
                 : resolveLoads(
                         load, autoscaler.getSpec(), new DecisionDryRun(api, settings, now).podRequests(autoscaler));
-        return new Comparison(run(autoscaler, loads), changed == null ? null : run(changed, loads));
+        return new Comparison(simulate(autoscaler, loads), changed == null ? null : simulate(changed, loads));
     }
 
     /** Compares the current spec of an Autoscaler with the changed one. */
@@ -68,7 +68,7 @@ public final class Replay {
         Autoscaler existing = requireValid(autoscaler);
         Autoscaler changed = changes.isEmpty() ? null : requireValid(withChanges(autoscaler, changes));
         Map<String, Load> loads = load == null
-                ? recordedLoads(autoscaler, AutoscalerState.recording(autoscaler.getStatus(), now), "")
+                ? recordedLoads(autoscaler, AutoscalerState.parseRecording(autoscaler.getStatus(), now), "")
                 : resolveLoads(
                         load,
                         AutoscalerSpecs.asHpa(existing.getSpec()),
@@ -83,17 +83,18 @@ public final class Replay {
             HorizontalPodAutoscaler autoscaler, List<SpecChange> changes, PrometheusLoad load) {
         HorizontalPodAutoscaler changed = changes.isEmpty() ? null : withChanges(autoscaler, changes);
         Map<String, Load> loads = load.read(autoscaler, new DecisionDryRun(api, settings, now).podRequests(autoscaler));
-        return new Comparison(run(autoscaler, loads), changed == null ? null : run(changed, loads));
+        return new Comparison(simulate(autoscaler, loads), changed == null ? null : simulate(changed, loads));
     }
 
     /** Compares the specs of an Autoscaler under a past load. A change may also concern a query. */
     public Comparison compareOnHistory(Autoscaler autoscaler, List<SpecChange> changes, PrometheusLoad load) {
         Autoscaler changed = changes.isEmpty() ? null : requireValid(withChanges(autoscaler, changes));
         return new Comparison(
-                runOnHistory(requireValid(autoscaler), load), changed == null ? null : runOnHistory(changed, load));
+                simulateOnHistory(requireValid(autoscaler), load),
+                changed == null ? null : simulateOnHistory(changed, load));
     }
 
-    private Curve runOnHistory(Autoscaler autoscaler, PrometheusLoad load) {
+    private ReplicaCurve simulateOnHistory(Autoscaler autoscaler, PrometheusLoad load) {
         return Simulation.run(
                 autoscaler,
                 settings,
@@ -101,7 +102,7 @@ public final class Replay {
     }
 
     private static Autoscaler requireValid(Autoscaler autoscaler) {
-        List<String> errors = AutoscalerValidation.errors(autoscaler.getSpec());
+        List<String> errors = AutoscalerValidation.validate(autoscaler.getSpec());
         if (!errors.isEmpty()) {
             throw new ReplayException(String.join("; ", errors));
         }
@@ -122,8 +123,8 @@ public final class Replay {
                 Autoscaler.class);
     }
 
-    private Curve run(HorizontalPodAutoscaler autoscaler, Map<String, Load> loads) {
-        return Simulation.run(autoscaler.getSpec(), Recording.mode(autoscaler), settings, loads);
+    private ReplicaCurve simulate(HorizontalPodAutoscaler autoscaler, Map<String, Load> loads) {
+        return Simulation.run(autoscaler.getSpec(), Recording.scalingModeOf(autoscaler), settings, loads);
     }
 
     /** Applies the changes, with the API server's defaulting and validation. */
@@ -132,7 +133,7 @@ public final class Replay {
         changes.forEach(change -> change.apply((ObjectNode) tree.path("spec")));
         ((ObjectNode) tree.path("metadata")).remove(List.of("resourceVersion", "managedFields"));
         Key key = Key.of(autoscaler);
-        String path = AUTOSCALERS.path(key.namespace(), key.name()) + "?dryRun=All&fieldValidation=Strict";
+        String path = HPA_RESOURCE.path(key.namespace(), key.name()) + "?dryRun=All&fieldValidation=Strict";
         return api.send("PUT", path, "application/json", tree, HorizontalPodAutoscaler.class);
     }
 
@@ -142,7 +143,7 @@ public final class Replay {
             if (!load.points().isEmpty()) {
                 List<Point> points = new ArrayList<>(load.points());
                 points.add(new Point(now, points.getLast().milliValue()));
-                loads.put(metric, new Load(load.request(), points));
+                loads.put(metric, new Load(load.milliRequest(), points));
             }
         });
         if (loads.isEmpty()) {

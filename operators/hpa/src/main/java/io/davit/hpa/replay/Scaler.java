@@ -7,8 +7,8 @@ import io.davit.hpa.autoscaler.AutoscalerState;
 import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Metrics;
-import io.davit.hpa.decision.Mode;
 import io.davit.hpa.decision.ScalingHistory;
+import io.davit.hpa.decision.ScalingMode;
 import io.davit.hpa.decision.Workload;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import java.time.Instant;
@@ -19,7 +19,7 @@ interface Scaler {
     /** Returns the new replica count. */
     int scale(Workload workload, Metrics metrics, Instant now);
 
-    static Scaler of(HorizontalPodAutoscalerSpec spec, Mode mode, HpaSettings settings) {
+    static Scaler of(HorizontalPodAutoscalerSpec spec, ScalingMode mode, HpaSettings settings) {
         return new Scaler() {
             private ScalingHistory history = ScalingHistory.NONE;
 
@@ -48,7 +48,7 @@ interface Scaler {
                 if (now.isBefore(nextEvaluation)) {
                     return workload.specReplicas();
                 }
-                nextEvaluation = AutoscalerSpecs.nextEvaluation(spec, now);
+                nextEvaluation = AutoscalerSpecs.nextEvaluationTime(spec, now);
                 AutoscalerDecision decision = AutoscalerDecision.of(spec, workload, metrics, state, settings, now);
                 state = decision.changesReplicas() ? decision.stateAfterScaling(spec, now) : decision.state();
                 return decision.replicas();

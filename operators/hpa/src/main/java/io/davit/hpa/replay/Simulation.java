@@ -6,12 +6,12 @@ import io.davit.hpa.autoscaler.AutoscalerSpecs;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Metrics;
 import io.davit.hpa.decision.Metrics.MissingException;
-import io.davit.hpa.decision.Mode;
 import io.davit.hpa.decision.Sample;
+import io.davit.hpa.decision.ScalingMode;
 import io.davit.hpa.decision.Workload;
 import io.davit.hpa.recording.Load;
 import io.davit.hpa.recording.Load.Point;
-import io.davit.hpa.replay.Curve.CurvePoint;
+import io.davit.hpa.replay.ReplicaCurve.CurvePoint;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Simulation {
 
-    static final Duration PERIOD = Duration.ofSeconds(15);
+    static final Duration SYNC_PERIOD = Duration.ofSeconds(15);
 
     /** The value of a load while its metric fails. */
-    static final long UNAVAILABLE = -1;
+    static final long UNAVAILABLE_LOAD = -1;
 
     private static final Duration POD_STARTUP_TIME = Duration.ofSeconds(30);
 
@@ -51,16 +51,16 @@ final class Simulation {
     private final Map<String, Load> loads;
     private final Map<String, Long> capacities;
     private final List<Replica> replicas = new ArrayList<>();
-    private final Map<String, Integer> maxReplicas = new HashMap<>();
-    private int createdPods;
+    private final Map<String, Integer> maxReplicasByMetric = new HashMap<>();
+    private int createdPodCount;
 
     private Simulation(HorizontalPodAutoscalerSpec spec, Scaler scaler, Map<String, Load> loads) {
         this.spec = spec;
         this.scaler = scaler;
         this.loads = loads;
         Map<String, Long> requests = new HashMap<>();
-        loads.forEach((metric, load) -> requests.put(metric, load.request()));
-        this.capacities = Capacity.byMetric(spec, requests);
+        loads.forEach((metric, load) -> requests.put(metric, load.milliRequest()));
+        this.capacities = ReplicaCapacity.byMetric(spec, requests);
     }
 
     /** A simulated pod, in its starting and ready states. */
@@ -76,11 +76,12 @@ final class Simulation {
     }
 
     /** Runs the simulation with the given load per {@linkplain Load#metricId metric}. */
-    static Curve run(HorizontalPodAutoscalerSpec spec, Mode mode, HpaSettings settings, Map<String, Load> loads) {
+    static ReplicaCurve run(
+            HorizontalPodAutoscalerSpec spec, ScalingMode mode, HpaSettings settings, Map<String, Load> loads) {
         return new Simulation(spec, Scaler.of(spec, mode, settings), loads).run();
     }
 
-    static Curve run(Autoscaler autoscaler, HpaSettings settings, Map<String, Load> loads) {
+    static ReplicaCurve run(Autoscaler autoscaler, HpaSettings settings, Map<String, Load> loads) {
         Autoscaler.Spec spec = autoscaler.getSpec();
         Simulation simulation = new Simulation(AutoscalerSpecs.asHpa(spec), Scaler.of(spec, settings), loads);
         for (TriggerStatus trigger : Optional.ofNullable(autoscaler.getStatus())
@@ -91,13 +92,13 @@ final class Simulation {
                             && each.kafka() != null
                             && !each.kafka().allowIdleConsumers());
             if (isCapped && trigger.maxReplicas() != null) {
-                simulation.maxReplicas.put("External/" + trigger.name(), trigger.maxReplicas());
+                simulation.maxReplicasByMetric.put("External/" + trigger.name(), trigger.maxReplicas());
             }
         }
         return simulation.run();
     }
 
-    private Curve run() {
+    private ReplicaCurve run() {
         List<Instant> times = loads.values().stream()
                 .map(Load::points)
                 .flatMap(Collection::stream)
@@ -108,17 +109,17 @@ final class Simulation {
             throw new ReplayException("the load is empty");
         }
         Instant start = times.getFirst();
-        Instant end = times.getLast().plus(PERIOD);
+        Instant end = times.getLast().plus(SYNC_PERIOD);
         int min = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
         int first = Math.clamp((int) Math.ceil(requiredReplicas(start)), min, spec.getMaxReplicas());
         resize(first, start.minus(Duration.ofHours(1)));
-        List<CurvePoint> moments = new ArrayList<>();
-        for (Instant now = start; now.isBefore(end); now = now.plus(PERIOD)) {
-            int ready = readyReplicas(now);
+        List<CurvePoint> curvePoints = new ArrayList<>();
+        for (Instant now = start; now.isBefore(end); now = now.plus(SYNC_PERIOD)) {
+            int ready = countReadyReplicas(now);
             resize(decide(now), now);
-            moments.add(new CurvePoint(now, requiredReplicas(now), ready, replicas.size()));
+            curvePoints.add(new CurvePoint(now, requiredReplicas(now), ready, replicas.size()));
         }
-        return new Curve(moments);
+        return new ReplicaCurve(curvePoints);
     }
 
     private int decide(Instant now) {
@@ -132,7 +133,7 @@ final class Simulation {
         return scaler.scale(workload, new SimulatedMetrics(now), now);
     }
 
-    private int readyReplicas(Instant now) {
+    private int countReadyReplicas(Instant now) {
         return (int) replicas.stream().filter(each -> each.isReady(now)).count();
     }
 
@@ -170,18 +171,18 @@ final class Simulation {
     }
 
     private Replica newReplica(Instant now) {
-        String name = "pod-" + createdPods++;
+        String name = "pod-" + createdPodCount++;
         Instant ready = now.plus(POD_STARTUP_TIME);
-        return new Replica(name, ready, pod(name, now, now, false), pod(name, now, ready, true));
+        return new Replica(name, ready, buildPod(name, now, now, false), buildPod(name, now, ready, true));
     }
 
-    private Pod pod(String name, Instant started, Instant changed, boolean ready) {
+    private Pod buildPod(String name, Instant started, Instant changed, boolean ready) {
         Map<String, Quantity> requests = new HashMap<>();
         PodBuilder pod = new PodBuilder().withNewMetadata().withName(name).endMetadata();
         pod.withNewSpec().endSpec();
         for (MetricSpec metric : spec.getMetrics()) {
             Quantity request = new Quantity(BigDecimal.valueOf(
-                            loads.getOrDefault(Load.metricId(metric), Load.NONE).request(), 3)
+                            loads.getOrDefault(Load.metricId(metric), Load.NONE).milliRequest(), 3)
                     .toPlainString());
             if (metric.getResource() != null) {
                 requests.put(metric.getResource().getName(), request);
@@ -238,7 +239,7 @@ final class Simulation {
 
         private Map<String, Sample> podSamples(String metric) throws MissingException {
             long total = requireAvailable(metric);
-            int ready = readyReplicas(now);
+            int ready = countReadyReplicas(now);
             Map<String, Sample> samples = new HashMap<>();
             replicas.forEach(each -> samples.put(each.name(), sample(each.isReady(now) ? total / ready : 0)));
             return samples;
@@ -257,21 +258,22 @@ final class Simulation {
 
         private Sample totalSample(String metric) throws MissingException {
             boolean isTotalValue = spec.getMetrics().stream()
-                    .anyMatch(each -> Load.metricId(each).equals(metric) && Capacity.isTotalValue(each));
-            long milli = Math.ceilDiv(requireAvailable(metric), isTotalValue ? Math.max(1, readyReplicas(now)) : 1);
-            return new Sample(milli, now, PERIOD, null, null, maxReplicas.get(metric));
+                    .anyMatch(each -> Load.metricId(each).equals(metric) && ReplicaCapacity.hasValueTarget(each));
+            long milli =
+                    Math.ceilDiv(requireAvailable(metric), isTotalValue ? Math.max(1, countReadyReplicas(now)) : 1);
+            return new Sample(milli, now, SYNC_PERIOD, null, null, maxReplicasByMetric.get(metric));
         }
 
         private long requireAvailable(String metric) throws MissingException {
             long total = totalLoad(metric, now);
-            if (total == UNAVAILABLE) {
+            if (total == UNAVAILABLE_LOAD) {
                 throw new MissingException("the load has no value");
             }
             return total;
         }
 
         private Sample sample(long milli) {
-            return new Sample(milli, now, PERIOD);
+            return new Sample(milli, now, SYNC_PERIOD);
         }
     }
 }

@@ -18,8 +18,9 @@ import java.util.regex.Pattern;
  */
 public record SpecChange(List<String> path, JsonNode value) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern SYNTAX = Pattern.compile("(?<path>[A-Za-z]+(?:\\.[A-Za-z]+|\\[\\d+])*)=(?<value>.*)");
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
+    private static final Pattern ASSIGNMENT_PATTERN =
+            Pattern.compile("(?<path>[A-Za-z]+(?:\\.[A-Za-z]+|\\[\\d+])*)=(?<value>.*)");
 
     public SpecChange {
         path = List.copyOf(path);
@@ -27,7 +28,7 @@ public record SpecChange(List<String> path, JsonNode value) {
 
     /** @param text such as {@code behavior.scaleDown.stabilizationWindowSeconds=60} or {@code metrics[0].resource.target.averageUtilization=60} */
     public static SpecChange parse(String text) {
-        Matcher parts = SYNTAX.matcher(text);
+        Matcher parts = ASSIGNMENT_PATTERN.matcher(text);
         if (!parts.matches()) {
             throw new ReplayException(
                     "\"" + text
@@ -39,7 +40,7 @@ public record SpecChange(List<String> path, JsonNode value) {
 
     private static JsonNode parseValue(String text) {
         try {
-            JsonNode value = JSON.readTree(text);
+            JsonNode value = OBJECT_MAPPER.readTree(text);
             return value.isMissingNode() ? TextNode.valueOf(text) : value;
         } catch (JsonProcessingException e) {
             return TextNode.valueOf(text);
@@ -49,9 +50,9 @@ public record SpecChange(List<String> path, JsonNode value) {
     /** Applies the change, creating missing parent objects. */
     public void apply(ObjectNode spec) {
         JsonNode at = spec;
-        List<String> way = new ArrayList<>(path);
-        String last = way.removeLast();
-        for (String step : way) {
+        List<String> parentPath = new ArrayList<>(path);
+        String last = parentPath.removeLast();
+        for (String step : parentPath) {
             at = at instanceof ArrayNode list
                     ? list.path(parseIndex(step))
                     : at instanceof ObjectNode object && object.path(step).isMissingNode()

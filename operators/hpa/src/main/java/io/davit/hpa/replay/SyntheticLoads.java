@@ -16,9 +16,9 @@ import java.util.function.DoubleUnaryOperator;
 final class SyntheticLoads {
 
     /** A Monday, so that schedules for weekdays apply. */
-    private static final Instant START = Instant.parse("2000-01-03T00:00:00Z");
+    private static final Instant START_TIME = Instant.parse("2000-01-03T00:00:00Z");
 
-    private static final Duration STEP = Duration.ofSeconds(15);
+    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(15);
     private static final double MINUTES_PER_DAY = 1440;
 
     private SyntheticLoads() {}
@@ -58,13 +58,14 @@ final class SyntheticLoads {
             Map<String, Long> requests) {
         Map<String, Load> loads = new LinkedHashMap<>();
         // Without metrics, the load only sets the period during which schedules are simulated.
-        Map<String, Long> capacities = spec.getMetrics().isEmpty() ? Map.of("", 0L) : Capacity.byMetric(spec, requests);
+        Map<String, Long> capacities =
+                spec.getMetrics().isEmpty() ? Map.of("", 0L) : ReplicaCapacity.byMetric(spec, requests);
         capacities.forEach((metric, capacity) -> {
             List<Point> points = new ArrayList<>();
-            for (Duration at = Duration.ZERO; at.toSeconds() < minutes * 60; at = at.plus(STEP)) {
+            for (Duration at = Duration.ZERO; at.toSeconds() < minutes * 60; at = at.plus(SAMPLE_INTERVAL)) {
                 double minute = at.toSeconds() / 60.0;
                 double noise = 1 + 0.03 * Math.sin(minute * 2.1) + 0.02 * Math.sin(minute * 7.3);
-                points.add(new Point(START.plus(at), (long) (replicas.applyAsDouble(minute) * noise * capacity)));
+                points.add(new Point(START_TIME.plus(at), (long) (replicas.applyAsDouble(minute) * noise * capacity)));
             }
             loads.put(metric, new Load(requests.getOrDefault(metric, 0L), points));
         });

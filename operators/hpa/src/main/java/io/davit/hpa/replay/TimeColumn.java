@@ -19,20 +19,20 @@ final class TimeColumn {
 
     static final String EXPECTED_FORMATS = "a time such as 60, 1772359200 or 2026-01-31 12:00:00";
 
-    private static final Pattern NUMBER = Pattern.compile("\\d{1,19}(?:[.,]\\d+)?(?:[eE]\\+?\\d{1,2})?");
-    private static final Pattern ELAPSED = Pattern.compile("(\\d{1,4}):([0-5]\\d)(?::([0-5]\\d))?");
-    private static final Pattern TIMESTAMP = Pattern.compile(
+    private static final Pattern NUMBER_PATTERN = Pattern.compile("\\d{1,19}(?:[.,]\\d+)?(?:[eE]\\+?\\d{1,2})?");
+    private static final Pattern ELAPSED_TIME_PATTERN = Pattern.compile("(\\d{1,4}):([0-5]\\d)(?::([0-5]\\d))?");
+    private static final Pattern TIMESTAMP_PATTERN = Pattern.compile(
             "(?<first>\\d{4}|\\d{1,2})(?<mark>[-/.])(?<second>\\d{1,2})[-/.](?<third>\\d{4}|\\d{1,2})"
                     + "(?:(?:T|,? +)(?<hour>\\d{1,2}):(?<minute>\\d{2})(?::(?<seconds>\\d{2}(?:[.,]\\d{1,9})?))?"
                     + " ?(?<half>[AP]M)? ?(?:UTC|GMT)?(?<offset>Z|[-+]\\d{2}(?::?\\d{2})?)?)?",
             Pattern.CASE_INSENSITIVE);
-    private static final Pattern UNIT =
+    private static final Pattern UNIT_PATTERN =
             Pattern.compile("(?<![a-z])(ms|millis|milliseconds|min|mins|minutes|hours)(?![a-z])");
 
     /** As seconds, this is beyond the year 5000. As milliseconds, it is in 1973. */
     private static final BigDecimal MAX_EPOCH_SECONDS = new BigDecimal("1e11");
 
-    private static final int MONTHS = 12;
+    private static final int MONTHS_PER_YEAR = 12;
 
     private final BigDecimal secondsPerUnit;
     private final boolean dayIsFirst;
@@ -40,7 +40,7 @@ final class TimeColumn {
     private final boolean isOneDay;
 
     TimeColumn(String heading, List<String> cells) {
-        Matcher unit = UNIT.matcher(heading.toLowerCase(Locale.ROOT));
+        Matcher unit = UNIT_PATTERN.matcher(heading.toLowerCase(Locale.ROOT));
         this.secondsPerUnit = new BigDecimal(
                 switch (unit.find() ? unit.group() : "") {
                     case "ms", "millis", "milliseconds" -> "0.001";
@@ -48,13 +48,15 @@ final class TimeColumn {
                     case "hours" -> "3600";
                     default -> "1";
                 });
-        List<Matcher> dates =
-                cells.stream().map(TIMESTAMP::matcher).filter(Matcher::matches).toList();
-        this.dayIsFirst =
-                dates.stream().anyMatch(date -> date.group("mark").equals(".") || number(date, "first") > MONTHS);
-        this.dayIsSecond = dates.stream().anyMatch(date -> number(date, "second") > MONTHS);
+        List<Matcher> dates = cells.stream()
+                .map(TIMESTAMP_PATTERN::matcher)
+                .filter(Matcher::matches)
+                .toList();
+        this.dayIsFirst = dates.stream()
+                .anyMatch(date -> date.group("mark").equals(".") || intGroup(date, "first") > MONTHS_PER_YEAR);
+        this.dayIsSecond = dates.stream().anyMatch(date -> intGroup(date, "second") > MONTHS_PER_YEAR);
         this.isOneDay = dates.stream()
-                        .map(date -> List.of(number(date, "first"), number(date, "second")))
+                        .map(date -> List.of(intGroup(date, "first"), intGroup(date, "second")))
                         .distinct()
                         .count()
                 == 1;
@@ -63,13 +65,13 @@ final class TimeColumn {
     /** Returns the index of the first cell with a date, or 0 if there is none. */
     static int indexOfTimestamp(List<String> cells) {
         return IntStream.range(0, cells.size())
-                .filter(index -> TIMESTAMP.matcher(cells.get(index)).matches())
+                .filter(index -> TIMESTAMP_PATTERN.matcher(cells.get(index)).matches())
                 .findFirst()
                 .orElse(0);
     }
 
     static boolean isTime(String cell) {
-        return Stream.of(NUMBER, ELAPSED, TIMESTAMP)
+        return Stream.of(NUMBER_PATTERN, ELAPSED_TIME_PATTERN, TIMESTAMP_PATTERN)
                 .anyMatch(format -> format.matcher(cell).matches());
     }
 
@@ -77,10 +79,10 @@ final class TimeColumn {
      * @throws IllegalArgumentException if the cell is not a time, or is ambiguous
      */
     Instant parse(String cell) {
-        Matcher elapsed = ELAPSED.matcher(cell);
-        Matcher timestamp = TIMESTAMP.matcher(cell);
+        Matcher elapsed = ELAPSED_TIME_PATTERN.matcher(cell);
+        Matcher timestamp = TIMESTAMP_PATTERN.matcher(cell);
         try {
-            if (NUMBER.matcher(cell).matches()) {
+            if (NUMBER_PATTERN.matcher(cell).matches()) {
                 return parseNumber(new BigDecimal(cell.replace(',', '.')));
             } else if (elapsed.matches()) {
                 return Instant.EPOCH.plus(Duration.parse("PT%sH%sM%sS"
@@ -108,13 +110,13 @@ final class TimeColumn {
     }
 
     private Instant parseTimestamp(Matcher parts) {
-        int hour = number(parts, "hour");
+        int hour = intGroup(parts, "hour");
         String half = parts.group("half");
         if (half != null) {
             hour = hour % 12 + (half.equalsIgnoreCase("PM") ? 12 : 0);
         }
         return parseDate(parts)
-                .atTime(hour, number(parts, "minute"))
+                .atTime(hour, intGroup(parts, "minute"))
                 .plus(Duration.parse("PT" + Objects.toString(parts.group("seconds"), "0") + "S"))
                 .toInstant(ZoneOffset.of(
                         Objects.toString(parts.group("offset"), "Z").toUpperCase(Locale.ROOT)));
@@ -122,9 +124,9 @@ final class TimeColumn {
 
     /** The order of day and month does not affect the simulation of a single day. */
     private LocalDate parseDate(Matcher parts) {
-        int first = number(parts, "first");
-        int second = number(parts, "second");
-        int third = number(parts, "third");
+        int first = intGroup(parts, "first");
+        int second = intGroup(parts, "second");
+        int third = intGroup(parts, "third");
         if (parts.group("first").length() == 4) {
             return LocalDate.of(first, second, third);
         }
@@ -135,7 +137,7 @@ final class TimeColumn {
         return dayIsFirst ? LocalDate.of(year, second, first) : LocalDate.of(year, first, second);
     }
 
-    private static int number(Matcher parts, String group) {
+    private static int intGroup(Matcher parts, String group) {
         return Integer.parseInt(Objects.toString(parts.group(group), "0"));
     }
 }

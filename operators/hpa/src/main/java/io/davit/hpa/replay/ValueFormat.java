@@ -18,20 +18,22 @@ final class ValueFormat {
 
     private static final Set<String> MISSING_VALUE_MARKERS =
             Set.of("", "-", "null", "nan", "na", "n/a", "#n/a", "none", "undefined");
-    private static final Pattern VALUE = Pattern.compile(
+    private static final Pattern VALUE_PATTERN = Pattern.compile(
             "\\+?(?<digits>[0-9.,' ’]*[0-9])(?<exponent>[eE][-+]?\\d{1,2})? ?(?:(?<suffix>[numkKMGT]|[KMGT]i)B?)?");
-    private static final Pattern DECIMAL_POINT = Pattern.compile("(?:\\d*|[1-9]\\d{0,2}(?:[,' ’]\\d{3})+)(?:\\.\\d+)?");
-    private static final Pattern DECIMAL_COMMA = Pattern.compile("(?:\\d*|[1-9]\\d{0,2}(?:[.' ’]\\d{3})+)(?:,\\d+)?");
+    private static final Pattern DECIMAL_POINT_PATTERN =
+            Pattern.compile("(?:\\d*|[1-9]\\d{0,2}(?:[,' ’]\\d{3})+)(?:\\.\\d+)?");
+    private static final Pattern DECIMAL_COMMA_PATTERN =
+            Pattern.compile("(?:\\d*|[1-9]\\d{0,2}(?:[.' ’]\\d{3})+)(?:,\\d+)?");
 
     private final char delimiter;
 
     /** The decimal separators that the file's unambiguous values use. */
-    private final Set<Character> separators;
+    private final Set<Character> decimalSeparators;
 
     ValueFormat(char delimiter, List<String> cells) {
         this.delimiter = delimiter;
-        this.separators = cells.stream()
-                .map(VALUE::matcher)
+        this.decimalSeparators = cells.stream()
+                .map(VALUE_PATTERN::matcher)
                 .filter(Matcher::matches)
                 .map(value -> possibleSeparators(value.group("digits")))
                 .filter(possible -> possible.size() == 1)
@@ -41,7 +43,7 @@ final class ValueFormat {
 
     private static List<Character> possibleSeparators(String digits) {
         return Stream.of('.', ',')
-                .filter(separator -> (separator == '.' ? DECIMAL_POINT : DECIMAL_COMMA)
+                .filter(separator -> (separator == '.' ? DECIMAL_POINT_PATTERN : DECIMAL_COMMA_PATTERN)
                         .matcher(digits)
                         .matches())
                 .toList();
@@ -56,7 +58,7 @@ final class ValueFormat {
         if (MISSING_VALUE_MARKERS.contains(cell.toLowerCase(Locale.ROOT))) {
             return OptionalLong.empty();
         }
-        Matcher value = VALUE.matcher(cell);
+        Matcher value = VALUE_PATTERN.matcher(cell);
         if (!value.matches() || possibleSeparators(value.group("digits")).isEmpty()) {
             throw new IllegalArgumentException("expected a non-negative quantity such as 45, 0.5 or 1500m");
         }
@@ -74,8 +76,8 @@ final class ValueFormat {
         if (possible.size() == 1) {
             return possible.getFirst();
         }
-        if (separators.size() == 1) {
-            return separators.iterator().next();
+        if (decimalSeparators.size() == 1) {
+            return decimalSeparators.iterator().next();
         }
         if (digits.contains(",") || (digits.contains(".") && delimiter == ';')) {
             throw new IllegalArgumentException(

@@ -25,16 +25,16 @@ import java.util.stream.Collectors;
  */
 public record RequestAdvice(Quantity lowerBound, Quantity target, Quantity upperBound) {
 
-    private static final double MARGIN = 1.15;
+    private static final double SAFETY_MARGIN_FACTOR = 1.15;
     private static final Duration HALF_LIFE = Duration.ofDays(1);
     private static final Duration DAY = Duration.ofDays(1);
     private static final double SAMPLES_PER_DAY = 1440;
-    private static final long MEBI = 1024 * 1024;
+    private static final long BYTES_PER_MIB = 1024 * 1024;
 
     /** The minimum recommendations per pod, in millicores and bytes. */
-    private static final long MIN_CPU = 25;
+    private static final long MIN_CPU_MILLICORES = 25;
 
-    private static final long MIN_MEMORY = 250 * MEBI;
+    private static final long MIN_MEMORY_BYTES = 250 * BYTES_PER_MIB;
 
     /**
      * Recommends a CPU request.
@@ -44,7 +44,7 @@ public record RequestAdvice(Quantity lowerBound, Quantity target, Quantity upper
      * @return empty without samples
      */
     public static Optional<RequestAdvice> forCpu(Collection<Sample> used, int containers) {
-        return computeBounds(used, used, (double) MIN_CPU / containers)
+        return computeBounds(used, used, (double) MIN_CPU_MILLICORES / containers)
                 .map(bounds -> new RequestAdvice(
                         cpuQuantity(bounds.lowerBound()),
                         cpuQuantity(bounds.target()),
@@ -58,7 +58,7 @@ public record RequestAdvice(Quantity lowerBound, Quantity target, Quantity upper
                         each -> each.timestamp().toEpochMilli() / DAY.toMillis(),
                         each -> each,
                         (one, other) -> one.milliValue() >= other.milliValue() ? one : other));
-        return computeBounds(used, peaks.values(), 1000.0 * MIN_MEMORY / containers)
+        return computeBounds(used, peaks.values(), 1000.0 * MIN_MEMORY_BYTES / containers)
                 .map(bounds -> new RequestAdvice(
                         memoryQuantity(bounds.lowerBound()),
                         memoryQuantity(bounds.target()),
@@ -71,15 +71,17 @@ public record RequestAdvice(Quantity lowerBound, Quantity target, Quantity upper
         if (all.isEmpty()) {
             return Optional.empty();
         }
-        double confidence = confidence(all);
+        double confidence = confidenceDays(all);
         return Optional.of(new Bounds(
-                Math.max(min, MARGIN * percentile(counted, 0.5) * Math.pow(1 + 0.001 / confidence, -2)),
-                Math.max(min, MARGIN * percentile(counted, 0.9)),
-                Math.max(min, MARGIN * percentile(counted, 0.95) * (1 + 1 / confidence))));
+                Math.max(
+                        min,
+                        SAFETY_MARGIN_FACTOR * weightedPercentile(counted, 0.5) * Math.pow(1 + 0.001 / confidence, -2)),
+                Math.max(min, SAFETY_MARGIN_FACTOR * weightedPercentile(counted, 0.9)),
+                Math.max(min, SAFETY_MARGIN_FACTOR * weightedPercentile(counted, 0.95) * (1 + 1 / confidence))));
     }
 
     /** Returns the amount of data in days, at one sample per minute. */
-    private static double confidence(Collection<Sample> all) {
+    private static double confidenceDays(Collection<Sample> all) {
         List<Instant> times = all.stream().map(Sample::timestamp).sorted().toList();
         double days =
                 (double) Duration.between(times.getFirst(), times.getLast()).toMillis() / DAY.toMillis();
@@ -87,7 +89,7 @@ public record RequestAdvice(Quantity lowerBound, Quantity target, Quantity upper
     }
 
     /** Returns the weighted percentile of the samples. */
-    private static double percentile(Collection<Sample> samples, double part) {
+    private static double weightedPercentile(Collection<Sample> samples, double part) {
         Instant last = samples.stream()
                 .map(Sample::timestamp)
                 .max(Comparator.naturalOrder())
@@ -95,11 +97,11 @@ public record RequestAdvice(Quantity lowerBound, Quantity target, Quantity upper
         List<Sample> sorted = samples.stream()
                 .sorted(Comparator.comparing(Sample::milliValue))
                 .toList();
-        double desired =
-                part * sorted.stream().mapToDouble(each -> weight(each, last)).sum();
+        double desired = part
+                * sorted.stream().mapToDouble(each -> decayWeight(each, last)).sum();
         double sum = 0;
         for (Sample each : sorted) {
-            sum += weight(each, last);
+            sum += decayWeight(each, last);
             if (sum >= desired) {
                 return each.milliValue();
             }
@@ -107,19 +109,19 @@ public record RequestAdvice(Quantity lowerBound, Quantity target, Quantity upper
         return sorted.getLast().milliValue();
     }
 
-    private static double weight(Sample sample, Instant last) {
+    private static double decayWeight(Sample sample, Instant last) {
         return Math.pow(2, -(double) Duration.between(sample.timestamp(), last).toMillis() / HALF_LIFE.toMillis());
     }
 
     private static Quantity cpuQuantity(double milli) {
-        return new Quantity(round(milli), "m");
+        return new Quantity(ceilToString(milli), "m");
     }
 
     private static Quantity memoryQuantity(double milli) {
-        return new Quantity(round(milli / 1000 / MEBI), "Mi");
+        return new Quantity(ceilToString(milli / 1000 / BYTES_PER_MIB), "Mi");
     }
 
-    private static String round(double number) {
+    private static String ceilToString(double number) {
         return BigDecimal.valueOf(Math.ceil(number)).toBigInteger().toString();
     }
 }

@@ -25,7 +25,7 @@ public record ScaleTarget(String path, Scale scale) {
     public static final String FIELD_MANAGER_QUERY = "?fieldManager=kube-controller-manager";
 
     private static final int MAX_ATTEMPTS = 3;
-    private static final String JSON = "application/json";
+    private static final String JSON_MEDIA_TYPE = "application/json";
 
     /** Finds pods and the HPAs that select them. */
     public interface PodFinder {
@@ -33,7 +33,7 @@ public record ScaleTarget(String path, Scale scale) {
         List<Pod> select(LabelSelector selector);
 
         /** Returns the HPAs that select these pods, as {@code namespace/name}. */
-        default List<String> autoscalers(List<Pod> pods) {
+        default List<String> findAutoscalers(List<Pod> pods) {
             return List.of();
         }
     }
@@ -43,7 +43,7 @@ public record ScaleTarget(String path, Scale scale) {
      */
     public static ScaleTarget read(ClusterClient api, RestMapper restMapper, HorizontalPodAutoscaler autoscaler) {
         CrossVersionObjectReference target = autoscaler.getSpec().getScaleTargetRef();
-        String path = restMapper.path(
+        String path = restMapper.objectPath(
                         Objects.requireNonNullElse(target.getApiVersion(), "v1"),
                         target.getKind(),
                         autoscaler.getMetadata().getNamespace(),
@@ -76,25 +76,25 @@ public record ScaleTarget(String path, Scale scale) {
                 : Objects.requireNonNullElse(scale.getStatus().getSelector(), "");
     }
 
-    public Workload workload(PodFinder pods) {
-        String text = selector();
-        if (text.isEmpty()) {
-            return withoutPods(Workload.SelectorProblem.missing());
+    public Workload toWorkload(PodFinder pods) {
+        String selectorString = selector();
+        if (selectorString.isEmpty()) {
+            return workloadWithProblem(Workload.SelectorProblem.missing());
         }
         LabelSelector selector;
         try {
-            selector = LabelSelectors.parse(text);
+            selector = LabelSelectors.parse(selectorString);
         } catch (IllegalArgumentException e) {
-            return withoutPods(Workload.SelectorProblem.invalid(String.valueOf(e.getMessage())));
+            return workloadWithProblem(Workload.SelectorProblem.invalid(String.valueOf(e.getMessage())));
         }
         List<Pod> selected = pods.select(selector);
-        List<String> autoscalers = pods.autoscalers(selected);
+        List<String> autoscalers = pods.findAutoscalers(selected);
         return autoscalers.size() > 1
-                ? withoutPods(Workload.SelectorProblem.ambiguous(text, autoscalers))
+                ? workloadWithProblem(Workload.SelectorProblem.ambiguous(selectorString, autoscalers))
                 : new Workload(namespace(), replicas(), statusReplicas(), selector, selected);
     }
 
-    private Workload withoutPods(Workload.SelectorProblem problem) {
+    private Workload workloadWithProblem(Workload.SelectorProblem problem) {
         return new Workload(namespace(), replicas(), statusReplicas(), new LabelSelector(), List.of(), problem);
     }
 
@@ -111,7 +111,7 @@ public record ScaleTarget(String path, Scale scale) {
         ScaleTarget latest = this;
         for (int attempt = 1; latest.replicas() != replicas; attempt++) {
             try {
-                latest.scale(api, replicas);
+                latest.updateReplicas(api, replicas);
                 return;
             } catch (KubernetesClientException e) {
                 if (e.getCode() != 409 || attempt == MAX_ATTEMPTS) {
@@ -126,8 +126,8 @@ public record ScaleTarget(String path, Scale scale) {
     }
 
     /** Updates the replica count. */
-    public void scale(ClusterClient api, int replicas) {
+    public void updateReplicas(ClusterClient api, int replicas) {
         scale.setSpec(new ScaleSpec(replicas));
-        api.send("PUT", path + FIELD_MANAGER_QUERY, JSON, scale);
+        api.send("PUT", path + FIELD_MANAGER_QUERY, JSON_MEDIA_TYPE, scale);
     }
 }

@@ -15,23 +15,24 @@ import java.util.TreeSet;
 /** Tracks which HPAs select which pods, to detect overlapping selectors. */
 public final class SelectorTracker {
 
-    private final Map<Key, LabelSelector> selectors = new HashMap<>();
-    private final Map<String, Set<Key>> index = new HashMap<>();
+    private final Map<Key, LabelSelector> selectorsByHpa = new HashMap<>();
+    private final Map<String, Set<Key>> hpasBySelectorKey = new HashMap<>();
 
     /** Records an HPA's selector. */
     public synchronized void put(Key autoscaler, LabelSelector selector) {
-        if (!selector.equals(selectors.get(autoscaler))) {
+        if (!selector.equals(selectorsByHpa.get(autoscaler))) {
             remove(autoscaler);
-            selectors.put(autoscaler, selector);
-            index.computeIfAbsent(indexKey(autoscaler, selector), any -> new HashSet<>())
+            selectorsByHpa.put(autoscaler, selector);
+            hpasBySelectorKey
+                    .computeIfAbsent(indexKey(autoscaler, selector), any -> new HashSet<>())
                     .add(autoscaler);
         }
     }
 
     public synchronized void remove(Key autoscaler) {
-        LabelSelector before = selectors.remove(autoscaler);
+        LabelSelector before = selectorsByHpa.remove(autoscaler);
         if (before != null) {
-            index.computeIfPresent(indexKey(autoscaler, before), (any, keys) -> {
+            hpasBySelectorKey.computeIfPresent(indexKey(autoscaler, before), (any, keys) -> {
                 keys.remove(autoscaler);
                 return keys.isEmpty() ? null : keys;
             });
@@ -47,9 +48,9 @@ public final class SelectorTracker {
         Set<String> found = new TreeSet<>();
         for (Pod pod : pods) {
             SelectorKeys.ofObject(pod).stream()
-                    .flatMap(key -> index.getOrDefault(key, Set.of()).stream())
+                    .flatMap(key -> hpasBySelectorKey.getOrDefault(key, Set.of()).stream())
                     .filter(autoscaler -> LabelSelectors.matches(
-                            selectors.get(autoscaler), pod.getMetadata().getLabels()))
+                            selectorsByHpa.get(autoscaler), pod.getMetadata().getLabels()))
                     .forEach(autoscaler -> found.add(autoscaler.toString()));
         }
         return List.copyOf(found);

@@ -21,16 +21,16 @@ import org.jspecify.annotations.Nullable;
 final class TriggerCredentials {
 
     /** The label with which a Secret's owner allows Autoscalers to use it. */
-    static final String LABEL = "hpa.davit.io/credentials";
+    static final String CREDENTIALS_LABEL = "hpa.davit.io/credentials";
 
-    private static final String HEADER = "header.";
-    private static final List<String> KEYS = List.of("token", "username", "ca.crt", "tls.crt");
+    private static final String HEADER_KEY_PREFIX = "header.";
+    private static final List<String> CREDENTIAL_KEYS = List.of("token", "username", "ca.crt", "tls.crt");
 
-    private final String name;
+    private final String secretName;
     private final Map<String, String> data;
 
-    private TriggerCredentials(String name, Map<String, String> data) {
-        this.name = name;
+    private TriggerCredentials(String secretName, Map<String, String> data) {
+        this.secretName = secretName;
         this.data = data;
     }
 
@@ -47,9 +47,9 @@ final class TriggerCredentials {
                     .filter(found -> "true"
                             .equals(Objects.requireNonNullElse(
                                             found.getMetadata().getLabels(), Map.<String, String>of())
-                                    .get(LABEL)))
+                                    .get(CREDENTIALS_LABEL)))
                     .orElseThrow(() -> new MissingException(
-                            "Secret %s does not exist or lacks the label %s=true".formatted(name, LABEL)));
+                            "Secret %s does not exist or lacks the label %s=true".formatted(name, CREDENTIALS_LABEL)));
         } catch (KubernetesClientException e) {
             throw new MissingException("cannot read Secret %s: %s".formatted(name, e.getMessage()));
         }
@@ -60,7 +60,7 @@ final class TriggerCredentials {
     }
 
     /** Returns only the keys that a trigger's {@code secretKeys} lists, under the names of their uses. */
-    TriggerCredentials select(@Nullable Map<String, String> keys) throws MissingException {
+    TriggerCredentials selectKeys(@Nullable Map<String, String> keys) throws MissingException {
         if (keys == null) {
             return this;
         }
@@ -68,11 +68,11 @@ final class TriggerCredentials {
         for (Map.Entry<String, String> key : keys.entrySet()) {
             String value = data.get(key.getValue());
             if (value == null) {
-                throw invalid("has no key " + key.getValue());
+                throw invalidSecretError("has no key " + key.getValue());
             }
             selected.put(key.getKey(), value);
         }
-        return new TriggerCredentials(name, Map.copyOf(selected));
+        return new TriggerCredentials(secretName, Map.copyOf(selected));
     }
 
     Map<String, String> data() {
@@ -80,29 +80,30 @@ final class TriggerCredentials {
     }
 
     /** Returns the trigger's endpoint with these credentials. */
-    Endpoint endpoint(Trigger trigger) throws MissingException {
+    Endpoint toEndpoint(Trigger trigger) throws MissingException {
         if (trigger.url() == null) {
             throw new MissingException("the trigger has no url");
         }
         if (trigger.secretRef() != null
                 && trigger.custom() == null
-                && data.keySet().stream().noneMatch(key -> KEYS.contains(key) || key.startsWith(HEADER))) {
-            throw invalid("has none of the keys " + String.join(", ", KEYS) + " and header.NAME");
+                && data.keySet().stream()
+                        .noneMatch(key -> CREDENTIAL_KEYS.contains(key) || key.startsWith(HEADER_KEY_PREFIX))) {
+            throw invalidSecretError("has none of the keys " + String.join(", ", CREDENTIAL_KEYS) + " and header.NAME");
         }
-        return new Endpoint(Endpoint.parse(trigger.url()), headers(trigger), tls());
+        return new Endpoint(Endpoint.parseUrl(trigger.url()), buildHeaders(trigger), tls());
     }
 
-    KafkaSecurity kafkaSecurity(Trigger.Kafka kafka) throws MissingException {
+    KafkaSecurity toKafkaSecurity(Trigger.Kafka kafka) throws MissingException {
         String username = data.getOrDefault("username", "").strip();
         if (kafka.sasl() != null && (username.isEmpty() || password().isEmpty())) {
-            throw invalid("must have a username and a password for SASL");
+            throw invalidSecretError("must have a username and a password for SASL");
         }
         return new KafkaSecurity(kafka.tls() ? tls() : null, kafka.sasl(), username, password());
     }
 
     private Endpoint.Tls tls() throws MissingException {
         if (data.containsKey("tls.crt") != data.containsKey("tls.key")) {
-            throw invalid("must have both tls.crt and tls.key, or neither");
+            throw invalidSecretError("must have both tls.crt and tls.key, or neither");
         }
         return new Endpoint.Tls(data.get("ca.crt"), data.get("tls.crt"), data.get("tls.key"));
     }
@@ -111,18 +112,18 @@ final class TriggerCredentials {
         return data.getOrDefault("password", "").replaceFirst("\r?\n$", "");
     }
 
-    private Map<String, String> headers(Trigger trigger) throws MissingException {
+    private Map<String, String> buildHeaders(Trigger trigger) throws MissingException {
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.putAll(Objects.requireNonNullElse(trigger.headers(), Map.of()));
         data.forEach((key, value) -> {
-            if (key.startsWith(HEADER)) {
-                headers.put(key.substring(HEADER.length()), value.strip());
+            if (key.startsWith(HEADER_KEY_PREFIX)) {
+                headers.put(key.substring(HEADER_KEY_PREFIX.length()), value.strip());
             }
         });
         String token = data.get("token");
         String user = data.get("username");
         if (token != null && user != null) {
-            throw invalid("must have either token or username, not both");
+            throw invalidSecretError("must have either token or username, not both");
         } else if (token != null) {
             headers.put("Authorization", "Bearer " + token.strip());
         } else if (user != null) {
@@ -131,12 +132,12 @@ final class TriggerCredentials {
         try {
             headers.forEach(Endpoint::checkHeader);
         } catch (IllegalArgumentException e) {
-            throw invalid("is invalid: " + e.getMessage());
+            throw invalidSecretError("is invalid: " + e.getMessage());
         }
         return headers;
     }
 
-    private MissingException invalid(String problem) {
-        return new MissingException("Secret " + name + " " + problem);
+    private MissingException invalidSecretError(String problem) {
+        return new MissingException("Secret " + secretName + " " + problem);
     }
 }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the values of an Autoscaler's triggers from their sources. */
 public final class TriggerReader implements AutoCloseable {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
     private static final int MAX_MESSAGE_LENGTH = 500;
     private static final double MAX_VALUE = Long.MAX_VALUE / 1000.0;
 
@@ -43,9 +43,9 @@ public final class TriggerReader implements AutoCloseable {
 
     private final EndpointAllowlist allowlist;
     private final BoundedHttpClient http;
-    private final BrokerPool brokers;
+    private final BrokerPool brokerPool;
     private final @Nullable Prometheus defaultPrometheus;
-    private final Map<String, TriggerSource> sources;
+    private final Map<String, TriggerSource> sourcesByType;
     private final Duration timeout;
     private final @Nullable Duration maxAge;
 
@@ -56,16 +56,17 @@ public final class TriggerReader implements AutoCloseable {
     public TriggerReader(
             EndpointAllowlist allowlist,
             @Nullable Prometheus defaultPrometheus,
-            List<TriggerSource> sources,
+            List<TriggerSource> sourcesByType,
             Duration timeout,
             @Nullable Duration maxAge) {
         this.allowlist = allowlist;
         this.defaultPrometheus = defaultPrometheus;
-        this.sources = sources.stream().collect(Collectors.toUnmodifiableMap(TriggerSource::type, source -> source));
+        this.sourcesByType =
+                sourcesByType.stream().collect(Collectors.toUnmodifiableMap(TriggerSource::type, source -> source));
         this.timeout = timeout;
         this.maxAge = maxAge;
         this.http = new BoundedHttpClient(allowlist);
-        this.brokers = new BrokerPool(allowlist, timeout.dividedBy(2));
+        this.brokerPool = new BrokerPool(allowlist, timeout.dividedBy(2));
     }
 
     /** Reads all triggers concurrently. A failure is reported in the trigger's status. */
@@ -90,8 +91,8 @@ public final class TriggerReader implements AutoCloseable {
 
     private TriggerStatus read(ClusterClient api, String namespace, Trigger trigger) throws Exception {
         TriggerCredentials credentials =
-                TriggerCredentials.read(api, namespace, trigger.secretRef()).select(trigger.secretKeys());
-        Request request = new Request(namespace, trigger, credentials);
+                TriggerCredentials.read(api, namespace, trigger.secretRef()).selectKeys(trigger.secretKeys());
+        DefaultTriggerRequest request = new DefaultTriggerRequest(namespace, trigger, credentials);
         if (trigger.prometheus() != null) {
             QueryResult result = request.query(trigger.prometheus().query()).select(null);
             return toStatus(
@@ -99,21 +100,21 @@ public final class TriggerReader implements AutoCloseable {
         }
         Trigger.Kafka kafka = trigger.kafka();
         if (kafka != null) {
-            ConsumerLag lag = ConsumerLag.read(brokers, namespace, kafka, credentials.kafkaSecurity(kafka));
+            ConsumerLag lag = ConsumerLag.read(brokerPool, namespace, kafka, credentials.toKafkaSecurity(kafka));
             return new TriggerStatus(
                     trigger.name(),
-                    Long.toString(lag.records()),
+                    Long.toString(lag.recordCount()),
                     lag.gap() == null ? null : sanitizeMessage(lag.gap()),
-                    kafka.allowIdleConsumers() ? null : lag.partitions());
+                    kafka.allowIdleConsumers() ? null : lag.partitionCount());
         }
         if (trigger.http() != null) {
             return toStatus(trigger, extractNumber(request.get(), trigger.http().jsonPointer()), null);
         }
         String type = Objects.requireNonNull(trigger.custom()).type();
-        TriggerSource source = sources.get(type);
+        TriggerSource source = sourcesByType.get(type);
         if (source == null) {
             throw new MissingException("the operator has no TriggerSource of type %s, only %s"
-                    .formatted(type, new TreeSet<>(sources.keySet())));
+                    .formatted(type, new TreeSet<>(sourcesByType.keySet())));
         }
         return toStatus(trigger, source.read(request), null);
     }
@@ -141,7 +142,7 @@ public final class TriggerReader implements AutoCloseable {
     private static double extractNumber(String body, String pointer) throws MissingException {
         JsonNode value;
         try {
-            value = JSON.readTree(body).at(pointer);
+            value = OBJECT_MAPPER.readTree(body).at(pointer);
         } catch (JsonProcessingException e) {
             throw new MissingException("the response is not JSON");
         }
@@ -158,16 +159,16 @@ public final class TriggerReader implements AutoCloseable {
     @Override
     public void close() {
         http.close();
-        brokers.close();
+        brokerPool.close();
     }
 
-    private final class Request implements TriggerRequest {
+    private final class DefaultTriggerRequest implements TriggerRequest {
 
         private final String namespace;
         private final Trigger trigger;
         private final TriggerCredentials credentials;
 
-        Request(String namespace, Trigger trigger, TriggerCredentials credentials) {
+        DefaultTriggerRequest(String namespace, Trigger trigger, TriggerCredentials credentials) {
             this.namespace = namespace;
             this.trigger = trigger;
             this.credentials = credentials;
@@ -214,8 +215,8 @@ public final class TriggerReader implements AutoCloseable {
         }
 
         private Endpoint endpoint() throws MissingException {
-            Endpoint endpoint = credentials.endpoint(trigger);
-            allowlist.check(endpoint, namespace);
+            Endpoint endpoint = credentials.toEndpoint(trigger);
+            allowlist.requireAllowed(endpoint, namespace);
             return endpoint;
         }
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AlertsTest {
 
     @Test
-    void fireForTheAffectedAutoscalersOfTheLeader(@TempDir Path directory) throws Exception {
+    void alertRulesPassPromtoolTests(@TempDir Path directory) throws Exception {
         Files.writeString(
                 directory.resolve("rules.yaml"),
                 "groups:\n" + Files.readString(Path.of("src/main/chart/files/alerts/hpa.yaml")));

@@ -88,10 +88,10 @@ class AutoscalerOperatorTest {
 
     private static Store store;
     private static final Keyring KEYRING = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
-    private static final Map<String, String> BODIES = new ConcurrentHashMap<>();
-    private static final Map<String, String> REQUESTS = new ConcurrentHashMap<>();
+    private static final Map<String, String> RESPONSE_BODIES_BY_PATH = new ConcurrentHashMap<>();
+    private static final Map<String, String> REQUEST_HEADERS_BY_PATH = new ConcurrentHashMap<>();
 
-    private static final Map<String, Integer> COUNTS = new ConcurrentHashMap<>();
+    private static final Map<String, Integer> REQUEST_COUNTS_BY_PATH = new ConcurrentHashMap<>();
     private static DavitServer server;
     private static KubernetesClient client;
     private static HttpServer httpServer;
@@ -219,17 +219,19 @@ class AutoscalerOperatorTest {
 
     private static void respond(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
-        COUNTS.merge(path, 1, Integer::sum);
-        REQUESTS.put(
+        REQUEST_COUNTS_BY_PATH.merge(path, 1, Integer::sum);
+        REQUEST_HEADERS_BY_PATH.put(
                 path,
                 exchange.getRequestHeaders().getFirst("Authorization") + ", "
                         + exchange.getRequestHeaders().getFirst("X-Scope-OrgID"));
         String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         // Like Google's managed Prometheus, this server rejects other parameters.
-        byte[] body = (form.matches("(query=[^&]*&timeout=[^&]*)?") ? BODIES.getOrDefault(path, "moved") : "rejected")
+        byte[] body = (form.matches("(query=[^&]*&timeout=[^&]*)?")
+                        ? RESPONSE_BODIES_BY_PATH.getOrDefault(path, "moved")
+                        : "rejected")
                 .getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().add("Location", url("/internal"));
-        exchange.sendResponseHeaders(BODIES.containsKey(path) ? 200 : 302, body.length);
+        exchange.sendResponseHeaders(RESPONSE_BODIES_BY_PATH.containsKey(path) ? 200 : 302, body.length);
         try (exchange) {
             exchange.getResponseBody().write(body);
         }
@@ -243,7 +245,7 @@ class AutoscalerOperatorTest {
         return "https://127.0.0.1:" + mutualTlsServer.getAddress().getPort() + "/secure";
     }
 
-    private static String vector(int value) {
+    private static String vectorResponse(int value) {
         return "{\"status\": \"success\", \"data\": {\"resultType\": \"vector\", \"result\": [{\"value\": [1, \"%d\"]}]}}"
                 .formatted(value);
     }
@@ -278,9 +280,9 @@ class AutoscalerOperatorTest {
                 """.formatted(autoscaler, name, fields));
     }
 
-    private static String httpTrigger(String url, String more) {
+    private static String httpTrigger(String url, String extraFields) {
         return "triggers: [{name: queue, url: '%s', http: {jsonPointer: /queue/length}, target: {averageValue: 10}, %s}]"
-                .formatted(url, more);
+                .formatted(url, extraFields);
     }
 
     private void createSecret(Map<String, String> data, String label) {
@@ -331,16 +333,16 @@ class AutoscalerOperatorTest {
 
     @Test
     void scalesToAndFromZeroAndFallsBack() {
-        BODIES.put("/default/api/v1/query", vector(70));
+        RESPONSE_BODIES_BY_PATH.put("/default/api/v1/query", vectorResponse(70));
         applyAutoscaler(
                 "fallback: {replicas: 2}, cooldownPeriod: 1m, triggers: [{name: queue, prometheus: {query: jobs}, target: {averageValue: 10}}]");
         eventually(() -> assertThat(replicas()).isEqualTo(7));
-        assertThat(REQUESTS).containsEntry("/default/api/v1/query", "null, default");
+        assertThat(REQUEST_HEADERS_BY_PATH).containsEntry("/default/api/v1/query", "null, default");
 
-        BODIES.put("/default/api/v1/query", vector(0));
+        RESPONSE_BODIES_BY_PATH.put("/default/api/v1/query", vectorResponse(0));
         eventually(() -> assertThat(replicas()).isZero());
 
-        BODIES.put("/default/api/v1/query", "<html>");
+        RESPONSE_BODIES_BY_PATH.put("/default/api/v1/query", "<html>");
         eventually(() -> assertThat(replicas()).isEqualTo(2));
         awaitNotReady(name, "FailedGetMetric", "not a Prometheus API response");
         eventually(() -> assertThat(client.v1()
@@ -356,25 +358,25 @@ class AutoscalerOperatorTest {
 
     @Test
     void sendsCredentialsOnlyFromALabeledSecret() {
-        BODIES.put("/allowed/login", "{\"queue\": {\"length\": \"30\"}}");
+        RESPONSE_BODIES_BY_PATH.put("/allowed/login", "{\"queue\": {\"length\": \"30\"}}");
         createSecret(Map.of("token", "abc\n"), "false");
         applyAutoscaler(httpTrigger(
                 url("/allowed/login"), "secretRef: {name: %s}, headers: {X-Scope-OrgID: a}".formatted(name)));
         awaitNotReady(name, "FailedGetMetric", "lacks the label hpa.davit.io/credentials=true");
-        assertThat(REQUESTS).doesNotContainKey("/allowed/login");
+        assertThat(REQUEST_HEADERS_BY_PATH).doesNotContainKey("/allowed/login");
 
         createSecret(Map.of("token", "abc\n"), "true");
         eventually(() -> assertThat(replicas()).isEqualTo(3));
-        assertThat(REQUESTS).containsEntry("/allowed/login", "Bearer abc, a");
+        assertThat(REQUEST_HEADERS_BY_PATH).containsEntry("/allowed/login", "Bearer abc, a");
 
         createSecret(Map.of("username", "me", "password", "secret", "header.x-scope-orgid", "b"), "true");
-        eventually(() -> assertThat(REQUESTS)
+        eventually(() -> assertThat(REQUEST_HEADERS_BY_PATH)
                 .containsEntry("/allowed/login", Endpoint.basicAuthorization("me", "secret") + ", b"));
     }
 
     @Test
     void usesAPrivateCaAndDoesNotShareAClientCertificate() {
-        BODIES.put("/secure/api/v1/query", vector(20));
+        RESPONSE_BODIES_BY_PATH.put("/secure/api/v1/query", vectorResponse(20));
         String authority = Pem.certificates(List.of(KEYRING.authority()));
         Credential user = KEYRING.client("tenant", List.of());
         createSecret(Map.of("ca.crt", authority, "tls.crt", user.certificatePem(), "tls.key", user.keyPem()), "true");
@@ -382,7 +384,9 @@ class AutoscalerOperatorTest {
                 "triggers: [{name: queue, url: '%s', secretRef: {name: %s}, prometheus: {query: jobs}, target: {averageValue: 10}}]"
                         .formatted(secureUrl(), name));
         eventually(() -> assertThat(replicas()).isEqualTo(2));
-        assertThat(REQUESTS).as("the default server's header").containsEntry("/secure/api/v1/query", "null, null");
+        assertThat(REQUEST_HEADERS_BY_PATH)
+                .as("the default server's header")
+                .containsEntry("/secure/api/v1/query", "null, null");
 
         createSecret(Map.of("ca.crt", authority), "true");
         awaitNotReady(name, "FailedGetMetric", "unable to fetch metrics from Prometheus");
@@ -392,8 +396,8 @@ class AutoscalerOperatorTest {
     }
 
     @Test
-    void reachesNothingOutsideOfTheAllowlist() {
-        BODIES.put("/internal", "{\"queue\": {\"length\": 30}}");
+    void rejectsEndpointsOutsideAllowlist() {
+        RESPONSE_BODIES_BY_PATH.put("/internal", "{\"queue\": {\"length\": 30}}");
         applyAutoscaler(httpTrigger(url("/internal"), ""));
         awaitNotReady(name, "FailedGetMetric", "is not an allowed endpoint");
 
@@ -406,7 +410,7 @@ class AutoscalerOperatorTest {
             assertThatThrownBy(() -> http.send(byName, null, Duration.ofSeconds(30)))
                     .hasMessageContaining("of localhost is not allowed");
         }
-        assertThat(REQUESTS).doesNotContainKey("/internal");
+        assertThat(REQUEST_HEADERS_BY_PATH).doesNotContainKey("/internal");
     }
 
     @Test
@@ -422,14 +426,14 @@ class AutoscalerOperatorTest {
                         " ".repeat(3 << 20),
                         "larger than 2 MiB")
                 .forEach((body, message) -> {
-                    BODIES.put("/allowed/odd", body);
+                    RESPONSE_BODIES_BY_PATH.put("/allowed/odd", body);
                     awaitNotReady(name, "FailedGetMetric", message);
                 });
     }
 
     @Test
     void onlyRecommendsIfAnHpaHasTheSameTarget() {
-        BODIES.put("/allowed/shared", "{\"queue\": {\"length\": 30}}");
+        RESPONSE_BODIES_BY_PATH.put("/allowed/shared", "{\"queue\": {\"length\": 30}}");
         String hpa = """
                 apiVersion: autoscaling/v2
                 kind: HorizontalPodAutoscaler
@@ -456,12 +460,12 @@ class AutoscalerOperatorTest {
 
     @Test
     void pausesAndResumesWithACustomSource() {
-        BODIES.put("/allowed/plain", "40\n");
+        RESPONSE_BODIES_BY_PATH.put("/allowed/plain", "40\n");
         String trigger = "triggers: [{name: queue, url: '%s', custom: {type: plain-text}, target: {averageValue: 10}}]"
                 .formatted(url("/allowed/plain"));
         applyAutoscaler("paused: true, pausedReplicas: 1, " + trigger);
         eventually(() -> assertThat(replicas()).isEqualTo(1));
-        assertThat(REQUESTS).doesNotContainKey("/allowed/plain");
+        assertThat(REQUEST_HEADERS_BY_PATH).doesNotContainKey("/allowed/plain");
 
         applyAutoscaler(trigger);
         eventually(() -> assertThat(replicas()).isEqualTo(4));
@@ -487,7 +491,7 @@ class AutoscalerOperatorTest {
     }
 
     private String stubQueueTrigger(Object length) {
-        BODIES.put("/allowed/" + name, "{\"queue\": {\"length\": " + length + "}}");
+        RESPONSE_BODIES_BY_PATH.put("/allowed/" + name, "{\"queue\": {\"length\": " + length + "}}");
         return httpTrigger(url("/allowed/" + name), "");
     }
 
@@ -542,17 +546,18 @@ class AutoscalerOperatorTest {
     }
 
     @Test
-    void pollsAtItsInterval() {
+    void pollsTriggerAtPollingInterval() {
         applyAutoscaler("pollingInterval: 10m, " + stubQueueTrigger(1.0 / 3600));
         Instant start = application.getBean(OperatorClock.class).now();
-        eventually(() -> assertThat(COUNTS.get("/allowed/" + name)).isGreaterThan(1));
+        eventually(
+                () -> assertThat(REQUEST_COUNTS_BY_PATH.get("/allowed/" + name)).isGreaterThan(1));
 
         assertThat(application.getBean(OperatorClock.class).now()).isAfter(start.plus(Duration.ofMinutes(9)));
         assertThat(replicas()).as("one job an hour activates it").isEqualTo(1);
     }
 
     @Test
-    void warnsWhenDeletedAtZero() {
+    void warnsWhenDeletedAtZeroReplicas() {
         applyAutoscaler(stubQueueTrigger(0));
         eventually(() -> assertThat(status(name).has("inactiveSince")).isTrue());
         assertThat(autoscaler().get().getFinalizers()).isEmpty();
@@ -577,7 +582,7 @@ class AutoscalerOperatorTest {
     }
 
     @Test
-    void canBeDeletedAfterItsTarget() {
+    void removesFinalizerWhenTargetIsDeleted() {
         applyAutoscaler("replicasOnDeletion: 2, " + stubQueueTrigger(0));
         eventually(() -> assertThat(autoscaler().get().getFinalizers()).hasSize(1));
 
@@ -588,7 +593,7 @@ class AutoscalerOperatorTest {
     }
 
     @Test
-    void reportsASpecThatItCannotRead() {
+    void reportsUnreadableSpec() {
         client.apiextensions()
                 .v1()
                 .customResourceDefinitions()
@@ -608,7 +613,7 @@ class AutoscalerOperatorTest {
     @Test
     void scalesOnKafkaLagUpToThePartitionCount(@TempDir Path directory) throws Exception {
         try (KafkaBroker broker = new KafkaBroker(directory, KEYRING, null)) {
-            broker.fill("orders", 20, 1, 1, 1);
+            broker.createTopicWithRecords("orders", 20, 1, 1, 1);
             createSecret(
                     Map.of(
                             "ca",
@@ -621,20 +626,20 @@ class AutoscalerOperatorTest {
             applyAutoscaler("""
         cooldownPeriod: 1m, triggers: [{name: lag, target: {averageValue: 10},
           kafka: {bootstrapServers: ['%s'], consumerGroup: orders, topics: [orders], sasl: SCRAM-SHA-512},
-          secretRef: {name: %s}, secretKeys: {ca.crt: ca, username: user, password: pass}}]""".formatted(broker.sasl, name));
+          secretRef: {name: %s}, secretKeys: {ca.crt: ca, username: user, password: pass}}]""".formatted(broker.saslAddress, name));
             eventually(() ->
                     assertThat(status(name).at("/triggers/0/value").asText()).isEqualTo("60"));
             assertThat(replicas()).isEqualTo(3);
 
-            broker.commit("orders", 20, 20, 20);
+            broker.commitOffsets("orders", 20, 20, 20);
             eventually(() -> assertThat(replicas()).isZero());
             autoscaler().delete();
         }
     }
 
     @Test
-    void trustsTheCaOfItsOwnPrometheus(@TempDir Path directory) throws Exception {
-        BODIES.put("/own/api/v1/query", vector(20));
+    void verifiesDefaultPrometheusWithCaFile(@TempDir Path directory) throws Exception {
+        RESPONSE_BODIES_BY_PATH.put("/own/api/v1/query", vectorResponse(20));
         Path caFile = Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(KEYRING.authority())));
         HttpsServer secure = HttpsServer.create(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", AutoscalerOperatorTest::respond);

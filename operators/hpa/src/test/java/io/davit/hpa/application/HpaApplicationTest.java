@@ -74,13 +74,13 @@ import org.springframework.context.support.GenericApplicationContext;
 @Tag("e2e")
 class HpaApplicationTest {
 
-    private static final String OPERATOR = "hpa";
-    private static final Duration PERIOD = Duration.ofSeconds(16);
+    private static final String OPERATOR_USER = "hpa";
+    private static final Duration SYNC_PERIOD = Duration.ofSeconds(16);
 
     /** More than the application needs to start, however busy the machine is. */
     private static final Duration STARTUP_ALLOWANCE = Duration.ofHours(1);
 
-    private static final String OBJECTS = """
+    private static final String OBJECTS_YAML = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRole
             metadata: {name: hpa}
@@ -158,7 +158,7 @@ class HpaApplicationTest {
                         store, Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC()))
                 .withTokens(List.of(
                         new StaticToken("admin-token", Caller.of("admin", "system:masters")),
-                        new StaticToken("hpa-token", Caller.of(OPERATOR, "system:authenticated"))))
+                        new StaticToken("hpa-token", Caller.of(OPERATOR_USER, "system:authenticated"))))
                 .withAudit(new AuditOptions(
                         policy, new AuditOptions.Log(folder.resolve("audit.log"), 0, 0, 0, false), null)));
         client = new KubernetesClientBuilder().withConfig(config("admin-token")).build();
@@ -170,7 +170,7 @@ class HpaApplicationTest {
                         .filter(rule -> !rule.getApiGroups().contains("davit.io")
                                 && !rule.getResources().contains("secrets"))
                         .toList();
-        client.load(new ByteArrayInputStream(OBJECTS.formatted(text).getBytes(StandardCharsets.UTF_8)))
+        client.load(new ByteArrayInputStream(OBJECTS_YAML.formatted(text).getBytes(StandardCharsets.UTF_8)))
                 .create();
         overwriteCanaryStatus(new HorizontalPodAutoscalerStatusBuilder()
                 .withDesiredReplicas(0)
@@ -238,7 +238,7 @@ class HpaApplicationTest {
 
     @Test
     @Order(1)
-    void waitsUntilNoOtherControllerScales(CapturedOutput log) throws Exception {
+    void scalesOnlyAfterDetectingNoOtherHpaController(CapturedOutput log) throws Exception {
         await("started", operators::isIdle);
         assertThat(replicas("web")).isEqualTo(5);
         assertThat(log).contains("Management server started").doesNotContain("Exception");
@@ -249,7 +249,7 @@ class HpaApplicationTest {
                         each.getType().equals("AbleToScale") && each.getStatus().equals("True"));
 
         advanceClock(STARTUP_ALLOWANCE.plusMinutes(1));
-        advanceClock(PERIOD);
+        advanceClock(SYNC_PERIOD);
 
         assertThat(replicas("web")).isEqualTo(3);
         assertThat(scalingActiveCondition("api").getReason()).isEqualTo("FailedGetResourceMetric");
@@ -264,16 +264,16 @@ class HpaApplicationTest {
 
     @Test
     @Order(2)
-    void leavesAPausedWorkloadAlone() throws Exception {
-        annotate("web", "true");
+    void doesNotScalePausedHpa() throws Exception {
+        setPausedAnnotation("web", "true");
         client.apps().deployments().withName("web").scale(4);
-        advanceClock(PERIOD);
+        advanceClock(SYNC_PERIOD);
 
         assertThat(replicas("web")).isEqualTo(4);
         assertThat(scalingActiveCondition("web").getReason()).isEqualTo("ScalingPaused");
 
-        annotate("web", "false");
-        advanceClock(PERIOD);
+        setPausedAnnotation("web", "false");
+        advanceClock(SYNC_PERIOD);
         assertThat(replicas("web")).isEqualTo(3);
         assertThat(client.apps()
                         .deployments()
@@ -286,7 +286,7 @@ class HpaApplicationTest {
                 .containsExactly("kube-controller-manager");
     }
 
-    private static void annotate(String autoscaler, String paused) {
+    private static void setPausedAnnotation(String autoscaler, String paused) {
         client.autoscaling()
                 .v2()
                 .horizontalPodAutoscalers()
@@ -311,7 +311,7 @@ class HpaApplicationTest {
                     event.path("responseStatus").path("code").asInt());
         }
 
-        boolean needs(String otherGroup, String otherResource, String otherVerb) {
+        boolean matchesPermission(String otherGroup, String otherResource, String otherVerb) {
             return verb.equals(otherVerb)
                     && (otherGroup.equals("*") || otherGroup.equals(group))
                     && (otherResource.equals("*")
@@ -336,10 +336,10 @@ class HpaApplicationTest {
     @Test
     @Order(3)
     void usesExactlyTheChartsPermissions() throws Exception {
-        advanceClock(PERIOD);
+        advanceClock(SYNC_PERIOD);
         await(
                 "an Event that is repeated",
-                () -> auditedRequests().stream().anyMatch(use -> use.needs("", "events", "patch")));
+                () -> auditedRequests().stream().anyMatch(use -> use.matchesPermission("", "events", "patch")));
 
         assertThat(auditedRequests()).extracting(AuditedRequest::code).doesNotContain(403);
         List<AuditedRequest> uses = auditedRequests();
@@ -348,20 +348,20 @@ class HpaApplicationTest {
                         .forEach(resource -> rule.getVerbs()
                                 .forEach(verb -> assertThat(uses)
                                         .as("%s %s of %s", verb, resource, group)
-                                        .anyMatch(use -> use.needs(group, resource, verb))))));
+                                        .anyMatch(use -> use.matchesPermission(group, resource, verb))))));
     }
 
     @Test
     @Order(4)
-    void stopsWhenAnotherControllerScales() throws Exception {
+    void standsByWhenAnotherHpaControllerIsDetected() throws Exception {
         overwriteCanaryStatus(new HorizontalPodAutoscalerStatusBuilder()
                 .withDesiredReplicas(0)
                 .withConditions(new HorizontalPodAutoscalerCondition(
                         null, "able to get the scale", null, "SucceededGetScale", "True", "AbleToScale"))
                 .build());
-        advanceClock(PERIOD);
+        advanceClock(SYNC_PERIOD);
         client.apps().deployments().withName("web").scale(5);
-        advanceClock(PERIOD);
+        advanceClock(SYNC_PERIOD);
         assertThat(replicas("web")).isEqualTo(5);
         await(
                 "an Event about the pause annotation",
@@ -369,33 +369,35 @@ class HpaApplicationTest {
                         .anyMatch(event -> event.getReason().equals("AnnotationIgnored")));
 
         advanceClock(Duration.ofMinutes(1)); // without a sign of the other one
-        advanceClock(PERIOD);
+        advanceClock(SYNC_PERIOD);
         assertThat(replicas("web")).isEqualTo(3);
     }
 
     @Test
     @Order(5)
     void showsDecisionsAndReplaysOverHttp() throws Exception {
-        assertThat(get("default/web").body())
+        assertThat(getAutoscalersEndpoint("default/web").body())
                 .startsWith("default/web scales Deployment web, which has 3 of 1 to 3 replicas.")
                 .contains("In charge: the Davit HPA operator.");
-        assertThat(get("default/api/spike").body()).startsWith("<svg").contains("</svg>");
-        assertThat(get("default/missing").statusCode()).isEqualTo(404);
-        assertThat(get("default/api/..%2Fetc").statusCode()).isEqualTo(400);
-        HttpResponse<String> change = get("default/api/spike?set=maxReplicas=5");
+        assertThat(getAutoscalersEndpoint("default/api/spike").body())
+                .startsWith("<svg")
+                .contains("</svg>");
+        assertThat(getAutoscalersEndpoint("default/missing").statusCode()).isEqualTo(404);
+        assertThat(getAutoscalersEndpoint("default/api/..%2Fetc").statusCode()).isEqualTo(400);
+        HttpResponse<String> change = getAutoscalersEndpoint("default/api/spike?set=maxReplicas=5");
         assertThat(change.statusCode()).isEqualTo(400);
         assertThat(change.body()).contains("cannot update resource");
     }
 
     @Test
     @Order(6)
-    void stopsWithoutItsCanaryAndDoesNotTryToCreateIt(CapturedOutput log) throws Exception {
+    void stopsScalingWhenCanaryIsDeleted(CapturedOutput log) throws Exception {
         long denied =
                 auditedRequests().stream().filter(use -> use.code() == 403).count();
         client.resource(canary()).delete();
-        advanceClock(PERIOD);
+        advanceClock(SYNC_PERIOD);
         client.apps().deployments().withName("web").scale(5);
-        advanceClock(PERIOD);
+        advanceClock(SYNC_PERIOD);
 
         assertThat(replicas("web")).isEqualTo(5);
         assertThat(log).containsOnlyOnce("Run helm upgrade to restore it");
@@ -405,7 +407,7 @@ class HpaApplicationTest {
 
     @Test
     @Order(7)
-    void createsItsCanaryWhereItIsAllowedTo() throws Exception {
+    void recreatesCanaryWhenPermitted() throws Exception {
         client.resource("""
                 apiVersion: rbac.authorization.k8s.io/v1
                 kind: RoleBinding
@@ -414,7 +416,7 @@ class HpaApplicationTest {
                 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: hpa}]
                 """).create();
         await("the canary", () -> {
-            advanceClock(PERIOD);
+            advanceClock(SYNC_PERIOD);
             return !client.autoscaling()
                     .v2()
                     .horizontalPodAutoscalers()
@@ -440,7 +442,7 @@ class HpaApplicationTest {
                 .get());
     }
 
-    private static HttpResponse<String> get(String path) throws IOException, InterruptedException {
+    private static HttpResponse<String> getAutoscalersEndpoint(String path) throws IOException, InterruptedException {
         URI address = URI.create("http://127.0.0.1:"
                 + application.getEnvironment().getProperty("local.server.port") + "/actuator/autoscalers/" + path);
         try (HttpClient http = HttpClient.newHttpClient()) {

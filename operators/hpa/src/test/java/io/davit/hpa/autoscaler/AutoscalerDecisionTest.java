@@ -28,15 +28,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AutoscalerDecisionTest {
 
-    private static final String QUEUE =
+    private static final String QUEUE_TRIGGER_YAML =
             "triggers: [{name: queue, prometheus: {query: q}, target: {averageValue: 10}, activationThreshold: 2}]\n";
-    private static final String OFFICE_HOURS =
+    private static final String OFFICE_HOURS_SCHEDULE_YAML =
             "schedules: [{start: '0 8 * * 1-5', end: '0 18 * * *', timeZone: Europe/Berlin, replicas: 3}]\n";
 
     private static final String SLOW_SCALE_DOWN =
             "behavior: {scaleDown: {stabilizationWindowSeconds: 900, policies: [{type: Pods, value: 1, periodSeconds: 120}]}}";
 
-    static final Metrics APIS = new Metrics() {
+    static final Metrics STUB_METRICS_APIS = new Metrics() {
         @Override
         public Map<String, Sample> resourceMetric(
                 String namespace, LabelSelector pods, String resource, @Nullable String container)
@@ -62,14 +62,14 @@ class AutoscalerDecisionTest {
         }
     };
 
-    private Autoscaler.Spec spec = spec(QUEUE);
+    private Autoscaler.Spec spec = parseSpec(QUEUE_TRIGGER_YAML);
     private AutoscalerState state = AutoscalerState.NONE;
     private Instant now = Instant.parse("2026-03-01T12:00:00Z");
     private int replicas;
     private @Nullable Integer partitions;
     private List<Pod> pods = List.of();
 
-    static Autoscaler.Spec spec(String fields) {
+    static Autoscaler.Spec parseSpec(String fields) {
         String yaml =
                 "scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}\nmaxReplicas: 10\ncooldownPeriod: 10m\n"
                         + fields;
@@ -87,7 +87,7 @@ class AutoscalerDecisionTest {
                 new TriggerMetrics(
                         List.of(new TriggerStatus(
                                 "queue", value, value == null ? "connection refused" : gap, partitions)),
-                        APIS,
+                        STUB_METRICS_APIS,
                         now),
                 state,
                 HpaSettings.DEFAULT,
@@ -128,7 +128,7 @@ class AutoscalerDecisionTest {
 
     @Test
     void fallbackOnlyScalesUp() {
-        spec = spec(QUEUE + "fallback: {replicas: 3, after: 2m}");
+        spec = parseSpec(QUEUE_TRIGGER_YAML + "fallback: {replicas: 3, after: 2m}");
         assertThat(evaluateAfter(1, null)).isZero();
         assertThat(evaluateAfter(1, null)).isZero();
         assertThat(evaluateAfter(1, null)).isEqualTo(3);
@@ -139,7 +139,8 @@ class AutoscalerDecisionTest {
 
     @Test
     void scalesUpButNotDownWhileAnotherMetricFails() {
-        spec = spec(QUEUE + "metrics: [{type: Resource, resource: {name: cpu, target: {averageUtilization: 80}}}]");
+        spec = parseSpec(QUEUE_TRIGGER_YAML
+                + "metrics: [{type: Resource, resource: {name: cpu, target: {averageUtilization: 80}}}]");
         assertThat(evaluateAfter(1, "0")).isZero();
         assertThat(evaluateAfter(1, "30")).isEqualTo(3);
         assertThat(evaluateAfter(1, "0")).isEqualTo(3);
@@ -148,19 +149,19 @@ class AutoscalerDecisionTest {
 
     @Test
     void externalMetricsActivateAWorkload() {
-        spec = spec("metrics: [{type: External, external: {metric: {name: jobs}, target: {averageValue: 10}}}]");
+        spec = parseSpec("metrics: [{type: External, external: {metric: {name: jobs}, target: {averageValue: 10}}}]");
         assertThat(evaluateAfter(1, "0")).isEqualTo(3);
     }
 
     @Test
     void keepsTheMinimumWhileMetricsFail() {
-        spec = spec(QUEUE + "minReplicas: 2");
+        spec = parseSpec(QUEUE_TRIGGER_YAML + "minReplicas: 2");
         assertThat(evaluateAfter(1, null)).isEqualTo(2);
     }
 
     @Test
     void followsAScheduleInItsTimeZoneAcrossDaylightSavingTime() {
-        spec = spec(OFFICE_HOURS);
+        spec = parseSpec(OFFICE_HOURS_SCHEDULE_YAML);
         assertThat(evaluateAt("2026-03-27T06:59:59Z")).isZero();
         assertThat(evaluateAt("2026-03-27T07:00:00Z")).isEqualTo(3);
         assertThat(evaluateAt("2026-03-27T17:00:00Z")).as("the cooldown").isEqualTo(1);
@@ -174,7 +175,7 @@ class AutoscalerDecisionTest {
 
     @Test
     void metricsCanScaleAboveTheScheduledReplicas() {
-        spec = spec(QUEUE + OFFICE_HOURS);
+        spec = parseSpec(QUEUE_TRIGGER_YAML + OFFICE_HOURS_SCHEDULE_YAML);
         assertThat(evaluateAt("2026-03-27T08:00:00Z")).isEqualTo(3);
         assertThat(evaluateAfter(1, "50")).isEqualTo(5);
         assertThat(evaluateAfter(10, "0")).isEqualTo(3);
@@ -182,7 +183,7 @@ class AutoscalerDecisionTest {
 
     @Test
     void keepsAnExplicitScaleDownBehaviorWhenAQueueEmpties() {
-        spec = spec(QUEUE + SLOW_SCALE_DOWN);
+        spec = parseSpec(QUEUE_TRIGGER_YAML + SLOW_SCALE_DOWN);
         assertThat(evaluateAfter(1, "30")).isEqualTo(3);
         assertThat(IntStream.of(1, 13, 2, 1, 1, 1, 1).map(minutes -> evaluateAfter(minutes, "1")))
                 .containsExactly(3, 3, 2, 2, 1, 1, 0);
@@ -190,7 +191,7 @@ class AutoscalerDecisionTest {
 
     @Test
     void keepsAnExplicitScaleDownBehaviorWhenAScheduleEnds() {
-        spec = spec(OFFICE_HOURS + SLOW_SCALE_DOWN);
+        spec = parseSpec(OFFICE_HOURS_SCHEDULE_YAML + SLOW_SCALE_DOWN);
         assertThat(evaluateAt("2026-03-27T16:59:00Z")).isEqualTo(3);
         assertThat(IntStream.of(1, 13, 2, 1, 1, 1, 1).map(minutes -> evaluateAfter(minutes, "0")))
                 .containsExactly(3, 3, 2, 2, 1, 1, 0);
@@ -198,8 +199,8 @@ class AutoscalerDecisionTest {
 
     @Test
     void appliesStabilizationAndCooldownAfterAManualScaleFromZero() {
-        for (String fields : List.of(QUEUE, OFFICE_HOURS)) {
-            spec = spec(fields);
+        for (String fields : List.of(QUEUE_TRIGGER_YAML, OFFICE_HOURS_SCHEDULE_YAML)) {
+            spec = parseSpec(fields);
             assertThat(evaluateAfter(1, "0")).isZero();
             assertThat(evaluateAfter(60, "0")).isZero();
             replicas = 2;
@@ -210,7 +211,7 @@ class AutoscalerDecisionTest {
 
     @Test
     void comparesValuesBelowOneThousandthExactly() {
-        spec = spec("triggers: [{name: queue, target: {averageValue: 100u}, activationThreshold: '0.0002'}]");
+        spec = parseSpec("triggers: [{name: queue, target: {averageValue: 100u}, activationThreshold: '0.0002'}]");
         assertThat(evaluateAfter(1, "0.00019")).isZero();
         assertThat(evaluateAfter(1, "0.000277778")).isEqualTo(3);
     }
@@ -224,8 +225,8 @@ class AutoscalerDecisionTest {
     }
 
     @Test
-    void keepsOverloadedPodsThatAreNotReady() {
-        spec = spec("triggers: [{name: queue, target: {value: 1}}]");
+    void doesNotScaleDownOverloadedUnreadyPods() {
+        spec = parseSpec("triggers: [{name: queue, target: {value: 1}}]");
         pods = List.of(new PodBuilder()
                 .withNewMetadata()
                 .endMetadata()
@@ -240,10 +241,10 @@ class AutoscalerDecisionTest {
 
     @Test
     void evaluatesEarlyWhenAScheduleOpens() {
-        spec = spec(OFFICE_HOURS + "pollingInterval: 10m");
-        assertThat(AutoscalerSpecs.nextEvaluation(spec, Instant.parse("2026-03-27T06:45:10Z")))
+        spec = parseSpec(OFFICE_HOURS_SCHEDULE_YAML + "pollingInterval: 10m");
+        assertThat(AutoscalerSpecs.nextEvaluationTime(spec, Instant.parse("2026-03-27T06:45:10Z")))
                 .isEqualTo("2026-03-27T06:55:10Z");
-        assertThat(AutoscalerSpecs.nextEvaluation(spec, Instant.parse("2026-03-27T06:55:10Z")))
+        assertThat(AutoscalerSpecs.nextEvaluationTime(spec, Instant.parse("2026-03-27T06:55:10Z")))
                 .isEqualTo("2026-03-27T07:00:00Z");
     }
 
@@ -263,7 +264,7 @@ class AutoscalerDecisionTest {
             behavior: {scaleUp: {policies: [{type: Pods}]}}                                           | spec.behavior.scaleUp.policies[0]: needs
             """)
     void reportsTheInvalidField(String fields, String error) {
-        assertThat(AutoscalerValidation.errors(spec(fields)))
+        assertThat(AutoscalerValidation.validate(parseSpec(fields)))
                 .singleElement()
                 .asString()
                 .contains(error);

@@ -37,13 +37,13 @@ class AutoscalerInvariantsTest {
     private static final List<String> ZONES =
             List.of("Europe/Berlin", "America/New_York", "America/Santiago", "Australia/Lord_Howe", "Asia/Kathmandu");
 
-    private static final int MAX = 10;
-    private static final int TARGET = 10;
-    private static final int THRESHOLD = 2;
-    private static final int FALLBACK = 3;
-    private static final int FALLBACK_AFTER = 45;
-    private static final int COOLDOWN = 600;
-    private static final int POLICY_PERIOD = 60;
+    private static final int MAX_REPLICAS = 10;
+    private static final int TARGET_AVERAGE_VALUE = 10;
+    private static final int ACTIVATION_THRESHOLD = 2;
+    private static final int FALLBACK_REPLICAS = 3;
+    private static final int FALLBACK_AFTER_SECONDS = 45;
+    private static final int COOLDOWN_SECONDS = 600;
+    private static final int POLICY_PERIOD_SECONDS = 60;
 
     static IntStream seeds() {
         return IntStream.range(0, Integer.getInteger("davit.years", ZONES.size()));
@@ -105,20 +105,20 @@ class AutoscalerInvariantsTest {
             hasTrigger = seed % 7 != 3;
             hasBehavior = seed % 3 != 1;
             window = hasBehavior ? 300 * random.nextInt(4) : 300;
-            podsPerPeriod = hasBehavior ? random.nextInt(1, 4) : MAX;
-            spec = AutoscalerDecisionTest.spec(String.join(
+            podsPerPeriod = hasBehavior ? random.nextInt(1, 4) : MAX_REPLICAS;
+            spec = AutoscalerDecisionTest.parseSpec(String.join(
                     "\n",
                     "minReplicas: " + min,
-                    "fallback: {replicas: %d, after: %ds}".formatted(FALLBACK, FALLBACK_AFTER),
+                    "fallback: {replicas: %d, after: %ds}".formatted(FALLBACK_REPLICAS, FALLBACK_AFTER_SECONDS),
                     "schedules: [{start: '%s', end: '%s', timeZone: %s, replicas: %d}]"
                             .formatted(cron(opens), cron(closes), zone, scheduled),
                     hasTrigger
                             ? "triggers: [{name: queue, target: {averageValue: %d}, activationThreshold: %d}]"
-                                    .formatted(TARGET, THRESHOLD)
+                                    .formatted(TARGET_AVERAGE_VALUE, ACTIVATION_THRESHOLD)
                             : "",
                     hasBehavior
                             ? "behavior: {scaleDown: {stabilizationWindowSeconds: %d, policies: [{type: Pods, value: %d, periodSeconds: %d}]}}"
-                                    .formatted(window, podsPerPeriod, POLICY_PERIOD)
+                                    .formatted(window, podsPerPeriod, POLICY_PERIOD_SECONDS)
                             : ""));
         }
 
@@ -140,23 +140,23 @@ class AutoscalerInvariantsTest {
         }
 
         private void step() {
-            if (hasTrigger && random.nextInt(load > THRESHOLD || isDown ? 5 : 60) == 0) {
-                load = random.nextInt(random.nextInt(4) == 0 ? THRESHOLD + 1 : 130);
+            if (hasTrigger && random.nextInt(load > ACTIVATION_THRESHOLD || isDown ? 5 : 60) == 0) {
+                load = random.nextInt(random.nextInt(4) == 0 ? ACTIVATION_THRESHOLD + 1 : 130);
                 isDown = random.nextInt(8) == 0;
                 isPartial = random.nextInt(8) == 0;
             }
             boolean isManual = random.nextInt(150) == 0 && Objects.equals(inMemory.currentReplicas(), replicas);
-            int before = isManual ? random.nextInt(MAX + 1) : replicas;
+            int before = isManual ? random.nextInt(MAX_REPLICAS + 1) : replicas;
             List<TriggerStatus> values = List.of(new TriggerStatus(
                     "queue", isDown ? null : Integer.toString(load), isDown || isPartial ? "failed" : null));
             AutoscalerDecision decision = AutoscalerDecision.of(
                     spec,
                     new Workload("shop", before, before, new LabelSelector(), List.of()),
-                    new TriggerMetrics(values, AutoscalerDecisionTest.APIS, now),
+                    new TriggerMetrics(values, AutoscalerDecisionTest.STUB_METRICS_APIS, now),
                     AutoscalerState.of(inMemory, now),
                     HpaSettings.DEFAULT,
                     now);
-            check(before, decision.replicas());
+            checkInvariants(before, decision.replicas());
             replicas = decision.replicas();
             // The recorded load affects no decision, and would take most of the time.
             Autoscaler.Status withoutLoad =
@@ -182,15 +182,18 @@ class AutoscalerInvariantsTest {
             }
         }
 
-        private void check(int before, int after) {
+        private void checkInvariants(int before, int after) {
             boolean isOpen = isOpen();
             boolean fails = isDown || isPartial;
-            boolean isActive = isOpen || (!isDown && load > THRESHOLD);
+            boolean isActive = isOpen || (!isDown && load > ACTIVATION_THRESHOLD);
             boolean isWoken = before > replicas;
             failingSince = fails ? Objects.requireNonNullElse(failingSince, now) : null;
-            boolean isFallback = failingSince != null && !now.isBefore(failingSince.plusSeconds(FALLBACK_AFTER));
-            int floor = Math.max(Math.max(min, isFallback ? FALLBACK : 0), isOpen ? Math.min(MAX, scheduled) : 0);
-            int measured = fails || load <= THRESHOLD ? 0 : Math.ceilDiv(load, TARGET * 11 / 10);
+            boolean isFallback =
+                    failingSince != null && !now.isBefore(failingSince.plusSeconds(FALLBACK_AFTER_SECONDS));
+            int floor = Math.max(
+                    Math.max(min, isFallback ? FALLBACK_REPLICAS : 0), isOpen ? Math.min(MAX_REPLICAS, scheduled) : 0);
+            int measured =
+                    fails || load <= ACTIVATION_THRESHOLD ? 0 : Math.ceilDiv(load, TARGET_AVERAGE_VALUE * 11 / 10);
             boolean isIdle = !isActive && !fails && !isWoken;
             observations.removeIf(each -> each.at().isBefore(now.minusSeconds(3600)));
             observations.add(new Observation(
@@ -202,25 +205,31 @@ class AutoscalerInvariantsTest {
             require(
                     AutoscalerSpecs.activeSchedule(spec, now).isPresent() == isOpen,
                     "a schedule follows the wall clock");
-            require(after >= floor && after <= MAX, "the bounds, the schedule and the fallback hold");
+            require(after >= floor && after <= MAX_REPLICAS, "the bounds, the schedule and the fallback hold");
             require(!isActive || after > 0, "an active workload runs");
-            require(before >= Math.min(MAX, measured) || after > before, "a shortage causes a scale-up");
+            require(before >= Math.min(MAX_REPLICAS, measured) || after > before, "a shortage causes a scale-up");
             if (after < before) {
                 scaleDowns++;
                 require(!fails, "missing data causes no scale-down");
-                require(within(window).allMatch(each -> after >= each.needed()), "the stabilization window holds");
                 require(
-                        within(POLICY_PERIOD).anyMatch(each -> after >= each.fewest() - podsPerPeriod),
+                        observationsWithin(window).allMatch(each -> after >= each.needed()),
+                        "the stabilization window holds");
+                require(
+                        observationsWithin(POLICY_PERIOD_SECONDS)
+                                .anyMatch(each -> after >= each.fewest() - podsPerPeriod),
                         "the policy holds");
-                require(after > 0 || within(COOLDOWN).allMatch(Observation::isIdle), "the cooldown holds");
+                require(
+                        after > 0 || observationsWithin(COOLDOWN_SECONDS).allMatch(Observation::isIdle),
+                        "the cooldown holds");
             }
             idleSteps = isIdle ? idleSteps + 1 : 0;
             require(
-                    idleSteps * 15 <= Math.max(window, COOLDOWN) + (MAX + 1) * POLICY_PERIOD || after == min,
+                    idleSteps * 15 <= Math.max(window, COOLDOWN_SECONDS) + (MAX_REPLICAS + 1) * POLICY_PERIOD_SECONDS
+                            || after == min,
                     "an idle workload reaches its minimum");
         }
 
-        private Stream<Observation> within(int seconds) {
+        private Stream<Observation> observationsWithin(int seconds) {
             return observations.stream()
                     .filter(each -> each.at().equals(now) || each.at().isAfter(now.minusSeconds(seconds)));
         }
@@ -249,7 +258,7 @@ class AutoscalerInvariantsTest {
                                 now.atZone(zone),
                                 spec,
                                 AutoscalerState.of(inMemory, now),
-                                within(900).toList()));
+                                observationsWithin(900).toList()));
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.davit.hpa.decision;
 
 import static io.davit.hpa.decision.DesiredReplicasTest.decide;
-import static io.davit.hpa.decision.DesiredReplicasTest.spec;
+import static io.davit.hpa.decision.DesiredReplicasTest.parseSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
@@ -29,23 +29,27 @@ class DesiredReplicasPropertiesTest {
 
     @ParameterizedTest
     @EnumSource
-    void staysWithinBoundsAndNeverReversesDirection(Mode mode) {
+    void staysWithinBoundsAndNeverReversesDirection(ScalingMode mode) {
         HorizontalPodAutoscalerSpec spec = new HorizontalPodAutoscalerSpec();
         for (int i = 0; i < 400; i++) {
             if (i % 20 == 0) {
-                spec = spec("metrics: [%s]%n%s".formatted(metric(), behavior()));
+                spec = parseSpec("metrics: [%s]%n%s".formatted(randomMetric(), randomBehavior()));
             }
             int min = 1 + random.nextInt(5);
             int max = min + random.nextInt(20);
             int current = min + random.nextInt(max - min + 1);
             spec.setMinReplicas(min);
             spec.setMaxReplicas(max);
-            Pods pods = Pods.of(current, pods(current));
+            PodMetricsFixture pods = PodMetricsFixture.of(current, randomPods(current));
             ScalingHistory history = ScalingHistory.NONE
                     .withRecommendation(
-                            min + random.nextInt(max), Pods.NOW.minusSeconds(random.nextInt(700)), Duration.ofHours(1))
+                            min + random.nextInt(max),
+                            PodMetricsFixture.NOW.minusSeconds(random.nextInt(700)),
+                            Duration.ofHours(1))
                     .withScaleEvent(
-                            random.nextInt(9) - 4, Pods.NOW.minusSeconds(random.nextInt(90)), spec.getBehavior());
+                            random.nextInt(9) - 4,
+                            PodMetricsFixture.NOW.minusSeconds(random.nextInt(90)),
+                            spec.getBehavior());
 
             DesiredReplicas decision = decide(spec, pods, history, mode);
 
@@ -53,7 +57,9 @@ class DesiredReplicasPropertiesTest {
             if (decision.highestProposal() >= current) {
                 assertThat(decision.replicas()).as(decision::toString).isGreaterThanOrEqualTo(current);
             } else {
-                assertThat(decision.replicas()).as(decision::toString).isLessThanOrEqualTo(highest(history, current));
+                assertThat(decision.replicas())
+                        .as(decision::toString)
+                        .isLessThanOrEqualTo(highestAllowedReplicas(history, current));
             }
             DesiredReplicas again = decide(spec, pods, history, mode);
             assertThat(again.conditions()).isEqualTo(decision.conditions());
@@ -62,15 +68,15 @@ class DesiredReplicasPropertiesTest {
     }
 
     /** Only an older recommendation may hold more than there are now. */
-    private static int highest(ScalingHistory history, int current) {
+    private static int highestAllowedReplicas(ScalingHistory history, int current) {
         return Math.max(current, history.recommendations().getFirst().replicas());
     }
 
-    private String metric() {
+    private String randomMetric() {
         return METRICS[random.nextInt(METRICS.length)].formatted(1 + random.nextInt(150));
     }
 
-    private String pods(int count) {
+    private String randomPods(int count) {
         return IntStream.range(0, count)
                 .mapToObj(i -> random.nextInt(8) == 0
                         ? "?"
@@ -78,7 +84,7 @@ class DesiredReplicasPropertiesTest {
                 .collect(Collectors.joining(" "));
     }
 
-    private String behavior() {
+    private String randomBehavior() {
         return random.nextBoolean()
                 ? ""
                 : "behavior: {scaleUp: {policies: [{type: Percent, value: %d, periodSeconds: 60}]}, scaleDown: {stabilizationWindowSeconds: %d}}"
@@ -90,24 +96,24 @@ class DesiredReplicasPropertiesTest {
      * warm up, the number of replicas that was right before stays right.
      */
     @Test
-    void aRolloutUnderConstantLoadChangesNothingInTheSafeMode() {
+    void keepsReplicasDuringRolloutInSafeMode() {
         int rollouts = 0;
         HorizontalPodAutoscalerSpec spec = new HorizontalPodAutoscalerSpec();
         for (int i = 0; i < 400; i++) {
             if (i % 20 == 0) {
-                spec = spec("minReplicas: 1\nmaxReplicas: 100\nmetrics: [%s]".formatted(metric()));
+                spec = parseSpec("minReplicas: 1\nmaxReplicas: 100\nmetrics: [%s]".formatted(randomMetric()));
             }
             int replicas = 1 + random.nextInt(20);
             int each = 1 + random.nextInt(1500);
-            ScalingHistory history =
-                    ScalingHistory.NONE.withRecommendation(replicas, Pods.NOW.minusSeconds(900), Duration.ofHours(1));
-            if (decide(spec, Pods.of(replicas, replicas + "*" + each), history, Mode.SAFE)
+            ScalingHistory history = ScalingHistory.NONE.withRecommendation(
+                    replicas, PodMetricsFixture.NOW.minusSeconds(900), Duration.ofHours(1));
+            if (decide(spec, PodMetricsFixture.of(replicas, replicas + "*" + each), history, ScalingMode.SAFE)
                     .changesReplicas()) {
                 continue; // it was not right before
             }
             rollouts++;
-            String pods = rollout(replicas, each, random.nextBoolean());
-            DesiredReplicas decision = decide(spec, Pods.of(replicas, pods), history, Mode.SAFE);
+            String pods = randomRolloutPods(replicas, each, random.nextBoolean());
+            DesiredReplicas decision = decide(spec, PodMetricsFixture.of(replicas, pods), history, ScalingMode.SAFE);
 
             assertThat(decision.replicas())
                     .as("%s with %s", spec.getMetrics(), pods)
@@ -117,7 +123,7 @@ class DesiredReplicasPropertiesTest {
     }
 
     /** A moment of it: old and new pods that are ready, and new ones that are not. */
-    private String rollout(int replicas, int each, boolean shared) {
+    private String randomRolloutPods(int replicas, int each, boolean shared) {
         int serving = Math.max(1, replicas - random.nextInt(1 + replicas / 2) + random.nextInt(1 + replicas / 2));
         int warming = random.nextInt(serving);
         int settled = serving - warming;

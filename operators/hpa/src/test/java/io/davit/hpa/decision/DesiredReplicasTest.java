@@ -3,8 +3,8 @@ package io.davit.hpa.decision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.hpa.decision.DesiredReplicas.Warning;
-import io.davit.hpa.decision.ScalingHistory.Change;
 import io.davit.hpa.decision.ScalingHistory.Recommendation;
+import io.davit.hpa.decision.ScalingHistory.ScaleEvent;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
@@ -16,29 +16,35 @@ import org.junit.jupiter.api.Test;
 /** What a decision tells beside the number; {@link RulesTest} has the numbers. */
 class DesiredReplicasTest {
 
-    private static final String CPU = """
+    private static final String CPU_SPEC_YAML = """
             maxReplicas: 100
             metrics:
             - {type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: %d}}}
             """;
 
-    static HorizontalPodAutoscalerSpec spec(String yaml) {
+    static HorizontalPodAutoscalerSpec parseSpec(String yaml) {
         return Serialization.unmarshal(yaml, HorizontalPodAutoscalerSpec.class);
     }
 
-    static DesiredReplicas decide(HorizontalPodAutoscalerSpec spec, Pods pods, ScalingHistory history, Mode mode) {
-        return DesiredReplicas.of(spec, pods.workload(), pods, history, HpaSettings.DEFAULT, mode, false, Pods.NOW);
+    static DesiredReplicas decide(
+            HorizontalPodAutoscalerSpec spec, PodMetricsFixture pods, ScalingHistory history, ScalingMode mode) {
+        return DesiredReplicas.of(
+                spec, pods.workload(), pods, history, HpaSettings.DEFAULT, mode, false, PodMetricsFixture.NOW);
     }
 
-    private static DesiredReplicas decide(String spec, Pods pods) {
-        return decide(spec(spec), pods, ScalingHistory.NONE, Mode.STANDARD);
+    private static DesiredReplicas decide(String spec, PodMetricsFixture pods) {
+        return decide(parseSpec(spec), pods, ScalingHistory.NONE, ScalingMode.STANDARD);
     }
 
     @Test
     void reportsTheUtilizationThatWasMeasured() {
-        DesiredReplicas decision = decide(CPU.formatted(100), Pods.of(3, "2*2000 ?"));
+        DesiredReplicas decision = decide(CPU_SPEC_YAML.formatted(100), PodMetricsFixture.of(3, "2*2000 ?"));
 
-        assertThat(decision.metrics().getFirst().getResource().getCurrent().getAverageUtilization())
+        assertThat(decision.metricStatuses()
+                        .getFirst()
+                        .getResource()
+                        .getCurrent()
+                        .getAverageUtilization())
                 .isEqualTo(200);
         assertThat(decision.reason()).isEqualTo("cpu resource utilization (percentage of request) above target");
         assertThat(decision.conditions())
@@ -55,7 +61,7 @@ class DesiredReplicasTest {
         String reason =
                 "failed to get cpu utilization: unable to get metrics for resource cpu: no metrics returned from resource metrics API";
 
-        DesiredReplicas decision = decide(CPU.formatted(80), Pods.of(3, "3*?"));
+        DesiredReplicas decision = decide(CPU_SPEC_YAML.formatted(80), PodMetricsFixture.of(3, "3*?"));
 
         assertThat(decision.changesReplicas()).isFalse();
         assertThat(decision.conditions())
@@ -80,14 +86,14 @@ class DesiredReplicasTest {
         String message = "pods by selector app=web are controlled by multiple HPAs: [shop/a shop/b]";
 
         DesiredReplicas decision = DesiredReplicas.of(
-                spec(CPU.formatted(80)),
+                parseSpec(CPU_SPEC_YAML.formatted(80)),
                 workload,
-                Pods.of(3, "3*9000"),
+                PodMetricsFixture.of(3, "3*9000"),
                 ScalingHistory.NONE,
                 HpaSettings.DEFAULT,
-                Mode.STANDARD,
+                ScalingMode.STANDARD,
                 false,
-                Pods.NOW);
+                PodMetricsFixture.NOW);
 
         assertThat(decision.changesReplicas()).isFalse();
         assertThat(decision.conditions())
@@ -106,9 +112,11 @@ class DesiredReplicasTest {
                   - {type: AbleToScale, status: "True", reason: SucceededGetScale, lastTransitionTime: "2026-01-01T00:00:00Z"}
                   - {type: ScalingActive, status: "False", reason: ScalingDisabled, lastTransitionTime: "2026-01-01T00:00:00Z"}
                 """, HorizontalPodAutoscaler.class);
-        HpaConditions hpaConditions = new HpaConditions(before, Pods.NOW);
+        HpaConditions hpaConditions = new HpaConditions(before, PodMetricsFixture.NOW);
 
-        decide(CPU.formatted(80), Pods.of(3, "3*800")).conditions().forEach(hpaConditions::set);
+        decide(CPU_SPEC_YAML.formatted(80), PodMetricsFixture.of(3, "3*800"))
+                .conditions()
+                .forEach(hpaConditions::set);
 
         assertThat(hpaConditions.conditions())
                 .extracting(each -> each.getType() + " " + each.getReason() + " " + each.getLastTransitionTime())
@@ -120,18 +128,18 @@ class DesiredReplicasTest {
 
     @Test
     void prunesExpiredHistory() {
-        Duration memory = Duration.ofMinutes(5);
+        Duration retention = Duration.ofMinutes(5);
         ScalingHistory history = ScalingHistory.NONE;
         int second = 0;
         for (int replicas : new int[] {3, 9, 5, 4, 6, 6, 5, 5}) {
-            history = history.withRecommendation(replicas, Pods.NOW.plusSeconds(second++), memory);
+            history = history.withRecommendation(replicas, PodMetricsFixture.NOW.plusSeconds(second++), retention);
         }
 
         assertThat(history.recommendations())
                 .extracting(Recommendation::replicas)
                 .as("the most and the least since each moment")
                 .containsExactly(3, 9, 4, 6, 5);
-        assertThat(history.withRecommendation(5, Pods.NOW.plusSeconds(303), memory)
+        assertThat(history.withRecommendation(5, PodMetricsFixture.NOW.plusSeconds(303), retention)
                         .recommendations())
                 .extracting(Recommendation::replicas)
                 .containsExactly(4, 6, 5);
@@ -139,16 +147,18 @@ class DesiredReplicasTest {
 
     @Test
     void recordsScaleEventsForBehaviorPolicies() {
-        HorizontalPodAutoscalerSpec spec = spec(
-                CPU.formatted(80) + "behavior: {scaleUp: {policies: [{type: Pods, value: 4, periodSeconds: 60}]}}");
+        HorizontalPodAutoscalerSpec spec = parseSpec(CPU_SPEC_YAML.formatted(80)
+                + "behavior: {scaleUp: {policies: [{type: Pods, value: 4, periodSeconds: 60}]}}");
 
-        assertThat(ScalingHistory.NONE.withScaleEvent(2, Pods.NOW, null)).isEqualTo(ScalingHistory.NONE);
+        assertThat(ScalingHistory.NONE.withScaleEvent(2, PodMetricsFixture.NOW, null))
+                .isEqualTo(ScalingHistory.NONE);
         ScalingHistory history = ScalingHistory.NONE
-                .withScaleEvent(2, Pods.NOW.minusSeconds(90), spec.getBehavior())
-                .withScaleEvent(3, Pods.NOW.minusSeconds(50), spec.getBehavior())
-                .withScaleEvent(-1, Pods.NOW.minusSeconds(40), spec.getBehavior());
-        assertThat(history.withScaleEvent(4, Pods.NOW, spec.getBehavior()).changes())
-                .extracting(Change::by)
+                .withScaleEvent(2, PodMetricsFixture.NOW.minusSeconds(90), spec.getBehavior())
+                .withScaleEvent(3, PodMetricsFixture.NOW.minusSeconds(50), spec.getBehavior())
+                .withScaleEvent(-1, PodMetricsFixture.NOW.minusSeconds(40), spec.getBehavior());
+        assertThat(history.withScaleEvent(4, PodMetricsFixture.NOW, spec.getBehavior())
+                        .scaleEvents())
+                .extracting(ScaleEvent::replicaDelta)
                 .as("the one before the period makes room")
                 .containsExactly(3, -1, 4);
     }

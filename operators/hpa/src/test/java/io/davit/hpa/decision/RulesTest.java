@@ -2,8 +2,8 @@ package io.davit.hpa.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.hpa.decision.ScalingHistory.Change;
 import io.davit.hpa.decision.ScalingHistory.Recommendation;
+import io.davit.hpa.decision.ScalingHistory.ScaleEvent;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.ContainerResourceMetricSource;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
@@ -75,7 +75,7 @@ class RulesTest {
             String behavior,
             String current,
             String pods,
-            String past,
+            String historyNotation,
             int replicas,
             String reasons) {
 
@@ -91,7 +91,8 @@ class RulesTest {
         DesiredReplicas decide() {
             String[] counts = current.split("/");
             int current = Integer.parseInt(counts[0]);
-            Pods measured = Pods.of(current, Integer.parseInt(counts[counts.length - 1]), pods);
+            PodMetricsFixture measured =
+                    PodMetricsFixture.of(current, Integer.parseInt(counts[counts.length - 1]), pods);
             List<String> options = List.of(autoscaler.split(" "));
             String[] bounds = options.getFirst().split("-");
             HorizontalPodAutoscalerSpec spec = new HorizontalPodAutoscalerSpec();
@@ -99,22 +100,22 @@ class RulesTest {
             spec.setMaxReplicas(Integer.parseInt(bounds[1]));
             for (String metric : metrics.split(";")) {
                 String name = "metric-" + spec.getMetrics().size();
-                spec.getMetrics().add(metric(metric.split(" "), name, measured.nonPodMetrics()));
+                spec.getMetrics().add(parseMetric(metric.split(" "), name, measured.nonPodMetrics()));
             }
-            spec.setBehavior(behavior.isEmpty() ? null : rules());
+            spec.setBehavior(behavior.isEmpty() ? null : parseBehavior());
             return DesiredReplicas.of(
                     spec,
                     measured.workload(),
                     measured,
-                    history(current),
+                    parseHistory(current),
                     HpaSettings.DEFAULT,
-                    options.contains("safe") ? Mode.SAFE : Mode.STANDARD,
+                    options.contains("safe") ? ScalingMode.SAFE : ScalingMode.STANDARD,
                     options.contains("zero"),
-                    Pods.NOW);
+                    PodMetricsFixture.NOW);
         }
 
         /** @param words such as {@code cpu 80%}, {@code pods 10}, {@code external 30 of 100+70} for an average, and {@code object =30 of 170} for a value */
-        private static MetricSpec metric(String[] words, String name, Map<String, List<Long>> shared) {
+        private static MetricSpec parseMetric(String[] words, String name, Map<String, List<Long>> shared) {
             if (words.length > 2 && !words[3].equals("?")) {
                 shared.put(
                         name,
@@ -155,7 +156,7 @@ class RulesTest {
         }
 
         /** Of {@code up window=60 select=Min pods=2/60 percent=50/60 tolerance=50m;down window=0}. */
-        private HorizontalPodAutoscalerBehavior rules() {
+        private HorizontalPodAutoscalerBehavior parseBehavior() {
             HorizontalPodAutoscalerBehavior both = new HorizontalPodAutoscalerBehavior();
             for (String direction : behavior.split(";")) {
                 HPAScalingRules rules = new HPAScalingRules();
@@ -184,23 +185,24 @@ class RulesTest {
         }
 
         /** Of {@code 5@30} for 5 replicas that were asked for 30 seconds ago, {@code +2@30} for a change, and {@code new} for the first sight. */
-        private ScalingHistory history(int current) {
-            if (past.equals("new")) {
+        private ScalingHistory parseHistory(int current) {
+            if (historyNotation.equals("new")) {
                 return ScalingHistory.NONE;
             }
             List<Recommendation> recommendations = new ArrayList<>();
-            List<Change> changes = new ArrayList<>();
-            for (String each : past.isEmpty() ? new String[0] : past.split(" ")) {
+            List<ScaleEvent> changes = new ArrayList<>();
+            for (String each : historyNotation.isEmpty() ? new String[0] : historyNotation.split(" ")) {
                 String[] pair = each.split("@");
                 int value = Integer.parseInt(pair[0]);
                 if (pair[0].startsWith("+") || pair[0].startsWith("-")) {
-                    changes.add(new Change(Pods.NOW.minusSeconds(Integer.parseInt(pair[1])), value));
+                    changes.add(new ScaleEvent(PodMetricsFixture.NOW.minusSeconds(Integer.parseInt(pair[1])), value));
                 } else {
-                    recommendations.add(new Recommendation(Pods.NOW.minusSeconds(Integer.parseInt(pair[1])), value));
+                    recommendations.add(
+                            new Recommendation(PodMetricsFixture.NOW.minusSeconds(Integer.parseInt(pair[1])), value));
                 }
             }
             if (recommendations.isEmpty()) {
-                recommendations.add(new Recommendation(Pods.NOW.minusSeconds(4000), current));
+                recommendations.add(new Recommendation(PodMetricsFixture.NOW.minusSeconds(4000), current));
             }
             return new ScalingHistory(recommendations, changes);
         }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.HpaSettings;
-import io.davit.hpa.decision.Mode;
-import io.davit.hpa.decision.Pods;
+import io.davit.hpa.decision.PodMetricsFixture;
 import io.davit.hpa.decision.ScalingHistory;
+import io.davit.hpa.decision.ScalingMode;
 import io.davit.hpa.decision.Tolerances;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ExplanationTest {
 
-    private static String explain(String spec, Pods pods) {
+    private static String explain(String spec, PodMetricsFixture pods) {
         HorizontalPodAutoscalerSpec parsed = Serialization.unmarshal(spec, HorizontalPodAutoscalerSpec.class);
         DesiredReplicas decision = DesiredReplicas.of(
                 parsed,
@@ -22,9 +22,9 @@ class ExplanationTest {
                 pods,
                 ScalingHistory.NONE,
                 HpaSettings.DEFAULT,
-                Mode.STANDARD,
+                ScalingMode.STANDARD,
                 false,
-                Pods.NOW);
+                PodMetricsFixture.NOW);
         return Explanation.render(decision, Tolerances.of(parsed.getBehavior(), HpaSettings.DEFAULT));
     }
 
@@ -36,7 +36,7 @@ class ExplanationTest {
                 metrics:
                 - {type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 80}}}
                 - {type: Pods, pods: {metric: {name: hits}, target: {type: AverageValue, averageValue: 2}}}
-                """, Pods.of(4, "3*2000 ? 900!"));
+                """, PodMetricsFixture.of(4, "3*2000 ? 900!"));
 
         assertThat(text).isEqualTo("""
 
@@ -76,11 +76,11 @@ class ExplanationTest {
     }
 
     @Test
-    void reportsWhyNothingChanges() {
+    void explainsUnavailableMetric() {
         String text = explain("""
                 maxReplicas: 5
                 metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 80}}}]
-                """, Pods.of(2, "2*?"));
+                """, PodMetricsFixture.of(2, "2*?"));
 
         assertThat(text).isEqualTo("""
 

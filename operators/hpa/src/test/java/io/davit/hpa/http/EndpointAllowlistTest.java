@@ -21,7 +21,7 @@ class EndpointAllowlistTest {
             List.of("192.0.2.0/24"));
 
     private static Endpoint endpoint(String url) {
-        return new Endpoint(Endpoint.parse(url), Map.of(), Endpoint.Tls.DEFAULT);
+        return new Endpoint(Endpoint.parseUrl(url), Map.of(), Endpoint.Tls.DEFAULT);
     }
 
     @ParameterizedTest
@@ -32,7 +32,7 @@ class EndpointAllowlistTest {
                 "http://rabbit.shop.svc:15672/api/queues/%2F/orders"
             })
     void allowsUrlsThatMatchAPattern(String url) {
-        assertThatCode(() -> ALLOWLIST.check(endpoint(url), "shop")).doesNotThrowAnyException();
+        assertThatCode(() -> ALLOWLIST.requireAllowed(endpoint(url), "shop")).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
@@ -50,7 +50,8 @@ class EndpointAllowlistTest {
                 "http://rabbit.shop.svc.example.com"
             })
     void rejectsUrlsThatMatchNoPattern(String url) {
-        assertThatThrownBy(() -> ALLOWLIST.check(endpoint(url), "shop")).isInstanceOf(MissingException.class);
+        assertThatThrownBy(() -> ALLOWLIST.requireAllowed(endpoint(url), "shop"))
+                .isInstanceOf(MissingException.class);
     }
 
     @ParameterizedTest

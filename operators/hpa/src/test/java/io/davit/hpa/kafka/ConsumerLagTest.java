@@ -34,17 +34,17 @@ class ConsumerLagTest {
     private static final Endpoint.Tls TLS =
             new Endpoint.Tls(Pem.certificates(List.of(KEYRING.authority())), null, null);
     private static final KafkaSecurity PLAINTEXT = new KafkaSecurity(null, null, "", "");
-    private static final ConsumerLag ORDERS = new ConsumerLag(16, 3, null);
+    private static final ConsumerLag EXPECTED_ORDERS_LAG = new ConsumerLag(16, 3, null);
 
     private static KafkaBroker broker;
     private static BrokerPool pool;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        pool = pool("127.0.0.1:*", "127.0.0.1/32");
+        pool = createPool("127.0.0.1:*", "127.0.0.1/32");
         broker = new KafkaBroker(directory, KEYRING, null);
-        broker.fill("orders", 10, 1, 1, 1);
-        broker.commit("orders", 10, 4);
+        broker.createTopicWithRecords("orders", 10, 1, 1, 1);
+        broker.commitOffsets("orders", 10, 4);
     }
 
     @AfterAll
@@ -53,20 +53,20 @@ class ConsumerLagTest {
         broker.close();
     }
 
-    private static BrokerPool pool(String allowed, String... networks) {
+    private static BrokerPool createPool(String allowed, String... networks) {
         return new BrokerPool(
                 new EndpointAllowlist(List.of("kafka://" + allowed), List.of(networks)), Duration.ofSeconds(30));
     }
 
     private static Trigger.Kafka trigger(String group, String policy, String... topics) {
-        return new Trigger.Kafka(List.of(broker.plaintext), group, List.of(topics), false, null, policy, false);
+        return new Trigger.Kafka(List.of(broker.plaintextAddress), group, List.of(topics), false, null, policy, false);
     }
 
-    private static ConsumerLag lag(Trigger.Kafka trigger) throws Exception {
+    private static ConsumerLag readLag(Trigger.Kafka trigger) throws Exception {
         return ConsumerLag.read(pool, "shop", trigger, PLAINTEXT);
     }
 
-    private static ConsumerLag ordersLag(KafkaSecurity security, String... servers) throws Exception {
+    private static ConsumerLag readOrdersLag(KafkaSecurity security, String... servers) throws Exception {
         return ConsumerLag.read(
                 pool,
                 "shop",
@@ -75,28 +75,28 @@ class ConsumerLagTest {
     }
 
     @Test
-    void countsPartitionsWithoutAnOffsetAsTheirConsumersWouldReadThem() throws Exception {
-        assertThat(lag(trigger("orders", "earliest"))).isEqualTo(ORDERS);
-        assertThat(lag(trigger("orders", "latest")).records()).isEqualTo(7);
-        assertThat(lag(trigger("new", "earliest", "orders")).records()).isEqualTo(30);
-        assertThatThrownBy(() -> lag(trigger("new", "earliest"))).hasMessageContaining("set kafka.topics");
+    void appliesOffsetResetPolicyToUncommittedPartitions() throws Exception {
+        assertThat(readLag(trigger("orders", "earliest"))).isEqualTo(EXPECTED_ORDERS_LAG);
+        assertThat(readLag(trigger("orders", "latest")).recordCount()).isEqualTo(7);
+        assertThat(readLag(trigger("new", "earliest", "orders")).recordCount()).isEqualTo(30);
+        assertThatThrownBy(() -> readLag(trigger("new", "earliest"))).hasMessageContaining("set kafka.topics");
     }
 
     @Test
     void resetsOffsetsThatAreOutOfRange() throws Exception {
-        broker.fill("expired", 10, 1, 1);
-        broker.commit("expired", 2, 500);
+        broker.createTopicWithRecords("expired", 10, 1, 1);
+        broker.commitOffsets("expired", 2, 500);
         broker.admin
                 .deleteRecords(Map.of(new TopicPartition("expired", 0), RecordsToDelete.beforeOffset(7)))
                 .all()
                 .get();
 
-        assertThat(lag(trigger("expired", "earliest")).records()).isEqualTo(3 + 10);
+        assertThat(readLag(trigger("expired", "earliest")).recordCount()).isEqualTo(3 + 10);
     }
 
     @Test
     void doesNotCreateAMissingTopic() throws Exception {
-        assertThatThrownBy(() -> lag(trigger("orders", "earliest", "orders", "typo")))
+        assertThatThrownBy(() -> readLag(trigger("orders", "earliest", "orders", "typo")))
                 .hasMessage("topic typo: does not exist");
         assertThat(broker.admin.listTopics().names().get()).doesNotContain("typo");
     }
@@ -104,9 +104,11 @@ class ConsumerLagTest {
     @ParameterizedTest
     @CsvSource({"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"})
     void authenticatesWithSaslAndDoesNotShareTheSession(String mechanism) throws Exception {
-        assertThat(ordersLag(new KafkaSecurity(TLS, mechanism, KafkaBroker.USER, KafkaBroker.PASSWORD), broker.sasl))
-                .isEqualTo(ORDERS);
-        assertThatThrownBy(() -> ordersLag(new KafkaSecurity(TLS, mechanism, KafkaBroker.USER, "other"), broker.sasl))
+        assertThat(readOrdersLag(
+                        new KafkaSecurity(TLS, mechanism, KafkaBroker.USER, KafkaBroker.PASSWORD), broker.saslAddress))
+                .isEqualTo(EXPECTED_ORDERS_LAG);
+        assertThatThrownBy(() ->
+                        readOrdersLag(new KafkaSecurity(TLS, mechanism, KafkaBroker.USER, "other"), broker.saslAddress))
                 .hasMessageEndingWith("the username or password is wrong");
     }
 
@@ -114,11 +116,12 @@ class ConsumerLagTest {
     void authenticatesWithACertificate() throws Exception {
         Credential user = KEYRING.client("scaler", List.of());
 
-        assertThat(ordersLag(
-                        withTls(new Endpoint.Tls(TLS.authorities(), user.certificatePem(), user.keyPem())),
-                        broker.mutualTls))
-                .isEqualTo(ORDERS);
-        assertThatThrownBy(() -> ordersLag(withTls(TLS), broker.mutualTls)).isInstanceOf(IOException.class);
+        assertThat(readOrdersLag(
+                        withTls(new Endpoint.Tls(TLS.caCertificates(), user.certificatePem(), user.keyPem())),
+                        broker.mutualTlsAddress))
+                .isEqualTo(EXPECTED_ORDERS_LAG);
+        assertThatThrownBy(() -> readOrdersLag(withTls(TLS), broker.mutualTlsAddress))
+                .isInstanceOf(IOException.class);
     }
 
     private static KafkaSecurity withTls(Endpoint.Tls tls) {
@@ -128,9 +131,9 @@ class ConsumerLagTest {
     @Test
     void verifiesTheCertificateAndNameOfTheBroker() {
         BrokerAddress otherName = new BrokerAddress(
-                "other.invalid", BrokerAddress.parse(broker.sasl).port());
+                "other.invalid", BrokerAddress.parse(broker.saslAddress).port());
 
-        assertThatThrownBy(() -> ordersLag(withTls(Endpoint.Tls.DEFAULT), broker.sasl))
+        assertThatThrownBy(() -> readOrdersLag(withTls(Endpoint.Tls.DEFAULT), broker.saslAddress))
                 .hasMessageContaining("unable to find valid certification path");
         assertThatThrownBy(() -> BrokerConnection.open(
                         otherName, InetAddress.getLoopbackAddress(), withTls(TLS), Duration.ofSeconds(30)))
@@ -139,34 +142,36 @@ class ConsumerLagTest {
 
     @Test
     void reportsTheSettingThatDoesNotMatchTheListener() {
-        assertThatThrownBy(() -> ordersLag(PLAINTEXT, broker.sasl)).hasMessageContaining("kafka.tls");
-        assertThatThrownBy(() -> ordersLag(withTls(TLS), broker.plaintext)).hasMessageContaining("kafka.tls");
-        assertThatThrownBy(() -> ordersLag(withTls(TLS), broker.sasl)).hasMessageContaining("kafka.sasl");
+        assertThatThrownBy(() -> readOrdersLag(PLAINTEXT, broker.saslAddress)).hasMessageContaining("kafka.tls");
+        assertThatThrownBy(() -> readOrdersLag(withTls(TLS), broker.plaintextAddress))
+                .hasMessageContaining("kafka.tls");
+        assertThatThrownBy(() -> readOrdersLag(withTls(TLS), broker.saslAddress))
+                .hasMessageContaining("kafka.sasl");
     }
 
     @Test
-    void reportsAGapForABrokerThatIsDownOrNotAllowed(@TempDir Path directory) throws Exception {
+    void reportsPartialLagWhenBrokerIsDownOrNotAllowed(@TempDir Path directory) throws Exception {
         Trigger.Kafka trigger = trigger("spread", "earliest", "spread");
         String stopped;
         try (KafkaBroker second = new KafkaBroker(directory, KEYRING, broker);
-                BrokerPool onlyFirst = pool(broker.plaintext, "127.0.0.1/32")) {
-            stopped = second.plaintext;
-            broker.fill("spread", 5, 1, 2);
-            assertThat(lag(trigger)).isEqualTo(new ConsumerLag(10, 2, null));
+                BrokerPool onlyFirst = createPool(broker.plaintextAddress, "127.0.0.1/32")) {
+            stopped = second.plaintextAddress;
+            broker.createTopicWithRecords("spread", 5, 1, 2);
+            assertThat(readLag(trigger)).isEqualTo(new ConsumerLag(10, 2, null));
             assertThat(ConsumerLag.read(onlyFirst, "shop", trigger, PLAINTEXT).gap())
-                    .contains(second.plaintext + " is not an allowed endpoint");
+                    .contains(second.plaintextAddress + " is not an allowed endpoint");
         }
 
-        assertThat(lag(trigger))
-                .returns(5L, ConsumerLag::records)
-                .returns(2, ConsumerLag::partitions)
+        assertThat(readLag(trigger))
+                .returns(5L, ConsumerLag::recordCount)
+                .returns(2, ConsumerLag::partitionCount)
                 .doesNotReturn(null, ConsumerLag::gap);
-        assertThat(ordersLag(PLAINTEXT, stopped, broker.plaintext)).isEqualTo(ORDERS);
+        assertThat(readOrdersLag(PLAINTEXT, stopped, broker.plaintextAddress)).isEqualTo(EXPECTED_ORDERS_LAG);
     }
 
     @Test
     void connectsOnlyToAllowedNetworks() {
-        try (BrokerPool withoutLoopback = pool(broker.plaintext)) {
+        try (BrokerPool withoutLoopback = createPool(broker.plaintextAddress)) {
             assertThatThrownBy(
                             () -> ConsumerLag.read(withoutLoopback, "shop", trigger("orders", "earliest"), PLAINTEXT))
                     .hasMessageContaining("davit.hpa.allowed-networks");

@@ -33,20 +33,21 @@ public final class KafkaBroker implements AutoCloseable {
     public static final String USER = "scaler";
     public static final String PASSWORD = "open-sesame";
 
-    public final String plaintext = freeAddress();
-    public final String mutualTls = freeAddress();
-    public final String sasl = freeAddress();
+    public final String plaintextAddress = freeAddress();
+    public final String mutualTlsAddress = freeAddress();
+    public final String saslAddress = freeAddress();
     final Admin admin;
 
-    private final String controller;
+    private final String controllerAddress;
     private final KafkaRaftServer server;
 
     /**
      * @param first the broker whose cluster to join as node 2; null to start one as node 1
      */
     public KafkaBroker(Path directory, Keyring keyring, @Nullable KafkaBroker first) throws IOException {
-        controller = first == null ? freeAddress() : first.controller;
-        String listeners = "PLAINTEXT://%s,SSL://%s,SASL_SSL://%s".formatted(plaintext, mutualTls, sasl);
+        controllerAddress = first == null ? freeAddress() : first.controllerAddress;
+        String listeners =
+                "PLAINTEXT://%s,SSL://%s,SASL_SSL://%s".formatted(plaintextAddress, mutualTlsAddress, saslAddress);
         String configuration = """
         node.id=%d
         process.roles=%s
@@ -72,8 +73,8 @@ public final class KafkaBroker implements AutoCloseable {
         """.formatted(
                         first == null ? 1 : 2,
                         first == null ? "broker,controller" : "broker",
-                        listeners + (first == null ? ",CONTROLLER://" + controller : ""),
-                        controller,
+                        listeners + (first == null ? ",CONTROLLER://" + controllerAddress : ""),
+                        controllerAddress,
                         directory.resolve("data"),
                         Files.writeString(
                                 directory.resolve("broker.pem"),
@@ -95,7 +96,7 @@ public final class KafkaBroker implements AutoCloseable {
         properties.load(new StringReader(configuration));
         server = new KafkaRaftServer(KafkaConfig.fromProps(properties, false), Time.SYSTEM);
         server.startup();
-        admin = Admin.create(Map.of("bootstrap.servers", plaintext));
+        admin = Admin.create(Map.of("bootstrap.servers", plaintextAddress));
     }
 
     private static String freeAddress() {
@@ -103,13 +104,13 @@ public final class KafkaBroker implements AutoCloseable {
     }
 
     /** Creates a topic with one partition on each of the nodes, and that many records in each. */
-    public void fill(String topic, int records, int... nodes) throws Exception {
+    public void createTopicWithRecords(String topic, int records, int... nodes) throws Exception {
         Map<Integer, List<Integer>> replicas = IntStream.range(0, nodes.length)
                 .boxed()
                 .collect(Collectors.toMap(index -> index, index -> List.of(nodes[index])));
         admin.createTopics(List.of(new NewTopic(topic, replicas))).all().get();
         try (var producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", plaintext, "linger.ms", "0"),
+                Map.of("bootstrap.servers", plaintextAddress, "linger.ms", "0"),
                 new StringSerializer(),
                 new StringSerializer())) {
             for (int i = 0; i < records * nodes.length; i++) {
@@ -120,7 +121,7 @@ public final class KafkaBroker implements AutoCloseable {
     }
 
     /** Commits the offsets of the first partitions, for the group that is named after the topic. */
-    public void commit(String topic, long... offsets) throws Exception {
+    public void commitOffsets(String topic, long... offsets) throws Exception {
         admin.alterConsumerGroupOffsets(
                         topic,
                         IntStream.range(0, offsets.length)

@@ -13,9 +13,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConversionTest {
 
-    private static final String KAFKA =
+    private static final String KAFKA_TRIGGER_YAML =
             "triggers: [{type: kafka, authenticationRef: {%s}, metadata: {bootstrapServers: 'a:9093, b:9093', consumerGroup: g, topic: t}}]";
-    private static final Map<String, String> OBJECTS = Map.of(
+    private static final Map<String, String> REFERENCED_OBJECTS = Map.of(
             "TriggerAuthentication shop/token",
                     "spec: {secretTargetRef: [{parameter: bearerToken, name: login, key: api-key}]}",
             "TriggerAuthentication shop/vault", "spec: {hashiCorpVault: {address: vault}}",
@@ -32,7 +32,7 @@ class ConversionTest {
         """,
             "Secret keda/user", "stringData: {sasl: scram_sha512, password: hunter2}\ndata: {tls: ZW5hYmxlCg==}");
 
-    private static Map<?, ?> yaml(String text) {
+    private static Map<?, ?> parseYaml(String text) {
         return new KubernetesSerialization().unmarshal(text, Map.class);
     }
 
@@ -42,9 +42,10 @@ class ConversionTest {
                         "metadata",
                         Map.of("name", "web", "namespace", "shop"),
                         "spec",
-                        yaml("scaleTargetRef: {name: web}\n" + fields)),
-                (kind, namespace, name) -> Optional.ofNullable(OBJECTS.get(kind + " " + namespace + "/" + name))
-                        .map(ConversionTest::yaml),
+                        parseYaml("scaleTargetRef: {name: web}\n" + fields)),
+                (kind, namespace, name) -> Optional.ofNullable(
+                                REFERENCED_OBJECTS.get(kind + " " + namespace + "/" + name))
+                        .map(ConversionTest::parseYaml),
                 "keda");
     }
 
@@ -55,7 +56,7 @@ class ConversionTest {
     }
 
     @Test
-    void keepsTheMeaningOfKedasDefaults() {
+    void convertsScaledObjectWithKedaDefaults() {
         Conversion conversion = convert("""
         fallback: {failureThreshold: 4, replicas: 6}
         advanced: {restoreToOriginalReplicaCount: true, scalingModifiers: {}}
@@ -70,7 +71,7 @@ class ConversionTest {
           metadata: {url: 'http://api/stats', valueLocation: queues.0.a\\.b/c, targetValue: '8', activationTargetValue: '2'}
         """);
 
-        assertThat(spec(conversion)).isEqualTo(yaml("""
+        assertThat(spec(conversion)).isEqualTo(parseYaml("""
         recommendOnly: true
         scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
         minReplicas: 0
@@ -98,9 +99,10 @@ class ConversionTest {
 
     @Test
     void mergesSecretsWithoutRevealingThem() {
-        Conversion conversion = convert(KAFKA.formatted("name: kafka, kind: ClusterTriggerAuthentication"));
+        Conversion conversion =
+                convert(KAFKA_TRIGGER_YAML.formatted("name: kafka, kind: ClusterTriggerAuthentication"));
 
-        assertThat(spec(conversion).get("triggers")).isEqualTo(List.of(yaml("""
+        assertThat(spec(conversion).get("triggers")).isEqualTo(List.of(parseYaml("""
         name: kafka
         kafka: {bootstrapServers: ['a:9093', 'b:9093'], consumerGroup: g, topics: [t], offsetResetPolicy: latest, sasl: SCRAM-SHA-512}
         target: {averageValue: '10'}

@@ -8,9 +8,9 @@ import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Metrics;
 import io.davit.hpa.decision.Metrics.MissingException;
-import io.davit.hpa.decision.Mode;
 import io.davit.hpa.decision.Sample;
 import io.davit.hpa.decision.ScalingHistory;
+import io.davit.hpa.decision.ScalingMode;
 import io.davit.hpa.decision.Workload;
 import io.davit.hpa.http.Endpoint;
 import io.davit.port.FreePort;
@@ -43,11 +43,11 @@ class DirectMetricsTest {
     /** Long, for busy machines; only who waits for silence makes it short. */
     private Duration timeout = Duration.ofSeconds(20);
 
-    private static final LabelSelector ALL = new LabelSelector();
+    private static final LabelSelector ALL_PODS_SELECTOR = new LabelSelector();
 
-    private final CountDownLatch end = new CountDownLatch(1);
+    private final CountDownLatch shutdownLatch = new CountDownLatch(1);
     private Instant now = Instant.parse("2026-03-01T12:00:00Z");
-    private volatile String page = "";
+    private volatile String responseBody = "";
     private volatile int status = 200;
     private HttpServer server;
 
@@ -56,14 +56,14 @@ class DirectMetricsTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/", exchange -> {
-            byte[] body = page.getBytes(StandardCharsets.UTF_8);
+            byte[] body = responseBody.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
         server.createContext("/silent", exchange -> {
             try {
-                end.await();
+                shutdownLatch.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -74,7 +74,7 @@ class DirectMetricsTest {
 
     @AfterEach
     void stop() {
-        end.countDown();
+        shutdownLatch.countDown();
         server.stop(0);
     }
 
@@ -88,15 +88,15 @@ class DirectMetricsTest {
                 Map.of(DirectMetrics.SCRAPE_ANNOTATION, server.getAddress().getPort() + path));
     }
 
-    private static long value(Metrics metrics, MetricIdentifier metric) throws MissingException {
-        Map<String, Sample> samples = metrics.podsMetric("default", ALL, metric);
+    private static long scrapeMilliValue(Metrics metrics, MetricIdentifier metric) throws MissingException {
+        Map<String, Sample> samples = metrics.podsMetric("default", ALL_PODS_SELECTOR, metric);
         assertThat(samples).containsOnlyKeys("web-0");
         return samples.values().iterator().next().milliValue();
     }
 
     @Test
     void readsGaugesOfPods() throws MissingException {
-        page = """
+        responseBody = """
                 # TYPE jobs_waiting gauge
                 jobs_waiting{queue="a \\"b\\", c}"} 2.5
                 jobs_waiting{queue="other"} 4 1767225600000
@@ -104,8 +104,9 @@ class DirectMetricsTest {
                 """;
         Metrics metrics = scrapedMetrics("/actuator/prometheus");
 
-        assertThat(value(metrics, new MetricIdentifier("jobs_waiting", null))).isEqualTo(6500);
-        assertThat(value(
+        assertThat(scrapeMilliValue(metrics, new MetricIdentifier("jobs_waiting", null)))
+                .isEqualTo(6500);
+        assertThat(scrapeMilliValue(
                         metrics,
                         new MetricIdentifier(
                                 "jobs_waiting",
@@ -113,7 +114,7 @@ class DirectMetricsTest {
                                         .addToMatchLabels("queue", "a \"b\", c}")
                                         .build())))
                 .isEqualTo(2500);
-        assertThatThrownBy(() -> value(metrics, new MetricIdentifier("jobs", null)))
+        assertThatThrownBy(() -> scrapeMilliValue(metrics, new MetricIdentifier("jobs", null)))
                 .hasMessage("unable to fetch metrics from pods: pod web-0 at "
                         + server.getAddress().getPort() + "/actuator/prometheus: metric jobs not found");
     }
@@ -126,16 +127,16 @@ class DirectMetricsTest {
                 http_server_requests_seconds_count{uri="/"} %d
                 """;
         Metrics metrics = scrapedMetrics("");
-        page = format.formatted(1000);
-        assertThatThrownBy(() -> value(metrics, requests)).hasMessageContaining("needs two scrapes");
+        responseBody = format.formatted(1000);
+        assertThatThrownBy(() -> scrapeMilliValue(metrics, requests)).hasMessageContaining("needs two scrapes");
 
-        page = format.formatted(1150);
+        responseBody = format.formatted(1150);
         now = now.plusSeconds(15);
-        assertThat(value(metrics, requests)).isEqualTo(10_000);
+        assertThat(scrapeMilliValue(metrics, requests)).isEqualTo(10_000);
 
-        page = format.formatted(30); // the container was started anew
+        responseBody = format.formatted(30); // the container was started anew
         now = now.plusSeconds(15);
-        assertThat(value(metrics, requests)).isEqualTo(2000);
+        assertThat(scrapeMilliValue(metrics, requests)).isEqualTo(2000);
     }
 
     @Test
@@ -150,7 +151,7 @@ class DirectMetricsTest {
                 Map.of(DirectMetrics.SCRAPE_ANNOTATION, server.getAddress().getPort() + "/counted"),
                 "simulated://1");
 
-        assertThatThrownBy(() -> value(metrics, new MetricIdentifier("jobs", null)))
+        assertThatThrownBy(() -> scrapeMilliValue(metrics, new MetricIdentifier("jobs", null)))
                 .hasMessageContaining("pod web-0 is simulated");
         assertThat(requests).hasValue(0);
     }
@@ -159,18 +160,19 @@ class DirectMetricsTest {
     void reportsWhyPodsHaveNoMetrics() {
         MetricIdentifier jobs = new MetricIdentifier("jobs", null);
         status = 404;
-        assertThatThrownBy(() -> value(scrapedMetrics("/"), jobs)).hasMessageContaining("HTTP status 404");
-        assertThatThrownBy(() -> value(scrapedMetrics(" metrics"), jobs))
+        assertThatThrownBy(() -> scrapeMilliValue(scrapedMetrics("/"), jobs)).hasMessageContaining("HTTP status 404");
+        assertThatThrownBy(() -> scrapeMilliValue(scrapedMetrics(" metrics"), jobs))
                 .hasMessageContaining("must be a port and a path, such as 8080/actuator/prometheus, not ");
         timeout = Duration.ofMillis(500);
-        assertThatThrownBy(() -> value(scrapedMetrics("/silent"), jobs)).hasMessageContaining("timed out after");
+        assertThatThrownBy(() -> scrapeMilliValue(scrapedMetrics("/silent"), jobs))
+                .hasMessageContaining("timed out after");
     }
 
     @Test
     void reportsWhyAPrometheusQueryFailed() {
         assertThatThrownBy(() -> queryJobs("http://127.0.0.1:" + FreePort.next()))
                 .hasMessage("unable to fetch metrics from Prometheus: connection refused");
-        page = "<html>";
+        responseBody = "<html>";
         status = 502;
         assertThatThrownBy(() -> queryJobs(url()))
                 .hasMessage("unable to fetch metrics from Prometheus: not a Prometheus API response: HTTP status 502");
@@ -193,7 +195,7 @@ class DirectMetricsTest {
             0    | ["PromQL info: a hint"] | 10  | 1
             """)
     void scalesUpButNotDownOnIncompleteData(String first, String warnings, int second, int replicas) {
-        page = """
+        responseBody = """
                 {"status": "success", "warnings": %s, "data": {"resultType": "vector", "result": [
                   {"metric": {"queue": "a"}, "value": [1, "%s"]}, {"metric": {"queue": "b"}, "value": [1, "%d"]}]}}
                 """.formatted(warnings, first, second);
@@ -206,11 +208,11 @@ class DirectMetricsTest {
 
         DesiredReplicas decision = DesiredReplicas.of(
                 spec,
-                new Workload("default", 4, 4, ALL, List.of()),
+                new Workload("default", 4, 4, ALL_PODS_SELECTOR, List.of()),
                 prometheusMetrics(url()),
                 ScalingHistory.NONE,
                 HpaSettings.DEFAULT,
-                Mode.STANDARD,
+                ScalingMode.STANDARD,
                 false,
                 now);
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** An autoscaler of the pods {@code web-0} and {@code web-1}, of which the first one runs here. */
 final class HpaMetricsFixture {
 
-    private static final Metrics NONE = new Metrics() {
+    private static final Metrics FAILING_METRICS_APIS = new Metrics() {
         @Override
         public Map<String, Sample> resourceMetric(
                 String namespace, LabelSelector pods, String resource, @Nullable String container) {
@@ -46,7 +46,7 @@ final class HpaMetricsFixture {
     }
 
     static Metrics metrics(MetricsSource source, Map<String, String> annotations, String containerId) {
-        return source.of(
+        return source.metricsFor(
                 new HorizontalPodAutoscalerBuilder()
                         .withNewMetadata()
                         .withUid("u1")
@@ -54,7 +54,7 @@ final class HpaMetricsFixture {
                         .endMetadata()
                         .build(),
                 List.of(pod("web-0", "Running", containerId), pod("web-1", "Pending", "")),
-                NONE);
+                FAILING_METRICS_APIS);
     }
 
     private static Pod pod(String name, String phase, String containerId) {

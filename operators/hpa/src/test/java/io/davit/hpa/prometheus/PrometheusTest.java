@@ -50,20 +50,20 @@ class PrometheusTest {
     @TempDir
     private static Path folder;
 
-    private static HttpServer pods;
+    private static HttpServer podMetricsServer;
     private static Process prometheus;
     private static Prometheus client;
 
     @BeforeAll
     static void start() throws Exception {
-        pods = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        pods.createContext("/metrics", exchange -> {
+        podMetricsServer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        podMetricsServer.createContext("/metrics", exchange -> {
             byte[] page = METRICS_TEXT.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, page.length);
             exchange.getResponseBody().write(page);
             exchange.close();
         });
-        pods.start();
+        podMetricsServer.start();
         Path configuration = Files.writeString(folder.resolve("prometheus.yml"), """
                 global: {scrape_interval: 500ms, scrape_timeout: 500ms}
                 scrape_configs:
@@ -71,7 +71,7 @@ class PrometheusTest {
                   honor_labels: true
                   static_configs: [{targets: ['127.0.0.1:%d']}]
                 """.formatted(
-                        pods.getAddress().getPort()));
+                        podMetricsServer.getAddress().getPort()));
         String address = "127.0.0.1:" + FreePort.next();
         prometheus = new ProcessBuilder(
                         "prometheus",
@@ -103,7 +103,7 @@ class PrometheusTest {
         if (prometheus != null) {
             prometheus.destroy();
             prometheus.waitFor(10, TimeUnit.SECONDS);
-            pods.stop(0);
+            podMetricsServer.stop(0);
         }
     }
 
@@ -184,10 +184,10 @@ class PrometheusTest {
     }
 
     @Test
-    void readsAWeekInSeveralRequests() throws MissingException {
+    void splitsLongRangeQueryIntoSeveralRequests() throws MissingException {
         Instant from = Instant.parse("2026-03-01T00:00:00Z");
 
-        assertThat(client.api("default")
+        assertThat(client.apiForNamespace("default")
                         .queryRange("time()", from, from.plus(Duration.ofDays(7)), Duration.ofSeconds(15)))
                 .hasSize(7 * 24 * 240 + 1)
                 .allSatisfy((time, value) -> assertThat(value.longValue()).isEqualTo(time.getEpochSecond()));

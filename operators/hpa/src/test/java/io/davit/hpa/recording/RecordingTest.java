@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.HpaSettings;
-import io.davit.hpa.decision.Mode;
-import io.davit.hpa.decision.Pods;
+import io.davit.hpa.decision.PodMetricsFixture;
 import io.davit.hpa.decision.ScalingHistory.Recommendation;
+import io.davit.hpa.decision.ScalingMode;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class RecordingTest {
 
-    private static final Instant LATER = Pods.NOW.plusSeconds(120);
+    private static final Instant LATER = PodMetricsFixture.NOW.plusSeconds(120);
 
     private final HorizontalPodAutoscaler autoscaler = Serialization.unmarshal("""
             metadata: {name: web, annotations: {hpa.davit.io/record: "true"}}
@@ -25,30 +25,32 @@ class RecordingTest {
             """, HorizontalPodAutoscaler.class);
 
     private Recording withDecision(Recording before, String pods, Instant now) {
-        Pods measured = Pods.of(3, pods);
+        PodMetricsFixture measured = PodMetricsFixture.of(3, pods);
         DesiredReplicas decision = DesiredReplicas.of(
                 autoscaler.getSpec(),
                 measured.workload(),
                 measured,
                 before.history(),
                 HpaSettings.DEFAULT,
-                Mode.STANDARD,
+                ScalingMode.STANDARD,
                 false,
                 now);
         return before.withDecision(decision, now);
     }
 
-    private Recording readLater(String text) {
+    private Recording parseAnnotationLater(String text) {
         autoscaler.getMetadata().getAnnotations().put(Recording.HISTORY_ANNOTATION, text);
         return Recording.of(autoscaler, LATER);
     }
 
     @Test
-    void survivesARestart() {
-        Recording written =
-                withDecision(withDecision(Recording.NONE, "3*2000", Pods.NOW), "3*1000", Pods.NOW.plusSeconds(60));
+    void roundTripsThroughHistoryAnnotation() {
+        Recording written = withDecision(
+                withDecision(Recording.NONE, "3*2000", PodMetricsFixture.NOW),
+                "3*1000",
+                PodMetricsFixture.NOW.plusSeconds(60));
 
-        Recording read = readLater(written.serialize());
+        Recording read = parseAnnotationLater(written.serialize());
 
         assertThat(read.load()).isEqualTo(written.load());
         assertThat(read.load().getOrDefault("Resource/cpu", Load.NONE).points())
@@ -56,12 +58,12 @@ class RecordingTest {
                 .containsExactly(6000L, 3000L);
         assertThat(read.history().recommendations())
                 .as("the last was asked for until the end")
-                .containsExactly(new Recommendation(Pods.NOW, 6), new Recommendation(LATER, 3));
+                .containsExactly(new Recommendation(PodMetricsFixture.NOW, 6), new Recommendation(LATER, 3));
     }
 
     @Test
-    void isStableWhileNothingChanges() {
-        Recording first = withDecision(Recording.NONE, "3*1000", Pods.NOW);
+    void serializesIdenticallyUnderConstantLoad() {
+        Recording first = withDecision(Recording.NONE, "3*1000", PodMetricsFixture.NOW);
 
         assertThat(withDecision(first, "3*1000", LATER).serialize()).isEqualTo(first.serialize());
     }
@@ -70,7 +72,8 @@ class RecordingTest {
     void sizeIsBoundedUnderAnyLoad() {
         Recording recording = Recording.NONE;
         for (int period = 0; period < 500; period++) {
-            recording = withDecision(recording, "3*" + (1000 + period % 7 * 300), Pods.NOW.plusSeconds(15L * period));
+            recording = withDecision(
+                    recording, "3*" + (1000 + period % 7 * 300), PodMetricsFixture.NOW.plusSeconds(15L * period));
         }
 
         assertThat(recording.serialize()).hasSizeLessThan(6_000);
@@ -78,10 +81,12 @@ class RecordingTest {
 
     @Test
     void isEmptyIfDisabledOrUnreadable() {
-        String text = withDecision(Recording.NONE, "3*1000", Pods.NOW).serialize();
+        String text =
+                withDecision(Recording.NONE, "3*1000", PodMetricsFixture.NOW).serialize();
 
-        assertThat(readLater("{\"asked\":[[1]],\"changed\":[],\"load\":{}}")).isEqualTo(Recording.NONE);
-        assertThat(readLater("no JSON")).isEqualTo(Recording.NONE);
+        assertThat(parseAnnotationLater("{\"asked\":[[1]],\"changed\":[],\"load\":{}}"))
+                .isEqualTo(Recording.NONE);
+        assertThat(parseAnnotationLater("no JSON")).isEqualTo(Recording.NONE);
         autoscaler.getMetadata().setAnnotations(Map.of(Recording.HISTORY_ANNOTATION, text));
         assertThat(Recording.of(autoscaler, LATER)).isEqualTo(Recording.NONE);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LoadFileTest {
 
-    private static final List<String> QUEUE = List.of("External/queue");
+    private static final List<String> QUEUE_METRIC_IDS = List.of("External/queue");
 
     /** Returns the points as seconds since the first one, and milli-units. */
     private static String read(byte[] content, List<String> metrics) {
@@ -30,7 +30,7 @@ class LoadFileTest {
     }
 
     private static String read(String text) {
-        return read(text.getBytes(StandardCharsets.UTF_8), QUEUE);
+        return read(text.getBytes(StandardCharsets.UTF_8), QUEUE_METRIC_IDS);
     }
 
     @ParameterizedTest
@@ -49,7 +49,7 @@ class LoadFileTest {
             })
     void parsesCommonCsvTimeAndNumberFormats(String text) {
         assertThat(read(text)).isEqualTo("0=1234500 1800=12000");
-        assertThat(read(text.replace("\uFEFF", "").getBytes(StandardCharsets.UTF_16), QUEUE))
+        assertThat(read(text.replace("\uFEFF", "").getBytes(StandardCharsets.UTF_16), QUEUE_METRIC_IDS))
                 .isEqualTo(read(text));
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.hpa.decision.HpaSettings;
-import io.davit.hpa.decision.Mode;
+import io.davit.hpa.decision.ScalingMode;
 import io.davit.hpa.recording.Load;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -20,26 +20,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulationTest {
 
-    private static final String SPEC = """
+    private static final String SPEC_YAML = """
             minReplicas: 2
             maxReplicas: 10
             metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 80}}}]
             """;
-    private static final HorizontalPodAutoscalerSpec DEFAULT_SPEC = spec(SPEC);
+    private static final HorizontalPodAutoscalerSpec DEFAULT_SPEC = spec(SPEC_YAML);
     private static final Map<String, Long> REQUESTS = Map.of("Resource/cpu", 200L);
 
     private static HorizontalPodAutoscalerSpec spec(String yaml) {
         return Serialization.unmarshal(yaml, HorizontalPodAutoscalerSpec.class);
     }
 
-    private static Curve run(HorizontalPodAutoscalerSpec spec, String load) {
+    private static ReplicaCurve simulate(HorizontalPodAutoscalerSpec spec, String load) {
         return Simulation.run(
-                spec, Mode.STANDARD, HpaSettings.DEFAULT, SyntheticLoads.generate(load, DEFAULT_SPEC, REQUESTS));
+                spec, ScalingMode.STANDARD, HpaSettings.DEFAULT, SyntheticLoads.generate(load, DEFAULT_SPEC, REQUESTS));
     }
 
     @Test
-    void followsTheLoad() {
-        Curve curve = run(DEFAULT_SPEC, "steps");
+    void scalesWithSteppedLoad() {
+        ReplicaCurve curve = simulate(DEFAULT_SPEC, "steps");
 
         assertThat(curve.duration()).isEqualTo(Duration.ofHours(2));
         assertThat(curve.peakReplicas()).isBetween(9, 10);
@@ -50,8 +50,9 @@ class SimulationTest {
 
     @Test
     void reportsTheEffectOfAShorterStabilizationWindow() {
-        Curve hasty = run(spec(SPEC + "behavior: {scaleDown: {stabilizationWindowSeconds: 0}}"), "spike");
-        Comparison comparison = new Comparison(run(DEFAULT_SPEC, "spike"), hasty);
+        ReplicaCurve hasty =
+                simulate(spec(SPEC_YAML + "behavior: {scaleDown: {stabilizationWindowSeconds: 0}}"), "spike");
+        Comparison comparison = new Comparison(simulate(DEFAULT_SPEC, "spike"), hasty);
 
         assertThat(hasty.flapCount()).isGreaterThan(comparison.currentCurve().flapCount());
         assertThat(hasty.replicaHours()).isLessThan(comparison.currentCurve().replicaHours());
@@ -75,7 +76,7 @@ class SimulationTest {
         HorizontalPodAutoscalerSpec spec = spec("minReplicas: 1\nmaxReplicas: 10\nmetrics: [%s]".formatted(metric));
         Map<String, Load> load = SyntheticLoads.generate("steps", spec, Map.of("ContainerResource/app/cpu", 500L));
 
-        assertThat(Simulation.run(spec, Mode.STANDARD, HpaSettings.DEFAULT, load)
+        assertThat(Simulation.run(spec, ScalingMode.STANDARD, HpaSettings.DEFAULT, load)
                         .peakReplicas())
                 .isBetween(8, 10);
     }
@@ -87,7 +88,7 @@ class SimulationTest {
                 List.of("Resource/cpu"),
                 REQUESTS);
 
-        assertThat(Simulation.run(DEFAULT_SPEC, Mode.STANDARD, HpaSettings.DEFAULT, load)
+        assertThat(Simulation.run(DEFAULT_SPEC, ScalingMode.STANDARD, HpaSettings.DEFAULT, load)
                         .peakReplicas())
                 .as("1000m / (80 % of 200m)")
                 .isEqualTo(7);

@@ -44,7 +44,7 @@ class RequestAdviceTest {
     }
 
     @Test
-    void oldSamplesDecay() {
+    void weightsRecentSamplesHigher() {
         List<Sample> quieter = usageSamples(8 * 1440, minute -> minute < 4 * 1440 ? 1000 : 100);
 
         assertThat(RequestAdvice.forCpu(quieter, 1).orElseThrow().target()).hasToString("115m");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class SelectorTrackerTest {
 
-    private static final Pod WEB = pod("shop", Map.of("app", "web", "tier", "front", "pod-template-hash", "1"));
+    private static final Pod WEB_POD = pod("shop", Map.of("app", "web", "tier", "front", "pod-template-hash", "1"));
 
     private final SelectorTracker selectorTracker = new SelectorTracker();
 
@@ -37,7 +37,8 @@ class SelectorTrackerTest {
         put("shop/other", "app=db");
         put("bank/same", "app=web");
 
-        assertThat(selectorTracker.findAutoscalers(List.of(WEB))).containsExactly("shop/one", "shop/three", "shop/two");
+        assertThat(selectorTracker.findAutoscalers(List.of(WEB_POD)))
+                .containsExactly("shop/one", "shop/three", "shop/two");
     }
 
     @Test
@@ -47,6 +48,6 @@ class SelectorTrackerTest {
         put("shop/two", "app=web");
         selectorTracker.remove(Key.parse("shop/two"));
 
-        assertThat(selectorTracker.findAutoscalers(List.of(WEB))).isEmpty();
+        assertThat(selectorTracker.findAutoscalers(List.of(WEB_POD))).isEmpty();
     }
 }

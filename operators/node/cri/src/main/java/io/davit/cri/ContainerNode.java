@@ -68,21 +68,21 @@ public final class ContainerNode implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Worker work = new Worker(cluster);
+        NodeReconciler nodeReconciler = new NodeReconciler(cluster);
         cluster.enqueue(STATUS_KEY);
-        cluster.enqueue(NodeNetwork.KEY);
-        cluster.enqueue(PodEvictor.KEY);
-        return work::reconcile;
+        cluster.enqueue(NodeNetwork.QUEUE_KEY);
+        cluster.enqueue(PodEvictor.QUEUE_KEY);
+        return nodeReconciler::reconcile;
     }
 
-    private final class Worker implements ClusterView {
+    private final class NodeReconciler implements ClusterView {
 
         private final Cluster cluster;
         private final NodeNetwork network;
-        private final NodeContext node;
+        private final NodeContext nodeContext;
         private final CriRuntime runtime;
-        private final Cache<Node> nodes;
-        private final NodePods pods;
+        private final Cache<Node> nodeCache;
+        private final NodePods nodePods;
         private final PodEvictor evictor;
         private final PressureMonitor pressureMonitor = new PressureMonitor(settings);
         private final NodeStatusReporter statusReporter;
@@ -90,53 +90,54 @@ public final class ContainerNode implements Controller {
         private boolean started;
         private int notReadyCount = 1;
 
-        Worker(Cluster cluster) {
+        NodeReconciler(Cluster cluster) {
             this.cluster = cluster;
-            CriClient cri = new CriClient(settings.socket());
+            CriClient cri = new CriClient(settings.runtimeSocket());
             cluster.onStop(cri);
             this.network = new NodeNetwork(cluster, settings, cri, onRelayAddress);
             cluster.onStop(network);
-            this.node = new NodeContext(
+            this.nodeContext = new NodeContext(
                     cluster,
                     settings,
                     cri,
                     network,
                     NodeStatusReporter.allocatable(settings),
-                    cgroupParent(cri),
-                    RuntimeOwnership.labels(settings.directory()));
-            this.runtime = new CriRuntime(node);
+                    resolveCgroupParent(cri),
+                    RuntimeOwnership.sandboxLabels(settings.directory()));
+            this.runtime = new CriRuntime(nodeContext);
             cluster.onStop(runtime);
-            this.nodes = cluster.watch(
+            this.nodeCache = cluster.watch(
                     Node.class, each -> each.getMetadata().getName().equals(settings.name()) ? STATUS_KEY : null);
-            this.pods = new NodePods(node, runtime, nodes);
-            this.evictor = new PodEvictor(node, runtime, pods, pressureMonitor, runtime.access(this)::usage);
+            this.nodePods = new NodePods(nodeContext, runtime, nodeCache);
+            this.evictor = new PodEvictor(
+                    nodeContext, runtime, nodePods, pressureMonitor, runtime.podAccess(this)::resourceUsage);
             KubeletServer server = KubeletServer.start(
-                    new KubeletApi(this, runtime.access(this), settings.name()),
+                    new KubeletApi(this, runtime.podAccess(this), settings.name()),
                     caCertificates,
                     settings.listenAddress());
             cluster.onStop(server);
-            this.statusReporter = new NodeStatusReporter(node, pressureMonitor, server, runtime.version());
+            this.statusReporter = new NodeStatusReporter(nodeContext, pressureMonitor, server, runtime.version());
             this.staticPods = settings.staticPodPath().map(directory -> new StaticPods(cluster, directory));
-            cluster.cache(PersistentVolume.class).onChange(change -> reclaim(change.object()));
+            cluster.cache(PersistentVolume.class).onChange(change -> reclaimReleasedVolume(change.object()));
         }
 
         Result reconcile(Key key) throws IOException {
             if (key.equals(STATUS_KEY)) {
-                return heartbeat();
+                return sendHeartbeat();
             }
-            if (key.equals(PodEvictor.KEY)) {
+            if (key.equals(PodEvictor.QUEUE_KEY)) {
                 return evictor.reconcile();
             }
-            return key.equals(NodeNetwork.KEY) ? network.reconcile() : pods.reconcile(key);
+            return key.equals(NodeNetwork.QUEUE_KEY) ? network.reconcile() : nodePods.reconcile(key);
         }
 
-        private Result heartbeat() throws IOException {
+        private Result sendHeartbeat() throws IOException {
             if (!started) {
                 started = true;
                 runtime.startWatching();
             }
-            Optional<Node> ownNode = nodes.get(new Key(null, settings.name()));
-            Optional<String> problem = statusReporter.syncNodeStatus(ownNode, cluster.now());
+            Optional<Node> localNode = nodeCache.get(new Key(null, settings.name()));
+            Optional<String> problem = statusReporter.syncNodeStatus(localNode, cluster.now());
             if (problem.isEmpty() && notReadyCount > 0) {
                 onReady.run();
             }
@@ -144,16 +145,19 @@ public final class ContainerNode implements Controller {
             if (notReadyCount == FAST_RETRY_LIMIT) {
                 LOG.warn("Node {} is not ready: {}", settings.name(), problem.orElse(""));
             }
-            if (staticPods.isPresent() && ownNode.isPresent()) {
-                staticPods.get().sync(ownNode.get(), pods.all());
+            if (staticPods.isPresent() && localNode.isPresent()) {
+                staticPods.get().sync(localNode.get(), nodePods.all());
             }
             return Result.requeueAfter(
-                    notReadyCount > 0 && notReadyCount < FAST_RETRY_LIMIT ? RETRY_DELAY : NodeStatusReporter.INTERVAL);
+                    notReadyCount > 0 && notReadyCount < FAST_RETRY_LIMIT
+                            ? RETRY_DELAY
+                            : NodeStatusReporter.UPDATE_INTERVAL);
         }
 
         /** Deletes the data of a released volume. A volume that is merely missing keeps its data. */
-        private void reclaim(PersistentVolume volume) {
-            Path directory = node.directory()
+        private void reclaimReleasedVolume(PersistentVolume volume) {
+            Path directory = nodeContext
+                    .directory()
                     .persistentVolumesDirectory()
                     .resolve(volume.getMetadata().getName());
             if (volume.getSpec().getLocal() != null
@@ -161,19 +165,19 @@ public final class ContainerNode implements Controller {
                     && "Delete".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())
                     && volume.getStatus() != null
                     && "Released".equals(volume.getStatus().getPhase())) {
-                Thread.ofVirtual().name("reclaim-volume").start(() -> delete(directory));
+                Thread.ofVirtual().name("reclaim-volume").start(() -> deleteVolumeDirectory(directory));
             }
         }
 
-        private synchronized void delete(Path volume) {
+        private synchronized void deleteVolumeDirectory(Path volume) {
             try {
-                Mounts.remove(volume);
+                Mounts.unmountAndDelete(volume);
             } catch (IOException | UncheckedIOException e) {
                 LOG.warn("The released volume {} was not deleted: {}", volume, e.toString());
             }
         }
 
-        private String cgroupParent(CriClient cri) {
+        private String resolveCgroupParent(CriClient cri) {
             boolean systemd = cri.runtimeConfigJson().replace(" ", "").contains("\"SystemdCgroup\":true");
             return systemd
                     ? "kubepods.slice"
@@ -181,22 +185,22 @@ public final class ContainerNode implements Controller {
         }
 
         @Override
-        public ClusterClient api(String name) {
+        public ClusterClient apiForNode(String name) {
             return cluster.api();
         }
 
         @Override
         public Collection<Pod> pods() {
-            return pods.all();
+            return nodePods.all();
         }
 
         @Override
-        public Optional<Pod> pod(String namespace, String name) {
-            return pods.get(new Key(namespace, name));
+        public Optional<Pod> findLocalPod(String namespace, String name) {
+            return nodePods.get(new Key(namespace, name));
         }
 
         @Override
-        public NetworkState network() {
+        public NetworkState networkState() {
             return network.state();
         }
 

@@ -21,10 +21,10 @@ public final class ImageArchive {
     /** The repository name that ctr gives an image whose archive has only a tag. */
     private static final String PLACEHOLDER_REPOSITORY = "unnamed.invalid/image";
 
-    private final Path socket;
+    private final Path runtimeSocket;
 
-    public ImageArchive(Path socket) {
-        this.socket = socket;
+    public ImageArchive(Path runtimeSocket) {
+        this.runtimeSocket = runtimeSocket;
     }
 
     /**
@@ -41,7 +41,7 @@ public final class ImageArchive {
         if (!HostInfo.isLinux() || !HostInfo.isRoot()) {
             throw new NodeException("loading images needs root on Linux (use sudo)");
         }
-        NodeSetup.runtimeProblem(socket).ifPresent(problem -> {
+        NodeSetup.findRuntimeProblem(runtimeSocket).ifPresent(problem -> {
             throw new NodeException("loading images needs " + problem);
         });
         List<String> imported = importFrom(file);
@@ -62,7 +62,7 @@ public final class ImageArchive {
     }
 
     private List<String> importFrom(Path file) {
-        try (InputStream in = open(file)) {
+        try (InputStream in = openTarStream(file)) {
             return runCtr(
                             in,
                             "import",
@@ -109,9 +109,10 @@ public final class ImageArchive {
         return List.copyOf(sources.keySet());
     }
 
-    private static InputStream open(Path file) throws IOException {
+    private static InputStream openTarStream(Path file) throws IOException {
         if (Files.isDirectory(file)) {
-            return ProcessRunner.outputOf("tar", "-C", file.toAbsolutePath().toString(), "-cf", "-", ".");
+            return ProcessRunner.startAndStreamOutput(
+                    "tar", "-C", file.toAbsolutePath().toString(), "-cf", "-", ".");
         }
         InputStream in = new BufferedInputStream(Files.newInputStream(file));
         in.mark(2);
@@ -121,8 +122,8 @@ public final class ImageArchive {
     }
 
     private String runCtr(InputStream input, String... arguments) {
-        List<String> command =
-                new ArrayList<>(List.of("ctr", "--address", socket.toString(), "--namespace", "k8s.io", "images"));
+        List<String> command = new ArrayList<>(
+                List.of("ctr", "--address", runtimeSocket.toString(), "--namespace", "k8s.io", "images"));
         command.addAll(List.of(arguments));
         return ProcessRunner.run(input, command);
     }

@@ -41,12 +41,12 @@ final class NodePods {
     /** How long an evicted pod that does not stop can delay the next eviction. */
     private static final Duration EVICTION_TIMEOUT = Duration.ofMinutes(1);
 
-    private static final TerminationReason DEADLINE_EXCEEDED = new TerminationReason(
+    private static final TerminationReason DEADLINE_EXCEEDED_REASON = new TerminationReason(
             "DeadlineExceeded", "Pod was active on the node longer than the specified deadline", "");
 
-    private final NodeContext node;
+    private final NodeContext nodeContext;
     private final CriRuntime runtime;
-    private final Cache<Pod> pods;
+    private final Cache<Pod> podCache;
     private final PodAdmitter podAdmitter;
     private final PodResizer resizer;
     private final PodSynchronizer podSynchronizer;
@@ -60,21 +60,21 @@ final class NodePods {
     /** @param deadline when the containers are killed */
     private record Termination(TerminationReason reason, Instant deadline) {}
 
-    NodePods(NodeContext node, CriRuntime runtime, Cache<Node> nodes) {
-        this.node = node;
+    NodePods(NodeContext nodeContext, CriRuntime runtime, Cache<Node> nodes) {
+        this.nodeContext = nodeContext;
         this.runtime = runtime;
-        this.pods = node.cluster().watch(Pod.class, pod -> isOnThisNode(pod) ? Key.of(pod) : null);
-        this.resizer = new PodResizer(node, runtime);
-        this.podAdmitter = new PodAdmitter(pods, nodes);
-        this.podSynchronizer = PodSynchronizer.ofNode(node.cluster(), runtime);
+        this.podCache = nodeContext.cluster().watch(Pod.class, pod -> isOnThisNode(pod) ? Key.of(pod) : null);
+        this.resizer = new PodResizer(nodeContext, runtime);
+        this.podAdmitter = new PodAdmitter(podCache, nodes);
+        this.podSynchronizer = PodSynchronizer.forSingleNode(nodeContext.cluster(), runtime);
     }
 
     Optional<Pod> get(Key key) {
-        return pods.get(key).filter(this::isOnThisNode);
+        return podCache.get(key).filter(this::isOnThisNode);
     }
 
     List<Pod> all() {
-        return pods.all().stream().filter(this::isOnThisNode).toList();
+        return podCache.all().stream().filter(this::isOnThisNode).toList();
     }
 
     Result reconcile(Key key) throws IOException {
@@ -87,15 +87,15 @@ final class NodePods {
         if (pod == null) {
             return Result.done();
         }
-        String address = node.settings().address();
-        if (IpAddresses.isFinished(pod)) {
+        String address = nodeContext.settings().address();
+        if (IpAddresses.isTerminal(pod)) {
             runtime.cleanUpTerminatedPod(pod);
             terminatingPods.remove(Owner.of(pod));
             return podSynchronizer.sync(pod, address, UnaryOperator.identity());
         }
-        Optional<Duration> left = remainingTime(pod);
+        Optional<Duration> left = timeUntilActiveDeadline(pod);
         if (left.filter(time -> !time.isPositive()).isPresent()) {
-            terminate(pod, DEADLINE_EXCEEDED);
+            terminate(pod, DEADLINE_EXCEEDED_REASON);
         }
         Termination termination = terminatingPods.get(Owner.of(pod));
         if (termination != null) {
@@ -105,13 +105,13 @@ final class NodePods {
                     .orElse(termination.deadline());
             return podSynchronizer.terminate(pod, address, termination.reason(), deadline);
         }
-        Optional<Rejection> forbidden = forbiddenSysctl(pod);
+        Optional<Rejection> forbidden = checkSysctls(pod);
         if (forbidden.isPresent()) {
             return podSynchronizer.reject(pod, forbidden.get());
         }
         Optional<Rejection> rejection = podAdmitter.admit(pod);
         if (rejection.isPresent()) {
-            return preemptFor(pod)
+            return tryPreemptFor(pod)
                     ? Result.requeueAfter(PREEMPTION_POLL_INTERVAL)
                     : podSynchronizer.reject(pod, rejection.get());
         }
@@ -123,14 +123,14 @@ final class NodePods {
 
     private Result sync(Pod pod) {
         if (pod.getStatus().getStartTime() == null) {
-            UnsupportedFeatures.warning(pod)
+            UnsupportedFeatures.buildWarning(pod)
                     .ifPresent(message ->
                             podSynchronizer.recordEvent(pod, Events.Type.WARNING, "UnsupportedFeature", message));
         }
         Optional<Rejection> pending = podAdmitter.admitResize(pod);
         Pod granted = pending.isPresent() ? AllocatedResources.applyTo(pod) : pod;
         try {
-            return podSynchronizer.sync(granted, node.settings().address(), status -> {
+            return podSynchronizer.sync(granted, nodeContext.settings().address(), status -> {
                 PodStatus next = ContainerStatusDetails.addTo(status, pod);
                 resizer.resize(granted, next, pending);
                 return next;
@@ -140,13 +140,13 @@ final class NodePods {
         }
     }
 
-    private static Optional<Rejection> forbiddenSysctl(Pod pod) {
-        return SecurityContextMapper.forbiddenSysctl(pod.getSpec())
+    private static Optional<Rejection> checkSysctls(Pod pod) {
+        return SecurityContextMapper.findForbiddenSysctl(pod.getSpec())
                 .map(name -> new Rejection("SysctlForbidden", "forbidden sysctl: \"" + name + "\" not allowlisted"));
     }
 
-    private boolean preemptFor(Pod rejected) {
-        Map<String, Long> missing = podAdmitter.shortfall(rejected);
+    private boolean tryPreemptFor(Pod rejected) {
+        Map<String, Long> missing = podAdmitter.computeShortfall(rejected);
         if (!CriticalPods.isCritical(rejected) || missing.isEmpty()) {
             return false;
         }
@@ -159,7 +159,7 @@ final class NodePods {
 
     /** Returns whether the resources of an evicted pod are still to be freed. */
     boolean isEvicting() {
-        Instant overdue = node.cluster().now().minus(EVICTION_TIMEOUT);
+        Instant overdue = nodeContext.cluster().now().minus(EVICTION_TIMEOUT);
         return terminatingPods.values().stream()
                 .anyMatch(each -> TerminationReason.isEviction(each.reason().reason())
                         && each.deadline().isAfter(overdue));
@@ -170,35 +170,35 @@ final class NodePods {
         long grace = TerminationReason.isEviction(reason.reason())
                 ? 1
                 : Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L);
-        Instant deadline = node.cluster().now().plusSeconds(Math.min(grace, Integer.MAX_VALUE));
+        Instant deadline = nodeContext.cluster().now().plusSeconds(Math.min(grace, Integer.MAX_VALUE));
         Termination before = terminatingPods.get(Owner.of(pod));
         if (before == null || deadline.isBefore(before.deadline())) {
             terminatingPods.put(Owner.of(pod), new Termination(reason, deadline));
             podSynchronizer.recordEvent(
                     pod,
-                    reason.equals(DEADLINE_EXCEEDED) ? Events.Type.NORMAL : Events.Type.WARNING,
+                    reason.equals(DEADLINE_EXCEEDED_REASON) ? Events.Type.NORMAL : Events.Type.WARNING,
                     reason.reason(),
                     reason.message());
-            node.cluster().enqueue(Key.of(pod));
+            nodeContext.cluster().enqueue(Key.of(pod));
         }
     }
 
     List<Pod> runningPods() {
         return all().stream()
-                .filter(pod -> pod.getStatus().getStartTime() != null && !IpAddresses.isFinished(pod))
+                .filter(pod -> pod.getStatus().getStartTime() != null && !IpAddresses.isTerminal(pod))
                 .toList();
     }
 
-    private Optional<Duration> remainingTime(Pod pod) {
+    private Optional<Duration> timeUntilActiveDeadline(Pod pod) {
         Long seconds = pod.getSpec().getActiveDeadlineSeconds();
         String start = pod.getStatus().getStartTime();
         return seconds == null || start == null
                 ? Optional.empty()
                 : Optional.of(Duration.between(
-                        node.cluster().now(), Instant.parse(start).plusSeconds(seconds)));
+                        nodeContext.cluster().now(), Instant.parse(start).plusSeconds(seconds)));
     }
 
     private boolean isOnThisNode(Pod pod) {
-        return node.settings().name().equals(pod.getSpec().getNodeName());
+        return nodeContext.settings().name().equals(pod.getSpec().getNodeName());
     }
 }

@@ -44,7 +44,7 @@ public final class NodeSetup {
         if (!HostInfo.isRoot()) {
             missing.add("root (use sudo)");
         } else {
-            runtimeProblem(socket).ifPresent(missing::add);
+            findRuntimeProblem(socket).ifPresent(missing::add);
         }
         if (ProcessRunner.findExecutable("nft").isEmpty()
                 && ProcessRunner.findExecutable("iptables-restore").isEmpty()) {
@@ -58,7 +58,7 @@ public final class NodeSetup {
         }
     }
 
-    static Optional<String> runtimeProblem(Path socket) {
+    static Optional<String> findRuntimeProblem(Path socket) {
         try (CriClient cri = new CriClient(socket)) {
             cri.version();
             return Optional.empty();
@@ -79,7 +79,7 @@ public final class NodeSetup {
     public static void checkOwnership(Path directory, Path socket) {
         try (CriClient cri = new CriClient(socket)) {
             List<SandboxItem> sandboxes = cri.listSandboxes("");
-            rejectOtherOwner(directory, sandboxes);
+            requireNoOtherOwner(directory, sandboxes);
             if (RuntimeOwnership.hasForeignSandboxes(directory, sandboxes)) {
                 throw new NodeException(
                         "this machine has the pods of another data directory: specify it with --data, or remove them with davit node reset --force");
@@ -87,8 +87,8 @@ public final class NodeSetup {
         }
     }
 
-    private static void rejectOtherOwner(Path directory, List<SandboxItem> sandboxes) {
-        RuntimeOwnership.otherOwner(directory, sandboxes).ifPresent(other -> {
+    private static void requireNoOtherOwner(Path directory, List<SandboxItem> sandboxes) {
+        RuntimeOwnership.findOtherDataDirectory(directory, sandboxes).ifPresent(other -> {
             throw new NodeException(
                     "this machine has the pods of another data directory: use --data %s, or remove them with davit node reset --data %s"
                             .formatted(other, other));
@@ -139,11 +139,11 @@ public final class NodeSetup {
     /**
      * Removes all pods, mounts, packet filter rules, routes and node files. Images are kept.
      *
-     * @param volumes whether to delete the data of PersistentVolumes too
+     * @param deleteVolumes whether to delete the data of PersistentVolumes too
      * @param force whether to remove pods whose data directory is missing too
      * @return the number of pods removed
      */
-    public static int reset(Path directory, Path socket, boolean volumes, boolean force) {
+    public static int reset(Path directory, Path socket, boolean deleteVolumes, boolean force) {
         runPreflightChecks(socket);
         if (!force) {
             checkOwnership(directory, socket);
@@ -151,16 +151,16 @@ public final class NodeSetup {
         NodeDirectory files = new NodeDirectory(directory);
         try (Closeable _ = Files.exists(directory) ? lock(directory, socket) : lockRuntime(socket);
                 CriClient cri = new CriClient(socket)) {
-            rejectOtherOwner(directory, cri.listSandboxes(""));
-            Set<Owner> owners = new HashSet<>(files.owners());
+            requireNoOtherOwner(directory, cri.listSandboxes(""));
+            Set<Owner> owners = new HashSet<>(files.listPodOwners());
             cri.listSandboxes("").forEach(sandbox -> owners.add(sandbox.owner()));
-            removeAll(cri, files, owners);
+            removePods(cri, files, owners);
             NodeNetwork.remove(cri);
             for (String name : List.of("pods", "cni", "kubeconfig")) {
-                Mounts.remove(directory.resolve(name));
+                Mounts.unmountAndDelete(directory.resolve(name));
             }
-            if (volumes) {
-                Mounts.remove(files.persistentVolumesDirectory());
+            if (deleteVolumes) {
+                Mounts.unmountAndDelete(files.persistentVolumesDirectory());
             }
             return owners.size();
         } catch (IOException e) {
@@ -168,7 +168,7 @@ public final class NodeSetup {
         }
     }
 
-    private static void removeAll(CriClient cri, NodeDirectory files, Set<Owner> owners) {
+    private static void removePods(CriClient cri, NodeDirectory files, Set<Owner> owners) {
         List<Future<?>> removals = new ArrayList<>();
         try (ExecutorService threads =
                 Executors.newFixedThreadPool(16, Thread.ofVirtual().factory())) {

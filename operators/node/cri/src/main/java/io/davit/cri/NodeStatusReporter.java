@@ -38,39 +38,43 @@ import org.slf4j.LoggerFactory;
 /** Registers the Node, and keeps its status and its Lease up to date. */
 final class NodeStatusReporter {
 
-    static final Duration INTERVAL = Duration.ofSeconds(10);
+    static final Duration UPDATE_INTERVAL = Duration.ofSeconds(10);
 
     private static final String FIELD_MANAGER_QUERY = "?fieldManager=kubelet";
     private static final int MAX_IMAGES = 50;
 
-    private final NodeContext node;
+    private final NodeContext nodeContext;
     private final NodeSettings settings;
     private final ClusterClient api;
     private final PressureMonitor pressureMonitor;
-    private final KubeletServer server;
-    private final NodeSystemInfo info;
+    private final KubeletServer kubeletServer;
+    private final NodeSystemInfo systemInfo;
     private boolean registered;
     private @Nullable NodeStatus lastStatus;
     private List<ContainerImage> images = List.of();
-    private Instant lastRenewal = Instant.EPOCH;
+    private Instant lastLeaseRenewTime = Instant.EPOCH;
 
-    NodeStatusReporter(NodeContext node, PressureMonitor pressureMonitor, KubeletServer server, String runtimeVersion) {
-        this.node = node;
-        this.settings = node.settings();
-        this.api = node.cluster().api();
+    NodeStatusReporter(
+            NodeContext nodeContext,
+            PressureMonitor pressureMonitor,
+            KubeletServer kubeletServer,
+            String runtimeVersion) {
+        this.nodeContext = nodeContext;
+        this.settings = nodeContext.settings();
+        this.api = nodeContext.cluster().api();
         this.pressureMonitor = pressureMonitor;
-        this.server = server;
-        this.info = new NodeSystemInfoBuilder()
+        this.kubeletServer = kubeletServer;
+        this.systemInfo = new NodeSystemInfoBuilder()
                 .withArchitecture(HostInfo.architecture())
                 .withOperatingSystem("linux")
-                .withOsImage(HostInfo.operatingSystem())
+                .withOsImage(HostInfo.osPrettyName())
                 .withKernelVersion(System.getProperty("os.version"))
-                .withMachineID(HostInfo.readFile("/etc/machine-id"))
-                .withSystemUUID(HostInfo.readFile("/sys/class/dmi/id/product_uuid"))
-                .withBootID(HostInfo.readFile("/proc/sys/kernel/random/boot_id"))
+                .withMachineID(HostInfo.readFileOrEmpty("/etc/machine-id"))
+                .withSystemUUID(HostInfo.readFileOrEmpty("/sys/class/dmi/id/product_uuid"))
+                .withBootID(HostInfo.readFileOrEmpty("/proc/sys/kernel/random/boot_id"))
                 .withContainerRuntimeVersion(runtimeVersion)
                 .withKubeletVersion(
-                        node.cluster().client().getKubernetesVersion().getGitVersion())
+                        nodeContext.cluster().client().getKubernetesVersion().getGitVersion())
                 .withKubeProxyVersion("")
                 .build();
     }
@@ -80,11 +84,11 @@ final class NodeStatusReporter {
     }
 
     static Map<String, Quantity> allocatable(NodeSettings settings) {
-        return capacityMinusThresholds(settings, settings.eviction());
+        return capacityMinusThresholds(settings, settings.evictionThresholds());
     }
 
     private static Map<String, Quantity> capacityMinusThresholds(NodeSettings settings, EvictionThresholds thresholds) {
-        long memory = HostInfo.totalMemory();
+        long memory = HostInfo.totalMemoryBytes();
         long disk = settings.directory().toFile().getTotalSpace();
         return Map.of(
                 "cpu", new Quantity(Integer.toString(Runtime.getRuntime().availableProcessors())),
@@ -93,7 +97,7 @@ final class NodeStatusReporter {
                                                 0,
                                                 memory
                                                         - thresholds.thresholdBytes(
-                                                                EvictionThresholds.MEMORY_AVAILABLE, memory))
+                                                                EvictionThresholds.MEMORY_AVAILABLE_SIGNAL, memory))
                                         / 1024
                                 + "Ki"),
                 "ephemeral-storage",
@@ -101,7 +105,7 @@ final class NodeStatusReporter {
                                                 0,
                                                 disk
                                                         - thresholds.thresholdBytes(
-                                                                EvictionThresholds.NODEFS_AVAILABLE, disk))
+                                                                EvictionThresholds.NODEFS_AVAILABLE_SIGNAL, disk))
                                         / 1024
                                 + "Ki"),
                 "pods", new Quantity(Integer.toString(settings.maxPods())));
@@ -113,7 +117,7 @@ final class NodeStatusReporter {
      * @return why the node is not ready
      */
     Optional<String> syncNodeStatus(Optional<Node> existing, Instant now) {
-        Optional<String> problem = notReadyReason();
+        Optional<String> problem = findNotReadyReason();
         if (existing.isPresent()) {
             updateNode(existing.get(), buildStatus(existing.get().getStatus().getConditions(), problem, now));
         } else if (!registered) {
@@ -122,32 +126,33 @@ final class NodeStatusReporter {
             return Optional.of("its Node does not exist");
         }
         registered = true;
-        if (!now.isBefore(lastRenewal.plus(INTERVAL.dividedBy(2)))) {
+        if (!now.isBefore(lastLeaseRenewTime.plus(UPDATE_INTERVAL.dividedBy(2)))) {
             try {
-                NodeLease.renew(api, settings.name(), INTERVAL, now);
+                NodeLease.renew(api, settings.name(), UPDATE_INTERVAL, now);
             } catch (KubernetesClientException e) {
                 // The webhook that rejects it may be waiting to run on this node.
                 LoggerFactory.getLogger(NodeStatusReporter.class)
                         .warn("Cannot renew the node's Lease: {}", e.getMessage());
             }
-            lastRenewal = now;
+            lastLeaseRenewTime = now;
         }
         return problem;
     }
 
-    private Optional<String> notReadyReason() {
+    private Optional<String> findNotReadyReason() {
         try {
-            images = node.cri().listImages().stream()
-                    .sorted(Comparator.comparingLong(CriClient.Image::size)
+            images = nodeContext.cri().listImages().stream()
+                    .sorted(Comparator.comparingLong(CriClient.Image::sizeBytes)
                             .reversed()
                             .thenComparing(CriClient.Image::id))
                     .limit(MAX_IMAGES)
-                    .map(image -> new ContainerImage(image.names(), image.size()))
+                    .map(image -> new ContainerImage(image.names(), image.sizeBytes()))
                     .toList();
-            return node.network()
+            return nodeContext
+                    .network()
                     .notReadyReason()
                     .map(reason -> "network is not ready: " + reason)
-                    .or(node.cri()::notReadyReason);
+                    .or(nodeContext.cri()::notReadyReason);
         } catch (CriException e) {
             return Optional.of("container runtime is down: " + e.getMessage());
         }
@@ -163,7 +168,7 @@ final class NodeStatusReporter {
                         "kubernetes.io/arch", HostInfo.architecture(),
                         "beta.kubernetes.io/os", "linux",
                         "beta.kubernetes.io/arch", HostInfo.architecture()))
-                .addToAnnotations(annotations())
+                .addToAnnotations(nodeAnnotations())
                 .endMetadata()
                 .withStatus(status)
                 .build();
@@ -176,9 +181,9 @@ final class NodeStatusReporter {
                 && existing.getMetadata()
                         .getAnnotations()
                         .entrySet()
-                        .containsAll(annotations().entrySet());
+                        .containsAll(nodeAnnotations().entrySet());
         if (!same) {
-            Map<String, Object> patch = Map.of("metadata", Map.of("annotations", annotations()), "status", status);
+            Map<String, Object> patch = Map.of("metadata", Map.of("annotations", nodeAnnotations()), "status", status);
             api.send(
                     "PATCH",
                     Kind.of(Node.class).path(null, settings.name()) + "/status" + FIELD_MANAGER_QUERY,
@@ -188,33 +193,35 @@ final class NodeStatusReporter {
         }
     }
 
-    private Map<String, String> annotations() {
+    private Map<String, String> nodeAnnotations() {
         return Map.of(
                 "davit.io/kubelet-certificate",
-                server.fingerprint(),
+                kubeletServer.fingerprint(),
                 LocalVolumeProvisioner.DIRECTORY_ANNOTATION,
-                node.directory().persistentVolumesDirectory().toString());
+                nodeContext.directory().persistentVolumesDirectory().toString());
     }
 
     private NodeStatus buildStatus(List<NodeCondition> before, Optional<String> problem, Instant now) {
         List<NodeCondition> kubeletConditions = List.of(
-                pressureMonitor.isUnderPressure(EvictionThresholds.MEMORY_AVAILABLE, now)
-                        ? condition(
+                pressureMonitor.isUnderPressure(EvictionThresholds.MEMORY_AVAILABLE_SIGNAL, now)
+                        ? newCondition(
                                 "MemoryPressure",
                                 true,
                                 "KubeletHasInsufficientMemory",
                                 "kubelet has insufficient memory available")
-                        : condition(
+                        : newCondition(
                                 "MemoryPressure",
                                 false,
                                 "KubeletHasSufficientMemory",
                                 "kubelet has sufficient memory available"),
-                pressureMonitor.isUnderPressure(EvictionThresholds.NODEFS_AVAILABLE, now)
-                        ? condition("DiskPressure", true, "KubeletHasDiskPressure", "kubelet has disk pressure")
-                        : condition("DiskPressure", false, "KubeletHasNoDiskPressure", "kubelet has no disk pressure"),
-                condition("PIDPressure", false, "KubeletHasSufficientPID", "kubelet has sufficient PID available"),
-                problem.map(reason -> condition("Ready", false, "KubeletNotReady", reason))
-                        .orElseGet(() -> condition("Ready", true, "KubeletReady", "kubelet is posting ready status")));
+                pressureMonitor.isUnderPressure(EvictionThresholds.NODEFS_AVAILABLE_SIGNAL, now)
+                        ? newCondition("DiskPressure", true, "KubeletHasDiskPressure", "kubelet has disk pressure")
+                        : newCondition(
+                                "DiskPressure", false, "KubeletHasNoDiskPressure", "kubelet has no disk pressure"),
+                newCondition("PIDPressure", false, "KubeletHasSufficientPID", "kubelet has sufficient PID available"),
+                problem.map(reason -> newCondition("Ready", false, "KubeletNotReady", reason))
+                        .orElseGet(
+                                () -> newCondition("Ready", true, "KubeletReady", "kubelet is posting ready status")));
         List<NodeCondition> all = new ArrayList<>(before);
         all.removeIf(other ->
                 kubeletConditions.stream().anyMatch(each -> each.getType().equals(other.getType())));
@@ -223,18 +230,18 @@ final class NodeStatusReporter {
                 .addNewAddress(settings.address(), "InternalIP")
                 .addNewAddress(settings.name(), "Hostname")
                 .withCapacity(capacity(settings))
-                .withAllocatable(node.allocatable())
+                .withAllocatable(nodeContext.allocatable())
                 .withConditions(all)
                 .withImages(images)
-                .withNodeInfo(info)
-                .withDaemonEndpoints(new NodeDaemonEndpoints(new DaemonEndpoint(server.port())));
+                .withNodeInfo(systemInfo)
+                .withDaemonEndpoints(new NodeDaemonEndpoints(new DaemonEndpoint(kubeletServer.port())));
         if (settings.listenAddress().getAddress().isLoopbackAddress()) {
             status.addNewAddress("localhost", "InternalDNS");
         }
         return status.build();
     }
 
-    private static NodeCondition condition(String type, boolean isTrue, String reason, String message) {
+    private static NodeCondition newCondition(String type, boolean isTrue, String reason, String message) {
         return new NodeCondition(null, null, message, reason, isTrue ? "True" : "False", type);
     }
 

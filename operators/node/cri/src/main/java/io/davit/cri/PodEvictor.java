@@ -20,63 +20,64 @@ import java.util.function.Supplier;
 final class PodEvictor {
 
     /** Has its own key, so that measuring large volumes does not delay heartbeats. */
-    static final Key KEY = new Key(null, "eviction");
+    static final Key QUEUE_KEY = new Key(null, "eviction");
 
-    private static final Duration INTERVAL = Duration.ofSeconds(10);
-    private static final Duration LIMITS_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration MONITORING_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration STORAGE_LIMIT_CHECK_INTERVAL = Duration.ofSeconds(30);
 
-    private final NodeContext node;
+    private final NodeContext nodeContext;
     private final CriRuntime runtime;
-    private final NodePods pods;
+    private final NodePods nodePods;
     private final PressureMonitor pressureMonitor;
-    private final Supplier<ResourceUsage> usage;
-    private Instant lastLimitsCheck = Instant.EPOCH;
+    private final Supplier<ResourceUsage> usageSupplier;
+    private Instant lastLimitCheckTime = Instant.EPOCH;
     private boolean imagesReclaimed;
 
     PodEvictor(
-            NodeContext node,
+            NodeContext nodeContext,
             CriRuntime runtime,
-            NodePods pods,
+            NodePods nodePods,
             PressureMonitor pressureMonitor,
-            Supplier<ResourceUsage> usage) {
-        this.node = node;
+            Supplier<ResourceUsage> usageSupplier) {
+        this.nodeContext = nodeContext;
         this.runtime = runtime;
-        this.pods = pods;
+        this.nodePods = nodePods;
         this.pressureMonitor = pressureMonitor;
-        this.usage = usage;
+        this.usageSupplier = usageSupplier;
     }
 
     Result reconcile() throws IOException {
-        Instant now = node.cluster().now();
-        boolean evicting = pods.isEvicting(); // before measuring, so that the measurement includes what was freed
-        Optional<PressureMonitor.CrossedThreshold> memory = pressureMonitor.memoryPressure(now);
-        Optional<PressureMonitor.CrossedThreshold> disk = pressureMonitor.diskPressure(now);
+        Instant now = nodeContext.cluster().now();
+        boolean evicting = nodePods.isEvicting(); // before measuring, so that the measurement includes what was freed
+        Optional<PressureMonitor.CrossedThreshold> memory = pressureMonitor.checkMemoryPressure(now);
+        Optional<PressureMonitor.CrossedThreshold> disk = pressureMonitor.checkDiskPressure(now);
         imagesReclaimed &= disk.isPresent();
         if (evicting) {
-            return Result.requeueAfter(INTERVAL);
+            return Result.requeueAfter(MONITORING_INTERVAL);
         }
         if (memory.isPresent()) {
-            evict(memory.get(), memory.get().pressure().selectVictim(pods.runningPods(), usage.get()));
+            evict(memory.get(), memory.get().pressure().selectVictim(nodePods.runningPods(), usageSupplier.get()));
         } else if (disk.isPresent()) {
             relieveDiskPressure(disk.get(), now);
-        } else if (now.isAfter(lastLimitsCheck.plus(LIMITS_INTERVAL))) {
-            enforceLimits(now);
+        } else if (now.isAfter(lastLimitCheckTime.plus(STORAGE_LIMIT_CHECK_INTERVAL))) {
+            enforceEphemeralStorageLimits(now);
         }
-        return Result.requeueAfter(INTERVAL);
+        return Result.requeueAfter(MONITORING_INTERVAL);
     }
 
     /** Removes images first. By the next round, the runtime has freed them and has measured the latest writes. */
     private void relieveDiskPressure(PressureMonitor.CrossedThreshold crossed, Instant now) throws IOException {
-        if (enforceLimits(now)) {
+        if (enforceEphemeralStorageLimits(now)) {
             imagesReclaimed = false;
         } else if (imagesReclaimed) {
             imagesReclaimed = false;
-            DiskUsage disk = DiskUsage.onNodeFilesystem(node);
+            DiskUsage disk = DiskUsage.forNodeFilesystem(nodeContext);
             evict(
                     crossed,
                     crossed.pressure()
                             .selectVictimBy(
-                                    pods.runningPods(), pod -> disk.measure(pod).totalBytes()));
+                                    nodePods.runningPods(),
+                                    pod -> disk.measure(pod).totalBytes()));
         } else {
             imagesReclaimed = true;
             runtime.reclaimImages();
@@ -84,16 +85,17 @@ final class PodEvictor {
     }
 
     /** Returns whether a pod is evicted. */
-    private boolean enforceLimits(Instant now) {
-        lastLimitsCheck = now;
-        List<Pod> limited =
-                pods.runningPods().stream().filter(EphemeralStorage::hasLimit).toList();
+    private boolean enforceEphemeralStorageLimits(Instant now) {
+        lastLimitCheckTime = now;
+        List<Pod> limited = nodePods.runningPods().stream()
+                .filter(EphemeralStorage::hasLimit)
+                .toList();
         boolean evicted = false;
         if (!limited.isEmpty()) {
-            DiskUsage disk = DiskUsage.onAllFilesystems(node);
+            DiskUsage disk = DiskUsage.forAllFilesystems(nodeContext);
             for (Pod pod : limited) {
-                Optional<TerminationReason> exceeded = disk.measure(pod).exceededLimit(pod);
-                exceeded.ifPresent(reason -> pods.terminate(pod, reason));
+                Optional<TerminationReason> exceeded = disk.measure(pod).findExceededLimit(pod);
+                exceeded.ifPresent(reason -> nodePods.terminate(pod, reason));
                 evicted |= exceeded.isPresent();
             }
         }
@@ -101,7 +103,7 @@ final class PodEvictor {
     }
 
     private void evict(PressureMonitor.CrossedThreshold crossed, Optional<Pod> victim) {
-        victim.ifPresent(pod ->
-                pods.terminate(pod, crossed.pressure().terminationReason(pod, usage.get(), crossed.available())));
+        victim.ifPresent(pod -> nodePods.terminate(
+                pod, crossed.pressure().terminationReason(pod, usageSupplier.get(), crossed.available())));
     }
 }

@@ -27,38 +27,43 @@ final class PressureMonitor {
     record CrossedThreshold(ResourcePressure pressure, String available) {}
 
     private final NodeSettings settings;
-    private final Map<String, Instant> lastObserved = new ConcurrentHashMap<>();
+    private final Map<String, Instant> lastPressureTimeBySignal = new ConcurrentHashMap<>();
 
     PressureMonitor(NodeSettings settings) {
         this.settings = settings;
     }
 
-    Optional<CrossedThreshold> memoryPressure(Instant now) {
+    Optional<CrossedThreshold> checkMemoryPressure(Instant now) {
         return checkThreshold(
-                EvictionThresholds.MEMORY_AVAILABLE, "memory", HostInfo.availableMemory(), HostInfo.totalMemory(), now);
+                EvictionThresholds.MEMORY_AVAILABLE_SIGNAL,
+                "memory",
+                HostInfo.availableMemoryBytes(),
+                HostInfo.totalMemoryBytes(),
+                now);
     }
 
-    Optional<CrossedThreshold> diskPressure(Instant now) {
+    Optional<CrossedThreshold> checkDiskPressure(Instant now) {
         File disk = settings.directory().toFile();
         return checkThreshold(
-                EvictionThresholds.NODEFS_AVAILABLE,
-                EphemeralStorage.RESOURCE,
+                EvictionThresholds.NODEFS_AVAILABLE_SIGNAL,
+                EphemeralStorage.RESOURCE_NAME,
                 disk.getUsableSpace(),
                 disk.getTotalSpace(),
                 now);
     }
 
     boolean isUnderPressure(String signal, Instant now) {
-        return now.isBefore(lastObserved.getOrDefault(signal, Instant.EPOCH).plus(TRANSITION_PERIOD));
+        return now.isBefore(
+                lastPressureTimeBySignal.getOrDefault(signal, Instant.EPOCH).plus(TRANSITION_PERIOD));
     }
 
     private Optional<CrossedThreshold> checkThreshold(
             String signal, String resource, long available, long capacity, Instant now) {
-        long min = settings.eviction().thresholdBytes(signal, capacity);
+        long min = settings.evictionThresholds().thresholdBytes(signal, capacity);
         if (available >= min) {
             return Optional.empty();
         }
-        lastObserved.put(signal, now);
+        lastPressureTimeBySignal.put(signal, now);
         return Optional.of(new CrossedThreshold(
                 new ResourcePressure(resource, Optional.of(Quantity.ofBytes(min).toString())),
                 available / 1024 + "Ki"));

@@ -26,16 +26,16 @@ final class RuntimeOwnership {
     private RuntimeOwnership() {}
 
     /** Returns the labels for the sandboxes of a node directory, and gives it an ID if it has none. */
-    static Map<String, String> labels(Path directory) {
+    static Map<String, String> sandboxLabels(Path directory) {
         try {
-            if (nodeId(directory).isEmpty()) {
+            if (readNodeId(directory).isEmpty()) {
                 Files.writeString(
                         directory.resolve("id"),
                         UUID.randomUUID().toString(),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.SYNC);
             }
-            return Map.of(NODE_ID_LABEL, nodeId(directory), NODE_DIRECTORY_LABEL, directory.toString());
+            return Map.of(NODE_ID_LABEL, readNodeId(directory), NODE_DIRECTORY_LABEL, directory.toString());
         } catch (IOException e) {
             throw NodeException.of("cannot save the node's ID", e);
         }
@@ -46,12 +46,12 @@ final class RuntimeOwnership {
      * recognized by their pods' files.
      */
     static boolean hasForeignSandboxes(Path directory, List<SandboxItem> sandboxes) {
-        String ownId = nodeId(directory);
+        String localNodeId = readNodeId(directory);
         NodeDirectory files = new NodeDirectory(directory);
         return sandboxes.stream()
                         .anyMatch(each -> !each.labels()
-                                .getOrDefault(NODE_ID_LABEL, ownId)
-                                .equals(ownId))
+                                .getOrDefault(NODE_ID_LABEL, localNodeId)
+                                .equals(localNodeId))
                 || (!sandboxes.isEmpty()
                         && sandboxes.stream()
                                 .noneMatch(each -> each.labels().containsKey(NODE_ID_LABEL)
@@ -59,19 +59,20 @@ final class RuntimeOwnership {
     }
 
     /** Returns the other data directory that owns sandboxes, if it still exists. */
-    static Optional<Path> otherOwner(Path directory, List<SandboxItem> sandboxes) {
-        String ownId = nodeId(directory);
+    static Optional<Path> findOtherDataDirectory(Path directory, List<SandboxItem> sandboxes) {
+        String localNodeId = readNodeId(directory);
         return sandboxes.stream()
                 .map(SandboxItem::labels)
-                .filter(labels -> !labels.getOrDefault(NODE_ID_LABEL, ownId).equals(ownId))
+                .filter(labels ->
+                        !labels.getOrDefault(NODE_ID_LABEL, localNodeId).equals(localNodeId))
                 .flatMap(labels -> Stream.ofNullable(labels.get(NODE_DIRECTORY_LABEL))
                         .map(Path::of)
-                        .filter(other -> nodeId(other).equals(labels.get(NODE_ID_LABEL))))
+                        .filter(other -> readNodeId(other).equals(labels.get(NODE_ID_LABEL))))
                 .findFirst()
                 .map(Path::getParent);
     }
 
-    private static String nodeId(Path directory) {
-        return HostInfo.readFile(directory.resolve("id").toString());
+    private static String readNodeId(Path directory) {
+        return HostInfo.readFileOrEmpty(directory.resolve("id").toString());
     }
 }

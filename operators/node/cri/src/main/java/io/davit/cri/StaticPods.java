@@ -35,31 +35,32 @@ final class StaticPods {
     private static final String FILE_ANNOTATION = "davit.io/static-pod-file";
 
     private final Cluster cluster;
-    private final Path directory;
+    private final Path manifestDirectory;
 
     /** The last error for each file, so that it is logged only once. */
-    private final Map<String, String> errors = new HashMap<>();
+    private final Map<String, String> lastErrorByFile = new HashMap<>();
 
-    StaticPods(Cluster cluster, Path directory) {
+    StaticPods(Cluster cluster, Path manifestDirectory) {
         this.cluster = cluster;
-        this.directory = directory;
+        this.manifestDirectory = manifestDirectory;
     }
 
     /** Syncs the mirror pods with the manifests. An unreadable file leaves its pod unchanged. */
     void sync(Node node, List<Pod> nodePods) throws IOException {
         Map<String, Pod> mirrors = new HashMap<>();
         nodePods.stream()
-                .filter(pod -> annotation(pod, FILE_ANNOTATION) != null && annotation(pod, MIRROR_ANNOTATION) != null)
-                .forEach(pod -> mirrors.put(annotation(pod, FILE_ANNOTATION), pod));
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "[!.]*.{yaml,yml,json}")) {
+                .filter(pod ->
+                        getAnnotation(pod, FILE_ANNOTATION) != null && getAnnotation(pod, MIRROR_ANNOTATION) != null)
+                .forEach(pod -> mirrors.put(getAnnotation(pod, FILE_ANNOTATION), pod));
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(manifestDirectory, "[!.]*.{yaml,yml,json}")) {
             for (Path file : files) {
                 String name = file.getFileName().toString();
                 try {
                     sync(mirrors.remove(name), readManifest(file, node));
-                    errors.remove(name);
+                    lastErrorByFile.remove(name);
                 } catch (IOException | RuntimeException e) {
                     String error = String.valueOf(e.getMessage());
-                    if (!error.equals(errors.put(name, error))) {
+                    if (!error.equals(lastErrorByFile.put(name, error))) {
                         LOG.warn("The static pod {} cannot be used: {}", file, error);
                     }
                 }
@@ -76,7 +77,8 @@ final class StaticPods {
                             Kind.of(Pod.class).path(desired.getMetadata().getNamespace()) + "?fieldManager=kubelet",
                             "application/json",
                             desired);
-        } else if (!Objects.equals(annotation(existing, MIRROR_ANNOTATION), annotation(desired, MIRROR_ANNOTATION))) {
+        } else if (!Objects.equals(
+                getAnnotation(existing, MIRROR_ANNOTATION), getAnnotation(desired, MIRROR_ANNOTATION))) {
             deleteMirrorPod(existing);
         }
     }
@@ -121,7 +123,7 @@ final class StaticPods {
                 .build();
     }
 
-    private static @Nullable String annotation(Pod pod, String name) {
+    private static @Nullable String getAnnotation(Pod pod, String name) {
         return pod.getMetadata().getAnnotations().get(name);
     }
 }

@@ -15,7 +15,7 @@ final class UnsupportedFeatures {
     private UnsupportedFeatures() {}
 
     /** Returns the message for a warning Event, if the pod has any such field. */
-    static Optional<String> warning(Pod pod) {
+    static Optional<String> buildWarning(Pod pod) {
         PodSpec spec = pod.getSpec();
         Set<String> fields = new TreeSet<>();
         if (!spec.getResourceClaims().isEmpty()) {
@@ -31,15 +31,15 @@ final class UnsupportedFeatures {
         Stream.of("kubernetes.io/ingress-bandwidth", "kubernetes.io/egress-bandwidth")
                 .filter(pod.getMetadata().getAnnotations()::containsKey)
                 .forEach(fields::add);
-        spec.getInitContainers().forEach(container -> collect(container, "Always", fields));
-        spec.getContainers().forEach(container -> collect(container, spec.getRestartPolicy(), fields));
+        spec.getInitContainers().forEach(container -> collectUnsupportedFields(container, "Always", fields));
+        spec.getContainers().forEach(container -> collectUnsupportedFields(container, spec.getRestartPolicy(), fields));
         return fields.isEmpty()
                 ? Optional.empty()
                 : Optional.of("The built-in node ignores " + String.join(", ", fields)
                         + ". Run the pod on a node with Kubernetes' kubelet.");
     }
 
-    private static void collect(Container container, String supportedPolicy, Set<String> fields) {
+    private static void collectUnsupportedFields(Container container, String supportedPolicy, Set<String> fields) {
         if (container.getRestartPolicy() != null
                 && !container.getRestartPolicy().equals(supportedPolicy)) {
             fields.add("a container's restartPolicy");

@@ -14,32 +14,41 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RuntimeOwnershipTest {
 
-    private static final Owner POD = new Owner(new Key("shop", "db"), "uid");
+    private static final Owner POD_OWNER = new Owner(new Key("shop", "db"), "uid");
 
     @TempDir
-    Path first;
+    Path firstNodeDirectory;
 
     @TempDir
-    Path second;
+    Path secondNodeDirectory;
 
     @Test
-    void aSandboxBelongsToTheDirectoryWithItsId() throws IOException {
-        List<SandboxItem> sandboxes = List.of(new SandboxItem("s", POD, 0, true, RuntimeOwnership.labels(first)));
-        assertThat(RuntimeOwnership.hasForeignSandboxes(first, sandboxes)).isFalse();
-        assertThat(RuntimeOwnership.hasForeignSandboxes(second, sandboxes)).isTrue();
-        assertThat(RuntimeOwnership.otherOwner(second, sandboxes)).contains(first.getParent());
+    void detectsForeignSandboxesByNodeIdLabel() throws IOException {
+        List<SandboxItem> sandboxes =
+                List.of(new SandboxItem("s", POD_OWNER, 0, true, RuntimeOwnership.sandboxLabels(firstNodeDirectory)));
+        assertThat(RuntimeOwnership.hasForeignSandboxes(firstNodeDirectory, sandboxes))
+                .isFalse();
+        assertThat(RuntimeOwnership.hasForeignSandboxes(secondNodeDirectory, sandboxes))
+                .isTrue();
+        assertThat(RuntimeOwnership.findOtherDataDirectory(secondNodeDirectory, sandboxes))
+                .contains(firstNodeDirectory.getParent());
 
-        Files.delete(first.resolve("id"));
-        assertThat(RuntimeOwnership.hasForeignSandboxes(first, sandboxes)).isTrue();
-        assertThat(RuntimeOwnership.otherOwner(second, sandboxes)).isEmpty();
+        Files.delete(firstNodeDirectory.resolve("id"));
+        assertThat(RuntimeOwnership.hasForeignSandboxes(firstNodeDirectory, sandboxes))
+                .isTrue();
+        assertThat(RuntimeOwnership.findOtherDataDirectory(secondNodeDirectory, sandboxes))
+                .isEmpty();
     }
 
     @Test
-    void aSandboxOfAnEarlierReleaseBelongsToTheDirectoryWithItsFiles() throws IOException {
-        List<SandboxItem> sandboxes = List.of(new SandboxItem("s", POD, 0, true, POD.labels()));
-        Files.createDirectories(first.resolve("pods/shop_db_uid"));
-        assertThat(RuntimeOwnership.hasForeignSandboxes(first, sandboxes)).isFalse();
-        assertThat(RuntimeOwnership.hasForeignSandboxes(second, sandboxes)).isTrue();
-        assertThat(RuntimeOwnership.hasForeignSandboxes(second, List.of())).isFalse();
+    void recognizesUnlabeledLegacySandboxByPodDirectory() throws IOException {
+        List<SandboxItem> sandboxes = List.of(new SandboxItem("s", POD_OWNER, 0, true, POD_OWNER.labels()));
+        Files.createDirectories(firstNodeDirectory.resolve("pods/shop_db_uid"));
+        assertThat(RuntimeOwnership.hasForeignSandboxes(firstNodeDirectory, sandboxes))
+                .isFalse();
+        assertThat(RuntimeOwnership.hasForeignSandboxes(secondNodeDirectory, sandboxes))
+                .isTrue();
+        assertThat(RuntimeOwnership.hasForeignSandboxes(secondNodeDirectory, List.of()))
+                .isFalse();
     }
 }

@@ -23,11 +23,11 @@ public final class ClusterDns implements Controller, AutoCloseable {
             List.of(Namespace.class, Service.class, EndpointSlice.class);
 
     private final DnsServer server;
-    private final NetworkState network;
+    private final NetworkState networkState;
 
-    private ClusterDns(DnsServer server, NetworkState network) {
+    private ClusterDns(DnsServer server, NetworkState networkState) {
         this.server = server;
-        this.network = network;
+        this.networkState = networkState;
     }
 
     /**
@@ -36,8 +36,9 @@ public final class ClusterDns implements Controller, AutoCloseable {
      * @param port 0 picks a free port
      */
     public static ClusterDns open(int port) throws IOException {
-        NetworkState network = new NetworkState();
-        return new ClusterDns(DnsServer.open(port, new DnsQueryHandler(new ClusterDnsZone(network))), network);
+        NetworkState networkState = new NetworkState();
+        return new ClusterDns(
+                DnsServer.open(port, new DnsQueryHandler(new ClusterDnsZone(networkState))), networkState);
     }
 
     public InetSocketAddress address() {
@@ -51,9 +52,9 @@ public final class ClusterDns implements Controller, AutoCloseable {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        NetworkInformers live = NetworkInformers.of(cluster, WATCHED_KINDS, network);
-        live.state(); // this call starts the indexing
-        server.setReadinessCheck(live::hasSynced);
+        NetworkInformers informers = NetworkInformers.of(cluster, WATCHED_KINDS, networkState);
+        informers.state(); // this call starts the indexing
+        server.setReadinessCheck(informers::hasSynced);
         return key -> Result.done();
     }
 

@@ -39,14 +39,14 @@ final class DnsQueryHandler {
     private static final long TTL_SECONDS = 30;
 
     private static final int UDP_PAYLOAD_SIZE = 1232;
-    private static final String ZONE = ClusterDnsZone.DOMAIN + ".";
+    private static final String ZONE_NAME = ClusterDnsZone.CLUSTER_DOMAIN + ".";
 
     private final ClusterDnsZone dnsZone;
 
     private final UpstreamServers upstream;
 
-    DnsQueryHandler(ClusterDnsZone names) {
-        this(names, UpstreamServers.NONE);
+    DnsQueryHandler(ClusterDnsZone zone) {
+        this(zone, UpstreamServers.NONE);
     }
 
     DnsQueryHandler(ClusterDnsZone dnsZone, UpstreamServers upstream) {
@@ -104,7 +104,7 @@ final class DnsQueryHandler {
                 && request.getType() != Type.CNAME
                 && !result.records().isEmpty()
                 && result.records().getLast() instanceof DnsRecord.Cname alias
-                && !alias.target().endsWith(ZONE)) {
+                && !alias.target().endsWith(ZONE_NAME)) {
             // C library resolvers do not follow a CNAME themselves.
             return forward(Record.newRecord(toName(alias.target()), request.getType(), DClass.IN), response);
         }
@@ -132,7 +132,7 @@ final class DnsQueryHandler {
     }
 
     private List<DnsRecord> soaRecords() {
-        return dnsZone.resolve(ZONE, RecordType.SOA).records();
+        return dnsZone.resolve(ZONE_NAME, RecordType.SOA).records();
     }
 
     private static RecordType toRecordType(int type) {
@@ -169,7 +169,7 @@ final class DnsQueryHandler {
                         name,
                         DClass.IN,
                         TTL_SECONDS,
-                        toName(zone.server()),
+                        toName(zone.primaryNameServer()),
                         toName(zone.mailbox()),
                         1,
                         7200,

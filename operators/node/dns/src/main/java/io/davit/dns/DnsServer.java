@@ -27,11 +27,11 @@ final class DnsServer implements AutoCloseable {
     private static final Logger LOG = System.getLogger(DnsServer.class.getName());
 
     private static final int MAX_MESSAGE_SIZE = 65_535;
-    private static final int DEFAULT_UDP_SIZE = 512;
-    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final int DEFAULT_UDP_PAYLOAD_SIZE = 512;
+    private static final int TCP_READ_TIMEOUT_MILLIS = 10_000;
     private static final int MAX_CONNECTIONS = 100;
     private static final int MAX_FORWARDED_QUERIES = 1_000;
-    private static final int MAX_ATTEMPTS = 20;
+    private static final int MAX_BIND_ATTEMPTS = 20;
 
     private final DatagramSocket udpSocket;
     private final ServerSocket tcpSocket;
@@ -66,7 +66,7 @@ final class DnsServer implements AutoCloseable {
                 return server;
             } catch (BindException e) {
                 connections.close();
-                if (port != 0 || attempts == MAX_ATTEMPTS) {
+                if (port != 0 || attempts == MAX_BIND_ATTEMPTS) {
                     throw e;
                 }
             }
@@ -97,9 +97,11 @@ final class DnsServer implements AutoCloseable {
                 udpSocket.receive(packet);
                 byte[] request = Arrays.copyOf(buffer, packet.getLength());
                 if (!dnsQueryHandler.hasUpstream()) {
-                    reply(request, packet.getSocketAddress());
+                    replyOverUdp(request, packet.getSocketAddress());
                 } else if (forwardPermits.tryAcquire()) {
-                    Thread.ofVirtual().name("dns-query").start(() -> replyAsync(request, packet.getSocketAddress()));
+                    Thread.ofVirtual()
+                            .name("dns-query")
+                            .start(() -> replyAndReleasePermit(request, packet.getSocketAddress()));
                 }
             } catch (IOException e) {
                 if (!udpSocket.isClosed()) {
@@ -109,9 +111,9 @@ final class DnsServer implements AutoCloseable {
         }
     }
 
-    private void replyAsync(byte[] request, SocketAddress client) {
+    private void replyAndReleasePermit(byte[] request, SocketAddress client) {
         try {
-            reply(request, client);
+            replyOverUdp(request, client);
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "Failed to respond to a UDP query", e);
         } finally {
@@ -119,8 +121,8 @@ final class DnsServer implements AutoCloseable {
         }
     }
 
-    private void reply(byte[] request, SocketAddress client) throws IOException {
-        byte[] response = respond(request, false);
+    private void replyOverUdp(byte[] request, SocketAddress client) throws IOException {
+        byte[] response = buildResponse(request, false);
         if (response != null) {
             udpSocket.send(new DatagramPacket(response, response.length, client));
         }
@@ -131,7 +133,7 @@ final class DnsServer implements AutoCloseable {
             try {
                 Socket client = tcpSocket.accept();
                 if (connectionPermits.tryAcquire()) {
-                    Thread.ofVirtual().name("dns-client").start(() -> serve(client));
+                    Thread.ofVirtual().name("dns-client").start(() -> serveTcpConnection(client));
                 } else {
                     client.close();
                 }
@@ -144,15 +146,15 @@ final class DnsServer implements AutoCloseable {
         }
     }
 
-    private void serve(Socket client) {
+    private void serveTcpConnection(Socket client) {
         try (client) {
-            client.setSoTimeout(TIMEOUT_MILLIS);
+            client.setSoTimeout(TCP_READ_TIMEOUT_MILLIS);
             DataInputStream in = new DataInputStream(client.getInputStream());
             DataOutputStream out = new DataOutputStream(client.getOutputStream());
             while (!tcpSocket.isClosed()) {
                 byte[] request = new byte[in.readUnsignedShort()];
                 in.readFully(request);
-                byte[] response = respond(request, true);
+                byte[] response = buildResponse(request, true);
                 if (response == null) {
                     return;
                 }
@@ -173,13 +175,15 @@ final class DnsServer implements AutoCloseable {
      * Returns the response, or null if the bytes are not a query. An oversized UDP response is truncated, so that the
      * client retries over TCP.
      */
-    private byte @Nullable [] respond(byte[] request, boolean overTcp) {
+    private byte @Nullable [] buildResponse(byte[] request, boolean overTcp) {
         try {
             Message query = new Message(request);
             OPTRecord options = query.getOPT();
             int maxSize = overTcp
                     ? MAX_MESSAGE_SIZE
-                    : options == null ? DEFAULT_UDP_SIZE : Math.max(DEFAULT_UDP_SIZE, options.getPayloadSize());
+                    : options == null
+                            ? DEFAULT_UDP_PAYLOAD_SIZE
+                            : Math.max(DEFAULT_UDP_PAYLOAD_SIZE, options.getPayloadSize());
             return dnsQueryHandler
                     .handle(query, isReady())
                     .map(each -> each.toWire(maxSize))

@@ -27,27 +27,27 @@ import org.xbill.DNS.Type;
 
 class DnsServerTest {
 
-    private final NetworkState network = new NetworkState();
+    private final NetworkState networkState = new NetworkState();
     private DnsServer server;
 
     @BeforeEach
-    void open() throws IOException {
-        network.put(new NamespaceBuilder()
+    void startServer() throws IOException {
+        networkState.put(new NamespaceBuilder()
                 .withNewMetadata()
                 .withName("shop")
                 .endMetadata()
                 .build());
-        server = DnsServer.open(0, new DnsQueryHandler(new ClusterDnsZone(network)));
+        server = DnsServer.open(0, new DnsQueryHandler(new ClusterDnsZone(networkState)));
         server.setReadinessCheck(() -> true);
     }
 
     @AfterEach
-    void close() throws IOException {
+    void stopServer() throws IOException {
         server.close();
     }
 
     private void addService(String name, String ip) {
-        network.put(new ServiceBuilder()
+        networkState.put(new ServiceBuilder()
                 .withNewMetadata()
                 .withNamespace("shop")
                 .withName(name)
@@ -62,10 +62,10 @@ class DnsServerTest {
                 .build());
     }
 
-    private Message query(String name, int type, boolean connected) throws IOException {
+    private Message query(String name, int type, boolean useTcp) throws IOException {
         SimpleResolver client = new SimpleResolver(server.address());
         client.setTimeout(Duration.ofSeconds(20));
-        client.setTCP(connected);
+        client.setTCP(useTcp);
         return client.send(Message.newQuery(Record.newRecord(Name.fromString(name), type, DClass.IN)));
     }
 
@@ -107,15 +107,15 @@ class DnsServerTest {
         for (int i = 0; i < 200; i++) {
             slice.addNewEndpoint().withAddresses("10.1.0." + i).endEndpoint();
         }
-        network.put(slice.build());
+        networkState.put(slice.build());
 
         assertThat(query("peers.shop.svc.cluster.local.", Type.A, false).getSection(Section.ANSWER))
                 .hasSize(200);
     }
 
     @Test
-    void clientsWaitUntilCachesSync() throws IOException {
-        try (DnsServer early = DnsServer.open(0, new DnsQueryHandler(new ClusterDnsZone(network)))) {
+    void returnsServfailUntilCachesSync() throws IOException {
+        try (DnsServer early = DnsServer.open(0, new DnsQueryHandler(new ClusterDnsZone(networkState)))) {
             SimpleResolver client = new SimpleResolver(early.address());
             Message response = client.send(Message.newQuery(
                     Record.newRecord(Name.fromString("web.shop.svc.cluster.local."), Type.A, DClass.IN)));
@@ -124,7 +124,7 @@ class DnsServerTest {
     }
 
     @Test
-    void survivesMalformedQueries() throws IOException {
+    void keepsServingAfterMalformedQueries() throws IOException {
         addService("web", "10.0.0.7");
         try (DatagramSocket client = new DatagramSocket()) {
             client.send(new DatagramPacket(new byte[] {1, 2, 3}, 3, server.address()));
@@ -137,8 +137,8 @@ class DnsServerTest {
 
     @Test
     void rejectsAPortInUse() {
-        assertThatThrownBy(() ->
-                        DnsServer.open(server.address().getPort(), new DnsQueryHandler(new ClusterDnsZone(network))))
+        assertThatThrownBy(() -> DnsServer.open(
+                        server.address().getPort(), new DnsQueryHandler(new ClusterDnsZone(networkState))))
                 .isInstanceOf(BindException.class);
     }
 }

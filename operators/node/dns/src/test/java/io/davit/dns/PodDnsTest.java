@@ -36,10 +36,11 @@ class PodDnsTest {
                 .withExternalName("db.example")
                 .endSpec()
                 .build());
-        InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (DatagramSocket upstream = new DatagramSocket(any);
-                PodDns dns = PodDns.open(any, network, List.of((InetSocketAddress) upstream.getLocalSocketAddress()))) {
-            Thread.ofVirtual().start(() -> respondToAll(upstream));
+        InetSocketAddress ephemeralAddress = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (DatagramSocket upstream = new DatagramSocket(ephemeralAddress);
+                PodDns dns = PodDns.open(
+                        ephemeralAddress, network, List.of((InetSocketAddress) upstream.getLocalSocketAddress()))) {
+            Thread.ofVirtual().start(() -> serveFakeUpstream(upstream));
 
             assertThat(query(dns, "www.example.")).containsExactly("192.0.2.7");
             assertThat(query(dns, "db.shop.svc.cluster.local.")).containsExactly("db.example.", "192.0.2.7");
@@ -55,7 +56,7 @@ class PodDnsTest {
                         .toList();
     }
 
-    private static void respondToAll(DatagramSocket socket) {
+    private static void serveFakeUpstream(DatagramSocket socket) {
         try {
             while (true) {
                 DatagramPacket packet = new DatagramPacket(new byte[512], 512);

@@ -34,10 +34,10 @@ final class ContainerLifecycle {
     private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
     private static final Duration BACKOFF_RESET_AFTER = Duration.ofMinutes(10);
-    private static final String ERR_IMAGE_PULL = "ErrImagePull";
-    private static final String INVALID_IMAGE_NAME = "InvalidImageName";
-    private static final String FAILED = "Failed";
-    private static final String ERR_IMAGE_NEVER_PULL = "ErrImageNeverPull";
+    private static final String ERR_IMAGE_PULL_REASON = "ErrImagePull";
+    private static final String INVALID_IMAGE_NAME_REASON = "InvalidImageName";
+    private static final String FAILED_REASON = "Failed";
+    private static final String ERR_IMAGE_NEVER_PULL_REASON = "ErrImageNeverPull";
     private static final int SIGKILL_EXIT_CODE = 137;
 
     private final Pod pod;
@@ -77,14 +77,15 @@ final class ContainerLifecycle {
         ContainerStatus status = reported;
         boolean wasReady = Boolean.TRUE.equals(reported.getReady());
         while (true) {
-            Optional<ContainerStateTerminated> end = lastTermination(status);
+            Optional<ContainerStateTerminated> termination = lastTermination(status);
             if (status.getState().getRunning() != null) {
                 switch (runtime.inspect(pod, container, status, now)) {
                     case Running running -> {
-                        running.nextChange().ifPresent(podSyncResult::requeueAt);
+                        running.nextChangeTime().ifPresent(podSyncResult::requeueAt);
                         if (wasReady) { // or has just been started
-                            running.error()
-                                    .ifPresent(error -> podSyncResult.addEvent(ProbeFailure.event("Readiness", error)));
+                            running.readinessError()
+                                    .ifPresent(error ->
+                                            podSyncResult.addEvent(ProbeFailure.unhealthyEvent("Readiness", error)));
                         }
                         return new ContainerStatusBuilder(status)
                                 .withStarted(running.started())
@@ -103,14 +104,14 @@ final class ContainerLifecycle {
                         status = terminatedStatus(status, killed);
                     }
                 }
-            } else if (end.isPresent() && !shouldRestart(end.get(), restartPolicy)) {
+            } else if (termination.isPresent() && !shouldRestart(termination.get(), restartPolicy)) {
                 return status;
-            } else if (end.isPresent()
-                    && !backoff(status, end.get()).isZero()
-                    && now.isBefore(restartTime(status, end.get()))) {
-                return backOffStatus(container, status, end.get());
+            } else if (termination.isPresent()
+                    && !restartBackoff(status, termination.get()).isZero()
+                    && now.isBefore(restartTime(status, termination.get()))) {
+                return backOffStatus(container, status, termination.get());
             } else {
-                ContainerStatus started = start(container, status, end);
+                ContainerStatus started = start(container, status, termination);
                 if (started.getState().getRunning() == null) {
                     return started;
                 }
@@ -126,20 +127,20 @@ final class ContainerLifecycle {
             return status;
         }
         recordRuntimeEvent(PodEvent.normal("Killing", "Stopping container " + container.getName()));
-        Exited end = runtime.stop(pod, container, requestedAt, deadline);
-        if (end.time().isAfter(now)) {
-            podSyncResult.requeueAt(end.time());
+        Exited termination = runtime.stop(pod, container, requestedAt, deadline);
+        if (termination.time().isAfter(now)) {
+            podSyncResult.requeueAt(termination.time());
             return runtime.inspect(pod, container, status, now) instanceof Running running
                     ? new ContainerStatusBuilder(status)
                             .withReady(running.ready())
                             .build()
                     : status;
         }
-        return terminatedStatus(status, end);
+        return terminatedStatus(status, termination);
     }
 
     /** Returns the final status of a container that was waiting when its pod terminated. */
-    static ContainerStatus abandonedStatus(ContainerStatus status) {
+    static ContainerStatus terminatedWhileWaitingStatus(ContainerStatus status) {
         if (status.getState().getWaiting() == null) {
             return status;
         }
@@ -179,8 +180,8 @@ final class ContainerLifecycle {
                         .withImage(container.getImage())
                         .withImageID(started.imageId())
                         .withRestartCount(attempt)
-                        .withLastState(before.map(end -> new ContainerStateBuilder()
-                                        .withTerminated(end)
+                        .withLastState(before.map(termination -> new ContainerStateBuilder()
+                                        .withTerminated(termination)
                                         .build())
                                 .orElse(status.getLastState()))
                         .withState(new ContainerStateBuilder()
@@ -210,17 +211,17 @@ final class ContainerLifecycle {
     }
 
     private ContainerStatus startFailedStatus(Container container, ContainerStatus status, StartFailed startFailed) {
-        boolean pull = startFailed.reason().equals(ERR_IMAGE_PULL);
+        boolean pull = startFailed.reason().equals(ERR_IMAGE_PULL_REASON);
         podSyncResult.requeueAt(pull ? now.plus(INITIAL_BACKOFF) : nextRetryTime(pod, now, INITIAL_BACKOFF));
         boolean again = pull
                 && status.getState().getWaiting() != null
-                && (ERR_IMAGE_PULL.equals(status.getState().getWaiting().getReason())
+                && (ERR_IMAGE_PULL_REASON.equals(status.getState().getWaiting().getReason())
                         || "ImagePullBackOff"
                                 .equals(status.getState().getWaiting().getReason()));
         if (again) {
             String backoff = "Back-off pulling image \"%s\"".formatted(container.getImage());
             podSyncResult.addEvent(PodEvent.normal("BackOff", backoff));
-            podSyncResult.addEvent(PodEvent.warning(FAILED, "Error: ImagePullBackOff"));
+            podSyncResult.addEvent(PodEvent.warning(FAILED_REASON, "Error: ImagePullBackOff"));
             return new ContainerStatusBuilder(status)
                     .withState(waitingState("ImagePullBackOff", backoff + ": ErrImagePull: " + startFailed.message()))
                     .build();
@@ -228,31 +229,32 @@ final class ContainerLifecycle {
         if (pull) {
             recordRuntimeEvent(PodEvent.normal("Pulling", "Pulling image \"%s\"".formatted(container.getImage())));
             recordRuntimeEvent(PodEvent.warning(
-                    FAILED, "Failed to pull image \"%s\": %s".formatted(container.getImage(), startFailed.message())));
-        } else if (startFailed.reason().equals(INVALID_IMAGE_NAME)) {
+                    FAILED_REASON,
+                    "Failed to pull image \"%s\": %s".formatted(container.getImage(), startFailed.message())));
+        } else if (startFailed.reason().equals(INVALID_IMAGE_NAME_REASON)) {
             podSyncResult.addEvent(PodEvent.warning("InspectFailed", startFailed.message()));
-        } else if (startFailed.reason().equals(ERR_IMAGE_NEVER_PULL)) {
-            podSyncResult.addEvent(PodEvent.warning(ERR_IMAGE_NEVER_PULL, startFailed.message()));
+        } else if (startFailed.reason().equals(ERR_IMAGE_NEVER_PULL_REASON)) {
+            podSyncResult.addEvent(PodEvent.warning(ERR_IMAGE_NEVER_PULL_REASON, startFailed.message()));
         }
         boolean named = pull
-                || startFailed.reason().equals(ERR_IMAGE_NEVER_PULL)
-                || startFailed.reason().equals(INVALID_IMAGE_NAME);
+                || startFailed.reason().equals(ERR_IMAGE_NEVER_PULL_REASON)
+                || startFailed.reason().equals(INVALID_IMAGE_NAME_REASON);
         podSyncResult.addEvent(
-                PodEvent.warning(FAILED, "Error: " + (named ? startFailed.reason() : startFailed.message())));
+                PodEvent.warning(FAILED_REASON, "Error: " + (named ? startFailed.reason() : startFailed.message())));
         return new ContainerStatusBuilder(status)
                 .withLastState(status.getState().getTerminated() == null ? status.getLastState() : status.getState())
                 .withState(waitingState(startFailed.reason(), startFailed.message()))
                 .build();
     }
 
-    private static ContainerStatus terminatedStatus(ContainerStatus status, Exited end) {
+    private static ContainerStatus terminatedStatus(ContainerStatus status, Exited termination) {
         ContainerStateTerminated terminated = new ContainerStateTerminated();
         terminated.setContainerID(status.getContainerID());
-        terminated.setExitCode(end.exitCode());
-        terminated.setReason(end.reason());
-        end.message().ifPresent(terminated::setMessage);
+        terminated.setExitCode(termination.exitCode());
+        terminated.setReason(termination.reason());
+        termination.message().ifPresent(terminated::setMessage);
         terminated.setStartedAt(status.getState().getRunning().getStartedAt());
-        terminated.setFinishedAt(formatTime(end.time()));
+        terminated.setFinishedAt(formatTime(termination.time()));
         return new ContainerStatusBuilder(status)
                 .withReady(false)
                 .withStarted(false)
@@ -261,25 +263,27 @@ final class ContainerLifecycle {
                 .build();
     }
 
-    private ContainerStatus backOffStatus(Container container, ContainerStatus status, ContainerStateTerminated end) {
-        Instant restart = restartTime(status, end);
+    private ContainerStatus backOffStatus(
+            Container container, ContainerStatus status, ContainerStateTerminated termination) {
+        Instant restart = restartTime(status, termination);
         podSyncResult.requeueAt(restart);
         String name = container.getName();
-        String of = "%s_%s(%s)"
+        String podDescription = "%s_%s(%s)"
                 .formatted(
                         pod.getMetadata().getName(),
                         pod.getMetadata().getNamespace(),
                         pod.getMetadata().getUid());
         if (status.getState().getTerminated() != null) {
             podSyncResult.addEvent(PodEvent.warning(
-                    "BackOff", "Back-off restarting failed container %s in pod %s".formatted(name, of)));
+                    "BackOff", "Back-off restarting failed container %s in pod %s".formatted(name, podDescription)));
         }
-        String backoff = formatBackoff(backoff(status, end));
+        String backoff = formatBackoff(restartBackoff(status, termination));
         return new ContainerStatusBuilder(status)
-                .withLastState(new ContainerStateBuilder().withTerminated(end).build())
+                .withLastState(
+                        new ContainerStateBuilder().withTerminated(termination).build())
                 .withState(waitingState(
                         "CrashLoopBackOff",
-                        "back-off %s restarting failed container=%s pod=%s".formatted(backoff, name, of)))
+                        "back-off %s restarting failed container=%s pod=%s".formatted(backoff, name, podDescription)))
                 .build();
     }
 
@@ -294,17 +298,18 @@ final class ContainerLifecycle {
                 : Optional.ofNullable(status.getLastState().getTerminated());
     }
 
-    private static boolean shouldRestart(ContainerStateTerminated end, String restartPolicy) {
-        return restartPolicy.equals("Always") || (restartPolicy.equals("OnFailure") && end.getExitCode() != 0);
+    private static boolean shouldRestart(ContainerStateTerminated termination, String restartPolicy) {
+        return restartPolicy.equals("Always") || (restartPolicy.equals("OnFailure") && termination.getExitCode() != 0);
     }
 
-    private static Instant restartTime(ContainerStatus status, ContainerStateTerminated end) {
-        return Instant.parse(end.getFinishedAt()).plus(backoff(status, end));
+    private static Instant restartTime(ContainerStatus status, ContainerStateTerminated termination) {
+        return Instant.parse(termination.getFinishedAt()).plus(restartBackoff(status, termination));
     }
 
     /** Returns the restart backoff, which is zero for the first restart and after a long run. */
-    static Duration backoff(ContainerStatus status, ContainerStateTerminated end) {
-        Duration ran = Duration.between(Instant.parse(end.getStartedAt()), Instant.parse(end.getFinishedAt()));
+    static Duration restartBackoff(ContainerStatus status, ContainerStateTerminated termination) {
+        Duration ran =
+                Duration.between(Instant.parse(termination.getStartedAt()), Instant.parse(termination.getFinishedAt()));
         int restarts = status.getRestartCount();
         if (restarts == 0 || ran.compareTo(BACKOFF_RESET_AFTER) >= 0) {
             return Duration.ZERO;

@@ -13,7 +13,7 @@ import java.util.Optional;
 public interface ContainerRuntime {
 
     /** Returns access to the logs, exec and ports of the containers in one cluster. */
-    PodAccess access(ClusterView cluster);
+    PodAccess podAccess(ClusterView cluster);
 
     /** Returns the name and version, such as {@code containerd://2.1.0}. */
     String version();
@@ -26,10 +26,10 @@ public interface ContainerRuntime {
     /**
      * Ensures that the pod's volumes and sandbox exist.
      *
-     * @param proposed the pod IP to use if the runtime assigns none
+     * @param proposedIp the pod IP to use if the runtime assigns none
      */
-    default SandboxState ensureSandbox(Pod pod, String proposed) {
-        return new Prepared(proposed);
+    default SandboxState ensureSandbox(Pod pod, String proposedIp) {
+        return new SandboxReady(proposedIp);
     }
 
     /** Returns whether a container ran in the pod's current sandbox. Init containers run again in a new one. */
@@ -45,7 +45,7 @@ public interface ContainerRuntime {
     StartResult start(Pod pod, Container container, int attempt, Instant now);
 
     /** Returns the state of a started container. */
-    State inspect(Pod pod, Container container, ContainerStatus reported, Instant now);
+    RuntimeState inspect(Pod pod, Container container, ContainerStatus reported, Instant now);
 
     /**
      * Stops a container gracefully.
@@ -62,12 +62,12 @@ public interface ContainerRuntime {
     /** The state of a pod's volumes and sandbox. */
     sealed interface SandboxState {}
 
-    record Prepared(String address) implements SandboxState {}
+    record SandboxReady(String address) implements SandboxState {}
 
     /**
      * @param reason the Event reason, such as {@code FailedMount}
      */
-    record Unprepared(String reason, String message) implements SandboxState {}
+    record SandboxNotReady(String reason, String message) implements SandboxState {}
 
     /** The result of an attempt to start a container. */
     sealed interface StartResult {}
@@ -81,29 +81,30 @@ public interface ContainerRuntime {
     record StartFailed(String reason, String message) implements StartResult {}
 
     /** The state of a container. */
-    sealed interface State {}
+    sealed interface RuntimeState {}
 
     /**
      * @param started whether its startup probe has passed
      * @param ready whether its readiness probe passes
-     * @param error the failure message of its readiness probe
-     * @param nextChange when the state may change next; empty if unknown
+     * @param readinessError the failure message of its readiness probe
+     * @param nextChangeTime when the state may change next; empty if unknown
      */
-    record Running(boolean started, boolean ready, Optional<String> error, Optional<Instant> nextChange)
-            implements State {}
+    record Running(boolean started, boolean ready, Optional<String> readinessError, Optional<Instant> nextChangeTime)
+            implements RuntimeState {}
 
     /**
      * The container is running, but must be killed because a probe failed.
      *
-     * @param name {@code Startup} or {@code Liveness}
-     * @param failures the number of probe failures
+     * @param probeType {@code Startup} or {@code Liveness}
+     * @param failureCount the number of probe failures
      * @param error the failure message
      * @param time the time of the last failure
      */
-    record Unhealthy(String name, Probe probe, int failures, String error, Instant time) implements State {}
+    record Unhealthy(String probeType, Probe probe, int failureCount, String error, Instant time)
+            implements RuntimeState {}
 
     /** @param reason {@code Completed}, {@code Error} or {@code OOMKilled} */
-    record Exited(int exitCode, String reason, Instant time, Optional<String> message) implements State {
+    record Exited(int exitCode, String reason, Instant time, Optional<String> message) implements RuntimeState {
         public Exited(int exitCode, String reason, Instant at) {
             this(exitCode, reason, at, Optional.empty());
         }

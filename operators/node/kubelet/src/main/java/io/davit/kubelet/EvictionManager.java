@@ -23,51 +23,52 @@ final class EvictionManager {
     private static final Duration EVICTION_DELAY = Duration.ofSeconds(10);
 
     /** By node, when the pressure began or the last pod was evicted. */
-    private final Map<String, Instant> lastEvictions = new ConcurrentHashMap<>();
+    private final Map<String, Instant> lastEvictionTimeByNode = new ConcurrentHashMap<>();
 
-    private final Cache<Pod> pods;
+    private final Cache<Pod> podCache;
     private final PodSynchronizer podSynchronizer;
     private final PodIpAllocator ipAllocator;
-    private final Supplier<ResourceUsage> usage;
+    private final Supplier<ResourceUsage> usageSupplier;
 
     EvictionManager(
-            Cache<Pod> pods,
+            Cache<Pod> podCache,
             PodSynchronizer podSynchronizer,
             PodIpAllocator ipAllocator,
-            Supplier<ResourceUsage> usage) {
-        this.pods = pods;
+            Supplier<ResourceUsage> usageSupplier) {
+        this.podCache = podCache;
         this.podSynchronizer = podSynchronizer;
         this.ipAllocator = ipAllocator;
-        this.usage = usage;
+        this.usageSupplier = usageSupplier;
     }
 
     /** Evicts the next pod of a node under pressure. */
     void relievePressure(Node node, Instant now) {
         String name = node.getMetadata().getName();
-        Optional<ResourcePressure> shortage = NodeFault.of(node).resourcePressure(node);
-        if (shortage.isEmpty()) {
-            lastEvictions.remove(name);
-        } else if (!now.isBefore(lastEvictions.computeIfAbsent(name, any -> now).plus(EVICTION_DELAY))) {
-            lastEvictions.put(name, now);
-            ResourceUsage used = usage.get();
-            shortage.get()
+        Optional<ResourcePressure> pressure = NodeFault.of(node).resourcePressure(node);
+        if (pressure.isEmpty()) {
+            lastEvictionTimeByNode.remove(name);
+        } else if (!now.isBefore(
+                lastEvictionTimeByNode.computeIfAbsent(name, key -> now).plus(EVICTION_DELAY))) {
+            lastEvictionTimeByNode.put(name, now);
+            ResourceUsage used = usageSupplier.get();
+            pressure.get()
                     .selectVictim(evictablePods(name), used)
-                    .ifPresent(victim -> terminate(victim, shortage.get().terminationReason(victim, used)));
+                    .ifPresent(victim -> terminate(victim, pressure.get().terminationReason(victim, used)));
         }
     }
 
     /**
      * Preempts pods for a pod that its node did not admit.
      *
-     * @param missing the shortfall by resource
+     * @param shortfall the shortfall by resource
      * @return whether enough resources will be freed
      */
-    boolean preemptFor(Pod rejected, Map<String, Long> missing) {
-        if (!CriticalPods.isCritical(rejected) || missing.isEmpty()) {
+    boolean preemptFor(Pod rejected, Map<String, Long> shortfall) {
+        if (!CriticalPods.isCritical(rejected) || shortfall.isEmpty()) {
             return false;
         }
         List<Pod> victims = CriticalPodPreemption.selectVictims(
-                rejected, missing, evictablePods(rejected.getSpec().getNodeName()));
+                rejected, shortfall, evictablePods(rejected.getSpec().getNodeName()));
         victims.forEach(victim -> terminate(victim, CriticalPodPreemption.terminationReason()));
         return !victims.isEmpty();
     }
@@ -78,7 +79,7 @@ final class EvictionManager {
 
     /** Returns the node's active pods that can be evicted. */
     private List<Pod> evictablePods(String node) {
-        return pods.all().stream()
+        return podCache.all().stream()
                 .filter(pod -> node.equals(pod.getSpec().getNodeName())
                         && pod.getMetadata().getDeletionTimestamp() == null
                         && pod.getStatus() != null

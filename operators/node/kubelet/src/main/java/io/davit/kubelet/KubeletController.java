@@ -73,7 +73,7 @@ public final class KubeletController implements Controller {
      * @throws IllegalArgumentException listing all errors
      */
     public static List<Node> parseNodes(String text) {
-        List<Node> manifests = NodeFile.read(text);
+        List<Node> manifests = NodeFile.parse(text);
         NodeDefinition.of(manifests); // checks that there are enough addresses
         return manifests;
     }
@@ -94,7 +94,7 @@ public final class KubeletController implements Controller {
 
     /** Returns the pools that have spare nodes. */
     public List<NodePool> pools() {
-        return NodePool.of(nodeDefinitions.stream()
+        return NodePool.groupIntoPools(nodeDefinitions.stream()
                 .map(nodeDefinition -> nodeDefinition.initialNode("", runtime, Instant.EPOCH))
                 .toList());
     }
@@ -161,29 +161,33 @@ public final class KubeletController implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Map<String, NodeDefinition> machines = new HashMap<>();
-        nodeDefinitions.forEach(nodeDefinition -> machines.put(nodeDefinition.name(), nodeDefinition));
-        Predicate<Pod> isLocal = pod -> machines.containsKey(pod.getSpec().getNodeName());
+        Map<String, NodeDefinition> definitionsByName = new HashMap<>();
+        nodeDefinitions.forEach(nodeDefinition -> definitionsByName.put(nodeDefinition.name(), nodeDefinition));
+        Predicate<Pod> isLocal =
+                pod -> definitionsByName.containsKey(pod.getSpec().getNodeName());
         Cache<Pod> pods = cluster.watch(Pod.class, pod -> isLocal.test(pod) ? Key.of(pod) : null);
         Cache<Node> nodes = cluster.watch(
                 Node.class,
-                node -> machines.containsKey(node.getMetadata().getName()) && hasOrHadFault(node)
+                node -> definitionsByName.containsKey(node.getMetadata().getName()) && hasOrHadFault(node)
                         ? Key.of(node)
                         : null);
         NodeClients clients = new NodeClients(cluster, accounts);
         KubeletEndpoint kubeletEndpoint = KubeletEndpoint.open(cluster, clients, runtime, pods, isLocal);
         NodeHeartbeats heartbeat =
-                new NodeHeartbeats(cluster, clients, nodes, runtime, kubeletEndpoint, machines.size());
+                new NodeHeartbeats(cluster, clients, nodes, runtime, kubeletEndpoint, definitionsByName.size());
         PodSynchronizer podSynchronizer = new PodSynchronizer(cluster, clients::forNode, runtime);
-        PodIpAllocator addresses = new PodIpAllocator(machines, pods);
+        PodIpAllocator addresses = new PodIpAllocator(definitionsByName, pods);
         PodAdmitter podAdmitter = new PodAdmitter(pods, nodes);
         EvictionManager evictions = new EvictionManager(
-                pods, podSynchronizer, addresses, () -> kubeletEndpoint.access().usage());
-        machines.keySet().forEach(name -> cluster.enqueue(new Key(null, name)));
+                pods,
+                podSynchronizer,
+                addresses,
+                () -> kubeletEndpoint.podAccess().resourceUsage());
+        definitionsByName.keySet().forEach(name -> cluster.enqueue(new Key(null, name)));
         ControlPlaneCluster.of(cluster)
                 .addStartupCheck(() -> describeUnregisteredNodes(nodes, kubeletEndpoint, cluster.isLeading()));
         return key -> {
-            NodeDefinition nodeDefinition = key.namespace() == null ? machines.get(key.name()) : null;
+            NodeDefinition nodeDefinition = key.namespace() == null ? definitionsByName.get(key.name()) : null;
             if (nodeDefinition == null) {
                 return pods.get(key)
                         .filter(isLocal)
@@ -192,17 +196,17 @@ public final class KubeletController implements Controller {
                                 ? Result.requeueAfter(JOIN_POLL_INTERVAL)
                                 : podAdmitter
                                         .admit(pod)
-                                        .map(rejection -> evictions.preemptFor(pod, podAdmitter.shortfall(pod))
+                                        .map(rejection -> evictions.preemptFor(pod, podAdmitter.computeShortfall(pod))
                                                 ? Result.requeueAfter(PREEMPTION_POLL_INTERVAL)
                                                 : podSynchronizer.reject(pod, rejection))
                                         .orElseGet(() -> podSynchronizer.sync(pod, addresses.allocate(pod))))
                         .orElse(Result.done());
             }
             if (joiningNodes.remove(nodeDefinition.name())) {
-                heartbeat.forget(nodeDefinition); // it may have been deleted
+                heartbeat.markUnregistered(nodeDefinition); // it may have been deleted
             }
             if (isUnjoined(nodeDefinition.name()) && nodes.get(key).isEmpty()) {
-                heartbeat.forget(nodeDefinition);
+                heartbeat.markUnregistered(nodeDefinition);
                 return Result.requeueAfter(JOIN_POLL_INTERVAL);
             }
             Result next = heartbeat.sendHeartbeat(nodeDefinition);

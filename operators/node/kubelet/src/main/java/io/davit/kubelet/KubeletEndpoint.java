@@ -33,12 +33,12 @@ import java.util.function.Predicate;
  * The kubelet endpoint that all nodes of this process share: one local port, with a distinct host name per node.
  *
  * @param fingerprint the fingerprint of the serving certificate
- * @param access access to the nodes' containers
+ * @param podAccess access to the nodes' containers
  */
-record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
+record KubeletEndpoint(int port, String fingerprint, PodAccess podAccess) {
 
     private static final String CERTIFICATE_ANNOTATION = "davit.io/kubelet-certificate";
-    private static final String INTERNAL_DNS = "InternalDNS";
+    private static final String INTERNAL_DNS_ADDRESS_TYPE = "InternalDNS";
 
     /**
      * @param isLocal tests whether a pod is on a node of this process
@@ -46,10 +46,10 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
     static KubeletEndpoint open(
             Cluster cluster, NodeClients clients, ContainerRuntime runtime, Cache<Pod> pods, Predicate<Pod> isLocal) {
         ClusterView view = new NodeClusterView(cluster, clients, NetworkInformers.of(cluster), pods, isLocal);
-        PodAccess access = runtime.access(view);
-        KubeletApi paths = new KubeletApi(view, access);
+        PodAccess access = runtime.podAccess(view);
+        KubeletApi kubeletApi = new KubeletApi(view, access);
         KubeletServer server =
-                KubeletServer.start(paths, clientCas(cluster.client().getConfiguration()));
+                KubeletServer.start(kubeletApi, loadClientCas(cluster.client().getConfiguration()));
         cluster.onStop(server);
         return new KubeletEndpoint(server.port(), server.fingerprint(), access);
     }
@@ -63,7 +63,7 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
             implements ClusterView {
 
         @Override
-        public ClusterClient api(String node) {
+        public ClusterClient apiForNode(String node) {
             return clients.forNode(node).api();
         }
 
@@ -73,12 +73,12 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
         }
 
         @Override
-        public Optional<Pod> pod(String namespace, String name) {
+        public Optional<Pod> findLocalPod(String namespace, String name) {
             return podCache.get(new Key(namespace, name)).filter(isLocal);
         }
 
         @Override
-        public NetworkState network() {
+        public NetworkState networkState() {
             return informers.state();
         }
 
@@ -94,7 +94,7 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
     }
 
     /** Returns the client CAs. As in other clusters, the API server's CA also signs its clients' certificates. */
-    private static List<X509Certificate> clientCas(Config config) {
+    private static List<X509Certificate> loadClientCas(Config config) {
         try (InputStream in = CertUtils.getInputStreamFromDataOrFile(config.getCaCertData(), config.getCaCertFile())) {
             return in == null ? List.of() : Pem.certificates(in.readAllBytes());
         } catch (IOException | GeneralSecurityException e) {
@@ -102,7 +102,7 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
         }
     }
 
-    private static String host(Node node) {
+    private static String hostName(Node node) {
         return node.getMetadata().getName() + ".localhost";
     }
 
@@ -117,9 +117,9 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
     }
 
     /** Returns the Node with this endpoint advertised. */
-    Node advertiseOn(Node node) {
+    Node addToNode(Node node) {
         List<NodeAddress> others = node.getStatus().getAddresses().stream()
-                .filter(address -> !address.getType().equals(INTERNAL_DNS))
+                .filter(address -> !address.getType().equals(INTERNAL_DNS_ADDRESS_TYPE))
                 .toList();
         return new NodeBuilder(node)
                 .editMetadata()
@@ -127,7 +127,7 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
                 .endMetadata()
                 .editStatus()
                 .withAddresses(others)
-                .addNewAddress(host(node), INTERNAL_DNS)
+                .addNewAddress(hostName(node), INTERNAL_DNS_ADDRESS_TYPE)
                 .withNewDaemonEndpoints()
                 .withNewKubeletEndpoint(port)
                 .endDaemonEndpoints()

@@ -17,19 +17,19 @@ import java.util.UUID;
 public final class NodeAccounts {
 
     /** The group of all nodes. */
-    public static final String GROUP = "system:nodes";
+    public static final String NODES_GROUP = "system:nodes";
 
-    private final Map<String, String> tokens;
+    private final Map<String, String> tokensByNode;
 
-    private NodeAccounts(Map<String, String> tokens) {
-        this.tokens = tokens;
+    private NodeAccounts(Map<String, String> tokensByNode) {
+        this.tokensByNode = tokensByNode;
     }
 
     /** Gives each node its own token, valid for the life of the process. */
     static NodeAccounts withTokens(List<String> nodes) {
-        Map<String, String> tokens = new TreeMap<>();
-        nodes.forEach(node -> tokens.put(node, UUID.randomUUID().toString()));
-        return new NodeAccounts(tokens);
+        Map<String, String> tokensByNode = new TreeMap<>();
+        nodes.forEach(node -> tokensByNode.put(node, UUID.randomUUID().toString()));
+        return new NodeAccounts(tokensByNode);
     }
 
     /** Impersonates each node with the agents' client. */
@@ -42,13 +42,13 @@ public final class NodeAccounts {
     }
 
     /** Returns the tokens by node name; empty if nodes are impersonated. */
-    public Map<String, String> tokens() {
-        return Map.copyOf(tokens);
+    public Map<String, String> tokensByNode() {
+        return Map.copyOf(tokensByNode);
     }
 
     /** Returns an interceptor that authenticates requests as the node. */
     Interceptor interceptorFor(String node) {
-        String token = tokens.get(node);
+        String token = tokensByNode.get(node);
         return new Interceptor() {
             @Override
             public void before(BasicBuilder request, HttpRequest sent, RequestTags tags) {
@@ -56,7 +56,7 @@ public final class NodeAccounts {
                     request.setHeader(TokenRefreshInterceptor.AUTHORIZATION, "Bearer " + token);
                 } else {
                     request.setHeader("Impersonate-User", userName(node));
-                    request.setHeader("Impersonate-Group", GROUP);
+                    request.setHeader("Impersonate-Group", NODES_GROUP);
                 }
             }
         };

@@ -15,7 +15,7 @@ final class NodeClients {
 
     private final Cluster cluster;
     private final NodeAccounts accounts;
-    private final Map<String, NodeClient> clients = new ConcurrentHashMap<>();
+    private final Map<String, NodeClient> clientsByNode = new ConcurrentHashMap<>();
 
     record NodeClient(ClusterClient api, Events events) {}
 
@@ -25,14 +25,14 @@ final class NodeClients {
     }
 
     NodeClient forNode(String node) {
-        return clients.computeIfAbsent(node, this::connect);
+        return clientsByNode.computeIfAbsent(node, this::createClient);
     }
 
-    private NodeClient connect(String node) {
+    private NodeClient createClient(String node) {
         // A node token replaces the client's own token; impersonation is added to it.
-        String name = accounts.tokens().isEmpty() ? "impersonation" : TokenRefreshInterceptor.NAME;
+        String name = accounts.tokensByNode().isEmpty() ? "impersonation" : TokenRefreshInterceptor.NAME;
         KubernetesClient client = ClientVariant.derive(cluster.client(), name, accounts.interceptorFor(node));
         return new NodeClient(
-                cluster.api().through(client), ControlPlaneCluster.of(cluster).eventsThrough(client));
+                cluster.api().through(client), ControlPlaneCluster.of(cluster).eventsWithClient(client));
     }
 }

@@ -17,9 +17,9 @@ import java.util.stream.IntStream;
  *
  * @param manifest the node's name and overrides; all other fields get defaults
  */
-record NodeDefinition(Node manifest, AddressRange addresses) {
+record NodeDefinition(Node manifest, AddressRange addressRange) {
 
-    private static final String PODS = "pods";
+    private static final String PODS_RESOURCE = "pods";
     private static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
     private static final String OS_LABEL = "kubernetes.io/os";
     private static final String ARCH_LABEL = "kubernetes.io/arch";
@@ -31,11 +31,11 @@ record NodeDefinition(Node manifest, AddressRange addresses) {
             new Quantity("256Gi"),
             "ephemeral-storage",
             new Quantity("1Ti"),
-            PODS,
+            PODS_RESOURCE,
             DEFAULT_MAX_PODS);
 
     static List<NodeDefinition> of(List<Node> manifests) {
-        List<AddressRange> ranges = AddressRange.of(
+        List<AddressRange> ranges = AddressRange.allocateRanges(
                 manifests.stream().map(NodeDefinition::podCapacity).toList());
         return IntStream.range(0, ranges.size())
                 .mapToObj(i -> new NodeDefinition(manifests.get(i), ranges.get(i)))
@@ -44,7 +44,7 @@ record NodeDefinition(Node manifest, AddressRange addresses) {
 
     /** Returns the node's pod capacity. */
     private static int podCapacity(Node manifest) {
-        Quantity pods = manifest.getStatus().getCapacity().getOrDefault(PODS, DEFAULT_MAX_PODS);
+        Quantity pods = manifest.getStatus().getCapacity().getOrDefault(PODS_RESOURCE, DEFAULT_MAX_PODS);
         return pods.getNumericalAmount()
                 .min(BigDecimal.valueOf(Integer.MAX_VALUE))
                 .intValue();
@@ -98,11 +98,11 @@ record NodeDefinition(Node manifest, AddressRange addresses) {
                 .withLabels(labels)
                 .endMetadata()
                 .editSpec()
-                .withPodCIDR(addresses.cidr())
-                .withPodCIDRs(addresses.cidr())
+                .withPodCIDR(addressRange.cidr())
+                .withPodCIDRs(addressRange.cidr())
                 .endSpec()
                 .withNewStatus()
-                .addNewAddress(addresses.nodeAddress(), "InternalIP")
+                .addNewAddress(addressRange.nodeAddress(), "InternalIP")
                 .addNewAddress(name(), "Hostname")
                 .withCapacity(DEFAULT_CAPACITY)
                 .withAllocatable(DEFAULT_CAPACITY)
@@ -126,14 +126,14 @@ record NodeDefinition(Node manifest, AddressRange addresses) {
     /** Returns the conditions of a healthy node, with {@code Ready} last. */
     static List<NodeCondition> healthyConditions(Instant now) {
         return List.of(
-                condition(
+                healthyCondition(
                         "MemoryPressure", "KubeletHasSufficientMemory", "kubelet has sufficient memory available", now),
-                condition("DiskPressure", "KubeletHasNoDiskPressure", "kubelet has no disk pressure", now),
-                condition("PIDPressure", "KubeletHasSufficientPID", "kubelet has sufficient PID available", now),
-                condition("Ready", "KubeletReady", "kubelet is posting ready status", now));
+                healthyCondition("DiskPressure", "KubeletHasNoDiskPressure", "kubelet has no disk pressure", now),
+                healthyCondition("PIDPressure", "KubeletHasSufficientPID", "kubelet has sufficient PID available", now),
+                healthyCondition("Ready", "KubeletReady", "kubelet is posting ready status", now));
     }
 
-    private static NodeCondition condition(String type, String reason, String message, Instant now) {
+    private static NodeCondition healthyCondition(String type, String reason, String message, Instant now) {
         return new NodeConditionBuilder()
                 .withType(type)
                 .withStatus(type.equals("Ready") ? "True" : "False")

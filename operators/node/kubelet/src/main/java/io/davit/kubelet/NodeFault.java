@@ -26,15 +26,15 @@ enum NodeFault {
     DISK("DiskPressure", "True", "KubeletHasDiskPressure", "kubelet has disk pressure"),
     PID("PIDPressure", "True", "KubeletHasInsufficientPID", "kubelet has insufficient PID available");
 
-    static final String ANNOTATION = "simulated.davit.io/trouble";
+    static final String FAULT_ANNOTATION = "simulated.davit.io/trouble";
 
-    private final String condition;
+    private final String conditionType;
     private final String status;
     private final String reason;
     private final String message;
 
-    NodeFault(String condition, String status, String reason, String message) {
-        this.condition = condition;
+    NodeFault(String conditionType, String status, String reason, String message) {
+        this.conditionType = conditionType;
         this.status = status;
         this.reason = reason;
         this.message = message;
@@ -53,7 +53,7 @@ enum NodeFault {
     /** Returns the node's fault. An unknown annotation value means no fault. */
     static NodeFault of(Node node) {
         String annotation = Objects.requireNonNullElse(node.getMetadata().getAnnotations(), Map.<String, String>of())
-                .getOrDefault(ANNOTATION, "")
+                .getOrDefault(FAULT_ANNOTATION, "")
                 .toUpperCase(Locale.ROOT);
         return List.of(values()).stream()
                 .filter(each -> each.name().equals(annotation))
@@ -64,7 +64,7 @@ enum NodeFault {
     /** Applies the fault to the conditions of a healthy node. */
     List<NodeCondition> applyTo(List<NodeCondition> healthy) {
         return healthy.stream()
-                .map(each -> each.getType().equals(condition)
+                .map(each -> each.getType().equals(conditionType)
                         ? new NodeConditionBuilder(each)
                                 .withStatus(status)
                                 .withReason(reason)

@@ -52,7 +52,7 @@ final class NodeFile {
     /**
      * @throws IllegalArgumentException listing all errors
      */
-    static List<Node> read(String text) {
+    static List<Node> parse(String text) {
         NodeFile file = new NodeFile();
         file.readAll(parseDocuments(text));
         if (!file.errors.isEmpty()) {
@@ -107,7 +107,7 @@ final class NodeFile {
         Section status = manifest.section("status");
         manifest.end();
         Map<String, String> annotations = metadata.textsByName("annotations");
-        Count count = parseCount(metadata, annotations.remove(COUNT_ANNOTATION));
+        CountRange count = parseCount(metadata, annotations.remove(COUNT_ANNOTATION));
         Node node = new NodeBuilder()
                 .withNewMetadata()
                 .withLabels(parseLabels(metadata))
@@ -126,15 +126,15 @@ final class NodeFile {
                 .build();
         String name = metadata.requiredText("name");
         if (count.max() == 0) {
-            add(node, name, metadata);
+            addNode(node, name, metadata);
         }
         for (int i = 1; i <= count.max(); i++) {
-            add(count.isPool() ? NodePool.asMember(node, name, i > count.min()) : node, name + i, metadata);
+            addNode(count.isPool() ? NodePool.markAsPoolMember(node, name, i > count.min()) : node, name + i, metadata);
         }
         ignorePopulatedFields(metadata, spec, status);
     }
 
-    private void add(Node node, String name, Section metadata) {
+    private void addNode(Node node, String name, Section metadata) {
         Names.dns1123Subdomain(name).forEach(problem -> errors.invalid(metadata.at("name"), name, problem));
         if (!names.add(name)) {
             errors.duplicate(metadata.at("name"), name);
@@ -146,33 +146,33 @@ final class NodeFile {
                 .build());
     }
 
-    private record Count(int min, int max) {
+    private record CountRange(int min, int max) {
 
         /** The count of a single, unnumbered node. */
-        static final Count SINGLE = new Count(0, 0);
+        static final CountRange SINGLE = new CountRange(0, 0);
 
         boolean isPool() {
             return min < max;
         }
     }
 
-    private Count parseCount(Section metadata, @Nullable String text) {
+    private CountRange parseCount(Section metadata, @Nullable String text) {
         if (text == null) {
-            return Count.SINGLE;
+            return CountRange.SINGLE;
         }
         Matcher numbers = COUNT_PATTERN.matcher(text);
         if (numbers.matches()) {
             int min = Integer.parseInt(numbers.group(1));
             int max = numbers.group(2) == null ? min : Integer.parseInt(numbers.group(2));
             if (max > 0 && min <= max) {
-                return new Count(min, max);
+                return new CountRange(min, max);
             }
         }
         errors.invalid(
                 metadata.at("annotations").key(COUNT_ANNOTATION),
                 text,
                 "must be a positive integer or a range such as 1-5");
-        return Count.SINGLE;
+        return CountRange.SINGLE;
     }
 
     private Map<String, String> parseLabels(Section metadata) {

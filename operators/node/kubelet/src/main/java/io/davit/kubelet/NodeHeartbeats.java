@@ -37,34 +37,34 @@ final class NodeHeartbeats {
 
     private final Cluster cluster;
     private final NodeClients clients;
-    private final Cache<Node> nodes;
+    private final Cache<Node> nodeCache;
     private final ContainerRuntime runtime;
     private final KubeletEndpoint kubeletEndpoint;
     private final Duration interval;
     private final Set<String> registeredNodes = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param count the number of nodes in this process
+     * @param nodeCount the number of nodes in this process
      */
     NodeHeartbeats(
             Cluster cluster,
             NodeClients clients,
-            Cache<Node> nodes,
+            Cache<Node> nodeCache,
             ContainerRuntime runtime,
             KubeletEndpoint kubeletEndpoint,
-            int count) {
+            int nodeCount) {
         this.cluster = cluster;
         this.clients = clients;
-        this.nodes = nodes;
+        this.nodeCache = nodeCache;
         this.runtime = runtime;
         this.kubeletEndpoint = kubeletEndpoint;
-        Duration slow = INTERVAL_PER_NODE.multipliedBy(count);
+        Duration slow = INTERVAL_PER_NODE.multipliedBy(nodeCount);
         this.interval = slow.compareTo(DEFAULT_INTERVAL) > 0 ? slow : DEFAULT_INTERVAL;
     }
 
     /** Sends a heartbeat. A deleted Node is not registered again until the process restarts. */
     Result sendHeartbeat(NodeDefinition nodeDefinition) {
-        Node existing = nodes.get(new Key(null, nodeDefinition.name())).orElse(null);
+        Node existing = nodeCache.get(new Key(null, nodeDefinition.name())).orElse(null);
         if (existing != null && NodeFault.of(existing) == NodeFault.KUBELET) {
             return Result.requeueAfter(interval);
         }
@@ -80,7 +80,7 @@ final class NodeHeartbeats {
     }
 
     /** Forgets a node that is not in the cluster, so that it registers when it joins. */
-    void forget(NodeDefinition nodeDefinition) {
+    void markUnregistered(NodeDefinition nodeDefinition) {
         registeredNodes.remove(nodeDefinition.name());
     }
 
@@ -88,7 +88,7 @@ final class NodeHeartbeats {
         try {
             if (existing == null) {
                 String version = cluster.client().getKubernetesVersion().getGitVersion();
-                Node node = kubeletEndpoint.advertiseOn(nodeDefinition.initialNode(version, runtime, cluster.now()));
+                Node node = kubeletEndpoint.addToNode(nodeDefinition.initialNode(version, runtime, cluster.now()));
                 ClusterClient api = nodeDefinition.hasCustomManifest() ? cluster.api() : apiFor(nodeDefinition);
                 api.send("POST", "/api/v1/nodes" + FIELD_MANAGER_QUERY, APPLICATION_JSON, node);
             } else {
@@ -122,9 +122,9 @@ final class NodeHeartbeats {
     }
 
     private void updateStatus(NodeDefinition nodeDefinition, Node existing) {
-        Node healthy = kubeletEndpoint.advertiseOn(new NodeBuilder(existing)
+        Node healthy = kubeletEndpoint.addToNode(new NodeBuilder(existing)
                 .editOrNewStatus()
-                .withConditions(healthyConditions(existing))
+                .withConditions(conditionsWithTransitionTimes(existing))
                 .endStatus()
                 .build());
         String path = Kind.of(Node.class).path(null, nodeDefinition.name()) + "/status" + FIELD_MANAGER_QUERY;
@@ -141,21 +141,22 @@ final class NodeHeartbeats {
 
     /** Returns whether the node's own conditions are up to date, ignoring those that other clients added. */
     private boolean hasCurrentConditions(Node node) {
-        return statuses(node.getStatus().getConditions()).containsAll(statuses(conditions(node)));
+        return formatTypeAndStatus(node.getStatus().getConditions())
+                .containsAll(formatTypeAndStatus(desiredConditions(node)));
     }
 
-    private static List<String> statuses(List<NodeCondition> conditions) {
+    private static List<String> formatTypeAndStatus(List<NodeCondition> conditions) {
         return conditions.stream()
                 .map(each -> each.getType() + "=" + each.getStatus())
                 .toList();
     }
 
-    private List<NodeCondition> conditions(Node node) {
+    private List<NodeCondition> desiredConditions(Node node) {
         return NodeFault.of(node).applyTo(NodeDefinition.healthyConditions(cluster.now()));
     }
 
-    private List<NodeCondition> healthyConditions(Node node) {
-        return conditions(node).stream()
+    private List<NodeCondition> conditionsWithTransitionTimes(Node node) {
+        return desiredConditions(node).stream()
                 .map(desired -> node.getStatus().getConditions().stream()
                         .filter(each -> each.getType().equals(desired.getType())
                                 && Objects.equals(each.getStatus(), desired.getStatus()))

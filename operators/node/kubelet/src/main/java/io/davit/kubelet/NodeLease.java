@@ -19,7 +19,7 @@ import java.time.temporal.ChronoUnit;
  */
 public final class NodeLease {
     private static final String FIELD_MANAGER_QUERY = "?fieldManager=kubelet";
-    private static final String NAMESPACE = "kube-node-lease";
+    private static final String LEASE_NAMESPACE = "kube-node-lease";
 
     private NodeLease() {}
 
@@ -28,7 +28,7 @@ public final class NodeLease {
         Kind<Lease> kind = Kind.of(Lease.class);
         Lease lease = new LeaseBuilder()
                 .withNewMetadata()
-                .withNamespace(NAMESPACE)
+                .withNamespace(LEASE_NAMESPACE)
                 .withName(node)
                 .endMetadata()
                 .withNewSpec()
@@ -41,12 +41,15 @@ public final class NodeLease {
             ObjectNode renewal = JsonNodeFactory.instance.objectNode();
             renewal.set("spec", api.toTree(lease.getSpec()));
             api.send(
-                    "PATCH", kind.path(NAMESPACE, node) + FIELD_MANAGER_QUERY, "application/merge-patch+json", renewal);
+                    "PATCH",
+                    kind.path(LEASE_NAMESPACE, node) + FIELD_MANAGER_QUERY,
+                    "application/merge-patch+json",
+                    renewal);
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404) {
                 throw e;
             }
-            api.send("POST", kind.path(NAMESPACE) + FIELD_MANAGER_QUERY, "application/json", lease);
+            api.send("POST", kind.path(LEASE_NAMESPACE) + FIELD_MANAGER_QUERY, "application/json", lease);
         }
     }
 }

@@ -26,7 +26,7 @@ public record NodePool(String name, int minSize, List<Node> nodes) {
     }
 
     /** Returns the manifest marked as a pool member. */
-    static Node asMember(Node manifest, String pool, boolean spare) {
+    static Node markAsPoolMember(Node manifest, String pool, boolean spare) {
         return new NodeBuilder(manifest)
                 .editMetadata()
                 .addToAnnotations(POOL_ANNOTATION, pool)
@@ -36,15 +36,15 @@ public record NodePool(String name, int minSize, List<Node> nodes) {
     }
 
     static boolean isSpare(Node node) {
-        return "true".equals(annotation(node, SPARE_ANNOTATION));
+        return "true".equals(annotationOrEmpty(node, SPARE_ANNOTATION));
     }
 
     /** Returns the pools of these nodes, in order. */
-    static List<NodePool> of(List<Node> nodes) {
+    static List<NodePool> groupIntoPools(List<Node> nodes) {
         return nodes.stream()
-                .filter(node -> !annotation(node, POOL_ANNOTATION).isEmpty())
+                .filter(node -> !annotationOrEmpty(node, POOL_ANNOTATION).isEmpty())
                 .collect(Collectors.groupingBy(
-                        node -> annotation(node, POOL_ANNOTATION), LinkedHashMap::new, Collectors.toList()))
+                        node -> annotationOrEmpty(node, POOL_ANNOTATION), LinkedHashMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
                 .map(pool -> new NodePool(
@@ -56,7 +56,7 @@ public record NodePool(String name, int minSize, List<Node> nodes) {
                 .toList();
     }
 
-    private static String annotation(Node node, String name) {
+    private static String annotationOrEmpty(Node node, String name) {
         Map<String, String> annotations = node.getMetadata().getAnnotations();
         return annotations == null ? "" : annotations.getOrDefault(name, "");
     }

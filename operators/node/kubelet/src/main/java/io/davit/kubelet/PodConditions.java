@@ -21,14 +21,18 @@ import org.jspecify.annotations.Nullable;
 /** Computes the pod conditions that the kubelet owns. They are listed after those of other controllers. */
 final class PodConditions {
 
-    private static final String READY = "Ready";
-    private static final String CONTAINERS_READY = "ContainersReady";
-    private static final String INITIALIZED = "Initialized";
-    private static final String READY_TO_START_CONTAINERS = "PodReadyToStartContainers";
-    private static final String SCHEDULED = "PodScheduled";
-    private static final String DISRUPTION_TARGET = "DisruptionTarget";
-    private static final Set<String> KUBELET_CONDITIONS =
-            Set.of(READY_TO_START_CONTAINERS, INITIALIZED, READY, CONTAINERS_READY, SCHEDULED);
+    private static final String READY_CONDITION = "Ready";
+    private static final String CONTAINERS_READY_CONDITION = "ContainersReady";
+    private static final String INITIALIZED_CONDITION = "Initialized";
+    private static final String READY_TO_START_CONTAINERS_CONDITION = "PodReadyToStartContainers";
+    private static final String POD_SCHEDULED_CONDITION = "PodScheduled";
+    private static final String DISRUPTION_TARGET_CONDITION = "DisruptionTarget";
+    private static final Set<String> KUBELET_CONDITION_TYPES = Set.of(
+            READY_TO_START_CONTAINERS_CONDITION,
+            INITIALIZED_CONDITION,
+            READY_CONDITION,
+            CONTAINERS_READY_CONDITION,
+            POD_SCHEDULED_CONDITION);
 
     private final Pod pod;
     private final List<PodCondition> previousConditions;
@@ -52,29 +56,32 @@ final class PodConditions {
         PodConditions conditions = new PodConditions(pod, status.getConditions(), now);
         List<PodCondition> all = new ArrayList<>();
         status.getConditions().stream()
-                .filter(each -> !KUBELET_CONDITIONS.contains(each.getType()))
+                .filter(each -> !KUBELET_CONDITION_TYPES.contains(each.getType()))
                 .forEach(all::add);
-        Optional<FalseReason> containers = containersNotReady(pod, status);
+        Optional<FalseReason> containers = containersNotReadyReason(pod, status);
         boolean hasSandbox = !PodLifecycle.isTerminal(status.getPhase()) && status.getPodIP() != null;
         all.add(conditions.buildCondition(
-                READY_TO_START_CONTAINERS, hasSandbox ? Optional.empty() : Optional.of(new FalseReason("", null))));
+                READY_TO_START_CONTAINERS_CONDITION,
+                hasSandbox ? Optional.empty() : Optional.of(new FalseReason("", null))));
         all.add(conditions.buildCondition(
-                INITIALIZED, initialized ? Optional.empty() : Optional.of(notInitializedReason(pod, status))));
+                INITIALIZED_CONDITION,
+                initialized ? Optional.empty() : Optional.of(notInitializedReason(pod, status))));
         if (status.getPhase().equals("Succeeded")) {
             all.getLast().setReason("PodCompleted");
         }
-        all.add(conditions.buildCondition(READY, containers.or(() -> gatesNotReady(pod, status))));
-        all.add(conditions.buildCondition(CONTAINERS_READY, containers));
-        all.add(conditions.buildCondition(SCHEDULED, Optional.empty()));
+        all.add(conditions.buildCondition(
+                READY_CONDITION, containers.or(() -> readinessGatesNotReadyReason(pod, status))));
+        all.add(conditions.buildCondition(CONTAINERS_READY_CONDITION, containers));
+        all.add(conditions.buildCondition(POD_SCHEDULED_CONDITION, Optional.empty()));
         return all;
     }
 
     /** Returns the conditions of a pod that its node terminated. */
     static List<PodCondition> withDisruptionTarget(Pod pod, PodStatus status, String message, Instant now) {
         List<PodCondition> all = compute(pod, status, true, now);
-        all.removeIf(each -> each.getType().equals(DISRUPTION_TARGET));
+        all.removeIf(each -> each.getType().equals(DISRUPTION_TARGET_CONDITION));
         all.addFirst(new PodConditionBuilder()
-                .withType(DISRUPTION_TARGET)
+                .withType(DISRUPTION_TARGET_CONDITION)
                 .withStatus("True")
                 .withReason("TerminationByKubelet")
                 .withMessage(message)
@@ -105,7 +112,7 @@ final class PodConditions {
                 .build();
     }
 
-    private static Optional<FalseReason> containersNotReady(Pod pod, PodStatus status) {
+    private static Optional<FalseReason> containersNotReadyReason(Pod pod, PodStatus status) {
         if (status.getPhase().equals("Succeeded")) {
             return Optional.of(new FalseReason("PodCompleted", null));
         }
@@ -127,7 +134,7 @@ final class PodConditions {
                         "ContainersNotReady", "containers with unready status: [" + String.join(" ", unready) + "]"));
     }
 
-    private static Optional<FalseReason> gatesNotReady(Pod pod, PodStatus status) {
+    private static Optional<FalseReason> readinessGatesNotReadyReason(Pod pod, PodStatus status) {
         List<String> problems = new ArrayList<>();
         for (PodReadinessGate gate : pod.getSpec().getReadinessGates()) {
             String type = gate.getConditionType();

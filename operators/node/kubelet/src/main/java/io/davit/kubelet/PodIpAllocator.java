@@ -10,26 +10,26 @@ import org.jspecify.annotations.Nullable;
 /** Allocates pod IPs. Pods keep the addresses that they had before this process started. */
 final class PodIpAllocator {
 
-    private final Map<String, NodeDefinition> nodes;
-    private final Cache<Pod> pods;
+    private final Map<String, NodeDefinition> definitionsByNodeName;
+    private final Cache<Pod> podCache;
     private boolean initialized;
 
-    PodIpAllocator(Map<String, NodeDefinition> nodes, Cache<Pod> pods) {
-        this.nodes = nodes;
-        this.pods = pods;
-        pods.onChange(this::onChange);
+    PodIpAllocator(Map<String, NodeDefinition> definitionsByNodeName, Cache<Pod> podCache) {
+        this.definitionsByNodeName = definitionsByNodeName;
+        this.podCache = podCache;
+        podCache.onChange(this::onPodChange);
     }
 
-    synchronized PodLifecycle.Addresses allocate(Pod pod) {
+    synchronized PodLifecycle.PodAddresses allocate(Pod pod) {
         if (!initialized) {
-            pods.all().forEach(this::reserve);
+            podCache.all().forEach(this::reserve);
             initialized = true;
         }
         AddressRange range = addressRangeOf(pod);
         if (range == null) {
             throw new IllegalArgumentException(pod.getMetadata().getName() + " is not on a node of this process");
         }
-        return new PodLifecycle.Addresses(
+        return new PodLifecycle.PodAddresses(
                 range.nodeAddress(),
                 IpAddresses.isHostNetwork(pod)
                         ? range.nodeAddress()
@@ -46,7 +46,7 @@ final class PodIpAllocator {
         }
     }
 
-    private synchronized void onChange(ObjectChange<Pod> change) {
+    private synchronized void onPodChange(ObjectChange<Pod> change) {
         AddressRange range = addressRangeOf(change.object());
         if (change.after() == null && range != null) {
             range.release(change.object().getMetadata().getUid());
@@ -54,7 +54,7 @@ final class PodIpAllocator {
     }
 
     private @Nullable AddressRange addressRangeOf(Pod pod) {
-        NodeDefinition nodeDefinition = nodes.get(pod.getSpec().getNodeName());
-        return nodeDefinition == null ? null : nodeDefinition.addresses();
+        NodeDefinition nodeDefinition = definitionsByNodeName.get(pod.getSpec().getNodeName());
+        return nodeDefinition == null ? null : nodeDefinition.addressRange();
     }
 }

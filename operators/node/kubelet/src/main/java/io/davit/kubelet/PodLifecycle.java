@@ -32,9 +32,9 @@ final class PodLifecycle {
 
     private static final String RESTART_ALWAYS = "Always";
     private static final String RESTART_NEVER = "Never";
-    private static final String CONTAINER_CREATING = "ContainerCreating";
-    private static final String POD_INITIALIZING = "PodInitializing";
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(122);
+    private static final String CONTAINER_CREATING_REASON = "ContainerCreating";
+    private static final String POD_INITIALIZING_REASON = "PodInitializing";
+    private static final Duration MAX_SANDBOX_BACKOFF = Duration.ofSeconds(122);
 
     private final Pod pod;
     private final PodSpec spec;
@@ -45,23 +45,23 @@ final class PodLifecycle {
     private final ContainerRuntime runtime;
 
     private PodLifecycle(
-            Pod pod, Addresses addresses, ContainerRuntime runtime, RequiredReferences references, Instant now) {
+            Pod pod, PodAddresses addresses, ContainerRuntime runtime, RequiredReferences references, Instant now) {
         this.pod = pod;
         this.spec = pod.getSpec();
         this.now = now;
         this.runtime = runtime;
         this.containerLifecycle =
-                new ContainerLifecycle(withAddress(pod, addresses), runtime, references, now, podSyncResult);
+                new ContainerLifecycle(withPodIp(pod, addresses), runtime, references, now, podSyncResult);
     }
 
     /** Returns the pod with the address that it is about to get. */
-    private static Pod withAddress(Pod pod, Addresses addresses) {
-        if (pod.getStatus() != null && addresses.pod().equals(pod.getStatus().getPodIP())) {
+    private static Pod withPodIp(Pod pod, PodAddresses addresses) {
+        if (pod.getStatus() != null && addresses.podIp().equals(pod.getStatus().getPodIP())) {
             return pod;
         }
         PodStatus status = new PodStatusBuilder(pod.getStatus())
-                .withHostIP(addresses.node())
-                .withPodIP(addresses.pod())
+                .withHostIP(addresses.hostIp())
+                .withPodIP(addresses.podIp())
                 .build();
         // A builder would copy the whole spec.
         return new Pod(pod.getApiVersion(), pod.getKind(), pod.getMetadata(), pod.getSpec(), status);
@@ -73,17 +73,17 @@ final class PodLifecycle {
      * @param nextSyncTime when to sync again even if nothing changes
      * @param finished whether the pod is deleted and all its containers have stopped
      */
-    record Outcome(PodStatus status, List<PodEvent> events, Optional<Instant> nextSyncTime, boolean finished) {}
+    record SyncOutcome(PodStatus status, List<PodEvent> events, Optional<Instant> nextSyncTime, boolean finished) {}
 
     /** The addresses of the node and of the pod. */
-    record Addresses(String node, String pod) {}
+    record PodAddresses(String hostIp, String podIp) {}
 
-    static Outcome of(
-            Pod pod, Addresses addresses, ContainerRuntime runtime, RequiredReferences references, Instant now) {
+    static SyncOutcome syncPod(
+            Pod pod, PodAddresses addresses, ContainerRuntime runtime, RequiredReferences references, Instant now) {
         PodStatus reported = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
         boolean deleted = pod.getMetadata().getDeletionTimestamp() != null;
         if (isTerminal(reported.getPhase())) {
-            return new Outcome(reported, List.of(), Optional.empty(), deleted);
+            return new SyncOutcome(reported, List.of(), Optional.empty(), deleted);
         }
         if (deleted) {
             PodLifecycle lifecycle = new PodLifecycle(pod, addresses, runtime, references, now);
@@ -92,40 +92,40 @@ final class PodLifecycle {
             PodStatus status = reported.getContainerStatuses().isEmpty()
                     ? reported
                     : lifecycle.terminate(reported, deadline.minusSeconds(grace), deadline);
-            return lifecycle.outcome(status, containerStatuses(status).noneMatch(PodLifecycle::isRunning));
+            return lifecycle.toOutcome(status, allContainerStatuses(status).noneMatch(PodLifecycle::isRunning));
         }
-        List<PodEvent> missingEvents = new ArrayList<>();
+        List<PodEvent> failureEvents = new ArrayList<>();
         if (reported.getPodIP() == null) {
             references
                     .checkVolumes(pod)
-                    .forEach(missing -> missingEvents.add(PodEvent.warning("FailedMount", missing)));
+                    .forEach(missing -> failureEvents.add(PodEvent.warning("FailedMount", missing)));
         }
-        if (missingEvents.isEmpty()) {
-            switch (runtime.ensureSandbox(pod, addresses.pod())) {
-                case ContainerRuntime.Prepared(String address) -> {
-                    Addresses assigned = new Addresses(addresses.node(), address);
+        if (failureEvents.isEmpty()) {
+            switch (runtime.ensureSandbox(pod, addresses.podIp())) {
+                case ContainerRuntime.SandboxReady(String address) -> {
+                    PodAddresses assigned = new PodAddresses(addresses.hostIp(), address);
                     PodLifecycle lifecycle = new PodLifecycle(pod, assigned, runtime, references, now);
-                    return lifecycle.outcome(lifecycle.runContainers(reported, assigned), false);
+                    return lifecycle.toOutcome(lifecycle.runContainers(reported, assigned), false);
                 }
-                case ContainerRuntime.Unprepared(String reason, String message) ->
-                    missingEvents.add(PodEvent.warning(reason, message));
+                case ContainerRuntime.SandboxNotReady(String reason, String message) ->
+                    failureEvents.add(PodEvent.warning(reason, message));
             }
         }
         PodLifecycle lifecycle = new PodLifecycle(pod, addresses, runtime, references, now);
-        return lifecycle.outcome(lifecycle.waitForSandbox(reported, addresses, missingEvents), false);
+        return lifecycle.toOutcome(lifecycle.buildStatusWithoutSandbox(reported, addresses, failureEvents), false);
     }
 
-    private Outcome outcome(PodStatus status, boolean finished) {
-        return new Outcome(status, podSyncResult.events(), podSyncResult.nextSyncTime(), finished);
+    private SyncOutcome toOutcome(PodStatus status, boolean finished) {
+        return new SyncOutcome(status, podSyncResult.events(), podSyncResult.nextSyncTime(), finished);
     }
 
     /**
      * Terminates a pod on the node's initiative. It fails once its containers have exited, or were killed at the
      * deadline.
      */
-    static Outcome terminatePod(
+    static SyncOutcome terminatePod(
             Pod pod,
-            Addresses addresses,
+            PodAddresses addresses,
             ContainerRuntime runtime,
             RequiredReferences references,
             Instant now,
@@ -143,16 +143,17 @@ final class PodLifecycle {
                             ? PodConditions.compute(pod, status, wasInitialized(reported), now)
                             : PodConditions.withDisruptionTarget(pod, status, reason.disruptionMessage(), now));
         }
-        return lifecycle.outcome(status, false);
+        return lifecycle.toOutcome(status, false);
     }
 
     /**
      * Returns the status of a pod without a sandbox: it has no address yet, or has lost its containers with the
      * sandbox.
      */
-    private PodStatus waitForSandbox(PodStatus reported, Addresses addresses, List<PodEvent> missingEvents) {
-        missingEvents.forEach(podSyncResult::addEvent);
-        podSyncResult.requeueAt(ContainerLifecycle.nextRetryTime(pod, now, MAX_BACKOFF));
+    private PodStatus buildStatusWithoutSandbox(
+            PodStatus reported, PodAddresses addresses, List<PodEvent> failureEvents) {
+        failureEvents.forEach(podSyncResult::addEvent);
+        podSyncResult.requeueAt(ContainerLifecycle.nextRetryTime(pod, now, MAX_SANDBOX_BACKOFF));
         if (reported.getPodIP() != null) {
             PodStatus status = new PodStatusBuilder(reported)
                     .withInitContainerStatuses(
@@ -163,76 +164,78 @@ final class PodLifecycle {
             status.setConditions(PodConditions.compute(pod, status, !"Pending".equals(status.getPhase()), now));
             return status;
         }
-        List<ContainerStatus> first = spec.getInitContainers().stream()
-                .map(container -> ContainerLifecycle.waitingStatus(container, POD_INITIALIZING))
+        List<ContainerStatus> initStatuses = spec.getInitContainers().stream()
+                .map(container -> ContainerLifecycle.waitingStatus(container, POD_INITIALIZING_REASON))
                 .toList();
         PodStatus status = new PodStatusBuilder(reported)
                 .withPhase("Pending")
                 .withObservedGeneration(pod.getMetadata().getGeneration())
                 .withStartTime(Objects.requireNonNullElse(reported.getStartTime(), ContainerLifecycle.formatTime(now)))
-                .withHostIP(addresses.node())
-                .withHostIPs(new HostIP(addresses.node()))
-                .withInitContainerStatuses(first)
+                .withHostIP(addresses.hostIp())
+                .withHostIPs(new HostIP(addresses.hostIp()))
+                .withInitContainerStatuses(initStatuses)
                 .withContainerStatuses(sortedByName(spec.getContainers().stream()
                         .map(container -> ContainerLifecycle.waitingStatus(
-                                container, first.isEmpty() ? CONTAINER_CREATING : POD_INITIALIZING))
+                                container,
+                                initStatuses.isEmpty() ? CONTAINER_CREATING_REASON : POD_INITIALIZING_REASON))
                         .toList()))
                 .build();
-        status.setConditions(PodConditions.compute(pod, status, first.isEmpty(), now));
+        status.setConditions(PodConditions.compute(pod, status, initStatuses.isEmpty(), now));
         return status;
     }
 
-    private PodStatus runContainers(PodStatus reported, Addresses addresses) {
+    private PodStatus runContainers(PodStatus reported, PodAddresses addresses) {
         boolean started = reported.getContainerStatuses().stream()
                 .anyMatch(status -> !hasNeverRun(status)
                         && (spec.getRestartPolicy().equals(RESTART_NEVER) || runtime.isInSandbox(pod, status)));
         boolean complete = areAppContainersFinished(reported.getContainerStatuses());
-        List<ContainerStatus> first = complete || hasFailedInit(reported.getInitContainerStatuses())
+        List<ContainerStatus> initStatuses = complete || hasFailedInitContainer(reported.getInitContainerStatuses())
                 ? reported.getInitContainerStatuses()
                 : runInitContainers(reported.getInitContainerStatuses(), started);
-        boolean initialized = started || complete || isInitialized(first);
-        List<ContainerStatus> main = new ArrayList<>();
+        boolean initialized = started || complete || isInitialized(initStatuses);
+        List<ContainerStatus> appStatuses = new ArrayList<>();
         for (Container container : spec.getContainers()) {
             ContainerStatus status = findStatus(reported.getContainerStatuses(), container)
                     .orElseGet(() -> ContainerLifecycle.waitingStatus(
-                            container, spec.getInitContainers().isEmpty() ? CONTAINER_CREATING : POD_INITIALIZING));
-            main.add(
+                            container,
+                            spec.getInitContainers().isEmpty() ? CONTAINER_CREATING_REASON : POD_INITIALIZING_REASON));
+            appStatuses.add(
                     initialized
                             ? containerLifecycle.syncContainer(container, status, spec.getRestartPolicy())
                             : refreshStatus(container, status));
         }
-        if (areAppContainersFinished(main) || hasFailedInit(first)) {
+        if (areAppContainersFinished(appStatuses) || hasFailedInitContainer(initStatuses)) {
             Instant requestedAt = lastFinishTime(
-                    areAppContainersFinished(main)
-                            ? main
-                            : failedInitContainers(first).toList());
-            first = stopInReverse(
-                    first,
+                    areAppContainersFinished(appStatuses)
+                            ? appStatuses
+                            : failedInitContainers(initStatuses).toList());
+            initStatuses = stopInitContainersInReverse(
+                    initStatuses,
                     false,
                     requestedAt,
                     requestedAt.plusSeconds(Objects.requireNonNullElse(spec.getTerminationGracePeriodSeconds(), 0L)));
         }
-        List<ContainerStatus> debugging = new ArrayList<>();
+        List<ContainerStatus> ephemeralContainers = new ArrayList<>();
         for (EphemeralContainer each : spec.getEphemeralContainers()) {
             Container container = PodContainers.toContainer(each);
-            debugging.add(containerLifecycle.syncContainer(
+            ephemeralContainers.add(containerLifecycle.syncContainer(
                     container,
                     findStatus(reported.getEphemeralContainerStatuses(), container)
-                            .orElseGet(() -> ContainerLifecycle.waitingStatus(container, CONTAINER_CREATING)),
+                            .orElseGet(() -> ContainerLifecycle.waitingStatus(container, CONTAINER_CREATING_REASON)),
                     RESTART_NEVER));
         }
-        String phase = computePhase(first, initialized, main);
+        String phase = computePhase(initStatuses, initialized, appStatuses);
         PodStatus status = new PodStatusBuilder(reported)
                 .withPhase(phase)
                 .withObservedGeneration(pod.getMetadata().getGeneration())
                 .withStartTime(Objects.requireNonNullElse(reported.getStartTime(), ContainerLifecycle.formatTime(now)))
-                .withHostIP(addresses.node())
-                .withHostIPs(new HostIP(addresses.node()))
-                .withPodIP(addresses.pod())
-                .withPodIPs(new PodIP(addresses.pod()))
-                .withInitContainerStatuses(first)
-                .withContainerStatuses(sortedByName(main))
-                .withEphemeralContainerStatuses(debugging)
+                .withHostIP(addresses.hostIp())
+                .withHostIPs(new HostIP(addresses.hostIp()))
+                .withPodIP(addresses.podIp())
+                .withPodIPs(new PodIP(addresses.podIp()))
+                .withInitContainerStatuses(initStatuses)
+                .withContainerStatuses(sortedByName(appStatuses))
+                .withEphemeralContainerStatuses(ephemeralContainers)
                 .build();
         status.setConditions(PodConditions.compute(pod, status, initialized, now));
         return status;
@@ -251,11 +254,11 @@ final class PodLifecycle {
     }
 
     /** Returns whether all app containers have terminated and none will restart. */
-    private boolean areAppContainersFinished(List<ContainerStatus> main) {
+    private boolean areAppContainersFinished(List<ContainerStatus> appStatuses) {
         String policy = spec.getRestartPolicy();
-        return !main.isEmpty()
+        return !appStatuses.isEmpty()
                 && !policy.equals(RESTART_ALWAYS)
-                && main.stream()
+                && appStatuses.stream()
                         .allMatch(status -> exitCode(status)
                                 .filter(code -> code == 0 || policy.equals(RESTART_NEVER))
                                 .isPresent());
@@ -279,10 +282,10 @@ final class PodLifecycle {
         boolean canStart = true;
         for (Container container : spec.getInitContainers()) {
             ContainerStatus status = findStatus(reported, container)
-                    .orElseGet(() -> ContainerLifecycle.waitingStatus(container, POD_INITIALIZING));
+                    .orElseGet(() -> ContainerLifecycle.waitingStatus(container, POD_INITIALIZING_REASON));
             if (!started && mustRerun(container, status)) {
                 int restarts = status.getRestartCount();
-                status = ContainerLifecycle.waitingStatus(container, POD_INITIALIZING);
+                status = ContainerLifecycle.waitingStatus(container, POD_INITIALIZING_REASON);
                 status.setRestartCount(restarts + 1);
             }
             status = canStart || started
@@ -297,15 +300,15 @@ final class PodLifecycle {
         return statuses;
     }
 
-    private boolean mustRerun(Container init, ContainerStatus status) {
-        return !isSidecar(init)
-                && isInitContainerDone(init, status)
+    private boolean mustRerun(Container initContainer, ContainerStatus status) {
+        return !isSidecar(initContainer)
+                && isInitContainerDone(initContainer, status)
                 && !spec.getRestartPolicy().equals(RESTART_NEVER)
                 && !runtime.isInSandbox(pod, status);
     }
 
-    private String initRestartPolicy(Container init) {
-        return isSidecar(init)
+    private String initRestartPolicy(Container initContainer) {
+        return isSidecar(initContainer)
                 ? RESTART_ALWAYS
                 : spec.getRestartPolicy().equals(RESTART_NEVER) ? RESTART_NEVER : "OnFailure";
     }
@@ -319,63 +322,66 @@ final class PodLifecycle {
         return true;
     }
 
-    static boolean isInitContainerDone(Container init, ContainerStatus status) {
-        return isSidecar(init)
+    static boolean isInitContainerDone(Container initContainer, ContainerStatus status) {
+        return isSidecar(initContainer)
                 ? Boolean.TRUE.equals(status.getStarted())
                 : status.getState().getTerminated() != null
                         && status.getState().getTerminated().getExitCode() == 0;
     }
 
-    private String computePhase(List<ContainerStatus> initStatuses, boolean initialized, List<ContainerStatus> main) {
+    private String computePhase(
+            List<ContainerStatus> initStatuses, boolean initialized, List<ContainerStatus> appStatuses) {
         if (!initialized) {
-            return hasFailedInit(initStatuses) && initStatuses.stream().noneMatch(PodLifecycle::isRunning)
+            return hasFailedInitContainer(initStatuses) && initStatuses.stream().noneMatch(PodLifecycle::isRunning)
                     ? "Failed"
                     : "Pending";
         }
-        if (main.stream().anyMatch(PodLifecycle::hasNeverRun)) {
+        if (appStatuses.stream().anyMatch(PodLifecycle::hasNeverRun)) {
             return "Pending";
         }
-        boolean finished = main.stream().allMatch(status -> status.getState().getTerminated() != null);
+        boolean finished =
+                appStatuses.stream().allMatch(status -> status.getState().getTerminated() != null);
         if (!finished
                 || spec.getRestartPolicy().equals(RESTART_ALWAYS)
                 || initStatuses.stream().anyMatch(PodLifecycle::isRunning)) {
             return "Running";
         }
-        return terminalPhase(main);
+        return terminalPhase(appStatuses);
     }
 
-    private static String terminalPhase(List<ContainerStatus> main) {
-        return main.stream().allMatch(status -> exitCode(status).orElse(1) == 0) ? "Succeeded" : "Failed";
+    private static String terminalPhase(List<ContainerStatus> appStatuses) {
+        return appStatuses.stream().allMatch(status -> exitCode(status).orElse(1) == 0) ? "Succeeded" : "Failed";
     }
 
     /** Stops the app containers together, then the sidecars. The phase is final once none is running. */
     private PodStatus terminate(PodStatus reported, Instant requestedAt, Instant deadline) {
-        List<ContainerStatus> main = sortedByName(
+        List<ContainerStatus> appStatuses = sortedByName(
                 stopContainers(spec.getContainers(), reported.getContainerStatuses(), requestedAt, deadline));
-        boolean blocked = main.stream().anyMatch(PodLifecycle::isRunning);
-        List<Container> debugging = spec.getEphemeralContainers().stream()
+        boolean blocked = appStatuses.stream().anyMatch(PodLifecycle::isRunning);
+        List<Container> ephemeralContainers = spec.getEphemeralContainers().stream()
                 .map(PodContainers::toContainer)
                 .toList();
         PodStatus status = new PodStatusBuilder(reported)
                 .withObservedGeneration(pod.getMetadata().getGeneration())
-                .withContainerStatuses(main)
-                .withInitContainerStatuses(
-                        stopInReverse(reported.getInitContainerStatuses(), blocked, requestedAt, deadline))
-                .withEphemeralContainerStatuses(
-                        stopContainers(debugging, reported.getEphemeralContainerStatuses(), requestedAt, deadline))
+                .withContainerStatuses(appStatuses)
+                .withInitContainerStatuses(stopInitContainersInReverse(
+                        reported.getInitContainerStatuses(), blocked, requestedAt, deadline))
+                .withEphemeralContainerStatuses(stopContainers(
+                        ephemeralContainers, reported.getEphemeralContainerStatuses(), requestedAt, deadline))
                 .build();
-        if (containerStatuses(status).noneMatch(PodLifecycle::isRunning)) {
-            status.setPhase(terminalPhase(main));
+        if (allContainerStatuses(status).noneMatch(PodLifecycle::isRunning)) {
+            status.setPhase(terminalPhase(appStatuses));
             if (wasInitialized(reported)) {
-                status.setContainerStatuses(
-                        main.stream().map(ContainerLifecycle::abandonedStatus).toList());
+                status.setContainerStatuses(appStatuses.stream()
+                        .map(ContainerLifecycle::terminatedWhileWaitingStatus)
+                        .toList());
             }
         }
         status.setConditions(PodConditions.compute(pod, status, wasInitialized(reported), now));
         return status;
     }
 
-    private boolean hasFailedInit(List<ContainerStatus> initStatuses) {
+    private boolean hasFailedInitContainer(List<ContainerStatus> initStatuses) {
         return failedInitContainers(initStatuses).findAny().isPresent();
     }
 
@@ -402,7 +408,7 @@ final class PodLifecycle {
      *
      * @param blocked whether app containers are still running
      */
-    private List<ContainerStatus> stopInReverse(
+    private List<ContainerStatus> stopInitContainersInReverse(
             List<ContainerStatus> reported, boolean blocked, Instant requestedAt, Instant deadline) {
         List<ContainerStatus> statuses = new ArrayList<>();
         for (Container container : spec.getInitContainers().reversed()) {
@@ -428,8 +434,8 @@ final class PodLifecycle {
         return statuses;
     }
 
-    static boolean isSidecar(Container init) {
-        return RESTART_ALWAYS.equals(init.getRestartPolicy());
+    static boolean isSidecar(Container initContainer) {
+        return RESTART_ALWAYS.equals(initContainer.getRestartPolicy());
     }
 
     static boolean isTerminal(String phase) {
@@ -449,7 +455,7 @@ final class PodLifecycle {
         return Optional.ofNullable(status.getState().getTerminated()).map(ContainerStateTerminated::getExitCode);
     }
 
-    private static Stream<ContainerStatus> containerStatuses(PodStatus status) {
+    private static Stream<ContainerStatus> allContainerStatuses(PodStatus status) {
         return Stream.of(
                         status.getInitContainerStatuses(),
                         status.getContainerStatuses(),

@@ -12,8 +12,8 @@ final class PodSyncResult {
     private final List<PodEvent> events = new ArrayList<>();
     private @Nullable Instant nextSyncTime;
 
-    void addEvent(PodEvent more) {
-        events.add(more);
+    void addEvent(PodEvent event) {
+        events.add(event);
     }
 
     void requeueAt(Instant time) {

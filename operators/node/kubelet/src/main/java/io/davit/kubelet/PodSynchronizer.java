@@ -29,16 +29,17 @@ import java.util.function.UnaryOperator;
 public final class PodSynchronizer {
 
     private static final String APPLICATION_JSON = "application/json";
-    private static final String MERGE_PATCH = "application/merge-patch+json";
-    private static final String NAME = "kubelet";
+    private static final String MERGE_PATCH_MEDIA_TYPE = "application/merge-patch+json";
+    private static final String COMPONENT_NAME = "kubelet";
 
     private final Cluster cluster;
-    private final Function<String, NodeClients.NodeClient> clients;
+    private final Function<String, NodeClients.NodeClient> clientProvider;
     private final ContainerRuntime runtime;
 
-    PodSynchronizer(Cluster cluster, Function<String, NodeClients.NodeClient> clients, ContainerRuntime runtime) {
+    PodSynchronizer(
+            Cluster cluster, Function<String, NodeClients.NodeClient> clientProvider, ContainerRuntime runtime) {
         this.cluster = cluster;
-        this.clients = clients;
+        this.clientProvider = clientProvider;
         this.runtime = runtime;
     }
 
@@ -46,23 +47,26 @@ public final class PodSynchronizer {
      * Creates the agent of one node, for a client that is authenticated as that node and a runtime that assigns pod
      * IPs.
      */
-    public static PodSynchronizer ofNode(Cluster cluster, ContainerRuntime runtime) {
+    public static PodSynchronizer forSingleNode(Cluster cluster, ContainerRuntime runtime) {
         NodeClients.NodeClient nodeClient = new NodeClients.NodeClient(cluster.api(), cluster.events());
-        return new PodSynchronizer(cluster, any -> nodeClient, runtime);
+        return new PodSynchronizer(cluster, nodeName -> nodeClient, runtime);
     }
 
     /**
      * Syncs a pod to its spec and reports its status.
      *
-     * @param details adds to the status before it is reported
+     * @param statusCustomizer adds to the status before it is reported
      */
-    public Result sync(Pod pod, String nodeAddress, UnaryOperator<PodStatus> details) {
-        PodLifecycle.Outcome outcome = PodLifecycle.of(
+    public Result sync(Pod pod, String nodeAddress, UnaryOperator<PodStatus> statusCustomizer) {
+        PodLifecycle.SyncOutcome outcome = PodLifecycle.syncPod(
                 pod, reportedAddresses(pod, nodeAddress), runtime, requiredReferences(pod), cluster.now());
         return reportStatus(
                 pod,
-                new PodLifecycle.Outcome(
-                        details.apply(outcome.status()), outcome.events(), outcome.nextSyncTime(), outcome.finished()));
+                new PodLifecycle.SyncOutcome(
+                        statusCustomizer.apply(outcome.status()),
+                        outcome.events(),
+                        outcome.nextSyncTime(),
+                        outcome.finished()));
     }
 
     /** Continues to terminate a pod, and marks it as failed once its containers have stopped. */
@@ -81,20 +85,20 @@ public final class PodSynchronizer {
 
     /** Records an Event for a pod. */
     public void recordEvent(Pod pod, Events.Type type, String reason, String message) {
-        clientFor(pod).events().from(NAME).record(pod, type, reason, message);
+        clientFor(pod).events().from(COMPONENT_NAME).record(pod, type, reason, message);
     }
 
-    private static PodLifecycle.Addresses reportedAddresses(Pod pod, String nodeAddress) {
+    private static PodLifecycle.PodAddresses reportedAddresses(Pod pod, String nodeAddress) {
         String podIp = pod.getStatus() == null ? null : pod.getStatus().getPodIP();
-        return new PodLifecycle.Addresses(nodeAddress, podIp == null ? "" : podIp);
+        return new PodLifecycle.PodAddresses(nodeAddress, podIp == null ? "" : podIp);
     }
 
-    Result sync(Pod pod, PodLifecycle.Addresses addresses) {
-        return reportStatus(pod, PodLifecycle.of(pod, addresses, runtime, requiredReferences(pod), cluster.now()));
+    Result sync(Pod pod, PodLifecycle.PodAddresses addresses) {
+        return reportStatus(pod, PodLifecycle.syncPod(pod, addresses, runtime, requiredReferences(pod), cluster.now()));
     }
 
     /** Kills a simulated pod and marks it as failed. */
-    void terminate(Pod pod, PodLifecycle.Addresses addresses, TerminationReason reason) {
+    void terminate(Pod pod, PodLifecycle.PodAddresses addresses, TerminationReason reason) {
         Instant now = cluster.now();
         recordEvent(pod, Events.Type.WARNING, reason.reason(), reason.message());
         reportStatus(
@@ -117,24 +121,24 @@ public final class PodSynchronizer {
                 .withObservedGeneration(pod.getMetadata().getGeneration())
                 .build();
         PodEvent podEvent = PodEvent.warning(rejection.reason(), rejection.message());
-        reportStatus(pod, new PodLifecycle.Outcome(status, List.of(podEvent), Optional.empty(), false));
+        reportStatus(pod, new PodLifecycle.SyncOutcome(status, List.of(podEvent), Optional.empty(), false));
         return Result.done();
     }
 
-    private Result reportStatus(Pod pod, PodLifecycle.Outcome outcome) {
+    private Result reportStatus(Pod pod, PodLifecycle.SyncOutcome outcome) {
         try {
             boolean changed = !outcome.status().equals(pod.getStatus());
             if (changed) {
                 apiFor(pod)
                         .send(
                                 "PATCH",
-                                path(pod) + "/status?fieldManager=" + NAME,
-                                MERGE_PATCH,
-                                statusPatch(pod, outcome.status()));
+                                podPath(pod) + "/status?fieldManager=" + COMPONENT_NAME,
+                                MERGE_PATCH_MEDIA_TYPE,
+                                buildStatusPatch(pod, outcome.status()));
             }
             outcome.events().forEach(each -> recordEvent(pod, each.type(), each.reason(), each.message()));
             if (outcome.finished() && !changed) { // otherwise the status update requeues the pod
-                delete(pod);
+                deleteImmediately(pod);
             }
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404 && e.getCode() != 409) {
@@ -150,7 +154,7 @@ public final class PodSynchronizer {
      * Returns a patch with the full status, for the observed version of the pod. It never needs to remove a field,
      * because a status never loses one.
      */
-    private static Map<String, Object> statusPatch(Pod pod, PodStatus status) {
+    private static Map<String, Object> buildStatusPatch(Pod pod, PodStatus status) {
         ObjectMeta meta = pod.getMetadata();
         return Map.of(
                 "metadata",
@@ -160,7 +164,7 @@ public final class PodSynchronizer {
     }
 
     /** Deletes a pod whose containers have all stopped. It disappears unless it has finalizers. */
-    private void delete(Pod pod) {
+    private void deleteImmediately(Pod pod) {
         ObjectMeta meta = pod.getMetadata();
         boolean requested = meta.getDeletionGracePeriodSeconds() != null && meta.getDeletionGracePeriodSeconds() == 0;
         if (requested) {
@@ -169,18 +173,18 @@ public final class PodSynchronizer {
         DeleteOptions options = new DeleteOptions();
         options.setGracePeriodSeconds(0L);
         options.setPreconditions(new Preconditions(null, meta.getUid()));
-        apiFor(pod).send("DELETE", path(pod), APPLICATION_JSON, options);
+        apiFor(pod).send("DELETE", podPath(pod), APPLICATION_JSON, options);
     }
 
     private NodeClients.NodeClient clientFor(Pod pod) {
-        return clients.apply(pod.getSpec().getNodeName());
+        return clientProvider.apply(pod.getSpec().getNodeName());
     }
 
     private ClusterClient apiFor(Pod pod) {
         return clientFor(pod).api();
     }
 
-    private static String path(Pod pod) {
+    private static String podPath(Pod pod) {
         return Kind.of(Pod.class)
                 .path(pod.getMetadata().getNamespace(), pod.getMetadata().getName());
     }

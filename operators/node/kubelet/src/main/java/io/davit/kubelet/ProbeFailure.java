@@ -24,22 +24,22 @@ record ProbeFailure(Pod pod, Container container, Unhealthy unhealthy) {
         return end.exitCode() == 0 ? Exited.of(SIGTERM_EXIT_CODE, end.time()) : end;
     }
 
-    /** @param restarts {@code Always}, {@code OnFailure} or {@code Never} */
-    void recordEvents(PodSyncResult podSyncResult, String restarts) {
-        for (int i = 0; i < unhealthy.failures(); i++) {
-            podSyncResult.addEvent(event(unhealthy.name(), unhealthy.error()));
+    /** @param restartPolicy {@code Always}, {@code OnFailure} or {@code Never} */
+    void recordEvents(PodSyncResult podSyncResult, String restartPolicy) {
+        for (int i = 0; i < unhealthy.failureCount(); i++) {
+            podSyncResult.addEvent(unhealthyEvent(unhealthy.probeType(), unhealthy.error()));
         }
         podSyncResult.addEvent(PodEvent.normal(
                 "Killing",
                 "Container %s failed %s probe%s"
                         .formatted(
                                 container.getName(),
-                                unhealthy.name().toLowerCase(Locale.ROOT),
-                                restarts.equals("Never") ? "" : ", will be restarted")));
+                                unhealthy.probeType().toLowerCase(Locale.ROOT),
+                                restartPolicy.equals("Never") ? "" : ", will be restarted")));
     }
 
     /** Returns the Event for one probe failure. */
-    static PodEvent event(String probe, String error) {
+    static PodEvent unhealthyEvent(String probe, String error) {
         return PodEvent.warning("Unhealthy", probe + " probe failed: " + error);
     }
 }

@@ -33,7 +33,7 @@ class NodeFileTest {
             metadata: {name: b, labels: {topology.kubernetes.io/zone: b}}
             """;
 
-    private static List<Node> registeredNodes(String text) {
+    private static List<Node> parseInitialNodes(String text) {
         return NodeDefinition.of(KubeletController.parseNodes(text)).stream()
                 .map(nodeDefinition -> nodeDefinition.initialNode("v1.36.3", new SimulatedRuntime(), Instant.EPOCH))
                 .toList();
@@ -41,7 +41,7 @@ class NodeFileTest {
 
     @Test
     void parsesCountLabelsTaintsAndCapacity() {
-        List<Node> nodes = registeredNodes(MULTI_ZONE_NODES);
+        List<Node> nodes = parseInitialNodes(MULTI_ZONE_NODES);
 
         assertThat(nodes.stream().map(node -> node.getMetadata().getName())).containsExactly("a1", "a2", "a3", "b");
         Node second = nodes.get(1);
@@ -65,7 +65,7 @@ class NodeFileTest {
     }
 
     @Test
-    void aCountRangeCreatesANodePool() {
+    void createsNodePoolFromCountRange() {
         KubeletController controller = KubeletController.withImpersonation(
                 KubeletController.parseNodes(MULTI_ZONE_NODES.replace("\"3\"", "1-3")), new SimulatedRuntime());
 
@@ -82,8 +82,8 @@ class NodeFileTest {
     }
 
     @Test
-    void acceptsKubectlOutput() {
-        List<Node> nodes = registeredNodes("""
+    void acceptsKubectlGetNodesOutput() {
+        List<Node> nodes = parseInitialNodes("""
                 apiVersion: v1
                 items:
                 - apiVersion: v1
@@ -127,9 +127,10 @@ class NodeFileTest {
             {metadata: {name: [}}                           | it is not valid YAML
             """)
     void reportsInvalidFiles(String text, String message) {
-        String whole = text.startsWith("{metadata") ? text.replaceFirst("\\{", "{apiVersion: v1, kind: Node, ") : text;
+        String manifest =
+                text.startsWith("{metadata") ? text.replaceFirst("\\{", "{apiVersion: v1, kind: Node, ") : text;
 
-        assertThatThrownBy(() -> KubeletController.parseNodes(whole))
+        assertThatThrownBy(() -> KubeletController.parseNodes(manifest))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
     }

@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Test;
 class PodLifecycleTest {
 
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
-    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Instant START_TIME = Instant.parse("2026-01-01T00:00:00Z");
 
     private final List<String> events = new ArrayList<>();
-    private final Set<String> configMaps = new HashSet<>();
+    private final Set<String> existingConfigMaps = new HashSet<>();
     private final ConfigSources sources = new ConfigSources() {
         @Override
         public Optional<Set<String>> configMapKeys(String name) {
-            return configMaps.contains(name) ? Optional.of(Set.of("key")) : Optional.empty();
+            return existingConfigMaps.contains(name) ? Optional.of(Set.of("key")) : Optional.empty();
         }
 
         @Override
@@ -39,8 +39,8 @@ class PodLifecycleTest {
             return Optional.empty();
         }
     };
-    private PodLifecycle.Outcome outcome =
-            new PodLifecycle.Outcome(new PodStatus(), List.of(), Optional.empty(), false);
+    private PodLifecycle.SyncOutcome lastOutcome =
+            new PodLifecycle.SyncOutcome(new PodStatus(), List.of(), Optional.empty(), false);
 
     private static Pod pod(String annotations, String spec) {
         return YAML.unmarshal("""
@@ -49,35 +49,35 @@ class PodLifecycleTest {
                 metadata: {name: p, namespace: default, uid: u, generation: 1, annotations: {%s}}
                 spec:
                 %s
-                """.formatted(annotations, completeSpec(spec).indent(2)), Pod.class);
+                """.formatted(annotations, withSpecDefaults(spec).indent(2)), Pod.class);
     }
 
-    private static String completeSpec(String spec) {
+    private static String withSpecDefaults(String spec) {
         return (spec.contains("restartPolicy: Never") ? "" : "restartPolicy: Always\n")
                 + (spec.matches("(?s)(.*\n)?containers.*") ? "" : "containers: [{name: c, image: i}]\n")
                 + spec;
     }
 
     private Pod syncAt(Duration time, Pod pod) {
-        outcome = PodLifecycle.of(
+        lastOutcome = PodLifecycle.syncPod(
                 pod,
-                new PodLifecycle.Addresses("198.18.0.1", "198.18.0.2"),
+                new PodLifecycle.PodAddresses("198.18.0.1", "198.18.0.2"),
                 new SimulatedRuntime(),
                 new RequiredReferences("default", sources, true),
-                START.plus(time));
-        outcome.events().forEach(podEvent -> events.add(podEvent.reason() + ": " + podEvent.message()));
-        return new PodBuilder(pod).withStatus(outcome.status()).build();
+                START_TIME.plus(time));
+        lastOutcome.events().forEach(podEvent -> events.add(podEvent.reason() + ": " + podEvent.message()));
+        return new PodBuilder(pod).withStatus(lastOutcome.status()).build();
     }
 
     private static Duration seconds(long seconds) {
         return Duration.ofSeconds(seconds);
     }
 
-    private static ContainerStatus container(Pod pod) {
+    private static ContainerStatus firstContainerStatus(Pod pod) {
         return pod.getStatus().getContainerStatuses().getFirst();
     }
 
-    private static String condition(Pod pod, String type) {
+    private static String formatCondition(Pod pod, String type) {
         PodCondition condition = pod.getStatus().getConditions().stream()
                 .filter(each -> each.getType().equals(type))
                 .findFirst()
@@ -91,11 +91,12 @@ class PodLifecycleTest {
     void rejectsAnInvalidImageName() {
         Pod pod = syncAt(seconds(0), pod("", "containers: [{name: c, image: 'Web:1'}]"));
 
-        assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("InvalidImageName");
+        assertThat(firstContainerStatus(pod).getState().getWaiting().getReason())
+                .isEqualTo("InvalidImageName");
     }
 
     @Test
-    void aContainerStartsAndKeepsRunning() {
+    void startsContainerAndReportsPodReady() {
         Pod pod = syncAt(seconds(0), pod("", ""));
 
         assertThat(pod.getStatus().getPhase()).isEqualTo("Running");
@@ -104,43 +105,46 @@ class PodLifecycleTest {
                 .extracting(PodCondition::getType)
                 .containsExactly(
                         "PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled");
-        assertThat(condition(pod, "Ready")).isEqualTo("True");
+        assertThat(formatCondition(pod, "Ready")).isEqualTo("True");
         assertThat(events)
                 .containsExactly(
                         "Pulled: Container image \"i\" already present on machine and can be accessed by the pod",
                         "Created: Container created",
                         "Started: Container started");
-        assertThat(outcome.nextSyncTime()).isEmpty();
+        assertThat(lastOutcome.nextSyncTime()).isEmpty();
         assertThat(syncAt(Duration.ofDays(100), pod)).as("nothing more happens").isEqualTo(pod);
     }
 
     @Test
     void restartsACrashingContainerWithBackoff() {
         Pod pod = syncAt(seconds(0), pod("simulated.davit.io/exit-code: '3'", ""));
-        assertThat(outcome.nextSyncTime()).contains(START.plusSeconds(1));
+        assertThat(lastOutcome.nextSyncTime()).contains(START_TIME.plusSeconds(1));
 
         pod = syncAt(seconds(1), pod);
-        assertThat(container(pod).getRestartCount())
+        assertThat(firstContainerStatus(pod).getRestartCount())
                 .as("at once the first time")
                 .isEqualTo(1);
-        assertThat(container(pod).getLastState().getTerminated().getExitCode()).isEqualTo(3);
+        assertThat(firstContainerStatus(pod).getLastState().getTerminated().getExitCode())
+                .isEqualTo(3);
 
         pod = syncAt(seconds(2), pod);
-        assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("CrashLoopBackOff");
-        assertThat(container(pod).getState().getWaiting().getMessage())
+        assertThat(firstContainerStatus(pod).getState().getWaiting().getReason())
+                .isEqualTo("CrashLoopBackOff");
+        assertThat(firstContainerStatus(pod).getState().getWaiting().getMessage())
                 .isEqualTo("back-off 10s restarting failed container=c pod=p_default(u)");
-        assertThat(condition(pod, "Ready")).isEqualTo("False ContainersNotReady containers with unready status: [c]");
-        assertThat(outcome.nextSyncTime()).contains(START.plusSeconds(12));
+        assertThat(formatCondition(pod, "Ready"))
+                .isEqualTo("False ContainersNotReady containers with unready status: [c]");
+        assertThat(lastOutcome.nextSyncTime()).contains(START_TIME.plusSeconds(12));
 
         pod = syncAt(seconds(12), pod);
-        assertThat(container(pod).getRestartCount()).isEqualTo(2);
+        assertThat(firstContainerStatus(pod).getRestartCount()).isEqualTo(2);
         pod = syncAt(seconds(13), pod);
-        assertThat(outcome.nextSyncTime()).contains(START.plusSeconds(33));
+        assertThat(lastOutcome.nextSyncTime()).contains(START_TIME.plusSeconds(33));
         assertThat(pod.getStatus().getPhase()).isEqualTo("Running");
     }
 
     @Test
-    void aPodSucceedsOrFailsWhenItsContainersExit() {
+    void setsTerminalPhaseFromContainerExitCode() {
         String once = "restartPolicy: Never\ncontainers: [{name: c, image: i, command: [sh, -c, 'sleep 5; exit %d']}]";
         Pod good = syncAt(seconds(0), pod("", once.formatted(0)));
         assertThat(good.getStatus().getPhase()).isEqualTo("Running");
@@ -148,9 +152,10 @@ class PodLifecycleTest {
         Pod bad = syncAt(seconds(5), syncAt(seconds(0), pod("", once.formatted(2))));
 
         assertThat(good.getStatus().getPhase()).isEqualTo("Succeeded");
-        assertThat(condition(good, "Ready")).isEqualTo("False PodCompleted");
+        assertThat(formatCondition(good, "Ready")).isEqualTo("False PodCompleted");
         assertThat(bad.getStatus().getPhase()).isEqualTo("Failed");
-        assertThat(container(bad).getState().getTerminated().getReason()).isEqualTo("Error");
+        assertThat(firstContainerStatus(bad).getState().getTerminated().getReason())
+                .isEqualTo("Error");
     }
 
     @Test
@@ -162,30 +167,31 @@ class PodLifecycleTest {
                 - {name: two, image: i}
                 """));
         assertThat(pod.getStatus().getPhase()).isEqualTo("Pending");
-        assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("PodInitializing");
-        assertThat(condition(pod, "Initialized"))
+        assertThat(firstContainerStatus(pod).getState().getWaiting().getReason())
+                .isEqualTo("PodInitializing");
+        assertThat(formatCondition(pod, "Initialized"))
                 .isEqualTo("False ContainersNotInitialized containers with incomplete status: [one sidecar two]");
 
         pod = syncAt(seconds(1), pod);
-        assertThat(condition(pod, "Initialized")).endsWith("[two]");
+        assertThat(formatCondition(pod, "Initialized")).endsWith("[two]");
         pod = syncAt(seconds(2), pod);
-        assertThat(condition(pod, "Ready")).isEqualTo("True");
+        assertThat(formatCondition(pod, "Ready")).isEqualTo("True");
     }
 
     @Test
-    void isReadyWhenItsProbePasses() {
+    void marksPodReadyWhenReadinessProbeSucceeds() {
         Pod pod = syncAt(seconds(0), pod("simulated.davit.io/ready-after: 12s", """
                 containers:
                 - {name: c, image: i, readinessProbe: {initialDelaySeconds: 5, periodSeconds: 10, tcpSocket: {port: 80}}}
                 """));
-        assertThat(condition(pod, "Ready")).startsWith("False");
-        assertThat(outcome.nextSyncTime()).contains(START.plusSeconds(15));
+        assertThat(formatCondition(pod, "Ready")).startsWith("False");
+        assertThat(lastOutcome.nextSyncTime()).contains(START_TIME.plusSeconds(15));
 
-        assertThat(condition(syncAt(seconds(15), pod), "Ready")).isEqualTo("True");
+        assertThat(formatCondition(syncAt(seconds(15), pod), "Ready")).isEqualTo("True");
     }
 
     @Test
-    void restartsAContainerThatFailsItsLivenessProbe() {
+    void restartsContainerOnLivenessProbeFailure() {
         Pod pod = syncAt(seconds(0), pod("simulated.davit.io/unhealthy-after: 12s", """
                 containers:
                 - name: c
@@ -193,11 +199,12 @@ class PodLifecycleTest {
                   livenessProbe: {periodSeconds: 5, httpGet: {port: 80}}
                   readinessProbe: {periodSeconds: 5, failureThreshold: 1, httpGet: {port: 80}}
                 """));
-        assertThat(condition(pod, "Ready")).isEqualTo("True");
-        assertThat(outcome.nextSyncTime()).contains(START.plusSeconds(15));
+        assertThat(formatCondition(pod, "Ready")).isEqualTo("True");
+        assertThat(lastOutcome.nextSyncTime()).contains(START_TIME.plusSeconds(15));
 
         pod = syncAt(seconds(15), pod);
-        assertThat(condition(pod, "Ready")).isEqualTo("False ContainersNotReady containers with unready status: [c]");
+        assertThat(formatCondition(pod, "Ready"))
+                .isEqualTo("False ContainersNotReady containers with unready status: [c]");
         assertThat(events)
                 .last()
                 .isEqualTo("Unhealthy: Readiness probe failed: HTTP probe failed with statuscode: 503");
@@ -210,22 +217,25 @@ class PodLifecycleTest {
                         "Unhealthy: Liveness probe failed: HTTP probe failed with statuscode: 503",
                         "Unhealthy: Liveness probe failed: HTTP probe failed with statuscode: 503",
                         "Killing: Container c failed liveness probe, will be restarted");
-        assertThat(container(pod).getRestartCount()).isEqualTo(1);
-        assertThat(container(pod).getLastState().getTerminated().getExitCode()).isEqualTo(143);
-        assertThat(condition(pod, "Ready")).isEqualTo("True");
+        assertThat(firstContainerStatus(pod).getRestartCount()).isEqualTo(1);
+        assertThat(firstContainerStatus(pod).getLastState().getTerminated().getExitCode())
+                .isEqualTo(143);
+        assertThat(formatCondition(pod, "Ready")).isEqualTo("True");
 
         pod = syncAt(seconds(50), pod);
-        assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("CrashLoopBackOff");
+        assertThat(firstContainerStatus(pod).getState().getWaiting().getReason())
+                .isEqualTo("CrashLoopBackOff");
     }
 
     @Test
-    void theStartupProbeKillsASlowContainer() {
+    void killsContainerWhenStartupProbeReachesFailureThreshold() {
         String probe =
                 "{name: c, image: i, startupProbe: {periodSeconds: 2, failureThreshold: %d, tcpSocket: {port: 80}}}";
         Pod patient = syncAt(
                 seconds(0), pod("simulated.davit.io/ready-after: 5s", "containers: [" + probe.formatted(4) + "]"));
-        assertThat(container(patient).getStarted()).isFalse();
-        assertThat(container(syncAt(seconds(6), patient)).getStarted()).isTrue();
+        assertThat(firstContainerStatus(patient).getStarted()).isFalse();
+        assertThat(firstContainerStatus(syncAt(seconds(6), patient)).getStarted())
+                .isTrue();
         events.clear();
 
         Pod pod = syncAt(seconds(0), pod("simulated.davit.io/ready-after: 5s", """
@@ -241,82 +251,89 @@ class PodLifecycleTest {
     }
 
     @Test
-    void imagePullFailsForTheInvalidTld() {
+    void reportsImagePullBackOffForUnresolvableRegistry() {
         Pod pod = syncAt(seconds(0), pod("", "containers: [{name: c, image: nowhere.invalid/app:1}]"));
-        assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("ErrImagePull");
+        assertThat(firstContainerStatus(pod).getState().getWaiting().getReason())
+                .isEqualTo("ErrImagePull");
 
         pod = syncAt(seconds(10), pod);
-        assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("ImagePullBackOff");
+        assertThat(firstContainerStatus(pod).getState().getWaiting().getReason())
+                .isEqualTo("ImagePullBackOff");
         assertThat(pod.getStatus().getPhase()).isEqualTo("Pending");
     }
 
     @Test
-    void waitsForItsConfigMaps() {
+    void delaysContainerStartUntilReferencedConfigMapsExist() {
         Pod waiting = syncAt(seconds(0), pod("", """
                 volumes: [{name: v, configMap: {name: files}}]
                 containers: [{name: c, image: i, envFrom: [{configMapRef: {name: variables}}]}]
                 """));
-        assertThat(container(waiting).getState().getWaiting().getReason()).isEqualTo("ContainerCreating");
+        assertThat(firstContainerStatus(waiting).getState().getWaiting().getReason())
+                .isEqualTo("ContainerCreating");
         assertThat(waiting.getStatus().getPodIP()).isNull();
-        assertThat(condition(waiting, "PodReadyToStartContainers")).isEqualTo("False");
+        assertThat(formatCondition(waiting, "PodReadyToStartContainers")).isEqualTo("False");
         assertThat(events)
                 .containsExactly(
                         "FailedMount: MountVolume.SetUp failed for volume \"v\" : configmap \"files\" not found");
-        assertThat(outcome.nextSyncTime()).as("soon at first").contains(START.plusMillis(500));
+        assertThat(lastOutcome.nextSyncTime()).as("soon at first").contains(START_TIME.plusMillis(500));
 
-        configMaps.add("files");
+        existingConfigMaps.add("files");
         waiting = syncAt(seconds(4), waiting);
-        assertThat(container(waiting).getState().getWaiting().getReason()).isEqualTo("CreateContainerConfigError");
-        assertThat(container(waiting).getState().getWaiting().getMessage())
+        assertThat(firstContainerStatus(waiting).getState().getWaiting().getReason())
+                .isEqualTo("CreateContainerConfigError");
+        assertThat(firstContainerStatus(waiting).getState().getWaiting().getMessage())
                 .isEqualTo("configmap \"variables\" not found");
-        assertThat(outcome.nextSyncTime()).as("later each time").contains(START.plusSeconds(8));
+        assertThat(lastOutcome.nextSyncTime()).as("later each time").contains(START_TIME.plusSeconds(8));
 
-        configMaps.add("variables");
-        assertThat(condition(syncAt(seconds(8), waiting), "Ready")).isEqualTo("True");
+        existingConfigMaps.add("variables");
+        assertThat(formatCondition(syncAt(seconds(8), waiting), "Ready")).isEqualTo("True");
     }
 
     @Test
     void keepsTheLastTerminationWhileAConfigMapIsMissing() {
-        configMaps.add("variables");
+        existingConfigMaps.add("variables");
         Pod pod = syncAt(seconds(0), pod("simulated.davit.io/exit-code: '3'", """
                 containers: [{name: c, image: i, envFrom: [{configMapRef: {name: variables}}]}]
                 """));
-        configMaps.clear();
+        existingConfigMaps.clear();
 
         pod = syncAt(seconds(1), pod);
-        assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("CreateContainerConfigError");
-        assertThat(container(pod).getLastState().getTerminated().getExitCode()).isEqualTo(3);
+        assertThat(firstContainerStatus(pod).getState().getWaiting().getReason())
+                .isEqualTo("CreateContainerConfigError");
+        assertThat(firstContainerStatus(pod).getLastState().getTerminated().getExitCode())
+                .isEqualTo(3);
         assertThat(pod.getStatus().getPhase()).isEqualTo("Running");
 
-        configMaps.add("variables");
-        assertThat(container(syncAt(seconds(2), pod)).getRestartCount()).isEqualTo(1);
+        existingConfigMaps.add("variables");
+        assertThat(firstContainerStatus(syncAt(seconds(2), pod)).getRestartCount())
+                .isEqualTo(1);
     }
 
     @Test
-    void reportsWhichAnnotationIsWrong() {
+    void reportsInvalidSimulationAnnotationInWaitingMessage() {
         Pod pod = syncAt(seconds(0), pod("simulated.davit.io/run-for: long", ""));
 
-        assertThat(container(pod).getState().getWaiting().getMessage())
+        assertThat(firstContainerStatus(pod).getState().getWaiting().getMessage())
                 .isEqualTo(
                         "annotation simulated.davit.io/run-for must be a duration such as 500ms, 5s or 2m, not long");
     }
 
     @Test
-    void aDeletedPodFinishesWhenItsContainersExit() {
+    void finishesPodDeletionAfterContainersExit() {
         Pod running = syncAt(seconds(0), pod("simulated.davit.io/stop-after: 4s", ""));
         Pod deleted = new PodBuilder(running)
                 .editMetadata()
-                .withDeletionTimestamp(START.plusSeconds(40).toString())
+                .withDeletionTimestamp(START_TIME.plusSeconds(40).toString())
                 .withDeletionGracePeriodSeconds(30L)
                 .endMetadata()
                 .build();
 
         syncAt(seconds(10), deleted);
-        assertThat(outcome.finished()).isFalse();
-        assertThat(outcome.nextSyncTime()).contains(START.plusSeconds(14));
+        assertThat(lastOutcome.finished()).isFalse();
+        assertThat(lastOutcome.nextSyncTime()).contains(START_TIME.plusSeconds(14));
 
         Pod over = syncAt(seconds(14), deleted);
-        assertThat(outcome.finished()).isTrue();
+        assertThat(lastOutcome.finished()).isTrue();
         assertThat(over.getStatus().getPhase()).isEqualTo("Succeeded");
         assertThat(events).contains("Killing: Stopping container c");
     }

@@ -35,22 +35,22 @@ final class ExternalTrafficRouter {
 
     /** Handles a connection to a load balancer address. */
     void routeToLoadBalancer(SocketChannel client, InetSocketAddress address) {
-        accept(
+        routeConnection(
                 client,
-                from -> new Connections(informers.state())
-                        .trace(from, address.getHostString() + ":" + address.getPort(), "", TCP));
+                clientIp -> new Connections(informers.state())
+                        .trace(clientIp, address.getHostString() + ":" + address.getPort(), "", TCP));
     }
 
     /** Handles a connection to a node port. All nodes share one address here, so a node with an endpoint is chosen. */
     void routeToNodePort(SocketChannel client, int port) {
-        accept(client, from -> {
+        routeConnection(client, clientIp -> {
             NetworkState network = informers.state();
             List<String> nodes = network.nodes().stream()
                     .flatMap(node -> IpAddresses.ipsOf(node).stream().limit(1))
                     .toList();
             ConnectionTrace last = null;
             for (String node : nodes) {
-                last = new Connections(network).trace(from, node + ":" + port, "", TCP);
+                last = new Connections(network).trace(clientIp, node + ":" + port, "", TCP);
                 if (last.reachability() != ConnectionTrace.Reachability.NO) {
                     return last;
                 }
@@ -62,16 +62,16 @@ final class ExternalTrafficRouter {
         });
     }
 
-    private interface RouteFinder {
+    private interface RouteTracer {
         ConnectionTrace find(String client) throws IOException;
     }
 
-    private void accept(SocketChannel client, RouteFinder search) {
+    private void routeConnection(SocketChannel client, RouteTracer tracer) {
         try {
-            String from =
+            String clientIp =
                     ((InetSocketAddress) client.getRemoteAddress()).getAddress().getHostAddress();
-            ConnectionTrace trace = search.find(from);
-            Optional<ConnectionTrace.Branch> branch = endpointSelector.next(trace, cluster.now());
+            ConnectionTrace trace = tracer.find(clientIp);
+            Optional<ConnectionTrace.Branch> branch = endpointSelector.select(trace, cluster.now());
             Optional<ConnectionTrace.PodPort> podPort = branch.flatMap(ConnectionTrace.Branch::reachedPort);
             if (podPort.isPresent()) {
                 podConnector.relay(client, podPort.get());
@@ -79,7 +79,7 @@ final class ExternalTrafficRouter {
             }
             LOG.info(
                     "rejected a connection from={} to={} because={}",
-                    from,
+                    clientIp,
                     trace.to(),
                     branch.flatMap(ConnectionTrace.Branch::failedStep)
                             .or(trace::decisiveStep)
@@ -88,6 +88,6 @@ final class ExternalTrafficRouter {
         } catch (IOException | RuntimeException e) {
             LOG.info("rejected a connection because={}", e.getMessage());
         }
-        PodConnector.reject(client);
+        PodConnector.resetConnection(client);
     }
 }

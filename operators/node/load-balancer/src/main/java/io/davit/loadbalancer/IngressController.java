@@ -35,7 +35,7 @@ public final class IngressController implements Controller {
 
     private static final Key INGRESS_CLASS_KEY = new Key(null, "davit");
 
-    private final String address;
+    private final String listenAddress;
     private final boolean connectsToPodIps;
 
     /** Creates a controller that listens on loopback and reaches pods by port forwarding. */
@@ -43,13 +43,13 @@ public final class IngressController implements Controller {
         this(range.ingressAddress(), false);
     }
 
-    private IngressController(String address, boolean connectsToPodIps) {
-        this.address = address;
+    private IngressController(String listenAddress, boolean connectsToPodIps) {
+        this.listenAddress = listenAddress;
         this.connectsToPodIps = connectsToPodIps;
     }
 
     /** Returns a controller that listens on the address of a real node, from which pod IPs are reachable. */
-    public static IngressController onNode(String address) {
+    public static IngressController forRealNode(String address) {
         return new IngressController(address, true);
     }
 
@@ -61,7 +61,7 @@ public final class IngressController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         // first, so that it sees a new IngressClass before the class's Ingresses are reconciled
-        NetworkInformers live = NetworkInformers.of(cluster);
+        NetworkInformers networkInformers = NetworkInformers.of(cluster);
         Cache<Ingress> ingresses = cluster.watch(Ingress.class);
         Cache<IngressClass> classes = cluster.watchAll(
                 IngressClass.class,
@@ -70,9 +70,9 @@ public final class IngressController implements Controller {
                                 ingresses.all().stream().map(Key::of))
                         .toList());
         cluster.enqueue(INGRESS_CLASS_KEY);
-        Worker work = new Worker(cluster, ingresses, live);
-        cluster.onStop(work::close);
-        return key -> key.equals(INGRESS_CLASS_KEY) ? ensureIngressClass(cluster, classes) : work.sync(key);
+        IngressReconciler reconciler = new IngressReconciler(cluster, ingresses, networkInformers);
+        cluster.onStop(reconciler::close);
+        return key -> key.equals(INGRESS_CLASS_KEY) ? ensureIngressClass(cluster, classes) : reconciler.sync(key);
     }
 
     /** The class is not marked as the default, so that it neither changes Ingresses nor competes with another class. */
@@ -93,36 +93,37 @@ public final class IngressController implements Controller {
         return Result.done();
     }
 
-    private final class Worker {
+    private final class IngressReconciler {
 
         private final Cluster cluster;
-        private final Cache<Ingress> ingresses;
+        private final Cache<Ingress> ingressCache;
         private final NetworkInformers informers;
-        private @Nullable ReverseProxy server;
+        private @Nullable ReverseProxy reverseProxy;
 
-        Worker(Cluster cluster, Cache<Ingress> ingresses, NetworkInformers informers) {
+        IngressReconciler(Cluster cluster, Cache<Ingress> ingressCache, NetworkInformers informers) {
             this.cluster = cluster;
-            this.ingresses = ingresses;
+            this.ingressCache = ingressCache;
             this.informers = informers;
         }
 
         Result sync(Key key) {
-            Optional<Ingress> ingress = ingresses.get(key);
+            Optional<Ingress> ingress = ingressCache.get(key);
             closeIfUnused();
             return ingress.isEmpty() ? Result.done() : sync(ingress.get());
         }
 
         private Result sync(Ingress ingress) {
             IngressMatcher matcher = IngressMatcher.builtIn(informers.state());
-            warnOfUnsupportedAnnotations(ingress, matcher);
+            recordUnsupportedFeatureWarnings(ingress, matcher);
             try {
                 if (matcher.serves(ingress)) {
                     startProxy();
                 }
-                if (!matcher.serves(ingress) || matcher.blocked(ingress).isPresent()) {
-                    withdrawAddress(ingress);
-                } else if (!reportedAddresses(ingress).equals(List.of(address))) {
-                    updateStatus(ingress, List.of(address));
+                if (!matcher.serves(ingress)
+                        || matcher.findBlockedRoute(ingress).isPresent()) {
+                    removeAddressFromStatus(ingress);
+                } else if (!statusAddresses(ingress).equals(List.of(listenAddress))) {
+                    updateStatus(ingress, List.of(listenAddress));
                     recordEvent(ingress, Events.Type.NORMAL, "Sync", "Scheduled for sync");
                 }
                 return Result.done();
@@ -132,8 +133,8 @@ public final class IngressController implements Controller {
             }
         }
 
-        private void warnOfUnsupportedAnnotations(Ingress ingress, IngressMatcher matcher) {
-            Optional<IngressRoute> blocked = matcher.blocked(ingress);
+        private void recordUnsupportedFeatureWarnings(Ingress ingress, IngressMatcher matcher) {
+            Optional<IngressRoute> blocked = matcher.findBlockedRoute(ingress);
             List<String> ignored = IngressAnnotations.ignoredAnnotations(ingress);
             if (blocked.isPresent()) {
                 recordEvent(
@@ -158,44 +159,44 @@ public final class IngressController implements Controller {
         }
 
         /** Server-side apply removes only this controller's own address, and keeps that of another. */
-        private void withdrawAddress(Ingress ingress) {
-            if (!reportedAddresses(ingress).isEmpty()) {
+        private void removeAddressFromStatus(Ingress ingress) {
+            if (!statusAddresses(ingress).isEmpty()) {
                 updateStatus(ingress, List.of());
             }
         }
 
         private synchronized void startProxy() throws PortUnavailableException {
-            if (server != null) {
+            if (reverseProxy != null) {
                 return;
             }
             ReverseProxy opened = new ReverseProxy(new IngressRoutes(
                     cluster,
                     informers,
                     connectsToPodIps
-                            ? IngressRoutes.direct(informers)
+                            ? IngressRoutes.podIpResolver(informers)
                             : new PodConnector(cluster.client())::openTunnel));
             int port = HTTP_PORT;
             try {
-                opened.listen(address, HTTP_PORT);
+                opened.listen(listenAddress, HTTP_PORT);
                 port = HTTPS_PORT;
-                opened.listenTls(address, HTTPS_PORT);
-                server = opened;
+                opened.listenTls(listenAddress, HTTPS_PORT);
+                reverseProxy = opened;
             } catch (RuntimeException e) {
                 opened.close();
-                throw PortUnavailableException.of(address, port, e);
+                throw PortUnavailableException.of(listenAddress, port, e);
             }
         }
 
         private synchronized void closeIfUnused() {
-            if (ingresses.all().stream().noneMatch(IngressMatcher.builtIn(informers.state())::serves)) {
+            if (ingressCache.all().stream().noneMatch(IngressMatcher.builtIn(informers.state())::serves)) {
                 close();
             }
         }
 
         private synchronized void close() {
-            if (server != null) {
-                server.close();
-                server = null;
+            if (reverseProxy != null) {
+                reverseProxy.close();
+                reverseProxy = null;
             }
         }
 
@@ -221,7 +222,7 @@ public final class IngressController implements Controller {
         }
     }
 
-    private static List<String> reportedAddresses(Ingress ingress) {
+    private static List<String> statusAddresses(Ingress ingress) {
         return ingress.getStatus() == null || ingress.getStatus().getLoadBalancer() == null
                 ? List.of()
                 : ingress.getStatus().getLoadBalancer().getIngress().stream()

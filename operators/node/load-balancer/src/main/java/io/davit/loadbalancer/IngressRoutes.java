@@ -47,11 +47,11 @@ final class IngressRoutes implements HttpRouter {
 
     /** Resolves a pod's port to the address to connect to. */
     interface PodAddressResolver {
-        InetSocketAddress localAddress(ConnectionTrace.PodPort podPort) throws IOException;
+        InetSocketAddress resolve(ConnectionTrace.PodPort podPort) throws IOException;
     }
 
     /** Returns a resolver that connects directly to the pod IP. Simulated pods may be left from an earlier start. */
-    static PodAddressResolver direct(NetworkInformers informers) {
+    static PodAddressResolver podIpResolver(NetworkInformers informers) {
         return podPort -> informers.state().pod(podPort.podKey()).stream()
                 .filter(pod -> pod.getStatus().getContainerStatuses().stream()
                         .noneMatch(container -> Simulation.isSimulated(container.getContainerID())))
@@ -70,10 +70,10 @@ final class IngressRoutes implements HttpRouter {
             return new Rejection(route instanceof IngressRoute.NoMatch ? 404 : 503, route.toString());
         }
         ConnectionTrace trace = new Connections(network).trace(client, request, matcher);
-        Optional<ConnectionTrace.Branch> branch = endpointSelector.next(trace, cluster.now());
+        Optional<ConnectionTrace.Branch> branch = endpointSelector.select(trace, cluster.now());
         Optional<ConnectionTrace.PodPort> podPort = branch.flatMap(ConnectionTrace.Branch::reachedPort);
         if (podPort.isPresent()) {
-            return new Backend(addressResolver.localAddress(podPort.get()), service.path());
+            return new Backend(addressResolver.resolve(podPort.get()), service.path());
         }
         Optional<Step> end = branch.flatMap(ConnectionTrace.Branch::failedStep).or(trace::decisiveStep);
         boolean dropped = end.filter(step -> step.result() == Step.Result.DROPS).isPresent();
@@ -83,19 +83,19 @@ final class IngressRoutes implements HttpRouter {
     }
 
     @Override
-    public Optional<Credential> certificate(String host) {
+    public Optional<Credential> findCertificate(String host) {
         Map<Key, Optional<Secret>> read = new HashMap<>();
-        Function<Key, Optional<Secret>> secrets = key -> read.computeIfAbsent(key, this::secret);
+        Function<Key, Optional<Secret>> secrets = key -> read.computeIfAbsent(key, this::fetchSecret);
         IngressCertificate certificate = IngressCertificate.of(host, informers.state(), secrets);
-        Key secret = certificate.secret();
+        Key secret = certificate.secretKey();
         if (secret == null || !certificate.problem().isEmpty()) {
             LOG.info("no certificate for host={} because={}", host, certificate.problem());
             return Optional.empty();
         }
-        return secrets.apply(secret).map(Secret::getData).flatMap(data -> credential(secret, data));
+        return secrets.apply(secret).map(Secret::getData).flatMap(data -> parseCredential(secret, data));
     }
 
-    private Optional<Secret> secret(Key key) {
+    private Optional<Secret> fetchSecret(Key key) {
         return Optional.ofNullable(cluster.client()
                 .secrets()
                 .inNamespace(key.namespace())
@@ -103,16 +103,16 @@ final class IngressRoutes implements HttpRouter {
                 .get());
     }
 
-    private static Optional<Credential> credential(Key secret, Map<String, String> data) {
+    private static Optional<Credential> parseCredential(Key secret, Map<String, String> data) {
         try {
-            return Optional.of(Credential.fromPem(decode(data, "tls.crt"), decode(data, "tls.key")));
+            return Optional.of(Credential.fromPem(decodeEntry(data, "tls.crt"), decodeEntry(data, "tls.key")));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             LOG.info("no certificate in secret={} because={}", secret, e.getMessage());
             return Optional.empty();
         }
     }
 
-    private static byte[] decode(Map<String, String> data, String name) {
+    private static byte[] decodeEntry(Map<String, String> data, String name) {
         return Base64.getMimeDecoder().decode(data.getOrDefault(name, ""));
     }
 }

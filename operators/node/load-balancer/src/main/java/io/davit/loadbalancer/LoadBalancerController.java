@@ -33,15 +33,15 @@ import java.util.stream.Stream;
 public final class LoadBalancerController implements Controller {
 
     /** The Event source and field manager, as with cloud providers. */
-    private static final String COMPONENT = "service-controller";
+    private static final String COMPONENT_NAME = "service-controller";
 
-    private static final int MAX_ATTEMPTS = 16;
+    private static final int MAX_CANDIDATE_ADDRESSES = 16;
     private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
-    private final LoopbackRange range;
+    private final LoopbackRange loopbackRange;
 
-    public LoadBalancerController(LoopbackRange range) {
-        this.range = range;
+    public LoadBalancerController(LoopbackRange loopbackRange) {
+        this.loopbackRange = loopbackRange;
     }
 
     @Override
@@ -53,29 +53,29 @@ public final class LoadBalancerController implements Controller {
     public Reconciler start(Cluster cluster) {
         ExternalTrafficRouter router =
                 new ExternalTrafficRouter(cluster, NetworkInformers.of(cluster), new PodConnector(cluster.client()));
-        Worker work = new Worker(cluster, cluster.watch(Service.class), router);
-        cluster.onStop(work.nodePortListeners);
-        cluster.onStop(work.loadBalancerListeners);
-        return work::sync;
+        LoadBalancerReconciler reconciler = new LoadBalancerReconciler(cluster, cluster.watch(Service.class), router);
+        cluster.onStop(reconciler.nodePortListeners);
+        cluster.onStop(reconciler.loadBalancerListeners);
+        return reconciler::sync;
     }
 
-    private final class Worker {
+    private final class LoadBalancerReconciler {
 
         private final Cluster cluster;
-        private final Cache<Service> services;
+        private final Cache<Service> serviceCache;
         private final ExternalTrafficRouter router;
         private final ServiceListeners nodePortListeners = new ServiceListeners();
         private final ServiceListeners loadBalancerListeners = new ServiceListeners();
 
-        Worker(Cluster cluster, Cache<Service> services, ExternalTrafficRouter router) {
+        LoadBalancerReconciler(Cluster cluster, Cache<Service> serviceCache, ExternalTrafficRouter router) {
             this.cluster = cluster;
-            this.services = services;
+            this.serviceCache = serviceCache;
             this.router = router;
         }
 
         Result sync(Key key) {
             Optional<Service> service =
-                    services.get(key).filter(each -> each.getMetadata().getDeletionTimestamp() == null);
+                    serviceCache.get(key).filter(each -> each.getMetadata().getDeletionTimestamp() == null);
             boolean done = openNodePorts(key, service);
             if (service.filter(LoadBalancerController::wantsLoadBalancer).isPresent()) {
                 done &= ensureLoadBalancer(key, service.get());
@@ -91,7 +91,7 @@ public final class LoadBalancerController implements Controller {
         private boolean openNodePorts(Key key, Optional<Service> service) {
             Map<InetSocketAddress, Consumer<SocketChannel>> desired = new HashMap<>();
             service.stream()
-                    .flatMap(LoadBalancerController::frontends)
+                    .flatMap(LoadBalancerController::tcpFrontends)
                     .map(Frontend::nodePort)
                     .filter(port -> port > 0)
                     .forEach(port -> desired.put(
@@ -109,7 +109,7 @@ public final class LoadBalancerController implements Controller {
 
         private boolean ensureLoadBalancer(Key key, Service service) {
             try {
-                String address = listen(key, service);
+                String address = bindLoadBalancerAddress(key, service);
                 if (!List.copyOf(IpAddresses.loadBalancerIps(service)).equals(List.of(address))) {
                     recordEvent(service, Events.Type.NORMAL, "EnsuringLoadBalancer", "Ensuring load balancer");
                     updateStatus(service, address);
@@ -127,11 +127,11 @@ public final class LoadBalancerController implements Controller {
         }
 
         /** Listens on an address, preferably the one that the Service already has. */
-        private synchronized String listen(Key key, Service service) throws PortUnavailableException {
+        private synchronized String bindLoadBalancerAddress(Key key, Service service) throws PortUnavailableException {
             PortUnavailableException last = null;
             for (String address : candidateAddresses(key, service)) {
                 Map<InetSocketAddress, Consumer<SocketChannel>> desired = new HashMap<>();
-                frontends(service)
+                tcpFrontends(service)
                         .map(each -> new InetSocketAddress(address, each.port().getPort()))
                         .forEach(at -> desired.put(at, client -> router.routeToLoadBalancer(client, at)));
                 try {
@@ -147,27 +147,27 @@ public final class LoadBalancerController implements Controller {
             if (last != null) {
                 throw last;
             }
-            throw new IllegalArgumentException("no free address in " + range);
+            throw new IllegalArgumentException("no free address in " + loopbackRange);
         }
 
         private List<String> candidateAddresses(Key key, Service service) {
             String requested = service.getSpec().getLoadBalancerIP();
             if (requested != null && !requested.isEmpty()) {
-                if (!range.contains(requested)) {
+                if (!loopbackRange.contains(requested)) {
                     throw new IllegalArgumentException(
-                            "spec.loadBalancerIP must be in %s, not %s".formatted(range, requested));
+                            "spec.loadBalancerIP must be in %s, not %s".formatted(loopbackRange, requested));
                 }
                 return List.of(requested);
             }
             Set<String> used = new HashSet<>(loadBalancerListeners.addressesOfOtherServices(key));
-            services.all().stream()
+            serviceCache.all().stream()
                     .filter(other -> !Key.of(other).equals(key))
                     .forEach(other -> used.addAll(IpAddresses.loadBalancerIps(other)));
             Stream<String> assigned =
-                    IpAddresses.loadBalancerIps(service).stream().filter(range::contains);
-            return Stream.concat(assigned, range.loadBalancerAddresses().filter(each -> !used.contains(each)))
+                    IpAddresses.loadBalancerIps(service).stream().filter(loopbackRange::contains);
+            return Stream.concat(assigned, loopbackRange.loadBalancerAddresses().filter(each -> !used.contains(each)))
                     .distinct()
-                    .limit(MAX_ATTEMPTS)
+                    .limit(MAX_CANDIDATE_ADDRESSES)
                     .toList();
         }
 
@@ -185,11 +185,11 @@ public final class LoadBalancerController implements Controller {
                     .endLoadBalancer()
                     .endStatus()
                     .build();
-            cluster.api().applyStatus(Service.class, status, COMPONENT);
+            cluster.api().applyStatus(Service.class, status, COMPONENT_NAME);
         }
 
         private void recordEvent(Service service, Events.Type type, String reason, String message) {
-            cluster.events().from(COMPONENT).record(service, type, reason, message);
+            cluster.events().from(COMPONENT_NAME).record(service, type, reason, message);
         }
     }
 
@@ -200,7 +200,7 @@ public final class LoadBalancerController implements Controller {
     }
 
     /** Returns the Service's TCP ports; other protocols cannot be forwarded to a pod. */
-    private static Stream<Frontend> frontends(Service service) {
+    private static Stream<Frontend> tcpFrontends(Service service) {
         return Frontend.of(service).stream().filter(each -> each.protocol().equals("TCP"));
     }
 }

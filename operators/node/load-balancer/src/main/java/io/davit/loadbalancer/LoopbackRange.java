@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LoopbackRange(Cidr cidr) {
 
-    public static final String DEFAULT = "127.7.0.0/24";
+    public static final String DEFAULT_CIDR = "127.7.0.0/24";
 
     private static final int MAX_PREFIX_LENGTH = 29;
     private static final int MIN_PREFIX_LENGTH = 8;
@@ -30,7 +30,7 @@ public record LoopbackRange(Cidr cidr) {
                 || block.length() < MIN_PREFIX_LENGTH
                 || block.length() > MAX_PREFIX_LENGTH) {
             throw new IllegalArgumentException(
-                    "must be a CIDR of at least 8 loopback addresses, such as " + DEFAULT + ", not " + text);
+                    "must be a CIDR of at least 8 loopback addresses, such as " + DEFAULT_CIDR + ", not " + text);
         }
         return new LoopbackRange(block);
     }

@@ -23,7 +23,7 @@ final class PodConnector {
     private static final Logger LOG = LoggerFactory.getLogger(PodConnector.class);
 
     private static final int MAX_CONNECTIONS = 1_000;
-    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final int ACCEPT_TIMEOUT_MILLIS = 10_000;
 
     /** How long a pod may keep responding after the client has finished sending. */
     private static final Duration HALF_CLOSE_TIMEOUT = Duration.ofSeconds(1);
@@ -42,24 +42,24 @@ final class PodConnector {
                     "Rejected a connection to pod {}: the limit of {} open connections is reached",
                     to.podKey(),
                     MAX_CONNECTIONS);
-            reject(from);
+            resetConnection(from);
             return;
         }
-        Client typed = new Client(from);
-        typed.portForward.complete(client.pods()
+        ClientInputChannel clientInput = new ClientInputChannel(from);
+        clientInput.portForward.complete(client.pods()
                 .inNamespace(to.podKey().namespace())
                 .withName(to.podKey().name())
-                .portForward(to.port(), typed, from));
+                .portForward(to.port(), clientInput, from));
     }
 
     /** The client's input. At its end the port forward is closed too, because fabric8 would leave it open. */
-    private final class Client implements ReadableByteChannel {
+    private final class ClientInputChannel implements ReadableByteChannel {
 
         private final SocketChannel socket;
         private final CompletableFuture<PortForward> portForward = new CompletableFuture<>();
         private boolean closed;
 
-        Client(SocketChannel socket) {
+        ClientInputChannel(SocketChannel socket) {
             this.socket = socket;
         }
 
@@ -100,7 +100,7 @@ final class PodConnector {
     InetSocketAddress openTunnel(PodPort to) throws IOException {
         ServerSocketChannel listener = ServerSocketChannel.open();
         listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
-        listener.socket().setSoTimeout(TIMEOUT_MILLIS);
+        listener.socket().setSoTimeout(ACCEPT_TIMEOUT_MILLIS);
         Thread.ofVirtual().name("balancer-door").start(() -> {
             try (listener) {
                 relay(listener.socket().accept().getChannel(), to);
@@ -112,7 +112,7 @@ final class PodConnector {
     }
 
     /** Resets a connection, so that the client sees an error instead of an empty response. */
-    static void reject(SocketChannel client) {
+    static void resetConnection(SocketChannel client) {
         try (client) {
             client.setOption(StandardSocketOptions.SO_LINGER, 0);
         } catch (IOException e) {

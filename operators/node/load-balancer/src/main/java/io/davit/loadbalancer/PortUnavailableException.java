@@ -17,7 +17,7 @@ final class PortUnavailableException extends IOException {
     }
 
     static PortUnavailableException of(String host, int port, Throwable failure) {
-        String reason = String.valueOf(cause(failure).getMessage());
+        String reason = String.valueOf(unwrapBindException(failure).getMessage());
         String plain = reason.toLowerCase(Locale.ROOT);
         if (plain.contains("denied")) {
             return new PortUnavailableException(
@@ -41,7 +41,7 @@ final class PortUnavailableException extends IOException {
     }
 
     /** Unwraps the system error from Netty's exceptions. */
-    private static Throwable cause(Throwable failure) {
+    private static Throwable unwrapBindException(Throwable failure) {
         Throwable cause = failure;
         while (!(cause instanceof BindException) && cause.getCause() != null) {
             cause = cause.getCause();

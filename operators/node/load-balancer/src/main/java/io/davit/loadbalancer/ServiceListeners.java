@@ -73,7 +73,7 @@ final class ServiceListeners implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    private static ServerSocketChannel listen(InetSocketAddress address, Consumer<SocketChannel> to)
+    private static ServerSocketChannel listen(InetSocketAddress address, Consumer<SocketChannel> connectionHandler)
             throws PortUnavailableException {
         ServerSocketChannel socket = null;
         try {
@@ -86,15 +86,15 @@ final class ServiceListeners implements AutoCloseable {
             throw PortUnavailableException.of(address.getHostString(), address.getPort(), e);
         }
         ServerSocketChannel listening = socket;
-        Thread.ofVirtual().name("balancer " + address).start(() -> accept(listening, to));
+        Thread.ofVirtual().name("balancer " + address).start(() -> acceptConnections(listening, connectionHandler));
         return listening;
     }
 
-    private static void accept(ServerSocketChannel listening, Consumer<SocketChannel> to) {
+    private static void acceptConnections(ServerSocketChannel listening, Consumer<SocketChannel> connectionHandler) {
         while (listening.isOpen()) {
             try {
                 SocketChannel client = listening.accept();
-                Thread.ofVirtual().name("balancer-client").start(() -> to.accept(client));
+                Thread.ofVirtual().name("balancer-client").start(() -> connectionHandler.accept(client));
             } catch (IOException e) {
                 if (listening.isOpen()) {
                     LOG.debug("failed to accept a connection: {}", e.toString());

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LoopbackRangeTest {
 
     @Test
-    void theFirstAddressIsForIngresses() {
+    void reservesFirstAddressForIngressController() {
         LoopbackRange range = LoopbackRange.parse("127.7.0.248/29");
 
         assertThat(range.ingressAddress()).isEqualTo("127.7.0.249");
@@ -22,7 +22,7 @@ class LoopbackRangeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"10.0.0.0/24", "127.0.0.1/24", "127.0.0.0/30", "0.0.0.0/0", "::1/128", "here"})
-    void acceptsOnlyLoopbackRanges(String text) {
+    void rejectsNonLoopbackOrTooSmallCidr(String text) {
         assertThatThrownBy(() -> LoopbackRange.parse(text))
                 .hasMessage("must be a CIDR of at least 8 loopback addresses, such as 127.7.0.0/24, not " + text);
     }

@@ -23,21 +23,22 @@ record ConnectionSource(Peer peer, @Nullable Pod pod, String namespace) {
      * Resolves a source such as {@code web-0}, {@code shop/web-0}, {@code node/node1}, {@code internet} or an IP
      * address.
      */
-    static ConnectionSource find(String text, String namespace, NetworkState network) {
-        if (text.equals("internet")) {
+    static ConnectionSource resolve(String reference, String namespace, NetworkState network) {
+        if (reference.equals("internet")) {
             return new ConnectionSource(new Peer.ExternalPeer(null), null, namespace);
         }
-        Ip ip = Ip.lenient(text);
+        Ip ip = Ip.lenient(reference);
         if (ip != null) {
             return fromIp(ip, namespace, network);
         }
-        Optional<Node> node = network.node(text.startsWith("node/") ? text.substring("node/".length()) : text);
-        Optional<Pod> pod = text.startsWith("node/") ? Optional.empty() : findPod(text, namespace, network);
+        Optional<Node> node =
+                network.node(reference.startsWith("node/") ? reference.substring("node/".length()) : reference);
+        Optional<Pod> pod = reference.startsWith("node/") ? Optional.empty() : findPod(reference, namespace, network);
         return pod.map(ConnectionSource::of)
                 .or(() -> node.map(found -> new ConnectionSource(Peer.of(found), null, namespace)))
                 .orElseThrow(() -> new ConnectionException(
                         "there is no pod \"%s\" in the namespace %s, and no such node: select another namespace with -n, or see kubectl get pods -A"
-                                .formatted(text, namespace)));
+                                .formatted(reference, namespace)));
     }
 
     private static ConnectionSource fromIp(Ip ip, String namespace, NetworkState network) {
@@ -53,10 +54,10 @@ record ConnectionSource(Peer peer, @Nullable Pod pod, String namespace) {
     }
 
     /** Resolves a pod reference such as {@code web-0}, {@code pod/web-0} or {@code shop/web-0}. */
-    static Optional<Pod> findPod(String text, String namespace, NetworkState network) {
-        int slash = text.indexOf('/');
-        String before = slash < 0 ? "pod" : text.substring(0, slash);
-        return network.pod(new Key(before.equals("pod") ? namespace : before, text.substring(slash + 1)));
+    static Optional<Pod> findPod(String reference, String namespace, NetworkState network) {
+        int slash = reference.indexOf('/');
+        String before = slash < 0 ? "pod" : reference.substring(0, slash);
+        return network.pod(new Key(before.equals("pod") ? namespace : before, reference.substring(slash + 1)));
     }
 
     Origin origin() {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public record ConnectionTrace(String from, String to, List<Step> steps, List<Branch> branches, Optional<Entry> entry) {
 
-    private static final int MAX_LISTED = 3;
+    private static final int MAX_LISTED_ITEMS = 3;
 
     /** The node and Service port at which a connection enters. */
     public record Entry(Viewpoint node, Frontend frontend) {
@@ -98,7 +98,7 @@ public record ConnectionTrace(String from, String to, List<Step> steps, List<Bra
 
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder(summary()).append("\n\n");
+        StringBuilder text = new StringBuilder(formatSummary()).append("\n\n");
         Map<List<Step>, List<String>> groups = new LinkedHashMap<>();
         branches.forEach(each ->
                 groups.computeIfAbsent(each.steps(), any -> new ArrayList<>()).add(each.endpoint()));
@@ -113,7 +113,7 @@ public record ConnectionTrace(String from, String to, List<Step> steps, List<Bra
         return text.toString();
     }
 
-    private String summary() {
+    private String formatSummary() {
         String reason = decisiveStep().map(step -> ": " + step.because()).orElse("");
         return switch (reachability()) {
             case YES -> "%s reaches %s.".formatted(from, to);
@@ -134,8 +134,8 @@ public record ConnectionTrace(String from, String to, List<Step> steps, List<Bra
 
     /** Lists the first few items and the number of the rest. */
     static String abbreviate(List<String> all) {
-        return all.stream().limit(MAX_LISTED).collect(joining(", "))
-                + (all.size() > MAX_LISTED ? " and " + (all.size() - MAX_LISTED) + " more" : "");
+        return all.stream().limit(MAX_LISTED_ITEMS).collect(joining(", "))
+                + (all.size() > MAX_LISTED_ITEMS ? " and " + (all.size() - MAX_LISTED_ITEMS) + " more" : "");
     }
 
     private static String formatTable(List<Step> steps) {

@@ -41,29 +41,29 @@ import org.jspecify.annotations.Nullable;
 /** Traces one connection from its client to every possible endpoint. */
 final class ConnectionTracer {
 
-    private final NetworkState network;
-    private final Function<Key, Optional<Secret>> secrets;
+    private final NetworkState networkState;
+    private final Function<Key, Optional<Secret>> secretLookup;
     private final ConnectionSource connectionSource;
     private final ConnectionTarget target;
     private final String protocol;
-    private final EndpointCheck endpointCheck;
+    private final EndpointChecker endpointCheck;
     private final ClusterDnsZone dnsZone;
     private final List<Step> steps = new ArrayList<>();
     private Optional<ConnectionTrace.Entry> entry = Optional.empty();
 
     ConnectionTracer(
-            NetworkState network,
-            Function<Key, Optional<Secret>> secrets,
+            NetworkState networkState,
+            Function<Key, Optional<Secret>> secretLookup,
             ConnectionSource connectionSource,
             ConnectionTarget target,
             String protocol) {
-        this.network = network;
-        this.secrets = secrets;
+        this.networkState = networkState;
+        this.secretLookup = secretLookup;
         this.connectionSource = connectionSource;
         this.target = target;
         this.protocol = protocol;
-        this.endpointCheck = new EndpointCheck(network, protocol);
-        this.dnsZone = new ClusterDnsZone(network);
+        this.endpointCheck = new EndpointChecker(networkState, protocol);
+        this.dnsZone = new ClusterDnsZone(networkState);
     }
 
     /**
@@ -92,7 +92,7 @@ final class ConnectionTracer {
             String kind = target.host().substring(0, slash);
             return kind.equals("service") || kind.equals("svc")
                     ? traceByServiceName(target.host().substring(slash + 1))
-                    : ConnectionSource.findPod(target.host(), connectionSource.namespace(), network)
+                    : ConnectionSource.findPod(target.host(), connectionSource.namespace(), networkState)
                             .map(this::traceToPod)
                             .orElseThrow(() -> new ConnectionException("there is no pod " + target.host()));
         }
@@ -100,16 +100,17 @@ final class ConnectionTracer {
             return traceViaDns(connectionSource.pod());
         }
         return target.isUrl() && findService(target.host()).isEmpty()
-                ? traceThroughIngress(new IngressMatcher(network))
+                ? traceThroughIngress(new IngressMatcher(networkState))
                 : traceByServiceName(target.host());
     }
 
     private List<Branch> traceViaDns(Pod pod) {
         PodResolver resolver = PodResolver.of(pod);
         PodResolver.Resolution found = resolver.resolve(target.host(), dnsZone);
-        boolean outside = found.outcome() == Outcome.OUT_OF_ZONE && isExternalName(target.host());
+        boolean outside = found.outcome() == Outcome.OUT_OF_ZONE && isOutsideClusterDomain(target.host());
         if (found.outcome() != Outcome.KNOWN && !outside) {
-            Optional<Pod> targetPod = ConnectionSource.findPod(target.host(), connectionSource.namespace(), network);
+            Optional<Pod> targetPod =
+                    ConnectionSource.findPod(target.host(), connectionSource.namespace(), networkState);
             if (targetPod.isPresent()) {
                 addPassedStep(
                         "Name", "pods have no short name in DNS: using the address of pod " + Key.of(targetPod.get()));
@@ -117,37 +118,37 @@ final class ConnectionTracer {
             }
         }
         if (!resolver.usesClusterDns() && !outside) {
-            return failAt(
+            return addFailedStep(
                     Step.DNS,
                     "the pod uses its node's resolver, which cannot resolve cluster names: set its dnsPolicy to "
                             + (IpAddresses.isHostNetwork(pod) ? "ClusterFirstWithHostNet" : "ClusterFirst"));
         }
-        Optional<String> dnsFailure = resolver.usesClusterDns() ? dnsFailure() : Optional.empty();
+        Optional<String> dnsFailure = resolver.usesClusterDns() ? findDnsFailure() : Optional.empty();
         if (dnsFailure.isPresent()) {
-            return failAt(Step.DNS, dnsFailure.get());
+            return addFailedStep(Step.DNS, dnsFailure.get());
         }
         if (outside) {
             if (target.isUrl() && hasIngressFor(target.host())) {
-                return traceThroughIngress(new IngressMatcher(network));
+                return traceThroughIngress(new IngressMatcher(networkState));
             }
             addPassedStep(Step.DNS, target.host() + " is not a cluster DNS name");
             return traceToExternal(null);
         }
         if (found.outcome() != Outcome.KNOWN) {
-            return failAt(Step.DNS, unknownNameMessage());
+            return addFailedStep(Step.DNS, unknownNameMessage());
         }
         return traceToResolved(found);
     }
 
     private List<Branch> traceToResolved(PodResolver.Resolution found) {
-        if (!found.target().isEmpty()) {
-            addPassedStep(Step.DNS, "%s is an alias for %s".formatted(found.name(), found.target()));
+        if (!found.cnameTarget().isEmpty()) {
+            addPassedStep(Step.DNS, "%s is an alias for %s".formatted(found.name(), found.cnameTarget()));
             return traceToExternal(null);
         }
         addPassedStep(
                 Step.DNS, "%s resolves to %s".formatted(found.name(), ConnectionTrace.abbreviate(found.addresses())));
-        Service service = ClusterDnsZone.serviceKeyOf(found.name())
-                .flatMap(network::service)
+        Service service = ClusterDnsZone.parseServiceKey(found.name())
+                .flatMap(networkState::service)
                 .orElse(null);
         if (service != null && IpAddresses.clusterIps(service).containsAll(found.addresses())) {
             return traceToService(service, EntryPoint.CLUSTER_IP);
@@ -160,15 +161,16 @@ final class ConnectionTracer {
     }
 
     /** Returns why the client cannot reach the cluster DNS; empty if it can, or if there is none. */
-    private Optional<String> dnsFailure() {
-        Service dns = network.service(ClusterDnsZone.DNS_SERVICE).orElse(null);
+    private Optional<String> findDnsFailure() {
+        Service dns = networkState.service(ClusterDnsZone.DNS_SERVICE_KEY).orElse(null);
         if (dns == null) {
             return Optional.empty();
         }
-        EndpointCheck dnsCheck = new EndpointCheck(network, "UDP");
+        EndpointChecker dnsCheck = new EndpointChecker(networkState, "UDP");
         List<ServiceEndpoint> servers = Frontend.of(dns).stream()
                 .filter(each -> each.protocol().equals("UDP"))
-                .flatMap(each -> ServiceEndpoint.of(each, network.slicesOf(ClusterDnsZone.DNS_SERVICE)).stream())
+                .flatMap(each ->
+                        ServiceEndpoint.of(each, networkState.slicesOf(ClusterDnsZone.DNS_SERVICE_KEY)).stream())
                 .toList();
         if (servers.isEmpty() || servers.stream().anyMatch(each -> dnsCheck.isAllowed(connectionSource.peer(), each))) {
             return Optional.empty();
@@ -180,32 +182,32 @@ final class ConnectionTracer {
     }
 
     /** Returns whether a name appears to be external: it contains neither a namespace nor a Service name. */
-    private boolean isExternalName(String name) {
+    private boolean isOutsideClusterDomain(String name) {
         List<String> labels = List.of(name.split("\\."));
         return labels.size() > 1
                 && !labels.contains("svc")
-                && !(labels.size() == 2 && network.hasNamespace(labels.get(1)))
-                && governingService(name).isEmpty();
+                && !(labels.size() == 2 && networkState.hasNamespace(labels.get(1)))
+                && findGoverningService(name).isEmpty();
     }
 
     /** Returns the Service that a name such as {@code web-0.peers} belongs to. */
-    private Optional<Service> governingService(String name) {
+    private Optional<Service> findGoverningService(String name) {
         int dot = name.indexOf('.');
         return dot < 0 ? Optional.empty() : findService(name.substring(dot + 1));
     }
 
     private String unknownNameMessage() {
         Key desired = serviceKey(target.host());
-        Service governing = governingService(target.host()).orElse(null);
-        if (governing != null && !network.hasNamespace(Objects.requireNonNullElse(desired.namespace(), ""))) {
+        Service governing = findGoverningService(target.host()).orElse(null);
+        if (governing != null && !networkState.hasNamespace(Objects.requireNonNullElse(desired.namespace(), ""))) {
             return "no ready endpoint of Service %s has the name %s".formatted(Key.of(governing), desired.name());
         }
-        Service existing = network.service(desired).orElse(null);
+        Service existing = networkState.service(desired).orElse(null);
         if (existing != null) {
             return "Service %s is headless, and none of its endpoints is ready: %s"
-                    .formatted(desired, new MissingEndpoints(network).reason(existing));
+                    .formatted(desired, new MissingEndpointsDiagnoser(networkState).explain(existing));
         }
-        String others = network.namespacesWithService(desired.name()).stream()
+        String others = networkState.namespacesWithService(desired.name()).stream()
                 .map(namespace -> desired.name() + "." + namespace)
                 .collect(joining(", "));
         return "there is no Service " + desired + (others.isEmpty() ? "" : "; did you mean " + others);
@@ -217,7 +219,7 @@ final class ConnectionTracer {
     }
 
     private Optional<Service> findService(String name) {
-        return network.service(serviceKey(name));
+        return networkState.service(serviceKey(name));
     }
 
     /**
@@ -226,7 +228,7 @@ final class ConnectionTracer {
     private List<Branch> traceByServiceName(String name) {
         Service service = findService(name).orElse(null);
         if (service == null) {
-            return ConnectionSource.findPod(name, connectionSource.namespace(), network)
+            return ConnectionSource.findPod(name, connectionSource.namespace(), networkState)
                     .map(this::traceToPod)
                     .orElseThrow(() -> new ConnectionException("there is no Service or pod " + serviceKey(name)));
         }
@@ -238,21 +240,21 @@ final class ConnectionTracer {
             return traceToExternal(null);
         }
         if (Frontend.isHeadless(service)) {
-            return failAt(
+            return addFailedStep(
                     "Service",
                     "%s is headless: its endpoints can be found only through the cluster DNS"
                             .formatted(serviceKey(name)));
         }
         return connectionSource.origin() != Origin.OUTSIDE
                 ? traceToService(service, EntryPoint.CLUSTER_IP)
-                : entryPointOf(service)
+                : findExternalEntryPoint(service)
                         .map(entryPoint -> traceToService(service, entryPoint))
-                        .orElseGet(() -> failAt(
+                        .orElseGet(() -> addFailedStep(
                                 "Service",
                                 "%s is of type ClusterIP: it has no external address".formatted(serviceKey(name))));
     }
 
-    private static Optional<EntryPoint> entryPointOf(Service service) {
+    private static Optional<EntryPoint> findExternalEntryPoint(Service service) {
         if (!IpAddresses.loadBalancerIps(service).isEmpty()) {
             return Optional.of(EntryPoint.LOAD_BALANCER);
         }
@@ -266,7 +268,7 @@ final class ConnectionTracer {
 
     private List<Branch> traceToAddress(Ip ip) {
         String address = ip.toString();
-        List<Service> services = network.servicesAt(address);
+        List<Service> services = networkState.servicesAt(address);
         if (!services.isEmpty()) {
             Service service = services.stream()
                     .filter(each -> findFrontend(each).isPresent())
@@ -278,33 +280,34 @@ final class ConnectionTracer {
                             ? EntryPoint.EXTERNAL_IP
                             : EntryPoint.LOAD_BALANCER;
             return entryPoint == EntryPoint.CLUSTER_IP && connectionSource.origin() == Origin.OUTSIDE
-                    ? failAt(
+                    ? addFailedStep(
                             "Service",
                             "%s is the ClusterIP of %s: it is not routable from outside the cluster"
                                     .formatted(address, Key.of(service)))
                     : traceToService(service, entryPoint);
         }
-        return network.nodeAt(address)
+        return networkState
+                .nodeAt(address)
                 .map(node -> traceToNode(node, address))
-                .or(() -> network.podAt(address).map(this::traceToPod))
+                .or(() -> networkState.podAt(address).map(this::traceToPod))
                 .orElseGet(() -> target.isUrl() && hasIngressFor(target.host())
-                        ? traceThroughIngress(new IngressMatcher(network))
+                        ? traceThroughIngress(new IngressMatcher(networkState))
                         : traceToExternal(ip));
     }
 
     private List<Branch> traceToNode(Node node, String address) {
-        int port = portNumber("specify the node's port as a number");
-        Optional<Frontend> frontend = network.servicesOnNodePort(port).stream()
+        int port = requirePortNumber("specify the node's port as a number");
+        Optional<Frontend> frontend = networkState.servicesOnNodePort(port).stream()
                 .flatMap(each -> Frontend.of(each).stream())
                 .filter(each -> each.nodePort() == port && each.protocol().equals(protocol))
                 .findFirst();
         if (frontend.isPresent()) {
             return traceToEndpoints(frontend.get(), EntryPoint.NODE_PORT, Viewpoint.of(node));
         }
-        Optional<Pod> pod = network.podsOnNetworkOf(node.getMetadata().getName()).stream()
+        Optional<Pod> pod = networkState.podsOnNetworkOf(node.getMetadata().getName()).stream()
                 .filter(each -> DestinationPort.containerPorts(each)
                         .anyMatch(declared -> declared.getContainerPort() == port
-                                && DestinationPort.protocol(declared).equals(protocol)))
+                                && DestinationPort.protocolOrDefault(declared).equals(protocol)))
                 .findFirst();
         if (pod.isPresent()) {
             return List.of(endpointCheck.check(connectionSource.peer(), pod.get(), port, address + ":" + port));
@@ -321,12 +324,12 @@ final class ConnectionTracer {
     private List<Branch> traceToPod(Pod pod) {
         String address = IpAddresses.ipsOf(pod).stream().findFirst().orElse(null);
         if (address == null) {
-            return failAt("Pod", Key.of(pod) + " has no address yet");
+            return addFailedStep("Pod", Key.of(pod) + " has no address yet");
         }
         if (connectionSource.origin() == Origin.OUTSIDE) {
             steps.add(new Step("Pod", Result.UNSURE, "pod IPs are usually not routable from outside the cluster"));
         }
-        int port = portOf(pod);
+        int port = resolvePodPort(pod);
         return List.of(endpointCheck.check(
                 connectionSource.peer(),
                 pod,
@@ -334,12 +337,12 @@ final class ConnectionTracer {
                 (address.contains(":") ? "[" + address + "]" : address) + ":" + port));
     }
 
-    private int portOf(Pod pod) {
+    private int resolvePodPort(Pod pod) {
         if (target.portNumber() != null) {
             return target.portNumber();
         }
         List<ContainerPort> declared = DestinationPort.containerPorts(pod)
-                .filter(each -> DestinationPort.protocol(each).equals(protocol))
+                .filter(each -> DestinationPort.protocolOrDefault(each).equals(protocol))
                 .filter(each -> target.port().isEmpty() || target.port().equals(each.getName()))
                 .toList();
         if (declared.size() == 1) {
@@ -351,9 +354,9 @@ final class ConnectionTracer {
                         : "no container of pod %s has a port named %s".formatted(Key.of(pod), target.port()));
     }
 
-    private int portNumber(String fallback) {
+    private int requirePortNumber(String errorMessage) {
         if (target.portNumber() == null) {
-            throw new ConnectionException(fallback + ", as in " + target.host() + ":80");
+            throw new ConnectionException(errorMessage + ", as in " + target.host() + ":80");
         }
         return target.portNumber();
     }
@@ -370,7 +373,7 @@ final class ConnectionTracer {
         steps.add(endpointCheck.checkEgress(
                 connectionSource.peer(),
                 existing,
-                new DestinationPort(portNumber("specify a port"), protocol, List.of())));
+                new DestinationPort(requirePortNumber("specify a port"), protocol, List.of())));
         return List.of();
     }
 
@@ -381,7 +384,7 @@ final class ConnectionTracer {
         if (target.port().isEmpty()) {
             if (all.stream().map(Frontend::port).distinct().count() > 1) {
                 throw new ConnectionException("specify a port of Service %s: %s"
-                        .formatted(Key.of(service), MissingEndpoints.describePorts(service)));
+                        .formatted(Key.of(service), MissingEndpointsDiagnoser.describePorts(service)));
             }
             return all.stream().findFirst();
         }
@@ -397,24 +400,27 @@ final class ConnectionTracer {
     private List<Branch> traceToService(Service service, EntryPoint entryPoint) {
         Frontend frontend = findFrontend(service).orElse(null);
         if (frontend == null) {
-            return failAt(
+            return addFailedStep(
                     "Service",
                     "%s has no port %s/%s, only %s"
                             .formatted(
-                                    Key.of(service), target.port(), protocol, MissingEndpoints.describePorts(service)));
+                                    Key.of(service),
+                                    target.port(),
+                                    protocol,
+                                    MissingEndpointsDiagnoser.describePorts(service)));
         }
         return traceToEndpoints(
                 frontend,
                 entryPoint,
                 connectionSource.origin() == Origin.OUTSIDE
-                        ? entryNode(frontend)
-                        : connectionSource.viewpoint(network));
+                        ? selectEntryNode(frontend)
+                        : connectionSource.viewpoint(networkState));
     }
 
     /** Returns the entry node for an external client, preferring one with an endpoint. */
-    private Viewpoint entryNode(Frontend frontend) {
-        List<ServiceEndpoint> all = ServiceEndpoint.of(frontend, network.slicesOf(frontend.key()));
-        List<Viewpoint> nodes = network.nodes().stream().map(Viewpoint::of).toList();
+    private Viewpoint selectEntryNode(Frontend frontend) {
+        List<ServiceEndpoint> all = ServiceEndpoint.of(frontend, networkState.slicesOf(frontend.key()));
+        List<Viewpoint> nodes = networkState.nodes().stream().map(Viewpoint::of).toList();
         return nodes.stream()
                 .filter(node -> all.stream()
                         .anyMatch(each -> each.ready() && each.node().equals(node.node())))
@@ -424,7 +430,7 @@ final class ConnectionTracer {
     }
 
     private List<Branch> traceToEndpoints(Frontend frontend, EntryPoint entryPoint, Viewpoint at) {
-        List<ServiceEndpoint> all = ServiceEndpoint.of(frontend, network.slicesOf(frontend.key()));
+        List<ServiceEndpoint> all = ServiceEndpoint.of(frontend, networkState.slicesOf(frontend.key()));
         entry = Optional.of(new ConnectionTrace.Entry(at, frontend));
         addPassedStep(
                 "Service",
@@ -435,10 +441,12 @@ final class ConnectionTracer {
                                 frontend.key(),
                                 entryPoint,
                                 entryPoint == EntryPoint.NODE_PORT ? " " + frontend.nodePort() : ""));
-        return switch (ProxyDecision.of(
+        return switch (ProxyDecision.decide(
                 frontend, entryPoint, connectionSource.origin(), connectionSource.address(), all, at)) {
             case ProxyDecision.Rejected ignored ->
-                failAt("Endpoints", "refused: " + new MissingEndpoints(network).reason(frontend.service()));
+                addFailedStep(
+                        "Endpoints",
+                        "refused: " + new MissingEndpointsDiagnoser(networkState).explain(frontend.service()));
             case ProxyDecision.Dropped dropped -> {
                 steps.add(new Step("Endpoints", Result.DROPS, "no response: " + dropped.reason()));
                 yield List.of();
@@ -472,23 +480,24 @@ final class ConnectionTracer {
     }
 
     private boolean hasIngressFor(String host) {
-        return !(new IngressMatcher(network).route(new Request(false, host, target.path()))
+        return !(new IngressMatcher(networkState).route(new Request(false, host, target.path()))
                 instanceof IngressRoute.NoMatch);
     }
 
     private List<Branch> traceThroughIngress(IngressMatcher matcher) {
         boolean secure = target.scheme().equals("https");
         if (secure) {
-            IngressCertificate certificate = IngressCertificate.of(target.host(), network, secrets);
+            IngressCertificate certificate = IngressCertificate.of(target.host(), networkState, secretLookup);
             steps.add(
                     certificate.problem().isEmpty()
-                            ? new Step("TLS", Result.PASSES, "the certificate is in the Secret " + certificate.secret())
+                            ? new Step(
+                                    "TLS", Result.PASSES, "the certificate is in the Secret " + certificate.secretKey())
                             : new Step("TLS", Result.UNSURE, certificate.problem()));
         }
         IngressRoute route = matcher.route(new Request(secure, target.host(), target.path()));
         return switch (route) {
-            case IngressRoute.NoMatch noMatch -> failAt("Ingress", noMatch.because());
-            case IngressRoute.Blocked blocked -> failAt("Ingress", blocked.toString());
+            case IngressRoute.NoMatch noMatch -> addFailedStep("Ingress", noMatch.because());
+            case IngressRoute.Blocked blocked -> addFailedStep("Ingress", blocked.toString());
             case IngressRoute.ResourceBackend resource -> {
                 steps.add(new Step("Ingress", Result.UNSURE, resource.toString()));
                 yield List.of();
@@ -498,32 +507,34 @@ final class ConnectionTracer {
     }
 
     private List<Branch> traceToIngressBackend(IngressRoute.ToService route) {
-        Service service = network.service(route.service()).orElse(null);
+        Service service = networkState.service(route.service()).orElse(null);
         String pathNote = route.path().equals(target.path()) ? "" : ", as " + route.path();
         if (service == null) {
-            return failAt("Ingress", route + ", which does not exist");
+            return addFailedStep("Ingress", route + ", which does not exist");
         }
         addPassedStep("Ingress", route + pathNote);
-        List<Peer> controllers = controllerPods(route.ingress());
+        List<Peer> controllers = findIngressControllerPods(route.ingress());
         Peer controller = controllers.isEmpty() ? new Peer.ExternalPeer(null) : controllers.getFirst();
         if (connectionSource.origin() == Origin.POD) {
             steps.add(endpointCheck.checkEgress(
                     connectionSource.peer(),
                     controller,
-                    new DestinationPort(portNumber("specify a port"), protocol, List.of())));
+                    new DestinationPort(requirePortNumber("specify a port"), protocol, List.of())));
         }
         Frontend frontend = findFrontend(service, route.backend());
         if (frontend == null) {
-            return failAt(
+            return addFailedStep(
                     "Service",
                     "%s does not have the port that the Ingress specifies, only %s"
-                            .formatted(Key.of(service), MissingEndpoints.describePorts(service)));
+                            .formatted(Key.of(service), MissingEndpointsDiagnoser.describePorts(service)));
         }
-        List<ServiceEndpoint> all = ServiceEndpoint.of(frontend, network.slicesOf(frontend.key()));
-        if (!(ProxyDecision.of(frontend, EntryPoint.CLUSTER_IP, Origin.NODE, null, all, Viewpoint.ANY)
+        List<ServiceEndpoint> all = ServiceEndpoint.of(frontend, networkState.slicesOf(frontend.key()));
+        if (!(ProxyDecision.decide(frontend, EntryPoint.CLUSTER_IP, Origin.NODE, null, all, Viewpoint.ANY)
                 instanceof ProxyDecision.Forwarded sent)) {
-            return failAt(
-                    "Endpoints", "the controller responds with 503: " + new MissingEndpoints(network).reason(service));
+            return addFailedStep(
+                    "Endpoints",
+                    "the controller responds with 503: "
+                            + new MissingEndpointsDiagnoser(networkState).explain(service));
         }
         addPassedStep(
                 "Endpoints",
@@ -547,20 +558,20 @@ final class ConnectionTracer {
     }
 
     /** Returns the Ingress controller pods behind an Ingress's address. */
-    private List<Peer> controllerPods(Key ingress) {
-        return network.ingresses().stream()
+    private List<Peer> findIngressControllerPods(Key ingress) {
+        return networkState.ingresses().stream()
                 .filter(each -> Key.of(each).equals(ingress))
-                .flatMap(ConnectionTracer::addresses)
-                .flatMap(address -> network.servicesAt(address).stream())
-                .flatMap(service -> network.slicesOf(Key.of(service)).stream())
+                .flatMap(ConnectionTracer::loadBalancerIps)
+                .flatMap(address -> networkState.servicesAt(address).stream())
+                .flatMap(service -> networkState.slicesOf(Key.of(service)).stream())
                 .flatMap(slice -> slice.getEndpoints().stream())
                 .flatMap(endpoint -> endpoint.getAddresses().stream())
-                .flatMap(address -> network.podAt(address).stream())
+                .flatMap(address -> networkState.podAt(address).stream())
                 .map(Peer::of)
                 .toList();
     }
 
-    private static Stream<String> addresses(Ingress ingress) {
+    private static Stream<String> loadBalancerIps(Ingress ingress) {
         return ingress.getStatus() == null || ingress.getStatus().getLoadBalancer() == null
                 ? Stream.empty()
                 : ingress.getStatus().getLoadBalancer().getIngress().stream()
@@ -572,7 +583,7 @@ final class ConnectionTracer {
         steps.add(new Step(name, Result.PASSES, reason));
     }
 
-    private List<Branch> failAt(String name, String reason) {
+    private List<Branch> addFailedStep(String name, String reason) {
         steps.add(new Step(name, Result.ENDS, reason));
         return List.of();
     }

@@ -26,18 +26,18 @@ import java.util.function.Function;
  */
 public final class Connections {
 
-    private static final Set<String> PROTOCOLS = Set.of("TCP", "UDP", "SCTP");
+    private static final Set<String> SUPPORTED_PROTOCOLS = Set.of("TCP", "UDP", "SCTP");
 
-    private final NetworkState network;
-    private final Function<Key, Optional<Secret>> secrets;
+    private final NetworkState networkState;
+    private final Function<Key, Optional<Secret>> secretLookup;
 
-    public Connections(NetworkState network) {
-        this(network, network::secret);
+    public Connections(NetworkState networkState) {
+        this(networkState, networkState::secret);
     }
 
-    private Connections(NetworkState network, Function<Key, Optional<Secret>> secrets) {
-        this.network = network;
-        this.secrets = secrets;
+    private Connections(NetworkState networkState, Function<Key, Optional<Secret>> secretLookup) {
+        this.networkState = networkState;
+        this.secretLookup = secretLookup;
     }
 
     /** Reads a cluster's current network objects. A Secret is read only if it holds the certificate for a URL. */
@@ -59,10 +59,10 @@ public final class Connections {
      */
     public ConnectionTrace trace(String from, String to, String namespace, String protocol) {
         String normalized = protocol.toUpperCase(Locale.ROOT);
-        if (!PROTOCOLS.contains(normalized)) {
+        if (!SUPPORTED_PROTOCOLS.contains(normalized)) {
             throw new ConnectionException("the protocol must be TCP, UDP or SCTP, not " + protocol);
         }
-        return trace(ConnectionSource.find(from, namespace, network), to, normalized);
+        return trace(ConnectionSource.resolve(from, namespace, networkState), to, normalized);
     }
 
     /** Traces a TCP connection from a pod. */
@@ -76,19 +76,20 @@ public final class Connections {
      * @param client the client's IP address
      */
     public ConnectionTrace trace(String client, Request request) {
-        return trace(client, request, new IngressMatcher(network));
+        return trace(client, request, new IngressMatcher(networkState));
     }
 
     /** Traces an HTTP request through the Ingresses of a matcher. */
     public ConnectionTrace trace(String client, Request request, IngressMatcher matcher) {
         ConnectionTarget target = new ConnectionTarget(
                 request.secure() ? "https" : "http", request.host(), request.secure() ? "443" : "80", request.path());
-        return new ConnectionTracer(network, secrets, ConnectionSource.find(client, "", network), target, "TCP")
+        return new ConnectionTracer(
+                        networkState, secretLookup, ConnectionSource.resolve(client, "", networkState), target, "TCP")
                 .traceRequest(matcher);
     }
 
     private ConnectionTrace trace(ConnectionSource client, String to, String protocol) {
-        return new ConnectionTracer(network, secrets, client, ConnectionTarget.parse(to), protocol).trace(to);
+        return new ConnectionTracer(networkState, secretLookup, client, ConnectionTarget.parse(to), protocol).trace(to);
     }
 
     /** Returns the kube-proxy rules for the connection's Service on its first node, for comparison with a real node. */
@@ -101,7 +102,7 @@ public final class Connections {
                                         : entry.node().node(),
                                 entry.serviceKey(),
                                 format,
-                                new NodeRules(network, entry.node()).render(entry.serviceKey(), format)))
+                                new NodeRules(networkState, entry.node()).render(entry.serviceKey(), format)))
                 .orElse("\nNo node has rules for this connection.\n");
     }
 

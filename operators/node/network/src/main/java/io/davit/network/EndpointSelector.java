@@ -14,18 +14,18 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class EndpointSelector {
 
-    private static final int CACHE_SIZE = 10_000;
+    private static final int MAX_AFFINITY_ENTRIES = 10_000;
 
-    private record Client(String name, String port) {}
+    private record AffinityKey(String name, String port) {}
 
     private record Affinity(String endpoint, Instant lastUsed) {}
 
-    private final Map<Client, Affinity> affinities = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<AffinityKey, Affinity> affinities = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Client, Affinity> eldest) {
-            return size() > CACHE_SIZE;
+        protected boolean removeEldestEntry(Map.Entry<AffinityKey, Affinity> eldest) {
+            return size() > MAX_AFFINITY_ENTRIES;
         }
     };
 
@@ -33,29 +33,30 @@ public final class EndpointSelector {
      * Returns the selected branch, or empty if the connection fails before an endpoint or leaves the cluster. It may
      * still fail at the endpoint: see {@link ConnectionTrace.Branch#failedStep}.
      */
-    public Optional<ConnectionTrace.Branch> next(ConnectionTrace trace, Instant now) {
+    public Optional<ConnectionTrace.Branch> select(ConnectionTrace trace, Instant now) {
         List<ConnectionTrace.Branch> branches = trace.branches();
         if (branches.isEmpty()) {
             return Optional.empty();
         }
-        ConnectionTrace.Branch any = branches.get(ThreadLocalRandom.current().nextInt(branches.size()));
+        ConnectionTrace.Branch randomBranch =
+                branches.get(ThreadLocalRandom.current().nextInt(branches.size()));
         return Optional.of(trace.entry()
                 .map(ConnectionTrace.Entry::frontend)
                 .filter(frontend -> frontend.affinity() > 0)
-                .map(frontend -> withSessionAffinity(trace, frontend, any, now))
-                .orElse(any));
+                .map(frontend -> withSessionAffinity(trace, frontend, randomBranch, now))
+                .orElse(randomBranch));
     }
 
     private synchronized ConnectionTrace.Branch withSessionAffinity(
-            ConnectionTrace trace, Frontend frontend, ConnectionTrace.Branch any, Instant now) {
-        Client client = new Client(trace.from(), frontend.name());
+            ConnectionTrace trace, Frontend frontend, ConnectionTrace.Branch randomBranch, Instant now) {
+        AffinityKey client = new AffinityKey(trace.from(), frontend.name());
         Affinity before = affinities.get(client);
         ConnectionTrace.Branch selected = trace.branches().stream()
                 .filter(each -> before != null
                         && each.endpoint().equals(before.endpoint())
                         && before.lastUsed().plusSeconds(frontend.affinity()).isAfter(now))
                 .findFirst()
-                .orElse(any);
+                .orElse(randomBranch);
         affinities.put(client, new Affinity(selected.endpoint(), now));
         return selected;
     }

@@ -23,9 +23,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Reads {@code connections.md}: each part has a documented rule, objects, and connections with what decides about them. */
 class ConnectionsTest {
 
-    private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```(\\w+)\n(.*?)```");
+    private static final Pattern CODE_BLOCK_PATTERN = Pattern.compile("(?s)```(\\w+)\n(.*?)```");
 
-    record Case(String rule, NetworkState network, String from, String to, Reachability reachability, String reason) {
+    record DocumentedCase(
+            String rule, NetworkState network, String from, String to, Reachability reachability, String reason) {
 
         @Override
         public String toString() {
@@ -33,15 +34,15 @@ class ConnectionsTest {
         }
     }
 
-    private static String page() throws IOException {
+    private static String readSpecification() throws IOException {
         try (InputStream page = ConnectionsTest.class.getResourceAsStream("/connections.md")) {
             return new String(Objects.requireNonNull(page).readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
-    private static NetworkFixture fixtureFor(NetworkFixture base, String part) {
+    private static NetworkFixture buildFixture(NetworkFixture base, String part) {
         NetworkFixture networkFixture = base.copy();
-        for (MatchResult block : CODE_BLOCK.matcher(part).results().toList()) {
+        for (MatchResult block : CODE_BLOCK_PATTERN.matcher(part).results().toList()) {
             if (block.group(1).equals("yaml")) {
                 networkFixture.addYaml(block.group(2));
             } else {
@@ -51,18 +52,18 @@ class ConnectionsTest {
         return networkFixture;
     }
 
-    static Stream<Case> cases() throws IOException {
-        List<String> parts = Arrays.asList(page().split("(?m)^## "));
-        NetworkFixture base = fixtureFor(new NetworkFixture(), parts.get(1));
-        List<Case> cases = new ArrayList<>();
+    static Stream<DocumentedCase> cases() throws IOException {
+        List<String> parts = Arrays.asList(readSpecification().split("(?m)^## "));
+        NetworkFixture base = buildFixture(new NetworkFixture(), parts.get(1));
+        List<DocumentedCase> cases = new ArrayList<>();
         for (String part : parts.subList(2, parts.size())) {
-            NetworkState network = fixtureFor(base, part).network();
+            NetworkState network = buildFixture(base, part).toNetworkState();
             String rule = part.lines().findFirst().orElseThrow();
             part.lines()
                     .filter(line -> line.startsWith("| ") && line.contains(":"))
                     .forEach(line -> {
                         String[] cells = line.split(" *\\| *");
-                        cases.add(new Case(
+                        cases.add(new DocumentedCase(
                                 rule,
                                 network,
                                 cells[1],
@@ -76,7 +77,7 @@ class ConnectionsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
-    void tracesConnectionsAsDocumented(Case each) {
+    void tracesConnectionsAsDocumented(DocumentedCase each) {
         String[] to = each.to().split("/(?=UDP$)");
         ConnectionTrace trace =
                 new Connections(each.network()).trace(each.from(), to[0], "shop", to.length > 1 ? to[1] : "TCP");
@@ -93,7 +94,7 @@ class ConnectionsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
     @SuppressWarnings("deprecation")
-    void theDeprecatedApiReturnsTheSameTrace(Case each) {
+    void returnsSameTraceThroughDeprecatedWayApi(DocumentedCase each) {
         String[] to = each.to().split("/(?=UDP$)");
         String protocol = to.length > 1 ? to[1] : "TCP";
         Connections connections = new Connections(each.network());
@@ -107,9 +108,10 @@ class ConnectionsTest {
     }
 
     @Test
-    void reportsMissingObjects() throws IOException {
+    void rejectsUnknownSourceAndMalformedTarget() throws IOException {
         Connections connections = new Connections(
-                fixtureFor(new NetworkFixture(), page().split("(?m)^## ")[1]).network());
+                buildFixture(new NetworkFixture(), readSpecification().split("(?m)^## ")[1])
+                        .toNetworkState());
 
         assertThatThrownBy(() -> connections.trace("nobody", "db:5432", "shop", "TCP"))
                 .hasMessageContaining("there is no pod \"nobody\" in the namespace shop");
@@ -125,15 +127,16 @@ class ConnectionsTest {
 
     @Test
     void describesEachStepOfTheTrace() throws IOException {
-        NetworkFixture networkFixture =
-                fixtureFor(new NetworkFixture(), page().split("(?m)^## ")[1]).addYaml("""
+        NetworkFixture networkFixture = buildFixture(
+                        new NetworkFixture(), readSpecification().split("(?m)^## ")[1])
+                .addYaml("""
                 apiVersion: networking.k8s.io/v1
                 kind: NetworkPolicy
                 metadata: {namespace: shop, name: closed}
                 spec: {podSelector: {matchLabels: {app: db}}, policyTypes: [Ingress]}
                 """);
 
-        assertThat(new Connections(networkFixture.network())
+        assertThat(new Connections(networkFixture.toNetworkState())
                         .trace("web", "db:5432", "shop", "TCP")
                         .toString())
                 .isEqualTo("""

@@ -56,13 +56,13 @@ public final class NetworkFixture {
         return copy;
     }
 
-    public NetworkState network() {
+    public NetworkState toNetworkState() {
         NetworkState network = new NetworkState();
         objects.forEach(network::put);
         for (HasMetadata object : objects) {
             if (object instanceof Service service
                     && network.slicesOf(Key.of(service)).isEmpty()) {
-                slices(service).forEach(network::put);
+                buildEndpointSlices(service).forEach(network::put);
             }
         }
         return network;
@@ -75,7 +75,7 @@ public final class NetworkFixture {
             case "namespace" ->
                 addYaml(
                         "{apiVersion: v1, kind: Namespace, metadata: {name: %s, labels: {kubernetes.io/metadata.name: %s%s}}}"
-                                .formatted(words.get(1), words.get(1), extraLabels(labels(rest))));
+                                .formatted(words.get(1), words.get(1), withLeadingComma(labelsYaml(rest))));
             case "node" -> addYaml("""
                         {apiVersion: v1, kind: Node, metadata: {name: %s, labels: {topology.kubernetes.io/zone: %s}},
                         status: {addresses: [{type: InternalIP, address: %s}]}}""".formatted(words.get(1), rest.get(1), rest.getFirst()));
@@ -85,11 +85,11 @@ public final class NetworkFixture {
         }
     }
 
-    private static String extraLabels(String labels) {
+    private static String withLeadingComma(String labels) {
         return labels.isEmpty() ? "" : ", " + labels;
     }
 
-    private static String labels(List<String> words) {
+    private static String labelsYaml(List<String> words) {
         return words.stream()
                 .filter(word -> word.contains("="))
                 .map(word -> word.replace("=", ": "))
@@ -100,14 +100,15 @@ public final class NetworkFixture {
         List<String> others = words.stream().filter(word -> !word.contains("=")).toList();
         String node = others.get(1);
         boolean host = others.getFirst().startsWith("192.");
-        String ports = others.stream().skip(2).map(NetworkFixture::port).collect(Collectors.joining(", "));
+        String ports =
+                others.stream().skip(2).map(NetworkFixture::containerPortYaml).collect(Collectors.joining(", "));
         addYaml("""
                 {apiVersion: v1, kind: Pod, metadata: {namespace: %s, name: %s, labels: {%s}},
                 spec: {nodeName: %s, hostNetwork: %s, containers: [{name: c, image: i, ports: [%s]}]},
-                status: {phase: Running, podIP: %s, conditions: [{type: Ready, status: "True"}]}}""".formatted(key.namespace(), key.name(), labels(words), node, host, ports, others.getFirst()));
+                status: {phase: Running, podIP: %s, conditions: [{type: Ready, status: "True"}]}}""".formatted(key.namespace(), key.name(), labelsYaml(words), node, host, ports, others.getFirst()));
     }
 
-    private static String port(String word) {
+    private static String containerPortYaml(String word) {
         String[] parts = word.split("[:/]");
         return "{name: %s, containerPort: %s, protocol: %s}"
                 .formatted(parts[0], parts[1], parts.length > 2 ? parts[2] : "TCP");
@@ -123,11 +124,11 @@ public final class NetworkFixture {
                 .collect(Collectors.joining(", "));
         addYaml("""
                 {apiVersion: v1, kind: Service, metadata: {namespace: %s, name: %s},
-                spec: {clusterIP: %s, selector: {%s}, ports: [%s]}}""".formatted(key.namespace(), key.name(), others.getFirst(), labels(words), ports));
+                spec: {clusterIP: %s, selector: {%s}, ports: [%s]}}""".formatted(key.namespace(), key.name(), others.getFirst(), labelsYaml(words), ports));
     }
 
     /** One for each pod. */
-    private List<EndpointSlice> slices(Service service) {
+    private List<EndpointSlice> buildEndpointSlices(Service service) {
         Map<String, String> selector =
                 Objects.requireNonNullElse(service.getSpec().getSelector(), new HashMap<>());
         List<EndpointSlice> slices = new ArrayList<>();
@@ -139,17 +140,17 @@ public final class NetworkFixture {
                             .equals(service.getMetadata().getNamespace())
                     && pod.getMetadata().getLabels().entrySet().containsAll(selector.entrySet())
                     && pod.getStatus().getPodIP() != null) {
-                slices.add(slice(service, pod));
+                slices.add(buildEndpointSlice(service, pod));
             }
         }
         return slices;
     }
 
-    private static EndpointSlice slice(Service service, Pod pod) {
+    private static EndpointSlice buildEndpointSlice(Service service, Pod pod) {
         boolean serving = pod.getStatus().getConditions().stream()
                 .anyMatch(each ->
                         each.getType().equals("Ready") && each.getStatus().equals("True"));
-        boolean ending = pod.getMetadata().getDeletionTimestamp() != null;
+        boolean terminating = pod.getMetadata().getDeletionTimestamp() != null;
         return new EndpointSliceBuilder()
                 .withNewMetadata()
                 .withNamespace(service.getMetadata().getNamespace())
@@ -159,16 +160,16 @@ public final class NetworkFixture {
                 .endMetadata()
                 .withAddressType(pod.getStatus().getPodIP().contains(":") ? "IPv6" : "IPv4")
                 .withPorts(service.getSpec().getPorts().stream()
-                        .flatMap(port -> port(port, pod).stream())
+                        .flatMap(port -> toEndpointPort(port, pod).stream())
                         .toList())
                 .addNewEndpoint()
                 .withAddresses(pod.getStatus().getPodIP())
                 .withNodeName(pod.getSpec().getNodeName())
                 .withHostname(pod.getSpec().getHostname())
                 .withNewConditions()
-                .withReady(serving && !ending)
+                .withReady(serving && !terminating)
                 .withServing(serving)
-                .withTerminating(ending)
+                .withTerminating(terminating)
                 .endConditions()
                 .withNewTargetRef()
                 .withKind("Pod")
@@ -179,7 +180,7 @@ public final class NetworkFixture {
                 .build();
     }
 
-    private static Optional<EndpointPort> port(ServicePort port, Pod pod) {
+    private static Optional<EndpointPort> toEndpointPort(ServicePort port, Pod pod) {
         Optional<Integer> number = port.getTargetPort() == null
                 ? Optional.of(port.getPort())
                 : port.getTargetPort().getIntVal() != null

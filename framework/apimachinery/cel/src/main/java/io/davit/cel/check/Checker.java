@@ -31,14 +31,14 @@ import java.util.Map;
  */
 public final class Checker {
 
-    private static final CelOptions OPTIONS = CelOptions.current()
+    private static final CelOptions CEL_OPTIONS = CelOptions.current()
             .enableOptionalSyntax(true)
             .enableQuotedIdentifierSyntax(false)
             .enableHeterogeneousNumericComparisons(true)
             .build();
 
     /** The type names that can be used as values. */
-    private static final Map<String, CelType> TYPE_NAMES = Map.ofEntries(
+    private static final Map<String, CelType> TYPES_BY_NAME = Map.ofEntries(
             Map.entry("int", SimpleType.INT),
             Map.entry("uint", SimpleType.UINT),
             Map.entry("bool", SimpleType.BOOL),
@@ -55,7 +55,7 @@ public final class Checker {
 
     private static CelParserBuilder parserBuilder() {
         return CelParserFactory.standardCelParserBuilder()
-                .setOptions(OPTIONS)
+                .setOptions(CEL_OPTIONS)
                 .setStandardMacros(
                         CelStandardMacro.ALL,
                         CelStandardMacro.EXISTS,
@@ -63,7 +63,7 @@ public final class Checker {
                         CelStandardMacro.MAP,
                         CelStandardMacro.MAP_FILTER,
                         CelStandardMacro.FILTER)
-                .addMacros(Macros.ALL);
+                .addMacros(Macros.BASE_MACROS);
     }
 
     private static final class Parser {
@@ -72,7 +72,7 @@ public final class Checker {
 
     private static final class BindingParser {
         private static final CelParser INSTANCE =
-                parserBuilder().addMacros(Macros.BIND).build();
+                parserBuilder().addMacros(Macros.BIND_MACRO).build();
     }
 
     private Checker() {}
@@ -80,17 +80,17 @@ public final class Checker {
     /**
      * Checks an expression against the given variables and functions.
      *
-     * @param patches whether it may construct patch types
-     * @param binds whether it may use {@code cel.bind}
+     * @param supportsPatches whether it may construct patch types
+     * @param bindMacroEnabled whether it may use {@code cel.bind}
      */
     public static Checked check(
-            String text,
+            String expression,
             Map<String, ? extends DeclaredType> variables,
             LibrarySet library,
-            boolean patches,
-            boolean binds) {
-        CelValidationResult parsed = (binds ? BindingParser.INSTANCE : Parser.INSTANCE).parse(text);
-        CompileErrors compileErrors = new CompileErrors(text);
+            boolean supportsPatches,
+            boolean bindMacroEnabled) {
+        CelValidationResult parsed = (bindMacroEnabled ? BindingParser.INSTANCE : Parser.INSTANCE).parse(expression);
+        CompileErrors compileErrors = new CompileErrors(expression);
         CelAbstractSyntaxTree tree;
         if (parsed.hasError()) {
             compileErrors.addParseErrors(parsed.getErrors());
@@ -101,7 +101,7 @@ public final class Checker {
         } catch (CelValidationException e) {
             return new Checked.Faulty(String.valueOf(e.getMessage()));
         }
-        CelValidationResult checked = checkerBuilder(tree.getExpr(), variables, library, patches)
+        CelValidationResult checked = checkerBuilder(tree.getExpr(), variables, library, supportsPatches)
                 .build()
                 .check(tree);
         if (checked.hasError()) {
@@ -119,8 +119,8 @@ public final class Checker {
     }
 
     private static CelCheckerBuilder checkerBuilder(
-            CelExpr root, Map<String, ? extends DeclaredType> variables, LibrarySet library, boolean patches) {
-        ObjectTypes types = new ObjectTypes(patches);
+            CelExpr root, Map<String, ? extends DeclaredType> variables, LibrarySet library, boolean supportsPatches) {
+        ObjectTypes types = new ObjectTypes(supportsPatches);
         Map<String, CelFunctionDecl> functions = new LinkedHashMap<>();
         Map<String, CelVarDecl> names = new LinkedHashMap<>();
         Expressions.visit(root, expr -> {
@@ -145,7 +145,7 @@ public final class Checker {
             }
         });
         return CelCompilerFactory.standardCelCheckerBuilder()
-                .setOptions(OPTIONS)
+                .setOptions(CEL_OPTIONS)
                 .setStandardEnvironmentEnabled(false)
                 .setTypeProvider(types)
                 .addFunctionDeclarations(functions.values())
@@ -169,8 +169,8 @@ public final class Checker {
         if (variable != null) {
             types.registerType(variable);
             names.put(name, CelVarDecl.newVarDeclaration(name, variable.celType()));
-        } else if (TYPE_NAMES.containsKey(name)) {
-            names.put(name, CelVarDecl.newVarDeclaration(name, TypeType.create(TYPE_NAMES.get(name))));
+        } else if (TYPES_BY_NAME.containsKey(name)) {
+            names.put(name, CelVarDecl.newVarDeclaration(name, TypeType.create(TYPES_BY_NAME.get(name))));
         }
     }
 }

@@ -20,24 +20,24 @@ final class CompileErrors {
     private record CompileError(int line, int column, String message) {}
 
     private static final int MAX_ERRORS = 100;
-    private static final Set<String> OPERATORS = Set.of(
+    private static final Set<String> OPERATOR_TOKENS = Set.of(
             "'=='", "'!='", "'in'", "'<'", "'<='", "'>='", "'>'", "'&&'", "'||'", "'['", "'.'", "'-'", "'?'", "'+'",
             "'*'", "'/'", "'%'");
     private static final int MAX_DEPTH = 240;
     private static final int MAX_LINE_LENGTH = 16384;
-    private static final Pattern SYNTAX_ERROR = Pattern.compile(
+    private static final Pattern SYNTAX_ERROR_PATTERN = Pattern.compile(
             "^(mismatched input|extraneous input|missing |no viable alternative|token recognition error).*");
-    private static final Pattern RESERVED_WORD_ERROR =
+    private static final Pattern RESERVED_WORD_ERROR_PATTERN =
             Pattern.compile("no viable alternative at input '.(true|false|null)'");
-    private static final Pattern TYPE_VARIABLE = Pattern.compile("%[a-zA-Z]+[0-9]+");
-    private static final Pattern RECURSION_LIMIT_ERROR =
+    private static final Pattern TYPE_VARIABLE_PATTERN = Pattern.compile("%[a-zA-Z]+[0-9]+");
+    private static final Pattern RECURSION_LIMIT_ERROR_PATTERN =
             Pattern.compile("Expression recursion limit exceeded. limit: ([0-9]+)");
 
-    private final String text;
+    private final String expression;
     private final List<CompileError> errors = new ArrayList<>();
 
-    CompileErrors(String text) {
-        this.text = text;
+    CompileErrors(String expression) {
+        this.expression = expression;
     }
 
     boolean isEmpty() {
@@ -47,10 +47,11 @@ final class CompileErrors {
     void addParseErrors(Collection<CelIssue> issues) {
         for (CelIssue issue : issues) {
             String message = issue.getMessage().replace("%%", "%");
-            if (RECURSION_LIMIT_ERROR.matcher(message).matches()) {
+            if (RECURSION_LIMIT_ERROR_PATTERN.matcher(message).matches()) {
                 // cel-go has different messages for the two depth limits
-                String limit =
-                        RECURSION_LIMIT_ERROR.matcher(message).replaceAll("expression recursion limit exceeded: $1");
+                String limit = RECURSION_LIMIT_ERROR_PATTERN
+                        .matcher(message)
+                        .replaceAll("expression recursion limit exceeded: $1");
                 errors.add(new CompileError(-1, -1, isNestedTooDeeply() ? limit : "max recursion depth exceeded"));
                 continue;
             }
@@ -60,12 +61,14 @@ final class CompileErrors {
             if (message.startsWith("token recognition error")) {
                 message = unescape(message, issue.getSourceLocation());
             }
-            message = RESERVED_WORD_ERROR.matcher(message).replaceAll("mismatched input '$1' expecting IDENTIFIER");
+            message = RESERVED_WORD_ERROR_PATTERN
+                    .matcher(message)
+                    .replaceAll("mismatched input '$1' expecting IDENTIFIER");
             if (message.startsWith("unsupported syntax '")) {
                 message = message.replace("unsupported syntax", "unsupported syntax:");
             }
             message = rewriteExpectedTokens(message);
-            if (SYNTAX_ERROR.matcher(message).find()) {
+            if (SYNTAX_ERROR_PATTERN.matcher(message).find()) {
                 message = "Syntax error: " + message;
             } else if (message.startsWith("The argument must be")) {
                 message = "argument must be a simple name";
@@ -87,7 +90,7 @@ final class CompileErrors {
         if (!expected.contains("'=='")) {
             return message;
         }
-        expected.removeAll(OPERATORS);
+        expected.removeAll(OPERATOR_TOKENS);
         if (expected.contains("')'")) {
             expected.remove("','");
         }
@@ -99,8 +102,8 @@ final class CompileErrors {
     private boolean isNestedTooDeeply() {
         int depth = 0;
         int maxDepth = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
+        for (int i = 0; i < expression.length(); i++) {
+            char c = expression.charAt(i);
             depth += c == '(' || c == '[' || c == '{' ? 1 : c == ')' || c == ']' || c == '}' ? -1 : 0;
             maxDepth = Math.max(maxDepth, depth);
         }
@@ -109,7 +112,7 @@ final class CompileErrors {
 
     /** Returns the type of the number literal that starts at a location. */
     private String literalTypeAt(CelSourceLocation location) {
-        String rest = textFrom(location);
+        String rest = sourceFrom(location);
         int end = 0;
         while (end < rest.length() && (Character.isLetterOrDigit(rest.charAt(end)) || rest.charAt(end) == '.')) {
             end++;
@@ -125,7 +128,7 @@ final class CompileErrors {
     private String unescape(String message, CelSourceLocation location) {
         int quote = message.indexOf('\'');
         String escaped = message.substring(quote + 1, message.length() - 1);
-        String rest = textFrom(location);
+        String rest = sourceFrom(location);
         for (int end = 0; end <= rest.length() && end <= escaped.length(); end++) {
             String token = rest.substring(0, end);
             if (token.replace("\n", "\\n")
@@ -138,26 +141,26 @@ final class CompileErrors {
         return message;
     }
 
-    private String textFrom(CelSourceLocation location) {
-        String[] lines = text.split("\n", -1);
+    private String sourceFrom(CelSourceLocation location) {
+        String[] lines = expression.split("\n", -1);
         int offset = 0;
         for (int i = 0; i < location.getLine() - 1 && i < lines.length; i++) {
             offset += lines[i].length() + 1;
         }
-        return text.substring(Math.min(offset + Math.max(0, location.getColumn()), text.length()));
+        return expression.substring(Math.min(offset + Math.max(0, location.getColumn()), expression.length()));
     }
 
     /** Sets the expression to which errors refer. */
     void setRoot(CelExpr root) {
-        negativeLiterals = Expressions.negativeLiteralIds(root);
+        negativeLiteralIds = Expressions.negativeLiteralIds(root);
     }
 
     void addTypeErrors(Collection<CelIssue> issues, CelExpr root, CelSource source) {
         setRoot(root);
-        Set<Long> unseen = idsWithinUnknownTypes(issues, root);
+        Set<Long> suppressedIds = idsWithinUnknownTypes(issues, root);
         for (CelIssue issue : issues) {
             String message = issue.getMessage();
-            if (unseen.contains(issue.getExprId())) {
+            if (suppressedIds.contains(issue.getExprId())) {
                 continue;
             }
             int candidates = message.indexOf(" (candidates: ");
@@ -168,7 +171,7 @@ final class CompileErrors {
                     .replace("google.protobuf.Duration", "duration")
                     .replace("*error*", "!error!");
             if (message.startsWith("found no matching")) {
-                message = TYPE_VARIABLE.matcher(message).replaceAll("dyn");
+                message = TYPE_VARIABLE_PATTERN.matcher(message).replaceAll("dyn");
             }
             if (message.startsWith("Message type resolution failure")) {
                 int type = message.indexOf("for type '");
@@ -226,19 +229,19 @@ final class CompileErrors {
         CelSourceLocation location = offset == null
                 ? CelSourceLocation.NONE
                 : source.getOffsetLocation(offset).orElse(CelSourceLocation.NONE);
-        add(negativeLiterals.contains(id) ? locationOfSign(location) : location, message);
+        add(negativeLiteralIds.contains(id) ? locationOfSign(location) : location, message);
     }
 
     /** Negative literals, whose position is that of their sign. */
-    private Set<Long> negativeLiterals = Set.of();
+    private Set<Long> negativeLiteralIds = Set.of();
 
     private void add(CelIssue issue, String message) {
         CelSourceLocation location = issue.getSourceLocation();
-        add(negativeLiterals.contains(issue.getExprId()) ? locationOfSign(location) : location, message);
+        add(negativeLiteralIds.contains(issue.getExprId()) ? locationOfSign(location) : location, message);
     }
 
     private CelSourceLocation locationOfSign(CelSourceLocation location) {
-        String[] lines = text.split("\n", -1);
+        String[] lines = expression.split("\n", -1);
         String line = location.getLine() < 1 || location.getLine() > lines.length ? "" : lines[location.getLine() - 1];
         int sign = line.lastIndexOf('-', location.getColumn());
         return sign < 0 ? location : CelSourceLocation.of(location.getLine(), sign);
@@ -278,35 +281,35 @@ final class CompileErrors {
     String render() {
         List<CompileError> sorted = new ArrayList<>(errors.subList(0, Math.min(MAX_ERRORS, errors.size())));
         sorted.sort(Comparator.comparingInt(CompileError::line).thenComparingInt(CompileError::column));
-        String[] lines = text.split("\n", -1);
-        StringBuilder all = new StringBuilder();
-        for (CompileError fault : sorted) {
-            all.append(all.isEmpty() ? "" : "\n");
-            all.append("ERROR: <input>:")
-                    .append(fault.line())
+        String[] lines = expression.split("\n", -1);
+        StringBuilder output = new StringBuilder();
+        for (CompileError error : sorted) {
+            output.append(output.isEmpty() ? "" : "\n");
+            output.append("ERROR: <input>:")
+                    .append(error.line())
                     .append(':')
-                    .append(fault.column() + 1)
+                    .append(error.column() + 1)
                     .append(": ")
-                    .append(fault.message());
-            if (fault.line() >= 1 && fault.line() <= lines.length) {
-                appendSnippet(all, lines[fault.line() - 1].replace('\t', ' '), fault.column());
+                    .append(error.message());
+            if (error.line() >= 1 && error.line() <= lines.length) {
+                appendSnippet(output, lines[error.line() - 1].replace('\t', ' '), error.column());
             }
         }
         if (errors.size() > MAX_ERRORS) {
-            all.append('\n').append(errors.size() - MAX_ERRORS).append(" more errors were truncated");
+            output.append('\n').append(errors.size() - MAX_ERRORS).append(" more errors were truncated");
         }
-        return all.toString();
+        return output.toString();
     }
 
-    private static void appendSnippet(StringBuilder all, String line, int column) {
+    private static void appendSnippet(StringBuilder output, String line, int column) {
         if (line.length() > MAX_LINE_LENGTH) {
             return;
         }
-        all.append("\n | ").append(line).append("\n | ");
+        output.append("\n | ").append(line).append("\n | ");
         int[] characters = line.codePoints().toArray();
         for (int i = 0; i < column && i < characters.length; i++) {
-            all.append(characters[i] > 0x7f ? '．' : '.');
+            output.append(characters[i] > 0x7f ? '．' : '.');
         }
-        all.append(column < characters.length && characters[column] > 0x7f ? '＾' : '^');
+        output.append(column < characters.length && characters[column] > 0x7f ? '＾' : '^');
     }
 }

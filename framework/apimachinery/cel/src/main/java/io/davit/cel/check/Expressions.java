@@ -14,31 +14,31 @@ public final class Expressions {
 
     /** Visits every node of an expression of any depth, in no particular order. */
     public static void visit(CelExpr root, Consumer<CelExpr> visitor) {
-        Deque<CelExpr> open = new ArrayDeque<>();
-        open.push(root);
-        while (!open.isEmpty()) {
-            CelExpr expr = open.pop();
+        Deque<CelExpr> pending = new ArrayDeque<>();
+        pending.push(root);
+        while (!pending.isEmpty()) {
+            CelExpr expr = pending.pop();
             visitor.accept(expr);
             switch (expr.getKind()) {
-                case SELECT -> open.push(expr.select().operand());
+                case SELECT -> pending.push(expr.select().operand());
                 case CALL -> {
-                    expr.call().target().ifPresent(open::push);
-                    expr.call().args().forEach(open::push);
+                    expr.call().target().ifPresent(pending::push);
+                    expr.call().args().forEach(pending::push);
                 }
-                case LIST -> expr.list().elements().forEach(open::push);
-                case STRUCT -> expr.struct().entries().forEach(entry -> open.push(entry.value()));
+                case LIST -> expr.list().elements().forEach(pending::push);
+                case STRUCT -> expr.struct().entries().forEach(entry -> pending.push(entry.value()));
                 case MAP ->
                     expr.map().entries().forEach(entry -> {
-                        open.push(entry.key());
-                        open.push(entry.value());
+                        pending.push(entry.key());
+                        pending.push(entry.value());
                     });
                 case COMPREHENSION -> {
                     CelExpr.CelComprehension fold = expr.comprehension();
-                    open.push(fold.iterRange());
-                    open.push(fold.accuInit());
-                    open.push(fold.loopCondition());
-                    open.push(fold.loopStep());
-                    open.push(fold.result());
+                    pending.push(fold.iterRange());
+                    pending.push(fold.accuInit());
+                    pending.push(fold.loopCondition());
+                    pending.push(fold.loopStep());
+                    pending.push(fold.result());
                 }
                 default -> {
                     // a leaf
@@ -54,12 +54,12 @@ public final class Expressions {
             if (expr.getKind() != CelExpr.ExprKind.Kind.CONSTANT) {
                 return;
             }
-            boolean below = switch (expr.constant().getKind()) {
+            boolean isNegative = switch (expr.constant().getKind()) {
                 case INT64_VALUE -> expr.constant().int64Value() < 0;
                 case DOUBLE_VALUE -> expr.constant().doubleValue() < 0;
                 default -> false;
             };
-            if (below) {
+            if (isNegative) {
                 negative.add(expr.id());
             }
         });

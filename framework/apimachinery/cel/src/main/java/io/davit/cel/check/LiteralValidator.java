@@ -114,16 +114,16 @@ final class LiteralValidator {
         }
         List<CelExpr> values = call.args().getFirst().list().elements();
         long[] exprId = {expr.id()};
-        String fault = TextFormat.check(format, values.size(), (kind, argument) -> {
-            CelExpr bad = findUnsupportedArgument(kind, values.get(argument));
-            if (bad == null) {
+        String error = TextFormat.check(format, values.size(), (kind, argument) -> {
+            CelExpr unsupported = findUnsupportedArgument(kind, values.get(argument));
+            if (unsupported == null) {
                 return null;
             }
-            exprId[0] = bad.id();
-            return ast.getTypeOrThrow(bad.id()).name();
+            exprId[0] = unsupported.id();
+            return ast.getTypeOrThrow(unsupported.id()).name();
         });
-        if (fault != null) {
-            compileErrors.add(ast.getSource(), exprId[0], fault);
+        if (error != null) {
+            compileErrors.add(ast.getSource(), exprId[0], error);
         }
     }
 
@@ -137,18 +137,18 @@ final class LiteralValidator {
         }
         if (value.getKind() == CelExpr.ExprKind.Kind.LIST) {
             for (CelExpr element : value.list().elements()) {
-                CelExpr bad = findUnsupportedArgument(kind, element);
-                if (bad != null) {
-                    return bad;
+                CelExpr unsupported = findUnsupportedArgument(kind, element);
+                if (unsupported != null) {
+                    return unsupported;
                 }
             }
         }
         if (value.getKind() == CelExpr.ExprKind.Kind.MAP) {
             for (CelExpr.CelMap.Entry entry : value.map().entries()) {
-                CelExpr bad = findUnsupportedArgument(kind, entry.key());
-                bad = bad == null ? findUnsupportedArgument(kind, entry.value()) : bad;
-                if (bad != null) {
-                    return bad;
+                CelExpr unsupported = findUnsupportedArgument(kind, entry.key());
+                unsupported = unsupported == null ? findUnsupportedArgument(kind, entry.value()) : unsupported;
+                if (unsupported != null) {
+                    return unsupported;
                 }
             }
         }
@@ -200,10 +200,10 @@ final class LiteralValidator {
         return optional && type instanceof OptionalType ? type.parameters().getFirst() : type;
     }
 
-    private void reportTypeMismatch(CelExpr at, CelType expected, CelType type) {
+    private void reportTypeMismatch(CelExpr expr, CelType expected, CelType type) {
         compileErrors.add(
                 ast.getSource(),
-                at.id(),
+                expr.id(),
                 "expected type '" + TypeNames.format(expected) + "' but found '" + TypeNames.format(type) + "'");
     }
 }

@@ -17,11 +17,11 @@ import java.util.function.Function;
  */
 final class Macros {
 
-    private static final String CONDITIONAL = "_?_:_";
+    private static final String CONDITIONAL_OPERATOR = "_?_:_";
     private static final String UNUSED_VARIABLE = "#unused";
     private static final String SORT_INPUT_VARIABLE = "@__sortBy_input__";
 
-    static final List<CelMacro> ALL = List.of(
+    static final List<CelMacro> BASE_MACROS = List.of(
             CelMacro.newGlobalMacro("has", 1, Macros::expandHas),
             CelMacro.newReceiverMacro(
                     "all", 3, (factory, target, args) -> expandQuantifier(factory, target, args, true)),
@@ -42,7 +42,7 @@ final class Macros {
             CelMacro.newReceiverMacro("sortBy", 2, Macros::expandSortBy));
 
     /** {@code cel.bind(name, value, expression)}, which only device selectors have. */
-    static final CelMacro BIND = CelMacro.newReceiverMacro("bind", 3, Macros::expandBind);
+    static final CelMacro BIND_MACRO = CelMacro.newReceiverMacro("bind", 3, Macros::expandBind);
 
     private Macros() {}
 
@@ -79,60 +79,70 @@ final class Macros {
     private static Optional<CelExpr> expandQuantifier(
             CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args, boolean all) {
         return expandWithTwoVariables(factory, args, () -> {
-            CelExpr collected = accumulator(factory);
-            CelExpr open = factory.newGlobalCall(
+            CelExpr collected = newAccumulatorIdentifier(factory);
+            CelExpr loopCondition = factory.newGlobalCall(
                     "@not_strictly_false", all ? collected : factory.newGlobalCall("!_", collected));
-            CelExpr step = factory.newGlobalCall(all ? "_&&_" : "_||_", accumulator(factory), args.get(2));
-            return fold(factory, target, args, factory.newBoolLiteral(all), open, step, accumulator(factory));
+            CelExpr step = factory.newGlobalCall(all ? "_&&_" : "_||_", newAccumulatorIdentifier(factory), args.get(2));
+            return newComprehension(
+                    factory,
+                    target,
+                    args,
+                    factory.newBoolLiteral(all),
+                    loopCondition,
+                    step,
+                    newAccumulatorIdentifier(factory));
         });
     }
 
     private static Optional<CelExpr> expandExistsOne(
             CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
         return expandWithTwoVariables(factory, args, () -> {
-            CelExpr oneMore = factory.newGlobalCall("_+_", accumulator(factory), factory.newIntLiteral(1));
-            CelExpr step = factory.newGlobalCall(CONDITIONAL, args.get(2), oneMore, accumulator(factory));
-            CelExpr result = factory.newGlobalCall("_==_", accumulator(factory), factory.newIntLiteral(1));
-            return fold(factory, target, args, factory.newIntLiteral(0), factory.newBoolLiteral(true), step, result);
+            CelExpr oneMore = factory.newGlobalCall("_+_", newAccumulatorIdentifier(factory), factory.newIntLiteral(1));
+            CelExpr step = factory.newGlobalCall(
+                    CONDITIONAL_OPERATOR, args.get(2), oneMore, newAccumulatorIdentifier(factory));
+            CelExpr result = factory.newGlobalCall("_==_", newAccumulatorIdentifier(factory), factory.newIntLiteral(1));
+            return newComprehension(
+                    factory, target, args, factory.newIntLiteral(0), factory.newBoolLiteral(true), step, result);
         });
     }
 
     private static Optional<CelExpr> expandTransformList(
             CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
-        return collectComprehension(
+        return expandTransform(
                 factory,
                 target,
                 args,
                 factory::newList,
-                transform -> factory.newGlobalCall("_+_", accumulator(factory), factory.newList(transform)));
+                transform ->
+                        factory.newGlobalCall("_+_", newAccumulatorIdentifier(factory), factory.newList(transform)));
     }
 
     private static Optional<CelExpr> expandTransformMap(
             CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
-        return collectComprehension(
+        return expandTransform(
                 factory,
                 target,
                 args,
                 factory::newMap,
                 transform -> factory.newGlobalCall(
                         "cel.@mapInsert",
-                        accumulator(factory),
+                        newAccumulatorIdentifier(factory),
                         factory.newIdentifier(args.get(0).ident().name()),
                         transform));
     }
 
     private static Optional<CelExpr> expandTransformMapEntry(
             CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
-        return collectComprehension(
+        return expandTransform(
                 factory,
                 target,
                 args,
                 factory::newMap,
-                transform -> factory.newGlobalCall("cel.@mapInsert", accumulator(factory), transform));
+                transform -> factory.newGlobalCall("cel.@mapInsert", newAccumulatorIdentifier(factory), transform));
     }
 
     /** The last argument is the transform. An optional argument before it, after the variables, is the filter. */
-    private static Optional<CelExpr> collectComprehension(
+    private static Optional<CelExpr> expandTransform(
             CelMacroExprFactory factory,
             CelExpr target,
             ImmutableList<CelExpr> args,
@@ -141,10 +151,17 @@ final class Macros {
         return expandWithTwoVariables(factory, args, () -> {
             CelExpr step = add.apply(args.getLast());
             if (args.size() == 4) {
-                step = factory.newGlobalCall(CONDITIONAL, args.get(2), step, accumulator(factory));
+                step = factory.newGlobalCall(
+                        CONDITIONAL_OPERATOR, args.get(2), step, newAccumulatorIdentifier(factory));
             }
-            return fold(
-                    factory, target, args, empty.expand(), factory.newBoolLiteral(true), step, accumulator(factory));
+            return newComprehension(
+                    factory,
+                    target,
+                    args,
+                    empty.expand(),
+                    factory.newBoolLiteral(true),
+                    step,
+                    newAccumulatorIdentifier(factory));
         });
     }
 
@@ -167,7 +184,7 @@ final class Macros {
                 factory.newIdentifier(variable.ident().name()),
                 args.get(1));
         return Optional.of(factory.newGlobalCall(
-                CONDITIONAL,
+                CONDITIONAL_OPERATOR,
                 factory.newReceiverCall("hasValue", target),
                 name.equals("optMap") ? factory.newReceiverCall("of", factory.newIdentifier("optional"), bound) : bound,
                 factory.newReceiverCall("none", factory.newIdentifier("optional"))));
@@ -196,8 +213,8 @@ final class Macros {
                 factory.getAccumulatorVarName(),
                 factory.newList(),
                 factory.newBoolLiteral(true),
-                factory.newGlobalCall("_+_", accumulator(factory), factory.newList(args.get(1))),
-                accumulator(factory));
+                factory.newGlobalCall("_+_", newAccumulatorIdentifier(factory), factory.newList(args.get(1))),
+                newAccumulatorIdentifier(factory));
         return Optional.of(factory.fold(
                 UNUSED_VARIABLE,
                 factory.newList(),
@@ -208,11 +225,11 @@ final class Macros {
                 factory.newReceiverCall("@sortByAssociatedKeys", factory.newIdentifier(SORT_INPUT_VARIABLE), keys)));
     }
 
-    private static CelExpr accumulator(CelMacroExprFactory factory) {
+    private static CelExpr newAccumulatorIdentifier(CelMacroExprFactory factory) {
         return factory.newIdentifier(factory.getAccumulatorVarName());
     }
 
-    private static CelExpr fold(
+    private static CelExpr newComprehension(
             CelMacroExprFactory factory,
             CelExpr target,
             List<CelExpr> args,
@@ -262,7 +279,7 @@ final class Macros {
                 && !expr.ident().name().startsWith(".");
     }
 
-    private static CelExpr reportError(CelMacroExprFactory factory, CelExpr at, String message) {
-        return factory.reportError(CelIssue.formatError(factory.getSourceLocation(at), message));
+    private static CelExpr reportError(CelMacroExprFactory factory, CelExpr expr, String message) {
+        return factory.reportError(CelIssue.formatError(factory.getSourceLocation(expr), message));
     }
 }

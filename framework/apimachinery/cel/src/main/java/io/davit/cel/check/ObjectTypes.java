@@ -27,7 +27,7 @@ final class ObjectTypes implements CelTypeProvider {
     private static final CelType UNKNOWN_FIELD_TYPE = OpaqueType.create("");
 
     private final boolean supportsPatches;
-    private final Map<String, DeclaredType> types = new HashMap<>();
+    private final Map<String, DeclaredType> typesByName = new HashMap<>();
     private final Set<String> usedFieldNames = new HashSet<>();
 
     /**
@@ -40,7 +40,7 @@ final class ObjectTypes implements CelTypeProvider {
     /** Registers the object types that the type is or contains. */
     void registerType(DeclaredType type) {
         if (type.isObject()) {
-            types.put(type.celType().name(), type);
+            typesByName.put(type.celType().name(), type);
             return;
         }
         DeclaredType element = type.element();
@@ -61,7 +61,7 @@ final class ObjectTypes implements CelTypeProvider {
 
     @Override
     public Optional<CelType> findType(String name) {
-        DeclaredType type = types.get(name);
+        DeclaredType type = typesByName.get(name);
         if (type != null) {
             return Optional.of(StructType.create(name, fieldNames(type), field -> fieldType(type, field)));
         }

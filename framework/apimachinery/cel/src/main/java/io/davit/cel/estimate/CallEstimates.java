@@ -51,7 +51,7 @@ final class CallEstimates {
                 return setOperationCost(args, 2);
             }
             case "lists_range" -> {
-                return allocationCost(1, Range.of(intLiteral(args.getFirst(), Range.MAX_UNSIGNED)));
+                return allocationCost(1, Range.of(nonNegativeIntLiteral(args.getFirst(), Range.MAX_UNSIGNED)));
             }
             default -> {
                 // of a list
@@ -63,8 +63,8 @@ final class CallEstimates {
         switch (overload) {
             case "list_slice" -> {
                 Range size = sizeOf(target);
-                long start = intLiteral(args.get(0), 0);
-                long end = intLiteral(args.get(1), size.max());
+                long start = nonNegativeIntLiteral(args.get(0), 0);
+                long end = nonNegativeIntLiteral(args.get(1), size.max());
                 return allocationCost(1, Range.of(end - start));
             }
             case "list_reverse" -> {
@@ -74,7 +74,8 @@ final class CallEstimates {
                 return allocationCost(1, sizeOf(target));
             }
             case "list_flatten_int" -> {
-                return allocationCost(Range.toDouble(intLiteral(args.getFirst(), Range.MAX_UNSIGNED)), sizeOf(target));
+                return allocationCost(
+                        Range.toDouble(nonNegativeIntLiteral(args.getFirst(), Range.MAX_UNSIGNED)), sizeOf(target));
             }
             case "list_distinct" -> {
                 return allocationCost(2, sizeOf(target).times(sizeOf(target)));
@@ -89,8 +90,8 @@ final class CallEstimates {
     }
 
     private static CallEstimate sortCost(String overload, Range size) {
-        boolean texts = overload.startsWith("list_string_") || overload.startsWith("list_bytes_");
-        return allocationCost(texts ? 2 + TRAVERSAL_COST_FACTOR : 2, size.times(size));
+        boolean hasStringElements = overload.startsWith("list_string_") || overload.startsWith("list_bytes_");
+        return allocationCost(hasStringElements ? 2 + TRAVERSAL_COST_FACTOR : 2, size.times(size));
     }
 
     private CallEstimate setOperationCost(List<Node> args, double factor) {
@@ -103,7 +104,7 @@ final class CallEstimates {
     }
 
     /** Returns the value of an integer literal, or the default. */
-    private static long intLiteral(Node node, long fallback) {
+    private static long nonNegativeIntLiteral(Node node, long fallback) {
         CelExpr expr = node.expr();
         return expr != null
                         && expr.getKind() == CelExpr.ExprKind.Kind.CONSTANT
@@ -185,12 +186,12 @@ final class CallEstimates {
                 args.isEmpty()
                         ? null
                         : CallEstimate.of(
-                                plusParseCost(comparisonCost(), overload.equals("cidr_contains_ip_string"), args));
+                                plusParseCost(ipComparisonCost(), overload.equals("cidr_contains_ip_string"), args));
             case "containsCIDR" ->
                 args.isEmpty()
                         ? null
                         : CallEstimate.of(plusParseCost(
-                                comparisonCost()
+                                ipComparisonCost()
                                         .plus(IP_ADDRESS_SIZE.times(TRAVERSAL_COST_FACTOR))
                                         .plus(Range.ONE),
                                 overload.equals("cidr_contains_cidr_string"),
@@ -228,28 +229,28 @@ final class CallEstimates {
         return new CallEstimate(size.times(factor), size);
     }
 
-    private static CallEstimate replaceCost(Range size, Range part, Range by) {
+    private static CallEstimate replaceCost(Range size, Range searchSize, Range replacementSize) {
         long maxCount = 0;
         long maxKept = 0;
-        if (part.min() == 0) {
-            maxCount = Range.sum(size.max(), 1);
+        if (searchSize.min() == 0) {
+            maxCount = Range.saturatedAdd(size.max(), 1);
             maxKept = size.max();
-        } else if (Long.compareUnsigned(by.max(), part.min()) <= 0) {
+        } else if (Long.compareUnsigned(replacementSize.max(), searchSize.min()) <= 0) {
             maxKept = size.max();
         } else {
-            maxCount = Range.fromDouble(Math.ceil(Range.toDouble(size.max()) / Range.toDouble(part.min())));
+            maxCount = Range.fromDouble(Math.ceil(Range.toDouble(size.max()) / Range.toDouble(searchSize.min())));
         }
         long minCount = 0;
         long minKept = 0;
-        if (part.max() == 0) {
-            minCount = Range.sum(size.min(), 1);
+        if (searchSize.max() == 0) {
+            minCount = Range.saturatedAdd(size.min(), 1);
             minKept = size.min();
-        } else if (Long.compareUnsigned(part.max(), by.min()) <= 0) {
+        } else if (Long.compareUnsigned(searchSize.max(), replacementSize.min()) <= 0) {
             minKept = size.min();
         } else {
-            minCount = Range.fromDouble(Math.ceil(Range.toDouble(size.min()) / Range.toDouble(part.max())));
+            minCount = Range.fromDouble(Math.ceil(Range.toDouble(size.min()) / Range.toDouble(searchSize.max())));
         }
-        Range result = new Range(minCount, maxCount).times(by).plus(new Range(minKept, maxKept));
+        Range result = new Range(minCount, maxCount).times(replacementSize).plus(new Range(minKept, maxKept));
         return new CallEstimate(size.times(2 * TRAVERSAL_COST_FACTOR), result);
     }
 
@@ -287,12 +288,12 @@ final class CallEstimates {
         return new CallEstimate(cost, new Range(0, text.max()));
     }
 
-    private static Range comparisonCost() {
+    private static Range ipComparisonCost() {
         return IP_ADDRESS_SIZE.plus(IP_ADDRESS_SIZE).times(TRAVERSAL_COST_FACTOR);
     }
 
-    private Range plusParseCost(Range cost, boolean text, List<Node> args) {
-        return text ? cost.plus(sizeOf(args.getFirst()).times(TRAVERSAL_COST_FACTOR)) : cost;
+    private Range plusParseCost(Range cost, boolean parsesString, List<Node> args) {
+        return parsesString ? cost.plus(sizeOf(args.getFirst()).times(TRAVERSAL_COST_FACTOR)) : cost;
     }
 
     private static @Nullable CallEstimate equalityCost(Node left, Node right) {

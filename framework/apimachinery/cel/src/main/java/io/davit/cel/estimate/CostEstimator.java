@@ -52,10 +52,10 @@ public final class CostEstimator {
     private final @Nullable DeclaredType fallbackType;
 
     private final CallEstimates callEstimates = new CallEstimates(this::sizeAt);
-    private final Map<Long, List<String>> paths = new HashMap<>();
-    private final Map<Long, Range> sizes = new HashMap<>();
+    private final Map<Long, List<String>> pathsByExprId = new HashMap<>();
+    private final Map<Long, Range> sizesByExprId = new HashMap<>();
     private final Map<Long, EntrySizes> entrySizes = new HashMap<>();
-    private final Map<String, Deque<Local>> locals = new HashMap<>();
+    private final Map<String, Deque<Local>> localsByName = new HashMap<>();
 
     private CostEstimator(CelAbstractSyntaxTree ast, Map<String, ? extends DeclaredType> variables) {
         this.ast = ast;
@@ -66,11 +66,11 @@ public final class CostEstimator {
 
     /** Returns the estimated cost as signed numbers. */
     public static Range estimate(CelAbstractSyntaxTree ast, Map<String, ? extends DeclaredType> variables) {
-        Range cost = new CostEstimator(ast, variables).cost(ast.getExpr());
+        Range cost = new CostEstimator(ast, variables).estimateExpression(ast.getExpr());
         return new Range(Range.toSigned(cost.min()), Range.toSigned(cost.max()));
     }
 
-    private Range cost(CelExpr expr) {
+    private Range estimateExpression(CelExpr expr) {
         return switch (expr.getKind()) {
             case IDENT -> identCost(expr);
             case SELECT -> selectCost(expr);
@@ -80,7 +80,7 @@ public final class CostEstimator {
             case STRUCT -> {
                 Range sum = OBJECT_COST;
                 for (CelExpr.CelStruct.Entry entry : expr.struct().entries()) {
-                    sum = sum.plus(cost(entry.value()));
+                    sum = sum.plus(estimateExpression(entry.value()));
                 }
                 yield sum;
             }
@@ -103,9 +103,9 @@ public final class CostEstimator {
     private Range selectCost(CelExpr expr) {
         CelExpr.CelSelect select = expr.select();
         if (select.testOnly()) {
-            return cost(select.operand());
+            return estimateExpression(select.operand());
         }
-        Range sum = cost(select.operand());
+        Range sum = estimateExpression(select.operand());
         CelKind kind = typeOf(select.operand()).kind();
         if (kind == CelKind.MAP || kind == CelKind.STRUCT || kind == CelKind.TYPE_PARAM) {
             sum = sum.plus(Range.ONE);
@@ -119,7 +119,7 @@ public final class CostEstimator {
         List<CelExpr> elements = expr.list().elements();
         Range item = new Range(elements.isEmpty() ? 0 : Range.MAX_UNSIGNED, 0);
         for (CelExpr element : elements) {
-            sum = sum.plus(cost(element));
+            sum = sum.plus(estimateExpression(element));
             item = item.union(sizeOrUnknown(element));
         }
         entrySizes.put(expr.id(), new EntrySizes(true, Range.ONE, item));
@@ -132,7 +132,7 @@ public final class CostEstimator {
         Range key = new Range(entries.isEmpty() ? 0 : Range.MAX_UNSIGNED, 0);
         Range value = key;
         for (CelExpr.CelMap.Entry entry : entries) {
-            sum = sum.plus(cost(entry.key())).plus(cost(entry.value()));
+            sum = sum.plus(estimateExpression(entry.key())).plus(estimateExpression(entry.value()));
             key = key.union(sizeOrUnknown(entry.key()));
             value = value.union(sizeOrUnknown(entry.value()));
         }
@@ -154,11 +154,11 @@ public final class CostEstimator {
     /** Estimates a macro that only binds a value to a name. */
     private Range bindingCost(CelExpr expr) {
         CelExpr.CelComprehension fold = expr.comprehension();
-        Range sum = cost(fold.iterRange()).plus(cost(fold.accuInit()));
+        Range sum = estimateExpression(fold.iterRange()).plus(estimateExpression(fold.accuInit()));
         pushLocal(
                 fold.accuVar(),
                 new Local(pathOf(fold.accuInit()), sizeOf(fold.accuInit()), entrySizesOf(fold.accuInit())));
-        sum = sum.plus(cost(fold.result()));
+        sum = sum.plus(estimateExpression(fold.result()));
         popLocal(fold.accuVar());
         setSize(expr, sizeOf(fold.result()));
         setEntrySizes(expr, entrySizesOf(fold.result()));
@@ -168,16 +168,16 @@ public final class CostEstimator {
     private Range comprehensionCost(CelExpr expr) {
         CelExpr.CelComprehension fold = expr.comprehension();
         CelExpr range = fold.iterRange();
-        Range sum = cost(range).plus(cost(fold.accuInit()));
+        Range sum = estimateExpression(range).plus(estimateExpression(fold.accuInit()));
         pushLocal(
                 fold.accuVar(),
                 new Local(pathOf(fold.accuInit()), sizeOf(fold.accuInit()), entrySizesOf(fold.accuInit())));
         EntrySizes entries = entrySizesOf(range);
         boolean list = entries == null ? typeOf(range).kind() == CelKind.LIST : entries.isList();
-        boolean two = !fold.iterVar2().isEmpty();
+        boolean hasTwoVariables = !fold.iterVar2().isEmpty();
         Range keys = entries == null ? null : entries.key();
         Range values = entries == null ? null : entries.value();
-        if (two) {
+        if (hasTwoVariables) {
             pushLocal(fold.iterVar(), new Local(childPath(pathOf(range), list ? "@indices" : "@keys"), keys, null));
             pushLocal(fold.iterVar2(), new Local(childPath(pathOf(range), list ? "@items" : "@values"), values, null));
         } else {
@@ -185,13 +185,13 @@ public final class CostEstimator {
                     fold.iterVar(),
                     new Local(childPath(pathOf(range), list ? "@items" : "@keys"), list ? values : keys, null));
         }
-        Range iterationCost = cost(fold.loopCondition());
-        iterationCost = cost(fold.loopStep()).plus(iterationCost);
+        Range iterationCost = estimateExpression(fold.loopCondition());
+        iterationCost = estimateExpression(fold.loopStep()).plus(iterationCost);
         popLocal(fold.iterVar());
-        if (two) {
+        if (hasTwoVariables) {
             popLocal(fold.iterVar2());
         }
-        sum = sum.plus(cost(fold.result()));
+        sum = sum.plus(estimateExpression(fold.result()));
         popLocal(fold.accuVar());
         Range count = sizeOrUnknown(range);
         sum = sum.plus(count.times(iterationCost));
@@ -214,7 +214,7 @@ public final class CostEstimator {
         CelExpr.CelCall call = expr.call();
         if (call.function().equals("dyn")) {
             CelExpr value = call.args().getFirst();
-            Range cost = cost(value);
+            Range cost = estimateExpression(value);
             setSize(expr, sizeOf(value));
             setEntrySizes(expr, entrySizesOf(value));
             return cost.plus(Range.ONE);
@@ -222,7 +222,7 @@ public final class CostEstimator {
         List<Node> args = new ArrayList<>();
         List<Range> costs = new ArrayList<>();
         for (CelExpr arg : call.args()) {
-            costs.add(cost(arg));
+            costs.add(estimateExpression(arg));
             args.add(toNode(arg));
         }
         List<String> overloads = ast.getReference(expr.id())
@@ -235,7 +235,7 @@ public final class CostEstimator {
         Range sum = Range.ZERO;
         Node target = null;
         if (call.target().isPresent()) {
-            sum = cost(call.target().get());
+            sum = estimateExpression(call.target().get());
             target = toNode(call.target().get());
         }
         Range worst = new Range(Range.MAX_UNSIGNED, 0);
@@ -390,18 +390,18 @@ public final class CostEstimator {
     }
 
     private @Nullable Range sizeOf(CelExpr expr) {
-        Range computed = sizes.get(expr.id());
+        Range computed = sizesByExprId.get(expr.id());
         if (computed != null) {
             return computed;
         }
-        Range written = literalSize(expr);
-        if (written != null) {
-            return written;
+        Range literalSize = literalSize(expr);
+        if (literalSize != null) {
+            return literalSize;
         }
         List<String> path = pathOf(expr);
         Range declared = path == null || path.isEmpty() ? null : sizeAt(path);
         if (declared != null) {
-            sizes.put(expr.id(), declared);
+            sizesByExprId.put(expr.id(), declared);
             return declared;
         }
         if (isScalar(typeOf(expr))) {
@@ -467,14 +467,14 @@ public final class CostEstimator {
                 return local.path();
             }
         }
-        return paths.get(expr.id());
+        return pathsByExprId.get(expr.id());
     }
 
     private void setPath(CelExpr expr, @Nullable List<String> path) {
         if (path == null) {
-            paths.remove(expr.id());
+            pathsByExprId.remove(expr.id());
         } else {
-            paths.put(expr.id(), path);
+            pathsByExprId.put(expr.id(), path);
         }
     }
 
@@ -486,7 +486,7 @@ public final class CostEstimator {
 
     private void setSize(CelExpr expr, @Nullable Range size) {
         if (size != null) {
-            sizes.put(expr.id(), size);
+            sizesByExprId.put(expr.id(), size);
         }
     }
 
@@ -508,15 +508,15 @@ public final class CostEstimator {
     }
 
     private @Nullable Local findLocal(String name) {
-        Deque<Local> shadowed = locals.get(name);
+        Deque<Local> shadowed = localsByName.get(name);
         return shadowed == null ? null : shadowed.peek();
     }
 
     private void pushLocal(String name, Local local) {
-        locals.computeIfAbsent(name, unused -> new ArrayDeque<>()).push(local);
+        localsByName.computeIfAbsent(name, unused -> new ArrayDeque<>()).push(local);
     }
 
     private void popLocal(String name) {
-        locals.getOrDefault(name, new ArrayDeque<>()).poll();
+        localsByName.getOrDefault(name, new ArrayDeque<>()).poll();
     }
 }

@@ -8,18 +8,18 @@ public record Range(long min, long max) {
     static final Range ONE = new Range(1, 1);
     static final Range UNKNOWN = new Range(0, MAX_UNSIGNED);
 
-    private static final double TWO_TO_64 = 0x1p64;
+    private static final double TWO_POW_64 = 0x1p64;
 
     static Range of(long fixed) {
         return new Range(fixed, fixed);
     }
 
     Range plus(Range other) {
-        return new Range(sum(min, other.min), sum(max, other.max));
+        return new Range(saturatedAdd(min, other.min), saturatedAdd(max, other.max));
     }
 
     Range times(Range other) {
-        return new Range(product(min, other.min), product(max, other.max));
+        return new Range(saturatedMultiply(min, other.min), saturatedMultiply(max, other.max));
     }
 
     /** Multiplies the range, rounding up. */
@@ -43,18 +43,18 @@ public record Range(long min, long max) {
     }
 
     static long fromDouble(double value) {
-        if (value >= TWO_TO_64) {
+        if (value >= TWO_POW_64) {
             return MAX_UNSIGNED;
         }
         return value < 0x1p63 ? (long) value : (long) (value - 0x1p63) + Long.MIN_VALUE;
     }
 
-    static long sum(long a, long b) {
+    static long saturatedAdd(long a, long b) {
         long sum = a + b;
         return Long.compareUnsigned(sum, a) < 0 ? MAX_UNSIGNED : sum;
     }
 
-    private static long product(long a, long b) {
+    private static long saturatedMultiply(long a, long b) {
         return Math.unsignedMultiplyHigh(a, b) == 0 ? a * b : MAX_UNSIGNED;
     }
 

@@ -22,11 +22,11 @@ abstract class AggregateLiteral extends Step {
     static final class ListLiteral extends AggregateLiteral {
 
         private final Step[] elements;
-        private final boolean[] optional;
+        private final boolean[] optionalFlags;
 
-        ListLiteral(Step[] elements, boolean[] optional) {
+        ListLiteral(Step[] elements, boolean[] optionalFlags) {
             this.elements = elements;
-            this.optional = optional;
+            this.optionalFlags = optionalFlags;
         }
 
         @Override
@@ -43,10 +43,10 @@ abstract class AggregateLiteral extends Step {
                 if (value instanceof Failure) {
                     return value;
                 }
-                if (!optional[i]) {
+                if (!optionalFlags[i]) {
                     values.add(value);
-                } else if (value instanceof Optional<?> choice) {
-                    choice.ifPresent(values::add);
+                } else if (value instanceof Optional<?> optionalValue) {
+                    optionalValue.ifPresent(values::add);
                 } else {
                     return new Failure(
                             "cannot initialize optional list element from non-optional value " + Texts.plain(value));
@@ -61,12 +61,12 @@ abstract class AggregateLiteral extends Step {
 
         private final Step[] keys;
         private final Step[] values;
-        private final boolean[] optional;
+        private final boolean[] optionalFlags;
 
-        MapLiteral(Step[] keys, Step[] values, boolean[] optional) {
+        MapLiteral(Step[] keys, Step[] values, boolean[] optionalFlags) {
             this.keys = keys;
             this.values = values;
-            this.optional = optional;
+            this.optionalFlags = optionalFlags;
         }
 
         @Override
@@ -87,11 +87,11 @@ abstract class AggregateLiteral extends Step {
                 if (value instanceof Failure) {
                     return value;
                 }
-                if (!optional[i]) {
+                if (!optionalFlags[i]) {
                     map.put(key, value);
-                } else if (value instanceof Optional<?> choice) {
-                    if (choice.isPresent()) {
-                        map.put(key, choice.get());
+                } else if (value instanceof Optional<?> optionalValue) {
+                    if (optionalValue.isPresent()) {
+                        map.put(key, optionalValue.get());
                     } else {
                         map.remove(key);
                     }
@@ -107,16 +107,19 @@ abstract class AggregateLiteral extends Step {
     static final class ObjectLiteral extends AggregateLiteral {
 
         private final Function<Map<String, Object>, Object> factory;
-        private final String[] names;
+        private final String[] fieldNames;
         private final Step[] values;
-        private final boolean[] optional;
+        private final boolean[] optionalFlags;
 
         ObjectLiteral(
-                Function<Map<String, Object>, Object> factory, String[] names, Step[] values, boolean[] optional) {
+                Function<Map<String, Object>, Object> factory,
+                String[] fieldNames,
+                Step[] values,
+                boolean[] optionalFlags) {
             this.factory = factory;
-            this.names = names;
+            this.fieldNames = fieldNames;
             this.values = values;
-            this.optional = optional;
+            this.optionalFlags = optionalFlags;
         }
 
         @Override
@@ -128,21 +131,21 @@ abstract class AggregateLiteral extends Step {
 
         private Object evaluateEntries(Evaluation evaluation) {
             Map<String, Object> fields = new LinkedHashMap<>();
-            for (int i = 0; i < names.length; i++) {
+            for (int i = 0; i < fieldNames.length; i++) {
                 Object value = values[i].eval(evaluation);
                 if (value instanceof Failure) {
                     return value;
                 }
-                if (!optional[i]) {
-                    fields.put(names[i], value);
-                } else if (value instanceof Optional<?> choice) {
-                    if (choice.isPresent()) {
-                        fields.put(names[i], choice.get());
+                if (!optionalFlags[i]) {
+                    fields.put(fieldNames[i], value);
+                } else if (value instanceof Optional<?> optionalValue) {
+                    if (optionalValue.isPresent()) {
+                        fields.put(fieldNames[i], optionalValue.get());
                     } else {
-                        fields.remove(names[i]);
+                        fields.remove(fieldNames[i]);
                     }
                 } else {
-                    return notOptionalError(names[i], value);
+                    return notOptionalError(fieldNames[i], value);
                 }
             }
             return factory.apply(fields);

@@ -50,7 +50,7 @@ final class Attribute extends Step {
     }
 
     /** Returns a presence test for the qualifier. */
-    Attribute presenceTest(Qualifier qualifier) {
+    Attribute withPresenceTest(Qualifier qualifier) {
         return new Attribute(base, withQualifier(qualifier).qualifiers, true);
     }
 
@@ -70,12 +70,12 @@ final class Attribute extends Step {
             return value;
         }
         boolean optional = false;
-        if (value instanceof Optional<?> choice) {
-            if (choice.isEmpty()) {
-                return testOnly ? (Object) false : choice;
+        if (value instanceof Optional<?> optionalValue) {
+            if (optionalValue.isEmpty()) {
+                return testOnly ? (Object) false : optionalValue;
             }
             optional = true;
-            value = choice.get();
+            value = optionalValue.get();
         }
         for (int i = 0, last = qualifiers.size() - 1; i <= last; i++) {
             Qualifier qualifier = qualifiers.get(i);
@@ -114,7 +114,7 @@ final class Attribute extends Step {
 
         @Override
         Object resolve(Evaluation evaluation) {
-            Object value = evaluation.variable(name, index);
+            Object value = evaluation.resolveVariable(name, index);
             return value == null ? new Failure("no such attribute(s): " + name) : value;
         }
     }
@@ -150,7 +150,7 @@ final class Attribute extends Step {
         Object resolve(Evaluation evaluation) {
             Object value = evaluation.locals[slot];
             if (value == null) {
-                value = Comprehension.mutableAccumulator(initialValue.eval(evaluation));
+                value = Comprehension.toMutableAccumulator(initialValue.eval(evaluation));
                 evaluation.locals[slot] = value;
             }
             return value;

@@ -9,17 +9,17 @@ final class Call extends Step {
 
     private final Step[] arguments;
     private final Function.Body body;
-    private final RunCost cost;
+    private final RunCost costFunction;
     /**
      * Whether the first failing argument aborts the call, so that later arguments are not evaluated and the call is not
      * charged.
      */
     private final boolean failFast;
 
-    Call(Step[] arguments, Function.Body body, RunCost cost, boolean failFast) {
+    Call(Step[] arguments, Function.Body body, RunCost costFunction, boolean failFast) {
         this.arguments = arguments;
         this.body = body;
-        this.cost = cost;
+        this.costFunction = costFunction;
         this.failFast = failFast;
     }
 
@@ -37,7 +37,7 @@ final class Call extends Step {
             }
         }
         Object result = failure != null ? failure : body.call(values);
-        evaluation.addCost(cost.of(values, result));
+        evaluation.addCost(costFunction.of(values, result));
         return result;
     }
 }

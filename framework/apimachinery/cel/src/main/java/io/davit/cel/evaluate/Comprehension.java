@@ -19,8 +19,8 @@ final class Comprehension extends Step {
     /** The slot of the second variable, or -1 if there is only one. */
     private final int secondVariableSlot;
 
-    private final Step condition;
-    private final Step step;
+    private final Step loopCondition;
+    private final Step loopStep;
     private final Step result;
 
     Comprehension(
@@ -28,20 +28,20 @@ final class Comprehension extends Step {
             int accumulatorSlot,
             int variableSlot,
             int secondVariableSlot,
-            Step condition,
-            Step step,
+            Step loopCondition,
+            Step loopStep,
             Step result) {
         this.range = range;
         this.accumulatorSlot = accumulatorSlot;
         this.variableSlot = variableSlot;
         this.secondVariableSlot = secondVariableSlot;
-        this.condition = condition;
-        this.step = step;
+        this.loopCondition = loopCondition;
+        this.loopStep = loopStep;
         this.result = result;
     }
 
     /** Replaces an empty initial list or map with a mutable one. */
-    static Object mutableAccumulator(Object initial) {
+    static Object toMutableAccumulator(Object initial) {
         if (initial instanceof ListValue list && list.size() == 0) {
             return new GrowingList();
         }
@@ -85,16 +85,17 @@ final class Comprehension extends Step {
     }
 
     /** Runs one iteration, and returns false if the loop condition ends the loop. */
-    private boolean runIteration(Evaluation evaluation, Object first, @org.jspecify.annotations.Nullable Object other) {
+    private boolean runIteration(
+            Evaluation evaluation, Object first, @org.jspecify.annotations.Nullable Object second) {
         evaluation.locals[variableSlot] = first;
         if (secondVariableSlot >= 0) {
-            evaluation.locals[secondVariableSlot] = other;
+            evaluation.locals[secondVariableSlot] = second;
         }
-        Object shouldContinue = condition.eval(evaluation);
+        Object shouldContinue = loopCondition.eval(evaluation);
         if (shouldContinue instanceof Boolean flag && !flag) {
             return false;
         }
-        evaluation.locals[accumulatorSlot] = step.eval(evaluation);
+        evaluation.locals[accumulatorSlot] = loopStep.eval(evaluation);
         return true;
     }
 }

@@ -10,14 +10,14 @@ final class ConstantPatterns {
 
     private ConstantPatterns() {}
 
-    static Function.Body prepare(String function, Step[] arguments, Function.Body body) {
+    static Function.Body precompile(String function, Step[] arguments, Function.Body body) {
         if (!Patterns.FUNCTIONS.contains(function)
                 || arguments.length < 2
                 || !(arguments[1] instanceof Constant constant)
-                || !(constant.value() instanceof String text)) {
+                || !(constant.value() instanceof String regex)) {
             return body;
         }
-        Object compiled = Patterns.compile(text);
+        Object compiled = Patterns.compile(regex);
         if (compiled instanceof Failure failure) {
             throw new Planner.PlanningException(failure.message());
         }

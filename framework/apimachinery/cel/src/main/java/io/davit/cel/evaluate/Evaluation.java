@@ -7,23 +7,23 @@ import org.jspecify.annotations.Nullable;
 final class Evaluation {
 
     /** Thrown when an evaluation exceeds its cost limit. */
-    static final class CostExceeded extends RuntimeException {
+    static final class CostExceededException extends RuntimeException {
 
-        private static final CostExceeded INSTANCE = new CostExceeded();
+        private static final CostExceededException INSTANCE = new CostExceededException();
 
-        private CostExceeded() {
+        private CostExceededException() {
             super("operation cancelled: actual cost limit exceeded", null, false, false);
         }
     }
 
-    private final Function<String, @Nullable Object> variables;
+    private final Function<String, @Nullable Object> variableResolver;
     private final long costLimit;
     private final @Nullable Object[] variableCache;
     final @Nullable Object[] locals;
     private long cost;
 
-    Evaluation(Function<String, @Nullable Object> variables, int globals, int locals, long costLimit) {
-        this.variables = variables;
+    Evaluation(Function<String, @Nullable Object> variableResolver, int globals, int locals, long costLimit) {
+        this.variableResolver = variableResolver;
         this.variableCache = new Object[globals];
         this.locals = new Object[locals];
         this.costLimit = costLimit;
@@ -31,10 +31,10 @@ final class Evaluation {
 
     /** Returns the variable's value, which is resolved only once, or null if it is missing. */
     @Nullable
-    Object variable(String name, int index) {
+    Object resolveVariable(String name, int index) {
         Object value = variableCache[index];
         if (value == null) {
-            value = variables.apply(name);
+            value = variableResolver.apply(name);
             variableCache[index] = value;
         }
         return value;
@@ -44,7 +44,7 @@ final class Evaluation {
         cost += amount;
         // A sum that overflows exceeds every limit.
         if (cost > costLimit || cost < 0) {
-            throw CostExceeded.INSTANCE;
+            throw CostExceededException.INSTANCE;
         }
     }
 

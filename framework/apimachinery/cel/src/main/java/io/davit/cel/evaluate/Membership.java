@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 /** {@code x in ['a', 'b']} with a list literal, optimized to a set lookup without cost. */
 final class Membership extends Step {
 
-    private final Step value;
-    private final Set<Object> set;
+    private final Step operand;
+    private final Set<Object> candidates;
 
-    private Membership(Step value, Set<Object> set) {
-        this.value = value;
-        this.set = set;
+    private Membership(Step operand, Set<Object> candidates) {
+        this.operand = operand;
+        this.candidates = candidates;
     }
 
     /** Returns the optimized step, or null if the list has elements other than scalars. */
@@ -48,7 +48,7 @@ final class Membership extends Step {
 
     @Override
     Object eval(Evaluation evaluation) {
-        Object candidate = value.eval(evaluation);
-        return candidate instanceof Failure ? candidate : (Object) set.contains(candidate);
+        Object candidate = operand.eval(evaluation);
+        return candidate instanceof Failure ? candidate : (Object) candidates.contains(candidate);
     }
 }

@@ -5,16 +5,16 @@ package io.davit.cel.evaluate;
  */
 final class NotStrictlyFalse extends Step {
 
-    private final Step value;
+    private final Step operand;
 
-    NotStrictlyFalse(Step value) {
-        this.value = value;
+    NotStrictlyFalse(Step operand) {
+        this.operand = operand;
     }
 
     @Override
     Object eval(Evaluation evaluation) {
-        Object seen = value.eval(evaluation);
+        Object result = operand.eval(evaluation);
         evaluation.addCost(1);
-        return !(seen instanceof Boolean decided) || decided;
+        return !(result instanceof Boolean flag) || flag;
     }
 }

@@ -5,22 +5,22 @@ import java.util.Optional;
 /** {@code .or(…)} and {@code .orValue(…)}. */
 final class OptionalOr extends Step {
 
-    private final Step first;
-    private final Step second;
+    private final Step receiver;
+    private final Step fallback;
     private final boolean unwrap;
 
-    OptionalOr(Step first, Step second, boolean unwrap) {
-        this.first = first;
-        this.second = second;
+    OptionalOr(Step receiver, Step fallback, boolean unwrap) {
+        this.receiver = receiver;
+        this.fallback = fallback;
         this.unwrap = unwrap;
     }
 
     @Override
     Object eval(Evaluation evaluation) {
-        Object value = first.eval(evaluation);
-        if (!(value instanceof Optional<?> choice)) {
+        Object value = receiver.eval(evaluation);
+        if (!(value instanceof Optional<?> optional)) {
             return value;
         }
-        return choice.isPresent() ? unwrap ? choice.get() : choice : second.eval(evaluation);
+        return optional.isPresent() ? unwrap ? optional.get() : optional : fallback.eval(evaluation);
     }
 }

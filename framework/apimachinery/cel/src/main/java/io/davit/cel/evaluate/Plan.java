@@ -58,7 +58,7 @@ public final class Plan {
         Evaluation evaluation = new Evaluation(values, variables.size(), localCount, limit);
         try {
             return new Done(root.eval(evaluation), evaluation.cost());
-        } catch (Evaluation.CostExceeded e) {
+        } catch (Evaluation.CostExceededException e) {
             return new Exceeded(String.valueOf(e.getMessage()), evaluation.cost());
         }
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Planner {
 
     /** Conversions that are folded if their argument is a constant. */
-    private static final Set<String> CONVERSIONS =
+    private static final Set<String> CONVERSION_FUNCTIONS =
             Set.of("bool", "bytes", "double", "duration", "dyn", "int", "string", "timestamp", "type", "uint");
 
     /** Thrown for an invalid constant, which is reported as a compile error. */
@@ -33,26 +33,26 @@ final class Planner {
     }
 
     private final CelAbstractSyntaxTree ast;
-    private final java.util.function.Function<String, @Nullable Function> functions;
+    private final java.util.function.Function<String, @Nullable Function> functionResolver;
     private final java.util.function.Function<String, java.util.function.Function<Map<String, Object>, Object>>
             objectFactories;
-    private final Map<String, Integer> globals = new LinkedHashMap<>();
+    private final Map<String, Integer> variableIndexes = new LinkedHashMap<>();
     private final Map<String, Attribute.Base> locals = new HashMap<>();
     private int slotCount;
 
     Planner(
             CelAbstractSyntaxTree ast,
-            java.util.function.Function<String, @Nullable Function> functions,
+            java.util.function.Function<String, @Nullable Function> functionResolver,
             java.util.function.Function<String, java.util.function.Function<Map<String, Object>, Object>>
                     objectFactories) {
         this.ast = ast;
-        this.functions = functions;
+        this.functionResolver = functionResolver;
         this.objectFactories = objectFactories;
     }
 
     Plan plan() {
         Step root = planExpression(ast.getExpr());
-        return new Plan(root, List.copyOf(globals.keySet()), slotCount);
+        return new Plan(root, List.copyOf(variableIndexes.keySet()), slotCount);
     }
 
     private Step planExpression(CelExpr expr) {
@@ -85,10 +85,10 @@ final class Planner {
         if (type.kind() == CelKind.TYPE) {
             return new Constant(new TypeName(variable));
         }
-        Integer index = globals.get(variable);
+        Integer index = variableIndexes.get(variable);
         if (index == null) {
-            index = globals.size();
-            globals.put(variable, index);
+            index = variableIndexes.size();
+            variableIndexes.put(variable, index);
         }
         return new Attribute(new Attribute.Variable(variable, index));
     }
@@ -100,7 +100,7 @@ final class Planner {
         CelExpr.CelSelect select = expr.select();
         Attribute operand = Attribute.of(planExpression(select.operand()));
         Qualifier qualifier = new Qualifier.FieldName(select.field(), false);
-        return select.testOnly() ? operand.presenceTest(qualifier) : operand.withQualifier(qualifier);
+        return select.testOnly() ? operand.withPresenceTest(qualifier) : operand.withQualifier(qualifier);
     }
 
     private Step planCall(CelExpr expr) {
@@ -135,7 +135,7 @@ final class Planner {
     }
 
     private Step planFunction(CelExpr expr, String name, Step[] arguments) {
-        Function function = functions.apply(name);
+        Function function = functionResolver.apply(name);
         if (function == null) {
             throw new PlanningException("no such overload: " + name);
         }
@@ -153,14 +153,14 @@ final class Planner {
             }
         }
         Function.Body body = function.body(overloads);
-        if (CONVERSIONS.contains(name) && arguments.length == 1 && arguments[0] instanceof Constant constant) {
+        if (CONVERSION_FUNCTIONS.contains(name) && arguments.length == 1 && arguments[0] instanceof Constant constant) {
             Object value = body.call(new Object[] {constant.value()});
             if (value instanceof Failure failure) {
                 throw new PlanningException(failure.message());
             }
             return new Constant(value);
         }
-        Function.Body prepared = ConstantPatterns.prepare(name, arguments, body);
+        Function.Body prepared = ConstantPatterns.precompile(name, arguments, body);
         // cel-go stops at the first failed argument in calls with more than two arguments, a precompiled pattern or
         // dynamic dispatch.
         boolean failFast = arguments.length > 2 || prepared != body || overload.isEmpty() && function.dispatches();

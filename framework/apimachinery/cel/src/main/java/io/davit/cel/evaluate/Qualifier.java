@@ -40,7 +40,7 @@ abstract class Qualifier {
         @Override
         @Nullable
         Object find(Evaluation evaluation, Object value) {
-            return value instanceof MapValue map ? map.find(name) : lookUp(value, name);
+            return value instanceof MapValue map ? map.find(name) : lookup(value, name);
         }
 
         @Override
@@ -62,7 +62,7 @@ abstract class Qualifier {
         @Override
         @Nullable
         Object find(Evaluation evaluation, Object value) {
-            return lookUp(value, key);
+            return lookup(value, key);
         }
 
         @Override
@@ -88,7 +88,7 @@ abstract class Qualifier {
             if (key instanceof Failure) {
                 return key;
             }
-            Object found = lookUp(value, key);
+            Object found = lookup(value, key);
             // build the error now, while the key is available; an optional access needs none
             return found == null && !optional() ? absentKeyError(value, key) : found;
         }
@@ -99,7 +99,7 @@ abstract class Qualifier {
         }
     }
 
-    private static @Nullable Object lookUp(Object value, Object key) {
+    private static @Nullable Object lookup(Object value, Object key) {
         if (value instanceof MapValue map) {
             return map.find(key);
         }

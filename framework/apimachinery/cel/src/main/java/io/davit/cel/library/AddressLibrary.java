@@ -214,10 +214,10 @@ final class AddressLibrary {
     }
 
     private static Object parseCidr(String text) {
-        String fault = cidrError(text);
-        if (fault != null) {
+        String error = cidrError(text);
+        if (error != null) {
             String prefix = "network address parse error during conversion from string: ";
-            return new Failure(fault.startsWith("IPv4-mapped") ? prefix + fault : prefix + prefix + fault);
+            return new Failure(error.startsWith("IPv4-mapped") ? prefix + error : prefix + prefix + error);
         }
         Cidr cidr = Cidr.strict(text);
         return cidr == null
@@ -231,14 +231,14 @@ final class AddressLibrary {
         if (slash < 0) {
             return prefix + "no '/'";
         }
-        String written = text.substring(0, slash);
-        Ip ip = Ip.strict(written);
+        String address = text.substring(0, slash);
+        Ip ip = Ip.strict(address);
         if (ip == null) {
-            Ip lenient = Ip.lenient(written);
-            if (lenient != null && lenient.isV4() && written.indexOf(':') >= 0) {
+            Ip lenient = Ip.lenient(address);
+            if (lenient != null && lenient.isV4() && address.indexOf(':') >= 0) {
                 return "IPv4-mapped IPv6 address " + Quoted.of(text) + " is not allowed";
             }
-            return prefix + "ParseAddr(" + Quoted.of(written) + "): " + IpFault.of(written);
+            return prefix + "ParseAddr(" + Quoted.of(address) + "): " + IpFault.of(address);
         }
         String bits = text.substring(slash + 1);
         if (!PREFIX_LENGTH_PATTERN.matches(bits)) {

@@ -19,7 +19,7 @@ final class ComprehensionLibrary {
                         Types.map(Types.K, Types.V),
                         List.of(Types.map(Types.K, Types.V), Types.K, Types.V),
                         a -> {
-                            PlainMap map = accumulator((MapValue) a[0]);
+                            PlainMap map = toAccumulator((MapValue) a[0]);
                             Failure duplicate = insert(map, a[1], a[2]);
                             return duplicate == null ? map : duplicate;
                         })
@@ -28,7 +28,7 @@ final class ComprehensionLibrary {
                         Types.map(Types.K, Types.V),
                         List.of(Types.map(Types.K, Types.V), Types.map(Types.K, Types.V)),
                         a -> {
-                            PlainMap map = accumulator((MapValue) a[0]);
+                            PlainMap map = toAccumulator((MapValue) a[0]);
                             MapValue more = (MapValue) a[1];
                             for (Object key : more.keys()) {
                                 Object value = more.find(key);
@@ -43,7 +43,7 @@ final class ComprehensionLibrary {
     }
 
     /** Returns the accumulator map. Only macros call this, with a map that they created. */
-    private static PlainMap accumulator(MapValue map) {
+    private static PlainMap toAccumulator(MapValue map) {
         return map instanceof PlainMap plain ? plain : new PlainMap();
     }
 

@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 final class FormatLibrary {
 
-    private interface Check {
+    private interface FormatValidator {
         /** Returns the validation errors of a string, if any. */
         List<String> validate(String text);
     }
@@ -29,7 +29,7 @@ final class FormatLibrary {
     /**
      * @param patternLength the length of the equivalent regular expression, which determines the cost
      */
-    record Format(String name, Check check, long patternLength) implements Opaque {
+    record Format(String name, FormatValidator validator, long patternLength) implements Opaque {
         @Override
         public String typeName() {
             return "kubernetes.NamedFormat";
@@ -46,20 +46,20 @@ final class FormatLibrary {
         }
     }
 
-    private static final Map<String, Format> FORMATS = new LinkedHashMap<>();
+    private static final Map<String, Format> FORMATS_BY_NAME = new LinkedHashMap<>();
 
     static {
         register("dns1123Label", "DNS1123Label", 30, Names::dns1123Label);
         register("dns1123Subdomain", "DNS1123Subdomain", 60, Names::dns1123Subdomain);
         register("dns1035Label", "DNS1035Label", 30, Names::dns1035Label);
         register("qualifiedName", "QualifiedName", 60, Labels::key);
-        register("dns1123LabelPrefix", "DNS1123LabelPrefix", 30, text -> Names.dns1123Label(withoutTrailingDash(text)));
+        register("dns1123LabelPrefix", "DNS1123LabelPrefix", 30, text -> Names.dns1123Label(maskTrailingDash(text)));
         register(
                 "dns1123SubdomainPrefix",
                 "DNS1123SubdomainPrefix",
                 60,
-                text -> Names.dns1123Subdomain(withoutTrailingDash(text)));
-        register("dns1035LabelPrefix", "DNS1035LabelPrefix", 30, text -> Names.dns1035Label(withoutTrailingDash(text)));
+                text -> Names.dns1123Subdomain(maskTrailingDash(text)));
+        register("dns1035LabelPrefix", "DNS1035LabelPrefix", 30, text -> Names.dns1035Label(maskTrailingDash(text)));
         register("labelValue", "LabelValue", 40, Labels::value);
         register("uri", "URI", 1103, text -> {
             try {
@@ -69,29 +69,29 @@ final class FormatLibrary {
                 return List.of(e.message());
             }
         });
-        register("uuid", "uuid", 72, of("uuid", "does not match the UUID format"));
-        register("byte", "byte", 84, of("byte", "invalid base64"));
-        register("date", "date", 72, of("date", "invalid date"));
-        register("datetime", "datetime", 72, of("datetime", "invalid datetime"));
+        register("uuid", "uuid", 72, schemaFormatValidator("uuid", "does not match the UUID format"));
+        register("byte", "byte", 84, schemaFormatValidator("byte", "invalid base64"));
+        register("date", "date", 72, schemaFormatValidator("date", "invalid date"));
+        register("datetime", "datetime", 72, schemaFormatValidator("datetime", "invalid datetime"));
     }
 
     private FormatLibrary() {}
 
-    private static void register(String name, String title, long patternLength, Check check) {
-        FORMATS.put(name, new Format(title, check, patternLength));
+    private static void register(String name, String title, long patternLength, FormatValidator check) {
+        FORMATS_BY_NAME.put(name, new Format(title, check, patternLength));
     }
 
-    private static Check of(String format, String fault) {
-        return text -> Formats.matches(format, text) ? List.of() : List.of(fault);
+    private static FormatValidator schemaFormatValidator(String format, String error) {
+        return text -> Formats.matches(format, text) ? List.of() : List.of(error);
     }
 
-    private static String withoutTrailingDash(String text) {
+    private static String maskTrailingDash(String text) {
         return text.length() > 1 && text.endsWith("-") ? text.substring(0, text.length() - 2) + "a" : text;
     }
 
     static List<Function> functions() {
         List<Function> functions = new ArrayList<>();
-        FORMATS.forEach((name, format) -> functions.add(Function.named("format." + name)
+        FORMATS_BY_NAME.forEach((name, format) -> functions.add(Function.named("format." + name)
                 .global("format." + name, Types.FORMAT, List.of(), unused -> format)
                 .build()));
         functions.add(Function.named("format.named")
@@ -99,13 +99,19 @@ final class FormatLibrary {
                         "format-named",
                         Types.optional(Types.FORMAT),
                         List.of(Types.STRING),
-                        a -> Optional.ofNullable(FORMATS.get((String) a[0])))
+                        a -> Optional.ofNullable(FORMATS_BY_NAME.get((String) a[0])))
                 .build());
         functions.add(Function.named("validate")
-                .member("format-validate", Types.optional(Types.STRINGS), List.of(Types.FORMAT, Types.STRING), a -> {
-                    List<String> faults = ((Format) a[0]).check().validate((String) a[1]);
-                    return faults.isEmpty() ? Optional.empty() : Optional.of(new PlainList(new ArrayList<>(faults)));
-                })
+                .member(
+                        "format-validate",
+                        Types.optional(Types.STRING_LIST),
+                        List.of(Types.FORMAT, Types.STRING),
+                        a -> {
+                            List<String> errors = ((Format) a[0]).validator().validate((String) a[1]);
+                            return errors.isEmpty()
+                                    ? Optional.empty()
+                                    : Optional.of(new PlainList(new ArrayList<>(errors)));
+                        })
                 .build());
         return functions;
     }

@@ -70,7 +70,7 @@ public final class Function {
             return overloads.getFirst().body();
         }
         if (overloadIds.size() == 1) {
-            Overload overload = overload(overloadIds.getFirst());
+            Overload overload = findOverload(overloadIds.getFirst());
             if (overload != null) {
                 return arguments -> overload.accepts(arguments)
                         ? overload.body().call(arguments)
@@ -87,7 +87,7 @@ public final class Function {
         };
     }
 
-    private @Nullable Overload overload(String id) {
+    private @Nullable Overload findOverload(String id) {
         for (Overload overload : overloads) {
             if (overload.id().equals(id)) {
                 return overload;

@@ -20,12 +20,12 @@ public final class LibrarySet {
 
     /** Returns the functions that all Kubernetes expressions have. */
     public static LibrarySet base() {
-        return Base.SET;
+        return Base.INSTANCE;
     }
 
     /** Like {@link #base}, plus the function with which mutations escape JSON pointers. */
     public static LibrarySet mutation() {
-        return Mutation.SET;
+        return Mutation.INSTANCE;
     }
 
     /** Returns a copy with additional functions. */
@@ -61,11 +61,11 @@ public final class LibrarySet {
     }
 
     private static final class Base {
-        private static final LibrarySet SET = of(commonLibraries());
+        private static final LibrarySet INSTANCE = of(commonLibraries());
     }
 
     private static final class Mutation {
-        private static final LibrarySet SET = of(java.util.stream.Stream.concat(
+        private static final LibrarySet INSTANCE = of(java.util.stream.Stream.concat(
                         commonLibraries().stream(), java.util.stream.Stream.of(JsonPatchLibrary.functions()))
                 .toList());
     }

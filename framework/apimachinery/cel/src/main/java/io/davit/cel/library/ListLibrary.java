@@ -75,14 +75,14 @@ final class ListLibrary {
                         .member(
                                 "list_a_index_of_int",
                                 Types.INT,
-                                List.of(Types.LIST_T, Types.T),
+                                List.of(Types.LIST_OF_T, Types.T),
                                 a -> indexOf((ListValue) a[0], a[1], true))
                         .build(),
                 Function.named("lastIndexOf")
                         .member(
                                 "list_a_last_index_of_int",
                                 Types.INT,
-                                List.of(Types.LIST_T, Types.T),
+                                List.of(Types.LIST_OF_T, Types.T),
                                 a -> indexOf((ListValue) a[0], a[1], false))
                         .build());
     }
@@ -158,8 +158,8 @@ final class ListLibrary {
                     a -> sortByKeys((ListValue) a[0], (ListValue) a[0]));
             sortBy.member(
                     "list_" + name + "_sortByAssociatedKeys",
-                    Types.LIST_T,
-                    List.of(Types.LIST_T, Types.list(type)),
+                    Types.LIST_OF_T,
+                    List.of(Types.LIST_OF_T, Types.list(type)),
                     a -> sortByKeys((ListValue) a[0], (ListValue) a[1]));
         });
         return List.of(
@@ -168,15 +168,15 @@ final class ListLibrary {
                 Function.named("slice")
                         .member(
                                 "list_slice",
-                                Types.LIST_T,
-                                List.of(Types.LIST_T, Types.INT, Types.INT),
+                                Types.LIST_OF_T,
+                                List.of(Types.LIST_OF_T, Types.INT, Types.INT),
                                 a -> slice((ListValue) a[0], (Long) a[1], (Long) a[2]))
                         .build(),
                 Function.named("flatten")
                         .member(
                                 "list_flatten",
-                                Types.LIST_T,
-                                List.of(Types.list(Types.LIST_T)),
+                                Types.LIST_OF_T,
+                                List.of(Types.list(Types.LIST_OF_T)),
                                 a -> flatten((ListValue) a[0], 1))
                         .member(
                                 "list_flatten_int",
@@ -188,10 +188,18 @@ final class ListLibrary {
                         .global("lists_range", Types.list(Types.INT), List.of(Types.INT), a -> range((Long) a[0]))
                         .build(),
                 Function.named("reverse")
-                        .member("list_reverse", Types.LIST_T, List.of(Types.LIST_T), a -> reverse((ListValue) a[0]))
+                        .member(
+                                "list_reverse",
+                                Types.LIST_OF_T,
+                                List.of(Types.LIST_OF_T),
+                                a -> reverse((ListValue) a[0]))
                         .build(),
                 Function.named("distinct")
-                        .member("list_distinct", Types.LIST_T, List.of(Types.LIST_T), a -> distinct((ListValue) a[0]))
+                        .member(
+                                "list_distinct",
+                                Types.LIST_OF_T,
+                                List.of(Types.LIST_OF_T),
+                                a -> distinct((ListValue) a[0]))
                         .build());
     }
 
@@ -271,7 +279,7 @@ final class ListLibrary {
     private static Object range(long size) {
         if (size > MAX_RANGE_SIZE) {
             // its cost exceeds every limit, so the list is not materialized
-            return new Range(size);
+            return new LazyRangeList(size);
         }
         List<Object> numbers = new ArrayList<>();
         for (long i = 0; i < size; i++) {
@@ -281,11 +289,11 @@ final class ListLibrary {
     }
 
     /** The lazy list 0, 1, 2 and so on. */
-    private static final class Range extends ListValue {
+    private static final class LazyRangeList extends ListValue {
 
         private final int size;
 
-        Range(long size) {
+        LazyRangeList(long size) {
             this.size = (int) Math.min(size, Integer.MAX_VALUE);
         }
 
@@ -319,7 +327,7 @@ final class ListLibrary {
     }
 
     private static List<Function> setFunctions() {
-        List<CelType> lists = List.of(Types.LIST_T, Types.LIST_T);
+        List<CelType> lists = List.of(Types.LIST_OF_T, Types.LIST_OF_T);
         return List.of(
                 Function.named("sets.contains")
                         .global(

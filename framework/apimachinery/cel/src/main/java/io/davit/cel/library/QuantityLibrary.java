@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 final class QuantityLibrary {
 
     /** A quantity. Equality ignores the notation. */
-    private record Amount(Quantity quantity) implements Opaque {
+    private record QuantityValue(Quantity quantity) implements Opaque {
         @Override
         public String typeName() {
             return "kubernetes.Quantity";
@@ -39,7 +39,7 @@ final class QuantityLibrary {
                                 "is_quantity_string",
                                 Types.BOOL,
                                 List.of(Types.STRING),
-                                a -> parse((String) a[0]) instanceof Amount)
+                                a -> parse((String) a[0]) instanceof QuantityValue)
                         .build(),
                 Function.named("sign")
                         .global("quantity_sign", Types.INT, one, a ->
@@ -89,29 +89,29 @@ final class QuantityLibrary {
                                 "quantity_add",
                                 Types.QUANTITY,
                                 two,
-                                a -> new Amount(quantityArgument(a, 0).plus(quantityArgument(a, 1))))
+                                a -> new QuantityValue(quantityArgument(a, 0).plus(quantityArgument(a, 1))))
                         .member(
                                 "quantity_add_int",
                                 Types.QUANTITY,
                                 withInt,
-                                a -> new Amount(quantityArgument(a, 0).plus(Quantity.of((Long) a[1]))))
+                                a -> new QuantityValue(quantityArgument(a, 0).plus(Quantity.of((Long) a[1]))))
                         .build(),
                 Function.named("sub")
                         .member(
                                 "quantity_sub",
                                 Types.QUANTITY,
                                 two,
-                                a -> new Amount(quantityArgument(a, 0).minus(quantityArgument(a, 1))))
+                                a -> new QuantityValue(quantityArgument(a, 0).minus(quantityArgument(a, 1))))
                         .member(
                                 "quantity_sub_int",
                                 Types.QUANTITY,
                                 withInt,
-                                a -> new Amount(quantityArgument(a, 0).minus(Quantity.of((Long) a[1]))))
+                                a -> new QuantityValue(quantityArgument(a, 0).minus(Quantity.of((Long) a[1]))))
                         .build());
     }
 
     private static Quantity quantityArgument(Object[] arguments, int index) {
-        return ((Amount) arguments[index]).quantity();
+        return ((QuantityValue) arguments[index]).quantity();
     }
 
     private static Object parse(String text) {
@@ -121,7 +121,7 @@ final class QuantityLibrary {
                 return new Failure(
                         "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'");
             }
-            return new Amount(Quantity.parse(text));
+            return new QuantityValue(Quantity.parse(text));
         } catch (QuantityFormatException e) {
             return new Failure(e.message());
         }

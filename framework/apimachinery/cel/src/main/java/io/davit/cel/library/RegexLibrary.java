@@ -26,12 +26,12 @@ final class RegexLibrary {
                 Function.named("findAll")
                         .member(
                                 "string_find_all_string",
-                                Types.STRINGS,
+                                Types.STRING_LIST,
                                 List.of(Types.STRING, Types.STRING),
                                 a -> search(a, true))
                         .member(
                                 "string_find_all_string_int",
-                                Types.STRINGS,
+                                Types.STRING_LIST,
                                 List.of(Types.STRING, Types.STRING, Types.INT),
                                 a -> search(a, true))
                         .build());

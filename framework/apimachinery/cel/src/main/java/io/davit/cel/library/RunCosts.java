@@ -135,8 +135,9 @@ final class RunCosts {
     }
 
     /** RE2's cost is the input length times the number of states, estimated as one per four pattern characters. */
-    private static long regexCost(long text, long pattern) {
-        return (long) Math.ceil((1.0 + text) * RunCost.TRAVERSAL) * (long) Math.ceil(pattern * RunCost.PATTERN_LENGTH);
+    private static long regexCost(long inputLength, long patternLength) {
+        return (long) Math.ceil((1.0 + inputLength) * RunCost.TRAVERSAL)
+                * (long) Math.ceil(patternLength * RunCost.PATTERN_LENGTH);
     }
 
     private static long selectorCost(long length) {

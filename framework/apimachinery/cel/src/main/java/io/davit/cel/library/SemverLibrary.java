@@ -16,12 +16,12 @@ import java.util.List;
  */
 final class SemverLibrary {
 
-    private static final Pattern NUMBER = Pattern.compile("[0-9]+");
-    private static final Pattern IDENTIFIER = Pattern.compile("[0-9A-Za-z-]+");
+    private static final Pattern NUMBER_PATTERN = Pattern.compile("[0-9]+");
+    private static final Pattern IDENTIFIER_PATTERN = Pattern.compile("[0-9A-Za-z-]+");
     private static final BigInteger MAX_COMPONENT = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
 
     /** A version, ignoring build metadata. */
-    private record Version(BigInteger major, BigInteger minor, BigInteger patch, List<String> pre)
+    private record Version(BigInteger major, BigInteger minor, BigInteger patch, List<String> prerelease)
             implements Opaque, Comparable<Version> {
 
         @Override
@@ -34,7 +34,7 @@ final class SemverLibrary {
             int order = major.compareTo(other.major);
             order = order == 0 ? minor.compareTo(other.minor) : order;
             order = order == 0 ? patch.compareTo(other.patch) : order;
-            return order == 0 ? comparePrerelease(pre, other.pre) : order;
+            return order == 0 ? comparePrerelease(prerelease, other.prerelease) : order;
         }
     }
 
@@ -123,8 +123,8 @@ final class SemverLibrary {
     }
 
     private static int compareIdentifier(String a, String b) {
-        boolean left = NUMBER.matches(a);
-        boolean right = NUMBER.matches(b);
+        boolean left = NUMBER_PATTERN.matches(a);
+        boolean right = NUMBER_PATTERN.matches(b);
         if (left && right) {
             return new BigInteger(a).compareTo(new BigInteger(b));
         }
@@ -132,15 +132,15 @@ final class SemverLibrary {
     }
 
     private static Object parse(String text, boolean normalize) {
-        return normalize ? normalize(text) : parse(text);
+        return normalize ? parseNormalized(text) : parse(text);
     }
 
     /** Normalizes {@code v1.2} to 1.2.0, and drops leading zeros. */
-    private static Object normalize(String text) {
+    private static Object parseNormalized(String text) {
         String[] parts = (text.startsWith("v") ? text.substring(1) : text).split("\\.", 3);
         for (int i = 0; i < parts.length; i++) {
             if (parts[i].length() > 1) {
-                Matcher zeros = LEADING_ZEROS.matcher(parts[i]);
+                Matcher zeros = LEADING_ZEROS_PATTERN.matcher(parts[i]);
                 String stripped = zeros.replaceFirst("");
                 parts[i] = stripped.isEmpty() || stripped.charAt(0) < '0' || stripped.charAt(0) > '9'
                         ? "0" + stripped
@@ -157,7 +157,7 @@ final class SemverLibrary {
         return parse(String.join(".", parts) + ".0".repeat(3 - parts.length));
     }
 
-    private static final Pattern LEADING_ZEROS = Pattern.compile("^0+");
+    private static final Pattern LEADING_ZEROS_PATTERN = Pattern.compile("^0+");
 
     private static Object parse(String text) {
         if (text.isEmpty()) {
@@ -169,7 +169,7 @@ final class SemverLibrary {
         }
         String patch = parts[2];
         String build = null;
-        String pre = null;
+        String prerelease = null;
         int plus = patch.indexOf('+');
         if (plus >= 0) {
             build = patch.substring(plus + 1);
@@ -177,24 +177,24 @@ final class SemverLibrary {
         }
         int minus = patch.indexOf('-');
         if (minus >= 0) {
-            pre = patch.substring(minus + 1);
+            prerelease = patch.substring(minus + 1);
             patch = patch.substring(0, minus);
         }
         String[] names = {"major", "minor", "patch"};
-        String[] texts = {parts[0], parts[1], patch};
+        String[] components = {parts[0], parts[1], patch};
         BigInteger[] numbers = new BigInteger[3];
         for (int i = 0; i < 3; i++) {
-            Object number = parseNumber(texts[i], names[i]);
+            Object number = parseNumber(components[i], names[i]);
             if (number instanceof Failure) {
                 return number;
             }
             numbers[i] = (BigInteger) number;
         }
-        List<String> identifiers = pre == null ? List.of() : List.of(pre.split("\\.", -1));
+        List<String> identifiers = prerelease == null ? List.of() : List.of(prerelease.split("\\.", -1));
         for (String identifier : identifiers) {
-            Failure fault = identifierError(identifier);
-            if (fault != null) {
-                return fault;
+            Failure error = identifierError(identifier);
+            if (error != null) {
+                return error;
             }
         }
         if (build != null) {
@@ -202,7 +202,7 @@ final class SemverLibrary {
                 if (identifier.isEmpty()) {
                     return new Failure("Build meta data is empty");
                 }
-                if (!IDENTIFIER.matches(identifier)) {
+                if (!IDENTIFIER_PATTERN.matches(identifier)) {
                     return new Failure("Invalid character(s) found in build meta data " + Quoted.of(identifier));
                 }
             }
@@ -231,12 +231,12 @@ final class SemverLibrary {
         if (identifier.isEmpty()) {
             return new Failure("Prerelease is empty");
         }
-        if (NUMBER.matches(identifier)) {
+        if (NUMBER_PATTERN.matches(identifier)) {
             return identifier.length() > 1 && identifier.startsWith("0")
                     ? new Failure("Numeric PreRelease version must not contain leading zeroes " + Quoted.of(identifier))
                     : null;
         }
-        return IDENTIFIER.matches(identifier)
+        return IDENTIFIER_PATTERN.matches(identifier)
                 ? null
                 : new Failure("Invalid character(s) found in prerelease " + Quoted.of(identifier));
     }

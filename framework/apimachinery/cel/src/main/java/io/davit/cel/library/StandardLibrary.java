@@ -186,16 +186,18 @@ final class StandardLibrary {
     }
 
     private static Function.Body timeAccessor(
-            String name, ToLongFunction<OffsetDateTime> ofTime, @Nullable ToLongFunction<Duration> ofDuration) {
+            String name,
+            ToLongFunction<OffsetDateTime> timestampAccessor,
+            @Nullable ToLongFunction<Duration> durationAccessor) {
         return a -> {
-            if (a[0] instanceof Duration duration && ofDuration != null && a.length == 1) {
-                return ofDuration.applyAsLong(duration);
+            if (a[0] instanceof Duration duration && durationAccessor != null && a.length == 1) {
+                return durationAccessor.applyAsLong(duration);
             }
             if (!(a[0] instanceof OffsetDateTime time)) {
                 return new Failure("no such overload: " + name);
             }
             if (a.length == 1) {
-                return ofTime.applyAsLong(time.withOffsetSameInstant(ZoneOffset.UTC));
+                return timestampAccessor.applyAsLong(time.withOffsetSameInstant(ZoneOffset.UTC));
             }
             if (!(a[1] instanceof String zone)) {
                 return Failure.NO_SUCH_OVERLOAD;
@@ -203,7 +205,8 @@ final class StandardLibrary {
             ZoneId id = parseZone(zone);
             return id == null
                     ? new Failure("unknown time zone " + zone)
-                    : (Object) ofTime.applyAsLong(time.atZoneSameInstant(id).toOffsetDateTime());
+                    : (Object) timestampAccessor.applyAsLong(
+                            time.atZoneSameInstant(id).toOffsetDateTime());
         };
     }
 

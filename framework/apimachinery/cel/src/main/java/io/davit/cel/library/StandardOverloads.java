@@ -125,7 +125,7 @@ final class StandardOverloads {
         }
         List<String> order = overloadOrder(declaration.name());
         if (!order.isEmpty()) {
-            overloads.sort(Comparator.comparingInt(overload -> rank(overload.overloadId(), order)));
+            overloads.sort(Comparator.comparingInt(overload -> overloadRank(overload.overloadId(), order)));
         }
         return CelFunctionDecl.newFunctionDeclaration(declaration.name(), overloads);
     }
@@ -143,7 +143,7 @@ final class StandardOverloads {
      * Returns the position of an overload in cel-go's order, matching either its entire ID or the part after the
      * operation name.
      */
-    private static int rank(String id, List<String> order) {
+    private static int overloadRank(String id, List<String> order) {
         int exactIndex = order.indexOf(id);
         if (exactIndex >= 0) {
             return exactIndex;

@@ -82,12 +82,12 @@ final class StringLibrary {
                 Function.named("split")
                         .member(
                                 "string_split_string",
-                                Types.STRINGS,
+                                Types.STRING_LIST,
                                 List.of(Types.STRING, Types.STRING),
                                 a -> split(stringArgument(a, 0), stringArgument(a, 1), -1))
                         .member(
                                 "string_split_string_int",
-                                Types.STRINGS,
+                                Types.STRING_LIST,
                                 List.of(Types.STRING, Types.STRING, Types.INT),
                                 a -> split(stringArgument(a, 0), stringArgument(a, 1), intArgument(a, 2)))
                         .build(),
@@ -117,11 +117,11 @@ final class StringLibrary {
                         .global("strings_quote", Types.STRING, List.of(Types.STRING), a -> quote(stringArgument(a, 0)))
                         .build(),
                 Function.named("join")
-                        .member("list_join", Types.STRING, List.of(Types.STRINGS), a -> join((ListValue) a[0], ""))
+                        .member("list_join", Types.STRING, List.of(Types.STRING_LIST), a -> join((ListValue) a[0], ""))
                         .member(
                                 "list_join_string",
                                 Types.STRING,
-                                List.of(Types.STRINGS, Types.STRING),
+                                List.of(Types.STRING_LIST, Types.STRING),
                                 a -> join((ListValue) a[0], stringArgument(a, 1)))
                         .build());
     }
@@ -134,14 +134,14 @@ final class StringLibrary {
         return (Long) arguments[index];
     }
 
-    private static Failure outOfRange(long index) {
+    private static Failure outOfRangeError(long index) {
         return new Failure("index out of range: " + index);
     }
 
     private static Object charAt(String text, long index) {
         int length = Texts.length(text);
         if (index < 0 || index > length) {
-            return outOfRange(index);
+            return outOfRangeError(index);
         }
         return index == length ? "" : Character.toString(text.codePointAt(text.offsetByCodePoints(0, (int) index)));
     }
@@ -151,7 +151,7 @@ final class StringLibrary {
             return offset;
         }
         if (offset < 0) {
-            return outOfRange(offset);
+            return outOfRangeError(offset);
         }
         if (offset >= Texts.length(text)) {
             return -1L;
@@ -174,7 +174,7 @@ final class StringLibrary {
             return offset;
         }
         if (offset < 0) {
-            return outOfRange(offset);
+            return outOfRangeError(offset);
         }
         if (offset >= Texts.length(text)) {
             return -1L;
@@ -183,12 +183,12 @@ final class StringLibrary {
         return found < 0 ? -1L : (Object) (long) text.codePointCount(0, found);
     }
 
-    private static String changeCase(String text, char from, char to, int by) {
+    private static String changeCase(String text, char from, char to, int offset) {
         StringBuilder result = new StringBuilder(text);
         for (int i = 0; i < result.length(); i++) {
             char c = result.charAt(i);
             if (c >= from && c <= to) {
-                result.setCharAt(i, (char) (c + by));
+                result.setCharAt(i, (char) (c + offset));
             }
         }
         return result.toString();
@@ -198,8 +198,8 @@ final class StringLibrary {
      * Replaces up to the given number of occurrences, or all if it is negative. An empty string matches around every
      * character.
      */
-    private static String replace(String text, String part, String by, long max) {
-        if (max == 0 || part.equals(by)) {
+    private static String replace(String text, String part, String replacement, long max) {
+        if (max == 0 || part.equals(replacement)) {
             return text;
         }
         StringBuilder result = new StringBuilder();
@@ -208,15 +208,15 @@ final class StringLibrary {
         if (part.isEmpty()) {
             for (; left > 0 && done < text.length(); left--) {
                 int next = text.offsetByCodePoints(done, 1);
-                result.append(by).append(text, done, next);
+                result.append(replacement).append(text, done, next);
                 done = next;
             }
             return left > 0 && done == text.length()
-                    ? result.append(by).toString()
+                    ? result.append(replacement).toString()
                     : result.append(text, done, text.length()).toString();
         }
         for (int found = text.indexOf(part); found >= 0 && left > 0; found = text.indexOf(part, done), left--) {
-            result.append(text, done, found).append(by);
+            result.append(text, done, found).append(replacement);
             done = found + part.length();
         }
         return result.append(text, done, text.length()).toString();
@@ -254,7 +254,7 @@ final class StringLibrary {
     private static Object substring(String text, long start) {
         int length = Texts.length(text);
         return start < 0 || start > length
-                ? outOfRange(start)
+                ? outOfRangeError(start)
                 : text.substring(text.offsetByCodePoints(0, (int) start));
     }
 
@@ -264,10 +264,10 @@ final class StringLibrary {
             return new Failure("invalid substring range. start: " + start + ", end: " + end);
         }
         if (start < 0 || start > length) {
-            return outOfRange(start);
+            return outOfRangeError(start);
         }
         if (end > length) {
-            return outOfRange(end);
+            return outOfRangeError(end);
         }
         int from = text.offsetByCodePoints(0, (int) start);
         return text.substring(from, text.offsetByCodePoints(from, (int) (end - start)));

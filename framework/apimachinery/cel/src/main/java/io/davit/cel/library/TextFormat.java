@@ -31,7 +31,7 @@ public final class TextFormat {
 
     private static final int DEFAULT_PRECISION = 6;
     private static final int MAX_PRECISION = 1000;
-    private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
+    private static final String SUPERSCRIPT_DIGITS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
 
     /** Formats one clause, returning a string or a failure. */
     private interface ClauseFormatter {
@@ -253,7 +253,7 @@ public final class TextFormat {
         String exponent = plain.substring(e + 1);
         StringBuilder raised = new StringBuilder(exponent.startsWith("-") ? "⁻" : "");
         for (char digit : exponent.substring(1).toCharArray()) {
-            raised.append(SUPERSCRIPTS.charAt(digit - '0'));
+            raised.append(SUPERSCRIPT_DIGITS.charAt(digit - '0'));
         }
         return plain.substring(0, e) + "×10" + raised;
     }

@@ -20,8 +20,8 @@ final class Types {
     static final CelType T = TypeParamType.create("T");
     static final CelType K = TypeParamType.create("K");
     static final CelType V = TypeParamType.create("V");
-    static final CelType LIST_T = ListType.create(T);
-    static final CelType STRINGS = ListType.create(SimpleType.STRING);
+    static final CelType LIST_OF_T = ListType.create(T);
+    static final CelType STRING_LIST = ListType.create(SimpleType.STRING);
 
     static final CelType URL = StructTypeReference.create("kubernetes.URL");
     static final CelType QUANTITY = StructTypeReference.create("kubernetes.Quantity");

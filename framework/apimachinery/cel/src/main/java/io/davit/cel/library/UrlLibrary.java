@@ -18,7 +18,7 @@ import java.util.function.Function;
  */
 final class UrlLibrary {
 
-    private record Address(Url url, String text) implements Opaque {
+    private record UrlValue(Url url, String text) implements Opaque {
         @Override
         public String typeName() {
             return "kubernetes.URL";
@@ -26,7 +26,7 @@ final class UrlLibrary {
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof Address same && text.equals(same.text);
+            return other instanceof UrlValue same && text.equals(same.text);
         }
 
         @Override
@@ -51,13 +51,16 @@ final class UrlLibrary {
                 accessorFunction("getPort", "url_get_port", Types.STRING, Url::port),
                 accessorFunction("getEscapedPath", "url_get_escaped_path", Types.STRING, Url::escapedPath),
                 accessorFunction(
-                        "getQuery", "url_get_query", Types.map(Types.STRING, Types.STRINGS), UrlLibrary::parseQuery));
+                        "getQuery",
+                        "url_get_query",
+                        Types.map(Types.STRING, Types.STRING_LIST),
+                        UrlLibrary::parseQuery));
     }
 
     private static io.davit.cel.library.Function accessorFunction(
-            String name, String id, CelType result, Function<Url, Object> part) {
+            String name, String id, CelType result, Function<Url, Object> accessor) {
         return io.davit.cel.library.Function.named(name)
-                .member(id, result, List.of(Types.URL), a -> part.apply(((Address) a[0]).url()))
+                .member(id, result, List.of(Types.URL), a -> accessor.apply(((UrlValue) a[0]).url()))
                 .build();
     }
 
@@ -66,7 +69,7 @@ final class UrlLibrary {
             // the request parser validates the URL, but only the general parser handles fragments
             Url.parseRequest(text);
             Url url = Url.parse(text);
-            return new Address(url, url.text());
+            return new UrlValue(url, url.text());
         } catch (UnreadableException e) {
             return new Failure("URL parse error during conversion from string: " + e.message());
         }

@@ -30,8 +30,8 @@ record CompiledRule(
         boolean usesOldSelf,
         String path) {
 
-    static final String SELF = "self";
-    static final String OLD_SELF = "oldSelf";
+    static final String SELF_VARIABLE = "self";
+    static final String OLD_SELF_VARIABLE = "oldSelf";
 
     private static final CostEstimate ZERO_COST = new CostEstimate(0, 0);
 
@@ -42,29 +42,30 @@ record CompiledRule(
         if (rule.isBlank()) {
             return new CompiledRule(rule, null, "", ZERO_COST, null, "", ZERO_COST, false, "");
         }
-        Declarations declarations =
-                Declarations.none().with(SELF, self).with(OLD_SELF, rule.hasOptionalOldSelf() ? self.optional() : self);
+        Declarations declarations = Declarations.none()
+                .with(SELF_VARIABLE, self)
+                .with(OLD_SELF_VARIABLE, rule.hasOptionalOldSelf() ? self.optional() : self);
         return switch (Compiler.compile(rule.rule(), declarations, List.of(Type.BOOL))) {
             case Compilation.Compiled(Program program, Type ignored, CostEstimate cost) ->
-                withMessage(rule, program, cost, declarations, resolveFieldPath(rule, schema));
-            case Compilation.Mistyped ignored -> failed(rule, "cel expression must evaluate to a bool");
-            case Compilation.Rejected rejected -> failed(rule, rejected.message());
+                compileMessageExpression(rule, program, cost, declarations, resolveFieldPath(rule, schema));
+            case Compilation.Mistyped ignored -> withCompileError(rule, "cel expression must evaluate to a bool");
+            case Compilation.Rejected rejected -> withCompileError(rule, rejected.message());
         };
     }
 
-    private static CompiledRule failed(ValidationRule rule, String problem) {
+    private static CompiledRule withCompileError(ValidationRule rule, String problem) {
         return new CompiledRule(rule, null, problem, ZERO_COST, null, "", ZERO_COST, false, "");
     }
 
-    private static CompiledRule withMessage(
+    private static CompiledRule compileMessageExpression(
             ValidationRule rule, Program program, CostEstimate cost, Declarations declarations, String path) {
-        boolean old = program.variables().contains(OLD_SELF);
+        boolean usesOldSelf = program.variables().contains(OLD_SELF_VARIABLE);
         if (rule.messageExpression().isEmpty()) {
-            return new CompiledRule(rule, program, "", cost, null, "", ZERO_COST, old, path);
+            return new CompiledRule(rule, program, "", cost, null, "", ZERO_COST, usesOldSelf, path);
         }
         return switch (Compiler.compile(rule.messageExpression(), declarations, List.of(Type.STRING))) {
             case Compilation.Compiled(Program message, Type ignored, CostEstimate messageCost) ->
-                new CompiledRule(rule, program, "", cost, message, "", messageCost, old, path);
+                new CompiledRule(rule, program, "", cost, message, "", messageCost, usesOldSelf, path);
             case Compilation.Mistyped ignored ->
                 new CompiledRule(
                         rule,
@@ -74,7 +75,7 @@ record CompiledRule(
                         null,
                         "messageExpression must evaluate to a string",
                         ZERO_COST,
-                        old,
+                        usesOldSelf,
                         path);
             case Compilation.Rejected rejected ->
                 new CompiledRule(
@@ -85,7 +86,7 @@ record CompiledRule(
                         null,
                         "messageExpression " + errorMessage(rejected),
                         ZERO_COST,
-                        old,
+                        usesOldSelf,
                         path);
         };
     }

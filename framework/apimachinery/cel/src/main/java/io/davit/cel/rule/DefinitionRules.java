@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class DefinitionRules implements RuleChecker {
 
-    private static final long MAX_COST = 10_000_000;
+    private static final long MAX_EXPRESSION_COST = 10_000_000;
     private static final long MAX_TOTAL_COST = 100_000_000;
     private static final int MAX_REPORTED_EXPRESSIONS = 4;
 
@@ -36,14 +36,15 @@ public final class DefinitionRules implements RuleChecker {
     private static final int MAX_EXPRESSIONS = 10_000;
 
     private static final String EXTENSION_PREFIX = "x-kubernetes-";
-    private static final String VALIDATIONS = EXTENSION_PREFIX + "validations";
+    private static final String VALIDATIONS_KEY = EXTENSION_PREFIX + "validations";
 
-    private long compiledCount;
+    private long expressionCount;
     private boolean limitReported;
 
     @Override
-    public List<Cause> rules(FieldPath path, ObjectNode schema, boolean eachMayCost, Predicate<FieldPath> inOrder) {
-        SchemaWalker walk = new SchemaWalker(eachMayCost, inOrder);
+    public List<Cause> rules(
+            FieldPath path, ObjectNode schema, boolean skipPerExpressionLimit, Predicate<FieldPath> isValidSchema) {
+        SchemaWalker walk = new SchemaWalker(skipPerExpressionLimit, isValidSchema);
         walk.visit(path, schema, new NodeContext(true, null, 1L, null));
         walk.validateTotalCost(path);
         return walk.errors.causes();
@@ -57,7 +58,7 @@ public final class DefinitionRules implements RuleChecker {
                     root || schema.path(EXTENSION_PREFIX + "embedded-resource").asBoolean(false);
             Schema read = Schema.read(schema);
             FieldErrors errors = new FieldErrors();
-            if (!canCompile(Rules.countExpressions(read))) {
+            if (!tryReserveExpressions(Rules.countExpressions(read))) {
                 reportExpressionLimit(path, errors);
                 return errors.causes();
             }
@@ -89,9 +90,9 @@ public final class DefinitionRules implements RuleChecker {
     private record ExpressionCost(FieldPath path, long cost) {}
 
     /** Returns whether this many additional expressions stay within the limit. */
-    private boolean canCompile(long more) {
-        compiledCount += more;
-        return compiledCount <= MAX_EXPRESSIONS;
+    private boolean tryReserveExpressions(long count) {
+        expressionCount += count;
+        return expressionCount <= MAX_EXPRESSIONS;
     }
 
     /** Reports the limit only once. */
@@ -119,7 +120,7 @@ public final class DefinitionRules implements RuleChecker {
         }
 
         void visit(FieldPath path, ObjectNode schema, NodeContext context) {
-            JsonNode rules = schema.path(VALIDATIONS);
+            JsonNode rules = schema.path(VALIDATIONS_KEY);
             Type type = context.type;
             if (type == null && !rules.isEmpty() && isValidSchema.test(path)) {
                 type = Type.of(
@@ -130,18 +131,18 @@ public final class DefinitionRules implements RuleChecker {
             }
             visitChildren(path, schema, type, context);
             if (!rules.isEmpty() && isValidSchema.test(path)) {
-                validateRules(path.child(VALIDATIONS), schema, rules, type, context);
+                validateRules(path.child(VALIDATIONS_KEY), schema, rules, type, context);
             }
         }
 
         private void visitChildren(FieldPath path, ObjectNode schema, @Nullable Type type, NodeContext context) {
-            Long times = childCardinality(context.maxCardinality, schema);
+            Long cardinality = childCardinality(context.maxCardinality, schema);
             Type element = type == null ? null : type.element();
             if (schema.path("additionalProperties") instanceof ObjectNode values) {
                 visit(
                         path.child("additionalProperties"),
                         values,
-                        new NodeContext(false, element, times, context.uncorrelatablePath));
+                        new NodeContext(false, element, cardinality, context.uncorrelatablePath));
             }
             for (Map.Entry<String, JsonNode> property :
                     schema.path("properties").properties()) {
@@ -153,7 +154,7 @@ public final class DefinitionRules implements RuleChecker {
                     visit(
                             path.child("properties").key(property.getKey()),
                             each,
-                            new NodeContext(false, field, times, context.uncorrelatablePath));
+                            new NodeContext(false, field, cardinality, context.uncorrelatablePath));
                 }
             }
             if (schema.path("items") instanceof ObjectNode items) {
@@ -165,28 +166,28 @@ public final class DefinitionRules implements RuleChecker {
                         new NodeContext(
                                 false,
                                 element,
-                                times,
+                                cardinality,
                                 map || context.uncorrelatablePath != null ? context.uncorrelatablePath : path));
             }
         }
 
         /** Returns the maximum cardinality of the schema's children. */
-        private static @Nullable Long childCardinality(@Nullable Long times, ObjectNode schema) {
+        private static @Nullable Long childCardinality(@Nullable Long cardinality, ObjectNode schema) {
             JsonNode values = schema.path("additionalProperties");
             String bound = switch (schema.path("type").asString("")) {
                 case "array" -> "maxItems";
                 case "object" -> values.isObject() || values.isBoolean() ? "maxProperties" : "";
                 default -> "";
             };
-            if (times == null || bound.isEmpty()) {
-                return times;
+            if (cardinality == null || bound.isEmpty()) {
+                return cardinality;
             }
             JsonNode max = schema.path(bound);
-            return max.isNumber() ? product(times, Math.max(0, max.longValue())) : null;
+            return max.isNumber() ? saturatedMultiply(cardinality, Math.max(0, max.longValue())) : null;
         }
 
         private void validateRules(
-                FieldPath path, ObjectNode source, JsonNode written, @Nullable Type type, NodeContext context) {
+                FieldPath path, ObjectNode source, JsonNode validations, @Nullable Type type, NodeContext context) {
             if (type == null) {
                 errors.internal(
                         path,
@@ -194,9 +195,9 @@ public final class DefinitionRules implements RuleChecker {
                                 + " unable to convert structural schema to CEL declarations");
                 return;
             }
-            List<ValidationRule> rules = ValidationRule.of(written);
+            List<ValidationRule> rules = ValidationRule.parseAll(validations);
             for (int i = 0; i < rules.size(); i++) {
-                if (!canCompile(rules.get(i).messageExpression().isEmpty() ? 1 : 2)) {
+                if (!tryReserveExpressions(rules.get(i).messageExpression().isEmpty() ? 1 : 2)) {
                     reportExpressionLimit(path, errors);
                     return;
                 }
@@ -205,11 +206,14 @@ public final class DefinitionRules implements RuleChecker {
         }
 
         private void validateRule(FieldPath path, CompiledRule compiled, Type type, NodeContext context) {
-            FieldPath at = path.child("rule");
+            FieldPath rulePath = path.child("rule");
             long cardinality = context.maxCardinality == null ? type.maxCardinality() : context.maxCardinality;
-            validateCost("estimated rule cost", at, product(compiled.cost().max(), cardinality));
+            validateCost(
+                    "estimated rule cost",
+                    rulePath,
+                    saturatedMultiply(compiled.cost().max(), cardinality));
             if (!compiled.compileError().isEmpty()) {
-                reportInvalid(at, compiled.rule(), compiled.compileError());
+                reportInvalid(rulePath, compiled.rule(), compiled.compileError());
             }
             if (!compiled.messageCompileError().isEmpty()) {
                 reportInvalid(path.child("messageExpression"), compiled.rule(), compiled.messageCompileError());
@@ -222,7 +226,7 @@ public final class DefinitionRules implements RuleChecker {
             if (compiled.usesOldSelf()) {
                 if (context.uncorrelatablePath != null) {
                     errors.invalid(
-                            at,
+                            rulePath,
                             compiled.rule().rule(),
                             "oldSelf cannot be used on the uncorrelatable portion of the schema within "
                                     + context.uncorrelatablePath);
@@ -237,12 +241,12 @@ public final class DefinitionRules implements RuleChecker {
 
         private void reportInvalid(FieldPath path, ValidationRule rule, String problem) {
             errors.add(new Cause(
-                    "FieldValueInvalid", "Invalid value: " + rule.displayText() + ": " + problem, path.toString()));
+                    "FieldValueInvalid", "Invalid value: " + rule.toDisplayString() + ": " + problem, path.toString()));
         }
 
         private void validateCost(String description, FieldPath path, long cost) {
-            if (!skipPerExpressionLimit && cost > MAX_COST) {
-                errors.forbidden(path, costExceededMessage(description, cost, MAX_COST));
+            if (!skipPerExpressionLimit && cost > MAX_EXPRESSION_COST) {
+                errors.forbidden(path, costExceededMessage(description, cost, MAX_EXPRESSION_COST));
             }
             totalCost = totalCost > Long.MAX_VALUE - cost ? Long.MAX_VALUE : totalCost + cost;
             if (cost >= MAX_TOTAL_COST / 100) {
@@ -278,7 +282,7 @@ public final class DefinitionRules implements RuleChecker {
                     + " (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)";
         }
 
-        private static long product(long a, long b) {
+        private static long saturatedMultiply(long a, long b) {
             long high = Math.multiplyHigh(a, b);
             long low = a * b;
             return high != 0 || low < 0 ? Long.MAX_VALUE : low;

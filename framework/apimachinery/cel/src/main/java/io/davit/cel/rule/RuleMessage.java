@@ -16,7 +16,7 @@ sealed interface RuleMessage {
     record Told(String text) implements RuleMessage {}
 
     /** The {@code messageExpression} exceeded the cost budget. */
-    record Stopped(String why) implements RuleMessage {}
+    record Stopped(String reason) implements RuleMessage {}
 
     /**
      * Returns the result of the {@code messageExpression} if there is a valid one, otherwise the rule's static message.
@@ -24,7 +24,7 @@ sealed interface RuleMessage {
     static RuleMessage of(CompiledRule compiled, RuleVariables variables, Budget budget) {
         Program program = compiled.messageProgram();
         if (program == null) {
-            return new Told(compiled.rule().failure());
+            return new Told(compiled.rule().failureMessage());
         }
         return switch (program.evaluate(variables::getForMessageExpression, budget)) {
             case Outcome.OverBudget(Outcome.Limit limit) ->
@@ -36,15 +36,15 @@ sealed interface RuleMessage {
                                 "no further validation rules will be run due to call cost exceeds limit for messageExpression: "
                                         + Json.quote(compiled.rule().messageExpression());
                         });
-            case Outcome.Failed ignored -> new Told(compiled.rule().failure());
+            case Outcome.Failed ignored -> new Told(compiled.rule().failureMessage());
             case Outcome.Result(var result) -> {
-                String text = validOrNull(result.text());
-                yield new Told(text == null ? compiled.rule().failure() : text);
+                String text = validMessageOrNull(result.text());
+                yield new Told(text == null ? compiled.rule().failureMessage() : text);
             }
         };
     }
 
-    private static @Nullable String validOrNull(@Nullable String text) {
+    private static @Nullable String validMessageOrNull(@Nullable String text) {
         String trimmed = text == null ? "" : text.strip();
         boolean fits = !trimmed.isEmpty()
                 && trimmed.indexOf('\n') < 0

@@ -18,14 +18,14 @@ record RuleVariables(JsonNode self, @Nullable JsonNode oldSelf, boolean optional
      */
     @Nullable
     Object getForMessageExpression(String name) {
-        return name.equals(CompiledRule.OLD_SELF) && (optionalOldSelf || !usesOldSelf) ? null : get(name);
+        return name.equals(CompiledRule.OLD_SELF_VARIABLE) && (optionalOldSelf || !usesOldSelf) ? null : get(name);
     }
 
     @Nullable
     Object get(String name) {
         return switch (name) {
-            case CompiledRule.SELF -> self;
-            case CompiledRule.OLD_SELF -> optionalOldSelf ? Optional.ofNullable(oldSelf) : oldSelf;
+            case CompiledRule.SELF_VARIABLE -> self;
+            case CompiledRule.OLD_SELF_VARIABLE -> optionalOldSelf ? Optional.ofNullable(oldSelf) : oldSelf;
             default -> null;
         };
     }

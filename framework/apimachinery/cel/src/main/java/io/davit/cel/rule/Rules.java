@@ -32,27 +32,27 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Rules {
 
-    private static final String OUT_OF_BUDGET =
+    private static final String OUT_OF_BUDGET_MESSAGE =
             "validation failed due to running out of cost budget, no further validation rules will be run";
 
-    private final String type;
+    private final String schemaType;
     private final Schema schema;
     private final List<CompiledRule> nodeRules;
     private final boolean hasUntypedRules;
     private final boolean usesOldSelf;
     private final @Nullable Rules itemRules;
     private final @Nullable Rules valueRules;
-    private final Map<String, Rules> properties;
+    private final Map<String, Rules> rulesByProperty;
 
-    private Rules(Schema schema, @Nullable Type self, Map<String, Rules> properties) {
-        this.type = schema.type();
+    private Rules(Schema schema, @Nullable Type self, Map<String, Rules> rulesByProperty) {
+        this.schemaType = schema.type();
         this.schema = schema;
-        this.properties = properties;
-        List<ValidationRule> written = ValidationRule.of(schema.rules());
-        this.hasUntypedRules = !written.isEmpty() && self == null;
+        this.rulesByProperty = rulesByProperty;
+        List<ValidationRule> declaredRules = ValidationRule.parseAll(schema.rules());
+        this.hasUntypedRules = !declaredRules.isEmpty() && self == null;
         this.nodeRules = self == null
                 ? List.of()
-                : written.stream()
+                : declaredRules.stream()
                         .map(rule -> CompiledRule.compile(rule, self, schema.source()))
                         .toList();
         this.usesOldSelf = nodeRules.stream().anyMatch(CompiledRule::usesOldSelf);
@@ -82,7 +82,7 @@ public final class Rules {
                 && !all.hasUntypedRules
                 && all.itemRules == null
                 && all.valueRules == null
-                && all.properties.isEmpty();
+                && all.rulesByProperty.isEmpty();
         return none ? null : all;
     }
 
@@ -108,8 +108,8 @@ public final class Rules {
         for (JsonNode rule : schema.rules()) {
             count += rule.path("messageExpression").asString("").isEmpty() ? 1 : 2;
         }
-        for (Schema below : schema.properties().values()) {
-            count += countExpressions(below);
+        for (Schema property : schema.properties().values()) {
+            count += countExpressions(property);
         }
         Schema items = schema.items();
         Schema values = schema.additionalProperties();
@@ -117,8 +117,8 @@ public final class Rules {
     }
 
     /** Validates a new object or value. */
-    public void check(FieldPath at, JsonNode value, Budget budget, FieldErrors errors) {
-        new ValidationPass(budget, errors, warning -> {}).validateValue(this, at, value, null, null, null);
+    public void check(FieldPath fieldPath, JsonNode value, Budget budget, FieldErrors errors) {
+        new ValidationPass(budget, errors, warning -> {}).validateValue(this, fieldPath, value, null, null, null);
     }
 
     /**
@@ -128,14 +128,14 @@ public final class Rules {
      * @param warn receives the ratcheted errors
      */
     public void checkUpdate(
-            FieldPath at,
+            FieldPath fieldPath,
             JsonNode value,
             JsonNode old,
             @Nullable Correlation correlation,
             Budget budget,
             FieldErrors errors,
             Consumer<String> warn) {
-        new ValidationPass(budget, errors, warn).validateValue(this, at, value, old, correlation, null);
+        new ValidationPass(budget, errors, warn).validateValue(this, fieldPath, value, old, correlation, null);
     }
 
     /** One validation pass over a value. */
@@ -158,7 +158,7 @@ public final class Rules {
          */
         void validateValue(
                 Rules rules,
-                FieldPath at,
+                FieldPath fieldPath,
                 JsonNode value,
                 @Nullable JsonNode old,
                 @Nullable Correlation correlation,
@@ -168,15 +168,15 @@ public final class Rules {
             }
             validateExpressions(
                     rules,
-                    at,
+                    fieldPath,
                     value,
                     old == null || old.isNull() ? null : old,
                     correlation == null ? parentCorrelation : correlation);
             switch (value) {
                 case ArrayNode list
                 when rules.itemRules != null ->
-                    validateList(rules, rules.itemRules, at, list, old, correlation, parentCorrelation);
-                case ObjectNode map -> validateMap(rules, at, map, old, correlation, parentCorrelation);
+                    validateList(rules, rules.itemRules, fieldPath, list, old, correlation, parentCorrelation);
+                case ObjectNode map -> validateMap(rules, fieldPath, map, old, correlation, parentCorrelation);
                 default -> {
                     // A scalar has no children.
                 }
@@ -186,7 +186,7 @@ public final class Rules {
         private void validateList(
                 Rules rules,
                 Rules items,
-                FieldPath at,
+                FieldPath fieldPath,
                 ArrayNode list,
                 @Nullable JsonNode old,
                 @Nullable Correlation correlation,
@@ -196,7 +196,7 @@ public final class Rules {
                 JsonNode element = list.get(i);
                 validateValue(
                         items,
-                        at.index(i),
+                        fieldPath.index(i),
                         element,
                         before.like(element),
                         correlation == null ? null : correlation.index(i),
@@ -206,7 +206,7 @@ public final class Rules {
 
         private void validateMap(
                 Rules rules,
-                FieldPath at,
+                FieldPath fieldPath,
                 ObjectNode map,
                 @Nullable JsonNode old,
                 @Nullable Correlation correlation,
@@ -215,17 +215,17 @@ public final class Rules {
             boolean top = parentCorrelation == null;
             for (Map.Entry<String, JsonNode> member : map.properties()) {
                 String name = member.getKey();
-                Rules propertyRules = rules.properties.get(name);
-                Rules below = propertyRules == null ? rules.valueRules : propertyRules;
-                if (below == null || stopped) {
+                Rules propertyRules = rules.rulesByProperty.get(name);
+                Rules childRules = propertyRules == null ? rules.valueRules : propertyRules;
+                if (childRules == null || stopped) {
                     continue;
                 }
                 // Both objects were converted to the same version and kind.
                 boolean sameVisibleValue =
                         top && correlation != null && (name.equals("apiVersion") || name.equals("kind"));
                 validateValue(
-                        below,
-                        propertyRules == null ? at.key(name) : at.child(name),
+                        childRules,
+                        propertyRules == null ? fieldPath.key(name) : fieldPath.child(name),
                         member.getValue(),
                         before == null ? null : before.get(name),
                         correlation == null || sameVisibleValue ? null : correlation.key(name),
@@ -234,34 +234,38 @@ public final class Rules {
         }
 
         private void validateExpressions(
-                Rules rules, FieldPath at, JsonNode value, @Nullable JsonNode old, @Nullable Correlation nearest) {
+                Rules rules,
+                FieldPath fieldPath,
+                JsonNode value,
+                @Nullable JsonNode old,
+                @Nullable Correlation nearestCorrelation) {
             if (rules.hasUntypedRules) {
                 errors.invalid(
-                        at,
-                        rules.type,
+                        fieldPath,
+                        rules.schemaType,
                         "rule compiler initialization error: failed to convert to declType for CEL validation rules");
                 return;
             }
             for (int i = 0; i < rules.nodeRules.size() && !stopped; i++) {
                 if (i == 0 && budget.exhausted()) {
-                    abortValidation(at, rules.type, OUT_OF_BUDGET);
+                    abortValidation(fieldPath, rules.schemaType, OUT_OF_BUDGET_MESSAGE);
                     return;
                 }
-                validateExpression(rules.nodeRules.get(i), rules, at, value, old, nearest);
+                validateExpression(rules.nodeRules.get(i), rules, fieldPath, value, old, nearestCorrelation);
             }
         }
 
         private void validateExpression(
                 CompiledRule compiled,
                 Rules rules,
-                FieldPath at,
+                FieldPath fieldPath,
                 JsonNode value,
                 @Nullable JsonNode old,
-                @Nullable Correlation nearest) {
-            String type = rules.type;
+                @Nullable Correlation nearestCorrelation) {
+            String type = rules.schemaType;
             ValidationRule rule = compiled.rule();
             if (!compiled.compileError().isEmpty()) {
-                errors.invalid(at, type, "rule compile error: " + compiled.compileError());
+                errors.invalid(fieldPath, type, "rule compile error: " + compiled.compileError());
                 return;
             }
             boolean optional = rule.hasOptionalOldSelf();
@@ -273,27 +277,27 @@ public final class Rules {
             switch (program.evaluate(variables::get, budget)) {
                 case Outcome.OverBudget(Outcome.Limit limit) ->
                     abortValidation(
-                            at,
+                            fieldPath,
                             type,
                             switch (limit) {
-                                case TOTAL -> OUT_OF_BUDGET;
+                                case TOTAL -> OUT_OF_BUDGET_MESSAGE;
                                 case CALL ->
                                     "'" + Outcome.OverBudget.STOPPED
                                             + "': no further validation rules will be run due to call cost exceeds limit for rule: "
-                                            + rule.name();
+                                            + rule.displayName();
                             });
                 case Outcome.Failed(String failure) ->
                     errors.invalid(
-                            at,
+                            fieldPath,
                             type,
                             failure.startsWith("no such overload")
                                     ? "'" + failure
                                             + "': call arguments did not match a supported operator, function or macro signature for rule: "
-                                            + rule.name()
-                                    : failure + " evaluating rule: " + rule.name());
+                                            + rule.displayName()
+                                    : failure + " evaluating rule: " + rule.displayName());
                 case Outcome.Result(var result) -> {
                     if (!result.isTrue()) {
-                        reportViolation(compiled, type, at, value, variables, nearest);
+                        reportViolation(compiled, type, fieldPath, value, variables, nearestCorrelation);
                     }
                 }
             }
@@ -302,12 +306,13 @@ public final class Rules {
         private void reportViolation(
                 CompiledRule compiled,
                 String type,
-                FieldPath at,
+                FieldPath fieldPath,
                 JsonNode value,
                 RuleVariables variables,
-                @Nullable Correlation nearest) {
-            FieldPath path = compiled.path().isEmpty() ? at : at.child(compiled.path());
-            boolean forgiven = !compiled.usesOldSelf() && nearest != null && nearest.isUnchanged();
+                @Nullable Correlation nearestCorrelation) {
+            FieldPath path = compiled.path().isEmpty() ? fieldPath : fieldPath.child(compiled.path());
+            boolean ratcheted =
+                    !compiled.usesOldSelf() && nearestCorrelation != null && nearestCorrelation.isUnchanged();
             FieldErrors fieldErrors = new FieldErrors();
             switch (RuleMessage.of(compiled, variables, budget)) {
                 case RuleMessage.Told(String text) ->
@@ -318,7 +323,7 @@ public final class Rules {
                 }
             }
             for (Cause cause : fieldErrors.causes()) {
-                if (forgiven) {
+                if (ratcheted) {
                     warningHandler.accept(cause.field() + ": " + cause.message());
                 } else {
                     errors.add(cause);
@@ -343,8 +348,8 @@ public final class Rules {
             }
         }
 
-        private void abortValidation(FieldPath at, String type, String reason) {
-            errors.invalid(at, type, reason);
+        private void abortValidation(FieldPath fieldPath, String type, String reason) {
+            errors.invalid(fieldPath, type, reason);
             stopped = true;
         }
     }

@@ -23,7 +23,7 @@ record ValidationRule(
         @Nullable Boolean optionalOldSelf) {
 
     /** Parses the rules of a schema, in declaration order. */
-    static List<ValidationRule> of(JsonNode validations) {
+    static List<ValidationRule> parseAll(JsonNode validations) {
         List<ValidationRule> rules = new ArrayList<>();
         for (JsonNode each : validations) {
             JsonNode reason = each.path("reason");
@@ -48,17 +48,17 @@ record ValidationRule(
     }
 
     /** Returns the rule's name in errors: its message, or else its expression. */
-    String name() {
+    String displayName() {
         return (message.isEmpty() ? rule : message).strip();
     }
 
     /** Returns the message for when the rule evaluates to false. */
-    String failure() {
-        return message.isEmpty() ? "failed rule: " + name() : message.strip();
+    String failureMessage() {
+        return message.isEmpty() ? "failed rule: " + displayName() : message.strip();
     }
 
     /** Formats the rule as Kubernetes does in messages: its Go struct as HTML-escaped JSON. */
-    String displayText() {
+    String toDisplayString() {
         ObjectNode fields = Json.object()
                 .put("Rule", rule)
                 .put("Message", message)

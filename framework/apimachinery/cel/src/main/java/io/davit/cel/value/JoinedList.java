@@ -11,8 +11,8 @@ final class JoinedList extends ListValue {
     private final int depth;
 
     JoinedList(ListValue first, ListValue second) {
-        this.first = flatten(first);
-        this.second = flatten(second);
+        this.first = flattenIfTooDeep(first);
+        this.second = flattenIfTooDeep(second);
         this.depth = 1 + Math.max(depth(this.first), depth(this.second));
     }
 
@@ -27,7 +27,7 @@ final class JoinedList extends ListValue {
         return index < boundary ? first.get(index) : second.get(index - boundary);
     }
 
-    private static ListValue flatten(ListValue list) {
+    private static ListValue flattenIfTooDeep(ListValue list) {
         return depth(list) >= MAX_DEPTH ? PlainList.of(list) : list;
     }
 

@@ -39,11 +39,11 @@ public abstract class MapValue {
         }
         for (Object key : keys()) {
             Object ownValue = find(key);
-            Object theirs = other.find(key);
-            if (theirs == null || ownValue == null) {
+            Object otherValue = other.find(key);
+            if (otherValue == null || ownValue == null) {
                 return false;
             }
-            Object equal = Equality.equal(ownValue, theirs);
+            Object equal = Equality.equal(ownValue, otherValue);
             if (equal != Boolean.TRUE) {
                 return equal;
             }

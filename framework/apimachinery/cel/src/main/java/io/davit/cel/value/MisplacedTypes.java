@@ -10,7 +10,7 @@ import java.util.List;
  */
 public final class MisplacedTypes {
 
-    private static final String JSON_PATCH = "JSONPatch";
+    private static final String JSON_PATCH_TYPE_NAME = "JSONPatch";
 
     private final List<String> errors = new ArrayList<>();
 
@@ -26,7 +26,7 @@ public final class MisplacedTypes {
     private void visitRoot(Object value) {
         switch (value) {
             case StructValue struct
-            when struct.typeName().equals(JSON_PATCH) ->
+            when struct.typeName().equals(JSON_PATCH_TYPE_NAME) ->
                 struct.fields().values().forEach(this::visitRoot);
             case StructValue struct -> visit(struct, struct.typeName());
             case ListValue list -> list.forEach(this::visitRoot);

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /** Comparison and exact conversion across numeric types. */
 public final class Numeric {
 
-    private static final double TWO_TO_63 = 0x1p63;
-    private static final double TWO_TO_64 = 0x1p64;
+    private static final double TWO_POW_63 = 0x1p63;
+    private static final double TWO_POW_64 = 0x1p64;
 
     private Numeric() {}
 
@@ -44,10 +44,10 @@ public final class Numeric {
             return Double.isNaN(right) ? null : Integer.valueOf(left < right ? -1 : left > right ? 1 : 0);
         }
         if (b instanceof Long right) {
-            if (left < -TWO_TO_63) {
+            if (left < -TWO_POW_63) {
                 return -1;
             }
-            if (left >= TWO_TO_63) {
+            if (left >= TWO_POW_63) {
                 return 1;
             }
             double other = (double) right;
@@ -56,7 +56,7 @@ public final class Numeric {
         if (left < 0) {
             return -1;
         }
-        if (left >= TWO_TO_64) {
+        if (left >= TWO_POW_64) {
             return 1;
         }
         double other = ((Unsigned) b).toDouble();
@@ -69,7 +69,7 @@ public final class Numeric {
             case Long value -> value;
             case Unsigned value -> value.bits() >= 0 ? Long.valueOf(value.bits()) : null;
             case Double value ->
-                value >= -TWO_TO_63 && value < TWO_TO_63 && value == Math.rint(value)
+                value >= -TWO_POW_63 && value < TWO_POW_63 && value == Math.rint(value)
                         ? Long.valueOf((long) (double) value)
                         : null;
             default -> null;
@@ -82,7 +82,7 @@ public final class Numeric {
             case Long value -> value >= 0 ? new Unsigned(value) : null;
             case Unsigned value -> value;
             case Double value ->
-                value >= 0 && value < TWO_TO_64 && value == Math.rint(value)
+                value >= 0 && value < TWO_POW_64 && value == Math.rint(value)
                         ? new Unsigned(toUnsignedBits(value))
                         : null;
             default -> null;
@@ -90,6 +90,6 @@ public final class Numeric {
     }
 
     public static long toUnsignedBits(double value) {
-        return value < TWO_TO_63 ? (long) value : (long) (value - TWO_TO_63) + Long.MIN_VALUE;
+        return value < TWO_POW_63 ? (long) value : (long) (value - TWO_POW_63) + Long.MIN_VALUE;
     }
 }

@@ -11,7 +11,7 @@ import java.time.temporal.ChronoField;
 /** Formats values for {@code string(x)} and for messages. */
 public final class Texts {
 
-    private static final DateTimeFormatter RFC3339 = new DateTimeFormatterBuilder()
+    private static final DateTimeFormatter RFC3339_FORMATTER = new DateTimeFormatterBuilder()
             .append(DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss"))
             .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
             .appendOffset("+HH:MM", "Z")
@@ -49,15 +49,15 @@ public final class Texts {
      * 21.
      */
     public static String goDouble(double number) {
-        return goDouble(number, 21);
+        return formatDouble(number, 21);
     }
 
     /** Formats a float like Go's {@code %g}: with an exponent if that is below -4 or at least 6. */
     public static String shortDouble(double number) {
-        return goDouble(number, 6);
+        return formatDouble(number, 6);
     }
 
-    private static String goDouble(double number, int max) {
+    private static String formatDouble(double number, int max) {
         if (Double.isNaN(number) || Double.isInfinite(number) || number == 0) {
             return decimal(number);
         }
@@ -73,7 +73,7 @@ public final class Texts {
     }
 
     public static String timestamp(OffsetDateTime time) {
-        return RFC3339.format(time);
+        return RFC3339_FORMATTER.format(time);
     }
 
     /** Formats a duration in seconds, such as {@code 1.5s}. */

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** Parses timestamps, durations and bytes, in CEL's strict formats and in the lenient ones of OpenAPI schemas. */
 public final class Times {
 
-    private static final OffsetDateTime EARLIEST = OffsetDateTime.of(1, 1, 1, 0, 0, 0, 0, ZoneOffset.UTC);
-    private static final OffsetDateTime LATEST =
+    private static final OffsetDateTime MIN_TIMESTAMP = OffsetDateTime.of(1, 1, 1, 0, 0, 0, 0, ZoneOffset.UTC);
+    private static final OffsetDateTime MAX_TIMESTAMP =
             OffsetDateTime.of(9999, 12, 31, 23, 59, 59, 999_999_999, ZoneOffset.UTC);
 
     private Times() {}
@@ -30,7 +30,7 @@ public final class Times {
 
     /** Returns whether the time is in CEL's range, the years 1 to 9999. */
     public static boolean inRange(OffsetDateTime time) {
-        return !time.isBefore(EARLIEST) && !time.isAfter(LATEST);
+        return !time.isBefore(MIN_TIMESTAMP) && !time.isAfter(MAX_TIMESTAMP);
     }
 
     /** Parses the value of a {@code date-time} field. */

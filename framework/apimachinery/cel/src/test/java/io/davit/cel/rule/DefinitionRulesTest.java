@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class DefinitionRulesTest {
 
-    private final DefinitionRules rules = new DefinitionRules();
+    private final DefinitionRules ruleChecker = new DefinitionRules();
 
     @Test
     void reportsUncompilableAndNonBooleanRules() {
@@ -57,7 +57,7 @@ class DefinitionRulesTest {
     @Test
     void skipsMalformedSchemas() {
         ObjectNode schema = parse("{\"type\":\"integer\",\"x-kubernetes-validations\":[{\"rule\":\"self > \"}]}");
-        assertThat(rules.rules(FieldPath.of("schema"), schema, false, path -> false))
+        assertThat(ruleChecker.rules(FieldPath.of("schema"), schema, false, path -> false))
                 .isEmpty();
     }
 
@@ -65,13 +65,13 @@ class DefinitionRulesTest {
     void validatesDefaultValuesAgainstRules() {
         ObjectNode schema = parse("""
                 {"type":"integer","default":7,"x-kubernetes-validations":[{"rule":"self < 5"}]}""");
-        assertThat(rules.defaults().check(FieldPath.of("default"), schema.path("default"), schema, false))
+        assertThat(ruleChecker.defaults().check(FieldPath.of("default"), schema.path("default"), schema, false))
                 .singleElement()
                 .satisfies(cause -> assertThat(cause.message()).isEqualTo("Invalid value: 7: failed rule: self < 5"));
     }
 
     @Test
-    void rejectsMoreRulesThanCanBeCompiledInTime() {
+    void rejectsMoreThanTenThousandRules() {
         StringBuilder many = new StringBuilder();
         for (int i = 0; i < 10_001; i++) {
             many.append(i == 0 ? "" : ",")
@@ -80,17 +80,17 @@ class DefinitionRulesTest {
                     .append("\"}");
         }
         ObjectNode schema = parse("{\"type\":\"integer\",\"default\":1,\"x-kubernetes-validations\":[" + many + "]}");
-        assertThat(rules.defaults().check(FieldPath.of("default"), schema.path("default"), schema, false))
+        assertThat(ruleChecker.defaults().check(FieldPath.of("default"), schema.path("default"), schema, false))
                 .singleElement()
                 .satisfies(cause -> assertThat(cause.message()).endsWith("must not exceed 10000"));
     }
 
-    private List<String> validationErrors(String schema, String... written) {
+    private List<String> validationErrors(String schema, String... ruleJsons) {
         ObjectNode tree = parse(schema);
-        if (written.length > 0) {
-            tree.set("x-kubernetes-validations", Json.parse("[" + String.join(",", written) + "]"));
+        if (ruleJsons.length > 0) {
+            tree.set("x-kubernetes-validations", Json.parse("[" + String.join(",", ruleJsons) + "]"));
         }
-        return rules.rules(FieldPath.of("schema"), tree, false, path -> true).stream()
+        return ruleChecker.rules(FieldPath.of("schema"), tree, false, path -> true).stream()
                 .map(cause -> cause.field() + ": " + cause.message())
                 .toList();
     }

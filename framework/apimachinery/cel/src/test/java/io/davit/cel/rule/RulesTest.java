@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class RulesTest {
 
-    private static final String SPEC = """
+    private static final String SCHEMA_JSON = """
             {"type":"object","properties":{"spec":{"type":"object",
               "x-kubernetes-validations":[{"rule":"!has(self.min) || !has(self.max) || self.min <= self.max","message":"min is above max"}],
               "properties":{
@@ -34,7 +34,7 @@ class RulesTest {
                   {"rule":"self == oldSelf || self.size() < 4","fieldPath":""}]}}}}}
             """;
 
-    private final Schema schema = Schema.read(parse(SPEC));
+    private final Schema schema = Schema.read(parse(SCHEMA_JSON));
     private final Rules rules = Objects.requireNonNull(Rules.of(schema, true));
     private final FieldErrors errors = new FieldErrors();
 
@@ -78,29 +78,29 @@ class RulesTest {
     }
 
     @Test
-    void stopsWhenTheBudgetIsSpent() {
+    void stopsValidationWhenCostBudgetIsExhausted() {
         FieldErrors errors = new FieldErrors();
-        rules.check(FieldPath.root(), object("{\"min\":3,\"max\":2,\"name\":\"bad\"}"), Budget.of(2), errors);
+        rules.check(FieldPath.root(), objectWithSpec("{\"min\":3,\"max\":2,\"name\":\"bad\"}"), Budget.of(2), errors);
         assertThat(messages(errors))
                 .containsExactly("spec: Invalid value: \"object\": validation failed due to running out of cost budget,"
                         + " no further validation rules will be run");
     }
 
     @Test
-    void compilesNothingForASchemaWithoutRules() {
+    void returnsNullForSchemaWithoutRules() {
         assertThat(Rules.of(Schema.read(parse("{\"type\":\"object\"}")), true)).isNull();
     }
 
     private List<String> validateCreate(String spec) {
         FieldErrors errors = new FieldErrors();
-        rules.check(FieldPath.root(), object(spec), Budget.perObject(), errors);
+        rules.check(FieldPath.root(), objectWithSpec(spec), Budget.perObject(), errors);
         return messages(errors);
     }
 
     private List<String> validateUpdate(String old, String spec) {
         FieldErrors fieldErrors = new FieldErrors();
-        ObjectNode object = object(spec);
-        ObjectNode before = object(old);
+        ObjectNode object = objectWithSpec(spec);
+        ObjectNode before = objectWithSpec(old);
         Correlation change = Correlation.of(object, before, schema);
         rules.checkUpdate(FieldPath.root(), object, before, change, Budget.perObject(), fieldErrors, errors::warn);
         return messages(fieldErrors);
@@ -112,7 +112,7 @@ class RulesTest {
                 .toList();
     }
 
-    private static ObjectNode object(String spec) {
+    private static ObjectNode objectWithSpec(String spec) {
         ObjectNode object =
                 parse("{\"apiVersion\":\"example.com/v1\",\"kind\":\"Thing\",\"metadata\":{\"name\":\"a\"}}");
         JsonNode tree = Json.parse(spec);

@@ -60,10 +60,10 @@ public final class Section {
         requireOneOf("kind", kind);
     }
 
-    private void requireOneOf(String name, String... words) {
+    private void requireOneOf(String name, String... allowedValues) {
         String word = text(name);
-        if (!List.of(words).contains(word)) {
-            errors.notSupported(at(name), word, List.of(words));
+        if (!List.of(allowedValues).contains(word)) {
+            errors.notSupported(at(name), word, List.of(allowedValues));
         }
     }
 
@@ -76,7 +76,7 @@ public final class Section {
     /** Reads a string, which may be empty; null if absent. */
     public @Nullable String textOrNull(String name) {
         JsonNode value = readField(name);
-        return isAbsent(value) ? null : text(value, at(name));
+        return isAbsent(value) ? null : readString(value, at(name));
     }
 
     /** Reads a string that must not be empty. */
@@ -112,7 +112,7 @@ public final class Section {
         List<String> texts = new ArrayList<>();
         JsonNode list = readList(name);
         for (int i = 0; i < list.size(); i++) {
-            texts.add(text(list.path(i), at(name).index(i)));
+            texts.add(readString(list.path(i), at(name).index(i)));
         }
         return texts;
     }
@@ -194,7 +194,7 @@ public final class Section {
         }
     }
 
-    private String text(JsonNode value, FieldPath field) {
+    private String readString(JsonNode value, FieldPath field) {
         if (value.isString()) {
             return value.asString();
         }

@@ -33,32 +33,32 @@ record CronField(int min, int max, List<String> names) {
         return values;
     }
 
-    Range parseRange(String text) {
-        String[] rangeAndStep = text.split("/", -1);
+    Range parseRange(String expression) {
+        String[] rangeAndStep = expression.split("/", -1);
         String[] bounds = rangeAndStep[0].split("-", -1);
-        boolean all = bounds[0].equals("*") || bounds[0].equals("?");
-        long start = all ? min : parseValue(bounds[0]);
-        if (!all && bounds.length > 2) {
-            throw new IllegalArgumentException("too many hyphens: " + text);
+        boolean matchesAll = bounds[0].equals("*") || bounds[0].equals("?");
+        long start = matchesAll ? min : parseValue(bounds[0]);
+        if (!matchesAll && bounds.length > 2) {
+            throw new IllegalArgumentException("too many hyphens: " + expression);
         }
-        long end = all ? max : bounds.length == 2 ? parseValue(bounds[1]) : start;
+        long end = matchesAll ? max : bounds.length == 2 ? parseValue(bounds[1]) : start;
         if (rangeAndStep.length > 2) {
-            throw new IllegalArgumentException("too many slashes: " + text);
+            throw new IllegalArgumentException("too many slashes: " + expression);
         }
         long step = 1;
         if (rangeAndStep.length == 2) {
             step = parseNumber(rangeAndStep[1]);
             end = bounds.length == 1 ? max : end;
         }
-        validateRange(text, start, end, step);
+        validateRange(expression, start, end, step);
         BitSet values = new BitSet();
         for (long value = start; value <= end; value += Math.min(step, max + 1L)) {
             values.set((int) value);
         }
-        return new Range(values, all && step == 1);
+        return new Range(values, matchesAll && step == 1);
     }
 
-    private void validateRange(String text, long start, long end, long step) {
+    private void validateRange(String expression, long start, long end, long step) {
         String problem;
         if (start < min) {
             problem = "beginning of range (" + start + ") below minimum (" + min + ")";
@@ -71,32 +71,32 @@ record CronField(int min, int max, List<String> names) {
         } else {
             return;
         }
-        throw new IllegalArgumentException(problem + ": " + text);
+        throw new IllegalArgumentException(problem + ": " + expression);
     }
 
-    long parseValue(String text) {
-        int index = names.indexOf(text.toLowerCase(Locale.ROOT));
-        return index < 0 ? parseNumber(text) : (long) min + index;
+    long parseValue(String expression) {
+        int index = names.indexOf(expression.toLowerCase(Locale.ROOT));
+        return index < 0 ? parseNumber(expression) : (long) min + index;
     }
 
-    private static long parseNumber(String text) {
-        if (!text.matches("[-+]?[0-9]+")) {
-            throw invalidIntegerError(text, "invalid syntax");
+    private static long parseNumber(String expression) {
+        if (!expression.matches("[-+]?[0-9]+")) {
+            throw invalidIntegerError(expression, "invalid syntax");
         }
         long number;
         try {
-            number = Long.parseLong(text);
+            number = Long.parseLong(expression);
         } catch (NumberFormatException e) {
-            throw invalidIntegerError(text, "value out of range");
+            throw invalidIntegerError(expression, "value out of range");
         }
         if (number < 0) {
-            throw new IllegalArgumentException("negative number (" + number + ") not allowed: " + text);
+            throw new IllegalArgumentException("negative number (" + number + ") not allowed: " + expression);
         }
         return number;
     }
 
-    private static IllegalArgumentException invalidIntegerError(String text, String reason) {
-        return new IllegalArgumentException(
-                "failed to parse int from " + text + ": strconv.Atoi: parsing " + Json.quote(text) + ": " + reason);
+    private static IllegalArgumentException invalidIntegerError(String expression, String reason) {
+        return new IllegalArgumentException("failed to parse int from " + expression + ": strconv.Atoi: parsing "
+                + Json.quote(expression) + ": " + reason);
     }
 }

@@ -27,8 +27,8 @@ public abstract sealed class CronSchedule permits CalendarSchedule, IntervalSche
      * @param zone applies unless the schedule has a {@code TZ=} or {@code CRON_TZ=} prefix
      * @throws IllegalArgumentException if the schedule is invalid
      */
-    public static CronSchedule parse(String text, ZoneId zone) {
-        return parse(text, zone, false);
+    public static CronSchedule parse(String schedule, ZoneId zone) {
+        return parse(schedule, zone, false);
     }
 
     /**
@@ -37,20 +37,20 @@ public abstract sealed class CronSchedule permits CalendarSchedule, IntervalSche
      *
      * @throws IllegalArgumentException if the schedule is invalid
      */
-    public static CronSchedule parseExtended(String text, ZoneId zone) {
-        return parse(text, zone, true);
+    public static CronSchedule parseExtended(String schedule, ZoneId zone) {
+        return parse(schedule, zone, true);
     }
 
-    private static CronSchedule parse(String text, ZoneId defaultZone, boolean extended) {
-        if (text.isEmpty()) {
+    private static CronSchedule parse(String schedule, ZoneId defaultZone, boolean extended) {
+        if (schedule.isEmpty()) {
             throw new IllegalArgumentException("empty spec string");
         }
-        String spec = text;
+        String spec = schedule;
         ZoneId zone = defaultZone;
-        if (text.startsWith("TZ=") || text.startsWith("CRON_TZ=")) {
-            int end = text.contains(" ") ? text.indexOf(' ') : text.length();
-            zone = parseZone(text.substring(text.indexOf('=') + 1, end));
-            spec = text.substring(end).strip();
+        if (schedule.startsWith("TZ=") || schedule.startsWith("CRON_TZ=")) {
+            int end = schedule.contains(" ") ? schedule.indexOf(' ') : schedule.length();
+            zone = parseZone(schedule.substring(schedule.indexOf('=') + 1, end));
+            spec = schedule.substring(end).strip();
         }
         if (spec.startsWith("@") && extended) {
             spec = spec.toLowerCase(Locale.ROOT);

@@ -14,15 +14,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The day-of-month or day-of-week field of a cron expression, including the extensions of {@link CronSchedule#parseExtended}. */
-record DayField(List<Predicate<LocalDate>> elements, boolean wildcard) {
+record DayField(List<Predicate<LocalDate>> predicates, boolean wildcard) {
 
-    private static final String WEEKDAY = "([0-7]|sun|mon|tue|wed|thu|fri|sat)";
-    private static final Pattern LAST_DAY = Pattern.compile("l(?:-([0-9]{1,2}))?");
-    private static final Pattern NEAREST_WEEKDAY = Pattern.compile("(l|0?[1-9]|[12][0-9]|3[01])w");
-    private static final Pattern NTH_WEEKDAY = Pattern.compile(WEEKDAY + "(?:l|#([1-5]))");
-    private static final Pattern WITH_SUNDAY_AS_SEVEN =
-            Pattern.compile("(?:7|7-" + WEEKDAY + "|" + WEEKDAY + "-7|([1-6]|mon|tue|wed|thu|fri|sat)-sun)(/[0-9]+)?");
-    private static final CronField MONDAY_TO_SUNDAY = new CronField(0, 7, CronField.DAY_OF_WEEK.names());
+    private static final String WEEKDAY_REGEX = "([0-7]|sun|mon|tue|wed|thu|fri|sat)";
+    private static final Pattern LAST_DAY_PATTERN = Pattern.compile("l(?:-([0-9]{1,2}))?");
+    private static final Pattern NEAREST_WEEKDAY_PATTERN = Pattern.compile("(l|0?[1-9]|[12][0-9]|3[01])w");
+    private static final Pattern NTH_WEEKDAY_PATTERN = Pattern.compile(WEEKDAY_REGEX + "(?:l|#([1-5]))");
+    private static final Pattern SUNDAY_AS_SEVEN_PATTERN = Pattern.compile(
+            "(?:7|7-" + WEEKDAY_REGEX + "|" + WEEKDAY_REGEX + "-7|([1-6]|mon|tue|wed|thu|fri|sat)-sun)(/[0-9]+)?");
+    private static final CronField EXTENDED_DAY_OF_WEEK_FIELD = new CronField(0, 7, CronField.DAY_OF_WEEK.names());
 
     static DayField parseDayOfMonth(String field, boolean extended) {
         return parse(
@@ -41,7 +41,7 @@ record DayField(List<Predicate<LocalDate>> elements, boolean wildcard) {
     }
 
     boolean matches(LocalDate date) {
-        return elements.stream().anyMatch(element -> element.test(date));
+        return predicates.stream().anyMatch(element -> element.test(date));
     }
 
     private static DayField parse(
@@ -49,31 +49,31 @@ record DayField(List<Predicate<LocalDate>> elements, boolean wildcard) {
             CronField type,
             ToIntFunction<LocalDate> value,
             Function<String, Optional<Predicate<LocalDate>>> extensions) {
-        List<Predicate<LocalDate>> elements = new ArrayList<>();
+        List<Predicate<LocalDate>> predicates = new ArrayList<>();
         BitSet days = new BitSet();
         boolean wildcard = false;
         for (String element : CronField.splitElements(field)) {
             Optional<Predicate<LocalDate>> extension = extensions.apply(element.toLowerCase(Locale.ROOT));
             if (extension.isPresent()) {
-                elements.add(extension.get());
+                predicates.add(extension.get());
             } else {
                 CronField.Range range = type.parseRange(element);
                 days.or(range.values());
                 wildcard |= range.wildcard();
             }
         }
-        elements.add(date -> days.get(value.applyAsInt(date)));
-        return new DayField(List.copyOf(elements), wildcard);
+        predicates.add(date -> days.get(value.applyAsInt(date)));
+        return new DayField(List.copyOf(predicates), wildcard);
     }
 
     /** {@code L}, {@code L-3}, {@code 15W} and {@code LW}. */
     private static Optional<Predicate<LocalDate>> parseDayOfMonthExtension(String element) {
-        Matcher last = LAST_DAY.matcher(element);
+        Matcher last = LAST_DAY_PATTERN.matcher(element);
         if (last.matches()) {
             int offset = last.group(1) == null ? 0 : Integer.parseInt(last.group(1));
             return Optional.of(date -> date.getDayOfMonth() == date.lengthOfMonth() - offset);
         }
-        Matcher nearest = NEAREST_WEEKDAY.matcher(element);
+        Matcher nearest = NEAREST_WEEKDAY_PATTERN.matcher(element);
         if (!nearest.matches()) {
             return Optional.empty();
         }
@@ -99,7 +99,7 @@ record DayField(List<Predicate<LocalDate>> elements, boolean wildcard) {
 
     /** {@code 5L}, {@code FRI#2}, and ranges in which Sunday is the seventh day. */
     private static Optional<Predicate<LocalDate>> parseDayOfWeekExtension(String element) {
-        Matcher nth = NTH_WEEKDAY.matcher(element);
+        Matcher nth = NTH_WEEKDAY_PATTERN.matcher(element);
         if (nth.matches()) {
             long weekday = CronField.DAY_OF_WEEK.parseValue(nth.group(1)) % 7;
             int week = nth.group(2) == null ? 0 : Integer.parseInt(nth.group(2));
@@ -108,11 +108,11 @@ record DayField(List<Predicate<LocalDate>> elements, boolean wildcard) {
                             ? date.getDayOfMonth() + 7 > date.lengthOfMonth()
                             : (date.getDayOfMonth() + 6) / 7 == week));
         }
-        if (!WITH_SUNDAY_AS_SEVEN.matcher(element).matches()) {
+        if (!SUNDAY_AS_SEVEN_PATTERN.matcher(element).matches()) {
             return Optional.empty();
         }
         String range = element.replace("-sun", "-7");
-        BitSet days = MONDAY_TO_SUNDAY.parseValues(range.startsWith("7-") ? "0" + range.substring(1) : range);
+        BitSet days = EXTENDED_DAY_OF_WEEK_FIELD.parseValues(range.startsWith("7-") ? "0" + range.substring(1) : range);
         return Optional.of(date ->
                 days.get(dayOfWeek(date)) || days.get(date.getDayOfWeek().getValue()));
     }

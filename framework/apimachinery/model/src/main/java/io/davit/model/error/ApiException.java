@@ -143,11 +143,11 @@ public final class ApiException extends RuntimeException {
 
     /** Joins messages as Kubernetes does: without duplicates, and in brackets if there are several. */
     private static String formatCauses(List<Cause> causes) {
-        Set<String> texts = new LinkedHashSet<>();
+        Set<String> messages = new LinkedHashSet<>();
         for (Cause cause : causes) {
-            texts.add(cause.field().isEmpty() ? cause.message() : cause.field() + ": " + cause.message());
+            messages.add(cause.field().isEmpty() ? cause.message() : cause.field() + ": " + cause.message());
         }
-        String text = String.join(", ", texts);
-        return texts.size() == 1 ? text : "[" + text + "]";
+        String text = String.join(", ", messages);
+        return messages.size() == 1 ? text : "[" + text + "]";
     }
 }

@@ -61,13 +61,13 @@ public final class FieldPath {
             return "<nil>";
         }
         StringBuilder text = new StringBuilder();
-        append(text);
+        appendTo(text);
         return text.toString();
     }
 
-    private void append(StringBuilder text) {
+    private void appendTo(StringBuilder text) {
         if (parent != null) {
-            parent.append(text);
+            parent.appendTo(text);
             text.append(segment);
         }
     }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public final class PortableFiles {
 
     /** Reserved characters, a trailing dot or space, which Windows would drop, and the first letter of a device name. */
-    private static final Pattern RESERVED_ON_WINDOWS = Pattern.compile(
+    private static final Pattern WINDOWS_RESERVED_PATTERN = Pattern.compile(
             "(?i)[\\x00-\\x1f<>:\"\\\\|?*]|[. ]\\z|^(?=(con|prn|aux|nul|conin\\$|conout\\$|(com|lpt)[0-9¹²³]) *(\\.|\\z)).");
 
     private PortableFiles() {}
@@ -52,7 +52,7 @@ public final class PortableFiles {
         if (!directory.getFileSystem().getSeparator().equals("\\") || name.equals(".") || name.equals("..")) {
             return name;
         }
-        return RESERVED_ON_WINDOWS
+        return WINDOWS_RESERVED_PATTERN
                 .matcher(name)
                 .replaceAll(match -> "%%%02X".formatted((int) match.group().charAt(0)));
     }

@@ -19,7 +19,7 @@ public record ImageReference(String registry, String repository, String tag, Str
     private static final int MAX_LENGTH = 512;
     private static final String HOST_REGEX = "[A-Za-z0-9-]+(?:\\.[A-Za-z0-9-]+)*(?::[1-9][0-9]{0,4})?";
     private static final String SEGMENT_REGEX = "[a-z0-9]+(?:[._-]+[a-z0-9]+)*";
-    private static final Pattern QUALIFIED_REFERENCE = Pattern.compile(
+    private static final Pattern QUALIFIED_REFERENCE_PATTERN = Pattern.compile(
             "%s(?:/%s)+(?::\\w[\\w.-]*)?(?:@sha256:[0-9a-f]{64})?".formatted(HOST_REGEX, SEGMENT_REGEX));
 
     public ImageReference {
@@ -33,7 +33,7 @@ public record ImageReference(String registry, String repository, String tag, Str
 
     /** Splits any string without validating it, because the API server accepts any string as an image. */
     public static ImageReference of(String image) {
-        String[] byRegistry = withRegistry(image).split("/", 2);
+        String[] byRegistry = withDefaultRegistry(image).split("/", 2);
         String[] byDigest = byRegistry[1].split("@", 2);
         String[] byTag = byDigest[0].split(":", 2);
         return new ImageReference(
@@ -43,12 +43,14 @@ public record ImageReference(String registry, String repository, String tag, Str
     /** Returns the {@link #normalized} reference, or empty if it is invalid or its digest is not SHA-256. */
     public static Optional<ImageReference> parse(String image) {
         return image.length() <= MAX_LENGTH
-                        && QUALIFIED_REFERENCE.matcher(withRegistry(image)).matches()
+                        && QUALIFIED_REFERENCE_PATTERN
+                                .matcher(withDefaultRegistry(image))
+                                .matches()
                 ? Optional.of(of(image).normalized())
                 : Optional.empty();
     }
 
-    private static String withRegistry(String image) {
+    private static String withDefaultRegistry(String image) {
         String first = image.substring(0, Math.max(0, image.indexOf('/')));
         return first.contains(".") || first.contains(":") || first.equals("localhost")
                 ? image

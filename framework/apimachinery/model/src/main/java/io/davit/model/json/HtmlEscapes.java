@@ -11,18 +11,18 @@ import java.nio.charset.StandardCharsets;
  */
 final class HtmlEscapes {
 
-    private static final byte[] LESS_THAN = unicodeEscape("003c");
-    private static final byte[] GREATER_THAN = unicodeEscape("003e");
-    private static final byte[] AMPERSAND = unicodeEscape("0026");
-    private static final byte[] LINE_SEPARATOR = unicodeEscape("2028");
-    private static final byte[] PARAGRAPH_SEPARATOR = unicodeEscape("2029");
+    private static final byte[] LESS_THAN_ESCAPE = unicodeEscape("003c");
+    private static final byte[] GREATER_THAN_ESCAPE = unicodeEscape("003e");
+    private static final byte[] AMPERSAND_ESCAPE = unicodeEscape("0026");
+    private static final byte[] LINE_SEPARATOR_ESCAPE = unicodeEscape("2028");
+    private static final byte[] PARAGRAPH_SEPARATOR_ESCAPE = unicodeEscape("2029");
 
     private HtmlEscapes() {}
 
     /** Escapes UTF-8 JSON. Returns the same array if nothing needs escaping. */
     static byte[] escapeJson(byte[] json) {
         for (int i = 0; i < json.length; i++) {
-            if (isMarkup(json[i]) || isSeparator(json, i)) {
+            if (isHtmlSpecialChar(json[i]) || isUnicodeSeparatorAt(json, i)) {
                 return escapeFrom(json, i);
             }
         }
@@ -33,14 +33,14 @@ final class HtmlEscapes {
         ByteArrayOutputStream out = new ByteArrayOutputStream(json.length + 64);
         out.write(json, 0, first);
         for (int i = first; i < json.length; i++) {
-            if (isSeparator(json, i)) {
-                out.writeBytes(json[i + 2] == (byte) 0xA8 ? LINE_SEPARATOR : PARAGRAPH_SEPARATOR);
+            if (isUnicodeSeparatorAt(json, i)) {
+                out.writeBytes(json[i + 2] == (byte) 0xA8 ? LINE_SEPARATOR_ESCAPE : PARAGRAPH_SEPARATOR_ESCAPE);
                 i += 2;
             } else {
                 switch (json[i]) {
-                    case '<' -> out.writeBytes(LESS_THAN);
-                    case '>' -> out.writeBytes(GREATER_THAN);
-                    case '&' -> out.writeBytes(AMPERSAND);
+                    case '<' -> out.writeBytes(LESS_THAN_ESCAPE);
+                    case '>' -> out.writeBytes(GREATER_THAN_ESCAPE);
+                    case '&' -> out.writeBytes(AMPERSAND_ESCAPE);
                     default -> out.write(json[i]);
                 }
             }
@@ -52,15 +52,15 @@ final class HtmlEscapes {
         return ("\\u" + digits).getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static boolean isMarkup(byte b) {
+    private static boolean isHtmlSpecialChar(byte b) {
         return b == '<' || b == '>' || b == '&';
     }
 
     /** Returns whether a line or paragraph separator, U+2028 or U+2029, starts at this offset. */
-    private static boolean isSeparator(byte[] json, int at) {
-        return json[at] == (byte) 0xE2
-                && at + 2 < json.length
-                && json[at + 1] == (byte) 0x80
-                && (json[at + 2] == (byte) 0xA8 || json[at + 2] == (byte) 0xA9);
+    private static boolean isUnicodeSeparatorAt(byte[] json, int offset) {
+        return json[offset] == (byte) 0xE2
+                && offset + 2 < json.length
+                && json[offset + 1] == (byte) 0x80
+                && (json[offset + 2] == (byte) 0xA8 || json[offset + 2] == (byte) 0xA9);
     }
 }

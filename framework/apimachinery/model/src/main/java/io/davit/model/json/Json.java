@@ -42,7 +42,7 @@ public final class Json {
                             .maxNestingDepth(2 * MAX_DEPTH)
                             .build())
                     .build())
-            .nodeFactory(new Numbers())
+            .nodeFactory(new GoNumberNodeFactory())
             .build();
 
     private Json() {}
@@ -71,17 +71,17 @@ public final class Json {
         try {
             return MAPPER.readTree(bytes);
         } catch (StreamConstraintsException e) {
-            throw ApiException.badRequest(limitMessage(e));
+            throw ApiException.badRequest(constraintViolationMessage(e));
         } catch (JacksonException e) {
             throw ApiException.badRequest(e.getOriginalMessage());
         }
     }
 
     /** The message for JSON that is nested too deeply or has numbers with too many digits. */
-    static String limitMessage(StreamConstraintsException rejection) {
-        return rejection.getOriginalMessage().contains("nesting depth")
+    static String constraintViolationMessage(StreamConstraintsException exception) {
+        return exception.getOriginalMessage().contains("nesting depth")
                 ? TOO_DEEP_MESSAGE
-                : rejection.getOriginalMessage();
+                : exception.getOriginalMessage();
     }
 
     public static JsonNode parse(String text) {

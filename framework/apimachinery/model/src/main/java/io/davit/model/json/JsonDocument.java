@@ -41,29 +41,29 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
         Set<String> duplicates = new LinkedHashSet<>();
         try (JsonParser parser = Json.mapper().createParser(bytes)) {
             if (parser.nextToken() == null) {
-                throw ApiException.badRequest(JsonSyntax.UNEXPECTED_END);
+                throw ApiException.badRequest(JsonSyntax.UNEXPECTED_END_MESSAGE);
             }
             JsonNode root = readValue(parser, null, duplicates);
             if (parser.nextToken() != null) {
-                throw ApiException.badRequest(JsonSyntax.firstError(bytes, "more than one JSON value"));
+                throw ApiException.badRequest(JsonSyntax.findFirstError(bytes, "more than one JSON value"));
             }
             return new JsonDocument(root, new ArrayList<>(duplicates));
         } catch (JacksonException e) {
             if (e instanceof StreamConstraintsException rejection) {
-                throw ApiException.badRequest(Json.limitMessage(rejection));
+                throw ApiException.badRequest(Json.constraintViolationMessage(rejection));
             }
             byte[] text = Unicode.json(bytes);
             if (!Arrays.equals(text, bytes)) {
                 return read(text);
             }
-            throw ApiException.badRequest(JsonSyntax.firstError(bytes, e.getOriginalMessage()));
+            throw ApiException.badRequest(JsonSyntax.findFirstError(bytes, e.getOriginalMessage()));
         }
     }
 
-    private static JsonNode readValue(JsonParser parser, @Nullable PathSegment at, Set<String> duplicates) {
+    private static JsonNode readValue(JsonParser parser, @Nullable PathSegment path, Set<String> duplicates) {
         return switch (parser.currentToken()) {
-            case START_OBJECT -> readObject(parser, at, duplicates);
-            case START_ARRAY -> readArray(parser, at, duplicates);
+            case START_OBJECT -> readObject(parser, path, duplicates);
+            case START_ARRAY -> readArray(parser, path, duplicates);
             case VALUE_STRING -> StringNode.valueOf(parser.getString());
             case VALUE_NUMBER_INT -> readInteger(parser);
             case VALUE_NUMBER_FLOAT -> doubleNode(parser.getDoubleValue());
@@ -73,11 +73,11 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
         };
     }
 
-    private static ObjectNode readObject(JsonParser parser, @Nullable PathSegment at, Set<String> duplicates) {
+    private static ObjectNode readObject(JsonParser parser, @Nullable PathSegment path, Set<String> duplicates) {
         ObjectNode object = Json.object();
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             String name = parser.currentName();
-            PathSegment step = new PathSegment(at, name, -1);
+            PathSegment step = new PathSegment(path, name, -1);
             parser.nextToken();
             if (object.has(name) && duplicates.size() < MAX_DUPLICATES) {
                 duplicates.add(step.toString());
@@ -87,10 +87,10 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
         return object;
     }
 
-    private static ArrayNode readArray(JsonParser parser, @Nullable PathSegment at, Set<String> duplicates) {
+    private static ArrayNode readArray(JsonParser parser, @Nullable PathSegment path, Set<String> duplicates) {
         ArrayNode array = Json.array();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-            array.add(readValue(parser, new PathSegment(at, "", array.size()), duplicates));
+            array.add(readValue(parser, new PathSegment(path, "", array.size()), duplicates));
         }
         return array;
     }
@@ -107,7 +107,7 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
         if (!Double.isFinite(value)) {
             throw ApiException.badRequest("a number is too big for a double");
         }
-        return Numbers.toNumberNode(value);
+        return GoNumberNodeFactory.toNumberNode(value);
     }
 
     /** The parser's position, which is formatted as a path only for a duplicate. */
@@ -116,13 +116,13 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
         @Override
         public String toString() {
             StringBuilder text = new StringBuilder();
-            write(text);
+            appendTo(text);
             return text.toString();
         }
 
-        private void write(StringBuilder text) {
+        private void appendTo(StringBuilder text) {
             if (parent != null) {
-                parent.write(text);
+                parent.appendTo(text);
             }
             if (index >= 0) {
                 text.append('[').append(index).append(']');

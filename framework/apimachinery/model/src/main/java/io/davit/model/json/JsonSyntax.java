@@ -10,21 +10,21 @@ import java.util.BitSet;
  */
 final class JsonSyntax {
 
-    static final String UNEXPECTED_END = "unexpected end of JSON input";
+    static final String UNEXPECTED_END_MESSAGE = "unexpected end of JSON input";
 
     private static final int MAX_DEPTH = 10_000;
 
-    private final byte[] text;
+    private final byte[] input;
     private int position;
 
-    private JsonSyntax(byte[] text) {
-        this.text = text;
+    private JsonSyntax(byte[] input) {
+        this.input = input;
     }
 
     /** Returns the first syntax error in {@code text}, or {@code fallback} if there is none. */
-    static String firstError(byte[] text, String fallback) {
+    static String findFirstError(byte[] input, String fallback) {
         try {
-            new JsonSyntax(text).scanDocument();
+            new JsonSyntax(input).scanDocument();
             return fallback;
         } catch (SyntaxError found) {
             return found.description;
@@ -57,7 +57,7 @@ final class JsonSyntax {
                     needsValue = false;
                 }
             } else if (depth == 0) {
-                if (position < text.length) {
+                if (position < input.length) {
                     throw invalidCharacterError(next(), "after top-level value");
                 }
                 return;
@@ -184,25 +184,25 @@ final class JsonSyntax {
     }
 
     private void skipSpace() {
-        while (position < text.length && " \t\r\n".indexOf(text[position]) >= 0) {
+        while (position < input.length && " \t\r\n".indexOf(input[position]) >= 0) {
             position++;
         }
     }
 
     private int next() throws SyntaxError {
-        if (position == text.length) {
-            throw new SyntaxError(UNEXPECTED_END);
+        if (position == input.length) {
+            throw new SyntaxError(UNEXPECTED_END_MESSAGE);
         }
-        return text[position++] & 0xff;
+        return input[position++] & 0xff;
     }
 
     /** Inside a number, word or escape, Go treats the end of the text as a space, and reports that. */
     private int nextOrSpace() {
-        return position == text.length ? ' ' : text[position++] & 0xff;
+        return position == input.length ? ' ' : input[position++] & 0xff;
     }
 
     private int peek() {
-        return position < text.length ? text[position] & 0xff : -1;
+        return position < input.length ? input[position] & 0xff : -1;
     }
 
     private static boolean isDigit(int c) {

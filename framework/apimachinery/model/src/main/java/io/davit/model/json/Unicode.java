@@ -17,15 +17,15 @@ import java.util.Arrays;
  */
 public final class Unicode {
 
-    private static final char REPLACEMENT = '\uFFFD';
+    private static final char REPLACEMENT_CHAR = '\uFFFD';
     private static final byte[] REPLACEMENT_BYTES = {(byte) 0xEF, (byte) 0xBF, (byte) 0xBD};
 
     /** The length of an escape: a backslash, {@code u} and four hexadecimal digits. */
     private static final int ESCAPE_LENGTH = 6;
 
-    private static final VarHandle LONG_VIEW =
+    private static final VarHandle LONG_VIEW_HANDLE =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long EACH_BYTE = 0x0101010101010101L;
+    private static final long LOW_BITS_MASK = 0x0101010101010101L;
 
     private Unicode() {}
 
@@ -37,7 +37,7 @@ public final class Unicode {
                 i++;
             } else if (Character.isSurrogate(c)) {
                 int[] points = text.codePoints()
-                        .map(point -> Character.getType(point) == Character.SURROGATE ? REPLACEMENT : point)
+                        .map(point -> Character.getType(point) == Character.SURROGATE ? REPLACEMENT_CHAR : point)
                         .toArray();
                 return new String(points, 0, points.length);
             }
@@ -51,28 +51,28 @@ public final class Unicode {
      */
     public static byte[] json(byte[] json) {
         byte[] utf8 = stripBom(json);
-        for (int at = skipAscii(utf8, 0); at < utf8.length; ) {
-            int width = characterLength(utf8, at);
+        for (int offset = skipAscii(utf8, 0); offset < utf8.length; ) {
+            int width = characterLength(utf8, offset);
             if (width <= 0) {
                 return replaceInvalid(utf8);
             }
-            at = skipAscii(utf8, at + width);
+            offset = skipAscii(utf8, offset + width);
         }
         return utf8;
     }
 
     /** Skips ASCII up to the next backslash, eight bytes at a time. It may stop early near the end. */
     private static int skipAscii(byte[] json, int from) {
-        int at = from;
-        for (; at + Long.BYTES <= json.length; at += Long.BYTES) {
-            long bytes = (long) LONG_VIEW.get(json, at);
+        int offset = from;
+        for (; offset + Long.BYTES <= json.length; offset += Long.BYTES) {
+            long bytes = (long) LONG_VIEW_HANDLE.get(json, offset);
             // For ASCII, the XOR yields zero only for a backslash, and subtracting one sets the high bit only for zero.
-            long found = (bytes | ((bytes ^ (EACH_BYTE * '\\')) - EACH_BYTE)) & (EACH_BYTE << 7);
+            long found = (bytes | ((bytes ^ (LOW_BITS_MASK * '\\')) - LOW_BITS_MASK)) & (LOW_BITS_MASK << 7);
             if (found != 0) {
-                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+                return offset + Long.numberOfTrailingZeros(found) / Byte.SIZE;
             }
         }
-        return at;
+        return offset;
     }
 
     private static byte[] stripBom(byte[] json) {
@@ -87,15 +87,15 @@ public final class Unicode {
     private static byte[] replaceInvalid(byte[] json) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(json.length + 16);
         boolean inString = false;
-        for (int at = 0; at < json.length; ) {
-            int width = characterLength(json, at);
+        for (int offset = 0; offset < json.length; ) {
+            int width = characterLength(json, offset);
             if (width > 0 || !inString) {
-                inString ^= json[at] == '"';
-                out.write(json, at, Math.max(width, 1));
-                at += Math.max(width, 1);
+                inString ^= json[offset] == '"';
+                out.write(json, offset, Math.max(width, 1));
+                offset += Math.max(width, 1);
             } else {
                 out.writeBytes(REPLACEMENT_BYTES);
-                at += width == 0 ? 1 : -width;
+                offset += width == 0 ? 1 : -width;
             }
         }
         return out.toByteArray();
@@ -105,20 +105,20 @@ public final class Unicode {
      * Returns the byte length of the possibly escaped character at an offset: 0 for an invalid first byte, negative for
      * an unpaired surrogate.
      */
-    private static int characterLength(byte[] json, int at) {
-        int first = json[at];
+    private static int characterLength(byte[] json, int offset) {
+        int first = json[offset];
         if (first < 0) {
-            return utf8SequenceLength(json, at, first & 0xff);
+            return utf8SequenceLength(json, offset, first & 0xff);
         }
-        if (first != '\\' || at + 1 >= json.length) {
+        if (first != '\\' || offset + 1 >= json.length) {
             return 1;
         }
-        int escaped = json[at + 1] == 'u' ? escapedCodeUnit(json, at) : -1;
+        int escaped = json[offset + 1] == 'u' ? escapedCodeUnit(json, offset) : -1;
         if (escaped < Character.MIN_SURROGATE || escaped > Character.MAX_SURROGATE) {
-            return json[at + 1] < 0 ? 1 : 2;
+            return json[offset + 1] < 0 ? 1 : 2;
         }
-        boolean pair =
-                escaped <= Character.MAX_HIGH_SURROGATE && isLowSurrogate(escapedCodeUnit(json, at + ESCAPE_LENGTH));
+        boolean pair = escaped <= Character.MAX_HIGH_SURROGATE
+                && isLowSurrogate(escapedCodeUnit(json, offset + ESCAPE_LENGTH));
         return pair ? 2 * ESCAPE_LENGTH : -ESCAPE_LENGTH;
     }
 
@@ -127,13 +127,13 @@ public final class Unicode {
     }
 
     /** Returns the code unit of the Unicode escape at an offset, or -1 if there is none. */
-    private static int escapedCodeUnit(byte[] json, int at) {
-        if (at + ESCAPE_LENGTH > json.length || json[at] != '\\' || json[at + 1] != 'u') {
+    private static int escapedCodeUnit(byte[] json, int offset) {
+        if (offset + ESCAPE_LENGTH > json.length || json[offset] != '\\' || json[offset + 1] != 'u') {
             return -1;
         }
         int unit = 0;
         for (int i = 2; i < ESCAPE_LENGTH; i++) {
-            int digit = json[at + i] < 0 ? -1 : Character.digit(json[at + i], 16);
+            int digit = json[offset + i] < 0 ? -1 : Character.digit(json[offset + i], 16);
             if (digit < 0) {
                 return -1;
             }
@@ -143,17 +143,17 @@ public final class Unicode {
     }
 
     /** Returns the length of a multi-byte UTF-8 sequence, or 0 if it is invalid. */
-    private static int utf8SequenceLength(byte[] json, int at, int first) {
+    private static int utf8SequenceLength(byte[] json, int offset, int first) {
         int width = first < 0xC2 ? 0 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : first < 0xF5 ? 4 : 0;
-        if (at + width > json.length) {
+        if (offset + width > json.length) {
             return 0;
         }
         for (int i = 1; i < width; i++) {
-            if ((json[at + i] & 0xC0) != 0x80) {
+            if ((json[offset + i] & 0xC0) != 0x80) {
                 return 0;
             }
         }
-        int second = width < 3 ? 0 : json[at + 1] & 0xff;
+        int second = width < 3 ? 0 : json[offset + 1] & 0xff;
         return switch (first) {
             case 0xE0 -> second < 0xA0 ? 0 : width;
             case 0xED -> second >= 0xA0 ? 0 : width;

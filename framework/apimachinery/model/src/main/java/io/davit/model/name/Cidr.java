@@ -19,12 +19,12 @@ public record Cidr(Ip address, int length) {
 
     /** Parses a CIDR leniently, as {@link Ip#lenient} does. Returns null if it is invalid. */
     public static @Nullable Cidr lenient(String text) {
-        return read(text, true);
+        return parse(text, true);
     }
 
     /** Parses a CIDR strictly, without leading zeros or IPv4-mapped addresses. Returns null if it is invalid. */
     public static @Nullable Cidr strict(String text) {
-        return read(text, false);
+        return parse(text, false);
     }
 
     /**
@@ -45,19 +45,19 @@ public record Cidr(Ip address, int length) {
         return lenient(text) == null ? List.of(INVALID) : List.of();
     }
 
-    private static @Nullable Cidr read(String text, boolean lenient) {
+    private static @Nullable Cidr parse(String text, boolean lenient) {
         int slash = text.indexOf('/');
         if (slash < 0) {
             return null;
         }
-        String written = text.substring(0, slash);
-        Ip ip = lenient ? Ip.lenient(written) : Ip.strict(written);
+        String addressPart = text.substring(0, slash);
+        Ip ip = lenient ? Ip.lenient(addressPart) : Ip.strict(addressPart);
         String digits = text.substring(slash + 1);
         if (ip == null || !digits.matches(lenient ? "0*[0-9]{1,3}" : "0|[1-9][0-9]{0,2}")) {
             return null;
         }
         int length = Integer.parseInt(digits);
-        boolean mapped = ip.isV4() && written.indexOf(':') >= 0;
+        boolean mapped = ip.isV4() && addressPart.indexOf(':') >= 0;
         if (mapped && length < MAPPED_PREFIX_LENGTH) {
             // The prefix ends before the embedded IPv4 address, so this is an IPv6 range.
             return new Cidr(ip.toIpv4Mapped(), length);

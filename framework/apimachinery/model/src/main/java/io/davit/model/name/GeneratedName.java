@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 public final class GeneratedName {
 
     /** Has no vowels, so that suffixes cannot spell words. */
-    private static final String ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
+    private static final String SUFFIX_ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 
     private static final int SUFFIX_LENGTH = 5;
     private static final int MAX_PREFIX_LENGTH = 63 - SUFFIX_LENGTH;
@@ -25,7 +25,7 @@ public final class GeneratedName {
         StringBuilder name = new StringBuilder(
                 prefix.length() > MAX_PREFIX_LENGTH ? prefix.substring(0, MAX_PREFIX_LENGTH) : prefix);
         for (int i = 0; i < SUFFIX_LENGTH; i++) {
-            name.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
+            name.append(SUFFIX_ALPHABET.charAt(random.nextInt(SUFFIX_ALPHABET.length())));
         }
         return name.toString();
     }

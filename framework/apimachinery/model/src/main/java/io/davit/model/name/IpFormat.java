@@ -8,12 +8,13 @@ import org.jspecify.annotations.Nullable;
 /** Parses and formats IP addresses. */
 final class IpFormat {
 
-    private static final int V6_GROUPS = 8;
+    private static final int V6_GROUP_COUNT = 8;
 
     private IpFormat() {}
 
-    static @Nullable Ip parse(String text, boolean leadingZeros) {
-        byte @Nullable [] bytes = text.indexOf(':') >= 0 ? parseV6(text, leadingZeros) : parseV4(text, leadingZeros);
+    static @Nullable Ip parse(String text, boolean allowLeadingZeros) {
+        byte @Nullable [] bytes =
+                text.indexOf(':') >= 0 ? parseV6(text, allowLeadingZeros) : parseV4(text, allowLeadingZeros);
         return bytes == null ? null : new Ip(isMappedV4(bytes) ? Arrays.copyOfRange(bytes, 12, 16) : bytes);
     }
 
@@ -21,14 +22,14 @@ final class IpFormat {
         return bytes.length == 4 ? formatV4(bytes) : formatV6(bytes);
     }
 
-    private static byte @Nullable [] parseV4(String text, boolean leadingZeros) {
+    private static byte @Nullable [] parseV4(String text, boolean allowLeadingZeros) {
         String[] parts = text.split("\\.", -1);
         if (parts.length != 4) {
             return null;
         }
         byte[] bytes = new byte[4];
         for (int i = 0; i < 4; i++) {
-            int number = parseDecimal(parts[i], leadingZeros);
+            int number = parseDecimal(parts[i], allowLeadingZeros);
             if (number < 0) {
                 return null;
             }
@@ -37,9 +38,9 @@ final class IpFormat {
         return bytes;
     }
 
-    private static int parseDecimal(String digits, boolean leadingZeros) {
+    private static int parseDecimal(String digits, boolean allowLeadingZeros) {
         boolean malformed = digits.isEmpty() || !digits.chars().allMatch(c -> c >= '0' && c <= '9');
-        if (malformed || !leadingZeros && digits.length() > 1 && digits.charAt(0) == '0') {
+        if (malformed || !allowLeadingZeros && digits.length() > 1 && digits.charAt(0) == '0') {
             return -1;
         }
         int value = 0;
@@ -49,17 +50,17 @@ final class IpFormat {
         return value > 255 ? -1 : value;
     }
 
-    private static byte @Nullable [] parseV6(String text, boolean leadingZeros) {
+    private static byte @Nullable [] parseV6(String text, boolean allowLeadingZeros) {
         int gap = text.indexOf("::");
         if (gap != text.lastIndexOf("::") || text.contains(":::")) {
             return null;
         }
-        List<Integer> head = parseGroups(gap < 0 ? text : text.substring(0, gap), leadingZeros, gap < 0);
-        List<Integer> tail = gap < 0 ? List.of() : parseGroups(text.substring(gap + 2), leadingZeros, true);
+        List<Integer> head = parseGroups(gap < 0 ? text : text.substring(0, gap), allowLeadingZeros, gap < 0);
+        List<Integer> tail = gap < 0 ? List.of() : parseGroups(text.substring(gap + 2), allowLeadingZeros, true);
         if (head == null || tail == null) {
             return null;
         }
-        int missing = V6_GROUPS - head.size() - tail.size();
+        int missing = V6_GROUP_COUNT - head.size() - tail.size();
         if (gap < 0 ? missing != 0 : missing < 1) {
             return null;
         }
@@ -69,14 +70,14 @@ final class IpFormat {
         }
         all.addAll(tail);
         byte[] bytes = new byte[16];
-        for (int i = 0; i < V6_GROUPS; i++) {
+        for (int i = 0; i < V6_GROUP_COUNT; i++) {
             bytes[2 * i] = (byte) (all.get(i) >> 8);
             bytes[2 * i + 1] = (byte) all.get(i).intValue();
         }
         return bytes;
     }
 
-    private static @Nullable List<Integer> parseGroups(String text, boolean leadingZeros, boolean last) {
+    private static @Nullable List<Integer> parseGroups(String text, boolean allowLeadingZeros, boolean last) {
         List<Integer> all = new ArrayList<>();
         if (text.isEmpty()) {
             return all;
@@ -84,7 +85,7 @@ final class IpFormat {
         String[] parts = text.split(":", -1);
         for (int i = 0; i < parts.length; i++) {
             if (last && i == parts.length - 1 && parts[i].indexOf('.') >= 0) {
-                byte @Nullable [] v4 = parseV4(parts[i], leadingZeros);
+                byte @Nullable [] v4 = parseV4(parts[i], allowLeadingZeros);
                 if (v4 == null) {
                     return null;
                 }
@@ -116,15 +117,15 @@ final class IpFormat {
     }
 
     private static String formatV6(byte[] bytes) {
-        int[] groups = new int[V6_GROUPS];
-        for (int i = 0; i < V6_GROUPS; i++) {
+        int[] groups = new int[V6_GROUP_COUNT];
+        for (int i = 0; i < V6_GROUP_COUNT; i++) {
             groups[i] = (bytes[2 * i] & 0xff) << 8 | bytes[2 * i + 1] & 0xff;
         }
         int gap = -1;
         int length = 1;
-        for (int i = 0; i < V6_GROUPS; i++) {
+        for (int i = 0; i < V6_GROUP_COUNT; i++) {
             int end = i;
-            while (end < V6_GROUPS && groups[end] == 0) {
+            while (end < V6_GROUP_COUNT && groups[end] == 0) {
                 end++;
             }
             if (end - i > length) {
@@ -133,7 +134,7 @@ final class IpFormat {
             }
         }
         StringBuilder text = new StringBuilder();
-        for (int i = 0; i < V6_GROUPS; i++) {
+        for (int i = 0; i < V6_GROUP_COUNT; i++) {
             if (i == gap) {
                 text.append("::");
                 i += length - 1;

@@ -18,7 +18,7 @@ public final class Labels {
             "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
     private static final String[] NAME_EXAMPLES = {"MyName", "my.name", "123-abc"};
 
-    private static final NamePattern NAME_PART = NamePattern.of(NAME_MESSAGE, NAME_REGEX, NAME_EXAMPLES);
+    private static final NamePattern NAME_PART_PATTERN = NamePattern.of(NAME_MESSAGE, NAME_REGEX, NAME_EXAMPLES);
     private static final NamePattern KEY_PATTERN =
             NamePattern.of("a valid label key " + NAME_MESSAGE, NAME_REGEX, NAME_EXAMPLES);
     private static final NamePattern VALUE_PATTERN = NamePattern.of(
@@ -63,9 +63,9 @@ public final class Labels {
     private static List<String> validateNamePart(String name) {
         if (name.isEmpty()) {
             // An empty name also fails the pattern, and both errors are reported.
-            return List.of("name part must be non-empty", "name part " + NAME_PART.message());
+            return List.of("name part must be non-empty", "name part " + NAME_PART_PATTERN.message());
         }
-        return validateLengthAndPattern(name, NAME_PART, "name part ");
+        return validateLengthAndPattern(name, NAME_PART_PATTERN, "name part ");
     }
 
     private static List<String> validateLengthAndPattern(String value, NamePattern pattern, String messagePrefix) {

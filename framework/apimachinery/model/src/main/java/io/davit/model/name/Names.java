@@ -19,54 +19,55 @@ public final class Names {
             "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an"
                     + " alphanumeric character";
 
-    private static final NamePattern DNS_1123_LABEL = NamePattern.of(LABEL_MESSAGE, LABEL_REGEX, "my-name", "123-abc");
-    private static final NamePattern DNS_1123_SUBDOMAIN = NamePattern.ofDotted(
+    private static final NamePattern DNS_1123_LABEL_PATTERN =
+            NamePattern.of(LABEL_MESSAGE, LABEL_REGEX, "my-name", "123-abc");
+    private static final NamePattern DNS_1123_SUBDOMAIN_PATTERN = NamePattern.ofDotted(
             "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end"
                     + " with an alphanumeric character",
             LABEL_REGEX,
             "example.com");
-    private static final NamePattern DNS_1123_SUBDOMAIN_WITH_UNDERSCORE = NamePattern.ofDotted(
+    private static final NamePattern UNDERSCORE_SUBDOMAIN_PATTERN = NamePattern.ofDotted(
             "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', and must start"
                     + " and end with an alphanumeric character",
             "_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?",
             "example.com");
-    private static final NamePattern WILDCARD_SUBDOMAIN = NamePattern.of(
+    private static final NamePattern WILDCARD_SUBDOMAIN_PATTERN = NamePattern.of(
             "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower"
                     + " case alphanumeric characters, '-' or '.' and end with an alphanumeric character",
             "\\*\\." + LABEL_REGEX + "(\\." + LABEL_REGEX + ")*",
             "*.example.com");
-    private static final NamePattern DNS_1035_LABEL = NamePattern.of(
+    private static final NamePattern DNS_1035_LABEL_PATTERN = NamePattern.of(
             "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and"
                     + " end with an alphanumeric character",
             "[a-z]([-a-z0-9]*[a-z0-9])?",
             "my-name",
             "abc-123");
-    private static final NamePattern C_IDENTIFIER = NamePattern.of(
+    private static final NamePattern C_IDENTIFIER_PATTERN = NamePattern.of(
             "a valid C identifier must start with alphabetic character or '_', followed by a string of alphanumeric characters or"
                     + " '_'",
             "[A-Za-z_][A-Za-z0-9_]*",
             "my_name",
             "MY_NAME",
             "MyName");
-    private static final NamePattern ENV_VAR_NAME = NamePattern.of(
+    private static final NamePattern ENV_VAR_NAME_PATTERN = NamePattern.of(
             "a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start"
                     + " with a digit",
             "[-._a-zA-Z][-._a-zA-Z0-9]*",
             "my.env-name",
             "MY_ENV.NAME",
             "MyEnvName1");
-    private static final NamePattern CONFIG_KEY = NamePattern.of(
+    private static final NamePattern CONFIG_KEY_PATTERN = NamePattern.of(
             "a valid config key must consist of alphanumeric characters, '-', '_' or '.'",
             "[-._a-zA-Z0-9]+",
             "key.name",
             "KEY_NAME",
             "key-name");
-    private static final NamePattern HTTP_HEADER_NAME = NamePattern.of(
+    private static final NamePattern HTTP_HEADER_NAME_PATTERN = NamePattern.of(
             "a valid HTTP header must consist of alphanumeric characters or '-'", "[-A-Za-z0-9]+", "X-Header-Name");
-    private static final NamePattern PERCENT = NamePattern.of(
+    private static final NamePattern PERCENT_PATTERN = NamePattern.of(
             "a valid percent string must be a numeric string followed by an ending '%'", "[0-9]+%", "1%", "93%");
 
-    private static final java.util.regex.Pattern PORT_NAME = java.util.regex.Pattern.compile("[-a-z0-9]+");
+    private static final java.util.regex.Pattern PORT_NAME_PATTERN = java.util.regex.Pattern.compile("[-a-z0-9]+");
     private static final int MAX_PORT_NAME_LENGTH = 15;
 
     private Names() {}
@@ -74,16 +75,19 @@ public final class Names {
     /** Validates a lowercase RFC 1123 label. */
     public static List<String> dns1123Label(String value) {
         List<String> problems = validateLength(value, LABEL_MAX);
-        if (!DNS_1123_LABEL.matches(value)) {
+        if (!DNS_1123_LABEL_PATTERN.matches(value)) {
             // A valid subdomain gets a specific message about its dots.
-            problems.add(DNS_1123_SUBDOMAIN.matches(value) ? "must not contain dots" : DNS_1123_LABEL.message());
+            problems.add(
+                    DNS_1123_SUBDOMAIN_PATTERN.matches(value)
+                            ? "must not contain dots"
+                            : DNS_1123_LABEL_PATTERN.message());
         }
         return problems;
     }
 
     /** Validates a lowercase RFC 1123 subdomain. */
     public static List<String> dns1123Subdomain(String value) {
-        return validateLengthAndPattern(value, SUBDOMAIN_MAX, DNS_1123_SUBDOMAIN);
+        return validateLengthAndPattern(value, SUBDOMAIN_MAX, DNS_1123_SUBDOMAIN_PATTERN);
     }
 
     /** Like {@link #dns1123Subdomain}, for kinds with declarative validation, whose length error says bytes. */
@@ -92,33 +96,33 @@ public final class Names {
         if (value.length() > SUBDOMAIN_MAX) {
             problems.add("must be no more than " + SUBDOMAIN_MAX + " bytes");
         }
-        if (!DNS_1123_SUBDOMAIN.matches(value)) {
-            problems.add(DNS_1123_SUBDOMAIN.message());
+        if (!DNS_1123_SUBDOMAIN_PATTERN.matches(value)) {
+            problems.add(DNS_1123_SUBDOMAIN_PATTERN.message());
         }
         return problems;
     }
 
     /** Like {@link #dns1123Subdomain}, but allows underscores in labels. */
     public static List<String> dns1123SubdomainWithUnderscore(String value) {
-        return validateLengthAndPattern(value, SUBDOMAIN_MAX, DNS_1123_SUBDOMAIN_WITH_UNDERSCORE);
+        return validateLengthAndPattern(value, SUBDOMAIN_MAX, UNDERSCORE_SUBDOMAIN_PATTERN);
     }
 
     /** Validates a subdomain that is prefixed with {@code *.}. */
     public static List<String> wildcardSubdomain(String value) {
         List<String> problems = validateLength(value, SUBDOMAIN_MAX);
-        if (!value.startsWith("*.") || !DNS_1123_SUBDOMAIN.matches(value.substring(2))) {
-            problems.add(WILDCARD_SUBDOMAIN.message());
+        if (!value.startsWith("*.") || !DNS_1123_SUBDOMAIN_PATTERN.matches(value.substring(2))) {
+            problems.add(WILDCARD_SUBDOMAIN_PATTERN.message());
         }
         return problems;
     }
 
     /** Validates an RFC 1035 label, which must start with a letter, as Service names did before 1.36. */
     public static List<String> dns1035Label(String value) {
-        return validateLengthAndPattern(value, LABEL_MAX, DNS_1035_LABEL);
+        return validateLengthAndPattern(value, LABEL_MAX, DNS_1035_LABEL_PATTERN);
     }
 
     public static List<String> cIdentifier(String value) {
-        return validateLengthAndPattern(value, Integer.MAX_VALUE, C_IDENTIFIER);
+        return validateLengthAndPattern(value, Integer.MAX_VALUE, C_IDENTIFIER_PATTERN);
     }
 
     /**
@@ -126,7 +130,7 @@ public final class Names {
      * rule.
      */
     public static List<String> envVarName(String value) {
-        List<String> problems = validateLengthAndPattern(value, Integer.MAX_VALUE, ENV_VAR_NAME);
+        List<String> problems = validateLengthAndPattern(value, Integer.MAX_VALUE, ENV_VAR_NAME_PATTERN);
         problems.addAll(validateDotSegments(value));
         return problems;
     }
@@ -147,18 +151,18 @@ public final class Names {
 
     /** Validates a key of a ConfigMap or Secret. */
     public static List<String> configMapKey(String value) {
-        List<String> problems = validateLengthAndPattern(value, SUBDOMAIN_MAX, CONFIG_KEY);
+        List<String> problems = validateLengthAndPattern(value, SUBDOMAIN_MAX, CONFIG_KEY_PATTERN);
         problems.addAll(validateDotSegments(value));
         return problems;
     }
 
     public static List<String> httpHeaderName(String value) {
-        return validateLengthAndPattern(value, Integer.MAX_VALUE, HTTP_HEADER_NAME);
+        return validateLengthAndPattern(value, Integer.MAX_VALUE, HTTP_HEADER_NAME_PATTERN);
     }
 
     /** Validates a percentage such as {@code 93%}. */
     public static List<String> percent(String value) {
-        return validateLengthAndPattern(value, Integer.MAX_VALUE, PERCENT);
+        return validateLengthAndPattern(value, Integer.MAX_VALUE, PERCENT_PATTERN);
     }
 
     /** Validates the name of a container port (RFC 6335). */
@@ -167,7 +171,7 @@ public final class Names {
         if (value.length() > MAX_PORT_NAME_LENGTH) {
             problems.add(maxLengthMessage(MAX_PORT_NAME_LENGTH));
         }
-        if (!PORT_NAME.matcher(value).matches()) {
+        if (!PORT_NAME_PATTERN.matcher(value).matches()) {
             problems.add("must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)");
         }
         if (value.chars().noneMatch(c -> c >= 'a' && c <= 'z')) {
@@ -192,9 +196,9 @@ public final class Names {
     /** Validates the prefix of a path segment, as given in {@code generateName}. */
     public static List<String> pathSegmentPrefix(String value) {
         List<String> problems = new ArrayList<>();
-        for (String no : List.of("/", "%")) {
-            if (value.contains(no)) {
-                problems.add("may not contain '" + no + "'");
+        for (String forbidden : List.of("/", "%")) {
+            if (value.contains(forbidden)) {
+                problems.add("may not contain '" + forbidden + "'");
             }
         }
         return problems;

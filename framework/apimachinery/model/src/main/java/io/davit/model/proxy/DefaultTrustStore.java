@@ -25,7 +25,7 @@ public final class DefaultTrustStore {
     private static final String CA_FILE_VARIABLE = "DAVIT_TRUSTED_CA_FILE";
 
     /** The JDK's default. The store has only public certificates. */
-    private static final String PASSWORD = "changeit";
+    private static final String TRUST_STORE_PASSWORD = "changeit";
 
     private DefaultTrustStore() {}
 
@@ -46,7 +46,7 @@ public final class DefaultTrustStore {
             }
             Set<Certificate> trusted = trustedCertificates();
             if (trusted.addAll(added)) {
-                replace(trusted);
+                replaceTrustStore(trusted);
             }
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(
@@ -60,7 +60,7 @@ public final class DefaultTrustStore {
         return new LinkedHashSet<>(List.of(((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers()));
     }
 
-    private static void replace(Set<Certificate> certificates) throws IOException, GeneralSecurityException {
+    private static void replaceTrustStore(Set<Certificate> certificates) throws IOException, GeneralSecurityException {
         // Unlike PKCS #12, JKS can be read by libraries that pass no password.
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
@@ -70,10 +70,10 @@ public final class DefaultTrustStore {
         Path file = Files.createTempFile("davit-truststore", ".jks");
         file.toFile().deleteOnExit();
         try (OutputStream out = Files.newOutputStream(file)) {
-            store.store(out, PASSWORD.toCharArray());
+            store.store(out, TRUST_STORE_PASSWORD.toCharArray());
         }
         System.setProperty("javax.net.ssl.trustStoreType", store.getType());
-        System.setProperty("javax.net.ssl.trustStorePassword", PASSWORD);
+        System.setProperty("javax.net.ssl.trustStorePassword", TRUST_STORE_PASSWORD);
         System.setProperty("javax.net.ssl.trustStore", file.toString());
     }
 }

@@ -30,13 +30,13 @@ public final class EnvironmentProxy extends ProxySelector {
 
     public static final EnvironmentProxy SYSTEM = new EnvironmentProxy(System.getenv());
 
-    private static final String ALWAYS_DIRECT =
+    private static final String BUILT_IN_NO_PROXY =
             "localhost,127.0.0.0/8,::1,169.254.0.0/16,fd00:ec2::/32,metadata.google.internal";
 
     private final Map<String, String> environment;
 
     /** Shared, because only connections with the same authenticator are reused. */
-    private final Authenticator credentials = new ProxyCredentials();
+    private final Authenticator proxyAuthenticator = new ProxyAuthenticator();
 
     /** The JVM's selector, once this one has replaced it. */
     private volatile @Nullable ProxySelector previousSelector;
@@ -64,8 +64,10 @@ public final class EnvironmentProxy extends ProxySelector {
 
     /** Returns whether the target is exempt from the proxy. */
     public boolean isDirect(URI target) {
-        String direct = ALWAYS_DIRECT + "," + environmentVariable("NO_PROXY").orElse("");
-        return Stream.of(direct.toLowerCase(Locale.ROOT).split("[,\\s]+")).anyMatch(rule -> matches(rule, target));
+        String direct =
+                BUILT_IN_NO_PROXY + "," + environmentVariable("NO_PROXY").orElse("");
+        return Stream.of(direct.toLowerCase(Locale.ROOT).split("[,\\s]+"))
+                .anyMatch(rule -> matchesNoProxyRule(rule, target));
     }
 
     public boolean hasHttpsProxy() {
@@ -128,10 +130,10 @@ public final class EnvironmentProxy extends ProxySelector {
         }
         // By default, the JDK does not use Basic authentication for CONNECT.
         System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
-        return Optional.of(credentials);
+        return Optional.of(proxyAuthenticator);
     }
 
-    private static boolean matches(String rule, URI target) {
+    private static boolean matchesNoProxyRule(String rule, URI target) {
         String host = String.valueOf(target.getHost()).toLowerCase(Locale.ROOT);
         int port = target.getPort() >= 0 ? target.getPort() : target.getScheme().equals("https") ? 443 : 80;
         String suffix = "." + rule.replaceFirst("^\\*?\\.", "");
@@ -154,7 +156,7 @@ public final class EnvironmentProxy extends ProxySelector {
                 .findFirst();
     }
 
-    private final class ProxyCredentials extends Authenticator {
+    private final class ProxyAuthenticator extends Authenticator {
         @Override
         protected @Nullable PasswordAuthentication getPasswordAuthentication() {
             if (getRequestorType() != RequestorType.PROXY || getRequestingURL() == null) {

@@ -29,7 +29,7 @@ public final class Quantity implements Comparable<Quantity> {
     private static final int MAX_DIGITS = 18;
     private static final int MAX_SCALE = 100_000;
     private static final int MAX_TEXT_LENGTH = 10_000;
-    private static final BigDecimal MAX_BINARY = BigDecimal.valueOf(Long.MAX_VALUE);
+    private static final BigDecimal MAX_BINARY_AMOUNT = BigDecimal.valueOf(Long.MAX_VALUE);
     private static final BigDecimal KIBI = BigDecimal.valueOf(1024);
     private static final BigInteger KIBI_INTEGER = BigInteger.valueOf(1024);
 
@@ -39,17 +39,17 @@ public final class Quantity implements Comparable<Quantity> {
     /** Whether the digits fit in 64 bits as written. Larger amounts and fractions of binary units are rounded differently. */
     private final boolean fitsInt64;
 
-    private @Nullable String text;
+    private @Nullable String cachedString;
 
-    private Quantity(BigDecimal amount, Format format, boolean fitsInt64, @Nullable String text) {
+    private Quantity(BigDecimal amount, Format format, boolean fitsInt64, @Nullable String cachedString) {
         this.amount = amount;
         this.format = format;
         this.fitsInt64 = fitsInt64;
-        this.text = text;
+        this.cachedString = cachedString;
     }
 
-    private Quantity(BigDecimal amount, Format format, @Nullable String text) {
-        this(amount, format, fitsInLong(amount), text);
+    private Quantity(BigDecimal amount, Format format, @Nullable String cachedString) {
+        this(amount, format, fitsInLong(amount), cachedString);
     }
 
     private static boolean fitsInLong(BigDecimal amount) {
@@ -64,18 +64,18 @@ public final class Quantity implements Comparable<Quantity> {
     public static Quantity parse(String text) {
         String trimmed = text.strip();
         if (trimmed.isEmpty()) {
-            throw new QuantityFormatException(QuantityFormatException.INVALID_FORMAT);
+            throw new QuantityFormatException(QuantityFormatException.INVALID_FORMAT_MESSAGE);
         }
         if (trimmed.equals("0")) {
             return ZERO;
         }
         if (trimmed.length() > MAX_TEXT_LENGTH) {
-            throw new QuantityFormatException(QuantityFormatException.INVALID_NUMBER);
+            throw new QuantityFormatException(QuantityFormatException.INVALID_NUMBER_MESSAGE);
         }
-        QuantityParts parts = QuantityParts.split(trimmed);
-        Suffix suffix = Suffix.of(parts.suffix());
+        QuantityParts parts = QuantityParts.parse(trimmed);
+        Suffix suffix = Suffix.parse(parts.suffix());
         if (suffix == null) {
-            throw new QuantityFormatException(QuantityFormatException.INVALID_SUFFIX);
+            throw new QuantityFormatException(QuantityFormatException.INVALID_SUFFIX_MESSAGE);
         }
         return looksCanonical(parts, suffix) ? fromParts(parts, suffix, trimmed) : fromParts(parts, suffix, null);
     }
@@ -91,7 +91,7 @@ public final class Quantity implements Comparable<Quantity> {
 
     private static Quantity fromParts(QuantityParts parts, Suffix suffix, @Nullable String text) {
         if (Math.abs((long) suffix.exponent()) > MAX_SCALE) {
-            throw new QuantityFormatException(QuantityFormatException.INVALID_NUMBER);
+            throw new QuantityFormatException(QuantityFormatException.INVALID_NUMBER_MESSAGE);
         }
         BigDecimal number = new BigDecimal(
                 new BigInteger(parts.integerPart() + parts.fraction()),
@@ -104,8 +104,8 @@ public final class Quantity implements Comparable<Quantity> {
         if (size.scale() > NANO_SCALE) {
             size = size.setScale(NANO_SCALE, RoundingMode.UP);
         }
-        if (format == Format.BINARY && size.compareTo(MAX_BINARY) > 0) {
-            size = MAX_BINARY;
+        if (format == Format.BINARY && size.compareTo(MAX_BINARY_AMOUNT) > 0) {
+            size = MAX_BINARY_AMOUNT;
         }
         if (format == Format.BINARY && size.signum() > 0 && size.compareTo(BigDecimal.ONE) < 0) {
             format = Format.DECIMAL;
@@ -169,12 +169,12 @@ public final class Quantity implements Comparable<Quantity> {
 
     /** Returns the value rounded away from zero, and clamped to the range of a long. */
     public long value() {
-        return clamp(amount);
+        return clampToLong(amount);
     }
 
     /** Returns the value in milli-units, rounded up and clamped to the range of a long. */
     public long milliValue() {
-        return clamp(amount.scaleByPowerOfTen(3));
+        return clampToLong(amount.scaleByPowerOfTen(3));
     }
 
     /** Returns the sum in this quantity's notation, or in the other's if this one is zero. */
@@ -231,10 +231,10 @@ public final class Quantity implements Comparable<Quantity> {
     /** Returns the canonical form, or the original string if {@link #parse} considered it canonical. */
     @Override
     public String toString() {
-        String cached = text;
+        String cached = cachedString;
         if (cached == null) {
             cached = toCanonicalString();
-            text = cached;
+            cachedString = cached;
         }
         return cached;
     }
@@ -244,10 +244,10 @@ public final class Quantity implements Comparable<Quantity> {
             return "0";
         }
         boolean binary = format == Format.BINARY && amount.abs().compareTo(KIBI) >= 0 && isWhole();
-        return binary ? canonicalBinary(amount.toBigIntegerExact()) : canonicalDecimal();
+        return binary ? formatBinary(amount.toBigIntegerExact()) : formatDecimal();
     }
 
-    private String canonicalDecimal() {
+    private String formatDecimal() {
         BigDecimal stripped = amount.stripTrailingZeros();
         BigInteger digits = stripped.unscaledValue();
         int exponent = -stripped.scale();
@@ -259,7 +259,7 @@ public final class Quantity implements Comparable<Quantity> {
         return digits + (format == Format.EXPONENT ? Suffix.exponentSuffix(exponent) : Suffix.decimalSuffix(exponent));
     }
 
-    private static String canonicalBinary(BigInteger integral) {
+    private static String formatBinary(BigInteger integral) {
         BigInteger digits = integral;
         int exponent = 0;
         while (exponent < 60 && digits.mod(KIBI_INTEGER).signum() == 0) {
@@ -269,7 +269,7 @@ public final class Quantity implements Comparable<Quantity> {
         return digits + Suffix.binarySuffix(exponent);
     }
 
-    private static long clamp(BigDecimal number) {
+    private static long clampToLong(BigDecimal number) {
         BigInteger integral = number.setScale(0, RoundingMode.UP).toBigInteger();
         if (integral.bitLength() < Long.SIZE) {
             return integral.longValue();

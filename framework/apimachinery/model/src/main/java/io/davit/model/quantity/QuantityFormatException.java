@@ -5,10 +5,10 @@ public final class QuantityFormatException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1L;
 
-    static final String INVALID_FORMAT =
+    static final String INVALID_FORMAT_MESSAGE =
             "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
-    static final String INVALID_NUMBER = "unable to parse numeric part of quantity";
-    static final String INVALID_SUFFIX = "unable to parse quantity's suffix";
+    static final String INVALID_NUMBER_MESSAGE = "unable to parse numeric part of quantity";
+    static final String INVALID_SUFFIX_MESSAGE = "unable to parse quantity's suffix";
 
     QuantityFormatException(String message) {
         super(message);
@@ -16,6 +16,6 @@ public final class QuantityFormatException extends IllegalArgumentException {
 
     public String message() {
         String message = getMessage();
-        return message == null ? INVALID_FORMAT : message;
+        return message == null ? INVALID_FORMAT_MESSAGE : message;
     }
 }

@@ -9,44 +9,44 @@ record QuantityParts(boolean negative, String integerPart, String fraction, Stri
 
     private static final String SUFFIX_LETTERS = "eEinumkKMGTP";
 
-    static QuantityParts split(String text) {
+    static QuantityParts parse(String text) {
         int end = text.length();
-        int at = 0;
+        int position = 0;
         boolean negative = false;
         if (text.charAt(0) == '-' || text.charAt(0) == '+') {
             negative = text.charAt(0) == '-';
-            at++;
+            position++;
         }
-        while (at < end && text.charAt(at) == '0') {
-            at++;
+        while (position < end && text.charAt(position) == '0') {
+            position++;
         }
-        int integerStart = at;
-        at = skipDigits(text, at);
-        String before = integerStart == at ? "0" : text.substring(integerStart, at);
+        int integerStart = position;
+        position = skipDigits(text, position);
+        String before = integerStart == position ? "0" : text.substring(integerStart, position);
         String after = "";
-        if (at < end && text.charAt(at) == '.') {
-            int fraction = at + 1;
-            at = skipDigits(text, fraction);
-            after = text.substring(fraction, at);
+        if (position < end && text.charAt(position) == '.') {
+            int fraction = position + 1;
+            position = skipDigits(text, fraction);
+            after = text.substring(fraction, position);
         }
-        int suffix = at;
-        while (at < end && SUFFIX_LETTERS.indexOf(text.charAt(at)) >= 0) {
-            at++;
+        int suffix = position;
+        while (position < end && SUFFIX_LETTERS.indexOf(text.charAt(position)) >= 0) {
+            position++;
         }
-        if (at < end && (text.charAt(at) == '-' || text.charAt(at) == '+')) {
-            at++;
+        if (position < end && (text.charAt(position) == '-' || text.charAt(position) == '+')) {
+            position++;
         }
-        if (skipDigits(text, at) < end) {
-            throw new QuantityFormatException(QuantityFormatException.INVALID_FORMAT);
+        if (skipDigits(text, position) < end) {
+            throw new QuantityFormatException(QuantityFormatException.INVALID_FORMAT_MESSAGE);
         }
         return new QuantityParts(negative, before, after, text.substring(suffix));
     }
 
     private static int skipDigits(String text, int from) {
-        int at = from;
-        while (at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9') {
-            at++;
+        int position = from;
+        while (position < text.length() && text.charAt(position) >= '0' && text.charAt(position) <= '9') {
+            position++;
         }
-        return at;
+        return position;
     }
 }

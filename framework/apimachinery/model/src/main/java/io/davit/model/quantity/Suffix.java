@@ -17,7 +17,7 @@ record Suffix(Format format, int exponent) {
     static final int MAX_DECIMAL_EXPONENT = 18;
 
     /** Parses a suffix; returns null if it is unknown. */
-    static @Nullable Suffix of(String text) {
+    static @Nullable Suffix parse(String text) {
         Integer decimal = DECIMAL_EXPONENTS.get(text);
         if (decimal != null) {
             return new Suffix(Format.DECIMAL, decimal);

@@ -23,11 +23,11 @@ public final class LabelSelector {
     private static final LabelSelector NOTHING = new LabelSelector(List.of(), false);
 
     private final List<Requirement> requirements;
-    private final boolean matchesAnything;
+    private final boolean selectable;
 
-    private LabelSelector(List<Requirement> requirements, boolean matchesAnything) {
+    private LabelSelector(List<Requirement> requirements, boolean selectable) {
         this.requirements = requirements;
-        this.matchesAnything = matchesAnything;
+        this.selectable = selectable;
     }
 
     /** Matches all objects. */
@@ -41,7 +41,7 @@ public final class LabelSelector {
     }
 
     public static LabelSelector of(List<Requirement> requirements) {
-        return requirements.isEmpty() ? EVERYTHING : sorted(requirements);
+        return requirements.isEmpty() ? EVERYTHING : sortedByKey(requirements);
     }
 
     /** Creates an equality-based selector, as used by Services and ReplicationControllers. */
@@ -72,14 +72,14 @@ public final class LabelSelector {
         List<Requirement> all = new ArrayList<>();
         selector.path("matchLabels")
                 .properties()
-                .forEach(label -> all.add(requirement(
+                .forEach(label -> all.add(validatedRequirement(
                         label.getKey(),
                         Operator.EQUALS,
                         List.of(label.getValue().asString("")))));
         for (JsonNode expression : selector.path("matchExpressions")) {
             List<String> values = new ArrayList<>();
             expression.path("values").forEach(value -> values.add(value.asString("")));
-            all.add(requirement(
+            all.add(validatedRequirement(
                     expression.path("key").asString(""),
                     parseOperator(expression.path("operator").asString("")),
                     values));
@@ -93,15 +93,15 @@ public final class LabelSelector {
                 return false;
             }
         }
-        return matchesAnything;
+        return selectable;
     }
 
     public boolean isEverything() {
-        return matchesAnything && requirements.isEmpty();
+        return selectable && requirements.isEmpty();
     }
 
     public boolean isNothing() {
-        return !matchesAnything;
+        return !selectable;
     }
 
     /** Returns the requirements, sorted by key. */
@@ -120,11 +120,11 @@ public final class LabelSelector {
      *
      * @throws ApiException 400 with all validation errors
      */
-    static Requirement requirement(String key, Operator operator, List<String> values) {
+    static Requirement validatedRequirement(String key, Operator operator, List<String> values) {
         FieldErrors errors = new FieldErrors();
-        RequirementRules.check(key, operator, values, errors);
+        RequirementValidator.validate(key, operator, values, errors);
         if (!errors.isEmpty()) {
-            throw ApiException.badRequest(RequirementRules.formatCauses(errors.causes()));
+            throw ApiException.badRequest(RequirementValidator.formatCauses(errors.causes()));
         }
         return new Requirement(key, operator, values);
     }
@@ -139,7 +139,7 @@ public final class LabelSelector {
         };
     }
 
-    private static LabelSelector sorted(List<Requirement> requirements) {
+    private static LabelSelector sortedByKey(List<Requirement> requirements) {
         List<Requirement> sorted = new ArrayList<>(requirements);
         sorted.sort(Comparator.comparing(Requirement::key));
         return new LabelSelector(List.copyOf(sorted), true);

@@ -6,7 +6,7 @@ import java.util.List;
 /** Splits a label selector into tokens. */
 final class LabelSelectorLexer {
 
-    private static final String SYMBOLS = "=!(),><";
+    private static final String SPECIAL_SYMBOLS = "=!(),><";
 
     enum Kind {
         IDENTIFIER,
@@ -46,13 +46,13 @@ final class LabelSelectorLexer {
     }
 
     private Token next() {
-        while (position < text.length() && isBlank(text.charAt(position))) {
+        while (position < text.length() && isWhitespace(text.charAt(position))) {
             position++;
         }
         if (position == text.length()) {
             return new Token(Kind.END, "");
         }
-        return SYMBOLS.indexOf(text.charAt(position)) >= 0 ? scanSymbol() : scanIdentifier();
+        return SPECIAL_SYMBOLS.indexOf(text.charAt(position)) >= 0 ? scanSymbol() : scanIdentifier();
     }
 
     private Token scanSymbol() {
@@ -81,8 +81,8 @@ final class LabelSelectorLexer {
     private Token scanIdentifier() {
         int start = position;
         while (position < text.length()
-                && !isBlank(text.charAt(position))
-                && SYMBOLS.indexOf(text.charAt(position)) < 0) {
+                && !isWhitespace(text.charAt(position))
+                && SPECIAL_SYMBOLS.indexOf(text.charAt(position)) < 0) {
             position++;
         }
         String word = text.substring(start, position);
@@ -93,7 +93,7 @@ final class LabelSelectorLexer {
         };
     }
 
-    private static boolean isBlank(char c) {
+    private static boolean isWhitespace(char c) {
         return c == ' ' || c == '\t' || c == '\r' || c == '\n';
     }
 }

@@ -17,8 +17,8 @@ final class LabelSelectorParser {
     private final List<Token> tokens;
     private int position;
 
-    LabelSelectorParser(String text) {
-        this.tokens = LabelSelectorLexer.tokenize(text);
+    LabelSelectorParser(String selector) {
+        this.tokens = LabelSelectorLexer.tokenize(selector);
     }
 
     List<Requirement> parse() {
@@ -26,7 +26,7 @@ final class LabelSelectorParser {
         if (peek() == Kind.END) {
             return all;
         }
-        if (!beginsRequirement()) {
+        if (!isAtRequirementStart()) {
             throw syntaxError("found '" + next().text() + "', expected: !, identifier, or 'end of string'");
         }
         while (true) {
@@ -38,7 +38,7 @@ final class LabelSelectorParser {
             if (token.kind() != Kind.COMMA) {
                 throw syntaxError("found '" + token.text() + "', expected: ',' or 'end of string'");
             }
-            if (!beginsRequirement()) {
+            if (!isAtRequirementStart()) {
                 throw syntaxError("found '" + next().text() + "', expected: identifier after ','");
             }
         }
@@ -63,19 +63,20 @@ final class LabelSelectorParser {
             throw syntaxError("found '" + key.text() + "', expected: identifier");
         }
         FieldErrors errors = new FieldErrors();
-        RequirementRules.checkKey(key.text(), FieldPath.root(), errors);
+        RequirementValidator.validateKey(key.text(), FieldPath.root(), errors);
         if (!errors.isEmpty()) {
-            throw syntaxError(RequirementRules.formatCauses(errors.causes()));
+            throw syntaxError(RequirementValidator.formatCauses(errors.causes()));
         }
         if (not) {
-            return LabelSelector.requirement(key.text(), Operator.DOES_NOT_EXIST, List.of());
+            return LabelSelector.validatedRequirement(key.text(), Operator.DOES_NOT_EXIST, List.of());
         }
         if (peek() == Kind.END || peek() == Kind.COMMA) {
-            return LabelSelector.requirement(key.text(), Operator.EXISTS, List.of());
+            return LabelSelector.validatedRequirement(key.text(), Operator.EXISTS, List.of());
         }
         Operator operator = parseOperator();
         boolean isSet = operator == Operator.IN || operator == Operator.NOT_IN;
-        return LabelSelector.requirement(key.text(), operator, isSet ? parseValueSet() : List.of(parseValue()));
+        return LabelSelector.validatedRequirement(
+                key.text(), operator, isSet ? parseValueSet() : List.of(parseValue()));
     }
 
     private Operator parseOperator() {
@@ -155,7 +156,7 @@ final class LabelSelectorParser {
         }
     }
 
-    private boolean beginsRequirement() {
+    private boolean isAtRequirementStart() {
         return peek() == Kind.IDENTIFIER || peek() == Kind.NOT;
     }
 

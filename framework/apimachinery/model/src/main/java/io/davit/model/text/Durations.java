@@ -17,7 +17,7 @@ public final class Durations {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final long NANOS_PER_HOUR = 3600 * NANOS_PER_SECOND;
-    private static final Map<String, Long> UNITS = Map.of(
+    private static final Map<String, Long> NANOS_BY_UNIT = Map.of(
             "ns",
             1L,
             "us",
@@ -46,7 +46,7 @@ public final class Durations {
             new NamedUnit(24 * NANOS_PER_HOUR, List.of("d", "day")),
             new NamedUnit(7 * 24 * NANOS_PER_HOUR, List.of("w", "wk", "week")));
 
-    private static final Pattern NUMBER_AND_UNIT = Pattern.compile("([0-9]++)[\\t\\n\\f\\r ]*+([A-Za-zµ]++)");
+    private static final Pattern NUMBER_AND_UNIT_PATTERN = Pattern.compile("([0-9]++)[\\t\\n\\f\\r ]*+([A-Za-zµ]++)");
 
     private final String input;
     private int position;
@@ -69,7 +69,7 @@ public final class Durations {
 
     /** Parses a Go duration such as {@code 1h30m}, {@code -1.5s} or {@code 0}. Spaces are not allowed. */
     public static Duration parse(String text) throws UnreadableException {
-        return new Durations(text).read();
+        return new Durations(text).parseDuration();
     }
 
     /**
@@ -87,7 +87,7 @@ public final class Durations {
     private static Duration parseWithUnitNames(String text) throws UnreadableException {
         long nanos = 0;
         boolean found = false;
-        Matcher matcher = NUMBER_AND_UNIT.matcher(text);
+        Matcher matcher = NUMBER_AND_UNIT_PATTERN.matcher(text);
         while (matcher.find()) {
             long factor = parseLong(matcher.group(1));
             String unit = matcher.group(2).toLowerCase(Locale.ROOT);
@@ -112,7 +112,7 @@ public final class Durations {
         }
     }
 
-    private Duration read() throws UnreadableException {
+    private Duration parseDuration() throws UnreadableException {
         boolean negative = input.startsWith("-");
         position = negative || input.startsWith("+") ? 1 : 0;
         if (input.substring(position).equals("0")) {
@@ -137,7 +137,7 @@ public final class Durations {
 
     /** Parses one number with its unit, and returns at most 2^63 nanoseconds. */
     private long parseComponent() throws UnreadableException {
-        if (!isDigit() && input.charAt(position) != '.') {
+        if (!isAtDigit() && input.charAt(position) != '.') {
             throw invalidDurationError();
         }
         int start = position;
@@ -149,7 +149,7 @@ public final class Durations {
             int point = ++position;
             long read = 0;
             boolean full = false;
-            for (; isDigit(); position++) {
+            for (; isAtDigit(); position++) {
                 // Digits beyond 63 bits of precision are ignored.
                 full |= read > (Long.MAX_VALUE - 9) / 10;
                 if (!full) {
@@ -177,7 +177,7 @@ public final class Durations {
     /** Parses an unsigned integer of at most 2^63. */
     private long parseInteger() throws UnreadableException {
         long value = 0;
-        for (; isDigit(); position++) {
+        for (; isAtDigit(); position++) {
             boolean tooLong = Long.compareUnsigned(value, Long.MAX_VALUE / 10) > 0;
             value = value * 10 + input.charAt(position) - '0';
             if (tooLong || Long.compareUnsigned(value, Long.MIN_VALUE) > 0) {
@@ -189,14 +189,14 @@ public final class Durations {
 
     private long parseUnit() throws UnreadableException {
         int start = position;
-        while (position < input.length() && input.charAt(position) != '.' && !isDigit()) {
+        while (position < input.length() && input.charAt(position) != '.' && !isAtDigit()) {
             position++;
         }
         if (position == start) {
             throw new UnreadableException("time: missing unit in duration " + Timestamp.quote(input));
         }
         String name = input.substring(start, position);
-        Long unit = UNITS.get(name);
+        Long unit = NANOS_BY_UNIT.get(name);
         if (unit == null) {
             throw new UnreadableException(
                     "time: unknown unit " + Timestamp.quote(name) + " in duration " + Timestamp.quote(input));
@@ -204,7 +204,7 @@ public final class Durations {
         return unit;
     }
 
-    private boolean isDigit() {
+    private boolean isAtDigit() {
         return position < input.length() && input.charAt(position) >= '0' && input.charAt(position) <= '9';
     }
 

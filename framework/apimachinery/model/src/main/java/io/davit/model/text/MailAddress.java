@@ -15,17 +15,17 @@ import java.util.regex.Pattern;
 public final class MailAddress {
 
     private static final String SPECIAL_CHARACTERS = "()<>[]:;@\\,\"";
-    private static final Pattern ENCODED_WORD = Pattern.compile("=\\?([^?]+)\\?([bBqQ])\\?([^?]*)\\?=");
-    private static final Pattern BASE64 =
+    private static final Pattern ENCODED_WORD_PATTERN = Pattern.compile("=\\?([^?]+)\\?([bBqQ])\\?([^?]*)\\?=");
+    private static final Pattern BASE64_PATTERN =
             Pattern.compile("(?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?");
-    private static final Pattern QUOTED_PRINTABLE = Pattern.compile("(?:=[0-9A-Fa-f]{2}|[\\t\\n\\r -<>-~])*+");
-    private static final Set<String> CHARSETS = Set.of("utf-8", "iso-8859-1", "us-ascii");
+    private static final Pattern QUOTED_PRINTABLE_PATTERN = Pattern.compile("(?:=[0-9A-Fa-f]{2}|[\\t\\n\\r -<>-~])*+");
+    private static final Set<String> SUPPORTED_CHARSETS = Set.of("utf-8", "iso-8859-1", "us-ascii");
 
-    private final String text;
+    private final String input;
     private int position;
 
-    private MailAddress(String text) {
-        this.text = text;
+    private MailAddress(String input) {
+        this.input = input;
     }
 
     public static boolean isOne(String text) {
@@ -89,8 +89,8 @@ public final class MailAddress {
         if (!consume('[')) {
             return consumeAtom(false);
         }
-        int end = text.indexOf(']', position);
-        if (end < 0 || Ip.standard(text.substring(position, end)) == null) {
+        int end = input.indexOf(']', position);
+        if (end < 0 || Ip.standard(input.substring(position, end)) == null) {
             return false;
         }
         position = end + 1;
@@ -110,7 +110,7 @@ public final class MailAddress {
             int start = position;
             boolean word = isNext('"')
                     ? consumeQuotedString() >= 0
-                    : consumeAtom(true) && isDecodable(text.substring(start, position));
+                    : consumeAtom(true) && isDecodable(input.substring(start, position));
             if (!word) {
                 return words > 0;
             }
@@ -122,8 +122,8 @@ public final class MailAddress {
      */
     private int consumeQuotedString() {
         int length = 0;
-        for (int i = position + 1; i < text.length(); i++) {
-            char c = text.charAt(i);
+        for (int i = position + 1; i < input.length(); i++) {
+            char c = input.charAt(i);
             if (c == '"') {
                 position = i + 1;
                 return length;
@@ -131,7 +131,7 @@ public final class MailAddress {
             if (c == '\\') {
                 i++;
             }
-            if (i >= text.length() || !(isVisibleCharacter(text.charAt(i)) || isBlank(text.charAt(i)))) {
+            if (i >= input.length() || !(isVisibleCharacter(input.charAt(i)) || isBlank(input.charAt(i)))) {
                 return -1;
             }
             length++;
@@ -145,11 +145,11 @@ public final class MailAddress {
     private boolean consumeAtom(boolean allowAnyDots) {
         int start = position;
         while (!isAtEnd()
-                && isVisibleCharacter(text.charAt(position))
-                && SPECIAL_CHARACTERS.indexOf(text.charAt(position)) < 0) {
+                && isVisibleCharacter(input.charAt(position))
+                && SPECIAL_CHARACTERS.indexOf(input.charAt(position)) < 0) {
             position++;
         }
-        String atom = text.substring(start, position);
+        String atom = input.substring(start, position);
         return !atom.isEmpty()
                 && (allowAnyDots || !(atom.startsWith(".") || atom.endsWith(".") || atom.contains("..")));
     }
@@ -159,7 +159,7 @@ public final class MailAddress {
         if (!consumeComment()) {
             return false;
         }
-        for (String word : text.substring(start, position - 1).split("[ \\t]+")) {
+        for (String word : input.substring(start, position - 1).split("[ \\t]+")) {
             if (!isDecodable(word)) {
                 return false;
             }
@@ -171,8 +171,8 @@ public final class MailAddress {
     private boolean consumeComment() {
         int depth = 0;
         do {
-            char c = text.charAt(position);
-            if (c == '\\' && position + 1 < text.length()) {
+            char c = input.charAt(position);
+            if (c == '\\' && position + 1 < input.length()) {
                 position++;
             } else if (c == '(') {
                 depth++;
@@ -197,17 +197,17 @@ public final class MailAddress {
 
     /** Returns whether a word is plain, or is encoded (RFC 2047) in a known character set. */
     private static boolean isDecodable(String word) {
-        Matcher encoded = ENCODED_WORD.matcher(word);
+        Matcher encoded = ENCODED_WORD_PATTERN.matcher(word);
         if (!encoded.matches()) {
             return true;
         }
-        Pattern content = encoded.group(2).equalsIgnoreCase("b") ? BASE64 : QUOTED_PRINTABLE;
+        Pattern content = encoded.group(2).equalsIgnoreCase("b") ? BASE64_PATTERN : QUOTED_PRINTABLE_PATTERN;
         return !content.matcher(encoded.group(3)).matches()
-                || CHARSETS.contains(encoded.group(1).toLowerCase(Locale.ROOT));
+                || SUPPORTED_CHARSETS.contains(encoded.group(1).toLowerCase(Locale.ROOT));
     }
 
     private void skipBlanks() {
-        while (!isAtEnd() && isBlank(text.charAt(position))) {
+        while (!isAtEnd() && isBlank(input.charAt(position))) {
             position++;
         }
     }
@@ -219,11 +219,11 @@ public final class MailAddress {
     }
 
     private boolean isNext(char expected) {
-        return !isAtEnd() && text.charAt(position) == expected;
+        return !isAtEnd() && input.charAt(position) == expected;
     }
 
     private boolean isAtEnd() {
-        return position >= text.length();
+        return position >= input.length();
     }
 
     private static boolean isBlank(char c) {

@@ -9,19 +9,19 @@ public final class TextTable {
 
     private static final String COLUMN_SEPARATOR = "   ";
 
-    private final List<List<String>> lines = new ArrayList<>();
+    private final List<List<String>> rows = new ArrayList<>();
 
     public void add(List<String> cells) {
-        lines.add(cells);
+        rows.add(cells);
     }
 
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();
-        int[] widths = IntStream.range(0, lines.getFirst().size())
+        int[] widths = IntStream.range(0, rows.getFirst().size())
                 .map(this::columnWidth)
                 .toArray();
-        for (List<String> line : lines) {
+        for (List<String> line : rows) {
             StringBuilder row = new StringBuilder();
             for (int column = 0; column < line.size(); column++) {
                 String cell = line.get(column);
@@ -35,6 +35,6 @@ public final class TextTable {
     }
 
     private int columnWidth(int column) {
-        return lines.stream().mapToInt(line -> line.get(column).length()).max().orElse(0);
+        return rows.stream().mapToInt(line -> line.get(column).length()).max().orElse(0);
     }
 }

@@ -48,7 +48,7 @@ public record Timestamp(LocalDateTime local, int offset) {
     }
 
     public static Timestamp parse(String text, Form form) throws UnreadableException {
-        return new Reader(text, form).read();
+        return new Parser(text, form).read();
     }
 
     /** Parses a {@code date-time} field, with or without a zone. An empty string is the Unix epoch. */
@@ -97,15 +97,15 @@ public record Timestamp(LocalDateTime local, int offset) {
     }
 
     /** Parses the elements of a timestamp in order. */
-    private static final class Reader {
+    private static final class Parser {
 
-        private final String text;
+        private final String input;
         private final String layout;
         private final Form form;
         private int position;
 
-        Reader(String text, Form form) {
-            this.text = text;
+        Parser(String input, Form form) {
+            this.input = input;
             this.form = form;
             this.layout = form.layout;
         }
@@ -131,8 +131,8 @@ public record Timestamp(LocalDateTime local, int offset) {
                 nanos = form == Form.MICROS ? parseMicros() : parseFraction();
                 offset = form == Form.LOCAL ? 0 : parseZoneOffset();
             }
-            if (position < text.length()) {
-                throw parseError(": extra text: " + quote(text.substring(position)));
+            if (position < input.length()) {
+                throw parseError(": extra text: " + quote(input.substring(position)));
             }
             requireInRange(day, 1, YearMonth.of(year, month).lengthOfMonth(), "day");
             return new Timestamp(LocalDateTime.of(year, month, day, hour, minute, second, nanos), offset);
@@ -143,7 +143,7 @@ public record Timestamp(LocalDateTime local, int offset) {
                 throw cannotParseError("2006", position);
             }
             position += 4;
-            return Integer.parseInt(text, 0, 4, 10);
+            return Integer.parseInt(input, 0, 4, 10);
         }
 
         private int parseNumber(boolean requireTwoDigits, String element) throws UnreadableException {
@@ -152,11 +152,11 @@ public record Timestamp(LocalDateTime local, int offset) {
             }
             int digits = isDigit(position + 1) ? 2 : 1;
             position += digits;
-            return Integer.parseInt(text, position - digits, position, 10);
+            return Integer.parseInt(input, position - digits, position, 10);
         }
 
         private void expect(char desired, String element) throws UnreadableException {
-            if (position >= text.length() || text.charAt(position) != desired) {
+            if (position >= input.length() || input.charAt(position) != desired) {
                 throw cannotParseError(element, position);
             }
             position++;
@@ -188,18 +188,18 @@ public record Timestamp(LocalDateTime local, int offset) {
         }
 
         private int parseNanos(int start, int end) {
-            String digits = text.substring(start, Math.min(end, start + 9));
+            String digits = input.substring(start, Math.min(end, start + 9));
             return Integer.parseInt(digits + "0".repeat(9 - digits.length()));
         }
 
         private int parseZoneOffset() throws UnreadableException {
             int start = position;
-            if (start < text.length() && text.charAt(start) == 'Z') {
+            if (start < input.length() && input.charAt(start) == 'Z') {
                 position++;
                 return 0;
             }
-            boolean shaped = start + 6 <= text.length()
-                    && text.charAt(start + 3) == ':'
+            boolean shaped = start + 6 <= input.length()
+                    && input.charAt(start + 3) == ':'
                     && isDigit(start + 1)
                     && isDigit(start + 2)
                     && isDigit(start + 4)
@@ -208,11 +208,11 @@ public record Timestamp(LocalDateTime local, int offset) {
                 throw cannotParseError("Z07:00", start);
             }
             position = start + 6;
-            int hours = Integer.parseInt(text, start + 1, start + 3, 10);
-            int minutes = Integer.parseInt(text, start + 4, start + 6, 10);
+            int hours = Integer.parseInt(input, start + 1, start + 3, 10);
+            int minutes = Integer.parseInt(input, start + 4, start + 6, 10);
             requireInRange(minutes, 0, 60, "time zone offset minute");
             requireInRange(hours, 0, 24, "time zone offset hour");
-            char sign = text.charAt(start);
+            char sign = input.charAt(start);
             if (sign != '+' && sign != '-') {
                 throw cannotParseError("Z07:00", start);
             }
@@ -221,11 +221,11 @@ public record Timestamp(LocalDateTime local, int offset) {
         }
 
         private boolean isDecimalSeparator() {
-            return position < text.length() && (text.charAt(position) == '.' || text.charAt(position) == ',');
+            return position < input.length() && (input.charAt(position) == '.' || input.charAt(position) == ',');
         }
 
         private boolean isDigit(int index) {
-            return index < text.length() && text.charAt(index) >= '0' && text.charAt(index) <= '9';
+            return index < input.length() && input.charAt(index) >= '0' && input.charAt(index) <= '9';
         }
 
         private int requireInRange(int value, int min, int max, String description) throws UnreadableException {
@@ -236,12 +236,12 @@ public record Timestamp(LocalDateTime local, int offset) {
         }
 
         private UnreadableException parseError(String reason) {
-            return new UnreadableException("parsing time " + quote(text) + reason);
+            return new UnreadableException("parsing time " + quote(input) + reason);
         }
 
         private UnreadableException cannotParseError(String element, int from) {
-            return new UnreadableException("parsing time " + quote(text) + " as " + quote(layout) + ": cannot parse "
-                    + quote(text.substring(from)) + " as " + quote(element));
+            return new UnreadableException("parsing time " + quote(input) + " as " + quote(layout) + ": cannot parse "
+                    + quote(input.substring(from)) + " as " + quote(element));
         }
     }
 }

@@ -37,7 +37,7 @@ public record Url(
     public static Url parse(String text) throws UnreadableException {
         int hash = text.indexOf('#');
         String before = hash < 0 ? text : text.substring(0, hash);
-        Url url = new UrlParser(before).read(false);
+        Url url = new UrlParser(before).parse(false);
         if (hash < 0) {
             return url;
         }
@@ -66,7 +66,7 @@ public record Url(
      * meaning.
      */
     public static Url parseRequest(String text) throws UnreadableException {
-        return new UrlParser(text).read(true);
+        return new UrlParser(text).parse(true);
     }
 
     /** Returns whether the string is a valid request URI. */
@@ -92,7 +92,7 @@ public record Url(
 
     private int portSeparatorIndex() {
         int colon = host.lastIndexOf(':');
-        return colon >= 0 && UrlParser.isPort(host.substring(colon)) ? colon : -1;
+        return colon >= 0 && UrlParser.isValidOptionalPort(host.substring(colon)) ? colon : -1;
     }
 
     public String escapedPath() {

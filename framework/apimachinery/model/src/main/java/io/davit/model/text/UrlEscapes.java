@@ -8,7 +8,7 @@ import java.util.HexFormat;
 /** Percent-encoding in the parts of a URL. */
 final class UrlEscapes {
 
-    private static final HexFormat HEX = HexFormat.of().withUpperCase();
+    private static final HexFormat HEX_FORMAT = HexFormat.of().withUpperCase();
 
     /** The parts of a URL, each with the characters that need no escaping in addition to letters and digits. */
     enum Part {
@@ -45,7 +45,7 @@ final class UrlEscapes {
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
             int c = each & 0xff;
             if (part.shouldEscape(c)) {
-                escaped.append('%').append(HEX.toHexDigits(each));
+                escaped.append('%').append(HEX_FORMAT.toHexDigits(each));
             } else {
                 escaped.append((char) c);
             }
@@ -78,9 +78,9 @@ final class UrlEscapes {
     }
 
     /** Decodes one escape. In a host, only non-ASCII bytes and the percent sign before a zone may be escaped. */
-    private static int decodeEscape(byte[] text, int at, Part part) throws UnreadableException {
-        int high = hexDigit(text, at + 1);
-        int low = hexDigit(text, at + 2);
+    private static int decodeEscape(byte[] text, int index, Part part) throws UnreadableException {
+        int high = hexDigit(text, index + 1);
+        int low = hexDigit(text, index + 2);
         int value = high << 4 | low;
         boolean allowed = high >= 0
                 && low >= 0
@@ -90,14 +90,14 @@ final class UrlEscapes {
                     case PATH, USER, QUERY, FRAGMENT -> true;
                 };
         if (!allowed) {
-            int end = Math.min(at + 3, text.length);
+            int end = Math.min(index + 3, text.length);
             throw new UnreadableException(
-                    "invalid URL escape " + Quoted.of(new String(text, at, end - at, StandardCharsets.UTF_8)));
+                    "invalid URL escape " + Quoted.of(new String(text, index, end - index, StandardCharsets.UTF_8)));
         }
         return value;
     }
 
-    private static int hexDigit(byte[] text, int at) {
-        return at < text.length && text[at] > 0 ? Character.digit(text[at], 16) : -1;
+    private static int hexDigit(byte[] text, int index) {
+        return index < text.length && text[index] > 0 ? Character.digit(text[index], 16) : -1;
     }
 }

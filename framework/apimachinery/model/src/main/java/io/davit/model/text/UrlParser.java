@@ -20,27 +20,27 @@ final class UrlParser {
     }
 
     /**
-     * @param request whether only a request URI is accepted
+     * @param requestUri whether only a request URI is accepted
      */
-    Url read(boolean request) throws UnreadableException {
+    Url parse(boolean requestUri) throws UnreadableException {
         try {
-            return parseUrl(request);
+            return parseUrl(requestUri);
         } catch (UnreadableException e) {
             throw parseError(input, e.message());
         }
     }
 
-    private Url parseUrl(boolean request) throws UnreadableException {
+    private Url parseUrl(boolean requestUri) throws UnreadableException {
         if (input.chars().anyMatch(c -> c < ' ' || c == 0x7f)) {
             throw new UnreadableException("net/url: invalid control character in URL");
         }
-        if (input.isEmpty() && request) {
+        if (input.isEmpty() && requestUri) {
             throw new UnreadableException("empty url");
         }
         if (input.equals("*")) {
             return new Url("", "", null, false, "", "*", "*", null, "", "");
         }
-        int colon = schemeEnd(input);
+        int colon = indexOfSchemeColon(input);
         if (colon == 0) {
             throw new UnreadableException("missing protocol scheme");
         }
@@ -53,12 +53,12 @@ final class UrlParser {
             if (!scheme.isEmpty()) {
                 return new Url(scheme, rest, null, false, "", "", "", query, "", "");
             }
-            requireRelative(rest, request);
+            requireRelative(rest, requestUri);
         }
         String user = null;
         String host = "";
         boolean omitsHost = false;
-        if (rest.startsWith("//") && (!scheme.isEmpty() || !(request || rest.startsWith("///")))) {
+        if (rest.startsWith("//") && (!scheme.isEmpty() || !(requestUri || rest.startsWith("///")))) {
             int slash = rest.indexOf('/', 2);
             String authority = slash < 0 ? rest.substring(2) : rest.substring(2, slash);
             rest = slash < 0 ? "" : rest.substring(slash);
@@ -71,8 +71,8 @@ final class UrlParser {
         return new Url(scheme, "", user, omitsHost, host, UrlEscapes.unescape(rest, Part.PATH), rest, query, "", "");
     }
 
-    private static void requireRelative(String path, boolean request) throws UnreadableException {
-        if (request) {
+    private static void requireRelative(String path, boolean requestUri) throws UnreadableException {
+        if (requestUri) {
             throw new UnreadableException("invalid URI for request");
         }
         int slash = path.indexOf('/');
@@ -82,7 +82,7 @@ final class UrlParser {
     }
 
     /** Returns the index of the colon after the scheme; negative if there is no scheme. */
-    private static int schemeEnd(String text) {
+    private static int indexOfSchemeColon(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             boolean other = UrlEscapes.isLetterOrDigit(c) || c == '+' || c == '-' || c == '.';
@@ -119,7 +119,7 @@ final class UrlParser {
         int colon = raw.indexOf(':');
         if (colon >= 0) {
             boolean strict = scheme.equals("http") || scheme.equals("https");
-            requirePort(raw.substring(strict ? colon : raw.lastIndexOf(':')));
+            requireValidPort(raw.substring(strict ? colon : raw.lastIndexOf(':')));
         }
         return UrlEscapes.unescape(raw, Part.HOST);
     }
@@ -131,18 +131,18 @@ final class UrlParser {
             throw new UnreadableException("missing ']' in host");
         }
         String port = raw.substring(end + 1);
-        requirePort(port);
+        requireValidPort(port);
         String name = raw.substring(1, end);
         int zone = name.indexOf("%25");
         String address = zone < 0
                 ? UrlEscapes.unescape(name, Part.HOST)
                 : UrlEscapes.unescape(name.substring(0, zone), Part.HOST)
                         + UrlEscapes.unescape(name.substring(zone), Part.ZONE);
-        requireV6(address);
+        requireIpv6Address(address);
         return "[" + address + "]" + port;
     }
 
-    private static void requireV6(String address) throws UnreadableException {
+    private static void requireIpv6Address(String address) throws UnreadableException {
         int zone = address.indexOf('%');
         String withoutZone = zone < 0 ? address : address.substring(0, zone);
         Ip ip = Ip.standard(withoutZone);
@@ -156,14 +156,14 @@ final class UrlParser {
         }
     }
 
-    private static void requirePort(String port) throws UnreadableException {
-        if (!isPort(port)) {
+    private static void requireValidPort(String port) throws UnreadableException {
+        if (!isValidOptionalPort(port)) {
             throw new UnreadableException("invalid port " + Quoted.of(port) + " after host");
         }
     }
 
     /** Returns whether the string is empty, or a colon followed by optional digits. */
-    static boolean isPort(String text) {
+    static boolean isValidOptionalPort(String text) {
         return text.isEmpty() || (text.charAt(0) == ':' && text.chars().skip(1).allMatch(c -> c >= '0' && c <= '9'));
     }
 }

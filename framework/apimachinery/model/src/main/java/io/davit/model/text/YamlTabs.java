@@ -20,7 +20,7 @@ public final class YamlTabs {
     /** Bounds the scan, whose time per token grows with the depth of flow collections. */
     private static final long MAX_FLOW_LEVELS = 10_000_000;
 
-    private static final LoadSettings SETTINGS =
+    private static final LoadSettings LOAD_SETTINGS =
             LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
 
     private YamlTabs() {}
@@ -32,7 +32,8 @@ public final class YamlTabs {
         }
         int[] original = yaml.codePoints().toArray();
         int[] spaced = replaceTabsAfterIndentation(original);
-        Scanner scanner = new ScannerImpl(SETTINGS, new StreamReader(SETTINGS, new String(spaced, 0, spaced.length)));
+        Scanner scanner =
+                new ScannerImpl(LOAD_SETTINGS, new StreamReader(LOAD_SETTINGS, new String(spaced, 0, spaced.length)));
         int depth = 0;
         long levels = 0;
         try {
@@ -59,7 +60,7 @@ public final class YamlTabs {
         int[] spaced = text.clone();
         boolean indentation = true;
         for (int i = 0; i < text.length; i++) {
-            if (isBreak(text[i])) {
+            if (isLineBreak(text[i])) {
                 indentation = true;
             } else if (indentation) {
                 indentation = isBlank(text[i]) || (text[i] == '-' && i + 1 < text.length && isBlank(text[i + 1]));
@@ -75,7 +76,7 @@ public final class YamlTabs {
         int end = scalar.getEndMark().orElseThrow().getIndex();
         if (scalar.getStyle() == ScalarStyle.LITERAL || scalar.getStyle() == ScalarStyle.FOLDED) {
             // The header line is not content.
-            while (start < end && !isBreak(original[start])) {
+            while (start < end && !isLineBreak(original[start])) {
                 start++;
             }
         }
@@ -86,7 +87,7 @@ public final class YamlTabs {
         return character == ' ' || character == '\t';
     }
 
-    private static boolean isBreak(int character) {
+    private static boolean isLineBreak(int character) {
         return character == '\n' || character == '\r';
     }
 }

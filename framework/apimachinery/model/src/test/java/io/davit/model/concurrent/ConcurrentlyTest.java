@@ -27,7 +27,7 @@ class ConcurrentlyTest {
     }
 
     @Test
-    void throwsAFailureAfterInterruptingTheOtherCalls() {
+    void rethrowsFailureAfterInterruptingRemainingCalls() {
         RuntimeException failure = new IllegalStateException();
         AtomicInteger interrupted = new AtomicInteger();
 

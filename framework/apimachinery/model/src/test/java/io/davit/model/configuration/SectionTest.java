@@ -20,8 +20,8 @@ class SectionTest {
     }
 
     @Test
-    void readsValuesAndDefaultsAbsentOnes() {
-        String errors = errorsOf("""
+    void readsValuesAndDefaultsAbsentFields() {
+        String errors = collectErrors("""
                 {"kind": "K", "apiVersion": "v1", "level": "HIGH", "names": ["a", "b"], "on": true, "inner": [{"x": ""}],
                     "size": 8, "large": "8Gi", "labels": {"a/b": "c"}}
                 """, root -> {
@@ -51,8 +51,8 @@ class SectionTest {
             {"level": "LOW", "inner": []}           | inner: Invalid value: must be an object, not a list
             {"level": "LOW", "name": "a"}           | name: Forbidden: unknown field; known fields are inner, level, names
             """)
-    void reportsErrorsWithTheirPosition(String text, String error) {
-        assertThat(errorsOf(text, root -> {
+    void reportsErrorsWithFieldPath(String json, String error) {
+        assertThat(collectErrors(json, root -> {
                     root.requiredChoice("level", Level.values());
                     root.texts("names");
                     root.section("inner").flag("on");
@@ -62,14 +62,14 @@ class SectionTest {
 
     @Test
     void reportsAnUnexpectedKind() {
-        assertThat(errorsOf("{\"kind\": \"Pod\"}", root -> root.requireKind("Policy", "a/v1")))
+        assertThat(collectErrors("{\"kind\": \"Pod\"}", root -> root.requireKind("Policy", "a/v1")))
                 .isEqualTo("apiVersion: Unsupported value: \"\": supported values: \"a/v1\";"
                         + " kind: Unsupported value: \"Pod\": supported values: \"Policy\"");
     }
 
-    private static String errorsOf(String text, Consumer<Section> reader) {
+    private static String collectErrors(String json, Consumer<Section> reader) {
         FieldErrors errors = new FieldErrors();
-        Section root = new Section(Json.parseObject(text.getBytes(StandardCharsets.UTF_8)), FieldPath.root(), errors);
+        Section root = new Section(Json.parseObject(json.getBytes(StandardCharsets.UTF_8)), FieldPath.root(), errors);
         reader.accept(root);
         root.end();
         return errors.inOneLine();

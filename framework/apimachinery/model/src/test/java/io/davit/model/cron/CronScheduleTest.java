@@ -14,10 +14,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CronScheduleTest {
 
     /** A Thursday. */
-    private static final Instant NEW_YEAR = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Instant START_OF_2026 = Instant.parse("2026-01-01T00:00:00Z");
 
-    private static CronSchedule parseInUtc(String text) {
-        return CronSchedule.parse(text, ZoneOffset.UTC);
+    private static CronSchedule parseInUtc(String expression) {
+        return CronSchedule.parse(expression, ZoneOffset.UTC);
     }
 
     @ParameterizedTest
@@ -46,9 +46,9 @@ class CronScheduleTest {
             TZ=Europe/Berlin 0 4 * * *  | 2026-01-01T03:00:00Z
             CRON_TZ=EST @daily          | 2026-01-01T05:00:00Z
             """)
-    void computesTheNextTimeAsKubernetesDoes(String text, Instant next) {
-        assertThat(parseInUtc(text).after(NEW_YEAR)).contains(next);
-        assertThat(CronSchedule.parseExtended(text, ZoneOffset.UTC).after(NEW_YEAR))
+    void computesTheNextTimeAsKubernetesDoes(String expression, Instant next) {
+        assertThat(parseInUtc(expression).after(START_OF_2026)).contains(next);
+        assertThat(CronSchedule.parseExtended(expression, ZoneOffset.UTC).after(START_OF_2026))
                 .contains(next);
     }
 
@@ -67,17 +67,17 @@ class CronScheduleTest {
             0 0 ? * MON#2   | 2026-01-12T00:00:00Z
             @DAILY          | 2026-01-02T00:00:00Z
             """)
-    void onlyParseExtendedAcceptsExtendedCronSyntax(String text, Instant next) {
-        assertThat(CronSchedule.parseExtended(text, ZoneOffset.UTC).after(NEW_YEAR))
+    void onlyParseExtendedAcceptsExtendedCronSyntax(String expression, Instant next) {
+        assertThat(CronSchedule.parseExtended(expression, ZoneOffset.UTC).after(START_OF_2026))
                 .contains(next);
-        assertThatIllegalArgumentException().isThrownBy(() -> parseInUtc(text));
+        assertThatIllegalArgumentException().isThrownBy(() -> parseInUtc(expression));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0 0 30 2 *", ", * * * *"})
-    void someValidSchedulesNeverOccur(String text) {
-        assertThat(parseInUtc(text).after(NEW_YEAR)).isEmpty();
-        assertThat(parseInUtc(text).latest(Instant.EPOCH, NEW_YEAR)).isEmpty();
+    void returnsEmptyForScheduleThatNeverFires(String expression) {
+        assertThat(parseInUtc(expression).after(START_OF_2026)).isEmpty();
+        assertThat(parseInUtc(expression).latest(Instant.EPOCH, START_OF_2026)).isEmpty();
     }
 
     @Test
@@ -91,14 +91,14 @@ class CronScheduleTest {
     }
 
     @Test
-    void findsTheLatestOfManyMissedTimes() {
+    void findsMostRecentMissedScheduleTime() {
         CronSchedule schedule = parseInUtc("*/5 * * * *");
         Instant now = Instant.parse("2026-06-01T12:03:00Z");
 
-        assertThat(schedule.latest(NEW_YEAR, now)).contains(Instant.parse("2026-06-01T12:00:00Z"));
+        assertThat(schedule.latest(START_OF_2026, now)).contains(Instant.parse("2026-06-01T12:00:00Z"));
         assertThat(schedule.latest(Instant.parse("2026-06-01T12:00:00Z"), now)).isEmpty();
         assertThat(schedule.count(now.minusSeconds(99 * 300), now, 100)).isEqualTo(99);
-        assertThat(schedule.count(NEW_YEAR, now, 100)).isEqualTo(100);
+        assertThat(schedule.count(START_OF_2026, now, 100)).isEqualTo(100);
     }
 
     @Test
@@ -106,9 +106,9 @@ class CronScheduleTest {
         CronSchedule schedule = parseInUtc("@every 1h");
         Instant now = Instant.parse("2026-01-01T05:20:07.5Z");
 
-        assertThat(schedule.latest(NEW_YEAR, now)).contains(Instant.parse("2026-01-01T05:00:00Z"));
-        assertThat(schedule.next(NEW_YEAR, now)).contains(Instant.parse("2026-01-01T06:00:00Z"));
-        assertThat(schedule.latest(now, NEW_YEAR)).isEmpty();
+        assertThat(schedule.latest(START_OF_2026, now)).contains(Instant.parse("2026-01-01T05:00:00Z"));
+        assertThat(schedule.next(START_OF_2026, now)).contains(Instant.parse("2026-01-01T06:00:00Z"));
+        assertThat(schedule.latest(now, START_OF_2026)).isEmpty();
     }
 
     @ParameterizedTest
@@ -126,7 +126,9 @@ class CronScheduleTest {
             @every 1d        | failed to parse duration @every 1d: time: unknown unit "d" in duration "1d"
             TZ=Mars @daily   | provided bad location Mars: unknown time zone Mars
             """)
-    void rejectsWithTheMessagesOfKubernetes(String text, String message) {
-        assertThatIllegalArgumentException().isThrownBy(() -> parseInUtc(text)).withMessage(message);
+    void rejectsInvalidSchedulesWithKubernetesMessages(String expression, String message) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> parseInUtc(expression))
+                .withMessage(message);
     }
 }

@@ -12,7 +12,7 @@ class QuotedTest {
     }
 
     @Test
-    void escapesQuotesAndControlsByName() {
+    void usesNamedEscapesForQuotesAndControlCharacters() {
         assertThat(Quoted.of("\"\\\n\t\u0007\u000b")).isEqualTo("\"\\\"\\\\\\n\\t\\a\\v\"");
     }
 

@@ -32,7 +32,7 @@ class DockerKeyringTest {
         "app-eu.example/web, ''",
         "app-1-eu:5000/web, ''"
     })
-    void offersCredentialsOnlyToTheirRegistry(String image, String users) {
+    void returnsOnlyCredentialsMatchingImageRegistry(String image, String users) {
         addSecret(".dockerconfigjson", """
                 {"auths": {"https://index.docker.io/v1/": {"username": "hub"},
                   "registry.example": {"username": "registry"}, "registry.example/team": {"username": "team"},
@@ -45,7 +45,7 @@ class DockerKeyringTest {
     }
 
     @Test
-    void decodesTheLegacyFormatAfterAMalformedSecret() {
+    void skipsMalformedSecretAndDecodesLegacyDockercfg() {
         assertThat(addSecret(".dockerconfigjson", "{secret")).isFalse();
         assertThat(addSecret(".dockercfg", "{\"docker.io\": {\"auth\": \"" + base64("jane:a:b") + "\"}}"))
                 .isTrue();

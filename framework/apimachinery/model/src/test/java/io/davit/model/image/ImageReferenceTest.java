@@ -22,7 +22,7 @@ class ImageReferenceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"nginx:1", "Docker.io:443/nginx", "index.docker.io/library/nginx"})
-    void normalizesAllSpellingsOfADigest(String name) {
+    void normalizesEquivalentDigestReferences(String name) {
         String digest = "@sha256:" + "a".repeat(64);
 
         assertThat(ImageReference.parse(name + digest).orElseThrow()).hasToString("docker.io/library/nginx" + digest);
@@ -30,7 +30,7 @@ class ImageReferenceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/", "Web", "web:", "web@", "web@sha256:00", "a.example/../web", "user@a.example/web"})
-    void splitsButDoesNotParseAnInvalidReference(String name) {
+    void parseRejectsInvalidReferenceThatOfAccepts(String name) {
         assertThat(ImageReference.of(name).registry()).isNotEmpty();
         assertThat(ImageReference.parse(name)).isEmpty();
     }

@@ -14,7 +14,7 @@ class JsonDocumentTest {
 
     /** The table of names has a seed: what overflows it in one process may fit in another. */
     @Test
-    void readsObjectsWithAnyNumberOfKeys() {
+    void readsObjectsWithManyDistinctKeys() {
         for (int round = 0; round < 20; round++) {
             StringBuilder text = new StringBuilder("{\"last\":1");
             for (int i = 0; i < 100_000; i++) {

@@ -38,7 +38,7 @@ class UnicodeTest {
                 "\"\u00f0\u009f\u008e\"|\uFFFD\uFFFD\uFFFD",
                 "\"\u00f0\u009f\u008e\u00f0\u009f\u008e\u0089\"|\uFFFD\uFFFD\uFFFD\uD83C\uDF89"
             })
-    void readsStringsAsGoDoes(String json, String text) {
+    void replacesInvalidUnicodeLikeGoDecoder(String json, String text) {
         byte[] bytes = json.getBytes(StandardCharsets.ISO_8859_1);
         assertThat(Json.parse(Unicode.json(bytes)).stringValue()).isEqualTo(text);
         byte[] object = ("{" + json + ":{}}").getBytes(StandardCharsets.ISO_8859_1);
@@ -65,7 +65,7 @@ class UnicodeTest {
     }
 
     @Test
-    void leavesBytesOutsideOfStringsToTheParser() {
+    void keepsInvalidBytesOutsideJsonStrings() {
         byte[] json = {'{', (byte) 0xff, '"', (byte) 0xff, '"', '}'};
         assertThat(Unicode.json(json)).containsExactly('{', 0xff, '"', 0xef, 0xbf, 0xbd, '"', '}');
     }

@@ -18,7 +18,7 @@ class NamesTest {
     }
 
     @Test
-    void countsCharactersInNamesAndBytesInLabels() {
+    void reportsLengthLimitInCharactersForNamesAndBytesForLabels() {
         assertThat(Names.dns1123Subdomain("a".repeat(254))).containsExactly("must be no more than 253 characters");
         assertThat(Labels.value("a".repeat(64))).containsExactly("must be no more than 63 bytes");
         assertThat(Labels.key("x/" + "a".repeat(64))).containsExactly("name part must be no more than 63 bytes");

@@ -30,7 +30,7 @@ class EnvironmentProxyTest {
         "https://[::1], DIRECT",
         "https://127.0.0.1, DIRECT"
     })
-    void selectsByTheSchemeAndNoProxy(URI target, Proxy.Type expected) {
+    void selectsProxyBySchemeAndNoProxyList(URI target, Proxy.Type expected) {
         var proxy = new EnvironmentProxy(Map.of(
                 "https_proxy", "proxy.test:3128", "NO_PROXY", ".svc, corp.test,10.0.0.0/8,fd00::/8,store.test:9000,"));
 
@@ -38,7 +38,7 @@ class EnvironmentProxyTest {
     }
 
     @Test
-    void rejectsAMalformedUrlWithoutQuotingIt() {
+    void rejectsMalformedProxyUrlWithoutLeakingPassword() {
         var proxy = new EnvironmentProxy(Map.of("HTTPS_PROXY", "http://jane:top secret@proxy.test"));
 
         assertThatThrownBy(() -> proxy.select(URI.create("https://s3.test")))

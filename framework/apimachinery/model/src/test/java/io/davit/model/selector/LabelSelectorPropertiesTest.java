@@ -64,10 +64,10 @@ class LabelSelectorPropertiesTest {
     private final Random random = new Random(20260102);
 
     @Test
-    void everyInputParsesOrIsABadRequest() {
+    void parsesOrRejectsRandomInputAsBadRequest() {
         int read = 0;
         for (int i = 0; i < 200_000; i++) {
-            String text = text(random.nextInt(12));
+            String text = randomSelector(random.nextInt(12));
             LabelSelector selector = tryParse(text);
             if (selector != null) {
                 read++;
@@ -80,7 +80,7 @@ class LabelSelectorPropertiesTest {
     @Test
     void formattingRoundTrips() {
         for (int i = 0; i < 100_000; i++) {
-            String text = text(random.nextInt(8));
+            String text = randomSelector(random.nextInt(8));
             LabelSelector selector = tryParse(text);
             if (selector != null) {
                 Map<String, String> labels = randomLabels();
@@ -92,18 +92,18 @@ class LabelSelectorPropertiesTest {
     }
 
     @Test
-    void equivalentSpellingsMatchTheSameLabels() {
+    void matchesGeneratedSelectorsLikeReferencePredicate() {
         for (int i = 0; i < 50_000; i++) {
             List<String> parts = new ArrayList<>();
-            Predicate<Map<String, String>> meant = labels -> true;
+            Predicate<Map<String, String>> expectedMatcher = labels -> true;
             for (int part = 0; part < 1 + random.nextInt(3); part++) {
-                meant = meant.and(addRandomRequirement(parts));
+                expectedMatcher = expectedMatcher.and(addRandomRequirement(parts));
             }
             String text = String.join(randomWhitespace() + "," + randomWhitespace(), parts);
             Map<String, String> labels = randomLabels();
             assertThat(LabelSelector.parse(text).matches(labels))
                     .as("%s on %s", text, labels)
-                    .isEqualTo(meant.test(labels));
+                    .isEqualTo(expectedMatcher.test(labels));
         }
     }
 
@@ -190,7 +190,7 @@ class LabelSelectorPropertiesTest {
         return labels;
     }
 
-    private String text(int parts) {
+    private String randomSelector(int parts) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < parts; i++) {
             text.append(TOKENS.get(random.nextInt(TOKENS.size())));

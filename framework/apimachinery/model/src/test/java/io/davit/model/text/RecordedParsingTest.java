@@ -64,7 +64,7 @@ class RecordedParsingTest {
                     return Json.parse("true");
                 });
             case "mail" -> (MailAddress.isOne(text) ? "=" : "!");
-            case "ip" -> ip(text);
+            case "ip" -> parseIpResult(text);
             case "quantity" -> wholeNumberToJson(Quantity.parse(text)).toString();
             case "quantity sum" -> {
                 Quantity other = Quantity.parse(Json.parse(parts[2]).stringValue());
@@ -76,9 +76,9 @@ class RecordedParsingTest {
         };
     }
 
-    private static String resultOf(String text, Parser reading) {
+    private static String resultOf(String text, Parser parser) {
         try {
-            return "=\t" + reading.parse(text);
+            return "=\t" + parser.parse(text);
         } catch (UnreadableException e) {
             return "!\t" + Json.text(Json.parse(Json.quote(e.message())));
         }
@@ -106,7 +106,7 @@ class RecordedParsingTest {
                 .add(url.text());
     }
 
-    private static String ip(String text) {
+    private static String parseIpResult(String text) {
         Ip ip = Ip.standard(text);
         return ip == null ? "!\t" + Json.quote(IpFault.of(text)) : "=\t" + Json.quote(ip.toString());
     }

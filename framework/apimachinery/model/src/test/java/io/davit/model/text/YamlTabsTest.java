@@ -21,10 +21,10 @@ class YamlTabsTest {
             a:→¶··b:·'c              ; a:·¶··b:·'c
             """)
     void replacesOnlySeparatingTabs(String yaml, String expected) {
-        assertThat(YamlTabs.toSpaces(text(yaml))).isEqualTo(text(expected));
+        assertThat(YamlTabs.toSpaces(decodeWhitespaceSymbols(yaml))).isEqualTo(decodeWhitespaceSymbols(expected));
     }
 
-    private static String text(String symbols) {
+    private static String decodeWhitespaceSymbols(String symbols) {
         return symbols.replace('→', '\t').replace('·', ' ').replace('¶', '\n');
     }
 }

@@ -124,7 +124,7 @@ public final class FieldSet {
 
     private void collectPaths(String prefix, List<String> paths) {
         members.forEach(element -> paths.add(prefix + element.readable()));
-        children.forEach((element, below) -> below.collectPaths(prefix + element.readable(), paths));
+        children.forEach((element, child) -> child.collectPaths(prefix + element.readable(), paths));
     }
 
     public FieldSet union(FieldSet other) {
@@ -132,8 +132,8 @@ public final class FieldSet {
         result.members.addAll(members);
         result.members.addAll(other.members);
         children.forEach((element, below) -> {
-            FieldSet theirs = other.children.get(element);
-            result.children.put(element, theirs == null ? below : below.union(theirs));
+            FieldSet otherChild = other.children.get(element);
+            result.children.put(element, otherChild == null ? below : below.union(otherChild));
         });
         other.children.forEach(result.children::putIfAbsent);
         return result;
@@ -145,9 +145,9 @@ public final class FieldSet {
         result.members.addAll(members);
         result.members.retainAll(other.members);
         children.forEach((element, below) -> {
-            FieldSet theirs = other.children.get(element);
-            if (theirs != null) {
-                result.putIfNotEmpty(element, below.intersection(theirs));
+            FieldSet otherChild = other.children.get(element);
+            if (otherChild != null) {
+                result.putIfNotEmpty(element, below.intersection(otherChild));
             }
         });
         return result;
@@ -171,15 +171,15 @@ public final class FieldSet {
             if (recursive && other.members.contains(element)) {
                 return;
             }
-            FieldSet theirs = other.children.get(element);
-            result.putIfNotEmpty(element, theirs == null ? below : below.difference(theirs, recursive));
+            FieldSet otherChild = other.children.get(element);
+            result.putIfNotEmpty(element, otherChild == null ? below : below.difference(otherChild, recursive));
         });
         return result;
     }
 
-    private void putIfNotEmpty(PathElement element, FieldSet below) {
-        if (!below.isEmpty()) {
-            children.put(element, below);
+    private void putIfNotEmpty(PathElement element, FieldSet child) {
+        if (!child.isEmpty()) {
+            children.put(element, child);
         }
     }
 

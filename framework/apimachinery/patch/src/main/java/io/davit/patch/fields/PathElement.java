@@ -21,18 +21,18 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PathElement implements Comparable<PathElement> {
 
-    private static final String KNOWN_PREFIXES = "fkvi";
+    private static final String TYPE_PREFIXES = "fkvi";
 
-    private final String text;
+    private final String serialized;
     private final @Nullable JsonNode content;
 
     /** The parsed keys of a list element, cached because they are compared often. */
     private final List<Map.Entry<String, JsonNode>> keys;
 
-    private PathElement(String text, @Nullable JsonNode content) {
-        this.text = text;
+    private PathElement(String serialized, @Nullable JsonNode content) {
+        this.serialized = serialized;
         this.content = content;
-        this.keys = content != null && text.charAt(0) == 'k' ? List.copyOf(content.properties()) : List.of();
+        this.keys = content != null && serialized.charAt(0) == 'k' ? List.copyOf(content.properties()) : List.of();
     }
 
     public static PathElement field(String name) {
@@ -59,7 +59,7 @@ public final class PathElement implements Comparable<PathElement> {
      * Returns whether the string has an unknown prefix, which a later version may define. Such elements are dropped.
      */
     static boolean hasUnknownPrefix(String text) {
-        return text.length() >= 2 && text.charAt(1) == ':' && KNOWN_PREFIXES.indexOf(text.charAt(0)) < 0;
+        return text.length() >= 2 && text.charAt(1) == ':' && TYPE_PREFIXES.indexOf(text.charAt(0)) < 0;
     }
 
     /** Parses an element, or returns null if it is malformed. */
@@ -92,20 +92,20 @@ public final class PathElement implements Comparable<PathElement> {
 
     /** Returns the form used in {@code fieldsV1}. */
     public String text() {
-        return text;
+        return serialized;
     }
 
     /** Returns the field name, or null if this element is not a field. */
     public @Nullable String fieldName() {
-        return text.charAt(0) == 'f' ? text.substring(2) : null;
+        return serialized.charAt(0) == 'f' ? serialized.substring(2) : null;
     }
 
     /** Returns the form used in messages: {@code .name}, {@code [name="x"]}, {@code [="x"]} or {@code [0]}. */
     public String readable() {
-        return switch (text.charAt(0)) {
-            case 'f' -> "." + text.substring(2);
+        return switch (serialized.charAt(0)) {
+            case 'f' -> "." + serialized.substring(2);
             case 'v' -> "[=" + Json.text(Objects.requireNonNull(content)) + "]";
-            case 'i' -> "[" + text.substring(2) + "]";
+            case 'i' -> "[" + serialized.substring(2) + "]";
             default -> {
                 StringJoiner keys = new StringJoiner(",", "[", "]");
                 Objects.requireNonNull(content)
@@ -118,18 +118,20 @@ public final class PathElement implements Comparable<PathElement> {
 
     @Override
     public int compareTo(PathElement other) {
-        if (text.equals(other.text)) {
+        if (serialized.equals(other.serialized)) {
             return 0;
         }
-        char kind = text.charAt(0);
-        if (kind != other.text.charAt(0)) {
-            return Integer.compare(KNOWN_PREFIXES.indexOf(kind), KNOWN_PREFIXES.indexOf(other.text.charAt(0)));
+        char kind = serialized.charAt(0);
+        if (kind != other.serialized.charAt(0)) {
+            return Integer.compare(TYPE_PREFIXES.indexOf(kind), TYPE_PREFIXES.indexOf(other.serialized.charAt(0)));
         }
         return switch (kind) {
             case 'k' -> compareKeys(keys, other.keys);
             case 'v' -> Values.compare(Objects.requireNonNull(content), Objects.requireNonNull(other.content));
-            case 'i' -> Integer.compare(Integer.parseInt(text.substring(2)), Integer.parseInt(other.text.substring(2)));
-            default -> text.compareTo(other.text);
+            case 'i' ->
+                Integer.compare(
+                        Integer.parseInt(serialized.substring(2)), Integer.parseInt(other.serialized.substring(2)));
+            default -> serialized.compareTo(other.serialized);
         };
     }
 
@@ -148,16 +150,16 @@ public final class PathElement implements Comparable<PathElement> {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof PathElement element && text.equals(element.text);
+        return other instanceof PathElement element && serialized.equals(element.serialized);
     }
 
     @Override
     public int hashCode() {
-        return text.hashCode();
+        return serialized.hashCode();
     }
 
     @Override
     public String toString() {
-        return text;
+        return serialized;
     }
 }

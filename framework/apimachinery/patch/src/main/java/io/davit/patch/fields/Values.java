@@ -23,10 +23,10 @@ public final class Values {
             return true;
         }
         if (a instanceof ObjectNode left && b instanceof ObjectNode right) {
-            return left.size() == right.size() && sameMembers(left, right);
+            return left.size() == right.size() && fieldsEqual(left, right);
         }
         if (a instanceof ArrayNode left && b instanceof ArrayNode right) {
-            return left.size() == right.size() && sameElements(left, right);
+            return left.size() == right.size() && elementsEqual(left, right);
         }
         if (a.isNumber() && b.isNumber()) {
             return a.equals(b) || a.decimalValue().compareTo(b.decimalValue()) == 0;
@@ -34,7 +34,7 @@ public final class Values {
         return !a.isContainer() && a.equals(b);
     }
 
-    private static boolean sameMembers(ObjectNode left, ObjectNode right) {
+    private static boolean fieldsEqual(ObjectNode left, ObjectNode right) {
         for (Map.Entry<String, JsonNode> member : left.properties()) {
             JsonNode other = right.get(member.getKey());
             if (other == null || !same(member.getValue(), other)) {
@@ -44,7 +44,7 @@ public final class Values {
         return true;
     }
 
-    private static boolean sameElements(ArrayNode left, ArrayNode right) {
+    private static boolean elementsEqual(ArrayNode left, ArrayNode right) {
         for (int i = 0; i < left.size(); i++) {
             if (!same(left.get(i), right.get(i))) {
                 return false;
@@ -67,7 +67,7 @@ public final class Values {
     /** Returns HTML-escaped JSON, as Kubernetes writes it. */
     public static String text(JsonNode value) {
         String json = Json.text(value);
-        return json.chars().noneMatch(Values::isUnsafe)
+        return json.chars().noneMatch(Values::needsHtmlEscape)
                 ? json
                 : json.replace("<", "\\u003c")
                         .replace(">", "\\u003e")
@@ -76,7 +76,7 @@ public final class Values {
                         .replace("\u2029", "\\u2029");
     }
 
-    private static boolean isUnsafe(int character) {
+    private static boolean needsHtmlEscape(int character) {
         return character == '<'
                 || character == '>'
                 || character == '&'

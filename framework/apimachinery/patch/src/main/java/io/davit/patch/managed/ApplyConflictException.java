@@ -16,21 +16,21 @@ final class ApplyConflictException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient SortedMap<Manager.Id, Manager> owners;
+    private final transient SortedMap<Manager.Id, Manager> conflictsByManager;
 
     /**
-     * @param owners the other managers, each with its conflicting fields
+     * @param conflictsByManager the other managers, each with its conflicting fields
      */
-    ApplyConflictException(SortedMap<Manager.Id, Manager> owners) {
+    ApplyConflictException(SortedMap<Manager.Id, Manager> conflictsByManager) {
         super("apply conflicts", null, false, false);
-        this.owners = owners;
+        this.conflictsByManager = conflictsByManager;
     }
 
     /** Returns the conflicts without the allowed fields, or null if none remain. */
     @Nullable
-    ApplyConflictException without(FieldSet allowed) {
+    ApplyConflictException excludingFields(FieldSet allowed) {
         TreeMap<Manager.Id, Manager> left = new TreeMap<>();
-        owners.forEach((id, owner) -> {
+        conflictsByManager.forEach((id, owner) -> {
             FieldSet fields = owner.fields().difference(allowed);
             if (!fields.isEmpty()) {
                 left.put(id, owner.withFields(fields));
@@ -43,7 +43,7 @@ final class ApplyConflictException extends Exception {
     ApiException toApiException() {
         List<Cause> causes = new ArrayList<>();
         List<String> lines = new ArrayList<>();
-        for (Manager owner : owners.values()) {
+        for (Manager owner : conflictsByManager.values()) {
             lines.add("conflicts with " + owner.describe() + ":");
             for (String path : owner.fields().paths()) {
                 causes.add(new Cause("FieldManagerConflict", "conflict with " + owner.describe(), path));

@@ -14,12 +14,12 @@ import tools.jackson.databind.node.ArrayNode;
 /** All field managers of an object. Immutable. */
 final class FieldManagers {
 
-    static final FieldManagers NONE = new FieldManagers(new TreeMap<>());
+    static final FieldManagers EMPTY = new FieldManagers(new TreeMap<>());
 
-    private final TreeMap<Manager.Id, Manager> all;
+    private final TreeMap<Manager.Id, Manager> managersById;
 
-    private FieldManagers(TreeMap<Manager.Id, Manager> all) {
-        this.all = all;
+    private FieldManagers(TreeMap<Manager.Id, Manager> managersById) {
+        this.managersById = managersById;
     }
 
     /** Parses {@code managedFields}; returns null if any entry is malformed. */
@@ -37,7 +37,7 @@ final class FieldManagers {
 
     /** Serializes the managers as {@code managedFields}. */
     ArrayNode toJson() {
-        List<Manager> managers = new ArrayList<>(all.values());
+        List<Manager> managers = new ArrayList<>(managersById.values());
         managers.sort(Manager.ENTRY_ORDER);
         ArrayNode list = Json.array();
         managers.forEach(manager -> list.add(manager.toJson()));
@@ -45,35 +45,35 @@ final class FieldManagers {
     }
 
     boolean isEmpty() {
-        return all.isEmpty();
+        return managersById.isEmpty();
     }
 
-    Collection<Manager> all() {
-        return all.values();
+    Collection<Manager> managers() {
+        return managersById.values();
     }
 
     @Nullable
     Manager get(Manager.Id id) {
-        return all.get(id);
+        return managersById.get(id);
     }
 
     /** Returns a copy with the manager added, replacing one with the same identity. */
     FieldManagers with(Manager manager) {
-        TreeMap<Manager.Id, Manager> next = new TreeMap<>(all);
+        TreeMap<Manager.Id, Manager> next = new TreeMap<>(managersById);
         next.put(manager.id(), manager);
         return new FieldManagers(next);
     }
 
     FieldManagers without(Manager.Id id) {
-        TreeMap<Manager.Id, Manager> next = new TreeMap<>(all);
+        TreeMap<Manager.Id, Manager> next = new TreeMap<>(managersById);
         next.remove(id);
         return new FieldManagers(next);
     }
 
     /** Changes the fields of every manager, and removes managers that have none left. */
-    FieldManagers map(Function<Manager, @Nullable FieldSet> change) {
+    FieldManagers mapFields(Function<Manager, @Nullable FieldSet> change) {
         TreeMap<Manager.Id, Manager> next = new TreeMap<>();
-        for (Manager manager : all.values()) {
+        for (Manager manager : managersById.values()) {
             FieldSet fields = change.apply(manager);
             if (fields != null && !fields.isEmpty()) {
                 next.put(manager.id(), manager.withFields(fields));
@@ -83,8 +83,8 @@ final class FieldManagers {
     }
 
     /** Changes the fields of one manager, and removes it if none remain. */
-    FieldManagers mapManager(Manager.Id id, Function<FieldSet, FieldSet> change) {
-        Manager manager = all.get(id);
+    FieldManagers mapFieldsOf(Manager.Id id, Function<FieldSet, FieldSet> change) {
+        Manager manager = managersById.get(id);
         if (manager == null) {
             return this;
         }

@@ -23,8 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ManagedFields {
 
-    private static final String FIELD = "managedFields";
-    private static final String BEFORE_FIRST_APPLY = "before-first-apply";
+    private static final String MANAGED_FIELDS_KEY = "managedFields";
+    private static final String BEFORE_FIRST_APPLY_MANAGER = "before-first-apply";
 
     /** Fields without an owner: those that the server sets, and those that identify the object. */
     private static final FieldSet UNOWNED_FIELDS = FieldSet.ofFields(
@@ -43,7 +43,7 @@ public final class ManagedFields {
             "metadata.managedFields",
             "metadata.resourceVersion");
 
-    private static final BiPredicate<JsonNode, JsonNode> SAME_MANAGERS = (first, second) -> {
+    private static final BiPredicate<JsonNode, JsonNode> EQUAL_IGNORING_TIMESTAMPS = (first, second) -> {
         if (first.size() != second.size()) {
             return false;
         }
@@ -72,7 +72,7 @@ public final class ManagedFields {
         boolean isNew = before.path("metadata").path("uid").asString("").isEmpty();
         FieldManagers existing =
                 writer.subresource().isEmpty() ? requestedManagers(before, after) : readManagers(before);
-        metadata(after).remove(FIELD);
+        getOrCreateMetadata(after).remove(MANAGED_FIELDS_KEY);
         if (existing.isEmpty() && !isNew) {
             return;
         }
@@ -83,7 +83,7 @@ public final class ManagedFields {
                             managersAfterUpdate(before, after, versions, writer, timestamp, existing)));
         } catch (ApiException e) {
             // entries in an unreadable version would block every write, so an update resets them
-            metadata(after).remove(FIELD);
+            getOrCreateMetadata(after).remove(MANAGED_FIELDS_KEY);
         }
     }
 
@@ -127,12 +127,12 @@ public final class ManagedFields {
             boolean force,
             String timestamp) {
         Type type = typeForVersion(versions, applier.apiVersion());
-        FieldManagers current = FieldManagers.parse(live.path("metadata").path(FIELD));
+        FieldManagers current = FieldManagers.parse(live.path("metadata").path(MANAGED_FIELDS_KEY));
         if (current == null) {
             throw ApiException.badRequest("failed to decode managed fields");
         }
         if (current.isEmpty()) {
-            Manager before = Manager.updater(BEFORE_FIRST_APPLY, applier.apiVersion(), applier.subresource());
+            Manager before = Manager.updater(BEFORE_FIRST_APPLY_MANAGER, applier.apiVersion(), applier.subresource());
             current = managersAfterUpdate(empty, live, versions, before, timestamp, current);
         }
         validateAppliedObject(applied, type, applier.apiVersion());
@@ -142,18 +142,18 @@ public final class ManagedFields {
         Typed merged = outcome.object();
         ObjectNode result = (merged == null ? live : merged.object()).deepCopy();
         FieldManagers managers =
-                outcome.managers().mapManager(applier.id(), fields -> fields.difference(UNOWNED_FIELDS));
+                outcome.managers().mapFieldsOf(applier.id(), fields -> fields.difference(UNOWNED_FIELDS));
         Manager existing = managers.get(applier.id());
         if (merged != null && existing != null) {
             managers = managers.with(existing.withTime(timestamp));
         }
         writeManagers(result, managers);
-        LastApplied.updateAnnotation(result, applied, applier);
+        LastAppliedConfiguration.updateAnnotation(result, applied, applier);
         return result;
     }
 
     private static void validateAppliedObject(ObjectNode applied, Type type, String apiVersion) {
-        JsonNode sent = applied.path("metadata").path(FIELD);
+        JsonNode sent = applied.path("metadata").path(MANAGED_FIELDS_KEY);
         if (!sent.isMissingNode() && !sent.isNull()) {
             throw ApiException.badRequest("metadata.managedFields must be nil");
         }
@@ -183,7 +183,8 @@ public final class ManagedFields {
         try {
             return ownership.apply(live, applied, existing, applier, force);
         } catch (ApplyConflictException conflicts) {
-            ApplyConflictException left = conflicts.without(LastApplied.transferableFields(live, applier));
+            ApplyConflictException left =
+                    conflicts.excludingFields(LastAppliedConfiguration.transferableFields(live, applier));
             if (left != null) {
                 throw left.toApiException();
             }
@@ -206,7 +207,10 @@ public final class ManagedFields {
     /** Returns whether two objects differ only in the timestamps of their managed fields. */
     public static boolean differOnlyInTimes(ObjectNode one, ObjectNode other) {
         return equalExceptFor(
-                one, other, "metadata", (first, second) -> equalExceptFor(first, second, FIELD, SAME_MANAGERS));
+                one,
+                other,
+                "metadata",
+                (first, second) -> equalExceptFor(first, second, MANAGED_FIELDS_KEY, EQUAL_IGNORING_TIMESTAMPS));
     }
 
     /** Returns whether two objects are equal, using a custom comparison for one field. */
@@ -225,10 +229,10 @@ public final class ManagedFields {
 
     /** Returns the managers that the client sent, if they are valid. */
     private static FieldManagers requestedManagers(ObjectNode before, ObjectNode after) {
-        JsonNode sent = after.path("metadata").path(FIELD);
+        JsonNode sent = after.path("metadata").path(MANAGED_FIELDS_KEY);
         if (sent.isArray()
                 && (sent.isEmpty() || (sent.size() == 1 && sent.get(0).isEmpty()))) {
-            return FieldManagers.NONE;
+            return FieldManagers.EMPTY;
         }
         FieldManagers managers = FieldManagers.parse(sent);
         return managers == null || managers.isEmpty() ? readManagers(before) : managers;
@@ -236,19 +240,19 @@ public final class ManagedFields {
 
     private static FieldManagers readManagers(ObjectNode object) {
         @Nullable
-        FieldManagers managers = FieldManagers.parse(object.path("metadata").path(FIELD));
-        return managers == null ? FieldManagers.NONE : managers;
+        FieldManagers managers = FieldManagers.parse(object.path("metadata").path(MANAGED_FIELDS_KEY));
+        return managers == null ? FieldManagers.EMPTY : managers;
     }
 
     private static void writeManagers(ObjectNode object, FieldManagers managers) {
         if (managers.isEmpty()) {
-            metadata(object).remove(FIELD);
+            getOrCreateMetadata(object).remove(MANAGED_FIELDS_KEY);
         } else {
-            metadata(object).set(FIELD, managers.toJson());
+            getOrCreateMetadata(object).set(MANAGED_FIELDS_KEY, managers.toJson());
         }
     }
 
-    private static ObjectNode metadata(ObjectNode object) {
+    private static ObjectNode getOrCreateMetadata(ObjectNode object) {
         if (object.get("metadata") instanceof ObjectNode existing) {
             return existing;
         }

@@ -17,8 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 public record Manager(
         String name, String operation, String apiVersion, String subresource, String time, FieldSet fields) {
 
-    private static final String APPLY = "Apply";
-    private static final String UPDATE = "Update";
+    private static final String APPLY_OPERATION = "Apply";
+    private static final String UPDATE_OPERATION = "Update";
 
     /** The order of the entries in {@code managedFields}. */
     static final Comparator<Manager> ENTRY_ORDER = Comparator.comparing(Manager::operation)
@@ -46,12 +46,12 @@ public record Manager(
 
     /** Creates an Apply manager without fields. */
     public static Manager applier(String name, String apiVersion, String subresource) {
-        return new Manager(name, APPLY, apiVersion, subresource, "", new FieldSet());
+        return new Manager(name, APPLY_OPERATION, apiVersion, subresource, "", new FieldSet());
     }
 
     /** Creates an Update manager without fields. */
     public static Manager updater(String name, String apiVersion, String subresource) {
-        return new Manager(name, UPDATE, apiVersion, subresource, "", new FieldSet());
+        return new Manager(name, UPDATE_OPERATION, apiVersion, subresource, "", new FieldSet());
     }
 
     /** Parses an entry of {@code managedFields}; returns null if it is malformed. */
@@ -61,7 +61,7 @@ public record Manager(
                 ? new FieldSet()
                 : fieldsV1.isObject() ? FieldSet.parse(fieldsV1) : null;
         String operation = stringField(entry, "operation");
-        boolean isValidOperation = operation.equals(APPLY) || operation.equals(UPDATE);
+        boolean isValidOperation = operation.equals(APPLY_OPERATION) || operation.equals(UPDATE_OPERATION);
         if (fields == null
                 || !isValidOperation
                 || stringField(entry, "apiVersion").isEmpty()
@@ -104,11 +104,11 @@ public record Manager(
     }
 
     boolean isApplier() {
-        return operation.equals(APPLY);
+        return operation.equals(APPLY_OPERATION);
     }
 
-    Manager withFields(FieldSet others) {
-        return new Manager(name, operation, apiVersion, subresource, time, others);
+    Manager withFields(FieldSet newFields) {
+        return new Manager(name, operation, apiVersion, subresource, time, newFields);
     }
 
     Manager withTime(String timestamp) {

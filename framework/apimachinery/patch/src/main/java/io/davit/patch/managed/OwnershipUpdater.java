@@ -49,11 +49,11 @@ final class OwnershipUpdater {
     UpdateResult update(Typed live, Typed next, FieldManagers existing) {
         FieldManagers managers = reconcileWithSchema(live, existing);
         Comparison changes = live.compare(next).ignoring(versions.reset(next.apiVersion()));
-        FieldManagers otherManagers = managers.map(manager -> {
-            Comparison theirs = changesInVersion(live, next, changes, manager.apiVersion());
-            return theirs == null
+        FieldManagers otherManagers = managers.mapFields(manager -> {
+            Comparison versionedChanges = changesInVersion(live, next, changes, manager.apiVersion());
+            return versionedChanges == null
                     ? null
-                    : manager.fields().difference(theirs.written()).difference(theirs.removed());
+                    : manager.fields().difference(versionedChanges.written()).difference(versionedChanges.removed());
         });
         return new UpdateResult(otherManagers, changes.written());
     }
@@ -67,9 +67,9 @@ final class OwnershipUpdater {
             throws ApplyConflictException {
         FieldManagers managers = reconcileWithSchema(live, existing);
         Manager before = managers.get(applier.id());
-        FieldSet mentioned = applied.fields().recursiveDifference(versions.reset(applied.apiVersion()));
+        FieldSet appliedFields = applied.fields().recursiveDifference(versions.reset(applied.apiVersion()));
         Manager previous = existing.get(applier.id());
-        Manager now = (previous == null ? applier : applier.withTime(previous.time())).withFields(mentioned);
+        Manager now = (previous == null ? applier : applier.withTime(previous.time())).withFields(appliedFields);
         managers = managers.with(now);
         Typed merged = live.merge(applied);
         if (before != null && !before.fields().isEmpty()) {
@@ -86,13 +86,13 @@ final class OwnershipUpdater {
         Comparison changes = live.compare(merged).ignoring(versions.reset(merged.apiVersion()));
         Map<String, @Nullable Comparison> byVersion = new HashMap<>();
         TreeMap<Manager.Id, Manager> conflicts = new TreeMap<>();
-        for (Manager manager : managers.all()) {
+        for (Manager manager : managers.managers()) {
             byVersion.computeIfAbsent(
                     manager.apiVersion(), version -> changesInVersion(live, merged, changes, version));
-            Comparison theirs = byVersion.get(manager.apiVersion());
-            FieldSet both = theirs == null || manager.id().equals(applier)
+            Comparison versionedChanges = byVersion.get(manager.apiVersion());
+            FieldSet both = versionedChanges == null || manager.id().equals(applier)
                     ? new FieldSet()
-                    : manager.fields().intersection(theirs.written());
+                    : manager.fields().intersection(versionedChanges.written());
             if (!both.isEmpty()) {
                 conflicts.put(manager.id(), manager.withFields(both));
             }
@@ -100,12 +100,12 @@ final class OwnershipUpdater {
         if (!force && !conflicts.isEmpty()) {
             throw new ApplyConflictException(conflicts);
         }
-        return managers.map(manager -> {
-            Comparison theirs = byVersion.get(manager.apiVersion());
-            if (manager.id().equals(applier) || theirs == null) {
-                return theirs == null ? null : manager.fields();
+        return managers.mapFields(manager -> {
+            Comparison versionedChanges = byVersion.get(manager.apiVersion());
+            if (manager.id().equals(applier) || versionedChanges == null) {
+                return versionedChanges == null ? null : manager.fields();
             }
-            return manager.fields().difference(theirs.written()).difference(theirs.removed());
+            return manager.fields().difference(versionedChanges.written()).difference(versionedChanges.removed());
         });
     }
 
@@ -142,7 +142,7 @@ final class OwnershipUpdater {
     /** Adds back to the pruned object all fields that any manager owns in any version. */
     private Typed addBackOwnedFields(Typed all, Typed pruned, String firstVersion, FieldManagers managers) {
         TreeMap<String, FieldSet> owned = new TreeMap<>();
-        managers.all().forEach(manager -> owned.merge(manager.apiVersion(), manager.fields(), FieldSet::union));
+        managers.managers().forEach(manager -> owned.merge(manager.apiVersion(), manager.fields(), FieldSet::union));
         FieldSet first = owned.remove(firstVersion);
         Typed result = first == null ? pruned : addBackOwnedFields(all, pruned, first);
         for (Map.Entry<String, FieldSet> other : owned.entrySet()) {
@@ -162,7 +162,7 @@ final class OwnershipUpdater {
 
     /** Reconciles the managers with schema changes, and drops those whose version no longer exists. */
     private FieldManagers reconcileWithSchema(Typed live, FieldManagers managers) {
-        return managers.map(manager -> {
+        return managers.mapFields(manager -> {
             Typed existing = toVersion(live, manager.apiVersion());
             return existing == null ? null : existing.reconciled(manager.fields());
         });

@@ -18,14 +18,14 @@ public final class ScaleOwnership {
     /** The API version of every Scale. */
     public static final String API_VERSION = "autoscaling/v1";
 
-    private static final FieldSet REPLICAS = FieldSet.ofFields("spec.replicas");
+    private static final FieldSet SCALE_REPLICAS_FIELD = FieldSet.ofFields("spec.replicas");
 
-    private final FieldManagers owners;
-    private final Map<String, FieldSet> paths;
+    private final FieldManagers managers;
+    private final Map<String, FieldSet> replicasPathByVersion;
 
-    private ScaleOwnership(FieldManagers owners, Map<String, FieldSet> paths) {
-        this.owners = owners;
-        this.paths = paths;
+    private ScaleOwnership(FieldManagers managers, Map<String, FieldSet> replicasPathByVersion) {
+        this.managers = managers;
+        this.replicasPathByVersion = replicasPathByVersion;
     }
 
     /**
@@ -34,16 +34,21 @@ public final class ScaleOwnership {
      */
     public static ScaleOwnership of(JsonNode managedFields, Map<String, FieldSet> paths) {
         return new ScaleOwnership(
-                Objects.requireNonNullElse(FieldManagers.parse(managedFields), FieldManagers.NONE), paths);
+                Objects.requireNonNullElse(FieldManagers.parse(managedFields), FieldManagers.EMPTY), paths);
     }
 
     /** Returns the {@code managedFields} of the Scale. */
     public ArrayNode ofScale() {
-        FieldManagers scalers = FieldManagers.NONE;
-        for (Manager owner : owners.all()) {
+        FieldManagers scalers = FieldManagers.EMPTY;
+        for (Manager owner : managers.managers()) {
             if (ownsReplicas(owner)) {
                 scalers = scalers.with(new Manager(
-                        owner.name(), owner.operation(), API_VERSION, owner.subresource(), owner.time(), REPLICAS));
+                        owner.name(),
+                        owner.operation(),
+                        API_VERSION,
+                        owner.subresource(),
+                        owner.time(),
+                        SCALE_REPLICAS_FIELD));
             }
         }
         return scalers.toJson();
@@ -56,18 +61,18 @@ public final class ScaleOwnership {
      * @param apiVersion the version of the object through which the Scale was written
      */
     public ArrayNode ofObject(JsonNode ofScale, String apiVersion) {
-        FieldManagers scalers = Objects.requireNonNullElse(FieldManagers.parse(ofScale), FieldManagers.NONE);
-        FieldManagers result = owners.map(owner -> {
-            FieldSet path = paths.get(owner.apiVersion());
+        FieldManagers scalers = Objects.requireNonNullElse(FieldManagers.parse(ofScale), FieldManagers.EMPTY);
+        FieldManagers result = managers.mapFields(owner -> {
+            FieldSet path = replicasPathByVersion.get(owner.apiVersion());
             if (path == null) {
                 return null;
             }
             boolean left = ownsReplicas(owner) && findManager(scalers, owner) == null;
             return left ? owner.fields().difference(path) : owner.fields();
         });
-        FieldSet path = Objects.requireNonNullElseGet(paths.get(apiVersion), FieldSet::new);
-        for (Manager scaler : scalers.all()) {
-            Manager owner = findManager(owners, scaler);
+        FieldSet path = Objects.requireNonNullElseGet(replicasPathByVersion.get(apiVersion), FieldSet::new);
+        for (Manager scaler : scalers.managers()) {
+            Manager owner = findManager(managers, scaler);
             if (owner == null || !ownsReplicas(owner)) {
                 Manager created =
                         new Manager(scaler.name(), scaler.operation(), apiVersion, scaler.subresource(), "", path);
@@ -82,13 +87,13 @@ public final class ScaleOwnership {
     }
 
     private boolean ownsReplicas(Manager owner) {
-        FieldSet path = paths.get(owner.apiVersion());
+        FieldSet path = replicasPathByVersion.get(owner.apiVersion());
         return path != null && !owner.fields().intersection(path).isEmpty();
     }
 
     /** Finds the entry of the same manager, in any API version. */
     private static @Nullable Manager findManager(FieldManagers managers, Manager writer) {
-        for (Manager manager : managers.all()) {
+        for (Manager manager : managers.managers()) {
             if (manager.name().equals(writer.name())
                     && manager.operation().equals(writer.operation())
                     && manager.subresource().equals(writer.subresource())) {

@@ -12,20 +12,20 @@ import java.util.Map;
  */
 final class UpdateEntryLimit {
 
-    private static final int MAX_UPDATERS = 10;
+    private static final int MAX_UPDATE_ENTRIES = 10;
     private static final String ANCIENT_CHANGES_MANAGER = "ancient-changes";
 
     private UpdateEntryLimit() {}
 
     static FieldManagers capUpdateEntries(FieldManagers managers) {
-        if (managers.all().size() <= MAX_UPDATERS) {
+        if (managers.managers().size() <= MAX_UPDATE_ENTRIES) {
             return managers;
         }
-        List<Manager> updaters = managers.all().stream()
+        List<Manager> updaters = managers.managers().stream()
                 .filter(manager -> !manager.isApplier())
                 .sorted(Comparator.comparing(Manager::time).thenComparing(Manager::id))
                 .toList();
-        int excess = updaters.size() - MAX_UPDATERS;
+        int excess = updaters.size() - MAX_UPDATE_ENTRIES;
         FieldManagers result = managers;
         Map<String, Manager> first = new HashMap<>();
         for (Manager updater : updaters) {

@@ -23,23 +23,23 @@ final class AppliedFields {
         return set;
     }
 
-    private static void collectFields(ObjectNode map, Type type, FieldSet into) {
+    private static void collectFields(ObjectNode map, Type type, FieldSet result) {
         for (Map.Entry<String, JsonNode> member : map.properties()) {
             String name = member.getKey();
             JsonNode value = member.getValue();
-            Type field = type.field(name);
+            Type field = type.fieldType(name);
             PathElement element = PathElement.field(name);
             boolean emptyMap = value.isObject() && value.isEmpty();
-            if (field == null || isLeaf(value, field) || value.isNull() || emptyMap || !type.declares(name)) {
-                into.add(element);
+            if (field == null || isLeaf(value, field) || value.isNull() || emptyMap || !type.declaresField(name)) {
+                result.add(element);
             }
             if (field != null) {
-                collectChild(element, value, field, into);
+                collectChild(element, value, field, result);
             }
         }
     }
 
-    private static void collectElements(ArrayNode list, Type type, FieldSet into) {
+    private static void collectElements(ArrayNode list, Type type, FieldSet result) {
         Map<PathElement, Integer> counts = new HashMap<>();
         for (JsonNode item : list) {
             PathElement element = type.pathElement(item);
@@ -50,24 +50,24 @@ final class AppliedFields {
         int index = 0;
         for (JsonNode item : list) {
             PathElement element = Objects.requireNonNullElse(type.pathElement(item), PathElement.index(index++));
-            into.add(element);
+            result.add(element);
             if (counts.getOrDefault(element, 1) == 1) {
-                collectChild(element, item, type.items(), into);
+                collectChild(element, item, type.itemType(), result);
             }
         }
     }
 
-    private static void collectChild(PathElement element, JsonNode value, Type type, FieldSet into) {
+    private static void collectChild(PathElement element, JsonNode value, Type type, FieldSet result) {
         if (isLeaf(value, type)) {
             return;
         }
-        FieldSet set = into.fill(element);
+        FieldSet set = result.fill(element);
         if (value instanceof ObjectNode map) {
             collectFields(map, type, set);
         } else if (value instanceof ArrayNode list) {
             collectElements(list, type, set);
         }
-        into.dropEmpty(element);
+        result.dropEmpty(element);
     }
 
     private static boolean isLeaf(JsonNode value, Type type) {

@@ -28,7 +28,7 @@ final class AtomicFields {
                     paths.add(path);
                 }
                 for (Map.Entry<String, JsonNode> member : map.properties()) {
-                    Type field = type.declares(member.getKey()) ? type.field(member.getKey()) : null;
+                    Type field = type.declaresField(member.getKey()) ? type.fieldType(member.getKey()) : null;
                     if (field != null) {
                         visit(path + "." + member.getKey(), member.getValue(), field);
                     }
@@ -40,7 +40,7 @@ final class AtomicFields {
                     paths.add(path);
                 }
                 for (int i = 0; i < list.size(); i++) {
-                    visit(path + "[" + i + "]", list.get(i), type.items());
+                    visit(path + "[" + i + "]", list.get(i), type.itemType());
                 }
             }
             default -> {}

@@ -62,7 +62,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
             names.addAll(after.propertyNames());
         }
         for (String name : names) {
-            Type field = type.field(name);
+            Type field = type.fieldType(name);
             compare(
                     PathElement.field(name),
                     before == null ? null : before.get(name),
@@ -107,11 +107,11 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
             }
             return true;
         }
-        Comparison below = new Comparison(added.fill(element), modified.fill(element), removed.fill(element));
+        Comparison childComparison = new Comparison(added.fill(element), modified.fill(element), removed.fill(element));
         if (mergeMode == MergeMode.MAP) {
-            below.compareFields(asMap(before), asMap(after), type);
+            childComparison.compareFields(asMap(before), asMap(after), type);
         } else {
-            below.compareElements(asList(before), asList(after), type);
+            childComparison.compareElements(asList(before), asList(after), type);
         }
         added.dropEmpty(element);
         modified.dropEmpty(element);
@@ -126,7 +126,10 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         all.addAll(now.keySet());
         for (PathElement element : all) {
             compareElement(
-                    element, old.getOrDefault(element, List.of()), now.getOrDefault(element, List.of()), list.items());
+                    element,
+                    old.getOrDefault(element, List.of()),
+                    now.getOrDefault(element, List.of()),
+                    list.itemType());
         }
     }
 
@@ -195,7 +198,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
             PathElement key = type.pathElement(item);
             if (key == null && item.isObject() && !type.isSet()) {
                 throw ApiException.badRequest(
-                        "associative list with keys has an element that omits key field " + type.keys());
+                        "associative list with keys has an element that omits key field " + type.listMapKeys());
             }
             PathElement element = Objects.requireNonNullElse(key, PathElement.index(index++));
             keyed.computeIfAbsent(element, e -> new ArrayList<>()).add(item);

@@ -17,12 +17,12 @@ final class GoValue {
 
     /** Formats a value like {@code &{map[a:1]}}. */
     static String formatPointer(JsonNode value) {
-        return "&{" + (value.isNull() ? "NULL_VALUE" : print(value)) + "}";
+        return "&{" + (value.isNull() ? "NULL_VALUE" : formatPlain(value)) + "}";
     }
 
     /** Formats a value like {@code &value.valueUnstructured{Value:5}}. */
     static String formatGoSyntax(JsonNode value) {
-        return "&value.valueUnstructured{Value:" + (value.isNull() ? "0" : format(value)) + "}";
+        return "&value.valueUnstructured{Value:" + (value.isNull() ? "0" : formatLiteral(value)) + "}";
     }
 
     /** Returns the Go type, such as {@code map[string]interface {}}. */
@@ -37,20 +37,23 @@ final class GoValue {
         };
     }
 
-    private static String print(JsonNode value) {
+    private static String formatPlain(JsonNode value) {
         return switch (value) {
-            case ObjectNode object -> formatMembers(object, " ", "map[", "]", name -> name, GoValue::print);
-            case ArrayNode list -> list.valueStream().map(GoValue::print).collect(Collectors.joining(" ", "[", "]"));
+            case ObjectNode object -> formatMembers(object, " ", "map[", "]", name -> name, GoValue::formatPlain);
+            case ArrayNode list ->
+                list.valueStream().map(GoValue::formatPlain).collect(Collectors.joining(" ", "[", "]"));
             default -> value.isNull() ? "<nil>" : value.isNumber() ? GoNumber.text(value) : value.asString("");
         };
     }
 
-    private static String format(JsonNode value) {
+    private static String formatLiteral(JsonNode value) {
         return switch (value) {
             case ObjectNode object ->
-                formatMembers(object, ", ", "map[string]interface {}{", "}", Json::quote, GoValue::format);
+                formatMembers(object, ", ", "map[string]interface {}{", "}", Json::quote, GoValue::formatLiteral);
             case ArrayNode list ->
-                list.valueStream().map(GoValue::format).collect(Collectors.joining(", ", "[]interface {}{", "}"));
+                list.valueStream()
+                        .map(GoValue::formatLiteral)
+                        .collect(Collectors.joining(", ", "[]interface {}{", "}"));
             default ->
                 value.isNull()
                         ? "interface {}(nil)"
@@ -62,15 +65,15 @@ final class GoValue {
 
     private static String formatMembers(
             ObjectNode object,
-            String between,
-            String before,
-            String after,
+            String delimiter,
+            String prefix,
+            String suffix,
             Function<String, String> name,
             Function<JsonNode, String> value) {
         Map<String, JsonNode> sorted = new TreeMap<>();
         object.properties().forEach(each -> sorted.put(each.getKey(), each.getValue()));
         return sorted.entrySet().stream()
                 .map(each -> name.apply(each.getKey()) + ":" + value.apply(each.getValue()))
-                .collect(Collectors.joining(between, before, after));
+                .collect(Collectors.joining(delimiter, prefix, suffix));
     }
 }

@@ -12,14 +12,15 @@ final class NamedFields {
     static FieldSet ensureMembers(FieldSet fields, @Nullable Type type) {
         FieldSet result = new FieldSet();
         for (PathElement element : fields.elements()) {
-            FieldSet below = fields.below(element);
+            FieldSet childFields = fields.below(element);
             String name = element.fieldName();
-            if (fields.has(element) || (below != null && name != null && type != null && type.declares(name))) {
+            if (fields.has(element)
+                    || (childFields != null && name != null && type != null && type.declaresField(name))) {
                 result.add(element);
             }
-            if (below != null) {
-                Type inner = type == null ? null : name == null ? type.items() : type.field(name);
-                result.fill(element).addAll(ensureMembers(below, inner));
+            if (childFields != null) {
+                Type inner = type == null ? null : name == null ? type.itemType() : type.fieldType(name);
+                result.fill(element).addAll(ensureMembers(childFields, inner));
             }
         }
         return result;

@@ -23,13 +23,13 @@ public final class Type {
     private final Schema schema;
     private final boolean preservesUnknownFields;
     private final boolean isResource;
-    private final @Nullable Schema metadata;
+    private final @Nullable Schema metadataSchema;
 
-    private Type(Schema schema, boolean preservesUnknownFields, boolean isResource, @Nullable Schema metadata) {
+    private Type(Schema schema, boolean preservesUnknownFields, boolean isResource, @Nullable Schema metadataSchema) {
         this.schema = schema;
         this.preservesUnknownFields = preservesUnknownFields || schema.preservesUnknownFields();
         this.isResource = isResource;
-        this.metadata = metadata;
+        this.metadataSchema = metadataSchema;
     }
 
     /** Returns the type of a built-in kind. */
@@ -42,10 +42,10 @@ public final class Type {
      * metadata}.
      *
      * @param metadata the schema of {@code ObjectMeta}
-     * @param keepsUnknown whether unknown fields are preserved
+     * @param preserveUnknownFields whether unknown fields are preserved
      */
-    public static Type custom(Schema schema, Schema metadata, boolean keepsUnknown) {
-        return new Type(schema, keepsUnknown, true, metadata);
+    public static Type custom(Schema schema, Schema metadata, boolean preserveUnknownFields) {
+        return new Type(schema, preserveUnknownFields, true, metadata);
     }
 
     /** Returns how a value of this type is merged. Null and mistyped values use the type's primary form. */
@@ -67,7 +67,7 @@ public final class Type {
 
     /** Returns whether this is an atomic map, which has a single owner. */
     boolean isAtomicMap() {
-        return schema.atomicMap() || isRaw();
+        return schema.atomicMap() || isRawExtension();
     }
 
     /** Returns whether this is an atomic list, which has a single owner. */
@@ -76,12 +76,12 @@ public final class Type {
     }
 
     /** Returns whether this is an opaque embedded object. */
-    private boolean isRaw() {
+    private boolean isRawExtension() {
         return schema.reference().endsWith(".runtime.RawExtension");
     }
 
     /** Returns whether the name is a declared field rather than a map key. */
-    boolean declares(String name) {
+    boolean declaresField(String name) {
         return schema.property(name) != null || (isResource && isMetaField(name));
     }
 
@@ -91,9 +91,9 @@ public final class Type {
 
     /** Returns the type of a field, or null if the field is not allowed. */
     @Nullable
-    Type field(String name) {
+    Type fieldType(String name) {
         if (isResource && isMetaField(name)) {
-            return name.equals("metadata") && metadata != null ? builtIn(metadata) : STRING;
+            return name.equals("metadata") && metadataSchema != null ? builtIn(metadataSchema) : STRING;
         }
         Schema property = schema.property(name);
         Schema values = property != null ? property : schema.additionalProperties();
@@ -108,13 +108,13 @@ public final class Type {
     }
 
     /** Returns the element type of a list. */
-    Type items() {
+    Type itemType() {
         Schema items = schema.items();
         return items == null ? ANY : childType(items);
     }
 
     private Type childType(Schema other) {
-        return new Type(other, preservesUnknownFields, other.embeddedResource(), metadata);
+        return new Type(other, preservesUnknownFields, other.embeddedResource(), metadataSchema);
     }
 
     /**
@@ -142,7 +142,7 @@ public final class Type {
         return keys.isEmpty() ? null : PathElement.key(keys);
     }
 
-    List<String> keys() {
+    List<String> listMapKeys() {
         return schema.listMapKeys();
     }
 

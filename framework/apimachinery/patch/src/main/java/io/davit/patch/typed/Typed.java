@@ -22,12 +22,12 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
 
     /** Returns this object merged with an applied configuration. */
     public Typed merge(Typed applied) {
-        return with(Merge.merge(object, applied.object, type));
+        return withObject(ApplyMerger.merge(object, applied.object, type));
     }
 
     /** Returns this object without these fields and elements. */
     public Typed without(FieldSet fields) {
-        return with(FieldRemoval.removeFields(object, fields, type));
+        return withObject(FieldRemover.removeFields(object, fields, type));
     }
 
     /** Returns the set extended by all ancestors of its members that are declared fields. */
@@ -37,7 +37,7 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
 
     /** Adapts a set to changes between atomic and granular in the schema. */
     public FieldSet reconciled(FieldSet fields) {
-        return SchemaChange.reconcile(fields, type);
+        return SchemaChangeReconciler.reconcile(fields, type);
     }
 
     public boolean sameAs(Typed other) {
@@ -46,12 +46,12 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
 
     /** Returns the errors that prevent an apply: unknown fields, wrong types and duplicate elements. */
     public List<String> complaints() {
-        return ApplyErrors.validate(object, type, false);
+        return ApplyValidator.validate(object, type, false);
     }
 
     /** Like {@link #complaints}, but also rejects nulls, as required for objects that a CEL expression built. */
     public List<String> complaintsAlsoOfNulls() {
-        return ApplyErrors.validate(object, type, true);
+        return ApplyValidator.validate(object, type, true);
     }
 
     /** Returns the paths of the atomic maps and lists that this object sets. */
@@ -59,7 +59,7 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
         return AtomicFields.find(object, type);
     }
 
-    private Typed with(ObjectNode other) {
+    private Typed withObject(ObjectNode other) {
         return new Typed(other, type, apiVersion);
     }
 }

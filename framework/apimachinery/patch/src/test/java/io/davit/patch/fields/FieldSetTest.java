@@ -38,7 +38,7 @@ class FieldSetTest {
     }
 
     @Test
-    void equalNumbersAreOnePathElement() {
+    void normalizesNumbersInPathElements() {
         assertThat(PathElement.value(json("1.0"))).isEqualTo(PathElement.value(json("1")));
         assertThat(PathElement.parse("k:{\"b\":2,\"a\":1.0}")).isEqualTo(PathElement.parse("k:{\"a\":1,\"b\":2}"));
         assertThat(PathElement.value(json("1.5")).text()).isEqualTo("v:1.5");
@@ -55,7 +55,7 @@ class FieldSetTest {
     }
 
     @Test
-    void aMemberIsDistinctFromItsChildren() {
+    void distinguishesMemberFromChildrenInSetOperations() {
         FieldSet both = parseFieldSet("{'f:a':{'.':{},'f:b':{}}}");
 
         assertThat(both.difference(parseFieldSet("{'f:a':{}}")).paths()).containsExactly(".a.b");

@@ -23,13 +23,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ApplyScenario {
 
-    private final Map<String, Type> types;
+    private final Map<String, Type> typesByVersion;
     private final String defaultVersion;
     private ObjectNode object = Json.object();
     private int clockSeconds;
 
-    private ApplyScenario(Map<String, Type> types, String defaultVersion) {
-        this.types = types;
+    private ApplyScenario(Map<String, Type> typesByVersion, String defaultVersion) {
+        this.typesByVersion = typesByVersion;
         this.defaultVersion = defaultVersion;
     }
 
@@ -54,21 +54,21 @@ final class ApplyScenario {
     }
 
     private static Type type(String specSchema) {
-        ObjectNode root = Json.object().put("type", "object");
-        root.putObject("properties").set("spec", json(specSchema));
-        Schema metadata =
-                Schema.read(object("{'type':'object','properties':{'name':{'type':'string'},'uid':{'type':'string'},"
+        ObjectNode rootSchema = Json.object().put("type", "object");
+        rootSchema.putObject("properties").set("spec", json(specSchema));
+        Schema metadata = Schema.read(
+                parseObject("{'type':'object','properties':{'name':{'type':'string'},'uid':{'type':'string'},"
                         + "'labels':{'type':'object','additionalProperties':{'type':'string'}},"
                         + "'annotations':{'type':'object','additionalProperties':{'type':'string'}},"
                         + "'managedFields':{'type':'array','items':{'type':'object'}}}}"));
-        return Type.custom(Schema.read(root), metadata, false);
+        return Type.custom(Schema.read(rootSchema), metadata, false);
     }
 
-    ApplyScenario applies(String manager, String spec) {
+    ApplyScenario applyAs(String manager, String spec) {
         return apply(manager, defaultVersion, spec, false);
     }
 
-    ApplyScenario forceApplies(String manager, String spec) {
+    ApplyScenario forceApplyAs(String manager, String spec) {
         return apply(manager, defaultVersion, spec, true);
     }
 
@@ -87,14 +87,14 @@ final class ApplyScenario {
     }
 
     /** The message with which an apply is refused; the object stays as it is. */
-    String applyError(String manager, String spec) {
-        ApiException rejection = catchThrowableOfType(ApiException.class, () -> applies(manager, spec));
+    String applyExpectingError(String manager, String spec) {
+        ApiException rejection = catchThrowableOfType(ApiException.class, () -> applyAs(manager, spec));
         assertThat(rejection).as("refusal of " + spec).isNotNull();
         return rejection.message();
     }
 
     /** The object's spec becomes this one. */
-    ApplyScenario updates(String manager, String spec) {
+    ApplyScenario updateAs(String manager, String spec) {
         return update(manager, defaultVersion, spec);
     }
 
@@ -110,7 +110,7 @@ final class ApplyScenario {
     }
 
     /** The managers become what the client says. */
-    ApplyScenario setsManagedFields(String manager, String managedFields) {
+    ApplyScenario setManagedFieldsAs(String manager, String managedFields) {
         clockSeconds++;
         ObjectNode before = objectInVersion(defaultVersion);
         ObjectNode after = before.deepCopy();
@@ -126,7 +126,7 @@ final class ApplyScenario {
     }
 
     /** Everybody who owns something, as {@code name Operation version time: paths}, in the order of managedFields. */
-    List<String> managers() {
+    List<String> describeManagers() {
         List<String> all = new ArrayList<>();
         for (JsonNode entry : object.path("metadata").path("managedFields")) {
             Manager manager = Objects.requireNonNull(Manager.parse(entry), "an entry that can be read");
@@ -138,7 +138,7 @@ final class ApplyScenario {
     }
 
     ApplyScenario assertOwners(String... expected) {
-        assertThat(managers().stream().map(manager -> manager.replaceFirst(" \\S+ [-0-9]+:", ":")))
+        assertThat(describeManagers().stream().map(manager -> manager.replaceFirst(" \\S+ [-0-9]+:", ":")))
                 .containsExactlyInAnyOrder(expected);
         return this;
     }
@@ -170,7 +170,7 @@ final class ApplyScenario {
         return new Versions() {
             @Override
             public @Nullable Type type(String apiVersion) {
-                return types.get(apiVersion);
+                return typesByVersion.get(apiVersion);
             }
 
             @Override
@@ -193,7 +193,7 @@ final class ApplyScenario {
         return Json.parse(text.replace("'", "\""));
     }
 
-    static ObjectNode object(String text) {
+    static ObjectNode parseObject(String text) {
         return (ObjectNode) json(text);
     }
 }

@@ -25,21 +25,21 @@ class ApplyScenariosTest {
 
     @Test
     void theApplierOwnsTheAppliedFields() {
-        scenario.applies("one", "{'a':'1','map':{'x':'1'},'set':['p'],'ports':[{'port':80}]}")
+        scenario.applyAs("one", "{'a':'1','map':{'x':'1'},'set':['p'],'ports':[{'port':80}]}")
                 .assertSpec("{'a':'1','map':{'x':'1'},'set':['p'],'ports':[{'port':80}]}")
                 .assertOwners(
                         "one Apply: a map.x ports[port=80,protocol=\"TCP\"] ports[port=80,protocol=\"TCP\"].port set[=\"p\"]");
     }
 
     @Test
-    void equalValuesAreSharedAndOtherValuesConflict() {
-        scenario.applies("one", "{'a':'1','b':'1'}")
-                .applies("two", "{'a':'1'}")
+    void sharesOwnershipOfEqualValuesAndConflictsOtherwise() {
+        scenario.applyAs("one", "{'a':'1','b':'1'}")
+                .applyAs("two", "{'a':'1'}")
                 .assertOwners("one Apply: a b", "two Apply: a");
 
-        assertThat(scenario.applyError("two", "{'a':'2'}"))
+        assertThat(scenario.applyExpectingError("two", "{'a':'2'}"))
                 .isEqualTo("Apply failed with 1 conflict: conflict with \"one\": .spec.a");
-        assertThat(scenario.applyError("three", "{'a':'2','b':'2'}"))
+        assertThat(scenario.applyExpectingError("three", "{'a':'2','b':'2'}"))
                 .isEqualTo("Apply failed with 3 conflicts: conflicts with \"one\":\n- .spec.a\n- .spec.b\n"
                         + "conflicts with \"two\":\n- .spec.a");
         scenario.assertSpec("{'a':'1','b':'1'}").assertOwners("one Apply: a b", "two Apply: a");
@@ -47,166 +47,168 @@ class ApplyScenariosTest {
 
     @Test
     void forceTransfersOwnership() {
-        scenario.applies("one", "{'a':'1','b':'1'}")
-                .forceApplies("two", "{'a':'2'}")
+        scenario.applyAs("one", "{'a':'1','b':'1'}")
+                .forceApplyAs("two", "{'a':'2'}")
                 .assertSpec("{'a':'2','b':'1'}")
                 .assertOwners("one Apply: b", "two Apply: a")
-                .forceApplies("two", "{'a':'2','b':'2'}")
+                .forceApplyAs("two", "{'a':'2','b':'2'}")
                 .assertOwners("two Apply: a b");
     }
 
     @Test
     void prunesOmittedFieldsUnlessAnotherManagerOwnsThem() {
-        scenario.applies("one", "{'a':'1','b':'1','map':{'x':'1','y':'1'},'set':['p','q']}")
-                .applies("two", "{'b':'1','map':{'y':'1'},'set':['q','r']}")
-                .applies("one", "{}")
+        scenario.applyAs("one", "{'a':'1','b':'1','map':{'x':'1','y':'1'},'set':['p','q']}")
+                .applyAs("two", "{'b':'1','map':{'y':'1'},'set':['q','r']}")
+                .applyAs("one", "{}")
                 .assertSpec("{'b':'1','map':{'y':'1'},'set':['q','r']}")
                 .assertOwners("one Apply: .spec", "two Apply: b map.y set[=\"q\"] set[=\"r\"]")
-                .applies("two", "{}")
+                .applyAs("two", "{}")
                 .assertOwners("one Apply: .spec", "two Apply: .spec");
         assertThat(scenario.object().path("spec").isEmpty()).isTrue();
     }
 
     @Test
     void keepsMapKeysAddedByAnUpdater() {
-        scenario.applies("one", "{'map':{'x':'1'},'ports':[{'port':80}]}")
-                .updates("up", "{'map':{'x':'1','y':'2'},'ports':[{'port':80,'name':'n'},{'port':81}]}")
+        scenario.applyAs("one", "{'map':{'x':'1'},'ports':[{'port':80}]}")
+                .updateAs("up", "{'map':{'x':'1','y':'2'},'ports':[{'port':80,'name':'n'},{'port':81}]}")
                 .assertOwners(
                         "one Apply: map.x ports[port=80,protocol=\"TCP\"] ports[port=80,protocol=\"TCP\"].port",
                         "up Update: map.y ports[port=81,protocol=\"TCP\"] ports[port=80,protocol=\"TCP\"].name"
                                 + " ports[port=81,protocol=\"TCP\"].port")
-                .applies("one", "{}")
+                .applyAs("one", "{}")
                 // an element goes with whoever applied it, also where somebody else has written into it
                 .assertSpec("{'map':{'y':'2'},'ports':[{'port':81}]}");
     }
 
     @Test
     void anUpdateTakesOwnershipOfChangedFields() {
-        scenario.applies("one", "{'a':'1','b':'1','set':['p','q']}")
-                .updates("up", "{'a':'2','b':'1','set':['p']}")
+        scenario.applyAs("one", "{'a':'1','b':'1','set':['p','q']}")
+                .updateAs("up", "{'a':'2','b':'1','set':['p']}")
                 .assertOwners("one Apply: b set[=\"p\"]", "up Update: a");
-        assertThat(scenario.applyError("one", "{'a':'1'}"))
+        assertThat(scenario.applyExpectingError("one", "{'a':'1'}"))
                 .isEqualTo("Apply failed with 1 conflict: conflict with \"up\" using v1: .spec.a");
     }
 
     @Test
     void atomicValuesAreOwnedAsAUnit() {
-        scenario.applies("one", "{'whole':{'x':'1'},'list':['p']}").assertOwners("one Apply: list whole");
-        assertThat(scenario.applyError("two", "{'whole':{'y':'1'},'list':['p','q']}"))
+        scenario.applyAs("one", "{'whole':{'x':'1'},'list':['p']}").assertOwners("one Apply: list whole");
+        assertThat(scenario.applyExpectingError("two", "{'whole':{'y':'1'},'list':['p','q']}"))
                 .contains("- .spec.list\n- .spec.whole");
-        scenario.forceApplies("two", "{'whole':{'y':'1'},'list':['q']}").assertSpec("{'whole':{'y':'1'},'list':['q']}");
+        scenario.forceApplyAs("two", "{'whole':{'y':'1'},'list':['q']}").assertSpec("{'whole':{'y':'1'},'list':['q']}");
     }
 
     @Test
-    void keyedListItemsAreOwnedByTheirApplier() {
-        scenario.applies("one", "{'ports':[{'port':80,'name':'web'},{'port':53,'protocol':'UDP'}]}")
-                .applies("two", "{'ports':[{'port':443},{'port':80}]}")
+    void tracksOwnershipPerKeyedListItem() {
+        scenario.applyAs("one", "{'ports':[{'port':80,'name':'web'},{'port':53,'protocol':'UDP'}]}")
+                .applyAs("two", "{'ports':[{'port':443},{'port':80}]}")
                 .assertSpec("{'ports':[{'port':443},{'port':80,'name':'web'},{'port':53,'protocol':'UDP'}]}")
-                .applies("one", "{'ports':[]}")
+                .applyAs("one", "{'ports':[]}")
                 .assertSpec("{'ports':[{'port':443},{'port':80}]}");
     }
 
     @Test
     void sharedItemsFollowTheAppliedOrder() {
-        scenario.applies("one", "{'set':['a','b','c','d']}")
-                .applies("two", "{'set':['d','x','b','y']}")
+        scenario.applyAs("one", "{'set':['a','b','c','d']}")
+                .applyAs("two", "{'set':['d','x','b','y']}")
                 .assertSpec("{'set':['a','c','d','x','b','y']}");
     }
 
     @Test
     void rejectsDuplicateItemsInAnApplyButNotInTheLiveObject() {
-        assertThat(scenario.applyError("one", "{'set':['a','a']}"))
+        assertThat(scenario.applyExpectingError("one", "{'set':['a','a']}"))
                 .endsWith(".spec.set: duplicate entries for key [=\"a\"]");
 
-        scenario.updates("up", "{'set':['a','a','b'],'ports':[{'port':80},{'port':80,'name':'n'}]}")
+        scenario.updateAs("up", "{'set':['a','a','b'],'ports':[{'port':80},{'port':80,'name':'n'}]}")
                 .assertOwners("up Update: .spec ports set ports[port=80,protocol=\"TCP\"] set[=\"a\"] set[=\"b\"]")
-                .applies("one", "{'set':['b','c']}")
+                .applyAs("one", "{'set':['b','c']}")
                 .assertSpec("{'set':['a','a','b','c'],'ports':[{'port':80},{'port':80,'name':'n'}]}")
-                .forceApplies("one", "{'set':['a']}")
+                .forceApplyAs("one", "{'set':['a']}")
                 .assertSpec("{'set':['a','b'],'ports':[{'port':80},{'port':80,'name':'n'}]}");
     }
 
     @Test
-    void unknownFieldsAndWrongTypesAreRejectedAsAWhole() {
-        assertThat(scenario.applyError("one", "{'unknown':'x'}"))
+    void rejectsApplyWithUnknownFieldsOrWrongTypes() {
+        assertThat(scenario.applyExpectingError("one", "{'unknown':'x'}"))
                 .isEqualTo("failed to create typed patch object (/thing; /v1, Kind=Thing): .spec.unknown: field not"
                         + " declared in schema");
-        assertThat(scenario.applyError("one", "{'n':'x','map':{'k':1},'ports':[{'port':80,'extra':1}],'list':{}}"))
+        assertThat(scenario.applyExpectingError(
+                        "one", "{'n':'x','map':{'k':1},'ports':[{'port':80,'extra':1}],'list':{}}"))
                 .contains(
                         ".spec.n: expected numeric",
                         ".spec.map.k: expected string, got &value.valueUnstructured{Value:1}",
                         ".spec.list: expected list")
                 .contains(".spec.ports[port=80,protocol=\"TCP\"].extra: field not declared in schema");
-        assertThat(scenario.applyError("one", "{'ports':[{'protocol':1}]}")).contains("protocol: expected string");
-        assertThat(scenario.applyError("one", "{'ports':[null]}")).contains("may not have a null element");
-        assertThat(scenario.applyError("one", "{'set':[{}]}")).contains("has an element that's a map type");
+        assertThat(scenario.applyExpectingError("one", "{'ports':[{'protocol':1}]}"))
+                .contains("protocol: expected string");
+        assertThat(scenario.applyExpectingError("one", "{'ports':[null]}")).contains("may not have a null element");
+        assertThat(scenario.applyExpectingError("one", "{'set':[{}]}")).contains("has an element that's a map type");
         assertThat(scenario.object()).isEmpty();
     }
 
     @Test
     void schemalessMapsAreGranularAndListsAtomic() {
-        scenario.applies("one", "{'free':{'a':{'b':[1]},'e':{}},'any':{'x':1}}")
+        scenario.applyAs("one", "{'free':{'a':{'b':[1]},'e':{}},'any':{'x':1}}")
                 .assertOwners("one Apply: any.x free.a free.e free.a.b")
-                .applies("two", "{'free':{'a':{'c':null}}}")
+                .applyAs("two", "{'free':{'a':{'c':null}}}")
                 .assertSpec("{'free':{'a':{'b':[1],'c':null},'e':{}},'any':{'x':1}}")
-                .forceApplies("two", "{'any':'text'}")
+                .forceApplyAs("two", "{'any':'text'}")
                 .assertSpec("{'free':{'a':{'b':[1]},'e':{}},'any':'text'}")
                 .assertOwners("one Apply: free.a free.e free.a.b", "two Apply: any");
     }
 
     @Test
-    void emptyAndNullContainersAreOwnedAndRemoveNothing() {
-        scenario.applies("one", "{'map':{'x':'1'}}")
-                .applies("two", "{'map':{}}")
-                .applies("three", "{'map':null}")
+    void applyingEmptyOrNullMapOwnsFieldAndKeepsEntries() {
+        scenario.applyAs("one", "{'map':{'x':'1'}}")
+                .applyAs("two", "{'map':{}}")
+                .applyAs("three", "{'map':null}")
                 .assertSpec("{'map':{'x':'1'}}")
                 .assertOwners("one Apply: map.x", "two Apply: map", "three Apply: map");
     }
 
     @Test
     void anIdenticalApplyIsANoOp() {
-        scenario.applies("one", "{'a':'1','set':['p']}");
+        scenario.applyAs("one", "{'a':'1','set':['p']}");
         var before = scenario.object().deepCopy();
 
-        scenario.applies("one", "{'set':['p'],'a':'1'}");
+        scenario.applyAs("one", "{'set':['p'],'a':'1'}");
 
         assertThat(scenario.object()).isEqualTo(before);
     }
 
     @Test
     void aManagerThatOnlySharesFieldsHasNoTimestamp() {
-        scenario.applies("one", "{'a':'1'}").applies("two", "{'a':'1'}");
-        assertThat(scenario.managers()).containsExactly("two Apply v1 -: a", "one Apply v1 01: a");
+        scenario.applyAs("one", "{'a':'1'}").applyAs("two", "{'a':'1'}");
+        assertThat(scenario.describeManagers()).containsExactly("two Apply v1 -: a", "one Apply v1 01: a");
 
-        scenario.forceApplies("two", "{'a':'2'}").applies("one", "{'a':'2','b':'1'}");
-        assertThat(scenario.managers()).containsExactly("two Apply v1 03: a", "one Apply v1 04: a b");
+        scenario.forceApplyAs("two", "{'a':'2'}").applyAs("one", "{'a':'2','b':'1'}");
+        assertThat(scenario.describeManagers()).containsExactly("two Apply v1 03: a", "one Apply v1 04: a b");
     }
 
     @Test
     void updatesAreUntrackedUntilTheFirstApply() {
-        scenario.updates("up", "{'a':'1','b':'1'}")
+        scenario.updateAs("up", "{'a':'1','b':'1'}")
                 .assertOwners("up Update: .spec a b")
-                .setsManagedFields("up", "[{}]")
+                .setManagedFieldsAs("up", "[{}]")
                 .assertOwners()
-                .updates("up", "{'a':'2','b':'1'}")
+                .updateAs("up", "{'a':'2','b':'1'}")
                 .assertOwners();
-        assertThat(scenario.applyError("one", "{'a':'3'}"))
+        assertThat(scenario.applyExpectingError("one", "{'a':'3'}"))
                 .isEqualTo("Apply failed with 1 conflict: conflict with \"before-first-apply\" using v1: .spec.a");
-        scenario.applies("one", "{'a':'2'}").assertOwners("before-first-apply Update: .spec a b", "one Apply: a");
+        scenario.applyAs("one", "{'a':'2'}").assertOwners("before-first-apply Update: .spec a b", "one Apply: a");
     }
 
     @Test
     void acceptsEditedManagedFieldsAndIgnoresMalformedOnes() {
-        scenario.applies("one", "{'a':'1','b':'1'}")
-                .setsManagedFields(
+        scenario.applyAs("one", "{'a':'1','b':'1'}")
+                .setManagedFieldsAs(
                         "up",
                         "[{'manager':'two','operation':'Apply','apiVersion':'v1','fieldsType':'FieldsV1','fieldsV1':{'f:spec':{'f:a':{}}}}]")
                 .assertOwners("two Apply: a")
-                .setsManagedFields(
+                .setManagedFieldsAs(
                         "up",
                         "[{'manager':'three','operation':'Steal','apiVersion':'v1','fieldsType':'FieldsV1','fieldsV1':{}}]")
                 .assertOwners("two Apply: a")
-                .setsManagedFields(
+                .setManagedFieldsAs(
                         "up",
                         "[{'manager':'three','operation':'Apply','apiVersion':'v9','fieldsType':'FieldsV1','fieldsV1':{'f:spec':{}}}]")
                 .assertOwners();
@@ -223,8 +225,8 @@ class ApplyScenariosTest {
                                 "'set':{'type':'array','x-kubernetes-list-type':'set'", "'set':{'type':'array'")),
                 "v1");
         versions.apply("one", "v2", "{'a':'1','b':'1','set':['p']}", false);
-        assertThat(versions.managers()).containsExactly("one Apply v2 01: a b set");
-        assertThat(versions.applyError("two", "{'set':['q']}"))
+        assertThat(versions.describeManagers()).containsExactly("one Apply v2 01: a b set");
+        assertThat(versions.applyExpectingError("two", "{'set':['q']}"))
                 .isEqualTo("Apply failed with 1 conflict: conflict with \"one\": .spec.set");
 
         versions.apply("one", "v1", "{'a':'1','set':['p']}", false)
@@ -232,7 +234,7 @@ class ApplyScenariosTest {
                 .assertOwners("one Apply: a set[=\"p\"]")
                 .update("up", "v1", "{'a':'1','b':'1','set':['p']}")
                 .update("up", "v2", "{'a':'1','b':'1','n':1,'set':['p']}");
-        assertThat(versions.managers())
+        assertThat(versions.describeManagers())
                 .containsExactly("one Apply v1 03: a set[=\"p\"]", "up Update v1 04: b", "up Update v2 05: n");
     }
 
@@ -242,28 +244,28 @@ class ApplyScenariosTest {
         versions.apply("one", "v2", "{'a':'1','b':'1'}", false);
 
         versions.withSchema(SCHEMA)
-                .applies("two", "{'a':'2'}")
+                .applyAs("two", "{'a':'2'}")
                 .assertSpec("{'a':'2','b':'1'}")
                 .assertOwners("two Apply: a");
     }
 
     @Test
     void migratesOwnershipFromGranularToAtomic() {
-        scenario.applies("one", "{'map':{'x':'1'},'set':['p']}").applies("two", "{'map':{'y':'1'}}");
+        scenario.applyAs("one", "{'map':{'x':'1'},'set':['p']}").applyAs("two", "{'map':{'y':'1'}}");
         ApplyScenario changed =
                 scenario.withSchema(SCHEMA.replace("'map':{", "'map':{'x-kubernetes-map-type':'atomic',")
                         .replace("'x-kubernetes-list-type':'set'", "'x-kubernetes-list-type':'atomic'"));
 
-        changed.applies("two", "{'map':{'x':'1','y':'1'},'a':'1'}")
+        changed.applyAs("two", "{'map':{'x':'1','y':'1'},'a':'1'}")
                 .assertOwners("one Apply: map set", "two Apply: a map");
     }
 
     @Test
     void migratesOwnershipFromAtomicToGranular() {
-        scenario.applies("one", "{'whole':{'x':'1'}}");
+        scenario.applyAs("one", "{'whole':{'x':'1'}}");
         ApplyScenario changed = scenario.withSchema(SCHEMA.replace("'x-kubernetes-map-type':'atomic',", ""));
 
-        changed.applies("two", "{'whole':{'x':'2'}}")
+        changed.applyAs("two", "{'whole':{'x':'2'}}")
                 .assertSpec("{'whole':{'x':'2'}}")
                 .assertOwners("one Apply: whole", "two Apply: whole.x");
     }
@@ -273,9 +275,9 @@ class ApplyScenariosTest {
         StringBuilder map = new StringBuilder("{'map':{");
         for (int i = 0; i < 13; i++) {
             map.append(i == 0 ? "" : ",").append("'k").append((char) ('a' + i)).append("':'1'");
-            scenario.updates("up" + (char) ('a' + i), map + "}}");
+            scenario.updateAs("up" + (char) ('a' + i), map + "}}");
         }
-        assertThat(scenario.managers())
+        assertThat(scenario.describeManagers())
                 .hasSize(10)
                 .anyMatch(m -> m.equals("ancient-changes Update v1 04: .spec map map.ka map.kb map.kc map.kd"));
     }

@@ -31,92 +31,95 @@ class OwnershipModelTest {
             + "'items':{'type':'object','properties':{'id':" + STRING_SCHEMA + ",'v':" + STRING_SCHEMA + "}}},"
             + "'whole':{'type':'array','items':" + STRING_SCHEMA + "}}}";
 
-    private static final List<String> LEAVES =
+    private static final List<String> LEAF_PATHS =
             List.of("a", "b", "map.p", "map.q", "deep.x", "deep.y", "set[=\"s\"]", "set[=\"t\"]", "whole");
     private static final List<String> MANAGERS = List.of("one", "two", "three");
 
     /** The model: what is there, and who owns what. */
-    private final TreeMap<String, String> leaves = new TreeMap<>();
+    private final TreeMap<String, String> valuesByLeaf = new TreeMap<>();
 
-    private final TreeMap<String, TreeSet<String>> owners = new TreeMap<>();
+    private final TreeMap<String, TreeSet<String>> leavesByManager = new TreeMap<>();
 
     @RepeatedTest(150)
     void objectAndOwnersMatchTheModel(RepetitionInfo info) {
         Random random = new Random(info.getCurrentRepetition());
-        ApplyScenario story = ApplyScenario.of(SCHEMA);
+        ApplyScenario scenario = ApplyScenario.of(SCHEMA);
         for (int step = 0; step < 25; step++) {
             String writer = MANAGERS.get(random.nextInt(MANAGERS.size()));
-            TreeMap<String, String> said = randomEntries(random);
+            TreeMap<String, String> appliedValues = randomEntries(random);
             if (random.nextInt(3) == 0) {
-                TreeMap<String, String> next = new TreeMap<>(leaves);
+                TreeMap<String, String> next = new TreeMap<>(valuesByLeaf);
                 next.keySet().removeIf(leaf -> random.nextInt(6) == 0);
-                next.putAll(said);
-                story.updates(writer, spec(next));
+                next.putAll(appliedValues);
+                scenario.updateAs(writer, toSpecJson(next));
                 updateModel(writer, next);
             } else {
                 boolean force = random.nextInt(3) == 0;
-                if (!force && modelConflicts(writer, said)) {
-                    assertThatThrownBy(() -> story.applies(writer, spec(said))).isInstanceOf(ApiException.class);
+                if (!force && hasConflictInModel(writer, appliedValues)) {
+                    assertThatThrownBy(() -> scenario.applyAs(writer, toSpecJson(appliedValues)))
+                            .isInstanceOf(ApiException.class);
                 } else {
-                    story.apply(writer, "v1", spec(said), force);
-                    applyToModel(writer, said);
-                    assertIdempotent(story, writer, said);
+                    scenario.apply(writer, "v1", toSpecJson(appliedValues), force);
+                    applyToModel(writer, appliedValues);
+                    assertIdempotent(scenario, writer, appliedValues);
                 }
             }
-            assertThat(leavesOf(story)).isEqualTo(leaves);
-            assertThat(ownersOf(story)).isEqualTo(owners);
+            assertThat(leavesOf(scenario)).isEqualTo(valuesByLeaf);
+            assertThat(ownersOf(scenario)).isEqualTo(leavesByManager);
         }
     }
 
     private static void assertIdempotent(ApplyScenario scenario, String writer, TreeMap<String, String> appliedValues) {
         ObjectNode before = scenario.object().deepCopy();
-        scenario.applies(writer, spec(appliedValues));
+        scenario.applyAs(writer, toSpecJson(appliedValues));
         assertThat(scenario.object()).isEqualTo(before);
     }
 
-    private boolean modelConflicts(String writer, Map<String, String> appliedValues) {
+    private boolean hasConflictInModel(String writer, Map<String, String> appliedValues) {
         return appliedValues.entrySet().stream()
-                .anyMatch(leaf -> !leaf.getValue().equals(leaves.get(leaf.getKey()))
-                        && owners.entrySet().stream()
+                .anyMatch(leaf -> !leaf.getValue().equals(valuesByLeaf.get(leaf.getKey()))
+                        && leavesByManager.entrySet().stream()
                                 .anyMatch(owner -> !owner.getKey().equals(writer + " Apply")
                                         && owner.getValue().contains(leaf.getKey())));
     }
 
     private void applyToModel(String writer, Map<String, String> appliedValues) {
         String applier = writer + " Apply";
-        Set<String> left = new TreeSet<>(owners.getOrDefault(applier, new TreeSet<>()));
+        Set<String> left = new TreeSet<>(leavesByManager.getOrDefault(applier, new TreeSet<>()));
         left.removeAll(appliedValues.keySet());
-        owners.put(applier, new TreeSet<>(appliedValues.keySet()));
+        leavesByManager.put(applier, new TreeSet<>(appliedValues.keySet()));
         appliedValues.forEach((leaf, value) -> {
-            if (!value.equals(leaves.put(leaf, value))) {
-                transferTo(applier, leaf);
+            if (!value.equals(valuesByLeaf.put(leaf, value))) {
+                removeOtherOwners(applier, leaf);
             }
         });
-        left.removeIf(leaf -> owners.values().stream().anyMatch(owned -> owned.contains(leaf)));
-        leaves.keySet().removeAll(left);
-        owners.values().removeIf(Set::isEmpty);
+        left.removeIf(leaf -> leavesByManager.values().stream().anyMatch(owned -> owned.contains(leaf)));
+        valuesByLeaf.keySet().removeAll(left);
+        leavesByManager.values().removeIf(Set::isEmpty);
     }
 
     private void updateModel(String writer, Map<String, String> next) {
         String updater = writer + " Update";
-        Set<String> all = new TreeSet<>(leaves.keySet());
+        Set<String> all = new TreeSet<>(valuesByLeaf.keySet());
         all.addAll(next.keySet());
         for (String leaf : all) {
             String value = next.get(leaf);
             if (value == null) {
-                transferTo("", leaf);
-            } else if (!value.equals(leaves.get(leaf))) {
-                transferTo(updater, leaf);
-                owners.computeIfAbsent(updater, name -> new TreeSet<>()).add(leaf);
+                removeOtherOwners("", leaf);
+            } else if (!value.equals(valuesByLeaf.get(leaf))) {
+                removeOtherOwners(updater, leaf);
+                leavesByManager
+                        .computeIfAbsent(updater, name -> new TreeSet<>())
+                        .add(leaf);
             }
         }
-        leaves.clear();
-        leaves.putAll(next);
-        owners.values().removeIf(Set::isEmpty);
+        valuesByLeaf.clear();
+        valuesByLeaf.putAll(next);
+        leavesByManager.values().removeIf(Set::isEmpty);
     }
 
-    private void transferTo(String writer, String leaf) {
-        owners.forEach((owner, owned) -> {
+    private void removeOtherOwners(String writer, String leaf) {
+        leavesByManager.forEach((owner, owned) -> {
             if (!owner.equals(writer)) {
                 owned.remove(leaf);
             }
@@ -125,7 +128,7 @@ class OwnershipModelTest {
 
     private static TreeMap<String, String> randomEntries(Random random) {
         TreeMap<String, String> some = new TreeMap<>();
-        for (String leaf : LEAVES) {
+        for (String leaf : LEAF_PATHS) {
             if (random.nextInt(3) == 0) {
                 boolean valued = !leaf.startsWith("set");
                 some.put(leaf, valued ? Integer.toString(random.nextInt(2)) : "");
@@ -134,7 +137,7 @@ class OwnershipModelTest {
         return some;
     }
 
-    private static String spec(Map<String, String> leaves) {
+    private static String toSpecJson(Map<String, String> leaves) {
         ObjectNode spec = Json.object();
         leaves.forEach((leaf, value) -> {
             if (leaf.startsWith("set")) {
@@ -172,11 +175,11 @@ class OwnershipModelTest {
     /** Owners of leaves: that a map or list is there is not the model's concern. */
     private static Map<String, TreeSet<String>> ownersOf(ApplyScenario scenario) {
         TreeMap<String, TreeSet<String>> all = new TreeMap<>();
-        for (String manager : scenario.managers()) {
+        for (String manager : scenario.describeManagers()) {
             String[] words = manager.split(" ");
             TreeSet<String> owned = new TreeSet<>();
             for (String path : manager.substring(manager.indexOf(": ") + 2).split(" ")) {
-                if (LEAVES.contains(path)) {
+                if (LEAF_PATHS.contains(path)) {
                     owned.add(path);
                 }
             }

@@ -19,7 +19,7 @@ public final class RightsInUse {
 
     private final List<Permission> permissions = new ArrayList<>();
     private final Set<String> resourceNames = new HashSet<>();
-    private final Map<Action, Boolean> cache = new ConcurrentHashMap<>();
+    private final Map<Action, Boolean> allowedByAction = new ConcurrentHashMap<>();
 
     public RightsInUse(Collection<HeldRule> rules) {
         rules.forEach(this::addPermissionsOf);
@@ -57,10 +57,10 @@ public final class RightsInUse {
 
     /** Records a request and marks every rule that allows it as used. Returns false if none does. */
     public boolean use(Action action) {
-        if (cache.size() > MAX_CACHE_SIZE) {
-            cache.clear();
+        if (allowedByAction.size() > MAX_CACHE_SIZE) {
+            allowedByAction.clear();
         }
-        return cache.computeIfAbsent(normalize(action), this::markUsed);
+        return allowedByAction.computeIfAbsent(normalize(action), this::markUsed);
     }
 
     /** Drops the attributes that no rule distinguishes. */

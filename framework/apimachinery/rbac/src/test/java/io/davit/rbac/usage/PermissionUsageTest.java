@@ -54,7 +54,7 @@ class PermissionUsageTest {
     }
 
     @Test
-    void aRuleWithResourceNamesIsUsedOnlyByRequestsForThem() {
+    void marksResourceNamesRuleUsedOnlyForMatchingName() {
         Rule lease = new Rule(List.of("get"), List.of(""), List.of("secrets"), List.of("login"), List.of());
         RightsInUse permissions = new RightsInUse(List.of(new HeldRule(lease, "", "")));
 

@@ -17,14 +17,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ApprovalPolicy {
 
-    private static final String ANNOTATION = "api-approved.kubernetes.io";
-    private static final FieldPath FIELD =
-            FieldPath.of("metadata", "annotations").key(ANNOTATION);
-    private static final String APPROVAL_REQUIRED =
-            "protected groups must have approval annotation " + Json.quote(ANNOTATION);
-    private static final String SEE_KEP = ", see https://github.com/kubernetes/enhancements/pull/1111";
+    private static final String APPROVAL_ANNOTATION = "api-approved.kubernetes.io";
+    private static final FieldPath ANNOTATION_PATH =
+            FieldPath.of("metadata", "annotations").key(APPROVAL_ANNOTATION);
+    private static final String APPROVAL_REQUIRED_MESSAGE =
+            "protected groups must have approval annotation " + Json.quote(APPROVAL_ANNOTATION);
+    private static final String KEP_LINK_SUFFIX = ", see https://github.com/kubernetes/enhancements/pull/1111";
 
-    private enum State {
+    private enum ApprovalState {
         APPROVED("True", "ApprovedAnnotation"),
         BYPASSED("False", "UnapprovedAnnotation"),
         INVALID("False", "InvalidAnnotation"),
@@ -33,7 +33,7 @@ public final class ApprovalPolicy {
         private final String status;
         private final String reason;
 
-        State(String status, String reason) {
+        ApprovalState(String status, String reason) {
             this.status = status;
             this.reason = reason;
         }
@@ -43,56 +43,62 @@ public final class ApprovalPolicy {
 
     /** Returns the approval condition, or empty for an unprotected group. */
     public static Optional<Condition> condition(ObjectNode crd) {
-        if (!isProtected(crd)) {
+        if (!isProtectedGroup(crd)) {
             return Optional.empty();
         }
-        State state = approvalState(crd);
-        return Optional.of(new Condition(CrdConditions.APPROVAL, state.status, state.reason, message(crd, state)));
+        ApprovalState state = approvalState(crd);
+        return Optional.of(
+                new Condition(CrdConditions.API_APPROVAL_CONFORMANT, state.status, state.reason, message(crd, state)));
     }
 
     static void validate(ObjectNode crd, @Nullable ObjectNode old, FieldErrors errors) {
-        State state = approvalState(crd);
-        if (!isProtected(crd) || (old != null && approvalState(old) == state)) {
+        ApprovalState state = approvalState(crd);
+        if (!isProtectedGroup(crd) || (old != null && approvalState(old) == state)) {
             return;
         }
         switch (state) {
-            case INVALID -> errors.invalid(FIELD, annotation(crd), message(crd, state));
-            case MISSING -> errors.required(FIELD, message(crd, state));
+            case INVALID -> errors.invalid(ANNOTATION_PATH, readAnnotation(crd), message(crd, state));
+            case MISSING -> errors.required(ANNOTATION_PATH, message(crd, state));
             case APPROVED, BYPASSED -> {}
         }
     }
 
-    private static String message(ObjectNode crd, State state) {
+    private static String message(ObjectNode crd, ApprovalState state) {
         return switch (state) {
-            case APPROVED -> "approved in " + annotation(crd);
-            case BYPASSED -> "not approved: " + Json.quote(annotation(crd));
-            case INVALID -> APPROVAL_REQUIRED + " with either a URL or a reason starting with \"unapproved\"" + SEE_KEP;
-            case MISSING -> APPROVAL_REQUIRED + SEE_KEP;
+            case APPROVED -> "approved in " + readAnnotation(crd);
+            case BYPASSED -> "not approved: " + Json.quote(readAnnotation(crd));
+            case INVALID ->
+                APPROVAL_REQUIRED_MESSAGE + " with either a URL or a reason starting with \"unapproved\""
+                        + KEP_LINK_SUFFIX;
+            case MISSING -> APPROVAL_REQUIRED_MESSAGE + KEP_LINK_SUFFIX;
         };
     }
 
-    private static boolean isProtected(ObjectNode crd) {
+    private static boolean isProtectedGroup(ObjectNode crd) {
         String group = "." + crd.path("spec").path("group").asString("");
         return group.endsWith(".k8s.io") || group.endsWith(".kubernetes.io");
     }
 
-    private static State approvalState(ObjectNode crd) {
-        String annotation = annotation(crd);
+    private static ApprovalState approvalState(ObjectNode crd) {
+        String annotation = readAnnotation(crd);
         if (annotation.isEmpty()) {
-            return State.MISSING;
+            return ApprovalState.MISSING;
         }
         if (annotation.startsWith("unapproved")) {
-            return State.BYPASSED;
+            return ApprovalState.BYPASSED;
         }
         try {
             Url url = Url.parseRequest(annotation);
-            return url.host().isEmpty() || url.scheme().isEmpty() ? State.INVALID : State.APPROVED;
+            return url.host().isEmpty() || url.scheme().isEmpty() ? ApprovalState.INVALID : ApprovalState.APPROVED;
         } catch (UnreadableException e) {
-            return State.INVALID;
+            return ApprovalState.INVALID;
         }
     }
 
-    private static String annotation(ObjectNode crd) {
-        return crd.path("metadata").path("annotations").path(ANNOTATION).asString("");
+    private static String readAnnotation(ObjectNode crd) {
+        return crd.path("metadata")
+                .path("annotations")
+                .path(APPROVAL_ANNOTATION)
+                .asString("");
     }
 }

@@ -8,11 +8,11 @@ final class CrdConditions {
 
     static final String NAMES_ACCEPTED = "NamesAccepted";
     static final String ESTABLISHED = "Established";
-    static final String APPROVAL = "KubernetesAPIApprovalPolicyConformant";
+    static final String API_APPROVAL_CONFORMANT = "KubernetesAPIApprovalPolicyConformant";
 
     private CrdConditions() {}
 
-    static boolean isTrue(ObjectNode crd, String type) {
+    static boolean isConditionTrue(ObjectNode crd, String type) {
         for (JsonNode condition : crd.path("status").path("conditions")) {
             if (condition.path("type").asString("").equals(type)) {
                 return condition.path("status").asString("").equals("True");

@@ -22,56 +22,56 @@ final class CrdPrinter {
 
     private CrdPrinter() {}
 
-    static JsonNode convertSchema(@Nullable JsonNode from) {
-        if (from == null || !from.isObject()) {
+    static JsonNode convertSchema(@Nullable JsonNode source) {
+        if (source == null || !source.isObject()) {
             return NullNode.getInstance();
         }
-        ObjectNode to = Json.object();
-        to.set("ID", stringField(from, "id"));
-        to.set("Schema", stringField(from, "$schema"));
-        to.set("Ref", sortedField(from, "$ref"));
-        to.set("Description", stringField(from, "description"));
-        to.set("Type", stringField(from, "type"));
-        to.set("Nullable", booleanField(from, "nullable"));
-        to.set("Format", stringField(from, "format"));
-        to.set("Title", stringField(from, "title"));
-        to.set("Default", sortedField(from, "default"));
-        to.set("Maximum", sortedField(from, "maximum"));
-        to.set("ExclusiveMaximum", booleanField(from, "exclusiveMaximum"));
-        to.set("Minimum", sortedField(from, "minimum"));
-        to.set("ExclusiveMinimum", booleanField(from, "exclusiveMinimum"));
-        to.set("MaxLength", sortedField(from, "maxLength"));
-        to.set("MinLength", sortedField(from, "minLength"));
-        to.set("Pattern", stringField(from, "pattern"));
-        to.set("MaxItems", sortedField(from, "maxItems"));
-        to.set("MinItems", sortedField(from, "minItems"));
-        to.set("UniqueItems", booleanField(from, "uniqueItems"));
-        to.set("MultipleOf", sortedField(from, "multipleOf"));
-        to.set("Enum", sortedField(from, "enum"));
-        to.set("MaxProperties", sortedField(from, "maxProperties"));
-        to.set("MinProperties", sortedField(from, "minProperties"));
-        to.set("Required", sortedField(from, "required"));
-        to.set("Items", convertItems(from.path("items")));
-        to.set("AllOf", convertList(from.path("allOf"), CrdPrinter::convertSchema));
-        to.set("OneOf", convertList(from.path("oneOf"), CrdPrinter::convertSchema));
-        to.set("AnyOf", convertList(from.path("anyOf"), CrdPrinter::convertSchema));
-        to.set("Not", convertSchema(from.path("not")));
-        to.set("Properties", convertMap(from.path("properties"), CrdPrinter::convertSchema));
-        to.set("AdditionalProperties", convertSchemaOrBoolean(from.path("additionalProperties")));
-        to.set("PatternProperties", convertMap(from.path("patternProperties"), CrdPrinter::convertSchema));
-        to.set("Dependencies", convertMap(from.path("dependencies"), CrdPrinter::convertDependency));
-        to.set("AdditionalItems", convertSchemaOrBoolean(from.path("additionalItems")));
-        to.set("Definitions", convertMap(from.path("definitions"), CrdPrinter::convertSchema));
-        to.set("ExternalDocs", convertExternalDocs(from.path("externalDocs")));
-        to.set("Example", sortedField(from, "example"));
-        to.set("XPreserveUnknownFields", sortedField(from, EXTENSION_PREFIX + "preserve-unknown-fields"));
-        to.set("XEmbeddedResource", booleanField(from, EXTENSION_PREFIX + "embedded-resource"));
-        to.set("XIntOrString", booleanField(from, EXTENSION_PREFIX + "int-or-string"));
-        to.set("XListMapKeys", sortedField(from, EXTENSION_PREFIX + "list-map-keys"));
-        to.set("XListType", sortedField(from, EXTENSION_PREFIX + "list-type"));
-        to.set("XMapType", sortedField(from, EXTENSION_PREFIX + "map-type"));
-        to.set("XValidations", convertList(from.path(EXTENSION_PREFIX + "validations"), CrdPrinter::convertRule));
-        return to;
+        ObjectNode target = Json.object();
+        target.set("ID", stringField(source, "id"));
+        target.set("Schema", stringField(source, "$schema"));
+        target.set("Ref", sortedField(source, "$ref"));
+        target.set("Description", stringField(source, "description"));
+        target.set("Type", stringField(source, "type"));
+        target.set("Nullable", booleanField(source, "nullable"));
+        target.set("Format", stringField(source, "format"));
+        target.set("Title", stringField(source, "title"));
+        target.set("Default", sortedField(source, "default"));
+        target.set("Maximum", sortedField(source, "maximum"));
+        target.set("ExclusiveMaximum", booleanField(source, "exclusiveMaximum"));
+        target.set("Minimum", sortedField(source, "minimum"));
+        target.set("ExclusiveMinimum", booleanField(source, "exclusiveMinimum"));
+        target.set("MaxLength", sortedField(source, "maxLength"));
+        target.set("MinLength", sortedField(source, "minLength"));
+        target.set("Pattern", stringField(source, "pattern"));
+        target.set("MaxItems", sortedField(source, "maxItems"));
+        target.set("MinItems", sortedField(source, "minItems"));
+        target.set("UniqueItems", booleanField(source, "uniqueItems"));
+        target.set("MultipleOf", sortedField(source, "multipleOf"));
+        target.set("Enum", sortedField(source, "enum"));
+        target.set("MaxProperties", sortedField(source, "maxProperties"));
+        target.set("MinProperties", sortedField(source, "minProperties"));
+        target.set("Required", sortedField(source, "required"));
+        target.set("Items", convertItems(source.path("items")));
+        target.set("AllOf", convertList(source.path("allOf"), CrdPrinter::convertSchema));
+        target.set("OneOf", convertList(source.path("oneOf"), CrdPrinter::convertSchema));
+        target.set("AnyOf", convertList(source.path("anyOf"), CrdPrinter::convertSchema));
+        target.set("Not", convertSchema(source.path("not")));
+        target.set("Properties", convertMap(source.path("properties"), CrdPrinter::convertSchema));
+        target.set("AdditionalProperties", convertSchemaOrBoolean(source.path("additionalProperties")));
+        target.set("PatternProperties", convertMap(source.path("patternProperties"), CrdPrinter::convertSchema));
+        target.set("Dependencies", convertMap(source.path("dependencies"), CrdPrinter::convertDependency));
+        target.set("AdditionalItems", convertSchemaOrBoolean(source.path("additionalItems")));
+        target.set("Definitions", convertMap(source.path("definitions"), CrdPrinter::convertSchema));
+        target.set("ExternalDocs", convertExternalDocs(source.path("externalDocs")));
+        target.set("Example", sortedField(source, "example"));
+        target.set("XPreserveUnknownFields", sortedField(source, EXTENSION_PREFIX + "preserve-unknown-fields"));
+        target.set("XEmbeddedResource", booleanField(source, EXTENSION_PREFIX + "embedded-resource"));
+        target.set("XIntOrString", booleanField(source, EXTENSION_PREFIX + "int-or-string"));
+        target.set("XListMapKeys", sortedField(source, EXTENSION_PREFIX + "list-map-keys"));
+        target.set("XListType", sortedField(source, EXTENSION_PREFIX + "list-type"));
+        target.set("XMapType", sortedField(source, EXTENSION_PREFIX + "map-type"));
+        target.set("XValidations", convertList(source.path(EXTENSION_PREFIX + "validations"), CrdPrinter::convertRule));
+        return target;
     }
 
     /** Formats the value of a per-version field; null if it is absent. */
@@ -101,25 +101,25 @@ final class CrdPrinter {
         return all;
     }
 
-    private static JsonNode convertColumn(JsonNode from) {
+    private static JsonNode convertColumn(JsonNode source) {
         ObjectNode column = Json.object();
-        column.set("Name", stringField(from, "name"));
-        column.set("Type", stringField(from, "type"));
-        column.set("Format", stringField(from, "format"));
-        column.set("Description", stringField(from, "description"));
-        column.put("Priority", from.path("priority").asInt(0));
-        column.set("JSONPath", stringField(from, "jsonPath"));
+        column.set("Name", stringField(source, "name"));
+        column.set("Type", stringField(source, "type"));
+        column.set("Format", stringField(source, "format"));
+        column.set("Description", stringField(source, "description"));
+        column.put("Priority", source.path("priority").asInt(0));
+        column.set("JSONPath", stringField(source, "jsonPath"));
         return column;
     }
 
-    private static JsonNode convertRule(JsonNode from) {
+    private static JsonNode convertRule(JsonNode source) {
         ObjectNode rule = Json.object();
-        rule.set("Rule", stringField(from, "rule"));
-        rule.set("Message", stringField(from, "message"));
-        rule.set("MessageExpression", stringField(from, "messageExpression"));
-        rule.set("Reason", sortedField(from, "reason"));
-        rule.set("FieldPath", stringField(from, "fieldPath"));
-        rule.set("OptionalOldSelf", sortedField(from, "optionalOldSelf"));
+        rule.set("Rule", stringField(source, "rule"));
+        rule.set("Message", stringField(source, "message"));
+        rule.set("MessageExpression", stringField(source, "messageExpression"));
+        rule.set("Reason", sortedField(source, "reason"));
+        rule.set("FieldPath", stringField(source, "fieldPath"));
+        rule.set("OptionalOldSelf", sortedField(source, "optionalOldSelf"));
         return rule;
     }
 
@@ -150,46 +150,46 @@ final class CrdPrinter {
         return union;
     }
 
-    private static JsonNode convertExternalDocs(JsonNode from) {
-        if (!from.isObject()) {
+    private static JsonNode convertExternalDocs(JsonNode source) {
+        if (!source.isObject()) {
             return NullNode.getInstance();
         }
         ObjectNode documents = Json.object();
-        documents.set("Description", stringField(from, "description"));
-        documents.set("URL", stringField(from, "url"));
+        documents.set("Description", stringField(source, "description"));
+        documents.set("URL", stringField(source, "url"));
         return documents;
     }
 
-    private static JsonNode convertList(JsonNode from, UnaryOperator<JsonNode> converter) {
-        if (!from.isArray()) {
+    private static JsonNode convertList(JsonNode source, UnaryOperator<JsonNode> converter) {
+        if (!source.isArray()) {
             return NullNode.getInstance();
         }
         ArrayNode list = Json.array();
-        from.forEach(each -> list.add(converter.apply(each)));
+        source.forEach(each -> list.add(converter.apply(each)));
         return list;
     }
 
-    private static JsonNode convertMap(JsonNode from, UnaryOperator<JsonNode> converter) {
-        if (!from.isObject()) {
+    private static JsonNode convertMap(JsonNode source, UnaryOperator<JsonNode> converter) {
+        if (!source.isObject()) {
             return NullNode.getInstance();
         }
         TreeMap<String, JsonNode> sorted = new TreeMap<>();
-        from.properties().forEach(each -> sorted.put(each.getKey(), converter.apply(each.getValue())));
+        source.properties().forEach(each -> sorted.put(each.getKey(), converter.apply(each.getValue())));
         ObjectNode map = Json.object();
         sorted.forEach(map::set);
         return map;
     }
 
-    private static JsonNode stringField(JsonNode from, String field) {
-        return StringNode.valueOf(from.path(field).asString(""));
+    private static JsonNode stringField(JsonNode source, String field) {
+        return StringNode.valueOf(source.path(field).asString(""));
     }
 
-    private static JsonNode booleanField(JsonNode from, String field) {
-        return BooleanNode.valueOf(from.path(field).asBoolean(false));
+    private static JsonNode booleanField(JsonNode source, String field) {
+        return BooleanNode.valueOf(source.path(field).asBoolean(false));
     }
 
     /** Returns a field's value with sorted keys; null if it is absent. */
-    private static JsonNode sortedField(JsonNode from, String field) {
-        return from.hasNonNull(field) ? Json.sorted(from.path(field)) : NullNode.getInstance();
+    private static JsonNode sortedField(JsonNode source, String field) {
+        return source.hasNonNull(field) ? Json.sorted(source.path(field)) : NullNode.getInstance();
     }
 }

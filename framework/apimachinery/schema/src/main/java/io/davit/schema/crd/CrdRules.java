@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class CrdRules {
 
     private static final FieldPath SPEC_PATH = FieldPath.of("spec");
-    private static final FieldPath STORED_VERSIONS = FieldPath.of("status", "storedVersions");
+    private static final FieldPath STORED_VERSIONS_PATH = FieldPath.of("status", "storedVersions");
     private static final int MAX_DEPRECATION_WARNING_BYTES = 256;
 
     private CrdRules() {}
@@ -87,7 +87,7 @@ public final class CrdRules {
         if (!name.isEmpty() && !name.equals(desired)) {
             errors.invalid(FieldPath.of("metadata", "name"), name, "must be spec.names.plural+\".\"+spec.group");
         }
-        validateSpec(spec, new Context(true, rules, Set.of()), errors);
+        validateSpec(spec, new ValidationOptions(true, rules, Set.of()), errors);
         validateStatus(crd, spec, errors);
         ApprovalPolicy.validate(crd, null, errors);
         validatePreservesUnknownFields(spec, null, errors);
@@ -98,9 +98,9 @@ public final class CrdRules {
         FieldErrors errors = new FieldErrors();
         CrdSpec spec = CrdSpec.of(crd);
         CrdSpec before = CrdSpec.of(old);
-        boolean established = CrdConditions.isTrue(old, CrdConditions.ESTABLISHED);
-        boolean badCaBundleAllowed = !established || ConversionRules.hasBadCaBundle(before.conversion());
-        validateSpec(spec, new Context(badCaBundleAllowed, rules, unchangedVersions(spec, before)), errors);
+        boolean established = CrdConditions.isConditionTrue(old, CrdConditions.ESTABLISHED);
+        boolean allowInvalidCaBundle = !established || ConversionValidator.hasInvalidCaBundle(before.conversion());
+        validateSpec(spec, new ValidationOptions(allowInvalidCaBundle, rules, unchangedVersions(spec, before)), errors);
         if (established) {
             validateImmutable(SPEC_PATH.child("scope"), spec.stringField("scope"), before.stringField("scope"), errors);
             validateImmutable(
@@ -130,11 +130,12 @@ public final class CrdRules {
     }
 
     /** The validation options. */
-    private record Context(boolean badCaBundleAllowed, RuleChecker rules, Set<String> unchangedVersionNames) {}
+    private record ValidationOptions(
+            boolean allowInvalidCaBundle, RuleChecker rules, Set<String> unchangedVersionNames) {}
 
     public static List<Cause> validateStatusUpdate(ObjectNode crd) {
         FieldErrors errors = new FieldErrors();
-        NameRules.validate(
+        CrdNamesValidator.validate(
                 FieldPath.of("status", "acceptedNames"), crd.path("status").path("acceptedNames"), errors);
         return errors.causes();
     }
@@ -154,17 +155,17 @@ public final class CrdRules {
             warnings.add("unrecognized format " + Json.quote(format));
         }
         schema.path("properties").forEach(each -> collectFormatWarnings(each, warnings));
-        for (String below : List.of("items", "additionalProperties", "not")) {
-            if (schema.path(below).isObject()) {
-                collectFormatWarnings(schema.path(below), warnings);
+        for (String keyword : List.of("items", "additionalProperties", "not")) {
+            if (schema.path(keyword).isObject()) {
+                collectFormatWarnings(schema.path(keyword), warnings);
             }
         }
-        for (String below : List.of("allOf", "anyOf", "oneOf")) {
-            schema.path(below).forEach(each -> collectFormatWarnings(each, warnings));
+        for (String keyword : List.of("allOf", "anyOf", "oneOf")) {
+            schema.path(keyword).forEach(each -> collectFormatWarnings(each, warnings));
         }
     }
 
-    private static void validateSpec(CrdSpec spec, Context context, FieldErrors errors) {
+    private static void validateSpec(CrdSpec spec, ValidationOptions options, FieldErrors errors) {
         validateGroup(spec.stringField("group"), errors);
         String scope = spec.stringField("scope");
         if (scope.isEmpty()) {
@@ -172,19 +173,20 @@ public final class CrdRules {
         } else if (!scope.equals("Cluster") && !scope.equals("Namespaced")) {
             errors.notSupported(SPEC_PATH.child("scope"), scope, List.of("Cluster", "Namespaced"));
         }
-        validateVersions(spec, context, errors);
+        validateVersions(spec, options, errors);
         for (String field : List.of("plural", "singular", "kind", "listKind")) {
             if (namesField(spec, field).isEmpty()) {
                 errors.required(SPEC_PATH.child("names", field), "");
             }
         }
-        NameRules.validate(SPEC_PATH.child("names"), spec.names(), errors);
+        CrdNamesValidator.validate(SPEC_PATH.child("names"), spec.names(), errors);
         JsonNode schema = spec.sharedField("schema");
         if (schema != null) {
-            validateSchema(SPEC_PATH.child("validation"), schema, spec.hasStatus(), context.rules(), false, errors);
+            validateSchema(
+                    SPEC_PATH.child("validation"), schema, spec.hasStatusSubresource(), options.rules(), false, errors);
         }
-        SubresourceRules.validate(SPEC_PATH.child("subresources"), spec.sharedField("subresources"), errors);
-        SubresourceRules.validateColumns(
+        SubresourceValidator.validate(SPEC_PATH.child("subresources"), spec.sharedField("subresources"), errors);
+        SubresourceValidator.validatePrinterColumns(
                 SPEC_PATH.child("additionalPrinterColumns"), spec.sharedField("additionalPrinterColumns"), errors);
         JsonNode fields = spec.sharedField("selectableFields");
         if (fields != null && schema == null) {
@@ -192,10 +194,10 @@ public final class CrdRules {
                     SPEC_PATH.child("selectableFields"), "", "may only be set when validations.schema is included");
         } else if (fields != null) {
             JsonNode first = spec.versions().get(0).path("schema").path("openAPIV3Schema");
-            SelectableFieldRules.validate(SPEC_PATH.child("selectableFields"), fields, first, errors);
+            SelectableFieldsValidator.validate(SPEC_PATH.child("selectableFields"), fields, first, errors);
         }
-        ConversionRules.validate(
-                SPEC_PATH.child("conversion"), spec.conversion(), context.badCaBundleAllowed(), errors);
+        ConversionValidator.validate(
+                SPEC_PATH.child("conversion"), spec.conversion(), options.allowInvalidCaBundle(), errors);
     }
 
     private static void validateGroup(String group, FieldErrors errors) {
@@ -211,7 +213,7 @@ public final class CrdRules {
         }
     }
 
-    private static void validateVersions(CrdSpec spec, Context context, FieldErrors errors) {
+    private static void validateVersions(CrdSpec spec, ValidationOptions options, FieldErrors errors) {
         FieldPath path = SPEC_PATH.child("versions");
         List<JsonNode> versions = spec.versions();
         for (int i = 0; i < versions.size(); i++) {
@@ -230,7 +232,7 @@ public final class CrdRules {
             if (!problems.isEmpty()) {
                 errors.invalid(path.index(i).child("name"), name, String.join(",", problems));
             }
-            validateVersion(path.index(i), version, spec, context, errors);
+            validateVersion(path.index(i), version, spec, options, errors);
         }
         if (names.size() < versions.size()) {
             errors.invalid(path, formatVersions(spec), "must contain unique version names");
@@ -269,21 +271,26 @@ public final class CrdRules {
     }
 
     private static void validateVersion(
-            FieldPath path, JsonNode version, CrdSpec spec, Context context, FieldErrors errors) {
+            FieldPath path, JsonNode version, CrdSpec spec, ValidationOptions options, FieldErrors errors) {
         validateDeprecationWarning(path.child("deprecationWarning"), version, errors);
         JsonNode schema = spec.versionField(version, "schema");
         if (schema != null) {
-            boolean unchanged = context.unchangedVersionNames()
+            boolean unchanged = options.unchangedVersionNames()
                     .contains(version.path("name").asString(""));
             validateSchema(
-                    path.child("schema"), schema, CrdSpec.hasStatus(version), context.rules(), unchanged, errors);
+                    path.child("schema"),
+                    schema,
+                    CrdSpec.hasStatusSubresource(version),
+                    options.rules(),
+                    unchanged,
+                    errors);
         }
-        SubresourceRules.validate(path.child("subresources"), spec.versionField(version, "subresources"), errors);
-        SubresourceRules.validateColumns(
+        SubresourceValidator.validate(path.child("subresources"), spec.versionField(version, "subresources"), errors);
+        SubresourceValidator.validatePrinterColumns(
                 path.child("additionalPrinterColumns"), spec.versionField(version, "additionalPrinterColumns"), errors);
         JsonNode fields = spec.versionField(version, "selectableFields");
         if (fields != null) {
-            SelectableFieldRules.validate(
+            SelectableFieldsValidator.validate(
                     path.child("selectableFields"),
                     fields,
                     version.path("schema").path("openAPIV3Schema"),
@@ -341,21 +348,21 @@ public final class CrdRules {
         }
         FieldPath at = path.child("openAPIV3Schema");
         if (status) {
-            SchemaRules.validateRootWithStatus(at, schema, unchanged, errors);
+            SchemaKeywordValidator.validateRootWithStatus(at, schema, unchanged, errors);
         }
         if (schema.path("nullable").asBoolean(false)) {
             errors.forbidden(at.child("nullable"), "nullable cannot be true at the root");
         }
         boolean structural = false;
-        boolean readable = StructuralRules.usesOnlyStructuralKeywords(schema);
+        boolean readable = StructuralSchemaValidator.usesOnlyStructuralKeywords(schema);
         if (readable) {
-            List<Cause> causes = StructuralRules.validate(at, schema);
-            List<Cause> defaults = causes.isEmpty() ? DefaultRules.validate(at, schema, rules) : causes;
+            List<Cause> causes = StructuralSchemaValidator.validate(at, schema);
+            List<Cause> defaults = causes.isEmpty() ? DefaultsValidator.validate(at, schema, rules) : causes;
             errors.addAll(defaults);
             structural = defaults.isEmpty();
         }
         FieldErrors schemaErrors = new FieldErrors();
-        SchemaRules.validate(at, schema, schemaErrors);
+        SchemaKeywordValidator.validate(at, schema, schemaErrors);
         errors.addAll(schemaErrors.causes());
         if (!readable && schemaErrors.isEmpty()) {
             // Any other keyword that prevents building a structural schema is reported as unsupported.
@@ -377,27 +384,27 @@ public final class CrdRules {
 
     private static void validateStatus(ObjectNode crd, CrdSpec spec, FieldErrors errors) {
         JsonNode status = crd.path("status");
-        NameRules.validate(FieldPath.of("status", "acceptedNames"), status.path("acceptedNames"), errors);
+        CrdNamesValidator.validate(FieldPath.of("status", "acceptedNames"), status.path("acceptedNames"), errors);
         JsonNode stored = status.path("storedVersions");
         if (!stored.isArray() || stored.isEmpty()) {
-            errors.invalid(STORED_VERSIONS, null, "must have at least one stored version");
+            errors.invalid(STORED_VERSIONS_PATH, null, "must have at least one stored version");
             return;
         }
-        Set<String> known = new HashSet<>();
+        Set<String> versionNames = new HashSet<>();
         for (JsonNode version : spec.versions()) {
             String name = version.path("name").asString("");
             // Kubernetes matches each stored version once, so a duplicate version name finds no match.
-            boolean isStored = known.add(name)
+            boolean isStored = versionNames.add(name)
                     && stored.valueStream().anyMatch(each -> each.asString("").equals(name));
             if (version.path("storage").asBoolean(false) && !isStored) {
-                errors.invalid(STORED_VERSIONS, stored, "must have the storage version " + name);
+                errors.invalid(STORED_VERSIONS_PATH, stored, "must have the storage version " + name);
             }
         }
         for (int i = 0; i < stored.size(); i++) {
             String name = stored.path(i).asString("");
-            if (!known.contains(name)) {
+            if (!versionNames.contains(name)) {
                 errors.invalid(
-                        STORED_VERSIONS.index(i),
+                        STORED_VERSIONS_PATH.index(i),
                         name,
                         "missing from spec.versions; " + name + " was previously a storage version, and must remain in"
                                 + " spec.versions until a storage migration ensures no data remains persisted in "
@@ -408,14 +415,15 @@ public final class CrdRules {
     }
 
     private static void validatePreservesUnknownFields(CrdSpec spec, @Nullable CrdSpec before, FieldErrors errors) {
-        boolean was = before != null && before.field("preserveUnknownFields").asBoolean(false);
+        boolean previouslyEnabled =
+                before != null && before.field("preserveUnknownFields").asBoolean(false);
         if (spec.field("preserveUnknownFields").asBoolean(false) && spec.hasDefaults()) {
             errors.invalid(
                     SPEC_PATH.child("preserveUnknownFields"),
                     true,
                     "must be false in order to use defaults in the schema");
         }
-        if (spec.field("preserveUnknownFields").asBoolean(false) && !was) {
+        if (spec.field("preserveUnknownFields").asBoolean(false) && !previouslyEnabled) {
             errors.invalid(
                     SPEC_PATH.child("preserveUnknownFields"),
                     true,

@@ -68,8 +68,8 @@ final class CrdSpec {
         return isAbsent(value) || sharedField(field) != null ? null : value;
     }
 
-    boolean hasStatus() {
-        return versions.stream().anyMatch(CrdSpec::hasStatus);
+    boolean hasStatusSubresource() {
+        return versions.stream().anyMatch(CrdSpec::hasStatusSubresource);
     }
 
     boolean hasDefaults() {
@@ -87,7 +87,7 @@ final class CrdSpec {
                                         name -> schema.path(name).valueStream().anyMatch(CrdSpec::hasDefaults)));
     }
 
-    static boolean hasStatus(JsonNode version) {
+    static boolean hasStatusSubresource(JsonNode version) {
         return version.path("subresources").path("status").isObject();
     }
 

@@ -82,10 +82,11 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
         }
 
         private Condition establishedCondition(Condition names) {
-            if (CrdConditions.isTrue(crd, CrdConditions.ESTABLISHED)
+            if (CrdConditions.isConditionTrue(crd, CrdConditions.ESTABLISHED)
                     || names.status().equals("True")) {
-                boolean badBundle = !CrdConditions.isTrue(crd, CrdConditions.ESTABLISHED)
-                        && ConversionRules.hasBadCaBundle(crd.path("spec").path("conversion"));
+                boolean badBundle = !CrdConditions.isConditionTrue(crd, CrdConditions.ESTABLISHED)
+                        && ConversionValidator.hasInvalidCaBundle(
+                                crd.path("spec").path("conversion"));
                 return badBundle
                         ? new Condition(
                                 CrdConditions.ESTABLISHED,
@@ -104,7 +105,7 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
         private void acceptName(String field, Set<String> usedNames, String reason) {
             String name = stringField(requestedNames, field);
             if (!name.equals(stringField(acceptedNames, field)) && usedNames.contains(name)) {
-                reject(reason, Set.of(inUseMessage(name)));
+                recordConflict(reason, Set.of(inUseMessage(name)));
             } else if (name.isEmpty()) {
                 acceptedNames.remove(field);
             } else {
@@ -121,7 +122,7 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
                 }
             }
             if (!rejected.isEmpty()) {
-                reject("ShortNamesConflict", rejected);
+                recordConflict("ShortNamesConflict", rejected);
             } else if (requestedNames.path("shortNames").isEmpty()) {
                 acceptedNames.remove("shortNames");
             } else {
@@ -130,7 +131,7 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
             }
         }
 
-        private void reject(String reason, Set<String> messages) {
+        private void recordConflict(String reason, Set<String> messages) {
             String message = String.join(", ", messages);
             conflict = new Condition(
                     CrdConditions.NAMES_ACCEPTED,
@@ -149,8 +150,8 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
     }
 
     private static List<String> toStringList(JsonNode list) {
-        List<String> texts = new ArrayList<>();
-        list.forEach(each -> texts.add(each.asString("")));
-        return texts;
+        List<String> values = new ArrayList<>();
+        list.forEach(each -> values.add(each.asString("")));
+        return values;
     }
 }

@@ -49,21 +49,21 @@ final class OpenApiRewriter {
             EXTENSION_PREFIX + "map-type",
             EXTENSION_PREFIX + "validations");
 
-    private static final List<String> JUNCTORS = List.of("allOf", "anyOf", "oneOf");
+    private static final List<String> JUNCTOR_KEYWORDS = List.of("allOf", "anyOf", "oneOf");
 
-    private final boolean v2;
+    private final boolean openApiV2;
 
     /**
-     * @param v2 true for OpenAPI v2
+     * @param openApiV2 true for OpenAPI v2
      */
-    OpenApiRewriter(boolean v2) {
-        this.v2 = v2;
+    OpenApiRewriter(boolean openApiV2) {
+        this.openApiV2 = openApiV2;
     }
 
     /** Rewrites the root schema of an object. */
     ObjectNode rewriteRoot(ObjectNode source) {
         ObjectNode object = rewrite(source);
-        ObjectNode properties = properties(object);
+        ObjectNode properties = getOrCreateProperties(object);
         properties.set(
                 "apiVersion",
                 stringSchema(
@@ -89,7 +89,7 @@ final class OpenApiRewriter {
             }
         });
         rewriteStructure(source, schema);
-        if (v2) {
+        if (openApiV2) {
             dropUnsupportedInV2(source, schema);
         } else {
             if (source.hasNonNull("default")) {
@@ -98,7 +98,7 @@ final class OpenApiRewriter {
             rewriteJunctors(source, schema);
         }
         if (source.path(EXTENSION_PREFIX + "embedded-resource").asBoolean(false)
-                && !(v2 && preservesUnknownFields(source))) {
+                && !(openApiV2 && preservesUnknownFields(source))) {
             addEmbeddedResourceFields(schema);
         }
         return schema;
@@ -123,7 +123,7 @@ final class OpenApiRewriter {
     }
 
     private void rewriteJunctors(JsonNode source, ObjectNode schema) {
-        for (String keyword : JUNCTORS) {
+        for (String keyword : JUNCTOR_KEYWORDS) {
             if (!source.path(keyword).isEmpty()) {
                 ArrayNode list = schema.putArray(keyword);
                 source.path(keyword).forEach(each -> list.add(rewriteValueValidation(each)));
@@ -135,11 +135,11 @@ final class OpenApiRewriter {
         if (source.path(EXTENSION_PREFIX + "int-or-string").asBoolean(false) && !declaresIntOrString(source)) {
             if (schema.has("anyOf")) {
                 ArrayNode allOf = Json.array();
-                allOf.addObject().set("anyOf", intOrString());
+                allOf.addObject().set("anyOf", intOrStringAnyOf());
                 schema.path("allOf").forEach(allOf::add);
                 schema.set("allOf", allOf);
             } else {
-                schema.set("anyOf", intOrString());
+                schema.set("anyOf", intOrStringAnyOf());
             }
         }
     }
@@ -152,11 +152,11 @@ final class OpenApiRewriter {
     }
 
     private static boolean declaresIntOrString(JsonNode source) {
-        return Json.same(source.path("anyOf"), intOrString())
-                || Json.same(source.path("allOf").path(0).path("anyOf"), intOrString());
+        return Json.same(source.path("anyOf"), intOrStringAnyOf())
+                || Json.same(source.path("allOf").path(0).path("anyOf"), intOrStringAnyOf());
     }
 
-    private static ArrayNode intOrString() {
+    private static ArrayNode intOrStringAnyOf() {
         ArrayNode types = Json.array();
         types.addObject().put("type", "integer");
         types.addObject().put("type", "string");
@@ -200,7 +200,7 @@ final class OpenApiRewriter {
     }
 
     private void addEmbeddedResourceFields(ObjectNode schema) {
-        ObjectNode properties = properties(schema);
+        ObjectNode properties = getOrCreateProperties(schema);
         properties.set(
                 "apiVersion",
                 stringSchema("apiVersion defines the versioned schema of this representation of an object."
@@ -219,7 +219,7 @@ final class OpenApiRewriter {
         }
     }
 
-    private static ObjectNode properties(ObjectNode schema) {
+    private static ObjectNode getOrCreateProperties(ObjectNode schema) {
         return schema.get("properties") instanceof ObjectNode existing ? existing : schema.putObject("properties");
     }
 
@@ -229,7 +229,7 @@ final class OpenApiRewriter {
 
     private ObjectNode metadataSchema() {
         ObjectNode metadata = Json.object().put("description", METADATA_DESCRIPTION);
-        if (v2) {
+        if (openApiV2) {
             return metadata.put("$ref", "#/definitions/" + OBJECT_META_DEFINITION);
         }
         metadata.putArray("allOf").addObject().put("$ref", "#/components/schemas/" + OBJECT_META_DEFINITION);

@@ -33,7 +33,7 @@ class CrdRulesTest {
     static Stream<RecordedCase> recordedCases() throws IOException {
         try (InputStream lines = Objects.requireNonNull(CrdRulesTest.class.getResourceAsStream("definitions.jsonl"))) {
             return new String(lines.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines().map(CrdRulesTest::read).toList().stream();
+                    .lines().map(CrdRulesTest::parseRecordedCase).toList().stream();
         }
     }
 
@@ -43,7 +43,7 @@ class CrdRulesTest {
         CrdRules.applyDefaults(recorded.crd());
         CrdRules.recordStorageVersion(recorded.crd());
 
-        List<Cause> causes = new ArrayList<>(nameCauses(recorded.crd()));
+        List<Cause> causes = new ArrayList<>(validateMetadataName(recorded.crd()));
         causes.addAll(CrdRules.validateCreate(recorded.crd(), RuleChecker.NONE));
 
         assertThat(causes.stream().map(CrdRulesTest::normalize).toList())
@@ -61,7 +61,7 @@ class CrdRulesTest {
     }
 
     /** What the rules of every kind's metadata say of the name. */
-    private static List<Cause> nameCauses(ObjectNode crd) {
+    private static List<Cause> validateMetadataName(ObjectNode crd) {
         String name = crd.path("metadata").path("name").asString("");
         return Names.dns1123Subdomain(name).stream()
                 .map(problem -> new Cause(
@@ -69,7 +69,7 @@ class CrdRulesTest {
                 .toList();
     }
 
-    private static RecordedCase read(String line) {
+    private static RecordedCase parseRecordedCase(String line) {
         ObjectNode json = Json.parseObject(line.getBytes(StandardCharsets.UTF_8));
         List<Cause> causes = new ArrayList<>();
         json.path("causes")
@@ -82,18 +82,18 @@ class CrdRulesTest {
 
     @Test
     void defaultsNamesAndConversion() {
-        ObjectNode crd = crd("{'spec':{'group':'a.b','names':{'plural':'things','kind':'Thing'}}}");
+        ObjectNode crd = parseObject("{'spec':{'group':'a.b','names':{'plural':'things','kind':'Thing'}}}");
 
         CrdRules.applyDefaults(crd);
 
         assertThat(crd.path("spec").path("names"))
-                .isEqualTo(crd("{'plural':'things','kind':'Thing','singular':'thing','listKind':'ThingList'}"));
-        assertThat(crd.path("spec").path("conversion")).isEqualTo(crd("{'strategy':'None'}"));
+                .isEqualTo(parseObject("{'plural':'things','kind':'Thing','singular':'thing','listKind':'ThingList'}"));
+        assertThat(crd.path("spec").path("conversion")).isEqualTo(parseObject("{'strategy':'None'}"));
     }
 
     @Test
-    void storageFieldsOfAnEstablishedCrdAreImmutable() {
-        ObjectNode old = crd("{'metadata':{'name':'things.a.b'},'spec':{'group':'a.b','scope':'Namespaced',"
+    void rejectsChangesToImmutableFieldsOfEstablishedCrd() {
+        ObjectNode old = parseObject("{'metadata':{'name':'things.a.b'},'spec':{'group':'a.b','scope':'Namespaced',"
                 + "'names':{'plural':'things','kind':'Thing'},'versions':[{'name':'v1','served':true,'storage':true,"
                 + "'schema':{'openAPIV3Schema':{'type':'object'}}}]},'status':{'storedVersions':['v1'],"
                 + "'conditions':[{'type':'Established','status':'True'}]}}");
@@ -118,7 +118,7 @@ class CrdRulesTest {
     void warnsOfUnsupportedFormats() {
         assertThat(
                         CrdRules.warnings(
-                                crd(
+                                parseObject(
                                         "{'spec':{'versions':[{'schema':{'openAPIV3Schema':{'properties':{"
                                                 + "'a':{'format':'colour-name'},'b':{'items':{'format':'date-time'}},'c':{'type':'integer','format':'int32'},'d':{'type':'number','format':'int64'}}}}}]}}")))
                 .containsExactly("unrecognized format \"colour-name\"", "unrecognized format \"int64\"");
@@ -129,7 +129,7 @@ class CrdRulesTest {
     void validatesRandomCrdsWithoutThrowing() {
         Random random = new Random(23);
         for (int i = 0; i < 5_000; i++) {
-            ObjectNode crd = crd("{'metadata':{'name':'x'}}");
+            ObjectNode crd = parseObject("{'metadata':{'name':'x'}}");
             crd.set("spec", randomJson(random, 7));
             crd.set("status", randomJson(random, 3));
             CrdRules.applyDefaults(crd);
@@ -141,7 +141,7 @@ class CrdRulesTest {
         }
     }
 
-    private static final String[] NAMES = {
+    private static final String[] CRD_FIELD_NAMES = {
         "versions",
         "schema",
         "openAPIV3Schema",
@@ -185,7 +185,7 @@ class CrdRulesTest {
         };
         switch (random.nextInt(depth > 0 ? 8 : 3)) {
             case 0:
-                return crd("{'x':" + new String[] {"null", "true", "1", "-2.5"}[random.nextInt(4)] + "}")
+                return parseObject("{'x':" + new String[] {"null", "true", "1", "-2.5"}[random.nextInt(4)] + "}")
                         .path("x");
             case 1, 2:
                 return Json.object()
@@ -196,13 +196,13 @@ class CrdRulesTest {
             default:
                 ObjectNode map = Json.object();
                 for (int n = random.nextInt(8); n >= 0; n--) {
-                    map.set(NAMES[random.nextInt(NAMES.length)], randomJson(random, depth - 1));
+                    map.set(CRD_FIELD_NAMES[random.nextInt(CRD_FIELD_NAMES.length)], randomJson(random, depth - 1));
                 }
                 return map;
         }
     }
 
-    private static ObjectNode crd(String text) {
+    private static ObjectNode parseObject(String text) {
         return Json.parseObject(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     }
 }

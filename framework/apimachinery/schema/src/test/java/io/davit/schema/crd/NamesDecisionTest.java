@@ -10,14 +10,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 class NamesDecisionTest {
 
-    private static final ObjectNode CATS = withAcceptedNames(
+    private static final ObjectNode CATS_CRD = withAcceptedNames(
             crd("cats", "{'plural':'cats','singular':'cat','kind':'Cat','listKind':'CatList','shortNames':['c']}"));
 
     @Test
     void acceptsUnusedNames() {
         ObjectNode dogs = crd("dogs", "{'plural':'dogs','singular':'dog','kind':'Dog','listKind':'DogList'}");
 
-        NamesDecision decision = NamesDecision.of(dogs, List.of(CATS, dogs));
+        NamesDecision decision = NamesDecision.of(dogs, List.of(CATS_CRD, dogs));
 
         assertThat(decision.namesAccepted())
                 .isEqualTo(new Condition("NamesAccepted", "True", "NoConflicts", "no conflicts found"));
@@ -33,7 +33,7 @@ class NamesDecisionTest {
                 "felines",
                 "{'plural':'felines','singular':'cat','kind':'Cat','listKind':'CatList','shortNames':['fe']}");
 
-        NamesDecision decision = NamesDecision.of(felines, List.of(CATS, felines));
+        NamesDecision decision = NamesDecision.of(felines, List.of(CATS_CRD, felines));
 
         assertThat(decision.namesAccepted())
                 .isEqualTo(
@@ -50,7 +50,7 @@ class NamesDecisionTest {
         ((ObjectNode) dogs.at("/spec/names"))
                 .set("shortNames", Json.array().add("dg").add("c"));
 
-        NamesDecision decision = NamesDecision.of(dogs, List.of(CATS, dogs));
+        NamesDecision decision = NamesDecision.of(dogs, List.of(CATS_CRD, dogs));
 
         assertThat(decision.namesAccepted().reason()).isEqualTo("ShortNamesConflict");
         assertThat(decision.established().status()).isEqualTo("True");

@@ -15,7 +15,7 @@ class CustomSchemasTest {
     private static final GroupVersionKind KIND = new GroupVersionKind("example.com", "v1", "Thing");
 
     private static final Schema SCHEMA =
-            schema("{'type':'object','description':'A thing.','properties':{'spec':{'type':'object',"
+            parseSchema("{'type':'object','description':'A thing.','properties':{'spec':{'type':'object',"
                     + "'required':['a','nul'],'properties':{'a':{'type':'string','enum':['x'],'example':'x','externalDocs':{'url':'u'}},"
                     + "'ios':{'x-kubernetes-int-or-string':true},'nul':{'type':'string','nullable':true},"
                     + "'any':{'type':'string','anyOf':[{'minLength':1}]},"
@@ -59,7 +59,7 @@ class CustomSchemasTest {
 
     @Test
     void v2OmitsSchemasThatPreserveUnknownFields() {
-        Schema open = schema(
+        Schema open = parseSchema(
                 "{'type':'object','x-kubernetes-preserve-unknown-fields':true,'properties':{'a':{'type':'string'}}}");
 
         assertThat(CustomSchemas.v2(open, KIND).propertyNames())
@@ -68,7 +68,7 @@ class CustomSchemasTest {
                 .containsExactlyInAnyOrder("a", "apiVersion", "kind", "metadata");
     }
 
-    private static Schema schema(String text) {
+    private static Schema parseSchema(String text) {
         return Schema.read((ObjectNode) json(text));
     }
 

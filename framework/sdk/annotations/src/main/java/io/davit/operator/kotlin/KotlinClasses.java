@@ -19,13 +19,13 @@ public final class KotlinClasses {
     }
 
     /** Returns whether the Kotlin module of Jackson 2 is on the class path. */
-    public static boolean areSupported() {
+    public static boolean isJacksonModulePresent() {
         return KotlinClasses.class.getResource("/" + JACKSON_MODULE_CLASS.replace('.', '/') + ".class") != null;
     }
 
     /** Registers Jackson's Kotlin module if it is on the class path, and returns the mapper. */
     public static ObjectMapper registerJacksonModule(ObjectMapper mapper) {
-        if (areSupported()) {
+        if (isJacksonModulePresent()) {
             ServiceLoader.load(Module.class, KotlinClasses.class.getClassLoader()).stream()
                     .filter(provider -> provider.type().getName().equals(JACKSON_MODULE_CLASS))
                     .forEach(provider -> mapper.registerModule(provider.get()));

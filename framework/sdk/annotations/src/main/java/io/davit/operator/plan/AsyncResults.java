@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class AsyncResults {
     private static final String MONO_CLASS = "reactor.core.publisher.Mono";
 
-    private static final Set<String> DEFERRED_TYPES = Set.of(
+    private static final Set<String> UNSUPPORTED_ASYNC_TYPES = Set.of(
             "java.util.concurrent.Flow$Publisher",
             "org.reactivestreams.Publisher",
             "io.reactivex.rxjava3.core.CompletableSource",
@@ -28,7 +28,7 @@ public final class AsyncResults {
     private AsyncResults() {}
 
     /** Returns whether the type stands for one value that {@link #await} can wait for. */
-    public static boolean isAwaited(Class<?> type) {
+    public static boolean isAwaitable(Class<?> type) {
         return Future.class.isAssignableFrom(type)
                 || CompletionStage.class.isAssignableFrom(type)
                 || findMonoType(type).isPresent();
@@ -36,12 +36,12 @@ public final class AsyncResults {
 
     /** Returns whether the type stands for work that may not have finished, and that cannot be awaited. */
     static boolean isUnsupported(Class<?> type) {
-        return !isAwaited(type) && supertypes(type).map(Class::getName).anyMatch(DEFERRED_TYPES::contains);
+        return !isAwaitable(type) && supertypes(type).map(Class::getName).anyMatch(UNSUPPORTED_ASYNC_TYPES::contains);
     }
 
     /** Returns the value of an asynchronous result, and any other result as it is. An interrupt cancels the work. */
     public static @Nullable Object await(@Nullable Object result) throws Exception {
-        if (result == null || !isAwaited(result.getClass())) {
+        if (result == null || !isAwaitable(result.getClass())) {
             return result;
         }
         Future<?> future = switch (result) {

@@ -14,24 +14,24 @@ public final class ExternalPlan {
     private final List<Step> cleanups;
 
     /** The methods on which the cleanups depend, directly or not. */
-    private final Set<String> cleanupInputs = new HashSet<>();
+    private final Set<String> cleanupInputNames = new HashSet<>();
 
     public ExternalPlan(OperatorPlan plan) {
         this.plan = plan;
         List<String> order = plan.steps().stream().map(Step::name).toList();
         this.cleanups = plan.steps(Role.CLEANUP)
                 .sorted(Comparator.comparingInt(
-                        step -> -order.indexOf(step.cleanup().value())))
+                        step -> -order.indexOf(step.cleanupAnnotation().value())))
                 .toList();
-        cleanups.forEach(this::addInputs);
+        cleanups.forEach(this::collectCleanupInputs);
     }
 
-    private void addInputs(Step step) {
-        step.inputNames()
-                .filter(cleanupInputs::add)
+    private void collectCleanupInputs(Step step) {
+        step.inputStepNames()
+                .filter(cleanupInputNames::add)
                 .map(plan::step)
                 .filter(source -> source.role() == Role.RELATED || source.role() == Role.EXTERNAL)
-                .forEach(this::addInputs);
+                .forEach(this::collectCleanupInputs);
     }
 
     /** Returns the name of the Secret, in the operator's namespace, with the keys that encrypt the state. */
@@ -58,18 +58,19 @@ public final class ExternalPlan {
 
     public boolean isRecorded(Step step) {
         return step.role() == Role.EXTERNAL
-                && (!step.external().keep() || step.hasIdentityParameter() || storesResult(step));
+                && (!step.externalAnnotation().keep() || step.hasIdentityParameter() || storesResult(step));
     }
 
     public boolean storesResult(Step step) {
-        return step.role() == Role.EXTERNAL && (step.hasPreviousParameter() || cleanupInputs.contains(step.name()));
+        return step.role() == Role.EXTERNAL
+                && (step.hasPreviousResultParameter() || cleanupInputNames.contains(step.name()));
     }
 
     /** Returns the methods whose Secrets or ConfigMaps the cleanups need. */
     public Stream<Step> credentialSteps() {
         return plan.steps().stream()
                 .filter(step -> step.role() == Role.RELATED || step.role() == Role.DESIRED)
-                .filter(step -> cleanupInputs.contains(step.name()))
+                .filter(step -> cleanupInputNames.contains(step.name()))
                 .filter(step -> step.resultShape().type() == Secret.class
                         || step.resultShape().type() == ConfigMap.class);
     }
@@ -81,13 +82,13 @@ public final class ExternalPlan {
 
     /** Returns the methods whose work a cleanup undoes. */
     public List<Step> stepsUndoneBy(Step cleanup) {
-        if (!cleanup.cleanup().value().isEmpty()) {
-            return List.of(plan.step(cleanup.cleanup().value()));
+        if (!cleanup.cleanupAnnotation().value().isEmpty()) {
+            return List.of(plan.step(cleanup.cleanupAnnotation().value()));
         }
         return plan.steps(Role.EXTERNAL)
-                .filter(step -> !step.external().keep())
+                .filter(step -> !step.externalAnnotation().keep())
                 .filter(step -> cleanups.stream()
-                        .noneMatch(other -> other.cleanup().value().equals(step.name())))
+                        .noneMatch(other -> other.cleanupAnnotation().value().equals(step.name())))
                 .toList();
     }
 }

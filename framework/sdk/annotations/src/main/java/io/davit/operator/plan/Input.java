@@ -16,27 +16,27 @@ public sealed interface Input {
     record Identity() implements Input {}
 
     /** The state of the task with this name. */
-    record TaskStateInput(String step) implements Input {}
+    record TaskStateInput(String stepName) implements Input {}
 
     /** The Event recorder. */
     record EventRecorderInput() implements Input {}
 
     /** The admission request. */
-    record Asked() implements Input {}
+    record AdmissionInput() implements Input {}
 
     /**
      * The result of another method.
      *
-     * @param step that method's name
+     * @param stepName that method's name
      * @param cardinality the cardinality of the parameter
      * @param requiresReady whether the result must be ready first
      */
-    record Result(String step, Shape.Cardinality cardinality, boolean requiresReady) implements Input {}
+    record Result(String stepName, Shape.Cardinality cardinality, boolean requiresReady) implements Input {}
 
     /**
      * The method's own previous result.
      *
-     * @param many {@code OPTIONAL} or {@code LIST}
+     * @param cardinality {@code OPTIONAL} or {@code LIST}
      */
-    record Previous(Shape.Cardinality many) implements Input {}
+    record Previous(Shape.Cardinality cardinality) implements Input {}
 }

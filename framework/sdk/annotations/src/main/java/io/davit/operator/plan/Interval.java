@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 /** Parses intervals such as {@code 30s}, {@code 10m} and {@code 1h}. */
 final class Interval {
 
-    private static final Pattern PATTERN = Pattern.compile("([1-9][0-9]{0,8})([smhd])");
+    private static final Pattern INTERVAL_PATTERN = Pattern.compile("([1-9][0-9]{0,8})([smhd])");
 
     private Interval() {}
 
     static Optional<Duration> parse(String text) {
-        Matcher matcher = PATTERN.matcher(text);
+        Matcher matcher = INTERVAL_PATTERN.matcher(text);
         if (!matcher.matches()) {
             return Optional.empty();
         }

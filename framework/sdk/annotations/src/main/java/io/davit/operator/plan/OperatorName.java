@@ -9,12 +9,13 @@ import java.util.regex.Pattern;
 final class OperatorName {
 
     private static final int MAX_LENGTH = 120;
-    private static final Pattern PATTERN =
+    private static final Pattern DNS_SUBDOMAIN_PATTERN =
             Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
 
     private OperatorName() {}
 
     static boolean isValid(String name) {
-        return name.length() <= MAX_LENGTH && PATTERN.matcher(name).matches();
+        return name.length() <= MAX_LENGTH
+                && DNS_SUBDOMAIN_PATTERN.matcher(name).matches();
     }
 }

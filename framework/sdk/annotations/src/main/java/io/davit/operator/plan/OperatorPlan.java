@@ -60,9 +60,9 @@ public record OperatorPlan(
     }
 
     /** Returns the {@code @Ready} method for the objects of a method, if there is one. */
-    public Optional<Step> readinessStepOf(Step source) {
+    public Optional<Step> findReadinessStep(Step source) {
         return steps(Role.READY)
-                .filter(step -> step.inputNames().anyMatch(source.name()::equals))
+                .filter(step -> step.inputStepNames().anyMatch(source.name()::equals))
                 .findFirst();
     }
 
@@ -70,18 +70,18 @@ public record OperatorPlan(
      * Returns whether the operator starts without a kind that its methods use. That holds for kinds that a CRD outside
      * the resource's API group may define.
      */
-    public boolean toleratesMissing(Class<?> kind) {
+    public boolean toleratesMissingKind(Class<?> kind) {
         String group = Objects.requireNonNullElse(HasMetadata.getGroup(kind), "");
         return group.contains(".") && !group.equals(HasMetadata.getGroup(resource));
     }
 
     public boolean hasOrderedTeardown() {
-        return operatorAnnotation(type).filter(Operator::orderedTeardown).isPresent();
+        return findOperatorAnnotation(type).filter(Operator::orderedTeardown).isPresent();
     }
 
     /** Returns whether a resource that leaves the selector is left as it is. */
     public boolean releasesUnselected() {
-        return operatorAnnotation(type).filter(Operator::releaseUnselected).isPresent()
+        return findOperatorAnnotation(type).filter(Operator::releaseUnselected).isPresent()
                 || !formerFinalizers().isEmpty()
                 || !formerFieldManagers().isEmpty();
     }
@@ -102,17 +102,19 @@ public record OperatorPlan(
     public boolean needsFinalizer() {
         return steps(Role.CLEANUP).findAny().isPresent()
                 || hasOrderedTeardown()
-                || steps(Role.DESIRED).anyMatch(step -> !step.desired().keep() && !isOwned(step));
+                || steps(Role.DESIRED)
+                        .anyMatch(step -> !step.desiredAnnotation().keep() && !hasOwnerReference(step));
     }
 
     /**
      * Returns whether a method's objects get an owner reference to the resource, so that they are garbage collected
      * with it.
      */
-    public boolean isOwned(Step desired) {
+    public boolean hasOwnerReference(Step desired) {
         boolean allNamespaced = desired.kinds().stream().allMatch(OperatorPlan::isNamespaced);
-        return !desired.desired().keep()
-                && (!namespaced() || (allNamespaced && !desired.desired().anyNamespace()));
+        return !desired.desiredAnnotation().keep()
+                && (!namespaced()
+                        || (allNamespaced && !desired.desiredAnnotation().anyNamespace()));
     }
 
     /** Returns the field managers of the implementation that this operator replaces. */
@@ -126,10 +128,11 @@ public record OperatorPlan(
     }
 
     private Set<String> annotationValues(Function<Operator, String[]> attribute) {
-        return Set.copyOf(operatorAnnotation(type).map(attribute).map(List::of).orElse(List.of()));
+        return Set.copyOf(
+                findOperatorAnnotation(type).map(attribute).map(List::of).orElse(List.of()));
     }
 
-    static Optional<Operator> operatorAnnotation(Class<?> type) {
+    static Optional<Operator> findOperatorAnnotation(Class<?> type) {
         return Optional.ofNullable(type.getAnnotation(Operator.class));
     }
 }

@@ -35,28 +35,28 @@ import org.springframework.core.ResolvableType;
 /** Reads an operator class into an {@link OperatorPlan}, or reports all of its errors. */
 final class PlanReader {
 
-    private final Class<?> type;
+    private final Class<?> operatorClass;
     private final List<Method> methods;
     private final Map<String, Method> injectableMethods = new LinkedHashMap<>();
     private final List<String> errors = new ArrayList<>();
 
     private final AnnotationPlaceholders placeholders;
 
-    PlanReader(Class<?> type, @Nullable UnaryOperator<String> resolver) {
+    PlanReader(Class<?> operatorClass, @Nullable UnaryOperator<String> resolver) {
         this.placeholders = new AnnotationPlaceholders(resolver, errors);
-        this.type = type;
-        this.methods = annotatedMethods(type);
+        this.operatorClass = operatorClass;
+        this.methods = annotatedMethods(operatorClass);
     }
 
     OperatorPlan read() {
         if (methods.isEmpty()) {
-            throw new InvalidOperatorException(List.of(type.getSimpleName()
+            throw new InvalidOperatorException(List.of(operatorClass.getSimpleName()
                     + ": no method declares a desired state; annotate one with @Desired, @External or @Reported"));
         }
-        Operator settings = OperatorPlan.operatorAnnotation(type)
-                .map(each -> placeholders.resolve(each, type.getSimpleName()))
+        Operator settings = OperatorPlan.findOperatorAnnotation(operatorClass)
+                .map(each -> placeholders.resolve(each, operatorClass.getSimpleName()))
                 .orElse(null);
-        methods.forEach(this::validateReadable);
+        methods.forEach(this::validateSignature);
         throwIfInvalid();
         Class<? extends HasMetadata> resource = resolveResourceType();
         validateUniqueNames();
@@ -65,13 +65,13 @@ final class PlanReader {
                 .filter(method -> roleOf(method).hasInjectableResult())
                 .forEach(each -> injectableMethods.put(each.getName(), each));
         List<Step> steps = methods.stream().map(this::readStep).toList();
-        new StepValidator(type, resource, steps, errors).validate();
+        new StepValidator(operatorClass, resource, steps, errors).validate();
         String name = operatorName(resource);
         throwIfInvalid();
-        List<Step> ordered = StepOrder.sort(type, steps, errors);
+        List<Step> ordered = StepOrder.sort(operatorClass, steps, errors);
         throwIfInvalid();
         return new OperatorPlan(
-                type,
+                operatorClass,
                 name,
                 resource,
                 settings == null ? "" : settings.selector(),
@@ -81,27 +81,27 @@ final class PlanReader {
 
     /** Returns the annotated methods of the class and its supertypes in a deterministic order. */
     static List<Method> annotatedMethods(Class<?> type) {
-        Map<String, Method> found = new TreeMap<>();
-        for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
-            collectAnnotated(at.getDeclaredMethods(), type, found);
+        Map<String, Method> methodsBySignature = new TreeMap<>();
+        for (Class<?> current = type; current != null && current != Object.class; current = current.getSuperclass()) {
+            collectAnnotated(current.getDeclaredMethods(), type, methodsBySignature);
         }
-        collectAnnotated(type.getMethods(), type, found); // the default methods of interfaces
-        return List.copyOf(found.values());
+        collectAnnotated(type.getMethods(), type, methodsBySignature); // the default methods of interfaces
+        return List.copyOf(methodsBySignature.values());
     }
 
-    private static void collectAnnotated(Method[] methods, Class<?> type, Map<String, Method> found) {
+    private static void collectAnnotated(Method[] methods, Class<?> type, Map<String, Method> methodsBySignature) {
         for (Method method : methods) {
             if (Role.of(method).isPresent() && !method.isSynthetic()) {
                 List<Class<?>> parameters = IntStream.range(0, method.getParameterCount())
                         .<Class<?>>mapToObj(i -> ResolvableType.forMethodParameter(method, i, type)
                                 .toClass())
                         .toList();
-                found.putIfAbsent(method.getName() + parameters, method);
+                methodsBySignature.putIfAbsent(method.getName() + parameters, method);
             }
         }
     }
 
-    private void validateReadable(Method method) {
+    private void validateSignature(Method method) {
         if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
             errors.add(qualifiedName(method) + " is private or static; make it a package-private instance method");
         }
@@ -115,43 +115,44 @@ final class PlanReader {
             errors.add("%s: the first parameter must be the resource, not a %s"
                     .formatted(qualifiedName(method), firstParameterType(method).getSimpleName()));
         } else if (!method.getParameters()[0].isNamePresent() && errors.isEmpty()) {
-            errors.add(type.getSimpleName() + ": no parameter names; compile with -parameters");
+            errors.add(operatorClass.getSimpleName() + ": no parameter names; compile with -parameters");
         }
     }
 
     /** An inherited method may take a supertype of the resource. */
     private Class<? extends HasMetadata> resolveResourceType() {
-        Method naming = methods.stream()
+        Method mostSpecificMethod = methods.stream()
                 .reduce((one, other) -> firstParameterType(one) != firstParameterType(other)
                                 && firstParameterType(one).isAssignableFrom(firstParameterType(other))
                         ? other
                         : one)
                 .orElseThrow();
-        Class<?> kind = firstParameterType(naming);
+        Class<?> kind = firstParameterType(mostSpecificMethod);
         methods.stream()
                 .filter(method -> !firstParameterType(method).isAssignableFrom(kind))
                 .forEach(method -> errors.add("%s takes a %s first, %s a %s; an operator reconciles only one kind"
                         .formatted(
                                 qualifiedName(method),
                                 firstParameterType(method).getSimpleName(),
-                                methodSuffix(naming),
+                                methodSuffix(mostSpecificMethod),
                                 kind.getSimpleName())));
         if (!ResultValidator.isKind(kind)) {
             errors.add("%s takes a %s first, which is not a kind; take a class with @Group and @Version"
-                    .formatted(qualifiedName(naming), kind.getSimpleName()));
+                    .formatted(qualifiedName(mostSpecificMethod), kind.getSimpleName()));
         }
         return kind.asSubclass(HasMetadata.class);
     }
 
     private Class<?> firstParameterType(Method method) {
-        return ResolvableType.forMethodParameter(method, 0, type).toClass();
+        return ResolvableType.forMethodParameter(method, 0, operatorClass).toClass();
     }
 
     /** Returns what other methods receive from a method. Objects are converted to the declared kinds. */
     private Shape resultShape(Method method) {
-        ResolvableType declared = ResolvableType.forMethodReturnType(method, type);
+        ResolvableType declared = ResolvableType.forMethodReturnType(method, operatorClass);
         if (roleOf(method).hasSideEffects()) {
-            return voidAsDone(Shape.of(AsyncResults.isAwaited(declared.toClass()) ? declared.getGeneric(0) : declared));
+            return voidAsDone(
+                    Shape.of(AsyncResults.isAwaitable(declared.toClass()) ? declared.getGeneric(0) : declared));
         }
         Shape returned = Shape.of(declared);
         if (method.getAnnotation(Desired.class) instanceof Desired desired
@@ -173,7 +174,7 @@ final class PlanReader {
 
     private Shape parameterShape(Method method, Parameter parameter) {
         int index = List.of(method.getParameters()).indexOf(parameter);
-        return Shape.of(ResolvableType.forMethodParameter(method, index, type));
+        return Shape.of(ResolvableType.forMethodParameter(method, index, operatorClass));
     }
 
     private void validateUniqueNames() {
@@ -206,7 +207,7 @@ final class PlanReader {
             return new Input.Identity();
         }
         if (parameter.getType() == Progress.class || parameter.getType() == TaskContext.class) {
-            validateProgress(method, parameter);
+            validateProgressParameter(method, parameter);
             return new Input.Progress();
         }
         if (parameter.getType() == Admission.class) {
@@ -216,37 +217,37 @@ final class PlanReader {
             } else if (!parameterShape(method, parameter).type().isAssignableFrom(firstParameterType(method))) {
                 errors.add(kindMismatchMessage(qualifiedName(method), method));
             }
-            return new Input.Asked();
+            return new Input.AdmissionInput();
         }
-        Shape desired = parameterShape(method, parameter);
+        Shape expectedShape = parameterShape(method, parameter);
         Method source = injectableMethods.get(parameter.getName());
         if (source == null) {
             errors.add("%s: no method named '%s' provides this parameter%s"
                     .formatted(
                             qualifiedName(method),
                             parameter.getName(),
-                            suggestParameterName(method, parameter.getName(), desired)));
+                            suggestParameterName(method, parameter.getName(), expectedShape)));
             return new Input.Time();
         }
         Shape shape = resultShape(source);
         if (parameter.getType() == TaskState.class) {
-            if (roleOf(source) != Role.TASK || !voidAsDone(desired).type().isAssignableFrom(shape.type())) {
+            if (roleOf(source) != Role.TASK || !voidAsDone(expectedShape).type().isAssignableFrom(shape.type())) {
                 errors.add("%s: '%s' is not a @Task method that returns %s"
-                        .formatted(qualifiedName(method), parameter.getName(), desired));
+                        .formatted(qualifiedName(method), parameter.getName(), expectedShape));
             } else if (roleOf(method) == Role.READY || roleOf(method) == Role.CLEANUP) {
                 errors.add("%s cannot take a TaskState; take the status instead".formatted(qualifiedName(method)));
             }
             return new Input.TaskStateInput(parameter.getName());
         }
-        if (!desired.type().isAssignableFrom(shape.type())) {
+        if (!expectedShape.type().isAssignableFrom(shape.type())) {
             errors.add("%s: '%s' is a %s, not a %s"
                     .formatted(
                             qualifiedName(method),
                             parameter.getName(),
                             shape.type().getSimpleName(),
-                            desired.type().getSimpleName()));
+                            expectedShape.type().getSimpleName()));
         } else if (roleOf(method) == Role.READY) {
-            if (desired.cardinality() != Shape.Cardinality.ONE) {
+            if (expectedShape.cardinality() != Shape.Cardinality.ONE) {
                 errors.add("%s is called for each object; declare '%s' as %s"
                         .formatted(
                                 qualifiedName(method),
@@ -254,25 +255,26 @@ final class PlanReader {
                                 shape.type().getSimpleName()));
             }
         } else if (source.equals(method)) {
-            validatePrevious(method, parameter, desired, shape);
-            return new Input.Previous(desired.cardinality());
+            validatePreviousResultParameter(method, parameter, expectedShape, shape);
+            return new Input.Previous(expectedShape.cardinality());
         } else {
-            validateResult(method, parameter, desired, shape);
+            validateResultParameter(method, parameter, expectedShape, shape);
         }
-        return new Input.Result(parameter.getName(), desired.cardinality(), parameter.isAnnotationPresent(Ready.class));
+        return new Input.Result(
+                parameter.getName(), expectedShape.cardinality(), parameter.isAnnotationPresent(Ready.class));
     }
 
     /** Returns whether the type argument of the {@code Admission} parameter matches the method's resource parameter. */
-    static boolean isSameKind(Method method, Parameter admission) {
+    static boolean admissionMatchesResourceType(Method method, Parameter admission) {
         return Shape.of(admission.getParameterizedType()).type().isAssignableFrom(method.getParameterTypes()[0]);
     }
 
-    static String kindMismatchMessage(String at, Method method) {
+    static String kindMismatchMessage(String location, Method method) {
         String kind = method.getParameterTypes()[0].getSimpleName();
-        return "%s takes a %s; declare Admission<%s> as its second parameter".formatted(at, kind, kind);
+        return "%s takes a %s; declare Admission<%s> as its second parameter".formatted(location, kind, kind);
     }
 
-    private void validateProgress(Method method, Parameter parameter) {
+    private void validateProgressParameter(Method method, Parameter parameter) {
         Class<?> type = resultShape(method).type();
         Class<?> returned = type == Done.class ? Void.class : type;
         if (parameter.getType() == TaskContext.class && roleOf(method) != Role.TASK) {
@@ -285,25 +287,25 @@ final class PlanReader {
         }
     }
 
-    private void validatePrevious(Method method, Parameter parameter, Shape desired, Shape shape) {
+    private void validatePreviousResultParameter(Method method, Parameter parameter, Shape expectedShape, Shape shape) {
         Shape.Cardinality cardinality =
                 shape.cardinality() == Shape.Cardinality.LIST ? Shape.Cardinality.LIST : Shape.Cardinality.OPTIONAL;
-        if (desired.cardinality() != cardinality) {
+        if (expectedShape.cardinality() != cardinality) {
             errors.add("%s: '%s' is the method's previous result, which may not exist yet; declare it as %s"
                     .formatted(qualifiedName(method), parameter.getName(), new Shape(cardinality, shape.type())));
         }
     }
 
-    private void validateResult(Method method, Parameter parameter, Shape desired, Shape shape) {
+    private void validateResultParameter(Method method, Parameter parameter, Shape expectedShape, Shape shape) {
         boolean list = shape.cardinality() == Shape.Cardinality.LIST;
-        if (list != (desired.cardinality() == Shape.Cardinality.LIST)) {
+        if (list != (expectedShape.cardinality() == Shape.Cardinality.LIST)) {
             errors.add("%s: '%s' returns %s; declare it as %s"
                     .formatted(qualifiedName(method), parameter.getName(), list ? "a list" : "one object", shape));
         } else if (shape.cardinality() == Shape.Cardinality.OPTIONAL
-                && desired.cardinality() == Shape.Cardinality.ONE) {
+                && expectedShape.cardinality() == Shape.Cardinality.ONE) {
             errors.add("%s: '%s' may be absent; declare it as %s"
                     .formatted(qualifiedName(method), parameter.getName(), shape));
-        } else if (roleOf(method) == Role.CLEANUP && desired.cardinality() == Shape.Cardinality.ONE) {
+        } else if (roleOf(method) == Role.CLEANUP && expectedShape.cardinality() == Shape.Cardinality.ONE) {
             errors.add("%s: '%s' may be missing during cleanup; declare it as %s"
                     .formatted(
                             qualifiedName(method),
@@ -312,11 +314,12 @@ final class PlanReader {
         }
     }
 
-    private String suggestParameterName(Method method, String name, Shape desired) {
+    private String suggestParameterName(Method method, String name, Shape expectedShape) {
         return injectableMethods.values().stream()
                 .filter(source -> !source.equals(method))
-                .filter(source ->
-                        desired.type().isAssignableFrom(resultShape(source).type()))
+                .filter(source -> expectedShape
+                        .type()
+                        .isAssignableFrom(resultShape(source).type()))
                 .map(Method::getName)
                 .min(Comparator.comparingInt(other -> EditDistance.distance(name, other)))
                 .map("; did you mean '%s'?"::formatted)
@@ -324,18 +327,19 @@ final class PlanReader {
     }
 
     private String operatorName(Class<? extends HasMetadata> resource) {
-        Optional<String> configured =
-                OperatorPlan.operatorAnnotation(type).map(Operator::name).filter(name -> !name.isEmpty());
+        Optional<String> configured = OperatorPlan.findOperatorAnnotation(operatorClass)
+                .map(Operator::name)
+                .filter(name -> !name.isEmpty());
         if (configured.isEmpty() && !CustomResource.class.isAssignableFrom(resource)) {
             errors.add(
                     "%s: %s is not a custom resource; set @Operator(name = \"…\"), which is used to label the objects it creates"
-                            .formatted(type.getSimpleName(), resource.getSimpleName()));
+                            .formatted(operatorClass.getSimpleName(), resource.getSimpleName()));
             return "";
         }
         String name = configured.orElseGet(() -> HasMetadata.getFullResourceName(resource));
         if (!OperatorName.isValid(name)) {
             errors.add("%s: '%s' is not a valid operator name; use at most 120 lower case letters, digits, '-' and '.'"
-                    .formatted(type.getSimpleName(), name));
+                    .formatted(operatorClass.getSimpleName(), name));
         }
         return name;
     }
@@ -347,7 +351,7 @@ final class PlanReader {
                 kinds.add(kind.asSubclass(HasMetadata.class));
             } else {
                 errors.add("%s: retired lists %s, which is not a kind"
-                        .formatted(type.getSimpleName(), kind.getSimpleName()));
+                        .formatted(operatorClass.getSimpleName(), kind.getSimpleName()));
             }
         }
         throwIfInvalid();
@@ -365,7 +369,7 @@ final class PlanReader {
     }
 
     private String qualifiedName(Method method) {
-        return type.getSimpleName() + methodSuffix(method);
+        return operatorClass.getSimpleName() + methodSuffix(method);
     }
 
     private static String methodSuffix(Method method) {

@@ -26,12 +26,12 @@ final class ResultValidator {
     private static final Set<Class<?>> ROLLING_UPDATE_KINDS =
             Set.of(Deployment.class, StatefulSet.class, DaemonSet.class);
 
-    private final Class<?> type;
+    private final Class<?> operatorClass;
     private final List<Step> steps;
     private final List<String> errors;
 
-    ResultValidator(Class<?> type, List<Step> steps, List<String> errors) {
-        this.type = type;
+    ResultValidator(Class<?> operatorClass, List<Step> steps, List<String> errors) {
+        this.operatorClass = operatorClass;
         this.steps = steps;
         this.errors = errors;
     }
@@ -45,20 +45,20 @@ final class ResultValidator {
     }
 
     void validateRelated(Step step) {
-        ResolvableType returned = ResolvableType.forMethodReturnType(step.method(), type);
+        ResolvableType returned = ResolvableType.forMethodReturnType(step.method(), operatorClass);
         if (returned.toClass() != Selection.class && elementType(returned) != Ref.class) {
             addError(step, " does not return a reference; return a Ref, an Optional or a List of Refs, or a Selection");
         } else if (!isKind(step.resultShape().type())) {
             reportInvalidKind(step, step.resultShape().type());
         }
-        if (step.hasPreviousParameter()) {
+        if (step.hasPreviousResultParameter()) {
             addError(step, " takes its own result; take the resource or the results of other methods");
         }
     }
 
     void validateDesired(Step step) {
-        Desired desired = step.desired();
-        Class<?> element = elementType(ResolvableType.forMethodReturnType(step.method(), type));
+        Desired desired = step.desiredAnnotation();
+        Class<?> element = elementType(ResolvableType.forMethodReturnType(step.method(), operatorClass));
         boolean anyKind = element == HasMetadata.class || element == GenericKubernetesResource.class;
         if (!HasMetadata.class.isAssignableFrom(element)) {
             addError(
@@ -86,7 +86,7 @@ final class ResultValidator {
     }
 
     private void validatePartial(Step step) {
-        List<Class<?>> inputs = step.inputNames()
+        List<Class<?>> inputs = step.inputStepNames()
                 .flatMap(this::stepsNamed)
                 .filter(source -> source.role() == Role.RELATED)
                 .<Class<?>>map(source -> source.resultShape().type())
@@ -97,17 +97,17 @@ final class ResultValidator {
                         step,
                         " is partial, so it needs the objects that it changes; take a @Related method that references the %s",
                         kind.getSimpleName()));
-        if (step.desired().recreate() || step.desired().once()) {
+        if (step.desiredAnnotation().recreate() || step.desiredAnnotation().once()) {
             addError(step, " is partial, so it never creates objects; remove recreate and once");
         }
-        if (step.hasPreviousParameter()) {
+        if (step.hasPreviousResultParameter()) {
             addError(step, " is partial, so it has no previous result; read the objects from its @Related parameter");
         }
     }
 
     void validateReadiness(Step step) {
         boolean ofObjects = step.inputs().size() == 2
-                && step.inputNames()
+                && step.inputStepNames()
                         .flatMap(this::stepsNamed)
                         .anyMatch(source ->
                                 source.role().hasObjects() || (source.role() == Role.TASK && !source.isVoid()));
@@ -124,7 +124,7 @@ final class ResultValidator {
             if (!parameters[i].isAnnotationPresent(RestartOnChange.class)) {
                 continue;
             }
-            Class<?> parameterType = Shape.of(ResolvableType.forMethodParameter(step.method(), i, type))
+            Class<?> parameterType = Shape.of(ResolvableType.forMethodParameter(step.method(), i, operatorClass))
                     .type();
             if (parameterType != Secret.class && parameterType != ConfigMap.class) {
                 addError(
@@ -133,7 +133,7 @@ final class ResultValidator {
                         parameters[i].getName());
             } else if (step.role() != Role.DESIRED
                     || (step.kinds().stream().noneMatch(ROLLING_UPDATE_KINDS::contains)
-                            && !step.desired().once())) {
+                            && !step.desiredAnnotation().once())) {
                 addError(
                         step,
                         " has no pods to restart; move @RestartOnChange to the method that returns the Deployment, StatefulSet, DaemonSet, or Job with once = true");
@@ -169,6 +169,6 @@ final class ResultValidator {
     }
 
     private void addError(Step step, String format, Object... arguments) {
-        errors.add(type.getSimpleName() + "." + step.name() + format.formatted(arguments));
+        errors.add(operatorClass.getSimpleName() + "." + step.name() + format.formatted(arguments));
     }
 }

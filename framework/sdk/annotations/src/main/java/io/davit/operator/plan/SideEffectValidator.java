@@ -12,8 +12,8 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /** Validates {@code @External}, {@code @Task} and {@code @Cleanup} methods. */
-record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, List<String> errors) {
-    private static final Pattern TASK_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_]{0,49}");
+record SideEffectValidator(Class<?> operatorClass, Class<?> resourceType, List<Step> steps, List<String> errors) {
+    private static final Pattern TASK_NAME_PATTERN = Pattern.compile("[A-Za-z][A-Za-z0-9_]{0,49}");
 
     void validate(Step step) {
         switch (step.role()) {
@@ -23,13 +23,14 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
             default -> {}
         }
         boolean hasIdentity = step.role() == Role.EXTERNAL
-                || (step.role() == Role.CLEANUP && !step.cleanup().value().isEmpty());
+                || (step.role() == Role.CLEANUP
+                        && !step.cleanupAnnotation().value().isEmpty());
         if (step.hasIdentityParameter() && !hasIdentity) {
             addError(
                     step, " takes an ExternalIdentity; only an @External method, or a @Cleanup that names one, has it");
         }
         Class<?> result = step.resultShape().type();
-        if (step.role().hasSideEffects() && (AsyncResults.isUnsupported(result) || AsyncResults.isAwaited(result))) {
+        if (step.role().hasSideEffects() && (AsyncResults.isUnsupported(result) || AsyncResults.isAwaitable(result))) {
             addError(
                     step,
                     " returns a %s, which cannot be awaited; return a value, or one Future, CompletionStage or Mono"
@@ -45,10 +46,10 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
     }
 
     private void validateExternal(Step step) {
-        External external = step.external();
+        External external = step.externalAnnotation();
         if (!external.keep()
                 && steps(Role.CLEANUP)
-                        .map(other -> other.cleanup().value())
+                        .map(other -> other.cleanupAnnotation().value())
                         .noneMatch(name -> name.isEmpty() || name.equals(step.name()))) {
             addError(step, " manages an external resource; add a @Cleanup method or set keep = true");
         }
@@ -62,24 +63,25 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
     }
 
     private void validateCleanup(Step step) {
-        String name = step.cleanup().value();
+        String name = step.cleanupAnnotation().value();
         if (!name.isEmpty()
                 && steps(Role.EXTERNAL)
-                        .noneMatch(other ->
-                                other.name().equals(name) && !other.external().keep())) {
+                        .noneMatch(other -> other.name().equals(name)
+                                && !other.externalAnnotation().keep())) {
             addError(step, ": '%s' is not an @External method with keep = false".formatted(name));
         }
-        validateInterval(step, "timeout", step.cleanup().timeout());
+        validateInterval(step, "timeout", step.cleanupAnnotation().timeout());
     }
 
     private void validateTask(Step step) {
-        Task task = step.task();
-        if (!CustomResource.class.isAssignableFrom(resource)) {
+        Task task = step.taskAnnotation();
+        if (!CustomResource.class.isAssignableFrom(resourceType)) {
             addError(step, " stores its outcome in the status, so it needs a custom resource");
         } else if (!step.isVoid()) {
             if (step.resultShape().cardinality() != Shape.Cardinality.ONE
                     || step.resultShape().type()
-                            != StepValidator.typeArgument(resource, StepValidator.STATUS_ARGUMENT)) {
+                            != StepValidator.resolveTypeArgument(
+                                    resourceType, StepValidator.STATUS_TYPE_ARGUMENT_INDEX)) {
                 addError(
                         step,
                         " returns %s; a task returns the resource's status or nothing".formatted(step.resultShape()));
@@ -87,15 +89,15 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
             steps(Role.REPORTED)
                     .filter(other ->
                             other.resultShape().type() == step.resultShape().type()
-                                    && other.inputNames().noneMatch(step.name()::equals))
+                                    && other.inputStepNames().noneMatch(step.name()::equals))
                     .forEach(other -> addError(
                             other,
                             " would overwrite the status of a task; take '%s' as a parameter".formatted(step.name())));
         }
-        if (step.hasPreviousParameter()) {
+        if (step.hasPreviousResultParameter()) {
             addError(step, " takes its own result; read the last checkpoint from the resource's status");
         }
-        if (!TASK_NAME.matcher(step.storedName()).matches()) {
+        if (!TASK_NAME_PATTERN.matcher(step.storedName()).matches()) {
             addError(
                     step,
                     ": '%s' cannot be part of a condition type; set a name of at most 50 letters and digits"
@@ -111,12 +113,12 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
             addError(
                     step,
                     ": cancelledBy = '%s' is not a boolean field of %s"
-                            .formatted(task.cancelledBy(), resource.getSimpleName()));
+                            .formatted(task.cancelledBy(), resourceType.getSimpleName()));
         }
     }
 
     private boolean isBooleanField(String path) {
-        Class<?> owner = resource;
+        Class<?> owner = resourceType;
         for (String name : StringUtils.delimitedListToStringArray(path, ".")) {
             Field field = ReflectionUtils.findField(owner, name);
             if (field == null) {
@@ -141,6 +143,6 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
     }
 
     private void addError(Step step, String message) {
-        errors.add(type.getSimpleName() + "." + step.name() + message);
+        errors.add(operatorClass.getSimpleName() + "." + step.name() + message);
     }
 }

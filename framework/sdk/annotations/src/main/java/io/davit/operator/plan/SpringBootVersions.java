@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 /** Checks an application's Spring Boot version, before an unsupported one causes linkage errors. */
 public final class SpringBootVersions {
 
-    private static final List<String> SUPPORTED = List.of("4.0", "4.1", "4.2");
+    private static final List<String> SUPPORTED_MINOR_VERSIONS = List.of("4.0", "4.1", "4.2");
 
     private SpringBootVersions() {}
 
@@ -29,11 +29,11 @@ public final class SpringBootVersions {
 
     static void check(String version, Consumer<String> warnings) {
         String message = "Davit supports Spring Boot %s, but this application uses %s"
-                .formatted(String.join(", ", SUPPORTED), version);
+                .formatted(String.join(", ", SUPPORTED_MINOR_VERSIONS), version);
         if (!version.startsWith("4.")) {
             throw new IllegalArgumentException(message + "; change to a supported version");
         }
-        if (SUPPORTED.stream().noneMatch(minor -> version.startsWith(minor + "."))) {
+        if (SUPPORTED_MINOR_VERSIONS.stream().noneMatch(minor -> version.startsWith(minor + "."))) {
             warnings.accept(message + ", which is untested");
         }
     }

@@ -33,8 +33,8 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
 
     /** Returns the kinds that the method returns or references; none unless its role {@linkplain Role#hasObjects has objects}. */
     public List<Class<? extends HasMetadata>> kinds() {
-        if (role != Role.RELATED && role.hasObjects() && desired().kinds().length > 0) {
-            return Stream.of(desired().kinds()).distinct().toList();
+        if (role != Role.RELATED && role.hasObjects() && desiredAnnotation().kinds().length > 0) {
+            return Stream.of(desiredAnnotation().kinds()).distinct().toList();
         }
         return role.hasObjects() && HasMetadata.class.isAssignableFrom(resultShape.type())
                 ? List.of(resultShape.type().asSubclass(HasMetadata.class))
@@ -42,35 +42,35 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
     }
 
     /** Returns the annotation of a {@link Role#DESIRED} or {@link Role#PARTIAL} method. */
-    public Desired desired() {
-        return annotation(Desired.class);
+    public Desired desiredAnnotation() {
+        return requireAnnotation(Desired.class);
     }
 
     /** Returns the annotation of a {@link Role#RELATED} method. */
-    public Related related() {
-        return annotation(Related.class);
+    public Related relatedAnnotation() {
+        return requireAnnotation(Related.class);
     }
 
     /** Returns the annotation of an {@link Role#EXTERNAL} method. */
-    public External external() {
-        return annotation(External.class);
+    public External externalAnnotation() {
+        return requireAnnotation(External.class);
     }
 
     /** Returns the annotation of a {@link Role#TASK} method. */
-    public Task task() {
-        return annotation(Task.class);
+    public Task taskAnnotation() {
+        return requireAnnotation(Task.class);
     }
 
     /** Returns the annotation of a {@link Role#CLEANUP} method. */
-    public Cleanup cleanup() {
-        return annotation(Cleanup.class);
+    public Cleanup cleanupAnnotation() {
+        return requireAnnotation(Cleanup.class);
     }
 
     /** Returns the name under which the method's state is stored. */
     public String storedName() {
         String explicitName = switch (role) {
-            case EXTERNAL -> external().name();
-            case TASK -> task().name();
+            case EXTERNAL -> externalAnnotation().name();
+            case TASK -> taskAnnotation().name();
             default -> "";
         };
         return explicitName.isEmpty() ? name() : explicitName;
@@ -79,19 +79,19 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
     /** Returns the time limit of one call. */
     public Optional<Duration> timeout() {
         return switch (role) {
-            case CLEANUP -> Interval.parse(cleanup().timeout());
+            case CLEANUP -> Interval.parse(cleanupAnnotation().timeout());
             case EXTERNAL ->
                 Interval.parse(
-                        external().timeout().isEmpty() && !runsInBackground()
+                        externalAnnotation().timeout().isEmpty() && !runsInBackground()
                                 ? "10m"
-                                : external().timeout());
+                                : externalAnnotation().timeout());
             default -> Optional.empty();
         };
     }
 
     /** Returns the time limit of all attempts of a {@link Role#TASK} method. */
     public Optional<Duration> deadline() {
-        return Interval.parse(task().deadline());
+        return Interval.parse(taskAnnotation().deadline());
     }
 
     /** Returns whether a method with side effects returns no value. */
@@ -106,20 +106,20 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
 
     /** Returns the resync interval of an {@link Role#EXTERNAL} method. */
     public Duration resyncInterval() {
-        return Interval.parse(external().every()).orElseThrow();
+        return Interval.parse(externalAnnotation().every()).orElseThrow();
     }
 
     /** Returns the names of the methods whose results this one takes. */
-    public Stream<String> inputNames() {
+    public Stream<String> inputStepNames() {
         return inputs.stream().flatMap(input -> switch (input) {
-            case Input.Result explicitName -> Stream.of(explicitName.step());
-            case Input.TaskStateInput explicitName -> Stream.of(explicitName.step());
+            case Input.Result stepInput -> Stream.of(stepInput.stepName());
+            case Input.TaskStateInput stepInput -> Stream.of(stepInput.stepName());
             default -> Stream.empty();
         });
     }
 
     /** Returns whether the method takes its own previous result. */
-    public boolean hasPreviousParameter() {
+    public boolean hasPreviousResultParameter() {
         return inputs.stream().anyMatch(Input.Previous.class::isInstance);
     }
 
@@ -130,10 +130,10 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
 
     /** Returns whether the method takes the admission request, and so cannot run before a reconciliation. */
     public boolean isForAdmissionOnly() {
-        return inputs.stream().anyMatch(Input.Asked.class::isInstance);
+        return inputs.stream().anyMatch(Input.AdmissionInput.class::isInstance);
     }
 
-    private <A extends Annotation> A annotation(Class<A> type) {
+    private <A extends Annotation> A requireAnnotation(Class<A> type) {
         for (Annotation annotation : annotations) {
             if (type.isInstance(annotation)) {
                 return type.cast(annotation);

@@ -15,38 +15,38 @@ final class StepOrder {
     private StepOrder() {}
 
     static List<Step> sort(Class<?> type, List<Step> steps, List<String> errors) {
-        Map<String, Step> open = new LinkedHashMap<>();
+        Map<String, Step> unsortedByName = new LinkedHashMap<>();
         steps.stream()
                 .sorted(Comparator.comparing(Step::role).thenComparing(Step::name))
-                .forEach(step -> open.put(step.name(), step));
+                .forEach(step -> unsortedByName.put(step.name(), step));
         List<Step> ordered = new ArrayList<>();
-        while (!open.isEmpty()) {
-            Optional<Step> next = open.values().stream()
-                    .filter(step -> step.inputNames().noneMatch(open::containsKey))
+        while (!unsortedByName.isEmpty()) {
+            Optional<Step> next = unsortedByName.values().stream()
+                    .filter(step -> step.inputStepNames().noneMatch(unsortedByName::containsKey))
                     .findFirst();
             if (next.isEmpty()) {
-                errors.add(type.getSimpleName() + "." + describeCycle(open) + " form a dependency cycle");
+                errors.add(type.getSimpleName() + "." + describeCycle(unsortedByName) + " form a dependency cycle");
                 return List.of();
             }
             ordered.add(next.get());
-            open.remove(next.get().name());
+            unsortedByName.remove(next.get().name());
         }
         return List.copyOf(ordered);
     }
 
     /** Follows unresolved dependencies until a method repeats, and describes that cycle. */
-    private static String describeCycle(Map<String, Step> open) {
+    private static String describeCycle(Map<String, Step> unsortedByName) {
         List<String> path = new ArrayList<>();
-        Step at = open.values().iterator().next();
-        while (!path.contains(at.name())) {
-            path.add(at.name());
-            at = at.inputNames()
-                    .map(open::get)
+        Step current = unsortedByName.values().iterator().next();
+        while (!path.contains(current.name())) {
+            path.add(current.name());
+            current = current.inputStepNames()
+                    .map(unsortedByName::get)
                     .filter(Objects::nonNull)
                     .findFirst()
                     .orElseThrow();
         }
-        return path.subList(path.indexOf(at.name()), path.size()).stream()
+        return path.subList(path.indexOf(current.name()), path.size()).stream()
                 .sorted()
                 .collect(Collectors.joining(" and ."));
     }

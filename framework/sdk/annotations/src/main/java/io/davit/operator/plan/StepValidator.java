@@ -19,34 +19,37 @@ import org.springframework.core.ResolvableType;
 /** Validates the methods of an operator, apart from parameter resolution. */
 final class StepValidator {
 
-    private static final Pattern PART_NAME_PATTERN = Pattern.compile("[a-z0-9]([-a-z0-9]{0,28}[a-z0-9])?");
-    static final int SPEC_ARGUMENT = 0;
-    static final int STATUS_ARGUMENT = 1;
+    private static final Pattern COMPONENT_NAME_PATTERN = Pattern.compile("[a-z0-9]([-a-z0-9]{0,28}[a-z0-9])?");
+    static final int SPEC_TYPE_ARGUMENT_INDEX = 0;
+    static final int STATUS_TYPE_ARGUMENT_INDEX = 1;
 
-    private final Class<?> type;
-    private final Class<? extends HasMetadata> resource;
+    private final Class<?> operatorClass;
+    private final Class<? extends HasMetadata> resourceType;
     private final List<Step> steps;
     private final List<String> errors;
     private final ResultValidator resultValidator;
 
-    StepValidator(Class<?> type, Class<? extends HasMetadata> resource, List<Step> steps, List<String> errors) {
-        this.type = type;
-        this.resource = resource;
+    StepValidator(
+            Class<?> operatorClass, Class<? extends HasMetadata> resourceType, List<Step> steps, List<String> errors) {
+        this.operatorClass = operatorClass;
+        this.resourceType = resourceType;
         this.steps = steps;
         this.errors = errors;
-        this.resultValidator = new ResultValidator(type, steps, errors);
+        this.resultValidator = new ResultValidator(operatorClass, steps, errors);
     }
 
     void validate() {
         steps.forEach(this::validate);
-        validateUniqueParts();
+        validateUniqueComponents();
         steps.forEach(source -> requireAtMostOne(
                 Role.READY,
-                step -> step.inputNames().anyMatch(source.name()::equals),
+                step -> step.inputStepNames().anyMatch(source.name()::equals),
                 "the readiness of " + source.name()));
-        requireAtMostOne(Role.CLEANUP, step -> step.cleanup().value().isEmpty(), "@Cleanup");
+        requireAtMostOne(Role.CLEANUP, step -> step.cleanupAnnotation().value().isEmpty(), "@Cleanup");
         steps.forEach(source -> requireAtMostOne(
-                Role.CLEANUP, step -> step.cleanup().value().equals(source.name()), "the cleanup of " + source.name()));
+                Role.CLEANUP,
+                step -> step.cleanupAnnotation().value().equals(source.name()),
+                "the cleanup of " + source.name()));
         requireAtMostOne(Role.TASK, step -> !step.isVoid(), "the status");
         requireAtMostOne(Role.DEFAULTS, step -> true, "@Defaults");
         requireAtMostOne(Role.REPORTED, step -> step.resultShape().type() != Condition.class, "the status");
@@ -56,37 +59,37 @@ final class StepValidator {
         switch (step.role()) {
             case DEFAULTS -> {
                 requireOnlyResourceParameter(step);
-                validateReturnType(step, SPEC_ARGUMENT, "the spec");
+                validateReturnType(step, SPEC_TYPE_ARGUMENT_INDEX, "the spec");
             }
             case CHECK -> requireOnlyResourceParameter(step);
             case RELATED -> resultValidator.validateRelated(step);
             case DESIRED, PARTIAL -> {
                 resultValidator.validateDesired(step);
-                validatePart(step);
+                validateComponentName(step);
             }
             case READY -> resultValidator.validateReadiness(step);
 
             case REPORTED -> {
                 if (step.resultShape().type() != Condition.class) {
-                    validateReturnType(step, STATUS_ARGUMENT, "the status or a Condition");
+                    validateReturnType(step, STATUS_TYPE_ARGUMENT_INDEX, "the status or a Condition");
                 }
             }
             case EXTERNAL, TASK, CLEANUP -> {}
         }
-        new SideEffectValidator(type, resource, steps, errors).validate(step);
-        IntStream.range(0, step.method().getParameterCount()).forEach(index -> validateReadiness(step, index));
+        new SideEffectValidator(operatorClass, resourceType, steps, errors).validate(step);
+        IntStream.range(0, step.method().getParameterCount()).forEach(index -> validateReadyParameter(step, index));
         resultValidator.validateRestartOnChange(step);
     }
 
     private void requireOnlyResourceParameter(Step step) {
-        if (step.inputs().stream().skip(1).anyMatch(input -> !(input instanceof Input.Asked))) {
+        if (step.inputs().stream().skip(1).anyMatch(input -> !(input instanceof Input.AdmissionInput))) {
             errors.add(qualifiedName(step) + " must take only the resource; it runs before all other methods");
         }
     }
 
-    private void validatePart(Step step) {
-        String part = step.desired().value();
-        if (!part.isEmpty() && !PART_NAME_PATTERN.matcher(part).matches()) {
+    private void validateComponentName(Step step) {
+        String part = step.desiredAnnotation().value();
+        if (!part.isEmpty() && !COMPONENT_NAME_PATTERN.matcher(part).matches()) {
             errors.add("%s: '%s' is not a valid name suffix; use at most 30 lower case letters, digits and '-'"
                     .formatted(qualifiedName(step), part));
         }
@@ -94,45 +97,46 @@ final class StepValidator {
 
     /** Checks that a method returning the spec or status uses the type that the resource class declares. */
     private void validateReturnType(Step step, int argument, String description) {
-        if (!CustomResource.class.isAssignableFrom(resource)) {
+        if (!CustomResource.class.isAssignableFrom(resourceType)) {
             errors.add("%s: %s is not a custom resource, so the operator cannot return %s"
-                    .formatted(qualifiedName(step), resource.getSimpleName(), description));
+                    .formatted(qualifiedName(step), resourceType.getSimpleName(), description));
             return;
         }
-        Type declared = typeArgument(resource, argument);
-        boolean optional =
-                argument == STATUS_ARGUMENT && step.resultShape().cardinality() == Shape.Cardinality.OPTIONAL;
+        Type declared = resolveTypeArgument(resourceType, argument);
+        boolean optional = argument == STATUS_TYPE_ARGUMENT_INDEX
+                && step.resultShape().cardinality() == Shape.Cardinality.OPTIONAL;
         Class<?> actual = optional
                 ? step.resultShape().type()
-                : ResolvableType.forMethodReturnType(step.method(), type).toClass();
+                : ResolvableType.forMethodReturnType(step.method(), operatorClass)
+                        .toClass();
         if (declared != null && declared != actual) {
             errors.add("%s returns %s; %s of %s is %s"
                     .formatted(
                             qualifiedName(step),
                             step.resultShape(),
                             description,
-                            resource.getSimpleName(),
+                            resourceType.getSimpleName(),
                             declared instanceof Class<?> expected ? expected.getSimpleName() : declared.getTypeName()));
         }
     }
 
     /** Returns the spec or status type argument of a custom resource class. */
-    static @Nullable Type typeArgument(Class<?> resource, int index) {
+    static @Nullable Type resolveTypeArgument(Class<?> resource, int index) {
         return ResolvableType.forClass(resource).as(CustomResource.class).resolveGeneric(index);
     }
 
-    private void validateReadiness(Step step, int index) {
+    private void validateReadyParameter(Step step, int index) {
         Parameter parameter = step.method().getParameters()[index];
         if (parameter.isAnnotationPresent(Ready.class)
                 && !HasMetadata.class.isAssignableFrom(
-                        Shape.of(ResolvableType.forMethodParameter(step.method(), index, type))
+                        Shape.of(ResolvableType.forMethodParameter(step.method(), index, operatorClass))
                                 .type())) {
             errors.add("%s: @Ready applies only to Kubernetes objects, not to '%s'"
                     .formatted(qualifiedName(step), parameter.getName()));
         }
     }
 
-    private void validateUniqueParts() {
+    private void validateUniqueComponents() {
         record Part(Role role, Class<?> kind, String name) {}
         Map<Part, List<String>> parts = new LinkedHashMap<>();
         steps.stream()
@@ -142,7 +146,7 @@ final class StepValidator {
                                         new Part(
                                                 step.role(),
                                                 kind,
-                                                step.desired().value()),
+                                                step.desiredAnnotation().value()),
                                         any -> new ArrayList<>())
                                 .add(step.name())));
         parts.forEach((part, methods) -> {
@@ -150,7 +154,7 @@ final class StepValidator {
             if (names.size() > 1) {
                 errors.add("%s.%s both return a %s; distinguish them with @Desired(\"%s\")"
                         .formatted(
-                                type.getSimpleName(),
+                                operatorClass.getSimpleName(),
                                 String.join(" and .", names),
                                 part.kind().getSimpleName(),
                                 names.getLast()));
@@ -166,11 +170,11 @@ final class StepValidator {
                 .toList();
         if (names.size() > 1) {
             errors.add("%s.%s: only one method can be or return %s"
-                    .formatted(type.getSimpleName(), String.join(" and .", names), description));
+                    .formatted(operatorClass.getSimpleName(), String.join(" and .", names), description));
         }
     }
 
     private String qualifiedName(Step step) {
-        return type.getSimpleName() + "." + step.name();
+        return operatorClass.getSimpleName() + "." + step.name();
     }
 }

@@ -26,28 +26,30 @@ final class WebhookReader {
     /** Excluded because a webhook could otherwise block its own removal. */
     private static final String ADMISSION_REGISTRATION_GROUP = "admissionregistration.k8s.io";
 
-    private final Class<?> type;
+    private final Class<?> webhookClass;
     private final List<String> errors = new ArrayList<>();
 
-    WebhookReader(Class<?> type) {
-        this.type = type;
+    WebhookReader(Class<?> webhookClass) {
+        this.webhookClass = webhookClass;
     }
 
     WebhookPlan read() {
-        Webhook settings = Objects.requireNonNull(type.getAnnotation(Webhook.class), () -> type + " has no @Webhook");
-        List<Method> methods = PlanReader.annotatedMethods(type);
+        Webhook settings = Objects.requireNonNull(
+                webhookClass.getAnnotation(Webhook.class), () -> webhookClass + " has no @Webhook");
+        List<Method> methods = PlanReader.annotatedMethods(webhookClass);
         if (methods.isEmpty()) {
-            errors.add(type.getSimpleName() + ": no admission methods found; annotate one with @Check or @Defaults");
+            errors.add(webhookClass.getSimpleName()
+                    + ": no admission methods found; annotate one with @Check or @Defaults");
         }
         if (!OperatorName.isValid(settings.name())) {
             errors.add("%s: '%s' is not a valid webhook name; use at most 120 lower case letters, digits, '-' and '.'"
-                    .formatted(type.getSimpleName(), settings.name()));
+                    .formatted(webhookClass.getSimpleName(), settings.name()));
         }
         List<Step> steps = methods.stream().map(this::readStep).toList();
         if (!errors.isEmpty()) {
             throw new InvalidOperatorException(errors);
         }
-        return new WebhookPlan(type, settings, steps);
+        return new WebhookPlan(webhookClass, settings, steps);
     }
 
     private Step readStep(Method method) {
@@ -58,18 +60,18 @@ final class WebhookReader {
                     + " is allowed only in an @Operator; a webhook has only @Check and @Defaults methods");
         } else if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
             errors.add(qualifiedName(method) + " is private or static; make it a package-private instance method");
-        } else if (isSingleKind(method) && role == Role.DEFAULTS) {
+        } else if (validateKindParameter(method) && role == Role.DEFAULTS) {
             validateReturnType(method);
         }
         List<Input> inputs = new ArrayList<>();
         inputs.add(new Input.Resource());
         Stream.of(method.getParameters())
                 .skip(1)
-                .forEach(parameter -> inputs.add(requestInput(method, role, parameter)));
+                .forEach(parameter -> inputs.add(readAdmissionInput(method, role, parameter)));
         return new Step(method, role, resultShape, List.copyOf(inputs));
     }
 
-    private boolean isSingleKind(Method method) {
+    private boolean validateKindParameter(Method method) {
         Class<?> kind = method.getParameterCount() == 0 ? Void.class : method.getParameterTypes()[0];
         if (!HasMetadata.class.isAssignableFrom(kind)
                 || Modifier.isAbstract(kind.getModifiers())
@@ -90,7 +92,7 @@ final class WebhookReader {
     private void validateReturnType(Method method) {
         Class<?> kind = method.getParameterTypes()[0];
         Type spec = CustomResource.class.isAssignableFrom(kind)
-                ? StepValidator.typeArgument(kind, StepValidator.SPEC_ARGUMENT)
+                ? StepValidator.resolveTypeArgument(kind, StepValidator.SPEC_TYPE_ARGUMENT_INDEX)
                 : null;
         Type type = method.getGenericReturnType();
         if (type != kind && method.getReturnType() != spec) {
@@ -99,7 +101,7 @@ final class WebhookReader {
         }
     }
 
-    private Input requestInput(Method method, Role role, Parameter parameter) {
+    private Input readAdmissionInput(Method method, Role role, Parameter parameter) {
         if (role != Role.CHECK || parameter.getType() != Admission.class) {
             errors.add("%s: '%s' is not a supported parameter; %s"
                     .formatted(
@@ -108,13 +110,13 @@ final class WebhookReader {
                             role == Role.CHECK
                                     ? "a @Check method takes the object and an Admission"
                                     : "a @Defaults method takes only the object"));
-        } else if (!PlanReader.isSameKind(method, parameter)) {
+        } else if (!PlanReader.admissionMatchesResourceType(method, parameter)) {
             errors.add(PlanReader.kindMismatchMessage(qualifiedName(method), method));
         }
-        return new Input.Asked();
+        return new Input.AdmissionInput();
     }
 
     private String qualifiedName(Method method) {
-        return type.getSimpleName() + "." + method.getName();
+        return webhookClass.getSimpleName() + "." + method.getName();
     }
 }

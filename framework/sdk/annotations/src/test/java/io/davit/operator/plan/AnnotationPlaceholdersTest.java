@@ -24,7 +24,7 @@ class AnnotationPlaceholdersTest {
     @Operator(name = "${shop.team}")
     static class Named extends Copies {}
 
-    private static OperatorPlan plan(Map<String, Object> properties) {
+    private static OperatorPlan readPlan(Map<String, Object> properties) {
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(new MapPropertySource("test", properties));
         return OperatorPlan.of(Copies.class, environment::resolveRequiredPlaceholders);
@@ -32,7 +32,7 @@ class AnnotationPlaceholdersTest {
 
     @Test
     void resolvesSelectorsAndIntervals() {
-        OperatorPlan plan = plan(Map.of("shop.team", "red"));
+        OperatorPlan plan = readPlan(Map.of("shop.team", "red"));
 
         assertThat(plan.selector()).isEqualTo("team=red");
         assertThat(plan.step("upload").resyncInterval()).hasSeconds(30);
@@ -40,14 +40,14 @@ class AnnotationPlaceholdersTest {
 
     @Test
     void rejectsMissingAndInvalidValues() {
-        assertThatThrownBy(() -> plan(Map.of()))
+        assertThatThrownBy(() -> readPlan(Map.of()))
                 .hasMessageContaining("Copies: selector: Could not resolve placeholder 'shop.team'");
-        assertThatThrownBy(() -> plan(Map.of("shop.team", "red", "shop.every", "often")))
+        assertThatThrownBy(() -> readPlan(Map.of("shop.team", "red", "shop.every", "often")))
                 .hasMessageContaining("'often' is not a valid interval");
     }
 
     @Test
-    void theBuildAcceptsPlaceholdersExceptInNames() {
+    void acceptsPlaceholdersAtBuildTimeExceptInNames() {
         assertThat(OperatorPlan.of(Copies.class).selector()).isEqualTo("team=${shop.team}");
         assertThatThrownBy(() -> OperatorPlan.of(Named.class)).hasMessageContaining("name must be a constant");
     }

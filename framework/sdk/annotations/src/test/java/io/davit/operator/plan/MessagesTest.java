@@ -227,7 +227,7 @@ class MessagesTest {
 
     @ParameterizedTest
     @MethodSource("errors")
-    void errorsIncludeTheRemedy(Class<?> operator, String message) {
+    void reportsErrorWithSuggestedFix(Class<?> operator, String message) {
         assertThat(catchThrowableOfType(InvalidOperatorException.class, () -> OperatorPlan.of(operator)))
                 .hasMessage(message);
     }

@@ -99,9 +99,9 @@ class OperatorPlanTest {
     void resolvesTheSourceOfEachParameter() {
         OperatorPlan plan = OperatorPlan.of(Pages.class);
 
-        assertThat(step(plan, "html").inputs())
+        assertThat(findStep(plan, "html").inputs())
                 .containsExactly(new Input.Resource(), new Input.Previous(Shape.Cardinality.OPTIONAL));
-        assertThat(step(plan, "outside").inputs())
+        assertThat(findStep(plan, "outside").inputs())
                 .containsExactly(
                         new Input.Resource(),
                         new Input.Result("server", Shape.Cardinality.ONE, true),
@@ -117,7 +117,7 @@ class OperatorPlanTest {
     }
 
     @Test
-    void objectsThatCannotBeOwnedNeedAFinalizer() {
+    void requiresFinalizerForCrossNamespaceDependents() {
         assertThat(OperatorPlan.of(Across.class).needsFinalizer()).isTrue();
     }
 
@@ -159,8 +159,8 @@ class OperatorPlanTest {
     }
 
     @Test
-    void reportsAllErrorsWithTheirRemedies() {
-        assertThat(errorsOf(Misspelt.class))
+    void reportsAllErrorsWithSuggestedFixes() {
+        assertThat(validationErrors(Misspelt.class))
                 .containsExactlyInAnyOrder(
                         "Misspelt.server: no method named 'htm' provides this parameter; did you mean 'html'?",
                         "Misspelt.server: 'html' is a ConfigMap, not a Secret",
@@ -191,7 +191,7 @@ class OperatorPlanTest {
 
     @Test
     void reportsDependencyCycles() {
-        assertThat(errorsOf(Circle.class)).containsExactly("Circle.b and .c form a dependency cycle");
+        assertThat(validationErrors(Circle.class)).containsExactly("Circle.b and .c form a dependency cycle");
     }
 
     static class Namespaces {
@@ -202,8 +202,8 @@ class OperatorPlanTest {
     }
 
     @Test
-    void foreignKindsRequireAnOperatorName() {
-        assertThat(errorsOf(Namespaces.class))
+    void requiresOperatorNameForBuiltInKinds() {
+        assertThat(validationErrors(Namespaces.class))
                 .singleElement()
                 .asString()
                 .contains("Namespace is not a custom resource", "@Operator(name = ");
@@ -220,17 +220,17 @@ class OperatorPlanTest {
     }
 
     @Test
-    void resolvesTheParametersOfACleanupMethod() {
-        assertThat(errorsOf(Late.class))
+    void rejectsNonOptionalCleanupParameter() {
+        assertThat(validationErrors(Late.class))
                 .containsExactly("Late.drop: 'html' may be missing during cleanup; declare it as Optional<ConfigMap>");
     }
 
-    private static List<String> errorsOf(Class<?> type) {
+    private static List<String> validationErrors(Class<?> type) {
         return catchThrowableOfType(InvalidOperatorException.class, () -> OperatorPlan.of(type))
                 .errors();
     }
 
-    private static Step step(OperatorPlan plan, String name) {
+    private static Step findStep(OperatorPlan plan, String name) {
         return plan.steps().stream()
                 .filter(step -> step.name().equals(name))
                 .findFirst()

@@ -40,7 +40,7 @@ class SideEffectValidatorTest {
     }
 
     @Test
-    void reportsEachError() {
+    void reportsInvalidExternalTaskAndCleanupMethods() {
         assertThatThrownBy(() -> OperatorPlan.of(Exports.class))
                 .hasMessageContainingAll(
                         "Exports.stream returns a Publisher, which cannot be awaited",

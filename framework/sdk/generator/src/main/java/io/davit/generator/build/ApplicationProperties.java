@@ -19,7 +19,7 @@ import org.springframework.util.PropertyPlaceholderHelper;
 /** The properties in an application's packaged configuration files, as they apply on Kubernetes without a profile. */
 final class ApplicationProperties {
 
-    private static final PropertyPlaceholderHelper PLACEHOLDERS =
+    private static final PropertyPlaceholderHelper PLACEHOLDER_HELPER =
             new PropertyPlaceholderHelper("${", "}", ":", null, true);
 
     private final Map<String, String> values = new HashMap<>();
@@ -39,14 +39,14 @@ final class ApplicationProperties {
 
     /** Returns the value with its placeholders resolved, as far as the files define them. */
     String get(String name, String fallback) {
-        return PLACEHOLDERS
+        return PLACEHOLDER_HELPER
                 .replacePlaceholders(
-                        values.getOrDefault(relaxedName(name), fallback), key -> values.get(relaxedName(key)))
+                        values.getOrDefault(toRelaxedName(name), fallback), key -> values.get(toRelaxedName(key)))
                 .strip();
     }
 
     void set(String name, String value) {
-        values.put(relaxedName(name), value);
+        values.put(toRelaxedName(name), value);
     }
 
     private void read(Path file) {
@@ -81,11 +81,11 @@ final class ApplicationProperties {
         if (value instanceof Map<?, ?> map) {
             map.forEach((key, nested) -> flatten((name.isEmpty() ? "" : name + ".") + key, nested, flat));
         } else {
-            flat.put(relaxedName(name), Objects.toString(value, ""));
+            flat.put(toRelaxedName(name), Objects.toString(value, ""));
         }
     }
 
-    private static String relaxedName(String name) {
+    private static String toRelaxedName(String name) {
         return name.replaceAll("[-_]", "").toLowerCase(Locale.ROOT);
     }
 }

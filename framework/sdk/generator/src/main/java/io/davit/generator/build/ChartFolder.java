@@ -28,7 +28,7 @@ final class ChartFolder {
             chart.putAll(new TextFileDirectory(additions).read());
             ChartValues.mergeExtra(chart);
         }
-        chart.merge(CHART_FILE, GENERATED_HEADER, (text, created) -> created + text);
+        chart.merge(CHART_FILE, GENERATED_HEADER, (text, header) -> header + text);
     }
 
     static void write(Path folder, Map<String, String> chart) {
@@ -37,10 +37,10 @@ final class ChartFolder {
     }
 
     private static void rejectForeignFiles(Path folder) {
-        Path main = folder.resolve(CHART_FILE);
+        Path chartFile = folder.resolve(CHART_FILE);
         try {
-            if (Files.exists(main)
-                    ? !TextFileDirectory.readText(main).startsWith(GENERATED_HEADER)
+            if (Files.exists(chartFile)
+                    ? !TextFileDirectory.readText(chartFile).startsWith(GENERATED_HEADER)
                     : !isEmpty(folder)) {
                 throw new IllegalArgumentException(
                         "chart: %s contains files that Davit did not generate; use a dedicated directory"

@@ -45,15 +45,15 @@ final class ClassFinder {
      * @param roots class directories and JARs
      */
     static List<Class<?>> scan(Collection<Path> roots, ClassLoader loader) {
-        return new ClassFinder(loader, false).search(roots);
+        return new ClassFinder(loader, false).scanRoots(roots);
     }
 
     /** Scans libraries, skipping classes whose dependencies are missing. */
     static List<Class<?>> scanLibraries(Collection<Path> roots, ClassLoader loader) {
-        return new ClassFinder(loader, true).search(roots);
+        return new ClassFinder(loader, true).scanRoots(roots);
     }
 
-    private List<Class<?>> search(Collection<Path> roots) {
+    private List<Class<?>> scanRoots(Collection<Path> roots) {
         try {
             for (Path root : roots) {
                 if (Files.isDirectory(root)) {

@@ -19,22 +19,23 @@ final class CrdFiles {
 
     private CrdFiles() {}
 
-    static Map<String, String> render(Collection<CustomResourceDefinition> definitions, CrdSources sources) {
+    static Map<String, String> render(Collection<CustomResourceDefinition> crds, CrdSources sources) {
         Map<String, String> files = new TreeMap<>();
-        for (CustomResourceDefinition definition : definitions) {
-            String name = definition.getMetadata().getName();
+        for (CustomResourceDefinition crd : crds) {
+            String name = crd.getMetadata().getName();
             files.put(
                     name + FILE_SUFFIX,
-                    sources.find(name)
-                            .map(SourceCrd::text)
-                            .orElseGet(() -> GENERATED_HEADER + Yaml.serialize(definition)));
+                    sources.findByName(name)
+                            .map(SourceCrd::toYaml)
+                            .orElseGet(() -> GENERATED_HEADER + Yaml.serialize(crd)));
         }
         return files;
     }
 
     /** Returns whether a file was written by an earlier run of the generator. */
     static boolean isGenerated(String name, String text) {
-        return name.endsWith(FILE_SUFFIX) && (text.startsWith(GENERATED_HEADER) || text.startsWith(SourceCrd.HEADER));
+        return name.endsWith(FILE_SUFFIX)
+                && (text.startsWith(GENERATED_HEADER) || text.startsWith(SourceCrd.COPY_HEADER));
     }
 
     /**
@@ -50,10 +51,9 @@ final class CrdFiles {
 
     private static CustomResourceDefinition read(String name, String text, KubernetesSerialization yaml) {
         try {
-            CustomResourceDefinition definition =
-                    yaml.unmarshal(YamlTabs.toSpaces(text), CustomResourceDefinition.class);
-            if (definition.getKind().equals("CustomResourceDefinition") && definition.getSpec() != null) {
-                return definition;
+            CustomResourceDefinition crd = yaml.unmarshal(YamlTabs.toSpaces(text), CustomResourceDefinition.class);
+            if (crd.getKind().equals("CustomResourceDefinition") && crd.getSpec() != null) {
+                return crd;
             }
         } catch (RuntimeException e) {
             // Not a CRD; reported below.

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 final class CrdSources {
 
     private final List<SourceCrd> sourceCrds = new ArrayList<>();
-    private final Map<String, SourceCrd> usedCrds = new HashMap<>();
+    private final Map<String, SourceCrd> usedCrdsByName = new HashMap<>();
     private final Collection<Class<?>> projectClasses;
     private final Consumer<String> warnings;
 
@@ -58,7 +58,7 @@ final class CrdSources {
     Optional<SourceCrd> findForKind(Class<?> kind) {
         List<SourceCrd> matching =
                 sourceCrds.stream().filter(each -> each.defines(kind)).toList();
-        if (matching.stream().map(SourceCrd::text).distinct().count() > 1) {
+        if (matching.stream().map(SourceCrd::toYaml).distinct().count() > 1) {
             throw new IllegalArgumentException("crdSources: %s define %s differently; keep one"
                     .formatted(
                             String.join(
@@ -69,8 +69,8 @@ final class CrdSources {
         // For this module's kinds, a copy on the class path is the output of an earlier build.
         Optional<SourceCrd> source = matching.stream()
                 .findFirst()
-                .or(() -> projectClasses.contains(kind) ? Optional.empty() : SourceCrd.onClassPath(kind));
-        source.ifPresent(crd -> usedCrds.put(crd.name(), crd));
+                .or(() -> projectClasses.contains(kind) ? Optional.empty() : SourceCrd.findOnClassPath(kind));
+        source.ifPresent(crd -> usedCrdsByName.put(crd.name(), crd));
         if (source.isEmpty() && isGenerated(kind)) {
             warnings.accept(
                     ("%s appears to be generated from a CRD, but that CRD is not in crdSources. The CRD that is generated from the"
@@ -81,8 +81,8 @@ final class CrdSources {
     }
 
     /** Returns the source that {@link #findForKind} has found for a CRD name. */
-    Optional<SourceCrd> find(String name) {
-        return Optional.ofNullable(usedCrds.get(name));
+    Optional<SourceCrd> findByName(String name) {
+        return Optional.ofNullable(usedCrdsByName.get(name));
     }
 
     /** Recognizes the output of fabric8's java-generator by its annotations; class files lack {@code @Generated}. */

@@ -74,23 +74,25 @@ public final class Generation {
         rejectErrors(classes, loader);
         CrdSources sources = new CrdSources(generatorSettings.crdSources(), projectClasses, warnings);
         Descriptions descriptions = new Descriptions(generatorSettings.sources());
-        List<CustomResourceDefinition> definitions =
-                CrdGenerator.of(ProjectKinds.select(classes), sources::findForKind, descriptions, warnings);
+        List<CustomResourceDefinition> crds = CrdGenerator.of(
+                ProjectKinds.excludeThirdPartyKinds(classes), sources::findForKind, descriptions, warnings);
         List<Permission> permissions = new ArrayList<>(collectPermissions(generatorSettings, classes, warnings));
         WebhookClasses webhooks = WebhookClasses.scan(classes, loader);
         boolean isLibrary = permissions.isEmpty() && !webhooks.hasWebhooks();
-        List<CustomResourceDefinition> migrated = definitions.stream()
+        List<CustomResourceDefinition> multiVersionCrds = crds.stream()
                 .filter(each -> !isLibrary && each.getSpec().getVersions().size() > 1)
                 .toList();
-        migrated.stream().flatMap(StorageMigrationPermissions::requiredFor).forEach(permissions::add);
-        Map<String, String> files = CrdFiles.render(definitions, sources);
+        multiVersionCrds.stream()
+                .flatMap(StorageMigrationPermissions::requiredFor)
+                .forEach(permissions::add);
+        Map<String, String> files = CrdFiles.render(crds, sources);
         if (generatorSettings.crdDirectory() != null) {
             new TextFileDirectory(generatorSettings.crdDirectory()).write(files, CrdFiles::isGenerated);
-            writeResources(generatorSettings.crdDirectory(), descriptions, migrated);
+            writeResources(generatorSettings.crdDirectory(), descriptions, multiVersionCrds);
         }
-        List<CustomResourceDefinition> shipped = definitions.stream()
-                .map(each -> sources.find(each.getMetadata().getName())
-                        .map(SourceCrd::verbatim)
+        List<CustomResourceDefinition> shipped = crds.stream()
+                .map(each -> sources.findByName(each.getMetadata().getName())
+                        .map(SourceCrd::toVerbatimCrd)
                         .orElse(each))
                 .toList();
         generateChart(generatorSettings, shipped, RbacGenerator.merge(permissions), webhooks, warnings)
@@ -99,28 +101,30 @@ public final class Generation {
                         ChartFolder.write(generatorSettings.chart(), chart);
                     }
                     new RenderedFormats(generatorSettings, chart, warnings)
-                            .write(() -> WebhookClasses.webhookEntries(classes, loader));
+                            .write(() -> WebhookClasses.loadAdmissionWebhooks(classes, loader));
                 });
-        return findBreakingChanges(generatorSettings, classes, definitions, files);
+        return findBreakingChanges(generatorSettings, classes, crds, files);
     }
 
     /** Writes what the application reads at run time, if the CRDs are written to its class path. */
     private static void writeResources(
-            Path definitions, Descriptions descriptions, List<CustomResourceDefinition> migrated) {
-        if (!definitions.endsWith("META-INF/fabric8")) {
+            Path crdDirectory, Descriptions descriptions, List<CustomResourceDefinition> multiVersionCrds) {
+        if (!crdDirectory.endsWith("META-INF/fabric8")) {
             return;
         }
         Map<String, String> files = new HashMap<>();
-        descriptions.text().ifPresent(text -> files.put(Descriptions.FILE, text));
-        if (!migrated.isEmpty()) {
+        descriptions.toJson().ifPresent(text -> files.put(Descriptions.FILE_NAME, text));
+        if (!multiVersionCrds.isEmpty()) {
             files.put(
                     MULTI_VERSION_CRDS_FILE,
-                    migrated.stream()
+                    multiVersionCrds.stream()
                             .map(each -> each.getMetadata().getName() + "\n")
                             .collect(Collectors.joining()));
         }
-        new TextFileDirectory(definitions.resolveSibling("davit"))
-                .write(files, (name, text) -> name.equals(MULTI_VERSION_CRDS_FILE) || name.equals(Descriptions.FILE));
+        new TextFileDirectory(crdDirectory.resolveSibling("davit"))
+                .write(
+                        files,
+                        (name, text) -> name.equals(MULTI_VERSION_CRDS_FILE) || name.equals(Descriptions.FILE_NAME));
     }
 
     private static List<Permission> collectPermissions(
@@ -174,7 +178,7 @@ public final class Generation {
     /** A project that needs no permissions and has no webhooks is a library of types and gets no chart. */
     private static Optional<Map<String, String>> generateChart(
             GeneratorSettings settings,
-            List<CustomResourceDefinition> definitions,
+            List<CustomResourceDefinition> crds,
             List<Permission> permissions,
             WebhookClasses webhooks,
             Consumer<String> warnings) {
@@ -182,9 +186,8 @@ public final class Generation {
             return Optional.empty();
         }
         Map<String, String> chart = webhooks.hasWebhooks()
-                ? ChartWebhooks.generateChart(
-                        settings.application(), definitions, permissions, webhooks.convertedCrds())
-                : Chart.generate(settings.application(), definitions, permissions);
+                ? ChartWebhooks.generateChart(settings.application(), crds, permissions, webhooks.convertedCrds())
+                : Chart.generate(settings.application(), crds, permissions);
         try {
             List<Path> roots = Stream.concat(settings.classes().stream(), settings.sources().stream())
                     .toList();
@@ -199,7 +202,7 @@ public final class Generation {
     private static List<String> findBreakingChanges(
             GeneratorSettings settings,
             List<Class<?>> classes,
-            List<CustomResourceDefinition> definitions,
+            List<CustomResourceDefinition> crds,
             Map<String, String> files) {
         if (settings.baseline() == null) {
             return List.of();
@@ -210,13 +213,13 @@ public final class Generation {
                 .filter(type -> type.isAnnotationPresent(Operator.class))
                 .map(OperatorPlan::of)
                 .toList();
-        List<BreakingChange> changes = new ArrayList<>(BreakingChanges.between(CrdFiles.read(before), definitions));
-        if (before.containsKey(OperatorBaseline.FILE)) {
-            changes.addAll(OperatorBaseline.changesSince(before.get(OperatorBaseline.FILE), operators));
+        List<BreakingChange> changes = new ArrayList<>(BreakingChanges.between(CrdFiles.read(before), crds));
+        if (before.containsKey(OperatorBaseline.FILE_NAME)) {
+            changes.addAll(OperatorBaseline.changesSince(before.get(OperatorBaseline.FILE_NAME), operators));
         }
         if (settings.update()) {
             Map<String, String> release = new HashMap<>(files);
-            release.put(OperatorBaseline.FILE, OperatorBaseline.serialize(operators));
+            release.put(OperatorBaseline.FILE_NAME, OperatorBaseline.serialize(operators));
             baseline.write(release, CrdFiles::isGenerated);
         }
         return changes.stream().map(BreakingChange::toString).toList();

@@ -75,7 +75,7 @@ record GeneratorSettings(
     static GeneratorSettings of(Map<String, String> settings, ClassLoader loader) {
         rejectUnknownKeys(settings);
         String name = settings.getOrDefault("name", "operator");
-        boolean probes = WebServer.isPresent(
+        boolean probes = WebServerDetector.isPresent(
                 loader,
                 Stream.concat(parsePaths(settings, "classes").stream(), parsePaths(settings, "sources").stream())
                         .toList());
@@ -101,10 +101,10 @@ record GeneratorSettings(
                         settings.getOrDefault("description", ""),
                         settings.getOrDefault("image", name),
                         probes,
-                        probes && WebServer.hasPrometheus(loader),
+                        probes && WebServerDetector.hasPrometheus(loader),
                         settings.containsKey("kubeVersion")
                                 ? KubeVersion.parse(settings.get("kubeVersion"))
-                                : KubeVersion.OLDEST));
+                                : KubeVersion.OLDEST_SUPPORTED));
     }
 
     private static void rejectUnknownKeys(Map<String, String> settings) {

@@ -18,29 +18,31 @@ import java.util.stream.Collectors;
 final class ProjectKinds {
 
     private final Set<Class<?>> usedKinds = new HashSet<>();
-    private final Set<String> groups = new HashSet<>();
+    private final Set<String> reconciledGroups = new HashSet<>();
 
     private ProjectKinds(Collection<Class<?>> classes) {
         classes.forEach(type -> {
             if (type.isAnnotationPresent(Operator.class)) {
                 OperatorPlan plan = OperatorPlan.of(type);
-                groups.add(HasMetadata.getGroup(plan.resource()));
+                reconciledGroups.add(HasMetadata.getGroup(plan.resource()));
                 plan.steps().forEach(step -> usedKinds.addAll(step.kinds()));
             }
-            Reconcilers.primaryResourceType(type).ifPresent(kind -> groups.add(HasMetadata.getGroup(kind)));
+            Reconcilers.primaryResourceType(type).ifPresent(kind -> reconciledGroups.add(HasMetadata.getGroup(kind)));
             Reconcilers.dependentsOf(type).forEach(dependent -> usedKinds.add(dependent.kind()));
         });
     }
 
     /** Returns the classes without the kinds that operators use but whose API group none of them reconciles. */
-    static List<Class<?>> select(Collection<Class<?>> classes) {
-        ProjectKinds ownKinds = new ProjectKinds(classes);
-        return classes.stream().filter(type -> !ownKinds.isForeign(type)).collect(Collectors.toList());
+    static List<Class<?>> excludeThirdPartyKinds(Collection<Class<?>> classes) {
+        ProjectKinds projectKinds = new ProjectKinds(classes);
+        return classes.stream()
+                .filter(type -> !projectKinds.isThirdPartyKind(type))
+                .collect(Collectors.toList());
     }
 
-    private boolean isForeign(Class<?> type) {
+    private boolean isThirdPartyKind(Class<?> type) {
         return CustomResource.class.isAssignableFrom(type)
                 && usedKinds.contains(type)
-                && !groups.contains(HasMetadata.getGroup(type));
+                && !reconciledGroups.contains(HasMetadata.getGroup(type));
     }
 }

@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class RenderedFormats {
 
-    private static final String HEADER = "# Rendered from the Helm chart by Davit. Do not edit.\n";
+    private static final String GENERATED_HEADER = "# Rendered from the Helm chart by Davit. Do not edit.\n";
 
     private final GeneratorSettings settings;
-    private final Map<String, String> chart;
+    private final Map<String, String> chartFiles;
     private final Consumer<String> warnings;
 
-    RenderedFormats(GeneratorSettings settings, Map<String, String> chart, Consumer<String> warnings) {
+    RenderedFormats(GeneratorSettings settings, Map<String, String> chartFiles, Consumer<String> warnings) {
         this.settings = settings;
-        this.chart = chart;
+        this.chartFiles = chartFiles;
         this.warnings = warnings;
     }
 
@@ -38,44 +38,44 @@ final class RenderedFormats {
         String values = file != null && Files.exists(file) ? TextFileDirectory.readText(file) : "";
         Map<String, String> projectFiles =
                 settings.bundleFiles() == null ? Map.of() : new TextFileDirectory(settings.bundleFiles()).read();
-        write(
+        writeFormat(
                 settings.manifests(),
                 "the plain manifests",
                 "skipManifests",
                 !values.isEmpty() || settings.namespace() != null,
-                () -> PlainManifests.render(new ChartRenderer(chart), settings.namespace(), values));
-        write(
+                () -> PlainManifests.render(new ChartRenderer(chartFiles), settings.namespace(), values));
+        writeFormat(
                 settings.bundle(),
                 "the OLM bundle",
                 "skipBundle",
                 !projectFiles.keySet().stream().allMatch(BundleExamples::isExample),
-                () -> OlmBundle.generate(new ChartRenderer(chart), values, webhooks.get(), projectFiles));
+                () -> OlmBundle.generate(new ChartRenderer(chartFiles), values, webhooks.get(), projectFiles));
     }
 
-    private void write(
+    private void writeFormat(
             @Nullable Path path,
             String format,
-            String skip,
+            String skipSetting,
             boolean configured,
-            Supplier<Map<String, String>> rendered) {
+            Supplier<Map<String, String>> renderer) {
         if (path == null) {
             return;
         }
         TextFileDirectory directory = new TextFileDirectory(path);
-        if (!directory.read().values().stream().allMatch(text -> text.startsWith(HEADER))) {
+        if (!directory.read().values().stream().allMatch(text -> text.startsWith(GENERATED_HEADER))) {
             throw new IllegalArgumentException(
                     "%s contains files that Davit did not generate; use a dedicated directory for %s"
                             .formatted(path, format));
         }
         Map<String, String> files = new TreeMap<>();
         try {
-            rendered.get().forEach((name, text) -> files.put(name, HEADER + text));
+            renderer.get().forEach((name, text) -> files.put(name, GENERATED_HEADER + text));
         } catch (IllegalArgumentException e) {
             String problem = "cannot generate %s: %s".formatted(format, e.getMessage());
             if (configured) {
                 throw new IllegalArgumentException(problem, e);
             }
-            warnings.accept("%s. Set %s if you do not need this format".formatted(problem, skip));
+            warnings.accept("%s. Set %s if you do not need this format".formatted(problem, skipSetting));
         } finally {
             // After a failure, this removes the outdated files.
             directory.write(files, (name, text) -> true);

@@ -36,8 +36,8 @@ public final class RunningOperatorPermissions {
     public static List<Permission> collect(Collection<? extends Class<?>> running) {
         Set<Class<?>> classes = new LinkedHashSet<>(running);
         running.stream()
-                .flatMap(type ->
-                        codeLocation(type).stream().flatMap(location -> classesIn(location, type.getClassLoader())))
+                .flatMap(type -> findCodeLocation(type).stream()
+                        .flatMap(location -> scanClasses(location, type.getClassLoader())))
                 .filter(type -> !isOperator(type))
                 .forEach(classes::add);
         return RbacGenerator.unmergedRules(classes, warning -> {});
@@ -58,13 +58,13 @@ public final class RunningOperatorPermissions {
                                 each.annotationType().getName().equals("org.springframework.stereotype.Component"));
     }
 
-    private static Stream<Class<?>> classesIn(Path location, ClassLoader loader) {
+    private static Stream<Class<?>> scanClasses(Path location, ClassLoader loader) {
         return CLASS_CACHE
-                .computeIfAbsent(location, any -> ClassFinder.scanLibraries(List.of(location), loader))
+                .computeIfAbsent(location, ignored -> ClassFinder.scanLibraries(List.of(location), loader))
                 .stream();
     }
 
-    private static Optional<Path> codeLocation(Class<?> type) {
+    private static Optional<Path> findCodeLocation(Class<?> type) {
         CodeSource source = type.getProtectionDomain().getCodeSource();
         URL url = source == null ? null : source.getLocation();
         try {

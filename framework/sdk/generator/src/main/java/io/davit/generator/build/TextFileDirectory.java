@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** A directory of text files. */
 record TextFileDirectory(Path path) {
 
-    private static final Set<String> FILE_MANAGER_METADATA = Set.of(".DS_Store", "Thumbs.db", "desktop.ini");
+    private static final Set<String> IGNORED_FILE_NAMES = Set.of(".DS_Store", "Thumbs.db", "desktop.ini");
 
     /** Returns all files by slash-separated path, or none if the directory does not exist. */
     Map<String, String> read() {
@@ -23,23 +23,23 @@ record TextFileDirectory(Path path) {
     }
 
     /** Returns the files whose path is selected. */
-    Map<String, String> read(Predicate<String> selected) {
-        Map<String, String> texts = new TreeMap<>();
+    Map<String, String> read(Predicate<String> pathFilter) {
+        Map<String, String> contentByPath = new TreeMap<>();
         if (!Files.isDirectory(path)) {
-            return texts;
+            return contentByPath;
         }
         try (Stream<Path> files = Files.walk(path)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String name = path.relativize(file).toString().replace('\\', '/');
-                if (selected.test(name)
-                        && !FILE_MANAGER_METADATA.contains(file.getFileName().toString())) {
-                    texts.put(name, readText(file));
+                if (pathFilter.test(name)
+                        && !IGNORED_FILE_NAMES.contains(file.getFileName().toString())) {
+                    contentByPath.put(name, readText(file));
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + path, e);
         }
-        return texts;
+        return contentByPath;
     }
 
     /** Reads a file as LF-terminated lines without a byte order mark, however Git or an editor saved it. */
@@ -58,19 +58,19 @@ record TextFileDirectory(Path path) {
      *
      * @param isGenerated selects, by path and content, the files to delete if they are not among the new ones
      */
-    void write(Map<String, String> texts, BiPredicate<String, String> isGenerated) {
+    void write(Map<String, String> contentByPath, BiPredicate<String, String> isGenerated) {
         Map<String, String> existing = read();
         try {
-            for (Map.Entry<String, String> text : texts.entrySet()) {
+            for (Map.Entry<String, String> text : contentByPath.entrySet()) {
                 if (!text.getValue().equals(existing.remove(text.getKey()))) {
                     Path file = path.resolve(text.getKey());
                     Files.createDirectories(file.getParent());
                     Files.writeString(file, text.getValue());
                 }
             }
-            for (Map.Entry<String, String> left : existing.entrySet()) {
-                if (isGenerated.test(left.getKey(), left.getValue())) {
-                    Files.delete(path.resolve(left.getKey()));
+            for (Map.Entry<String, String> obsolete : existing.entrySet()) {
+                if (isGenerated.test(obsolete.getKey(), obsolete.getValue())) {
+                    Files.delete(path.resolve(obsolete.getKey()));
                 }
             }
         } catch (IOException e) {

@@ -25,18 +25,18 @@ import java.util.stream.Stream;
  */
 record WebhookClasses(boolean hasWebhooks, Set<String> convertedCrds) {
 
-    private static final String LIBRARY_CLASS = "io/davit/webhook/Webhooks.class";
+    private static final String LIBRARY_MARKER_CLASS = "io/davit/webhook/Webhooks.class";
     private static final String ENDPOINT_CLASS = "io.davit.webhook.review.ReviewEndpoint";
 
     /** Finds the webhooks among the classes. There are none unless {@code davit-webhook} is on the class path. */
     static WebhookClasses scan(Collection<Class<?>> classes, ClassLoader loader) {
-        if (loader.getResource(LIBRARY_CLASS) == null) {
+        if (loader.getResource(LIBRARY_MARKER_CLASS) == null) {
             return new WebhookClasses(false, Set.of());
         }
         Set<String> convertedCrds = new TreeSet<>();
         classes.stream().flatMap(WebhookClasses::convertedCrdNames).forEach(convertedCrds::add);
         return new WebhookClasses(
-                !convertedCrds.isEmpty() || classes.stream().anyMatch(WebhookClasses::hasCheckOrDefaults),
+                !convertedCrds.isEmpty() || classes.stream().anyMatch(WebhookClasses::declaresAdmissionWebhook),
                 convertedCrds);
     }
 
@@ -45,14 +45,16 @@ record WebhookClasses(boolean hasWebhooks, Set<String> convertedCrds) {
      * davit-webhook} is missing, because they would never be called.
      */
     static List<String> findErrors(Collection<Class<?>> classes, ClassLoader loader) {
-        return loader.getResource(LIBRARY_CLASS) == null
-                ? classes.stream().flatMap(WebhookClasses::unregisteredWebhooks).toList()
+        return loader.getResource(LIBRARY_MARKER_CLASS) == null
+                ? classes.stream()
+                        .flatMap(WebhookClasses::findMissingLibraryErrors)
+                        .toList()
                 : List.of();
     }
 
     /** Returns the admission webhooks as {@code davit-webhook} would register them. That library is optional. */
-    static List<?> webhookEntries(Collection<Class<?>> classes, ClassLoader loader) {
-        if (loader.getResource(LIBRARY_CLASS) == null) {
+    static List<?> loadAdmissionWebhooks(Collection<Class<?>> classes, ClassLoader loader) {
+        if (loader.getResource(LIBRARY_MARKER_CLASS) == null) {
             return List.of();
         }
         try {
@@ -67,7 +69,7 @@ record WebhookClasses(boolean hasWebhooks, Set<String> convertedCrds) {
         }
     }
 
-    private static Stream<String> unregisteredWebhooks(Class<?> type) {
+    private static Stream<String> findMissingLibraryErrors(Class<?> type) {
         if (type.isAnnotationPresent(Webhook.class)) {
             return Stream.of(
                     type.getSimpleName() + " is a @Webhook, which requires io.davit:davit-webhook; add the dependency");
@@ -81,7 +83,7 @@ record WebhookClasses(boolean hasWebhooks, Set<String> convertedCrds) {
                 : Stream.empty();
     }
 
-    private static boolean hasCheckOrDefaults(Class<?> type) {
+    private static boolean declaresAdmissionWebhook(Class<?> type) {
         return type.isAnnotationPresent(Webhook.class)
                 || Stream.of(type.getInterfaces())
                         .anyMatch(each -> each.getName().equals(ENDPOINT_CLASS))

@@ -26,14 +26,14 @@ public final class BreakingChanges {
     public static List<BreakingChange> between(
             Collection<CustomResourceDefinition> before, Collection<CustomResourceDefinition> after) {
         BreakingChanges changes = new BreakingChanges();
-        Map<String, CustomResourceDefinition> byName = after.stream()
-                .collect(Collectors.toMap(definition -> definition.getMetadata().getName(), Function.identity()));
-        before.forEach(definition ->
-                changes.compare(definition, byName.get(definition.getMetadata().getName())));
+        Map<String, CustomResourceDefinition> byName =
+                after.stream().collect(Collectors.toMap(crd -> crd.getMetadata().getName(), Function.identity()));
+        before.forEach(
+                crd -> changes.compareCrds(crd, byName.get(crd.getMetadata().getName())));
         return List.copyOf(changes.changes);
     }
 
-    private void compare(
+    private void compareCrds(
             CustomResourceDefinition before, @org.jspecify.annotations.Nullable CustomResourceDefinition after) {
         String name = before.getMetadata().getName();
         if (after == null) {
@@ -60,7 +60,7 @@ public final class BreakingChanges {
                             .formatted(after.getSpec().getNames().getKind()),
                     "say @Kind(\"%s\")".formatted(before.getSpec().getNames().getKind()));
         }
-        before.getSpec().getVersions().forEach(version -> compare(name, version, after));
+        before.getSpec().getVersions().forEach(version -> compareVersion(name, version, after));
         after.getSpec().getVersions().stream()
                 .filter(version -> Boolean.TRUE.equals(version.getStorage()))
                 .map(CustomResourceDefinitionVersion::getName)
@@ -72,12 +72,12 @@ public final class BreakingChanges {
                         "release it with @Version(storage = false) first"));
     }
 
-    private void compare(String name, CustomResourceDefinitionVersion before, CustomResourceDefinition definition) {
+    private void compareVersion(String name, CustomResourceDefinitionVersion before, CustomResourceDefinition crd) {
         String location = name + " " + before.getName();
-        Optional<CustomResourceDefinitionVersion> same = definition.getSpec().getVersions().stream()
+        Optional<CustomResourceDefinitionVersion> matchingVersion = crd.getSpec().getVersions().stream()
                 .filter(version -> version.getName().equals(before.getName()))
                 .findFirst();
-        if (same.isEmpty() && Boolean.TRUE.equals(before.getStorage())) {
+        if (matchingVersion.isEmpty() && Boolean.TRUE.equals(before.getStorage())) {
             addChange(
                     location,
                     "was removed, but objects are stored in this version",
@@ -85,12 +85,13 @@ public final class BreakingChanges {
             return;
         }
         if (Boolean.TRUE.equals(before.getServed())
-                && same.filter(version -> Boolean.TRUE.equals(version.getServed()))
+                && matchingVersion
+                        .filter(version -> Boolean.TRUE.equals(version.getServed()))
                         .isEmpty()) {
             addChange(
                     location, "is no longer served", "set @Version(deprecated = true), and remove it a release later");
         }
-        same.ifPresent(after -> {
+        matchingVersion.ifPresent(after -> {
             new SchemaComparison(location, changes).compare(schemaOf(before), schemaOf(after));
             compareSubresources(location, before, after);
         });

@@ -20,18 +20,18 @@ import java.util.Optional;
 public final class OperatorBaseline {
 
     /** Not named as YAML, so that {@code kubectl apply} skips it among the CRDs. */
-    public static final String FILE = "operators.lock";
+    public static final String FILE_NAME = "operators.lock";
 
-    private static final String HEADER =
+    private static final String FILE_HEADER =
             "# The operators of the last release. The build property davit.baseline.update rewrites this file.\n";
 
-    private static final ObjectMapper JSON = new ObjectMapper()
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper()
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .setDefaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL));
 
-    private record Release(List<Released> operators) {}
+    private record Release(List<ReleasedOperator> operators) {}
 
-    private record Released(String name, String resource, List<Dependent> dependents) {}
+    private record ReleasedOperator(String name, String resource, List<Dependent> dependents) {}
 
     /** @param name the value of {@code @Desired} */
     private record Dependent(String kind, String resource, String name, boolean keep) {
@@ -40,7 +40,7 @@ public final class OperatorBaseline {
             return others.stream().anyMatch(other -> other.resource.equals(resource) && other.name.equals(name));
         }
 
-        String annotation() {
+        String formatAnnotation() {
             return name.isEmpty() ? "@Desired" : "@Desired(\"%s\")".formatted(name);
         }
     }
@@ -49,26 +49,26 @@ public final class OperatorBaseline {
 
     /** Returns the content of the file. */
     public static String serialize(List<OperatorPlan> operators) {
-        List<Released> released = operators.stream()
+        List<ReleasedOperator> released = operators.stream()
                 .sorted(Comparator.comparing(OperatorPlan::name))
-                .map(plan ->
-                        new Released(plan.name(), HasMetadata.getFullResourceName(plan.resource()), dependents(plan)))
+                .map(plan -> new ReleasedOperator(
+                        plan.name(), HasMetadata.getFullResourceName(plan.resource()), dependents(plan)))
                 .toList();
-        return HEADER + Yaml.serialize(JSON.<JsonNode>valueToTree(new Release(released)));
+        return FILE_HEADER + Yaml.serialize(OBJECT_MAPPER.<JsonNode>valueToTree(new Release(released)));
     }
 
     /** Returns the changes since the release that the text records, if they replace or orphan its objects. */
     public static List<BreakingChange> changesSince(String text, List<OperatorPlan> operators) {
         List<BreakingChange> changes = new ArrayList<>();
-        for (Released before : parse(text)) {
+        for (ReleasedOperator before : parse(text)) {
             operators.stream()
                     .filter(plan -> plan.name().equals(before.name())
                             && HasMetadata.getFullResourceName(plan.resource()).equals(before.resource()))
                     .findFirst()
                     .ifPresentOrElse(
                             plan -> before.dependents()
-                                    .forEach(dependent ->
-                                            compare(before, dependent, plan).ifPresent(changes::add)),
+                                    .forEach(dependent -> findBreakingChange(before, dependent, plan)
+                                            .ifPresent(changes::add)),
                             () -> changes.add(new BreakingChange(
                                     "the operator " + before.name(),
                                     "was renamed or removed, so its objects and finalizers are left behind",
@@ -78,7 +78,8 @@ public final class OperatorBaseline {
         return changes.stream().distinct().toList();
     }
 
-    private static Optional<BreakingChange> compare(Released operator, Dependent before, OperatorPlan plan) {
+    private static Optional<BreakingChange> findBreakingChange(
+            ReleasedOperator operator, Dependent before, OperatorPlan plan) {
         String location = operator.name() + " " + before.kind();
         List<Dependent> ofKind = dependents(plan).stream()
                 .filter(each -> each.resource().equals(before.resource()))
@@ -100,8 +101,8 @@ public final class OperatorBaseline {
                 .map(after -> new BreakingChange(
                         location,
                         "changes from %s to %s, so objects with the default name are replaced by new ones without their data"
-                                .formatted(before.annotation(), after.annotation()),
-                        "keep %s, or set the former metadata.name in the method".formatted(before.annotation())));
+                                .formatted(before.formatAnnotation(), after.formatAnnotation()),
+                        "keep %s, or set the former metadata.name in the method".formatted(before.formatAnnotation())));
     }
 
     private static List<Dependent> dependents(OperatorPlan plan) {
@@ -110,19 +111,20 @@ public final class OperatorBaseline {
                         .map(kind -> new Dependent(
                                 HasMetadata.getKind(kind),
                                 HasMetadata.getFullResourceName(kind),
-                                step.desired().value(),
-                                step.desired().keep())))
+                                step.desiredAnnotation().value(),
+                                step.desiredAnnotation().keep())))
                 .sorted(Comparator.comparing(Dependent::resource).thenComparing(Dependent::name))
                 .toList();
     }
 
-    private static List<Released> parse(String text) {
+    private static List<ReleasedOperator> parse(String text) {
         try {
-            return JSON.convertValue(YamlDocuments.parse(FILE, text).getFirst(), Release.class)
+            return OBJECT_MAPPER
+                    .convertValue(YamlDocuments.parse(FILE_NAME, text).getFirst(), Release.class)
                     .operators();
         } catch (IllegalArgumentException | NoSuchElementException e) {
             throw new IllegalArgumentException(
-                    FILE + ": not a record of operators; restore it from the last release, or delete it", e);
+                    FILE_NAME + ": not a record of operators; restore it from the last release, or delete it", e);
         }
     }
 }

@@ -28,11 +28,11 @@ final class SchemaComparison {
             "int32", Set.of("int64"),
             "float", Set.of("double"));
 
-    private final String version;
+    private final String versionLocation;
     private final List<BreakingChange> changes;
 
-    SchemaComparison(String version, List<BreakingChange> changes) {
-        this.version = version;
+    SchemaComparison(String versionLocation, List<BreakingChange> changes) {
+        this.versionLocation = versionLocation;
         this.changes = changes;
     }
 
@@ -48,7 +48,7 @@ final class SchemaComparison {
             return;
         }
         compareFields(path, before, after);
-        compareEntries(path, before, after);
+        compareMapValues(path, before, after);
         compareLimits(path, before, after);
         if (before.getItems() != null && after.getItems() != null) {
             compare(
@@ -100,7 +100,7 @@ final class SchemaComparison {
         return Boolean.TRUE.equals(schema.getXKubernetesPreserveUnknownFields());
     }
 
-    private void compareEntries(String path, JSONSchemaProps before, JSONSchemaProps after) {
+    private void compareMapValues(String path, JSONSchemaProps before, JSONSchemaProps after) {
         if (before.getAdditionalProperties() == null
                 || before.getAdditionalProperties().getSchema() == null) {
             return;
@@ -117,7 +117,7 @@ final class SchemaComparison {
     }
 
     private void compareLimits(String path, JSONSchemaProps before, JSONSchemaProps after) {
-        compareValues(path, before.getEnum(), after.getEnum());
+        compareEnums(path, before.getEnum(), after.getEnum());
         compareMinimum(path, "value", before.getMinimum(), explicitBound(after.getMinimum()));
         compareMaximum(path, "value", before.getMaximum(), explicitBound(after.getMaximum()));
         compareMinimum(path, "length", before.getMinLength(), after.getMinLength());
@@ -146,7 +146,7 @@ final class SchemaComparison {
         return bound == null || TypeLimits.isImpliedByType(bound) ? null : bound;
     }
 
-    private void compareValues(String path, List<JsonNode> before, List<JsonNode> after) {
+    private void compareEnums(String path, List<JsonNode> before, List<JsonNode> after) {
         if (before.isEmpty() && !after.isEmpty()) {
             addChange(path, "now accepts only %s".formatted(formatValues(after)), FIX_OBJECTS_REMEDY);
             return;
@@ -191,8 +191,8 @@ final class SchemaComparison {
     /** An integer without a format comes from a generator that emits no formats. */
     private void compareFormat(String path, @Nullable String before, JSONSchemaProps after) {
         String format = after.getFormat();
-        boolean unnamed = before == null && "integer".equals(after.getType());
-        if (format != null && !unnamed && !isWider(Objects.requireNonNullElse(before, ""), format)) {
+        boolean formatWasOmitted = before == null && "integer".equals(after.getType());
+        if (format != null && !formatWasOmitted && !isWider(Objects.requireNonNullElse(before, ""), format)) {
             addChange(path, "now requires the format %s".formatted(format), FIX_OBJECTS_REMEDY);
         }
     }
@@ -215,6 +215,7 @@ final class SchemaComparison {
     }
 
     private void addChange(String path, String problem, String remedy) {
-        changes.add(new BreakingChange(path.isEmpty() ? version : version + " " + path.substring(1), problem, remedy));
+        changes.add(new BreakingChange(
+                path.isEmpty() ? versionLocation : versionLocation + " " + path.substring(1), problem, remedy));
     }
 }

@@ -25,7 +25,7 @@ public record Application(
      * CRDs do.
      */
     public Application(String name, String version, String description, String image, boolean hasActuator) {
-        this(name, version, description, image, hasActuator, hasActuator, KubeVersion.OLDEST);
+        this(name, version, description, image, hasActuator, hasActuator, KubeVersion.OLDEST_SUPPORTED);
     }
 
     Application withMinKubeVersion(KubeVersion required) {

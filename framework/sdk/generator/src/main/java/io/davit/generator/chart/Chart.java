@@ -26,9 +26,9 @@ import java.util.stream.Stream;
  */
 public final class Chart {
 
-    private static final String SYNC_OPTIONS = "argocd.argoproj.io/sync-options";
+    private static final String SYNC_OPTIONS_ANNOTATION = "argocd.argoproj.io/sync-options";
 
-    private static final List<String> TEMPLATES = List.of(
+    private static final List<String> TEMPLATE_PATHS = List.of(
             "templates/NOTES.txt",
             "templates/_helpers.tpl",
             "templates/_platform.tpl",
@@ -50,21 +50,19 @@ public final class Chart {
 
     /** Returns the file contents by path within the chart. */
     public static SortedMap<String, String> generate(
-            Application application,
-            Collection<CustomResourceDefinition> definitions,
-            Collection<Permission> permissions) {
+            Application application, Collection<CustomResourceDefinition> crds, Collection<Permission> permissions) {
         SortedMap<String, String> files = new TreeMap<>();
-        TEMPLATES.forEach(path -> files.put(path, readResource(path)));
+        TEMPLATE_PATHS.forEach(path -> files.put(path, readResource(path)));
         files.put(
                 "Chart.yaml",
-                Yaml.serialize(chartMetadata(application.withMinKubeVersion(KubeVersion.of(definitions)))));
+                Yaml.serialize(createChartMetadata(application.withMinKubeVersion(KubeVersion.requiredBy(crds)))));
         files.put(
                 "values.yaml",
                 readResource("values.yaml")
                         .replace("${image}", Yaml.formatString(application.image()))
                         .replace("${probes}", String.valueOf(application.servesProbes()))
                         .replace("${metrics}", String.valueOf(application.servesMetrics())));
-        files.put("files/rbac/aggregated.yaml", aggregatedRoles(definitions));
+        files.put("files/rbac/aggregated.yaml", renderAggregatedRoles(crds));
         files.put("files/rbac/cluster.yaml", RoleRules.render(permissions, PermissionScope.CLUSTER));
         files.put("files/rbac/watched.yaml", RoleRules.render(permissions, PermissionScope.WATCHED));
         String ownNamespaceRules = RoleRules.render(permissions, PermissionScope.OWN);
@@ -72,13 +70,12 @@ public final class Chart {
             files.put("files/rbac/own.yaml", ownNamespaceRules);
             files.put("templates/rbac-own.yaml", readResource("templates/rbac-own.yaml"));
         }
-        definitions.forEach(definition -> files.put(
-                "files/crds/" + definition.getMetadata().getName() + ".yaml",
-                Yaml.serialize(withKeepPolicy(definition))));
+        crds.forEach(crd ->
+                files.put("files/crds/" + crd.getMetadata().getName() + ".yaml", Yaml.serialize(withKeepPolicy(crd))));
         return files;
     }
 
-    private static Map<String, String> chartMetadata(Application application) {
+    private static Map<String, String> createChartMetadata(Application application) {
         Map<String, String> chart = new LinkedHashMap<>();
         chart.put("apiVersion", "v2");
         chart.put("name", ChartNames.toChartName(application.name()));
@@ -97,10 +94,10 @@ public final class Chart {
      * Aggregates read access only, because the classes do not show what a resource's author could make the operator do
      * with its permissions.
      */
-    private static String aggregatedRoles(Collection<CustomResourceDefinition> definitions) {
-        List<String> namespaced = definitions.stream()
-                .filter(definition -> "Namespaced".equals(definition.getSpec().getScope()))
-                .map(definition -> definition.getMetadata().getName())
+    private static String renderAggregatedRoles(Collection<CustomResourceDefinition> crds) {
+        List<String> namespaced = crds.stream()
+                .filter(crd -> "Namespaced".equals(crd.getSpec().getScope()))
+                .map(crd -> crd.getMetadata().getName())
                 .sorted()
                 .toList();
         return "# Which built-in roles get access to which CRDs.\nview: [%s]\nedit: []\nadmin: []\n"
@@ -111,22 +108,22 @@ public final class Chart {
      * Annotates the CRD so that Helm, Argo CD and Flux keep it on uninstall and when an upgrade drops it. Deleting a CRD
      * deletes its custom resources.
      */
-    private static CustomResourceDefinition withKeepPolicy(CustomResourceDefinition definition) {
-        return new CustomResourceDefinitionBuilder(definition)
+    private static CustomResourceDefinition withKeepPolicy(CustomResourceDefinition crd) {
+        return new CustomResourceDefinitionBuilder(crd)
                 .editMetadata()
                 .addToAnnotations("helm.sh/resource-policy", "keep")
-                .addToAnnotations(SYNC_OPTIONS, syncOptions(definition))
+                .addToAnnotations(SYNC_OPTIONS_ANNOTATION, mergeSyncOptions(crd))
                 .addToAnnotations("kustomize.toolkit.fluxcd.io/prune", "disabled")
                 .endMetadata()
                 .build();
     }
 
     /** Adds the options that the author has not set. Client-side apply fails for a CRD of more than 256 KiB. */
-    private static String syncOptions(CustomResourceDefinition definition) {
-        String ownNamespaceRules = definition.getMetadata().getAnnotations().getOrDefault(SYNC_OPTIONS, "");
+    private static String mergeSyncOptions(CustomResourceDefinition crd) {
+        String existingOptions = crd.getMetadata().getAnnotations().getOrDefault(SYNC_OPTIONS_ANNOTATION, "");
         Stream<String> added = Stream.of("Prune=false", "Delete=false", "ServerSideApply=true")
-                .filter(option -> !ownNamespaceRules.contains(option.substring(0, option.indexOf('=') + 1)));
-        return Stream.concat(Stream.of(ownNamespaceRules), added)
+                .filter(option -> !existingOptions.contains(option.substring(0, option.indexOf('=') + 1)));
+        return Stream.concat(Stream.of(existingOptions), added)
                 .filter(option -> !option.isEmpty())
                 .collect(Collectors.joining(","));
     }

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 /** Converts names and versions to the formats that Helm requires. */
 final class ChartNames {
 
-    private static final Pattern VERSION = Pattern.compile("(\\d{1,9})(?:\\.(\\d{1,9}))?(?:\\.(\\d{1,9}))?[-.]?(.*)");
+    private static final Pattern VERSION_PATTERN =
+            Pattern.compile("(\\d{1,9})(?:\\.(\\d{1,9}))?(?:\\.(\\d{1,9}))?[-.]?(.*)");
 
     private ChartNames() {}
 
@@ -22,10 +23,10 @@ final class ChartNames {
      * Returns a semantic version: {@code 1.2} becomes {@code 1.2.0}, and {@code 1.2.3.Final} becomes {@code
      * 1.2.3-Final}.
      */
-    static String toSemanticVersion(String rawName) {
-        Matcher parts = VERSION.matcher(rawName);
+    static String toSemanticVersion(String rawVersion) {
+        Matcher parts = VERSION_PATTERN.matcher(rawVersion);
         if (!parts.matches()) {
-            return "0.0.0" + toVersionSuffix(rawName);
+            return "0.0.0" + toVersionSuffix(rawVersion);
         }
         return parseNumber(parts.group(1)) + "." + parseNumber(parts.group(2)) + "." + parseNumber(parts.group(3))
                 + toVersionSuffix(parts.group(4));
@@ -36,8 +37,8 @@ final class ChartNames {
     }
 
     /** SemVer forbids leading zeros in dot-separated numeric identifiers, so the suffix is written without dots. */
-    private static String toVersionSuffix(String rawName) {
-        String letters = rawName.replaceAll("[^0-9A-Za-z]+", "-").replaceAll("^-|-$", "");
+    private static String toVersionSuffix(String qualifier) {
+        String letters = qualifier.replaceAll("[^0-9A-Za-z]+", "-").replaceAll("^-|-$", "");
         return letters.isEmpty() ? "" : letters.matches("0\\d+") ? "-r" + letters : "-" + letters;
     }
 }

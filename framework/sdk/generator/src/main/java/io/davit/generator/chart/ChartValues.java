@@ -7,23 +7,23 @@ import java.util.Map;
 /** Adds values to a chart's {@code values.yaml} and to its schema, which rejects unknown ones. */
 public final class ChartValues {
 
-    private static final String EXTRA_VALUES = "values.extra.yaml";
-    private static final String EXTRA_SCHEMA = "values.extra.schema.json";
-    private static final String PROPERTIES = "\n  \"properties\": {\n";
+    private static final String EXTRA_VALUES_FILE = "values.extra.yaml";
+    private static final String EXTRA_SCHEMA_FILE = "values.extra.schema.json";
+    private static final String PROPERTIES_MARKER = "\n  \"properties\": {\n";
 
     private ChartValues() {}
 
     /** Merges {@code values.extra.yaml} and {@code values.extra.schema.json} into the chart's values and schema, and removes them from the files. */
     public static void mergeExtra(Map<String, String> files) {
-        String values = files.remove(EXTRA_VALUES);
-        String schema = files.remove(EXTRA_SCHEMA);
+        String values = files.remove(EXTRA_VALUES_FILE);
+        String schema = files.remove(EXTRA_SCHEMA_FILE);
         if (values == null && schema == null) {
             return;
         }
-        if (values == null || schema == null || !isObject(schema)) {
+        if (values == null || schema == null || !isNonEmptyJsonObject(schema)) {
             throw new IllegalArgumentException(
                     "chart: additional values require both %s and %s, a JSON object with the schema of each value by its name"
-                            .formatted(EXTRA_VALUES, EXTRA_SCHEMA));
+                            .formatted(EXTRA_VALUES_FILE, EXTRA_SCHEMA_FILE));
         }
         appendValuesAndSchemas(files, values, schema);
     }
@@ -33,22 +33,25 @@ public final class ChartValues {
      */
     static void appendValuesAndSchemas(Map<String, String> files, String values, String schemas) {
         String schema = files.getOrDefault("values.schema.json", "");
-        if (!schema.contains(PROPERTIES)) {
+        if (!schema.contains(PROPERTIES_MARKER)) {
             throw new IllegalArgumentException(
-                    "chart: %s extends only the generated values.schema.json".formatted(EXTRA_SCHEMA));
+                    "chart: %s extends only the generated values.schema.json".formatted(EXTRA_SCHEMA_FILE));
         }
         String properties = schemas.substring(schemas.indexOf('{') + 1, schemas.lastIndexOf('}'))
                 .strip();
         files.merge("values.yaml", "\n" + values, String::concat);
-        files.put("values.schema.json", schema.replace(PROPERTIES, PROPERTIES + ("  " + properties + ",").indent(2)));
+        files.put(
+                "values.schema.json",
+                schema.replace(PROPERTIES_MARKER, PROPERTIES_MARKER + ("  " + properties + ",").indent(2)));
     }
 
-    private static boolean isObject(String json) {
+    private static boolean isNonEmptyJsonObject(String json) {
         try {
             var tree = new ObjectMapper().readTree(json);
             return tree.isObject() && !tree.isEmpty();
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("chart: " + EXTRA_SCHEMA + " is not JSON: " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException(
+                    "chart: " + EXTRA_SCHEMA_FILE + " is not JSON: " + e.getOriginalMessage(), e);
         }
     }
 }

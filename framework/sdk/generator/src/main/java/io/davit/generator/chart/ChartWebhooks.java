@@ -17,22 +17,23 @@ public final class ChartWebhooks {
     /**
      * Returns the file contents by path within the chart.
      *
-     * @param converted the names of the CRDs that have a conversion webhook
+     * @param convertedCrdNames the names of the CRDs that have a conversion webhook
      */
     public static SortedMap<String, String> generateChart(
             Application application,
-            Collection<CustomResourceDefinition> definitions,
+            Collection<CustomResourceDefinition> crds,
             Collection<Permission> permissions,
-            Set<String> converted) {
-        List<CustomResourceDefinition> convertedCrds = definitions.stream()
-                .map(each -> converted.contains(each.getMetadata().getName()) ? withWebhookConversion(each) : each)
+            Set<String> convertedCrdNames) {
+        List<CustomResourceDefinition> convertedCrds = crds.stream()
+                .map(each ->
+                        convertedCrdNames.contains(each.getMetadata().getName()) ? withWebhookConversion(each) : each)
                 .toList();
         SortedMap<String, String> files = Chart.generate(
                 application.withMinKubeVersion(KubeVersion.MIN_FOR_WEBHOOKS), convertedCrds, permissions);
         files.put("templates/webhooks.yaml", Chart.readResource("templates/webhooks.yaml"));
         files.put(
                 "files/webhooks/converted.yaml",
-                Yaml.serialize(converted.stream().sorted().toList()));
+                Yaml.serialize(convertedCrdNames.stream().sorted().toList()));
         ChartValues.appendValuesAndSchemas(
                 files, Chart.readResource("webhooks.values.yaml"), Chart.readResource("webhooks.schema.json"));
         return files;
@@ -43,8 +44,8 @@ public final class ChartWebhooks {
      * apiVersion}. The template that installs the CRD fills in the Service reference, and the operator injects the CA
      * bundle.
      */
-    private static CustomResourceDefinition withWebhookConversion(CustomResourceDefinition definition) {
-        return new CustomResourceDefinitionBuilder(definition)
+    private static CustomResourceDefinition withWebhookConversion(CustomResourceDefinition crd) {
+        return new CustomResourceDefinitionBuilder(crd)
                 .editSpec()
                 .withNewConversion()
                 .withStrategy("Webhook")

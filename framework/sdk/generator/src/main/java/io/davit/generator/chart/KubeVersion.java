@@ -14,7 +14,7 @@ import java.util.Map;
 public record KubeVersion(int minor) {
 
     /** The oldest supported version, because every operator uses server-side apply. */
-    public static final KubeVersion OLDEST = new KubeVersion(22);
+    public static final KubeVersion OLDEST_SUPPORTED = new KubeVersion(22);
 
     /** The oldest version for webhooks, which are registered with match conditions. */
     static final KubeVersion MIN_FOR_WEBHOOKS = new KubeVersion(28);
@@ -38,8 +38,8 @@ public record KubeVersion(int minor) {
      * Returns the version that the fields of these CRDs require. Unknown CEL functions are not considered, because the
      * API server rejects them itself.
      */
-    static KubeVersion of(Collection<CustomResourceDefinition> crds) {
-        KubeVersion required = OLDEST;
+    static KubeVersion requiredBy(Collection<CustomResourceDefinition> crds) {
+        KubeVersion required = OLDEST_SUPPORTED;
         JsonNode tree = new ObjectMapper().valueToTree(crds);
         for (JsonNode crd : tree) {
             if (crd.at("/spec/versions").valueStream().anyMatch(version -> version.has("selectableFields"))) {

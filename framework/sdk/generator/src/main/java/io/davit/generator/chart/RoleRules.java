@@ -27,8 +27,8 @@ final class RoleRules {
                 + "  verbs: " + formatList(permission.verbs());
     }
 
-    private static String formatList(List<String> texts) {
-        return texts.stream()
+    private static String formatList(List<String> values) {
+        return values.stream()
                 .map(text -> text.matches("[-a-z0-9./]*[a-z][-a-z0-9./]*") ? Yaml.formatString(text) : quote(text))
                 .collect(Collectors.joining(", ", "[", "]\n"));
     }

@@ -43,11 +43,12 @@ final class BuiltInConstraints {
             case "PositiveOrZero" -> Stream.of(new Limit.Minimum(BigDecimal.ZERO, true));
             case "Negative" -> Stream.of(new Limit.Maximum(BigDecimal.ZERO, false));
             case "NegativeOrZero" -> Stream.of(new Limit.Maximum(BigDecimal.ZERO, true));
-            case "Digits" -> digitsLimits(BigDecimal.TEN.pow((int) attributes.getLong("integer")));
+            case "Digits" -> toDigitsLimits(BigDecimal.TEN.pow((int) attributes.getLong("integer")));
             case "AssertTrue" -> Stream.of(new Limit.Equal(true));
             case "AssertFalse" -> Stream.of(new Limit.Equal(false));
-            case "Pattern" -> Stream.of(patternLimit(attributes));
-            case "Email" -> Stream.concat(Stream.of(new Limit.Matches(EMAIL_PATTERN)), additionalPattern(attributes));
+            case "Pattern" -> Stream.of(toPatternLimit(attributes));
+            case "Email" ->
+                Stream.concat(Stream.of(new Limit.Matches(EMAIL_PATTERN)), toOptionalPatternLimit(attributes));
             default -> Stream.empty();
         };
     }
@@ -57,18 +58,18 @@ final class BuiltInConstraints {
         return value >= Integer.MAX_VALUE ? UNBOUNDED : value;
     }
 
-    private static Stream<Limit> digitsLimits(BigDecimal exclusiveBound) {
+    private static Stream<Limit> toDigitsLimits(BigDecimal exclusiveBound) {
         return Stream.of(new Limit.Minimum(exclusiveBound.negate(), false), new Limit.Maximum(exclusiveBound, false));
     }
 
-    private static Limit patternLimit(AnnotationAttributes attributes) {
+    private static Limit toPatternLimit(AnnotationAttributes attributes) {
         return attributes.values().containsKey("regexp")
-                ? Re2Pattern.fullMatch(attributes.getString("regexp"), patternFlags(attributes))
+                ? Re2Pattern.toFullMatchLimit(attributes.getString("regexp"), patternFlags(attributes))
                 : new Limit.Matches(attributes.getString("value"));
     }
 
-    private static Stream<Limit> additionalPattern(AnnotationAttributes attributes) {
-        return attributes.getString("regexp").equals(".*") ? Stream.empty() : Stream.of(patternLimit(attributes));
+    private static Stream<Limit> toOptionalPatternLimit(AnnotationAttributes attributes) {
+        return attributes.getString("regexp").equals(".*") ? Stream.empty() : Stream.of(toPatternLimit(attributes));
     }
 
     private static Set<String> patternFlags(AnnotationAttributes attributes) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Resolves the violation message of a constraint. */
 final class ConstraintMessage {
 
-    private static final Pattern PARAMETER = Pattern.compile("\\$?\\{([^{}]*)}");
+    private static final Pattern PARAMETER_PATTERN = Pattern.compile("\\$?\\{([^{}]*)}");
 
     /** Default messages for constraints whose regular expression would not explain the problem. */
     private static final Map<String, String> DEFAULT_MESSAGES =
@@ -21,16 +21,16 @@ final class ConstraintMessage {
      * default message.
      */
     static @Nullable String resolve(AnnotationAttributes constraint) {
-        String custom = customMessage(constraint);
+        String custom = interpolateCustomMessage(constraint);
         return custom == null ? DEFAULT_MESSAGES.get(constraint.type().getSimpleName()) : custom;
     }
 
-    private static @Nullable String customMessage(AnnotationAttributes constraint) {
+    private static @Nullable String interpolateCustomMessage(AnnotationAttributes constraint) {
         if (!(constraint.values().get("message") instanceof String text) || text.isBlank()) {
             return null;
         }
         StringBuilder filled = new StringBuilder();
-        Matcher parameter = PARAMETER.matcher(text);
+        Matcher parameter = PARAMETER_PATTERN.matcher(text);
         while (parameter.find()) {
             Object value = constraint.values().get(parameter.group(1));
             if (value == null || parameter.group().startsWith("$")) {

@@ -41,8 +41,8 @@ final class ConstraintReader {
     }
 
     private static Stream<Constraint> read(AnnotationAttributes constraint) {
-        if (constraint.values().get("value") instanceof Annotation[] several) {
-            return Arrays.stream(several).map(AnnotationAttributes::of).flatMap(ConstraintReader::read);
+        if (constraint.values().get("value") instanceof Annotation[] repeated) {
+            return Arrays.stream(repeated).map(AnnotationAttributes::of).flatMap(ConstraintReader::read);
         }
         String name = constraint.type().getName();
         if (name.startsWith(FABRIC8_PACKAGE)) {
@@ -62,10 +62,10 @@ final class ConstraintReader {
 
     private static boolean isConstraint(Class<?> type) {
         return Arrays.stream(type.getAnnotations())
-                .anyMatch(each -> isLibraryType(each.annotationType(), "Constraint"));
+                .anyMatch(each -> isBeanValidationType(each.annotationType(), "Constraint"));
     }
 
-    private static boolean isLibraryType(Class<?> type, String name) {
+    private static boolean isBeanValidationType(Class<?> type, String name) {
         return CONSTRAINT_PACKAGES.stream().anyMatch(library -> type.getName().equals(library + name));
     }
 
@@ -73,7 +73,7 @@ final class ConstraintReader {
     private static boolean isInDefaultGroup(AnnotationAttributes constraint) {
         return !(constraint.values().get("groups") instanceof Class<?>[] groups)
                 || groups.length == 0
-                || Arrays.stream(groups).anyMatch(group -> isLibraryType(group, "groups.Default"));
+                || Arrays.stream(groups).anyMatch(group -> isBeanValidationType(group, "groups.Default"));
     }
 
     /** Returns the composing constraints of a constraint, with its attribute overrides applied. */
@@ -87,7 +87,7 @@ final class ConstraintReader {
     private static AnnotationAttributes applyOverrides(AnnotationAttributes part, AnnotationAttributes composed) {
         AnnotationAttributes result = part;
         for (Method attribute : composed.type().getDeclaredMethods()) {
-            String name = overriddenAttribute(attribute, part.type());
+            String name = findOverriddenAttribute(attribute, part.type());
             Object value = composed.values().get(attribute.getName());
             if (name != null && value != null) {
                 result = result.with(name, value);
@@ -97,9 +97,9 @@ final class ConstraintReader {
     }
 
     /** Returns the attribute of a composing constraint that this attribute overrides. */
-    private static @Nullable String overriddenAttribute(Method attribute, Class<?> part) {
+    private static @Nullable String findOverriddenAttribute(Method attribute, Class<?> part) {
         return Arrays.stream(attribute.getAnnotations())
-                .filter(each -> isLibraryType(each.annotationType(), "OverridesAttribute"))
+                .filter(each -> isBeanValidationType(each.annotationType(), "OverridesAttribute"))
                 .map(AnnotationAttributes::of)
                 .filter(each -> part.equals(each.values().get("constraint")))
                 .map(each -> each.getString("name").isEmpty() ? attribute.getName() : each.getString("name"))

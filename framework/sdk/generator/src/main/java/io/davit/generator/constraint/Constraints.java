@@ -40,19 +40,19 @@ public final class Constraints {
             case Limit.Required() -> false;
             case Limit.Size size -> false;
             case Limit.Matches matches -> false;
-            case Limit.Unchecked unchecked -> false;
+            case Limit.Unenforceable unchecked -> false;
         });
     }
 
     /**
      * Adds the constraints to the value's schema.
      *
-     * @param rules whether CEL rules fit the API server's cost budget at this location
+     * @param allowsCelRules whether CEL rules fit the API server's cost budget at this location
      * @return the reason for each constraint that the API server cannot enforce
      */
-    public List<String> applyTo(JSONSchemaProps schema, boolean rules) {
+    public List<String> applyTo(JSONSchemaProps schema, boolean allowsCelRules) {
         return constraints.stream()
-                .flatMap(each -> new SchemaKeywords(schema, rules).applyConstraint(each).stream())
+                .flatMap(each -> new SchemaConstraintWriter(schema, allowsCelRules).applyConstraint(each).stream())
                 .toList();
     }
 }

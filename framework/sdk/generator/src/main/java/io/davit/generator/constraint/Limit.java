@@ -25,5 +25,5 @@ sealed interface Limit {
     /**
      * @param reason the reason why the API server cannot enforce it
      */
-    record Unchecked(String reason) implements Limit {}
+    record Unenforceable(String reason) implements Limit {}
 }

@@ -44,12 +44,12 @@ record NumericBound(BigDecimal value, boolean exclusive, boolean integer) {
         }
     }
 
-    private boolean isNarrower(@Nullable Double existing, double by) {
-        return existing == null || by > 0 || (by == 0 && exclusive);
+    private boolean isNarrower(@Nullable Double existing, double narrowing) {
+        return existing == null || narrowing > 0 || (narrowing == 0 && exclusive);
     }
 
     /** Returns the bound as a CEL literal, in which a double needs a decimal point. */
-    String celLiteral() {
+    String toCelLiteral() {
         String plain = value.stripTrailingZeros().toPlainString();
         return integer || plain.contains(".") ? plain : plain + ".0";
     }

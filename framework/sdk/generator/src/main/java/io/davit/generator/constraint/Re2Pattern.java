@@ -13,7 +13,8 @@ import java.util.Set;
  */
 final class Re2Pattern {
 
-    private static final Map<String, String> FLAGS = Map.of("CASE_INSENSITIVE", "i", "MULTILINE", "m", "DOTALL", "s");
+    private static final Map<String, String> FLAG_LETTERS =
+            Map.of("CASE_INSENSITIVE", "i", "MULTILINE", "m", "DOTALL", "s");
 
     private static final Set<String> POSIX_CLASSES = Set.of(
             "Lower", "Upper", "ASCII", "Alpha", "Digit", "Alnum", "Punct", "Graph", "Print", "Blank", "Cntrl", "XDigit",
@@ -29,20 +30,20 @@ final class Re2Pattern {
     }
 
     /** Returns the limit that requires the entire string to match the expression. */
-    static Limit fullMatch(String expression, Set<String> flags) {
+    static Limit toFullMatchLimit(String expression, Set<String> flags) {
         StringBuilder letters = new StringBuilder();
         for (String flag : flags) {
-            if (!FLAGS.containsKey(flag)) {
-                return new Limit.Unchecked("its regular expression engine (RE2) does not support the flag " + flag);
+            if (!FLAG_LETTERS.containsKey(flag)) {
+                return new Limit.Unenforceable("its regular expression engine (RE2) does not support the flag " + flag);
             }
-            letters.append(FLAGS.get(flag));
+            letters.append(FLAG_LETTERS.get(flag));
         }
         try {
             String translated = new Re2Pattern(expression).translate();
             Pattern.compile(translated);
             return new Limit.Matches((letters.isEmpty() ? "" : "(?" + letters + ")") + anchor(translated, flags));
         } catch (PatternSyntaxException e) {
-            return new Limit.Unchecked("its regular expression engine (RE2) does not support "
+            return new Limit.Unenforceable("its regular expression engine (RE2) does not support "
                     + (e.getPattern().isEmpty() ? e.getDescription() : e.getPattern()));
         }
     }

@@ -12,22 +12,25 @@ final class CelRules {
 
     private CelRules() {}
 
-    static void addToSchema(JSONSchemaProps schema, Stream<ValidationRule> written) {
+    static void addToSchema(JSONSchemaProps schema, Stream<ValidationRule> annotations) {
         List<io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule> all =
                 new ArrayList<>(schema.getXKubernetesValidations());
-        written.map(CelRules::toSchemaRule).filter(rule -> !all.contains(rule)).forEach(all::add);
+        annotations
+                .map(CelRules::toSchemaRule)
+                .filter(rule -> !all.contains(rule))
+                .forEach(all::add);
         schema.setXKubernetesValidations(all);
     }
 
     private static io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule toSchemaRule(
-            ValidationRule written) {
+            ValidationRule annotation) {
         return new io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule(
-                emptyToNull(written.fieldPath()),
-                emptyToNull(written.message()),
-                emptyToNull(written.messageExpression()),
-                written.optionalOldSelf() ? true : null,
-                emptyToNull(written.reason()),
-                written.value());
+                emptyToNull(annotation.fieldPath()),
+                emptyToNull(annotation.message()),
+                emptyToNull(annotation.messageExpression()),
+                annotation.optionalOldSelf() ? true : null,
+                emptyToNull(annotation.reason()),
+                annotation.value());
     }
 
     private static @Nullable String emptyToNull(String text) {

@@ -30,7 +30,7 @@ public final class CrdGenerator {
      * @param warnings receives declared constraints that the API server cannot enforce
      */
     public static List<CustomResourceDefinition> of(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
-        return of(classes, SourceCrd::onClassPath, warnings);
+        return of(classes, SourceCrd::findOnClassPath, warnings);
     }
 
     /**
@@ -52,6 +52,6 @@ public final class CrdGenerator {
             Descriptions descriptions,
             Consumer<String> warnings) {
         return new CrdReader(sources, descriptions, warnings)
-                .read(KindClasses.find(classes), KindClasses.reconciledKinds(classes));
+                .read(KindClasses.find(classes), KindClasses.findReconciledKinds(classes));
     }
 }

@@ -25,46 +25,49 @@ import java.util.stream.Collectors;
 final class CrdReader {
 
     private final List<String> errors = new ArrayList<>();
-    private final VersionReader versions;
-    private final Function<Class<?>, Optional<SourceCrd>> sources;
+    private final VersionReader versionReader;
+    private final Function<Class<?>, Optional<SourceCrd>> sourceCrdLookup;
 
-    CrdReader(Function<Class<?>, Optional<SourceCrd>> sources, Descriptions descriptions, Consumer<String> warnings) {
-        this.sources = sources;
-        versions = new VersionReader(descriptions, new Diagnostics(errors, warnings));
+    CrdReader(
+            Function<Class<?>, Optional<SourceCrd>> sourceCrdLookup,
+            Descriptions descriptions,
+            Consumer<String> warnings) {
+        this.sourceCrdLookup = sourceCrdLookup;
+        versionReader = new VersionReader(descriptions, new Diagnostics(errors, warnings));
     }
 
     List<CustomResourceDefinition> read(List<Class<?>> kinds, List<Class<?>> reconciled) {
-        kinds.forEach(this::checkName);
+        kinds.forEach(this::checkGroupAndVersion);
         if (!errors.isEmpty()) {
             throw new CrdGenerationException(errors);
         }
         Map<String, List<Class<?>>> byName = new TreeMap<>();
         kinds.forEach(kind -> byName.computeIfAbsent(CustomResource.getCRDName(kind), name -> new ArrayList<>())
                 .add(kind));
-        List<CustomResourceDefinition> created = new ArrayList<>();
+        List<CustomResourceDefinition> crds = new ArrayList<>();
         byName.forEach((name, classes) -> {
-            Optional<SourceCrd> source = sources.apply(classes.getFirst());
+            Optional<SourceCrd> source = sourceCrdLookup.apply(classes.getFirst());
             if (source.isPresent()) {
-                created.add(readExisting(source.get(), classes));
+                crds.add(readExisting(source.get(), classes));
             } else {
                 validateVersions(name, classes);
-                CustomResourceDefinition definition = buildCrd(classes);
+                CustomResourceDefinition crd = buildCrd(classes);
                 if (classes.stream().anyMatch(reconciled::contains)) {
-                    StatusSchema.defaultToUnobserved(definition);
+                    StatusSchema.addDefaultObservedGeneration(crd);
                 }
-                created.add(definition);
+                crds.add(crd);
             }
         });
         if (!errors.isEmpty()) {
             throw new CrdGenerationException(errors);
         }
-        return List.copyOf(created);
+        return List.copyOf(crds);
     }
 
     /** Returns the existing CRD, and checks that the classes address the resources that it defines. */
     private CustomResourceDefinition readExisting(SourceCrd source, List<Class<?>> kinds) {
-        CustomResourceDefinition definition = source.toCrd();
-        CustomResourceDefinitionSpec spec = definition.getSpec();
+        CustomResourceDefinition crd = source.toCrd();
+        CustomResourceDefinitionSpec spec = crd.getSpec();
         List<String> defined = spec.getVersions().stream()
                 .map(CustomResourceDefinitionVersion::getName)
                 .toList();
@@ -84,7 +87,7 @@ final class CrdReader {
             requireMatch(source, kind, "scope", scopeOf(kind), List.of(String.valueOf(spec.getScope())));
             requireMatch(source, kind, "version", HasMetadata.getVersion(kind), defined);
         }
-        return definition;
+        return crd;
     }
 
     private void requireMatch(
@@ -96,7 +99,7 @@ final class CrdReader {
         }
     }
 
-    private void checkName(Class<?> kind) {
+    private void checkGroupAndVersion(Class<?> kind) {
         if (HasMetadata.getGroup(kind) == null || HasMetadata.getVersion(kind) == null) {
             errors.add(
                     "%s has no group or version; add @Group(\"example.com\") with a domain that you own, and @Version(\"v1\")"
@@ -111,8 +114,8 @@ final class CrdReader {
         Map<String, List<Class<?>>> byName = kinds.stream().collect(Collectors.groupingBy(HasMetadata::getVersion));
         byName.forEach((version, classes) -> {
             if (classes.size() > 1) {
-                errors.add(
-                        "%s: %s are all %s; give each its own @Version".formatted(name, simpleNames(classes), version));
+                errors.add("%s: %s are all %s; give each its own @Version"
+                        .formatted(name, joinSimpleNames(classes), version));
             }
         });
         List<Class<?>> stored =
@@ -121,9 +124,9 @@ final class CrdReader {
             errors.add(
                     stored.isEmpty()
                             ? "%s: no storage version; set @Version(storage = true) on one of %s"
-                                    .formatted(name, simpleNames(kinds))
+                                    .formatted(name, joinSimpleNames(kinds))
                             : "%s: %s are all storage versions; set @Version(storage = false) on all but one"
-                                    .formatted(name, simpleNames(stored)));
+                                    .formatted(name, joinSimpleNames(stored)));
         }
     }
 
@@ -137,12 +140,12 @@ final class CrdReader {
                             name,
                             description,
                             values.entrySet().stream()
-                                    .map(each -> each.getKey() + " (" + simpleNames(each.getValue()) + ")")
+                                    .map(each -> each.getKey() + " (" + joinSimpleNames(each.getValue()) + ")")
                                     .collect(Collectors.joining(", "))));
         }
     }
 
-    private static String simpleNames(List<Class<?>> classes) {
+    private static String joinSimpleNames(List<Class<?>> classes) {
         return classes.stream().map(Class::getSimpleName).sorted().collect(Collectors.joining(" and "));
     }
 
@@ -151,25 +154,26 @@ final class CrdReader {
     }
 
     private CustomResourceDefinition buildCrd(List<Class<?>> kinds) {
-        Class<?> main =
+        Class<?> storageVersionClass =
                 kinds.stream().filter(CustomResource::getStorage).findFirst().orElse(kinds.getFirst());
         List<CustomResourceDefinitionVersion> read =
-                kinds.stream().map(versions::read).toList();
+                kinds.stream().map(versionReader::read).toList();
         return new CustomResourceDefinitionBuilder()
                 .withNewMetadata()
-                .withName(CustomResource.getCRDName(main))
-                .withAnnotations(parseKeyValuePairs(main.getAnnotation(Annotations.class), Annotations::value))
-                .withLabels(parseKeyValuePairs(main.getAnnotation(Labels.class), Labels::value))
+                .withName(CustomResource.getCRDName(storageVersionClass))
+                .withAnnotations(
+                        parseKeyValuePairs(storageVersionClass.getAnnotation(Annotations.class), Annotations::value))
+                .withLabels(parseKeyValuePairs(storageVersionClass.getAnnotation(Labels.class), Labels::value))
                 .endMetadata()
                 .withNewSpec()
-                .withScope(scopeOf(main))
-                .withGroup(HasMetadata.getGroup(main))
+                .withScope(scopeOf(storageVersionClass))
+                .withGroup(HasMetadata.getGroup(storageVersionClass))
                 .withNewNames()
-                .withKind(HasMetadata.getKind(main))
-                .withPlural(HasMetadata.getPlural(main))
-                .withSingular(HasMetadata.getSingular(main))
-                .withShortNames(CustomResource.getShortNames(main))
-                .withCategories(CustomResource.getCategories(main))
+                .withKind(HasMetadata.getKind(storageVersionClass))
+                .withPlural(HasMetadata.getPlural(storageVersionClass))
+                .withSingular(HasMetadata.getSingular(storageVersionClass))
+                .withShortNames(CustomResource.getShortNames(storageVersionClass))
+                .withCategories(CustomResource.getCategories(storageVersionClass))
                 .endNames()
                 .withVersions(KubernetesVersionPriority.sortByPriority(read, CustomResourceDefinitionVersion::getName))
                 .endSpec()

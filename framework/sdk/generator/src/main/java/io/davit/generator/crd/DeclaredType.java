@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A type with the annotations on its type arguments, as in {@code List<@NotBlank String>}.
  *
- * @param source the declared type, or null if it is unknown
+ * @param annotatedType the declared type, or null if it is unknown
  */
-record DeclaredType(JavaType type, @Nullable AnnotatedType source) {
+record DeclaredType(JavaType type, @Nullable AnnotatedType annotatedType) {
 
     static DeclaredType of(BeanProperty property) {
         AnnotatedElement member = property.getMember().getAnnotated();
@@ -42,16 +42,16 @@ record DeclaredType(JavaType type, @Nullable AnnotatedType source) {
     }
 
     private @Nullable AnnotatedType typeArgument(int index) {
-        if (source instanceof java.lang.reflect.AnnotatedArrayType array) {
+        if (annotatedType instanceof java.lang.reflect.AnnotatedArrayType array) {
             return array.getAnnotatedGenericComponentType();
         }
-        return source instanceof AnnotatedParameterizedType generic
+        return annotatedType instanceof AnnotatedParameterizedType generic
                         && generic.getAnnotatedActualTypeArguments().length > index
                 ? generic.getAnnotatedActualTypeArguments()[index]
                 : null;
     }
 
     List<Annotation> annotations() {
-        return source == null ? List.of() : List.of(source.getAnnotations());
+        return annotatedType == null ? List.of() : List.of(annotatedType.getAnnotations());
     }
 }

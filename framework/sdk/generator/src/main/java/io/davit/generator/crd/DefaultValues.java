@@ -15,19 +15,20 @@ import org.jspecify.annotations.Nullable;
 final class DefaultValues {
 
     private final Diagnostics diagnostics;
-    private @Nullable KubernetesSerialization yaml;
+    private @Nullable KubernetesSerialization serialization;
 
     DefaultValues(Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
     }
 
-    void setDefault(JSONSchemaProps schema, String written, SchemaPath schemaPath) {
+    void setDefault(JSONSchemaProps schema, String declaredValue, SchemaPath schemaPath) {
         String type = Objects.requireNonNullElse(schema.getType(), "");
-        JsonNode value = type.equals("string") ? TextNode.valueOf(written) : parse(written);
+        JsonNode value = type.equals("string") ? TextNode.valueOf(declaredValue) : parse(declaredValue);
         if (!typePredicate(type).test(value)) {
-            diagnostics.error("%s: the default '%s' is not of type %s", schemaPath, written, type);
+            diagnostics.error("%s: the default '%s' is not of type %s", schemaPath, declaredValue, type);
         } else if (!schema.getEnum().isEmpty() && !schema.getEnum().contains(value)) {
-            diagnostics.error("%s: the default '%s' is not one of %s", schemaPath, written, formatEnumValues(schema));
+            diagnostics.error(
+                    "%s: the default '%s' is not one of %s", schemaPath, declaredValue, formatEnumValues(schema));
         }
         schema.setDefault(value);
     }
@@ -37,13 +38,13 @@ final class DefaultValues {
     }
 
     /** Returns a missing node, which matches no type, if the value is not valid YAML. */
-    private JsonNode parse(String written) {
+    private JsonNode parse(String declaredValue) {
         try {
-            if (yaml == null) {
-                yaml = new KubernetesSerialization(new ObjectMapper(), false);
+            if (serialization == null) {
+                serialization = new KubernetesSerialization(new ObjectMapper(), false);
             }
             // The document marker forces YAML parsing of input that looks like JSON.
-            return yaml.unmarshal("---\n" + written, JsonNode.class);
+            return serialization.unmarshal("---\n" + declaredValue, JsonNode.class);
         } catch (RuntimeException e) {
             return MissingNode.getInstance();
         }

@@ -23,12 +23,12 @@ import org.springframework.util.StringUtils;
 public final class Descriptions {
 
     /** The name of the saved file in {@code META-INF/davit}. */
-    public static final String FILE = "descriptions.json";
+    public static final String FILE_NAME = "descriptions.json";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
 
     private final List<Path> sourceRoots;
-    private final Map<Class<?>, Map<String, String>> byTopLevelClass = new HashMap<>();
+    private final Map<Class<?>, Map<String, String>> descriptionsByTopLevelClass = new HashMap<>();
     private final Map<ClassLoader, Map<String, String>> savedDescriptions = new HashMap<>();
     private final Map<String, String> usedDescriptions = new TreeMap<>();
 
@@ -37,18 +37,18 @@ public final class Descriptions {
     }
 
     /** Returns the content of the file, with the descriptions that were looked up; empty if there are none. */
-    public Optional<String> text() {
+    public Optional<String> toJson() {
         return usedDescriptions.isEmpty()
                 ? Optional.empty()
-                : Optional.of(JSON.valueToTree(usedDescriptions).toString());
+                : Optional.of(OBJECT_MAPPER.valueToTree(usedDescriptions).toString());
     }
 
-    Optional<String> descriptionOf(Class<?> type) {
+    Optional<String> findDescription(Class<?> type) {
         return find(type, type.getName());
     }
 
     /** Prefers the comment of a field to that of its getter. */
-    Optional<String> descriptionOf(BeanProperty property) {
+    Optional<String> findDescription(BeanProperty property) {
         Class<?> owner = property.getMember().getDeclaringClass();
         String member = property.getMember().getName();
         String field = StringUtils.uncapitalize(member.replaceFirst("^(get|is)(?=[A-Z])", ""));
@@ -56,7 +56,7 @@ public final class Descriptions {
     }
 
     private Optional<String> find(Class<?> type, String key) {
-        Optional<String> text = Optional.ofNullable(byTopLevelClass
+        Optional<String> text = Optional.ofNullable(descriptionsByTopLevelClass
                 .computeIfAbsent(type.getNestHost(), this::readFromSource)
                 .get(key));
         text.ifPresent(found -> usedDescriptions.put(key, found));
@@ -72,20 +72,20 @@ public final class Descriptions {
         }
         return type.getClassLoader() == null
                 ? Map.of()
-                : savedDescriptions.computeIfAbsent(type.getClassLoader(), Descriptions::loadSaved);
+                : savedDescriptions.computeIfAbsent(type.getClassLoader(), Descriptions::loadFromClassPath);
     }
 
-    private static Map<String, String> loadSaved(ClassLoader loader) {
+    private static Map<String, String> loadFromClassPath(ClassLoader loader) {
         Map<String, String> all = new HashMap<>();
         try {
             // A dependency comes later, and overrides what an earlier build of this module copied from it.
-            for (URL file : Collections.list(loader.getResources("META-INF/davit/" + FILE))) {
+            for (URL file : Collections.list(loader.getResources("META-INF/davit/" + FILE_NAME))) {
                 try (InputStream in = file.openStream()) {
-                    all.putAll(JSON.readerForMapOf(String.class).<Map<String, String>>readValue(in));
+                    all.putAll(OBJECT_MAPPER.readerForMapOf(String.class).<Map<String, String>>readValue(in));
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + FILE, e);
+            throw new UncheckedIOException("cannot read " + FILE_NAME, e);
         }
         return all;
     }

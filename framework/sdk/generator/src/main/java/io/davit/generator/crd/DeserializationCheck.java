@@ -34,28 +34,30 @@ final class DeserializationCheck {
     private final DeserializationContext context;
     private final Diagnostics diagnostics;
 
-    DeserializationCheck(ObjectMapper json, Diagnostics diagnostics) {
-        this.config = json.getDeserializationConfig();
-        this.context = ((DefaultDeserializationContext) json.getDeserializationContext()).createDummyInstance(config);
+    DeserializationCheck(ObjectMapper mapper, Diagnostics diagnostics) {
+        this.config = mapper.getDeserializationConfig();
+        this.context = ((DefaultDeserializationContext) mapper.getDeserializationContext()).createDummyInstance(config);
         this.diagnostics = diagnostics;
     }
 
     /** Rejects a class that Jackson cannot instantiate. */
-    void checkCreation(JavaType type, SchemaPath schemaPath) {
-        if (KotlinClasses.isKotlinClass(type.getRawClass()) && !KotlinClasses.areSupported() && !canCreate(type)) {
+    void checkInstantiable(JavaType type, SchemaPath schemaPath) {
+        if (KotlinClasses.isKotlinClass(type.getRawClass())
+                && !KotlinClasses.isJacksonModulePresent()
+                && !canInstantiate(type)) {
             diagnostics.error(
                     "%s: %s is a Kotlin class; add the dependency com.fasterxml.jackson.module:jackson-module-kotlin",
                     schemaPath, type.getRawClass().getSimpleName());
             return;
         }
-        if (!schemaPath.isInput() || type.isEnumType() || type.isPrimitive() || isJdkValue(type.getRawClass())) {
+        if (!schemaPath.isUserInput() || type.isEnumType() || type.isPrimitive() || isJdkValue(type.getRawClass())) {
             return;
         }
         String name = type.getRawClass().getSimpleName();
         try {
             BeanDescription bean = config.introspect(type);
-            if (isCustom(bean.getClassAnnotations().get(JsonDeserialize.class))
-                    || instantiator(bean).canInstantiate()) {
+            if (hasCustomDeserialization(bean.getClassAnnotations().get(JsonDeserialize.class))
+                    || findInstantiator(bean).canInstantiate()) {
                 return;
             }
             diagnostics.error(
@@ -69,20 +71,20 @@ final class DeserializationCheck {
         }
     }
 
-    private boolean canCreate(JavaType type) {
+    private boolean canInstantiate(JavaType type) {
         try {
             BeanDescription bean = config.introspect(type);
             return type.isEnumType()
                     || type.isAbstract()
-                    || isCustom(bean.getClassAnnotations().get(JsonDeserialize.class))
-                    || instantiator(bean).canInstantiate();
+                    || hasCustomDeserialization(bean.getClassAnnotations().get(JsonDeserialize.class))
+                    || findInstantiator(bean).canInstantiate();
         } catch (JsonMappingException | IllegalArgumentException e) {
             return false;
         }
     }
 
     /** Returns whether Jackson needs a value for a field. In Kotlin it does if the parameter is neither nullable nor has a default value. */
-    boolean needsValue(BeanProperty field, JavaType owner) {
+    boolean requiresValue(BeanProperty field, JavaType owner) {
         if (!KotlinClasses.isKotlinClass(owner.getRawClass())) {
             return field.isRequired();
         }
@@ -100,12 +102,12 @@ final class DeserializationCheck {
     void checkField(BeanProperty field, JavaType owner, JSONSchemaProps schema, SchemaPath schemaPath) {
         if (schemaPath.path().equals(".status." + field.getName())
                 && KotlinClasses.isKotlinClass(owner.getRawClass())
-                && needsValue(field, owner)) {
+                && requiresValue(field, owner)) {
             diagnostics.error(
                     "%s: a status may have only conditions, so make this property nullable or give it a default value",
                     schemaPath);
         }
-        if (!schemaPath.isInput()) {
+        if (!schemaPath.isUserInput()) {
             return;
         }
         JsonTypeInfo polymorphic = field.getAnnotation(JsonTypeInfo.class);
@@ -121,8 +123,8 @@ final class DeserializationCheck {
         while (value.getContentType() != null || value.hasRawClass(Optional.class)) {
             value = new DeclaredType(value, null).contentType().type();
         }
-        boolean parsed =
-                KnownTypes.isParsed(value.getRawClass()) || hasDeserializer(field.getAnnotation(JsonDeserialize.class));
+        boolean parsed = KnownTypes.isParsedOnlyByJvm(value.getRawClass())
+                || hasDeserializer(field.getAnnotation(JsonDeserialize.class));
         if (parsed && !isConstrained(schema)) {
             diagnostics.warning(
                     "%s: the API server cannot tell whether a value is a valid %s, so an invalid one stalls its resource; a @Pattern rejects it earlier",
@@ -131,7 +133,7 @@ final class DeserializationCheck {
     }
 
     /** Returns the value type of unknown fields if the class accepts them with {@code @JsonAnySetter}. */
-    Optional<JavaType> anySetter(JavaType type) {
+    Optional<JavaType> findAnySetterValueType(JavaType type) {
         try {
             AnnotatedMember setter = config.introspect(type).findAnySetterAccessor();
             if (setter instanceof AnnotatedMethod method) {
@@ -142,7 +144,7 @@ final class DeserializationCheck {
                             ? field.getType().getContentType()
                             : config.constructType(Object.class));
         } catch (IllegalArgumentException e) {
-            return Optional.empty(); // checkCreation reports it
+            return Optional.empty(); // checkInstantiable reports it
         }
     }
 
@@ -152,8 +154,8 @@ final class DeserializationCheck {
             JsonTypeInfo polymorphic = bean.getClassAnnotations().get(JsonTypeInfo.class);
             if ((polymorphic != null && polymorphic.property().equals(field.getName()))
                     || !field.getMember().getDeclaringClass().isAssignableFrom(owner.getRawClass())
-                    || isCustom(bean.getClassAnnotations().get(JsonDeserialize.class))
-                    || instantiator(bean).canCreateUsingDelegate()) {
+                    || hasCustomDeserialization(bean.getClassAnnotations().get(JsonDeserialize.class))
+                    || findInstantiator(bean).canCreateUsingDelegate()) {
                 return false;
             }
             // Jackson fills a collection through its getter.
@@ -165,11 +167,11 @@ final class DeserializationCheck {
                             .filter(property -> property.getName().equals(field.getName()))
                             .noneMatch(BeanPropertyDefinition::couldDeserialize);
         } catch (JsonMappingException | IllegalArgumentException e) {
-            return false; // checkCreation reports it
+            return false; // checkInstantiable reports it
         }
     }
 
-    private ValueInstantiator instantiator(BeanDescription bean) throws JsonMappingException {
+    private ValueInstantiator findInstantiator(BeanDescription bean) throws JsonMappingException {
         return BeanDeserializerFactory.instance.findValueInstantiator(context, bean);
     }
 
@@ -189,7 +191,7 @@ final class DeserializationCheck {
         return type.getName().startsWith("java.") && !type.isInterface();
     }
 
-    private static boolean isCustom(@Nullable JsonDeserialize annotation) {
+    private static boolean hasCustomDeserialization(@Nullable JsonDeserialize annotation) {
         return annotation != null
                 && (hasDeserializer(annotation)
                         || annotation.builder() != Void.class

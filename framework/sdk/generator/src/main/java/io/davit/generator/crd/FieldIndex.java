@@ -13,15 +13,15 @@ final class FieldIndex {
 
     private record Field(BeanProperty property, JSONSchemaProps schema) {}
 
-    private final Map<String, Field> fields = new LinkedHashMap<>();
+    private final Map<String, Field> fieldsByPath = new LinkedHashMap<>();
 
     void add(String path, BeanProperty property, JSONSchemaProps schema) {
-        fields.put(path, new Field(property, schema));
+        fieldsByPath.put(path, new Field(property, schema));
     }
 
     /** Returns the path of the first field that has the annotation. */
     Optional<String> findAnnotatedPath(Class<? extends Annotation> annotation) {
-        return fields.entrySet().stream()
+        return fieldsByPath.entrySet().stream()
                 .filter(field -> field.getValue().property().getAnnotation(annotation) != null)
                 .map(Map.Entry::getKey)
                 .min(Comparator.naturalOrder());
@@ -30,7 +30,7 @@ final class FieldIndex {
     /** Returns all fields that have the annotation, sorted by path. */
     <A extends Annotation> Map<String, A> findAnnotated(Class<A> annotation) {
         Map<String, A> found = new java.util.TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        fields.forEach((path, field) -> {
+        fieldsByPath.forEach((path, field) -> {
             A existing = field.property().getAnnotation(annotation);
             if (existing != null) {
                 found.put(path, existing);
@@ -40,6 +40,6 @@ final class FieldIndex {
     }
 
     JSONSchemaProps schemaAt(String path) {
-        return java.util.Objects.requireNonNull(fields.get(path)).schema();
+        return java.util.Objects.requireNonNull(fieldsByPath.get(path)).schema();
     }
 }

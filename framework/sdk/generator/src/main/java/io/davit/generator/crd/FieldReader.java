@@ -29,22 +29,22 @@ final class FieldReader {
     /** Every resource has these fields, and the API server knows their schemas. */
     private static final Set<String> STANDARD_FIELDS = Set.of("apiVersion", "kind", "metadata");
 
-    private final SchemaReader schemas;
-    private final DeserializationCheck deserialization;
+    private final SchemaReader schemaReader;
+    private final DeserializationCheck deserializationCheck;
     private final Diagnostics diagnostics;
-    private final DefaultValues defaults;
+    private final DefaultValues defaultValues;
     private final Descriptions descriptions;
 
     FieldReader(
-            SchemaReader schemas,
+            SchemaReader schemaReader,
             Descriptions descriptions,
-            DeserializationCheck deserialization,
+            DeserializationCheck deserializationCheck,
             Diagnostics diagnostics) {
-        this.deserialization = deserialization;
-        this.schemas = schemas;
+        this.deserializationCheck = deserializationCheck;
+        this.schemaReader = schemaReader;
         this.descriptions = descriptions;
         this.diagnostics = diagnostics;
-        this.defaults = new DefaultValues(diagnostics);
+        this.defaultValues = new DefaultValues(diagnostics);
     }
 
     /** Returns a visitor that adds each visited field to the object's schema. */
@@ -67,7 +67,7 @@ final class FieldReader {
                     return;
                 }
                 read(field, owner.getRawClass(), schemaPath).ifPresent(schema -> {
-                    deserialization.checkField(field, owner, schema, schemaPath.field(field.getName()));
+                    deserializationCheck.checkField(field, owner, schema, schemaPath.field(field.getName()));
                     properties.put(field.getName(), schema);
                     if (isRequired(field, owner, schema)) {
                         required.add(field.getName());
@@ -105,7 +105,7 @@ final class FieldReader {
         if (other != null) {
             declaredType = new DeclaredType(TypeFactory.defaultInstance().constructType(other), null);
         }
-        JSONSchemaProps schema = schemas.read(declaredType, schemaPath);
+        JSONSchemaProps schema = schemaReader.read(declaredType, schemaPath);
         applyAnnotations(field, schema, schemaPath);
         parent.fieldIndex().add(schemaPath.path(), field, schema);
         return Optional.of(schema);
@@ -116,7 +116,7 @@ final class FieldReader {
         if (metadata.getDescription() != null) {
             schema.setDescription(metadata.getDescription());
         } else {
-            descriptions.descriptionOf(field).ifPresent(schema::setDescription);
+            descriptions.findDescription(field).ifPresent(schema::setDescription);
         }
         if (field.getAnnotation(Nullable.class) != null) {
             schema.setNullable(true);
@@ -129,7 +129,7 @@ final class FieldReader {
         Default annotation = field.getAnnotation(Default.class);
         String value = annotation == null ? metadata.getDefaultValue() : annotation.value();
         if (value != null) {
-            defaults.setDefault(schema, value, schemaPath);
+            defaultValues.setDefault(schema, value, schemaPath);
         }
     }
 
@@ -138,10 +138,10 @@ final class FieldReader {
     }
 
     private static Stream<ValidationRule> validationRules(BeanProperty field) {
-        ValidationRules several = field.getAnnotation(ValidationRules.class);
+        ValidationRules container = field.getAnnotation(ValidationRules.class);
         return Stream.concat(
                 Stream.ofNullable(field.getAnnotation(ValidationRule.class)),
-                several == null ? Stream.empty() : Stream.of(several.value()));
+                container == null ? Stream.empty() : Stream.of(container.value()));
     }
 
     /** Adds the constraint annotations to the schema of a field or of container elements. */
@@ -157,7 +157,7 @@ final class FieldReader {
             return false;
         }
         Constraints constraints = Constraints.of(annotations(field));
-        return deserialization.needsValue(field, owner)
+        return deserializationCheck.requiresValue(field, owner)
                 || constraints.requiresValue()
                 || (field.getType().isPrimitive() && constraints.rejectsZero());
     }

@@ -35,7 +35,7 @@ import javax.tools.ToolProvider;
 final class JavadocReader extends TreePathScanner<Void, String> {
 
     private final DocTrees trees;
-    private final Map<String, String> comments = new HashMap<>();
+    private final Map<String, String> commentsByName = new HashMap<>();
 
     private JavadocReader(DocTrees trees) {
         this.trees = trees;
@@ -52,7 +52,7 @@ final class JavadocReader extends TreePathScanner<Void, String> {
             task.parse()
                     .forEach(unit ->
                             reader.scan(unit, unit.getPackageName() == null ? "" : unit.getPackageName() + "."));
-            return reader.comments;
+            return reader.commentsByName;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }
@@ -94,7 +94,7 @@ final class JavadocReader extends TreePathScanner<Void, String> {
                 .replaceAll(" ?\n ?", "\n")
                 .strip();
         if (!text.isEmpty()) {
-            comments.putIfAbsent(name, text);
+            commentsByName.putIfAbsent(name, text);
         }
     }
 

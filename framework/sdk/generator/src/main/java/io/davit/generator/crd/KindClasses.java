@@ -24,14 +24,14 @@ final class KindClasses {
     static List<Class<?>> find(Collection<? extends Class<?>> classes) {
         return classes.stream()
                 .flatMap(KindClasses::kindsUsedBy)
-                .filter(KindClasses::isKind)
+                .filter(KindClasses::isCustomResourceClass)
                 .distinct()
                 .sorted(Comparator.comparing(Class::getName))
                 .toList();
     }
 
     /** Returns the kinds whose {@code observedGeneration} is known to be written. */
-    static List<Class<?>> reconciledKinds(Collection<? extends Class<?>> classes) {
+    static List<Class<?>> findReconciledKinds(Collection<? extends Class<?>> classes) {
         return classes.stream()
                 .flatMap(type -> kindsUsedBy(type)
                         .filter(kind ->
@@ -40,7 +40,7 @@ final class KindClasses {
     }
 
     private static Stream<Class<?>> kindsUsedBy(Class<?> type) {
-        if (isKind(type)) {
+        if (isCustomResourceClass(type)) {
             return Stream.of(type);
         }
         if (type.isAnnotationPresent(ControllerFor.class)) {
@@ -51,7 +51,7 @@ final class KindClasses {
                 : Stream.concat(Reconcilers.primaryResourceType(type).stream(), conversionKinds(type));
     }
 
-    private static boolean isKind(Class<?> type) {
+    private static boolean isCustomResourceClass(Class<?> type) {
         return CustomResource.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers());
     }
 

@@ -41,7 +41,7 @@ final class KnownTypes {
     private static final String QUANTITY_PATTERN =
             "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$";
 
-    private static final Map<Class<?>, Supplier<JSONSchemaProps>> SCHEMAS = Map.ofEntries(
+    private static final Map<Class<?>, Supplier<JSONSchemaProps>> SCHEMA_FACTORIES = Map.ofEntries(
             Map.entry(Quantity.class, KnownTypes::quantitySchema),
             Map.entry(IntOrString.class, () -> TypeLimits.withRangeOf(int.class, Schemas.intOrString())),
             Map.entry(Duration.class, KnownTypes::durationSchema),
@@ -77,7 +77,7 @@ final class KnownTypes {
             "tools.jackson.databind.node.ArrayNode", () -> Schemas.array(Schemas.any()));
 
     /** Types that are serialized as strings which only the JVM can validate. */
-    private static final Set<Class<?>> PARSED_TYPES = Set.of(
+    private static final Set<Class<?>> JVM_PARSED_TYPES = Set.of(
             URI.class,
             URL.class,
             ZoneId.class,
@@ -93,19 +93,19 @@ final class KnownTypes {
 
     private KnownTypes() {}
 
-    static boolean isParsed(Class<?> type) {
-        return PARSED_TYPES.contains(type);
+    static boolean isParsedOnlyByJvm(Class<?> type) {
+        return JVM_PARSED_TYPES.contains(type);
     }
 
     static Optional<JSONSchemaProps> findSchema(Class<?> type) {
-        Supplier<JSONSchemaProps> factory = SCHEMAS.getOrDefault(type, TREE_NODE_SCHEMAS.get(type.getName()));
+        Supplier<JSONSchemaProps> factory = SCHEMA_FACTORIES.getOrDefault(type, TREE_NODE_SCHEMAS.get(type.getName()));
         if (factory != null) {
             return Optional.of(factory.get());
         }
         if (type.isInterface() && (HasMetadata.class.isAssignableFrom(type) || type == KubernetesResource.class)) {
             return Optional.of(Schemas.embeddedResource());
         }
-        return TypeLimits.pattern(type).map(pattern -> {
+        return TypeLimits.findPattern(type).map(pattern -> {
             JSONSchemaProps schema = Schemas.string();
             schema.setPattern(pattern);
             return schema;

@@ -20,11 +20,11 @@ import java.util.TreeMap;
  */
 final class ModelClasses {
 
-    private final SchemaReader schemas;
-    private final Map<Class<?>, Map<String, JSONSchemaProps>> cache = new HashMap<>();
+    private final SchemaReader schemaReader;
+    private final Map<Class<?>, Map<String, JSONSchemaProps>> propertiesByClass = new HashMap<>();
 
-    ModelClasses(SchemaReader schemas) {
-        this.schemas = schemas;
+    ModelClasses(SchemaReader schemaReader) {
+        this.schemaReader = schemaReader;
     }
 
     static boolean isModelClass(Class<?> type) {
@@ -36,10 +36,10 @@ final class ModelClasses {
 
     JSONSchemaProps readSchema(Class<?> type, SchemaPath schemaPath) {
         JSONSchemaProps schema = Schemas.object();
-        Map<String, JSONSchemaProps> cached = cache.get(type);
+        Map<String, JSONSchemaProps> cached = propertiesByClass.get(type);
         if (cached == null) {
             cached = readFields(type, schemaPath.enter(type));
-            cache.put(type, cached);
+            propertiesByClass.put(type, cached);
         }
         schema.setProperties(cached);
         return schema;
@@ -52,7 +52,7 @@ final class ModelClasses {
             if (annotation != null) {
                 DeclaredType declaredType = new DeclaredType(
                         TypeFactory.defaultInstance().constructType(field.getGenericType()), field.getAnnotatedType());
-                fields.put(annotation.value(), schemas.read(declaredType, schemaPath.field(annotation.value())));
+                fields.put(annotation.value(), schemaReader.read(declaredType, schemaPath.field(annotation.value())));
             }
         }
         if (type == ObjectMeta.class) {

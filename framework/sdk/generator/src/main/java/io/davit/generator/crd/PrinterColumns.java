@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class PrinterColumns {
 
-    private static final Set<String> TYPES = Set.of("string", "integer", "number", "boolean");
+    private static final Set<String> SCALAR_TYPES = Set.of("string", "integer", "number", "boolean");
 
     private PrinterColumns() {}
 
     static List<CustomResourceColumnDefinition> read(Class<?> kind, FieldIndex fieldIndex) {
         Map<String, CustomResourceColumnDefinition> declared = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (AdditionalPrinterColumn column : kind.getAnnotationsByType(AdditionalPrinterColumn.class)) {
-            declared.put(column.jsonPath(), additionalColumn(column));
+            declared.put(column.jsonPath(), toColumnDefinition(column));
         }
         fieldIndex
                 .findAnnotated(PrinterColumn.class)
@@ -46,7 +46,7 @@ final class PrinterColumns {
         return new CustomResourceColumnDefinition(null, null, path, name, null, type);
     }
 
-    private static CustomResourceColumnDefinition additionalColumn(AdditionalPrinterColumn column) {
+    private static CustomResourceColumnDefinition toColumnDefinition(AdditionalPrinterColumn column) {
         return new CustomResourceColumnDefinition(
                 emptyToNull(column.getDescription()),
                 formatOrNull(column.format()),
@@ -63,7 +63,7 @@ final class PrinterColumns {
                 path,
                 column.name().isEmpty() ? defaultName(path) : column.name(),
                 column.priority(),
-                schema.getType() != null && TYPES.contains(schema.getType()) ? schema.getType() : "string");
+                schema.getType() != null && SCALAR_TYPES.contains(schema.getType()) ? schema.getType() : "string");
     }
 
     private static String defaultName(String path) {

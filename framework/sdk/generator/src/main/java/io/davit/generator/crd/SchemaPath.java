@@ -23,12 +23,12 @@ record SchemaPath(Class<?> kind, String path, List<Class<?>> enclosingTypes, Sch
     }
 
     /** Returns whether users write the value and the operator reads it. */
-    boolean isInput() {
+    boolean isUserInput() {
         return !isRoot() && !path.equals(".status") && !path.startsWith(".status.");
     }
 
     /** Returns the last segment of the path. */
-    String name() {
+    String lastSegment() {
         return path.substring(path.lastIndexOf('.') + 1).replace("[*]", "");
     }
 

@@ -30,21 +30,21 @@ import org.jspecify.annotations.Nullable;
 final class SchemaReader {
 
     /** With this feature, Jackson's Kotlin module reports a primitive without a default value as required. */
-    private final ObjectMapper json = KotlinClasses.registerJacksonModule(
+    private final ObjectMapper mapper = KotlinClasses.registerJacksonModule(
             new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES));
 
-    private final SerializerProvider serializers = json.getSerializerProviderInstance();
-    private final DeserializationCheck deserialization;
-    private final Subtypes subtypes;
+    private final SerializerProvider serializers = mapper.getSerializerProviderInstance();
+    private final DeserializationCheck deserializationCheck;
+    private final PolymorphicTypeReader polymorphicTypeReader;
     private final Diagnostics diagnostics;
-    private final FieldReader fields;
-    private final ModelClasses models = new ModelClasses(this);
+    private final FieldReader fieldReader;
+    private final ModelClasses modelReader = new ModelClasses(this);
 
     SchemaReader(Descriptions descriptions, Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
-        this.deserialization = new DeserializationCheck(json, diagnostics);
-        this.subtypes = new Subtypes(this, json.getDeserializationConfig(), diagnostics);
-        this.fields = new FieldReader(this, descriptions, deserialization, diagnostics);
+        this.deserializationCheck = new DeserializationCheck(mapper, diagnostics);
+        this.polymorphicTypeReader = new PolymorphicTypeReader(this, mapper.getDeserializationConfig(), diagnostics);
+        this.fieldReader = new FieldReader(this, descriptions, deserializationCheck, diagnostics);
     }
 
     /** Returns the schema of a type, including the constraints on the elements of its lists and maps. */
@@ -63,12 +63,12 @@ final class SchemaReader {
         if (type.isMapLikeType()) {
             return readMap(declaredType, schemaPath);
         }
-        return visit(type, schemaPath);
+        return readType(type, schemaPath);
     }
 
     private JSONSchemaProps readElement(DeclaredType declaredType, SchemaPath schemaPath) {
         JSONSchemaProps schema = read(declaredType, schemaPath);
-        fields.applyConstraints(schema, declaredType.annotations(), schemaPath);
+        fieldReader.applyConstraints(schema, declaredType.annotations(), schemaPath);
         return schema;
     }
 
@@ -86,12 +86,12 @@ final class SchemaReader {
         JSONSchemaProps values = readElement(declaredType.contentType(), schemaPath.elements());
         JSONSchemaProps schema = Schemas.map(values);
         JavaType key = declaredType.type().getKeyType();
-        if (!schemaPath.isInput() || key.isTypeOrSuperTypeOf(String.class)) {
+        if (!schemaPath.isUserInput() || key.isTypeOrSuperTypeOf(String.class)) {
             return schema;
         }
         if (key.isEnumType()) {
             Map<String, JSONSchemaProps> constants = new TreeMap<>();
-            visit(key, schemaPath).getEnum().forEach(constant -> constants.put(constant.asText(), values));
+            readType(key, schemaPath).getEnum().forEach(constant -> constants.put(constant.asText(), values));
             schema.setAdditionalProperties(null);
             schema.setProperties(constants);
         } else if ((key.hasRawClass(Integer.class) || key.hasRawClass(Long.class)) && !schemaPath.isRepeated()) {
@@ -114,7 +114,7 @@ final class SchemaReader {
                 && !schema.getType().equals("array");
     }
 
-    JSONSchemaProps visit(JavaType type, SchemaPath schemaPath) {
+    JSONSchemaProps readType(JavaType type, SchemaPath schemaPath) {
         if (schemaPath.enclosingTypes().contains(type.getRawClass())) {
             diagnostics.error(
                     "%s: a %s is recursive, which a CRD schema cannot express; limit it with "
@@ -122,19 +122,19 @@ final class SchemaReader {
                     schemaPath,
                     type.getRawClass().getSimpleName(),
                     schemaPath.enclosingTypes().getLast().getSimpleName(),
-                    schemaPath.name(),
+                    schemaPath.lastSegment(),
                     schemaPath.kind().getSimpleName());
             return Schemas.any();
         }
         if (ModelClasses.isModelClass(type.getRawClass())) {
-            return models.readSchema(type.getRawClass(), schemaPath);
+            return modelReader.readSchema(type.getRawClass(), schemaPath);
         }
-        return subtypes.readSchema(type, schemaPath).orElseGet(() -> readBean(type, schemaPath));
+        return polymorphicTypeReader.readSchema(type, schemaPath).orElseGet(() -> readBean(type, schemaPath));
     }
 
     /** Returns the schema of the class itself, ignoring its subtypes. */
     JSONSchemaProps readBean(JavaType type, SchemaPath schemaPath) {
-        deserialization.checkCreation(type, schemaPath);
+        deserializationCheck.checkInstantiable(type, schemaPath);
         FormatVisitor visitor = new FormatVisitor(schemaPath);
         visitor.setProvider(serializers);
         try {
@@ -160,11 +160,11 @@ final class SchemaReader {
         public JsonObjectFormatVisitor expectObjectFormat(JavaType type) {
             result = Schemas.object();
             SchemaPath inside = schemaPath.enter(type.getRawClass());
-            deserialization
-                    .anySetter(type)
+            deserializationCheck
+                    .findAnySetterValueType(type)
                     .ifPresent(
                             values -> additionalProperties = read(new DeclaredType(values, null), inside.elements()));
-            JsonObjectFormatVisitor visitor = fields.visitorFor(result, type, inside);
+            JsonObjectFormatVisitor visitor = fieldReader.visitorFor(result, type, inside);
             visitor.setProvider(getProvider());
             return visitor;
         }
@@ -178,7 +178,7 @@ final class SchemaReader {
                 result.setXKubernetesPreserveUnknownFields(true);
             } else if (result.getProperties().isEmpty()) {
                 result.setAdditionalProperties(Schemas.map(additionalProperties).getAdditionalProperties());
-            } else if (schemaPath.isInput()) {
+            } else if (schemaPath.isUserInput()) {
                 diagnostics.error(
                         "%s: a CRD cannot have both named fields and others of a given type; let @JsonAnySetter take Object, or use a Map field",
                         schemaPath);

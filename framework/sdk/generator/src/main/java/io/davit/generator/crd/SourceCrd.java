@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 public final class SourceCrd {
 
     /** The first line of the build's copy, which tests, development mode and dependent modules find on the class path. */
-    public static final String HEADER = "# Copied by Davit from the project's CRD sources: change those.\n";
+    public static final String COPY_HEADER = "# Copied by Davit from the project's CRD sources: change those.\n";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
 
     private final String file;
     private final ObjectNode tree;
@@ -52,7 +52,7 @@ public final class SourceCrd {
     /** Returns the CRDs among the documents of a YAML or JSON file, and among the items of a List. */
     public static List<SourceCrd> parse(String file, String text) {
         return YamlDocuments.parse(file, text).stream()
-                .<JsonNode>map(JSON::valueToTree)
+                .<JsonNode>map(OBJECT_MAPPER::valueToTree)
                 .flatMap(each -> each.has("items") ? each.get("items").valueStream() : Stream.of(each))
                 .filter(each -> each.path("kind").asText().equals("CustomResourceDefinition"))
                 .map(each -> new SourceCrd(file, (ObjectNode) each))
@@ -60,11 +60,11 @@ public final class SourceCrd {
     }
 
     /** Returns the copy that the build of a kind's module has put on the class path, if the kind has a source CRD. */
-    public static Optional<SourceCrd> onClassPath(Class<?> kind) {
+    public static Optional<SourceCrd> findOnClassPath(Class<?> kind) {
         String path = "META-INF/fabric8/" + CustomResource.getCRDName(kind) + "-v1.yml";
         try (InputStream in = kind.getClassLoader().getResourceAsStream(path)) {
             String text = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            return text.startsWith(HEADER) ? parse(path, text).stream().findFirst() : Optional.empty();
+            return text.startsWith(COPY_HEADER) ? parse(path, text).stream().findFirst() : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + path, e);
         }
@@ -86,29 +86,29 @@ public final class SourceCrd {
     }
 
     /** Returns the text of the build's copy. */
-    public String text() {
-        return HEADER + Yaml.serialize(tree);
+    public String toYaml() {
+        return COPY_HEADER + Yaml.serialize(tree);
     }
 
     CustomResourceDefinition toCrd() {
         try {
-            return JSON.convertValue(tree, CustomResourceDefinition.class);
+            return OBJECT_MAPPER.convertValue(tree, CustomResourceDefinition.class);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("%s: invalid CRD %s: %s".formatted(file, name(), e.getMessage()), e);
         }
     }
 
     /** Returns the CRD with untyped schemas, for writing: fabric8's model rounds large limits and drops empty fields. */
-    public CustomResourceDefinition verbatim() {
-        CustomResourceDefinition definition = toCrd();
+    public CustomResourceDefinition toVerbatimCrd() {
+        CustomResourceDefinition crd = toCrd();
         int index = 0;
-        for (CustomResourceDefinitionVersion version : definition.getSpec().getVersions()) {
+        for (CustomResourceDefinitionVersion version : crd.getSpec().getVersions()) {
             JsonNode schema = tree.at("/spec/versions/" + index++ + "/schema");
             if (schema.isObject()) {
                 version.setSchema(null);
                 version.setAdditionalProperty("schema", schema);
             }
         }
-        return definition;
+        return crd;
     }
 }

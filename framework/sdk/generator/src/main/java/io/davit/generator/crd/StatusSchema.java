@@ -37,8 +37,8 @@ final class StatusSchema {
      *
      * @see <a href="https://github.com/kubernetes-sigs/cli-utils/tree/master/pkg/kstatus">kstatus</a>
      */
-    static void defaultToUnobserved(CustomResourceDefinition definition) {
-        List<JSONSchemaProps> versions = definition.getSpec().getVersions().stream()
+    static void addDefaultObservedGeneration(CustomResourceDefinition crd) {
+        List<JSONSchemaProps> versions = crd.getSpec().getVersions().stream()
                 .map(version -> version.getSchema().getOpenAPIV3Schema())
                 .toList();
         if (versions.stream().allMatch(StatusSchema::allowsDefault)) {

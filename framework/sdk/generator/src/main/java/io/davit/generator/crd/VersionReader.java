@@ -20,20 +20,20 @@ import java.util.Optional;
 /** Builds one CRD version from a class. */
 final class VersionReader {
 
-    private final SchemaReader schemas;
+    private final SchemaReader schemaReader;
     private final Descriptions descriptions;
 
     VersionReader(Descriptions descriptions, Diagnostics diagnostics) {
         this.descriptions = descriptions;
-        schemas = new SchemaReader(descriptions, diagnostics);
+        schemaReader = new SchemaReader(descriptions, diagnostics);
     }
 
     CustomResourceDefinitionVersion read(Class<?> kind) {
         FieldIndex fieldIndex = new FieldIndex();
         JavaType type = TypeFactory.defaultInstance().constructType(kind);
-        JSONSchemaProps schema = schemas.read(new DeclaredType(type, null), SchemaPath.root(kind, fieldIndex));
-        requireSpec(schema);
-        descriptions.descriptionOf(kind).ifPresent(schema::setDescription);
+        JSONSchemaProps schema = schemaReader.read(new DeclaredType(type, null), SchemaPath.root(kind, fieldIndex));
+        requireOrDefaultSpec(schema);
+        descriptions.findDescription(kind).ifPresent(schema::setDescription);
         setDescription(kind, schema);
         StatusSchema.addStandardFields(schema);
         return new CustomResourceDefinitionVersionBuilder()
@@ -45,7 +45,7 @@ final class VersionReader {
                 .withNewSchema()
                 .withOpenAPIV3Schema(schema)
                 .endSchema()
-                .withSubresources(subresources(fieldIndex))
+                .withSubresources(buildSubresources(fieldIndex))
                 .withAdditionalPrinterColumns(PrinterColumns.read(kind, fieldIndex))
                 .withSelectableFields(SelectableFields.read(kind, fieldIndex))
                 .build();
@@ -55,7 +55,7 @@ final class VersionReader {
      * Ensures that an operator always gets a spec. If all of its fields are optional, it defaults to an empty object so
      * that nested defaults apply. CEL rules may reject an empty spec, so a spec with rules is required.
      */
-    private static void requireSpec(JSONSchemaProps resource) {
+    private static void requireOrDefaultSpec(JSONSchemaProps resource) {
         JSONSchemaProps spec = resource.getProperties().get("spec");
         if (spec == null || !"object".equals(spec.getType()) || spec.getDefault() != null) {
             return;
@@ -67,18 +67,18 @@ final class VersionReader {
         }
     }
 
-    private static CustomResourceSubresources subresources(FieldIndex fieldIndex) {
-        CustomResourceSubresourcesBuilder created =
+    private static CustomResourceSubresources buildSubresources(FieldIndex fieldIndex) {
+        CustomResourceSubresourcesBuilder builder =
                 new CustomResourceSubresourcesBuilder().withNewStatus().endStatus();
         Optional<String> spec = fieldIndex.findAnnotatedPath(SpecReplicas.class);
         Optional<String> status = fieldIndex.findAnnotatedPath(StatusReplicas.class);
         if (spec.isPresent() || status.isPresent()) {
-            created.withNewScale(
+            builder.withNewScale(
                     fieldIndex.findAnnotatedPath(LabelSelector.class).orElse(null),
                     spec.orElse(null),
                     status.orElse(null));
         }
-        return created.build();
+        return builder.build();
     }
 
     private static void setDescription(Class<?> kind, JSONSchemaProps resource) {

@@ -35,7 +35,7 @@ public final class Reconcilers {
     public record Dependent(String name, Class<?> kind, boolean creates, boolean updates, boolean deletes) {
 
         /** Returns whether the class identifies a Kubernetes kind, unlike an external or a generic resource. */
-        public boolean isTyped() {
+        public boolean isTypedKubernetesResource() {
             return HasMetadata.class.isAssignableFrom(kind)
                     && kind != GenericKubernetesResource.class
                     && !Modifier.isAbstract(kind.getModifiers());
@@ -50,7 +50,7 @@ public final class Reconcilers {
     }
 
     /** Returns whether the reconciler's workflow activates a dependent resource only if its CRD exists. */
-    public static boolean looksUpCrds(Class<?> reconciler) {
+    public static boolean usesCrdPresentCondition(Class<?> reconciler) {
         return dependentAnnotations(reconciler)
                 .anyMatch(dependent -> findSupertype(
                                 (Class<?>) attributeValue(dependent, "activationCondition"),
@@ -88,8 +88,9 @@ public final class Reconcilers {
     }
 
     private static Stream<JavaType> supertypes(JavaType type) {
-        Stream<JavaType> above = Stream.concat(Stream.ofNullable(type.getSuperClass()), type.getInterfaces().stream());
-        return Stream.concat(Stream.of(type), above.flatMap(Reconcilers::supertypes));
+        Stream<JavaType> directSupertypes =
+                Stream.concat(Stream.ofNullable(type.getSuperClass()), type.getInterfaces().stream());
+        return Stream.concat(Stream.of(type), directSupertypes.flatMap(Reconcilers::supertypes));
     }
 
     private static Class<?> typeArgument(JavaType type, int index) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /** Builds the annotation {@code alm-examples}, with which a console fills in the form for a new resource. */
 public final class BundleExamples {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
 
     private BundleExamples() {}
 
@@ -23,17 +23,18 @@ public final class BundleExamples {
     /**
      * Returns the project's examples, and one with an empty spec for each owned API that has none.
      *
-     * @param owned the ClusterServiceVersion's owned CRDs
+     * @param ownedCrds the ClusterServiceVersion's owned CRDs
      */
-    static String render(JsonNode owned, Map<String, String> files) {
-        ArrayNode examples = JSON.createArrayNode();
+    static String render(JsonNode ownedCrds, Map<String, String> files) {
+        ArrayNode examples = OBJECT_MAPPER.createArrayNode();
         new TreeMap<>(files).forEach((path, text) -> {
             if (isExample(path) && path.matches(".*\\.(ya?ml|json)")) {
                 YamlDocuments.parse(path, text)
-                        .forEach(each -> examples.add(validateExample(path, JSON.valueToTree(each), owned)));
+                        .forEach(each ->
+                                examples.add(validateExample(path, OBJECT_MAPPER.valueToTree(each), ownedCrds)));
             }
         });
-        for (JsonNode api : owned) {
+        for (JsonNode api : ownedCrds) {
             if (examples.valueStream().noneMatch(example -> matchesApi(api, example))) {
                 ObjectNode example =
                         examples.addObject().put("apiVersion", apiVersion(api)).put("kind", RenderedObjects.kind(api));
@@ -44,8 +45,8 @@ public final class BundleExamples {
         return examples.toString();
     }
 
-    private static JsonNode validateExample(String path, JsonNode example, JsonNode owned) {
-        if (owned.valueStream().noneMatch(api -> matchesApi(api, example))) {
+    private static JsonNode validateExample(String path, JsonNode example, JsonNode ownedCrds) {
+        if (ownedCrds.valueStream().noneMatch(api -> matchesApi(api, example))) {
             throw new IllegalArgumentException("%s: no CRD of the bundle serves the kind '%s' in '%s'"
                     .formatted(
                             path,

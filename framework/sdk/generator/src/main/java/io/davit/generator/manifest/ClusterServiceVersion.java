@@ -26,7 +26,7 @@ final class ClusterServiceVersion {
     private static final String CERTIFICATE_DIRECTORY = "/tmp/k8s-webhook-server/serving-certs";
 
     /** OLM and the operator write these to start a pod, so they must stay writable while no pod runs. */
-    private static final Set<String> NEEDED_TO_START = Set.of(
+    private static final Set<String> STARTUP_CRITICAL_RESOURCES = Set.of(
             "/pods",
             "/secrets",
             "/services",
@@ -147,7 +147,7 @@ final class ClusterServiceVersion {
         for (ObjectNode role : objectsOfKind(kind(binding.path("roleRef")))) {
             if (name(role).equals(binding.at("/roleRef/name").asText())
                     && role.at("/metadata/namespace").equals(binding.at("/metadata/namespace"))) {
-                serviceAccountRules(field, account)
+                getOrCreateRules(field, account)
                         .addAll(role.path("rules").valueStream().toList());
                 embeddedObjects.addAll(List.of(binding, role));
                 // OLM creates the account, and rejects a bundle that also has it.
@@ -156,7 +156,7 @@ final class ClusterServiceVersion {
         }
     }
 
-    private ArrayNode serviceAccountRules(String field, String account) {
+    private ArrayNode getOrCreateRules(String field, String account) {
         ArrayNode all = installSpec.withArrayProperty(field);
         return all.valueStream()
                 .filter(each -> each.get("serviceAccountName").asText().equals(account))
@@ -168,9 +168,9 @@ final class ClusterServiceVersion {
     /**
      * Has OLM register the webhooks instead of the operator.
      *
-     * @param converted the names of the CRDs that have a conversion webhook
+     * @param convertedCrdNames the names of the CRDs that have a conversion webhook
      */
-    void addWebhooks(JsonNode admission, JsonNode converted) {
+    void addWebhooks(JsonNode admissionWebhooks, JsonNode convertedCrdNames) {
         JsonNode deployment = installSpec
                 .path("deployments")
                 .valueStream()
@@ -185,9 +185,9 @@ final class ClusterServiceVersion {
                 .contains(each.path("name").asText()));
         variables.addObject().put("name", "DAVIT_WEBHOOK_REGISTER").put("value", "false");
         variables.addObject().put("name", "DAVIT_WEBHOOK_CERTIFICATES").put("value", CERTIFICATE_DIRECTORY);
-        for (JsonNode entry : admission) {
+        for (JsonNode entry : admissionWebhooks) {
             JsonNode webhook = entry.get("webhook");
-            rejectDeadlock(webhook);
+            rejectStartupDeadlock(webhook);
             ObjectNode definition = addWebhook(
                     deployment,
                     entry.get("mutates").asBoolean() ? "MutatingAdmissionWebhook" : "ValidatingAdmissionWebhook",
@@ -196,13 +196,13 @@ final class ClusterServiceVersion {
             definition.setAll(webhook.<ObjectNode>deepCopy()
                     .retain("rules", "failurePolicy", "matchPolicy", "objectSelector", "timeoutSeconds"));
         }
-        if (!converted.isEmpty()) {
+        if (!convertedCrdNames.isEmpty()) {
             addWebhook(
                             deployment,
                             "ConversionWebhook",
-                            "convert." + converted.get(0).asText(),
+                            "convert." + convertedCrdNames.get(0).asText(),
                             "/convert")
-                    .set("conversionCRDs", converted);
+                    .set("conversionCRDs", convertedCrdNames);
             requireAllNamespaces();
         }
     }
@@ -224,11 +224,11 @@ final class ClusterServiceVersion {
         return definition;
     }
 
-    private static void rejectDeadlock(JsonNode webhook) {
+    private static void rejectStartupDeadlock(JsonNode webhook) {
         JsonNode rule = webhook.at("/rules/0");
         String resource = rule.at("/resources/0").asText();
         if (webhook.path("failurePolicy").asText().equals("Fail")
-                && NEEDED_TO_START.contains(rule.at("/apiGroups/0").asText() + "/" + resource)) {
+                && STARTUP_CRITICAL_RESOURCES.contains(rule.at("/apiGroups/0").asText() + "/" + resource)) {
             throw new IllegalArgumentException(
                     ("the webhook %s rejects all %s while it is down, and OLM cannot exempt the operator's own namespace, so the operator"
                                     + " could not start; use the failure policy Ignore")

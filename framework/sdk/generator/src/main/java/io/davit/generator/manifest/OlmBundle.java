@@ -23,7 +23,7 @@ import java.util.TreeMap;
  */
 public final class OlmBundle {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
     private static final String CSV_FILE = "clusterserviceversion.yaml";
     private static final String ANNOTATIONS_FILE = "metadata/annotations.yaml";
     private static final String ANNOTATION_PREFIX = "operators.operatorframework.io.bundle.";
@@ -78,25 +78,25 @@ public final class OlmBundle {
         boolean servesWebhooks =
                 !templates.getOrDefault("templates/webhooks.yaml", List.of()).isEmpty();
         templates.remove("templates/webhooks.yaml");
-        List<ObjectNode> objects = new ArrayList<>(RenderedObjects.inInstallOrder(templates.values()));
+        List<ObjectNode> objects = new ArrayList<>(RenderedObjects.prepareForInstall(templates.values()));
 
-        ClusterServiceVersion version = new ClusterServiceVersion(chart, objects);
-        version.addExamples(projectFiles);
+        ClusterServiceVersion csv = new ClusterServiceVersion(chart, objects);
+        csv.addExamples(projectFiles);
         if (servesWebhooks) {
             List<Object> converted =
                     YamlDocuments.parse("converted.yaml", chart.fileContent("files/webhooks/converted.yaml"));
-            version.addWebhooks(
-                    JSON.valueToTree(webhooks),
-                    JSON.<JsonNode>valueToTree(converted).path(0));
+            csv.addWebhooks(
+                    OBJECT_MAPPER.valueToTree(webhooks),
+                    OBJECT_MAPPER.<JsonNode>valueToTree(converted).path(0));
         }
         Map<String, String> files = new TreeMap<>(projectFiles);
         files.remove(CSV_FILE);
         files.keySet().removeIf(BundleExamples::isExample);
         files.put(
                 "manifests/" + chart.metadata("name") + "." + CSV_FILE,
-                Yaml.serialize(applyProjectPatch(version.tree(), CSV_FILE, projectFiles)));
+                Yaml.serialize(applyProjectPatch(csv.tree(), CSV_FILE, projectFiles)));
         objects.stream()
-                .filter(object -> !version.contains(object))
+                .filter(object -> !csv.contains(object))
                 .forEach(
                         object -> files.put(manifestPath(object), Yaml.serialize(withoutNamespace(object, namespace))));
         JsonNode annotations = applyProjectPatch(bundleAnnotations(chart), ANNOTATIONS_FILE, projectFiles);
@@ -114,8 +114,8 @@ public final class OlmBundle {
         if (!SUPPORTED_KINDS.contains(kind(object))) {
             throw new IllegalArgumentException("OLM cannot install %s %s".formatted(kind(object), name(object)));
         }
-        JsonNode placed = object.withObjectProperty("metadata").remove("namespace");
-        if ((placed != null && !placed.asText().equals(namespace))
+        JsonNode declaredNamespace = object.withObjectProperty("metadata").remove("namespace");
+        if ((declaredNamespace != null && !declaredNamespace.asText().equals(namespace))
                 || object.path("subjects").findValuesAsText("namespace").contains(namespace)) {
             throw new IllegalArgumentException("%s %s depends on a namespace, which OLM chooses at installation"
                     .formatted(kind(object), name(object)));
@@ -124,7 +124,7 @@ public final class OlmBundle {
     }
 
     private static ObjectNode bundleAnnotations(ChartRenderer chart) {
-        ObjectNode file = JSON.createObjectNode();
+        ObjectNode file = OBJECT_MAPPER.createObjectNode();
         file.putObject("annotations")
                 .put(ANNOTATION_PREFIX + "mediatype.v1", "registry+v1")
                 .put(ANNOTATION_PREFIX + "manifests.v1", "manifests/")
@@ -144,7 +144,7 @@ public final class OlmBundle {
 
     private static ObjectNode applyProjectPatch(ObjectNode generated, String file, Map<String, String> projectFiles) {
         for (Object document : YamlDocuments.parse(file, projectFiles.getOrDefault(file, ""))) {
-            if (!(JSON.valueToTree(document) instanceof ObjectNode patch)) {
+            if (!(OBJECT_MAPPER.valueToTree(document) instanceof ObjectNode patch)) {
                 throw new IllegalArgumentException(file + " must be a YAML mapping");
             }
             merge(generated, patch);

@@ -27,7 +27,7 @@ public final class PlainManifests {
                     "namespace.yaml",
                     "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: " + Yaml.formatString(target) + "\n");
         }
-        for (ObjectNode object : RenderedObjects.inInstallOrder(
+        for (ObjectNode object : RenderedObjects.prepareForInstall(
                 chart.render(target, List.of(values)).values())) {
             String file = RenderedObjects.kind(object).equals(RenderedObjects.CRD_KIND) ? "crds.yaml" : "operator.yaml";
             files.merge(file, Yaml.serialize(object), (before, next) -> before + "---\n" + next);

@@ -26,7 +26,7 @@ final class RenderedObjects {
     private RenderedObjects() {}
 
     /** Returns the objects in installation order, without Helm's tests, labels and annotations. */
-    static List<ObjectNode> inInstallOrder(Collection<List<ObjectNode>> templates) {
+    static List<ObjectNode> prepareForInstall(Collection<List<ObjectNode>> templates) {
         List<ObjectNode> objects = templates.stream()
                 .flatMap(List::stream)
                 .filter(object -> !helmHook(object).startsWith("test"))

@@ -53,7 +53,7 @@ final class DeclaredPermissions {
     private DeclaredPermissions() {}
 
     /** Returns whether the reason denotes a declared rule rather than one derived from a method signature. */
-    static boolean isReason(String reason) {
+    static boolean isRbacRuleReason(String reason) {
         return reason.endsWith(REASON_SUFFIX);
     }
 

@@ -37,25 +37,25 @@ final class OperatorPermissions {
 
     private void addResourceRules() {
         Class<?> resource = plan.resource();
-        add(Permission.forKind(resource, "", name(), WATCH_VERBS));
+        add(Permission.forKind(resource, "", operatorName(), WATCH_VERBS));
         if (!plan.selector().isEmpty()) {
             // A watch does not distinguish a deleted resource from one that no longer matches the selector.
-            add(Permission.forKind(resource, "", name() + ", selector", "get"));
+            add(Permission.forKind(resource, "", operatorName() + ", selector", "get"));
         }
         if (plan.needsFinalizer()) {
-            add(Permission.forKind(resource, "", name() + ", finalizer", "patch"));
+            add(Permission.forKind(resource, "", operatorName() + ", finalizer", "patch"));
         }
         if (!plan.formerFieldManagers().isEmpty() || !plan.formerFinalizers().isEmpty()) {
-            add(Permission.forKind(resource, "", name() + ", migration", "patch"));
+            add(Permission.forKind(resource, "", operatorName() + ", migration", "patch"));
         }
         if (CustomResource.class.isAssignableFrom(resource)) {
-            add(Permission.forKind(resource, "/status", name(), "patch"));
+            add(Permission.forKind(resource, "/status", operatorName(), "patch"));
         }
-        if (plan.steps(Role.DESIRED).anyMatch(plan::isOwned)) {
+        if (plan.steps(Role.DESIRED).anyMatch(plan::hasOwnerReference)) {
             // Required for owner references on clusters with OwnerReferencesPermissionEnforcement, such as OpenShift.
-            add(Permission.forKind(resource, "/finalizers", name() + ", owner references", "update"));
+            add(Permission.forKind(resource, "/finalizers", operatorName() + ", owner references", "update"));
         }
-        add(Permission.forKind(Event.class, "", name(), "create", "patch"));
+        add(Permission.forKind(Event.class, "", operatorName(), "create", "patch"));
     }
 
     private void addStateRules() {
@@ -64,9 +64,9 @@ final class OperatorPermissions {
             return;
         }
         if (!plan.needsFinalizer()) {
-            add(Permission.forKind(plan.resource(), "", name() + ", external state", "patch"));
+            add(Permission.forKind(plan.resource(), "", operatorName() + ", external state", "patch"));
         }
-        Set<String> reason = Set.of(name() + ", state key");
+        Set<String> reason = Set.of(operatorName() + ", state key");
         permissions.add(new Permission(
                 PermissionScope.OWN, "", "secrets", List.of(external.keySecretName()), List.of("get"), reason));
         // RBAC cannot restrict create to a name.
@@ -74,15 +74,19 @@ final class OperatorPermissions {
     }
 
     private void addDesiredRules(Step step) {
-        Desired desired = step.desired();
+        Desired desired = step.desiredAnnotation();
         for (Class<?> kind : step.kinds()) {
-            add(Permission.forKind(kind, "", name(step), WATCH_VERBS), desired.anyNamespace());
-            add(Permission.forKind(kind, "", name(step), "get", "create", "patch"), desired.anyNamespace());
+            add(Permission.forKind(kind, "", qualifiedStepName(step), WATCH_VERBS), desired.anyNamespace());
+            add(
+                    Permission.forKind(kind, "", qualifiedStepName(step), "get", "create", "patch"),
+                    desired.anyNamespace());
             if (!desired.keep() || desired.recreate() || desired.once()) {
-                add(Permission.forKind(kind, "", name(step), "delete"), desired.anyNamespace());
+                add(Permission.forKind(kind, "", qualifiedStepName(step), "delete"), desired.anyNamespace());
             } else if (!plan.formerFieldManagers().isEmpty()) {
                 // With OwnerReferencesPermissionEnforcement, removing a former owner reference requires it.
-                add(Permission.forKind(kind, "", name(step) + ", migration", "delete"), desired.anyNamespace());
+                add(
+                        Permission.forKind(kind, "", qualifiedStepName(step) + ", migration", "delete"),
+                        desired.anyNamespace());
             }
         }
     }
@@ -91,18 +95,18 @@ final class OperatorPermissions {
     private void addPartialRules(Step step) {
         step.kinds()
                 .forEach(kind -> add(
-                        Permission.forKind(kind, "", name(step), "patch"),
-                        step.desired().anyNamespace()));
+                        Permission.forKind(kind, "", qualifiedStepName(step), "patch"),
+                        step.desiredAnnotation().anyNamespace()));
     }
 
     private void addRelatedRules(Step step) {
         add(
-                Permission.forKind(step.resultShape().type(), "", name(step), WATCH_VERBS),
-                step.related().anyNamespace());
+                Permission.forKind(step.resultShape().type(), "", qualifiedStepName(step), WATCH_VERBS),
+                step.relatedAnnotation().anyNamespace());
     }
 
     private void addRetiredRules(Class<?> kind) {
-        add(Permission.forKind(kind, "", name() + ", retired", "list", "watch", "delete"));
+        add(Permission.forKind(kind, "", operatorName() + ", retired", "list", "watch", "delete"));
     }
 
     private void add(Permission permission) {
@@ -120,11 +124,11 @@ final class OperatorPermissions {
                 allNamespaces || !plan.namespaced() ? permission.withScope(PermissionScope.CLUSTER) : permission);
     }
 
-    private String name() {
+    private String operatorName() {
         return plan.type().getSimpleName();
     }
 
-    private String name(Step step) {
-        return name() + "." + step.name();
+    private String qualifiedStepName(Step step) {
+        return operatorName() + "." + step.name();
     }
 }

@@ -56,12 +56,12 @@ public record Permission(
 
     /** Returns whether the rule is declared with {@code @RbacRule} rather than derived from a method. */
     public boolean isExplicit() {
-        return reasons.stream().allMatch(DeclaredPermissions::isReason);
+        return reasons.stream().allMatch(DeclaredPermissions::isRbacRuleReason);
     }
 
     /** Returns a copy with another scope. */
-    public Permission withScope(PermissionScope other) {
-        return new Permission(other, group, resource, names, verbs, reasons);
+    public Permission withScope(PermissionScope newScope) {
+        return new Permission(newScope, group, resource, names, verbs, reasons);
     }
 
     /** Returns whether the two rules can be merged. */
@@ -78,8 +78,9 @@ public record Permission(
     }
 
     /** Returns a copy without the given verbs, which may leave none. */
-    public Permission withoutVerbs(Collection<String> others) {
-        return withVerbs(verbs.stream().filter(verb -> !others.contains(verb)).toList());
+    public Permission withoutVerbs(Collection<String> removedVerbs) {
+        return withVerbs(
+                verbs.stream().filter(verb -> !removedVerbs.contains(verb)).toList());
     }
 
     /** Returns a copy restricted to the given verbs. */
@@ -91,8 +92,8 @@ public record Permission(
         return new Permission(scope, group, resource, names, newVerbs, reasons);
     }
 
-    Permission withReasons(Set<String> others) {
-        return new Permission(scope, group, resource, names, verbs, others);
+    Permission withReasons(Set<String> newReasons) {
+        return new Permission(scope, group, resource, names, verbs, newReasons);
     }
 
     Permission mergeWith(Permission other) {

@@ -102,7 +102,7 @@ public final class PermissionAdvice {
         return "%s may not %s %s%s%s"
                 .formatted(
                         caller == null ? describeOperators() : caller.toString(),
-                        joinList(denied.verbs()),
+                        joinWithOr(denied.verbs()),
                         denied.resource() + (denied.name().isEmpty() ? "" : " " + denied.name()),
                         denied.outsideWatchedNamespaces() && !isClusterScoped(denied)
                                 ? " outside of the watched namespaces"
@@ -128,31 +128,33 @@ public final class PermissionAdvice {
         if (denied.resource().contains("/") || plans.isEmpty() || !(writes || READ_VERBS.containsAll(denied.verbs()))) {
             return "";
         }
-        List<String> all = matchingMethods(denied, step -> true);
+        List<String> all = findMatchingMethods(denied, step -> true);
         if (all.isEmpty()) {
             return writes
                     ? "no method returns them; return them from a @Desired method"
                     : "no method returns or references them; reference them in a @Related method";
         }
         if (denied.outsideWatchedNamespaces() && !isClusterScoped(denied)) {
-            return joinList(all) + " covers only the resource's namespace; set anyNamespace = true";
+            return joinWithOr(all) + " covers only the resource's namespace; set anyNamespace = true";
         }
         if (writes
-                && matchingMethods(denied, step -> step.role() == Role.DESIRED).isEmpty()) {
-            return joinList(all) + " only references them; return them from a @Desired method";
+                && findMatchingMethods(denied, step -> step.role() == Role.DESIRED)
+                        .isEmpty()) {
+            return joinWithOr(all) + " only references them; return them from a @Desired method";
         }
-        List<String> keeping = matchingMethods(
-                denied, step -> step.role() == Role.DESIRED && step.desired().keep());
+        List<String> keeping = findMatchingMethods(
+                denied,
+                step -> step.role() == Role.DESIRED && step.desiredAnnotation().keep());
         return denied.verbs().contains("delete") && !keeping.isEmpty()
-                ? joinList(keeping) + " keeps them; remove keep = true"
+                ? joinWithOr(keeping) + " keeps them; remove keep = true"
                 : "";
     }
 
-    private List<String> matchingMethods(DeniedRequest denied, Predicate<Step> desired) {
+    private List<String> findMatchingMethods(DeniedRequest denied, Predicate<Step> filter) {
         List<String> methods = new ArrayList<>();
         for (OperatorPlan plan : plans) {
             plan.steps().stream()
-                    .filter(step -> matches(step, denied) && desired.test(step))
+                    .filter(step -> matches(step, denied) && filter.test(step))
                     .forEach(step -> methods.add(plan.type().getSimpleName() + "." + step.name()));
         }
         return methods;
@@ -173,21 +175,21 @@ public final class PermissionAdvice {
         if (!denied.name().isEmpty()) {
             parts.add("resourceNames = \"" + denied.name() + "\"");
         }
-        parts.add("verbs = " + formatStrings(denied.verbs()));
+        parts.add("verbs = " + formatAnnotationValue(denied.verbs()));
         if (denied.outsideWatchedNamespaces() && !isClusterScoped(denied)) {
             parts.add("allNamespaces = true");
         }
         return "@RbacRule(" + String.join(", ", parts) + ")";
     }
 
-    private static String formatStrings(List<String> texts) {
-        String quoted = texts.stream().map(text -> "\"" + text + "\"").collect(Collectors.joining(", "));
-        return texts.size() == 1 ? quoted : "{" + quoted + "}";
+    private static String formatAnnotationValue(List<String> values) {
+        String quoted = values.stream().map(text -> "\"" + text + "\"").collect(Collectors.joining(", "));
+        return values.size() == 1 ? quoted : "{" + quoted + "}";
     }
 
-    private static String joinList(List<String> texts) {
-        return texts.size() < 2
-                ? String.join("", texts)
-                : String.join(", ", texts.subList(0, texts.size() - 1)) + " or " + texts.getLast();
+    private static String joinWithOr(List<String> values) {
+        return values.size() < 2
+                ? String.join("", values)
+                : String.join(", ", values.subList(0, values.size() - 1)) + " or " + values.getLast();
     }
 }

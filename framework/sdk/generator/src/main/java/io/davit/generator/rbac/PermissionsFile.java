@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads and writes {@link RecordedPermissions} as a file that authors review, edit and commit. */
 public final class PermissionsFile {
 
-    private static final String DIRECTORY = "src/main/";
+    private static final String SOURCE_DIRECTORY = "src/main/";
 
-    private static final String TITLE = """
+    private static final String FILE_HEADER = """
             # RBAC permissions of this application's operators, as recorded by tests. Run the tests with -Ddavit.permissions=update to update this file.
             """;
     private static final String NEEDED_HEADER = """
@@ -39,7 +39,7 @@ public final class PermissionsFile {
 
     private static final String REASON_SEPARATOR = "; ";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
 
     private PermissionsFile() {}
 
@@ -86,14 +86,14 @@ public final class PermissionsFile {
 
         private Set<String> reasons(Path file) {
             return reason == null
-                    ? Set.of(DIRECTORY + file.getFileName())
+                    ? Set.of(SOURCE_DIRECTORY + file.getFileName())
                     : Set.copyOf(List.of(reason.split(REASON_SEPARATOR, -1)));
         }
     }
 
     /** Returns a project's file. A project that has one with the deprecated name keeps using it. */
     public static Path locate(Path project) {
-        Path deprecated = project.resolve(DIRECTORY + "rights.yaml");
+        Path deprecated = project.resolve(SOURCE_DIRECTORY + "rights.yaml");
         return Files.exists(deprecated) ? deprecated : deprecated.resolveSibling("permissions.yaml");
     }
 
@@ -109,7 +109,7 @@ public final class PermissionsFile {
         try {
             JsonNode tree = new KubernetesSerialization(new ObjectMapper(), false)
                     .unmarshal(YamlTabs.toSpaces(Files.readString(file)), JsonNode.class);
-            Content content = tree == null ? new Content(null, null) : JSON.treeToValue(tree, Content.class);
+            Content content = tree == null ? new Content(null, null) : OBJECT_MAPPER.treeToValue(tree, Content.class);
             return new RecordedPermissions(
                     streamOrEmpty(content.needed())
                             .flatMap(entry -> entry.toPermissions(file))
@@ -150,7 +150,7 @@ public final class PermissionsFile {
             }
             Files.writeString(
                     file,
-                    TITLE
+                    FILE_HEADER
                             + renderSection(
                                     NEEDED_HEADER,
                                     "needed",

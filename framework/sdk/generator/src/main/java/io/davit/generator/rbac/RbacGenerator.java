@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Computes the least-privilege RBAC rules for an application's operators. */
 public final class RbacGenerator {
 
-    private static final Comparator<Permission> ORDER = Comparator.comparing(Permission::scope)
+    private static final Comparator<Permission> PERMISSION_ORDER = Comparator.comparing(Permission::scope)
             .thenComparing(Permission::group)
             .thenComparing(Permission::resource)
             .thenComparing(permission -> permission.names().toString());
@@ -44,7 +44,7 @@ public final class RbacGenerator {
     /** Merges the rules into one per resource and scope, sorted. */
     public static List<Permission> merge(Collection<Permission> permissions) {
         List<Permission> merged = new ArrayList<>();
-        permissions.stream().sorted(ORDER).forEach(permission -> {
+        permissions.stream().sorted(PERMISSION_ORDER).forEach(permission -> {
             if (!merged.isEmpty() && merged.getLast().isMergeableWith(permission)) {
                 merged.add(merged.removeLast().mergeWith(permission));
             } else {

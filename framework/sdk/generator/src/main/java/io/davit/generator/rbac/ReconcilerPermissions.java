@@ -22,7 +22,7 @@ final class ReconcilerPermissions {
         Stream<Permission> status = CustomResource.class.isAssignableFrom(resource)
                 ? Stream.of(Permission.forKind(resource, "/status", name, "patch"))
                 : Stream.empty();
-        Stream<Permission> crds = Reconcilers.looksUpCrds(reconciler)
+        Stream<Permission> crds = Reconcilers.usesCrdPresentCondition(reconciler)
                 ? Stream.of(
                         Permission.forKind(CustomResourceDefinition.class, "", name + ", activation condition", "get"))
                 : Stream.empty();
@@ -33,7 +33,7 @@ final class ReconcilerPermissions {
                         // The runtime reports an unreadable resource in an Event.
                         Stream.of(Permission.forKind(Event.class, "", name, "create", "patch")),
                         Reconcilers.dependentsOf(reconciler)
-                                .filter(Dependent::isTyped)
+                                .filter(Dependent::isTypedKubernetesResource)
                                 .map(dependent -> Permission.forKind(
                                         dependent.kind(),
                                         "",

@@ -67,38 +67,38 @@ public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneed
                 .map(permission -> permission.withoutVerbs(grantedVerbs(permission, declared)))
                 .filter(permission -> !permission.verbs().isEmpty())
                 .toList();
-        List<Unneeded> left = new ArrayList<>(unneeded);
-        left.removeIf(each -> declared.stream().anyMatch(each.permission()::isSameRule));
+        List<Unneeded> remaining = new ArrayList<>(unneeded);
+        remaining.removeIf(each -> declared.stream().anyMatch(each.permission()::isSameRule));
         for (Permission permission : unused) {
             Set<String> withheld = Set.copyOf(withheldPermissions()
                     .filter(permission::isSameRule)
                     .flatMap(each -> each.verbs().stream())
                     .toList());
-            left.add(new Unneeded(permission.withoutVerbs(withheld), true));
-            left.add(new Unneeded(permission.retainVerbs(withheld), false));
+            remaining.add(new Unneeded(permission.withoutVerbs(withheld), true));
+            remaining.add(new Unneeded(permission.retainVerbs(withheld), false));
         }
-        left.removeIf(each -> each.permission().verbs().isEmpty());
-        return new RecordedPermissions(mergeSameRules(missing), left);
+        remaining.removeIf(each -> each.permission().verbs().isEmpty());
+        return new RecordedPermissions(mergeSameRules(missing), remaining);
     }
 
     private static List<String> grantedVerbs(Permission desired, Collection<Permission> declared) {
         return declared.stream()
                 .filter(permission -> permission.group().equals(desired.group())
                         && permission.resource().equals(desired.resource())
-                        && areGranted(desired.names(), permission.names())
+                        && areNamesGranted(desired.names(), permission.names())
                         && (permission.scope() == PermissionScope.CLUSTER || permission.scope() == desired.scope()))
                 .flatMap(permission -> permission.verbs().stream())
                 .toList();
     }
 
     /** An empty list of names means all objects. */
-    private static boolean areGranted(List<String> desired, List<String> names) {
+    private static boolean areNamesGranted(List<String> desired, List<String> names) {
         return names.isEmpty() || (!desired.isEmpty() && names.containsAll(desired));
     }
 
-    private static List<Permission> mergeSameRules(List<Permission> result) {
+    private static List<Permission> mergeSameRules(List<Permission> permissions) {
         Map<Permission, Permission> joined = new LinkedHashMap<>();
-        result.forEach(permission -> joined.merge(
+        permissions.forEach(permission -> joined.merge(
                 permission.retainVerbs(Set.of()).withReasons(Set.of()), permission, Permission::mergeWith));
         return List.copyOf(joined.values());
     }

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 /** The permissions with which an application migrates the objects of a CRD to its storage version. */
 public final class StorageMigrationPermissions {
 
-    private static final String GROUP = "apiextensions.k8s.io";
-    private static final Set<String> REASON = Set.of("storage version migration");
+    private static final String APIEXTENSIONS_GROUP = "apiextensions.k8s.io";
+    private static final Set<String> MIGRATION_REASONS = Set.of("storage version migration");
 
     private StorageMigrationPermissions() {}
 
@@ -27,8 +27,20 @@ public final class StorageMigrationPermissions {
                         spec.getNames().getPlural(),
                         List.of(),
                         List.of("get", "list", "patch"),
-                        REASON),
-                new Permission(scope, GROUP, "customresourcedefinitions", name, List.of("get"), REASON),
-                new Permission(scope, GROUP, "customresourcedefinitions/status", name, List.of("patch"), REASON));
+                        MIGRATION_REASONS),
+                new Permission(
+                        scope,
+                        APIEXTENSIONS_GROUP,
+                        "customresourcedefinitions",
+                        name,
+                        List.of("get"),
+                        MIGRATION_REASONS),
+                new Permission(
+                        scope,
+                        APIEXTENSIONS_GROUP,
+                        "customresourcedefinitions/status",
+                        name,
+                        List.of("patch"),
+                        MIGRATION_REASONS));
     }
 }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 public final class ChartRenderer {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
 
     private final SortedMap<String, String> files;
     private final Map<String, Object> metadata;
@@ -57,16 +57,17 @@ public final class ChartRenderer {
                 || metadata.containsKey("dependencies")) {
             throw new TemplateException("subcharts are not supported");
         }
-        Templates templates = new Templates();
+        TemplateEngine templates = new TemplateEngine();
         Map<String, Object> root = rootContext(namespace, mergeValues(values));
         SortedMap<String, List<ObjectNode>> objects = new TreeMap<>();
         List<String> paths = files.keySet().stream()
                 .filter(path -> path.startsWith("templates/") && !path.endsWith("/NOTES.txt"))
                 .toList();
-        paths.forEach(path -> runForFile(path, () -> templates.add(metadata("name") + "/" + path, fileContent(path))));
+        paths.forEach(path ->
+                runWithFileContext(path, () -> templates.add(metadata("name") + "/" + path, fileContent(path))));
         for (String path : paths) {
             if (!path.contains("/_")) {
-                runForFile(
+                runWithFileContext(
                         path,
                         () -> objects.put(path, parseObjects(templates.render(metadata("name") + "/" + path, root))));
             }
@@ -79,7 +80,7 @@ public final class ChartRenderer {
         return objects;
     }
 
-    private static void runForFile(String path, Runnable step) {
+    private static void runWithFileContext(String path, Runnable step) {
         try {
             step.run();
         } catch (RuntimeException e) {
@@ -90,7 +91,7 @@ public final class ChartRenderer {
     private static List<ObjectNode> parseObjects(String text) {
         List<ObjectNode> objects = new ArrayList<>();
         for (Object document : YamlDocuments.parse("the output", text)) {
-            if (!(JSON.valueToTree(document) instanceof ObjectNode object)
+            if (!(OBJECT_MAPPER.valueToTree(document) instanceof ObjectNode object)
                     || !object.at("/metadata/name").isValueNode()) {
                 throw new TemplateException("the output has a document without metadata.name");
             }
@@ -104,7 +105,7 @@ public final class ChartRenderer {
         Map<String, Object> schema = parseDocument("values.schema.json", fileContent("values.schema.json"));
         for (String text : overrides) {
             Map<String, Object> override = parseDocument("the values file", text);
-            checkNames("", override, schema);
+            rejectUnknownValues("", override, schema);
             HelmFunctions.merge(values, override);
         }
         removeNulls(values);
@@ -112,14 +113,14 @@ public final class ChartRenderer {
     }
 
     /** Rejects a misspelled value, as Helm does. */
-    private static void checkNames(String prefix, Map<String, Object> values, Map<String, Object> schema) {
+    private static void rejectUnknownValues(String prefix, Map<String, Object> values, Map<String, Object> schema) {
         Map<String, Object> properties = Arguments.asMap(schema.get("properties"));
         values.forEach((name, value) -> {
             if (!properties.containsKey(name) && Boolean.FALSE.equals(schema.get("additionalProperties"))) {
                 throw new TemplateException("the chart has no value " + prefix + name);
             }
             if (value instanceof Map && properties.get(name) instanceof Map<?, ?> nested) {
-                checkNames(prefix + name + ".", Arguments.asMap(value), Arguments.asMap(nested));
+                rejectUnknownValues(prefix + name + ".", Arguments.asMap(value), Arguments.asMap(nested));
             }
         });
     }
@@ -137,7 +138,7 @@ public final class ChartRenderer {
     private Map<String, Object> rootContext(String namespace, Map<String, Object> values) {
         TemplateFunction get = in -> fileContent(in.asString(0));
         TemplateFunction glob = in -> globFiles(in.asString(0));
-        TemplateFunction served = in -> false;
+        TemplateFunction hasApiVersion = in -> false;
         String name = metadata("name");
         return new HashMap<>(Map.of(
                 "Values", values,
@@ -169,7 +170,7 @@ public final class ChartRenderer {
                 "Template", new BuiltInObject(Map.of("BasePath", name + "/templates")),
                 "Capabilities",
                         new BuiltInObject(Map.of(
-                                "APIVersions", new BuiltInObject(Map.of("Has", served)),
+                                "APIVersions", new BuiltInObject(Map.of("Has", hasApiVersion)),
                                 "HelmVersion", new BuiltInObject(Map.of("Version", "v4.0.0")),
                                 "KubeVersion", new BuiltInObject(Map.of("Version", "v" + kubeVersion()))))));
     }

@@ -33,134 +33,148 @@ import org.jspecify.annotations.Nullable;
  */
 final class HelmFunctions {
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
-    private static final Pattern FORMAT_VERB = Pattern.compile("%.");
+    private static final ObjectMapper OBJECT_MAPPER =
+            new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
+    private static final Pattern FORMAT_VERB_PATTERN = Pattern.compile("%.");
 
     private HelmFunctions() {}
 
-    static @Nullable Object call(String name, Arguments in) {
+    static @Nullable Object call(String name, Arguments arguments) {
         return switch (name) {
-            case "not", "empty" -> !in.isTrue(0);
-            case "eq" -> in.skip(1).anyMatch(other -> equal(in.get(0), other));
-            case "ne" -> !equal(in.get(0), in.get(1));
-            case "gt" -> in.asInt(0) > in.asInt(1);
-            case "ge" -> in.asInt(0) >= in.asInt(1);
-            case "lt" -> in.asInt(0) < in.asInt(1);
-            case "le" -> in.asInt(0) <= in.asInt(1);
-            case "int", "int64" -> in.asInt(0);
+            case "not", "empty" -> !arguments.isTrue(0);
+            case "eq" -> arguments.skip(1).anyMatch(other -> areEqual(arguments.get(0), other));
+            case "ne" -> !areEqual(arguments.get(0), arguments.get(1));
+            case "gt" -> arguments.asInt(0) > arguments.asInt(1);
+            case "ge" -> arguments.asInt(0) >= arguments.asInt(1);
+            case "lt" -> arguments.asInt(0) < arguments.asInt(1);
+            case "le" -> arguments.asInt(0) <= arguments.asInt(1);
+            case "int", "int64" -> arguments.asInt(0);
             case "add" ->
-                IntStream.range(0, in.values().size()).mapToLong(in::asInt).sum();
-            case "sub" -> (long) in.asInt(0) - in.asInt(1);
-            case "default" -> in.get(in.isTrue(1) ? 1 : 0);
-            case "coalesce" -> in.skip(0).filter(Arguments::isTrue).findFirst().orElse(null);
-            case "ternary" -> in.get(in.isTrue(2) ? 0 : 1);
-            case "fail" -> throw new TemplateException(in.asString(0));
-            case "required" -> in.get(1) == null || "".equals(in.get(1)) ? call("fail", in) : in.get(1);
-            case "kindIs" -> in.asString(0).equals(kindOf(in.get(1)));
+                IntStream.range(0, arguments.values().size())
+                        .mapToLong(arguments::asInt)
+                        .sum();
+            case "sub" -> (long) arguments.asInt(0) - arguments.asInt(1);
+            case "default" -> arguments.get(arguments.isTrue(1) ? 1 : 0);
+            case "coalesce" ->
+                arguments.skip(0).filter(Arguments::isTrue).findFirst().orElse(null);
+            case "ternary" -> arguments.get(arguments.isTrue(2) ? 0 : 1);
+            case "fail" -> throw new TemplateException(arguments.asString(0));
+            case "required" ->
+                arguments.get(1) == null || "".equals(arguments.get(1)) ? call("fail", arguments) : arguments.get(1);
+            case "kindIs" -> arguments.asString(0).equals(kindOf(arguments.get(1)));
             case "lookup" -> new LinkedHashMap<>(); // as in helm template, there is no cluster
-            case "semverCompare" -> isAtLeast(in.asString(0), in.asString(1));
-            case "toYaml" -> toYaml(JSON.valueToTree(in.get(0)));
-            case "toJson" -> JSON.valueToTree(in.get(0)).toString();
-            case "fromYaml", "fromJson" -> parse(in.asString(0), new LinkedHashMap<>());
-            case "fromYamlArray", "fromJsonArray" -> parse(in.asString(0), List.of());
-            default -> callStringFunction(name, in);
+            case "semverCompare" -> satisfiesMinVersion(arguments.asString(0), arguments.asString(1));
+            case "toYaml" -> toYaml(OBJECT_MAPPER.valueToTree(arguments.get(0)));
+            case "toJson" -> OBJECT_MAPPER.valueToTree(arguments.get(0)).toString();
+            case "fromYaml", "fromJson" -> parse(arguments.asString(0), new LinkedHashMap<>());
+            case "fromYamlArray", "fromJsonArray" -> parse(arguments.asString(0), List.of());
+            default -> callStringFunction(name, arguments);
         };
     }
 
-    private static @Nullable Object callStringFunction(String name, Arguments in) {
+    private static @Nullable Object callStringFunction(String name, Arguments arguments) {
         return switch (name) {
-            case "toString" -> in.get(0) == null ? "<nil>" : in.asString(0);
-            case "printf" -> printf(in);
-            case "quote" -> in.get(0) == null ? "" : quote(in.asString(0));
-            case "squote" -> in.get(0) == null ? "" : "'" + in.asString(0) + "'";
-            case "indent" -> indent(in);
-            case "nindent" -> "\n" + indent(in);
-            case "trim" -> in.asString(0).strip();
-            case "trimPrefix" -> in.asString(1).replaceFirst("^" + Pattern.quote(in.asString(0)), "");
-            case "trimSuffix" -> in.asString(1).replaceFirst(Pattern.quote(in.asString(0)) + "\\z", "");
-            case "trunc" -> truncate(in.asInt(0), in.asString(1));
-            case "upper" -> in.asString(0).toUpperCase(Locale.ROOT);
-            case "lower" -> in.asString(0).toLowerCase(Locale.ROOT);
-            case "replace" -> in.asString(2).replace(in.asString(0), in.asString(1));
-            case "contains" -> in.asString(1).contains(in.asString(0));
-            case "hasPrefix" -> in.asString(1).startsWith(in.asString(0));
-            case "hasSuffix" -> in.asString(1).endsWith(in.asString(0));
+            case "toString" -> arguments.get(0) == null ? "<nil>" : arguments.asString(0);
+            case "printf" -> printf(arguments);
+            case "quote" -> arguments.get(0) == null ? "" : quote(arguments.asString(0));
+            case "squote" -> arguments.get(0) == null ? "" : "'" + arguments.asString(0) + "'";
+            case "indent" -> indent(arguments);
+            case "nindent" -> "\n" + indent(arguments);
+            case "trim" -> arguments.asString(0).strip();
+            case "trimPrefix" -> arguments.asString(1).replaceFirst("^" + Pattern.quote(arguments.asString(0)), "");
+            case "trimSuffix" -> arguments.asString(1).replaceFirst(Pattern.quote(arguments.asString(0)) + "\\z", "");
+            case "trunc" -> truncate(arguments.asInt(0), arguments.asString(1));
+            case "upper" -> arguments.asString(0).toUpperCase(Locale.ROOT);
+            case "lower" -> arguments.asString(0).toLowerCase(Locale.ROOT);
+            case "replace" -> arguments.asString(2).replace(arguments.asString(0), arguments.asString(1));
+            case "contains" -> arguments.asString(1).contains(arguments.asString(0));
+            case "hasPrefix" -> arguments.asString(1).startsWith(arguments.asString(0));
+            case "hasSuffix" -> arguments.asString(1).endsWith(arguments.asString(0));
             case "regexMatch" ->
-                com.google.re2j.Pattern.compile(in.asString(0))
-                        .matcher(in.asString(1))
+                com.google.re2j.Pattern.compile(arguments.asString(0))
+                        .matcher(arguments.asString(1))
                         .find();
-            case "base" -> in.asString(0).substring(in.asString(0).lastIndexOf('/') + 1);
-            case "b64enc" -> Base64.getEncoder().encodeToString(in.asString(0).getBytes(UTF_8));
-            case "sha256sum" -> sha256(in.asString(0));
-            case "splitList" -> split(in.asString(0), -1, in.asString(1));
+            case "base" -> arguments.asString(0).substring(arguments.asString(0).lastIndexOf('/') + 1);
+            case "b64enc" ->
+                Base64.getEncoder().encodeToString(arguments.asString(0).getBytes(UTF_8));
+            case "sha256sum" -> sha256(arguments.asString(0));
+            case "splitList" -> split(arguments.asString(0), -1, arguments.asString(1));
             case "splitn" -> {
                 Map<String, Object> parts = new LinkedHashMap<>();
-                split(in.asString(0), in.asInt(1), in.asString(2)).forEach(part -> parts.put("_" + parts.size(), part));
+                split(arguments.asString(0), arguments.asInt(1), arguments.asString(2))
+                        .forEach(part -> parts.put("_" + parts.size(), part));
                 yield parts;
             }
-            default -> callListFunction(name, in);
+            default -> callListFunction(name, arguments);
         };
     }
 
-    private static @Nullable Object callListFunction(String name, Arguments in) {
+    private static @Nullable Object callListFunction(String name, Arguments arguments) {
         return switch (name) {
-            case "list" -> in.values();
-            case "first" -> in.isTrue(0) ? in.asList(0).getFirst() : null;
-            case "last" -> in.isTrue(0) ? in.asList(0).getLast() : null;
-            case "has" -> in.asList(1).stream().anyMatch(each -> equal(in.get(0), each));
-            case "append" -> Stream.concat(in.asList(0).stream(), in.skip(1)).toList();
-            case "prepend" -> Stream.concat(in.skip(1), in.asList(0).stream()).toList();
+            case "list" -> arguments.values();
+            case "first" -> arguments.isTrue(0) ? arguments.asList(0).getFirst() : null;
+            case "last" -> arguments.isTrue(0) ? arguments.asList(0).getLast() : null;
+            case "has" -> arguments.asList(1).stream().anyMatch(each -> areEqual(arguments.get(0), each));
+            case "append" ->
+                Stream.concat(arguments.asList(0).stream(), arguments.skip(1)).toList();
+            case "prepend" ->
+                Stream.concat(arguments.skip(1), arguments.asList(0).stream()).toList();
             case "concat" ->
-                IntStream.range(0, in.values().size())
-                        .mapToObj(in::asList)
+                IntStream.range(0, arguments.values().size())
+                        .mapToObj(arguments::asList)
                         .flatMap(List::stream)
                         .toList();
-            case "uniq" -> in.asList(0).stream().distinct().toList();
+            case "uniq" -> arguments.asList(0).stream().distinct().toList();
             case "sortAlpha" ->
-                in.asList(0).stream().map(Arguments::asString).sorted().toList();
-            case "join" -> in.asList(1).stream().map(Arguments::asString).collect(Collectors.joining(in.asString(0)));
+                arguments.asList(0).stream().map(Arguments::asString).sorted().toList();
+            case "join" ->
+                arguments.asList(1).stream()
+                        .map(Arguments::asString)
+                        .collect(Collectors.joining(arguments.asString(0)));
             case "len" ->
-                in.get(0) instanceof Map<?, ?> map ? map.size() : in.asList(0).size();
+                arguments.get(0) instanceof Map<?, ?> map
+                        ? map.size()
+                        : arguments.asList(0).size();
             case "index" -> {
-                Object value = in.get(0);
-                for (int index = 1; index < in.values().size(); index++) {
+                Object value = arguments.get(0);
+                for (int index = 1; index < arguments.values().size(); index++) {
                     value = value instanceof List<?> list
-                            ? list.get(in.asInt(index))
-                            : Arguments.asMap(value).get(in.asString(index));
+                            ? list.get(arguments.asInt(index))
+                            : Arguments.asMap(value).get(arguments.asString(index));
                 }
                 yield value;
             }
-            default -> callMapFunction(name, in);
+            default -> callMapFunction(name, arguments);
         };
     }
 
-    private static @Nullable Object callMapFunction(String name, Arguments in) {
+    private static @Nullable Object callMapFunction(String name, Arguments arguments) {
         return switch (name) {
             case "dict" -> {
                 Map<String, Object> map = new LinkedHashMap<>();
-                for (int index = 0; index < in.values().size(); index += 2) {
-                    map.put(in.asString(index), in.get(index + 1));
+                for (int index = 0; index < arguments.values().size(); index += 2) {
+                    map.put(arguments.asString(index), arguments.get(index + 1));
                 }
                 yield map;
             }
-            case "get" -> in.asMap(0).getOrDefault(in.asString(1), "");
+            case "get" -> arguments.asMap(0).getOrDefault(arguments.asString(1), "");
             case "set" -> {
-                in.asMap(0).put(in.asString(1), in.get(2));
-                yield in.get(0);
+                arguments.asMap(0).put(arguments.asString(1), arguments.get(2));
+                yield arguments.get(0);
             }
-            case "hasKey" -> in.asMap(0).containsKey(in.asString(1));
-            case "keys" -> in.asMap(0).keySet().stream().sorted().toList();
-            case "values" -> new ArrayList<>(in.asMap(0).values());
+            case "hasKey" -> arguments.asMap(0).containsKey(arguments.asString(1));
+            case "keys" -> arguments.asMap(0).keySet().stream().sorted().toList();
+            case "values" -> new ArrayList<>(arguments.asMap(0).values());
             case "pick", "omit" -> {
-                Map<String, Object> map = new LinkedHashMap<>(in.asMap(0));
-                map.keySet().removeIf(key -> in.skip(1).anyMatch(key::equals) == name.equals("omit"));
+                Map<String, Object> map = new LinkedHashMap<>(arguments.asMap(0));
+                map.keySet().removeIf(key -> arguments.skip(1).anyMatch(key::equals) == name.equals("omit"));
                 yield map;
             }
-            case "dig" -> dig(in);
-            case "deepCopy" -> JSON.convertValue(JSON.valueToTree(in.get(0)), Object.class);
+            case "dig" -> dig(arguments);
+            case "deepCopy" -> OBJECT_MAPPER.convertValue(OBJECT_MAPPER.valueToTree(arguments.get(0)), Object.class);
             case "mergeOverwrite" -> {
-                Map<String, Object> target = in.asMap(0);
-                in.skip(1).forEach(source -> merge(target, Arguments.asMap(source)));
+                Map<String, Object> target = arguments.asMap(0);
+                arguments.skip(1).forEach(source -> merge(target, Arguments.asMap(source)));
                 yield target;
             }
             default -> throw new TemplateException("the function " + name + " is not supported");
@@ -178,19 +192,19 @@ final class HelmFunctions {
         });
     }
 
-    private static @Nullable Object dig(Arguments in) {
-        int keys = in.values().size() - 2;
-        Object value = in.get(keys + 1);
+    private static @Nullable Object dig(Arguments arguments) {
+        int keys = arguments.values().size() - 2;
+        Object value = arguments.get(keys + 1);
         for (int index = 0; index < keys; index++) {
-            if (!Arguments.asMap(value).containsKey(in.asString(index))) {
-                return in.get(keys);
+            if (!Arguments.asMap(value).containsKey(arguments.asString(index))) {
+                return arguments.get(keys);
             }
-            value = Arguments.asMap(value).get(in.asString(index));
+            value = Arguments.asMap(value).get(arguments.asString(index));
         }
         return value;
     }
 
-    private static boolean equal(@Nullable Object one, @Nullable Object other) {
+    private static boolean areEqual(@Nullable Object one, @Nullable Object other) {
         return one instanceof Number first && other instanceof Number second
                 ? first.doubleValue() == second.doubleValue()
                 : Objects.equals(one, other);
@@ -207,7 +221,7 @@ final class HelmFunctions {
         };
     }
 
-    private static boolean isAtLeast(String constraint, String version) {
+    private static boolean satisfiesMinVersion(String constraint, String version) {
         if (!constraint.matches(">= ?1\\.\\d+(\\.0)?(-0)?") || !version.startsWith("v1.")) {
             throw new TemplateException("semverCompare supports only a minimum Kubernetes version, not " + constraint);
         }
@@ -226,15 +240,15 @@ final class HelmFunctions {
         return YamlDocuments.parse("a string", text).stream().findFirst().orElse(empty);
     }
 
-    private static String printf(Arguments in) {
+    private static String printf(Arguments arguments) {
         int[] used = {0};
-        return FORMAT_VERB
-                .matcher(in.asString(0))
+        return FORMAT_VERB_PATTERN
+                .matcher(arguments.asString(0))
                 .replaceAll(verb -> Matcher.quoteReplacement(
                         switch (verb.group()) {
                             case "%%" -> "%";
-                            case "%s", "%d", "%v" -> in.asString(++used[0]);
-                            case "%q" -> quote(in.asString(++used[0]));
+                            case "%s", "%d", "%v" -> arguments.asString(++used[0]);
+                            case "%q" -> quote(arguments.asString(++used[0]));
                             default -> throw new TemplateException("printf does not support " + verb.group());
                         }));
     }
@@ -243,9 +257,9 @@ final class HelmFunctions {
         return TextNode.valueOf(text).toString();
     }
 
-    private static String indent(Arguments in) {
-        String spaces = " ".repeat(in.asInt(0));
-        return spaces + in.asString(1).replace("\n", "\n" + spaces);
+    private static String indent(Arguments arguments) {
+        String spaces = " ".repeat(arguments.asInt(0));
+        return spaces + arguments.asString(1).replace("\n", "\n" + spaces);
     }
 
     private static String truncate(int length, String text) {

@@ -19,7 +19,7 @@ final class Syntax {
     record Action(Pipeline pipeline) implements Node {}
 
     /** @param keyword {@code if}, {@code with} or {@code range} */
-    record Block(String keyword, Pipeline pipeline, List<Node> body, List<Node> fallback) implements Node {}
+    record Block(String keyword, Pipeline pipeline, List<Node> body, List<Node> elseBody) implements Node {}
 
     sealed interface Term {}
 
@@ -34,8 +34,8 @@ final class Syntax {
 
     /**
      * @param variables those that receive the result
-     * @param declares whether they are new
+     * @param declaresVariables whether they are new
      * @param commands each a value, or a function with its arguments
      */
-    record Pipeline(List<String> variables, boolean declares, List<List<Term>> commands) implements Term {}
+    record Pipeline(List<String> variables, boolean declaresVariables, List<List<Term>> commands) implements Term {}
 }

@@ -21,28 +21,29 @@ import java.util.regex.Pattern;
 /** Parses the text of a Go template. */
 final class TemplateParser {
 
-    private static final Pattern LEFT_DELIMITER = Pattern.compile("\\{\\{(-\\s+)?(/\\*.*?\\*/)?", Pattern.DOTALL);
-    private static final Pattern RIGHT_DELIMITER = Pattern.compile("\\s+-}}\\s*|\\s*}}");
-    private static final Pattern ESCAPE = Pattern.compile("\\\\(x\\p{XDigit}{2}|[u]\\p{XDigit}{4}|[0-7]{3}|.)");
-    private static final Pattern TOKEN =
+    private static final Pattern LEFT_DELIMITER_PATTERN =
+            Pattern.compile("\\{\\{(-\\s+)?(/\\*.*?\\*/)?", Pattern.DOTALL);
+    private static final Pattern RIGHT_DELIMITER_PATTERN = Pattern.compile("\\s+-}}\\s*|\\s*}}");
+    private static final Pattern ESCAPE_PATTERN = Pattern.compile("\\\\(x\\p{XDigit}{2}|[u]\\p{XDigit}{4}|[0-7]{3}|.)");
+    private static final Pattern TOKEN_PATTERN =
             Pattern.compile("\\s*(\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*`|:=|[=|(,]|\\)[.\\w]*|-?[$.\\w]+)");
 
     private final String source;
-    private final Map<String, List<Node>> definitions;
+    private final Map<String, List<Node>> namedTemplates;
     private final Deque<String> tokens = new ArrayDeque<>();
     private int position;
 
-    private TemplateParser(String source, Map<String, List<Node>> definitions) {
+    private TemplateParser(String source, Map<String, List<Node>> namedTemplates) {
         this.source = source;
-        this.definitions = definitions;
+        this.namedTemplates = namedTemplates;
     }
 
-    /** @param definitions receives the named templates */
-    static List<Node> parse(String source, Map<String, List<Node>> definitions) {
-        TemplateParser parser = new TemplateParser(source, definitions);
+    /** @param namedTemplates receives the named templates */
+    static List<Node> parse(String source, Map<String, List<Node>> namedTemplates) {
+        TemplateParser parser = new TemplateParser(source, namedTemplates);
         List<Node> nodes = parser.parseNodes();
         if (!parser.tokens.isEmpty()) {
-            throw parser.error("unexpected " + parser.tokens.getFirst());
+            throw parser.syntaxError("unexpected " + parser.tokens.getFirst());
         }
         return nodes;
     }
@@ -50,7 +51,7 @@ final class TemplateParser {
     /** Parses up to the end of the text, or an {@code end} or {@code else}, which stays in the tokens. */
     private List<Node> parseNodes() {
         List<Node> nodes = new ArrayList<>();
-        while (advance(nodes)) {
+        while (advanceToNextAction(nodes)) {
             switch (tokens.isEmpty() ? "" : tokens.getFirst()) {
                 case "" -> {} // a comment
                 case "end", "else" -> {
@@ -65,8 +66,8 @@ final class TemplateParser {
     }
 
     /** Adds the text before the next action, and reads that action's tokens. Returns false if there is none. */
-    private boolean advance(List<Node> nodes) {
-        Matcher open = LEFT_DELIMITER.matcher(source);
+    private boolean advanceToNextAction(List<Node> nodes) {
+        Matcher open = LEFT_DELIMITER_PATTERN.matcher(source);
         if (!open.find(position)) {
             nodes.add(new Text(source.substring(position)));
             position = source.length();
@@ -75,11 +76,11 @@ final class TemplateParser {
         String text = source.substring(position, open.start());
         nodes.add(new Text(open.group(1) == null ? text : text.stripTrailing()));
         position = open.end();
-        Matcher close = RIGHT_DELIMITER.matcher(source);
-        Matcher token = TOKEN.matcher(source);
+        Matcher close = RIGHT_DELIMITER_PATTERN.matcher(source);
+        Matcher token = TOKEN_PATTERN.matcher(source);
         while (!close.region(position, source.length()).lookingAt()) {
             if (!token.region(position, source.length()).lookingAt()) {
-                throw error("invalid or unclosed action");
+                throw syntaxError("invalid or unclosed action");
             }
             tokens.add(token.group(1));
             position = token.end();
@@ -91,9 +92,9 @@ final class TemplateParser {
     private void parseDefine() {
         tokens.removeFirst();
         if (tokens.size() != 1 || !(parseTerm() instanceof Literal(String name))) {
-            throw error("define needs a name");
+            throw syntaxError("define needs a name");
         }
-        definitions.put(name, parseNodes());
+        namedTemplates.put(name, parseNodes());
         expect("end");
     }
 
@@ -101,15 +102,15 @@ final class TemplateParser {
         String keyword = tokens.removeFirst();
         Pipeline pipeline = parseAction();
         List<Node> body = parseNodes();
-        List<Node> fallback = List.of();
+        List<Node> elseBody = List.of();
         if (accept("else")) {
             if (!tokens.isEmpty()) {
                 return new Block(keyword, pipeline, body, List.of(parseBlock()));
             }
-            fallback = parseNodes();
+            elseBody = parseNodes();
         }
         expect("end");
-        return new Block(keyword, pipeline, body, fallback);
+        return new Block(keyword, pipeline, body, elseBody);
     }
 
     private Pipeline parseAction() {
@@ -123,7 +124,7 @@ final class TemplateParser {
         }
         Pipeline pipeline = new Pipeline(variables, declares, parseCommands());
         if (!tokens.isEmpty()) {
-            throw error("unexpected " + tokens.getFirst());
+            throw syntaxError("unexpected " + tokens.getFirst());
         }
         return pipeline;
     }
@@ -138,7 +139,7 @@ final class TemplateParser {
                 command.add(parseTerm());
             }
             if (command.isEmpty()) {
-                throw error("missing value");
+                throw syntaxError("missing value");
             }
             commands.add(command);
         } while (accept("|"));
@@ -155,7 +156,7 @@ final class TemplateParser {
             case '(' -> {
                 Pipeline inner = new Pipeline(List.of(), false, parseCommands());
                 if (tokens.isEmpty()) {
-                    throw error("unclosed parenthesis");
+                    throw syntaxError("unclosed parenthesis");
                 }
                 yield parseFields(inner, tokens.removeFirst());
             }
@@ -164,7 +165,7 @@ final class TemplateParser {
     }
 
     private static String unescape(String text) {
-        return ESCAPE.matcher(text).replaceAll(match -> Matcher.quoteReplacement(decodeEscape(match.group())));
+        return ESCAPE_PATTERN.matcher(text).replaceAll(match -> Matcher.quoteReplacement(decodeEscape(match.group())));
     }
 
     /** Java's escape sequences are those of Go, except for the hexadecimal ones. */
@@ -202,11 +203,11 @@ final class TemplateParser {
 
     private void expect(String token) {
         if (!accept(token)) {
-            throw error("missing " + token);
+            throw syntaxError("missing " + token);
         }
     }
 
-    private TemplateException error(String message) {
+    private TemplateException syntaxError(String message) {
         return new TemplateException(
                 "line %d: %s".formatted(source.substring(0, position).lines().count(), message));
     }

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 /** Writes objects as YAML. Strings are quoted if any common YAML parser could read them as another type. */
 public final class Yaml {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern PLAIN_SCALAR =
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
+    private static final Pattern PLAIN_SCALAR_PATTERN =
             Pattern.compile("[./]?[A-Za-z][-A-Za-z0-9_./]*( [A-Za-z0-9(][-A-Za-z0-9_./(),;]*)*");
-    private static final Pattern PRINTABLE = Pattern.compile("[^\\p{C}\\u2028\\u2029]*");
+    private static final Pattern PRINTABLE_PATTERN = Pattern.compile("[^\\p{C}\\u2028\\u2029]*");
     private static final Set<String> RESERVED_WORDS =
             Set.of("true", "false", "null", "yes", "no", "on", "off", "y", "n", ".inf", ".nan");
 
@@ -24,18 +24,18 @@ public final class Yaml {
     /** Returns any Jackson-serializable value as a document that ends with a line feed. */
     public static String serialize(Object value) {
         Yaml yaml = new Yaml();
-        yaml.writeBlock(JSON.valueToTree(value), 0);
+        yaml.writeBlock(OBJECT_MAPPER.valueToTree(value), 0);
         return yaml.output.toString();
     }
 
     /** Returns a string as a YAML scalar, quoted if necessary. */
     public static String formatString(String value) {
-        if (PLAIN_SCALAR.matcher(value).matches() && !RESERVED_WORDS.contains(value.toLowerCase(Locale.ROOT))) {
+        if (PLAIN_SCALAR_PATTERN.matcher(value).matches() && !RESERVED_WORDS.contains(value.toLowerCase(Locale.ROOT))) {
             return value;
         }
-        return PRINTABLE.matcher(value).matches()
+        return PRINTABLE_PATTERN.matcher(value).matches()
                 ? "'" + value.replace("'", "''") + "'"
-                : JSON.getNodeFactory().textNode(value).toString();
+                : OBJECT_MAPPER.getNodeFactory().textNode(value).toString();
     }
 
     private void writeBlock(JsonNode node, int indent) {

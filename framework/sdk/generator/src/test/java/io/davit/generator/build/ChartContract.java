@@ -18,32 +18,34 @@ import org.junit.jupiter.api.io.TempDir;
  */
 public abstract class ChartContract {
 
-    private final Path chart;
+    private final Path chartDirectory;
     private final String kubeVersion;
     private final String description;
 
-    /** @param chart its folder; what is installed is called {@code davit-} and the folder's name */
-    protected ChartContract(Path chart, String kubeVersion, String description) {
-        this.chart = chart;
+    /** @param chartDirectory its folder; what is installed is called {@code davit-} and the folder's name */
+    protected ChartContract(Path chartDirectory, String kubeVersion, String description) {
+        this.chartDirectory = chartDirectory;
         this.kubeVersion = kubeVersion;
         this.description = description;
     }
 
     @Test
-    void chartMatchesTheGeneratedOne(@TempDir Path folder) throws IOException {
-        generate(folder);
+    void checkedInChartMatchesGeneratedChart(@TempDir Path folder) throws IOException {
+        generateChart(folder);
         Map<String, String> generated = new TextFileDirectory(folder).read();
         // A copy, because Flux and Git for Windows drop symbolic links.
-        assertContains(chart.resolveSibling("operators/charts/davit-" + chart.getFileName()), generated);
+        assertDirectoryMatches(
+                chartDirectory.resolveSibling("operators/charts/davit-" + chartDirectory.getFileName()), generated);
 
         for (String file : List.of("LICENSE", "NOTICE")) {
             generated.put(
-                    file, Files.readString(chart.resolveSibling("operators").resolve(file)));
+                    file,
+                    Files.readString(chartDirectory.resolveSibling("operators").resolve(file)));
         }
-        assertContains(chart, generated);
+        assertDirectoryMatches(chartDirectory, generated);
     }
 
-    private static void assertContains(Path path, Map<String, String> files) {
+    private static void assertDirectoryMatches(Path path, Map<String, String> files) {
         TextFileDirectory directory = new TextFileDirectory(path);
         if (System.getProperty("davit.chart.update") != null) {
             directory.write(files, (name, text) -> true);
@@ -51,7 +53,7 @@ public abstract class ChartContract {
         assertThat(directory.read()).as("%s", path).isEqualTo(files);
     }
 
-    private void generate(Path folder) {
+    private void generateChart(Path folder) {
         Map<String, String> settings = Map.of(
                 "classes",
                 "target/classes",
@@ -60,7 +62,7 @@ public abstract class ChartContract {
                 "rights",
                 "src/main/rights.yaml",
                 "name",
-                "davit-" + chart.getFileName(),
+                "davit-" + chartDirectory.getFileName(),
                 "version",
                 System.getProperty("davit.version"),
                 "kubeVersion",

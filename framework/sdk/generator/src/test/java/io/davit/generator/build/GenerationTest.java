@@ -40,13 +40,13 @@ class GenerationTest {
     private static final String WEB_PAGES_CRD_FILE = "definitions/webpages.example.com-v1.yml";
 
     @TempDir
-    private Path project;
+    private Path projectDirectory;
 
     private final Map<String, String> settings = new HashMap<>();
     private final List<String> warnings = new ArrayList<>();
 
     @BeforeEach
-    void compile() throws IOException {
+    void setUpProject() throws IOException {
         copyClasses("io.davit.generator.samples.webpage.WebPages", WebPage.class.getName());
         for (String folder : List.of(
                 "classes",
@@ -58,7 +58,7 @@ class GenerationTest {
                 "bundle",
                 "bundleFiles",
                 "manifestValues")) {
-            settings.put(folder, project.resolve(folder).toString());
+            settings.put(folder, projectDirectory.resolve(folder).toString());
         }
         settings.put("name", "web-pages");
         settings.put("version", "1.2");
@@ -67,7 +67,7 @@ class GenerationTest {
     private void copyClasses(String... classes) throws IOException {
         for (String name : classes) {
             String file = name.replace('.', '/') + ".class";
-            Path copy = project.resolve("classes").resolve(file);
+            Path copy = projectDirectory.resolve("classes").resolve(file);
             Files.createDirectories(copy.getParent());
             try (InputStream in = getClass().getResourceAsStream("/" + file)) {
                 assertThat(in).as(file).isNotNull();
@@ -82,18 +82,20 @@ class GenerationTest {
 
     @Test
     void toleratesCrlfByteOrderMarksAndDsStoreFiles() throws IOException {
-        write("additions/templates/NOTES.txt", "first\nsecond\n");
+        writeProjectFile("additions/templates/NOTES.txt", "first\nsecond\n");
         generate();
         List<String> generated = listFiles("chart");
-        write("additions/templates/NOTES.txt", "\uFEFFfirst\r\nsecond\r\n");
-        write("chart/Chart.yaml", read("chart/Chart.yaml").replace("\n", "\r\n"));
-        write("definitions/removed.example.com-v1.yml", read(WEB_PAGES_CRD_FILE).replace("\n", "\r\n"));
-        Files.write(project.resolve("additions/.DS_Store"), new byte[] {0, (byte) 0xff});
+        writeProjectFile("additions/templates/NOTES.txt", "\uFEFFfirst\r\nsecond\r\n");
+        writeProjectFile("chart/Chart.yaml", readProjectFile("chart/Chart.yaml").replace("\n", "\r\n"));
+        writeProjectFile(
+                "definitions/removed.example.com-v1.yml",
+                readProjectFile(WEB_PAGES_CRD_FILE).replace("\n", "\r\n"));
+        Files.write(projectDirectory.resolve("additions/.DS_Store"), new byte[] {0, (byte) 0xff});
 
         assertThat(generate()).isEmpty();
 
         assertThat(listFiles("chart")).isEqualTo(generated);
-        assertThat(read("chart/templates/NOTES.txt")).isEqualTo("first\nsecond\n");
+        assertThat(readProjectFile("chart/templates/NOTES.txt")).isEqualTo("first\nsecond\n");
         assertThat(listFiles("definitions")).containsExactly("webpages.example.com-v1.yml");
     }
 
@@ -105,77 +107,79 @@ class GenerationTest {
         assertThat(listFiles("definitions")).containsExactly("webpages.example.com-v1.yml");
         assertThat(listFiles("chart"))
                 .contains("Chart.yaml", "values.yaml", "files/crds/webpages.example.com.yaml", "templates/rbac.yaml");
-        assertThat(read("chart/Chart.yaml")).contains("name: web-pages\nversion: '1.2.0'\n");
+        assertThat(readProjectFile("chart/Chart.yaml")).contains("name: web-pages\nversion: '1.2.0'\n");
     }
 
     @Test
     void rewritesOnlyChangedFiles() throws IOException {
         generate();
-        var before = Files.getLastModifiedTime(project.resolve(WEB_PAGES_CRD_FILE));
-        write("definitions/own.yml", "by hand");
-        write("definitions/gone.example.com-v1.yml", read(WEB_PAGES_CRD_FILE));
+        var before = Files.getLastModifiedTime(projectDirectory.resolve(WEB_PAGES_CRD_FILE));
+        writeProjectFile("definitions/own.yml", "by hand");
+        writeProjectFile("definitions/gone.example.com-v1.yml", readProjectFile(WEB_PAGES_CRD_FILE));
 
         generate();
 
-        assertThat(Files.getLastModifiedTime(project.resolve(WEB_PAGES_CRD_FILE)))
+        assertThat(Files.getLastModifiedTime(projectDirectory.resolve(WEB_PAGES_CRD_FILE)))
                 .isEqualTo(before);
         assertThat(listFiles("definitions")).containsExactly("own.yml", "webpages.example.com-v1.yml");
     }
 
     @Test
-    void addsTheAuthorsFilesToTheChart() throws IOException {
-        write("additions/templates/extra.yaml", "kind: ConfigMap");
-        write("additions/values.yaml", "replicas: 2");
+    void addsProjectFilesToChart() throws IOException {
+        writeProjectFile("additions/templates/extra.yaml", "kind: ConfigMap");
+        writeProjectFile("additions/values.yaml", "replicas: 2");
 
         generate();
 
-        assertThat(read("chart/templates/extra.yaml")).isEqualTo("kind: ConfigMap");
-        assertThat(read("chart/values.yaml")).isEqualTo("replicas: 2");
+        assertThat(readProjectFile("chart/templates/extra.yaml")).isEqualTo("kind: ConfigMap");
+        assertThat(readProjectFile("chart/values.yaml")).isEqualTo("replicas: 2");
     }
 
     @Test
-    void doesNotOverwriteForeignChartFiles() throws IOException {
-        write("chart/Chart.yaml", "name: mine");
+    void doesNotOverwriteHandWrittenChart() throws IOException {
+        writeProjectFile("chart/Chart.yaml", "name: mine");
 
         assertThatThrownBy(this::generate)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("contains files that Davit did not generate");
-        assertThat(read("chart/Chart.yaml")).isEqualTo("name: mine");
+        assertThat(readProjectFile("chart/Chart.yaml")).isEqualTo("name: mine");
     }
 
     @Test
-    void aLibraryOfTypesGetsNoChart() throws IOException {
-        Files.delete(project.resolve("classes/io/davit/generator/samples/webpage/WebPages.class"));
+    void skipsChartForProjectWithoutOperators() throws IOException {
+        Files.delete(projectDirectory.resolve("classes/io/davit/generator/samples/webpage/WebPages.class"));
 
         generate();
 
         assertThat(listFiles("definitions")).hasSize(1);
-        assertThat(project.resolve("chart")).doesNotExist();
+        assertThat(projectDirectory.resolve("chart")).doesNotExist();
     }
 
     @Test
-    void findsTheOperatorsOfLibrariesAndOnlyTheirKinds() throws IOException {
+    void generatesCrdsOnlyForKindsThatLibraryOperatorsReconcile() throws IOException {
         copyClasses(Schema.class.getName());
         settings.put("libraries", settings.put("classes", ""));
 
         generate();
 
         assertThat(listFiles("definitions")).containsExactly("webpages.example.com-v1.yml");
-        assertThat(read("chart/files/rbac/watched.yaml")).contains("# WebPages.html");
+        assertThat(readProjectFile("chart/files/rbac/watched.yaml")).contains("# WebPages.html");
     }
 
     @Test
     void mergesExtraValuesAndTheirSchema() throws IOException {
-        write("additions/values.extra.yaml", "theme: dark\n");
+        writeProjectFile("additions/values.extra.yaml", "theme: dark\n");
         assertThatThrownBy(this::generate).hasMessageContaining("values.extra.schema.json");
-        write("additions/values.extra.schema.json", "{\"theme\": {\"type\": \"string\"}}");
+        writeProjectFile("additions/values.extra.schema.json", "{\"theme\": {\"type\": \"string\"}}");
 
         generate();
 
         assertThat(listFiles("chart")).noneMatch(file -> file.startsWith("values.extra"));
-        assertThat(read("chart/values.yaml")).contains("\nreplicas: 1\n").endsWith("\ntheme: dark\n");
+        assertThat(readProjectFile("chart/values.yaml"))
+                .contains("\nreplicas: 1\n")
+                .endsWith("\ntheme: dark\n");
         assertThat(new ObjectMapper()
-                        .readTree(read("chart/values.schema.json"))
+                        .readTree(readProjectFile("chart/values.schema.json"))
                         .get("properties")
                         .fieldNames())
                 .toIterable()
@@ -183,26 +187,26 @@ class GenerationTest {
     }
 
     @Test
-    void requiresTheNewerOfTheConfiguredAndTheNeededKubernetes() throws IOException {
+    void usesHigherOfConfiguredAndRequiredKubeVersion() throws IOException {
         settings.put("kubeVersion", "1.23");
         generate();
-        assertThat(read("chart/Chart.yaml")).contains(">=1.25.0-0");
+        assertThat(readProjectFile("chart/Chart.yaml")).contains(">=1.25.0-0");
 
         settings.put("kubeVersion", "1.31");
         generate();
-        assertThat(read("chart/Chart.yaml")).contains(">=1.31.0-0");
+        assertThat(readProjectFile("chart/Chart.yaml")).contains(">=1.31.0-0");
     }
 
     @Test
-    void comparesWithTheBaseline() throws IOException {
+    void reportsBreakingChangesUntilBaselineIsUpdated() throws IOException {
         settings.put("update", "true");
         assertThat(generate()).isEmpty();
         settings.remove("update");
-        write("baseline/README.md", "The last release.");
+        writeProjectFile("baseline/README.md", "The last release.");
         String file = "baseline/webpages.example.com-v1.yml";
-        write(
+        writeProjectFile(
                 file,
-                read(file)
+                readProjectFile(file)
                         .replace(
                                 "              html:\n",
                                 "              font:\n                type: string\n              html:\n"));
@@ -219,15 +223,16 @@ class GenerationTest {
     @Test
     void reportsANewVersionThatIsAlreadyTheStorageVersion() throws IOException {
         generate();
-        write("baseline/webpages.yml", read(WEB_PAGES_CRD_FILE).replace("name: v1\n", "name: v1alpha1\n"));
+        writeProjectFile(
+                "baseline/webpages.yml", readProjectFile(WEB_PAGES_CRD_FILE).replace("name: v1\n", "name: v1alpha1\n"));
 
         assertThat(generate()).anyMatch(change -> change.contains("v1 is new and already the storage version"));
     }
 
     @Test
     void probesFollowTheApplicationsManagementSettings() throws IOException {
-        write("manifestValues", "probes: true");
-        write("classes/application.yaml", """
+        writeProjectFile("manifestValues", "probes: true");
+        writeProjectFile("classes/application.yaml", """
                 server.servlet.context-path: /shop
                 management:
                   server: {port: "${PORT:9000}", basePath: /internal/}
@@ -237,15 +242,15 @@ class GenerationTest {
                 management.server.port: 9999
                 """);
         generate();
-        assertThat(read("manifests/operator.yaml"))
+        assertThat(readProjectFile("manifests/operator.yaml"))
                 .contains("containerPort: 9000", "/internal/healthz/readiness")
                 .doesNotContain("/actuator");
 
-        write("classes/application.properties", "server.port=9000");
+        writeProjectFile("classes/application.properties", "server.port=9000");
         generate();
-        assertThat(read("manifests/operator.yaml")).contains("/shop/healthz/liveness");
+        assertThat(readProjectFile("manifests/operator.yaml")).contains("/shop/healthz/liveness");
 
-        write("classes/application.properties", "management.server.base-path=${UNKNOWN}");
+        writeProjectFile("classes/application.properties", "management.server.base-path=${UNKNOWN}");
         generate();
         assertThat(warnings).singleElement().asString().contains("management.server.base-path is '${UNKNOWN}'");
     }
@@ -281,7 +286,8 @@ class GenerationTest {
         settings.put("sources", "src/test/java");
         generate();
 
-        assertThat(parseYaml(read("definitions/queues.example.com-v1.yml")).findValuesAsText("description"))
+        assertThat(parseYaml(readProjectFile("definitions/queues.example.com-v1.yml"))
+                        .findValuesAsText("description"))
                 .contains(
                         "A queue of messages.",
                         "The length of the Queue, which is < 100.",
@@ -291,8 +297,8 @@ class GenerationTest {
     }
 
     @Test
-    void rejectsAnUnrelatedBaseline() throws IOException {
-        write("baseline/values.yaml", "a: b");
+    void rejectsBaselineFileThatIsNotACrd() throws IOException {
+        writeProjectFile("baseline/values.yaml", "a: b");
 
         assertThatThrownBy(this::generate)
                 .isInstanceOf(IllegalArgumentException.class)
@@ -308,13 +314,13 @@ class GenerationTest {
     }
 
     @Test
-    void reportsEachErrorOnOneLine() throws IOException {
+    void reportsOperatorErrorsWithoutWritingCrds() throws IOException {
         copyClasses(Mistaken.class.getName());
 
         assertThatThrownBy(this::generate)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("Mistaken.html: no method named 'other' provides this parameter");
-        assertThat(project.resolve("definitions")).doesNotExist();
+        assertThat(projectDirectory.resolve("definitions")).doesNotExist();
     }
 
     @Webhook(name = "colours")
@@ -335,7 +341,7 @@ class GenerationTest {
     }
 
     @Test
-    void rejectsChecksThatWouldNeverBeCalled() throws IOException {
+    void rejectsAdmissionChecksWithoutWebhookDependency() throws IOException {
         copyClasses(Colours.class.getName(), Owners.class.getName());
 
         assertThatThrownBy(this::generate)
@@ -361,7 +367,7 @@ class GenerationTest {
     }
 
     @Test
-    void generatesNoCrdsForForeignKinds() throws IOException {
+    void generatesNoCrdsForThirdPartyKinds() throws IOException {
         copyClasses(Issuer.class.getName(), Issuers.class.getName());
 
         generate();
@@ -399,14 +405,14 @@ class GenerationTest {
             status: {storedVersions: [v1]}
             """;
 
-    private void addSource(String text) throws IOException {
-        write("api/all.yaml", "kind: Namespace\n---\n" + text);
-        settings.put("crdSources", project.resolve("api").toString());
+    private void addSourceCrd(String text) throws IOException {
+        writeProjectFile("api/all.yaml", "kind: Namespace\n---\n" + text);
+        settings.put("crdSources", projectDirectory.resolve("api").toString());
     }
 
     @Test
-    void shipsASourceCrdUnchanged() throws IOException {
-        addSource(SOURCE_CRD);
+    void copiesSourceCrdUnchangedToAllOutputs() throws IOException {
+        addSourceCrd(SOURCE_CRD);
 
         generate();
 
@@ -416,24 +422,24 @@ class GenerationTest {
                 "chart/files/crds/webpages.example.com.yaml",
                 "manifests/crds.yaml",
                 "bundle/manifests/webpages.example.com.customresourcedefinition.yaml")) {
-            assertThat(parseYaml(read(file)).get("spec"))
+            assertThat(parseYaml(readProjectFile(file)).get("spec"))
                     .as(file)
                     .isEqualTo(parseYaml(SOURCE_CRD).get("spec"));
-            assertThat(read(file)).doesNotContain("resourceVersion", "storedVersions");
+            assertThat(readProjectFile(file)).doesNotContain("resourceVersion", "storedVersions");
         }
     }
 
     @Test
-    void rejectsSourcesThatAreMissingAmbiguousOrForOtherClasses() throws IOException {
-        settings.put("crdSources", project.resolve("api").toString());
+    void rejectsMissingAmbiguousOrMismatchedSourceCrds() throws IOException {
+        settings.put("crdSources", projectDirectory.resolve("api").toString());
         assertThatThrownBy(this::generate).hasMessageEndingWith("api does not exist");
 
-        addSource(SOURCE_CRD.replace("name: v1", "name: v2").replace("Namespaced", "Cluster"));
+        addSourceCrd(SOURCE_CRD.replace("name: v1", "name: v2").replace("Namespaced", "Cluster"));
         assertThatThrownBy(this::generate)
                 .hasMessageContaining("WebPage has the version v1, but its CRD in")
                 .hasMessageContaining("WebPage has the scope Namespaced");
 
-        write("api/old.yml", SOURCE_CRD);
+        writeProjectFile("api/old.yml", SOURCE_CRD);
         assertThatThrownBy(this::generate).hasMessageContaining("define WebPage differently");
     }
 
@@ -451,7 +457,7 @@ class GenerationTest {
     }
 
     @Test
-    void warnsWhenItRegeneratesTheCrdOfGeneratedClasses() throws IOException {
+    void warnsWhenGeneratedClassesHaveNoSourceCrd() throws IOException {
         copyClasses(Cache.class.getName());
 
         generate();
@@ -461,7 +467,7 @@ class GenerationTest {
 
     @Test
     void rendersManifestsWithTheProjectsTemplatesAndValues() throws IOException {
-        write("additions/templates/extra.yaml", """
+        writeProjectFile("additions/templates/extra.yaml", """
                 kind: ConfigMap
                 metadata: {name: {{ include "davit.name" . }}-extra}
                 data:
@@ -469,14 +475,14 @@ class GenerationTest {
                   {{ $name }}: {{ if eq $index 0 }}first{{ else if $name }}{{ upper $name | quote }}{{ end }}
                   {{- end }}
                 """);
-        write("manifestValues", "watchNamespaces: [red, blue]\nimage: {tag: stable}");
+        writeProjectFile("manifestValues", "watchNamespaces: [red, blue]\nimage: {tag: stable}");
 
         generate();
 
-        assertThat(parseYaml(read("manifests/kustomization.yaml")).get("resources"))
+        assertThat(parseYaml(readProjectFile("manifests/kustomization.yaml")).get("resources"))
                 .map(JsonNode::asText)
                 .containsExactly("crds.yaml", "namespace.yaml", "operator.yaml");
-        assertThat(read("manifests/operator.yaml"))
+        assertThat(readProjectFile("manifests/operator.yaml"))
                 .contains("namespace: web-pages-system", "namespace: blue", "web-pages:stable", "name: web-pages-extra")
                 .contains("red: first\n  blue: BLUE\n")
                 .doesNotContain("helm.sh", "kind: ClusterRoleBinding");
@@ -484,13 +490,13 @@ class GenerationTest {
         settings.put("namespace", "shared");
         generate();
         assertThat(listFiles("manifests")).doesNotContain("namespace.yaml");
-        assertThat(read("manifests/operator.yaml")).contains("namespace: shared");
+        assertThat(readProjectFile("manifests/operator.yaml")).contains("namespace: shared");
     }
 
     @Test
-    void aRenderErrorIsAWarningUnlessTheFormatIsConfigured() throws IOException {
+    void failsOnRenderErrorOnlyIfFormatIsConfigured() throws IOException {
         generate();
-        write("additions/templates/extra.yaml", "{{ randAlpha 8 }}");
+        writeProjectFile("additions/templates/extra.yaml", "{{ randAlpha 8 }}");
 
         generate();
 
@@ -498,23 +504,23 @@ class GenerationTest {
                 .hasSize(2)
                 .allMatch(text -> text.contains("templates/extra.yaml: the function randAlpha is not supported"));
         assertThat(listFiles("manifests")).isEmpty();
-        write("manifestValues", "image: {tga: a}");
+        writeProjectFile("manifestValues", "image: {tga: a}");
         assertThatThrownBy(this::generate)
                 .hasMessage("cannot generate the plain manifests: the chart has no value image.tga");
     }
 
     @Test
-    void doesNotOverwriteForeignManifests() throws IOException {
-        write("manifests/kustomization.yaml", "mine");
+    void doesNotOverwriteHandWrittenManifests() throws IOException {
+        writeProjectFile("manifests/kustomization.yaml", "mine");
 
         assertThatThrownBy(this::generate).hasMessageContaining("contains files that Davit did not generate");
-        assertThat(read("manifests/kustomization.yaml")).isEqualTo("mine");
+        assertThat(readProjectFile("manifests/kustomization.yaml")).isEqualTo("mine");
     }
 
     @Test
     void bundlesANamespacedOperatorForEveryInstallMode() throws IOException {
-        write("bundleFiles/clusterserviceversion.yaml", "spec: {provider: {name: Acme}}");
-        write(
+        writeProjectFile("bundleFiles/clusterserviceversion.yaml", "spec: {provider: {name: Acme}}");
+        writeProjectFile(
                 "bundleFiles/metadata/annotations.yaml",
                 "annotations: {operators.operatorframework.io.bundle.channels.v1: fast}");
 
@@ -527,8 +533,8 @@ class GenerationTest {
                         "manifests/web-pages.clusterserviceversion.yaml",
                         "manifests/webpages.example.com.customresourcedefinition.yaml",
                         "metadata/annotations.yaml");
-        assertThat(read("bundle/bundle.Dockerfile")).contains("channels.v1=\"fast\"");
-        String text = read("bundle/manifests/web-pages.clusterserviceversion.yaml");
+        assertThat(readProjectFile("bundle/bundle.Dockerfile")).contains("channels.v1=\"fast\"");
+        String text = readProjectFile("bundle/manifests/web-pages.clusterserviceversion.yaml");
         JsonNode spec = parseYaml(text).get("spec");
         assertThat(text)
                 .contains("name: web-pages.v1.2.0", "olm.targetNamespaces")
@@ -542,13 +548,13 @@ class GenerationTest {
     @Test
     void bundlesAnExampleOfEachKind() throws IOException {
         copyClasses("io.davit.generator.samples.tenant.Tenants");
-        write(
+        writeProjectFile(
                 "bundleFiles/examples/page.yaml",
                 "{apiVersion: example.com/v1, kind: WebPage, metadata: {name: a, namespace: b}, spec: {html: Hi}}");
 
         generate();
 
-        JsonNode version = parseYaml(read("bundle/manifests/web-pages.clusterserviceversion.yaml"));
+        JsonNode version = parseYaml(readProjectFile("bundle/manifests/web-pages.clusterserviceversion.yaml"));
         assertThat(parseYaml(version.at("/metadata/annotations/alm-examples").asText()))
                 .isEqualTo(parseYaml("""
                 - {apiVersion: example.com/v1, kind: WebPage, metadata: {name: a}, spec: {html: Hi}}
@@ -556,7 +562,7 @@ class GenerationTest {
                 """));
         assertThat(listFiles("bundle")).noneMatch(path -> path.startsWith("examples"));
 
-        write("bundleFiles/examples/page.yaml", "{apiVersion: example.com/v2, kind: WebPage}");
+        writeProjectFile("bundleFiles/examples/page.yaml", "{apiVersion: example.com/v2, kind: WebPage}");
         generate();
 
         assertThat(warnings).anyMatch(text -> text.contains("examples/page.yaml: no CRD of the bundle serves"));
@@ -568,7 +574,7 @@ class GenerationTest {
 
         generate();
 
-        JsonNode spec = parseYaml(read("bundle/manifests/web-pages.clusterserviceversion.yaml"))
+        JsonNode spec = parseYaml(readProjectFile("bundle/manifests/web-pages.clusterserviceversion.yaml"))
                 .get("spec");
         assertThat(spec.get("installModes").findValuesAsText("supported"))
                 .containsExactly("false", "false", "false", "true");
@@ -583,7 +589,7 @@ class GenerationTest {
     }
 
     private List<String> listFiles(String folder) throws IOException {
-        Path root = project.resolve(folder);
+        Path root = projectDirectory.resolve(folder);
         try (Stream<Path> files = Files.walk(root)) {
             return files.filter(Files::isRegularFile)
                     .map(file -> root.relativize(file).toString())
@@ -592,12 +598,12 @@ class GenerationTest {
         }
     }
 
-    private String read(String file) throws IOException {
-        return Files.readString(project.resolve(file));
+    private String readProjectFile(String file) throws IOException {
+        return Files.readString(projectDirectory.resolve(file));
     }
 
-    private void write(String file, String text) throws IOException {
-        Files.createDirectories(project.resolve(file).getParent());
-        Files.writeString(project.resolve(file), text);
+    private void writeProjectFile(String file, String text) throws IOException {
+        Files.createDirectories(projectDirectory.resolve(file).getParent());
+        Files.writeString(projectDirectory.resolve(file), text);
     }
 }

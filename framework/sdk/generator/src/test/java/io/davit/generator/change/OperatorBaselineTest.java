@@ -81,7 +81,7 @@ class OperatorBaselineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "null", "[", "a: b", "operators: [null]", "operators: [{name: a}]"})
-    void rejectsADamagedFile(String text) {
+    void rejectsMalformedBaselineFile(String text) {
         assertThatThrownBy(() -> OperatorBaseline.changesSince(text, List.of()))
                 .hasMessageStartingWith("operators.lock: ");
     }

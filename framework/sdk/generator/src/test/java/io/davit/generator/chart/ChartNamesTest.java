@@ -22,7 +22,7 @@ class ChartNamesTest {
         "main, 0.0.0-main",
         "'', 0.0.0"
     })
-    void versionsAreSemantic(String given, String version) {
+    void convertsVersionsToSemver(String given, String version) {
         assertThat(ChartNames.toSemanticVersion(given)).isEqualTo(version);
     }
 

@@ -1,6 +1,6 @@
 package io.davit.generator.chart;
 
-import io.davit.generator.Golden;
+import io.davit.generator.GoldenFiles;
 import io.davit.generator.Samples;
 import io.davit.generator.crd.CrdGenerator;
 import io.davit.generator.rbac.RbacGenerator;
@@ -21,10 +21,10 @@ class ChartTest {
 
     @ParameterizedTest
     @EnumSource
-    void hasThePermissionsOfEachSample(Samples sample) {
+    void rbacRulesMatchGoldenFiles(Samples sample) {
         SortedMap<String, String> files = generateChart(sample);
 
-        Golden.assertMatches(
+        GoldenFiles.assertMatches(
                 "rbac/" + sample.name().toLowerCase(Locale.ROOT) + ".yaml",
                 "# in the cluster\n" + files.get("files/rbac/cluster.yaml") + "# in the watched namespaces\n"
                         + files.get("files/rbac/watched.yaml")

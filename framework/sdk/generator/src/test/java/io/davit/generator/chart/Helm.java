@@ -65,7 +65,7 @@ public record Helm(Path home) {
         return run(false, arguments);
     }
 
-    private String run(boolean succeeds, String... arguments) throws IOException, InterruptedException {
+    private String run(boolean expectSuccess, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("helm"));
         command.addAll(List.of(arguments));
         ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true);
@@ -74,7 +74,7 @@ public record Helm(Path home) {
         Process running = process.start();
         try (InputStream out = running.getInputStream()) {
             String text = new String(out.readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(running.waitFor() == 0).as(text).isEqualTo(succeeds);
+            assertThat(running.waitFor() == 0).as(text).isEqualTo(expectSuccess);
             return text;
         }
     }

@@ -46,7 +46,7 @@ class HelmTest {
     }
 
     /** Of an application that checks and converts. */
-    private String chartWithWebhooks() throws IOException {
+    private String writeChartWithWebhooks() throws IOException {
         return writeChart(ChartWebhooks.generateChart(
                 new Application("versions", "1.0", "", "registry.example.com/versions", true),
                 CrdGenerator.of(Samples.VERSIONS.classes()),
@@ -84,7 +84,7 @@ class HelmTest {
     }
 
     @Test
-    void grantsTheStateKeyInTheReleaseNamespace() throws Exception {
+    void grantsAccessToStateKeySecretInReleaseNamespace() throws Exception {
         assertThat(helm.run(
                         "template",
                         "shop",
@@ -124,14 +124,14 @@ class HelmTest {
                 "rbac.create=false,serviceAccount.create=false,crds.install=false",
                 "podLabels.a=b,podAnnotations.a=b,nodeSelector.a=b,imagePullSecrets[0].name=a"
             })
-    void rendersEveryValue(String value) throws Exception {
+    void rendersDeploymentWithValueOverrides(String value) throws Exception {
         assertThat(helm.run("template", writeSampleChart(Samples.WEBPAGE), "--set", value))
                 .contains("kind: Deployment");
     }
 
     @Test
     void rendersWebhookResources() throws Exception {
-        String chart = chartWithWebhooks();
+        String chart = writeChartWithWebhooks();
 
         assertThat(helm.run("lint", "--strict", chart)).contains("0 chart(s) failed");
         assertThat(helm.run("template", "shop", chart, "--namespace", "east"))
@@ -164,10 +164,10 @@ class HelmTest {
 
     /** An operator that needs its own conversions to read its resources would otherwise never be ready to give them. */
     @Test
-    void aConversionWebhookIsReadyOnceItServes() throws Exception {
+    void usesTcpReadinessProbeWithConversionWebhook() throws Exception {
         assertThat(renderDeployment(writeSampleChart(Samples.WEBPAGE), "replicas=1"))
                 .contains("path: /actuator/health/readiness");
-        String chart = chartWithWebhooks();
+        String chart = writeChartWithWebhooks();
 
         assertThat(renderDeployment(chart, "replicas=1"))
                 .contains("tcpSocket:\n            port: webhook\n")
@@ -181,8 +181,8 @@ class HelmTest {
     }
 
     @Test
-    void theOperatorCanRecreateADeletedSecret() throws Exception {
-        String chart = chartWithWebhooks();
+    void allowsCreatingSecretsOnlyInReleaseNamespace() throws Exception {
+        String chart = writeChartWithWebhooks();
         try (TestServer server = TestServer.start()) {
             Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
             helm.run("install", "shop", chart);
@@ -222,7 +222,7 @@ class HelmTest {
     /** What the operator fills is not emptied by the next release. */
     @Test
     void upgradesKeepWebhookRegistrations() throws Exception {
-        String chart = chartWithWebhooks();
+        String chart = writeChartWithWebhooks();
         try (TestServer server = TestServer.start()) {
             Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
             KubernetesClient client = server.client();
@@ -250,7 +250,7 @@ class HelmTest {
     }
 
     @Test
-    void rejectsValuesThatCannotWork() throws Exception {
+    void rejectsUnknownOrConflictingValues() throws Exception {
         String chart = writeSampleChart(Samples.WEBPAGE);
 
         assertThat(helm.runExpectingFailure("template", chart, "--set", "leaderElection=false,replicas=2"))
@@ -274,7 +274,7 @@ class HelmTest {
                     .satisfies(operator ->
                             assertThat(operator.getSpec().getReplicas()).isEqualTo(2));
 
-            assertThat(client.resource(operatorPod(client))
+            assertThat(client.resource(buildOperatorPod(client))
                             .create()
                             .getMetadata()
                             .getUid())
@@ -301,7 +301,7 @@ class HelmTest {
     }
 
     /** As the controller of Deployments makes it. */
-    private static Pod operatorPod(KubernetesClient client) {
+    private static Pod buildOperatorPod(KubernetesClient client) {
         Deployment operator = client.apps().deployments().list().getItems().getFirst();
         return new PodBuilder()
                 .withNewMetadata()

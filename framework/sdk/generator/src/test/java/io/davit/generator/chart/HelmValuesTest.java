@@ -26,24 +26,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("e2e")
 class HelmValuesTest {
 
-    private static final String DIGEST = "sha256:" + "a".repeat(64);
+    private static final String IMAGE_DIGEST = "sha256:" + "a".repeat(64);
     private static final String POD_SPEC_POINTER = "/spec/template/spec";
 
     @TempDir
     private Path folder;
 
     private Helm helm;
-    private Path chart;
+    private Path chartDirectory;
 
     @BeforeEach
     void writeChart() throws IOException {
         helm = new Helm(folder);
-        chart = helm.writeChart(ChartTest.generateChart(Samples.WEBPAGE));
+        chartDirectory = helm.writeChart(ChartTest.generateChart(Samples.WEBPAGE));
     }
 
     @Test
-    void configuresThePod() throws Exception {
-        JsonNode pod = renderOne("Deployment", """
+    void appliesImageAndSchedulingValuesToPodSpec() throws Exception {
+        JsonNode pod =
+                renderFirstOfKind("Deployment", """
                 global: {imageRegistry: mirror, imagePullSecrets: [a, {name: b}], priorityClassName: low}
                 imagePullSecrets: [{name: b}, {name: c}]
                 priorityClassName: high
@@ -51,11 +52,11 @@ class HelmValuesTest {
                 topologySpreadConstraints:
                 - {maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule}
                 - {maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {a: b}}}
-                """.formatted(DIGEST)).at(POD_SPEC_POINTER);
+                """.formatted(IMAGE_DIGEST)).at(POD_SPEC_POINTER);
 
         assertThat(pod.get("imagePullSecrets").findValuesAsText("name")).containsExactly("a", "b", "c");
         assertThat(pod.get("priorityClassName").asText()).isEqualTo("high");
-        assertThat(pod.at("/containers/0/image").asText()).isEqualTo("mirror/web@" + DIGEST);
+        assertThat(pod.at("/containers/0/image").asText()).isEqualTo("mirror/web@" + IMAGE_DIGEST);
         assertThat(pod.get("topologySpreadConstraints").findValues("matchLabels"))
                 .map(JsonNode::toString)
                 .containsExactly(
@@ -71,8 +72,9 @@ class HelmValuesTest {
             global: {assignedUIDs: false}        | security.openshift.io/v1 | 1000
             podSecurityContext: {runAsUser: 200} | security.openshift.io/v1 | 200
             """)
-    void leavesTheDefaultUserToOpenShift(String values, String api, String user) throws Exception {
-        JsonNode deployment = Helm.filterByKind("Deployment", helm.template(chart, values, "--api-versions", api))
+    void omitsDefaultRunAsUserOnOpenShift(String values, String api, String user) throws Exception {
+        JsonNode deployment = Helm.filterByKind(
+                        "Deployment", helm.template(chartDirectory, values, "--api-versions", api))
                 .getFirst();
 
         assertThat(deployment
@@ -83,7 +85,7 @@ class HelmValuesTest {
 
     @Test
     void envReplacesAProxyVariable() throws Exception {
-        JsonNode env = renderOne("Deployment", """
+        JsonNode env = renderFirstOfKind("Deployment", """
                 global: {egressProxy: {url: "http://proxy:3128", noProxy: [10.0.0.0/8]}}
                 env: [{name: HTTP_PROXY, value: ""}]
                 """).at(POD_SPEC_POINTER + "/containers/0/env");
@@ -96,9 +98,11 @@ class HelmValuesTest {
 
     @Test
     void restrictedEgressIncludesDns() throws Exception {
-        assertThat(renderOne("NetworkPolicy", "networkPolicy: {enabled: true}").at("/spec/egress"))
+        assertThat(renderFirstOfKind("NetworkPolicy", "networkPolicy: {enabled: true}")
+                        .at("/spec/egress"))
                 .hasToString("[{}]");
-        assertThat(renderOne("NetworkPolicy", "networkPolicy: {enabled: true, egress: [{ports: [{port: 6443}]}]}")
+        assertThat(renderFirstOfKind(
+                                "NetworkPolicy", "networkPolicy: {enabled: true, egress: [{ports: [{port: 6443}]}]}")
                         .at("/spec/egress")
                         .findValuesAsText("port"))
                 .containsOnly("53", "5353", "6443");
@@ -122,7 +126,7 @@ class HelmValuesTest {
             topologySpreadConstraints: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule}]
             extraObjects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: extra}}]
             """})
-    void theGeneratorRendersWhatHelmRenders(String values) throws Exception {
+    void chartRendererOutputMatchesHelmTemplate(String values) throws Exception {
         Map<String, String> files = ChartWebhooks.generateChart(
                 new Application("shop", "1.0", "", "shop", true),
                 CrdGenerator.of(List.of(WebPage.class)),
@@ -137,7 +141,7 @@ class HelmValuesTest {
     }
 
     @Test
-    void labelsEveryObjectAndChangesNoSelector() throws Exception {
+    void appliesCommonLabelsWithoutChangingSelectors() throws Exception {
         List<JsonNode> objects = render("""
                 global: {commonLabels: {team: other, cost: "007"}}
                 commonLabels: {team: web, app.kubernetes.io/name: mine}
@@ -154,7 +158,7 @@ class HelmValuesTest {
         assertThat(deployment.at("/spec/template/metadata/labels/team").asText())
                 .isEqualTo("pods");
         assertThat(deployment.at("/spec/selector"))
-                .isEqualTo(renderOne("Deployment", "{}").at("/spec/selector"));
+                .isEqualTo(renderFirstOfKind("Deployment", "{}").at("/spec/selector"));
         assertThat(deployment.at("/spec/template/metadata/labels").properties())
                 .containsAll(deployment.at("/spec/selector/matchLabels").properties());
     }
@@ -170,7 +174,7 @@ class HelmValuesTest {
                 .hasToString("{\"maxSurge\":\"25%\",\"maxUnavailable\":0}");
         assertThat(Helm.filterByKind("PodDisruptionBudget", objects).getFirst().at("/spec/maxUnavailable"))
                 .hasToString("0");
-        assertThat(renderOne("Deployment", "leaderElection: false").at("/spec/strategy"))
+        assertThat(renderFirstOfKind("Deployment", "leaderElection: false").at("/spec/strategy"))
                 .hasToString("{\"type\":\"Recreate\"}");
     }
 
@@ -195,33 +199,34 @@ class HelmValuesTest {
         assertThat(Helm.filterByKind("Deployment", objects).getFirst().toString())
                 .contains("\"prometheus.io/port\":\"8081\"", "\"health,prometheus\"");
         assertThat(render("metrics: {enabled: false}").toString()).doesNotContain("prometheus", "-metrics");
-        assertThat(renderOne("Deployment", "env: [{name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE, value: '*'}]")
+        assertThat(renderFirstOfKind(
+                                "Deployment", "env: [{name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE, value: '*'}]")
                         .toString())
                 .containsOnlyOnce("EXPOSURE_INCLUDE");
     }
 
     @Test
-    void aggregatesWriteAccessOnlyWhereTheAuthorAllowsIt() throws Exception {
-        assertThat(aggregatedRoles("{}"))
+    void aggregatesWriteAccessOnlyWhenConfigured() throws Exception {
+        assertThat(renderAggregatedRoles("{}"))
                 .singleElement()
                 .asString()
                 .contains("aggregate-to-view", "webpages")
                 .doesNotContain("create");
 
-        Files.writeString(chart.resolve("files/rbac/aggregated.yaml"), "edit: [webpages.example.com]");
+        Files.writeString(chartDirectory.resolve("files/rbac/aggregated.yaml"), "edit: [webpages.example.com]");
 
-        assertThat(aggregatedRoles("{}"))
+        assertThat(renderAggregatedRoles("{}"))
                 .singleElement()
                 .asString()
                 .contains("aggregate-to-edit", "create")
                 .doesNotContain("status");
-        assertThat(aggregatedRoles("rbac: {aggregate: false}")).isEmpty();
-        assertThat(aggregatedRoles("crds: {install: false}")).isEmpty();
+        assertThat(renderAggregatedRoles("rbac: {aggregate: false}")).isEmpty();
+        assertThat(renderAggregatedRoles("crds: {install: false}")).isEmpty();
     }
 
     /** As helm upgrade --reuse-values leaves them out. */
     @Test
-    void rendersTheSameWithTheValuesOfAnEarlierChart() throws Exception {
+    void rendersDefaultsWhenNewerValuesAreMissing() throws Exception {
         assertThat(render("""
                         {global: null, strategy: null, podDisruptionBudget: null, metrics: null, topologySpreadConstraints: null,
                          priorityClassName: null, commonLabels: null, extraObjects: null, image: {digest: null}, rbac: {aggregate: null}}
@@ -229,20 +234,20 @@ class HelmValuesTest {
     }
 
     @Test
-    void replacesTheFormerHeapSizeOnlyAtTheDefaultMemoryLimit() throws Exception {
+    void replacesLegacyHeapPercentageOnlyAtDefaultMemoryLimit() throws Exception {
         String former = "javaOptions: -XX:MaxRAMPercentage=70\n";
         String options = POD_SPEC_POINTER + "/containers/0/env/0/value";
 
-        assertThat(renderOne("Deployment", former).at(options).asText()).isEqualTo("-XX:MaxRAMPercentage=50");
-        assertThat(renderOne("Deployment", former + "resources: {limits: {memory: 2Gi}}")
+        assertThat(renderFirstOfKind("Deployment", former).at(options).asText()).isEqualTo("-XX:MaxRAMPercentage=50");
+        assertThat(renderFirstOfKind("Deployment", former + "resources: {limits: {memory: 2Gi}}")
                         .at(options)
                         .asText())
                 .isEqualTo("-XX:MaxRAMPercentage=70");
     }
 
     @Test
-    void aNumericNamespaceStaysAString() throws Exception {
-        assertThat(helm.template(chart, "watchNamespaces: ['456']", "--namespace", "123"))
+    void rendersNumericNamespaceAsString() throws Exception {
+        assertThat(helm.template(chartDirectory, "watchNamespaces: ['456']", "--namespace", "123"))
                 .flatMap(object -> object.findValues("namespace"))
                 .map(JsonNode::textValue)
                 .containsOnly("123", "456");
@@ -250,9 +255,10 @@ class HelmValuesTest {
 
     @Test
     void enablesSharding() throws Exception {
-        assertThat(renderOne("Deployment", "{replicas: 3, sharding: true}").toString())
+        assertThat(renderFirstOfKind("Deployment", "{replicas: 3, sharding: true}")
+                        .toString())
                 .contains("{\"name\":\"DAVIT_OPERATOR_SHARDING_ENABLED\",\"value\":\"true\"}");
-        assertThat(renderOne("Deployment", "replicas: 3").toString()).doesNotContain("SHARDING");
+        assertThat(renderFirstOfKind("Deployment", "replicas: 3").toString()).doesNotContain("SHARDING");
     }
 
     @ParameterizedTest
@@ -266,29 +272,29 @@ class HelmValuesTest {
             podDisruptionBudget.enabled=true,podDisruptionBudget.minAvailable=1,podDisruptionBudget.maxUnavailable=1 | not both
             """)
     void rejectsInvalidValues(String values, String message) throws Exception {
-        assertThat(helm.runExpectingFailure("template", chart.toString(), "--set", values))
+        assertThat(helm.runExpectingFailure("template", chartDirectory.toString(), "--set", values))
                 .contains(message);
     }
 
     @Test
     void acceptsVendorKubeVersionsAndReportsTheMinimum() throws Exception {
-        assertThat(helm.template(chart, "{}", "--kube-version", "v1.25.0-eks-123"))
+        assertThat(helm.template(chartDirectory, "{}", "--kube-version", "v1.25.0-eks-123"))
                 .isNotEmpty();
-        assertThat(helm.runExpectingFailure("template", chart.toString(), "--kube-version", "v1.24.9"))
+        assertThat(helm.runExpectingFailure("template", chartDirectory.toString(), "--kube-version", "v1.24.9"))
                 .contains("requires kubeVersion: >=1.25.0-0");
     }
 
-    private List<JsonNode> aggregatedRoles(String values) throws Exception {
+    private List<JsonNode> renderAggregatedRoles(String values) throws Exception {
         return Helm.filterByKind("ClusterRole", render(values)).stream()
                 .filter(role -> role.at("/metadata/labels").toString().contains("aggregate-to-"))
                 .toList();
     }
 
-    private JsonNode renderOne(String kind, String values) throws Exception {
+    private JsonNode renderFirstOfKind(String kind, String values) throws Exception {
         return Helm.filterByKind(kind, render(values)).getFirst();
     }
 
     private List<JsonNode> render(String values) throws Exception {
-        return helm.template(chart, values);
+        return helm.template(chartDirectory, values);
     }
 }

@@ -26,11 +26,11 @@ class KubeVersionTest {
         CustomResourceDefinition crd = new KubernetesSerialization()
                 .unmarshal("spec: {versions: [{" + version + "}]}", CustomResourceDefinition.class);
 
-        assertThat(KubeVersion.of(List.of(crd)).minor()).isEqualTo(minor);
+        assertThat(KubeVersion.requiredBy(List.of(crd)).minor()).isEqualTo(minor);
     }
 
     @Test
-    void webhooksNeedMatchConditions() {
+    void requiresKubernetes128ForWebhooks() {
         Application application = new Application("a", "1", "", "a", true);
 
         assertThat(ChartWebhooks.generateChart(application, List.of(), List.of(), Set.of())

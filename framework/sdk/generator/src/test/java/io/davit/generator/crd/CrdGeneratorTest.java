@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CrdGeneratorTest {
 
     @Test
-    void findsTheKindsOfAnApplicationsBeans() throws Exception {
+    void generatesCrdsForKindsReferencedByBeans() throws Exception {
         List<Class<?>> beans = List.of(
                 String.class,
                 Class.forName("io.davit.generator.samples.webpage.WebPages"),
@@ -33,16 +33,16 @@ class CrdGeneratorTest {
                 Class.forName("io.davit.generator.samples.versions.CronJobVersions"));
 
         assertThat(CrdGenerator.of(beans))
-                .extracting(definition -> definition.getMetadata().getName())
+                .extracting(crd -> crd.getMetadata().getName())
                 .containsExactly("cronjobs.batch.example.com", "webpages.example.com");
     }
 
     @Test
     void generatesOneCrdForAllVersionsOfAKind() {
-        CustomResourceDefinition definition =
+        CustomResourceDefinition crd =
                 CrdGenerator.of(List.of(CronJob.class, CronJobV2.class)).getFirst();
 
-        assertThat(definition.getSpec().getVersions())
+        assertThat(crd.getSpec().getVersions())
                 .extracting(CustomResourceDefinitionVersion::getName, CustomResourceDefinitionVersion::getStorage)
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple("v2", false),
@@ -86,20 +86,20 @@ class CrdGeneratorTest {
         private static final long serialVersionUID = 1;
     }
 
-    record Choice(String one, String other) {}
+    record UnconstrainedSpec(String one, String other) {}
 
     @ValidationRule("has(self.one) != has(self.other)")
-    record Ruled(String one, String other) {}
+    record SpecWithCelRule(String one, String other) {}
 
     @Group("example.com")
     @Version("v1")
-    static class Easy extends CustomResource<Choice, Void> {
+    static class Easy extends CustomResource<UnconstrainedSpec, Void> {
         private static final long serialVersionUID = 1;
     }
 
     @Group("example.com")
     @Version("v1")
-    static class Strict extends CustomResource<Ruled, Void> {
+    static class Strict extends CustomResource<SpecWithCelRule, Void> {
         private static final long serialVersionUID = 1;
     }
 

@@ -93,22 +93,22 @@ class JakartaConstraintsTest {
             "{\"needed\": \"x\", \"primitive\": 1, \"text\": \"x\", \"some\": [\"x\"]}";
 
     private final TestServer server = TestServer.start();
-    private final ValidatorFactory validators = Validation.byDefaultProvider()
+    private final ValidatorFactory validatorFactory = Validation.byDefaultProvider()
             .configure()
-            .messageInterpolator(new Untranslated())
+            .messageInterpolator(new NoOpMessageInterpolator())
             .buildValidatorFactory();
-    private final Validator validator = validators.getValidator();
+    private final Validator validator = validatorFactory.getValidator();
 
     private final List<String> warnings = new ArrayList<>();
 
     @BeforeAll
-    void install() {
-        server.install(CrdGenerator.of(List.of(Thing.class), warnings::add));
+    void installCrd() {
+        server.installCrds(CrdGenerator.of(List.of(Thing.class), warnings::add));
     }
 
     @AfterAll
     void close() {
-        validators.close();
+        validatorFactory.close();
         server.close();
     }
 
@@ -177,7 +177,7 @@ class JakartaConstraintsTest {
             spec.set(field, mapper.readTree(value));
         }
 
-        assertThat(responseTo(spec)).contains(message == null ? "accepted" : message);
+        assertThat(createAndGetResultMessage(spec)).contains(message == null ? "accepted" : message);
         assertThat(validator.validate(mapper.treeToValue(spec, Spec.class)).isEmpty())
                 .isEqualTo(message == null);
     }
@@ -189,7 +189,7 @@ class JakartaConstraintsTest {
                         + "because its regular expression engine (RE2) does not support (?=");
     }
 
-    private String responseTo(ObjectNode spec) {
+    private String createAndGetResultMessage(ObjectNode spec) {
         GenericKubernetesResource resource = new GenericKubernetesResource();
         resource.setApiVersion("test.example.com/v1");
         resource.setKind("Thing");
@@ -205,7 +205,7 @@ class JakartaConstraintsTest {
     }
 
     /** Jakarta's messages are not looked at. */
-    private static final class Untranslated implements MessageInterpolator {
+    private static final class NoOpMessageInterpolator implements MessageInterpolator {
 
         @Override
         public String interpolate(String template, Context context) {

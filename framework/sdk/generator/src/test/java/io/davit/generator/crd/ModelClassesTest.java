@@ -46,13 +46,13 @@ class ModelClassesTest {
 
     @Test
     void schemasHaveTheFieldsThatJacksonWrites() {
-        JsonNode ours = new ObjectMapper()
+        JsonNode actual = new ObjectMapper()
                 .valueToTree(CrdGenerator.of(List.of(All.class)).getFirst())
                 .at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");
-        JsonNode theirs =
+        JsonNode fabric8Schema =
                 new ObjectMapper().valueToTree(JsonSchema.from(All.class)).at("/properties/spec");
 
-        assertThat(fieldTypes(ours)).hasSizeGreaterThan(2000).isEqualTo(fieldTypes(theirs));
+        assertThat(fieldTypes(actual)).hasSizeGreaterThan(2000).isEqualTo(fieldTypes(fabric8Schema));
     }
 
     /** The type of each field by its path. */

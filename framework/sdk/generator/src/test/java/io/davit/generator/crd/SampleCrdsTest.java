@@ -2,7 +2,7 @@ package io.davit.generator.crd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.generator.Golden;
+import io.davit.generator.GoldenFiles;
 import io.davit.generator.TestServer;
 import io.davit.generator.samples.certificate.Certificate;
 import io.davit.generator.samples.cronjob.CronJob;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class SampleCrdsTest {
 
-    private static final List<CustomResourceDefinition> DEFINITIONS = CrdGenerator.of(List.of(
+    private static final List<CustomResourceDefinition> SAMPLE_CRDS = CrdGenerator.of(List.of(
             Certificate.class,
             CronJob.class,
             CronJobV2.class,
@@ -30,15 +30,15 @@ class SampleCrdsTest {
 
     @Test
     void crdsMatchTheExpectedFiles() {
-        DEFINITIONS.forEach(
-                each -> Golden.assertMatches("crd/" + each.getMetadata().getName() + ".yaml", Yaml.serialize(each)));
+        SAMPLE_CRDS.forEach(each ->
+                GoldenFiles.assertMatches("crd/" + each.getMetadata().getName() + ".yaml", Yaml.serialize(each)));
     }
 
     @Tag("slow")
     @Test
     void anApiServerAcceptsTheCrds() {
         try (TestServer server = TestServer.start()) {
-            server.install(DEFINITIONS);
+            server.installCrds(SAMPLE_CRDS);
 
             assertThat(server.client().resources(WebPage.class).list().getItems())
                     .isEmpty();

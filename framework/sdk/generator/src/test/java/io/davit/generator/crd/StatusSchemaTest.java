@@ -29,19 +29,19 @@ class StatusSchemaTest {
     }
 
     @Test
-    void aReconciledKindHasADefaultObservedGeneration() {
+    void defaultsObservedGenerationForReconciledKinds() {
         assertThat(defaultStatus(Samples.WEBPAGE.classes().toArray(Class<?>[]::new)))
                 .hasToString("{\"observedGeneration\":-1}")
                 .isEqualTo(defaultStatus(Lamp.class));
     }
 
     @Test
-    void aKindWithoutAnOperatorHasNoDefault() {
+    void omitsStatusDefaultForKindWithoutOperator() {
         assertThat(defaultStatus(WebPage.class)).isNull();
     }
 
     @Test
-    void aDefaultThatTheApiServerWouldRejectIsOmitted() {
+    void omitsStatusDefaultWhenStatusHasRequiredFields() {
         assertThat(defaultStatus(Door.class)).isNull();
     }
 

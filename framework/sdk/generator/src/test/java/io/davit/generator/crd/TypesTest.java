@@ -9,7 +9,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.davit.generator.Golden;
+import io.davit.generator.GoldenFiles;
 import io.davit.generator.yaml.Yaml;
 import io.fabric8.crd.generator.annotation.SchemaSwap;
 import io.fabric8.generator.annotation.Default;
@@ -77,7 +77,7 @@ class TypesTest {
 
     @Test
     void schemasMatchTheSerializedForm() {
-        Golden.assertMatches(
+        GoldenFiles.assertMatches(
                 "types.yaml", Yaml.serialize(specSchema(Thing.class).get("properties")));
     }
 

@@ -29,13 +29,13 @@ class PermissionAdviceTest {
         }
     }
 
-    private static String remedy(DeniedRequest rejected) {
-        return PermissionAdvice.forClasses(List.of(Shops.class)).adviceFor(rejected);
+    private static String adviceFor(DeniedRequest deniedRequest) {
+        return PermissionAdvice.forClasses(List.of(Shops.class)).adviceFor(deniedRequest);
     }
 
     @Test
     void advisesOnAKindThatNoMethodReturns() {
-        assertThat(remedy(new DeniedRequest(
+        assertThat(adviceFor(new DeniedRequest(
                         List.of("create", "patch"), "networking.k8s.io", "ingresses", "", false, null)))
                 .isEqualTo("Shops may not create or patch ingresses: no method returns them;"
                         + " return them from a @Desired method, or add @RbacRule(apiGroups = \"networking.k8s.io\","
@@ -44,11 +44,11 @@ class PermissionAdviceTest {
 
     @Test
     void advisesOnAKindUsedWithOtherVerbs() {
-        assertThat(remedy(new DeniedRequest(List.of("patch"), "", "secrets", "", false, null)))
+        assertThat(adviceFor(new DeniedRequest(List.of("patch"), "", "secrets", "", false, null)))
                 .startsWith("Shops may not patch secrets: Shops.issuer only references them;");
-        assertThat(remedy(new DeniedRequest(List.of("delete"), "", "configmaps", "", false, null)))
+        assertThat(adviceFor(new DeniedRequest(List.of("delete"), "", "configmaps", "", false, null)))
                 .startsWith("Shops may not delete configmaps: Shops.settings keeps them; remove keep = true");
-        assertThat(remedy(new DeniedRequest(List.of("list"), "", "secrets", "", true, null)))
+        assertThat(adviceFor(new DeniedRequest(List.of("list"), "", "secrets", "", true, null)))
                 .startsWith("Shops may not list secrets outside of the watched namespaces: Shops.issuer covers only")
                 .contains("set anyNamespace = true", "verbs = \"list\", allNamespaces = true)");
     }
@@ -57,11 +57,11 @@ class PermissionAdviceTest {
     void advisesOnPermissionsThatCannotBeInferred() {
         Caller logs = Caller.of(PermissionAdviceTest.class, "lambda$read$0", "PermissionAdviceTest.java:7");
 
-        assertThat(remedy(new DeniedRequest(List.of("get"), "", "pods/log", "", false, logs)))
+        assertThat(adviceFor(new DeniedRequest(List.of("get"), "", "pods/log", "", false, logs)))
                 .isEqualTo(
                         "PermissionAdviceTest.read (PermissionAdviceTest.java:7) may not get pods/log;"
                                 + " if that is intended, add @RbacRule(resources = \"pods/log\", verbs = \"get\") to PermissionAdviceTest");
-        assertThat(remedy(new DeniedRequest(
+        assertThat(adviceFor(new DeniedRequest(
                         List.of("bind"), "rbac.authorization.k8s.io", "clusterroles", "admin", true, null)))
                 .isEqualTo("Shops may not bind clusterroles admin; if that is intended,"
                         + " add @RbacRule(apiGroups = \"rbac.authorization.k8s.io\", resources = \"clusterroles\","

@@ -70,7 +70,7 @@ class RbacGeneratorTest {
     }
 
     @Test
-    void eachDeclaredKindIsCoveredAndPartialObjectsAreOnlyPatched() {
+    void grantsVerbsForDeclaredKindsAndOnlyPatchForPartialObjects() {
         assertThat(grantedVerbs(Rendering.class))
                 .contains(
                         "configmaps [get, list, watch, create, patch, delete]",
@@ -100,12 +100,16 @@ class RbacGeneratorTest {
                         "WATCHED pods/log [] [get]");
     }
 
-    static class Config extends CRUDKubernetesDependentResource<ConfigMap, WebPage> {}
+    static class ConfigMapDependent extends CRUDKubernetesDependentResource<ConfigMap, WebPage> {}
 
-    static class Existing extends KubernetesDependentResource<Deployment, WebPage> {}
+    static class ReadOnlyDeploymentDependent extends KubernetesDependentResource<Deployment, WebPage> {}
 
-    @Workflow(dependents = {@Dependent(type = Config.class), @Dependent(type = Existing.class)})
-    static class Plain implements Reconciler<WebPage> {
+    @Workflow(
+            dependents = {
+                @Dependent(type = ConfigMapDependent.class),
+                @Dependent(type = ReadOnlyDeploymentDependent.class)
+            })
+    static class WorkflowReconciler implements Reconciler<WebPage> {
         @Override
         public UpdateControl<WebPage> reconcile(WebPage page, Context<WebPage> context) {
             return UpdateControl.noUpdate();
@@ -114,7 +118,7 @@ class RbacGeneratorTest {
 
     @Test
     void infersPermissionsFromReconcilerDependents() {
-        assertThat(grantedVerbs(Plain.class))
+        assertThat(grantedVerbs(WorkflowReconciler.class))
                 .containsExactly(
                         "configmaps [get, list, watch, create, update, patch, delete]",
                         "events [create, patch]",
@@ -123,18 +127,22 @@ class RbacGeneratorTest {
                         "webpages/status [patch]");
     }
 
-    static class Monitor extends GenericKubernetesDependentResource<WebPage> {
-        Monitor() {
+    static class ServiceMonitorDependent extends GenericKubernetesDependentResource<WebPage> {
+        ServiceMonitorDependent() {
             super(new GroupVersionKind("monitoring.coreos.com", "v1", "ServiceMonitor"));
         }
     }
 
-    @Workflow(dependents = @Dependent(type = Monitor.class, activationCondition = CRDPresentActivationCondition.class))
-    static class Monitored extends Plain {}
+    @Workflow(
+            dependents =
+                    @Dependent(
+                            type = ServiceMonitorDependent.class,
+                            activationCondition = CRDPresentActivationCondition.class))
+    static class MonitoredReconciler extends WorkflowReconciler {}
 
     @Test
-    void anOptionalGenericDependentNeedsOnlyItsCrdLookedUp() {
-        assertThat(grantedVerbs(Monitored.class))
+    void grantsOnlyCrdGetForConditionalGenericDependent() {
+        assertThat(grantedVerbs(MonitoredReconciler.class))
                 .containsExactlyInAnyOrder(
                         "customresourcedefinitions [get]",
                         "events [create, patch]",
@@ -142,19 +150,19 @@ class RbacGeneratorTest {
                         "webpages/status [patch]");
     }
 
-    static class Any<P extends HasMetadata> implements Reconciler<P> {
+    static class GenericReconciler<P extends HasMetadata> implements Reconciler<P> {
         @Override
         public UpdateControl<P> reconcile(P resource, Context<P> context) {
             return UpdateControl.noUpdate();
         }
     }
 
-    static class Pods extends Any<Pod> {}
+    static class PodReconciler extends GenericReconciler<Pod> {}
 
     @Test
     void genericReconcilersImplyNoPermissions() {
-        assertThat(grantedVerbs(Any.class)).isEmpty();
-        assertThat(grantedVerbs(Pods.class))
+        assertThat(grantedVerbs(GenericReconciler.class)).isEmpty();
+        assertThat(grantedVerbs(PodReconciler.class))
                 .containsExactly("events [create, patch]", "pods [get, list, watch, patch]");
     }
 

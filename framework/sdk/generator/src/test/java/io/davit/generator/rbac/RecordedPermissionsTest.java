@@ -36,17 +36,18 @@ class RecordedPermissionsTest {
 
     @Test
     void revokedPermissionsAreRestoredWhenATestNeedsThem() {
-        RecordedPermissions decided = new RecordedPermissions(
+        RecordedPermissions withWithheldVerb = new RecordedPermissions(
                 List.of(), List.of(new Unneeded(SECRETS_PERMISSION.retainVerbs(Set.of("list")), false)));
-        assertThat(decided.applyTo(List.of(SECRETS_PERMISSION)))
+        assertThat(withWithheldVerb.applyTo(List.of(SECRETS_PERMISSION)))
                 .containsExactly(SECRETS_PERMISSION.retainVerbs(Set.of("get")));
 
-        assertThat(decided.update(List.of(SECRETS_PERMISSION), List.of(SECRETS_PERMISSION), List.of())
+        assertThat(withWithheldVerb
+                        .update(List.of(SECRETS_PERMISSION), List.of(SECRETS_PERMISSION), List.of())
                         .unneeded())
                 .containsExactly(
                         new Unneeded(SECRETS_PERMISSION.retainVerbs(Set.of("get")), true),
                         new Unneeded(SECRETS_PERMISSION.retainVerbs(Set.of("list")), false));
-        assertThat(decided.update(List.of(SECRETS_PERMISSION), List.of(), List.of()))
+        assertThat(withWithheldVerb.update(List.of(SECRETS_PERMISSION), List.of(), List.of()))
                 .isEqualTo(RecordedPermissions.NONE);
     }
 
@@ -114,7 +115,7 @@ class RecordedPermissionsTest {
     }
 
     @Test
-    void isStableAcrossIdenticalRuns(@TempDir Path folder) throws IOException {
+    void writesSameFileForIdenticalRuns(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("permissions.yaml");
         List<Permission> requests = List.of(POD_LOG_PERMISSION, permission("pods/log", "Audit.read", "get"));
 

@@ -32,8 +32,8 @@ class YamlTest {
     }
 
     @Test
-    void outputRoundTrips() {
-        List<String> texts = Arrays.asList(
+    void roundTripsAmbiguousStrings() {
+        List<String> strings = Arrays.asList(
                 "",
                 " ",
                 "a ",
@@ -75,7 +75,7 @@ class YamlTest {
                 "=",
                 "<<");
 
-        assertThat((Object) Serialization.unmarshal(Yaml.serialize(texts), List.class))
-                .isEqualTo(texts);
+        assertThat((Object) Serialization.unmarshal(Yaml.serialize(strings), List.class))
+                .isEqualTo(strings);
     }
 }

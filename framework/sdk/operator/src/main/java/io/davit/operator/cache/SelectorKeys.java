@@ -22,14 +22,14 @@ public final class SelectorKeys {
 
     /** Returns the key under which a selector's candidate objects are indexed. */
     public static String ofSelector(String namespace, @Nullable Map<String, String> matchLabels) {
-        return keys(namespace, matchLabels).max(Comparator.naturalOrder()).orElse(namespace);
+        return labelKeys(namespace, matchLabels).max(Comparator.naturalOrder()).orElse(namespace);
     }
 
     /** Returns the keys under which all selectors that may match these labels are indexed. */
     public static List<String> ofLabels(String namespace, @Nullable Map<String, String> labels) {
         List<String> keys = new ArrayList<>();
         keys.add(namespace);
-        keys(namespace, labels).forEach(keys::add);
+        labelKeys(namespace, labels).forEach(keys::add);
         return keys;
     }
 
@@ -39,7 +39,7 @@ public final class SelectorKeys {
                 object.getMetadata().getNamespace(), object.getMetadata().getLabels());
     }
 
-    private static Stream<String> keys(String namespace, @Nullable Map<String, String> labels) {
+    private static Stream<String> labelKeys(String namespace, @Nullable Map<String, String> labels) {
         return labels == null
                 ? Stream.empty()
                 : labels.entrySet().stream().map(label -> namespace + "/" + label.getKey() + "=" + label.getValue());

@@ -44,19 +44,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterClient {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final String JSON = "application/json";
+    private static final Duration DEFAULT_REQUEST_TIMEOUT = Duration.ofSeconds(30);
+    private static final String JSON_MEDIA_TYPE = "application/json";
 
-    private final ApiClient api;
+    private final ApiClient apiClient;
 
     /** For the runtime only. Applications inject the bean or call {@link #of}. */
-    public ClusterClient(ApiClient api) {
-        this.api = api;
+    public ClusterClient(ApiClient apiClient) {
+        this.apiClient = apiClient;
     }
 
     /** Returns a client that uses the connections and credentials of another, with a request timeout of 30 seconds. */
     public static ClusterClient of(KubernetesClient client) {
-        return of(client, TIMEOUT);
+        return of(client, DEFAULT_REQUEST_TIMEOUT);
     }
 
     /** Returns a client that uses the connections and credentials of another. */
@@ -66,17 +66,17 @@ public final class ClusterClient {
 
     /** Returns a copy that uses the connections and credentials of another client for the same cluster. */
     public ClusterClient through(KubernetesClient client) {
-        return new ClusterClient(api.through(client));
+        return new ClusterClient(apiClient.through(client));
     }
 
     /** Returns why the class of a listed or cached object cannot represent it, or empty unless it is such a placeholder. */
     public static Optional<String> readError(HasMetadata object) {
-        return Unreadable.of(object).map(Unreadable::message);
+        return Unreadable.findMarker(object).map(Unreadable::message);
     }
 
     /** Returns the resources that the API server offers, from aggregated discovery. */
     public ApiResources discover() {
-        Discovery discovery = Discovery.read(api::read);
+        Discovery discovery = Discovery.read(apiClient::read);
         return new ApiResources(
                 discovery.resources().stream().map(ApiResource::of).toList(), discovery.failedGroupVersions());
     }
@@ -88,7 +88,7 @@ public final class ClusterClient {
      * @throws KubernetesClientException also if the class cannot represent the object
      */
     public <T extends HasMetadata> Optional<T> get(Class<T> kind, @Nullable String namespace, String name) {
-        return api.get(Kind.of(kind), namespace, name);
+        return apiClient.get(Kind.of(kind), namespace, name);
     }
 
     /**
@@ -98,7 +98,7 @@ public final class ClusterClient {
      * @param namespace null for all namespaces
      */
     public <T extends HasMetadata> Stream<T> list(Class<T> kind, @Nullable String namespace) {
-        return api.list(Kind.of(kind), namespace == null ? Set.of() : Set.of(namespace));
+        return apiClient.list(Kind.of(kind), namespace == null ? Set.of() : Set.of(namespace));
     }
 
     /**
@@ -108,7 +108,7 @@ public final class ClusterClient {
      * @param type {@code PartialObjectMetadata} requests only the metadata, for any kind
      */
     public <T extends HasMetadata> List<T> list(String path, Class<T> type) {
-        return api.list(path, type).items();
+        return apiClient.list(path, type).items();
     }
 
     /**
@@ -119,42 +119,42 @@ public final class ClusterClient {
      */
     public <T extends HasMetadata> Informer<T> informer(
             String path, Class<T> type, UnaryOperator<T> transform, Consumer<ObjectChange<T>> listener) {
-        return new Reflector<>(api, path, type, transform, listener);
+        return new Reflector<>(apiClient, path, type, transform, listener);
     }
 
     /** Like {@link #informer}, but reads lists one object at a time, for collections of which a page may not fit into memory. */
     public <T extends HasMetadata> Informer<T> streamingInformer(
             String path, Class<T> type, UnaryOperator<T> transform, Consumer<ObjectChange<T>> listener) {
-        return new Reflector<>(api, path, type, transform, listener).withStreamingLists();
+        return new Reflector<>(apiClient, path, type, transform, listener).withStreamingLists();
     }
 
     /** Returns a new recorder that sends Events with this client. Keep it, because it holds the counts and rate limits. */
     public Events eventRecorder(String component, InstantSource clock) {
-        return new EventRecorder(api, clock).from(component);
+        return new EventRecorder(apiClient, clock).from(component);
     }
 
     /** Creates an object in the namespace that its metadata names, and returns it as stored. */
     public <T extends HasMetadata> T create(T object) {
         Kind<T> kind = Kind.of(object);
-        return api.send("POST", kind.path(namespace(object)), JSON, object, kind.type());
+        return apiClient.send("POST", kind.path(requireNamespace(object)), JSON_MEDIA_TYPE, object, kind.type());
     }
 
     /** Replaces an object, and returns it as stored. Its {@code resourceVersion} is a precondition. */
     public <T extends HasMetadata> T update(T object) {
         Kind<T> kind = Kind.of(object);
-        String path = kind.path(namespace(object), object.getMetadata().getName());
-        return api.send("PUT", path, JSON, object, kind.type());
+        String path = kind.path(requireNamespace(object), object.getMetadata().getName());
+        return apiClient.send("PUT", path, JSON_MEDIA_TYPE, object, kind.type());
     }
 
     /** Creates or updates an object with server-side apply, overriding conflicts, and returns it as stored. */
     public <T extends HasMetadata> T apply(T object, String fieldManager) {
-        namespace(object);
-        return api.apply(Kind.of(object), api.tree(object), fieldManager, ApiClient.Mode.WRITE);
+        requireNamespace(object);
+        return apiClient.apply(Kind.of(object), apiClient.tree(object), fieldManager, ApiClient.Mode.WRITE);
     }
 
     /** Sends a JSON merge patch for the object with this namespace and name, and returns it as stored. */
     public <T extends HasMetadata> T merge(Class<T> kind, ObjectMeta object, ObjectNode patch, String fieldManager) {
-        return api.merge(Kind.of(kind), object, patch, fieldManager);
+        return apiClient.merge(Kind.of(kind), object, patch, fieldManager);
     }
 
     /**
@@ -163,22 +163,22 @@ public final class ClusterClient {
      * @return false if it has changed, so that the reason to delete it may no longer hold
      */
     public boolean deleteUnchanged(HasMetadata object, DeletionPropagation propagation) {
-        return api.deleteUnchanged(object, propagation);
+        return apiClient.deleteUnchanged(object, propagation);
     }
 
     /** Returns whether a write failed because the object was deleted or replaced. After a conflict, it reads the object. */
     public boolean isGone(HasMetadata object, KubernetesClientException failure) {
-        return api.isGone(object, failure);
+        return apiClient.isGone(object, failure);
     }
 
     /** Applies a manifest to the status subresource, overriding conflicts. Its UID and {@code resourceVersion} are preconditions. */
     public <T extends HasMetadata> T applyStatus(Class<T> kind, Object manifest, String fieldManager) {
-        return api.applyStatus(Kind.of(kind), (ObjectNode) toTree(manifest), fieldManager);
+        return apiClient.applyStatus(Kind.of(kind), (ObjectNode) toTree(manifest), fieldManager);
     }
 
     /** Deletes an object, but never a replacement with the same name. Succeeds if it is already deleted. */
     public void delete(HasMetadata object) {
-        api.delete(object);
+        apiClient.delete(object);
     }
 
     /** Applies exactly these status fields with server-side apply, overriding conflicts, and returns the resource. */
@@ -189,10 +189,10 @@ public final class ClusterClient {
         ObjectNode metadata =
                 body.putObject("metadata").put("name", resource.getMetadata().getName());
         if (kind.namespaced()) {
-            metadata.put("namespace", namespace(resource));
+            metadata.put("namespace", requireNamespace(resource));
         }
         body.set("status", toTree(status));
-        return api.applyStatus(kind, body, fieldManager);
+        return apiClient.applyStatus(kind, body, fieldManager);
     }
 
     /**
@@ -222,7 +222,7 @@ public final class ClusterClient {
             String fieldManager,
             Instant now) {
         List<Problem> problems = unready == null ? List.of() : List.of(toProblem(unready));
-        return new StatusWriter<>(api, Kind.of(resource), fieldManager)
+        return new StatusWriter<>(apiClient, Kind.of(resource), fieldManager)
                 .write(resource, status, conditions, problems, now);
     }
 
@@ -242,27 +242,27 @@ public final class ClusterClient {
      * @param response {@code JsonNode} preserves every field
      */
     public <R> R read(String path, Class<R> response) {
-        return api.read(path, JSON, response);
+        return apiClient.read(path, JSON_MEDIA_TYPE, response);
     }
 
     /** Sends a GET request and returns the JSON response as the server sent it. */
     public byte[] readBytes(String path) {
-        return api.readBytes(path, JSON);
+        return apiClient.readBytes(path, JSON_MEDIA_TYPE);
     }
 
     /** Like {@link #read(String, Class)}, with an {@code Accept} header, such as that for a table or only metadata. */
     public <R> R read(String path, String accept, Class<R> response) {
-        return api.read(path, accept, response);
+        return apiClient.read(path, accept, response);
     }
 
     /** Like {@link #readBytes(String)}, with an {@code Accept} header. */
     public byte[] readBytes(String path, String accept) {
-        return api.readBytes(path, accept);
+        return apiClient.readBytes(path, accept);
     }
 
     /** Sends a GET request and streams the JSON response in constant memory. The caller closes the stream. */
     public InputStream open(String path) {
-        return api.open(path, JSON);
+        return apiClient.open(path, JSON_MEDIA_TYPE);
     }
 
     /**
@@ -272,25 +272,25 @@ public final class ClusterClient {
      * @param body serialized as JSON
      */
     public <R> R send(String method, String path, String contentType, @Nullable Object body, Class<R> response) {
-        return api.send(method, path, contentType, body, response);
+        return apiClient.send(method, path, contentType, body, response);
     }
 
     /** Sends a mutating request and discards the response. */
     public void send(String method, String path, String contentType, @Nullable Object body) {
-        api.tell(method, path, contentType, body);
+        apiClient.tell(method, path, contentType, body);
     }
 
     /** Returns a value as it would be sent to the API server. */
     public JsonNode toTree(@Nullable Object value) {
-        return api.valueTree(value);
+        return apiClient.valueTree(value);
     }
 
     /** Deserializes a value as if the API server had sent it. */
     public <T> T fromTree(JsonNode tree, Class<T> type) {
-        return api.value(tree, type);
+        return apiClient.value(tree, type);
     }
 
-    private static @Nullable String namespace(HasMetadata object) {
+    private static @Nullable String requireNamespace(HasMetadata object) {
         String namespace = object.getMetadata().getNamespace();
         if (namespace == null && Kind.of(object).namespaced()) {
             throw new IllegalArgumentException(Kind.describe(object) + " has no metadata.namespace");

@@ -15,6 +15,6 @@ public final class Messages {
 
     /** Describes a failure and its causes without credentials, as the conditions of annotated operators do. */
     public static String describe(Throwable failure) {
-        return redact(Causes.summarize(failure));
+        return redact(Causes.describeWithType(failure));
     }
 }

@@ -29,36 +29,36 @@ public final class Operators implements SmartLifecycle {
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
-    private final Map<String, Supplier<OperatorCluster>> clusters;
+    private final Map<String, Supplier<OperatorCluster>> clusterFactories;
     private final OperatorClock clock;
     private final Runnable onReady;
     private final Map<String, OperatorCluster> runningClusters = new TreeMap<>();
-    private final Map<String, String> problems = new ConcurrentSkipListMap<>();
-    private final List<Thread> threads = new CopyOnWriteArrayList<>();
-    private volatile boolean active;
+    private final Map<String, String> startupErrorsByCluster = new ConcurrentSkipListMap<>();
+    private final List<Thread> connectorThreads = new CopyOnWriteArrayList<>();
+    private volatile boolean running;
 
     /**
-     * @param clusters the clusters by name; each supplier opens a new connection, and throws while the cluster is
+     * @param clusterFactories the clusters by name; each supplier opens a new connection, and throws while the cluster is
      *     unusable
      * @param onReady called when the operators of all clusters have started
      */
-    public Operators(Map<String, Supplier<OperatorCluster>> clusters, OperatorClock clock, Runnable onReady) {
-        this.clusters = clusters;
+    public Operators(Map<String, Supplier<OperatorCluster>> clusterFactories, OperatorClock clock, Runnable onReady) {
+        this.clusterFactories = clusterFactories;
         this.clock = clock;
         this.onReady = onReady;
     }
 
     @Override
     public void start() {
-        active = true;
-        clusters.forEach((name, connect) ->
-                threads.add(Thread.ofPlatform().name("operators-" + name).start(() -> connect(name, connect))));
+        running = true;
+        clusterFactories.forEach((name, connect) -> connectorThreads.add(
+                Thread.ofPlatform().name("operators-" + name).start(() -> connectWithRetry(name, connect))));
     }
 
     @Override
     public void stop() {
-        active = false;
-        threads.forEach(Thread::interrupt);
+        running = false;
+        connectorThreads.forEach(Thread::interrupt);
         List<OperatorCluster> open;
         synchronized (runningClusters) {
             open = List.copyOf(runningClusters.values());
@@ -69,24 +69,24 @@ public final class Operators implements SmartLifecycle {
 
     @Override
     public boolean isRunning() {
-        return active;
+        return running;
     }
 
     /** Whether the application has no operators, controllers or reconcilers. */
     public boolean isEmpty() {
-        return clusters.isEmpty();
+        return clusterFactories.isEmpty();
     }
 
     /** Returns whether the operators of every cluster have started and their caches have synced. */
     public boolean isStarted() {
         synchronized (runningClusters) {
-            return runningClusters.size() == clusters.size();
+            return runningClusters.size() == clusterFactories.size();
         }
     }
 
     /** Returns the error that keeps the operators of a cluster from starting, if any. */
-    public Optional<String> problem() {
-        return problems.values().stream().findFirst();
+    public Optional<String> startupError() {
+        return startupErrorsByCluster.values().stream().findFirst();
     }
 
     /**
@@ -117,22 +117,25 @@ public final class Operators implements SmartLifecycle {
         }
     }
 
-    private void connect(String name, Supplier<OperatorCluster> connect) {
+    private void connectWithRetry(String name, Supplier<OperatorCluster> connect) {
         Duration delay = INITIAL_BACKOFF;
-        while (active) {
+        while (running) {
             OperatorCluster cluster = null;
             try {
                 cluster = connect.get();
                 cluster.start();
-                if (register(name, cluster)) {
+                if (registerRunningCluster(name, cluster)) {
                     awaitShutdown();
                     return;
                 }
             } catch (RuntimeException | LinkageError e) {
                 Causes.findOutOfMemoryError(e).ifPresent(Causes::reportUncaught);
                 String message = Causes.describe(e);
-                if (active && !message.equals(problems.put(name, message))) {
-                    LOG.warn("Operators are waiting{}: {}", clusters.size() > 1 ? " for cluster " + name : "", message);
+                if (running && !message.equals(startupErrorsByCluster.put(name, message))) {
+                    LOG.warn(
+                            "Operators are waiting{}: {}",
+                            clusterFactories.size() > 1 ? " for cluster " + name : "",
+                            message);
                     LOG.debug("Operators wait", e);
                 }
             }
@@ -157,13 +160,13 @@ public final class Operators implements SmartLifecycle {
         }
     }
 
-    private boolean register(String name, OperatorCluster cluster) {
+    private boolean registerRunningCluster(String name, OperatorCluster cluster) {
         synchronized (runningClusters) {
-            if (!active) {
+            if (!running) {
                 return false;
             }
             runningClusters.put(name, cluster);
-            problems.remove(name);
+            startupErrorsByCluster.remove(name);
         }
         if (isStarted()) {
             onReady.run();

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LabelSelectorsTest {
 
     @Test
-    void readsLabelsAndExpressions() {
+    void parsesMatchLabelsAndMatchExpressions() {
         LabelSelector selector = LabelSelectors.parse("app=web,tier in (front,back),!old,app!=db");
 
         assertThat(selector.getMatchLabels()).isEqualTo(Map.of("app", "web"));
@@ -20,7 +20,7 @@ class LabelSelectorsTest {
     }
 
     @Test
-    void twoValuesOfOneLabelMatchNothing() {
+    void matchesNothingWithConflictingLabelValues() {
         assertThat(LabelSelectors.matches(LabelSelectors.parse("app=web,app=db"), Map.of("app", "web")))
                 .isFalse();
     }

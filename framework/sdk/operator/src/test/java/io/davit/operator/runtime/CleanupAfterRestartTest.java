@@ -49,33 +49,34 @@ class CleanupAfterRestartTest {
 
         @Cleanup
         void delete(Bucket bucket, Optional<String> storage) {
-            DELETED.put(bucket.getSpec(), storage.orElse("nothing"));
+            DELETED_STORAGE_BY_REGION.put(bucket.getSpec(), storage.orElse("nothing"));
         }
     }
 
-    private static final Map<String, String> DELETED = new ConcurrentHashMap<>();
+    private static final Map<String, String> DELETED_STORAGE_BY_REGION = new ConcurrentHashMap<>();
 
     @Test
-    void theCleanupGetsTheSameResultsAsWithoutARestart() throws Exception {
+    void passesExternalResultsToCleanupAfterRestart() throws Exception {
         try (TestServer server = new TestServer()) {
             server.installCrds(Bucket.class);
             var buckets = server.client().resources(Bucket.class);
-            try (var ignored = server.run(List.of(Buckets.class))) {
+            try (var ignored = server.startApplication(List.of(Buckets.class))) {
                 for (String region : List.of("north", "nowhere")) {
                     Bucket bucket = new Bucket();
                     bucket.setMetadata(new ObjectMetaBuilder().withName(region).build());
                     bucket.setSpec(region);
                     buckets.resource(bucket).create();
-                    server.await(ConfigMap.class, region, unused -> true);
+                    server.awaitObject(ConfigMap.class, region, unused -> true);
                 }
             }
             buckets.delete();
 
-            try (var ignored = server.run(List.of(Buckets.class))) {
+            try (var ignored = server.startApplication(List.of(Buckets.class))) {
                 TestServer.await("the deletion", () -> buckets.list().getItems().isEmpty());
             }
         }
 
-        assertThat(DELETED).isEqualTo(Map.of("north", "storage of account in north", "nowhere", "nothing"));
+        assertThat(DELETED_STORAGE_BY_REGION)
+                .isEqualTo(Map.of("north", "storage of account in north", "nowhere", "nothing"));
     }
 }

@@ -45,7 +45,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 class ControllerTest {
 
     /** Copies the Secret that an item names into a ConfigMap. */
-    static class Copier implements Controller {
+    static class SecretCopyController implements Controller {
 
         final AtomicReference<Cluster> startedCluster = new AtomicReference<>();
 
@@ -70,7 +70,8 @@ class ControllerTest {
                         .ifPresent(item -> secrets.get(new Key(key.namespace(), item.value()))
                                 .ifPresent(secret -> {
                                     ConfigMap copy = new ConfigMapBuilder()
-                                            .withMetadata(Items.meta(key.name()).build())
+                                            .withMetadata(Items.metadataBuilder(key.name())
+                                                    .build())
                                             .addToData(secret.getData())
                                             .addToData("kind", MDC.get("kind"))
                                             .build();
@@ -83,7 +84,7 @@ class ControllerTest {
     }
 
     /** Has an index with the same name on the same informer. */
-    static class Neighbor implements Controller {
+    static class SameIndexNameController implements Controller {
 
         final AtomicReference<Cache<Item>> cache = new AtomicReference<>();
 
@@ -102,9 +103,9 @@ class ControllerTest {
     }
 
     /** Fails once, and then asks for a requeue. */
-    static class Counter implements ResourceController {
+    static class CountingController implements ResourceController {
 
-        final AtomicInteger calls = new AtomicInteger();
+        final AtomicInteger callCount = new AtomicInteger();
 
         @Override
         public String name() {
@@ -119,7 +120,7 @@ class ControllerTest {
         @Override
         public Optional<Duration> reconcile(ClusterClient client, @Nullable String namespace, String name)
                 throws IOException {
-            if (name.equals("counted") && calls.incrementAndGet() == 1) {
+            if (name.equals("counted") && callCount.incrementAndGet() == 1) {
                 throw new IOException("unavailable");
             }
             return Optional.of(Duration.ofHours(1));
@@ -168,8 +169,13 @@ class ControllerTest {
         items = new Items(server);
         // The API server has initialized logging, which the application would otherwise keep.
         LoggingSystem.get(ControllerTest.class.getClassLoader()).cleanUp();
-        application = server.run(
-                List.of(Neighbor.class, Copier.class, Counter.class, LegacyController.class, Caller.class),
+        application = server.startApplication(
+                List.of(
+                        SameIndexNameController.class,
+                        SecretCopyController.class,
+                        CountingController.class,
+                        LegacyController.class,
+                        Caller.class),
                 "davit.operator.retry.initial-interval=50ms");
         TestServer.await("started", application.getBean(Operators.class)::isStarted);
     }
@@ -183,7 +189,7 @@ class ControllerTest {
     private static void applySecret(String name, String value) {
         server.client()
                 .resource(new SecretBuilder()
-                        .withMetadata(Items.meta(name).build())
+                        .withMetadata(Items.metadataBuilder(name).build())
                         .addToData("value", value)
                         .build())
                 .serverSideApply();
@@ -193,40 +199,41 @@ class ControllerTest {
     void watchesReferencedAndOwnedObjects() {
         items.apply("copier", "copy", "source");
         applySecret("source", "AAAA");
-        server.await(ConfigMap.class, "copy", it -> it.getData().equals(Map.of("value", "AAAA", "kind", "Item")));
+        server.awaitObject(ConfigMap.class, "copy", it -> it.getData().equals(Map.of("value", "AAAA", "kind", "Item")));
 
         applySecret("source", "BBBB");
         ConfigMap copy =
-                server.await(ConfigMap.class, "copy", it -> it.getData().containsValue("BBBB"));
+                server.awaitObject(ConfigMap.class, "copy", it -> it.getData().containsValue("BBBB"));
 
         TestServer.await("quiet", application.getBean(Operators.class)::isIdle);
         server.client().resource(copy).delete();
-        server.await(
+        server.awaitObject(
                 ConfigMap.class,
                 "copy",
                 it -> !it.getMetadata().getUid().equals(copy.getMetadata().getUid()));
-        assertThat(neighborCache().find("value", "copy")).hasSize(1);
-        assertThat(neighborCache().find("value", "source")).isEmpty();
+        assertThat(otherControllerCache().find("value", "copy")).hasSize(1);
+        assertThat(otherControllerCache().find("value", "source")).isEmpty();
     }
 
-    private static Cache<Item> neighborCache() {
-        return Objects.requireNonNull(application.getBean(Neighbor.class).cache.get());
+    private static Cache<Item> otherControllerCache() {
+        return Objects.requireNonNull(
+                application.getBean(SameIndexNameController.class).cache.get());
     }
 
     @Test
-    void rejectsCachesAndIndexesThatWouldStayEmpty() {
+    void rejectsLateCacheRegistrationAndUnknownIndex() {
         Cluster cluster = Objects.requireNonNull(
-                application.getBean(Copier.class).startedCluster.get());
+                application.getBean(SecretCopyController.class).startedCluster.get());
 
         assertThatThrownBy(() -> cluster.cache(Service.class)).hasMessageContaining("in Controller.start");
-        assertThatThrownBy(() -> neighborCache().addIndex("late", item -> List.of()))
+        assertThatThrownBy(() -> otherControllerCache().addIndex("late", item -> List.of()))
                 .hasMessageContaining("in Controller.start");
-        assertThatThrownBy(() -> neighborCache().find("typo", "a")).hasMessageContaining("no index named typo");
+        assertThatThrownBy(() -> otherControllerCache().find("typo", "a")).hasMessageContaining("no index named typo");
     }
 
     @Test
     void retriesAndRequeuesAResourceController() {
-        AtomicInteger calls = application.getBean(Counter.class).calls;
+        AtomicInteger calls = application.getBean(CountingController.class).callCount;
         items.apply("nobody", "counted", "1");
         TestServer.await("retried", () -> calls.get() == 2);
 
@@ -236,14 +243,14 @@ class ControllerTest {
     }
 
     @Test
-    void namesTheResourceInLogLinesAndTheRootCauseInConditions() {
+    void includesResourceInLogsAndRootCauseInConditions() {
         PrintStream console = System.out;
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
         try {
             Item item = items.apply("caller", "shop", "1");
 
-            assertThat(items.awaitReason(item, "Failed"))
+            assertThat(items.awaitReadyReason(item, "Failed"))
                     .isEqualTo("call: IOException: login failed: the certificate has expired");
             LoggerFactory.getLogger(Caller.class).warn("outside");
             server.client().resource(item).delete();
@@ -256,7 +263,7 @@ class ControllerTest {
     }
 
     @Test
-    void runsAControllerOfAnEarlierRelease() {
+    void runsControllerWithDeprecatedInterface() {
         items.apply("nobody", "released", "seen");
 
         TestServer.await(

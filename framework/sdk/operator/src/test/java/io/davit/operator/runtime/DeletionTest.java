@@ -54,7 +54,7 @@ class DeletionTest {
         List<Secret> secrets(Item item) {
             return Stream.of(item.value().split(","))
                     .map(name -> new SecretBuilder()
-                            .withMetadata(Items.meta(name).build())
+                            .withMetadata(Items.metadataBuilder(name).build())
                             .build())
                     .toList();
         }
@@ -150,11 +150,11 @@ class DeletionTest {
         server = new TestServer();
         server.installCrds(Item.class);
         items = new Items(server);
-        application = run();
+        application = startApplication();
     }
 
-    private static ConfigurableApplicationContext run() {
-        return server.run(
+    private static ConfigurableApplicationContext startApplication() {
+        return server.startApplication(
                 List.of(Logins.class, Named.class, Keeper.class, Outside.class, Servers.class, Sealed.class),
                 "davit.operator.namespaces=default",
                 "davit.operator.retry.initial-interval=100ms");
@@ -166,7 +166,7 @@ class DeletionTest {
         server.close();
     }
 
-    private static String uid(Class<? extends HasMetadata> kind, String name) {
+    private static String uidOf(Class<? extends HasMetadata> kind, String name) {
         return items.get(kind, name).getMetadata().getUid();
     }
 
@@ -197,30 +197,30 @@ class DeletionTest {
     }
 
     @Test
-    void theFirstOwnerKeepsAContestedObject() {
+    void doesNotTakeOverDependentOfAnotherResource() {
         items.applyAndAwaitReconciled("logins", "shop", "x");
         Secret first = items.get(Secret.class, "shop-replica-admin");
 
-        assertThat(items.awaitReason(items.apply("logins", "shop-replica", "x"), "Exists"))
+        assertThat(items.awaitReadyReason(items.apply("logins", "shop-replica", "x"), "Exists"))
                 .contains("it belongs to Item default/shop");
         assertThat(items.get(Secret.class, "shop-replica-admin")).isEqualTo(first);
     }
 
     @Test
-    void adoptsAnOrphanAndKeepsItsPassword() {
+    void adoptsOrphanedSecretAndPreservesData() {
         Item item = items.applyAndAwaitReconciled("logins", "orphan", "x");
         Secret before = items.get(Secret.class, "orphan-admin");
 
-        items.patch(before, "{'metadata':{'ownerReferences':null}}");
+        items.mergePatch(before, "{'metadata':{'ownerReferences':null}}");
 
-        Secret adopted = server.await(Secret.class, "orphan-admin", it -> it.hasOwnerReferenceFor(item));
+        Secret adopted = server.awaitObject(Secret.class, "orphan-admin", it -> it.hasOwnerReferenceFor(item));
         assertThat(adopted.getData()).isEqualTo(before.getData());
     }
 
     @Test
-    void adoptsARestoredObjectThatHasOnlyItsLabel() {
+    void adoptsRestoredObjectWithOnlyComponentLabel() {
         server.client()
-                .resource(secret(Items.meta("restored-admin").addToLabels("logins/part", "admin")))
+                .resource(secret(Items.metadataBuilder("restored-admin").addToLabels("logins/part", "admin")))
                 .create();
 
         Item item = items.applyAndAwaitReconciled("logins", "restored", "x");
@@ -233,12 +233,12 @@ class DeletionTest {
     @Test
     void doesNotAdoptTheOrphanOfAnotherResource() {
         server.client()
-                .resource(secret(Items.meta("theirs")
+                .resource(secret(Items.metadataBuilder("theirs")
                         .addToLabels("named/part", "")
                         .addToAnnotations("named/origin", "other/theirs")))
                 .create();
 
-        items.awaitReason(items.apply("named", "greedy", "theirs,mine"), "Exists");
+        items.awaitReadyReason(items.apply("named", "greedy", "theirs,mine"), "Exists");
 
         assertThat(items.get(Secret.class, "theirs").getMetadata().getOwnerReferences())
                 .isEmpty();
@@ -246,7 +246,7 @@ class DeletionTest {
     }
 
     @Test
-    void prunesItsObjectButNotACopyOfIt() {
+    void prunesUndesiredDependentButNotRenamedCopy() {
         items.applyAndAwaitReconciled("named", "copied", "original");
         Secret copy = items.get(Secret.class, "original")
                 .edit()
@@ -265,15 +265,15 @@ class DeletionTest {
     }
 
     @Test
-    void deletesRetiredObjectsUnlessTheyMayHaveBeenKept() throws Exception {
+    void deletesObjectsOfRetiredKindsUnlessPossiblyRetained() throws Exception {
         Item item = items.applyAndAwaitReconciled("named", "upgraded", "current");
         for (ObjectMetaBuilder metadata : List.of(
-                Items.meta("unrecorded").addToAnnotations("named/resource", "default/upgraded"),
-                Items.meta("recorded")
+                Items.metadataBuilder("unrecorded").addToAnnotations("named/resource", "default/upgraded"),
+                Items.metadataBuilder("recorded")
                         .addToAnnotations("named/resource", "default/upgraded")
                         .addToAnnotations("named/origin", "upgraded/default/recorded")
                         .addToAnnotations("named/keep", "true"),
-                Items.meta("owned").withOwnerReferences(ownerReference(item)))) {
+                Items.metadataBuilder("owned").withOwnerReferences(ownerReference(item)))) {
             applyAs(
                     "named",
                     new ConfigMapBuilder()
@@ -298,20 +298,20 @@ class DeletionTest {
     void addsTheKeepAnnotationToObjectsOfEarlierReleases() {
         applyAs(
                 "keeper",
-                secret(Items.meta("unmarked-data")
+                secret(Items.metadataBuilder("unmarked-data")
                         .addToLabels("keeper/part", "data")
                         .addToAnnotations("keeper/resource", "default/unmarked")));
         Item owner = items.apply("nobody", "owning", "x");
         applyAs(
                 "keeper",
-                secret(Items.meta("owning-data")
+                secret(Items.metadataBuilder("owning-data")
                         .addToLabels("keeper/part", "data")
                         .withOwnerReferences(ownerReference(owner))));
 
         for (String name : List.of("unmarked", "owning")) {
             items.applyAndAwaitReconciled("keeper", name, "x");
 
-            Secret retained = server.await(
+            Secret retained = server.awaitObject(
                     Secret.class,
                     name + "-data",
                     it -> it.getMetadata().getAnnotations().containsKey("keeper/keep"));
@@ -321,11 +321,11 @@ class DeletionTest {
     }
 
     @Test
-    void doesNotWriteAnOwnedObjectOfAnEarlierRelease() {
+    void doesNotRewriteOwnedObjectWithoutOriginAnnotation() {
         Item owner = items.apply("nobody", "old", "x");
         Secret before = applyAs(
                 "logins",
-                secret(Items.meta("old-admin")
+                secret(Items.metadataBuilder("old-admin")
                         .addToLabels("logins/part", "admin")
                         .withOwnerReferences(ownerReference(owner))));
 
@@ -335,16 +335,16 @@ class DeletionTest {
     }
 
     @Test
-    void deletesOnlyLeftoversThatTheDeletedResourceOwned() throws Exception {
-        Function<String, ConfigMap> leftBy = resource -> new ConfigMapBuilder()
-                .withMetadata(Items.meta(resource.replace('/', '-'))
+    void deletesOnlyAppliedLeftoversOfDeletedResource() throws Exception {
+        Function<String, ConfigMap> leftoverOf = resource -> new ConfigMapBuilder()
+                .withMetadata(Items.metadataBuilder(resource.replace('/', '-'))
                         .addToLabels("keeper/part", "far")
                         .addToAnnotations("keeper/resource", resource)
                         .build())
                 .build();
-        applyAs("keeper", leftBy.apply("unwatched/item"));
-        server.client().resource(leftBy.apply("default/restored-later")).create();
-        applyAs("keeper", leftBy.apply("default/vanished"));
+        applyAs("keeper", leftoverOf.apply("unwatched/item"));
+        server.client().resource(leftoverOf.apply("default/restored-later")).create();
+        applyAs("keeper", leftoverOf.apply("default/vanished"));
 
         TestServer.await(
                 "the leftover is deleted",
@@ -356,9 +356,11 @@ class DeletionTest {
     }
 
     @Test
-    void doesNotDeleteAVersionThatItHasNotSeen() {
-        Secret seen = server.client().resource(secret(Items.meta("moving"))).create();
-        items.patch(seen, "{'metadata':{'labels':{'changed':'yes'}}}");
+    void skipsDeleteWithStaleResourceVersion() {
+        Secret seen = server.client()
+                .resource(secret(Items.metadataBuilder("moving")))
+                .create();
+        items.mergePatch(seen, "{'metadata':{'labels':{'changed':'yes'}}}");
         ApiClient api = new ApiClient(server.client(), new KubernetesJson(), Duration.ofSeconds(30));
 
         assertThat(api.deleteUnchanged(seen, DeletionPropagation.BACKGROUND)).isFalse();
@@ -370,27 +372,27 @@ class DeletionTest {
     @Test
     void doesNotRecreateIfTheReplacementIsInvalid() {
         items.applyAndAwaitReconciled("servers", "typo", "sales,1Gi");
-        String uid = uid(StatefulSet.class, "typo");
+        String uid = uidOf(StatefulSet.class, "typo");
 
-        items.awaitReason(items.apply("servers", "typo", "sales and more,1Gi"), "Invalid");
-        assertThat(items.awaitReason(items.apply("servers", "typo", "sales and more,2Gi"), "Invalid"))
+        items.awaitReadyReason(items.apply("servers", "typo", "sales and more,1Gi"), "Invalid");
+        assertThat(items.awaitReadyReason(items.apply("servers", "typo", "sales and more,2Gi"), "Invalid"))
                 .contains("sales and more");
 
-        assertThat(uid(StatefulSet.class, "typo")).isEqualTo(uid);
+        assertThat(uidOf(StatefulSet.class, "typo")).isEqualTo(uid);
         assertThat(items.get(StatefulSet.class, "typo").isMarkedForDeletion()).isFalse();
     }
 
     @Test
-    void orphansThePodsOfAStatefulSetThatItRecreates() {
+    void orphansPodsWhenRecreatingStatefulSet() {
         items.applyAndAwaitReconciled("servers", "grown", "sales,1Gi");
         Item item = items.apply("servers", "grown", "sales,2Gi");
-        StatefulSet old = server.await(StatefulSet.class, "grown", HasMetadata::isMarkedForDeletion);
+        StatefulSet old = server.awaitObject(StatefulSet.class, "grown", HasMetadata::isMarkedForDeletion);
         assertThat(old.getFinalizers()).containsExactly("orphan");
 
-        items.patch(old, "{'metadata':{'finalizers':null}}");
+        items.mergePatch(old, "{'metadata':{'finalizers':null}}");
 
-        items.awaitReason(item, "Reconciled");
-        assertThat(uid(StatefulSet.class, "grown"))
+        items.awaitReadyReason(item, "Reconciled");
+        assertThat(uidOf(StatefulSet.class, "grown"))
                 .isNotEqualTo(old.getMetadata().getUid());
     }
 
@@ -403,13 +405,13 @@ class DeletionTest {
         Item renamed = items.apply("sealed", "vault", "ben");
         Item unavailable = items.apply("outside", "link", "down");
 
-        application = run();
+        application = startApplication();
 
-        items.awaitReason(renamed, "Reconciled");
+        items.awaitReadyReason(renamed, "Reconciled");
         Secret recreated = items.get(Secret.class, "vault");
         assertThat(Resources.text(recreated, "user")).isEqualTo("ben");
         assertThat(Resources.text(recreated, "password")).isEqualTo(Resources.text(before, "password"));
-        items.awaitReason(unavailable, "Failed");
+        items.awaitReadyReason(unavailable, "Failed");
         assertThat(items.find(ConfigMap.class, "link")).isPresent();
     }
 }

@@ -62,7 +62,7 @@ class EventsAndTriggersTest {
         server = new TestServer();
         server.installCrds(Item.class);
         items = new Items(server);
-        application = server.run(List.of(Buckets.class), "spring.application.name=shop");
+        application = server.startApplication(List.of(Buckets.class), "spring.application.name=shop");
         TestServer.await("started", application.getBean(Operators.class)::isStarted);
     }
 
@@ -73,7 +73,7 @@ class EventsAndTriggersTest {
     }
 
     @Test
-    void methodsAndBeansRecordEvents() {
+    void recordsEventsFromOperatorMethodsAndBeans() {
         Item item = items.applyAndAwaitReconciled("buckets", "recorded", "x");
         application.getBean(Events.class).warning(item, "Full", "the bucket is full");
 
@@ -86,20 +86,20 @@ class EventsAndTriggersTest {
     }
 
     @Test
-    void aTriggerRepeatsExternalMethods() {
+    void callsExternalMethodsAgainOnTrigger() {
         items.applyAndAwaitReconciled("buckets", "triggered", "x");
 
         EXTERNAL_STATE.put("triggered", "one");
         application.publishEvent(new BucketChanged("default", "triggered"));
-        server.await(Item.class, "triggered", it -> it.getStatus().note().equals("one"));
+        server.awaitObject(Item.class, "triggered", it -> it.getStatus().note().equals("one"));
 
         EXTERNAL_STATE.put("triggered", "two");
         application.getBean(ReconcileTrigger.class).reconcileAll(Item.class);
-        server.await(Item.class, "triggered", it -> it.getStatus().note().equals("two"));
+        server.awaitObject(Item.class, "triggered", it -> it.getStatus().note().equals("two"));
     }
 
     @Test
-    void aTriggerRejectsAKindWithoutAnOperator() {
+    void rejectsTriggerForKindWithoutOperator() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> application.getBean(ReconcileTrigger.class).reconcileAll(ConfigMap.class))
                 .withMessage("no @Operator reconciles configmaps");

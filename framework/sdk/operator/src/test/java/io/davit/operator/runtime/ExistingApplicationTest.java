@@ -21,7 +21,7 @@ import org.springframework.context.annotation.Bean;
 /** Davit among the beans and tests that an application already has. */
 class ExistingApplicationTest {
 
-    private static final String IN_TEST =
+    private static final String SPRING_BOOT_TEST_PROPERTY =
             "org.springframework.boot.test.context.SpringBootTestContextBootstrapper=true";
 
     @AutoClose
@@ -29,7 +29,7 @@ class ExistingApplicationTest {
 
     record Billing(Clock clock, ReconcileTrigger trigger, Events events, KubernetesClient client) {}
 
-    static class OwnBeans {
+    static class ApplicationBeans {
         @Bean
         Clock utcClock() {
             return Clock.systemUTC();
@@ -50,7 +50,7 @@ class ExistingApplicationTest {
         }
     }
 
-    static class Proxies implements BeanPostProcessor {
+    static class ReconcilerProxyPostProcessor implements BeanPostProcessor {
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {
             return bean instanceof Reconciler<?> ? new ProxyFactory(bean).getProxy() : bean;
@@ -58,9 +58,9 @@ class ExistingApplicationTest {
     }
 
     @Test
-    void injectsOwnAndDavitsBeansWhileOperatorsAreDisabled() {
-        try (var application = SERVER.run(
-                List.of(OwnBeans.class, Billing.class, NoteReconciler.class), "davit.operator.enabled=false")) {
+    void injectsApplicationAndDavitBeansWhenOperatorsAreDisabled() {
+        try (var application = SERVER.startApplication(
+                List.of(ApplicationBeans.class, Billing.class, NoteReconciler.class), "davit.operator.enabled=false")) {
             Billing billing = application.getBean(Billing.class);
             billing.trigger().reconcileAll(Item.class);
 
@@ -72,8 +72,9 @@ class ExistingApplicationTest {
     }
 
     @Test
-    void aPlainTestIgnoresTheClusterThatTheApplicationConfigures() {
-        try (var application = SERVER.run(List.of(NoteReconciler.class), IN_TEST, "davit.operator.enabled=true")) {
+    void ignoresConfiguredClusterInPlainSpringBootTest() {
+        try (var application = SERVER.startApplication(
+                List.of(NoteReconciler.class), SPRING_BOOT_TEST_PROPERTY, "davit.operator.enabled=true")) {
             assertThat(application.getBean(Operators.class).isEmpty()).isTrue();
             assertThatThrownBy(application.getBean(KubernetesClient.class).namespaces()::list)
                     .hasStackTraceContaining("use @OperatorTest");
@@ -81,14 +82,15 @@ class ExistingApplicationTest {
     }
 
     @Test
-    void aProxiedReconcilerKeepsItsFieldManager() {
+    void preservesFieldManagerOfProxiedReconciler() {
         SERVER.installCrds(Item.class);
         Item item = new Item();
         item.getMetadata().setName("proxied");
         SERVER.client().resource(item).create();
 
-        try (var application = SERVER.run(List.of(Proxies.class, NoteReconciler.class))) {
-            Item reconciled = SERVER.await(Item.class, "proxied", each -> each.getStatus() != null);
+        try (var application =
+                SERVER.startApplication(List.of(ReconcilerProxyPostProcessor.class, NoteReconciler.class))) {
+            Item reconciled = SERVER.awaitObject(Item.class, "proxied", each -> each.getStatus() != null);
 
             assertThat(reconciled.getMetadata().getManagedFields())
                     .map(ManagedFieldsEntry::getManager)

@@ -30,7 +30,7 @@ import reactor.core.publisher.Mono;
 class ExternalCallsTest {
     private static final List<String> CALLS = new CopyOnWriteArrayList<>();
     private static final CountDownLatch RESPONSE_LATCH = new CountDownLatch(1);
-    private static final Semaphore PERMITS = new Semaphore(0);
+    private static final Semaphore BACKGROUND_CALL_PERMITS = new Semaphore(0);
 
     @Operator(name = "async", selector = "for=async")
     static class Async {
@@ -62,11 +62,11 @@ class ExternalCallsTest {
 
     @Operator(name = "sizes", selector = "for=sizes")
     static class Sizes {
-        private volatile String desired = "small";
+        private volatile String desiredSize = "small";
 
         @External(keep = true, every = "1m")
         Size size(Item item) {
-            return new Size(desired);
+            return new Size(desiredSize);
         }
 
         @External(keep = true, every = "9d")
@@ -107,7 +107,7 @@ class ExternalCallsTest {
     static class Slow {
         @External(keep = true, every = "9d")
         String copy(Item item, Progress<String> progress) throws InterruptedException {
-            PERMITS.acquire();
+            BACKGROUND_CALL_PERMITS.acquire();
             return item.value();
         }
 
@@ -126,7 +126,7 @@ class ExternalCallsTest {
         server = new TestServer();
         server.installCrds(Item.class);
         items = new Items(server);
-        application = server.run(
+        application = server.startApplication(
                 List.of(Async.class, Sizes.class, Retries.class, Hanging.class, Slow.class),
                 "davit.operator.max-concurrent-reconciles=1",
                 "davit.operator.retry.initial-interval=5m");
@@ -135,7 +135,7 @@ class ExternalCallsTest {
     @AfterEach
     void deleteItems() {
         server.client().resources(Item.class).delete();
-        TestServer.await("the interrupts", () -> !PERMITS.hasQueuedThreads());
+        TestServer.await("the interrupts", () -> !BACKGROUND_CALL_PERMITS.hasQueuedThreads());
         TestServer.await("quiet", operators()::isIdle);
     }
 
@@ -155,7 +155,7 @@ class ExternalCallsTest {
 
     @Test
     void awaitsFuturesAndMonos() {
-        assertThat(items.awaitReason(items.apply("async", "async", "bad"), "Failed"))
+        assertThat(items.awaitReadyReason(items.apply("async", "async", "bad"), "Failed"))
                 .contains("HTTP 500");
         items.applyAndAwaitReconciled("async", "async", "good");
         assertThat(CALLS).contains("subscribe orders");
@@ -164,12 +164,12 @@ class ExternalCallsTest {
     @Test
     void comparesArgumentsByContentAndCallsAgainAfterARevert() {
         Item item = items.applyAndAwaitReconciled("sizes", "sizes", "1");
-        application.getBean(Sizes.class).desired = "huge";
+        application.getBean(Sizes.class).desiredSize = "huge";
         advanceClock(Duration.ofMinutes(1));
-        items.awaitReason(item, "Failed");
-        application.getBean(Sizes.class).desired = "small";
+        items.awaitReadyReason(item, "Failed");
+        application.getBean(Sizes.class).desiredSize = "small";
         advanceClock(Duration.ofMinutes(1));
-        items.awaitReason(item, "Reconciled");
+        items.awaitReadyReason(item, "Reconciled");
         advanceClock(Duration.ofMinutes(1));
         TestServer.await("quiet", operators()::isIdle);
 
@@ -182,8 +182,8 @@ class ExternalCallsTest {
     }
 
     @Test
-    void retriesEachMethodWithItsOwnBackoff() {
-        items.awaitReason(items.apply("retries", "retries", "1"), "RateLimited");
+    void retriesEachMethodWithIndependentBackoff() {
+        items.awaitReadyReason(items.apply("retries", "retries", "1"), "RateLimited");
         advanceClock(Duration.ofMinutes(20));
         TestServer.await("the retry", () -> Collections.frequency(CALLS, "dns") == 2);
         assertThat(CALLS).containsOnlyOnce("certificate");
@@ -193,52 +193,53 @@ class ExternalCallsTest {
     }
 
     @Test
-    void aHangingCallFreesItsWorkerAndTimesOut() {
+    void releasesWorkerAndTimesOutHangingCall() {
         Item item = items.apply("hanging", "hanging", "hangs");
-        items.awaitReason(item, "Progressing");
+        items.awaitReadyReason(item, "Progressing");
         items.applyAndAwaitReconciled("hanging", "healthy", "1");
 
         advanceClock(Duration.ofMinutes(10));
-        assertThat(items.awaitReason(item, "Timeout")).isEqualTo("topic: the call did not finish within 600 seconds");
+        assertThat(items.awaitReadyReason(item, "Timeout"))
+                .isEqualTo("topic: the call did not finish within 600 seconds");
         TestServer.await("the interrupt", operators()::isIdle);
         RESPONSE_LATCH.countDown();
         advanceClock(Duration.ofMinutes(5));
-        items.awaitReason(item, "Reconciled");
+        items.awaitReadyReason(item, "Reconciled");
     }
 
     @Test
-    void anOutdatedResultIsNotReadyAndARestartKeepsReady() {
-        items.awaitReason(items.apply("slow", "slow", "1"), "Progressing");
+    void clearsReadyForOutdatedResultButNotOnRestart() {
+        items.awaitReadyReason(items.apply("slow", "slow", "1"), "Progressing");
         Item item = items.apply("slow", "slow", "2");
-        items.awaitReason(item, "Progressing");
-        PERMITS.release();
-        Item outdated =
-                server.await(Item.class, "slow", it -> "1".equals(it.getStatus().note()));
+        items.awaitReadyReason(item, "Progressing");
+        BACKGROUND_CALL_PERMITS.release();
+        Item outdated = server.awaitObject(
+                Item.class, "slow", it -> "1".equals(it.getStatus().note()));
         assertThat(Items.findCondition(outdated, "Ready").orElseThrow().getStatus())
                 .isEqualTo("False");
-        PERMITS.release();
-        items.awaitReason(item, "Reconciled");
+        BACKGROUND_CALL_PERMITS.release();
+        items.awaitReadyReason(item, "Reconciled");
         String version = items.get(Item.class, "slow").getMetadata().getResourceVersion();
 
         operators().stop();
         operators().start();
-        TestServer.await("the call", PERMITS::hasQueuedThreads);
+        TestServer.await("the call", BACKGROUND_CALL_PERMITS::hasQueuedThreads);
         items.applyAndAwaitReconciled("hanging", "next-in-the-queue", "1");
-        PERMITS.release();
+        BACKGROUND_CALL_PERMITS.release();
         TestServer.await("quiet", operators()::isIdle);
         assertThat(items.get(Item.class, "slow").getMetadata().getResourceVersion())
                 .isEqualTo(version);
     }
 
     @Test
-    void aChangeDuringTheFirstCallAfterARestartClearsReady() {
-        PERMITS.release();
+    void clearsReadyOnChangeDuringFirstCallAfterRestart() {
+        BACKGROUND_CALL_PERMITS.release();
         Item item = items.applyAndAwaitReconciled("slow", "relabeled", "1");
         operators().stop();
         operators().start();
-        TestServer.await("the call", PERMITS::hasQueuedThreads);
+        TestServer.await("the call", BACKGROUND_CALL_PERMITS::hasQueuedThreads);
 
-        items.patch(item, "{'metadata':{'labels':{'tier':'gold'}}}");
-        items.awaitReason(item, "Progressing");
+        items.mergePatch(item, "{'metadata':{'labels':{'tier':'gold'}}}");
+        items.awaitReadyReason(item, "Progressing");
     }
 }

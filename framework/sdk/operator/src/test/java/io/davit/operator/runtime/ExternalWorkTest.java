@@ -43,8 +43,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 class ExternalWorkTest {
     private static final String STATE_ANNOTATION = "accounts/external-state";
     private static final List<String> CALLS = new CopyOnWriteArrayList<>();
-    private static final Map<String, String> ACCOUNTS = new ConcurrentHashMap<>();
-    private static final Set<String> FAULTS = ConcurrentHashMap.newKeySet();
+    private static final Map<String, String> RESOURCE_NAME_BY_ACCOUNT_ID = new ConcurrentHashMap<>();
+    private static final Set<String> INJECTED_FAULTS = ConcurrentHashMap.newKeySet();
 
     record Account(String id, byte[] password) {}
 
@@ -53,17 +53,17 @@ class ExternalWorkTest {
     static class Accounts {
         @External
         Account account(Item item, Optional<Account> account) throws IOException {
-            failIf("down", item);
+            failIfInjected("down", item);
             Account result = account.orElseGet(() -> new Account(
                     UUID.randomUUID().toString(), new byte[item.value().equals("large") ? 70_000 : 8]));
-            ACCOUNTS.put(result.id(), Resources.name(item));
+            RESOURCE_NAME_BY_ACCOUNT_ID.put(result.id(), Resources.name(item));
             return result;
         }
 
         @Cleanup
         void close(Item item, Optional<Account> account) throws IOException {
-            failIf("down", item);
-            account.ifPresent(it -> ACCOUNTS.remove(it.id()));
+            failIfInjected("down", item);
+            account.ifPresent(it -> RESOURCE_NAME_BY_ACCOUNT_ID.remove(it.id()));
         }
     }
 
@@ -71,14 +71,14 @@ class ExternalWorkTest {
     static class Keyed {
         @External
         List<String> ids(Item item, List<String> ids, ExternalIdentity identity) throws IOException {
-            ACCOUNTS.put(identity.idempotencyKey(), Resources.name(item));
-            failIf("lost", item);
+            RESOURCE_NAME_BY_ACCOUNT_ID.put(identity.idempotencyKey(), Resources.name(item));
+            failIfInjected("lost", item);
             return ids.isEmpty() ? List.of(identity.idempotencyKey()) : ids;
         }
 
         @Cleanup("ids")
         void close(Item item, List<String> ids) {
-            ids.forEach(ACCOUNTS::remove);
+            ids.forEach(RESOURCE_NAME_BY_ACCOUNT_ID::remove);
         }
     }
 
@@ -93,7 +93,7 @@ class ExternalWorkTest {
 
         @External
         void database(Item item) throws IOException {
-            failIf("down", item);
+            failIfInjected("down", item);
             recordCall(item, "create " + item.value());
         }
 
@@ -105,7 +105,7 @@ class ExternalWorkTest {
 
         @Cleanup("database")
         void drop(Item item) throws IOException {
-            failIf("locked", item);
+            failIfInjected("locked", item);
             recordCall(item, "drop " + item.value());
         }
 
@@ -170,7 +170,7 @@ class ExternalWorkTest {
         server = new TestServer();
         server.installCrds(Item.class);
         items = new Items(server);
-        application = server.run(
+        application = server.startApplication(
                 List.of(Accounts.class, Keyed.class, Databases.class, Topics.class, Successor.class, Migrated.class),
                 "davit.operator.retry.initial-interval=100ms",
                 "davit.operator.retry.max-interval=200ms");
@@ -183,42 +183,43 @@ class ExternalWorkTest {
     }
 
     @Test
-    void keepsAResultThroughARestartAndAnOutage() {
+    void preservesExternalResultAcrossRestartAndOutage() {
         items.applyAndAwaitReconciled("accounts", "durable", "1");
-        whileStopped(() -> {});
+        runWhileOperatorsStopped(() -> {});
         Item item = items.applyAndAwaitReconciled("accounts", "durable", "2");
         assertThat(accountsOf(item)).hasSize(1);
 
-        whileStopped(() -> {
+        runWhileOperatorsStopped(() -> {
             server.client().resource(item).delete();
-            FAULTS.add("durable down");
+            INJECTED_FAULTS.add("durable down");
         });
-        items.awaitReason(items.get(Item.class, "durable"), "Failed");
-        FAULTS.clear();
+        items.awaitReadyReason(items.get(Item.class, "durable"), "Failed");
+        INJECTED_FAULTS.clear();
 
-        delete(item);
+        deleteAndAwait(item);
         assertThat(accountsOf(item)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"accounts", "keyed"})
-    void keepsResultsAndKeysThroughABackupAndRestore(String operator) {
+    void preservesResultsAndIdempotencyKeysAcrossRestore(String operator) {
         Item item = items.applyAndAwaitReconciled(operator, "restored-" + operator, "1");
         List<String> before = accountsOf(item);
-        whileStopped(() -> {
-            items.patch(item, "{'metadata':{'finalizers':null}}");
-            delete(item);
-            createItem(operator, Resources.name(item), "1", item.getMetadata().getAnnotations());
+        runWhileOperatorsStopped(() -> {
+            items.mergePatch(item, "{'metadata':{'finalizers':null}}");
+            deleteAndAwait(item);
+            createItemWithFinalizer(
+                    operator, Resources.name(item), "1", item.getMetadata().getAnnotations());
         });
 
-        items.awaitReason(item, "Reconciled");
+        items.awaitReadyReason(item, "Reconciled");
         assertThat(accountsOf(item)).isEqualTo(before);
-        delete(item);
+        deleteAndAwait(item);
         assertThat(accountsOf(item)).isEmpty();
     }
 
     @Test
-    void encryptsTheStateAndIgnoresACopyOfIt() {
+    void encryptsStateAndIgnoresCopiedAnnotation() {
         Item victim = items.applyAndAwaitReconciled("accounts", "victim", "1");
         String state =
                 Objects.requireNonNull(victim.getMetadata().getAnnotations().get(STATE_ANNOTATION));
@@ -226,29 +227,29 @@ class ExternalWorkTest {
         assertThat(state + new String(payload, StandardCharsets.ISO_8859_1))
                 .doesNotContain(accountsOf(victim).getFirst());
 
-        Item copy = createItem("accounts", "copy", "1", Map.of(STATE_ANNOTATION, state));
-        items.awaitReason(copy, "Reconciled");
-        String own = Objects.requireNonNull(
+        Item copy = createItemWithFinalizer("accounts", "copy", "1", Map.of(STATE_ANNOTATION, state));
+        items.awaitReadyReason(copy, "Reconciled");
+        String copyState = Objects.requireNonNull(
                 items.get(Item.class, "copy").getMetadata().getAnnotations().get(STATE_ANNOTATION));
         annotate(
                 copy,
                 STATE_ANNOTATION,
-                own.substring(0, own.lastIndexOf(':')) + state.substring(state.lastIndexOf(':')));
-        items.awaitReason(copy, "StateCorrupt");
+                copyState.substring(0, copyState.lastIndexOf(':')) + state.substring(state.lastIndexOf(':')));
+        items.awaitReadyReason(copy, "StateCorrupt");
         annotate(copy, STATE_ANNOTATION, state);
-        delete(copy);
+        deleteAndAwait(copy);
 
         assertThat(accountsOf(victim)).hasSize(1);
         assertThat(accountsOf(copy)).isEmpty();
     }
 
     @Test
-    void repairsARemovedAnnotation() {
+    void restoresRemovedStateAnnotation() {
         Item item = items.applyAndAwaitReconciled("accounts", "replaced", "1");
-        items.patch(item, "{'metadata':{'annotations':null}}");
-        server.await(
+        items.mergePatch(item, "{'metadata':{'annotations':null}}");
+        server.awaitObject(
                 Item.class, "replaced", it -> it.getMetadata().getAnnotations().containsKey(STATE_ANNOTATION));
-        whileStopped(() -> {});
+        runWhileOperatorsStopped(() -> {});
 
         assertThat(accountsOf(items.applyAndAwaitReconciled("accounts", "replaced", "2")))
                 .hasSize(1);
@@ -258,61 +259,62 @@ class ExternalWorkTest {
     void waitsUntilTheStateKeySecretIsRestored() {
         Item item = items.applyAndAwaitReconciled("accounts", "keyless", "1");
         Secret key = items.get(Secret.class, "accounts-state-key");
-        whileStopped(() -> server.client().resource(key).delete());
+        runWhileOperatorsStopped(() -> server.client().resource(key).delete());
 
-        assertThat(items.awaitReason(item, "StateKeyMissing")).contains("Secret default/accounts-state-key");
+        assertThat(items.awaitReadyReason(item, "StateKeyMissing")).contains("Secret default/accounts-state-key");
         server.client()
                 .resource(key.edit()
-                        .withMetadata(Items.meta("accounts-state-key").build())
+                        .withMetadata(
+                                Items.metadataBuilder("accounts-state-key").build())
                         .build())
                 .create();
-        items.awaitReason(item, "Reconciled");
+        items.awaitReadyReason(item, "Reconciled");
         assertThat(accountsOf(item)).hasSize(1);
     }
 
     @Test
     void reportsAResultThatIsTooLarge() {
         Item item = items.apply("accounts", "large", "large");
-        assertThat(items.awaitReason(item, "ResultNotStored")).contains("64 KiB");
-        delete(item);
+        assertThat(items.awaitReadyReason(item, "ResultNotStored")).contains("64 KiB");
+        deleteAndAwait(item);
         assertThat(accountsOf(item)).isEmpty();
     }
 
     @Test
     void cleansUpAfterACallWhoseResponseWasLost() {
-        FAULTS.add("unanswered lost");
+        INJECTED_FAULTS.add("unanswered lost");
         Item item = items.apply("keyed", "unanswered", "1");
-        items.awaitReason(item, "Failed");
-        whileStopped(() -> server.client().resource(item).delete());
+        items.awaitReadyReason(item, "Failed");
+        runWhileOperatorsStopped(() -> server.client().resource(item).delete());
 
-        assertThat(items.awaitReason(items.get(Item.class, "unanswered"), "Failed"))
+        assertThat(items.awaitReadyReason(items.get(Item.class, "unanswered"), "Failed"))
                 .contains("close: waits for the result of ids");
         assertThat(accountsOf(item)).hasSize(1);
-        FAULTS.clear();
-        delete(item);
+        INJECTED_FAULTS.clear();
+        deleteAndAwait(item);
         assertThat(accountsOf(item)).isEmpty();
     }
 
     @Test
-    void startsOverWithANewKeyAfterLeavingTheSelector() {
+    void usesNewIdempotencyKeyAfterLeavingSelector() {
         Item item = items.applyAndAwaitReconciled("keyed", "returning", "1");
         List<String> first = accountsOf(item);
-        unselect(item);
+        removeFromSelector(item);
         assertThat(accountsOf(item)).isEmpty();
 
         items.applyAndAwaitReconciled("keyed", "returning", "2");
         assertThat(accountsOf(item)).hasSize(1).doesNotContainAnyElementsOf(first);
-        delete(item);
+        deleteAndAwait(item);
         assertThat(accountsOf(item)).isEmpty();
     }
 
     @Test
-    void callsNothingForARejectedResourceEvenIfItHasTheFinalizer() {
+    void skipsExternalCallsForInvalidResourceWithFinalizer() {
         for (Item item : List.of(
                 items.apply("databases", "rejected", "billing"),
-                createItem("databases", "finalized", "billing", Map.of()))) {
-            items.awaitReason(item, "Reserved");
-            delete(item);
+                createItemWithFinalizer("databases", "finalized", "billing", Map.of()))) {
+            items.awaitReadyReason(item, "Reserved");
+            deleteAndAwait(item);
             assertThat(callsOf(item)).isEmpty();
         }
     }
@@ -320,34 +322,34 @@ class ExternalWorkTest {
     @Test
     void cleansUpInReverseOrderWithTheLastAcceptedSpec() {
         Item item = items.applyAndAwaitReconciled("databases", "edited", "shop");
-        items.awaitReason(items.apply("databases", "edited", "billing"), "Reserved");
-        FAULTS.add("edited locked");
+        items.awaitReadyReason(items.apply("databases", "edited", "billing"), "Reserved");
+        INJECTED_FAULTS.add("edited locked");
         server.client().resource(item).delete();
-        items.awaitReason(items.get(Item.class, "edited"), "Failed");
-        whileStopped(FAULTS::clear);
+        items.awaitReadyReason(items.get(Item.class, "edited"), "Failed");
+        runWhileOperatorsStopped(INJECTED_FAULTS::clear);
 
-        delete(item);
+        deleteAndAwait(item);
         assertThat(callsOf(item)).containsExactly("create shop", "grant", "revoke reader", "drop shop");
     }
 
     @Test
     void cleansUpOnlyStartedCalls() {
-        FAULTS.add("half down");
+        INJECTED_FAULTS.add("half down");
         Item half = items.apply("databases", "half", "shop");
         Item none = items.apply("topics", "none", "missing");
-        items.awaitReason(half, "Failed");
-        items.awaitReason(none, "Missing");
-        delete(half);
-        delete(none);
+        items.awaitReadyReason(half, "Failed");
+        items.awaitReadyReason(none, "Missing");
+        deleteAndAwait(half);
+        deleteAndAwait(none);
 
         assertThat(callsOf(half)).containsExactly("drop shop");
         assertThat(callsOf(none)).isEmpty();
     }
 
     @Test
-    void cleansUpAResourceOfAnEarlierRelease() {
-        whileStopped(() -> server.client()
-                .resource(createItem("databases", "old", "shop", Map.of()))
+    void cleansUpResourceWithFinalizerButNoStateAnnotation() {
+        runWhileOperatorsStopped(() -> server.client()
+                .resource(createItemWithFinalizer("databases", "old", "shop", Map.of()))
                 .delete());
 
         TestServer.await("the deletion", () -> items.find(Item.class, "old").isEmpty());
@@ -358,22 +360,22 @@ class ExternalWorkTest {
     void cleansUpWithCredentialsThatWereDeletedFirst() {
         Secret login = login("deleted");
         Item item = items.applyAndAwaitReconciled("topics", "orphaned", "deleted");
-        whileStopped(() -> server.client().resource(login).delete());
-        items.awaitReason(item, "Missing");
+        runWhileOperatorsStopped(() -> server.client().resource(login).delete());
+        items.awaitReadyReason(item, "Missing");
 
-        delete(item);
+        deleteAndAwait(item);
         assertThat(callsOf(item)).containsExactly("drop with s3cret");
     }
 
     @Test
-    void retainsAnExternalResourceAndDoesNotGuessAMisspelledPolicy() {
+    void honorsRetainPolicyAndRejectsInvalidDeletionPolicy() {
         Item item = items.applyAndAwaitReconciled("accounts", "retained", "1");
         annotate(item, "davit.io/deletion-policy", "Retian");
         server.client().resource(item).delete();
-        items.awaitReason(items.get(Item.class, "retained"), "InvalidDeletionPolicy");
+        items.awaitReadyReason(items.get(Item.class, "retained"), "InvalidDeletionPolicy");
         annotate(item, "davit.io/deletion-policy", "Retain");
 
-        delete(item);
+        deleteAndAwait(item);
         assertThat(accountsOf(item)).hasSize(1);
     }
 
@@ -382,7 +384,7 @@ class ExternalWorkTest {
         login("kept");
         for (String operator : List.of("topics", "migrated")) {
             Item item = items.applyAndAwaitReconciled(operator, "released-" + operator, "kept");
-            unselect(item);
+            removeFromSelector(item);
             assertThat(callsOf(item)).isEmpty();
         }
     }
@@ -390,13 +392,14 @@ class ExternalWorkTest {
     @Test
     void doesNotFinalizeResourcesOfTheFormerOperator() {
         Item item = items.apply("former", "unmigrated", "1");
-        ConfigurableApplicationContext former = server.run(List.of(Former.class));
+        ConfigurableApplicationContext former = server.startApplication(List.of(Former.class));
         try (former) {
-            server.await(Item.class, "unmigrated", it -> !it.getFinalizers().isEmpty());
+            server.awaitObject(
+                    Item.class, "unmigrated", it -> !it.getFinalizers().isEmpty());
         }
         Item stray = items.applyAndAwaitReconciled("successor", "stray", "1");
-        whileStopped(() -> items.apply("nobody", "stray", "1"));
-        server.await(Item.class, "stray", it -> it.getFinalizers().isEmpty());
+        runWhileOperatorsStopped(() -> items.apply("nobody", "stray", "1"));
+        server.awaitObject(Item.class, "stray", it -> it.getFinalizers().isEmpty());
         TestServer.await("quiet", application.getBean(Operators.class)::isIdle);
 
         assertThat(callsOf(stray)).containsExactly("drop");
@@ -404,16 +407,17 @@ class ExternalWorkTest {
         assertThat(items.get(Item.class, "unmigrated").getFinalizers()).containsExactly("items.example.com/finalizer");
     }
 
-    private static void whileStopped(Runnable action) {
+    private static void runWhileOperatorsStopped(Runnable action) {
         application.getBean(Operators.class).stop();
         action.run();
         application.getBean(Operators.class).start();
     }
 
     /** Creates an item that has the finalizer from the start. */
-    private static Item createItem(String operator, String name, String value, Map<String, String> annotations) {
+    private static Item createItemWithFinalizer(
+            String operator, String name, String value, Map<String, String> annotations) {
         Item item = new Item();
-        item.setMetadata(Items.meta(name)
+        item.setMetadata(Items.metadataBuilder(name)
                 .addToLabels("for", operator)
                 .withAnnotations(annotations)
                 .withFinalizers(operator + "/finalizer")
@@ -425,30 +429,31 @@ class ExternalWorkTest {
     private static Secret login(String name) {
         return server.client()
                 .resource(new SecretBuilder()
-                        .withMetadata(Items.meta(name).build())
+                        .withMetadata(Items.metadataBuilder(name).build())
                         .addToStringData("token", "s3cret")
                         .build())
                 .create();
     }
 
     private static void annotate(Item item, String name, String value) {
-        items.patch(item, "{'metadata':{'annotations':{'%s':'%s'}}}".formatted(name, value));
+        items.mergePatch(item, "{'metadata':{'annotations':{'%s':'%s'}}}".formatted(name, value));
     }
 
-    private static void unselect(Item item) {
+    private static void removeFromSelector(Item item) {
         items.apply("nobody", Resources.name(item), item.value());
-        server.await(Item.class, Resources.name(item), it -> it.getFinalizers().isEmpty());
+        server.awaitObject(
+                Item.class, Resources.name(item), it -> it.getFinalizers().isEmpty());
     }
 
-    private static void delete(Item item) {
+    private static void deleteAndAwait(Item item) {
         server.client().resource(item).delete();
         TestServer.await(
                 "the deletion",
                 () -> items.find(Item.class, Resources.name(item)).isEmpty());
     }
 
-    private static void failIf(String fault, Item item) throws IOException {
-        if (FAULTS.contains(Resources.name(item) + " " + fault)) {
+    private static void failIfInjected(String fault, Item item) throws IOException {
+        if (INJECTED_FAULTS.contains(Resources.name(item) + " " + fault)) {
             throw new IOException(fault);
         }
     }
@@ -466,8 +471,8 @@ class ExternalWorkTest {
     }
 
     private static List<String> accountsOf(Item item) {
-        return ACCOUNTS.keySet().stream()
-                .filter(id -> Resources.name(item).equals(ACCOUNTS.get(id)))
+        return RESOURCE_NAME_BY_ACCOUNT_ID.keySet().stream()
+                .filter(id -> Resources.name(item).equals(RESOURCE_NAME_BY_ACCOUNT_ID.get(id)))
                 .toList();
     }
 }

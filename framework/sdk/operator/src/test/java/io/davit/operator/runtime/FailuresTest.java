@@ -54,7 +54,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** Failures show in conditions or Events, and methods affect only what they return. */
 class FailuresTest {
 
-    private static final AtomicInteger ERROR_COUNT = new AtomicInteger();
+    private static final AtomicInteger ERROR_FIX_COUNT = new AtomicInteger();
     private static final Set<String> BUCKETS = ConcurrentHashMap.newKeySet();
 
     @Operator(name = "failing", selector = "for=failing")
@@ -65,7 +65,7 @@ class FailuresTest {
                 case "odd" -> throw new Stalled("no such bucket!", "x".repeat(50_000));
                 case "url" -> throw new IllegalStateException("cannot reach postgres://admin:hunter2@db/shop");
                 case "error" -> {
-                    if (ERROR_COUNT.get() == 0) {
+                    if (ERROR_FIX_COUNT.get() == 0) {
                         throw new NoClassDefFoundError("org/postgresql/Driver");
                     }
                 }
@@ -236,7 +236,7 @@ class FailuresTest {
                                         .removeFromProperties("observedGeneration")
                                         .build()));
         editCrd("bares", version -> version.setSubresources(null));
-        application = server.run(
+        application = server.startApplication(
                 List.of(
                         Failing.class,
                         Migrations.class,
@@ -278,9 +278,9 @@ class FailuresTest {
     }
 
     @Test
-    void repairsReasonsAndMessagesThatTheServerWouldReject() throws Exception {
+    void sanitizesInvalidConditionReasonsAndMessages() throws Exception {
         String longest = "o".repeat(253);
-        items.awaitReason(items.apply("failing", longest, "odd"), "NoSuchBucket");
+        items.awaitReadyReason(items.apply("failing", longest, "odd"), "NoSuchBucket");
 
         Item item = items.get(Item.class, longest);
         assertThat(Items.findCondition(item, "Stalled").orElseThrow().getMessage())
@@ -291,26 +291,27 @@ class FailuresTest {
     }
 
     @Test
-    void namesAConditionThatCannotBeStored() {
-        assertThat(items.awaitReason(items.apply("failing", "twice", "type Ready"), "InvalidStatus"))
+    void reportsInvalidStatusForDuplicateOrInvalidConditionType() {
+        assertThat(items.awaitReadyReason(items.apply("failing", "twice", "type Ready"), "InvalidStatus"))
                 .contains("already a condition of type Ready");
-        assertThat(items.awaitReason(items.apply("failing", "spaced", "type not valid"), "InvalidStatus"))
+        assertThat(items.awaitReadyReason(items.apply("failing", "spaced", "type not valid"), "InvalidStatus"))
                 .contains("not valid");
     }
 
     @Test
-    void reportsAndRetriesAnError() {
+    void reportsAndRetriesLinkageError() {
         Item item = items.apply("failing", "error", "error");
-        assertThat(items.awaitReason(item, "Failed")).isEqualTo("work: NoClassDefFoundError: org/postgresql/Driver");
+        assertThat(items.awaitReadyReason(item, "Failed"))
+                .isEqualTo("work: NoClassDefFoundError: org/postgresql/Driver");
 
-        ERROR_COUNT.incrementAndGet();
+        ERROR_FIX_COUNT.incrementAndGet();
 
-        items.awaitReason(item, "Reconciled");
+        items.awaitReadyReason(item, "Reconciled");
     }
 
     @Test
     void redactsCredentials() throws Exception {
-        assertThat(items.awaitReason(items.apply("failing", "url", "url"), "Failed"))
+        assertThat(items.awaitReadyReason(items.apply("failing", "url", "url"), "Failed"))
                 .endsWith("postgres://***@db/shop");
         assertThat(awaitEvent("url", "Failed").getMessage()).endsWith("postgres://***@db/shop");
     }
@@ -318,7 +319,7 @@ class FailuresTest {
     @Test
     void writesTheStatusAndAnEventIfTheCrdHasNoConditions() throws Exception {
         Plain plain = new Plain();
-        plain.setMetadata(Items.meta("plain").build());
+        plain.setMetadata(Items.metadataBuilder("plain").build());
         server.client().resource(plain).create();
 
         // Kubernetes rejects undeclared fields with a 500, which the client alone would retry for 19 seconds.
@@ -331,7 +332,7 @@ class FailuresTest {
     @Test
     void recordsAnEventIfTheCrdHasNoStatusSubresource() throws Exception {
         Bare bare = new Bare();
-        bare.setMetadata(Items.meta("bare").build());
+        bare.setMetadata(Items.metadataBuilder("bare").build());
         server.client().resource(bare).create();
 
         assertThat(awaitEvent("bare", "NoStatusSubresource").getMessage()).contains("subresources: {status: {}}");
@@ -340,23 +341,23 @@ class FailuresTest {
     @Test
     void stallsOnAFailedJob() {
         Item item = items.apply("migrations", "migration", "x");
-        items.awaitReason(item, "Progressing");
+        items.awaitReadyReason(item, "Progressing");
 
         items.patchStatus(items.get(Job.class, "migration"), """
                 {'startTime':'2026-01-01T00:00:00Z','failed':7,'conditions':[
                   {'type':'FailureTarget','status':'True','reason':'BackoffLimitExceeded'},
                   {'type':'Failed','status':'True','reason':'BackoffLimitExceeded'}]}""");
 
-        assertThat(items.awaitReason(item, "JobFailed")).contains("BackoffLimitExceeded");
+        assertThat(items.awaitReadyReason(item, "JobFailed")).contains("BackoffLimitExceeded");
         assertThat(Items.findCondition(items.get(Item.class, "migration"), "Stalled"))
                 .isPresent();
     }
 
     @Test
-    void eachMethodGetsCopiesOfItsArguments() {
+    void passesCopiesOfArgumentsToEachMethod() {
         server.client()
                 .resource(new ConfigMapBuilder()
-                        .withMetadata(Items.meta("base").build())
+                        .withMetadata(Items.metadataBuilder("base").build())
                         .addToData("common", "x")
                         .build())
                 .create();
@@ -381,15 +382,15 @@ class FailuresTest {
     }
 
     @Test
-    void waitsForAResourceWhoseClassHasItsOwnConditions() {
-        items.awaitReason(items.apply("failing", "backend", "url"), "Failed");
+    void waitsForReadyConditionDeclaredInStatusClass() {
+        items.awaitReadyReason(items.apply("failing", "backend", "url"), "Failed");
         Item item = items.apply("waiting", "frontend", "backend");
-        assertThat(items.awaitReason(item, "Progressing")).contains("waits for Item default/backend");
+        assertThat(items.awaitReadyReason(item, "Progressing")).contains("waits for Item default/backend");
         assertThat(items.find(ConfigMap.class, "frontend")).isEmpty();
 
         items.apply("failing", "backend", "fine");
 
-        items.awaitReason(item, "Reconciled");
+        items.awaitReadyReason(item, "Reconciled");
     }
 
     @Test
@@ -411,7 +412,7 @@ class FailuresTest {
     }
 
     @Test
-    void defaultNamesAreValidForTheirKinds() {
+    void truncatesDefaultNamesToKindLimits() {
         String name = "shop." + "a".repeat(70);
         Item item = items.applyAndAwaitReconciled("workloads", name, "memory");
 
@@ -425,11 +426,12 @@ class FailuresTest {
     }
 
     @Test
-    void keepsALongNameThatAnObjectAlreadyHas() throws Exception {
+    void preservesLongNameOfExistingDependent() throws Exception {
         String name = "b".repeat(54);
         Item item = items.apply("nobody", name, "memory");
         StatefulSet set = new Workloads().servers(item);
-        set.setMetadata(Items.meta(name).addToLabels("workloads/part", "").build());
+        set.setMetadata(
+                Items.metadataBuilder(name).addToLabels("workloads/part", "").build());
         server.client().resource(set).create();
         // One that the watch reports later shows that the operator has seen the first.
         items.applyAndAwaitReconciled("workloads", "later", "memory");

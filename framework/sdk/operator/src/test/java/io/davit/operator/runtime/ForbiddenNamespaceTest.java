@@ -39,7 +39,7 @@ class ForbiddenNamespaceTest {
 
     private static final String OTHER_NAMESPACE = "kube-public";
 
-    static class AsOperator implements Interceptor {
+    static class ImpersonatingInterceptor implements Interceptor {
 
         @Override
         public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
@@ -63,9 +63,9 @@ class ForbiddenNamespaceTest {
         }
     }
 
-    static class Collector implements Controller {
+    static class RecordingController implements Controller {
 
-        final Set<Key> seenKeys = ConcurrentHashMap.newKeySet();
+        final Set<Key> reconciledKeys = ConcurrentHashMap.newKeySet();
 
         @Override
         public String name() {
@@ -77,7 +77,7 @@ class ForbiddenNamespaceTest {
             cluster.watch(Item.class);
             cluster.cache(Secret.class);
             return key -> {
-                seenKeys.add(key);
+                reconciledKeys.add(key);
                 return Result.done();
             };
         }
@@ -86,11 +86,11 @@ class ForbiddenNamespaceTest {
     @ControllerConfiguration
     static class JosdkCollector implements Reconciler<Item> {
 
-        final Set<String> seenNames = ConcurrentHashMap.newKeySet();
+        final Set<String> reconciledNames = ConcurrentHashMap.newKeySet();
 
         @Override
         public UpdateControl<Item> reconcile(Item item, Context<Item> context) {
-            seenNames.add(item.getMetadata().getName());
+            reconciledNames.add(item.getMetadata().getName());
             return UpdateControl.noUpdate();
         }
     }
@@ -99,7 +99,7 @@ class ForbiddenNamespaceTest {
     private final Items items = new Items(server);
 
     @BeforeEach
-    void install() {
+    void installCrds() {
         server.installCrds(Item.class);
     }
 
@@ -108,14 +108,15 @@ class ForbiddenNamespaceTest {
         server.close();
     }
 
-    private ConfigurableApplicationContext run() {
-        return server.run(
-                List.of(AsOperator.class, Notes.class, Collector.class),
+    private ConfigurableApplicationContext startApplication() {
+        return server.startApplication(
+                List.of(ImpersonatingInterceptor.class, Notes.class, RecordingController.class),
                 "davit.operator.namespaces=default,deleted," + OTHER_NAMESPACE);
     }
 
-    private void grant(String namespace, String... resources) {
-        ObjectMeta meta = Items.meta("operator").withNamespace(namespace).build();
+    private void grantAllVerbs(String namespace, String... resources) {
+        ObjectMeta meta =
+                Items.metadataBuilder("operator").withNamespace(namespace).build();
         server.client()
                 .resource(new RoleBuilder()
                         .withMetadata(meta)
@@ -138,9 +139,9 @@ class ForbiddenNamespaceTest {
                 .serverSideApply();
     }
 
-    private void createOtherItem() {
+    private void createItemInOtherNamespace() {
         Item item = new Item();
-        item.setMetadata(Items.meta("other")
+        item.setMetadata(Items.metadataBuilder("other")
                 .withNamespace(OTHER_NAMESPACE)
                 .addToLabels("for", "notes")
                 .build());
@@ -148,7 +149,7 @@ class ForbiddenNamespaceTest {
         server.client().resource(item).create();
     }
 
-    private Optional<ConfigMap> otherNote() {
+    private Optional<ConfigMap> findConfigMapInOtherNamespace() {
         return Optional.ofNullable(server.client()
                 .configMaps()
                 .inNamespace(OTHER_NAMESPACE)
@@ -157,46 +158,46 @@ class ForbiddenNamespaceTest {
     }
 
     @Test
-    void suspendsOnlyTheNamespacesWithIncompleteCachesAndResumesThem() {
-        grant("default", "*");
-        grant(OTHER_NAMESPACE, "items", "items/status", "items/finalizers", "configmaps");
+    void suspendsOnlyForbiddenNamespacesUntilAccessIsGranted() {
+        grantAllVerbs("default", "*");
+        grantAllVerbs(OTHER_NAMESPACE, "items", "items/status", "items/finalizers", "configmaps");
         server.client()
                 .resource(new SecretBuilder()
-                        .withMetadata(Items.meta("secret")
+                        .withMetadata(Items.metadataBuilder("secret")
                                 .withNamespace(OTHER_NAMESPACE)
                                 .build())
                         .build())
                 .create();
-        createOtherItem();
-        try (var application = run()) {
+        createItemInOtherNamespace();
+        try (var application = startApplication()) {
             Operators operators = application.getBean(Operators.class);
-            Set<Key> seen = application.getBean(Collector.class).seenKeys;
-            Item own = items.applyAndAwaitReconciled("notes", "own", "1");
-            TestServer.await("quiet", () -> !seen.isEmpty() && operators.isIdle());
+            Set<Key> reconciled = application.getBean(RecordingController.class).reconciledKeys;
+            Item item = items.applyAndAwaitReconciled("notes", "own", "1");
+            TestServer.await("quiet", () -> !reconciled.isEmpty() && operators.isIdle());
 
-            assertThat(seen).containsExactly(Key.of(own));
-            assertThat(otherNote()).isEmpty();
+            assertThat(reconciled).containsExactly(Key.of(item));
+            assertThat(findConfigMapInOtherNamespace()).isEmpty();
             assertThat(operators.clusters().getFirst().isHealthy()).isTrue();
             assertThat(operators.clusters().getFirst().forbiddenNamespaces())
                     .containsExactly("deleted", OTHER_NAMESPACE);
 
-            grant(OTHER_NAMESPACE, "*");
+            grantAllVerbs(OTHER_NAMESPACE, "*");
 
-            TestServer.await("resumed", () -> otherNote().isPresent() && seen.size() == 2);
-            assertThat(otherNote().orElseThrow().getData()).containsEntry("secret", "true");
+            TestServer.await("resumed", () -> findConfigMapInOtherNamespace().isPresent() && reconciled.size() == 2);
+            assertThat(findConfigMapInOtherNamespace().orElseThrow().getData()).containsEntry("secret", "true");
         }
     }
 
     @Test
-    void staysHealthyWhenItLosesANamespace() {
-        grant("default", "*");
-        grant(OTHER_NAMESPACE, "*");
-        try (var application = run()) {
+    void staysHealthyWhenNamespaceBecomesForbidden() {
+        grantAllVerbs("default", "*");
+        grantAllVerbs(OTHER_NAMESPACE, "*");
+        try (var application = startApplication()) {
             TestServer.await("started", application.getBean(Operators.class)::isStarted);
             OperatorCluster cluster =
                     application.getBean(Operators.class).clusters().getFirst();
 
-            grant(OTHER_NAMESPACE, "pods");
+            grantAllVerbs(OTHER_NAMESPACE, "pods");
             server.restart(); // an open watch is not authorized again
 
             TestServer.await(
@@ -207,48 +208,48 @@ class ForbiddenNamespaceTest {
 
     @Test
     void acquiresShardsWithoutWaitingForAForbiddenNamespace() {
-        grant("default", "*");
-        try (var application = server.run(
-                List.of(AsOperator.class, Notes.class),
+        grantAllVerbs("default", "*");
+        try (var application = server.startApplication(
+                List.of(ImpersonatingInterceptor.class, Notes.class),
                 "davit.operator.namespaces=default,deleted",
                 "davit.operator.sharding.enabled=true",
                 "davit.operator.leader-election.retry-period=100ms")) {
             items.applyAndAwaitReconciled("notes", "own", "1");
 
-            assertThat(application.getBean(Operators.class).problem()).isEmpty();
+            assertThat(application.getBean(Operators.class).startupError()).isEmpty();
         }
     }
 
     @Test
     void doesNotStartIfEveryNamespaceIsForbidden() {
-        try (var application = run()) {
+        try (var application = startApplication()) {
             Operators operators = application.getBean(Operators.class);
 
-            TestServer.await("reported", () -> operators.problem().isPresent());
+            TestServer.await("reported", () -> operators.startupError().isPresent());
 
-            assertThat(operators.problem().orElseThrow()).contains("is forbidden in every namespace");
+            assertThat(operators.startupError().orElseThrow()).contains("is forbidden in every namespace");
             assertThat(operators.isStarted()).isFalse();
         }
     }
 
     @Test
-    void runsAJavaOperatorSdkReconcilerInTheOtherNamespaces() {
-        grant("default", "*");
-        createOtherItem();
+    void runsJosdkReconcilerInAllowedNamespaces() {
+        grantAllVerbs("default", "*");
+        createItemInOtherNamespace();
         items.apply("nobody", "own", "1");
-        try (var application = server.run(
-                List.of(AsOperator.class, JosdkCollector.class),
+        try (var application = server.startApplication(
+                List.of(ImpersonatingInterceptor.class, JosdkCollector.class),
                 "davit.operator.namespaces=default," + OTHER_NAMESPACE)) {
             Operators operators = application.getBean(Operators.class);
-            Set<String> seen = application.getBean(JosdkCollector.class).seenNames;
-            TestServer.await("reconciled", () -> operators.isStarted() && seen.contains("own"));
+            Set<String> reconciled = application.getBean(JosdkCollector.class).reconciledNames;
+            TestServer.await("reconciled", () -> operators.isStarted() && reconciled.contains("own"));
             assertThat(operators.clusters().getFirst().forbiddenNamespaces()).containsExactly(OTHER_NAMESPACE);
 
-            grant(OTHER_NAMESPACE, "*");
+            grantAllVerbs(OTHER_NAMESPACE, "*");
 
             TestServer.await("resumed", () -> {
                 operators.advanceClock(Duration.ofMinutes(1));
-                return seen.contains("other");
+                return reconciled.contains("other");
             });
         }
     }

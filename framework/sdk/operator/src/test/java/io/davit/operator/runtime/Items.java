@@ -17,14 +17,14 @@ record Items(TestServer server) {
 
     Item apply(String operator, String name, @Nullable String value) {
         Item item = new Item();
-        item.setMetadata(meta(name).addToLabels("for", operator).build());
+        item.setMetadata(metadataBuilder(name).addToLabels("for", operator).build());
         item.setSpec(new Item.Spec(value));
         return server.client().resource(item).serverSideApply();
     }
 
     /** Waits until {@code Ready} has this reason for the item's generation, and returns its message. */
-    String awaitReason(Item item, String reason) {
-        Item found = server.await(
+    String awaitReadyReason(Item item, String reason) {
+        Item found = server.awaitObject(
                 Item.class,
                 Resources.name(item),
                 each -> findCondition(each, "Ready")
@@ -37,7 +37,7 @@ record Items(TestServer server) {
 
     Item applyAndAwaitReconciled(String operator, String name, @Nullable String value) {
         Item item = apply(operator, name, value);
-        awaitReason(item, "Reconciled");
+        awaitReadyReason(item, "Reconciled");
         return get(Item.class, name);
     }
 
@@ -61,7 +61,7 @@ record Items(TestServer server) {
     }
 
     /** A merge patch, with single quotes for double ones. */
-    void patch(HasMetadata object, String json) {
+    void mergePatch(HasMetadata object, String json) {
         server.client().resource(object).patch(PatchContext.of(PatchType.JSON_MERGE), json.replace('\'', '"'));
     }
 
@@ -72,7 +72,7 @@ record Items(TestServer server) {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), ("{'status':" + json + "}").replace('\'', '"'));
     }
 
-    static ObjectMetaBuilder meta(String name) {
+    static ObjectMetaBuilder metadataBuilder(String name) {
         return new ObjectMetaBuilder().withNamespace("default").withName(name);
     }
 

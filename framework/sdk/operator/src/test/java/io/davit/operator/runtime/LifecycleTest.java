@@ -55,7 +55,7 @@ class LifecycleTest {
     }
 
     /** A registry somewhere outside. */
-    static final Set<String> REGISTERED = ConcurrentHashMap.newKeySet();
+    static final Set<String> REGISTERED_TOOL_NAMES = ConcurrentHashMap.newKeySet();
 
     @Operator(selector = "team=a")
     static class Tools {
@@ -80,13 +80,13 @@ class LifecycleTest {
             if (tool.getSpec().text().equals("refused")) {
                 throw new IllegalStateException("the registry is closed");
             }
-            REGISTERED.add(tool.getMetadata().getName());
+            REGISTERED_TOOL_NAMES.add(tool.getMetadata().getName());
             return "shelf " + tool.getMetadata().getName();
         }
 
         @Cleanup
         void remove(Tool tool) {
-            REGISTERED.remove(tool.getMetadata().getName());
+            REGISTERED_TOOL_NAMES.remove(tool.getMetadata().getName());
         }
 
         @Reported
@@ -106,7 +106,8 @@ class LifecycleTest {
         ConfigMap card(Badge badge, Optional<ConfigMap> card, Now now) {
             return card.filter(it -> !now.reached(Instant.parse(it.getData().get("until"))))
                     .orElseGet(() -> new ConfigMapBuilder()
-                            .addToData("until", now.instant().plus(HOUR).toString())
+                            .addToData(
+                                    "until", now.instant().plus(VALIDITY_PERIOD).toString())
                             .build());
         }
     }
@@ -129,7 +130,7 @@ class LifecycleTest {
     /** Where ships that sail get to know that they may land; one that was called back is among the returned. */
     static final Map<String, BlockingQueue<String>> COMPLETION_SIGNALS = new ConcurrentHashMap<>();
 
-    static final Set<String> RETURNED = ConcurrentHashMap.newKeySet();
+    static final Set<String> INTERRUPTED_VOYAGE_NAMES = ConcurrentHashMap.newKeySet();
 
     @Operator
     static class Voyages {
@@ -143,7 +144,7 @@ class LifecycleTest {
                 }
                 return new Voyage.Status(12, true);
             } catch (InterruptedException e) {
-                RETURNED.add(voyage.getSpec());
+                INTERRUPTED_VOYAGE_NAMES.add(voyage.getSpec());
                 throw e;
             }
         }
@@ -180,7 +181,7 @@ class LifecycleTest {
         return COMPLETION_SIGNALS.computeIfAbsent(name, any -> new LinkedBlockingQueue<>());
     }
 
-    private static Voyage voyage(String name) {
+    private static Voyage applyVoyage(String name) {
         Voyage voyage = new Voyage();
         voyage.getMetadata().setName(name);
         voyage.getMetadata().setNamespace("default");
@@ -189,7 +190,7 @@ class LifecycleTest {
         return voyage;
     }
 
-    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration VALIDITY_PERIOD = Duration.ofHours(1);
 
     private static TestServer server;
     private static ConfigurableApplicationContext application;
@@ -198,7 +199,7 @@ class LifecycleTest {
     static void start() {
         server = new TestServer();
         server.installCrds(Tool.class, Badge.class, Voyage.class, Lookout.class);
-        application = server.run(
+        application = server.startApplication(
                 List.of(Tools.class, Badges.class, Keys.class, Voyages.class, Lookouts.class),
                 "davit.operator.retry.initial-interval=100ms");
     }
@@ -209,7 +210,7 @@ class LifecycleTest {
         server.close();
     }
 
-    private static Tool tool(String name, String text, String team) {
+    private static Tool newTool(String name, String text, String team) {
         Tool tool = new Tool();
         tool.getMetadata().setName(name);
         tool.getMetadata().setNamespace("default");
@@ -222,7 +223,7 @@ class LifecycleTest {
         server.client().resource(tool).serverSideApply();
     }
 
-    private static String reason(HasMetadata resource) {
+    private static String readyStatusAndReason(HasMetadata resource) {
         return ((ObservedMeta) resource.getMetadata())
                 .conditions().stream()
                         .filter(each -> each.getType().equals("Ready"))
@@ -231,7 +232,7 @@ class LifecycleTest {
                         .orElse("");
     }
 
-    private static void setText(String name, String text) {
+    private static void patchConfigMapText(String name, String text) {
         server.client()
                 .configMaps()
                 .inNamespace("default")
@@ -241,11 +242,12 @@ class LifecycleTest {
 
     @Test
     void runsCleanupBeforeRemovingTheFinalizer() throws Exception {
-        apply(tool("saw", "sharp", "a"));
-        Tool ready = server.await(Tool.class, "saw", each -> reason(each).equals("True Reconciled"));
+        apply(newTool("saw", "sharp", "a"));
+        Tool ready = server.awaitObject(
+                Tool.class, "saw", each -> readyStatusAndReason(each).equals("True Reconciled"));
         assertThat(ready.getStatus()).isEqualTo(new Tool.Status("shelf saw"));
         assertThat(ready.getMetadata().getFinalizers()).containsExactly("tools.example.com/finalizer");
-        assertThat(REGISTERED).contains("saw");
+        assertThat(REGISTERED_TOOL_NAMES).contains("saw");
         assertThat(server.client()
                         .configMaps()
                         .inNamespace("kube-public")
@@ -257,7 +259,7 @@ class LifecycleTest {
 
         TestServer.await(
                 "the tool is gone", () -> server.client().resource(ready).get() == null);
-        assertThat(REGISTERED).doesNotContain("saw");
+        assertThat(REGISTERED_TOOL_NAMES).doesNotContain("saw");
         assertThat(server.client()
                         .configMaps()
                         .inNamespace("kube-public")
@@ -268,84 +270,87 @@ class LifecycleTest {
 
     @Test
     void reportsBackgroundProgress() {
-        voyage("crete");
-        server.await(Voyage.class, "crete", each -> new Voyage.Status(7, false).equals(each.getStatus()));
+        applyVoyage("crete");
+        server.awaitObject(Voyage.class, "crete", each -> new Voyage.Status(7, false).equals(each.getStatus()));
         assertThat(application.getBean(Operators.class).isIdle()).isFalse();
 
         completionSignal("crete").add("storm");
         completionSignal("crete").add("land"); // after the next try
 
-        server.await(
+        server.awaitObject(
                 Voyage.class,
                 "crete",
                 each -> new Voyage.Status(12, true).equals(each.getStatus())
-                        && reason(each).equals("True Reconciled"));
+                        && readyStatusAndReason(each).equals("True Reconciled"));
     }
 
     @Test
-    void isReadyWhileALongRunningCallContinues() {
+    void reportsReadyWhileEndlessCallRuns() {
         Lookout lookout = new Lookout();
         lookout.getMetadata().setName("rhodes");
         lookout.getMetadata().setNamespace("default");
         lookout.setSpec("rhodes");
         server.client().resource(lookout).serverSideApply();
-        server.await(Lookout.class, "rhodes", each -> reason(each).equals("False Progressing"));
+        server.awaitObject(
+                Lookout.class, "rhodes", each -> readyStatusAndReason(each).equals("False Progressing"));
 
         completionSignal("rhodes").add("ship");
-        server.await(Lookout.class, "rhodes", each -> reason(each).equals("True Reconciled"));
+        server.awaitObject(
+                Lookout.class, "rhodes", each -> readyStatusAndReason(each).equals("True Reconciled"));
         completionSignal("rhodes").add("another one");
 
-        server.await(
+        server.awaitObject(
                 Lookout.class,
                 "rhodes",
                 each -> new Lookout.Status(2).equals(each.getStatus())
-                        && reason(each).equals("True Reconciled"));
+                        && readyStatusAndReason(each).equals("True Reconciled"));
         server.client().resource(lookout).delete(); // others wait until all is quiet
     }
 
     @Test
     void cancelsBackgroundWorkOnDeletion() throws Exception {
-        Voyage malta = voyage("malta");
-        server.await(Voyage.class, "malta", each -> each.getStatus() != null);
+        Voyage malta = applyVoyage("malta");
+        server.awaitObject(Voyage.class, "malta", each -> each.getStatus() != null);
 
         server.client().resource(malta).delete();
 
-        TestServer.await("the ship is back", () -> RETURNED.contains("malta"));
+        TestServer.await("the ship is back", () -> INTERRUPTED_VOYAGE_NAMES.contains("malta"));
     }
 
     @Test
-    void aRecreatedResourceGetsNewBackgroundWork() throws Exception {
-        Voyage first = voyage("delos");
+    void restartsBackgroundWorkForRecreatedResource() throws Exception {
+        Voyage first = applyVoyage("delos");
         TestServer.await("the first ship sails", () -> COMPLETION_SIGNALS.containsKey("delos"));
 
         server.client().resource(first).delete(); // while its reconcile stays for a moment, so that none sees it gone
-        voyage("delos");
+        applyVoyage("delos");
 
-        TestServer.await("the first ship is back", () -> RETURNED.contains("delos"));
+        TestServer.await("the first ship is back", () -> INTERRUPTED_VOYAGE_NAMES.contains("delos"));
         completionSignal("delos").add("land");
-        server.await(Voyage.class, "delos", each -> new Voyage.Status(12, true).equals(each.getStatus()));
+        server.awaitObject(Voyage.class, "delos", each -> new Voyage.Status(12, true).equals(each.getStatus()));
     }
 
     @Test
     void writesNoStatusForADeletedResource() {
         ApiClient api = new ApiClient(server.client(), new KubernetesJson(), Duration.ofSeconds(30));
         StatusWriter<Tool> writer = new StatusWriter<>(api, Kind.of(Tool.class), "test");
-        Tool gone = tool("gone", "lost", "b");
-        assertThat(writer.write(gone, new Tool.Status("nowhere"), List.of(), List.of(), Instant.EPOCH))
+        Tool deletedTool = newTool("gone", "lost", "b");
+        assertThat(writer.write(deletedTool, new Tool.Status("nowhere"), List.of(), List.of(), Instant.EPOCH))
                 .isEmpty();
     }
 
     @Test
     void releasesAResourceThatNoLongerMatchesTheSelector() throws Exception {
-        apply(tool("file", "rough", "a"));
-        server.await(Tool.class, "file", each -> reason(each).equals("True Reconciled"));
+        apply(newTool("file", "rough", "a"));
+        server.awaitObject(
+                Tool.class, "file", each -> readyStatusAndReason(each).equals("True Reconciled"));
 
-        apply(tool("file", "rough", "b"));
+        apply(newTool("file", "rough", "b"));
 
-        Tool left = server.await(
+        Tool left = server.awaitObject(
                 Tool.class, "file", each -> each.getMetadata().getFinalizers().isEmpty());
         assertThat(left.getMetadata().getDeletionTimestamp()).isNull();
-        assertThat(REGISTERED).doesNotContain("file");
+        assertThat(REGISTERED_TOOL_NAMES).doesNotContain("file");
         TestServer.await(
                 "its objects are gone",
                 () -> server.client()
@@ -358,45 +363,46 @@ class LifecycleTest {
 
     @Test
     void revertsDriftInAManagedField() {
-        apply(tool("awl", "pointed", "a"));
-        server.await(
+        apply(newTool("awl", "pointed", "a"));
+        server.awaitObject(
                 ConfigMap.class, "awl", map -> "pointed".equals(map.getData().get("text")));
 
-        setText("awl", "blunt");
+        patchConfigMapText("awl", "blunt");
 
-        server.await(
+        server.awaitObject(
                 ConfigMap.class, "awl", map -> "pointed".equals(map.getData().get("text")));
     }
 
     @Test
-    void keepsAnObjectWhoseLabelsWereRemoved() {
-        apply(tool("clamp", "tight", "a"));
-        ConfigMap note = server.await(ConfigMap.class, "clamp", any -> true);
+    void restoresRemovedLabelsWithoutRecreatingDependent() {
+        apply(newTool("clamp", "tight", "a"));
+        ConfigMap note = server.awaitObject(ConfigMap.class, "clamp", any -> true);
 
         server.client().resource(note).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"labels\":null}}");
-        ConfigMap marked =
-                server.await(ConfigMap.class, "clamp", map -> map.getMetadata().getLabels() != null);
+        ConfigMap marked = server.awaitObject(
+                ConfigMap.class, "clamp", map -> map.getMetadata().getLabels() != null);
         assertThat(marked.getMetadata().getUid()).isEqualTo(note.getMetadata().getUid());
 
-        apply(tool("clamp", "loose", "a"));
-        server.await(
+        apply(newTool("clamp", "loose", "a"));
+        server.awaitObject(
                 ConfigMap.class, "clamp", map -> "loose".equals(map.getData().get("text")));
     }
 
     @Test
-    void stopsAWriteConflictLoopAndNamesTheManagers() throws Exception {
-        apply(tool("axe", "heavy", "a"));
-        server.await(ConfigMap.class, "axe", any -> true);
+    void stopsWriteLoopAndReportsConflictingFieldManagers() throws Exception {
+        apply(newTool("axe", "heavy", "a"));
+        server.awaitObject(ConfigMap.class, "axe", any -> true);
 
         TestServer.await("an Event tells of the fight", () -> {
-            setText("axe", "light");
-            return events("axe").anyMatch(message -> message.contains("both set data.text of ConfigMap default/axe"));
+            patchConfigMapText("axe", "light");
+            return eventMessages("axe")
+                    .anyMatch(message -> message.contains("both set data.text of ConfigMap default/axe"));
         });
-        server.await(Tool.class, "axe", each -> reason(each).equals("False WriteLoop"));
+        server.awaitObject(Tool.class, "axe", each -> readyStatusAndReason(each).equals("False WriteLoop"));
     }
 
     @Test
-    void neverOverwritesAForeignObject() {
+    void doesNotOverwriteUnmanagedObject() {
         server.client()
                 .resource(new ConfigMapBuilder()
                         .withNewMetadata()
@@ -407,9 +413,10 @@ class LifecycleTest {
                         .build())
                 .create();
 
-        apply(tool("hammer", "hard", "a"));
+        apply(newTool("hammer", "hard", "a"));
 
-        Tool waiting = server.await(Tool.class, "hammer", each -> reason(each).equals("False Exists"));
+        Tool waiting = server.awaitObject(
+                Tool.class, "hammer", each -> readyStatusAndReason(each).equals("False Exists"));
         assertThat(((ObservedMeta) waiting.getMetadata())
                         .conditions()
                         .getFirst()
@@ -424,7 +431,8 @@ class LifecycleTest {
                 .containsEntry("text", "mine");
 
         server.client().configMaps().inNamespace("default").withName("hammer").delete();
-        server.await(Tool.class, "hammer", each -> reason(each).equals("True Reconciled"));
+        server.awaitObject(
+                Tool.class, "hammer", each -> readyStatusAndReason(each).equals("True Reconciled"));
     }
 
     @Test
@@ -449,12 +457,12 @@ class LifecycleTest {
 
         TestServer.await(
                 "an Event names the ConfigMap",
-                () -> events("key")
+                () -> eventMessages("key")
                         .anyMatch(message -> message.contains(
                                 "ConfigMap default/key already exists and does not belong to Secret key")));
     }
 
-    private static Stream<String> events(String objectName) {
+    private static Stream<String> eventMessages(String objectName) {
         return server.client().v1().events().inNamespace("default").list().getItems().stream()
                 .filter(event -> event.getInvolvedObject().getName().equals(objectName))
                 .map(Event::getMessage);
@@ -462,17 +470,19 @@ class LifecycleTest {
 
     @Test
     void reportsAndRetriesAnExternalFailure() {
-        apply(tool("vice", "refused", "a"));
-        Tool failing = server.await(Tool.class, "vice", each -> reason(each).equals("False Failed"));
+        apply(newTool("vice", "refused", "a"));
+        Tool failing = server.awaitObject(
+                Tool.class, "vice", each -> readyStatusAndReason(each).equals("False Failed"));
         assertThat(((ObservedMeta) failing.getMetadata())
                         .conditions()
                         .getFirst()
                         .getMessage())
                 .isEqualTo("place: IllegalStateException: the registry is closed");
-        server.await(ConfigMap.class, "vice", any -> true);
+        server.awaitObject(ConfigMap.class, "vice", any -> true);
 
-        apply(tool("vice", "accepted", "a"));
-        server.await(Tool.class, "vice", each -> reason(each).equals("True Reconciled"));
+        apply(newTool("vice", "accepted", "a"));
+        server.awaitObject(
+                Tool.class, "vice", each -> readyStatusAndReason(each).equals("True Reconciled"));
     }
 
     @Test
@@ -481,28 +491,29 @@ class LifecycleTest {
         badge.getMetadata().setName("badge");
         badge.getMetadata().setNamespace("default");
         server.client().resource(badge).create();
-        ConfigMap first = server.await(ConfigMap.class, "badge", any -> true);
+        ConfigMap first = server.awaitObject(ConfigMap.class, "badge", any -> true);
         Operators operators = application.getBean(Operators.class);
         TestServer.await("quiet", operators::isIdle);
 
-        operators.advanceClock(HOUR);
+        operators.advanceClock(VALIDITY_PERIOD);
 
-        server.await(ConfigMap.class, "badge", card -> !card.getData().equals(first.getData()));
+        server.awaitObject(ConfigMap.class, "badge", card -> !card.getData().equals(first.getData()));
     }
 
     @Test
-    void catchesUpAfterAConnectionWasLost() {
-        apply(tool("plane", "flat", "a"));
-        server.await(Tool.class, "plane", each -> reason(each).equals("True Reconciled"));
+    void resumesReconcilingAfterApiServerRestart() {
+        apply(newTool("plane", "flat", "a"));
+        server.awaitObject(
+                Tool.class, "plane", each -> readyStatusAndReason(each).equals("True Reconciled"));
 
         server.restart();
         try {
-            apply(tool("plane", "curved", "a"));
+            apply(newTool("plane", "curved", "a"));
         } catch (KubernetesClientException connectionWasLost) {
-            apply(tool("plane", "curved", "a"));
+            apply(newTool("plane", "curved", "a"));
         }
 
-        server.await(
+        server.awaitObject(
                 ConfigMap.class, "plane", map -> "curved".equals(map.getData().get("text")));
     }
 }

@@ -114,7 +114,7 @@ class MessagesTest {
                         .endMetadata()
                         .build())
                 .create();
-        application = server.run(List.of(WebPages.class, Copies.class, CronJobs.class));
+        application = server.startApplication(List.of(WebPages.class, Copies.class, CronJobs.class));
     }
 
     @AfterAll
@@ -142,7 +142,7 @@ class MessagesTest {
 
     @ParameterizedTest
     @MethodSource("errors")
-    void errorsIncludeTheRemedy(CustomResource<?, ?> resource, String name, String message)
+    void reportsErrorWithSuggestedFix(CustomResource<?, ?> resource, String name, String message)
             throws InterruptedException {
         resource.getMetadata().setNamespace("a");
         resource.getMetadata().setName(name);
@@ -150,10 +150,11 @@ class MessagesTest {
 
         TestServer.await(
                 "the condition says: " + message,
-                () -> conditionMessage(server.client().resource(resource).get()).contains(message));
+                () -> readyConditionMessage(server.client().resource(resource).get())
+                        .contains(message));
     }
 
-    private static String conditionMessage(CustomResource<?, ?> resource) {
+    private static String readyConditionMessage(CustomResource<?, ?> resource) {
         return ((ObservedMeta) resource.getMetadata())
                 .conditions().stream()
                         .filter(each -> each.getType().equals("Ready"))

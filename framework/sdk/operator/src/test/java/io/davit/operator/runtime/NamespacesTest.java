@@ -55,7 +55,7 @@ class NamespacesTest {
     static void start() {
         server = new TestServer();
         server.installCrds(Letter.class);
-        application = server.run(List.of(Letters.class), "davit.operator.namespaces=default");
+        application = server.startApplication(List.of(Letters.class), "davit.operator.namespaces=default");
     }
 
     @AfterAll

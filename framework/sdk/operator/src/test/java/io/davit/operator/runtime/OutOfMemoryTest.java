@@ -26,12 +26,12 @@ import org.springframework.context.annotation.Bean;
 class OutOfMemoryTest {
 
     @EnableAutoConfiguration
-    static class Hoarder implements Controller {
+    static class HeapFillingController implements Controller {
 
         private final List<byte[]> allocations = new ArrayList<>();
 
         public static void main(String[] arguments) throws InterruptedException {
-            new SpringApplicationBuilder(Hoarder.class)
+            new SpringApplicationBuilder(HeapFillingController.class)
                     .web(WebApplicationType.NONE)
                     .run(arguments);
             Thread.currentThread().join();
@@ -65,7 +65,7 @@ class OutOfMemoryTest {
     }
 
     @Test
-    void theProcessExits(@TempDir Path folder) throws Exception {
+    void exitsProcessOnOutOfMemoryError(@TempDir Path folder) throws Exception {
         try (TestServer server = new TestServer()) {
             server.client()
                     .resource(new ConfigMapBuilder()
@@ -84,7 +84,7 @@ class OutOfMemoryTest {
                             "-Dtoken=" + server.config().getOauthToken(),
                             "-cp",
                             System.getProperty("java.class.path"),
-                            Hoarder.class.getName())
+                            HeapFillingController.class.getName())
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();

@@ -250,7 +250,7 @@ class SchemaAgreementTest {
     public static class Sample extends CustomResource<Spec, Void> implements Namespaced {}
 
     /** What the values of a field mean, where one value can be written in several ways. Independent of the code under test. */
-    private static final Map<String, Function<String, Object>> NORMALIZERS = Map.ofEntries(
+    private static final Map<String, Function<String, Object>> NORMALIZERS_BY_FIELD = Map.ofEntries(
             Map.entry("rough", Float::valueOf),
             Map.entry("id", UUID::fromString),
             Map.entry("quantity", text -> text),
@@ -267,8 +267,8 @@ class SchemaAgreementTest {
             Map.entry("zoneOffset", ZoneOffset::of),
             Map.entry("year", Integer::valueOf));
 
-    private static final KubernetesJson JSON = new KubernetesJson();
-    private static final ObjectMapper MAPPER = JSON.mapper();
+    private static final KubernetesJson KUBERNETES_JSON = new KubernetesJson();
+    private static final ObjectMapper MAPPER = KUBERNETES_JSON.mapper();
 
     private static TestServer server;
     private static ApiClient api;
@@ -277,7 +277,7 @@ class SchemaAgreementTest {
     static void start() {
         server = new TestServer();
         server.installCrds(Sample.class);
-        api = new ApiClient(server.client(), JSON, Duration.ofSeconds(30));
+        api = new ApiClient(server.client(), KUBERNETES_JSON, Duration.ofSeconds(30));
     }
 
     @AfterAll
@@ -286,20 +286,21 @@ class SchemaAgreementTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> acceptedValuesAreReadIntact() {
+    Stream<DynamicTest> deserializesSchemaValidValuesWithoutLoss() {
         return MAPPER.valueToTree(CrdGenerator.of(List.of(Sample.class)).getFirst())
                 .at("/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties")
                 .propertyStream()
-                .map(field -> dynamicTest(field.getKey(), () -> checkField(field.getKey(), field.getValue())));
+                .map(field ->
+                        dynamicTest(field.getKey(), () -> assertFieldRoundTrips(field.getKey(), field.getValue())));
     }
 
-    private static void checkField(String field, JsonNode schema) throws IOException {
+    private static void assertFieldRoundTrips(String field, JsonNode schema) throws IOException {
         SchemaValues values = new SchemaValues(SEED * 31 + field.hashCode());
         int accepted = 0;
         for (int attempt = 0; accepted < VALUE_COUNT && attempt < 20 * VALUE_COUNT; attempt++) {
             JsonNode stored;
             try {
-                stored = storeSample(field, values.generate(schema));
+                stored = dryRunCreateSample(field, values.generate(schema));
             } catch (KubernetesClientException e) {
                 assertThat(e.getCode()).as(e.getMessage()).isEqualTo(422);
                 continue;
@@ -331,8 +332,8 @@ class SchemaAgreementTest {
         "PT0.5S, PT0.5S",
         "P1DT2H, PT26H"
     })
-    void durationsAreReadInEachForm(String written, Duration expected) throws IOException {
-        assertThat(readSpec(storeSample("duration", MAPPER.valueToTree(written)))
+    void parsesGoAndIsoDurations(String written, Duration expected) throws IOException {
+        assertThat(readSpec(dryRunCreateSample("duration", MAPPER.valueToTree(written)))
                         .duration())
                 .isEqualTo(expected);
     }
@@ -351,13 +352,14 @@ class SchemaAgreementTest {
             login    | {"user": "a"}                                  | spec.login
             source   | {"Git": {}, "Image": {}}                       | spec.source
             """)
-    void valuesThatWouldBeMisreadAreRejected(String field, String value, String message) {
-        assertThatThrownBy(() -> storeSample(field, MAPPER.readTree(value))).hasMessageContaining(message);
+    void rejectsValuesThatWouldDeserializeIncorrectly(String field, String value, String message) {
+        assertThatThrownBy(() -> dryRunCreateSample(field, MAPPER.readTree(value)))
+                .hasMessageContaining(message);
     }
 
     @Test
-    void anOffsetIsKeptAndAnAbsentOptionalIsEmpty() throws IOException {
-        Spec spec = readSpec(storeSample("offsetDateTime", MAPPER.valueToTree("2026-01-02T03:04:05+02:00")));
+    void preservesZoneOffsetAndReadsAbsentOptionalAsEmpty() throws IOException {
+        Spec spec = readSpec(dryRunCreateSample("offsetDateTime", MAPPER.valueToTree("2026-01-02T03:04:05+02:00")));
 
         assertThat(spec.offsetDateTime().getOffset()).isEqualTo(ZoneOffset.ofHours(2));
         assertThat(spec.optional()).isEmpty();
@@ -365,7 +367,7 @@ class SchemaAgreementTest {
     }
 
     /** The resource as the API server would store it. */
-    private static JsonNode storeSample(String field, JsonNode value) {
+    private static JsonNode dryRunCreateSample(String field, JsonNode value) {
         ObjectNode sample =
                 MAPPER.createObjectNode().put("apiVersion", "example.com/v1").put("kind", "Sample");
         sample.putObject("metadata").put("name", "a");
@@ -386,8 +388,8 @@ class SchemaAgreementTest {
         if (field.equals("set")) {
             return Set.copyOf(value.valueStream().toList());
         }
-        if (NORMALIZERS.containsKey(field)) {
-            return NORMALIZERS.get(field).apply(value.asText());
+        if (NORMALIZERS_BY_FIELD.containsKey(field)) {
+            return NORMALIZERS_BY_FIELD.get(field).apply(value.asText());
         }
         return value.isNumber() ? value.decimalValue().stripTrailingZeros() : value;
     }

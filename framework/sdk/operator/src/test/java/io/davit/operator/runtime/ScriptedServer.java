@@ -28,30 +28,30 @@ import java.util.stream.Collectors;
 public final class ScriptedServer implements AutoCloseable {
 
     /** The names of the objects, each with its revision. */
-    public final Map<String, Integer> objects = new ConcurrentSkipListMap<>();
+    public final Map<String, Integer> resourceVersionByName = new ConcurrentSkipListMap<>();
 
     /** The queries of all watches so far. */
     public final List<String> watchQueries = new CopyOnWriteArrayList<>();
 
     /** When each request arrived, in {@link System#nanoTime()}. */
-    public final List<Long> requestTimes = new CopyOnWriteArrayList<>();
+    public final List<Long> requestTimesNanos = new CopyOnWriteArrayList<>();
 
     /** The next requests get the response 429, each with one of these as its {@code Retry-After}. */
-    public final Queue<String> retryAfter = new ConcurrentLinkedQueue<>();
+    public final Queue<String> retryAfterHeaders = new ConcurrentLinkedQueue<>();
 
     private final List<HttpConnection> connections = new CopyOnWriteArrayList<>();
     private final List<HttpServerResponse> openWatches = new CopyOnWriteArrayList<>();
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final HttpServer server;
 
-    /** @param streams how many a connection may have at once; 0 for a server without HTTP/2 */
-    public ScriptedServer(int streams) {
+    /** @param maxConcurrentStreams how many a connection may have at once; 0 for a server without HTTP/2 */
+    public ScriptedServer(int maxConcurrentStreams) {
         Credential credential = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC())
                 .serving();
         HttpServerOptions options = new HttpServerOptions()
                 .setSsl(true)
-                .setUseAlpn(streams > 0)
-                .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(streams))
+                .setUseAlpn(maxConcurrentStreams > 0)
+                .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(maxConcurrentStreams))
                 .setKeyCertOptions(new PemKeyCertOptions()
                         .setCertValue(Buffer.buffer(credential.certificatePem()))
                         .setKeyValue(Buffer.buffer(credential.keyPem())));
@@ -72,13 +72,13 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     /** How many connections there have been. */
-    public int connections() {
+    public int connectionCount() {
         return connections.size();
     }
 
     private void respond(HttpServerRequest request) {
-        requestTimes.add(System.nanoTime());
-        String delay = retryAfter.poll();
+        requestTimesNanos.add(System.nanoTime());
+        String delay = retryAfterHeaders.poll();
         if (delay != null) {
             request.response()
                     .setStatusCode(429)
@@ -95,19 +95,19 @@ public final class ScriptedServer implements AutoCloseable {
             request.response()
                     .end("{\"metadata\": {\"resourceVersion\": \"%d\"}, \"items\": [%s]}"
                             .formatted(
-                                    objects.values().stream()
+                                    resourceVersionByName.values().stream()
                                             .mapToInt(Integer::intValue)
                                             .max()
                                             .orElse(1),
-                                    objects.entrySet().stream()
+                                    resourceVersionByName.entrySet().stream()
                                             .map(each -> objectJson(each.getKey(), each.getValue()))
                                             .collect(Collectors.joining(","))));
         }
     }
 
     /** An event of an object, for all watches. */
-    public void sendEvent(String type, String name, int revision) {
-        writeToWatches("{\"type\": \"%s\", \"object\": %s}\n".formatted(type, objectJson(name, revision)));
+    public void sendWatchEvent(String type, String name, int resourceVersion) {
+        writeToWatches("{\"type\": \"%s\", \"object\": %s}\n".formatted(type, objectJson(name, resourceVersion)));
     }
 
     /** No watch may go on from where it is. */
@@ -121,9 +121,9 @@ public final class ScriptedServer implements AutoCloseable {
         openWatches.forEach(watch -> watch.write(event));
     }
 
-    private static String objectJson(String name, int revision) {
+    private static String objectJson(String name, int resourceVersion) {
         return "{\"metadata\": {\"namespace\": \"default\", \"name\": \"%s\", \"uid\": \"%s\", \"resourceVersion\": \"%d\"}}"
-                .formatted(name, name, revision);
+                .formatted(name, name, resourceVersion);
     }
 
     /** Ends all connections. */

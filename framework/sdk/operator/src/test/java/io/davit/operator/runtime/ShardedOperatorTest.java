@@ -23,12 +23,12 @@ import org.springframework.context.ConfigurableApplicationContext;
 @SuppressWarnings("try") // replicas are stopped before the end of their scope
 class ShardedOperatorTest {
 
-    private static final List<String> NAMES =
+    private static final List<String> ITEM_NAMES =
             IntStream.range(0, 8).mapToObj(i -> "item-" + i).toList();
 
     @Operator(name = "notes")
     static class Notes {
-        final Set<String> seen = ConcurrentHashMap.newKeySet();
+        final Set<String> publishedValues = ConcurrentHashMap.newKeySet();
 
         @Desired
         ConfigMap note(Item item) {
@@ -37,12 +37,12 @@ class ShardedOperatorTest {
 
         @External(keep = true)
         void publish(Item item) {
-            seen.add(item.value() + " " + Resources.name(item));
+            publishedValues.add(item.value() + " " + Resources.name(item));
         }
     }
 
     private static ConfigurableApplicationContext startReplica(TestServer server, boolean sharded) {
-        ConfigurableApplicationContext application = server.run(
+        ConfigurableApplicationContext application = server.startApplication(
                 List.of(Notes.class),
                 "davit.operator.sharding.enabled=" + sharded,
                 "davit.operator.leader-election.enabled=true",
@@ -53,19 +53,19 @@ class ShardedOperatorTest {
         return application;
     }
 
-    private static OperatorCluster cluster(ConfigurableApplicationContext replica) {
+    private static OperatorCluster clusterOf(ConfigurableApplicationContext replica) {
         return replica.getBean(Operators.class).clusters().getFirst();
     }
 
     private static void awaitShards(int count, ConfigurableApplicationContext replica) {
         TestServer.await(
                 count + " shards",
-                () -> cluster(replica).sharding().orElseThrow().shards().openCount() == count
-                        && cluster(replica).isIdle());
+                () -> clusterOf(replica).sharding().orElseThrow().shards().openShardCount() == count
+                        && clusterOf(replica).isIdle());
     }
 
     private static List<Integer> cachedCounts(ConfigurableApplicationContext replica) {
-        return cluster(replica)
+        return clusterOf(replica)
                 .operators()
                 .getFirst()
                 .informerCaches()
@@ -74,52 +74,59 @@ class ShardedOperatorTest {
     }
 
     /** Changes every resource, and returns how many of them each replica reconciled. */
-    private static List<Integer> updateAll(Items items, String value, ConfigurableApplicationContext... replicas) {
-        NAMES.stream().map(name -> items.apply("notes", name, value)).toList().forEach(item -> {
-            items.awaitReason(item, "Reconciled");
-            assertThat(items.get(ConfigMap.class, Resources.name(item)).getData())
-                    .containsEntry("value", value);
-        });
+    private static List<Integer> updateAllAndCountPerReplica(
+            Items items, String value, ConfigurableApplicationContext... replicas) {
+        ITEM_NAMES.stream()
+                .map(name -> items.apply("notes", name, value))
+                .toList()
+                .forEach(item -> {
+                    items.awaitReadyReason(item, "Reconciled");
+                    assertThat(items.get(ConfigMap.class, Resources.name(item)).getData())
+                            .containsEntry("value", value);
+                });
         List<Integer> counts = new ArrayList<>();
         Stream.of(replicas)
-                .forEach(replica -> counts.add((int) replica.getBean(Notes.class).seen.stream()
+                .forEach(replica -> counts.add((int) replica.getBean(Notes.class).publishedValues.stream()
                         .filter(call -> call.startsWith(value + " "))
                         .count()));
-        assertThat(counts.stream().mapToInt(Integer::intValue).sum()).isEqualTo(NAMES.size());
+        assertThat(counts.stream().mapToInt(Integer::intValue).sum()).isEqualTo(ITEM_NAMES.size());
         return counts;
     }
 
     /** The Lease never expires in this test, so each takeover shows that it was released. */
     @Test
-    void replicasDivideTheResourcesThroughoutRollingUpgradesToAndFromSharding() {
+    void distributesResourcesDuringRollingUpgradesToAndFromSharding() {
         try (TestServer server = new TestServer()) {
             server.installCrds(Item.class);
             Items items = new Items(server);
             ConfigurableApplicationContext elected = startReplica(server, false);
-            TestServer.await("it leads", cluster(elected)::isLeading);
+            TestServer.await("it leads", clusterOf(elected)::isLeading);
             try (elected;
                     ConfigurableApplicationContext first = startReplica(server, true)) {
-                assertThat(updateAll(items, "a", elected, first)).containsExactly(8, 0);
+                assertThat(updateAllAndCountPerReplica(items, "a", elected, first))
+                        .containsExactly(8, 0);
                 elected.close();
                 awaitShards(256, first);
 
                 try (ConfigurableApplicationContext second = startReplica(server, true)) {
                     awaitShards(128, first);
                     awaitShards(128, second);
-                    List<Integer> shares = updateAll(items, "b", first, second);
+                    List<Integer> shares = updateAllAndCountPerReplica(items, "b", first, second);
                     assertThat(shares).doesNotContain(0);
                     assertThat(cachedCounts(first)).containsExactly(shares.get(0), shares.get(0));
                     assertThat(cachedCounts(second)).containsExactly(shares.get(1), shares.get(1));
-                    assertThat(cluster(first).isLeading()).isTrue();
-                    assertThat(cluster(second).isLeading()).isFalse();
+                    assertThat(clusterOf(first).isLeading()).isTrue();
+                    assertThat(clusterOf(second).isLeading()).isFalse();
 
                     try (ConfigurableApplicationContext standby = startReplica(server, false)) {
                         first.close();
                         awaitShards(256, second);
-                        assertThat(cluster(second).isLeading()).isTrue();
-                        assertThat(updateAll(items, "c", second, standby)).containsExactly(8, 0);
+                        assertThat(clusterOf(second).isLeading()).isTrue();
+                        assertThat(updateAllAndCountPerReplica(items, "c", second, standby))
+                                .containsExactly(8, 0);
                         second.close();
-                        assertThat(updateAll(items, "d", standby)).containsExactly(8);
+                        assertThat(updateAllAndCountPerReplica(items, "d", standby))
+                                .containsExactly(8);
                     }
                 }
             }

@@ -42,9 +42,9 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 @Tag("e2e")
 class ShardingOnKubernetesTest {
 
-    private static final Path CONTROL_PLANE = Path.of("../../../operators/e2e/src/test/sh/control-plane");
+    private static final Path CONTROL_PLANE_SCRIPT = Path.of("../../../operators/e2e/src/test/sh/control-plane");
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final List<String> NAMES =
+    private static final List<String> ITEM_NAMES =
             IntStream.range(0, 30).mapToObj(i -> "item-" + i).toList();
 
     @Operator(name = "notes")
@@ -74,18 +74,18 @@ class ShardingOnKubernetesTest {
         }
     }
 
-    /** @param stopTime {@link Long#MAX_VALUE} while the task runs */
-    private record Task(String resource, long start, long stopTime) {
+    /** @param stopNanos {@link Long#MAX_VALUE} while the task runs */
+    private record Task(String resource, long startNanos, long stopNanos) {
 
         /** A process does nothing after a SIGSTOP or SIGKILL, although its log shows the task as running. */
         Task truncateAt(long signal) {
-            return start < signal ? new Task(resource, start, Math.min(stopTime, signal)) : this;
+            return startNanos < signal ? new Task(resource, startNanos, Math.min(stopNanos, signal)) : this;
         }
     }
 
     private record Replica(Process process, Path log) {
 
-        List<Task> tasks() throws IOException {
+        List<Task> readTasksFromLog() throws IOException {
             List<Task> tasks = new ArrayList<>();
             Map<String, Long> started = new HashMap<>();
             String text = Files.readString(log);
@@ -106,15 +106,15 @@ class ShardingOnKubernetesTest {
         }
 
         List<String> activeResources() throws IOException {
-            return tasks().stream()
-                    .filter(task -> task.stopTime() == Long.MAX_VALUE)
+            return readTasksFromLog().stream()
+                    .filter(task -> task.stopNanos() == Long.MAX_VALUE)
                     .map(Task::resource)
                     .toList();
         }
 
         /** Returns the time by which the signal had been sent. */
         long sendSignal(String name) throws Exception {
-            run("sh", "-c", "kill -" + name + " " + process.pid());
+            runCommand("sh", "-c", "kill -" + name + " " + process.pid());
             return System.nanoTime();
         }
     }
@@ -129,16 +129,16 @@ class ShardingOnKubernetesTest {
         for (Replica replica : replicas) {
             replica.process().destroyForcibly().waitFor();
         }
-        run(CONTROL_PLANE.toString(), "down", directory.toString());
+        runCommand(CONTROL_PLANE_SCRIPT.toString(), "down", directory.toString());
     }
 
-    private static void run(String... command) throws Exception {
+    private static void runCommand(String... command) throws Exception {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = String.join("\n", process.inputReader().lines().toList());
         assertThat(process.waitFor()).as(output).isZero();
     }
 
-    private Replica start() throws IOException {
+    private Replica startReplica() throws IOException {
         Path log = directory.resolve("replica-" + replicas.size() + ".out");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -162,9 +162,9 @@ class ShardingOnKubernetesTest {
 
     /** Changes every resource, and waits until exactly these replicas have divided and reconciled them. */
     private static void updateAllAndAwait(KubernetesClient client, String value, Replica... active) {
-        for (String name : NAMES) {
+        for (String name : ITEM_NAMES) {
             Item item = new Item();
-            item.setMetadata(Items.meta(name).build());
+            item.setMetadata(Items.metadataBuilder(name).build());
             item.setSpec(new Item.Spec(value));
             client.resource(item).serverSideApply();
         }
@@ -176,20 +176,20 @@ class ShardingOnKubernetesTest {
                         .isNotEmpty();
                 all.addAll(replica.activeResources());
             }
-            assertThat(all).containsExactlyInAnyOrderElementsOf(NAMES);
+            assertThat(all).containsExactlyInAnyOrderElementsOf(ITEM_NAMES);
             assertThat(client.configMaps()
                             .inNamespace("default")
                             .withLabel("notes/part")
                             .list()
                             .getItems())
-                    .hasSameSizeAs(NAMES)
+                    .hasSameSizeAs(ITEM_NAMES)
                     .allMatch(note -> value.equals(note.getData().get("value")));
         });
     }
 
     @Test
     void shardsStayExclusiveWhileReplicasJoinPauseAndCrash() throws Exception {
-        run(CONTROL_PLANE.toString(), "up", directory.toString());
+        runCommand(CONTROL_PLANE_SCRIPT.toString(), "up", directory.toString());
         try (KubernetesClient client = new KubernetesClientBuilder()
                 .withConfig(
                         Config.fromKubeconfig(directory.resolve("kubeconfig").toFile()))
@@ -197,12 +197,12 @@ class ShardingOnKubernetesTest {
                 .build()) {
             CrdGenerator.of(List.of(Item.class))
                     .forEach(crd -> client.resource(crd).serverSideApply());
-            Replica steady = start();
-            Replica paused = start();
+            Replica steady = startReplica();
+            Replica paused = startReplica();
             Await.atMost(TIMEOUT).until(() -> Files.readString(steady.log()).contains("reconciles"));
             updateAllAndAwait(client, "two replicas", steady, paused);
 
-            Replica killed = start();
+            Replica killed = startReplica();
             updateAllAndAwait(client, "three replicas", steady, paused, killed);
 
             long pausedAt = paused.sendSignal("STOP");
@@ -214,17 +214,19 @@ class ShardingOnKubernetesTest {
             updateAllAndAwait(client, "one was killed", steady, paused);
 
             List<Task> tasks = Stream.of(
-                            steady.tasks().stream(),
-                            paused.tasks().stream().map(task -> task.truncateAt(pausedAt)),
-                            killed.tasks().stream().map(task -> task.truncateAt(killedAt)))
+                            steady.readTasksFromLog().stream(),
+                            paused.readTasksFromLog().stream().map(task -> task.truncateAt(pausedAt)),
+                            killed.readTasksFromLog().stream().map(task -> task.truncateAt(killedAt)))
                     .flatMap(each -> each)
-                    .sorted(Comparator.comparingLong(Task::start))
+                    .sorted(Comparator.comparingLong(Task::startNanos))
                     .toList();
             Map<String, Task> latest = new HashMap<>();
             for (Task task : tasks) {
                 Task before = latest.put(task.resource(), task);
                 if (before != null) {
-                    assertThat(task.start()).as("%s after %s", task, before).isGreaterThan(before.stopTime());
+                    assertThat(task.startNanos())
+                            .as("%s after %s", task, before)
+                            .isGreaterThan(before.stopNanos());
                 }
             }
         }

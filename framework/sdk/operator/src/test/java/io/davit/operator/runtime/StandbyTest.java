@@ -72,11 +72,11 @@ class StandbyTest {
 
     @Operator
     static class RecordedLamps {
-        final List<String> reconciled = new CopyOnWriteArrayList<>();
+        final List<String> reconciledNames = new CopyOnWriteArrayList<>();
 
         @Desired
         ConfigMap light(Lamp lamp) {
-            reconciled.add(lamp.getMetadata().getName());
+            reconciledNames.add(lamp.getMetadata().getName());
             return new ConfigMap();
         }
     }
@@ -117,47 +117,48 @@ class StandbyTest {
     @Test
     void reconcilesNewAndChangedResourcesFirstAfterARestart() {
         List.of("a", "b", "c").forEach(name -> applyLamp(name, "red", "yes"));
-        assertThat(reconcileAll()).containsExactly("a", "b", "c");
+        assertThat(runUntilIdleAndGetReconcileOrder()).containsExactly("a", "b", "c");
 
         applyLamp("c", "green", "yes");
         applyLamp("d", "red", "yes");
 
-        assertThat(reconcileAll()).containsExactly("c", "d", "a", "b");
+        assertThat(runUntilIdleAndGetReconcileOrder()).containsExactly("c", "d", "a", "b");
     }
 
-    private List<String> reconcileAll() {
+    private List<String> runUntilIdleAndGetReconcileOrder() {
         try (ConfigurableApplicationContext application =
-                server.run(List.of(RecordedLamps.class), "davit.operator.max-concurrent-reconciles=1")) {
+                server.startApplication(List.of(RecordedLamps.class), "davit.operator.max-concurrent-reconciles=1")) {
             TestServer.await("all are reconciled", application.getBean(Operators.class)::isIdle);
-            return application.getBean(RecordedLamps.class).reconciled.stream()
+            return application.getBean(RecordedLamps.class).reconciledNames.stream()
                     .distinct()
                     .toList();
         }
     }
 
     @Test
-    void theStandbyTakesOverWhenTheLeaderStops() throws Exception {
-        ConfigurableApplicationContext one = server.run(List.of(Lamps.class), LEADER_ELECTION_PROPERTIES);
+    void failsOverToStandbyWhenLeaderStops() throws Exception {
+        ConfigurableApplicationContext one = server.startApplication(List.of(Lamps.class), LEADER_ELECTION_PROPERTIES);
         TestServer.await("one leads", () -> isLeading(one));
-        try (ConfigurableApplicationContext other = server.run(List.of(Lamps.class), LEADER_ELECTION_PROPERTIES)) {
+        try (ConfigurableApplicationContext other =
+                server.startApplication(List.of(Lamps.class), LEADER_ELECTION_PROPERTIES)) {
             TestServer.await(
                     "the standby is ready", () -> other.getBean(Operators.class).isStarted());
             assertThat(isLeading(other)).isFalse();
             applyLamp("green", "green", "yes");
-            server.await(ConfigMap.class, "green", any -> true);
+            server.awaitObject(ConfigMap.class, "green", any -> true);
 
             one.close();
             TestServer.await("the standby leads", () -> isLeading(other));
 
             applyLamp("red", "red", "yes");
-            server.await(ConfigMap.class, "red", any -> true);
+            server.awaitObject(ConfigMap.class, "red", any -> true);
         }
     }
 
     @Test
     void stopsExternalWorkWhenTheLeaseIsLost() throws Exception {
         try (ConfigurableApplicationContext application =
-                server.run(List.of(Dimmers.class), LEADER_ELECTION_PROPERTIES)) {
+                server.startApplication(List.of(Dimmers.class), LEADER_ELECTION_PROPERTIES)) {
             Dimmers dimmers = application.getBean(Dimmers.class);
             applyLamp("white", "white", "yes");
             assertThat(dimmers.started.await(30, TimeUnit.SECONDS)).isTrue();
@@ -174,23 +175,23 @@ class StandbyTest {
             TestServer.await(
                     "the reconcile has ended",
                     () -> application.getBean(Operators.class).clusters().stream()
-                            .allMatch(cluster -> cluster.activeWorkers() == 0));
+                            .allMatch(cluster -> cluster.activeWorkerCount() == 0));
             assertThat(dimmers.continued).isFalse();
         }
     }
 
     @Test
     void finalizesResourcesThatLeftTheSelectorDuringDowntime() throws Exception {
-        try (ConfigurableApplicationContext first = server.run(List.of(Lamps.class))) {
+        try (ConfigurableApplicationContext first = server.startApplication(List.of(Lamps.class))) {
             applyLamp("blue", "blue", "yes");
-            server.await(ConfigMap.class, "blue", any -> true);
+            server.awaitObject(ConfigMap.class, "blue", any -> true);
             TestServer.await("quiet", first.getBean(Operators.class)::isIdle);
         }
 
         applyLamp("blue", "blue", "no");
 
-        try (ConfigurableApplicationContext second = server.run(List.of(Lamps.class))) {
-            server.await(
+        try (ConfigurableApplicationContext second = server.startApplication(List.of(Lamps.class))) {
+            server.awaitObject(
                     Lamp.class,
                     "blue",
                     lamp -> lamp.getMetadata().getFinalizers().isEmpty());

@@ -19,7 +19,7 @@ class StorageMigrationTest {
     private static final List<String> PATCHED_OBJECTS = new CopyOnWriteArrayList<>();
     private static final AtomicBoolean DENY_PATCHES = new AtomicBoolean(true);
 
-    static class Patches implements Interceptor {
+    static class PatchRecordingInterceptor implements Interceptor {
         @Override
         public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
             if (request.method().equals("PATCH")) {
@@ -42,17 +42,18 @@ class StorageMigrationTest {
                 server.client().resource(item).create();
             }
             var crd = server.client().resources(CustomResourceDefinition.class).withName("items.example.com");
-            crd.edit(definition -> {
-                var versions = definition.getSpec().getVersions();
+            crd.edit(edited -> {
+                var versions = edited.getSpec().getVersions();
                 versions.add(versions.getFirst().edit().withName("v2").build());
                 versions.getFirst().setStorage(false);
-                return definition;
+                return edited;
             });
             var second = server.client().resources(Item.class).withName("b");
             String before = second.require().getMetadata().getResourceVersion();
 
-            try (var application =
-                    server.run(List.of(Patches.class), "davit.operator.storage-migration.crds=items.example.com")) {
+            try (var application = server.startApplication(
+                    List.of(PatchRecordingInterceptor.class),
+                    "davit.operator.storage-migration.crds=items.example.com")) {
                 Operators operators = application.getBean(Operators.class);
                 TestServer.await("a retry", () -> {
                     operators.advanceClock(Duration.ofSeconds(10));

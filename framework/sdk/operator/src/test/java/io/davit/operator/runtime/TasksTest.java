@@ -28,7 +28,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 class TasksTest {
     private static final List<String> CALLS = new CopyOnWriteArrayList<>();
-    private static final Semaphore PERMITS = new Semaphore(0);
+    private static final Semaphore QUEUE_PERMITS = new Semaphore(0);
 
     /** The value selects the behavior. */
     @Operator(name = "exports", selector = "for=exports")
@@ -44,7 +44,7 @@ class TasksTest {
                 }
                 case "stalls" -> throw new Stalled("NoSuchTable", "orders");
                 case "waits" -> throw new Waiting("Busy", "locked");
-                case "queues" -> task.queued(() -> PERMITS.tryAcquire(1, TimeUnit.MINUTES));
+                case "queues" -> task.queued(() -> QUEUE_PERMITS.tryAcquire(1, TimeUnit.MINUTES));
                 case "blocks", "hurries" -> {
                     if (item.value().equals("hurries")) {
                         task.deadline(task.startTime().plusSeconds(300));
@@ -92,7 +92,8 @@ class TasksTest {
         server = new TestServer();
         server.installCrds(Item.class);
         items = new Items(server);
-        application = server.run(List.of(Exports.class, Mails.class), "davit.operator.retry.initial-interval=20ms");
+        application = server.startApplication(
+                List.of(Exports.class, Mails.class), "davit.operator.retry.initial-interval=20ms");
     }
 
     @AfterAll
@@ -110,102 +111,104 @@ class TasksTest {
     }
 
     @Test
-    void anOutcomeIsFinalThroughRestartsEditsAndPauses() {
+    void doesNotRerunFinishedTaskAfterRestartEditOrPause() {
         Item done = items.applyAndAwaitReconciled("mails", "once", "1");
-        items.awaitReason(items.apply("exports", "stalled", "stalls"), "NoSuchTable");
-        items.patch(done, "{'metadata':{'annotations':{'davit.io/paused':'true'}}}");
-        items.awaitReason(done, "Paused");
+        items.awaitReadyReason(items.apply("exports", "stalled", "stalls"), "NoSuchTable");
+        items.mergePatch(done, "{'metadata':{'annotations':{'davit.io/paused':'true'}}}");
+        items.awaitReadyReason(done, "Paused");
         operators().stop();
-        items.patch(done, "{'metadata':{'annotations':null}}");
+        items.mergePatch(done, "{'metadata':{'annotations':null}}");
         operators().start();
 
         items.applyAndAwaitReconciled("mails", "once", "2");
-        items.awaitReason(items.apply("exports", "stalled", "2"), "NoSuchTable");
-        assertThat(calls("once")).containsExactly("send", "archive");
-        assertThat(calls("stalled")).hasSize(1);
+        items.awaitReadyReason(items.apply("exports", "stalled", "2"), "NoSuchTable");
+        assertThat(callsOf("once")).containsExactly("send", "archive");
+        assertThat(callsOf("stalled")).hasSize(1);
     }
 
     @Test
     void resumesFromACheckpointAfterAShutdownWithoutUsingAnAttempt() {
-        startBlocked("resumed", "blocks");
+        startTaskAndAwaitCheckpoint("resumed", "blocks");
         assertThat(statusNote("resumed")).isEqualTo("half");
         operators().stop();
         Item item = items.apply("exports", "resumed", "1");
         operators().start();
 
-        items.awaitReason(item, "Reconciled");
+        items.awaitReadyReason(item, "Reconciled");
         assertThat(statusNote("resumed")).isEqualTo("done");
-        assertThat(calls("resumed")).containsExactly("attempt 1 from null", "checkpoint", "attempt 1 from half");
+        assertThat(callsOf("resumed")).containsExactly("attempt 1 from null", "checkpoint", "attempt 1 from half");
     }
 
     @Test
     void failsAfterThreeCrashes() {
-        Item item = startBlocked("crashing", "blocks");
+        Item item = startTaskAndAwaitCheckpoint("crashing", "blocks");
         for (int attempt = 2; attempt <= 3; attempt++) {
             simulateCrash(item);
             int expected = attempt;
-            TestServer.await("the next attempt", () -> calls("crashing").size() == 2 * expected);
-            assertThat(items.awaitReason(item, "Progressing")).contains("this is attempt " + attempt + " of 3");
+            TestServer.await("the next attempt", () -> callsOf("crashing").size() == 2 * expected);
+            assertThat(items.awaitReadyReason(item, "Progressing")).contains("this is attempt " + attempt + " of 3");
         }
         simulateCrash(item);
 
-        assertThat(items.awaitReason(item, "OperatorRestarted")).contains("OOMKilled");
+        assertThat(items.awaitReadyReason(item, "OperatorRestarted")).contains("OOMKilled");
         assertThat(statusNote("crashing")).isEqualTo("OperatorRestarted after 3");
     }
 
     @Test
-    void aCrashWhileQueuedUsesNoAttempt() {
+    void doesNotCountCrashWhileQueuedAsAttempt() {
         Item item = items.apply("exports", "queued", "queues");
-        server.await(
+        server.awaitObject(
                 Item.class,
                 "queued",
                 it -> Items.findCondition(it, "ExportSucceeded")
                         .filter(each -> each.getReason().equals("Pending"))
                         .isPresent());
         simulateCrash(item);
-        PERMITS.release();
+        QUEUE_PERMITS.release();
 
-        items.awaitReason(item, "Reconciled");
-        assertThat(calls("queued")).containsExactly("attempt 1 from null", "attempt 1 from null");
+        items.awaitReadyReason(item, "Reconciled");
+        assertThat(callsOf("queued")).containsExactly("attempt 1 from null", "attempt 1 from null");
     }
 
     @Test
     void neverRepeatsATaskWithOneAttempt() {
         Item item = items.apply("mails", "single", "blocks");
-        TestServer.await("the call", () -> !calls("single").isEmpty());
+        TestServer.await("the call", () -> !callsOf("single").isEmpty());
         operators().stop();
         operators().start();
 
-        items.awaitReason(item, "OperatorRestarted");
-        assertThat(calls("single")).containsExactly("send");
+        items.awaitReadyReason(item, "OperatorRestarted");
+        assertThat(callsOf("single")).containsExactly("send");
     }
 
     @Test
-    void aRetryResumesFromTheLastReportedProgress() {
-        assertThat(items.awaitReason(items.apply("exports", "failing", "fails"), "BackoffLimitExceeded"))
+    void resumesRetryFromLastReportedProgress() {
+        assertThat(items.awaitReadyReason(items.apply("exports", "failing", "fails"), "BackoffLimitExceeded"))
                 .contains("disk full");
-        assertThat(calls("failing"))
+        assertThat(callsOf("failing"))
                 .containsExactly("attempt 1 from null", "attempt 2 from try 1", "attempt 3 from try 2");
     }
 
     @Test
     void failsAtTheDeadlineWhetherRunningOrWaiting() {
-        Item running = startBlocked("late", "hurries");
+        Item running = startTaskAndAwaitCheckpoint("late", "hurries");
         Item waiting = items.apply("exports", "waiting", "waits");
-        TestServer.await("more calls than attempts", () -> calls("waiting").size() > 3);
+        TestServer.await("more calls than attempts", () -> callsOf("waiting").size() > 3);
 
         advanceClock(Duration.ofMinutes(5));
-        items.awaitReason(running, "DeadlineExceeded");
+        items.awaitReadyReason(running, "DeadlineExceeded");
         advanceClock(Duration.ofHours(1));
-        assertThat(items.awaitReason(waiting, "DeadlineExceeded")).contains("last error: locked");
+        assertThat(items.awaitReadyReason(waiting, "DeadlineExceeded")).contains("last error: locked");
     }
 
     @Test
-    void isCancelledByAnAnnotationOrADeletion() {
-        Item item = startBlocked("cancelled", "blocks");
-        items.patch(item, "{'metadata':{'annotations':{'davit.io/cancel':'true'}}}");
-        items.awaitReason(item, "Cancelled");
-        server.client().resource(startBlocked("deleted", "blocks")).delete();
+    void cancelsTaskOnAnnotationOrDeletion() {
+        Item item = startTaskAndAwaitCheckpoint("cancelled", "blocks");
+        items.mergePatch(item, "{'metadata':{'annotations':{'davit.io/cancel':'true'}}}");
+        items.awaitReadyReason(item, "Cancelled");
+        server.client()
+                .resource(startTaskAndAwaitCheckpoint("deleted", "blocks"))
+                .delete();
 
         TestServer.await("both threads to stop", operators()::isIdle);
         assertThat(items.applyAndAwaitReconciled("exports", "deleted", "1")
@@ -215,19 +218,19 @@ class TasksTest {
     }
 
     @Test
-    void doesNotRunIfTheStatusHasAnOutcome() {
+    void skipsTaskIfStatusAlreadyHasOutcome() {
         items.patchStatus(items.apply("nobody", "old", "1"), "{'note':'imported'}");
 
         assertThat(items.applyAndAwaitReconciled("exports", "old", "1")
                         .getStatus()
                         .note())
                 .isEqualTo("imported");
-        assertThat(calls("old")).isEmpty();
+        assertThat(callsOf("old")).isEmpty();
     }
 
-    private static Item startBlocked(String name, String value) {
+    private static Item startTaskAndAwaitCheckpoint(String name, String value) {
         Item item = items.apply("exports", name, value);
-        TestServer.await("the checkpoint", () -> calls(name).contains("checkpoint"));
+        TestServer.await("the checkpoint", () -> callsOf(name).contains("checkpoint"));
         return item;
     }
 
@@ -243,7 +246,7 @@ class TasksTest {
         return items.get(Item.class, name).getStatus().note();
     }
 
-    private static List<String> calls(String name) {
+    private static List<String> callsOf(String name) {
         return CALLS.stream()
                 .filter(call -> call.startsWith(name + " "))
                 .map(call -> call.substring(name.length() + 1))

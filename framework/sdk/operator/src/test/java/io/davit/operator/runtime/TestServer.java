@@ -33,15 +33,15 @@ import org.springframework.context.support.GenericApplicationContext;
 /** An API layer for the runtime's own tests, and applications that run operators against it. */
 public final class TestServer implements AutoCloseable {
 
-    private static final String TOKEN = "test-token";
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final String ADMIN_TOKEN = "test-token";
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final Store store = MemoryStore.create();
     private DavitServer server;
     private final KubernetesClient client;
 
     public TestServer() {
-        StaticToken admin = new StaticToken(TOKEN, new Caller("admin", "", List.of("system:masters"), Map.of()));
+        StaticToken admin = new StaticToken(ADMIN_TOKEN, new Caller("admin", "", List.of("system:masters"), Map.of()));
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         server = DavitServer.start(DavitServerOptions.of(store, keyring).withTokens(List.of(admin)));
         client = new KubernetesClientBuilder()
@@ -54,7 +54,7 @@ public final class TestServer implements AutoCloseable {
         return new ConfigBuilder(Config.empty())
                 .withMasterUrl(server.url().toString())
                 .withTrustCerts(true)
-                .withOauthToken(TOKEN)
+                .withOauthToken(ADMIN_TOKEN)
                 .withNamespace("default")
                 .build();
     }
@@ -64,9 +64,9 @@ public final class TestServer implements AutoCloseable {
     }
 
     public void installCrds(Class<?>... kinds) {
-        CrdGenerator.of(List.of(kinds)).forEach(definition -> {
-            client.resource(definition).serverSideApply();
-            client.resource(definition)
+        CrdGenerator.of(List.of(kinds)).forEach(crd -> {
+            client.resource(crd).serverSideApply();
+            client.resource(crd)
                     .waitUntilCondition(
                             each -> each.getStatus() != null
                                     && each.getStatus().getConditions().stream()
@@ -89,7 +89,7 @@ public final class TestServer implements AutoCloseable {
     static class Application {}
 
     /** Starts an application with these beans. */
-    public ConfigurableApplicationContext run(List<Class<?>> beans, String... properties) {
+    public ConfigurableApplicationContext startApplication(List<Class<?>> beans, String... properties) {
         return new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .properties(properties)
@@ -102,10 +102,10 @@ public final class TestServer implements AutoCloseable {
     }
 
     public static void await(String description, BooleanSupplier condition) {
-        Await.atMost(TIMEOUT).alias(description).until(condition::getAsBoolean);
+        Await.atMost(AWAIT_TIMEOUT).alias(description).until(condition::getAsBoolean);
     }
 
-    <T extends HasMetadata> T await(Class<T> kind, String name, Predicate<T> condition) {
+    <T extends HasMetadata> T awaitObject(Class<T> kind, String name, Predicate<T> condition) {
         return client.resources(kind)
                 .inNamespace("default")
                 .withName(name)

@@ -97,7 +97,7 @@ class UnreadableObjectsTest {
         }
     }
 
-    static class Sources implements Controller {
+    static class SourceController implements Controller {
 
         @Override
         public String name() {
@@ -141,7 +141,7 @@ class UnreadableObjectsTest {
     private static final String UNREADABLE_SPEC = "{\"word\": {\"text\": \"a b\"}}";
     private static final List<String> CLEANED_UP_NAMES = new CopyOnWriteArrayList<>();
     private static final Map<String, String> OBSERVED_STATES = new ConcurrentHashMap<>();
-    private static final KubernetesJson JSON = new KubernetesJson();
+    private static final KubernetesJson KUBERNETES_JSON = new KubernetesJson();
 
     private static TestServer server;
     private static ClusterClient api;
@@ -155,7 +155,7 @@ class UnreadableObjectsTest {
         apply(Note.class, "early", UNREADABLE_SPEC);
         apply(Source.class, "early", UNREADABLE_SPEC);
         apply(Memo.class, "listed-memo", UNREADABLE_SPEC);
-        application = server.run(List.of(Notes.class, Sources.class, MemoReconciler.class));
+        application = server.startApplication(List.of(Notes.class, SourceController.class, MemoReconciler.class));
     }
 
     @AfterAll
@@ -165,16 +165,16 @@ class UnreadableObjectsTest {
     }
 
     @Test
-    void anUnreadableResourceAtStartupStallsOnlyItself() throws Exception {
+    void stallsOnlyUnreadableResourceAtStartup() throws Exception {
         apply(Note.class, "neighbor", READABLE_SPEC);
 
         awaitCondition("neighbor", "Ready", "");
         awaitCondition("early", "Stalled", "Note default/early cannot be read: spec.word is not valid: it has a space");
-        assertThat(read(Note.class, "early").at("/metadata/finalizers")).isEmpty();
+        assertThat(readJson(Note.class, "early").at("/metadata/finalizers")).isEmpty();
     }
 
     @Test
-    void aJosdkReconcilerGetsOnlyReadableResources() throws Exception {
+    void passesOnlyReadableResourcesToJosdkReconciler() throws Exception {
         apply(Memo.class, "watched-memo", UNREADABLE_SPEC);
         apply(Memo.class, "good-memo", READABLE_SPEC);
 
@@ -194,28 +194,29 @@ class UnreadableObjectsTest {
     }
 
     @Test
-    void aResourceKeepsItsDependentsAndRecovers() throws Exception {
+    void preservesDependentsWhileResourceIsUnreadable() throws Exception {
         apply(Note.class, "changed", READABLE_SPEC);
         awaitCondition("changed", "Ready", "");
-        JsonNode card = read(ConfigMap.class, "changed");
+        JsonNode card = readJson(ConfigMap.class, "changed");
 
         apply(Note.class, "changed", UNREADABLE_SPEC);
         awaitCondition("changed", "Stalled", "spec.word");
         apply(Note.class, "changed", READABLE_SPEC);
 
         awaitCondition("changed", "Ready", "");
-        assertThat(read(ConfigMap.class, "changed")).isNotEmpty().isEqualTo(card);
+        assertThat(readJson(ConfigMap.class, "changed")).isNotEmpty().isEqualTo(card);
     }
 
     @Test
-    void anUnreadableStatusIsKept() throws Exception {
+    void preservesUnreadableStatus() throws Exception {
         apply(Note.class, "status", READABLE_SPEC);
         awaitCondition("status", "Ready", "");
 
-        mergePatch(path(Note.class, "status") + "/status", "{\"status\": " + UNREADABLE_SPEC + "}");
+        mergePatch(objectPath(Note.class, "status") + "/status", "{\"status\": " + UNREADABLE_SPEC + "}");
 
         awaitCondition("status", "Stalled", "status.word");
-        assertThat(read(Note.class, "status").at("/status/word/text").asText()).isEqualTo("a b");
+        assertThat(readJson(Note.class, "status").at("/status/word/text").asText())
+                .isEqualTo("a b");
     }
 
     @Test
@@ -223,57 +224,61 @@ class UnreadableObjectsTest {
         apply(Note.class, "deleted", READABLE_SPEC);
         awaitCondition("deleted", "Ready", "");
         apply(Note.class, "deleted", UNREADABLE_SPEC);
-        api.send("DELETE", path(Note.class, "deleted"), "application/json", null);
+        api.send("DELETE", objectPath(Note.class, "deleted"), "application/json", null);
 
         awaitCondition("deleted", "Stalled", "cleanUp: Note default/deleted cannot be read");
         assertThat(CLEANED_UP_NAMES).doesNotContain("deleted");
         apply(Note.class, "deleted", READABLE_SPEC);
 
-        TestServer.await("the deletion", () -> read(Note.class, "deleted").isMissingNode());
+        TestServer.await("the deletion", () -> readJson(Note.class, "deleted").isMissingNode());
         assertThat(CLEANED_UP_NAMES).contains("deleted");
     }
 
     @Test
-    void anUnreadableRelatedObjectIsNotTreatedAsAbsent() throws Exception {
+    void doesNotTreatUnreadableRelatedObjectAsAbsent() throws Exception {
         apply(Source.class, "odd", UNREADABLE_SPEC);
         apply(Note.class, "reader", "{\"source\": \"odd\"}");
 
         awaitCondition("reader", "Stalled", "Source default/odd cannot be read: spec.word");
-        assertThat(read(ConfigMap.class, "reader").isMissingNode()).isTrue();
+        assertThat(readJson(ConfigMap.class, "reader").isMissingNode()).isTrue();
         apply(Source.class, "odd", READABLE_SPEC);
 
         awaitCondition("reader", "Ready", "");
-        assertThat(read(ConfigMap.class, "reader").at("/data/source").asText()).isEqualTo("present");
+        assertThat(readJson(ConfigMap.class, "reader").at("/data/source").asText())
+                .isEqualTo("present");
     }
 
     @Test
     void repairsUnreadableOwnedFieldsAndStallsOnUnownedOnes() throws Exception {
         apply(Note.class, "owner", READABLE_SPEC);
         awaitCondition("owner", "Ready", "");
-        String uid = read(Copy.class, "owner").at("/metadata/uid").asText();
+        String uid = readJson(Copy.class, "owner").at("/metadata/uid").asText();
 
-        mergePatch(path(Copy.class, "owner"), "{\"spec\": " + UNREADABLE_SPEC + "}");
+        mergePatch(objectPath(Copy.class, "owner"), "{\"spec\": " + UNREADABLE_SPEC + "}");
         TestServer.await(
                 "the repair",
-                () -> read(Copy.class, "owner").at("/spec/word/text").asText().equals("a"));
-        mergePatch(path(Copy.class, "owner"), "{\"spec\": {\"other\": {\"text\": \"a b\"}}}");
+                () -> readJson(Copy.class, "owner")
+                        .at("/spec/word/text")
+                        .asText()
+                        .equals("a"));
+        mergePatch(objectPath(Copy.class, "owner"), "{\"spec\": {\"other\": {\"text\": \"a b\"}}}");
 
         awaitCondition("owner", "Stalled", "Copy default/owner cannot be read: spec.other");
-        assertThat(read(Copy.class, "owner").at("/metadata/uid").asText()).isEqualTo(uid);
+        assertThat(readJson(Copy.class, "owner").at("/metadata/uid").asText()).isEqualTo(uid);
     }
 
     @Test
-    void aControllerToleratesAnUnreadableObjectAndSeesItsDeletion() throws Exception {
+    void notifiesControllerOfUnreadableObjectAndItsDeletion() throws Exception {
         apply(Source.class, "late", READABLE_SPEC);
         TestServer.await("both", () -> OBSERVED_STATES.containsKey("early") && OBSERVED_STATES.containsKey("late"));
         assertThat(OBSERVED_STATES).containsEntry("early", "Unreadable").containsEntry("late", "present");
 
-        api.send("DELETE", path(Source.class, "early"), "application/json", null);
+        api.send("DELETE", objectPath(Source.class, "early"), "application/json", null);
 
         TestServer.await("the deletion", () -> "absent".equals(OBSERVED_STATES.get("early")));
     }
 
-    private static String path(Class<? extends HasMetadata> type, String name) {
+    private static String objectPath(Class<? extends HasMetadata> type, String name) {
         return Kind.of(type).path("default", name);
     }
 
@@ -282,18 +287,22 @@ class UnreadableObjectsTest {
                 {"apiVersion": "example.com/v1", "kind": "%s", "metadata": {"name": "%s"}, "spec": %s}""".formatted(type.getSimpleName(), name, spec);
         api.send(
                 "PATCH",
-                path(type, name) + "?fieldManager=test",
+                objectPath(type, name) + "?fieldManager=test",
                 "application/apply-patch+yaml",
-                JSON.mapper().readTree(object));
+                KUBERNETES_JSON.mapper().readTree(object));
     }
 
     private static void mergePatch(String path, String patch) throws IOException {
-        api.send("PATCH", path, "application/merge-patch+json", JSON.mapper().readTree(patch));
+        api.send(
+                "PATCH",
+                path,
+                "application/merge-patch+json",
+                KUBERNETES_JSON.mapper().readTree(patch));
     }
 
-    private static JsonNode read(Class<? extends HasMetadata> type, String name) {
+    private static JsonNode readJson(Class<? extends HasMetadata> type, String name) {
         try {
-            return api.read(path(type, name), JsonNode.class);
+            return api.read(objectPath(type, name), JsonNode.class);
         } catch (KubernetesClientException e) {
             assertThat(e.getCode()).isEqualTo(404);
             return MissingNode.getInstance();
@@ -303,7 +312,7 @@ class UnreadableObjectsTest {
     private static void awaitCondition(String note, String type, String message) throws InterruptedException {
         TestServer.await(
                 note + " is " + type + ": " + message,
-                () -> read(Note.class, note)
+                () -> readJson(Note.class, note)
                         .at("/status/conditions")
                         .valueStream()
                         .anyMatch(each -> each.path("type").asText().equals(type)

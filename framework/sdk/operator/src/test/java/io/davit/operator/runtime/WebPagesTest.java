@@ -107,7 +107,7 @@ class WebPagesTest {
     static void start() {
         server = new TestServer();
         server.installCrds(WebPage.class);
-        application = server.run(
+        application = server.startApplication(
                 List.of(WebPages.class),
                 "davit.management-server.enabled=true",
                 "server.address=127.0.0.1",
@@ -120,7 +120,7 @@ class WebPagesTest {
         server.close();
     }
 
-    private static WebPage page(String name, String html, @Nullable String host) {
+    private static WebPage newPage(String name, String html, @Nullable String host) {
         WebPage page = new WebPage();
         page.getMetadata().setName(name);
         page.getMetadata().setNamespace("default");
@@ -130,21 +130,21 @@ class WebPagesTest {
 
     @Test
     void createsAndUpdatesDependents() throws Exception {
-        server.client().resource(page("hello", "Ahoy", "a.example.com")).serverSideApply();
+        server.client().resource(newPage("hello", "Ahoy", "a.example.com")).serverSideApply();
 
-        assertThat(server.await(ConfigMap.class, "hello", any -> true).getData())
+        assertThat(server.awaitObject(ConfigMap.class, "hello", any -> true).getData())
                 .containsEntry("index.html", "Ahoy");
-        server.await(Deployment.class, "hello", any -> true);
-        Service service = server.await(Service.class, "hello", any -> true);
-        WebPage waiting = server.await(WebPage.class, "hello", each -> each.getStatus() != null);
+        server.awaitObject(Deployment.class, "hello", any -> true);
+        Service service = server.awaitObject(Service.class, "hello", any -> true);
+        WebPage waiting = server.awaitObject(WebPage.class, "hello", each -> each.getStatus() != null);
         assertThat(((ObservedMeta) waiting.getMetadata()).conditions()).anySatisfy(ready -> {
             assertThat(ready.getType()).isEqualTo("Ready");
             assertThat(ready.getStatus()).isEqualTo("False");
             assertThat(ready.getMessage()).contains("Deployment default/hello");
         });
 
-        server.client().resource(page("hello", "Moin", null)).serverSideApply();
-        server.await(
+        server.client().resource(newPage("hello", "Moin", null)).serverSideApply();
+        server.awaitObject(
                 ConfigMap.class, "hello", map -> "Moin".equals(map.getData().get("index.html")));
         TestServer.await(
                 "the service is gone", () -> server.client().resource(service).get() == null);
@@ -163,9 +163,9 @@ class WebPagesTest {
     }
 
     @Test
-    void theActuatorEndpointListsOperatorsAndExplainsAResource() throws Exception {
-        server.client().resource(page("listed", "Hello", null)).create();
-        server.await(ConfigMap.class, "listed", any -> true);
+    void listsOperatorsAndExplainsResourceInActuatorEndpoint() throws Exception {
+        server.client().resource(newPage("listed", "Hello", null)).create();
+        server.awaitObject(ConfigMap.class, "listed", any -> true);
         TestServer.await("idle operators", application.getBean(Operators.class)::isIdle);
 
         assertThat(readEndpoint("")).contains("\"leader\":true", "\"name\":\"webpages.example.com\"");
@@ -182,16 +182,17 @@ class WebPagesTest {
 
     @Test
     void recordsReconcileEventsWhenAnnotated() throws Exception {
-        WebPage page = page("told", "Ahoy", null);
+        WebPage page = newPage("told", "Ahoy", null);
         page.getMetadata().setAnnotations(Map.of("davit.io/explain", "true"));
         server.client().resource(page).serverSideApply();
-        server.await(WebPage.class, "told", each -> each.getStatus() != null);
+        server.awaitObject(WebPage.class, "told", each -> each.getStatus() != null);
 
         page.setSpec(new WebPage.Spec("Moin", null));
         server.client().resource(page).serverSideApply();
 
-        TestServer.await("the change is told", () -> reconcileEvents().anyMatch(each -> each.contains("Difference")));
-        assertThat(reconcileEvents())
+        TestServer.await(
+                "the change is told", () -> reconcileEventMessages().anyMatch(each -> each.contains("Difference")));
+        assertThat(reconcileEventMessages())
                 .anySatisfy(message -> assertThat(message)
                         .startsWith("Trigger: ")
                         .contains("\nDifference: ConfigMap default/told in data.index.html\n")
@@ -200,7 +201,7 @@ class WebPagesTest {
                 .noneMatch(message -> message.contains("Moin") || message.contains("default/hello"));
     }
 
-    private static Stream<String> reconcileEvents() {
+    private static Stream<String> reconcileEventMessages() {
         return server
                 .client()
                 .v1()

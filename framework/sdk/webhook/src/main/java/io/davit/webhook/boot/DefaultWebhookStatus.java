@@ -21,7 +21,7 @@ record DefaultWebhookStatus(
 
     @Override
     public Optional<String> problem() {
-        return webhooks.get().problem();
+        return webhooks.get().lastError();
     }
 
     @Override
@@ -31,7 +31,7 @@ record DefaultWebhookStatus(
 
     @Override
     public Set<String> excludedNamespaces() {
-        return properties.uncheckedNamespaces(
+        return properties.allExcludedNamespaces(
                 Objects.requireNonNullElse(client.get().getNamespace(), "default"));
     }
 }

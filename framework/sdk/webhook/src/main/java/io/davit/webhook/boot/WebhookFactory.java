@@ -38,12 +38,12 @@ import org.slf4j.LoggerFactory;
 /** Creates the webhooks from the properties: behind a Service in a cluster, or at a URL outside it. */
 record WebhookFactory(
         WebhookProperties properties,
-        OperatorProperties operators,
+        OperatorProperties operatorProperties,
         OperatorMode mode,
         ObjectMapper mapper,
         Supplier<KubernetesClient> client,
-        String application,
-        String pod) {
+        String applicationName,
+        String podName) {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookFactory.class);
     private static final String WILDCARD_ADDRESS = "0.0.0.0";
@@ -73,7 +73,7 @@ record WebhookFactory(
                         mapper, constraints, DeclaredWebhooks.exemptRequests(properties.excludedNamespaces()));
         Webhooks created = new Webhooks(
                 new Webhooks.Settings(
-                        isNeeded(!webhooks.isEmpty()
+                        shouldStart(!webhooks.isEmpty()
                                 || !endpoints.isEmpty()
                                 || !conversions.crdNames().isEmpty()),
                         !inCluster && LOOPBACK_HOSTS.contains(properties.host()) ? properties.host() : WILDCARD_ADDRESS,
@@ -82,14 +82,14 @@ record WebhookFactory(
                         properties.interval(),
                         inCluster ? DRAIN_PERIOD : Duration.ZERO,
                         properties.unregisterOnShutdown()),
-                this::certificates,
+                this::createCertificates,
                 new WebhookDispatcher(webhooks, endpoints, reviews, conversions, meters),
                 port -> !properties.register()
                         ? null
                         : new Registration(
                                 client.get(),
                                 mapper,
-                                name(),
+                                configurationName(),
                                 namespace(),
                                 webhookLocation(port),
                                 () -> webhookEntries(webhooks, endpoints),
@@ -99,27 +99,28 @@ record WebhookFactory(
     }
 
     private List<WebhookEntry> webhookEntries(List<AdmissionWebhook> webhooks, List<ReviewEndpoint> endpoints) {
-        NamespaceScope scope = NamespaceScope.of(operators.namespaces(), properties.uncheckedNamespaces(namespace()));
+        NamespaceScope scope =
+                NamespaceScope.of(operatorProperties.namespaces(), properties.allExcludedNamespaces(namespace()));
         List<WebhookEntry> entries = new ArrayList<>();
         webhooks.forEach(webhook -> entries.addAll(WebhookEntries.create(webhook, scope)));
         endpoints.forEach(endpoint -> entries.addAll(WebhookEntries.create(endpoint, scope)));
         if (properties.watchdog()) {
-            entries.add(WebhookEntries.probeEntry(name(), namespace()));
+            entries.add(WebhookEntries.probeEntry(configurationName(), namespace()));
         }
         return entries;
     }
 
-    private boolean isNeeded(boolean any) {
-        if (any && !operators.clusters().isEmpty()) {
+    private boolean shouldStart(boolean hasWebhooks) {
+        if (hasWebhooks && !operatorProperties.clusters().isEmpty()) {
             LOG.warn(
                     "Webhooks are not registered: they support only one cluster, but davit.operator.clusters lists several");
             return false;
         }
-        return any && mode == OperatorMode.ENABLED;
+        return hasWebhooks && mode == OperatorMode.ENABLED;
     }
 
-    private String name() {
-        return Objects.requireNonNullElse(properties.name(), application);
+    private String configurationName() {
+        return Objects.requireNonNullElse(properties.name(), applicationName);
     }
 
     private String namespace() {
@@ -128,12 +129,12 @@ record WebhookFactory(
 
     private WebhookLocation webhookLocation(int port) {
         return properties.service() == null
-                ? new WebhookLocation.Beside(properties.host(), port)
-                : new WebhookLocation.InCluster(namespace(), properties.service(), properties.servicePort(), pod);
+                ? new WebhookLocation.OutOfCluster(properties.host(), port)
+                : new WebhookLocation.InCluster(namespace(), properties.service(), properties.servicePort(), podName);
     }
 
     /** Certificates use the system clock, even if a test has advanced the operators' clock. */
-    private Certificates certificates() {
+    private Certificates createCertificates() {
         if (properties.certificates() != null) {
             return properties.register()
                     ? new MountedCertificates(properties.certificates(), ROTATION_OVERLAP, Clock.systemUTC())
@@ -142,13 +143,18 @@ record WebhookFactory(
         HostNames hosts = HostNames.of(webhookLocation(0).hosts());
         if (properties.service() == null) {
             return new InMemoryCertificates(
-                    ServerIdentity.create(name(), hosts, Clock.systemUTC()),
+                    ServerIdentity.create(configurationName(), hosts, Clock.systemUTC()),
                     hosts,
                     ROTATION_OVERLAP,
                     Clock.systemUTC());
         }
         Certificates shared = new SharedCertificates(
-                client.get(), namespace(), name() + "-webhook", hosts, ROTATION_OVERLAP, Clock.systemUTC());
+                client.get(),
+                namespace(),
+                configurationName() + "-webhook",
+                hosts,
+                ROTATION_OVERLAP,
+                Clock.systemUTC());
         shared.refresh();
         return shared;
     }

@@ -56,12 +56,12 @@ public record WebhookProperties(
     /**
      * Returns all namespaces that are exempt from the webhooks.
      *
-     * @param ownNamespace the application's namespace
+     * @param applicationNamespace the application's namespace
      */
-    Set<String> uncheckedNamespaces(String ownNamespace) {
+    Set<String> allExcludedNamespaces(String applicationNamespace) {
         Set<String> excluded = new HashSet<>(excludedNamespaces);
         if (service != null) {
-            excluded.add(ownNamespace);
+            excluded.add(applicationNamespace);
         }
         return NamespaceScope.of(Set.of(), excluded).excluded();
     }

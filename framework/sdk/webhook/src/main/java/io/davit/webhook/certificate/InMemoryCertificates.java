@@ -12,17 +12,17 @@ import java.util.List;
 public final class InMemoryCertificates implements Certificates {
 
     private final HostNames hosts;
-    private final Duration overlap;
+    private final Duration rotationOverlap;
     private final Clock clock;
     private volatile ServerIdentity identity;
 
     /**
-     * @param overlap the time within which a new CA reaches the API server
+     * @param rotationOverlap the time within which a new CA reaches the API server
      */
-    public InMemoryCertificates(ServerIdentity first, HostNames hosts, Duration overlap, Clock clock) {
+    public InMemoryCertificates(ServerIdentity first, HostNames hosts, Duration rotationOverlap, Clock clock) {
         this.identity = first;
         this.hosts = hosts;
-        this.overlap = overlap;
+        this.rotationOverlap = rotationOverlap;
         this.clock = clock;
     }
 
@@ -38,6 +38,6 @@ public final class InMemoryCertificates implements Certificates {
 
     @Override
     public void refresh() {
-        identity = identity.renewed(hosts, overlap, clock);
+        identity = identity.renewed(hosts, rotationOverlap, clock);
     }
 }

@@ -23,24 +23,25 @@ import java.util.stream.Stream;
 public final class MountedCertificates implements Certificates {
 
     private final Path directory;
-    private final Duration overlap;
+    private final Duration rotationOverlap;
     private final Clock clock;
-    private final boolean hasAuthorities;
-    private volatile Held held;
+    private final boolean readsCaBundle;
+    private volatile CertificateState state;
 
     /**
-     * @param since when this state took effect
+     * @param effectiveSince when this state took effect
      */
-    private record Held(Credential serving, List<X509Certificate> authorities, Instant since) {}
+    private record CertificateState(
+            Credential servingCertificate, List<X509Certificate> caBundle, Instant effectiveSince) {}
 
     /**
      * Reads the directory.
      *
-     * @param overlap the time within which a change reaches every replica and API server
+     * @param rotationOverlap the time within which a change reaches every replica and API server
      * @throws IllegalStateException if files are missing or corrupt
      */
-    public MountedCertificates(Path directory, Duration overlap, Clock clock) {
-        this(directory, overlap, clock, true);
+    public MountedCertificates(Path directory, Duration rotationOverlap, Clock clock) {
+        this(directory, rotationOverlap, clock, true);
     }
 
     /** Reads only the serving certificate, for when someone else publishes the CA bundle. */
@@ -48,55 +49,55 @@ public final class MountedCertificates implements Certificates {
         return new MountedCertificates(directory, Duration.ZERO, clock, false);
     }
 
-    private MountedCertificates(Path directory, Duration overlap, Clock clock, boolean hasAuthorities) {
-        this.hasAuthorities = hasAuthorities;
+    private MountedCertificates(Path directory, Duration rotationOverlap, Clock clock, boolean readsCaBundle) {
+        this.readsCaBundle = readsCaBundle;
         this.directory = directory;
-        this.overlap = overlap;
+        this.rotationOverlap = rotationOverlap;
         this.clock = clock;
-        this.held = readState();
+        this.state = readState();
     }
 
     @Override
     public Credential servingCertificate() {
-        return held.serving();
+        return state.servingCertificate();
     }
 
     @Override
     public List<X509Certificate> caBundle() {
-        return held.authorities();
+        return state.caBundle();
     }
 
     @Override
     public void refresh() {
-        held = nextState(held, readState());
+        state = nextState(state, readState());
     }
 
-    private Held nextState(Held now, Held read) {
-        if (!now.authorities().containsAll(read.authorities())) {
-            List<X509Certificate> both = Stream.concat(read.authorities().stream(), now.authorities().stream())
+    private CertificateState nextState(CertificateState current, CertificateState onDisk) {
+        if (!current.caBundle().containsAll(onDisk.caBundle())) {
+            List<X509Certificate> both = Stream.concat(onDisk.caBundle().stream(), current.caBundle().stream())
                     .distinct()
                     .toList();
-            return new Held(now.serving(), both, read.since());
+            return new CertificateState(current.servingCertificate(), both, onDisk.effectiveSince());
         }
-        boolean isPublished = now.authorities().equals(read.authorities())
-                || !now.since().plus(overlap).isAfter(read.since());
+        boolean isPublished = current.caBundle().equals(onDisk.caBundle())
+                || !current.effectiveSince().plus(rotationOverlap).isAfter(onDisk.effectiveSince());
         if (!isPublished) {
-            return now;
+            return current;
         }
-        if (!now.serving().equals(read.serving())) {
-            return new Held(read.serving(), now.authorities(), read.since());
+        if (!current.servingCertificate().equals(onDisk.servingCertificate())) {
+            return new CertificateState(onDisk.servingCertificate(), current.caBundle(), onDisk.effectiveSince());
         }
-        return now.authorities().equals(read.authorities())
-                ? now
-                : new Held(now.serving(), read.authorities(), read.since());
+        return current.caBundle().equals(onDisk.caBundle())
+                ? current
+                : new CertificateState(current.servingCertificate(), onDisk.caBundle(), onDisk.effectiveSince());
     }
 
-    private Held readState() {
+    private CertificateState readState() {
         try {
-            Path generation = resolveDataDirectory();
-            return new Held(
-                    Credential.fromPem(readFile(generation, "tls.crt"), readFile(generation, "tls.key")),
-                    hasAuthorities ? Pem.certificates(readFile(generation, "ca.crt")) : List.of(),
+            Path dataDirectory = resolveDataDirectory();
+            return new CertificateState(
+                    Credential.fromPem(readFile(dataDirectory, "tls.crt"), readFile(dataDirectory, "tls.key")),
+                    readsCaBundle ? Pem.certificates(readFile(dataDirectory, "ca.crt")) : List.of(),
                     clock.instant());
         } catch (IOException e) {
             throw new IllegalStateException("the webhooks' certificate cannot be read: " + e, e);
@@ -112,7 +113,7 @@ public final class MountedCertificates implements Certificates {
         return Files.exists(link) ? link.toRealPath() : directory;
     }
 
-    private static byte[] readFile(Path generation, String name) throws IOException {
-        return Files.readAllBytes(generation.resolve(name));
+    private static byte[] readFile(Path dataDirectory, String name) throws IOException {
+        return Files.readAllBytes(dataDirectory.resolve(name));
     }
 }

@@ -31,27 +31,32 @@ import org.slf4j.LoggerFactory;
 public final class SharedCertificates implements Certificates {
 
     private static final Logger LOG = LoggerFactory.getLogger(SharedCertificates.class);
-    private static final int CONFLICT = 409;
+    private static final int HTTP_CONFLICT = 409;
 
     private final KubernetesClient client;
     private final String namespace;
-    private final String name;
+    private final String secretName;
     private final HostNames hosts;
-    private final Duration overlap;
+    private final Duration rotationOverlap;
     private final Clock clock;
     private volatile @Nullable ServerIdentity identity;
 
     /**
-     * @param name the name of the Secret and of the {@link InstallationRole}
-     * @param overlap the time within which a rotation step reaches every replica and API server
+     * @param secretName the name of the Secret and of the {@link InstallationRole}
+     * @param rotationOverlap the time within which a rotation step reaches every replica and API server
      */
     public SharedCertificates(
-            KubernetesClient client, String namespace, String name, HostNames hosts, Duration overlap, Clock clock) {
+            KubernetesClient client,
+            String namespace,
+            String secretName,
+            HostNames hosts,
+            Duration rotationOverlap,
+            Clock clock) {
         this.client = client;
         this.namespace = namespace;
-        this.name = name;
+        this.secretName = secretName;
         this.hosts = hosts;
-        this.overlap = overlap;
+        this.rotationOverlap = rotationOverlap;
         this.clock = clock;
     }
 
@@ -71,7 +76,8 @@ public final class SharedCertificates implements Certificates {
 
     @Override
     public void refresh() {
-        Secret secret = client.secrets().inNamespace(namespace).withName(name).get();
+        Secret secret =
+                client.secrets().inNamespace(namespace).withName(secretName).get();
         ServerIdentity stored = readIdentity(secret);
         ServerIdentity next = nextIdentity(stored);
         if (next.equals(stored) || tryWriteSecret(secret, next)) {
@@ -86,7 +92,9 @@ public final class SharedCertificates implements Certificates {
     /** An emptied or deleted Secret is restored with the certificates that the API server already trusts. */
     private ServerIdentity nextIdentity(@Nullable ServerIdentity stored) {
         ServerIdentity existing = stored == null ? identity : stored;
-        return existing == null ? ServerIdentity.create(name, hosts, clock) : existing.renewed(hosts, overlap, clock);
+        return existing == null
+                ? ServerIdentity.create(secretName, hosts, clock)
+                : existing.renewed(hosts, rotationOverlap, clock);
     }
 
     private @Nullable ServerIdentity readIdentity(@Nullable Secret secret) {
@@ -94,13 +102,17 @@ public final class SharedCertificates implements Certificates {
             return null;
         }
         try {
-            Map<String, String> texts = new HashMap<>();
+            Map<String, String> pemByKey = new HashMap<>();
             secret.getData()
-                    .forEach((key, value) ->
-                            texts.put(key, new String(Base64.getDecoder().decode(value), StandardCharsets.US_ASCII)));
-            return ServerIdentity.fromPem(texts);
+                    .forEach((key, value) -> pemByKey.put(
+                            key, new String(Base64.getDecoder().decode(value), StandardCharsets.US_ASCII)));
+            return ServerIdentity.fromPem(pemByKey);
         } catch (PkiException | IllegalArgumentException e) {
-            LOG.warn("Secret {}/{} has no usable certificate; issuing a new one: {}", namespace, name, e.getMessage());
+            LOG.warn(
+                    "Secret {}/{} has no usable certificate; issuing a new one: {}",
+                    namespace,
+                    secretName,
+                    e.getMessage());
             return null;
         }
     }
@@ -111,21 +123,21 @@ public final class SharedCertificates implements Certificates {
                 ? new SecretBuilder()
                         .withNewMetadata()
                         .withNamespace(namespace)
-                        .withName(name)
+                        .withName(secretName)
                         .endMetadata()
                 : new SecretBuilder(before);
         Secret desired = secret.withData(null).withStringData(next.toPem()).build();
         try {
             if (before == null) {
-                InstallationRole.adopt(client, name, desired);
+                InstallationRole.setAsOwner(client, secretName, desired);
                 client.resource(desired).create();
             } else {
                 client.resource(desired).update();
             }
-            LOG.info("Updated the webhook certificates in Secret {}/{}: {}", namespace, name, next);
+            LOG.info("Updated the webhook certificates in Secret {}/{}: {}", namespace, secretName, next);
             return true;
         } catch (KubernetesClientException e) {
-            if (e.getCode() == CONFLICT) {
+            if (e.getCode() == HTTP_CONFLICT) {
                 return false;
             }
             throw e;

@@ -10,7 +10,7 @@ import java.util.List;
  * {@link Probe}.
  */
 record ConnectivityCheck(
-        KubernetesClient client, WebhookConfigurations configurations, Probe probe, WebhookLocation address) {
+        KubernetesClient client, WebhookConfigurations configurations, Probe probe, WebhookLocation webhookLocation) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -18,10 +18,10 @@ record ConnectivityCheck(
     /**
      * @throws ConnectivityCheckException with the API server's error if it cannot reach the webhooks
      */
-    void run(String bundle) throws InterruptedException {
+    void run(String caBundle) throws InterruptedException {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         try {
-            while (!isReachable(bundle)) {
+            while (!isReachable(caBundle)) {
                 // The API server has not loaded the webhook yet.
                 if (System.nanoTime() > end) {
                     throw new ConnectivityCheckException("the API server did not call the webhooks");
@@ -29,7 +29,7 @@ record ConnectivityCheck(
                 Thread.sleep(POLL_INTERVAL);
             }
         } finally {
-            configurations.writeTrial(List.of());
+            configurations.writeConnectivityCheckEntries(List.of());
         }
     }
 
@@ -37,9 +37,9 @@ record ConnectivityCheck(
      * Waits until the API server has loaded the webhook entries written so far, which it proves by calling a probe that
      * was registered after them.
      */
-    void awaitPropagation(String bundle) throws InterruptedException {
+    void awaitPropagation(String caBundle) throws InterruptedException {
         try {
-            new ConnectivityCheck(client, configurations, probe.withNewLabel(), address).run(bundle);
+            new ConnectivityCheck(client, configurations, probe.withNewLabel(), webhookLocation).run(caBundle);
         } catch (KubernetesClientException e) {
             // The first trial has passed, so the entries themselves reject the probe's Lease.
             if (e.getStatus() == null
@@ -49,8 +49,9 @@ record ConnectivityCheck(
         }
     }
 
-    private boolean isReachable(String bundle) {
-        configurations.writeTrial(List.of(probe.toWebhookEntry().toWebhook(address, bundle)));
+    private boolean isReachable(String caBundle) {
+        configurations.writeConnectivityCheckEntries(
+                List.of(probe.toWebhookEntry().toWebhook(webhookLocation, caBundle)));
         return switch (probe.send(client)) {
             case Probe.Reached ignored -> true;
             case Probe.NotCalled ignored -> false;

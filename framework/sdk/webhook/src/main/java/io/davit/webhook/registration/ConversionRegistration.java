@@ -26,29 +26,29 @@ final class ConversionRegistration {
 
     private final KubernetesClient client;
     private final ObjectMapper mapper;
-    private final Set<String> definitions;
+    private final Set<String> crdNames;
     private final WebhookLocation webhookLocation;
 
     ConversionRegistration(
-            KubernetesClient client, ObjectMapper mapper, Set<String> definitions, WebhookLocation webhookLocation) {
+            KubernetesClient client, ObjectMapper mapper, Set<String> crdNames, WebhookLocation webhookLocation) {
         this.client = client;
         this.mapper = mapper;
-        this.definitions = definitions;
+        this.crdNames = crdNames;
         this.webhookLocation = webhookLocation;
     }
 
-    void patchCrds(String bundle) {
+    void patchCrds(String caBundle) {
         ObjectNode patch = mapper.createObjectNode();
         ObjectNode webhook = patch.putObject("spec")
                 .putObject("conversion")
                 .put("strategy", "Webhook")
                 .putObject("webhook");
-        ObjectNode config = mapper.valueToTree(webhookLocation.clientConfig(WebhookPaths.CONVERT, bundle));
+        ObjectNode config = mapper.valueToTree(webhookLocation.clientConfig(WebhookPaths.CONVERT_PATH, caBundle));
         // A merge patch keeps unmentioned fields, and only one of url and service may be set.
         config.putNull(config.has("url") ? "service" : "url");
         webhook.set("clientConfig", config);
         webhook.putArray("conversionReviewVersions").add("v1");
-        for (String name : definitions) {
+        for (String name : crdNames) {
             Resource<CustomResourceDefinition> crd =
                     client.resources(CustomResourceDefinition.class).withName(name);
             if (!hasOneVersion(crd.get())) {
@@ -98,22 +98,22 @@ final class ConversionRegistration {
     }
 
     /** Returns whether every CRD uses the conversion webhook with exactly this CA bundle. */
-    boolean usesCaBundle(String bundle) {
-        return definitions.stream().allMatch(name -> {
-            CustomResourceDefinition definition = client.apiextensions()
+    boolean usesCaBundle(String caBundle) {
+        return crdNames.stream().allMatch(name -> {
+            CustomResourceDefinition crd = client.apiextensions()
                     .v1()
                     .customResourceDefinitions()
                     .withName(name)
                     .get();
-            if (hasOneVersion(definition)) {
+            if (hasOneVersion(crd)) {
                 return true;
             }
             CustomResourceConversion conversion =
-                    definition == null ? null : definition.getSpec().getConversion();
+                    crd == null ? null : crd.getSpec().getConversion();
             return conversion != null
                     && conversion.getWebhook() != null
                     && conversion.getWebhook().getClientConfig() != null
-                    && bundle.equals(conversion.getWebhook().getClientConfig().getCaBundle());
+                    && caBundle.equals(conversion.getWebhook().getClientConfig().getCaBundle());
         });
     }
 }

@@ -19,7 +19,7 @@ public final class InstallationRole {
      *
      * @param name the name of the role
      */
-    public static void adopt(KubernetesClient client, String name, HasMetadata object) {
+    public static void setAsOwner(KubernetesClient client, String name, HasMetadata object) {
         try {
             ClusterRole role = client.rbac().clusterRoles().withName(name).get();
             if (role != null) {

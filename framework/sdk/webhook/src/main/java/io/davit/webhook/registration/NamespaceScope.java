@@ -15,7 +15,7 @@ import java.util.TreeSet;
  */
 public record NamespaceScope(Set<String> included, Set<String> excluded) {
 
-    private static final String NAME_LABEL = "kubernetes.io/metadata.name";
+    private static final String NAMESPACE_NAME_LABEL = "kubernetes.io/metadata.name";
     private static final List<String> SYSTEM_NAMESPACES = List.of("kube-system", "kube-node-lease");
 
     public NamespaceScope {
@@ -27,25 +27,25 @@ public record NamespaceScope(Set<String> included, Set<String> excluded) {
      * Creates a scope that excludes the system namespaces and the webhooks' own.
      *
      * @param included the namespaces to include; empty for all that are not excluded
-     * @param ownNamespaces the namespaces in which the webhooks or their dependencies run
+     * @param applicationNamespaces the namespaces in which the webhooks or their dependencies run
      */
-    public static NamespaceScope of(Collection<String> included, Collection<String> ownNamespaces) {
+    public static NamespaceScope of(Collection<String> included, Collection<String> applicationNamespaces) {
         Set<String> excluded = new TreeSet<>(SYSTEM_NAMESPACES);
-        excluded.addAll(ownNamespaces);
+        excluded.addAll(applicationNamespaces);
         return new NamespaceScope(Set.copyOf(included), excluded);
     }
 
-    LabelSelector selector() {
+    LabelSelector toLabelSelector() {
         LabelSelectorBuilder selector = new LabelSelectorBuilder();
         if (!included.isEmpty()) {
             selector.addNewMatchExpression()
-                    .withKey(NAME_LABEL)
+                    .withKey(NAMESPACE_NAME_LABEL)
                     .withOperator("In")
                     .withValues(included.stream().sorted().toList())
                     .endMatchExpression();
         }
         return selector.addNewMatchExpression()
-                .withKey(NAME_LABEL)
+                .withKey(NAMESPACE_NAME_LABEL)
                 .withOperator("NotIn")
                 .withValues(excluded.stream().sorted().toList())
                 .endMatchExpression()
@@ -54,7 +54,7 @@ public record NamespaceScope(Set<String> included, Set<String> excluded) {
 
     static LabelSelector selectorFor(String namespace) {
         return new LabelSelectorBuilder()
-                .addToMatchLabels(NAME_LABEL, namespace)
+                .addToMatchLabels(NAMESPACE_NAME_LABEL, namespace)
                 .build();
     }
 }

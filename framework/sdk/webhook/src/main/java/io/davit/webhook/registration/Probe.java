@@ -14,16 +14,16 @@ import java.util.UUID;
  * Tests the path from the API server to the webhooks, including the Service, network and certificates, by creating a
  * dedicated Lease in a dry run. The webhook denies it with a known message.
  *
- * @param webhook the name of the entry that matches the Lease
+ * @param webhookName the name of the entry that matches the Lease
  * @param namespace the namespace of the Lease
- * @param label the label that selects the Lease
+ * @param labelValue the label that selects the Lease
  */
-record Probe(String webhook, String namespace, String label) {
+record Probe(String webhookName, String namespace, String labelValue) {
 
     /** The denial message that identifies this webhook. Replicas of different releases must agree on it. */
     static final String DENIAL_MESSAGE = "the webhooks answer";
 
-    private static final String LABEL = "webhook.davit.io/trial";
+    private static final String PROBE_LABEL_KEY = "webhook.davit.io/trial";
 
     /** The outcome of a probe. */
     sealed interface Result {}
@@ -39,17 +39,18 @@ record Probe(String webhook, String namespace, String label) {
     record Unreachable(String reason) implements Result {}
 
     /** @param name of the configuration */
-    static Probe ofTrial(String name, String namespace) {
+    static Probe forConnectivityCheck(String name, String namespace) {
         // Other replicas may try at the same time.
-        return new Probe(trialName(name), namespace, UUID.randomUUID().toString());
+        return new Probe(
+                connectivityCheckWebhookName(name), namespace, UUID.randomUUID().toString());
     }
 
-    static String trialName(String name) {
+    static String connectivityCheckWebhookName(String name) {
         return "trial." + name + ".davit.io";
     }
 
     /** Creates the watchdog's probe, with a label that is unique to the release and fits the length limit. */
-    static Probe ofWatchdog(String name, String namespace) {
+    static Probe forWatchdog(String name, String namespace) {
         return new Probe(
                 "watchdog." + name + ".davit.io",
                 namespace,
@@ -58,15 +59,15 @@ record Probe(String webhook, String namespace, String label) {
 
     /** A probe that an earlier entry does not match. */
     Probe withNewLabel() {
-        return new Probe(webhook, namespace, UUID.randomUUID().toString());
+        return new Probe(webhookName, namespace, UUID.randomUUID().toString());
     }
 
     WebhookEntry toWebhookEntry() {
         return new WebhookEntry(
                 false,
-                WebhookPaths.PROBE,
+                WebhookPaths.PROBE_PATH,
                 WebhookEntries.withDefaults(new ValidatingWebhookBuilder())
-                        .withName(webhook)
+                        .withName(webhookName)
                         .addNewRule()
                         .withApiGroups("coordination.k8s.io")
                         .withApiVersions("v1")
@@ -78,7 +79,7 @@ record Probe(String webhook, String namespace, String label) {
                         .withFailurePolicy("Fail")
                         .withNamespaceSelector(NamespaceScope.selectorFor(namespace))
                         .withObjectSelector(new LabelSelectorBuilder()
-                                .withMatchLabels(Map.of(LABEL, label))
+                                .withMatchLabels(Map.of(PROBE_LABEL_KEY, labelValue))
                                 .build())
                         .build());
     }
@@ -89,7 +90,7 @@ record Probe(String webhook, String namespace, String label) {
                 .withNewMetadata()
                 .withNamespace(namespace)
                 .withGenerateName("webhook-trial-")
-                .addToLabels(LABEL, label)
+                .addToLabels(PROBE_LABEL_KEY, labelValue)
                 .endMetadata()
                 .build();
         try {
@@ -98,7 +99,7 @@ record Probe(String webhook, String namespace, String label) {
         } catch (KubernetesClientException e) {
             String message =
                     e.getStatus() == null ? "" : String.valueOf(e.getStatus().getMessage());
-            if (!message.contains('"' + webhook + '"')) {
+            if (!message.contains('"' + webhookName + '"')) {
                 throw e;
             }
             return message.contains(DENIAL_MESSAGE) ? new Reached() : new Unreachable(message);

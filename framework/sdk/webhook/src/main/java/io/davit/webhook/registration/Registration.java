@@ -28,19 +28,19 @@ public final class Registration {
 
     private final KubernetesClient client;
     private final WebhookLocation webhookLocation;
-    private final Supplier<List<WebhookEntry>> wanted;
-    private final ConnectivityCheck check;
+    private final Supplier<List<WebhookEntry>> desiredEntries;
+    private final ConnectivityCheck connectivityCheck;
     private final WebhookConfigurations configurations;
-    private final ConversionRegistration converted;
+    private final ConversionRegistration conversionRegistration;
     private final Probe probe;
     private volatile Optional<Instant> lastUnregistered = Optional.empty();
-    private boolean tried;
-    private List<WebhookEntry> previous = List.of();
+    private boolean initiallyRegistered;
+    private List<WebhookEntry> previousEntries = List.of();
 
     /**
      * @param name the name of the webhook configurations
      * @param namespace the application's namespace, or any namespace if it runs outside the cluster
-     * @param definitions the names of the CRDs that have a conversion webhook
+     * @param crdNames the names of the CRDs that have a conversion webhook
      */
     public Registration(
             KubernetesClient client,
@@ -49,8 +49,8 @@ public final class Registration {
             String namespace,
             WebhookLocation webhookLocation,
             List<WebhookEntry> entries,
-            Set<String> definitions) {
-        this(client, mapper, name, namespace, webhookLocation, () -> entries, definitions);
+            Set<String> crdNames) {
+        this(client, mapper, name, namespace, webhookLocation, () -> entries, crdNames);
     }
 
     /** Creates a registration whose entries may change. */
@@ -61,15 +61,15 @@ public final class Registration {
             String namespace,
             WebhookLocation webhookLocation,
             Supplier<List<WebhookEntry>> entries,
-            Set<String> definitions) {
+            Set<String> crdNames) {
         this.client = withoutRetries(client);
         this.webhookLocation = webhookLocation;
-        this.wanted = entries;
-        this.probe = Probe.ofWatchdog(name, namespace);
+        this.desiredEntries = entries;
+        this.probe = Probe.forWatchdog(name, namespace);
         this.configurations = new WebhookConfigurations(this.client, name);
-        this.check =
-                new ConnectivityCheck(this.client, configurations, Probe.ofTrial(name, namespace), webhookLocation);
-        this.converted = new ConversionRegistration(this.client, mapper, definitions, webhookLocation);
+        this.connectivityCheck = new ConnectivityCheck(
+                this.client, configurations, Probe.forConnectivityCheck(name, namespace), webhookLocation);
+        this.conversionRegistration = new ConversionRegistration(this.client, mapper, crdNames, webhookLocation);
     }
 
     /**
@@ -91,35 +91,35 @@ public final class Registration {
      * @throws RuntimeException if the registration fails or the API server cannot reach the webhooks
      */
     public void ensureRegistered(List<X509Certificate> caCertificates) throws InterruptedException {
-        String bundle = Base64.getEncoder()
+        String caBundle = Base64.getEncoder()
                 .encodeToString(Pem.certificates(caCertificates).getBytes(StandardCharsets.US_ASCII));
-        List<WebhookEntry> entries = wanted.get();
+        List<WebhookEntry> entries = desiredEntries.get();
         WebhookConfigurations.LiveState existing = configurations.read();
         lastUnregistered = existing.unregisteredAt();
-        if (!existing.complete()) {
+        if (!existing.bothExist()) {
             configurations.createMissing(webhookLocation);
         }
-        if (!tried || (existing.isWithdrawn() && !entries.isEmpty())) {
-            check.run(bundle);
-            configurations.write(entries, webhookLocation, bundle);
-            converted.patchCrds(bundle);
-            if (webhookLocation instanceof WebhookLocation.Beside) {
+        if (!initiallyRegistered || (existing.isUnregistered() && !entries.isEmpty())) {
+            connectivityCheck.run(caBundle);
+            configurations.write(entries, webhookLocation, caBundle);
+            conversionRegistration.patchCrds(caBundle);
+            if (webhookLocation instanceof WebhookLocation.OutOfCluster) {
                 // The caller that started this process may send its first request immediately.
-                check.awaitPropagation(bundle);
+                connectivityCheck.awaitPropagation(caBundle);
             }
-            tried = true;
-            previous = entries;
+            initiallyRegistered = true;
+            previousEntries = entries;
             return;
         }
         // A replica that agreed with the writer need not wait for it when the entries change.
-        if (!existing.trusts(bundle)
+        if (!existing.usesCaBundle(caBundle)
                 || (!existing.hasEntries(entries)
-                        && (existing.hasEntries(previous) || !isAnotherReplica(existing.writer())))) {
-            configurations.write(entries, webhookLocation, bundle);
+                        && (existing.hasEntries(previousEntries) || !isAnotherReplica(existing.writerPodName())))) {
+            configurations.write(entries, webhookLocation, caBundle);
         }
-        previous = entries;
-        if (!converted.usesCaBundle(bundle)) {
-            converted.patchCrds(bundle);
+        previousEntries = entries;
+        if (!conversionRegistration.usesCaBundle(caBundle)) {
+            conversionRegistration.patchCrds(caBundle);
         }
         if (entries.contains(probe.toWebhookEntry())
                 && probe.send(client) instanceof Probe.Unreachable(String reason)) {
@@ -134,8 +134,8 @@ public final class Registration {
 
     /** During an upgrade the newest replica has written the entries, and an older one must not revert them. */
     private boolean isAnotherReplica(String pod) {
-        return webhookLocation instanceof WebhookLocation.InCluster at
-                && Replicas.otherReadyPods(at, client).contains(pod);
+        return webhookLocation instanceof WebhookLocation.InCluster inCluster
+                && Replicas.otherReadyPods(inCluster, client).contains(pod);
     }
 
     /**
@@ -145,12 +145,12 @@ public final class Registration {
      */
     public boolean unregister() {
         return switch (webhookLocation) {
-            case WebhookLocation.Beside ignored -> {
+            case WebhookLocation.OutOfCluster ignored -> {
                 configurations.delete();
                 yield true;
             }
-            case WebhookLocation.InCluster at -> {
-                if (!Replicas.otherReadyPods(at, client).isEmpty()) {
+            case WebhookLocation.InCluster inCluster -> {
+                if (!Replicas.otherReadyPods(inCluster, client).isEmpty()) {
                     yield false;
                 }
                 configurations.removeAllEntries();

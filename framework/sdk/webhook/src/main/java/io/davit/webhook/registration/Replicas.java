@@ -15,13 +15,13 @@ final class Replicas {
      * Returns the names of the other pods that are ready and not terminating. An endpoint that is not a pod has the
      * empty name.
      */
-    static Set<String> otherReadyPods(WebhookLocation.InCluster at, KubernetesClient client) {
+    static Set<String> otherReadyPods(WebhookLocation.InCluster location, KubernetesClient client) {
         return client
                 .discovery()
                 .v1()
                 .endpointSlices()
-                .inNamespace(at.namespace())
-                .withLabel("kubernetes.io/service-name", at.service())
+                .inNamespace(location.namespace())
+                .withLabel("kubernetes.io/service-name", location.service())
                 .list()
                 .getItems()
                 .stream()
@@ -30,7 +30,7 @@ final class Replicas {
                 .map(endpoint -> endpoint.getTargetRef() == null
                         ? ""
                         : endpoint.getTargetRef().getName())
-                .filter(pod -> !at.pod().equals(pod))
+                .filter(pod -> !location.pod().equals(pod))
                 .collect(Collectors.toSet());
     }
 

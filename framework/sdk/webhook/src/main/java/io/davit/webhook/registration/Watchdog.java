@@ -26,7 +26,7 @@ public final class Watchdog {
     private final KubernetesClient client;
     private final WebhookConfigurations configurations;
     private final Probe probe;
-    private final Duration timeout;
+    private final Duration unreachableTimeout;
     private final Clock clock;
     private Consumer<String> listener = message -> {};
     private @Nullable Instant unreachableSince;
@@ -34,13 +34,13 @@ public final class Watchdog {
     /**
      * @param name the name of the webhook configurations
      * @param namespace the application's namespace
-     * @param timeout how long the webhooks may be unreachable
+     * @param unreachableTimeout how long the webhooks may be unreachable
      */
-    public Watchdog(KubernetesClient client, String name, String namespace, Duration timeout, Clock clock) {
+    public Watchdog(KubernetesClient client, String name, String namespace, Duration unreachableTimeout, Clock clock) {
         this.client = Registration.withoutRetries(client);
         this.configurations = new WebhookConfigurations(this.client, name);
-        this.probe = Probe.ofWatchdog(name, namespace);
-        this.timeout = timeout;
+        this.probe = Probe.forWatchdog(name, namespace);
+        this.unreachableTimeout = unreachableTimeout;
         this.clock = clock;
     }
 
@@ -81,7 +81,7 @@ public final class Watchdog {
     private void onUnreachable(String reason) {
         Instant since = Objects.requireNonNullElseGet(unreachableSince, clock::instant);
         unreachableSince = since;
-        if (!clock.instant().isBefore(since.plus(timeout))) {
+        if (!clock.instant().isBefore(since.plus(unreachableTimeout))) {
             configurations.removeAllEntries(clock.instant());
             unreachableSince = null;
             String message = "Unregistered the webhooks of %s, which have not responded since %s: %s"

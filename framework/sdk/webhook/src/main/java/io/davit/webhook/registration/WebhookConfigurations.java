@@ -36,34 +36,34 @@ record WebhookConfigurations(KubernetesClient client, String name) {
     /**
      * The live state of the configurations.
      *
-     * @param complete whether both configurations exist
-     * @param writer the pod that wrote the entries, or empty if it was not a pod
+     * @param bothExist whether both configurations exist
+     * @param writerPodName the pod that wrote the entries, or empty if it was not a pod
      * @param validating the validating entries, excluding that of a connectivity check
      */
     record LiveState(
-            boolean complete,
-            String writer,
+            boolean bothExist,
+            String writerPodName,
             Optional<Instant> unregisteredAt,
             List<ValidatingWebhook> mutating,
             List<ValidatingWebhook> validating) {
 
-        boolean isWithdrawn() {
+        boolean isUnregistered() {
             return mutating.isEmpty() && validating.isEmpty();
         }
 
-        boolean trusts(String bundle) {
+        boolean usesCaBundle(String caBundle) {
             return Stream.concat(mutating.stream(), validating.stream())
-                    .allMatch(entry -> bundle.equals(entry.getClientConfig().getCaBundle()));
+                    .allMatch(entry -> caBundle.equals(entry.getClientConfig().getCaBundle()));
         }
 
         boolean hasEntries(List<WebhookEntry> entries) {
             return comparableFields(mutating.stream()).equals(comparableFields(selectWebhooks(entries, true)))
                     && comparableFields(validating.stream()).equals(comparableFields(selectWebhooks(entries, false)))
-                    && entries.stream().allMatch(this::hasConditions);
+                    && entries.stream().allMatch(this::hasMatchConditions);
         }
 
         /** An API server older than 1.28 drops all match conditions. */
-        private boolean hasConditions(WebhookEntry desired) {
+        private boolean hasMatchConditions(WebhookEntry desired) {
             Set<MatchCondition> conditions = Set.copyOf(desired.webhook().getMatchConditions());
             return (desired.mutates() ? mutating : validating)
                     .stream()
@@ -103,7 +103,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
                 validating == null
                         ? List.of()
                         : validating.getWebhooks().stream()
-                                .filter(entry -> !entry.getName().equals(Probe.trialName(name)))
+                                .filter(entry -> !entry.getName().equals(Probe.connectivityCheckWebhookName(name)))
                                 .toList());
     }
 
@@ -117,31 +117,31 @@ record WebhookConfigurations(KubernetesClient client, String name) {
         }
     }
 
-    void write(List<WebhookEntry> entries, WebhookLocation webhookLocation, String bundle) {
+    void write(List<WebhookEntry> entries, WebhookLocation webhookLocation, String caBundle) {
         apply(
                 mutatingConfiguration(entries.stream()
                         .filter(WebhookEntry::mutates)
-                        .map(entry -> toMutatingWebhook(entry, webhookLocation, bundle))
+                        .map(entry -> toMutatingWebhook(entry, webhookLocation, caBundle))
                         .toList()),
                 FIELD_MANAGER);
         ValidatingWebhookConfiguration validating = validatingConfiguration(entries.stream()
                 .filter(entry -> !entry.mutates())
-                .map(entry -> entry.toWebhook(webhookLocation, bundle))
+                .map(entry -> entry.toWebhook(webhookLocation, caBundle))
                 .toList());
-        if (webhookLocation instanceof WebhookLocation.InCluster at) {
-            validating.getMetadata().setAnnotations(Map.of(WRITER_ANNOTATION, at.pod()));
+        if (webhookLocation instanceof WebhookLocation.InCluster inCluster) {
+            validating.getMetadata().setAnnotations(Map.of(WRITER_ANNOTATION, inCluster.pod()));
         }
         apply(validating, FIELD_MANAGER);
     }
 
-    private MutatingWebhook toMutatingWebhook(WebhookEntry entry, WebhookLocation webhookLocation, String bundle) {
-        MutatingWebhook webhook = convert(entry.toWebhook(webhookLocation, bundle), MutatingWebhook.class);
+    private MutatingWebhook toMutatingWebhook(WebhookEntry entry, WebhookLocation webhookLocation, String caBundle) {
+        MutatingWebhook webhook = convert(entry.toWebhook(webhookLocation, caBundle), MutatingWebhook.class);
         webhook.setReinvocationPolicy(entry.reinvoked() ? "IfNeeded" : "Never");
         return webhook;
     }
 
     /** Writes the entries of a connectivity check, keeping the others. */
-    void writeTrial(List<ValidatingWebhook> entries) {
+    void writeConnectivityCheckEntries(List<ValidatingWebhook> entries) {
         apply(validatingConfiguration(entries), FIELD_MANAGER + "-trial");
     }
 
@@ -150,16 +150,16 @@ record WebhookConfigurations(KubernetesClient client, String name) {
      * cover only them.
      */
     void removeAllEntries() {
-        patch("{\"webhooks\":null}");
+        patchBoth("{\"webhooks\":null}");
     }
 
     /** Also records the time, which the replicas report when they are back. */
     void removeAllEntries(Instant now) {
-        patch("{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}},\"webhooks\":null}"
+        patchBoth("{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}},\"webhooks\":null}"
                 .formatted(UNREGISTERED_ANNOTATION, now));
     }
 
-    private void patch(String patch) {
+    private void patchBoth(String patch) {
         for (HasMetadata each :
                 List.<HasMetadata>of(mutatingConfiguration(List.of()), validatingConfiguration(List.of()))) {
             try {
@@ -182,7 +182,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
                 List.<HasMetadata>of(mutatingConfiguration(List.of()), validatingConfiguration(List.of()))) {
             if (client.resource(each).get() == null) {
                 if (webhookLocation instanceof WebhookLocation.InCluster) {
-                    InstallationRole.adopt(client, name + "-webhook", each);
+                    InstallationRole.setAsOwner(client, name + "-webhook", each);
                 }
                 client.resource(each).fieldManager(FIELD_MANAGER + "-owner").serverSideApply();
             }

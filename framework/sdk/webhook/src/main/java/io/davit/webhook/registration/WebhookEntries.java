@@ -20,14 +20,14 @@ public final class WebhookEntries {
      * Skips objects that are being deleted, so that their finalizers can be removed even if they are invalid or the
      * webhook is down.
      */
-    private static final String NOT_BEING_DELETED =
+    private static final String NOT_TERMINATING_CEL =
             "object == null || !has(object.metadata) || !has(object.metadata.deletionTimestamp)";
 
     /**
      * Skips only those updates of a terminating object that change nothing but finalizers and other bookkeeping
      * metadata. The object may exist for a long time, so any other change is reviewed.
      */
-    private static final String IS_NOT_FINALIZED = "object == null || oldObject == null"
+    private static final String NOT_FINALIZER_REMOVAL_CEL = "object == null || oldObject == null"
             + " || !oldObject.?metadata.deletionTimestamp.hasValue()"
             + " || object.metadata.?labels != oldObject.metadata.?labels"
             + " || object.metadata.?annotations != oldObject.metadata.?annotations"
@@ -38,11 +38,11 @@ public final class WebhookEntries {
 
     /** Returns the entries for {@code @Check} and {@code @Defaults} methods. */
     public static List<WebhookEntry> create(AdmissionWebhook webhook, NamespaceScope scope) {
-        ValidatingWebhook entry = withScope(webhookBuilder(webhook), scope, NOT_BEING_DELETED);
-        WebhookEntry check = new WebhookEntry(false, WebhookPaths.CHECK + webhook.name(), entry);
+        ValidatingWebhook entry = withScope(webhookBuilder(webhook), scope, NOT_TERMINATING_CEL);
+        WebhookEntry check = new WebhookEntry(false, WebhookPaths.CHECK_PATH_PREFIX + webhook.name(), entry);
         return webhook.defaults().isEmpty()
                 ? List.of(check)
-                : List.of(new WebhookEntry(true, WebhookPaths.DEFAULTS + webhook.name(), entry), check);
+                : List.of(new WebhookEntry(true, WebhookPaths.DEFAULTS_PATH_PREFIX + webhook.name(), entry), check);
     }
 
     public static List<WebhookEntry> create(ReviewEndpoint endpoint, NamespaceScope scope) {
@@ -50,7 +50,7 @@ public final class WebhookEntries {
                 .map(entry -> new WebhookEntry(
                         endpoint.mutates(),
                         WebhookPaths.pathFor(endpoint),
-                        withScope(new ValidatingWebhookBuilder(entry), scope, IS_NOT_FINALIZED),
+                        withScope(new ValidatingWebhookBuilder(entry), scope, NOT_FINALIZER_REMOVAL_CEL),
                         endpoint.isReinvoked()))
                 .toList();
     }
@@ -74,23 +74,23 @@ public final class WebhookEntries {
     }
 
     private static ValidatingWebhook withScope(
-            ValidatingWebhookBuilder entry, NamespaceScope scope, String notDeleted) {
+            ValidatingWebhookBuilder entry, NamespaceScope scope, String matchExpression) {
         LabelSelector namespaces = new LabelSelectorBuilder(
                         Objects.requireNonNullElseGet(entry.buildNamespaceSelector(), LabelSelector::new))
-                .addAllToMatchExpressions(scope.selector().getMatchExpressions())
+                .addAllToMatchExpressions(scope.toLabelSelector().getMatchExpressions())
                 .build();
         return withDefaults(entry)
                 .withNamespaceSelector(namespaces)
                 .addNewMatchCondition()
                 .withName("is-not-deleted")
-                .withExpression(notDeleted)
+                .withExpression(matchExpression)
                 .endMatchCondition()
                 .build();
     }
 
     /** Returns the entry through which a {@link Watchdog} probes the webhooks. */
     public static WebhookEntry probeEntry(String name, String namespace) {
-        return Probe.ofWatchdog(name, namespace).toWebhookEntry();
+        return Probe.forWatchdog(name, namespace).toWebhookEntry();
     }
 
     static ValidatingWebhookBuilder withDefaults(ValidatingWebhookBuilder entry) {

@@ -17,11 +17,11 @@ public record WebhookEntry(boolean mutates, String path, ValidatingWebhook webho
     }
 
     /**
-     * @param bundle the base64-encoded PEM CA bundle
+     * @param caBundle the base64-encoded PEM CA bundle
      */
-    ValidatingWebhook toWebhook(WebhookLocation webhookLocation, String bundle) {
+    ValidatingWebhook toWebhook(WebhookLocation webhookLocation, String caBundle) {
         return new ValidatingWebhookBuilder(webhook)
-                .withClientConfig(webhookLocation.clientConfig(path, bundle))
+                .withClientConfig(webhookLocation.clientConfig(path, caBundle))
                 .build();
     }
 }

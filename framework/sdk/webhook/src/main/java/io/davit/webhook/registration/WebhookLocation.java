@@ -15,13 +15,13 @@ public sealed interface WebhookLocation {
     record InCluster(String namespace, String service, int port, String pod) implements WebhookLocation {}
 
     /** This process, running outside the cluster. */
-    record Beside(String host, int port) implements WebhookLocation {}
+    record OutOfCluster(String host, int port) implements WebhookLocation {}
 
     /** Returns the hosts that the serving certificate must cover. */
     default List<String> hosts() {
         return switch (this) {
-            case InCluster at -> List.of(at.service() + "." + at.namespace() + ".svc");
-            case Beside beside -> List.of(beside.host());
+            case InCluster inCluster -> List.of(inCluster.service() + "." + inCluster.namespace() + ".svc");
+            case OutOfCluster outOfCluster -> List.of(outOfCluster.host());
         };
     }
 
@@ -29,10 +29,10 @@ public sealed interface WebhookLocation {
      * Returns the {@code clientConfig} for a webhook.
      *
      * @param path such as {@code /convert}
-     * @param bundle the base64-encoded PEM CA bundle
+     * @param caBundle the base64-encoded PEM CA bundle
      */
-    default WebhookClientConfig clientConfig(String path, String bundle) {
-        WebhookClientConfigBuilder config = new WebhookClientConfigBuilder().withCaBundle(bundle);
+    default WebhookClientConfig clientConfig(String path, String caBundle) {
+        WebhookClientConfigBuilder config = new WebhookClientConfigBuilder().withCaBundle(caBundle);
         return switch (this) {
             case InCluster(String namespace, String service, int port, String ignored) ->
                 config.withNewService()
@@ -42,7 +42,7 @@ public sealed interface WebhookLocation {
                         .withPort(port)
                         .endService()
                         .build();
-            case Beside(String host, int port) ->
+            case OutOfCluster(String host, int port) ->
                 config.withUrl("https://%s:%d%s".formatted(host.contains(":") ? "[" + host + "]" : host, port, path))
                         .build();
         };

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class AdmissionReviews {
 
     private static final String API_VERSION = "admission.k8s.io/v1";
-    private static final String KIND = "AdmissionReview";
-    private static final int UNPROCESSABLE_ENTITY = 422;
+    private static final String REVIEW_KIND = "AdmissionReview";
+    private static final int HTTP_UNPROCESSABLE_ENTITY = 422;
 
     /** A message that begins with a field, as those of Kubernetes do: {@code spec.schedule: …}. */
     private static final Pattern CAUSE_PATTERN =
@@ -71,7 +71,7 @@ public final class AdmissionReviews {
         HasMetadata object;
         try {
             object = readObject(webhook, request.path("object"));
-        } catch (Unreadable e) {
+        } catch (UnreadableObjectException e) {
             // The validating webhook reports the error.
             return respond(request, newResponse(true));
         }
@@ -107,7 +107,7 @@ public final class AdmissionReviews {
         try {
             object = readObject(webhook, request.path("object"));
             old = request.path("oldObject").isObject() ? readOldObject(webhook, request.path("oldObject")) : null;
-        } catch (Unreadable e) {
+        } catch (UnreadableObjectException e) {
             return respond(request, denialResponse(request, List.of(String.valueOf(e.getMessage()))));
         }
         Admission<HasMetadata> admission = new Admission<>(
@@ -124,8 +124,8 @@ public final class AdmissionReviews {
             admission.warnings().forEach(warnings::add);
         }
         if (!admission.auditAnnotations().isEmpty()) {
-            ObjectNode notes = response.putObject("auditAnnotations");
-            admission.auditAnnotations().forEach(notes::put);
+            ObjectNode auditAnnotations = response.putObject("auditAnnotations");
+            admission.auditAnnotations().forEach(auditAnnotations::put);
         }
         return respond(request, response);
     }
@@ -143,17 +143,17 @@ public final class AdmissionReviews {
     private static List<String> findViolations(
             AdmissionWebhook webhook, HasMetadata object, Admission<HasMetadata> admission) throws Exception {
         List<String> problems = new ArrayList<>();
-        HasMetadata complete;
+        HasMetadata defaulted;
         try {
-            complete = applyDefaults(webhook, object);
+            defaulted = applyDefaults(webhook, object);
         } catch (Stalled e) {
             return List.of(String.valueOf(e.getMessage()));
         } catch (Waiting e) {
-            complete = object;
+            defaulted = object;
         }
         for (BeanMethod check : webhook.checks()) {
             try {
-                check.check(complete, admission);
+                check.check(defaulted, admission);
             } catch (Stalled e) {
                 problems.add(String.valueOf(e.getMessage()));
             } catch (Waiting e) {
@@ -165,15 +165,15 @@ public final class AdmissionReviews {
     }
 
     private static HasMetadata applyDefaults(AdmissionWebhook webhook, HasMetadata object) throws Exception {
-        HasMetadata complete = object;
+        HasMetadata defaulted = object;
         for (BeanMethod defaults : webhook.defaults()) {
-            complete = defaults.applyDefaults(complete);
+            defaulted = defaults.applyDefaults(defaulted);
         }
-        return complete;
+        return defaulted;
     }
 
     private ObjectNode parseRequest(byte[] body) {
-        ObjectNode request = ReviewEnvelope.parseRequest(body, API_VERSION, KIND, mapper);
+        ObjectNode request = ReviewEnvelope.parseRequest(body, API_VERSION, REVIEW_KIND, mapper);
         if (!request.path("object").isObject()) {
             throw new MalformedReviewException(
                     "the AdmissionReview has no request.object; only CREATE and UPDATE are supported");
@@ -182,23 +182,23 @@ public final class AdmissionReviews {
     }
 
     /** Thrown for an object that passes the schema but cannot be deserialized. */
-    private static final class Unreadable extends Exception {
+    private static final class UnreadableObjectException extends Exception {
 
         private static final long serialVersionUID = 1;
 
-        Unreadable(JsonProcessingException cause) {
+        UnreadableObjectException(JsonProcessingException cause) {
             super(UnreadableField.describe(cause), cause);
         }
     }
 
     /** A third-party kind may be newer than its class here, which does not make the object invalid. */
     private HasMetadata readObject(AdmissionWebhook webhook, JsonNode object)
-            throws Unreadable, JsonProcessingException {
+            throws UnreadableObjectException, JsonProcessingException {
         try {
             return mapper.treeToValue(object, webhook.kind().type());
         } catch (JsonProcessingException e) {
             if (CustomResource.class.isAssignableFrom(webhook.kind().type())) {
-                throw new Unreadable(e);
+                throw new UnreadableObjectException(e);
             }
             throw e;
         }
@@ -209,7 +209,7 @@ public final class AdmissionReviews {
             throws JsonProcessingException {
         try {
             return readObject(webhook, object);
-        } catch (Unreadable e) {
+        } catch (UnreadableObjectException e) {
             return null;
         }
     }
@@ -222,7 +222,7 @@ public final class AdmissionReviews {
     private ObjectNode denialResponse(ObjectNode request, List<String> problems) {
         ObjectNode response = newResponse(false);
         ObjectNode status = response.putObject("status")
-                .put("code", UNPROCESSABLE_ENTITY)
+                .put("code", HTTP_UNPROCESSABLE_ENTITY)
                 .put("reason", "Invalid")
                 .put("message", String.join("; ", problems));
         List<Matcher> causes = problems.stream().map(CAUSE_PATTERN::matcher).toList();
@@ -244,6 +244,6 @@ public final class AdmissionReviews {
     private Answer respond(ObjectNode request, ObjectNode response) {
         return new Answer(
                 response.path("allowed").asBoolean(),
-                ReviewEnvelope.serializeResponse(API_VERSION, KIND, request, response, mapper));
+                ReviewEnvelope.serializeResponse(API_VERSION, REVIEW_KIND, request, response, mapper));
     }
 }

@@ -34,37 +34,43 @@ public record AdmissionWebhook(
      * @Webhook} can fail closed.
      */
     public static List<AdmissionWebhook> of(Map<OperatorPlan, Object> operators, Map<WebhookPlan, Object> webhooks) {
-        Map<String, AdmissionWebhook> all = new LinkedHashMap<>();
+        Map<String, AdmissionWebhook> webhooksByName = new LinkedHashMap<>();
         operators.forEach((plan, bean) -> {
-            MethodInvoker methods = new MethodInvoker(plan.type(), plan.steps(), bean);
+            MethodInvoker invoker = new MethodInvoker(plan.type(), plan.steps(), bean);
             plan.steps()
                     .forEach(step -> addStep(
-                            all, name(plan), plan.resource(), plan.selector(), FailurePolicy.Ignore, methods, step));
+                            webhooksByName,
+                            operatorWebhookName(plan),
+                            plan.resource(),
+                            plan.selector(),
+                            FailurePolicy.Ignore,
+                            invoker,
+                            step));
         });
         webhooks.forEach((plan, bean) -> {
-            MethodInvoker methods = new MethodInvoker(plan.type(), plan.steps(), bean);
+            MethodInvoker invoker = new MethodInvoker(plan.type(), plan.steps(), bean);
             plan.steps().forEach(step -> {
                 Class<? extends HasMetadata> kind =
                         step.method().getParameterTypes()[0].asSubclass(HasMetadata.class);
-                String name = name(plan.settings().name(), kind);
-                addStep(all, name, kind, "", plan.settings().failurePolicy(), methods, step);
+                String name = qualifiedName(plan.settings().name(), kind);
+                addStep(webhooksByName, name, kind, "", plan.settings().failurePolicy(), invoker, step);
             });
         });
-        return List.copyOf(all.values());
+        return List.copyOf(webhooksByName.values());
     }
 
     private static void addStep(
-            Map<String, AdmissionWebhook> all,
+            Map<String, AdmissionWebhook> webhooksByName,
             String name,
             Class<? extends HasMetadata> kind,
             String selector,
             FailurePolicy failurePolicy,
-            MethodInvoker methods,
+            MethodInvoker invoker,
             Step step) {
         if (step.role() != Role.CHECK && step.role() != Role.DEFAULTS) {
             return;
         }
-        AdmissionWebhook webhook = all.computeIfAbsent(
+        AdmissionWebhook webhook = webhooksByName.computeIfAbsent(
                 name,
                 any -> new AdmissionWebhook(
                         name, Kind.of(kind), selector, failurePolicy, new ArrayList<>(), new ArrayList<>()));
@@ -73,18 +79,18 @@ public record AdmissionWebhook(
                     "two classes declare a webhook named %s with different failure policies; rename one"
                             .formatted(name));
         }
-        (step.role() == Role.CHECK ? webhook.checks : webhook.defaults).add(new BeanMethod(methods, step));
+        (step.role() == Role.CHECK ? webhook.checks : webhook.defaults).add(new BeanMethod(invoker, step));
     }
 
     /** An operator without an explicit name uses that of its resource. */
-    private static String name(OperatorPlan plan) {
+    private static String operatorWebhookName(OperatorPlan plan) {
         return plan.name().equals(HasMetadata.getFullResourceName(plan.resource()))
                 ? plan.name()
-                : name(plan.name(), plan.resource());
+                : qualifiedName(plan.name(), plan.resource());
     }
 
     /** Kubernetes requires a name with at least three segments. */
-    private static String name(String owner, Class<? extends HasMetadata> kind) {
+    private static String qualifiedName(String owner, Class<? extends HasMetadata> kind) {
         String group = HasMetadata.getGroup(kind);
         return owner + "." + HasMetadata.getPlural(kind) + "." + (group.isEmpty() ? "core" : group);
     }

@@ -19,6 +19,6 @@ record BeanMethod(MethodInvoker invoker, Step step) {
         Object returned = invoker.call(step, new Object[] {object});
         return returned instanceof HasMetadata resource
                 ? resource
-                : Specs.withSpec(object, returned, invoker.describe(step));
+                : Specs.withSpec(object, returned, invoker.qualifiedName(step));
     }
 }

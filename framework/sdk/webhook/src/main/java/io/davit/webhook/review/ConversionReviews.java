@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 public final class ConversionReviews {
 
     private static final String API_VERSION = "apiextensions.k8s.io/v1";
-    private static final String KIND = "ConversionReview";
+    private static final String REVIEW_KIND = "ConversionReview";
 
     /** The status fields that the operator runtime writes, whether or not the class declares them. */
     private static final List<String> PRESERVED_STATUS_FIELDS = List.of("conditions", "observedGeneration");
 
     private final ObjectMapper mapper;
-    private final Map<String, Version> versions = new HashMap<>();
+    private final Map<String, SpokeVersion> spokeVersions = new HashMap<>();
     private final Set<String> crdNames = new TreeSet<>();
 
     public ConversionReviews(ObjectMapper mapper) {
@@ -40,12 +40,12 @@ public final class ConversionReviews {
     }
 
     /** A spoke version, with its conversions to and from the storage version. */
-    private record Version(String storageVersion, Step toStored, Step fromStored) {}
+    private record SpokeVersion(String storageVersion, ConversionStep toStored, ConversionStep fromStored) {}
 
     /** A conversion from one class to another. */
-    private record Step(
-            Class<? extends CustomResource<?, ?>> from,
-            String apiVersion,
+    private record ConversionStep(
+            Class<? extends CustomResource<?, ?>> sourceType,
+            String targetApiVersion,
             Function<CustomResource<?, ?>, CustomResource<?, ?>> conversion) {}
 
     /** Adds a bean, for the two classes that it converts between. */
@@ -54,12 +54,12 @@ public final class ConversionReviews {
             Conversion<S, O> bean, Class<S> stored, Class<O> other) {
         String storedVersion = HasMetadata.getApiVersion(stored);
         String otherVersion = HasMetadata.getApiVersion(other);
-        versions.put(
-                key(otherVersion, HasMetadata.getKind(other)),
-                new Version(
+        spokeVersions.put(
+                versionKey(otherVersion, HasMetadata.getKind(other)),
+                new SpokeVersion(
                         storedVersion,
-                        new Step(other, storedVersion, object -> bean.toStored((O) object)),
-                        new Step(stored, otherVersion, object -> bean.fromStored((S) object))));
+                        new ConversionStep(other, storedVersion, object -> bean.toStored((O) object)),
+                        new ConversionStep(stored, otherVersion, object -> bean.fromStored((S) object))));
         crdNames.add(CustomResource.getCRDName(other));
     }
 
@@ -72,7 +72,7 @@ public final class ConversionReviews {
      * @throws MalformedReviewException if the body is not a valid review
      */
     public byte[] handle(byte[] body) {
-        ObjectNode request = ReviewEnvelope.parseRequest(body, API_VERSION, KIND, mapper);
+        ObjectNode request = ReviewEnvelope.parseRequest(body, API_VERSION, REVIEW_KIND, mapper);
         String desired = request.path("desiredAPIVersion").asText();
         ObjectNode response = mapper.createObjectNode();
         ArrayNode converted = response.putArray("convertedObjects");
@@ -82,11 +82,11 @@ public final class ConversionReviews {
                 converted.add(convert((ObjectNode) object, desired));
             } catch (Exception e) {
                 response.remove("convertedObjects");
-                result.put("status", "Failure").put("message", describe(object) + ": " + reason(e));
+                result.put("status", "Failure").put("message", describe(object) + ": " + failureMessage(e));
                 break;
             }
         }
-        return ReviewEnvelope.serializeResponse(API_VERSION, KIND, request, response, mapper);
+        return ReviewEnvelope.serializeResponse(API_VERSION, REVIEW_KIND, request, response, mapper);
     }
 
     /** Converts an object to another version of its kind. */
@@ -96,8 +96,8 @@ public final class ConversionReviews {
             return object;
         }
         String kind = object.path("kind").asText();
-        Version from = versions.get(key(existing, kind));
-        Version to = versions.get(key(desired, kind));
+        SpokeVersion from = spokeVersions.get(versionKey(existing, kind));
+        SpokeVersion to = spokeVersions.get(versionKey(desired, kind));
         if ((from == null ? existing : from.storageVersion()).equals(to == null ? desired : to.storageVersion())) {
             ObjectNode stored = from == null ? object : convert(object, from.toStored());
             return to == null ? stored : convert(stored, to.fromStored());
@@ -106,17 +106,17 @@ public final class ConversionReviews {
                 "no Conversion bean converts %s from %s to %s".formatted(kind, existing, desired));
     }
 
-    private ObjectNode convert(ObjectNode object, Step step) throws JsonProcessingException {
-        CustomResource<?, ?> created = step.conversion().apply(mapper.treeToValue(object, step.from()));
+    private ObjectNode convert(ObjectNode object, ConversionStep step) throws JsonProcessingException {
+        CustomResource<?, ?> created = step.conversion().apply(mapper.treeToValue(object, step.sourceType()));
         ObjectNode written = mapper.valueToTree(created);
         ObjectNode converted = mapper.createObjectNode();
-        converted.put("apiVersion", step.apiVersion());
+        converted.put("apiVersion", step.targetApiVersion());
         converted.set("kind", object.get("kind"));
         converted.set("metadata", mergeMetadata(object.path("metadata"), written.path("metadata")));
         written.properties().stream()
                 .filter(field -> !converted.has(field.getKey()))
                 .forEach(field -> converted.set(field.getKey(), field.getValue()));
-        keepStatus(object.get("status"), converted);
+        copyPreservedStatusFields(object.get("status"), converted);
         return converted;
     }
 
@@ -137,7 +137,7 @@ public final class ConversionReviews {
         return metadata;
     }
 
-    private static void keepStatus(@Nullable JsonNode before, ObjectNode converted) {
+    private static void copyPreservedStatusFields(@Nullable JsonNode before, ObjectNode converted) {
         if (!(before instanceof ObjectNode existing)) {
             return;
         }
@@ -148,7 +148,7 @@ public final class ConversionReviews {
         }
     }
 
-    private static String key(String apiVersion, String kind) {
+    private static String versionKey(String apiVersion, String kind) {
         return apiVersion + " " + kind;
     }
 
@@ -162,7 +162,7 @@ public final class ConversionReviews {
                         metadata.path("name").asText());
     }
 
-    private static String reason(Exception problem) {
+    private static String failureMessage(Exception problem) {
         return problem instanceof JsonProcessingException unreadable
                 ? UnreadableField.describe(unreadable)
                 : problem.getMessage() == null ? problem.getClass().getSimpleName() : problem.getMessage();

@@ -77,12 +77,12 @@ final class FieldPatch {
     private void diffElements(String path, JsonNode object, JsonNode before, JsonNode after) {
         int shorter = Math.min(before.size(), after.size());
         int first = 0;
-        while (first < shorter && isSame(before.get(first), after.get(first))) {
+        while (first < shorter && isSameElement(before.get(first), after.get(first))) {
             first++;
         }
         int last = 0;
         while (last < shorter - first
-                && isSame(before.get(before.size() - 1 - last), after.get(after.size() - 1 - last))) {
+                && isSameElement(before.get(before.size() - 1 - last), after.get(after.size() - 1 - last))) {
             last++;
         }
         int moved = after.size() - before.size();
@@ -101,7 +101,7 @@ final class FieldPatch {
     }
 
     /** Most Kubernetes lists contain objects that are identified by name. */
-    private static boolean isSame(JsonNode before, JsonNode after) {
+    private static boolean isSameElement(JsonNode before, JsonNode after) {
         return before.equals(after)
                 || before.hasNonNull("name") && before.get("name").equals(after.get("name"));
     }

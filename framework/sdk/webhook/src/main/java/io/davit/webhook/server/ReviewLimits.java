@@ -28,9 +28,9 @@ public record ReviewLimits(int maxBodyBytes, long maxInFlightBytes, Duration def
      * The share of the timeout reserved for the response, which must arrive before the API server gives up or the cause
      * is lost.
      */
-    private static final int MARGIN_DIVISOR = 10;
+    private static final int TIMEOUT_MARGIN_DIVISOR = 10;
 
-    private static final long MIN_MILLIS = 100;
+    private static final long MIN_TIMEOUT_MILLIS = 100;
 
     public ReviewLimits {
         maxBodyBytes = (int) Math.min(maxBodyBytes, maxInFlightBytes);
@@ -39,7 +39,7 @@ public record ReviewLimits(int maxBodyBytes, long maxInFlightBytes, Duration def
     /**
      * @param requested the request's {@code timeout} parameter, such as {@code 3s}; ignored if it is empty or malformed
      */
-    Duration deadline(String requested) {
+    Duration handlerTimeout(String requested) {
         Duration total = defaultTimeout;
         if (requested.endsWith("s") && requested.length() < 8) {
             try {
@@ -49,8 +49,8 @@ public record ReviewLimits(int maxBodyBytes, long maxInFlightBytes, Duration def
                 // A malformed timeout falls back to the default.
             }
         }
-        return total.minus(total.dividedBy(MARGIN_DIVISOR)).compareTo(Duration.ofMillis(MIN_MILLIS)) > 0
-                ? total.minus(total.dividedBy(MARGIN_DIVISOR))
-                : Duration.ofMillis(MIN_MILLIS);
+        return total.minus(total.dividedBy(TIMEOUT_MARGIN_DIVISOR)).compareTo(Duration.ofMillis(MIN_TIMEOUT_MILLIS)) > 0
+                ? total.minus(total.dividedBy(TIMEOUT_MARGIN_DIVISOR))
+                : Duration.ofMillis(MIN_TIMEOUT_MILLIS);
     }
 }

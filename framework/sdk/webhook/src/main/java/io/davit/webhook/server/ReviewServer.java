@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReviewServer implements AutoCloseable {
 
-    private static final int EVENT_LOOPS = 2;
-    private static final int IDLE_SECONDS = 300;
-    private static final int METHOD_NOT_ALLOWED = 405;
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int EVENT_LOOP_COUNT = 2;
+    private static final int IDLE_TIMEOUT_SECONDS = 300;
+    private static final int HTTP_METHOD_NOT_ALLOWED = 405;
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final Vertx vertx;
@@ -39,21 +39,21 @@ public final class ReviewServer implements AutoCloseable {
     private final ReviewLimits limits;
     private final Function<WebhookRequest, WebhookResponse> handler;
     private final InFlightBytes inFlightBytes;
-    private final AtomicInteger inFlightRequests = new AtomicInteger();
+    private final AtomicInteger inFlightRequestCount = new AtomicInteger();
     private volatile boolean draining;
-    private volatile long lastRequestTime = System.nanoTime();
+    private volatile long lastRequestNanos = System.nanoTime();
 
     private ReviewServer(
             String host,
             int port,
-            X509ExtendedKeyManager keys,
+            X509ExtendedKeyManager keyManager,
             ReviewLimits limits,
             Function<WebhookRequest, WebhookResponse> handler) {
         this.limits = limits;
         this.handler = handler;
         this.inFlightBytes = new InFlightBytes(limits.maxInFlightBytes());
         this.vertx = Vertx.vertx(new VertxOptions()
-                .setEventLoopPoolSize(EVENT_LOOPS)
+                .setEventLoopPoolSize(EVENT_LOOP_COUNT)
                 .setWorkerPoolSize(1)
                 .setInternalBlockingPoolSize(1)
                 .setUseDaemonThread(true)
@@ -62,10 +62,10 @@ public final class ReviewServer implements AutoCloseable {
         this.server = vertx.createHttpServer(new HttpServerOptions()
                         .setHost(host)
                         .setPort(port)
-                        .setIdleTimeout(IDLE_SECONDS)
+                        .setIdleTimeout(IDLE_TIMEOUT_SECONDS)
                         .setSsl(true)
-                        .setKeyCertOptions(KeyCertOptions.wrap(keys)))
-                .requestHandler(this::receive);
+                        .setKeyCertOptions(KeyCertOptions.wrap(keyManager)))
+                .requestHandler(this::handleRequest);
     }
 
     /**
@@ -73,17 +73,17 @@ public final class ReviewServer implements AutoCloseable {
      *
      * @param host the address to listen on
      * @param port 0 for any free port
-     * @param keys supplies the serving certificate for each handshake
+     * @param keyManager supplies the serving certificate for each handshake
      * @param handler the handler; it runs in its own thread, may block, is interrupted on timeout, and must not throw
      * @throws IllegalStateException if the port cannot be bound
      */
     public static ReviewServer start(
             String host,
             int port,
-            X509ExtendedKeyManager keys,
+            X509ExtendedKeyManager keyManager,
             ReviewLimits limits,
             Function<WebhookRequest, WebhookResponse> handler) {
-        ReviewServer started = new ReviewServer(host, port, keys, limits, handler);
+        ReviewServer started = new ReviewServer(host, port, keyManager, limits, handler);
         try {
             started.server.listen().toCompletionStage().toCompletableFuture().join();
         } catch (CompletionException e) {
@@ -99,9 +99,11 @@ public final class ReviewServer implements AutoCloseable {
         return server.actualPort();
     }
 
-    private void receive(HttpServerRequest request) {
+    private void handleRequest(HttpServerRequest request) {
         if (request.method() != HttpMethod.POST) {
-            send(request.response(), WebhookResponse.text(METHOD_NOT_ALLOWED, "webhooks accept only POST requests"));
+            send(
+                    request.response(),
+                    WebhookResponse.text(HTTP_METHOD_NOT_ALLOWED, "webhooks accept only POST requests"));
             return;
         }
         if (draining) {
@@ -109,32 +111,32 @@ public final class ReviewServer implements AutoCloseable {
             request.response().putHeader("Connection", "close");
         }
         Buffer body = Buffer.buffer();
-        InFlightBytes.Reservation share = inFlightBytes.new Reservation();
-        request.exceptionHandler(error -> share.close());
+        InFlightBytes.Reservation reservation = inFlightBytes.new Reservation();
+        request.exceptionHandler(error -> reservation.close());
         request.handler(part -> {
             if (body.length() + part.length() > limits.maxBodyBytes()) {
                 reject(
                         request,
-                        share,
+                        reservation,
                         WebhookResponse.text(
-                                WebhookResponse.TOO_LARGE,
+                                WebhookResponse.HTTP_PAYLOAD_TOO_LARGE,
                                 "the request body exceeds %d bytes".formatted(limits.maxBodyBytes())));
-            } else if (share.tryAcquire(part.length())) {
+            } else if (reservation.tryAcquire(part.length())) {
                 body.appendBuffer(part);
             } else {
                 request.response().putHeader("Retry-After", "1");
                 reject(
                         request,
-                        share,
+                        reservation,
                         WebhookResponse.text(
-                                WebhookResponse.SERVICE_UNAVAILABLE,
+                                WebhookResponse.HTTP_SERVICE_UNAVAILABLE,
                                 "in-flight requests exceed the memory limit; retry later"));
             }
         });
         request.endHandler(end -> {
             if (!request.response().ended()) {
                 request.exceptionHandler(null);
-                respond(request, new WebhookRequest(request.path(), body.getBytes()), share);
+                respond(request, new WebhookRequest(request.path(), body.getBytes()), reservation);
             }
         });
     }
@@ -153,27 +155,27 @@ public final class ReviewServer implements AutoCloseable {
 
     private void respond(
             HttpServerRequest request, WebhookRequest webhookRequest, InFlightBytes.Reservation reservation) {
-        Duration time = limits.deadline(Objects.requireNonNullElse(request.getParam("timeout"), ""));
+        Duration time = limits.handlerTimeout(Objects.requireNonNullElse(request.getParam("timeout"), ""));
         HttpServerResponse response = request.response();
-        AtomicReference<@Nullable Thread> at = new AtomicReference<>();
+        AtomicReference<@Nullable Thread> handlerThread = new AtomicReference<>();
         AtomicBoolean responded = new AtomicBoolean();
-        inFlightRequests.incrementAndGet();
-        lastRequestTime = System.nanoTime();
+        inFlightRequestCount.incrementAndGet();
+        lastRequestNanos = System.nanoTime();
         long timer = vertx.setTimer(time.toMillis(), late -> {
             if (responded.compareAndSet(false, true)) {
-                Thread working = at.get();
+                Thread working = handlerThread.get();
                 if (working != null) {
                     working.interrupt();
                 }
                 send(
                         response,
                         WebhookResponse.text(
-                                WebhookResponse.GATEWAY_TIMEOUT,
+                                WebhookResponse.HTTP_GATEWAY_TIMEOUT,
                                 "the webhook did not respond within " + time.toMillis() + " ms"));
             }
         });
         Thread.ofVirtual().name("review").start(() -> {
-            at.set(Thread.currentThread());
+            handlerThread.set(Thread.currentThread());
             try {
                 WebhookResponse webhookResponse;
                 try (reservation) {
@@ -184,7 +186,7 @@ public final class ReviewServer implements AutoCloseable {
                     send(response, webhookResponse);
                 }
             } finally {
-                inFlightRequests.decrementAndGet();
+                inFlightRequestCount.decrementAndGet();
             }
         });
     }
@@ -192,7 +194,7 @@ public final class ReviewServer implements AutoCloseable {
     private static void send(HttpServerResponse response, WebhookResponse webhookResponse) {
         if (!response.closed()) {
             response.setStatusCode(webhookResponse.status())
-                    .putHeader("Content-Type", webhookResponse.type())
+                    .putHeader("Content-Type", webhookResponse.contentType())
                     .end(Buffer.buffer(webhookResponse.body()));
         }
     }
@@ -214,10 +216,10 @@ public final class ReviewServer implements AutoCloseable {
     public void drain(Duration idleTimeout) {
         draining = true;
         long startTime = System.nanoTime();
-        long end = startTime + TIMEOUT.plus(idleTimeout).toNanos();
+        long end = startTime + DRAIN_TIMEOUT.plus(idleTimeout).toNanos();
         try {
-            while ((inFlightRequests.get() > 0
-                            || System.nanoTime() - Math.max(startTime, lastRequestTime) < idleTimeout.toNanos())
+            while ((inFlightRequestCount.get() > 0
+                            || System.nanoTime() - Math.max(startTime, lastRequestNanos) < idleTimeout.toNanos())
                     && System.nanoTime() < end) {
                 Thread.sleep(POLL_INTERVAL);
             }

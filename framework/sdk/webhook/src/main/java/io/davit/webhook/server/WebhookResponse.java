@@ -7,16 +7,16 @@ import java.nio.charset.StandardCharsets;
  *
  * @param status the HTTP status; anything but 200 triggers the {@code failurePolicy}
  */
-public record WebhookResponse(int status, String type, byte[] body) {
+public record WebhookResponse(int status, String contentType, byte[] body) {
 
-    static final int TOO_LARGE = 413;
-    static final int SERVICE_UNAVAILABLE = 503;
-    static final int GATEWAY_TIMEOUT = 504;
+    static final int HTTP_PAYLOAD_TOO_LARGE = 413;
+    static final int HTTP_SERVICE_UNAVAILABLE = 503;
+    static final int HTTP_GATEWAY_TIMEOUT = 504;
 
-    private static final int OK = 200;
+    private static final int HTTP_OK = 200;
 
     public static WebhookResponse json(byte[] body) {
-        return new WebhookResponse(OK, "application/json", body);
+        return new WebhookResponse(HTTP_OK, "application/json", body);
     }
 
     /** Returns a one-line plain text response, which the API server includes in its error message. */

@@ -52,7 +52,7 @@ class ApplicationTest {
         server.close();
     }
 
-    private static ConfigurableApplicationContext run(Class<?>... beans) {
+    private static ConfigurableApplicationContext startApplication(Class<?>... beans) {
         return new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .properties("spring.application.name=harbour", "davit.webhook.start-timeout=60s")
@@ -65,7 +65,7 @@ class ApplicationTest {
                 .run();
     }
 
-    private static Boat boat(String name, int length) {
+    private static Boat newBoat(String name, int length) {
         Boat boat = new Boat();
         boat.getMetadata().setName(name);
         boat.getMetadata().setNamespace("default");
@@ -76,19 +76,19 @@ class ApplicationTest {
     @Test
     void validatesDefaultsAndConverts() {
         KubernetesClient client = server.client();
-        try (ConfigurableApplicationContext application = run(Boats.class, BoatVersions.class)) {
-            client.resource(boat("ada", 9)).create();
+        try (ConfigurableApplicationContext application = startApplication(Boats.class, BoatVersions.class)) {
+            client.resource(newBoat("ada", 9)).create();
             BoatV2 stored = client.resources(BoatV2.class)
                     .inNamespace("default")
                     .withName("ada")
                     .get();
             assertThat(stored.getSpec()).isEqualTo(new BoatV2.Spec("Ada", new BoatV2.Size(9), "white", null));
 
-            assertThatThrownBy(() -> client.resource(boat("eve", 101)).create())
+            assertThatThrownBy(() -> client.resource(newBoat("eve", 101)).create())
                     .hasMessageContaining("admission webhook \"boats.harbour.example.com\" denied the request: "
                             + "spec.length: no berth is longer than 100, not 101");
             // What is broken here is no reason to stop everybody.
-            assertThat(client.resource(boat("bug", 99)).create()).isNotNull();
+            assertThat(client.resource(newBoat("bug", 99)).create()).isNotNull();
 
             assertThat(application
                             .getBean(MeterRegistry.class)
@@ -98,13 +98,13 @@ class ApplicationTest {
                             .count())
                     .isEqualTo(1);
         }
-        assertThat(client.resource(boat("eve", 101)).create()).isNotNull();
+        assertThat(client.resource(newBoat("eve", 101)).create()).isNotNull();
     }
 
     @Test
     @Tag("e2e")
     void kubectlShowsTheDenial() throws IOException, InterruptedException {
-        try (ConfigurableApplicationContext ignored = run(Boats.class, BoatVersions.class)) {
+        try (ConfigurableApplicationContext ignored = startApplication(Boats.class, BoatVersions.class)) {
             assertKubectlIsDenied();
         }
     }
@@ -135,8 +135,8 @@ class ApplicationTest {
     }
 
     @Test
-    void anApplicationWithoutWebhooksNeedsNoPort() {
-        try (ConfigurableApplicationContext application = run()) {
+    void doesNotStartServerWithoutWebhooks() {
+        try (ConfigurableApplicationContext application = startApplication()) {
             assertThat(application.getBean(Webhooks.class).isRunning()).isFalse();
         }
     }
@@ -150,7 +150,7 @@ class ApplicationTest {
 
     @Test
     void rejectsWebhooksForAuthenticationReviews() {
-        assertThatThrownBy(() -> run(Logins.class).close())
+        assertThatThrownBy(() -> startApplication(Logins.class).close())
                 .hasRootCauseInstanceOf(io.davit.operator.runtime.boot.StartFailure.class)
                 .rootCause()
                 .hasMessageContaining("Logins.all: webhooks cannot intercept TokenReview");

@@ -45,7 +45,7 @@ import org.springframework.context.support.GenericApplicationContext;
 @Tag("slow")
 class OlmTest {
 
-    private static final YAMLMapper YAML = new YAMLMapper();
+    private static final YAMLMapper YAML_MAPPER = new YAMLMapper();
 
     @TempDir
     private Path directory;
@@ -73,8 +73,8 @@ class OlmTest {
 
     @Test
     void declaresConversionForAllNamespacesOnly() throws IOException {
-        JsonNode spec = YAML.readTree(
-                        generateBundle(Boats.class, BoatVersions.class).toFile())
+        JsonNode spec = YAML_MAPPER
+                .readTree(generateBundle(Boats.class, BoatVersions.class).toFile())
                 .get("spec");
 
         assertThat(spec.get("webhookdefinitions").findValuesAsText("type"))
@@ -92,23 +92,24 @@ class OlmTest {
     }
 
     @Test
-    void bundlesNoWebhookThatWouldBlockItsOwnPod() throws IOException {
+    void skipsBundleWhenWebhookWouldBlockOperatorPod() throws IOException {
         assertThat(generateBundle(Pods.class)).doesNotExist();
         assertThat(warnings).anyMatch(warning -> warning.contains("pods.pods.core rejects all pods while it is down"));
     }
 
     @Test
     void servesTheDeclaredWebhooksWithoutRegisteringThem() throws IOException {
-        JsonNode declared = YAML.readTree(generateBundle(Boats.class).toFile()).at("/spec/webhookdefinitions/1");
+        JsonNode declared =
+                YAML_MAPPER.readTree(generateBundle(Boats.class).toFile()).at("/spec/webhookdefinitions/1");
         Map<String, String> pem = ServerIdentity.create("olm", HostNames.of(List.of("127.0.0.1")), Clock.systemUTC())
                 .toPem();
         for (String file : List.of("tls.crt", "tls.key")) {
             Files.writeString(directory.resolve(file), pem.get(file));
         }
-        byte[] authority = Objects.requireNonNull(pem.get("ca.crt")).getBytes(StandardCharsets.US_ASCII);
+        byte[] caPem = Objects.requireNonNull(pem.get("ca.crt")).getBytes(StandardCharsets.US_ASCII);
         int port = FreePort.next();
         try (ApiServer server = new ApiServer();
-                ConfigurableApplicationContext ignored = run(server, port)) {
+                ConfigurableApplicationContext ignored = startApplication(server, port)) {
             KubernetesClient client = server.client();
             assertThat(client.admissionRegistration()
                             .v1()
@@ -124,11 +125,11 @@ class OlmTest {
                             "url",
                             "https://127.0.0.1:" + port
                                     + declared.get("webhookPath").asText())
-                    .put("caBundle", authority);
+                    .put("caBundle", caPem);
             client.resource("""
                     {"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration",
                      "metadata": {"name": "olm"}, "webhooks": [%s]}""".formatted(webhook)).create();
-            server.addNamespace("kube-system");
+            server.createNamespaceIfAbsent("kube-system");
 
             await().atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThatThrownBy(() -> client.resource(invalidBoat("default"))
@@ -139,7 +140,7 @@ class OlmTest {
         }
     }
 
-    private ConfigurableApplicationContext run(ApiServer server, int port) {
+    private ConfigurableApplicationContext startApplication(ApiServer server, int port) {
         server.installCrds(Boat.class, BoatV2.class);
         return new SpringApplicationBuilder(ApplicationTest.Application.class)
                 .web(WebApplicationType.NONE)

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MountedCertificatesTest {
 
-    private static final Duration OVERLAP = Duration.ofMinutes(10);
+    private static final Duration ROTATION_OVERLAP = Duration.ofMinutes(10);
 
     @TempDir
     private Path directory;
@@ -51,7 +51,7 @@ class MountedCertificatesTest {
     }
 
     @BeforeEach
-    void mount() throws IOException {
+    void mountFirstIdentity() throws IOException {
         mount(firstIdentity);
     }
 
@@ -65,7 +65,7 @@ class MountedCertificatesTest {
     void publishesANewCaBeforeServingItsCertificate() throws IOException {
         X509Certificate old = firstIdentity.authorities().getFirst();
         X509Certificate next = secondIdentity.authorities().getFirst();
-        MountedCertificates certificates = new MountedCertificates(directory, OVERLAP, clock);
+        MountedCertificates certificates = new MountedCertificates(directory, ROTATION_OVERLAP, clock);
         mount(secondIdentity);
 
         certificates.refresh();
@@ -73,22 +73,22 @@ class MountedCertificatesTest {
         assertThat(certificates.caBundle()).containsExactly(next, old);
         assertThat(certificates.servingCertificate()).isEqualTo(firstIdentity.serving());
 
-        now = now.plus(OVERLAP);
+        now = now.plus(ROTATION_OVERLAP);
         certificates.refresh();
         certificates.refresh();
         assertThat(certificates.servingCertificate()).isEqualTo(secondIdentity.serving());
         assertThat(certificates.caBundle()).containsExactly(next, old);
 
-        now = now.plus(OVERLAP);
+        now = now.plus(ROTATION_OVERLAP);
         certificates.refresh();
         assertThat(certificates.caBundle()).containsExactly(next);
     }
 
     @Test
     void servesANewCertificateOfTheSameCaImmediately() throws IOException {
-        MountedCertificates certificates = new MountedCertificates(directory, OVERLAP, clock);
+        MountedCertificates certificates = new MountedCertificates(directory, ROTATION_OVERLAP, clock);
         now = now.plus(Duration.ofDays(306));
-        ServerIdentity renewed = firstIdentity.renewed(HostNames.of(List.of("pages.web.svc")), OVERLAP, clock);
+        ServerIdentity renewed = firstIdentity.renewed(HostNames.of(List.of("pages.web.svc")), ROTATION_OVERLAP, clock);
         mount(renewed);
         certificates.refresh();
         assertThat(certificates.servingCertificate()).isEqualTo(renewed.serving());
@@ -97,7 +97,7 @@ class MountedCertificatesTest {
     @Test
     void reportsWhichFileIsMissing() throws IOException {
         Files.delete(directory.resolve("ca.crt"));
-        assertThatThrownBy(() -> new MountedCertificates(directory, OVERLAP, clock))
+        assertThatThrownBy(() -> new MountedCertificates(directory, ROTATION_OVERLAP, clock))
                 .hasMessageContaining("ca.crt");
     }
 }

@@ -41,9 +41,9 @@ import org.junit.jupiter.api.Timeout;
 class RotationTest {
 
     private static final HostNames HOSTS = HostNames.of(List.of("127.0.0.1"));
-    private static final Duration OVERLAP = Duration.ofSeconds(2);
-    private static final int SENDERS = 10;
-    private static final Duration INTERVAL = Duration.ofMillis(20);
+    private static final Duration ROTATION_OVERLAP = Duration.ofSeconds(2);
+    private static final int SENDER_COUNT = 10;
+    private static final Duration REQUEST_INTERVAL = Duration.ofMillis(20);
     private static final int REVIEWS_PER_CONNECTION = 25;
 
     private final Certificates certificates = expiringCertificates();
@@ -56,8 +56,8 @@ class RotationTest {
     private static Certificates expiringCertificates() {
         Instant now = Instant.now();
         ServerIdentity old = ServerIdentity.create("webhooks", HOSTS, fixedClock(now.minus(Duration.ofDays(3000))))
-                .renewed(HOSTS, OVERLAP, fixedClock(now.minus(Duration.ofDays(310))));
-        return new InMemoryCertificates(old, HOSTS, OVERLAP, Clock.systemUTC());
+                .renewed(HOSTS, ROTATION_OVERLAP, fixedClock(now.minus(Duration.ofDays(310))));
+        return new InMemoryCertificates(old, HOSTS, ROTATION_OVERLAP, Clock.systemUTC());
     }
 
     private static Clock fixedClock(Instant time) {
@@ -66,7 +66,7 @@ class RotationTest {
 
     @Test
     void noRequestFailsDuringCertificateRotation() throws InterruptedException {
-        Set<X509Certificate> shown = new HashSet<>();
+        Set<X509Certificate> servedCertificates = new HashSet<>();
         try (ReviewServer server = ReviewServer.start(
                         "127.0.0.1",
                         0,
@@ -75,12 +75,12 @@ class RotationTest {
                         webhookRequest -> WebhookResponse.text(200, "yes"));
                 ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
             URI url = URI.create("https://127.0.0.1:" + server.port() + "/check");
-            for (int i = 0; i < SENDERS; i++) {
+            for (int i = 0; i < SENDER_COUNT; i++) {
                 senders.submit(() -> sendReviews(url));
             }
             List<X509Certificate> first = certificates.caBundle();
             while (certificates.caBundle().size() > 1 || certificates.caBundle().equals(first)) {
-                shown.add(certificates.servingCertificate().certificate());
+                servedCertificates.add(certificates.servingCertificate().certificate());
                 // As the webhooks do: the API server hears of the authorities first, and a little late.
                 TimeUnit.MILLISECONDS.sleep(100);
                 trustedCas = certificates.caBundle();
@@ -89,7 +89,7 @@ class RotationTest {
             finished = true;
         }
         assertThat(failures).isEmpty();
-        assertThat(shown).hasSize(2);
+        assertThat(servedCertificates).hasSize(2);
         assertThat(responseCount).hasPositiveValue();
     }
 
@@ -107,7 +107,7 @@ class RotationTest {
                     } else {
                         failures.add("another status");
                     }
-                    Thread.sleep(INTERVAL);
+                    Thread.sleep(REQUEST_INTERVAL);
                 }
             } catch (IOException e) {
                 failures.add(e.toString());

@@ -26,7 +26,7 @@ class SharedCertificatesTest {
 
     private Resource<Secret> secret;
 
-    private static SharedCertificates replica() {
+    private static SharedCertificates newReplica() {
         return new SharedCertificates(
                 server.client(),
                 "default",
@@ -55,7 +55,7 @@ class SharedCertificatesTest {
     @Test
     void concurrentReplicasServeTheSameCertificate() {
         List<SharedCertificates> replicas =
-                Stream.generate(SharedCertificatesTest::replica).limit(5).toList();
+                Stream.generate(SharedCertificatesTest::newReplica).limit(5).toList();
         CompletableFuture.allOf(replicas.stream()
                         .map(each -> CompletableFuture.runAsync(each::refresh))
                         .toArray(CompletableFuture[]::new))
@@ -78,20 +78,20 @@ class SharedCertificatesTest {
                         .endMetadata()
                         .build())
                 .create();
-        replica().refresh();
+        newReplica().refresh();
         assertThat(secret.get().getData()).containsKey("tls.crt");
         assertThat(secret.get().getMetadata().getLabels()).containsEntry("a", "b");
     }
 
     @Test
     void restoresADeletedSecret() {
-        SharedCertificates replica = replica();
+        SharedCertificates replica = newReplica();
         replica.refresh();
         var credential = replica.servingCertificate();
         secret.delete();
         replica.refresh();
         assertThat(replica.servingCertificate()).isSameAs(credential);
-        SharedCertificates other = replica();
+        SharedCertificates other = newReplica();
         other.refresh();
         assertThat(other.servingCertificate()).isEqualTo(credential);
     }
@@ -107,7 +107,7 @@ class SharedCertificatesTest {
                         .withStringData(Map.of("tls.crt", "nonsense"))
                         .build())
                 .create();
-        SharedCertificates replica = replica();
+        SharedCertificates replica = newReplica();
         replica.refresh();
         assertThat(replica.caBundle()).hasSize(1);
     }

@@ -28,7 +28,7 @@ class ReplicasTest {
 
     private static ApiServer server;
     private static KubernetesClient client;
-    private static final WebhookLocation SERVICE =
+    private static final WebhookLocation SERVICE_LOCATION =
             new WebhookLocation.InCluster("default", "pages-webhook", 443, "pages-1");
     private static final NamespaceScope SCOPE = NamespaceScope.of(Set.of(), List.of("default"));
     private static final List<WebhookEntry> ENTRIES = WebhookEntries.create(
@@ -39,10 +39,11 @@ class ReplicasTest {
 
     @BeforeEach
     void register() {
-        registration = new Registration(client, server.json().mapper(), "pages", "default", SERVICE, ENTRIES, Set.of());
+        registration = new Registration(
+                client, server.json().mapper(), "pages", "default", SERVICE_LOCATION, ENTRIES, Set.of());
         WebhookConfigurations configurations = new WebhookConfigurations(client, "pages");
-        configurations.createMissing(SERVICE);
-        configurations.write(ENTRIES, SERVICE, "bm9uZQ==");
+        configurations.createMissing(SERVICE_LOCATION);
+        configurations.write(ENTRIES, SERVICE_LOCATION, "bm9uZQ==");
     }
 
     @BeforeAll

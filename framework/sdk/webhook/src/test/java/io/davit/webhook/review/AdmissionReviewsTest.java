@@ -28,7 +28,7 @@ class AdmissionReviewsTest {
                  "object":{"apiVersion":"harbour.example.com/v1","kind":"Boat","metadata":{"name":"ada"},"spec":%s}}}""".formatted(user, old, spec).getBytes(StandardCharsets.UTF_8);
     }
 
-    private JsonNode check(String user, String old, String spec) throws Exception {
+    private JsonNode validationResponse(String user, String old, String spec) throws Exception {
         return mapper.readTree(
                         reviews.check(boatWebhook, reviewJson(user, old, spec)).body())
                 .path("response");
@@ -36,7 +36,8 @@ class AdmissionReviewsTest {
 
     @Test
     void deniesWithAllViolations() throws Exception {
-        JsonNode response = check("joe", "{\"spec\":{\"name\":\"Eve\"}}", "{\"name\":\"Ada\",\"length\":101}");
+        JsonNode response =
+                validationResponse("joe", "{\"spec\":{\"name\":\"Eve\"}}", "{\"name\":\"Ada\",\"length\":101}");
         assertThat(response.path("uid").asText()).isEqualTo("1");
         assertThat(response.path("allowed").asBoolean()).isFalse();
         assertThat(response.path("status").toString()).isEqualTo("""
@@ -57,7 +58,7 @@ class AdmissionReviewsTest {
 
     @Test
     void passesTheUserAndReturnsWarnings() throws Exception {
-        JsonNode response = check("jane", "null", "{\"name\":\"Ada\"}");
+        JsonNode response = validationResponse("jane", "null", "{\"name\":\"Ada\"}");
         assertThat(response.path("allowed").asBoolean()).isTrue();
         assertThat(response.path("warnings")).singleElement().hasToString("\"Ahoy, Jane, in a dry run\"");
         assertThat(response.path("auditAnnotations")).hasToString("{\"greeted\":\"jane\"}");
@@ -65,14 +66,14 @@ class AdmissionReviewsTest {
 
     @Test
     void reportsWaitingAsAWarning() throws Exception {
-        JsonNode response = check("joe", "null", "{\"name\":\"Ada\",\"colour\":\"ice\"}");
+        JsonNode response = validationResponse("joe", "null", "{\"name\":\"Ada\",\"colour\":\"ice\"}");
         assertThat(response.path("allowed").asBoolean()).isTrue();
         assertThat(response.path("warnings")).singleElement().hasToString("\"the harbour is frozen\"");
     }
 
     @Test
     void rejectsObjectsThatCannotBeDeserialized() throws Exception {
-        JsonNode response = check("joe", "null", "{\"name\":\"Ada\",\"turnaround\":\"soon\"}");
+        JsonNode response = validationResponse("joe", "null", "{\"name\":\"Ada\",\"turnaround\":\"soon\"}");
         assertThat(response.path("status").path("message").asText()).startsWith("spec.turnaround: ");
     }
 

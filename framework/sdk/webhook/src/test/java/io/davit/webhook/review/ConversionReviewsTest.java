@@ -46,7 +46,7 @@ class ConversionReviewsTest {
     }
 
     @Test
-    void namesTheObjectThatCannotBeConverted() throws IOException {
+    void includesObjectNameInConversionFailure() throws IOException {
         JsonNode response = convert(
                 "v2",
                 "{\"apiVersion\":\"harbour.example.com/v1\",\"kind\":\"Boat\",\"metadata\":{\"name\":\"ada\",\"namespace\":\"sea\"},"

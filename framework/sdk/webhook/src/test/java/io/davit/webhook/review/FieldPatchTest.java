@@ -9,13 +9,14 @@ import org.junit.jupiter.api.Test;
 
 class FieldPatchTest {
 
-    private static JsonNode json(String text) throws JsonProcessingException {
+    private static JsonNode parseJson(String text) throws JsonProcessingException {
         return new ObjectMapper().readTree(text.replace('\'', '"'));
     }
 
     private static void assertPatch(String object, String before, String after, String operations)
             throws JsonProcessingException {
-        assertThat(FieldPatch.compute(json(object), json(before), json(after))).isEqualTo(json(operations));
+        assertThat(FieldPatch.compute(parseJson(object), parseJson(before), parseJson(after)))
+                .isEqualTo(parseJson(operations));
     }
 
     @Test
@@ -52,7 +53,7 @@ class FieldPatchTest {
     }
 
     @Test
-    void keepsUnknownFieldsBesideElementsThatAreAddedOrRemoved() throws JsonProcessingException {
+    void preservesUnknownFieldsWhenListElementsAreAddedOrRemoved() throws JsonProcessingException {
         assertPatch(
                 "{'list':[{'a':1,'newer':1}]}",
                 "{'list':[{'a':1}]}",
@@ -71,7 +72,7 @@ class FieldPatchTest {
     }
 
     @Test
-    void escapesNames() throws JsonProcessingException {
+    void escapesFieldNamesInJsonPointer() throws JsonProcessingException {
         assertPatch("{}", "{}", "{'example.com/a~b':1}", "[{'op':'add','path':'/example.com~1a~0b','value':1}]");
     }
 }

@@ -30,11 +30,11 @@ class ReviewServerTest {
 
     private volatile ServerIdentity identity = ServerIdentity.create("webhooks", HOSTS, Clock.systemUTC());
 
-    private ReviewServer start(ReviewLimits limits, Function<WebhookRequest, WebhookResponse> responses) {
+    private ReviewServer startServer(ReviewLimits limits, Function<WebhookRequest, WebhookResponse> responses) {
         return ReviewServer.start("127.0.0.1", 0, new ServingKeyManager(() -> identity.serving()), limits, responses);
     }
 
-    private HttpClient client() {
+    private HttpClient newHttpClient() {
         return HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(identity.authorities(), null))
                 .version(HttpClient.Version.HTTP_1_1)
@@ -53,8 +53,8 @@ class ReviewServerTest {
 
     @Test
     void respondsToAPostedReview() throws IOException, InterruptedException {
-        try (ReviewServer server = start(ReviewLimits.DEFAULT, ReviewServerTest::echoPathAndLength);
-                HttpClient client = client()) {
+        try (ReviewServer server = startServer(ReviewLimits.DEFAULT, ReviewServerTest::echoPathAndLength);
+                HttpClient client = newHttpClient()) {
             assertThat(client.send(postRequest(server, "/check/a?timeout=3s", 100_000), BodyHandlers.ofString())
                             .body())
                     .isEqualTo("/check/a 100000\n");
@@ -66,9 +66,9 @@ class ReviewServerTest {
 
     @Test
     void rejectsAnOversizedBody() throws IOException, InterruptedException {
-        try (ReviewServer server = start(
+        try (ReviewServer server = startServer(
                         new ReviewLimits(1000, 2000, Duration.ofSeconds(10)), ReviewServerTest::echoPathAndLength);
-                HttpClient client = client()) {
+                HttpClient client = newHttpClient()) {
             HttpResponse<String> response = client.send(postRequest(server, "/", 1001), BodyHandlers.ofString());
             assertThat(response.statusCode()).isEqualTo(413);
             assertThat(response.body()).isEqualTo("the request body exceeds 1000 bytes\n");
@@ -80,31 +80,31 @@ class ReviewServerTest {
 
     @Test
     void throttlesLargeRequestsAtTheMemoryLimit() throws Exception {
-        CountDownLatch asked = new CountDownLatch(1);
-        CountDownLatch goOn = new CountDownLatch(1);
+        CountDownLatch handlerStarted = new CountDownLatch(1);
+        CountDownLatch releaseHandler = new CountDownLatch(1);
         Function<WebhookRequest, WebhookResponse> slow = webhookRequest -> {
             if (webhookRequest.path().equals("/slow")) {
-                asked.countDown();
+                handlerStarted.countDown();
                 try {
-                    goOn.await();
+                    releaseHandler.await();
                 } catch (InterruptedException e) {
                     return WebhookResponse.text(500, "interrupted");
                 }
             }
             return echoPathAndLength(webhookRequest);
         };
-        try (ReviewServer server = start(new ReviewLimits(1000, 1500, Duration.ofSeconds(60)), slow);
-                HttpClient client = client()) {
+        try (ReviewServer server = startServer(new ReviewLimits(1000, 1500, Duration.ofSeconds(60)), slow);
+                HttpClient client = newHttpClient()) {
             CompletableFuture<HttpResponse<String>> first =
                     client.sendAsync(postRequest(server, "/slow", 1000), BodyHandlers.ofString());
-            asked.await();
+            handlerStarted.await();
             HttpResponse<String> second = client.send(postRequest(server, "/", 501), BodyHandlers.ofString());
             assertThat(second.statusCode()).isEqualTo(503);
             assertThat(second.headers().firstValue("Retry-After")).contains("1");
             assertThat(client.send(postRequest(server, "/", 500), BodyHandlers.ofString())
                             .statusCode())
                     .isEqualTo(200);
-            goOn.countDown();
+            releaseHandler.countDown();
             assertThat(first.get().statusCode()).isEqualTo(200);
             assertThat(client.send(postRequest(server, "/", 1000), BodyHandlers.ofString())
                             .statusCode())
@@ -123,8 +123,8 @@ class ReviewServerTest {
             }
             return WebhookResponse.text(200, "too late");
         };
-        try (ReviewServer server = start(ReviewLimits.DEFAULT, endless);
-                HttpClient client = client()) {
+        try (ReviewServer server = startServer(ReviewLimits.DEFAULT, endless);
+                HttpClient client = newHttpClient()) {
             HttpResponse<String> response =
                     client.send(postRequest(server, "/?timeout=1s", 0), BodyHandlers.ofString());
             assertThat(response.statusCode()).isEqualTo(504);
@@ -135,13 +135,13 @@ class ReviewServerTest {
 
     @Test
     void rotatesTheCertificateWithoutClosingConnections() throws IOException, InterruptedException {
-        try (ReviewServer server = start(ReviewLimits.DEFAULT, ReviewServerTest::echoPathAndLength);
-                HttpClient before = client()) {
+        try (ReviewServer server = startServer(ReviewLimits.DEFAULT, ReviewServerTest::echoPathAndLength);
+                HttpClient before = newHttpClient()) {
             assertThat(before.send(postRequest(server, "/", 1), BodyHandlers.ofString())
                             .statusCode())
                     .isEqualTo(200);
             identity = ServerIdentity.create("webhooks", HOSTS, Clock.systemUTC());
-            try (HttpClient after = client()) {
+            try (HttpClient after = newHttpClient()) {
                 assertThat(after.send(postRequest(server, "/", 1), BodyHandlers.ofString())
                                 .statusCode())
                         .isEqualTo(200);
@@ -155,7 +155,7 @@ class ReviewServerTest {
 
     @Test
     void reportsAPortInUse() {
-        try (ReviewServer server = start(ReviewLimits.DEFAULT, ReviewServerTest::echoPathAndLength)) {
+        try (ReviewServer server = startServer(ReviewLimits.DEFAULT, ReviewServerTest::echoPathAndLength)) {
             assertThatThrownBy(() -> ReviewServer.start(
                             "127.0.0.1",
                             server.port(),

@@ -1,7 +1,7 @@
 package io.davit.apiserver.account;
 
 import io.davit.apiserver.discovery.DocumentResponse;
-import io.davit.apiserver.negotiation.Negotiation;
+import io.davit.apiserver.negotiation.ContentNegotiator;
 import io.davit.apiserver.status.Statuses;
 import io.davit.model.json.Json;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +21,7 @@ public final class OpenIdMetadata {
     public static final String CONFIGURATION_PATH = "/.well-known/openid-configuration";
     public static final String JWKS_PATH = "/openid/v1/jwks";
 
-    private static final String JSON = "application/json";
+    private static final String JSON_MEDIA_TYPE = "application/json";
     private static final String JWKS_MEDIA_TYPE = "application/jwk-set+json";
 
     private final ServiceAccountTokenIssuer tokenIssuer;
@@ -36,18 +36,18 @@ public final class OpenIdMetadata {
      * @param serverAddress the host and port that the client used
      */
     public @Nullable DocumentResponse handle(
-            String method, String path, Negotiation negotiation, String serverAddress) {
-        String plain = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
-        boolean keys = plain.equals(JWKS_PATH);
-        if (!keys && !plain.equals(CONFIGURATION_PATH)) {
+            String method, String path, ContentNegotiator negotiation, String serverAddress) {
+        String normalizedPath = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+        boolean isJwks = normalizedPath.equals(JWKS_PATH);
+        if (!isJwks && !normalizedPath.equals(CONFIGURATION_PATH)) {
             return null;
         }
         if (!method.equals("GET")) {
             throw Statuses.methodNotAllowed();
         }
-        String type = keys ? JWKS_MEDIA_TYPE : JSON;
-        negotiation.checkPath(List.of(type));
-        byte[] body = keys
+        String type = isJwks ? JWKS_MEDIA_TYPE : JSON_MEDIA_TYPE;
+        negotiation.requireAcceptable(List.of(type));
+        byte[] body = isJwks
                 ? tokenIssuer.publicKeySet().toString().getBytes(StandardCharsets.UTF_8)
                 : Json.bytes(discoveryDocument(serverAddress));
         return DocumentResponse.of(200, type, body);
@@ -55,7 +55,7 @@ public final class OpenIdMetadata {
 
     private static ObjectNode discoveryDocument(String serverAddress) {
         ObjectNode document = Json.object()
-                .put("issuer", ServiceAccountTokenIssuer.ISSUER)
+                .put("issuer", ServiceAccountTokenIssuer.ISSUER_URL)
                 .put("jwks_uri", "https://" + serverAddress + JWKS_PATH);
         document.putArray("response_types_supported").add("id_token");
         document.putArray("subject_types_supported").add("public");

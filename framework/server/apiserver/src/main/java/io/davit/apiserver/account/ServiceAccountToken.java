@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record ServiceAccountToken(
         String id,
         String namespace,
-        BoundObject account,
+        BoundObject serviceAccount,
         Map<String, BoundObject> boundObjects,
         List<String> audiences,
         Instant notBefore,
@@ -43,19 +43,19 @@ public record ServiceAccountToken(
                 .put("iat", issued)
                 .put(ISSUER_CLAIM, issuer)
                 .put("jti", id);
-        ObjectNode ours = claims.putObject(KUBERNETES_CLAIM);
-        ours.put("namespace", grant.namespace());
-        BINDABLE_KINDS.forEach(
-                kind -> putReference(ours, kind, grant.boundObjects().get(kind)));
-        putReference(ours, "serviceaccount", grant.account());
+        ObjectNode kubernetesClaims = claims.putObject(KUBERNETES_CLAIM);
+        kubernetesClaims.put("namespace", grant.namespace());
+        BINDABLE_KINDS.forEach(kind ->
+                putReference(kubernetesClaims, kind, grant.boundObjects().get(kind)));
+        putReference(kubernetesClaims, "serviceaccount", grant.serviceAccount());
         if (!grant.warnAfter().isZero()) {
-            ours.put("warnafter", issued + grant.warnAfter().toSeconds());
+            kubernetesClaims.put("warnafter", issued + grant.warnAfter().toSeconds());
         }
         return claims.put("nbf", issued)
                 .put(
                         "sub",
                         SUBJECT_PREFIX + grant.namespace() + ":"
-                                + grant.account().name());
+                                + grant.serviceAccount().name());
     }
 
     private static void putReference(ObjectNode claims, String kind, @Nullable BoundObject object) {
@@ -68,15 +68,15 @@ public record ServiceAccountToken(
     }
 
     /** Parses claims. Returns null if they have another issuer or name no service account. */
-    static @Nullable ServiceAccountToken of(JsonNode claims, String issuer) {
-        JsonNode ours = claims.path(KUBERNETES_CLAIM);
-        BoundObject account = parseReference(ours.path("serviceaccount"));
+    static @Nullable ServiceAccountToken fromClaims(JsonNode claims, String issuer) {
+        JsonNode kubernetesClaims = claims.path(KUBERNETES_CLAIM);
+        BoundObject account = parseReference(kubernetesClaims.path("serviceaccount"));
         if (!claims.path(ISSUER_CLAIM).asString("").equals(issuer) || account == null) {
             return null;
         }
         Map<String, BoundObject> bound = new LinkedHashMap<>();
         for (String kind : BINDABLE_KINDS) {
-            BoundObject object = parseReference(ours.path(kind));
+            BoundObject object = parseReference(kubernetesClaims.path(kind));
             if (object != null) {
                 bound.put(kind, object);
             }
@@ -85,7 +85,7 @@ public record ServiceAccountToken(
         claims.path("aud").forEach(each -> audiences.add(each.asString("")));
         return new ServiceAccountToken(
                 claims.path("jti").asString(""),
-                ours.path("namespace").asString(""),
+                kubernetesClaims.path("namespace").asString(""),
                 account,
                 bound,
                 audiences,

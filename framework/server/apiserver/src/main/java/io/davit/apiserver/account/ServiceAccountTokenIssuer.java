@@ -46,7 +46,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
 
     /** The issuer URL, which is also this server's audience. */
-    static final String ISSUER = TokenSubresource.API_SERVER_AUDIENCE;
+    static final String ISSUER_URL = TokenSubresource.API_SERVER_AUDIENCE;
 
     private static final String EXTRA_PREFIX = "authentication.kubernetes.io/";
     private static final Map<String, String> RESOURCES_BY_KIND =
@@ -56,27 +56,27 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
     private static final String INVALID_SINCE_LABEL = "kubernetes.io/legacy-token-invalid-since";
 
     /* Clocks differ, and what is being deleted may still have to end its work. */
-    private static final Duration LEEWAY = Duration.ofMinutes(1);
+    private static final Duration CLOCK_SKEW_LEEWAY = Duration.ofMinutes(1);
 
     private static final Function<ObjectNode, Lifetime> LIFETIME_READER = Lifetime::of;
 
-    private final AccountKeys keys;
+    private final AccountKeys signingKeys;
     private final Catalog catalog;
     private final Clock clock;
 
-    public ServiceAccountTokenIssuer(AccountKeys keys, Catalog catalog, Clock clock) {
-        this.keys = keys;
+    public ServiceAccountTokenIssuer(AccountKeys signingKeys, Catalog catalog, Clock clock) {
+        this.signingKeys = signingKeys;
         this.catalog = catalog;
         this.clock = clock;
     }
 
     @Override
     public String issue(TokenGrant grant) {
-        var signing = keys.signing();
+        var signing = signingKeys.signing();
         JWSHeader header = new JWSHeader.Builder(JWSAlgorithm.RS256)
-                .keyID(publicKeySet(AccountKeys.publicOf(signing)).getKeyID())
+                .keyID(toJwk(AccountKeys.publicOf(signing)).getKeyID())
                 .build();
-        ObjectNode claims = ServiceAccountToken.buildClaims(grant, ISSUER, grant.id());
+        ObjectNode claims = ServiceAccountToken.buildClaims(grant, ISSUER_URL, grant.id());
         JWSObject token = new JWSObject(header, new Payload(Json.text(claims)));
         try {
             token.sign(new RSASSASigner(signing));
@@ -87,15 +87,16 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
     }
 
     /** Returns the claims of a token that this server signed, or null for any other string. */
-    public @Nullable ServiceAccountToken read(String token) {
+    public @Nullable ServiceAccountToken parseAndVerify(String token) {
         try {
             JWSObject signed = JWSObject.parse(token);
             if (!signed.getHeader().getAlgorithm().equals(JWSAlgorithm.RS256)) {
                 return null;
             }
-            for (RSAPublicKey key : keys.trusted()) {
+            for (RSAPublicKey key : signingKeys.trusted()) {
                 if (signed.verify(new RSASSAVerifier(key))) {
-                    return ServiceAccountToken.of(Json.parse(signed.getPayload().toBytes()), ISSUER);
+                    return ServiceAccountToken.fromClaims(
+                            Json.parse(signed.getPayload().toBytes()), ISSUER_URL);
                 }
             }
             return null;
@@ -111,25 +112,25 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
      */
     public @Nullable Caller authenticate(
             ServiceAccountToken token, Collection<String> audiences, Consumer<String> rejections) {
-        Optional<String> rejection = rejectionReason(token, audiences, clock.instant());
+        Optional<String> rejection = findRejectionReason(token, audiences, clock.instant());
         if (rejection.isPresent()) {
             rejections.accept(rejection.get());
             return null;
         }
         Caller account =
-                Caller.serviceAccount(token.namespace(), token.account().name());
-        return new Caller(account.name(), token.account().uid(), account.groups(), userExtra(token));
+                Caller.serviceAccount(token.namespace(), token.serviceAccount().name());
+        return new Caller(account.name(), token.serviceAccount().uid(), account.groups(), userExtra(token));
     }
 
     /** Returns the public keys as a JWK set, for external token verification. */
     JWKSet publicKeySet() {
-        keys.signing();
-        return new JWKSet(keys.trusted().stream()
-                .<com.nimbusds.jose.jwk.JWK>map(ServiceAccountTokenIssuer::publicKeySet)
+        signingKeys.signing();
+        return new JWKSet(signingKeys.trusted().stream()
+                .<com.nimbusds.jose.jwk.JWK>map(ServiceAccountTokenIssuer::toJwk)
                 .toList());
     }
 
-    private static RSAKey publicKeySet(RSAPublicKey key) {
+    private static RSAKey toJwk(RSAPublicKey key) {
         try {
             return new RSAKey.Builder(key)
                     .keyUse(KeyUse.SIGNATURE)
@@ -141,22 +142,22 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
         }
     }
 
-    private Optional<String> rejectionReason(ServiceAccountToken token, Collection<String> audiences, Instant now) {
+    private Optional<String> findRejectionReason(ServiceAccountToken token, Collection<String> audiences, Instant now) {
         if (token.audiences().stream().noneMatch(audiences::contains)) {
             return Optional.of("token audiences %s is invalid for the target audiences %s"
                     .formatted(formatAudiences(token.audiences()), formatAudiences(audiences)));
         }
-        if (!now.isAfter(token.notBefore().minus(LEEWAY))) {
+        if (!now.isAfter(token.notBefore().minus(CLOCK_SKEW_LEEWAY))) {
             return Optional.of("service account token is not valid yet");
         }
-        if (!now.isBefore(token.expiresAt().plus(LEEWAY))) {
+        if (!now.isBefore(token.expiresAt().plus(CLOCK_SKEW_LEEWAY))) {
             return Optional.of("service account token has expired");
         }
-        return accountRejection(token, now).or(() -> boundObjectRejection(token, now));
+        return validateServiceAccount(token, now).or(() -> validateBoundObjects(token, now));
     }
 
-    private Optional<String> accountRejection(ServiceAccountToken token, Instant now) {
-        BoundObject account = token.account();
+    private Optional<String> validateServiceAccount(ServiceAccountToken token, Instant now) {
+        BoundObject account = token.serviceAccount();
         Lifetime lifetime = findLifetime("serviceaccounts", token.namespace(), account);
         if (lifetime == null) {
             return Optional.of("serviceaccounts " + Json.quote(account.name()) + " not found");
@@ -170,7 +171,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
                 : Optional.empty();
     }
 
-    private Optional<String> boundObjectRejection(ServiceAccountToken token, Instant now) {
+    private Optional<String> validateBoundObjects(ServiceAccountToken token, Instant now) {
         for (Map.Entry<String, BoundObject> bound : token.boundObjects().entrySet()) {
             String kind = bound.getKey();
             boolean node = kind.equals("node");
@@ -228,7 +229,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
         }
 
         boolean isExpired(Instant now) {
-            return !now.minus(LEEWAY).isBefore(expiresAt);
+            return !now.minus(CLOCK_SKEW_LEEWAY).isBefore(expiresAt);
         }
     }
 }

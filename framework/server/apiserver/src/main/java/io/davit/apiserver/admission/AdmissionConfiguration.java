@@ -2,7 +2,7 @@ package io.davit.apiserver.admission;
 
 import io.davit.apiserver.configuration.ConfigurationException;
 import io.davit.apiserver.configuration.ConfigurationParser;
-import io.davit.apiserver.images.ImageReviews;
+import io.davit.apiserver.images.ImagePolicyWebhookClient;
 import io.davit.apiserver.webhook.WebhookUsers;
 import io.davit.model.configuration.Section;
 import io.davit.model.error.FieldErrors;
@@ -23,29 +23,29 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AdmissionConfiguration {
 
-    private static final String IMAGE_POLICY_WEBHOOK = "ImagePolicyWebhook";
-    private static final String POD_SECURITY = "PodSecurity";
-    private static final String POD_NODE_SELECTOR = "PodNodeSelector";
-    private static final String POD_TOLERATION_RESTRICTION = "PodTolerationRestriction";
-    private static final String EVENT_RATE_LIMIT = "EventRateLimit";
-    private static final String RESOURCE_QUOTA = "ResourceQuota";
-    private static final String MUTATING_WEBHOOK = "MutatingAdmissionWebhook";
-    private static final String VALIDATING_WEBHOOK = "ValidatingAdmissionWebhook";
+    private static final String IMAGE_POLICY_WEBHOOK_PLUGIN = "ImagePolicyWebhook";
+    private static final String POD_SECURITY_PLUGIN = "PodSecurity";
+    private static final String POD_NODE_SELECTOR_PLUGIN = "PodNodeSelector";
+    private static final String POD_TOLERATION_RESTRICTION_PLUGIN = "PodTolerationRestriction";
+    private static final String EVENT_RATE_LIMIT_PLUGIN = "EventRateLimit";
+    private static final String RESOURCE_QUOTA_PLUGIN = "ResourceQuota";
+    private static final String MUTATING_WEBHOOK_PLUGIN = "MutatingAdmissionWebhook";
+    private static final String VALIDATING_WEBHOOK_PLUGIN = "ValidatingAdmissionWebhook";
     private static final List<String> CONFIGURABLE_PLUGINS = List.of(
-            EVENT_RATE_LIMIT,
-            IMAGE_POLICY_WEBHOOK,
-            MUTATING_WEBHOOK,
-            POD_NODE_SELECTOR,
-            POD_SECURITY,
-            POD_TOLERATION_RESTRICTION,
-            RESOURCE_QUOTA,
-            VALIDATING_WEBHOOK);
+            EVENT_RATE_LIMIT_PLUGIN,
+            IMAGE_POLICY_WEBHOOK_PLUGIN,
+            MUTATING_WEBHOOK_PLUGIN,
+            POD_NODE_SELECTOR_PLUGIN,
+            POD_SECURITY_PLUGIN,
+            POD_TOLERATION_RESTRICTION_PLUGIN,
+            RESOURCE_QUOTA_PLUGIN,
+            VALIDATING_WEBHOOK_PLUGIN);
 
-    private static final String GROUP = "apiserver.config.k8s.io/";
+    private static final String API_GROUP_PREFIX = "apiserver.config.k8s.io/";
 
     private final AdmissionFiles files;
     private final FieldErrors errors = new FieldErrors();
-    private final Map<String, Section> plugins = new HashMap<>();
+    private final Map<String, Section> configsByPlugin = new HashMap<>();
 
     private AdmissionConfiguration(AdmissionFiles files) {
         this.files = files;
@@ -54,20 +54,20 @@ public final class AdmissionConfiguration {
     /**
      * @throws ConfigurationException listing all errors
      */
-    public static AdmissionSettings parse(String text, AdmissionFiles files) {
-        return new AdmissionConfiguration(files).read(text);
+    public static AdmissionSettings parse(String yaml, AdmissionFiles files) {
+        return new AdmissionConfiguration(files).read(yaml);
     }
 
-    private AdmissionSettings read(String text) {
-        Section root = ConfigurationParser.read(text, "AdmissionConfiguration", errors);
+    private AdmissionSettings read(String yaml) {
+        Section root = ConfigurationParser.read(yaml, "AdmissionConfiguration", errors);
         root.sections("plugins").forEach(this::readPlugin);
         root.end();
         PluginSettings none = PluginSettings.NONE;
-        Section security = plugins.get(POD_SECURITY);
-        Section selectors = plugins.get(POD_NODE_SELECTOR);
-        Section tolerations = plugins.get(POD_TOLERATION_RESTRICTION);
-        Section events = plugins.get(EVENT_RATE_LIMIT);
-        Section quotas = plugins.get(RESOURCE_QUOTA);
+        Section security = configsByPlugin.get(POD_SECURITY_PLUGIN);
+        Section selectors = configsByPlugin.get(POD_NODE_SELECTOR_PLUGIN);
+        Section tolerations = configsByPlugin.get(POD_TOLERATION_RESTRICTION_PLUGIN);
+        Section events = configsByPlugin.get(EVENT_RATE_LIMIT_PLUGIN);
+        Section quotas = configsByPlugin.get(RESOURCE_QUOTA_PLUGIN);
         AdmissionSettings settings = new AdmissionSettings(
                 new PluginSettings(
                         security == null ? none.podSecurity() : PodPluginConfigReader.readPodSecurity(security),
@@ -75,8 +75,8 @@ public final class AdmissionConfiguration {
                         tolerations == null ? none.tolerations() : PodPluginConfigReader.readTolerations(tolerations),
                         events == null ? none.events() : LimitPluginConfigReader.readEventLimits(events),
                         quotas == null ? none.limited() : LimitPluginConfigReader.readLimitedResources(quotas)),
-                readImagePolicy(plugins.get(IMAGE_POLICY_WEBHOOK)),
-                webhookUsers());
+                readImagePolicy(configsByPlugin.get(IMAGE_POLICY_WEBHOOK_PLUGIN)),
+                readWebhookUsersByPlugin());
         if (!errors.isEmpty()) {
             throw ConfigurationException.of(errors.causes());
         }
@@ -92,10 +92,10 @@ public final class AdmissionConfiguration {
         plugin.end();
         if (!CONFIGURABLE_PLUGINS.contains(name)) {
             errors.notSupported(plugin.at("name"), name, CONFIGURABLE_PLUGINS);
-        } else if (plugins.containsKey(name)) {
+        } else if (configsByPlugin.containsKey(name)) {
             errors.duplicate(plugin.at("name"), name);
         } else if (isInline) {
-            plugins.put(name, configuration);
+            configsByPlugin.put(name, configuration);
         } else if (!path.isEmpty()) {
             readPluginFile(plugin, name, path);
         }
@@ -103,7 +103,7 @@ public final class AdmissionConfiguration {
 
     private void readPluginFile(Section plugin, String name, String path) {
         try {
-            plugins.put(
+            configsByPlugin.put(
                     name,
                     new Section(ConfigurationParser.parseTree(files.readText(path), name), FieldPath.of(path), errors));
         } catch (RuntimeException e) {
@@ -111,14 +111,14 @@ public final class AdmissionConfiguration {
         }
     }
 
-    private ImageReviews.@Nullable Settings readImagePolicy(@Nullable Section configuration) {
+    private ImagePolicyWebhookClient.@Nullable Settings readImagePolicy(@Nullable Section configuration) {
         return configuration == null ? null : ImagePolicyConfigReader.read(configuration, files);
     }
 
-    private Map<String, WebhookUsers> webhookUsers() {
+    private Map<String, WebhookUsers> readWebhookUsersByPlugin() {
         Map<String, WebhookUsers> users = new HashMap<>();
-        for (String name : List.of(MUTATING_WEBHOOK, VALIDATING_WEBHOOK)) {
-            Section configuration = plugins.get(name);
+        for (String name : List.of(MUTATING_WEBHOOK_PLUGIN, VALIDATING_WEBHOOK_PLUGIN)) {
+            Section configuration = configsByPlugin.get(name);
             if (configuration != null) {
                 users.put(name, readUsers(configuration));
             }
@@ -128,14 +128,14 @@ public final class AdmissionConfiguration {
 
     private WebhookUsers readUsers(Section configuration) {
         if (configuration.text("kind").equals("WebhookAdmission")) {
-            configuration.requireKind("WebhookAdmission", GROUP + "v1alpha1");
+            configuration.requireKind("WebhookAdmission", API_GROUP_PREFIX + "v1alpha1");
         } else {
-            configuration.requireKind("WebhookAdmissionConfiguration", GROUP + "v1");
+            configuration.requireKind("WebhookAdmissionConfiguration", API_GROUP_PREFIX + "v1");
         }
         String file = configuration.text("kubeConfigFile");
         configuration.end();
         try {
-            return file.isEmpty() ? WebhookUsers.NONE : files.readUsers(Path.of(file));
+            return file.isEmpty() ? WebhookUsers.NONE : files.readWebhookUsers(Path.of(file));
         } catch (RuntimeException e) {
             errors.invalid(configuration.at("kubeConfigFile"), file, String.valueOf(e.getMessage()));
             return WebhookUsers.NONE;

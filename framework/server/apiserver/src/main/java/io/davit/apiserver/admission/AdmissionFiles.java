@@ -13,8 +13,8 @@ public interface AdmissionFiles {
     String readText(String path);
 
     /** Returns the server that a kubeconfig points to. */
-    WebhookTarget readTarget(Path kubeconfig);
+    WebhookTarget readWebhookTarget(Path kubeconfig);
 
     /** Returns the users of a kubeconfig. */
-    WebhookUsers readUsers(Path kubeconfig);
+    WebhookUsers readWebhookUsers(Path kubeconfig);
 }

@@ -1,6 +1,6 @@
 package io.davit.apiserver.admission;
 
-import io.davit.apiserver.images.ImageReviews;
+import io.davit.apiserver.images.ImagePolicyWebhookClient;
 import io.davit.apiserver.webhook.WebhookUsers;
 import io.davit.registry.extension.PluginSettings;
 import java.util.Map;
@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param webhookUsers the server's client credentials for admission webhooks, by admission plugin name
  */
 public record AdmissionSettings(
-        PluginSettings plugins, ImageReviews.@Nullable Settings images, Map<String, WebhookUsers> webhookUsers) {
+        PluginSettings plugins,
+        ImagePolicyWebhookClient.@Nullable Settings images,
+        Map<String, WebhookUsers> webhookUsers) {
 
     public static final AdmissionSettings NONE = new AdmissionSettings(PluginSettings.NONE, null, Map.of());
 

@@ -1,6 +1,6 @@
 package io.davit.apiserver.admission;
 
-import io.davit.apiserver.images.ImageReviews;
+import io.davit.apiserver.images.ImagePolicyWebhookClient;
 import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.model.configuration.Section;
 import java.nio.file.Path;
@@ -15,12 +15,12 @@ final class ImagePolicyConfigReader {
     private ImagePolicyConfigReader() {}
 
     /** Returns null if the configuration is invalid. */
-    static ImageReviews.@Nullable Settings read(Section configuration, AdmissionFiles files) {
+    static ImagePolicyWebhookClient.@Nullable Settings read(Section configuration, AdmissionFiles files) {
         Section policy = configuration.section("imagePolicy");
         configuration.end();
         String file = policy.text("kubeConfigFile");
-        Duration allowed = readTtl(policy, "allowTTL", Duration.ofMinutes(5));
-        Duration rejected = readTtl(policy, "denyTTL", Duration.ofSeconds(30));
+        Duration allowTtl = readTtl(policy, "allowTTL", Duration.ofMinutes(5));
+        Duration denyTtl = readTtl(policy, "denyTTL", Duration.ofSeconds(30));
         boolean allowsFailures = policy.flag("defaultAllow");
         // a failed connection is retried once, without backoff
         policy.has("retryBackoff");
@@ -30,7 +30,7 @@ final class ImagePolicyConfigReader {
             return null;
         }
         try {
-            WebhookTarget target = files.readTarget(Path.of(file));
+            WebhookTarget target = files.readWebhookTarget(Path.of(file));
             if (!"https".equals(target.server().getScheme())) {
                 policy.errors()
                         .invalid(
@@ -38,7 +38,7 @@ final class ImagePolicyConfigReader {
                                 file,
                                 "the image policy webhook's URL must begin with https");
             }
-            return new ImageReviews.Settings(target, allowed, rejected, allowsFailures);
+            return new ImagePolicyWebhookClient.Settings(target, allowTtl, denyTtl, allowsFailures);
         } catch (RuntimeException e) {
             policy.errors().invalid(policy.at("kubeConfigFile"), file, String.valueOf(e.getMessage()));
             return null;

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Parses the configuration of EventRateLimit and ResourceQuota. */
 final class LimitPluginConfigReader {
 
-    private static final String[] OPERATORS = {"In", "NotIn", "Exists", "DoesNotExist"};
+    private static final String[] SCOPE_SELECTOR_OPERATORS = {"In", "NotIn", "Exists", "DoesNotExist"};
 
     private static final long DEFAULT_CACHE_SIZE = 4096;
 
@@ -24,9 +24,9 @@ final class LimitPluginConfigReader {
         List<EventLimit> limits = new ArrayList<>();
         for (Section each : configuration.sections("limits")) {
             EventLimit.Type type = each.requiredChoice("type", EventLimit.Type.values());
-            int perSecond = readPositive(each, "qps", 0);
-            int burst = readPositive(each, "burst", 0);
-            int cacheSize = readPositive(each, "cacheSize", DEFAULT_CACHE_SIZE);
+            int perSecond = readPositiveInt(each, "qps", 0);
+            int burst = readPositiveInt(each, "burst", 0);
+            int cacheSize = readPositiveInt(each, "cacheSize", DEFAULT_CACHE_SIZE);
             each.end();
             if (type != null) {
                 limits.add(new EventLimit(type, perSecond, burst, cacheSize));
@@ -39,7 +39,7 @@ final class LimitPluginConfigReader {
         return limits;
     }
 
-    private static int readPositive(Section limit, String name, long defaultValue) {
+    private static int readPositiveInt(Section limit, String name, long defaultValue) {
         long number = limit.number(name, defaultValue);
         if (number < 1 || number > Integer.MAX_VALUE) {
             limit.errors().invalid(limit.at(name), number, "must be positive and at most " + Integer.MAX_VALUE);
@@ -74,7 +74,7 @@ final class LimitPluginConfigReader {
 
     private static JsonNode readScope(Section section) {
         ObjectNode scope = Json.object().put("scopeName", section.requiredText("scopeName"));
-        String operator = section.requiredChoice("operator", OPERATORS);
+        String operator = section.requiredChoice("operator", SCOPE_SELECTOR_OPERATORS);
         scope.put("operator", operator == null ? "" : operator);
         section.texts("values").forEach(scope.putArray("values")::add);
         section.end();

@@ -31,10 +31,10 @@ final class PodPluginConfigReader {
         Section defaults = configuration.section("defaults");
         Map<String, String> labels = new HashMap<>();
         for (String mode : List.of("enforce", "audit", "warn")) {
-            labels.put(NamespacePolicy.LABEL_PREFIX + mode, readValidated(defaults, mode, "privileged"));
+            labels.put(NamespacePolicy.LABEL_PREFIX + mode, readPodSecurityDefault(defaults, mode, "privileged"));
             labels.put(
                     NamespacePolicy.LABEL_PREFIX + mode + "-version",
-                    readValidated(defaults, mode + "-version", "latest"));
+                    readPodSecurityDefault(defaults, mode + "-version", "latest"));
         }
         defaults.end();
         Section exemptions = configuration.section("exemptions");
@@ -48,7 +48,7 @@ final class PodPluginConfigReader {
         return settings;
     }
 
-    private static String readValidated(Section defaults, String name, String defaultValue) {
+    private static String readPodSecurityDefault(Section defaults, String name, String defaultValue) {
         String configured = defaults.text(name);
         if (configured.isEmpty()) {
             return defaultValue;

@@ -43,7 +43,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ApiServiceAvailabilityController implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiServiceAvailabilityController.class);
-    private static final GroupVersionResource API_SERVICES =
+    private static final GroupVersionResource API_SERVICES_RESOURCE =
             new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices");
 
     private static final String OPENAPI_V3_PATH = "/openapi/v3";
@@ -54,81 +54,83 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     private static final String AUTOMANAGED_LABEL = "kube-aggregator.kubernetes.io/automanaged";
 
     private static final Caller AGGREGATOR_USER = Caller.of("system:kube-aggregator", "system:masters");
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration MIN_RETRY_DELAY = Duration.ofMillis(250);
     private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(1);
-    private static final int CONCURRENCY = 16;
+    private static final int PROBE_CONCURRENCY = 16;
 
     private final Catalog catalog;
     private final ServedVersion apiServices;
     private final Writer writer;
     private final ExtensionClient client;
     private final Clock clock;
-    private final ChangeSignal changes;
-    private final RetryLoop loop = new RetryLoop("extension-servers", this::runOnce, MIN_RETRY_DELAY, MAX_RETRY_DELAY);
-    private volatile Map<GroupVersion, ExtensionServerState> extensions = Map.of();
+    private final ChangeSignal changeSignal;
+    private final RetryLoop retryLoop =
+            new RetryLoop("extension-servers", this::runOnce, MIN_RETRY_DELAY, MAX_RETRY_DELAY);
+    private volatile Map<GroupVersion, ExtensionServerState> statesByGroupVersion = Map.of();
     private volatile long generation;
 
     private ApiServiceAvailabilityController(Catalog catalog, Writer writer, ExtensionClient client, Clock clock) {
         this.catalog = catalog;
-        this.apiServices = Objects.requireNonNull(catalog.find(API_SERVICES), "APIServices are served");
+        this.apiServices = Objects.requireNonNull(catalog.find(API_SERVICES_RESOURCE), "APIServices are served");
         this.writer = writer;
         this.client = client;
         this.clock = clock;
-        this.changes = new ChangeSignal(apiServices.stored().cache(), loop::trigger);
+        this.changeSignal = new ChangeSignal(apiServices.storage().cache(), retryLoop::trigger);
     }
 
     public static ApiServiceAvailabilityController start(
             Catalog catalog, Writer writer, ExtensionClient client, Clock clock) {
-        ApiServiceAvailabilityController servers = new ApiServiceAvailabilityController(catalog, writer, client, clock);
-        servers.changes.acknowledge();
-        servers.sync();
-        if (!servers.extensions.isEmpty()) {
-            servers.loop.trigger();
+        ApiServiceAvailabilityController controller =
+                new ApiServiceAvailabilityController(catalog, writer, client, clock);
+        controller.changeSignal.acknowledge();
+        controller.sync();
+        if (!controller.statesByGroupVersion.isEmpty()) {
+            controller.retryLoop.trigger();
         }
-        return servers;
+        return controller;
     }
 
     /**
      * Returns the extension server for a path under {@code /apis/GROUP/VERSION} or for its OpenAPI document, or null.
      */
-    public @Nullable ExtensionServer serverFor(String path) {
-        if (extensions.isEmpty()) {
+    public @Nullable ExtensionServer findServerForPath(String path) {
+        if (statesByGroupVersion.isEmpty()) {
             return null;
         }
         boolean document = path.startsWith(OPENAPI_V3_PATH + "/");
-        ExtensionServerState state = stateFor(document ? path.substring(OPENAPI_V3_PATH.length()) : path);
+        ExtensionServerState state = findStateForPath(document ? path.substring(OPENAPI_V3_PATH.length()) : path);
         return state == null || (document && state.openApiV3Url().isEmpty()) ? null : state.server();
     }
 
-    private @Nullable ExtensionServerState stateFor(String path) {
+    private @Nullable ExtensionServerState findStateForPath(String path) {
         String[] parts = path.split("/", 5);
         return parts.length < 4 || !parts[1].equals("apis")
                 ? null
-                : extensions.get(new GroupVersion(parts[2], parts[3]));
+                : statesByGroupVersion.get(new GroupVersion(parts[2], parts[3]));
     }
 
     /** Returns why a server is unavailable; empty if it is available. */
     public String unavailableReason(ExtensionServer server) {
-        ExtensionServerState current = extensions.get(server.groupVersion());
+        ExtensionServerState current = statesByGroupVersion.get(server.groupVersion());
         return current != null && current.isUnavailable()
                 ? Objects.requireNonNull(current.availability()).message()
                 : "";
     }
 
-    /** Changes whenever {@link #versions}, {@link #openApiV3Urls} or {@link #openApiV2} does. */
+    /** Changes whenever {@link #aggregatedVersions}, {@link #openApiV3Urls} or {@link #openApiV2Documents} does. */
     public long generation() {
         return generation;
     }
 
     /** Returns the aggregated group versions, for discovery. */
-    public List<AggregatedVersion> versions() {
-        return extensions.values().stream()
+    public List<AggregatedVersion> aggregatedVersions() {
+        return statesByGroupVersion.values().stream()
                 .map(each -> new AggregatedVersion(
                         each.server().groupVersion(),
                         each.server().groupPriority(),
                         each.server().versionPriority(),
-                        ResourceList.read(each.server().groupVersion(), each.resourceList()),
+                        ApiResourceListParser.parse(each.server().groupVersion(), each.resourceList()),
                         !each.isUnavailable()))
                 .toList();
     }
@@ -136,15 +138,15 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     /** Returns the URLs of the OpenAPI v3 documents, by their names in the index. */
     public Map<String, String> openApiV3Urls() {
         Map<String, String> documents = new TreeMap<>();
-        extensions.values().stream()
+        statesByGroupVersion.values().stream()
                 .filter(each -> !each.openApiV3Url().isEmpty())
                 .forEach(each -> documents.put(each.server().path().substring(1), each.openApiV3Url()));
         return documents;
     }
 
     /** Returns the extension servers' OpenAPI v2 documents, sorted by name. */
-    public List<JsonNode> openApiV2() {
-        return extensions.values().stream()
+    public List<JsonNode> openApiV2Documents() {
+        return statesByGroupVersion.values().stream()
                 .filter(each -> !each.openApiV2().isEmpty())
                 .sorted(Comparator.comparing(each -> each.server().name()))
                 .map(ExtensionServerState::openApiV2)
@@ -153,45 +155,48 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
 
     @Override
     public void close() {
-        loop.close();
-        changes.close();
+        retryLoop.close();
+        changeSignal.close();
     }
 
     private boolean runOnce() {
-        changes.acknowledge();
+        changeSignal.acknowledge();
         sync();
         Instant now = clock.instant();
-        List<ExtensionServerState> due = extensions.values().stream()
+        List<ExtensionServerState> due = statesByGroupVersion.values().stream()
                 .filter(each -> !now.isBefore(each.nextProbeTime()))
                 .toList();
-        Concurrently.map(due, CONCURRENCY, this::probe).forEach(this::recordProbe);
-        extensions.values().stream()
+        Concurrently.map(due, PROBE_CONCURRENCY, this::probe).forEach(this::recordProbe);
+        statesByGroupVersion.values().stream()
                 .map(ExtensionServerState::nextProbeTime)
                 .min(Comparator.naturalOrder())
-                .ifPresent(next -> loop.triggerAfter(
+                .ifPresent(next -> retryLoop.triggerAfter(
                         Duration.between(clock.instant(), next).plusMillis(1)));
         return false;
     }
 
     /** Syncs with the current APIServices. A server's state is retained unless its address changes. */
     private void sync() {
-        Map<GroupVersion, ExtensionServerState> current = extensions;
-        Map<GroupVersion, ExtensionServerState> now = new HashMap<>();
-        for (CachedObject each :
-                apiServices.stored().cache().list(apiServices.stored().prefix()).objects()) {
+        Map<GroupVersion, ExtensionServerState> current = statesByGroupVersion;
+        Map<GroupVersion, ExtensionServerState> updated = new HashMap<>();
+        for (CachedObject each : apiServices
+                .storage()
+                .cache()
+                .list(apiServices.storage().prefix())
+                .objects()) {
             ExtensionServer server =
-                    each.labels().containsKey(AUTOMANAGED_LABEL) ? null : ExtensionServer.of(each.tree());
+                    each.labels().containsKey(AUTOMANAGED_LABEL) ? null : ExtensionServer.fromApiService(each.tree());
             if (server != null) {
                 ExtensionServerState before = current.get(server.groupVersion());
-                now.put(
+                updated.put(
                         server.groupVersion(),
                         before != null && before.server().equals(server)
                                 ? before
                                 : ExtensionServerState.unknown(server));
             }
         }
-        if (!now.equals(current)) {
-            extensions = Map.copyOf(now);
+        if (!updated.equals(current)) {
+            statesByGroupVersion = Map.copyOf(updated);
             generation++;
         }
     }
@@ -202,7 +207,7 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
         if (problem != null) {
             return extension.withFailure(problem, clock.instant());
         }
-        String url = urlOf(server);
+        String url = discoveryUrl(server);
         try {
             JsonNode resources = fetchJson(server, server.path());
             String document = fetchOpenApiV3Url(server);
@@ -211,14 +216,15 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
                     && !extension.openApiV2().isEmpty()
                     && resources.equals(extension.resourceList())
                     && document.equals(extension.openApiV3Url());
-            JsonNode defined = same ? extension.openApiV2() : openApiV2(server);
+            JsonNode defined = same ? extension.openApiV2() : fetchOpenApiV2(server);
             return extension.withSuccess(resources, document, defined, clock.instant());
         } catch (WebhookCallException | IllegalArgumentException e) {
-            return extension.withFailure(Availability.noResponse(url, String.valueOf(e.getMessage())), clock.instant());
+            return extension.withFailure(
+                    Availability.failedDiscoveryCheck(url, String.valueOf(e.getMessage())), clock.instant());
         }
     }
 
-    private static String urlOf(ExtensionServer server) {
+    private static String discoveryUrl(ExtensionServer server) {
         return "https://" + server.service().host() + ":" + server.service().port() + server.path();
     }
 
@@ -237,7 +243,7 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     }
 
     /** Extracts this version's part of the server's OpenAPI v2 document. */
-    private JsonNode openApiV2(ExtensionServer server) {
+    private JsonNode fetchOpenApiV2(ExtensionServer server) {
         try {
             JsonNode document = fetchJson(server, OPENAPI_V2_PATH);
             ObjectNode filtered = Json.object();
@@ -260,23 +266,23 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
                                 if (code != 200) {
                                     // an unread body is never released
                                     return content.then(Mono.error(new WebhookCallException(
-                                            "bad status from " + urlOf(server) + ": " + code)));
+                                            "bad status from " + discoveryUrl(server) + ": " + code)));
                                 }
                                 return content.aggregate().asByteArray();
                             })
-                    .blockFirst(TIMEOUT);
+                    .blockFirst(PROBE_TIMEOUT);
             return body == null ? Json.object() : Json.parse(body);
         } catch (ApiException e) {
             throw new WebhookCallException("no JSON: " + e.getMessage());
         } catch (IllegalStateException e) {
-            throw new WebhookCallException("no response within " + TIMEOUT.toSeconds() + " seconds");
+            throw new WebhookCallException("no response within " + PROBE_TIMEOUT.toSeconds() + " seconds");
         }
     }
 
     private void recordProbe(ExtensionServerState state) {
-        Map<GroupVersion, ExtensionServerState> now = new HashMap<>(extensions);
-        ExtensionServerState before = now.put(state.server().groupVersion(), state);
-        extensions = Map.copyOf(now);
+        Map<GroupVersion, ExtensionServerState> updated = new HashMap<>(statesByGroupVersion);
+        ExtensionServerState before = updated.put(state.server().groupVersion(), state);
+        statesByGroupVersion = Map.copyOf(updated);
         if (before == null
                 || before.isUnavailable() != state.isUnavailable()
                 || !before.openApiV3Url().equals(state.openApiV3Url())
@@ -291,8 +297,8 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
         Availability availability = Objects.requireNonNull(extension.availability());
         ResourceTarget target =
                 new ResourceTarget(apiServices, "", extension.server().name(), "status");
-        CachedObject existing = apiServices.stored().cache().get(target.key());
-        if (existing == null || availability.equals(reportedAvailability(existing.tree()))) {
+        CachedObject existing = apiServices.storage().cache().get(target.key());
+        if (existing == null || availability.equals(readAvailableCondition(existing.tree()))) {
             return;
         }
         LOG.info("extension API server {}: {}", extension.server().name(), availability.message());
@@ -318,7 +324,7 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
         }
     }
 
-    private static Availability reportedAvailability(ObjectNode apiService) {
+    private static Availability readAvailableCondition(ObjectNode apiService) {
         JsonNode condition = Conditions.find(apiService, AVAILABLE_CONDITION);
         return new Availability(
                 Conditions.isTrue(apiService, AVAILABLE_CONDITION),

@@ -16,16 +16,16 @@ record Availability(boolean available, String reason, String message) {
 
     static final Availability PASSED = new Availability(true, "Passed", "all checks passed");
 
-    private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
+    private static final GroupVersionResource SERVICES_RESOURCE = new GroupVersionResource("", "v1", "services");
 
-    static Availability noResponse(String url, String problem) {
+    static Availability failedDiscoveryCheck(String url, String problem) {
         return unavailable("FailedDiscoveryCheck", "failing or missing response from " + url + ": " + problem);
     }
 
     /** Checks the Service without calling it. Returns null if there is no problem. */
     static @Nullable Availability checkService(Catalog catalog, WebhookEndpoint.Service serviceRef) {
         String name = "service/" + serviceRef.name() + " in " + Json.quote(serviceRef.namespace());
-        CachedObject service = catalog.get(SERVICES, serviceRef.namespace(), serviceRef.name());
+        CachedObject service = catalog.get(SERVICES_RESOURCE, serviceRef.namespace(), serviceRef.name());
         if (service == null) {
             return unavailable("ServiceNotFound", name + " is not present");
         }
@@ -46,7 +46,7 @@ record Availability(boolean available, String reason, String message) {
             return unavailable("EndpointsNotFound", "cannot find endpointslices for " + name);
         }
         String portName = port.path("name").asString("");
-        return slices.stream().anyMatch(slice -> hasAddress(slice, portName))
+        return slices.stream().anyMatch(slice -> hasReadyAddress(slice, portName))
                 ? null
                 : unavailable(
                         "MissingEndpoints",
@@ -57,7 +57,7 @@ record Availability(boolean available, String reason, String message) {
         return new Availability(false, reason, message);
     }
 
-    private static boolean hasAddress(JsonNode slice, String portName) {
+    private static boolean hasReadyAddress(JsonNode slice, String portName) {
         return slice.path("ports").values().stream()
                         .anyMatch(port -> port.path("name").asString("").equals(portName))
                 && slice.path("endpoints").values().stream()

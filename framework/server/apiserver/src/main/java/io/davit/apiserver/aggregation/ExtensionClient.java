@@ -64,7 +64,7 @@ public final class ExtensionClient implements AutoCloseable {
      * The hop-by-hop headers. Headers listed in {@code Connection} are hop-by-hop too, but that list is ignored because
      * it could name any header.
      */
-    private static final Set<String> HOP_BY_HOP = Set.of(
+    private static final Set<String> HOP_BY_HOP_HEADERS = Set.of(
             "connection",
             "keep-alive",
             "proxy-authenticate",
@@ -75,10 +75,10 @@ public final class ExtensionClient implements AutoCloseable {
             "transfer-encoding",
             "upgrade");
 
-    private final ServiceResolver services;
-    private final FrontProxy proxy;
+    private final ServiceResolver serviceResolver;
+    private final FrontProxy frontProxy;
     private final TrustedProxies trustedProxies;
-    private final ConnectionProvider connections = ConnectionProvider.builder("extension-servers")
+    private final ConnectionProvider connectionProvider = ConnectionProvider.builder("extension-servers")
             .maxConnections(MAX_CONNECTIONS)
             .maxIdleTime(Duration.ofSeconds(60))
             .build();
@@ -87,15 +87,15 @@ public final class ExtensionClient implements AutoCloseable {
     /**
      * @param trustedProxies the request header names that are published to extension servers
      */
-    public ExtensionClient(Catalog catalog, FrontProxy proxy, TrustedProxies trustedProxies) {
-        this.services = new ServiceResolver(catalog);
-        this.proxy = proxy;
+    public ExtensionClient(Catalog catalog, FrontProxy frontProxy, TrustedProxies trustedProxies) {
+        this.serviceResolver = new ServiceResolver(catalog);
+        this.frontProxy = frontProxy;
         this.trustedProxies = trustedProxies;
     }
 
     /** Returns whether a header is hop-by-hop and must not be proxied. */
     public static boolean isHopByHop(String header) {
-        return HOP_BY_HOP.contains(header.toLowerCase(Locale.ROOT));
+        return HOP_BY_HOP_HEADERS.contains(header.toLowerCase(Locale.ROOT));
     }
 
     /** Returns whether a header must not be proxied because it is hop-by-hop or carries the client's identity. */
@@ -126,8 +126,8 @@ public final class ExtensionClient implements AutoCloseable {
             Caller user,
             Request request,
             BiFunction<HttpClientResponse, ByteBufFlux, Publisher<T>> reader) {
-        InetSocketAddress address = services.resolveService(server.service());
-        HttpClient client = clientFor(server)
+        InetSocketAddress address = serviceResolver.resolveService(server.service());
+        HttpClient client = getOrCreateClient(server)
                 .remoteAddress(() -> address)
                 .headers(headers -> setHeaders(headers, server, user, request));
         return client.request(HttpMethod.valueOf(request.method()))
@@ -154,7 +154,7 @@ public final class ExtensionClient implements AutoCloseable {
      * @throws WebhookCallException as for {@link #send}
      */
     public Mono<Tunnel.Rejection> upgrade(ExtensionServer server, Caller user, Request request, Channel client) {
-        InetSocketAddress address = services.resolveService(server.service());
+        InetSocketAddress address = serviceResolver.resolveService(server.service());
         HttpRequest proxied = new DefaultFullHttpRequest(
                 HttpVersion.HTTP_1_1, HttpMethod.valueOf(request.method()), request.target());
         setHeaders(proxied.headers(), server, user, request);
@@ -162,7 +162,7 @@ public final class ExtensionClient implements AutoCloseable {
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE)
                 .set(HttpHeaderNames.UPGRADE, request.headers().get(HttpHeaderNames.UPGRADE))
                 .set(HttpHeaderNames.CONTENT_LENGTH, 0);
-        SslContext tls = ServiceTls.createContext(sslContext(server, proxy.client()));
+        SslContext tls = ServiceTls.createContext(createSslContext(server, frontProxy.client()));
         String host = server.service().host();
         return Tunnel.open(address, allocator -> ServiceTls.createHandler(tls, allocator, host), proxied, client)
                 .onErrorMap(failure ->
@@ -205,10 +205,10 @@ public final class ExtensionClient implements AutoCloseable {
                 .replace("*", "%2A");
     }
 
-    private HttpClient clientFor(ExtensionServer server) {
-        Credential credential = proxy.client();
-        ClientKey desired = new ClientKey(server, credential.certificate());
-        HttpClient cached = clients.get(desired);
+    private HttpClient getOrCreateClient(ExtensionServer server) {
+        Credential credential = frontProxy.client();
+        ClientKey key = new ClientKey(server, credential.certificate());
+        HttpClient cached = clients.get(key);
         if (cached != null) {
             return cached;
         }
@@ -216,16 +216,16 @@ public final class ExtensionClient implements AutoCloseable {
             clients.clear();
         }
         HttpClient created = ServiceTls.secure(
-                HttpClients.withPool(connections)
+                HttpClients.withPool(connectionProvider)
                         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis()),
-                sslContext(server, credential),
+                createSslContext(server, credential),
                 server.service().host());
-        clients.put(desired, created);
+        clients.put(key, created);
         return created;
     }
 
-    private static SSLContext sslContext(ExtensionServer server, Credential credential) {
-        if (server.insecure()) {
+    private static SSLContext createSslContext(ExtensionServer server, Credential credential) {
+        if (server.insecureSkipTlsVerify()) {
             return ClientTls.trustingAnybody(credential);
         }
         try {
@@ -240,7 +240,7 @@ public final class ExtensionClient implements AutoCloseable {
 
     @Override
     public void close() {
-        connections.dispose();
+        connectionProvider.dispose();
     }
 
     private record ClientKey(ExtensionServer server, X509Certificate clientCertificate) {}

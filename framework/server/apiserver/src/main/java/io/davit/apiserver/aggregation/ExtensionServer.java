@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
  * An extension API server that serves a group version, as declared by its APIService.
  *
  * @param caBundle the only trusted CAs, as base64-encoded PEM; empty for the system trust store
- * @param insecure whether to skip certificate verification
+ * @param insecureSkipTlsVerify whether to skip certificate verification
  * @see <a href="https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/apiserver-aggregation/">The
  *     aggregation layer</a>
  */
@@ -18,14 +18,14 @@ public record ExtensionServer(
         GroupVersion groupVersion,
         WebhookEndpoint.Service service,
         String caBundle,
-        boolean insecure,
+        boolean insecureSkipTlsVerify,
         int groupPriority,
         int versionPriority) {
 
     private static final int HTTPS_PORT = 443;
 
     /** Returns null for a local APIService, which has no service. */
-    static @Nullable ExtensionServer of(ObjectNode apiService) {
+    static @Nullable ExtensionServer fromApiService(ObjectNode apiService) {
         JsonNode spec = apiService.path("spec");
         JsonNode service = spec.path("service");
         if (!service.isObject()) {

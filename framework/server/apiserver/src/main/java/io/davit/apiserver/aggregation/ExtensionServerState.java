@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
  * @param resourceList its latest {@code APIResourceList}; empty before the first response
  * @param openApiV3Url the path and query of its OpenAPI v3 document; empty if it has none
  * @param openApiV2 the part of its OpenAPI v2 document for this version; empty if it has none
- * @param failures the number of consecutive failed probes
+ * @param failureCount the number of consecutive failed probes
  * @param nextProbeTime the time of the next probe
  */
 record ExtensionServerState(
@@ -22,7 +22,7 @@ record ExtensionServerState(
         JsonNode resourceList,
         String openApiV3Url,
         JsonNode openApiV2,
-        int failures,
+        int failureCount,
         Instant nextProbeTime) {
 
     private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
@@ -36,21 +36,21 @@ record ExtensionServerState(
         return availability != null && !availability.available();
     }
 
-    ExtensionServerState withSuccess(JsonNode resources, String document, JsonNode newOpenApiV2, Instant now) {
+    ExtensionServerState withSuccess(JsonNode resources, String newOpenApiV3Url, JsonNode newOpenApiV2, Instant now) {
         return new ExtensionServerState(
-                server, Availability.PASSED, resources, document, newOpenApiV2, 0, now.plus(MAX_BACKOFF));
+                server, Availability.PASSED, resources, newOpenApiV3Url, newOpenApiV2, 0, now.plus(MAX_BACKOFF));
     }
 
     /** Records a failed probe. The resources are retained, and discovery reports them as stale. */
     ExtensionServerState withFailure(Availability reason, Instant now) {
-        Duration wait = MIN_BACKOFF.multipliedBy(1L << Math.min(failures, 5));
+        Duration wait = MIN_BACKOFF.multipliedBy(1L << Math.min(failureCount, 5));
         return new ExtensionServerState(
                 server,
                 reason,
                 resourceList,
                 openApiV3Url,
                 openApiV2,
-                failures + 1,
+                failureCount + 1,
                 now.plus(wait.compareTo(MAX_BACKOFF) < 0 ? wait : MAX_BACKOFF));
     }
 }

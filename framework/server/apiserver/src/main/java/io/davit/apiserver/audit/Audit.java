@@ -27,7 +27,7 @@ public final class Audit implements AutoCloseable {
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
     /** The audited requests that lack their last event, without long-running ones. */
-    private final AtomicInteger inFlight = new AtomicInteger();
+    private final AtomicInteger inFlightCount = new AtomicInteger();
 
     private final AuditPolicy policy;
     private final List<BufferedBackend> backends;
@@ -70,7 +70,7 @@ public final class Audit implements AutoCloseable {
     public String recordAuthenticationFailure(RequestInfo request, Supplier<RequestOrigin> origin, String message) {
         AuditContext auditContext = newContext(null, request, origin);
         auditContext.onAuthenticationFailed(message);
-        return auditContext.id();
+        return auditContext.auditId();
     }
 
     private AuditContext newContext(@Nullable Caller user, RequestInfo request, Supplier<RequestOrigin> origin) {
@@ -78,22 +78,22 @@ public final class Audit implements AutoCloseable {
             return AuditContext.NONE;
         }
         RequestAuditConfig config = SensitiveRequests.capLevel(policy.evaluate(user, request), request);
-        AuditMetrics.LEVELS.withLabels(config.level().toString()).increment();
+        AuditMetrics.LEVEL_TOTAL.withLabels(config.level().toString()).increment();
         if (config.level() == AuditLevel.NONE) {
             return AuditContext.NONE;
         }
-        RequestOrigin from = origin.get();
-        String id = from.id().isEmpty() ? UUID.randomUUID().toString() : from.id();
-        AuditEvent.Request audited = new AuditEvent.Request(id, config, request, from, user, clock.instant());
+        RequestOrigin requestOrigin = origin.get();
+        String id = requestOrigin.auditId().isEmpty() ? UUID.randomUUID().toString() : requestOrigin.auditId();
+        AuditEvent.Request audited = new AuditEvent.Request(id, config, request, requestOrigin, user, clock.instant());
         if (user == null || request.isLongRunning()) {
             return new AuditContext(audited, clock, this::write, () -> {});
         }
-        inFlight.incrementAndGet();
-        return new AuditContext(audited, clock, this::write, inFlight::decrementAndGet);
+        inFlightCount.incrementAndGet();
+        return new AuditContext(audited, clock, this::write, inFlightCount::decrementAndGet);
     }
 
     private void write(AuditEvent event) {
-        AuditMetrics.EVENTS.withLabels().increment();
+        AuditMetrics.EVENTS_TOTAL.withLabels().increment();
         backends.forEach(backend -> backend.enqueue(event));
     }
 
@@ -104,7 +104,7 @@ public final class Audit implements AutoCloseable {
     @Override
     public void close() {
         long deadline = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
-        while (inFlight.get() > 0 && deadline - System.nanoTime() > 0) {
+        while (inFlightCount.get() > 0 && deadline - System.nanoTime() > 0) {
             LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
         }
         backends.forEach(BufferedBackend::close);

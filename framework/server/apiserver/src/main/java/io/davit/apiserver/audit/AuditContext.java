@@ -28,7 +28,7 @@ public final class AuditContext {
 
     private final AuditEvent.@Nullable Request request;
     private final Clock clock;
-    private final Consumer<AuditEvent> sink;
+    private final Consumer<AuditEvent> eventSink;
     private final Runnable onComplete;
     private final Map<String, String> annotations = new ConcurrentHashMap<>();
     private volatile @Nullable Caller impersonatedUser;
@@ -42,19 +42,19 @@ public final class AuditContext {
     private AuditContext() {
         this.request = null;
         this.clock = Clock.systemUTC();
-        this.sink = event -> {};
+        this.eventSink = event -> {};
         this.onComplete = () -> {};
     }
 
-    AuditContext(AuditEvent.Request request, Clock clock, Consumer<AuditEvent> sink, Runnable onComplete) {
+    AuditContext(AuditEvent.Request request, Clock clock, Consumer<AuditEvent> eventSink, Runnable onComplete) {
         this.request = request;
         this.clock = clock;
-        this.sink = sink;
+        this.eventSink = eventSink;
         this.onComplete = onComplete;
     }
 
     /** Returns the audit ID; empty if the request is not audited. */
-    public String id() {
+    public String auditId() {
         return request == null ? "" : request.id();
     }
 
@@ -73,9 +73,9 @@ public final class AuditContext {
     }
 
     /** Records the impersonated user. */
-    public void recordImpersonation(Caller other) {
+    public void recordImpersonation(Caller user) {
         if (request != null) {
-            impersonatedUser = other;
+            impersonatedUser = user;
         }
     }
 
@@ -157,12 +157,12 @@ public final class AuditContext {
             return this;
         }
         finished = true;
-        AuditContext rest = new AuditContext(request, clock, sink, onComplete);
-        rest.impersonatedUser = impersonatedUser;
-        rest.status = status;
-        rest.responseStarted = responseStarted;
-        rest.annotations.putAll(annotations);
-        return rest;
+        AuditContext detached = new AuditContext(request, clock, eventSink, onComplete);
+        detached.impersonatedUser = impersonatedUser;
+        detached.status = status;
+        detached.responseStarted = responseStarted;
+        detached.annotations.putAll(annotations);
+        return detached;
     }
 
     /** Records that the response is complete. Only the first call has an effect. */
@@ -188,25 +188,25 @@ public final class AuditContext {
     private void emitEvent(AuditStage stage, Instant time) {
         AuditEvent.Request currentRequest = request;
         if (currentRequest != null && !currentRequest.auditConfig().omitStages().contains(stage)) {
-            sink.accept(new AuditEvent(
+            eventSink.accept(new AuditEvent(
                     currentRequest, stage, time, impersonatedUser, status, requestBody, responseBody, annotations));
         }
     }
 
     private static ObjectNode extractStatus(JsonNode tree) {
-        ObjectNode words = emptyStatus();
+        ObjectNode statusNode = emptyStatus();
         for (String field : STATUS_FIELDS) {
             JsonNode value = tree.path(field);
             if (!value.isMissingNode()) {
-                words.set(field, value);
+                statusNode.set(field, value);
             }
         }
-        return words;
+        return statusNode;
     }
 
     private static ObjectNode emptyStatus() {
-        ObjectNode words = Json.object();
-        words.putObject("metadata");
-        return words;
+        ObjectNode statusNode = Json.object();
+        statusNode.putObject("metadata");
+        return statusNode;
     }
 }

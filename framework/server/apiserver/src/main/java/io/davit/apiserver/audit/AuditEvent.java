@@ -19,17 +19,17 @@ import tools.jackson.databind.node.ObjectNode;
 final class AuditEvent {
 
     /** The approximate size of an event without bodies. */
-    private static final int BASE_SIZE = 2_000;
+    private static final int BASE_SIZE_BYTES = 2_000;
 
     private final Request request;
     private final AuditStage stage;
-    private final Instant time;
+    private final Instant stageTimestamp;
     private final @Nullable Caller impersonatedUser;
     private final @Nullable ObjectNode status;
     private final @Nullable AuditBody requestBody;
     private final @Nullable AuditBody responseBody;
     private final Map<String, String> annotations;
-    private byte @Nullable [] json;
+    private byte @Nullable [] cachedJson;
 
     /** The fields that all events of a request share. */
     record Request(
@@ -43,7 +43,7 @@ final class AuditEvent {
     AuditEvent(
             Request request,
             AuditStage stage,
-            Instant time,
+            Instant stageTimestamp,
             @Nullable Caller impersonatedUser,
             @Nullable ObjectNode status,
             @Nullable AuditBody requestBody,
@@ -51,7 +51,7 @@ final class AuditEvent {
             Map<String, String> annotations) {
         this.request = request;
         this.stage = stage;
-        this.time = time;
+        this.stageTimestamp = stageTimestamp;
         this.impersonatedUser = impersonatedUser;
         this.status = status;
         this.requestBody = requestBody;
@@ -60,18 +60,18 @@ final class AuditEvent {
     }
 
     /** Returns the approximate size in memory, in bytes. */
-    int size() {
-        return BASE_SIZE
+    int estimatedSizeBytes() {
+        return BASE_SIZE_BYTES
                 + (requestBody == null ? 0 : requestBody.size())
                 + (responseBody == null ? 0 : responseBody.size());
     }
 
     /** Returns the event as a single line of JSON, without a line terminator. */
-    synchronized byte[] json() {
-        byte[] cached = json;
+    synchronized byte[] toJsonBytes() {
+        byte[] cached = cachedJson;
         if (cached == null) {
             cached = serialize();
-            json = cached;
+            cachedJson = cached;
         }
         return cached;
     }
@@ -106,7 +106,7 @@ final class AuditEvent {
         request.origin().sourceIps().forEach(event.withArrayProperty("sourceIPs")::add);
         putIfNotEmpty(event, "userAgent", request.origin().userAgent());
         if (request.info().resourceRequest()) {
-            event.set("objectRef", objectRef(object));
+            event.set("objectRef", buildObjectRef(object));
         }
         if (status != null) {
             event.set("responseStatus", status);
@@ -118,18 +118,18 @@ final class AuditEvent {
             event.set("responseObject", omitManagedFields(responseObject));
         }
         event.put("requestReceivedTimestamp", Timestamp.micros(request.receivedAt()));
-        event.put("stageTimestamp", Timestamp.micros(time));
+        event.put("stageTimestamp", Timestamp.micros(stageTimestamp));
         if (!annotations.isEmpty()) {
-            ObjectNode notes = event.putObject("annotations");
+            ObjectNode annotationsNode = event.putObject("annotations");
             annotations.entrySet().stream()
                     .sorted(Map.Entry.comparingByKey())
-                    .forEach(each -> notes.put(each.getKey(), each.getValue()));
+                    .forEach(each -> annotationsNode.put(each.getKey(), each.getValue()));
         }
         return event;
     }
 
     /** Builds the {@code objectRef}, taking from the body what the path does not provide. */
-    private ObjectNode objectRef(@Nullable JsonNode object) {
+    private ObjectNode buildObjectRef(@Nullable JsonNode object) {
         RequestInfo info = request.info();
         JsonNode metadata = object == null ? Json.object() : object.path("metadata");
         ObjectNode reference = Json.object();

@@ -23,8 +23,8 @@ public final class AuditPolicy {
      *
      * @throws AuditException listing all errors
      */
-    public static AuditPolicy parse(String text) {
-        return PolicyReader.read(text);
+    public static AuditPolicy parse(String yaml) {
+        return PolicyReader.read(yaml);
     }
 
     /**

@@ -9,23 +9,23 @@ import org.jspecify.annotations.Nullable;
 record AuditRule(
         RequestAuditConfig auditConfig,
         List<String> users,
-        List<String> groups,
+        List<String> userGroups,
         List<String> verbs,
-        List<Resources> resources,
+        List<GroupResources> resources,
         List<String> namespaces,
-        List<String> paths) {
+        List<String> nonResourceUrls) {
 
     private static final String WILDCARD = "*";
 
     /** The resources of one API group that a rule matches. */
-    record Resources(String group, List<String> resources, List<String> names) {
+    record GroupResources(String group, List<String> resources, List<String> resourceNames) {
 
         boolean matchesRequest(RequestInfo request) {
             if (!group.equals(request.group())) {
                 return false;
             }
             return resources.isEmpty()
-                    || ((names.isEmpty() || names.contains(request.name()))
+                    || ((resourceNames.isEmpty() || resourceNames.contains(request.name()))
                             && resources.stream().anyMatch(each -> matches(each, request)));
         }
 
@@ -33,12 +33,13 @@ record AuditRule(
          * A rule without a subresource matches only the resource itself: {@code pods} does not match {@code pods/log}.
          */
         private static boolean matches(String rule, RequestInfo request) {
-            String part = request.subresource();
-            String all = part.isEmpty() ? request.resource() : request.resource() + "/" + part;
+            String subresource = request.subresource();
+            String qualifiedResource =
+                    subresource.isEmpty() ? request.resource() : request.resource() + "/" + subresource;
             return rule.equals(WILDCARD)
-                    || rule.equals(all)
+                    || rule.equals(qualifiedResource)
                     || rule.equals(request.resource() + "/*")
-                    || (!part.isEmpty() && rule.equals("*/" + part));
+                    || (!subresource.isEmpty() && rule.equals("*/" + subresource));
         }
     }
 
@@ -49,7 +50,7 @@ record AuditRule(
         if (!users.isEmpty() && (user == null || !users.contains(user.name()))) {
             return false;
         }
-        if (!groups.isEmpty() && (user == null || user.groups().stream().noneMatch(groups::contains))) {
+        if (!userGroups.isEmpty() && (user == null || user.groups().stream().noneMatch(userGroups::contains))) {
             return false;
         }
         if (!verbs.isEmpty() && !verbs.contains(request.verb())) {
@@ -60,8 +61,9 @@ record AuditRule(
                     && (namespaces.isEmpty() || namespaces.contains(request.namespace()))
                     && (resources.isEmpty() || resources.stream().anyMatch(each -> each.matchesRequest(request)));
         }
-        return paths.isEmpty()
-                || (!request.resourceRequest() && paths.stream().anyMatch(each -> matchesPath(each, request.path())));
+        return nonResourceUrls.isEmpty()
+                || (!request.resourceRequest()
+                        && nonResourceUrls.stream().anyMatch(each -> matchesPath(each, request.path())));
     }
 
     private static boolean matchesPath(String rule, String path) {

@@ -20,16 +20,16 @@ import org.slf4j.LoggerFactory;
 final class BufferedBackend implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BufferedBackend.class);
-    private static final long MAX_BYTES =
+    private static final long MAX_BUFFER_BYTES =
             Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 16);
     private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
     private final BlockingQueue<Item> buffer = new LinkedBlockingQueue<>();
     private final AtomicLong bufferedBytes = new AtomicLong();
-    private final AtomicLong lastWarningTime = new AtomicLong(System.nanoTime() - WARNING_INTERVAL.toNanos());
+    private final AtomicLong lastWarningNanos = new AtomicLong(System.nanoTime() - WARNING_INTERVAL.toNanos());
     private final String name;
     private final int maxBatchSize;
-    private final Duration timeout;
+    private final Duration maxBatchWait;
     private final Backend backend;
     private final Thread thread;
 
@@ -51,19 +51,19 @@ final class BufferedBackend implements AutoCloseable {
     /**
      * @param name the backend's name in metrics
      * @param maxBatchSize the maximum batch size
-     * @param timeout the maximum time to wait for a batch to fill
+     * @param maxBatchWait the maximum time to wait for a batch to fill
      */
-    BufferedBackend(String name, int maxBatchSize, Duration timeout, Backend backend) {
+    BufferedBackend(String name, int maxBatchSize, Duration maxBatchWait, Backend backend) {
         this.name = name;
         this.maxBatchSize = maxBatchSize;
-        this.timeout = timeout;
+        this.maxBatchWait = maxBatchWait;
         this.backend = backend;
         this.thread = Thread.ofPlatform().name("audit-" + name).daemon().start(this::run);
     }
 
     void enqueue(AuditEvent event) {
-        if (bufferedBytes.addAndGet(event.size()) > MAX_BYTES) {
-            bufferedBytes.addAndGet(-event.size());
+        if (bufferedBytes.addAndGet(event.estimatedSizeBytes()) > MAX_BUFFER_BYTES) {
+            bufferedBytes.addAndGet(-event.estimatedSizeBytes());
             recordDropped(1, "the audit buffer is full");
             return;
         }
@@ -84,28 +84,31 @@ final class BufferedBackend implements AutoCloseable {
             } catch (Exception e) {
                 recordDropped(batch.size(), String.valueOf(e.getMessage()));
             }
-            bufferedBytes.addAndGet(-batch.stream().mapToLong(AuditEvent::size).sum());
+            bufferedBytes.addAndGet(
+                    -batch.stream().mapToLong(AuditEvent::estimatedSizeBytes).sum());
         }
         backend.close();
     }
 
     /** Fills a batch. Returns false if it is the last one. */
     private boolean fillBatch(List<AuditEvent> batch) throws InterruptedException {
-        long until = 0;
+        long deadlineNanos = 0;
         Item next = buffer.take();
         while (next != null && next.event() != null) {
             batch.add(next.event());
-            until = until == 0 ? System.nanoTime() + timeout.toNanos() : until;
-            next = batch.size() == maxBatchSize ? null : buffer.poll(until - System.nanoTime(), TimeUnit.NANOSECONDS);
+            deadlineNanos = deadlineNanos == 0 ? System.nanoTime() + maxBatchWait.toNanos() : deadlineNanos;
+            next = batch.size() == maxBatchSize
+                    ? null
+                    : buffer.poll(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
         return next == null;
     }
 
     private void recordDropped(int events, String reason) {
-        AuditMetrics.ERRORS.withLabels(name).add(events);
+        AuditMetrics.ERRORS_TOTAL.withLabels(name).add(events);
         long now = System.nanoTime();
-        long before = lastWarningTime.get();
-        if (now - before >= WARNING_INTERVAL.toNanos() && lastWarningTime.compareAndSet(before, now)) {
+        long before = lastWarningNanos.get();
+        if (now - before >= WARNING_INTERVAL.toNanos() && lastWarningNanos.compareAndSet(before, now)) {
             LOG.error("dropping audit events backend={} reason={}", name, reason);
         }
     }

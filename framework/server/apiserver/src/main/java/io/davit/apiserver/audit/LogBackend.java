@@ -32,12 +32,12 @@ final class LogBackend implements BufferedBackend.Backend {
     }
 
     static BufferedBackend create(AuditOptions.Log log, Clock clock) {
-        return buffered(RotatingLogFile.open(log, clock));
+        return createBuffered(RotatingLogFile.open(log, clock));
     }
 
     static BufferedBackend ofStandardOutput() {
         OutputStream out = new FileOutputStream(FileDescriptor.out);
-        return buffered(new LineSink() {
+        return createBuffered(new LineSink() {
             @Override
             public void write(byte[] line) throws IOException {
                 out.write(line);
@@ -51,14 +51,14 @@ final class LogBackend implements BufferedBackend.Backend {
         });
     }
 
-    private static BufferedBackend buffered(LineSink lines) {
+    private static BufferedBackend createBuffered(LineSink lines) {
         return new BufferedBackend("log", MAX_BATCH_SIZE, Duration.ZERO, new LogBackend(lines));
     }
 
     @Override
     public void write(List<AuditEvent> events) throws IOException {
         for (AuditEvent event : events) {
-            byte[] json = event.json();
+            byte[] json = event.toJsonBytes();
             byte[] line = Arrays.copyOf(json, json.length + 1);
             line[json.length] = '\n';
             sink.write(line);

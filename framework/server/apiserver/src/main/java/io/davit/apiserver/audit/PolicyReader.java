@@ -18,18 +18,18 @@ final class PolicyReader {
 
     private PolicyReader() {}
 
-    static AuditPolicy read(String text) {
+    static AuditPolicy read(String yaml) {
         PolicyReader reader = new PolicyReader();
-        AuditPolicy policy = reader.readPolicy(new Section(parseTree(text), FieldPath.root(), reader.errors));
+        AuditPolicy policy = reader.readPolicy(new Section(parseTree(yaml), FieldPath.root(), reader.errors));
         if (!reader.errors.isEmpty()) {
             throw new AuditException(reader.errors.inOneLine());
         }
         return policy;
     }
 
-    private static JsonNode parseTree(String text) {
+    private static JsonNode parseTree(String yaml) {
         try {
-            return ConfigurationParser.parseTree(text, "Policy");
+            return ConfigurationParser.parseTree(yaml, "Policy");
         } catch (ConfigurationException e) {
             throw new AuditException(String.valueOf(e.getMessage()), e);
         }
@@ -38,7 +38,7 @@ final class PolicyReader {
     private AuditPolicy readPolicy(Section root) {
         root.requireKind("Policy", "audit.k8s.io/v1");
         root.section("metadata");
-        Set<AuditStage> omitted = readStages(root);
+        Set<AuditStage> omitted = readOmitStages(root);
         boolean withoutManagedFields = root.flag("omitManagedFields");
         List<AuditRule> rules = new ArrayList<>();
         for (Section rule : root.sections("rules")) {
@@ -53,11 +53,11 @@ final class PolicyReader {
 
     private AuditRule readRule(Section rule, Set<AuditStage> omittedByAll, boolean withoutManagedFields) {
         AuditLevel level = rule.requiredChoice("level", AuditLevel.values());
-        Set<AuditStage> omitted = readStages(rule);
+        Set<AuditStage> omitted = readOmitStages(rule);
         omitted.addAll(omittedByAll);
-        List<AuditRule.Resources> resources =
+        List<AuditRule.GroupResources> resources =
                 rule.sections("resources").stream().map(this::readResources).toList();
-        AuditRule read = new AuditRule(
+        AuditRule auditRule = new AuditRule(
                 new RequestAuditConfig(
                         level == null ? AuditLevel.NONE : level,
                         omitted,
@@ -69,13 +69,13 @@ final class PolicyReader {
                 rule.texts("namespaces"),
                 rule.texts("nonResourceURLs"));
         rule.end();
-        checkPaths(read, rule.at("nonResourceURLs"));
-        return read;
+        validateNonResourceUrls(auditRule, rule.at("nonResourceURLs"));
+        return auditRule;
     }
 
-    private void checkPaths(AuditRule rule, FieldPath field) {
-        for (int i = 0; i < rule.paths().size(); i++) {
-            String path = rule.paths().get(i);
+    private void validateNonResourceUrls(AuditRule rule, FieldPath field) {
+        for (int i = 0; i < rule.nonResourceUrls().size(); i++) {
+            String path = rule.nonResourceUrls().get(i);
             if (!path.equals("*") && !path.startsWith("/")) {
                 errors.invalid(field.index(i), path, "non-resource URL rules must begin with a '/' character");
             }
@@ -85,13 +85,13 @@ final class PolicyReader {
                         field.index(i), path, "non-resource URL wildcards '*' must be the final character of the rule");
             }
         }
-        if (!rule.paths().isEmpty()
+        if (!rule.nonResourceUrls().isEmpty()
                 && !(rule.resources().isEmpty() && rule.namespaces().isEmpty())) {
             errors.invalid(field, "rules cannot apply to both regular resources and non-resource URLs");
         }
     }
 
-    private AuditRule.Resources readResources(Section section) {
+    private AuditRule.GroupResources readResources(Section section) {
         String group = section.text("group");
         if (group.contains("/")) {
             errors.invalid(section.at("group"), group, "must be a group without a version, such as apps");
@@ -102,10 +102,10 @@ final class PolicyReader {
             errors.invalid(section.at("resourceNames"), "using resourceNames requires at least one resource");
         }
         section.end();
-        return new AuditRule.Resources(group, resources, names);
+        return new AuditRule.GroupResources(group, resources, names);
     }
 
-    private static Set<AuditStage> readStages(Section section) {
+    private static Set<AuditStage> readOmitStages(Section section) {
         Set<AuditStage> stages = EnumSet.noneOf(AuditStage.class);
         stages.addAll(section.choices("omitStages", AuditStage.values()));
         return stages;

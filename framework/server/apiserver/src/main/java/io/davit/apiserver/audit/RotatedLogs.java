@@ -74,10 +74,10 @@ final class RotatedLogs {
                 Instant oldest = options.maxAgeDays() == 0
                         ? Instant.MIN
                         : clock.instant().minus(Duration.ofDays(options.maxAgeDays()));
-                List<Path> all = listFiles();
+                List<Path> all = listRotatedFiles();
                 for (int i = 0; i < all.size(); i++) {
                     Path each = all.get(i);
-                    Instant time = rotationTime(each);
+                    Instant time = parseRotationTime(each);
                     if ((options.maxBackups() > 0 && i >= options.maxBackups())
                             || (time != null && time.isBefore(oldest))) {
                         Files.delete(each);
@@ -95,43 +95,44 @@ final class RotatedLogs {
     }
 
     /** Returns the rotated files, newest first. */
-    private List<Path> listFiles() throws IOException {
+    private List<Path> listRotatedFiles() throws IOException {
         try (Stream<Path> files = Files.list(logFile.resolveSibling("."))) {
             return files.map(Path::normalize)
-                    .filter(each -> rotationTime(each) != null)
-                    .sorted(Comparator.comparing(RotatedLogs::name).reversed())
+                    .filter(each -> parseRotationTime(each) != null)
+                    .sorted(Comparator.comparing(RotatedLogs::fileName).reversed())
                     .toList();
         }
     }
 
     /** Returns the rotation time, or null if the file is not a rotated log. */
-    private @Nullable Instant rotationTime(Path file) {
-        String name = name(file);
-        String plain = name.endsWith(GZIP_SUFFIX) ? name.substring(0, name.length() - GZIP_SUFFIX.length()) : name;
-        if (!plain.startsWith(prefix)
-                || !plain.endsWith(suffix)
-                || plain.length() < prefix.length() + suffix.length()) {
+    private @Nullable Instant parseRotationTime(Path file) {
+        String name = fileName(file);
+        String uncompressedName =
+                name.endsWith(GZIP_SUFFIX) ? name.substring(0, name.length() - GZIP_SUFFIX.length()) : name;
+        if (!uncompressedName.startsWith(prefix)
+                || !uncompressedName.endsWith(suffix)
+                || uncompressedName.length() < prefix.length() + suffix.length()) {
             return null;
         }
         try {
-            String time = plain.substring(prefix.length(), plain.length() - suffix.length());
+            String time = uncompressedName.substring(prefix.length(), uncompressedName.length() - suffix.length());
             return LocalDateTime.parse(time, TIME_FORMAT).toInstant(ZoneOffset.UTC);
         } catch (DateTimeParseException e) {
             return null;
         }
     }
 
-    private static String name(Path file) {
+    private static String fileName(Path file) {
         return String.valueOf(file.getFileName());
     }
 
     private static void compress(Path file) throws IOException {
-        Path unfinished = file.resolveSibling(name(file) + TEMP_SUFFIX);
-        Files.copy(file, unfinished, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
-        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(unfinished))) {
+        Path tempFile = file.resolveSibling(fileName(file) + TEMP_SUFFIX);
+        Files.copy(file, tempFile, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(tempFile))) {
             Files.copy(file, out);
         }
-        Files.move(unfinished, file.resolveSibling(name(file) + GZIP_SUFFIX), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(tempFile, file.resolveSibling(fileName(file) + GZIP_SUFFIX), StandardCopyOption.ATOMIC_MOVE);
         Files.delete(file);
     }
 

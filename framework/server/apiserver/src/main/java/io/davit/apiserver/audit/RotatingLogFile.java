@@ -21,14 +21,14 @@ final class RotatingLogFile implements LogBackend.LineSink {
     private final RotatedLogs rotatedLogs;
     private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private FileChannel file;
-    private long size;
+    private long sizeBytes;
 
     private RotatingLogFile(Path path, long maxBytes, RotatedLogs rotatedLogs) throws IOException {
         this.path = path;
         this.maxBytes = maxBytes;
         this.rotatedLogs = rotatedLogs;
         this.file = open(path);
-        this.size = file.size();
+        this.sizeBytes = file.size();
     }
 
     static RotatingLogFile open(AuditOptions.Log log, Clock clock) {
@@ -43,7 +43,7 @@ final class RotatingLogFile implements LogBackend.LineSink {
             file.rotatedLogs.cleanUp();
             return file;
         } catch (IOException e) {
-            throw new AuditException("the audit log " + log.path() + " cannot be written: " + reason(e), e);
+            throw new AuditException("the audit log " + log.path() + " cannot be written: " + describeFailure(e), e);
         }
     }
 
@@ -57,12 +57,12 @@ final class RotatingLogFile implements LogBackend.LineSink {
 
     @Override
     public void write(byte[] line) throws IOException {
-        if (size + buffer.size() + line.length > maxBytes && size + buffer.size() > 0) {
+        if (sizeBytes + buffer.size() + line.length > maxBytes && sizeBytes + buffer.size() > 0) {
             flush();
             file.close();
             rotatedLogs.rotate();
             file = open(path);
-            size = file.size();
+            sizeBytes = file.size();
         }
         buffer.writeBytes(line);
         if (buffer.size() >= BUFFER_SIZE) {
@@ -79,9 +79,9 @@ final class RotatingLogFile implements LogBackend.LineSink {
             while (bytes.hasRemaining()) {
                 file.write(bytes);
             }
-            size += bytes.limit();
+            sizeBytes += bytes.limit();
         } catch (IOException e) {
-            file.truncate(size);
+            file.truncate(sizeBytes);
             throw e;
         }
     }
@@ -96,7 +96,7 @@ final class RotatingLogFile implements LogBackend.LineSink {
         rotatedLogs.close();
     }
 
-    private static String reason(IOException e) {
+    private static String describeFailure(IOException e) {
         return e instanceof FileSystemException fileError && fileError.getReason() != null
                 ? fileError.getReason()
                 : e.getClass().getSimpleName() + " " + e.getMessage();

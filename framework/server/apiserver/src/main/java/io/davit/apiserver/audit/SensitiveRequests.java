@@ -7,8 +7,8 @@ import java.util.Set;
 /** Identifies requests whose bodies contain secrets. Their bodies are never included in audit events. */
 final class SensitiveRequests {
 
-    private static final GroupResource SERVICE_ACCOUNTS = new GroupResource("", "serviceaccounts");
-    private static final Set<GroupResource> RESOURCES =
+    private static final GroupResource SERVICE_ACCOUNTS_RESOURCE = new GroupResource("", "serviceaccounts");
+    private static final Set<GroupResource> SENSITIVE_RESOURCES =
             Set.of(new GroupResource("", "secrets"), new GroupResource("authentication.k8s.io", "tokenreviews"));
 
     private SensitiveRequests() {}
@@ -22,7 +22,8 @@ final class SensitiveRequests {
 
     private static boolean isSensitive(RequestInfo request) {
         GroupResource resource = new GroupResource(request.group(), request.resource());
-        return RESOURCES.contains(resource)
-                || resource.equals(SERVICE_ACCOUNTS) && request.subresource().equals("token");
+        return SENSITIVE_RESOURCES.contains(resource)
+                || resource.equals(SERVICE_ACCOUNTS_RESOURCE)
+                        && request.subresource().equals("token");
     }
 }

@@ -22,7 +22,7 @@ final class WebhookBackend implements BufferedBackend.Backend {
 
     private static final int MAX_BATCH_SIZE = 400;
     private static final Duration BATCH_MAX_WAIT = Duration.ofSeconds(1);
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
@@ -37,14 +37,14 @@ final class WebhookBackend implements BufferedBackend.Backend {
 
     private final WebhookTarget target;
     private final HttpClient client;
-    private final CountDownLatch stopping = new CountDownLatch(1);
-    private volatile long shutdownDeadline = Long.MAX_VALUE;
+    private final CountDownLatch shutdownLatch = new CountDownLatch(1);
+    private volatile long shutdownDeadlineNanos = Long.MAX_VALUE;
 
     private WebhookBackend(WebhookTarget target) {
         this.target = target;
         this.client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(target.tls())
+                .sslContext(target.sslContext())
                 .connectTimeout(Duration.ofSeconds(10))
                 .build();
     }
@@ -63,8 +63,8 @@ final class WebhookBackend implements BufferedBackend.Backend {
                 throw new IOException(failure);
             }
             LOG.warn("failed to send audit events, will retry url={} reason={}", target.server(), failure);
-            stopping.await(delay.toNanos(), TimeUnit.NANOSECONDS);
-            if (stopping.getCount() == 0) {
+            shutdownLatch.await(delay.toNanos(), TimeUnit.NANOSECONDS);
+            if (shutdownLatch.getCount() == 0) {
                 Thread.sleep(INITIAL_BACKOFF);
             }
             delay = delay.multipliedBy(2).compareTo(MAX_BACKOFF) < 0 ? delay.multipliedBy(2) : MAX_BACKOFF;
@@ -73,8 +73,8 @@ final class WebhookBackend implements BufferedBackend.Backend {
 
     private boolean shouldGiveUp(long startTime, Duration delay) {
         long now = System.nanoTime();
-        return stopping.getCount() == 0
-                ? now - shutdownDeadline > 0
+        return shutdownLatch.getCount() == 0
+                ? now - shutdownDeadlineNanos > 0
                 : now - startTime + delay.toNanos() > RETRY_TIMEOUT.toNanos();
     }
 
@@ -85,11 +85,11 @@ final class WebhookBackend implements BufferedBackend.Backend {
             if (i > 0) {
                 body.write(',');
             }
-            body.writeBytes(events.get(i).json());
+            body.writeBytes(events.get(i).toJsonBytes());
         }
         body.writeBytes("]}".getBytes(StandardCharsets.US_ASCII));
         HttpRequest.Builder request = HttpRequest.newBuilder(target.server())
-                .timeout(TIMEOUT)
+                .timeout(REQUEST_TIMEOUT)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()));
         return (target.token().isEmpty() ? request : request.header("Authorization", "Bearer " + target.token()))
@@ -119,8 +119,8 @@ final class WebhookBackend implements BufferedBackend.Backend {
 
     @Override
     public void beginShutdown() {
-        shutdownDeadline = System.nanoTime() + SHUTDOWN_RETRY_TIMEOUT.toNanos();
-        stopping.countDown();
+        shutdownDeadlineNanos = System.nanoTime() + SHUTDOWN_RETRY_TIMEOUT.toNanos();
+        shutdownLatch.countDown();
     }
 
     @Override

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class AccessReview {
 
-    private static final String GROUP = "authorization.k8s.io/";
+    private static final String API_GROUP_PREFIX = "authorization.k8s.io/";
 
     private AccessReview() {}
 
@@ -30,19 +30,21 @@ final class AccessReview {
     static ObjectNode buildSpec(User user, Action action) {
         ObjectNode spec = Json.object().put("user", user.name());
         putStrings(spec, "groups", user.groups());
-        Caller caller = user instanceof Caller known ? known : new Caller(user.name(), "", user.groups(), Map.of());
+        Caller caller = user instanceof Caller authenticated
+                ? authenticated
+                : new Caller(user.name(), "", user.groups(), Map.of());
         spec.put("uid", caller.uid());
         ObjectNode extra = spec.putObject("extra");
         caller.extra().forEach((key, values) -> putStrings(extra, key, values));
         switch (action) {
             case Action.OnPath on ->
                 spec.putObject("nonResourceAttributes").put("path", on.path()).put("verb", on.verb());
-            case Action.OnResource on -> spec.set("resourceAttributes", resourceAttributes(on));
+            case Action.OnResource on -> spec.set("resourceAttributes", buildResourceAttributes(on));
         }
         return spec;
     }
 
-    private static ObjectNode resourceAttributes(Action.OnResource action) {
+    private static ObjectNode buildResourceAttributes(Action.OnResource action) {
         ObjectNode resource = Json.object()
                 .put("namespace", action.namespace())
                 .put("verb", action.verb())
@@ -51,8 +53,8 @@ final class AccessReview {
                 .put("resource", action.resource())
                 .put("subresource", action.subresource())
                 .put("name", action.name());
-        putSelector(resource, "fieldSelector", fieldRequirements(action.fieldSelector()));
-        putSelector(resource, "labelSelector", labelRequirements(action.labelSelector()));
+        putSelector(resource, "fieldSelector", parseFieldRequirements(action.fieldSelector()));
+        putSelector(resource, "labelSelector", parseLabelRequirements(action.labelSelector()));
         return resource;
     }
 
@@ -64,17 +66,17 @@ final class AccessReview {
     }
 
     /** Omits selectors that cannot be parsed; the request is rejected for them later. */
-    private static List<ObjectNode> fieldRequirements(String selector) {
+    private static List<ObjectNode> parseFieldRequirements(String selector) {
         try {
             return FieldSelector.parse(selector).terms().stream()
-                    .map(term -> requirement(term.field(), term.equal() ? "In" : "NotIn", List.of(term.value())))
+                    .map(term -> buildRequirement(term.field(), term.equal() ? "In" : "NotIn", List.of(term.value())))
                     .toList();
         } catch (ApiException unreadable) {
             return List.of();
         }
     }
 
-    private static List<ObjectNode> labelRequirements(String selector) {
+    private static List<ObjectNode> parseLabelRequirements(String selector) {
         List<ObjectNode> all = new ArrayList<>();
         try {
             for (Requirement each : LabelSelector.parse(selector).requirements()) {
@@ -86,7 +88,7 @@ final class AccessReview {
                     case GREATER, LESS -> "";
                 };
                 if (!operator.isEmpty()) {
-                    all.add(requirement(each.key(), operator, each.values()));
+                    all.add(buildRequirement(each.key(), operator, each.values()));
                 }
             }
             return all;
@@ -95,7 +97,7 @@ final class AccessReview {
         }
     }
 
-    private static ObjectNode requirement(String key, String operator, List<String> values) {
+    private static ObjectNode buildRequirement(String key, String operator, List<String> values) {
         ObjectNode requirement = Json.object().put("key", key).put("operator", operator);
         if (!values.isEmpty()) {
             putStrings(requirement, "values", values);
@@ -115,7 +117,8 @@ final class AccessReview {
         if (groups != null) {
             sent.set("group", groups);
         }
-        ObjectNode review = Json.object().put("apiVersion", GROUP + version).put("kind", "SubjectAccessReview");
+        ObjectNode review =
+                Json.object().put("apiVersion", API_GROUP_PREFIX + version).put("kind", "SubjectAccessReview");
         review.set("spec", sent);
         return review;
     }

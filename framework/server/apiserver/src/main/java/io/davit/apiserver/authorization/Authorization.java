@@ -25,7 +25,7 @@ public final class Authorization implements AutoCloseable {
     /** The default chain: the Node authorizer and RBAC. */
     public static final Authorization USUAL = new Authorization(null);
 
-    private final @Nullable ReloadingFile<Chain> file;
+    private final @Nullable ReloadingFile<Chain> reloadingChain;
 
     private record Chain(List<ChainedAuthorizer> authorizers) {
 
@@ -38,8 +38,8 @@ public final class Authorization implements AutoCloseable {
         }
     }
 
-    private Authorization(@Nullable ReloadingFile<Chain> file) {
-        this.file = file;
+    private Authorization(@Nullable ReloadingFile<Chain> reloadingChain) {
+        this.reloadingChain = reloadingChain;
     }
 
     /**
@@ -58,10 +58,11 @@ public final class Authorization implements AutoCloseable {
     }
 
     private static Chain buildChain(List<AuthorizerConfig> all, Clock clock) {
-        return new Chain(all.stream().map(each -> createAuthorizer(each, clock)).toList());
+        return new Chain(
+                all.stream().map(each -> createChainedAuthorizer(each, clock)).toList());
     }
 
-    private static ChainedAuthorizer createAuthorizer(AuthorizerConfig selected, Clock clock) {
+    private static ChainedAuthorizer createChainedAuthorizer(AuthorizerConfig selected, Clock clock) {
         return switch (selected.type()) {
             case ALWAYS_ALLOW -> BuiltInAuthorizer.ALWAYS_ALLOW;
             case ALWAYS_DENY -> BuiltInAuthorizer.ALWAYS_DENY;
@@ -73,24 +74,26 @@ public final class Authorization implements AutoCloseable {
 
     /** Returns the authorizer that evaluates the chain. */
     public Authorizer over(NodeAuthorizer delegate) {
-        return file == null ? delegate : new UnionAuthorizer(() -> file.get().authorizers(), delegate);
+        return reloadingChain == null
+                ? delegate
+                : new UnionAuthorizer(() -> reloadingChain.get().authorizers(), delegate);
     }
 
     /** Returns whether a decision may block on a webhook. */
     public boolean asksOthers() {
-        return file != null && file.get().callsWebhooks();
+        return reloadingChain != null && reloadingChain.get().callsWebhooks();
     }
 
     /** Returns whether all requests are allowed, in which case anonymous authentication is disabled. */
     public boolean allowsEverything() {
-        return file != null && file.get().allowsAll();
+        return reloadingChain != null && reloadingChain.get().allowsAll();
     }
 
     @Override
     public void close() {
-        if (file != null) {
-            file.close();
-            file.get().authorizers().forEach(ChainedAuthorizer::close);
+        if (reloadingChain != null) {
+            reloadingChain.close();
+            reloadingChain.get().authorizers().forEach(ChainedAuthorizer::close);
         }
     }
 }

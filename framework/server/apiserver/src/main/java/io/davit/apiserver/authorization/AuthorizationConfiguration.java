@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class AuthorizationConfiguration {
 
-    private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
-    private static final int MAX_CONDITIONS = 64;
-    private static final List<String> TYPES =
+    private static final Duration MAX_WEBHOOK_TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_MATCH_CONDITIONS = 64;
+    private static final List<String> SUPPORTED_TYPES =
             Arrays.stream(AuthorizerType.values()).map(AuthorizerType::value).toList();
 
     private final Function<Path, WebhookTarget> kubeconfigLoader;
@@ -47,12 +47,12 @@ final class AuthorizationConfiguration {
      * @param kubeconfigs reads a webhook's kubeconfig, or throws with a descriptive message
      * @throws ConfigurationException listing all errors
      */
-    static List<AuthorizerConfig> parse(String text, Function<Path, WebhookTarget> kubeconfigs) {
-        return new AuthorizationConfiguration(kubeconfigs).read(text);
+    static List<AuthorizerConfig> parse(String yaml, Function<Path, WebhookTarget> kubeconfigs) {
+        return new AuthorizationConfiguration(kubeconfigs).read(yaml);
     }
 
-    private List<AuthorizerConfig> read(String text) {
-        Section root = ConfigurationParser.read(text, "AuthorizationConfiguration", errors);
+    private List<AuthorizerConfig> read(String yaml) {
+        Section root = ConfigurationParser.read(yaml, "AuthorizationConfiguration", errors);
         List<Section> entries = root.sections("authorizers");
         root.end();
         if (entries.isEmpty()) {
@@ -77,14 +77,14 @@ final class AuthorizationConfiguration {
     }
 
     private @Nullable AuthorizerType readType(Section entry, Set<AuthorizerType> seen) {
-        String word = entry.text("type");
-        AuthorizerType type = AuthorizerType.of(word);
-        if (word.isEmpty()) {
-            errors.required(entry.at("type"), "must be one of " + String.join(", ", TYPES));
+        String value = entry.text("type");
+        AuthorizerType type = AuthorizerType.fromValue(value);
+        if (value.isEmpty()) {
+            errors.required(entry.at("type"), "must be one of " + String.join(", ", SUPPORTED_TYPES));
         } else if (type == null) {
-            errors.notSupported(entry.at("type"), word, TYPES);
+            errors.notSupported(entry.at("type"), value, SUPPORTED_TYPES);
         } else if (!seen.add(type) && type != AuthorizerType.WEBHOOK) {
-            errors.duplicate(entry.at("type"), word);
+            errors.duplicate(entry.at("type"), value);
         }
         return type;
     }
@@ -122,17 +122,17 @@ final class AuthorizationConfiguration {
         Duration timeout = readDuration(section, "timeout", Duration.ZERO);
         if (timeout.isZero()) {
             errors.required(section.at("timeout"), "such as 3s");
-        } else if (timeout.compareTo(MAX_TIMEOUT) > 0) {
+        } else if (timeout.compareTo(MAX_WEBHOOK_TIMEOUT) > 0) {
             errors.invalid(section.at("timeout"), section.text("timeout"), "must be > 0s and <= 30s");
         }
-        Duration allowed = readDuration(section, "authorizedTTL", Duration.ofMinutes(5));
-        Duration rejected = readDuration(section, "unauthorizedTTL", Duration.ofSeconds(30));
+        Duration authorizedTtl = readDuration(section, "authorizedTTL", Duration.ofMinutes(5));
+        Duration unauthorizedTtl = readDuration(section, "unauthorizedTTL", Duration.ofSeconds(30));
         boolean cacheAuthorized = isEnabled(section, "cacheAuthorizedRequests");
         boolean cacheUnauthorized = isEnabled(section, "cacheUnauthorizedRequests");
         String version = readOneOf(section, "subjectAccessReviewVersion", List.of("v1", "v1beta1"));
         String policy = readOneOf(section, "failurePolicy", List.of("NoOpinion", "Deny"));
-        WebhookTarget target = readTarget(section.section("connectionInfo"));
-        List<MatchCondition> conditions = readConditions(section);
+        WebhookTarget target = readConnectionInfo(section.section("connectionInfo"));
+        List<MatchCondition> conditions = readMatchConditions(section);
         section.end();
         return target == null
                 ? null
@@ -140,8 +140,8 @@ final class AuthorizationConfiguration {
                         target,
                         version,
                         timeout,
-                        cacheAuthorized ? allowed : Duration.ZERO,
-                        cacheUnauthorized ? rejected : Duration.ZERO,
+                        cacheAuthorized ? authorizedTtl : Duration.ZERO,
+                        cacheUnauthorized ? unauthorizedTtl : Duration.ZERO,
                         policy.equals("Deny"),
                         conditions);
     }
@@ -150,14 +150,14 @@ final class AuthorizationConfiguration {
         return !section.has(name) || section.flag(name);
     }
 
-    private String readOneOf(Section section, String name, List<String> words) {
-        String word = section.text(name);
-        if (word.isEmpty()) {
-            errors.required(section.at(name), "must be " + String.join(" or ", words));
-        } else if (!words.contains(word)) {
-            errors.notSupported(section.at(name), word, words);
+    private String readOneOf(Section section, String name, List<String> supportedValues) {
+        String value = section.text(name);
+        if (value.isEmpty()) {
+            errors.required(section.at(name), "must be " + String.join(" or ", supportedValues));
+        } else if (!supportedValues.contains(value)) {
+            errors.notSupported(section.at(name), value, supportedValues);
         }
-        return word;
+        return value;
     }
 
     /**
@@ -173,11 +173,11 @@ final class AuthorizationConfiguration {
             return time.isZero() ? defaultValue : time;
         } catch (UnreadableException e) {
             errors.invalid(section.at(name), text, e.message());
-            return MAX_TIMEOUT;
+            return MAX_WEBHOOK_TIMEOUT;
         }
     }
 
-    private @Nullable WebhookTarget readTarget(Section connection) {
+    private @Nullable WebhookTarget readConnectionInfo(Section connection) {
         String type = connection.text("type");
         String file = connection.text("kubeConfigFile");
         connection.end();
@@ -216,7 +216,7 @@ final class AuthorizationConfiguration {
         return target;
     }
 
-    private List<MatchCondition> readConditions(Section section) {
+    private List<MatchCondition> readMatchConditions(Section section) {
         List<Section> entries = section.sections("matchConditions");
         String version = section.text("matchConditionSubjectAccessReviewVersion");
         if (version.isEmpty() && !entries.isEmpty()) {
@@ -226,21 +226,21 @@ final class AuthorizationConfiguration {
         } else if (!version.isEmpty() && !version.equals("v1")) {
             errors.notSupported(section.at("matchConditionSubjectAccessReviewVersion"), version, List.of("v1"));
         }
-        if (entries.size() > MAX_CONDITIONS) {
-            errors.tooMany(section.at("matchConditions"), entries.size(), MAX_CONDITIONS);
+        if (entries.size() > MAX_MATCH_CONDITIONS) {
+            errors.tooMany(section.at("matchConditions"), entries.size(), MAX_MATCH_CONDITIONS);
             return List.of();
         }
         List<MatchCondition> conditions = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         for (Section entry : entries) {
-            String text = entry.text("expression");
+            String expression = entry.text("expression");
             entry.end();
-            if (text.isBlank()) {
+            if (expression.isBlank()) {
                 errors.required(entry.at("expression"), "must be a CEL expression");
-            } else if (!seen.add(text)) {
-                errors.duplicate(entry.at("expression"), text);
+            } else if (!seen.add(expression)) {
+                errors.duplicate(entry.at("expression"), expression);
             } else {
-                MatchCondition condition = MatchCondition.compile(text, entry.at("expression"), errors);
+                MatchCondition condition = MatchCondition.compile(expression, entry.at("expression"), errors);
                 if (condition != null) {
                     conditions.add(condition);
                 }

@@ -22,7 +22,7 @@ public enum AuthorizerType {
     }
 
     /** Returns null for an unknown name. */
-    public static @Nullable AuthorizerType of(String value) {
+    public static @Nullable AuthorizerType fromValue(String value) {
         return Arrays.stream(values())
                 .filter(each -> each.value.equals(value))
                 .findFirst()

@@ -17,7 +17,7 @@ enum BuiltInAuthorizer implements ChainedAuthorizer {
         }
 
         @Override
-        public Rights permissions(NodeAuthorizer delegate, User user, String namespace) {
+        public Rights resolveRules(NodeAuthorizer delegate, User user, String namespace) {
             return new Rights(
                     List.of(
                             new Rule(List.of("*"), List.of("*"), List.of("*"), List.of(), List.of()),
@@ -33,7 +33,7 @@ enum BuiltInAuthorizer implements ChainedAuthorizer {
         }
 
         @Override
-        public Rights permissions(NodeAuthorizer delegate, User user, String namespace) {
+        public Rights resolveRules(NodeAuthorizer delegate, User user, String namespace) {
             return new Rights(List.of(), "");
         }
     },
@@ -41,12 +41,12 @@ enum BuiltInAuthorizer implements ChainedAuthorizer {
     NODE {
         @Override
         public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
-            Decision decision = delegate.ofNode(user, action);
+            Decision decision = delegate.authorizeNode(user, action);
             return decision == null ? new Opinion.NoOpinion("", "") : Opinion.of(decision);
         }
 
         @Override
-        public Rights permissions(NodeAuthorizer delegate, User user, String namespace) {
+        public Rights resolveRules(NodeAuthorizer delegate, User user, String namespace) {
             return user.node().isEmpty()
                     ? new Rights(List.of(), "")
                     : new Rights(List.of(), false, "node authorizer does not support user rule resolution");
@@ -56,12 +56,12 @@ enum BuiltInAuthorizer implements ChainedAuthorizer {
     RBAC {
         @Override
         public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
-            return Opinion.of(delegate.roles().decide(user, action));
+            return Opinion.of(delegate.rbacAuthorizer().decide(user, action));
         }
 
         @Override
-        public Rights permissions(NodeAuthorizer delegate, User user, String namespace) {
-            return delegate.roles().rights(user, namespace);
+        public Rights resolveRules(NodeAuthorizer delegate, User user, String namespace) {
+            return delegate.rbacAuthorizer().rights(user, namespace);
         }
     }
 }

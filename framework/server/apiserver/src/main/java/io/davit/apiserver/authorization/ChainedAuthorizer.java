@@ -13,7 +13,7 @@ interface ChainedAuthorizer {
      */
     Opinion authorize(NodeAuthorizer delegate, User user, Action action);
 
-    Rights permissions(NodeAuthorizer delegate, User user, String namespace);
+    Rights resolveRules(NodeAuthorizer delegate, User user, String namespace);
 
     default void close() {}
 }

@@ -30,16 +30,16 @@ final class MatchCondition {
     }
 
     /** Records an error and returns null if the expression does not compile. */
-    static @Nullable MatchCondition compile(String text, FieldPath path, FieldErrors errors) {
-        return switch (Compiler.compile(text, CelEnvironment.DECLARATIONS, List.of(Type.BOOL))) {
+    static @Nullable MatchCondition compile(String source, FieldPath path, FieldErrors errors) {
+        return switch (Compiler.compile(source, CelEnvironment.DECLARATIONS, List.of(Type.BOOL))) {
             case Compilation.Compiled compiled ->
-                new MatchCondition(new PolicyExpression.Compiled(text, compiled.program()));
+                new MatchCondition(new PolicyExpression.Compiled(source, compiled.program()));
             case Compilation.Mistyped mistyped -> {
-                errors.invalid(path, text, "must evaluate to bool but got " + mistyped.found());
+                errors.invalid(path, source, "must evaluate to bool but got " + mistyped.found());
                 yield null;
             }
             case Compilation.Rejected rejected -> {
-                errors.invalid(path, text, rejected.message());
+                errors.invalid(path, source, rejected.message());
                 yield null;
             }
         };
@@ -47,7 +47,7 @@ final class MatchCondition {
 
     /** Evaluates all conditions. A false result takes precedence over an evaluation error. */
     static MatchConditionResult evaluateAll(List<MatchCondition> conditions, ObjectNode spec) {
-        return MatchConditionResult.of(
+        return MatchConditionResult.evaluate(
                 conditions.stream()
                         .<PolicyExpression>map(each -> each.expression)
                         .toList(),
@@ -58,7 +58,7 @@ final class MatchCondition {
     /** The CEL declarations, initialized lazily. */
     private static final class CelEnvironment {
 
-        private static final Type STRING_LIST = Type.list(Type.STRING);
+        private static final Type STRING_LIST_TYPE = Type.list(Type.STRING);
 
         private static final Declarations DECLARATIONS = Declarations.none()
                 .with(
@@ -67,7 +67,7 @@ final class MatchCondition {
                                 "kubernetes.SubjectAccessReviewSpec",
                                 Map.of(
                                         "resourceAttributes",
-                                        resourceType(),
+                                        resourceAttributesType(),
                                         "nonResourceAttributes",
                                         Type.object(
                                                 "kubernetes.NonResourceAttributes",
@@ -75,13 +75,13 @@ final class MatchCondition {
                                         "user",
                                         Type.STRING,
                                         "groups",
-                                        STRING_LIST,
+                                        STRING_LIST_TYPE,
                                         "extra",
-                                        Type.map(Type.STRING, STRING_LIST),
+                                        Type.map(Type.STRING, STRING_LIST_TYPE),
                                         "uid",
                                         Type.STRING)));
 
-        private static Type resourceType() {
+        private static Type resourceAttributesType() {
             return Type.object(
                     "kubernetes.ResourceAttributes",
                     Map.of(
@@ -108,7 +108,7 @@ final class MatchCondition {
         private static Type selectorType(String name) {
             Type requirement = Type.object(
                     "kubernetes." + name + "SelectorRequirement",
-                    Map.of("key", Type.STRING, "operator", Type.STRING, "values", STRING_LIST));
+                    Map.of("key", Type.STRING, "operator", Type.STRING, "values", STRING_LIST_TYPE));
             return Type.object(
                     "kubernetes." + name + "SelectorAttributes",
                     Map.of("rawSelector", Type.STRING, "requirements", Type.list(requirement)));

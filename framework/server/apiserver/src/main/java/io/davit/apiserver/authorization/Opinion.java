@@ -12,9 +12,9 @@ sealed interface Opinion {
      * No opinion: a later authorizer may allow the request.
      *
      * @param reason why this authorizer does not allow it; may be empty
-     * @param failure the error that occurred; empty if there was none
+     * @param evaluationError the error that occurred; empty if there was none
      */
-    record NoOpinion(String reason, String failure) implements Opinion {}
+    record NoOpinion(String reason, String evaluationError) implements Opinion {}
 
     /** Treats an allow as final, and anything else as no opinion. */
     static Opinion of(Decision decision) {

@@ -51,7 +51,7 @@ final class UnionAuthorizer implements Authorizer {
         List<String> problems = new ArrayList<>();
         boolean complete = true;
         for (ChainedAuthorizer each : authorizers.get()) {
-            Rights granted = each.permissions(delegate, user, namespace);
+            Rights granted = each.resolveRules(delegate, user, namespace);
             rules.addAll(granted.rules());
             problems.add(granted.problem());
             complete &= granted.complete();

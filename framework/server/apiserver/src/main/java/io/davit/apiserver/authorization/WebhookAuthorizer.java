@@ -47,14 +47,14 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
     @Override
     public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
         ObjectNode spec = AccessReview.buildSpec(user, action);
-        return switch (MatchCondition.evaluateAll(settings.conditions(), spec)) {
-            case MatchConditionResult.Matched ignored -> review(spec);
+        return switch (MatchCondition.evaluateAll(settings.matchConditions(), spec)) {
+            case MatchConditionResult.Matched ignored -> sendReview(spec);
             case MatchConditionResult.NotMatched ignored -> new Opinion.NoOpinion("", "");
             case MatchConditionResult.Failed fail -> onFailure(fail.reason());
         };
     }
 
-    private Opinion review(ObjectNode spec) {
+    private Opinion sendReview(ObjectNode spec) {
         String request = Json.text(spec);
         Opinion response = cache.get(request);
         if (response != null) {
@@ -64,7 +64,7 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
         long startTime = System.nanoTime();
         String result = "error";
         try {
-            status = client.fetchStatus(AccessReview.build(spec, settings.version()));
+            status = client.fetchStatus(AccessReview.build(spec, settings.reviewVersion()));
             result = "success";
         } catch (UncheckedIOException e) {
             return onFailure(String.valueOf(e.getMessage()));
@@ -85,8 +85,8 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
         boolean allowed = status.path("allowed").asBoolean(false);
         String reason = status.path("reason").asString("");
         if (status.path("denied").asBoolean(false)) {
-            String both = allowed ? "webhook subject access review returned both allow and deny response" : "";
-            return new Opinion.Decided(new Decision.Deny(reason, both));
+            String conflictError = allowed ? "webhook subject access review returned both allow and deny response" : "";
+            return new Opinion.Decided(new Decision.Deny(reason, conflictError));
         }
         return allowed ? new Opinion.Decided(new Decision.Allow(reason)) : new Opinion.NoOpinion(reason, "");
     }
@@ -99,7 +99,7 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
     }
 
     @Override
-    public Rights permissions(NodeAuthorizer delegate, User user, String namespace) {
+    public Rights resolveRules(NodeAuthorizer delegate, User user, String namespace) {
         return new Rights(List.of(), false, "webhook authorizer does not support user rule resolution");
     }
 

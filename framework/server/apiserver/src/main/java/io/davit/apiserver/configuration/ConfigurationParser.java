@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 /** Parses a YAML or JSON configuration file. */
 public final class ConfigurationParser {
 
-    private static final String GROUP = "apiserver.config.k8s.io/";
+    private static final String API_GROUP_PREFIX = "apiserver.config.k8s.io/";
 
     private ConfigurationParser() {}
 
@@ -19,9 +19,9 @@ public final class ConfigurationParser {
      *
      * @throws ConfigurationException if the text is not a YAML or JSON object
      */
-    public static Section read(String text, String kind, FieldErrors errors) {
-        Section root = new Section(parseTree(text, kind), FieldPath.root(), errors);
-        root.requireKind(kind, GROUP + "v1", GROUP + "v1beta1", GROUP + "v1alpha1");
+    public static Section read(String yaml, String kind, FieldErrors errors) {
+        Section root = new Section(parseTree(yaml, kind), FieldPath.root(), errors);
+        root.requireKind(kind, API_GROUP_PREFIX + "v1", API_GROUP_PREFIX + "v1beta1", API_GROUP_PREFIX + "v1alpha1");
         return root;
     }
 
@@ -31,9 +31,9 @@ public final class ConfigurationParser {
      * @param description its name in error messages
      * @throws ConfigurationException if the text contains no object
      */
-    public static JsonNode parseTree(String text, String description) {
+    public static JsonNode parseTree(String yaml, String description) {
         try {
-            YamlBody body = YamlBody.read(text.getBytes(StandardCharsets.UTF_8));
+            YamlBody body = YamlBody.read(yaml.getBytes(StandardCharsets.UTF_8));
             if (!body.duplicateKeyErrors().isEmpty()) {
                 throw new ConfigurationException("duplicate keys: " + String.join(", ", body.duplicateKeyErrors()));
             }

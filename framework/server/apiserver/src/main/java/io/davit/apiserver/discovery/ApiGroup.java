@@ -19,10 +19,13 @@ import java.util.TreeMap;
  * @param staleVersions the versions whose extension server is unavailable, and whose resources are the last known ones
  */
 record ApiGroup(
-        String name, boolean definedByCrds, Map<String, List<ResourceDefinition>> versions, Set<String> staleVersions) {
+        String name,
+        boolean definedByCrds,
+        Map<String, List<ResourceDefinition>> resourcesByVersion,
+        Set<String> staleVersions) {
 
     /** The group priority of the APIServices of custom resources. */
-    private static final int CUSTOM_PRIORITY = 1000;
+    private static final int CRD_GROUP_PRIORITY = 1000;
 
     /** Returns the built-in groups in the given order, followed by custom resource groups sorted by name. */
     static List<ApiGroup> fromDefinitions(Collection<ResourceDefinition> definitions) {
@@ -52,17 +55,17 @@ record ApiGroup(
     }
 
     /** Adds the aggregated groups, which are sorted among custom resource groups by priority. */
-    static List<ApiGroup> withAggregated(List<ApiGroup> served, Collection<AggregatedVersion> foreign) {
-        if (foreign.isEmpty()) {
+    static List<ApiGroup> withAggregated(List<ApiGroup> served, Collection<AggregatedVersion> aggregated) {
+        if (aggregated.isEmpty()) {
             return served;
         }
         Map<String, ApiGroup> all = new LinkedHashMap<>();
         Map<String, Integer> priorities = new HashMap<>();
         served.forEach(group -> {
             all.put(group.name(), group);
-            priorities.put(group.name(), group.definedByCrds() ? CUSTOM_PRIORITY : Integer.MAX_VALUE);
+            priorities.put(group.name(), group.definedByCrds() ? CRD_GROUP_PRIORITY : Integer.MAX_VALUE);
         });
-        foreign.stream()
+        aggregated.stream()
                 .sorted(Comparator.comparingInt(AggregatedVersion::versionPriority)
                         .reversed()
                         .thenComparing(each -> each.groupVersion().version(), VersionPriority.BEST_FIRST))
@@ -82,22 +85,22 @@ record ApiGroup(
 
     private ApiGroup withAggregated(AggregatedVersion version) {
         String name = version.groupVersion().version();
-        Map<String, List<ResourceDefinition>> more = new LinkedHashMap<>(versions);
-        more.put(name, version.resources());
-        Set<String> old = new HashSet<>(staleVersions);
+        Map<String, List<ResourceDefinition>> newVersions = new LinkedHashMap<>(resourcesByVersion);
+        newVersions.put(name, version.resources());
+        Set<String> newStaleVersions = new HashSet<>(staleVersions);
         if (!version.upToDate()) {
-            old.add(name);
+            newStaleVersions.add(name);
         }
-        return new ApiGroup(this.name, definedByCrds, more, old);
+        return new ApiGroup(this.name, definedByCrds, newVersions, newStaleVersions);
     }
 
     String preferredVersion() {
-        return versions.keySet().iterator().next();
+        return resourcesByVersion.keySet().iterator().next();
     }
 
     /** Returns a resource in the most preferred version that serves it. */
-    ResourceDefinition preferredVersion(ResourceDefinition definition) {
-        for (List<ResourceDefinition> members : versions.values()) {
+    ResourceDefinition findInPreferredVersion(ResourceDefinition definition) {
+        for (List<ResourceDefinition> members : resourcesByVersion.values()) {
             for (ResourceDefinition member : members) {
                 if (member.plural().equals(definition.plural())) {
                     return member;

@@ -23,16 +23,16 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Discovery {
 
     /** Upstream lists the verbs of custom resources in this order, those of built-in ones alphabetically. */
-    private static final List<String> CUSTOM_VERBS =
+    private static final List<String> CUSTOM_RESOURCE_VERB_ORDER =
             List.of("delete", "deletecollection", "get", "list", "patch", "create", "update", "watch");
 
-    private static final List<String> CUSTOM_SUBRESOURCES = List.of("status", "scale");
+    private static final List<String> CUSTOM_SUBRESOURCE_ORDER = List.of("status", "scale");
 
-    private final Map<String, ApiGroup> groups = new LinkedHashMap<>();
+    private final Map<String, ApiGroup> groupsByName = new LinkedHashMap<>();
 
-    private Discovery(Collection<ResourceDefinition> definitions, Collection<AggregatedVersion> foreign) {
-        ApiGroup.withAggregated(ApiGroup.fromDefinitions(definitions), foreign)
-                .forEach(group -> groups.put(group.name(), group));
+    private Discovery(Collection<ResourceDefinition> definitions, Collection<AggregatedVersion> aggregated) {
+        ApiGroup.withAggregated(ApiGroup.fromDefinitions(definitions), aggregated)
+                .forEach(group -> groupsByName.put(group.name(), group));
     }
 
     /** Builds the documents. Groups and versions are listed in the order of the given resources. */
@@ -41,23 +41,23 @@ public final class Discovery {
     }
 
     /** Builds the documents, including the versions that extension servers serve. */
-    public static Discovery of(Collection<ResourceDefinition> definitions, Collection<AggregatedVersion> foreign) {
-        return new Discovery(definitions, foreign);
+    public static Discovery of(Collection<ResourceDefinition> definitions, Collection<AggregatedVersion> aggregated) {
+        return new Discovery(definitions, aggregated);
     }
 
     /** Returns whether a group has only custom resources; false for an unknown group. */
     public boolean isCustomGroup(String group) {
-        ApiGroup apiGroup = groups.get(group);
+        ApiGroup apiGroup = groupsByName.get(group);
         return apiGroup != null && apiGroup.definedByCrds();
     }
 
     /** The {@code APIVersions} of {@code /api}. */
-    public ObjectNode coreVersions(String serverAddress) {
+    public ObjectNode coreVersionsDocument(String serverAddress) {
         ObjectNode document = Json.object().put("kind", "APIVersions");
         ArrayNode versions = document.putArray("versions");
-        ApiGroup core = groups.get("");
+        ApiGroup core = groupsByName.get("");
         if (core != null) {
-            core.versions().keySet().forEach(versions::add);
+            core.resourcesByVersion().keySet().forEach(versions::add);
         }
         document.putArray("serverAddressByClientCIDRs")
                 .addObject()
@@ -67,26 +67,26 @@ public final class Discovery {
     }
 
     /** The {@code APIGroupList} of {@code /apis}. */
-    public ObjectNode groups() {
+    public ObjectNode groupListDocument() {
         ObjectNode document = Json.object().put("kind", "APIGroupList").put("apiVersion", "v1");
         ArrayNode list = document.putArray("groups");
-        namedGroups().forEach(group -> describeGroup(group, list.addObject()));
+        namedGroups().forEach(group -> writeGroup(group, list.addObject()));
         return document;
     }
 
     /** Returns the {@code APIGroup} of {@code /apis/<group>}, or null for an unknown group. */
     public @Nullable ObjectNode groupDocument(String name) {
-        ApiGroup group = name.isEmpty() ? null : groups.get(name);
+        ApiGroup group = name.isEmpty() ? null : groupsByName.get(name);
         return group == null
                 ? null
-                : describeGroup(group, Json.object().put("kind", "APIGroup").put("apiVersion", "v1"));
+                : writeGroup(group, Json.object().put("kind", "APIGroup").put("apiVersion", "v1"));
     }
 
     /** Returns the {@code APIResourceList} of a group version, or null for an unknown one. */
     public @Nullable ObjectNode resourceListDocument(GroupVersion groupVersion) {
-        ApiGroup group = groups.get(groupVersion.group());
+        ApiGroup group = groupsByName.get(groupVersion.group());
         List<ResourceDefinition> members =
-                group == null ? null : group.versions().get(groupVersion.version());
+                group == null ? null : group.resourcesByVersion().get(groupVersion.version());
         if (group == null || members == null || members.isEmpty()) {
             return null;
         }
@@ -98,14 +98,14 @@ public final class Discovery {
         ArrayNode list = document.putArray("resources");
         for (ResourceDefinition member : members) {
             addResource(group, member, list.addObject());
-            subresourcesOf(member).forEach(subresource -> addSubresource(member, subresource, list.addObject()));
+            orderedSubresources(member).forEach(subresource -> addSubresource(member, subresource, list.addObject()));
         }
         return document;
     }
 
     /** The aggregated document of {@code /api}. */
     public ObjectNode aggregatedCoreDocument() {
-        ApiGroup core = groups.get("");
+        ApiGroup core = groupsByName.get("");
         return aggregatedDocument(core == null ? List.of() : List.of(core));
     }
 
@@ -117,22 +117,24 @@ public final class Discovery {
     /** Returns the discovery paths in alphabetical order. */
     public Collection<String> paths() {
         TreeSet<String> paths = new TreeSet<>(List.of("/api", "/apis", "/apis/"));
-        groups.values().forEach(group -> {
+        groupsByName.values().forEach(group -> {
             String base = group.name().isEmpty() ? "/api" : "/apis/" + group.name();
             paths.add(base);
-            group.versions().keySet().forEach(version -> paths.add(base + "/" + version));
+            group.resourcesByVersion().keySet().forEach(version -> paths.add(base + "/" + version));
         });
         return paths;
     }
 
     private List<ApiGroup> namedGroups() {
-        return groups.values().stream().filter(group -> !group.name().isEmpty()).toList();
+        return groupsByName.values().stream()
+                .filter(group -> !group.name().isEmpty())
+                .toList();
     }
 
-    private static ObjectNode describeGroup(ApiGroup group, ObjectNode node) {
+    private static ObjectNode writeGroup(ApiGroup group, ObjectNode node) {
         node.put("name", group.name());
         ArrayNode versions = node.putArray("versions");
-        group.versions().keySet().forEach(version -> addVersion(group, version, versions.addObject()));
+        group.resourcesByVersion().keySet().forEach(version -> addVersion(group, version, versions.addObject()));
         addVersion(group, group.preferredVersion(), node.putObject("preferredVersion"));
         return node;
     }
@@ -147,11 +149,11 @@ public final class Discovery {
         node.put("singularName", definition.singular());
         node.put("namespaced", definition.namespaced());
         node.put("kind", definition.kind().kind());
-        putStrings(node, "verbs", verbsOf(definition));
+        putStrings(node, "verbs", orderedVerbs(definition));
         putStringsIfNotEmpty(node, "shortNames", definition.shortNames());
         putStringsIfNotEmpty(node, "categories", definition.categories());
-        if (definition.allows("create") && definition.allows("get")) {
-            node.put("storageVersionHash", StorageVersionHash.compute(group.preferredVersion(definition)));
+        if (definition.supportsVerb("create") && definition.supportsVerb("get")) {
+            node.put("storageVersionHash", StorageVersionHash.compute(group.findInPreferredVersion(definition)));
         }
     }
 
@@ -179,7 +181,7 @@ public final class Discovery {
                 metadata.put("name", group.name());
             }
             ArrayNode versions = item.putArray("versions");
-            group.versions().forEach((version, members) -> {
+            group.resourcesByVersion().forEach((version, members) -> {
                 boolean stale = group.staleVersions().contains(version);
                 if (members.isEmpty() && !stale) {
                     return;
@@ -197,18 +199,18 @@ public final class Discovery {
 
     private static void writeAggregatedResource(ResourceDefinition definition, ObjectNode node) {
         node.put("resource", definition.plural());
-        addKind(definition, new Subresource("", definition.kind(), false, definition.verbs()), node);
+        addResponseKind(definition, new Subresource("", definition.kind(), false, definition.verbs()), node);
         node.put("scope", definition.namespaced() ? "Namespaced" : "Cluster");
         node.put("singularResource", definition.singular());
-        putStrings(node, "verbs", verbsOf(definition));
+        putStrings(node, "verbs", orderedVerbs(definition));
         putStringsIfNotEmpty(node, "shortNames", definition.shortNames());
         putStringsIfNotEmpty(node, "categories", definition.categories());
-        Collection<Subresource> subresources = subresourcesOf(definition);
+        Collection<Subresource> subresources = orderedSubresources(definition);
         if (!subresources.isEmpty()) {
             ArrayNode list = node.putArray("subresources");
             for (Subresource subresource : subresources) {
                 ObjectNode part = list.addObject().put("subresource", subresource.name());
-                addKind(definition, subresource, part);
+                addResponseKind(definition, subresource, part);
                 putStrings(part, "verbs", new TreeSet<>(subresource.verbs()));
             }
         }
@@ -218,19 +220,19 @@ public final class Discovery {
      * Built-in resources include a kind's group and version only if it belongs to another group; custom resources
      * always include them.
      */
-    private static void addKind(ResourceDefinition definition, Subresource responses, ObjectNode node) {
-        boolean named = definition.isCustomResource() || responses.hasOwnGroupVersion();
+    private static void addResponseKind(ResourceDefinition definition, Subresource subresource, ObjectNode node) {
+        boolean named = definition.isCustomResource() || subresource.hasOwnGroupVersion();
         node.putObject("responseKind")
-                .put("group", named ? responses.kind().group() : "")
-                .put("version", named ? responses.kind().version() : "")
-                .put("kind", responses.kind().kind());
+                .put("group", named ? subresource.kind().group() : "")
+                .put("version", named ? subresource.kind().version() : "")
+                .put("kind", subresource.kind().kind());
     }
 
-    private static Collection<String> verbsOf(ResourceDefinition definition) {
+    private static Collection<String> orderedVerbs(ResourceDefinition definition) {
         return definition.isCustomResource()
                 ? Stream.concat(
-                                CUSTOM_VERBS.stream().filter(definition::allows),
-                                definition.verbs().stream().filter(verb -> !CUSTOM_VERBS.contains(verb)))
+                                CUSTOM_RESOURCE_VERB_ORDER.stream().filter(definition::supportsVerb),
+                                definition.verbs().stream().filter(verb -> !CUSTOM_RESOURCE_VERB_ORDER.contains(verb)))
                         .toList()
                 : definition.verbs();
     }
@@ -239,19 +241,19 @@ public final class Discovery {
      * Sorts the subresources of built-in resources by name. For other resources, {@code status} and {@code scale} come
      * first.
      */
-    private static Collection<Subresource> subresourcesOf(ResourceDefinition definition) {
+    private static Collection<Subresource> orderedSubresources(ResourceDefinition definition) {
         if (!definition.isCustomResource()) {
             return new java.util.TreeMap<>(definition.subresources()).values();
         }
         List<Subresource> subresources = new ArrayList<>();
-        for (String name : CUSTOM_SUBRESOURCES) {
+        for (String name : CUSTOM_SUBRESOURCE_ORDER) {
             Subresource subresource = definition.subresource(name);
             if (subresource != null) {
                 subresources.add(subresource);
             }
         }
         definition.subresources().values().stream()
-                .filter(each -> !CUSTOM_SUBRESOURCES.contains(each.name()))
+                .filter(each -> !CUSTOM_SUBRESOURCE_ORDER.contains(each.name()))
                 .forEach(subresources::add);
         return subresources;
     }

@@ -1,9 +1,9 @@
 package io.davit.apiserver.discovery;
 
+import io.davit.apiserver.negotiation.ContentNegotiator;
 import io.davit.apiserver.negotiation.Encoding;
 import io.davit.apiserver.negotiation.MediaTypes;
 import io.davit.apiserver.negotiation.NegotiatedFormat;
-import io.davit.apiserver.negotiation.Negotiation;
 import io.davit.apiserver.negotiation.ResponseSerializer;
 import io.davit.apiserver.negotiation.Transform;
 import io.davit.apiserver.status.Statuses;
@@ -24,59 +24,64 @@ import tools.jackson.databind.node.ObjectNode;
 public final class DiscoveryHandler {
 
     private static final String AGGREGATED_MEDIA_PARAMETERS = ";g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
-    private static final NegotiatedFormat PRETTY_JSON = new NegotiatedFormat(Encoding.JSON, Transform.NONE, true);
+    private static final NegotiatedFormat PRETTY_JSON_FORMAT =
+            new NegotiatedFormat(Encoding.JSON, Transform.NONE, true);
 
     private final Discovery discovery;
-    private final Collection<String> otherPaths;
-    private volatile byte @Nullable [] aggregatedCore;
-    private volatile byte @Nullable [] aggregatedGroups;
+    private final Collection<String> additionalRootPaths;
+    private volatile byte @Nullable [] cachedCoreJson;
+    private volatile byte @Nullable [] cachedGroupsJson;
 
     /**
-     * @param otherPaths the paths that the root lists in addition to discovery
+     * @param additionalRootPaths the paths that the root lists in addition to discovery
      */
-    public DiscoveryHandler(Discovery discovery, Collection<String> otherPaths) {
+    public DiscoveryHandler(Discovery discovery, Collection<String> additionalRootPaths) {
         this.discovery = discovery;
-        this.otherPaths = List.copyOf(otherPaths);
+        this.additionalRootPaths = List.copyOf(additionalRootPaths);
     }
 
     /**
-     * Returns the response for a decoded path, or null for an unknown path, which gets {@link Statuses#PAGE_NOT_FOUND}.
+     * Returns the response for a decoded path, or null for an unknown path, which gets {@link Statuses#PAGE_NOT_FOUND_BODY}.
      *
      * @param serverAddress the host and port that the client used
      * @param ifNoneMatch the {@code If-None-Match} header, or empty
      */
     public @Nullable DocumentResponse handle(
-            String method, String path, Negotiation negotiation, String serverAddress, String ifNoneMatch) {
+            String method, String path, ContentNegotiator negotiation, String serverAddress, String ifNoneMatch) {
         if (path.equals("/") || path.equals("/index.html")) {
             return handleRoot();
         }
         if (path.equals("/version") || path.equals("/version/")) {
             requireGet(method);
-            negotiation.checkPath(List.of(Encoding.JSON.mediaType()));
+            negotiation.requireAcceptable(List.of(Encoding.JSON.mediaType()));
             return DocumentResponse.of(
                     200,
-                    PRETTY_JSON.contentType(),
-                    ResponseSerializer.serialize(ServerVersion.document(), PRETTY_JSON));
+                    PRETTY_JSON_FORMAT.contentType(),
+                    ResponseSerializer.serialize(ServerVersion.document(), PRETTY_JSON_FORMAT));
         }
         if (path.startsWith("/version/")) {
             throw Statuses.pathNotFound();
         }
         if (path.equals("/api") || path.equals("/api/")) {
             requireGet(method);
-            negotiation.checkPath(MediaTypes.OBJECT_TYPES);
+            negotiation.requireAcceptable(MediaTypes.OBJECT_TYPES);
             return aggregatedResponse(
-                    negotiation, ifNoneMatch, this::aggregatedCore, () -> discovery.coreVersions(serverAddress));
+                    negotiation,
+                    ifNoneMatch,
+                    this::aggregatedCoreJson,
+                    () -> discovery.coreVersionsDocument(serverAddress));
         }
         if (path.startsWith("/api/")) {
             return handleResources(method, negotiation, pathSegments(path), true);
         }
         if (path.equals("/apis") || path.equals("/apis/")) {
-            return aggregatedResponse(negotiation, ifNoneMatch, this::aggregatedGroups, discovery::groups);
+            return aggregatedResponse(
+                    negotiation, ifNoneMatch, this::aggregatedGroupsJson, discovery::groupListDocument);
         }
         return path.startsWith("/apis/") ? handleGroup(method, negotiation, pathSegments(path)) : null;
     }
 
-    private @Nullable DocumentResponse handleGroup(String method, Negotiation negotiation, List<String> parts) {
+    private @Nullable DocumentResponse handleGroup(String method, ContentNegotiator negotiation, List<String> parts) {
         String name = parts.size() > 1 ? parts.get(1) : "";
         ObjectNode group = discovery.groupDocument(name);
         if (group == null) {
@@ -89,7 +94,7 @@ public final class DiscoveryHandler {
     }
 
     private @Nullable DocumentResponse handleResources(
-            String method, Negotiation negotiation, List<String> parts, boolean isCore) {
+            String method, ContentNegotiator negotiation, List<String> parts, boolean isCore) {
         GroupVersion version = new GroupVersion(
                 isCore ? "" : parts.get(1), parts.size() > (isCore ? 1 : 2) ? parts.get(isCore ? 1 : 2) : "");
         ObjectNode document = parts.size() == (isCore ? 2 : 3) ? discovery.resourceListDocument(version) : null;
@@ -107,10 +112,10 @@ public final class DiscoveryHandler {
      * Applies the checks of upstream's router to built-in group versions. Custom group versions and all groups accept
      * any method.
      */
-    private void checkBuiltInRoute(String method, Negotiation negotiation, String group) {
+    private void checkBuiltInRoute(String method, ContentNegotiator negotiation, String group) {
         if (!discovery.isCustomGroup(group)) {
             requireGet(method);
-            negotiation.checkPath(MediaTypes.OBJECT_TYPES);
+            negotiation.requireAcceptable(MediaTypes.OBJECT_TYPES);
         }
     }
 
@@ -120,16 +125,19 @@ public final class DiscoveryHandler {
         }
     }
 
-    private static DocumentResponse legacyResponse(Negotiation negotiation, ObjectNode document) {
+    private static DocumentResponse legacyResponse(ContentNegotiator negotiation, ObjectNode document) {
         NegotiatedFormat format = negotiation.untransformedFormat();
         return DocumentResponse.of(200, format.contentType(), ResponseSerializer.serialize(document, format));
     }
 
     private static DocumentResponse aggregatedResponse(
-            Negotiation negotiation, String ifNoneMatch, Supplier<byte[]> aggregated, Supplier<ObjectNode> lists) {
+            ContentNegotiator negotiation,
+            String ifNoneMatch,
+            Supplier<byte[]> aggregated,
+            Supplier<ObjectNode> legacyDocument) {
         NegotiatedFormat format = negotiation.aggregatedDiscoveryFormat();
         if (format == null) {
-            return legacyResponse(negotiation, lists.get());
+            return legacyResponse(negotiation, legacyDocument.get());
         }
         byte[] json = aggregated.get();
         String tag = "\"" + HexFormat.of().withUpperCase().formatHex(StorageVersionHash.digest("SHA-512", json)) + "\"";
@@ -143,31 +151,32 @@ public final class DiscoveryHandler {
         return new DocumentResponse(200, format.contentType() + AGGREGATED_MEDIA_PARAMETERS, body, headers);
     }
 
-    private byte[] aggregatedCore() {
-        byte[] bytes = aggregatedCore;
+    private byte[] aggregatedCoreJson() {
+        byte[] bytes = cachedCoreJson;
         if (bytes == null) {
             bytes = Json.bytes(discovery.aggregatedCoreDocument());
-            aggregatedCore = bytes;
+            cachedCoreJson = bytes;
         }
         return bytes;
     }
 
-    private byte[] aggregatedGroups() {
-        byte[] bytes = aggregatedGroups;
+    private byte[] aggregatedGroupsJson() {
+        byte[] bytes = cachedGroupsJson;
         if (bytes == null) {
             bytes = Json.bytes(discovery.aggregatedGroupsDocument());
-            aggregatedGroups = bytes;
+            cachedGroupsJson = bytes;
         }
         return bytes;
     }
 
     private DocumentResponse handleRoot() {
         TreeSet<String> paths = new TreeSet<>(discovery.paths());
-        paths.addAll(otherPaths);
+        paths.addAll(additionalRootPaths);
         ObjectNode document = Json.object();
         ArrayNode list = document.putArray("paths");
         paths.forEach(list::add);
-        return DocumentResponse.of(200, PRETTY_JSON.contentType(), ResponseSerializer.serialize(document, PRETTY_JSON));
+        return DocumentResponse.of(
+                200, PRETTY_JSON_FORMAT.contentType(), ResponseSerializer.serialize(document, PRETTY_JSON_FORMAT));
     }
 
     /** Splits a path into segments, ignoring trailing slashes. */

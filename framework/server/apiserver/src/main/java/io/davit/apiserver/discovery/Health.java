@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Health {
 
-    private static final String TEXT_PLAIN = "text/plain; charset=utf-8";
+    private static final String TEXT_CONTENT_TYPE = "text/plain; charset=utf-8";
 
     private final List<HealthCheck> checks;
 
@@ -30,8 +30,8 @@ public final class Health {
     }
 
     /** Adds the checks of components that start later. */
-    public void add(List<HealthCheck> more) {
-        checks.addAll(more);
+    public void add(List<HealthCheck> additionalChecks) {
+        checks.addAll(additionalChecks);
     }
 
     /** The result of a check at an endpoint such as {@code readyz}. */
@@ -119,6 +119,6 @@ public final class Health {
     }
 
     private static DocumentResponse textResponse(int code, String text) {
-        return DocumentResponse.of(code, TEXT_PLAIN, text.getBytes(StandardCharsets.UTF_8));
+        return DocumentResponse.of(code, TEXT_CONTENT_TYPE, text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -14,7 +14,7 @@ import io.davit.apiserver.request.Query;
 import io.davit.apiserver.request.RequestInfo;
 import io.davit.apiserver.request.ResourcePath;
 import io.davit.apiserver.request.Routing;
-import io.davit.apiserver.review.Reviews;
+import io.davit.apiserver.review.ReviewEvaluator;
 import io.davit.apiserver.review.TokenReviewer;
 import io.davit.apiserver.status.Statuses;
 import io.davit.kinds.ResourceDefinition;
@@ -42,7 +42,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     private static final Logger LOG = LoggerFactory.getLogger(ApiHandler.class);
 
     private final Registry registry;
-    private final ApiServiceAvailabilityController apiServices;
+    private final ApiServiceAvailabilityController apiServiceController;
 
     private final Scheduler blockingScheduler =
             Schedulers.fromExecutorService(Executors.newVirtualThreadPerTaskExecutor(), "api");
@@ -50,7 +50,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     private final WatchEndpoint watchEndpoint;
     private final WriteEndpoint writeEndpoint;
     private final DocumentEndpoint documentEndpoint;
-    private final ComponentStatuses componentStatuses;
+    private final ComponentStatusEndpoint componentStatuses;
     private final ConnectEndpoint connectEndpoint;
     private final SnapshotEndpoint snapshotEndpoint;
     private final ExtensionEndpoint extensionEndpoint;
@@ -59,37 +59,37 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
             Registry registry,
             TokenReviewer tokens,
             ServiceAccountTokenIssuer accounts,
-            ApiServiceAvailabilityController apiServices,
+            ApiServiceAvailabilityController apiServiceController,
             ExtensionClient extensionClient,
             Health health,
             Exposition metrics,
             NodeClient nodes,
             Clock clock) {
         this.registry = registry;
-        this.apiServices = apiServices;
-        this.extensionEndpoint = new ExtensionEndpoint(apiServices, extensionClient);
+        this.apiServiceController = apiServiceController;
+        this.extensionEndpoint = new ExtensionEndpoint(apiServiceController, extensionClient);
         SubresourceEndpoint subresources = new SubresourceEndpoint(registry, registry.tokenRequests(accounts), clock);
         this.readEndpoint = new ReadEndpoint(blockingScheduler, subresources, clock);
         this.watchEndpoint = new WatchEndpoint(registry.store(), clock);
-        Reviews reviews = new Reviews(tokens, registry.authorizer(), clock);
+        ReviewEvaluator reviews = new ReviewEvaluator(tokens, registry.authorizer(), clock);
         this.writeEndpoint = new WriteEndpoint(registry, blockingScheduler, subresources, reviews, clock);
-        this.documentEndpoint =
-                new DocumentEndpoint(registry.catalog(), apiServices, new OpenIdMetadata(accounts), health, metrics);
-        this.componentStatuses = new ComponentStatuses(registry, clock);
+        this.documentEndpoint = new DocumentEndpoint(
+                registry.catalog(), apiServiceController, new OpenIdMetadata(accounts), health, metrics);
+        this.componentStatuses = new ComponentStatusEndpoint(registry, clock);
         this.connectEndpoint = new ConnectEndpoint(registry, nodes);
         this.snapshotEndpoint = new SnapshotEndpoint(registry.store(), task -> blockingScheduler.schedule(task));
     }
 
     @Override
     public Mono<Void> handle(ServerWebExchange exchange) {
-        return dispatch(ApiRequest.of(exchange));
+        return dispatch(ApiRequest.fromExchange(exchange));
     }
 
     private Mono<Void> dispatch(ApiRequest request) {
         try {
-            return route(request).onErrorResume(failure -> reject(request, failure));
+            return route(request).onErrorResume(failure -> respondWithError(request, failure));
         } catch (RuntimeException e) {
-            return reject(request, e);
+            return respondWithError(request, e);
         }
     }
 
@@ -108,7 +108,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     public boolean mayProxy(String path) {
         try {
             RequestInfo info = RequestInfo.parse("GET", path, Query.EMPTY);
-            return apiServices.serverFor(info.path()) != null
+            return apiServiceController.findServerForPath(info.path()) != null
                     || ConnectEndpoint.SUBRESOURCES.contains(info.subresource());
         } catch (ApiException e) {
             return false; // this server rejects the request itself
@@ -117,7 +117,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
 
     private Mono<Void> route(ApiRequest request) {
         RequestInfo info = request.info();
-        ExtensionServer extension = apiServices.serverFor(info.path());
+        ExtensionServer extension = apiServiceController.findServerForPath(info.path());
         if (extension != null) {
             return extensionEndpoint.forward(request, extension);
         }
@@ -125,7 +125,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
                 info.resourceRequest() ? registry.catalog().find(info.groupVersionResource()) : null;
         if (servedVersion == null) {
             return info.path().equals(SnapshotEndpoint.PATH) && request.method().equals("GET")
-                    ? snapshotEndpoint.save(request)
+                    ? snapshotEndpoint.streamSnapshot(request)
                     : documentEndpoint.handle(request);
         }
         if (servedVersion.definition().isCustomResource()) {
@@ -142,7 +142,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
             return documentEndpoint.handle(request);
         }
         if (ConnectEndpoint.SUBRESOURCES.contains(info.subresource())) {
-            request.measurement().begin(RequestMetricLabels.metersFor(request, servedVersion));
+            request.observation().begin(RequestMetricLabels.metersFor(request, servedVersion));
             return Mono.defer(() -> connectEndpoint.connect(request, servedVersion))
                     .subscribeOn(blockingScheduler);
         }
@@ -154,14 +154,14 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         String deprecation = servedVersion.definition().deprecationWarning();
         if (!deprecation.isEmpty()) {
             request.warnings().add(deprecation);
-            request.trail().annotate("k8s.io/deprecated", "true");
+            request.auditContext().annotate("k8s.io/deprecated", "true");
         }
     }
 
     private Mono<Void> dispatch(ApiRequest request, ServedVersion servedVersion) {
-        request.measurement().begin(RequestMetricLabels.metersFor(request, servedVersion));
+        request.observation().begin(RequestMetricLabels.metersFor(request, servedVersion));
         warnIfDeprecated(request, servedVersion);
-        boolean stored = !servedVersion.groupResource().equals(ComponentStatuses.RESOURCE);
+        boolean stored = !servedVersion.groupResource().equals(ComponentStatusEndpoint.RESOURCE);
         return switch (request.info().verb()) {
             case "get" ->
                 stored ? readEndpoint.get(request, servedVersion) : componentStatuses.get(request, servedVersion);
@@ -182,12 +182,12 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         }
         Routing.checkBuiltInRoute(request.method(), path, definition);
         if (request.method().equals("PATCH")) {
-            MediaTypes.checkPatch(request.header("Content-Type"));
+            MediaTypes.requireSupportedPatchType(request.header("Content-Type"));
         }
         if (path.subresource() == null || !ConnectEndpoint.SUBRESOURCES.contains(path.subresource())) {
             boolean list =
                     path.watch() || (path.name() == null && request.method().equals("GET"));
-            request.negotiation().checkPath(list ? MediaTypes.COLLECTION_TYPES : MediaTypes.OBJECT_TYPES);
+            request.negotiation().requireAcceptable(list ? MediaTypes.COLLECTION_TYPES : MediaTypes.OBJECT_TYPES);
         }
         return true;
     }
@@ -197,7 +197,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         return namespaces != null && namespaces.definition().subresource(name) != null;
     }
 
-    private static Mono<Void> reject(ApiRequest request, Throwable failure) {
+    private static Mono<Void> respondWithError(ApiRequest request, Throwable failure) {
         if (Responses.isCommittedOrClosed(request.exchange().getResponse())) {
             return Mono.error(failure);
         }
@@ -211,9 +211,9 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         ApiException rejection = Statuses.toApiException(failure);
         boolean expected = failure instanceof ApiException || failure instanceof StoreException;
         recordTermination(request, rejection, failure instanceof StoreException);
-        Mono<Void> rejected = Responses.reject(request, rejection);
+        Mono<Void> rejected = Responses.writeError(request, rejection);
         if (!expected) {
-            request.trail().recordPanic(failure);
+            request.auditContext().recordPanic(failure);
         }
         return rejected;
     }

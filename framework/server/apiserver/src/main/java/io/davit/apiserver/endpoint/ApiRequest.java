@@ -3,7 +3,7 @@ package io.davit.apiserver.endpoint;
 import io.davit.apiserver.audit.AuditContext;
 import io.davit.apiserver.flowcontrol.Seat;
 import io.davit.apiserver.metrics.RequestObservation;
-import io.davit.apiserver.negotiation.Negotiation;
+import io.davit.apiserver.negotiation.ContentNegotiator;
 import io.davit.apiserver.request.Query;
 import io.davit.apiserver.request.RequestInfo;
 import io.davit.apiserver.request.RequestTimeout;
@@ -23,11 +23,11 @@ public record ApiRequest(
         String method,
         RequestInfo info,
         Query query,
-        Negotiation negotiation,
+        ContentNegotiator negotiation,
         Caller caller,
         List<String> warnings,
-        RequestObservation measurement,
-        AuditContext trail,
+        RequestObservation observation,
+        AuditContext auditContext,
         Seat seat,
         Deadline deadline) {
 
@@ -41,14 +41,14 @@ public record ApiRequest(
      *
      * @param timeout the server's request timeout
      */
-    public static ApiRequest read(ServerWebExchange exchange, Duration timeout) {
+    public static ApiRequest parse(ServerWebExchange exchange, Duration timeout) {
         HttpHeaders headers = exchange.getRequest().getHeaders();
         String target = nullToEmpty(headers.getFirst(TARGET_HEADER));
-        int request = target.indexOf('?');
-        Query query = Query.parse(request < 0 ? "" : target.substring(request + 1));
+        int queryStart = target.indexOf('?');
+        Query query = Query.parse(queryStart < 0 ? "" : target.substring(queryStart + 1));
         String method = exchange.getRequest().getMethod().name();
-        RequestInfo info = RequestInfo.parse(method, request < 0 ? target : target.substring(0, request), query);
-        Negotiation negotiation = new Negotiation(
+        RequestInfo info = RequestInfo.parse(method, queryStart < 0 ? target : target.substring(0, queryStart), query);
+        ContentNegotiator negotiation = new ContentNegotiator(
                 nullToEmpty(headers.getFirst(HttpHeaders.ACCEPT)),
                 nullToEmpty(headers.getFirst(HttpHeaders.USER_AGENT)),
                 query);
@@ -67,7 +67,7 @@ public record ApiRequest(
     }
 
     /** Returns the request that the security filter parsed and authorized. */
-    static ApiRequest of(ServerWebExchange exchange) {
+    static ApiRequest fromExchange(ServerWebExchange exchange) {
         ApiRequest request = exchange.getAttribute(EXCHANGE_ATTRIBUTE);
         if (request == null) {
             throw new IllegalStateException("the request has not passed the security filter");
@@ -85,8 +85,8 @@ public record ApiRequest(
                 negotiation.withoutProtobuf(),
                 caller,
                 warnings,
-                measurement,
-                trail,
+                observation,
+                auditContext,
                 seat,
                 deadline);
     }
@@ -100,14 +100,14 @@ public record ApiRequest(
                 negotiation,
                 authenticated,
                 warnings,
-                measurement,
-                trail,
+                observation,
+                auditContext,
                 seat,
                 deadline);
     }
 
     /** Returns a copy with the given audit context. */
-    public ApiRequest withAudit(AuditContext auditContext) {
+    public ApiRequest withAuditContext(AuditContext newAuditContext) {
         return new ApiRequest(
                 exchange,
                 method,
@@ -116,8 +116,8 @@ public record ApiRequest(
                 negotiation,
                 caller,
                 warnings,
-                measurement,
-                auditContext,
+                observation,
+                newAuditContext,
                 seat,
                 deadline);
     }
@@ -125,7 +125,17 @@ public record ApiRequest(
     /** Returns a copy that holds the given seat. */
     public ApiRequest withSeat(Seat newSeat) {
         return new ApiRequest(
-                exchange, method, info, query, negotiation, caller, warnings, measurement, trail, newSeat, deadline);
+                exchange,
+                method,
+                info,
+                query,
+                negotiation,
+                caller,
+                warnings,
+                observation,
+                auditContext,
+                newSeat,
+                deadline);
     }
 
     /** Stores the request in the exchange, for the handler. */
@@ -134,7 +144,7 @@ public record ApiRequest(
     }
 
     /** The first {@code Authorization} header; empty when there is none. */
-    public String authorization() {
+    public String authorizationHeader() {
         return header(HttpHeaders.AUTHORIZATION);
     }
 

@@ -33,23 +33,24 @@ final class BackpressuredBody extends Mono<Void> {
     private static final int WINDOW_BYTES = 128 * 1024;
     private static final int SLICE_BYTES = 64 * 1024;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
 
     private final ApiRequest request;
     private final Channel channel;
     private final Publisher<byte[]> chunks;
-    private final Duration timeout;
+    private final Duration stallTimeout;
 
-    private BackpressuredBody(ApiRequest request, Channel channel, Publisher<byte[]> chunks, Duration timeout) {
+    private BackpressuredBody(ApiRequest request, Channel channel, Publisher<byte[]> chunks, Duration stallTimeout) {
         this.request = request;
         this.channel = channel;
         this.chunks = chunks;
-        this.timeout = timeout;
+        this.stallTimeout = stallTimeout;
     }
 
     /** Sends the response headers, which must be final, and then the chunks. */
     static Mono<Void> send(ApiRequest request, HttpServerResponse response, Publisher<byte[]> chunks) {
-        return response.then().then(new BackpressuredBody(request, ((Connection) response).channel(), chunks, TIMEOUT));
+        return response.then()
+                .then(new BackpressuredBody(request, ((Connection) response).channel(), chunks, STALL_TIMEOUT));
     }
 
     @Override
@@ -221,38 +222,39 @@ final class BackpressuredBody extends Mono<Void> {
             if (!stallCheckScheduled) {
                 stallCheckScheduled = true;
                 lastProgressNanos = System.nanoTime();
-                scheduleStallCheck(timeout.toNanos());
+                scheduleStallCheck(stallTimeout.toNanos());
             }
         }
 
-        private void scheduleStallCheck(long in) {
-            channel.eventLoop().schedule(this::abortIfStalled, in, TimeUnit.NANOSECONDS);
+        private void scheduleStallCheck(long delayNanos) {
+            channel.eventLoop().schedule(this::abortIfStalled, delayNanos, TimeUnit.NANOSECONDS);
         }
 
         private void abortIfStalled() {
-            boolean waits = chunk == null
+            boolean blocked = chunk == null
                     ? inFlightBytes >= WINDOW_BYTES || (sourceCompleted && inFlightBytes > 0)
                     : availableWindow() <= 0;
-            if (finished || !waits) {
+            if (finished || !blocked) {
                 stallCheckScheduled = false;
                 return;
             }
-            long left = timeout.toNanos() - (System.nanoTime() - lastProgressNanos);
-            if (left > 0) {
-                scheduleStallCheck(left);
+            long remainingNanos = stallTimeout.toNanos() - (System.nanoTime() - lastProgressNanos);
+            if (remainingNanos > 0) {
+                scheduleStallCheck(remainingNanos);
                 return;
             }
-            RequestMeters.recordTermination(RequestMeters.verb(request.info().verb(), false), request.info(), "closed");
+            RequestMeters.recordTermination(
+                    RequestMeters.toVerbLabel(request.info().verb(), false), request.info(), "closed");
             LOG.warn(
                     "closed a connection whose client has stopped reading for {} s verb={} path={}",
-                    timeout.toSeconds(),
+                    stallTimeout.toSeconds(),
                     request.info().verb(),
                     request.info().path());
             cancel();
             // bypass the TLS handler, which would wait to send close_notify
-            ChannelHandlerContext nearest = channel.pipeline().firstContext();
-            if (nearest != null) {
-                nearest.close();
+            ChannelHandlerContext firstContext = channel.pipeline().firstContext();
+            if (firstContext != null) {
+                firstContext.close();
             }
         }
     }

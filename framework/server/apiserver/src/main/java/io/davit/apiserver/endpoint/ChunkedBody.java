@@ -8,7 +8,7 @@ import reactor.core.publisher.Flux;
 /** A large body that is assembled from many small parts and released as it is sent. */
 final class ChunkedBody {
 
-    private static final int CHUNK_SIZE = 256 * 1024;
+    private static final int CHUNK_SIZE_BYTES = 256 * 1024;
 
     private final Queue<byte[]> fullChunks = new ArrayDeque<>();
     private final ByteArrayOutputStream currentChunk = new ByteArrayOutputStream(1024);
@@ -17,7 +17,7 @@ final class ChunkedBody {
     void append(byte[] part) {
         length += part.length;
         currentChunk.writeBytes(part);
-        if (currentChunk.size() >= CHUNK_SIZE) {
+        if (currentChunk.size() >= CHUNK_SIZE_BYTES) {
             fullChunks.add(currentChunk.toByteArray());
             currentChunk.reset();
         }

@@ -13,10 +13,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ChunkedListEncoder {
 
-    private static final int BATCH_SIZE = 200;
+    private static final int ELEMENTS_PER_CHUNK = 200;
 
     private final ObjectNode emptyList;
-    private final int size;
+    private final int elementCount;
     private final IntFunction<ObjectNode> elementAt;
     private final NegotiatedFormat format;
 
@@ -28,9 +28,10 @@ final class ChunkedListEncoder {
     /**
      * @param emptyList the list without elements; its last field must be their array
      */
-    ChunkedListEncoder(ObjectNode emptyList, int size, IntFunction<ObjectNode> elementAt, NegotiatedFormat format) {
+    ChunkedListEncoder(
+            ObjectNode emptyList, int elementCount, IntFunction<ObjectNode> elementAt, NegotiatedFormat format) {
         this.emptyList = emptyList;
-        this.size = size;
+        this.elementCount = elementCount;
         this.elementAt = elementAt;
         this.format = format;
         // Two lists that differ only in their single element reveal where the elements begin.
@@ -41,20 +42,21 @@ final class ChunkedListEncoder {
     }
 
     int chunkCount() {
-        return Math.max(1, Math.ceilDiv(size, BATCH_SIZE));
+        return Math.max(1, Math.ceilDiv(elementCount, ELEMENTS_PER_CHUNK));
     }
 
-    byte[] encodeChunk(int number) {
-        int end = Math.min(size, (number + 1) * BATCH_SIZE);
+    byte[] encodeChunk(int chunkIndex) {
+        int end = Math.min(elementCount, (chunkIndex + 1) * ELEMENTS_PER_CHUNK);
         ArrayNode elements = emptyList.arrayNode();
-        for (int index = number * BATCH_SIZE; index < end; index++) {
+        for (int index = chunkIndex * ELEMENTS_PER_CHUNK; index < end; index++) {
             elements.add(elementAt.apply(index));
         }
-        if (end < size) {
+        if (end < elementCount) {
             elements.add(true); // makes the chunk end with a separator; this element is cut off with the tail
         }
         byte[] part = serialize(elements);
-        return Arrays.copyOfRange(part, number == 0 ? 0 : prefixLength, part.length - (end < size ? suffixLength : 0));
+        return Arrays.copyOfRange(
+                part, chunkIndex == 0 ? 0 : prefixLength, part.length - (end < elementCount ? suffixLength : 0));
     }
 
     private byte[] serialize(ArrayNode elements) {

@@ -42,9 +42,9 @@ final class ConnectEndpoint {
     /** The subresources that this class serves. */
     static final Set<String> SUBRESOURCES = Set.of("log", "exec", "attach", "portforward", "proxy");
 
-    private static final Pattern DIGITS = Pattern.compile("[0-9]+");
-    private static final GroupResource PODS = new GroupResource("", "pods");
-    private static final GroupResource NODES = new GroupResource("", "nodes");
+    private static final Pattern DIGITS_PATTERN = Pattern.compile("[0-9]+");
+    private static final GroupResource PODS_RESOURCE = new GroupResource("", "pods");
+    private static final GroupResource NODES_RESOURCE = new GroupResource("", "nodes");
 
     private static final List<String> STREAM_FLAGS = List.of("stdin", "stdout", "stderr", "tty");
 
@@ -59,7 +59,7 @@ final class ConnectEndpoint {
         this.admission = registry.connect();
         this.authorizer = registry.authorizer();
         this.nodeProxy = new NodeProxy(nodes);
-        this.podProxy = new PodProxy(catalog, nodes, this::kubeletAddress);
+        this.podProxy = new PodProxy(catalog, nodes, this::resolveKubeletAddress);
     }
 
     Mono<Void> connect(ApiRequest request, ServedVersion servedVersion) {
@@ -67,36 +67,37 @@ final class ConnectEndpoint {
         if (info.subresource().equals("log")) {
             return streamLogs(request, servedVersion);
         }
-        requireCreate(request, servedVersion);
+        requireCreatePermission(request, servedVersion);
         admit(request, servedVersion);
         return switch (info.subresource()) {
             case "exec", "attach" -> {
                 ObjectNode pod = requirePod(servedVersion, info);
-                String container = containerName(pod, request.query());
-                yield nodeProxy.exec(request, kubeletAddress(pod), container);
+                String container = resolveContainerName(pod, request.query());
+                yield nodeProxy.exec(request, resolveKubeletAddress(pod), container);
             }
-            case "portforward" -> nodeProxy.portForward(request, kubeletAddress(requirePod(servedVersion, info)));
+            case "portforward" ->
+                nodeProxy.portForward(request, resolveKubeletAddress(requirePod(servedVersion, info)));
             default -> proxy(request, servedVersion);
         };
     }
 
     /** A WebSocket begins with a GET but grants the same access as a POST, so it requires the create verb. */
-    private void requireCreate(ApiRequest request, ServedVersion servedVersion) {
+    private void requireCreatePermission(ApiRequest request, ServedVersion servedVersion) {
         RequestInfo info = request.info();
         if (info.verb().equals("get")
-                && servedVersion.groupResource().equals(PODS)
+                && servedVersion.groupResource().equals(PODS_RESOURCE)
                 && !info.subresource().equals("proxy")) {
             Action create = new Action.OnResource(
                     "create", "", info.resource(), info.subresource(), info.namespace(), info.name());
             if (!authorizer.decide(request.caller(), create).allowed()) {
-                throw ApiException.forbidden(PODS, info.name(), "");
+                throw ApiException.forbidden(PODS_RESOURCE, info.name(), "");
             }
         }
     }
 
     private void admit(ApiRequest request, ServedVersion servedVersion) {
         RequestInfo info = request.info();
-        ObjectNode options = connectOptions(request.query(), info);
+        ObjectNode options = buildConnectOptions(request.query(), info);
         ResourceTarget target = new ResourceTarget(servedVersion, info.namespace(), info.name(), info.subresource());
         admission.admit(
                 target,
@@ -108,10 +109,10 @@ final class ConnectEndpoint {
                         request.caller(),
                         Json.object(),
                         request.warnings()::add,
-                        request.trail()::annotate));
+                        request.auditContext()::annotate));
     }
 
-    private static ObjectNode connectOptions(Query query, RequestInfo info) {
+    private static ObjectNode buildConnectOptions(Query query, RequestInfo info) {
         ObjectNode options = Json.object();
         switch (info.subresource()) {
             case "exec", "attach" -> {
@@ -122,7 +123,7 @@ final class ConnectEndpoint {
                 }
                 putIfNotEmpty(options, "container", query.firstValue("container"));
                 if (info.subresource().equals("exec")) {
-                    options.set("command", stringArray(query.allValues("command")));
+                    options.set("command", toArrayOrNull(query.allValues("command")));
                 }
             }
             case "portforward" -> {
@@ -151,22 +152,22 @@ final class ConnectEndpoint {
         return proxyPath(request.info(), request.header(ApiRequest.TARGET_HEADER));
     }
 
-    private static void putIfNotEmpty(ObjectNode options, String name, String text) {
-        if (!text.isEmpty()) {
-            options.put(name, text);
+    private static void putIfNotEmpty(ObjectNode options, String name, String value) {
+        if (!value.isEmpty()) {
+            options.put(name, value);
         }
     }
 
     /** Returns JSON null for an empty list, as upstream serializes an empty required field. */
-    private static JsonNode stringArray(List<String> texts) {
+    private static JsonNode toArrayOrNull(List<String> values) {
         ArrayNode list = Json.array();
-        texts.forEach(list::add);
+        values.forEach(list::add);
         return list.isEmpty() ? list.nullNode() : list;
     }
 
     private static int parsePort(String port) {
         String reason = "invalid syntax";
-        if (DIGITS.matcher(port).matches()) {
+        if (DIGITS_PATTERN.matcher(port).matches()) {
             try {
                 return Integer.parseInt(port);
             } catch (NumberFormatException e) {
@@ -180,9 +181,9 @@ final class ConnectEndpoint {
     private Mono<Void> streamLogs(ApiRequest request, ServedVersion servedVersion) {
         validateLogOptions(request);
         ObjectNode pod = requirePod(servedVersion, request.info());
-        String container = containerName(pod, request.query());
+        String container = resolveContainerName(pod, request.query());
         if (!nodeName(pod).isEmpty()) {
-            return nodeProxy.streamLogs(request, kubeletAddress(pod), container);
+            return nodeProxy.streamLogs(request, resolveKubeletAddress(pod), container);
         }
         ServerHttpResponse response = request.exchange().getResponse();
         response.setStatusCode(HttpStatus.NO_CONTENT);
@@ -217,7 +218,7 @@ final class ConnectEndpoint {
 
     private static ObjectNode requireObject(ServedVersion servedVersion, String namespace, String name) {
         CachedObject cached =
-                servedVersion.stored().cache().get(servedVersion.stored().key(namespace, name));
+                servedVersion.storage().cache().get(servedVersion.storage().key(namespace, name));
         if (cached == null) {
             throw ApiException.notFound(servedVersion.groupResource(), name);
         }
@@ -227,7 +228,7 @@ final class ConnectEndpoint {
     /**
      * Returns the requested container. Rejects an unknown name, and requires a name if the pod has several containers.
      */
-    private static String containerName(ObjectNode pod, Query query) {
+    private static String resolveContainerName(ObjectNode pod, Query query) {
         List<String> names = new ArrayList<>();
         for (String list : List.of("initContainers", "containers", "ephemeralContainers")) {
             pod.path("spec")
@@ -255,20 +256,20 @@ final class ConnectEndpoint {
     }
 
     /** Returns the address of the agent on the pod's node. */
-    private NodeAddress kubeletAddress(ObjectNode pod) {
+    private NodeAddress resolveKubeletAddress(ObjectNode pod) {
         String node = nodeName(pod);
         if (node.isEmpty()) {
             throw ApiException.badRequest(
                     "pod " + pod.path("metadata").path("name").asString("") + " does not have a host assigned");
         }
         // a missing node is reported under the pods resource
-        return kubeletAddress(node, PODS);
+        return resolveKubeletAddress(node, PODS_RESOURCE);
     }
 
-    private NodeAddress kubeletAddress(String node, GroupResource missing) {
+    private NodeAddress resolveKubeletAddress(String node, GroupResource notFoundResource) {
         CachedObject cached = catalog.get(new GroupVersionResource("", "v1", "nodes"), "", node);
         if (cached == null) {
-            throw ApiException.notFound(missing, node);
+            throw ApiException.notFound(notFoundResource, node);
         }
         NodeAddress address = NodeAddress.of(cached.tree());
         if (address.host().isEmpty()) {
@@ -284,7 +285,7 @@ final class ConnectEndpoint {
         String kind = servedVersion.definition().singular();
         PodProxy.ProxyTarget name = PodProxy.ProxyTarget.parse(info.name(), kind);
         return switch (kind) {
-            case "node" -> proxyToNode(request, kubeletAddress(name.name(), NODES));
+            case "node" -> proxyToNode(request, resolveKubeletAddress(name.name(), NODES_RESOURCE));
             case "service" ->
                 podProxy.proxyToService(
                         request, servedVersion, requireObject(servedVersion, info.namespace(), name.name()), name);
@@ -300,8 +301,8 @@ final class ConnectEndpoint {
             return nodeProxy.upgrade(request, node, path);
         }
         if (!request.method().equals("GET")) {
-            throw ApiException.methodNotSupported(NODES, request.info().verb());
+            throw ApiException.methodNotSupported(NODES_RESOURCE, request.info().verb());
         }
-        return nodeProxy.get(request, node, path);
+        return nodeProxy.proxyGet(request, node, path);
     }
 }

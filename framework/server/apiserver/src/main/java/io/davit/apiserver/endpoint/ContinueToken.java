@@ -16,14 +16,14 @@ import tools.jackson.databind.JsonNode;
  */
 record ContinueToken(long revision, String lastKey) {
 
-    private static final String VERSION = "meta.k8s.io/v1";
+    private static final String API_VERSION = "meta.k8s.io/v1";
 
     static ContinueToken parse(String token) {
-        JsonNode read = decodeJson(token);
-        String start = read.path("start").asString("");
-        long revision = read.path("rv").asLong(0);
-        String version = read.path("v").asString("");
-        if (!version.equals(VERSION)) {
+        JsonNode decoded = decodeJson(token);
+        String start = decoded.path("start").asString("");
+        long revision = decoded.path("rv").asLong(0);
+        String version = decoded.path("v").asString("");
+        if (!version.equals(API_VERSION)) {
             throw invalidTokenError("server does not recognize this encoded version " + Json.quote(version));
         }
         if (revision == 0) {
@@ -42,7 +42,7 @@ record ContinueToken(long revision, String lastKey) {
         } catch (IllegalArgumentException e) {
             throw invalidTokenError("illegal base64 data at input byte " + firstInvalidOffset(token));
         }
-        String problem = GoJson.objectProblem(new String(bytes, StandardCharsets.UTF_8));
+        String problem = GoJson.validateObject(new String(bytes, StandardCharsets.UTF_8));
         if (!problem.isEmpty()) {
             throw invalidTokenError(problem);
         }
@@ -62,8 +62,8 @@ record ContinueToken(long revision, String lastKey) {
     }
 
     String encode() {
-        byte[] json =
-                Json.bytes(Json.object().put("v", VERSION).put("rv", revision).put("start", lastKey + "\u0000"));
+        byte[] json = Json.bytes(
+                Json.object().put("v", API_VERSION).put("rv", revision).put("start", lastKey + "\u0000"));
         return Base64.getUrlEncoder().withoutPadding().encodeToString(json);
     }
 

@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 final class DocumentEndpoint {
 
     /** The paths that the root lists in addition to discovery. */
-    static final List<String> OTHER_PATHS = List.of(
+    static final List<String> NON_DISCOVERY_PATHS = List.of(
             OpenIdMetadata.CONFIGURATION_PATH,
             "/healthz",
             "/livez",
@@ -43,25 +43,25 @@ final class DocumentEndpoint {
             "/openapi/v2",
             "/openapi/v3");
 
-    private final Scheduler documentScheduler = Schedulers.fromExecutor(WorkerPools.LONG_TASKS);
+    private final Scheduler documentScheduler = Schedulers.fromExecutor(WorkerPools.LONG_TASK_EXECUTOR);
     private final Scheduler healthScheduler = Schedulers.fromExecutor(Executors.newVirtualThreadPerTaskExecutor());
     private final Catalog catalog;
     private final Health health;
-    private final ApiServiceAvailabilityController apiServices;
+    private final ApiServiceAvailabilityController apiServiceController;
     private final OpenIdMetadata openIdMetadata;
     private final Exposition metrics;
     private final Clock clock = Clock.systemUTC();
-    private volatile @Nullable CachedDocuments documents;
+    private volatile @Nullable CachedDocuments cachedDocuments;
     private volatile @Nullable MergedOpenApi mergedOpenApi;
 
     DocumentEndpoint(
             Catalog catalog,
-            ApiServiceAvailabilityController apiServices,
+            ApiServiceAvailabilityController apiServiceController,
             OpenIdMetadata openIdMetadata,
             Health health,
             Exposition metrics) {
         this.catalog = catalog;
-        this.apiServices = apiServices;
+        this.apiServiceController = apiServiceController;
         this.openIdMetadata = openIdMetadata;
         this.health = health;
         this.metrics = metrics;
@@ -69,8 +69,8 @@ final class DocumentEndpoint {
 
     Mono<Void> handle(ApiRequest request) {
         String path = request.info().path();
-        if (OTHER_PATHS.contains(path)) {
-            request.measurement().begin(RequestMeters.ofPath(path));
+        if (NON_DISCOVERY_PATHS.contains(path)) {
+            request.observation().begin(RequestMeters.ofPath(path));
         }
         if (Health.isHealthPath(path)) {
             return Mono.defer(() -> serveHealth(request, path)).subscribeOn(healthScheduler);
@@ -91,19 +91,19 @@ final class DocumentEndpoint {
 
     /** Returns whether the response only needs a lookup. */
     private boolean isCached(String path) {
-        CachedDocuments cached = documents;
-        return cached != null && cached.isCurrent(catalog, apiServices) && !path.startsWith("/openapi");
+        CachedDocuments cached = cachedDocuments;
+        return cached != null && cached.isCurrent(catalog, apiServiceController) && !path.startsWith("/openapi");
     }
 
     private Mono<Void> serveDocument(ApiRequest request, String path) {
-        CachedDocuments existing = documents();
+        CachedDocuments existing = currentDocuments();
         String accept = request.header(HttpHeaders.ACCEPT);
         String ifNoneMatch = request.header(HttpHeaders.IF_NONE_MATCH);
         DocumentResponse document = path.equals(OpenApiHandler.V2_PATH)
                 ? OpenApiHandler.serveV2(mergedOpenApiV2(existing), accept, ifNoneMatch)
                 : OpenApiHandler.handle(
                         existing.openApi,
-                        apiServices.openApiV3Urls(),
+                        apiServiceController.openApiV3Urls(),
                         path,
                         request.query(),
                         accept,
@@ -126,24 +126,24 @@ final class DocumentEndpoint {
 
     /** Returns the OpenAPI v2 document, merged with those of extension servers. */
     private OpenApiDocument mergedOpenApiV2(CachedDocuments existing) {
-        List<JsonNode> foreign = apiServices.openApiV2();
-        if (foreign.isEmpty()) {
-            return existing.openApi.v2();
+        List<JsonNode> extensionDocuments = apiServiceController.openApiV2Documents();
+        if (extensionDocuments.isEmpty()) {
+            return existing.openApi.v2Document();
         }
         MergedOpenApi cached = mergedOpenApi;
-        if (cached == null || !cached.of().equals(existing)) {
-            cached = new MergedOpenApi(existing, existing.openApi.v2().mergedWith(foreign));
+        if (cached == null || !cached.source().equals(existing)) {
+            cached = new MergedOpenApi(existing, existing.openApi.v2Document().mergedWith(extensionDocuments));
             mergedOpenApi = cached;
         }
         return cached.document();
     }
 
-    private record MergedOpenApi(CachedDocuments of, OpenApiDocument document) {}
+    private record MergedOpenApi(CachedDocuments source, OpenApiDocument document) {}
 
     /** Responds to a request for an unknown path. */
     Mono<Void> respondNotFound(ApiRequest request) {
         request.exchange().getResponse().getHeaders().set("X-Content-Type-Options", "nosniff");
-        return Responses.writeText(request, 404, Statuses.PAGE_NOT_FOUND);
+        return Responses.writeText(request, 404, Statuses.PAGE_NOT_FOUND_BODY);
     }
 
     private static Mono<Void> send(ApiRequest request, DocumentResponse document) {
@@ -162,18 +162,19 @@ final class DocumentEndpoint {
     }
 
     /** Returns the documents for the currently served resources. */
-    private synchronized CachedDocuments documents() {
-        CachedDocuments cached = documents;
-        if (cached == null || !cached.isCurrent(catalog, apiServices)) {
+    private synchronized CachedDocuments currentDocuments() {
+        CachedDocuments cached = cachedDocuments;
+        if (cached == null || !cached.isCurrent(catalog, apiServiceController)) {
             long generation = catalog.generation();
-            long foreign = apiServices.generation();
+            long apiServicesGeneration = apiServiceController.generation();
             List<ResourceDefinition> served = catalog.definitions();
             cached = new CachedDocuments(
                     generation,
-                    foreign,
-                    new DiscoveryHandler(Discovery.of(served, apiServices.versions()), OTHER_PATHS),
+                    apiServicesGeneration,
+                    new DiscoveryHandler(
+                            Discovery.of(served, apiServiceController.aggregatedVersions()), NON_DISCOVERY_PATHS),
                     cached == null ? OpenApi.of(served) : cached.openApi.withResources(served));
-            documents = cached;
+            cachedDocuments = cached;
         }
         return cached;
     }

@@ -25,17 +25,17 @@ import reactor.netty.http.server.HttpServerRequest;
 /** Proxies requests to extension API servers and streams their responses back. */
 final class ExtensionEndpoint {
 
-    private final ApiServiceAvailabilityController apiServices;
+    private final ApiServiceAvailabilityController apiServiceController;
     private final ExtensionClient client;
 
-    ExtensionEndpoint(ApiServiceAvailabilityController apiServices, ExtensionClient client) {
-        this.apiServices = apiServices;
+    ExtensionEndpoint(ApiServiceAvailabilityController apiServiceController, ExtensionClient client) {
+        this.apiServiceController = apiServiceController;
         this.client = client;
     }
 
     Mono<Void> forward(ApiRequest request, ExtensionServer server) {
-        request.measurement().begin(RequestMeters.ofUnserved(RequestMetricLabels.verbLabel(request)));
-        String unavailableReason = apiServices.unavailableReason(server);
+        request.observation().begin(RequestMeters.ofUnserved(RequestMetricLabels.verbLabel(request)));
+        String unavailableReason = apiServiceController.unavailableReason(server);
         if (!unavailableReason.isEmpty()) {
             throw unavailableError(server, unavailableReason);
         }
@@ -51,7 +51,7 @@ final class ExtensionEndpoint {
                             request.caller(),
                             new ExtensionClient.Request(
                                     request.method(),
-                                    requestTarget(request),
+                                    buildRequestTarget(request),
                                     headers,
                                     ProxyBodies.requestBody(received)),
                             (response, content) -> respond(request, response, content))
@@ -68,26 +68,27 @@ final class ExtensionEndpoint {
         return client.upgrade(
                         server,
                         request.caller(),
-                        new ExtensionClient.Request(request.method(), requestTarget(request), headers, Flux.empty()),
+                        new ExtensionClient.Request(
+                                request.method(), buildRequestTarget(request), headers, Flux.empty()),
                         channel)
-                .flatMap(rejected -> Responses.writeText(request, rejected.code(), rejected.text()))
+                .flatMap(rejected -> Responses.writeText(request, rejected.code(), rejected.body()))
                 .onErrorMap(WebhookCallException.class, failure -> unavailableError(server, failure.message()));
     }
 
     /** Rebuilds the target from the authorized path, so that the extension server cannot interpret it differently. */
-    private static String requestTarget(ApiRequest request) {
-        String sent = request.header(ApiRequest.TARGET_HEADER);
-        int query = sent.indexOf('?');
+    private static String buildRequestTarget(ApiRequest request) {
+        String rawTarget = request.header(ApiRequest.TARGET_HEADER);
+        int query = rawTarget.indexOf('?');
         return UriUtils.encodePath(request.info().path(), StandardCharsets.UTF_8)
-                + (query < 0 ? "" : sent.substring(query));
+                + (query < 0 ? "" : rawTarget.substring(query));
     }
 
-    private static Mono<Void> respond(ApiRequest request, HttpClientResponse from, ByteBufFlux content) {
-        int code = from.status().code();
-        return code >= 300 && code < 400 && from.responseHeaders().contains(HttpHeaderNames.LOCATION)
+    private static Mono<Void> respond(ApiRequest request, HttpClientResponse backendResponse, ByteBufFlux content) {
+        int code = backendResponse.status().code();
+        return code >= 300 && code < 400 && backendResponse.responseHeaders().contains(HttpHeaderNames.LOCATION)
                 ? Mono.error(new WebhookCallException(
                         "the backend attempted to redirect this request, which is not permitted"))
-                : ProxyBodies.streamResponse(request, from, content);
+                : ProxyBodies.streamResponse(request, backendResponse, content);
     }
 
     private static ApiException unavailableError(ExtensionServer server, String reason) {

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /** The server's health checks, named as in kube-apiserver. */
 public final class HealthChecks {
 
-    private static final Supplier<String> HEALTHY = () -> "";
+    private static final Supplier<String> ALWAYS_HEALTHY = () -> "";
 
     private HealthChecks() {}
 
@@ -25,19 +25,19 @@ public final class HealthChecks {
             }
         };
         return List.of(
-                HealthCheck.of("ping", HEALTHY),
-                HealthCheck.of("log", HEALTHY),
+                HealthCheck.of("ping", ALWAYS_HEALTHY),
+                HealthCheck.of("log", ALWAYS_HEALTHY),
                 HealthCheck.of("etcd", store),
                 HealthCheck.ofReadiness("etcd-readiness", store),
-                HealthCheck.ofReadiness("informer-sync", HEALTHY),
-                HealthCheck.of("poststarthook/start-apiextensions-controllers", HEALTHY),
-                HealthCheck.of("poststarthook/crd-informer-synced", HEALTHY),
-                HealthCheck.of("poststarthook/start-system-namespaces-controller", HEALTHY),
-                HealthCheck.of("poststarthook/rbac/bootstrap-roles", HEALTHY),
-                HealthCheck.of("poststarthook/scheduling/bootstrap-system-priority-classes", HEALTHY),
-                HealthCheck.of("poststarthook/priority-and-fairness-config-producer", HEALTHY),
-                HealthCheck.of("poststarthook/bootstrap-controller", HEALTHY),
-                HealthCheck.of("poststarthook/start-kubernetes-service-cidr-controller", HEALTHY),
-                HealthCheck.ofReadiness("shutdown", HEALTHY));
+                HealthCheck.ofReadiness("informer-sync", ALWAYS_HEALTHY),
+                HealthCheck.of("poststarthook/start-apiextensions-controllers", ALWAYS_HEALTHY),
+                HealthCheck.of("poststarthook/crd-informer-synced", ALWAYS_HEALTHY),
+                HealthCheck.of("poststarthook/start-system-namespaces-controller", ALWAYS_HEALTHY),
+                HealthCheck.of("poststarthook/rbac/bootstrap-roles", ALWAYS_HEALTHY),
+                HealthCheck.of("poststarthook/scheduling/bootstrap-system-priority-classes", ALWAYS_HEALTHY),
+                HealthCheck.of("poststarthook/priority-and-fairness-config-producer", ALWAYS_HEALTHY),
+                HealthCheck.of("poststarthook/bootstrap-controller", ALWAYS_HEALTHY),
+                HealthCheck.of("poststarthook/start-kubernetes-service-cidr-controller", ALWAYS_HEALTHY),
+                HealthCheck.ofReadiness("shutdown", ALWAYS_HEALTHY));
     }
 }

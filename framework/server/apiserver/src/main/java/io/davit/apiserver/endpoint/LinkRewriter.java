@@ -13,17 +13,17 @@ import java.util.regex.Pattern;
 final class LinkRewriter {
 
     private static final int MAX_TAG_LENGTH = 64 * 1024;
-    private static final Pattern ATTRIBUTE =
+    private static final Pattern ATTRIBUTE_PATTERN =
             Pattern.compile("([^\\s=<>/]++)\\s*+(?:=\\s*+(?:\"([^\"]*+)\"|'([^']*+)'|([^\\s>]*+)))?");
     private static final Set<String> LINK_ATTRIBUTES =
             Set.of("action", "background", "cite", "data", "formaction", "href", "manifest", "poster", "src");
     private static final Set<String> RAW_TEXT_ELEMENTS = Set.of("script", "style", "textarea", "title");
 
-    private final String prefix;
-    private final StringBuilder tag = new StringBuilder();
+    private final String proxyPrefix;
+    private final StringBuilder tagBuffer = new StringBuilder();
 
     /** The quote of the open attribute value, or 0. */
-    private char quote;
+    private char openQuote;
 
     /** The last character in the tag that is not white space. */
     private char previousChar;
@@ -33,14 +33,16 @@ final class LinkRewriter {
 
     private final StringBuilder recentChars = new StringBuilder();
 
-    /** @param prefix the request's path up to and including {@code /proxy} */
-    LinkRewriter(String prefix) {
-        this.prefix = prefix;
+    /** @param proxyPrefix the request's path up to and including {@code /proxy} */
+    LinkRewriter(String proxyPrefix) {
+        this.proxyPrefix = proxyPrefix;
     }
 
     /** Returns the URL under which a client of the proxy reaches a link's target. */
     String rewriteUrl(String link) {
-        return link.startsWith("/") && !link.startsWith("//") && !link.startsWith(prefix) ? prefix + link : link;
+        return link.startsWith("/") && !link.startsWith("//") && !link.startsWith(proxyPrefix)
+                ? proxyPrefix + link
+                : link;
     }
 
     /** Rewrites the next part of the document. */
@@ -51,7 +53,7 @@ final class LinkRewriter {
             if (!terminator.isEmpty()) {
                 out.append(c);
                 skipUntilTerminator(c);
-            } else if (tag.isEmpty() && c != '<') {
+            } else if (tagBuffer.isEmpty() && c != '<') {
                 out.append(c);
             } else {
                 readTag(c, out);
@@ -62,7 +64,7 @@ final class LinkRewriter {
 
     /** Returns the unfinished tag at the end of the document, if any. */
     byte[] finish() {
-        return tag.toString().getBytes(ISO_8859_1);
+        return tagBuffer.toString().getBytes(ISO_8859_1);
     }
 
     private void skipUntilTerminator(char c) {
@@ -73,41 +75,42 @@ final class LinkRewriter {
     }
 
     private void readTag(char c, StringBuilder out) {
-        tag.append(c);
-        if (c == quote) {
-            quote = 0;
-        } else if (quote == 0 && previousChar == '=' && (c == '"' || c == '\'')) {
-            quote = c;
+        tagBuffer.append(c);
+        if (c == openQuote) {
+            openQuote = 0;
+        } else if (openQuote == 0 && previousChar == '=' && (c == '"' || c == '\'')) {
+            openQuote = c;
         }
         previousChar = Character.isWhitespace(c) ? previousChar : c;
-        if ("<!--".contentEquals(tag)) {
+        if ("<!--".contentEquals(tagBuffer)) {
             terminator = "-->";
-            out.append(tag);
-        } else if (tag.length() > MAX_TAG_LENGTH || (tag.length() == 2 && c != '!' && !Character.isLetter(c))) {
-            out.append(tag);
-        } else if (c == '>' && quote == 0) {
+            out.append(tagBuffer);
+        } else if (tagBuffer.length() > MAX_TAG_LENGTH
+                || (tagBuffer.length() == 2 && c != '!' && !Character.isLetter(c))) {
+            out.append(tagBuffer);
+        } else if (c == '>' && openQuote == 0) {
             rewriteTag(out);
         } else {
             return;
         }
-        tag.setLength(0);
-        quote = 0;
+        tagBuffer.setLength(0);
+        openQuote = 0;
     }
 
     private void rewriteTag(StringBuilder out) {
         int copied = 0;
-        for (Matcher attribute = ATTRIBUTE.matcher(tag); attribute.find(); ) {
+        for (Matcher attribute = ATTRIBUTE_PATTERN.matcher(tagBuffer); attribute.find(); ) {
             String name = attribute.group(1).toLowerCase(Locale.ROOT);
             if (attribute.start() == 1 && RAW_TEXT_ELEMENTS.contains(name)) {
                 terminator = "</" + name;
             }
             for (int value = 2; value <= attribute.groupCount(); value++) {
                 if (LINK_ATTRIBUTES.contains(name) && attribute.group(value) != null) {
-                    out.append(tag, copied, attribute.start(value)).append(rewriteUrl(attribute.group(value)));
+                    out.append(tagBuffer, copied, attribute.start(value)).append(rewriteUrl(attribute.group(value)));
                     copied = attribute.end(value);
                 }
             }
         }
-        out.append(tag, copied, tag.length());
+        out.append(tagBuffer, copied, tagBuffer.length());
     }
 }

@@ -14,7 +14,7 @@ import reactor.core.publisher.Flux;
 final class ListBody {
 
     private static final byte[] LIST_SUFFIX = {']', '}', '\n'};
-    private static final int CHUNK_SIZE = 256 * 1024;
+    private static final int CHUNK_SIZE_BYTES = 256 * 1024;
 
     private final byte[] head;
     private final ServedObjects items;
@@ -48,7 +48,7 @@ final class ListBody {
         return Flux.generate(() -> 0, (from, sink) -> {
             int to = from;
             int size = from == 0 ? head.length : 0;
-            while (to < items.size() && size < CHUNK_SIZE) {
+            while (to < items.size() && size < CHUNK_SIZE_BYTES) {
                 size += (to > 0 ? 1 : 0) + items.length(to) - skippedBytes(to);
                 to++;
             }

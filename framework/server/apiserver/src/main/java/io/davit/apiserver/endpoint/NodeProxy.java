@@ -51,14 +51,14 @@ final class NodeProxy {
             "X-Stream-Protocol-Version");
 
     /** The query parameters of a pod's {@code log}, which the kubelet API names the same. */
-    private static final List<String> LOG_OPTIONS = List.of(
+    private static final List<String> LOG_QUERY_PARAMETERS = List.of(
             "follow", "previous", "tailLines", "sinceSeconds", "sinceTime", "timestamps", "limitBytes", "stream");
 
     /**
      * Maps the query parameters of {@code exec}, {@code attach} and {@code portforward} to their names in the kubelet
      * API.
      */
-    private static final Map<String, String> STREAM_OPTIONS =
+    private static final Map<String, String> KUBELET_STREAM_PARAMETERS =
             Map.of("stdin", "input", "stdout", "output", "stderr", "error", "tty", "tty");
 
     private final NodeClient nodeClient;
@@ -69,19 +69,19 @@ final class NodeProxy {
 
     Mono<Void> streamLogs(ApiRequest request, NodeAddress node, String container) {
         QueryStringEncoder target = kubeletUri(request, "containerLogs", container);
-        for (String option : LOG_OPTIONS) {
+        for (String option : LOG_QUERY_PARAMETERS) {
             if (request.query().has(option)) {
                 target.addParam(option, request.query().firstValue(option));
             }
         }
         return request.header("Upgrade").equalsIgnoreCase("websocket")
-                ? get(node, target.toString(), (type, body) -> sendOverWebSocket(request, body))
-                : get(request, node, target.toString());
+                ? proxyGet(node, target.toString(), (type, body) -> sendOverWebSocket(request, body))
+                : proxyGet(request, node, target.toString());
     }
 
     /** Proxies a GET request. */
-    Mono<Void> get(ApiRequest request, NodeAddress node, String target) {
-        return get(node, target, (type, body) -> Responses.stream(request, type, body));
+    Mono<Void> proxyGet(ApiRequest request, NodeAddress node, String target) {
+        return proxyGet(node, target, (type, body) -> Responses.stream(request, type, body));
     }
 
     /** Streams a log as kube-apiserver does: an empty message, then the bytes in binary or Base64 messages. */
@@ -110,23 +110,24 @@ final class NodeProxy {
                                 .build());
     }
 
-    private Mono<Void> get(NodeAddress node, String target, BiFunction<String, Flux<byte[]>, Mono<Void>> send) {
+    private Mono<Void> proxyGet(NodeAddress node, String target, BiFunction<String, Flux<byte[]>, Mono<Void>> send) {
         return nodeClient.get(
                 node,
                 target,
                 response -> response.code() == HttpStatus.OK.value()
                         ? send.apply(response.contentType(), response.body())
-                        : readText(response.body()).flatMap(text -> Mono.error(toApiException(response.code(), text))));
+                        : readErrorBody(response.body())
+                                .flatMap(text -> Mono.error(toApiException(response.code(), text))));
     }
 
     Mono<Void> exec(ApiRequest request, NodeAddress node, String container) {
         QueryStringEncoder target = kubeletUri(request, request.info().subresource(), container);
-        STREAM_OPTIONS.forEach((option, name) -> {
+        KUBELET_STREAM_PARAMETERS.forEach((option, name) -> {
             if (request.query().has(option) && request.query().booleanValue(option)) {
                 target.addParam(name, "1");
             }
         });
-        request.query().allValues("command").forEach(word -> target.addParam("command", word));
+        request.query().allValues("command").forEach(argument -> target.addParam("command", argument));
         return upgrade(request, node, target.toString());
     }
 
@@ -140,23 +141,23 @@ final class NodeProxy {
         return upgrade(request, node, target.toString());
     }
 
-    private static QueryStringEncoder kubeletUri(ApiRequest request, String description, String container) {
-        String pod = "/" + description + "/" + request.info().namespace() + "/"
+    private static QueryStringEncoder kubeletUri(ApiRequest request, String endpoint, String container) {
+        String pod = "/" + endpoint + "/" + request.info().namespace() + "/"
                 + request.info().name();
         return new QueryStringEncoder(container.isEmpty() ? pod : pod + "/" + container);
     }
 
     /** Proxies a connection upgrade. If the node rejects it, its response is passed on unchanged. */
     Mono<Void> upgrade(ApiRequest request, NodeAddress node, String target) {
-        HttpServerRequest netty =
+        HttpServerRequest nativeRequest =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
-        if (request.header("Upgrade").isEmpty() || !netty.version().equals(HttpVersion.HTTP_1_1)) {
+        if (request.header("Upgrade").isEmpty() || !nativeRequest.version().equals(HttpVersion.HTTP_1_1)) {
             throw ApiException.badRequest("Upgrade request required");
         }
         HttpRequest proxied =
                 new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.valueOf(request.method()), target);
         UPGRADE_HEADERS.forEach(name -> {
-            List<String> values = netty.requestHeaders().getAll(name);
+            List<String> values = nativeRequest.requestHeaders().getAll(name);
             if (!values.isEmpty()) {
                 proxied.headers().set(name, values);
             }
@@ -164,8 +165,8 @@ final class NodeProxy {
         proxied.headers().set(HttpHeaderNames.CONTENT_LENGTH, 0);
         request.exchange().getResponse().setStatusCode(HttpStatus.SWITCHING_PROTOCOLS);
         return nodeClient
-                .upgrade(node, proxied, ((Connection) netty).channel())
-                .flatMap(rejected -> Responses.writeText(request, rejected.code(), rejected.text()));
+                .upgrade(node, proxied, ((Connection) nativeRequest).channel())
+                .flatMap(rejected -> Responses.writeText(request, rejected.code(), rejected.body()));
     }
 
     private static ApiException toApiException(int code, String text) {
@@ -178,7 +179,7 @@ final class NodeProxy {
         };
     }
 
-    private static Mono<String> readText(Flux<byte[]> body) {
+    private static Mono<String> readErrorBody(Flux<byte[]> body) {
         return body.reduceWith(ByteArrayOutputStream::new, (all, chunk) -> {
                     all.write(chunk, 0, Math.min(chunk.length, MAX_ERROR_BODY_BYTES - all.size()));
                     return all;

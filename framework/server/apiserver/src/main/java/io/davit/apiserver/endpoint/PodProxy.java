@@ -35,20 +35,20 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class PodProxy {
 
-    private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
-    private static final String HTTPS = "https";
+    private static final GroupVersionResource PODS_RESOURCE = new GroupVersionResource("", "v1", "pods");
+    private static final String HTTPS_SCHEME = "https";
 
     private final Catalog catalog;
     private final NodeClient nodeClient;
-    private final Function<ObjectNode, NodeAddress> kubeletAddress;
+    private final Function<ObjectNode, NodeAddress> kubeletAddressResolver;
 
     /**
-     * @param kubeletAddress resolves the agent of a pod's node
+     * @param kubeletAddressResolver resolves the agent of a pod's node
      */
-    PodProxy(Catalog catalog, NodeClient nodeClient, Function<ObjectNode, NodeAddress> kubeletAddress) {
+    PodProxy(Catalog catalog, NodeClient nodeClient, Function<ObjectNode, NodeAddress> kubeletAddressResolver) {
         this.catalog = catalog;
         this.nodeClient = nodeClient;
-        this.kubeletAddress = kubeletAddress;
+        this.kubeletAddressResolver = kubeletAddressResolver;
     }
 
     /** The proxy target in a path: {@code name}, {@code name:port} or {@code scheme:name:port}. */
@@ -56,7 +56,8 @@ final class PodProxy {
 
         static ProxyTarget parse(String text, String kind) {
             String[] parts = text.split(":", -1);
-            boolean validScheme = parts.length < 3 || List.of("", "http", HTTPS).contains(parts[0]);
+            boolean validScheme =
+                    parts.length < 3 || List.of("", "http", HTTPS_SCHEME).contains(parts[0]);
             if (parts.length > 3 || !validScheme) {
                 throw ApiException.badRequest("invalid " + kind + " request " + Json.quote(text));
             }
@@ -68,7 +69,7 @@ final class PodProxy {
         }
 
         boolean isSecure() {
-            return scheme.equals(HTTPS);
+            return scheme.equals(HTTPS_SCHEME);
         }
     }
 
@@ -115,7 +116,7 @@ final class PodProxy {
         if (slices.isEmpty()) {
             throw ApiException.notFound(services.groupResource(), name.name());
         }
-        List<PodPort> backends = readyBackends(slices, port.path("name").asString(""));
+        List<PodPort> backends = findReadyBackends(slices, port.path("name").asString(""));
         if (backends.isEmpty()) {
             throw unavailableError("no endpoints available for service " + Json.quote(name.name()));
         }
@@ -127,7 +128,7 @@ final class PodProxy {
     }
 
     /** Returns the endpoints of a Service that accept new connections. */
-    private List<PodPort> readyBackends(List<ObjectNode> slices, String portName) {
+    private List<PodPort> findReadyBackends(List<ObjectNode> slices, String portName) {
         List<PodPort> backends = new ArrayList<>();
         for (ObjectNode slice : slices) {
             for (JsonNode port : slice.path("ports")) {
@@ -157,26 +158,26 @@ final class PodProxy {
      */
     private @Nullable ObjectNode findPod(String namespace, JsonNode reference) {
         CachedObject cached = reference.path("kind").asString("").equals("Pod")
-                ? catalog.get(PODS, namespace, reference.path("name").asString(""))
+                ? catalog.get(PODS_RESOURCE, namespace, reference.path("name").asString(""))
                 : null;
         return cached == null ? null : cached.tree();
     }
 
     private Mono<Void> send(ApiRequest request, PodPort backend, boolean secure) {
-        String sent = request.header(ApiRequest.TARGET_HEADER);
+        String rawTarget = request.header(ApiRequest.TARGET_HEADER);
         String target = ConnectEndpoint.proxyTarget(request);
-        boolean reading = request.method().equals("GET") || request.method().equals("HEAD");
-        if (!target.startsWith("/") && reading) {
-            return redirect(request, sent, target);
+        boolean isRead = request.method().equals("GET") || request.method().equals("HEAD");
+        if (!target.startsWith("/") && isRead) {
+            return redirectWithTrailingSlash(request, rawTarget, target);
         }
         if (!request.header("Upgrade").isEmpty()) {
             throw unavailableError("connections to pods cannot be upgraded: use kubectl port-forward");
         }
         HttpServerRequest received =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
-        LinkRewriter links = new LinkRewriter(sent.substring(0, sent.length() - target.length()));
-        HttpClient client = nodeClient.podClient(
-                kubeletAddress.apply(backend.pod()),
+        LinkRewriter links = new LinkRewriter(rawTarget.substring(0, rawTarget.length() - target.length()));
+        HttpClient client = nodeClient.createPodClient(
+                kubeletAddressResolver.apply(backend.pod()),
                 backend.pod().path("metadata").path("namespace").asString(""),
                 backend.pod().path("metadata").path("name").asString(""),
                 backend.port(),
@@ -193,8 +194,8 @@ final class PodProxy {
     }
 
     /** Redirects to add a trailing slash, without which relative links in the page would resolve incorrectly. */
-    private static Mono<Void> redirect(ApiRequest request, String sent, String query) {
-        String path = sent.substring(0, sent.length() - query.length());
+    private static Mono<Void> redirectWithTrailingSlash(ApiRequest request, String rawTarget, String query) {
+        String path = rawTarget.substring(0, rawTarget.length() - query.length());
         request.exchange().getResponse().getHeaders().set("Location", path + "/" + query);
         return Responses.writeText(request, 301, "");
     }
@@ -208,6 +209,6 @@ final class PodProxy {
         to.remove(ApiRequest.TARGET_HEADER);
         to.remove(HttpHeaderNames.ACCEPT_ENCODING); // links are rewritten only in uncompressed pages
         to.set("X-Forwarded-Host", from.get(HttpHeaderNames.HOST, ""));
-        to.set("X-Forwarded-Proto", HTTPS);
+        to.set("X-Forwarded-Proto", HTTPS_SCHEME);
     }
 }

@@ -19,48 +19,49 @@ final class ProxyBodies {
 
     static Publisher<ByteBuf> requestBody(HttpServerRequest request) {
         HttpHeaders headers = request.requestHeaders();
-        boolean any = headers.contains(HttpHeaderNames.CONTENT_LENGTH)
+        boolean hasBody = headers.contains(HttpHeaderNames.CONTENT_LENGTH)
                 || headers.contains(HttpHeaderNames.TRANSFER_ENCODING)
                 || !request.method().name().equals("GET");
-        return any ? request.receive().retain() : Flux.empty();
+        return hasBody ? request.receive().retain() : Flux.empty();
     }
 
     /** Streams a proxied response to the client. */
-    static Mono<Void> streamResponse(ApiRequest request, HttpClientResponse from, ByteBufFlux content) {
-        return streamResponse(request, from, content.asByteArray());
+    static Mono<Void> streamResponse(ApiRequest request, HttpClientResponse backendResponse, ByteBufFlux content) {
+        return streamResponse(request, backendResponse, content.asByteArray());
     }
 
     /** Streams a pod's response to the client, with its redirects and links pointing at the proxy. */
     static Mono<Void> streamResponse(
-            ApiRequest request, HttpClientResponse from, ByteBufFlux content, LinkRewriter links) {
-        HttpHeaders headers = from.responseHeaders();
+            ApiRequest request, HttpClientResponse backendResponse, ByteBufFlux content, LinkRewriter linkRewriter) {
+        HttpHeaders headers = backendResponse.responseHeaders();
         String location = headers.get(HttpHeaderNames.LOCATION);
         if (location != null) {
-            headers.set(HttpHeaderNames.LOCATION, links.rewriteUrl(location));
+            headers.set(HttpHeaderNames.LOCATION, linkRewriter.rewriteUrl(location));
         }
         if (!headers.get(HttpHeaderNames.CONTENT_TYPE, "").startsWith("text/html")
                 || headers.contains(HttpHeaderNames.CONTENT_ENCODING)
                 || headers.contains(HttpHeaderNames.CONTENT_RANGE)) {
-            return streamResponse(request, from, content);
+            return streamResponse(request, backendResponse, content);
         }
         headers.remove(HttpHeaderNames.CONTENT_LENGTH);
         return streamResponse(
                 request,
-                from,
+                backendResponse,
                 content.asByteArray()
-                        .map(links::rewriteChunk)
-                        .concatWith(Mono.fromSupplier(links::finish))
+                        .map(linkRewriter::rewriteChunk)
+                        .concatWith(Mono.fromSupplier(linkRewriter::finish))
                         .filter(part -> part.length > 0));
     }
 
-    private static Mono<Void> streamResponse(ApiRequest request, HttpClientResponse from, Flux<byte[]> content) {
-        int code = from.status().code();
-        ServerHttpResponse response = Responses.prepare(request, code, "");
-        org.springframework.http.HttpHeaders to = response.getHeaders();
-        to.clear();
-        from.responseHeaders().forEach(header -> {
+    private static Mono<Void> streamResponse(
+            ApiRequest request, HttpClientResponse backendResponse, Flux<byte[]> content) {
+        int code = backendResponse.status().code();
+        ServerHttpResponse response = Responses.prepareResponse(request, code, "");
+        org.springframework.http.HttpHeaders responseHeaders = response.getHeaders();
+        responseHeaders.clear();
+        backendResponse.responseHeaders().forEach(header -> {
             if (!ExtensionClient.isHopByHop(header.getKey())) {
-                to.add(header.getKey(), header.getValue());
+                responseHeaders.add(header.getKey(), header.getValue());
             }
         });
         boolean empty = request.method().equals("HEAD") || code == 204 || code == 304;

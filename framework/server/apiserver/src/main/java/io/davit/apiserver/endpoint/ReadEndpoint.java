@@ -35,7 +35,7 @@ import reactor.core.scheduler.Schedulers;
  */
 final class ReadEndpoint {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration REVISION_WAIT_TIMEOUT = Duration.ofSeconds(3);
 
     /** The maximum number of objects that a list may scan on the event loop. */
     private static final int MAX_INLINE_OBJECTS = 200;
@@ -49,14 +49,14 @@ final class ReadEndpoint {
     /** The approximate memory overhead of an object that is also in the cache. */
     private static final int OBJECT_OVERHEAD_BYTES = 200;
 
-    private final Scheduler longTaskScheduler = Schedulers.fromExecutor(WorkerPools.LONG_TASKS);
-    private final Scheduler shortTaskScheduler = Schedulers.fromExecutor(WorkerPools.SHORT_TASKS);
+    private final Scheduler longTaskScheduler = Schedulers.fromExecutor(WorkerPools.LONG_TASK_EXECUTOR);
+    private final Scheduler shortTaskScheduler = Schedulers.fromExecutor(WorkerPools.SHORT_TASK_EXECUTOR);
     private final Scheduler blockingScheduler;
     private final ResponseTransforms transforms;
-    private final SubresourceEndpoint subresources;
+    private final SubresourceEndpoint subresourceEndpoint;
 
-    ReadEndpoint(Scheduler blockingScheduler, SubresourceEndpoint subresources, Clock clock) {
-        this.subresources = subresources;
+    ReadEndpoint(Scheduler blockingScheduler, SubresourceEndpoint subresourceEndpoint, Clock clock) {
+        this.subresourceEndpoint = subresourceEndpoint;
         this.blockingScheduler = blockingScheduler;
         this.transforms = new ResponseTransforms(clock);
     }
@@ -68,34 +68,35 @@ final class ReadEndpoint {
                 request.info().name(),
                 request.info().subresource());
         if (!target.subresource().isEmpty() && !isSameKindSubresource(servedVersion, target.subresource())) {
-            subresources.requireReadable(target);
-            return get(request, target, cached -> subresources.get(request, target, cached));
+            subresourceEndpoint.requireReadable(target);
+            return readAndRespond(request, target, cached -> subresourceEndpoint.getScale(request, target, cached));
         }
         requireVerb(servedVersion, "get");
         NegotiatedFormat format = request.negotiation().resourceFormat();
-        return get(request, target, cached -> sendObject(request, servedVersion, format, cached));
+        return readAndRespond(request, target, cached -> sendObject(request, servedVersion, format, cached));
     }
 
-    private Mono<Void> get(ApiRequest request, ResourceTarget target, Function<CachedObject, Mono<Void>> response) {
+    private Mono<Void> readAndRespond(
+            ApiRequest request, ResourceTarget target, Function<CachedObject, Mono<Void>> response) {
         GetOptions options = GetOptions.parse(request.query());
-        StoredResource storedResource = target.servedVersion().stored();
-        long desired = options.revision();
+        StoredResource storedResource = target.servedVersion().storage();
+        long requestedRevision = options.revision();
         if (!storedResource.isCached()) {
             return runOn(request, longTaskScheduler, () -> {
                 storedResource.cache();
-                return get(request, target, response);
+                return readAndRespond(request, target, response);
             });
         }
         WatchCache cache = storedResource.cache();
         if (options.isExactMatch()) {
             return runOn(request, blockingScheduler, () -> {
-                awaitRevision(request, cache, desired);
-                return response.apply(requireFound(target, getAtRevision(cache, target, desired)));
+                awaitRevision(request, cache, requestedRevision);
+                return response.apply(requireFound(target, getAtRevision(cache, target, requestedRevision)));
             });
         }
-        if (desired > cache.revision() || target.servedVersion().mayBlock()) {
+        if (requestedRevision > cache.revision() || target.servedVersion().mayBlock()) {
             return runOn(request, blockingScheduler, () -> {
-                awaitRevision(request, cache, desired);
+                awaitRevision(request, cache, requestedRevision);
                 return response.apply(requireFound(target, cache.get(target.key())));
             });
         }
@@ -138,25 +139,25 @@ final class ReadEndpoint {
                 SelectionPredicate.of(servedVersion, request.info().namespace(), options);
         ListPlan plan = ListPlan.of(options);
         boolean asStored = format.matchesStorageFormat() && servesStoredBytes(servedVersion);
-        Scheduler work = longTaskScheduler;
-        if (servedVersion.stored().isCached()) {
-            WatchCache cache = servedVersion.stored().cache();
-            int size = cache.size(selection.keyPrefix());
+        Scheduler scheduler = longTaskScheduler;
+        if (servedVersion.storage().isCached()) {
+            WatchCache cache = servedVersion.storage().cache();
+            int size = cache.countWithPrefix(selection.keyPrefix());
             if (plan.canServeFromCache(cache) && !servedVersion.mayBlock()) {
                 if (asStored && size <= MAX_INLINE_OBJECTS) {
-                    return send(request, servedVersion, format, selection, plan, plan.read(cache, selection));
+                    return sendList(request, servedVersion, format, selection, plan, plan.read(cache, selection));
                 }
-                work = asStored || size <= LARGE_LIST_THRESHOLD ? shortTaskScheduler : longTaskScheduler;
+                scheduler = asStored || size <= LARGE_LIST_THRESHOLD ? shortTaskScheduler : longTaskScheduler;
             }
         }
-        return runOn(request, work, () -> {
-            WatchCache cache = servedVersion.stored().cache();
+        return runOn(request, scheduler, () -> {
+            WatchCache cache = servedVersion.storage().cache();
             if (plan.revision <= cache.revision() && !servedVersion.mayBlock()) {
-                return send(request, servedVersion, format, selection, plan, plan.read(cache, selection));
+                return sendList(request, servedVersion, format, selection, plan, plan.read(cache, selection));
             }
             return runOn(request, blockingScheduler, () -> {
                 awaitRevision(request, cache, plan.revision);
-                return send(request, servedVersion, format, selection, plan, plan.read(cache, selection));
+                return sendList(request, servedVersion, format, selection, plan, plan.read(cache, selection));
             });
         });
     }
@@ -176,16 +177,16 @@ final class ReadEndpoint {
                 request, 200, transforms.transformObject(request, servedVersion, json, format), format);
     }
 
-    private Mono<Void> send(
+    private Mono<Void> sendList(
             ApiRequest request,
             ServedVersion servedVersion,
             NegotiatedFormat format,
             SelectionPredicate selection,
             ListPlan plan,
             Snapshot page) {
-        ListMeta meta = plan.listMeta(page, selection);
-        if (request.trail().needsResponseBody()) {
-            request.trail()
+        ListMeta meta = plan.buildListMeta(page, selection);
+        if (request.auditContext().needsResponseBody()) {
+            request.auditContext()
                     .recordResponse(new AuditBody(
                             page.objects().size() * OBJECT_OVERHEAD_BYTES,
                             () -> transforms.transformList(request, servedVersion, meta, page.objects(), format)));
@@ -194,26 +195,26 @@ final class ReadEndpoint {
             ListBody body = ListBody.of(servedVersion, meta, page.objects());
             return Responses.writeChunks(request, format.contentType(), body.length(), body.chunks());
         }
-        return transforms.send(request, servedVersion, meta, page.objects(), format);
+        return transforms.sendList(request, servedVersion, meta, page.objects(), format);
     }
 
-    private static Mono<Void> runOn(ApiRequest request, Scheduler threads, Supplier<Mono<Void>> work) {
+    private static Mono<Void> runOn(ApiRequest request, Scheduler scheduler, Supplier<Mono<Void>> work) {
         return Mono.defer(() -> {
                     request.deadline().throwIfExpired();
                     return work.get();
                 })
-                .subscribeOn(threads);
+                .subscribeOn(scheduler);
     }
 
     static void requireVerb(ServedVersion servedVersion, String verb) {
-        if (!servedVersion.definition().allows(verb)) {
+        if (!servedVersion.definition().supportsVerb(verb)) {
             throw Statuses.methodNotAllowed();
         }
     }
 
     /** Waits for the cache to reach a revision, with upstream's timeout. */
     static void awaitRevision(ApiRequest request, WatchCache cache, long revision) {
-        if (!cache.awaitRevision(revision, request.deadline().remaining(TIMEOUT))) {
+        if (!cache.awaitRevision(revision, request.deadline().remaining(REVISION_WAIT_TIMEOUT))) {
             request.deadline().throwIfExpired();
             throw new ApiException(
                     Reason.TIMEOUT,
@@ -244,10 +245,10 @@ final class ReadEndpoint {
             return of(options, true);
         }
 
-        private static ListPlan of(ListOptions options, boolean pages) {
+        private static ListPlan of(ListOptions options, boolean paginated) {
             int limit = (int) Math.min(Math.max(options.limit(), 0), Integer.MAX_VALUE);
             if (!options.continueToken().isEmpty()) {
-                ContinueToken from = ContinueToken.parse(options.continueToken());
+                ContinueToken token = ContinueToken.parse(options.continueToken());
                 if (!options.resourceVersion().isEmpty()
                         && !options.resourceVersion().equals("0")) {
                     throw ApiException.badRequest("specifying resource version is not allowed when using continue");
@@ -255,13 +256,15 @@ final class ReadEndpoint {
                 if (options.resourceVersion().equals("0")) {
                     limit = 0;
                 }
-                return new ListPlan(Math.max(from.revision(), 0), from.revision() > 0, limit, from, false);
+                return new ListPlan(Math.max(token.revision(), 0), token.revision() > 0, limit, token, false);
             }
             long revision = options.listRevision();
-            boolean any = options.resourceVersion().equals("0");
+            boolean isAnyRevision = options.resourceVersion().equals("0");
             boolean exact = options.isExactMatch()
-                    || (pages && revision > 0 && options.resourceVersionMatch().isEmpty());
-            return new ListPlan(revision, exact, any ? 0 : limit, null, any);
+                    || (paginated
+                            && revision > 0
+                            && options.resourceVersionMatch().isEmpty());
+            return new ListPlan(revision, exact, isAnyRevision ? 0 : limit, null, isAnyRevision);
         }
 
         boolean canServeFromCache(WatchCache cache) {
@@ -288,17 +291,17 @@ final class ReadEndpoint {
          * Returns the error for an expired continue token, with a new token that resumes after the same key at the
          * latest revision.
          */
-        private static ApiException continueTokenExpired(ContinueToken from) {
+        private static ApiException continueTokenExpired(ContinueToken token) {
             return ApiException.expired(
                     "The provided continue parameter is too old to display a consistent list result. You can start a new list "
                             + "without the continue parameter, or use the continue token in this response to retrieve the "
                             + "remainder of the results. Continuing with the provided token results in an inconsistent list - "
                             + "objects that were created, modified, or deleted between the time the first chunk was returned "
                             + "and now may show up in the list.",
-                    new ContinueToken(-1, from.lastKey()).encode());
+                    new ContinueToken(-1, token.lastKey()).encode());
         }
 
-        ListMeta listMeta(Snapshot page, SelectionPredicate selection) {
+        ListMeta buildListMeta(Snapshot page, SelectionPredicate selection) {
             String next = "";
             Long remaining = null;
             if (page.hasMore() && !selection.matchesSingle()) {

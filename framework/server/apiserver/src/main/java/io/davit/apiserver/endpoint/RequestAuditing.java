@@ -53,35 +53,37 @@ public final class RequestAuditing {
 
     /** Records the body of a write, to be parsed when its audit event is written. */
     static void recordBody(ApiRequest request, ServedVersion servedVersion, byte[] body) {
-        if (!request.trail().needsRequestBody() || body.length == 0) {
+        if (!request.auditContext().needsRequestBody() || body.length == 0) {
             return;
         }
         String type = WriteRequests.mediaType(request).toLowerCase(Locale.ROOT);
         KindCodec codec = type.equals(Protobuf.MEDIA_TYPE) ? codecFor(request, servedVersion) : null;
-        if (request.trail().logsRequestObject()
+        if (request.auditContext().logsRequestObject()
                 && (request.method().equals("POST") || request.method().equals("PUT"))) {
-            Body sent = new Body(
+            Body requestBody = new Body(
                     body,
                     codec != null ? Body.Format.PROTOBUF : type.endsWith("yaml") ? Body.Format.YAML : Body.Format.JSON);
             Subresource subresource =
                     servedVersion.definition().subresource(request.info().subresource());
-            request.trail()
-                    .recordRequestBody(
-                            new AuditBody(body.length, () -> withDefaults(servedVersion, subresource, sent)));
+            request.auditContext()
+                    .recordRequestBody(new AuditBody(
+                            body.length, () -> decodeWithDefaults(servedVersion, subresource, requestBody)));
         } else {
-            request.trail().recordRequestBody(new AuditBody(body.length, () -> decodeBody(type, codec, body)));
+            request.auditContext().recordRequestBody(new AuditBody(body.length, () -> decodeBody(type, codec, body)));
         }
     }
 
     /** Returns the object as kube-apiserver logs it: decoded and defaulted, but not yet changed by admission. */
-    private static @Nullable JsonNode withDefaults(
-            ServedVersion servedVersion, @Nullable Subresource subresource, Body sent) {
+    private static @Nullable JsonNode decodeWithDefaults(
+            ServedVersion servedVersion, @Nullable Subresource subresource, Body requestBody) {
         try {
-            Body body = sent.format() == Body.Format.JSON ? new Body(Unicode.json(sent.bytes()), sent.format()) : sent;
+            Body body = requestBody.format() == Body.Format.JSON
+                    ? new Body(Unicode.json(requestBody.bytes()), requestBody.format())
+                    : requestBody;
             if (subresource != null
                     && !subresource.kind().equals(servedVersion.definition().kind())) {
-                KindCodec codec = KindCodec.of(subresource.kind());
-                return codec == null ? null : body.read(codec).object();
+                KindCodec codec = KindCodec.forKind(subresource.kind());
+                return codec == null ? null : body.decode(codec).object();
             }
             VersionCodec codec = servedVersion.codec();
             ObjectNode object = codec.servedToWorking(codec.decode(body).object());
@@ -107,9 +109,11 @@ public final class RequestAuditing {
 
     private static @Nullable KindCodec codecFor(ApiRequest request, ServedVersion servedVersion) {
         if (request.method().equals("DELETE")) {
-            return KindCodec.of(new GroupVersionKind("", "v1", "DeleteOptions"));
+            return KindCodec.forKind(new GroupVersionKind("", "v1", "DeleteOptions"));
         }
-        Subresource part = servedVersion.definition().subresource(request.info().subresource());
-        return KindCodec.of(part == null ? servedVersion.definition().kind() : part.kind());
+        Subresource subresource =
+                servedVersion.definition().subresource(request.info().subresource());
+        return KindCodec.forKind(
+                subresource == null ? servedVersion.definition().kind() : subresource.kind());
     }
 }

@@ -20,7 +20,8 @@ import reactor.netty.http.server.HttpServerRequest;
 public final class RequestBodies {
 
     /** Set on a connection while a request body is incomplete. */
-    public static final AttributeKey<Boolean> BODY_PENDING = AttributeKey.valueOf(RequestBodies.class, "awaited");
+    public static final AttributeKey<Boolean> BODY_PENDING_ATTRIBUTE =
+            AttributeKey.valueOf(RequestBodies.class, "awaited");
 
     /** kube-apiserver's maximum body size. */
     static final int MAX_BODY_BYTES = 3 * 1024 * 1024;
@@ -38,22 +39,23 @@ public final class RequestBodies {
                     ? Mono.error(tooLargeError())
                     : Mono.just(local.bodyBytes());
         }
-        HttpServerRequest netty =
+        HttpServerRequest nativeRequest =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
-        long announced = request.exchange().getRequest().getHeaders().getContentLength();
-        if (announced > MAX_BODY_BYTES) {
+        long contentLength = request.exchange().getRequest().getHeaders().getContentLength();
+        if (contentLength > MAX_BODY_BYTES) {
             return Mono.error(tooLargeError());
         }
-        Attribute<Boolean> awaited = ((Connection) netty).channel().attr(BODY_PENDING);
-        awaited.set(true);
-        return netty.receive()
-                .collect(() -> new Body((int) announced), Body::append)
-                .doOnTerminate(() -> awaited.set(false))
-                .map(Body::bytes)
+        Attribute<Boolean> bodyPending = ((Connection) nativeRequest).channel().attr(BODY_PENDING_ATTRIBUTE);
+        bodyPending.set(true);
+        return nativeRequest
+                .receive()
+                .collect(() -> new BodyBuffer((int) contentLength), BodyBuffer::append)
+                .doOnTerminate(() -> bodyPending.set(false))
+                .map(BodyBuffer::bytes)
                 .timeout(
                         request.deadline().remaining(READ_TIMEOUT),
                         Mono.error(Deadline::timeoutError),
-                        timeoutScheduler((Connection) netty));
+                        timeoutScheduler((Connection) nativeRequest));
     }
 
     /** Schedules timeouts on the event loop, which avoids a separate timer thread. */
@@ -62,28 +64,28 @@ public final class RequestBodies {
     }
 
     /** The bytes received so far. */
-    private static final class Body {
+    private static final class BodyBuffer {
 
         private byte[] bytes;
         private int length;
 
         /**
-         * @param announced the content length, or -1 if unknown. Large buffers are only allocated as data arrives.
+         * @param contentLength the content length, or -1 if unknown. Large buffers are only allocated as data arrives.
          */
-        Body(int announced) {
-            this.bytes = new byte[Math.clamp(announced, 0, MAX_INITIAL_CAPACITY)];
+        BodyBuffer(int contentLength) {
+            this.bytes = new byte[Math.clamp(contentLength, 0, MAX_INITIAL_CAPACITY)];
         }
 
         void append(ByteBuf part) {
-            int more = part.readableBytes();
-            if (more > MAX_BODY_BYTES - length) {
+            int partLength = part.readableBytes();
+            if (partLength > MAX_BODY_BYTES - length) {
                 throw tooLargeError();
             }
-            if (more > bytes.length - length) {
-                bytes = Arrays.copyOf(bytes, Math.max(length + more, Math.min(MAX_BODY_BYTES, 2 * length)));
+            if (partLength > bytes.length - length) {
+                bytes = Arrays.copyOf(bytes, Math.max(length + partLength, Math.min(MAX_BODY_BYTES, 2 * length)));
             }
-            part.readBytes(bytes, length, more);
-            length += more;
+            part.readBytes(bytes, length, partLength);
+            length += partLength;
         }
 
         byte[] bytes() {

@@ -21,12 +21,12 @@ public final class RequestMetricLabels {
      */
     public void recordRejection(ApiRequest request) {
         RequestInfo info = request.info();
-        if (DocumentEndpoint.OTHER_PATHS.contains(info.path())) {
-            request.measurement().begin(RequestMeters.ofPath(info.path()));
+        if (DocumentEndpoint.NON_DISCOVERY_PATHS.contains(info.path())) {
+            request.observation().begin(RequestMeters.ofPath(info.path()));
             return;
         }
         ServedVersion servedVersion = info.resourceRequest() ? catalog.find(info.groupVersionResource()) : null;
-        request.measurement()
+        request.observation()
                 .begin(
                         servedVersion == null || !hasSubresource(servedVersion, info.subresource())
                                 ? RequestMeters.ofUnserved(verbLabel(request))
@@ -40,7 +40,7 @@ public final class RequestMetricLabels {
     static RequestMeters metersFor(ApiRequest request, ServedVersion servedVersion) {
         RequestInfo info = request.info();
         boolean dryRun =
-                !info.readOnly() && !request.query().firstValue("dryRun").isEmpty();
+                !info.isReadOnly() && !request.query().firstValue("dryRun").isEmpty();
         String verb = ConnectEndpoint.SUBRESOURCES.contains(info.subresource()) ? "CONNECT" : verbLabel(request);
         return RequestMeters.of(verb, info, servedVersion, dryRun);
     }
@@ -48,7 +48,7 @@ public final class RequestMetricLabels {
     /** Returns the verb used in metrics. */
     static String verbLabel(ApiRequest request) {
         String verb = request.info().verb();
-        return RequestMeters.verb(
+        return RequestMeters.toVerbLabel(
                 verb, verb.equals("patch") && WriteRequests.mediaType(request).equals(MediaTypes.APPLY_PATCH));
     }
 }

@@ -8,7 +8,7 @@ import io.davit.apiserver.threads.WorkerPools;
 import io.davit.apiserver.transform.ObjectVersions;
 import io.davit.apiserver.transform.Transformer;
 import io.davit.kinds.ResourceDefinition;
-import io.davit.kinds.protobuf.ProtobufList;
+import io.davit.kinds.protobuf.ProtobufListEncoder;
 import io.davit.model.GroupVersion;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
@@ -36,7 +36,7 @@ final class ResponseTransforms {
     private static final int STREAMING_THRESHOLD = 1_000;
 
     private static final int PREFETCH_CHUNKS = 4;
-    private static final Scheduler LONG_TASK_SCHEDULER = Schedulers.fromExecutor(WorkerPools.LONG_TASKS);
+    private static final Scheduler LONG_TASK_SCHEDULER = Schedulers.fromExecutor(WorkerPools.LONG_TASK_EXECUTOR);
 
     private final Clock clock;
 
@@ -59,7 +59,7 @@ final class ResponseTransforms {
     }
 
     /** Sends a list. Objects are converted one at a time, because all their trees together may not fit in memory. */
-    Mono<Void> send(
+    Mono<Void> sendList(
             ApiRequest request,
             ServedVersion servedVersion,
             ListMeta meta,
@@ -74,19 +74,19 @@ final class ResponseTransforms {
         } else {
             ObjectNode frame = plain
                     ? emptyList(servedVersion.definition(), meta)
-                    : transformer.emptyList(listMetadata(meta, false));
+                    : transformer.emptyList(buildListMetadata(meta, false));
             if (format.encoding() == Encoding.PROTOBUF) {
                 GroupVersionKind kind = plain
                         ? servedVersion.definition().kind()
                         : GroupVersion.parse(apiVersionOf(frame)).kind("PartialObjectMetadata");
                 frame.remove("items");
                 ServedObjects items = servedVersion.render(objects);
-                return sendProtobuf(request, format, new ProtobufList(frame, kind, items, items::length));
+                return sendProtobuf(request, format, new ProtobufListEncoder(frame, kind, items, items::length));
             }
             ChunkedListEncoder list = new ChunkedListEncoder(
-                    frame, objects.size(), elementRenderer(servedVersion, objects, transformer, format), format);
+                    frame, objects.size(), createElementRenderer(servedVersion, objects, transformer, format), format);
             if (objects.size() > STREAMING_THRESHOLD) {
-                return stream(request, format, list);
+                return streamList(request, format, list);
             }
             IntStream.range(0, list.chunkCount()).mapToObj(list::encodeChunk).forEach(body::append);
         }
@@ -94,8 +94,8 @@ final class ResponseTransforms {
     }
 
     /** Takes two passes over the parts, because their total length is written first. */
-    private static Mono<Void> sendProtobuf(ApiRequest request, NegotiatedFormat format, ProtobufList list) {
-        Flux<byte[]> parts = list.isEncoded()
+    private static Mono<Void> sendProtobuf(ApiRequest request, NegotiatedFormat format, ProtobufListEncoder list) {
+        Flux<byte[]> parts = list.isFullyEncoded()
                 ? Flux.range(0, list.chunkCount()).map(list::chunk)
                 : encodeAhead(list.chunkCount(), list::chunk);
         return parts.reduce(0L, (sum, part) -> sum + part.length).flatMap(itemBytes -> {
@@ -109,10 +109,10 @@ final class ResponseTransforms {
         });
     }
 
-    private static Mono<Void> stream(ApiRequest request, NegotiatedFormat format, ChunkedListEncoder list) {
+    private static Mono<Void> streamList(ApiRequest request, NegotiatedFormat format, ChunkedListEncoder list) {
         AtomicLong length = new AtomicLong();
         Flux<byte[]> created = encodeAhead(list.chunkCount(), list::encodeChunk)
-                .doOnNext(part -> request.measurement().recordResponseSize(length.addAndGet(part.length)));
+                .doOnNext(part -> request.observation().recordResponseSize(length.addAndGet(part.length)));
         return Responses.stream(request, format.contentType(), created);
     }
 
@@ -129,12 +129,13 @@ final class ResponseTransforms {
         return emptyList.path("apiVersion").asString("");
     }
 
-    private static IntFunction<ObjectNode> elementRenderer(
+    private static IntFunction<ObjectNode> createElementRenderer(
             ServedVersion servedVersion, List<CachedObject> objects, Transformer transformer, NegotiatedFormat format) {
-        boolean copies = transformer.includesOnlyMetadata() && format.encoding() == Encoding.JSON && !format.pretty();
+        boolean metadataOnly =
+                transformer.includesOnlyMetadata() && format.encoding() == Encoding.JSON && !format.pretty();
         List<byte[]> rendered = servedVersion.render(objects);
         return index -> transformer.toListElement(
-                copies
+                metadataOnly
                         ? ObjectVersions.ofMetadata(servedVersion, objects.get(index), rendered.get(index))
                         : ObjectVersions.of(servedVersion, objects.get(index), rendered.get(index)));
     }
@@ -144,7 +145,7 @@ final class ResponseTransforms {
         ObjectNode list = Json.object()
                 .put("kind", definition.listKind())
                 .put("apiVersion", definition.groupVersion().toString());
-        list.set("metadata", listMetadata(meta, definition.isCustomResource()));
+        list.set("metadata", buildListMetadata(meta, definition.isCustomResource()));
         list.putArray("items");
         return list;
     }
@@ -158,7 +159,7 @@ final class ResponseTransforms {
         ResourceDefinition definition = servedVersion.definition();
         if (!(format.transform() instanceof Transform.None)) {
             return transformerFor(request, servedVersion, format.transform())
-                    .transformList(listMetadata(meta, false), toVersions(servedVersion, objects));
+                    .transformList(buildListMetadata(meta, false), toObjectVersions(servedVersion, objects));
         }
         ObjectNode list = emptyList(definition, meta);
         ArrayNode items = list.withArrayProperty("items");
@@ -176,22 +177,22 @@ final class ResponseTransforms {
     /** Returns the transformer for the events of a watch. */
     Transformer transformerFor(ApiRequest request, ServedVersion servedVersion, Transform transform) {
         ResourceDefinition definition = servedVersion.definition();
-        return Transformer.of(transform, request.query(), definition.kind().kind(), definition.table(), clock);
+        return Transformer.of(transform, request.query(), definition.kind().kind(), definition.tablePrinter(), clock);
     }
 
-    private static List<ObjectVersions> toVersions(ServedVersion servedVersion, List<CachedObject> objects) {
+    private static List<ObjectVersions> toObjectVersions(ServedVersion servedVersion, List<CachedObject> objects) {
         List<byte[]> all = servedVersion.render(objects);
-        List<ObjectVersions> viewed = new ArrayList<>(objects.size());
+        List<ObjectVersions> versions = new ArrayList<>(objects.size());
         for (int i = 0; i < objects.size(); i++) {
-            viewed.add(ObjectVersions.of(servedVersion, objects.get(i), all.get(i)));
+            versions.add(ObjectVersions.of(servedVersion, objects.get(i), all.get(i)));
         }
-        return viewed;
+        return versions;
     }
 
     /** The metadata of a list. */
-    private static ObjectNode listMetadata(ListMeta meta, boolean always) {
+    private static ObjectNode buildListMetadata(ListMeta meta, boolean alwaysIncludeContinue) {
         ObjectNode node = Json.object().put("resourceVersion", Long.toString(meta.revision()));
-        if (always || !meta.continueToken().isEmpty()) {
+        if (alwaysIncludeContinue || !meta.continueToken().isEmpty()) {
             node.put("continue", meta.continueToken());
         }
         if (meta.remainingItemCount() != null) {

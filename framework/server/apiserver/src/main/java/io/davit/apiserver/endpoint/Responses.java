@@ -2,8 +2,8 @@ package io.davit.apiserver.endpoint;
 
 import io.davit.apiserver.audit.AuditBody;
 import io.davit.apiserver.local.LocalResponse;
+import io.davit.apiserver.negotiation.ContentNegotiator;
 import io.davit.apiserver.negotiation.NegotiatedFormat;
-import io.davit.apiserver.negotiation.Negotiation;
 import io.davit.apiserver.negotiation.ResponseSerializer;
 import io.davit.apiserver.request.Query;
 import io.davit.apiserver.status.Statuses;
@@ -38,28 +38,28 @@ public final class Responses {
     /** Writes a JSON tree in the negotiated format. */
     static Mono<Void> writeTree(ApiRequest request, int code, JsonNode tree, NegotiatedFormat format) {
         byte[] body = ResponseSerializer.serialize(tree, format);
-        request.trail().recordResponse(tree, body.length);
+        request.auditContext().recordResponse(tree, body.length);
         return writeBytes(request, code, format.contentType(), body);
     }
 
     /** Writes compact JSON unchanged, followed by a newline. */
     static Mono<Void> writeJson(ApiRequest request, int code, byte[] json) {
-        if (request.trail().needsResponseBody()) {
-            request.trail().recordResponse(new AuditBody(json.length, () -> Json.parse(json)));
+        if (request.auditContext().needsResponseBody()) {
+            request.auditContext().recordResponse(new AuditBody(json.length, () -> Json.parse(json)));
         }
         return writeBytes(request, code, "application/json", ResponseSerializer.appendNewline(json));
     }
 
     static Mono<Void> writeBytes(ApiRequest request, int code, String contentType, byte[] body) {
-        ServerHttpResponse response = prepare(request, code, contentType);
+        ServerHttpResponse response = prepareResponse(request, code, contentType);
         response.getHeaders().setContentLength(body.length);
-        request.measurement().recordResponseSize(body.length);
+        request.observation().recordResponseSize(body.length);
         if (request.method().equals("HEAD")) {
             return response.setComplete();
         }
         return body.length > MAX_SINGLE_WRITE_BYTES || response instanceof LocalResponse
                 ? writeWithBackpressure(request, response, code, Mono.just(body))
-                : writeAll(response, code, body);
+                : writeUnchunked(response, code, body);
     }
 
     private static Mono<Void> writeWithBackpressure(
@@ -70,7 +70,7 @@ public final class Responses {
     }
 
     /* Handed to Reactor Netty as it is: Spring would take it for a stream, and put a dozen operators around it. */
-    private static Mono<Void> writeAll(ServerHttpResponse response, int code, byte[] body) {
+    private static Mono<Void> writeUnchunked(ServerHttpResponse response, int code, byte[] body) {
         return nettyResponse(response, code)
                 .sendObject(Unpooled.wrappedBuffer(body))
                 .then();
@@ -106,7 +106,7 @@ public final class Responses {
     }
 
     /** Makes the client open a new connection for its next request, which a load balancer can send to another server. */
-    static void goAway(ApiRequest request) {
+    static void sendGoAway(ApiRequest request) {
         ServerHttpResponse response = request.exchange().getResponse();
         if (response instanceof LocalResponse) {
             return;
@@ -125,9 +125,9 @@ public final class Responses {
 
     /** Writes a body in chunks, which are produced as fast as the client reads them. */
     static Mono<Void> writeChunks(ApiRequest request, String contentType, long length, Publisher<byte[]> chunks) {
-        ServerHttpResponse response = prepare(request, 200, contentType);
+        ServerHttpResponse response = prepareResponse(request, 200, contentType);
         response.getHeaders().setContentLength(length);
-        request.measurement().recordResponseSize(length);
+        request.observation().recordResponseSize(length);
         return request.method().equals("HEAD")
                 ? response.setComplete()
                 : writeWithBackpressure(request, response, 200, chunks);
@@ -138,11 +138,11 @@ public final class Responses {
      * first chunk.
      */
     static Mono<Void> stream(ApiRequest request, String contentType, Publisher<byte[]> chunks) {
-        return writeWithBackpressure(request, prepare(request, 200, contentType), 200, chunks);
+        return writeWithBackpressure(request, prepareResponse(request, 200, contentType), 200, chunks);
     }
 
     /** Writes an error in the format that the request accepts. */
-    public static Mono<Void> reject(ApiRequest request, ApiException rejection) {
+    public static Mono<Void> writeError(ApiRequest request, ApiException rejection) {
         NegotiatedFormat format = request.negotiation().errorFormat();
         if (rejection.details().retryAfterSeconds() > 0) {
             request.exchange()
@@ -156,8 +156,8 @@ public final class Responses {
     }
 
     /** Writes an error for a request that could not be parsed. */
-    public static Mono<Void> reject(ServerWebExchange exchange, ApiException rejection) {
-        NegotiatedFormat format = new Negotiation("", "", Query.EMPTY).errorFormat();
+    public static Mono<Void> writeError(ServerWebExchange exchange, ApiException rejection) {
+        NegotiatedFormat format = new ContentNegotiator("", "", Query.EMPTY).errorFormat();
         ServerHttpResponse response = exchange.getResponse();
         response.setStatusCode(HttpStatusCode.valueOf(rejection.code()));
         response.getHeaders().set(HttpHeaders.CONTENT_TYPE, format.contentType());
@@ -166,7 +166,7 @@ public final class Responses {
     }
 
     /** Sets the status code and headers, including warnings. */
-    static ServerHttpResponse prepare(ApiRequest request, int code, String contentType) {
+    static ServerHttpResponse prepareResponse(ApiRequest request, int code, String contentType) {
         ServerHttpResponse response = request.exchange().getResponse();
         response.setStatusCode(HttpStatusCode.valueOf(code));
         HttpHeaders headers = response.getHeaders();

@@ -23,16 +23,16 @@ public final class SelectionPredicate implements Predicate<CachedObject> {
     private final ServedVersion servedVersion;
     private final String namespace;
     private final String keyPrefix;
-    private final LabelSelector labels;
-    private final FieldSelector fields;
+    private final LabelSelector labelSelector;
+    private final FieldSelector fieldSelector;
 
     private SelectionPredicate(
-            ServedVersion servedVersion, String namespace, LabelSelector labels, FieldSelector fields) {
+            ServedVersion servedVersion, String namespace, LabelSelector labelSelector, FieldSelector fieldSelector) {
         this.servedVersion = servedVersion;
         this.namespace = namespace;
-        this.keyPrefix = servedVersion.stored().keyPrefix(namespace);
-        this.labels = labels;
-        this.fields = fields;
+        this.keyPrefix = servedVersion.storage().keyPrefix(namespace);
+        this.labelSelector = labelSelector;
+        this.fieldSelector = fieldSelector;
     }
 
     /** Parses the selectors. An invalid label or unsupported field is a bad request. */
@@ -46,18 +46,20 @@ public final class SelectionPredicate implements Predicate<CachedObject> {
 
     /** Narrows the selection to one name. A field selector for a different name is a bad request. */
     SelectionPredicate withName(String name) {
-        if (fields.terms().stream().anyMatch(term -> term.field().equals("metadata.name") && !term.matches(name))) {
+        if (fieldSelector.terms().stream()
+                .anyMatch(term -> term.field().equals("metadata.name") && !term.matches(name))) {
             throw ApiException.badRequest("fieldSelector metadata.name doesn't match requested name");
         }
-        List<Term> terms = new ArrayList<>(fields.terms());
+        List<Term> terms = new ArrayList<>(fieldSelector.terms());
         terms.add(new Term("metadata.name", true, name));
-        return new SelectionPredicate(servedVersion, namespace, labels, FieldSelector.of(terms));
+        return new SelectionPredicate(servedVersion, namespace, labelSelector, FieldSelector.of(terms));
     }
 
     /** Returns whether the selection identifies a single key, in which case the list is not paginated. */
     boolean matchesSingle() {
-        return (!servedVersion.stored().namespaced() || !namespace.isEmpty())
-                && fields.terms().stream().anyMatch(term -> term.field().equals("metadata.name") && term.equal());
+        return (!servedVersion.storage().namespaced() || !namespace.isEmpty())
+                && fieldSelector.terms().stream()
+                        .anyMatch(term -> term.field().equals("metadata.name") && term.equal());
     }
 
     /** Returns the key prefix of the selected objects. */
@@ -66,19 +68,19 @@ public final class SelectionPredicate implements Predicate<CachedObject> {
     }
 
     public boolean hasSelector() {
-        return !labels.isEverything() || !fields.isEverything();
+        return !labelSelector.isEverything() || !fieldSelector.isEverything();
     }
 
     @Override
     public boolean test(CachedObject object) {
-        return (labels.isEverything() || labels.matches(object.labels()))
-                && (fields.isEverything() || matchesFields(object));
+        return (labelSelector.isEverything() || labelSelector.matches(object.labels()))
+                && (fieldSelector.isEverything() || matchesFields(object));
     }
 
     private boolean matchesFields(CachedObject object) {
-        return fields.matches(field -> switch (field) {
+        return fieldSelector.matches(field -> switch (field) {
             case "metadata.name" -> object.name();
-            case "metadata.namespace" -> servedVersion.stored().namespaceOf(object.key());
+            case "metadata.namespace" -> servedVersion.storage().namespaceOf(object.key());
             default -> servedVersion.selectableFields(object).getOrDefault(field, "");
         });
     }
@@ -88,7 +90,7 @@ public final class SelectionPredicate implements Predicate<CachedObject> {
         boolean hasCustomFields =
                 definition.isCustomResource() || !servedVersion.fields().all().isEmpty();
         boolean namespace =
-                field.equals("metadata.namespace") && (servedVersion.stored().namespaced() || !hasCustomFields);
+                field.equals("metadata.namespace") && (servedVersion.storage().namespaced() || !hasCustomFields);
         if (field.equals("metadata.name") || namespace || servedVersion.fields().contains(field)) {
             return;
         }

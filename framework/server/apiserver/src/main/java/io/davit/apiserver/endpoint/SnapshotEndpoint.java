@@ -22,8 +22,8 @@ final class SnapshotEndpoint {
 
     static final String PATH = "/davit/snapshot";
 
-    private static final String SYSTEM_MASTERS = "system:masters";
-    private static final int CHUNK_SIZE = 64 * 1024;
+    private static final String SYSTEM_MASTERS_GROUP = "system:masters";
+    private static final int CHUNK_SIZE_BYTES = 64 * 1024;
 
     private final Store store;
     private final Executor executor;
@@ -37,20 +37,20 @@ final class SnapshotEndpoint {
      * Does not rely on RBAC: a wildcard rule for non-resource URLs, as monitoring tools have, must not expose all
      * Secrets.
      */
-    Mono<Void> save(ApiRequest request) {
-        if (!request.caller().groups().contains(SYSTEM_MASTERS)) {
+    Mono<Void> streamSnapshot(ApiRequest request) {
+        if (!request.caller().groups().contains(SYSTEM_MASTERS_GROUP)) {
             throw new ApiException(
                     Reason.FORBIDDEN,
                     "forbidden: User \"" + request.caller().name() + "\" cannot get path \"" + PATH
-                            + "\": only members of " + SYSTEM_MASTERS + " can");
+                            + "\": only members of " + SYSTEM_MASTERS_GROUP + " can");
         }
-        ServerHttpResponse response = Responses.prepare(request, 200, "application/zip");
-        Publisher<DataBuffer> copy =
-                DataBufferUtils.outputStreamPublisher(this::write, response.bufferFactory(), executor, CHUNK_SIZE);
-        return response.writeWith(copy);
+        ServerHttpResponse response = Responses.prepareResponse(request, 200, "application/zip");
+        Publisher<DataBuffer> snapshot = DataBufferUtils.outputStreamPublisher(
+                this::writeSnapshot, response.bufferFactory(), executor, CHUNK_SIZE_BYTES);
+        return response.writeWith(snapshot);
     }
 
-    private void write(OutputStream out) {
+    private void writeSnapshot(OutputStream out) {
         try {
             store.checkpoint(out);
         } catch (StoreException e) {

@@ -29,12 +29,12 @@ import tools.jackson.databind.node.ObjectNode;
 final class SubresourceEndpoint {
 
     private final Registry registry;
-    private final TokenSubresource tokens;
+    private final TokenSubresource tokenSubresource;
     private final Clock clock;
 
-    SubresourceEndpoint(Registry registry, TokenSubresource tokens, Clock clock) {
+    SubresourceEndpoint(Registry registry, TokenSubresource tokenSubresource, Clock clock) {
         this.registry = registry;
-        this.tokens = tokens;
+        this.tokenSubresource = tokenSubresource;
         this.clock = clock;
     }
 
@@ -46,42 +46,43 @@ final class SubresourceEndpoint {
     }
 
     /** Serves a GET of an object's scale. */
-    Mono<Void> get(ApiRequest request, ResourceTarget target, CachedObject cached) {
+    Mono<Void> getScale(ApiRequest request, ResourceTarget target, CachedObject cached) {
         return respondWithScale(request, 200, registry.scales().renderScale(target, cached));
     }
 
     /** PUT or PATCH of a scale. */
-    Mono<Void> write(ApiRequest request, ResourceTarget target, byte[] body) {
+    Mono<Void> updateScale(ApiRequest request, ResourceTarget target, byte[] body) {
         return respondWithScale(
-                request, 200, performWrite(request, target, body).json());
+                request, 200, performScaleWrite(request, target, body).json());
     }
 
-    private WriteResult performWrite(ApiRequest request, ResourceTarget target, byte[] body) {
+    private WriteResult performScaleWrite(ApiRequest request, ResourceTarget target, byte[] body) {
         if (!request.method().equals("PATCH")) {
             return registry.scales()
-                    .replace(target, WriteRequests.toBody(request, target, body), updateOptions(request));
+                    .replace(target, WriteRequests.toBody(request, target, body), toUpdateWriteOptions(request));
         }
         if (WriteRequests.mediaType(request).equals(MediaTypes.APPLY_PATCH)) {
             PatchOptions query = PatchOptions.parse(request.query(), true);
-            return registry.scales().apply(target, AppliedBody.read(body), query.force(), patchOptions(request, query));
+            return registry.scales()
+                    .apply(target, AppliedBody.parse(body), query.force(), toPatchWriteOptions(request, query));
         }
         Patch patch = Patch.parseForScale(WriteRequests.mediaType(request), body, target.servedVersion());
         return registry.scales()
-                .patch(target, patch, patchOptions(request, PatchOptions.parse(request.query(), false)));
+                .patch(target, patch, toPatchWriteOptions(request, PatchOptions.parse(request.query(), false)));
     }
 
     /** Serves a POST of a Binding or Eviction, which returns a Status, or of a TokenRequest. */
     Mono<Void> create(ApiRequest request, ResourceTarget target, byte[] body) {
         CreateOptions query = CreateOptions.parse(request.query());
         WriteOptions options =
-                WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+                WriteRequests.toWriteOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         switch (target.subresource()) {
             case "token" -> {
                 NegotiatedFormat format = request.negotiation().untransformedFormat();
                 return Responses.writeTree(
                         request,
                         201,
-                        tokens.create(target, WriteRequests.toBody(request, target, body), options),
+                        tokenSubresource.create(target, WriteRequests.toBody(request, target, body), options),
                         format);
             }
             case "binding" ->
@@ -96,7 +97,7 @@ final class SubresourceEndpoint {
     Mono<Void> bind(ApiRequest request, ResourceTarget bindings, ResourceTarget pods, byte[] body) {
         CreateOptions query = CreateOptions.parse(request.query());
         WriteOptions options =
-                WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+                WriteRequests.toWriteOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         registry.binding().bind(bindings, pods, WriteRequests.toBody(request, pods, body), options);
         return respondCreated(request);
     }
@@ -111,18 +112,18 @@ final class SubresourceEndpoint {
         JsonNode scale = Json.parse(json);
         if (!(format.transform() instanceof Transform.None)) {
             Transformer transformer =
-                    Transformer.of(format.transform(), request.query(), "Scale", TablePrinters.scale(), clock);
+                    Transformer.of(format.transform(), request.query(), "Scale", TablePrinters.scalePrinter(), clock);
             scale = transformer.transformObject(new ObjectVersions(Json.parseObject(json), Json.parseObject(json)));
         }
         return Responses.writeBytes(request, code, format.contentType(), ResponseSerializer.serialize(scale, format));
     }
 
-    private static WriteOptions patchOptions(ApiRequest request, PatchOptions query) {
-        return WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+    private static WriteOptions toPatchWriteOptions(ApiRequest request, PatchOptions query) {
+        return WriteRequests.toWriteOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
     }
 
-    private static WriteOptions updateOptions(ApiRequest request) {
+    private static WriteOptions toUpdateWriteOptions(ApiRequest request) {
         UpdateOptions query = UpdateOptions.parse(request.query());
-        return WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+        return WriteRequests.toWriteOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
     }
 }

@@ -21,34 +21,36 @@ final class WarningHeaders {
      * dropped, as in kube-apiserver.
      */
     static List<String> toHeaderValues(List<String> warnings) {
-        Set<String> texts = new LinkedHashSet<>(List.copyOf(warnings));
-        texts.remove("");
-        long all = texts.stream().mapToLong(WarningHeaders::length).sum();
-        if (all <= MAX_TOTAL_LENGTH) {
-            return texts.stream().map(WarningHeaders::formatHeader).toList();
+        Set<String> distinctWarnings = new LinkedHashSet<>(List.copyOf(warnings));
+        distinctWarnings.remove("");
+        long untruncatedLength = distinctWarnings.stream()
+                .mapToLong(WarningHeaders::codePointCount)
+                .sum();
+        if (untruncatedLength <= MAX_TOTAL_LENGTH) {
+            return distinctWarnings.stream().map(WarningHeaders::formatHeader).toList();
         }
         List<String> headers = new ArrayList<>();
         long totalLength = 0;
-        for (String text : texts) {
+        for (String warning : distinctWarnings) {
             if (totalLength >= MAX_TOTAL_LENGTH) {
                 break;
             }
-            String cut = length(text) <= MAX_WARNING_LENGTH
-                    ? text
-                    : text.substring(0, text.offsetByCodePoints(0, MAX_WARNING_LENGTH));
-            headers.add(formatHeader(cut));
-            totalLength += length(cut);
+            String truncated = codePointCount(warning) <= MAX_WARNING_LENGTH
+                    ? warning
+                    : warning.substring(0, warning.offsetByCodePoints(0, MAX_WARNING_LENGTH));
+            headers.add(formatHeader(truncated));
+            totalLength += codePointCount(truncated);
         }
         return headers;
     }
 
-    private static int length(String text) {
-        return text.codePointCount(0, text.length());
+    private static int codePointCount(String warning) {
+        return warning.codePointCount(0, warning.length());
     }
 
-    private static String formatHeader(String text) {
+    private static String formatHeader(String warning) {
         StringBuilder quoted = new StringBuilder("299 - \"");
-        text.codePoints().forEach(c -> {
+        warning.codePoints().forEach(c -> {
             if (c == '"' || c == '\\') {
                 quoted.append('\\').appendCodePoint(c);
             } else {

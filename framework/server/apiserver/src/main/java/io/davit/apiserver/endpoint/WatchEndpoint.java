@@ -31,9 +31,9 @@ import reactor.core.publisher.Sinks;
 /** Watches, over HTTP and over WebSocket. */
 final class WatchEndpoint {
 
-    private static final Duration MIN_TIMEOUT = Duration.ofMinutes(30);
+    private static final Duration MIN_WATCH_TIMEOUT = Duration.ofMinutes(30);
 
-    private final HandshakeWebSocketService webSockets = new HandshakeWebSocketService();
+    private final HandshakeWebSocketService webSocketService = new HandshakeWebSocketService();
 
     private final ResponseTransforms transforms;
 
@@ -68,11 +68,11 @@ final class WatchEndpoint {
     }
 
     Mono<Void> watch(ApiRequest request, ServedVersion servedVersion) {
-        if (!servedVersion.definition().allows("watch")) {
+        if (!servedVersion.definition().supportsVerb("watch")) {
             throw ApiException.methodNotSupported(servedVersion.groupResource(), "watch");
         }
         if (store.isDisconnected()) {
-            Responses.goAway(request);
+            Responses.sendGoAway(request);
             throw new ApiException(
                     Reason.SERVICE_UNAVAILABLE,
                     "this server cannot watch for changes: etcd is unreachable or has no leader",
@@ -97,10 +97,10 @@ final class WatchEndpoint {
                         servedVersion,
                         selection.keyPrefix(),
                         selection,
-                        encoderFor(request, servedVersion, format),
-                        start(servedVersion, options, revision),
+                        createEncoder(request, servedVersion, format),
+                        resolveStartPosition(servedVersion, options, revision),
                         options.allowWatchBookmarks(),
-                        timeout(options))
+                        resolveTimeout(options))
                 .onInitialized(request.seat()::release);
         return stream.prepare().then(Mono.defer(() -> respond(request, format, stream)));
     }
@@ -109,16 +109,16 @@ final class WatchEndpoint {
         if (request.header("Upgrade").equalsIgnoreCase("websocket")) {
             return serveWebSocket(request, format, stream);
         }
-        request.trail().onResponseStarted(HttpStatus.OK.value());
+        request.auditContext().onResponseStarted(HttpStatus.OK.value());
         return Responses.stream(
                 request,
                 format.watchContentType(),
                 stream.batches(Responses.eventLoop(request)).takeUntilOther(stopSignal));
     }
 
-    private WatchEncoder encoderFor(ApiRequest request, ServedVersion servedVersion, NegotiatedFormat format) {
+    private WatchEncoder createEncoder(ApiRequest request, ServedVersion servedVersion, NegotiatedFormat format) {
         return format.encoding() == Encoding.JSON && format.transform() instanceof Transform.None
-                ? WatchEncoder.json(servedVersion)
+                ? WatchEncoder.forJson(servedVersion)
                 : new TransformingWatchEncoder(
                         servedVersion,
                         format.encoding(),
@@ -126,7 +126,8 @@ final class WatchEndpoint {
     }
 
     /** Determines the starting point of the watch. */
-    private static WatchStream.StartPosition start(ServedVersion servedVersion, ListOptions options, long revision) {
+    private static WatchStream.StartPosition resolveStartPosition(
+            ServedVersion servedVersion, ListOptions options, long revision) {
         Boolean initial = options.sendInitialEvents();
         if (initial != null && initial) {
             return new WatchStream.StartPosition(true, 0, revision, options.allowWatchBookmarks());
@@ -134,30 +135,30 @@ final class WatchEndpoint {
         if (initial == null && revision == 0) {
             return new WatchStream.StartPosition(true, 0, 0, options.allowWatchBookmarks());
         }
-        long after = revision == 0 ? servedVersion.stored().store().revision() : revision;
+        long after = revision == 0 ? servedVersion.storage().store().revision() : revision;
         return new WatchStream.StartPosition(false, after, 0, false);
     }
 
-    private static Duration timeout(ListOptions options) {
+    private static Duration resolveTimeout(ListOptions options) {
         Long requested = options.timeoutSeconds();
         if (requested != null && requested != 0) {
             return Duration.ofSeconds(Math.clamp(requested, 0, Integer.MAX_VALUE));
         }
-        return MIN_TIMEOUT.plusMillis(ThreadLocalRandom.current().nextLong(MIN_TIMEOUT.toMillis()));
+        return MIN_WATCH_TIMEOUT.plusMillis(ThreadLocalRandom.current().nextLong(MIN_WATCH_TIMEOUT.toMillis()));
     }
 
     /* Never cancelled: that would free a last frame that another thread is about to send, when the client closes at the same time. */
-    private static Mono<Void> close(WebSocketSession session) {
+    private static Mono<Void> closeSession(WebSocketSession session) {
         return Mono.fromFuture(() -> session.close().toFuture(), true);
     }
 
     /** Sends one event per WebSocket message, without a newline or length prefix. */
     private Mono<Void> serveWebSocket(ApiRequest request, NegotiatedFormat format, WatchStream stream) {
         boolean binary = format.encoding() == Encoding.PROTOBUF;
-        RequestObservation observation = request.measurement().detach();
+        RequestObservation observation = request.observation().detach();
         int code = HttpStatus.SWITCHING_PROTOCOLS.value();
-        request.trail().onResponseStarted(code);
-        AuditContext auditContext = request.trail().detach();
+        request.auditContext().onResponseStarted(code);
+        AuditContext auditContext = request.auditContext().detach();
         WebSocketHandler handler = session -> {
             Flux<WebSocketMessage> sent = stream.frames()
                     .takeUntilOther(stopSignal)
@@ -168,13 +169,13 @@ final class WatchEndpoint {
             Mono<Void> closed = session.receive().then();
             // one at a time: prefetched messages would fill the memory if the client stops reading
             Mono<Void> all = sent.concatMap(message -> session.send(Mono.just(message)), 0)
-                    .then(close(session));
-            return Mono.firstWithSignal(all, closed).doFinally(any -> {
+                    .then(closeSession(session));
+            return Mono.firstWithSignal(all, closed).doFinally(ignored -> {
                 observation.end(HttpStatus.SWITCHING_PROTOCOLS);
                 auditContext.complete(code);
             });
         };
-        return webSockets.handleRequest(request.exchange(), handler).doOnError(any -> {
+        return webSocketService.handleRequest(request.exchange(), handler).doOnError(ignored -> {
             observation.end(null);
             auditContext.complete(HttpStatus.BAD_REQUEST.value());
         });

@@ -8,7 +8,7 @@ import io.davit.apiserver.request.ListOptions;
 import io.davit.apiserver.request.PatchOptions;
 import io.davit.apiserver.request.RequestInfo;
 import io.davit.apiserver.request.UpdateOptions;
-import io.davit.apiserver.review.Reviews;
+import io.davit.apiserver.review.ReviewEvaluator;
 import io.davit.apiserver.status.Statuses;
 import io.davit.model.GroupResource;
 import io.davit.model.GroupVersionResource;
@@ -42,17 +42,17 @@ final class WriteEndpoint {
     private final Registry registry;
     private final Scheduler blockingScheduler;
     private final ResponseTransforms transforms;
-    private final SubresourceEndpoint subresources;
+    private final SubresourceEndpoint subresourceEndpoint;
 
-    private final Reviews reviews;
+    private final ReviewEvaluator reviews;
 
     WriteEndpoint(
             Registry registry,
             Scheduler blockingScheduler,
-            SubresourceEndpoint subresources,
-            Reviews reviews,
+            SubresourceEndpoint subresourceEndpoint,
+            ReviewEvaluator reviews,
             Clock clock) {
-        this.subresources = subresources;
+        this.subresourceEndpoint = subresourceEndpoint;
         this.reviews = reviews;
         this.registry = registry;
         this.blockingScheduler = blockingScheduler;
@@ -63,7 +63,7 @@ final class WriteEndpoint {
         return RequestBodies.read(request)
                 .doOnNext(body -> RequestAuditing.recordBody(request, servedVersion, body))
                 .publishOn(blockingScheduler)
-                .flatMap(body -> guardStackOverflow(
+                .flatMap(body -> dispatchWithStackGuard(
                         request, servedVersion, WriteRequests.isJson(request) ? Unicode.json(body) : body));
     }
 
@@ -71,9 +71,9 @@ final class WriteEndpoint {
      * Treats a stack overflow from deeply nested input as a client error. Reactor would treat it as fatal and send no
      * response.
      */
-    private Mono<Void> guardStackOverflow(ApiRequest request, ServedVersion servedVersion, byte[] body) {
+    private Mono<Void> dispatchWithStackGuard(ApiRequest request, ServedVersion servedVersion, byte[] body) {
         try {
-            return request.measurement().span().runInScope(() -> dispatch(request, servedVersion, body));
+            return request.observation().span().runInScope(() -> dispatch(request, servedVersion, body));
         } catch (StackOverflowError e) {
             throw ApiException.badRequest("the request is nested too deeply to be processed");
         }
@@ -92,12 +92,13 @@ final class WriteEndpoint {
     }
 
     /** Serves a review. Reviews cannot be rendered as Tables. */
-    private Mono<Void> review(ApiRequest request, ResourceTarget target, byte[] bytes) {
+    private Mono<Void> createReview(ApiRequest request, ResourceTarget target, byte[] bytes) {
         NegotiatedFormat format = request.negotiation().untransformedFormat();
         CreateOptions query = CreateOptions.parse(request.query());
         WriteOptions options =
-                WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
-        ObjectNode review = registry.writer().decodeBody(target, WriteRequests.toBody(request, target, bytes), options);
+                WriteRequests.toWriteOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+        ObjectNode review =
+                registry.writer().decodeAndAdmit(target, WriteRequests.toBody(request, target, bytes), options);
         return Responses.writeTree(
                 request, 201, reviews.evaluate(review, request.caller(), target.namespace()), format);
     }
@@ -105,18 +106,18 @@ final class WriteEndpoint {
     private Mono<Void> create(ApiRequest request, ResourceTarget target, byte[] bytes) {
         NegotiatedFormat format = request.negotiation().resourceFormat();
         if (!target.subresource().isEmpty()) {
-            return subresources.create(request, target, bytes);
+            return subresourceEndpoint.create(request, target, bytes);
         }
         ReadEndpoint.requireVerb(target.servedVersion(), "create");
         if (target.servedVersion().definition().plural().equals("bindings")) {
-            return subresources.bind(request, target, podsTarget(target), bytes);
+            return subresourceEndpoint.bind(request, target, podsTarget(target), bytes);
         }
-        if (Reviews.isReview(target.servedVersion().definition())) {
-            return review(request, target, bytes);
+        if (ReviewEvaluator.isReview(target.servedVersion().definition())) {
+            return createReview(request, target, bytes);
         }
         CreateOptions query = CreateOptions.parse(request.query());
         WriteOptions options =
-                WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+                WriteRequests.toWriteOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         return respond(
                 request,
                 target,
@@ -137,11 +138,11 @@ final class WriteEndpoint {
         NegotiatedFormat format = request.negotiation().resourceFormat();
         requireWriteVerb(target, "update");
         if (target.subresource().equals("scale")) {
-            return subresources.write(request, target, bytes);
+            return subresourceEndpoint.updateScale(request, target, bytes);
         }
         UpdateOptions query = UpdateOptions.parse(request.query());
         WriteOptions options =
-                WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+                WriteRequests.toWriteOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         var objectUpdater = ObjectUpdaters.replace(target, WriteRequests.toBody(request, target, bytes), options);
         return respond(
                 request,
@@ -154,7 +155,7 @@ final class WriteEndpoint {
         NegotiatedFormat format = request.negotiation().resourceFormat();
         requireWriteVerb(target, "patch");
         if (target.subresource().equals("scale")) {
-            return subresources.write(request, target, bytes);
+            return subresourceEndpoint.updateScale(request, target, bytes);
         }
         String type = WriteRequests.mediaType(request);
         if (type.equals(MediaTypes.APPLY_PATCH)) {
@@ -164,7 +165,7 @@ final class WriteEndpoint {
         Patch patch = Patch.parse(type, bytes, target.servedVersion());
         PatchOptions query = PatchOptions.parse(request.query(), false);
         WriteOptions options =
-                WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+                WriteRequests.toWriteOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         var objectUpdater = ObjectUpdaters.patch(target, patch, options);
         return respond(
                 request,
@@ -176,12 +177,12 @@ final class WriteEndpoint {
     private Mono<Void> apply(ApiRequest request, ResourceTarget target, NegotiatedFormat format, byte[] bytes) {
         PatchOptions query = PatchOptions.parse(request.query(), true);
         WriteOptions options =
-                WriteRequests.writeOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+                WriteRequests.toWriteOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         return respond(
                 request,
                 target,
                 format,
-                registry.writer().apply(target, AppliedBody.read(bytes), query.force(), options));
+                registry.writer().apply(target, AppliedBody.parse(bytes), query.force(), options));
     }
 
     private Mono<Void> delete(ApiRequest request, ResourceTarget target, byte[] bytes) {
@@ -190,7 +191,7 @@ final class WriteEndpoint {
         DeleteOptions query = WriteRequests.parseDeleteOptions(request, bytes);
         DeleteResult deleteResult = query.ignoreReadError()
                 ? deleteUnreadable(request, target)
-                : registry.deleter().delete(target, toDeleteRequest(query), writeOptions(request, query));
+                : registry.deleter().delete(target, toDeleteRequest(query), toWriteOptions(request, query));
         byte[] json = deleteResult.json();
         if (json != null) {
             // upstream returns 202 for a pending deletion only with the legacy orphanDependents=false
@@ -223,7 +224,7 @@ final class WriteEndpoint {
 
     private Mono<Void> deleteCollection(ApiRequest request, ResourceTarget target, byte[] bytes) {
         ServedVersion servedVersion = target.servedVersion();
-        if (!servedVersion.definition().allows("deletecollection")
+        if (!servedVersion.definition().supportsVerb("deletecollection")
                 || (servedVersion.definition().namespaced()
                         && target.namespace().isEmpty())) {
             throw Statuses.methodNotAllowed();
@@ -231,14 +232,15 @@ final class WriteEndpoint {
         NegotiatedFormat format = request.negotiation().resourceFormat();
         ListOptions list = ListOptions.parse(request.query(), false);
         SelectionPredicate selection = SelectionPredicate.of(servedVersion, target.namespace(), list);
-        DeleteOptions query = WriteRequests.parseDeleteOptions(request, bytes).forCollection();
+        DeleteOptions query = WriteRequests.parseDeleteOptions(request, bytes).validateForCollection();
         // with a limit or a continue token, only one page is deleted
         ReadEndpoint.ListPlan plan = ReadEndpoint.ListPlan.forDeleteCollection(list);
-        ReadEndpoint.awaitRevision(request, servedVersion.stored().cache(), plan.revision());
-        Snapshot snapshot = plan.read(servedVersion.stored().cache(), selection);
-        registry.deleter().deleteAll(target, snapshot.objects(), toDeleteRequest(query), writeOptions(request, query));
-        ListMeta meta = plan.listMeta(snapshot, selection);
-        if (format.matchesStorageFormat() && !request.trail().needsResponseBody()) {
+        ReadEndpoint.awaitRevision(request, servedVersion.storage().cache(), plan.revision());
+        Snapshot snapshot = plan.read(servedVersion.storage().cache(), selection);
+        registry.deleter()
+                .deleteAll(target, snapshot.objects(), toDeleteRequest(query), toWriteOptions(request, query));
+        ListMeta meta = plan.buildListMeta(snapshot, selection);
+        if (format.matchesStorageFormat() && !request.auditContext().needsResponseBody()) {
             ListBody body = ListBody.of(servedVersion, meta, snapshot.objects());
             return Responses.writeChunks(request, format.contentType(), body.length(), body.chunks());
         }
@@ -281,11 +283,11 @@ final class WriteEndpoint {
     private static DeleteRequest toDeleteRequest(DeleteOptions query) {
         return new DeleteRequest(
                 query.gracePeriodSeconds(),
-                propagationPolicy(query),
+                resolvePropagationPolicy(query),
                 new Precondition(nullToEmpty(query.uid()), nullToEmpty(query.resourceVersion())));
     }
 
-    private static DeleteRequest.@Nullable Propagation propagationPolicy(DeleteOptions query) {
+    private static DeleteRequest.@Nullable Propagation resolvePropagationPolicy(DeleteOptions query) {
         Boolean orphan = query.orphanDependents();
         if (orphan != null) {
             return orphan ? DeleteRequest.Propagation.ORPHAN : DeleteRequest.Propagation.BACKGROUND;
@@ -294,7 +296,7 @@ final class WriteEndpoint {
         return policy == null ? null : DeleteRequest.Propagation.valueOf(policy.toUpperCase(Locale.ROOT));
     }
 
-    private static WriteOptions writeOptions(ApiRequest request, DeleteOptions query) {
+    private static WriteOptions toWriteOptions(ApiRequest request, DeleteOptions query) {
         return new WriteOptions(
                 query.dryRun(),
                 FieldValidation.IGNORE,
@@ -302,7 +304,7 @@ final class WriteEndpoint {
                 request.caller(),
                 query.toJson(),
                 request.warnings()::add,
-                request.trail()::annotate,
+                request.auditContext()::annotate,
                 request.deadline());
     }
 

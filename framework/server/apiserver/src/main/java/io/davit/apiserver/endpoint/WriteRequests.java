@@ -25,8 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads the media type and options of write requests. */
 final class WriteRequests {
 
-    private static final KindCodec DELETE_OPTIONS =
-            Objects.requireNonNull(KindCodec.of(new GroupVersionKind("", "v1", "DeleteOptions")));
+    private static final KindCodec DELETE_OPTIONS_CODEC =
+            Objects.requireNonNull(KindCodec.forKind(new GroupVersionKind("", "v1", "DeleteOptions")));
 
     private static final int MAX_FIELD_MANAGER_LENGTH = 128;
 
@@ -72,7 +72,7 @@ final class WriteRequests {
         JsonNode options = switch (MediaTypes.bodyEncoding(request.header("Content-Type"))) {
             case JSON -> JsonDocument.read(bytes).root();
             case YAML -> parseYaml(bytes);
-            case PROTOBUF -> Protobuf.decode(bytes, DELETE_OPTIONS).object();
+            case PROTOBUF -> Protobuf.decode(bytes, DELETE_OPTIONS_CODEC).object();
         };
         if (options.isNull()) {
             return DeleteOptions.parse(Json.object());
@@ -91,7 +91,7 @@ final class WriteRequests {
         }
     }
 
-    static WriteOptions writeOptions(
+    static WriteOptions toWriteOptions(
             ApiRequest request, boolean dryRun, FieldValidation validation, String fieldManager) {
         return new WriteOptions(
                 dryRun,
@@ -100,25 +100,25 @@ final class WriteRequests {
                 request.caller(),
                 rawOptions(request),
                 request.warnings()::add,
-                request.trail()::annotate,
+                request.auditContext()::annotate,
                 request.deadline());
     }
 
     /** Returns the options as sent, for admission policies. */
     private static ObjectNode rawOptions(ApiRequest request) {
-        ObjectNode sent = Json.object();
+        ObjectNode options = Json.object();
         List<String> dryRun = request.query().allValues("dryRun");
         if (!dryRun.isEmpty()) {
-            ArrayNode list = sent.putArray("dryRun");
+            ArrayNode list = options.putArray("dryRun");
             dryRun.forEach(list::add);
         }
-        for (String text : List.of("fieldManager", "fieldValidation")) {
-            String value = request.query().firstValue(text);
+        for (String parameter : List.of("fieldManager", "fieldValidation")) {
+            String value = request.query().firstValue(parameter);
             if (!value.isEmpty()) {
-                sent.put(text, value);
+                options.put(parameter, value);
             }
         }
-        return sent;
+        return options;
     }
 
     /** Returns the default field manager: the user agent without its version. */

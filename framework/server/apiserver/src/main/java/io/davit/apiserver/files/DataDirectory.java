@@ -41,29 +41,29 @@ public final class DataDirectory implements AutoCloseable {
     /**
      * Opens the directory, creating it if necessary.
      *
-     * @param option the flag or property that specified it, for error messages
+     * @param optionName the flag or property that specified it, for error messages
      * @throws UnusableFileException if it is in use, or is not a Davit data directory
      */
-    public static DataDirectory open(Path requested, String option) {
+    public static DataDirectory open(Path requested, String optionName) {
         Path path = requested.toAbsolutePath().normalize();
         try {
             Files.createDirectories(path);
-            rejectForeignDirectory(path, option);
-            return new DataDirectory(path, lock(path, option));
+            requireEmptyOrDataDirectory(path, optionName);
+            return new DataDirectory(path, lock(path, optionName));
         } catch (IOException e) {
             throw new UnusableFileException("cannot use the data directory " + path + ": " + describeError(e), e);
         }
     }
 
-    public Path store() {
+    public Path storeDirectory() {
         return path.resolve("store");
     }
 
-    public Path certificates() {
+    public Path pkiDirectory() {
         return path.resolve("pki");
     }
 
-    public Path kubeconfig() {
+    public Path kubeconfigFile() {
         return path.resolve("kubeconfig");
     }
 
@@ -76,31 +76,31 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static void rejectForeignDirectory(Path path, String option) throws IOException {
+    private static void requireEmptyOrDataDirectory(Path path, String optionName) throws IOException {
         try (Stream<Path> content = Files.list(path)) {
             List<String> names =
                     content.map(file -> file.getFileName().toString()).sorted().toList();
-            boolean ours = names.contains("store") || names.contains("pki");
-            Optional<String> foreign = names.stream()
+            boolean isDataDirectory = names.contains("store") || names.contains("pki");
+            Optional<String> unexpectedEntry = names.stream()
                     .filter(name -> !IGNORED_ENTRIES.contains(name))
                     .filter(name -> !(name.equals("backups") && names.contains("backup.key")))
                     .findFirst();
-            if (!ours && foreign.isPresent()) {
+            if (!isDataDirectory && unexpectedEntry.isPresent()) {
                 throw new UnusableFileException(path + " is not a Davit data directory and not empty (it has "
-                        + foreign.get() + "): choose another with " + option);
+                        + unexpectedEntry.get() + "): choose another with " + optionName);
             }
         }
     }
 
-    private static FileChannel lock(Path path, String option) throws IOException {
+    private static FileChannel lock(Path path, String optionName) throws IOException {
         FileChannel channel = FileChannel.open(
                 path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         FileLock lock = tryLock(channel);
         if (lock == null) {
-            String owner = lockOwner(channel);
+            String owner = describeLockOwner(channel);
             channel.close();
             throw new UnusableFileException("the data directory " + path + " is in use by another Davit" + owner
-                    + ": stop that one, or choose another directory with " + option);
+                    + ": stop that one, or choose another directory with " + optionName);
         }
         channel.truncate(0);
         channel.write(
@@ -116,7 +116,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static String lockOwner(FileChannel channel) throws IOException {
+    private static String describeLockOwner(FileChannel channel) throws IOException {
         ByteBuffer text = ByteBuffer.allocate(20);
         channel.read(text, 0);
         String pid = new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII);

@@ -19,19 +19,19 @@ public final class ReloadingFile<T> implements AutoCloseable {
 
     private final String name;
     private final Supplier<String> contentSupplier;
-    private final Function<String, T> reader;
-    private final Thread poller;
+    private final Function<String, T> parser;
+    private final Thread pollerThread;
     private volatile Content<T> current;
 
     private record Content<T>(String text, T value) {}
 
     private ReloadingFile(
-            String name, Supplier<String> contentSupplier, Function<String, T> reader, Duration interval) {
+            String name, Supplier<String> contentSupplier, Function<String, T> parser, Duration interval) {
         this.name = name;
         this.contentSupplier = contentSupplier;
-        this.reader = reader;
-        this.current = read(contentSupplier.get());
-        this.poller = Thread.ofVirtual().name("follow " + name).unstarted(() -> poll(interval));
+        this.parser = parser;
+        this.current = parse(contentSupplier.get());
+        this.pollerThread = Thread.ofVirtual().name("follow " + name).unstarted(() -> poll(interval));
     }
 
     /**
@@ -39,12 +39,12 @@ public final class ReloadingFile<T> implements AutoCloseable {
      *
      * @param name the file's name in the log, such as {@code authentication configuration}
      * @param file supplies the text, or throws with a descriptive message
-     * @param reader parses the text; a failure of the initial load propagates to the caller
+     * @param parser parses the text; a failure of the initial load propagates to the caller
      */
     public static <T> ReloadingFile<T> start(
-            String name, Supplier<String> file, Function<String, T> reader, Duration interval) {
-        ReloadingFile<T> reloading = new ReloadingFile<>(name, file, reader, interval);
-        reloading.poller.start();
+            String name, Supplier<String> file, Function<String, T> parser, Duration interval) {
+        ReloadingFile<T> reloading = new ReloadingFile<>(name, file, parser, interval);
+        reloading.pollerThread.start();
         return reloading;
     }
 
@@ -55,11 +55,11 @@ public final class ReloadingFile<T> implements AutoCloseable {
 
     @Override
     public void close() {
-        poller.interrupt();
+        pollerThread.interrupt();
     }
 
-    private Content<T> read(String text) {
-        return new Content<>(text, reader.apply(text));
+    private Content<T> parse(String text) {
+        return new Content<>(text, parser.apply(text));
     }
 
     private void poll(Duration interval) {
@@ -80,7 +80,7 @@ public final class ReloadingFile<T> implements AutoCloseable {
         try {
             text = contentSupplier.get();
             if (!text.equals(current.text) && !text.equals(rejected)) {
-                current = read(text);
+                current = parse(text);
                 LOG.info("reloaded the {}", name);
             }
             return text.equals(current.text) ? "" : rejected;

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  */
 public final class TokenFile {
 
-    private static final Pattern COLUMN_NAMES =
+    private static final Pattern HEADER_ROW_PATTERN =
             Pattern.compile("(bearer.?)?tokens?,(user|user.?name|name)", Pattern.CASE_INSENSITIVE);
 
     private TokenFile() {}
@@ -60,7 +60,9 @@ public final class TokenFile {
             if (columns.get(1).isEmpty()) {
                 throw new UnusableFileException(location + " has an empty user name");
             }
-            if (COLUMN_NAMES.matcher(columns.get(0) + "," + columns.get(1)).matches()) {
+            if (HEADER_ROW_PATTERN
+                    .matcher(columns.get(0) + "," + columns.get(1))
+                    .matches()) {
                 throw new UnusableFileException(location + " is a header row: remove it");
             }
             if (!seen.add(columns.getFirst())) {
@@ -87,23 +89,23 @@ public final class TokenFile {
     private static List<String> splitColumns(String location, String line) {
         char separator = detectSeparator(line);
         List<String> columns = new ArrayList<>();
-        int at = 0;
-        while (at <= line.length()) {
-            int start = skipBlanks(line, at, separator);
+        int position = 0;
+        while (position <= line.length()) {
+            int start = skipBlanks(line, position, separator);
             if (start < line.length() && line.charAt(start) == '"') {
                 StringBuilder column = new StringBuilder();
-                at = readQuoted(location, line, start + 1, separator, column);
+                position = readQuoted(location, line, start + 1, separator, column);
                 columns.add(column.toString());
             } else {
-                int next = line.indexOf(separator, at);
+                int next = line.indexOf(separator, position);
                 int end = next < 0 ? line.length() : next;
-                String column = line.substring(at, end).strip();
+                String column = line.substring(position, end).strip();
                 if (column.indexOf('"') >= 0) {
                     throw new UnusableFileException(
                             location + " has a double quote inside a column that does not begin with one");
                 }
                 columns.add(column);
-                at = end + 1;
+                position = end + 1;
             }
         }
         return columns;
@@ -113,7 +115,7 @@ public final class TokenFile {
     private static char detectSeparator(String line) {
         String stripped = line.replaceAll("\"[^\"]*\"", "");
         for (char separator : new char[] {',', ';', '\t'}) {
-            if (stripped.chars().filter(letter -> letter == separator).count() >= 2) {
+            if (stripped.chars().filter(character -> character == separator).count() >= 2) {
                 return separator;
             }
         }
@@ -122,16 +124,16 @@ public final class TokenFile {
 
     /** Reads to the closing quote; returns where the next column begins. */
     private static int readQuoted(String location, String line, int start, char separator, StringBuilder column) {
-        int at = start;
-        while (at < line.length()) {
-            char letter = line.charAt(at);
-            int next = skipBlanks(line, at + 1, separator);
-            if (letter != '"') {
-                column.append(letter);
-                at++;
-            } else if (at + 1 < line.length() && line.charAt(at + 1) == '"') {
+        int position = start;
+        while (position < line.length()) {
+            char character = line.charAt(position);
+            int next = skipBlanks(line, position + 1, separator);
+            if (character != '"') {
+                column.append(character);
+                position++;
+            } else if (position + 1 < line.length() && line.charAt(position + 1) == '"') {
                 column.append('"');
-                at += 2;
+                position += 2;
             } else if (next == line.length() || line.charAt(next) == separator) {
                 return next + 1;
             } else {
@@ -142,10 +144,12 @@ public final class TokenFile {
     }
 
     private static int skipBlanks(String line, int start, char separator) {
-        int at = start;
-        while (at < line.length() && line.charAt(at) != separator && " \t".indexOf(line.charAt(at)) >= 0) {
-            at++;
+        int position = start;
+        while (position < line.length()
+                && line.charAt(position) != separator
+                && " \t".indexOf(line.charAt(position)) >= 0) {
+            position++;
         }
-        return at;
+        return position;
     }
 }

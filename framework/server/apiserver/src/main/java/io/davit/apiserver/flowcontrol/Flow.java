@@ -19,9 +19,9 @@ public final class Flow {
     /** The maximum time in a queue: a quarter of the default request timeout. */
     private static final Duration MAX_QUEUE_WAIT = Duration.ofSeconds(15);
 
-    private final FlowSchema schema;
-    private final PriorityLevel level;
-    private final String levelUid;
+    private final FlowSchema flowSchema;
+    private final PriorityLevel priorityLevel;
+    private final String priorityLevelUid;
     private final boolean exempt;
     private final FlowMeters meters;
     private final Runnable onQueueFull;
@@ -29,17 +29,17 @@ public final class Flow {
     /**
      * @param onQueueFull called when no seat is free, before the request is queued
      */
-    Flow(FlowSchema schema, PriorityLevel level, Runnable onQueueFull) {
-        this.schema = schema;
-        this.level = level;
-        this.levelUid = level.spec().uid();
-        this.exempt = level.spec().exempt();
-        this.meters = new FlowMeters(level.spec().name(), schema.name());
+    Flow(FlowSchema flowSchema, PriorityLevel priorityLevel, Runnable onQueueFull) {
+        this.flowSchema = flowSchema;
+        this.priorityLevel = priorityLevel;
+        this.priorityLevelUid = priorityLevel.spec().uid();
+        this.exempt = priorityLevel.spec().exempt();
+        this.meters = new FlowMeters(priorityLevel.spec().name(), flowSchema.name());
         this.onQueueFull = onQueueFull;
     }
 
     boolean matches(Caller caller, RequestInfo request) {
-        return schema.matches(caller, request);
+        return flowSchema.matches(caller, request);
     }
 
     /** Whether its requests never wait. */
@@ -47,12 +47,12 @@ public final class Flow {
         return exempt;
     }
 
-    public String schemaUid() {
-        return schema.uid();
+    public String flowSchemaUid() {
+        return flowSchema.uid();
     }
 
-    public String levelUid() {
-        return levelUid;
+    public String priorityLevelUid() {
+        return priorityLevelUid;
     }
 
     /**
@@ -65,7 +65,7 @@ public final class Flow {
             meters.dispatchedRequests.increment();
             return Seat.NONE;
         }
-        return level.tryAcquire(meters, width);
+        return priorityLevel.tryAcquire(meters, width);
     }
 
     /**
@@ -75,14 +75,14 @@ public final class Flow {
      */
     public Mono<Seat> awaitSeat(Caller caller, RequestInfo request, int width, EventLoop loop) {
         onQueueFull.run();
-        String flow = schema.flowDistinguisher(caller, request);
-        return Mono.create(sink -> enqueue(flow, width, loop, sink));
+        String distinguisher = flowSchema.flowDistinguisher(caller, request);
+        return Mono.create(sink -> enqueue(distinguisher, width, loop, sink));
     }
 
-    private void enqueue(String flow, int width, EventLoop loop, MonoSink<Seat> sink) {
-        if (level.spec().queues() == 0) {
+    private void enqueue(String distinguisher, int width, EventLoop loop, MonoSink<Seat> sink) {
+        if (priorityLevel.spec().queueCount() == 0) {
             // the limit of a saturated level may have just been raised
-            Seat seat = level.tryAcquire(meters, width);
+            Seat seat = priorityLevel.tryAcquire(meters, width);
             if (seat == null) {
                 reject(sink, "concurrency-limit");
             } else {
@@ -90,26 +90,27 @@ public final class Flow {
             }
             return;
         }
-        QueuedRequest queuedRequest = level.enqueue(schema.name(), flow, meters, width, loop, sink);
+        QueuedRequest queuedRequest =
+                priorityLevel.enqueue(flowSchema.name(), distinguisher, meters, width, loop, sink);
         if (queuedRequest == null) {
             reject(sink, "queue-full");
             return;
         }
-        Future<?> end = loop.schedule(
+        Future<?> timeoutTask = loop.schedule(
                 () -> {
-                    if (level.dequeue(queuedRequest)) {
+                    if (priorityLevel.dequeue(queuedRequest)) {
                         reject(sink, "time-out");
                     }
                 },
                 MAX_QUEUE_WAIT.toMillis(),
                 TimeUnit.MILLISECONDS);
         sink.onCancel(() -> {
-            Seat seat = level.dequeue(queuedRequest) ? null : queuedRequest.seat;
+            Seat seat = priorityLevel.dequeue(queuedRequest) ? null : queuedRequest.seat;
             if (seat != null) {
                 seat.release();
             }
         });
-        sink.onDispose(() -> end.cancel(false));
+        sink.onDispose(() -> timeoutTask.cancel(false));
     }
 
     private void reject(MonoSink<Seat> sink, String reason) {

@@ -25,56 +25,56 @@ import java.util.concurrent.atomic.LongAdder;
  */
 public final class FlowController implements AutoCloseable {
 
-    private static final String GROUP = "flowcontrol.apiserver.k8s.io";
+    private static final String API_GROUP = "flowcontrol.apiserver.k8s.io";
 
     /** The minimum interval between borrowing adjustments. */
     private static final Duration BORROWING_PERIOD = Duration.ofSeconds(10);
 
     private static final int OBJECTS_PER_SEAT = 100;
-    private static final int MAX_SEATS = 10;
+    private static final int MAX_SEATS_PER_REQUEST = 10;
 
     private final Catalog catalog;
     private final int totalSeats;
-    private final Duration timeout;
+    private final Duration requestTimeout;
     private final ServedVersion flowSchemas;
     private final ServedVersion priorityLevels;
     private final Map<String, PriorityLevel> levelsByName = new HashMap<>();
     private volatile Config config = new Config(-1, -1, List.of(), List.of(), List.of());
-    private volatile long lastRedistribution = System.nanoTime();
+    private volatile long lastRedistributionNanos = System.nanoTime();
 
     /** The configuration that was derived from the objects at the given change counts. */
     private record Config(
-            long schemaChanges,
-            long levelChanges,
+            long schemaChangeCount,
+            long levelChangeCount,
             List<Flow> flows,
             List<PriorityLevel> limitedLevels,
             List<SeatLimits> seatLimits) {}
 
     /**
      * @param totalSeats the total concurrency limit of all priority levels
-     * @param timeout the request timeout
+     * @param requestTimeout the request timeout
      */
-    public FlowController(Catalog catalog, int totalSeats, Duration timeout) {
+    public FlowController(Catalog catalog, int totalSeats, Duration requestTimeout) {
         this.catalog = catalog;
         this.totalSeats = totalSeats;
-        this.timeout = timeout;
-        this.flowSchemas = servedVersion("flowschemas");
-        this.priorityLevels = servedVersion("prioritylevelconfigurations");
-        config();
+        this.requestTimeout = requestTimeout;
+        this.flowSchemas = requireServedVersion("flowschemas");
+        this.priorityLevels = requireServedVersion("prioritylevelconfigurations");
+        currentConfig();
     }
 
-    private ServedVersion servedVersion(String resource) {
-        return Objects.requireNonNull(catalog.find(new GroupVersionResource(GROUP, "v1", resource)));
+    private ServedVersion requireServedVersion(String resource) {
+        return Objects.requireNonNull(catalog.find(new GroupVersionResource(API_GROUP, "v1", resource)));
     }
 
     /** Returns the timeout for requests that are not long-running. */
-    public Duration timeout() {
-        return timeout;
+    public Duration requestTimeout() {
+        return requestTimeout;
     }
 
     /** Returns the flow of the first matching FlowSchema. */
     public Flow classify(Caller caller, RequestInfo request) {
-        List<Flow> flows = config().flows();
+        List<Flow> flows = currentConfig().flows();
         for (Flow flow : flows) {
             if (flow.matches(caller, request)) {
                 return flow;
@@ -89,28 +89,32 @@ public final class FlowController implements AutoCloseable {
             return 1;
         }
         ServedVersion servedVersion = catalog.find(request.groupVersionResource());
-        if (servedVersion == null || !servedVersion.stored().isCached()) {
+        if (servedVersion == null || !servedVersion.storage().isCached()) {
             return 1;
         }
-        int objects = servedVersion.stored().cache().size(servedVersion.stored().keyPrefix(request.namespace()));
-        return Math.clamp(Math.ceilDiv(objects, OBJECTS_PER_SEAT), 1, MAX_SEATS);
+        int objects = servedVersion
+                .storage()
+                .cache()
+                .countWithPrefix(servedVersion.storage().keyPrefix(request.namespace()));
+        return Math.clamp(Math.ceilDiv(objects, OBJECTS_PER_SEAT), 1, MAX_SEATS_PER_REQUEST);
     }
 
-    private Config config() {
+    private Config currentConfig() {
         Config existing = config;
-        return existing.schemaChanges() == cacheOf(flowSchemas).changeCount()
-                        && existing.levelChanges() == cacheOf(priorityLevels).changeCount()
+        return existing.schemaChangeCount() == cacheOf(flowSchemas).changeCount()
+                        && existing.levelChangeCount()
+                                == cacheOf(priorityLevels).changeCount()
                 ? existing
-                : readConfig();
+                : reloadConfig();
     }
 
     private static WatchCache cacheOf(ServedVersion servedVersion) {
-        return servedVersion.stored().cache();
+        return servedVersion.storage().cache();
     }
 
-    private synchronized Config readConfig() {
-        long schemaChanges = cacheOf(flowSchemas).changeCount();
-        long levelChanges = cacheOf(priorityLevels).changeCount();
+    private synchronized Config reloadConfig() {
+        long schemaChangeCount = cacheOf(flowSchemas).changeCount();
+        long levelChangeCount = cacheOf(priorityLevels).changeCount();
         Map<String, PriorityLevelSpec> specs =
                 new HashMap<>(Map.of(PriorityLevelSpec.CATCH_ALL.name(), PriorityLevelSpec.CATCH_ALL));
         listObjects(priorityLevels).stream()
@@ -123,53 +127,55 @@ public final class FlowController implements AutoCloseable {
 
         List<Flow> flows = new ArrayList<>(listObjects(flowSchemas).stream()
                 .map(each -> FlowSchema.of(each.tree()))
-                .sorted(FlowSchema.ORDER)
+                .sorted(FlowSchema.PRECEDENCE_ORDER)
                 .filter(schema -> levelsByName.containsKey(schema.priorityLevel()))
                 .map(this::newFlow)
                 .toList());
         flows.add(newFlow(new FlowSchema("catch-all", "", PriorityLevelSpec.CATCH_ALL.name(), 0, "ByUser", List.of())));
 
-        long all = specs.values().stream().mapToLong(PriorityLevelSpec::shares).sum();
+        long totalShares = specs.values().stream()
+                .mapToLong(PriorityLevelSpec::nominalConcurrencyShares)
+                .sum();
         List<PriorityLevel> limitedLevels = levelsByName.values().stream()
                 .filter(each -> !each.spec().exempt())
                 .toList();
-        List<SeatLimits> shares = limitedLevels.stream()
-                .map(each -> SeatLimits.of(each.spec(), totalSeats, all))
+        List<SeatLimits> limits = limitedLevels.stream()
+                .map(each -> SeatLimits.of(each.spec(), totalSeats, totalShares))
                 .toList();
-        config = new Config(schemaChanges, levelChanges, List.copyOf(flows), limitedLevels, shares);
-        updateGauges(limitedLevels, shares);
-        for (int i = 0; i < shares.size(); i++) {
-            limitedLevels.get(i).setSeatLimit(shares.get(i).nominal());
+        config = new Config(schemaChangeCount, levelChangeCount, List.copyOf(flows), limitedLevels, limits);
+        updateGauges(limitedLevels, limits);
+        for (int i = 0; i < limits.size(); i++) {
+            limitedLevels.get(i).setSeatLimit(limits.get(i).nominal());
         }
         return config;
     }
 
     private Flow newFlow(FlowSchema schema) {
         return new Flow(
-                schema, Objects.requireNonNull(levelsByName.get(schema.priorityLevel())), this::redistributeSeats);
+                schema, Objects.requireNonNull(levelsByName.get(schema.priorityLevel())), this::redistributeSeatsIfDue);
     }
 
     private static List<CachedObject> listObjects(ServedVersion servedVersion) {
-        return cacheOf(servedVersion).list(servedVersion.stored().prefix()).objects();
+        return cacheOf(servedVersion).list(servedVersion.storage().prefix()).objects();
     }
 
     /** Redistributes the seats. Runs only when a request finds no free seat. */
-    private void redistributeSeats() {
-        if (System.nanoTime() - lastRedistribution >= BORROWING_PERIOD.toNanos()) {
+    private void redistributeSeatsIfDue() {
+        if (System.nanoTime() - lastRedistributionNanos >= BORROWING_PERIOD.toNanos()) {
             allocateSeats();
         }
     }
 
     private synchronized void allocateSeats() {
-        lastRedistribution = System.nanoTime();
+        lastRedistributionNanos = System.nanoTime();
         List<PriorityLevel> limitedLevels = config.limitedLevels();
         int[] peaks =
                 limitedLevels.stream().mapToInt(PriorityLevel::pollPeakDemand).toArray();
-        double[] needs =
+        double[] demands =
                 limitedLevels.stream().mapToDouble(PriorityLevel::seatDemand).toArray();
-        int[] now = SeatLimits.allocate(config.seatLimits(), peaks, needs);
-        for (int i = 0; i < now.length; i++) {
-            limitedLevels.get(i).setSeatLimit(now[i]);
+        int[] allocation = SeatLimits.allocate(config.seatLimits(), peaks, demands);
+        for (int i = 0; i < allocation.length; i++) {
+            limitedLevels.get(i).setSeatLimit(allocation[i]);
         }
     }
 
@@ -179,16 +185,16 @@ public final class FlowController implements AutoCloseable {
         levelsByName.values().forEach(level -> level.setSeatLimit(0));
     }
 
-    private static void updateGauges(List<PriorityLevel> limitedLevels, List<SeatLimits> shares) {
-        for (int i = 0; i < shares.size(); i++) {
+    private static void updateGauges(List<PriorityLevel> limitedLevels, List<SeatLimits> limits) {
+        for (int i = 0; i < limits.size(); i++) {
             String name = limitedLevels.get(i).spec().name();
-            updateGauges(FlowMetrics.NOMINAL_SEATS, name, shares.get(i).nominal());
-            updateGauges(FlowMetrics.MIN_SEATS, name, shares.get(i).min());
-            updateGauges(FlowMetrics.MAX_SEATS, name, shares.get(i).max());
+            setGauge(FlowMetrics.NOMINAL_SEATS, name, limits.get(i).nominal());
+            setGauge(FlowMetrics.MIN_SEATS, name, limits.get(i).min());
+            setGauge(FlowMetrics.MAX_SEATS, name, limits.get(i).max());
         }
     }
 
-    private static void updateGauges(Gauge gauge, String level, int value) {
+    private static void setGauge(Gauge gauge, String level, int value) {
         LongAdder cell = gauge.withLabels(level);
         cell.reset();
         cell.add(value);

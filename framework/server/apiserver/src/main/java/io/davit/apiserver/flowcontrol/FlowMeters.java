@@ -12,22 +12,22 @@ final class FlowMeters {
     final Distribution waitDuration;
     final Distribution rejectedWaitDuration;
 
-    private final String level;
-    private final String schema;
+    private final String priorityLevel;
+    private final String flowSchema;
     private final LongAdder executingRequests;
     private final LongAdder executingSeats;
     private final Distribution executionDuration;
 
-    FlowMeters(String level, String schema) {
-        this.level = level;
-        this.schema = schema;
-        this.dispatchedRequests = FlowMetrics.DISPATCHED_REQUESTS.withLabels(level, schema);
-        this.waitingRequests = FlowMetrics.WAITING_REQUESTS.withLabels(level, schema);
-        this.waitDuration = FlowMetrics.WAIT_DURATION.withLabels(level, schema, "true");
-        this.rejectedWaitDuration = FlowMetrics.WAIT_DURATION.withLabels(level, schema, "false");
-        this.executingRequests = FlowMetrics.EXECUTING_REQUESTS.withLabels(level, schema);
-        this.executingSeats = FlowMetrics.EXECUTING_SEATS.withLabels(level, schema);
-        this.executionDuration = FlowMetrics.EXECUTION_DURATION.withLabels(level, schema, "regular");
+    FlowMeters(String priorityLevel, String flowSchema) {
+        this.priorityLevel = priorityLevel;
+        this.flowSchema = flowSchema;
+        this.dispatchedRequests = FlowMetrics.DISPATCHED_REQUESTS.withLabels(priorityLevel, flowSchema);
+        this.waitingRequests = FlowMetrics.WAITING_REQUESTS.withLabels(priorityLevel, flowSchema);
+        this.waitDuration = FlowMetrics.WAIT_DURATION.withLabels(priorityLevel, flowSchema, "true");
+        this.rejectedWaitDuration = FlowMetrics.WAIT_DURATION.withLabels(priorityLevel, flowSchema, "false");
+        this.executingRequests = FlowMetrics.EXECUTING_REQUESTS.withLabels(priorityLevel, flowSchema);
+        this.executingSeats = FlowMetrics.EXECUTING_SEATS.withLabels(priorityLevel, flowSchema);
+        this.executionDuration = FlowMetrics.EXECUTION_DURATION.withLabels(priorityLevel, flowSchema, "regular");
     }
 
     void recordStart(int width) {
@@ -43,6 +43,8 @@ final class FlowMeters {
     }
 
     void recordRejection(String reason) {
-        FlowMetrics.REJECTED_REQUESTS.withLabels(level, schema, reason).increment();
+        FlowMetrics.REJECTED_REQUESTS
+                .withLabels(priorityLevel, flowSchema, reason)
+                .increment();
     }
 }

@@ -13,14 +13,19 @@ import tools.jackson.databind.node.ObjectNode;
  * A parsed FlowSchema, which assigns matching requests to a priority level.
  *
  * @param priorityLevel the name of the priority level
- * @param precedence the matching precedence; the lowest value wins
- * @param distinguisher the distinguisher method; empty if all requests form one flow
+ * @param matchingPrecedence the matching precedence; the lowest value wins
+ * @param distinguisherMethod the distinguisher method; empty if all requests form one flow
  */
 record FlowSchema(
-        String name, String uid, String priorityLevel, int precedence, String distinguisher, List<Rule> rules) {
+        String name,
+        String uid,
+        String priorityLevel,
+        int matchingPrecedence,
+        String distinguisherMethod,
+        List<Rule> rules) {
 
-    static final Comparator<FlowSchema> ORDER =
-            Comparator.comparingInt(FlowSchema::precedence).thenComparing(FlowSchema::name);
+    static final Comparator<FlowSchema> PRECEDENCE_ORDER =
+            Comparator.comparingInt(FlowSchema::matchingPrecedence).thenComparing(FlowSchema::name);
 
     private static final String WILDCARD = "*";
 
@@ -32,7 +37,7 @@ record FlowSchema(
                 stringField(spec.path("priorityLevelConfiguration"), "name"),
                 spec.path("matchingPrecedence").asInt(1000),
                 stringField(spec.path("distinguisherMethod"), "type"),
-                elements(spec, "rules").map(Rule::of).toList());
+                arrayElements(spec, "rules").map(Rule::of).toList());
     }
 
     boolean matches(Caller caller, RequestInfo request) {
@@ -46,7 +51,7 @@ record FlowSchema(
 
     /** Returns the flow distinguisher of a request. */
     String flowDistinguisher(Caller caller, RequestInfo request) {
-        return switch (distinguisher) {
+        return switch (distinguisherMethod) {
             case "ByUser" -> caller.name();
             case "ByNamespace" -> request.namespace();
             default -> "";
@@ -54,20 +59,22 @@ record FlowSchema(
     }
 
     /** A set of subjects and the requests that they match. */
-    record Rule(List<Subject> subjects, List<ResourceRule> resources, List<NonResourceRule> paths) {
+    record Rule(List<Subject> subjects, List<ResourceRule> resourceRules, List<NonResourceRule> nonResourceRules) {
 
         static Rule of(JsonNode rule) {
             return new Rule(
-                    elements(rule, "subjects").map(Subject::of).toList(),
-                    elements(rule, "resourceRules").map(ResourceRule::of).toList(),
-                    elements(rule, "nonResourceRules").map(NonResourceRule::of).toList());
+                    arrayElements(rule, "subjects").map(Subject::of).toList(),
+                    arrayElements(rule, "resourceRules").map(ResourceRule::of).toList(),
+                    arrayElements(rule, "nonResourceRules")
+                            .map(NonResourceRule::of)
+                            .toList());
         }
 
         boolean matches(Caller caller, RequestInfo request) {
             return anyMatch(subjects, each -> each.matches(caller))
                     && (request.resourceRequest()
-                            ? anyMatch(resources, each -> each.matchesRequest(request))
-                            : anyMatch(paths, each -> each.matchesRequest(request)));
+                            ? anyMatch(resourceRules, each -> each.matchesRequest(request))
+                            : anyMatch(nonResourceRules, each -> each.matchesRequest(request)));
         }
     }
 
@@ -102,40 +109,42 @@ record FlowSchema(
 
     private record ResourceRule(
             List<String> verbs,
-            List<String> groups,
+            List<String> apiGroups,
             List<String> resources,
             boolean clusterScope,
             List<String> namespaces) {
 
         static ResourceRule of(JsonNode rule) {
             return new ResourceRule(
-                    strings(rule, "verbs"),
-                    strings(rule, "apiGroups"),
-                    strings(rule, "resources"),
+                    stringListField(rule, "verbs"),
+                    stringListField(rule, "apiGroups"),
+                    stringListField(rule, "resources"),
                     rule.path("clusterScope").asBoolean(false),
-                    strings(rule, "namespaces"));
+                    stringListField(rule, "namespaces"));
         }
 
         boolean matchesRequest(RequestInfo request) {
-            String part = request.subresource();
+            String subresource = request.subresource();
             return containsOrWildcard(verbs, request.verb())
-                    && containsOrWildcard(groups, request.group())
+                    && containsOrWildcard(apiGroups, request.group())
                     && containsOrWildcard(
-                            resources, part.isEmpty() ? request.resource() : request.resource() + "/" + part)
+                            resources,
+                            subresource.isEmpty() ? request.resource() : request.resource() + "/" + subresource)
                     && (request.namespace().isEmpty()
                             ? clusterScope
                             : containsOrWildcard(namespaces, request.namespace()));
         }
     }
 
-    private record NonResourceRule(List<String> verbs, List<String> paths) {
+    private record NonResourceRule(List<String> verbs, List<String> nonResourceUrls) {
 
         static NonResourceRule of(JsonNode rule) {
-            return new NonResourceRule(strings(rule, "verbs"), strings(rule, "nonResourceURLs"));
+            return new NonResourceRule(stringListField(rule, "verbs"), stringListField(rule, "nonResourceURLs"));
         }
 
         boolean matchesRequest(RequestInfo request) {
-            return containsOrWildcard(verbs, request.verb()) && anyMatch(paths, each -> matches(each, request.path()));
+            return containsOrWildcard(verbs, request.verb())
+                    && anyMatch(nonResourceUrls, each -> matches(each, request.path()));
         }
 
         private static boolean matches(String rule, String path) {
@@ -157,12 +166,12 @@ record FlowSchema(
         return rule.contains(WILDCARD) || rule.contains(value);
     }
 
-    private static Stream<JsonNode> elements(JsonNode node, String field) {
+    private static Stream<JsonNode> arrayElements(JsonNode node, String field) {
         return node.path(field).valueStream();
     }
 
-    private static List<String> strings(JsonNode node, String field) {
-        return elements(node, field).map(each -> each.asString("")).toList();
+    private static List<String> stringListField(JsonNode node, String field) {
+        return arrayElements(node, field).map(each -> each.asString("")).toList();
     }
 
     private static String stringField(JsonNode node, String field) {

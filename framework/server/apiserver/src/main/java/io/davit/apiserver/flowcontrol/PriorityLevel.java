@@ -29,10 +29,10 @@ final class PriorityLevel {
     /** The decay factor of past demand per adjustment period. */
     private static final double DEMAND_DECAY = 0.977;
 
-    private final Map<Integer, Queue> queues = new HashMap<>();
+    private final Map<Integer, Queue> queuesByIndex = new HashMap<>();
     private final TreeSet<Queue> nonEmptyQueues = new TreeSet<>(
             Comparator.comparingDouble((Queue queue) -> queue.virtualTime).thenComparingInt(queue -> queue.index));
-    private final LongAdder seatsGauge;
+    private final LongAdder seatLimitGauge;
 
     private PriorityLevelSpec spec;
     private int seatLimit;
@@ -48,7 +48,7 @@ final class PriorityLevel {
 
         private final int index;
         private final Deque<QueuedRequest> requests = new ArrayDeque<>();
-        private int executingRequests;
+        private int executingCount;
         private double virtualTime;
 
         private Queue(int index) {
@@ -58,7 +58,7 @@ final class PriorityLevel {
 
     PriorityLevel(PriorityLevelSpec spec) {
         this.spec = spec;
-        this.seatsGauge = FlowMetrics.SEATS.withLabels(spec.name());
+        this.seatLimitGauge = FlowMetrics.CURRENT_LIMIT_SEATS.withLabels(spec.name());
     }
 
     synchronized PriorityLevelSpec spec() {
@@ -106,7 +106,7 @@ final class PriorityLevel {
         synchronized (this) {
             seatsInUse -= width;
             if (queue != null) {
-                queue.executingRequests--;
+                queue.executingCount--;
                 addVirtualTime(queue, (nanos - averageExecutionNanos) * width);
             }
             averageExecutionNanos += SMOOTHING_FACTOR * (nanos - averageExecutionNanos);
@@ -116,40 +116,40 @@ final class PriorityLevel {
     }
 
     private void addVirtualTime(Queue queue, double time) {
-        boolean waits = nonEmptyQueues.remove(queue);
+        boolean hasWaiting = nonEmptyQueues.remove(queue);
         queue.virtualTime = Math.max(0, queue.virtualTime + time);
-        if (waits) {
+        if (hasWaiting) {
             nonEmptyQueues.add(queue);
-        } else if (queue.executingRequests == 0) {
-            queues.remove(queue.index);
+        } else if (queue.executingCount == 0) {
+            queuesByIndex.remove(queue.index);
         }
     }
 
     /** Dispatches queued requests to free seats. */
     private List<QueuedRequest> dispatchQueued() {
-        List<QueuedRequest> called = new ArrayList<>();
+        List<QueuedRequest> dispatched = new ArrayList<>();
         while (!nonEmptyQueues.isEmpty()
                 && hasCapacityFor(nonEmptyQueues.first().requests.getFirst().width)) {
             Queue queue = nonEmptyQueues.removeFirst();
             QueuedRequest queuedRequest = queue.requests.removeFirst();
             currentVirtualTime = Math.max(currentVirtualTime, queue.virtualTime);
             queue.virtualTime += averageExecutionNanos * queuedRequest.width;
-            queue.executingRequests++;
+            queue.executingCount++;
             if (!queue.requests.isEmpty()) {
                 nonEmptyQueues.add(queue);
             }
             seatsWaiting -= queuedRequest.width;
             occupySeats(queuedRequest.width);
             queuedRequest.seat = newSeat(queuedRequest.meters, queuedRequest.width, queue);
-            called.add(queuedRequest);
+            dispatched.add(queuedRequest);
         }
-        return called;
+        return dispatched;
     }
 
     private static void notifyDispatched(List<QueuedRequest> requests) {
         for (QueuedRequest queuedRequest : requests) {
             queuedRequest.meters.waitingRequests.decrement();
-            queuedRequest.meters.waitDuration.observe(System.nanoTime() - queuedRequest.enqueueTime);
+            queuedRequest.meters.waitDuration.observe(System.nanoTime() - queuedRequest.enqueueNanos);
             Seat seat = queuedRequest.seat;
             if (seat != null) {
                 queuedRequest.dispatch(seat);
@@ -160,29 +160,29 @@ final class PriorityLevel {
     /**
      * Adds a request to the shortest queue of its flow. Returns null if that queue is full.
      *
-     * @param thread the executor on which the request resumes
+     * @param executor the executor on which the request resumes
      */
     @Nullable
     QueuedRequest enqueue(
-            String schema, String flow, FlowMeters meters, int width, Executor thread, MonoSink<Seat> sink) {
+            String schema, String flow, FlowMeters meters, int width, Executor executor, MonoSink<Seat> sink) {
         QueuedRequest queuedRequest;
         List<QueuedRequest> next;
         synchronized (this) {
             Queue shortest = null;
-            for (int index : ShuffleSharding.dealHand(schema, flow, spec.queues(), spec.handSize())) {
-                Queue queue = queues.getOrDefault(index, new Queue(index));
+            for (int index : ShuffleSharding.dealHand(schema, flow, spec.queueCount(), spec.handSize())) {
+                Queue queue = queuesByIndex.getOrDefault(index, new Queue(index));
                 if (shortest == null || queue.requests.size() < shortest.requests.size()) {
                     shortest = queue;
                 }
             }
-            if (shortest == null || shortest.requests.size() >= spec.queueLength()) {
+            if (shortest == null || shortest.requests.size() >= spec.queueLengthLimit()) {
                 return null;
             }
-            queues.put(shortest.index, shortest);
+            queuesByIndex.put(shortest.index, shortest);
             if (shortest.requests.isEmpty()) {
                 shortest.virtualTime = Math.max(shortest.virtualTime, currentVirtualTime);
             }
-            queuedRequest = new QueuedRequest(meters, width, shortest, thread, sink);
+            queuedRequest = new QueuedRequest(meters, width, shortest, executor, sink);
             shortest.requests.addLast(queuedRequest);
             nonEmptyQueues.add(shortest);
             seatsWaiting += width;
@@ -206,7 +206,7 @@ final class PriorityLevel {
             addVirtualTime(queuedRequest.queue, 0);
         }
         queuedRequest.meters.waitingRequests.decrement();
-        queuedRequest.meters.rejectedWaitDuration.observe(System.nanoTime() - queuedRequest.enqueueTime);
+        queuedRequest.meters.rejectedWaitDuration.observe(System.nanoTime() - queuedRequest.enqueueNanos);
         return true;
     }
 
@@ -223,11 +223,11 @@ final class PriorityLevel {
     }
 
     /** Sets the current concurrency limit. */
-    void setSeatLimit(int number) {
+    void setSeatLimit(int newLimit) {
         List<QueuedRequest> next;
         synchronized (this) {
-            seatsGauge.add((long) number - seatLimit);
-            seatLimit = number;
+            seatLimitGauge.add((long) newLimit - seatLimit);
+            seatLimit = newLimit;
             next = dispatchQueued();
         }
         notifyDispatched(next);

@@ -8,21 +8,21 @@ import tools.jackson.databind.node.ObjectNode;
  * A parsed PriorityLevelConfiguration.
  *
  * @param exempt whether its requests never wait
- * @param shares the nominal concurrency shares
- * @param lendable the percentage of its seats that other levels may borrow while they are unused
- * @param borrowing the borrowing limit, as a percentage of its own seats; null for no limit
- * @param queues the number of queues; 0 if excess requests are rejected
+ * @param nominalConcurrencyShares the nominal concurrency shares
+ * @param lendablePercent the percentage of its seats that other levels may borrow while they are unused
+ * @param borrowingLimitPercent the borrowing limit, as a percentage of its own seats; null for no limit
+ * @param queueCount the number of queues; 0 if excess requests are rejected
  */
 record PriorityLevelSpec(
         String name,
         String uid,
         boolean exempt,
-        int shares,
-        int lendable,
-        @Nullable Integer borrowing,
-        int queues,
+        int nominalConcurrencyShares,
+        int lendablePercent,
+        @Nullable Integer borrowingLimitPercent,
+        int queueCount,
         int handSize,
-        int queueLength) {
+        int queueLengthLimit) {
 
     /** The fallback for requests that match no FlowSchema, which only happens if the catch-all schema was deleted. */
     static final PriorityLevelSpec CATCH_ALL = new PriorityLevelSpec("catch-all", "", false, 5, 0, null, 0, 0, 0);

@@ -9,7 +9,7 @@ final class QueuedRequest {
 
     final FlowMeters meters;
     final int width;
-    final long enqueueTime = System.nanoTime();
+    final long enqueueNanos = System.nanoTime();
     final PriorityLevel.Queue queue;
 
     private final Executor executor;

@@ -12,14 +12,15 @@ import org.jspecify.annotations.Nullable;
 record SeatLimits(int nominal, int min, int max) {
 
     /**
-     * @param all the sum of the shares of all levels
+     * @param totalShares the sum of the shares of all levels
      */
-    static SeatLimits of(PriorityLevelSpec level, int seats, long all) {
-        int nominal = all == 0 ? 0 : (int) Math.ceilDiv((long) seats * level.shares(), all);
+    static SeatLimits of(PriorityLevelSpec level, int seats, long totalShares) {
+        int nominal =
+                totalShares == 0 ? 0 : (int) Math.ceilDiv((long) seats * level.nominalConcurrencyShares(), totalShares);
         return new SeatLimits(
                 nominal,
-                nominal - percentOf(nominal, level.lendable()),
-                nominal + borrowableSeats(nominal, level.borrowing(), seats));
+                nominal - percentOf(nominal, level.lendablePercent()),
+                nominal + borrowableSeats(nominal, level.borrowingLimitPercent(), seats));
     }
 
     private static int borrowableSeats(int nominal, @Nullable Integer limit, int seats) {
@@ -38,39 +39,39 @@ record SeatLimits(int nominal, int min, int max) {
      * bisection.
      *
      * @param peaks the recent peak demand of each level
-     * @param needs the smoothed demand of each level
+     * @param demands the smoothed demand of each level
      */
-    static int[] allocate(List<SeatLimits> shares, int[] peaks, double[] needs) {
-        int seats = shares.stream().mapToInt(SeatLimits::nominal).sum();
+    static int[] allocate(List<SeatLimits> limits, int[] peaks, double[] demands) {
+        int seats = limits.stream().mapToInt(SeatLimits::nominal).sum();
         double low = 0;
         double high = seats + 1.0;
         for (int i = 0; i < 50; i++) {
             double middle = (low + high) / 2;
-            if (totalSeatsAt(shares, peaks, needs, middle) < seats) {
+            if (totalSeatsAt(limits, peaks, demands, middle) < seats) {
                 low = middle;
             } else {
                 high = middle;
             }
         }
-        int[] divided = new int[shares.size()];
-        for (int i = 0; i < divided.length; i++) {
-            divided[i] = (int) Math.round(shares.get(i).seatsAt(high, peaks[i], needs[i]));
+        int[] allocation = new int[limits.size()];
+        for (int i = 0; i < allocation.length; i++) {
+            allocation[i] = (int) Math.round(limits.get(i).seatsAt(high, peaks[i], demands[i]));
         }
-        return divided;
+        return allocation;
     }
 
-    private static double totalSeatsAt(List<SeatLimits> shares, int[] peaks, double[] needs, double multiple) {
+    private static double totalSeatsAt(List<SeatLimits> limits, int[] peaks, double[] demands, double multiple) {
         double sum = 0;
-        for (int i = 0; i < shares.size(); i++) {
-            sum += shares.get(i).seatsAt(multiple, peaks[i], needs[i]);
+        for (int i = 0; i < limits.size(); i++) {
+            sum += limits.get(i).seatsAt(multiple, peaks[i], demands[i]);
         }
         return sum;
     }
 
-    private double seatsAt(double multiple, int peak, double need) {
+    private double seatsAt(double multiple, int peak, double demand) {
         int floor = Math.max(min, Math.min(nominal, peak));
         // a level without demand gets the leftover seats
-        double desired = multiple * Math.max(Math.max(need, floor), 0.001);
+        double desired = multiple * Math.max(Math.max(demand, floor), 0.001);
         return Math.clamp(desired, floor, Math.max(floor, max));
     }
 }

@@ -20,12 +20,12 @@ final class ShuffleSharding {
     private ShuffleSharding() {}
 
     /** Returns distinct queue indexes, which are stable for a given flow. */
-    static int[] dealHand(String schema, String flow, int queues, int size) {
+    static int[] dealHand(String schema, String flow, int queueCount, int handSize) {
         long rest = mix(hash(hash(SEED, schema) * FNV_PRIME, flow));
-        int[] hand = new int[Math.min(size, queues)];
+        int[] hand = new int[Math.min(handSize, queueCount)];
         int[] sorted = new int[hand.length];
         for (int i = 0; i < hand.length; i++) {
-            int left = queues - i;
+            int left = queueCount - i;
             int card = (int) Long.remainderUnsigned(rest, left);
             rest = Long.divideUnsigned(rest, left);
             for (int j = 0; j < i && sorted[j] <= card; j++) {

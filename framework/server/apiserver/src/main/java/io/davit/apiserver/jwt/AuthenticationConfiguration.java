@@ -38,34 +38,34 @@ final class AuthenticationConfiguration implements Authenticator {
     private static final long LOG_INTERVAL_NANOS = 10_000_000_000L;
     private static final int MAX_ISSUERS = 64;
 
-    private final Map<String, JwtAuthenticator> issuers;
+    private final Map<String, JwtAuthenticator> authenticatorsByIssuer;
     private final @Nullable Predicate<String> anonymousPaths;
-    private final AtomicLong lastLogTime = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
+    private final AtomicLong lastLogNanos = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
 
     private AuthenticationConfiguration(
-            Map<String, JwtAuthenticator> issuers, @Nullable Predicate<String> anonymousPaths) {
-        this.issuers = issuers;
+            Map<String, JwtAuthenticator> authenticatorsByIssuer, @Nullable Predicate<String> anonymousPaths) {
+        this.authenticatorsByIssuer = authenticatorsByIssuer;
         this.anonymousPaths = anonymousPaths;
     }
 
     /**
      * @throws ConfigurationException listing all errors
      */
-    static AuthenticationConfiguration parse(String text, Clock clock) {
+    static AuthenticationConfiguration parse(String yaml, Clock clock) {
         FieldErrors errors = new FieldErrors();
-        Section root = ConfigurationParser.read(text, "AuthenticationConfiguration", errors);
+        Section root = ConfigurationParser.read(yaml, "AuthenticationConfiguration", errors);
         List<Section> entries = root.sections("jwt");
         if (entries.size() > MAX_ISSUERS) {
             errors.tooMany(root.at("jwt"), entries.size(), MAX_ISSUERS);
         }
         Map<String, JwtAuthenticator> issuers = new LinkedHashMap<>();
-        Set<String> documents = new HashSet<>();
+        Set<String> discoveryUrls = new HashSet<>();
         for (Section entry : entries) {
-            JwtAuthenticator users = JwtAuthenticator.read(entry, clock);
-            checkUnique(users.issuer(), issuers.keySet(), documents, entry);
-            issuers.put(users.issuer().url(), users);
+            JwtAuthenticator authenticator = JwtAuthenticator.read(entry, clock);
+            checkUnique(authenticator.issuer(), issuers.keySet(), discoveryUrls, entry);
+            issuers.put(authenticator.issuer().url(), authenticator);
         }
-        Predicate<String> anonymous = root.has("anonymous") ? anonymousPaths(root.section("anonymous")) : null;
+        Predicate<String> anonymous = root.has("anonymous") ? readAnonymousPaths(root.section("anonymous")) : null;
         root.end();
         if (!errors.isEmpty()) {
             throw ConfigurationException.of(errors.causes());
@@ -73,7 +73,7 @@ final class AuthenticationConfiguration implements Authenticator {
         return new AuthenticationConfiguration(issuers, anonymous);
     }
 
-    private static void checkUnique(Issuer issuer, Collection<String> seen, Set<String> documents, Section entry) {
+    private static void checkUnique(Issuer issuer, Collection<String> seen, Set<String> discoveryUrls, Section entry) {
         FieldPath path = entry.at("issuer");
         if (issuer.url().equals(TokenSubresource.API_SERVER_AUDIENCE)) {
             entry.errors()
@@ -83,12 +83,12 @@ final class AuthenticationConfiguration implements Authenticator {
             entry.errors().duplicate(path.child("url"), issuer.url());
         }
         String discovery = entry.section("issuer").text("discoveryURL");
-        if (!discovery.isEmpty() && !documents.add(discovery)) {
+        if (!discovery.isEmpty() && !discoveryUrls.add(discovery)) {
             entry.errors().duplicate(path.child("discoveryURL"), discovery);
         }
     }
 
-    private static Predicate<String> anonymousPaths(Section section) {
+    private static Predicate<String> readAnonymousPaths(Section section) {
         boolean enabled = section.flag("enabled");
         Set<String> paths = new HashSet<>();
         for (Section condition : section.sections("conditions")) {
@@ -114,12 +114,12 @@ final class AuthenticationConfiguration implements Authenticator {
     }
 
     List<TrustedIssuer> issuers() {
-        return issuers.values().stream().map(TrustedIssuer::new).toList();
+        return authenticatorsByIssuer.values().stream().map(TrustedIssuer::new).toList();
     }
 
     @Override
     public boolean waits(Credentials credentials) {
-        return withIssuer(credentials, (users, token) -> true) != null;
+        return withIssuer(credentials, (authenticator, token) -> true) != null;
     }
 
     @Override
@@ -129,38 +129,39 @@ final class AuthenticationConfiguration implements Authenticator {
 
     private interface IssuerCall<T> {
         @Nullable
-        T apply(JwtAuthenticator users, JWSObject token);
+        T apply(JwtAuthenticator authenticator, JWSObject token);
     }
 
     /** Selects the issuer by the token's unverified claims. Returns null if the issuer is unknown. */
     private <T> @Nullable T withIssuer(Credentials credentials, IssuerCall<T> call) {
-        if (issuers.isEmpty() || credentials.token().indexOf('.') < 0) {
+        if (authenticatorsByIssuer.isEmpty() || credentials.token().indexOf('.') < 0) {
             return null;
         }
         try {
             JWSObject token = JWSObject.parse(credentials.token());
             Map<String, Object> claims = token.getPayload().toJSONObject();
-            JwtAuthenticator users = claims == null ? null : issuers.get(String.valueOf(claims.get("iss")));
-            return users == null ? null : call.apply(users, token);
-        } catch (ParseException notOne) {
+            JwtAuthenticator authenticator =
+                    claims == null ? null : authenticatorsByIssuer.get(String.valueOf(claims.get("iss")));
+            return authenticator == null ? null : call.apply(authenticator, token);
+        } catch (ParseException ignored) {
             return null;
         }
     }
 
-    private @Nullable Identity toIdentity(JwtAuthenticator users, JWSObject token) {
+    private @Nullable Identity toIdentity(JwtAuthenticator authenticator, JWSObject token) {
         try {
-            return Identity.of(users.authenticate(token));
+            return Identity.of(authenticator.authenticate(token));
         } catch (InvalidTokenException e) {
-            logRejection(users.issuer().url(), e);
+            logRejection(authenticator.issuer().url(), e);
             return null;
         }
     }
 
     /** Logs why a token was rejected, since the response does not say. Logs at most once every ten seconds. */
     private void logRejection(String issuer, InvalidTokenException rejection) {
-        long last = lastLogTime.get();
+        long last = lastLogNanos.get();
         long now = System.nanoTime();
-        if (now - last >= LOG_INTERVAL_NANOS && lastLogTime.compareAndSet(last, now)) {
+        if (now - last >= LOG_INTERVAL_NANOS && lastLogNanos.compareAndSet(last, now)) {
             LOG.warn("rejected a token issuer={} reason={}", issuer, rejection.getMessage());
         }
     }

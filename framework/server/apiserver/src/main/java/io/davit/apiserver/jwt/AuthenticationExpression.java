@@ -23,46 +23,46 @@ final class AuthenticationExpression {
     private static final Declarations CLAIMS_DECLARATIONS =
             Declarations.none().with("claims", Type.map(Type.STRING, Type.DYN));
 
-    private static final Declarations USER_DECLARATIONS = Declarations.none().with("user", PolicyTypes.USER_INFO);
+    private static final Declarations USER_DECLARATIONS = Declarations.none().with("user", PolicyTypes.USER_INFO_TYPE);
 
-    private final String variable;
+    private final String variableName;
     private final Program program;
 
-    private AuthenticationExpression(String variable, Program program) {
-        this.variable = variable;
+    private AuthenticationExpression(String variableName, Program program) {
+        this.variableName = variableName;
         this.program = program;
     }
 
     /** Compiles a claim mapping. Records an error and returns null if it does not compile. */
-    static @Nullable AuthenticationExpression compileMapping(String text, FieldPath path, FieldErrors errors) {
-        return compile(text, "claims", CLAIMS_DECLARATIONS, List.of(), path, errors);
+    static @Nullable AuthenticationExpression compileMapping(String source, FieldPath path, FieldErrors errors) {
+        return compile(source, "claims", CLAIMS_DECLARATIONS, List.of(), path, errors);
     }
 
     /** Compiles a claim validation rule. */
-    static @Nullable AuthenticationExpression compileClaimRule(String text, FieldPath path, FieldErrors errors) {
-        return compile(text, "claims", CLAIMS_DECLARATIONS, List.of(Type.BOOL), path, errors);
+    static @Nullable AuthenticationExpression compileClaimRule(String source, FieldPath path, FieldErrors errors) {
+        return compile(source, "claims", CLAIMS_DECLARATIONS, List.of(Type.BOOL), path, errors);
     }
 
     /** Compiles a user validation rule. */
-    static @Nullable AuthenticationExpression compileUserRule(String text, FieldPath path, FieldErrors errors) {
-        return compile(text, "user", USER_DECLARATIONS, List.of(Type.BOOL), path, errors);
+    static @Nullable AuthenticationExpression compileUserRule(String source, FieldPath path, FieldErrors errors) {
+        return compile(source, "user", USER_DECLARATIONS, List.of(Type.BOOL), path, errors);
     }
 
     private static @Nullable AuthenticationExpression compile(
-            String text,
+            String source,
             String variable,
             Declarations declarations,
-            List<Type> results,
+            List<Type> resultTypes,
             FieldPath path,
             FieldErrors errors) {
-        return switch (Compiler.compile(text, declarations, results)) {
+        return switch (Compiler.compile(source, declarations, resultTypes)) {
             case Compilation.Compiled compiled -> new AuthenticationExpression(variable, compiled.program());
             case Compilation.Mistyped mistyped -> {
-                errors.invalid(path, text, "must evaluate to bool, not " + mistyped.found());
+                errors.invalid(path, source, "must evaluate to bool, not " + mistyped.found());
                 yield null;
             }
             case Compilation.Rejected rejected -> {
-                errors.invalid(path, text, rejected.message());
+                errors.invalid(path, source, rejected.message());
                 yield null;
             }
         };
@@ -89,7 +89,7 @@ final class AuthenticationExpression {
     }
 
     private Value evaluate(JsonNode input, Budget budget) {
-        return switch (program.evaluate(Map.of(variable, input), budget)) {
+        return switch (program.evaluate(Map.of(variableName, input), budget)) {
             case Outcome.Result result -> result.value();
             case Outcome.Failed failed -> throw new InvalidTokenException("an expression failed: " + failed.message());
             case Outcome.OverBudget ignored ->

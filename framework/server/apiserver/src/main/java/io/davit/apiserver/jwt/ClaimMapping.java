@@ -13,30 +13,30 @@ import tools.jackson.databind.JsonNode;
  */
 record ClaimMapping(String claim, String prefix, @Nullable AuthenticationExpression expression) {
 
-    private static final String EMAIL = "email";
-    private static final String EMAIL_VERIFIED = "email_verified";
+    private static final String EMAIL_CLAIM = "email";
+    private static final String EMAIL_VERIFIED_CLAIM = "email_verified";
 
     /**
      * @param prefixed whether a claim requires a prefix, which may be empty
      */
     static ClaimMapping read(Section section, boolean prefixed) {
         String claim = section.text("claim");
-        String text = section.text("expression");
+        String source = section.text("expression");
         String prefix = prefixed ? section.textOrNull("prefix") : "";
         section.end();
-        if (!claim.isEmpty() && !text.isEmpty()) {
+        if (!claim.isEmpty() && !source.isEmpty()) {
             section.errors().invalid(section.path(), "", "claim and expression can't both be set");
         }
         if (!claim.isEmpty() && prefix == null) {
             section.errors()
                     .required(section.at("prefix"), "prefix is required when claim is set; use \"\" for no prefix");
         }
-        if (!text.isEmpty() && prefixed && prefix != null) {
+        if (!source.isEmpty() && prefixed && prefix != null) {
             section.errors().invalid(section.at("prefix"), prefix, "prefix can't be set when expression is set");
         }
-        AuthenticationExpression expression = text.isEmpty()
+        AuthenticationExpression expression = source.isEmpty()
                 ? null
-                : AuthenticationExpression.compileMapping(text, section.at("expression"), section.errors());
+                : AuthenticationExpression.compileMapping(source, section.at("expression"), section.errors());
         return new ClaimMapping(claim, prefix == null ? "" : prefix, expression);
     }
 
@@ -47,9 +47,9 @@ record ClaimMapping(String claim, String prefix, @Nullable AuthenticationExpress
         if (claim.isEmpty()) {
             return "";
         }
-        if (claim.equals(EMAIL)
-                && claims.has(EMAIL_VERIFIED)
-                && !claims.path(EMAIL_VERIFIED).asBoolean(false)) {
+        if (claim.equals(EMAIL_CLAIM)
+                && claims.has(EMAIL_VERIFIED_CLAIM)
+                && !claims.path(EMAIL_VERIFIED_CLAIM).asBoolean(false)) {
             throw new InvalidTokenException("the email address is not verified");
         }
         String text = Claims.readString(claims, claim);

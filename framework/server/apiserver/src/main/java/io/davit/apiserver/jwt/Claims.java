@@ -23,15 +23,15 @@ final class Claims {
         if (value.isMissingNode() || value.isNull()) {
             return List.of();
         }
-        List<String> texts = new ArrayList<>();
+        List<String> strings = new ArrayList<>();
         for (JsonNode each : value.isArray() ? value : List.of(value)) {
             if (!each.isString()) {
                 throw new InvalidTokenException(description + " is neither a string nor a list of strings");
             }
             if (!each.asString().isEmpty()) {
-                texts.add(each.asString());
+                strings.add(each.asString());
             }
         }
-        return texts;
+        return strings;
     }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
  */
 record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
 
-    private static final String MATCH_ANY = "MatchAny";
+    private static final String MATCH_ANY_POLICY = "MatchAny";
     private static final String WELL_KNOWN_PATH = "/.well-known/openid-configuration";
 
     static Issuer read(Section section) {
@@ -47,7 +47,7 @@ record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
             errors.notSupported(section.at("egressSelectorType"), egress, List.of("controlplane"));
         }
         checkAudiences(audiences, policy, section);
-        List<X509Certificate> trusted = caCertificates(caData, section);
+        List<X509Certificate> trusted = parseCaCertificates(caData, section);
         if (!errors.isEmpty()) {
             return new Issuer(url, Set.of(), new IssuerKeys(url, URI.create("https:///"), List.of()));
         }
@@ -91,7 +91,7 @@ record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
             }
         }
         boolean one = audiences.size() <= 1 && policy.isEmpty();
-        if (!one && !policy.equals(MATCH_ANY)) {
+        if (!one && !policy.equals(MATCH_ANY_POLICY)) {
             section.errors()
                     .invalid(
                             section.at("audienceMatchPolicy"),
@@ -102,7 +102,7 @@ record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
         }
     }
 
-    private static List<X509Certificate> caCertificates(String pem, Section section) {
+    private static List<X509Certificate> parseCaCertificates(String pem, Section section) {
         if (pem.isEmpty()) {
             return List.of();
         }

@@ -31,11 +31,11 @@ import tools.jackson.databind.JsonNode;
  * Fetches an issuer's signing keys through OpenID Connect discovery.
  *
  * @param issuer the {@code iss} claim of its tokens
- * @param document the URL of the discovery document
- * @param authorities the trusted CAs; empty for the system trust store
+ * @param discoveryUrl the URL of the discovery document
+ * @param caCertificates the trusted CAs; empty for the system trust store
  * @see <a href="https://openid.net/specs/openid-connect-discovery-1_0.html#ProviderConfig">OpenID Connect Discovery</a>
  */
-record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities)
+record IssuerKeys(String issuer, URI discoveryUrl, List<X509Certificate> caCertificates)
         implements JWKSetSource<SecurityContext> {
 
     private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
@@ -48,12 +48,12 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
     /** How long cached keys are used while the issuer is unavailable. */
     private static final Duration OUTAGE_TTL = Duration.ofHours(1);
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     /** Returns a caching source of these keys. */
     JWKSource<SecurityContext> cachingSource() {
         return JWKSourceBuilder.create(this)
-                .cache(CACHE_TTL.toMillis(), 2 * TIMEOUT.toMillis())
+                .cache(CACHE_TTL.toMillis(), 2 * REQUEST_TIMEOUT.toMillis())
                 .refreshAheadCache(false)
                 .rateLimited(MIN_REFRESH_INTERVAL.toMillis())
                 .outageTolerant(OUTAGE_TTL.toMillis())
@@ -77,18 +77,18 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
     }
 
     /** Fetches the discovery document, taking at most 10 seconds. */
-    JsonNode discover() throws IOException {
+    JsonNode fetchDiscoveryDocument() throws IOException {
         try (HttpClient client = newClient()) {
-            return discover(client);
+            return fetchDiscoveryDocument(client);
         }
     }
 
     /** Fetches the keys, taking at most 20 seconds. */
     private JWKSet fetchKeySet() throws IOException {
         try (HttpClient client = newClient()) {
-            String keys = discover(client).path("jwks_uri").asString("");
+            String keys = fetchDiscoveryDocument(client).path("jwks_uri").asString("");
             if (!keys.startsWith("https://")) {
-                throw new IOException(document + " has no jwks_uri that begins with https://");
+                throw new IOException(discoveryUrl + " has no jwks_uri that begins with https://");
             }
             return JWKSet.parse(new String(download(client, URI.create(keys)), StandardCharsets.UTF_8));
         } catch (ParseException | IllegalArgumentException e) {
@@ -96,14 +96,14 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
         }
     }
 
-    private JsonNode discover(HttpClient client) throws IOException {
+    private JsonNode fetchDiscoveryDocument(HttpClient client) throws IOException {
         try {
-            JsonNode described = Json.parse(download(client, document));
-            String declaredIssuer = described.path("issuer").asString("");
+            JsonNode discoveryDocument = Json.parse(download(client, discoveryUrl));
+            String declaredIssuer = discoveryDocument.path("issuer").asString("");
             if (!declaredIssuer.equals(issuer)) {
-                throw new IOException(document + " names a different issuer: " + Json.quote(declaredIssuer));
+                throw new IOException(discoveryUrl + " names a different issuer: " + Json.quote(declaredIssuer));
             }
-            return described;
+            return discoveryDocument;
         } catch (ApiException e) {
             throw parseError(e);
         }
@@ -112,8 +112,8 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
     private HttpClient newClient() {
         return EnvironmentProxy.SYSTEM
                 .configure(HttpClient.newBuilder())
-                .sslContext(ClientTls.trusting(authorities, null))
-                .connectTimeout(TIMEOUT)
+                .sslContext(ClientTls.trusting(caCertificates, null))
+                .connectTimeout(REQUEST_TIMEOUT)
                 .followRedirects(Redirect.NORMAL)
                 .build();
     }
@@ -122,10 +122,9 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
         return new IOException("cannot parse the issuer's response: " + cause.getMessage(), cause);
     }
 
-    private static byte[] download(HttpClient client, URI from) throws IOException {
-        HttpRequest request = HttpRequest.newBuilder(from)
-                .header("Accept", "application/json")
-                .build();
-        return BoundedCall.send(client, request, TIMEOUT);
+    private static byte[] download(HttpClient client, URI uri) throws IOException {
+        HttpRequest request =
+                HttpRequest.newBuilder(uri).header("Accept", "application/json").build();
+        return BoundedCall.send(client, request, REQUEST_TIMEOUT);
     }
 }

@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class JwtAuthenticator {
 
     /** Only asymmetric algorithms: with a shared secret, anyone who can verify tokens could forge them. */
-    private static final Set<JWSAlgorithm> ALGORITHMS = Set.of(
+    private static final Set<JWSAlgorithm> SUPPORTED_ALGORITHMS = Set.of(
             JWSAlgorithm.RS256,
             JWSAlgorithm.RS384,
             JWSAlgorithm.RS512,
@@ -45,7 +45,7 @@ final class JwtAuthenticator {
 
     private final Issuer issuer;
     private final List<JwtValidationRule> claimRules;
-    private final UserMapping mapping;
+    private final UserMapping userMapping;
     private final List<JwtValidationRule> userRules;
     private final Clock clock;
     private final DefaultJOSEProcessor<SecurityContext> joseProcessor = new DefaultJOSEProcessor<>();
@@ -53,16 +53,16 @@ final class JwtAuthenticator {
     private JwtAuthenticator(
             Issuer issuer,
             List<JwtValidationRule> claimRules,
-            UserMapping mapping,
+            UserMapping userMapping,
             List<JwtValidationRule> userRules,
             Clock clock) {
         this.issuer = issuer;
         this.claimRules = claimRules;
-        this.mapping = mapping;
+        this.userMapping = userMapping;
         this.userRules = userRules;
         this.clock = clock;
-        joseProcessor.setJWSKeySelector(
-                new JWSVerificationKeySelector<>(ALGORITHMS, issuer.keys().cachingSource()));
+        joseProcessor.setJWSKeySelector(new JWSVerificationKeySelector<>(
+                SUPPORTED_ALGORITHMS, issuer.keys().cachingSource()));
         joseProcessor.setJWSTypeVerifier((type, context) -> {
             // issuers use different types for ID and access tokens; the audience identifies the recipient
         });
@@ -75,12 +75,12 @@ final class JwtAuthenticator {
         UserMapping mapping = UserMapping.read(mappings);
         List<JwtValidationRule> userRules = JwtValidationRule.readUserRules(section.sections("userValidationRules"));
         section.end();
-        checkEmail(section, mappings.section("username").text("expression"));
+        requireEmailVerifiedCheck(section, mappings.section("username").text("expression"));
         return new JwtAuthenticator(issuer, claimRules, mapping, userRules, clock);
     }
 
     /** An email address must be verified, or anyone could claim it. */
-    private static void checkEmail(Section section, String username) {
+    private static void requireEmailVerifiedCheck(Section section, String username) {
         if (!EMAIL_CLAIM_PATTERN.matcher(username).find()
                 || EMAIL_VERIFIED_PATTERN.matcher(username).find()) {
             return;
@@ -109,17 +109,17 @@ final class JwtAuthenticator {
 
     /** Returns the token's user. May block while fetching the issuer's keys. */
     Caller authenticate(JWSObject token) {
-        ObjectNode claims = verify(token);
+        ObjectNode claims = verifySignature(token);
         validateClaims(claims);
         Budget budget = Budget.perObject();
         claimRules.forEach(each -> each.check(claims, budget));
-        Caller user = mapping.toUser(claims, budget);
+        Caller user = userMapping.toUser(claims, budget);
         ObjectNode userInfo = toUserInfo(user);
         userRules.forEach(each -> each.check(userInfo, budget));
         return user;
     }
 
-    private ObjectNode verify(JWSObject token) {
+    private ObjectNode verifySignature(JWSObject token) {
         try {
             return Json.parseObject(joseProcessor.process(token, null).toBytes());
         } catch (BadJOSEException e) {
@@ -139,15 +139,15 @@ final class JwtAuthenticator {
             throw new InvalidTokenException(
                     "the token's audiences " + audiences + " match none of the configured audiences");
         }
-        if (!now.isBefore(timeClaim(claims, "exp", Instant.EPOCH))) {
+        if (!now.isBefore(readTimeClaim(claims, "exp", Instant.EPOCH))) {
             throw new InvalidTokenException("the token has expired or has no expiration time");
         }
-        if (now.plus(CLOCK_SKEW).isBefore(timeClaim(claims, "nbf", Instant.EPOCH))) {
+        if (now.plus(CLOCK_SKEW).isBefore(readTimeClaim(claims, "nbf", Instant.EPOCH))) {
             throw new InvalidTokenException("the token is not valid yet");
         }
     }
 
-    private static Instant timeClaim(JsonNode claims, String name, Instant fallback) {
+    private static Instant readTimeClaim(JsonNode claims, String name, Instant fallback) {
         JsonNode time = claims.path(name);
         return time.isNumber() ? Instant.ofEpochSecond((long) time.asDouble()) : fallback;
     }
@@ -160,7 +160,7 @@ final class JwtAuthenticator {
         return info;
     }
 
-    private static void addStrings(ArrayNode list, List<String> texts) {
-        texts.forEach(list::add);
+    private static void addStrings(ArrayNode list, List<String> values) {
+        values.forEach(list::add);
     }
 }

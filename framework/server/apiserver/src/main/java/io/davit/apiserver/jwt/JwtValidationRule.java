@@ -21,7 +21,7 @@ record JwtValidationRule(
 
     private interface ExpressionCompiler {
         @Nullable
-        AuthenticationExpression compileExpression(String text, FieldPath path, FieldErrors errors);
+        AuthenticationExpression compileExpression(String source, FieldPath path, FieldErrors errors);
     }
 
     static List<JwtValidationRule> readClaimRules(List<Section> sections) {
@@ -40,39 +40,40 @@ record JwtValidationRule(
         return read(sections, false, AuthenticationExpression::compileUserRule);
     }
 
-    private static List<JwtValidationRule> read(List<Section> sections, boolean ofClaims, ExpressionCompiler compiler) {
+    private static List<JwtValidationRule> read(
+            List<Section> sections, boolean isClaimRule, ExpressionCompiler compiler) {
         List<JwtValidationRule> rules = new ArrayList<>();
-        Set<String> texts = new HashSet<>();
+        Set<String> sources = new HashSet<>();
         for (Section section : sections) {
-            String text = section.text("expression");
-            String claim = ofClaims ? section.text("claim") : "";
-            String value = ofClaims ? section.text("requiredValue") : "";
+            String source = section.text("expression");
+            String claim = isClaimRule ? section.text("claim") : "";
+            String value = isClaimRule ? section.text("requiredValue") : "";
             String message = section.text("message");
             section.end();
-            check(section, ofClaims, text, claim, value, message);
-            if (!text.isEmpty() && !texts.add(text)) {
-                section.errors().duplicate(section.at("expression"), text);
+            validateFields(section, isClaimRule, source, claim, value, message);
+            if (!source.isEmpty() && !sources.add(source)) {
+                section.errors().duplicate(section.at("expression"), source);
             }
-            AuthenticationExpression expression = text.isEmpty()
+            AuthenticationExpression expression = source.isEmpty()
                     ? null
-                    : compiler.compileExpression(text, section.at("expression"), section.errors());
-            rules.add(new JwtValidationRule(claim, value, expression, message.isEmpty() ? text : message));
+                    : compiler.compileExpression(source, section.at("expression"), section.errors());
+            rules.add(new JwtValidationRule(claim, value, expression, message.isEmpty() ? source : message));
         }
         return rules;
     }
 
-    private static void check(
-            Section section, boolean ofClaims, String text, String claim, String value, String message) {
+    private static void validateFields(
+            Section section, boolean isClaimRule, String source, String claim, String value, String message) {
         FieldErrors errors = section.errors();
-        if (text.isEmpty() && claim.isEmpty()) {
+        if (source.isEmpty() && claim.isEmpty()) {
             errors.required(
-                    ofClaims ? section.path() : section.at("expression"),
-                    ofClaims ? "claim or expression is required" : "expression is required");
+                    isClaimRule ? section.path() : section.at("expression"),
+                    isClaimRule ? "claim or expression is required" : "expression is required");
         }
-        if (!text.isEmpty() && !claim.isEmpty()) {
+        if (!source.isEmpty() && !claim.isEmpty()) {
             errors.invalid(section.path(), claim, "claim and expression can't both be set");
         }
-        if (!text.isEmpty() && !value.isEmpty()) {
+        if (!source.isEmpty() && !value.isEmpty()) {
             errors.invalid(section.at("requiredValue"), value, "requiredValue can't be set when expression is set");
         }
         if (!claim.isEmpty() && !message.isEmpty()) {

@@ -19,12 +19,12 @@ public final class ReloadingJwtAuthenticator implements Authenticator, AutoClose
     /** The cache TTL of authenticated tokens, as in kube-apiserver. */
     private static final Duration CACHE_TTL = Duration.ofSeconds(10);
 
-    private final ReloadingFile<LoadedConfig> file;
+    private final ReloadingFile<LoadedConfig> configFile;
 
     private record LoadedConfig(AuthenticationConfiguration configuration, Authenticator authenticator) {}
 
-    private ReloadingJwtAuthenticator(ReloadingFile<LoadedConfig> file) {
-        this.file = file;
+    private ReloadingJwtAuthenticator(ReloadingFile<LoadedConfig> configFile) {
+        this.configFile = configFile;
     }
 
     /**
@@ -33,47 +33,47 @@ public final class ReloadingJwtAuthenticator implements Authenticator, AutoClose
      * @param file supplies the text, or throws with a descriptive message
      * @throws ConfigurationException listing all errors, if the configuration is invalid
      */
-    public static ReloadingJwtAuthenticator watch(Supplier<String> file, Clock clock) {
-        return watch(file, clock, ReloadingFile.DEFAULT_INTERVAL);
+    public static ReloadingJwtAuthenticator start(Supplier<String> file, Clock clock) {
+        return start(file, clock, ReloadingFile.DEFAULT_INTERVAL);
     }
 
-    static ReloadingJwtAuthenticator watch(Supplier<String> file, Clock clock, Duration every) {
-        return new ReloadingJwtAuthenticator(
-                ReloadingFile.start("authentication configuration", file, text -> read(text, clock), every));
+    static ReloadingJwtAuthenticator start(Supplier<String> file, Clock clock, Duration reloadInterval) {
+        return new ReloadingJwtAuthenticator(ReloadingFile.start(
+                "authentication configuration", file, text -> loadConfig(text, clock), reloadInterval));
     }
 
     /** Returns whether the file configures anonymous access. */
     public boolean configuresAnonymous() {
-        return file.get().configuration.anonymousPaths() != null;
+        return configFile.get().configuration.anonymousPaths() != null;
     }
 
     /** Returns whether anonymous users may request the path; true if the file does not configure anonymous access. */
     public boolean allowsAnonymous(String path) {
-        Predicate<String> allowed = file.get().configuration.anonymousPaths();
+        Predicate<String> allowed = configFile.get().configuration.anonymousPaths();
         return allowed == null || allowed.test(path);
     }
 
     /** Returns the issuers that the file currently configures. */
     public List<TrustedIssuer> issuers() {
-        return file.get().configuration.issuers();
+        return configFile.get().configuration.issuers();
     }
 
     @Override
     public boolean waits(Credentials credentials) {
-        return file.get().authenticator.waits(credentials);
+        return configFile.get().authenticator.waits(credentials);
     }
 
     @Override
     public @Nullable Identity identify(Credentials credentials) {
-        return file.get().authenticator.identify(credentials);
+        return configFile.get().authenticator.identify(credentials);
     }
 
     @Override
     public void close() {
-        file.close();
+        configFile.close();
     }
 
-    private static LoadedConfig read(String text, Clock clock) {
+    private static LoadedConfig loadConfig(String text, Clock clock) {
         AuthenticationConfiguration configuration = AuthenticationConfiguration.parse(text, clock);
         return new LoadedConfig(
                 configuration, new CachingTokenAuthenticator(configuration, CACHE_TTL, Duration.ZERO, clock));

@@ -53,13 +53,13 @@ public final class TrustedIssuer {
     }
 
     /** Returns a context that trusts the issuer's CA. */
-    public SSLContext tls() {
-        return ClientTls.trusting(authenticator.issuer().keys().authorities(), null);
+    public SSLContext sslContext() {
+        return ClientTls.trusting(authenticator.issuer().keys().caCertificates(), null);
     }
 
     /** Fetches the issuer's discovery document. */
-    public JsonNode discover() throws IOException {
-        return authenticator.issuer().keys().discover();
+    public JsonNode fetchDiscoveryDocument() throws IOException {
+        return authenticator.issuer().keys().fetchDiscoveryDocument();
     }
 
     /**

@@ -16,8 +16,9 @@ import tools.jackson.databind.JsonNode;
 record UserMapping(
         ClaimMapping username, ClaimMapping groups, ClaimMapping uid, Map<String, AuthenticationExpression> extra) {
 
-    private static final Pattern EXTRA_KEY = Pattern.compile("[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[^%]+");
-    private static final Pattern RESERVED_EXTRA_KEY = Pattern.compile("([^/]*\\.)?(kubernetes\\.io|k8s\\.io)/.*");
+    private static final Pattern EXTRA_KEY_PATTERN = Pattern.compile("[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[^%]+");
+    private static final Pattern RESERVED_EXTRA_KEY_PATTERN =
+            Pattern.compile("([^/]*\\.)?(kubernetes\\.io|k8s\\.io)/.*");
 
     static UserMapping read(Section section) {
         Section name = section.section("username");
@@ -35,26 +36,26 @@ record UserMapping(
 
     private static void readExtra(Section section, Map<String, AuthenticationExpression> into) {
         String key = section.text("key");
-        String text = section.text("valueExpression");
+        String source = section.text("valueExpression");
         section.end();
         FieldPath path = section.at("key");
-        if (!EXTRA_KEY.matcher(key).matches()) {
+        if (!EXTRA_KEY_PATTERN.matcher(key).matches()) {
             section.errors()
                     .invalid(path, key, "must be a domain-prefixed path in lower case (such as \"acme.io/foo\")");
         } else if (!key.equals(key.toLowerCase(Locale.ROOT))) {
             section.errors().invalid(path, key, "key must be lowercase");
-        } else if (RESERVED_EXTRA_KEY.matcher(key).matches()) {
+        } else if (RESERVED_EXTRA_KEY_PATTERN.matcher(key).matches()) {
             section.errors()
                     .invalid(path, key, "k8s.io, kubernetes.io and their subdomains are reserved for Kubernetes use");
         } else if (into.containsKey(key)) {
             section.errors().duplicate(path, key);
         }
-        if (text.isEmpty()) {
+        if (source.isEmpty()) {
             section.errors().required(section.at("valueExpression"), "valueExpression is required");
             return;
         }
         AuthenticationExpression expression =
-                AuthenticationExpression.compileMapping(text, section.at("valueExpression"), section.errors());
+                AuthenticationExpression.compileMapping(source, section.at("valueExpression"), section.errors());
         if (expression != null) {
             into.putIfAbsent(key, expression);
         }
@@ -65,13 +66,13 @@ record UserMapping(
         if (name.isEmpty()) {
             throw new InvalidTokenException("the user name is empty");
         }
-        Map<String, List<String>> more = new TreeMap<>();
+        Map<String, List<String>> extraValues = new TreeMap<>();
         extra.forEach((key, expression) -> {
             List<String> values = expression.evaluateStrings(claims, budget);
             if (!values.isEmpty()) {
-                more.put(key, values);
+                extraValues.put(key, values);
             }
         });
-        return new Caller(name, uid.mapToString(claims, budget), groups.mapToStrings(claims, budget), more);
+        return new Caller(name, uid.mapToString(claims, budget), groups.mapToStrings(claims, budget), extraValues);
     }
 }

@@ -22,15 +22,16 @@ import reactor.core.publisher.Flux;
 public final class LocalRequest extends AbstractServerHttpRequest {
 
     /** The real target is in a header, as for requests from the network. */
-    private static final URI ROOT = URI.create("/");
+    private static final URI ROOT_URI = URI.create("/");
 
-    private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    private static final InetSocketAddress LOOPBACK_ADDRESS =
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     private final byte[] body;
     private final EventLoop eventLoop;
 
     public LocalRequest(HttpMethod method, HttpHeaders headers, byte[] body, EventLoop eventLoop) {
-        super(method, ROOT, null, headers);
+        super(method, ROOT_URI, null, headers);
         this.body = body;
         this.eventLoop = eventLoop;
     }
@@ -51,7 +52,7 @@ public final class LocalRequest extends AbstractServerHttpRequest {
 
     @Override
     public InetSocketAddress getRemoteAddress() {
-        return LOOPBACK;
+        return LOOPBACK_ADDRESS;
     }
 
     @Override

@@ -13,27 +13,27 @@ import reactor.core.publisher.Mono;
 /** Delivers the response to a client in the same process. The body is produced on demand. */
 public final class LocalResponse extends AbstractServerHttpResponse {
 
-    private final CompletableFuture<LocalResult> response;
+    private final CompletableFuture<LocalResult> resultFuture;
 
-    /** @param response completed as soon as the status and the headers are known */
-    public LocalResponse(CompletableFuture<LocalResult> response) {
+    /** @param resultFuture completed as soon as the status and the headers are known */
+    public LocalResponse(CompletableFuture<LocalResult> resultFuture) {
         super(DefaultDataBufferFactory.sharedInstance);
-        this.response = response;
+        this.resultFuture = resultFuture;
     }
 
     /** Sends the status and headers immediately. Completes when the client has consumed or cancelled the body. */
     public Mono<Void> send(Publisher<byte[]> body) {
-        return Mono.create(end -> {
+        return Mono.create(sink -> {
             HttpStatusCode code = getStatusCode();
             LocalResult head = new LocalResult(
                     code == null ? HttpStatus.OK.value() : code.value(),
                     getHeaders(),
                     Flux.from(body)
-                            .doOnError(end::error)
-                            .doOnComplete(end::success)
-                            .doOnCancel(end::success));
-            if (!response.complete(head)) {
-                end.success();
+                            .doOnError(sink::error)
+                            .doOnComplete(sink::success)
+                            .doOnCancel(sink::success));
+            if (!resultFuture.complete(head)) {
+                sink.success();
             }
         });
     }
@@ -41,7 +41,7 @@ public final class LocalResponse extends AbstractServerHttpResponse {
     /** Returns whether the response has started or the client has stopped waiting. */
     @Override
     public boolean isCommitted() {
-        return response.isDone();
+        return resultFuture.isDone();
     }
 
     @Override

@@ -24,13 +24,13 @@ public final class RequestMeters {
     private static final int MAX_SERIES = 10_000;
     private static final Set<String> LONG_RUNNING_VERBS = Set.of("WATCH", "CONNECT");
     private static final GroupVersionResource NO_RESOURCE = new GroupVersionResource("", "", "");
-    private static final Map<RequestLabels, RequestMeters> CACHE = new ConcurrentHashMap<>();
+    private static final Map<RequestLabels, RequestMeters> METERS_BY_LABELS = new ConcurrentHashMap<>();
 
     private final RequestLabels requestLabels;
     private final Distribution duration;
     private final @Nullable Distribution sliDuration;
     private final @Nullable Distribution responseSizes;
-    private final LongAdder openRequests;
+    private final LongAdder inFlightRequests;
     private final Map<HttpStatusCode, LongAdder> countersByCode = new ConcurrentHashMap<>();
 
     /**
@@ -51,7 +51,7 @@ public final class RequestMeters {
         }
 
         /** Returns the label values, followed by the given ones. */
-        String[] labels(String... more) {
+        String[] labelValues(String... more) {
             return Stream.concat(
                             Stream.of(
                                     verb,
@@ -70,18 +70,18 @@ public final class RequestMeters {
         boolean longRunning = LONG_RUNNING_VERBS.contains(requestLabels.verb);
         boolean read = requestLabels.verb.equals("GET") || requestLabels.verb.equals("LIST");
         this.requestLabels = requestLabels;
-        this.duration = Metrics.REQUEST_DURATION.withLabels(requestLabels.labels(requestLabels.dryRun));
-        this.sliDuration = longRunning ? null : Metrics.REQUEST_SLI_DURATION.withLabels(requestLabels.labels());
-        this.responseSizes = read ? Metrics.RESPONSE_SIZES.withLabels(requestLabels.labels()) : null;
-        this.openRequests = longRunning
-                ? Metrics.LONG_RUNNING_REQUESTS.withLabels(requestLabels.labels())
+        this.duration = Metrics.REQUEST_DURATION.withLabels(requestLabels.labelValues(requestLabels.dryRun));
+        this.sliDuration = longRunning ? null : Metrics.REQUEST_SLI_DURATION.withLabels(requestLabels.labelValues());
+        this.responseSizes = read ? Metrics.RESPONSE_SIZES.withLabels(requestLabels.labelValues()) : null;
+        this.inFlightRequests = longRunning
+                ? Metrics.LONG_RUNNING_REQUESTS.withLabels(requestLabels.labelValues())
                 : Metrics.INFLIGHT_REQUESTS.withLabels(read ? "readOnly" : "mutating");
     }
 
     /**
      * Returns the meters for a served resource and one of its subresources.
      *
-     * @param verb as returned by {@link #verb}
+     * @param verb as returned by {@link #toVerbLabel}
      */
     public static RequestMeters of(String verb, RequestInfo request, ServedVersion servedVersion, boolean dryRun) {
         return of(RequestLabels.of(verb, request, servedVersion.definition().resource(), dryRun ? "All" : ""));
@@ -97,16 +97,18 @@ public final class RequestMeters {
         return of(new RequestLabels(verb, NO_RESOURCE, "", "", "apiserver", ""));
     }
 
-    private static RequestMeters of(RequestLabels kind) {
-        RequestMeters cached = CACHE.get(kind);
+    private static RequestMeters of(RequestLabels labels) {
+        RequestMeters cached = METERS_BY_LABELS.get(labels);
         if (cached != null) {
             return cached;
         }
-        return CACHE.size() < MAX_SERIES ? CACHE.computeIfAbsent(kind, RequestMeters::new) : new RequestMeters(kind);
+        return METERS_BY_LABELS.size() < MAX_SERIES
+                ? METERS_BY_LABELS.computeIfAbsent(labels, RequestMeters::new)
+                : new RequestMeters(labels);
     }
 
     /** Returns the verb used in kube-apiserver's metrics, which is usually the HTTP method. */
-    public static String verb(String verb, boolean apply) {
+    public static String toVerbLabel(String verb, boolean apply) {
         return switch (verb) {
             case "get" -> "GET";
             case "list" -> "LIST";
@@ -128,11 +130,11 @@ public final class RequestMeters {
     }
 
     void recordStart() {
-        openRequests.increment();
+        inFlightRequests.increment();
     }
 
     void recordFinish(@Nullable HttpStatusCode code, long nanos, long size) {
-        openRequests.decrement();
+        inFlightRequests.decrement();
         if (code == null) {
             return;
         }
@@ -151,14 +153,14 @@ public final class RequestMeters {
         return countersByCode.computeIfAbsent(
                 code,
                 any -> Metrics.REQUESTS.withLabels(
-                        requestLabels.labels(requestLabels.dryRun, Integer.toString(code.value()))));
+                        requestLabels.labelValues(requestLabels.dryRun, Integer.toString(code.value()))));
     }
 
     /** Counts a request that was rejected or terminated by a server limit. */
     public static void recordTermination(String verb, RequestInfo request, String code) {
         Metrics.TERMINATED_REQUESTS
                 .withLabels(RequestLabels.of(verb, request, request.groupVersionResource(), "")
-                        .labels(code))
+                        .labelValues(code))
                 .increment();
     }
 }

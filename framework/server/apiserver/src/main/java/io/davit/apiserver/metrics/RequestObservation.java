@@ -7,17 +7,17 @@ import org.springframework.http.HttpStatusCode;
 /** Measures one request, from parsing until the response completes. */
 public final class RequestObservation {
 
-    private final long startTime;
+    private final long startNanos;
     private @Nullable RequestMeters meters;
-    private long responseSize;
+    private long responseSizeBytes;
     private Span span = Span.NONE;
 
     public RequestObservation() {
         this(System.nanoTime(), null);
     }
 
-    private RequestObservation(long startTime, @Nullable RequestMeters meters) {
-        this.startTime = startTime;
+    private RequestObservation(long startNanos, @Nullable RequestMeters meters) {
+        this.startNanos = startNanos;
         this.meters = meters;
     }
 
@@ -38,7 +38,7 @@ public final class RequestObservation {
 
     /** Records the response size. */
     public void recordResponseSize(long bytes) {
-        responseSize = bytes;
+        responseSizeBytes = bytes;
     }
 
     /**
@@ -46,11 +46,11 @@ public final class RequestObservation {
      * measurement.
      */
     public RequestObservation detach() {
-        RequestObservation rest = new RequestObservation(startTime, meters);
-        rest.span = span;
+        RequestObservation detached = new RequestObservation(startNanos, meters);
+        detached.span = span;
         meters = null;
         span = Span.NONE;
-        return rest;
+        return detached;
     }
 
     /**
@@ -62,7 +62,7 @@ public final class RequestObservation {
         RequestMeters requestMeters = meters;
         if (requestMeters != null) {
             meters = null;
-            requestMeters.recordFinish(code, System.nanoTime() - startTime, responseSize);
+            requestMeters.recordFinish(code, System.nanoTime() - startNanos, responseSizeBytes);
         }
     }
 }

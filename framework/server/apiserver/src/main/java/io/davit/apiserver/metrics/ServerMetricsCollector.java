@@ -85,6 +85,6 @@ final class ServerMetricsCollector implements MultiCollector {
     }
 
     private static Labels toLabels(Metric<?> metric, List<String> values) {
-        return Labels.of(metric.labels(), values);
+        return Labels.of(metric.labelNames(), values);
     }
 }

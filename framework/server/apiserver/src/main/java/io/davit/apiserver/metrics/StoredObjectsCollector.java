@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 final class StoredObjectsCollector implements MultiCollector {
 
-    private static final String HELP = "Stored objects.";
+    private static final String HELP_TEXT = "Stored objects.";
 
     private final Catalog catalog;
 
@@ -29,12 +29,12 @@ final class StoredObjectsCollector implements MultiCollector {
     @Override
     public MetricSnapshots collect() {
         GaugeSnapshot.Builder byGroup =
-                GaugeSnapshot.builder().name("apiserver_resource_objects").help(HELP);
+                GaugeSnapshot.builder().name("apiserver_resource_objects").help(HELP_TEXT);
         GaugeSnapshot.Builder byName =
-                GaugeSnapshot.builder().name("apiserver_storage_objects").help(HELP);
+                GaugeSnapshot.builder().name("apiserver_storage_objects").help(HELP_TEXT);
         Stream<StoredResource> resources = catalog.all().stream()
-                .filter(servedVersion -> servedVersion.definition().allows("list"))
-                .map(ServedVersion::stored)
+                .filter(servedVersion -> servedVersion.definition().supportsVerb("list"))
+                .map(ServedVersion::storage)
                 .distinct();
         resources.forEach(stored -> {
             GroupResource resource = stored.resource();
@@ -47,7 +47,7 @@ final class StoredObjectsCollector implements MultiCollector {
 
     private static long countObjects(StoredResource stored) {
         if (stored.isCached()) {
-            return stored.cache().size(stored.prefix());
+            return stored.cache().countWithPrefix(stored.prefix());
         }
         Page first = stored.store().list(stored.prefix(), null, 1, 0);
         return first.entries().size() + first.remaining();

@@ -15,7 +15,7 @@ record AcceptClause(String type, String subtype, double quality, Map<String, Str
 
     private static final int INSERTION_SORT_THRESHOLD = 12;
 
-    private static final Comparator<AcceptClause> BEST_FIRST = Comparator.comparingDouble(
+    private static final Comparator<AcceptClause> PREFERENCE_ORDER = Comparator.comparingDouble(
                     (AcceptClause clause) -> -clause.quality)
             .thenComparing((AcceptClause clause) -> clause.type.equals("*"))
             .thenComparing((AcceptClause clause) -> clause.subtype.equals("*"));
@@ -88,7 +88,7 @@ record AcceptClause(String type, String subtype, double quality, Map<String, Str
      */
     private static void sort(List<AcceptClause> clauses) {
         if (clauses.size() > INSERTION_SORT_THRESHOLD) {
-            clauses.sort(BEST_FIRST);
+            clauses.sort(PREFERENCE_ORDER);
             return;
         }
         for (int i = 1; i < clauses.size(); i++) {

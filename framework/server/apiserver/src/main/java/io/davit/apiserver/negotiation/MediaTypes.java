@@ -36,7 +36,7 @@ public final class MediaTypes {
             "application/strategic-merge-patch+json",
             APPLY_PATCH);
 
-    static final String ALL = String.join(", ", OBJECT_TYPES);
+    static final String JOINED_OBJECT_TYPES = String.join(", ", OBJECT_TYPES);
 
     static {
         List<String> types = new ArrayList<>(OBJECT_TYPES);
@@ -65,11 +65,11 @@ public final class MediaTypes {
     }
 
     /** Rejects an unknown patch type for a built-in resource, as upstream's router does. */
-    public static void checkPatch(String contentType) {
+    public static void requireSupportedPatchType(String contentType) {
         int semicolon = contentType.indexOf(';');
         String type = (semicolon < 0 ? contentType : contentType.substring(0, semicolon)).strip();
         if (!PATCH_TYPES.contains(type)) {
-            throw unsupportedByRoute();
+            throw routerUnsupportedMediaType();
         }
     }
 
@@ -82,7 +82,7 @@ public final class MediaTypes {
     }
 
     /** Returns the short 415 error of upstream's router. */
-    public static ApiException unsupportedByRoute() {
+    public static ApiException routerUnsupportedMediaType() {
         return new ApiException(
                 Reason.UNSUPPORTED_MEDIA_TYPE,
                 Reason.UNSUPPORTED_MEDIA_TYPE.code(),

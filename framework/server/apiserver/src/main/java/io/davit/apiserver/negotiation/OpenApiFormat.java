@@ -14,7 +14,7 @@ public enum OpenApiFormat {
      *
      * @param version {@code v2} or {@code v3}
      */
-    public static @Nullable OpenApiFormat of(String accept, String version) {
+    public static @Nullable OpenApiFormat negotiate(String accept, String version) {
         if (accept.isEmpty()) {
             return JSON;
         }

@@ -19,9 +19,9 @@ import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 /** Serializes documents in the negotiated format. */
 public final class ResponseSerializer {
 
-    private static final ObjectWriter PRETTY = Json.mapper().writer().with(prettyPrinter());
+    private static final ObjectWriter PRETTY_WRITER = Json.mapper().writer().with(prettyPrinter());
 
-    private static final YAMLMapper YAML = YAMLMapper.builder(YAMLFactory.builder()
+    private static final YAMLMapper YAML_MAPPER = YAMLMapper.builder(YAMLFactory.builder()
                     .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER)
                     .enable(YAMLWriteFeature.MINIMIZE_QUOTES)
                     .enable(YAMLWriteFeature.LITERAL_BLOCK_STYLE)
@@ -37,8 +37,9 @@ public final class ResponseSerializer {
      */
     public static byte[] serialize(JsonNode document, NegotiatedFormat format) {
         return switch (format.encoding()) {
-            case JSON -> format.pretty() ? PRETTY.writeValueAsBytes(document) : appendNewline(Json.bytes(document));
-            case YAML -> YAML.writeValueAsBytes(withSortedKeys(document));
+            case JSON ->
+                format.pretty() ? PRETTY_WRITER.writeValueAsBytes(document) : appendNewline(Json.bytes(document));
+            case YAML -> YAML_MAPPER.writeValueAsBytes(withSortedKeys(document));
             case PROTOBUF -> Protobuf.encode(withApiVersion(document));
         };
     }
@@ -74,12 +75,12 @@ public final class ResponseSerializer {
     }
 
     private static PrettyPrinter prettyPrinter() {
-        DefaultIndenter twoBlanks = new DefaultIndenter("  ", "\n");
+        DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
         return new DefaultPrettyPrinter(Separators.createDefaultInstance()
                         .withObjectNameValueSpacing(Separators.Spacing.AFTER)
                         .withObjectEmptySeparator("")
                         .withArrayEmptySeparator(""))
-                .withArrayIndenter(twoBlanks)
-                .withObjectIndenter(twoBlanks);
+                .withArrayIndenter(indenter)
+                .withObjectIndenter(indenter);
     }
 }

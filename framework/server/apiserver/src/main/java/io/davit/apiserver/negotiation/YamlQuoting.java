@@ -17,10 +17,12 @@ final class YamlQuoting extends StringQuotingChecker {
             "TRUE", "false", "False", "FALSE", "on", "On", "ON", "off", "Off", "OFF", "<<", ".nan", ".NaN", ".NAN",
             ".inf", ".Inf", ".INF", "+.inf", "+.Inf", "+.INF", "-.inf", "-.Inf", "-.INF");
 
-    private static final Pattern INTEGER = Pattern.compile("[-+]?(0[xX][0-9a-fA-F]+|0[oO][0-7]+|0[bB][01]+|[0-9]+)");
-    private static final Pattern FLOAT = Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
-    private static final Pattern BASE_60 = Pattern.compile("[-+]?[0-9][0-9_]*(:[0-5]?[0-9])+(\\.[0-9_]*)?");
-    private static final Pattern TIME = Pattern.compile("[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}"
+    private static final Pattern INTEGER_PATTERN =
+            Pattern.compile("[-+]?(0[xX][0-9a-fA-F]+|0[oO][0-7]+|0[bB][01]+|[0-9]+)");
+    private static final Pattern FLOAT_PATTERN =
+            Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
+    private static final Pattern BASE_60_PATTERN = Pattern.compile("[-+]?[0-9][0-9_]*(:[0-5]?[0-9])+(\\.[0-9_]*)?");
+    private static final Pattern TIMESTAMP_PATTERN = Pattern.compile("[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}"
             + "(([Tt][0-9]{1,2}:[0-9]{1,2}:[0-9]{1,2}(\\.[0-9]+)?(Z|[-+][0-9]{2}:[0-9]{2}))"
             + "|( [0-9]{1,2}:[0-9]{1,2}:[0-9]{1,2}(\\.[0-9]+)?))?");
 
@@ -43,9 +45,9 @@ final class YamlQuoting extends StringQuotingChecker {
             return false;
         }
         String stripped = text.replace("_", "");
-        return INTEGER.matcher(stripped).matches()
-                || FLOAT.matcher(stripped).matches()
-                || BASE_60.matcher(text).matches()
-                || TIME.matcher(text).matches();
+        return INTEGER_PATTERN.matcher(stripped).matches()
+                || FLOAT_PATTERN.matcher(stripped).matches()
+                || BASE_60_PATTERN.matcher(text).matches()
+                || TIMESTAMP_PATTERN.matcher(text).matches();
     }
 }

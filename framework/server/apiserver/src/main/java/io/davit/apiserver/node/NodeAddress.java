@@ -12,9 +12,9 @@ import tools.jackson.databind.node.ObjectNode;
  * The address of a node's agent, as published in the Node.
  *
  * @param host a host name or IP address
- * @param fingerprint the hexadecimal SHA-256 of its serving certificate; empty if the Node does not publish it
+ * @param certificateFingerprint the hexadecimal SHA-256 of its serving certificate; empty if the Node does not publish it
  */
-public record NodeAddress(String host, int port, String fingerprint) {
+public record NodeAddress(String host, int port, String certificateFingerprint) {
 
     private static final String CERTIFICATE_ANNOTATION = "davit.io/kubelet-certificate";
 
@@ -36,10 +36,11 @@ public record NodeAddress(String host, int port, String fingerprint) {
                 .path("annotations")
                 .path(CERTIFICATE_ANNOTATION)
                 .asString("");
-        return new NodeAddress(host(status.path("addresses")), port == 0 ? DEFAULT_PORT : port, fingerprint);
+        return new NodeAddress(
+                findPreferredHost(status.path("addresses")), port == 0 ? DEFAULT_PORT : port, fingerprint);
     }
 
-    private static String host(JsonNode addresses) {
+    private static String findPreferredHost(JsonNode addresses) {
         for (String type : PREFERRED_ADDRESS_TYPES) {
             for (JsonNode address : addresses) {
                 if (address.path("type").asString("").equals(type)) {
@@ -69,7 +70,7 @@ public record NodeAddress(String host, int port, String fingerprint) {
     }
 
     /** Returns the host and port, for messages and the {@code Host} header. */
-    String authority() {
+    String hostAndPort() {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 }

@@ -30,16 +30,16 @@ import reactor.netty.resources.ConnectionProvider;
 /** An HTTPS client for node agents, which authenticates with an administrator's client certificate. */
 public final class NodeClient implements AutoCloseable {
 
-    private static final String USER = "kube-apiserver-kubelet-client";
+    private static final String CLIENT_USER_NAME = "kube-apiserver-kubelet-client";
 
     /** Unbounded, because each followed log needs its own connection. */
-    private final ConnectionProvider connections = ConnectionProvider.builder("nodes")
+    private final ConnectionProvider connectionProvider = ConnectionProvider.builder("nodes")
             .maxConnections(Integer.MAX_VALUE)
             .maxIdleTime(Duration.ofSeconds(30))
             .build();
 
     private final Keyring keyring;
-    private final Map<String, SslContext> sslContexts = new ConcurrentHashMap<>();
+    private final Map<String, SslContext> sslContextsByFingerprint = new ConcurrentHashMap<>();
     private volatile @Nullable Credential clientCertificate;
 
     public NodeClient(Keyring keyring) {
@@ -61,10 +61,10 @@ public final class NodeClient implements AutoCloseable {
      * @param reader must consume or cancel the response
      */
     public Mono<Void> get(NodeAddress node, String target, Function<NodeResponse, Publisher<Void>> reader) {
-        return HttpClients.withPool(connections)
+        return HttpClients.withPool(connectionProvider)
                 .secure(spec -> spec.sslContext(sslContextFor(node)))
                 .remoteAddress(node::socketAddress)
-                .headers(headers -> headers.set(HttpHeaderNames.HOST, node.authority()))
+                .headers(headers -> headers.set(HttpHeaderNames.HOST, node.hostAndPort()))
                 .get()
                 .uri(target)
                 .response((response, content) -> reader.apply(new NodeResponse(
@@ -80,12 +80,12 @@ public final class NodeClient implements AutoCloseable {
      * empty, and nothing more may be written to the client.
      */
     public Mono<Tunnel.Rejection> upgrade(NodeAddress node, HttpRequest request, Channel client) {
-        request.headers().set(HttpHeaderNames.HOST, node.authority());
-        return Tunnel.open(node.socketAddress(), allocator -> sslHandler(node, allocator), request, client)
+        request.headers().set(HttpHeaderNames.HOST, node.hostAndPort());
+        return Tunnel.open(node.socketAddress(), allocator -> createSslHandler(node, allocator), request, client)
                 .onErrorMap(failure -> unreachableError("Upgrade", node, request.uri(), failure));
     }
 
-    private SslHandler sslHandler(NodeAddress node, ByteBufAllocator allocator) {
+    private SslHandler createSslHandler(NodeAddress node, ByteBufAllocator allocator) {
         return sslContextFor(node).newHandler(allocator, node.host(), node.port());
     }
 
@@ -94,12 +94,14 @@ public final class NodeClient implements AutoCloseable {
      *
      * @param secure whether the pod uses TLS; its certificate is not verified
      */
-    public HttpClient podClient(NodeAddress node, String namespace, String pod, int port, boolean secure) {
+    public HttpClient createPodClient(NodeAddress node, String namespace, String pod, int port, boolean secure) {
         String target = "/portForward/" + namespace + "/" + pod + "?port=" + port;
         HttpClient client = HttpClient.newConnection()
                 .remoteAddress(node::socketAddress)
                 .doOnChannelInit((observer, channel, address) -> channel.pipeline()
-                        .addFirst(sslHandler(node, channel.alloc()), new PortForward(node.authority(), target)));
+                        .addFirst(
+                                createSslHandler(node, channel.alloc()),
+                                new PortForwardHandler(node.hostAndPort(), target)));
         return secure
                 ? client.secure(spec -> spec.sslContext(ServiceTls.createContext(ClientTls.trustingAnybody(null))))
                 : client;
@@ -109,14 +111,14 @@ public final class NodeClient implements AutoCloseable {
         if (failure instanceof ApiException) {
             return failure;
         }
-        String url = "https://" + node.authority() + target;
+        String url = "https://" + node.hostAndPort() + target;
         return ApiException.internal(
                 verb + " " + Json.quote(url) + ": " + ConnectionFailures.describe(failure, node.socketAddress()));
     }
 
     private SslContext sslContextFor(NodeAddress node) {
-        return sslContexts.computeIfAbsent(
-                node.fingerprint(),
+        return sslContextsByFingerprint.computeIfAbsent(
+                node.certificateFingerprint(),
                 pin -> ServiceTls.createContext(
                         pin.isEmpty()
                                 ? ClientTls.trustingAnybody(clientCertificate())
@@ -126,7 +128,7 @@ public final class NodeClient implements AutoCloseable {
     private synchronized Credential clientCertificate() {
         Credential cached = clientCertificate;
         if (cached == null) {
-            cached = keyring.client(USER, List.of(Keyring.ADMINISTRATORS));
+            cached = keyring.client(CLIENT_USER_NAME, List.of(Keyring.ADMINISTRATORS));
             clientCertificate = cached;
         }
         return cached;
@@ -134,11 +136,11 @@ public final class NodeClient implements AutoCloseable {
 
     private synchronized void clearCredentials() {
         clientCertificate = null;
-        sslContexts.clear();
+        sslContextsByFingerprint.clear();
     }
 
     @Override
     public void close() {
-        connections.dispose();
+        connectionProvider.dispose();
     }
 }

@@ -25,10 +25,10 @@ public final class ClusterAuthenticationTrust {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterAuthenticationTrust.class);
 
-    private static final GroupVersionResource CONFIG_MAPS = new GroupVersionResource("", "v1", "configmaps");
+    private static final GroupVersionResource CONFIG_MAPS_RESOURCE = new GroupVersionResource("", "v1", "configmaps");
 
     /** The ConfigMap's name; it is in {@code kube-system}. */
-    public static final String NAME = "extension-apiserver-authentication";
+    public static final String CONFIG_MAP_NAME = "extension-apiserver-authentication";
 
     /** The key of the client CA bundle. */
     public static final String CLIENT_CA_KEY = "client-ca-file";
@@ -41,17 +41,20 @@ public final class ClusterAuthenticationTrust {
     /**
      * Creates or updates the ConfigMap.
      *
-     * @param clients the client CA
-     * @param frontProxy this server's front proxy CA
+     * @param clientCa the client CA
+     * @param frontProxyCa this server's front proxy CA
      * @param proxies other authenticating proxies to trust; null for none
      */
     public static void publish(
-            Registry registry, X509Certificate clients, X509Certificate frontProxy, @Nullable TrustedProxies proxies) {
+            Registry registry,
+            X509Certificate clientCa,
+            X509Certificate frontProxyCa,
+            @Nullable TrustedProxies proxies) {
         try {
-            new PublishedObject(registry, CONFIG_MAPS, "kube-system", NAME).write(map -> {
+            new PublishedObject(registry, CONFIG_MAPS_RESOURCE, "kube-system", CONFIG_MAP_NAME).createOrUpdate(map -> {
                 ObjectNode data = map.withObjectProperty("data");
-                data.put(CLIENT_CA_KEY, Pem.certificates(List.of(clients)));
-                putRequestHeaderConfig(data, TrustedProxies.with(frontProxy, proxies));
+                data.put(CLIENT_CA_KEY, Pem.certificates(List.of(clientCa)));
+                putRequestHeaderConfig(data, TrustedProxies.with(frontProxyCa, proxies));
                 return map;
             });
         } catch (ApiException e) {
@@ -68,9 +71,9 @@ public final class ClusterAuthenticationTrust {
         data.put("requestheader-extra-headers-prefix", toJsonArray(proxies.extraPrefixes()));
     }
 
-    private static String toJsonArray(List<String> texts) {
+    private static String toJsonArray(List<String> values) {
         ArrayNode list = Json.array();
-        texts.forEach(list::add);
+        values.forEach(list::add);
         return Json.text(list);
     }
 }

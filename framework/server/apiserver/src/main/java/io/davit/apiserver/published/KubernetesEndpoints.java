@@ -26,9 +26,9 @@ public final class KubernetesEndpoints {
 
     private static final Logger LOG = LoggerFactory.getLogger(KubernetesEndpoints.class);
 
-    private static final String NAME = "kubernetes";
-    private static final GroupVersionResource ENDPOINTS = new GroupVersionResource("", "v1", "endpoints");
-    private static final GroupVersionResource ENDPOINT_SLICES =
+    private static final String SERVICE_NAME = "kubernetes";
+    private static final GroupVersionResource ENDPOINTS_RESOURCE = new GroupVersionResource("", "v1", "endpoints");
+    private static final GroupVersionResource ENDPOINT_SLICES_RESOURCE =
             new GroupVersionResource("discovery.k8s.io", "v1", "endpointslices");
 
     private KubernetesEndpoints() {}
@@ -45,12 +45,12 @@ public final class KubernetesEndpoints {
      * @param servers empty if no server has an advertised address
      */
     public static void publish(Registry registry, Collection<Address> servers) {
-        PublishedObject endpoints = new PublishedObject(registry, ENDPOINTS, "default", NAME);
+        PublishedObject endpoints = new PublishedObject(registry, ENDPOINTS_RESOURCE, "default", SERVICE_NAME);
         try {
             if (servers.isEmpty()) {
                 endpoints.delete();
             } else {
-                endpoints.write(object -> populateEndpoints(object, servers));
+                endpoints.createOrUpdate(object -> populateEndpoints(object, servers));
             }
             publishSlices(registry, servers);
         } catch (ApiException e) {
@@ -67,7 +67,7 @@ public final class KubernetesEndpoints {
                 .forEach((port, group) -> {
                     ObjectNode subset = subsets.addObject();
                     ArrayNode addresses = subset.putArray("addresses");
-                    ips(group).forEach(ip -> addresses.addObject().put("ip", ip));
+                    sortedIps(group).forEach(ip -> addresses.addObject().put("ip", ip));
                     setPort(subset, port);
                 });
         return object;
@@ -82,32 +82,34 @@ public final class KubernetesEndpoints {
         groups.values()
                 .forEach(group -> byName.put(
                         byName.isEmpty()
-                                ? NAME
-                                : NAME + "-" + group.getFirst().addressType().toLowerCase(Locale.ROOT) + "-"
+                                ? SERVICE_NAME
+                                : SERVICE_NAME + "-"
+                                        + group.getFirst().addressType().toLowerCase(Locale.ROOT) + "-"
                                         + group.getFirst().port(),
                         group));
-        for (String old : existingSlices(registry)) {
+        for (String old : listSliceNames(registry)) {
             if (!byName.containsKey(old)) {
-                new PublishedObject(registry, ENDPOINT_SLICES, "default", old).delete();
+                new PublishedObject(registry, ENDPOINT_SLICES_RESOURCE, "default", old).delete();
             }
         }
-        byName.forEach((name, group) -> new PublishedObject(registry, ENDPOINT_SLICES, "default", name)
-                .write(object -> populateSlice(object, group)));
+        byName.forEach((name, group) -> new PublishedObject(registry, ENDPOINT_SLICES_RESOURCE, "default", name)
+                .createOrUpdate(object -> populateSlice(object, group)));
     }
 
-    private static List<String> existingSlices(Registry registry) {
-        StoredResource slices = registry.catalog().require(ENDPOINT_SLICES).stored();
+    private static List<String> listSliceNames(Registry registry) {
+        StoredResource slices =
+                registry.catalog().require(ENDPOINT_SLICES_RESOURCE).storage();
         return slices.cache().list(slices.keyPrefix("default")).objects().stream()
                 .map(CachedObject::name)
-                .filter(name -> name.equals(NAME) || name.startsWith(NAME + "-ipv"))
+                .filter(name -> name.equals(SERVICE_NAME) || name.startsWith(SERVICE_NAME + "-ipv"))
                 .toList();
     }
 
     private static ObjectNode populateSlice(ObjectNode object, List<Address> servers) {
-        Meta.of(object).label("kubernetes.io/service-name", NAME);
+        Meta.of(object).label("kubernetes.io/service-name", SERVICE_NAME);
         object.put("addressType", servers.getFirst().addressType());
         ArrayNode endpoints = object.putArray("endpoints");
-        for (String ip : ips(servers)) {
+        for (String ip : sortedIps(servers)) {
             ObjectNode endpoint = endpoints.addObject();
             endpoint.putArray("addresses").add(ip);
             endpoint.putObject("conditions").put("ready", true);
@@ -116,7 +118,7 @@ public final class KubernetesEndpoints {
         return object;
     }
 
-    private static Collection<String> ips(List<Address> servers) {
+    private static Collection<String> sortedIps(List<Address> servers) {
         return servers.stream().map(Address::ip).collect(Collectors.toCollection(TreeSet::new));
     }
 

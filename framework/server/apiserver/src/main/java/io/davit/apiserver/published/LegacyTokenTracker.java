@@ -24,8 +24,8 @@ public final class LegacyTokenTracker {
 
     private static final Logger LOG = LoggerFactory.getLogger(LegacyTokenTracker.class);
 
-    private static final GroupVersionResource CONFIG_MAPS = new GroupVersionResource("", "v1", "configmaps");
-    private static final GroupVersionResource SECRETS = new GroupVersionResource("", "v1", "secrets");
+    private static final GroupVersionResource CONFIG_MAPS_RESOURCE = new GroupVersionResource("", "v1", "configmaps");
+    private static final GroupVersionResource SECRETS_RESOURCE = new GroupVersionResource("", "v1", "secrets");
     private static final String TRACKING_CONFIG_MAP = "kube-apiserver-legacy-service-account-token-tracking";
     private static final String SINCE_KEY = "since";
     private static final String LAST_USED_LABEL = "kubernetes.io/legacy-token-last-used";
@@ -34,7 +34,7 @@ public final class LegacyTokenTracker {
     private final Clock clock;
 
     /** The last recorded date, by the Secret's namespace and name. */
-    private final Map<String, LocalDate> lastUsed = new ConcurrentHashMap<>();
+    private final Map<String, LocalDate> lastUsedBySecret = new ConcurrentHashMap<>();
 
     public LegacyTokenTracker(Registry registry, Clock clock) {
         this.registry = registry;
@@ -44,10 +44,11 @@ public final class LegacyTokenTracker {
     /** Records in a ConfigMap when tracking began. */
     public void startTracking() {
         try {
-            new PublishedObject(registry, CONFIG_MAPS, "kube-system", TRACKING_CONFIG_MAP).write(map -> {
-                ObjectNode data = map.withObjectProperty("data");
-                return data.has(SINCE_KEY) ? map : withCurrentDate(map, data, SINCE_KEY);
-            });
+            new PublishedObject(registry, CONFIG_MAPS_RESOURCE, "kube-system", TRACKING_CONFIG_MAP)
+                    .createOrUpdate(map -> {
+                        ObjectNode data = map.withObjectProperty("data");
+                        return data.has(SINCE_KEY) ? map : withCurrentDate(map, data, SINCE_KEY);
+                    });
         } catch (ApiException e) {
             LOG.warn("failed to record the start of legacy token tracking reason={}", e.message());
         }
@@ -56,14 +57,14 @@ public final class LegacyTokenTracker {
     /** Records a use asynchronously, at most once a day per Secret. */
     public void recordUse(String namespace, String secret) {
         LocalDate today = today();
-        if (!today.equals(lastUsed.put(namespace + "/" + secret, today))) {
+        if (!today.equals(lastUsedBySecret.put(namespace + "/" + secret, today))) {
             Thread.ofVirtual().name("legacy-token-tracker").start(() -> updateLastUsedLabel(namespace, secret));
         }
     }
 
     private void updateLastUsedLabel(String namespace, String secret) {
         try {
-            new PublishedObject(registry, SECRETS, namespace, secret)
+            new PublishedObject(registry, SECRETS_RESOURCE, namespace, secret)
                     .update(object -> withCurrentDate(
                             object,
                             object.withObjectProperty("metadata").withObjectProperty("labels"),

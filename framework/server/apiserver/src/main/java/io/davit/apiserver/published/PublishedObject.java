@@ -33,25 +33,25 @@ public final class PublishedObject {
     }
 
     /** Creates or updates the object. Skips the write if nothing changes. */
-    public void write(UnaryOperator<ObjectNode> content) {
-        CachedObject existing = target.servedVersion().stored().cache().get(target.key());
-        if (existing == null ? !create(content) : !isCurrent(existing, content)) {
-            update(content);
+    public void createOrUpdate(UnaryOperator<ObjectNode> mutator) {
+        CachedObject existing = target.servedVersion().storage().cache().get(target.key());
+        if (existing == null ? !tryCreate(mutator) : !isUpToDate(existing, mutator)) {
+            update(mutator);
         }
     }
 
     /** Even a no-op write passes admission, which would make startup wait for all policies to compile. */
-    private boolean isCurrent(CachedObject existing, UnaryOperator<ObjectNode> content) {
+    private boolean isUpToDate(CachedObject existing, UnaryOperator<ObjectNode> mutator) {
         ObjectNode tree = existing.tree();
-        return !target.servedVersion().stored().store().isShared() && Json.same(content.apply(tree.deepCopy()), tree);
+        return !target.servedVersion().storage().store().isShared() && Json.same(mutator.apply(tree.deepCopy()), tree);
     }
 
     /** Returns false if another server on the same store created it first. */
-    private boolean create(UnaryOperator<ObjectNode> content) {
+    private boolean tryCreate(UnaryOperator<ObjectNode> mutator) {
         ObjectNode created = Json.object();
         created.putObject("metadata").put("name", target.name());
         try {
-            registry.writer().create(target, Body.of(content.apply(created)), WriteOptions.system(FIELD_MANAGER));
+            registry.writer().create(target, Body.of(mutator.apply(created)), WriteOptions.system(FIELD_MANAGER));
             return true;
         } catch (ApiException e) {
             if (e.reason() != Reason.ALREADY_EXISTS) {
@@ -63,18 +63,18 @@ public final class PublishedObject {
     }
 
     /** Updates an existing object. */
-    void update(UnaryOperator<ObjectNode> content) {
+    void update(UnaryOperator<ObjectNode> mutator) {
         registry.writer()
                 .update(
                         target,
-                        existing -> Decoded.withoutErrors(content.apply(existing.deepCopy())),
+                        existing -> Decoded.withoutErrors(mutator.apply(existing.deepCopy())),
                         Precondition.NONE,
                         false,
                         WriteOptions.system(FIELD_MANAGER));
     }
 
     public void delete() {
-        if (target.servedVersion().stored().cache().get(target.key()) == null) {
+        if (target.servedVersion().storage().cache().get(target.key()) == null) {
             return;
         }
         try {

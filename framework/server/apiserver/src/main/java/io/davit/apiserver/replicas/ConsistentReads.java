@@ -38,9 +38,9 @@ public final class ConsistentReads {
         if (!sharedStore || !(info.path().startsWith("/api") || info.path().startsWith("/openapi"))) {
             return false;
         }
-        boolean content =
-                info.readOnly() && !query.firstValue("resourceVersion").isEmpty();
-        return !content || registry.catalog().find(info.groupVersionResource()) == null;
+        boolean hasResourceVersion =
+                info.isReadOnly() && !query.firstValue("resourceVersion").isEmpty();
+        return !hasResourceVersion || registry.catalog().find(info.groupVersionResource()) == null;
     }
 
     /** Completes when this server has caught up, or exceptionally if it cannot. */
@@ -50,12 +50,12 @@ public final class ConsistentReads {
         }
         if (!syncing) {
             syncing = true;
-            Thread.ofVirtual().name("catch-up").start(this::sync);
+            Thread.ofVirtual().name("catch-up").start(this::syncBatches);
         }
         return nextBatch;
     }
 
-    private void sync() {
+    private void syncBatches() {
         for (CompletableFuture<Void> batch = takeNextBatch(); batch != null; batch = takeNextBatch()) {
             try {
                 registry.catchUp();

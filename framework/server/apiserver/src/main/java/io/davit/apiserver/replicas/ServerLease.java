@@ -38,8 +38,9 @@ public final class ServerLease implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerLease.class);
 
-    private static final GroupVersionResource LEASES = new GroupVersionResource("coordination.k8s.io", "v1", "leases");
-    private static final String NAMESPACE = "kube-system";
+    private static final GroupVersionResource LEASES_RESOURCE =
+            new GroupVersionResource("coordination.k8s.io", "v1", "leases");
+    private static final String LEASE_NAMESPACE = "kube-system";
     private static final String IDENTITY_LABEL = "apiserver.kubernetes.io/identity";
     private static final String ADDRESS_ANNOTATION = "davit.io/address";
     private static final String ACCOUNT_KEY_ANNOTATION = "davit.io/account-key";
@@ -52,13 +53,13 @@ public final class ServerLease implements AutoCloseable {
     private final AccountKeys accountKeys;
     private final Clock clock;
     private final LongSupplier nanoTime;
-    private final String name;
+    private final String leaseName;
     private final Thread thread = Thread.ofVirtual().name("server-lease").unstarted(this::run);
 
     /** The observed Leases by key. Expiry is measured on the local clock, from when a renewal was observed. */
     private Map<String, ObservedLease> observedLeases = new HashMap<>();
 
-    private record ObservedLease(long revision, long observedAt) {}
+    private record ObservedLease(long revision, long observedAtNanos) {}
 
     /**
      * @param address the advertised address; its IP is empty if there is none
@@ -70,7 +71,7 @@ public final class ServerLease implements AutoCloseable {
         this.address = address.ip().isEmpty() ? "" : address.ip() + " " + address.port();
         this.clock = clock;
         this.nanoTime = nanoTime;
-        this.name = "apiserver-" + UUID.randomUUID().toString().replace("-", "");
+        this.leaseName = "apiserver-" + UUID.randomUUID().toString().replace("-", "");
     }
 
     /** Holds the Lease until closed. */
@@ -84,7 +85,7 @@ public final class ServerLease implements AutoCloseable {
     /**
      * Returns the signing key IDs of the servers on the store that are running or have just stopped, one per server.
      */
-    static List<String> accountKeys(Registry registry, Instant now) {
+    static List<String> listSigningKeyIds(Registry registry, Instant now) {
         return listLeases(registry)
                 .filter(lease -> isHeld(lease, now))
                 .map(lease -> annotation(lease, ACCOUNT_KEY_ANNOTATION))
@@ -96,7 +97,7 @@ public final class ServerLease implements AutoCloseable {
         return listLeases(registry)
                 .map(lease -> Meta.of(lease.tree()).name())
                 .min(Comparator.naturalOrder())
-                .filter(name::equals)
+                .filter(leaseName::equals)
                 .isPresent();
     }
 
@@ -106,8 +107,8 @@ public final class ServerLease implements AutoCloseable {
     }
 
     private static Stream<CachedObject> listLeases(Registry registry) {
-        StoredResource leases = registry.catalog().require(LEASES).stored();
-        return leases.cache().list(leases.keyPrefix(NAMESPACE)).objects().stream()
+        StoredResource leases = registry.catalog().require(LEASES_RESOURCE).storage();
+        return leases.cache().list(leases.keyPrefix(LEASE_NAMESPACE)).objects().stream()
                 .filter(lease -> lease.labels().containsKey(IDENTITY_LABEL));
     }
 
@@ -121,14 +122,14 @@ public final class ServerLease implements AutoCloseable {
         thread.interrupt();
         try {
             thread.join(RENEW_INTERVAL.toMillis());
-            ownLease().delete();
+            identityLease().delete();
             publishEndpoints();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ApiException | StoreException e) {
             LOG.info(
                     "failed to delete this server's Lease, leaving it to expire name={} reason={}",
-                    name,
+                    leaseName,
                     e.getMessage());
         }
     }
@@ -148,27 +149,31 @@ public final class ServerLease implements AutoCloseable {
         try {
             renew();
         } catch (RuntimeException e) { // the next renewal may succeed, whatever the failure
-            LOG.warn("failed to renew this server's Lease name={} reason={}", name, e.getMessage());
+            LOG.warn("failed to renew this server's Lease name={} reason={}", leaseName, e.getMessage());
         }
     }
 
     /** Renews this server's Lease and deletes expired ones. */
     synchronized void renew() {
-        ownLease().write(this::withRenewTime);
-        Map<String, ObservedLease> now = new HashMap<>();
+        identityLease().createOrUpdate(this::withRenewTime);
+        Map<String, ObservedLease> unexpired = new HashMap<>();
         listLeases(registry).forEach(lease -> {
             ObservedLease before = observedLeases.get(lease.key());
             ObservedLease state = before != null && before.revision == lease.revision()
                     ? before
                     : new ObservedLease(lease.revision(), nanoTime.getAsLong());
-            if (nanoTime.getAsLong() - state.observedAt < LEASE_DURATION.toNanos()) {
-                now.put(lease.key(), state);
+            if (nanoTime.getAsLong() - state.observedAtNanos < LEASE_DURATION.toNanos()) {
+                unexpired.put(lease.key(), state);
             } else {
                 // a Lease that was renewed concurrently is kept
-                registry.catalog().require(LEASES).stored().store().compareAndSet(lease.key(), lease.revision(), null);
+                registry.catalog()
+                        .require(LEASES_RESOURCE)
+                        .storage()
+                        .store()
+                        .compareAndSet(lease.key(), lease.revision(), null);
             }
         });
-        observedLeases = now;
+        observedLeases = unexpired;
         publishEndpoints();
     }
 
@@ -206,13 +211,13 @@ public final class ServerLease implements AutoCloseable {
             annotations.put(ADDRESS_ANNOTATION, address);
         }
         lease.withObjectProperty("spec")
-                .put("holderIdentity", name)
+                .put("holderIdentity", leaseName)
                 .put("leaseDurationSeconds", LEASE_DURATION.toSeconds())
                 .put("renewTime", Timestamp.micros(clock.instant()));
         return lease;
     }
 
-    private PublishedObject ownLease() {
-        return new PublishedObject(registry, LEASES, NAMESPACE, name);
+    private PublishedObject identityLease() {
+        return new PublishedObject(registry, LEASES_RESOURCE, LEASE_NAMESPACE, leaseName);
     }
 }

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class SharedKeysCheck {
 
-    private static final GroupVersionResource CONFIG_MAPS = new GroupVersionResource("", "v1", "configmaps");
+    private static final GroupVersionResource CONFIG_MAPS_RESOURCE = new GroupVersionResource("", "v1", "configmaps");
 
     private SharedKeysCheck() {}
 
@@ -29,18 +29,22 @@ public final class SharedKeysCheck {
      * @throws StoreException if other running servers use different keys
      */
     public static void verify(Registry registry, Keyring keyring, Instant now) {
-        CachedObject map = registry.catalog().get(CONFIG_MAPS, "kube-system", ClusterAuthenticationTrust.NAME);
-        List<String> accountKeys = ServerLease.accountKeys(registry, now);
+        CachedObject map =
+                registry.catalog().get(CONFIG_MAPS_RESOURCE, "kube-system", ClusterAuthenticationTrust.CONFIG_MAP_NAME);
+        List<String> accountKeys = ServerLease.listSigningKeyIds(registry, now);
         if (map == null || accountKeys.isEmpty()) {
             return;
         }
-        JsonNode theirs = map.tree().path("data");
+        JsonNode publishedData = map.tree().path("data");
         if (!hasSamePublicKey(
                         keyring.authority(),
-                        theirs.path(ClusterAuthenticationTrust.CLIENT_CA_KEY).asString(""))
+                        publishedData
+                                .path(ClusterAuthenticationTrust.CLIENT_CA_KEY)
+                                .asString(""))
                 || !hasSamePublicKey(
                         keyring.frontProxy().authority(),
-                        theirs.path(ClusterAuthenticationTrust.REQUEST_HEADER_CA_KEY)
+                        publishedData
+                                .path(ClusterAuthenticationTrust.REQUEST_HEADER_CA_KEY)
                                 .asString(""))
                 || !accountKeys.stream().allMatch(keyring.accountKeys()::trusts)) {
             throw new StoreException(
@@ -50,10 +54,10 @@ public final class SharedKeysCheck {
     }
 
     /** Compares public keys, because a renewed certificate keeps its key. */
-    private static boolean hasSamePublicKey(X509Certificate ours, String theirs) {
+    private static boolean hasSamePublicKey(X509Certificate localCa, String publishedPem) {
         try {
-            List<X509Certificate> published = Pem.certificates(theirs.getBytes(StandardCharsets.US_ASCII));
-            return published.stream().anyMatch(each -> each.getPublicKey().equals(ours.getPublicKey()));
+            List<X509Certificate> published = Pem.certificates(publishedPem.getBytes(StandardCharsets.US_ASCII));
+            return published.stream().anyMatch(each -> each.getPublicKey().equals(localCa.getPublicKey()));
         } catch (GeneralSecurityException unreadable) {
             return true; // it will be overwritten
         }

@@ -34,11 +34,11 @@ public record DeleteOptions(
         @Nullable String resourceVersion,
         boolean ignoreReadError) {
 
-    private static final String IGNORE_READ_ERROR = "ignoreStoreReadErrorWithClusterBreakingPotential";
+    private static final String IGNORE_READ_ERROR_FIELD = "ignoreStoreReadErrorWithClusterBreakingPotential";
     private static final String KIND = "DeleteOptions";
     private static final KindCodec CODEC =
-            Objects.requireNonNull(KindCodec.of(new GroupVersionKind("meta.k8s.io", "v1", KIND)));
-    private static final Pattern BODY_ERROR_PREFIX =
+            Objects.requireNonNull(KindCodec.forKind(new GroupVersionKind("meta.k8s.io", "v1", KIND)));
+    private static final Pattern BODY_ERROR_PREFIX_PATTERN =
             Pattern.compile("^\\S+ in version \"[^\"]*\" cannot be handled as a \\S+: ");
 
     /** Reads and validates the options of a request without a body. */
@@ -54,7 +54,7 @@ public record DeleteOptions(
                 query.optionalBooleanValue("orphanDependents"),
                 uid.isEmpty() ? null : uid,
                 version.isEmpty() ? null : version,
-                Boolean.TRUE.equals(query.optionalBooleanValue(IGNORE_READ_ERROR)));
+                Boolean.TRUE.equals(query.optionalBooleanValue(IGNORE_READ_ERROR_FIELD)));
     }
 
     /** Reads and validates the options in a body. The query is ignored. */
@@ -75,7 +75,7 @@ public record DeleteOptions(
                         : null,
                 stringField(preconditions, "uid"),
                 stringField(preconditions, "resourceVersion"),
-                options.path(IGNORE_READ_ERROR).asBoolean(false));
+                options.path(IGNORE_READ_ERROR_FIELD).asBoolean(false));
     }
 
     private static ObjectNode decode(JsonNode body) {
@@ -94,7 +94,8 @@ public record DeleteOptions(
         try {
             return CODEC.decode(read).object();
         } catch (ApiException e) {
-            throw ApiException.badRequest(BODY_ERROR_PREFIX.matcher(e.message()).replaceFirst(""));
+            throw ApiException.badRequest(
+                    BODY_ERROR_PREFIX_PATTERN.matcher(e.message()).replaceFirst(""));
         }
     }
 
@@ -112,9 +113,9 @@ public record DeleteOptions(
             boolean ignoreReadError) {
         FieldErrors errors = new FieldErrors();
         DeleteRequest.validatePropagation(policy, orphan != null, errors);
-        boolean more = !dryRun.isEmpty() || grace != null || policy != null || orphan != null;
-        if (ignoreReadError && (more || uid != null || resourceVersion != null)) {
-            errors.invalid(FieldPath.of(IGNORE_READ_ERROR), true, "cannot be set together with other options");
+        boolean hasOtherOptions = !dryRun.isEmpty() || grace != null || policy != null || orphan != null;
+        if (ignoreReadError && (hasOtherOptions || uid != null || resourceVersion != null)) {
+            errors.invalid(FieldPath.of(IGNORE_READ_ERROR_FIELD), true, "cannot be set together with other options");
         }
         OptionsValidation.checkDryRun(dryRun, errors);
         OptionsValidation.throwIfInvalid(KIND, errors);
@@ -122,11 +123,11 @@ public record DeleteOptions(
     }
 
     /** Returns the options for a deletecollection, which requires all objects to be readable. */
-    public DeleteOptions forCollection() {
+    public DeleteOptions validateForCollection() {
         FieldErrors errors = new FieldErrors();
         if (ignoreReadError) {
             errors.invalid(
-                    FieldPath.of(IGNORE_READ_ERROR),
+                    FieldPath.of(IGNORE_READ_ERROR_FIELD),
                     true,
                     "is not allowed with DELETECOLLECTION, try again after removing the option");
         }

@@ -21,9 +21,10 @@ public record GetOptions(String resourceVersion, String resourceVersionMatch) {
         GetOptions options =
                 new GetOptions(query.firstValue("resourceVersion"), query.firstValue("resourceVersionMatch"));
         FieldErrors errors = new FieldErrors();
-        VersionMatch.check(options.resourceVersionMatch, options.resourceVersion, false, errors);
+        ResourceVersionMatch.check(options.resourceVersionMatch, options.resourceVersion, false, errors);
         if (!errors.isEmpty()) {
-            ApiException invalid = ApiException.invalid(OptionsValidation.GROUP, "GetOptions", "", errors.causes());
+            ApiException invalid =
+                    ApiException.invalid(OptionsValidation.META_API_GROUP, "GetOptions", "", errors.causes());
             throw new ApiException(Reason.BAD_REQUEST, invalid.message(), Details.NONE.withCauses(errors.causes()));
         }
         return options;
@@ -31,7 +32,7 @@ public record GetOptions(String resourceVersion, String resourceVersionMatch) {
 
     /** Returns whether the exact version is requested, rather than one that is at least as new. */
     public boolean isExactMatch() {
-        return resourceVersionMatch.equals(VersionMatch.EXACT);
+        return resourceVersionMatch.equals(ResourceVersionMatch.EXACT);
     }
 
     /** Returns the resourceVersion as a number, or 0 if it is unset. */

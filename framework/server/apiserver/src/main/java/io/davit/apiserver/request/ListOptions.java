@@ -35,7 +35,7 @@ public record ListOptions(
         String continueToken) {
 
     private static final String KIND = "ListOptions";
-    private static final FieldPath INITIAL_EVENTS = FieldPath.of("sendInitialEvents");
+    private static final FieldPath SEND_INITIAL_EVENTS_PATH = FieldPath.of("sendInitialEvents");
 
     /**
      * Reads and validates the options of a request. {@code watchPath} is true for a deprecated {@code watch/} path,
@@ -68,18 +68,18 @@ public record ListOptions(
     }
 
     public boolean isExactMatch() {
-        return resourceVersionMatch.equals(VersionMatch.EXACT);
+        return resourceVersionMatch.equals(ResourceVersionMatch.EXACT);
     }
 
     public boolean isNotOlderThanMatch() {
-        return resourceVersionMatch.equals(VersionMatch.NOT_OLDER_THAN);
+        return resourceVersionMatch.equals(ResourceVersionMatch.NOT_OLDER_THAN);
     }
 
     /**
      * Returns the resourceVersion as a number, or 0 if it is unset. An invalid value fails with the error of a list.
      */
     public long listRevision() {
-        String problem = revisionProblem();
+        String problem = resourceVersionError();
         if (!problem.isEmpty()) {
             throw ApiException.badRequest("invalid resource version: resourceVersion: Invalid value: "
                     + Json.quote(resourceVersion) + ": " + problem);
@@ -91,7 +91,7 @@ public record ListOptions(
      * Returns the resourceVersion as a number, or 0 if it is unset. An invalid value fails with the error of a watch.
      */
     public long watchRevision(String group, String resource) {
-        String problem = revisionProblem();
+        String problem = resourceVersionError();
         if (!problem.isEmpty()) {
             FieldErrors errors = new FieldErrors();
             errors.invalid(FieldPath.of("resourceVersion"), resourceVersion, problem);
@@ -100,7 +100,7 @@ public record ListOptions(
         return revision();
     }
 
-    private String revisionProblem() {
+    private String resourceVersionError() {
         return resourceVersion.isEmpty() ? "" : GoNumber.validateUnsigned(resourceVersion);
     }
 
@@ -110,30 +110,35 @@ public record ListOptions(
     }
 
     private void validateList(FieldErrors errors) {
-        VersionMatch.check(resourceVersionMatch, resourceVersion, !continueToken.isEmpty(), errors);
+        ResourceVersionMatch.check(resourceVersionMatch, resourceVersion, !continueToken.isEmpty(), errors);
         if (sendInitialEvents != null) {
-            errors.forbidden(INITIAL_EVENTS, "sendInitialEvents is forbidden for list");
+            errors.forbidden(SEND_INITIAL_EVENTS_PATH, "sendInitialEvents is forbidden for list");
         }
     }
 
     private void validateWatch(FieldErrors errors) {
         if (sendInitialEvents != null && !isNotOlderThanMatch()) {
             errors.forbidden(
-                    VersionMatch.FIELD,
-                    "sendInitialEvents requires setting resourceVersionMatch to " + VersionMatch.NOT_OLDER_THAN);
+                    ResourceVersionMatch.FIELD_PATH,
+                    "sendInitialEvents requires setting resourceVersionMatch to "
+                            + ResourceVersionMatch.NOT_OLDER_THAN);
         }
         if (!resourceVersionMatch.isEmpty()) {
             if (sendInitialEvents == null) {
                 errors.forbidden(
-                        VersionMatch.FIELD,
+                        ResourceVersionMatch.FIELD_PATH,
                         "resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided");
             }
             if (!isNotOlderThanMatch()) {
-                errors.notSupported(VersionMatch.FIELD, resourceVersionMatch, List.of(VersionMatch.NOT_OLDER_THAN));
+                errors.notSupported(
+                        ResourceVersionMatch.FIELD_PATH,
+                        resourceVersionMatch,
+                        List.of(ResourceVersionMatch.NOT_OLDER_THAN));
             }
         }
         if (!continueToken.isEmpty() && (!resourceVersionMatch.isEmpty() || impliesInitialEvents())) {
-            errors.forbidden(VersionMatch.FIELD, "resourceVersionMatch is forbidden when continue is provided");
+            errors.forbidden(
+                    ResourceVersionMatch.FIELD_PATH, "resourceVersionMatch is forbidden when continue is provided");
         }
     }
 

@@ -13,17 +13,17 @@ import tools.jackson.databind.node.ArrayNode;
 /** Validation that the options of several verbs share, and the error for invalid options. */
 final class OptionsValidation {
 
-    static final String GROUP = "meta.k8s.io";
+    static final String META_API_GROUP = "meta.k8s.io";
 
     private static final String DRY_RUN_ALL = "All";
     private static final int MAX_FIELD_MANAGER_LENGTH = 128;
-    private static final Set<String> FIELD_VALIDATIONS = Set.of("", "Ignore", "Strict", "Warn");
+    private static final Set<String> FIELD_VALIDATION_VALUES = Set.of("", "Ignore", "Strict", "Warn");
 
     private OptionsValidation() {}
 
     static void throwIfInvalid(String kind, FieldErrors errors) {
         if (!errors.isEmpty()) {
-            throw ApiException.invalid(GROUP, kind, "", errors.causes());
+            throw ApiException.invalid(META_API_GROUP, kind, "", errors.causes());
         }
     }
 
@@ -51,7 +51,7 @@ final class OptionsValidation {
     }
 
     static void checkFieldValidation(String fieldValidation, FieldErrors errors) {
-        if (!FIELD_VALIDATIONS.contains(fieldValidation)) {
+        if (!FIELD_VALIDATION_VALUES.contains(fieldValidation)) {
             errors.notSupported(
                     FieldPath.of("fieldValidation"), fieldValidation, List.of("", "Ignore", "Strict", "Warn"));
         }

@@ -24,9 +24,9 @@ final class PercentDecoder {
         return decode(raw, true);
     }
 
-    private static @Nullable String decode(String raw, boolean plusIsBlank) {
+    private static @Nullable String decode(String raw, boolean plusIsSpace) {
         if (raw.indexOf('%') < 0) {
-            return plusIsBlank ? raw.replace('+', ' ') : raw;
+            return plusIsSpace ? raw.replace('+', ' ') : raw;
         }
         byte[] bytes = raw.getBytes(StandardCharsets.UTF_8);
         ByteArrayOutputStream decoded = new ByteArrayOutputStream(bytes.length);
@@ -40,7 +40,7 @@ final class PercentDecoder {
                 decoded.write(high << 4 | low);
                 i += 2;
             } else {
-                decoded.write(plusIsBlank && bytes[i] == '+' ? ' ' : bytes[i]);
+                decoded.write(plusIsSpace && bytes[i] == '+' ? ' ' : bytes[i]);
             }
         }
         return decoded.toString(StandardCharsets.UTF_8);

@@ -74,7 +74,7 @@ public record RequestInfo(
         String version = parts.get(grouped ? 2 : 1);
         List<String> rest = parts.subList(grouped ? 3 : 2, parts.size());
 
-        String verb = verb(method);
+        String verb = verbForMethod(method);
         if (PATH_VERBS.contains(rest.getFirst())) {
             if (rest.size() < 2) {
                 throw ApiException.badRequest("unable to determine kind and namespace from url, " + path);
@@ -92,14 +92,14 @@ public record RequestInfo(
         String resource = rest.getFirst();
         String name = rest.size() > 1 ? rest.get(1) : "";
         String subresource = rest.size() > 2 && !verb.equals("proxy") ? rest.get(2) : "";
-        boolean selects = false;
+        boolean hasSelectors = false;
         if (name.isEmpty() && verb.equals("get")) {
             verb = query.booleanValue("watch") ? "watch" : "list";
             name = SelectedName.fromQuery(query);
-            selects = true;
+            hasSelectors = true;
         } else if (name.isEmpty() && verb.equals("delete")) {
             verb = "deletecollection";
-            selects = true;
+            hasSelectors = true;
         }
         return new RequestInfo(
                 true,
@@ -112,8 +112,8 @@ public record RequestInfo(
                 resource,
                 subresource,
                 name,
-                selects ? query.firstValue("fieldSelector") : "",
-                selects ? query.firstValue("labelSelector") : "",
+                hasSelectors ? query.firstValue("fieldSelector") : "",
+                hasSelectors ? query.firstValue("labelSelector") : "",
                 rest);
     }
 
@@ -122,7 +122,7 @@ public record RequestInfo(
                 false, path, method.toLowerCase(Locale.ROOT), "", "", "", "", "", "", "", "", "", List.of());
     }
 
-    private static String verb(String method) {
+    private static String verbForMethod(String method) {
         return switch (method) {
             case "POST" -> "create";
             case "GET", "HEAD" -> "get";
@@ -134,7 +134,7 @@ public record RequestInfo(
     }
 
     /** Returns the action to authorize. */
-    public Action action() {
+    public Action toAction() {
         return resourceRequest
                 ? new Action.OnResource(
                         verb, group, resource, subresource, namespace, name, version, fieldSelector, labelSelector)
@@ -151,7 +151,7 @@ public record RequestInfo(
     }
 
     /** Returns whether the request is read-only: get, list, watch, or a GET or HEAD of a non-resource path. */
-    public boolean readOnly() {
+    public boolean isReadOnly() {
         return switch (verb) {
             case "get", "list", "watch", "head", "options" -> true;
             default -> false;

@@ -24,8 +24,8 @@ public final class RequestTimeout {
         if (info.isLongRunning()) {
             return Deadline.NONE;
         }
-        boolean one = !info.readOnly() && !info.verb().equals("deletecollection");
-        Duration limit = one && max.compareTo(MAX_WRITE_TIMEOUT) > 0 ? MAX_WRITE_TIMEOUT : max;
+        boolean isSingleWrite = !info.isReadOnly() && !info.verb().equals("deletecollection");
+        Duration limit = isSingleWrite && max.compareTo(MAX_WRITE_TIMEOUT) > 0 ? MAX_WRITE_TIMEOUT : max;
         String requested = query.firstValue("timeout");
         if (requested.isEmpty()) {
             return Deadline.after(limit);

@@ -13,7 +13,7 @@ import java.util.Set;
 public final class Routing {
 
     private static final Set<String> ALL_NAMESPACES_VERBS = Set.of("list", "watch");
-    private static final String NAME_INVALID = "Name parameter invalid: ";
+    private static final String INVALID_NAME_MESSAGE_PREFIX = "Name parameter invalid: ";
 
     private Routing() {}
 
@@ -44,9 +44,9 @@ public final class Routing {
         if (definition.namespaced() ? !inNamespace && !ALL_NAMESPACES_VERBS.contains(request.verb()) : inNamespace) {
             return false;
         }
-        String part = request.subresource();
-        Subresource subresource = part.isEmpty() ? null : definition.subresource(part);
-        if (!part.isEmpty() && subresource == null) {
+        String subresourceName = request.subresource();
+        Subresource subresource = subresourceName.isEmpty() ? null : definition.subresource(subresourceName);
+        if (!subresourceName.isEmpty() && subresource == null) {
             throw ApiException.notFound(definition.groupResource(), request.name());
         }
         Set<String> verbs = subresource == null ? definition.verbs() : subresource.verbs();
@@ -72,7 +72,9 @@ public final class Routing {
                 return Set.of();
             }
             boolean allNamespaces = definition.namespaced() && !inNamespace;
-            return allNamespaces && !definition.allows("list") ? Set.of() : collectionVerbs(definition, allNamespaces);
+            return allNamespaces && !definition.supportsVerb("list")
+                    ? Set.of()
+                    : collectionVerbs(definition, allNamespaces);
         }
         if (inNamespace != definition.namespaced()) {
             return Set.of();
@@ -99,7 +101,7 @@ public final class Routing {
     private static Set<String> watchVerbs(ResourcePath path, ResourceDefinition definition) {
         boolean scopeFits =
                 path.namespace() == null ? path.name() == null || !definition.namespaced() : definition.namespaced();
-        boolean exists = definition.allows("watch") && path.subresource() == null && scopeFits;
+        boolean exists = definition.supportsVerb("watch") && path.subresource() == null && scopeFits;
         return exists ? Set.of("list", "get") : Set.of();
     }
 
@@ -120,11 +122,12 @@ public final class Routing {
             throw ApiException.badRequest("name must be provided");
         }
         if (name.equals(".") || name.equals("..")) {
-            throw ApiException.badRequest(NAME_INVALID + "\"" + name + "\": may not be '" + name + "'");
+            throw ApiException.badRequest(INVALID_NAME_MESSAGE_PREFIX + "\"" + name + "\": may not be '" + name + "'");
         }
         for (String forbidden : new String[] {"/", "%"}) {
             if (name.contains(forbidden)) {
-                throw ApiException.badRequest(NAME_INVALID + "\"" + name + "\": may not contain '" + forbidden + "'");
+                throw ApiException.badRequest(
+                        INVALID_NAME_MESSAGE_PREFIX + "\"" + name + "\": may not contain '" + forbidden + "'");
             }
         }
     }

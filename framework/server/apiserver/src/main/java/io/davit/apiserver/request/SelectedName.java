@@ -5,7 +5,7 @@ import io.davit.model.error.ApiException;
 /** Extracts the object name that a list or watch selects. */
 final class SelectedName {
 
-    private static final String FIELD = "metadata.name";
+    private static final String NAME_FIELD = "metadata.name";
 
     private SelectedName() {}
 
@@ -15,12 +15,12 @@ final class SelectedName {
      */
     static String fromQuery(Query query) {
         String selector = query.firstValue("fieldSelector");
-        if (!selector.contains(FIELD) || !isReadable(query)) {
+        if (!selector.contains(NAME_FIELD) || !isValidQuery(query)) {
             return "";
         }
         for (String term : selector.split(",", -1)) {
             int equals = term.indexOf('=');
-            if (equals > 0 && term.substring(0, equals).equals(FIELD)) {
+            if (equals > 0 && term.substring(0, equals).equals(NAME_FIELD)) {
                 String value = term.substring(term.startsWith("==", equals) ? equals + 2 : equals + 1);
                 return isPathSegment(value) ? value : "";
             }
@@ -28,7 +28,7 @@ final class SelectedName {
         return "";
     }
 
-    private static boolean isReadable(Query query) {
+    private static boolean isValidQuery(Query query) {
         try {
             query.longValue("limit");
             query.longValue("timeoutSeconds");

@@ -17,17 +17,19 @@ import tools.jackson.databind.JsonNode;
  */
 final class ReviewSelectors {
 
-    private static final FieldPath RESOURCE_ATTRIBUTES = FieldPath.of("spec.resourceAttributes");
+    private static final FieldPath RESOURCE_ATTRIBUTES_PATH = FieldPath.of("spec.resourceAttributes");
 
     private ReviewSelectors() {}
 
     /** Validates the selectors in {@code resourceAttributes}. */
-    static void check(JsonNode resource, FieldErrors errors) {
-        validateShape(resource.path("fieldSelector"), RESOURCE_ATTRIBUTES.child("fieldSelector"), false, errors);
-        validateShape(resource.path("labelSelector"), RESOURCE_ATTRIBUTES.child("labelSelector"), true, errors);
+    static void validate(JsonNode resource, FieldErrors errors) {
+        validateSelector(
+                resource.path("fieldSelector"), RESOURCE_ATTRIBUTES_PATH.child("fieldSelector"), false, errors);
+        validateSelector(resource.path("labelSelector"), RESOURCE_ATTRIBUTES_PATH.child("labelSelector"), true, errors);
     }
 
-    private static void validateShape(JsonNode selector, FieldPath path, boolean labels, FieldErrors errors) {
+    private static void validateSelector(
+            JsonNode selector, FieldPath path, boolean isLabelSelector, FieldErrors errors) {
         if (!selector.isObject()) {
             return;
         }
@@ -42,13 +44,14 @@ final class ReviewSelectors {
                     "when " + path + " is specified, requirements or rawSelector is required");
         }
         for (int i = 0; i < requirements.size(); i++) {
-            validateRequirement(requirements.path(i), path.child("requirements").index(i), labels, errors);
+            validateRequirement(requirements.path(i), path.child("requirements").index(i), isLabelSelector, errors);
         }
     }
 
-    private static void validateRequirement(JsonNode requirement, FieldPath path, boolean labels, FieldErrors errors) {
+    private static void validateRequirement(
+            JsonNode requirement, FieldPath path, boolean isLabelSelector, FieldErrors errors) {
         String key = requirement.path("key").asString("");
-        if (!labels && key.isEmpty()) {
+        if (!isLabelSelector && key.isEmpty()) {
             errors.required(path.child("key"), "must be specified");
         }
         JsonNode values = requirement.path("values");
@@ -68,7 +71,7 @@ final class ReviewSelectors {
                 // Newer clients may use operators that this server does not know.
             }
         }
-        if (labels) {
+        if (isLabelSelector) {
             Labels.key(key).forEach(invalid -> errors.invalid(path.child("key"), key, invalid));
             for (int i = 0; i < values.size(); i++) {
                 String value = values.path(i).asString("");
@@ -86,30 +89,31 @@ final class ReviewSelectors {
         return String.join("; ", messages);
     }
 
-    private static void addIfInvalid(String name, JsonNode selector, boolean labels, List<String> messages) {
+    private static void addIfInvalid(String name, JsonNode selector, boolean isLabelSelector, List<String> messages) {
         String raw = selector.path("rawSelector").asString("");
         JsonNode requirements = selector.path("requirements");
-        long understood = requirements
+        long supportedCount = requirements
                 .valueStream()
-                .filter(each -> labels ? isLabelRequirement(each) : isFieldRequirement(each))
+                .filter(each -> isLabelSelector ? isLabelRequirement(each) : isFieldRequirement(each))
                 .count();
-        boolean invalid =
-                requirements.isEmpty() ? !raw.isEmpty() && !isParsable(raw, labels) : understood < requirements.size();
+        boolean invalid = requirements.isEmpty()
+                ? !raw.isEmpty() && !isParsable(raw, isLabelSelector)
+                : supportedCount < requirements.size();
         if (invalid) {
-            messages.add("spec.resourceAttributes." + name + (understood > 0 ? " partially" : "")
+            messages.add("spec.resourceAttributes." + name + (supportedCount > 0 ? " partially" : "")
                     + " ignored due to parse error");
         }
     }
 
-    private static boolean isParsable(String raw, boolean labels) {
+    private static boolean isParsable(String raw, boolean isLabelSelector) {
         try {
-            if (labels) {
+            if (isLabelSelector) {
                 LabelSelector.parse(raw);
             } else {
                 FieldSelector.parse(raw);
             }
             return true;
-        } catch (ApiException | IllegalArgumentException notUnderstood) {
+        } catch (ApiException | IllegalArgumentException ignored) {
             return false;
         }
     }

@@ -10,20 +10,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AnonymousAuthenticator implements Authenticator {
 
-    private static final Identity ANONYMOUS =
+    private static final Identity ANONYMOUS_IDENTITY =
             Identity.of(Caller.of("system:anonymous", Identity.UNAUTHENTICATED_GROUP));
 
-    private final Predicate<String> paths;
+    private final Predicate<String> anonymousPaths;
 
     /**
-     * @param paths the paths that allow anonymous access
+     * @param anonymousPaths the paths that allow anonymous access
      */
-    public AnonymousAuthenticator(Predicate<String> paths) {
-        this.paths = paths;
+    public AnonymousAuthenticator(Predicate<String> anonymousPaths) {
+        this.anonymousPaths = anonymousPaths;
     }
 
     @Override
     public @Nullable Identity identify(Credentials credentials) {
-        return credentials.isAnonymous() && paths.test(credentials.path()) ? ANONYMOUS : null;
+        return credentials.isAnonymous() && anonymousPaths.test(credentials.path()) ? ANONYMOUS_IDENTITY : null;
     }
 }

@@ -27,7 +27,7 @@ import org.springframework.security.core.authority.FactorGrantedAuthority;
 public final class AuthenticationManagerAdapter implements Authenticator {
 
     private static final String BASIC_PREFIX = "basic ";
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration AUTHENTICATION_TIMEOUT = Duration.ofSeconds(10);
 
     /** Successes are cached as long as those of JWTs, because password hashes are slow on purpose. */
     private static final Duration CACHE_TTL = Duration.ofSeconds(10);
@@ -35,31 +35,33 @@ public final class AuthenticationManagerAdapter implements Authenticator {
     private static final int CACHE_SIZE = 10_000;
     private static final AuthenticationTrustResolver TRUST_RESOLVER = new AuthenticationTrustResolverImpl();
 
-    private final ReactiveAuthenticationManager manager;
+    private final ReactiveAuthenticationManager authenticationManager;
     private final @Nullable Function<String, Authentication> bearerTokenConverter;
-    private final String prefix;
+    private final String namePrefix;
     private final ResponseCache<String, Identity> identityCache;
 
     /**
      * @param bearerTokenConverter converts a bearer token to an authentication request; null leaves tokens to other
      *     authenticators
-     * @param prefix prepended to usernames and groups
+     * @param namePrefix prepended to usernames and groups
      */
     public AuthenticationManagerAdapter(
-            ReactiveAuthenticationManager manager,
+            ReactiveAuthenticationManager authenticationManager,
             @Nullable Function<String, Authentication> bearerTokenConverter,
-            String prefix,
+            String namePrefix,
             Clock clock) {
-        this.manager = manager;
+        this.authenticationManager = authenticationManager;
         this.bearerTokenConverter = bearerTokenConverter;
-        this.prefix = prefix;
+        this.namePrefix = namePrefix;
         this.identityCache = new ResponseCache<>(CACHE_SIZE, clock);
     }
 
     /** Also true for cached credentials, which could expire before {@link #identify} is called. */
     @Override
     public boolean waits(Credentials credentials) {
-        return credentials.token().isEmpty() ? !basicCredentials(credentials).isEmpty() : bearerTokenConverter != null;
+        return credentials.token().isEmpty()
+                ? !extractBasicCredentials(credentials).isEmpty()
+                : bearerTokenConverter != null;
     }
 
     @Override
@@ -70,12 +72,12 @@ public final class AuthenticationManagerAdapter implements Authenticator {
                     : authenticateCached(
                             "bearer " + credentials.token(), bearerTokenConverter.apply(credentials.token()));
         }
-        String encoded = basicCredentials(credentials);
+        String encoded = extractBasicCredentials(credentials);
         if (encoded.isEmpty()) {
             return null;
         }
         credentials.forbidAnonymous();
-        Authentication request = passwordAuthentication(encoded);
+        Authentication request = toPasswordAuthentication(encoded);
         return request == null ? null : authenticateCached(BASIC_PREFIX + encoded, request);
     }
 
@@ -93,7 +95,7 @@ public final class AuthenticationManagerAdapter implements Authenticator {
 
     private @Nullable Identity authenticate(Authentication request) {
         try {
-            Authentication result = manager.authenticate(request).block(TIMEOUT);
+            Authentication result = authenticationManager.authenticate(request).block(AUTHENTICATION_TIMEOUT);
             return result != null && TRUST_RESOLVER.isAuthenticated(result) ? toIdentity(result) : null;
         } catch (AuthenticationServiceException unavailable) {
             // not the client's mistake, so the caller logs it
@@ -113,20 +115,20 @@ public final class AuthenticationManagerAdapter implements Authenticator {
                 .filter(authority -> !(authority instanceof FactorGrantedAuthority))
                 .map(GrantedAuthority::getAuthority)
                 .filter(Objects::nonNull)
-                .map(authority -> prefix + authority)
+                .map(authority -> namePrefix + authority)
                 .toArray(String[]::new);
-        return Identity.of(Caller.of(prefix + name, groups));
+        return Identity.of(Caller.of(namePrefix + name, groups));
     }
 
     /** Returns the encoded Basic credentials; empty if there are none. */
-    private static String basicCredentials(Credentials credentials) {
+    private static String extractBasicCredentials(Credentials credentials) {
         String header = credentials.headers().getFirst(HttpHeaders.AUTHORIZATION);
         return header != null && header.regionMatches(true, 0, BASIC_PREFIX, 0, BASIC_PREFIX.length())
                 ? header.substring(BASIC_PREFIX.length()).strip()
                 : "";
     }
 
-    private static @Nullable Authentication passwordAuthentication(String encoded) {
+    private static @Nullable Authentication toPasswordAuthentication(String encoded) {
         try {
             String[] parts = new String(Base64.getDecoder().decode(encoded), UTF_8).split(":", 2);
             return parts.length == 2 ? UsernamePasswordAuthenticationToken.unauthenticated(parts[0], parts[1]) : null;

@@ -29,9 +29,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class BootstrapTokenAuthenticator implements Authenticator {
 
-    private static final Pattern TOKEN = Pattern.compile("([a-z0-9]{6})\\.([a-z0-9]{16})");
-    private static final Pattern GROUP = Pattern.compile("system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]");
-    private static final GroupVersionResource SECRETS = new GroupVersionResource("", "v1", "secrets");
+    private static final Pattern TOKEN_PATTERN = Pattern.compile("([a-z0-9]{6})\\.([a-z0-9]{16})");
+    private static final Pattern EXTRA_GROUP_PATTERN =
+            Pattern.compile("system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]");
+    private static final GroupVersionResource SECRETS_RESOURCE = new GroupVersionResource("", "v1", "secrets");
 
     private final Catalog catalog;
     private final Clock clock;
@@ -43,16 +44,16 @@ public final class BootstrapTokenAuthenticator implements Authenticator {
 
     @Override
     public @Nullable Identity identify(Credentials credentials) {
-        Matcher token = TOKEN.matcher(credentials.token());
+        Matcher token = TOKEN_PATTERN.matcher(credentials.token());
         if (!token.matches()) {
             return null;
         }
         String id = token.group(1);
-        CachedObject secret = catalog.get(SECRETS, "kube-system", "bootstrap-token-" + id);
-        return secret == null ? null : identityOf(secret.tree(), id, token.group(2));
+        CachedObject secret = catalog.get(SECRETS_RESOURCE, "kube-system", "bootstrap-token-" + id);
+        return secret == null ? null : authenticateWithSecret(secret.tree(), id, token.group(2));
     }
 
-    private @Nullable Identity identityOf(ObjectNode secret, String id, String key) {
+    private @Nullable Identity authenticateWithSecret(ObjectNode secret, String id, String key) {
         JsonNode data = secret.path("data");
         boolean valid = secret.path("type").asString("").equals("bootstrap.kubernetes.io/token")
                 && !Meta.of(secret).isTerminating()
@@ -65,7 +66,7 @@ public final class BootstrapTokenAuthenticator implements Authenticator {
         }
         List<String> groups = new ArrayList<>(List.of("system:bootstrappers"));
         for (String group : decodeString(data, "auth-extra-groups").split(",", -1)) {
-            if (!group.isEmpty() && !GROUP.matcher(group).matches()) {
+            if (!group.isEmpty() && !EXTRA_GROUP_PATTERN.matcher(group).matches()) {
                 return null;
             }
             if (!group.isEmpty()) {

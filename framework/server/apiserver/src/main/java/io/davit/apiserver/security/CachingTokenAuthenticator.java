@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Caches the results of another authenticator by bearer token. Concurrent requests with the same token wait for one result. */
 public final class CachingTokenAuthenticator implements Authenticator, AutoCloseable {
 
-    private static final int MAXIMUM_SIZE = 10_000;
+    private static final int MAX_CACHE_SIZE = 10_000;
 
     /** Holds a digest, so that the cache never retains a token. */
     private record Key(String digest, List<String> audiences) {}
@@ -21,23 +21,23 @@ public final class CachingTokenAuthenticator implements Authenticator, AutoClose
     private final Authenticator delegate;
     private final Duration successTtl;
     private final Duration failureTtl;
-    private final ResponseCache<Key, Optional<Identity>> results;
+    private final ResponseCache<Key, Optional<Identity>> resultCache;
 
     /** One lock for each token in flight: Caffeine's own loading would also block other tokens during a slow call. */
-    private final LoadingCache<Key, Lock> locks =
+    private final LoadingCache<Key, Lock> locksByKey =
             Caffeine.newBuilder().weakValues().build(unused -> new ReentrantLock());
 
     public CachingTokenAuthenticator(Authenticator delegate, Duration successTtl, Duration failureTtl, Clock clock) {
         this.delegate = delegate;
         this.successTtl = successTtl;
         this.failureTtl = failureTtl;
-        this.results = new ResponseCache<>(MAXIMUM_SIZE, clock);
+        this.resultCache = new ResponseCache<>(MAX_CACHE_SIZE, clock);
     }
 
     @Override
     public boolean waits(Credentials credentials) {
         return !credentials.token().isEmpty()
-                && results.get(cacheKey(credentials)) == null
+                && resultCache.get(cacheKey(credentials)) == null
                 && delegate.waits(credentials);
     }
 
@@ -47,15 +47,15 @@ public final class CachingTokenAuthenticator implements Authenticator, AutoClose
             return null;
         }
         Key key = cacheKey(credentials);
-        Optional<Identity> result = results.get(key);
+        Optional<Identity> result = resultCache.get(key);
         if (result == null) {
-            Lock lock = locks.get(key);
+            Lock lock = locksByKey.get(key);
             lock.lock();
             try {
-                result = results.get(key);
+                result = resultCache.get(key);
                 if (result == null) {
                     result = Optional.ofNullable(delegate.identify(credentials));
-                    results.put(key, result, result.isPresent() ? successTtl : failureTtl);
+                    resultCache.put(key, result, result.isPresent() ? successTtl : failureTtl);
                 }
             } finally {
                 lock.unlock();
@@ -75,7 +75,7 @@ public final class CachingTokenAuthenticator implements Authenticator, AutoClose
         ClientConnection connection = credentials.connection();
         String token = credentials.token();
         return new Key(
-                connection == null ? StaticTokenAuthenticator.digest(token) : connection.digest(token),
+                connection == null ? StaticTokenAuthenticator.digest(token) : connection.tokenDigest(token),
                 credentials.audiences());
     }
 }

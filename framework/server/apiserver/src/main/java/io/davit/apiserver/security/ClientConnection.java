@@ -33,22 +33,23 @@ import reactor.netty.Connection;
  */
 final class ClientConnection {
 
-    private static final AttributeKey<ClientConnection> KEY = AttributeKey.valueOf(ClientConnection.class, "shown");
+    private static final AttributeKey<ClientConnection> ATTRIBUTE_KEY =
+            AttributeKey.valueOf(ClientConnection.class, "shown");
 
     private final @Nullable SSLSession session;
     private final List<X509Certificate> certificateChain;
     private final @Nullable X509Certificate certificate;
     private final @Nullable Identity certificateIdentity;
     private final long certificateExpiryMillis;
-    private String token = "";
-    private String digest = "";
+    private String lastToken = "";
+    private String lastTokenDigest = "";
     private String verifiedToken = "";
-    private @Nullable ServiceAccountToken accountToken;
+    private @Nullable ServiceAccountToken serviceAccountToken;
     private final Map<List<X509Certificate>, Boolean> verifiedChains = new HashMap<>();
 
     private ClientConnection(@Nullable SSLSession session) {
         this.session = session;
-        this.certificateChain = certificateChain(session);
+        this.certificateChain = readPeerCertificates(session);
         this.certificate = certificateChain.isEmpty() ? null : certificateChain.getFirst();
         this.certificateIdentity = certificate == null ? null : X509Authenticator.identityOf(certificate);
         this.certificateExpiryMillis =
@@ -69,11 +70,11 @@ final class ClientConnection {
                 connection.channel() instanceof Http2StreamChannel stream ? stream.parent() : connection.channel();
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         SSLSession session = tls == null ? null : tls.engine().getSession();
-        Attribute<ClientConnection> retained = channel.attr(KEY);
-        ClientConnection existing = retained.get();
+        Attribute<ClientConnection> attribute = channel.attr(ATTRIBUTE_KEY);
+        ClientConnection existing = attribute.get();
         if (existing == null || !existing.hasSession(session)) {
             existing = new ClientConnection(session);
-            retained.set(existing);
+            attribute.set(existing);
         }
         return existing;
     }
@@ -111,10 +112,10 @@ final class ClientConnection {
 
     /** Returns whether one of the CAs signed the certificate for client authentication. */
     synchronized boolean isSignedBy(List<X509Certificate> caCertificates) {
-        return !certificateChain.isEmpty() && verifiedChains.computeIfAbsent(caCertificates, this::verify);
+        return !certificateChain.isEmpty() && verifiedChains.computeIfAbsent(caCertificates, this::verifyChain);
     }
 
-    private boolean verify(List<X509Certificate> caCertificates) {
+    private boolean verifyChain(List<X509Certificate> caCertificates) {
         try {
             Authorities.trusting(caCertificates)
                     .checkClientTrusted(
@@ -127,25 +128,25 @@ final class ClientConnection {
     }
 
     /** The digest of a token. */
-    synchronized String digest(String presented) {
-        if (!presented.equals(token)) {
-            digest = StaticTokenAuthenticator.digest(presented);
-            token = presented;
+    synchronized String tokenDigest(String presented) {
+        if (!presented.equals(lastToken)) {
+            lastTokenDigest = StaticTokenAuthenticator.digest(presented);
+            lastToken = presented;
         }
-        return digest;
+        return lastTokenDigest;
     }
 
     /** Returns the claims of a service account token, verifying its signature only once. */
-    synchronized @Nullable ServiceAccountToken accountToken(
+    synchronized @Nullable ServiceAccountToken parseServiceAccountToken(
             String presented, Function<String, @Nullable ServiceAccountToken> reader) {
         if (!presented.equals(verifiedToken)) {
-            accountToken = reader.apply(presented);
+            serviceAccountToken = reader.apply(presented);
             verifiedToken = presented;
         }
-        return accountToken;
+        return serviceAccountToken;
     }
 
-    private static List<X509Certificate> certificateChain(@Nullable SSLSession session) {
+    private static List<X509Certificate> readPeerCertificates(@Nullable SSLSession session) {
         if (session == null) {
             return List.of();
         }

@@ -18,7 +18,7 @@ public final class Credentials {
     private final String path;
     private final String token;
     private final List<String> audiences;
-    private final Consumer<String> rejections;
+    private final Consumer<String> rejectionConsumer;
     private boolean anonymousForbidden;
 
     private Credentials(
@@ -27,13 +27,13 @@ public final class Credentials {
             String path,
             String token,
             List<String> audiences,
-            Consumer<String> rejections) {
+            Consumer<String> rejectionConsumer) {
         this.connection = connection;
         this.headers = headers;
         this.path = path;
         this.token = token;
         this.audiences = audiences;
-        this.rejections = rejections;
+        this.rejectionConsumer = rejectionConsumer;
     }
 
     static Credentials of(ApiRequest request) {
@@ -42,13 +42,13 @@ public final class Credentials {
                 ClientConnection.of(http),
                 http.getHeaders(),
                 request.info().path(),
-                parseBearerToken(request.authorization()),
+                parseBearerToken(request.authorizationHeader()),
                 Identity.SERVER_AUDIENCES,
                 unused -> {});
     }
 
     /** Creates credentials for the token of a TokenReview. */
-    static Credentials token(String token, List<String> audiences, Consumer<String> rejections) {
+    static Credentials forTokenReview(String token, List<String> audiences, Consumer<String> rejections) {
         return new Credentials(
                 null, new HttpHeaders(), "", parseBearerToken(BEARER_PREFIX + token), audiences, rejections);
     }
@@ -85,8 +85,8 @@ public final class Credentials {
     }
 
     /** Records why an authenticator rejected the token, for the status of a {@code TokenReview}. */
-    void reject(String reason) {
-        rejections.accept(reason);
+    void recordRejection(String reason) {
+        rejectionConsumer.accept(reason);
     }
 
     /** Records that the request has other credentials than a token or a certificate, so it is not anonymous. */

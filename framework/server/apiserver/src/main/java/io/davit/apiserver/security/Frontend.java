@@ -16,13 +16,13 @@ public interface Frontend {
 
     /** Returns the response, or null to pass the request on to the API. Called on the event loop. */
     @Nullable
-    Mono<Void> answer(Visit visit);
+    Mono<Void> answer(Visit exchange);
 
     /**
      * Returns work to finish before the API sees a request that {@link #answer} passed on, or null if there is none. Its
      * failure rejects the request. Called on the event loop.
      */
-    default @Nullable Mono<Void> prepare(Visit visit) {
+    default @Nullable Mono<Void> prepare(Visit exchange) {
         return null;
     }
 

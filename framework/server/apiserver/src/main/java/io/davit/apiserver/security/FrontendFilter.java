@@ -23,16 +23,16 @@ import reactor.netty.http.server.HttpServerRequest;
 public final class FrontendFilter implements WebFilter {
 
     private final Frontend frontend;
-    private final UnionAuthenticator authenticators;
-    private final Duration timeout;
+    private final UnionAuthenticator authenticator;
+    private final Duration requestTimeout;
 
     /**
-     * @param timeout the server's request timeout
+     * @param requestTimeout the server's request timeout
      */
-    public FrontendFilter(Frontend frontend, UnionAuthenticator authenticators, Duration timeout) {
+    public FrontendFilter(Frontend frontend, UnionAuthenticator authenticator, Duration requestTimeout) {
         this.frontend = frontend;
-        this.authenticators = authenticators;
-        this.timeout = timeout;
+        this.authenticator = authenticator;
+        this.requestTimeout = requestTimeout;
     }
 
     @Override
@@ -41,34 +41,35 @@ public final class FrontendFilter implements WebFilter {
             return chain.filter(exchange);
         }
         HttpServerRequest request = ServerHttpRequestDecorator.getNativeRequest(exchange.getRequest());
-        Visit visit = new Visit(
+        Visit frontendExchange = new Visit(
                 request.requestHeaders().get(ApiRequest.TARGET_HEADER, ""),
                 request,
                 ServerHttpResponseDecorator.getNativeResponse(exchange.getResponse()),
                 Mono.defer(() -> authenticate(exchange)));
-        Mono<Void> response = frontend.answer(visit);
+        Mono<Void> response = frontend.answer(frontendExchange);
         if (response != null) {
             return response;
         }
-        Mono<Void> preparation = frontend.prepare(visit);
+        Mono<Void> preparation = frontend.prepare(frontendExchange);
         if (preparation == null) {
             return chain.filter(exchange);
         }
         return preparation
                 .publishOn(Schedulers.fromExecutorService(ClientConnection.eventLoop(exchange.getRequest())))
                 .thenReturn(true)
-                .onErrorResume(failure -> Responses.reject(exchange, Statuses.toApiException(failure))
+                .onErrorResume(failure -> Responses.writeError(exchange, Statuses.toApiException(failure))
                         .then(Mono.empty()))
                 .flatMap(unused -> chain.filter(exchange));
     }
 
     private Mono<Visitor> authenticate(ServerWebExchange exchange) {
-        Credentials credentials = Credentials.of(ApiRequest.read(exchange, timeout));
-        return Mono.fromCallable(() -> toVisitor(credentials)).subscribeOn(SecurityFilter.BLOCKING_SCHEDULER);
+        Credentials credentials = Credentials.of(ApiRequest.parse(exchange, requestTimeout));
+        return Mono.fromCallable(() -> toAuthenticatedClient(credentials))
+                .subscribeOn(SecurityFilter.BLOCKING_SCHEDULER);
     }
 
-    private @Nullable Visitor toVisitor(Credentials credentials) {
-        Identity identity = authenticators.authenticateBlocking(credentials);
+    private @Nullable Visitor toAuthenticatedClient(Credentials credentials) {
+        Identity identity = authenticator.authenticateBlocking(credentials);
         if (identity == null || identity.caller().groups().contains(Identity.UNAUTHENTICATED_GROUP)) {
             return null;
         }

@@ -37,8 +37,8 @@ final class Impersonation {
     private static final String EXTRA_PREFIX = "extra-";
     private static final String AUTHENTICATION_GROUP = "authentication.k8s.io";
     private static final String SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:";
-    private static final String ASSOCIATED_NODE = "associated-node";
-    private static final String NODE_NAME = "authentication.kubernetes.io/node-name";
+    private static final String ASSOCIATED_NODE_MODE = "associated-node";
+    private static final String NODE_NAME_EXTRA_KEY = "authentication.kubernetes.io/node-name";
     private static final String MASTERS_GROUP = "system:masters";
     private static final String ANONYMOUS_USER = "system:anonymous";
     private static final String AUTHENTICATED_GROUP = "system:authenticated";
@@ -52,24 +52,24 @@ final class Impersonation {
 
     /** Returns the impersonated user, or the authenticated user if there are no impersonation headers. */
     Caller resolveCaller(Caller requester, ServerHttpRequest request, Action action) {
-        return isRequested(request) ? impersonate(requester, request.getHeaders(), action) : requester;
+        return hasImpersonationHeaders(request) ? impersonate(requester, request.getHeaders(), action) : requester;
     }
 
     /** Inspects Netty's headers directly if possible, because Spring copies all names to list them. */
-    private static boolean isRequested(ServerHttpRequest request) {
+    private static boolean hasImpersonationHeaders(ServerHttpRequest request) {
         if (request instanceof LocalRequest) {
-            return request.getHeaders().headerNames().stream().anyMatch(Impersonation::hasPrefix);
+            return request.getHeaders().headerNames().stream().anyMatch(Impersonation::isImpersonationHeader);
         }
         HttpServerRequest netty = ServerHttpRequestDecorator.getNativeRequest(request);
         for (var headers = netty.requestHeaders().iteratorCharSequence(); headers.hasNext(); ) {
-            if (hasPrefix(headers.next().getKey())) {
+            if (isImpersonationHeader(headers.next().getKey())) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean hasPrefix(CharSequence header) {
+    private static boolean isImpersonationHeader(CharSequence header) {
         return AsciiString.regionMatchesAscii(header, true, 0, HEADER_PREFIX, 0, HEADER_PREFIX.length());
     }
 
@@ -94,18 +94,18 @@ final class Impersonation {
         for (String header : headers.headerNames()) {
             String lower = header.toLowerCase(Locale.ROOT);
             List<String> values = headers.getOrEmpty(header);
-            if (!hasPrefix(header) || values.isEmpty()) {
+            if (!isImpersonationHeader(header) || values.isEmpty()) {
                 continue;
             }
-            String description = lower.substring(HEADER_PREFIX.length());
-            switch (description) {
+            String suffix = lower.substring(HEADER_PREFIX.length());
+            switch (suffix) {
                 case "user" -> name = values.getFirst();
                 case "uid" -> uid = values.getFirst();
                 case "group" -> groups.addAll(values);
                 default -> {
-                    if (description.startsWith(EXTRA_PREFIX)) {
+                    if (suffix.startsWith(EXTRA_PREFIX)) {
                         extra.computeIfAbsent(
-                                        unescapeExtraKey(description.substring(EXTRA_PREFIX.length())),
+                                        unescapeExtraKey(suffix.substring(EXTRA_PREFIX.length())),
                                         key -> new ArrayList<>())
                                 .addAll(values);
                     }
@@ -131,12 +131,12 @@ final class Impersonation {
      */
     private Caller authorize(Caller requester, Caller target, Action action) {
         List<Action> attributes = attributeActions(target, "", "impersonate");
-        Denial reported = firstDenial(requester, attributes);
+        Denial reported = findFirstDenial(requester, attributes);
         if (reported == null) {
             return target;
         }
-        for (String mode : modes(requester, target)) {
-            Denial denial = firstDenial(requester, constrainedActions(mode, target, action));
+        for (String mode : applicableModes(requester, target)) {
+            Denial denial = findFirstDenial(requester, constrainedActions(mode, target, action));
             if (denial == null) {
                 requireUnprivileged(target);
                 return isNode(target.name()) ? Caller.of(target.name(), "system:nodes") : target;
@@ -150,7 +150,7 @@ final class Impersonation {
 
     private record Denial(Action action, Decision.Deny decision) {}
 
-    private @Nullable Denial firstDenial(Caller requester, List<Action> actions) {
+    private @Nullable Denial findFirstDenial(Caller requester, List<Action> actions) {
         for (Action action : actions) {
             if (authorizer.decide(requester, action) instanceof Decision.Deny denied) {
                 return new Denial(action, denied);
@@ -160,7 +160,7 @@ final class Impersonation {
     }
 
     /** The constrained modes that apply. Those for nodes and service accounts allow nothing but the user name. */
-    private static List<String> modes(Caller requester, Caller target) {
+    private static List<String> applicableModes(Caller requester, Caller target) {
         if (!isNode(target.name()) && !isServiceAccount(target.name())) {
             return List.of("user-info");
         }
@@ -174,8 +174,8 @@ final class Impersonation {
         }
         boolean associated = isServiceAccount(requester.name())
                 && List.of(target.name().substring(User.NODE.length()))
-                        .equals(requester.extra().get(NODE_NAME));
-        return associated ? List.of(ASSOCIATED_NODE, "arbitrary-node") : List.of("arbitrary-node");
+                        .equals(requester.extra().get(NODE_NAME_EXTRA_KEY));
+        return associated ? List.of(ASSOCIATED_NODE_MODE, "arbitrary-node") : List.of("arbitrary-node");
     }
 
     private static List<Action> constrainedActions(String mode, Caller target, Action action) {
@@ -183,7 +183,7 @@ final class Impersonation {
         required.add(action.withVerb("impersonate-on:" + mode + ":" + action.verb()));
         String verb = "impersonate:" + mode;
         required.addAll(
-                mode.equals(ASSOCIATED_NODE)
+                mode.equals(ASSOCIATED_NODE_MODE)
                         ? List.of(new Action.OnResource(verb, AUTHENTICATION_GROUP, "nodes", "", "", "*"))
                         : attributeActions(target, AUTHENTICATION_GROUP, verb));
         return required;

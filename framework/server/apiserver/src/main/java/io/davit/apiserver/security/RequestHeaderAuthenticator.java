@@ -16,39 +16,41 @@ import org.springframework.http.HttpHeaders;
 /** Authenticates users from the request headers of a trusted proxy. The headers are ignored for other clients. */
 public final class RequestHeaderAuthenticator implements Authenticator {
 
-    private final TrustedProxies proxies;
+    private final TrustedProxies trustedProxies;
 
-    public RequestHeaderAuthenticator(TrustedProxies proxies) {
-        this.proxies = proxies;
+    public RequestHeaderAuthenticator(TrustedProxies trustedProxies) {
+        this.trustedProxies = trustedProxies;
     }
 
     @Override
     public @Nullable Identity identify(Credentials credentials) {
-        String name = firstHeader(credentials.headers(), proxies.userHeaders());
-        if (name.isEmpty() || !isProxy(credentials)) {
+        String name = firstHeaderValue(credentials.headers(), trustedProxies.userHeaders());
+        if (name.isEmpty() || !isTrustedProxy(credentials)) {
             return null;
         }
         List<String> groups = new ArrayList<>();
-        proxies.groupHeaders()
+        trustedProxies
+                .groupHeaders()
                 .forEach(header -> groups.addAll(credentials.headers().getOrEmpty(header)));
         return Identity.of(new Caller(
                 name,
-                firstHeader(credentials.headers(), proxies.uidHeaders()),
+                firstHeaderValue(credentials.headers(), trustedProxies.uidHeaders()),
                 groups,
                 readExtra(credentials.headers())));
     }
 
-    private boolean isProxy(Credentials credentials) {
+    private boolean isTrustedProxy(Credentials credentials) {
         ClientConnection connection = credentials.connection();
         X509Certificate certificate = credentials.certificate();
         return connection != null
                 && certificate != null
                 && connection.secondsUntilCertificateExpiry() >= 0
-                && (proxies.names().isEmpty() || proxies.names().contains(X509Authenticator.commonName(certificate)))
-                && connection.isSignedBy(proxies.authorities());
+                && (trustedProxies.names().isEmpty()
+                        || trustedProxies.names().contains(X509Authenticator.commonName(certificate)))
+                && connection.isSignedBy(trustedProxies.authorities());
     }
 
-    private static String firstHeader(HttpHeaders headers, List<String> names) {
+    private static String firstHeaderValue(HttpHeaders headers, List<String> names) {
         return names.stream()
                 .flatMap(name -> headers.getOrEmpty(name).stream())
                 .map(String::strip)
@@ -60,7 +62,7 @@ public final class RequestHeaderAuthenticator implements Authenticator {
     private Map<String, List<String>> readExtra(HttpHeaders headers) {
         Map<String, List<String>> extra = new TreeMap<>();
         for (String header : headers.headerNames()) {
-            for (String prefix : proxies.extraPrefixes()) {
+            for (String prefix : trustedProxies.extraPrefixes()) {
                 if (header.length() > prefix.length() && header.regionMatches(true, 0, prefix, 0, prefix.length())) {
                     extra.computeIfAbsent(unescapeKey(header.substring(prefix.length())), key -> new ArrayList<>())
                             .addAll(headers.getOrEmpty(header));

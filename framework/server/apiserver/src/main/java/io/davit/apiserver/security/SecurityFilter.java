@@ -53,13 +53,13 @@ public final class SecurityFilter implements WebFilter {
     private static final LongAdder DENIED_REQUESTS = Metrics.AUTHORIZATION_ATTEMPTS.withLabels("no-opinion");
 
     private final ConsistentReads consistentReads;
-    private final UnionAuthenticator authenticators;
+    private final UnionAuthenticator authenticator;
     private final Audit audit;
     private final Impersonation impersonation;
     private final FlowController flowController;
     private final Authorizer authorizer;
     private final BooleanSupplier callsWebhooks;
-    private final RequestMetricLabels labels;
+    private final RequestMetricLabels metricLabels;
     private final Tracing tracing;
 
     /**
@@ -68,21 +68,21 @@ public final class SecurityFilter implements WebFilter {
      */
     public SecurityFilter(
             ConsistentReads consistentReads,
-            UnionAuthenticator authenticators,
+            UnionAuthenticator authenticator,
             Audit audit,
             FlowController flowController,
             Authorizer authorizer,
             BooleanSupplier callsWebhooks,
-            RequestMetricLabels labels,
+            RequestMetricLabels metricLabels,
             Tracing tracing) {
         this.consistentReads = consistentReads;
-        this.authenticators = authenticators;
+        this.authenticator = authenticator;
         this.audit = audit;
         this.impersonation = new Impersonation(authorizer);
         this.flowController = flowController;
         this.authorizer = authorizer;
         this.callsWebhooks = callsWebhooks;
-        this.labels = labels;
+        this.metricLabels = metricLabels;
         this.tracing = tracing;
     }
 
@@ -90,75 +90,76 @@ public final class SecurityFilter implements WebFilter {
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         ApiRequest request;
         try {
-            request = ApiRequest.read(exchange, flowController.timeout());
+            request = ApiRequest.parse(exchange, flowController.requestTimeout());
         } catch (ApiException e) {
-            return Responses.reject(exchange, e);
+            return Responses.writeError(exchange, e);
         }
         return consistentReads.mustCatchUp(request.info(), request.query())
-                ? catchUp(request, chain)
+                ? catchUpAndAuthenticate(request, chain)
                 : authenticate(request, chain);
     }
 
     /** Waits for other servers' writes first, because authentication and authorization depend on them. */
-    private Mono<Void> catchUp(ApiRequest request, WebFilterChain chain) {
-        Scheduler eventLoop = eventLoop(request);
+    private Mono<Void> catchUpAndAuthenticate(ApiRequest request, WebFilterChain chain) {
+        Scheduler eventLoop = eventLoopScheduler(request);
         return Mono.fromFuture(consistentReads.whenCaughtUp(), true)
                 .publishOn(eventLoop)
                 .timeout(
-                        request.deadline().remaining(flowController.timeout()),
+                        request.deadline().remaining(flowController.requestTimeout()),
                         Mono.error(Deadline::timeoutError),
                         eventLoop)
                 .then(Mono.just(true))
-                .onErrorResume(failure -> Responses.reject(request.exchange(), Statuses.toApiException(failure))
+                .onErrorResume(failure -> Responses.writeError(request.exchange(), Statuses.toApiException(failure))
                         .then(Mono.empty()))
                 .flatMap(unused -> authenticate(request, chain));
     }
 
     private Mono<Void> authenticate(ApiRequest request, WebFilterChain chain) {
         Credentials credentials = Credentials.of(request);
-        Identity client = authenticators.tryAuthenticate(credentials);
-        return UnionAuthenticator.WOULD_BLOCK.equals(client)
+        Identity identity = authenticator.tryAuthenticate(credentials);
+        return UnionAuthenticator.WOULD_BLOCK.equals(identity)
                 ? authenticateAsync(request, credentials, chain)
-                : afterAuthentication(request, client, chain);
+                : handleAuthenticationResult(request, identity, chain);
     }
 
     /** Authenticates on another thread, then resumes on the event loop. */
     private Mono<Void> authenticateAsync(ApiRequest request, Credentials credentials, WebFilterChain chain) {
-        return await(request, () -> Optional.ofNullable(authenticators.authenticateBlocking(credentials)))
-                .flatMap(client -> afterAuthentication(request, client.orElse(null), chain));
+        return runBlocking(request, () -> Optional.ofNullable(authenticator.authenticateBlocking(credentials)))
+                .flatMap(identity -> handleAuthenticationResult(request, identity.orElse(null), chain));
     }
 
-    private static <T> Mono<T> await(ApiRequest request, Callable<T> response) {
-        return Mono.fromCallable(response).subscribeOn(BLOCKING_SCHEDULER).publishOn(eventLoop(request));
+    private static <T> Mono<T> runBlocking(ApiRequest request, Callable<T> task) {
+        return Mono.fromCallable(task).subscribeOn(BLOCKING_SCHEDULER).publishOn(eventLoopScheduler(request));
     }
 
-    private static Scheduler eventLoop(ApiRequest request) {
+    private static Scheduler eventLoopScheduler(ApiRequest request) {
         return Schedulers.fromExecutorService(
                 ClientConnection.eventLoop(request.exchange().getRequest()));
     }
 
-    private Mono<Void> afterAuthentication(ApiRequest request, @Nullable Identity client, WebFilterChain chain) {
-        (client == null ? AUTHENTICATION_FAILURES : AUTHENTICATION_SUCCESSES).increment();
-        if (client == null) {
+    private Mono<Void> handleAuthenticationResult(
+            ApiRequest request, @Nullable Identity identity, WebFilterChain chain) {
+        (identity == null ? AUTHENTICATION_FAILURES : AUTHENTICATION_SUCCESSES).increment();
+        if (identity == null) {
             return observeCompletion(request, rejectUnauthenticated(request));
         }
-        request.measurement()
+        request.observation()
                 .attachSpan(tracing.startSpan(
                         request.method(),
                         request.info(),
                         request.exchange().getRequest().getHeaders(),
-                        client.caller()));
-        ApiRequest audited = beginAudit(request, client.caller());
-        return observeCompletion(audited, authorizeAndServe(audited, client.caller(), chain));
+                        identity.caller()));
+        ApiRequest audited = beginAudit(request, identity.caller());
+        return observeCompletion(audited, authorizeAndServe(audited, identity.caller(), chain));
     }
 
     private Mono<Void> authorizeAndServe(ApiRequest request, Caller authenticated, WebFilterChain chain) {
-        return afterAuthorization(
+        return continueIfAuthorized(
                 request,
                 authenticated,
                 () -> impersonate(request, authenticated),
-                by -> withFlowControl(by, seated -> {
-                    return afterAuthorization(seated, seated.caller(), () -> authorize(seated), allowed -> {
+                impersonated -> withFlowControl(impersonated, seated -> {
+                    return continueIfAuthorized(seated, seated.caller(), () -> authorize(seated), allowed -> {
                         allowed.storeInExchange();
                         return chain.filter(allowed.exchange());
                     });
@@ -166,10 +167,10 @@ public final class SecurityFilter implements WebFilter {
     }
 
     /** Continues after authorization: immediately, or once the authorization webhooks have responded. */
-    private Mono<Void> afterAuthorization(
+    private Mono<Void> continueIfAuthorized(
             ApiRequest request, Caller caller, Supplier<ApiRequest> decision, Function<ApiRequest, Mono<Void>> next) {
         if (callsWebhooks.getAsBoolean() && !RoleAuthorizer.isAdministrator(caller)) {
-            return await(request, decision::get)
+            return runBlocking(request, decision::get)
                     .map(next)
                     .onErrorResume(ApiException.class, rejection -> Mono.just(reject(request, rejection)))
                     .flatMap(response -> response);
@@ -188,22 +189,22 @@ public final class SecurityFilter implements WebFilter {
                 request.info(),
                 () -> RequestAuditing.originOf(request),
                 "Authentication failed, "
-                        + (request.authorization().isEmpty() ? "no credentials provided" : "attempted: bearer"));
+                        + (request.authorizationHeader().isEmpty() ? "no credentials provided" : "attempted: bearer"));
         setResponseHeader(request, "Audit-Id", id);
         return reject(request, Statuses.unauthorized());
     }
 
     private ApiRequest beginAudit(ApiRequest request, Caller authenticated) {
         AuditContext auditContext = audit.begin(authenticated, request.info(), () -> RequestAuditing.originOf(request));
-        setResponseHeader(request, "Audit-Id", auditContext.id());
-        return request.withAudit(auditContext);
+        setResponseHeader(request, "Audit-Id", auditContext.auditId());
+        return request.withAuditContext(auditContext);
     }
 
     private ApiRequest impersonate(ApiRequest request, Caller authenticated) {
         Caller caller = impersonation.resolveCaller(
-                authenticated, request.exchange().getRequest(), request.info().action());
+                authenticated, request.exchange().getRequest(), request.info().toAction());
         if (!caller.equals(authenticated)) {
-            request.trail().recordImpersonation(caller);
+            request.auditContext().recordImpersonation(caller);
         }
         return request.withCaller(caller);
     }
@@ -214,24 +215,24 @@ public final class SecurityFilter implements WebFilter {
             return response.apply(request);
         }
         Flow flow = flowController.classify(request.caller(), request.info());
-        setResponseHeader(request, "X-Kubernetes-PF-FlowSchema-UID", flow.schemaUid());
-        setResponseHeader(request, "X-Kubernetes-PF-PriorityLevel-UID", flow.levelUid());
+        setResponseHeader(request, "X-Kubernetes-PF-FlowSchema-UID", flow.flowSchemaUid());
+        setResponseHeader(request, "X-Kubernetes-PF-PriorityLevel-UID", flow.priorityLevelUid());
         int width = flow.isExempt() ? 0 : flowController.estimateSeats(request.info());
         Seat seat = flow.tryAcquire(width);
         if (seat != null) {
-            return serve(request, seat, response);
+            return serveWithSeat(request, seat, response);
         }
         return flow.awaitSeat(
                         request.caller(),
                         request.info(),
                         width,
                         ClientConnection.eventLoop(request.exchange().getRequest()))
-                .map(queuedSeat -> serve(request, queuedSeat, response))
+                .map(queuedSeat -> serveWithSeat(request, queuedSeat, response))
                 .onErrorResume(ApiException.class, rejection -> Mono.just(reject(request, rejection)))
                 .flatMap(next -> next);
     }
 
-    private static Mono<Void> serve(ApiRequest request, Seat seat, Function<ApiRequest, Mono<Void>> response) {
+    private static Mono<Void> serveWithSeat(ApiRequest request, Seat seat, Function<ApiRequest, Mono<Void>> response) {
         if (seat == Seat.NONE) {
             return response.apply(request);
         }
@@ -245,12 +246,12 @@ public final class SecurityFilter implements WebFilter {
 
     private ApiRequest authorize(ApiRequest request) {
         request.deadline().throwIfExpired();
-        Action action = request.info().action();
+        Action action = request.info().toAction();
         Decision decision = authorizer.decide(request.caller(), action);
         (decision.allowed() ? ALLOWED_REQUESTS : DENIED_REQUESTS).increment();
-        if (request.trail() != AuditContext.NONE) {
-            request.trail().annotate("authorization.k8s.io/decision", decision.allowed() ? "allow" : "forbid");
-            request.trail().annotate("authorization.k8s.io/reason", decision.reason());
+        if (request.auditContext() != AuditContext.NONE) {
+            request.auditContext().annotate("authorization.k8s.io/decision", decision.allowed() ? "allow" : "forbid");
+            request.auditContext().annotate("authorization.k8s.io/reason", decision.reason());
         }
         if (decision instanceof Decision.Deny denied) {
             throw Refusal.of(request.caller(), action, denied);
@@ -259,16 +260,16 @@ public final class SecurityFilter implements WebFilter {
     }
 
     private Mono<Void> reject(ApiRequest request, ApiException rejection) {
-        labels.recordRejection(request);
-        return Responses.reject(request, rejection);
+        metricLabels.recordRejection(request);
+        return Responses.writeError(request, rejection);
     }
 
     /** Records metrics and the audit event, whatever the outcome. */
     private static Mono<Void> observeCompletion(ApiRequest request, Mono<Void> response) {
         return response.doFinally(any -> {
             HttpStatusCode code = request.exchange().getResponse().getStatusCode();
-            request.measurement().end(code);
-            request.trail().complete(code == null ? HttpStatus.OK.value() : code.value());
+            request.observation().end(code);
+            request.auditContext().complete(code == null ? HttpStatus.OK.value() : code.value());
         });
     }
 

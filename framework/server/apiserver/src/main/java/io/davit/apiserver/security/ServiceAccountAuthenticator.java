@@ -25,10 +25,11 @@ public final class ServiceAccountAuthenticator implements Authenticator {
         }
         ClientConnection connection = credentials.connection();
         ServiceAccountToken token = connection == null
-                ? tokenIssuer.read(credentials.token())
-                : connection.accountToken(credentials.token(), tokenIssuer::read);
-        Caller account =
-                token == null ? null : tokenIssuer.authenticate(token, credentials.audiences(), credentials::reject);
+                ? tokenIssuer.parseAndVerify(credentials.token())
+                : connection.parseServiceAccountToken(credentials.token(), tokenIssuer::parseAndVerify);
+        Caller account = token == null
+                ? null
+                : tokenIssuer.authenticate(token, credentials.audiences(), credentials::recordRejection);
         if (token == null || account == null) {
             return null;
         }

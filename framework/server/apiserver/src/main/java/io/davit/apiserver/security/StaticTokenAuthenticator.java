@@ -25,7 +25,7 @@ public final class StaticTokenAuthenticator implements Authenticator {
         }
         ClientConnection connection = credentials.connection();
         return identitiesByDigest.get(
-                connection == null ? digest(credentials.token()) : connection.digest(credentials.token()));
+                connection == null ? digest(credentials.token()) : connection.tokenDigest(credentials.token()));
     }
 
     /** Tokens are looked up by digest to prevent timing attacks. */

@@ -39,17 +39,19 @@ public final class UnionAuthenticator implements TokenReviewer, AutoCloseable {
 
     @Override
     public @Nullable TokenUser review(String token, List<String> audiences, Consumer<String> rejections) {
-        List<String> desired = audiences.isEmpty() ? Identity.SERVER_AUDIENCES : audiences;
-        Identity identity = authenticateBlocking(Credentials.token(token, desired, rejections));
-        return identity == null ? null : new TokenUser(identity.caller(), identity.matchingAudiences(desired));
+        List<String> expectedAudiences = audiences.isEmpty() ? Identity.SERVER_AUDIENCES : audiences;
+        Identity identity = authenticateBlocking(Credentials.forTokenReview(token, expectedAudiences, rejections));
+        return identity == null
+                ? null
+                : new TokenUser(identity.caller(), identity.matchingAudiences(expectedAudiences));
     }
 
     /** Stops the authenticators' background tasks. */
     @Override
     public void close() throws Exception {
         for (Authenticator each : authenticators) {
-            if (each instanceof AutoCloseable open) {
-                open.close();
+            if (each instanceof AutoCloseable closeable) {
+                closeable.close();
             }
         }
     }

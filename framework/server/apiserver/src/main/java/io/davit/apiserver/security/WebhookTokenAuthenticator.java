@@ -23,17 +23,17 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class WebhookTokenAuthenticator implements Authenticator, AutoCloseable {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
-    private final String version;
+    private final String apiVersion;
     private final ReviewClient client;
 
     /**
-     * @param version the version of {@code authentication.k8s.io} that the webhook accepts
+     * @param apiVersion the version of {@code authentication.k8s.io} that the webhook accepts
      */
-    public WebhookTokenAuthenticator(WebhookTarget target, String version) {
-        this.version = "authentication.k8s.io/" + version;
-        this.client = new ReviewClient(target, TIMEOUT);
+    public WebhookTokenAuthenticator(WebhookTarget target, String apiVersion) {
+        this.apiVersion = "authentication.k8s.io/" + apiVersion;
+        this.client = new ReviewClient(target, REQUEST_TIMEOUT);
     }
 
     @Override
@@ -65,7 +65,7 @@ public final class WebhookTokenAuthenticator implements Authenticator, AutoClose
     }
 
     private ObjectNode buildReview(Credentials credentials) {
-        ObjectNode review = Json.object().put("apiVersion", version).put("kind", "TokenReview");
+        ObjectNode review = Json.object().put("apiVersion", apiVersion).put("kind", "TokenReview");
         ObjectNode spec = review.putObject("spec").put("token", credentials.token());
         ArrayNode audiences = spec.putArray("audiences");
         credentials.audiences().forEach(audiences::add);
@@ -73,8 +73,8 @@ public final class WebhookTokenAuthenticator implements Authenticator, AutoClose
     }
 
     private static List<String> toStrings(JsonNode list) {
-        List<String> texts = new ArrayList<>();
-        list.forEach(each -> texts.add(each.asString("")));
-        return texts;
+        List<String> strings = new ArrayList<>();
+        list.forEach(each -> strings.add(each.asString("")));
+        return strings;
     }
 }

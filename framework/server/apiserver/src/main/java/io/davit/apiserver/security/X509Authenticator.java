@@ -39,21 +39,21 @@ public final class X509Authenticator implements Authenticator {
     @Override
     public @Nullable Identity identify(Credentials credentials) {
         ClientConnection connection = credentials.connection();
-        Identity certified = connection == null ? null : connection.certificateIdentity();
+        Identity identity = connection == null ? null : connection.certificateIdentity();
         if (connection == null
-                || certified == null
+                || identity == null
                 || (caCertificates != null && !connection.isSignedBy(caCertificates.get()))) {
             return null;
         }
         long secondsLeft = connection.secondsUntilCertificateExpiry();
         EXPIRATION_HISTOGRAM.observe(secondsLeft);
         // a connection may outlive its certificate
-        return secondsLeft < 0 ? null : certified;
+        return secondsLeft < 0 ? null : identity;
     }
 
     static String commonName(X509Certificate certificate) {
-        Identity owner = identityOf(certificate);
-        return owner == null ? "" : owner.caller().name();
+        Identity identity = identityOf(certificate);
+        return identity == null ? "" : identity.caller().name();
     }
 
     /** Returns null if the certificate names no user. */

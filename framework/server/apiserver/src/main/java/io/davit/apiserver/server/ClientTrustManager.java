@@ -27,7 +27,7 @@ final class ClientTrustManager extends X509ExtendedTrustManager {
 
     private final Keyring keyring;
     private final List<X509Certificate> additionalCas;
-    private final AtomicLong lastLogTime = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
+    private final AtomicLong lastLogNanos = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
     private volatile TrustState trustState;
 
     private record TrustState(X509Certificate ca, X509ExtendedTrustManager manager) {}
@@ -35,27 +35,27 @@ final class ClientTrustManager extends X509ExtendedTrustManager {
     ClientTrustManager(Keyring keyring, List<X509Certificate> additionalCas) {
         this.keyring = keyring;
         this.additionalCas = additionalCas;
-        this.trustState = trustFor(keyring.authority());
+        this.trustState = createTrustState(keyring.authority());
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        check(chain, manager -> manager.checkClientTrusted(chain, type, engine));
+        runTrustCheck(chain, manager -> manager.checkClientTrusted(chain, type, engine));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        check(chain, manager -> manager.checkClientTrusted(chain, type, socket));
+        runTrustCheck(chain, manager -> manager.checkClientTrusted(chain, type, socket));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        check(chain, manager -> manager.checkClientTrusted(chain, type));
+        runTrustCheck(chain, manager -> manager.checkClientTrusted(chain, type));
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return caCertificates(keyring.authority()).toArray(X509Certificate[]::new);
+        return withAdditionalCas(keyring.authority()).toArray(X509Certificate[]::new);
     }
 
     @Override
@@ -73,11 +73,11 @@ final class ClientTrustManager extends X509ExtendedTrustManager {
         checkServerTrusted(chain, type);
     }
 
-    private interface Check {
+    private interface TrustCheck {
         void run(X509ExtendedTrustManager manager) throws CertificateException;
     }
 
-    private void check(X509Certificate[] chain, Check check) throws CertificateException {
+    private void runTrustCheck(X509Certificate[] chain, TrustCheck check) throws CertificateException {
         try {
             check.run(currentTrustManager());
         } catch (CertificateException e) {
@@ -89,25 +89,25 @@ final class ClientTrustManager extends X509ExtendedTrustManager {
     private X509ExtendedTrustManager currentTrustManager() {
         TrustState cached = trustState;
         if (!cached.ca.equals(keyring.authority())) {
-            cached = trustFor(keyring.authority());
+            cached = createTrustState(keyring.authority());
             trustState = cached;
         }
         return cached.manager;
     }
 
     private void logRejection(X509Certificate[] chain) {
-        long last = lastLogTime.get();
+        long last = lastLogNanos.get();
         long now = System.nanoTime();
-        if (now - last >= LOG_INTERVAL_NANOS && lastLogTime.compareAndSet(last, now)) {
+        if (now - last >= LOG_INTERVAL_NANOS && lastLogNanos.compareAndSet(last, now)) {
             X509Certificate certificate = chain[0];
             LOG.warn(
                     "rejected a client: its certificate for {} {}",
                     certificate.getSubjectX500Principal().getName(),
-                    reason(certificate));
+                    describeRejection(certificate));
         }
     }
 
-    private static String reason(X509Certificate certificate) {
+    private static String describeRejection(X509Certificate certificate) {
         try {
             certificate.checkValidity();
             return "is not signed by this server's CA. Use this server's kubeconfig";
@@ -119,11 +119,11 @@ final class ClientTrustManager extends X509ExtendedTrustManager {
         }
     }
 
-    private TrustState trustFor(X509Certificate ca) {
-        return new TrustState(ca, Authorities.trusting(caCertificates(ca)));
+    private TrustState createTrustState(X509Certificate ca) {
+        return new TrustState(ca, Authorities.trusting(withAdditionalCas(ca)));
     }
 
-    private List<X509Certificate> caCertificates(X509Certificate ca) {
+    private List<X509Certificate> withAdditionalCas(X509Certificate ca) {
         return Stream.concat(Stream.of(ca), additionalCas.stream()).toList();
     }
 }

@@ -38,7 +38,7 @@ public final class IdleConnectionHandler extends IdleStateHandler {
         return http2 == null
                 ? ChannelOperations.get(context.channel()) != null
                         && !Boolean.TRUE.equals(context.channel()
-                                .attr(RequestBodies.BODY_PENDING)
+                                .attr(RequestBodies.BODY_PENDING_ATTRIBUTE)
                                 .get())
                 : http2.connection().numActiveStreams() > 0;
     }

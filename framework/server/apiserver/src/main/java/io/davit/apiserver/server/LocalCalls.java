@@ -50,7 +50,7 @@ public final class LocalCalls implements AutoCloseable {
         }
         headers.set(ApiRequest.TARGET_HEADER, target);
         CompletableFuture<LocalResult> response = new CompletableFuture<>();
-        Disposable running = handler.handle(
+        Disposable subscription = handler.handle(
                         new LocalRequest(HttpMethod.valueOf(method), headers, body, eventLoops.next()),
                         new LocalResponse(response))
                 .subscribe(null, response::completeExceptionally, () -> {
@@ -60,7 +60,7 @@ public final class LocalCalls implements AutoCloseable {
                 });
         var unused = response.whenComplete((result, failure) -> {
             if (failure != null) {
-                running.dispose();
+                subscription.dispose();
             }
         });
         return response;

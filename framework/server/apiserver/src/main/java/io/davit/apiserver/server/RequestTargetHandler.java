@@ -15,15 +15,15 @@ import io.netty.handler.codec.http2.Http2HeadersFrame;
 @ChannelHandler.Sharable
 final class RequestTargetHandler extends ChannelInboundHandlerAdapter {
 
-    static final RequestTargetHandler HANDLER = new RequestTargetHandler();
+    static final RequestTargetHandler INSTANCE = new RequestTargetHandler();
 
-    private static final String NAME = "davit.requestTarget";
+    private static final String HANDLER_NAME = "davit.requestTarget";
 
     private RequestTargetHandler() {}
 
     /** Inserts this handler before the one that reads requests, whose name differs between HTTP/1.1 and HTTP/2. */
     static void addBefore(ChannelHandlerContext reader) {
-        reader.pipeline().addBefore(reader.name(), NAME, HANDLER);
+        reader.pipeline().addBefore(reader.name(), HANDLER_NAME, INSTANCE);
     }
 
     @Override

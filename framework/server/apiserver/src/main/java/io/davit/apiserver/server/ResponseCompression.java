@@ -15,20 +15,21 @@ import reactor.netty.http.server.compression.GzipOption;
  */
 public final class ResponseCompression {
 
-    private static final int MIN_BYTES = 128 * 1024;
-    private static final int LEVEL = 1;
+    private static final int COMPRESSION_THRESHOLD_BYTES = 128 * 1024;
+    private static final int GZIP_LEVEL = 1;
 
     private ResponseCompression() {}
 
     public static HttpServer enableOn(HttpServer server) {
         return server.compress(ResponseCompression::shouldCompress)
-                .compressOptions(GzipOption.builder().compressionLevel(LEVEL).build());
+                .compressOptions(
+                        GzipOption.builder().compressionLevel(GZIP_LEVEL).build());
     }
 
     /** OpenAPI v3 documents are cached by clients and sent uncompressed. */
     private static boolean shouldCompress(HttpServerRequest request, HttpServerResponse response) {
         HttpHeaders headers = response.responseHeaders();
-        if (headers.getInt(HttpHeaderNames.CONTENT_LENGTH, 0) <= MIN_BYTES
+        if (headers.getInt(HttpHeaderNames.CONTENT_LENGTH, 0) <= COMPRESSION_THRESHOLD_BYTES
                 || request.requestHeaders().get(ApiRequest.TARGET_HEADER, "").startsWith("/openapi/v3")
                 || !acceptsGzip(request)) {
             return false;

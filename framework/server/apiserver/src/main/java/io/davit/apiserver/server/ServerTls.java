@@ -28,7 +28,7 @@ import javax.net.ssl.TrustManager;
  */
 public final class ServerTls {
 
-    private static final ApplicationProtocolConfig PROTOCOLS = new ApplicationProtocolConfig(
+    private static final ApplicationProtocolConfig ALPN_CONFIG = new ApplicationProtocolConfig(
             Protocol.ALPN,
             SelectorFailureBehavior.NO_ADVERTISE,
             SelectedListenerFailureBehavior.ACCEPT,
@@ -38,22 +38,22 @@ public final class ServerTls {
     private ServerTls() {}
 
     /**
-     * @param others the client CAs in addition to the keyring's, such as those of proxies
+     * @param additionalClientCas the client CAs in addition to the keyring's, such as those of proxies
      */
     public static SslContext createContext(
-            Keyring keyring, Supplier<Credential> serving, List<X509Certificate> others) {
+            Keyring keyring, Supplier<Credential> servingCredential, List<X509Certificate> additionalClientCas) {
         try {
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(
-                    new KeyManager[] {new ServingKeyManager(serving)},
-                    new TrustManager[] {new ClientTrustManager(keyring, others)},
+                    new KeyManager[] {new ServingKeyManager(servingCredential)},
+                    new TrustManager[] {new ClientTrustManager(keyring, additionalClientCas)},
                     null);
             return new JdkSslContext(
                     tls,
                     false,
                     null,
                     SupportedCipherSuiteFilter.INSTANCE,
-                    PROTOCOLS,
+                    ALPN_CONFIG,
                     ClientAuth.OPTIONAL,
                     new String[] {"TLSv1.3", "TLSv1.2"},
                     false);

@@ -22,10 +22,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Statuses {
 
     /** The response body for unknown paths, sent as {@code text/plain; charset=utf-8}. */
-    public static final String PAGE_NOT_FOUND = "404 page not found\n";
+    public static final String PAGE_NOT_FOUND_BODY = "404 page not found\n";
 
     /** The details of a transient error: retry after one second. */
-    private static final Details RETRY_LATER = Details.NONE.withRetryAfter(1);
+    private static final Details RETRY_AFTER_DETAILS = Details.NONE.withRetryAfter(1);
 
     private Statuses() {}
 
@@ -55,11 +55,11 @@ public final class Statuses {
         }
         String message = failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
         return switch (failure) {
-            case UnavailableException passing ->
+            case UnavailableException unavailable ->
                 new ApiException(
-                        passing.isOverloaded() ? Reason.TOO_MANY_REQUESTS : Reason.SERVICE_UNAVAILABLE,
+                        unavailable.isOverloaded() ? Reason.TOO_MANY_REQUESTS : Reason.SERVICE_UNAVAILABLE,
                         message,
-                        RETRY_LATER);
+                        RETRY_AFTER_DETAILS);
             // No Retry-After: clients would automatically repeat a write that may have succeeded.
             case UnknownOutcomeException unknown when unknown.isTimeout() -> new ApiException(Reason.TIMEOUT, message);
             default -> ApiException.internal(message);

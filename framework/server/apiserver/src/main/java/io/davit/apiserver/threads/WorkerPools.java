@@ -14,24 +14,24 @@ import java.util.concurrent.TimeUnit;
  */
 public final class WorkerPools {
 
-    private static final int THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
+    private static final int THREAD_COUNT = Math.max(4, Runtime.getRuntime().availableProcessors());
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
 
     /** For tasks that may take seconds, such as converting lists, filling caches and building documents. */
-    public static final Executor LONG_TASKS = newPool("long-");
+    public static final Executor LONG_TASK_EXECUTOR = newPool("long-");
 
     /**
      * For tasks that take milliseconds and must not queue behind long ones, such as encoding a large object or starting
      * a watch.
      */
-    public static final Executor SHORT_TASKS = newPool("short-");
+    public static final Executor SHORT_TASK_EXECUTOR = newPool("short-");
 
     private WorkerPools() {}
 
     private static Executor newPool(String name) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                THREADS,
-                THREADS,
+                THREAD_COUNT,
+                THREAD_COUNT,
                 KEEP_ALIVE.toSeconds(),
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),

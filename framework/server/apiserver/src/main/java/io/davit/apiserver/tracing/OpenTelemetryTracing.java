@@ -27,11 +27,11 @@ import org.springframework.http.HttpHeaders;
 final class OpenTelemetryTracing implements Tracing {
 
     private static final int MILLION = 1_000_000;
-    private static final AttributeKey<String> SERVICE_NAME = AttributeKey.stringKey("service.name");
-    private static final AttributeKey<String> METHOD = AttributeKey.stringKey("http.request.method");
-    private static final AttributeKey<String> PATH = AttributeKey.stringKey("url.path");
-    private static final AttributeKey<Long> STATUS_CODE = AttributeKey.longKey("http.response.status_code");
-    private static final int SERVER_ERROR = 500;
+    private static final AttributeKey<String> SERVICE_NAME_KEY = AttributeKey.stringKey("service.name");
+    private static final AttributeKey<String> HTTP_METHOD_KEY = AttributeKey.stringKey("http.request.method");
+    private static final AttributeKey<String> URL_PATH_KEY = AttributeKey.stringKey("url.path");
+    private static final AttributeKey<Long> STATUS_CODE_KEY = AttributeKey.longKey("http.response.status_code");
+    private static final int MIN_SERVER_ERROR_CODE = 500;
 
     private static final TextMapGetter<HttpHeaders> HEADER_GETTER = new TextMapGetter<>() {
         @Override
@@ -46,20 +46,20 @@ final class OpenTelemetryTracing implements Tracing {
     };
 
     private final int samplingRatePerMillion;
-    private final SdkTracerProvider provider;
+    private final SdkTracerProvider tracerProvider;
     private final Tracer tracer;
 
     OpenTelemetryTracing(TracingSettings settings) {
         this.samplingRatePerMillion = settings.perMillion();
-        this.provider = SdkTracerProvider.builder()
-                .setResource(Resource.getDefault().merge(Resource.create(Attributes.of(SERVICE_NAME, "davit"))))
+        this.tracerProvider = SdkTracerProvider.builder()
+                .setResource(Resource.getDefault().merge(Resource.create(Attributes.of(SERVICE_NAME_KEY, "davit"))))
                 .setSampler(Sampler.parentBased(Sampler.traceIdRatioBased((double) samplingRatePerMillion / MILLION)))
                 .addSpanProcessor(BatchSpanProcessor.builder(OtlpGrpcSpanExporter.builder()
                                 .setEndpoint("http://" + settings.endpoint())
                                 .build())
                         .build())
                 .build();
-        this.tracer = provider.get("io.davit.apiserver");
+        this.tracer = tracerProvider.get("io.davit.apiserver");
     }
 
     @Override
@@ -68,9 +68,9 @@ final class OpenTelemetryTracing implements Tracing {
                 tracer,
                 tracer.spanBuilder(spanName(method, info))
                         .setSpanKind(SpanKind.SERVER)
-                        .setParent(parent(headers, RoleAuthorizer.isAdministrator(user)))
-                        .setAttribute(METHOD, method)
-                        .setAttribute(PATH, info.path())
+                        .setParent(extractParentContext(headers, RoleAuthorizer.isAdministrator(user)))
+                        .setAttribute(HTTP_METHOD_KEY, method)
+                        .setAttribute(URL_PATH_KEY, info.path())
                         .startSpan());
     }
 
@@ -97,11 +97,12 @@ final class OpenTelemetryTracing implements Tracing {
     }
 
     /** Any client may supply a trace context, but only trusted ones may force sampling. */
-    private Context parent(HttpHeaders headers, boolean trusted) {
-        Context sent = W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, HEADER_GETTER);
-        SpanContext parent = io.opentelemetry.api.trace.Span.fromContext(sent).getSpanContext();
+    private Context extractParentContext(HttpHeaders headers, boolean trusted) {
+        Context extracted = W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, HEADER_GETTER);
+        SpanContext parent =
+                io.opentelemetry.api.trace.Span.fromContext(extracted).getSpanContext();
         if (trusted || !parent.isValid()) {
-            return sent;
+            return extracted;
         }
         boolean sampled = ThreadLocalRandom.current().nextInt(MILLION) < samplingRatePerMillion;
         return Context.root()
@@ -114,7 +115,7 @@ final class OpenTelemetryTracing implements Tracing {
 
     @Override
     public void close() {
-        provider.close();
+        tracerProvider.close();
     }
 
     private static final class OpenTelemetrySpan extends Span {
@@ -138,7 +139,7 @@ final class OpenTelemetryTracing implements Tracing {
         }
 
         @Override
-        public void propagate(BiConsumer<String, String> header) {
+        public void injectHeaders(BiConsumer<String, String> header) {
             W3CTraceContextPropagator.getInstance()
                     .inject(Context.root().with(span), header, (to, name, value) -> header.accept(name, value));
         }
@@ -146,9 +147,9 @@ final class OpenTelemetryTracing implements Tracing {
         @Override
         public void end(int code) {
             if (code > 0) {
-                span.setAttribute(STATUS_CODE, (long) code);
+                span.setAttribute(STATUS_CODE_KEY, (long) code);
             }
-            if (code == 0 || code >= SERVER_ERROR) {
+            if (code == 0 || code >= MIN_SERVER_ERROR_CODE) {
                 span.setStatus(StatusCode.ERROR);
             }
             span.end();

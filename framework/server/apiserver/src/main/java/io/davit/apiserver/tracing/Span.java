@@ -15,7 +15,7 @@ public abstract class Span {
         }
 
         @Override
-        public void propagate(BiConsumer<String, String> header) {
+        public void injectHeaders(BiConsumer<String, String> headerSetter) {
             // nothing to propagate
         }
 
@@ -51,7 +51,7 @@ public abstract class Span {
     public abstract Span startClientSpan(String name);
 
     /** Propagates the trace context in headers. */
-    public abstract void propagate(BiConsumer<String, String> header);
+    public abstract void injectHeaders(BiConsumer<String, String> headerSetter);
 
     /**
      * @param code the HTTP status code; 0 if there was no response

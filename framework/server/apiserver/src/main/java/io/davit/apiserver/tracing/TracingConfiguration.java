@@ -14,7 +14,7 @@ import io.davit.model.error.FieldErrors;
  */
 public final class TracingConfiguration {
 
-    private static final int MILLION = 1_000_000;
+    private static final int MAX_SAMPLING_RATE = 1_000_000;
     private static final String DEFAULT_ENDPOINT = "localhost:4317";
 
     private TracingConfiguration() {}
@@ -22,16 +22,16 @@ public final class TracingConfiguration {
     /**
      * @throws ConfigurationException listing all errors
      */
-    public static TracingSettings parse(String text) {
+    public static TracingSettings parse(String yaml) {
         FieldErrors errors = new FieldErrors();
-        Section root = ConfigurationParser.read(text, "TracingConfiguration", errors);
+        Section root = ConfigurationParser.read(yaml, "TracingConfiguration", errors);
         String endpoint = root.text("endpoint");
         long rate = root.number("samplingRatePerMillion", 0);
         root.end();
-        if (rate < 0 || rate > MILLION) {
+        if (rate < 0 || rate > MAX_SAMPLING_RATE) {
             errors.invalid(root.at("samplingRatePerMillion"), rate, "must be between 0 and 1000000");
         }
-        if (!endpoint.isEmpty() && !isAddress(endpoint)) {
+        if (!endpoint.isEmpty() && !isHostAndPort(endpoint)) {
             errors.invalid(root.at("endpoint"), endpoint, "must be a host and a port, such as " + DEFAULT_ENDPOINT);
         }
         if (!errors.isEmpty()) {
@@ -40,7 +40,7 @@ public final class TracingConfiguration {
         return new TracingSettings(endpoint.isEmpty() ? DEFAULT_ENDPOINT : endpoint, (int) rate);
     }
 
-    private static boolean isAddress(String endpoint) {
+    private static boolean isHostAndPort(String endpoint) {
         int colon = endpoint.lastIndexOf(':');
         String port = endpoint.substring(colon + 1);
         return colon > 0

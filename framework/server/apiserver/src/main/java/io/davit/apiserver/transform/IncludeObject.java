@@ -11,7 +11,7 @@ enum IncludeObject {
     OBJECT;
 
     /** Parses {@code includeObject}, which defaults to metadata. */
-    static IncludeObject of(Query query) {
+    static IncludeObject fromQuery(Query query) {
         String text = query.firstValue("includeObject");
         return switch (text) {
             case "", "Metadata" -> METADATA;

@@ -28,14 +28,15 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Transformer {
 
     private final Transform transform;
-    private final IncludeObject include;
+    private final IncludeObject includeObject;
     private final String kind;
     private final TablePrinter printer;
     private final Clock clock;
 
-    private Transformer(Transform transform, IncludeObject include, String kind, TablePrinter printer, Clock clock) {
+    private Transformer(
+            Transform transform, IncludeObject includeObject, String kind, TablePrinter printer, Clock clock) {
         this.transform = transform;
-        this.include = include;
+        this.includeObject = includeObject;
         this.kind = kind;
         this.printer = printer;
         this.clock = clock;
@@ -49,12 +50,12 @@ public final class Transformer {
      */
     public static Transformer of(Transform transform, Query query, String kind, TablePrinter printer, Clock clock) {
         return transform instanceof Transform.Table
-                ? new Transformer(transform, IncludeObject.of(query), kind, printer, clockOf(query, clock))
+                ? new Transformer(transform, IncludeObject.fromQuery(query), kind, printer, resolveClock(query, clock))
                 : new Transformer(transform, IncludeObject.METADATA, kind, printer, clock);
     }
 
     /** Applies {@code relativeTo}, Davit's parameter for the time that the ages in a Table refer to. */
-    private static Clock clockOf(Query query, Clock clock) {
+    private static Clock resolveClock(Query query, Clock clock) {
         String text = query.firstValue("relativeTo");
         if (text.isEmpty()) {
             return clock;
@@ -116,7 +117,7 @@ public final class Transformer {
      * Tables with sorted rows cannot.
      */
     public boolean isStreamable(List<?> objects) {
-        return !objects.isEmpty() && printer.order() == null;
+        return !objects.isEmpty() && printer.rowComparator() == null;
     }
 
     /** Returns whether objects are passed through unchanged. */
@@ -131,13 +132,13 @@ public final class Transformer {
 
     /** Returns whether elements contain only cells and metadata. */
     public boolean includesOnlyMetadata() {
-        return !(transform instanceof Transform.None) && include != IncludeObject.OBJECT;
+        return !(transform instanceof Transform.None) && includeObject != IncludeObject.OBJECT;
     }
 
     /** Returns a list without elements, whose array is the last field. */
     public ObjectNode emptyList(ObjectNode metadata) {
         if (transform instanceof Transform.MetadataList list) {
-            ObjectNode document = withTypeMeta("PartialObjectMetadataList", list.version());
+            ObjectNode document = newDocument("PartialObjectMetadataList", list.version());
             document.set("metadata", metadata);
             document.putArray("items");
             return document;
@@ -157,7 +158,7 @@ public final class Transformer {
 
     private ObjectNode toTable(
             Transform.Table table, ObjectNode metadata, List<ObjectVersions> objects, boolean withColumns) {
-        ObjectNode document = withTypeMeta("Table", table.version());
+        ObjectNode document = newDocument("Table", table.version());
         document.set("metadata", metadata);
         if (withColumns) {
             ArrayNode columns = document.putArray("columnDefinitions");
@@ -168,12 +169,12 @@ public final class Transformer {
             document.putNull("columnDefinitions");
         }
         ArrayNode rows = document.putArray("rows");
-        sort(objects).forEach(object -> rows.add(toRow(object, table.version())));
+        sortRows(objects).forEach(object -> rows.add(toRow(object, table.version())));
         return document;
     }
 
-    private List<ObjectVersions> sort(List<ObjectVersions> objects) {
-        Comparator<ObjectNode> order = printer.order();
+    private List<ObjectVersions> sortRows(List<ObjectVersions> objects) {
+        Comparator<ObjectNode> order = printer.rowComparator();
         return order == null
                 ? objects
                 : objects.stream()
@@ -189,7 +190,7 @@ public final class Transformer {
             ArrayNode list = row.putArray("conditions");
             conditions.forEach(condition -> list.add(condition.toJson()));
         }
-        switch (include) {
+        switch (includeObject) {
             case NONE -> row.putNull("object");
             case METADATA -> row.set("object", toPartialMetadata(object, version));
             case OBJECT -> row.set("object", object.served());
@@ -198,7 +199,7 @@ public final class Transformer {
     }
 
     private static ObjectNode toPartialMetadataList(ObjectNode metadata, List<ObjectVersions> objects, String version) {
-        ObjectNode document = withTypeMeta("PartialObjectMetadataList", version);
+        ObjectNode document = newDocument("PartialObjectMetadataList", version);
         document.set("metadata", metadata);
         if (objects.isEmpty()) {
             // Upstream encodes a nil slice as null.
@@ -210,7 +211,7 @@ public final class Transformer {
     }
 
     private static ObjectNode toPartialMetadata(ObjectVersions object, String version) {
-        ObjectNode document = withTypeMeta("PartialObjectMetadata", version);
+        ObjectNode document = newDocument("PartialObjectMetadata", version);
         JsonNode metadata = object.served().get("metadata");
         document.set("metadata", metadata == null ? Json.object() : metadata);
         return document;
@@ -227,7 +228,7 @@ public final class Transformer {
         return metadata;
     }
 
-    private static ObjectNode withTypeMeta(String kind, String version) {
+    private static ObjectNode newDocument(String kind, String version) {
         return Json.object().put("kind", kind).put("apiVersion", "meta.k8s.io/" + version);
     }
 

@@ -10,22 +10,22 @@ import java.time.Duration;
 final class FlushRateLimiter {
 
     /** The maximum delay, which is also the flush interval of a constantly busy watch. */
-    static final long INTERVAL = Duration.ofMillis(8).toNanos();
+    static final long INTERVAL_NANOS = Duration.ofMillis(8).toNanos();
 
     /** The number of flushes allowed without delay. */
     static final int BURST = 50;
 
     /** The time at which all flushes so far would have finished at the steady rate. */
-    private long nextFreeTime;
+    private long nextFreeNanos;
 
     FlushRateLimiter(long now) {
-        this.nextFreeTime = now;
+        this.nextFreeNanos = now;
     }
 
     /** Counts a flush and returns its delay in nanoseconds. */
     long reserve(long now) {
-        long debt = Math.clamp(nextFreeTime - now, 0, BURST * INTERVAL);
-        nextFreeTime = now + debt + INTERVAL;
-        return Math.max(0, debt - (BURST - 1) * INTERVAL);
+        long debt = Math.clamp(nextFreeNanos - now, 0, BURST * INTERVAL_NANOS);
+        nextFreeNanos = now + debt + INTERVAL_NANOS;
+        return Math.max(0, debt - (BURST - 1) * INTERVAL_NANOS);
     }
 }

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class TransformingWatchEncoder implements WatchEncoder {
 
-    private static final int FRAME_OVERHEAD = 128;
+    private static final int FRAME_OVERHEAD_BYTES = 128;
 
     private final ServedVersion servedVersion;
     private final Encoding encoding;
@@ -42,7 +42,7 @@ public final class TransformingWatchEncoder implements WatchEncoder {
     public byte[] encodeEvent(String type, CachedObject object) {
         byte[] json = servedVersion.current().render(object);
         if (encoding == Encoding.PROTOBUF && transformer.isIdentity()) {
-            return Protobuf.watchFrame(type, json);
+            return Protobuf.encodeWatchFrame(type, json);
         }
         return encoding != Encoding.PROTOBUF
                         && metadataPrefix != null
@@ -52,23 +52,23 @@ public final class TransformingWatchEncoder implements WatchEncoder {
     }
 
     @Override
-    public byte[] encodeEvent(String type, CachedObject object, CacheEvent from) {
+    public byte[] encodeEvent(String type, CachedObject object, CacheEvent sourceEvent) {
         return transformer.producesTables()
                 ? encodeEvent(type, object)
-                : from.frame(
-                        new Shared(servedVersion.current().codec().view(), type, encoding, metadataPrefix),
+                : sourceEvent.getOrEncodeFrame(
+                        new FrameCacheKey(servedVersion.current().codec().view(), type, encoding, metadataPrefix),
                         () -> encodeEvent(type, object));
     }
 
-    private record Shared(
+    private record FrameCacheKey(
             Object view,
             String type,
             Encoding encoding,
-            @Nullable String beforeMetadata) {}
+            @Nullable String metadataPrefix) {}
 
     /** Copies the metadata without parsing it, because the garbage collector watches the metadata of every object. */
     private byte[] encodeMetadataLine(String type, byte[] stored) {
-        ByteArrayOutputStream line = new ByteArrayOutputStream(stored.length + FRAME_OVERHEAD);
+        ByteArrayOutputStream line = new ByteArrayOutputStream(stored.length + FRAME_OVERHEAD_BYTES);
         line.writeBytes(
                 ("{\"type\":\"" + type + "\",\"object\":" + metadataPrefix).getBytes(StandardCharsets.US_ASCII));
         line.writeBytes(StoredJson.extractMetadata(stored));
@@ -78,7 +78,7 @@ public final class TransformingWatchEncoder implements WatchEncoder {
 
     @Override
     public byte[] encodeBookmark(long revision, boolean initialEventsEnd) {
-        ObjectNode object = WatchEncoder.bookmarkObject(servedVersion, revision, initialEventsEnd);
+        ObjectNode object = WatchEncoder.createBookmarkObject(servedVersion, revision, initialEventsEnd);
         return encodeFrame("BOOKMARK", new ObjectVersions(object, object));
     }
 
@@ -95,7 +95,7 @@ public final class TransformingWatchEncoder implements WatchEncoder {
 
     private byte[] encodeLine(String type, ObjectNode object) {
         if (encoding == Encoding.PROTOBUF) {
-            return Protobuf.watchFrame(type, Json.bytes(object));
+            return Protobuf.encodeWatchFrame(type, Json.bytes(object));
         }
         ObjectNode event = Json.object().put("type", type);
         event.set("object", object);

@@ -16,7 +16,7 @@ public interface WatchEncoder {
     byte[] encodeEvent(String type, CachedObject object);
 
     /** Returns a frame that watchers may share, encoded once per event and type. */
-    default byte[] encodeEvent(String type, CachedObject object, CacheEvent from) {
+    default byte[] encodeEvent(String type, CachedObject object, CacheEvent sourceEvent) {
         return encodeEvent(type, object);
     }
 
@@ -28,12 +28,12 @@ public interface WatchEncoder {
     byte[] encodeError(ApiException rejection);
 
     /** Returns an encoder for untransformed JSON objects. */
-    static WatchEncoder json(ServedVersion servedVersion) {
+    static WatchEncoder forJson(ServedVersion servedVersion) {
         return new JsonEncoder(servedVersion);
     }
 
     /** Returns the object of a bookmark event, which carries the resourceVersion. */
-    static ObjectNode bookmarkObject(ServedVersion servedVersion, long revision, boolean initialEventsEnd) {
+    static ObjectNode createBookmarkObject(ServedVersion servedVersion, long revision, boolean initialEventsEnd) {
         ObjectNode object = Json.object()
                 .put("kind", servedVersion.definition().kind().kind())
                 .put("apiVersion", servedVersion.definition().groupVersion().toString());
@@ -60,14 +60,14 @@ public interface WatchEncoder {
         }
 
         @Override
-        public byte[] encodeEvent(String type, CachedObject object, CacheEvent from) {
-            return from.frame(
-                    new Shared(servedVersion.current().codec().view(), type), () -> encodeEvent(type, object));
+        public byte[] encodeEvent(String type, CachedObject object, CacheEvent sourceEvent) {
+            return sourceEvent.getOrEncodeFrame(
+                    new FrameCacheKey(servedVersion.current().codec().view(), type), () -> encodeEvent(type, object));
         }
 
         @Override
         public byte[] encodeBookmark(long revision, boolean initialEventsEnd) {
-            ObjectNode object = bookmarkObject(servedVersion, revision, initialEventsEnd);
+            ObjectNode object = createBookmarkObject(servedVersion, revision, initialEventsEnd);
             return encodeLine(Json.object().put("type", "BOOKMARK").set("object", object));
         }
 
@@ -83,6 +83,6 @@ public interface WatchEncoder {
             return line;
         }
 
-        private record Shared(Object view, String type) {}
+        private record FrameCacheKey(Object view, String type) {}
     }
 }

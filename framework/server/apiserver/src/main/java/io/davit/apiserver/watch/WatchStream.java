@@ -49,8 +49,8 @@ import reactor.core.scheduler.Schedulers;
 public final class WatchStream {
 
     private static final Duration BOOKMARK_INTERVAL = Duration.ofSeconds(60);
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    private static final int BATCH_BYTES = 64 * 1024;
+    private static final Duration REVISION_WAIT_TIMEOUT = Duration.ofSeconds(3);
+    private static final int MAX_BATCH_BYTES = 64 * 1024;
 
     /** The maximum number of log bytes that an event loop encodes at a time. */
     private static final int MAX_INLINE_BYTES = 32 * 1024;
@@ -67,10 +67,10 @@ public final class WatchStream {
     private final String keyPrefix;
     private final Predicate<CachedObject> selection;
     private final WatchEncoder watchEncoder;
-    private final StartPosition start;
+    private final StartPosition startPosition;
     private final boolean allowBookmarks;
     private final Duration timeout;
-    private final LongAdder sentEvents;
+    private final LongAdder sentEventsCounter;
     private Runnable onInitialized = () -> {};
     private volatile WatchCache.@Nullable Snapshot initialState;
 
@@ -93,18 +93,19 @@ public final class WatchStream {
             String keyPrefix,
             Predicate<CachedObject> selection,
             WatchEncoder watchEncoder,
-            StartPosition start,
+            StartPosition startPosition,
             boolean allowBookmarks,
             Duration timeout) {
         this.servedVersion = servedVersion;
         this.keyPrefix = keyPrefix;
         this.selection = selection;
         this.watchEncoder = watchEncoder;
-        this.start = start;
+        this.startPosition = startPosition;
         this.allowBookmarks = allowBookmarks;
         this.timeout = timeout;
         GroupVersionResource resource = servedVersion.definition().resource();
-        this.sentEvents = Metrics.WATCH_EVENTS.withLabels(resource.group(), resource.version(), resource.resource());
+        this.sentEventsCounter =
+                Metrics.WATCH_EVENTS.withLabels(resource.group(), resource.version(), resource.resource());
     }
 
     /** Registers a listener that runs once the initial events are sent. */
@@ -118,22 +119,22 @@ public final class WatchStream {
      * that must arrive as an event. Failures are reported through the stream.
      */
     public Mono<Void> prepare() {
-        if (!start.sendInitialEvents()) {
+        if (!startPosition.sendInitialEvents()) {
             return Mono.empty();
         }
-        return Mono.fromFuture(() -> CompletableFuture.runAsync(this::captureInitialState, workers()))
+        return Mono.fromFuture(() -> CompletableFuture.runAsync(this::captureInitialState, selectExecutor()))
                 .onErrorComplete(RuntimeException.class);
     }
 
     private void captureInitialState() {
-        WatchCache cache = servedVersion.stored().cache();
-        if (start.minRevision() <= cache.revision()) {
+        WatchCache cache = servedVersion.storage().cache();
+        if (startPosition.minRevision() <= cache.revision()) {
             initialState = cache.list(keyPrefix, null, 0, selection);
         }
     }
 
-    private Executor workers() {
-        return servedVersion.stored().isCached() ? WorkerPools.SHORT_TASKS : WorkerPools.LONG_TASKS;
+    private Executor selectExecutor() {
+        return servedVersion.storage().isCached() ? WorkerPools.SHORT_TASK_EXECUTOR : WorkerPools.LONG_TASK_EXECUTOR;
     }
 
     /** Emits one frame at a time. */
@@ -147,7 +148,7 @@ public final class WatchStream {
      * @param eventLoop the event loop of the reader's connection, or null
      */
     public Flux<byte[]> batches(@Nullable ScheduledExecutorService eventLoop) {
-        return Flux.from(subscriber -> new WatchSubscription(subscriber, BATCH_BYTES, eventLoop).initialize());
+        return Flux.from(subscriber -> new WatchSubscription(subscriber, MAX_BATCH_BYTES, eventLoop).initialize());
     }
 
     /** The active subscription. Signals are serialized by the work-in-progress counter. */
@@ -156,7 +157,7 @@ public final class WatchStream {
         private final Subscriber<? super byte[]> subscriber;
         private final int maxBatchBytes;
         private final @Nullable ScheduledExecutorService eventLoop;
-        private final Runnable sendInline = this::sendInline;
+        private final Runnable sendInlineTask = this::sendInline;
         private final AtomicLong requested = new AtomicLong();
         /** Starts at 1, so that changes and demand that arrive while the stream opens are handled afterwards. */
         private final AtomicInteger workInProgress = new AtomicInteger(1);
@@ -190,20 +191,20 @@ public final class WatchStream {
 
         void initialize() {
             subscriber.onSubscribe(this);
-            workers().execute(this::open);
+            selectExecutor().execute(this::open);
         }
 
         private void open() {
             WatchCache cache;
             try {
-                cache = servedVersion.stored().cache();
+                cache = servedVersion.storage().cache();
             } catch (RuntimeException e) {
                 fail(Statuses.toApiException(e));
                 return;
             }
-            if (start.sendInitialEvents() && start.minRevision() > cache.revision()) {
+            if (startPosition.sendInitialEvents() && startPosition.minRevision() > cache.revision()) {
                 BLOCKING_EXECUTOR.execute(() -> {
-                    if (cache.awaitRevision(start.minRevision(), TIMEOUT)) {
+                    if (cache.awaitRevision(startPosition.minRevision(), REVISION_WAIT_TIMEOUT)) {
                         open(cache);
                     } else {
                         fail(tooLargeResourceVersion(cache));
@@ -218,7 +219,7 @@ public final class WatchStream {
 
         private void open(WatchCache cache) {
             try {
-                if (start.sendInitialEvents()) {
+                if (startPosition.sendInitialEvents()) {
                     WatchCache.Snapshot listed = initialState;
                     initialState = null;
                     WatchCache.ListAndWatch position = listed == null
@@ -230,11 +231,11 @@ public final class WatchStream {
                         servedVersion.render(position.state().objects());
                     }
                     initialObjects = position.state().objects().iterator();
-                    if (start.sendEndBookmark()) {
+                    if (startPosition.sendEndBookmark()) {
                         endBookmarkRevision = position.state().revision();
                     }
                 } else {
-                    watcher = cache.watch(start.afterRevision(), this::scheduleSend);
+                    watcher = cache.watch(startPosition.afterRevision(), this::scheduleSend);
                 }
             } catch (RuntimeException e) {
                 fail(Statuses.toApiException(e));
@@ -295,22 +296,22 @@ public final class WatchStream {
         }
 
         private void dispatch() {
-            long wait = hasBacklog ? 0 : flushLimiter.reserve(System.nanoTime());
+            long delayNanos = hasBacklog ? 0 : flushLimiter.reserve(System.nanoTime());
             if (eventLoop != null && !initializing && !hasBacklog) {
-                onEventLoop(eventLoop, wait);
-            } else if (wait == 0) {
-                offload();
+                scheduleOnEventLoop(eventLoop, delayNanos);
+            } else if (delayNanos == 0) {
+                sendOnWorker();
             } else {
-                var unused = Schedulers.parallel().schedule(this::offload, wait, TimeUnit.NANOSECONDS);
+                var unused = Schedulers.parallel().schedule(this::sendOnWorker, delayNanos, TimeUnit.NANOSECONDS);
             }
         }
 
-        private void onEventLoop(ScheduledExecutorService loop, long wait) {
+        private void scheduleOnEventLoop(ScheduledExecutorService loop, long delayNanos) {
             try {
-                if (wait == 0) {
-                    loop.execute(sendInline);
+                if (delayNanos == 0) {
+                    loop.execute(sendInlineTask);
                 } else {
-                    var unused = loop.schedule(sendInline, wait, TimeUnit.NANOSECONDS);
+                    var unused = loop.schedule(sendInlineTask, delayNanos, TimeUnit.NANOSECONDS);
                 }
             } catch (RejectedExecutionException stopped) {
                 cancel();
@@ -321,7 +322,7 @@ public final class WatchStream {
             int missed = workInProgress.get();
             CacheWatcher open = watcher;
             if (open == null || servedVersion.current().mayBlock() || !open.isBacklogWithin(MAX_INLINE_BYTES)) {
-                offload();
+                sendOnWorker();
                 return;
             }
             send();
@@ -330,7 +331,7 @@ public final class WatchStream {
             }
         }
 
-        private void offload() {
+        private void sendOnWorker() {
             (servedVersion.current().mayBlock() ? BLOCKING_EXECUTOR : SEND_EXECUTOR).execute(this::resume);
         }
 
@@ -396,7 +397,7 @@ public final class WatchStream {
             try {
                 byte[] frame = readFrame();
                 if (frame != null) {
-                    sentEvents.increment();
+                    sentEventsCounter.increment();
                 }
                 return frame;
             } catch (RuntimeException e) {
@@ -455,9 +456,9 @@ public final class WatchStream {
         private byte @Nullable [] encodeFrame(CacheEvent event) {
             CachedObject now = event.object();
             CachedObject before = event.previous();
-            boolean desired = now != null && selection.test(now);
+            boolean matchesNow = now != null && selection.test(now);
             boolean matchedBefore = before != null && selection.test(before);
-            if (now != null && desired) {
+            if (now != null && matchesNow) {
                 return watchEncoder.encodeEvent(matchedBefore ? "MODIFIED" : "ADDED", now, event);
             }
             CachedObject deleted = matchedBefore ? event.deletedState() : null;
@@ -480,7 +481,8 @@ public final class WatchStream {
         private ApiException tooLargeResourceVersion(WatchCache cache) {
             return new ApiException(
                     Reason.TIMEOUT,
-                    "Timeout: Too large resource version: " + start.minRevision() + ", current: " + cache.revision(),
+                    "Timeout: Too large resource version: " + startPosition.minRevision() + ", current: "
+                            + cache.revision(),
                     Details.NONE
                             .withCauses(List.of(new Cause("ResourceVersionTooLarge", "Too large resource version", "")))
                             .withRetryAfter(1));

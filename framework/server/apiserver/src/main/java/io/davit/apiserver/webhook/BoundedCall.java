@@ -26,21 +26,21 @@ public final class BoundedCall {
      */
     public static byte[] send(HttpClient client, HttpRequest request, Duration timeout) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        CompletableFuture<HttpResponse<Void>> sent = client.sendAsync(
+        CompletableFuture<HttpResponse<Void>> responseFuture = client.sendAsync(
                 request, BodyHandlers.ofByteArrayConsumer(chunk -> chunk.ifPresent(bytes -> append(bytes, body))));
         try {
-            HttpResponse<Void> response = sent.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            HttpResponse<Void> response = responseFuture.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             if (response.statusCode() != 200 && response.statusCode() != 201) {
                 throw new IOException(request.uri() + " answered " + response.statusCode());
             }
             return body.toByteArray();
         } catch (TimeoutException e) {
-            sent.cancel(true);
+            responseFuture.cancel(true);
             throw new IOException("timed out waiting for a response from " + request.uri(), e);
         } catch (ExecutionException e) {
-            throw new IOException("cannot reach " + request.uri() + ": " + reason(e), e);
+            throw new IOException("cannot reach " + request.uri() + ": " + describeFailure(e), e);
         } catch (InterruptedException e) {
-            sent.cancel(true);
+            responseFuture.cancel(true);
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
@@ -53,7 +53,7 @@ public final class BoundedCall {
         body.writeBytes(chunk);
     }
 
-    private static String reason(ExecutionException e) {
+    private static String describeFailure(ExecutionException e) {
         Throwable cause = e.getCause() == null ? e : e.getCause();
         String message = cause.getMessage();
         return message == null ? cause.getClass().getSimpleName() : message;

@@ -29,7 +29,7 @@ final class ConnectionPool implements AutoCloseable {
     private final HashedWheelTimer timer = new HashedWheelTimer(new DefaultThreadFactory("webhook-deadlines", true));
 
     /** Ordered most recently used first, so that the extra connections of a burst expire. */
-    private final Map<HttpsConnection.Route, Deque<IdleConnection>> idle = new HashMap<>();
+    private final Map<HttpsConnection.Route, Deque<IdleConnection>> idleByRoute = new HashMap<>();
 
     private boolean closed;
 
@@ -41,12 +41,12 @@ final class ConnectionPool implements AutoCloseable {
     WebhookHttpResponse send(HttpsConnection.Route route, ClassicHttpRequest request, Duration timeout)
             throws IOException, TimeoutException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        HttpsConnection retained = acquire(route);
-        if (retained != null) {
+        HttpsConnection pooled = acquire(route);
+        if (pooled != null) {
             try {
-                return send(retained, request, deadline);
+                return send(pooled, request, deadline);
             } catch (IOException e) {
-                if (retained.hasResponded()) {
+                if (pooled.hasResponded()) {
                     throw e;
                 }
             }
@@ -56,7 +56,7 @@ final class ConnectionPool implements AutoCloseable {
 
     private WebhookHttpResponse send(HttpsConnection connection, ClassicHttpRequest request, long deadline)
             throws IOException, TimeoutException {
-        Timeout abort = closeAt(deadline, connection);
+        Timeout abort = scheduleClose(deadline, connection);
         boolean reusable = false;
         try {
             WebhookHttpResponse response = connection.send(request);
@@ -74,7 +74,7 @@ final class ConnectionPool implements AutoCloseable {
         }
     }
 
-    private synchronized Timeout closeAt(long deadline, HttpsConnection connection) throws IOException {
+    private synchronized Timeout scheduleClose(long deadline, HttpsConnection connection) throws IOException {
         if (closed) {
             connection.close();
             throw new IOException("the API server is stopping");
@@ -84,13 +84,13 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     private synchronized @Nullable HttpsConnection acquire(HttpsConnection.Route route) {
-        Deque<IdleConnection> retained = idle.get(route);
-        if (retained == null) {
+        Deque<IdleConnection> pooled = idleByRoute.get(route);
+        if (pooled == null) {
             return null;
         }
-        IdleConnection last = retained.removeFirst();
-        if (retained.isEmpty()) {
-            idle.remove(route);
+        IdleConnection last = pooled.removeFirst();
+        if (pooled.isEmpty()) {
+            idleByRoute.remove(route);
         }
         return last.expiry().cancel() ? last.connection() : null;
     }
@@ -99,7 +99,8 @@ final class ConnectionPool implements AutoCloseable {
         if (!closed) {
             Timeout expiry = timer.newTimeout(
                     (CloseTask) over -> expire(connection), MAX_IDLE_TIME.toSeconds(), TimeUnit.SECONDS);
-            idle.computeIfAbsent(connection.route(), any -> new ArrayDeque<>())
+            idleByRoute
+                    .computeIfAbsent(connection.route(), any -> new ArrayDeque<>())
                     .addFirst(new IdleConnection(connection, expiry));
         }
         return !closed;
@@ -107,9 +108,9 @@ final class ConnectionPool implements AutoCloseable {
 
     private synchronized void expire(HttpsConnection connection) {
         connection.close();
-        idle.computeIfPresent(connection.route(), (route, retained) -> {
-            retained.removeIf(each -> each.connection() == connection);
-            return retained.isEmpty() ? null : retained;
+        idleByRoute.computeIfPresent(connection.route(), (route, pooled) -> {
+            pooled.removeIf(each -> each.connection() == connection);
+            return pooled.isEmpty() ? null : pooled;
         });
     }
 

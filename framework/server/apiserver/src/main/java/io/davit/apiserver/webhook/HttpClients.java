@@ -11,12 +11,12 @@ public final class HttpClients {
      * Dedicated event loops, because any Spring application in the JVM disposes of Reactor Netty's global ones on
      * shutdown. The threads start on first use.
      */
-    private static final LoopResources LOOPS =
+    private static final LoopResources LOOP_RESOURCES =
             LoopResources.create("davit-client", Runtime.getRuntime().availableProcessors(), true);
 
     private HttpClients() {}
 
     public static HttpClient withPool(ConnectionProvider connections) {
-        return HttpClient.create(connections).runOn(LOOPS);
+        return HttpClient.create(connections).runOn(LOOP_RESOURCES);
     }
 }

@@ -43,12 +43,12 @@ final class HttpsConnection implements AutoCloseable {
      *
      * @param host the name or address that the server's certificate must match
      */
-    record Route(InetSocketAddress address, String host, SSLContext tls) {}
+    record Route(InetSocketAddress address, String host, SSLContext sslContext) {}
 
     private final Route route;
     private final Socket socket = new Socket(Proxy.NO_PROXY);
     private final CompletableFuture<InetSocketAddress> resolvedAddress = new CompletableFuture<>();
-    private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(HTTP_CONFIG);
+    private final DefaultBHttpClientConnection httpConnection = new DefaultBHttpClientConnection(HTTP_CONFIG);
     private boolean responded;
     private boolean reusable;
 
@@ -67,10 +67,10 @@ final class HttpsConnection implements AutoCloseable {
         }
         HttpCoreContext context = HttpCoreContext.create();
         try {
-            ClassicHttpResponse response = REQUEST_EXECUTOR.execute(request, http, context);
+            ClassicHttpResponse response = REQUEST_EXECUTOR.execute(request, httpConnection, context);
             responded = true;
             WebhookHttpResponse result = WebhookHttpResponse.read(response);
-            reusable = REQUEST_EXECUTOR.keepAlive(request, response, http, context);
+            reusable = REQUEST_EXECUTOR.keepAlive(request, response, httpConnection, context);
             return result;
         } catch (HttpException e) {
             responded = true;
@@ -91,12 +91,12 @@ final class HttpsConnection implements AutoCloseable {
     private void open() throws IOException {
         socket.setTcpNoDelay(true);
         socket.connect(resolve());
-        SSLSocket secured = (SSLSocket) route.tls()
+        SSLSocket secured = (SSLSocket) route.sslContext()
                 .getSocketFactory()
                 .createSocket(socket, route.host(), route.address().getPort(), true);
         secured.setSSLParameters(ServiceTls.withServerName(secured.getSSLParameters(), route.host()));
         secured.startHandshake();
-        http.bind(secured, socket);
+        httpConnection.bind(secured, socket);
     }
 
     /**

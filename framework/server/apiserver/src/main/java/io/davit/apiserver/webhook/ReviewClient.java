@@ -30,7 +30,7 @@ public final class ReviewClient implements AutoCloseable {
         this.target = target;
         this.timeout = timeout;
         this.client = HttpClient.newBuilder()
-                .sslContext(target.tls())
+                .sslContext(target.sslContext())
                 .connectTimeout(CONNECT_TIMEOUT)
                 .build();
     }
@@ -43,10 +43,10 @@ public final class ReviewClient implements AutoCloseable {
     /**
      * Sends a review and returns the {@code status} of the response.
      *
-     * @param max the timeout of this call
+     * @param callTimeout the timeout of this call
      * @throws UncheckedIOException on timeout or an invalid response; the message names the server
      */
-    public JsonNode fetchStatus(ObjectNode review, Duration max) {
+    public JsonNode fetchStatus(ObjectNode review, Duration callTimeout) {
         HttpRequest.Builder request = HttpRequest.newBuilder(target.server())
                 .header("Content-Type", "application/json")
                 .header("Accept", "application/json")
@@ -54,23 +54,23 @@ public final class ReviewClient implements AutoCloseable {
         if (!target.token().isEmpty()) {
             request.header("Authorization", "Bearer " + target.token());
         }
-        long end = System.nanoTime() + max.toNanos();
+        long deadlineNanos = System.nanoTime() + callTimeout.toNanos();
         for (int attempt = 1; ; attempt++) {
             try {
-                Duration left = Duration.ofNanos(end - System.nanoTime());
-                return Json.parse(BoundedCall.send(client, request.build(), left))
+                Duration remaining = Duration.ofNanos(deadlineNanos - System.nanoTime());
+                return Json.parse(BoundedCall.send(client, request.build(), remaining))
                         .path("status");
             } catch (ApiException e) {
-                throw failure(target.server() + " returned invalid JSON: " + e.message(), e);
+                throw createFailure(target.server() + " returned invalid JSON: " + e.message(), e);
             } catch (IOException e) {
-                if (attempt == MAX_ATTEMPTS || System.nanoTime() - end >= 0) {
-                    throw failure(String.valueOf(e.getMessage()), e);
+                if (attempt == MAX_ATTEMPTS || System.nanoTime() - deadlineNanos >= 0) {
+                    throw createFailure(String.valueOf(e.getMessage()), e);
                 }
             }
         }
     }
 
-    private static UncheckedIOException failure(String message, Exception cause) {
+    private static UncheckedIOException createFailure(String message, Exception cause) {
         return new UncheckedIOException(message, new IOException(message, cause));
     }
 

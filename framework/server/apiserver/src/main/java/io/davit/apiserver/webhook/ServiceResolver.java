@@ -25,10 +25,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ServiceResolver {
 
-    private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
-    private static final GroupVersionResource ENDPOINT_SLICES =
+    private static final GroupVersionResource SERVICES_RESOURCE = new GroupVersionResource("", "v1", "services");
+    private static final GroupVersionResource ENDPOINT_SLICES_RESOURCE =
             new GroupVersionResource("discovery.k8s.io", "v1", "endpointslices");
-    private static final String SERVICE_NAME = "kubernetes.io/service-name";
+    private static final String SERVICE_NAME_LABEL = "kubernetes.io/service-name";
 
     private static final String SIMULATED_NODE_HINT =
             "run the server outside the cluster and point the Service or URL at it, or " + Simulation.USE_REAL_NODES;
@@ -43,7 +43,7 @@ public final class ServiceResolver {
 
     /** @throws WebhookCallException if it has no address, or only simulated ones */
     public InetSocketAddress resolveService(WebhookEndpoint.Service serviceRef) {
-        CachedObject cached = catalog.get(SERVICES, serviceRef.namespace(), serviceRef.name());
+        CachedObject cached = catalog.get(SERVICES_RESOURCE, serviceRef.namespace(), serviceRef.name());
         if (cached == null) {
             throw new WebhookCallException("service " + Json.quote(serviceRef.name()) + " not found");
         }
@@ -74,7 +74,7 @@ public final class ServiceResolver {
 
     /** @throws WebhookCallException if the host is an address of a simulated node or its pods */
     InetSocketAddress resolveHost(String host, int port) {
-        Optional<String> node = simulatedNodes.ownerOf(host);
+        Optional<String> node = simulatedNodes.findNodeByPodIp(host);
         if (node.isPresent()) {
             throw new WebhookCallException("%s is an address of the simulated node %s, whose pods run no code: %s"
                     .formatted(host, Json.quote(node.get()), SIMULATED_NODE_HINT));
@@ -95,7 +95,7 @@ public final class ServiceResolver {
         }
         List<Endpoint> real = ready.stream()
                 .filter(each -> !simulatedNodes.isSimulatedPod(each.entry())
-                        && simulatedNodes.ownerOf(each.host()).isEmpty())
+                        && simulatedNodes.findNodeByPodIp(each.host()).isEmpty())
                 .toList();
         if (real.isEmpty()) {
             Endpoint first = ready.getFirst();
@@ -109,11 +109,11 @@ public final class ServiceResolver {
 
     /** The EndpointSlices of a service. */
     public static List<ObjectNode> listEndpointSlices(Catalog catalog, String namespace, String service) {
-        ServedVersion slices = catalog.find(ENDPOINT_SLICES);
+        ServedVersion slices = catalog.find(ENDPOINT_SLICES_RESOURCE);
         return slices == null
                 ? List.of()
-                : slices.stored().cache().list(slices.stored().keyPrefix(namespace)).objects().stream()
-                        .filter(slice -> service.equals(slice.labels().get(SERVICE_NAME)))
+                : slices.storage().cache().list(slices.storage().keyPrefix(namespace)).objects().stream()
+                        .filter(slice -> service.equals(slice.labels().get(SERVICE_NAME_LABEL)))
                         .map(CachedObject::tree)
                         .toList();
     }

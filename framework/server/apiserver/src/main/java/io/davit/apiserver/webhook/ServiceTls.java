@@ -22,8 +22,8 @@ public final class ServiceTls {
     /**
      * @param host the name or address that the server's certificate must match
      */
-    public static HttpClient secure(HttpClient client, SSLContext trust, String host) {
-        SslContext tls = createContext(trust);
+    public static HttpClient secure(HttpClient client, SSLContext sslContext, String host) {
+        SslContext tls = createContext(sslContext);
         return client.secure(spec -> spec.sslContext(tls).handlerConfigurator(handler -> setServerName(handler, host)));
     }
 
@@ -35,9 +35,9 @@ public final class ServiceTls {
     }
 
     /** Creates a client context for HTTP/1.1. */
-    public static SslContext createContext(SSLContext trust) {
+    public static SslContext createContext(SSLContext sslContext) {
         return new JdkSslContext(
-                trust,
+                sslContext,
                 true,
                 null,
                 SupportedCipherSuiteFilter.INSTANCE,

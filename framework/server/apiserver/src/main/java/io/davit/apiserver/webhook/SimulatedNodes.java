@@ -17,10 +17,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Looks up which endpoints and addresses belong to simulated nodes. */
 final class SimulatedNodes {
 
-    private static final GroupVersionResource NODES = new GroupVersionResource("", "v1", "nodes");
+    private static final GroupVersionResource NODES_RESOURCE = new GroupVersionResource("", "v1", "nodes");
 
     /** One instance, because the watch cache memoizes results by reader. */
-    private static final Function<ObjectNode, NodeInfo> READER = NodeInfo::of;
+    private static final Function<ObjectNode, NodeInfo> NODE_INFO_READER = NodeInfo::of;
 
     private final Catalog catalog;
 
@@ -51,20 +51,22 @@ final class SimulatedNodes {
         if (name.isEmpty() || !endpoint.at("/targetRef/kind").asString("").equals("Pod")) {
             return false;
         }
-        CachedObject node = catalog.get(NODES, "", name);
-        return node != null && node.isReadable() && node.readMemoized(READER).isSimulated();
+        CachedObject node = catalog.get(NODES_RESOURCE, "", name);
+        return node != null
+                && node.isReadable()
+                && node.readMemoized(NODE_INFO_READER).isSimulated();
     }
 
     /**
      * Returns the simulated node whose pod CIDR contains a host. Only {@link Simulation#ADDRESSES} count: a kubelet
      * registers its own Node, and must not be able to block calls to arbitrary addresses.
      */
-    Optional<String> ownerOf(String host) {
+    Optional<String> findNodeByPodIp(String host) {
         Ip address = Ip.lenient(host);
         if (address == null || !Simulation.ADDRESSES.contains(address)) {
             return Optional.empty();
         }
-        return allNodes()
+        return listNodes()
                 .filter(node -> node.isSimulated() && node.podCidrs().stream().anyMatch(cidr -> cidr.contains(address)))
                 .map(NodeInfo::name)
                 .findFirst();
@@ -72,16 +74,16 @@ final class SimulatedNodes {
 
     /** Returns whether the cluster has simulated nodes and no real one, so that nothing forwards cluster IPs. */
     boolean areAllSimulated() {
-        return allNodes().noneMatch(node -> !node.runtime().isEmpty() && !node.isSimulated())
-                && allNodes().anyMatch(NodeInfo::isSimulated);
+        return listNodes().noneMatch(node -> !node.runtime().isEmpty() && !node.isSimulated())
+                && listNodes().anyMatch(NodeInfo::isSimulated);
     }
 
-    private Stream<NodeInfo> allNodes() {
-        ServedVersion nodes = catalog.find(NODES);
+    private Stream<NodeInfo> listNodes() {
+        ServedVersion nodes = catalog.find(NODES_RESOURCE);
         return nodes == null
                 ? Stream.empty()
-                : nodes.stored().cache().list(nodes.stored().prefix()).objects().stream()
+                : nodes.storage().cache().list(nodes.storage().prefix()).objects().stream()
                         .filter(CachedObject::isReadable)
-                        .map(node -> node.readMemoized(READER));
+                        .map(node -> node.readMemoized(NODE_INFO_READER));
     }
 }

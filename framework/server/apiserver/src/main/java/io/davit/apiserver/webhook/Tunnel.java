@@ -41,23 +41,26 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
     private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
 
     private final HttpRequest request;
-    private final Channel client;
+    private final Channel clientChannel;
     private final MonoSink<Rejection> rejectionSink;
 
-    private Tunnel(HttpRequest request, Channel client, MonoSink<Rejection> rejectionSink) {
+    private Tunnel(HttpRequest request, Channel clientChannel, MonoSink<Rejection> rejectionSink) {
         this.request = request;
-        this.client = client;
+        this.clientChannel = clientChannel;
         this.rejectionSink = rejectionSink;
     }
 
     /** The backend's response if it does not switch protocols. */
-    public record Rejection(int code, String text) {}
+    public record Rejection(int code, String body) {}
 
     /**
      * @param tls creates the client-side TLS handler
      */
     public static Mono<Rejection> open(
-            InetSocketAddress node, Function<ByteBufAllocator, SslHandler> tls, HttpRequest request, Channel client) {
+            InetSocketAddress backend,
+            Function<ByteBufAllocator, SslHandler> tls,
+            HttpRequest request,
+            Channel client) {
         return Mono.create(rejected -> {
             Tunnel tunnel = new Tunnel(request, client, rejected);
             new Bootstrap()
@@ -75,7 +78,7 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
                                             tunnel);
                         }
                     })
-                    .connect(node)
+                    .connect(backend)
                     .addListener((ChannelFutureListener) connected -> {
                         if (connected.isSuccess()) {
                             rejected.onDispose(connected.channel()::close);
@@ -91,10 +94,10 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void userEventTriggered(ChannelHandlerContext node, Object event) {
+    public void userEventTriggered(ChannelHandlerContext backend, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake) {
             if (handshake.isSuccess()) {
-                node.writeAndFlush(request);
+                backend.writeAndFlush(request);
             } else {
                 rejectionSink.error(causeOrChannelClosed(handshake.cause()));
             }
@@ -102,11 +105,11 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext node, Object message) {
+    public void channelRead(ChannelHandlerContext backend, Object message) {
         FullHttpResponse response = (FullHttpResponse) message;
         try {
             if (response.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS)) {
-                startRelay(node, response);
+                startRelay(backend, response);
             } else {
                 rejectionSink.success(new Rejection(
                         response.status().code(), response.content().toString(StandardCharsets.UTF_8)));
@@ -117,28 +120,28 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext node) {
+    public void channelInactive(ChannelHandlerContext backend) {
         rejectionSink.error(new ClosedChannelException());
     }
 
     @Override
-    public void exceptionCaught(ChannelHandlerContext node, Throwable cause) {
+    public void exceptionCaught(ChannelHandlerContext backend, Throwable cause) {
         rejectionSink.error(cause);
     }
 
-    private void startRelay(ChannelHandlerContext node, FullHttpResponse response) {
+    private void startRelay(ChannelHandlerContext backend, FullHttpResponse response) {
         Relay toClient = new Relay();
-        Relay toNode = new Relay();
-        toClient.peer = toNode;
-        toNode.peer = toClient;
+        Relay toBackend = new Relay();
+        toClient.peer = toBackend;
+        toBackend.peer = toClient;
         // ahead of the HTTP handlers, which receive no more data
-        client.pipeline().addAfter(NettyPipeline.SslHandler, "davit.tunnel", toNode);
-        toNode.write(encodeHead(response));
-        toNode.flush();
-        node.pipeline().replace(this, "davit.tunnel", toClient);
-        node.pipeline().remove(HttpObjectAggregator.class);
-        node.pipeline().remove(HttpClientCodec.class);
-        client.config().setAutoRead(true);
+        clientChannel.pipeline().addAfter(NettyPipeline.SslHandler, "davit.tunnel", toBackend);
+        toBackend.write(encodeHead(response));
+        toBackend.flush();
+        backend.pipeline().replace(this, "davit.tunnel", toClient);
+        backend.pipeline().remove(HttpObjectAggregator.class);
+        backend.pipeline().remove(HttpClientCodec.class);
+        clientChannel.config().setAutoRead(true);
     }
 
     private static ByteBuf encodeHead(FullHttpResponse response) {

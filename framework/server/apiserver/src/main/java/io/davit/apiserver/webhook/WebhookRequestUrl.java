@@ -19,7 +19,7 @@ record WebhookRequestUrl(String host, int port, String authority, String path, S
 
     private static final int HTTPS_PORT = 443;
     private static final int MAX_PORT = 65_535;
-    private static final Pattern PORT = Pattern.compile("0*[0-9]{1,5}");
+    private static final Pattern PORT_PATTERN = Pattern.compile("0*[0-9]{1,5}");
 
     /** Cleans the path as client-go does. envtest depends on that: it registers paths that start with two slashes. */
     static WebhookRequestUrl of(WebhookEndpoint endpoint, Duration timeout) {
@@ -51,7 +51,7 @@ record WebhookRequestUrl(String host, int port, String authority, String path, S
                             ? withoutQuery() + location
                             : URI.create(withoutQuery()).resolve(location).toString());
             if (!url.scheme().equals("https") || url.hostname().isEmpty()) {
-                throw failure("the redirect to " + Json.quote(location) + " is not to an HTTPS URL");
+                throw callException("the redirect to " + Json.quote(location) + " is not to an HTTPS URL");
             }
             return new WebhookRequestUrl(
                     url.hostname(),
@@ -60,7 +60,7 @@ record WebhookRequestUrl(String host, int port, String authority, String path, S
                     url.path().isEmpty() ? "/" : url.escapedPath(),
                     url.query() == null ? "" : "?" + url.query());
         } catch (UnreadableException | IllegalArgumentException e) {
-            throw failure("failed to parse Location header " + Json.quote(location));
+            throw callException("failed to parse Location header " + Json.quote(location));
         }
     }
 
@@ -68,7 +68,7 @@ record WebhookRequestUrl(String host, int port, String authority, String path, S
         return "https://" + authority + path;
     }
 
-    WebhookCallException failure(String reason) {
+    WebhookCallException callException(String reason) {
         return new WebhookCallException("Post " + Json.quote(withoutQuery() + query) + ": " + reason);
     }
 
@@ -80,7 +80,7 @@ record WebhookRequestUrl(String host, int port, String authority, String path, S
         if (digits.isEmpty()) {
             return HTTPS_PORT;
         }
-        if (!PORT.matcher(digits).matches() || Integer.parseInt(digits) > MAX_PORT) {
+        if (!PORT_PATTERN.matcher(digits).matches() || Integer.parseInt(digits) > MAX_PORT) {
             throw new WebhookCallException("dial tcp: address " + digits + ": invalid port");
         }
         return Integer.parseInt(digits);

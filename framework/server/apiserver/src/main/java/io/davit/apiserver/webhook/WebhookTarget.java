@@ -8,7 +8,7 @@ import javax.net.ssl.SSLContext;
  *
  * @param token for the {@code Authorization} header; empty for none
  */
-public record WebhookTarget(URI server, SSLContext tls, String token) {
+public record WebhookTarget(URI server, SSLContext sslContext, String token) {
 
     /** Omits the token. */
     @Override

@@ -21,13 +21,13 @@ final class WebhookTls {
      * Creates a client context.
      *
      * @param caBundle the only trusted CAs, as base64-encoded PEM; empty for the system trust store
-     * @param user the client certificate; null for none
+     * @param clientCertificate the client certificate; null for none
      */
-    static SSLContext createContext(String caBundle, @Nullable Credential user) {
+    static SSLContext createContext(String caBundle, @Nullable Credential clientCertificate) {
         try {
             byte[] pem = Base64.getMimeDecoder().decode(caBundle);
             boolean blank = new String(pem, StandardCharsets.ISO_8859_1).isBlank();
-            return ClientTls.trusting(blank ? List.of() : Pem.certificates(pem), user);
+            return ClientTls.trusting(blank ? List.of() : Pem.certificates(pem), clientCertificate);
         } catch (GeneralSecurityException | PkiException | IllegalArgumentException e) {
             throw new WebhookCallException("unable to load root certificates: " + e.getMessage());
         }

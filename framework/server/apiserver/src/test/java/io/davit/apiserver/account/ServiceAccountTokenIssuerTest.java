@@ -39,10 +39,10 @@ import tools.jackson.databind.node.ObjectNode;
 class ServiceAccountTokenIssuerTest {
 
     private static final List<String> AUDIENCES = List.of(TokenSubresource.API_SERVER_AUDIENCE);
-    private static final Instant START = Instant.parse("2026-01-02T03:04:05Z");
+    private static final Instant START_TIME = Instant.parse("2026-01-02T03:04:05Z");
 
     private volatile Duration clockOffset = Duration.ZERO;
-    private final Clock clock = ((InstantSource) () -> START.plus(clockOffset)).withZone(ZoneOffset.UTC);
+    private final Clock clock = ((InstantSource) () -> START_TIME.plus(clockOffset)).withZone(ZoneOffset.UTC);
     private final Registry registry = Registry.open(MemoryStore.create(), clock);
     private final Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), clock);
     private final ServiceAccountTokenIssuer tokenIssuer =
@@ -54,10 +54,10 @@ class ServiceAccountTokenIssuerTest {
     }
 
     @Test
-    void authenticatesAsItsServiceAccount() {
+    void authenticatesTokenAsServiceAccount() {
         create("serviceaccounts", "robot", "{}");
 
-        Caller caller = Objects.requireNonNull(caller(token("robot", "{}")));
+        Caller caller = Objects.requireNonNull(authenticate(requestToken("robot", "{}")));
 
         assertThat(caller.name()).isEqualTo("system:serviceaccount:default:robot");
         assertThat(caller.extra().get("authentication.kubernetes.io/credential-id"))
@@ -69,12 +69,12 @@ class ServiceAccountTokenIssuerTest {
     @Test
     void rejectsAnExpiredToken() {
         create("serviceaccounts", "hasty", "{}");
-        String token = token("hasty", "{\"expirationSeconds\":600}");
+        String token = requestToken("hasty", "{\"expirationSeconds\":600}");
         try {
             clockOffset = Duration.ofSeconds(630);
-            assertThat(caller(token)).as("clocks may differ by a minute").isNotNull();
+            assertThat(authenticate(token)).as("clocks may differ by a minute").isNotNull();
             clockOffset = Duration.ofSeconds(661);
-            assertThat(rejection(token)).isEqualTo("service account token has expired");
+            assertThat(rejectionReason(token)).isEqualTo("service account token has expired");
         } finally {
             clockOffset = Duration.ZERO;
         }
@@ -83,22 +83,22 @@ class ServiceAccountTokenIssuerTest {
     @Test
     void rejectsATokenOfARecreatedServiceAccount() {
         create("serviceaccounts", "again", "{}");
-        String token = token("again", "{}");
+        String token = requestToken("again", "{}");
         delete("serviceaccounts", "again");
-        assertThat(rejection(token)).isEqualTo("serviceaccounts \"again\" not found");
+        assertThat(rejectionReason(token)).isEqualTo("serviceaccounts \"again\" not found");
         create("serviceaccounts", "again", "{}");
-        assertThat(rejection(token)).matches("service account UID \\(.+\\) does not match claim \\(.+\\)");
+        assertThat(rejectionReason(token)).matches("service account UID \\(.+\\) does not match claim \\(.+\\)");
     }
 
     @Test
     void rejectsATokenWhoseBoundObjectIsDeleted() {
         create("serviceaccounts", "bound", "{}");
         create("secrets", "s", "{}");
-        String token =
-                token("bound", "{\"boundObjectRef\":{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"name\":\"s\"}}");
-        assertThat(caller(token)).isNotNull();
+        String token = requestToken(
+                "bound", "{\"boundObjectRef\":{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"name\":\"s\"}}");
+        assertThat(authenticate(token)).isNotNull();
         delete("secrets", "s");
-        assertThat(rejection(token)).isEqualTo("service account token has been invalidated");
+        assertThat(rejectionReason(token)).isEqualTo("service account token has been invalidated");
     }
 
     @Test
@@ -109,17 +109,17 @@ class ServiceAccountTokenIssuerTest {
                 "old",
                 "{\"metadata\":{\"labels\":{\"kubernetes.io/legacy-token-invalid-since\":\"2026-01-01\"}}}");
 
-        assertThat(caller(token(
+        assertThat(authenticate(requestToken(
                         "idle", "{\"boundObjectRef\":{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"name\":\"old\"}}")))
                 .isNull();
     }
 
     @Test
-    void rejectsOtherAudiences() {
+    void rejectsTokenForDifferentAudience() {
         create("serviceaccounts", "abroad", "{}");
-        ServiceAccountToken token = read(token("abroad", "{\"audiences\":[\"vault\"]}"));
+        ServiceAccountToken token = parseToken(requestToken("abroad", "{\"audiences\":[\"vault\"]}"));
 
-        assertThat(rejection(token))
+        assertThat(rejectionReason(token))
                 .isEqualTo(
                         "token audiences [\"vault\"] is invalid for the target audiences [\"https://kubernetes.default.svc\"]");
         assertThat(tokenIssuer.authenticate(token, List.of("vault"), unused -> {}))
@@ -127,46 +127,47 @@ class ServiceAccountTokenIssuerTest {
     }
 
     @Test
-    void rejectsForeignSignatures() throws Exception {
+    void rejectsTokenNotSignedByTrustedKey() throws Exception {
         create("serviceaccounts", "forged", "{}");
-        String token = token("forged", "{}");
+        String token = requestToken("forged", "{}");
         Payload payload = JWSObject.parse(token).getPayload();
         JWSObject withPublicKey = new JWSObject(new JWSHeader(JWSAlgorithm.HS256), payload);
         withPublicKey.sign(
                 new MACSigner(keyring.accountKeys().trusted().getFirst().getEncoded()));
         Keyring other = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), clock);
 
-        assertThat(tokenIssuer.read(withPublicKey.serialize())).isNull();
-        assertThat(tokenIssuer.read(new PlainObject(payload).serialize())).isNull();
-        assertThat(tokenIssuer.read(token + "x")).isNull();
-        assertThat(tokenIssuer.read("secret")).isNull();
-        assertThat(new ServiceAccountTokenIssuer(other.accountKeys(), registry.catalog(), clock).read(token))
+        assertThat(tokenIssuer.parseAndVerify(withPublicKey.serialize())).isNull();
+        assertThat(tokenIssuer.parseAndVerify(new PlainObject(payload).serialize()))
+                .isNull();
+        assertThat(tokenIssuer.parseAndVerify(token + "x")).isNull();
+        assertThat(tokenIssuer.parseAndVerify("secret")).isNull();
+        assertThat(new ServiceAccountTokenIssuer(other.accountKeys(), registry.catalog(), clock).parseAndVerify(token))
                 .isNull();
     }
 
-    private String rejection(String token) {
-        return rejection(read(token));
+    private String rejectionReason(String token) {
+        return rejectionReason(parseToken(token));
     }
 
-    private String rejection(ServiceAccountToken token) {
+    private String rejectionReason(ServiceAccountToken token) {
         StringBuilder reason = new StringBuilder();
         assertThat(tokenIssuer.authenticate(token, AUDIENCES, reason::append)).isNull();
         return reason.toString();
     }
 
-    private ServiceAccountToken read(String token) {
-        return Objects.requireNonNull(tokenIssuer.read(token));
+    private ServiceAccountToken parseToken(String token) {
+        return Objects.requireNonNull(tokenIssuer.parseAndVerify(token));
     }
 
-    private @Nullable Caller caller(String token) {
-        return tokenIssuer.authenticate(read(token), AUDIENCES, unused -> {});
+    private @Nullable Caller authenticate(String token) {
+        return tokenIssuer.authenticate(parseToken(token), AUDIENCES, unused -> {});
     }
 
-    private String token(String account, String spec) {
+    private String requestToken(String account, String spec) {
         ObjectNode request = Json.object();
         request.set("spec", Json.parse(spec));
-        ResourceTarget target =
-                new ResourceTarget(target("serviceaccounts", account).servedVersion(), "default", account, "token");
+        ResourceTarget target = new ResourceTarget(
+                resourceTarget("serviceaccounts", account).servedVersion(), "default", account, "token");
         return registry.tokenRequests(tokenIssuer)
                 .create(target, Body.of(request), WriteOptions.system())
                 .path("status")
@@ -177,18 +178,18 @@ class ServiceAccountTokenIssuerTest {
     private void create(String resource, String name, String object) {
         ObjectNode created = Json.parseObject(object.getBytes(StandardCharsets.UTF_8));
         created.withObjectProperty("metadata").put("name", name);
-        registry.writer().create(target(resource, ""), Body.of(created), WriteOptions.system());
+        registry.writer().create(resourceTarget(resource, ""), Body.of(created), WriteOptions.system());
     }
 
     private void delete(String resource, String name) {
         registry.deleter()
                 .delete(
-                        target(resource, name),
+                        resourceTarget(resource, name),
                         new DeleteRequest(null, null, Precondition.NONE),
                         WriteOptions.system());
     }
 
-    private ResourceTarget target(String resource, String name) {
+    private ResourceTarget resourceTarget(String resource, String name) {
         return ResourceTarget.of(
                 Objects.requireNonNull(registry.catalog().find(new GroupVersionResource("", "v1", resource))),
                 "default",

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.apiserver.configuration.ConfigurationException;
-import io.davit.apiserver.images.ImageReviews;
+import io.davit.apiserver.images.ImagePolicyWebhookClient;
 import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.apiserver.webhook.WebhookUsers;
 import io.davit.pki.ClientTls;
@@ -23,28 +23,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AdmissionConfigurationTest {
 
-    private static final String POLICY =
+    private static final String IMAGE_POLICY_JSON =
             "{\"imagePolicy\": {\"kubeConfigFile\": \"/k\", \"allowTTL\": 50, \"denyTTL\": -1, \"defaultAllow\": true}}";
 
-    private static final AdmissionFiles FILES = new AdmissionFiles() {
+    private static final AdmissionFiles STUB_FILES = new AdmissionFiles() {
         @Override
         public String readText(String path) {
-            return POLICY;
+            return IMAGE_POLICY_JSON;
         }
 
         @Override
-        public WebhookTarget readTarget(Path kubeconfig) {
+        public WebhookTarget readWebhookTarget(Path kubeconfig) {
             return new WebhookTarget(URI.create("https://127.0.0.1"), ClientTls.trusting(List.of(), null), "");
         }
 
         @Override
-        public WebhookUsers readUsers(Path kubeconfig) {
+        public WebhookUsers readWebhookUsers(Path kubeconfig) {
             return new WebhookUsers(Map.of(kubeconfig.toString(), new WebhookUsers.User(null, "Bearer t")));
         }
     };
 
     /** As the documentation of Kubernetes shows them. */
-    private static final String UPSTREAM_EXAMPLES = """
+    private static final String UPSTREAM_EXAMPLES_YAML = """
             apiVersion: apiserver.config.k8s.io/v1
             kind: AdmissionConfiguration
             plugins:
@@ -84,7 +84,7 @@ class AdmissionConfigurationTest {
 
     @Test
     void readsTheUpstreamExamples() {
-        AdmissionSettings settings = AdmissionConfiguration.parse(UPSTREAM_EXAMPLES, FILES);
+        AdmissionSettings settings = AdmissionConfiguration.parse(UPSTREAM_EXAMPLES_YAML, STUB_FILES);
         PluginSettings plugins = settings.plugins();
         PodSecuritySettings security = plugins.podSecurity();
         assertThat(security.usual().enforceLevel()).hasToString("baseline:latest");
@@ -117,20 +117,20 @@ class AdmissionConfigurationTest {
                 "resource: pods | apiGroup: apps | limitedResources[0].resource: Required value",
                 "name: ResourceQuota | name: PodSecurity | plugins[4].name: Duplicate value: \"PodSecurity\"",
             })
-    void reportsErrorsInAnyPlugin(String from, String to, String problem) {
-        assertThatThrownBy(() -> AdmissionConfiguration.parse(UPSTREAM_EXAMPLES.replace(from, to), FILES))
+    void reportsInvalidPluginConfiguration(String from, String to, String problem) {
+        assertThatThrownBy(() -> AdmissionConfiguration.parse(UPSTREAM_EXAMPLES_YAML.replace(from, to), STUB_FILES))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(problem);
     }
 
     @Test
     void readsInlineAndReferencedConfiguration() {
-        assertThat(parse("\"configuration\": " + POLICY)).satisfies(settings -> {
+        assertThat(parseImagePolicy("\"configuration\": " + IMAGE_POLICY_JSON)).satisfies(settings -> {
             assertThat(settings.allowTtl()).isEqualTo(Duration.ofSeconds(50));
             assertThat(settings.denyTtl()).isZero();
             assertThat(settings.defaultAllow()).isTrue();
         });
-        assertThat(parse("\"path\": \"policy.json\"")).isNotNull();
+        assertThat(parseImagePolicy("\"path\": \"policy.json\"")).isNotNull();
     }
 
     @ParameterizedTest
@@ -143,19 +143,22 @@ class AdmissionConfigurationTest {
                 "50 | 1801 | plugins[0].configuration.imagePolicy.allowTTL: Invalid value: 1801: must be between 1 and 1800 seconds",
                 "allowTTL | allow | plugins[0].configuration.imagePolicy.allow: Forbidden: unknown field",
             })
-    void reportsErrorsWithTheirPosition(String from, @Nullable String to, String problem) {
+    void reportsErrorsWithFieldPath(String from, @Nullable String to, String problem) {
         assertThatThrownBy(() -> AdmissionConfiguration.parse(
-                        text("\"configuration\": " + POLICY).replace(from, to == null ? "" : to), FILES))
+                        configurationJson("\"configuration\": " + IMAGE_POLICY_JSON)
+                                .replace(from, to == null ? "" : to),
+                        STUB_FILES))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(problem);
     }
 
-    private static ImageReviews.@Nullable Settings parse(String more) {
-        return AdmissionConfiguration.parse(text(more), FILES).images();
+    private static ImagePolicyWebhookClient.@Nullable Settings parseImagePolicy(String pluginFields) {
+        return AdmissionConfiguration.parse(configurationJson(pluginFields), STUB_FILES)
+                .images();
     }
 
-    private static String text(String more) {
+    private static String configurationJson(String pluginFields) {
         return "{\"apiVersion\": \"apiserver.config.k8s.io/v1\", \"kind\": \"AdmissionConfiguration\", \"plugins\":"
-                + " [{\"name\": \"ImagePolicyWebhook\", " + more + "}]}";
+                + " [{\"name\": \"ImagePolicyWebhook\", " + pluginFields + "}]}";
     }
 }

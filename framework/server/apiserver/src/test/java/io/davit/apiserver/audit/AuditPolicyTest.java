@@ -14,7 +14,7 @@ class AuditPolicyTest {
 
     private static final String POLICY_HEADER = "apiVersion: audit.k8s.io/v1\nkind: Policy\n";
 
-    private static final String POLICY = POLICY_HEADER + """
+    private static final String POLICY_YAML = POLICY_HEADER + """
             omitStages: [RequestReceived]
             rules:
             - level: None
@@ -51,8 +51,8 @@ class AuditPolicyTest {
         "jane, GET, /api/v1/namespaces/a/configmaps/other, None",
         "jane, GET, /api/v1/namespaces/kube-system/configmaps/other, Metadata"
     })
-    void theFirstRuleThatMatchesDecides(String user, String method, String target, String level) {
-        assertThat(AuditPolicy.parse(POLICY)
+    void usesLevelOfFirstMatchingRule(String user, String method, String target, String level) {
+        assertThat(AuditPolicy.parse(POLICY_YAML)
                         .evaluate(Caller.of(user, "system:authenticated"), requestInfo(method, target))
                         .level())
                 .hasToString(level);
@@ -60,7 +60,7 @@ class AuditPolicyTest {
 
     @Test
     void mergesRuleAndPolicyOmitSettings() {
-        RequestAuditConfig config = AuditPolicy.parse(POLICY)
+        RequestAuditConfig config = AuditPolicy.parse(POLICY_YAML)
                 .evaluate(Caller.of("jane"), requestInfo("GET", "/api/v1/namespaces/a/pods/p"));
 
         assertThat(config.omitStages()).containsExactlyInAnyOrder(AuditStage.RECEIVED, AuditStage.STARTED);
@@ -69,14 +69,14 @@ class AuditPolicyTest {
 
     @Test
     void acceptsAByteOrderMarkAndCrlf() {
-        assertThat(AuditPolicy.parse("\uFEFF" + POLICY.replace("\n", "\r\n"))
+        assertThat(AuditPolicy.parse("\uFEFF" + POLICY_YAML.replace("\n", "\r\n"))
                         .evaluate(Caller.of("jane"), requestInfo("GET", "/api/v1/namespaces/a/pods/p"))
                         .level())
                 .isEqualTo(AuditLevel.REQUEST);
     }
 
     @Test
-    void allErrorsAreReportedAtOnce() {
+    void reportsAllValidationErrorsAtOnce() {
         assertThatThrownBy(() -> AuditPolicy.parse(POLICY_HEADER + """
                         omitStages: [Received]
                         rules:
@@ -117,7 +117,7 @@ class AuditPolicyTest {
     }
 
     @Test
-    void aPolicyWithoutRulesIsRejected() {
+    void rejectsPolicyWithoutRules() {
         assertThatThrownBy(() -> AuditPolicy.parse(POLICY_HEADER)).hasMessageContaining("rules: Required value");
     }
 

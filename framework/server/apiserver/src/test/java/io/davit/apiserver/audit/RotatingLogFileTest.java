@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RotatingLogFileTest {
 
-    private static final Clock NOON = Clock.fixed(Instant.parse("2026-01-31T12:00:00Z"), ZoneOffset.UTC);
+    private static final Clock FIXED_CLOCK = Clock.fixed(Instant.parse("2026-01-31T12:00:00Z"), ZoneOffset.UTC);
 
     @TempDir
     Path directory;
@@ -28,9 +28,9 @@ class RotatingLogFileTest {
     void rotatesFullFilesAndKeepsTheNewest() throws IOException {
         Files.writeString(directory.resolve("audit-2026-01-02T03-04-05.678.log"), "old");
         Files.writeString(directory.resolve("audit-notes.log"), "somebody else's");
-        write(2, 0, true, "a", "b", "c", "d");
+        writeLargeLines(2, 0, true, "a", "b", "c", "d");
 
-        assertThat(names())
+        assertThat(listFileNames())
                 .containsExactly(
                         "audit-2026-01-31T12-00-00.001.log.gz",
                         "audit-2026-01-31T12-00-00.002.log.gz",
@@ -49,32 +49,34 @@ class RotatingLogFileTest {
     void deletesExpiredFiles() throws IOException {
         Files.writeString(directory.resolve("audit-2026-01-20T00-00-00.000.log"), "old");
         Files.writeString(directory.resolve("audit-2026-01-30T00-00-00.000.log"), "young");
-        write(0, 7, false, "a");
+        writeLargeLines(0, 7, false, "a");
 
-        assertThat(names()).containsExactly("audit-2026-01-30T00-00-00.000.log", "audit.log");
+        assertThat(listFileNames()).containsExactly("audit-2026-01-30T00-00-00.000.log", "audit.log");
     }
 
     @Test
     void appendsToAnExistingLog() throws IOException {
-        write(0, 0, false, "a");
-        write(0, 0, false, "b");
+        writeLargeLines(0, 0, false, "a");
+        writeLargeLines(0, 0, false, "b");
 
-        assertThat(names()).containsExactly("audit-2026-01-31T12-00-00.000.log", "audit.log");
+        assertThat(listFileNames()).containsExactly("audit-2026-01-31T12-00-00.000.log", "audit.log");
     }
 
     @Test
     void reportsWhyALogCannotBeWritten() throws IOException {
-        assertThatThrownBy(() -> RotatingLogFile.open(log(directory, 0, 0, false), NOON))
+        assertThatThrownBy(() -> RotatingLogFile.open(logOptions(directory, 0, 0, false), FIXED_CLOCK))
                 .hasMessageEndingWith("is a directory: specify a file");
         Files.writeString(directory.resolve("file"), "");
-        assertThatThrownBy(() -> RotatingLogFile.open(log(directory.resolve("file/audit.log"), 0, 0, false), NOON))
+        assertThatThrownBy(() ->
+                        RotatingLogFile.open(logOptions(directory.resolve("file/audit.log"), 0, 0, false), FIXED_CLOCK))
                 .isInstanceOf(AuditException.class)
                 .hasMessageContaining("cannot be written");
     }
 
     /** Lines of which one fits into a file, but not two. */
-    private void write(int backups, int days, boolean compress, String... letters) throws IOException {
-        RotatingLogFile file = RotatingLogFile.open(log(directory.resolve("audit.log"), backups, days, compress), NOON);
+    private void writeLargeLines(int backups, int days, boolean compress, String... letters) throws IOException {
+        RotatingLogFile file =
+                RotatingLogFile.open(logOptions(directory.resolve("audit.log"), backups, days, compress), FIXED_CLOCK);
         for (String letter : letters) {
             file.write((letter.repeat(600_000) + "\n").getBytes(StandardCharsets.US_ASCII));
         }
@@ -82,11 +84,11 @@ class RotatingLogFileTest {
         file.close();
     }
 
-    private static AuditOptions.Log log(Path path, int backups, int days, boolean compress) {
+    private static AuditOptions.Log logOptions(Path path, int backups, int days, boolean compress) {
         return new AuditOptions.Log(path, 1, backups, days, compress);
     }
 
-    private List<String> names() throws IOException {
+    private List<String> listFileNames() throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(each -> String.valueOf(each.getFileName()))
                     .sorted()

@@ -25,13 +25,13 @@ class WebhookBackendTest {
     private static final AuditPolicy POLICY =
             AuditPolicy.parse("{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}");
 
-    private final List<String> tokens = new CopyOnWriteArrayList<>();
-    private final List<String> names = new CopyOnWriteArrayList<>();
+    private final List<String> authorizationHeaders = new CopyOnWriteArrayList<>();
+    private final List<String> auditedObjectNames = new CopyOnWriteArrayList<>();
 
     @Test
     @Tag("slow")
     void flushesOnShutdownAfterAnInitialOutage() throws IOException {
-        HttpServer receiver = receiver();
+        HttpServer receiver = startFlakyReceiver();
         try {
             URI events = URI.create("http://127.0.0.1:" + receiver.getAddress().getPort() + "/events");
             WebhookTarget target = new WebhookTarget(events, ClientTls.trusting(List.of(), null), "its-token");
@@ -41,24 +41,24 @@ class WebhookBackendTest {
                     audit.begin(Caller.of("jane"), info, () -> new RequestOrigin("", info.path(), List.of(), ""));
                 }
             }
-            assertThat(names).containsExactly("a", "b", "c");
-            assertThat(tokens).containsOnly("Bearer its-token").hasSizeGreaterThan(1);
+            assertThat(auditedObjectNames).containsExactly("a", "b", "c");
+            assertThat(authorizationHeaders).containsOnly("Bearer its-token").hasSizeGreaterThan(1);
         } finally {
             receiver.stop(0);
         }
     }
 
     /** Refuses the first batch. */
-    private HttpServer receiver() throws IOException {
+    private HttpServer startFlakyReceiver() throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/events", exchange -> {
-            tokens.add(exchange.getRequestHeaders().getFirst("Authorization"));
+            authorizationHeaders.add(exchange.getRequestHeaders().getFirst("Authorization"));
             JsonNode list = Json.parse(exchange.getRequestBody().readAllBytes());
-            boolean first = tokens.size() == 1;
+            boolean first = authorizationHeaders.size() == 1;
             if (!first) {
                 list.path("items")
-                        .forEach(event ->
-                                names.add(event.path("objectRef").path("name").asString()));
+                        .forEach(event -> auditedObjectNames.add(
+                                event.path("objectRef").path("name").asString()));
             }
             exchange.sendResponseHeaders(first ? 503 : 200, -1);
             exchange.close();

@@ -16,21 +16,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AuthorizationConfigurationTest {
 
-    private static final String WEBHOOK = """
+    private static final String WEBHOOK_AUTHORIZER_JSON = """
             {"type": "Webhook", "name": "w", "webhook": {"timeout": "3s", "subjectAccessReviewVersion": "v1", "failurePolicy": "Deny",
              "matchConditionSubjectAccessReviewVersion": "v1", "matchConditions": [{"expression": "request.user != 'x'"}],
              "connectionInfo": {"type": "KubeConfigFile", "kubeConfigFile": "/w"}, "cacheUnauthorizedRequests": false}}""";
 
     @Test
-    void readsAuthorizersInTheirOrder() {
-        List<AuthorizerConfig> all = parse("{\"type\": \"RBAC\", \"name\": \"roles\"}," + WEBHOOK);
+    void parsesAuthorizersInOrder() {
+        List<AuthorizerConfig> all = parse("{\"type\": \"RBAC\", \"name\": \"roles\"}," + WEBHOOK_AUTHORIZER_JSON);
 
         assertThat(all).extracting(AuthorizerConfig::type).containsExactly(AuthorizerType.RBAC, AuthorizerType.WEBHOOK);
         assertThat(all.getLast().webhook()).satisfies(webhook -> {
             assertThat(webhook.authorizedTtl()).isEqualTo(Duration.ofMinutes(5));
             assertThat(webhook.unauthorizedTtl()).isZero();
             assertThat(webhook.denyOnFailure()).isTrue();
-            assertThat(webhook.conditions()).hasSize(1);
+            assertThat(webhook.matchConditions()).hasSize(1);
         });
     }
 
@@ -55,8 +55,8 @@ class AuthorizationConfigurationTest {
                 "\"cache | \"crash | authorizers[0].webhook.crashUnauthorizedRequests: Forbidden: unknown field",
             },
             quoteCharacter = '~')
-    void reportsErrorsWithTheirPosition(String from, String to, String problem) {
-        String entry = from.equals("''") ? "" : WEBHOOK.replace(from, to);
+    void reportsErrorsWithFieldPath(String from, String to, String problem) {
+        String entry = from.equals("''") ? "" : WEBHOOK_AUTHORIZER_JSON.replace(from, to);
 
         assertThatThrownBy(() -> parse(entry))
                 .isInstanceOf(ConfigurationException.class)
@@ -67,10 +67,10 @@ class AuthorizationConfigurationTest {
         return AuthorizationConfiguration.parse(
                 "{\"apiVersion\": \"apiserver.config.k8s.io/v1\", \"kind\": \"AuthorizationConfiguration\", \"authorizers\": ["
                         + entries + "]}",
-                AuthorizationConfigurationTest::target);
+                AuthorizationConfigurationTest::loadWebhookTarget);
     }
 
-    private static WebhookTarget target(Path file) {
+    private static WebhookTarget loadWebhookTarget(Path file) {
         if (file.equals(Path.of("/gone"))) {
             throw new IllegalStateException("there is no such file");
         }

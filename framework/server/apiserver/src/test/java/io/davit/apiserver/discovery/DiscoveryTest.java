@@ -3,7 +3,7 @@ package io.davit.apiserver.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.apiserver.negotiation.Negotiation;
+import io.davit.apiserver.negotiation.ContentNegotiator;
 import io.davit.apiserver.request.Query;
 import io.davit.builtin.BuiltInKinds;
 import io.davit.kinds.ResourceDefinition;
@@ -24,15 +24,16 @@ import tools.jackson.databind.node.ObjectNode;
 
 class DiscoveryTest {
 
-    private static final String V2 = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
+    private static final String AGGREGATED_V2_MEDIA_TYPE =
+            "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
     private static final Set<String> ALL_VERBS =
             Set.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
 
-    private final Discovery discovery = Discovery.of(definitions());
+    private final Discovery discovery = Discovery.of(resourceDefinitions());
     private final DiscoveryHandler handler = new DiscoveryHandler(discovery, List.of("/version"));
 
     @Test
-    void describesAGroup() {
+    void buildsApiGroupDocument() {
         assertThat(Json.text(Objects.requireNonNull(discovery.groupDocument("autoscaling"))))
                 .isEqualTo("{\"kind\":\"APIGroup\",\"apiVersion\":\"v1\",\"name\":\"autoscaling\",\"versions\":["
                         + "{\"groupVersion\":\"autoscaling/v2\",\"version\":\"v2\"},"
@@ -42,8 +43,8 @@ class DiscoveryTest {
     }
 
     @Test
-    void describesTheResourcesOfAGroupVersion() {
-        assertThat(Json.text(resources(new GroupVersion("batch", "v1"))))
+    void buildsApiResourceListForGroupVersion() {
+        assertThat(Json.text(resourceList(new GroupVersion("batch", "v1"))))
                 .isEqualTo(
                         "{\"kind\":\"APIResourceList\",\"apiVersion\":\"v1\",\"groupVersion\":\"batch/v1\",\"resources\":["
                                 + "{\"name\":\"cronjobs\",\"singularName\":\"cronjob\",\"namespaced\":true,\"kind\":\"CronJob\","
@@ -61,17 +62,18 @@ class DiscoveryTest {
 
     @Test
     void hashesTheStorageVersionOfStoredResourcesOnly() {
-        assertThat(hash(new GroupVersion("autoscaling", "v1"), "horizontalpodautoscalers"))
+        assertThat(storageVersionHash(new GroupVersion("autoscaling", "v1"), "horizontalpodautoscalers"))
                 .isEqualTo("qwQve8ut294=");
-        assertThat(hash(new GroupVersion("apiextensions.k8s.io", "v1"), "customresourcedefinitions"))
+        assertThat(storageVersionHash(new GroupVersion("apiextensions.k8s.io", "v1"), "customresourcedefinitions"))
                 .isEqualTo("jfWCUB31mvA=");
-        assertThat(hash(new GroupVersion("", "v1"), "bindings")).isEmpty();
-        assertThat(hash(new GroupVersion("", "v1"), "componentstatuses")).isEmpty();
+        assertThat(storageVersionHash(new GroupVersion("", "v1"), "bindings")).isEmpty();
+        assertThat(storageVersionHash(new GroupVersion("", "v1"), "componentstatuses"))
+                .isEmpty();
     }
 
     @Test
     void omitsApiVersionFromTheCoreResourceList() {
-        assertThat(resources(new GroupVersion("", "v1")).has("apiVersion")).isFalse();
+        assertThat(resourceList(new GroupVersion("", "v1")).has("apiVersion")).isFalse();
     }
 
     @Test
@@ -86,7 +88,7 @@ class DiscoveryTest {
     @Test
     void sortsCustomGroupsLastByName() {
         List<String> names = discovery
-                .groups()
+                .groupListDocument()
                 .path("groups")
                 .valueStream()
                 .map(group -> group.path("name").stringValue())
@@ -97,8 +99,9 @@ class DiscoveryTest {
     }
 
     @Test
-    void describesACustomResource() {
-        assertThat(Json.text(resources(new GroupVersion("a.example.com", "v1")).path("resources")))
+    void listsCustomResourceWithVerbsAndSubresources() {
+        assertThat(Json.text(
+                        resourceList(new GroupVersion("a.example.com", "v1")).path("resources")))
                 .startsWith("[{\"name\":\"things\",\"singularName\":\"thing\",\"namespaced\":true,\"kind\":\"Thing\","
                         + "\"verbs\":[\"delete\",\"deletecollection\",\"get\",\"list\",\"patch\",\"create\",\"update\","
                         + "\"watch\"],\"storageVersionHash\":")
@@ -173,7 +176,8 @@ class DiscoveryTest {
         }
         assertThatThrownBy(() -> request("GET", "/version", "application/yaml", ""))
                 .hasMessage("406: Not Acceptable\n\nAvailable representations: application/json");
-        assertThatThrownBy(() -> request("GET", "/apis/apps", V2, "")).isInstanceOf(ApiException.class);
+        assertThatThrownBy(() -> request("GET", "/apis/apps", AGGREGATED_V2_MEDIA_TYPE, ""))
+                .isInstanceOf(ApiException.class);
         for (String path : List.of("/api", "/api/v1", "/apis/apps/v1")) {
             assertThatThrownBy(() -> request("GET", path, "application/*", ""))
                     .as(path)
@@ -190,9 +194,9 @@ class DiscoveryTest {
 
     @Test
     void servesAggregatedDiscoveryAsProtobuf() {
-        String asked = V2.replace("json", "vnd.kubernetes.protobuf");
-        DocumentResponse response = Objects.requireNonNull(request("GET", "/apis", asked, ""));
-        assertThat(response.contentType()).isEqualTo(asked);
+        String accept = AGGREGATED_V2_MEDIA_TYPE.replace("json", "vnd.kubernetes.protobuf");
+        DocumentResponse response = Objects.requireNonNull(request("GET", "/apis", accept, ""));
+        assertThat(response.contentType()).isEqualTo(accept);
         assertThat(new String(response.body(), StandardCharsets.ISO_8859_1))
                 .startsWith("k8s\0")
                 .contains("apidiscovery.k8s.io/v2", "APIGroupDiscoveryList", "deployments", "a.example.com", "Current");
@@ -200,32 +204,35 @@ class DiscoveryTest {
 
     @Test
     void returnsNotModifiedForAMatchingEtag() {
-        DocumentResponse first = Objects.requireNonNull(request("GET", "/apis", V2, ""));
+        DocumentResponse first = Objects.requireNonNull(request("GET", "/apis", AGGREGATED_V2_MEDIA_TYPE, ""));
         String tag = Objects.requireNonNull(first.headers().get("ETag"));
 
-        assertThat(first.contentType()).isEqualTo(V2);
-        assertThat(Objects.requireNonNull(request("GET", "/apis", V2, tag)).code())
+        assertThat(first.contentType()).isEqualTo(AGGREGATED_V2_MEDIA_TYPE);
+        assertThat(Objects.requireNonNull(request("GET", "/apis", AGGREGATED_V2_MEDIA_TYPE, tag))
+                        .code())
                 .isEqualTo(304);
-        assertThat(Objects.requireNonNull(request("GET", "/apis", V2, "*")).code())
+        assertThat(Objects.requireNonNull(request("GET", "/apis", AGGREGATED_V2_MEDIA_TYPE, "*"))
+                        .code())
                 .isEqualTo(200);
-        assertThat(Objects.requireNonNull(request("GET", "/api", V2, tag)).code())
+        assertThat(Objects.requireNonNull(request("GET", "/api", AGGREGATED_V2_MEDIA_TYPE, tag))
+                        .code())
                 .isEqualTo(200);
     }
 
     private @Nullable DocumentResponse request(String method, String path, String accept, String tag) {
-        return handler.handle(method, path, new Negotiation(accept, "", Query.EMPTY), "here:1", tag);
+        return handler.handle(method, path, new ContentNegotiator(accept, "", Query.EMPTY), "here:1", tag);
     }
 
     private String responseBody(String method, String path) {
         return new String(Objects.requireNonNull(request(method, path, "", "")).body(), StandardCharsets.UTF_8);
     }
 
-    private ObjectNode resources(GroupVersion version) {
+    private ObjectNode resourceList(GroupVersion version) {
         return Objects.requireNonNull(discovery.resourceListDocument(version));
     }
 
-    private String hash(GroupVersion version, String name) {
-        for (JsonNode resource : resources(version).path("resources")) {
+    private String storageVersionHash(GroupVersion version, String name) {
+        for (JsonNode resource : resourceList(version).path("resources")) {
             if (resource.path("name").stringValue().equals(name)) {
                 return resource.path("storageVersionHash").asString("");
             }
@@ -233,7 +240,7 @@ class DiscoveryTest {
         throw new AssertionError("no " + name);
     }
 
-    private static List<ResourceDefinition> definitions() {
+    private static List<ResourceDefinition> resourceDefinitions() {
         List<ResourceDefinition> all = new ArrayList<>(BuiltInKinds.load().resources());
         for (String version : "foo10 v1alpha1 v2 v10 v1beta2 foo1 v11alpha2 v3beta1 v12 v11beta2".split(" ")) {
             all.add(customResource("z.example.com", version));

@@ -25,18 +25,19 @@ class ChunkedListEncoderTest {
             List<ObjectNode> elements = IntStream.range(0, count)
                     .mapToObj(number -> Json.object().put("name", "é" + number).put("text", "two\nlines\n\n"))
                     .toList();
-            ObjectNode whole = frame();
-            whole.withArrayProperty("items").addAll(elements);
+            ObjectNode fullList = emptyList();
+            fullList.withArrayProperty("items").addAll(elements);
             ByteArrayOutputStream sent = new ByteArrayOutputStream();
 
-            ChunkedListEncoder list = new ChunkedListEncoder(frame(), count, elements::get, format);
+            ChunkedListEncoder list = new ChunkedListEncoder(emptyList(), count, elements::get, format);
             IntStream.range(0, list.chunkCount()).mapToObj(list::encodeChunk).forEach(sent::writeBytes);
 
-            assertThat(sent.toString(UTF_8)).isEqualTo(new String(ResponseSerializer.serialize(whole, format), UTF_8));
+            assertThat(sent.toString(UTF_8))
+                    .isEqualTo(new String(ResponseSerializer.serialize(fullList, format), UTF_8));
         }
     }
 
-    private static ObjectNode frame() {
+    private static ObjectNode emptyList() {
         ObjectNode frame = Json.object().put("kind", "List").put("apiVersion", "v1");
         frame.putObject("metadata").put("resourceVersion", "7");
         frame.putArray("items");

@@ -17,7 +17,7 @@ class DataDirectoryTest {
     @Test
     void createsAMissingDirectory() {
         try (DataDirectory directory = DataDirectory.open(tempDir.resolve("a/b"), "--data")) {
-            assertThat(directory.store()).isEqualTo(tempDir.resolve("a/b/store"));
+            assertThat(directory.storeDirectory()).isEqualTo(tempDir.resolve("a/b/store"));
         }
         assertThat(tempDir.resolve("a/b")).isDirectory();
     }
@@ -54,7 +54,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void rejectsAForeignDirectory() throws IOException {
+    void rejectsNonEmptyDirectoryWithoutDavitData() throws IOException {
         Files.writeString(tempDir.resolve("thesis.txt"), "Chapter 1");
 
         assertThatThrownBy(() -> DataDirectory.open(tempDir, "--data"))

@@ -59,7 +59,7 @@ class TokenFileTest {
                 "\"secret\"x,user,uid | has text after a closing double quote",
                 "sec\"ret,user,uid | has a double quote inside a column"
             })
-    void aBadLineIsReportedWithoutItsToken(String line, String problem) {
+    void reportsInvalidLineWithoutRevealingToken(String line, String problem) {
         assertThatThrownBy(() -> read("good,user,uid\n" + line + "\n"))
                 .isInstanceOf(UnusableFileException.class)
                 .hasMessageStartingWith("line 2 of the token file " + tempDir)
@@ -102,7 +102,7 @@ class TokenFileTest {
     }
 
     @Test
-    void aMissingFileIsReported() {
+    void reportsMissingFile() {
         assertThatThrownBy(() -> TokenFile.read(tempDir.resolve("none.csv")))
                 .isInstanceOf(UnusableFileException.class)
                 .hasMessage("the token file " + tempDir.resolve("none.csv") + " does not exist");

@@ -10,9 +10,9 @@ class SeatLimitsTest {
 
     @Test
     void seatsAreProportionalToShares() {
-        assertThat(SeatLimits.of(level(40, 25, null), 600, 245)).isEqualTo(new SeatLimits(98, 73, 698));
-        assertThat(SeatLimits.of(level(5, 0, 50), 600, 245)).isEqualTo(new SeatLimits(13, 13, 20));
-        assertThat(SeatLimits.of(level(0, 0, 0), 600, 245)).isEqualTo(new SeatLimits(0, 0, 0));
+        assertThat(SeatLimits.of(priorityLevelSpec(40, 25, null), 600, 245)).isEqualTo(new SeatLimits(98, 73, 698));
+        assertThat(SeatLimits.of(priorityLevelSpec(5, 0, 50), 600, 245)).isEqualTo(new SeatLimits(13, 13, 20));
+        assertThat(SeatLimits.of(priorityLevelSpec(0, 0, 0), 600, 245)).isEqualTo(new SeatLimits(0, 0, 0));
     }
 
     @Test
@@ -39,7 +39,7 @@ class SeatLimitsTest {
                 .containsExactly(40, 60);
     }
 
-    private static PriorityLevelSpec level(int shares, int lendable, @Nullable Integer borrowing) {
+    private static PriorityLevelSpec priorityLevelSpec(int shares, int lendable, @Nullable Integer borrowing) {
         return new PriorityLevelSpec("x", "", false, shares, lendable, borrowing, 0, 0, 0);
     }
 }

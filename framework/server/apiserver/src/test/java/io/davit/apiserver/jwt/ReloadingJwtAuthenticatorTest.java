@@ -52,7 +52,7 @@ class ReloadingJwtAuthenticatorTest {
                   {"key": "acme.io/none", "valueExpression": "claims.?nothing.orValue('')"}]}}
                 """);
         Caller user = Objects.requireNonNull(
-                user(entry, "{\"roles\": [\"dev\", \"ops\"], \"id\": \"7\", \"tenant\": \"north\"}"));
+                authenticate(entry, "{\"roles\": [\"dev\", \"ops\"], \"id\": \"7\", \"tenant\": \"north\"}"));
 
         assertThat(user.name()).isEqualTo("acme:olga");
         assertThat(user.uid()).isEqualTo("7");
@@ -73,13 +73,21 @@ class ReloadingJwtAuthenticatorTest {
         long now = Clock.systemUTC().instant().getEpochSecond();
         String good = "{\"realm\": \"north\", \"roles\": \"a,b\", \"hd\": \"acme\", \"iat\": " + now + "}";
 
-        assertThat(user(entry, good)).isNotNull().extracting(Caller::name).isEqualTo("olga@north");
-        assertThat(user(entry, good)).extracting(Caller::groups).asString().contains("r:a, r:b");
-        assertThat(user(entry, good, "{\"hd\": \"other\"}")).isNull();
-        assertThat(user(entry, good, "{\"iat\": " + (now - 60) + "}")).isNull();
-        assertThat(user(entry, good, "{\"sub\": \"system:admin\"}")).isNull();
-        assertThat(user(entry, good, "{\"roles\": \"root\"}")).isNull();
-        assertThat(user(entry, "{}")).as("without the claims that are needed").isNull();
+        assertThat(authenticate(entry, good))
+                .isNotNull()
+                .extracting(Caller::name)
+                .isEqualTo("olga@north");
+        assertThat(authenticate(entry, good))
+                .extracting(Caller::groups)
+                .asString()
+                .contains("r:a, r:b");
+        assertThat(authenticate(entry, good, "{\"hd\": \"other\"}")).isNull();
+        assertThat(authenticate(entry, good, "{\"iat\": " + (now - 60) + "}")).isNull();
+        assertThat(authenticate(entry, good, "{\"sub\": \"system:admin\"}")).isNull();
+        assertThat(authenticate(entry, good, "{\"roles\": \"root\"}")).isNull();
+        assertThat(authenticate(entry, "{}"))
+                .as("without the claims that are needed")
+                .isNull();
     }
 
     @ParameterizedTest
@@ -94,58 +102,62 @@ class ReloadingJwtAuthenticatorTest {
                 "{\"sub\": 7}",
             })
     void rejectsWrongAudiencesAndValidityPeriods(String claims) {
-        assertThat(user(issuer.entry(), claims)).isNull();
+        assertThat(authenticate(issuer.jwtConfigEntry(), claims)).isNull();
     }
 
     @Test
-    void anEmailAddressHasToBeVerified() {
+    void rejectsUnverifiedEmailClaim() {
         ObjectNode entry = issuerEntry("{\"claimMappings\": {\"username\": {\"claim\": \"email\", \"prefix\": \"\"}}}");
 
-        assertThat(user(entry, "{\"email\": \"o@acme.io\", \"email_verified\": true}"))
+        assertThat(authenticate(entry, "{\"email\": \"o@acme.io\", \"email_verified\": true}"))
                 .isNotNull();
-        assertThat(user(entry, "{\"email\": \"o@acme.io\", \"email_verified\": false}"))
+        assertThat(authenticate(entry, "{\"email\": \"o@acme.io\", \"email_verified\": false}"))
                 .isNull();
     }
 
     @Test
     void cachesAndRotatesKeys() {
-        try (ReloadingJwtAuthenticator users = authenticatorFor(() -> TestIssuer.configuration(issuer.entry()))) {
+        try (ReloadingJwtAuthenticator authenticator =
+                authenticatorFor(() -> TestIssuer.configurationJson(issuer.jwtConfigEntry()))) {
             int before = issuer.requestCount();
-            assertThat(usernameOf(users, issuer.token("{}"))).isEqualTo("olga");
-            int asked = issuer.requestCount();
-            assertThat(usernameOf(users, issuer.token("{\"sub\": \"ole\"}"))).isEqualTo("ole");
-            assertThat(issuer.requestCount()).isEqualTo(asked);
+            assertThat(usernameOf(authenticator, issuer.issueToken("{}"))).isEqualTo("olga");
+            int afterFirstFetch = issuer.requestCount();
+            assertThat(usernameOf(authenticator, issuer.issueToken("{\"sub\": \"ole\"}")))
+                    .isEqualTo("ole");
+            assertThat(issuer.requestCount()).isEqualTo(afterFirstFetch);
 
-            issuer.rotate();
-            assertThat(usernameOf(users, issuer.token("{\"sub\": \"oda\"}"))).isEqualTo("oda");
-            assertThat(usernameOf(users, issuer.token("{\"jti\": \"2\"}"))).isEqualTo("olga");
-            assertThat(issuer.requestCount()).as("once more").isEqualTo(asked + asked - before);
+            issuer.rotateKey();
+            assertThat(usernameOf(authenticator, issuer.issueToken("{\"sub\": \"oda\"}")))
+                    .isEqualTo("oda");
+            assertThat(usernameOf(authenticator, issuer.issueToken("{\"jti\": \"2\"}")))
+                    .isEqualTo("olga");
+            assertThat(issuer.requestCount()).as("once more").isEqualTo(afterFirstFetch + afterFirstFetch - before);
         }
     }
 
     @Test
     void reloadsTheFileAndIgnoresInvalidUpdates() throws Exception {
-        String[] file = {TestIssuer.configuration()};
+        String[] file = {TestIssuer.configurationJson()};
         AtomicInteger reads = new AtomicInteger();
-        try (ReloadingJwtAuthenticator users = authenticatorFor(() -> {
+        try (ReloadingJwtAuthenticator authenticator = authenticatorFor(() -> {
             reads.incrementAndGet();
             return file[0];
         })) {
-            assertThat(usernameOf(users, issuer.token("{}"))).isNull();
-            assertThat(users.allowsAnonymous("/api")).isTrue();
+            assertThat(usernameOf(authenticator, issuer.issueToken("{}"))).isNull();
+            assertThat(authenticator.allowsAnonymous("/api")).isTrue();
 
-            file[0] = TestIssuer.configuration(issuer.entry())
+            file[0] = TestIssuer.configurationJson(issuer.jwtConfigEntry())
                     .replace(
                             "\"jwt\"",
                             "\"anonymous\":{\"enabled\":true,\"conditions\":[{\"path\":\"/livez\"}]},\"jwt\"");
-            await(() -> usernameOf(users, issuer.token("{}")) != null);
-            assertThat(users.allowsAnonymous("/livez")).isTrue();
-            assertThat(users.allowsAnonymous("/api")).isFalse();
+            awaitCondition(() -> usernameOf(authenticator, issuer.issueToken("{}")) != null);
+            assertThat(authenticator.allowsAnonymous("/livez")).isTrue();
+            assertThat(authenticator.allowsAnonymous("/api")).isFalse();
 
             file[0] = "kind: Nonsense";
             reads.set(0);
-            await(() -> reads.get() >= 2);
-            assertThat(usernameOf(users, issuer.token("{}"))).isEqualTo("olga");
+            awaitCondition(() -> reads.get() >= 2);
+            assertThat(usernameOf(authenticator, issuer.issueToken("{}"))).isEqualTo("olga");
         }
     }
 
@@ -170,9 +182,9 @@ class ReloadingJwtAuthenticatorTest {
                 "{\"claimValidationRules\": [{}]} | jwt[0].claimValidationRules[0]: Required value: claim or expression is required",
                 "{\"userValidationRules\": [{\"expression\": \"user.name == ''\"}]} | undefined field 'name'",
             })
-    void reportsErrorsWithTheirPosition(String change, String problem) {
+    void reportsErrorsWithFieldPath(String change, String problem) {
         assertThatThrownBy(() -> AuthenticationConfiguration.parse(
-                        TestIssuer.configuration(issuerEntry(change)), Clock.systemUTC()))
+                        TestIssuer.configurationJson(issuerEntry(change)), Clock.systemUTC()))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(problem)
                 .hasMessageNotContaining("\n");
@@ -195,38 +207,39 @@ class ReloadingJwtAuthenticatorTest {
     @Test
     void rejectsDuplicateIssuers() {
         assertThatThrownBy(() -> AuthenticationConfiguration.parse(
-                        TestIssuer.configuration(issuer.entry(), issuer.entry()), Clock.systemUTC()))
+                        TestIssuer.configurationJson(issuer.jwtConfigEntry(), issuer.jwtConfigEntry()),
+                        Clock.systemUTC()))
                 .hasMessage("jwt[1].issuer.url: Duplicate value: \"" + issuer.url() + "\"");
     }
 
     /** The issuer's entry; the fields of the change take the place of its own, those in {@code issuer} one by one. */
     private ObjectNode issuerEntry(String change) {
-        ObjectNode entry = issuer.entry();
+        ObjectNode entry = issuer.jwtConfigEntry();
         ObjectNode changes = Json.parseObject(change.getBytes(StandardCharsets.UTF_8));
-        if (changes.remove("issuer") instanceof ObjectNode its) {
-            entry.withObjectProperty("issuer").setAll(its);
+        if (changes.remove("issuer") instanceof ObjectNode issuerChanges) {
+            entry.withObjectProperty("issuer").setAll(issuerChanges);
         }
         entry.setAll(changes);
         return entry;
     }
 
-    private @Nullable Caller user(ObjectNode entry, String... claims) {
+    private @Nullable Caller authenticate(ObjectNode entry, String... claims) {
         UnionAuthenticator all = new UnionAuthenticator(
-                List.of(AuthenticationConfiguration.parse(TestIssuer.configuration(entry), Clock.systemUTC())));
-        TokenUser owner = all.review(issuer.token(claims), List.of(), unused -> {});
-        return owner == null ? null : owner.caller();
+                List.of(AuthenticationConfiguration.parse(TestIssuer.configurationJson(entry), Clock.systemUTC())));
+        TokenUser tokenUser = all.review(issuer.issueToken(claims), List.of(), unused -> {});
+        return tokenUser == null ? null : tokenUser.caller();
     }
 
     private static ReloadingJwtAuthenticator authenticatorFor(Supplier<String> file) {
-        return ReloadingJwtAuthenticator.watch(file, Clock.systemUTC(), POLL_INTERVAL);
+        return ReloadingJwtAuthenticator.start(file, Clock.systemUTC(), POLL_INTERVAL);
     }
 
-    private static @Nullable String usernameOf(ReloadingJwtAuthenticator users, String token) {
-        TokenUser owner = new UnionAuthenticator(List.of(users)).review(token, List.of(), unused -> {});
-        return owner == null ? null : owner.caller().name();
+    private static @Nullable String usernameOf(ReloadingJwtAuthenticator authenticator, String token) {
+        TokenUser tokenUser = new UnionAuthenticator(List.of(authenticator)).review(token, List.of(), unused -> {});
+        return tokenUser == null ? null : tokenUser.caller().name();
     }
 
-    private static void await(Supplier<Boolean> condition) {
+    private static void awaitCondition(Supplier<Boolean> condition) {
         Await.atMost(Duration.ofSeconds(10)).until(condition::get);
     }
 }

@@ -25,7 +25,7 @@ final class TestIssuer implements AutoCloseable {
 
     private final AtomicInteger requestCount = new AtomicInteger();
     private final TlsServer server;
-    private volatile ECKey key = newKey();
+    private volatile ECKey signingKey = newKey();
 
     TestIssuer() throws IOException {
         this.server = new TlsServer(this::respond);
@@ -36,7 +36,7 @@ final class TestIssuer implements AutoCloseable {
             String body = switch (exchange.getRequestURI().getPath()) {
                 case "/.well-known/openid-configuration" ->
                     Json.text(Json.object().put("issuer", url()).put("jwks_uri", url() + "/keys"));
-                case "/keys" -> new JWKSet(key.toPublicJWK()).toString();
+                case "/keys" -> new JWKSet(signingKey.toPublicJWK()).toString();
                 default -> "";
             };
             requestCount.incrementAndGet();
@@ -56,12 +56,12 @@ final class TestIssuer implements AutoCloseable {
     }
 
     /** Signs with another key from now on, and does not know the old one. */
-    void rotate() {
-        key = newKey();
+    void rotateKey() {
+        signingKey = newKey();
     }
 
     /** An entry of {@code jwt} for the audience {@code davit}, to which more can be added. */
-    ObjectNode entry() {
+    ObjectNode jwtConfigEntry() {
         ObjectNode entry = Json.object();
         entry.putObject("issuer")
                 .put("url", url())
@@ -76,7 +76,7 @@ final class TestIssuer implements AutoCloseable {
     }
 
     /** A file with these entries. */
-    static String configuration(ObjectNode... entries) {
+    static String configurationJson(ObjectNode... entries) {
         ObjectNode root = Json.object()
                 .put("apiVersion", "apiserver.config.k8s.io/v1")
                 .put("kind", "AuthenticationConfiguration");
@@ -87,7 +87,7 @@ final class TestIssuer implements AutoCloseable {
     }
 
     /** A good token; claims in JSON come on top of what it needs, and replace it. */
-    String token(String... claims) {
+    String issueToken(String... claims) {
         ObjectNode all = Json.object()
                 .put("iss", url())
                 .put("aud", "davit")
@@ -99,10 +99,10 @@ final class TestIssuer implements AutoCloseable {
         try {
             JWSObject token = new JWSObject(
                     new JWSHeader.Builder(JWSAlgorithm.ES256)
-                            .keyID(key.getKeyID())
+                            .keyID(signingKey.getKeyID())
                             .build(),
                     new Payload(Json.text(all)));
-            token.sign(new ECDSASigner(key));
+            token.sign(new ECDSASigner(signingKey));
             return token.serialize();
         } catch (JOSEException e) {
             throw new IllegalStateException(e);

@@ -19,13 +19,13 @@ class OpenApiFormatTest {
         "'application/com.github.proto-openapi.spec.v3.v1.0+protobuf;q=0.5,application/json', JSON",
     })
     void selectsTheBestAcceptedFormat(String accept, OpenApiFormat format) {
-        assertThat(OpenApiFormat.of(accept, "v3")).isEqualTo(format);
+        assertThat(OpenApiFormat.negotiate(accept, "v3")).isEqualTo(format);
     }
 
     @ParameterizedTest
     @CsvSource({"application/yaml", "text/html", "application/com.github.proto-openapi.spec.v2.v1.0+protobuf"})
     void rejectsUnsupportedFormats(String accept) {
-        assertThat(OpenApiFormat.of(accept, "v3")).isNull();
+        assertThat(OpenApiFormat.negotiate(accept, "v3")).isNull();
     }
 
     @Test

@@ -20,17 +20,18 @@ import tools.jackson.databind.JsonNode;
 
 class ClusterAuthenticationTrustTest {
 
-    private static final String KEY = "/registry/configmaps/kube-system/extension-apiserver-authentication";
+    private static final String CONFIG_MAP_STORAGE_KEY =
+            "/registry/configmaps/kube-system/extension-apiserver-authentication";
 
     private final Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
 
     @Test
     void publishesSeparateClientAndFrontProxyCas() throws Exception {
         try (MemoryStore store = MemoryStore.create()) {
-            JsonNode data = publishedBy(keyring, store);
+            JsonNode data = startServerAndReadConfigMap(keyring, store);
 
-            assertThat(certificate(data, "client-ca-file")).isEqualTo(keyring.authority());
-            X509Certificate proxies = certificate(data, "requestheader-client-ca-file");
+            assertThat(parseFirstCertificate(data, "client-ca-file")).isEqualTo(keyring.authority());
+            X509Certificate proxies = parseFirstCertificate(data, "requestheader-client-ca-file");
             assertThat(proxies.getPublicKey()).isNotEqualTo(keyring.authority().getPublicKey());
             assertThat(proxies.getBasicConstraints()).isNotNegative();
             assertThat(data.path("requestheader-allowed-names").asString()).isEqualTo("[\"front-proxy-client\"]");
@@ -40,15 +41,16 @@ class ClusterAuthenticationTrustTest {
     @Test
     void updatesOnlyWhenTheClientCaChanges() throws Exception {
         try (MemoryStore store = MemoryStore.create()) {
-            JsonNode first = publishedBy(keyring, store);
-            long written = store.get(KEY).orElseThrow().modRevision();
-            assertThat(publishedBy(keyring, store)).isEqualTo(first);
-            assertThat(store.get(KEY).orElseThrow().modRevision()).isEqualTo(written);
+            JsonNode first = startServerAndReadConfigMap(keyring, store);
+            long written = store.get(CONFIG_MAP_STORAGE_KEY).orElseThrow().modRevision();
+            assertThat(startServerAndReadConfigMap(keyring, store)).isEqualTo(first);
+            assertThat(store.get(CONFIG_MAP_STORAGE_KEY).orElseThrow().modRevision())
+                    .isEqualTo(written);
 
             Keyring other = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
-            JsonNode now = publishedBy(other, store);
-            assertThat(certificate(now, "client-ca-file")).isEqualTo(other.authority());
-            assertThat(certificate(now, "requestheader-client-ca-file"))
+            JsonNode now = startServerAndReadConfigMap(other, store);
+            assertThat(parseFirstCertificate(now, "client-ca-file")).isEqualTo(other.authority());
+            assertThat(parseFirstCertificate(now, "requestheader-client-ca-file"))
                     .isEqualTo(other.frontProxy().authority());
         }
     }
@@ -63,29 +65,33 @@ class ClusterAuthenticationTrustTest {
                 Registry registry = Registry.open(store, Clock.systemUTC())) {
             X509Certificate frontProxy = keyring.frontProxy().authority();
             ClusterAuthenticationTrust.publish(registry, keyring.authority(), frontProxy, trusted);
-            JsonNode data = Json.parse(store.get(KEY).orElseThrow().value()).path("data");
-            assertThat(certificates(data, "requestheader-client-ca-file")).containsExactly(proxies, frontProxy);
+            JsonNode data = Json.parse(
+                            store.get(CONFIG_MAP_STORAGE_KEY).orElseThrow().value())
+                    .path("data");
+            assertThat(parseCertificates(data, "requestheader-client-ca-file")).containsExactly(proxies, frontProxy);
             assertThat(data.path("requestheader-username-headers").asString()).isEqualTo("[\"X-User\"]");
             assertThat(data.path("requestheader-allowed-names").asString()).isEqualTo("[]");
 
             ClusterAuthenticationTrust.publish(registry, keyring.authority(), frontProxy, null);
-            data = Json.parse(store.get(KEY).orElseThrow().value()).path("data");
-            assertThat(certificates(data, "requestheader-client-ca-file")).containsExactly(frontProxy);
+            data = Json.parse(store.get(CONFIG_MAP_STORAGE_KEY).orElseThrow().value())
+                    .path("data");
+            assertThat(parseCertificates(data, "requestheader-client-ca-file")).containsExactly(frontProxy);
         }
     }
 
-    private static JsonNode publishedBy(Keyring keyring, MemoryStore store) {
+    private static JsonNode startServerAndReadConfigMap(Keyring keyring, MemoryStore store) {
         try (DavitServer server = DavitServer.start(DavitServerOptions.of(store, keyring))) {
             assertThat(server.port()).isPositive();
-            return Json.parse(store.get(KEY).orElseThrow().value()).path("data");
+            return Json.parse(store.get(CONFIG_MAP_STORAGE_KEY).orElseThrow().value())
+                    .path("data");
         }
     }
 
-    private static X509Certificate certificate(JsonNode data, String key) throws Exception {
-        return certificates(data, key).getFirst();
+    private static X509Certificate parseFirstCertificate(JsonNode data, String key) throws Exception {
+        return parseCertificates(data, key).getFirst();
     }
 
-    private static List<X509Certificate> certificates(JsonNode data, String key) throws Exception {
+    private static List<X509Certificate> parseCertificates(JsonNode data, String key) throws Exception {
         return Pem.certificates(data.path(key).asString("").getBytes(StandardCharsets.UTF_8));
     }
 }

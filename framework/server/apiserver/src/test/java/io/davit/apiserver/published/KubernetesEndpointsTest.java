@@ -15,16 +15,16 @@ import org.junit.jupiter.api.Test;
 
 class KubernetesEndpointsTest {
 
-    private static final GroupVersionResource ENDPOINTS = new GroupVersionResource("", "v1", "endpoints");
-    private static final GroupVersionResource ENDPOINT_SLICES =
+    private static final GroupVersionResource ENDPOINTS_RESOURCE = new GroupVersionResource("", "v1", "endpoints");
+    private static final GroupVersionResource ENDPOINT_SLICES_RESOURCE =
             new GroupVersionResource("discovery.k8s.io", "v1", "endpointslices");
 
     @Test
-    void usesTheAdvertisedAddress() {
+    void publishesAdvertisedAddressesAsEndpointsAndSlices() {
         try (MemoryStore store = MemoryStore.create();
                 Registry registry = Registry.open(store, Clock.systemUTC())) {
             KubernetesEndpoints.publish(registry, List.of(new Address("192.0.2.7", 6443)));
-            assertThat(text(registry, ENDPOINTS))
+            assertThat(publishedJson(registry, ENDPOINTS_RESOURCE))
                     .contains(
                             "\"subsets\":[{\"addresses\":[{\"ip\":\"192.0.2.7\"}],\"ports\":[{\"name\":\"https\",\"port\":6443,"
                                     + "\"protocol\":\"TCP\"}]}]");
@@ -34,7 +34,8 @@ class KubernetesEndpointsTest {
             assertThat(store.revision()).isEqualTo(written);
 
             KubernetesEndpoints.publish(registry, List.of(new Address("192.0.2.8", 6444)));
-            assertThat(text(registry, ENDPOINT_SLICES)).contains("\"addresses\":[\"192.0.2.8\"]", "\"port\":6444");
+            assertThat(publishedJson(registry, ENDPOINT_SLICES_RESOURCE))
+                    .contains("\"addresses\":[\"192.0.2.8\"]", "\"port\":6444");
 
             KubernetesEndpoints.publish(
                     registry,
@@ -42,22 +43,22 @@ class KubernetesEndpointsTest {
                             new Address("192.0.2.9", 6443),
                             new Address("192.0.2.7", 6443),
                             new Address("192.0.2.8", 1)));
-            assertThat(text(registry, ENDPOINTS))
+            assertThat(publishedJson(registry, ENDPOINTS_RESOURCE))
                     .contains(
                             "{\"addresses\":[{\"ip\":\"192.0.2.8\"}],\"ports\":[{\"name\":\"https\",\"port\":1,",
                             "{\"addresses\":[{\"ip\":\"192.0.2.7\"},{\"ip\":\"192.0.2.9\"}],\"ports\":[{\"name\":\"https\",\"port\":6443,");
-            assertThat(registry.catalog().get(ENDPOINT_SLICES, "default", "kubernetes-ipv4-6443"))
+            assertThat(registry.catalog().get(ENDPOINT_SLICES_RESOURCE, "default", "kubernetes-ipv4-6443"))
                     .isNotNull();
 
             KubernetesEndpoints.publish(registry, List.of());
-            assertThat(registry.catalog().get(ENDPOINT_SLICES, "default", "kubernetes-ipv4-6443"))
+            assertThat(registry.catalog().get(ENDPOINT_SLICES_RESOURCE, "default", "kubernetes-ipv4-6443"))
                     .isNull();
-            assertThat(text(registry, ENDPOINTS)).isNull();
-            assertThat(text(registry, ENDPOINT_SLICES)).isNull();
+            assertThat(publishedJson(registry, ENDPOINTS_RESOURCE)).isNull();
+            assertThat(publishedJson(registry, ENDPOINT_SLICES_RESOURCE)).isNull();
         }
     }
 
-    private static @Nullable String text(Registry registry, GroupVersionResource resource) {
+    private static @Nullable String publishedJson(Registry registry, GroupVersionResource resource) {
         CachedObject cached = registry.catalog().get(resource, "default", "kubernetes");
         return cached == null ? null : Json.text(cached.tree());
     }

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 
 class LegacyTokenTrackerTest {
 
-    private static JsonNode read(MemoryStore store, String key) {
+    private static JsonNode readStored(MemoryStore store, String key) {
         return Json.parse(store.get("/registry/" + key).orElseThrow().value());
     }
 
@@ -30,21 +30,21 @@ class LegacyTokenTrackerTest {
                 Registry registry = Registry.open(store, Clock.systemUTC())) {
             trackerAt("2026-01-02", registry).startTracking();
             trackerAt("2026-03-04", registry).startTracking();
-            assertThat(read(store, "configmaps/kube-system/kube-apiserver-legacy-service-account-token-tracking")
+            assertThat(readStored(store, "configmaps/kube-system/kube-apiserver-legacy-service-account-token-tracking")
                             .at("/data/since")
                             .asString())
                     .isEqualTo("2026-01-02");
 
             new PublishedObject(registry, new GroupVersionResource("", "v1", "secrets"), "default", "robot")
-                    .write(secret -> secret);
+                    .createOrUpdate(secret -> secret);
             trackerAt("2026-03-04", registry).recordUse("default", "robot");
 
             Await.atMost(Duration.ofSeconds(10))
                     .alias("the Secret is labeled")
-                    .until(() -> !read(store, "secrets/default/robot")
+                    .until(() -> !readStored(store, "secrets/default/robot")
                             .at("/metadata/labels")
                             .isMissingNode());
-            assertThat(read(store, "secrets/default/robot")
+            assertThat(readStored(store, "secrets/default/robot")
                             .at("/metadata/labels/kubernetes.io~1legacy-token-last-used")
                             .asString())
                     .isEqualTo("2026-03-04");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class DelayedWatchEventsTest {
 
-    private static final GroupVersionResource FLOW_SCHEMAS =
+    private static final GroupVersionResource FLOW_SCHEMAS_RESOURCE =
             new GroupVersionResource("flowcontrol.apiserver.k8s.io", "v1", "flowschemas");
 
     @Test
@@ -27,7 +27,7 @@ class DelayedWatchEventsTest {
                 Store late = new DelayedEventStore(replica, shared);
                 Registry registry = Registry.open(late, Clock.systemUTC())) {
             registry.catchUp();
-            assertThat(Objects.requireNonNull(registry.catalog().get(FLOW_SCHEMAS, "", "catch-all"))
+            assertThat(Objects.requireNonNull(registry.catalog().get(FLOW_SCHEMAS_RESOURCE, "", "catch-all"))
                             .tree()
                             .at("/status/conditions"))
                     .isNotEmpty();

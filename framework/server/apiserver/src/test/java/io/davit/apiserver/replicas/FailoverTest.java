@@ -31,16 +31,16 @@ import org.junit.jupiter.api.io.TempDir;
 class FailoverTest {
 
     private static final boolean LONG_RUN = "long".equals(System.getProperty("davit.failover"));
-    private static final int WRITERS = LONG_RUN ? 64 : 6;
-    private static final int WATCHERS = LONG_RUN ? 1000 : 20;
-    private static final Duration DURATION = LONG_RUN ? Duration.ofMinutes(5) : Duration.ofSeconds(12);
+    private static final int WRITER_COUNT = LONG_RUN ? 64 : 6;
+    private static final int WATCHER_COUNT = LONG_RUN ? 1000 : 20;
+    private static final Duration TEST_DURATION = LONG_RUN ? Duration.ofMinutes(5) : Duration.ofSeconds(12);
     private static final Duration KILL_INTERVAL = LONG_RUN ? Duration.ofSeconds(10) : Duration.ofSeconds(1);
-    private static final int SERVERS = 3;
+    private static final int SERVER_COUNT = 3;
 
     @Test
     void deliversEveryChangeExactlyOnce() throws Exception {
-        try (InProcessServers servers = new InProcessServers(SERVERS)) {
-            run(servers, servers.store());
+        try (InProcessServers servers = new InProcessServers(SERVER_COUNT)) {
+            runFailoverScenario(servers, servers.store());
         }
     }
 
@@ -49,28 +49,28 @@ class FailoverTest {
     void deliversEveryChangeExactlyOnceWithForkedServersOnEtcd(@TempDir Path scratch) throws Exception {
         try (LocalEtcd etcd = LocalEtcd.start(scratch.resolve("etcd"));
                 Store store = EtcdStore.open(EtcdOptions.at(etcd.url()));
-                Servers servers = new ForkedServers(SERVERS, scratch, etcd.url())) {
-            run(servers, store);
+                ServerCluster servers = new ForkedServers(SERVER_COUNT, scratch, etcd.url())) {
+            runFailoverScenario(servers, store);
         }
     }
 
-    private static void run(Servers servers, Store store) throws Exception {
+    private static void runFailoverScenario(ServerCluster servers, Store store) throws Exception {
         Queue<String> problems = new ConcurrentLinkedQueue<>();
-        try (Balancer balancer = new Balancer(SERVERS, servers::url);
+        try (TcpLoadBalancer balancer = new TcpLoadBalancer(SERVER_COUNT, servers::url);
                 RecordedHistory history = new RecordedHistory(store, "/registry/configmaps/default/");
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             TrafficGenerator traffic = new TrafficGenerator(balancer.url(), servers.client(), history, problems::add);
             List<Future<?>> watchers = new ArrayList<>();
-            for (int i = 0; i < WATCHERS; i++) {
-                watchers.add(threads.submit(traffic::watch));
+            for (int i = 0; i < WATCHER_COUNT; i++) {
+                watchers.add(threads.submit(traffic::runWatcher));
             }
             List<Future<?>> writers = new ArrayList<>();
-            for (int i = 0; i < WRITERS; i++) {
+            for (int i = 0; i < WRITER_COUNT; i++) {
                 String name = "of-writer-" + i;
-                writers.add(threads.submit(() -> traffic.write(name)));
+                writers.add(threads.submit(() -> traffic.runWriter(name)));
             }
 
-            killAndStart(servers);
+            restartRandomServers(servers);
 
             traffic.stopWriting();
             for (Future<?> each : writers) {
@@ -83,17 +83,17 @@ class FailoverTest {
             }
             System.out.printf(
                     "failover: %d changes, %d acknowledged, %d watches begun%n",
-                    history.size(), traffic.acknowledgedWrites(), traffic.watches());
+                    history.size(), traffic.acknowledgedWriteCount(), traffic.startedWatchCount());
             assertThat(problems).isEmpty();
-            assertThat(traffic.acknowledgedWrites()).isGreaterThan(WRITERS);
+            assertThat(traffic.acknowledgedWriteCount()).isGreaterThan(WRITER_COUNT);
         }
     }
 
-    private static void killAndStart(Servers servers) throws InterruptedException {
+    private static void restartRandomServers(ServerCluster servers) throws InterruptedException {
         Random random = new Random(1);
-        long end = System.nanoTime() + DURATION.toNanos();
+        long end = System.nanoTime() + TEST_DURATION.toNanos();
         while (System.nanoTime() < end) {
-            int one = random.nextInt(SERVERS);
+            int one = random.nextInt(SERVER_COUNT);
             Thread.sleep(KILL_INTERVAL);
             servers.kill(one);
             Thread.sleep(500);

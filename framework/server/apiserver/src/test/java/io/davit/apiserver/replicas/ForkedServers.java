@@ -21,21 +21,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Servers in processes of their own, which end without a warning. */
-final class ForkedServers implements Servers {
+final class ForkedServers implements ServerCluster {
 
-    private final String etcd;
+    private final String etcdUrls;
     private final Path tempDir;
     private final AtomicReferenceArray<@Nullable RunningServer> servers;
     private final HttpClient client;
 
     private record RunningServer(Process process, URI url) {}
 
-    /** @param etcd its members, all of which each server knows */
-    ForkedServers(int count, Path tempDir, URI... etcd) {
-        this.etcd = Stream.of(etcd).map(URI::toString).collect(Collectors.joining(","));
+    /** @param etcdUrls its members, all of which each server knows */
+    ForkedServers(int count, Path tempDir, URI... etcdUrls) {
+        this.etcdUrls = Stream.of(etcdUrls).map(URI::toString).collect(Collectors.joining(","));
         this.tempDir = tempDir;
         this.servers = new AtomicReferenceArray<>(count);
-        Keyring keyring = Keyring.in(certificates(), HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
+        Keyring keyring = Keyring.in(pkiDirectory(), HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         // all processes have one directory, so nobody must have to make it there
         keyring.frontProxy().authority();
         keyring.accountKeys().signing();
@@ -50,7 +50,7 @@ final class ForkedServers implements Servers {
         }
     }
 
-    private Path certificates() {
+    private Path pkiDirectory() {
         return tempDir.resolve("pki");
     }
 
@@ -60,13 +60,13 @@ final class ForkedServers implements Servers {
     }
 
     @Override
-    public @Nullable URI url(int number) {
-        RunningServer running = servers.get(number);
+    public @Nullable URI url(int index) {
+        RunningServer running = servers.get(index);
         return running == null ? null : running.url();
     }
 
     @Override
-    public void start(int number) {
+    public void start(int index) {
         try {
             Process process = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
@@ -76,8 +76,8 @@ final class ForkedServers implements Servers {
                             "-cp",
                             System.getProperty("java.class.path"),
                             ServerMain.class.getName(),
-                            etcd,
-                            certificates().toString())
+                            etcdUrls,
+                            pkiDirectory().toString())
                     .redirectErrorStream(true)
                     .start();
             CompletableFuture<?> timeout = CompletableFuture.runAsync(
@@ -88,46 +88,46 @@ final class ForkedServers implements Servers {
                 if (line.startsWith(ServerMain.READY_PREFIX)) {
                     timeout.cancel(false);
                     String port = line.substring(ServerMain.READY_PREFIX.length());
-                    servers.set(number, new RunningServer(process, URI.create("https://127.0.0.1:" + port)));
+                    servers.set(index, new RunningServer(process, URI.create("https://127.0.0.1:" + port)));
                     // what it says later must not stop it
                     Thread.ofVirtual().start(() -> lines.lines().forEach(any -> {}));
                     return;
                 }
                 output.append(line).append('\n');
             }
-            throw new IllegalStateException("server " + number + " did not start:\n" + output);
+            throw new IllegalStateException("server " + index + " did not start:\n" + output);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     @Override
-    public void kill(int number) {
-        RunningServer running = servers.getAndSet(number, null);
+    public void kill(int index) {
+        RunningServer running = servers.getAndSet(index, null);
         if (running != null) {
             running.process().destroyForcibly().onExit().join();
         }
     }
 
     /** Starts it again if it has ended by itself, as a service manager would. */
-    void restartIfExited(int number) {
-        RunningServer running = servers.get(number);
+    void restartIfExited(int index) {
+        RunningServer running = servers.get(index);
         if (running != null && !running.process().isAlive()) {
-            start(number);
+            start(index);
         }
     }
 
     /** Stops it in its tracks: its connections stay open, and nobody answers. */
-    void freeze(int number) {
-        signal(number, "STOP");
+    void freeze(int index) {
+        sendSignal(index, "STOP");
     }
 
-    void thaw(int number) {
-        signal(number, "CONT");
+    void thaw(int index) {
+        sendSignal(index, "CONT");
     }
 
-    private void signal(int number, String name) {
-        RunningServer running = Objects.requireNonNull(servers.get(number), "the server is away");
+    private void sendSignal(int index, String name) {
+        RunningServer running = Objects.requireNonNull(servers.get(index), "the server is away");
         try {
             new ProcessBuilder(
                             "kill", "-" + name, Long.toString(running.process().pid()))

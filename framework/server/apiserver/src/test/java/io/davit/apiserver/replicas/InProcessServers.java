@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Servers on one store in memory, each of which learns a little late of what the others write. */
-final class InProcessServers implements Servers {
+final class InProcessServers implements ServerCluster {
 
     static final String ADMIN_TOKEN = "admin-token";
     static final String ALICE_TOKEN = "alice-token";
@@ -38,7 +38,7 @@ final class InProcessServers implements Servers {
 
     private final MemoryStore sharedStore = MemoryStore.create();
     private final Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
-    private final UnaryOperator<DavitServerOptions> settings;
+    private final UnaryOperator<DavitServerOptions> optionsCustomizer;
     private final AtomicReferenceArray<@Nullable Replica> replicas;
     private final HttpClient client = HttpClient.newBuilder()
             .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
@@ -50,8 +50,8 @@ final class InProcessServers implements Servers {
         this(count, options -> options);
     }
 
-    InProcessServers(int count, UnaryOperator<DavitServerOptions> settings) {
-        this.settings = settings;
+    InProcessServers(int count, UnaryOperator<DavitServerOptions> optionsCustomizer) {
+        this.optionsCustomizer = optionsCustomizer;
         this.replicas = new AtomicReferenceArray<>(count);
         IntStream.range(0, count).forEach(this::start);
     }
@@ -71,19 +71,19 @@ final class InProcessServers implements Servers {
     }
 
     @Override
-    public void start(int number) {
+    public void start(int index) {
         Store store = new ReplicaStore(sharedStore, MAX_REPLICATION_DELAY);
         DavitServerOptions options = DavitServerOptions.of(store, keyring)
                 .withTokens(List.of(
                         new StaticToken(ADMIN_TOKEN, Caller.of("admin", "system:masters")),
                         new StaticToken(ALICE_TOKEN, Caller.of("alice"))));
-        replicas.set(number, new Replica(store, DavitServer.start(settings.apply(options))));
+        replicas.set(index, new Replica(store, DavitServer.start(optionsCustomizer.apply(options))));
     }
 
     /** As when its process ends: the store first, so that it can finish nothing. */
     @Override
-    public void kill(int number) {
-        Replica killed = replicas.getAndSet(number, null);
+    public void kill(int index) {
+        Replica killed = replicas.getAndSet(index, null);
         if (killed != null) {
             killed.store().close();
             killed.server().close();
@@ -91,14 +91,14 @@ final class InProcessServers implements Servers {
     }
 
     @Override
-    public @Nullable URI url(int number) {
-        Replica replica = replicas.get(number);
+    public @Nullable URI url(int index) {
+        Replica replica = replicas.get(index);
         return replica == null ? null : replica.server().url();
     }
 
-    HttpResponse<String> send(int number, String method, String path, String body, String token)
+    HttpResponse<String> send(int index, String method, String path, String body, String token)
             throws IOException, InterruptedException {
-        URI url = Objects.requireNonNull(url(number), "the server is away");
+        URI url = Objects.requireNonNull(url(index), "the server is away");
         return client.send(
                 HttpRequest.newBuilder(url.resolve(path))
                         .method(method, HttpRequest.BodyPublishers.ofString(body))
@@ -109,10 +109,11 @@ final class InProcessServers implements Servers {
     }
 
     /** What the administrator is answered, who must not be refused. */
-    ObjectNode request(int number, String method, String path, String body) throws IOException, InterruptedException {
-        HttpResponse<String> response = send(number, method, path, body, ADMIN_TOKEN);
+    ObjectNode sendAsAdmin(int index, String method, String path, String body)
+            throws IOException, InterruptedException {
+        HttpResponse<String> response = send(index, method, path, body, ADMIN_TOKEN);
         assertThat(response.statusCode())
-                .as("%s %s at server %s: %s", method, path, number, response.body())
+                .as("%s %s at server %s: %s", method, path, index, response.body())
                 .isBetween(200, 299);
         return (ObjectNode) Json.parse(response.body());
     }

@@ -41,17 +41,17 @@ import tools.jackson.databind.node.ObjectNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class InProcessServersTest {
 
-    private static final int SERVERS = 3;
-    private static final String NAMESPACES = "/api/v1/namespaces/";
-    private static final String CONFIG_MAPS = NAMESPACES + "default/configmaps";
-    private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-    private static final String RBAC_API = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/";
+    private static final int SERVER_COUNT = 3;
+    private static final String NAMESPACES_PATH = "/api/v1/namespaces/";
+    private static final String CONFIG_MAPS_PATH = NAMESPACES_PATH + "default/configmaps";
+    private static final String CRDS_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    private static final String RBAC_API_PATH = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/";
 
     private InProcessServers servers;
 
     @BeforeAll
     void start() {
-        servers = new InProcessServers(SERVERS);
+        servers = new InProcessServers(SERVER_COUNT);
     }
 
     @AfterAll
@@ -63,23 +63,25 @@ class InProcessServersTest {
     void readsWritesAcknowledgedByAnotherServer() throws Exception {
         for (int i = 0; i < 30; i++) {
             String name = "read-" + i;
-            ObjectNode created = servers.request(i % SERVERS, "POST", CONFIG_MAPS, configMap(name, "one"));
-            ObjectNode read = servers.request((i + 1) % SERVERS, "GET", CONFIG_MAPS + "/" + name, "");
+            ObjectNode created =
+                    servers.sendAsAdmin(i % SERVER_COUNT, "POST", CONFIG_MAPS_PATH, configMapJson(name, "one"));
+            ObjectNode read = servers.sendAsAdmin((i + 1) % SERVER_COUNT, "GET", CONFIG_MAPS_PATH + "/" + name, "");
             assertThat(read).isEqualTo(created);
 
             read.putObject("data").put("text", "two");
-            ObjectNode changed = servers.request((i + 2) % SERVERS, "PUT", CONFIG_MAPS + "/" + name, Json.text(read));
-            JsonNode listed =
-                    servers.request(i % SERVERS, "GET", CONFIG_MAPS + "?fieldSelector=metadata.name=" + name, "");
+            ObjectNode changed =
+                    servers.sendAsAdmin((i + 2) % SERVER_COUNT, "PUT", CONFIG_MAPS_PATH + "/" + name, Json.text(read));
+            JsonNode listed = servers.sendAsAdmin(
+                    i % SERVER_COUNT, "GET", CONFIG_MAPS_PATH + "?fieldSelector=metadata.name=" + name, "");
             assertThat(listed.path("items").path(0).path("data").path("text").asString())
                     .isEqualTo("two");
             assertThat(resourceVersion(listed)).isGreaterThanOrEqualTo(resourceVersion(changed));
 
-            servers.request((i + 1) % SERVERS, "DELETE", CONFIG_MAPS + "/" + name, "");
+            servers.sendAsAdmin((i + 1) % SERVER_COUNT, "DELETE", CONFIG_MAPS_PATH + "/" + name, "");
             assertThat(servers.send(
-                                    (i + 2) % SERVERS,
+                                    (i + 2) % SERVER_COUNT,
                                     "GET",
-                                    CONFIG_MAPS + "/" + name,
+                                    CONFIG_MAPS_PATH + "/" + name,
                                     "",
                                     InProcessServers.ADMIN_TOKEN)
                             .statusCode())
@@ -90,9 +92,12 @@ class InProcessServersTest {
     @Test
     void writesToANamespaceJustCreatedOnAnotherServer() throws Exception {
         for (int i = 0; i < 10; i++) {
-            servers.request(i % SERVERS, "POST", "/api/v1/namespaces", objectNamed("new-" + i));
-            servers.request(
-                    (i + 1) % SERVERS, "POST", NAMESPACES + "new-" + i + "/configmaps", configMap("first", "one"));
+            servers.sendAsAdmin(i % SERVER_COUNT, "POST", "/api/v1/namespaces", namedObjectJson("new-" + i));
+            servers.sendAsAdmin(
+                    (i + 1) % SERVER_COUNT,
+                    "POST",
+                    NAMESPACES_PATH + "new-" + i + "/configmaps",
+                    configMapJson("first", "one"));
         }
     }
 
@@ -100,55 +105,56 @@ class InProcessServersTest {
     void servesACrdEstablishedOnAnotherServer() throws Exception {
         for (int i = 0; i < 5; i++) {
             String plural = "things" + i;
-            servers.request(i % SERVERS, "POST", CRDS, crd(plural));
-            int server = i % SERVERS;
+            servers.sendAsAdmin(i % SERVER_COUNT, "POST", CRDS_PATH, crdJson(plural));
+            int server = i % SERVER_COUNT;
             // No interval: the resource must be served everywhere as soon as it is established.
             Await.atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ZERO)
                     .alias(plural + " is established")
-                    .until(() ->
-                            isEstablished(servers.request(server, "GET", CRDS + "/" + plural + ".example.com", "")));
+                    .until(() -> isEstablished(
+                            servers.sendAsAdmin(server, "GET", CRDS_PATH + "/" + plural + ".example.com", "")));
             String path = "/apis/example.com/v1/namespaces/default/" + plural;
-            servers.request(
-                    (i + 1) % SERVERS,
+            servers.sendAsAdmin(
+                    (i + 1) % SERVER_COUNT,
                     "POST",
                     path,
                     "{\"apiVersion\":\"example.com/v1\",\"kind\":\"Things" + i + "\",\"metadata\":{\"name\":\"one\"}}");
-            assertThat(servers.request((i + 2) % SERVERS, "GET", path, "").path("items"))
+            assertThat(servers.sendAsAdmin((i + 2) % SERVER_COUNT, "GET", path, "")
+                            .path("items"))
                     .hasSize(1);
         }
     }
 
     @Test
     void permissionsApplyOnAllServersImmediately() throws Exception {
-        servers.request(0, "POST", RBAC_API + "roles", """
+        servers.sendAsAdmin(0, "POST", RBAC_API_PATH + "roles", """
                 {"metadata": {"name": "reader"}, "rules": [{"apiGroups": [""], "resources": ["configmaps"], "verbs": ["list"]}]}""");
         for (int i = 0; i < 10; i++) {
-            servers.request(i % SERVERS, "POST", RBAC_API + "rolebindings", """
+            servers.sendAsAdmin(i % SERVER_COUNT, "POST", RBAC_API_PATH + "rolebindings", """
                     {"metadata": {"name": "alice"},
                      "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "Role", "name": "reader"},
                      "subjects": [{"apiGroup": "rbac.authorization.k8s.io", "kind": "User", "name": "alice"}]}""");
-            assertThat(asAlice((i + 1) % SERVERS)).isEqualTo(200);
-            servers.request((i + 2) % SERVERS, "DELETE", RBAC_API + "rolebindings/alice", "");
-            assertThat(asAlice(i % SERVERS)).isEqualTo(403);
+            assertThat(listStatusAsAlice((i + 1) % SERVER_COUNT)).isEqualTo(200);
+            servers.sendAsAdmin((i + 2) % SERVER_COUNT, "DELETE", RBAC_API_PATH + "rolebindings/alice", "");
+            assertThat(listStatusAsAlice(i % SERVER_COUNT)).isEqualTo(403);
         }
     }
 
-    private int asAlice(int server) throws Exception {
-        return servers.send(server, "GET", CONFIG_MAPS, "", InProcessServers.ALICE_TOKEN)
+    private int listStatusAsAlice(int server) throws Exception {
+        return servers.send(server, "GET", CONFIG_MAPS_PATH, "", InProcessServers.ALICE_TOKEN)
                 .statusCode();
     }
 
     @Test
-    void allocatesEachAddressAndNodePortOnce() throws Exception {
+    void allocatesUniqueClusterIpsAndNodePortsAcrossServers() throws Exception {
         Set<String> addresses = new HashSet<>();
         Set<Integer> ports = new HashSet<>();
         for (ObjectNode service : runConcurrently(
                 60,
-                i -> () -> servers.request(
-                        i % SERVERS,
+                i -> () -> servers.sendAsAdmin(
+                        i % SERVER_COUNT,
                         "POST",
-                        NAMESPACES + "default/services",
+                        NAMESPACES_PATH + "default/services",
                         "{\"metadata\":{\"name\":\"s-" + i
                                 + "\"},\"spec\":{\"type\":\"NodePort\",\"ports\":[{\"port\":80}]}}"))) {
             addresses.add(service.path("spec").path("clusterIP").asString());
@@ -160,13 +166,13 @@ class InProcessServersTest {
     }
 
     @Test
-    void allocatesAContestedPortOnce() throws Exception {
+    void allocatesContendedNodePortToOneService() throws Exception {
         List<Integer> responses = runConcurrently(
                 12,
                 i -> () -> servers.send(
-                                i % SERVERS,
+                                i % SERVER_COUNT,
                                 "POST",
-                                NAMESPACES + "default/services",
+                                NAMESPACES_PATH + "default/services",
                                 "{\"metadata\":{\"name\":\"wanted-" + i
                                         + "\"},\"spec\":{\"type\":\"NodePort\",\"ports\":[{\"port\":80,\"nodePort\":30080}]}}",
                                 InProcessServers.ADMIN_TOKEN)
@@ -176,26 +182,27 @@ class InProcessServersTest {
 
     @Test
     void enforcesAQuotaAcrossServers() throws Exception {
-        servers.request(0, "POST", "/api/v1/namespaces", objectNamed("limited"));
-        String quotas = NAMESPACES + "limited/resourcequotas";
-        ObjectNode quota = servers.request(
+        servers.sendAsAdmin(0, "POST", "/api/v1/namespaces", namedObjectJson("limited"));
+        String quotas = NAMESPACES_PATH + "limited/resourcequotas";
+        ObjectNode quota = servers.sendAsAdmin(
                 0, "POST", quotas, "{\"metadata\":{\"name\":\"few\"},\"spec\":{\"hard\":{\"count/secrets\":\"10\"}}}");
         quota.set("status", Json.parse("{\"hard\":{\"count/secrets\":\"10\"},\"used\":{\"count/secrets\":\"0\"}}"));
-        servers.request(1, "PUT", quotas + "/few/status", Json.text(quota));
+        servers.sendAsAdmin(1, "PUT", quotas + "/few/status", Json.text(quota));
 
         List<Integer> responses = runConcurrently(
                 40,
                 i -> () -> servers.send(
-                                i % SERVERS,
+                                i % SERVER_COUNT,
                                 "POST",
-                                NAMESPACES + "limited/secrets",
-                                objectNamed("s-" + i),
+                                NAMESPACES_PATH + "limited/secrets",
+                                namedObjectJson("s-" + i),
                                 InProcessServers.ADMIN_TOKEN)
                         .statusCode());
 
         assertThat(responses.stream().filter(code -> code == 201)).hasSize(10);
         assertThat(responses.stream().filter(code -> code == 403)).hasSize(30);
-        assertThat(servers.request(2, "GET", NAMESPACES + "limited/secrets", "").path("items"))
+        assertThat(servers.sendAsAdmin(2, "GET", NAMESPACES_PATH + "limited/secrets", "")
+                        .path("items"))
                 .hasSize(10);
     }
 
@@ -205,7 +212,7 @@ class InProcessServersTest {
         try (MemoryStore shared = MemoryStore.create();
                 Subscription ignored = shared.watch("/registry/", 0, all::add)) {
             List<Registry> started = runConcurrently(
-                    SERVERS,
+                    SERVER_COUNT,
                     i -> () -> Registry.open(new ReplicaStore(shared, Duration.ofMillis(20)), Clock.systemUTC()));
 
             assertThat(all.stream().filter(Change::isCreate).map(Change::key))
@@ -234,13 +241,13 @@ class InProcessServersTest {
     }
 
     @Test
-    void eachServerHasALease() throws Exception {
-        JsonNode leases = servers.request(
+    void createsIdentityLeaseForEachServer() throws Exception {
+        JsonNode leases = servers.sendAsAdmin(
                 0,
                 "GET",
                 "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases?labelSelector=apiserver.kubernetes.io/identity",
                 "");
-        assertThat(leases.path("items")).hasSize(SERVERS);
+        assertThat(leases.path("items")).hasSize(SERVER_COUNT);
     }
 
     private <T> List<T> runConcurrently(int count, IntFunction<Callable<T>> tasks) throws Exception {
@@ -251,8 +258,8 @@ class InProcessServersTest {
         }
     }
 
-    private static boolean isEstablished(JsonNode definition) {
-        for (JsonNode condition : definition.path("status").path("conditions")) {
+    private static boolean isEstablished(JsonNode crd) {
+        for (JsonNode condition : crd.path("status").path("conditions")) {
             if (condition.path("type").asString().equals("Established")) {
                 return condition.path("status").asString().equals("True");
             }
@@ -264,15 +271,15 @@ class InProcessServersTest {
         return Long.parseLong(object.path("metadata").path("resourceVersion").asString());
     }
 
-    private static String objectNamed(String name) {
+    private static String namedObjectJson(String name) {
         return "{\"metadata\":{\"name\":\"" + name + "\"}}";
     }
 
-    private static String configMap(String name, String text) {
+    private static String configMapJson(String name, String text) {
         return "{\"metadata\":{\"name\":\"" + name + "\"},\"data\":{\"text\":\"" + text + "\"}}";
     }
 
-    private static String crd(String plural) {
+    private static String crdJson(String plural) {
         String kind = Character.toUpperCase(plural.charAt(0)) + plural.substring(1);
         return """
                 {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",

@@ -19,84 +19,85 @@ import tools.jackson.databind.JsonNode;
 /** A client that lists ConfigMaps in pages, each from any of the servers: together they must show one moment, or be refused since it is forgotten. */
 final class PagingClient {
 
-    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps?limit=2";
-    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    private static final String PAGED_LIST_PATH = "/api/v1/namespaces/default/configmaps?limit=2";
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
 
-    private final Servers servers;
+    private final ServerCluster servers;
     private final RecordedHistory history;
     private final Consumer<String> onError;
     private final Random random = new Random(7);
-    private final LongAdder lists = new LongAdder();
-    private volatile boolean done;
+    private final LongAdder completedLists = new LongAdder();
+    private volatile boolean stopped;
 
-    PagingClient(Servers servers, RecordedHistory history, Consumer<String> onError) {
+    PagingClient(ServerCluster servers, RecordedHistory history, Consumer<String> onError) {
         this.servers = servers;
         this.history = history;
         this.onError = onError;
     }
 
     /** How many lists were read to their end. */
-    long lists() {
-        return lists.sum();
+    long completedListCount() {
+        return completedLists.sum();
     }
 
     void stop() {
-        done = true;
+        stopped = true;
     }
 
     void run() throws InterruptedException {
-        while (!done) {
-            list();
+        while (!stopped) {
+            listAndVerify();
         }
     }
 
-    private void list() throws InterruptedException {
+    private void listAndVerify() throws InterruptedException {
         Map<String, Long> listed = new TreeMap<>();
-        long moment = 0;
-        String next = "";
+        long listRevision = 0;
+        String continueToken = "";
         do {
-            JsonNode page = page(next);
+            JsonNode page = fetchPage(continueToken);
             if (page == null) {
                 return;
             }
-            moment = moment == 0 ? version(page) : moment;
-            page.path("items").forEach(each -> listed.put(name(each), version(each)));
-            next = page.path("metadata").path("continue").asString("");
+            listRevision = listRevision == 0 ? resourceVersionOf(page) : listRevision;
+            page.path("items").forEach(each -> listed.put(nameOf(each), resourceVersionOf(each)));
+            continueToken = page.path("metadata").path("continue").asString("");
             Thread.sleep(Duration.ofMillis(20));
-        } while (!next.isEmpty());
-        lists.increment();
-        Map<String, Long> existing = history.stateAt(moment);
+        } while (!continueToken.isEmpty());
+        completedLists.increment();
+        Map<String, Long> existing = history.stateAt(listRevision);
         if (!existing.equals(listed)) {
-            onError.accept("a list at " + moment + " had " + listed + ", not " + existing);
+            onError.accept("a list at " + listRevision + " had " + listed + ", not " + existing);
         }
     }
 
     /** Null when it is refused, or no answer comes. */
-    private @Nullable JsonNode page(String next) throws InterruptedException {
+    private @Nullable JsonNode fetchPage(String continueToken) throws InterruptedException {
         URI server = servers.url(random.nextInt(servers.count()));
         if (server == null) {
             return null;
         }
-        String from = next.isEmpty() ? "" : "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8);
+        String from =
+                continueToken.isEmpty() ? "" : "&continue=" + URLEncoder.encode(continueToken, StandardCharsets.UTF_8);
         try {
             HttpResponse<String> response = servers.client()
                     .send(
-                            HttpRequest.newBuilder(server.resolve(CONFIG_MAPS + from))
+                            HttpRequest.newBuilder(server.resolve(PAGED_LIST_PATH + from))
                                     .header("Authorization", "Bearer " + InProcessServers.ADMIN_TOKEN)
-                                    .timeout(TIMEOUT)
+                                    .timeout(REQUEST_TIMEOUT)
                                     .build(),
                             HttpResponse.BodyHandlers.ofString());
             return response.statusCode() == 200 ? Json.parse(response.body()) : null;
-        } catch (IOException away) {
+        } catch (IOException unreachable) {
             return null;
         }
     }
 
-    private static String name(JsonNode object) {
+    private static String nameOf(JsonNode object) {
         return object.path("metadata").path("name").asString();
     }
 
-    private static long version(JsonNode object) {
+    private static long resourceVersionOf(JsonNode object) {
         return Long.parseLong(object.path("metadata").path("resourceVersion").asString());
     }
 }

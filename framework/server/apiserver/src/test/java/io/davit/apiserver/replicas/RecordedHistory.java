@@ -16,7 +16,7 @@ final class RecordedHistory implements WatchListener, AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private final ConcurrentSkipListMap<Long, String> changes = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<Long, String> eventsByRevision = new ConcurrentSkipListMap<>();
     private final Store store;
     private final Subscription subscription;
     private volatile long observedRevision;
@@ -45,31 +45,31 @@ final class RecordedHistory implements WatchListener, AutoCloseable {
     @Override
     public void changed(Change change) {
         String name = change.key().substring(change.key().lastIndexOf('/') + 1);
-        changes.put(
+        eventsByRevision.put(
                 change.revision(),
-                event(change.isCreate() ? "ADDED" : change.isDelete() ? "DELETED" : "MODIFIED", name));
+                formatEvent(change.isCreate() ? "ADDED" : change.isDelete() ? "DELETED" : "MODIFIED", name));
         observedRevision = change.revision();
     }
 
-    static String event(String type, String name) {
+    static String formatEvent(String type, String name) {
         return type + " " + name;
     }
 
     /**
      * What a watch must tell next after a revision; null when nothing more has happened.
      *
-     * @param told what it has told
+     * @param deliveredRevision what it has told
      */
-    Map.@Nullable Entry<Long, String> nextEventAfter(long revision, long told) {
-        awaitRevision(told);
-        return changes.higherEntry(revision);
+    Map.@Nullable Entry<Long, String> nextEventAfter(long revision, long deliveredRevision) {
+        awaitRevision(deliveredRevision);
+        return eventsByRevision.higherEntry(revision);
     }
 
     /** What there was at a revision, by name, with the revision of its last change. */
     Map<String, Long> stateAt(long revision) {
         awaitRevision(revision);
         Map<String, Long> existing = new TreeMap<>();
-        changes.headMap(revision, true).forEach((at, event) -> {
+        eventsByRevision.headMap(revision, true).forEach((at, event) -> {
             String name = event.substring(event.indexOf(' ') + 1);
             if (event.startsWith("DELETED")) {
                 existing.remove(name);
@@ -84,15 +84,15 @@ final class RecordedHistory implements WatchListener, AutoCloseable {
     @Nullable
     String eventAt(long revision) {
         awaitRevision(revision);
-        return changes.get(revision);
+        return eventsByRevision.get(revision);
     }
 
     long latestRevision() {
-        return changes.isEmpty() ? 0 : changes.lastKey();
+        return eventsByRevision.isEmpty() ? 0 : eventsByRevision.lastKey();
     }
 
     int size() {
-        return changes.size();
+        return eventsByRevision.size();
     }
 
     @Override

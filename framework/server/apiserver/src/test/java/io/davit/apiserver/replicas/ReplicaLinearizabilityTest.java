@@ -31,10 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class ReplicaLinearizabilityTest {
 
-    private static final Duration DURATION =
+    private static final Duration TEST_DURATION =
             "long".equals(System.getProperty("davit.failover")) ? Duration.ofMinutes(5) : Duration.ZERO;
-    private static final int SERVERS = 3;
-    private static final int CLIENTS = 6;
+    private static final int SERVER_COUNT = 3;
+    private static final int CLIENT_COUNT = 6;
 
     /** Before anything fails. */
     private static final int INITIAL_WRITES = 100;
@@ -52,8 +52,8 @@ class ReplicaLinearizabilityTest {
     void requestsAreLinearizableUnderFailures() throws Exception {
         List<LocalEtcd> members = LocalEtcd.startCluster(3, tempDir);
         try {
-            verify(members, (servers, store, clients) -> {
-                long end = System.nanoTime() + DURATION.toNanos();
+            assertLinearizable(members, (servers, store, clients) -> {
+                long end = System.nanoTime() + TEST_DURATION.toNanos();
                 do {
                     injectFaults(servers, members, store, clients);
                 } while (System.nanoTime() < end);
@@ -66,10 +66,10 @@ class ReplicaLinearizabilityTest {
     @Test
     void requestsAreLinearizableWhileEtcdIsFull() throws Exception {
         try (LocalEtcd etcd = LocalEtcd.start(tempDir.resolve("etcd"), "--quota-backend-bytes=6000000")) {
-            verify(List.of(etcd), (servers, store, clients) -> {
-                fill(store);
+            assertLinearizable(List.of(etcd), (servers, store, clients) -> {
+                exhaustQuota(store);
                 Await.atMost(Duration.ofMinutes(2))
-                        .until(clients::rejected, rejected -> rejected >= WRITES_BETWEEN_FAULTS);
+                        .until(clients::rejectedWriteCount, rejected -> rejected >= WRITES_BETWEEN_FAULTS);
             });
         }
     }
@@ -78,17 +78,17 @@ class ReplicaLinearizabilityTest {
         void run(ForkedServers servers, EtcdStore store, RecordingClients clients) throws InterruptedException;
     }
 
-    private void verify(List<LocalEtcd> members, Scenario scenario) throws Exception {
+    private void assertLinearizable(List<LocalEtcd> members, Scenario scenario) throws Exception {
         URI[] urls = members.stream().map(LocalEtcd::url).toArray(URI[]::new);
         Queue<String> problems = new ConcurrentLinkedQueue<>();
         try (EtcdStore store = EtcdStore.open(EtcdOptions.at(urls));
-                ForkedServers servers = new ForkedServers(SERVERS, tempDir, urls);
+                ForkedServers servers = new ForkedServers(SERVER_COUNT, tempDir, urls);
                 RecordedHistory history = new RecordedHistory(store, "/registry/configmaps/default/");
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             RecordingClients clients = new RecordingClients(servers);
             PagingClient pagingClient = new PagingClient(servers, history, problems::add);
             List<Future<?>> running = new ArrayList<>();
-            for (int i = 0; i < CLIENTS; i++) {
+            for (int i = 0; i < CLIENT_COUNT; i++) {
                 int number = i;
                 running.add(threads.submit(() -> {
                     clients.run(number);
@@ -110,7 +110,7 @@ class ReplicaLinearizabilityTest {
             }
             System.out.printf(
                     "histories: %d writes acknowledged, %d refused by a full etcd, %d lists in pages%n",
-                    clients.acknowledgedWrites(), clients.rejected(), pagingClient.lists());
+                    clients.acknowledgedWriteCount(), clients.rejectedWriteCount(), pagingClient.completedListCount());
             assertThat(problems).isEmpty();
             assertThat(clients.nonLinearizableKeys()).isEmpty();
         }
@@ -135,9 +135,9 @@ class ReplicaLinearizabilityTest {
         leader.start();
         leader.awaitReady();
 
-        members.getFirst().freeze();
+        members.getFirst().suspend();
         clients.awaitWrites(WRITES_BETWEEN_FAULTS);
-        members.getFirst().thaw();
+        members.getFirst().resume();
         clients.awaitWrites(WRITES_BETWEEN_FAULTS);
         compact(store);
 
@@ -153,7 +153,7 @@ class ReplicaLinearizabilityTest {
         store.compact(store.revision());
     }
 
-    private static void fill(EtcdStore store) {
+    private static void exhaustQuota(EtcdStore store) {
         try {
             for (int i = 0; i < 100; i++) {
                 store.compareAndSet("/registry/filling/" + i, 0, new byte[100_000]);

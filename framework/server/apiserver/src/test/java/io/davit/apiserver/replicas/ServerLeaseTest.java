@@ -21,35 +21,35 @@ import org.junit.jupiter.api.Test;
 
 class ServerLeaseTest {
 
-    private static final GroupVersionResource ENDPOINTS = new GroupVersionResource("", "v1", "endpoints");
+    private static final GroupVersionResource ENDPOINTS_RESOURCE = new GroupVersionResource("", "v1", "endpoints");
 
     private static final Keyring KEYRING = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
 
-    private final AtomicLong now = new AtomicLong();
+    private final AtomicLong nanoTime = new AtomicLong();
 
     @Test
     void endpointsListAllRunningServers() {
         try (MemoryStore store = MemoryStore.create();
                 Registry registry = Registry.open(store, Clock.systemUTC())) {
-            ServerLease one = lease(registry, "192.0.2.1");
-            ServerLease other = lease(registry, "192.0.2.2");
+            ServerLease one = createLease(registry, "192.0.2.1");
+            ServerLease other = createLease(registry, "192.0.2.2");
             one.renew();
             other.renew();
             one.renew();
-            assertThat(endpoints(registry)).contains("192.0.2.1", "192.0.2.2");
+            assertThat(endpointsJson(registry)).contains("192.0.2.1", "192.0.2.2");
 
-            now.addAndGet(Duration.ofSeconds(10).toNanos());
+            nanoTime.addAndGet(Duration.ofSeconds(10).toNanos());
             one.renew();
-            assertThat(endpoints(registry)).contains("192.0.2.1", "192.0.2.2");
+            assertThat(endpointsJson(registry)).contains("192.0.2.1", "192.0.2.2");
 
-            now.addAndGet(Duration.ofSeconds(6).toNanos());
+            nanoTime.addAndGet(Duration.ofSeconds(6).toNanos());
             one.renew();
-            assertThat(endpoints(registry)).contains("192.0.2.1").doesNotContain("192.0.2.2");
+            assertThat(endpointsJson(registry)).contains("192.0.2.1").doesNotContain("192.0.2.2");
 
             other.renew();
-            assertThat(endpoints(registry)).contains("192.0.2.1", "192.0.2.2");
+            assertThat(endpointsJson(registry)).contains("192.0.2.1", "192.0.2.2");
             one.close();
-            assertThat(endpoints(registry)).contains("192.0.2.2").doesNotContain("192.0.2.1");
+            assertThat(endpointsJson(registry)).contains("192.0.2.2").doesNotContain("192.0.2.1");
         }
     }
 
@@ -57,8 +57,8 @@ class ServerLeaseTest {
     void exactlyOneRunningServerIsLeader() {
         try (MemoryStore store = MemoryStore.create();
                 Registry registry = Registry.open(store, Clock.systemUTC())) {
-            ServerLease one = lease(registry, "192.0.2.1");
-            ServerLease other = lease(registry, "192.0.2.2");
+            ServerLease one = createLease(registry, "192.0.2.1");
+            ServerLease other = createLease(registry, "192.0.2.2");
             assertThat(one.isLeader()).isFalse();
             one.renew();
             other.renew();
@@ -79,7 +79,7 @@ class ServerLeaseTest {
                                 new GroupVersionResource("coordination.k8s.io", "v1", "leases"),
                                 "kube-system",
                                 "of-" + problem.replace(' ', '-'))
-                        .write(lease -> {
+                        .createOrUpdate(lease -> {
                             Meta.of(lease).label("apiserver.kubernetes.io/identity", "kube-apiserver");
                             Meta.of(lease)
                                     .node()
@@ -89,18 +89,21 @@ class ServerLeaseTest {
                         });
             }
 
-            lease(registry, "192.0.2.1").renew();
+            createLease(registry, "192.0.2.1").renew();
 
-            assertThat(endpoints(registry)).contains("192.0.2.1").doesNotContain("192.0.2.3", "192.0.2.4", "192.0.2.5");
+            assertThat(endpointsJson(registry))
+                    .contains("192.0.2.1")
+                    .doesNotContain("192.0.2.3", "192.0.2.4", "192.0.2.5");
         }
     }
 
-    private ServerLease lease(Registry registry, String ip) {
-        return new ServerLease(registry, new Address(ip, 6443), KEYRING.accountKeys(), Clock.systemUTC(), now::get);
+    private ServerLease createLease(Registry registry, String ip) {
+        return new ServerLease(
+                registry, new Address(ip, 6443), KEYRING.accountKeys(), Clock.systemUTC(), nanoTime::get);
     }
 
-    private static String endpoints(Registry registry) {
-        CachedObject cached = registry.catalog().get(ENDPOINTS, "default", "kubernetes");
+    private static String endpointsJson(Registry registry) {
+        CachedObject cached = registry.catalog().get(ENDPOINTS_RESOURCE, "default", "kubernetes");
         return Json.text(Objects.requireNonNull(cached).tree());
     }
 }

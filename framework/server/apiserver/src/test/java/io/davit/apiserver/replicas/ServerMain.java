@@ -22,7 +22,7 @@ final class ServerMain {
     static final String READY_PREFIX = "port ";
 
     /** For machines that start everything at once. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
 
     private ServerMain() {}
 
@@ -30,7 +30,7 @@ final class ServerMain {
     public static void main(String[] args) throws IOException {
         Keyring keyring = Keyring.in(Path.of(args[1]), HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         URI[] urls = Stream.of(args[0].split(",")).map(URI::create).toArray(URI[]::new);
-        EtcdStore store = EtcdStore.open(EtcdOptions.at(urls), TIMEOUT, System.out::println);
+        EtcdStore store = EtcdStore.open(EtcdOptions.at(urls), CONNECT_TIMEOUT, System.out::println);
         store.whenLost(cause -> Runtime.getRuntime().halt(1));
         DavitServer server = DavitServer.start(DavitServerOptions.of(store, keyring)
                 .withTokens(

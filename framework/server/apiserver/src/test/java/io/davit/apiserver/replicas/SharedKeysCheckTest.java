@@ -25,35 +25,35 @@ class SharedKeysCheckTest {
     private Path tempDir;
 
     @Test
-    void allServersMustShareKeys() throws IOException {
-        Keyring first = keyring("first");
+    void rejectsServerWithDifferentCaOrSigningKeys() throws IOException {
+        Keyring first = openKeyring("first");
         try (MemoryStore store = MemoryStore.create();
                 Registry registry = Registry.open(store, CLOCK)) {
             ClusterAuthenticationTrust.publish(
                     registry, first.authority(), first.frontProxy().authority(), null);
             new ServerLease(registry, new Address("", 0), first.accountKeys(), CLOCK, System::nanoTime).renew();
 
-            copy("second", "ca.crt", "ca.key");
-            assertThatThrownBy(() -> SharedKeysCheck.verify(registry, keyring("second"), CLOCK.instant()))
+            copyKeyFiles("second", "ca.crt", "ca.key");
+            assertThatThrownBy(() -> SharedKeysCheck.verify(registry, openKeyring("second"), CLOCK.instant()))
                     .isInstanceOf(StoreException.class)
                     .hasMessageContaining("Copy ca.*, front-proxy-ca.* and sa.*");
 
-            copy("third", "ca.crt", "ca.key", "front-proxy-ca.crt", "front-proxy-ca.key");
-            assertThatThrownBy(() -> SharedKeysCheck.verify(registry, keyring("third"), CLOCK.instant()))
+            copyKeyFiles("third", "ca.crt", "ca.key", "front-proxy-ca.crt", "front-proxy-ca.key");
+            assertThatThrownBy(() -> SharedKeysCheck.verify(registry, openKeyring("third"), CLOCK.instant()))
                     .isInstanceOf(StoreException.class)
                     .hasMessageContaining("different service account keys");
 
-            copy("third", "sa.key", "sa.pub");
-            assertThatCode(() -> SharedKeysCheck.verify(registry, keyring("third"), CLOCK.instant()))
+            copyKeyFiles("third", "sa.key", "sa.pub");
+            assertThatCode(() -> SharedKeysCheck.verify(registry, openKeyring("third"), CLOCK.instant()))
                     .doesNotThrowAnyException();
         }
     }
 
-    private Keyring keyring(String name) {
+    private Keyring openKeyring(String name) {
         return Keyring.in(tempDir.resolve(name), HostNames.ofApiServer("10.0.0.1"), CLOCK);
     }
 
-    private void copy(String to, String... files) throws IOException {
+    private void copyKeyFiles(String to, String... files) throws IOException {
         Files.createDirectories(tempDir.resolve(to));
         for (String file : files) {
             Files.copy(

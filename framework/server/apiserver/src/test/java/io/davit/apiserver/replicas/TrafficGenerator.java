@@ -21,32 +21,32 @@ import tools.jackson.databind.node.ObjectNode;
 /** Clients that write and watch ConfigMaps at one address, and compare what they are told with what has really happened. */
 final class TrafficGenerator {
 
-    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration INTERVAL = Duration.ofMillis(20);
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(20);
 
-    private final URI server;
+    private final URI serverUrl;
     private final HttpClient client;
     private final RecordedHistory history;
     private final Consumer<String> onError;
     private final LongAdder acknowledgedWrites = new LongAdder();
-    private final LongAdder watches = new LongAdder();
+    private final LongAdder startedWatches = new LongAdder();
     private volatile boolean writing = true;
     private volatile long finalRevision = Long.MAX_VALUE;
 
-    TrafficGenerator(URI server, HttpClient client, RecordedHistory history, Consumer<String> onError) {
-        this.server = server;
+    TrafficGenerator(URI serverUrl, HttpClient client, RecordedHistory history, Consumer<String> onError) {
+        this.serverUrl = serverUrl;
         this.client = client;
         this.history = history;
         this.onError = onError;
     }
 
-    long acknowledgedWrites() {
+    long acknowledgedWriteCount() {
         return acknowledgedWrites.sum();
     }
 
-    long watches() {
-        return watches.sum();
+    long startedWatchCount() {
+        return startedWatches.sum();
     }
 
     void stopWriting() {
@@ -59,34 +59,36 @@ final class TrafficGenerator {
     }
 
     /** Creates an object, changes it, and deletes it, again and again; tells how often it tried. */
-    int write(String name) throws InterruptedException {
-        long known = 0;
+    int runWriter(String name) throws InterruptedException {
+        long acknowledgedRevision = 0;
         ObjectNode existing = null;
         int step = 1;
         for (; writing; step++) {
             boolean delete = existing != null && step % 10 == 0;
             HttpResponse<String> response = existing == null
-                    ? send("POST", CONFIG_MAPS, object(name))
+                    ? send("POST", CONFIG_MAPS_PATH, configMapJson(name))
                     : send(
                             delete ? "DELETE" : "PUT",
-                            CONFIG_MAPS + "/" + name,
-                            delete ? "" : updatedObject(existing, step));
+                            CONFIG_MAPS_PATH + "/" + name,
+                            delete ? "" : updatedConfigMapJson(existing, step));
             if (response != null && response.statusCode() < 300) {
                 acknowledgedWrites.increment();
                 existing = delete ? null : (ObjectNode) Json.parse(response.body());
                 if (existing != null) {
-                    known = version(existing);
-                    if (history.eventAt(known) == null) {
-                        onError.accept(name + " was acknowledged at " + known + ", and is not in the store");
+                    acknowledgedRevision = resourceVersionOf(existing);
+                    if (history.eventAt(acknowledgedRevision) == null) {
+                        onError.accept(
+                                name + " was acknowledged at " + acknowledgedRevision + ", and is not in the store");
                     }
                 }
             } else {
                 if (response != null && response.statusCode() < 500 && response.statusCode() != 429) {
                     onError.accept(name + " was refused: " + response.body());
                 }
-                existing = read(name);
-                if (existing != null && version(existing) < known) {
-                    onError.accept(name + " was read at " + version(existing) + ", but had been written at " + known);
+                existing = getWithRetry(name);
+                if (existing != null && resourceVersionOf(existing) < acknowledgedRevision) {
+                    onError.accept(name + " was read at " + resourceVersionOf(existing) + ", but had been written at "
+                            + acknowledgedRevision);
                 }
             }
         }
@@ -94,93 +96,94 @@ final class TrafficGenerator {
     }
 
     /** What has become of a write whose answer did not come. */
-    private @Nullable ObjectNode read(String name) throws InterruptedException {
+    private @Nullable ObjectNode getWithRetry(String name) throws InterruptedException {
         while (true) {
-            HttpResponse<String> response = send("GET", CONFIG_MAPS + "/" + name, "");
+            HttpResponse<String> response = send("GET", CONFIG_MAPS_PATH + "/" + name, "");
             if (response != null && response.statusCode() == 200) {
                 return (ObjectNode) Json.parse(response.body());
             }
             if (response != null && response.statusCode() == 404) {
                 return null;
             }
-            Thread.sleep(INTERVAL);
+            Thread.sleep(RETRY_INTERVAL);
         }
     }
 
-    private static String object(String name) {
+    private static String configMapJson(String name) {
         return "{\"metadata\":{\"name\":\"" + name + "\"},\"data\":{\"step\":\"0\"}}";
     }
 
-    private static String updatedObject(ObjectNode existing, int step) {
+    private static String updatedConfigMapJson(ObjectNode existing, int step) {
         existing.withObjectProperty("data").put("step", Integer.toString(step));
         return Json.text(existing);
     }
 
-    private static long version(JsonNode object) {
+    private static long resourceVersionOf(JsonNode object) {
         return Long.parseLong(object.path("metadata").path("resourceVersion").asString());
     }
 
     /** Lists, and then follows the changes, wherever it ends up when a watch is over; tells up to where. */
-    long watch() throws InterruptedException {
+    long runWatcher() throws InterruptedException {
         HttpResponse<String> list = null;
         while (list == null || list.statusCode() != 200) {
-            list = send("GET", CONFIG_MAPS, "");
+            list = send("GET", CONFIG_MAPS_PATH, "");
         }
-        long seen = version(Json.parse(list.body()));
-        while (seen < finalRevision) {
-            watches.increment();
-            seen = watchFrom(seen);
+        long lastRevision = resourceVersionOf(Json.parse(list.body()));
+        while (lastRevision < finalRevision) {
+            startedWatches.increment();
+            lastRevision = watchFrom(lastRevision);
         }
-        return seen;
+        return lastRevision;
     }
 
     private long watchFrom(long after) throws InterruptedException {
         int seconds = ThreadLocalRandom.current().nextInt(1, 10);
-        HttpRequest request = request(CONFIG_MAPS + "?watch=true&allowWatchBookmarks=true&timeoutSeconds=" + seconds
-                        + "&resourceVersion=" + after)
+        HttpRequest request = newRequest(CONFIG_MAPS_PATH + "?watch=true&allowWatchBookmarks=true&timeoutSeconds="
+                        + seconds + "&resourceVersion=" + after)
                 .build();
-        long seen = after;
+        long lastRevision = after;
         try (Stream<String> lines =
                 client.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
             Iterator<String> events = lines.iterator();
-            while (seen < finalRevision && events.hasNext()) {
-                seen = verifyEvent(Json.parse(events.next()), seen);
+            while (lastRevision < finalRevision && events.hasNext()) {
+                lastRevision = verifyEvent(Json.parse(events.next()), lastRevision);
             }
-        } catch (IOException | UncheckedIOException away) {
-            Thread.sleep(INTERVAL);
+        } catch (IOException | UncheckedIOException unreachable) {
+            Thread.sleep(RETRY_INTERVAL);
         }
-        return seen;
+        return lastRevision;
     }
 
-    private long verifyEvent(JsonNode event, long seen) {
+    private long verifyEvent(JsonNode event, long lastRevision) {
         String type = event.path("type").asString();
         JsonNode object = event.path("object");
         if (type.equals("ERROR")) {
             if (object.path("code").asInt() < 500) {
-                onError.accept("a watch from " + seen + " was refused: " + object);
+                onError.accept("a watch from " + lastRevision + " was refused: " + object);
             }
-            return seen;
+            return lastRevision;
         }
-        long revision = version(object);
-        Map.Entry<Long, String> expected = history.nextEventAfter(seen, revision);
+        long revision = resourceVersionOf(object);
+        Map.Entry<Long, String> expected = history.nextEventAfter(lastRevision, revision);
         if (type.equals("BOOKMARK")) {
-            if (revision < seen || (expected != null && expected.getKey() <= revision)) {
-                onError.accept("a bookmark at " + revision + " came after " + seen + ", before " + expected);
+            if (revision < lastRevision || (expected != null && expected.getKey() <= revision)) {
+                onError.accept("a bookmark at " + revision + " came after " + lastRevision + ", before " + expected);
             }
-            return Math.max(revision, seen);
+            return Math.max(revision, lastRevision);
         }
-        String told =
-                RecordedHistory.event(type, object.path("metadata").path("name").asString());
+        String received = RecordedHistory.formatEvent(
+                type, object.path("metadata").path("name").asString());
         if (expected == null
                 || expected.getKey() != revision
-                || !expected.getValue().equals(told)) {
-            onError.accept("a watch told " + told + " at " + revision + " after " + seen + ", not " + expected);
+                || !expected.getValue().equals(received)) {
+            onError.accept(
+                    "a watch told " + received + " at " + revision + " after " + lastRevision + ", not " + expected);
         }
         return revision;
     }
 
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(server.resolve(path))
+    private HttpRequest.Builder newRequest(String path) {
+        return HttpRequest.newBuilder(serverUrl.resolve(path))
                 .version(HttpClient.Version.HTTP_1_1)
                 .header("Authorization", "Bearer " + InProcessServers.ADMIN_TOKEN);
     }
@@ -189,14 +192,14 @@ final class TrafficGenerator {
     private @Nullable HttpResponse<String> send(String method, String path, String body) throws InterruptedException {
         try {
             return client.send(
-                    request(path)
+                    newRequest(path)
                             .method(method, HttpRequest.BodyPublishers.ofString(body))
                             .header("Content-Type", "application/json")
-                            .timeout(TIMEOUT)
+                            .timeout(REQUEST_TIMEOUT)
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
-        } catch (IOException away) {
-            Thread.sleep(INTERVAL);
+        } catch (IOException unreachable) {
+            Thread.sleep(RETRY_INTERVAL);
             return null;
         }
     }

@@ -120,7 +120,7 @@ class OptionsTest {
     void readsDeleteOptionsFromQueryOrBody() {
         assertThat(DeleteOptions.parse(Query.parse("gracePeriodSeconds=0&propagationPolicy=Orphan&uid=u")))
                 .isEqualTo(new DeleteOptions(false, 0L, "Orphan", null, "u", null, false));
-        assertThat(DeleteOptions.parse(body("""
+        assertThat(DeleteOptions.parse(parseBody("""
                         {"kind":"DeleteOptions","apiVersion":"apps/v1","dryRun":["All"],"orphanDependents":true,
                          "preconditions":{"uid":"u","resourceVersion":"5"},"colour":"red"}""")))
                 .isEqualTo(new DeleteOptions(true, null, null, true, "u", "5", false));
@@ -132,7 +132,7 @@ class OptionsTest {
                 DeleteOptions.parse(Query.parse("ignoreStoreReadErrorWithClusterBreakingPotential=true"));
 
         assertThat(options.ignoreReadError()).isTrue();
-        assertThatThrownBy(options::forCollection)
+        assertThatThrownBy(options::validateForCollection)
                 .hasMessage(
                         "DeleteOptions.meta.k8s.io \"\" is invalid: ignoreStoreReadErrorWithClusterBreakingPotential:"
                                 + " Invalid value: true: is not allowed with DELETECOLLECTION, try again after removing the option");
@@ -140,7 +140,8 @@ class OptionsTest {
 
     @Test
     void reportsAllErrorsInDeleteOptions() {
-        assertThatThrownBy(() -> DeleteOptions.parse(body("{\"propagationPolicy\":\"Later\",\"dryRun\":[\"Some\"]}")))
+        assertThatThrownBy(
+                        () -> DeleteOptions.parse(parseBody("{\"propagationPolicy\":\"Later\",\"dryRun\":[\"Some\"]}")))
                 .hasMessage("DeleteOptions.meta.k8s.io \"\" is invalid: [propagationPolicy: Unsupported value:"
                         + " \"Later\": supported values: \"Foreground\", \"Background\", \"Orphan\", \"nil\", dryRun:"
                         + " Unsupported value: [\"Some\"]: supported values: \"All\"]");
@@ -148,17 +149,17 @@ class OptionsTest {
                         () -> DeleteOptions.parse(Query.parse("propagationPolicy=Foreground&orphanDependents=false")))
                 .hasMessage("DeleteOptions.meta.k8s.io \"\" is invalid: propagationPolicy: Invalid value:"
                         + " \"Foreground\": orphanDependents and deletionPropagation cannot be both set");
-        assertThatThrownBy(() -> DeleteOptions.parse(body("{\"gracePeriodSeconds\":\"soon\"}")))
+        assertThatThrownBy(() -> DeleteOptions.parse(parseBody("{\"gracePeriodSeconds\":\"soon\"}")))
                 .hasMessageContaining("cannot unmarshal string");
-        assertThatThrownBy(() -> DeleteOptions.parse(body("{\"kind\":\"ConfigMap\",\"apiVersion\":\"v1\"}")))
+        assertThatThrownBy(() -> DeleteOptions.parse(parseBody("{\"kind\":\"ConfigMap\",\"apiVersion\":\"v1\"}")))
                 .hasMessageContaining("no kind \"ConfigMap\" is registered for version \"v1\"");
-        assertThatThrownBy(() -> DeleteOptions.parse(body("{\"kind\":\"ConfigMap\"}")))
+        assertThatThrownBy(() -> DeleteOptions.parse(parseBody("{\"kind\":\"ConfigMap\"}")))
                 .hasMessageContaining("no kind \"ConfigMap\" is registered for version \"meta.k8s.io/v1\"");
     }
 
     /** Whatever the query: options or a refusal with a 4xx. */
     @Test
-    void handlesArbitraryQueries() {
+    void failsOnlyWith4xxForFuzzedQueries() {
         Random random = new Random(11);
         String[] parts = {
             "limit=",
@@ -207,7 +208,7 @@ class OptionsTest {
         }
     }
 
-    private static ObjectNode body(String json) {
+    private static ObjectNode parseBody(String json) {
         return (ObjectNode) Json.parse(json);
     }
 }

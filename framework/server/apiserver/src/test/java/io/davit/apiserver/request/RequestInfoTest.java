@@ -69,13 +69,13 @@ class RequestInfoTest {
                     info.name()
                 })
                 .containsExactly(
-                        value(verb),
-                        value(group),
-                        value(version),
-                        value(namespace),
-                        value(resource),
-                        value(subresource),
-                        value(name));
+                        dashToEmpty(verb),
+                        dashToEmpty(group),
+                        dashToEmpty(version),
+                        dashToEmpty(namespace),
+                        dashToEmpty(resource),
+                        dashToEmpty(subresource),
+                        dashToEmpty(name));
     }
 
     @ParameterizedTest
@@ -114,7 +114,7 @@ class RequestInfoTest {
 
     /** Whatever is sent: an answer or an ApiException, and never more parts than the path has characters. */
     @Test
-    void handlesArbitraryPaths() {
+    void failsOnlyWith4xxForFuzzedPaths() {
         Random random = new Random(7);
         String[] parts = {
             "/",
@@ -160,13 +160,14 @@ class RequestInfoTest {
     }
 
     private static RequestInfo parse(String method, String target) {
-        int request = target.indexOf('?');
-        return request < 0
+        int queryStart = target.indexOf('?');
+        return queryStart < 0
                 ? RequestInfo.parse(method, target, Query.EMPTY)
-                : RequestInfo.parse(method, target.substring(0, request), Query.parse(target.substring(request + 1)));
+                : RequestInfo.parse(
+                        method, target.substring(0, queryStart), Query.parse(target.substring(queryStart + 1)));
     }
 
-    private static String value(String column) {
+    private static String dashToEmpty(String column) {
         return column.equals("-") ? "" : column;
     }
 }

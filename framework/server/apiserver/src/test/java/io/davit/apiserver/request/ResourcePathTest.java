@@ -8,44 +8,44 @@ import org.junit.jupiter.api.Test;
 
 class ResourcePathTest {
 
-    private static final GroupVersion CORE = new GroupVersion("", "v1");
+    private static final GroupVersion CORE_V1 = new GroupVersion("", "v1");
 
     @Test
     void readsCollectionsAndObjects() {
-        assertThat(parse("/api/v1/nodes")).isEqualTo(new ResourcePath(CORE, false, null, "nodes", null, null, null));
+        assertThat(parse("/api/v1/nodes")).isEqualTo(new ResourcePath(CORE_V1, false, null, "nodes", null, null, null));
         assertThat(parse("/api/v1/namespaces/n/pods//"))
-                .isEqualTo(new ResourcePath(CORE, false, "n", "pods", null, null, null));
+                .isEqualTo(new ResourcePath(CORE_V1, false, "n", "pods", null, null, null));
         assertThat(parse("/apis/apps/v1/namespaces/n/deployments/d/scale"))
                 .isEqualTo(new ResourcePath(
                         new GroupVersion("apps", "v1"), false, "n", "deployments", "d", "scale", null));
         assertThat(parse("/api/v1/namespaces/n/pods/p/proxy/a//b"))
-                .isEqualTo(new ResourcePath(CORE, false, "n", "pods", "p", "proxy", "a//b"));
+                .isEqualTo(new ResourcePath(CORE_V1, false, "n", "pods", "p", "proxy", "a//b"));
     }
 
     @Test
     void parsesThePathOfANamespaceObject() {
         assertThat(parse("/api/v1/namespaces/n"))
-                .isEqualTo(new ResourcePath(CORE, false, null, "namespaces", "n", null, null));
+                .isEqualTo(new ResourcePath(CORE_V1, false, null, "namespaces", "n", null, null));
         assertThat(parse("/api/v1/namespaces/n/status/"))
-                .isEqualTo(new ResourcePath(CORE, false, null, "namespaces", "n", "status", null));
+                .isEqualTo(new ResourcePath(CORE_V1, false, null, "namespaces", "n", "status", null));
     }
 
     @Test
     void preservesAnEmptyNamespaceSegment() {
         assertThat(parse("/api/v1/namespaces//configmaps"))
-                .isEqualTo(new ResourcePath(CORE, false, "", "configmaps", null, null, null));
+                .isEqualTo(new ResourcePath(CORE_V1, false, "", "configmaps", null, null, null));
     }
 
     @Test
     void readsWatchPaths() {
         assertThat(parse("/api/v1/watch/namespaces/n/pods/p"))
-                .isEqualTo(new ResourcePath(CORE, true, "n", "pods", "p", null, null));
+                .isEqualTo(new ResourcePath(CORE_V1, true, "n", "pods", "p", null, null));
     }
 
     @Test
     void keepsEmptySegmentsInTheMiddle() {
         assertThat(parse("/api/v1/namespaces/n/configmaps//a"))
-                .isEqualTo(new ResourcePath(CORE, false, "n", "configmaps", "", "a", null));
+                .isEqualTo(new ResourcePath(CORE_V1, false, "n", "configmaps", "", "a", null));
     }
 
     @Test
@@ -58,6 +58,6 @@ class ResourcePathTest {
     }
 
     private static @Nullable ResourcePath parse(String path) {
-        return ResourcePath.parse(path, (version, name) -> version.equals(CORE) && name.equals("status"));
+        return ResourcePath.parse(path, (version, name) -> version.equals(CORE_V1) && name.equals("status"));
     }
 }

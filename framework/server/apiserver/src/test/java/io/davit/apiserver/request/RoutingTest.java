@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RoutingTest {
 
-    private static final BuiltInKinds KINDS = BuiltInKinds.load();
-    private static final GroupVersionKind THING = new GroupVersionKind("example.com", "v1", "Thing");
+    private static final BuiltInKinds BUILT_IN_KINDS = BuiltInKinds.load();
+    private static final GroupVersionKind THING_KIND = new GroupVersionKind("example.com", "v1", "Thing");
 
     @ParameterizedTest
     @CsvSource({
@@ -67,8 +67,9 @@ class RoutingTest {
     void routesBuiltInResourcesByMethodAndPath(String method, String path, int code) {
         ResourcePath read = Objects.requireNonNull(ResourcePath.parse(
                 path, (version, name) -> Set.of("status", "finalize").contains(name)));
-        ResourceDefinition definition = Objects.requireNonNull(KINDS.resource(new GroupVersionResource(
-                read.groupVersion().group(), read.groupVersion().version(), read.resource())));
+        ResourceDefinition definition =
+                Objects.requireNonNull(BUILT_IN_KINDS.findResourceDefinition(new GroupVersionResource(
+                        read.groupVersion().group(), read.groupVersion().version(), read.resource())));
 
         if (code == 200) {
             assertThatCode(() -> Routing.checkBuiltInRoute(method, read, definition))
@@ -99,9 +100,10 @@ class RoutingTest {
         RequestInfo request = RequestInfo.parse(method, path, Query.EMPTY);
 
         if (code == 200 || code == 0) {
-            assertThat(Routing.checkCustomResourceRoute(request, things())).isEqualTo(code == 200);
+            assertThat(Routing.checkCustomResourceRoute(request, thingResourceDefinition()))
+                    .isEqualTo(code == 200);
         } else {
-            assertThatThrownBy(() -> Routing.checkCustomResourceRoute(request, things()))
+            assertThatThrownBy(() -> Routing.checkCustomResourceRoute(request, thingResourceDefinition()))
                     .extracting(thrown -> ((ApiException) thrown).code())
                     .isEqualTo(code);
         }
@@ -111,16 +113,16 @@ class RoutingTest {
     void reportsAnUnsupportedVerbOfACustomResource() {
         RequestInfo request = RequestInfo.parse("OPTIONS", "/apis/example.com/v1/namespaces/n/things", Query.EMPTY);
 
-        assertThatThrownBy(() -> Routing.checkCustomResourceRoute(request, things()))
+        assertThatThrownBy(() -> Routing.checkCustomResourceRoute(request, thingResourceDefinition()))
                 .hasMessage(" is not supported on resources of kind \"things.example.com\"");
     }
 
-    private static ResourceDefinition things() {
-        return ResourceDefinition.builder(THING, "things")
+    private static ResourceDefinition thingResourceDefinition() {
+        return ResourceDefinition.builder(THING_KIND, "things")
                 .namespaced(true)
                 .customResource(true)
                 .verbs(Set.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"))
-                .subresource(new Subresource("status", THING, false, Set.of("get", "patch", "update")))
+                .subresource(new Subresource("status", THING_KIND, false, Set.of("get", "patch", "update")))
                 .build();
     }
 }

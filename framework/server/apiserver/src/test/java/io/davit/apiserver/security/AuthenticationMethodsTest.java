@@ -37,20 +37,20 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AuthenticationMethodsTest {
 
-    private static final String REVIEWS = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
-    private static final String UNAUTHORIZED = "401";
+    private static final String SELF_SUBJECT_REVIEWS_PATH = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
+    private static final String UNAUTHORIZED_STATUS = "401";
 
-    private final Keyring keyring = keyring();
-    private final Keyring proxyKeyring = keyring();
+    private final Keyring keyring = newKeyring();
+    private final Keyring proxyKeyring = newKeyring();
     private final MemoryStore store = MemoryStore.create();
-    private final AtomicInteger requestCount = new AtomicInteger();
+    private final AtomicInteger webhookRequestCount = new AtomicInteger();
     private TlsServer webhook;
     private DavitServer server;
 
     @BeforeAll
     void start() throws IOException {
-        webhook = new TlsServer(this::review);
-        WebhookTokenAuthenticator tokens = new WebhookTokenAuthenticator(webhook.target(), "v1");
+        webhook = new TlsServer(this::handleTokenReview);
+        WebhookTokenAuthenticator tokens = new WebhookTokenAuthenticator(webhook.webhookTarget(), "v1");
         Duration minute = Duration.ofMinutes(1);
         server = DavitServer.start(DavitServerOptions.of(store, keyring)
                 .withTokens(List.of(new StaticToken("root", Caller.of("root", "system:masters"))))
@@ -74,13 +74,13 @@ class AuthenticationMethodsTest {
     }
 
     /** Knows the tokens that begin with {@code badge}. */
-    private void review(HttpExchange exchange) throws IOException {
+    private void handleTokenReview(HttpExchange exchange) throws IOException {
         try (exchange) {
-            requestCount.incrementAndGet();
+            webhookRequestCount.incrementAndGet();
             JsonNode review = Json.parse(exchange.getRequestBody().readAllBytes());
-            boolean known = review.path("spec").path("token").asString("").startsWith("badge");
+            boolean valid = review.path("spec").path("token").asString("").startsWith("badge");
             byte[] response = Json.bytes(Json.parse(
-                    known
+                    valid
                             ? "{\"status\":{\"authenticated\":true,\"user\":{\"username\":\"wendy\",\"groups\":[\"staff\"]}}}"
                             : "{\"status\":{\"authenticated\":false}}"));
             exchange.sendResponseHeaders(200, response.length);
@@ -90,12 +90,12 @@ class AuthenticationMethodsTest {
 
     @Test
     void authenticatesByWebhookAndCachesTheResult() throws Exception {
-        int before = requestCount.get();
+        int before = webhookRequestCount.get();
         assertThat(whoAmI(null, "Authorization", "Bearer badge-1")).isEqualTo("wendy [staff, system:authenticated]");
         assertThat(whoAmI(null, "Authorization", "Bearer badge-1")).startsWith("wendy");
-        assertThat(whoAmI(null, "Authorization", "Bearer forged")).isEqualTo(UNAUTHORIZED);
-        assertThat(whoAmI(null, "Authorization", "Bearer forged")).isEqualTo(UNAUTHORIZED);
-        assertThat(requestCount.get() - before).isEqualTo(2);
+        assertThat(whoAmI(null, "Authorization", "Bearer forged")).isEqualTo(UNAUTHORIZED_STATUS);
+        assertThat(whoAmI(null, "Authorization", "Bearer forged")).isEqualTo(UNAUTHORIZED_STATUS);
+        assertThat(webhookRequestCount.get() - before).isEqualTo(2);
     }
 
     @Test
@@ -105,13 +105,13 @@ class AuthenticationMethodsTest {
                 .isEqualTo("pia [a, b, system:authenticated]");
         assertThat(whoAmI(proxy))
                 .as("its own name and groups mean nothing here")
-                .isEqualTo(UNAUTHORIZED);
+                .isEqualTo(UNAUTHORIZED_STATUS);
     }
 
     @Test
     void ignoresProxyHeadersFromUntrustedClients() throws Exception {
         assertThat(whoAmI(keyring.administrator(), "X-Remote-User", "pia")).startsWith(Keyring.ADMINISTRATOR);
-        assertThat(whoAmI(null, "X-Remote-User", "pia")).isEqualTo(UNAUTHORIZED);
+        assertThat(whoAmI(null, "X-Remote-User", "pia")).isEqualTo(UNAUTHORIZED_STATUS);
         assertThat(whoAmI(null, "X-Remote-User", "pia", "Authorization", "Bearer badge"))
                 .startsWith("wendy");
     }
@@ -156,14 +156,14 @@ class AuthenticationMethodsTest {
         assertThat(whoAmI(null, "Authorization", "Bearer " + id + ".0123456789abcdef"))
                 .isEqualTo(user);
         assertThat(whoAmI(null, "Authorization", "Bearer " + id + ".0123456789abcdeF"))
-                .isEqualTo(UNAUTHORIZED);
+                .isEqualTo(UNAUTHORIZED_STATUS);
         assertThat(whoAmI(null, "Authorization", "Bearer " + id + ".0123456789abcde0"))
-                .isEqualTo(UNAUTHORIZED);
+                .isEqualTo(UNAUTHORIZED_STATUS);
     }
 
     /** Name and groups, or the code of a refusal. */
     private String whoAmI(@Nullable Credential credential, String... headers) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(server.url().resolve(REVIEWS))
+        HttpRequest.Builder request = HttpRequest.newBuilder(server.url().resolve(SELF_SUBJECT_REVIEWS_PATH))
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(
                         "{\"apiVersion\":\"authentication.k8s.io/v1\",\"kind\":\"SelfSubjectReview\"}"));
@@ -188,7 +188,7 @@ class AuthenticationMethodsTest {
         }
     }
 
-    private static Keyring keyring() {
+    private static Keyring newKeyring() {
         return Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
     }
 }

@@ -46,8 +46,8 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EscalationTest {
 
-    private static final String ADMIN = "admin";
-    private static final Map<String, String> PLURALS = Map.of(
+    private static final String ADMIN_USER = "admin";
+    private static final Map<String, String> PLURALS_BY_KIND = Map.of(
             "Namespace", "namespaces",
             "ServiceAccount", "serviceaccounts",
             "CustomResourceDefinition", "customresourcedefinitions",
@@ -57,9 +57,9 @@ class EscalationTest {
             "Role", "roles",
             "RoleBinding", "rolebindings");
 
-    private final JsonNode suite = read();
+    private final JsonNode suite = loadSuite();
     private final MemoryStore store = MemoryStore.create();
-    private final Map<String, String> tokens = new HashMap<>(Map.of(ADMIN, "admin", "mallory", "mallory"));
+    private final Map<String, String> tokensByUser = new HashMap<>(Map.of(ADMIN_USER, "admin", "mallory", "mallory"));
     private DavitServer server;
     private HttpClient client;
 
@@ -76,7 +76,7 @@ class EscalationTest {
         for (JsonNode object : suite.path("given")) {
             create(object);
         }
-        tokens.put("leaver", token("leaver"));
+        tokensByUser.put("leaver", requestToken("leaver"));
     }
 
     @AfterAll
@@ -93,17 +93,17 @@ class EscalationTest {
         if (attempt.has("after")) {
             assertThat(send(attempt).statusCode()).as("before").isEqualTo(200);
             String[] change = attempt.path("after").asString().split(" ", 2);
-            assertThat(send(ADMIN, change[0], change[1], "", Json.object()).statusCode())
+            assertThat(send(ADMIN_USER, change[0], change[1], "", Json.object()).statusCode())
                     .isEqualTo(200);
         }
         HttpResponse<String> response = send(attempt);
 
         String[] rejected = attempt.path("refused").asString().split(" ", 2);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(Integer.parseInt(rejected[0]));
-        String said = response.body().startsWith("{")
+        String message = response.body().startsWith("{")
                 ? Json.parse(response.body()).path("message").asString()
                 : response.body();
-        assertThat(said).contains(rejected[1]);
+        assertThat(message).contains(rejected[1]);
     }
 
     Stream<Object[]> cases() {
@@ -112,13 +112,13 @@ class EscalationTest {
     }
 
     private HttpResponse<String> send(JsonNode attempt) throws Exception {
-        String[] what = attempt.path("do").asString().split(" ", 2);
+        String[] methodAndPath = attempt.path("do").asString().split(" ", 2);
         String body = attempt.has("body") ? Json.text(attempt.path("body")) : "";
         return send(
                 attempt.path("as").asString("mallory"),
-                what[0],
-                what[1],
-                body.contains("${") ? body.replace("${certificate request}", certificateRequest()) : body,
+                methodAndPath[0],
+                methodAndPath[1],
+                body.contains("${") ? body.replace("${certificate request}", createSystemMastersCsr()) : body,
                 attempt.path("headers"));
     }
 
@@ -126,7 +126,7 @@ class EscalationTest {
             throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server.url() + path))
                 .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
-                .setHeader("Authorization", "Bearer " + tokens.get(user))
+                .setHeader("Authorization", "Bearer " + tokensByUser.get(user))
                 .setHeader(
                         "Content-Type", method.equals("PATCH") ? "application/merge-patch+json" : "application/json");
         headers.properties()
@@ -140,19 +140,19 @@ class EscalationTest {
         String namespace = object.path("metadata").path("namespace").asString("");
         String path = (version.contains("/") ? "/apis/" : "/api/") + version + "/"
                 + (namespace.isEmpty() ? "" : "namespaces/" + namespace + "/")
-                + PLURALS.get(object.path("kind").asString());
+                + PLURALS_BY_KIND.get(object.path("kind").asString());
         // A custom resource is served shortly after its CRD is created.
         HttpResponse<String> result = Await.atMost(Duration.ofSeconds(10))
                 .alias(path + " is served")
                 .until(
-                        () -> send(ADMIN, "POST", path, Json.text(object), Json.object()),
+                        () -> send(ADMIN_USER, "POST", path, Json.text(object), Json.object()),
                         response -> response.statusCode() != 404);
         assertThat(result.statusCode()).as(result.body()).isEqualTo(201);
     }
 
-    private String token(String account) throws Exception {
+    private String requestToken(String account) throws Exception {
         HttpResponse<String> response = send(
-                ADMIN,
+                ADMIN_USER,
                 "POST",
                 "/api/v1/namespaces/m/serviceaccounts/" + account + "/token",
                 "{\"apiVersion\":\"authentication.k8s.io/v1\",\"kind\":\"TokenRequest\",\"spec\":{}}",
@@ -161,7 +161,7 @@ class EscalationTest {
     }
 
     /** For a member of {@code system:masters}. */
-    private static String certificateRequest() throws Exception {
+    private static String createSystemMastersCsr() throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(256);
         KeyPair keys = generator.generateKeyPair();
@@ -174,7 +174,7 @@ class EscalationTest {
         return Base64.getEncoder().encodeToString(text.toString().getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static JsonNode read() {
+    private static JsonNode loadSuite() {
         try (InputStream file = Objects.requireNonNull(EscalationTest.class.getResourceAsStream("/escalation.yaml"))) {
             return YamlBody.read(file.readAllBytes()).root();
         } catch (Exception e) {

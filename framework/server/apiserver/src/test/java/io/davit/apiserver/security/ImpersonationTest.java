@@ -22,10 +22,10 @@ class ImpersonationTest {
 
     private static final Caller ADMIN = Caller.of("admin", "system:masters", "system:authenticated");
     private static final Caller HELPDESK = Caller.of("helpdesk", "system:authenticated");
-    private static final Action LIST = new Action.OnResource("list", "", "pods", "", "shop", "");
+    private static final Action LIST_PODS_ACTION = new Action.OnResource("list", "", "pods", "", "shop", "");
 
-    private final RoleAuthorizer roles = new RoleAuthorizer();
-    private final Impersonation impersonation = new Impersonation(roles);
+    private final RoleAuthorizer rbacAuthorizer = new RoleAuthorizer();
+    private final Impersonation impersonation = new Impersonation(rbacAuthorizer);
 
     @Test
     void ignoresUnrelatedHeaders() {
@@ -53,7 +53,7 @@ class ImpersonationTest {
     }
 
     @Test
-    void groupsRequireAUser() {
+    void rejectsImpersonatedGroupsWithoutUser() {
         assertThatThrownBy(() -> impersonate(HELPDESK, Map.of("Impersonate-Group", "system:masters")))
                 .hasMessage("requested &user.DefaultInfo{Name:\"\", UID:\"\", Groups:[]string{\"system:masters\"},"
                         + " Extra:map[string][]string(nil)} without impersonating a user name");
@@ -67,7 +67,7 @@ class ImpersonationTest {
                 .hasMessage("pods is forbidden: User \"helpdesk\" cannot impersonate-on:user-info:list resource"
                         + " \"pods\" in API group \"\" in the namespace \"shop\"");
 
-        allow("", "users", "impersonate", "dave");
+        grantPermission("", "users", "impersonate", "dave");
 
         assertThat(impersonate(HELPDESK, dave).name()).isEqualTo("dave");
         assertThatThrownBy(() -> impersonate(HELPDESK, root))
@@ -79,8 +79,8 @@ class ImpersonationTest {
 
     @Test
     void impersonationCanBeLimitedToOneAction() {
-        allow("authentication.k8s.io", "users", "impersonate:user-info", "dave");
-        allow("", "pods", "impersonate-on:user-info:list", "");
+        grantPermission("authentication.k8s.io", "users", "impersonate:user-info", "dave");
+        grantPermission("", "pods", "impersonate-on:user-info:list", "");
 
         assertThat(impersonate(HELPDESK, Map.of("Impersonate-User", "dave")).name())
                 .isEqualTo("dave");
@@ -92,8 +92,8 @@ class ImpersonationTest {
 
     @Test
     void constrainedImpersonationExcludesSystemMasters() {
-        allow("authentication.k8s.io", "*", "impersonate:user-info", "");
-        allow("", "pods", "impersonate-on:user-info:list", "");
+        grantPermission("authentication.k8s.io", "*", "impersonate:user-info", "");
+        grantPermission("", "pods", "impersonate-on:user-info:list", "");
 
         assertThatThrownBy(() -> impersonate(
                         HELPDESK, Map.of("Impersonate-User", "dave", "Impersonate-Group", "system:masters")))
@@ -102,8 +102,8 @@ class ImpersonationTest {
 
     @Test
     void constrainedNodeImpersonationRejectsExtraGroups() {
-        allow("authentication.k8s.io", "*", "impersonate:arbitrary-node", "");
-        allow("", "pods", "impersonate-on:arbitrary-node:list", "");
+        grantPermission("authentication.k8s.io", "*", "impersonate:arbitrary-node", "");
+        grantPermission("", "pods", "impersonate-on:arbitrary-node:list", "");
 
         assertThat(impersonate(HELPDESK, Map.of("Impersonate-User", "system:node:n"))
                         .groups())
@@ -114,14 +114,14 @@ class ImpersonationTest {
     }
 
     @Test
-    void aServiceAccountMayImpersonateTheNodeOfItsPod() {
+    void allowsServiceAccountToImpersonateAssociatedNode() {
         Caller agent = new Caller(
                 "system:serviceaccount:shop:agent",
                 "",
                 List.of(),
                 Map.of("authentication.kubernetes.io/node-name", List.of("n")));
-        allow(agent.name(), "authentication.k8s.io", "nodes", "impersonate:associated-node", "");
-        allow(agent.name(), "", "pods", "impersonate-on:associated-node:list", "");
+        grantPermission(agent.name(), "authentication.k8s.io", "nodes", "impersonate:associated-node", "");
+        grantPermission(agent.name(), "", "pods", "impersonate-on:associated-node:list", "");
 
         assertThat(impersonate(agent, Map.of("Impersonate-User", "system:node:n"))
                         .name())
@@ -130,15 +130,16 @@ class ImpersonationTest {
                 .hasMessageContaining("cannot impersonate-on:arbitrary-node:list");
     }
 
-    private void allow(String group, String resource, String verb, String name) {
-        allow("helpdesk", group, resource, verb, name);
+    private void grantPermission(String group, String resource, String verb, String name) {
+        grantPermission("helpdesk", group, resource, verb, name);
     }
 
-    private void allow(String user, String group, String resource, String verb, String name) {
+    private void grantPermission(String user, String group, String resource, String verb, String name) {
         RoleRef role = new RoleRef("", verb);
         List<String> names = name.isEmpty() ? List.of() : List.of(name);
-        roles.role(role, List.of(new Rule(List.of(verb), List.of(group), List.of(resource), names, List.of())));
-        roles.binding(new Binding("", verb, role, List.of(new Subject.Person(user))));
+        rbacAuthorizer.role(
+                role, List.of(new Rule(List.of(verb), List.of(group), List.of(resource), names, List.of())));
+        rbacAuthorizer.binding(new Binding("", verb, role, List.of(new Subject.Person(user))));
     }
 
     private Caller impersonate(Caller requester, Map<String, String> sent) {
@@ -147,6 +148,6 @@ class ImpersonationTest {
         return impersonation.resolveCaller(
                 requester,
                 new LocalRequest(HttpMethod.GET, headers, new byte[0], new EmbeddedChannel().eventLoop()),
-                LIST);
+                LIST_PODS_ACTION);
     }
 }

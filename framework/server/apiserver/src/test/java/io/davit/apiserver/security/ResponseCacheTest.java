@@ -13,7 +13,7 @@ class ResponseCacheTest {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
     @Test
-    void eachResponseExpiresAfterItsOwnTimeToLive() {
+    void expiresEntriesByPerEntryTtl() {
         InstantSource time = () -> now;
         ResponseCache<String, String> cache = new ResponseCache<>(10, time.withZone(ZoneOffset.UTC));
         cache.put("long", "allowed", Duration.ofMinutes(5));

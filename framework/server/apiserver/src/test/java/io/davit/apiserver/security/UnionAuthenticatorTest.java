@@ -20,39 +20,39 @@ import org.junit.jupiter.api.Test;
 
 class UnionAuthenticatorTest {
 
-    private static final Authenticator ACCEPTS_TOKEN_T =
+    private static final Authenticator SINGLE_TOKEN_AUTHENTICATOR =
             credentials -> credentials.token().equals("t") ? Identity.of(Caller.of("tina", "staff")) : null;
 
     @Test
-    void theFirstSuccessfulAuthenticatorWins() {
+    void usesFirstSuccessfulAuthenticator() {
         Authenticator second = credentials -> Identity.of(Caller.of("second"));
 
-        assertThat(usernameOf("t", ACCEPTS_TOKEN_T, second)).isEqualTo("tina");
-        assertThat(usernameOf("x", ACCEPTS_TOKEN_T, second)).isEqualTo("second");
-        assertThat(usernameOf("x", ACCEPTS_TOKEN_T, new AnonymousAuthenticator(path -> true)))
+        assertThat(usernameOf("t", SINGLE_TOKEN_AUTHENTICATOR, second)).isEqualTo("tina");
+        assertThat(usernameOf("x", SINGLE_TOKEN_AUTHENTICATOR, second)).isEqualTo("second");
+        assertThat(usernameOf("x", SINGLE_TOKEN_AUTHENTICATOR, new AnonymousAuthenticator(path -> true)))
                 .isNull();
     }
 
     @Test
-    void aTokenStartsAfterOneSpaceAndEndsAtTheNext() {
-        assertThat(usernameOf("t more", ACCEPTS_TOKEN_T)).isEqualTo("tina");
-        assertThat(usernameOf(" t", ACCEPTS_TOKEN_T)).isNull();
-        assertThat(usernameOf("\tt", ACCEPTS_TOKEN_T)).isNull();
+    void parsesBearerTokenBetweenSingleSpaces() {
+        assertThat(usernameOf("t more", SINGLE_TOKEN_AUTHENTICATOR)).isEqualTo("tina");
+        assertThat(usernameOf(" t", SINGLE_TOKEN_AUTHENTICATOR)).isNull();
+        assertThat(usernameOf("\tt", SINGLE_TOKEN_AUTHENTICATOR)).isNull();
     }
 
     @Test
-    void aFailingAuthenticatorAuthenticatesNobody() {
+    void skipsAuthenticatorThatThrows() {
         Authenticator broken = credentials -> {
             throw new IllegalStateException("the directory is away");
         };
-        assertThat(usernameOf("t", broken, ACCEPTS_TOKEN_T)).isEqualTo("tina");
-        assertThat(usernameOf("x", broken, ACCEPTS_TOKEN_T)).isNull();
+        assertThat(usernameOf("t", broken, SINGLE_TOKEN_AUTHENTICATOR)).isEqualTo("tina");
+        assertThat(usernameOf("x", broken, SINGLE_TOKEN_AUTHENTICATOR)).isNull();
     }
 
     @Test
     void enforcesTokenAudiences() {
         Authenticator forVault = credentials -> new Identity(Caller.of("v"), List.of("vault", "safe"));
-        UnionAuthenticator all = new UnionAuthenticator(List.of(ACCEPTS_TOKEN_T, forVault));
+        UnionAuthenticator all = new UnionAuthenticator(List.of(SINGLE_TOKEN_AUTHENTICATOR, forVault));
 
         assertThat(all.review("x", List.of(), unused -> {})).isNull();
         assertThat(all.review("x", List.of("bank", "vault"), unused -> {}))
@@ -96,7 +96,7 @@ class UnionAuthenticatorTest {
     }
 
     private static @Nullable String usernameOf(String token, Authenticator... all) {
-        TokenUser owner = new UnionAuthenticator(List.of(all)).review(token, List.of(), unused -> {});
-        return owner == null ? null : owner.caller().name();
+        TokenUser tokenUser = new UnionAuthenticator(List.of(all)).review(token, List.of(), unused -> {});
+        return tokenUser == null ? null : tokenUser.caller().name();
     }
 }

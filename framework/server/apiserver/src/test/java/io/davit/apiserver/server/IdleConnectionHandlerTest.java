@@ -19,7 +19,7 @@ import reactor.netty.http.server.HttpServer;
 
 class IdleConnectionHandlerTest {
 
-    private static final Duration IDLE = Duration.ofMillis(300);
+    private static final Duration IDLE_TIMEOUT = Duration.ofMillis(300);
 
     private DisposableServer server;
 
@@ -28,8 +28,8 @@ class IdleConnectionHandlerTest {
         server = HttpServer.create()
                 .host("127.0.0.1")
                 .port(0)
-                .doOnChannelInit(
-                        (observer, channel, remote) -> channel.pipeline().addFirst(new IdleConnectionHandler(IDLE)))
+                .doOnChannelInit((observer, channel, remote) ->
+                        channel.pipeline().addFirst(new IdleConnectionHandler(IDLE_TIMEOUT)))
                 .route(routes -> routes.get("/soon", (request, response) -> response.sendString(Mono.just("done")))
                         .get(
                                 "/watch",
@@ -45,7 +45,7 @@ class IdleConnectionHandlerTest {
     @Test
     void closesAnIdleConnection() throws IOException {
         try (Socket silent = connect();
-                Socket answered = request("/soon")) {
+                Socket answered = sendGet("/soon")) {
             assertThat(silent.getInputStream().read()).isEqualTo(-1);
             assertThat(answered.getInputStream().readAllBytes()).asString().contains("done");
         }
@@ -53,15 +53,15 @@ class IdleConnectionHandlerTest {
 
     @Test
     void keepsAConnectionWithAnActiveRequest() throws IOException {
-        try (Socket watching = request("/watch")) {
+        try (Socket watching = sendGet("/watch")) {
             InputStream response = watching.getInputStream();
             assertThat(response.readNBytes(15)).asString().isEqualTo("HTTP/1.1 200 OK");
-            watching.setSoTimeout(4 * (int) IDLE.toMillis());
+            watching.setSoTimeout(4 * (int) IDLE_TIMEOUT.toMillis());
             assertThatThrownBy(response::readAllBytes).isInstanceOf(SocketTimeoutException.class);
         }
     }
 
-    private Socket request(String path) throws IOException {
+    private Socket sendGet(String path) throws IOException {
         Socket socket = connect();
         socket.getOutputStream()
                 .write(("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(StandardCharsets.US_ASCII));

@@ -57,11 +57,11 @@ class StatusesTest {
 
     @Test
     void setsRetryAfterForAnUnavailableStore() {
-        ApiException gone = Statuses.toApiException(UnavailableException.late("etcd does not answer"));
+        ApiException unavailable = Statuses.toApiException(UnavailableException.late("etcd does not answer"));
         ApiException busy = Statuses.toApiException(UnavailableException.overloaded("etcd is overloaded", new Error()));
 
-        assertThat(gone.code()).isEqualTo(503);
-        assertThat(gone.details().retryAfterSeconds()).isEqualTo(1);
+        assertThat(unavailable.code()).isEqualTo(503);
+        assertThat(unavailable.details().retryAfterSeconds()).isEqualTo(1);
         assertThat(busy.code()).isEqualTo(429);
         assertThat(busy.details().retryAfterSeconds()).isEqualTo(1);
     }

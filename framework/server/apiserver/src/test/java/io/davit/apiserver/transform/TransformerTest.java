@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 class TransformerTest {
 
     private static final Clock CLOCK = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
-    private static final String COLUMN =
+    private static final String NAME_COLUMN_JSON =
             "{\"name\":\"Name\",\"type\":\"string\",\"format\":\"name\",\"description\":\"its name\",\"priority\":0}";
 
     private final ObjectVersions object = versionsOf(
@@ -42,7 +42,7 @@ class TransformerTest {
         assertThat(Json.text(transformer(new Transform.Table("v1"), "").transformObject(object)))
                 .isEqualTo(
                         "{\"kind\":\"Table\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":{\"resourceVersion\":\"7\"},"
-                                + "\"columnDefinitions\":[" + COLUMN
+                                + "\"columnDefinitions\":[" + NAME_COLUMN_JSON
                                 + "],\"rows\":[{\"cells\":[\"a\"],\"object\":{\"kind\":"
                                 + "\"PartialObjectMetadata\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":{\"name\":\"a\","
                                 + "\"resourceVersion\":\"7\"}}}]}");
@@ -56,7 +56,7 @@ class TransformerTest {
                         .transformList(metadata, List.of(object))))
                 .isEqualTo(
                         "{\"kind\":\"Table\",\"apiVersion\":\"meta.k8s.io/v1beta1\",\"metadata\":{\"resourceVersion\":"
-                                + "\"9\",\"continue\":\"x\"},\"columnDefinitions\":[" + COLUMN
+                                + "\"9\",\"continue\":\"x\"},\"columnDefinitions\":[" + NAME_COLUMN_JSON
                                 + "],\"rows\":[{\"cells\":[\"a\"],\"object\":null}]}");
         assertThat(transformer(new Transform.Table("v1"), "")
                         .transformList(metadata, List.of())
@@ -66,7 +66,7 @@ class TransformerTest {
     }
 
     @Test
-    void putsTheWholeObjectIntoARow() {
+    void embedsFullObjectInRowWithIncludeObject() {
         ObjectNode table =
                 transformer(new Transform.Table("v1"), "includeObject=Object").transformObject(object);
 
@@ -87,7 +87,7 @@ class TransformerTest {
     }
 
     @Test
-    void addsConditionsToRowsThatHaveThem() {
+    void includesRowConditionsInTable() {
         ObjectVersions done = versionsOf("{\"metadata\":{\"name\":\"a\"},\"done\":true}");
 
         assertThat(Json.text(transformer(new Transform.Table("v1"), "includeObject=None")
@@ -134,7 +134,8 @@ class TransformerTest {
                 versionsOf("{\"metadata\":{\"name\":\"a\",\"creationTimestamp\":\"2026-01-01T00:00:00Z\"}}");
         Query query = Query.parse("relativeTo=2026-01-01T00:01:30.250Z");
 
-        ObjectNode table = Transformer.of(new Transform.Table("v1"), query, "Scale", TablePrinters.scale(), CLOCK)
+        ObjectNode table = Transformer.of(
+                        new Transform.Table("v1"), query, "Scale", TablePrinters.scalePrinter(), CLOCK)
                 .transformObject(thing);
 
         assertThat(table.at("/rows/0/cells").values()).map(JsonNode::asString).endsWith("90s");

@@ -1,7 +1,7 @@
 package io.davit.apiserver.watch;
 
 import static io.davit.apiserver.watch.FlushRateLimiter.BURST;
-import static io.davit.apiserver.watch.FlushRateLimiter.INTERVAL;
+import static io.davit.apiserver.watch.FlushRateLimiter.INTERVAL_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -11,9 +11,9 @@ class FlushRateLimiterTest {
     private final FlushRateLimiter limiter = new FlushRateLimiter(0);
 
     @Test
-    void anIdleWatchIsNeverDelayed() {
+    void doesNotDelayFlushesAtSteadyRate() {
         for (int i = 0; i < 1_000; i++) {
-            assertThat(limiter.reserve(i * INTERVAL)).isZero();
+            assertThat(limiter.reserve(i * INTERVAL_NANOS)).isZero();
         }
     }
 
@@ -24,9 +24,9 @@ class FlushRateLimiterTest {
         }
         long now = 0;
         for (int i = 0; i < 1_000; i++) {
-            assertThat(limiter.reserve(now)).isEqualTo(INTERVAL);
-            now += INTERVAL;
+            assertThat(limiter.reserve(now)).isEqualTo(INTERVAL_NANOS);
+            now += INTERVAL_NANOS;
         }
-        assertThat(limiter.reserve(now + 2 * INTERVAL)).isZero();
+        assertThat(limiter.reserve(now + 2 * INTERVAL_NANOS)).isZero();
     }
 }

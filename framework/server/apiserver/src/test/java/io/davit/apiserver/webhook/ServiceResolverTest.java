@@ -25,8 +25,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Only resolves addresses: no test connects to one. */
 class ServiceResolverTest {
 
-    private static final WebhookEndpoint.Service HOOK = new WebhookEndpoint.Service("default", "hook", 443, "");
-    private static final String SIMULATED_POD =
+    private static final WebhookEndpoint.Service WEBHOOK_SERVICE =
+            new WebhookEndpoint.Service("default", "hook", 443, "");
+    private static final String SIMULATED_ENDPOINT_JSON =
             "{'addresses': ['198.18.0.2'], 'nodeName': 'node1', 'targetRef': {'kind': 'Pod', 'name': 'hook-0'}}";
 
     private final MemoryStore store = MemoryStore.create();
@@ -49,32 +50,32 @@ class ServiceResolverTest {
 
     @Test
     void rejectsSimulatedPodsWithAHint() {
-        createEndpoints(SIMULATED_POD);
+        createEndpoints(SIMULATED_ENDPOINT_JSON);
 
-        assertThatThrownBy(() -> resolver.resolveService(HOOK))
+        assertThatThrownBy(() -> resolver.resolveService(WEBHOOK_SERVICE))
                 .hasMessageContaining("pod \"hook-0\" of service \"hook\" is simulated")
                 .hasMessageContaining("--runtime containerd");
     }
 
     @Test
     void prefersRealEndpoints() {
-        createEndpoints(
-                SIMULATED_POD + ", {'addresses': ['198.18.0.3']}, {'addresses': ['192.0.2.1'], 'nodeName': 'node1'}");
+        createEndpoints(SIMULATED_ENDPOINT_JSON
+                + ", {'addresses': ['198.18.0.3']}, {'addresses': ['192.0.2.1'], 'nodeName': 'node1'}");
 
         for (int i = 0; i < 20; i++) {
-            assertThat(resolver.resolveService(HOOK).getHostString()).isEqualTo("192.0.2.1");
+            assertThat(resolver.resolveService(WEBHOOK_SERVICE).getHostString()).isEqualTo("192.0.2.1");
         }
     }
 
     @Test
     void usesTheClusterIpOnlyWithRealNodes() {
-        assertThatThrownBy(() -> resolver.resolveService(HOOK))
+        assertThatThrownBy(() -> resolver.resolveService(WEBHOOK_SERVICE))
                 .hasMessageStartingWith("no endpoints available for service \"hook\"")
                 .hasMessageContaining("simulated");
 
         createNode("real", "containerd://2.1.0", "10.244.0.0/24");
 
-        assertThat(resolver.resolveService(HOOK).getHostString()).isEqualTo("10.0.0.7");
+        assertThat(resolver.resolveService(WEBHOOK_SERVICE).getHostString()).isEqualTo("10.0.0.7");
     }
 
     @Test
@@ -88,7 +89,7 @@ class ServiceResolverTest {
     }
 
     @Test
-    void aNodeCannotClaimAddressesOutsideTheSimulatedCidr() {
+    void ignoresPodCidrOutsideSimulatedRange() {
         createNode("greedy", "simulated://1.0.0", "0.0.0.0/0");
 
         assertThat(resolver.resolveHost("127.0.0.1", 443).getHostString()).isEqualTo("127.0.0.1");

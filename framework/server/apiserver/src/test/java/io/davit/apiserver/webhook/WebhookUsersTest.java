@@ -22,12 +22,12 @@ class WebhookUsersTest {
         "hooks.example.com, 8443, one port",
         "hooks.example.com, 443,  all others",
     })
-    void theMostSpecificNameWins(String host, int port, String user) {
+    void selectsMostSpecificHostPattern(String host, int port, String user) {
         assertThat(USERS.userFor(host, port).authorization()).isEqualTo(user);
         assertThat(WebhookUsers.NONE.userFor(host, port).authorization()).isEmpty();
     }
 
-    private static WebhookUsers.User user(String shown) {
-        return new WebhookUsers.User(null, shown);
+    private static WebhookUsers.User user(String authorizationHeader) {
+        return new WebhookUsers.User(null, authorizationHeader);
     }
 }

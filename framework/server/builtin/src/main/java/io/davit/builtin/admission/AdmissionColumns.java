@@ -39,7 +39,9 @@ final class AdmissionColumns {
     private static TablePrinter forPolicies(String heading, String description, String field) {
         return TablePrinterBuilder.withNameColumn()
                 .integerColumn(
-                        heading, description, p -> Cells.at(p, "spec", field).size())
+                        heading,
+                        description,
+                        p -> Cells.nodeAt(p, "spec", field).size())
                 .textColumn(
                         "ParamKind",
                         "ParamKind specifies the kind of resources used to parameterize this policy",
@@ -49,13 +51,13 @@ final class AdmissionColumns {
     }
 
     private static String formatParamKind(ObjectNode policy) {
-        JsonNode kind = Cells.at(policy, "spec", "paramKind");
-        return kind.isObject() ? Cells.text(kind, "apiVersion") + "/" + Cells.text(kind, "kind") : Cells.UNSET;
+        JsonNode kind = Cells.nodeAt(policy, "spec", "paramKind");
+        return kind.isObject() ? Cells.stringAt(kind, "apiVersion") + "/" + Cells.stringAt(kind, "kind") : Cells.UNSET;
     }
 
     static TablePrinter forPolicyBindings() {
         return TablePrinterBuilder.withNameColumn()
-                .textColumn("PolicyName", "The name of the bound policy.", b -> Cells.text(b, "spec", "policyName"))
+                .textColumn("PolicyName", "The name of the bound policy.", b -> Cells.stringAt(b, "spec", "policyName"))
                 .textColumn(
                         "ParamRef",
                         "The parameter resource that is passed to the policy.",
@@ -65,12 +67,12 @@ final class AdmissionColumns {
     }
 
     private static String formatParamRef(ObjectNode binding) {
-        JsonNode ref = Cells.at(binding, "spec", "paramRef");
-        String name = Cells.text(ref, "name");
+        JsonNode ref = Cells.nodeAt(binding, "spec", "paramRef");
+        String name = Cells.stringAt(ref, "name");
         if (name.isEmpty()) {
             return ref.path("selector").isObject() ? formatSelector(ref.path("selector")) : Cells.UNSET;
         }
-        String namespace = Cells.text(ref, "namespace");
+        String namespace = Cells.stringAt(ref, "namespace");
         return namespace.isEmpty() ? name : namespace + "/" + name;
     }
 
@@ -86,8 +88,8 @@ final class AdmissionColumns {
         text.append("},MatchExpressions:[]LabelSelectorRequirement{");
         List<String> expressions = new ArrayList<>();
         selector.path("matchExpressions")
-                .forEach(e -> expressions.add("LabelSelectorRequirement{Key:" + Cells.text(e, "key") + ",Operator:"
-                        + Cells.text(e, "operator") + ",Values:["
+                .forEach(e -> expressions.add("LabelSelectorRequirement{Key:" + Cells.stringAt(e, "key") + ",Operator:"
+                        + Cells.stringAt(e, "operator") + ",Values:["
                         + String.join(" ", Cells.toStrings(e.path("values"))) + "],},"));
         return text.append(String.join("", expressions)).append("},}").toString();
     }

@@ -4,8 +4,8 @@ import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Names;
+import io.davit.policy.PolicyCompiler;
 import io.davit.policy.PolicyExpression;
-import io.davit.policy.PolicyExpressions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,18 +14,18 @@ import tools.jackson.databind.node.ObjectNode;
 /** Validates the rules, selectors and conditions with which a webhook or policy matches requests. */
 final class MatchRules {
 
-    private static final int MAX_CONDITIONS = 64;
+    private static final int MAX_MATCH_CONDITIONS = 64;
 
     private MatchRules() {}
 
     /** Validates the {@code matchConstraints} of a policy or the {@code matchResources} of a binding. */
-    static void validateResources(Field match, FieldValidator fieldValidator) {
+    static void validateMatchResources(Field match, FieldValidator fieldValidator) {
         fieldValidator.validateOneOf(match.get("matchPolicy"), "Equivalent", "Exact");
         fieldValidator.validateLabelSelector(match.get("namespaceSelector"));
         fieldValidator.validateLabelSelector(match.get("objectSelector"));
         for (String list : List.of("resourceRules", "excludeResourceRules")) {
             for (Field rule : match.get(list).items()) {
-                validateNames(rule.get("resourceNames"), fieldValidator);
+                validateResourceNameList(rule.get("resourceNames"), fieldValidator);
                 validateRule(rule, fieldValidator);
             }
         }
@@ -36,11 +36,11 @@ final class MatchRules {
         Defaulting.ensureObject(match, "namespaceSelector");
         Defaulting.ensureObject(match, "objectSelector");
         for (String list : List.of("resourceRules", "excludeResourceRules")) {
-            Defaulting.objects(match, list).forEach(rule -> Defaulting.defaultStringPointer(rule, "scope", "*"));
+            Defaulting.objectItems(match, list).forEach(rule -> Defaulting.defaultStringPointer(rule, "scope", "*"));
         }
     }
 
-    private static void validateNames(Field names, FieldValidator fieldValidator) {
+    private static void validateResourceNameList(Field names, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field name : names.items()) {
             List<String> problems = Names.pathSegment(name.text());
@@ -65,7 +65,7 @@ final class MatchRules {
         requireNonEmpty(rule.get("apiVersions"), fieldValidator);
         validateWildcardIsAlone(rule.get("apiVersions"), "API versions", fieldValidator);
         rule.get("apiVersions").items().forEach(fieldValidator::requireNonEmpty);
-        validateResourceNames(rule.get("resources"), fieldValidator);
+        validateRuleResources(rule.get("resources"), fieldValidator);
         if (rule.get("scope").isPresent()) {
             fieldValidator.validateOneOf(rule.get("scope"), "*", "Cluster", "Namespaced");
         }
@@ -83,26 +83,26 @@ final class MatchRules {
         }
     }
 
-    private static void validateResourceNames(Field resources, FieldValidator fieldValidator) {
+    private static void validateRuleResources(Field resources, FieldValidator fieldValidator) {
         requireNonEmpty(resources, fieldValidator);
         Set<String> wildcardResources = new HashSet<>();
         Set<String> wildcardSubresources = new HashSet<>();
-        boolean plain = false;
+        boolean hasPlainResource = false;
         for (Field resource : resources.items()) {
             String[] parts = resource.text().split("/", 2);
             if (!fieldValidator.requireNonEmpty(resource)) {
                 continue;
             }
             if (parts.length == 1) {
-                plain = !resource.hasValue("*");
+                hasPlainResource = !resource.hasValue("*");
                 continue;
             }
-            String less = ", must not specify " + resource.text();
+            String messageSuffix = ", must not specify " + resource.text();
             if (wildcardResources.contains(parts[0])) {
-                fieldValidator.invalidString(resource, "if '" + parts[0] + "/*' is present" + less);
+                fieldValidator.invalidString(resource, "if '" + parts[0] + "/*' is present" + messageSuffix);
             }
             if (wildcardSubresources.contains(parts[1])) {
-                fieldValidator.invalidString(resource, "if '*/" + parts[1] + "' is present" + less);
+                fieldValidator.invalidString(resource, "if '*/" + parts[1] + "' is present" + messageSuffix);
             }
             if (parts[1].equals("*")) {
                 wildcardResources.add(parts[0]);
@@ -114,7 +114,7 @@ final class MatchRules {
         if (resources.size() > 1 && resources.strings().contains("*/*")) {
             fieldValidator.invalid(resources, "if '*/*' is present, must not specify other resources");
         }
-        if (plain && resources.strings().contains("*")) {
+        if (hasPlainResource && resources.strings().contains("*")) {
             fieldValidator.invalid(
                     resources, "if '*' is present, must not specify other resources without subresources");
         }
@@ -122,11 +122,15 @@ final class MatchRules {
 
     /** Rejects DELETE, which has no object to change. Errors are reported for the rules as a whole. */
     static void validateMutatingOperations(Field match, FieldValidator fieldValidator) {
-        Field rulesOf = match.get("resourceRules");
-        for (Field rule : rulesOf.items()) {
+        Field resourceRules = match.get("resourceRules");
+        for (Field rule : resourceRules.items()) {
             for (Field operation : rule.get("operations").items()) {
                 fieldValidator.validateOneOf(
-                        operation.withPath(rulesOf.path().child("operations")), "*", "CONNECT", "CREATE", "UPDATE");
+                        operation.withPath(resourceRules.path().child("operations")),
+                        "*",
+                        "CONNECT",
+                        "CREATE",
+                        "UPDATE");
             }
         }
     }
@@ -134,9 +138,9 @@ final class MatchRules {
     /**
      * @param expressions compiles the conditions, with the CEL variables that they may use
      */
-    static void validateConditions(Field conditions, PolicyExpressions expressions, FieldValidator fieldValidator) {
-        if (conditions.size() > MAX_CONDITIONS) {
-            fieldValidator.errors().tooMany(conditions.path(), conditions.size(), MAX_CONDITIONS);
+    static void validateMatchConditions(Field conditions, PolicyCompiler expressions, FieldValidator fieldValidator) {
+        if (conditions.size() > MAX_MATCH_CONDITIONS) {
+            fieldValidator.errors().tooMany(conditions.path(), conditions.size(), MAX_MATCH_CONDITIONS);
         }
         Set<String> names = new HashSet<>();
         for (Field condition : conditions.items()) {
@@ -159,12 +163,12 @@ final class MatchRules {
 
     /** Reports the compile error of an expression, if there is one. */
     static void reportCompileError(
-            Field at, String badValue, PolicyExpression compiled, FieldValidator fieldValidator) {
+            Field field, String badValue, PolicyExpression compiled, FieldValidator fieldValidator) {
         if (compiled instanceof PolicyExpression.Invalid(String reason, boolean internal)) {
             if (internal) {
-                fieldValidator.errors().internal(at.path(), reason);
+                fieldValidator.errors().internal(field.path(), reason);
             } else {
-                fieldValidator.errors().invalid(at.path(), badValue, reason);
+                fieldValidator.errors().invalid(field.path(), badValue, reason);
             }
         }
     }

@@ -3,7 +3,7 @@ package io.davit.builtin.admission;
 import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
-import io.davit.policy.PolicyExpressions;
+import io.davit.policy.PolicyCompiler;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Defaults and validation for MutatingAdmissionPolicies. */
@@ -16,10 +16,10 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
     @Override
     void validate(ObjectNode object, Field old, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
-        PolicyExpressions expressions =
-                PolicyExpressions.forMutatingPolicy(spec.get("paramKind").isPresent());
-        PolicyRules.check(spec, old.get("spec"), expressions, fieldValidator);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
+        PolicyCompiler expressions =
+                PolicyCompiler.forMutatingPolicy(spec.get("paramKind").isPresent());
+        PolicyRules.validateSpec(spec, old.get("spec"), expressions, fieldValidator);
         if (spec.get("mutations").size() == 0) {
             fieldValidator.required(spec.get("mutations"), "mutations must contain at least one item");
         }
@@ -29,20 +29,20 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
         }
     }
 
-    private static void validateMutation(Field mutation, PolicyExpressions expressions, FieldValidator fieldValidator) {
+    private static void validateMutation(Field mutation, PolicyCompiler expressions, FieldValidator fieldValidator) {
         Field type = mutation.get("patchType");
         if (!fieldValidator.requireNonEmpty(type)
                 || !fieldValidator.validateOneOf(type, "ApplyConfiguration", "JSONPatch")) {
             return;
         }
-        boolean applies = type.hasValue("ApplyConfiguration");
-        String patchField = applies ? "applyConfiguration" : "jsonPatch";
-        String other = applies ? "jsonPatch" : "applyConfiguration";
+        boolean isApplyConfiguration = type.hasValue("ApplyConfiguration");
+        String patchField = isApplyConfiguration ? "applyConfiguration" : "jsonPatch";
+        String other = isApplyConfiguration ? "jsonPatch" : "applyConfiguration";
         Field patch = mutation.get(patchField);
         if (patch.isAbsent()) {
             fieldValidator.required(patch, "must be specified when patchType is " + type.text());
         } else {
-            validateExpression(patch.get("expression"), applies, expressions, fieldValidator);
+            validateExpression(patch.get("expression"), isApplyConfiguration, expressions, fieldValidator);
         }
         if (mutation.get(other).isPresent()) {
             fieldValidator
@@ -55,7 +55,7 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
     }
 
     private static void validateExpression(
-            Field expression, boolean applies, PolicyExpressions expressions, FieldValidator fieldValidator) {
+            Field expression, boolean isApplyConfiguration, PolicyCompiler expressions, FieldValidator fieldValidator) {
         String text = expression.text().strip();
         if (text.isEmpty()) {
             fieldValidator.required(expression);
@@ -63,7 +63,9 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
             MatchRules.reportCompileError(
                     expression,
                     text,
-                    applies ? expressions.compileApplyConfiguration(text) : expressions.compileJsonPatch(text),
+                    isApplyConfiguration
+                            ? expressions.compileApplyConfiguration(text)
+                            : expressions.compileJsonPatch(text),
                     fieldValidator);
         }
     }

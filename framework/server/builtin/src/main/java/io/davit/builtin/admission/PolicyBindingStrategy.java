@@ -32,13 +32,13 @@ final class PolicyBindingStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         fieldValidator.requireString(spec.get("policyName"), Names::dns1123Subdomain);
         if (spec.get("paramRef").isPresent()) {
-            validateParameters(spec.get("paramRef"), fieldValidator);
+            validateParamRef(spec.get("paramRef"), fieldValidator);
         }
         if (spec.get("matchResources").isPresent()) {
-            MatchRules.validateResources(spec.get("matchResources"), fieldValidator);
+            MatchRules.validateMatchResources(spec.get("matchResources"), fieldValidator);
             if (!validating) {
                 MatchRules.validateMutatingOperations(spec.get("matchResources"), fieldValidator);
             }
@@ -48,7 +48,7 @@ final class PolicyBindingStrategy extends KindStrategy {
         }
     }
 
-    private static void validateParameters(Field reference, FieldValidator fieldValidator) {
+    private static void validateParamRef(Field reference, FieldValidator fieldValidator) {
         Field name = reference.get("name");
         Field selector = reference.get("selector");
         if (!name.isZero()) {

@@ -5,7 +5,7 @@ import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.FieldValidator;
 import io.davit.cel.Escaping;
 import io.davit.model.name.Names;
-import io.davit.policy.PolicyExpressions;
+import io.davit.policy.PolicyCompiler;
 import java.util.List;
 import java.util.Locale;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,20 +30,20 @@ final class PolicyRules {
      * @param expressions receives the declarations of the policy's variables
      * @param old the previous spec, whose unchanged match conditions are not revalidated; absent on create
      */
-    static void check(Field spec, Field old, PolicyExpressions expressions, FieldValidator fieldValidator) {
+    static void validateSpec(Field spec, Field old, PolicyCompiler expressions, FieldValidator fieldValidator) {
         fieldValidator.validateOneOf(spec.get("failurePolicy"), "Fail", "Ignore");
         if (spec.get("paramKind").isPresent()) {
-            validateParameters(spec.get("paramKind"), fieldValidator);
+            validateParamKind(spec.get("paramKind"), fieldValidator);
         }
         Field match = spec.get("matchConstraints");
         if (match.isAbsent()) {
             fieldValidator.required(match);
         } else {
-            MatchRules.validateResources(match, fieldValidator);
+            MatchRules.validateMatchResources(match, fieldValidator);
             if (match.get("resourceRules").size() == 0) {
                 fieldValidator.required(match.get("resourceRules"));
             }
-            if (expressions.mutates()) {
+            if (expressions.isMutating()) {
                 MatchRules.validateMutatingOperations(match, fieldValidator);
             }
         }
@@ -51,12 +51,12 @@ final class PolicyRules {
                 && spec.get("paramKind").semanticallyEquals(old.get("paramKind"))
                 && spec.get("matchConditions").semanticallyEquals(old.get("matchConditions"));
         if (!unchanged) {
-            MatchRules.validateConditions(spec.get("matchConditions"), expressions, fieldValidator);
+            MatchRules.validateMatchConditions(spec.get("matchConditions"), expressions, fieldValidator);
         }
         spec.get("variables").items().forEach(variable -> validateVariable(variable, expressions, fieldValidator));
     }
 
-    private static void validateVariable(Field variable, PolicyExpressions expressions, FieldValidator fieldValidator) {
+    private static void validateVariable(Field variable, PolicyCompiler expressions, FieldValidator fieldValidator) {
         Field name = variable.get("name");
         if (name.text().isBlank()) {
             fieldValidator.required(name, "name is not specified");
@@ -75,7 +75,7 @@ final class PolicyRules {
         }
     }
 
-    private static void validateParameters(Field kind, FieldValidator fieldValidator) {
+    private static void validateParamKind(Field kind, FieldValidator fieldValidator) {
         Field version = kind.get("apiVersion");
         if (fieldValidator.requireNonEmpty(version)) {
             String[] parts = version.text().split("/", -1);

@@ -6,7 +6,7 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.model.name.Labels;
-import io.davit.policy.PolicyExpressions;
+import io.davit.policy.PolicyCompiler;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ValidatingPolicyStrategy extends PolicyStrategy {
 
     private static final String EMPTY_POLICY_MESSAGE = "validations or auditAnnotations must contain at least one item";
-    private static final int MAX_ANNOTATIONS = 20;
+    private static final int MAX_AUDIT_ANNOTATIONS = 20;
     private static final int MAX_VALUE_EXPRESSION_LENGTH = 5 * 1024;
 
     ValidatingPolicyStrategy() {
@@ -27,10 +27,10 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
     @Override
     void validate(ObjectNode object, Field old, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
-        PolicyExpressions expressions = PolicyExpressions.forValidatingPolicy(
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
+        PolicyCompiler expressions = PolicyCompiler.forValidatingPolicy(
                 spec.get("paramKind").isPresent(), spec.get("variables").size() > 0);
-        PolicyRules.check(spec, old.get("spec"), expressions, fieldValidator);
+        PolicyRules.validateSpec(spec, old.get("spec"), expressions, fieldValidator);
         Field validations = spec.get("validations");
         Field annotations = spec.get("auditAnnotations");
         if (validations.size() + annotations.size() == 0) {
@@ -38,18 +38,18 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
             fieldValidator.required(annotations, EMPTY_POLICY_MESSAGE);
             return;
         }
-        validations.items().forEach(validation -> validateValidation(validation, expressions, fieldValidator));
-        if (annotations.size() > MAX_ANNOTATIONS) {
+        validations.items().forEach(validation -> validateValidationRule(validation, expressions, fieldValidator));
+        if (annotations.size() > MAX_AUDIT_ANNOTATIONS) {
             fieldValidator
                     .errors()
                     .invalid(
                             annotations.path(),
                             toErrorValue(annotations),
-                            "must not have more than " + MAX_ANNOTATIONS + " auditAnnotations");
+                            "must not have more than " + MAX_AUDIT_ANNOTATIONS + " auditAnnotations");
         }
         Set<String> keys = new HashSet<>();
         for (Field annotation : annotations.items()) {
-            validateAnnotation(Meta.of(object).name(), annotation, expressions, fieldValidator);
+            validateAuditAnnotation(Meta.of(object).name(), annotation, expressions, fieldValidator);
             if (!keys.add(annotation.get("key").text())) {
                 errors.duplicate(
                         annotation.get("key").path(), annotation.get("key").text());
@@ -70,8 +70,8 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
         return result;
     }
 
-    private static void validateValidation(
-            Field validation, PolicyExpressions expressions, FieldValidator fieldValidator) {
+    private static void validateValidationRule(
+            Field validation, PolicyCompiler expressions, FieldValidator fieldValidator) {
         Field expression = validation.get("expression");
         if (expression.text().isBlank()) {
             fieldValidator.required(expression, PolicyRules.NO_EXPRESSION_MESSAGE);
@@ -79,11 +79,14 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
             MatchRules.reportCompileError(
                     expression, expression.text(), expressions.compileValidation(expression.text()), fieldValidator);
         }
-        Field computed = validation.get("messageExpression");
-        validateNotBlank(computed, fieldValidator);
-        if (!computed.text().isBlank()) {
+        Field messageExpression = validation.get("messageExpression");
+        validateNotBlank(messageExpression, fieldValidator);
+        if (!messageExpression.text().isBlank()) {
             MatchRules.reportCompileError(
-                    computed, computed.text(), expressions.compileMessage(computed.text()), fieldValidator);
+                    messageExpression,
+                    messageExpression.text(),
+                    expressions.compileMessage(messageExpression.text()),
+                    fieldValidator);
         }
         Field message = validation.get("message");
         validateNotBlank(message, fieldValidator);
@@ -95,14 +98,14 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
         }
     }
 
-    private static void validateNotBlank(Field text, FieldValidator fieldValidator) {
-        if (!text.isZero() && text.text().isBlank()) {
-            fieldValidator.invalid(text, "must be non-empty if specified");
+    private static void validateNotBlank(Field field, FieldValidator fieldValidator) {
+        if (!field.isZero() && field.text().isBlank()) {
+            fieldValidator.invalid(field, "must be non-empty if specified");
         }
     }
 
-    private static void validateAnnotation(
-            String policy, Field annotation, PolicyExpressions expressions, FieldValidator fieldValidator) {
+    private static void validateAuditAnnotation(
+            String policy, Field annotation, PolicyCompiler expressions, FieldValidator fieldValidator) {
         String key = policy + "/" + annotation.get("key").text();
         Labels.key(key)
                 .forEach(problem ->
@@ -121,7 +124,7 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field status = Field.of(object).get("status");
         for (Field warning : status.get("typeChecking", "expressionWarnings").items()) {
             fieldValidator.requireNonEmpty(warning.get("warning"));

@@ -7,7 +7,7 @@ import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
-import io.davit.policy.PolicyExpressions;
+import io.davit.policy.PolicyCompiler;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +29,7 @@ final class WebhookConfigurationStrategy extends KindStrategy {
 
     @Override
     public void setDefaults(ObjectNode object) {
-        for (ObjectNode hook : Defaulting.objects(object, "webhooks")) {
+        for (ObjectNode hook : Defaulting.objectItems(object, "webhooks")) {
             Defaulting.defaultStringPointer(hook, "failurePolicy", "Fail");
             Defaulting.defaultStringPointer(hook, "matchPolicy", "Equivalent");
             Defaulting.ensureObject(hook, "namespaceSelector");
@@ -38,7 +38,7 @@ final class WebhookConfigurationStrategy extends KindStrategy {
             if (mutating) {
                 Defaulting.defaultStringPointer(hook, "reinvocationPolicy", "Never");
             }
-            Defaulting.objects(hook, "rules").forEach(rule -> Defaulting.defaultStringPointer(rule, "scope", "*"));
+            Defaulting.objectItems(hook, "rules").forEach(rule -> Defaulting.defaultStringPointer(rule, "scope", "*"));
             if (Defaulting.ensureObject(hook, "clientConfig").get("service") instanceof ObjectNode service) {
                 Defaulting.defaultNumber(service, "port", 443);
             }
@@ -46,7 +46,7 @@ final class WebhookConfigurationStrategy extends KindStrategy {
     }
 
     @Override
-    protected boolean contentChanged(ObjectNode object, ObjectNode old) {
+    protected boolean hasContentChanged(ObjectNode object, ObjectNode old) {
         return !Objects.equals(object.get("webhooks"), old.get("webhooks"));
     }
 
@@ -58,10 +58,10 @@ final class WebhookConfigurationStrategy extends KindStrategy {
     /** Validates an update, skipping match conditions that are unchanged. */
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        validate(object, !sameConditions(Field.of(object), Field.of(old)), errors);
+        validate(object, !hasSameMatchConditions(Field.of(object), Field.of(old)), errors);
     }
 
-    private static boolean sameConditions(Field object, Field old) {
+    private static boolean hasSameMatchConditions(Field object, Field old) {
         List<Field> now = object.get("webhooks").items();
         List<Field> before = old.get("webhooks").items();
         return now.size() == before.size()
@@ -71,14 +71,14 @@ final class WebhookConfigurationStrategy extends KindStrategy {
                                 .semanticallyEquals(before.get(i).get("matchConditions")));
     }
 
-    private void validate(ObjectNode object, boolean conditions, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+    private void validate(ObjectNode object, boolean validateMatchConditions, FieldErrors errors) {
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Set<String> names = new HashSet<>();
         for (Field hook : Field.of(object).get("webhooks").items()) {
-            validateHook(hook, fieldValidator);
-            if (conditions) {
-                MatchRules.validateConditions(
-                        hook.get("matchConditions"), PolicyExpressions.forWebhook(), fieldValidator);
+            validateWebhook(hook, fieldValidator);
+            if (validateMatchConditions) {
+                MatchRules.validateMatchConditions(
+                        hook.get("matchConditions"), PolicyCompiler.forWebhook(), fieldValidator);
             }
             validateReviewVersions(hook.get("admissionReviewVersions"), fieldValidator);
             Field name = hook.get("name");
@@ -88,7 +88,7 @@ final class WebhookConfigurationStrategy extends KindStrategy {
         }
     }
 
-    private void validateHook(Field hook, FieldValidator fieldValidator) {
+    private void validateWebhook(Field hook, FieldValidator fieldValidator) {
         validateName(hook.get("name"), fieldValidator);
         hook.get("rules").items().forEach(rule -> MatchRules.validateRule(rule, fieldValidator));
         fieldValidator.validateOneOf(hook.get("failurePolicy"), "Fail", "Ignore");
@@ -99,7 +99,7 @@ final class WebhookConfigurationStrategy extends KindStrategy {
             fieldValidator.validateOneOf(hook.get("sideEffects"), "None", "NoneOnDryRun");
         }
         Field timeout = hook.get("timeoutSeconds");
-        if (timeout.number() < 1 || timeout.number() > 30) {
+        if (timeout.longValue() < 1 || timeout.longValue() > 30) {
             fieldValidator.invalid(timeout, "the timeout value must be between 1 and 30 seconds");
         }
         fieldValidator.validateLabelSelector(hook.get("namespaceSelector"));
@@ -107,7 +107,7 @@ final class WebhookConfigurationStrategy extends KindStrategy {
         if (mutating) {
             fieldValidator.validateOneOf(hook.get("reinvocationPolicy"), "IfNeeded", "Never");
         }
-        WebhookClientRules.check(hook.get("clientConfig"), fieldValidator);
+        WebhookClientRules.validateClientConfig(hook.get("clientConfig"), fieldValidator);
     }
 
     private static void validateName(Field name, FieldValidator fieldValidator) {

@@ -23,17 +23,19 @@ final class ApiServiceColumns {
     }
 
     private static String formatService(ObjectNode apiService) {
-        JsonNode service = Cells.at(apiService, "spec", "service");
-        return service.isObject() ? Cells.text(service, "namespace") + "/" + Cells.text(service, "name") : "Local";
+        JsonNode service = Cells.nodeAt(apiService, "spec", "service");
+        return service.isObject()
+                ? Cells.stringAt(service, "namespace") + "/" + Cells.stringAt(service, "name")
+                : "Local";
     }
 
     private static String formatAvailability(ObjectNode apiService) {
-        JsonNode condition = Cells.condition(apiService, "Available");
+        JsonNode condition = Cells.findCondition(apiService, "Available");
         if (condition == null) {
             return "Unknown";
         }
-        String status = Cells.text(condition, "status");
-        String reason = Cells.text(condition, "reason");
+        String status = Cells.stringAt(condition, "status");
+        String reason = Cells.stringAt(condition, "reason");
         return status.equals("True") || reason.isEmpty() ? status : status + " (" + reason + ")";
     }
 }

@@ -54,7 +54,7 @@ public final class ApiServiceStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field group = spec.get("group");
         Field version = spec.get("version");
         String name = Meta.of(object).name();
@@ -76,17 +76,17 @@ public final class ApiServiceStrategy extends KindStrategy {
         validateService(spec, fieldValidator);
     }
 
-    private static void reportProblems(Field text, List<String> problems, FieldValidator fieldValidator) {
+    private static void reportProblems(Field field, List<String> problems, FieldValidator fieldValidator) {
         if (!problems.isEmpty()) {
-            fieldValidator.invalidString(text, String.join(",", problems));
+            fieldValidator.invalidString(field, String.join(",", problems));
         }
     }
 
-    private static void validatePriority(Field priority, int highest, FieldValidator fieldValidator) {
-        if (priority.number() <= 0 || priority.number() > highest) {
+    private static void validatePriority(Field priority, int max, FieldValidator fieldValidator) {
+        if (priority.longValue() <= 0 || priority.longValue() > max) {
             fieldValidator
                     .errors()
-                    .invalid(priority.path(), priority.number(), "must be positive and less than " + highest);
+                    .invalid(priority.path(), priority.longValue(), "must be positive and less than " + max);
         }
     }
 

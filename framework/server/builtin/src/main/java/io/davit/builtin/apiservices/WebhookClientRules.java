@@ -11,11 +11,11 @@ public final class WebhookClientRules {
     private WebhookClientRules() {}
 
     /** Exactly one of {@code url} and {@code service} must be set. */
-    public static void check(Field client, FieldValidator fieldValidator) {
-        Field url = client.get("url");
-        Field service = client.get("service");
+    public static void validateClientConfig(Field clientConfig, FieldValidator fieldValidator) {
+        Field url = clientConfig.get("url");
+        Field service = clientConfig.get("service");
         if (url.isPresent() == service.isPresent()) {
-            fieldValidator.required(client, "exactly one of url or service is required");
+            fieldValidator.required(clientConfig, "exactly one of url or service is required");
         } else if (url.isPresent()) {
             WebhookUrl.check(url.path(), url.text(), fieldValidator.errors());
         } else {
@@ -32,9 +32,10 @@ public final class WebhookClientRules {
     }
 
     static void validatePort(Field port, FieldValidator fieldValidator) {
-        Names.portNumber(port.number())
-                .forEach(problem ->
-                        fieldValidator.errors().invalid(port.path(), port.number(), "port is not valid: " + problem));
+        Names.portNumber(port.longValue())
+                .forEach(problem -> fieldValidator
+                        .errors()
+                        .invalid(port.path(), port.longValue(), "port is not valid: " + problem));
     }
 
     private static void validatePath(Field path, FieldValidator fieldValidator) {

@@ -20,38 +20,37 @@ final class AutoscalerColumns {
                 .textColumn(
                         "Reference",
                         "The resource that is scaled.",
-                        h -> Cells.text(h, "spec", "scaleTargetRef", "kind")
+                        h -> Cells.stringAt(h, "spec", "scaleTargetRef", "kind")
                                 + "/"
-                                + Cells.text(h, "spec", "scaleTargetRef", "name"))
+                                + Cells.stringAt(h, "spec", "scaleTargetRef", "name"))
                 .textColumn("Targets", "The current and target value of each metric.", AutoscalerColumns::formatTargets)
                 .textColumn(
                         "MinPods",
                         "The minimum number of replicas.",
-                        h -> Cells.textOr(Cells.UNSET, h, "spec", "minReplicas"))
-                .numberColumn(
-                        "MaxPods", "The maximum number of replicas.", h -> Cells.integer(h, "spec", "maxReplicas"))
+                        h -> Cells.stringOr(Cells.UNSET, h, "spec", "minReplicas"))
+                .numberColumn("MaxPods", "The maximum number of replicas.", h -> Cells.longAt(h, "spec", "maxReplicas"))
                 .numberColumn(
                         "Replicas",
                         "The current number of replicas.",
-                        h -> Cells.integer(h, "status", "currentReplicas"))
+                        h -> Cells.longAt(h, "status", "currentReplicas"))
                 .ageColumn()
                 .build();
     }
 
     private static String formatTargets(ObjectNode autoscaler) {
-        JsonNode desired = metrics(autoscaler, "spec", "metrics", "targetCPUUtilizationPercentage");
-        JsonNode existing = metrics(autoscaler, "status", "currentMetrics", "currentCPUUtilizationPercentage");
+        JsonNode metricSpec = readMetrics(autoscaler, "spec", "metrics", "targetCPUUtilizationPercentage");
+        JsonNode metricStatus = readMetrics(autoscaler, "status", "currentMetrics", "currentCPUUtilizationPercentage");
         List<String> all = new ArrayList<>();
-        for (int i = 0; i < desired.size(); i++) {
-            all.add(formatTarget(desired.get(i), existing.path(i)));
+        for (int i = 0; i < metricSpec.size(); i++) {
+            all.add(formatTarget(metricSpec.get(i), metricStatus.path(i)));
         }
         return all.isEmpty() ? Cells.NONE : Cells.joinTruncated(all, 2, ", ");
     }
 
     /** Returns the metrics. For an {@code autoscaling/v1} object, that is its single CPU metric. */
-    private static JsonNode metrics(ObjectNode autoscaler, String part, String field, String oldField) {
-        JsonNode metrics = Cells.at(autoscaler, part, field);
-        JsonNode old = Cells.at(autoscaler, part, oldField);
+    private static JsonNode readMetrics(ObjectNode autoscaler, String part, String field, String v1Field) {
+        JsonNode metrics = Cells.nodeAt(autoscaler, part, field);
+        JsonNode old = Cells.nodeAt(autoscaler, part, v1Field);
         if (metrics.isArray() || !old.isNumber()) {
             return metrics;
         }
@@ -61,41 +60,45 @@ final class AutoscalerColumns {
         return Json.array().add(metric);
     }
 
-    private static String formatTarget(JsonNode desired, JsonNode existing) {
-        return switch (Cells.text(desired, "type")) {
-            case "External" -> averageOrValue(desired.path("external"), existing.path("external"));
-            case "Object" -> averageOrValue(desired.path("object"), existing.path("object"));
+    private static String formatTarget(JsonNode metricSpec, JsonNode metricStatus) {
+        return switch (Cells.stringAt(metricSpec, "type")) {
+            case "External" -> formatAverageOrValue(metricSpec.path("external"), metricStatus.path("external"));
+            case "Object" -> formatAverageOrValue(metricSpec.path("object"), metricStatus.path("object"));
             case "Pods" -> {
-                String now = existing.has("pods")
-                        ? Cells.textOr("0", existing, "pods", "current", "averageValue")
+                String now = metricStatus.has("pods")
+                        ? Cells.stringOr("0", metricStatus, "pods", "current", "averageValue")
                         : Ages.UNKNOWN;
-                yield now + "/" + Cells.text(desired, "pods", "target", "averageValue");
+                yield now + "/" + Cells.stringAt(metricSpec, "pods", "target", "averageValue");
             }
-            case "Resource" -> formatResourceMetric(desired.path("resource"), existing.path("resource"));
+            case "Resource" -> formatResourceMetric(metricSpec.path("resource"), metricStatus.path("resource"));
             case "ContainerResource" ->
-                formatResourceMetric(desired.path("containerResource"), existing.path("containerResource"));
+                formatResourceMetric(metricSpec.path("containerResource"), metricStatus.path("containerResource"));
             default -> "<unknown type>";
         };
     }
 
-    private static String averageOrValue(JsonNode desired, JsonNode existing) {
-        boolean average = Cells.has(desired, "target", "averageValue");
+    private static String formatAverageOrValue(JsonNode metricSpec, JsonNode metricStatus) {
+        boolean average = Cells.hasField(metricSpec, "target", "averageValue");
         String field = average ? "averageValue" : "value";
-        String now = Cells.textOr(Ages.UNKNOWN, existing, "current", field);
-        return now + "/" + Cells.text(desired, "target", field) + (average ? " (avg)" : "");
+        String now = Cells.stringOr(Ages.UNKNOWN, metricStatus, "current", field);
+        return now + "/" + Cells.stringAt(metricSpec, "target", field) + (average ? " (avg)" : "");
     }
 
-    private static String formatResourceMetric(JsonNode desired, JsonNode existing) {
-        String name = Cells.text(desired, "name") + ": ";
-        if (Cells.has(desired, "target", "averageValue")) {
-            String now = existing.isObject() ? Cells.textOr("0", existing, "current", "averageValue") : Ages.UNKNOWN;
-            return name + now + "/" + Cells.text(desired, "target", "averageValue");
+    private static String formatResourceMetric(JsonNode metricSpec, JsonNode metricStatus) {
+        String name = Cells.stringAt(metricSpec, "name") + ": ";
+        if (Cells.hasField(metricSpec, "target", "averageValue")) {
+            String now = metricStatus.isObject()
+                    ? Cells.stringOr("0", metricStatus, "current", "averageValue")
+                    : Ages.UNKNOWN;
+            return name + now + "/" + Cells.stringAt(metricSpec, "target", "averageValue");
         }
-        return name + formatPercent(existing.path("current"), Ages.UNKNOWN) + "/"
-                + formatPercent(desired.path("target"), "<auto>");
+        return name + formatPercent(metricStatus.path("current"), Ages.UNKNOWN) + "/"
+                + formatPercent(metricSpec.path("target"), "<auto>");
     }
 
-    private static String formatPercent(JsonNode from, String none) {
-        return Cells.has(from, "averageUtilization") ? Cells.integer(from, "averageUtilization") + "%" : none;
+    private static String formatPercent(JsonNode metricValue, String fallback) {
+        return Cells.hasField(metricValue, "averageUtilization")
+                ? Cells.longAt(metricValue, "averageUtilization") + "%"
+                : fallback;
     }
 }

@@ -23,24 +23,24 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class AutoscalerConverter implements Converter {
 
-    private static final String PREFIX = "autoscaling.alpha.kubernetes.io/";
-    private static final String METRICS_ANNOTATION = PREFIX + "metrics";
-    private static final String CURRENT_METRICS_ANNOTATION = PREFIX + "current-metrics";
-    private static final String CONDITIONS_ANNOTATION = PREFIX + "conditions";
-    private static final String BEHAVIOR_ANNOTATION = PREFIX + "behavior";
+    private static final String ANNOTATION_PREFIX = "autoscaling.alpha.kubernetes.io/";
+    private static final String METRICS_ANNOTATION = ANNOTATION_PREFIX + "metrics";
+    private static final String CURRENT_METRICS_ANNOTATION = ANNOTATION_PREFIX + "current-metrics";
+    private static final String CONDITIONS_ANNOTATION = ANNOTATION_PREFIX + "conditions";
+    private static final String BEHAVIOR_ANNOTATION = ANNOTATION_PREFIX + "behavior";
 
     @Override
-    public ObjectNode toStored(ObjectNode served) {
+    public ObjectNode toStorageVersion(ObjectNode served) {
         Field annotations = Field.of(served.deepCopy()).get("metadata", "annotations");
         ObjectNode spec = Defaulting.ensureObject(served, "spec");
         ArrayNode metrics = Json.array();
         parseObjects(annotations.get(METRICS_ANNOTATION)).forEach(old -> metrics.add(V1Metrics.specToV2(old)));
         JsonNode cpu = spec.remove("targetCPUUtilizationPercentage");
         if (cpu != null && cpu.isNumber()) {
-            metrics.add(cpuMetric(cpu.intValue()));
+            metrics.add(createCpuMetric(cpu.intValue()));
         }
         spec.set("metrics", metrics);
-        if (parse(annotations.get(BEHAVIOR_ANNOTATION)) instanceof ObjectNode behavior) {
+        if (parseAnnotation(annotations.get(BEHAVIOR_ANNOTATION)) instanceof ObjectNode behavior) {
             spec.set("behavior", uncapitalizeKeys(behavior));
         }
         convertStatusToV2(served, annotations);
@@ -73,11 +73,11 @@ public final class AutoscalerConverter implements Converter {
     }
 
     @Override
-    public ObjectNode toServed(ObjectNode stored) {
+    public ObjectNode toServedVersion(ObjectNode stored) {
         dropAnnotations(stored);
         ObjectNode spec = Defaulting.ensureObject(stored, "spec");
         ArrayNode others = Json.array();
-        for (ObjectNode metric : Defaulting.objects(spec, "metrics")) {
+        for (ObjectNode metric : Defaulting.objectItems(spec, "metrics")) {
             Field utilization = Field.of(metric).get("resource", "target", "averageUtilization");
             boolean cpu = Field.of(metric).get("type").hasValue("Resource")
                     && Field.of(metric).get("resource", "name").hasValue("cpu")
@@ -89,7 +89,7 @@ public final class AutoscalerConverter implements Converter {
             }
         }
         spec.remove("metrics");
-        annotate(stored, METRICS_ANNOTATION, others);
+        setAnnotationIfNotEmpty(stored, METRICS_ANNOTATION, others);
         if (spec.remove("behavior") instanceof ObjectNode behavior) {
             Meta.of(stored)
                     .annotation(
@@ -104,7 +104,7 @@ public final class AutoscalerConverter implements Converter {
 
     private static void convertStatusToV1(ObjectNode stored, ObjectNode status) {
         ArrayNode current = Json.array();
-        for (ObjectNode metric : Defaulting.objects(status, "currentMetrics")) {
+        for (ObjectNode metric : Defaulting.objectItems(status, "currentMetrics")) {
             Field resource = Field.of(metric).get("resource");
             Field utilization = resource.get("current", "averageUtilization");
             if (resource.get("name").hasValue("cpu") && utilization.isPresent()) {
@@ -113,21 +113,21 @@ public final class AutoscalerConverter implements Converter {
             current.add(V1Metrics.statusToV1(metric));
         }
         ArrayNode conditions = Json.array();
-        Defaulting.objects(status, "conditions")
+        Defaulting.objectItems(status, "conditions")
                 .forEach(condition -> conditions.add(V1Metrics.conditionToV1(condition)));
         status.remove(List.of("currentMetrics", "conditions"));
-        annotate(stored, CURRENT_METRICS_ANNOTATION, current);
-        annotate(stored, CONDITIONS_ANNOTATION, conditions);
+        setAnnotationIfNotEmpty(stored, CURRENT_METRICS_ANNOTATION, current);
+        setAnnotationIfNotEmpty(stored, CONDITIONS_ANNOTATION, conditions);
     }
 
-    private static void annotate(ObjectNode object, String annotation, ArrayNode values) {
+    private static void setAnnotationIfNotEmpty(ObjectNode object, String annotation, ArrayNode values) {
         if (!values.isEmpty()) {
             Meta.of(object).annotation(annotation, Json.text(values));
         }
     }
 
     /** Creates a metric that targets a percentage of the requested CPU. */
-    static ObjectNode cpuMetric(int percent) {
+    static ObjectNode createCpuMetric(int percent) {
         ObjectNode target = Json.object().put("type", "Utilization").put("averageUtilization", percent);
         ObjectNode resource = Json.object().put("name", "cpu");
         resource.set("target", target);
@@ -149,7 +149,7 @@ public final class AutoscalerConverter implements Converter {
     }
 
     /** Parses the JSON in an annotation; returns null if it is malformed. */
-    private static @Nullable JsonNode parse(Field annotation) {
+    private static @Nullable JsonNode parseAnnotation(Field annotation) {
         if (annotation.isZero()) {
             return null;
         }
@@ -162,7 +162,7 @@ public final class AutoscalerConverter implements Converter {
     }
 
     private static List<ObjectNode> parseObjects(Field annotation) {
-        JsonNode parsed = parse(annotation);
+        JsonNode parsed = parseAnnotation(annotation);
         List<ObjectNode> all = new ArrayList<>();
         if (parsed != null && parsed.isArray()) {
             parsed.forEach(each -> {

@@ -15,20 +15,20 @@ final class AutoscalerDefaults {
     static void apply(ObjectNode spec) {
         Defaulting.defaultNumber(spec, "minReplicas", 1);
         if (Field.of(spec).get("metrics").size() == 0) {
-            spec.set("metrics", Json.array().add(AutoscalerConverter.cpuMetric(80)));
+            spec.set("metrics", Json.array().add(AutoscalerConverter.createCpuMetric(80)));
         }
         if (spec.get("behavior") instanceof ObjectNode behavior) {
             ObjectNode up = Defaulting.ensureObject(behavior, "scaleUp");
             Defaulting.defaultNumber(up, "stabilizationWindowSeconds", 0);
             Defaulting.defaultStringPointer(up, "selectPolicy", "Max");
-            defaultPolicies(up, policy("Pods", 4), policy("Percent", 100));
+            setDefaultPolicies(up, scalingPolicy("Pods", 4), scalingPolicy("Percent", 100));
             ObjectNode down = Defaulting.ensureObject(behavior, "scaleDown");
             Defaulting.defaultStringPointer(down, "selectPolicy", "Max");
-            defaultPolicies(down, policy("Percent", 100));
+            setDefaultPolicies(down, scalingPolicy("Percent", 100));
         }
     }
 
-    private static void defaultPolicies(ObjectNode scaling, ObjectNode... policies) {
+    private static void setDefaultPolicies(ObjectNode scaling, ObjectNode... policies) {
         if (!scaling.hasNonNull("policies")) {
             ArrayNode list = Json.array();
             List.of(policies).forEach(list::add);
@@ -36,7 +36,7 @@ final class AutoscalerDefaults {
         }
     }
 
-    private static ObjectNode policy(String type, int value) {
+    private static ObjectNode scalingPolicy(String type, int value) {
         return Json.object().put("type", type).put("value", value).put("periodSeconds", 15);
     }
 }

@@ -40,7 +40,7 @@ final class AutoscalerStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         validateAutoscaler(object, false, errors);
         MetricRules.validateContainerNames(
-                Field.of(object).get("spec", "metrics"), List.of(), FieldValidator.into(errors));
+                Field.of(object).get("spec", "metrics"), List.of(), FieldValidator.reportingTo(errors));
     }
 
     @Override
@@ -53,19 +53,19 @@ final class AutoscalerStrategy extends KindStrategy {
         MetricRules.validateContainerNames(
                 Field.of(object).get("spec", "metrics"),
                 Field.of(old).get("spec", "metrics").items(),
-                FieldValidator.into(errors));
+                FieldValidator.reportingTo(errors));
     }
 
-    private static void validateAutoscaler(ObjectNode object, boolean knownTarget, FieldErrors errors) {
+    private static void validateAutoscaler(ObjectNode object, boolean apiVersionUnchanged, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         validateReplicas(spec.get("minReplicas"), spec.get("maxReplicas"), fieldValidator);
         Field target = spec.get("scaleTargetRef");
         validateReference(target, fieldValidator);
-        if (!knownTarget) {
+        if (!apiVersionUnchanged) {
             validateApiVersion(target, fieldValidator);
         }
-        MetricRules.check(spec, fieldValidator);
+        MetricRules.validateMetrics(spec, fieldValidator);
         for (String direction : List.of("scaleUp", "scaleDown")) {
             Field scaling = spec.get("behavior", direction);
             if (scaling.isPresent()) {
@@ -75,16 +75,18 @@ final class AutoscalerStrategy extends KindStrategy {
     }
 
     private static void validateReplicas(Field min, Field max, FieldValidator fieldValidator) {
-        if (min.isPresent() && min.number() < 1) {
+        if (min.isPresent() && min.longValue() < 1) {
             fieldValidator.invalid(min, "must be greater than or equal to 1");
         }
-        if (max.number() == 0) {
+        if (max.longValue() == 0) {
             fieldValidator.required(max, "must be set and greater than 0");
-        } else if (max.number() < 0) {
+        } else if (max.longValue() < 0) {
             fieldValidator.invalid(max, "must be greater than or equal to 1");
         }
-        if (min.isPresent() && max.number() < min.number()) {
-            fieldValidator.errors().invalid(max.path(), max.number(), "must be greater than or equal to `minReplicas`");
+        if (min.isPresent() && max.longValue() < min.longValue()) {
+            fieldValidator
+                    .errors()
+                    .invalid(max.path(), max.longValue(), "must be greater than or equal to `minReplicas`");
         }
     }
 
@@ -107,10 +109,10 @@ final class AutoscalerStrategy extends KindStrategy {
 
     private static void validateScalingRules(Field scaling, FieldValidator fieldValidator) {
         Field window = scaling.get("stabilizationWindowSeconds");
-        if (window.number() < 0) {
+        if (window.longValue() < 0) {
             fieldValidator.invalid(window, "must be greater than or equal to zero");
         }
-        if (window.number() > 3600) {
+        if (window.longValue() > 3600) {
             fieldValidator.invalid(window, "must be less than or equal to 3600");
         }
         if (scaling.get("selectPolicy").isPresent()) {
@@ -124,7 +126,7 @@ final class AutoscalerStrategy extends KindStrategy {
             fieldValidator.validateOneOf(policy.get("type"), "Percent", "Pods");
             validatePositive(policy.get("value"), fieldValidator);
             validatePositive(policy.get("periodSeconds"), fieldValidator);
-            if (policy.get("periodSeconds").number() > 1800) {
+            if (policy.get("periodSeconds").longValue() > 1800) {
                 fieldValidator.invalid(policy.get("periodSeconds"), "must be less than or equal to 1800");
             }
         }
@@ -132,15 +134,15 @@ final class AutoscalerStrategy extends KindStrategy {
     }
 
     private static void validatePositive(Field number, FieldValidator fieldValidator) {
-        if (number.number() <= 0) {
-            fieldValidator.errors().invalid(number.path(), number.number(), "must be greater than zero");
+        if (number.longValue() <= 0) {
+            fieldValidator.errors().invalid(number.path(), number.longValue(), "must be greater than zero");
         }
     }
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field status = Field.of(object).get("status");
-        FieldValidator.into(errors).validateNonNegative(status.get("currentReplicas"));
-        FieldValidator.into(errors).validateNonNegative(status.get("desiredReplicas"));
+        FieldValidator.reportingTo(errors).validateNonNegative(status.get("currentReplicas"));
+        FieldValidator.reportingTo(errors).validateNonNegative(status.get("desiredReplicas"));
     }
 }

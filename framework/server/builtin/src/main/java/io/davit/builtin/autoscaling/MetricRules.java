@@ -10,19 +10,20 @@ import java.util.Locale;
 /** Validates the metrics of a HorizontalPodAutoscaler. */
 final class MetricRules {
 
-    private static final String[] TYPES = {"ContainerResource", "External", "Object", "Pods", "Resource"};
-    private static final List<String> SOURCES = List.of("object", "external", "pods", "resource", "containerResource");
+    private static final String[] METRIC_SOURCE_TYPES = {"ContainerResource", "External", "Object", "Pods", "Resource"};
+    private static final List<String> METRIC_SOURCE_FIELDS =
+            List.of("object", "external", "pods", "resource", "containerResource");
 
     private MetricRules() {}
 
-    static void check(Field spec, FieldValidator fieldValidator) {
+    static void validateMetrics(Field spec, FieldValidator fieldValidator) {
         Field metrics = spec.get("metrics");
         metrics.items().forEach(metric -> validateMetric(metric, fieldValidator));
         Field min = spec.get("minReplicas");
-        boolean outside = metrics.items().stream()
+        boolean hasObjectOrExternalMetric = metrics.items().stream()
                 .anyMatch(metric -> metric.get("type").hasValue("Object")
                         || metric.get("type").hasValue("External"));
-        if (min.isPresent() && min.number() == 0 && !outside) {
+        if (min.isPresent() && min.longValue() == 0 && !hasObjectOrExternalMetric) {
             fieldValidator.forbidden(
                     metrics, "must specify at least one Object or External metric to support scaling to zero replicas");
         }
@@ -32,17 +33,17 @@ final class MetricRules {
     static void validateContainerNames(Field metrics, List<Field> stored, FieldValidator fieldValidator) {
         for (Field metric : metrics.items()) {
             Field resource = metric.get("containerResource", "name");
-            if (isNew(resource, "name", stored)) {
-                ResourceNames.checkContainerResource(resource.path(), resource.text(), fieldValidator);
+            if (isAbsentFromStoredMetrics(resource, "name", stored)) {
+                ResourceNames.validateContainerResourceName(resource.path(), resource.text(), fieldValidator);
             }
             Field container = metric.get("containerResource", "container");
-            if (isNew(container, "container", stored)) {
+            if (isAbsentFromStoredMetrics(container, "container", stored)) {
                 fieldValidator.validateString(container, Names::dns1123Label);
             }
         }
     }
 
-    private static boolean isNew(Field value, String field, List<Field> stored) {
+    private static boolean isAbsentFromStoredMetrics(Field value, String field, List<Field> stored) {
         return !value.isZero()
                 && stored.stream()
                         .noneMatch(metric -> value.semanticallyEquals(metric.get("containerResource", field)));
@@ -53,9 +54,11 @@ final class MetricRules {
         if (type.isZero()) {
             fieldValidator.required(type, "must specify a metric source type");
         }
-        boolean supported = fieldValidator.validateOneOf(type, TYPES);
-        List<Field> existing =
-                SOURCES.stream().map(metric::get).filter(Field::isPresent).toList();
+        boolean supported = fieldValidator.validateOneOf(type, METRIC_SOURCE_TYPES);
+        List<Field> existing = METRIC_SOURCE_FIELDS.stream()
+                .map(metric::get)
+                .filter(Field::isPresent)
+                .toList();
         if (!existing.isEmpty()) {
             validateSource(existing.getFirst(), fieldValidator);
         }
@@ -64,7 +67,7 @@ final class MetricRules {
                         + type.text().substring(1)
                 : "";
         if (!supported) {
-            fieldValidator.validateOneOf(type, TYPES);
+            fieldValidator.validateOneOf(type, METRIC_SOURCE_TYPES);
         } else if (metric.get(expected).isAbsent()) {
             fieldValidator.required(metric.get(expected), "must populate information for the given metric source");
         }
@@ -114,12 +117,12 @@ final class MetricRules {
         }
     }
 
-    private static void validateResource(Field source, boolean ofContainer, FieldValidator fieldValidator) {
+    private static void validateResource(Field source, boolean isContainerResource, FieldValidator fieldValidator) {
         Field target = source.get("target");
         if (source.get("name").isZero()) {
             fieldValidator.required(source.get("name"), "must specify a resource name");
         }
-        if (ofContainer && source.get("container").isZero()) {
+        if (isContainerResource && source.get("container").isZero()) {
             fieldValidator.required(source.get("container"), "must specify a container");
         }
         validateTarget(target, fieldValidator);
@@ -159,7 +162,7 @@ final class MetricRules {
             }
         }
         Field utilization = target.get("averageUtilization");
-        if (utilization.isPresent() && utilization.number() < 1) {
+        if (utilization.isPresent() && utilization.longValue() < 1) {
             fieldValidator.invalid(utilization, "must be greater than 0");
         }
     }

@@ -16,7 +16,7 @@ final class V1Metrics {
         return type.isEmpty() ? "" : type.substring(0, 1).toLowerCase(Locale.ROOT) + type.substring(1);
     }
 
-    private static ObjectNode wrap(Field metric, String source, ObjectNode content) {
+    private static ObjectNode wrapInMetric(Field metric, String source, ObjectNode content) {
         ObjectNode result = Json.object().put("type", metric.get("type").text());
         result.set(source, content);
         return result;
@@ -24,64 +24,65 @@ final class V1Metrics {
 
     /** Converts a metric in the spec, whose v1 field names start with {@code target}. */
     static ObjectNode specToV1(ObjectNode metric) {
-        return flatten(metric, "target", false);
+        return flattenToV1(metric, "target", false);
     }
 
     /** Converts a metric in the status, whose v1 field names start with {@code current}. Unknown values become 0. */
     static ObjectNode statusToV1(ObjectNode metric) {
-        return flatten(metric, "current", true);
+        return flattenToV1(metric, "current", true);
     }
 
-    private static ObjectNode flatten(ObjectNode metric, String amounts, boolean zeroWhenAbsent) {
-        Field from = Field.of(metric);
-        String name = sourceFieldName(from);
-        Field source = from.get(name);
-        Field value = source.get(amounts, "value");
-        Field average = source.get(amounts, "averageValue");
-        FlatBuilder flat = new FlatBuilder();
+    private static ObjectNode flattenToV1(ObjectNode metric, String valuePrefix, boolean zeroWhenAbsent) {
+        Field input = Field.of(metric);
+        String name = sourceFieldName(input);
+        Field source = input.get(name);
+        Field value = source.get(valuePrefix, "value");
+        Field average = source.get(valuePrefix, "averageValue");
+        FlatObjectBuilder flat = new FlatObjectBuilder();
         switch (name) {
             case "object" ->
-                flat.putReference(source)
+                flat.putDescribedObject(source)
                         .putText("metricName", source.get("metric", "name"))
-                        .putQuantity(amounts + "Value", value)
+                        .putQuantity(valuePrefix + "Value", value)
                         .putIfPresent("selector", source.get("metric", "selector"))
                         .putIfPresent("averageValue", average);
             case "pods" ->
                 flat.putText("metricName", source.get("metric", "name"))
-                        .putQuantity(amounts + "AverageValue", average)
+                        .putQuantity(valuePrefix + "AverageValue", average)
                         .putIfPresent("selector", source.get("metric", "selector"));
             case "external" ->
                 flat.putText("metricName", source.get("metric", "name"))
                         .putIfPresent("metricSelector", source.get("metric", "selector"))
-                        .putQuantity(amounts + "Value", value, zeroWhenAbsent)
-                        .putIfPresent(amounts + "AverageValue", average);
+                        .putQuantity(valuePrefix + "Value", value, zeroWhenAbsent)
+                        .putIfPresent(valuePrefix + "AverageValue", average);
             default ->
                 flat.putText("name", source.get("name"))
-                        .putIfPresent(amounts + "AverageUtilization", source.get(amounts, "averageUtilization"))
-                        .putQuantity(amounts + "AverageValue", average, zeroWhenAbsent)
+                        .putIfPresent(valuePrefix + "AverageUtilization", source.get(valuePrefix, "averageUtilization"))
+                        .putQuantity(valuePrefix + "AverageValue", average, zeroWhenAbsent)
                         .putIfPresent("container", source.get("container"));
         }
-        return wrap(from, name, flat.object);
+        return wrapInMetric(input, name, flat.object);
     }
 
     static ObjectNode conditionToV1(ObjectNode condition) {
-        Field from = Field.of(condition);
-        FlatBuilder flat = new FlatBuilder().putText("type", from.get("type")).putText("status", from.get("status"));
-        if (from.get("lastTransitionTime").isAbsent()) {
+        Field input = Field.of(condition);
+        FlatObjectBuilder flat =
+                new FlatObjectBuilder().putText("type", input.get("type")).putText("status", input.get("status"));
+        if (input.get("lastTransitionTime").isAbsent()) {
             flat.object.putNull("lastTransitionTime");
         }
-        return flat.putIfPresent("lastTransitionTime", from.get("lastTransitionTime"))
-                .putIfPresent("reason", from.get("reason"))
-                .putIfPresent("message", from.get("message"))
+        return flat.putIfPresent("lastTransitionTime", input.get("lastTransitionTime"))
+                .putIfPresent("reason", input.get("reason"))
+                .putIfPresent("message", input.get("message"))
                 .object;
     }
 
     static ObjectNode specToV2(ObjectNode old) {
-        Field from = Field.of(old);
-        String name = sourceFieldName(from);
-        Field source = from.get(name);
-        FlatBuilder target = new FlatBuilder();
-        FlatBuilder content = new FlatBuilder();
+        Field input = Field.of(old);
+        String name = sourceFieldName(input);
+        Field source = input.get(name);
+        FlatObjectBuilder target = new FlatObjectBuilder();
+        FlatObjectBuilder content = new FlatObjectBuilder();
         switch (name) {
             case "object" -> {
                 content.putIfPresent("describedObject", source.get("target"));
@@ -104,17 +105,17 @@ final class V1Metrics {
                         .putIfPresent("averageValue", source.get("targetAverageValue"));
             }
         }
-        putIdentifier(name, source, content);
+        putMetricIdentifier(name, source, content);
         content.object.set("target", target.object);
-        return wrap(from, name, content.object);
+        return wrapInMetric(input, name, content.object);
     }
 
     static ObjectNode statusToV2(ObjectNode old) {
-        Field from = Field.of(old);
-        String name = sourceFieldName(from);
-        Field source = from.get(name);
-        FlatBuilder current = new FlatBuilder();
-        FlatBuilder content = new FlatBuilder();
+        Field input = Field.of(old);
+        String name = sourceFieldName(input);
+        Field source = input.get(name);
+        FlatObjectBuilder current = new FlatObjectBuilder();
+        FlatObjectBuilder content = new FlatObjectBuilder();
         switch (name) {
             case "object" -> {
                 content.putIfPresent("describedObject", source.get("target"));
@@ -131,14 +132,14 @@ final class V1Metrics {
                         .putIfPresent("averageValue", source.get("currentAverageValue"));
             }
         }
-        putIdentifier(name, source, content);
+        putMetricIdentifier(name, source, content);
         content.object.set("current", current.object);
-        return wrap(from, name, content.object);
+        return wrapInMetric(input, name, content.object);
     }
 
-    private static void putIdentifier(String name, Field source, FlatBuilder content) {
+    private static void putMetricIdentifier(String name, Field source, FlatObjectBuilder content) {
         if (List.of("object", "pods", "external").contains(name)) {
-            FlatBuilder metric = new FlatBuilder()
+            FlatObjectBuilder metric = new FlatObjectBuilder()
                     .putText("name", source.get("metricName"))
                     .putIfPresent("selector", source.get(name.equals("external") ? "metricSelector" : "selector"));
             content.object.set("metric", metric.object);
@@ -146,40 +147,41 @@ final class V1Metrics {
     }
 
     /** Builds a flat JSON object, preserving field order. */
-    private static final class FlatBuilder {
+    private static final class FlatObjectBuilder {
 
         private final ObjectNode object = Json.object();
 
-        FlatBuilder put(String name, String value) {
+        FlatObjectBuilder put(String name, String value) {
             object.put(name, value);
             return this;
         }
 
-        FlatBuilder putText(String name, Field value) {
+        FlatObjectBuilder putText(String name, Field value) {
             object.put(name, value.text());
             return this;
         }
 
-        FlatBuilder putQuantity(String name, Field value) {
+        FlatObjectBuilder putQuantity(String name, Field value) {
             object.put(name, value.isAbsent() ? "0" : value.text());
             return this;
         }
 
-        FlatBuilder putQuantity(String name, Field value, boolean zeroWhenAbsent) {
+        FlatObjectBuilder putQuantity(String name, Field value, boolean zeroWhenAbsent) {
             return zeroWhenAbsent ? putQuantity(name, value) : putIfPresent(name, value);
         }
 
-        FlatBuilder putIfPresent(String name, Field value) {
+        FlatObjectBuilder putIfPresent(String name, Field value) {
             if (value.isPresent()) {
                 object.set(name, value.value());
             }
             return this;
         }
 
-        FlatBuilder putReference(Field source) {
+        FlatObjectBuilder putDescribedObject(Field source) {
             Field reference = source.get("describedObject");
-            FlatBuilder target =
-                    new FlatBuilder().putText("kind", reference.get("kind")).putText("name", reference.get("name"));
+            FlatObjectBuilder target = new FlatObjectBuilder()
+                    .putText("kind", reference.get("kind"))
+                    .putText("name", reference.get("name"));
             if (!reference.get("apiVersion").isZero()) {
                 target.putText("apiVersion", reference.get("apiVersion"));
             }

@@ -29,7 +29,7 @@ final class CronJobStrategy extends KindStrategy {
     /** Leaves room for the timestamp that the controller appends to form Job names. */
     private static final int MAX_NAME_LENGTH = 52;
 
-    private static final Pattern TIME_ZONE_SEGMENT = Pattern.compile("[A-Za-z.\\-_0-9+]{1,14}");
+    private static final Pattern TIME_ZONE_SEGMENT_PATTERN = Pattern.compile("[A-Za-z.\\-_0-9+]{1,14}");
 
     CronJobStrategy() {
         super(Names::dns1123Subdomain, Trait.STATUS, Trait.GENERATION);
@@ -42,7 +42,7 @@ final class CronJobStrategy extends KindStrategy {
         Defaulting.defaultBoolean(spec, "suspend", false);
         Defaulting.defaultNumber(spec, "successfulJobsHistoryLimit", 3);
         Defaulting.defaultNumber(spec, "failedJobsHistoryLimit", 1);
-        JobDefaults.defaultTemplate(Defaulting.ensureObject(Defaulting.ensureObject(spec, "jobTemplate"), "spec"));
+        JobDefaults.setTemplateDefaults(Defaulting.ensureObject(Defaulting.ensureObject(spec, "jobTemplate"), "spec"));
     }
 
     @Override
@@ -61,7 +61,7 @@ final class CronJobStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        validateSpec(Field.of(object).get("spec"), null, FieldValidator.into(errors));
+        validateSpec(Field.of(object).get("spec"), null, FieldValidator.reportingTo(errors));
         String name = Meta.of(object).name();
         if (name.length() > MAX_NAME_LENGTH) {
             errors.invalid(
@@ -73,7 +73,7 @@ final class CronJobStrategy extends KindStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        validateSpec(Field.of(object).get("spec"), Field.of(old).get("spec"), FieldValidator.into(errors));
+        validateSpec(Field.of(object).get("spec"), Field.of(old).get("spec"), FieldValidator.reportingTo(errors));
     }
 
     private static void validateSpec(Field spec, @Nullable Field old, FieldValidator fieldValidator) {
@@ -90,7 +90,7 @@ final class CronJobStrategy extends KindStrategy {
             fieldValidator.validateOneOf(spec.get("concurrencyPolicy"), "Allow", "Forbid", "Replace");
         }
         Field job = spec.get("jobTemplate").get("spec");
-        JobSpecRules.checkWithoutSelector(job, fieldValidator);
+        JobSpecRules.validateSpecWithoutSelector(job, fieldValidator);
         if (job.get("selector").isPresent()) {
             fieldValidator.invalid(job.get("selector"), "`selector` will be auto-generated");
         }
@@ -128,7 +128,7 @@ final class CronJobStrategy extends KindStrategy {
         }
         for (String part : name.split("/", -1)) {
             boolean invalid = part.equals(".") || part.equals("..") || part.startsWith("-");
-            if (invalid || !TIME_ZONE_SEGMENT.matcher(part).matches()) {
+            if (invalid || !TIME_ZONE_SEGMENT_PATTERN.matcher(part).matches()) {
                 fieldValidator.invalid(zone, "unknown time zone " + name);
                 return;
             }
@@ -146,7 +146,7 @@ final class CronJobStrategy extends KindStrategy {
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Field spec = Field.of(object).get("spec");
         if (old == null) {
-            JobWarnings.checkName(object, warn);
+            JobWarnings.addNameWarnings(object, warn);
         }
         if (spec.get("schedule").text().contains("TZ")) {
             warn.accept("cannot use TZ or CRON_TZ in " + spec.get("schedule").text()
@@ -154,7 +154,7 @@ final class CronJobStrategy extends KindStrategy {
                     + " for more details");
         }
         if (old == null || Meta.of(object).generation() != Meta.of(old).generation()) {
-            PodWarnings.checkTemplate(spec.get("jobTemplate").get("spec").get("template"), warn);
+            PodWarnings.addTemplateWarnings(spec.get("jobTemplate").get("spec").get("template"), warn);
         }
     }
 }

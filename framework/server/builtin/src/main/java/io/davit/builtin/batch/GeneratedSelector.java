@@ -36,12 +36,12 @@ final class GeneratedSelector {
         }
         ObjectNode template = Defaulting.ensureObject(Defaulting.ensureObject(spec, "template"), "metadata");
         JsonNode jobLabels = job.path("metadata").get("labels");
-        boolean follows =
+        boolean inheritsTemplateLabels =
                 jobLabels == null || jobLabels.isEmpty() || SemanticEquality.equal(jobLabels, template.get("labels"));
         ObjectNode labels = Defaulting.ensureObject(template, "labels");
         expectedLabels(job).forEach((key, value) -> Defaulting.defaultStringPointer(labels, key, value));
         // A name that is not a valid label value is reported only once, for the template.
-        if (follows && Labels.value(Meta.of(job).name()).isEmpty()) {
+        if (inheritsTemplateLabels && Labels.value(Meta.of(job).name()).isEmpty()) {
             Meta.of(job).node().set("labels", labels.deepCopy());
         }
         ObjectNode selector = Defaulting.ensureObject(spec, "selector");
@@ -77,7 +77,7 @@ final class GeneratedSelector {
         return all;
     }
 
-    static void check(ObjectNode object, FieldValidator fieldValidator) {
+    static void validateGeneratedSelector(ObjectNode object, FieldValidator fieldValidator) {
         Field spec = Field.of(object).get("spec");
         Field selector = spec.get("selector");
         if (spec.get("manualSelector").isTrue() || selector.isAbsent()) {
@@ -86,7 +86,7 @@ final class GeneratedSelector {
         Field labels = spec.get("template").get("metadata").get("labels");
         Map<String, String> expected = expectedLabels(object);
         expected.forEach((key, value) -> {
-            Field label = labels.key(key);
+            Field label = labels.getMapValue(key);
             if (label.isAbsent()) {
                 fieldValidator.required(label, "must be '" + value + "'");
             } else if (!label.text().equals(value)) {

@@ -6,10 +6,10 @@ import java.util.List;
 /**
  * Ranges of completion indexes, such as {@code 1,3-5,7}.
  *
- * @param total the number of indexes; 0 if the string is invalid
- * @param problem the parse error; empty if the string is valid
+ * @param indexCount the number of indexes; 0 if the string is invalid
+ * @param parseError the parse error; empty if the string is valid
  */
-record IndexRanges(List<Interval> intervals, long total, String problem) {
+record IndexRanges(List<Interval> intervals, long indexCount, String parseError) {
 
     record Interval(long first, long last) {}
 
@@ -23,20 +23,20 @@ record IndexRanges(List<Interval> intervals, long total, String problem) {
         if (text.isEmpty()) {
             return new IndexRanges(all, 0, "");
         }
-        long before = -1;
+        long previousLast = -1;
         for (String part : text.split(",", -1)) {
-            String problem = problem(part, completions);
+            String problem = validateInterval(part, completions);
             if (!problem.isEmpty()) {
                 return new IndexRanges(all, 0, problem);
             }
             Interval interval = parseInterval(part);
-            if (before >= interval.first() && !all.isEmpty()) {
+            if (previousLast >= interval.first() && !all.isEmpty()) {
                 return new IndexRanges(
-                        all, 0, "non-increasing order, previous: " + before + ", current: " + interval.first());
+                        all, 0, "non-increasing order, previous: " + previousLast + ", current: " + interval.first());
             }
             all.add(interval);
             total += interval.last() - interval.first() + 1;
-            before = interval.last();
+            previousLast = interval.last();
         }
         return new IndexRanges(all, total, "");
     }
@@ -58,7 +58,7 @@ record IndexRanges(List<Interval> intervals, long total, String problem) {
         return new Interval(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]));
     }
 
-    private static String problem(String part, long completions) {
+    private static String validateInterval(String part, long completions) {
         String[] ends = part.split("-", -1);
         if (ends.length > 2) {
             return "the fragment \"" + part

@@ -29,57 +29,57 @@ final class JobColumns {
                 .textColumn(
                         "Containers",
                         "The names of the containers in the template.",
-                        j -> Cells.join(Cells.at(j, "spec", "template", "spec", "containers"), "name"))
+                        j -> Cells.join(Cells.nodeAt(j, "spec", "template", "spec", "containers"), "name"))
                 .textColumn(
                         "Images",
                         "The images of the containers in the template.",
-                        j -> Cells.join(Cells.at(j, "spec", "template", "spec", "containers"), "image"))
+                        j -> Cells.join(Cells.nodeAt(j, "spec", "template", "spec", "containers"), "image"))
                 .textColumn(
                         "Selector",
                         "The label selector for the job's pods.",
-                        j -> Selectors.formatOrNone(Cells.at(j, "spec", "selector")))
+                        j -> Selectors.formatOrNone(Cells.nodeAt(j, "spec", "selector")))
                 .build();
     }
 
     static TablePrinter forCronJobs() {
         String[] template = {"spec", "jobTemplate", "spec", "template", "spec", "containers"};
         return TablePrinterBuilder.withNameColumn()
-                .textColumn("Schedule", "The schedule in cron format.", c -> Cells.text(c, "spec", "schedule"))
+                .textColumn("Schedule", "The schedule in cron format.", c -> Cells.stringAt(c, "spec", "schedule"))
                 .textColumn(
                         "Timezone",
                         "The time zone of the schedule.",
-                        c -> Cells.textOr(Cells.NONE, c, "spec", "timeZone"))
+                        c -> Cells.stringOr(Cells.NONE, c, "spec", "timeZone"))
                 .column(
                         "Suspend",
                         "boolean",
                         "",
                         "Whether the creation of jobs is suspended.",
-                        (c, now) -> StringNode.valueOf(Cells.formatBoolean(Cells.at(c, "spec", "suspend"))))
+                        (c, now) -> StringNode.valueOf(Cells.formatBoolean(Cells.nodeAt(c, "spec", "suspend"))))
                 .integerColumn(
                         "Active",
                         "The number of running jobs.",
-                        c -> Cells.at(c, "status", "active").size())
+                        c -> Cells.nodeAt(c, "status", "active").size())
                 .timeColumn("Last Schedule", "The time since a job was last scheduled.", JobColumns::formatLastSchedule)
                 .ageColumn()
                 .beginWideColumns()
                 .textColumn(
                         "Containers",
                         "The names of the containers in the template.",
-                        c -> Cells.join(Cells.at(c, template), "name"))
+                        c -> Cells.join(Cells.nodeAt(c, template), "name"))
                 .textColumn(
                         "Images",
                         "The images of the containers in the template.",
-                        c -> Cells.join(Cells.at(c, template), "image"))
+                        c -> Cells.join(Cells.nodeAt(c, template), "image"))
                 .textColumn(
                         "Selector",
                         "The label selector of the job template.",
-                        c -> Selectors.formatOrNone(Cells.at(c, "spec", "jobTemplate", "spec", "selector")))
+                        c -> Selectors.formatOrNone(Cells.nodeAt(c, "spec", "jobTemplate", "spec", "selector")))
                 .build();
     }
 
     private static String formatStatus(ObjectNode job) {
         for (String end : List.of("Complete", "Failed")) {
-            if (Cells.isTrue(job, end)) {
+            if (Cells.isConditionTrue(job, end)) {
                 return end;
             }
         }
@@ -87,7 +87,7 @@ final class JobColumns {
             return "Terminating";
         }
         for (String state : List.of("Suspended", "FailureTarget", "SuccessCriteriaMet")) {
-            if (Cells.isTrue(job, state)) {
+            if (Cells.isConditionTrue(job, state)) {
                 return state;
             }
         }
@@ -95,25 +95,25 @@ final class JobColumns {
     }
 
     private static String formatCompletions(ObjectNode job) {
-        long succeeded = Cells.integer(job, "status", "succeeded");
-        if (Cells.has(job, "spec", "completions")) {
-            return succeeded + "/" + Cells.integer(job, "spec", "completions");
+        long succeeded = Cells.longAt(job, "status", "succeeded");
+        if (Cells.hasField(job, "spec", "completions")) {
+            return succeeded + "/" + Cells.longAt(job, "spec", "completions");
         }
-        long parallelism = Cells.integer(job, "spec", "parallelism");
+        long parallelism = Cells.longAt(job, "spec", "parallelism");
         return parallelism > 1 ? succeeded + "/1 of " + parallelism : succeeded + "/1";
     }
 
     private static String formatDuration(ObjectNode job, Instant now) {
-        Instant start = Ages.parseInstant(Cells.text(job, "status", "startTime"));
+        Instant start = Ages.parseInstant(Cells.stringAt(job, "status", "startTime"));
         if (start == null) {
             return "";
         }
-        Instant end = Ages.parseInstant(Cells.text(job, "status", "completionTime"));
+        Instant end = Ages.parseInstant(Cells.stringAt(job, "status", "completionTime"));
         return Ages.humanDuration(Duration.between(start, end == null ? now : end));
     }
 
     private static String formatLastSchedule(ObjectNode cronJob, Instant now) {
-        String last = Cells.text(cronJob, "status", "lastScheduleTime");
-        return last.isEmpty() ? Cells.NONE : Ages.since(last, now);
+        String last = Cells.stringAt(cronJob, "status", "lastScheduleTime");
+        return last.isEmpty() ? Cells.NONE : Ages.formatAgeSince(last, now);
     }
 }

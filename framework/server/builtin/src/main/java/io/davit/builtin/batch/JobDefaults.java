@@ -18,26 +18,26 @@ final class JobDefaults {
         }
         Defaulting.defaultNumber(spec, "parallelism", 1);
         Defaulting.defaultNumber(spec, "backoffLimit", isSet(spec, "backoffLimitPerIndex") ? Integer.MAX_VALUE : 6);
-        defaultLabels(job, spec);
+        setDefaultLabels(job, spec);
         Defaulting.defaultStringPointer(spec, "completionMode", "NonIndexed");
         Defaulting.defaultBoolean(spec, "suspend", false);
         Defaulting.defaultBoolean(spec, "manualSelector", false);
         Defaulting.defaultStringPointer(
                 spec, "podReplacementPolicy", isSet(spec, "podFailurePolicy") ? "Failed" : "TerminatingOrFailed");
-        defaultTemplate(spec);
+        setTemplateDefaults(spec);
     }
 
     /** Sets the defaults that also apply to a Job template. The others are set when a Job is created from it. */
-    static void defaultTemplate(ObjectNode spec) {
-        for (ObjectNode rule : Defaulting.objects(spec.path("podFailurePolicy"), "rules")) {
-            Defaulting.objects(rule, "onPodConditions")
+    static void setTemplateDefaults(ObjectNode spec) {
+        for (ObjectNode rule : Defaulting.objectItems(spec.path("podFailurePolicy"), "rules")) {
+            Defaulting.objectItems(rule, "onPodConditions")
                     .forEach(pattern -> Defaulting.defaultString(pattern, "status", "True"));
         }
         PodSpecDefaults.apply(Defaulting.ensureObject(Defaulting.ensureObject(spec, "template"), "spec"));
     }
 
     /** Copies the pod template's labels to a Job that has none. */
-    static void defaultLabels(ObjectNode job, ObjectNode spec) {
+    static void setDefaultLabels(ObjectNode job, ObjectNode spec) {
         JsonNode labels = spec.path("template").path("metadata").path("labels");
         if (labels.isObject() && !labels.isEmpty() && Meta.of(job).labels().isEmpty()) {
             Meta.of(job).node().set("labels", labels.deepCopy());

@@ -16,10 +16,10 @@ import java.util.Set;
 final class JobPolicyRules {
 
     private static final int MAX_RULES = 20;
-    private static final int MAX_PATTERNS = 20;
+    private static final int MAX_POD_CONDITION_PATTERNS = 20;
     private static final int MAX_EXIT_CODES = 255;
-    private static final int INDEXES_MAX = 64 * 1024;
-    private static final List<String> ACTIONS = List.of("Count", "FailIndex", "FailJob", "Ignore");
+    private static final int MAX_SUCCEEDED_INDEXES_LENGTH = 64 * 1024;
+    private static final List<String> POD_FAILURE_ACTIONS = List.of("Count", "FailIndex", "FailJob", "Ignore");
 
     private JobPolicyRules() {}
 
@@ -32,36 +32,36 @@ final class JobPolicyRules {
         if (list.size() > MAX_RULES) {
             fieldValidator.errors().tooMany(list.path(), list.size(), MAX_RULES);
         }
-        Set<String> containers = new HashSet<>();
+        Set<String> containerNames = new HashSet<>();
         Field template = spec.get("template").get("spec");
         template.get("containers")
                 .items()
-                .forEach(each -> containers.add(each.get("name").text()));
+                .forEach(each -> containerNames.add(each.get("name").text()));
         template.get("initContainers")
                 .items()
-                .forEach(each -> containers.add(each.get("name").text()));
-        list.items().forEach(rule -> validateFailureRule(spec, rule, containers, fieldValidator));
+                .forEach(each -> containerNames.add(each.get("name").text()));
+        list.items().forEach(rule -> validateFailureRule(spec, rule, containerNames, fieldValidator));
     }
 
     private static void validateFailureRule(
-            Field spec, Field rule, Set<String> containers, FieldValidator fieldValidator) {
+            Field spec, Field rule, Set<String> containerNames, FieldValidator fieldValidator) {
         Field action = rule.get("action");
         if (action.text().isEmpty()) {
-            fieldValidator.required(action, validValuesMessage(ACTIONS));
+            fieldValidator.required(action, validValuesMessage(POD_FAILURE_ACTIONS));
         } else if (action.hasValue("FailIndex")) {
             if (spec.get("backoffLimitPerIndex").isAbsent()) {
                 fieldValidator.invalid(action, "requires the backoffLimitPerIndex to be set");
             }
         } else {
-            fieldValidator.validateOneOf(action, ACTIONS.toArray(String[]::new));
+            fieldValidator.validateOneOf(action, POD_FAILURE_ACTIONS.toArray(String[]::new));
         }
         Field codes = rule.get("onExitCodes");
         Field conditions = rule.get("onPodConditions");
         if (codes.isPresent()) {
-            validateExitCodes(codes, containers, fieldValidator);
+            validateExitCodes(codes, containerNames, fieldValidator);
         }
         if (conditions.size() > 0) {
-            validateConditions(conditions, fieldValidator);
+            validateOnPodConditions(conditions, fieldValidator);
         }
         if (codes.isPresent() && conditions.size() > 0) {
             fieldValidator
@@ -81,7 +81,7 @@ final class JobPolicyRules {
                         " ", values.stream().map(each -> "\"" + each + "\"").toList()) + "]";
     }
 
-    private static void validateExitCodes(Field codes, Set<String> containers, FieldValidator fieldValidator) {
+    private static void validateExitCodes(Field codes, Set<String> containerNames, FieldValidator fieldValidator) {
         Field operator = codes.get("operator");
         if (operator.text().isEmpty()) {
             fieldValidator.required(operator, validValuesMessage(List.of("In", "NotIn")));
@@ -89,7 +89,7 @@ final class JobPolicyRules {
             fieldValidator.validateOneOf(operator, "In", "NotIn");
         }
         Field container = codes.get("containerName");
-        if (container.isPresent() && !containers.contains(container.text())) {
+        if (container.isPresent() && !containerNames.contains(container.text())) {
             fieldValidator.invalid(
                     container, "must be one of the container or initContainer names in the pod template");
         }
@@ -103,24 +103,24 @@ final class JobPolicyRules {
         long before = Long.MIN_VALUE;
         Set<Long> seen = new HashSet<>();
         for (Field value : values.items()) {
-            if (operator.hasValue("In") && value.number() == 0) {
+            if (operator.hasValue("In") && value.longValue() == 0) {
                 fieldValidator.invalid(value, "must not be 0 for the In operator");
             }
-            if (!seen.add(value.number())) {
-                fieldValidator.errors().duplicate(value.path(), value.number());
+            if (!seen.add(value.longValue())) {
+                fieldValidator.errors().duplicate(value.path(), value.longValue());
             }
-            ordered &= before <= value.number();
-            before = value.number();
+            ordered &= before <= value.longValue();
+            before = value.longValue();
         }
         if (!ordered) {
             fieldValidator.invalid(values, "must be ordered");
         }
     }
 
-    private static void validateConditions(Field conditions, FieldValidator fieldValidator) {
+    private static void validateOnPodConditions(Field conditions, FieldValidator fieldValidator) {
         List<String> statuses = List.of("False", "True", "Unknown");
-        if (conditions.size() > MAX_PATTERNS) {
-            fieldValidator.errors().tooMany(conditions.path(), conditions.size(), MAX_PATTERNS);
+        if (conditions.size() > MAX_POD_CONDITION_PATTERNS) {
+            fieldValidator.errors().tooMany(conditions.path(), conditions.size(), MAX_POD_CONDITION_PATTERNS);
         }
         for (Field pattern : conditions.items()) {
             fieldValidator.validateString(pattern.get("type"), Labels::key);
@@ -141,7 +141,7 @@ final class JobPolicyRules {
         if (list.size() > MAX_RULES) {
             fieldValidator.errors().tooMany(list.path(), list.size(), MAX_RULES);
         }
-        list.items().forEach(rule -> validateSuccessRule(spec.get("completions").number(), rule, fieldValidator));
+        list.items().forEach(rule -> validateSuccessRule(spec.get("completions").longValue(), rule, fieldValidator));
     }
 
     private static void validateSuccessRule(long completions, Field rule, FieldValidator fieldValidator) {
@@ -152,21 +152,21 @@ final class JobPolicyRules {
         }
         long total = 0;
         if (indexes.isPresent()) {
-            fieldValidator.validateMaxLength(indexes, INDEXES_MAX);
+            fieldValidator.validateMaxLength(indexes, MAX_SUCCEEDED_INDEXES_LENGTH);
             IndexRanges parsed = IndexRanges.parse(indexes.text(), completions);
-            total = parsed.total();
-            if (!parsed.problem().isEmpty()) {
-                fieldValidator.invalid(indexes, "error parsing succeededIndexes: " + parsed.problem());
+            total = parsed.indexCount();
+            if (!parsed.parseError().isEmpty()) {
+                fieldValidator.invalid(indexes, "error parsing succeededIndexes: " + parsed.parseError());
             }
         }
         if (count.isPresent()) {
             fieldValidator.validateNonNegative(count);
-            if (count.number() > completions) {
+            if (count.longValue() > completions) {
                 fieldValidator.invalid(
                         count,
                         "must be less than or equal to " + completions + " (the number of specified completions)");
             }
-            if (indexes.isPresent() && count.number() > total) {
+            if (indexes.isPresent() && count.longValue() > total) {
                 fieldValidator.invalid(
                         count,
                         "must be less than or equal to " + total

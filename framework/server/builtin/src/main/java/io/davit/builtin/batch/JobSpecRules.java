@@ -23,13 +23,13 @@ final class JobSpecRules {
     private static final int MAX_FAILED_INDEXES = 100_000;
     private static final int COMPLETIONS_SOFT_LIMIT = 100_000;
     private static final int LIMIT_FOR_HIGH_COMPLETIONS = 10_000;
-    private static final Pattern PATH = Pattern.compile("[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+");
+    private static final Pattern MANAGED_BY_PATH_PATTERN = Pattern.compile("[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+");
 
     private JobSpecRules() {}
 
     /** Validates the spec of a Job, which must have a selector that matches its template. */
-    static void check(Field spec, FieldValidator fieldValidator) {
-        checkWithoutSelector(spec, fieldValidator);
+    static void validateSpec(Field spec, FieldValidator fieldValidator) {
+        validateSpecWithoutSelector(spec, fieldValidator);
         Field selector = spec.get("selector");
         if (selector.isAbsent()) {
             fieldValidator.required(selector);
@@ -37,10 +37,11 @@ final class JobSpecRules {
             fieldValidator.validateLabelSelector(selector);
         }
         Field labels = spec.get("template").get("metadata").get("labels");
-        TreeMap<String, String> texts = new TreeMap<>();
-        labels.entries().forEach(label -> texts.put(label.key(), label.value().text()));
+        TreeMap<String, String> templateLabels = new TreeMap<>();
+        labels.entries()
+                .forEach(label -> templateLabels.put(label.key(), label.value().text()));
         try {
-            if (!LabelSelector.of(selector.value()).matches(texts)) {
+            if (!LabelSelector.of(selector.value()).matches(templateLabels)) {
                 fieldValidator.invalid(labels, "`selector` does not match template `labels`");
             }
         } catch (ApiException notValid) {
@@ -49,7 +50,7 @@ final class JobSpecRules {
         }
     }
 
-    static void checkWithoutSelector(Field spec, FieldValidator fieldValidator) {
+    static void validateSpecWithoutSelector(Field spec, FieldValidator fieldValidator) {
         for (String field : List.of(
                 "parallelism",
                 "completions",
@@ -81,8 +82,8 @@ final class JobSpecRules {
                                 "requires indexed completion mode");
             }
         }
-        validateReplacement(spec, fieldValidator);
-        PodTemplateRules.check(spec.get("template"), fieldValidator.errors());
+        validatePodReplacementPolicy(spec, fieldValidator);
+        PodTemplateRules.validateTemplate(spec.get("template"), fieldValidator.errors());
         validateRestartPolicy(spec, fieldValidator);
     }
 
@@ -101,13 +102,14 @@ final class JobSpecRules {
             String path = text.substring(slash + 1);
             Names.dns1123Subdomain(host)
                     .forEach(problem -> fieldValidator.errors().invalid(managedBy.path(), host, problem));
-            if (!PATH.matcher(path).matches()) {
+            if (!MANAGED_BY_PATH_PATTERN.matcher(path).matches()) {
                 fieldValidator
                         .errors()
                         .invalid(
                                 managedBy.path(),
                                 path,
-                                "Invalid path (regex used for validation is '" + PATH.pattern() + "')");
+                                "Invalid path (regex used for validation is '" + MANAGED_BY_PATH_PATTERN.pattern()
+                                        + "')");
             }
         }
         fieldValidator.validateMaxLength(managedBy, MAX_MANAGED_BY_LENGTH);
@@ -119,7 +121,7 @@ final class JobSpecRules {
             fieldValidator.validateOneOf(mode, "NonIndexed", "Indexed");
         }
         if (mode.hasValue("Indexed")) {
-            validateIndexed(spec, fieldValidator);
+            validateIndexedJob(spec, fieldValidator);
         } else if (mode.isAbsent() || mode.hasValue("NonIndexed")) {
             for (String field : List.of("backoffLimitPerIndex", "maxFailedIndexes")) {
                 if (spec.get(field).isPresent()) {
@@ -129,7 +131,7 @@ final class JobSpecRules {
         }
     }
 
-    private static void validateIndexed(Field spec, FieldValidator fieldValidator) {
+    private static void validateIndexedJob(Field spec, FieldValidator fieldValidator) {
         Field completions = spec.get("completions");
         Field parallelism = spec.get("parallelism");
         Field failed = spec.get("maxFailedIndexes");
@@ -137,11 +139,11 @@ final class JobSpecRules {
             fieldValidator.required(completions, "when completion mode is Indexed");
         }
         validateMaximum(parallelism, MAX_PARALLELISM, " when completion mode is Indexed", fieldValidator);
-        if (completions.isPresent() && failed.isPresent() && failed.number() > completions.number()) {
+        if (completions.isPresent() && failed.isPresent() && failed.longValue() > completions.longValue()) {
             fieldValidator.invalid(failed, "must be less than or equal to completions");
         }
         validateMaximum(failed, MAX_FAILED_INDEXES, "", fieldValidator);
-        if (completions.number() > COMPLETIONS_SOFT_LIMIT
+        if (completions.longValue() > COMPLETIONS_SOFT_LIMIT
                 && spec.get("backoffLimitPerIndex").isPresent()) {
             String qualifier =
                     " when completions are above " + COMPLETIONS_SOFT_LIMIT + " and used with backoff limit per index";
@@ -155,12 +157,12 @@ final class JobSpecRules {
     }
 
     private static void validateMaximum(Field number, int max, String qualifier, FieldValidator fieldValidator) {
-        if (number.number() > max) {
+        if (number.longValue() > max) {
             fieldValidator.invalid(number, "must be less than or equal to " + max + qualifier);
         }
     }
 
-    private static void validateReplacement(Field spec, FieldValidator fieldValidator) {
+    private static void validatePodReplacementPolicy(Field spec, FieldValidator fieldValidator) {
         Field policy = spec.get("podReplacementPolicy");
         if (policy.isAbsent()) {
             return;

@@ -15,19 +15,19 @@ final class JobStatusRules {
 
     private JobStatusRules() {}
 
-    static void check(Field job, Field old, FieldValidator fieldValidator) {
+    static void validateStatusUpdate(Field job, Field old, FieldValidator fieldValidator) {
         Field status = job.get("status");
-        Field before = old.get("status");
+        Field oldStatus = old.get("status");
         for (String count : List.of("active", "succeeded", "failed", "ready", "terminating")) {
             fieldValidator.validateNonNegative(status.get(count));
         }
         validateUncountedPods(status.get("uncountedTerminatedPods"), fieldValidator);
-        if (changesOutcome(status, before)) {
-            validateFinished(job, status, fieldValidator);
+        if (changesOutcome(status, oldStatus)) {
+            validateFinishedStatus(job, status, fieldValidator);
         }
-        validateIndexes(job.get("spec"), status, before, fieldValidator);
-        validateCriteria(status, fieldValidator);
-        validateChanges(job, status, before, fieldValidator);
+        validateIndexes(job.get("spec"), status, oldStatus, fieldValidator);
+        validateSuccessCriteriaMet(status, fieldValidator);
+        validateTransitions(job, status, oldStatus, fieldValidator);
     }
 
     private static void validateUncountedPods(Field pods, FieldValidator fieldValidator) {
@@ -44,27 +44,29 @@ final class JobStatusRules {
     }
 
     /** A Job that finished under an older version of Kubernetes may violate the current rules. It stays updatable in all other fields. */
-    private static boolean changesOutcome(Field status, Field before) {
+    private static boolean changesOutcome(Field status, Field oldStatus) {
         return Stream.of("Complete", "Failed", "FailureTarget", "SuccessCriteriaMet")
-                        .anyMatch(type -> isTrue(status, type) != isTrue(before, type))
-                || differs(status, before, "active", "startTime", "completionTime", "uncountedTerminatedPods");
+                        .anyMatch(type -> isConditionTrue(status, type) != isConditionTrue(oldStatus, type))
+                || hasChangedField(
+                        status, oldStatus, "active", "startTime", "completionTime", "uncountedTerminatedPods");
     }
 
-    private static boolean differs(Field status, Field before, String... fields) {
-        return Stream.of(fields).anyMatch(field -> !status.get(field).semanticallyEquals(before.get(field)));
+    private static boolean hasChangedField(Field status, Field oldStatus, String... fields) {
+        return Stream.of(fields).anyMatch(field -> !status.get(field).semanticallyEquals(oldStatus.get(field)));
     }
 
-    private static void validateFinished(Field job, Field status, FieldValidator fieldValidator) {
-        boolean complete = isTrue(status, "Complete");
-        boolean failed = isTrue(status, "Failed");
+    private static void validateFinishedStatus(Field job, Field status, FieldValidator fieldValidator) {
+        boolean complete = isConditionTrue(status, "Complete");
+        boolean failed = isConditionTrue(status, "Failed");
         Field conditions = status.get("conditions");
         Field completion = status.get("completionTime");
         Field start = status.get("startTime");
         if (complete && failed) {
-            validateCondition(conditions, "cannot set Complete=True and Failed=true conditions", fieldValidator);
+            reportInvalidConditions(conditions, "cannot set Complete=True and Failed=true conditions", fieldValidator);
         }
-        if (complete && isTrue(status, "FailureTarget")) {
-            validateCondition(conditions, "cannot set Complete=True and FailureTarget=true conditions", fieldValidator);
+        if (complete && isConditionTrue(status, "FailureTarget")) {
+            reportInvalidConditions(
+                    conditions, "cannot set Complete=True and FailureTarget=true conditions", fieldValidator);
         }
         if (completion.isPresent() && !complete) {
             fieldValidator.invalid(completion, "cannot set completionTime when there is no Complete=True condition");
@@ -75,14 +77,14 @@ final class JobStatusRules {
         if (isBefore(completion, start)) {
             fieldValidator.invalid(completion, "must be equal to or after `startTime`");
         }
-        if (failed && !isTrue(status, "FailureTarget")) {
-            validateCondition(
+        if (failed && !isConditionTrue(status, "FailureTarget")) {
+            reportInvalidConditions(
                     conditions,
                     "cannot set Failed=True condition without the FailureTarget=true condition",
                     fieldValidator);
         }
-        if (complete && !isTrue(status, "SuccessCriteriaMet")) {
-            validateCondition(
+        if (complete && !isConditionTrue(status, "SuccessCriteriaMet")) {
+            reportInvalidConditions(
                     conditions,
                     "cannot set Complete=True condition without the SuccessCriteriaMet=true condition",
                     fieldValidator);
@@ -93,10 +95,10 @@ final class JobStatusRules {
     }
 
     private static void validateNoPodsRemain(Field job, Field status, FieldValidator fieldValidator) {
-        if (status.get("active").number() > 0) {
+        if (status.get("active").longValue() > 0) {
             fieldValidator.invalid(status.get("active"), "active>0 is invalid for finished job");
         }
-        boolean neverStarted = job.get("spec").get("completions").number() == 0
+        boolean neverStarted = job.get("spec").get("completions").longValue() == 0
                 && job.get("spec").get("completions").isPresent()
                 && job.get("spec").get("suspend").isTrue();
         if (status.get("startTime").isAbsent() && !neverStarted) {
@@ -113,27 +115,27 @@ final class JobStatusRules {
         }
     }
 
-    private static void validateIndexes(Field spec, Field status, Field before, FieldValidator fieldValidator) {
+    private static void validateIndexes(Field spec, Field status, Field oldStatus, FieldValidator fieldValidator) {
         Field completed = status.get("completedIndexes");
         Field failed = status.get("failedIndexes");
         boolean hasCompletions = spec.get("completions").isPresent();
-        long completions = spec.get("completions").number();
-        IndexRanges done = IndexRanges.parse(completed.text(), completions);
-        IndexRanges lost = IndexRanges.parse(failed.text(), completions);
+        long completions = spec.get("completions").longValue();
+        IndexRanges completedRanges = IndexRanges.parse(completed.text(), completions);
+        IndexRanges failedRanges = IndexRanges.parse(failed.text(), completions);
         boolean indexed = spec.get("completionMode").hasValue("Indexed");
         if (indexed
                 && hasCompletions
-                && !done.problem().isEmpty()
-                && !completed.semanticallyEquals(before.get("completedIndexes"))) {
-            fieldValidator.invalid(completed, "error parsing completedIndexes: " + done.problem());
+                && !completedRanges.parseError().isEmpty()
+                && !completed.semanticallyEquals(oldStatus.get("completedIndexes"))) {
+            fieldValidator.invalid(completed, "error parsing completedIndexes: " + completedRanges.parseError());
         }
         boolean perIndex = spec.get("backoffLimitPerIndex").isPresent();
         if (hasCompletions
                 && perIndex
                 && failed.isPresent()
-                && !lost.problem().isEmpty()
-                && !failed.semanticallyEquals(before.get("failedIndexes"))) {
-            fieldValidator.invalid(failed, "error parsing failedIndexes: " + lost.problem());
+                && !failedRanges.parseError().isEmpty()
+                && !failed.semanticallyEquals(oldStatus.get("failedIndexes"))) {
+            fieldValidator.invalid(failed, "error parsing failedIndexes: " + failedRanges.parseError());
         }
         if (!completed.text().isEmpty() && !indexed) {
             fieldValidator.invalid(completed, "cannot set non-empty completedIndexes when non-indexed completion mode");
@@ -141,44 +143,46 @@ final class JobStatusRules {
         if (!perIndex && failed.isPresent()) {
             fieldValidator.invalid(failed, "cannot set non-null failedIndexes when backoffLimitPerIndex is null");
         }
-        if (hasCompletions && failed.isPresent() && done.firstCommonIndex(lost) >= 0) {
+        if (hasCompletions && failed.isPresent() && completedRanges.firstCommonIndex(failedRanges) >= 0) {
             fieldValidator.invalid(
-                    failed, "failedIndexes and completedIndexes overlap at index: " + done.firstCommonIndex(lost));
+                    failed,
+                    "failedIndexes and completedIndexes overlap at index: "
+                            + completedRanges.firstCommonIndex(failedRanges));
         }
-        boolean finished = isTrue(status, "Complete") || isTrue(status, "Failed");
-        if (status.get("terminating").number() > 0
+        boolean finished = isConditionTrue(status, "Complete") || isConditionTrue(status, "Failed");
+        if (status.get("terminating").longValue() > 0
                 && finished
-                && (differs(status, before, "terminating") || changesOutcome(status, before))) {
+                && (hasChangedField(status, oldStatus, "terminating") || changesOutcome(status, oldStatus))) {
             fieldValidator.invalid(status.get("terminating"), "terminating>0 is invalid for finished job");
         }
         Field ready = status.get("ready");
         if (ready.isPresent()
-                && ready.number() > status.get("active").number()
-                && differs(status, before, "ready", "active")) {
+                && ready.longValue() > status.get("active").longValue()
+                && hasChangedField(status, oldStatus, "ready", "active")) {
             fieldValidator.invalid(ready, "cannot set more ready pods than active");
         }
     }
 
-    private static void validateCriteria(Field status, FieldValidator fieldValidator) {
+    private static void validateSuccessCriteriaMet(Field status, FieldValidator fieldValidator) {
         Field conditions = status.get("conditions");
-        if (!isTrue(status, "SuccessCriteriaMet")) {
+        if (!isConditionTrue(status, "SuccessCriteriaMet")) {
             return;
         }
-        if (isTrue(status, "Failed")) {
-            validateCondition(
+        if (isConditionTrue(status, "Failed")) {
+            reportInvalidConditions(
                     conditions, "cannot set SuccessCriteriaMet=True and Failed=true conditions", fieldValidator);
         }
-        if (isTrue(status, "FailureTarget")) {
-            validateCondition(
+        if (isConditionTrue(status, "FailureTarget")) {
+            reportInvalidConditions(
                     conditions, "cannot set SuccessCriteriaMet=True and FailureTarget=true conditions", fieldValidator);
         }
     }
 
-    private static void validateChanges(Field job, Field status, Field before, FieldValidator fieldValidator) {
+    private static void validateTransitions(Field job, Field status, Field oldStatus, FieldValidator fieldValidator) {
         Field conditions = status.get("conditions");
         for (String type : List.of("Failed", "Complete", "FailureTarget")) {
-            if (isTrue(before, type) && !isTrue(status, type)) {
-                validateCondition(
+            if (isConditionTrue(oldStatus, type) && !isConditionTrue(status, type)) {
+                reportInvalidConditions(
                         conditions, "cannot disable the terminal " + type + "=True condition", fieldValidator);
             }
         }
@@ -188,44 +192,44 @@ final class JobStatusRules {
                 && spec.get("completions").semanticallyEquals(spec.get("parallelism"));
         for (String counter : elastic ? List.of("failed") : List.of("failed", "succeeded")) {
             Field now = status.get(counter);
-            if (now.number() < before.get(counter).number() || now.number() < 0) {
+            if (now.longValue() < oldStatus.get(counter).longValue() || now.longValue() < 0) {
                 fieldValidator
                         .errors()
-                        .invalid(now.path(), now.number(), "cannot decrease the " + counter + " counter");
+                        .invalid(now.path(), now.longValue(), "cannot decrease the " + counter + " counter");
             }
         }
         Field completion = status.get("completionTime");
         if (completion.isPresent()
-                && before.get("completionTime").isPresent()
-                && !completion.semanticallyEquals(before.get("completionTime"))) {
+                && oldStatus.get("completionTime").isPresent()
+                && !completion.semanticallyEquals(oldStatus.get("completionTime"))) {
             fieldValidator.invalid(completion, "field is immutable");
         }
         Field start = status.get("startTime");
-        boolean resumed = isTrue(before, "Suspended") && hasCondition(status, "Suspended", "False");
-        if (before.get("startTime").isPresent()
+        boolean resumed = isConditionTrue(oldStatus, "Suspended") && hasCondition(status, "Suspended", "False");
+        if (oldStatus.get("startTime").isPresent()
                 && !resumed
-                && !start.semanticallyEquals(before.get("startTime"))
+                && !start.semanticallyEquals(oldStatus.get("startTime"))
                 && !job.get("spec").get("suspend").isTrue()) {
             fieldValidator.invalid(start, "field is immutable for unsuspended job once set");
         }
-        if (isTrue(before, "SuccessCriteriaMet") && !isTrue(status, "SuccessCriteriaMet")) {
-            validateCondition(conditions, "cannot disable the SuccessCriteriaMet=True condition", fieldValidator);
+        if (isConditionTrue(oldStatus, "SuccessCriteriaMet") && !isConditionTrue(status, "SuccessCriteriaMet")) {
+            reportInvalidConditions(conditions, "cannot disable the SuccessCriteriaMet=True condition", fieldValidator);
         }
-        if (isTrue(before, "Complete")
-                && !isTrue(before, "SuccessCriteriaMet")
-                && isTrue(status, "SuccessCriteriaMet")) {
-            validateCondition(
+        if (isConditionTrue(oldStatus, "Complete")
+                && !isConditionTrue(oldStatus, "SuccessCriteriaMet")
+                && isConditionTrue(status, "SuccessCriteriaMet")) {
+            reportInvalidConditions(
                     conditions,
                     "cannot set SuccessCriteriaMet=True for Job already has Complete=true conditions",
                     fieldValidator);
         }
     }
 
-    private static void validateCondition(Field conditions, String detail, FieldValidator fieldValidator) {
+    private static void reportInvalidConditions(Field conditions, String detail, FieldValidator fieldValidator) {
         fieldValidator.errors().invalid(conditions.path(), detail);
     }
 
-    private static boolean isTrue(Field status, String type) {
+    private static boolean isConditionTrue(Field status, String type) {
         return hasCondition(status, type, "True");
     }
 

@@ -9,8 +9,8 @@ import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.FieldValidator;
 import io.davit.builtin.rules.GoStructFormat;
 import io.davit.builtin.rules.SemanticEquality;
-import io.davit.kinds.CompletedByUpdate;
 import io.davit.kinds.DeletionRules;
+import io.davit.kinds.FirstUpdateStrategy;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Defaults, validation and deletion behavior for Jobs. */
-final class JobStrategy extends KindStrategy implements CompletedByUpdate, DeletionRules {
+final class JobStrategy extends KindStrategy implements FirstUpdateStrategy, DeletionRules {
 
     JobStrategy() {
         super(Names::dns1123Subdomain, Trait.STATUS, Trait.GENERATION);
@@ -46,25 +46,25 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
 
     /** Returns whether the Job's labels were generated from its template. */
     @Override
-    public boolean isCompletedByFirstUpdate(ObjectNode created) {
+    public boolean requiresWriteOnFirstUpdate(ObjectNode created) {
         return GeneratedSelector.hasOnlyGeneratedLabels(created);
     }
 
     @Override
     protected void beforeStatusUpdate(ObjectNode job, ObjectNode old) {
-        JobDefaults.defaultLabels(job, Defaulting.ensureObject(job, "spec"));
+        JobDefaults.setDefaultLabels(job, Defaulting.ensureObject(job, "spec"));
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field spec = Field.of(object).get("spec");
-        GeneratedSelector.check(object, fieldValidator);
-        JobSpecRules.check(spec, fieldValidator);
+        GeneratedSelector.validateGeneratedSelector(object, fieldValidator);
+        JobSpecRules.validateSpec(spec, fieldValidator);
         Field completions = spec.get("completions");
-        if (spec.get("completionMode").hasValue("Indexed") && completions.number() > 0) {
+        if (spec.get("completionMode").hasValue("Indexed") && completions.longValue() > 0) {
             String name = Meta.of(object).name();
-            String last = name + "-" + (completions.number() - 1);
+            String last = name + "-" + (completions.longValue() - 1);
             if (!Names.dns1123Label(last).isEmpty()) {
                 errors.invalid(
                         Field.of(object).get("metadata").get("name").path(),
@@ -77,16 +77,16 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
     /** Validates the spec twice and reports its errors twice, as kube-apiserver does. */
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field spec = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
         validate(object, errors);
         FieldErrors templateErrors = new FieldErrors();
-        JobSpecRules.check(spec, FieldValidator.into(templateErrors));
+        JobSpecRules.validateSpec(spec, FieldValidator.reportingTo(templateErrors));
         errors.addAll(templateErrors.causes());
-        validateCompletions(spec, before, fieldValidator);
+        validateCompletionsUpdate(spec, before, fieldValidator);
         fieldValidator.validateImmutable(spec.get("selector"), before.get("selector"));
-        validateTemplate(spec.get("template"), Field.of(old), fieldValidator);
+        validateTemplateUpdate(spec.get("template"), Field.of(old), fieldValidator);
         fieldValidator.validateImmutable(spec.get("completionMode"), before.get("completionMode"));
         validateImmutable(spec.get("podFailurePolicy"), before.get("podFailurePolicy"), "PodFailurePolicy", errors);
         fieldValidator.validateImmutable(spec.get("backoffLimitPerIndex"), before.get("backoffLimitPerIndex"));
@@ -102,13 +102,13 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
     }
 
     /** Allows {@code completions} to change only for an Indexed Job, and only together with {@code parallelism}. */
-    private static void validateCompletions(Field spec, Field before, FieldValidator fieldValidator) {
+    private static void validateCompletionsUpdate(Field spec, Field before, FieldValidator fieldValidator) {
         Field now = spec.get("completions");
         if (!spec.get("completionMode").hasValue("Indexed")) {
             fieldValidator.validateImmutable(now, before.get("completions"));
         } else if (!now.semanticallyEquals(before.get("completions"))
                 && now.isPresent()
-                && now.number() != spec.get("parallelism").number()) {
+                && now.longValue() != spec.get("parallelism").longValue()) {
             fieldValidator.invalid(now, "can only be modified in tandem with spec.parallelism");
         }
     }
@@ -117,11 +117,11 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
      * Validates a template update. Scheduling directives and resources may change while the Job is suspended and has
      * not started.
      */
-    private static void validateTemplate(Field template, Field old, FieldValidator fieldValidator) {
+    private static void validateTemplateUpdate(Field template, Field old, FieldValidator fieldValidator) {
         Field before = old.get("spec").get("template");
-        boolean waits = old.get("spec").get("suspend").isTrue()
+        boolean suspendedAndNotStarted = old.get("spec").get("suspend").isTrue()
                 && old.get("status").get("startTime").isAbsent();
-        if (!waits) {
+        if (!suspendedAndNotStarted) {
             if (!template.semanticallyEquals(before)) {
                 fieldValidator
                         .errors()
@@ -130,13 +130,14 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
             }
             return;
         }
-        ObjectNode allowed = before.get("spec").object() instanceof ObjectNode spec ? spec.deepCopy() : Json.object();
-        ObjectNode now = template.get("spec").object();
+        ObjectNode allowed =
+                before.get("spec").objectOrNull() instanceof ObjectNode spec ? spec.deepCopy() : Json.object();
+        ObjectNode now = template.get("spec").objectOrNull();
         for (String field : List.of("nodeSelector", "tolerations", "schedulingGates")) {
             Defaulting.copyField(field, allowed, now);
         }
         copyNodeAffinity(allowed, template.get("spec").get("affinity"));
-        validateResources(allowed, now);
+        copyContainerResources(allowed, now);
         if (!SemanticEquality.equal(allowed, now)) {
             fieldValidator
                     .errors()
@@ -153,36 +154,36 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
             return;
         }
         ObjectNode changed = Defaulting.ensureObject(allowed, "affinity");
-        Defaulting.copyField("nodeAffinity", changed, affinity.object());
+        Defaulting.copyField("nodeAffinity", changed, affinity.objectOrNull());
         if (changed.isEmpty() && affinity.isAbsent()) {
             allowed.remove("affinity");
         }
     }
 
-    private static void validateResources(ObjectNode allowed, @Nullable ObjectNode updated) {
+    private static void copyContainerResources(ObjectNode allowed, @Nullable ObjectNode updated) {
         for (String list : List.of("containers", "initContainers")) {
-            List<ObjectNode> allowedItems = Defaulting.objects(allowed, list);
-            List<ObjectNode> theirs = Defaulting.objects(updated, list);
-            for (int i = 0; i < Math.min(allowedItems.size(), theirs.size()); i++) {
-                Defaulting.copyField("resources", allowedItems.get(i), theirs.get(i));
+            List<ObjectNode> allowedItems = Defaulting.objectItems(allowed, list);
+            List<ObjectNode> updatedItems = Defaulting.objectItems(updated, list);
+            for (int i = 0; i < Math.min(allowedItems.size(), updatedItems.size()); i++) {
+                Defaulting.copyField("resources", allowedItems.get(i), updatedItems.get(i));
             }
         }
     }
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        JobStatusRules.check(Field.of(object), Field.of(old), FieldValidator.into(errors));
+        JobStatusRules.validateStatusUpdate(Field.of(object), Field.of(old), FieldValidator.reportingTo(errors));
     }
 
     @Override
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Field spec = Field.of(object).get("spec");
         if (old == null) {
-            JobWarnings.checkName(object, warn);
+            JobWarnings.addNameWarnings(object, warn);
         }
-        JobWarnings.checkSpec(spec, warn);
+        JobWarnings.addSpecWarnings(spec, warn);
         if (old == null || Meta.of(object).generation() != Meta.of(old).generation()) {
-            PodWarnings.checkTemplate(spec.get("template"), warn);
+            PodWarnings.addTemplateWarnings(spec.get("template"), warn);
         }
     }
 

@@ -12,7 +12,7 @@ final class JobWarnings {
 
     private JobWarnings() {}
 
-    static void checkName(ObjectNode object, Consumer<String> warn) {
+    static void addNameWarnings(ObjectNode object, Consumer<String> warn) {
         List<String> problems = Names.dns1123Label(Meta.of(object).name());
         if (!problems.isEmpty()) {
             warn.accept(
@@ -21,10 +21,10 @@ final class JobWarnings {
         }
     }
 
-    static void checkSpec(Field spec, Consumer<String> warn) {
+    static void addSpecWarnings(Field spec, Consumer<String> warn) {
         boolean hasHighCompletions = spec.get("completionMode").hasValue("Indexed")
-                && spec.get("completions").number() > 100_000
-                && spec.get("parallelism").number() > 10_000;
+                && spec.get("completions").longValue() > 100_000
+                && spec.get("parallelism").longValue() > 10_000;
         if (hasHighCompletions) {
             warn.accept(
                     "In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than 10^4, a"

@@ -9,7 +9,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The strategy for the {@code approval} subresource, which changes only the approval conditions. */
-record ApprovalStrategy(CertificateRequestStrategy main) implements Strategy {
+record ApprovalStrategy(CertificateRequestStrategy parentStrategy) implements Strategy {
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
@@ -17,19 +17,19 @@ record ApprovalStrategy(CertificateRequestStrategy main) implements Strategy {
         ObjectNode status = Defaulting.ensureObject(object, "status");
         ObjectNode before = Defaulting.objectOrNull(old, "status");
         Defaulting.copyField("certificate", status, before);
-        CertificateConditions.setTimestamps(status, before, main.currentTimestamp());
+        CertificateConditions.setTimestamps(status, before, parentStrategy.currentTimestamp());
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field now = Field.of(object).get("status", "conditions");
-        CertificateConditions.check(now, FieldValidator.into(errors));
-        CertificateConditions.checkChange(
-                now, Field.of(old).get("status", "conditions"), true, FieldValidator.into(errors));
+        CertificateConditions.validateConditions(now, FieldValidator.reportingTo(errors));
+        CertificateConditions.validateConditionsUpdate(
+                now, Field.of(old).get("status", "conditions"), true, FieldValidator.reportingTo(errors));
     }
 
     @Override
     public List<String> checkName(String name, boolean prefix) {
-        return main.checkName(name, prefix);
+        return parentStrategy.checkName(name, prefix);
     }
 }

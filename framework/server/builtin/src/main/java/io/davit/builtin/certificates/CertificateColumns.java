@@ -16,8 +16,9 @@ final class CertificateColumns {
         return TablePrinterBuilder.withNameColumn()
                 .ageColumn()
                 .textColumn(
-                        "SignerName", "The requested signer.", r -> Cells.textOr(Cells.NONE, r, "spec", "signerName"))
-                .textColumn("Requestor", "The user who created the request.", r -> Cells.text(r, "spec", "username"))
+                        "SignerName", "The requested signer.", r -> Cells.stringOr(Cells.NONE, r, "spec", "signerName"))
+                .textColumn(
+                        "Requestor", "The user who created the request.", r -> Cells.stringAt(r, "spec", "username"))
                 .textColumn(
                         "RequestedDuration",
                         "The requested validity period of the certificate.",
@@ -30,20 +31,20 @@ final class CertificateColumns {
     }
 
     private static String formatDuration(ObjectNode request) {
-        return Cells.has(request, "spec", "expirationSeconds")
-                ? Ages.humanDuration(Duration.ofSeconds(Cells.integer(request, "spec", "expirationSeconds")))
+        return Cells.hasField(request, "spec", "expirationSeconds")
+                ? Ages.humanDuration(Duration.ofSeconds(Cells.longAt(request, "spec", "expirationSeconds")))
                 : Cells.NONE;
     }
 
     private static String formatCondition(ObjectNode request) {
         String decision = "Pending";
-        if (Cells.condition(request, "Denied") != null) {
+        if (Cells.findCondition(request, "Denied") != null) {
             decision = "Denied";
-        } else if (Cells.condition(request, "Approved") != null) {
+        } else if (Cells.findCondition(request, "Approved") != null) {
             decision = "Approved";
         }
-        String failed = Cells.condition(request, "Failed") == null ? "" : ",Failed";
-        String issued = Cells.text(request, "status", "certificate").isEmpty() ? "" : ",Issued";
+        String failed = Cells.findCondition(request, "Failed") == null ? "" : ",Failed";
+        String issued = Cells.stringAt(request, "status", "certificate").isEmpty() ? "" : ",Issued";
         return decision + failed + issued;
     }
 }

@@ -18,14 +18,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class CertificateConditions {
 
-    private static final List<String> DECISION_TYPES = List.of("Approved", "Denied");
-    private static final List<String> PERMANENT_TYPES = List.of("Approved", "Denied", "Failed");
+    private static final List<String> APPROVAL_CONDITION_TYPES = List.of("Approved", "Denied");
+    private static final List<String> PERMANENT_CONDITION_TYPES = List.of("Approved", "Denied", "Failed");
 
     private CertificateConditions() {}
 
     /** Sets missing timestamps: to now where the status of a condition changed, else to the previous value. */
     static void setTimestamps(ObjectNode status, @Nullable ObjectNode old, String now) {
-        for (ObjectNode condition : Defaulting.objects(status, "conditions")) {
+        for (ObjectNode condition : Defaulting.objectItems(status, "conditions")) {
             Defaulting.defaultString(condition, "lastUpdateTime", now);
             if (!condition.hasNonNull("lastTransitionTime")) {
                 Field same =
@@ -47,13 +47,13 @@ final class CertificateConditions {
     }
 
     /** Restores Approved and Denied, which the status subresource cannot change. */
-    static void keepDecisions(ObjectNode status, @Nullable ObjectNode old) {
+    static void restoreApprovalConditions(ObjectNode status, @Nullable ObjectNode old) {
         ArrayNode next = Json.array();
         Set<String> written = new HashSet<>();
-        for (ObjectNode condition : Defaulting.objects(status, "conditions")) {
+        for (ObjectNode condition : Defaulting.objectItems(status, "conditions")) {
             String type = Field.of(condition).get("type").text();
             List<Field> before = findByType(Field.of(old, FieldPath.root()), type);
-            boolean decided = DECISION_TYPES.contains(type) && !before.isEmpty() && written.add(type);
+            boolean decided = APPROVAL_CONDITION_TYPES.contains(type) && !before.isEmpty() && written.add(type);
             next.add(decided ? before.getFirst().value().deepCopy() : condition);
         }
         if (!next.isEmpty()) {
@@ -61,7 +61,7 @@ final class CertificateConditions {
         }
     }
 
-    static void check(Field conditions, FieldValidator fieldValidator) {
+    static void validateConditions(Field conditions, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field condition : conditions.items()) {
             Field type = condition.get("type");
@@ -69,7 +69,7 @@ final class CertificateConditions {
             Field status = condition.get("status");
             if (status.isZero()) {
                 fieldValidator.required(status);
-            } else if (PERMANENT_TYPES.contains(type.text())) {
+            } else if (PERMANENT_CONDITION_TYPES.contains(type.text())) {
                 fieldValidator.validateOneOf(status, "True");
             } else {
                 fieldValidator.validateOneOf(status, "False", "True", "Unknown");
@@ -77,7 +77,7 @@ final class CertificateConditions {
             if (!seen.add(type.text())) {
                 fieldValidator.errors().duplicate(type.path(), type.text());
             }
-            if (DECISION_TYPES.contains(type.text()) && seen.containsAll(DECISION_TYPES)) {
+            if (APPROVAL_CONDITION_TYPES.contains(type.text()) && seen.containsAll(APPROVAL_CONDITION_TYPES)) {
                 fieldValidator
                         .errors()
                         .invalid(
@@ -89,15 +89,16 @@ final class CertificateConditions {
     }
 
     /** Checks that Approved, Denied and Failed are never removed, and are added only where allowed. */
-    static void checkChange(Field now, Field old, boolean isApproval, FieldValidator fieldValidator) {
-        for (String type : PERMANENT_TYPES) {
+    static void validateConditionsUpdate(
+            Field conditions, Field old, boolean isApproval, FieldValidator fieldValidator) {
+        for (String type : PERMANENT_CONDITION_TYPES) {
             int before = countOfType(old, type);
-            int after = countOfType(now, type);
+            int after = countOfType(conditions, type);
             String quoted = Json.quote(type);
             if (after < before) {
-                fieldValidator.forbidden(now, "updates may not remove a condition of type " + quoted);
-            } else if (after > before && !isApproval && DECISION_TYPES.contains(type)) {
-                fieldValidator.forbidden(now, "updates may not add a condition of type " + quoted);
+                fieldValidator.forbidden(conditions, "updates may not remove a condition of type " + quoted);
+            } else if (after > before && !isApproval && APPROVAL_CONDITION_TYPES.contains(type)) {
+                fieldValidator.forbidden(conditions, "updates may not add a condition of type " + quoted);
             }
         }
     }

@@ -22,10 +22,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class CertificateRequestStrategy extends KindStrategy {
 
-    private static final String LEGACY_SIGNER = "kubernetes.io/legacy-unknown";
+    private static final String LEGACY_SIGNER_NAME = "kubernetes.io/legacy-unknown";
 
     private static final long MIN_EXPIRATION_SECONDS = 600;
-    private static final String[] USAGES = {
+    private static final String[] SUPPORTED_KEY_USAGES = {
         "any",
         "cert sign",
         "client auth",
@@ -66,9 +66,9 @@ public final class CertificateRequestStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         String problem =
-                CertificateRequestRules.requestProblem(spec.get("request").text());
+                CertificateRequestRules.validateRequest(spec.get("request").text());
         if (!problem.isEmpty()) {
             fieldValidator.invalid(spec.get("request"), problem);
         }
@@ -76,19 +76,19 @@ public final class CertificateRequestStrategy extends KindStrategy {
         if (usages.size() == 0) {
             fieldValidator.required(usages);
         }
-        usages.items().forEach(usage -> fieldValidator.validateOneOf(usage, USAGES));
+        usages.items().forEach(usage -> fieldValidator.validateOneOf(usage, SUPPORTED_KEY_USAGES));
         fieldValidator.validateNoDuplicates(usages.items());
         Field signer = spec.get("signerName");
-        if (signer.text().equals(LEGACY_SIGNER)) {
+        if (signer.text().equals(LEGACY_SIGNER_NAME)) {
             fieldValidator.invalid(signer, "the legacy signerName is not allowed via this API version");
         } else {
-            SignerNames.check(signer, fieldValidator);
+            SignerNames.validateSignerName(signer, fieldValidator);
         }
         Field seconds = spec.get("expirationSeconds");
-        if (seconds.isPresent() && seconds.number() < MIN_EXPIRATION_SECONDS) {
+        if (seconds.isPresent() && seconds.longValue() < MIN_EXPIRATION_SECONDS) {
             fieldValidator.invalid(seconds, "may not specify a duration less than 600 seconds (10 minutes)");
         }
-        CertificateConditions.check(Field.of(object).get("status", "conditions"), fieldValidator);
+        CertificateConditions.validateConditions(Field.of(object).get("status", "conditions"), fieldValidator);
     }
 
     @Override
@@ -99,22 +99,22 @@ public final class CertificateRequestStrategy extends KindStrategy {
     @Override
     protected void beforeStatusUpdate(ObjectNode object, ObjectNode old) {
         ObjectNode status = Defaulting.ensureObject(object, "status");
-        CertificateConditions.keepDecisions(status, Defaulting.objectOrNull(old, "status"));
+        CertificateConditions.restoreApprovalConditions(status, Defaulting.objectOrNull(old, "status"));
         CertificateConditions.setTimestamps(status, Defaulting.objectOrNull(old, "status"), currentTimestamp());
     }
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field now = Field.of(object).get("status", "conditions");
-        CertificateConditions.check(now, FieldValidator.into(errors));
-        CertificateConditions.checkChange(
-                now, Field.of(old).get("status", "conditions"), false, FieldValidator.into(errors));
+        CertificateConditions.validateConditions(now, FieldValidator.reportingTo(errors));
+        CertificateConditions.validateConditionsUpdate(
+                now, Field.of(old).get("status", "conditions"), false, FieldValidator.reportingTo(errors));
         Field certificate = Field.of(object).get("status", "certificate");
         Field before = Field.of(old).get("status", "certificate");
         if (!before.isZero() && !before.semanticallyEquals(certificate)) {
             errors.forbidden(certificate.path(), "updates may not set certificate content");
         } else if (before.isZero() && !certificate.isZero()) {
-            String problem = CertificateRequestRules.certificateProblem(certificate.text());
+            String problem = CertificateRequestRules.validateCertificate(certificate.text());
             if (!problem.isEmpty()) {
                 errors.invalid(certificate.path(), "<certificate data>", problem);
             }

@@ -21,7 +21,7 @@ public final class CertificateSubject {
      * @param request the value of {@code spec.request}: Base64-encoded PEM
      * @see <a href="https://www.rfc-editor.org/rfc/rfc2986">RFC 2986</a>
      */
-    public static List<String> organizations(String request) {
+    public static List<String> parseOrganizations(String request) {
         try {
             return DistinguishedName.values(readSubject(CertificateRequestRules.toDer(request)), "O");
         } catch (IllegalArgumentException | BufferUnderflowException unreadable) {

@@ -27,22 +27,22 @@ final class ComponentColumns {
     }
 
     private static String formatHealth(ObjectNode component) {
-        JsonNode healthy = healthyCondition(component);
+        JsonNode healthy = findHealthyCondition(component);
         if (healthy == null) {
             return "Unknown";
         }
-        return Cells.text(healthy, "status").equals("True") ? "Healthy" : "Unhealthy";
+        return Cells.stringAt(healthy, "status").equals("True") ? "Healthy" : "Unhealthy";
     }
 
     private static String healthyConditionField(ObjectNode component, String field) {
-        JsonNode healthy = healthyCondition(component);
-        return healthy == null ? "" : Cells.text(healthy, field);
+        JsonNode healthy = findHealthyCondition(component);
+        return healthy == null ? "" : Cells.stringAt(healthy, field);
     }
 
-    private static @Nullable JsonNode healthyCondition(ObjectNode component) {
+    private static @Nullable JsonNode findHealthyCondition(ObjectNode component) {
         List<JsonNode> found = new ArrayList<>();
         for (JsonNode each : component.path("conditions")) {
-            if (Cells.text(each, "type").equals("Healthy")) {
+            if (Cells.stringAt(each, "type").equals("Healthy")) {
                 found.add(each);
             }
         }

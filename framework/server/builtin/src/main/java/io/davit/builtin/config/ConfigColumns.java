@@ -21,7 +21,7 @@ final class ConfigColumns {
 
     static TablePrinter forSecrets() {
         return TablePrinterBuilder.withNameColumn()
-                .textColumn("Type", "The type of the secret.", s -> Cells.text(s, "type"))
+                .textColumn("Type", "The type of the secret.", s -> Cells.stringAt(s, "type"))
                 .numberColumn(
                         "Data",
                         "The number of data entries.",

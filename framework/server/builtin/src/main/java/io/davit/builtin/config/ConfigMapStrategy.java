@@ -19,7 +19,7 @@ final class ConfigMapStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field data = Field.of(object).get("data");
         Field binary = Field.of(object).get("binaryData");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         DataRules.validateKeys(data, fieldValidator);
         for (Field.Entry entry : data.entries()) {
             if (binary.value().has(entry.key())) {
@@ -27,14 +27,14 @@ final class ConfigMapStrategy extends KindStrategy {
             }
         }
         DataRules.validateKeys(binary, fieldValidator);
-        if (DataRules.textBytes(data) + DataRules.binaryBytes(binary) > DataRules.MAX_BYTES) {
-            errors.tooLong(FieldPath.root().key(""), DataRules.MAX_BYTES);
+        if (DataRules.totalUtf8Bytes(data) + DataRules.totalDecodedBytes(binary) > DataRules.MAX_DATA_BYTES) {
+            errors.tooLong(FieldPath.root().key(""), DataRules.MAX_DATA_BYTES);
         }
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        ImmutableData.check(object, old, FieldValidator.into(errors), "data", "binaryData");
+        ImmutableData.validateUpdate(object, old, FieldValidator.reportingTo(errors), "data", "binaryData");
         validate(object, errors);
     }
 }

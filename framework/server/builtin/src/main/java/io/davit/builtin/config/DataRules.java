@@ -10,7 +10,7 @@ import java.util.Base64;
 final class DataRules {
 
     /** The maximum total size of an object's values, in bytes. */
-    static final int MAX_BYTES = 1024 * 1024;
+    static final int MAX_DATA_BYTES = 1024 * 1024;
 
     private DataRules() {}
 
@@ -22,19 +22,19 @@ final class DataRules {
         }
     }
 
-    static long textBytes(Field map) {
+    static long totalUtf8Bytes(Field map) {
         return map.entries().stream()
                 .mapToLong(entry -> entry.value().text().getBytes(StandardCharsets.UTF_8).length)
                 .sum();
     }
 
-    static long binaryBytes(Field map) {
+    static long totalDecodedBytes(Field map) {
         return map.entries().stream()
-                .mapToLong(entry -> decode(entry.value()).length)
+                .mapToLong(entry -> decodeBase64(entry.value()).length)
                 .sum();
     }
 
-    static byte[] decode(Field base64) {
+    static byte[] decodeBase64(Field base64) {
         return Base64.getMimeDecoder().decode(base64.text());
     }
 }

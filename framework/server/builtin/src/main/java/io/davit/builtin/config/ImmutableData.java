@@ -12,7 +12,7 @@ final class ImmutableData {
     private ImmutableData() {}
 
     /** Rejects changes to an object that is marked {@code immutable}. */
-    static void check(ObjectNode object, ObjectNode old, FieldValidator fieldValidator, String... fields) {
+    static void validateUpdate(ObjectNode object, ObjectNode old, FieldValidator fieldValidator, String... fields) {
         if (!Field.of(old).get("immutable").isTrue()) {
             return;
         }
@@ -21,13 +21,13 @@ final class ImmutableData {
             fieldValidator.forbidden(now.get("immutable"), IMMUTABLE_MESSAGE);
         }
         for (String field : fields) {
-            if (!sameContent(now.get(field), Field.of(old).get(field))) {
+            if (!hasSameContent(now.get(field), Field.of(old).get(field))) {
                 fieldValidator.forbidden(now.get(field), IMMUTABLE_MESSAGE);
             }
         }
     }
 
-    private static boolean sameContent(Field updated, Field before) {
+    private static boolean hasSameContent(Field updated, Field before) {
         return (updated.size() == 0 && before.size() == 0) || updated.semanticallyEquals(before);
     }
 }

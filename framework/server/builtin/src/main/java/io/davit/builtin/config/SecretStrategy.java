@@ -16,8 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for Secrets. Each built-in type requires certain keys, and the type is immutable. */
 final class SecretStrategy extends KindStrategy {
 
-    private static final String SERVICE_ACCOUNT_TOKEN_TYPE = "kubernetes.io/service-account.name";
-    private static final String TLS_TYPE = "kubernetes.io/tls";
+    private static final String SERVICE_ACCOUNT_NAME_ANNOTATION = "kubernetes.io/service-account.name";
+    private static final String TLS_SECRET_TYPE = "kubernetes.io/tls";
 
     SecretStrategy() {
         super(Names::dns1123Subdomain);
@@ -25,8 +25,8 @@ final class SecretStrategy extends KindStrategy {
 
     @Override
     public void setDefaults(ObjectNode object) {
-        Field plain = Field.of(object).get("stringData");
-        for (Field.Entry entry : plain.entries()) {
+        Field stringData = Field.of(object).get("stringData");
+        for (Field.Entry entry : stringData.entries()) {
             byte[] bytes = entry.value().text().getBytes(StandardCharsets.UTF_8);
             Defaulting.ensureObject(object, "data")
                     .put(entry.key(), Base64.getEncoder().encodeToString(bytes));
@@ -38,27 +38,29 @@ final class SecretStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field data = Field.of(object).get("data");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         DataRules.validateKeys(data, fieldValidator);
-        if (DataRules.binaryBytes(data) > DataRules.MAX_BYTES) {
-            errors.tooLong(data.path(), DataRules.MAX_BYTES);
+        if (DataRules.totalDecodedBytes(data) > DataRules.MAX_DATA_BYTES) {
+            errors.tooLong(data.path(), DataRules.MAX_DATA_BYTES);
         }
         switch (Field.of(object).get("type").text()) {
             case "kubernetes.io/service-account-token" ->
                 fieldValidator.requireNonEmpty(
-                        Field.of(object).get("metadata", "annotations").key(SERVICE_ACCOUNT_TOKEN_TYPE));
-            case "kubernetes.io/dockercfg" -> validateJson(data.key(".dockercfg"), fieldValidator);
-            case "kubernetes.io/dockerconfigjson" -> validateJson(data.key(".dockerconfigjson"), fieldValidator);
+                        Field.of(object).get("metadata", "annotations").getMapValue(SERVICE_ACCOUNT_NAME_ANNOTATION));
+            case "kubernetes.io/dockercfg" -> validateJson(data.getMapValue(".dockercfg"), fieldValidator);
+            case "kubernetes.io/dockerconfigjson" ->
+                validateJson(data.getMapValue(".dockerconfigjson"), fieldValidator);
             case "kubernetes.io/basic-auth" -> {
-                if (data.key("username").isAbsent() && data.key("password").isAbsent()) {
-                    fieldValidator.required(data.key("username"));
-                    fieldValidator.required(data.key("password"));
+                if (data.getMapValue("username").isAbsent()
+                        && data.getMapValue("password").isAbsent()) {
+                    fieldValidator.required(data.getMapValue("username"));
+                    fieldValidator.required(data.getMapValue("password"));
                 }
             }
-            case "kubernetes.io/ssh-auth" -> fieldValidator.requireNonEmpty(data.key("ssh-privatekey"));
-            case TLS_TYPE -> {
-                requirePresent(data.key("tls.crt"), fieldValidator);
-                requirePresent(data.key("tls.key"), fieldValidator);
+            case "kubernetes.io/ssh-auth" -> fieldValidator.requireNonEmpty(data.getMapValue("ssh-privatekey"));
+            case TLS_SECRET_TYPE -> {
+                requirePresent(data.getMapValue("tls.crt"), fieldValidator);
+                requirePresent(data.getMapValue("tls.key"), fieldValidator);
             }
             default -> {}
         }
@@ -75,7 +77,7 @@ final class SecretStrategy extends KindStrategy {
             fieldValidator.required(value);
             return;
         }
-        String problem = GoJson.objectProblem(new String(DataRules.decode(value), StandardCharsets.UTF_8));
+        String problem = GoJson.validateObject(new String(DataRules.decodeBase64(value), StandardCharsets.UTF_8));
         if (!problem.isEmpty()) {
             fieldValidator.errors().invalid(value.path(), "<secret contents redacted>", problem);
         }
@@ -83,20 +85,20 @@ final class SecretStrategy extends KindStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         fieldValidator.validateImmutable(
                 Field.of(object).get("type"), Field.of(old).get("type"));
-        ImmutableData.check(object, old, fieldValidator, "data");
+        ImmutableData.validateUpdate(object, old, fieldValidator, "data");
         validate(object, errors);
     }
 
     @Override
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Field secret = Field.of(object);
-        if (secret.get("type").hasValue(TLS_TYPE)) {
-            TlsPair.warnings(
-                            DataRules.decode(secret.get("data").key("tls.crt")),
-                            DataRules.decode(secret.get("data").key("tls.key")))
+        if (secret.get("type").hasValue(TLS_SECRET_TYPE)) {
+            TlsKeyPairWarnings.findWarnings(
+                            DataRules.decodeBase64(secret.get("data").getMapValue("tls.crt")),
+                            DataRules.decodeBase64(secret.get("data").getMapValue("tls.key")))
                     .forEach(warn);
         }
     }

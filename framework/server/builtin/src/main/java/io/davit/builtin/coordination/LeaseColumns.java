@@ -12,7 +12,9 @@ final class LeaseColumns {
     static TablePrinter forLeases() {
         return TablePrinterBuilder.withNameColumn()
                 .textColumn(
-                        "Holder", "The identity of the current holder.", l -> Cells.text(l, "spec", "holderIdentity"))
+                        "Holder",
+                        "The identity of the current holder.",
+                        l -> Cells.stringAt(l, "spec", "holderIdentity"))
                 .ageColumn()
                 .build();
     }

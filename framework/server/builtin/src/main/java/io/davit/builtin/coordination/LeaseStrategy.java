@@ -33,9 +33,9 @@ public final class LeaseStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field duration = Field.of(object).get("spec", "leaseDurationSeconds");
-        if (duration.isPresent() && duration.number() <= 0) {
+        if (duration.isPresent() && duration.longValue() <= 0) {
             fieldValidator.invalid(duration, "must be greater than 0");
         }
         fieldValidator.validateNonNegative(Field.of(object).get("spec", "leaseTransitions"));

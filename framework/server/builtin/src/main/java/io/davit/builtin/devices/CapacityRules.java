@@ -8,25 +8,25 @@ import java.util.List;
 /** Validates the {@code requestPolicy} of a device capacity, which limits how much one ResourceClaim may consume. */
 final class CapacityRules {
 
-    private static final int MAX_VALUES = 10;
+    private static final int MAX_VALID_VALUES = 10;
 
     private final Quantity capacity;
-    private final Field policy;
+    private final Field requestPolicy;
     private final FieldValidator fieldValidator;
 
-    CapacityRules(Quantity capacity, Field policy, FieldValidator fieldValidator) {
+    CapacityRules(Quantity capacity, Field requestPolicy, FieldValidator fieldValidator) {
         this.capacity = capacity;
-        this.policy = policy;
+        this.requestPolicy = requestPolicy;
         this.fieldValidator = fieldValidator;
     }
 
-    void check() {
-        Field values = policy.get("validValues");
-        Field range = policy.get("validRange");
-        Field defaultValue = policy.get("default");
+    void validate() {
+        Field values = requestPolicy.get("validValues");
+        Field range = requestPolicy.get("validRange");
+        Field defaultValue = requestPolicy.get("default");
         if (values.size() > 0 && range.isPresent()) {
             fieldValidator.forbidden(
-                    policy,
+                    requestPolicy,
                     "exactly one policy can be specified, cannot specify \"validValues\" and \"validRange\" at the same"
                             + " time");
         } else if (values.size() > 0) {
@@ -51,14 +51,14 @@ final class CapacityRules {
                 reportInvalid(all.get(i), all.get(i).quantity(), "values must be sorted in ascending order");
             }
         }
-        ResourceSliceRules.validateSet(values, MAX_VALUES, "", fieldValidator, value -> {
+        ResourceSliceRules.validateUniqueItems(values, MAX_VALID_VALUES, "", fieldValidator, value -> {
             if (value.quantity().compareTo(capacity) > 0) {
                 reportInvalid(value, value.quantity(), "option is larger than capacity value: " + capacity);
             }
         });
-        boolean known = all.size() <= MAX_VALUES
+        boolean defaultIsValid = all.size() <= MAX_VALID_VALUES
                 && all.stream().anyMatch(value -> value.quantity().compareTo(defaultValue) == 0);
-        if (!known) {
+        if (!defaultIsValid) {
             reportInvalid(values, defaultValue, "default value is not valid according to the requestPolicy");
         }
     }
@@ -116,7 +116,7 @@ final class CapacityRules {
         }
     }
 
-    private void reportInvalid(Field at, Quantity badValue, String detail) {
-        fieldValidator.errors().invalid(at.path(), badValue.toString(), detail);
+    private void reportInvalid(Field field, Quantity badValue, String detail) {
+        fieldValidator.errors().invalid(field.path(), badValue.toString(), detail);
     }
 }

@@ -20,7 +20,7 @@ final class DeviceClassStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         DeviceRules.validateSelectors(spec.get("selectors"), fieldValidator);
         Field configurations = spec.get("config");
         if (configurations.size() > MAX_CONFIGURATIONS) {

@@ -12,7 +12,7 @@ final class DeviceColumns {
 
     private DeviceColumns() {}
 
-    static TablePrinter forClaims() {
+    static TablePrinter forResourceClaims() {
         return TablePrinterBuilder.withNameColumn()
                 .textColumn("State", "The allocation state of the claim.", DeviceColumns::formatState)
                 .ageColumn()
@@ -25,9 +25,9 @@ final class DeviceColumns {
         if (deleted) {
             states.add("deleted");
         }
-        if (Cells.has(claim, "status", "allocation")) {
+        if (Cells.hasField(claim, "status", "allocation")) {
             states.add("allocated");
-            if (!Cells.at(claim, "status", "reservedFor").isEmpty()) {
+            if (!Cells.nodeAt(claim, "status", "reservedFor").isEmpty()) {
                 states.add("reserved");
             }
         } else if (!deleted) {
@@ -36,11 +36,12 @@ final class DeviceColumns {
         return String.join(",", states);
     }
 
-    static TablePrinter forSlices() {
+    static TablePrinter forResourceSlices() {
         return TablePrinterBuilder.withNameColumn()
-                .textColumn("Node", "The node that provides the devices.", s -> Cells.text(s, "spec", "nodeName"))
-                .textColumn("Driver", "The driver of the devices.", s -> Cells.text(s, "spec", "driver"))
-                .textColumn("Pool", "The pool that the devices belong to.", s -> Cells.text(s, "spec", "pool", "name"))
+                .textColumn("Node", "The node that provides the devices.", s -> Cells.stringAt(s, "spec", "nodeName"))
+                .textColumn("Driver", "The driver of the devices.", s -> Cells.stringAt(s, "spec", "driver"))
+                .textColumn(
+                        "Pool", "The pool that the devices belong to.", s -> Cells.stringAt(s, "spec", "pool", "name"))
                 .ageColumn()
                 .build();
     }

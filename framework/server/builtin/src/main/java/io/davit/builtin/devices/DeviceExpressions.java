@@ -19,7 +19,7 @@ final class DeviceExpressions {
     private DeviceExpressions() {}
 
     /** Checks that the expression has a boolean or dynamic type, and stays within the cost limit. */
-    static void check(Field expression, FieldValidator fieldValidator) {
+    static void validate(Field expression, FieldValidator fieldValidator) {
         switch (Compiler.compile(expression.text(), DeviceFacts.DECLARATIONS, DeviceFacts.RESULTS)) {
             case Compilation.Compiled compiled -> {
                 if (compiled.estimate().max() > MAX_COST) {

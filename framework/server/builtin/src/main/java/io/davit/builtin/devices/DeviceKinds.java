@@ -13,26 +13,26 @@ public final class DeviceKinds {
     public static List<BuiltInKind> all() {
         return List.of(
                 BuiltInKind.of("resource.k8s.io/v1", "DeviceClass", "deviceclasses")
-                        .columns(TablePrinters::age)
+                        .columns(TablePrinters::agePrinter)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new DeviceClassStrategy()),
                 BuiltInKind.of("resource.k8s.io/v1", "ResourceClaim", "resourceclaims")
                         .namespaced()
                         .subresource("status")
-                        .columns(DeviceColumns::forClaims)
+                        .columns(DeviceColumns::forResourceClaims)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new ResourceClaimStrategy()),
                 BuiltInKind.of("resource.k8s.io/v1", "ResourceClaimTemplate", "resourceclaimtemplates")
                         .namespaced()
-                        .columns(TablePrinters::age)
+                        .columns(TablePrinters::agePrinter)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new ResourceClaimTemplateStrategy()),
                 BuiltInKind.of("resource.k8s.io/v1", "ResourceSlice", "resourceslices")
                         .selectableFields("spec.nodeName", "spec.driver")
-                        .columns(DeviceColumns::forSlices)
+                        .columns(DeviceColumns::forResourceSlices)
                         .returnsDeletedObject()
                         .withStrategy(new ResourceSliceStrategy(Clock.systemUTC())));
     }

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.StringNode;
 /** Validation shared by DeviceClasses, ResourceClaims and ResourceSlices. */
 final class DeviceRules {
 
-    private static final int MAX_CONDITIONS = 4;
+    private static final int MAX_BINDING_CONDITIONS = 4;
     private static final int MAX_SELECTORS = 32;
     private static final int MAX_PARAMETERS_LENGTH = 10 * 1024;
     private static final int MAX_EXPRESSION_LENGTH = 10 * 1024;
@@ -41,7 +41,7 @@ final class DeviceRules {
         if (expression.text().length() > MAX_EXPRESSION_LENGTH) {
             fieldValidator.validateMaxLength(expression, MAX_EXPRESSION_LENGTH);
         } else {
-            DeviceExpressions.check(expression, fieldValidator);
+            DeviceExpressions.validate(expression, fieldValidator);
         }
     }
 
@@ -74,7 +74,7 @@ final class DeviceRules {
         }
     }
 
-    static void validateEffect(Field effect, boolean required, FieldValidator fieldValidator) {
+    static void validateTaintEffect(Field effect, boolean required, FieldValidator fieldValidator) {
         if (effect.isZero()) {
             if (required) {
                 fieldValidator.required(effect);
@@ -85,12 +85,12 @@ final class DeviceRules {
     }
 
     /** Formats node selector terms for error messages. */
-    static JsonNode formatTerms(Field terms) {
-        return GoStructFormat.listOf("NodeSelectorTerm", terms.value());
+    static JsonNode formatNodeSelectorTerms(Field terms) {
+        return GoStructFormat.formatAll("NodeSelectorTerm", terms.value());
     }
 
     /** Validates a fully qualified name: a domain and an identifier. */
-    static void validateFullName(Field name, FieldValidator fieldValidator) {
+    static void validateFullyQualifiedName(Field name, FieldValidator fieldValidator) {
         validateQualifiedName(name.text(), name.path(), fieldValidator);
         if (name.text().indexOf('/') < 0) {
             fieldValidator.invalidString(
@@ -160,8 +160,8 @@ final class DeviceRules {
     }
 
     private static void validateConditionTypes(Field conditions, FieldValidator fieldValidator) {
-        if (conditions.size() > MAX_CONDITIONS) {
-            fieldValidator.errors().tooMany(conditions.path(), conditions.size(), MAX_CONDITIONS);
+        if (conditions.size() > MAX_BINDING_CONDITIONS) {
+            fieldValidator.errors().tooMany(conditions.path(), conditions.size(), MAX_BINDING_CONDITIONS);
         } else {
             conditions.items().forEach(fieldValidator::validateQualifiedName);
         }

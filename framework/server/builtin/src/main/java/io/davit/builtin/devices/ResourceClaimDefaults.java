@@ -13,29 +13,29 @@ final class ResourceClaimDefaults {
         if (!(spec.get("devices") instanceof ObjectNode devices)) {
             return;
         }
-        for (ObjectNode request : Defaulting.objects(devices, "requests")) {
+        for (ObjectNode request : Defaulting.objectItems(devices, "requests")) {
             if (request.get("exactly") instanceof ObjectNode exactly) {
-                defaultRequest(exactly);
+                setRequestDefaults(exactly);
             }
-            Defaulting.objects(request, "firstAvailable").forEach(ResourceClaimDefaults::defaultRequest);
+            Defaulting.objectItems(request, "firstAvailable").forEach(ResourceClaimDefaults::setRequestDefaults);
         }
     }
 
-    private static void defaultRequest(ObjectNode request) {
+    private static void setRequestDefaults(ObjectNode request) {
         Defaulting.defaultString(request, "allocationMode", "ExactCount");
         if (Field.of(request).get("allocationMode").hasValue("ExactCount")) {
             Defaulting.defaultIfZero(request, "count", 1);
         }
-        defaultTolerations(request);
+        setTolerationDefaults(request);
     }
 
     static void applyToStatus(ObjectNode claim) {
-        Defaulting.objects(claim.at("/status/allocation/devices"), "results")
-                .forEach(ResourceClaimDefaults::defaultTolerations);
+        Defaulting.objectItems(claim.at("/status/allocation/devices"), "results")
+                .forEach(ResourceClaimDefaults::setTolerationDefaults);
     }
 
-    private static void defaultTolerations(ObjectNode owner) {
-        Defaulting.objects(owner, "tolerations")
+    private static void setTolerationDefaults(ObjectNode owner) {
+        Defaulting.objectItems(owner, "tolerations")
                 .forEach(toleration -> Defaulting.defaultString(toleration, "operator", "Equal"));
     }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
 final class ResourceClaimRules {
 
     private static final int MAX_ITEMS = 32;
-    private static final int MAX_ALTERNATIVES = 8;
+    private static final int MAX_SUBREQUESTS = 8;
 
     private final FieldValidator fieldValidator;
     private final Set<String> requestNames = new HashSet<>();
@@ -26,13 +26,13 @@ final class ResourceClaimRules {
         spec.get("devices", "requests").items().forEach(this::collectRequestNames);
     }
 
-    static void check(Field spec, FieldValidator fieldValidator) {
+    static void validateSpec(Field spec, FieldValidator fieldValidator) {
         new ResourceClaimRules(spec, fieldValidator).validateDevices(spec.get("devices"));
     }
 
     private void validateDevices(Field devices) {
         Field requests = devices.get("requests");
-        ResourceSliceRules.validateSet(requests, MAX_ITEMS, "name", fieldValidator, this::validateRequest);
+        ResourceSliceRules.validateUniqueItems(requests, MAX_ITEMS, "name", fieldValidator, this::validateRequest);
         validateConstraints(devices.get("constraints"));
         Field configurations = devices.get("config");
         validateMaxItems(configurations, MAX_ITEMS);
@@ -54,10 +54,10 @@ final class ResourceClaimRules {
         fieldValidator.validateString(request.get("name"), Names::dns1123Label);
         Field exactly = request.get("exactly");
         Field alternatives = request.get("firstAvailable");
-        boolean several = alternatives.size() > 0;
-        if (exactly.isPresent() == several) {
+        boolean hasSubrequests = alternatives.size() > 0;
+        if (exactly.isPresent() == hasSubrequests) {
             String detail = "exactly one of `exactly` or `firstAvailable` is required";
-            if (several) {
+            if (hasSubrequests) {
                 fieldValidator.errors().invalid(request.path(), null, detail + ", but multiple fields are set");
             } else {
                 fieldValidator.required(request, detail);
@@ -65,27 +65,27 @@ final class ResourceClaimRules {
             return;
         }
         if (exactly.isPresent()) {
-            validateContent(exactly);
+            validateRequestFields(exactly);
             return;
         }
-        ResourceSliceRules.validateSet(alternatives, MAX_ALTERNATIVES, "name", fieldValidator, alternative -> {
+        ResourceSliceRules.validateUniqueItems(alternatives, MAX_SUBREQUESTS, "name", fieldValidator, alternative -> {
             fieldValidator.validateString(alternative.get("name"), Names::dns1123Label);
-            validateContent(alternative);
+            validateRequestFields(alternative);
         });
     }
 
-    private void validateContent(Field request) {
+    private void validateRequestFields(Field request) {
         fieldValidator.requireString(request.get("deviceClassName"), Names::dns1123Subdomain);
         DeviceRules.validateSelectors(request.get("selectors"), fieldValidator);
         Field count = request.get("count");
         switch (request.get("allocationMode").text()) {
             case "All" -> {
-                if (count.number() != 0) {
+                if (count.longValue() != 0) {
                     fieldValidator.invalid(count, "must not be specified when allocationMode is 'All'");
                 }
             }
             case "ExactCount" -> {
-                if (count.number() <= 0) {
+                if (count.longValue() <= 0) {
                     fieldValidator.invalid(count, "must be greater than zero");
                 }
             }
@@ -109,7 +109,7 @@ final class ResourceClaimRules {
                 fieldValidator.validateString(toleration.get("value"), Labels::value);
             }
         }
-        DeviceRules.validateEffect(toleration.get("effect"), false, fieldValidator);
+        DeviceRules.validateTaintEffect(toleration.get("effect"), false, fieldValidator);
     }
 
     private void validateConstraints(Field constraints) {
@@ -119,9 +119,9 @@ final class ResourceClaimRules {
             Field match = constraint.get("matchAttribute");
             Field distinct = constraint.get("distinctAttribute");
             if (match.isPresent()) {
-                DeviceRules.validateFullName(match, fieldValidator);
+                DeviceRules.validateFullyQualifiedName(match, fieldValidator);
             } else if (distinct.isPresent()) {
-                DeviceRules.validateFullName(distinct, fieldValidator);
+                DeviceRules.validateFullyQualifiedName(distinct, fieldValidator);
             } else {
                 fieldValidator.required(
                         constraint,
@@ -132,7 +132,7 @@ final class ResourceClaimRules {
     }
 
     void validateRequestNames(Field requests) {
-        ResourceSliceRules.validateSet(requests, MAX_ITEMS, "", fieldValidator, this::validateRequestName);
+        ResourceSliceRules.validateUniqueItems(requests, MAX_ITEMS, "", fieldValidator, this::validateRequestName);
     }
 
     void validateRequestName(Field request) {

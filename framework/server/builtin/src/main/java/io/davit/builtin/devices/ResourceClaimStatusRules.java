@@ -19,13 +19,13 @@ import java.util.stream.Stream;
 final class ResourceClaimStatusRules {
 
     private static final int MAX_CONSUMERS = 256;
-    private static final int MAX_RESULTS = 32;
+    private static final int MAX_ALLOCATION_RESULTS = 32;
     private static final int MAX_CONFIGURATIONS = 64;
     private static final int MAX_CONDITIONS = 8;
     private static final int MAX_IPS = 16;
     private static final int MAX_INTERFACE_NAME_LENGTH = 256;
     private static final int MAX_HARDWARE_ADDRESS_LENGTH = 128;
-    private static final Pattern UUID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    private static final Pattern UUID_PATTERN = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
     private final Field claim;
     private final Field status;
@@ -41,7 +41,7 @@ final class ResourceClaimStatusRules {
         this.fieldValidator = fieldValidator;
     }
 
-    static Set<List<String>> allocatedDevices(Field claim) {
+    static Set<List<String>> allocatedDeviceIds(Field claim) {
         Set<List<String>> devices = new HashSet<>();
         claim.get("status", "allocation", "devices", "results")
                 .items()
@@ -55,7 +55,7 @@ final class ResourceClaimStatusRules {
                 .toList();
     }
 
-    void check() {
+    void validate() {
         Field reservedFor = status.get("reservedFor");
         Field allocation = status.get("allocation");
         boolean consumerAdded = validateReservedFor(reservedFor);
@@ -77,11 +77,11 @@ final class ResourceClaimStatusRules {
     /** Returns whether the update adds a consumer. */
     private boolean validateReservedFor(Field reservedFor) {
         Field stored = oldStatus.get("reservedFor");
-        List<Field> added = addedItems(reservedFor, stored);
+        List<Field> added = findAddedItems(reservedFor, stored);
         if (added.isEmpty() && reservedFor.size() <= stored.size()) {
             return false;
         }
-        ResourceSliceRules.validateSet(reservedFor, MAX_CONSUMERS, "uid", fieldValidator, consumer -> {
+        ResourceSliceRules.validateUniqueItems(reservedFor, MAX_CONSUMERS, "uid", fieldValidator, consumer -> {
             if (added.stream().anyMatch(consumer::semanticallyEquals)) {
                 List.of("resource", "name", "uid")
                         .forEach(field -> fieldValidator.requireNonEmpty(consumer.get(field)));
@@ -90,11 +90,11 @@ final class ResourceClaimStatusRules {
         return !added.isEmpty();
     }
 
-    private static List<Field> addedItems(Field list, Field stored) {
-        Set<Object> known = new HashSet<>();
-        stored.items().forEach(item -> known.add(item.value()));
+    private static List<Field> findAddedItems(Field list, Field stored) {
+        Set<Object> storedValues = new HashSet<>();
+        stored.items().forEach(item -> storedValues.add(item.value()));
         return list.items().stream()
-                .filter(item -> !known.contains(item.value()))
+                .filter(item -> !storedValues.contains(item.value()))
                 .toList();
     }
 
@@ -103,22 +103,22 @@ final class ResourceClaimStatusRules {
         if (devices.semanticallyEquals(stored)) {
             return;
         }
-        Set<List<String>> allocated = allocatedDevices(claim);
-        addedItems(devices, stored).forEach(device -> validateDeviceStatus(device, allocated));
+        Set<List<String>> allocated = allocatedDeviceIds(claim);
+        findAddedItems(devices, stored).forEach(device -> validateDeviceStatus(device, allocated));
         Set<List<String>> seen = new HashSet<>();
         for (Field device : devices.items()) {
             if (!seen.add(deviceId(device))) {
-                fieldValidator.errors().duplicate(device.path(), formatId(device));
+                fieldValidator.errors().duplicate(device.path(), formatDeviceId(device));
             }
         }
     }
 
     private void validateDeviceStatus(Field device, Set<List<String>> allocated) {
-        validateDevice(device);
+        validateDeviceId(device);
         if (!allocated.contains(deviceId(device))) {
             fieldValidator
                     .errors()
-                    .invalid(device.path(), formatId(device), "must be an allocated device in the claim");
+                    .invalid(device.path(), formatDeviceId(device), "must be an allocated device in the claim");
         }
         Field conditions = device.get("conditions");
         validateMaxItems(conditions, MAX_CONDITIONS);
@@ -129,7 +129,7 @@ final class ResourceClaimStatusRules {
         Field network = device.get("networkData");
         fieldValidator.validateMaxLength(network.get("interfaceName"), MAX_INTERFACE_NAME_LENGTH);
         fieldValidator.validateMaxLength(network.get("hardwareAddress"), MAX_HARDWARE_ADDRESS_LENGTH);
-        ResourceSliceRules.validateSet(
+        ResourceSliceRules.validateUniqueItems(
                 network.get("ips"),
                 MAX_IPS,
                 "",
@@ -137,17 +137,17 @@ final class ResourceClaimStatusRules {
                 ip -> fieldValidator.validateString(ip, IpValidation::validateInterfaceAddress));
     }
 
-    private static String formatId(Field device) {
+    private static String formatDeviceId(Field device) {
         return String.join(
                 "/", deviceId(device).stream().filter(part -> !part.isEmpty()).toList());
     }
 
     private void validateAllocation(Field allocation) {
         Field results = allocation.get("devices", "results");
-        if (validateMaxItems(results, MAX_RESULTS)) {
+        if (validateMaxItems(results, MAX_ALLOCATION_RESULTS)) {
             for (Field result : results.items()) {
                 claimRules.validateRequestName(result.get("request"));
-                validateDevice(result);
+                validateDeviceId(result);
                 DeviceRules.validateBindingConditions(result, fieldValidator);
             }
         }
@@ -168,12 +168,12 @@ final class ResourceClaimStatusRules {
         DeviceRules.validateConfiguration(configuration, fieldValidator);
     }
 
-    private void validateDevice(Field device) {
+    private void validateDeviceId(Field device) {
         DeviceRules.validateDriver(device.get("driver"), fieldValidator);
         DeviceRules.validatePoolName(device.get("pool"), fieldValidator);
         fieldValidator.validateString(device.get("device"), Names::dns1123Label);
         Field share = device.get("shareID");
-        if (share.isPresent() && !UUID.matcher(share.text()).matches()) {
+        if (share.isPresent() && !UUID_PATTERN.matcher(share.text()).matches()) {
             fieldValidator.invalidString(
                     share,
                     "uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with lowercase hexadecimal characters");

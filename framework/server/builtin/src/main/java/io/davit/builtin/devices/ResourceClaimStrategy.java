@@ -27,7 +27,7 @@ final class ResourceClaimStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        ResourceClaimRules.check(Field.of(object).get("spec"), FieldValidator.into(errors));
+        ResourceClaimRules.validateSpec(Field.of(object).get("spec"), FieldValidator.reportingTo(errors));
     }
 
     @Override
@@ -41,8 +41,8 @@ final class ResourceClaimStrategy extends KindStrategy {
     /** Deallocating a device removes its status, which only its driver would otherwise remove. */
     @Override
     protected void beforeStatusUpdate(ObjectNode object, ObjectNode old) {
-        Set<List<String>> deallocated = ResourceClaimStatusRules.allocatedDevices(Field.of(old));
-        deallocated.removeAll(ResourceClaimStatusRules.allocatedDevices(Field.of(object)));
+        Set<List<String>> deallocated = ResourceClaimStatusRules.allocatedDeviceIds(Field.of(old));
+        deallocated.removeAll(ResourceClaimStatusRules.allocatedDeviceIds(Field.of(object)));
         if (object.at("/status/devices") instanceof ArrayNode devices) {
             devices.removeIf(device -> deallocated.contains(ResourceClaimStatusRules.deviceId(Field.of(device))));
         }
@@ -53,6 +53,6 @@ final class ResourceClaimStrategy extends KindStrategy {
         // Earlier releases stored allocations without defaults.
         ObjectNode stored = old.deepCopy();
         ResourceClaimDefaults.applyToStatus(stored);
-        new ResourceClaimStatusRules(Field.of(object), Field.of(stored), FieldValidator.into(errors)).check();
+        new ResourceClaimStatusRules(Field.of(object), Field.of(stored), FieldValidator.reportingTo(errors)).validate();
     }
 }

@@ -24,9 +24,9 @@ final class ResourceClaimTemplateStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field template = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         fieldValidator.validateLabels(template.get("metadata", "labels"));
-        ResourceClaimRules.check(template.get("spec"), fieldValidator);
+        ResourceClaimRules.validateSpec(template.get("spec"), fieldValidator);
     }
 
     @Override

@@ -27,22 +27,22 @@ final class ResourceSliceRules {
             "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required";
 
     private final Field spec;
-    private final @Nullable Field old;
+    private final @Nullable Field oldSpec;
     private final FieldValidator fieldValidator;
 
-    ResourceSliceRules(Field spec, @Nullable Field old, FieldValidator fieldValidator) {
+    ResourceSliceRules(Field spec, @Nullable Field oldSpec, FieldValidator fieldValidator) {
         this.spec = spec;
-        this.old = old;
+        this.oldSpec = oldSpec;
         this.fieldValidator = fieldValidator;
     }
 
-    void check() {
+    void validate() {
         DeviceRules.validateDriver(spec.get("driver"), fieldValidator);
         validatePool(spec.get("pool"));
-        if (old != null) {
-            fieldValidator.validateImmutableString(spec.get("pool", "name"), old.get("pool", "name"));
-            fieldValidator.validateImmutableString(spec.get("driver"), old.get("driver"));
-            fieldValidator.validateImmutable(spec.get("nodeName"), old.get("nodeName"));
+        if (oldSpec != null) {
+            fieldValidator.validateImmutableString(spec.get("pool", "name"), oldSpec.get("pool", "name"));
+            fieldValidator.validateImmutableString(spec.get("driver"), oldSpec.get("driver"));
+            fieldValidator.validateImmutable(spec.get("nodeName"), oldSpec.get("nodeName"));
         }
         validateNodeSelection();
         Field devices = spec.get("devices");
@@ -50,26 +50,29 @@ final class ResourceSliceRules {
             fieldValidator.errors().invalid(spec.path(), "", "only one of `sharedCounters` or `devices` is allowed");
         }
         boolean perDevice = spec.get("perDeviceNodeSelection").isTrue();
-        int max =
-                devices.items().stream().anyMatch(ResourceSliceRules::isAdvanced) ? MAX_ADVANCED_DEVICES : MAX_DEVICES;
-        validateSet(
+        int max = devices.items().stream().anyMatch(ResourceSliceRules::usesAdvancedFeatures)
+                ? MAX_ADVANCED_DEVICES
+                : MAX_DEVICES;
+        validateUniqueItems(
                 devices,
                 max,
                 "name",
                 fieldValidator,
-                device -> new SliceDeviceRules(device, findOldDevice(device), perDevice, fieldValidator).check());
-        validateSet(spec.get("sharedCounters"), MAX_COUNTER_SETS, "name", fieldValidator, this::validateCounterSet);
+                device -> new SliceDeviceRules(device, findOldDevice(device), perDevice, fieldValidator).validate());
+        validateUniqueItems(
+                spec.get("sharedCounters"), MAX_COUNTER_SETS, "name", fieldValidator, this::validateCounterSet);
     }
 
     /**
      * Validates each element of a list, and that their names are unique. The elements of an oversized list are skipped.
      */
-    static void validateSet(Field list, int max, String key, FieldValidator fieldValidator, Consumer<Field> check) {
+    static void validateUniqueItems(
+            Field list, int max, String key, FieldValidator fieldValidator, Consumer<Field> itemValidator) {
         if (list.size() > max) {
             fieldValidator.errors().tooMany(list.path(), list.size(), max);
             return;
         }
-        list.items().forEach(check);
+        list.items().forEach(itemValidator);
         Set<String> seen = new HashSet<>();
         for (Field item : list.items()) {
             String name = key.isEmpty() ? item.text() : item.get(key).text();
@@ -79,16 +82,16 @@ final class ResourceSliceRules {
         }
     }
 
-    private static boolean isAdvanced(Field device) {
+    private static boolean usesAdvancedFeatures(Field device) {
         return device.get("taints").size() > 0 || device.get("consumesCounters").size() > 0;
     }
 
     private @Nullable Field findOldDevice(Field device) {
-        if (old == null) {
+        if (oldSpec == null) {
             return null;
         }
         String name = device.get("name").text();
-        return old.get("devices").items().stream()
+        return oldSpec.get("devices").items().stream()
                 .filter(each -> each.get("name").hasValue(name))
                 .findFirst()
                 .orElse(null);
@@ -97,10 +100,10 @@ final class ResourceSliceRules {
     private void validatePool(Field pool) {
         DeviceRules.validatePoolName(pool.get("name"), fieldValidator);
         Field count = pool.get("resourceSliceCount");
-        if (count.number() <= 0) {
-            fieldValidator.errors().invalid(count.path(), count.number(), "must be greater than zero");
+        if (count.longValue() <= 0) {
+            fieldValidator.errors().invalid(count.path(), count.longValue(), "must be greater than zero");
         }
-        if (pool.get("generation").number() < 0) {
+        if (pool.get("generation").longValue() < 0) {
             fieldValidator.invalid(pool.get("generation"), "must be greater than or equal to zero");
         }
     }
@@ -124,7 +127,7 @@ final class ResourceSliceRules {
                         .errors()
                         .invalid(
                                 terms.path(),
-                                DeviceRules.formatTerms(terms),
+                                DeviceRules.formatNodeSelectorTerms(terms),
                                 "must have exactly one node selector term");
             }
         }

@@ -26,8 +26,8 @@ final class ResourceSliceStrategy extends KindStrategy {
     @Override
     public void setDefaults(ObjectNode object) {
         ObjectNode spec = Defaulting.ensureObject(object, "spec");
-        for (ObjectNode device : Defaulting.objects(spec, "devices")) {
-            for (ObjectNode taint : Defaulting.objects(device, "taints")) {
+        for (ObjectNode device : Defaulting.objectItems(spec, "devices")) {
+            for (ObjectNode taint : Defaulting.objectItems(device, "taints")) {
                 if (Field.of(taint).get("effect").isZero()) {
                     taint.remove("effect");
                 }
@@ -48,7 +48,7 @@ final class ResourceSliceStrategy extends KindStrategy {
     protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         dropDisabledFields(object);
         // An empty map is not stored, so it must not advance the generation.
-        for (ObjectNode device : Defaulting.objects(object.get("spec"), "devices")) {
+        for (ObjectNode device : Defaulting.objectItems(object.get("spec"), "devices")) {
             if (device.path("capacity").isEmpty()) {
                 device.remove("capacity");
             }
@@ -57,7 +57,7 @@ final class ResourceSliceStrategy extends KindStrategy {
 
     /** Drops the fields of disabled features: list-valued attributes, and devices that map to node resources. */
     private static void dropDisabledFields(ObjectNode object) {
-        for (ObjectNode device : Defaulting.objects(Defaulting.objectOrNull(object, "spec"), "devices")) {
+        for (ObjectNode device : Defaulting.objectItems(Defaulting.objectOrNull(object, "spec"), "devices")) {
             device.remove("nodeAllocatableResourceMappings");
             if (device.get("attributes") instanceof ObjectNode attributes) {
                 attributes.values().forEach(attribute -> {
@@ -71,12 +71,13 @@ final class ResourceSliceStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        new ResourceSliceRules(Field.of(object).get("spec"), null, FieldValidator.into(errors)).check();
+        new ResourceSliceRules(Field.of(object).get("spec"), null, FieldValidator.reportingTo(errors)).validate();
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        new ResourceSliceRules(Field.of(object).get("spec"), Field.of(old).get("spec"), FieldValidator.into(errors))
-                .check();
+        new ResourceSliceRules(
+                        Field.of(object).get("spec"), Field.of(old).get("spec"), FieldValidator.reportingTo(errors))
+                .validate();
     }
 }

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 final class SliceDeviceRules {
 
     private static final int MAX_ATTRIBUTES_AND_CAPACITIES = 32;
-    private static final int MAX_VALUES = 48;
+    private static final int MAX_ATTRIBUTE_VALUES = 48;
     private static final int MAX_TAINTS = 16;
-    private static final int MAX_CONSUMPTIONS = 2;
+    private static final int MAX_COUNTER_CONSUMPTIONS = 2;
     private static final int MAX_COUNTERS = 32;
     private static final int MAX_VALUE_LENGTH = 64;
     private static final int MAX_KEY_LENGTH = 63 + 1 + 32;
-    private static final Pattern VERSION = Pattern.compile("(0|[1-9]\\d*)\\.(0|[1-9]\\d*)\\.(0|[1-9]\\d*)"
+    private static final Pattern SEMVER_PATTERN = Pattern.compile("(0|[1-9]\\d*)\\.(0|[1-9]\\d*)\\.(0|[1-9]\\d*)"
             + "(-(0|[1-9]\\d*|\\d*[a-zA-Z-][a-zA-Z0-9-]*)(\\.(0|[1-9]\\d*|\\d*[a-zA-Z-][a-zA-Z0-9-]*))*)?"
             + "(\\+[a-zA-Z0-9-]+(\\.[a-zA-Z0-9-]+)*)?");
     private static final String NODE_SELECTION_MESSAGE =
@@ -29,21 +29,22 @@ final class SliceDeviceRules {
                     + " `perDeviceNodeSelection` is set to true in the ResourceSlice spec";
 
     private final Field device;
-    private final @Nullable Field old;
+    private final @Nullable Field oldDevice;
     private final boolean perDeviceNodeSelection;
     private final FieldValidator fieldValidator;
 
     /**
      * @param perDeviceNodeSelection whether nodes are selected per device instead of for the slice
      */
-    SliceDeviceRules(Field device, @Nullable Field old, boolean perDeviceNodeSelection, FieldValidator fieldValidator) {
+    SliceDeviceRules(
+            Field device, @Nullable Field oldDevice, boolean perDeviceNodeSelection, FieldValidator fieldValidator) {
         this.device = device;
-        this.old = old;
+        this.oldDevice = oldDevice;
         this.perDeviceNodeSelection = perDeviceNodeSelection;
         this.fieldValidator = fieldValidator;
     }
 
-    void check() {
+    void validate() {
         fieldValidator.validateString(device.get("name"), Names::dns1123Label);
         Field attributes = device.get("attributes");
         int entryCount = attributes.size() + device.get("capacity").size();
@@ -52,19 +53,20 @@ final class SliceDeviceRules {
                     entryCount,
                     "the total number of attributes and capacities must not exceed " + MAX_ATTRIBUTES_AND_CAPACITIES);
         }
-        if (attributes.size() > MAX_VALUES) {
-            reportInvalidCount(attributes.size(), "the total number of attribute values must not exceed " + MAX_VALUES);
+        if (attributes.size() > MAX_ATTRIBUTE_VALUES) {
+            reportInvalidCount(
+                    attributes.size(), "the total number of attribute values must not exceed " + MAX_ATTRIBUTE_VALUES);
         }
         for (Field.Entry attribute : attributes.entries()) {
             DeviceRules.validateQualifiedName(attribute.key(), attributes.path(), fieldValidator);
-            validateAttribute(attribute.value().withPath(attributes.path().key(truncate(attribute.key()))));
+            validateAttribute(attribute.value().withPath(attributes.path().key(truncateKey(attribute.key()))));
         }
         validateCapacities(device.get("capacity"));
-        if (old == null || !old.get("taints").semanticallyEquals(device.get("taints"))) {
+        if (oldDevice == null || !oldDevice.get("taints").semanticallyEquals(device.get("taints"))) {
             validateTaints(device.get("taints"));
         }
-        ResourceSliceRules.validateSet(
-                device.get("consumesCounters"), MAX_CONSUMPTIONS, "counterSet", fieldValidator, consumption -> {
+        ResourceSliceRules.validateUniqueItems(
+                device.get("consumesCounters"), MAX_COUNTER_CONSUMPTIONS, "counterSet", fieldValidator, consumption -> {
                     fieldValidator.requireString(consumption.get("counterSet"), Names::dns1123Label);
                     ResourceSliceRules.validateCounters(consumption.get("counters"), MAX_COUNTERS, fieldValidator);
                 });
@@ -77,7 +79,7 @@ final class SliceDeviceRules {
     }
 
     /** Abbreviates a long key for error messages by omitting its middle. */
-    private static String truncate(String key) {
+    private static String truncateKey(String key) {
         int rest = MAX_KEY_LENGTH - 3;
         return key.length() <= MAX_KEY_LENGTH
                 ? key
@@ -91,7 +93,7 @@ final class SliceDeviceRules {
             fieldValidator.validateMaxLength(text, MAX_VALUE_LENGTH);
         }
         if (version.isPresent()) {
-            if (!VERSION.matcher(version.text()).matches()) {
+            if (!SEMVER_PATTERN.matcher(version.text()).matches()) {
                 fieldValidator.invalidString(version, "must be a string compatible with semver.org spec 2.0.0");
             }
             fieldValidator.validateMaxLength(version, MAX_VALUE_LENGTH);
@@ -109,10 +111,10 @@ final class SliceDeviceRules {
         boolean shared = device.get("allowMultipleAllocations").isTrue();
         for (Field.Entry entry : capacities.entries()) {
             DeviceRules.validateQualifiedName(entry.key(), capacities.path(), fieldValidator);
-            Field capacity = entry.value().withPath(capacities.path().key(truncate(entry.key())));
+            Field capacity = entry.value().withPath(capacities.path().key(truncateKey(entry.key())));
             Field policy = capacity.get("requestPolicy");
             if (policy.isPresent() && shared) {
-                new CapacityRules(capacity.get("value").quantity(), policy, fieldValidator).check();
+                new CapacityRules(capacity.get("value").quantity(), policy, fieldValidator).validate();
             } else if (policy.isPresent()) {
                 fieldValidator.forbidden(policy, "allowMultipleAllocations must be true");
             }
@@ -127,7 +129,7 @@ final class SliceDeviceRules {
         for (Field taint : taints.items()) {
             fieldValidator.validateString(taint.get("key"), Labels::key);
             fieldValidator.validateString(taint.get("value"), Labels::value);
-            DeviceRules.validateEffect(taint.get("effect"), true, fieldValidator);
+            DeviceRules.validateTaintEffect(taint.get("effect"), true, fieldValidator);
         }
     }
 

@@ -25,18 +25,18 @@ final class EndpointColumns {
         List<String> all = new ArrayList<>();
         for (JsonNode subset : subsets) {
             List<String> hosts = new ArrayList<>();
-            subset.path("addresses").forEach(each -> hosts.add(Cells.text(each, "ip")));
+            subset.path("addresses").forEach(each -> hosts.add(Cells.stringAt(each, "ip")));
             if (subset.path("ports").isEmpty()) {
                 all.addAll(hosts);
             }
             for (JsonNode port : subset.path("ports")) {
-                hosts.forEach(host -> all.add(withPort(host, Cells.integer(port, "port"))));
+                hosts.forEach(host -> all.add(joinHostPort(host, Cells.longAt(port, "port"))));
             }
         }
         return subsets.isEmpty() ? Cells.NONE : Cells.joinTruncated(all, 3, ",");
     }
 
-    private static String withPort(String host, long port) {
+    private static String joinHostPort(String host, long port) {
         return host.contains(":") ? "[" + host + "]:" + port : host + ":" + port;
     }
 
@@ -45,7 +45,7 @@ final class EndpointColumns {
                 .textColumn(
                         "AddressType",
                         "The type of the addresses: IPv4, IPv6 or FQDN.",
-                        s -> Cells.text(s, "addressType"))
+                        s -> Cells.stringAt(s, "addressType"))
                 .textColumn("Ports", "The first few ports.", EndpointColumns::formatSlicePorts)
                 .textColumn("Endpoints", "The first few addresses.", EndpointColumns::formatSliceAddresses)
                 .ageColumn()
@@ -54,12 +54,12 @@ final class EndpointColumns {
 
     private static String formatSlicePorts(ObjectNode slice) {
         List<String> all = new ArrayList<>();
-        slice.path("ports").forEach(port -> all.add(Cells.textOr(formatSlicePort(port), port, "port")));
+        slice.path("ports").forEach(port -> all.add(Cells.stringOr(formatSlicePort(port), port, "port")));
         return unsetIfEmpty(Cells.joinTruncated(all, 3, ","));
     }
 
     private static String formatSlicePort(JsonNode port) {
-        return Cells.has(port, "name") ? Cells.text(port, "name") : "*";
+        return Cells.hasField(port, "name") ? Cells.stringAt(port, "name") : "*";
     }
 
     private static String formatSliceAddresses(ObjectNode slice) {

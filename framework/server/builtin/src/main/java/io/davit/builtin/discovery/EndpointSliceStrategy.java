@@ -34,7 +34,7 @@ final class EndpointSliceStrategy extends KindStrategy {
 
     @Override
     public void setDefaults(ObjectNode object) {
-        for (ObjectNode port : Defaulting.objects(object, "ports")) {
+        for (ObjectNode port : Defaulting.objectItems(object, "ports")) {
             if (Field.of(port).get("name").isAbsent()) {
                 port.put("name", "");
             }
@@ -45,24 +45,24 @@ final class EndpointSliceStrategy extends KindStrategy {
     @Override
     protected void beforeCreate(ObjectNode object) {
         Meta.of(object).generation(1);
-        dropTopology(object);
+        dropDeprecatedTopology(object);
     }
 
     /** A field that is dropped here still counts as a change. */
     @Override
     protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         long generation = Meta.of(old).generation();
-        Meta.of(object).generation(contentChanged(object, old) ? generation + 1 : generation);
-        dropTopology(object);
+        Meta.of(object).generation(hasContentChanged(object, old) ? generation + 1 : generation);
+        dropDeprecatedTopology(object);
     }
 
     /** Drops {@code deprecatedTopology}, which v1 replaces with dedicated fields. */
-    private static void dropTopology(ObjectNode object) {
-        Defaulting.objects(object, "endpoints").forEach(endpoint -> endpoint.remove("deprecatedTopology"));
+    private static void dropDeprecatedTopology(ObjectNode object) {
+        Defaulting.objectItems(object, "endpoints").forEach(endpoint -> endpoint.remove("deprecatedTopology"));
     }
 
     @Override
-    protected boolean contentChanged(ObjectNode object, ObjectNode old) {
+    protected boolean hasContentChanged(ObjectNode object, ObjectNode old) {
         return !Meta.of(object).labels().equals(Meta.of(old).labels())
                 || List.of("addressType", "endpoints", "ports").stream()
                         .anyMatch(field -> !SemanticEquality.equal(object.get(field), old.get(field)));
@@ -73,7 +73,7 @@ final class EndpointSliceStrategy extends KindStrategy {
         validateSlice(object, Set.of(), errors);
     }
 
-    private static Set<String> addresses(ObjectNode object) {
+    private static Set<String> collectAddresses(ObjectNode object) {
         Set<String> all = new HashSet<>();
         Field.of(object)
                 .get("endpoints")
@@ -87,7 +87,7 @@ final class EndpointSliceStrategy extends KindStrategy {
      */
     private static void validateSlice(ObjectNode object, Set<String> oldAddresses, FieldErrors errors) {
         Field slice = Field.of(object);
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field type = slice.get("addressType");
         if (fieldValidator.requireNonEmpty(type)) {
             fieldValidator.validateOneOf(type, "FQDN", "IPv4", "IPv6");
@@ -155,7 +155,7 @@ final class EndpointSliceStrategy extends KindStrategy {
                     return;
                 }
                 Ip parsed = Ip.lenient(address.text());
-                if (parsed != null && !IpValidation.family(parsed).equals(type)) {
+                if (parsed != null && !IpValidation.familyName(parsed).equals(type)) {
                     fieldValidator
                             .errors()
                             .invalid(addresses.path(), address.text(), "must be an " + type + " address");
@@ -200,8 +200,8 @@ final class EndpointSliceStrategy extends KindStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        validateSlice(object, addresses(old), errors);
-        FieldValidator.into(errors)
+        validateSlice(object, collectAddresses(old), errors);
+        FieldValidator.reportingTo(errors)
                 .validateImmutable(
                         Field.of(object).get("addressType"), Field.of(old).get("addressType"));
     }
@@ -217,7 +217,7 @@ final class EndpointSliceStrategy extends KindStrategy {
         }
         for (Field endpoint : slice.get("endpoints").items()) {
             for (Field address : endpoint.get("addresses").items()) {
-                IpValidation.addressWarning(address.path().toString(), address.text())
+                IpValidation.addressWarnings(address.path().toString(), address.text())
                         .forEach(warn);
             }
         }

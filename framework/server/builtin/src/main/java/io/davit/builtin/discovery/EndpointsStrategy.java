@@ -21,14 +21,14 @@ final class EndpointsStrategy extends KindStrategy {
 
     @Override
     public void setDefaults(ObjectNode object) {
-        for (ObjectNode subset : Defaulting.objects(object, "subsets")) {
-            Defaulting.objects(subset, "ports").forEach(port -> Defaulting.defaultString(port, "protocol", "TCP"));
+        for (ObjectNode subset : Defaulting.objectItems(object, "subsets")) {
+            Defaulting.objectItems(subset, "ports").forEach(port -> Defaulting.defaultString(port, "protocol", "TCP"));
         }
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         for (Field subset : Field.of(object).get("subsets").items()) {
             Field ready = subset.get("addresses");
             Field notReady = subset.get("notReadyAddresses");
@@ -75,7 +75,8 @@ final class EndpointsStrategy extends KindStrategy {
             for (String list : List.of("addresses", "notReadyAddresses")) {
                 for (Field address : subset.get(list).items()) {
                     Field ip = address.get("ip");
-                    IpValidation.addressWarning(ip.path().toString(), ip.text()).forEach(warn);
+                    IpValidation.addressWarnings(ip.path().toString(), ip.text())
+                            .forEach(warn);
                 }
             }
         }

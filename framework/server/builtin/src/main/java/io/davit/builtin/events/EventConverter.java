@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Converts between {@code events.k8s.io} Events and the stored core Events, which name the same fields differently. */
 public final class EventConverter implements Converter {
 
-    private static final Map<String, String> STORED_NAMES = Map.of(
+    private static final Map<String, String> STORED_FIELD_NAMES = Map.of(
             "regarding", "involvedObject",
             "note", "message",
             "reportingController", "reportingComponent",
@@ -20,14 +20,14 @@ public final class EventConverter implements Converter {
             "deprecatedCount", "count");
 
     @Override
-    public ObjectNode toStored(ObjectNode served) {
-        STORED_NAMES.forEach((other, stored) -> renameField(served, other, stored));
+    public ObjectNode toStorageVersion(ObjectNode served) {
+        STORED_FIELD_NAMES.forEach((other, stored) -> renameField(served, other, stored));
         return served.put("apiVersion", "v1");
     }
 
     @Override
-    public ObjectNode toServed(ObjectNode stored) {
-        STORED_NAMES.forEach((other, name) -> renameField(stored, name, other));
+    public ObjectNode toServedVersion(ObjectNode stored) {
+        STORED_FIELD_NAMES.forEach((other, name) -> renameField(stored, name, other));
         for (String text : List.of("reportingController", "reportingInstance")) {
             if (Field.of(stored).get(text).isZero()) {
                 stored.remove(text);

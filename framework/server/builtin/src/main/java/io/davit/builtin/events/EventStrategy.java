@@ -41,11 +41,11 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
     private static final Set<String> STRING_FIELDS =
             Set.of("reason", "message", "type", "action", "reportingComponent", "reportingInstance");
 
-    private final boolean strict;
+    private final boolean strictValidation;
 
-    EventStrategy(boolean strict) {
-        super(strict ? Names::dns1123Subdomain : Names::pathSegment);
-        this.strict = strict;
+    EventStrategy(boolean strictValidation) {
+        super(strictValidation ? Names::dns1123Subdomain : Names::pathSegment);
+        this.strictValidation = strictValidation;
     }
 
     @Override
@@ -56,9 +56,9 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field event = Field.of(object);
-        FieldValidator fieldValidator = FieldValidator.into(errors);
-        validateLegacy(event, fieldValidator);
-        if (!strict) {
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
+        validateLegacyEvent(event, fieldValidator);
+        if (!strictValidation) {
             return;
         }
         validateSeries(event.get("series"), fieldValidator);
@@ -89,22 +89,22 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
         return switch (field) {
             case "involvedObject" ->
                 GoStructFormat.format("ObjectReference", value.isAbsent() ? Json.object() : value.value());
-            case "related" -> GoStructFormat.format("ObjectReference", value.object());
+            case "related" -> GoStructFormat.format("ObjectReference", value.objectOrNull());
             case "source" -> GoStructFormat.format("EventSource", value.isAbsent() ? Json.object() : value.value());
             default -> value.errorValue();
         };
     }
 
-    private void validateLegacy(Field event, FieldValidator fieldValidator) {
+    private void validateLegacyEvent(Field event, FieldValidator fieldValidator) {
         Field field = event.get("involvedObject", "namespace");
         String namespace = event.get("metadata", "namespace").text();
-        boolean timed = !event.get("eventTime").isZero();
-        boolean clusterWide = namespace.equals("default") || (timed && namespace.equals("kube-system"));
-        boolean fits = field.text().isEmpty() ? clusterWide : timed || field.hasValue(namespace);
-        if (!fits) {
+        boolean hasEventTime = !event.get("eventTime").isZero();
+        boolean clusterWide = namespace.equals("default") || (hasEventTime && namespace.equals("kube-system"));
+        boolean namespaceMatches = field.text().isEmpty() ? clusterWide : hasEventTime || field.hasValue(namespace);
+        if (!namespaceMatches) {
             fieldValidator.invalidString(field, "does not match event.namespace");
         }
-        if (timed) {
+        if (hasEventTime) {
             validateWithEventTime(event, fieldValidator);
         }
         fieldValidator.validateString(
@@ -113,7 +113,7 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
 
     private void validateWithEventTime(Field event, FieldValidator fieldValidator) {
         Field reporter = event.get("reportingComponent")
-                .withPath(FieldPath.of(strict ? "reportingController" : "reportingComponent"));
+                .withPath(FieldPath.of(strictValidation ? "reportingController" : "reportingComponent"));
         fieldValidator.requireNonEmpty(reporter);
         fieldValidator.validateQualifiedName(reporter);
         for (String text : List.of("reportingInstance", "action", "reason")) {
@@ -123,9 +123,9 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
         validateMaxLength(event.get("message"), MAX_NOTE_LENGTH, fieldValidator);
     }
 
-    private static void validateMaxLength(Field text, int max, FieldValidator fieldValidator) {
-        if (text.text().getBytes(StandardCharsets.UTF_8).length > max) {
-            fieldValidator.errors().invalid(text.path(), "", "can have at most " + max + " characters");
+    private static void validateMaxLength(Field field, int max, FieldValidator fieldValidator) {
+        if (field.text().getBytes(StandardCharsets.UTF_8).length > max) {
+            fieldValidator.errors().invalid(field.path(), "", "can have at most " + max + " characters");
         }
     }
 
@@ -133,7 +133,7 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
         if (series.isAbsent()) {
             return;
         }
-        if (series.get("count").number() < 2) {
+        if (series.get("count").longValue() < 2) {
             fieldValidator.errors().invalid(series.get("count").path(), "", "should be at least 2");
         }
         if (series.get("lastObservedTime").isZero()) {
@@ -143,11 +143,11 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field now = Field.of(object);
         Field before = Field.of(old);
-        validateLegacy(now, fieldValidator);
-        if (!strict) {
+        validateLegacyEvent(now, fieldValidator);
+        if (!strictValidation) {
             return;
         }
         if (!now.get("series").semanticallyEquals(before.get("series"))) {

@@ -23,19 +23,19 @@ final class FlowControlColumns {
                 .textColumn(
                         "PriorityLevel",
                         "The priority level of matching requests.",
-                        f -> Cells.text(f, "spec", "priorityLevelConfiguration", "name"))
+                        f -> Cells.stringAt(f, "spec", "priorityLevelConfiguration", "name"))
                 .numberColumn(
                         "MatchingPrecedence",
                         "The matching order; lower values take precedence.",
-                        f -> Cells.integer(f, "spec", "matchingPrecedence"))
+                        f -> Cells.longAt(f, "spec", "matchingPrecedence"))
                 .textColumn(
                         "DistinguisherMethod",
                         "How matching requests are divided into flows.",
-                        f -> Cells.textOr(Cells.NONE, f, "spec", "distinguisherMethod", "type"))
+                        f -> Cells.stringOr(Cells.NONE, f, "spec", "distinguisherMethod", "type"))
                 .ageColumn()
                 .textColumn("MissingPL", "Whether the referenced priority level is missing.", f -> {
-                    JsonNode dangling = Cells.condition(f, "Dangling");
-                    return dangling == null ? "?" : Cells.text(dangling, "status");
+                    JsonNode dangling = Cells.findCondition(f, "Dangling");
+                    return dangling == null ? "?" : Cells.stringAt(dangling, "status");
                 })
                 .sortedBy(BY_PRECEDENCE)
                 .build();
@@ -44,35 +44,42 @@ final class FlowControlColumns {
     static TablePrinter forPriorityLevels() {
         return TablePrinterBuilder.withNameColumn()
                 .textColumn(
-                        "Type", "Whether the priority level is Limited or Exempt.", p -> Cells.text(p, "spec", "type"))
+                        "Type",
+                        "Whether the priority level is Limited or Exempt.",
+                        p -> Cells.stringAt(p, "spec", "type"))
                 .column(
                         "NominalConcurrencyShares",
                         "string",
                         "",
                         "The priority level's share of the server's concurrency limit.",
-                        (p, now) -> orNone(Cells.at(p, "spec", "limited", "nominalConcurrencyShares")))
-                .column("Queues", "string", "", "The number of queues.", (p, now) -> orNone(queuing(p, "queues")))
+                        (p, now) -> numberOrNone(Cells.nodeAt(p, "spec", "limited", "nominalConcurrencyShares")))
+                .column(
+                        "Queues",
+                        "string",
+                        "",
+                        "The number of queues.",
+                        (p, now) -> numberOrNone(queuingField(p, "queues")))
                 .column(
                         "HandSize",
                         "string",
                         "",
                         "The number of queues that shuffle sharding considers for a flow.",
-                        (p, now) -> orNone(queuing(p, "handSize")))
+                        (p, now) -> numberOrNone(queuingField(p, "handSize")))
                 .column(
                         "QueueLengthLimit",
                         "string",
                         "",
                         "The maximum number of requests in a queue.",
-                        (p, now) -> orNone(queuing(p, "queueLengthLimit")))
+                        (p, now) -> numberOrNone(queuingField(p, "queueLengthLimit")))
                 .ageColumn()
                 .build();
     }
 
-    private static JsonNode queuing(ObjectNode level, String field) {
-        return Cells.at(level, "spec", "limited", "limitResponse", "queuing", field);
+    private static JsonNode queuingField(ObjectNode level, String field) {
+        return Cells.nodeAt(level, "spec", "limited", "limitResponse", "queuing", field);
     }
 
-    private static JsonNode orNone(JsonNode value) {
+    private static JsonNode numberOrNone(JsonNode value) {
         return value.isNumber() ? value : StringNode.valueOf(Cells.NONE);
     }
 }

@@ -13,12 +13,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** Validates a FlowSchema rule: its subjects, and its resource and non-resource rules. */
 final class FlowRules {
 
-    private static final List<String> VERBS =
+    private static final List<String> SUPPORTED_VERBS =
             List.of("create", "delete", "deletecollection", "get", "list", "patch", "proxy", "update", "watch");
 
     private FlowRules() {}
 
-    static void check(Field rule, FieldValidator fieldValidator) {
+    static void validateRule(Field rule, FieldValidator fieldValidator) {
         Field subjects = rule.get("subjects");
         if (subjects.size() == 0) {
             fieldValidator.required(subjects, "subjects must contain at least one value");
@@ -27,8 +27,8 @@ final class FlowRules {
         if (rule.get("resourceRules").size() + rule.get("nonResourceRules").size() == 0) {
             fieldValidator.required(rule, "at least one of resourceRules and nonResourceRules has to be non-empty");
         }
-        rule.get("resourceRules").items().forEach(each -> validateResources(each, fieldValidator));
-        rule.get("nonResourceRules").items().forEach(each -> validatePaths(each, fieldValidator));
+        rule.get("resourceRules").items().forEach(each -> validateResourceRule(each, fieldValidator));
+        rule.get("nonResourceRules").items().forEach(each -> validateNonResourceRule(each, fieldValidator));
     }
 
     static void validateConditions(ObjectNode object, FieldErrors errors) {
@@ -38,7 +38,7 @@ final class FlowRules {
             if (!types.add(type.text())) {
                 errors.duplicate(type.path(), type.text());
             }
-            FieldValidator.into(errors).requireNonEmpty(type);
+            FieldValidator.reportingTo(errors).requireNonEmpty(type);
         }
     }
 
@@ -47,7 +47,7 @@ final class FlowRules {
         if (!fieldValidator.validateOneOf(subject.get("kind"), "Group", "ServiceAccount", "User")) {
             return;
         }
-        String kindField = lowerFirst(kind);
+        String kindField = uncapitalize(kind);
         if (subject.get(kindField).isAbsent()) {
             fieldValidator.required(
                     subject.get(kindField), kindField + " is required when subject kind is '" + kind + "'");
@@ -55,15 +55,15 @@ final class FlowRules {
             validateSubjectName(subject.get(kindField), kind, fieldValidator);
         }
         for (String other : List.of("ServiceAccount", "User", "Group")) {
-            Field field = subject.get(lowerFirst(other));
+            Field field = subject.get(uncapitalize(other));
             if (!other.equals(kind) && field.isPresent()) {
                 fieldValidator.forbidden(
-                        field, lowerFirst(other) + " is forbidden when subject kind is not '" + other + "'");
+                        field, uncapitalize(other) + " is forbidden when subject kind is not '" + other + "'");
             }
         }
     }
 
-    private static String lowerFirst(String kind) {
+    private static String uncapitalize(String kind) {
         return kind.substring(0, 1).toLowerCase(Locale.ROOT) + kind.substring(1);
     }
 
@@ -89,8 +89,8 @@ final class FlowRules {
             fieldValidator.required(verbs, "verbs must contain at least one value");
         } else if (validateWildcardIsAlone(verbs, "verbs", fieldValidator)
                 && !verbs.strings().equals(List.of("*"))
-                && !VERBS.containsAll(verbs.strings())) {
-            fieldValidator.errors().notSupported(verbs.path(), verbs.value(), VERBS);
+                && !SUPPORTED_VERBS.containsAll(verbs.strings())) {
+            fieldValidator.errors().notSupported(verbs.path(), verbs.value(), SUPPORTED_VERBS);
         }
     }
 
@@ -102,7 +102,7 @@ final class FlowRules {
         return !mixed;
     }
 
-    private static void validateResources(Field rule, FieldValidator fieldValidator) {
+    private static void validateResourceRule(Field rule, FieldValidator fieldValidator) {
         validateVerbs(rule.get("verbs"), fieldValidator);
         if (rule.get("apiGroups").size() == 0) {
             fieldValidator.required(rule.get("apiGroups"), "resource rules must supply at least one api group");
@@ -129,18 +129,18 @@ final class FlowRules {
                         namespace, "each member of this list must be '*' or a DNS-1123 label; " + problem));
     }
 
-    private static void validatePaths(Field rule, FieldValidator fieldValidator) {
+    private static void validateNonResourceRule(Field rule, FieldValidator fieldValidator) {
         validateVerbs(rule.get("verbs"), fieldValidator);
         Field urls = rule.get("nonResourceURLs");
         if (urls.size() == 0) {
             fieldValidator.required(urls, "nonResourceURLs must contain at least one value");
         } else if (validateWildcardIsAlone(urls, "non-resource URLs", fieldValidator)
                 && !urls.strings().equals(List.of("*"))) {
-            urls.items().forEach(url -> validatePath(url, fieldValidator));
+            urls.items().forEach(url -> validateNonResourceUrl(url, fieldValidator));
         }
     }
 
-    private static void validatePath(Field url, FieldValidator fieldValidator) {
+    private static void validateNonResourceUrl(Field url, FieldValidator fieldValidator) {
         String text = url.text();
         if (text.isEmpty()) {
             fieldValidator.invalidString(url, "must not be empty");

@@ -28,7 +28,7 @@ final class FlowSchemaStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         validatePrecedence(spec.get("matchingPrecedence"), Meta.of(object).name(), fieldValidator);
         Field method = spec.get("distinguisherMethod");
         if (method.isPresent()
@@ -44,17 +44,17 @@ final class FlowSchemaStrategy extends KindStrategy {
         } else {
             fieldValidator.validateString(level, Names::dns1123Subdomain);
         }
-        spec.get("rules").items().forEach(rule -> FlowRules.check(rule, fieldValidator));
+        spec.get("rules").items().forEach(rule -> FlowRules.validateRule(rule, fieldValidator));
     }
 
     private static void validatePrecedence(Field precedence, String name, FieldValidator fieldValidator) {
-        if (precedence.number() <= 0) {
+        if (precedence.longValue() <= 0) {
             fieldValidator.invalid(precedence, "must be a positive value");
         }
-        if (precedence.number() > MAX_PRECEDENCE) {
+        if (precedence.longValue() > MAX_PRECEDENCE) {
             fieldValidator.invalid(precedence, "must not be greater than " + MAX_PRECEDENCE);
         }
-        if (precedence.number() == 1 && !name.equals("exempt")) {
+        if (precedence.longValue() == 1 && !name.equals("exempt")) {
             fieldValidator.invalid(precedence, "only the schema named 'exempt' may have matchingPrecedence 1");
         }
     }

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class PriorityLevelStrategy extends KindStrategy {
 
     private static final int MAX_QUEUES = 10_000_000;
-    private static final int MAX_ENTROPY = 60;
+    private static final int MAX_ENTROPY_BITS = 60;
 
     PriorityLevelStrategy() {
         super(Names::dns1123Subdomain, Trait.STATUS, Trait.GENERATION);
@@ -41,7 +41,7 @@ final class PriorityLevelStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field type = spec.get("type");
         if (!fieldValidator.requireNonEmpty(type)) {
             return;
@@ -55,8 +55,8 @@ final class PriorityLevelStrategy extends KindStrategy {
                 if (limited.isPresent()) {
                     fieldValidator.forbidden(limited, "must be nil if the type is not Limited");
                 }
-                validateShares(spec.get("exempt"), fieldValidator);
-                validateLendable(spec.get("exempt"), fieldValidator);
+                validateConcurrencyShares(spec.get("exempt"), fieldValidator);
+                validateLendablePercent(spec.get("exempt"), fieldValidator);
             }
             case "Limited" -> {
                 if (spec.get("exempt").isPresent()) {
@@ -65,7 +65,7 @@ final class PriorityLevelStrategy extends KindStrategy {
                 if (limited.isAbsent()) {
                     fieldValidator.required(limited, "must not be empty when type is Limited");
                 } else {
-                    validateLimited(limited, fieldValidator);
+                    validateLimitedConfiguration(limited, fieldValidator);
                 }
             }
             default -> fieldValidator.validateOneOf(type, "Exempt", "Limited");
@@ -79,30 +79,30 @@ final class PriorityLevelStrategy extends KindStrategy {
         }
     }
 
-    private static void validateLimited(Field limited, FieldValidator fieldValidator) {
-        validateShares(limited, fieldValidator);
-        validateResponse(limited.get("limitResponse"), fieldValidator);
-        validateLendable(limited, fieldValidator);
+    private static void validateLimitedConfiguration(Field limited, FieldValidator fieldValidator) {
+        validateConcurrencyShares(limited, fieldValidator);
+        validateLimitResponse(limited.get("limitResponse"), fieldValidator);
+        validateLendablePercent(limited, fieldValidator);
         Field borrowing = limited.get("borrowingLimitPercent");
-        if (borrowing.number() < 0) {
+        if (borrowing.longValue() < 0) {
             fieldValidator.invalid(borrowing, "if specified, must be a non-negative integer");
         }
     }
 
-    private static void validateShares(Field level, FieldValidator fieldValidator) {
-        if (level.get("nominalConcurrencyShares").number() < 0) {
+    private static void validateConcurrencyShares(Field level, FieldValidator fieldValidator) {
+        if (level.get("nominalConcurrencyShares").longValue() < 0) {
             fieldValidator.invalid(level.get("nominalConcurrencyShares"), "must be a non-negative integer");
         }
     }
 
-    private static void validateLendable(Field level, FieldValidator fieldValidator) {
+    private static void validateLendablePercent(Field level, FieldValidator fieldValidator) {
         Field lendable = level.get("lendablePercent");
-        if (lendable.number() < 0 || lendable.number() > 100) {
+        if (lendable.longValue() < 0 || lendable.longValue() > 100) {
             fieldValidator.invalid(lendable, "must be between 0 and 100, inclusive");
         }
     }
 
-    private static void validateResponse(Field response, FieldValidator fieldValidator) {
+    private static void validateLimitResponse(Field response, FieldValidator fieldValidator) {
         Field queuing = response.get("queuing");
         switch (response.get("type").text()) {
             case "" -> fieldValidator.required(response.get("type"));
@@ -127,28 +127,28 @@ final class PriorityLevelStrategy extends KindStrategy {
         Field handSize = queuing.get("handSize");
         validatePositive(queuing.get("queueLengthLimit"), fieldValidator);
         validatePositive(queues, fieldValidator);
-        if (queues.number() > MAX_QUEUES) {
+        if (queues.longValue() > MAX_QUEUES) {
             fieldValidator.invalid(queues, "must not be greater than " + MAX_QUEUES);
         }
         if (!validatePositive(handSize, fieldValidator)) {
             return;
         }
-        double bits = Math.ceil(Math.log(queues.number()) / Math.log(2) * handSize.number());
-        if (handSize.number() > queues.number()) {
-            fieldValidator.invalid(handSize, "should not be greater than queues (" + queues.number() + ")");
-        } else if (bits > MAX_ENTROPY) {
+        double bits = Math.ceil(Math.log(queues.longValue()) / Math.log(2) * handSize.longValue());
+        if (handSize.longValue() > queues.longValue()) {
+            fieldValidator.invalid(handSize, "should not be greater than queues (" + queues.longValue() + ")");
+        } else if (bits > MAX_ENTROPY_BITS) {
             fieldValidator.invalid(
                     handSize,
-                    "required entropy bits of deckSize " + queues.number() + " and handSize " + handSize.number()
-                            + " should not be greater than " + MAX_ENTROPY);
+                    "required entropy bits of deckSize " + queues.longValue() + " and handSize " + handSize.longValue()
+                            + " should not be greater than " + MAX_ENTROPY_BITS);
         }
     }
 
     private static boolean validatePositive(Field number, FieldValidator fieldValidator) {
-        if (number.number() <= 0) {
+        if (number.longValue() <= 0) {
             fieldValidator.invalid(number, "must be positive");
         }
-        return number.number() > 0;
+        return number.longValue() > 0;
     }
 
     @Override

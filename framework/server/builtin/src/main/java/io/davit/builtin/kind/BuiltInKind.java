@@ -42,7 +42,7 @@ public record BuiltInKind(
     /** The builder of a {@link BuiltInKind}. */
     public static final class KindBuilder {
 
-        private static final Set<String> VERBS =
+        private static final Set<String> DEFAULT_VERBS =
                 Set.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
         private static final Set<String> SUBRESOURCE_VERBS = Set.of("get", "patch", "update");
 
@@ -50,14 +50,14 @@ public record BuiltInKind(
         private final ResourceDefinition.Builder definition;
         private GroupVersionResource storageVersion;
         private Converter converter = Converter.IDENTITY;
-        private MetadataChecks checks = MetadataChecks.DEFAULT;
+        private MetadataChecks metadataChecks = MetadataChecks.DEFAULT;
         private final Map<String, String> fields = new LinkedHashMap<>();
 
         private KindBuilder(GroupVersionKind kind, String resource) {
             this.kind = kind;
             this.storageVersion = kind.groupVersion().resource(resource);
             this.definition = ResourceDefinition.builder(kind, resource)
-                    .verbs(VERBS)
+                    .verbs(DEFAULT_VERBS)
                     .schema(() -> BuiltInSchemas.schemaFor(kind));
         }
 
@@ -106,10 +106,10 @@ public record BuiltInKind(
         }
 
         /** Adds a subresource with its own kind and verbs. */
-        public KindBuilder subresource(String name, String apiVersion, String partKind, String... verbs) {
+        public KindBuilder subresource(String name, String apiVersion, String subresourceKind, String... verbs) {
             GroupVersion version = GroupVersion.parse(apiVersion);
             boolean foreign = !version.equals(kind.groupVersion());
-            definition.subresource(new Subresource(name, version.kind(partKind), foreign, Set.of(verbs)));
+            definition.subresource(new Subresource(name, version.kind(subresourceKind), foreign, Set.of(verbs)));
             return this;
         }
 
@@ -122,7 +122,7 @@ public record BuiltInKind(
 
         /** Sets the columns for {@code kubectl get}. The default is the name and the creation time. */
         public KindBuilder columns(Supplier<TablePrinter> columns) {
-            definition.table(columns);
+            definition.tablePrinter(columns);
             return this;
         }
 
@@ -151,15 +151,19 @@ public record BuiltInKind(
         }
 
         /** Sets how many times an update's metadata is validated. See {@link MetadataChecks}. */
-        public KindBuilder metadataChecks(int changes, int fullChecks, int finalizers) {
-            checks = new MetadataChecks(checks.timing(), changes, fullChecks, finalizers);
+        public KindBuilder metadataChecks(int immutabilityChecks, int fullChecks, int finalizerChecks) {
+            metadataChecks =
+                    new MetadataChecks(metadataChecks.timing(), immutabilityChecks, fullChecks, finalizerChecks);
             return this;
         }
 
         /** Sets when the metadata of a new object is validated. */
         public KindBuilder metadataTiming(MetadataChecks.Timing timing) {
-            checks = new MetadataChecks(
-                    timing, checks.immutabilityChecks(), checks.fullChecks(), checks.finalizerChecks());
+            metadataChecks = new MetadataChecks(
+                    timing,
+                    metadataChecks.immutabilityCheckCount(),
+                    metadataChecks.fullCheckCount(),
+                    metadataChecks.finalizerCheckCount());
             return this;
         }
 
@@ -197,9 +201,9 @@ public record BuiltInKind(
 
         private ResourceDefinition build() {
             if (!fields.isEmpty()) {
-                TypeTable.get().declare(kind, fields);
+                TypeTable.get().registerKind(kind, fields);
             }
-            return definition.metadataChecks(checks).build();
+            return definition.metadataChecks(metadataChecks).build();
         }
     }
 }

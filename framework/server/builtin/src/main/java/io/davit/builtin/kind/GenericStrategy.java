@@ -14,10 +14,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class GenericStrategy implements Strategy {
 
-    private final boolean hasStatus;
+    private final boolean hasStatusSubresource;
 
-    private GenericStrategy(boolean hasStatus) {
-        this.hasStatus = hasStatus;
+    private GenericStrategy(boolean hasStatusSubresource) {
+        this.hasStatusSubresource = hasStatusSubresource;
     }
 
     static Strategy of(ResourceDefinition definition) {
@@ -26,14 +26,14 @@ final class GenericStrategy implements Strategy {
 
     @Override
     public void prepareForCreate(ObjectNode object) {
-        if (hasStatus) {
+        if (hasStatusSubresource) {
             object.remove("status");
         }
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        if (hasStatus) {
+        if (hasStatusSubresource) {
             Defaulting.copyField("status", object, old);
         }
     }
@@ -45,11 +45,11 @@ final class GenericStrategy implements Strategy {
 
     @Override
     public @Nullable Strategy subresource(String name) {
-        return name.equals("status") && hasStatus ? new StatusStrategy(this) : null;
+        return name.equals("status") && hasStatusSubresource ? new StatusStrategy(this) : null;
     }
 
     /** The strategy for the {@code status} subresource, which changes only the status and the metadata. */
-    private record StatusStrategy(Strategy main) implements Strategy {
+    private record StatusStrategy(Strategy parentStrategy) implements Strategy {
 
         @Override
         public void prepareForUpdate(ObjectNode object, ObjectNode old) {
@@ -61,7 +61,7 @@ final class GenericStrategy implements Strategy {
 
         @Override
         public List<String> checkName(String name, boolean prefix) {
-            return main.checkName(name, prefix);
+            return parentStrategy.checkName(name, prefix);
         }
     }
 }

@@ -31,7 +31,7 @@ public abstract class KindStrategy implements Strategy {
         GENERATION
     }
 
-    private static final List<String> PRESERVED_METADATA = List.of(
+    private static final List<String> PRESERVED_METADATA_FIELDS = List.of(
             "labels",
             "annotations",
             "finalizers",
@@ -40,20 +40,20 @@ public abstract class KindStrategy implements Strategy {
             "deletionTimestamp",
             "deletionGracePeriodSeconds");
 
-    private final Function<String, List<String>> nameRule;
+    private final Function<String, List<String>> nameValidator;
     private final Set<Trait> traits;
 
     /**
-     * @param nameRule returns the validation errors of a name
+     * @param nameValidator returns the validation errors of a name
      */
-    protected KindStrategy(Function<String, List<String>> nameRule, Trait... traits) {
-        this.nameRule = nameRule;
+    protected KindStrategy(Function<String, List<String>> nameValidator, Trait... traits) {
+        this.nameValidator = nameValidator;
         this.traits = Set.of(traits);
     }
 
     @Override
     public final void prepareForCreate(ObjectNode object) {
-        if (hasStatus()) {
+        if (hasStatusSubresource()) {
             object.set("status", newStatus());
         }
         if (traits.contains(Trait.GENERATION)) {
@@ -64,13 +64,13 @@ public abstract class KindStrategy implements Strategy {
 
     @Override
     public final void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        if (hasStatus()) {
+        if (hasStatusSubresource()) {
             Defaulting.copyField("status", object, old);
         }
         beforeUpdate(object, old);
         if (traits.contains(Trait.GENERATION)) {
             long generation = Meta.of(old).generation();
-            Meta.of(object).generation(contentChanged(object, old) ? generation + 1 : generation);
+            Meta.of(object).generation(hasContentChanged(object, old) ? generation + 1 : generation);
         }
     }
 
@@ -91,21 +91,21 @@ public abstract class KindStrategy implements Strategy {
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {}
 
     /** Returns whether an update increments the generation. */
-    protected boolean contentChanged(ObjectNode object, ObjectNode old) {
+    protected boolean hasContentChanged(ObjectNode object, ObjectNode old) {
         return !SemanticEquality.equal(object.get("spec"), old.get("spec"));
     }
 
     @Override
     public List<String> checkName(String name, boolean prefix) {
-        return nameRule.apply(prefix ? maskTrailingDash(name) : name);
+        return nameValidator.apply(prefix ? maskTrailingDash(name) : name);
     }
 
     @Override
     public @Nullable Strategy subresource(String name) {
-        return name.equals("status") && hasStatus() ? new StatusStrategy(this) : null;
+        return name.equals("status") && hasStatusSubresource() ? new StatusStrategy(this) : null;
     }
 
-    private boolean hasStatus() {
+    private boolean hasStatusSubresource() {
         return traits.contains(Trait.STATUS) || traits.contains(Trait.STATUS_ONLY);
     }
 
@@ -118,11 +118,11 @@ public abstract class KindStrategy implements Strategy {
      * The strategy for the {@code status} subresource, which changes only the status and, if the kind allows it, the
      * metadata.
      */
-    private record StatusStrategy(KindStrategy kind) implements Strategy {
+    private record StatusStrategy(KindStrategy parentStrategy) implements Strategy {
 
         @Override
         public void setDefaults(ObjectNode object) {
-            kind.setDefaults(object);
+            parentStrategy.setDefaults(object);
         }
 
         @Override
@@ -136,21 +136,21 @@ public abstract class KindStrategy implements Strategy {
                     .filter(field -> !field.equals("status") && !object.has(field))
                     .toList()
                     .forEach(field -> Defaulting.copyField(field, object, old));
-            if (kind.traits.contains(Trait.STATUS_ONLY)) {
+            if (parentStrategy.traits.contains(Trait.STATUS_ONLY)) {
                 ObjectNode metadata = Meta.of(object).node();
-                PRESERVED_METADATA.forEach(field ->
+                PRESERVED_METADATA_FIELDS.forEach(field ->
                         Defaulting.copyField(field, metadata, Meta.of(old).node()));
             }
-            if (kind.traits.contains(Trait.GENERATION)) {
+            if (parentStrategy.traits.contains(Trait.GENERATION)) {
                 Defaulting.copyField(
                         "generation", Meta.of(object).node(), Meta.of(old).node());
             }
-            kind.beforeStatusUpdate(object, old);
+            parentStrategy.beforeStatusUpdate(object, old);
         }
 
         @Override
         public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-            kind.validateStatus(object, old, errors);
+            parentStrategy.validateStatus(object, old, errors);
         }
 
         @Override
@@ -160,7 +160,7 @@ public abstract class KindStrategy implements Strategy {
 
         @Override
         public List<String> checkName(String name, boolean prefix) {
-            return kind.checkName(name, prefix);
+            return parentStrategy.checkName(name, prefix);
         }
     }
 }

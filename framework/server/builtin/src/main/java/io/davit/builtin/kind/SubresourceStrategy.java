@@ -7,19 +7,19 @@ import tools.jackson.databind.node.ObjectNode;
 /** The base class of subresource strategies, which delegate defaults and name validation to the kind's strategy. */
 public abstract class SubresourceStrategy implements Strategy {
 
-    private final Strategy kind;
+    private final Strategy parentStrategy;
 
-    protected SubresourceStrategy(Strategy kind) {
-        this.kind = kind;
+    protected SubresourceStrategy(Strategy parentStrategy) {
+        this.parentStrategy = parentStrategy;
     }
 
     @Override
     public final void setDefaults(ObjectNode object) {
-        kind.setDefaults(object);
+        parentStrategy.setDefaults(object);
     }
 
     @Override
     public final List<String> checkName(String name, boolean prefix) {
-        return kind.checkName(name, prefix);
+        return parentStrategy.checkName(name, prefix);
     }
 }

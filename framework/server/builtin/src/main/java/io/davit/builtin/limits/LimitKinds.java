@@ -20,7 +20,7 @@ public final class LimitKinds {
                         .namespaced()
                         .shortNames("quota")
                         .subresource("status")
-                        .columns(QuotaColumns::forQuotas)
+                        .columns(QuotaColumns::forResourceQuotas)
                         .returnsDeletedObject()
                         .withStrategy(new ResourceQuotaStrategy()));
     }

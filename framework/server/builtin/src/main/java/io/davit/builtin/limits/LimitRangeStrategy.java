@@ -25,18 +25,19 @@ final class LimitRangeStrategy extends KindStrategy {
     @Override
     public void setDefaults(ObjectNode object) {
         ObjectNode spec = Defaulting.ensureObject(object, "spec");
-        for (ObjectNode limit : Defaulting.objects(spec, "limits")) {
+        for (ObjectNode limit : Defaulting.objectItems(spec, "limits")) {
             if (Field.of(limit).get("type").hasValue("Container")) {
-                copyMissing(limit, "max", "default");
-                copyMissing(limit, "default", "defaultRequest");
-                copyMissing(limit, "min", "defaultRequest");
+                copyMissingQuantities(limit, "max", "default");
+                copyMissingQuantities(limit, "default", "defaultRequest");
+                copyMissingQuantities(limit, "min", "defaultRequest");
                 // An empty map is equivalent to an absent one here, because defaulting always creates the map.
-                limit.removeIf(amounts -> amounts.isObject() && amounts.isEmpty() && isDefault(limit, amounts));
+                limit.removeIf(amounts ->
+                        amounts.isObject() && amounts.isEmpty() && isDefaultOrDefaultRequest(limit, amounts));
             }
         }
     }
 
-    private static boolean isDefault(ObjectNode limit, JsonNode amounts) {
+    private static boolean isDefaultOrDefaultRequest(ObjectNode limit, JsonNode amounts) {
         return limit.get("default") == amounts || limit.get("defaultRequest") == amounts;
     }
 
@@ -49,7 +50,7 @@ final class LimitRangeStrategy extends KindStrategy {
     }
 
     /** Copies the quantities that {@code to} does not have yet. */
-    private static void copyMissing(ObjectNode limit, String from, String to) {
+    private static void copyMissingQuantities(ObjectNode limit, String from, String to) {
         if (limit.get(from) instanceof ObjectNode amounts && !amounts.isEmpty()) {
             ObjectNode target = Defaulting.ensureObject(limit, to);
             amounts.properties().forEach(amount -> {
@@ -62,7 +63,7 @@ final class LimitRangeStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Set<String> types = new HashSet<>();
         for (Field limit : Field.of(object).get("spec", "limits").items()) {
             Field type = limit.get("type");
@@ -70,7 +71,7 @@ final class LimitRangeStrategy extends KindStrategy {
             if (!types.add(type.text())) {
                 errors.duplicate(type.path(), type.text());
             }
-            new LimitRules(limit, fieldValidator).check();
+            new LimitRangeItemRules(limit, fieldValidator).validate();
         }
     }
 

@@ -13,7 +13,7 @@ final class QuotaColumns {
 
     private QuotaColumns() {}
 
-    static TablePrinter forQuotas() {
+    static TablePrinter forResourceQuotas() {
         return TablePrinterBuilder.withNameColumn()
                 .textColumn(
                         "Request", "The used and allowed amounts of requests and objects.", q -> formatUsage(q, false))
@@ -25,11 +25,11 @@ final class QuotaColumns {
     private static String formatUsage(ObjectNode quota, boolean limits) {
         List<String> all = new ArrayList<>();
         TreeSet<String> names = new TreeSet<>();
-        Cells.at(quota, "status", "hard").propertyNames().forEach(names::add);
+        Cells.nodeAt(quota, "status", "hard").propertyNames().forEach(names::add);
         for (String name : names) {
             if (name.startsWith("limits.") == limits) {
-                String used = Cells.textOr("0", quota, "status", "used", name);
-                all.add(name + ": " + used + "/" + Cells.textOr("0", quota, "status", "hard", name));
+                String used = Cells.stringOr("0", quota, "status", "used", name);
+                all.add(name + ": " + used + "/" + Cells.stringOr("0", quota, "status", "hard", name));
             }
         }
         return String.join(", ", all);

@@ -15,8 +15,8 @@ import java.util.Set;
  */
 final class QuotaScopes {
 
-    private static final Set<String> PODS_ONLY = Set.of("pods");
-    private static final Set<String> PODS_AND_COMPUTE =
+    private static final Set<String> POD_COUNT_RESOURCES = Set.of("pods");
+    private static final Set<String> POD_COMPUTE_RESOURCES =
             Set.of("pods", "cpu", "memory", "limits.cpu", "limits.memory", "requests.cpu", "requests.memory");
     private static final Set<String> PVC_RESOURCES = Set.of("persistentvolumeclaims", "requests.storage");
     private static final String UNSUPPORTED_SCOPE_MESSAGE = "unsupported scope applied to resource";
@@ -25,12 +25,12 @@ final class QuotaScopes {
                     + " ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or"
                     + " ResourceQuotaScopeCrossNamespacePodAffinity";
     private static final Map<String, Set<String>> RESOURCES_BY_SCOPE = Map.of(
-            "BestEffort", PODS_ONLY,
-            "NotBestEffort", PODS_AND_COMPUTE,
-            "Terminating", PODS_AND_COMPUTE,
-            "NotTerminating", PODS_AND_COMPUTE,
-            "PriorityClass", PODS_AND_COMPUTE,
-            "CrossNamespacePodAffinity", PODS_AND_COMPUTE,
+            "BestEffort", POD_COUNT_RESOURCES,
+            "NotBestEffort", POD_COMPUTE_RESOURCES,
+            "Terminating", POD_COMPUTE_RESOURCES,
+            "NotTerminating", POD_COMPUTE_RESOURCES,
+            "PriorityClass", POD_COMPUTE_RESOURCES,
+            "CrossNamespacePodAffinity", POD_COMPUTE_RESOURCES,
             "VolumeAttributesClass", PVC_RESOURCES);
 
     private static final List<List<String>> CONFLICTING_SCOPES =
@@ -38,20 +38,20 @@ final class QuotaScopes {
 
     private QuotaScopes() {}
 
-    static void check(Field spec, FieldValidator fieldValidator) {
+    static void validateScopes(Field spec, FieldValidator fieldValidator) {
         Field scopes = spec.get("scopes");
         for (String scope : scopes.strings()) {
             if (!RESOURCES_BY_SCOPE.containsKey(scope)) {
                 fieldValidator.invalid(scopes, "unsupported scope");
             }
-            unsupportedResources(scope, spec.get("hard"))
+            findUnsupportedResources(scope, spec.get("hard"))
                     .forEach(each -> fieldValidator.invalid(scopes, UNSUPPORTED_SCOPE_MESSAGE));
         }
-        conflicts(scopes.strings()).forEach(each -> fieldValidator.invalid(scopes, "conflicting scopes"));
-        validateSelector(spec, fieldValidator);
+        findConflictingScopes(scopes.strings()).forEach(each -> fieldValidator.invalid(scopes, "conflicting scopes"));
+        validateScopeSelector(spec, fieldValidator);
     }
 
-    private static void validateSelector(Field spec, FieldValidator fieldValidator) {
+    private static void validateScopeSelector(Field spec, FieldValidator fieldValidator) {
         Field selector = spec.get("scopeSelector");
         Field expressions = selector.get("matchExpressions");
         for (Field expression : expressions.items()) {
@@ -60,7 +60,7 @@ final class QuotaScopes {
             if (!RESOURCES_BY_SCOPE.containsKey(scope.text())) {
                 fieldValidator.invalidString(scope, "unsupported scope");
             }
-            unsupportedResources(scope.text(), spec.get("hard"))
+            findUnsupportedResources(scope.text(), spec.get("hard"))
                     .forEach(each -> fieldValidator
                             .errors()
                             .invalid(
@@ -72,7 +72,7 @@ final class QuotaScopes {
         List<String> scopes = expressions.items().stream()
                 .map(expression -> expression.get("scopeName").text())
                 .toList();
-        conflicts(scopes)
+        findConflictingScopes(scopes)
                 .forEach(each -> fieldValidator
                         .errors()
                         .invalid(
@@ -109,7 +109,7 @@ final class QuotaScopes {
     }
 
     /** Returns the limited resources that the scope does not support. */
-    private static List<String> unsupportedResources(String scope, Field hard) {
+    private static List<String> findUnsupportedResources(String scope, Field hard) {
         Set<String> supported = RESOURCES_BY_SCOPE.get(scope);
         return hard.entries().stream()
                 .map(Field.Entry::key)
@@ -118,7 +118,7 @@ final class QuotaScopes {
                 .toList();
     }
 
-    private static List<List<String>> conflicts(List<String> scopes) {
+    private static List<List<String>> findConflictingScopes(List<String> scopes) {
         return CONFLICTING_SCOPES.stream().filter(scopes::containsAll).toList();
     }
 }

@@ -14,7 +14,7 @@ import java.util.Set;
  */
 public final class ResourceNames {
 
-    private static final String DOMAIN = "kubernetes.io/";
+    private static final String NATIVE_RESOURCE_PREFIX = "kubernetes.io/";
     private static final Set<String> CONTAINER_RESOURCES = Set.of("cpu", "memory", "ephemeral-storage");
     private static final Set<String> OBJECT_COUNT_RESOURCES = Set.of(
             "pods",
@@ -26,7 +26,7 @@ public final class ResourceNames {
             "persistentvolumeclaims",
             "services.nodeports",
             "services.loadbalancers");
-    private static final Set<String> REQUESTS_AND_LIMITS = Set.of(
+    private static final Set<String> REQUEST_AND_LIMIT_RESOURCES = Set.of(
             "requests.cpu",
             "requests.memory",
             "requests.ephemeral-storage",
@@ -39,7 +39,7 @@ public final class ResourceNames {
 
     /** Returns whether the name has no domain or is in {@code kubernetes.io}. */
     public static boolean isNative(String name) {
-        return !name.contains("/") || name.contains(DOMAIN);
+        return !name.contains("/") || name.contains(NATIVE_RESOURCE_PREFIX);
     }
 
     /** Returns whether the name is an extended resource, such as a device in a vendor's domain. */
@@ -66,14 +66,14 @@ public final class ResourceNames {
     static boolean isQuotaResource(String name) {
         return CONTAINER_RESOURCES.contains(name)
                 || OBJECT_COUNT_RESOURCES.contains(name)
-                || REQUESTS_AND_LIMITS.contains(name)
+                || REQUEST_AND_LIMIT_RESOURCES.contains(name)
                 || isHugePages(name)
                 || name.startsWith("requests.hugepages-");
     }
 
     /** Validates the name of a container resource. */
-    public static void checkContainerResource(FieldPath path, String name, FieldValidator fieldValidator) {
-        check(path, name, fieldValidator);
+    public static void validateContainerResourceName(FieldPath path, String name, FieldValidator fieldValidator) {
+        validateResourceName(path, name, fieldValidator);
         if (!name.contains("/")) {
             if (!CONTAINER_RESOURCES.contains(name) && !isHugePages(name)) {
                 fieldValidator.errors().invalid(path, name, "must be a standard resource for containers");
@@ -83,15 +83,15 @@ public final class ResourceNames {
         }
     }
 
-    static void checkQuotaResource(FieldPath path, String name, FieldValidator fieldValidator) {
-        check(path, name, fieldValidator);
+    static void validateQuotaResourceName(FieldPath path, String name, FieldValidator fieldValidator) {
+        validateResourceName(path, name, fieldValidator);
         if (!name.contains("/") && !isQuotaResource(name)) {
             fieldValidator.errors().invalid(path, name, "must be a standard resource for quota");
         }
     }
 
     /** Validates a resource name, and returns whether it is valid. */
-    public static boolean check(FieldPath path, String name, FieldValidator fieldValidator) {
+    public static boolean validateResourceName(FieldPath path, String name, FieldValidator fieldValidator) {
         List<String> problems = Labels.key(name);
         problems.forEach(each -> fieldValidator.errors().invalid(path, name, each));
         if (!problems.isEmpty()) {
@@ -105,7 +105,7 @@ public final class ResourceNames {
     }
 
     /** Checks that a quantity is not negative, and is an integer if the resource is indivisible. */
-    public static void checkQuantity(String name, Field amount, FieldValidator fieldValidator) {
+    public static void validateQuantity(String name, Field amount, FieldValidator fieldValidator) {
         fieldValidator.validateNonNegativeQuantity(amount);
         if (isIntegerResource(name) && !amount.quantity().isWhole()) {
             fieldValidator.errors().invalid(amount.path(), amount.quantity().toString(), "must be an integer");

@@ -21,14 +21,14 @@ final class ResourceQuotaStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        validateQuantities(spec.get("hard"), FieldValidator.into(errors));
-        QuotaScopes.check(spec, FieldValidator.into(errors));
+        validateQuantities(spec.get("hard"), FieldValidator.reportingTo(errors));
+        QuotaScopes.validateScopes(spec, FieldValidator.reportingTo(errors));
     }
 
     private static void validateQuantities(Field amounts, FieldValidator fieldValidator) {
         for (Field.Entry amount : amounts.entries()) {
-            ResourceNames.checkQuotaResource(amount.value().path(), amount.key(), fieldValidator);
-            ResourceNames.checkQuantity(amount.key(), amount.value(), fieldValidator);
+            ResourceNames.validateQuotaResourceName(amount.value().path(), amount.key(), fieldValidator);
+            ResourceNames.validateQuantity(amount.key(), amount.value(), fieldValidator);
         }
     }
 
@@ -45,8 +45,8 @@ final class ResourceQuotaStrategy extends KindStrategy {
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field status = Field.of(object).get("status");
-        validateQuantities(status.get("hard"), FieldValidator.into(errors));
-        validateQuantities(status.get("used"), FieldValidator.into(errors));
+        validateQuantities(status.get("hard"), FieldValidator.reportingTo(errors));
+        validateQuantities(status.get("used"), FieldValidator.reportingTo(errors));
     }
 
     @Override
@@ -57,11 +57,11 @@ final class ResourceQuotaStrategy extends KindStrategy {
         Field hard = Field.of(object).get("spec", "hard");
         for (String resource : List.of("cpu", "memory", "storage", "ephemeral-storage")) {
             String requestsKey = "requests." + resource;
-            if (hard.key(requestsKey).isAbsent() && (resource.equals("cpu") || resource.equals("memory"))) {
+            if (hard.getMapValue(requestsKey).isAbsent() && (resource.equals("cpu") || resource.equals("memory"))) {
                 requestsKey = resource;
             }
-            Field requests = hard.key(requestsKey);
-            Field limits = hard.key("limits." + resource);
+            Field requests = hard.getMapValue(requestsKey);
+            Field limits = hard.getMapValue("limits." + resource);
             boolean above = requests.isPresent()
                     && limits.isPresent()
                     && requests.quantity().compareTo(limits.quantity()) > 0;

@@ -14,7 +14,7 @@ final class NamespaceColumns {
                 .textColumn(
                         "Status",
                         "The phase of the namespace: Active or Terminating.",
-                        n -> Cells.text(n, "status", "phase"))
+                        n -> Cells.stringAt(n, "status", "phase"))
                 .ageColumn()
                 .build();
     }

@@ -26,7 +26,7 @@ public final class NamespaceKinds {
                         .namespaced()
                         .shortNames("sa")
                         .subresource("token", "authentication.k8s.io/v1", "TokenRequest", "create")
-                        .columns(TablePrinters::age)
+                        .columns(TablePrinters::agePrinter)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new ServiceAccountStrategy()));

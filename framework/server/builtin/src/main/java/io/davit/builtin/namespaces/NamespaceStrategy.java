@@ -69,7 +69,7 @@ final class NamespaceStrategy extends KindStrategy implements DeletionRules {
     }
 
     static void validateFinalizer(Field finalizer, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         boolean isStandard =
                 List.of(KUBERNETES_FINALIZER, "orphan", "foregroundDeletion").contains(finalizer.text());
         fieldValidator.validateString(finalizer, Labels::key);

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The strategy for ServiceAccounts. Their Secret references are reduced to names. */
 final class ServiceAccountStrategy extends KindStrategy {
 
-    private static final String ENFORCE_MOUNTABLE_SECRETS = "kubernetes.io/enforce-mountable-secrets";
+    private static final String ENFORCE_MOUNTABLE_SECRETS_ANNOTATION = "kubernetes.io/enforce-mountable-secrets";
 
     ServiceAccountStrategy() {
         super(Names::dns1123Subdomain);
@@ -29,14 +29,14 @@ final class ServiceAccountStrategy extends KindStrategy {
 
     @Override
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-        boolean before = old != null && Meta.of(old).annotations().containsKey(ENFORCE_MOUNTABLE_SECRETS);
-        if (!before && Meta.of(object).annotations().containsKey(ENFORCE_MOUNTABLE_SECRETS)) {
-            warn.accept("metadata.annotations[" + ENFORCE_MOUNTABLE_SECRETS
+        boolean before = old != null && Meta.of(old).annotations().containsKey(ENFORCE_MOUNTABLE_SECRETS_ANNOTATION);
+        if (!before && Meta.of(object).annotations().containsKey(ENFORCE_MOUNTABLE_SECRETS_ANNOTATION)) {
+            warn.accept("metadata.annotations[" + ENFORCE_MOUNTABLE_SECRETS_ANNOTATION
                     + "]: deprecated in v1.32+; prefer separate namespaces to" + " isolate access to mounted secrets");
         }
     }
 
     private static void cleanSecretReferences(ObjectNode account) {
-        Defaulting.objects(account, "secrets").forEach(secret -> secret.retain("name"));
+        Defaulting.objectItems(account, "secrets").forEach(secret -> secret.retain("name"));
     }
 }

@@ -11,8 +11,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Validation for IngressClasses: the controller is a domain-prefixed path, and parameters are optional. */
 final class IngressClassStrategy extends KindStrategy {
 
-    private static final int MAX_LENGTH = 250;
-    private static final String PATH = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
+    private static final int MAX_CONTROLLER_NAME_LENGTH = 250;
+    private static final String CONTROLLER_PATH_REGEX = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
 
     IngressClassStrategy() {
         super(Names::dns1123Subdomain, Trait.GENERATION);
@@ -29,8 +29,8 @@ final class IngressClassStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
-        fieldValidator.validateMaxLength(spec.get("controller"), MAX_LENGTH);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
+        fieldValidator.validateMaxLength(spec.get("controller"), MAX_CONTROLLER_NAME_LENGTH);
         validateController(spec.get("controller"), fieldValidator);
         Field parameters = spec.get("parameters");
         if (parameters.isPresent()) {
@@ -49,10 +49,13 @@ final class IngressClassStrategy extends KindStrategy {
         }
         Names.dns1123Subdomain(parts[0])
                 .forEach(problem -> fieldValidator.errors().invalid(controller.path(), parts[0], problem));
-        if (!parts[1].matches(PATH)) {
+        if (!parts[1].matches(CONTROLLER_PATH_REGEX)) {
             fieldValidator
                     .errors()
-                    .invalid(controller.path(), parts[1], "Invalid path (regex used for validation is '" + PATH + "')");
+                    .invalid(
+                            controller.path(),
+                            parts[1],
+                            "Invalid path (regex used for validation is '" + CONTROLLER_PATH_REGEX + "')");
         }
     }
 
@@ -79,7 +82,7 @@ final class IngressClassStrategy extends KindStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FieldValidator.into(errors)
+        FieldValidator.reportingTo(errors)
                 .validateImmutableString(
                         Field.of(object).get("spec", "controller"),
                         Field.of(old).get("spec", "controller"));

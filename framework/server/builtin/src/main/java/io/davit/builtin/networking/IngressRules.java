@@ -25,10 +25,10 @@ final class IngressRules {
     IngressRules(ObjectNode ingress, FieldErrors errors) {
         this.ingress = ingress;
         this.spec = Field.of(ingress).get("spec");
-        this.fieldValidator = FieldValidator.into(errors);
+        this.fieldValidator = FieldValidator.reportingTo(errors);
     }
 
-    void check() {
+    void validateSpec() {
         Field backend = spec.get("defaultBackend");
         if (spec.get("rules").size() == 0 && backend.isAbsent()) {
             fieldValidator.errors().invalid(spec.path(), null, "either `defaultBackend` or `rules` must be specified");
@@ -49,7 +49,7 @@ final class IngressRules {
     }
 
     /** Rejects a new Ingress whose class annotation differs from its {@code ingressClassName}. */
-    void checkClassAnnotation() {
+    void validateClassAnnotation() {
         Field annotation = Field.of(ingress).get("metadata", "annotations").get(CLASS_ANNOTATION);
         Field name = spec.get("ingressClassName");
         if (annotation.isPresent() && name.isPresent() && !annotation.text().equals(name.text())) {
@@ -129,13 +129,13 @@ final class IngressRules {
         } else if (resource.isPresent()) {
             ReferenceRules.validateTypedReference(resource, fieldValidator);
         } else if (service.isPresent()) {
-            validateService(backend, service);
+            validateServiceBackend(backend, service);
         } else {
             fieldValidator.errors().invalid(backend.path(), "", "resource or service backend is required");
         }
     }
 
-    private void validateService(Field backend, Field service) {
+    private void validateServiceBackend(Field backend, Field service) {
         fieldValidator.requireString(service.get("name"), Names::dns1123Label);
         Field name = service.get("port", "name");
         Field number = service.get("port", "number");
@@ -150,7 +150,7 @@ final class IngressRules {
         }
     }
 
-    void checkStatus() {
+    void validateStatus() {
         for (Field each :
                 Field.of(ingress).get("status", "loadBalancer", "ingress").items()) {
             if (!each.get("ip").isZero()) {

@@ -26,18 +26,18 @@ final class IngressStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         IngressRules rules = new IngressRules(object, errors);
-        rules.check();
-        rules.checkClassAnnotation();
+        rules.validateSpec();
+        rules.validateClassAnnotation();
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        new IngressRules(object, errors).check();
+        new IngressRules(object, errors).validateSpec();
     }
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        new IngressRules(object, errors).checkStatus();
+        new IngressRules(object, errors).validateStatus();
     }
 
     @Override

@@ -19,7 +19,7 @@ final class IpAddressStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field parent = Field.of(object).get("spec", "parentRef");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         if (parent.isAbsent()) {
             fieldValidator.required(parent);
             return;

@@ -28,8 +28,8 @@ final class NetworkPolicyStrategy extends KindStrategy {
         ObjectNode spec = Defaulting.ensureObject(object, "spec");
         Defaulting.ensureObject(spec, "podSelector");
         for (String direction : List.of("ingress", "egress")) {
-            for (ObjectNode rule : Defaulting.objects(spec, direction)) {
-                Defaulting.objects(rule, "ports")
+            for (ObjectNode rule : Defaulting.objectItems(spec, direction)) {
+                Defaulting.objectItems(rule, "ports")
                         .forEach(port -> Defaulting.defaultStringPointer(port, "protocol", "TCP"));
             }
         }
@@ -44,14 +44,14 @@ final class NetworkPolicyStrategy extends KindStrategy {
 
     /** Unlike for other kinds, an empty list differs from an absent one. */
     @Override
-    protected boolean contentChanged(ObjectNode object, ObjectNode old) {
+    protected boolean hasContentChanged(ObjectNode object, ObjectNode old) {
         return !Objects.equals(object.get("spec"), old.get("spec"));
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         fieldValidator.validateLabelSelector(spec.get("podSelector"));
         for (Field rule : spec.get("ingress").items()) {
             rule.get("ports").items().forEach(port -> validatePort(port, fieldValidator));
@@ -82,10 +82,10 @@ final class NetworkPolicyStrategy extends KindStrategy {
         } else if (port.value().isNumber()) {
             fieldValidator.validatePort(port);
             if (end.isPresent()) {
-                if (end.number() < port.number()) {
+                if (end.longValue() < port.longValue()) {
                     fieldValidator
                             .errors()
-                            .invalid(end.path(), port.number(), "must be greater than or equal to `port`");
+                            .invalid(end.path(), port.longValue(), "must be greater than or equal to `port`");
                 }
                 fieldValidator.validatePort(end);
             }
@@ -135,19 +135,19 @@ final class NetworkPolicyStrategy extends KindStrategy {
     @Override
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Field spec = Field.of(object).get("spec");
-        spec.get("ingress").items().forEach(rule -> warnAboutPeers(rule.get("from"), warn));
-        spec.get("egress").items().forEach(rule -> warnAboutPeers(rule.get("to"), warn));
+        spec.get("ingress").items().forEach(rule -> addPeerWarnings(rule.get("from"), warn));
+        spec.get("egress").items().forEach(rule -> addPeerWarnings(rule.get("to"), warn));
     }
 
-    private static void warnAboutPeers(Field peers, Consumer<String> warn) {
+    private static void addPeerWarnings(Field peers, Consumer<String> warn) {
         for (Field peer : peers.items()) {
             Field block = peer.get("ipBlock");
-            IpValidation.cidrWarning(
+            IpValidation.cidrWarnings(
                             block.get("cidr").path().toString(),
                             block.get("cidr").text())
                     .forEach(warn);
             for (Field except : block.get("except").items()) {
-                IpValidation.cidrWarning(except.path().toString(), except.text())
+                IpValidation.cidrWarnings(except.path().toString(), except.text())
                         .forEach(warn);
             }
         }

@@ -24,26 +24,26 @@ final class NetworkingColumns {
                 .textColumn(
                         "Class",
                         "The name of the IngressClass.",
-                        i -> Cells.textOr(Cells.NONE, i, "spec", "ingressClassName"))
+                        i -> Cells.stringOr(Cells.NONE, i, "spec", "ingressClassName"))
                 .textColumn("Hosts", "The first few hosts in the rules.", NetworkingColumns::formatHosts)
                 .textColumn("Address", "The addresses of the load balancer.", ServiceColumns::formatLoadBalancer)
                 .textColumn(
                         "Ports",
                         "The ports: 80, and 443 if TLS is configured.",
-                        i -> Cells.at(i, "spec", "tls").isEmpty() ? "80" : "80, 443")
+                        i -> Cells.nodeAt(i, "spec", "tls").isEmpty() ? "80" : "80, 443")
                 .ageColumn()
                 .build();
     }
 
     /** Returns the first three hosts, or {@code *} if no rule has a host. */
     private static String formatHosts(ObjectNode ingress) {
-        JsonNode rules = Cells.at(ingress, "spec", "rules");
+        JsonNode rules = Cells.nodeAt(ingress, "spec", "rules");
         List<String> cells = new ArrayList<>();
         boolean more = false;
         for (JsonNode rule : rules) {
             more = more || cells.size() == 3;
-            if (!more && !Cells.text(rule, "host").isEmpty()) {
-                cells.add(Cells.text(rule, "host"));
+            if (!more && !Cells.stringAt(rule, "host").isEmpty()) {
+                cells.add(Cells.stringAt(rule, "host"));
             }
         }
         String joined = cells.isEmpty() ? "*" : String.join(",", cells);
@@ -55,7 +55,7 @@ final class NetworkingColumns {
                 .textColumn(
                         "Controller",
                         "The controller that implements the class.",
-                        c -> Cells.text(c, "spec", "controller"))
+                        c -> Cells.stringAt(c, "spec", "controller"))
                 .textColumn(
                         "Parameters",
                         "The resource with additional configuration for the controller.",
@@ -65,12 +65,12 @@ final class NetworkingColumns {
     }
 
     private static String formatParameters(ObjectNode ingressClass) {
-        JsonNode parameters = Cells.at(ingressClass, "spec", "parameters");
+        JsonNode parameters = Cells.nodeAt(ingressClass, "spec", "parameters");
         if (!parameters.isObject()) {
             return Cells.NONE;
         }
-        String group = Cells.has(parameters, "apiGroup") ? "." + Cells.text(parameters, "apiGroup") : "";
-        return Cells.text(parameters, "kind") + group + "/" + Cells.text(parameters, "name");
+        String group = Cells.hasField(parameters, "apiGroup") ? "." + Cells.stringAt(parameters, "apiGroup") : "";
+        return Cells.stringAt(parameters, "kind") + group + "/" + Cells.stringAt(parameters, "name");
     }
 
     static TablePrinter forNetworkPolicies() {
@@ -78,7 +78,7 @@ final class NetworkingColumns {
                 .textColumn(
                         "Pod-Selector",
                         "The label selector for the pods to which the policy applies.",
-                        p -> Selectors.formatOrNone(Cells.at(p, "spec", "podSelector")))
+                        p -> Selectors.formatOrNone(Cells.nodeAt(p, "spec", "podSelector")))
                 .ageColumn()
                 .build();
     }
@@ -88,7 +88,7 @@ final class NetworkingColumns {
                 .textColumn(
                         "CIDRs",
                         "The ranges from which cluster IPs are allocated.",
-                        c -> Cells.join(Cells.at(c, "spec", "cidrs")))
+                        c -> Cells.join(Cells.nodeAt(c, "spec", "cidrs")))
                 .ageColumn()
                 .build();
     }
@@ -97,22 +97,24 @@ final class NetworkingColumns {
     static TablePrinter forIpAddresses() {
         return TablePrinterBuilder.withNameColumn()
                 .textColumn(
-                        "ParentRef", "The object to which the address is allocated.", NetworkingColumns::formatParent)
+                        "ParentRef",
+                        "The object to which the address is allocated.",
+                        NetworkingColumns::formatParentRef)
                 .extraCell((a, now) -> StringNode.valueOf(Ages.ageOf(a, now)))
                 .build();
     }
 
-    private static String formatParent(ObjectNode address) {
-        JsonNode parent = Cells.at(address, "spec", "parentRef");
+    private static String formatParentRef(ObjectNode address) {
+        JsonNode parent = Cells.nodeAt(address, "spec", "parentRef");
         if (!parent.isObject()) {
             return Cells.NONE;
         }
-        String group = Cells.text(parent, "group");
-        String resource = new GroupResource(group, Cells.text(parent, "resource")).toString();
-        String namespace = Cells.text(parent, "namespace");
+        String group = Cells.stringAt(parent, "group");
+        String resource = new GroupResource(group, Cells.stringAt(parent, "resource")).toString();
+        String namespace = Cells.stringAt(parent, "namespace");
         return resource.toLowerCase(Locale.ROOT)
                 + "/"
                 + (namespace.isEmpty() ? "" : namespace + "/")
-                + Cells.text(parent, "name");
+                + Cells.stringAt(parent, "name");
     }
 }

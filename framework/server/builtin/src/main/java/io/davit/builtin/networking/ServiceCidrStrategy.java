@@ -22,7 +22,7 @@ final class ServiceCidrStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field blocks = Field.of(object).get("spec", "cidrs");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         if (blocks.size() == 0) {
             fieldValidator.required(blocks, "at least one CIDR required");
             return;
@@ -37,7 +37,7 @@ final class ServiceCidrStrategy extends KindStrategy {
         }
         blocks.items().forEach(block -> fieldValidator.validateString(block, IpValidation::validateCanonicalCidr));
         if (blocks.size() == 2
-                && IpValidation.sameFamily(
+                && IpValidation.isSameFamily(
                         blocks.strings().get(0), blocks.strings().get(1))) {
             fieldValidator.invalid(
                     blocks, "may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64");
@@ -55,7 +55,7 @@ final class ServiceCidrStrategy extends KindStrategy {
             return;
         }
         for (int i = 0; i < before.size(); i++) {
-            FieldValidator.into(errors).validateImmutable(now.get(i), before.get(i));
+            FieldValidator.reportingTo(errors).validateImmutable(now.get(i), before.get(i));
         }
         if (second) {
             validate(object, errors);
@@ -65,7 +65,7 @@ final class ServiceCidrStrategy extends KindStrategy {
     @Override
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         for (Field block : Field.of(object).get("spec", "cidrs").items()) {
-            IpValidation.cidrWarning(block.path().toString(), block.text()).forEach(warn);
+            IpValidation.cidrWarnings(block.path().toString(), block.text()).forEach(warn);
         }
     }
 }

@@ -21,31 +21,34 @@ final class NodeColumns {
                 .textColumn("Roles", "The roles of the node.", NodeColumns::formatRoles)
                 .ageColumn()
                 .textColumn(
-                        "Version", "The kubelet version.", n -> Cells.text(n, "status", "nodeInfo", "kubeletVersion"))
+                        "Version",
+                        "The kubelet version.",
+                        n -> Cells.stringAt(n, "status", "nodeInfo", "kubeletVersion"))
                 .beginWideColumns()
                 .textColumn("Internal-IP", "The node's first internal IP address.", n -> formatAddress(n, "InternalIP"))
                 .textColumn("External-IP", "The node's first external IP address.", n -> formatAddress(n, "ExternalIP"))
                 .textColumn(
                         "OS-Image",
                         "The operating system image.",
-                        n -> Cells.textOr(Ages.UNKNOWN, n, "status", "nodeInfo", "osImage"))
+                        n -> Cells.stringOr(Ages.UNKNOWN, n, "status", "nodeInfo", "osImage"))
                 .textColumn("Kernel-Version", "The kernel version and architecture.", NodeColumns::formatKernel)
                 .textColumn(
                         "Container-Runtime",
                         "The container runtime and its version.",
-                        n -> Cells.textOr(Ages.UNKNOWN, n, "status", "nodeInfo", "containerRuntimeVersion"))
+                        n -> Cells.stringOr(Ages.UNKNOWN, n, "status", "nodeInfo", "containerRuntimeVersion"))
                 .build();
     }
 
     private static String formatNodeStatus(ObjectNode node) {
-        String ready =
-                Cells.condition(node, "Ready") == null ? "Unknown" : Cells.isTrue(node, "Ready") ? "Ready" : "NotReady";
-        return Cells.flag(node, "spec", "unschedulable") ? ready + ",SchedulingDisabled" : ready;
+        String ready = Cells.findCondition(node, "Ready") == null
+                ? "Unknown"
+                : Cells.isConditionTrue(node, "Ready") ? "Ready" : "NotReady";
+        return Cells.booleanAt(node, "spec", "unschedulable") ? ready + ",SchedulingDisabled" : ready;
     }
 
     private static String formatRoles(ObjectNode node) {
         TreeSet<String> roles = new TreeSet<>();
-        Cells.at(node, "metadata", "labels").properties().forEach(label -> {
+        Cells.nodeAt(node, "metadata", "labels").properties().forEach(label -> {
             if (label.getKey().startsWith(ROLE_LABEL_PREFIX)) {
                 roles.add(label.getKey().substring(ROLE_LABEL_PREFIX.length()));
             } else if (label.getKey().equals("kubernetes.io/role")) {
@@ -57,17 +60,17 @@ final class NodeColumns {
     }
 
     private static String formatAddress(ObjectNode node, String type) {
-        for (JsonNode each : Cells.at(node, "status", "addresses")) {
-            if (Cells.text(each, "type").equals(type)) {
-                return Cells.text(each, "address");
+        for (JsonNode each : Cells.nodeAt(node, "status", "addresses")) {
+            if (Cells.stringAt(each, "type").equals(type)) {
+                return Cells.stringAt(each, "address");
             }
         }
         return Cells.NONE;
     }
 
     private static String formatKernel(ObjectNode node) {
-        String version = Cells.text(node, "status", "nodeInfo", "kernelVersion");
-        String architecture = Cells.text(node, "status", "nodeInfo", "architecture");
+        String version = Cells.stringAt(node, "status", "nodeInfo", "kernelVersion");
+        String architecture = Cells.stringAt(node, "status", "nodeInfo", "architecture");
         if (version.isEmpty()) {
             return Ages.UNKNOWN;
         }
@@ -77,7 +80,9 @@ final class NodeColumns {
     static TablePrinter forRuntimeClasses() {
         return TablePrinterBuilder.withNameColumn()
                 .textColumn(
-                        "Handler", "The name of the handler in the container runtime.", r -> Cells.text(r, "handler"))
+                        "Handler",
+                        "The name of the handler in the container runtime.",
+                        r -> Cells.stringAt(r, "handler"))
                 .ageColumn()
                 .build();
     }

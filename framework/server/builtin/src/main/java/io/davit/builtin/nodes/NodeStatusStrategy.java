@@ -11,11 +11,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class NodeStatusStrategy extends SubresourceStrategy {
 
-    private final NodeStrategy node;
+    private final NodeStrategy nodeStrategy;
 
-    NodeStatusStrategy(NodeStrategy node) {
-        super(node);
-        this.node = node;
+    NodeStatusStrategy(NodeStrategy nodeStrategy) {
+        super(nodeStrategy);
+        this.nodeStrategy = nodeStrategy;
     }
 
     @Override
@@ -28,6 +28,6 @@ final class NodeStatusStrategy extends SubresourceStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        node.validateUpdate(object, old, errors);
+        nodeStrategy.validateUpdate(object, old, errors);
     }
 }

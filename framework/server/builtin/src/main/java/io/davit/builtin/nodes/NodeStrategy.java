@@ -24,8 +24,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for Nodes. {@code podCIDRs} and {@code providerID} can be set only once. */
 final class NodeStrategy extends KindStrategy {
 
-    private static final String PREFER_AVOID_PODS = "scheduler.alpha.kubernetes.io/preferAvoidPods";
-    private static final String CIDR_IMMUTABLE = "node updates may not change podCIDR except from \"\" to valid";
+    private static final String PREFER_AVOID_PODS_ANNOTATION = "scheduler.alpha.kubernetes.io/preferAvoidPods";
+    private static final String CIDR_IMMUTABLE_MESSAGE =
+            "node updates may not change podCIDR except from \"\" to valid";
 
     NodeStrategy() {
         super(Names::dns1123Subdomain);
@@ -66,13 +67,13 @@ final class NodeStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
-        validateAvoidedPods(Field.of(object), fieldValidator);
-        TaintRules.check(Field.of(object).get("spec", "taints"), fieldValidator);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
+        validatePreferAvoidPods(Field.of(object), fieldValidator);
+        TaintRules.validateTaints(Field.of(object).get("spec", "taints"), fieldValidator);
         for (String list : List.of("capacity", "allocatable")) {
             for (Field.Entry amount : Field.of(object).get("status", list).entries()) {
                 FieldPath path = FieldPath.of("status", list, amount.key());
-                ResourceNames.checkQuantity(amount.key(), amount.value().withPath(path), fieldValidator);
+                ResourceNames.validateQuantity(amount.key(), amount.value().withPath(path), fieldValidator);
             }
         }
         Field ranges = Field.of(object).get("spec", "podCIDRs");
@@ -82,21 +83,22 @@ final class NodeStrategy extends KindStrategy {
         }
     }
 
-    private static void validateAvoidedPods(Field node, FieldValidator fieldValidator) {
-        Field annotation = node.get("metadata", "annotations").get(PREFER_AVOID_PODS);
+    private static void validatePreferAvoidPods(Field node, FieldValidator fieldValidator) {
+        Field annotation = node.get("metadata", "annotations").get(PREFER_AVOID_PODS_ANNOTATION);
         if (annotation.isAbsent()) {
             return;
         }
         FieldPath path = FieldPath.of("metadata", "annotations");
-        String problem = GoJson.objectProblem(annotation.text());
+        String problem = GoJson.validateObject(annotation.text());
         if (!problem.isEmpty()) {
-            fieldValidator.errors().invalid(path.child("AvoidPods"), PREFER_AVOID_PODS, problem);
+            fieldValidator.errors().invalid(path.child("AvoidPods"), PREFER_AVOID_PODS_ANNOTATION, problem);
             return;
         }
         Field entries = Field.of(Json.parse(annotation.text())).get("preferAvoidPods");
         for (int i = 0; i < entries.size(); i++) {
             Field controller = entries.items().get(i).get("podSignature", "podController");
-            FieldPath signature = path.child(PREFER_AVOID_PODS).index(i).child("PodSignature");
+            FieldPath signature =
+                    path.child(PREFER_AVOID_PODS_ANNOTATION).index(i).child("PodSignature");
             if (controller.isAbsent()) {
                 fieldValidator.errors().required(signature, "");
             } else if (!controller.get("controller").isTrue()) {
@@ -113,19 +115,19 @@ final class NodeStrategy extends KindStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, errors);
-        FieldValidator fieldValidator = FieldValidator.into(errors);
-        validateAvoidedPods(Field.of(object), fieldValidator);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
+        validatePreferAvoidPods(Field.of(object), fieldValidator);
         validateAddresses(Field.of(object).get("status", "addresses"), errors);
         Field now = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
         Field ranges = now.get("podCIDRs");
         List<String> previous = before.get("podCIDRs").strings();
         if (!previous.isEmpty() && ranges.size() != previous.size()) {
-            fieldValidator.forbidden(ranges, CIDR_IMMUTABLE);
+            fieldValidator.forbidden(ranges, CIDR_IMMUTABLE_MESSAGE);
         } else {
             for (int i = 0; i < previous.size(); i++) {
                 if (!previous.get(i).equals(ranges.strings().get(i))) {
-                    fieldValidator.forbidden(ranges, CIDR_IMMUTABLE);
+                    fieldValidator.forbidden(ranges, CIDR_IMMUTABLE_MESSAGE);
                 }
             }
         }
@@ -133,7 +135,7 @@ final class NodeStrategy extends KindStrategy {
             fieldValidator.forbidden(
                     now.get("providerID"), "node updates may not change providerID except from \"\" to valid");
         }
-        TaintRules.check(now.get("taints"), fieldValidator);
+        TaintRules.validateTaints(now.get("taints"), fieldValidator);
         if (!now.get("externalID").text().equals(before.get("externalID").text())) {
             fieldValidator.forbidden(now.get("externalID"), "may not be updated");
         }

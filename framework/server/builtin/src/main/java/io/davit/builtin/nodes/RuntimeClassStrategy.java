@@ -21,13 +21,13 @@ final class RuntimeClassStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field runtimeClass = Field.of(object);
         fieldValidator.requireString(runtimeClass.get("handler"), Names::dns1123Label);
         for (Field.Entry amount : runtimeClass.get("overhead", "podFixed").entries()) {
             FieldPath path = FieldPath.of("overhead", "limits").key(amount.key());
-            ResourceNames.checkContainerResource(path, amount.key(), fieldValidator);
-            ResourceNames.checkQuantity(amount.key(), amount.value().withPath(path), fieldValidator);
+            ResourceNames.validateContainerResourceName(path, amount.key(), fieldValidator);
+            ResourceNames.validateQuantity(amount.key(), amount.value().withPath(path), fieldValidator);
         }
         Field scheduling = runtimeClass.get("scheduling");
         fieldValidator.validateLabels(scheduling.get("nodeSelector"));
@@ -48,7 +48,7 @@ final class RuntimeClassStrategy extends KindStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, errors);
-        FieldValidator.into(errors)
+        FieldValidator.reportingTo(errors)
                 .validateImmutable(
                         Field.of(object).get("handler"), Field.of(old).get("handler"));
     }

@@ -16,10 +16,10 @@ final class TaintRules {
 
     private TaintRules() {}
 
-    static void check(Field taints, FieldValidator fieldValidator) {
+    static void validateTaints(Field taints, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field taint : taints.items()) {
-            FieldPath path = FieldPath.of("metadata", "taints").index(indexOf(taint));
+            FieldPath path = FieldPath.of("metadata", "taints").index(parseListIndex(taint));
             fieldValidator.validateString(taint.get("key").withPath(path.child("key")), Labels::key);
             Field value = taint.get("value");
             List<String> problems = Labels.value(value.text());
@@ -28,12 +28,12 @@ final class TaintRules {
             }
             validateEffect(taint.get("effect").withPath(path.child("effect")), fieldValidator);
             if (!seen.add(taint.get("key").text() + "=" + taint.get("effect").text())) {
-                validateDuplicate(path, taint, fieldValidator);
+                reportDuplicateTaint(path, taint, fieldValidator);
             }
         }
     }
 
-    private static int indexOf(Field item) {
+    private static int parseListIndex(Field item) {
         String path = item.path().toString();
         return Integer.parseInt(path.substring(path.lastIndexOf('[') + 1, path.length() - 1));
     }
@@ -44,7 +44,7 @@ final class TaintRules {
         }
     }
 
-    private static void validateDuplicate(FieldPath path, Field taint, FieldValidator fieldValidator) {
+    private static void reportDuplicateTaint(FieldPath path, Field taint, FieldValidator fieldValidator) {
         FieldErrors one = new FieldErrors();
         one.duplicate(path, GoStructFormat.format("Taint", taint.value()));
         Cause cause = one.causes().getFirst();

@@ -17,7 +17,7 @@ public final class AlphaFields {
     private static final String PROJECTED_SOURCES_PATH = "volumes.projected.sources.";
 
     /** The field paths of each feature. The paths in one list are kept or dropped together. */
-    private static final List<List<String>> SPEC_FIELDS = List.of(
+    private static final List<List<String>> DISABLED_SPEC_FIELDS = List.of(
             List.of("schedulingGroup"),
             List.of(PROJECTED_SOURCES_PATH + "clusterTrustBundle"),
             List.of(PROJECTED_SOURCES_PATH + "podCertificate"),
@@ -26,7 +26,7 @@ public final class AlphaFields {
                     "initContainers.lifecycle.stopSignal",
                     "ephemeralContainers.lifecycle.stopSignal"));
 
-    private static final List<List<String>> STATUS_FIELDS = List.of(
+    private static final List<List<String>> DISABLED_STATUS_FIELDS = List.of(
             List.of("nodeAllocatableResourceClaimStatuses"),
             List.of(
                     "containerStatuses.volumeMounts.volumeStatus",
@@ -42,11 +42,11 @@ public final class AlphaFields {
         ObjectNode spec = Defaulting.objectOrNull(owner, "spec");
         List<ObjectNode> signalled = new ArrayList<>();
         for (String list : List.of("containers", "initContainers", "ephemeralContainers")) {
-            Defaulting.objects(spec, list).stream()
+            Defaulting.objectItems(spec, list).stream()
                     .filter(container -> container.path("lifecycle").hasNonNull("stopSignal"))
                     .forEach(signalled::add);
         }
-        drop(SPEC_FIELDS, spec, Defaulting.objectOrNull(old, "spec"));
+        dropUnusedFeatures(DISABLED_SPEC_FIELDS, spec, Defaulting.objectOrNull(old, "spec"));
         signalled.stream()
                 .filter(container -> container.path("lifecycle").isEmpty())
                 .forEach(container -> container.remove("lifecycle"));
@@ -54,42 +54,44 @@ public final class AlphaFields {
 
     /** Drops the disabled fields from a workload's pod template. */
     public static void dropFromTemplate(ObjectNode workload, @Nullable ObjectNode old) {
-        dropFromSpec(template(workload), template(old));
+        dropFromSpec(findPodTemplate(workload), findPodTemplate(old));
     }
 
     static void dropFromStatus(ObjectNode pod, ObjectNode old) {
-        drop(STATUS_FIELDS, Defaulting.objectOrNull(pod, "status"), Defaulting.objectOrNull(old, "status"));
+        dropUnusedFeatures(
+                DISABLED_STATUS_FIELDS, Defaulting.objectOrNull(pod, "status"), Defaulting.objectOrNull(old, "status"));
     }
 
-    private static @Nullable ObjectNode template(@Nullable ObjectNode workload) {
+    private static @Nullable ObjectNode findPodTemplate(@Nullable ObjectNode workload) {
         return Defaulting.objectOrNull(Defaulting.objectOrNull(workload, "spec"), "template");
     }
 
-    private static void drop(List<List<String>> features, @Nullable ObjectNode from, @Nullable ObjectNode old) {
+    private static void dropUnusedFeatures(
+            List<List<String>> features, @Nullable ObjectNode root, @Nullable ObjectNode old) {
         for (List<String> paths : features) {
             if (paths.stream().allMatch(path -> findParents(old, path).isEmpty())) {
-                paths.forEach(path -> findParents(from, path)
+                paths.forEach(path -> findParents(root, path)
                         .forEach(owner -> owner.remove(path.substring(path.lastIndexOf('.') + 1))));
             }
         }
     }
 
     /** Returns the objects that have a value at the last segment of the path. */
-    private static List<ObjectNode> findParents(@Nullable ObjectNode from, String path) {
+    private static List<ObjectNode> findParents(@Nullable ObjectNode root, String path) {
         List<ObjectNode> found = new ArrayList<>();
-        if (from != null) {
-            collect(from, path, found);
+        if (root != null) {
+            collectParents(root, path, found);
         }
         return found;
     }
 
-    private static void collect(JsonNode at, String path, List<ObjectNode> found) {
-        if (at.isArray()) {
-            at.forEach(each -> collect(each, path, found));
-        } else if (at instanceof ObjectNode object) {
+    private static void collectParents(JsonNode node, String path, List<ObjectNode> found) {
+        if (node.isArray()) {
+            node.forEach(each -> collectParents(each, path, found));
+        } else if (node instanceof ObjectNode object) {
             int dot = path.indexOf('.');
             if (dot >= 0) {
-                collect(object.path(path.substring(0, dot)), path.substring(dot + 1), found);
+                collectParents(object.path(path.substring(0, dot)), path.substring(dot + 1), found);
             } else if (object.hasNonNull(path)) {
                 found.add(object);
             }

@@ -15,8 +15,8 @@ final class AppArmor {
 
     static final String DEPRECATION_WARNING = ": deprecated since v1.30; use the \"appArmorProfile\" field instead";
 
-    private static final String LOCALHOST = "localhost/";
-    private static final String FIELD = "appArmorProfile";
+    private static final String LOCALHOST_PREFIX = "localhost/";
+    private static final String PROFILE_FIELD = "appArmorProfile";
 
     private AppArmor() {}
 
@@ -26,15 +26,16 @@ final class AppArmor {
             case "unconfined" -> Json.object().put("type", "Unconfined");
             case "runtime/default" -> Json.object().put("type", "RuntimeDefault");
             default ->
-                annotation.startsWith(LOCALHOST) && isPath(annotation.substring(LOCALHOST.length()))
+                annotation.startsWith(LOCALHOST_PREFIX)
+                                && isValidLocalhostProfile(annotation.substring(LOCALHOST_PREFIX.length()))
                         ? Json.object()
                                 .put("type", "Localhost")
-                                .put("localhostProfile", annotation.substring(LOCALHOST.length()))
+                                .put("localhostProfile", annotation.substring(LOCALHOST_PREFIX.length()))
                         : null;
         };
     }
 
-    private static boolean isPath(String path) {
+    private static boolean isValidLocalhostProfile(String path) {
         return !path.isEmpty()
                 && !PodFieldChecks.hasSurroundingWhitespace(path)
                 && path.length() <= SecurityRules.MAX_APP_ARMOR_PROFILE_LENGTH;
@@ -47,22 +48,22 @@ final class AppArmor {
             return;
         }
         Field annotations = Field.of(pod).get("metadata").get("annotations");
-        for (ObjectNode container : containers(spec)) {
-            Field annotation = annotations.key(
-                    PodAnnotationRules.APP_ARMOR + container.path("name").asString(""));
+        for (ObjectNode container : initAndRegularContainers(spec)) {
+            Field annotation = annotations.getMapValue(PodAnnotationRules.APP_ARMOR_ANNOTATION_PREFIX
+                    + container.path("name").asString(""));
             ObjectNode profile = annotation.isAbsent() ? null : toProfile(annotation.text());
             if (profile != null
-                    && !container.path("securityContext").has(FIELD)
+                    && !container.path("securityContext").has(PROFILE_FIELD)
                     && !SemanticEquality.equal(
-                            profile, spec.path("securityContext").get(FIELD))) {
-                Defaulting.ensureObject(container, "securityContext").set(FIELD, profile);
+                            profile, spec.path("securityContext").get(PROFILE_FIELD))) {
+                Defaulting.ensureObject(container, "securityContext").set(PROFILE_FIELD, profile);
             }
         }
     }
 
-    private static List<ObjectNode> containers(ObjectNode spec) {
-        List<ObjectNode> all = new ArrayList<>(Defaulting.objects(spec, "initContainers"));
-        all.addAll(Defaulting.objects(spec, "containers"));
+    private static List<ObjectNode> initAndRegularContainers(ObjectNode spec) {
+        List<ObjectNode> all = new ArrayList<>(Defaulting.objectItems(spec, "initContainers"));
+        all.addAll(Defaulting.objectItems(spec, "containers"));
         return all;
     }
 
@@ -75,14 +76,15 @@ final class AppArmor {
         for (Field container : Containers.all(spec)) {
             Field annotation = pod.get("metadata")
                     .get("annotations")
-                    .key(PodAnnotationRules.APP_ARMOR + container.get("name").text());
+                    .getMapValue(PodAnnotationRules.APP_ARMOR_ANNOTATION_PREFIX
+                            + container.get("name").text());
             if (annotation.isAbsent()
-                    || container.get("securityContext").get(FIELD).isPresent()) {
+                    || container.get("securityContext").get(PROFILE_FIELD).isPresent()) {
                 continue;
             }
             ObjectNode profile = toProfile(annotation.text());
-            Field ofPod = spec.get("securityContext").get(FIELD);
-            if (profile == null || !SemanticEquality.equal(profile, ofPod.object())) {
+            Field podProfile = spec.get("securityContext").get(PROFILE_FIELD);
+            if (profile == null || !SemanticEquality.equal(profile, podProfile.objectOrNull())) {
                 warn.accept(annotation.path() + DEPRECATION_WARNING);
             }
         }

@@ -13,7 +13,7 @@ final class ContainerPortRules {
 
     private ContainerPortRules() {}
 
-    static void check(Field ports, FieldValidator fieldValidator) {
+    static void validatePorts(Field ports, FieldValidator fieldValidator) {
         Set<String> names = new HashSet<>();
         for (Field port : ports.items()) {
             Field name = port.get("name");
@@ -23,12 +23,12 @@ final class ContainerPortRules {
                 fieldValidator.errors().duplicate(name.path(), name.text());
             }
             Field number = port.get("containerPort");
-            if (number.number() == 0) {
+            if (number.longValue() == 0) {
                 fieldValidator.required(number);
             } else {
                 fieldValidator.validatePort(number);
             }
-            if (port.get("hostPort").number() != 0) {
+            if (port.get("hostPort").longValue() != 0) {
                 fieldValidator.validatePort(port.get("hostPort"));
             }
             PodFieldChecks.requireOneOf(port.get("protocol"), fieldValidator, "SCTP", "TCP", "UDP");
@@ -38,13 +38,13 @@ final class ContainerPortRules {
     /**
      * @param path the path of the container list in error messages
      */
-    static void validateHostPortsDiffer(List<Field> containers, FieldPath path, FieldValidator fieldValidator) {
+    static void validateUniqueHostPorts(List<Field> containers, FieldPath path, FieldValidator fieldValidator) {
         Set<String> usedPorts = new HashSet<>();
         for (int i = 0; i < containers.size(); i++) {
             List<Field> ports = containers.get(i).get("ports").items();
             for (int j = 0; j < ports.size(); j++) {
                 Field port = ports.get(j);
-                long host = port.get("hostPort").number();
+                long host = port.get("hostPort").longValue();
                 String key =
                         port.get("protocol").text() + "/" + port.get("hostIP").text() + "/" + host;
                 if (host != 0 && !usedPorts.add(key)) {
@@ -59,14 +59,14 @@ final class ContainerPortRules {
     /**
      * With {@code hostNetwork}, requires each host port to equal its container port. A template may omit the host port.
      */
-    static void validateMatchHostPorts(Field spec, boolean isPod, FieldValidator fieldValidator) {
+    static void validateHostNetworkPorts(Field spec, boolean isPod, FieldValidator fieldValidator) {
         if (!spec.get("hostNetwork").isTrue()) {
             return;
         }
         for (Field container : spec.get("containers").items()) {
             for (Field port : container.get("ports").items()) {
-                long host = port.get("hostPort").number();
-                if ((isPod || host != 0) && host != port.get("containerPort").number()) {
+                long host = port.get("hostPort").longValue();
+                if ((isPod || host != 0) && host != port.get("containerPort").longValue()) {
                     fieldValidator
                             .errors()
                             .invalid(

@@ -22,37 +22,37 @@ final class ContainerRules {
 
     private ContainerRules() {}
 
-    static void validateContainers(PodContext pod) {
-        FieldValidator fieldValidator = pod.validator();
-        Field containers = pod.spec().get("containers");
+    static void validateContainers(PodContext podContext) {
+        FieldValidator fieldValidator = podContext.validator();
+        Field containers = podContext.spec().get("containers");
         if (containers.size() == 0) {
             fieldValidator.required(containers);
             return;
         }
         Set<String> names = new HashSet<>();
         for (Field container : containers.items()) {
-            validateCommon(container, pod);
-            validateUnique(container, names, fieldValidator);
-            ProbeRules.validateLifecycle(container.get("lifecycle"), pod);
-            ProbeRules.validateProbes(container, pod);
+            validateCommonFields(container, podContext);
+            validateUniqueName(container, names, fieldValidator);
+            ProbeRules.validateLifecycle(container.get("lifecycle"), podContext);
+            ProbeRules.validateProbes(container, podContext);
             validateRestartPolicy(container, fieldValidator);
         }
-        ContainerPortRules.validateHostPortsDiffer(containers.items(), containers.path(), fieldValidator);
+        ContainerPortRules.validateUniqueHostPorts(containers.items(), containers.path(), fieldValidator);
     }
 
-    static void validateInitContainers(PodContext pod) {
-        FieldValidator fieldValidator = pod.validator();
-        Set<String> names = new HashSet<>(names(pod.spec().get("containers")));
-        Field all = pod.spec().get("initContainers");
+    static void validateInitContainers(PodContext podContext) {
+        FieldValidator fieldValidator = podContext.validator();
+        Set<String> names = new HashSet<>(containerNames(podContext.spec().get("containers")));
+        Field all = podContext.spec().get("initContainers");
         for (Field container : all.items()) {
-            validateCommon(container, pod);
+            validateCommonFields(container, podContext);
             validateRestartPolicy(container, fieldValidator);
-            validateUnique(container, names, fieldValidator);
+            validateUniqueName(container, names, fieldValidator);
             // Each container is checked alone, so errors always show index 0.
-            ContainerPortRules.validateHostPortsDiffer(List.of(container), all.path(), fieldValidator);
+            ContainerPortRules.validateUniqueHostPorts(List.of(container), all.path(), fieldValidator);
             if (Containers.isSidecar(container)) {
-                ProbeRules.validateLifecycle(container.get("lifecycle"), pod);
-                ProbeRules.validateProbes(container, pod);
+                ProbeRules.validateLifecycle(container.get("lifecycle"), podContext);
+                ProbeRules.validateProbes(container, podContext);
             } else {
                 for (String field : List.of("lifecycle", "livenessProbe", "readinessProbe", "startupProbe")) {
                     PodFieldChecks.forbidIfSet(container.get(field), ONLY_SIDECARS_MESSAGE, fieldValidator);
@@ -64,13 +64,13 @@ final class ContainerRules {
         }
     }
 
-    static void validateEphemeralContainers(PodContext pod) {
-        FieldValidator fieldValidator = pod.validator();
-        Set<String> others = new HashSet<>(names(pod.spec().get("containers")));
-        others.addAll(names(pod.spec().get("initContainers")));
+    static void validateEphemeralContainers(PodContext podContext) {
+        FieldValidator fieldValidator = podContext.validator();
+        Set<String> others = new HashSet<>(containerNames(podContext.spec().get("containers")));
+        others.addAll(containerNames(podContext.spec().get("initContainers")));
         Set<String> names = new HashSet<>(others);
-        for (Field container : pod.spec().get("ephemeralContainers").items()) {
-            validateCommon(container, pod);
+        for (Field container : podContext.spec().get("ephemeralContainers").items()) {
+            validateCommonFields(container, podContext);
             validateImageWhitespace(container, fieldValidator);
             Field name = container.get("name");
             if (!names.add(name.text())) {
@@ -106,23 +106,24 @@ final class ContainerRules {
         }
     }
 
-    private static void validateCommon(Field container, PodContext pod) {
-        FieldValidator fieldValidator = pod.validator();
+    private static void validateCommonFields(Field container, PodContext podContext) {
+        FieldValidator fieldValidator = podContext.validator();
         fieldValidator.requireString(container.get("name"), Names::dns1123Label);
         fieldValidator.requireNonEmpty(container.get("image"));
         PodFieldChecks.requireOneOf(
                 container.get("terminationMessagePolicy"), fieldValidator, "File", "FallbackToLogsOnError");
-        ContainerPortRules.check(container.get("ports"), fieldValidator);
-        EnvRules.check(container.get("env"), pod.volumes(), fieldValidator);
-        EnvRules.checkEnvFrom(container.get("envFrom"), fieldValidator);
-        MountRules.check(container, pod);
+        ContainerPortRules.validatePorts(container.get("ports"), fieldValidator);
+        EnvRules.validateEnv(container.get("env"), podContext.volumesByName(), fieldValidator);
+        EnvRules.validateEnvFrom(container.get("envFrom"), fieldValidator);
+        MountRules.validateMountsAndDevices(container, podContext);
         PodFieldChecks.validatePullPolicy(container.get("imagePullPolicy"), fieldValidator);
-        ResourceRules.check(container.get("resources"), pod.claims(), fieldValidator);
-        validateResizePolicy(container.get("resizePolicy"), pod);
-        SecurityRules.validateContainer(container.get("securityContext"), pod);
+        ResourceRules.validateContainerResources(
+                container.get("resources"), podContext.resourceClaimNames(), fieldValidator);
+        validateResizePolicy(container.get("resizePolicy"), podContext);
+        SecurityRules.validateContainer(container.get("securityContext"), podContext);
     }
 
-    private static void validateUnique(Field container, Set<String> names, FieldValidator fieldValidator) {
+    private static void validateUniqueName(Field container, Set<String> names, FieldValidator fieldValidator) {
         Field name = container.get("name");
         if (!name.text().isEmpty() && !names.add(name.text())) {
             fieldValidator.errors().duplicate(name.path(), name.text());
@@ -155,8 +156,8 @@ final class ContainerRules {
         }
     }
 
-    private static void validateResizePolicy(Field policies, PodContext pod) {
-        FieldValidator fieldValidator = pod.validator();
+    private static void validateResizePolicy(Field policies, PodContext podContext) {
+        FieldValidator fieldValidator = podContext.validator();
         Set<String> resources = new HashSet<>();
         for (Field policy : policies.items()) {
             String resource = policy.get("resourceName").text();
@@ -167,13 +168,13 @@ final class ContainerRules {
                     policy.get("resourceName").withPath(policies.path()), fieldValidator, "cpu", "memory");
             Field restart = policy.get("restartPolicy").withPath(policies.path());
             PodFieldChecks.requireOneOf(restart, fieldValidator, "NotRequired", "RestartContainer");
-            if (pod.spec().get("restartPolicy").hasValue("Never") && !restart.hasValue("NotRequired")) {
+            if (podContext.spec().get("restartPolicy").hasValue("Never") && !restart.hasValue("NotRequired")) {
                 fieldValidator.invalidString(restart, "must be 'NotRequired' when `restartPolicy` is 'Never'");
             }
         }
     }
 
-    private static List<String> names(Field containers) {
+    private static List<String> containerNames(Field containers) {
         return containers.items().stream()
                 .map(container -> container.get("name").text())
                 .filter(name -> !name.isEmpty())

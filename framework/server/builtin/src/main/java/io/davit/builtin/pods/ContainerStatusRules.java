@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /** Validates the container statuses that a kubelet reports. */
 final class ContainerStatusRules {
 
-    private static final String EPHEMERAL_STATUSES = "ephemeralContainerStatuses";
-    private static final long MAX_ID = Integer.MAX_VALUE;
+    private static final String EPHEMERAL_STATUSES_FIELD = "ephemeralContainerStatuses";
+    private static final long MAX_USER_OR_GROUP_ID = Integer.MAX_VALUE;
 
     private ContainerStatusRules() {}
 
@@ -38,7 +38,7 @@ final class ContainerStatusRules {
                     spec,
                     fieldValidator);
         }
-        validateRestarts(EPHEMERAL_STATUSES, status, oldStatus, List.of(), spec, fieldValidator);
+        validateRestarts(EPHEMERAL_STATUSES_FIELD, status, oldStatus, List.of(), spec, fieldValidator);
     }
 
     private static void validateRestarts(
@@ -60,7 +60,7 @@ final class ContainerStatusRules {
                     && !canRestart(
                             findByName(containers, name),
                             spec,
-                            terminated.get("exitCode").number())) {
+                            terminated.get("exitCode").longValue())) {
                 fieldValidator
                         .errors()
                         .forbidden(
@@ -103,42 +103,47 @@ final class ContainerStatusRules {
     }
 
     private static boolean matchesExitCode(Field exitCodes, long exitCode) {
-        boolean listed = exitCodes.get("values").items().stream().anyMatch(each -> each.number() == exitCode);
+        boolean listed = exitCodes.get("values").items().stream().anyMatch(each -> each.longValue() == exitCode);
         return exitCodes.get("operator").hasValue("In") && listed
                 || exitCodes.get("operator").hasValue("NotIn") && !listed;
     }
 
     /**
-     * @param system the pod's {@code spec.os}; Linux if it is not set
+     * @param osName the pod's {@code spec.os}; Linux if it is not set
      */
-    static void validateUsers(Field status, String system, FieldValidator fieldValidator) {
-        for (String list : List.of("containerStatuses", "initContainerStatuses", EPHEMERAL_STATUSES)) {
+    static void validateUsers(Field status, String osName, FieldValidator fieldValidator) {
+        for (String list : List.of("containerStatuses", "initContainerStatuses", EPHEMERAL_STATUSES_FIELD)) {
             for (Field container : status.get(list).items()) {
                 Field linux = container.get("user").get("linux");
-                if (linux.isPresent() && system.equals("windows")) {
+                if (linux.isPresent() && osName.equals("windows")) {
                     fieldValidator.forbidden(linux, "cannot be set for a windows pod");
-                } else if (linux.isPresent() && (system.isEmpty() || system.equals("linux"))) {
-                    validateId(linux.get("uid"), fieldValidator);
-                    validateId(linux.get("gid"), fieldValidator);
-                    linux.get("supplementalGroups").items().forEach(group -> validateId(group, fieldValidator));
+                } else if (linux.isPresent() && (osName.isEmpty() || osName.equals("linux"))) {
+                    validateUserOrGroupId(linux.get("uid"), fieldValidator);
+                    validateUserOrGroupId(linux.get("gid"), fieldValidator);
+                    linux.get("supplementalGroups")
+                            .items()
+                            .forEach(group -> validateUserOrGroupId(group, fieldValidator));
                 }
             }
         }
     }
 
-    private static void validateId(Field id, FieldValidator fieldValidator) {
-        if (id.number() < 0 || id.number() > MAX_ID) {
-            fieldValidator.errors().invalid(id.path(), id.number(), "must be between 0 and " + MAX_ID + ", inclusive");
+    private static void validateUserOrGroupId(Field id, FieldValidator fieldValidator) {
+        if (id.longValue() < 0 || id.longValue() > MAX_USER_OR_GROUP_ID) {
+            fieldValidator
+                    .errors()
+                    .invalid(
+                            id.path(), id.longValue(), "must be between 0 and " + MAX_USER_OR_GROUP_ID + ", inclusive");
         }
     }
 
     /** Validates device health statuses: each must be unique and refer to a resource that the container requests. */
-    static void validateResources(Field status, Field spec, FieldValidator fieldValidator) {
-        validateResources(
+    static void validateAllocatedResourcesStatus(Field status, Field spec, FieldValidator fieldValidator) {
+        validateAllocatedResourcesStatus(
                 status.get("containerStatuses"), spec.get("containers").items(), fieldValidator);
-        validateResources(
+        validateAllocatedResourcesStatus(
                 status.get("initContainerStatuses"), spec.get("initContainers").items(), fieldValidator);
-        for (Field container : status.get(EPHEMERAL_STATUSES).items()) {
+        for (Field container : status.get(EPHEMERAL_STATUSES_FIELD).items()) {
             Field field = container.get("allocatedResourcesStatus");
             if (field.size() > 0) {
                 fieldValidator.forbidden(field, "must not be specified in container status");
@@ -146,13 +151,14 @@ final class ContainerStatusRules {
         }
     }
 
-    private static void validateResources(Field statuses, List<Field> containers, FieldValidator fieldValidator) {
+    private static void validateAllocatedResourcesStatus(
+            Field statuses, List<Field> containers, FieldValidator fieldValidator) {
         for (Field status : statuses.items()) {
             Optional<Field> container =
                     findByName(containers, status.get("name").text());
             for (Field resource : status.get("allocatedResourcesStatus").items()) {
                 container.ifPresent(requester ->
-                        validateRequested(resource.get("name"), requester.get("resources"), fieldValidator));
+                        validateResourceIsRequested(resource.get("name"), requester.get("resources"), fieldValidator));
                 Set<String> seen = new HashSet<>();
                 for (Field device : resource.get("resources").items()) {
                     fieldValidator.validateOneOf(device.get("health"), "Healthy", "Unhealthy", "Unknown");
@@ -165,9 +171,9 @@ final class ContainerStatusRules {
         }
     }
 
-    private static void validateRequested(Field name, Field resources, FieldValidator fieldValidator) {
+    private static void validateResourceIsRequested(Field name, Field resources, FieldValidator fieldValidator) {
         if (!name.text().startsWith("claim:")) {
-            if (resources.get("requests").key(name.text()).isAbsent()) {
+            if (resources.get("requests").getMapValue(name.text()).isAbsent()) {
                 fieldValidator.invalidString(name, "must match one of the container's resource requests");
             }
             return;

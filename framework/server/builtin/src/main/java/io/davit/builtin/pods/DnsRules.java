@@ -14,7 +14,7 @@ import java.util.List;
 final class DnsRules {
 
     private static final int MAX_NAMESERVERS = 3;
-    private static final int MAX_SEARCHES = 32;
+    private static final int MAX_SEARCH_PATHS = 32;
     private static final int MAX_SEARCH_CHARACTERS = 2048;
 
     private DnsRules() {}
@@ -46,8 +46,8 @@ final class DnsRules {
     }
 
     private static void validateSearches(Field searches, FieldValidator fieldValidator) {
-        if (searches.size() > MAX_SEARCHES) {
-            fieldValidator.invalid(searches, "must not have more than " + MAX_SEARCHES + " search paths");
+        if (searches.size() > MAX_SEARCH_PATHS) {
+            fieldValidator.invalid(searches, "must not have more than " + MAX_SEARCH_PATHS + " search paths");
         }
         if (String.join(" ", searches.strings()).length() > MAX_SEARCH_CHARACTERS) {
             fieldValidator.invalid(

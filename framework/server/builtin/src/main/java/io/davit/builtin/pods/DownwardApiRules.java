@@ -27,7 +27,7 @@ final class DownwardApiRules {
     static final List<String> VOLUME_FIELD_PATHS =
             List.of("metadata.annotations", "metadata.labels", "metadata.name", "metadata.namespace", "metadata.uid");
 
-    private static final Set<String> KNOWN_FIELD_PATHS = Set.of(
+    private static final Set<String> CONVERTIBLE_FIELD_PATHS = Set.of(
             "metadata.annotations",
             "metadata.labels",
             "metadata.name",
@@ -43,7 +43,7 @@ final class DownwardApiRules {
             "status.podIP",
             "status.podIPs",
             "spec.host");
-    private static final List<String> RESOURCES = List.of(
+    private static final List<String> SUPPORTED_RESOURCES = List.of(
             "limits.cpu",
             "limits.ephemeral-storage",
             "limits.memory",
@@ -52,12 +52,12 @@ final class DownwardApiRules {
             "requests.memory");
     private static final Set<String> BYTE_DIVISORS =
             Set.of("1", "1k", "1M", "1G", "1T", "1P", "1E", "1Ki", "1Mi", "1Gi", "1Ti", "1Pi", "1Ei");
-    private static final String BYTE_DIVISORS_TEXT =
+    private static final String BYTE_DIVISORS_MESSAGE =
             "only divisor's values 1, 1k, 1M, 1G, 1T, 1P, 1E, 1Ki, 1Mi, 1Gi, 1Ti, 1Pi, 1Ei are supported with the ";
 
     private DownwardApiRules() {}
 
-    static void validateField(Field selector, List<String> allowed, FieldValidator fieldValidator) {
+    static void validateFieldRef(Field selector, List<String> allowed, FieldValidator fieldValidator) {
         Field version = selector.get("apiVersion");
         Field field = selector.get("fieldPath");
         if (!fieldValidator.requireNonEmpty(version) || !fieldValidator.requireNonEmpty(field)) {
@@ -68,7 +68,7 @@ final class DownwardApiRules {
         String stripped = bracket < 0 ? path : path.substring(0, bracket);
         String problem = !version.hasValue("v1")
                 ? "unsupported pod version: " + version.text()
-                : bracket < 0 && !KNOWN_FIELD_PATHS.contains(path) || bracket >= 0 && !supportsSubscript(stripped)
+                : bracket < 0 && !CONVERTIBLE_FIELD_PATHS.contains(path) || bracket >= 0 && !supportsSubscript(stripped)
                         ? "field label not supported: " + path
                         : "";
         if (!problem.isEmpty()) {
@@ -87,14 +87,14 @@ final class DownwardApiRules {
         return path.equals("metadata.annotations") || path.equals("metadata.labels");
     }
 
-    static void validateResource(Field selector, boolean inVolume, FieldValidator fieldValidator) {
+    static void validateResourceFieldRef(Field selector, boolean inVolume, FieldValidator fieldValidator) {
         String resource = selector.get("resource").text();
         if (inVolume && selector.get("containerName").text().isEmpty()) {
             fieldValidator.required(selector.get("containerName"));
         } else if (resource.isEmpty()) {
             fieldValidator.required(selector.get("resource"));
-        } else if (!RESOURCES.contains(resource) && !isHugePages(resource)) {
-            fieldValidator.errors().notSupported(selector.get("resource").path(), resource, RESOURCES);
+        } else if (!SUPPORTED_RESOURCES.contains(resource) && !isHugePages(resource)) {
+            fieldValidator.errors().notSupported(selector.get("resource").path(), resource, SUPPORTED_RESOURCES);
         }
         validateDivisor(resource, selector.get("divisor"), fieldValidator);
     }
@@ -123,7 +123,7 @@ final class DownwardApiRules {
             if (!description.isEmpty()) {
                 fieldValidator
                         .errors()
-                        .invalid(divisor.path(), resource, BYTE_DIVISORS_TEXT + description + " resource");
+                        .invalid(divisor.path(), resource, BYTE_DIVISORS_MESSAGE + description + " resource");
             }
         }
     }

@@ -9,65 +9,70 @@ import java.util.Map;
 /** Validates the {@code env} and {@code envFrom} of a container. */
 final class EnvRules {
 
-    private static final List<String> SOURCES =
+    private static final List<String> VALUE_FROM_FIELDS =
             List.of("fieldRef", "resourceFieldRef", "configMapKeyRef", "secretKeyRef", "fileKeyRef");
 
     private EnvRules() {}
 
-    static void check(Field env, Map<String, Field> volumes, FieldValidator fieldValidator) {
+    static void validateEnv(Field env, Map<String, Field> volumes, FieldValidator fieldValidator) {
         for (Field variable : env.items()) {
             fieldValidator.requireString(variable.get("name"), Names::relaxedEnvVarName);
-            Field from = variable.get("valueFrom");
-            if (from.isPresent()) {
-                validateSource(variable, from, volumes, fieldValidator);
+            Field valueFrom = variable.get("valueFrom");
+            if (valueFrom.isPresent()) {
+                validateValueFrom(variable, valueFrom, volumes, fieldValidator);
             }
         }
     }
 
-    private static void validateSource(
-            Field variable, Field from, Map<String, Field> volumes, FieldValidator fieldValidator) {
-        if (from.get("fieldRef").isPresent()) {
-            DownwardApiRules.validateField(from.get("fieldRef"), DownwardApiRules.ENV_FIELD_PATHS, fieldValidator);
+    private static void validateValueFrom(
+            Field variable, Field valueFrom, Map<String, Field> volumes, FieldValidator fieldValidator) {
+        if (valueFrom.get("fieldRef").isPresent()) {
+            DownwardApiRules.validateFieldRef(
+                    valueFrom.get("fieldRef"), DownwardApiRules.ENV_FIELD_PATHS, fieldValidator);
         }
-        if (from.get("resourceFieldRef").isPresent()) {
-            DownwardApiRules.validateResource(from.get("resourceFieldRef"), false, fieldValidator);
+        if (valueFrom.get("resourceFieldRef").isPresent()) {
+            DownwardApiRules.validateResourceFieldRef(valueFrom.get("resourceFieldRef"), false, fieldValidator);
         }
         for (String kind : List.of("configMapKeyRef", "secretKeyRef")) {
-            if (from.get(kind).isPresent()) {
-                validateKey(from.get(kind), fieldValidator);
+            if (valueFrom.get(kind).isPresent()) {
+                validateKeySelector(valueFrom.get(kind), fieldValidator);
             }
         }
-        if (from.get("fileKeyRef").isPresent()) {
-            validateFileKey(from.get("fileKeyRef"), volumes, fieldValidator);
+        if (valueFrom.get("fileKeyRef").isPresent()) {
+            validateFileKeySelector(valueFrom.get("fileKeyRef"), volumes, fieldValidator);
         }
-        long sources =
-                SOURCES.stream().filter(kind -> from.get(kind).isPresent()).count();
+        long sources = VALUE_FROM_FIELDS.stream()
+                .filter(kind -> valueFrom.get(kind).isPresent())
+                .count();
         if (sources == 0) {
             fieldValidator
                     .errors()
                     .invalid(
-                            from.path(),
+                            valueFrom.path(),
                             "",
                             "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or"
                                     + " `fileKeyRef`");
         } else if (!variable.get("value").text().isEmpty()) {
-            fieldValidator.errors().invalid(from.path(), "", "may not be specified when `value` is not empty");
+            fieldValidator.errors().invalid(valueFrom.path(), "", "may not be specified when `value` is not empty");
         } else if (sources > 1) {
-            fieldValidator.errors().invalid(from.path(), "", "may not have more than one field specified at a time");
+            fieldValidator
+                    .errors()
+                    .invalid(valueFrom.path(), "", "may not have more than one field specified at a time");
         }
     }
 
-    private static void validateKey(Field selector, FieldValidator fieldValidator) {
+    private static void validateKeySelector(Field selector, FieldValidator fieldValidator) {
         fieldValidator.validateString(selector.get("name"), Names::dns1123Subdomain);
         fieldValidator.requireString(selector.get("key"), Names::configMapKey);
     }
 
-    private static void validateFileKey(Field selector, Map<String, Field> volumes, FieldValidator fieldValidator) {
+    private static void validateFileKeySelector(
+            Field selector, Map<String, Field> volumes, FieldValidator fieldValidator) {
         fieldValidator.requireString(selector.get("key"), Names::relaxedEnvVarName);
         Field volume = selector.get("volumeName");
         fieldValidator.requireNonEmpty(volume);
         if (fieldValidator.requireNonEmpty(selector.get("path"))) {
-            PodFieldChecks.validateRelativeAndNotReserved(selector.get("path"), fieldValidator);
+            PodFieldChecks.validateNonReservedRelativePath(selector.get("path"), fieldValidator);
         }
         Field source = volumes.get(volume.text());
         if (source == null) {
@@ -77,7 +82,7 @@ final class EnvRules {
         }
     }
 
-    static void checkEnvFrom(Field envFrom, FieldValidator fieldValidator) {
+    static void validateEnvFrom(Field envFrom, FieldValidator fieldValidator) {
         for (Field each : envFrom.items()) {
             if (!each.get("prefix").text().isEmpty()) {
                 fieldValidator.validateString(each.get("prefix"), Names::relaxedEnvVarName);

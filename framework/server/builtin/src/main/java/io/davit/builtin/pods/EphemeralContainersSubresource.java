@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 record EphemeralContainersSubresource() implements PodSubresourceStrategy.PodSubresource {
 
     @Override
-    public void prepare(ObjectNode pod, ObjectNode old) {
+    public void prepareForUpdate(ObjectNode pod, ObjectNode old) {
         JsonNode containers = pod.path("spec").get("ephemeralContainers");
         PodSubresourceStrategy.resetToOldPod(pod, old);
         ObjectNode spec = Defaulting.ensureObject(pod, "spec");
@@ -28,10 +28,10 @@ record EphemeralContainersSubresource() implements PodSubresourceStrategy.PodSub
     }
 
     @Override
-    public void check(Field pod, Field old, FieldValidator fieldValidator) {
+    public void validateUpdate(Field pod, Field old, FieldValidator fieldValidator) {
         if (old.get("metadata")
                 .get("annotations")
-                .key(PodAnnotationRules.MIRROR)
+                .getMapValue(PodAnnotationRules.MIRROR_POD_ANNOTATION)
                 .isPresent()) {
             fieldValidator.errors().forbidden(FieldPath.of(""), "static pods do not support ephemeral containers");
             return;

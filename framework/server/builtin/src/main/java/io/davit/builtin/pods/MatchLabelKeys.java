@@ -14,21 +14,22 @@ final class MatchLabelKeys {
 
     private MatchLabelKeys() {}
 
-    static void merge(ObjectNode pod) {
+    static void mergeIntoSelectors(ObjectNode pod) {
         Map<String, String> labels = Meta.of(pod).labels();
         JsonNode spec = pod.path("spec");
         for (String kind : List.of("podAffinity", "podAntiAffinity")) {
             JsonNode affinity = spec.path("affinity").path(kind);
-            for (ObjectNode term : Defaulting.objects(affinity, "requiredDuringSchedulingIgnoredDuringExecution")) {
+            for (ObjectNode term : Defaulting.objectItems(affinity, "requiredDuringSchedulingIgnoredDuringExecution")) {
                 mergeIntoTerm(term, labels);
             }
-            for (ObjectNode term : Defaulting.objects(affinity, "preferredDuringSchedulingIgnoredDuringExecution")) {
+            for (ObjectNode term :
+                    Defaulting.objectItems(affinity, "preferredDuringSchedulingIgnoredDuringExecution")) {
                 if (term.get("podAffinityTerm") instanceof ObjectNode inner) {
                     mergeIntoTerm(inner, labels);
                 }
             }
         }
-        for (ObjectNode constraint : Defaulting.objects(spec, "topologySpreadConstraints")) {
+        for (ObjectNode constraint : Defaulting.objectItems(spec, "topologySpreadConstraints")) {
             mergeIntoTerm(constraint, labels);
         }
     }

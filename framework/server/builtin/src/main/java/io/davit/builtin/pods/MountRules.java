@@ -12,21 +12,21 @@ final class MountRules {
 
     private MountRules() {}
 
-    static void check(Field container, PodContext pod) {
-        validateMounts(container, pod);
-        validateDevices(container, pod);
+    static void validateMountsAndDevices(Field container, PodContext podContext) {
+        validateMounts(container, podContext);
+        validateDevices(container, podContext);
     }
 
-    private static void validateMounts(Field container, PodContext pod) {
-        FieldValidator fieldValidator = pod.validator();
+    private static void validateMounts(Field container, PodContext podContext) {
+        FieldValidator fieldValidator = podContext.validator();
         Field mounts = container.get("volumeMounts");
-        Map<String, String> devices = paths(container.get("volumeDevices"), "devicePath");
+        Map<String, String> devices = pathsByVolumeName(container.get("volumeDevices"), "devicePath");
         Set<String> mountPaths = new HashSet<>();
         for (Field mount : mounts.items()) {
             Field name = mount.get("name");
             Field field = mount.get("mountPath");
             fieldValidator.requireNonEmpty(name);
-            if (!pod.volumes().containsKey(name.text())) {
+            if (!podContext.volumesByName().containsKey(name.text())) {
                 fieldValidator.errors().notFound(name.path(), name.text());
             }
             fieldValidator.requireNonEmpty(field);
@@ -49,13 +49,14 @@ final class MountRules {
         Field sub = mount.get("subPath");
         Field expression = mount.get("subPathExpr");
         if (!sub.text().isEmpty()) {
-            PodFieldChecks.validateRelative(sub.withPath(mounts.get("subPath").path()), fieldValidator);
+            PodFieldChecks.validateRelativePath(
+                    sub.withPath(mounts.get("subPath").path()), fieldValidator);
         }
         if (!expression.text().isEmpty()) {
             if (!sub.text().isEmpty()) {
                 fieldValidator.invalid(expression, "subPathExpr and subPath are mutually exclusive");
             }
-            PodFieldChecks.validateRelative(
+            PodFieldChecks.validateRelativePath(
                     expression.withPath(mounts.get("subPathExpr").path()), fieldValidator);
         }
     }
@@ -93,15 +94,15 @@ final class MountRules {
         }
     }
 
-    private static void validateDevices(Field container, PodContext pod) {
-        FieldValidator fieldValidator = pod.validator();
-        Map<String, String> mounts = paths(container.get("volumeMounts"), "mountPath");
+    private static void validateDevices(Field container, PodContext podContext) {
+        FieldValidator fieldValidator = podContext.validator();
+        Map<String, String> mounts = pathsByVolumeName(container.get("volumeMounts"), "mountPath");
         Set<String> names = new HashSet<>();
         Set<String> mountPaths = new HashSet<>();
         for (Field device : container.get("volumeDevices").items()) {
             Field name = device.get("name");
             Field field = device.get("devicePath");
-            Field volume = pod.volumes().get(name.text());
+            Field volume = podContext.volumesByName().get(name.text());
             fieldValidator.requireNonEmpty(name);
             if (names.contains(name.text())) {
                 fieldValidator.invalidString(name, "must be unique");
@@ -134,7 +135,7 @@ final class MountRules {
         }
     }
 
-    private static Map<String, String> paths(Field list, String path) {
+    private static Map<String, String> pathsByVolumeName(Field list, String path) {
         Map<String, String> all = new HashMap<>();
         list.items()
                 .forEach(each -> all.put(each.get("name").text(), each.get(path).text()));

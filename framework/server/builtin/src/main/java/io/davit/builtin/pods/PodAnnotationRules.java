@@ -6,36 +6,36 @@ import io.davit.builtin.rules.FieldValidator;
 /** Validates the pod annotations that Kubernetes interprets, such as those for seccomp profiles. */
 final class PodAnnotationRules {
 
-    static final String MIRROR = "kubernetes.io/config.mirror";
-    static final String APP_ARMOR = "container.apparmor.security.beta.kubernetes.io/";
-    static final String SECCOMP_POD = "seccomp.security.alpha.kubernetes.io/pod";
-    static final String SECCOMP_CONTAINER = "container.seccomp.security.alpha.kubernetes.io/";
+    static final String MIRROR_POD_ANNOTATION = "kubernetes.io/config.mirror";
+    static final String APP_ARMOR_ANNOTATION_PREFIX = "container.apparmor.security.beta.kubernetes.io/";
+    static final String SECCOMP_POD_ANNOTATION = "seccomp.security.alpha.kubernetes.io/pod";
+    static final String SECCOMP_CONTAINER_ANNOTATION_PREFIX = "container.seccomp.security.alpha.kubernetes.io/";
 
-    private static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
+    private static final String DELETION_COST_ANNOTATION = "controller.kubernetes.io/pod-deletion-cost";
 
     private PodAnnotationRules() {}
 
-    static void check(Field annotations, Field spec, FieldValidator fieldValidator) {
-        Field mirror = annotations.key(MIRROR);
+    static void validateAnnotations(Field annotations, Field spec, FieldValidator fieldValidator) {
+        Field mirror = annotations.getMapValue(MIRROR_POD_ANNOTATION);
         if (mirror.isPresent() && spec.get("nodeName").text().isEmpty()) {
             fieldValidator.invalid(mirror, "must set spec.nodeName if mirror pod annotation is set");
         }
-        Field cost = annotations.key(DELETION_COST);
+        Field cost = annotations.getMapValue(DELETION_COST_ANNOTATION);
         if (cost.isPresent() && !isValidDeletionCost(cost.text())) {
             fieldValidator.invalid(cost, "must be a 32bit integer");
         }
-        Field ofPod = annotations.get(SECCOMP_POD);
+        Field ofPod = annotations.get(SECCOMP_POD_ANNOTATION);
         if (ofPod.isPresent()) {
             validateSeccomp(ofPod, ofPod.text(), fieldValidator);
         }
         for (Field.Entry annotation : annotations.entries()) {
-            if (annotation.key().startsWith(SECCOMP_CONTAINER)) {
+            if (annotation.key().startsWith(SECCOMP_CONTAINER_ANNOTATION_PREFIX)) {
                 validateSeccomp(
                         annotations.get(annotation.key()), annotation.value().text(), fieldValidator);
             }
         }
         for (Field.Entry annotation : annotations.entries()) {
-            if (annotation.key().startsWith(APP_ARMOR)) {
+            if (annotation.key().startsWith(APP_ARMOR_ANNOTATION_PREFIX)) {
                 validateAppArmor(annotation, spec, fieldValidator);
             }
         }
@@ -56,7 +56,7 @@ final class PodAnnotationRules {
 
     private static void validateSeccomp(Field field, String profile, FieldValidator fieldValidator) {
         if (profile.startsWith("localhost/")) {
-            PodFieldChecks.validateRelative(field, profile.substring("localhost/".length()), fieldValidator);
+            PodFieldChecks.validateRelativePath(field, profile.substring("localhost/".length()), fieldValidator);
         } else if (!profile.equals("runtime/default")
                 && !profile.equals("docker/default")
                 && !profile.equals("unconfined")) {
@@ -65,7 +65,7 @@ final class PodAnnotationRules {
     }
 
     private static void validateAppArmor(Field.Entry annotation, Field spec, FieldValidator fieldValidator) {
-        String container = annotation.key().substring(APP_ARMOR.length());
+        String container = annotation.key().substring(APP_ARMOR_ANNOTATION_PREFIX.length());
         String profile = annotation.value().text();
         boolean containerExists =
                 Containers.all(spec).stream().anyMatch(each -> each.get("name").hasValue(container));
@@ -84,15 +84,16 @@ final class PodAnnotationRules {
     }
 
     /** Checks that annotations agree with their equivalent fields. */
-    static void validateMatchFields(Field annotations, Field spec, FieldValidator fieldValidator) {
-        validateMatch(
-                annotations.key(SECCOMP_POD),
+    static void validateAnnotationsMatchFields(Field annotations, Field spec, FieldValidator fieldValidator) {
+        validateAnnotationMatchesProfile(
+                annotations.getMapValue(SECCOMP_POD_ANNOTATION),
                 spec.get("securityContext").get("seccompProfile"),
                 "seccomp",
                 fieldValidator);
         for (Field container : Containers.all(spec)) {
-            validateMatch(
-                    annotations.key(SECCOMP_CONTAINER + container.get("name").text()),
+            validateAnnotationMatchesProfile(
+                    annotations.getMapValue(SECCOMP_CONTAINER_ANNOTATION_PREFIX
+                            + container.get("name").text()),
                     container.get("securityContext").get("seccompProfile"),
                     "seccomp",
                     fieldValidator);
@@ -103,15 +104,16 @@ final class PodAnnotationRules {
         Field ofPod = spec.get("securityContext").get("appArmorProfile");
         for (Field container : Containers.all(spec)) {
             Field containerProfile = container.get("securityContext").get("appArmorProfile");
-            validateMatch(
-                    annotations.key(APP_ARMOR + container.get("name").text()),
+            validateAnnotationMatchesProfile(
+                    annotations.getMapValue(
+                            APP_ARMOR_ANNOTATION_PREFIX + container.get("name").text()),
                     containerProfile.isPresent() ? containerProfile : ofPod.withPath(containerProfile.path()),
                     "apparmor",
                     fieldValidator);
         }
     }
 
-    private static void validateMatch(
+    private static void validateAnnotationMatchesProfile(
             Field annotation, Field profile, String description, FieldValidator fieldValidator) {
         if (annotation.isAbsent() || profile.isAbsent()) {
             return;
@@ -147,27 +149,27 @@ final class PodAnnotationRules {
     }
 
     /** Rejects adding, changing or removing immutable annotations. */
-    static void checkUpdate(Field annotations, Field old, FieldValidator fieldValidator) {
+    static void validateAnnotationsUpdate(Field annotations, Field old, FieldValidator fieldValidator) {
         for (Field.Entry before : old.entries()) {
-            Field now = annotations.key(before.key());
+            Field now = annotations.getMapValue(before.key());
             if (now.isPresent() && now.text().equals(before.value().text())) {
                 continue;
             }
-            if (before.key().startsWith(APP_ARMOR)) {
+            if (before.key().startsWith(APP_ARMOR_ANNOTATION_PREFIX)) {
                 fieldValidator.forbidden(now, "may not remove or update AppArmor annotations");
             }
-            if (before.key().equals(MIRROR)) {
+            if (before.key().equals(MIRROR_POD_ANNOTATION)) {
                 fieldValidator.forbidden(now, "may not remove or update mirror pod annotation");
             }
         }
         for (Field.Entry added : annotations.entries()) {
-            if (old.key(added.key()).isPresent()) {
+            if (old.getMapValue(added.key()).isPresent()) {
                 continue;
             }
-            if (added.key().startsWith(APP_ARMOR)) {
+            if (added.key().startsWith(APP_ARMOR_ANNOTATION_PREFIX)) {
                 fieldValidator.forbidden(added.value(), "may not add AppArmor annotations");
             }
-            if (added.key().equals(MIRROR)) {
+            if (added.key().equals(MIRROR_POD_ANNOTATION)) {
                 fieldValidator.forbidden(added.value(), "may not add mirror pod annotation");
             }
         }

@@ -25,59 +25,59 @@ final class PodColumns {
     static TablePrinter forPods() {
         return TablePrinterBuilder.withNameColumn()
                 .textColumn("Ready", "The number of ready containers and of all containers.", pod -> {
-                    State state = State.of(pod);
-                    return state.readyContainers + "/" + state.totalContainers;
+                    PodSummary state = PodSummary.of(pod);
+                    return state.readyContainerCount + "/" + state.containerCount;
                 })
-                .textColumn("Status", "The aggregate status of the pod's containers.", pod -> State.of(pod).status)
+                .textColumn("Status", "The aggregate status of the pod's containers.", pod -> PodSummary.of(pod).status)
                 .timeColumn(
                         "Restarts",
                         "The number of container restarts and the time since the last one.",
-                        (pod, now) -> State.of(pod).restarts(now))
+                        (pod, now) -> PodSummary.of(pod).formatRestarts(now))
                 .ageColumn()
                 .beginWideColumns()
                 .textColumn("IP", "The IP address of the pod.", PodColumns::formatAddress)
                 .textColumn(
                         "Node",
                         "The node that the pod is bound to.",
-                        pod -> Cells.textOr(Cells.NONE, pod, "spec", "nodeName"))
+                        pod -> Cells.stringOr(Cells.NONE, pod, "spec", "nodeName"))
                 .textColumn(
                         "Nominated Node",
                         "The node on which pods are being preempted for this pod.",
-                        pod -> Cells.textOr(Cells.NONE, pod, "status", "nominatedNodeName"))
+                        pod -> Cells.stringOr(Cells.NONE, pod, "status", "nominatedNodeName"))
                 .textColumn(
                         "Readiness Gates",
                         "The number of satisfied readiness gates and of all gates.",
                         PodColumns::formatReadinessGates)
-                .conditions(PodColumns::conditions)
+                .conditions(PodColumns::rowConditions)
                 .build();
     }
 
     private static String formatAddress(ObjectNode pod) {
-        String first = Cells.text(Cells.at(pod, "status", "podIPs").path(0), "ip");
-        return first.isEmpty() ? Cells.textOr(Cells.NONE, pod, "status", "podIP") : first;
+        String first = Cells.stringAt(Cells.nodeAt(pod, "status", "podIPs").path(0), "ip");
+        return first.isEmpty() ? Cells.stringOr(Cells.NONE, pod, "status", "podIP") : first;
     }
 
     private static String formatReadinessGates(ObjectNode pod) {
-        JsonNode gates = Cells.at(pod, "spec", "readinessGates");
+        JsonNode gates = Cells.nodeAt(pod, "spec", "readinessGates");
         long passed = 0;
         for (JsonNode gate : gates) {
-            JsonNode first = findCondition(pod, Cells.text(gate, "conditionType"));
-            passed += first != null && Cells.text(first, "status").equals("True") ? 1 : 0;
+            JsonNode first = findCondition(pod, Cells.stringAt(gate, "conditionType"));
+            passed += first != null && Cells.stringAt(first, "status").equals("True") ? 1 : 0;
         }
         return gates.isEmpty() ? Cells.NONE : passed + "/" + gates.size();
     }
 
     private static @Nullable JsonNode findCondition(ObjectNode pod, String condition) {
-        for (JsonNode each : Cells.at(pod, "status", "conditions")) {
-            if (Cells.text(each, "type").equals(condition)) {
+        for (JsonNode each : Cells.nodeAt(pod, "status", "conditions")) {
+            if (Cells.stringAt(each, "type").equals(condition)) {
                 return each;
             }
         }
         return null;
     }
 
-    private static List<RowCondition> conditions(ObjectNode pod) {
-        return switch (Cells.text(pod, "status", "phase")) {
+    private static List<RowCondition> rowConditions(ObjectNode pod) {
+        return switch (Cells.stringAt(pod, "status", "phase")) {
             case "Succeeded" ->
                 List.of(new RowCondition("Completed", "True", "Succeeded", "The pod has completed successfully."));
             case "Failed" -> List.of(new RowCondition("Completed", "True", "Failed", "The pod failed."));
@@ -86,45 +86,45 @@ final class PodColumns {
     }
 
     /** The values computed in one pass over the container statuses. */
-    private static final class State {
+    private static final class PodSummary {
 
         private final ObjectNode pod;
-        private final Set<String> sidecars = new HashSet<>();
+        private final Set<String> sidecarNames = new HashSet<>();
         private String status;
-        private long totalContainers;
-        private long readyContainers;
-        private long restarts;
-        private String lastRestart = "";
-        private long sidecarRestarts;
-        private String lastSidecarRestart = "";
+        private long containerCount;
+        private long readyContainerCount;
+        private long restartCount;
+        private String lastRestartTime = "";
+        private long sidecarRestartCount;
+        private String lastSidecarRestartTime = "";
 
-        private State(ObjectNode pod) {
+        private PodSummary(ObjectNode pod) {
             this.pod = pod;
-            this.status = Cells.text(pod, "status", "phase");
+            this.status = Cells.stringAt(pod, "status", "phase");
         }
 
-        static State of(ObjectNode pod) {
-            State state = new State(pod);
-            state.reason();
+        static PodSummary of(ObjectNode pod) {
+            PodSummary state = new PodSummary(pod);
+            state.applyPodReason();
             boolean initializing = state.scanInitContainers();
-            if (!initializing || Cells.isTrue(pod, "Initialized")) {
+            if (!initializing || Cells.isConditionTrue(pod, "Initialized")) {
                 state.scanContainers();
             }
             state.applyTerminatingStatus();
             return state;
         }
 
-        String restarts(Instant now) {
-            return restarts == 0 || lastRestart.isEmpty()
-                    ? Long.toString(restarts)
-                    : restarts + " (" + Ages.since(lastRestart, now) + " ago)";
+        String formatRestarts(Instant now) {
+            return restartCount == 0 || lastRestartTime.isEmpty()
+                    ? Long.toString(restartCount)
+                    : restartCount + " (" + Ages.formatAgeSince(lastRestartTime, now) + " ago)";
         }
 
-        private void reason() {
-            status = Cells.textOr(status, pod, "status", "reason");
-            for (JsonNode condition : Cells.at(pod, "status", "conditions")) {
-                if (Cells.text(condition, "type").equals("PodScheduled")
-                        && Cells.text(condition, "reason").equals("SchedulingGated")) {
+        private void applyPodReason() {
+            status = Cells.stringOr(status, pod, "status", "reason");
+            for (JsonNode condition : Cells.nodeAt(pod, "status", "conditions")) {
+                if (Cells.stringAt(condition, "type").equals("PodScheduled")
+                        && Cells.stringAt(condition, "reason").equals("SchedulingGated")) {
                     status = "SchedulingGated";
                 }
             }
@@ -132,56 +132,56 @@ final class PodColumns {
 
         /** Processes the init containers, and returns whether one has not finished. */
         private boolean scanInitContainers() {
-            JsonNode specs = Cells.at(pod, "spec", "initContainers");
-            totalContainers = Cells.at(pod, "spec", "containers").size();
+            JsonNode specs = Cells.nodeAt(pod, "spec", "initContainers");
+            containerCount = Cells.nodeAt(pod, "spec", "containers").size();
             for (JsonNode spec : specs) {
-                if (Cells.text(spec, "restartPolicy").equals("Always")) {
-                    sidecars.add(Cells.text(spec, "name"));
-                    totalContainers++;
+                if (Cells.stringAt(spec, "restartPolicy").equals("Always")) {
+                    sidecarNames.add(Cells.stringAt(spec, "name"));
+                    containerCount++;
                 }
             }
             int index = 0;
-            for (JsonNode container : Cells.at(pod, "status", "initContainerStatuses")) {
-                boolean sidecar = sidecars.contains(Cells.text(container, "name"));
+            for (JsonNode container : Cells.nodeAt(pod, "status", "initContainerStatuses")) {
+                boolean sidecar = sidecarNames.contains(Cells.stringAt(container, "name"));
                 countRestarts(container, sidecar);
-                JsonNode terminated = Cells.at(container, "state", "terminated");
-                boolean done = terminated.isObject() && Cells.integer(terminated, "exitCode") == 0;
-                boolean runs = sidecar && Cells.flag(container, "started");
+                JsonNode terminated = Cells.nodeAt(container, "state", "terminated");
+                boolean done = terminated.isObject() && Cells.longAt(terminated, "exitCode") == 0;
+                boolean runs = sidecar && Cells.booleanAt(container, "started");
                 if (!done && !runs) {
-                    status = "Init:" + initStatus(container, index + "/" + specs.size());
+                    status = "Init:" + formatInitStatus(container, index + "/" + specs.size());
                     return true;
                 }
-                readyContainers += !done && Cells.flag(container, "ready") ? 1 : 0;
+                readyContainerCount += !done && Cells.booleanAt(container, "ready") ? 1 : 0;
                 index++;
             }
             return false;
         }
 
         private void countRestarts(JsonNode container, boolean sidecar) {
-            long count = Cells.integer(container, "restartCount");
-            String finishedAt = Cells.text(container, "lastState", "terminated", "finishedAt");
-            restarts += count;
-            lastRestart = laterTimestamp(lastRestart, finishedAt);
+            long count = Cells.longAt(container, "restartCount");
+            String finishedAt = Cells.stringAt(container, "lastState", "terminated", "finishedAt");
+            restartCount += count;
+            lastRestartTime = laterTimestamp(lastRestartTime, finishedAt);
             if (sidecar) {
-                sidecarRestarts += count;
-                lastSidecarRestart = laterTimestamp(lastSidecarRestart, finishedAt);
+                sidecarRestartCount += count;
+                lastSidecarRestartTime = laterTimestamp(lastSidecarRestartTime, finishedAt);
             }
         }
 
-        private static String initStatus(JsonNode container, String progress) {
-            JsonNode terminated = Cells.at(container, "state", "terminated");
+        private static String formatInitStatus(JsonNode container, String progress) {
+            JsonNode terminated = Cells.nodeAt(container, "state", "terminated");
             if (terminated.isObject()) {
                 return terminationReason(terminated);
             }
-            String waiting = Cells.text(container, "state", "waiting", "reason");
+            String waiting = Cells.stringAt(container, "state", "waiting", "reason");
             return waiting.isEmpty() || waiting.equals("PodInitializing") ? progress : waiting;
         }
 
         private static String terminationReason(JsonNode terminated) {
-            String code = Cells.integer(terminated, "signal") != 0
-                    ? "Signal:" + Cells.integer(terminated, "signal")
-                    : "ExitCode:" + Cells.integer(terminated, "exitCode");
-            return Cells.textOr(code, terminated, "reason");
+            String code = Cells.longAt(terminated, "signal") != 0
+                    ? "Signal:" + Cells.longAt(terminated, "signal")
+                    : "ExitCode:" + Cells.longAt(terminated, "exitCode");
+            return Cells.stringOr(code, terminated, "reason");
         }
 
         /**
@@ -189,35 +189,35 @@ final class PodColumns {
          * containers no longer count.
          */
         private void scanContainers() {
-            restarts = sidecarRestarts;
-            lastRestart = lastSidecarRestart;
+            restartCount = sidecarRestartCount;
+            lastRestartTime = lastSidecarRestartTime;
             boolean running = false;
             List<JsonNode> all = new ArrayList<>();
-            Cells.at(pod, "status", "containerStatuses").forEach(all::add);
+            Cells.nodeAt(pod, "status", "containerStatuses").forEach(all::add);
             for (JsonNode container : all.reversed()) {
                 countRestarts(container, false);
                 JsonNode state = container.path("state");
-                if (!Cells.text(state, "waiting", "reason").isEmpty()) {
-                    status = Cells.text(state, "waiting", "reason");
+                if (!Cells.stringAt(state, "waiting", "reason").isEmpty()) {
+                    status = Cells.stringAt(state, "waiting", "reason");
                 } else if (state.path("terminated").isObject()) {
                     status = terminationReason(state.path("terminated"));
-                } else if (Cells.flag(container, "ready")
+                } else if (Cells.booleanAt(container, "ready")
                         && state.path("running").isObject()) {
                     running = true;
-                    readyContainers++;
+                    readyContainerCount++;
                 }
             }
             if (running && status.equals("Completed")) {
-                status = Cells.isTrue(pod, "Ready") ? "Running" : "NotReady";
+                status = Cells.isConditionTrue(pod, "Ready") ? "Running" : "NotReady";
             }
         }
 
         private void applyTerminatingStatus() {
-            String phase = Cells.text(pod, "status", "phase");
+            String phase = Cells.stringAt(pod, "status", "phase");
             if (!Cells.isTerminating(pod)) {
                 return;
             }
-            if (Cells.text(pod, "status", "reason").equals("NodeLost")) {
+            if (Cells.stringAt(pod, "status", "reason").equals("NodeLost")) {
                 status = "Unknown";
             } else if (!phase.equals("Succeeded") && !phase.equals("Failed")) {
                 status = "Terminating";

@@ -19,36 +19,36 @@ final class PodFieldChecks {
     }
 
     static void validateRange(Field number, long min, long max, FieldValidator fieldValidator) {
-        if (number.number() < min || number.number() > max) {
-            fieldValidator.errors().invalid(number.path(), number.number(), rangeMessage(min, max));
+        if (number.longValue() < min || number.longValue() > max) {
+            fieldValidator.errors().invalid(number.path(), number.longValue(), rangeMessage(min, max));
         }
     }
 
     /** Validates a user or group ID. */
-    static void validateId(Field id, FieldValidator fieldValidator) {
+    static void validateUserOrGroupId(Field id, FieldValidator fieldValidator) {
         if (id.isPresent()) {
             validateRange(id, 0, Integer.MAX_VALUE, fieldValidator);
         }
     }
 
     /** Validates a file mode between 0 and 0777. */
-    static void validateMode(Field mode, FieldValidator fieldValidator) {
-        if (mode.isPresent() && (mode.number() < 0 || mode.number() > 0777)) {
+    static void validateFileMode(Field mode, FieldValidator fieldValidator) {
+        if (mode.isPresent() && (mode.longValue() < 0 || mode.longValue() > 0777)) {
             fieldValidator.invalid(mode, "must be a number between 0 and 0777 (octal), both inclusive");
         }
     }
 
     /** Requires one of the supported values if the field is set. */
-    static void validateOneOfIfSet(Field text, FieldValidator fieldValidator, String... supported) {
-        if (text.isPresent()) {
-            fieldValidator.validateOneOf(text, supported);
+    static void validateOneOfIfSet(Field field, FieldValidator fieldValidator, String... supported) {
+        if (field.isPresent()) {
+            fieldValidator.validateOneOf(field, supported);
         }
     }
 
     /** Requires one of the supported values. An empty string is reported as missing. */
-    static void requireOneOf(Field text, FieldValidator fieldValidator, String... supported) {
-        if (fieldValidator.requireNonEmpty(text)) {
-            fieldValidator.validateOneOf(text, supported);
+    static void requireOneOf(Field field, FieldValidator fieldValidator, String... supported) {
+        if (fieldValidator.requireNonEmpty(field)) {
+            fieldValidator.validateOneOf(field, supported);
         }
     }
 
@@ -58,12 +58,12 @@ final class PodFieldChecks {
         }
     }
 
-    static void validateRelative(Field field, FieldValidator fieldValidator) {
-        validateRelative(field, field.text(), fieldValidator);
+    static void validateRelativePath(Field field, FieldValidator fieldValidator) {
+        validateRelativePath(field, field.text(), fieldValidator);
     }
 
     /** Requires a relative path without {@code ..} segments. */
-    static void validateRelative(Field field, String path, FieldValidator fieldValidator) {
+    static void validateRelativePath(Field field, String path, FieldValidator fieldValidator) {
         if (path.startsWith("/")) {
             fieldValidator.errors().invalid(field.path(), path, "must be a relative path");
         }
@@ -80,9 +80,9 @@ final class PodFieldChecks {
         return Arrays.asList(path.split("/", -1)).contains("..");
     }
 
-    /** Like {@link #validateRelative}, and rejects a leading {@code ..} prefix, which the kubelet reserves. */
-    static void validateRelativeAndNotReserved(Field field, FieldValidator fieldValidator) {
-        validateRelative(field, fieldValidator);
+    /** Like {@link #validateRelativePath}, and rejects a leading {@code ..} prefix, which the kubelet reserves. */
+    static void validateNonReservedRelativePath(Field field, FieldValidator fieldValidator) {
+        validateRelativePath(field, fieldValidator);
         String path = field.text();
         if (path.startsWith("..") && !path.startsWith("../")) {
             fieldValidator.errors().invalid(field.path(), path, "must not start with '..'");

@@ -20,15 +20,15 @@ final class PodOnlyDefaults {
             spec.put("terminationGracePeriodSeconds", 1);
         }
         for (String list : List.of("containers", "initContainers")) {
-            for (ObjectNode container : Defaulting.objects(spec, list)) {
+            for (ObjectNode container : Defaulting.objectItems(spec, list)) {
                 defaultRequestsFromLimits(container);
                 if (spec.path("hostNetwork").asBoolean(false)) {
-                    defaultHostPorts(container);
+                    setDefaultHostPorts(container);
                 }
             }
         }
         PodSpecDefaults.apply(spec);
-        defaultPodRequests(spec);
+        setDefaultPodRequests(spec);
         ObjectNode status = Defaulting.objectOrNull(pod, "status");
         if (status != null) {
             syncPodIps(status);
@@ -61,8 +61,8 @@ final class PodOnlyDefaults {
         });
     }
 
-    private static void defaultHostPorts(ObjectNode container) {
-        for (ObjectNode port : Defaulting.objects(container, "ports")) {
+    private static void setDefaultHostPorts(ObjectNode container) {
+        for (ObjectNode port : Defaulting.objectItems(container, "ports")) {
             int number = port.path("containerPort").asInt(0);
             if (number != 0) {
                 Defaulting.defaultIfZero(port, "hostPort", number);
@@ -74,7 +74,7 @@ final class PodOnlyDefaults {
      * If pod-level limits are set, defaults the pod-level requests to the containers' aggregate requests, or else to
      * the limits.
      */
-    private static void defaultPodRequests(ObjectNode spec) {
+    private static void setDefaultPodRequests(ObjectNode spec) {
         ObjectNode resources = Defaulting.objectOrNull(spec, "resources");
         ObjectNode limits = Defaulting.objectOrNull(resources, "limits");
         if (resources == null || limits == null || limits.isEmpty()) {

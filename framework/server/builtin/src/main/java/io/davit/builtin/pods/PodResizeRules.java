@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class PodResizeRules {
 
-    private static final List<String> REQUESTS_AND_LIMITS = List.of("requests", "limits");
+    private static final List<String> RESOURCE_LIST_FIELDS = List.of("requests", "limits");
 
     private PodResizeRules() {}
 
@@ -27,7 +27,7 @@ final class PodResizeRules {
         String reason = "";
         if (old.get("metadata")
                 .get("annotations")
-                .key(PodAnnotationRules.MIRROR)
+                .getMapValue(PodAnnotationRules.MIRROR_POD_ANNOTATION)
                 .isPresent()) {
             reason = "static pods cannot be resized";
         } else if (old.get("spec").get("os").get("name").hasValue("windows")) {
@@ -39,7 +39,7 @@ final class PodResizeRules {
         return !reason.isEmpty();
     }
 
-    static void check(Field spec, Field oldPod, FieldValidator fieldValidator) {
+    static void validatePodResize(Field spec, Field oldPod, FieldValidator fieldValidator) {
         Field old = oldPod.get("spec");
         String before = oldPod.get("status").get("qosClass").text();
         String retained = before.isEmpty() ? QosClass.compute(old) : before;
@@ -59,7 +59,8 @@ final class PodResizeRules {
         validateInitContainers(spec, old, fieldValidator);
         List<Field> containers = spec.get("containers").items();
         for (int i = 0; i < containers.size(); i++) {
-            validateResize(containers.get(i), old.get("containers").items().get(i), fieldValidator);
+            validateContainerResize(
+                    containers.get(i), old.get("containers").items().get(i), fieldValidator);
         }
         validateOnlyCpuAndMemory(spec, old, fieldValidator);
         if (fieldValidator.errors().isEmpty() && !equalExceptResources(spec, old)) {
@@ -90,7 +91,7 @@ final class PodResizeRules {
         for (int i = 0; i < containers.size(); i++) {
             Field before = old.get("initContainers").items().get(i);
             if (Containers.isSidecar(before)) {
-                validateResize(containers.get(i), before, fieldValidator);
+                validateContainerResize(containers.get(i), before, fieldValidator);
             }
         }
     }
@@ -104,7 +105,7 @@ final class PodResizeRules {
         return true;
     }
 
-    private static void validateResize(Field container, Field old, FieldValidator fieldValidator) {
+    private static void validateContainerResize(Field container, Field old, FieldValidator fieldValidator) {
         Field now = container.get("resources");
         Field before = old.get("resources");
         if (hasRemovedEntries(now.get("requests"), before.get("requests"))) {
@@ -152,7 +153,7 @@ final class PodResizeRules {
     private static ObjectNode withOldResources(Field container, Field old) {
         ObjectNode copy = copyOrEmpty(container);
         ObjectNode resources = Defaulting.ensureObject(copy, "resources");
-        for (String list : REQUESTS_AND_LIMITS) {
+        for (String list : RESOURCE_LIST_FIELDS) {
             JsonNode before = old.get("resources").get(list).value();
             if (!before.isObject()) {
                 resources.remove(list);
@@ -175,7 +176,7 @@ final class PodResizeRules {
     }
 
     private static ObjectNode copyOrEmpty(Field field) {
-        ObjectNode object = field.object();
+        ObjectNode object = field.objectOrNull();
         return object == null ? Json.object() : object.deepCopy();
     }
 }

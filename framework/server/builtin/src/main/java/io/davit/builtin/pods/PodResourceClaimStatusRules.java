@@ -14,7 +14,7 @@ final class PodResourceClaimStatusRules {
 
     private PodResourceClaimStatusRules() {}
 
-    static void validateClaims(Field statuses, Field claims, FieldValidator fieldValidator) {
+    static void validateResourceClaimStatuses(Field statuses, Field claims, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field status : statuses.items()) {
             Field name = status.get("name");
@@ -59,7 +59,7 @@ final class PodResourceClaimStatusRules {
             } else if (requester
                     .get("resources")
                     .get("requests")
-                    .key(resource.text())
+                    .getMapValue(resource.text())
                     .isAbsent()) {
                 fieldValidator.invalidString(
                         resource,

@@ -19,13 +19,15 @@ final class PodResources {
     }
 
     /** Aggregates either {@code requests} or {@code limits}, like {@link #aggregateRequests}. */
-    static Map<String, Quantity> aggregate(Field spec, String side) {
+    static Map<String, Quantity> aggregate(Field spec, String listField) {
         Map<String, Quantity> running = new TreeMap<>();
-        spec.get("containers").items().forEach(container -> addResourceList(running, quantities(container, side)));
+        spec.get("containers")
+                .items()
+                .forEach(container -> addResourceList(running, readQuantities(container, listField)));
         Map<String, Quantity> sidecars = new TreeMap<>();
         Map<String, Quantity> starting = new TreeMap<>();
         for (Field container : spec.get("initContainers").items()) {
-            Map<String, Quantity> containerAmounts = quantities(container, side);
+            Map<String, Quantity> containerAmounts = readQuantities(container, listField);
             if (container.get("restartPolicy").hasValue("Always")) {
                 addResourceList(running, containerAmounts);
                 addResourceList(sidecars, containerAmounts);
@@ -40,11 +42,11 @@ final class PodResources {
         return running;
     }
 
-    private static Map<String, Quantity> quantities(Field container, String side) {
+    private static Map<String, Quantity> readQuantities(Field container, String listField) {
         Map<String, Quantity> all = new TreeMap<>();
         container
                 .get("resources")
-                .get(side)
+                .get(listField)
                 .entries()
                 .forEach(entry -> all.put(entry.key(), entry.value().quantity()));
         return all;

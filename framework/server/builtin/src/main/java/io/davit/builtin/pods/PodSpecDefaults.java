@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PodSpecDefaults {
 
-    private static final List<String> PROBES = List.of("livenessProbe", "readinessProbe", "startupProbe");
+    private static final List<String> PROBE_FIELDS = List.of("livenessProbe", "readinessProbe", "startupProbe");
 
     private PodSpecDefaults() {}
 
@@ -22,17 +22,17 @@ public final class PodSpecDefaults {
         Defaulting.ensureObject(spec, "securityContext");
         Defaulting.defaultNumber(spec, "terminationGracePeriodSeconds", 30);
         Defaulting.defaultString(spec, "schedulerName", "default-scheduler");
-        defaultServiceAccount(spec);
+        syncServiceAccountFields(spec);
         for (String list : List.of("containers", "initContainers", "ephemeralContainers")) {
-            Defaulting.objects(spec, list).forEach(PodSpecDefaults::defaultContainer);
+            Defaulting.objectItems(spec, list).forEach(PodSpecDefaults::setContainerDefaults);
         }
-        Defaulting.objects(spec, "volumes").forEach(VolumeDefaults::apply);
+        Defaulting.objectItems(spec, "volumes").forEach(VolumeDefaults::apply);
         roundQuantities(spec, "overhead");
-        defaultResources(Defaulting.objectOrNull(spec, "resources"));
+        roundResourceRequirements(Defaulting.objectOrNull(spec, "resources"));
     }
 
     /** Keeps the deprecated {@code serviceAccount} in sync with {@code serviceAccountName}, which takes precedence. */
-    private static void defaultServiceAccount(ObjectNode spec) {
+    private static void syncServiceAccountFields(ObjectNode spec) {
         String name = spec.path("serviceAccountName").asString("");
         String old = spec.path("serviceAccount").asString("");
         String retained = name.isEmpty() ? old : name;
@@ -45,19 +45,19 @@ public final class PodSpecDefaults {
         }
     }
 
-    private static void defaultContainer(ObjectNode container) {
+    private static void setContainerDefaults(ObjectNode container) {
         Defaulting.defaultString(
                 container,
                 "imagePullPolicy",
-                PullPolicyDefault.pullPolicy(container.path("image").asString("")));
+                PullPolicyDefault.forImage(container.path("image").asString("")));
         Defaulting.defaultString(container, "terminationMessagePath", "/dev/termination-log");
         Defaulting.defaultString(container, "terminationMessagePolicy", "File");
-        Defaulting.objects(container, "ports").forEach(port -> Defaulting.defaultString(port, "protocol", "TCP"));
-        Defaulting.objects(container, "env").forEach(PodSpecDefaults::defaultEnvVar);
-        defaultResources(Defaulting.objectOrNull(container, "resources"));
-        PROBES.forEach(probe -> defaultProbe(Defaulting.objectOrNull(container, probe)));
+        Defaulting.objectItems(container, "ports").forEach(port -> Defaulting.defaultString(port, "protocol", "TCP"));
+        Defaulting.objectItems(container, "env").forEach(PodSpecDefaults::setEnvVarDefaults);
+        roundResourceRequirements(Defaulting.objectOrNull(container, "resources"));
+        PROBE_FIELDS.forEach(probe -> setProbeDefaults(Defaulting.objectOrNull(container, probe)));
         for (String hook : List.of("postStart", "preStop")) {
-            defaultHttp(Defaulting.objectOrNull(
+            setHttpGetDefaults(Defaulting.objectOrNull(
                     Defaulting.objectOrNull(Defaulting.objectOrNull(container, "lifecycle"), hook), "httpGet"));
         }
         ObjectNode context = Defaulting.objectOrNull(container, "securityContext");
@@ -66,29 +66,29 @@ public final class PodSpecDefaults {
         }
     }
 
-    private static void defaultEnvVar(ObjectNode variable) {
+    private static void setEnvVarDefaults(ObjectNode variable) {
         ObjectNode from = Defaulting.objectOrNull(variable, "valueFrom");
-        defaultFieldRef(Defaulting.objectOrNull(from, "fieldRef"));
-        defaultDivisor(Defaulting.objectOrNull(from, "resourceFieldRef"));
+        setFieldRefDefaults(Defaulting.objectOrNull(from, "fieldRef"));
+        setDefaultDivisor(Defaulting.objectOrNull(from, "resourceFieldRef"));
         ObjectNode file = Defaulting.objectOrNull(from, "fileKeyRef");
         if (file != null) {
             Defaulting.defaultBoolean(file, "optional", false);
         }
     }
 
-    static void defaultFieldRef(@Nullable ObjectNode selector) {
+    static void setFieldRefDefaults(@Nullable ObjectNode selector) {
         if (selector != null) {
             Defaulting.defaultString(selector, "apiVersion", "v1");
         }
     }
 
-    static void defaultDivisor(@Nullable ObjectNode selector) {
+    static void setDefaultDivisor(@Nullable ObjectNode selector) {
         if (selector != null) {
             Defaulting.defaultString(selector, "divisor", "0");
         }
     }
 
-    private static void defaultProbe(@Nullable ObjectNode probe) {
+    private static void setProbeDefaults(@Nullable ObjectNode probe) {
         if (probe == null) {
             return;
         }
@@ -96,21 +96,21 @@ public final class PodSpecDefaults {
         Defaulting.defaultIfZero(probe, "periodSeconds", 10);
         Defaulting.defaultIfZero(probe, "successThreshold", 1);
         Defaulting.defaultIfZero(probe, "failureThreshold", 3);
-        defaultHttp(Defaulting.objectOrNull(probe, "httpGet"));
+        setHttpGetDefaults(Defaulting.objectOrNull(probe, "httpGet"));
         ObjectNode grpc = Defaulting.objectOrNull(probe, "grpc");
         if (grpc != null && !grpc.path("service").isString()) {
             grpc.put("service", "");
         }
     }
 
-    private static void defaultHttp(@Nullable ObjectNode action) {
+    private static void setHttpGetDefaults(@Nullable ObjectNode action) {
         if (action != null) {
             Defaulting.defaultString(action, "path", "/");
             Defaulting.defaultString(action, "scheme", "HTTP");
         }
     }
 
-    private static void defaultResources(@Nullable ObjectNode resources) {
+    private static void roundResourceRequirements(@Nullable ObjectNode resources) {
         if (resources != null) {
             roundQuantities(resources, "limits");
             roundQuantities(resources, "requests");

@@ -21,24 +21,24 @@ final class PodSpecRules {
     /**
      * @param podName empty for a template, and for a pod that has no name yet
      */
-    static void check(Field spec, boolean isPod, String podName, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+    static void validateSpec(Field spec, boolean isPod, String podName, FieldErrors errors) {
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         if (spec.get("terminationGracePeriodSeconds").isAbsent()) {
             fieldValidator.required(spec.get("terminationGracePeriodSeconds"));
         }
-        Map<String, Field> volumes = VolumeRules.check(spec.get("volumes"), isPod, podName, fieldValidator);
+        Map<String, Field> volumes = VolumeRules.validate(spec.get("volumes"), isPod, podName, fieldValidator);
         Set<String> claims = new HashSet<>();
         spec.get("resourceClaims").items().stream()
                 .map(claim -> claim.get("name").text())
                 .filter(name -> !name.isEmpty())
                 .forEach(claims::add);
-        validateClaims(spec.get("resourceClaims"), fieldValidator);
+        validateResourceClaims(spec.get("resourceClaims"), fieldValidator);
         PodContext pod = new PodContext(spec, isPod, volumes, claims, fieldValidator);
         ContainerRules.validateContainers(pod);
         ContainerRules.validateInitContainers(pod);
         ContainerRules.validateEphemeralContainers(pod);
-        ResourceRules.checkPod(spec, claims, fieldValidator);
-        ContainerPortRules.validateMatchHostPorts(spec, isPod, fieldValidator);
+        ResourceRules.validatePodResources(spec, claims, fieldValidator);
+        ContainerPortRules.validateHostNetworkPorts(spec, isPod, fieldValidator);
         PodFieldChecks.requireOneOf(spec.get("restartPolicy"), fieldValidator, "Always", "OnFailure", "Never");
         PodFieldChecks.requireOneOf(
                 spec.get("dnsPolicy"), fieldValidator, "ClusterFirstWithHostNet", "ClusterFirst", "Default", "None");
@@ -47,7 +47,7 @@ final class PodSpecRules {
         SchedulingRules.validateAffinity(spec.get("affinity"), fieldValidator);
         DnsRules.validateDns(spec, fieldValidator);
         SchedulingRules.validateReadinessGates(spec.get("readinessGates"), fieldValidator);
-        SchedulingRules.validateGates(spec.get("schedulingGates"), fieldValidator);
+        SchedulingRules.validateSchedulingGates(spec.get("schedulingGates"), fieldValidator);
         SchedulingRules.validateTopologySpread(spec.get("topologySpreadConstraints"), fieldValidator);
         WindowsRules.validateHostProcess(spec, fieldValidator);
         SecurityRules.validateHostUsers(spec, fieldValidator);
@@ -62,8 +62,8 @@ final class PodSpecRules {
         if (deadline.isPresent()) {
             PodFieldChecks.validateRange(deadline, 1, Integer.MAX_VALUE, fieldValidator);
         }
-        validateLabelIfSet(spec.get("hostname"), fieldValidator);
-        validateLabelIfSet(spec.get("subdomain"), fieldValidator);
+        validateDnsLabelIfSet(spec.get("hostname"), fieldValidator);
+        validateDnsLabelIfSet(spec.get("subdomain"), fieldValidator);
         Field override = spec.get("hostnameOverride");
         if (override.isPresent()) {
             fieldValidator.validateString(override, Names::dns1123Subdomain);
@@ -90,7 +90,7 @@ final class PodSpecRules {
         if (preemption.isPresent()) {
             PodFieldChecks.requireOneOf(preemption, fieldValidator, "PreemptLowerPriority", "Never");
         }
-        ResourceRules.checkOverhead(spec.get("overhead"), fieldValidator);
+        ResourceRules.validateOverhead(spec.get("overhead"), fieldValidator);
         WindowsRules.validateOperatingSystem(spec, fieldValidator);
     }
 
@@ -100,13 +100,13 @@ final class PodSpecRules {
         }
     }
 
-    private static void validateLabelIfSet(Field label, FieldValidator fieldValidator) {
+    private static void validateDnsLabelIfSet(Field label, FieldValidator fieldValidator) {
         if (!label.text().isEmpty()) {
             fieldValidator.validateString(label, Names::dns1123Label);
         }
     }
 
-    private static void validateClaims(Field claims, FieldValidator fieldValidator) {
+    private static void validateResourceClaims(Field claims, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field claim : claims.items()) {
             Field name = claim.get("name");

@@ -13,12 +13,12 @@ import java.util.Set;
 /** Validates the pod status that a kubelet reports. */
 final class PodStatusRules {
 
-    private static final Set<String> SYSTEM_CONDITIONS = Set.of("PodScheduled", "Ready", "Initialized");
+    private static final Set<String> SYSTEM_CONDITION_TYPES = Set.of("PodScheduled", "Ready", "Initialized");
     private static final String ONE_IP_PER_FAMILY_MESSAGE = "may specify no more than one IP for each IP family";
 
     private PodStatusRules() {}
 
-    static void check(Field pod, Field old, FieldValidator fieldValidator) {
+    static void validateStatusUpdate(Field pod, Field old, FieldValidator fieldValidator) {
         Field status = pod.get("status");
         Field oldStatus = old.get("status");
         Field spec = pod.get("spec");
@@ -27,19 +27,19 @@ final class PodStatusRules {
             fieldValidator.forbidden(status.get("nodeName"), "may not be changed directly");
         }
         validateNominatedNode(status.get("nominatedNodeName"), oldStatus, old.get("spec"), fieldValidator);
-        validateGeneration(status.get("observedGeneration"), fieldValidator);
+        validateObservedGeneration(status.get("observedGeneration"), fieldValidator);
         if (!status.get("qosClass").text().equals(oldStatus.get("qosClass").text())) {
             fieldValidator.invalidString(status.get("qosClass"), "field is immutable");
         }
         ContainerStatusRules.validateRestarts(status, oldStatus, old.get("spec"), fieldValidator);
-        PodResourceClaimStatusRules.validateClaims(
+        PodResourceClaimStatusRules.validateResourceClaimStatuses(
                 status.get("resourceClaimStatuses"), spec.get("resourceClaims"), fieldValidator);
         PodResourceClaimStatusRules.validateExtendedResourceClaim(
                 status.get("extendedResourceClaimStatus"), spec, fieldValidator);
         validateAddresses(status.get("podIPs"), "PodIP", oldStatus.get("podIPs"), fieldValidator);
         validateHostAddresses(status, oldStatus, fieldValidator);
         ContainerStatusRules.validateUsers(status, spec.get("os").get("name").text(), fieldValidator);
-        ContainerStatusRules.validateResources(status, spec, fieldValidator);
+        ContainerStatusRules.validateAllocatedResourcesStatus(status, spec, fieldValidator);
     }
 
     private static void validateNominatedNode(
@@ -56,9 +56,9 @@ final class PodStatusRules {
 
     private static void validateConditions(Field conditions, FieldValidator fieldValidator) {
         for (Field condition : conditions.items()) {
-            validateGeneration(condition.get("observedGeneration"), fieldValidator);
+            validateObservedGeneration(condition.get("observedGeneration"), fieldValidator);
             String type = condition.get("type").text();
-            if (!SYSTEM_CONDITIONS.contains(type)) {
+            if (!SYSTEM_CONDITION_TYPES.contains(type)) {
                 FieldPath path = condition.path().child("Type");
                 Labels.key(type).forEach(problem -> fieldValidator.errors().invalid(path, type, problem));
             }
@@ -76,7 +76,7 @@ final class PodStatusRules {
                         .forEach(problem -> fieldValidator.errors().invalid(address.path(), text, problem));
             }
         }
-        validateOneOfEachFamily(addresses, type, fieldValidator);
+        validateOneIpPerFamily(addresses, type, fieldValidator);
     }
 
     private static void validateHostAddresses(Field status, Field oldStatus, FieldValidator fieldValidator) {
@@ -91,25 +91,25 @@ final class PodStatusRules {
         validateAddresses(addresses, "HostIP", oldStatus.get("hostIPs"), fieldValidator);
     }
 
-    private static void validateOneOfEachFamily(Field addresses, String type, FieldValidator fieldValidator) {
+    private static void validateOneIpPerFamily(Field addresses, String type, FieldValidator fieldValidator) {
         if (addresses.size() < 2) {
             return;
         }
-        List<String> texts = addresses.items().stream()
+        List<String> ips = addresses.items().stream()
                 .map(address -> address.get("ip").text())
                 .toList();
-        if (!IpValidation.isDualStack(texts) || texts.size() > 2) {
+        if (!IpValidation.isDualStack(ips) || ips.size() > 2) {
             fieldValidator
                     .errors()
                     .invalid(
                             addresses.path(),
-                            GoStructFormat.listOf(type, addresses.value()),
+                            GoStructFormat.formatAll(type, addresses.value()),
                             ONE_IP_PER_FAMILY_MESSAGE);
         }
     }
 
-    private static void validateGeneration(Field generation, FieldValidator fieldValidator) {
-        if (generation.number() < 0) {
+    private static void validateObservedGeneration(Field generation, FieldValidator fieldValidator) {
+        if (generation.longValue() < 0) {
             fieldValidator.invalid(generation, "must be a non-negative integer");
         }
     }

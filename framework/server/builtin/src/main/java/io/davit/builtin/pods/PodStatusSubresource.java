@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 record PodStatusSubresource() implements PodSubresourceStrategy.PodSubresource {
 
     @Override
-    public void prepare(ObjectNode pod, ObjectNode old) {
+    public void prepareForUpdate(ObjectNode pod, ObjectNode old) {
         Defaulting.copyField("spec", pod, old);
         Defaulting.copyField(
                 "ownerReferences", Meta.of(pod).node(), Meta.of(old).node());
@@ -23,32 +23,32 @@ record PodStatusSubresource() implements PodSubresourceStrategy.PodSubresource {
         if (status.path("qosClass").asString("").isEmpty()) {
             Defaulting.copyField("qosClass", status, Defaulting.objectOrNull(old, "status"));
         }
-        keepObservedGenerations(status, Defaulting.objectOrNull(old, "status"));
+        preserveObservedGenerations(status, Defaulting.objectOrNull(old, "status"));
     }
 
     /** Clients that predate {@code observedGeneration} omit it. Conditions of one type are matched in order. */
-    private static void keepObservedGenerations(ObjectNode status, @Nullable ObjectNode oldStatus) {
-        keepObservedGeneration(status, oldStatus);
-        List<ObjectNode> unmatched = Defaulting.objects(oldStatus, "conditions");
-        for (ObjectNode condition : Defaulting.objects(status, "conditions")) {
+    private static void preserveObservedGenerations(ObjectNode status, @Nullable ObjectNode oldStatus) {
+        preserveObservedGeneration(status, oldStatus);
+        List<ObjectNode> unmatched = Defaulting.objectItems(oldStatus, "conditions");
+        for (ObjectNode condition : Defaulting.objectItems(status, "conditions")) {
             for (int i = 0; i < unmatched.size(); i++) {
                 if (unmatched.get(i).path("type").equals(condition.path("type"))) {
-                    keepObservedGeneration(condition, unmatched.remove(i));
+                    preserveObservedGeneration(condition, unmatched.remove(i));
                     break;
                 }
             }
         }
     }
 
-    private static void keepObservedGeneration(ObjectNode object, @Nullable ObjectNode old) {
+    private static void preserveObservedGeneration(ObjectNode object, @Nullable ObjectNode old) {
         if (Field.of(object).get("observedGeneration").isZero()) {
             Defaulting.copyField("observedGeneration", object, old);
         }
     }
 
     @Override
-    public void check(Field pod, Field old, FieldValidator fieldValidator) {
+    public void validateUpdate(Field pod, Field old, FieldValidator fieldValidator) {
         PodStrategy.validateAnnotationUpdate(pod, old, fieldValidator);
-        PodStatusRules.check(pod, old, fieldValidator);
+        PodStatusRules.validateStatusUpdate(pod, old, fieldValidator);
     }
 }

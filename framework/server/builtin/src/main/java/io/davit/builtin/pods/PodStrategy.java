@@ -46,7 +46,7 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
         pod.set("status", status);
         AlphaFields.dropFromSpec(pod, null);
         AppArmor.copyAnnotationsToFields(pod);
-        MatchLabelKeys.merge(pod);
+        MatchLabelKeys.mergeIntoSelectors(pod);
     }
 
     /** Returns the conditions of a pod that has scheduling gates. */
@@ -72,7 +72,7 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field pod = Field.of(object);
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         validateMetadataAndSpec(pod, Meta.of(object).name(), fieldValidator);
         Field spec = pod.get("spec");
         if (spec.get("ephemeralContainers").size() > 0) {
@@ -82,23 +82,23 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
                 && spec.get("schedulingGates").size() > 0) {
             fieldValidator.forbidden(spec.get("nodeName"), "cannot be set until all schedulingGates have been cleared");
         }
-        PodAnnotationRules.validateMatchFields(pod.get("metadata").get("annotations"), spec, fieldValidator);
+        PodAnnotationRules.validateAnnotationsMatchFields(pod.get("metadata").get("annotations"), spec, fieldValidator);
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field pod = Field.of(object);
         validateMetadataAndSpec(pod, Meta.of(object).name(), fieldValidator);
         validateAnnotationUpdate(pod, Field.of(old), fieldValidator);
-        PodUpdateRules.check(pod.get("spec"), Field.of(old).get("spec"), fieldValidator);
+        PodUpdateRules.validateSpecUpdate(pod.get("spec"), Field.of(old).get("spec"), fieldValidator);
     }
 
     /** Runs the validation that applies to both create and update. */
     static void validateMetadataAndSpec(Field pod, String name, FieldValidator fieldValidator) {
         Field spec = pod.get("spec");
-        PodAnnotationRules.check(pod.get("metadata").get("annotations"), spec, fieldValidator);
-        PodSpecRules.check(spec, true, name, fieldValidator.errors());
+        PodAnnotationRules.validateAnnotations(pod.get("metadata").get("annotations"), spec, fieldValidator);
+        PodSpecRules.validateSpec(spec, true, name, fieldValidator.errors());
         if (spec.get("serviceAccountName").text().isEmpty()) {
             for (Field volume : spec.get("volumes").items()) {
                 for (Field source : volume.get("projected").get("sources").items()) {
@@ -119,12 +119,13 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
 
     static void validateAnnotationUpdate(Field pod, Field old, FieldValidator fieldValidator) {
         Field annotations = pod.get("metadata").get("annotations");
-        PodAnnotationRules.checkUpdate(annotations, old.get("metadata").get("annotations"), fieldValidator);
-        PodAnnotationRules.check(annotations, pod.get("spec"), fieldValidator);
+        PodAnnotationRules.validateAnnotationsUpdate(
+                annotations, old.get("metadata").get("annotations"), fieldValidator);
+        PodAnnotationRules.validateAnnotations(annotations, pod.get("spec"), fieldValidator);
     }
 
     @Override
-    public void warnEarly(ObjectNode pod, Consumer<String> warn) {
+    public void warnBeforeCreate(ObjectNode pod, Consumer<String> warn) {
         AppArmor.addWarnings(Field.of(pod), warn);
     }
 
@@ -138,15 +139,15 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
                         "metadata.name: this is used in the Pod's hostname, which can result in surprising behavior; a DNS"
                                 + " label is recommended: [" + String.join(" ", problems) + "]");
             }
-            PodWarnings.checkPod(Field.of(pod), warn);
+            PodWarnings.addPodWarnings(Field.of(pod), warn);
         }
     }
 
     @Override
-    public @Nullable Long gracePeriod(ObjectNode object, @Nullable Long requested) {
+    public @Nullable Long gracePeriodSeconds(ObjectNode object, @Nullable Long requested) {
         Field pod = Field.of(object);
         Field specified = pod.get("spec").get("terminationGracePeriodSeconds");
-        long seconds = requested != null ? requested : specified.number();
+        long seconds = requested != null ? requested : specified.longValue();
         String phase = pod.get("status").get("phase").text();
         boolean isNotRunning =
                 pod.get("spec").get("nodeName").text().isEmpty() || phase.equals("Succeeded") || phase.equals("Failed");

@@ -14,8 +14,8 @@ final class PodSubresourceStrategy extends SubresourceStrategy {
 
     private final PodSubresource podSubresource;
 
-    PodSubresourceStrategy(Strategy pods, PodSubresource podSubresource) {
-        super(pods);
+    PodSubresourceStrategy(Strategy podStrategy, PodSubresource podSubresource) {
+        super(podStrategy);
         this.podSubresource = podSubresource;
     }
 
@@ -23,14 +23,14 @@ final class PodSubresourceStrategy extends SubresourceStrategy {
     sealed interface PodSubresource permits PodStatusSubresource, EphemeralContainersSubresource, ResizeSubresource {
 
         /** Resets all fields that the subresource cannot change to their old values. */
-        void prepare(ObjectNode pod, ObjectNode old);
+        void prepareForUpdate(ObjectNode pod, ObjectNode old);
 
-        void check(Field pod, Field old, FieldValidator fieldValidator);
+        void validateUpdate(Field pod, Field old, FieldValidator fieldValidator);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode pod, ObjectNode old) {
-        podSubresource.prepare(pod, old);
+        podSubresource.prepareForUpdate(pod, old);
         long generation = Meta.of(old).generation();
         if (!SemanticEquality.equal(pod.get("spec"), old.get("spec"))) {
             Meta.of(pod).generation(generation + 1);
@@ -41,7 +41,7 @@ final class PodSubresourceStrategy extends SubresourceStrategy {
 
     @Override
     public void validateUpdate(ObjectNode pod, ObjectNode old, FieldErrors errors) {
-        podSubresource.check(Field.of(pod), Field.of(old), FieldValidator.into(errors));
+        podSubresource.validateUpdate(Field.of(pod), Field.of(old), FieldValidator.reportingTo(errors));
     }
 
     /**

@@ -14,15 +14,15 @@ final class PodTemplateColumns {
                 .textColumn(
                         "Containers",
                         "The names of the containers.",
-                        t -> Cells.join(Cells.at(t, "template", "spec", "containers"), "name"))
+                        t -> Cells.join(Cells.nodeAt(t, "template", "spec", "containers"), "name"))
                 .textColumn(
                         "Images",
                         "The images of the containers.",
-                        t -> Cells.join(Cells.at(t, "template", "spec", "containers"), "image"))
+                        t -> Cells.join(Cells.nodeAt(t, "template", "spec", "containers"), "image"))
                 .textColumn(
                         "Pod Labels",
                         "The labels of pods that are created from the template.",
-                        t -> Cells.labels(Cells.at(t, "template", "metadata", "labels")))
+                        t -> Cells.formatLabels(Cells.nodeAt(t, "template", "metadata", "labels")))
                 .build();
     }
 }

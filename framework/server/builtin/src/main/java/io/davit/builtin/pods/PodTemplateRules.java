@@ -9,13 +9,13 @@ public final class PodTemplateRules {
 
     private PodTemplateRules() {}
 
-    public static void check(Field template, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+    public static void validateTemplate(Field template, FieldErrors errors) {
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field metadata = template.get("metadata");
         Field spec = template.get("spec");
         validateMetadata(template, fieldValidator);
-        PodSpecRules.check(spec, false, "", errors);
-        PodAnnotationRules.validateMatchFields(metadata.get("annotations"), spec, fieldValidator);
+        PodSpecRules.validateSpec(spec, false, "", errors);
+        PodAnnotationRules.validateAnnotationsMatchFields(metadata.get("annotations"), spec, fieldValidator);
         if (spec.get("ephemeralContainers").size() > 0) {
             fieldValidator.forbidden(
                     spec.get("ephemeralContainers"), "ephemeral containers not allowed in pod template");
@@ -30,14 +30,14 @@ public final class PodTemplateRules {
         Field annotations =
                 metadata.get("annotations").withPath(template.get("annotations").path());
         TemplateMetadata.validateAnnotations(annotations, fieldValidator);
-        PodAnnotationRules.check(annotations, template.get("spec"), fieldValidator);
+        PodAnnotationRules.validateAnnotations(annotations, template.get("spec"), fieldValidator);
     }
 
     /**
      * Requires {@code restartPolicy: Always} and no {@code activeDeadlineSeconds}, for long-running workloads. {@code
      * kind} appears in the message.
      */
-    public static void validateRestartsAlways(Field template, String kind, FieldValidator fieldValidator) {
+    public static void validateRestartPolicyAlways(Field template, String kind, FieldValidator fieldValidator) {
         Field policy = template.get("spec").get("restartPolicy");
         if (!policy.hasValue("Always")) {
             fieldValidator.validateOneOf(policy, "Always");

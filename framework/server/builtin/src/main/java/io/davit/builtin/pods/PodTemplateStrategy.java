@@ -33,19 +33,19 @@ final class PodTemplateStrategy extends KindStrategy {
     }
 
     @Override
-    protected boolean contentChanged(ObjectNode object, ObjectNode old) {
+    protected boolean hasContentChanged(ObjectNode object, ObjectNode old) {
         return !SemanticEquality.equal(object.get("template"), old.get("template"));
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        PodTemplateRules.check(Field.of(object).get("template"), errors);
+        PodTemplateRules.validateTemplate(Field.of(object).get("template"), errors);
     }
 
     @Override
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-        if (old == null || contentChanged(object, old)) {
-            PodWarnings.checkTemplate(Field.of(object).get("template"), warn);
+        if (old == null || hasContentChanged(object, old)) {
+            PodWarnings.addTemplateWarnings(Field.of(object).get("template"), warn);
         }
     }
 }

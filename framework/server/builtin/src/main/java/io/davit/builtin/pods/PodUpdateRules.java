@@ -23,15 +23,15 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class PodUpdateRules {
 
-    private static final String UPDATABLE_FIELDS =
+    private static final String UPDATABLE_FIELDS_MESSAGE =
             "`spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only"
                     + " additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was"
                     + " previously negative)";
-    private static final String REQUIRED_DURING_SCHEDULING = "requiredDuringSchedulingIgnoredDuringExecution";
+    private static final String REQUIRED_DURING_SCHEDULING_FIELD = "requiredDuringSchedulingIgnoredDuringExecution";
 
     private PodUpdateRules() {}
 
-    static void check(Field spec, Field old, FieldValidator fieldValidator) {
+    static void validateSpecUpdate(Field spec, Field old, FieldValidator fieldValidator) {
         if (!validateContainerUpdates(spec.get("containers"), old.get("containers"), fieldValidator)
                 || !validateContainerUpdates(spec.get("initContainers"), old.get("initContainers"), fieldValidator)
                 || !validateActiveDeadline(
@@ -39,19 +39,19 @@ final class PodUpdateRules {
             return;
         }
         validateTolerations(spec.get("tolerations"), old.get("tolerations"), fieldValidator);
-        validateGates(spec.get("schedulingGates"), old.get("schedulingGates"), fieldValidator);
+        validateSchedulingGatesUpdate(spec.get("schedulingGates"), old.get("schedulingGates"), fieldValidator);
         if (spec.semanticallyEquals(old)) {
             return;
         }
         ObjectNode before = copyOrEmpty(old);
-        ObjectNode allowed = withAllowedChangesUndone(spec, old);
+        ObjectNode allowed = revertMutableFields(spec, old);
         if (old.get("schedulingGates").size() > 0) {
             validateGatedPod(allowed, before, spec, fieldValidator);
         }
         if (!SemanticEquality.equal(allowed, before)) {
             fieldValidator.forbidden(
                     spec,
-                    "pod updates may not change fields other than " + UPDATABLE_FIELDS + "\n"
+                    "pod updates may not change fields other than " + UPDATABLE_FIELDS_MESSAGE + "\n"
                             + PodSpecPrinter.diff(before, allowed));
         }
     }
@@ -77,11 +77,11 @@ final class PodUpdateRules {
             }
             return true;
         }
-        if (deadline.number() < 0 || deadline.number() > Integer.MAX_VALUE) {
+        if (deadline.longValue() < 0 || deadline.longValue() > Integer.MAX_VALUE) {
             fieldValidator.invalid(deadline, PodFieldChecks.rangeMessage(0, Integer.MAX_VALUE));
             return false;
         }
-        if (old.isPresent() && old.number() < deadline.number()) {
+        if (old.isPresent() && old.longValue() < deadline.longValue()) {
             fieldValidator.invalid(deadline, "must be less than or equal to previous value");
             return false;
         }
@@ -90,7 +90,8 @@ final class PodUpdateRules {
 
     private static void validateTolerations(Field tolerations, Field old, FieldValidator fieldValidator) {
         for (Field before : old.items()) {
-            boolean retained = tolerations.items().stream().anyMatch(now -> equalExceptSeconds(now, before));
+            boolean retained =
+                    tolerations.items().stream().anyMatch(now -> equalsIgnoringTolerationSeconds(now, before));
             if (!retained) {
                 fieldValidator.forbidden(
                         tolerations, "existing toleration can not be modified except its tolerationSeconds");
@@ -100,7 +101,7 @@ final class PodUpdateRules {
         SchedulingRules.validateTolerations(tolerations, fieldValidator);
     }
 
-    private static boolean equalExceptSeconds(Field updated, Field before) {
+    private static boolean equalsIgnoringTolerationSeconds(Field updated, Field before) {
         ObjectNode a = copyOrEmpty(updated);
         ObjectNode b = copyOrEmpty(before);
         a.remove("tolerationSeconds");
@@ -108,7 +109,7 @@ final class PodUpdateRules {
         return SemanticEquality.equal(a, b);
     }
 
-    private static void validateGates(Field gates, Field old, FieldValidator fieldValidator) {
+    private static void validateSchedulingGatesUpdate(Field gates, Field old, FieldValidator fieldValidator) {
         Set<String> existing = new HashSet<>();
         old.items().forEach(gate -> existing.add(gate.get("name").text()));
         for (Field gate : gates.items()) {
@@ -124,22 +125,22 @@ final class PodUpdateRules {
      * Returns the new spec with all mutable fields reset to their old values, so that any remaining difference is
      * forbidden.
      */
-    private static ObjectNode withAllowedChangesUndone(Field spec, Field old) {
+    private static ObjectNode revertMutableFields(Field spec, Field old) {
         ObjectNode allowed = copyOrEmpty(spec);
         for (String list : List.of("containers", "initContainers")) {
-            List<ObjectNode> containers = Defaulting.objects(allowed, list);
+            List<ObjectNode> containers = Defaulting.objectItems(allowed, list);
             List<Field> before = old.get(list).items();
             for (int i = 0; i < containers.size(); i++) {
-                Defaulting.copyField("image", containers.get(i), before.get(i).object());
+                Defaulting.copyField("image", containers.get(i), before.get(i).objectOrNull());
             }
         }
         for (String field : List.of("activeDeadlineSeconds", "schedulingGates", "tolerations")) {
-            Defaulting.copyField(field, allowed, old.object());
+            Defaulting.copyField(field, allowed, old.objectOrNull());
         }
-        boolean graceRepaired = old.get("terminationGracePeriodSeconds").number() < 0
-                && spec.get("terminationGracePeriodSeconds").number() == 1;
+        boolean graceRepaired = old.get("terminationGracePeriodSeconds").longValue() < 0
+                && spec.get("terminationGracePeriodSeconds").longValue() == 1;
         if (graceRepaired) {
-            Defaulting.copyField("terminationGracePeriodSeconds", allowed, old.object());
+            Defaulting.copyField("terminationGracePeriodSeconds", allowed, old.objectOrNull());
         }
         return allowed;
     }
@@ -165,10 +166,10 @@ final class PodUpdateRules {
                 spec.get("affinity").get("nodeAffinity"),
                 Field.of(oldNode == null ? Json.object() : oldNode),
                 fieldValidator);
-        undoNodeAffinity(allowed, before, oldNode);
+        revertNodeAffinity(allowed, before, oldNode);
     }
 
-    private static void undoNodeAffinity(ObjectNode allowed, ObjectNode before, @Nullable JsonNode oldNode) {
+    private static void revertNodeAffinity(ObjectNode allowed, ObjectNode before, @Nullable JsonNode oldNode) {
         ObjectNode affinity = Defaulting.objectOrNull(allowed, "affinity");
         boolean onlyNode = affinity != null && !affinity.has("podAffinity") && !affinity.has("podAntiAffinity");
         if (!before.has("affinity") && onlyNode) {
@@ -185,9 +186,10 @@ final class PodUpdateRules {
     }
 
     private static void validateNodeAffinity(Field affinity, Field old, FieldValidator fieldValidator) {
-        List<Field> before =
-                old.get(REQUIRED_DURING_SCHEDULING).get("nodeSelectorTerms").items();
-        Field terms = affinity.get(REQUIRED_DURING_SCHEDULING).get("nodeSelectorTerms");
+        List<Field> before = old.get(REQUIRED_DURING_SCHEDULING_FIELD)
+                .get("nodeSelectorTerms")
+                .items();
+        Field terms = affinity.get(REQUIRED_DURING_SCHEDULING_FIELD).get("nodeSelectorTerms");
         List<Field> now = terms.items();
         if (before.isEmpty()) {
             return;
@@ -197,12 +199,12 @@ final class PodUpdateRules {
                     .errors()
                     .invalid(
                             terms.path(),
-                            GoStructFormat.listOf("NodeSelectorTerm", terms.value()),
+                            GoStructFormat.formatAll("NodeSelectorTerm", terms.value()),
                             "no additions/deletions to non-empty NodeSelectorTerms list are allowed");
             return;
         }
         for (int i = 0; i < now.size(); i++) {
-            if (!onlyAdds(now.get(i), before.get(i))) {
+            if (!hasOnlyAdditions(now.get(i), before.get(i))) {
                 fieldValidator
                         .errors()
                         .invalid(
@@ -214,7 +216,7 @@ final class PodUpdateRules {
         }
     }
 
-    private static boolean onlyAdds(Field term, Field old) {
+    private static boolean hasOnlyAdditions(Field term, Field old) {
         boolean wasEmpty =
                 old.get("matchExpressions").size() + old.get("matchFields").size() == 0;
         boolean isEmpty =
@@ -258,7 +260,7 @@ final class PodUpdateRules {
     }
 
     private static ObjectNode copyOrEmpty(Field field) {
-        ObjectNode object = field.object();
+        ObjectNode object = field.objectOrNull();
         return object == null ? Json.object() : object.deepCopy();
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /** Warnings about pods that are valid but probably not intended. */
 public final class PodWarnings {
 
-    private static final Map<String, String> DEPRECATED_LABELS = Map.of(
+    private static final Map<String, String> DEPRECATED_LABEL_WARNINGS = Map.of(
             "beta.kubernetes.io/arch", "deprecated since v1.14; use \"kubernetes.io/arch\" instead",
             "beta.kubernetes.io/os", "deprecated since v1.14; use \"kubernetes.io/os\" instead",
             "failure-domain.beta.kubernetes.io/region",
@@ -26,8 +26,8 @@ public final class PodWarnings {
     private static final String NULL_SELECTOR_WARNING = ": a null labelSelector results in matching no pod";
     private static final String SECCOMP_WARNING =
             ": non-functional in v1.27+; use the \"seccompProfile\" field instead";
-    private static final String REQUIRED_DURING_SCHEDULING = "requiredDuringSchedulingIgnoredDuringExecution";
-    private static final String PREFERRED_DURING_SCHEDULING = "preferredDuringSchedulingIgnoredDuringExecution";
+    private static final String REQUIRED_DURING_SCHEDULING_FIELD = "requiredDuringSchedulingIgnoredDuringExecution";
+    private static final String PREFERRED_DURING_SCHEDULING_FIELD = "preferredDuringSchedulingIgnoredDuringExecution";
 
     /**
      * The maximum number of duplicates that a port is compared with. The pairs grow quadratically, and a response
@@ -47,28 +47,28 @@ public final class PodWarnings {
         this.warningSink = warningSink;
     }
 
-    static void checkPod(Field pod, Consumer<String> warn) {
+    static void addPodWarnings(Field pod, Consumer<String> warn) {
         new PodWarnings(pod, true, warn).checkAll();
     }
 
     /** Adds the warnings for a pod template, with paths relative to the enclosing object. */
-    public static void checkTemplate(Field template, Consumer<String> warn) {
+    public static void addTemplateWarnings(Field template, Consumer<String> warn) {
         new PodWarnings(template, false, warn).checkAll();
     }
 
     private void checkAll() {
-        checkNodes();
+        checkDeprecatedNodeLabels();
         checkTopologySpread();
         checkDeprecatedAnnotations();
-        VolumeWarnings.check(spec.get("volumes"), warningSink);
+        VolumeWarnings.addWarnings(spec.get("volumes"), warningSink);
         checkDuplicates();
-        checkFractions(spec.get("overhead"));
+        checkFractionalByteResources(spec.get("overhead"));
         if (spec.get("securityContext").get("seccompProfile").isAbsent()) {
-            checkAnnotation(PodAnnotationRules.SECCOMP_POD, SECCOMP_WARNING);
+            warnIfAnnotationPresent(PodAnnotationRules.SECCOMP_POD_ANNOTATION, SECCOMP_WARNING);
         }
         Containers.all(spec).forEach(this::checkContainer);
         checkPorts();
-        if (spec.get("terminationGracePeriodSeconds").number() < 0) {
+        if (spec.get("terminationGracePeriodSeconds").longValue() < 0) {
             warningSink.accept(spec.get("terminationGracePeriodSeconds").path()
                     + ": must be >= 0; negative values are invalid and will be treated as 1");
         }
@@ -76,29 +76,31 @@ public final class PodWarnings {
         checkAddresses();
     }
 
-    private void checkNodes() {
+    private void checkDeprecatedNodeLabels() {
         for (Field.Entry label : spec.get("nodeSelector").entries()) {
-            String old = DEPRECATED_LABELS.get(label.key());
+            String old = DEPRECATED_LABEL_WARNINGS.get(label.key());
             if (old != null) {
                 warningSink.accept(label.value().path() + ": " + old);
             }
         }
         Field affinity = spec.get("affinity").get("nodeAffinity");
-        affinity.get(REQUIRED_DURING_SCHEDULING)
+        affinity.get(REQUIRED_DURING_SCHEDULING_FIELD)
                 .get("nodeSelectorTerms")
                 .items()
-                .forEach(this::checkNodeTerm);
-        affinity.get(PREFERRED_DURING_SCHEDULING).items().forEach(term -> checkNodeTerm(term.get("preference")));
+                .forEach(this::checkNodeSelectorTerm);
+        affinity.get(PREFERRED_DURING_SCHEDULING_FIELD)
+                .items()
+                .forEach(term -> checkNodeSelectorTerm(term.get("preference")));
     }
 
-    private void checkNodeTerm(Field term) {
+    private void checkNodeSelectorTerm(Field term) {
         for (Field expression : term.get("matchExpressions").items()) {
             checkDeprecatedLabel(expression.get("key"));
         }
     }
 
     private void checkDeprecatedLabel(Field key) {
-        String old = DEPRECATED_LABELS.get(key.text());
+        String old = DEPRECATED_LABEL_WARNINGS.get(key.text());
         if (old != null) {
             warningSink.accept(key.path() + ": " + key.text() + " is " + old);
         }
@@ -114,20 +116,20 @@ public final class PodWarnings {
     }
 
     private void checkDeprecatedAnnotations() {
-        checkAnnotation(
+        warnIfAnnotationPresent(
                 "scheduler.alpha.kubernetes.io/critical-pod",
                 ": non-functional in v1.16+; use the \"priorityClassName\" field instead");
-        checkAnnotation(
+        warnIfAnnotationPresent(
                 "security.alpha.kubernetes.io/sysctls",
                 ": non-functional in v1.11+; use the \"sysctls\" field instead");
-        checkAnnotation(
+        warnIfAnnotationPresent(
                 "security.alpha.kubernetes.io/unsafe-sysctls",
                 ": non-functional in v1.11+; use the \"sysctls\" field instead");
     }
 
-    private void checkAnnotation(String key, String text) {
-        if (annotations.key(key).isPresent()) {
-            warningSink.accept(annotations.key(key).path() + text);
+    private void warnIfAnnotationPresent(String key, String warning) {
+        if (annotations.getMapValue(key).isPresent()) {
+            warningSink.accept(annotations.getMapValue(key).path() + warning);
         }
     }
 
@@ -154,27 +156,28 @@ public final class PodWarnings {
     private void checkContainer(Field container) {
         String name = container.get("name").text();
         if (container.get("securityContext").get("seccompProfile").isAbsent()) {
-            checkAnnotation(PodAnnotationRules.SECCOMP_CONTAINER + name, SECCOMP_WARNING);
+            warnIfAnnotationPresent(PodAnnotationRules.SECCOMP_CONTAINER_ANNOTATION_PREFIX + name, SECCOMP_WARNING);
         }
         boolean confined = spec.get("securityContext").get("appArmorProfile").isPresent()
                 || container.get("securityContext").get("appArmorProfile").isPresent();
         if (!isPod && !confined) {
-            checkAnnotation(PodAnnotationRules.APP_ARMOR + name, AppArmor.DEPRECATION_WARNING);
+            warnIfAnnotationPresent(
+                    PodAnnotationRules.APP_ARMOR_ANNOTATION_PREFIX + name, AppArmor.DEPRECATION_WARNING);
         }
         Field resources = container.get("resources");
         for (String unit : List.of("memory", "ephemeral-storage")) {
-            checkFraction(resources.get("limits").key(unit));
-            checkFraction(resources.get("requests").key(unit));
+            checkFractionalBytes(resources.get("limits").getMapValue(unit));
+            checkFractionalBytes(resources.get("requests").getMapValue(unit));
         }
         checkShadowedEnvVars(container.get("env"));
     }
 
-    private void checkFractions(Field list) {
-        checkFraction(list.key("memory"));
-        checkFraction(list.key("ephemeral-storage"));
+    private void checkFractionalByteResources(Field list) {
+        checkFractionalBytes(list.getMapValue("memory"));
+        checkFractionalBytes(list.getMapValue("ephemeral-storage"));
     }
 
-    private void checkFraction(Field quantity) {
+    private void checkFractionalBytes(Field quantity) {
         if (quantity.isPresent() && !quantity.quantity().isWhole()) {
             warningSink.accept(quantity.path() + ": fractional byte value "
                     + Json.quote(quantity.quantity().toString()) + " is invalid, must be an integer");
@@ -205,7 +208,7 @@ public final class PodWarnings {
         Map<String, FieldPath> names = new HashMap<>();
         for (Field container : Containers.all(spec)) {
             for (Field port : container.get("ports").items()) {
-                String key = port.get("containerPort").number() + "/"
+                String key = port.get("containerPort").longValue() + "/"
                         + port.get("protocol").text();
                 checkPort(port, usedPorts.getOrDefault(key, List.of()));
                 usedPorts
@@ -218,16 +221,16 @@ public final class PodWarnings {
 
     private void checkPort(Field port, List<Field> others) {
         String address = port.get("hostIP").text();
-        long number = port.get("hostPort").number();
+        long number = port.get("hostPort").longValue();
         if (!address.isEmpty() && number == 0) {
             warningSink.accept(port.path() + ": hostIP set without hostPort: {Name:"
                     + port.get("name").text() + " HostPort:0 ContainerPort:"
-                    + port.get("containerPort").number() + " Protocol:"
+                    + port.get("containerPort").longValue() + " Protocol:"
                     + port.get("protocol").text() + " HostIP:" + address + "}");
         }
         for (Field other : others.subList(0, Math.min(others.size(), MAX_PORT_COMPARISONS))) {
             String otherAddress = other.get("hostIP").text();
-            long otherNumber = other.get("hostPort").number();
+            long otherNumber = other.get("hostPort").longValue();
             if (address.equals(otherAddress) && number == otherNumber) {
                 warningSink.accept(port.path() + ": duplicate port definition with " + other.path());
             } else if (number == 0 || otherNumber == 0) {
@@ -253,8 +256,8 @@ public final class PodWarnings {
     private void checkAffinities() {
         for (String kind : List.of("podAffinity", "podAntiAffinity")) {
             Field affinity = spec.get("affinity").get(kind);
-            affinity.get(REQUIRED_DURING_SCHEDULING).items().forEach(this::checkAffinityTerm);
-            affinity.get(PREFERRED_DURING_SCHEDULING)
+            affinity.get(REQUIRED_DURING_SCHEDULING_FIELD).items().forEach(this::checkAffinityTerm);
+            affinity.get(PREFERRED_DURING_SCHEDULING_FIELD)
                     .items()
                     .forEach(term -> checkAffinityTerm(term.get("podAffinityTerm")));
         }
@@ -268,11 +271,12 @@ public final class PodWarnings {
 
     private void checkAddresses() {
         for (Field server : spec.get("dnsConfig").get("nameservers").items()) {
-            IpValidation.addressWarning(server.path().toString(), server.text()).forEach(warningSink);
+            IpValidation.addressWarnings(server.path().toString(), server.text())
+                    .forEach(warningSink);
         }
         for (Field alias : spec.get("hostAliases").items()) {
             Field address = alias.get("ip");
-            IpValidation.addressWarning(address.path().toString(), address.text())
+            IpValidation.addressWarnings(address.path().toString(), address.text())
                     .forEach(warningSink);
         }
     }

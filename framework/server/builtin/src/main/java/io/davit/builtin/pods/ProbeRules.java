@@ -11,8 +11,8 @@ final class ProbeRules {
 
     private ProbeRules() {}
 
-    static void validateProbes(Field container, PodContext pod) {
-        FieldValidator fieldValidator = pod.validator();
+    static void validateProbes(Field container, PodContext podContext) {
+        FieldValidator fieldValidator = podContext.validator();
         Field liveness = container.get("livenessProbe");
         Field readiness = container.get("readinessProbe");
         Field startup = container.get("startupProbe");
@@ -22,9 +22,9 @@ final class ProbeRules {
         }
         if (readiness.isPresent()) {
             validateProbe(readiness, fieldValidator);
-            Field grace = readiness.get("terminationGracePeriodSeconds");
-            if (grace.isPresent()) {
-                fieldValidator.invalid(grace, "must not be set for readinessProbes");
+            Field gracePeriodSeconds = readiness.get("terminationGracePeriodSeconds");
+            if (gracePeriodSeconds.isPresent()) {
+                fieldValidator.invalid(gracePeriodSeconds, "must not be set for readinessProbes");
             }
         }
         if (startup.isPresent()) {
@@ -35,8 +35,8 @@ final class ProbeRules {
 
     private static void validateSuccessThreshold(Field probe, FieldValidator fieldValidator) {
         Field threshold = probe.get("successThreshold");
-        if (threshold.number() != 1) {
-            fieldValidator.errors().invalid(threshold.path(), threshold.number(), "must be 1");
+        if (threshold.longValue() != 1) {
+            fieldValidator.errors().invalid(threshold.path(), threshold.longValue(), "must be 1");
         }
     }
 
@@ -46,27 +46,30 @@ final class ProbeRules {
                 "initialDelaySeconds", "timeoutSeconds", "periodSeconds", "successThreshold", "failureThreshold")) {
             fieldValidator.validateNonNegative(probe.get(field));
         }
-        Field grace = probe.get("terminationGracePeriodSeconds");
-        if (grace.isPresent() && grace.number() <= 0) {
-            fieldValidator.invalid(grace, "must be greater than 0");
+        Field gracePeriodSeconds = probe.get("terminationGracePeriodSeconds");
+        if (gracePeriodSeconds.isPresent() && gracePeriodSeconds.longValue() <= 0) {
+            fieldValidator.invalid(gracePeriodSeconds, "must be greater than 0");
         }
     }
 
-    static void validateLifecycle(Field lifecycle, PodContext pod) {
+    static void validateLifecycle(Field lifecycle, PodContext podContext) {
         if (lifecycle.isAbsent()) {
             return;
         }
         for (String hook : List.of("postStart", "preStop")) {
             if (lifecycle.get(hook).isPresent()) {
                 validateHandler(
-                        lifecycle.get(hook), List.of("exec", "httpGet", "tcpSocket", "sleep"), pod, pod.validator());
+                        lifecycle.get(hook),
+                        List.of("exec", "httpGet", "tcpSocket", "sleep"),
+                        podContext,
+                        podContext.validator());
             }
         }
     }
 
     /** Requires exactly one handler type. {@code pod} is needed only if {@code sleep} is allowed. */
     private static void validateHandler(
-            Field handler, List<String> kinds, @Nullable PodContext pod, FieldValidator fieldValidator) {
+            Field handler, List<String> kinds, @Nullable PodContext podContext, FieldValidator fieldValidator) {
         int handlers = 0;
         for (String kind : kinds) {
             Field action = handler.get(kind);
@@ -77,7 +80,7 @@ final class ProbeRules {
             if (handlers > 1) {
                 fieldValidator.forbidden(action, "may not specify more than 1 handler type");
             } else {
-                validateAction(kind, action, pod, fieldValidator);
+                validateAction(kind, action, podContext, fieldValidator);
             }
         }
         if (handlers == 0) {
@@ -86,7 +89,7 @@ final class ProbeRules {
     }
 
     private static void validateAction(
-            String kind, Field action, @Nullable PodContext pod, FieldValidator fieldValidator) {
+            String kind, Field action, @Nullable PodContext podContext, FieldValidator fieldValidator) {
         switch (kind) {
             case "exec" -> {
                 if (action.get("command").size() == 0) {
@@ -104,20 +107,23 @@ final class ProbeRules {
                             Names::httpHeaderName);
                 }
             }
-            case "sleep" -> validateSleep(action, pod == null ? 0 : pod.gracePeriod(), fieldValidator);
+            case "sleep" ->
+                validateSleep(
+                        action, podContext == null ? 0 : podContext.terminationGracePeriodSeconds(), fieldValidator);
             default -> fieldValidator.validatePortNumberOrName(action.get("port"));
         }
     }
 
-    private static void validateSleep(Field action, long grace, FieldValidator fieldValidator) {
-        long seconds = action.get("seconds").number();
-        if (seconds < 0 || seconds > grace) {
+    private static void validateSleep(Field action, long gracePeriodSeconds, FieldValidator fieldValidator) {
+        long seconds = action.get("seconds").longValue();
+        if (seconds < 0 || seconds > gracePeriodSeconds) {
             fieldValidator
                     .errors()
                     .invalid(
                             action.path(),
                             seconds,
-                            "must be non-negative and less than terminationGracePeriodSeconds (" + grace + ")");
+                            "must be non-negative and less than terminationGracePeriodSeconds (" + gracePeriodSeconds
+                                    + ")");
         }
     }
 }

@@ -14,27 +14,28 @@ import java.util.Set;
  */
 final class ProjectedVolumeRules {
 
-    private static final long MIN_SECONDS = 600;
-    private static final long MAX_SECONDS = 1L << 32;
+    private static final long MIN_TOKEN_EXPIRATION_SECONDS = 600;
+    private static final long MAX_TOKEN_EXPIRATION_SECONDS = 1L << 32;
     private static final List<String> SOURCE_TYPES = List.of(
             "secret", "configMap", "downwardAPI", "serviceAccountToken", "clusterTrustBundle", "podCertificate");
 
     private ProjectedVolumeRules() {}
 
-    static void check(Field projected, FieldValidator fieldValidator) {
-        PodFieldChecks.validateMode(projected.get("defaultMode"), fieldValidator);
+    static void validateProjectedVolume(Field projected, FieldValidator fieldValidator) {
+        PodFieldChecks.validateFileMode(projected.get("defaultMode"), fieldValidator);
         Set<String> paths = new HashSet<>();
         for (Field source : projected.get("sources").items()) {
-            validateNamedSource(source.get("secret"), projected, paths, fieldValidator);
-            validateNamedSource(source.get("configMap"), projected, paths, fieldValidator);
+            validateSecretOrConfigMapSource(source.get("secret"), projected, paths, fieldValidator);
+            validateSecretOrConfigMapSource(source.get("configMap"), projected, paths, fieldValidator);
             validateDownwardApi(source.get("downwardAPI"), projected, paths, fieldValidator);
-            validateToken(source.get("serviceAccountToken"), projected, fieldValidator);
+            validateServiceAccountToken(source.get("serviceAccountToken"), projected, fieldValidator);
             if (source.get("clusterTrustBundle").isPresent()) {
                 validateTrustBundle(
                         source.get("clusterTrustBundle")
                                 .withPath(source.get("clusterTrustBundlePEM").path()),
                         fieldValidator);
-                validatePath(source.get("clusterTrustBundle").get("path").text(), "", projected, paths, fieldValidator);
+                validateUniquePath(
+                        source.get("clusterTrustBundle").get("path").text(), "", projected, paths, fieldValidator);
             }
             validatePodCertificate(source.get("podCertificate"), projected, paths, fieldValidator);
             long kinds = SOURCE_TYPES.stream()
@@ -46,7 +47,7 @@ final class ProjectedVolumeRules {
         }
     }
 
-    private static void validateNamedSource(
+    private static void validateSecretOrConfigMapSource(
             Field source, Field projected, Set<String> paths, FieldValidator fieldValidator) {
         if (source.isAbsent()) {
             return;
@@ -54,16 +55,16 @@ final class ProjectedVolumeRules {
         fieldValidator.requireNonEmpty(source.get("name"));
         for (Field item : source.get("items").items()) {
             VolumeRules.validateKeyToPath(item, fieldValidator);
-            validatePath(item.get("path").text(), source.get("name").text(), projected, paths, fieldValidator);
+            validateUniquePath(item.get("path").text(), source.get("name").text(), projected, paths, fieldValidator);
         }
     }
 
     private static void validateDownwardApi(
             Field source, Field projected, Set<String> paths, FieldValidator fieldValidator) {
         for (Field file : source.get("items").items()) {
-            validateDownwardFile(file.withPath(source.path()), fieldValidator);
+            validateDownwardApiFile(file.withPath(source.path()), fieldValidator);
             String path = file.get("path").text();
-            validatePath(path, path, projected, paths, fieldValidator);
+            validateUniquePath(path, path, projected, paths, fieldValidator);
         }
     }
 
@@ -71,7 +72,7 @@ final class ProjectedVolumeRules {
      * Rejects a file path that another source of the volume already uses. {@code badValue} is the value in the error
      * message.
      */
-    private static void validatePath(
+    private static void validateUniquePath(
             String path, String badValue, Field projected, Set<String> paths, FieldValidator fieldValidator) {
         if (!path.isEmpty() && !paths.add(path)) {
             fieldValidator
@@ -80,18 +81,20 @@ final class ProjectedVolumeRules {
         }
     }
 
-    static void validateDownwardFiles(Field source, FieldValidator fieldValidator) {
-        source.get("items").items().forEach(file -> validateDownwardFile(file.withPath(source.path()), fieldValidator));
+    static void validateDownwardApiFiles(Field source, FieldValidator fieldValidator) {
+        source.get("items")
+                .items()
+                .forEach(file -> validateDownwardApiFile(file.withPath(source.path()), fieldValidator));
     }
 
     /** Validates a downward API item. As in Kubernetes, error paths have no item index. */
-    private static void validateDownwardFile(Field file, FieldValidator fieldValidator) {
+    private static void validateDownwardApiFile(Field file, FieldValidator fieldValidator) {
         fieldValidator.requireNonEmpty(file.get("path"));
-        PodFieldChecks.validateRelativeAndNotReserved(file.get("path"), fieldValidator);
+        PodFieldChecks.validateNonReservedRelativePath(file.get("path"), fieldValidator);
         Field field = file.get("fieldRef");
         Field resource = file.get("resourceFieldRef");
         if (field.isPresent()) {
-            DownwardApiRules.validateField(field, DownwardApiRules.VOLUME_FIELD_PATHS, fieldValidator);
+            DownwardApiRules.validateFieldRef(field, DownwardApiRules.VOLUME_FIELD_PATHS, fieldValidator);
             if (resource.isPresent()) {
                 fieldValidator
                         .errors()
@@ -101,27 +104,27 @@ final class ProjectedVolumeRules {
                                 "fieldRef and resourceFieldRef can not be specified simultaneously");
             }
         } else if (resource.isPresent()) {
-            DownwardApiRules.validateResource(resource, true, fieldValidator);
+            DownwardApiRules.validateResourceFieldRef(resource, true, fieldValidator);
         } else {
             fieldValidator.required(file, "one of fieldRef and resourceFieldRef is required");
         }
-        PodFieldChecks.validateMode(file.get("mode"), fieldValidator);
+        PodFieldChecks.validateFileMode(file.get("mode"), fieldValidator);
     }
 
-    private static void validateToken(Field token, Field projected, FieldValidator fieldValidator) {
+    private static void validateServiceAccountToken(Field token, Field projected, FieldValidator fieldValidator) {
         if (token.isAbsent()) {
             return;
         }
         Field seconds = token.get("expirationSeconds");
-        if (seconds.number() < MIN_SECONDS) {
+        if (seconds.longValue() < MIN_TOKEN_EXPIRATION_SECONDS) {
             fieldValidator.invalid(seconds, "may not specify a duration less than 10 minutes");
         }
-        if (seconds.number() > MAX_SECONDS) {
+        if (seconds.longValue() > MAX_TOKEN_EXPIRATION_SECONDS) {
             fieldValidator.invalid(seconds, "may not specify a duration larger than 2^32 seconds");
         }
         Field path = token.get("path").withPath(projected.get("path").path());
         if (fieldValidator.requireNonEmpty(path)) {
-            PodFieldChecks.validateRelativeAndNotReserved(path, fieldValidator);
+            PodFieldChecks.validateNonReservedRelativePath(path, fieldValidator);
         }
     }
 
@@ -145,13 +148,13 @@ final class ProjectedVolumeRules {
             if (signer.text().isEmpty()) {
                 fieldValidator.required(signer, "must be a valid signer name");
             }
-            SignerNames.check(signer, fieldValidator);
+            SignerNames.validateSignerName(signer, fieldValidator);
             fieldValidator.validateLabelSelector(selector);
         } else {
             fieldValidator.required(bundle, "either name or signerName must be specified");
         }
         fieldValidator.requireNonEmpty(bundle.get("path"));
-        PodFieldChecks.validateRelativeAndNotReserved(bundle.get("path"), fieldValidator);
+        PodFieldChecks.validateNonReservedRelativePath(bundle.get("path"), fieldValidator);
     }
 
     private static void validatePodCertificate(
@@ -159,23 +162,23 @@ final class ProjectedVolumeRules {
         if (certificate.isAbsent()) {
             return;
         }
-        SignerNames.check(certificate.get("signerName"), fieldValidator);
+        SignerNames.validateSignerName(certificate.get("signerName"), fieldValidator);
         fieldValidator.validateOneOf(
                 certificate.get("keyType"), "ECDSAP256", "ECDSAP384", "ECDSAP521", "ED25519", "RSA3072", "RSA4096");
         Field seconds = certificate.get("maxExpirationSeconds");
-        if (seconds.isPresent() && (seconds.number() < 3600 || seconds.number() > 7_862_400)) {
+        if (seconds.isPresent() && (seconds.longValue() < 3600 || seconds.longValue() > 7_862_400)) {
             fieldValidator.invalid(seconds, "if provided, maxExpirationSeconds must be between 3600 and 7862400");
         }
-        boolean any = false;
+        boolean hasPath = false;
         for (String field : List.of("credentialBundlePath", "keyPath", "certificateChainPath")) {
             Field path = certificate.get(field);
             if (!path.text().isEmpty()) {
-                any = true;
-                PodFieldChecks.validateRelativeAndNotReserved(path, fieldValidator);
-                validatePath(path.text(), path.text(), projected, paths, fieldValidator);
+                hasPath = true;
+                PodFieldChecks.validateNonReservedRelativePath(path, fieldValidator);
+                validateUniquePath(path.text(), path.text(), projected, paths, fieldValidator);
             }
         }
-        if (!any) {
+        if (!hasPath) {
             fieldValidator.required(
                     certificate, "specify at least one of credentialBundlePath, keyPath, and certificateChainPath");
         }

@@ -24,12 +24,12 @@ public final class QosClass {
      * equal its requests, and {@code Burstable} otherwise.
      */
     public static String compute(Field spec) {
-        Field ofPod = spec.get("resources");
-        boolean podLevel = ofPod.isPresent();
+        Field podResources = spec.get("resources");
+        boolean podLevel = podResources.isPresent();
         List<Field> containers = new ArrayList<>(spec.get("containers").items());
         containers.addAll(spec.get("initContainers").items());
         List<Field> all = podLevel
-                ? List.of(ofPod)
+                ? List.of(podResources)
                 : containers.stream()
                         .map(container -> container.get("resources"))
                         .toList();

@@ -12,13 +12,13 @@ record ResizeSubresource() implements PodSubresourceStrategy.PodSubresource {
     private static final List<String> CONTAINER_FIELDS = List.of("containers", "initContainers");
 
     @Override
-    public void prepare(ObjectNode pod, ObjectNode old) {
+    public void prepareForUpdate(ObjectNode pod, ObjectNode old) {
         ObjectNode requested = pod.deepCopy();
         PodSubresourceStrategy.resetToOldPod(pod, old);
         for (String list : CONTAINER_FIELDS) {
-            List<ObjectNode> retained = Defaulting.objects(pod.path("spec"), list);
-            List<ObjectNode> resized = Defaulting.objects(requested.path("spec"), list);
-            if (!names(retained).equals(names(resized))) {
+            List<ObjectNode> retained = Defaulting.objectItems(pod.path("spec"), list);
+            List<ObjectNode> resized = Defaulting.objectItems(requested.path("spec"), list);
+            if (!containerNames(retained).equals(containerNames(resized))) {
                 // Validation rejects it.
                 Defaulting.copyField(
                         list, Defaulting.ensureObject(pod, "spec"), Defaulting.objectOrNull(requested, "spec"));
@@ -31,18 +31,18 @@ record ResizeSubresource() implements PodSubresourceStrategy.PodSubresource {
         }
     }
 
-    private static List<String> names(List<ObjectNode> containers) {
+    private static List<String> containerNames(List<ObjectNode> containers) {
         return containers.stream()
                 .map(container -> container.path("name").asString(""))
                 .toList();
     }
 
     @Override
-    public void check(Field pod, Field old, FieldValidator fieldValidator) {
+    public void validateUpdate(Field pod, Field old, FieldValidator fieldValidator) {
         if (PodResizeRules.rejectIfNotResizable(old, fieldValidator)) {
             return;
         }
         PodStrategy.validateMetadataAndSpec(pod, pod.get("metadata").get("name").text(), fieldValidator);
-        PodResizeRules.check(pod.get("spec"), old, fieldValidator);
+        PodResizeRules.validatePodResize(pod.get("spec"), old, fieldValidator);
     }
 }

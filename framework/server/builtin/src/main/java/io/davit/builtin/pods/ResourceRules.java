@@ -18,17 +18,17 @@ import java.util.TreeSet;
  */
 final class ResourceRules {
 
-    private static final String HUGE_PAGES = "hugepages-";
+    private static final String HUGE_PAGES_PREFIX = "hugepages-";
 
     private ResourceRules() {}
 
     /** Validates the resources of a container. */
-    static void check(Field resources, Set<String> claims, FieldValidator fieldValidator) {
-        check(resources, claims, false, fieldValidator);
+    static void validateContainerResources(Field resources, Set<String> claims, FieldValidator fieldValidator) {
+        validateResourceRequirements(resources, claims, false, fieldValidator);
     }
 
     /** Validates pod-level resources. */
-    static void checkPod(Field spec, Set<String> claims, FieldValidator fieldValidator) {
+    static void validatePodResources(Field spec, Set<String> claims, FieldValidator fieldValidator) {
         Field resources = spec.get("resources");
         if (resources.isAbsent()) {
             return;
@@ -40,7 +40,7 @@ final class ResourceRules {
         if (resources.get("claims").isPresent()) {
             fieldValidator.forbidden(resources.get("claims"), "claims may not be set for Resources at pod-level");
         }
-        check(resources, claims, true, fieldValidator);
+        validateResourceRequirements(resources, claims, true, fieldValidator);
         PodResources.aggregate(spec, "requests")
                 .forEach((name, sum) -> validateAtLeastAggregate(resources, "requests", name, sum, fieldValidator));
         PodResources.aggregate(spec, "limits").forEach((name, sum) -> {
@@ -54,7 +54,7 @@ final class ResourceRules {
             FieldPath path = resources.path().child("containers").index(i);
             for (Field.Entry limit :
                     containers.get(i).get("resources").get("limits").entries()) {
-                Field max = resources.get("limits").key(limit.key());
+                Field max = resources.get("limits").getMapValue(limit.key());
                 if (max.isPresent() && limit.value().quantity().compareTo(max.quantity()) > 0) {
                     fieldValidator
                             .errors()
@@ -68,43 +68,44 @@ final class ResourceRules {
     }
 
     private static void validateAtLeastAggregate(
-            Field resources, String side, String name, Quantity sum, FieldValidator fieldValidator) {
-        Field amountField = resources.get(side).key(name);
+            Field resources, String listField, String name, Quantity sum, FieldValidator fieldValidator) {
+        Field amountField = resources.get(listField).getMapValue(name);
         if (amountField.isPresent() && sum.compareTo(amountField.quantity()) > 0) {
             fieldValidator
                     .errors()
                     .invalid(
                             amountField.path(),
                             amountField.quantity().toString(),
-                            "must be greater than or equal to aggregate container " + side + " of " + sum);
+                            "must be greater than or equal to aggregate container " + listField + " of " + sum);
         }
     }
 
     /** Validates the pod overhead with the same rules as limits. */
-    static void checkOverhead(Field overhead, FieldValidator fieldValidator) {
+    static void validateOverhead(Field overhead, FieldValidator fieldValidator) {
         for (Field.Entry entry : overhead.entries()) {
             Field value = entry.value()
-                    .withPath(overhead.get("limits").key(entry.key()).path());
-            ResourceNames.checkContainerResource(value.path(), entry.key(), fieldValidator);
-            ResourceNames.checkQuantity(entry.key(), value, fieldValidator);
+                    .withPath(overhead.get("limits").getMapValue(entry.key()).path());
+            ResourceNames.validateContainerResourceName(value.path(), entry.key(), fieldValidator);
+            ResourceNames.validateQuantity(entry.key(), value, fieldValidator);
         }
     }
 
-    private static void check(Field resources, Set<String> claims, boolean ofPod, FieldValidator fieldValidator) {
+    private static void validateResourceRequirements(
+            Field resources, Set<String> claims, boolean podLevel, FieldValidator fieldValidator) {
         Field limits = resources.get("limits");
         Field requests = resources.get("requests");
         boolean hugePages = false;
         boolean cpuOrMemory = false;
         for (Field.Entry limit : limits.entries()) {
-            validateName(limit.value(), limit.key(), ofPod, fieldValidator);
-            ResourceNames.checkQuantity(limit.key(), limit.value(), fieldValidator);
+            validateResourceName(limit.value(), limit.key(), podLevel, fieldValidator);
+            ResourceNames.validateQuantity(limit.key(), limit.value(), fieldValidator);
             validateHugePages(limit.value(), limit.key(), fieldValidator);
             hugePages |= ResourceNames.isHugePages(limit.key());
             cpuOrMemory |= isCpuOrMemory(limit.key());
         }
         for (Field.Entry request : requests.entries()) {
-            validateName(request.value(), request.key(), ofPod, fieldValidator);
-            ResourceNames.checkQuantity(request.key(), request.value(), fieldValidator);
+            validateResourceName(request.value(), request.key(), podLevel, fieldValidator);
+            ResourceNames.validateQuantity(request.key(), request.value(), fieldValidator);
             validateAgainstLimit(request, requests, limits, fieldValidator);
             validateHugePages(request.value(), request.key(), fieldValidator);
             hugePages |= ResourceNames.isHugePages(request.key());
@@ -113,13 +114,13 @@ final class ResourceRules {
         if (hugePages && !cpuOrMemory) {
             fieldValidator.forbidden(resources, "HugePages require cpu or memory");
         }
-        validateClaims(resources.get("claims"), claims, fieldValidator);
+        validateResourceClaims(resources.get("claims"), claims, fieldValidator);
     }
 
     private static void validateAgainstLimit(
             Field.Entry request, Field requests, Field limits, FieldValidator fieldValidator) {
         Quantity requested = request.value().quantity();
-        Field limit = limits.key(request.key());
+        Field limit = limits.getMapValue(request.key());
         boolean overcommit = ResourceNames.isOvercommitAllowed(request.key());
         if (limit.isAbsent()) {
             if (!overcommit) {
@@ -145,10 +146,11 @@ final class ResourceRules {
         }
     }
 
-    private static void validateName(Field field, String name, boolean ofPod, FieldValidator fieldValidator) {
-        if (!ofPod) {
-            ResourceNames.checkContainerResource(field.path(), name, fieldValidator);
-        } else if (ResourceNames.check(field.path(), name, fieldValidator)
+    private static void validateResourceName(
+            Field field, String name, boolean podLevel, FieldValidator fieldValidator) {
+        if (!podLevel) {
+            ResourceNames.validateContainerResourceName(field.path(), name, fieldValidator);
+        } else if (ResourceNames.validateResourceName(field.path(), name, fieldValidator)
                 && !isCpuOrMemory(name)
                 && !ResourceNames.isHugePages(name)) {
             fieldValidator.errors().notSupported(field.path(), name, List.of("cpu", "hugepages-", "memory"));
@@ -160,7 +162,7 @@ final class ResourceRules {
             return;
         }
         Quantity requested = field.quantity();
-        Quantity page = pageSize(name);
+        Quantity page = parseHugePageSize(name);
         boolean divides =
                 page.signum() > 0 && requested.amount().remainder(page.amount()).compareTo(BigDecimal.ZERO) == 0;
         if (!divides) {
@@ -173,15 +175,15 @@ final class ResourceRules {
         }
     }
 
-    private static Quantity pageSize(String name) {
+    private static Quantity parseHugePageSize(String name) {
         try {
-            return Quantity.parse(name.substring(HUGE_PAGES.length()));
+            return Quantity.parse(name.substring(HUGE_PAGES_PREFIX.length()));
         } catch (IllegalArgumentException noSize) {
             return Quantity.ZERO;
         }
     }
 
-    private static void validateClaims(Field used, Set<String> claims, FieldValidator fieldValidator) {
+    private static void validateResourceClaims(Field used, Set<String> claims, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field claim : used.items()) {
             String name = claim.get("name").text();

@@ -44,14 +44,15 @@ public final class SchedulingRules {
 
     private static void validateNodeSelectorTerm(Field term, boolean required, FieldValidator fieldValidator) {
         for (Field requirement : term.get("matchExpressions").items()) {
-            validateNodeLabel(requirement, required, fieldValidator);
+            validateNodeLabelRequirement(requirement, required, fieldValidator);
         }
         for (Field requirement : term.get("matchFields").items()) {
-            validateNodeField(requirement, fieldValidator);
+            validateNodeFieldRequirement(requirement, fieldValidator);
         }
     }
 
-    private static void validateNodeLabel(Field requirement, boolean required, FieldValidator fieldValidator) {
+    private static void validateNodeLabelRequirement(
+            Field requirement, boolean required, FieldValidator fieldValidator) {
         Field values = requirement.get("values");
         Field operator = requirement.get("operator");
         switch (operator.text()) {
@@ -79,7 +80,7 @@ public final class SchedulingRules {
         }
     }
 
-    private static void validateNodeField(Field requirement, FieldValidator fieldValidator) {
+    private static void validateNodeFieldRequirement(Field requirement, FieldValidator fieldValidator) {
         Field values = requirement.get("values");
         Field operator = requirement.get("operator");
         if (!operator.hasValue("In") && !operator.hasValue("NotIn")) {
@@ -108,8 +109,8 @@ public final class SchedulingRules {
     }
 
     private static void validateWeight(Field weight, FieldValidator fieldValidator) {
-        if (weight.number() < 1 || weight.number() > 100) {
-            fieldValidator.errors().invalid(weight.path(), weight.number(), "must be in the range 1-100");
+        if (weight.longValue() < 1 || weight.longValue() > 100) {
+            fieldValidator.errors().invalid(weight.path(), weight.longValue(), "must be in the range 1-100");
         }
     }
 
@@ -120,7 +121,7 @@ public final class SchedulingRules {
             fieldValidator.validateString(
                     namespace.withPath(term.get("namespace").path()), Names::dns1123Label);
         }
-        validateLabelKeys(term, fieldValidator);
+        validateMatchLabelKeys(term, fieldValidator);
         Field key = term.get("topologyKey");
         if (key.text().isEmpty()) {
             fieldValidator.required(key, "can not be empty");
@@ -128,7 +129,7 @@ public final class SchedulingRules {
         fieldValidator.validateString(key, Labels::key);
     }
 
-    private static void validateLabelKeys(Field term, FieldValidator fieldValidator) {
+    private static void validateMatchLabelKeys(Field term, FieldValidator fieldValidator) {
         Field match = term.get("matchLabelKeys");
         Field mismatch = term.get("mismatchLabelKeys");
         Field selector = term.get("labelSelector");
@@ -243,11 +244,11 @@ public final class SchedulingRules {
         }
         PodFieldChecks.validateOneOfIfSet(constraint.get("nodeAffinityPolicy"), fieldValidator, "Honor", "Ignore");
         PodFieldChecks.validateOneOfIfSet(constraint.get("nodeTaintsPolicy"), fieldValidator, "Honor", "Ignore");
-        validateSpreadingKeys(constraint, fieldValidator);
+        validateSpreadMatchLabelKeys(constraint, fieldValidator);
         fieldValidator.validateLabelSelector(constraint.get("labelSelector"));
     }
 
-    private static void validateSpreadingKeys(Field constraint, FieldValidator fieldValidator) {
+    private static void validateSpreadMatchLabelKeys(Field constraint, FieldValidator fieldValidator) {
         Field keys = constraint.get("matchLabelKeys");
         Field selector = constraint.get("labelSelector");
         if (keys.size() == 0) {
@@ -275,12 +276,12 @@ public final class SchedulingRules {
     }
 
     private static void validatePositive(Field number, FieldValidator fieldValidator) {
-        if (number.number() <= 0) {
-            fieldValidator.errors().invalid(number.path(), number.number(), "must be greater than zero");
+        if (number.longValue() <= 0) {
+            fieldValidator.errors().invalid(number.path(), number.longValue(), "must be greater than zero");
         }
     }
 
-    static void validateGates(Field gates, FieldValidator fieldValidator) {
+    static void validateSchedulingGates(Field gates, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field gate : gates.items()) {
             String name = gate.get("name").text();

@@ -17,32 +17,32 @@ final class SecurityRules {
     private static final int MAX_SYSCTL_LENGTH = 253;
     private static final String SYSCTL_REGEX =
             "^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$";
-    private static final Pattern SYSCTL_NAME = Pattern.compile(SYSCTL_REGEX);
+    private static final Pattern SYSCTL_NAME_PATTERN = Pattern.compile(SYSCTL_REGEX);
     static final int MAX_APP_ARMOR_PROFILE_LENGTH = 4095;
 
     private SecurityRules() {}
 
-    static void validateContainer(Field context, PodContext pod) {
+    static void validateContainer(Field context, PodContext podContext) {
         if (context.isAbsent()) {
             return;
         }
-        FieldValidator fieldValidator = pod.validator();
-        PodFieldChecks.validateId(context.get("runAsUser"), fieldValidator);
-        PodFieldChecks.validateId(context.get("runAsGroup"), fieldValidator);
+        FieldValidator fieldValidator = podContext.validator();
+        PodFieldChecks.validateUserOrGroupId(context.get("runAsUser"), fieldValidator);
+        PodFieldChecks.validateUserOrGroupId(context.get("runAsGroup"), fieldValidator);
         Field procMount = context.get("procMount");
         if (procMount.isPresent()) {
             fieldValidator.validateOneOf(procMount, "Default", "Unmasked");
-            if (pod.hostUsers() && procMount.hasValue("Unmasked")) {
+            if (podContext.usesHostUsers() && procMount.hasValue("Unmasked")) {
                 fieldValidator.invalid(procMount, "`hostUsers` must be false to use `Unmasked`");
             }
         }
         validateSeccomp(context.get("seccompProfile"), fieldValidator);
-        validateEscalation(context, fieldValidator);
+        validatePrivilegeEscalation(context, fieldValidator);
         WindowsRules.validateOptions(context.get("windowsOptions"), fieldValidator);
         validateAppArmor(context.get("appArmorProfile"), fieldValidator);
     }
 
-    private static void validateEscalation(Field context, FieldValidator fieldValidator) {
+    private static void validatePrivilegeEscalation(Field context, FieldValidator fieldValidator) {
         if (!PodFieldChecks.equalsBoolean(
                 context.get("allowPrivilegeEscalation").value(), false)) {
             return;
@@ -69,10 +69,12 @@ final class SecurityRules {
 
     static void validatePod(Field spec, FieldValidator fieldValidator) {
         Field context = spec.get("securityContext");
-        PodFieldChecks.validateId(context.get("fsGroup"), fieldValidator);
-        PodFieldChecks.validateId(context.get("runAsUser"), fieldValidator);
-        PodFieldChecks.validateId(context.get("runAsGroup"), fieldValidator);
-        context.get("supplementalGroups").items().forEach(group -> PodFieldChecks.validateId(group, fieldValidator));
+        PodFieldChecks.validateUserOrGroupId(context.get("fsGroup"), fieldValidator);
+        PodFieldChecks.validateUserOrGroupId(context.get("runAsUser"), fieldValidator);
+        PodFieldChecks.validateUserOrGroupId(context.get("runAsGroup"), fieldValidator);
+        context.get("supplementalGroups")
+                .items()
+                .forEach(group -> PodFieldChecks.validateUserOrGroupId(group, fieldValidator));
         if (spec.get("shareProcessNamespace").isTrue() && spec.get("hostPID").isTrue()) {
             fieldValidator
                     .errors()
@@ -98,7 +100,7 @@ final class SecurityRules {
             if (name.text().isEmpty()) {
                 fieldValidator.required(name);
             } else if (name.text().length() > MAX_SYSCTL_LENGTH
-                    || !SYSCTL_NAME.matcher(name.text()).matches()) {
+                    || !SYSCTL_NAME_PATTERN.matcher(name.text()).matches()) {
                 fieldValidator.invalid(
                         name, "must have at most " + MAX_SYSCTL_LENGTH + " characters and match regex " + SYSCTL_REGEX);
             } else if (names.contains(name.text())) {
@@ -112,14 +114,14 @@ final class SecurityRules {
     /** Rejects a sysctl in a kernel namespace that the pod shares with the host, because it would change the host. */
     private static void validateHostNamespaceSysctl(Field spec, Field name, FieldValidator fieldValidator) {
         String dotted = normalizeSysctl(name.text());
-        boolean ofNetwork = dotted.startsWith("net.");
-        boolean ofIpc = dotted.startsWith("kernel.shm")
+        boolean isNetworkSysctl = dotted.startsWith("net.");
+        boolean isIpcSysctl = dotted.startsWith("kernel.shm")
                 || dotted.startsWith("kernel.msg")
                 || dotted.startsWith("fs.mqueue.")
                 || dotted.equals("kernel.sem");
-        if (ofNetwork && spec.get("hostNetwork").isTrue()) {
+        if (isNetworkSysctl && spec.get("hostNetwork").isTrue()) {
             fieldValidator.invalid(name, "may not be specified when 'hostNetwork' is true");
-        } else if (ofIpc && spec.get("hostIPC").isTrue()) {
+        } else if (isIpcSysctl && spec.get("hostIPC").isTrue()) {
             fieldValidator.invalid(name, "may not be specified when 'hostIPC' is true");
         }
     }
@@ -137,23 +139,23 @@ final class SecurityRules {
             return;
         }
         Field type = profile.get("type");
-        Field local = profile.get("localhostProfile");
+        Field localhostProfile = profile.get("localhostProfile");
         if (type.text().isEmpty()) {
             fieldValidator.required(type, "type is required when seccompProfile is set");
         } else {
             fieldValidator.validateOneOf(type, "Localhost", "RuntimeDefault", "Unconfined");
         }
         if (type.hasValue("Localhost")) {
-            if (local.isAbsent()) {
-                fieldValidator.required(local, "must be set when seccomp type is Localhost");
+            if (localhostProfile.isAbsent()) {
+                fieldValidator.required(localhostProfile, "must be set when seccomp type is Localhost");
             } else {
-                PodFieldChecks.validateRelative(local, fieldValidator);
+                PodFieldChecks.validateRelativePath(localhostProfile, fieldValidator);
             }
-        } else if (local.isPresent()) {
+        } else if (localhostProfile.isPresent()) {
             fieldValidator
                     .errors()
                     .invalid(
-                            local.path(),
+                            localhostProfile.path(),
                             GoStructFormat.format("SeccompProfile", profile.value()),
                             "can only be set when seccomp type is Localhost");
         }
@@ -164,12 +166,12 @@ final class SecurityRules {
             return;
         }
         Field type = profile.get("type");
-        Field local = profile.get("localhostProfile");
+        Field localhostProfile = profile.get("localhostProfile");
         switch (type.text()) {
-            case "Localhost" -> validateAppArmorFile(local, fieldValidator);
+            case "Localhost" -> validateAppArmorLocalhostProfile(localhostProfile, fieldValidator);
             case "RuntimeDefault", "Unconfined" -> {
-                if (local.isPresent()) {
-                    fieldValidator.invalid(local, "can only be set when AppArmor type is Localhost");
+                if (localhostProfile.isPresent()) {
+                    fieldValidator.invalid(localhostProfile, "can only be set when AppArmor type is Localhost");
                 }
             }
             case "" -> fieldValidator.required(type, "type is required when appArmorProfile is set");
@@ -177,17 +179,17 @@ final class SecurityRules {
         }
     }
 
-    private static void validateAppArmorFile(Field local, FieldValidator fieldValidator) {
-        if (local.isAbsent()) {
-            fieldValidator.required(local, "must be set when AppArmor type is Localhost");
+    private static void validateAppArmorLocalhostProfile(Field localhostProfile, FieldValidator fieldValidator) {
+        if (localhostProfile.isAbsent()) {
+            fieldValidator.required(localhostProfile, "must be set when AppArmor type is Localhost");
             return;
         }
-        if (PodFieldChecks.hasSurroundingWhitespace(local.text())) {
-            fieldValidator.invalid(local, "must not be padded with whitespace");
-        } else if (local.text().isEmpty()) {
-            fieldValidator.required(local, "must be set when AppArmor type is Localhost");
+        if (PodFieldChecks.hasSurroundingWhitespace(localhostProfile.text())) {
+            fieldValidator.invalid(localhostProfile, "must not be padded with whitespace");
+        } else if (localhostProfile.text().isEmpty()) {
+            fieldValidator.required(localhostProfile, "must be set when AppArmor type is Localhost");
         }
-        fieldValidator.validateMaxLength(local, MAX_APP_ARMOR_PROFILE_LENGTH);
+        fieldValidator.validateMaxLength(localhostProfile, MAX_APP_ARMOR_PROFILE_LENGTH);
     }
 
     /** Rejects host namespaces in a pod with {@code hostUsers: false}. */

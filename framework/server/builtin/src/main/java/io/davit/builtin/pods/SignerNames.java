@@ -11,11 +11,11 @@ import java.util.function.Function;
 public final class SignerNames {
 
     private static final int MAX_DOMAIN_LENGTH = 253;
-    private static final int MAX_PATH_LENGTH = 571;
+    private static final int MAX_SIGNER_NAME_LENGTH = 571;
 
     private SignerNames() {}
 
-    public static void check(Field signer, FieldValidator fieldValidator) {
+    public static void validateSignerName(Field signer, FieldValidator fieldValidator) {
         String name = signer.text();
         if (name.isEmpty()) {
             fieldValidator.required(signer);
@@ -30,24 +30,24 @@ public final class SignerNames {
         if (parts[0].length() > MAX_DOMAIN_LENGTH) {
             fieldValidator.errors().tooLong(signer.path(), MAX_DOMAIN_LENGTH);
         }
-        checkLabels(signer, parts[0], Names::dns1123Label, fieldValidator);
+        validateLabels(signer, parts[0], Names::dns1123Label, fieldValidator);
         if (parts[0].indexOf('.') < 0) {
             fieldValidator
                     .errors()
                     .invalid(
                             signer.path(), parts[0], "should be a domain with at least two segments separated by dots");
         }
-        checkLabels(signer, parts[1], Names::dns1123Subdomain, fieldValidator);
-        if (name.length() > MAX_PATH_LENGTH) {
-            fieldValidator.errors().tooLong(signer.path(), MAX_PATH_LENGTH);
+        validateLabels(signer, parts[1], Names::dns1123Subdomain, fieldValidator);
+        if (name.length() > MAX_SIGNER_NAME_LENGTH) {
+            fieldValidator.errors().tooLong(signer.path(), MAX_SIGNER_NAME_LENGTH);
         }
     }
 
     /** Reports the first invalid label. */
-    private static void checkLabels(
-            Field signer, String part, Function<String, List<String>> check, FieldValidator fieldValidator) {
+    private static void validateLabels(
+            Field signer, String part, Function<String, List<String>> labelValidator, FieldValidator fieldValidator) {
         for (String label : part.split("\\.", -1)) {
-            List<String> problems = check.apply(label);
+            List<String> problems = labelValidator.apply(label);
             problems.forEach(each -> fieldValidator
                     .errors()
                     .invalid(signer.path(), part, "validating label " + Json.quote(label) + ": " + each));

@@ -8,7 +8,7 @@ import java.util.List;
 /** Validates PVC templates, as in ephemeral volumes and StatefulSets. */
 public final class VolumeClaimTemplateRules {
 
-    private static final List<String> ALLOWED_METADATA = List.of("labels", "annotations", "creationTimestamp");
+    private static final List<String> ALLOWED_METADATA_FIELDS = List.of("labels", "annotations", "creationTimestamp");
 
     private VolumeClaimTemplateRules() {}
 
@@ -29,7 +29,7 @@ public final class VolumeClaimTemplateRules {
                 "ownerReferences",
                 "finalizers",
                 "managedFields")) {
-            if (!ALLOWED_METADATA.contains(field) && !metadata.get(field).isZero()) {
+            if (!ALLOWED_METADATA_FIELDS.contains(field) && !metadata.get(field).isZero()) {
                 fieldValidator.forbidden(metadata.get(field), "cannot be set");
             }
         }
@@ -49,7 +49,8 @@ public final class VolumeClaimTemplateRules {
             fieldValidator.forbidden(modes, "may not use ReadWriteOncePod with other access modes");
         }
         Field storage = spec.get("resources").get("requests").get("storage");
-        Field field = storage.withPath(spec.get("resources").key("storage").path());
+        Field field =
+                storage.withPath(spec.get("resources").getMapValue("storage").path());
         if (storage.isAbsent()) {
             fieldValidator.required(field);
         } else {

@@ -8,8 +8,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Sets the defaults of a pod's volumes. */
 final class VolumeDefaults {
 
-    private static final int DEFAULT_MODE = 0644;
-    private static final int TOKEN_SECONDS = 3600;
+    private static final int DEFAULT_FILE_MODE = 0644;
+    private static final int DEFAULT_TOKEN_EXPIRATION_SECONDS = 3600;
 
     private VolumeDefaults() {}
 
@@ -21,13 +21,13 @@ final class VolumeDefaults {
             Defaulting.ensureObject(volume, "emptyDir");
         }
         for (String type : List.of("secret", "configMap", "downwardAPI", "projected")) {
-            ifPresent(volume, type, source -> Defaulting.defaultNumber(source, "defaultMode", DEFAULT_MODE));
+            ifPresent(volume, type, source -> Defaulting.defaultNumber(source, "defaultMode", DEFAULT_FILE_MODE));
         }
-        ifPresent(volume, "downwardAPI", VolumeDefaults::defaultFiles);
+        ifPresent(volume, "downwardAPI", VolumeDefaults::setDownwardApiFileDefaults);
         ifPresent(
                 volume,
                 "projected",
-                source -> Defaulting.objects(source, "sources").forEach(VolumeDefaults::defaultProjection));
+                source -> Defaulting.objectItems(source, "sources").forEach(VolumeDefaults::setProjectionDefaults));
         ifPresent(volume, "hostPath", source -> {
             if (!source.path("type").isString()) {
                 source.put("type", "");
@@ -55,34 +55,34 @@ final class VolumeDefaults {
                 source -> Defaulting.defaultString(
                         source,
                         "pullPolicy",
-                        PullPolicyDefault.pullPolicy(source.path("reference").asString(""))));
+                        PullPolicyDefault.forImage(source.path("reference").asString(""))));
         ifPresent(
                 volume,
                 "ephemeral",
-                source -> ifPresent(source, "volumeClaimTemplate", template -> defaultClaimTemplate(template)));
+                source -> ifPresent(source, "volumeClaimTemplate", template -> setPvcTemplateDefaults(template)));
     }
 
     /** Defaults the {@code volumeMode} of a PVC template to {@code Filesystem}. */
-    static void defaultClaimTemplate(ObjectNode template) {
+    static void setPvcTemplateDefaults(ObjectNode template) {
         Defaulting.defaultStringPointer(Defaulting.ensureObject(template, "spec"), "volumeMode", "Filesystem");
     }
 
-    private static void defaultProjection(ObjectNode source) {
+    private static void setProjectionDefaults(ObjectNode source) {
         ifPresent(
                 source,
                 "serviceAccountToken",
-                token -> Defaulting.defaultNumber(token, "expirationSeconds", TOKEN_SECONDS));
-        ifPresent(source, "downwardAPI", VolumeDefaults::defaultFiles);
+                token -> Defaulting.defaultNumber(token, "expirationSeconds", DEFAULT_TOKEN_EXPIRATION_SECONDS));
+        ifPresent(source, "downwardAPI", VolumeDefaults::setDownwardApiFileDefaults);
         ifPresent(
                 source,
                 "podCertificate",
                 certificate -> Defaulting.defaultNumber(certificate, "maxExpirationSeconds", 86400));
     }
 
-    private static void defaultFiles(ObjectNode source) {
-        for (ObjectNode file : Defaulting.objects(source, "items")) {
-            PodSpecDefaults.defaultFieldRef(Defaulting.objectOrNull(file, "fieldRef"));
-            PodSpecDefaults.defaultDivisor(Defaulting.objectOrNull(file, "resourceFieldRef"));
+    private static void setDownwardApiFileDefaults(ObjectNode source) {
+        for (ObjectNode file : Defaulting.objectItems(source, "items")) {
+            PodSpecDefaults.setFieldRefDefaults(Defaulting.objectOrNull(file, "fieldRef"));
+            PodSpecDefaults.setDefaultDivisor(Defaulting.objectOrNull(file, "resourceFieldRef"));
         }
     }
 

@@ -21,7 +21,7 @@ final class VolumeRules {
     private static final int MAX_ISCSI_NAME_LENGTH = 64;
 
     /** The volume types, in the order in which Kubernetes validates them. */
-    private static final List<String> TYPES = List.of(
+    private static final List<String> VOLUME_TYPES = List.of(
             "emptyDir",
             "hostPath",
             "gitRepo",
@@ -62,7 +62,7 @@ final class VolumeRules {
     /**
      * Validates the volumes and returns the valid ones by name. Mounts of invalid volumes are reported as not found.
      */
-    static Map<String, Field> check(Field volumes, boolean isPod, String podName, FieldValidator fieldValidator) {
+    static Map<String, Field> validate(Field volumes, boolean isPod, String podName, FieldValidator fieldValidator) {
         Set<String> names = new HashSet<>();
         Set<String> ephemeralClaimNames = new HashSet<>();
         if (!podName.isEmpty()) {
@@ -74,7 +74,7 @@ final class VolumeRules {
         Map<String, Field> valid = new HashMap<>();
         for (Field volume : volumes.items()) {
             FieldErrors volumeErrors = new FieldErrors();
-            FieldValidator volumeValidator = FieldValidator.into(volumeErrors);
+            FieldValidator volumeValidator = FieldValidator.reportingTo(volumeErrors);
             Field name = volume.get("name");
             validateSource(volume, isPod, podName, volumeValidator);
             volumeValidator.requireString(name, Names::dns1123Label);
@@ -96,7 +96,7 @@ final class VolumeRules {
 
     private static void validateSource(Field volume, boolean isPod, String podName, FieldValidator fieldValidator) {
         int sources = 0;
-        for (String type : TYPES) {
+        for (String type : VOLUME_TYPES) {
             Field source = volume.get(type);
             if (source.isAbsent()) {
                 continue;
@@ -109,9 +109,9 @@ final class VolumeRules {
                                 volume.path().child(ERROR_FIELD_NAMES.getOrDefault(type, type)),
                                 MULTIPLE_TYPES_MESSAGE);
             } else {
-                check(type, source, isPod, fieldValidator);
+                validate(type, source, isPod, fieldValidator);
                 if (type.equals("ephemeral")) {
-                    validateClaimName(volume, podName, fieldValidator);
+                    validateEphemeralPvcName(volume, podName, fieldValidator);
                 }
             }
             if (type.equals("iscsi")) {
@@ -123,7 +123,7 @@ final class VolumeRules {
         }
     }
 
-    private static void validateClaimName(Field volume, String podName, FieldValidator fieldValidator) {
+    private static void validateEphemeralPvcName(Field volume, String podName, FieldValidator fieldValidator) {
         Field name = volume.get("name");
         if (podName.isEmpty() || name.text().isEmpty()) {
             return;
@@ -146,23 +146,23 @@ final class VolumeRules {
         }
     }
 
-    private static void check(String type, Field source, boolean isPod, FieldValidator fieldValidator) {
+    private static void validate(String type, Field source, boolean isPod, FieldValidator fieldValidator) {
         switch (type) {
             case "emptyDir" -> validateEmptyDir(source, fieldValidator);
             case "secret" -> {
                 fieldValidator.requireNonEmpty(source.get("secretName"));
-                validateFilesOf(source, fieldValidator);
+                validateModeAndItems(source, fieldValidator);
             }
             case "configMap" -> {
                 fieldValidator.requireNonEmpty(source.get("name"));
-                validateFilesOf(source, fieldValidator);
+                validateModeAndItems(source, fieldValidator);
             }
             case "persistentVolumeClaim" -> fieldValidator.requireNonEmpty(source.get("claimName"));
             case "downwardAPI" -> {
-                PodFieldChecks.validateMode(source.get("defaultMode"), fieldValidator);
-                ProjectedVolumeRules.validateDownwardFiles(source, fieldValidator);
+                PodFieldChecks.validateFileMode(source.get("defaultMode"), fieldValidator);
+                ProjectedVolumeRules.validateDownwardApiFiles(source, fieldValidator);
             }
-            case "projected" -> ProjectedVolumeRules.check(source, fieldValidator);
+            case "projected" -> ProjectedVolumeRules.validateProjectedVolume(source, fieldValidator);
             case "csi" -> validateCsi(source, fieldValidator);
             case "ephemeral" -> validateEphemeral(source, fieldValidator);
             case "image" -> {
@@ -171,7 +171,7 @@ final class VolumeRules {
                 }
                 PodFieldChecks.validatePullPolicy(source.get("pullPolicy"), fieldValidator);
             }
-            default -> VolumeSourceRules.ofPod(fieldValidator).check(type, source);
+            default -> VolumeSourceRules.forPod(fieldValidator).validateSource(type, source);
         }
     }
 
@@ -182,16 +182,16 @@ final class VolumeRules {
         }
     }
 
-    private static void validateFilesOf(Field source, FieldValidator fieldValidator) {
-        PodFieldChecks.validateMode(source.get("defaultMode"), fieldValidator);
+    private static void validateModeAndItems(Field source, FieldValidator fieldValidator) {
+        PodFieldChecks.validateFileMode(source.get("defaultMode"), fieldValidator);
         source.get("items").items().forEach(item -> validateKeyToPath(item, fieldValidator));
     }
 
     static void validateKeyToPath(Field item, FieldValidator fieldValidator) {
         fieldValidator.requireNonEmpty(item.get("key"));
         fieldValidator.requireNonEmpty(item.get("path"));
-        PodFieldChecks.validateRelativeAndNotReserved(item.get("path"), fieldValidator);
-        PodFieldChecks.validateMode(item.get("mode"), fieldValidator);
+        PodFieldChecks.validateNonReservedRelativePath(item.get("path"), fieldValidator);
+        PodFieldChecks.validateFileMode(item.get("mode"), fieldValidator);
     }
 
     private static void validateCsi(Field source, FieldValidator fieldValidator) {

@@ -11,24 +11,25 @@ import java.util.regex.Pattern;
 /** Validates the volume sources that pods and PersistentVolumes share, most of which are legacy in-tree drivers. */
 public final class VolumeSourceRules {
 
-    private static final Pattern IQN = Pattern.compile("iqn\\.\\d{4}-\\d{2}\\.([\\p{Alnum}\\-.]+)(:[^,;*&$|\\s]+)$");
-    private static final Pattern EUI = Pattern.compile("^eui.\\p{Alnum}{16}$");
-    private static final Pattern NAA = Pattern.compile("^naa.\\p{Alnum}{32}$");
-    private static final String MANAGED_DISK =
+    private static final Pattern ISCSI_IQN_PATTERN =
+            Pattern.compile("iqn\\.\\d{4}-\\d{2}\\.([\\p{Alnum}\\-.]+)(:[^,;*&$|\\s]+)$");
+    private static final Pattern ISCSI_EUI_PATTERN = Pattern.compile("^eui.\\p{Alnum}{16}$");
+    private static final Pattern ISCSI_NAA_PATTERN = Pattern.compile("^naa.\\p{Alnum}{32}$");
+    private static final String AZURE_MANAGED_DISK_URI_FORMAT =
             "/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}";
-    private static final String BLOB_DISK =
+    private static final String AZURE_BLOB_DISK_URI_FORMAT =
             "https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd";
 
-    private final boolean persistent;
+    private final boolean isPersistentVolume;
     private final FieldValidator fieldValidator;
 
-    private VolumeSourceRules(boolean persistent, FieldValidator fieldValidator) {
-        this.persistent = persistent;
+    private VolumeSourceRules(boolean isPersistentVolume, FieldValidator fieldValidator) {
+        this.isPersistentVolume = isPersistentVolume;
         this.fieldValidator = fieldValidator;
     }
 
     /** Creates the validator for pod volumes, whose Secrets are in the pod's namespace. */
-    static VolumeSourceRules ofPod(FieldValidator fieldValidator) {
+    static VolumeSourceRules forPod(FieldValidator fieldValidator) {
         return new VolumeSourceRules(false, fieldValidator);
     }
 
@@ -36,22 +37,22 @@ public final class VolumeSourceRules {
      * Creates the validator for PersistentVolumes, which are cluster-scoped, so their Secret references need a
      * namespace.
      */
-    public static VolumeSourceRules ofPersistentVolume(FieldValidator fieldValidator) {
+    public static VolumeSourceRules forPersistentVolume(FieldValidator fieldValidator) {
         return new VolumeSourceRules(true, fieldValidator);
     }
 
     /**
      * @param type the name of the field that holds {@code source}
      */
-    public void check(String type, Field source) {
+    public void validateSource(String type, Field source) {
         switch (type) {
             case "hostPath" -> validateHostPath(source);
             case "gitRepo" -> {
                 fieldValidator.requireNonEmpty(source.get("repository"));
-                PodFieldChecks.validateRelative(source.get("directory"), fieldValidator);
+                PodFieldChecks.validateRelativePath(source.get("directory"), fieldValidator);
             }
             case "gcePersistentDisk" ->
-                validateDisk(source.withPath(renamedPath(source, type, "persistentDisk")), "pdName");
+                validateDisk(source.withPath(replaceLastPathSegment(source, type, "persistentDisk")), "pdName");
             case "awsElasticBlockStore" -> validateDisk(source, "volumeID");
             case "nfs" -> {
                 requireFields(source, "server", "path");
@@ -68,12 +69,12 @@ public final class VolumeSourceRules {
             }
             case "cinder" -> {
                 fieldValidator.requireNonEmpty(source.get("volumeID"));
-                validateSecret(source);
+                validateSecretRef(source);
             }
             case "cephfs" -> requireNonEmptyList(source.get("monitors"));
             case "quobyte" -> validateQuobyte(source);
             case "fc" -> validateFibreChannel(source);
-            case "flexVolume" -> validateFlex(source);
+            case "flexVolume" -> validateFlexVolume(source);
             case "azureFile" -> validateAzureFile(source);
             case "vsphereVolume" -> fieldValidator.requireNonEmpty(source.get("volumePath"));
             case "photonPersistentDisk" -> fieldValidator.requireNonEmpty(source.get("pdID"));
@@ -97,7 +98,7 @@ public final class VolumeSourceRules {
         }
     }
 
-    private static FieldPath renamedPath(Field source, String name, String other) {
+    private static FieldPath replaceLastPathSegment(Field source, String name, String other) {
         String path = source.path().toString();
         return FieldPath.of(path.substring(0, path.length() - name.length()) + other);
     }
@@ -105,16 +106,16 @@ public final class VolumeSourceRules {
     private void validateDisk(Field source, String id) {
         fieldValidator.requireNonEmpty(source.get(id));
         Field partition = source.get("partition");
-        if (partition.number() < 0 || partition.number() > 255) {
+        if (partition.longValue() < 0 || partition.longValue() > 255) {
             fieldValidator.invalid(partition, PodFieldChecks.rangeMessage(1, 255));
         }
     }
 
-    private void validateSecret(Field source) {
+    private void validateSecretRef(Field source) {
         Field secret = source.get("secretRef");
         if (secret.isPresent()) {
             fieldValidator.requireNonEmpty(secret.get("name"));
-            if (persistent) {
+            if (isPersistentVolume) {
                 fieldValidator.requireNonEmpty(secret.get("namespace"));
             }
         }
@@ -142,7 +143,7 @@ public final class VolumeSourceRules {
     private void validateGlusterfs(Field source) {
         requireFields(source, "endpoints", "path");
         Field namespace = source.get("endpointsNamespace");
-        if (persistent && namespace.isPresent()) {
+        if (isPersistentVolume && namespace.isPresent()) {
             if (namespace.text().isEmpty()) {
                 fieldValidator.invalid(namespace, "if the endpointnamespace is set, it must be a valid namespace name");
             } else {
@@ -153,7 +154,7 @@ public final class VolumeSourceRules {
 
     private void validateAzureFile(Field source) {
         requireFields(source, "secretName", "shareName");
-        if (persistent && source.get("secretNamespace").isPresent()) {
+        if (isPersistentVolume && source.get("secretNamespace").isPresent()) {
             fieldValidator.requireNonEmpty(source.get("secretNamespace"));
         }
     }
@@ -170,7 +171,7 @@ public final class VolumeSourceRules {
         if (authenticates && source.get("secretRef").isAbsent()) {
             fieldValidator.required(source.get("secretRef"));
         }
-        if (persistent && source.get("secretRef").isPresent()) {
+        if (isPersistentVolume && source.get("secretRef").isPresent()) {
             fieldValidator.requireNonEmpty(source.get("secretRef").get("name"));
         }
         Field initiator = source.get("initiatorName");
@@ -181,11 +182,13 @@ public final class VolumeSourceRules {
 
     private void validateIscsiName(Field field, String name) {
         if (!name.startsWith("iqn") && !name.startsWith("eui") && !name.startsWith("naa")) {
-            String start = persistent ? "" : " starting with iqn, eui, or naa";
+            String start = isPersistentVolume ? "" : " starting with iqn, eui, or naa";
             fieldValidator.errors().invalid(field.path(), name, "must be valid format" + start);
             return;
         }
-        Pattern pattern = name.startsWith("iqn") ? IQN : name.startsWith("eui") ? EUI : NAA;
+        Pattern pattern = name.startsWith("iqn")
+                ? ISCSI_IQN_PATTERN
+                : name.startsWith("eui") ? ISCSI_EUI_PATTERN : ISCSI_NAA_PATTERN;
         if (!pattern.matcher(name).find()) {
             fieldValidator.errors().invalid(field.path(), name, "must be valid format");
         }
@@ -256,7 +259,7 @@ public final class VolumeSourceRules {
         }
     }
 
-    private void validateFlex(Field source) {
+    private void validateFlexVolume(Field source) {
         fieldValidator.requireNonEmpty(source.get("driver"));
         for (Field.Entry option : source.get("options").entries()) {
             String domain = "." + option.key().split("/", 2)[0].toLowerCase(Locale.ROOT);
@@ -281,10 +284,10 @@ public final class VolumeSourceRules {
         PodFieldChecks.validateOneOfIfSet(kind, fieldValidator, "Dedicated", "Managed", "Shared");
         Field uri = source.get("diskURI");
         if (kind.hasValue("Managed") && !uri.text().startsWith("/subscriptions/")) {
-            fieldValidator.errors().notSupported(uri.path(), uri.text(), List.of(MANAGED_DISK));
+            fieldValidator.errors().notSupported(uri.path(), uri.text(), List.of(AZURE_MANAGED_DISK_URI_FORMAT));
         }
         if (kind.isPresent() && !kind.hasValue("Managed") && !uri.text().startsWith("https://")) {
-            fieldValidator.errors().notSupported(uri.path(), uri.text(), List.of(BLOB_DISK));
+            fieldValidator.errors().notSupported(uri.path(), uri.text(), List.of(AZURE_BLOB_DISK_URI_FORMAT));
         }
     }
 
@@ -297,6 +300,6 @@ public final class VolumeSourceRules {
         if (!namespace.text().isEmpty()) {
             fieldValidator.validateString(namespace, Names::dns1123Label);
         }
-        validateSecret(source);
+        validateSecretRef(source);
     }
 }

@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 final class VolumeWarnings {
 
     /** The deprecated volume types in Kubernetes' order, mapped to their names in the warning. */
-    private static final Map<String, String> DEPRECATED_TYPES = deprecatedTypes();
+    private static final Map<String, String> DEPRECATED_TYPE_WARNINGS = createDeprecatedTypeWarnings();
 
-    private static final Pattern TRAILING_SLASHES = Pattern.compile("/+$");
+    private static final Pattern TRAILING_SLASHES_PATTERN = Pattern.compile("/+$");
 
     private record ProjectedPath(String path, String source) {
 
@@ -31,19 +31,19 @@ final class VolumeWarnings {
 
     private VolumeWarnings() {}
 
-    static void check(Field volumes, Consumer<String> warn) {
+    static void addWarnings(Field volumes, Consumer<String> warn) {
         for (Field volume : volumes.items()) {
-            DEPRECATED_TYPES.forEach((type, text) -> {
+            DEPRECATED_TYPE_WARNINGS.forEach((type, warning) -> {
                 if (volume.get(type).isPresent()) {
                     String displayName = type.equals("storageos") ? "storageOS" : type;
-                    warn.accept(volume.path().child(displayName) + ": " + text);
+                    warn.accept(volume.path().child(displayName) + ": " + warning);
                 }
             });
         }
         volumes.items().forEach(volume -> checkOverlaps(volume, warn));
     }
 
-    private static Map<String, String> deprecatedTypes() {
+    private static Map<String, String> createDeprecatedTypeWarnings() {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("photonPersistentDisk", "deprecated in v1.11, non-functional in v1.16+");
         all.put("gitRepo", "deprecated in v1.11, and disabled by default in v1.33+");
@@ -101,27 +101,27 @@ final class VolumeWarnings {
         all.addAll(itemPaths(source.get("downwardAPI"), "DownwardAPI"));
         Field token = source.get("serviceAccountToken");
         if (token.isPresent()) {
-            all.add(projectedPath(token, "ServiceAccountToken"));
+            all.add(toProjectedPath(token, "ServiceAccountToken"));
         }
         Field bundle = source.get("clusterTrustBundle");
         if (bundle.isPresent()) {
             String name = bundle.get("name").isPresent()
                     ? bundle.get("name").text()
                     : bundle.get("signerName").text();
-            all.add(projectedPath(bundle, "ClusterTrustBundle " + Json.quote(name)));
+            all.add(toProjectedPath(bundle, "ClusterTrustBundle " + Json.quote(name)));
         }
         return all;
     }
 
     private static List<ProjectedPath> itemPaths(Field source, String sourceName) {
         return source.get("items").items().stream()
-                .map(item -> projectedPath(item, sourceName))
+                .map(item -> toProjectedPath(item, sourceName))
                 .toList();
     }
 
-    private static ProjectedPath projectedPath(Field item, String source) {
+    private static ProjectedPath toProjectedPath(Field item, String source) {
         return new ProjectedPath(
-                TRAILING_SLASHES.matcher(item.get("path").text()).replaceAll(""), source);
+                TRAILING_SLASHES_PATTERN.matcher(item.get("path").text()).replaceAll(""), source);
     }
 
     private static void checkOverlaps(

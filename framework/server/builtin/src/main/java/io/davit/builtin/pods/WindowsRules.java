@@ -13,15 +13,16 @@ import java.util.regex.Pattern;
  */
 final class WindowsRules {
 
-    private static final int CREDENTIAL_SPEC_KIB = 64;
+    private static final int MAX_CREDENTIAL_SPEC_KIB = 64;
     private static final int MAX_DOMAIN_LENGTH = 256;
     private static final int MAX_USER_LENGTH = 104;
-    private static final Pattern CONTROL_CHARACTERS = Pattern.compile("\\p{Cntrl}");
-    private static final Pattern NET_BIOS = Pattern.compile("[^\\\\/:*?\"<>|.][^\\\\/:*?\"<>|]{0,14}");
-    private static final String DNS_LABEL = "[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?";
-    private static final Pattern DNS = Pattern.compile(DNS_LABEL + "(?:\\." + DNS_LABEL + ")*");
-    private static final Pattern DOTS_OR_BLANKS = Pattern.compile("[. ]+");
-    private static final Pattern INVALID_USER_CHARACTERS = Pattern.compile("[\"/\\\\:;|=,+*?<>@\\[\\]]");
+    private static final Pattern CONTROL_CHARACTER_PATTERN = Pattern.compile("\\p{Cntrl}");
+    private static final Pattern NETBIOS_NAME_PATTERN = Pattern.compile("[^\\\\/:*?\"<>|.][^\\\\/:*?\"<>|]{0,14}");
+    private static final String DNS_LABEL_REGEX = "[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?";
+    private static final Pattern DNS_NAME_PATTERN =
+            Pattern.compile(DNS_LABEL_REGEX + "(?:\\." + DNS_LABEL_REGEX + ")*");
+    private static final Pattern ONLY_DOTS_OR_SPACES_PATTERN = Pattern.compile("[. ]+");
+    private static final Pattern INVALID_USER_CHARACTER_PATTERN = Pattern.compile("[\"/\\\\:;|=,+*?<>@\\[\\]]");
 
     private WindowsRules() {}
 
@@ -33,21 +34,21 @@ final class WindowsRules {
         Field spec = options.get("gmsaCredentialSpec");
         if (spec.isPresent() && spec.text().isEmpty()) {
             fieldValidator.invalid(spec, "gmsaCredentialSpec cannot be an empty string");
-        } else if (spec.text().length() > CREDENTIAL_SPEC_KIB * 1024) {
-            fieldValidator.invalid(spec, "gmsaCredentialSpec size must be under " + CREDENTIAL_SPEC_KIB + " KiB");
+        } else if (spec.text().length() > MAX_CREDENTIAL_SPEC_KIB * 1024) {
+            fieldValidator.invalid(spec, "gmsaCredentialSpec size must be under " + MAX_CREDENTIAL_SPEC_KIB + " KiB");
         }
         Field user = options.get("runAsUserName");
         if (user.isPresent()) {
-            validateUser(user, fieldValidator);
+            validateRunAsUserName(user, fieldValidator);
         }
     }
 
-    private static void validateUser(Field name, FieldValidator fieldValidator) {
+    private static void validateRunAsUserName(Field name, FieldValidator fieldValidator) {
         String text = name.text();
         String[] parts = text.split("\\\\", -1);
         if (text.isEmpty()) {
             fieldValidator.invalid(name, "runAsUserName cannot be an empty string");
-        } else if (CONTROL_CHARACTERS.matcher(text).find()) {
+        } else if (CONTROL_CHARACTER_PATTERN.matcher(text).find()) {
             fieldValidator.invalid(name, "runAsUserName cannot contain control characters");
         } else if (parts.length > 2) {
             fieldValidator.invalid(name, "runAsUserName cannot contain more than one backslash");
@@ -55,7 +56,7 @@ final class WindowsRules {
             if (parts.length == 2) {
                 validateDomain(name, parts[0], fieldValidator);
             }
-            validateAccount(name, parts[parts.length - 1], fieldValidator);
+            validateUserPart(name, parts[parts.length - 1], fieldValidator);
         }
     }
 
@@ -64,26 +65,27 @@ final class WindowsRules {
             fieldValidator.invalid(
                     name, "runAsUserName's Domain length must be under " + MAX_DOMAIN_LENGTH + " characters");
         }
-        if (!NET_BIOS.matcher(domain).matches() && !isDns(domain)) {
+        if (!NETBIOS_NAME_PATTERN.matcher(domain).matches() && !isDnsName(domain)) {
             fieldValidator.invalid(name, "runAsUserName's Domain doesn't match the NetBios nor the DNS format");
         }
     }
 
-    private static boolean isDns(String domain) {
-        return domain.length() < MAX_DOMAIN_LENGTH && DNS.matcher(domain).matches();
+    private static boolean isDnsName(String domain) {
+        return domain.length() < MAX_DOMAIN_LENGTH
+                && DNS_NAME_PATTERN.matcher(domain).matches();
     }
 
-    private static void validateAccount(Field name, String user, FieldValidator fieldValidator) {
+    private static void validateUserPart(Field name, String user, FieldValidator fieldValidator) {
         if (user.isEmpty()) {
             fieldValidator.invalid(name, "runAsUserName's User cannot be empty");
         } else if (user.length() > MAX_USER_LENGTH) {
             fieldValidator.invalid(
                     name, "runAsUserName's User length must not be longer than " + MAX_USER_LENGTH + " characters");
         }
-        if (DOTS_OR_BLANKS.matcher(user).matches()) {
+        if (ONLY_DOTS_OR_SPACES_PATTERN.matcher(user).matches()) {
             fieldValidator.invalid(name, "runAsUserName's User cannot contain only periods or spaces");
         }
-        if (INVALID_USER_CHARACTERS.matcher(user).find()) {
+        if (INVALID_USER_CHARACTER_PATTERN.matcher(user).find()) {
             fieldValidator.invalid(
                     name, "runAsUserName's User cannot contain the following characters: \"/\\:;|=,+*?<>@[]");
         }
@@ -94,19 +96,22 @@ final class WindowsRules {
      * hostNetwork}.
      */
     static void validateHostProcess(Field spec, FieldValidator fieldValidator) {
-        Field ofPod = spec.get("securityContext").get("windowsOptions").get("hostProcess");
+        Field podHostProcess = spec.get("securityContext").get("windowsOptions").get("hostProcess");
         int containers = 0;
         int hostProcesses = 0;
         for (Field container : Containers.all(spec)) {
             containers++;
             Field containerValue =
                     container.get("securityContext").get("windowsOptions").get("hostProcess");
-            if (ofPod.isPresent() && containerValue.isPresent() && ofPod.isTrue() != containerValue.isTrue()) {
+            if (podHostProcess.isPresent()
+                    && containerValue.isPresent()
+                    && podHostProcess.isTrue() != containerValue.isTrue()) {
                 fieldValidator.invalid(
                         containerValue,
-                        "pod hostProcess value must be identical if both are specified, was " + ofPod.isTrue());
+                        "pod hostProcess value must be identical if both are specified, was "
+                                + podHostProcess.isTrue());
             }
-            if (containerValue.isTrue() || containerValue.isAbsent() && ofPod.isTrue()) {
+            if (containerValue.isTrue() || containerValue.isAbsent() && podHostProcess.isTrue()) {
                 hostProcesses++;
             }
         }
@@ -140,13 +145,13 @@ final class WindowsRules {
         String name = os.get("name").text();
         switch (name) {
             case "" -> fieldValidator.required(os.get("name"));
-            case "linux" -> validateLinux(spec, fieldValidator);
-            case "windows" -> validateWindows(spec, fieldValidator);
+            case "linux" -> validateLinuxPod(spec, fieldValidator);
+            case "windows" -> validateWindowsPod(spec, fieldValidator);
             default -> fieldValidator.errors().notSupported(os.path(), name, List.of("linux", "windows"));
         }
     }
 
-    private static void validateLinux(Field spec, FieldValidator fieldValidator) {
+    private static void validateLinuxPod(Field spec, FieldValidator fieldValidator) {
         String detail = "windows options cannot be set for a linux pod";
         PodFieldChecks.forbidIfSet(spec.get("securityContext").get("windowsOptions"), detail, fieldValidator);
         for (Field container : Containers.all(spec)) {
@@ -154,7 +159,7 @@ final class WindowsRules {
         }
     }
 
-    private static void validateWindows(Field spec, FieldValidator fieldValidator) {
+    private static void validateWindowsPod(Field spec, FieldValidator fieldValidator) {
         Field context = spec.get("securityContext");
         String detail = "cannot be set for a windows pod";
         PodFieldChecks.forbidIfSet(context.get("appArmorProfile"), detail, fieldValidator);

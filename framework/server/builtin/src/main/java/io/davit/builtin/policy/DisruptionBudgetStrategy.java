@@ -18,7 +18,7 @@ final class DisruptionBudgetStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field spec = Field.of(object).get("spec");
         if (spec.get("minAvailable").isPresent() && spec.get("maxUnavailable").isPresent()) {
             errors.invalid(
@@ -48,7 +48,7 @@ final class DisruptionBudgetStrategy extends KindStrategy {
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field status = Field.of(object).get("status");
         fieldValidator.validateConditions(status.get("conditions"));
         for (String count : List.of("disruptionsAllowed", "currentHealthy", "desiredHealthy", "expectedPods")) {

@@ -14,31 +14,31 @@ final class PolicyColumns {
                 .textColumn(
                         "Min Available",
                         "The minimum number of pods that must be available.",
-                        b -> Cells.textOr("N/A", b, "spec", "minAvailable"))
+                        b -> Cells.stringOr("N/A", b, "spec", "minAvailable"))
                 .textColumn(
                         "Max Unavailable",
                         "The maximum number of pods that may be unavailable.",
-                        b -> Cells.textOr("N/A", b, "spec", "maxUnavailable"))
+                        b -> Cells.stringOr("N/A", b, "spec", "maxUnavailable"))
                 .integerColumn(
                         "Allowed Disruptions",
                         "The number of pod disruptions that are currently allowed.",
-                        b -> Cells.integer(b, "status", "disruptionsAllowed"))
+                        b -> Cells.longAt(b, "status", "disruptionsAllowed"))
                 .ageColumn()
                 .build();
     }
 
     static TablePrinter forPriorityClasses() {
         return TablePrinterBuilder.withNameColumn()
-                .integerColumn("Value", "The priority.", p -> Cells.integer(p, "value"))
+                .integerColumn("Value", "The priority.", p -> Cells.longAt(p, "value"))
                 .booleanColumn(
                         "Global-Default",
                         "Whether this is the default for pods without a priority class.",
-                        p -> Cells.flag(p, "globalDefault"))
+                        p -> Cells.booleanAt(p, "globalDefault"))
                 .ageColumn()
                 .textColumn(
                         "PreemptionPolicy",
                         "Whether pods of this class may preempt pods with a lower priority.",
-                        p -> Cells.text(p, "preemptionPolicy"))
+                        p -> Cells.stringAt(p, "preemptionPolicy"))
                 .build();
     }
 }

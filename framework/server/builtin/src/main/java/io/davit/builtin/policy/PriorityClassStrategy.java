@@ -15,8 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class PriorityClassStrategy extends KindStrategy {
 
     private static final long MAX_USER_PRIORITY = 1_000_000_000;
-    private static final String SYSTEM_PREFIX = "system-";
-    private static final Map<String, Long> SYSTEM_VALUES = Map.of(
+    private static final String SYSTEM_NAME_PREFIX = "system-";
+    private static final Map<String, Long> SYSTEM_PRIORITIES_BY_NAME = Map.of(
             "system-cluster-critical", 2 * MAX_USER_PRIORITY, "system-node-critical", 2 * MAX_USER_PRIORITY + 1000);
 
     PriorityClassStrategy() {
@@ -36,11 +36,11 @@ final class PriorityClassStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field priority = Field.of(object);
-        long value = priority.get("value").number();
+        long value = priority.get("value").longValue();
         String name = Meta.of(object).name();
-        if (name.startsWith(SYSTEM_PREFIX)) {
-            String problem =
-                    systemClassError(name, value, priority.get("globalDefault").isTrue());
+        if (name.startsWith(SYSTEM_NAME_PREFIX)) {
+            String problem = validateSystemClass(
+                    name, value, priority.get("globalDefault").isTrue());
             if (!problem.isEmpty()) {
                 errors.forbidden(
                         FieldPath.of("metadata", "name"),
@@ -52,13 +52,13 @@ final class PriorityClassStrategy extends KindStrategy {
                     FieldPath.of("value"), "maximum allowed value of a user defined priority is " + MAX_USER_PRIORITY);
         }
         Field policy = priority.get("preemptionPolicy");
-        if (policy.isPresent() && FieldValidator.into(errors).requireNonEmpty(policy)) {
-            FieldValidator.into(errors).validateOneOf(policy, "PreemptLowerPriority", "Never");
+        if (policy.isPresent() && FieldValidator.reportingTo(errors).requireNonEmpty(policy)) {
+            FieldValidator.reportingTo(errors).validateOneOf(policy, "PreemptLowerPriority", "Never");
         }
     }
 
-    private static String systemClassError(String name, long value, boolean globalDefault) {
-        Long expected = SYSTEM_VALUES.get(name);
+    private static String validateSystemClass(String name, long value, boolean globalDefault) {
+        Long expected = SYSTEM_PRIORITIES_BY_NAME.get(name);
         if (expected == null) {
             return name + " is not a known system priority class";
         }
@@ -72,9 +72,10 @@ final class PriorityClassStrategy extends KindStrategy {
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field now = Field.of(object);
         Field before = Field.of(old);
-        if (now.get("value").number() != before.get("value").number()) {
+        if (now.get("value").longValue() != before.get("value").longValue()) {
             errors.forbidden(FieldPath.of("value"), "may not be changed in an update.");
         }
-        FieldValidator.into(errors).validateImmutable(now.get("preemptionPolicy"), before.get("preemptionPolicy"));
+        FieldValidator.reportingTo(errors)
+                .validateImmutable(now.get("preemptionPolicy"), before.get("preemptionPolicy"));
     }
 }

@@ -18,7 +18,7 @@ final class RoleBindingColumns {
                 .textColumn(
                         "Role",
                         "The role that is granted.",
-                        b -> Cells.text(b, "roleRef", "kind") + "/" + Cells.text(b, "roleRef", "name"))
+                        b -> Cells.stringAt(b, "roleRef", "kind") + "/" + Cells.stringAt(b, "roleRef", "name"))
                 .ageColumn()
                 .beginWideColumns()
                 .textColumn("Users", "The users that are bound to the role.", b -> formatSubjects(b, "User"))
@@ -33,9 +33,9 @@ final class RoleBindingColumns {
     private static String formatSubjects(ObjectNode binding, String kind) {
         List<String> names = new ArrayList<>();
         for (JsonNode subject : binding.path("subjects")) {
-            if (Cells.text(subject, "kind").equals(kind)) {
-                String name = Cells.text(subject, "name");
-                names.add(kind.equals("ServiceAccount") ? Cells.text(subject, "namespace") + "/" + name : name);
+            if (Cells.stringAt(subject, "kind").equals(kind)) {
+                String name = Cells.stringAt(subject, "name");
+                names.add(kind.equals("ServiceAccount") ? Cells.stringAt(subject, "namespace") + "/" + name : name);
             }
         }
         return String.join(", ", names);

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for RoleBindings and ClusterRoleBindings, whose {@code roleRef} is immutable. */
 final class RoleBindingStrategy extends KindStrategy {
 
-    private static final String GROUP = "rbac.authorization.k8s.io";
+    private static final String RBAC_API_GROUP = "rbac.authorization.k8s.io";
 
     private final boolean namespaced;
 
@@ -23,20 +23,20 @@ final class RoleBindingStrategy extends KindStrategy {
 
     @Override
     public void setDefaults(ObjectNode object) {
-        Defaulting.defaultString(Defaulting.ensureObject(object, "roleRef"), "apiGroup", GROUP);
-        for (ObjectNode subject : Defaulting.objects(object, "subjects")) {
+        Defaulting.defaultString(Defaulting.ensureObject(object, "roleRef"), "apiGroup", RBAC_API_GROUP);
+        for (ObjectNode subject : Defaulting.objectItems(object, "subjects")) {
             String kind = Field.of(subject).get("kind").text();
             if (kind.equals("User") || kind.equals("Group")) {
-                Defaulting.defaultString(subject, "apiGroup", GROUP);
+                Defaulting.defaultString(subject, "apiGroup", RBAC_API_GROUP);
             }
         }
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field role = Field.of(object).get("roleRef");
-        fieldValidator.validateOneOf(role.get("apiGroup"), GROUP);
+        fieldValidator.validateOneOf(role.get("apiGroup"), RBAC_API_GROUP);
         if (namespaced) {
             fieldValidator.validateOneOf(role.get("kind"), "Role", "ClusterRole");
         } else {
@@ -61,7 +61,7 @@ final class RoleBindingStrategy extends KindStrategy {
                     fieldValidator.requireNonEmpty(subject.get("namespace"));
                 }
             }
-            case "User", "Group" -> fieldValidator.validateOneOf(subject.get("apiGroup"), GROUP);
+            case "User", "Group" -> fieldValidator.validateOneOf(subject.get("apiGroup"), RBAC_API_GROUP);
             default -> fieldValidator.validateOneOf(subject.get("kind"), "ServiceAccount", "User", "Group");
         }
     }

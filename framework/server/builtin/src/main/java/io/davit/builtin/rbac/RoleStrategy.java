@@ -21,7 +21,7 @@ final class RoleStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field.of(object).get("rules").items().forEach(rule -> validateRule(rule, fieldValidator));
         Field aggregation = Field.of(object).get("aggregationRule");
         if (!namespaced && aggregation.isPresent()) {

@@ -17,7 +17,7 @@ public final class ControllerRevisionStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field data = Field.of(object).get("data");
-        FieldValidator.into(errors).validateNonNegative(Field.of(object).get("revision"));
+        FieldValidator.reportingTo(errors).validateNonNegative(Field.of(object).get("revision"));
         if (data.isAbsent()) {
             errors.required(data.path(), "data is mandatory");
         } else if (!data.value().isObject()) {
@@ -27,8 +27,8 @@ public final class ControllerRevisionStrategy extends KindStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FieldValidator.into(errors).validateNonNegative(Field.of(object).get("revision"));
-        FieldValidator.into(errors)
+        FieldValidator.reportingTo(errors).validateNonNegative(Field.of(object).get("revision"));
+        FieldValidator.reportingTo(errors)
                 .validateImmutable(Field.of(object).get("data"), Field.of(old).get("data"));
     }
 }

@@ -17,7 +17,7 @@ final class RevisionColumns {
     static TablePrinter forControllerRevisions() {
         return TablePrinterBuilder.withNameColumn()
                 .textColumn("Controller", "The controller that owns the revision.", RevisionColumns::formatController)
-                .numberColumn("Revision", "The revision number.", r -> Cells.integer(r, "revision"))
+                .numberColumn("Revision", "The revision number.", r -> Cells.longAt(r, "revision"))
                 .ageColumn()
                 .build();
     }
@@ -25,12 +25,12 @@ final class RevisionColumns {
     /** Returns the kind, group and name of the object's controller owner. */
     private static String formatController(ObjectNode object) {
         List<String> found = new ArrayList<>();
-        for (JsonNode owner : Cells.at(object, "metadata", "ownerReferences")) {
-            if (Cells.flag(owner, "controller")) {
-                String version = Cells.text(owner, "apiVersion");
-                String kind = Cells.text(owner, "kind");
+        for (JsonNode owner : Cells.nodeAt(object, "metadata", "ownerReferences")) {
+            if (Cells.booleanAt(owner, "controller")) {
+                String version = Cells.stringAt(owner, "apiVersion");
+                String kind = Cells.stringAt(owner, "kind");
                 String group = version.contains("/") ? "." + version.substring(0, version.indexOf('/')) : "";
-                found.add((kind + group).toLowerCase(Locale.ROOT) + "/" + Cells.text(owner, "name"));
+                found.add((kind + group).toLowerCase(Locale.ROOT) + "/" + Cells.stringAt(owner, "name"));
             }
         }
         return found.isEmpty() ? Cells.NONE : found.getFirst();

@@ -50,7 +50,7 @@ public final class Field {
     }
 
     /** Returns the value of a map key, with the path {@code map[key]}. */
-    public Field key(String key) {
+    public Field getMapValue(String key) {
         return new Field(value.get(key), path.key(key));
     }
 
@@ -96,7 +96,7 @@ public final class Field {
     }
 
     /** Returns the integer value; 0 if absent. */
-    public long number() {
+    public long longValue() {
         return value.isNumber() ? value.longValue() : 0;
     }
 
@@ -147,7 +147,7 @@ public final class Field {
     }
 
     /** Returns the value as an object, or null if it is not one. */
-    public @Nullable ObjectNode object() {
+    public @Nullable ObjectNode objectOrNull() {
         return value instanceof ObjectNode object ? object : null;
     }
 
@@ -158,15 +158,17 @@ public final class Field {
         if (isAbsent()) {
             return null;
         }
-        return value.isObject() && value.valueStream().anyMatch(JsonNode::isContainer) ? withoutEmpty(value) : value;
+        return value.isObject() && value.valueStream().anyMatch(JsonNode::isContainer)
+                ? withoutEmptyContainers(value)
+                : value;
     }
 
-    private static JsonNode withoutEmpty(JsonNode value) {
+    private static JsonNode withoutEmptyContainers(JsonNode value) {
         ObjectNode full = Json.object();
         value.properties().forEach(member -> {
             JsonNode inner = member.getValue();
             if (!inner.isContainer() || !inner.isEmpty()) {
-                full.set(member.getKey(), inner.isObject() ? withoutEmpty(inner) : inner);
+                full.set(member.getKey(), inner.isObject() ? withoutEmptyContainers(inner) : inner);
             }
         });
         return full;

@@ -19,7 +19,7 @@ public final class FieldValidator {
         this.errors = errors;
     }
 
-    public static FieldValidator into(FieldErrors errors) {
+    public static FieldValidator reportingTo(FieldErrors errors) {
         return new FieldValidator(errors);
     }
 
@@ -49,9 +49,9 @@ public final class FieldValidator {
     }
 
     /** Reports a Required error if the string is empty, and returns whether it is set. */
-    public boolean requireNonEmpty(Field text) {
-        if (text.text().isEmpty()) {
-            required(text);
+    public boolean requireNonEmpty(Field field) {
+        if (field.text().isEmpty()) {
+            required(field);
             return false;
         }
         return true;
@@ -79,7 +79,7 @@ public final class FieldValidator {
     }
 
     public void validateNonNegative(Field number) {
-        validateNonNegative(number.path(), number.number());
+        validateNonNegative(number.path(), number.longValue());
     }
 
     public void validateNonNegative(FieldPath path, long number) {
@@ -103,7 +103,8 @@ public final class FieldValidator {
 
     /** Validates a port number. */
     public void validatePort(Field field) {
-        Names.portNumber(field.number()).forEach(problem -> errors.invalid(field.path(), field.number(), problem));
+        Names.portNumber(field.longValue())
+                .forEach(problem -> errors.invalid(field.path(), field.longValue(), problem));
     }
 
     /** Validates a port number or name. */
@@ -145,11 +146,11 @@ public final class FieldValidator {
     public void validateLabelSelector(Field selector) {
         validateLabels(selector.get("matchLabels"));
         for (Field expression : selector.get("matchExpressions").items()) {
-            validateRequirement(expression);
+            validateSelectorRequirement(expression);
         }
     }
 
-    private void validateRequirement(Field expression) {
+    private void validateSelectorRequirement(Field expression) {
         Field values = expression.get("values");
         Field operator = expression.get("operator");
         switch (operator.text()) {
@@ -216,9 +217,9 @@ public final class FieldValidator {
         validateMaxLength(condition.get("message"), 32 * 1024);
     }
 
-    public void validateMaxLength(Field text, int max) {
-        if (text.text().length() > max) {
-            errors.tooLong(text.path(), max);
+    public void validateMaxLength(Field field, int max) {
+        if (field.text().length() > max) {
+            errors.tooLong(field.path(), max);
         }
     }
 

@@ -10,13 +10,13 @@ public final class GoJson {
     private GoJson() {}
 
     /** Returns the reason why the string is not a JSON object; empty if it is one. */
-    public static String objectProblem(String text) {
-        String syntax = new Scanner(text).findError();
+    public static String validateObject(String json) {
+        String syntax = new Scanner(json).findError();
         if (!syntax.isEmpty()) {
             return syntax;
         }
         try {
-            JsonNode node = Json.mapper().readTree(text);
+            JsonNode node = Json.mapper().readTree(json);
             if (node.isObject() || node.isNull()) {
                 return "";
             }
@@ -39,33 +39,33 @@ public final class GoJson {
     /** Finds the first JSON syntax error. */
     private static final class Scanner {
 
-        private static final String UNEXPECTED_END = "unexpected end of JSON input";
+        private static final String UNEXPECTED_END_MESSAGE = "unexpected end of JSON input";
 
-        private final String text;
+        private final String json;
         private int position;
 
-        Scanner(String text) {
-            this.text = text;
+        Scanner(String json) {
+            this.json = json;
         }
 
         String findError() {
             String problem = scanValue(0);
             if (problem.isEmpty()) {
                 skipWhitespace();
-                problem = position < text.length() ? invalidCharacter("after top-level value") : "";
+                problem = position < json.length() ? invalidCharacterError("after top-level value") : "";
             }
             return problem;
         }
 
         private String scanValue(int depth) {
             skipWhitespace();
-            if (position >= text.length()) {
-                return UNEXPECTED_END;
+            if (position >= json.length()) {
+                return UNEXPECTED_END_MESSAGE;
             }
             if (depth > Json.MAX_DEPTH) {
                 return "exceeded max depth";
             }
-            char c = text.charAt(position);
+            char c = json.charAt(position);
             return switch (c) {
                 case '{' -> scanObject(depth);
                 case '[' -> scanArray(depth);
@@ -76,7 +76,7 @@ public final class GoJson {
                 default ->
                     c == '-' || Character.isDigit(c)
                             ? scanNumber()
-                            : invalidCharacter("looking for beginning of value");
+                            : invalidCharacterError("looking for beginning of value");
             };
         }
 
@@ -88,11 +88,11 @@ public final class GoJson {
             }
             while (true) {
                 skipWhitespace();
-                if (position >= text.length()) {
-                    return UNEXPECTED_END;
+                if (position >= json.length()) {
+                    return UNEXPECTED_END_MESSAGE;
                 }
-                if (text.charAt(position) != '"') {
-                    return invalidCharacter("looking for beginning of object key string");
+                if (json.charAt(position) != '"') {
+                    return invalidCharacterError("looking for beginning of object key string");
                 }
                 String problem = scanString();
                 if (!problem.isEmpty()) {
@@ -139,33 +139,33 @@ public final class GoJson {
 
         private String scanString() {
             position++;
-            while (position < text.length()) {
-                char c = text.charAt(position);
+            while (position < json.length()) {
+                char c = json.charAt(position);
                 if (c == '"') {
                     position++;
                     return "";
                 }
                 if (c < ' ') {
-                    return invalidCharacter("in string literal");
+                    return invalidCharacterError("in string literal");
                 }
                 if (c == '\\') {
                     position++;
-                    if (position < text.length() && "\"\\/bfnrtu".indexOf(text.charAt(position)) < 0) {
-                        return invalidCharacter("in string escape code");
+                    if (position < json.length() && "\"\\/bfnrtu".indexOf(json.charAt(position)) < 0) {
+                        return invalidCharacterError("in string escape code");
                     }
                 }
                 position++;
             }
-            return UNEXPECTED_END;
+            return UNEXPECTED_END_MESSAGE;
         }
 
         private String scanLiteral(String word) {
             for (int i = 0; i < word.length(); i++, position++) {
-                if (position >= text.length()) {
-                    return UNEXPECTED_END;
+                if (position >= json.length()) {
+                    return UNEXPECTED_END_MESSAGE;
                 }
-                if (text.charAt(position) != word.charAt(i)) {
-                    return invalidCharacter("in literal " + word + " (expecting '" + word.charAt(i) + "')");
+                if (json.charAt(position) != word.charAt(i)) {
+                    return invalidCharacterError("in literal " + word + " (expecting '" + word.charAt(i) + "')");
                 }
             }
             return "";
@@ -173,21 +173,21 @@ public final class GoJson {
 
         private String scanNumber() {
             consume('-');
-            if (position >= text.length()) {
-                return UNEXPECTED_END;
+            if (position >= json.length()) {
+                return UNEXPECTED_END_MESSAGE;
             }
-            if (!Character.isDigit(text.charAt(position))) {
-                return invalidCharacter("in numeric literal");
+            if (!Character.isDigit(json.charAt(position))) {
+                return invalidCharacterError("in numeric literal");
             }
             if (!consume('0')) {
                 skipDigits();
             }
             if (consume('.')) {
-                if (position >= text.length()) {
-                    return UNEXPECTED_END;
+                if (position >= json.length()) {
+                    return UNEXPECTED_END_MESSAGE;
                 }
-                if (!Character.isDigit(text.charAt(position))) {
-                    return invalidCharacter("after decimal point in numeric literal");
+                if (!Character.isDigit(json.charAt(position))) {
+                    return invalidCharacterError("after decimal point in numeric literal");
                 }
                 skipDigits();
             }
@@ -195,11 +195,11 @@ public final class GoJson {
                 if (!consume('+')) {
                     consume('-');
                 }
-                if (position >= text.length()) {
-                    return UNEXPECTED_END;
+                if (position >= json.length()) {
+                    return UNEXPECTED_END_MESSAGE;
                 }
-                if (!Character.isDigit(text.charAt(position))) {
-                    return invalidCharacter("in exponent of numeric literal");
+                if (!Character.isDigit(json.charAt(position))) {
+                    return invalidCharacterError("in exponent of numeric literal");
                 }
                 skipDigits();
             }
@@ -207,19 +207,19 @@ public final class GoJson {
         }
 
         private void skipDigits() {
-            while (position < text.length() && Character.isDigit(text.charAt(position))) {
+            while (position < json.length() && Character.isDigit(json.charAt(position))) {
                 position++;
             }
         }
 
         private void skipWhitespace() {
-            while (position < text.length() && " \t\r\n".indexOf(text.charAt(position)) >= 0) {
+            while (position < json.length() && " \t\r\n".indexOf(json.charAt(position)) >= 0) {
                 position++;
             }
         }
 
         private boolean consume(char c) {
-            boolean exists = position < text.length() && text.charAt(position) == c;
+            boolean exists = position < json.length() && json.charAt(position) == c;
             if (exists) {
                 position++;
             }
@@ -227,11 +227,11 @@ public final class GoJson {
         }
 
         private String syntaxError(String location) {
-            return position >= text.length() ? UNEXPECTED_END : invalidCharacter(location);
+            return position >= json.length() ? UNEXPECTED_END_MESSAGE : invalidCharacterError(location);
         }
 
-        private String invalidCharacter(String location) {
-            char c = text.charAt(position);
+        private String invalidCharacterError(String location) {
+            char c = json.charAt(position);
             String quoted =
                     c == '\'' ? "'\\''" : c == '"' ? "'\"'" : c < ' ' ? "'\\x%02x'".formatted((int) c) : "'" + c + "'";
             return "invalid character " + quoted + " " + location;

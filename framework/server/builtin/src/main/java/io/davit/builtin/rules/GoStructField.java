@@ -34,16 +34,18 @@ record GoStructField(String name, String jsonName, Kind kind, String type, boole
     private static final Map<String, Kind> KINDS_BY_CODE = Map.of(
             "s", Kind.STRING, "i", Kind.NUMBER, "b", Kind.BOOLEAN, "q", Kind.QUANTITY, "m", Kind.MAP, "r", Kind.RAW);
 
-    static List<GoStructField> parseAll(String text) {
-        return Stream.of(text.strip().split("\\s+")).map(GoStructField::parse).toList();
+    static List<GoStructField> parseAll(String declaration) {
+        return Stream.of(declaration.strip().split("\\s+"))
+                .map(GoStructField::parse)
+                .toList();
     }
 
-    private static GoStructField parse(String text) {
-        String[] parts = text.split("/", -1);
+    private static GoStructField parse(String declaration) {
+        String[] parts = declaration.split("/", -1);
         String kind = parts[parts.length - 1];
         int equals = parts[0].indexOf('=');
         String name = equals < 0 ? parts[0] : parts[0].substring(0, equals);
-        String json = equals < 0 ? lowerFirst(name) : parts[0].substring(equals + 1);
+        String json = equals < 0 ? toJsonName(name) : parts[0].substring(equals + 1);
         boolean optional = kind.endsWith("?");
         String stripped = optional ? kind.substring(0, kind.length() - 1) : kind;
         Kind plain = KINDS_BY_CODE.get(stripped);
@@ -78,7 +80,7 @@ record GoStructField(String name, String jsonName, Kind kind, String type, boole
      * Derives the JSON name by lowercasing the leading word or acronym, so that {@code DNSPolicy} becomes {@code
      * dnsPolicy}.
      */
-    static String lowerFirst(String name) {
+    static String toJsonName(String name) {
         int run = 0;
         while (run < name.length() && Character.isUpperCase(name.charAt(run))) {
             run++;

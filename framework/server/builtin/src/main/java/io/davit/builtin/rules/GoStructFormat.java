@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class GoStructFormat {
 
-    private static final Map<String, List<GoStructField>> TYPES = loadTypes();
+    private static final Map<String, List<GoStructField>> FIELDS_BY_TYPE = loadTypes();
 
     private static final Set<String> SELECTOR_FIELDS = Set.of("matchLabels", "matchExpressions");
 
@@ -43,23 +43,25 @@ public final class GoStructFormat {
     }
 
     /** Formats a list of values of the type; returns null for an absent list. */
-    public static JsonNode listOf(String type, @Nullable JsonNode values) {
+    public static JsonNode formatAll(String type, @Nullable JsonNode values) {
         return formatList(type, values);
     }
 
     /** Returns a line-by-line diff of two formatted values; empty if they are equal. */
     public static String diff(String type, @Nullable JsonNode before, @Nullable JsonNode after) {
-        JsonNode was = format(type, before);
-        JsonNode is = format(type, after);
-        return was.equals(is) ? "" : LineDiff.unified(toLines(was), toLines(is));
+        JsonNode formattedBefore = format(type, before);
+        JsonNode formattedAfter = format(type, after);
+        return formattedBefore.equals(formattedAfter)
+                ? ""
+                : LineDiff.unifiedDiff(toLines(formattedBefore), toLines(formattedAfter));
     }
 
     private static List<String> toLines(JsonNode formatted) {
-        String text = Json.mapper().writer().with(printer()).writeValueAsString(formatted);
+        String text = Json.mapper().writer().with(createPrettyPrinter()).writeValueAsString(formatted);
         return List.of(text.split("\n", -1));
     }
 
-    private static DefaultPrettyPrinter printer() {
+    private static DefaultPrettyPrinter createPrettyPrinter() {
         DefaultIndenter indent = new DefaultIndenter(" ", "\n");
         Separators separators = Separators.createDefaultInstance()
                 .withObjectNameValueSpacing(Separators.Spacing.AFTER)
@@ -72,20 +74,20 @@ public final class GoStructFormat {
 
     private static ObjectNode formatStruct(String type, JsonNode value) {
         ObjectNode formatted = Json.object();
-        for (GoStructField field : fieldsOf(type)) {
+        for (GoStructField field : requireFields(type)) {
             putField(field, value, formatted);
         }
         return formatted;
     }
 
-    private static void putField(GoStructField field, JsonNode owner, ObjectNode into) {
+    private static void putField(GoStructField field, JsonNode owner, ObjectNode target) {
         if (field.isInlined()) {
             JsonNode value = owner.path(field.jsonName());
-            value.properties().forEach(entry -> into.set(entry.getKey(), entry.getValue()));
+            value.properties().forEach(entry -> target.set(entry.getKey(), entry.getValue()));
             return;
         }
         JsonNode value = owner.get(field.jsonName());
-        into.set(field.name(), formatValue(field, value == null ? NullNode.instance : value));
+        target.set(field.name(), formatValue(field, value == null ? NullNode.instance : value));
     }
 
     private static JsonNode formatValue(GoStructField field, JsonNode value) {
@@ -131,8 +133,8 @@ public final class GoStructFormat {
         return formatted;
     }
 
-    private static List<GoStructField> fieldsOf(String type) {
-        return Objects.requireNonNull(TYPES.get(type), () -> "shapes.txt has no entry for " + type);
+    private static List<GoStructField> requireFields(String type) {
+        return Objects.requireNonNull(FIELDS_BY_TYPE.get(type), () -> "shapes.txt has no entry for " + type);
     }
 
     private static Map<String, List<GoStructField>> loadTypes() {

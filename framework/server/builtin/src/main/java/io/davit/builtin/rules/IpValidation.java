@@ -17,7 +17,7 @@ public final class IpValidation {
     private IpValidation() {}
 
     /** Returns {@code IPv4} or {@code IPv6}. */
-    public static String family(Ip address) {
+    public static String familyName(Ip address) {
         return address.isV6() ? "IPv6" : "IPv4";
     }
 
@@ -105,19 +105,19 @@ public final class IpValidation {
     }
 
     /** Returns whether the addresses or CIDRs include both IP families. */
-    public static boolean isDualStack(Collection<String> texts) {
-        Set<Boolean> six = new HashSet<>();
-        for (String text : texts) {
+    public static boolean isDualStack(Collection<String> addresses) {
+        Set<Boolean> families = new HashSet<>();
+        for (String text : addresses) {
             Ip address = Ip.lenient(text.split("/", 2)[0]);
             if (address != null) {
-                six.add(address.isV6());
+                families.add(address.isV6());
             }
         }
-        return six.size() == 2;
+        return families.size() == 2;
     }
 
     /** Returns whether both CIDRs are valid and of the same IP family. */
-    public static boolean sameFamily(String block, String other) {
+    public static boolean isSameFamily(String block, String other) {
         Cidr one = Cidr.lenient(block);
         Cidr two = Cidr.lenient(other);
         return one != null
@@ -131,7 +131,7 @@ public final class IpValidation {
     }
 
     /** Returns a warning for an address that is valid but not canonical; otherwise an empty list. */
-    public static List<String> addressWarning(String path, String text) {
+    public static List<String> addressWarnings(String path, String text) {
         Ip address = Ip.lenient(text);
         if (address == null || address.toString().equals(text)) {
             return List.of();
@@ -143,8 +143,8 @@ public final class IpValidation {
                         + "\" will be considered invalid in a future Kubernetes release: use \"" + address + "\"");
     }
 
-    /** Like {@link #addressWarning}, for a CIDR. */
-    public static List<String> cidrWarning(String path, String text) {
+    /** Like {@link #addressWarnings}, for a CIDR. */
+    public static List<String> cidrWarnings(String path, String text) {
         Cidr block = Cidr.lenient(text);
         if (block == null || block.toString().equals(text)) {
             return List.of();

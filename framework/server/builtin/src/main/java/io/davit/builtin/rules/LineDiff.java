@@ -22,14 +22,14 @@ final class LineDiff {
     /** The remaining budget of line comparisons. Once it is used up, the rest counts as changed. */
     private long remainingComparisons = 3_000_000;
 
-    private record Block(int oldStart, int newStart, int size) {}
+    private record MatchingBlock(int oldStart, int newStart, int size) {}
 
     private enum Tag {
         EQUAL,
         CHANGE
     }
 
-    private record Step(Tag tag, int oldStart, int oldEnd, int newStart, int newEnd) {}
+    private record Opcode(Tag tag, int oldStart, int oldEnd, int newStart, int newEnd) {}
 
     private final List<String> oldLines;
     private final List<String> newLines;
@@ -55,24 +55,24 @@ final class LineDiff {
         }
     }
 
-    static String unified(List<String> a, List<String> b) {
+    static String unifiedDiff(List<String> a, List<String> b) {
         LineDiff diff = new LineDiff(a, b);
         StringBuilder text = new StringBuilder();
-        for (List<Step> hunk : groupIntoHunks(diff.steps())) {
+        for (List<Opcode> hunk : groupIntoHunks(diff.computeOpcodes())) {
             diff.writeHunk(hunk, text);
         }
         return text.toString();
     }
 
-    private void writeHunk(List<Step> hunk, StringBuilder text) {
-        Step first = hunk.get(0);
-        Step last = hunk.get(hunk.size() - 1);
+    private void writeHunk(List<Opcode> hunk, StringBuilder text) {
+        Opcode first = hunk.get(0);
+        Opcode last = hunk.get(hunk.size() - 1);
         text.append("@@ -")
                 .append(formatRange(first.oldStart(), last.oldEnd()))
                 .append(" +")
                 .append(formatRange(first.newStart(), last.newEnd()))
                 .append(" @@\n");
-        for (Step step : hunk) {
+        for (Opcode step : hunk) {
             if (step.tag() == Tag.EQUAL) {
                 oldLines.subList(step.oldStart(), step.oldEnd())
                         .forEach(line -> text.append(' ').append(line).append('\n'));
@@ -93,38 +93,38 @@ final class LineDiff {
         return (length == 0 ? from : from + 1) + "," + length;
     }
 
-    private List<Step> steps() {
-        List<Step> steps = new ArrayList<>();
+    private List<Opcode> computeOpcodes() {
+        List<Opcode> steps = new ArrayList<>();
         int atA = 0;
         int atB = 0;
-        for (Block block : matchingBlocks()) {
+        for (MatchingBlock block : findMatchingBlocks()) {
             if (atA < block.oldStart() || atB < block.newStart()) {
-                steps.add(new Step(Tag.CHANGE, atA, block.oldStart(), atB, block.newStart()));
+                steps.add(new Opcode(Tag.CHANGE, atA, block.oldStart(), atB, block.newStart()));
             }
             atA = block.oldStart() + block.size();
             atB = block.newStart() + block.size();
             if (block.size() > 0) {
-                steps.add(new Step(Tag.EQUAL, block.oldStart(), atA, block.newStart(), atB));
+                steps.add(new Opcode(Tag.EQUAL, block.oldStart(), atA, block.newStart(), atB));
             }
         }
         return steps;
     }
 
     /** Returns the merged runs of equal lines in order, followed by an empty sentinel. */
-    private List<Block> matchingBlocks() {
-        List<Block> blocks = new ArrayList<>();
+    private List<MatchingBlock> findMatchingBlocks() {
+        List<MatchingBlock> blocks = new ArrayList<>();
         collectMatches(0, oldLines.size(), 0, newLines.size(), 0, blocks);
-        blocks.add(new Block(oldLines.size(), newLines.size(), 0));
-        List<Block> joined = new ArrayList<>();
-        for (Block block : blocks) {
-            Block before = joined.isEmpty() ? null : joined.get(joined.size() - 1);
+        blocks.add(new MatchingBlock(oldLines.size(), newLines.size(), 0));
+        List<MatchingBlock> joined = new ArrayList<>();
+        for (MatchingBlock block : blocks) {
+            MatchingBlock before = joined.isEmpty() ? null : joined.get(joined.size() - 1);
             if (before != null
                     && before.oldStart() + before.size() == block.oldStart()
                     && before.newStart() + before.size() == block.newStart()
                     && block.size() > 0) {
                 joined.set(
                         joined.size() - 1,
-                        new Block(before.oldStart(), before.newStart(), before.size() + block.size()));
+                        new MatchingBlock(before.oldStart(), before.newStart(), before.size() + block.size()));
             } else {
                 joined.add(block);
             }
@@ -132,20 +132,20 @@ final class LineDiff {
         return joined;
     }
 
-    private void collectMatches(int fromA, int toA, int fromB, int toB, int depth, List<Block> into) {
+    private void collectMatches(int fromA, int toA, int fromB, int toB, int depth, List<MatchingBlock> matches) {
         int restA = fromA;
         int restB = fromB;
-        Block longest = longestMatch(restA, toA, restB, toB);
+        MatchingBlock longest = findLongestMatch(restA, toA, restB, toB);
         while (longest.size() > 0 && depth < MAX_DEPTH) {
-            collectMatches(restA, longest.oldStart(), restB, longest.newStart(), depth + 1, into);
-            into.add(longest);
+            collectMatches(restA, longest.oldStart(), restB, longest.newStart(), depth + 1, matches);
+            matches.add(longest);
             restA = longest.oldStart() + longest.size();
             restB = longest.newStart() + longest.size();
-            longest = longestMatch(restA, toA, restB, toB);
+            longest = findLongestMatch(restA, toA, restB, toB);
         }
     }
 
-    private Block longestMatch(int fromA, int toA, int fromB, int toB) {
+    private MatchingBlock findLongestMatch(int fromA, int toA, int fromB, int toB) {
         int bestA = fromA;
         int bestB = fromB;
         int size = 0;
@@ -181,14 +181,14 @@ final class LineDiff {
                 && oldLines.get(bestA + size).equals(newLines.get(bestB + size))) {
             size++;
         }
-        return new Block(bestA, bestB, size);
+        return new MatchingBlock(bestA, bestB, size);
     }
 
-    private static List<List<Step>> groupIntoHunks(List<Step> steps) {
-        List<List<Step>> hunks = new ArrayList<>();
-        List<Step> hunk = new ArrayList<>();
+    private static List<List<Opcode>> groupIntoHunks(List<Opcode> steps) {
+        List<List<Opcode>> hunks = new ArrayList<>();
+        List<Opcode> hunk = new ArrayList<>();
         for (int i = 0; i < steps.size(); i++) {
-            Step step = steps.get(i);
+            Opcode step = steps.get(i);
             if (step.tag() == Tag.CHANGE) {
                 hunk.add(step);
                 continue;
@@ -213,13 +213,13 @@ final class LineDiff {
         return hunks;
     }
 
-    private static Step firstContextLines(Step step) {
+    private static Opcode firstContextLines(Opcode step) {
         int keep = Math.min(CONTEXT_LINES, step.oldEnd() - step.oldStart());
-        return new Step(Tag.EQUAL, step.oldStart(), step.oldStart() + keep, step.newStart(), step.newStart() + keep);
+        return new Opcode(Tag.EQUAL, step.oldStart(), step.oldStart() + keep, step.newStart(), step.newStart() + keep);
     }
 
-    private static Step lastContextLines(Step step) {
+    private static Opcode lastContextLines(Opcode step) {
         int keep = Math.min(CONTEXT_LINES, step.oldEnd() - step.oldStart());
-        return new Step(Tag.EQUAL, step.oldEnd() - keep, step.oldEnd(), step.newEnd() - keep, step.newEnd());
+        return new Opcode(Tag.EQUAL, step.oldEnd() - keep, step.oldEnd(), step.newEnd() - keep, step.newEnd());
     }
 }

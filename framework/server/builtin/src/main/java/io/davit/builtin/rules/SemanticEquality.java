@@ -26,17 +26,17 @@ public final class SemanticEquality {
      * Distinguishes maps from structs: an empty map equals an absent one, but an empty struct does not. If both have
      * the same field name, the sibling fields decide.
      */
-    private static final class MapNames {
+    private static final class MapFieldIndex {
 
-        private static final Set<String> MAPS = new HashSet<>();
+        private static final Set<String> MAP_FIELD_NAMES = new HashSet<>();
 
         /** For each name of a struct that can be empty, the field names of the types that have it. */
-        private static final Map<String, List<Set<String>>> STRUCT_SIBLINGS = new HashMap<>();
+        private static final Map<String, List<Set<String>>> SIBLINGS_BY_STRUCT_FIELD = new HashMap<>();
 
         static {
-            TypeTable.get().structs().forEach(MapNames::indexFields);
+            TypeTable.get().structs().forEach(MapFieldIndex::indexFields);
             // Only RuntimeClass has a struct of this name, and it is never compared.
-            STRUCT_SIBLINGS.remove("overhead");
+            SIBLINGS_BY_STRUCT_FIELD.remove("overhead");
         }
 
         private static void indexFields(StructType struct) {
@@ -44,9 +44,9 @@ public final class SemanticEquality {
             struct.fields().forEach(field -> {
                 names.add(field.name());
                 if (field.type() instanceof GoType.MapOf) {
-                    MAPS.add(field.name());
+                    MAP_FIELD_NAMES.add(field.name());
                 } else if (canBeEmpty(field.type())) {
-                    STRUCT_SIBLINGS
+                    SIBLINGS_BY_STRUCT_FIELD
                             .computeIfAbsent(field.name(), unused -> new ArrayList<>())
                             .add(names);
                 }
@@ -54,8 +54,8 @@ public final class SemanticEquality {
         }
 
         private static boolean isMap(String name, Set<String> siblings) {
-            return MAPS.contains(name)
-                    && STRUCT_SIBLINGS.getOrDefault(name, List.of()).stream()
+            return MAP_FIELD_NAMES.contains(name)
+                    && SIBLINGS_BY_STRUCT_FIELD.getOrDefault(name, List.of()).stream()
                             .noneMatch(fields -> fields.containsAll(siblings));
         }
 
@@ -78,20 +78,20 @@ public final class SemanticEquality {
             return a.decimalValue().compareTo(b.decimalValue()) == 0;
         }
         if (a.isObject() && b.isObject()) {
-            return sameFields(a, b);
+            return haveEqualFields(a, b);
         }
         if (a.isArray() && b.isArray()) {
-            return sameItems(a, b);
+            return haveEqualItems(a, b);
         }
         return a.equals(b);
     }
 
-    private static boolean sameFields(JsonNode a, JsonNode b) {
+    private static boolean haveEqualFields(JsonNode a, JsonNode b) {
         Set<String> names = new TreeSet<>(a.propertyNames());
         names.addAll(b.propertyNames());
         return names.stream()
                 .allMatch(name -> equal(a.get(name), b.get(name))
-                        || (hasNoEntries(a, name) && hasNoEntries(b, name) && MapNames.isMap(name, names)));
+                        || (hasNoEntries(a, name) && hasNoEntries(b, name) && MapFieldIndex.isMap(name, names)));
     }
 
     private static boolean hasNoEntries(JsonNode object, String name) {
@@ -99,7 +99,7 @@ public final class SemanticEquality {
         return isEmpty(map) || (map != null && map.isObject() && map.isEmpty());
     }
 
-    private static boolean sameItems(JsonNode a, JsonNode b) {
+    private static boolean haveEqualItems(JsonNode a, JsonNode b) {
         if (a.size() != b.size()) {
             return false;
         }

@@ -6,11 +6,11 @@ import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The cluster IPs and node ports that are allocated to a Service. */
-public record AllocatedValues(Set<String> addresses, Set<Integer> ports) {
+public record AllocatedValues(Set<String> clusterIps, Set<Integer> nodePorts) {
 
     public AllocatedValues {
-        addresses = Set.copyOf(addresses);
-        ports = Set.copyOf(ports);
+        clusterIps = Set.copyOf(clusterIps);
+        nodePorts = Set.copyOf(nodePorts);
     }
 
     public static AllocatedValues of(ObjectNode service) {
@@ -23,9 +23,9 @@ public record AllocatedValues(Set<String> addresses, Set<Integer> ports) {
         }
         Set<Integer> ports = new LinkedHashSet<>();
         for (Field port : spec.get("ports").items()) {
-            ports.add((int) port.get("nodePort").number());
+            ports.add((int) port.get("nodePort").longValue());
         }
-        ports.add((int) spec.get("healthCheckNodePort").number());
+        ports.add((int) spec.get("healthCheckNodePort").longValue());
         ports.remove(0);
         return new AllocatedValues(addresses, ports);
     }
@@ -35,10 +35,10 @@ public record AllocatedValues(Set<String> addresses, Set<Integer> ports) {
      * other}.
      */
     public AllocatedValues without(AllocatedValues other) {
-        Set<String> releasedAddresses = new LinkedHashSet<>(addresses);
-        releasedAddresses.removeAll(other.addresses);
-        Set<Integer> releasedPorts = new LinkedHashSet<>(ports);
-        releasedPorts.removeAll(other.ports);
+        Set<String> releasedAddresses = new LinkedHashSet<>(clusterIps);
+        releasedAddresses.removeAll(other.clusterIps);
+        Set<Integer> releasedPorts = new LinkedHashSet<>(nodePorts);
+        releasedPorts.removeAll(other.nodePorts);
         return new AllocatedValues(releasedAddresses, releasedPorts);
     }
 }

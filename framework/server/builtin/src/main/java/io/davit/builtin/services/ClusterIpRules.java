@@ -15,12 +15,12 @@ final class ClusterIpRules {
 
     private ClusterIpRules() {}
 
-    static void check(ObjectNode service, FieldErrors errors) {
-        if (ServiceFields.type(service).equals(ServiceFields.EXTERNAL_NAME)) {
+    static void validateClusterIpFields(ObjectNode service, FieldErrors errors) {
+        if (ServiceFields.type(service).equals(ServiceFields.TYPE_EXTERNAL_NAME)) {
             return;
         }
         Field spec = ServiceFields.spec(service);
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         validateConsistency(spec, fieldValidator);
         Set<String> seen = new HashSet<>();
         for (Field family : spec.get("ipFamilies").items()) {
@@ -83,7 +83,9 @@ final class ClusterIpRules {
             Ip address = Ip.lenient(addresses.get(i).text());
             String family = families.get(i);
             boolean supported = family.equals("IPv4") || family.equals("IPv6");
-            if (address != null && supported && !IpValidation.family(address).equals(family)) {
+            if (address != null
+                    && supported
+                    && !IpValidation.familyName(address).equals(family)) {
                 fieldValidator.invalid(
                         addresses.get(i), "expected an " + family + " value as indicated by `ipFamilies[" + i + "]`");
             }
@@ -91,9 +93,9 @@ final class ClusterIpRules {
     }
 
     /** Allows the secondary cluster IP and family to be added or removed. The primary ones are immutable. */
-    static void checkChange(ObjectNode service, ObjectNode old, FieldErrors errors) {
-        boolean external = ServiceFields.type(service).equals(ServiceFields.EXTERNAL_NAME)
-                || ServiceFields.type(old).equals(ServiceFields.EXTERNAL_NAME);
+    static void validateClusterIpUpdate(ObjectNode service, ObjectNode old, FieldErrors errors) {
+        boolean external = ServiceFields.type(service).equals(ServiceFields.TYPE_EXTERNAL_NAME)
+                || ServiceFields.type(old).equals(ServiceFields.TYPE_EXTERNAL_NAME);
         if (external) {
             return;
         }

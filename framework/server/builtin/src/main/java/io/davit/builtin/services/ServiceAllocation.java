@@ -26,35 +26,35 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ServiceAllocation {
 
     private final ObjectNode service;
-    private final @Nullable ObjectNode old;
+    private final @Nullable ObjectNode oldService;
     private final ServiceAllocators allocators;
 
-    private ServiceAllocation(ObjectNode service, @Nullable ObjectNode old, ServiceAllocators allocators) {
+    private ServiceAllocation(ObjectNode service, @Nullable ObjectNode oldService, ServiceAllocators allocators) {
         this.service = service;
-        this.old = old;
+        this.oldService = oldService;
         this.allocators = allocators;
     }
 
     /**
      * @throws ApiException 422 if a requested IP or port cannot be allocated
      */
-    public static void allocateOnCreate(ObjectNode service, ServiceAllocators ranges) {
+    public static void allocateOnCreate(ObjectNode service, ServiceAllocators allocators) {
         ServiceUpdates.syncClusterIps(service);
-        new ServiceAllocation(service, null, ranges).run();
+        new ServiceAllocation(service, null, allocators).allocate();
     }
 
     /**
      * @throws ApiException 422 if a requested IP or port cannot be allocated
      */
-    public static void allocateOnUpdate(ObjectNode service, ObjectNode old, ServiceAllocators ranges) {
-        ServiceUpdates.keepAllocatedValues(service, old);
+    public static void allocateOnUpdate(ObjectNode service, ObjectNode old, ServiceAllocators allocators) {
+        ServiceUpdates.preserveAllocatedValues(service, old);
         ServiceUpdates.syncClusterIps(service, old);
-        new ServiceAllocation(service, old, ranges).run();
+        new ServiceAllocation(service, old, allocators).allocate();
     }
 
-    private void run() {
+    private void allocate() {
         if (ServiceFields.needsClusterIp(service)) {
-            assignFamilies();
+            assignIpFamilies();
             allocateAddresses();
         }
         if (ServiceFields.needsNodePorts(service)) {
@@ -71,49 +71,49 @@ public final class ServiceAllocation {
         return ServiceFields.spec(service);
     }
 
-    private ObjectNode specNode() {
+    private ObjectNode mutableSpec() {
         return Defaulting.ensureObject(service, "spec");
     }
 
     /** Infers {@code ipFamilies} and {@code ipFamilyPolicy} from each other and from the cluster IPs. */
-    private void assignFamilies() {
+    private void assignIpFamilies() {
         FieldErrors errors = new FieldErrors();
-        ClusterIpRules.check(service, errors);
-        reject(errors);
-        if (old != null && ServiceFields.needsClusterIp(old)) {
-            keepFamilies(old);
+        ClusterIpRules.validateClusterIpFields(service, errors);
+        throwIfInvalid(errors);
+        if (oldService != null && ServiceFields.needsClusterIp(oldService)) {
+            inheritIpFamilies(oldService);
         }
         validateIpFamilyPolicy(errors);
         List<String> families = inferFamilies(errors);
-        reject(errors);
+        throwIfInvalid(errors);
         boolean headless = ServiceFields.isHeadless(service);
         if (headless && spec().get("selector").size() == 0) {
-            families = headlessFamilies(families);
+            families = resolveHeadlessFamilies(families);
         } else {
             validateConfiguredFamilies(families, errors);
-            reject(errors);
+            throwIfInvalid(errors);
             families = withDefaultFamilies(families);
         }
         ArrayNode list = Json.array();
         families.forEach(list::add);
-        specNode().set("ipFamilies", list);
+        mutableSpec().set("ipFamilies", list);
     }
 
-    private void keepFamilies(ObjectNode before) {
+    private void inheritIpFamilies(ObjectNode before) {
         Field was = ServiceFields.spec(before);
         boolean single = spec().get("ipFamilyPolicy").hasValue("SingleStack")
                 && !was.get("ipFamilyPolicy").hasValue("SingleStack");
         if (spec().get("ipFamilyPolicy").isAbsent()) {
-            Defaulting.copyField("ipFamilyPolicy", specNode(), Defaulting.ensureObject(before, "spec"));
+            Defaulting.copyField("ipFamilyPolicy", mutableSpec(), Defaulting.ensureObject(before, "spec"));
         }
         if (spec().get("ipFamilies").size() == 0) {
-            Defaulting.copyField("ipFamilies", specNode(), Defaulting.ensureObject(before, "spec"));
+            Defaulting.copyField("ipFamilies", mutableSpec(), Defaulting.ensureObject(before, "spec"));
         }
         if (single) {
             for (String field : List.of("clusterIPs", "ipFamilies")) {
                 if (spec().get(field).size() == 2 && ServiceFields.isUnchanged(field, service, before)) {
                     String first = spec().get(field).strings().getFirst();
-                    specNode().set(field, Json.array().add(first));
+                    mutableSpec().set(field, Json.array().add(first));
                 }
             }
         }
@@ -138,7 +138,7 @@ public final class ServiceAllocation {
         List<Field> items = addresses.items();
         for (int i = families.size(); i < items.size() && !items.get(i).hasValue(ServiceFields.NONE); i++) {
             String family = items.get(i).text().indexOf(':') >= 0 ? "IPv6" : "IPv4";
-            if (allocators.families().contains(family)) {
+            if (allocators.ipFamilies().contains(family)) {
                 families.add(family);
             } else {
                 errors.invalid(
@@ -151,25 +151,25 @@ public final class ServiceAllocation {
     }
 
     /** A headless Service without a selector has externally managed endpoints, so any IP family is allowed. */
-    private List<String> headlessFamilies(List<String> requested) {
+    private List<String> resolveHeadlessFamilies(List<String> requested) {
         List<String> families = new ArrayList<>(requested);
         if (families.isEmpty()) {
-            families.add(allocators.families().getFirst());
+            families.add(allocators.ipFamilies().getFirst());
         }
         if (families.size() == 1 && !spec().get("ipFamilyPolicy").hasValue("SingleStack")) {
             families.add(otherFamily(families.getFirst()));
         }
-        Defaulting.defaultString(specNode(), "ipFamilyPolicy", "RequireDualStack");
+        Defaulting.defaultString(mutableSpec(), "ipFamilyPolicy", "RequireDualStack");
         return families;
     }
 
     private void validateConfiguredFamilies(List<String> families, FieldErrors errors) {
         Field policy = spec().get("ipFamilyPolicy");
-        if (policy.hasValue("RequireDualStack") && allocators.families().size() < 2) {
+        if (policy.hasValue("RequireDualStack") && allocators.ipFamilies().size() < 2) {
             errors.invalid(policy.path(), policy.text(), "this cluster is not configured for dual-stack services");
         }
         for (int i = 0; i < families.size(); i++) {
-            if (!allocators.families().contains(families.get(i))) {
+            if (!allocators.ipFamilies().contains(families.get(i))) {
                 errors.invalid(
                         spec().get("ipFamilies").path().index(i), families.get(i), "not configured on this cluster");
             }
@@ -179,13 +179,13 @@ public final class ServiceAllocation {
     private List<String> withDefaultFamilies(List<String> requested) {
         List<String> families = new ArrayList<>(requested);
         if (families.isEmpty()) {
-            families.add(allocators.families().getFirst());
+            families.add(allocators.ipFamilies().getFirst());
         }
         if (spec().get("ipFamilyPolicy").isAbsent()) {
-            specNode().put("ipFamilyPolicy", families.size() == 2 ? "RequireDualStack" : "SingleStack");
+            mutableSpec().put("ipFamilyPolicy", families.size() == 2 ? "RequireDualStack" : "SingleStack");
         }
         boolean dual = !spec().get("ipFamilyPolicy").hasValue("SingleStack");
-        if (dual && families.size() == 1 && allocators.families().contains(otherFamily(families.getFirst()))) {
+        if (dual && families.size() == 1 && allocators.ipFamilies().contains(otherFamily(families.getFirst()))) {
             families.add(otherFamily(families.getFirst()));
         }
         return families;
@@ -199,9 +199,9 @@ public final class ServiceAllocation {
         if (ServiceFields.isHeadless(service)) {
             return;
         }
-        List<String> held = old == null || !ServiceFields.needsClusterIp(old)
+        List<String> held = oldService == null || !ServiceFields.needsClusterIp(oldService)
                 ? List.of()
-                : ServiceFields.spec(old).get("clusterIPs").strings();
+                : ServiceFields.spec(oldService).get("clusterIPs").strings();
         Field requested = spec().get("clusterIPs");
         List<String> families = spec().get("ipFamilies").strings();
         ArrayNode assigned = Json.array();
@@ -212,8 +212,8 @@ public final class ServiceAllocation {
             assigned.add(change ? desired : allocateAddress(desired, families.get(i), requested));
         }
         if (!assigned.isEmpty()) {
-            specNode().set("clusterIPs", assigned);
-            specNode().put("clusterIP", assigned.get(0).asString(""));
+            mutableSpec().set("clusterIPs", assigned);
+            mutableSpec().put("clusterIP", assigned.get(0).asString(""));
         }
     }
 
@@ -225,29 +225,29 @@ public final class ServiceAllocation {
         if (!reason.isEmpty()) {
             FieldErrors errors = new FieldErrors();
             errors.invalid(field.path(), field.errorValue(), "failed to allocate IP " + requested + ": " + reason);
-            reject(errors);
+            throwIfInvalid(errors);
         }
         return requested;
     }
 
     private void allocateNodePorts() {
-        AllocatedValues held = old == null ? null : AllocatedValues.of(old);
+        AllocatedValues held = oldService == null ? null : AllocatedValues.of(oldService);
         Map<Integer, Integer> byPort = new HashMap<>();
-        List<ObjectNode> ports = Defaulting.objects(specNode(), "ports");
+        List<ObjectNode> ports = Defaulting.objectItems(mutableSpec(), "ports");
         for (int i = 0; i < ports.size(); i++) {
             ObjectNode port = ports.get(i);
             int number = port.path("port").asInt(0);
             int requested = port.path("nodePort").asInt(0);
             Integer shared = byPort.get(number);
             // The same port with two protocols shares a node port, even one that a later entry requests.
-            if (requested == 0 && shared == null && old == null) {
-                requested = requestedNodePort(number, ports);
+            if (requested == 0 && shared == null && oldService == null) {
+                requested = findRequestedNodePort(number, ports);
             }
             if (requested == 0) {
                 // In an update, every port gets its own node port.
-                requested = shared != null && old == null ? shared : allocators.allocateNextPort();
+                requested = shared != null && oldService == null ? shared : allocators.allocateNextPort();
             } else if (!byPort.containsValue(requested)
-                    && (held == null || !held.ports().contains(requested))) {
+                    && (held == null || !held.nodePorts().contains(requested))) {
                 allocatePort(requested, i);
             }
             port.put("nodePort", requested);
@@ -257,24 +257,24 @@ public final class ServiceAllocation {
 
     /** Allocates the explicitly requested node ports of a LoadBalancer that disables automatic allocation. */
     private void allocateRequestedNodePorts() {
-        if (!ServiceFields.type(service).equals(ServiceFields.LOAD_BALANCER)) {
+        if (!ServiceFields.type(service).equals(ServiceFields.TYPE_LOAD_BALANCER)) {
             return;
         }
-        AllocatedValues held = old == null ? null : AllocatedValues.of(old);
-        List<ObjectNode> ports = Defaulting.objects(specNode(), "ports");
+        AllocatedValues held = oldService == null ? null : AllocatedValues.of(oldService);
+        List<ObjectNode> ports = Defaulting.objectItems(mutableSpec(), "ports");
         List<Integer> allocated = new ArrayList<>();
         for (int i = 0; i < ports.size(); i++) {
             int requested = ports.get(i).path("nodePort").asInt(0);
             if (requested != 0
                     && !allocated.contains(requested)
-                    && (held == null || !held.ports().contains(requested))) {
+                    && (held == null || !held.nodePorts().contains(requested))) {
                 allocatePort(requested, i);
                 allocated.add(requested);
             }
         }
     }
 
-    private static int requestedNodePort(int number, List<ObjectNode> ports) {
+    private static int findRequestedNodePort(int number, List<ObjectNode> ports) {
         return ports.stream()
                 .filter(port -> port.path("port").asInt(0) == number)
                 .mapToInt(port -> port.path("nodePort").asInt(0))
@@ -288,22 +288,22 @@ public final class ServiceAllocation {
         if (!reason.isEmpty()) {
             FieldErrors errors = new FieldErrors();
             errors.invalid(spec().get("ports").path().index(index).child("nodePort"), requested, reason);
-            reject(errors);
+            throwIfInvalid(errors);
         }
     }
 
     private void allocateHealthCheckPort() {
-        int requested = (int) spec().get("healthCheckNodePort").number();
+        int requested = (int) spec().get("healthCheckNodePort").longValue();
         if (requested < 0 || requested > 65535) {
             // Validation reports the invalid port.
             return;
         }
         // Validation rejects a change of the port, so there is nothing to allocate for one.
-        boolean retained = old != null
-                && (ServiceFields.needsHealthCheckPort(old)
-                        || AllocatedValues.of(old).ports().contains(requested));
+        boolean retained = oldService != null
+                && (ServiceFields.needsHealthCheckPort(oldService)
+                        || AllocatedValues.of(oldService).nodePorts().contains(requested));
         if (requested == 0) {
-            specNode().put("healthCheckNodePort", allocators.allocateNextPort());
+            mutableSpec().put("healthCheckNodePort", allocators.allocateNextPort());
         } else if (!retained) {
             String reason = allocators.allocatePort(requested);
             if (!reason.isEmpty()) {
@@ -313,7 +313,7 @@ public final class ServiceAllocation {
         }
     }
 
-    private void reject(FieldErrors errors) {
+    private void throwIfInvalid(FieldErrors errors) {
         if (!errors.isEmpty()) {
             throw ApiException.invalid("", "Service", Meta.of(service).name(), errors.causes());
         }

@@ -9,7 +9,7 @@ import java.util.List;
 public interface ServiceAllocators {
 
     /** Returns {@code IPv4}, {@code IPv6} or both, with the primary family first. */
-    List<String> families();
+    List<String> ipFamilies();
 
     /** Allocates any free address of the family. */
     String allocateNextAddress(String family);

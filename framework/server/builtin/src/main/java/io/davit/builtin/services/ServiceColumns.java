@@ -17,9 +17,9 @@ public final class ServiceColumns {
 
     static TablePrinter forServices() {
         return TablePrinterBuilder.withNameColumn()
-                .textColumn("Type", "The type of the service.", s -> Cells.text(s, "spec", "type"))
-                .textColumn("Cluster-IP", "The cluster IP address.", ServiceColumns::clusterAddress)
-                .textColumn("External-IP", "The external addresses.", ServiceColumns::externalAddress)
+                .textColumn("Type", "The type of the service.", s -> Cells.stringAt(s, "spec", "type"))
+                .textColumn("Cluster-IP", "The cluster IP address.", ServiceColumns::formatClusterIp)
+                .textColumn("External-IP", "The external addresses.", ServiceColumns::formatExternalIps)
                 .textColumn(
                         "Port(s)",
                         "The ports, each followed by its node port if it has one.",
@@ -29,37 +29,37 @@ public final class ServiceColumns {
                 .textColumn(
                         "Selector",
                         "The label selector for the backing pods.",
-                        s -> Cells.labels(Cells.at(s, "spec", "selector")))
+                        s -> Cells.formatLabels(Cells.nodeAt(s, "spec", "selector")))
                 .build();
     }
 
-    private static String clusterAddress(ObjectNode service) {
-        String first = Cells.at(service, "spec", "clusterIPs").path(0).asString("");
-        return first.isEmpty() ? Cells.textOr(Cells.NONE, service, "spec", "clusterIP") : first;
+    private static String formatClusterIp(ObjectNode service) {
+        String first = Cells.nodeAt(service, "spec", "clusterIPs").path(0).asString("");
+        return first.isEmpty() ? Cells.stringOr(Cells.NONE, service, "spec", "clusterIP") : first;
     }
 
-    private static String externalAddress(ObjectNode service) {
-        String fixed = Cells.join(Cells.at(service, "spec", "externalIPs"));
-        return switch (Cells.text(service, "spec", "type")) {
-            case "ClusterIP", "NodePort" -> fixed.isEmpty() ? Cells.NONE : fixed;
-            case "LoadBalancer" -> loadBalancerAddresses(formatLoadBalancer(service), fixed);
-            case "ExternalName" -> Cells.text(service, "spec", "externalName");
+    private static String formatExternalIps(ObjectNode service) {
+        String externalIps = Cells.join(Cells.nodeAt(service, "spec", "externalIPs"));
+        return switch (Cells.stringAt(service, "spec", "type")) {
+            case "ClusterIP", "NodePort" -> externalIps.isEmpty() ? Cells.NONE : externalIps;
+            case "LoadBalancer" -> joinLoadBalancerAddresses(formatLoadBalancer(service), externalIps);
+            case "ExternalName" -> Cells.stringAt(service, "spec", "externalName");
             default -> Ages.UNKNOWN;
         };
     }
 
-    private static String loadBalancerAddresses(String balancer, String fixed) {
-        if (balancer.isEmpty()) {
-            return fixed.isEmpty() ? "<pending>" : fixed;
+    private static String joinLoadBalancerAddresses(String ingressAddresses, String externalIps) {
+        if (ingressAddresses.isEmpty()) {
+            return externalIps.isEmpty() ? "<pending>" : externalIps;
         }
-        return fixed.isEmpty() ? balancer : balancer + "," + fixed;
+        return externalIps.isEmpty() ? ingressAddresses : ingressAddresses + "," + externalIps;
     }
 
     /** Returns the sorted IP addresses or host names of a load balancer. */
     public static String formatLoadBalancer(ObjectNode object) {
         TreeSet<String> all = new TreeSet<>();
-        for (JsonNode each : Cells.at(object, "status", "loadBalancer", "ingress")) {
-            all.add(Cells.textOr(Cells.text(each, "hostname"), each, "ip"));
+        for (JsonNode each : Cells.nodeAt(object, "status", "loadBalancer", "ingress")) {
+            all.add(Cells.stringOr(Cells.stringAt(each, "hostname"), each, "ip"));
         }
         all.remove("");
         return String.join(",", all);
@@ -67,9 +67,9 @@ public final class ServiceColumns {
 
     private static String formatPorts(ObjectNode service) {
         List<String> all = new ArrayList<>();
-        for (JsonNode port : Cells.at(service, "spec", "ports")) {
-            long node = Cells.integer(port, "nodePort");
-            all.add(Cells.integer(port, "port") + (node > 0 ? ":" + node : "") + "/" + Cells.text(port, "protocol"));
+        for (JsonNode port : Cells.nodeAt(service, "spec", "ports")) {
+            long node = Cells.longAt(port, "nodePort");
+            all.add(Cells.longAt(port, "port") + (node > 0 ? ":" + node : "") + "/" + Cells.stringAt(port, "protocol"));
         }
         return all.isEmpty() ? Cells.NONE : String.join(",", all);
     }

@@ -7,35 +7,35 @@ import tools.jackson.databind.node.ObjectNode;
 /** Sets the defaults of Services. */
 final class ServiceDefaults {
 
-    private static final int DEFAULT_AFFINITY_SECONDS = 10800;
+    private static final int DEFAULT_AFFINITY_TIMEOUT_SECONDS = 10800;
 
     private ServiceDefaults() {}
 
     static void apply(ObjectNode service) {
         ObjectNode spec = Defaulting.ensureObject(service, "spec");
         Defaulting.defaultString(spec, "sessionAffinity", ServiceFields.NONE);
-        defaultAffinity(spec);
-        Defaulting.defaultString(spec, "type", ServiceFields.CLUSTER_IP);
-        Defaulting.objects(spec, "ports").forEach(ServiceDefaults::defaultPort);
+        setSessionAffinityDefaults(spec);
+        Defaulting.defaultString(spec, "type", ServiceFields.TYPE_CLUSTER_IP);
+        Defaulting.objectItems(spec, "ports").forEach(ServiceDefaults::setPortDefaults);
         if (ServiceFields.isExternallyAccessible(service)) {
             Defaulting.defaultString(spec, "externalTrafficPolicy", "Cluster");
         }
         if (ServiceFields.needsClusterIp(service)) {
             Defaulting.defaultStringPointer(spec, "internalTrafficPolicy", "Cluster");
         }
-        if (ServiceFields.type(service).equals(ServiceFields.LOAD_BALANCER)) {
+        if (ServiceFields.type(service).equals(ServiceFields.TYPE_LOAD_BALANCER)) {
             Defaulting.defaultBoolean(spec, "allocateLoadBalancerNodePorts", true);
         }
         ObjectNode balancer = Defaulting.objectOrNull(Defaulting.objectOrNull(service, "status"), "loadBalancer");
-        for (ObjectNode ingress : Defaulting.objects(balancer, "ingress")) {
-            if (ServiceFields.type(service).equals(ServiceFields.LOAD_BALANCER)
+        for (ObjectNode ingress : Defaulting.objectItems(balancer, "ingress")) {
+            if (ServiceFields.type(service).equals(ServiceFields.TYPE_LOAD_BALANCER)
                     && !Field.of(ingress).get("ip").isZero()) {
                 Defaulting.defaultStringPointer(ingress, "ipMode", "VIP");
             }
         }
     }
 
-    private static void defaultAffinity(ObjectNode spec) {
+    private static void setSessionAffinityDefaults(ObjectNode spec) {
         Field affinity = Field.of(spec).get("sessionAffinity");
         if (affinity.hasValue(ServiceFields.NONE)) {
             spec.remove("sessionAffinityConfig");
@@ -45,12 +45,14 @@ final class ServiceDefaults {
             if (seconds.isAbsent()) {
                 ObjectNode config = Defaulting.ensureObject(spec, "sessionAffinityConfig");
                 Defaulting.defaultNumber(
-                        Defaulting.ensureObject(config, "clientIP"), "timeoutSeconds", DEFAULT_AFFINITY_SECONDS);
+                        Defaulting.ensureObject(config, "clientIP"),
+                        "timeoutSeconds",
+                        DEFAULT_AFFINITY_TIMEOUT_SECONDS);
             }
         }
     }
 
-    private static void defaultPort(ObjectNode port) {
+    private static void setPortDefaults(ObjectNode port) {
         Defaulting.defaultString(port, "protocol", "TCP");
         if (Field.of(port).get("targetPort").isZero()) {
             port.put("targetPort", Field.of(port).get("port").value().asInt(0));

@@ -8,10 +8,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Determines which fields apply to which type of Service. */
 final class ServiceFields {
 
-    static final String CLUSTER_IP = "ClusterIP";
-    static final String NODE_PORT = "NodePort";
-    static final String LOAD_BALANCER = "LoadBalancer";
-    static final String EXTERNAL_NAME = "ExternalName";
+    static final String TYPE_CLUSTER_IP = "ClusterIP";
+    static final String TYPE_NODE_PORT = "NodePort";
+    static final String TYPE_LOAD_BALANCER = "LoadBalancer";
+    static final String TYPE_EXTERNAL_NAME = "ExternalName";
     static final String NONE = "None";
 
     private ServiceFields() {}
@@ -25,17 +25,17 @@ final class ServiceFields {
     }
 
     static boolean needsClusterIp(ObjectNode service) {
-        return !type(service).equals(EXTERNAL_NAME);
+        return !type(service).equals(TYPE_EXTERNAL_NAME);
     }
 
     /** A load balancer may have node ports even if none are allocated for it. */
     static boolean allowsNodePorts(ObjectNode service) {
-        return type(service).equals(NODE_PORT) || type(service).equals(LOAD_BALANCER);
+        return type(service).equals(TYPE_NODE_PORT) || type(service).equals(TYPE_LOAD_BALANCER);
     }
 
     static boolean needsNodePorts(ObjectNode service) {
-        return type(service).equals(NODE_PORT)
-                || (type(service).equals(LOAD_BALANCER)
+        return type(service).equals(TYPE_NODE_PORT)
+                || (type(service).equals(TYPE_LOAD_BALANCER)
                         && (spec(service).get("allocateLoadBalancerNodePorts").isAbsent()
                                 || spec(service)
                                         .get("allocateLoadBalancerNodePorts")
@@ -43,15 +43,16 @@ final class ServiceFields {
     }
 
     static boolean needsHealthCheckPort(ObjectNode service) {
-        return type(service).equals(LOAD_BALANCER)
+        return type(service).equals(TYPE_LOAD_BALANCER)
                 && spec(service).get("externalTrafficPolicy").hasValue("Local");
     }
 
     static boolean isExternallyAccessible(ObjectNode service) {
         String type = type(service);
-        return type.equals(LOAD_BALANCER)
-                || type.equals(NODE_PORT)
-                || (type.equals(CLUSTER_IP) && spec(service).get("externalIPs").size() > 0);
+        return type.equals(TYPE_LOAD_BALANCER)
+                || type.equals(TYPE_NODE_PORT)
+                || (type.equals(TYPE_CLUSTER_IP)
+                        && spec(service).get("externalIPs").size() > 0);
     }
 
     static boolean isHeadless(ObjectNode service) {

@@ -21,30 +21,30 @@ final class ServiceRules {
 
     private static final String TOPOLOGY_HINTS_ANNOTATION = "service.kubernetes.io/topology-aware-hints";
     private static final String TOPOLOGY_MODE_ANNOTATION = "service.kubernetes.io/topology-mode";
-    private static final String SOURCE_RANGES = "service.beta.kubernetes.io/load-balancer-source-ranges";
+    private static final String SOURCE_RANGES_ANNOTATION = "service.beta.kubernetes.io/load-balancer-source-ranges";
     private static final String LOAD_BALANCER_ONLY_MESSAGE = "may only be used when `type` is 'LoadBalancer'";
     private static final int KUBELET_PORT = 10250;
-    private static final int MAX_AFFINITY_SECONDS = 86400;
+    private static final int MAX_AFFINITY_TIMEOUT_SECONDS = 86400;
 
     private final ObjectNode service;
     private final Field spec;
-    private final String type;
+    private final String serviceType;
     private final FieldValidator fieldValidator;
 
     ServiceRules(ObjectNode service, FieldErrors errors) {
         this.service = service;
         this.spec = ServiceFields.spec(service);
-        this.type = ServiceFields.type(service);
-        this.fieldValidator = FieldValidator.into(errors);
+        this.serviceType = ServiceFields.type(service);
+        this.fieldValidator = FieldValidator.reportingTo(errors);
     }
 
-    void check() {
-        validateTopology();
-        validateByType();
+    void validate() {
+        validateTopologyAnnotations();
+        validateTypeSpecificFields();
         validatePorts();
         fieldValidator.validateLabels(spec.get("selector"));
-        validateAffinity();
-        ClusterIpRules.check(service, fieldValidator.errors());
+        validateSessionAffinity();
+        ClusterIpRules.validateClusterIpFields(service, fieldValidator.errors());
         validateExternalIps();
         if (fieldValidator.requireNonEmpty(spec.get("type"))) {
             fieldValidator.validateOneOf(spec.get("type"), "ClusterIP", "ExternalName", "LoadBalancer", "NodePort");
@@ -64,29 +64,29 @@ final class ServiceRules {
     }
 
     private boolean isLoadBalancer() {
-        return type.equals(ServiceFields.LOAD_BALANCER);
+        return serviceType.equals(ServiceFields.TYPE_LOAD_BALANCER);
     }
 
-    private void validateTopology() {
+    private void validateTopologyAnnotations() {
         Field annotations = Field.of(service).get("metadata", "annotations");
-        Field mode = annotations.key(TOPOLOGY_MODE_ANNOTATION);
-        Field hints = annotations.key(TOPOLOGY_HINTS_ANNOTATION);
+        Field mode = annotations.getMapValue(TOPOLOGY_MODE_ANNOTATION);
+        Field hints = annotations.getMapValue(TOPOLOGY_HINTS_ANNOTATION);
         if (mode.isPresent() && hints.isPresent() && !mode.text().equals(hints.text())) {
             fieldValidator.invalidString(
                     mode, "must match annotations[" + TOPOLOGY_HINTS_ANNOTATION + "] when both are specified");
         }
     }
 
-    private void validateByType() {
+    private void validateTypeSpecificFields() {
         Field ports = spec.get("ports");
         boolean headless = ServiceFields.isHeadless(service);
-        if (ports.size() == 0 && !headless && !type.equals(ServiceFields.EXTERNAL_NAME)) {
+        if (ports.size() == 0 && !headless && !serviceType.equals(ServiceFields.TYPE_EXTERNAL_NAME)) {
             fieldValidator.required(ports);
         }
-        switch (type) {
-            case ServiceFields.LOAD_BALANCER -> {
+        switch (serviceType) {
+            case ServiceFields.TYPE_LOAD_BALANCER -> {
                 for (Field port : ports.items()) {
-                    if (port.get("port").number() == KUBELET_PORT) {
+                    if (port.get("port").longValue() == KUBELET_PORT) {
                         fieldValidator
                                 .errors()
                                 .invalid(
@@ -98,8 +98,8 @@ final class ServiceRules {
                 }
                 validateNotHeadless(headless);
             }
-            case ServiceFields.NODE_PORT -> validateNotHeadless(headless);
-            case ServiceFields.EXTERNAL_NAME -> validateExternalName();
+            case ServiceFields.TYPE_NODE_PORT -> validateNotHeadless(headless);
+            case ServiceFields.TYPE_EXTERNAL_NAME -> validateExternalName();
             default -> {}
         }
     }
@@ -111,7 +111,7 @@ final class ServiceRules {
                     .invalid(
                             spec.get("clusterIPs").path().index(0),
                             ServiceFields.NONE,
-                            "may not be set to 'None' for " + type + " services");
+                            "may not be set to 'None' for " + serviceType + " services");
         }
     }
 
@@ -158,7 +158,7 @@ final class ServiceRules {
         }
     }
 
-    private void validateAffinity() {
+    private void validateSessionAffinity() {
         Field affinity = spec.get("sessionAffinity");
         if (fieldValidator.requireNonEmpty(affinity)) {
             fieldValidator.validateOneOf(affinity, "ClientIP", "None");
@@ -182,8 +182,8 @@ final class ServiceRules {
                 return;
             }
         }
-        if (seconds.number() <= 0 || seconds.number() > MAX_AFFINITY_SECONDS) {
-            fieldValidator.invalid(seconds, "must be greater than 0 and less than " + MAX_AFFINITY_SECONDS);
+        if (seconds.longValue() <= 0 || seconds.longValue() > MAX_AFFINITY_TIMEOUT_SECONDS) {
+            fieldValidator.invalid(seconds, "must be greater than 0 and less than " + MAX_AFFINITY_TIMEOUT_SECONDS);
         }
     }
 
@@ -197,7 +197,7 @@ final class ServiceRules {
 
     private void validateNodePorts() {
         Set<String> seen = new HashSet<>();
-        if (type.equals(ServiceFields.CLUSTER_IP)) {
+        if (serviceType.equals(ServiceFields.TYPE_CLUSTER_IP)) {
             for (Field port : spec.get("ports").items()) {
                 if (!port.get("nodePort").isZero()) {
                     fieldValidator.forbidden(port.get("nodePort"), "may not be used when `type` is 'ClusterIP'");
@@ -206,7 +206,7 @@ final class ServiceRules {
         }
         for (Field port : spec.get("ports").items()) {
             Field number = port.get("nodePort");
-            if (!number.isZero() && !seen.add(port.get("protocol").text() + number.number())) {
+            if (!number.isZero() && !seen.add(port.get("protocol").text() + number.longValue())) {
                 fieldValidator.errors().duplicate(number.path(), number.value());
             }
         }
@@ -216,7 +216,7 @@ final class ServiceRules {
         Set<String> seen = new HashSet<>();
         for (Field port : spec.get("ports").items()) {
             String protocol = port.get("protocol").text();
-            int number = (int) port.get("port").number();
+            int number = (int) port.get("port").longValue();
             if (!seen.add(protocol + number)) {
                 JsonNode key = GoStructFormat.format(
                         "ServicePort", Json.object().put("protocol", protocol).put("port", number));
@@ -226,7 +226,7 @@ final class ServiceRules {
     }
 
     private void validateSourceRanges() {
-        Field annotation = Field.of(service).get("metadata", "annotations").key(SOURCE_RANGES);
+        Field annotation = Field.of(service).get("metadata", "annotations").getMapValue(SOURCE_RANGES_ANNOTATION);
         // Kubernetes capitalizes this field name in error paths.
         Field ranges = spec.get("loadBalancerSourceRanges").withPath(FieldPath.of("spec", "LoadBalancerSourceRanges"));
         if (ranges.size() > 0) {
@@ -296,7 +296,7 @@ final class ServiceRules {
     }
 
     /** Validates the ingress addresses in the load balancer status. */
-    void checkStatus() {
+    void validateStatus() {
         Field ingresses = Field.of(service).get("status", "loadBalancer", "ingress");
         if (!isLoadBalancer() && ingresses.size() > 0) {
             fieldValidator.forbidden(ingresses, "may only be used when `spec.type` is 'LoadBalancer'");

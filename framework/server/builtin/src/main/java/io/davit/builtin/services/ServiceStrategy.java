@@ -53,15 +53,15 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        new ServiceRules(object, errors).check();
+        new ServiceRules(object, errors).validate();
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        ClusterIpRules.checkChange(object, old, errors);
+        ClusterIpRules.validateClusterIpUpdate(object, old, errors);
         Field now = ServiceFields.spec(object).get("loadBalancerClass");
-        boolean balanced = ServiceFields.type(object).equals(ServiceFields.LOAD_BALANCER)
-                && ServiceFields.type(old).equals(ServiceFields.LOAD_BALANCER);
+        boolean balanced = ServiceFields.type(object).equals(ServiceFields.TYPE_LOAD_BALANCER)
+                && ServiceFields.type(old).equals(ServiceFields.TYPE_LOAD_BALANCER);
         if (balanced && !now.semanticallyEquals(ServiceFields.spec(old).get("loadBalancerClass"))) {
             errors.invalid(now.path(), now.errorValue(), "may not change once set");
         }
@@ -77,7 +77,7 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        new ServiceRules(object, errors).checkStatus();
+        new ServiceRules(object, errors).validateStatus();
     }
 
     @Override
@@ -89,20 +89,21 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
                     + TOPOLOGY_MODE_ANNOTATION + " instead");
         }
         if (!ServiceFields.isHeadless(object)) {
-            warnAboutAddresses(spec.get("clusterIPs"), warn);
+            addAddressWarnings(spec.get("clusterIPs"), warn);
         } else {
-            warnAboutHeadless(spec, warn);
+            addHeadlessWarnings(spec, warn);
         }
         if (spec.get("externalIPs").size() > 0) {
             warn.accept("spec.externalIPs is deprecated and may no longer be implemented in some clusters");
         }
-        warnAboutAddresses(spec.get("externalIPs"), warn);
+        addAddressWarnings(spec.get("externalIPs"), warn);
         Field balancer = spec.get("loadBalancerIP");
-        IpValidation.addressWarning(balancer.path().toString(), balancer.text()).forEach(warn);
+        IpValidation.addressWarnings(balancer.path().toString(), balancer.text())
+                .forEach(warn);
         for (Field range : spec.get("loadBalancerSourceRanges").items()) {
-            IpValidation.cidrWarning(range.path().toString(), range.text()).forEach(warn);
+            IpValidation.cidrWarnings(range.path().toString(), range.text()).forEach(warn);
         }
-        boolean external = spec.get("type").hasValue(ServiceFields.EXTERNAL_NAME);
+        boolean external = spec.get("type").hasValue(ServiceFields.TYPE_EXTERNAL_NAME);
         if (external && spec.get("externalIPs").size() > 0) {
             warn.accept("spec.externalIPs is ignored when spec.type is \"ExternalName\"");
         }
@@ -111,7 +112,7 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
         }
     }
 
-    private static void warnAboutHeadless(Field spec, Consumer<String> warn) {
+    private static void addHeadlessWarnings(Field spec, Consumer<String> warn) {
         if (!spec.get("loadBalancerIP").isZero()) {
             warn.accept("spec.loadBalancerIP is ignored when spec.clusterIP is \"None\"");
         }
@@ -123,9 +124,9 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
         }
     }
 
-    private static void warnAboutAddresses(Field list, Consumer<String> warn) {
+    private static void addAddressWarnings(Field list, Consumer<String> warn) {
         for (Field address : list.items()) {
-            IpValidation.addressWarning(address.path().toString(), address.text())
+            IpValidation.addressWarnings(address.path().toString(), address.text())
                     .forEach(warn);
         }
     }

@@ -19,7 +19,7 @@ final class ServiceUpdates {
     private ServiceUpdates() {}
 
     /** Keeps the server-allocated values that an update omits. */
-    static void keepAllocatedValues(ObjectNode service, ObjectNode old) {
+    static void preserveAllocatedValues(ObjectNode service, ObjectNode old) {
         ObjectNode spec = Defaulting.ensureObject(service, "spec");
         ObjectNode before = Defaulting.ensureObject(old, "spec");
         if (ServiceFields.needsClusterIp(old) && ServiceFields.needsClusterIp(service)) {
@@ -32,7 +32,7 @@ final class ServiceUpdates {
             }
         }
         if (ServiceFields.needsNodePorts(old) && ServiceFields.needsNodePorts(service)) {
-            keepNodePorts(spec, before);
+            preserveNodePorts(spec, before);
         }
         if (ServiceFields.needsHealthCheckPort(old)
                 && ServiceFields.needsHealthCheckPort(service)
@@ -42,18 +42,18 @@ final class ServiceUpdates {
     }
 
     /** Restores omitted node ports by port name, unless another port now uses the number. */
-    private static void keepNodePorts(ObjectNode spec, ObjectNode before) {
+    private static void preserveNodePorts(ObjectNode spec, ObjectNode before) {
         Set<Long> used = nodePorts(spec);
         used.retainAll(nodePorts(before));
-        for (ObjectNode port : Defaulting.objects(spec, "ports")) {
+        for (ObjectNode port : Defaulting.objectItems(spec, "ports")) {
             Field now = Field.of(port);
             if (!now.get("nodePort").isZero()) {
                 continue;
             }
-            for (ObjectNode previous : Defaulting.objects(before, "ports")) {
+            for (ObjectNode previous : Defaulting.objectItems(before, "ports")) {
                 Field was = Field.of(previous);
                 boolean match = was.get("name").text().equals(now.get("name").text());
-                if (match && !used.contains(was.get("nodePort").number())) {
+                if (match && !used.contains(was.get("nodePort").longValue())) {
                     Defaulting.copyField("nodePort", port, previous);
                 }
             }
@@ -64,7 +64,7 @@ final class ServiceUpdates {
         Set<Long> ports = new TreeSet<>();
         for (Field port : Field.of(spec).get("ports").items()) {
             if (!port.get("nodePort").isZero()) {
-                ports.add(port.get("nodePort").number());
+                ports.add(port.get("nodePort").longValue());
             }
         }
         return ports;
@@ -74,7 +74,7 @@ final class ServiceUpdates {
     static void syncClusterIps(ObjectNode service) {
         Field spec = ServiceFields.spec(service);
         if (!spec.get("clusterIP").isZero() && spec.get("clusterIPs").size() == 0) {
-            setAddresses(service);
+            setClusterIpsFromClusterIp(service);
         }
     }
 
@@ -83,7 +83,7 @@ final class ServiceUpdates {
         if (!ServiceFields.isUnchanged("clusterIP", service, old)) {
             if (ServiceFields.isUnchanged("clusterIPs", service, old)
                     || spec.get("clusterIPs").size() == 0) {
-                setAddresses(service);
+                setClusterIpsFromClusterIp(service);
             }
         } else if (!ServiceFields.isUnchanged("clusterIPs", service, old)
                 && spec.get("clusterIPs").size() == 0) {
@@ -91,7 +91,7 @@ final class ServiceUpdates {
         }
     }
 
-    private static void setAddresses(ObjectNode service) {
+    private static void setClusterIpsFromClusterIp(ObjectNode service) {
         ObjectNode spec = Defaulting.ensureObject(service, "spec");
         String address = ServiceFields.spec(service).get("clusterIP").text();
         if (address.isEmpty()) {
@@ -111,35 +111,35 @@ final class ServiceUpdates {
                 spec.remove("clusterIP");
                 spec.remove("clusterIPs");
             }
-            dropIfSame("ipFamilies", service, old);
-            dropIfSame("ipFamilyPolicy", service, old);
-            dropIfSame("internalTrafficPolicy", service, old);
+            dropIfUnchanged("ipFamilies", service, old);
+            dropIfUnchanged("ipFamilyPolicy", service, old);
+            dropIfUnchanged("internalTrafficPolicy", service, old);
         }
         if (!ServiceFields.needsClusterIp(old)) {
             // Earlier releases stored an empty policy here.
-            dropIfSame("ipFamilyPolicy", service, old);
+            dropIfUnchanged("ipFamilyPolicy", service, old);
         }
         boolean dropsNodePorts = ServiceFields.allowsNodePorts(old) && !ServiceFields.allowsNodePorts(service);
         if (dropsNodePorts && nodePorts(Defaulting.ensureObject(old, "spec")).containsAll(nodePorts(spec))) {
-            Defaulting.objects(spec, "ports").forEach(port -> port.remove("nodePort"));
+            Defaulting.objectItems(spec, "ports").forEach(port -> port.remove("nodePort"));
         }
         if (ServiceFields.needsHealthCheckPort(old) && !ServiceFields.needsHealthCheckPort(service)) {
-            dropIfSame("healthCheckNodePort", service, old);
+            dropIfUnchanged("healthCheckNodePort", service, old);
         }
-        if (ServiceFields.type(old).equals(ServiceFields.LOAD_BALANCER)
-                && !ServiceFields.type(service).equals(ServiceFields.LOAD_BALANCER)) {
-            dropIfSame("allocateLoadBalancerNodePorts", service, old);
-            dropIfSame("loadBalancerClass", service, old);
+        if (ServiceFields.type(old).equals(ServiceFields.TYPE_LOAD_BALANCER)
+                && !ServiceFields.type(service).equals(ServiceFields.TYPE_LOAD_BALANCER)) {
+            dropIfUnchanged("allocateLoadBalancerNodePorts", service, old);
+            dropIfUnchanged("loadBalancerClass", service, old);
         }
         if (ServiceFields.isExternallyAccessible(old) && !ServiceFields.isExternallyAccessible(service)) {
-            dropIfSame("externalTrafficPolicy", service, old);
+            dropIfUnchanged("externalTrafficPolicy", service, old);
         }
-        if (!ServiceFields.type(service).equals(ServiceFields.LOAD_BALANCER)) {
+        if (!ServiceFields.type(service).equals(ServiceFields.TYPE_LOAD_BALANCER)) {
             Defaulting.ensureObject(service, "status").set("loadBalancer", Json.object());
         }
     }
 
-    private static void dropIfSame(String field, ObjectNode service, ObjectNode old) {
+    private static void dropIfUnchanged(String field, ObjectNode service, ObjectNode old) {
         if (ServiceFields.isUnchanged(field, service, old)) {
             Defaulting.ensureObject(service, "spec").remove(field);
         }

@@ -27,9 +27,9 @@ final class CsiDriverStrategy extends KindStrategy {
             "fsGroupPolicy",
             "nodeAllocatableUpdatePeriodSeconds",
             "serviceAccountTokenInSecrets");
-    private static final long MIN_TOKEN_SECONDS = 10L * 60;
-    private static final long MAX_TOKEN_SECONDS = 1L << 32;
-    private static final int MIN_PERIOD_SECONDS = 10;
+    private static final long MIN_TOKEN_EXPIRATION_SECONDS = 10L * 60;
+    private static final long MAX_TOKEN_EXPIRATION_SECONDS = 1L << 32;
+    private static final int MIN_ALLOCATABLE_UPDATE_PERIOD_SECONDS = 10;
 
     CsiDriverStrategy() {
         super(Names::dns1123Subdomain);
@@ -59,11 +59,11 @@ final class CsiDriverStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
-        validateSettings(spec, fieldValidator);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
+        validateSpec(spec, fieldValidator);
     }
 
-    private static void validateModes(Field modes, FieldValidator fieldValidator) {
+    private static void validateVolumeLifecycleModes(Field modes, FieldValidator fieldValidator) {
         for (Field mode : modes.items()) {
             if (!mode.hasValue("Persistent") && !mode.hasValue("Ephemeral")) {
                 fieldValidator.errors().notSupported(modes.path(), mode.text(), List.of("Persistent", "Ephemeral"));
@@ -71,13 +71,14 @@ final class CsiDriverStrategy extends KindStrategy {
         }
     }
 
-    private static void validateSettings(Field spec, FieldValidator fieldValidator) {
+    private static void validateSpec(Field spec, FieldValidator fieldValidator) {
         fieldValidator.validateOneOf(spec.get("fsGroupPolicy"), "File", "None", "ReadWriteOnceWithFSType");
-        validateTokens(spec.get("tokenRequests"), fieldValidator);
-        validateModes(spec.get("volumeLifecycleModes"), fieldValidator);
+        validateTokenRequests(spec.get("tokenRequests"), fieldValidator);
+        validateVolumeLifecycleModes(spec.get("volumeLifecycleModes"), fieldValidator);
         Field period = spec.get("nodeAllocatableUpdatePeriodSeconds");
-        if (period.isPresent() && period.number() < MIN_PERIOD_SECONDS) {
-            fieldValidator.invalid(period, "must be greater than or equal to " + MIN_PERIOD_SECONDS + " seconds");
+        if (period.isPresent() && period.longValue() < MIN_ALLOCATABLE_UPDATE_PERIOD_SECONDS) {
+            fieldValidator.invalid(
+                    period, "must be greater than or equal to " + MIN_ALLOCATABLE_UPDATE_PERIOD_SECONDS + " seconds");
         }
         Field inSecrets = spec.get("serviceAccountTokenInSecrets");
         if (inSecrets.isPresent() && spec.get("tokenRequests").size() == 0) {
@@ -85,16 +86,16 @@ final class CsiDriverStrategy extends KindStrategy {
         }
     }
 
-    private static void validateTokens(Field requests, FieldValidator fieldValidator) {
+    private static void validateTokenRequests(Field requests, FieldValidator fieldValidator) {
         Set<String> audiences = new HashSet<>();
         for (Field request : requests.items()) {
             Field audience = request.get("audience");
             Field seconds = request.get("expirationSeconds");
             if (!audiences.add(audience.text())) {
                 fieldValidator.errors().duplicate(audience.path(), audience.text());
-            } else if (seconds.isPresent() && seconds.number() < MIN_TOKEN_SECONDS) {
+            } else if (seconds.isPresent() && seconds.longValue() < MIN_TOKEN_EXPIRATION_SECONDS) {
                 fieldValidator.invalid(seconds, "may not specify a duration less than 10 minutes");
-            } else if (seconds.number() > MAX_TOKEN_SECONDS) {
+            } else if (seconds.longValue() > MAX_TOKEN_EXPIRATION_SECONDS) {
                 fieldValidator.invalid(seconds, "may not specify a duration larger than 2^32 seconds");
             }
         }
@@ -115,9 +116,9 @@ final class CsiDriverStrategy extends KindStrategy {
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field now = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         // The error paths match Kubernetes' spelling.
-        validateSettings(now, fieldValidator);
+        validateSpec(now, fieldValidator);
         fieldValidator.validateImmutable(
                 now.get("attachRequired").withPath(FieldPath.of("spec", "attachedRequired")),
                 before.get("attachRequired"));

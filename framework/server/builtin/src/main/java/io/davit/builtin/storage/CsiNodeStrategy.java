@@ -26,7 +26,7 @@ final class CsiNodeStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Set<String> names = new HashSet<>();
         for (Field driver : Field.of(object).get("spec", "drivers").items()) {
             StorageRules.validateDriverName(driver.get("name"), fieldValidator);

@@ -17,7 +17,7 @@ final class CsiStorageCapacityStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field capacity = Field.of(object);
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         fieldValidator.validateLabelSelector(capacity.get("nodeTopology"));
         fieldValidator.validateString(capacity.get("storageClassName"), Names::dns1123Subdomain);
         fieldValidator.validateNonNegativeQuantity(capacity.get("capacity"));
@@ -25,7 +25,7 @@ final class CsiStorageCapacityStrategy extends KindStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         validate(object, errors);
         fieldValidator.validateImmutable(
                 Field.of(object).get("nodeTopology"), Field.of(old).get("nodeTopology"));

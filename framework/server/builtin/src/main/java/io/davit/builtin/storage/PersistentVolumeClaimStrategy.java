@@ -5,7 +5,7 @@ import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.FieldValidator;
 import io.davit.builtin.rules.GoStructFormat;
-import io.davit.kinds.CompletedByUpdate;
+import io.davit.kinds.FirstUpdateStrategy;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.json.Json;
@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Defaults and validation for PersistentVolumeClaims. Only the requested size, the volume name and the attributes class
  * can change after creation.
  */
-final class PersistentVolumeClaimStrategy extends KindStrategy implements CompletedByUpdate {
+final class PersistentVolumeClaimStrategy extends KindStrategy implements FirstUpdateStrategy {
 
     private static final String IMMUTABLE_MESSAGE =
             "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n";
@@ -38,7 +38,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
 
     /** The first update stores a PVC differently than its creation did. */
     @Override
-    public boolean isCompletedByFirstUpdate(ObjectNode created) {
+    public boolean requiresWriteOnFirstUpdate(ObjectNode created) {
         return true;
     }
 
@@ -65,11 +65,11 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        check(Field.of(object).get("spec"), FieldValidator.into(errors));
+        validateSpec(Field.of(object).get("spec"), FieldValidator.reportingTo(errors));
     }
 
     /** Validates a PVC spec, in a PVC or in a template. */
-    static void check(Field spec, FieldValidator fieldValidator) {
+    static void validateSpec(Field spec, FieldValidator fieldValidator) {
         Field modes = spec.get("accessModes");
         if (modes.size() == 0) {
             fieldValidator.required(modes, "at least 1 access mode is required");
@@ -85,7 +85,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
         }
         StorageRules.validateClassName(spec.get("storageClassName"), fieldValidator);
         StorageRules.validateVolumeMode(spec.get("volumeMode"), fieldValidator);
-        PvcDataSources.check(spec, fieldValidator);
+        PvcDataSources.validate(spec, fieldValidator);
         StorageRules.validateClassName(spec.get("volumeAttributesClassName"), fieldValidator);
     }
 
@@ -102,7 +102,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
         }
         if (before.get("storageClassName").isAbsent()
                 && Field.of(old)
-                        .get("metadata", "annotations", VolumeClasses.CLASS_ANNOTATION)
+                        .get("metadata", "annotations", VolumeClasses.STORAGE_CLASS_ANNOTATION)
                         .isAbsent()) {
             // A PVC without a storage class may be assigned one.
             Defaulting.copyField("storageClassName", previous, spec);
@@ -123,16 +123,16 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
             errors.forbidden(FieldPath.of("spec"), IMMUTABLE_MESSAGE + difference);
         }
         validateResize(object, old, errors);
-        FieldValidator.into(errors)
+        FieldValidator.reportingTo(errors)
                 .validateImmutable(
                         now.get("volumeMode").withPath(FieldPath.of("volumeMode")), before.get("volumeMode"));
-        VolumeClasses.checkClaimChange(now, Field.of(old), errors);
+        VolumeClasses.validatePvcAttributesClassUpdate(now, Field.of(old), errors);
     }
 
     private static void validateClassAnnotation(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FieldPath path = FieldPath.of("metadata", "annotations").key(VolumeClasses.CLASS_ANNOTATION);
-        Field now = Field.of(object).get("metadata", "annotations", VolumeClasses.CLASS_ANNOTATION);
-        Field before = Field.of(old).get("metadata", "annotations", VolumeClasses.CLASS_ANNOTATION);
+        FieldPath path = FieldPath.of("metadata", "annotations").key(VolumeClasses.STORAGE_CLASS_ANNOTATION);
+        Field now = Field.of(object).get("metadata", "annotations", VolumeClasses.STORAGE_CLASS_ANNOTATION);
+        Field before = Field.of(old).get("metadata", "annotations", VolumeClasses.STORAGE_CLASS_ANNOTATION);
         if (!now.text().equals(before.text())) {
             errors.invalid(path, now.text(), "field is immutable");
         }
@@ -142,8 +142,8 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
         Field field = Field.of(object).get("spec", "resources", "requests", "storage");
         Quantity before =
                 Field.of(old).get("spec", "resources", "requests", "storage").quantity();
-        Quantity held = Field.of(old).get("status", "capacity", "storage").quantity();
-        if (field.quantity().compareTo(before) < 0 && field.quantity().compareTo(held) <= 0) {
+        Quantity capacity = Field.of(old).get("status", "capacity", "storage").quantity();
+        if (field.quantity().compareTo(before) < 0 && field.quantity().compareTo(capacity) <= 0) {
             errors.forbidden(field.path(), "field can not be less than status.capacity");
         }
     }
@@ -151,7 +151,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field status = Field.of(object).get("status");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         status.get("capacity")
                 .entries()
                 .forEach(entry -> StorageRules.validateBasicResource(entry.value(), fieldValidator));
@@ -182,9 +182,9 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
 
     @Override
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-        VolumeClasses.warnAboutAnnotations(object, warn);
+        VolumeClasses.addDeprecatedAnnotationWarnings(object, warn);
         for (String list : List.of("requests", "limits")) {
-            Field size = Field.of(object).get("spec", "resources", list).key("storage");
+            Field size = Field.of(object).get("spec", "resources", list).getMapValue("storage");
             if (size.isPresent() && !size.quantity().isWhole()) {
                 warn.accept(size.path() + ": fractional byte value \"" + size.quantity()
                         + "\" is invalid, must be an integer");

@@ -13,11 +13,11 @@ final class PersistentVolumeDefaults {
     static void apply(ObjectNode spec) {
         Defaulting.defaultString(spec, "persistentVolumeReclaimPolicy", "Retain");
         Defaulting.defaultStringPointer(spec, "volumeMode", "Filesystem");
-        defaultSource(spec);
+        setSourceDefaults(spec);
     }
 
     /** Sets the defaults of the volume source. A VolumeAttachment's inline spec gets these, but no reclaim policy. */
-    static void defaultSource(ObjectNode spec) {
+    static void setSourceDefaults(ObjectNode spec) {
         ifPresent(Defaulting.objectOrNull(spec, "hostPath"), path -> {
             if (!path.hasNonNull("type")) {
                 path.put("type", "");

@@ -21,10 +21,10 @@ final class PersistentVolumeRules {
         this.fieldValidator = fieldValidator;
     }
 
-    void check() {
+    void validate() {
         if (inline) {
-            validateNotInline("claimRef");
-            validateNotInline("capacity");
+            forbidForInlineVolume("claimRef");
+            forbidForInlineVolume("capacity");
             if (spec.get("csi").isAbsent()) {
                 fieldValidator.required(spec.get("csi"), "has to be specified in the context of inline volumes");
             }
@@ -38,17 +38,17 @@ final class PersistentVolumeRules {
         }
         validateReclaimPolicy();
         validateNodeAffinity();
-        PersistentVolumeSources.check(spec, fieldValidator);
+        PersistentVolumeSources.validateSource(spec, fieldValidator);
         boolean isRootPath = spec.get("hostPath", "path").text().matches("(/\\.?)+")
                 && spec.get("hostPath").isPresent();
         if (isRootPath && spec.get("persistentVolumeReclaimPolicy").hasValue("Recycle")) {
             fieldValidator.forbidden(
                     spec.get("persistentVolumeReclaimPolicy"), "may not be 'recycle' for a hostPath mount of '/'");
         }
-        validateClassAndMode();
+        validateClassNamesAndVolumeMode();
     }
 
-    private void validateNotInline(String field) {
+    private void forbidForInlineVolume(String field) {
         if (!spec.get(field).isZero()) {
             fieldValidator.forbidden(spec.get(field), INLINE_FORBIDDEN_MESSAGE);
         }
@@ -94,10 +94,10 @@ final class PersistentVolumeRules {
         }
     }
 
-    private void validateClassAndMode() {
+    private void validateClassNamesAndVolumeMode() {
         Field storageClass = spec.get("storageClassName");
         if (inline) {
-            validateNotInline("storageClassName");
+            forbidForInlineVolume("storageClassName");
         } else {
             StorageRules.validateClassName(storageClass, fieldValidator);
         }

@@ -10,7 +10,7 @@ import java.util.List;
 final class PersistentVolumeSources {
 
     /** The source types in Kubernetes' validation order, which determines which of two sources is reported. */
-    private static final List<String> TYPES = List.of(
+    private static final List<String> SOURCE_TYPES = List.of(
             "hostPath",
             "gcePersistentDisk",
             "awsElasticBlockStore",
@@ -38,12 +38,12 @@ final class PersistentVolumeSources {
 
     /** Whether two specs have the same volume source. An empty map or list equals none. */
     static boolean haveSameSource(Field spec, Field other) {
-        return TYPES.stream().allMatch(type -> spec.get(type).semanticallyEquals(other.get(type)));
+        return SOURCE_TYPES.stream().allMatch(type -> spec.get(type).semanticallyEquals(other.get(type)));
     }
 
-    static void check(Field spec, FieldValidator fieldValidator) {
+    static void validateSource(Field spec, FieldValidator fieldValidator) {
         boolean found = false;
-        for (String type : TYPES) {
+        for (String type : SOURCE_TYPES) {
             Field source = spec.get(type);
             if (source.isAbsent()) {
                 continue;
@@ -56,7 +56,7 @@ final class PersistentVolumeSources {
             switch (type) {
                 case "local" -> validateLocal(source, spec.get("nodeAffinity"), fieldValidator);
                 case "csi" -> validateCsi(source, fieldValidator);
-                default -> VolumeSourceRules.ofPersistentVolume(fieldValidator).check(type, source);
+                default -> VolumeSourceRules.forPersistentVolume(fieldValidator).validateSource(type, source);
             }
         }
         if (!found) {

@@ -21,16 +21,16 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for PersistentVolumes, whose volume source is immutable. */
 final class PersistentVolumeStrategy extends KindStrategy {
 
-    private static final String EXPAND_SECRET_REF = "controllerExpandSecretRef";
+    private static final String EXPAND_SECRET_REF_FIELD = "controllerExpandSecretRef";
 
-    private static final Map<String, String> DEPRECATED_LABELS = Map.of(
+    private static final Map<String, String> DEPRECATED_LABEL_REPLACEMENTS = Map.of(
             "failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone",
             "failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region",
             "beta.kubernetes.io/os", "kubernetes.io/os",
             "beta.kubernetes.io/arch", "kubernetes.io/arch",
             "beta.kubernetes.io/instance-type", "node.kubernetes.io/instance-type");
 
-    private static final Map<String, String> DEPRECATED_SOURCES = new TreeMap<>(Map.of(
+    private static final Map<String, String> DEPRECATED_SOURCE_WARNINGS = new TreeMap<>(Map.of(
             "cephfs", "deprecated in v1.28, non-functional in v1.31+",
             "flocker", "deprecated in v1.22, non-functional in v1.25+",
             "glusterfs", "deprecated in v1.25, non-functional in v1.26+",
@@ -75,7 +75,7 @@ final class PersistentVolumeStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        new PersistentVolumeRules(Field.of(object).get("spec"), false, FieldValidator.into(errors)).check();
+        new PersistentVolumeRules(Field.of(object).get("spec"), false, FieldValidator.reportingTo(errors)).validate();
         requireCsiForAttributesClass(Field.of(object).get("spec"), errors);
     }
 
@@ -91,35 +91,35 @@ final class PersistentVolumeStrategy extends KindStrategy {
         Field before = Field.of(old).get("spec");
         // kube-apiserver validates the spec twice, and reports each error twice.
         for (int i = 0; i < 2; i++) {
-            new PersistentVolumeRules(now, false, FieldValidator.into(errors)).check();
+            new PersistentVolumeRules(now, false, FieldValidator.reportingTo(errors)).validate();
             if (!now.get("volumeAttributesClassName").semanticallyEquals(before.get("volumeAttributesClassName"))) {
                 requireCsiForAttributesClass(now, errors);
             }
         }
         validateSourceUpdate(now, before, errors);
-        FieldValidator.into(errors)
+        FieldValidator.reportingTo(errors)
                 .validateImmutable(
                         now.get("volumeMode").withPath(FieldPath.of("volumeMode")), before.get("volumeMode"));
         Field affinity = now.get("nodeAffinity");
         boolean retained = before.get("nodeAffinity").isAbsent()
                 || affinity.semanticallyEquals(before.get("nodeAffinity"))
-                || affinity.semanticallyEquals(Field.of(withStableLabels(before.get("nodeAffinity"))));
+                || affinity.semanticallyEquals(Field.of(replaceBetaLabels(before.get("nodeAffinity"))));
         if (!retained) {
             errors.invalid(
                     FieldPath.of("nodeAffinity"),
                     affinity.isAbsent() ? null : GoStructFormat.format("VolumeNodeAffinity", affinity.value()),
                     "field is immutable, except for updating from beta label to GA");
         }
-        VolumeClasses.checkVolumeChange(now, before, errors);
+        VolumeClasses.validatePvAttributesClassUpdate(now, before, errors);
     }
 
     private static void validateSourceUpdate(Field updated, Field before, FieldErrors errors) {
         JsonNode spec = updated.value().deepCopy();
         // The Secret for volume expansion may be added later.
         if (spec.path("csi") instanceof ObjectNode retained
-                && before.get("csi", EXPAND_SECRET_REF).isAbsent()
+                && before.get("csi", EXPAND_SECRET_REF_FIELD).isAbsent()
                 && before.get("csi").isPresent()) {
-            retained.remove(EXPAND_SECRET_REF);
+            retained.remove(EXPAND_SECRET_REF_FIELD);
         }
         if (!PersistentVolumeSources.haveSameSource(Field.of(spec), before)) {
             String difference = GoStructFormat.diff("PersistentVolumeSource", before.value(), spec);
@@ -129,9 +129,9 @@ final class PersistentVolumeStrategy extends KindStrategy {
         }
     }
 
-    private static ObjectNode withStableLabels(Field affinity) {
+    private static ObjectNode replaceBetaLabels(Field affinity) {
         String text = Json.text(affinity.value());
-        for (Map.Entry<String, String> label : DEPRECATED_LABELS.entrySet()) {
+        for (Map.Entry<String, String> label : DEPRECATED_LABEL_REPLACEMENTS.entrySet()) {
             text = text.replace("\"" + label.getKey() + "\"", "\"" + label.getValue() + "\"");
         }
         return Json.parse(text) instanceof ObjectNode object ? object : Json.object();
@@ -139,14 +139,14 @@ final class PersistentVolumeStrategy extends KindStrategy {
 
     @Override
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-        VolumeClasses.warnAboutAnnotations(object, warn);
+        VolumeClasses.addDeprecatedAnnotationWarnings(object, warn);
         Field spec = Field.of(object).get("spec");
         if (spec.get("persistentVolumeReclaimPolicy").hasValue("Recycle")) {
             warn.accept(
                     "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended"
                             + " approach is to use dynamic provisioning.");
         }
-        DEPRECATED_SOURCES.forEach((source, since) -> {
+        DEPRECATED_SOURCE_WARNINGS.forEach((source, since) -> {
             if (spec.get(source).isPresent()) {
                 warn.accept(spec.get(source).path() + ": " + since);
             }
@@ -157,7 +157,8 @@ final class PersistentVolumeStrategy extends KindStrategy {
     private static void warnAboutDeprecatedLabels(Field terms, Consumer<String> warn) {
         for (Field term : terms.items()) {
             for (Field expression : term.get("matchExpressions").items()) {
-                String newer = DEPRECATED_LABELS.get(expression.get("key").text());
+                String newer =
+                        DEPRECATED_LABEL_REPLACEMENTS.get(expression.get("key").text());
                 if (newer != null) {
                     String since = newer.startsWith("topology") || newer.startsWith("node.") ? "v1.17" : "v1.14";
                     warn.accept(expression.get("key").path() + ": "

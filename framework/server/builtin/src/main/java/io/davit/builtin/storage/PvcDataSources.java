@@ -21,7 +21,7 @@ final class PvcDataSources {
         }
         boolean used = before != null && before.hasNonNull("dataSource");
         Field source = Field.of(spec).get("dataSource");
-        if (!used && source.isPresent() && !isVolumeOrSnapshot(source)) {
+        if (!used && source.isPresent() && !isPvcOrSnapshot(source)) {
             spec.remove("dataSource");
         }
         if (spec.get("dataSource") instanceof ObjectNode older && !spec.hasNonNull("dataSourceRef")) {
@@ -31,21 +31,21 @@ final class PvcDataSources {
         }
     }
 
-    private static boolean isVolumeOrSnapshot(Field source) {
+    private static boolean isPvcOrSnapshot(Field source) {
         String group = source.get("apiGroup").text();
         return (group.isEmpty() && source.get("kind").hasValue("PersistentVolumeClaim"))
                 || (group.equals("snapshot.storage.k8s.io")
                         && source.get("kind").hasValue("VolumeSnapshot"));
     }
 
-    static void check(Field spec, FieldValidator fieldValidator) {
+    static void validate(Field spec, FieldValidator fieldValidator) {
         Field source = spec.get("dataSource");
         Field reference = spec.get("dataSourceRef");
         for (Field each : List.of(source, reference)) {
             if (each.isPresent()) {
                 fieldValidator.requireNonEmpty(each.get("name"));
                 fieldValidator.requireNonEmpty(each.get("kind"));
-                validateGroup(each, fieldValidator);
+                validateApiGroup(each, fieldValidator);
             }
         }
         boolean same = List.of("apiGroup", "kind", "name").stream()
@@ -56,7 +56,7 @@ final class PvcDataSources {
         }
     }
 
-    private static void validateGroup(Field source, FieldValidator fieldValidator) {
+    private static void validateApiGroup(Field source, FieldValidator fieldValidator) {
         Field group = source.get("apiGroup");
         if (!group.isZero()) {
             fieldValidator.validateString(group, Names::dns1123Subdomain);

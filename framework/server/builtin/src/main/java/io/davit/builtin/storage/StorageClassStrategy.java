@@ -36,7 +36,7 @@ final class StorageClassStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field storageClass = Field.of(object);
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         StorageRules.validateProvisioner(storageClass.get("provisioner"), fieldValidator);
         StorageRules.validateParameters(storageClass.get("parameters"), fieldValidator);
         if (!storageClass.get("reclaimPolicy").isZero()) {
@@ -75,7 +75,7 @@ final class StorageClassStrategy extends KindStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, errors);
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field now = Field.of(object);
         Field before = Field.of(old);
         boolean none = now.get("parameters").size() + before.get("parameters").size() == 0;

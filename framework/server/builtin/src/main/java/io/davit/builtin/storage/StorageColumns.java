@@ -16,83 +16,86 @@ final class StorageColumns {
 
     private StorageColumns() {}
 
-    static TablePrinter forVolumes() {
+    static TablePrinter forPersistentVolumes() {
         return TablePrinterBuilder.withNameColumn()
                 .textColumn(
                         "Capacity",
                         "The capacity of the volume.",
-                        v -> Cells.textOr("0", v, "spec", "capacity", "storage"))
+                        v -> Cells.stringOr("0", v, "spec", "capacity", "storage"))
                 .textColumn(
                         "Access Modes",
                         "The access modes of the volume.",
-                        v -> formatAccessModes(Cells.at(v, "spec", "accessModes")))
+                        v -> formatAccessModes(Cells.nodeAt(v, "spec", "accessModes")))
                 .textColumn(
                         "Reclaim Policy",
                         "What happens to the volume when its claim is deleted.",
-                        v -> Cells.text(v, "spec", "persistentVolumeReclaimPolicy"))
+                        v -> Cells.stringAt(v, "spec", "persistentVolumeReclaimPolicy"))
                 .textColumn("Status", "The phase of the volume.", StorageColumns::formatPhase)
-                .textColumn("Claim", "The claim to which the volume is bound.", StorageColumns::formatClaim)
-                .textColumn("StorageClass", "The name of the StorageClass.", StorageColumns::className)
+                .textColumn("Claim", "The claim to which the volume is bound.", StorageColumns::formatClaimRef)
+                .textColumn("StorageClass", "The name of the StorageClass.", StorageColumns::storageClassName)
                 .textColumn(
                         "VolumeAttributesClass",
                         "The name of the VolumeAttributesClass.",
-                        v -> Cells.textOr(Cells.UNSET, v, "spec", "volumeAttributesClassName"))
-                .textColumn("Reason", "The reason for a failure of the volume.", v -> Cells.text(v, "status", "reason"))
+                        v -> Cells.stringOr(Cells.UNSET, v, "spec", "volumeAttributesClassName"))
+                .textColumn(
+                        "Reason", "The reason for a failure of the volume.", v -> Cells.stringAt(v, "status", "reason"))
                 .ageColumn()
                 .beginWideColumns()
                 .textColumn(
                         "VolumeMode",
                         "The volume mode: Filesystem or Block.",
-                        v -> Cells.textOr(Cells.UNSET, v, "spec", "volumeMode"))
+                        v -> Cells.stringOr(Cells.UNSET, v, "spec", "volumeMode"))
                 .build();
     }
 
-    static TablePrinter forClaims() {
+    static TablePrinter forPersistentVolumeClaims() {
         return TablePrinterBuilder.withNameColumn()
                 .textColumn("Status", "The phase of the claim.", StorageColumns::formatPhase)
                 .textColumn(
-                        "Volume", "The volume to which the claim is bound.", c -> Cells.text(c, "spec", "volumeName"))
+                        "Volume",
+                        "The volume to which the claim is bound.",
+                        c -> Cells.stringAt(c, "spec", "volumeName"))
                 .textColumn(
                         "Capacity",
                         "The capacity of the bound volume.",
-                        c -> isBound(c) ? Cells.textOr("0", c, "status", "capacity", "storage") : "")
+                        c -> isBound(c) ? Cells.stringOr("0", c, "status", "capacity", "storage") : "")
                 .textColumn(
                         "Access Modes",
                         "The access modes of the bound volume.",
-                        c -> isBound(c) ? formatAccessModes(Cells.at(c, "status", "accessModes")) : "")
-                .textColumn("StorageClass", "The name of the requested StorageClass.", StorageColumns::className)
+                        c -> isBound(c) ? formatAccessModes(Cells.nodeAt(c, "status", "accessModes")) : "")
+                .textColumn("StorageClass", "The name of the requested StorageClass.", StorageColumns::storageClassName)
                 .textColumn(
                         "VolumeAttributesClass",
                         "The name of the requested VolumeAttributesClass.",
-                        c -> Cells.textOr(Cells.UNSET, c, "spec", "volumeAttributesClassName"))
+                        c -> Cells.stringOr(Cells.UNSET, c, "spec", "volumeAttributesClassName"))
                 .ageColumn()
                 .beginWideColumns()
                 .textColumn(
                         "VolumeMode",
                         "The requested volume mode: Filesystem or Block.",
-                        c -> Cells.textOr(Cells.UNSET, c, "spec", "volumeMode"))
+                        c -> Cells.stringOr(Cells.UNSET, c, "spec", "volumeMode"))
                 .build();
     }
 
-    private static boolean isBound(ObjectNode claim) {
-        return !Cells.text(claim, "spec", "volumeName").isEmpty();
+    private static boolean isBound(ObjectNode pvc) {
+        return !Cells.stringAt(pvc, "spec", "volumeName").isEmpty();
     }
 
     private static String formatPhase(ObjectNode object) {
-        return Cells.isTerminating(object) ? "Terminating" : Cells.text(object, "status", "phase");
+        return Cells.isTerminating(object) ? "Terminating" : Cells.stringAt(object, "status", "phase");
     }
 
-    private static String formatClaim(ObjectNode volume) {
-        JsonNode claim = Cells.at(volume, "spec", "claimRef");
-        return claim.isObject() ? Cells.text(claim, "namespace") + "/" + Cells.text(claim, "name") : "";
+    private static String formatClaimRef(ObjectNode volume) {
+        JsonNode claim = Cells.nodeAt(volume, "spec", "claimRef");
+        return claim.isObject() ? Cells.stringAt(claim, "namespace") + "/" + Cells.stringAt(claim, "name") : "";
     }
 
     /** Returns the storage class name. The beta annotation takes precedence over the field. */
-    private static String className(ObjectNode object) {
+    private static String storageClassName(ObjectNode object) {
         String[] annotation = {"metadata", "annotations", "volume.beta.kubernetes.io/storage-class"};
-        return Cells.has(object, annotation)
-                ? Cells.text(object, annotation)
-                : Cells.text(object, "spec", "storageClassName");
+        return Cells.hasField(object, annotation)
+                ? Cells.stringAt(object, annotation)
+                : Cells.stringAt(object, "spec", "storageClassName");
     }
 
     private static String formatAccessModes(JsonNode modes) {
@@ -114,21 +117,23 @@ final class StorageColumns {
                         "storageclass.kubernetes.io/is-default-class",
                         "storageclass.beta.kubernetes.io/is-default-class"))
                 .textColumn(
-                        "Provisioner", "The provisioner that creates the volumes.", c -> Cells.text(c, "provisioner"))
+                        "Provisioner",
+                        "The provisioner that creates the volumes.",
+                        c -> Cells.stringAt(c, "provisioner"))
                 .textColumn(
                         "ReclaimPolicy",
                         "What happens to a volume when its claim is deleted.",
-                        c -> Cells.textOr("Delete", c, "reclaimPolicy"))
+                        c -> Cells.stringOr("Delete", c, "reclaimPolicy"))
                 .textColumn(
                         "VolumeBindingMode",
                         "When volumes are provisioned and bound.",
-                        c -> Cells.textOr("Immediate", c, "volumeBindingMode"))
+                        c -> Cells.stringOr("Immediate", c, "volumeBindingMode"))
                 .column(
                         "AllowVolumeExpansion",
                         "string",
                         "",
                         "Whether volumes can be expanded.",
-                        (c, now) -> BooleanNode.valueOf(Cells.flag(c, "allowVolumeExpansion")))
+                        (c, now) -> BooleanNode.valueOf(Cells.booleanAt(c, "allowVolumeExpansion")))
                 .ageColumn()
                 .build();
     }
@@ -136,7 +141,7 @@ final class StorageColumns {
     static TablePrinter forAttributesClasses() {
         return TablePrinterBuilder.withNameColumn(
                         c -> nameWithDefaultMarker(c, "volumeattributesclass.alpha.kubernetes.io/is-default-class"))
-                .textColumn("DriverName", "The name of the CSI driver.", c -> Cells.text(c, "driverName"))
+                .textColumn("DriverName", "The name of the CSI driver.", c -> Cells.stringAt(c, "driverName"))
                 .ageColumn()
                 .build();
     }
@@ -146,25 +151,27 @@ final class StorageColumns {
         boolean isDefault = false;
         for (String each : annotations) {
             isDefault = isDefault
-                    || Cells.text(object, "metadata", "annotations", each).equals("true");
+                    || Cells.stringAt(object, "metadata", "annotations", each).equals("true");
         }
         return Cells.name(object) + (isDefault ? " (default)" : "");
     }
 
-    static TablePrinter forAttachments() {
+    static TablePrinter forVolumeAttachments() {
         return TablePrinterBuilder.withNameColumn()
                 .column(
                         "Attacher",
                         "string",
                         "name",
                         "The driver that attaches the volume.",
-                        (a, now) -> StringNode.valueOf(Cells.text(a, "spec", "attacher")))
+                        (a, now) -> StringNode.valueOf(Cells.stringAt(a, "spec", "attacher")))
                 .textColumn(
                         "PV",
                         "The name of the PersistentVolume.",
-                        a -> Cells.text(a, "spec", "source", "persistentVolumeName"))
-                .textColumn("Node", "The node to which the volume is attached.", a -> Cells.text(a, "spec", "nodeName"))
-                .booleanColumn("Attached", "Whether the volume is attached.", a -> Cells.flag(a, "status", "attached"))
+                        a -> Cells.stringAt(a, "spec", "source", "persistentVolumeName"))
+                .textColumn(
+                        "Node", "The node to which the volume is attached.", a -> Cells.stringAt(a, "spec", "nodeName"))
+                .booleanColumn(
+                        "Attached", "Whether the volume is attached.", a -> Cells.booleanAt(a, "status", "attached"))
                 .ageColumn()
                 .build();
     }
@@ -174,15 +181,15 @@ final class StorageColumns {
                 .booleanColumn(
                         "AttachRequired",
                         "Whether volumes have to be attached.",
-                        d -> Cells.at(d, "spec", "attachRequired").asBoolean(true))
+                        d -> Cells.nodeAt(d, "spec", "attachRequired").asBoolean(true))
                 .booleanColumn(
                         "PodInfoOnMount",
                         "Whether the driver receives pod information on mount.",
-                        d -> Cells.flag(d, "spec", "podInfoOnMount"))
+                        d -> Cells.booleanAt(d, "spec", "podInfoOnMount"))
                 .booleanColumn(
                         "StorageCapacity",
                         "Whether the scheduler considers the driver's storage capacity.",
-                        d -> Cells.flag(d, "spec", "storageCapacity"))
+                        d -> Cells.booleanAt(d, "spec", "storageCapacity"))
                 .textColumn(
                         "TokenRequests",
                         "The audiences of the service account tokens that the driver receives.",
@@ -190,19 +197,19 @@ final class StorageColumns {
                 .booleanColumn(
                         "RequiresRepublish",
                         "Whether volumes are republished periodically.",
-                        d -> Cells.flag(d, "spec", "requiresRepublish"))
+                        d -> Cells.booleanAt(d, "spec", "requiresRepublish"))
                 .textColumn("Modes", "The supported volume lifecycle modes.", StorageColumns::formatModes)
                 .ageColumn()
                 .build();
     }
 
     private static String formatAudiences(ObjectNode driver) {
-        JsonNode requests = Cells.at(driver, "spec", "tokenRequests");
+        JsonNode requests = Cells.nodeAt(driver, "spec", "tokenRequests");
         return requests.isArray() ? Cells.join(requests, "audience") : Cells.UNSET;
     }
 
     private static String formatModes(ObjectNode driver) {
-        String modes = Cells.join(Cells.at(driver, "spec", "volumeLifecycleModes"));
+        String modes = Cells.join(Cells.nodeAt(driver, "spec", "volumeLifecycleModes"));
         return modes.isEmpty() ? Cells.NONE : modes;
     }
 
@@ -211,7 +218,7 @@ final class StorageColumns {
                 .integerColumn(
                         "Drivers",
                         "The number of CSI drivers on the node.",
-                        n -> Cells.at(n, "spec", "drivers").size())
+                        n -> Cells.nodeAt(n, "spec", "drivers").size())
                 .ageColumn()
                 .build();
     }

@@ -15,14 +15,14 @@ public final class StorageKinds {
                         .namespaced()
                         .shortNames("pvc")
                         .subresource("status")
-                        .columns(StorageColumns::forClaims)
+                        .columns(StorageColumns::forPersistentVolumeClaims)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
                         .withStrategy(new PersistentVolumeClaimStrategy()),
                 BuiltInKind.of("v1", "PersistentVolume", "persistentvolumes")
                         .shortNames("pv")
                         .subresource("status")
-                        .columns(StorageColumns::forVolumes)
+                        .columns(StorageColumns::forPersistentVolumes)
                         .returnsDeletedObject()
                         .metadataChecks(1, 2, 2)
                         .withStrategy(new PersistentVolumeStrategy(Clock.systemUTC())),
@@ -52,7 +52,7 @@ public final class StorageKinds {
                         .withStrategy(new StorageClassStrategy()),
                 BuiltInKind.of("storage.k8s.io/v1", "VolumeAttachment", "volumeattachments")
                         .subresource("status")
-                        .columns(StorageColumns::forAttachments)
+                        .columns(StorageColumns::forVolumeAttachments)
                         .requiresResourceVersion()
                         .returnsDeletedObject()
                         .metadataChecks(1, 1, 1)

@@ -77,10 +77,10 @@ final class StorageRules {
             fieldValidator.errors().tooLong(parameters.path(), MAX_PARAMETERS);
             return;
         }
-        validateSizedMap(parameters, fieldValidator);
+        validateMapKeysAndSize(parameters, fieldValidator);
     }
 
-    static void validateSizedMap(Field map, FieldValidator fieldValidator) {
+    static void validateMapKeysAndSize(Field map, FieldValidator fieldValidator) {
         long bytes = 0;
         for (Field.Entry entry : map.entries()) {
             if (entry.key().isEmpty()) {

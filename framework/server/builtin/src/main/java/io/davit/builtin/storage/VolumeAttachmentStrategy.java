@@ -29,11 +29,11 @@ final class VolumeAttachmentStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         StorageRules.validateDriverName(spec.get("attacher"), fieldValidator);
         validateSource(spec.get("source"), fieldValidator);
         fieldValidator.validateString(spec.get("nodeName"), Names::dns1123Subdomain);
-        checkStatus(Field.of(object).get("status"), fieldValidator);
+        validateStatusFields(Field.of(object).get("status"), fieldValidator);
         Field volume = spec.get("source", "persistentVolumeName");
         if (volume.isPresent()) {
             fieldValidator.validateString(volume, Names::dns1123Subdomain);
@@ -52,12 +52,12 @@ final class VolumeAttachmentStrategy extends KindStrategy {
                 fieldValidator.required(name, "must specify non empty persistentVolumeName");
             }
         } else {
-            new PersistentVolumeRules(inline, true, fieldValidator).check();
+            new PersistentVolumeRules(inline, true, fieldValidator).validate();
         }
     }
 
-    private static void checkStatus(Field status, FieldValidator fieldValidator) {
-        StorageRules.validateSizedMap(status.get("attachmentMetadata"), fieldValidator);
+    private static void validateStatusFields(Field status, FieldValidator fieldValidator) {
+        StorageRules.validateMapKeysAndSize(status.get("attachmentMetadata"), fieldValidator);
         for (String error : List.of("attachError", "detachError")) {
             fieldValidator.validateMaxLength(status.get(error, "message"), MAX_MESSAGE_LENGTH);
         }
@@ -66,7 +66,7 @@ final class VolumeAttachmentStrategy extends KindStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field now = Field.of(object).get("spec");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         fieldValidator.requireNonEmpty(now.get("attacher"));
         validateSource(now.get("source"), fieldValidator);
         fieldValidator.validateString(now.get("nodeName"), Names::dns1123Subdomain);
@@ -79,11 +79,11 @@ final class VolumeAttachmentStrategy extends KindStrategy {
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field status = Field.of(object).get("status");
-        FieldValidator fieldValidator = FieldValidator.into(errors);
-        checkStatus(status, fieldValidator);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
+        validateStatusFields(status, fieldValidator);
         for (String error : List.of("attachError", "detachError")) {
             Field code = status.get(error, "errorCode");
-            if (code.number() < 0 && !code.semanticallyEquals(Field.of(old).get("status", error, "errorCode"))) {
+            if (code.longValue() < 0 && !code.semanticallyEquals(Field.of(old).get("status", error, "errorCode"))) {
                 fieldValidator.invalid(code, "must be between 0 and " + Integer.MAX_VALUE + ", inclusive");
             }
         }

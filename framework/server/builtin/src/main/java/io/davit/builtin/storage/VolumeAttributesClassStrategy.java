@@ -17,7 +17,7 @@ final class VolumeAttributesClassStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field parameters = Field.of(object).get("parameters");
         StorageRules.validateProvisioner(Field.of(object).get("driverName"), fieldValidator);
         if (parameters.size() == 0) {

@@ -8,13 +8,13 @@ import tools.jackson.databind.node.ObjectNode;
 /** The handling of storage classes and attributes classes that PersistentVolumes and PVCs share. */
 final class VolumeClasses {
 
-    static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
-    private static final String MOUNT_ANNOTATION = "volume.beta.kubernetes.io/mount-options";
+    static final String STORAGE_CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
+    private static final String MOUNT_OPTIONS_ANNOTATION = "volume.beta.kubernetes.io/mount-options";
 
     private VolumeClasses() {}
 
     /** The VolumeAttributesClass of a volume can be replaced but not removed. */
-    static void checkVolumeChange(Field spec, Field before, FieldErrors errors) {
+    static void validatePvAttributesClassUpdate(Field spec, Field before, FieldErrors errors) {
         Field name = spec.get("volumeAttributesClassName");
         if (name.isAbsent() && !before.get("volumeAttributesClassName").isZero()) {
             errors.forbidden(name.path(), "update from non-nil value to nil is forbidden");
@@ -22,11 +22,11 @@ final class VolumeClasses {
     }
 
     /** That of a claim can be removed until one has been applied. */
-    static void checkClaimChange(Field spec, Field oldClaim, FieldErrors errors) {
+    static void validatePvcAttributesClassUpdate(Field spec, Field oldPvc, FieldErrors errors) {
         Field name = spec.get("volumeAttributesClassName");
         boolean applied =
-                oldClaim.get("status", "currentVolumeAttributesClassName").isPresent();
-        if (applied && name.isZero() && !name.semanticallyEquals(oldClaim.get("spec", "volumeAttributesClassName"))) {
+                oldPvc.get("status", "currentVolumeAttributesClassName").isPresent();
+        if (applied && name.isZero() && !name.semanticallyEquals(oldPvc.get("spec", "volumeAttributesClassName"))) {
             errors.forbidden(
                     name.path(),
                     "update to %s is forbidden when status.currentVolumeAttributesClassName is not nil"
@@ -34,14 +34,14 @@ final class VolumeClasses {
         }
     }
 
-    static void warnAboutAnnotations(ObjectNode object, Consumer<String> warn) {
+    static void addDeprecatedAnnotationWarnings(ObjectNode object, Consumer<String> warn) {
         Field annotations = Field.of(object).get("metadata", "annotations");
-        if (annotations.key(CLASS_ANNOTATION).isPresent()) {
-            warn.accept(annotations.key(CLASS_ANNOTATION).path()
+        if (annotations.getMapValue(STORAGE_CLASS_ANNOTATION).isPresent()) {
+            warn.accept(annotations.getMapValue(STORAGE_CLASS_ANNOTATION).path()
                     + ": deprecated since v1.8; use \"storageClassName\" attribute instead");
         }
-        if (annotations.key(MOUNT_ANNOTATION).isPresent()) {
-            warn.accept(annotations.key(MOUNT_ANNOTATION).path()
+        if (annotations.getMapValue(MOUNT_OPTIONS_ANNOTATION).isPresent()) {
+            warn.accept(annotations.getMapValue(MOUNT_OPTIONS_ANNOTATION).path()
                     + ": deprecated since v1.31; use \"mountOptions\" attribute instead");
         }
     }

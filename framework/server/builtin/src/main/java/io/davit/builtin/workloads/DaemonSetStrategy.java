@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck {
 
-    private static final String TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
+    private static final String TEMPLATE_GENERATION_ANNOTATION = "deprecated.daemonset.template.generation";
     private static final List<String> STATUS_COUNT_FIELDS = List.of(
             "currentNumberScheduled",
             "numberMisscheduled",
@@ -45,30 +45,30 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
         ObjectNode strategy = Defaulting.ensureObject(spec, "updateStrategy");
         Defaulting.defaultString(strategy, "type", "RollingUpdate");
         boolean rolls = strategy.path("type").asString("").equals("RollingUpdate");
-        ObjectNode rolling = rolls
+        ObjectNode rollingUpdate = rolls
                 ? Defaulting.ensureObject(strategy, "rollingUpdate")
                 : Defaulting.objectOrNull(strategy, "rollingUpdate");
-        if (rolling != null) {
-            setIfAbsent(rolling, "maxUnavailable", rolls ? 1 : 0);
-            setIfAbsent(rolling, "maxSurge", 0);
+        if (rollingUpdate != null) {
+            setIfAbsent(rollingUpdate, "maxUnavailable", rolls ? 1 : 0);
+            setIfAbsent(rollingUpdate, "maxSurge", 0);
         }
         Defaulting.defaultNumber(spec, "revisionHistoryLimit", 10);
         PodSpecDefaults.apply(Defaulting.ensureObject(Defaulting.ensureObject(spec, "template"), "spec"));
         // Kubernetes keeps this number in its internal type, and always writes it to the annotation.
-        if (!Meta.of(object).annotations().containsKey(TEMPLATE_GENERATION)) {
-            Meta.of(object).annotation(TEMPLATE_GENERATION, "0");
+        if (!Meta.of(object).annotations().containsKey(TEMPLATE_GENERATION_ANNOTATION)) {
+            Meta.of(object).annotation(TEMPLATE_GENERATION_ANNOTATION, "0");
         }
     }
 
-    private static void setIfAbsent(ObjectNode rolling, String field, int value) {
-        if (!WorkloadRules.isSet(rolling.get(field))) {
-            rolling.put(field, value);
+    private static void setIfAbsent(ObjectNode rollingUpdate, String field, int value) {
+        if (!WorkloadRules.isSet(rollingUpdate.get(field))) {
+            rollingUpdate.put(field, value);
         }
     }
 
     @Override
     protected ObjectNode newStatus() {
-        return WorkloadRules.zeroStatus(
+        return WorkloadRules.statusWithZeroCounts(
                 "currentNumberScheduled", "numberMisscheduled", "desiredNumberScheduled", "numberReady");
     }
 
@@ -76,7 +76,7 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
     protected void beforeCreate(ObjectNode object) {
         super.beforeCreate(object);
         long requested = templateGeneration(object);
-        Meta.of(object).annotation(TEMPLATE_GENERATION, Long.toString(Math.max(1, requested)));
+        Meta.of(object).annotation(TEMPLATE_GENERATION_ANNOTATION, Long.toString(Math.max(1, requested)));
     }
 
     @Override
@@ -85,40 +85,41 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
         long before = templateGeneration(old);
         boolean changed = !SemanticEquality.equal(
                 object.path("spec").get("template"), old.path("spec").get("template"));
-        Meta.of(object).annotation(TEMPLATE_GENERATION, Long.toString(changed ? before + 1 : before));
+        Meta.of(object).annotation(TEMPLATE_GENERATION_ANNOTATION, Long.toString(changed ? before + 1 : before));
     }
 
     @Override
     protected void beforeStatusUpdate(ObjectNode object, ObjectNode old) {
-        Meta.of(object).annotation(TEMPLATE_GENERATION, Long.toString(templateGeneration(old)));
+        Meta.of(object).annotation(TEMPLATE_GENERATION_ANNOTATION, Long.toString(templateGeneration(old)));
     }
 
     @Override
     public String decodingError(ObjectNode body) {
-        String text = Meta.of(body).annotations().get(TEMPLATE_GENERATION);
-        return text == null ? "" : NumericAnnotation.problem(text);
+        String text = Meta.of(body).annotations().get(TEMPLATE_GENERATION_ANNOTATION);
+        return text == null ? "" : NumericAnnotation.findParseError(text);
     }
 
     private static long templateGeneration(ObjectNode object) {
-        return NumericAnnotation.parseOrZero(Meta.of(object).annotations().getOrDefault(TEMPLATE_GENERATION, ""));
+        return NumericAnnotation.parseOrZero(
+                Meta.of(object).annotations().getOrDefault(TEMPLATE_GENERATION_ANNOTATION, ""));
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field spec = Field.of(object).get("spec");
         Field template = spec.get("template");
         Field selectorField = spec.get("selector");
         fieldValidator.validateLabelSelector(selectorField);
         LabelSelector selector = WorkloadRules.parseSelector(selectorField);
         if (selector != null) {
-            WorkloadRules.validateMatches(selector, template, fieldValidator);
+            WorkloadRules.validateSelectorMatchesTemplate(selector, template, fieldValidator);
         }
         if (selectorField.isPresent()) {
-            WorkloadRules.validateNotEmpty(selectorField, "daemonset", fieldValidator);
+            WorkloadRules.validateSelectorNotEmpty(selectorField, "daemonset", fieldValidator);
         }
-        PodTemplateRules.check(template, errors);
-        PodTemplateRules.validateRestartsAlways(template, "DaemonSet", fieldValidator);
+        PodTemplateRules.validateTemplate(template, errors);
+        PodTemplateRules.validateRestartPolicyAlways(template, "DaemonSet", fieldValidator);
         fieldValidator.validateNonNegative(spec.get("minReadySeconds"));
         fieldValidator.validateNonNegative(FieldPath.of("spec", "templateGeneration"), templateGeneration(object));
         validateStrategy(spec.get("updateStrategy"), fieldValidator);
@@ -141,16 +142,16 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
         }
     }
 
-    private static void validateRollingUpdate(Field rolling, FieldValidator fieldValidator) {
-        Field unavailable = rolling.get("maxUnavailable");
-        Field surge = rolling.get("maxSurge");
+    private static void validateRollingUpdate(Field rollingUpdate, FieldValidator fieldValidator) {
+        Field unavailable = rollingUpdate.get("maxUnavailable");
+        Field surge = rollingUpdate.get("maxSurge");
         WorkloadRules.validateIntOrPercent(unavailable, fieldValidator);
         WorkloadRules.validateIntOrPercent(surge, fieldValidator);
         boolean hasUnavailable = WorkloadRules.intOrPercentValue(unavailable) != 0;
-        boolean more = WorkloadRules.intOrPercentValue(surge) != 0;
-        if (hasUnavailable && more) {
+        boolean hasSurge = WorkloadRules.intOrPercentValue(surge) != 0;
+        if (hasUnavailable && hasSurge) {
             fieldValidator.invalid(surge, "may not be set when maxUnavailable is non-zero");
-        } else if (!hasUnavailable && !more) {
+        } else if (!hasUnavailable && !hasSurge) {
             fieldValidator.required(unavailable, "cannot be 0 when maxSurge is 0");
         }
         WorkloadRules.validateAtMost100Percent(unavailable, fieldValidator);
@@ -161,13 +162,14 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field before = Field.of(old).get("spec");
-        WorkloadRules.validateImmutable("selector", Field.of(object).get("spec"), before, FieldValidator.into(errors));
+        WorkloadRules.validateImmutable(
+                "selector", Field.of(object).get("spec"), before, FieldValidator.reportingTo(errors));
         validate(object, errors);
     }
 
     @Override
-    void validateCounts(Field status, Field old, FieldValidator fieldValidator) {
-        ReplicaCounts.validateCollisions(status, old, fieldValidator);
+    void validateReplicaCounts(Field status, Field old, FieldValidator fieldValidator) {
+        ReplicaCounts.validateCollisionCount(status, old, fieldValidator);
     }
 
     @Override

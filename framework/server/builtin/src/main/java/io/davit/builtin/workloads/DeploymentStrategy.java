@@ -43,9 +43,9 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
         ObjectNode strategy = Defaulting.ensureObject(spec, "strategy");
         Defaulting.defaultString(strategy, "type", "RollingUpdate");
         if (strategy.path("type").asString("").equals("RollingUpdate")) {
-            ObjectNode rolling = Defaulting.ensureObject(strategy, "rollingUpdate");
-            defaultTo25Percent(rolling, "maxUnavailable");
-            defaultTo25Percent(rolling, "maxSurge");
+            ObjectNode rollingUpdate = Defaulting.ensureObject(strategy, "rollingUpdate");
+            defaultTo25Percent(rollingUpdate, "maxUnavailable");
+            defaultTo25Percent(rollingUpdate, "maxSurge");
         }
         Defaulting.defaultNumber(spec, "revisionHistoryLimit", 10);
         Defaulting.defaultNumber(spec, "progressDeadlineSeconds", 600);
@@ -55,22 +55,22 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
     @Override
     public String decodingError(ObjectNode body) {
         String revision = Meta.of(body).annotations().getOrDefault(ROLLBACK_ANNOTATION, "");
-        String problem = revision.isEmpty() ? "" : NumericAnnotation.problem(revision);
+        String problem = revision.isEmpty() ? "" : NumericAnnotation.findParseError(revision);
         return problem.isEmpty()
                 ? ""
                 : "failed to parse annotation[" + ROLLBACK_ANNOTATION + "]=" + revision + " as int64: " + problem;
     }
 
-    private static void defaultTo25Percent(ObjectNode rolling, String field) {
-        if (!WorkloadRules.isSet(rolling.get(field))) {
-            rolling.put(field, "25%");
+    private static void defaultTo25Percent(ObjectNode rollingUpdate, String field) {
+        if (!WorkloadRules.isSet(rollingUpdate.get(field))) {
+            rollingUpdate.put(field, "25%");
         }
     }
 
     /** Annotations are copied to ReplicaSets, so changing them increments the generation. */
     @Override
-    protected boolean contentChanged(ObjectNode object, ObjectNode old) {
-        return super.contentChanged(object, old)
+    protected boolean hasContentChanged(ObjectNode object, ObjectNode old) {
+        return super.hasContentChanged(object, old)
                 || !SemanticEquality.equal(
                         object.path("metadata").get("annotations"),
                         old.path("metadata").get("annotations"));
@@ -83,7 +83,7 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field spec = Field.of(object).get("spec");
         fieldValidator.validateNonNegative(spec.get("replicas"));
         WorkloadRules.requireSelector(spec.get("selector"), "deployment", fieldValidator);
@@ -94,21 +94,21 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
         Field deadline = spec.get("progressDeadlineSeconds");
         if (deadline.isPresent()) {
             fieldValidator.validateNonNegative(deadline);
-            if (deadline.number() <= spec.get("minReadySeconds").number()) {
+            if (deadline.longValue() <= spec.get("minReadySeconds").longValue()) {
                 fieldValidator.invalid(deadline, "must be greater than minReadySeconds");
             }
         }
     }
 
     private static void validateStrategy(Field strategy, FieldValidator fieldValidator) {
-        Field rolling = strategy.get("rollingUpdate");
+        Field rollingUpdate = strategy.get("rollingUpdate");
         switch (strategy.get("type").text()) {
             case "Recreate" -> {
-                if (rolling.isPresent()) {
-                    fieldValidator.forbidden(rolling, "may not be specified when strategy `type` is 'Recreate'");
+                if (rollingUpdate.isPresent()) {
+                    fieldValidator.forbidden(rollingUpdate, "may not be specified when strategy `type` is 'Recreate'");
                 }
             }
-            case "RollingUpdate" -> validateRollingUpdate(rolling, fieldValidator);
+            case "RollingUpdate" -> validateRollingUpdate(rollingUpdate, fieldValidator);
             default ->
                 fieldValidator
                         .errors()
@@ -119,9 +119,9 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
         }
     }
 
-    private static void validateRollingUpdate(Field rolling, FieldValidator fieldValidator) {
-        Field unavailable = rolling.get("maxUnavailable");
-        Field surge = rolling.get("maxSurge");
+    private static void validateRollingUpdate(Field rollingUpdate, FieldValidator fieldValidator) {
+        Field unavailable = rollingUpdate.get("maxUnavailable");
+        Field surge = rollingUpdate.get("maxSurge");
         WorkloadRules.validateIntOrPercent(unavailable, fieldValidator);
         WorkloadRules.validateIntOrPercent(surge, fieldValidator);
         if (WorkloadRules.intOrPercentValue(unavailable) == 0 && WorkloadRules.intOrPercentValue(surge) == 0) {
@@ -131,10 +131,10 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
     }
 
     @Override
-    void validateCounts(Field status, Field old, FieldValidator fieldValidator) {
+    void validateReplicaCounts(Field status, Field old, FieldValidator fieldValidator) {
         ReplicaCounts.validateAtMostReplicas(
                 status, List.of("updatedReplicas", "readyReplicas", "availableReplicas"), fieldValidator);
         ReplicaCounts.validateAvailableAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
-        ReplicaCounts.validateCollisions(status, old, fieldValidator);
+        ReplicaCounts.validateCollisionCount(status, old, fieldValidator);
     }
 }

@@ -7,26 +7,26 @@ import java.util.regex.Pattern;
 /** Parses a numeric annotation that replaces a field of older API versions. */
 final class NumericAnnotation {
 
-    private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]{1,100}");
+    private static final Pattern INTEGER_PATTERN = Pattern.compile("[-+]?[0-9]{1,100}");
 
     private NumericAnnotation() {}
 
     /** Returns the parse error; empty if the string is a valid number. */
-    static String problem(String text) {
-        if (isLong(text)) {
+    static String findParseError(String value) {
+        if (isLong(value)) {
             return "";
         }
-        boolean isNumber = NUMBER.matcher(text).matches();
-        return "strconv.ParseInt: parsing " + Quoted.of(text) + ": "
+        boolean isNumber = INTEGER_PATTERN.matcher(value).matches();
+        return "strconv.ParseInt: parsing " + Quoted.of(value) + ": "
                 + (isNumber ? "value out of range" : "invalid syntax");
     }
 
     /** Returns the number, or 0 if the string is invalid. */
-    static long parseOrZero(String text) {
-        return isLong(text) ? Long.parseLong(text) : 0;
+    static long parseOrZero(String value) {
+        return isLong(value) ? Long.parseLong(value) : 0;
     }
 
-    private static boolean isLong(String text) {
-        return NUMBER.matcher(text).matches() && new BigInteger(text).bitLength() < Long.SIZE;
+    private static boolean isLong(String value) {
+        return INTEGER_PATTERN.matcher(value).matches() && new BigInteger(value).bitLength() < Long.SIZE;
     }
 }

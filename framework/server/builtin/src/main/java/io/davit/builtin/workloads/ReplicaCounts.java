@@ -7,7 +7,7 @@ import java.util.List;
 /** Validates the replica counts in a status: none may be negative or exceed the total. */
 final class ReplicaCounts {
 
-    private static final String EXCEEDS_REPLICAS = "cannot be greater than status.replicas";
+    private static final String EXCEEDS_REPLICAS_MESSAGE = "cannot be greater than status.replicas";
 
     private ReplicaCounts() {}
 
@@ -17,30 +17,31 @@ final class ReplicaCounts {
 
     static void validateAtMostReplicas(Field status, List<String> fields, FieldValidator fieldValidator) {
         for (String field : fields) {
-            if (status.get(field).number() > status.get("replicas").number()) {
+            if (status.get(field).longValue() > status.get("replicas").longValue()) {
                 fieldValidator
                         .errors()
-                        .invalid(status.get(field).path(), status.get(field).number(), EXCEEDS_REPLICAS);
+                        .invalid(status.get(field).path(), status.get(field).longValue(), EXCEEDS_REPLICAS_MESSAGE);
             }
         }
     }
 
-    static void validateAvailableAtMost(Field status, String more, String displayName, FieldValidator fieldValidator) {
+    static void validateAvailableAtMost(
+            Field status, String limitField, String displayName, FieldValidator fieldValidator) {
         Field available = status.get("availableReplicas");
-        if (available.number() > status.get(more).number()) {
+        if (available.longValue() > status.get(limitField).longValue()) {
             fieldValidator
                     .errors()
-                    .invalid(available.path(), available.number(), "cannot be greater than " + displayName);
+                    .invalid(available.path(), available.longValue(), "cannot be greater than " + displayName);
         }
     }
 
     /** Rejects a decrease of {@code collisionCount}. */
-    static void validateCollisions(Field status, Field old, FieldValidator fieldValidator) {
+    static void validateCollisionCount(Field status, Field old, FieldValidator fieldValidator) {
         Field count = status.get("collisionCount");
         Field before = old.get("collisionCount");
-        boolean less = before.isPresent() && (count.isAbsent() || count.number() < before.number());
+        boolean less = before.isPresent() && (count.isAbsent() || count.longValue() < before.longValue());
         if (less) {
-            fieldValidator.errors().invalid(count.path(), count.number(), "cannot be decremented");
+            fieldValidator.errors().invalid(count.path(), count.longValue(), "cannot be decremented");
         }
     }
 }

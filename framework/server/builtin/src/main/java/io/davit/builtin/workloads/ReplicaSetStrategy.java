@@ -33,12 +33,12 @@ final class ReplicaSetStrategy extends WorkloadStrategy {
 
     @Override
     protected ObjectNode newStatus() {
-        return WorkloadRules.zeroStatus("replicas");
+        return WorkloadRules.statusWithZeroCounts("replicas");
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field spec = Field.of(object).get("spec");
         fieldValidator.validateNonNegative(spec.get("replicas"));
         fieldValidator.validateNonNegative(spec.get("minReadySeconds"));
@@ -48,7 +48,7 @@ final class ReplicaSetStrategy extends WorkloadStrategy {
     }
 
     @Override
-    void validateCounts(Field status, Field old, FieldValidator fieldValidator) {
+    void validateReplicaCounts(Field status, Field old, FieldValidator fieldValidator) {
         ReplicaCounts.validateAtMostReplicas(
                 status, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), fieldValidator);
         ReplicaCounts.validateAvailableAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);

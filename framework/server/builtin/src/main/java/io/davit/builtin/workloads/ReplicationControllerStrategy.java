@@ -48,7 +48,7 @@ final class ReplicationControllerStrategy extends WorkloadStrategy implements De
 
     @Override
     protected ObjectNode newStatus() {
-        return WorkloadRules.zeroStatus("replicas");
+        return WorkloadRules.statusWithZeroCounts("replicas");
     }
 
     @Override
@@ -58,7 +58,7 @@ final class ReplicationControllerStrategy extends WorkloadStrategy implements De
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field spec = Field.of(object).get("spec");
         fieldValidator.validateNonNegative(spec.get("minReadySeconds"));
         if (spec.get("selector").size() == 0) {
@@ -72,10 +72,10 @@ final class ReplicationControllerStrategy extends WorkloadStrategy implements De
         }
         LabelSelector selector = LabelSelector.ofLabels(WorkloadRules.toStringMap(spec.get("selector")));
         if (!selector.isEverything()) {
-            WorkloadRules.validateMatches(selector, template, fieldValidator);
+            WorkloadRules.validateSelectorMatchesTemplate(selector, template, fieldValidator);
         }
-        PodTemplateRules.check(template, errors);
-        PodTemplateRules.validateRestartsAlways(template, "ReplicationController", fieldValidator);
+        PodTemplateRules.validateTemplate(template, errors);
+        PodTemplateRules.validateRestartPolicyAlways(template, "ReplicationController", fieldValidator);
     }
 
     /** Unlike for other workloads, the selector is mutable. */
@@ -85,7 +85,7 @@ final class ReplicationControllerStrategy extends WorkloadStrategy implements De
     }
 
     @Override
-    void validateCounts(Field status, Field old, FieldValidator fieldValidator) {
+    void validateReplicaCounts(Field status, Field old, FieldValidator fieldValidator) {
         ReplicaCounts.validateAtMostReplicas(
                 status, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), fieldValidator);
         ReplicaCounts.validateAvailableAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);

@@ -56,13 +56,13 @@ final class StatefulSetStrategy extends KindStrategy {
     public void setDefaults(ObjectNode object) {
         ObjectNode spec = Defaulting.ensureObject(object, "spec");
         Defaulting.defaultString(spec, "podManagementPolicy", "OrderedReady");
-        defaultUpdateStrategy(Defaulting.ensureObject(spec, "updateStrategy"));
+        setUpdateStrategyDefaults(Defaulting.ensureObject(spec, "updateStrategy"));
         ObjectNode retention = Defaulting.ensureObject(spec, "persistentVolumeClaimRetentionPolicy");
         Defaulting.defaultString(retention, "whenDeleted", "Retain");
         Defaulting.defaultString(retention, "whenScaled", "Retain");
         Defaulting.defaultNumber(spec, "replicas", 1);
         Defaulting.defaultNumber(spec, "revisionHistoryLimit", 10);
-        for (ObjectNode claim : Defaulting.objects(spec, "volumeClaimTemplates")) {
+        for (ObjectNode claim : Defaulting.objectItems(spec, "volumeClaimTemplates")) {
             claim.put("apiVersion", "v1");
             claim.put("kind", "PersistentVolumeClaim");
             Defaulting.defaultStringPointer(Defaulting.ensureObject(claim, "spec"), "volumeMode", "Filesystem");
@@ -71,7 +71,7 @@ final class StatefulSetStrategy extends KindStrategy {
         PodSpecDefaults.apply(Defaulting.ensureObject(Defaulting.ensureObject(spec, "template"), "spec"));
     }
 
-    private static void defaultUpdateStrategy(ObjectNode strategy) {
+    private static void setUpdateStrategyDefaults(ObjectNode strategy) {
         if (strategy.path("type").asString("").isEmpty()) {
             strategy.put("type", "RollingUpdate");
             Defaulting.ensureObject(strategy, "rollingUpdate");
@@ -84,7 +84,7 @@ final class StatefulSetStrategy extends KindStrategy {
 
     @Override
     protected ObjectNode newStatus() {
-        return WorkloadRules.zeroStatus("replicas", "availableReplicas");
+        return WorkloadRules.statusWithZeroCounts("replicas", "availableReplicas");
     }
 
     @Override
@@ -96,7 +96,7 @@ final class StatefulSetStrategy extends KindStrategy {
     @Override
     protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         AlphaFields.dropFromTemplate(object, old);
-        keepClaimTemplateTypeMeta(object, old);
+        preservePvcTemplateTypeMeta(object, old);
         boolean used = WorkloadRules.isSet(
                 old.path("spec").path("updateStrategy").path("rollingUpdate").get("maxUnavailable"));
         if (!used) {
@@ -105,9 +105,9 @@ final class StatefulSetStrategy extends KindStrategy {
     }
 
     /** Earlier releases stored whatever type a claim template named, and the templates are immutable. */
-    private static void keepClaimTemplateTypeMeta(ObjectNode object, ObjectNode old) {
-        List<ObjectNode> claims = Defaulting.objects(object.get("spec"), "volumeClaimTemplates");
-        List<ObjectNode> stored = Defaulting.objects(old.get("spec"), "volumeClaimTemplates");
+    private static void preservePvcTemplateTypeMeta(ObjectNode object, ObjectNode old) {
+        List<ObjectNode> claims = Defaulting.objectItems(object.get("spec"), "volumeClaimTemplates");
+        List<ObjectNode> stored = Defaulting.objectItems(old.get("spec"), "volumeClaimTemplates");
         for (int i = 0; i < Math.min(claims.size(), stored.size()); i++) {
             Defaulting.copyField("apiVersion", claims.get(i), stored.get(i));
             Defaulting.copyField("kind", claims.get(i), stored.get(i));
@@ -125,19 +125,22 @@ final class StatefulSetStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        validateStatefulSet(object, true, true, FieldValidator.into(errors));
+        validateStatefulSet(object, true, true, FieldValidator.reportingTo(errors));
     }
 
     /**
-     * @param whole whether to validate the immutable fields: {@code serviceName} and {@code volumeClaimTemplates}
-     * @param pods whether to validate the pod template
+     * @param includeImmutableFields whether to validate the immutable fields: {@code serviceName} and {@code volumeClaimTemplates}
+     * @param includePodTemplate whether to validate the pod template
      */
     private static void validateStatefulSet(
-            ObjectNode object, boolean whole, boolean pods, FieldValidator fieldValidator) {
+            ObjectNode object,
+            boolean includeImmutableFields,
+            boolean includePodTemplate,
+            FieldValidator fieldValidator) {
         Field spec = Field.of(object).get("spec");
         validatePodManagementPolicy(spec, fieldValidator);
-        validateRetention(spec.get("persistentVolumeClaimRetentionPolicy"), fieldValidator);
-        if (whole) {
+        validatePvcRetentionPolicy(spec.get("persistentVolumeClaimRetentionPolicy"), fieldValidator);
+        if (includeImmutableFields) {
             for (Field claim : spec.get("volumeClaimTemplates").items()) {
                 VolumeClaimTemplateRules.validateSpec(claim.get("spec"), fieldValidator);
             }
@@ -146,7 +149,7 @@ final class StatefulSetStrategy extends KindStrategy {
         fieldValidator.validateNonNegative(spec.get("minReadySeconds"));
         fieldValidator.validateNonNegative(spec.get("ordinals").get("start"));
         Field service = spec.get("serviceName");
-        if (whole && !service.text().isEmpty()) {
+        if (includeImmutableFields && !service.text().isEmpty()) {
             fieldValidator.validateString(service, Names::dns1123Label);
         }
         WorkloadRules.requireSelector(spec.get("selector"), "statefulset", fieldValidator);
@@ -154,9 +157,9 @@ final class StatefulSetStrategy extends KindStrategy {
         if (selector == null) {
             fieldValidator.invalid(spec.get("selector"), "");
         } else {
-            validateTemplate(spec, selector, pods, fieldValidator);
+            validateTemplate(spec, selector, includePodTemplate, fieldValidator);
         }
-        PodTemplateRules.validateRestartsAlways(spec.get("template"), "StatefulSet", fieldValidator);
+        PodTemplateRules.validateRestartPolicyAlways(spec.get("template"), "StatefulSet", fieldValidator);
     }
 
     private static void validatePodManagementPolicy(Field spec, FieldValidator fieldValidator) {
@@ -191,7 +194,7 @@ final class StatefulSetStrategy extends KindStrategy {
         }
     }
 
-    private static void validateRetention(Field policy, FieldValidator fieldValidator) {
+    private static void validatePvcRetentionPolicy(Field policy, FieldValidator fieldValidator) {
         for (String policyField : List.of("whenDeleted", "whenScaled")) {
             fieldValidator.validateOneOf(policy.get(policyField), "Retain", "Delete");
         }
@@ -199,12 +202,13 @@ final class StatefulSetStrategy extends KindStrategy {
 
     /** Validates the pod template with a volume added for each PVC template, ahead of the template's own volumes. */
     private static void validateTemplate(
-            Field spec, LabelSelector selector, boolean pods, FieldValidator fieldValidator) {
+            Field spec, LabelSelector selector, boolean includePodTemplate, FieldValidator fieldValidator) {
         Field template = spec.get("template");
         if (!selector.isEverything()) {
-            WorkloadRules.validateMatches(selector, template, fieldValidator);
+            WorkloadRules.validateSelectorMatchesTemplate(selector, template, fieldValidator);
         }
-        ObjectNode fullTemplate = template.object() instanceof ObjectNode given ? given.deepCopy() : Json.object();
+        ObjectNode fullTemplate =
+                template.objectOrNull() instanceof ObjectNode given ? given.deepCopy() : Json.object();
         ArrayNode volumes = Json.array();
         Set<String> names = new HashSet<>();
         for (Field claim : spec.get("volumeClaimTemplates").items()) {
@@ -232,8 +236,8 @@ final class StatefulSetStrategy extends KindStrategy {
             podSpec.remove(List.of("hostname", "subdomain"));
         }
         Field checked = Field.of(fullTemplate, template.path());
-        if (pods) {
-            PodTemplateRules.check(checked, fieldValidator.errors());
+        if (includePodTemplate) {
+            PodTemplateRules.validateTemplate(checked, fieldValidator.errors());
         }
         PodTemplateRules.validateMetadata(checked, fieldValidator);
     }
@@ -241,15 +245,15 @@ final class StatefulSetStrategy extends KindStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         FieldErrors before = new FieldErrors();
-        validateStatefulSet(old, false, true, FieldValidator.into(before));
-        validateStatefulSet(object, false, before.isEmpty(), FieldValidator.into(errors));
+        validateStatefulSet(old, false, true, FieldValidator.reportingTo(before));
+        validateStatefulSet(object, false, before.isEmpty(), FieldValidator.reportingTo(errors));
         Field spec = Field.of(object).get("spec");
         ObjectNode now = Defaulting.ensureObject(object, "spec").deepCopy();
         for (String field : MUTABLE_FIELDS) {
             Defaulting.copyField(field, now, Defaulting.objectOrNull(old, "spec"));
         }
         if (!SemanticEquality.equal(now, old.get("spec"))) {
-            FieldValidator.into(errors)
+            FieldValidator.reportingTo(errors)
                     .forbidden(
                             spec,
                             "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template',"
@@ -260,7 +264,7 @@ final class StatefulSetStrategy extends KindStrategy {
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field status = Field.of(object).get("status");
         ReplicaCounts.validateNotNegative(status, STATUS_COUNT_FIELDS, fieldValidator);
         ReplicaCounts.validateAtMostReplicas(
@@ -268,17 +272,17 @@ final class StatefulSetStrategy extends KindStrategy {
                 List.of("readyReplicas", "currentReplicas", "updatedReplicas", "availableReplicas"),
                 fieldValidator);
         ReplicaCounts.validateAvailableAtMost(status, "readyReplicas", "status.readyReplicas", fieldValidator);
-        ReplicaCounts.validateCollisions(status, Field.of(old).get("status"), fieldValidator);
+        ReplicaCounts.validateCollisionCount(status, Field.of(old).get("status"), fieldValidator);
     }
 
     @Override
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-        if (!WorkloadRules.generationChanged(object, old)) {
+        if (!WorkloadRules.isNewGeneration(object, old)) {
             return;
         }
         Field spec = Field.of(object).get("spec");
-        PodWarnings.checkTemplate(spec.get("template"), warn);
-        if (spec.get("revisionHistoryLimit").number() < 0) {
+        PodWarnings.addTemplateWarnings(spec.get("template"), warn);
+        if (spec.get("revisionHistoryLimit").longValue() < 0) {
             warn.accept("spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is"
                     + " recommended");
         }

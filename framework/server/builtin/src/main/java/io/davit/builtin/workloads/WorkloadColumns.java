@@ -15,22 +15,22 @@ final class WorkloadColumns {
                         .textColumn(
                                 "Ready",
                                 "The number of ready and of desired replicas.",
-                                d -> Cells.integer(d, "status", "readyReplicas")
+                                d -> Cells.longAt(d, "status", "readyReplicas")
                                         + "/"
-                                        + Cells.integer(d, "spec", "replicas"))
+                                        + Cells.longAt(d, "spec", "replicas"))
                         .numberColumn(
                                 "Up-to-date",
                                 "The number of replicas with the current template.",
-                                d -> Cells.integer(d, "status", "updatedReplicas"))
+                                d -> Cells.longAt(d, "status", "updatedReplicas"))
                         .numberColumn(
                                 "Available",
                                 "The number of replicas that have been ready for minReadySeconds.",
-                                d -> Cells.integer(d, "status", "availableReplicas"))
+                                d -> Cells.longAt(d, "status", "availableReplicas"))
                         .ageColumn())
                 .textColumn(
                         "Selector",
                         "The label selector for the pods.",
-                        d -> Selectors.formatOrEmpty(Cells.at(d, "spec", "selector")))
+                        d -> Selectors.formatOrEmpty(Cells.nodeAt(d, "spec", "selector")))
                 .build();
     }
 
@@ -39,7 +39,7 @@ final class WorkloadColumns {
                 .textColumn(
                         "Selector",
                         "The label selector for the pods.",
-                        r -> Selectors.formatOrNone(Cells.at(r, "spec", "selector")))
+                        r -> Selectors.formatOrNone(Cells.nodeAt(r, "spec", "selector")))
                 .build();
     }
 
@@ -48,17 +48,16 @@ final class WorkloadColumns {
                 .textColumn(
                         "Selector",
                         "The label selector for the pods.",
-                        r -> Cells.labels(Cells.at(r, "spec", "selector")))
+                        r -> Cells.formatLabels(Cells.nodeAt(r, "spec", "selector")))
                 .build();
     }
 
     private static TablePrinterBuilder replicaColumns() {
         return TablePrinterBuilder.withNameColumn()
-                .integerColumn("Desired", "The desired number of replicas.", r -> Cells.integer(r, "spec", "replicas"))
+                .integerColumn("Desired", "The desired number of replicas.", r -> Cells.longAt(r, "spec", "replicas"))
+                .integerColumn("Current", "The current number of replicas.", r -> Cells.longAt(r, "status", "replicas"))
                 .integerColumn(
-                        "Current", "The current number of replicas.", r -> Cells.integer(r, "status", "replicas"))
-                .integerColumn(
-                        "Ready", "The number of ready replicas.", r -> Cells.integer(r, "status", "readyReplicas"))
+                        "Ready", "The number of ready replicas.", r -> Cells.longAt(r, "status", "readyReplicas"))
                 .ageColumn();
     }
 
@@ -67,9 +66,9 @@ final class WorkloadColumns {
                         .textColumn(
                                 "Ready",
                                 "The number of ready and of desired replicas.",
-                                s -> Cells.integer(s, "status", "readyReplicas")
+                                s -> Cells.longAt(s, "status", "readyReplicas")
                                         + "/"
-                                        + Cells.integer(s, "spec", "replicas"))
+                                        + Cells.longAt(s, "spec", "replicas"))
                         .ageColumn())
                 .build();
     }
@@ -79,32 +78,32 @@ final class WorkloadColumns {
                         .integerColumn(
                                 "Desired",
                                 "The number of nodes that should run the pod.",
-                                d -> Cells.integer(d, "status", "desiredNumberScheduled"))
+                                d -> Cells.longAt(d, "status", "desiredNumberScheduled"))
                         .integerColumn(
                                 "Current",
                                 "The number of nodes that should run the pod and do.",
-                                d -> Cells.integer(d, "status", "currentNumberScheduled"))
+                                d -> Cells.longAt(d, "status", "currentNumberScheduled"))
                         .integerColumn(
                                 "Ready",
                                 "The number of nodes on which the pod is ready.",
-                                d -> Cells.integer(d, "status", "numberReady"))
+                                d -> Cells.longAt(d, "status", "numberReady"))
                         .integerColumn(
                                 "Up-to-date",
                                 "The number of nodes that run the current template.",
-                                d -> Cells.integer(d, "status", "updatedNumberScheduled"))
+                                d -> Cells.longAt(d, "status", "updatedNumberScheduled"))
                         .integerColumn(
                                 "Available",
                                 "The number of nodes on which the pod is available.",
-                                d -> Cells.integer(d, "status", "numberAvailable"))
+                                d -> Cells.longAt(d, "status", "numberAvailable"))
                         .textColumn(
                                 "Node Selector",
                                 "The node selector of the pod template.",
-                                d -> Cells.labels(Cells.at(d, "spec", "template", "spec", "nodeSelector")))
+                                d -> Cells.formatLabels(Cells.nodeAt(d, "spec", "template", "spec", "nodeSelector")))
                         .ageColumn())
                 .textColumn(
                         "Selector",
                         "The label selector for the pods.",
-                        d -> Selectors.formatOrNone(Cells.at(d, "spec", "selector")))
+                        d -> Selectors.formatOrNone(Cells.nodeAt(d, "spec", "selector")))
                 .build();
     }
 
@@ -113,10 +112,10 @@ final class WorkloadColumns {
                 .textColumn(
                         "Containers",
                         "The names of the containers in the template.",
-                        o -> Cells.join(Cells.at(o, "spec", "template", "spec", "containers"), "name"))
+                        o -> Cells.join(Cells.nodeAt(o, "spec", "template", "spec", "containers"), "name"))
                 .textColumn(
                         "Images",
                         "The images of the containers in the template.",
-                        o -> Cells.join(Cells.at(o, "spec", "template", "spec", "containers"), "image"));
+                        o -> Cells.join(Cells.nodeAt(o, "spec", "template", "spec", "containers"), "image"));
     }
 }

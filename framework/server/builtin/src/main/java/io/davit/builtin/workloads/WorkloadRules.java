@@ -27,10 +27,10 @@ final class WorkloadRules {
             return;
         }
         fieldValidator.validateLabelSelector(selector);
-        validateNotEmpty(selector, kind, fieldValidator);
+        validateSelectorNotEmpty(selector, kind, fieldValidator);
     }
 
-    static void validateNotEmpty(Field selector, String kind, FieldValidator fieldValidator) {
+    static void validateSelectorNotEmpty(Field selector, String kind, FieldValidator fieldValidator) {
         if (selector.get("matchLabels").size()
                         + selector.get("matchExpressions").size()
                 == 0) {
@@ -56,13 +56,13 @@ final class WorkloadRules {
             return;
         }
         if (!selector.isEverything()) {
-            validateMatches(selector, template, fieldValidator);
+            validateSelectorMatchesTemplate(selector, template, fieldValidator);
         }
-        PodTemplateRules.check(template, fieldValidator.errors());
-        PodTemplateRules.validateRestartsAlways(template, kind, fieldValidator);
+        PodTemplateRules.validateTemplate(template, fieldValidator.errors());
+        PodTemplateRules.validateRestartPolicyAlways(template, kind, fieldValidator);
     }
 
-    static void validateMatches(LabelSelector selector, Field template, FieldValidator fieldValidator) {
+    static void validateSelectorMatchesTemplate(LabelSelector selector, Field template, FieldValidator fieldValidator) {
         Field labels = template.get("metadata").get("labels");
         if (!selector.matches(toStringMap(labels))) {
             fieldValidator.invalid(labels, "`selector` does not match template `labels`");
@@ -93,7 +93,7 @@ final class WorkloadRules {
     /** Returns the numeric value of an integer, a numeric string or a percentage; 0 for anything else. */
     static long intOrPercentValue(Field amount) {
         if (!amount.value().isString()) {
-            return amount.number();
+            return amount.longValue();
         }
         if (isPercent(amount)) {
             return parsePercent(amount);
@@ -115,7 +115,7 @@ final class WorkloadRules {
     }
 
     /** Warns if the workload's name is unsuitable as the prefix of its pods' names. */
-    static void warnAboutName(ObjectNode object, Consumer<String> warn) {
+    static void addNameWarnings(ObjectNode object, Consumer<String> warn) {
         List<String> problems = Names.dns1123Label(Meta.of(object).name());
         if (!problems.isEmpty()) {
             warn.accept(
@@ -124,16 +124,16 @@ final class WorkloadRules {
         }
     }
 
-    static ObjectNode zeroStatus(String... zeros) {
+    static ObjectNode statusWithZeroCounts(String... countFields) {
         ObjectNode status = Json.object();
-        for (String field : zeros) {
+        for (String field : countFields) {
             status.put(field, 0);
         }
         return status;
     }
 
     /** Returns whether the object is new or its generation changed, in which case warnings are sent again. */
-    static boolean generationChanged(ObjectNode object, @Nullable ObjectNode old) {
+    static boolean isNewGeneration(ObjectNode object, @Nullable ObjectNode old) {
         return old == null || Meta.of(object).generation() != Meta.of(old).generation();
     }
 

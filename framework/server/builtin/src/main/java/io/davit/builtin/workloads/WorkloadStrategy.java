@@ -23,8 +23,8 @@ abstract class WorkloadStrategy extends KindStrategy {
     /**
      * @param statusCountFields the status fields that must not be negative
      */
-    WorkloadStrategy(Function<String, List<String>> nameRule, List<String> statusCountFields) {
-        super(nameRule, Trait.STATUS, Trait.GENERATION);
+    WorkloadStrategy(Function<String, List<String>> nameValidator, List<String> statusCountFields) {
+        super(nameValidator, Trait.STATUS, Trait.GENERATION);
         this.statusCountFields = statusCountFields;
     }
 
@@ -42,19 +42,20 @@ abstract class WorkloadStrategy extends KindStrategy {
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, errors);
         Field before = Field.of(old).get("spec");
-        WorkloadRules.validateImmutable("selector", Field.of(object).get("spec"), before, FieldValidator.into(errors));
+        WorkloadRules.validateImmutable(
+                "selector", Field.of(object).get("spec"), before, FieldValidator.reportingTo(errors));
     }
 
     @Override
     protected final void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FieldValidator fieldValidator = FieldValidator.into(errors);
+        FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field status = Field.of(object).get("status");
         ReplicaCounts.validateNotNegative(status, statusCountFields, fieldValidator);
-        validateCounts(status, Field.of(old).get("status"), fieldValidator);
+        validateReplicaCounts(status, Field.of(old).get("status"), fieldValidator);
     }
 
     /** Checks that the replica counts in a status are consistent. */
-    abstract void validateCounts(Field status, Field old, FieldValidator fieldValidator);
+    abstract void validateReplicaCounts(Field status, Field old, FieldValidator fieldValidator);
 
     /** Returns whether the object's name is the prefix of its pods' names, and should therefore be a DNS label. */
     boolean usesNameAsPodPrefix() {
@@ -64,10 +65,10 @@ abstract class WorkloadStrategy extends KindStrategy {
     @Override
     public final void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         if (old == null && usesNameAsPodPrefix()) {
-            WorkloadRules.warnAboutName(object, warn);
+            WorkloadRules.addNameWarnings(object, warn);
         }
-        if (WorkloadRules.generationChanged(object, old)) {
-            PodWarnings.checkTemplate(Field.of(object).get("spec").get("template"), warn);
+        if (WorkloadRules.isNewGeneration(object, old)) {
+            PodWarnings.addTemplateWarnings(Field.of(object).get("spec").get("template"), warn);
         }
     }
 }

@@ -14,26 +14,26 @@ class JobStrategyTest {
 
     @Test
     void selectsPodsByJobUid() {
-        ObjectNode job = job("'restartPolicy': 'Never'");
+        ObjectNode job = createJob("'restartPolicy': 'Never'");
         assertThat(job.at("/spec/selector"))
                 .isEqualTo(parseTree("{'matchLabels': {'batch.kubernetes.io/controller-uid': 'u'}}"));
         assertThat(job.at("/spec/template/metadata/labels"))
                 .isEqualTo(parseTree("{'batch.kubernetes.io/controller-uid': 'u', 'batch.kubernetes.io/job-name': 'j',"
                         + " 'controller-uid': 'u', 'job-name': 'j'}"));
         assertThat(job.at("/metadata/labels")).isEqualTo(job.at("/spec/template/metadata/labels"));
-        assertThat(problems(job)).isEmpty();
+        assertThat(validationErrors(job)).isEmpty();
     }
 
     @Test
-    void requiresATerminatingRestartPolicy() {
-        assertThat(problems(job("'terminationGracePeriodSeconds': 5")))
+    void requiresRestartPolicyOnFailureOrNever() {
+        assertThat(validationErrors(createJob("'terminationGracePeriodSeconds': 5")))
                 .containsExactly(
                         "spec.template.spec.restartPolicy: Required value: valid values: \"OnFailure\", \"Never\"");
     }
 
     @Test
-    void theTemplateIsImmutable() {
-        ObjectNode old = job("'restartPolicy': 'Never'");
+    void rejectsPodTemplateUpdate() {
+        ObjectNode old = createJob("'restartPolicy': 'Never'");
         ObjectNode job = old.deepCopy();
         ((ObjectNode) job.at("/spec/template/spec")).put("hostname", "h");
         FieldErrors errors = new FieldErrors();
@@ -67,7 +67,7 @@ class JobStrategyTest {
     }
 
     @Test
-    void aLegacyJobStatusStaysUpdatable() {
+    void allowsStatusUpdateOfJobWithInvalidLegacyStatus() {
         String failed = "{'startTime': '2020-01-01T00:00:00Z', 'failed': %d, 'ready': 1, 'terminating': 1,"
                 + " 'conditions': [{'type': 'Failed', 'status': 'True'}]}";
         assertThat(rejectedStatusFields("{}", failed.formatted(1), failed.formatted(2)))
@@ -83,7 +83,7 @@ class JobStrategyTest {
         return errors.causes().stream().map(cause -> cause.field()).toList();
     }
 
-    private List<String> problems(ObjectNode job) {
+    private List<String> validationErrors(ObjectNode job) {
         FieldErrors errors = new FieldErrors();
         strategy.validate(job, errors);
         return errors.causes().stream()
@@ -91,7 +91,7 @@ class JobStrategyTest {
                 .toList();
     }
 
-    private ObjectNode job(String podSpec) {
+    private ObjectNode createJob(String podSpec) {
         ObjectNode job = parseTree(
                 "{'metadata': {'name': 'j', 'namespace': 'n', 'uid': 'u'}, 'spec': {'template': {'metadata': {},"
                         + " 'spec': {'containers': [{'name': 'c', 'image': 'i'}], " + podSpec + "}}}}");

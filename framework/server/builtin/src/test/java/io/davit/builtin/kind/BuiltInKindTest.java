@@ -6,7 +6,7 @@ import io.davit.kinds.Converter;
 import io.davit.kinds.MetadataChecks;
 import io.davit.kinds.ResourceDefinition;
 import io.davit.kinds.SelectableField;
-import io.davit.kinds.codec.Decoded;
+import io.davit.kinds.codec.DecodedObject;
 import io.davit.kinds.codec.KindCodec;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.GroupVersionResource;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class BuiltInKindTest {
 
     @Test
-    void usesCommonDefaults() {
+    void buildsClusterScopedKindWithAllVerbsByDefault() {
         BuiltInKind kind =
                 BuiltInKind.of("coordination.k8s.io/v1", "Lease", "barrels").withGenericStrategy();
         ResourceDefinition barrels = kind.definition();
@@ -27,13 +27,13 @@ class BuiltInKindTest {
         assertThat(barrels.verbs()).hasSize(8);
         assertThat(barrels.metadataChecks()).isEqualTo(MetadataChecks.DEFAULT);
         assertThat(barrels.schema().properties()).containsKey("spec");
-        assertThat(barrels.table().columns()).extracting("name").containsExactly("Name", "Created At");
+        assertThat(barrels.tablePrinter().columns()).extracting("name").containsExactly("Name", "Created At");
         assertThat(kind.strategy().checkName("a/b", false)).isNotEmpty();
         assertThat(kind.storageVersion()).isEqualTo(barrels.resource());
     }
 
     @Test
-    void appliesDeclaredOverrides() {
+    void appliesBuilderOptionsToResourceDefinition() {
         BuiltInKind kind = BuiltInKind.of("coordination.k8s.io/v1", "Lease", "barrels")
                 .namespaced()
                 .subresource("status")
@@ -48,9 +48,9 @@ class BuiltInKindTest {
         assertThat(Objects.requireNonNull(barrels.subresource("scale")).hasOwnGroupVersion())
                 .isTrue();
         SelectableField hoop = barrels.selectableFields().getFirst();
-        assertThat(hoop.valueIn(Json.parse("{\"spec\":{\"holderIdentity\":\"ash\"}}")))
+        assertThat(hoop.extractValue(Json.parse("{\"spec\":{\"holderIdentity\":\"ash\"}}")))
                 .isEqualTo("ash");
-        assertThat(hoop.valueIn(Json.object())).isEqualTo("oak");
+        assertThat(hoop.extractValue(Json.object())).isEqualTo("oak");
         assertThat(kind.storageVersion()).isEqualTo(new GroupVersionResource("", "v1", "barrels"));
         assertThat(barrels.storageVersionHashKind()).isEqualTo(new GroupVersionKind("", "v1", "Lease"));
     }
@@ -64,8 +64,8 @@ class BuiltInKindTest {
                 .withGenericStrategy();
 
         KindCodec codec =
-                Objects.requireNonNull(KindCodec.of(widget.definition().kind()));
-        Decoded decoded = codec.decodeJson("""
+                Objects.requireNonNull(KindCodec.forKind(widget.definition().kind()));
+        DecodedObject decoded = codec.decodeJson("""
                 {"apiVersion": "toys.example.com/v1", "kind": "Widget", "metadata": {"name": "w"},
                  "spec": {"size": 3, "colour": "red"}, "status": {"ready": true}}
                 """.getBytes(StandardCharsets.UTF_8));

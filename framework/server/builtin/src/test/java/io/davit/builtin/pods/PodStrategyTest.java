@@ -13,21 +13,22 @@ import tools.jackson.databind.node.ObjectNode;
 
 class PodStrategyTest {
 
-    private static final String CONTAINER = "{'name': 'c', 'image': 'i'}";
+    private static final String CONTAINER_JSON = "{'name': 'c', 'image': 'i'}";
 
     private final PodStrategy strategy = new PodStrategy(Clock.systemUTC());
 
     @Test
     void defaultingIsIdempotent() {
-        ObjectNode pod = pod("{'containers': [{'name': 'c', 'image': 'i', 'livenessProbe': {'httpGet': {'port': 80}},"
-                + " 'resources': {'limits': {'cpu': '1'}}}], 'volumes': [{'name': 'v', 'secret': {}}]}");
+        ObjectNode pod =
+                defaultedPod("{'containers': [{'name': 'c', 'image': 'i', 'livenessProbe': {'httpGet': {'port': 80}},"
+                        + " 'resources': {'limits': {'cpu': '1'}}}], 'volumes': [{'name': 'v', 'secret': {}}]}");
         ObjectNode again = pod.deepCopy();
         strategy.setDefaults(again);
         assertThat(again).isEqualTo(pod);
     }
 
     @Test
-    void warnsOfAppArmorAnnotationsThatHaveNoField() {
+    void warnsAboutAppArmorAnnotationWithoutProfileField() {
         String annotation =
                 "'metadata':{'annotations':{'container.apparmor.security.beta.kubernetes.io/c':'unconfined'}}";
         assertThat(earlyWarnings(annotation, "{'containers':[{'name':'c'}]}")).hasSize(1);
@@ -42,7 +43,7 @@ class PodStrategyTest {
     private List<String> earlyWarnings(String metadata, String spec) {
         List<String> warnings = new ArrayList<>();
         String pod = "{" + metadata + ",'spec':" + spec + "}";
-        strategy.warnEarly((ObjectNode) Json.parse(pod.replace('\'', '"')), warnings::add);
+        strategy.warnBeforeCreate((ObjectNode) Json.parse(pod.replace('\'', '"')), warnings::add);
         return warnings;
     }
 
@@ -51,47 +52,50 @@ class PodStrategyTest {
         String twice = "'ports':[{'containerPort':80,'hostPort':90,'protocol':'TCP'},"
                 + "{'containerPort':81,'hostPort':90,'protocol':'TCP'}]";
         FieldErrors errors = new FieldErrors();
-        ObjectNode pod = pod("{'containers':[" + CONTAINER + "],'initContainers':[{'name':'a','image':'i'},"
-                + "{'name':'b','image':'i'," + twice + "}]}");
+        ObjectNode pod = defaultedPod("{'containers':[" + CONTAINER_JSON
+                + "],'initContainers':[{'name':'a','image':'i'}," + "{'name':'b','image':'i'," + twice + "}]}");
         strategy.validate(pod, errors);
         assertThat(errors.causes()).extracting(Cause::field).contains("spec.initContainers[0].ports[1].hostPort");
     }
 
     @Test
     void requestsDefaultToLimits() {
-        ObjectNode pod = pod("{'containers': [{'name': 'c', 'image': 'i', 'resources': {'limits': {'cpu': '1'}}}]}");
+        ObjectNode pod =
+                defaultedPod("{'containers': [{'name': 'c', 'image': 'i', 'resources': {'limits': {'cpu': '1'}}}]}");
         assertThat(pod.at("/spec/containers/0/resources/requests/cpu").stringValue())
                 .isEqualTo("1");
     }
 
     @Test
     void onlyTheLatestTagDefaultsToPullAlways() {
-        assertThat(PullPolicyDefault.pullPolicy("busybox")).isEqualTo("Always");
-        assertThat(PullPolicyDefault.pullPolicy("localhost:5000/busybox")).isEqualTo("Always");
-        assertThat(PullPolicyDefault.pullPolicy("busybox:latest")).isEqualTo("Always");
-        assertThat(PullPolicyDefault.pullPolicy("busybox:1")).isEqualTo("IfNotPresent");
-        assertThat(PullPolicyDefault.pullPolicy("busybox@sha256:" + "0".repeat(64)))
+        assertThat(PullPolicyDefault.forImage("busybox")).isEqualTo("Always");
+        assertThat(PullPolicyDefault.forImage("localhost:5000/busybox")).isEqualTo("Always");
+        assertThat(PullPolicyDefault.forImage("busybox:latest")).isEqualTo("Always");
+        assertThat(PullPolicyDefault.forImage("busybox:1")).isEqualTo("IfNotPresent");
+        assertThat(PullPolicyDefault.forImage("busybox@sha256:" + "0".repeat(64)))
                 .isEqualTo("IfNotPresent");
-        assertThat(PullPolicyDefault.pullPolicy("no image")).isEqualTo("IfNotPresent");
+        assertThat(PullPolicyDefault.forImage("no image")).isEqualTo("IfNotPresent");
     }
 
     @Test
     void derivesTheQosClassFromResources() {
-        assertThat(qosOf("{}")).isEqualTo("BestEffort");
-        assertThat(qosOf("{'requests': {'cpu': '1'}}")).isEqualTo("Burstable");
+        assertThat(computeQosClass("{}")).isEqualTo("BestEffort");
+        assertThat(computeQosClass("{'requests': {'cpu': '1'}}")).isEqualTo("Burstable");
     }
 
     @Test
     void guaranteedQosComparesQuantitiesByValue() {
-        assertThat(qosOf("{'requests': {'cpu': '1', 'memory': '1Gi'}, 'limits': {'cpu': '1000m', 'memory': '1024Mi'}}"))
+        assertThat(computeQosClass(
+                        "{'requests': {'cpu': '1', 'memory': '1Gi'}, 'limits': {'cpu': '1000m', 'memory': '1024Mi'}}"))
                 .isEqualTo("Guaranteed");
-        assertThat(qosOf("{'requests': {'cpu': '1', 'memory': '1Gi'}, 'limits': {'cpu': '1', 'memory': '2Gi'}}"))
+        assertThat(computeQosClass(
+                        "{'requests': {'cpu': '1', 'memory': '1Gi'}, 'limits': {'cpu': '1', 'memory': '2Gi'}}"))
                 .isEqualTo("Burstable");
     }
 
     @Test
     void resetsTheStatusOfANewPodToPending() {
-        ObjectNode pod = pod("{'containers': [" + CONTAINER + "]}");
+        ObjectNode pod = defaultedPod("{'containers': [" + CONTAINER_JSON + "]}");
         pod.putObject("status").put("phase", "Running");
         strategy.prepareForCreate(pod);
         assertThat(pod.get("status")).isEqualTo(parseTree("{'phase': 'Pending', 'qosClass': 'BestEffort'}"));
@@ -99,18 +103,18 @@ class PodStrategyTest {
 
     @Test
     void requestsMustNotExceedLimits() {
-        ObjectNode pod = pod("{'containers': [{'name': 'c', 'image': 'i',"
+        ObjectNode pod = defaultedPod("{'containers': [{'name': 'c', 'image': 'i',"
                 + " 'resources': {'limits': {'cpu': '1'}, 'requests': {'cpu': '1500m'}}}]}");
-        assertThat(problems(pod))
+        assertThat(validationErrors(pod))
                 .containsExactly(
                         "spec.containers[0].resources.requests: Invalid value: \"1500m\": must be less than or equal to cpu limit of 1");
     }
 
     @Test
-    void reportsAllErrorsAtOnce() {
-        ObjectNode pod = pod("{'containers': [{'name': 'C'}, {'name': 'c', 'image': 'i',"
+    void reportsAllValidationErrorsTogether() {
+        ObjectNode pod = defaultedPod("{'containers': [{'name': 'C'}, {'name': 'c', 'image': 'i',"
                 + " 'volumeMounts': [{'name': 'v', 'mountPath': '/v'}]}]}");
-        assertThat(problems(pod))
+        assertThat(validationErrors(pod))
                 .hasSize(3)
                 .anyMatch(each ->
                         each.startsWith("spec.containers[0].name: Invalid value: \"C\": a lowercase RFC 1123 label"))
@@ -120,9 +124,9 @@ class PodStrategyTest {
     }
 
     @Test
-    void aForbiddenUpdateShowsADiff() {
-        ObjectNode old = pod("{'containers': [" + CONTAINER + "]}");
-        ObjectNode pod = pod("{'containers': [{'name': 'c', 'image': 'j'}], 'hostname': 'h'}");
+    void includesDiffInForbiddenSpecUpdateError() {
+        ObjectNode old = defaultedPod("{'containers': [" + CONTAINER_JSON + "]}");
+        ObjectNode pod = defaultedPod("{'containers': [{'name': 'c', 'image': 'j'}], 'hostname': 'h'}");
         FieldErrors errors = new FieldErrors();
         strategy.validateUpdate(pod, old, errors);
         assertThat(errors.causes())
@@ -136,12 +140,12 @@ class PodStrategyTest {
 
     @Test
     void copiesAppArmorAnnotationsToFields() {
-        ObjectNode pod = pod("{'containers': [" + CONTAINER + "]}");
+        ObjectNode pod = defaultedPod("{'containers': [" + CONTAINER_JSON + "]}");
         ((ObjectNode) pod.get("metadata"))
                 .putObject("annotations")
                 .put("container.apparmor.security.beta.kubernetes.io/c", "localhost/mine");
         List<String> warnings = new ArrayList<>();
-        strategy.warnEarly(pod, warnings::add);
+        strategy.warnBeforeCreate(pod, warnings::add);
         strategy.prepareForCreate(pod);
         assertThat(pod.at("/spec/containers/0/securityContext/appArmorProfile"))
                 .isEqualTo(parseTree("{'type': 'Localhost', 'localhostProfile': 'mine'}"));
@@ -153,7 +157,7 @@ class PodStrategyTest {
 
     @Test
     void warnsAboutDuplicateEnvVarNames() {
-        ObjectNode pod = pod("{'containers': [{'name': 'c', 'image': 'i', 'env':"
+        ObjectNode pod = defaultedPod("{'containers': [{'name': 'c', 'image': 'i', 'env':"
                 + " [{'name': 'A', 'value': '1'}, {'name': 'A', 'value': '2'}]}]}");
         List<String> warnings = new ArrayList<>();
         strategy.addWarnings(pod, null, warnings::add);
@@ -163,7 +167,7 @@ class PodStrategyTest {
                                 + " using apply");
     }
 
-    private String qosOf(String resources) {
+    private String computeQosClass(String resources) {
         ObjectNode pod = parseTree(
                 "{'metadata': {'name': 'p'}, 'spec': {'containers': [{'name': 'c', 'image': 'i', 'resources': "
                         + resources + "}]}}");
@@ -172,7 +176,7 @@ class PodStrategyTest {
         return pod.at("/status/qosClass").stringValue();
     }
 
-    private List<String> problems(ObjectNode pod) {
+    private List<String> validationErrors(ObjectNode pod) {
         FieldErrors errors = new FieldErrors();
         strategy.validate(pod, errors);
         return errors.causes().stream().map(PodStrategyTest::formatCause).toList();
@@ -182,7 +186,7 @@ class PodStrategyTest {
         return cause.field() + ": " + cause.message();
     }
 
-    private ObjectNode pod(String spec) {
+    private ObjectNode defaultedPod(String spec) {
         ObjectNode pod = parseTree("{'metadata': {'name': 'p', 'namespace': 'n'}, 'spec': " + spec + "}");
         strategy.setDefaults(pod);
         return pod;

@@ -14,16 +14,17 @@ class LineDiffTest {
     @Test
     void diffsALargeObjectQuickly() {
         String difference = Assertions.assertTimeoutPreemptively(
-                Duration.ofMinutes(1), () -> GoStructFormat.diff("Container", container(0), container(1)));
+                Duration.ofMinutes(1),
+                () -> GoStructFormat.diff("Container", containerWithManyEnvVars(0), containerWithManyEnvVars(1)));
         assertThat(difference).startsWith("@@ ");
     }
 
     /** Many variables, every third with another value. */
-    private static ObjectNode container(int turn) {
+    private static ObjectNode containerWithManyEnvVars(int valueOffset) {
         ObjectNode container = Json.object().put("name", "c");
         ArrayNode env = container.putArray("env");
         for (int i = 0; i < 20_000; i++) {
-            env.add(Json.object().put("name", "V" + i).put("value", String.valueOf(i % 3 == 0 ? i + turn : i)));
+            env.add(Json.object().put("name", "V" + i).put("value", String.valueOf(i % 3 == 0 ? i + valueOffset : i)));
         }
         return container;
     }

@@ -12,27 +12,27 @@ import tools.jackson.databind.node.ObjectNode;
 
 class WorkloadStrategiesTest {
 
-    private static final String POD = "{'containers': [{'name': 'c', 'image': 'i'}]}";
+    private static final String POD_SPEC_JSON = "{'containers': [{'name': 'c', 'image': 'i'}]}";
 
     @Test
     void templateLabelsMustMatchTheSelector() {
         KindStrategy strategy = new DeploymentStrategy();
         ObjectNode deployment = prepareForCreate(strategy, "{'matchLabels': {'a': 'c'}}", "");
-        assertThat(problems(strategy, deployment, null))
+        assertThat(validationErrors(strategy, deployment, null))
                 .containsExactly(
                         "spec.template.metadata.labels: Invalid value: {\"a\":\"b\"}: `selector` does not match template"
                                 + " `labels`");
     }
 
     @Test
-    void aDeploymentSelectorIsImmutable() {
+    void rejectsDeploymentSelectorUpdate() {
         KindStrategy strategy = new DeploymentStrategy();
         ObjectNode old = prepareForCreate(strategy, "{'matchLabels': {'a': 'b'}}", "");
         ObjectNode deployment = old.deepCopy();
         ((ObjectNode) deployment.at("/spec/selector/matchLabels")).remove("a");
         ((ObjectNode) deployment.at("/spec/selector/matchLabels")).put("c", "d");
         ((ObjectNode) deployment.at("/spec/template/metadata/labels")).put("c", "d");
-        assertThat(problems(strategy, deployment, old))
+        assertThat(validationErrors(strategy, deployment, old))
                 .containsExactly("spec.selector: Invalid value: {\"matchLabels\":{\"c\":\"d\"}}: field is immutable");
     }
 
@@ -51,12 +51,12 @@ class WorkloadStrategiesTest {
     }
 
     @Test
-    void mostStatefulSetFieldsAreImmutable() {
+    void rejectsStatefulSetServiceNameUpdate() {
         KindStrategy strategy = new StatefulSetStrategy();
         ObjectNode old = prepareForCreate(strategy, "{'matchLabels': {'a': 'b'}}", ", 'serviceName': 's'");
         ObjectNode set = old.deepCopy();
         ((ObjectNode) set.get("spec")).put("serviceName", "t").put("replicas", 5);
-        assertThat(problems(strategy, set, old))
+        assertThat(validationErrors(strategy, set, old))
                 .singleElement()
                 .asString()
                 .startsWith("spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals',"
@@ -65,26 +65,27 @@ class WorkloadStrategiesTest {
     }
 
     @Test
-    void aReplicationControllerDefaultsFromItsTemplate() {
+    void defaultsReplicationControllerSelectorAndLabelsFromTemplate() {
         KindStrategy strategy = new ReplicationControllerStrategy();
         ObjectNode controller =
                 parseTree("{'metadata': {'name': 'x', 'namespace': 'n'}, 'spec': {'template': {'metadata':"
-                        + " {'labels': {'a': 'b'}}, 'spec': " + POD + "}}}");
+                        + " {'labels': {'a': 'b'}}, 'spec': " + POD_SPEC_JSON + "}}}");
         strategy.setDefaults(controller);
         assertThat(controller.at("/spec/selector")).isEqualTo(parseTree("{'a': 'b'}"));
         assertThat(controller.at("/metadata/labels")).isEqualTo(parseTree("{'a': 'b'}"));
         assertThat(controller.at("/spec/replicas").intValue()).isEqualTo(1);
     }
 
-    private static ObjectNode prepareForCreate(KindStrategy strategy, String selector, String more) {
+    private static ObjectNode prepareForCreate(KindStrategy strategy, String selector, String extraSpecFields) {
         ObjectNode object = parseTree("{'metadata': {'name': 'x', 'namespace': 'n'}, 'spec': {'selector': " + selector
-                + ", 'template': {'metadata': {'labels': {'a': 'b'}}, 'spec': " + POD + "}" + more + "}}");
+                + ", 'template': {'metadata': {'labels': {'a': 'b'}}, 'spec': " + POD_SPEC_JSON + "}" + extraSpecFields
+                + "}}");
         strategy.setDefaults(object);
         strategy.prepareForCreate(object);
         return object;
     }
 
-    private static List<String> problems(KindStrategy strategy, ObjectNode object, @Nullable ObjectNode old) {
+    private static List<String> validationErrors(KindStrategy strategy, ObjectNode object, @Nullable ObjectNode old) {
         FieldErrors errors = new FieldErrors();
         if (old == null) {
             strategy.validate(object, errors);

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Reads descriptions and required fields from the model classes of the official Java client. */
 final class ClientModels {
 
-    private static final String PACKAGE = "io.kubernetes.client.openapi.models.";
+    private static final String MODELS_PACKAGE = "io.kubernetes.client.openapi.models.";
 
     /** A model class: its description, and its properties by JSON name. */
     record Model(String description, Map<String, Property> properties) {}
@@ -23,7 +23,7 @@ final class ClientModels {
     /** Returns the model class for an OpenAPI definition. */
     static Optional<Model> findByDefinition(String definition) {
         return candidateClassNames(definition).stream()
-                .flatMap(name -> find(name).stream())
+                .flatMap(name -> findByClassName(name).stream())
                 .findFirst();
     }
 
@@ -39,15 +39,15 @@ final class ClientModels {
         return List.of(group + version + name, version + name, version.equals("Version") ? "VersionInfo" : name);
     }
 
-    private static Optional<Model> find(String simpleName) {
+    private static Optional<Model> findByClassName(String simpleName) {
         try {
-            return Optional.of(read(Class.forName(PACKAGE + simpleName)));
+            return Optional.of(readModel(Class.forName(MODELS_PACKAGE + simpleName)));
         } catch (ClassNotFoundException e) {
             return Optional.empty();
         }
     }
 
-    private static Model read(Class<?> type) {
+    private static Model readModel(Class<?> type) {
         ApiModel model = type.getAnnotation(ApiModel.class);
         Map<String, Property> properties = new HashMap<>();
         for (Method method : type.getDeclaredMethods()) {

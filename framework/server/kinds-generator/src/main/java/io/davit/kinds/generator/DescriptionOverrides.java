@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 final class DescriptionOverrides {
 
     private final Map<String, String> replacements = new HashMap<>();
-    private final Map<String, Map<Integer, String>> whitespace = new HashMap<>();
+    private final Map<String, Map<Integer, String>> whitespaceOverrides = new HashMap<>();
     private final Set<String> unusedOverrides = new HashSet<>();
 
     DescriptionOverrides(JsonNode overlay) {
@@ -22,18 +22,19 @@ final class DescriptionOverrides {
                 .properties()
                 .forEach(text -> replacements.put(text.getKey(), text.getValue().asString()));
         overlay.path("gaps").properties().forEach(entry -> {
-            Map<Integer, String> ofText = whitespace.computeIfAbsent(entry.getKey(), unused -> new HashMap<>());
+            Map<Integer, String> gapsByWordIndex =
+                    whitespaceOverrides.computeIfAbsent(entry.getKey(), unused -> new HashMap<>());
             entry.getValue()
                     .properties()
-                    .forEach(gap -> ofText.put(
+                    .forEach(gap -> gapsByWordIndex.put(
                             Integer.valueOf(gap.getKey()), gap.getValue().asString()));
         });
         unusedOverrides.addAll(replacements.keySet());
-        unusedOverrides.addAll(whitespace.keySet());
+        unusedOverrides.addAll(whitespaceOverrides.keySet());
     }
 
     static DescriptionOverrides read() throws IOException {
-        return new DescriptionOverrides(Overlay.readYaml("descriptions.yaml"));
+        return new DescriptionOverrides(OverlayFiles.readYaml("descriptions.yaml"));
     }
 
     /**
@@ -41,7 +42,7 @@ final class DescriptionOverrides {
      */
     String applyTo(String name, String text) {
         String replacement = replacements.get(name);
-        Map<Integer, String> wordGaps = whitespace.get(name);
+        Map<Integer, String> wordGaps = whitespaceOverrides.get(name);
         String corrected = replacement != null ? replacement : wordGaps != null ? withWhitespace(text, wordGaps) : text;
         if (!corrected.equals(text)) {
             unusedOverrides.remove(name);

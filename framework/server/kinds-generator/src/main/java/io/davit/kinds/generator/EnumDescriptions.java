@@ -24,18 +24,19 @@ final class EnumDescriptions {
     EnumDescriptions(LegacyClientModels legacyModels, JsonNode overlay) {
         this.legacyModels = legacyModels;
         for (JsonNode entry : overlay) {
-            Map<String, String> texts = new HashMap<>();
+            Map<String, String> descriptionsByValue = new HashMap<>();
             entry.path("texts")
                     .properties()
-                    .forEach(text -> texts.put(text.getKey(), text.getValue().asString()));
-            entry.path("fields").forEach(field -> this.overlay.put(field.asString(), texts));
+                    .forEach(text -> descriptionsByValue.put(
+                            text.getKey(), text.getValue().asString()));
+            entry.path("fields").forEach(field -> this.overlay.put(field.asString(), descriptionsByValue));
         }
         unusedOverlayKeys.addAll(this.overlay.keySet());
     }
 
     /** Reads the sources on the class path and the overlay file. */
     static EnumDescriptions read() throws IOException {
-        return new EnumDescriptions(LegacyClientModels.read(), Overlay.readYaml("enum-texts.yaml"));
+        return new EnumDescriptions(LegacyClientModels.read(), OverlayFiles.readYaml("enum-texts.yaml"));
     }
 
     /**
@@ -43,17 +44,17 @@ final class EnumDescriptions {
      *
      * @throws IllegalStateException if neither source has the field
      */
-    String withValues(String description, String definition, String field, List<String> values) {
+    String appendEnumValues(String description, String definition, String field, List<String> values) {
         if (values.isEmpty()) {
             return description;
         }
-        Map<String, String> texts = valueDescriptions(definition, field, new HashSet<>(values))
+        Map<String, String> descriptionsByValue = valueDescriptions(definition, field, new HashSet<>(values))
                 .orElseThrow(() ->
                         new IllegalStateException("enum-texts.yaml has no entry for " + definition + "." + field));
         List<String> lines = new ArrayList<>();
         lines.add(description.isEmpty() ? "Possible enum values:" : description + "\n\nPossible enum values:");
         for (String value : values) {
-            lines.add((" - `\"" + value + "\"` " + describeValue(texts, value)).stripTrailing());
+            lines.add((" - `\"" + value + "\"` " + describeValue(descriptionsByValue, value)).stripTrailing());
         }
         return String.join("\n", lines);
     }
@@ -79,7 +80,7 @@ final class EnumDescriptions {
         return Optional.of(overrides);
     }
 
-    private static String describeValue(Map<String, String> texts, String value) {
-        return texts.getOrDefault(value, "");
+    private static String describeValue(Map<String, String> descriptionsByValue, String value) {
+        return descriptionsByValue.getOrDefault(value, "");
     }
 }

@@ -22,13 +22,14 @@ public final class GenerateTables {
      */
     public static void main(String[] args) throws IOException {
         Path directory = Files.createDirectories(Path.of(args[0]));
-        Map<String, GoTypes.Type> types = GoTypes.parse(Overlay.readLines("go-types.txt"));
+        Map<String, GoTypes.Type> types = GoTypes.parse(OverlayFiles.readLines("go-types.txt"));
         SchemaAttributes attributes = SchemaAttributes.read(types.values());
         ByteArrayOutputStream table = new ByteArrayOutputStream();
-        new TypesTable(attributes).write(types, table);
+        new TypesTableWriter(attributes).write(types, table);
         writeIfChanged(directory.resolve("types.bin"), table.toByteArray());
         table.reset();
-        new DescriptionsTable(attributes, ProtoComments.read(), EnumDescriptions.read(), DescriptionOverrides.read())
+        new DescriptionsTableWriter(
+                        attributes, ProtoComments.read(), EnumDescriptions.read(), DescriptionOverrides.read())
                 .write(types, table);
         writeIfChanged(directory.resolve("descriptions.bin"), table.toByteArray());
     }

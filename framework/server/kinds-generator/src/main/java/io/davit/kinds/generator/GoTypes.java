@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** Parses the Go types of the built-in kinds from {@code go-types.txt}, and fully qualifies their names. */
 final class GoTypes {
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9.-]*");
+    private static final Pattern TYPE_NAME_PATTERN = Pattern.compile("[A-Za-z][A-Za-z0-9.-]*");
     private static final Set<String> BASIC_TYPES =
             Set.of("bool", "string", "int", "int32", "int64", "uint8", "uint32", "uint64", "float64", "any", "map");
 
@@ -20,13 +20,13 @@ final class GoTypes {
 
         /** Returns whether the type has {@code apiVersion} and {@code kind}. */
         boolean isKind() {
-            return fields.stream().anyMatch(f -> f.inline() && f.type().endsWith(".TypeMeta"));
+            return fields.stream().anyMatch(f -> f.isInline() && f.type().endsWith(".TypeMeta"));
         }
     }
 
     record Field(String jsonName, String type, boolean omitEmpty, boolean omitZero, int number) {
 
-        boolean inline() {
+        boolean isInline() {
             return jsonName.equals("-");
         }
     }
@@ -83,7 +83,7 @@ final class GoTypes {
     }
 
     private static String qualify(String type, String prefix) {
-        Matcher names = NAME.matcher(type);
+        Matcher names = TYPE_NAME_PATTERN.matcher(type);
         return names.replaceAll(match -> {
             String name = match.group();
             return name.indexOf('.') >= 0 || BASIC_TYPES.contains(name) ? name : prefix + "." + name;

@@ -20,19 +20,19 @@ final class LegacyClientModels {
 
     private static final String ANCHOR_SOURCE_FILE = "/io/kubernetes/client/openapi/models/V1Pod.java";
     private static final String ENUM_VALUES_HEADING = "Possible enum values:";
-    private static final Pattern VALUE = Pattern.compile("- `\\\\\"(.*?)\\\\\"`(.*?)(?=\\s+- `|\"[,)]*$)");
-    private static final Pattern CLASS = Pattern.compile("public class (\\w+).*");
-    private static final Pattern GETTER = Pattern.compile("public .* (?:get|is)(\\w+)\\(\\) \\{");
+    private static final Pattern ENUM_VALUE_PATTERN = Pattern.compile("- `\\\\\"(.*?)\\\\\"`(.*?)(?=\\s+- `|\"[,)]*$)");
+    private static final Pattern CLASS_PATTERN = Pattern.compile("public class (\\w+).*");
+    private static final Pattern GETTER_PATTERN = Pattern.compile("public .* (?:get|is)(\\w+)\\(\\) \\{");
 
     /** The description of each value, by lowercase class and field name such as {@code v1podspec.dnspolicy}. */
-    private final Map<String, Map<String, String>> descriptions = new TreeMap<>();
+    private final Map<String, Map<String, String>> valueDescriptionsByField = new TreeMap<>();
 
     private LegacyClientModels() {}
 
     /** Reads the sources on the class path. */
     static LegacyClientModels read() throws IOException {
         LegacyClientModels models = new LegacyClientModels();
-        for (List<String> source : SourceJar.siblingFiles(ANCHOR_SOURCE_FILE)) {
+        for (List<String> source : SourceJar.readSiblingFiles(ANCHOR_SOURCE_FILE)) {
             models.parseSource(source);
         }
         return models;
@@ -44,37 +44,38 @@ final class LegacyClientModels {
      */
     Optional<Map<String, String>> valueDescriptions(String definition, String field, Set<String> values) {
         for (String name : ClientModels.candidateClassNames(definition)) {
-            Map<String, String> same = descriptions.get((name + "." + field).toLowerCase(Locale.ROOT));
+            Map<String, String> same = valueDescriptionsByField.get((name + "." + field).toLowerCase(Locale.ROOT));
             if (same != null && same.keySet().equals(values)) {
                 return Optional.of(same);
             }
         }
-        Set<Map<String, String>> candidates = new HashSet<>(descriptions.values());
-        candidates.removeIf(texts -> !texts.keySet().equals(values));
+        Set<Map<String, String>> candidates = new HashSet<>(valueDescriptionsByField.values());
+        candidates.removeIf(descriptionsByValue -> !descriptionsByValue.keySet().equals(values));
         return candidates.size() == 1 ? candidates.stream().findFirst() : Optional.empty();
     }
 
     private void parseSource(List<String> lines) {
         String type = "";
-        Map<String, String> texts = Map.of();
+        Map<String, String> descriptionsByValue = Map.of();
         for (String line : lines) {
             String text = line.strip();
-            Matcher classStart = CLASS.matcher(text);
-            Matcher getter = GETTER.matcher(text);
+            Matcher classStart = CLASS_PATTERN.matcher(text);
+            Matcher getter = GETTER_PATTERN.matcher(text);
             if (classStart.matches()) {
                 type = classStart.group(1);
             } else if (text.startsWith("\"") && text.contains(ENUM_VALUES_HEADING)) {
-                texts = parseValues(text.substring(text.indexOf(ENUM_VALUES_HEADING)));
-            } else if (getter.matches() && !texts.isEmpty()) {
-                descriptions.put((type + "." + getter.group(1)).toLowerCase(Locale.ROOT), texts);
-                texts = Map.of();
+                descriptionsByValue = parseValues(text.substring(text.indexOf(ENUM_VALUES_HEADING)));
+            } else if (getter.matches() && !descriptionsByValue.isEmpty()) {
+                valueDescriptionsByField.put(
+                        (type + "." + getter.group(1)).toLowerCase(Locale.ROOT), descriptionsByValue);
+                descriptionsByValue = Map.of();
             }
         }
     }
 
     private static Map<String, String> parseValues(String text) {
         Map<String, String> values = new HashMap<>();
-        Matcher value = VALUE.matcher(text);
+        Matcher value = ENUM_VALUE_PATTERN.matcher(text);
         while (value.find()) {
             values.put(value.group(1), value.group(2).strip().replace("\\\"", "\""));
         }

@@ -10,7 +10,7 @@ final class Paragraphs {
 
     private final String flatText;
     private final String multilineText;
-    private final StringBuilder text = new StringBuilder();
+    private final StringBuilder result = new StringBuilder();
     private int flatIndex;
     private int multilineIndex;
 
@@ -26,36 +26,38 @@ final class Paragraphs {
      * @param lines the joined lines from the protobuf sources
      */
     static Optional<String> restore(String flat, String lines) {
-        return new Paragraphs(flat, lines).read();
+        return new Paragraphs(flat, lines).merge();
     }
 
-    private Optional<String> read() {
+    private Optional<String> merge() {
         while (flatIndex < flatText.length() && multilineIndex < multilineText.length()) {
-            String word = run(flatText, flatIndex, false);
-            if (!word.equals(run(multilineText, multilineIndex, false))) {
+            String word = readRun(flatText, flatIndex, false);
+            if (!word.equals(readRun(multilineText, multilineIndex, false))) {
                 return Optional.empty();
             }
             flatIndex += word.length();
             multilineIndex += word.length();
-            String blanks = run(flatText, flatIndex, true);
-            String between = run(multilineText, multilineIndex, true);
+            String blanks = readRun(flatText, flatIndex, true);
+            String between = readRun(multilineText, multilineIndex, true);
             flatIndex += blanks.length();
             multilineIndex += between.length();
-            text.append(word).append(separator(blanks.length(), between));
+            result.append(word).append(separator(blanks.length(), between));
         }
         return flatIndex == flatText.length() && multilineIndex == multilineText.length()
-                ? Optional.of(text.toString().strip())
+                ? Optional.of(result.toString().strip())
                 : Optional.empty();
     }
 
-    private static String separator(int length, String known) {
-        if (length <= known.length()) {
-            return known;
+    private static String separator(int length, String existingSeparator) {
+        if (length <= existingSeparator.length()) {
+            return existingSeparator;
         }
-        return known.equals(" ") ? "\n".repeat(length) : "\n".repeat(length - known.length()) + known;
+        return existingSeparator.equals(" ")
+                ? "\n".repeat(length)
+                : "\n".repeat(length - existingSeparator.length()) + existingSeparator;
     }
 
-    private static String run(String text, int from, boolean blank) {
+    private static String readRun(String text, int from, boolean blank) {
         int to = from;
         while (to < text.length() && Character.isWhitespace(text.charAt(to)) == blank) {
             to++;

@@ -16,15 +16,15 @@ import java.util.regex.Pattern;
 final class ProtoComments {
 
     private static final String ANCHOR_SOURCE_FILE = "/io/kubernetes/client/proto/Meta.java";
-    private static final Pattern INTERFACE = Pattern.compile("\\(interface_extends:(k8s\\.io\\.[\\w.]+)\\)");
-    private static final Pattern CLASS = Pattern.compile("Protobuf type \\{@code (k8s\\.io\\.[\\w.]+)\\}");
-    private static final Pattern FIELD =
+    private static final Pattern INTERFACE_PATTERN = Pattern.compile("\\(interface_extends:(k8s\\.io\\.[\\w.]+)\\)");
+    private static final Pattern CLASS_PATTERN = Pattern.compile("Protobuf type \\{@code (k8s\\.io\\.[\\w.]+)\\}");
+    private static final Pattern FIELD_PATTERN =
             Pattern.compile("<code>(?:optional|repeated|required|map<).*? (\\w+) = \\d+;</code>");
-    private static final Map<String, String> ESCAPES =
+    private static final Map<String, String> HTML_ENTITIES =
             Map.of("&lt;", "<", "&gt;", ">", "&#64;", "@", "&#42;", "*", "&#47;", "/", "&#92;", "\\", "&quot;", "\"");
 
     /** Matches to-do notes and markers, which the API's descriptions also omit. */
-    private static final Pattern AUTHOR_NOTES = Pattern.compile("[T]ODO|\\+");
+    private static final Pattern AUTHOR_NOTE_PATTERN = Pattern.compile("[T]ODO|\\+");
 
     private static final List<String> CUSTOM_TYPES =
             List.of("io.k8s.apimachinery.pkg.util.intstr.IntOrString", "io.k8s.apimachinery.pkg.api.resource.Quantity");
@@ -37,7 +37,7 @@ final class ProtoComments {
     /** Reads the sources on the class path. */
     static ProtoComments read() throws IOException {
         ProtoComments comments = new ProtoComments();
-        for (List<String> source : SourceJar.siblingFiles(ANCHOR_SOURCE_FILE)) {
+        for (List<String> source : SourceJar.readSiblingFiles(ANCHOR_SOURCE_FILE)) {
             comments.parseSource(source);
         }
         return comments;
@@ -57,7 +57,7 @@ final class ProtoComments {
      * Finds the type that has this description and no client model class. The client models put such a description on
      * the fields of that type.
      */
-    Optional<String> findType(String description) {
+    Optional<String> findCustomTypeByDescription(String description) {
         return CUSTOM_TYPES.stream()
                 .filter(form -> splitWords(messageComment(form)).equals(splitWords(description)))
                 .findFirst();
@@ -80,7 +80,7 @@ final class ProtoComments {
         String current = "";
         for (String line : lines) {
             String text = line.strip();
-            Matcher interfaceStart = INTERFACE.matcher(text);
+            Matcher interfaceStart = INTERFACE_PATTERN.matcher(text);
             if (interfaceStart.find()) {
                 current = interfaceStart.group(1);
             } else if (text.equals("/**")) {
@@ -100,8 +100,8 @@ final class ProtoComments {
     }
 
     private void recordComment(String text, String current, List<String> comment) {
-        Matcher type = CLASS.matcher(text);
-        Matcher field = FIELD.matcher(text);
+        Matcher type = CLASS_PATTERN.matcher(text);
+        Matcher field = FIELD_PATTERN.matcher(text);
         if (type.find()) {
             commentsByMessage.putIfAbsent(type.group(1), joinLines(comment));
         } else if (!current.isEmpty() && field.find()) {
@@ -122,14 +122,14 @@ final class ProtoComments {
             if (stripped.equals("---")) {
                 break;
             }
-            if (AUTHOR_NOTES.matcher(stripped).lookingAt()) {
+            if (AUTHOR_NOTE_PATTERN.matcher(stripped).lookingAt()) {
                 continue;
             }
             if (stripped.isEmpty()) {
-                endLine(text);
+                trimLastChar(text);
                 text.append("\n\n");
             } else if (line.startsWith(" ") || line.startsWith("\t")) {
-                endLine(text);
+                trimLastChar(text);
                 text.append('\n').append(line.stripTrailing()).append('\n');
             } else {
                 text.append(line.stripTrailing()).append(' ');
@@ -139,7 +139,7 @@ final class ProtoComments {
     }
 
     /** Removes the pending trailing space or line break. */
-    private static void endLine(StringBuilder text) {
+    private static void trimLastChar(StringBuilder text) {
         if (!text.isEmpty()) {
             text.setLength(text.length() - 1);
         }
@@ -147,7 +147,7 @@ final class ProtoComments {
 
     private static String unescape(String html) {
         String text = html;
-        for (Map.Entry<String, String> escape : ESCAPES.entrySet()) {
+        for (Map.Entry<String, String> escape : HTML_ENTITIES.entrySet()) {
             text = text.replace(escape.getKey(), escape.getValue());
         }
         return text.replace("&amp;", "&");

@@ -13,22 +13,23 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads the OpenAPI attributes that Go types do not express from the two overlay files. */
 final class SchemaAttributes {
 
-    private static final JsonMapper JSON = JsonMapper.shared();
+    private static final JsonMapper JSON_MAPPER = JsonMapper.shared();
 
     private final JsonNode attributes;
-    private final JsonNode onlyInV3;
+    private final JsonNode v3Attributes;
     private final JsonNode elementEnums;
 
     /** Maps each embedded struct that is not itself a definition to a struct that embeds it. */
     private final Map<String, String> embeddingStructs = new HashMap<>();
 
-    SchemaAttributes(JsonNode attributes, JsonNode onlyInV3, JsonNode elementEnums, Collection<GoTypes.Type> types) {
+    SchemaAttributes(
+            JsonNode attributes, JsonNode v3Attributes, JsonNode elementEnums, Collection<GoTypes.Type> types) {
         this.attributes = attributes;
-        this.onlyInV3 = onlyInV3;
+        this.v3Attributes = v3Attributes;
         this.elementEnums = elementEnums;
         for (GoTypes.Type type : types) {
             type.fields().stream()
-                    .filter(field -> field.inline() && !covers(field.type()))
+                    .filter(field -> field.isInline() && !hasDefinition(field.type()))
                     .forEach(field -> embeddingStructs.putIfAbsent(field.type(), type.name()));
         }
     }
@@ -36,13 +37,13 @@ final class SchemaAttributes {
     /** Reads the overlay files, given all known types. */
     static SchemaAttributes read(Collection<GoTypes.Type> types) throws IOException {
         return new SchemaAttributes(
-                Overlay.readYaml("schema-facts.yaml"),
-                Overlay.readYaml("schema-facts-v3.yaml"),
-                Overlay.readYaml("element-enums.yaml"),
+                OverlayFiles.readYaml("schema-facts.yaml"),
+                OverlayFiles.readYaml("schema-facts-v3.yaml"),
+                OverlayFiles.readYaml("element-enums.yaml"),
                 types);
     }
 
-    boolean covers(String definition) {
+    boolean hasDefinition(String definition) {
         return attributes.has(definition);
     }
 
@@ -52,7 +53,7 @@ final class SchemaAttributes {
 
     /** Returns the enum values of a field; empty if any value is allowed. */
     List<String> enumValues(String definition, String field) {
-        JsonNode v3 = onlyInV3.path(definition).path(field).path("enum");
+        JsonNode v3 = v3Attributes.path(definition).path(field).path("enum");
         return toStrings(
                 v3.isArray()
                         ? v3
@@ -60,11 +61,11 @@ final class SchemaAttributes {
     }
 
     /** Returns a definition's attributes as a JSON object: map type, type, format, kinds and unions. */
-    ObjectNode ofDefinition(String definition) {
-        ObjectNode result = JSON.createObjectNode();
-        for (Map.Entry<String, JsonNode> fact : attributes.path(definition).properties()) {
-            if (!fact.getKey().equals("required") && !fact.getKey().equals("fields")) {
-                result.set(fact.getKey(), fact.getValue());
+    ObjectNode definitionAttributes(String definition) {
+        ObjectNode result = JSON_MAPPER.createObjectNode();
+        for (Map.Entry<String, JsonNode> attribute : attributes.path(definition).properties()) {
+            if (!attribute.getKey().equals("required") && !attribute.getKey().equals("fields")) {
+                result.set(attribute.getKey(), attribute.getValue());
             }
         }
         return result;
@@ -74,17 +75,17 @@ final class SchemaAttributes {
      * Returns a field's attributes as a JSON object. {@code default3} and {@code enum3} are the OpenAPI v3 values if
      * they differ, and {@code elementEnum} applies to the elements of a list or map.
      */
-    ObjectNode ofField(String definition, String field, String type) {
-        ObjectNode result = JSON.createObjectNode();
+    ObjectNode fieldAttributes(String definition, String field, String type) {
+        ObjectNode result = JSON_MAPPER.createObjectNode();
         JsonNode both =
                 attributes.path(sourceDefinition(definition)).path("fields").path(field);
         if (both instanceof ObjectNode object) {
             result.setAll(object);
         }
-        JsonNode v3 = onlyInV3.path(sourceDefinition(definition)).path(field);
-        for (Map.Entry<String, JsonNode> fact : v3.properties()) {
-            if (!fact.getValue().equals(result.get(fact.getKey()))) {
-                result.set(fact.getKey() + "3", fact.getValue());
+        JsonNode v3 = v3Attributes.path(sourceDefinition(definition)).path(field);
+        for (Map.Entry<String, JsonNode> attribute : v3.properties()) {
+            if (!attribute.getValue().equals(result.get(attribute.getKey()))) {
+                result.set(attribute.getKey() + "3", attribute.getValue());
             }
         }
         String element = type.replaceFirst("^(\\[\\]|map\\[.*\\])", "");
@@ -95,12 +96,12 @@ final class SchemaAttributes {
     }
 
     private String sourceDefinition(String definition) {
-        return covers(definition) ? definition : embeddingStructs.getOrDefault(definition, definition);
+        return hasDefinition(definition) ? definition : embeddingStructs.getOrDefault(definition, definition);
     }
 
     private static List<String> toStrings(JsonNode array) {
-        List<String> texts = new ArrayList<>();
-        array.forEach(element -> texts.add(element.asString()));
-        return texts;
+        List<String> values = new ArrayList<>();
+        array.forEach(element -> values.add(element.asString()));
+        return values;
     }
 }

@@ -17,15 +17,15 @@ final class SourceJar {
     /**
      * Returns the lines of every source file in the same directory as the given one.
      *
-     * @param one the path of a source file that is unique to this jar, such as {@code
+     * @param anchorFile the path of a source file that is unique to this jar, such as {@code
      *     /io/kubernetes/client/proto/Meta.java}
      */
-    static List<List<String>> siblingFiles(String one) throws IOException {
-        URL any = SourceJar.class.getResource(one);
-        if (any == null || !(any.openConnection() instanceof JarURLConnection jar)) {
-            throw new IllegalStateException("the sources with " + one + " are not on the class path");
+    static List<List<String>> readSiblingFiles(String anchorFile) throws IOException {
+        URL anchorUrl = SourceJar.class.getResource(anchorFile);
+        if (anchorUrl == null || !(anchorUrl.openConnection() instanceof JarURLConnection jar)) {
+            throw new IllegalStateException("the sources with " + anchorFile + " are not on the class path");
         }
-        String directory = one.substring(1, one.lastIndexOf('/') + 1);
+        String directory = anchorFile.substring(1, anchorFile.lastIndexOf('/') + 1);
         List<List<String>> sources = new ArrayList<>();
         for (JarEntry entry : jar.getJarFile().stream()
                 .filter(each ->

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class EnumDescriptionsTest {
 
-    private static final String SERVICE_SPEC = "io.k8s.api.core.v1.ServiceSpec";
-    private static final String CONTAINER_PORT = "io.k8s.api.core.v1.ContainerPort";
+    private static final String SERVICE_SPEC_DEFINITION = "io.k8s.api.core.v1.ServiceSpec";
+    private static final String CONTAINER_PORT_DEFINITION = "io.k8s.api.core.v1.ContainerPort";
 
     private final EnumDescriptions descriptions;
 
@@ -22,8 +22,9 @@ class EnumDescriptionsTest {
     }
 
     @Test
-    void theListOfValuesFollowsTheDescription() {
-        assertThat(descriptions.withValues("Which one.", CONTAINER_PORT, "protocol", List.of("SCTP", "TCP", "UDP")))
+    void appendsEnumValuesToDescription() {
+        assertThat(descriptions.appendEnumValues(
+                        "Which one.", CONTAINER_PORT_DEFINITION, "protocol", List.of("SCTP", "TCP", "UDP")))
                 .isEqualTo("""
                         Which one.
 
@@ -35,50 +36,52 @@ class EnumDescriptionsTest {
 
     @Test
     void listsEnumValuesWhenTheFieldHasNoDescription() {
-        assertThat(descriptions.withValues(
+        assertThat(descriptions.appendEnumValues(
                         "", "io.k8s.api.resource.v1.DeviceSubRequest", "allocationMode", List.of("All")))
                 .isEqualTo("Possible enum values:\n - `\"All\"`");
     }
 
     @Test
     void listsNoValuesForNonEnumFields() {
-        assertThat(descriptions.withValues("Free.", SERVICE_SPEC, "clusterIP", List.of()))
+        assertThat(descriptions.appendEnumValues("Free.", SERVICE_SPEC_DEFINITION, "clusterIP", List.of()))
                 .isEqualTo("Free.");
     }
 
     @Test
     void theOverlayOverridesLegacyModels() {
-        assertThat(descriptions.withValues("", SERVICE_SPEC, "externalTrafficPolicy", List.of("Cluster", "Local")))
+        assertThat(descriptions.appendEnumValues(
+                        "", SERVICE_SPEC_DEFINITION, "externalTrafficPolicy", List.of("Cluster", "Local")))
                 .contains("routes traffic to all endpoints");
     }
 
     @Test
     void failsForAnUndocumentedEnumField() {
         List<String> values = List.of("Up", "Down");
-        assertThatThrownBy(() -> descriptions.withValues("", "io.k8s.api.core.v1.Lift", "direction", values))
+        assertThatThrownBy(() -> descriptions.appendEnumValues("", "io.k8s.api.core.v1.Lift", "direction", values))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("enum-texts.yaml has no entry for io.k8s.api.core.v1.Lift.direction");
     }
 
     @Test
-    void legacyModelsMatchByFieldOrByValues() throws IOException {
+    void findsLegacyEnumDescriptionsByFieldOrValueSet() throws IOException {
         LegacyClientModels previous = LegacyClientModels.read();
         Map<String, String> protocols = previous.valueDescriptions(
-                        CONTAINER_PORT, "protocol", Set.of("SCTP", "TCP", "UDP"))
+                        CONTAINER_PORT_DEFINITION, "protocol", Set.of("SCTP", "TCP", "UDP"))
                 .orElseThrow();
         assertThat(protocols).containsEntry("TCP", "is the TCP protocol.");
         assertThat(previous.valueDescriptions("io.k8s.api.core.v1.Tunnel", "through", Set.of("SCTP", "TCP", "UDP")))
                 .contains(protocols);
-        assertThat(previous.valueDescriptions(CONTAINER_PORT, "protocol", Set.of("TCP")))
+        assertThat(previous.valueDescriptions(CONTAINER_PORT_DEFINITION, "protocol", Set.of("TCP")))
                 .isEmpty();
     }
 
     @Test
     void overlaysContainOnlyUnpublishedDescriptions() throws IOException {
-        Map<String, GoTypes.Type> types = GoTypes.parse(Overlay.readLines("go-types.txt"));
+        Map<String, GoTypes.Type> types = GoTypes.parse(OverlayFiles.readLines("go-types.txt"));
         DescriptionOverrides overrides = DescriptionOverrides.read();
         SchemaAttributes attributes = SchemaAttributes.read(types.values());
-        DescriptionsTable table = new DescriptionsTable(attributes, ProtoComments.read(), descriptions, overrides);
+        DescriptionsTableWriter table =
+                new DescriptionsTableWriter(attributes, ProtoComments.read(), descriptions, overrides);
         table.write(types, OutputStream.nullOutputStream());
         assertThat(descriptions.unusedOverlayKeys()).isEmpty();
         assertThat(overrides.unusedOverrides()).isEmpty();

@@ -23,7 +23,7 @@ class ParagraphsTest {
     }
 
     @Test
-    void rejectsDifferentTexts() {
+    void returnsEmptyWhenCommentsDiffer() {
         assertThat(Paragraphs.restore("One two", "One three")).isEmpty();
         assertThat(Paragraphs.restore("One", "One two")).isEmpty();
     }

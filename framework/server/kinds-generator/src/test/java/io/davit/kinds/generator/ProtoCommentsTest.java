@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 
 class ProtoCommentsTest {
 
-    private static final String DEPLOYMENT_SPEC = "io.k8s.api.apps.v1.DeploymentSpec";
+    private static final String DEPLOYMENT_SPEC_DEFINITION = "io.k8s.api.apps.v1.DeploymentSpec";
 
     @Test
-    void describesObjectFields() throws IOException {
-        Map<String, String> fields = ProtoComments.read().fieldComments(DEPLOYMENT_SPEC);
+    void readsCommentsOfObjectTypedFields() throws IOException {
+        Map<String, String> fields = ProtoComments.read().fieldComments(DEPLOYMENT_SPEC_DEFINITION);
 
         assertThat(fields.get("strategy"))
                 .isEqualTo("The deployment strategy to use to replace existing pods with new ones.");
@@ -21,7 +21,9 @@ class ProtoCommentsTest {
 
     @Test
     void omitsTodosAndMarkers() throws IOException {
-        assertThat(ProtoComments.read().fieldComments(DEPLOYMENT_SPEC).values())
+        assertThat(ProtoComments.read()
+                        .fieldComments(DEPLOYMENT_SPEC_DEFINITION)
+                        .values())
                 .noneMatch(text -> text.contains("+optional") || text.contains("+required"));
     }
 
@@ -33,20 +35,21 @@ class ProtoCommentsTest {
         int same = 0;
         int other = 0;
         for (GoTypes.Type type :
-                GoTypes.parse(Overlay.readLines("go-types.txt")).values()) {
+                GoTypes.parse(OverlayFiles.readLines("go-types.txt")).values()) {
             Map<String, String> fields = comments.fieldComments(type.name());
-            Map<String, ClientModels.Property> told = ClientModels.findByDefinition(type.name())
+            Map<String, ClientModels.Property> clientProperties = ClientModels.findByDefinition(type.name())
                     .map(ClientModels.Model::properties)
                     .orElse(Map.of());
-            for (Map.Entry<String, ClientModels.Property> field : told.entrySet()) {
-                String known = field.getValue().description();
+            for (Map.Entry<String, ClientModels.Property> field : clientProperties.entrySet()) {
+                String clientDescription = field.getValue().description();
                 String text = fields.getOrDefault(field.getKey(), "");
-                if (known.isEmpty()
+                if (clientDescription.isEmpty()
                         || text.isEmpty()
-                        || comments.findType(known).isPresent()) {
+                        || comments.findCustomTypeByDescription(clientDescription)
+                                .isPresent()) {
                     continue;
                 }
-                if (Paragraphs.restore(known, text).isPresent()) {
+                if (Paragraphs.restore(clientDescription, text).isPresent()) {
                     same++;
                 } else {
                     other++;

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 /** The overlay of Go types and the published Java libraries are two tellings of one thing. */
 class TableConsistencyTest {
 
-    private static final List<FileDescriptor> FILES = List.of(
+    private static final List<FileDescriptor> PROTO_FILES = List.of(
             Meta.getDescriptor(),
             V1.getDescriptor(),
             V1Admissionregistration.getDescriptor(),
@@ -64,14 +64,14 @@ class TableConsistencyTest {
     private final Map<String, GoTypes.Type> types;
 
     TableConsistencyTest() throws IOException {
-        types = GoTypes.parse(Overlay.readLines("go-types.txt"));
+        types = GoTypes.parse(OverlayFiles.readLines("go-types.txt"));
     }
 
     @Test
     void fieldNumbersMatchTheProtobufDescriptors() {
         List<String> problems = new ArrayList<>();
         int compared = 0;
-        for (FileDescriptor file : FILES) {
+        for (FileDescriptor file : PROTO_FILES) {
             for (Descriptor message : file.getMessageTypes()) {
                 GoTypes.Type type = types.get(
                         file.getPackage().replace("k8s.io.", "io.k8s.").replace('_', '-') + "." + message.getName());
@@ -99,14 +99,14 @@ class TableConsistencyTest {
         SchemaAttributes attributes = SchemaAttributes.read(types.values());
         List<String> missing = new ArrayList<>();
         for (GoTypes.Type type : types.values()) {
-            if (attributes.covers(type.name()) && !type.fields().isEmpty()) {
+            if (attributes.hasDefinition(type.name()) && !type.fields().isEmpty()) {
                 Optional<ClientModels.Model> model = ClientModels.findByDefinition(type.name());
                 if (model.isEmpty()) {
                     missing.add(type.name());
                     continue;
                 }
                 for (GoTypes.Field field : type.fields()) {
-                    boolean known = field.inline() || model.get().properties().containsKey(field.jsonName());
+                    boolean known = field.isInline() || model.get().properties().containsKey(field.jsonName());
                     if (!known) {
                         missing.add(type.name() + "." + field.jsonName());
                     }
@@ -119,7 +119,7 @@ class TableConsistencyTest {
     private boolean matches(GoTypes.Field field, FieldDescriptor descriptor) {
         String plainName = field.jsonName().replaceAll("[$-]", "");
         return descriptor.isRepeated() == isRepeated(field.type())
-                && (field.inline() || descriptor.getName().equalsIgnoreCase(plainName));
+                && (field.isInline() || descriptor.getName().equalsIgnoreCase(plainName));
     }
 
     /** A named list of texts is a message of its own in protobuf, a named map or list of structs is not. */

@@ -5,18 +5,18 @@ final class DecodingException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient DecodingError reason;
+    private final transient DecodingError error;
 
-    DecodingException(DecodingError reason) {
-        super(reason.message(), null, false, false);
-        this.reason = reason;
+    DecodingException(DecodingError error) {
+        super(error.message(), null, false, false);
+        this.error = error;
     }
 
-    DecodingException(String malformed) {
-        this(new DecodingError.Malformed(malformed));
+    DecodingException(String message) {
+        this(new DecodingError.Malformed(message));
     }
 
-    DecodingError reason() {
-        return reason;
+    DecodingError error() {
+        return error;
     }
 }

@@ -36,24 +36,24 @@ final class GoBytes {
                 continue;
             }
             boolean digit = c < 128 && (Character.isLetterOrDigit(c) || c == '+' || c == '/');
-            boolean padding = c == '=' && inGroup >= 2 && onlyPaddingFrom(text, i, 4 - inGroup);
+            boolean padding = c == '=' && inGroup >= 2 && isOnlyPaddingFrom(text, i, 4 - inGroup);
             if (padding) {
                 break;
             }
             if (!digit) {
-                return errorAt(i);
+                return illegalByteMessage(i);
             }
             inGroup = (inGroup + 1) % 4;
         }
-        return errorAt(Math.max(0, text.length() - inGroup));
+        return illegalByteMessage(Math.max(0, text.length() - inGroup));
     }
 
-    private static boolean onlyPaddingFrom(String text, int from, int count) {
+    private static boolean isOnlyPaddingFrom(String text, int from, int count) {
         String rest = text.substring(from).replace("\n", "").replace("\r", "");
         return rest.equals("=".repeat(count));
     }
 
-    private static String errorAt(int at) {
-        return "illegal base64 data at input byte " + at;
+    private static String illegalByteMessage(int offset) {
+        return "illegal base64 data at input byte " + offset;
     }
 }

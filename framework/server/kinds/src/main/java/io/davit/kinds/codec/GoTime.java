@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GoTime {
 
-    private static final Instant ZERO = Instant.parse("0001-01-01T00:00:00Z");
+    private static final Instant ZERO_TIME = Instant.parse("0001-01-01T00:00:00Z");
 
     private GoTime() {}
 
@@ -23,7 +23,7 @@ final class GoTime {
         try {
             Instant time =
                     Timestamp.parse(text, micro ? Form.MICROS : Form.SECONDS).instant();
-            return time.equals(ZERO) ? null : format(time, micro);
+            return time.equals(ZERO_TIME) ? null : format(time, micro);
         } catch (UnreadableException e) {
             throw new DecodingException(e.message());
         }
@@ -32,19 +32,19 @@ final class GoTime {
     private static String format(Instant time, boolean micro) {
         ZonedDateTime utc = time.atZone(ZoneOffset.UTC);
         StringBuilder out = new StringBuilder(27);
-        pad(out, utc.getYear(), 4).append('-');
-        pad(out, utc.getMonthValue(), 2).append('-');
-        pad(out, utc.getDayOfMonth(), 2).append('T');
-        pad(out, utc.getHour(), 2).append(':');
-        pad(out, utc.getMinute(), 2).append(':');
-        pad(out, utc.getSecond(), 2);
+        appendZeroPadded(out, utc.getYear(), 4).append('-');
+        appendZeroPadded(out, utc.getMonthValue(), 2).append('-');
+        appendZeroPadded(out, utc.getDayOfMonth(), 2).append('T');
+        appendZeroPadded(out, utc.getHour(), 2).append(':');
+        appendZeroPadded(out, utc.getMinute(), 2).append(':');
+        appendZeroPadded(out, utc.getSecond(), 2);
         if (micro) {
-            pad(out.append('.'), utc.getNano() / 1000, 6);
+            appendZeroPadded(out.append('.'), utc.getNano() / 1000, 6);
         }
         return out.append('Z').toString();
     }
 
-    private static StringBuilder pad(StringBuilder out, int value, int width) {
+    private static StringBuilder appendZeroPadded(StringBuilder out, int value, int width) {
         String digits = Integer.toString(value);
         out.repeat('0', Math.max(0, width - digits.length()));
         return out.append(digits);

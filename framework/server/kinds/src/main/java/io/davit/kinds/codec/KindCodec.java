@@ -31,7 +31,7 @@ import tools.jackson.databind.node.StringNode;
  */
 public final class KindCodec {
 
-    private static final Map<GroupVersionKind, KindCodec> CACHE = new ConcurrentHashMap<>();
+    private static final Map<GroupVersionKind, KindCodec> CODECS_BY_KIND = new ConcurrentHashMap<>();
 
     private final GroupVersionKind expectedKind;
     private final StructType type;
@@ -45,15 +45,15 @@ public final class KindCodec {
      * Returns the codec of a built-in kind, or null for any other kind. Kinds of {@code meta/v1} are found in every
      * group.
      */
-    public static @Nullable KindCodec of(GroupVersionKind kind) {
-        KindCodec cached = CACHE.get(kind);
+    public static @Nullable KindCodec forKind(GroupVersionKind kind) {
+        KindCodec cached = CODECS_BY_KIND.get(kind);
         if (cached == null) {
-            StructType type = TypeTable.get().kind(kind);
+            StructType type = TypeTable.get().findByKind(kind);
             if (type == null) {
                 return null;
             }
             cached = new KindCodec(kind, type);
-            CACHE.put(kind, cached);
+            CODECS_BY_KIND.put(kind, cached);
         }
         return cached;
     }
@@ -62,8 +62,8 @@ public final class KindCodec {
         return expectedKind;
     }
 
-    public Decoded decodeJson(byte[] body) {
-        if (BodyKinds.isNotUtf8Json(body)) {
+    public DecodedObject decodeJson(byte[] body) {
+        if (TypeMetaValidator.isNotUtf8Json(body)) {
             throw invalidJsonError(body);
         }
         try (JsonParser parser = Json.mapper().createParser(body)) {
@@ -74,12 +74,13 @@ public final class KindCodec {
             if (first != JsonToken.START_OBJECT && first != JsonToken.VALUE_NULL) {
                 parser.skipChildren();
                 String problem = parser.nextToken() == null
-                        ? BodyKinds.nonObjectRootMessage(first)
-                        : BodyKinds.syntaxProblem(body);
-                throw BodyKinds.unrecognizedKindError(expectedKind, BodyKinds.MISSING_KIND_MESSAGE + problem, body);
+                        ? TypeMetaValidator.nonObjectRootMessage(first)
+                        : TypeMetaValidator.describeSyntaxError(body);
+                throw TypeMetaValidator.unrecognizedKindError(
+                        expectedKind, TypeMetaValidator.MISSING_KIND_MESSAGE + problem, body);
             }
             TypedReader reader = new TypedReader(parser);
-            ObjectNode object = read(reader, body);
+            ObjectNode object = readObject(reader, body);
             if (parser.nextToken() != null) {
                 throw invalidJsonError(body);
             }
@@ -90,18 +91,18 @@ public final class KindCodec {
     }
 
     /** Decodes the first document of a YAML body. */
-    public Decoded decodeYaml(byte[] body) {
+    public DecodedObject decodeYaml(byte[] body) {
         YamlBody yaml;
         try {
             yaml = YamlBody.read(body);
         } catch (YamlBody.InvalidYamlException e) {
-            throw BodyKinds.unrecognizedKindError(expectedKind, e.message(), body);
+            throw TypeMetaValidator.unrecognizedKindError(expectedKind, e.message(), body);
         }
-        return decodeTree(yaml.root(), body, yaml.problems());
+        return decodeTree(yaml.root(), body, yaml.strictErrors());
     }
 
     /** Decodes a tree, such as the result of a patch, without modifying it. */
-    public Decoded decode(JsonNode tree) {
+    public DecodedObject decode(JsonNode tree) {
         return decodeTree(tree, null, List.of());
     }
 
@@ -120,7 +121,7 @@ public final class KindCodec {
             reader.read(type);
             return reader.typeError();
         } catch (DecodingException e) {
-            return e.reason();
+            return e.error();
         }
     }
 
@@ -138,16 +139,16 @@ public final class KindCodec {
     }
 
     /** Returns a decoded object with its fields in the order of the Go structs, and unknown fields last. */
-    public ObjectNode inFieldOrder(ObjectNode object) {
-        ObjectNode result = Normalization.inFieldOrder(object, type);
+    public ObjectNode orderFields(ObjectNode object) {
+        ObjectNode result = Normalization.orderFields(object, type);
         result.remove(List.of("kind", "apiVersion"));
-        ObjectNode whole = Json.object();
+        ObjectNode ordered = Json.object();
         for (String field : List.of("kind", "apiVersion")) {
             if (object.has(field)) {
-                whole.set(field, object.path(field));
+                ordered.set(field, object.path(field));
             }
         }
-        return whole.setAll(result);
+        return ordered.setAll(result);
     }
 
     /** Applies {@link UnstructuredConverter#coerce} to an object of this kind. */
@@ -155,44 +156,44 @@ public final class KindCodec {
         return UnstructuredConverter.coerce(object, type);
     }
 
-    private Decoded decodeTree(JsonNode tree, byte @Nullable [] body, List<String> previous) {
+    private DecodedObject decodeTree(JsonNode tree, byte @Nullable [] body, List<String> yamlErrors) {
         byte[] source = body == null ? Json.bytes(tree) : body;
         if (!tree.isObject() && !tree.isNull()) {
-            throw BodyKinds.unrecognizedKindError(
+            throw TypeMetaValidator.unrecognizedKindError(
                     expectedKind,
-                    BodyKinds.MISSING_KIND_MESSAGE + BodyKinds.nonObjectRootMessage(tree.asToken()),
+                    TypeMetaValidator.MISSING_KIND_MESSAGE + TypeMetaValidator.nonObjectRootMessage(tree.asToken()),
                     source);
         }
         if (body != null) {
-            BodyKinds.checkTypeMeta(expectedKind, tree, body);
+            TypeMetaValidator.checkTypeMeta(expectedKind, tree, body);
         }
         try (JsonParser parser = Json.parser(tree)) {
             parser.nextToken();
             TypedReader reader = new TypedReader(parser);
-            return finishDecoding(read(reader, source), reader, source, previous);
+            return finishDecoding(readObject(reader, source), reader, source, yamlErrors);
         }
     }
 
     /** If decoding fails and the body is of another kind, the wrong kind is reported instead. */
-    private ObjectNode read(TypedReader reader, byte[] body) {
+    private ObjectNode readObject(TypedReader reader, byte[] body) {
         try {
             return reader.read(type);
         } catch (DecodingException e) {
-            BodyKinds.checkTypeMeta(expectedKind, body);
-            BodyKinds.checkKind(expectedKind, type, BodyKinds.readTypeMeta(body));
-            throw decodeError(e.reason().message());
+            TypeMetaValidator.checkTypeMeta(expectedKind, body);
+            TypeMetaValidator.resolveKind(expectedKind, type, TypeMetaValidator.readTypeMeta(body));
+            throw decodeError(e.error().message());
         }
     }
 
-    private Decoded finishDecoding(ObjectNode object, TypedReader reader, byte[] body, List<String> previous) {
+    private DecodedObject finishDecoding(ObjectNode object, TypedReader reader, byte[] body, List<String> yamlErrors) {
         DecodingError problem = reader.typeError();
         if (problem != null) {
-            BodyKinds.checkTypeMeta(expectedKind, body);
+            TypeMetaValidator.checkTypeMeta(expectedKind, body);
         }
-        GroupVersionKind kind = BodyKinds.checkKind(
+        GroupVersionKind kind = TypeMetaValidator.resolveKind(
                 expectedKind,
                 type,
-                new BodyKinds.TypeMeta(
+                new TypeMetaValidator.TypeMeta(
                         object.path("apiVersion").asString(""),
                         object.path("kind").asString(""),
                         body));
@@ -200,9 +201,9 @@ public final class KindCodec {
             throw decodeError(problem.message());
         }
         ObjectNode result = withKind(object, kind);
-        List<String> problems = new ArrayList<>(previous);
-        problems.addAll(reader.problems());
-        return new Decoded(result, kind, problems);
+        List<String> problems = new ArrayList<>(yamlErrors);
+        problems.addAll(reader.strictErrors());
+        return new DecodedObject(result, kind, problems);
     }
 
     /** Puts {@code kind} and {@code apiVersion} first, as Kubernetes does. */
@@ -221,7 +222,7 @@ public final class KindCodec {
 
     /** Creates the error for a body in another encoding whose header cannot be parsed. */
     public ApiException unrecognizedKindError(String reason, byte[] body) {
-        return BodyKinds.unrecognizedKindError(expectedKind, reason, body);
+        return TypeMetaValidator.unrecognizedKindError(expectedKind, reason, body);
     }
 
     /** Creates the error for a body of this kind that cannot be decoded. */
@@ -242,7 +243,7 @@ public final class KindCodec {
 
     /** Creates the error for a body that is not JSON or does not declare its kind. */
     public static ApiException unrecognizedKindError(GroupVersionKind kind, String reason, byte[] body) {
-        return BodyKinds.unrecognizedKindError(kind, reason, body);
+        return TypeMetaValidator.unrecognizedKindError(kind, reason, body);
     }
 
     /**
@@ -250,30 +251,36 @@ public final class KindCodec {
      *
      * @return the declared version and kind, either of which may be empty
      */
-    public static GroupVersionKind declaredKind(GroupVersionKind expected, JsonNode root, byte[] body) {
+    public static GroupVersionKind readDeclaredKind(GroupVersionKind expected, JsonNode root, byte[] body) {
         if (!root.isObject() && !root.isNull()) {
-            throw BodyKinds.unrecognizedKindError(
-                    expected, BodyKinds.MISSING_KIND_MESSAGE + BodyKinds.nonObjectRootMessage(root.asToken()), body);
+            throw TypeMetaValidator.unrecognizedKindError(
+                    expected,
+                    TypeMetaValidator.MISSING_KIND_MESSAGE + TypeMetaValidator.nonObjectRootMessage(root.asToken()),
+                    body);
         }
-        BodyKinds.checkTypeMeta(expected, root, body);
-        return BodyKinds.groupVersion(expected, root.path("apiVersion").asString(""), body)
+        TypeMetaValidator.checkTypeMeta(expected, root, body);
+        return TypeMetaValidator.parseGroupVersion(
+                        expected, root.path("apiVersion").asString(""), body)
                 .kind(root.path("kind").asString(""));
     }
 
     /** Parses a JSON body without checking it against a type. */
     public static JsonDocument parseDocument(GroupVersionKind expected, byte[] body) {
         try {
-            if (!BodyKinds.isNotUtf8Json(body)) {
+            if (!TypeMetaValidator.isNotUtf8Json(body)) {
                 return JsonDocument.read(body);
             }
         } catch (ApiException e) {
             // Reported below, with kube-apiserver's message.
         }
-        throw unrecognizedKindError(expected, BodyKinds.MISSING_KIND_MESSAGE + BodyKinds.syntaxProblem(body), body);
+        throw unrecognizedKindError(
+                expected, TypeMetaValidator.MISSING_KIND_MESSAGE + TypeMetaValidator.describeSyntaxError(body), body);
     }
 
     private ApiException invalidJsonError(byte[] body) {
-        return BodyKinds.unrecognizedKindError(
-                expectedKind, BodyKinds.MISSING_KIND_MESSAGE + BodyKinds.syntaxProblem(body), body);
+        return TypeMetaValidator.unrecognizedKindError(
+                expectedKind,
+                TypeMetaValidator.MISSING_KIND_MESSAGE + TypeMetaValidator.describeSyntaxError(body),
+                body);
     }
 }

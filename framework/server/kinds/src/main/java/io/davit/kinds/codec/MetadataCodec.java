@@ -18,40 +18,40 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class MetadataCodec {
 
-    private static final StructType TYPE = TypeTable.get().metaStruct("ObjectMeta");
+    private static final StructType OBJECT_META_TYPE = TypeTable.get().requireMetaStruct("ObjectMeta");
 
     private MetadataCodec() {}
 
     /**
      * Decoded metadata.
      *
-     * @param problems the strict decoding errors, such as {@code unknown field "metadata.x"}
+     * @param strictErrors the strict decoding errors, such as {@code unknown field "metadata.x"}
      */
-    public record Metadata(ObjectNode metadata, List<String> problems) {}
+    public record DecodedMetadata(ObjectNode metadata, List<String> strictErrors) {}
 
     /**
      * Decodes a tree without modifying it. Null yields empty metadata.
      *
      * @throws ApiException a bad request whose message is only the decoding error, if the tree is not valid metadata
      */
-    public static Metadata decode(JsonNode tree) {
+    public static DecodedMetadata decode(JsonNode tree) {
         try (JsonParser parser = Json.parser(tree)) {
             parser.nextToken();
             TypedReader reader = new TypedReader(parser, "metadata");
-            ObjectNode metadata = reader.read(TYPE);
+            ObjectNode metadata = reader.read(OBJECT_META_TYPE);
             DecodingError problem = reader.typeError();
             if (problem != null) {
                 throw ApiException.badRequest(problem.message());
             }
-            Normalization.STORED.normalize(metadata, TYPE);
-            return new Metadata(metadata, reader.problems());
+            Normalization.STORED.normalize(metadata, OBJECT_META_TYPE);
+            return new DecodedMetadata(metadata, reader.strictErrors());
         } catch (DecodingException e) {
-            throw ApiException.badRequest(e.reason().message());
+            throw ApiException.badRequest(e.error().message());
         }
     }
 
     /** Returns the invalid value for which {@link #decode} rejects a tree, or null if it is accepted. */
     public static @Nullable DecodingError findDecodingError(JsonNode tree) {
-        return KindCodec.findDecodingError(tree, TYPE);
+        return KindCodec.findDecodingError(tree, OBJECT_META_TYPE);
     }
 }

@@ -26,16 +26,16 @@ enum Normalization {
     IN_ATOMIC_LIST;
 
     void normalize(ObjectNode object, StructType type) {
-        int unseen = object.size();
+        int remainingCount = object.size();
         for (Field field : type.fields()) {
-            JsonNode value = unseen == 0 ? null : object.get(field.name());
-            unseen -= value == null ? 0 : 1;
+            JsonNode value = remainingCount == 0 ? null : object.get(field.name());
+            remainingCount -= value == null ? 0 : 1;
             if (value == null || isEmpty(value, field.type())) {
                 normalizeEmptyField(object, field, value);
             } else {
-                Normalization below =
+                Normalization childNormalization =
                         this == UNSTORED && value.isArray() && isAtomicList(field) ? IN_ATOMIC_LIST : this;
-                below.normalizeChildren(value, field.type());
+                childNormalization.normalizeChildren(value, field.type());
             }
         }
     }
@@ -46,12 +46,12 @@ enum Normalization {
     }
 
     /** Returns the object with its fields in the order of the Go struct. */
-    static ObjectNode inFieldOrder(ObjectNode object, StructType type) {
+    static ObjectNode orderFields(ObjectNode object, StructType type) {
         ObjectNode result = Json.object();
         for (Field field : type.fields()) {
             JsonNode value = object.get(field.name());
             if (value != null) {
-                result.set(field.name(), orderedValue(value, field.type()));
+                result.set(field.name(), orderNestedFields(value, field.type()));
             }
         }
         object.properties().forEach(member -> {
@@ -62,14 +62,14 @@ enum Normalization {
         return result;
     }
 
-    private static JsonNode orderedValue(JsonNode value, GoType type) {
+    private static JsonNode orderNestedFields(JsonNode value, GoType type) {
         return switch (type) {
-            case StructType struct when value instanceof ObjectNode object -> inFieldOrder(object, struct);
-            case GoType.Pointer pointer -> orderedValue(value, pointer.target());
+            case StructType struct when value instanceof ObjectNode object -> orderFields(object, struct);
+            case GoType.Pointer pointer -> orderNestedFields(value, pointer.target());
             case GoType.ListOf list
             when value instanceof ArrayNode array -> {
                 ArrayNode result = Json.array();
-                array.forEach(element -> result.add(orderedValue(element, list.element())));
+                array.forEach(element -> result.add(orderNestedFields(element, list.element())));
                 yield result;
             }
             case GoType.MapOf map
@@ -77,7 +77,7 @@ enum Normalization {
                 ObjectNode result = Json.object();
                 object.propertyNames().stream()
                         .sorted()
-                        .forEach(name -> result.set(name, orderedValue(object.path(name), map.value())));
+                        .forEach(name -> result.set(name, orderNestedFields(object.path(name), map.value())));
                 yield result;
             }
             default -> value;

@@ -35,11 +35,11 @@ import tools.jackson.databind.node.StringNode;
  */
 final class TypedReader {
 
-    private static final int MAX_PROBLEMS = 100;
+    private static final int MAX_STRICT_ERRORS = 100;
 
     private final JsonParser parser;
-    private final Set<String> problems = new LinkedHashSet<>();
-    private boolean suppressErrors;
+    private final Set<String> strictErrors = new LinkedHashSet<>();
+    private boolean suppressStrictErrors;
     private final StringBuilder path = new StringBuilder();
     private final List<String> fieldStack = new ArrayList<>();
     private @Nullable StructType currentStruct;
@@ -50,11 +50,11 @@ final class TypedReader {
     }
 
     /**
-     * @param within the path of the value in error messages; empty for an entire body
+     * @param basePath the path of the value in error messages; empty for an entire body
      */
-    TypedReader(JsonParser parser, String within) {
+    TypedReader(JsonParser parser, String basePath) {
         this.parser = parser;
-        path.append(within);
+        path.append(basePath);
     }
 
     /** Reads the value at the parser's current token. */
@@ -64,7 +64,7 @@ final class TypedReader {
     }
 
     /** Checks that a nested value can be decoded. */
-    void check(GoType type) {
+    void validate(GoType type) {
         readValue(type, null);
     }
 
@@ -74,8 +74,8 @@ final class TypedReader {
         return typeError;
     }
 
-    List<String> problems() {
-        return new ArrayList<>(problems);
+    List<String> strictErrors() {
+        return new ArrayList<>(strictErrors);
     }
 
     /**
@@ -106,7 +106,7 @@ final class TypedReader {
         return switch (type.primitive()) {
             case STRING -> {
                 if (token != JsonToken.VALUE_STRING) {
-                    yield typeMismatch(type, token);
+                    yield recordTypeMismatch(type, token);
                 }
                 String text = toWellFormed(parser.getString());
                 yield text.isEmpty() ? null : StringNode.valueOf(text);
@@ -115,16 +115,16 @@ final class TypedReader {
                 switch (token) {
                     case VALUE_TRUE -> BooleanNode.TRUE;
                     case VALUE_FALSE -> null;
-                    default -> typeMismatch(type, token);
+                    default -> recordTypeMismatch(type, token);
                 };
             case INT32, INT64 -> readInteger(type, token);
             case FLOAT64 -> {
                 if (!token.isNumeric()) {
-                    yield typeMismatch(type, token);
+                    yield recordTypeMismatch(type, token);
                 }
                 double number = parser.getDoubleValue();
                 if (!Double.isFinite(number)) {
-                    yield numberMismatch(type);
+                    yield recordNumberMismatch(type);
                 }
                 yield number == 0 ? null : numberNode(number);
             }
@@ -145,19 +145,19 @@ final class TypedReader {
 
     private @Nullable JsonNode readInteger(GoType.Basic type, JsonToken token) {
         if (token == JsonToken.VALUE_NUMBER_FLOAT) {
-            return numberMismatch(type);
+            return recordNumberMismatch(type);
         }
         if (token != JsonToken.VALUE_NUMBER_INT) {
-            return typeMismatch(type, token);
+            return recordTypeMismatch(type, token);
         }
         BigInteger big =
                 parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER ? parser.getBigIntegerValue() : null;
         if (big != null && big.bitLength() > 63) {
-            return numberMismatch(type);
+            return recordNumberMismatch(type);
         }
         long value = big == null ? parser.getLongValue() : big.longValue();
         if (type.primitive() == GoType.Primitive.INT32 && value != (int) value) {
-            return numberMismatch(type);
+            return recordNumberMismatch(type);
         }
         return value == 0 ? null : integerNode(value);
     }
@@ -167,7 +167,7 @@ final class TypedReader {
             return existing;
         }
         if (token != JsonToken.START_OBJECT) {
-            return typeMismatch(type, token);
+            return recordTypeMismatch(type, token);
         }
         List<Field> fields = type.fields();
         @Nullable JsonNode[] values = new JsonNode[fields.size()];
@@ -227,7 +227,7 @@ final class TypedReader {
             return null;
         }
         if (token != JsonToken.START_ARRAY) {
-            return typeMismatch(type, token);
+            return recordTypeMismatch(type, token);
         }
         ArrayNode array = Json.array();
         int length = path.length();
@@ -245,7 +245,7 @@ final class TypedReader {
             return null;
         }
         if (token != JsonToken.START_OBJECT) {
-            return typeMismatch(type, token);
+            return recordTypeMismatch(type, token);
         }
         ObjectNode object = existing instanceof ObjectNode before ? before : Json.object();
         Set<String> seen = new LinkedHashSet<>();
@@ -290,7 +290,7 @@ final class TypedReader {
                 yield StringNode.valueOf(canonical);
             }
             case START_ARRAY -> readByteList();
-            default -> typeMismatch(type, token);
+            default -> recordTypeMismatch(type, token);
         };
     }
 
@@ -303,7 +303,7 @@ final class TypedReader {
             JsonNode number = token == JsonToken.VALUE_NULL ? null : readBasic(each, token);
             int value = number == null ? 0 : number.asInt(0);
             if (value < 0 || value > 255) {
-                numberMismatch(each);
+                recordNumberMismatch(each);
             }
             bytes.write(value);
         }
@@ -326,7 +326,7 @@ final class TypedReader {
             return null;
         }
         if (token != JsonToken.VALUE_STRING) {
-            throw new DecodingException(wrongType(tokenName(token), "string"));
+            throw new DecodingException(wrongTypeError(tokenName(token), "string"));
         }
         String time = GoTime.normalize(parser.getString(), micro);
         return time == null ? null : StringNode.valueOf(time);
@@ -362,10 +362,10 @@ final class TypedReader {
             return number == null ? IntNode.valueOf(0) : number;
         }
         throw new DecodingException(
-                wrongType(token.isNumeric() ? "number " + parser.getString() : tokenName(token), "int32"));
+                wrongTypeError(token.isNumeric() ? "number " + parser.getString() : tokenName(token), "int32"));
     }
 
-    private @Nullable JsonNode readSchemaUnion(GoType.CustomEncoding form, JsonToken token) {
+    private @Nullable JsonNode readSchemaUnion(GoType.CustomEncoding encoding, JsonToken token) {
         if (token == JsonToken.VALUE_NULL) {
             return null;
         }
@@ -373,13 +373,13 @@ final class TypedReader {
                 .requireStruct("io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps");
         if (token == JsonToken.START_OBJECT) {
             // Go uses a custom unmarshaler for these, which does not report unknown fields.
-            boolean outer = suppressErrors;
-            suppressErrors = true;
+            boolean outer = suppressStrictErrors;
+            suppressStrictErrors = true;
             JsonNode value = readValue(schema, null);
-            suppressErrors = outer;
+            suppressStrictErrors = outer;
             return value;
         }
-        return switch (form) {
+        return switch (encoding) {
             case SCHEMA_OR_BOOL -> {
                 if (!token.isBoolean()) {
                     throw new DecodingException("boolean or JSON schema expected");
@@ -410,14 +410,14 @@ final class TypedReader {
         return null;
     }
 
-    private @Nullable JsonNode typeMismatch(GoType type, JsonToken token) {
-        recordError(wrongType(tokenName(token), type.displayName()));
+    private @Nullable JsonNode recordTypeMismatch(GoType type, JsonToken token) {
+        recordError(wrongTypeError(tokenName(token), type.displayName()));
         parser.skipChildren();
         return null;
     }
 
-    private @Nullable JsonNode numberMismatch(GoType type) {
-        recordError(wrongType("number " + parser.getString(), type.displayName()));
+    private @Nullable JsonNode recordNumberMismatch(GoType type) {
+        recordError(wrongTypeError("number " + parser.getString(), type.displayName()));
         return null;
     }
 
@@ -427,7 +427,7 @@ final class TypedReader {
         }
     }
 
-    private DecodingError wrongType(String found, String type) {
+    private DecodingError wrongTypeError(String found, String type) {
         StructType owner = currentStruct;
         String location = owner == null ? "" : owner.simpleName() + "." + String.join(".", fieldStack);
         return new DecodingError.WrongType(found, location, type);
@@ -444,8 +444,8 @@ final class TypedReader {
     }
 
     private void recordStrictError(String description) {
-        if (!suppressErrors && problems.size() < MAX_PROBLEMS) {
-            problems.add(description + " \"" + path + "\"");
+        if (!suppressStrictErrors && strictErrors.size() < MAX_STRICT_ERRORS) {
+            strictErrors.add(description + " \"" + path + "\"");
         }
     }
 

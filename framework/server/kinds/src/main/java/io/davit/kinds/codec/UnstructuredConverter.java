@@ -107,7 +107,7 @@ final class UnstructuredConverter {
         try (JsonParser parser = Json.parser(value)) {
             parser.nextToken();
             TypedReader reader = new TypedReader(parser);
-            reader.check(type);
+            reader.validate(type);
             DecodingError problem = reader.typeError();
             if (problem != null) {
                 throw new TypeMismatchException(problem.message());

@@ -44,7 +44,7 @@ public final class YamlBody {
     private static final long MAX_TOTAL_DEPTH = 10_000_000;
 
     private static final int MAX_BYTES = 64 << 20;
-    private static final String TOO_DEEP = "yaml: exceeded max depth of " + Json.MAX_DEPTH;
+    private static final String MAX_DEPTH_MESSAGE = "yaml: exceeded max depth of " + Json.MAX_DEPTH;
     private static final String CORE_TAG_PREFIX = "tag:yaml.org,2002:";
 
     private final Iterator<Event> events;
@@ -55,14 +55,14 @@ public final class YamlBody {
     private final List<String> duplicateKeyErrors = new ArrayList<>();
     private @Nullable Event lastEvent;
     private JsonNode root = NullNode.getInstance();
-    private int line;
+    private int startLine;
     private int nodeCount;
     private int depth;
 
     /** The sum of the depths of all flow-style collections. */
     private long totalDepth;
 
-    private boolean tooDeep;
+    private boolean depthLimitExceeded;
 
     /** Thrown if the input is not valid YAML or exceeds a limit. */
     public static final class InvalidYamlException extends Exception {
@@ -85,14 +85,14 @@ public final class YamlBody {
 
     /** Parses the first document. */
     public static YamlBody read(byte[] text) throws InvalidYamlException {
-        YamlBody body = new YamlBody(parse(text));
+        YamlBody body = new YamlBody(parseEvents(text));
         body.readDocument();
         return body;
     }
 
     /** Parses all documents, such as a file of manifests. The limits apply to their total. */
     public static List<YamlBody> readAll(byte[] text) throws InvalidYamlException {
-        Iterator<Event> events = parse(text);
+        Iterator<Event> events = parseEvents(text);
         List<YamlBody> all = new ArrayList<>();
         YamlBody body = new YamlBody(events);
         while (body.readDocument()) {
@@ -105,10 +105,10 @@ public final class YamlBody {
         return all;
     }
 
-    private static Iterator<Event> parse(byte[] text) throws InvalidYamlException {
+    private static Iterator<Event> parseEvents(byte[] text) throws InvalidYamlException {
         String characters = YamlCharset.decode(text);
-        if (FlowDepth.exceeds(Json.MAX_DEPTH, characters)) {
-            throw new InvalidYamlException(TOO_DEEP);
+        if (YamlFlowDepthScanner.exceedsDepth(Json.MAX_DEPTH, characters)) {
+            throw new InvalidYamlException(MAX_DEPTH_MESSAGE);
         }
         LoadSettings settings =
                 LoadSettings.builder().setCodePointLimit(MAX_BYTES).build();
@@ -121,8 +121,8 @@ public final class YamlBody {
     }
 
     /** Returns at most one message, which lists the duplicate keys. The last value of each wins. */
-    public List<String> problems() {
-        return duplicateKeyErrors.isEmpty() ? List.of() : List.of(Decoded.yamlProblem(duplicateKeyErrors));
+    public List<String> strictErrors() {
+        return duplicateKeyErrors.isEmpty() ? List.of() : List.of(DecodedObject.formatYamlErrors(duplicateKeyErrors));
     }
 
     /** Returns the duplicate keys, each with the line of its second value. */
@@ -131,8 +131,8 @@ public final class YamlBody {
     }
 
     /** Returns the one-based line on which the document starts. */
-    public int line() {
-        return line;
+    public int startLine() {
+        return startLine;
     }
 
     /** Reads the next document; returns false if there is none. */
@@ -157,10 +157,10 @@ public final class YamlBody {
         if (lastEvent instanceof CollectionStartEvent start) {
             depth++;
             totalDepth += start.isFlow() ? depth : 0;
-            tooDeep = depth > Json.MAX_DEPTH || totalDepth > MAX_TOTAL_DEPTH;
-            if (tooDeep) {
+            depthLimitExceeded = depth > Json.MAX_DEPTH || totalDepth > MAX_TOTAL_DEPTH;
+            if (depthLimitExceeded) {
                 throw new InvalidYamlException(
-                        depth > Json.MAX_DEPTH ? TOO_DEEP : "yaml: too many nested lists and maps");
+                        depth > Json.MAX_DEPTH ? MAX_DEPTH_MESSAGE : "yaml: too many nested lists and maps");
             }
         }
         if (lastEvent instanceof CollectionEndEvent) {
@@ -175,10 +175,10 @@ public final class YamlBody {
             if (event.getEventId() == Event.ID.DocumentStart) {
                 try {
                     Event first = nextEvent();
-                    line = first.getStartMark().map(Mark::getLine).orElse(0) + 1;
+                    startLine = first.getStartMark().map(Mark::getLine).orElse(0) + 1;
                     root = readNode(first);
                 } catch (InvalidYamlException e) {
-                    if (!tooDeep) {
+                    if (!depthLimitExceeded) {
                         skipToDocumentEnd();
                     }
                     throw e;
@@ -257,7 +257,7 @@ public final class YamlBody {
         ObjectNode merged = Json.object();
         for (Event event = nextEvent(); event.getEventId() != Event.ID.MappingEnd; event = nextEvent()) {
             if (event instanceof ScalarEvent key && isMergeKey(key)) {
-                merge(readNode(nextEvent()), merged);
+                applyMergeKey(readNode(nextEvent()), merged);
                 continue;
             }
             JsonNode keyNode = readNode(event);
@@ -288,12 +288,12 @@ public final class YamlBody {
     }
 
     /** Applies a merge key. The map's own keys take precedence, followed by the merged maps in order. */
-    private static void merge(JsonNode from, ObjectNode into) throws InvalidYamlException {
+    private static void applyMergeKey(JsonNode from, ObjectNode into) throws InvalidYamlException {
         if (from instanceof ObjectNode object) {
             object.properties().forEach(member -> into.putIfAbsent(member.getKey(), member.getValue()));
         } else if (from instanceof ArrayNode array) {
             for (JsonNode element : array) {
-                merge(element, into);
+                applyMergeKey(element, into);
             }
         } else {
             throw new InvalidYamlException("yaml: map merge requires map or sequence of maps as the value");

@@ -30,24 +30,24 @@ final class YamlCharset {
             throw new YamlBody.InvalidYamlException("yaml: incomplete UTF-16 character");
         }
         StringBuilder text = new StringBuilder(bytes.length / 2);
-        for (int at = 2; at + 1 < bytes.length; at += 2) {
-            char unit = codeUnit(bytes, at, bigEndian);
+        for (int offset = 2; offset + 1 < bytes.length; offset += 2) {
+            char unit = codeUnit(bytes, offset, bigEndian);
             text.append(unit);
             if (Character.isLowSurrogate(unit)) {
                 throw new YamlBody.InvalidYamlException("yaml: unexpected low surrogate area");
             }
             if (Character.isHighSurrogate(unit)) {
-                at += 2;
-                if (at + 1 >= bytes.length) {
+                offset += 2;
+                if (offset + 1 >= bytes.length) {
                     throw new YamlBody.InvalidYamlException("yaml: incomplete UTF-16 surrogate pair");
                 }
-                char low = codeUnit(bytes, at, bigEndian);
+                char low = codeUnit(bytes, offset, bigEndian);
                 if (!Character.isLowSurrogate(low)) {
                     throw new YamlBody.InvalidYamlException("yaml: expected low surrogate area");
                 }
                 text.append(low);
             } else {
-                requireAllowed(unit);
+                requireAllowedCharacter(unit);
             }
         }
         return text.toString();
@@ -57,24 +57,24 @@ final class YamlCharset {
         return bytes.length > 4 && Character.isHighSurrogate(codeUnit(bytes, bytes.length - 3, bigEndian));
     }
 
-    private static char codeUnit(byte[] bytes, int at, boolean bigEndian) {
-        int first = bytes[at] & 0xff;
-        int second = bytes[at + 1] & 0xff;
+    private static char codeUnit(byte[] bytes, int offset, boolean bigEndian) {
+        int first = bytes[offset] & 0xff;
+        int second = bytes[offset + 1] & 0xff;
         return (char) (bigEndian ? first << 8 | second : second << 8 | first);
     }
 
     private static String decodeUtf8(byte[] bytes) throws YamlBody.InvalidYamlException {
-        for (int at = 0; at < bytes.length; ) {
-            int lead = bytes[at] & 0xff;
+        for (int offset = 0; offset < bytes.length; ) {
+            int lead = bytes[offset] & 0xff;
             int width = sequenceLength(lead);
             if (width == 0) {
                 throw new YamlBody.InvalidYamlException("yaml: invalid leading UTF-8 octet");
             }
-            if (at + width > bytes.length) {
+            if (offset + width > bytes.length) {
                 throw new YamlBody.InvalidYamlException("yaml: incomplete UTF-8 octet sequence");
             }
-            validateCodePoint(codePoint(bytes, at, width), width);
-            at += width;
+            validateCodePoint(decodeCodePoint(bytes, offset, width), width);
+            offset += width;
         }
         return new String(bytes, StandardCharsets.UTF_8);
     }
@@ -93,10 +93,10 @@ final class YamlCharset {
         return (lead & 0xf8) == 0xf0 ? 4 : 0;
     }
 
-    private static int codePoint(byte[] bytes, int at, int width) throws YamlBody.InvalidYamlException {
-        int code = width == 1 ? bytes[at] : bytes[at] & (0x7f >> width);
+    private static int decodeCodePoint(byte[] bytes, int offset, int width) throws YamlBody.InvalidYamlException {
+        int code = width == 1 ? bytes[offset] : bytes[offset] & (0x7f >> width);
         for (int i = 1; i < width; i++) {
-            int next = bytes[at + i] & 0xff;
+            int next = bytes[offset + i] & 0xff;
             if ((next & 0xc0) != 0x80) {
                 throw new YamlBody.InvalidYamlException("yaml: invalid trailing UTF-8 octet");
             }
@@ -113,17 +113,17 @@ final class YamlCharset {
         if ((code >= Character.MIN_SURROGATE && code <= Character.MAX_SURROGATE) || code > Character.MAX_CODE_POINT) {
             throw new YamlBody.InvalidYamlException("yaml: invalid Unicode character");
         }
-        requireAllowed(code);
+        requireAllowedCharacter(code);
     }
 
-    private static void requireAllowed(int code) throws YamlBody.InvalidYamlException {
-        if (!isAllowed(code)) {
+    private static void requireAllowedCharacter(int code) throws YamlBody.InvalidYamlException {
+        if (!isAllowedCharacter(code)) {
             throw new YamlBody.InvalidYamlException("yaml: control characters are not allowed");
         }
     }
 
     /** @see <a href="https://yaml.org/spec/1.1/#id868524">YAML 1.1, character set</a> */
-    private static boolean isAllowed(int code) {
+    private static boolean isAllowedCharacter(int code) {
         if (code < 0x7f) {
             return code >= 0x20 || code == '\t' || code == '\n' || code == '\r';
         }

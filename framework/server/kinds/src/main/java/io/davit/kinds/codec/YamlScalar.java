@@ -23,8 +23,9 @@ final class YamlScalar {
             Set.of("y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON");
     private static final Set<String> FALSE_LITERALS =
             Set.of("n", "N", "no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF");
-    private static final Pattern FLOAT = Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
-    private static final Pattern NOT_FINITE = Pattern.compile("[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
+    private static final Pattern FLOAT_PATTERN =
+            Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
+    private static final Pattern NON_FINITE_PATTERN = Pattern.compile("[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
     private static final int MAX_DIGITS = 1000;
 
     private YamlScalar() {}
@@ -65,7 +66,7 @@ final class YamlScalar {
         if (first != '-' && first != '+' && first != '.' && (first < '0' || first > '9')) {
             return stringNode(value);
         }
-        if (NOT_FINITE.matcher(value).matches()) {
+        if (NON_FINITE_PATTERN.matcher(value).matches()) {
             throw new YamlBody.InvalidYamlException("json: unsupported value: " + formatNonFinite(value));
         }
         JsonNode number = value.length() > MAX_DIGITS ? null : resolveNumber(value);
@@ -82,7 +83,7 @@ final class YamlScalar {
         if (integer != null && (integer.bitLength() < 64 || (integer.signum() > 0 && integer.bitLength() == 64))) {
             return resolveInteger(integer);
         }
-        if (!FLOAT.matcher(stripped).matches()) {
+        if (!FLOAT_PATTERN.matcher(stripped).matches()) {
             return null;
         }
         double number = Double.parseDouble(stripped);

@@ -48,10 +48,10 @@ final class YamlSyntaxErrors {
     private YamlSyntaxErrors() {}
 
     /**
-     * @param before the last event that was read
+     * @param lastEvent the last event that was read
      */
-    static String describe(MarkedYamlEngineException e, @Nullable Event before) {
-        return "yaml: " + formatLine(e) + problem(e, before);
+    static String describe(MarkedYamlEngineException e, @Nullable Event lastEvent) {
+        return "yaml: " + formatLine(e) + translateProblem(e, lastEvent);
     }
 
     /**
@@ -86,11 +86,11 @@ final class YamlSyntaxErrors {
                 == lines + problem.get().getColumn();
     }
 
-    private static String problem(MarkedYamlEngineException e, @Nullable Event before) {
-        @Nullable String said = e.getProblem();
-        String problem = said == null ? "" : said;
+    private static String translateProblem(MarkedYamlEngineException e, @Nullable Event lastEvent) {
+        @Nullable String parserProblem = e.getProblem();
+        String problem = parserProblem == null ? "" : parserProblem;
         if (problem.startsWith("found character '\\t")
-                && before instanceof ScalarEvent scalar
+                && lastEvent instanceof ScalarEvent scalar
                 && isAdjacentTo(scalar, e)) {
             // The scalar could have continued on this line.
             switch (scalar.getScalarStyle()) {
@@ -106,9 +106,9 @@ final class YamlSyntaxErrors {
         if (problem.startsWith("expected <block end>") && BLOCK_COLLECTION_CONTEXT.equals(e.getContext())) {
             return "did not find expected '-' indicator";
         }
-        for (Translation words : TRANSLATIONS) {
-            if (problem.startsWith(words.parserMessage())) {
-                return words.libyamlMessage();
+        for (Translation translation : TRANSLATIONS) {
+            if (problem.startsWith(translation.parserMessage())) {
+                return translation.libyamlMessage();
             }
         }
         return problem;

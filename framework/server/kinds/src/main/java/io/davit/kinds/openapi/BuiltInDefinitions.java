@@ -28,34 +28,34 @@ final class BuiltInDefinitions {
     /** The kinds that are registered in every group and version, and list them all. */
     private static final Set<String> COMMON_KINDS = Set.of(META_PREFIX + "DeleteOptions", META_PREFIX + "WatchEvent");
 
-    private final Dialect dialect;
+    private final OpenApiVersion dialect;
     private final List<GroupVersion> groupVersions;
-    private final TypeTable types = TypeTable.get();
+    private final TypeTable typeTable = TypeTable.get();
     private final Map<String, ObjectNode> definitions = new TreeMap<>();
     private final Deque<String> pendingDefinitions = new ArrayDeque<>();
 
     /**
      * @param groupVersions the group versions that the document covers
      */
-    BuiltInDefinitions(Dialect dialect, List<GroupVersion> groupVersions) {
+    BuiltInDefinitions(OpenApiVersion dialect, List<GroupVersion> groupVersions) {
         this.dialect = dialect;
         this.groupVersions = groupVersions;
     }
 
-    /** Returns the {@code $ref} value of a definition, and adds the definition to {@link #all}. */
-    String reference(String definition) {
+    /** Returns the {@code $ref} value of a definition, and adds the definition to {@link #buildDefinitions}. */
+    String referenceDefinition(String definition) {
         if (!definitions.containsKey(definition) && !pendingDefinitions.contains(definition)) {
             pendingDefinitions.add(definition);
         }
-        return dialect.reference(definition);
+        return dialect.toRef(definition);
     }
 
     /** Returns all definitions referenced so far, by name. */
-    ObjectNode all() {
+    ObjectNode buildDefinitions() {
         while (!pendingDefinitions.isEmpty()) {
             String name = pendingDefinitions.remove();
             if (!definitions.containsKey(name)) {
-                definitions.put(name, definition(name));
+                definitions.put(name, buildDefinition(name));
             }
         }
         ObjectNode all = Json.object();
@@ -63,19 +63,19 @@ final class BuiltInDefinitions {
         return all;
     }
 
-    private ObjectNode definition(String name) {
-        StructType struct = types.struct(name);
+    private ObjectNode buildDefinition(String name) {
+        StructType struct = typeTable.findStruct(name);
         if (struct != null) {
             return structSchema(struct);
         }
         return name.equals(PATCH_DEFINITION)
-                ? schemaWithDescription(StaticDescriptions.PATCH).put("type", "object")
-                : customSchema((GoType.Custom) types.resolveType(name));
+                ? schemaWithDescription(StaticDescriptions.PATCH_DESCRIPTION).put("type", "object")
+                : customSchema((GoType.Custom) typeTable.resolveType(name));
     }
 
     private ObjectNode structSchema(StructType type) {
-        Descriptions.Description texts = Descriptions.get().forDefinition(type.name());
-        ObjectNode schema = schemaWithDescription(texts.text());
+        Descriptions.Description descriptions = Descriptions.get().forDefinition(type.name());
+        ObjectNode schema = schemaWithDescription(descriptions.text());
         schema.put("type", "object");
         ArrayNode required = Json.array();
         Map<String, ObjectNode> properties = new TreeMap<>();
@@ -83,7 +83,7 @@ final class BuiltInDefinitions {
             if (field.required()) {
                 required.add(field.name());
             }
-            properties.put(field.name(), propertySchema(field, texts.field(field.name())));
+            properties.put(field.name(), propertySchema(field, descriptions.field(field.name())));
         }
         if (!required.isEmpty()) {
             schema.set("required", required);
@@ -92,7 +92,7 @@ final class BuiltInDefinitions {
             properties.forEach(schema.withObject("properties")::set);
         }
         JsonNode attributes = type.attributes();
-        addKinds(type, attributes, schema);
+        addGroupVersionKinds(type, attributes, schema);
         if (attributes.has("mapType")) {
             schema.set("x-kubernetes-map-type", attributes.path("mapType"));
         }
@@ -102,7 +102,7 @@ final class BuiltInDefinitions {
         return schema;
     }
 
-    private void addKinds(StructType type, JsonNode attributes, ObjectNode schema) {
+    private void addGroupVersionKinds(StructType type, JsonNode attributes, ObjectNode schema) {
         if (COMMON_KINDS.contains(type.name())) {
             Set<GroupVersion> allVersions =
                     new TreeSet<>(Comparator.comparing(GroupVersion::group).thenComparing(GroupVersion::version));
@@ -115,18 +115,19 @@ final class BuiltInDefinitions {
         }
     }
 
-    private ObjectNode propertySchema(Field field, String text) {
-        ObjectNode schema = schemaWithDescription(text);
+    private ObjectNode propertySchema(Field field, String description) {
+        ObjectNode schema = schemaWithDescription(description);
         JsonNode attributes = field.attributes();
         addTypeKeywords(field.type(), attributes, schema, true);
         if (attributes.has("format")) {
             schema.set("format", attributes.path("format"));
         }
-        if (dialect == Dialect.V3 && attributes.has("default3")) {
+        if (dialect == OpenApiVersion.V3 && attributes.has("default3")) {
             schema.set("default", attributes.path("default3"));
         }
-        JsonNode values =
-                dialect == Dialect.V3 && attributes.has("enum3") ? attributes.path("enum3") : attributes.path("enum");
+        JsonNode values = dialect == OpenApiVersion.V3 && attributes.has("enum3")
+                ? attributes.path("enum3")
+                : attributes.path("enum");
         if (values.isArray()) {
             schema.set("enum", values);
         }
@@ -161,7 +162,7 @@ final class BuiltInDefinitions {
                 schema.put("type", "object")
                         .set("additionalProperties", elementSchema(map.value(), attributes.path("elementEnum")));
             case StructType struct -> {
-                if (dialect == Dialect.V3) {
+                if (dialect == OpenApiVersion.V3) {
                     schema.putObject("default");
                 }
                 addReference(struct.name(), schema, true);
@@ -176,8 +177,8 @@ final class BuiltInDefinitions {
      * any.
      */
     private void addReference(String definition, ObjectNode schema, boolean hasSiblings) {
-        String reference = reference(definition);
-        if (dialect == Dialect.V3 && hasSiblings) {
+        String reference = referenceDefinition(definition);
+        if (dialect == OpenApiVersion.V3 && hasSiblings) {
             schema.putArray("allOf").addObject().put("$ref", reference);
         } else {
             schema.put("$ref", reference);
@@ -187,7 +188,7 @@ final class BuiltInDefinitions {
     private ObjectNode elementSchema(GoType type, JsonNode values) {
         ObjectNode schema = Json.object();
         addTypeKeywords(type, values, schema, false);
-        if (dialect == Dialect.V3) {
+        if (dialect == OpenApiVersion.V3) {
             if (type instanceof GoType.Basic basic) {
                 switch (basic.primitive()) {
                     case STRING -> schema.put("default", "");
@@ -213,10 +214,10 @@ final class BuiltInDefinitions {
     }
 
     private ObjectNode customSchema(GoType.Custom type) {
-        String text = Descriptions.get().forDefinition(type.name()).text();
-        ObjectNode schema =
-                schemaWithDescription(text.isEmpty() ? StaticDescriptions.descriptionOf(type.encoding()) : text);
-        boolean v3 = dialect == Dialect.V3;
+        String description = Descriptions.get().forDefinition(type.name()).text();
+        ObjectNode schema = schemaWithDescription(
+                description.isEmpty() ? StaticDescriptions.descriptionOf(type.encoding()) : description);
+        boolean v3 = dialect == OpenApiVersion.V3;
         switch (type.encoding()) {
             case TIME, MICRO_TIME -> schema.put("type", "string").put("format", "date-time");
             case QUANTITY -> {
@@ -247,10 +248,10 @@ final class BuiltInDefinitions {
         }
     }
 
-    private static ObjectNode schemaWithDescription(String text) {
+    private static ObjectNode schemaWithDescription(String description) {
         ObjectNode schema = Json.object();
-        if (!text.isEmpty()) {
-            schema.put("description", text);
+        if (!description.isEmpty()) {
+            schema.put("description", description);
         }
         return schema;
     }

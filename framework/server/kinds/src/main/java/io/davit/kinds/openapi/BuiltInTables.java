@@ -15,7 +15,7 @@ final class BuiltInTables {
         return Holder.FINGERPRINT.clone();
     }
 
-    private static byte[] read() {
+    private static byte[] computeFingerprint() {
         MessageDigest digest = OpenApi.sha256();
         for (String table : new String[] {"types.bin", "descriptions.bin"}) {
             try (InputStream in = TypeTable.class.getResourceAsStream(table)) {
@@ -32,6 +32,6 @@ final class BuiltInTables {
     }
 
     private static final class Holder {
-        private static final byte[] FINGERPRINT = read();
+        private static final byte[] FINGERPRINT = computeFingerprint();
     }
 }

@@ -16,12 +16,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class CustomDefinitions {
 
-    private final Dialect dialect;
-    private final BuiltInDefinitions builtIn;
+    private final OpenApiVersion dialect;
+    private final BuiltInDefinitions builtInDefinitions;
 
-    CustomDefinitions(Dialect dialect, BuiltInDefinitions builtIn) {
+    CustomDefinitions(OpenApiVersion dialect, BuiltInDefinitions builtInDefinitions) {
         this.dialect = dialect;
-        this.builtIn = builtIn;
+        this.builtInDefinitions = builtInDefinitions;
     }
 
     /**
@@ -34,15 +34,15 @@ final class CustomDefinitions {
         return String.join(".", group) + "." + kind.version() + "." + kind.kind();
     }
 
-    static String listName(ResourceDefinition definition) {
+    static String listDefinitionName(ResourceDefinition definition) {
         return definitionName(definition.groupVersion().kind(definition.listKind()));
     }
 
     ObjectNode objectSchema(ResourceDefinition definition) {
-        builtIn.reference(BuiltInDefinitions.META_PREFIX + "ObjectMeta");
-        ObjectNode schema = dialect == Dialect.V2
-                ? CustomSchemas.v2(definition.describedSchema(), definition.kind())
-                : CustomSchemas.v3(definition.describedSchema(), definition.kind());
+        builtInDefinitions.referenceDefinition(BuiltInDefinitions.META_PREFIX + "ObjectMeta");
+        ObjectNode schema = dialect == OpenApiVersion.V2
+                ? CustomSchemas.v2(definition.schemaWithDescriptions(), definition.kind())
+                : CustomSchemas.v3(definition.schemaWithDescriptions(), definition.kind());
         addSelectableFields(definition, schema);
         return schema;
     }
@@ -56,13 +56,15 @@ final class CustomDefinitions {
         schema.put("type", "object");
         schema.putArray("required").add("items");
         ObjectNode properties = schema.putObject("properties");
-        properties.set("apiVersion", stringSchema(StaticDescriptions.API_VERSION));
+        properties.set("apiVersion", stringSchema(StaticDescriptions.API_VERSION_DESCRIPTION));
         ObjectNode items = properties.putObject("items");
-        items.put("description", "List of " + definition.plural() + ". More info: " + StaticDescriptions.CONVENTIONS);
+        items.put(
+                "description",
+                "List of " + definition.plural() + ". More info: " + StaticDescriptions.API_CONVENTIONS_URL);
         items.put("type", "array");
-        items.putObject("items").put("$ref", dialect.reference(definitionName(definition.kind())));
-        properties.set("kind", stringSchema(StaticDescriptions.KIND));
-        properties.set("metadata", reference(StaticDescriptions.LIST_METADATA, "ListMeta"));
+        items.putObject("items").put("$ref", dialect.toRef(definitionName(definition.kind())));
+        properties.set("kind", stringSchema(StaticDescriptions.KIND_DESCRIPTION));
+        properties.set("metadata", metaReferenceSchema(StaticDescriptions.LIST_METADATA_DESCRIPTION, "ListMeta"));
         schema.putArray("x-kubernetes-group-version-kind").add(KindExtension.toJson(listKind));
         addSelectableFields(definition, schema);
         return schema;
@@ -78,10 +80,10 @@ final class CustomDefinitions {
         return Json.object().put("description", description).put("type", "string");
     }
 
-    private ObjectNode reference(String description, String metaType) {
-        String reference = builtIn.reference(BuiltInDefinitions.META_PREFIX + metaType);
+    private ObjectNode metaReferenceSchema(String description, String metaType) {
+        String reference = builtInDefinitions.referenceDefinition(BuiltInDefinitions.META_PREFIX + metaType);
         ObjectNode schema = Json.object().put("description", description);
-        if (dialect == Dialect.V3) {
+        if (dialect == OpenApiVersion.V3) {
             schema.putArray("allOf").addObject().put("$ref", reference);
         } else {
             schema.put("$ref", reference);

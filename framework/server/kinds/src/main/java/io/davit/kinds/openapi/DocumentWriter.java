@@ -19,39 +19,39 @@ final class DocumentWriter {
     private static final List<String> MEDIA_TYPES =
             List.of("application/json", "application/yaml", "application/vnd.kubernetes.protobuf");
 
-    private final Dialect dialect;
-    private final BuiltInDefinitions builtIn;
-    private final CustomDefinitions custom;
-    private final PathWriter paths;
+    private final OpenApiVersion dialect;
+    private final BuiltInDefinitions builtInDefinitions;
+    private final CustomDefinitions customDefinitionBuilder;
+    private final PathWriter pathWriter;
     private final Map<String, ObjectNode> customDefinitions = new TreeMap<>();
-    private final ObjectNode output = Json.object();
+    private final ObjectNode paths = Json.object();
 
-    DocumentWriter(Dialect dialect, List<GroupVersion> groupVersions) {
+    DocumentWriter(OpenApiVersion dialect, List<GroupVersion> groupVersions) {
         this.dialect = dialect;
-        this.builtIn = new BuiltInDefinitions(dialect, groupVersions);
-        this.custom = new CustomDefinitions(dialect, builtIn);
-        this.paths = new PathWriter(dialect, this::reference);
+        this.builtInDefinitions = new BuiltInDefinitions(dialect, groupVersions);
+        this.customDefinitionBuilder = new CustomDefinitions(dialect, builtInDefinitions);
+        this.pathWriter = new PathWriter(dialect, this::referenceDefinition);
     }
 
-    private String reference(String definition) {
+    private String referenceDefinition(String definition) {
         return customDefinitions.containsKey(definition)
-                ? dialect.reference(definition)
-                : builtIn.reference(definition);
+                ? dialect.toRef(definition)
+                : builtInDefinitions.referenceDefinition(definition);
     }
 
     /** Adds the discovery path of a group version, such as {@code /apis/apps/v1/}. */
-    void writeGroupVersion(GroupVersion groupVersion) {
+    void writeGroupVersionPath(GroupVersion groupVersion) {
         String id = "get" + OperationNames.groupVersionIdPart(groupVersion) + "APIResources";
         String tag = OperationNames.tag(groupVersion);
         addDiscoveryPath(
-                ResourceOperations.path(groupVersion) + "/",
+                ResourceOperations.groupVersionPath(groupVersion) + "/",
                 id,
                 tag,
                 "get available resources",
                 META_PREFIX + "APIResourceList");
     }
 
-    void writeGroup(String group) {
+    void writeGroupPath(String group) {
         String id = "get" + OperationNames.groupIdPart(group) + "APIGroup";
         addDiscoveryPath(
                 "/apis/" + group + "/",
@@ -61,17 +61,17 @@ final class DocumentWriter {
                 META_PREFIX + "APIGroup");
     }
 
-    void writeCore() {
+    void writeCoreDiscoveryPath() {
         addDiscoveryPath(
                 "/api/", "getCoreAPIVersions", "core", "get available API versions", META_PREFIX + "APIVersions");
     }
 
-    void writeGroups() {
+    void writeGroupListPath() {
         addDiscoveryPath(
                 "/apis/", "getAPIVersions", "apis", "get available API versions", META_PREFIX + "APIGroupList");
     }
 
-    void writeVersion() {
+    void writeVersionPath() {
         addPath(
                 "/version/",
                 "version",
@@ -90,10 +90,13 @@ final class DocumentWriter {
                         List.of("application/json"))));
     }
 
-    void writeResource(ResourceDefinition definition) {
+    void writeResourcePaths(ResourceDefinition definition) {
         if (definition.isCustomResource()) {
-            customDefinitions.put(CustomDefinitions.definitionName(definition.kind()), custom.objectSchema(definition));
-            customDefinitions.put(CustomDefinitions.listName(definition), custom.listSchema(definition));
+            customDefinitions.put(
+                    CustomDefinitions.definitionName(definition.kind()),
+                    customDefinitionBuilder.objectSchema(definition));
+            customDefinitions.put(
+                    CustomDefinitions.listDefinitionName(definition), customDefinitionBuilder.listSchema(definition));
         }
         String tag = OperationNames.tag(definition.groupVersion());
         ResourceOperations.operationsByPath(definition).forEach((path, operations) -> addPath(path, tag, operations));
@@ -121,31 +124,31 @@ final class DocumentWriter {
     }
 
     private void addPath(String path, String tag, List<Operation> operations) {
-        output.set(path, paths.write(operations, tag));
+        paths.set(path, pathWriter.write(operations, tag));
     }
 
-    ObjectNode document() {
+    ObjectNode buildDocument() {
         ObjectNode info = Json.object().put("title", "Kubernetes").put("version", "1.36");
         ObjectNode token = Json.object()
                 .put("description", "Bearer Token authentication")
                 .put("type", "apiKey")
                 .put("name", "authorization")
                 .put("in", "header");
-        ObjectNode definitions = builtIn.all();
+        ObjectNode definitions = builtInDefinitions.buildDefinitions();
         customDefinitions.forEach(definitions::set);
         ObjectNode document = Json.object();
-        if (dialect == Dialect.V2) {
+        if (dialect == OpenApiVersion.V2) {
             document.put("swagger", "2.0");
             document.set("info", info);
-            document.set("paths", output);
+            document.set("paths", paths);
             document.set("definitions", definitions);
-            document.set("parameters", paths.sharedParameters());
+            document.set("parameters", pathWriter.sharedParameters());
             document.putObject("securityDefinitions").set("BearerToken", token);
             document.putArray("security").addObject().putArray("BearerToken");
         } else {
             document.put("openapi", "3.0.0");
             document.set("info", info);
-            document.set("paths", output);
+            document.set("paths", paths);
             ObjectNode components = document.putObject("components");
             components.set("schemas", definitions);
             components.putObject("securitySchemes").set("BearerToken", token);
@@ -154,8 +157,8 @@ final class DocumentWriter {
     }
 
     /** Builds a document for custom resources, which has a different title and no security definitions. */
-    ObjectNode customDocument() {
-        ObjectNode document = document();
+    ObjectNode buildCustomResourceDocument() {
+        ObjectNode document = buildDocument();
         document.putObject("info").put("title", "Kubernetes CRD Swagger").put("version", "v0.1.0");
         document.withObject("components").remove("securitySchemes");
         return document;

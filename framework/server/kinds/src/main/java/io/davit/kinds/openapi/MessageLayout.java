@@ -21,31 +21,31 @@ final class MessageLayout {
      */
     record FieldLayout(String key, String condition, String type, boolean repeated, int number) {}
 
-    private final Map<String, List<FieldLayout>> messages = new HashMap<>();
+    private final Map<String, List<FieldLayout>> fieldsByMessage = new HashMap<>();
 
     private MessageLayout(String text) {
-        List<FieldLayout> slots = new ArrayList<>();
+        List<FieldLayout> fields = new ArrayList<>();
         for (String line : text.lines().toList()) {
             String[] words = line.trim().split(" +");
             switch (words[0]) {
                 case "#", "" -> {}
                 case "message" -> {
-                    slots = new ArrayList<>();
-                    messages.put(words[1], slots);
+                    fields = new ArrayList<>();
+                    fieldsByMessage.put(words[1], fields);
                 }
                 case "choice" ->
-                    slots.add(new FieldLayout("choice", words[1], words[2], false, Integer.parseInt(words[3])));
+                    fields.add(new FieldLayout("choice", words[1], words[2], false, Integer.parseInt(words[3])));
                 default -> {
                     boolean repeated = words[1].startsWith("[]");
                     String type = repeated ? words[1].substring(2) : words[1];
-                    slots.add(new FieldLayout(words[0], "", type, repeated, Integer.parseInt(words[2])));
+                    fields.add(new FieldLayout(words[0], "", type, repeated, Integer.parseInt(words[2])));
                 }
             }
         }
     }
 
-    static MessageLayout of(Dialect dialect) {
-        String file = dialect == Dialect.V2 ? "openapi-v2.messages" : "openapi-v3.messages";
+    static MessageLayout of(OpenApiVersion dialect) {
+        String file = dialect == OpenApiVersion.V2 ? "openapi-v2.messages" : "openapi-v3.messages";
         try (InputStream in = MessageLayout.class.getResourceAsStream(file)) {
             if (in == null) {
                 throw new IllegalStateException(file + " is missing");
@@ -56,11 +56,11 @@ final class MessageLayout {
         }
     }
 
-    List<FieldLayout> message(String name) {
-        List<FieldLayout> slots = messages.get(name);
-        if (slots == null) {
+    List<FieldLayout> fieldsOf(String name) {
+        List<FieldLayout> fields = fieldsByMessage.get(name);
+        if (fields == null) {
             throw new IllegalArgumentException("unknown protobuf message " + name);
         }
-        return slots;
+        return fields;
     }
 }

@@ -34,7 +34,7 @@ public final class OpenApi {
 
     private final List<ResourceDefinition> resources;
     private final Map<String, LazyDocument> v3Documents;
-    private volatile @Nullable OpenApiDocument v2;
+    private volatile @Nullable OpenApiDocument v2Document;
 
     private OpenApi(List<ResourceDefinition> resources, Map<String, LazyDocument> v3Documents) {
         this.resources = resources;
@@ -46,12 +46,12 @@ public final class OpenApi {
     }
 
     /** Returns the documents for a changed set of resources. */
-    public OpenApi withResources(List<ResourceDefinition> nowServed) {
-        return new OpenApi(List.copyOf(nowServed), buildV3Documents(nowServed, v3Documents));
+    public OpenApi withResources(List<ResourceDefinition> newResources) {
+        return new OpenApi(List.copyOf(newResources), buildV3Documents(newResources, v3Documents));
     }
 
     /** Returns the {@code /openapi/v3} index. Each URL has a {@code hash} parameter that changes with its document. */
-    public byte[] v3Root() {
+    public byte[] v3Index() {
         ObjectNode root = Json.object();
         ObjectNode paths = root.putObject("paths");
         v3Documents.forEach((path, part) ->
@@ -63,34 +63,35 @@ public final class OpenApi {
      * Returns the v3 document for a path such as {@code api/v1}, {@code apis/apps/v1}, {@code apis/apps}, {@code api},
      * {@code apis} or {@code version}, or null if there is none.
      */
-    public @Nullable OpenApiDocument v3(String path) {
+    public @Nullable OpenApiDocument v3Document(String path) {
         LazyDocument part = v3Documents.get(path);
         return part == null ? null : part.document();
     }
 
-    /** Returns a document's hash in {@link #v3Root} without building the document, or null if there is none. */
+    /** Returns a document's hash in {@link #v3Index} without building the document, or null if there is none. */
     public @Nullable String v3Hash(String path) {
         LazyDocument part = v3Documents.get(path);
         return part == null ? null : part.hash();
     }
 
     /** Returns the {@code /openapi/v2} document. */
-    public OpenApiDocument v2() {
-        OpenApiDocument cached = v2;
+    public OpenApiDocument v2Document() {
+        OpenApiDocument cached = v2Document;
         if (cached == null) {
             List<ResourceDefinition> builtIn = builtInResources(resources);
             List<GroupVersion> groupVersions = DocumentWriter.groupVersions(builtIn);
-            DocumentWriter writer = new DocumentWriter(Dialect.V2, groupVersions);
-            writer.writeCore();
-            writer.writeGroups();
-            writer.writeVersion();
+            DocumentWriter writer = new DocumentWriter(OpenApiVersion.V2, groupVersions);
+            writer.writeCoreDiscoveryPath();
+            writer.writeGroupListPath();
+            writer.writeVersionPath();
             DocumentWriter.groups(builtIn).stream()
                     .filter(group -> !group.isEmpty())
-                    .forEach(writer::writeGroup);
-            groupVersions.forEach(writer::writeGroupVersion);
-            resources.forEach(writer::writeResource);
-            cached = new OpenApiDocument(Dialect.V2, Json.bytes(writer.document()), hash("v2", resources));
-            v2 = cached;
+                    .forEach(writer::writeGroupPath);
+            groupVersions.forEach(writer::writeGroupVersionPath);
+            resources.forEach(writer::writeResourcePaths);
+            cached = new OpenApiDocument(
+                    OpenApiVersion.V2, Json.bytes(writer.buildDocument()), computeHash("v2", resources));
+            v2Document = cached;
         }
         return cached;
     }
@@ -101,20 +102,21 @@ public final class OpenApi {
         resources.forEach(definition -> byVersion
                 .computeIfAbsent(definition.groupVersion(), unused -> new ArrayList<>())
                 .add(definition));
-        Map<String, LazyDocument> parts = new TreeMap<>();
-        reuseOrAdd(parts, cached, new LazyDocument("api", List.of()));
-        reuseOrAdd(parts, cached, new LazyDocument("apis", List.of()));
-        reuseOrAdd(parts, cached, new LazyDocument("version", List.of()));
+        Map<String, LazyDocument> documents = new TreeMap<>();
+        reuseOrAdd(documents, cached, new LazyDocument("api", List.of()));
+        reuseOrAdd(documents, cached, new LazyDocument("apis", List.of()));
+        reuseOrAdd(documents, cached, new LazyDocument("version", List.of()));
         for (String group : DocumentWriter.groups(builtInResources(resources))) {
             if (!group.isEmpty()) {
-                reuseOrAdd(parts, cached, new LazyDocument("apis/" + group, List.of()));
+                reuseOrAdd(documents, cached, new LazyDocument("apis/" + group, List.of()));
             }
         }
         byVersion.forEach((groupVersion, definitions) -> reuseOrAdd(
-                parts,
+                documents,
                 cached,
-                new LazyDocument(ResourceOperations.path(groupVersion).substring(1), definitions)));
-        return parts;
+                new LazyDocument(
+                        ResourceOperations.groupVersionPath(groupVersion).substring(1), definitions)));
+        return documents;
     }
 
     /** Returns the built-in resources. Unlike custom resources, they also get paths for their groups and versions. */
@@ -125,12 +127,13 @@ public final class OpenApi {
     }
 
     private static void reuseOrAdd(
-            Map<String, LazyDocument> parts, Map<String, LazyDocument> cached, LazyDocument created) {
+            Map<String, LazyDocument> documents, Map<String, LazyDocument> cached, LazyDocument created) {
         LazyDocument before = cached.get(created.path);
-        parts.put(created.path, before != null && before.definitions.equals(created.definitions) ? before : created);
+        documents.put(
+                created.path, before != null && before.definitions.equals(created.definitions) ? before : created);
     }
 
-    private static String hash(String path, List<ResourceDefinition> definitions) {
+    private static String computeHash(String path, List<ResourceDefinition> definitions) {
         MessageDigest digest = sha256();
         digest.update((FORMAT_VERSION + path).getBytes(StandardCharsets.UTF_8));
         digest.update(BuiltInTables.fingerprint());
@@ -157,7 +160,7 @@ public final class OpenApi {
         return definition.isCustomResource()
                 ? names
                         + definition.selectableFields()
-                        + definition.describedSchema().source()
+                        + definition.schemaWithDescriptions().source()
                 : names;
     }
 
@@ -189,7 +192,7 @@ public final class OpenApi {
         String hash() {
             String cached = hash;
             if (cached == null) {
-                cached = OpenApi.hash(path, definitions);
+                cached = OpenApi.computeHash(path, definitions);
                 hash = cached;
             }
             return cached;
@@ -198,29 +201,29 @@ public final class OpenApi {
         OpenApiDocument document() {
             OpenApiDocument cached = document;
             if (cached == null) {
-                cached = new OpenApiDocument(Dialect.V3, Json.bytes(write()), hash());
+                cached = new OpenApiDocument(OpenApiVersion.V3, Json.bytes(buildDocument()), hash());
                 document = cached;
             }
             return cached;
         }
 
-        private ObjectNode write() {
+        private ObjectNode buildDocument() {
             List<GroupVersion> groupVersions = DocumentWriter.groupVersions(builtInResources(definitions));
-            DocumentWriter writer = new DocumentWriter(Dialect.V3, groupVersions);
+            DocumentWriter writer = new DocumentWriter(OpenApiVersion.V3, groupVersions);
             switch (path) {
-                case "api" -> writer.writeCore();
-                case "apis" -> writer.writeGroups();
-                case "version" -> writer.writeVersion();
+                case "api" -> writer.writeCoreDiscoveryPath();
+                case "apis" -> writer.writeGroupListPath();
+                case "version" -> writer.writeVersionPath();
                 default -> {
                     if (definitions.isEmpty()) {
-                        writer.writeGroup(path.substring(path.indexOf('/') + 1));
+                        writer.writeGroupPath(path.substring(path.indexOf('/') + 1));
                     }
-                    groupVersions.forEach(writer::writeGroupVersion);
-                    definitions.forEach(writer::writeResource);
+                    groupVersions.forEach(writer::writeGroupVersionPath);
+                    definitions.forEach(writer::writeResourcePaths);
                 }
             }
             boolean custom = !definitions.isEmpty() && groupVersions.isEmpty();
-            return custom ? writer.customDocument() : writer.document();
+            return custom ? writer.buildCustomResourceDocument() : writer.buildDocument();
         }
     }
 }

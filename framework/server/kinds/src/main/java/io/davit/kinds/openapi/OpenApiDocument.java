@@ -12,12 +12,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** A serialized, immutable OpenAPI document. Callers must not modify the returned bytes. */
 public final class OpenApiDocument {
 
-    private final Dialect dialect;
+    private final OpenApiVersion dialect;
     private final byte[] json;
     private final String hash;
     private volatile byte @Nullable [] protobuf;
 
-    OpenApiDocument(Dialect dialect, byte[] json, String hash) {
+    OpenApiDocument(OpenApiVersion dialect, byte[] json, String hash) {
         this.dialect = dialect;
         this.json = json;
         this.hash = hash;
@@ -43,13 +43,13 @@ public final class OpenApiDocument {
     /**
      * Returns this document merged with those of aggregated API servers.
      *
-     * @param others their documents; on a conflict, this document wins
+     * @param aggregatedDocuments their documents; on a conflict, this document wins
      */
-    public OpenApiDocument mergedWith(List<JsonNode> others) {
+    public OpenApiDocument mergedWith(List<JsonNode> aggregatedDocuments) {
         ObjectNode all = (ObjectNode) Json.parse(json);
         MessageDigest digest = OpenApi.sha256();
         digest.update(hash.getBytes(StandardCharsets.UTF_8));
-        for (JsonNode other : others) {
+        for (JsonNode other : aggregatedDocuments) {
             digest.update(Json.bytes(other));
             for (String part : List.of("paths", "definitions")) {
                 ObjectNode existing = all.withObjectProperty(part);

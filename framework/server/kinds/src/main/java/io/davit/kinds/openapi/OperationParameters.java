@@ -14,17 +14,20 @@ import java.util.function.Predicate;
 /** Derives the query parameters of operations from their options types, such as {@code ListOptions}. */
 final class OperationParameters {
 
-    static final Parameter PRETTY = Parameter.query("pretty", "string", StaticDescriptions.PRETTY);
-    static final List<Parameter> WRITE = options("CreateOptions", "dryRun", "fieldManager", "fieldValidation");
-    static final List<Parameter> PATCH = options("PatchOptions", "dryRun", "fieldManager", "fieldValidation", "force");
-    static final List<Parameter> DELETE = options(
+    static final Parameter PRETTY_PARAMETER =
+            Parameter.query("pretty", "string", StaticDescriptions.PRETTY_DESCRIPTION);
+    static final List<Parameter> WRITE_PARAMETERS =
+            optionsParameters("CreateOptions", "dryRun", "fieldManager", "fieldValidation");
+    static final List<Parameter> PATCH_PARAMETERS =
+            optionsParameters("PatchOptions", "dryRun", "fieldManager", "fieldValidation", "force");
+    static final List<Parameter> DELETE_PARAMETERS = optionsParameters(
             "DeleteOptions",
             "dryRun",
             "gracePeriodSeconds",
             "ignoreStoreReadErrorWithClusterBreakingPotential",
             "orphanDependents",
             "propagationPolicy");
-    static final List<Parameter> LIST = options(
+    static final List<Parameter> LIST_PARAMETERS = optionsParameters(
             "ListOptions",
             "allowWatchBookmarks",
             "continue",
@@ -38,36 +41,37 @@ final class OperationParameters {
             "timeoutSeconds",
             "watch");
 
-    static final List<Parameter> DELETE_COLLECTION = concat(
-            DELETE,
-            LIST.stream()
+    static final List<Parameter> DELETE_COLLECTION_PARAMETERS = concat(
+            DELETE_PARAMETERS,
+            LIST_PARAMETERS.stream()
                     .filter(parameter -> !Set.of("watch", "allowWatchBookmarks").contains(parameter.name()))
                     .toList());
-    static final List<Parameter> READ_CUSTOM = options("ListOptions", "resourceVersion");
+    static final List<Parameter> CUSTOM_RESOURCE_GET_PARAMETERS = optionsParameters("ListOptions", "resourceVersion");
 
     private OperationParameters() {}
 
     /** Returns the fields of an options kind that can be query parameters. */
-    static List<Parameter> queryOf(GroupVersionKind options) {
-        StructType type = TypeTable.get().kind(options);
+    static List<Parameter> queryParametersOf(GroupVersionKind options) {
+        StructType type = TypeTable.get().findByKind(options);
         if (type == null) {
             return List.of();
         }
-        return queryOf(type, field -> !field.equals("kind") && !field.equals("apiVersion"));
+        return queryParametersOf(type, field -> !field.equals("kind") && !field.equals("apiVersion"));
     }
 
     /** Returns the named fields of a common options kind as parameters. */
-    private static List<Parameter> options(String kind, String... fields) {
-        return queryOf(TypeTable.get().metaStruct(kind), List.of(fields)::contains);
+    private static List<Parameter> optionsParameters(String kind, String... fields) {
+        return queryParametersOf(TypeTable.get().requireMetaStruct(kind), List.of(fields)::contains);
     }
 
-    private static List<Parameter> queryOf(StructType type, Predicate<String> filter) {
-        Descriptions.Description texts = Descriptions.get().forDefinition(type.name());
+    private static List<Parameter> queryParametersOf(StructType type, Predicate<String> filter) {
+        Descriptions.Description descriptions = Descriptions.get().forDefinition(type.name());
         List<Parameter> parameters = new ArrayList<>();
         for (Field field : type.fields()) {
             if (filter.test(field.name())) {
                 QueryTypes.parameterType(field.type())
-                        .ifPresent(is -> parameters.add(Parameter.query(field.name(), is, texts.field(field.name()))));
+                        .ifPresent(parameterType -> parameters.add(
+                                Parameter.query(field.name(), parameterType, descriptions.field(field.name()))));
             }
         }
         return parameters;

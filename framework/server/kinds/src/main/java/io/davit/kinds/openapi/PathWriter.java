@@ -18,16 +18,16 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class PathWriter {
 
-    private final Dialect dialect;
-    private final UnaryOperator<String> reference;
+    private final OpenApiVersion dialect;
+    private final UnaryOperator<String> refResolver;
     private final SharedParameters sharedParameters = new SharedParameters();
 
     /**
-     * @param reference maps a definition name to its {@code $ref}
+     * @param refResolver maps a definition name to its {@code $ref}
      */
-    PathWriter(Dialect dialect, UnaryOperator<String> reference) {
+    PathWriter(OpenApiVersion dialect, UnaryOperator<String> refResolver) {
         this.dialect = dialect;
-        this.reference = reference;
+        this.refResolver = refResolver;
     }
 
     ObjectNode write(List<Operation> operations, String tag) {
@@ -51,16 +51,16 @@ final class PathWriter {
         List<Parameter> operationParameters = new ArrayList<>(operation.parameters());
         operationParameters.removeAll(shared);
         Operation.Body body = operation.body();
-        if (dialect == Dialect.V2) {
+        if (dialect == OpenApiVersion.V2) {
             node.set("consumes", stringArray(operation.consumes()));
             node.set("produces", stringArray(operation.produces()));
             node.putArray("schemes").add("https");
         }
-        boolean bodyIsParameter = dialect == Dialect.V2 && body != null;
+        boolean bodyIsParameter = dialect == OpenApiVersion.V2 && body != null;
         if (!operationParameters.isEmpty() || bodyIsParameter) {
             node.set("parameters", parametersNode(operationParameters, bodyIsParameter ? body : null));
         }
-        if (dialect == Dialect.V3 && body != null) {
+        if (dialect == OpenApiVersion.V3 && body != null) {
             ObjectNode request = node.putObject("requestBody");
             request.set("content", contentNode(operation.consumes(), body.definition()));
             if (body.required()) {
@@ -82,7 +82,7 @@ final class PathWriter {
 
     /** Returns the document-level parameters that operations have referenced so far; empty in v3. */
     ObjectNode sharedParameters() {
-        return sharedParameters.all();
+        return sharedParameters.toJson();
     }
 
     private ArrayNode parametersNode(List<Parameter> parameters, Operation.@Nullable Body body) {
@@ -97,8 +97,8 @@ final class PathWriter {
         parameters.stream()
                 .sorted(Comparator.comparing(Parameter::name).thenComparing(Parameter::in))
                 .forEach(parameter ->
-                        array.add(dialect == Dialect.V2 ? v2Parameter(parameter) : v3Parameter(parameter)));
-        return dialect == Dialect.V2 ? sharedParameters.replaceWithReferences(array) : array;
+                        array.add(dialect == OpenApiVersion.V2 ? v2Parameter(parameter) : v3Parameter(parameter)));
+        return dialect == OpenApiVersion.V2 ? sharedParameters.replaceWithReferences(array) : array;
     }
 
     private static ObjectNode v2Parameter(Parameter parameter) {
@@ -126,7 +126,7 @@ final class PathWriter {
     private ObjectNode responseNode(Response response, List<String> produces) {
         ObjectNode node = Json.object().put("description", response.description());
         if (!response.definition().isEmpty()) {
-            if (dialect == Dialect.V2) {
+            if (dialect == OpenApiVersion.V2) {
                 node.set("schema", schemaNode(response.definition()));
             } else {
                 node.set("content", contentNode(produces, response.definition()));
@@ -146,12 +146,12 @@ final class PathWriter {
     private ObjectNode schemaNode(String definition) {
         return definition.equals("string")
                 ? Json.object().put("type", "string")
-                : Json.object().put("$ref", reference.apply(definition));
+                : Json.object().put("$ref", refResolver.apply(definition));
     }
 
-    private static ArrayNode stringArray(List<String> texts) {
+    private static ArrayNode stringArray(List<String> values) {
         ArrayNode array = Json.array();
-        texts.forEach(array::add);
+        values.forEach(array::add);
         return array;
     }
 }

@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
  */
 final class ProtobufWriter {
 
-    private static final int VARINT = 0;
-    private static final int FIXED64 = 1;
+    private static final int WIRE_TYPE_VARINT = 0;
+    private static final int WIRE_TYPE_FIXED64 = 1;
 
     private final MessageLayout layout;
     private final WireWriter out = new WireWriter();
@@ -26,31 +26,31 @@ final class ProtobufWriter {
         this.layout = layout;
     }
 
-    static byte[] write(JsonNode document, Dialect dialect) {
+    static byte[] write(JsonNode document, OpenApiVersion dialect) {
         ProtobufWriter writer = new ProtobufWriter(MessageLayout.of(dialect));
         writer.writeMessage("Document", document);
         return writer.out.toBytes();
     }
 
     private void writeMessage(String name, JsonNode value) {
-        List<FieldLayout> slots = layout.message(name);
-        switch (slots.getFirst().key()) {
+        List<FieldLayout> fields = layout.fieldsOf(name);
+        switch (fields.getFirst().key()) {
             case "choice" ->
-                slots.stream()
-                        .filter(slot -> matchesCondition(slot.condition(), value))
+                fields.stream()
+                        .filter(field -> matchesCondition(field.condition(), value))
                         .findFirst()
-                        .ifPresent(slot -> writeField(slot.number(), slot.type(), value));
-            case "list" -> writeElements(slots.getFirst(), value);
-            default -> writeMembers(slots, value);
+                        .ifPresent(field -> writeField(field.number(), field.type(), value));
+            case "list" -> writeElements(fields.getFirst(), value);
+            default -> writeMembers(fields, value);
         }
     }
 
-    private static boolean matchesCondition(String test, JsonNode value) {
-        int equals = test.indexOf('=');
+    private static boolean matchesCondition(String condition, JsonNode value) {
+        int equals = condition.indexOf('=');
         if (equals > 0) {
-            return value.path(test.substring(0, equals)).asString("").equals(test.substring(equals + 1));
+            return value.path(condition.substring(0, equals)).asString("").equals(condition.substring(equals + 1));
         }
-        return switch (test) {
+        return switch (condition) {
             case "$ref" -> value.has("$ref");
             case "boolean" -> value.isBoolean();
             case "number" -> value.isNumber();
@@ -59,32 +59,32 @@ final class ProtobufWriter {
         };
     }
 
-    private void writeElements(FieldLayout slot, JsonNode value) {
+    private void writeElements(FieldLayout field, JsonNode value) {
         if (!value.isArray()) {
-            writeField(slot.number(), slot.type(), value);
+            writeField(field.number(), field.type(), value);
             return;
         }
         for (int i = value.size() - 1; i >= 0; i--) {
-            writeField(slot.number(), slot.type(), value.path(i));
+            writeField(field.number(), field.type(), value.path(i));
         }
     }
 
-    private void writeMembers(List<FieldLayout> slots, JsonNode value) {
-        Set<String> declared = slots.stream().map(FieldLayout::key).collect(Collectors.toSet());
-        for (int i = slots.size() - 1; i >= 0; i--) {
-            FieldLayout slot = slots.get(i);
-            switch (slot.key()) {
-                case "*" -> writeAdditional(slot, value, declared, false);
-                case "x-*" -> writeAdditional(slot, value, declared, true);
+    private void writeMembers(List<FieldLayout> fields, JsonNode value) {
+        Set<String> declared = fields.stream().map(FieldLayout::key).collect(Collectors.toSet());
+        for (int i = fields.size() - 1; i >= 0; i--) {
+            FieldLayout field = fields.get(i);
+            switch (field.key()) {
+                case "*" -> writeAdditionalProperties(field, value, declared, false);
+                case "x-*" -> writeAdditionalProperties(field, value, declared, true);
                 default -> {
-                    JsonNode member = value.get(slot.key());
+                    JsonNode member = value.get(field.key());
                     if (member == null || member.isNull()) {
                         continue;
                     }
-                    if (slot.repeated()) {
-                        writeElements(slot, member);
+                    if (field.repeated()) {
+                        writeElements(field, member);
                     } else {
-                        writeField(slot.number(), slot.type(), member);
+                        writeField(field.number(), field.type(), member);
                     }
                 }
             }
@@ -92,39 +92,40 @@ final class ProtobufWriter {
     }
 
     /** Writes each member that the layout does not list as a name-value message. */
-    private void writeAdditional(FieldLayout slot, JsonNode value, Set<String> declared, boolean extensions) {
+    private void writeAdditionalProperties(
+            FieldLayout field, JsonNode value, Set<String> declared, boolean extensions) {
         List<Map.Entry<String, JsonNode>> members = new ArrayList<>(value.properties());
         for (int i = members.size() - 1; i >= 0; i--) {
             String key = members.get(i).getKey();
             boolean extension = key.startsWith("x-") && declared.contains("x-*");
             if (extension == extensions && !declared.contains(key)) {
                 int before = out.size();
-                writeField(2, slot.type(), members.get(i).getValue());
-                writeText(1, key);
-                out.writeLengthAndTag(slot.number(), before);
+                writeField(2, field.type(), members.get(i).getValue());
+                writeStringField(1, key);
+                out.writeLengthAndTag(field.number(), before);
             }
         }
     }
 
     private void writeField(int number, String type, JsonNode value) {
         switch (type) {
-            case "string" -> writeText(number, value.asString(""));
+            case "string" -> writeStringField(number, value.asString(""));
             case "bool" -> {
                 out.writeVarint(value.asBoolean(false) ? 1 : 0);
-                out.writeTag(number, VARINT);
+                out.writeTag(number, WIRE_TYPE_VARINT);
             }
             case "int64" -> {
                 out.writeVarint(value.asLong(0));
-                out.writeTag(number, VARINT);
+                out.writeTag(number, WIRE_TYPE_VARINT);
             }
             case "double" -> {
                 out.writeFixed64(Double.doubleToRawLongBits(value.asDouble(0)));
-                out.writeTag(number, FIXED64);
+                out.writeTag(number, WIRE_TYPE_FIXED64);
             }
             case "any" -> {
                 int before = out.size();
                 // The field holds YAML, of which JSON is a subset.
-                writeText(2, Json.text(value) + "\n");
+                writeStringField(2, Json.text(value) + "\n");
                 out.writeLengthAndTag(number, before);
             }
             default -> {
@@ -139,12 +140,12 @@ final class ProtobufWriter {
 
     /** Returns whether the message type can hold the value. In v3, for example, a default cannot be an object. */
     private boolean canEncode(String type, JsonNode value) {
-        List<FieldLayout> slots = layout.message(type);
-        return !slots.getFirst().key().equals("choice")
-                || slots.stream().anyMatch(slot -> matchesCondition(slot.condition(), value));
+        List<FieldLayout> fields = layout.fieldsOf(type);
+        return !fields.getFirst().key().equals("choice")
+                || fields.stream().anyMatch(field -> matchesCondition(field.condition(), value));
     }
 
-    private void writeText(int number, String text) {
+    private void writeStringField(int number, String text) {
         int before = out.size();
         out.writeString(text);
         out.writeLengthAndTag(number, before);

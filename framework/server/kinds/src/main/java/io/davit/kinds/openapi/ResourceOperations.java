@@ -1,14 +1,14 @@
 package io.davit.kinds.openapi;
 
-import static io.davit.kinds.openapi.OperationParameters.DELETE;
-import static io.davit.kinds.openapi.OperationParameters.DELETE_COLLECTION;
-import static io.davit.kinds.openapi.OperationParameters.LIST;
-import static io.davit.kinds.openapi.OperationParameters.PATCH;
-import static io.davit.kinds.openapi.OperationParameters.PRETTY;
-import static io.davit.kinds.openapi.OperationParameters.READ_CUSTOM;
-import static io.davit.kinds.openapi.OperationParameters.WRITE;
+import static io.davit.kinds.openapi.OperationParameters.CUSTOM_RESOURCE_GET_PARAMETERS;
+import static io.davit.kinds.openapi.OperationParameters.DELETE_COLLECTION_PARAMETERS;
+import static io.davit.kinds.openapi.OperationParameters.DELETE_PARAMETERS;
+import static io.davit.kinds.openapi.OperationParameters.LIST_PARAMETERS;
+import static io.davit.kinds.openapi.OperationParameters.PATCH_PARAMETERS;
+import static io.davit.kinds.openapi.OperationParameters.PRETTY_PARAMETER;
+import static io.davit.kinds.openapi.OperationParameters.WRITE_PARAMETERS;
 import static io.davit.kinds.openapi.OperationParameters.concat;
-import static io.davit.kinds.openapi.OperationParameters.queryOf;
+import static io.davit.kinds.openapi.OperationParameters.queryParametersOf;
 
 import io.davit.kinds.ResourceDefinition;
 import io.davit.kinds.Subresource;
@@ -30,30 +30,32 @@ import java.util.Set;
 final class ResourceOperations {
 
     private static final String STATUS_DEFINITION = BuiltInDefinitions.META_PREFIX + "Status";
-    private static final String DELETE_OPTIONS = BuiltInDefinitions.META_PREFIX + "DeleteOptions";
-    private static final String WATCH_EVENT = BuiltInDefinitions.META_PREFIX + "WatchEvent";
+    private static final String DELETE_OPTIONS_DEFINITION = BuiltInDefinitions.META_PREFIX + "DeleteOptions";
+    private static final String WATCH_EVENT_DEFINITION = BuiltInDefinitions.META_PREFIX + "WatchEvent";
 
     private static final List<String> ANY_MEDIA_TYPE = List.of("*/*");
-    private static final List<String> JSON_OR_YAML = List.of("application/json", "application/yaml");
-    private static final List<String> METHODS = List.of("get", "put", "post", "delete", "options", "head", "patch");
+    private static final List<String> JSON_AND_YAML_MEDIA_TYPES = List.of("application/json", "application/yaml");
+    private static final List<String> HTTP_METHODS =
+            List.of("get", "put", "post", "delete", "options", "head", "patch");
 
     private final ResourceDefinition definition;
     private final String objectDefinition;
     private final String listDefinition;
-    private final String prefix;
-    private final Map<String, List<Operation>> paths = new LinkedHashMap<>();
+    private final String pathPrefix;
+    private final Map<String, List<Operation>> operationsByPath = new LinkedHashMap<>();
 
     private ResourceOperations(ResourceDefinition definition) {
         this.definition = definition;
         GroupVersion groupVersion = definition.groupVersion();
-        this.prefix = path(groupVersion);
+        this.pathPrefix = groupVersionPath(groupVersion);
         if (definition.isCustomResource()) {
             objectDefinition = CustomDefinitions.definitionName(definition.kind());
-            listDefinition = CustomDefinitions.listName(definition);
+            listDefinition = CustomDefinitions.listDefinitionName(definition);
         } else {
             objectDefinition = builtInDefinitionName(definition.kind());
-            listDefinition =
-                    definition.allows("list") ? builtInDefinitionName(groupVersion.kind(definition.listKind())) : "";
+            listDefinition = definition.supportsVerb("list")
+                    ? builtInDefinitionName(groupVersion.kind(definition.listKind()))
+                    : "";
         }
     }
 
@@ -61,17 +63,17 @@ final class ResourceOperations {
     static Map<String, List<Operation>> operationsByPath(ResourceDefinition definition) {
         ResourceOperations operations = new ResourceOperations(definition);
         operations.collectOperations();
-        return operations.paths;
+        return operations.operationsByPath;
     }
 
-    static String path(GroupVersion groupVersion) {
+    static String groupVersionPath(GroupVersion groupVersion) {
         return groupVersion.group().isEmpty()
                 ? "/api/" + groupVersion.version()
                 : "/apis/" + groupVersion.group() + "/" + groupVersion.version();
     }
 
     static String builtInDefinitionName(GroupVersionKind kind) {
-        StructType type = TypeTable.get().kind(kind);
+        StructType type = TypeTable.get().findByKind(kind);
         if (type == null) {
             throw new IllegalArgumentException("unknown built-in kind " + kind);
         }
@@ -83,35 +85,38 @@ final class ResourceOperations {
         String plural = definition.plural();
         String scope = namespaced ? "/namespaces/{namespace}/" : "/";
         List<Parameter> pathParameters =
-                namespaced ? List.of(Parameter.path("namespace", StaticDescriptions.NAMESPACE)) : List.of();
-        addCollection(prefix + scope + plural, pathParameters);
+                namespaced ? List.of(Parameter.path("namespace", StaticDescriptions.NAMESPACE_DESCRIPTION)) : List.of();
+        addCollectionOperations(pathPrefix + scope + plural, pathParameters);
         addItemOperations(
-                prefix + scope + plural + "/{name}", concat(pathParameters, nameParameter(definition.kind())));
-        if (namespaced && definition.allows("list")) {
-            String name = "list" + groupVersionName() + kind() + "ForAllNamespaces";
-            addOperation(prefix + "/" + plural, readOperation("get", name, "list", LIST, listDefinition, true));
+                pathPrefix + scope + plural + "/{name}", concat(pathParameters, nameParameter(definition.kind())));
+        if (namespaced && definition.supportsVerb("list")) {
+            String name = "list" + groupVersionName() + kindName() + "ForAllNamespaces";
+            addOperation(
+                    pathPrefix + "/" + plural,
+                    readOperation("get", name, "list", LIST_PARAMETERS, listDefinition, true));
         }
         for (Subresource subresource : definition.subresources().values()) {
-            addSubresource(prefix + scope + plural + "/{name}/" + subresource.name(), pathParameters, subresource);
+            addSubresourceOperations(
+                    pathPrefix + scope + plural + "/{name}/" + subresource.name(), pathParameters, subresource);
         }
-        if (definition.allows("watch") && !definition.isCustomResource()) {
-            addWatches(scope, pathParameters);
+        if (definition.supportsVerb("watch") && !definition.isCustomResource()) {
+            addWatchOperations(scope, pathParameters);
         }
     }
 
-    private void addCollection(String path, List<Parameter> pathParameters) {
-        if (definition.allows("list")) {
+    private void addCollectionOperations(String path, List<Parameter> pathParameters) {
+        if (definition.supportsVerb("list")) {
             addOperation(
                     path,
                     readOperation(
                             "get",
                             "list" + operationIdSuffix(),
                             "list",
-                            concat(LIST, pathParameters),
+                            concat(LIST_PARAMETERS, pathParameters),
                             listDefinition,
                             true));
         }
-        if (definition.allows("create")) {
+        if (definition.supportsVerb("create")) {
             addOperation(
                     path,
                     createOperation(
@@ -119,14 +124,14 @@ final class ResourceOperations {
                             "",
                             definition.kind(),
                             objectDefinition,
-                            concat(WRITE, pathParameters)));
+                            concat(WRITE_PARAMETERS, pathParameters)));
         }
-        if (definition.allows("deletecollection")) {
+        if (definition.supportsVerb("deletecollection")) {
             String name = "delete" + groupVersionName() + "Collection" + (definition.namespaced() ? "Namespaced" : "")
-                    + kind();
+                    + kindName();
             // For custom resources, Kubernetes documents the list parameters here.
-            List<Parameter> parameters =
-                    concat(definition.isCustomResource() ? LIST : DELETE_COLLECTION, pathParameters);
+            List<Parameter> parameters = concat(
+                    definition.isCustomResource() ? LIST_PARAMETERS : DELETE_COLLECTION_PARAMETERS, pathParameters);
             addOperation(
                     path,
                     deleteOperation(
@@ -135,7 +140,7 @@ final class ResourceOperations {
     }
 
     private void addItemOperations(String path, List<Parameter> pathParameters) {
-        if (definition.allows("get")) {
+        if (definition.supportsVerb("get")) {
             addOperation(
                     path,
                     readOperation(
@@ -146,7 +151,7 @@ final class ResourceOperations {
                             objectDefinition,
                             false));
         }
-        if (definition.allows("update")) {
+        if (definition.supportsVerb("update")) {
             addOperation(
                     path,
                     replaceOperation(
@@ -154,18 +159,21 @@ final class ResourceOperations {
                             "",
                             definition.kind(),
                             objectDefinition,
-                            concat(WRITE, pathParameters)));
+                            concat(WRITE_PARAMETERS, pathParameters)));
         }
-        if (definition.allows("delete")) {
+        if (definition.supportsVerb("delete")) {
             String responseSchema = definition.documentsDeletedObject() ? objectDefinition : STATUS_DEFINITION;
             List<Response> responses =
                     List.of(response("200", "OK", responseSchema), response("202", "Accepted", responseSchema));
             addOperation(
                     path,
                     deleteOperation(
-                            "delete" + operationIdSuffix(), "delete", concat(DELETE, pathParameters), responses));
+                            "delete" + operationIdSuffix(),
+                            "delete",
+                            concat(DELETE_PARAMETERS, pathParameters),
+                            responses));
         }
-        if (definition.allows("patch")) {
+        if (definition.supportsVerb("patch")) {
             addOperation(
                     path,
                     patchOperation(
@@ -173,73 +181,85 @@ final class ResourceOperations {
         }
     }
 
-    private void addSubresource(String path, List<Parameter> pathParameters, Subresource subresource) {
+    private void addSubresourceOperations(String path, List<Parameter> pathParameters, Subresource subresource) {
         String name = subresource.name();
         String suffix = OperationNames.capitalize(name);
         GroupVersionKind kind = subresource.kind();
         if (kind.kind().endsWith("Options")) {
-            addConnect(path, concat(pathParameters, nameParameter(kind)), subresource);
+            addConnectOperations(path, concat(pathParameters, nameParameter(kind)), subresource);
             return;
         }
         boolean isMainKind = kind.equals(definition.kind());
-        String content = isMainKind ? objectDefinition : builtInDefinitionName(kind);
+        String schemaName = isMainKind ? objectDefinition : builtInDefinitionName(kind);
         // All operations of a custom resource name its own kind, regardless of their request and response kinds.
         GroupVersionKind gvk = definition.isCustomResource() ? definition.kind() : kind;
         List<Parameter> all = concat(pathParameters, nameParameter(gvk));
         if (subresource.verbs().contains("get")) {
-            addOperation(path, getOperation(subresource, "read" + operationIdSuffix() + suffix, gvk, content, all));
+            addOperation(
+                    path,
+                    readSubresourceOperation(subresource, "read" + operationIdSuffix() + suffix, gvk, schemaName, all));
         }
         if (subresource.verbs().contains("update")) {
             addOperation(
                     path,
-                    replaceOperation("replace" + operationIdSuffix() + suffix, name, gvk, content, concat(WRITE, all)));
+                    replaceOperation(
+                            "replace" + operationIdSuffix() + suffix,
+                            name,
+                            gvk,
+                            schemaName,
+                            concat(WRITE_PARAMETERS, all)));
         }
         if (subresource.verbs().contains("create")) {
             addOperation(
                     path,
-                    createOperation("create" + operationIdSuffix() + suffix, name, gvk, content, concat(WRITE, all)));
+                    createOperation(
+                            "create" + operationIdSuffix() + suffix,
+                            name,
+                            gvk,
+                            schemaName,
+                            concat(WRITE_PARAMETERS, all)));
         }
         if (subresource.verbs().contains("patch")) {
-            addOperation(path, patchOperation("patch" + operationIdSuffix() + suffix, name, gvk, content, all));
+            addOperation(path, patchOperation("patch" + operationIdSuffix() + suffix, name, gvk, schemaName, all));
         }
     }
 
-    private Operation getOperation(
+    private Operation readSubresourceOperation(
             Subresource subresource,
             String name,
             GroupVersionKind kind,
-            String content,
+            String schemaName,
             List<Parameter> pathParameters) {
         boolean log = subresource.name().equals("log");
         List<String> produces = new ArrayList<>(mediaTypes());
         List<Parameter> parameters = new ArrayList<>(readParameters(pathParameters));
         if (log) {
             produces.addFirst("text/plain");
-            parameters.addAll(queryOf(kind.groupVersion().kind("PodLogOptions")));
+            parameters.addAll(queryParametersOf(kind.groupVersion().kind("PodLogOptions")));
         }
         return new Operation(
                 "get",
                 name,
-                "read " + subresource.name() + " of the specified " + kind(),
+                "read " + subresource.name() + " of the specified " + kindName(),
                 "get",
                 kind,
-                concat(parameters, PRETTY),
+                concat(parameters, PRETTY_PARAMETER),
                 null,
-                withUnauthorizedResponse(response("200", "OK", log ? "string" : content)),
+                withUnauthorizedResponse(response("200", "OK", log ? "string" : schemaName)),
                 consumedMediaTypes(),
                 produces);
     }
 
     /** Adds a connect subresource, which accepts every HTTP method and takes its options as query parameters. */
-    private void addConnect(String path, List<Parameter> pathParameters, Subresource subresource) {
+    private void addConnectOperations(String path, List<Parameter> pathParameters, Subresource subresource) {
         GroupVersionKind kind = subresource.kind();
         Set<String> verbs = subresource.verbs();
         String suffix = OperationNames.capitalize(subresource.name());
-        String to = subresource.name() + " of " + kind();
+        String target = subresource.name() + " of " + kindName();
         List<Parameter> parameters = new ArrayList<>(pathParameters);
-        parameters.addAll(queryOf(kind));
+        parameters.addAll(queryParametersOf(kind));
         List<String> methods = new ArrayList<>();
-        for (String method : METHODS) {
+        for (String method : HTTP_METHODS) {
             boolean proxied = verbs.contains("delete");
             boolean streamed = method.equals("get") || method.equals("post");
             if (proxied || streamed) {
@@ -248,20 +268,21 @@ final class ResourceOperations {
         }
         for (String method : methods) {
             String name = "connect" + groupVersionName() + OperationNames.capitalize(method) + scopedKind() + suffix;
-            addOperation(path, connectOperation(method, name, to, kind, parameters));
+            addOperation(path, connectOperation(method, name, target, kind, parameters));
             if (verbs.contains("delete")) {
-                List<Parameter> withPath = concat(parameters, Parameter.path("path", StaticDescriptions.PATH));
-                addOperation(path + "/{path}", connectOperation(method, name + "WithPath", to, kind, withPath));
+                List<Parameter> withPath =
+                        concat(parameters, Parameter.path("path", StaticDescriptions.PATH_DESCRIPTION));
+                addOperation(path + "/{path}", connectOperation(method, name + "WithPath", target, kind, withPath));
             }
         }
     }
 
     private Operation connectOperation(
-            String method, String name, String to, GroupVersionKind kind, List<Parameter> parameters) {
+            String method, String name, String target, GroupVersionKind kind, List<Parameter> parameters) {
         return new Operation(
                 method,
                 name,
-                "connect " + method.toUpperCase(Locale.ROOT) + " requests to " + to,
+                "connect " + method.toUpperCase(Locale.ROOT) + " requests to " + target,
                 "connect",
                 kind,
                 parameters,
@@ -272,29 +293,33 @@ final class ResourceOperations {
     }
 
     private List<Parameter> readParameters(List<Parameter> pathParameters) {
-        return definition.isCustomResource() ? concat(READ_CUSTOM, pathParameters) : pathParameters;
+        return definition.isCustomResource() ? concat(CUSTOM_RESOURCE_GET_PARAMETERS, pathParameters) : pathParameters;
     }
 
     private static Parameter nameParameter(GroupVersionKind kind) {
         return Parameter.path("name", "name of the " + kind.kind());
     }
 
-    private void addWatches(String scope, List<Parameter> pathParameters) {
+    private void addWatchOperations(String scope, List<Parameter> pathParameters) {
         String plural = definition.plural();
-        String watch = prefix + "/watch";
-        if (definition.allows("get")) {
-            List<Parameter> parameters = concat(concat(LIST, pathParameters), nameParameter(definition.kind()));
+        String watch = pathPrefix + "/watch";
+        if (definition.supportsVerb("get")) {
+            List<Parameter> parameters =
+                    concat(concat(LIST_PARAMETERS, pathParameters), nameParameter(definition.kind()));
             addOperation(
                     watch + scope + plural + "/{name}",
                     watchOperation("watch" + operationIdSuffix(), "watch", parameters));
         }
-        if (definition.allows("list")) {
+        if (definition.supportsVerb("list")) {
             addOperation(
                     watch + scope + plural,
-                    watchOperation("watch" + operationIdSuffix() + "List", "watchlist", concat(LIST, pathParameters)));
+                    watchOperation(
+                            "watch" + operationIdSuffix() + "List",
+                            "watchlist",
+                            concat(LIST_PARAMETERS, pathParameters)));
             if (definition.namespaced()) {
-                String name = "watch" + groupVersionName() + kind() + "ListForAllNamespaces";
-                addOperation(watch + "/" + plural, watchOperation(name, "watchlist", LIST));
+                String name = "watch" + groupVersionName() + kindName() + "ListForAllNamespaces";
+                addOperation(watch + "/" + plural, watchOperation(name, "watchlist", LIST_PARAMETERS));
             }
         }
     }
@@ -304,34 +329,36 @@ final class ResourceOperations {
                 "get",
                 name,
                 action.equals("watchlist")
-                        ? "watch individual changes to a list of " + kind()
+                        ? "watch individual changes to a list of " + kindName()
                                 + ". deprecated: use the 'watch' parameter with a list operation instead."
-                        : "watch changes to an object of kind " + kind()
+                        : "watch changes to an object of kind " + kindName()
                                 + ". deprecated: use the 'watch' parameter with a list operation instead,"
                                 + " filtered to a single item with the 'fieldSelector' parameter.",
                 action,
                 definition.kind(),
-                concat(parameters, PRETTY),
+                concat(parameters, PRETTY_PARAMETER),
                 null,
-                withUnauthorizedResponse(response("200", "OK", WATCH_EVENT)),
+                withUnauthorizedResponse(response("200", "OK", WATCH_EVENT_DEFINITION)),
                 ANY_MEDIA_TYPE,
                 streamingMediaTypes());
     }
 
     private Operation readOperation(
-            String method, String name, String action, List<Parameter> parameters, String content, boolean streams) {
+            String method, String name, String action, List<Parameter> parameters, String schemaName, boolean streams) {
         return new Operation(
                 method,
                 name,
                 action.equals("list")
-                        ? (definition.allows("watch") && !definition.isCustomResource() ? "list or watch" : "list")
-                                + " objects of kind " + kind()
-                        : "read the specified " + kind(),
+                        ? (definition.supportsVerb("watch") && !definition.isCustomResource()
+                                        ? "list or watch"
+                                        : "list")
+                                + " objects of kind " + kindName()
+                        : "read the specified " + kindName(),
                 action,
                 definition.kind(),
-                concat(parameters, PRETTY),
+                concat(parameters, PRETTY_PARAMETER),
                 null,
-                withUnauthorizedResponse(response("200", "OK", content)),
+                withUnauthorizedResponse(response("200", "OK", schemaName)),
                 consumedMediaTypes(),
                 streams ? streamingMediaTypes() : mediaTypes());
     }
@@ -340,23 +367,23 @@ final class ResourceOperations {
      * @param subresource the subresource name; empty for the main resource
      */
     private Operation createOperation(
-            String name, String subresource, GroupVersionKind kind, String content, List<Parameter> parameters) {
+            String name, String subresource, GroupVersionKind kind, String schemaName, List<Parameter> parameters) {
         List<Response> responses = withUnauthorizedResponse(
-                response("200", "OK", content),
-                response("201", "Created", content),
-                response("202", "Accepted", content));
+                response("200", "OK", schemaName),
+                response("201", "Created", schemaName),
+                response("202", "Accepted", schemaName));
         String description = subresource.isEmpty()
                 ? "create " + OperationNames.withArticle(kind.kind())
-                : "create " + subresource + " of " + OperationNames.withArticle(kind());
-        return writeOperation("post", name, description, "post", kind, content, parameters, responses);
+                : "create " + subresource + " of " + OperationNames.withArticle(kindName());
+        return writeOperation("post", name, description, "post", kind, schemaName, parameters, responses);
     }
 
     private Operation replaceOperation(
-            String name, String subresource, GroupVersionKind kind, String content, List<Parameter> parameters) {
+            String name, String subresource, GroupVersionKind kind, String schemaName, List<Parameter> parameters) {
         List<Response> responses =
-                withUnauthorizedResponse(response("200", "OK", content), response("201", "Created", content));
+                withUnauthorizedResponse(response("200", "OK", schemaName), response("201", "Created", schemaName));
         return writeOperation(
-                "put", name, "replace " + describeTarget(subresource), "put", kind, content, parameters, responses);
+                "put", name, "replace " + describeTarget(subresource), "put", kind, schemaName, parameters, responses);
     }
 
     private Operation writeOperation(
@@ -365,7 +392,7 @@ final class ResourceOperations {
             String description,
             String action,
             GroupVersionKind kind,
-            String content,
+            String schemaName,
             List<Parameter> parameters,
             List<Response> responses) {
         return new Operation(
@@ -374,15 +401,15 @@ final class ResourceOperations {
                 description,
                 action,
                 kind,
-                concat(parameters, PRETTY),
-                new Body(content, true),
+                concat(parameters, PRETTY_PARAMETER),
+                new Body(schemaName, true),
                 responses,
                 consumedMediaTypes(),
                 mediaTypes());
     }
 
     private Operation patchOperation(
-            String name, String subresource, GroupVersionKind kind, String content, List<Parameter> pathParameters) {
+            String name, String subresource, GroupVersionKind kind, String schemaName, List<Parameter> pathParameters) {
         List<String> consumes = new ArrayList<>();
         consumes.add("application/json-patch+json");
         consumes.add("application/merge-patch+json");
@@ -396,11 +423,12 @@ final class ResourceOperations {
                 "partially update " + describeTarget(subresource),
                 "patch",
                 kind,
-                concat(concat(PATCH, pathParameters), PRETTY),
+                concat(concat(PATCH_PARAMETERS, pathParameters), PRETTY_PARAMETER),
                 new Body(BuiltInDefinitions.PATCH_DEFINITION, true),
                 definition.isCustomResource()
-                        ? withUnauthorizedResponse(response("200", "OK", content))
-                        : withUnauthorizedResponse(response("200", "OK", content), response("201", "Created", content)),
+                        ? withUnauthorizedResponse(response("200", "OK", schemaName))
+                        : withUnauthorizedResponse(
+                                response("200", "OK", schemaName), response("201", "Created", schemaName)),
                 consumes,
                 mediaTypes());
     }
@@ -411,14 +439,14 @@ final class ResourceOperations {
                 "delete",
                 name,
                 action.equals("delete")
-                        ? "delete " + OperationNames.withArticle(kind())
-                        : "delete collection of " + kind(),
+                        ? "delete " + OperationNames.withArticle(kindName())
+                        : "delete collection of " + kindName(),
                 action,
                 definition.kind(),
-                concat(parameters, PRETTY),
+                concat(parameters, PRETTY_PARAMETER),
                 action.equals("deletecollection") && definition.isCustomResource()
                         ? null
-                        : new Body(DELETE_OPTIONS, false),
+                        : new Body(DELETE_OPTIONS_DEFINITION, false),
                 withUnauthorizedResponse(responses.toArray(Response[]::new)),
                 consumedMediaTypes(),
                 mediaTypes());
@@ -426,13 +454,13 @@ final class ResourceOperations {
 
     private List<String> mediaTypes() {
         return definition.isCustomResource()
-                ? JSON_OR_YAML
+                ? JSON_AND_YAML_MEDIA_TYPES
                 : List.of("application/json", "application/yaml", "application/vnd.kubernetes.protobuf");
     }
 
     private List<String> streamingMediaTypes() {
         return definition.isCustomResource()
-                ? JSON_OR_YAML
+                ? JSON_AND_YAML_MEDIA_TYPES
                 : List.of(
                         "application/json",
                         "application/yaml",
@@ -443,7 +471,7 @@ final class ResourceOperations {
 
     /** Returns the media types of request bodies, which are listed only for custom resources. */
     private List<String> consumedMediaTypes() {
-        return definition.isCustomResource() ? JSON_OR_YAML : ANY_MEDIA_TYPE;
+        return definition.isCustomResource() ? JSON_AND_YAML_MEDIA_TYPES : ANY_MEDIA_TYPE;
     }
 
     private static List<Response> withUnauthorizedResponse(Response... responses) {
@@ -452,28 +480,28 @@ final class ResourceOperations {
         return all;
     }
 
-    private static Response response(String code, String description, String content) {
-        return new Response(code, description, content);
+    private static Response response(String code, String description, String schemaName) {
+        return new Response(code, description, schemaName);
     }
 
     private void addOperation(String path, Operation operation) {
-        paths.computeIfAbsent(path, unused -> new ArrayList<>()).add(operation);
+        operationsByPath.computeIfAbsent(path, unused -> new ArrayList<>()).add(operation);
     }
 
     private String groupVersionName() {
         return OperationNames.groupVersionIdPart(definition.groupVersion());
     }
 
-    private String kind() {
+    private String kindName() {
         return definition.kind().kind();
     }
 
     private String describeTarget(String subresource) {
-        return (subresource.isEmpty() ? "" : subresource + " of ") + "the specified " + kind();
+        return (subresource.isEmpty() ? "" : subresource + " of ") + "the specified " + kindName();
     }
 
     private String scopedKind() {
-        return (definition.namespaced() ? "Namespaced" : "") + kind();
+        return (definition.namespaced() ? "Namespaced" : "") + kindName();
     }
 
     private String operationIdSuffix() {

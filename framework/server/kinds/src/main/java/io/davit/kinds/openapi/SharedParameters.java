@@ -37,7 +37,7 @@ final class SharedParameters {
     }
 
     /** Returns all shared parameters by their name in the document. */
-    ObjectNode all() {
+    ObjectNode toJson() {
         ObjectNode all = Json.object();
         parametersByName.forEach(all::set);
         return all;

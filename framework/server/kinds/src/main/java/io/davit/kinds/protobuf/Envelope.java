@@ -13,28 +13,28 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record Envelope(String apiVersion, String kindName, byte[] raw) {
 
-    private static final byte[] PREFIX = {'k', '8', 's', 0};
+    private static final byte[] MAGIC_PREFIX = {'k', '8', 's', 0};
 
     /** The number of bytes that {@link #writeTrailer} writes. */
     private static final int TRAILER_BYTES = 4;
 
     static boolean hasPrefix(byte[] bytes) {
-        return bytes.length >= PREFIX.length
-                && bytes[0] == PREFIX[0]
-                && bytes[1] == PREFIX[1]
-                && bytes[2] == PREFIX[2]
-                && bytes[3] == PREFIX[3];
+        return bytes.length >= MAGIC_PREFIX.length
+                && bytes[0] == MAGIC_PREFIX[0]
+                && bytes[1] == MAGIC_PREFIX[1]
+                && bytes[2] == MAGIC_PREFIX[2]
+                && bytes[3] == MAGIC_PREFIX[3];
     }
 
-    static Envelope read(byte[] bytes) throws MalformedException {
-        WireReader in = new WireReader(bytes, PREFIX.length, bytes.length);
+    static Envelope read(byte[] bytes) throws MalformedProtobufException {
+        WireReader in = new WireReader(bytes, MAGIC_PREFIX.length, bytes.length);
         String apiVersion = "";
         String kind = "";
         byte[] raw = new byte[0];
         while (!in.isAtEnd()) {
             int number = in.readTag();
-            if (in.wireType() != WireReader.BYTES) {
-                in.skip();
+            if (in.wireType() != WireReader.WIRE_TYPE_BYTES) {
+                in.skipField();
                 continue;
             }
             switch (number) {
@@ -42,32 +42,32 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
                     WireReader type = in.readNested();
                     while (!type.isAtEnd()) {
                         int part = type.readTag();
-                        if (type.wireType() == WireReader.BYTES && part == 1) {
+                        if (type.wireType() == WireReader.WIRE_TYPE_BYTES && part == 1) {
                             apiVersion = type.readString();
-                        } else if (type.wireType() == WireReader.BYTES && part == 2) {
+                        } else if (type.wireType() == WireReader.WIRE_TYPE_BYTES && part == 2) {
                             kind = type.readString();
                         } else {
-                            type.skip();
+                            type.skipField();
                         }
                     }
                 }
-                case 2 -> raw = in.bytes();
-                default -> in.skip();
+                case 2 -> raw = in.readBytes();
+                default -> in.skipField();
             }
         }
         return new Envelope(apiVersion, kind, raw);
     }
 
-    GroupVersionKind kind() throws MalformedException {
+    GroupVersionKind groupVersionKind() throws MalformedProtobufException {
         try {
             return GroupVersion.parse(apiVersion).kind(kindName);
         } catch (IllegalArgumentException e) {
-            throw new MalformedException("unexpected GroupVersion string: " + apiVersion);
+            throw new MalformedProtobufException("unexpected GroupVersion string: " + apiVersion);
         }
     }
 
     /** Decodes the wrapped object, and adds the envelope's kind and version to it. */
-    ObjectNode decodeObject(MessageReader reader, StructType type) throws MalformedException {
+    ObjectNode decodeObject(MessageReader reader, StructType type) throws MalformedProtobufException {
         ObjectNode object = Json.object();
         if (!kindName.isEmpty()) {
             object.put("kind", kindName);
@@ -98,9 +98,9 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
      * Prepends the prefix, version, kind and length to the start of a message whose remaining {@code more} bytes are
      * written separately.
      */
-    static void writeHeader(WireWriter out, String apiVersion, String kind, long more) {
-        out.writeVarint(out.size() + more);
-        out.writeTag(2, WireReader.BYTES);
+    static void writeHeader(WireWriter out, String apiVersion, String kind, long remainingBytes) {
+        out.writeVarint(out.size() + remainingBytes);
+        out.writeTag(2, WireReader.WIRE_TYPE_BYTES);
         writePrefixAndTypeMeta(out, apiVersion, kind);
     }
 
@@ -112,6 +112,6 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
         out.writeString(apiVersion);
         out.writeLengthAndTag(1, before);
         out.writeLengthAndTag(1, names);
-        out.writeRaw(PREFIX);
+        out.writeRaw(MAGIC_PREFIX);
     }
 }

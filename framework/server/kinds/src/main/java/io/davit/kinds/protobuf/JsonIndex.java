@@ -12,25 +12,25 @@ import tools.jackson.databind.JsonNode;
  * An index of the values in a JSON document, so that they can be copied without building a tree. The JSON must be
  * valid, which holds for everything that this server writes.
  *
- * <p>Values are numbered in document order, starting with {@link #ROOT}. An object member counts as two values: its
+ * <p>Values are numbered in document order, starting with {@link #ROOT_INDEX}. An object member counts as two values: its
  * name, then its value.
  */
 final class JsonIndex {
 
-    static final int ROOT = 0;
+    static final int ROOT_INDEX = 0;
     static final int ABSENT = -1;
 
-    private static final VarHandle LONG_VIEW =
+    private static final VarHandle LONG_VIEW_HANDLE =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long LOW_BITS = 0x0101010101010101L;
+    private static final long LOW_BITS_MASK = 0x0101010101010101L;
 
     /* For each value: its first byte, the byte behind it, and the number of the first value that is not part of it. */
-    private int[] starts = new int[128];
-    private int[] ends = new int[128];
+    private int[] startOffsets = new int[128];
+    private int[] endOffsets = new int[128];
     private int[] nextSiblings = new int[128];
 
     /** Whether a string has escapes. */
-    private boolean[] escaped = new boolean[128];
+    private boolean[] hasEscapes = new boolean[128];
 
     private byte[] json = new byte[0];
     private int valueCount;
@@ -39,104 +39,108 @@ final class JsonIndex {
     private byte[] unescapeBuffer = new byte[0];
 
     /** Indexes a document, replacing the previous one. */
-    void read(byte[] text) {
+    void index(byte[] text) {
         json = text;
         valueCount = 0;
         int open = ABSENT; // While a container is open, its entry in nexts holds the enclosing container.
-        for (int at = 0; at < text.length; ) {
-            switch (text[at]) {
+        for (int offset = 0; offset < text.length; ) {
+            switch (text[offset]) {
                 case '{', '[' -> {
-                    int container = beginValue(at++);
+                    int container = beginValue(offset++);
                     nextSiblings[container] = open;
                     open = container;
                 }
                 case '}', ']' -> {
                     int closed = open;
                     open = nextSiblings[closed];
-                    endValue(closed, ++at);
+                    endValue(closed, ++offset);
                 }
-                case '"' -> at = scanString(at);
-                case ',', ':', ' ', '\n', '\r', '\t' -> at++;
-                default -> at = scanLiteral(at);
+                case '"' -> offset = scanString(offset);
+                case ',', ':', ' ', '\n', '\r', '\t' -> offset++;
+                default -> offset = scanLiteral(offset);
             }
         }
     }
 
     private int scanString(int from) {
         int value = beginValue(from);
-        int at = findQuoteOrEscape(from + 1);
-        while (json[at] != '"') {
-            escaped[value] = true;
-            at = findQuoteOrEscape(at + 2);
+        int offset = findQuoteOrEscape(from + 1);
+        while (json[offset] != '"') {
+            hasEscapes[value] = true;
+            offset = findQuoteOrEscape(offset + 2);
         }
-        return endValue(value, at + 1);
+        return endValue(value, offset + 1);
     }
 
     /** Returns the position of the next quote or backslash, comparing eight bytes at a time. */
     private int findQuoteOrEscape(int from) {
-        int at = from;
-        for (; at + Long.BYTES <= json.length; at += Long.BYTES) {
-            long bytes = (long) LONG_VIEW.get(json, at);
-            long found = zeroByteMask(bytes ^ (LOW_BITS * '"')) | zeroByteMask(bytes ^ (LOW_BITS * '\\'));
+        int offset = from;
+        for (; offset + Long.BYTES <= json.length; offset += Long.BYTES) {
+            long bytes = (long) LONG_VIEW_HANDLE.get(json, offset);
+            long found = zeroByteMask(bytes ^ (LOW_BITS_MASK * '"')) | zeroByteMask(bytes ^ (LOW_BITS_MASK * '\\'));
             if (found != 0) {
-                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+                return offset + Long.numberOfTrailingZeros(found) / Byte.SIZE;
             }
         }
-        while (json[at] != '"' && json[at] != '\\') {
-            at++;
+        while (json[offset] != '"' && json[offset] != '\\') {
+            offset++;
         }
-        return at;
+        return offset;
     }
 
     /** Returns a mask whose lowest set bit is in the lowest zero byte, or 0 if no byte is zero. */
     private static long zeroByteMask(long bytes) {
-        return (bytes - LOW_BITS) & ~bytes & (LOW_BITS << 7);
+        return (bytes - LOW_BITS_MASK) & ~bytes & (LOW_BITS_MASK << 7);
     }
 
     private int scanLiteral(int from) {
-        int at = from;
-        while (at < json.length && json[at] > ' ' && json[at] != ',' && json[at] != '}' && json[at] != ']') {
-            at++;
+        int offset = from;
+        while (offset < json.length
+                && json[offset] > ' '
+                && json[offset] != ','
+                && json[offset] != '}'
+                && json[offset] != ']') {
+            offset++;
         }
-        return endValue(beginValue(from), Math.max(at, from + 1));
+        return endValue(beginValue(from), Math.max(offset, from + 1));
     }
 
-    private int beginValue(int at) {
-        if (valueCount == starts.length) {
-            starts = Arrays.copyOf(starts, 2 * valueCount);
-            ends = Arrays.copyOf(ends, 2 * valueCount);
+    private int beginValue(int offset) {
+        if (valueCount == startOffsets.length) {
+            startOffsets = Arrays.copyOf(startOffsets, 2 * valueCount);
+            endOffsets = Arrays.copyOf(endOffsets, 2 * valueCount);
             nextSiblings = Arrays.copyOf(nextSiblings, 2 * valueCount);
-            escaped = Arrays.copyOf(escaped, 2 * valueCount);
+            hasEscapes = Arrays.copyOf(hasEscapes, 2 * valueCount);
         }
-        starts[valueCount] = at;
-        escaped[valueCount] = false;
+        startOffsets[valueCount] = offset;
+        hasEscapes[valueCount] = false;
         return valueCount++;
     }
 
-    private int endValue(int value, int at) {
-        ends[value] = at;
+    private int endValue(int value, int offset) {
+        endOffsets[value] = offset;
         nextSiblings[value] = valueCount;
-        return at;
+        return offset;
     }
 
     boolean isObject(int value) {
-        return json[starts[value]] == '{';
+        return json[startOffsets[value]] == '{';
     }
 
     boolean isArray(int value) {
-        return json[starts[value]] == '[';
+        return json[startOffsets[value]] == '[';
     }
 
     boolean isString(int value) {
-        return json[starts[value]] == '"';
+        return json[startOffsets[value]] == '"';
     }
 
     boolean isTrue(int value) {
-        return json[starts[value]] == 't';
+        return json[startOffsets[value]] == 't';
     }
 
     boolean isNull(int value) {
-        return json[starts[value]] == 'n';
+        return json[startOffsets[value]] == 'n';
     }
 
     /** Returns the value of a member with an ASCII name, or {@link #ABSENT}. */
@@ -152,8 +156,8 @@ final class JsonIndex {
     }
 
     private boolean equalsAscii(int string, String ascii) {
-        int from = starts[string] + 1;
-        if (ends[string] - 1 - from != ascii.length()) {
+        int from = startOffsets[string] + 1;
+        if (endOffsets[string] - 1 - from != ascii.length()) {
             return false;
         }
         for (int i = 0; i < ascii.length(); i++) {
@@ -179,12 +183,12 @@ final class JsonIndex {
 
     /** Returns the content of a string, the literal of a number or boolean, or an empty string for null. */
     String asString(int value) {
-        if (escaped[value]) {
+        if (hasEscapes[value]) {
             return parse(value).stringValue();
         }
         int quote = isString(value) ? 1 : 0;
-        int length = isNull(value) ? 0 : ends[value] - starts[value] - 2 * quote;
-        return new String(json, starts[value] + quote, length, StandardCharsets.UTF_8);
+        int length = isNull(value) ? 0 : endOffsets[value] - startOffsets[value] - 2 * quote;
+        return new String(json, startOffsets[value] + quote, length, StandardCharsets.UTF_8);
     }
 
     /** Returns the integer value, or 0 if the value is not a number. */
@@ -201,11 +205,11 @@ final class JsonIndex {
     }
 
     /** Writes {@link #asString} in UTF-8. */
-    void writeText(int value, WireWriter out) {
+    void writeString(int value, WireWriter out) {
         if (!isString(value)) {
             out.writeString(asString(value));
-        } else if (!escaped[value]) {
-            out.writeRaw(json, starts[value] + 1, ends[value] - 1);
+        } else if (!hasEscapes[value]) {
+            out.writeRaw(json, startOffsets[value] + 1, endOffsets[value] - 1);
         } else if (!writeUnescaped(value, out)) {
             out.writeString(asString(value));
         }
@@ -216,9 +220,9 @@ final class JsonIndex {
      * Unicode escape.
      */
     private boolean writeUnescaped(int string, WireWriter out) {
-        int from = starts[string] + 1;
-        if (unescapeBuffer.length < ends[string] - from) {
-            unescapeBuffer = new byte[ends[string] - from];
+        int from = startOffsets[string] + 1;
+        if (unescapeBuffer.length < endOffsets[string] - from) {
+            unescapeBuffer = new byte[endOffsets[string] - from];
         }
         int length = 0;
         while (true) {
@@ -240,10 +244,10 @@ final class JsonIndex {
 
     /** Writes a value as raw JSON. */
     void writeJson(int value, WireWriter out) {
-        out.writeRaw(json, starts[value], ends[value]);
+        out.writeRaw(json, startOffsets[value], endOffsets[value]);
     }
 
     private JsonNode parse(int value) {
-        return Json.parse(Arrays.copyOfRange(json, starts[value], ends[value]));
+        return Json.parse(Arrays.copyOfRange(json, startOffsets[value], endOffsets[value]));
     }
 }

@@ -28,14 +28,15 @@ final class MessageReader {
 
     private static final int MAX_DEPTH = 200;
     private static final int MAX_VALUES = 1_000_000;
-    private static final String SCHEMA = "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps";
+    private static final String JSON_SCHEMA_PROPS_DEFINITION =
+            "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps";
 
     private int depth;
     private int valueCount;
 
-    ObjectNode read(StructType type, WireReader in) throws MalformedException {
+    ObjectNode read(StructType type, WireReader in) throws MalformedProtobufException {
         if (++depth > MAX_DEPTH) {
-            throw new MalformedException("proto: message is nested too deep");
+            throw new MalformedProtobufException("proto: message is nested too deep");
         }
         @Nullable JsonNode[] slots = new JsonNode[type.fields().size()];
         readInto(slots, 0, type, in);
@@ -45,13 +46,13 @@ final class MessageReader {
 
     /** An inlined struct is a nested message in protobuf, but its fields belong to the parent in JSON. */
     private void readInto(@Nullable JsonNode[] slots, int offset, StructType type, WireReader in)
-            throws MalformedException {
+            throws MalformedProtobufException {
         while (!in.isAtEnd()) {
             int number = in.readTag();
             int slot = offset;
             Field found = null;
             for (Field field : type.declaredFields()) {
-                if (field.number() == number) {
+                if (field.protobufNumber() == number) {
                     found = field;
                     break;
                 }
@@ -60,7 +61,7 @@ final class MessageReader {
                         : 1;
             }
             if (found == null) {
-                in.skip();
+                in.skipField();
             } else if (found.isInline() && found.type() instanceof StructType inlined) {
                 readInto(slots, slot, inlined, readNested(in));
             } else {
@@ -84,14 +85,14 @@ final class MessageReader {
      * Decodes a value; returns null for the zero value. {@code before} holds the earlier occurrences of a repeated
      * field.
      */
-    private @Nullable JsonNode readValue(GoType type, WireReader in, @Nullable JsonNode before)
-            throws MalformedException {
+    private @Nullable JsonNode readValue(GoType type, WireReader in, @Nullable JsonNode existingValue)
+            throws MalformedProtobufException {
         if (++valueCount > MAX_VALUES) {
-            throw new MalformedException("proto: message has too many values");
+            throw new MalformedProtobufException("proto: message has too many values");
         }
         return switch (type) {
             case GoType.Pointer pointer -> {
-                JsonNode value = readValue(pointer.target(), in, before);
+                JsonNode value = readValue(pointer.target(), in, existingValue);
                 yield value == null ? ZeroValues.ofPointerTarget(pointer.target()) : value;
             }
             case GoType.Basic basic -> readBasic(basic.primitive(), in);
@@ -101,17 +102,18 @@ final class MessageReader {
             }
             case StructType struct -> read(struct, readNested(in));
             case GoType.ListOf list ->
-                list.isWrappedInMessage() ? readStrings(readNested(in)) : readList(list.element(), in, before);
-            case GoType.MapOf map -> readMap(map, readNested(in), before);
+                list.isWrappedInMessage() ? readStrings(readNested(in)) : readList(list.element(), in, existingValue);
+            case GoType.MapOf map -> readMap(map, readNested(in), existingValue);
             case GoType.Custom custom -> readCustom(custom.encoding(), readNested(in));
-            case GoType.Any ignored -> throw new MalformedException("proto: a value of any type");
+            case GoType.Any ignored -> throw new MalformedProtobufException("proto: a value of any type");
         };
     }
 
-    private static @Nullable JsonNode readBasic(GoType.Primitive primitive, WireReader in) throws MalformedException {
+    private static @Nullable JsonNode readBasic(GoType.Primitive primitive, WireReader in)
+            throws MalformedProtobufException {
         return switch (primitive) {
             case STRING -> {
-                expectWireType(in, WireReader.BYTES);
+                expectWireType(in, WireReader.WIRE_TYPE_BYTES);
                 String text = in.readString();
                 yield text.isEmpty() ? null : StringNode.valueOf(text);
             }
@@ -125,10 +127,10 @@ final class MessageReader {
                 yield value == 0 ? null : integerNode(value);
             }
             case FLOAT64 -> {
-                expectWireType(in, WireReader.FIXED64);
+                expectWireType(in, WireReader.WIRE_TYPE_FIXED64);
                 double value = Double.longBitsToDouble(in.readFixed64());
                 if (!Double.isFinite(value)) {
-                    throw new MalformedException("json: unsupported value: " + value);
+                    throw new MalformedProtobufException("json: unsupported value: " + value);
                 }
                 yield value == 0 ? null : numberNode(value);
             }
@@ -146,10 +148,11 @@ final class MessageReader {
                 : Json.mapper().getNodeFactory().numberNode(value);
     }
 
-    private JsonNode readList(GoType element, WireReader in, @Nullable JsonNode before) throws MalformedException {
-        ArrayNode array = before instanceof ArrayNode existing ? existing : Json.array();
+    private JsonNode readList(GoType element, WireReader in, @Nullable JsonNode existingValue)
+            throws MalformedProtobufException {
+        ArrayNode array = existingValue instanceof ArrayNode existing ? existing : Json.array();
         boolean number = element instanceof GoType.Basic basic && basic.primitive() != GoType.Primitive.STRING;
-        if (number && in.wireType() == WireReader.BYTES) {
+        if (number && in.wireType() == WireReader.WIRE_TYPE_BYTES) {
             WireReader packed = in.readNested();
             while (!packed.isAtEnd()) {
                 JsonNode value = readValue(element, packed, null);
@@ -161,68 +164,70 @@ final class MessageReader {
         return array.add(value == null ? ZeroValues.ofElement(element) : value);
     }
 
-    private static JsonNode readStrings(WireReader in) throws MalformedException {
+    private static JsonNode readStrings(WireReader in) throws MalformedProtobufException {
         ArrayNode array = Json.array();
         while (!in.isAtEnd()) {
             if (in.readTag() == 1) {
-                expectWireType(in, WireReader.BYTES);
+                expectWireType(in, WireReader.WIRE_TYPE_BYTES);
                 array.add(in.readString());
             } else {
-                in.skip();
+                in.skipField();
             }
         }
         return array;
     }
 
-    private JsonNode readMap(GoType.MapOf type, WireReader entry, @Nullable JsonNode before) throws MalformedException {
-        ObjectNode object = before instanceof ObjectNode existing ? existing : Json.object();
+    private JsonNode readMap(GoType.MapOf type, WireReader entry, @Nullable JsonNode existingValue)
+            throws MalformedProtobufException {
+        ObjectNode object = existingValue instanceof ObjectNode existing ? existing : Json.object();
         String key = "";
         JsonNode value = null;
         while (!entry.isAtEnd()) {
             switch (entry.readTag()) {
                 case 1 -> {
-                    expectWireType(entry, WireReader.BYTES);
+                    expectWireType(entry, WireReader.WIRE_TYPE_BYTES);
                     key = entry.readString();
                 }
                 case 2 -> value = readValue(type.value(), entry, null);
-                default -> entry.skip();
+                default -> entry.skipField();
             }
         }
         object.set(key, value == null ? ZeroValues.ofElement(type.value()) : value);
         return object;
     }
 
-    private @Nullable JsonNode readCustom(GoType.CustomEncoding form, WireReader in) throws MalformedException {
-        return switch (form) {
-            case TIME -> Times.read(in, false);
-            case MICRO_TIME -> Times.read(in, true);
+    private @Nullable JsonNode readCustom(GoType.CustomEncoding encoding, WireReader in)
+            throws MalformedProtobufException {
+        return switch (encoding) {
+            case TIME -> ProtobufTimestamps.read(in, false);
+            case MICRO_TIME -> ProtobufTimestamps.read(in, true);
             case QUANTITY -> readQuantity(in);
             case INT_OR_STRING -> readIntOrString(in);
-            case RAW_EXTENSION, FIELDS_V1, JSON -> readRaw(in);
-            case SCHEMA_OR_ARRAY, SCHEMA_OR_STRINGS -> readSchemaOrList(form, in);
+            case RAW_EXTENSION, FIELDS_V1, JSON -> readRawExtension(in);
+            case SCHEMA_OR_ARRAY, SCHEMA_OR_STRINGS -> readSchemaOrList(encoding, in);
             case SCHEMA_OR_BOOL -> readSchemaOrBool(in);
         };
     }
 
-    private static JsonNode readQuantity(WireReader in) throws MalformedException {
+    private static JsonNode readQuantity(WireReader in) throws MalformedProtobufException {
         String text = "0";
         while (!in.isAtEnd()) {
             if (in.readTag() == 1) {
-                expectWireType(in, WireReader.BYTES);
+                expectWireType(in, WireReader.WIRE_TYPE_BYTES);
                 text = in.readString();
             } else {
-                in.skip();
+                in.skipField();
             }
         }
         try {
             return StringNode.valueOf(
                     text.isEmpty() ? "0" : Quantity.parse(text).toString());
         } catch (QuantityFormatException e) {
-            throw new MalformedException(e.message());
+            throw new MalformedProtobufException(e.message());
         }
     }
 
-    private static JsonNode readIntOrString(WireReader in) throws MalformedException {
+    private static JsonNode readIntOrString(WireReader in) throws MalformedProtobufException {
         long type = 0;
         int number = 0;
         String text = "";
@@ -231,23 +236,23 @@ final class MessageReader {
                 case 1 -> type = readVarint(in);
                 case 2 -> number = (int) readVarint(in);
                 case 3 -> {
-                    expectWireType(in, WireReader.BYTES);
+                    expectWireType(in, WireReader.WIRE_TYPE_BYTES);
                     text = in.readString();
                 }
-                default -> in.skip();
+                default -> in.skipField();
             }
         }
         return type == 1 ? StringNode.valueOf(text) : IntNode.valueOf(number);
     }
 
     /** Decodes a raw extension, which holds either JSON or an object in a protobuf envelope. */
-    private @Nullable JsonNode readRaw(WireReader in) throws MalformedException {
+    private @Nullable JsonNode readRawExtension(WireReader in) throws MalformedProtobufException {
         byte[] bytes = new byte[0];
         while (!in.isAtEnd()) {
             if (in.readTag() == 1) {
                 bytes = readBytes(in);
             } else {
-                in.skip();
+                in.skipField();
             }
         }
         if (bytes.length == 0) {
@@ -255,73 +260,74 @@ final class MessageReader {
         }
         if (Envelope.hasPrefix(bytes)) {
             Envelope envelope = Envelope.read(bytes);
-            StructType type = TypeTable.get().kind(envelope.kind());
+            StructType type = TypeTable.get().findByKind(envelope.groupVersionKind());
             if (type == null) {
-                throw new MalformedException("unknown kind " + envelope.kind());
+                throw new MalformedProtobufException("unknown kind " + envelope.groupVersionKind());
             }
             return envelope.decodeObject(this, type);
         }
         try {
             return Json.parse(bytes);
         } catch (ApiException e) {
-            throw new MalformedException(e.message());
+            throw new MalformedProtobufException(e.message());
         }
     }
 
-    private @Nullable JsonNode readSchemaOrList(GoType.CustomEncoding form, WireReader in) throws MalformedException {
-        StructType schema = TypeTable.get().requireStruct(SCHEMA);
+    private @Nullable JsonNode readSchemaOrList(GoType.CustomEncoding encoding, WireReader in)
+            throws MalformedProtobufException {
+        StructType schema = TypeTable.get().requireStruct(JSON_SCHEMA_PROPS_DEFINITION);
         JsonNode single = null;
-        ArrayNode several = null;
+        ArrayNode schemaList = null;
         while (!in.isAtEnd()) {
             int number = in.readTag();
             if (number == 1) {
                 single = read(schema, readNested(in));
             } else if (number == 2) {
-                several = several == null ? Json.array() : several;
-                if (form == GoType.CustomEncoding.SCHEMA_OR_ARRAY) {
-                    several.add(read(schema, readNested(in)));
+                schemaList = schemaList == null ? Json.array() : schemaList;
+                if (encoding == GoType.CustomEncoding.SCHEMA_OR_ARRAY) {
+                    schemaList.add(read(schema, readNested(in)));
                 } else {
-                    expectWireType(in, WireReader.BYTES);
-                    several.add(in.readString());
+                    expectWireType(in, WireReader.WIRE_TYPE_BYTES);
+                    schemaList.add(in.readString());
                 }
             } else {
-                in.skip();
+                in.skipField();
             }
         }
-        boolean listFirst = form == GoType.CustomEncoding.SCHEMA_OR_ARRAY || single == null;
-        return several != null && listFirst ? several : single;
+        boolean listFirst = encoding == GoType.CustomEncoding.SCHEMA_OR_ARRAY || single == null;
+        return schemaList != null && listFirst ? schemaList : single;
     }
 
-    private JsonNode readSchemaOrBool(WireReader in) throws MalformedException {
+    private JsonNode readSchemaOrBool(WireReader in) throws MalformedProtobufException {
         boolean allows = false;
         JsonNode schema = null;
         while (!in.isAtEnd()) {
             switch (in.readTag()) {
                 case 1 -> allows = readVarint(in) != 0;
-                case 2 -> schema = read(TypeTable.get().requireStruct(SCHEMA), readNested(in));
-                default -> in.skip();
+                case 2 -> schema = read(TypeTable.get().requireStruct(JSON_SCHEMA_PROPS_DEFINITION), readNested(in));
+                default -> in.skipField();
             }
         }
         return schema == null ? BooleanNode.valueOf(allows) : schema;
     }
 
-    private static WireReader readNested(WireReader in) throws MalformedException {
-        expectWireType(in, WireReader.BYTES);
+    private static WireReader readNested(WireReader in) throws MalformedProtobufException {
+        expectWireType(in, WireReader.WIRE_TYPE_BYTES);
         return in.readNested();
     }
 
-    private static byte[] readBytes(WireReader in) throws MalformedException {
-        expectWireType(in, WireReader.BYTES);
-        return in.bytes();
+    private static byte[] readBytes(WireReader in) throws MalformedProtobufException {
+        expectWireType(in, WireReader.WIRE_TYPE_BYTES);
+        return in.readBytes();
     }
 
-    private static long readVarint(WireReader in) throws MalformedException {
+    private static long readVarint(WireReader in) throws MalformedProtobufException {
         return in.readVarint();
     }
 
-    private static void expectWireType(WireReader in, int wireType) throws MalformedException {
+    private static void expectWireType(WireReader in, int wireType) throws MalformedProtobufException {
         if (in.wireType() != wireType) {
-            throw new MalformedException("proto: wrong wireType = " + in.wireType());
+            throw new MalformedProtobufException("proto: wrong wireType = " + in.wireType());
         }
     }
 }

@@ -14,36 +14,37 @@ import java.util.List;
  */
 final class MessageWriter {
 
-    private static final String SCHEMA = "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps";
+    private static final String JSON_SCHEMA_PROPS_DEFINITION =
+            "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps";
 
     private final WireWriter out;
-    private final JsonIndex json;
+    private final JsonIndex jsonIndex;
 
-    MessageWriter(JsonIndex json, WireWriter out) {
-        this.json = json;
+    MessageWriter(JsonIndex jsonIndex, WireWriter out) {
+        this.jsonIndex = jsonIndex;
         this.out = out;
     }
 
     /** Encodes the entire indexed document. */
     void write(StructType type) {
-        writeMessage(JsonIndex.ROOT, type);
+        writeMessage(JsonIndex.ROOT_INDEX, type);
     }
 
     private void writeMessage(int object, StructType type) {
         List<Field> fields = type.declaredFields();
         for (int i = fields.size() - 1; i >= 0; i--) {
             Field field = fields.get(i);
-            if (field.number() == 0) {
+            if (field.protobufNumber() == 0) {
                 continue;
             }
             if (field.isInline() && field.type() instanceof StructType inlined) {
                 int before = out.size();
                 writeMessage(object, inlined);
-                out.writeLengthAndTag(field.number(), before);
+                out.writeLengthAndTag(field.protobufNumber(), before);
             } else {
-                int value = json.findMember(object, field.name());
-                if (value != JsonIndex.ABSENT && !json.isNull(value)) {
-                    writeField(field.number(), field.type(), value);
+                int value = jsonIndex.findMember(object, field.name());
+                if (value != JsonIndex.ABSENT && !jsonIndex.isNull(value)) {
+                    writeField(field.protobufNumber(), field.type(), value);
                 }
             }
         }
@@ -55,7 +56,7 @@ final class MessageWriter {
         } else if (type instanceof GoType.Basic basic) {
             writeBasic(number, basic.primitive(), value);
         } else if (type instanceof GoType.ListOf list && !list.isWrappedInMessage()) {
-            int[] elements = json.children(value);
+            int[] elements = jsonIndex.children(value);
             for (int i = elements.length - 1; i >= 0; i--) {
                 writeField(number, list.element(), elements[i]);
             }
@@ -73,11 +74,11 @@ final class MessageWriter {
         switch (type) {
             case StructType struct -> writeMessage(value, struct);
             case GoType.Custom custom -> writeCustom(custom.encoding(), value);
-            case GoType.Bytes ignored -> out.writeRaw(Base64.getDecoder().decode(json.asString(value)));
+            case GoType.Bytes ignored -> out.writeRaw(Base64.getDecoder().decode(jsonIndex.asString(value)));
             case GoType.ListOf ignored -> {
-                int[] elements = json.children(value);
+                int[] elements = jsonIndex.children(value);
                 for (int i = elements.length - 1; i >= 0; i--) {
-                    writeText(1, elements[i]);
+                    writeStringField(1, elements[i]);
                 }
             }
             default -> throw new IllegalArgumentException("protobuf has no " + type.displayName());
@@ -86,69 +87,69 @@ final class MessageWriter {
 
     private void writeBasic(int number, GoType.Primitive primitive, int value) {
         switch (primitive) {
-            case STRING -> writeText(number, value);
-            case BOOL -> writeVarint(number, json.isTrue(value) ? 1 : 0);
-            case INT32, INT64 -> writeVarint(number, json.asLong(value));
+            case STRING -> writeStringField(number, value);
+            case BOOL -> writeVarint(number, jsonIndex.isTrue(value) ? 1 : 0);
+            case INT32, INT64 -> writeVarint(number, jsonIndex.asLong(value));
             case FLOAT64 -> {
-                out.writeFixed64(Double.doubleToRawLongBits(json.asDouble(value)));
-                out.writeTag(number, WireReader.FIXED64);
+                out.writeFixed64(Double.doubleToRawLongBits(jsonIndex.asDouble(value)));
+                out.writeTag(number, WireReader.WIRE_TYPE_FIXED64);
             }
         }
     }
 
     private void writeMap(int number, GoType.MapOf type, int value) {
-        int[] namesAndValues = json.children(value);
+        int[] namesAndValues = jsonIndex.children(value);
         for (int i = namesAndValues.length - 1; i > 0; i -= 2) {
             int before = out.size();
-            if (!json.isNull(namesAndValues[i])) {
+            if (!jsonIndex.isNull(namesAndValues[i])) {
                 writeField(2, type.value(), namesAndValues[i]);
             }
-            writeText(1, namesAndValues[i - 1]);
+            writeStringField(1, namesAndValues[i - 1]);
             out.writeLengthAndTag(number, before);
         }
     }
 
-    private void writeCustom(GoType.CustomEncoding form, int value) {
-        if (json.isNull(value)) {
+    private void writeCustom(GoType.CustomEncoding encoding, int value) {
+        if (jsonIndex.isNull(value)) {
             return;
         }
-        switch (form) {
-            case TIME -> Times.write(json.asString(value), false, out);
-            case MICRO_TIME -> Times.write(json.asString(value), true, out);
-            case QUANTITY -> writeText(1, value);
+        switch (encoding) {
+            case TIME -> ProtobufTimestamps.write(jsonIndex.asString(value), false, out);
+            case MICRO_TIME -> ProtobufTimestamps.write(jsonIndex.asString(value), true, out);
+            case QUANTITY -> writeStringField(1, value);
             case INT_OR_STRING -> writeIntOrString(value);
-            case RAW_EXTENSION, FIELDS_V1, JSON -> writeRaw(value);
+            case RAW_EXTENSION, FIELDS_V1, JSON -> writeRawExtension(value);
             case SCHEMA_OR_ARRAY, SCHEMA_OR_STRINGS -> writeSchemaOrList(value);
             case SCHEMA_OR_BOOL -> writeSchemaOrBool(value);
         }
     }
 
     private void writeIntOrString(int value) {
-        boolean string = json.isString(value);
+        boolean string = jsonIndex.isString(value);
         if (string) {
-            writeText(3, value);
+            writeStringField(3, value);
         } else {
             out.writeLengthAndTag(3, out.size());
         }
-        writeVarint(2, string ? 0 : json.asLong(value));
+        writeVarint(2, string ? 0 : jsonIndex.asLong(value));
         writeVarint(1, string ? 1 : 0);
     }
 
-    private void writeRaw(int value) {
+    private void writeRawExtension(int value) {
         int before = out.size();
-        json.writeJson(value, out);
+        jsonIndex.writeJson(value, out);
         out.writeLengthAndTag(1, before);
     }
 
     private void writeSchemaOrList(int value) {
-        if (!json.isArray(value)) {
+        if (!jsonIndex.isArray(value)) {
             writeSchema(1, value);
             return;
         }
-        int[] elements = json.children(value);
+        int[] elements = jsonIndex.children(value);
         for (int i = elements.length - 1; i >= 0; i--) {
-            if (json.isString(elements[i])) {
-                writeText(2, elements[i]);
+            if (jsonIndex.isString(elements[i])) {
+                writeStringField(2, elements[i]);
             } else {
                 writeSchema(2, elements[i]);
             }
@@ -156,26 +157,26 @@ final class MessageWriter {
     }
 
     private void writeSchemaOrBool(int value) {
-        if (json.isObject(value)) {
+        if (jsonIndex.isObject(value)) {
             writeSchema(2, value);
         }
-        writeVarint(1, json.isObject(value) || json.isTrue(value) ? 1 : 0);
+        writeVarint(1, jsonIndex.isObject(value) || jsonIndex.isTrue(value) ? 1 : 0);
     }
 
     private void writeSchema(int number, int value) {
         int before = out.size();
-        writeMessage(value, TypeTable.get().requireStruct(SCHEMA));
+        writeMessage(value, TypeTable.get().requireStruct(JSON_SCHEMA_PROPS_DEFINITION));
         out.writeLengthAndTag(number, before);
     }
 
-    private void writeText(int number, int value) {
+    private void writeStringField(int number, int value) {
         int before = out.size();
-        json.writeText(value, out);
+        jsonIndex.writeString(value, out);
         out.writeLengthAndTag(number, before);
     }
 
     private void writeVarint(int number, long value) {
         out.writeVarint(value);
-        out.writeTag(number, WireReader.VARINT);
+        out.writeTag(number, WireReader.WIRE_TYPE_VARINT);
     }
 }

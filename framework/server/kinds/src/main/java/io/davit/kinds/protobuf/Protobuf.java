@@ -1,6 +1,6 @@
 package io.davit.kinds.protobuf;
 
-import io.davit.kinds.codec.Decoded;
+import io.davit.kinds.codec.DecodedObject;
 import io.davit.kinds.codec.KindCodec;
 import io.davit.kinds.type.StructType;
 import io.davit.kinds.type.TypeTable;
@@ -30,8 +30,8 @@ public final class Protobuf {
 
     /** Returns whether a kind has a protobuf encoding. Built-in kinds do; custom resources and {@code Table} do not. */
     public static boolean supports(GroupVersionKind kind) {
-        StructType type = TypeTable.get().kind(kind);
-        return type != null && type.declaredFields().stream().anyMatch(field -> field.number() > 0);
+        StructType type = TypeTable.get().findByKind(kind);
+        return type != null && type.declaredFields().stream().anyMatch(field -> field.protobufNumber() > 0);
     }
 
     /**
@@ -51,7 +51,7 @@ public final class Protobuf {
 
     private static void write(byte[] json, WireWriter out) {
         JsonIndex index = new JsonIndex();
-        index.read(json);
+        index.index(json);
         String apiVersion = stringField(index, "apiVersion");
         String kind = stringField(index, "kind");
         Envelope.writeTrailer(out);
@@ -61,12 +61,12 @@ public final class Protobuf {
     }
 
     private static String stringField(JsonIndex index, String field) {
-        int value = index.findMember(JsonIndex.ROOT, field);
+        int value = index.findMember(JsonIndex.ROOT_INDEX, field);
         return value == JsonIndex.ABSENT ? "" : index.asString(value);
     }
 
     /** Encodes a watch event with a four-byte length prefix. {@code json} is as for {@link #encode(byte[])}. */
-    public static byte[] watchFrame(String type, byte[] json) {
+    public static byte[] encodeWatchFrame(String type, byte[] json) {
         WireWriter out = new WireWriter();
         write(json, out);
         out.writeLengthAndTag(1, 0);
@@ -87,11 +87,11 @@ public final class Protobuf {
     public static ObjectNode decode(byte[] stored) {
         GroupVersionKind kind;
         try {
-            kind = Envelope.read(stored).kind();
-        } catch (MalformedException e) {
+            kind = Envelope.read(stored).groupVersionKind();
+        } catch (MalformedProtobufException e) {
             throw ApiException.badRequest(e.message());
         }
-        KindCodec codec = KindCodec.of(kind);
+        KindCodec codec = KindCodec.forKind(kind);
         if (codec == null) {
             throw ApiException.badRequest(
                     "no kind \"" + kind.kind() + "\" is known in version \"" + kind.apiVersion() + "\"");
@@ -103,27 +103,27 @@ public final class Protobuf {
      * Decodes a request body, with the same errors as a JSON body of {@code codec}'s kind. Unknown fields are silently
      * dropped.
      */
-    public static Decoded decode(byte[] body, KindCodec codec) {
+    public static DecodedObject decode(byte[] body, KindCodec codec) {
         if (!Envelope.hasPrefix(body)) {
             throw codec.unrecognizedKindError(NO_PREFIX_MESSAGE, body);
         }
         try {
             Envelope envelope = Envelope.read(body);
-            StructType type = TypeTable.get().kind(withDefaults(envelope, codec.kind()));
+            StructType type = TypeTable.get().findByKind(withDefaults(envelope, codec.kind()));
             if (type == null) {
                 ObjectNode names = Json.object();
                 names.put("kind", envelope.kindName()).put("apiVersion", envelope.apiVersion());
                 return codec.decode(names);
             }
             return codec.decode(envelope.decodeObject(new MessageReader(), type));
-        } catch (MalformedException e) {
+        } catch (MalformedProtobufException e) {
             throw codec.decodeError(e.message());
         }
     }
 
     private static GroupVersionKind withDefaults(Envelope envelope, GroupVersionKind expected)
-            throws MalformedException {
-        GroupVersionKind groupVersionKind = envelope.kind();
+            throws MalformedProtobufException {
+        GroupVersionKind groupVersionKind = envelope.groupVersionKind();
         String kind = groupVersionKind.kind().isEmpty() ? expected.kind() : groupVersionKind.kind();
         return envelope.apiVersion().isEmpty()
                 ? expected.groupVersion().kind(kind)
@@ -131,7 +131,7 @@ public final class Protobuf {
     }
 
     static StructType structTypeOf(GroupVersionKind kind) {
-        @Nullable StructType type = TypeTable.get().kind(kind);
+        @Nullable StructType type = TypeTable.get().findByKind(kind);
         if (type == null) {
             throw new IllegalArgumentException(kind + " has no protobuf encoding");
         }

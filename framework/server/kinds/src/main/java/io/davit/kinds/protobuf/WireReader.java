@@ -10,13 +10,13 @@ import java.util.Arrays;
  */
 final class WireReader {
 
-    static final int VARINT = 0;
-    static final int FIXED64 = 1;
-    static final int BYTES = 2;
-    static final int FIXED32 = 5;
+    static final int WIRE_TYPE_VARINT = 0;
+    static final int WIRE_TYPE_FIXED64 = 1;
+    static final int WIRE_TYPE_BYTES = 2;
+    static final int WIRE_TYPE_FIXED32 = 5;
 
-    private static final int START_GROUP = 3;
-    private static final int END_GROUP = 4;
+    private static final int WIRE_TYPE_START_GROUP = 3;
+    private static final int WIRE_TYPE_END_GROUP = 4;
 
     private final byte[] bytes;
     private int position;
@@ -34,15 +34,15 @@ final class WireReader {
     }
 
     /** Reads the next tag, and returns its field number. The wire type is then available from {@link #wireType}. */
-    int readTag() throws MalformedException {
+    int readTag() throws MalformedProtobufException {
         long tag = readVarint();
         wireType = (int) (tag & 7);
         int number = (int) (tag >>> 3);
-        if (wireType == END_GROUP) {
-            throw new MalformedException("proto: wiretype end group for non-group");
+        if (wireType == WIRE_TYPE_END_GROUP) {
+            throw new MalformedProtobufException("proto: wiretype end group for non-group");
         }
         if (number <= 0) {
-            throw new MalformedException("proto: illegal tag " + number + " (wire type " + tag + ")");
+            throw new MalformedProtobufException("proto: illegal tag " + number + " (wire type " + tag + ")");
         }
         return number;
     }
@@ -51,7 +51,7 @@ final class WireReader {
         return wireType;
     }
 
-    long readVarint() throws MalformedException {
+    long readVarint() throws MalformedProtobufException {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             byte next = readByte();
@@ -60,12 +60,12 @@ final class WireReader {
                 return value;
             }
         }
-        throw new MalformedException("proto: integer overflow");
+        throw new MalformedProtobufException("proto: integer overflow");
     }
 
-    long readFixed64() throws MalformedException {
+    long readFixed64() throws MalformedProtobufException {
         if (end - position < 8) {
-            throw new MalformedException(MalformedException.UNEXPECTED_EOF);
+            throw new MalformedProtobufException(MalformedProtobufException.UNEXPECTED_EOF_MESSAGE);
         }
         long value = 0;
         for (int i = 0; i < 8; i++) {
@@ -76,21 +76,21 @@ final class WireReader {
     }
 
     /** Returns a reader for a length-delimited value, and advances past it. */
-    WireReader readNested() throws MalformedException {
+    WireReader readNested() throws MalformedProtobufException {
         int length = readLength();
         WireReader inner = new WireReader(bytes, position, position + length);
         position += length;
         return inner;
     }
 
-    byte[] bytes() throws MalformedException {
+    byte[] readBytes() throws MalformedProtobufException {
         int length = readLength();
         byte[] copy = Arrays.copyOfRange(bytes, position, position + length);
         position += length;
         return copy;
     }
 
-    String readString() throws MalformedException {
+    String readString() throws MalformedProtobufException {
         int length = readLength();
         String text = new String(bytes, position, length, StandardCharsets.UTF_8);
         position += length;
@@ -98,38 +98,38 @@ final class WireReader {
     }
 
     /** Skips the value of an unknown field. */
-    void skip() throws MalformedException {
+    void skipField() throws MalformedProtobufException {
         switch (wireType) {
-            case VARINT -> readVarint();
-            case FIXED64 -> skipBytes(8);
-            case BYTES -> skipBytes(readLength());
-            case FIXED32 -> skipBytes(4);
-            case START_GROUP -> throw new MalformedException("proto: groups are not supported");
-            default -> throw new MalformedException("proto: illegal wireType " + wireType);
+            case WIRE_TYPE_VARINT -> readVarint();
+            case WIRE_TYPE_FIXED64 -> skipBytes(8);
+            case WIRE_TYPE_BYTES -> skipBytes(readLength());
+            case WIRE_TYPE_FIXED32 -> skipBytes(4);
+            case WIRE_TYPE_START_GROUP -> throw new MalformedProtobufException("proto: groups are not supported");
+            default -> throw new MalformedProtobufException("proto: illegal wireType " + wireType);
         }
     }
 
-    private int readLength() throws MalformedException {
+    private int readLength() throws MalformedProtobufException {
         long length = readVarint();
         if (length < 0) {
-            throw new MalformedException("proto: negative length found during unmarshaling");
+            throw new MalformedProtobufException("proto: negative length found during unmarshaling");
         }
         if (length > end - position) {
-            throw new MalformedException(MalformedException.UNEXPECTED_EOF);
+            throw new MalformedProtobufException(MalformedProtobufException.UNEXPECTED_EOF_MESSAGE);
         }
         return (int) length;
     }
 
-    private void skipBytes(int count) throws MalformedException {
+    private void skipBytes(int count) throws MalformedProtobufException {
         if (count > end - position) {
-            throw new MalformedException(MalformedException.UNEXPECTED_EOF);
+            throw new MalformedProtobufException(MalformedProtobufException.UNEXPECTED_EOF_MESSAGE);
         }
         position += count;
     }
 
-    private byte readByte() throws MalformedException {
+    private byte readByte() throws MalformedProtobufException {
         if (position >= end) {
-            throw new MalformedException(MalformedException.UNEXPECTED_EOF);
+            throw new MalformedProtobufException(MalformedProtobufException.UNEXPECTED_EOF_MESSAGE);
         }
         return bytes[position++];
     }

@@ -9,25 +9,25 @@ import java.util.Arrays;
  */
 public final class WireWriter {
 
-    private byte[] bytes = new byte[1024];
-    private int start = bytes.length;
+    private byte[] buffer = new byte[1024];
+    private int start = buffer.length;
 
     /** Returns the number of bytes written. */
     public int size() {
-        return bytes.length - start;
+        return buffer.length - start;
     }
 
     /** Discards everything written so far. */
     void clear() {
-        start = bytes.length;
+        start = buffer.length;
     }
 
     public byte[] toBytes() {
-        return Arrays.copyOfRange(bytes, start, bytes.length);
+        return Arrays.copyOfRange(buffer, start, buffer.length);
     }
 
     void copyTo(ByteArrayOutputStream target) {
-        target.write(bytes, start, size());
+        target.write(buffer, start, size());
     }
 
     public void writeRaw(byte[] value) {
@@ -37,7 +37,7 @@ public final class WireWriter {
     void writeRaw(byte[] source, int from, int to) {
         ensureCapacity(to - from);
         start -= to - from;
-        System.arraycopy(source, from, bytes, start, to - from);
+        System.arraycopy(source, from, buffer, start, to - from);
     }
 
     public void writeString(String value) {
@@ -54,17 +54,17 @@ public final class WireWriter {
         int at = start;
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
-            bytes[at++] = (byte) (rest | 0x80);
+            buffer[at++] = (byte) (rest | 0x80);
             rest >>>= 7;
         }
-        bytes[at] = (byte) rest;
+        buffer[at] = (byte) rest;
     }
 
     public void writeFixed64(long value) {
         ensureCapacity(8);
         start -= 8;
         for (int i = 0; i < 8; i++) {
-            bytes[start + i] = (byte) (value >>> (8 * i));
+            buffer[start + i] = (byte) (value >>> (8 * i));
         }
     }
 
@@ -74,18 +74,18 @@ public final class WireWriter {
     }
 
     /** Prepends the length and tag to everything written since {@code before}. */
-    public void writeLengthAndTag(int number, int before) {
-        writeVarint(size() - before);
-        writeTag(number, WireReader.BYTES);
+    public void writeLengthAndTag(int number, int previousSize) {
+        writeVarint(size() - previousSize);
+        writeTag(number, WireReader.WIRE_TYPE_BYTES);
     }
 
-    private void ensureCapacity(int more) {
-        if (more > start) {
+    private void ensureCapacity(int additionalBytes) {
+        if (additionalBytes > start) {
             int used = size();
-            byte[] larger = new byte[Math.max(bytes.length * 2, used + more)];
-            System.arraycopy(bytes, start, larger, larger.length - used, used);
+            byte[] larger = new byte[Math.max(buffer.length * 2, used + additionalBytes)];
+            System.arraycopy(buffer, start, larger, larger.length - used, used);
             start = larger.length - used;
-            bytes = larger;
+            buffer = larger;
         }
     }
 }

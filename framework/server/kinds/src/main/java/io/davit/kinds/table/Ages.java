@@ -23,21 +23,21 @@ public final class Ages {
 
     /** Returns the age of the object. */
     public static String ageOf(ObjectNode object, Instant now) {
-        return since(Cells.text(object, "metadata", "creationTimestamp"), now);
+        return formatAgeSince(Cells.stringAt(object, "metadata", "creationTimestamp"), now);
     }
 
     /** Returns the object's creation time in UTC, or the year 1 if it has none. */
     public static String createdAt(ObjectNode object) {
-        Instant at = parseInstant(Cells.text(object, "metadata", "creationTimestamp"));
-        return at == null
+        Instant instant = parseInstant(Cells.stringAt(object, "metadata", "creationTimestamp"));
+        return instant == null
                 ? "0001-01-01T00:00:00Z"
-                : DateTimeFormatter.ISO_INSTANT.format(at.truncatedTo(ChronoUnit.SECONDS));
+                : DateTimeFormatter.ISO_INSTANT.format(instant.truncatedTo(ChronoUnit.SECONDS));
     }
 
     /** Returns the time since a timestamp, or {@code <unknown>} if there is none. */
-    public static String since(String time, Instant now) {
-        Instant at = parseInstant(time);
-        return at == null ? UNKNOWN : humanDuration(Duration.between(at, now));
+    public static String formatAgeSince(String time, Instant now) {
+        Instant instant = parseInstant(time);
+        return instant == null ? UNKNOWN : humanDuration(Duration.between(instant, now));
     }
 
     /** Parses an RFC 3339 timestamp; returns null if there is none. */

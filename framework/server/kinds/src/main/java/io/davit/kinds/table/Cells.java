@@ -18,45 +18,45 @@ public final class Cells {
 
     private Cells() {}
 
-    public static JsonNode at(JsonNode from, String... path) {
-        JsonNode at = from;
+    public static JsonNode nodeAt(JsonNode node, String... path) {
+        JsonNode at = node;
         for (String name : path) {
             at = at.path(name);
         }
         return at;
     }
 
-    public static boolean has(JsonNode from, String... path) {
-        JsonNode at = at(from, path);
+    public static boolean hasField(JsonNode node, String... path) {
+        JsonNode at = nodeAt(node, path);
         return !at.isMissingNode() && !at.isNull();
     }
 
-    public static String text(JsonNode from, String... path) {
-        JsonNode at = at(from, path);
+    public static String stringAt(JsonNode node, String... path) {
+        JsonNode at = nodeAt(node, path);
         return at.isValueNode() ? at.asString("") : "";
     }
 
     /** Returns the string, or the placeholder if it is empty. */
-    public static String textOr(String empty, JsonNode from, String... path) {
-        String text = text(from, path);
-        return text.isEmpty() ? empty : text;
+    public static String stringOr(String placeholder, JsonNode node, String... path) {
+        String text = stringAt(node, path);
+        return text.isEmpty() ? placeholder : text;
     }
 
-    public static long integer(JsonNode from, String... path) {
-        JsonNode at = at(from, path);
+    public static long longAt(JsonNode node, String... path) {
+        JsonNode at = nodeAt(node, path);
         return at.isNumber() ? at.longValue() : 0;
     }
 
-    public static boolean flag(JsonNode from, String... path) {
-        return at(from, path).asBoolean(false);
+    public static boolean booleanAt(JsonNode node, String... path) {
+        return nodeAt(node, path).asBoolean(false);
     }
 
     public static String name(JsonNode object) {
-        return text(object, "metadata", "name");
+        return stringAt(object, "metadata", "name");
     }
 
     public static boolean isTerminating(JsonNode object) {
-        return has(object, "metadata", "deletionTimestamp");
+        return hasField(object, "metadata", "deletionTimestamp");
     }
 
     /** Joins the elements of a list with commas. */
@@ -73,12 +73,12 @@ public final class Cells {
     /** Joins one field of each element with commas. */
     public static String join(JsonNode list, String field) {
         List<String> all = new ArrayList<>();
-        list.forEach(each -> all.add(text(each, field)));
+        list.forEach(each -> all.add(stringAt(each, field)));
         return String.join(",", all);
     }
 
     /** Formats a string map as sorted {@code a=b,c=d} pairs, or {@code <none>} if it is empty. */
-    public static String labels(JsonNode map) {
+    public static String formatLabels(JsonNode map) {
         Map<String, String> sorted = new TreeMap<>();
         map.properties().forEach(e -> sorted.put(e.getKey(), e.getValue().asString("")));
         List<String> pairs = new ArrayList<>();
@@ -87,19 +87,19 @@ public final class Cells {
     }
 
     /** Returns the condition of this type, or null if there is none. */
-    public static @Nullable JsonNode condition(ObjectNode object, String type) {
+    public static @Nullable JsonNode findCondition(ObjectNode object, String type) {
         JsonNode found = null;
-        for (JsonNode each : at(object, "status", "conditions")) {
-            if (text(each, "type").equals(type)) {
+        for (JsonNode each : nodeAt(object, "status", "conditions")) {
+            if (stringAt(each, "type").equals(type)) {
                 found = each;
             }
         }
         return found;
     }
 
-    public static boolean isTrue(ObjectNode object, String condition) {
-        JsonNode found = condition(object, condition);
-        return found != null && text(found, "status").equals("True");
+    public static boolean isConditionTrue(ObjectNode object, String condition) {
+        JsonNode found = findCondition(object, condition);
+        return found != null && stringAt(found, "status").equals("True");
     }
 
     /** Formats an optional boolean as {@code True}, {@code False} or {@code <unset>}. */

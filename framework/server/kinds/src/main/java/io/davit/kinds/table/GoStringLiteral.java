@@ -19,10 +19,10 @@ final class GoStringLiteral {
      * @param text the characters between the quotes
      */
     static String unquote(String text, char quote) throws JsonPathException {
-        return text.indexOf('\\') < 0 ? text : new GoStringLiteral(text, quote).read();
+        return text.indexOf('\\') < 0 ? text : new GoStringLiteral(text, quote).unescape();
     }
 
-    private String read() throws JsonPathException {
+    private String unescape() throws JsonPathException {
         StringBuilder out = new StringBuilder();
         while (position < text.length()) {
             char c = text.charAt(position++);

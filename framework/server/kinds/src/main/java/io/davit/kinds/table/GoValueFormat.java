@@ -24,25 +24,25 @@ final class GoValueFormat {
     /** Returns compact JSON with sorted keys. */
     static String toJson(JsonNode value) {
         StringBuilder text = new StringBuilder();
-        write(value, text);
+        appendJson(value, text);
         return text.toString();
     }
 
-    private static void write(JsonNode value, StringBuilder text) {
+    private static void appendJson(JsonNode value, StringBuilder text) {
         if (value.isObject()) {
             Map<String, JsonNode> sorted = new TreeMap<>();
             value.properties().forEach(e -> sorted.put(e.getKey(), e.getValue()));
             String separator = "{";
             for (Map.Entry<String, JsonNode> each : sorted.entrySet()) {
                 text.append(separator).append(quote(each.getKey())).append(':');
-                write(each.getValue(), text);
+                appendJson(each.getValue(), text);
                 separator = ",";
             }
             text.append(sorted.isEmpty() ? "{}" : "}");
         } else if (value.isArray()) {
             text.append('[');
             for (Iterator<JsonNode> all = value.iterator(); all.hasNext(); ) {
-                write(all.next(), text);
+                appendJson(all.next(), text);
                 text.append(all.hasNext() ? "," : "");
             }
             text.append(']');
@@ -59,13 +59,13 @@ final class GoValueFormat {
         return Json.quote(text).replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026");
     }
 
-    private static String formatNumber(double value, int smallest) {
+    private static String formatNumber(double value, int minPlainExponent) {
         if (value == 0) {
             return "0";
         }
         BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
         int exponent = exact.precision() - exact.scale() - 1;
-        if (exponent >= smallest && exponent < 21) {
+        if (exponent >= minPlainExponent && exponent < 21) {
             return exact.toPlainString();
         }
         String digits = exact.unscaledValue().abs().toString();

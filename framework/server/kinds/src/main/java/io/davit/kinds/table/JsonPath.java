@@ -19,9 +19,9 @@ final class JsonPath {
     }
 
     /** Parses a path; empty if it is invalid. */
-    static Optional<JsonPath> parse(String text) {
+    static Optional<JsonPath> parse(String expression) {
         try {
-            return Optional.of(new JsonPath(JsonPathParser.parse(text)));
+            return Optional.of(new JsonPath(JsonPathParser.parse(expression)));
         } catch (JsonPathException e) {
             return Optional.empty();
         }
@@ -31,9 +31,9 @@ final class JsonPath {
      * Returns all values at the path, skipping missing fields. The result is empty if the path does not fit the
      * object's structure.
      */
-    Optional<List<JsonNode>> find(JsonNode from) {
+    Optional<List<JsonNode>> find(JsonNode root) {
         try {
-            return Optional.of(JsonPathStep.walk(steps, List.of(from)));
+            return Optional.of(JsonPathStep.evaluate(steps, List.of(root)));
         } catch (JsonPathException e) {
             return Optional.empty();
         }

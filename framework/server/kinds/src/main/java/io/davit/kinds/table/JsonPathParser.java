@@ -1,10 +1,10 @@
 package io.davit.kinds.table;
 
-import io.davit.kinds.table.JsonPathStep.Descendants;
 import io.davit.kinds.table.JsonPathStep.Field;
 import io.davit.kinds.table.JsonPathStep.Filter;
 import io.davit.kinds.table.JsonPathStep.Identifier;
 import io.davit.kinds.table.JsonPathStep.Literal;
+import io.davit.kinds.table.JsonPathStep.RecursiveDescent;
 import io.davit.kinds.table.JsonPathStep.Slice;
 import io.davit.kinds.table.JsonPathStep.Union;
 import io.davit.kinds.table.JsonPathStep.Wildcard;
@@ -24,33 +24,33 @@ import tools.jackson.databind.node.StringNode;
  */
 final class JsonPathParser {
 
-    private static final Pattern SLICE = Pattern.compile("(-?[0-9]*)(:-?[0-9]*)?(:-?[0-9]*)?");
-    private static final Pattern QUOTED = Pattern.compile("'([^']*)'");
-    private static final Pattern FILTER = Pattern.compile("([^!<>=]+)([!<>=]+)(.+?)");
+    private static final Pattern SLICE_PATTERN = Pattern.compile("(-?[0-9]*)(:-?[0-9]*)?(:-?[0-9]*)?");
+    private static final Pattern QUOTED_NAME_PATTERN = Pattern.compile("'([^']*)'");
+    private static final Pattern FILTER_PATTERN = Pattern.compile("([^!<>=]+)([!<>=]+)(.+?)");
     private static final String NAME_TERMINATORS = " \t\r\n.,[]$@{}";
-    private static final char END = '}';
+    private static final char END_DELIMITER = '}';
 
-    private final String text;
+    private final String input;
     private final List<JsonPathStep> steps = new ArrayList<>();
     private int position;
 
     private JsonPathParser(String path) {
         // Anything after a closing brace is not part of the path.
-        this.text = path + END;
+        this.input = path + END_DELIMITER;
     }
 
     static List<JsonPathStep> parse(String path) throws JsonPathException {
-        return List.copyOf(new JsonPathParser(path).steps());
+        return List.copyOf(new JsonPathParser(path).parseSteps());
     }
 
-    private List<JsonPathStep> steps() throws JsonPathException {
-        while (text.charAt(position) != END) {
-            if (text.startsWith("[?(", position)) {
+    private List<JsonPathStep> parseSteps() throws JsonPathException {
+        while (input.charAt(position) != END_DELIMITER) {
+            if (input.startsWith("[?(", position)) {
                 steps.add(parseFilter());
-            } else if (text.startsWith("..", position)) {
+            } else if (input.startsWith("..", position)) {
                 parseDescendants();
             } else {
-                parseStep(text.charAt(position));
+                parseStep(input.charAt(position));
             }
         }
         return steps;
@@ -63,12 +63,12 @@ final class JsonPathParser {
             case '"', '\'' -> steps.add(parseQuoted(c));
             case '.' -> {
                 position++;
-                steps.add(name());
+                steps.add(parseField());
             }
             default -> {
                 if (c == '+' || c == '-' || Character.isDigit(c)) {
                     steps.add(parseNumber());
-                } else if (isWordStart(text.codePointAt(position))) {
+                } else if (isWordStart(input.codePointAt(position))) {
                     steps.add(parseIdentifier());
                 } else {
                     throw new JsonPathException("unrecognized character in action");
@@ -82,37 +82,37 @@ final class JsonPathParser {
     }
 
     private void parseDescendants() throws JsonPathException {
-        if (!steps.isEmpty() && steps.getLast() instanceof Descendants) {
+        if (!steps.isEmpty() && steps.getLast() instanceof RecursiveDescent) {
             throw new JsonPathException("invalid multiple recursive descent");
         }
         position += 2;
-        steps.add(new Descendants());
-        if (isWordStart(text.codePointAt(position))) {
-            steps.add(name());
+        steps.add(new RecursiveDescent());
+        if (isWordStart(input.codePointAt(position))) {
+            steps.add(parseField());
         }
     }
 
-    private JsonPathStep name() {
+    private JsonPathStep parseField() {
         StringBuilder name = new StringBuilder();
-        while (position < text.length() && NAME_TERMINATORS.indexOf(text.charAt(position)) < 0) {
-            if (text.charAt(position) == '\\') {
+        while (position < input.length() && NAME_TERMINATORS.indexOf(input.charAt(position)) < 0) {
+            if (input.charAt(position) == '\\') {
                 position++;
             }
-            if (position < text.length() && text.charAt(position) != '\\') {
-                name.append(text.charAt(position));
+            if (position < input.length() && input.charAt(position) != '\\') {
+                name.append(input.charAt(position));
             }
             position++;
         }
-        position = Math.min(position, text.length() - 1);
+        position = Math.min(position, input.length() - 1);
         return name.toString().equals("*") ? new Wildcard() : new Field(name.toString());
     }
 
     private String readName() {
         int start = position;
-        while (NAME_TERMINATORS.indexOf(text.charAt(position)) < 0) {
+        while (NAME_TERMINATORS.indexOf(input.charAt(position)) < 0) {
             position++;
         }
-        return text.substring(start, position);
+        return input.substring(start, position);
     }
 
     private JsonPathStep parseIdentifier() {
@@ -124,10 +124,10 @@ final class JsonPathParser {
 
     private JsonPathStep parseNumber() throws JsonPathException {
         int start = position++;
-        while (text.charAt(position) == '.' || Character.isDigit(text.charAt(position))) {
+        while (input.charAt(position) == '.' || Character.isDigit(input.charAt(position))) {
             position++;
         }
-        String digits = text.substring(start, position);
+        String digits = input.substring(start, position);
         try {
             return new Literal(
                     digits.indexOf('.') < 0
@@ -140,22 +140,22 @@ final class JsonPathParser {
 
     private JsonPathStep parseQuoted(char quote) throws JsonPathException {
         int start = ++position;
-        while (text.charAt(position) != quote || text.charAt(position - 1) == '\\') {
+        while (input.charAt(position) != quote || input.charAt(position - 1) == '\\') {
             position++;
-            if (position >= text.length() || text.charAt(position) == '\n') {
+            if (position >= input.length() || input.charAt(position) == '\n') {
                 throw new JsonPathException("unterminated quoted string");
             }
         }
-        return new Literal(StringNode.valueOf(GoStringLiteral.unquote(text.substring(start, position++), quote)));
+        return new Literal(StringNode.valueOf(GoStringLiteral.unquote(input.substring(start, position++), quote)));
     }
 
     private void parseBracket() throws JsonPathException {
-        int end = text.indexOf(']', position);
-        int line = text.indexOf('\n', position);
+        int end = input.indexOf(']', position);
+        int line = input.indexOf('\n', position);
         if (end < 0 || line >= 0 && line < end) {
             throw new JsonPathException("unterminated array");
         }
-        String inside = text.substring(position + 1, end);
+        String inside = input.substring(position + 1, end);
         position = end + 1;
         String[] parts = inside.split(",", -1);
         if (parts.length > 1) {
@@ -166,7 +166,7 @@ final class JsonPathParser {
             steps.add(new Union(List.copyOf(all)));
             return;
         }
-        Matcher quoted = QUOTED.matcher(inside);
+        Matcher quoted = QUOTED_NAME_PATTERN.matcher(inside);
         if (quoted.matches()) {
             steps.addAll(parse("." + quoted.group(1)));
         } else {
@@ -176,7 +176,7 @@ final class JsonPathParser {
 
     /** Parses an index or slice. Empty brackets select the first element. */
     private static JsonPathStep parseSlice(String inside) throws JsonPathException {
-        Matcher numbers = SLICE.matcher(inside);
+        Matcher numbers = SLICE_PATTERN.matcher(inside);
         if (!numbers.matches()) {
             throw new JsonPathException("invalid array index " + inside);
         }
@@ -204,27 +204,27 @@ final class JsonPathParser {
 
     private JsonPathStep parseFilter() throws JsonPathException {
         int start = position + 3;
-        int end = filterEnd(start);
-        if (!text.startsWith("]", end + 1)) {
+        int end = findFilterEnd(start);
+        if (!input.startsWith("]", end + 1)) {
             throw new JsonPathException("unclosed array expect ]");
         }
         position = end + 2;
-        String inside = text.substring(start, end);
-        Matcher comparison = FILTER.matcher(inside);
+        String inside = input.substring(start, end);
+        Matcher comparison = FILTER_PATTERN.matcher(inside);
         return comparison.matches()
                 ? new Filter(parse(comparison.group(1)), comparison.group(2), parse(comparison.group(3)))
                 : new Filter(parse(inside), "", List.of());
     }
 
     /** Finds the parenthesis that closes a filter, which is the first one outside the first quoted string. */
-    private int filterEnd(int start) throws JsonPathException {
+    private int findFilterEnd(int start) throws JsonPathException {
         char quote = 0;
         boolean closed = false;
-        for (int i = start; i < text.length() && text.charAt(i) != '\n'; i++) {
-            char c = text.charAt(i);
+        for (int i = start; i < input.length() && input.charAt(i) != '\n'; i++) {
+            char c = input.charAt(i);
             if ((c == '"' || c == '\'') && quote == 0) {
                 quote = c;
-            } else if (c == quote && quote != 0 && text.charAt(i - 1) != '\\') {
+            } else if (c == quote && quote != 0 && input.charAt(i - 1) != '\\') {
                 closed = true;
             } else if (c == ')' && (quote == 0 || closed)) {
                 return i;

@@ -16,7 +16,7 @@ sealed interface JsonPathStep {
 
     List<JsonNode> apply(List<JsonNode> values) throws JsonPathException;
 
-    static List<JsonNode> walk(List<JsonPathStep> steps, List<JsonNode> from) throws JsonPathException {
+    static List<JsonNode> evaluate(List<JsonPathStep> steps, List<JsonNode> from) throws JsonPathException {
         List<JsonNode> at = from;
         for (JsonPathStep step : steps) {
             at = step.apply(at);
@@ -55,10 +55,10 @@ sealed interface JsonPathStep {
     }
 
     /** An identifier such as {@code range} or {@code end}, which is meaningful only in kubectl templates. */
-    record Identifier(String word) implements JsonPathStep {
+    record Identifier(String name) implements JsonPathStep {
         @Override
         public List<JsonNode> apply(List<JsonNode> values) throws JsonPathException {
-            throw new JsonPathException("unrecognized identifier " + word);
+            throw new JsonPathException("unrecognized identifier " + name);
         }
     }
 
@@ -86,7 +86,7 @@ sealed interface JsonPathStep {
     }
 
     /** Recursive descent, which selects the values and all of their descendants that have children. */
-    record Descendants() implements JsonPathStep {
+    record RecursiveDescent() implements JsonPathStep {
         @Override
         public List<JsonNode> apply(List<JsonNode> values) throws JsonPathException {
             List<JsonNode> found = new ArrayList<>();
@@ -155,7 +155,7 @@ sealed interface JsonPathStep {
         public List<JsonNode> apply(List<JsonNode> values) throws JsonPathException {
             List<JsonNode> found = new ArrayList<>();
             for (List<JsonPathStep> each : parts) {
-                found.addAll(walk(each, values));
+                found.addAll(evaluate(each, values));
                 if (found.size() > MAX_VALUES) {
                     throw new JsonPathException("too many values");
                 }
@@ -184,7 +184,7 @@ sealed interface JsonPathStep {
 
         private boolean exists(JsonNode element) {
             try {
-                return !walk(left, List.of(element)).isEmpty();
+                return !evaluate(left, List.of(element)).isEmpty();
             } catch (JsonPathException e) {
                 return false;
             }
@@ -198,7 +198,7 @@ sealed interface JsonPathStep {
 
         private static @Nullable JsonNode evaluateOperand(List<JsonPathStep> path, JsonNode element)
                 throws JsonPathException {
-            List<JsonNode> found = walk(path, List.of(element));
+            List<JsonNode> found = evaluate(path, List.of(element));
             if (found.size() > 1) {
                 throw new JsonPathException("can only compare one element at a time");
             }

@@ -38,11 +38,11 @@ public final class Selectors {
     }
 
     private static Requirement toRequirement(JsonNode expression) {
-        String key = Cells.text(expression, "key");
+        String key = Cells.stringAt(expression, "key");
         String values = "(" + String.join(",", new TreeSet<>(Cells.toStrings(expression.path("values")))) + ")";
         return new Requirement(
                 key,
-                switch (Cells.text(expression, "operator")) {
+                switch (Cells.stringAt(expression, "operator")) {
                     case "In" -> key + " in " + values;
                     case "NotIn" -> key + " notin " + values;
                     case "Exists" -> key;

@@ -27,7 +27,7 @@ public interface TablePrinter {
     ArrayNode cells(ObjectNode object, Instant now);
 
     /** Returns the order of the rows. Most printers keep the list's order. */
-    default @Nullable Comparator<ObjectNode> order() {
+    default @Nullable Comparator<ObjectNode> rowComparator() {
         return null;
     }
 

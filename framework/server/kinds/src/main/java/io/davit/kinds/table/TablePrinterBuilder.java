@@ -22,10 +22,10 @@ public final class TablePrinterBuilder {
 
     public static final String NAME_DESCRIPTION =
             "Name must be unique within a namespace. Is required when creating resources, although some resources may allow a client to request the generation of an appropriate name automatically. Name is primarily intended for creation idempotence and configuration definition. Cannot be updated. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names#names";
-    public static final String CREATED_DESCRIPTION =
+    public static final String CREATION_TIMESTAMP_DESCRIPTION =
             "CreationTimestamp is a timestamp representing the server time when this object was created. It is not guaranteed to be set in happens-before order across separate operations. Clients may not set this value. It is represented in RFC3339 form and is in UTC.\n\nPopulated by the system. Read-only. Null for lists. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata";
 
-    private final List<TableColumn> headings = new ArrayList<>();
+    private final List<TableColumn> columns = new ArrayList<>();
     private final List<BiFunction<ObjectNode, Instant, JsonNode>> cells = new ArrayList<>();
     private Function<ObjectNode, List<RowCondition>> conditions = o -> List.of();
     private @Nullable Comparator<ObjectNode> order;
@@ -44,10 +44,10 @@ public final class TablePrinterBuilder {
 
     /** Starts a printer with a Name column whose value is computed, such as to append a marker. */
     public static TablePrinterBuilder withNameColumn(Function<ObjectNode, String> name) {
-        return empty().name(name);
+        return empty().nameColumn(name);
     }
 
-    public TablePrinterBuilder name(Function<ObjectNode, String> name) {
+    public TablePrinterBuilder nameColumn(Function<ObjectNode, String> name) {
         return column("Name", "string", "name", NAME_DESCRIPTION, (o, now) -> StringNode.valueOf(name.apply(o)));
     }
 
@@ -75,11 +75,16 @@ public final class TablePrinterBuilder {
     }
 
     public TablePrinterBuilder ageColumn() {
-        return timeColumn("Age", CREATED_DESCRIPTION, Ages::ageOf);
+        return timeColumn("Age", CREATION_TIMESTAMP_DESCRIPTION, Ages::ageOf);
     }
 
     public TablePrinterBuilder createdAtColumn() {
-        return column("Created At", "date", "", CREATED_DESCRIPTION, (o, now) -> StringNode.valueOf(Ages.createdAt(o)));
+        return column(
+                "Created At",
+                "date",
+                "",
+                CREATION_TIMESTAMP_DESCRIPTION,
+                (o, now) -> StringNode.valueOf(Ages.createdAt(o)));
     }
 
     /** Shows the following columns only in wide output. */
@@ -104,7 +109,7 @@ public final class TablePrinterBuilder {
             String format,
             String description,
             BiFunction<ObjectNode, Instant, JsonNode> cell) {
-        headings.add(new TableColumn(name, type, format, description, priority));
+        columns.add(new TableColumn(name, type, format, description, priority));
         return extraCell(cell);
     }
 
@@ -126,20 +131,20 @@ public final class TablePrinterBuilder {
     }
 
     public TablePrinter build() {
-        return new Printer(List.copyOf(headings), List.copyOf(cells), conditions, order);
+        return new Printer(List.copyOf(columns), List.copyOf(cells), conditions, order);
     }
 
     private record Printer(
             List<TableColumn> columns,
-            List<BiFunction<ObjectNode, Instant, JsonNode>> functions,
+            List<BiFunction<ObjectNode, Instant, JsonNode>> cellFunctions,
             Function<ObjectNode, List<RowCondition>> rowConditions,
-            @Nullable Comparator<ObjectNode> order)
+            @Nullable Comparator<ObjectNode> rowComparator)
             implements TablePrinter {
 
         @Override
         public ArrayNode cells(ObjectNode object, Instant now) {
             ArrayNode row = Json.array();
-            functions.forEach(each -> row.add(each.apply(object, now)));
+            cellFunctions.forEach(each -> row.add(each.apply(object, now)));
             return row;
         }
 

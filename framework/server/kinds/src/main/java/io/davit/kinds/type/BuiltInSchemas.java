@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class BuiltInSchemas {
 
-    private static final Map<String, Schema> DEFINITIONS = new ConcurrentHashMap<>();
+    private static final Map<String, Schema> SCHEMAS_BY_DEFINITION = new ConcurrentHashMap<>();
 
     private BuiltInSchemas() {}
 
@@ -28,7 +28,7 @@ public final class BuiltInSchemas {
      * and {@code DeleteOptions}.
      */
     public static Schema schemaFor(GroupVersionKind kind) {
-        StructType type = TypeTable.get().kind(kind);
+        StructType type = TypeTable.get().findByKind(kind);
         if (type == null) {
             throw new IllegalArgumentException("no Go type is registered for " + kind);
         }
@@ -43,10 +43,10 @@ public final class BuiltInSchemas {
     }
 
     private static Schema definitionSchema(StructType type) {
-        Schema cached = DEFINITIONS.get(type.name());
+        Schema cached = SCHEMAS_BY_DEFINITION.get(type.name());
         if (cached == null) {
             cached = buildSchema(type);
-            DEFINITIONS.put(type.name(), cached);
+            SCHEMAS_BY_DEFINITION.put(type.name(), cached);
         }
         return cached;
     }
@@ -127,8 +127,8 @@ public final class BuiltInSchemas {
         };
     }
 
-    private static Schema customSchema(GoType.CustomEncoding form) {
-        return switch (form) {
+    private static Schema customSchema(GoType.CustomEncoding encoding) {
+        return switch (encoding) {
             case TIME, MICRO_TIME ->
                 Schema.builder().type("string").format("date-time").build();
             case QUANTITY -> Schema.builder().type("string").build();

@@ -17,13 +17,13 @@ final class DeclaredTypes {
 
     private final GroupVersionKind kind;
     private final Map<String, String> fields;
-    private final TypeReader types;
+    private final TypeReader typeReader;
     private final List<StructType> structs = new ArrayList<>();
 
-    private DeclaredTypes(GroupVersionKind kind, Map<String, String> fields, TypeReader types) {
+    private DeclaredTypes(GroupVersionKind kind, Map<String, String> fields, TypeReader typeReader) {
         this.kind = kind;
         this.fields = fields;
-        this.types = types;
+        this.typeReader = typeReader;
     }
 
     static List<StructType> declare(GroupVersionKind kind, Map<String, String> fields, TypeReader types) {
@@ -39,8 +39,8 @@ final class DeclaredTypes {
 
     private List<Field> metadataFields(String metadata) {
         return List.of(
-                newField("-", types.resolveType(META_PREFIX + "TypeMeta"), 0),
-                newField("metadata", types.resolveType(META_PREFIX + metadata), 1));
+                newField("-", typeReader.resolveType(META_PREFIX + "TypeMeta"), 0),
+                newField("metadata", typeReader.resolveType(META_PREFIX + metadata), 1));
     }
 
     /** Returns the fields directly under a path. Longer paths become nested objects. */
@@ -55,7 +55,7 @@ final class DeclaredTypes {
             String type = fields.get(pathPrefix + name);
             members.add(newField(
                     name,
-                    type == null ? declareStruct(pathPrefix + name + ".", owner, name) : types.resolveType(type),
+                    type == null ? declareStruct(pathPrefix + name + ".", owner, name) : typeReader.resolveType(type),
                     number++));
         }
         return members;
@@ -63,7 +63,7 @@ final class DeclaredTypes {
 
     private StructType declareStruct(String pathPrefix, String owner, String field) {
         String name = owner + field.substring(0, 1).toUpperCase(Locale.ROOT) + field.substring(1);
-        return register(new StructType(fullName(name), "", "", rawStruct(fieldsUnder(pathPrefix, name), "")));
+        return register(new StructType(definitionName(name), "", "", rawStruct(fieldsUnder(pathPrefix, name), "")));
     }
 
     private StructType declareKind(String name, List<Field> content) {
@@ -74,7 +74,8 @@ final class DeclaredTypes {
                                 .put("group", kind.group())
                                 .put("kind", name)
                                 .put("version", kind.version())));
-        return register(new StructType(fullName(name), kind.group(), kind.version(), rawStruct(content, attributes)));
+        return register(
+                new StructType(definitionName(name), kind.group(), kind.version(), rawStruct(content, attributes)));
     }
 
     private StructType register(StructType type) {
@@ -95,7 +96,7 @@ final class DeclaredTypes {
      * Returns the definition name by Kubernetes' convention, such as {@code com.example.toys.v1.Widget} for a kind of
      * {@code toys.example.com/v1}.
      */
-    private String fullName(String name) {
+    private String definitionName(String name) {
         List<String> words = new ArrayList<>(List.of(kind.group().split("\\.")));
         return String.join(".", words.reversed()) + "." + kind.version() + "." + name;
     }

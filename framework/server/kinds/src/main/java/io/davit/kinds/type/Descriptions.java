@@ -12,7 +12,7 @@ import java.util.Map;
 /** The descriptions of OpenAPI definitions and their fields, loaded from {@code descriptions.bin}. */
 public final class Descriptions {
 
-    private static final Description NONE = new Description("", Map.of());
+    private static final Description EMPTY = new Description("", Map.of());
 
     private final byte[] bytes;
     private final int bodyStart;
@@ -49,15 +49,15 @@ public final class Descriptions {
     public Description forDefinition(String definition) {
         Integer offset = offsets.get(definition);
         if (offset == null) {
-            return NONE;
+            return EMPTY;
         }
         try {
             DataInputStream in = streamAt(bodyStart + offset);
-            String description = text(in);
+            String description = readString(in);
             int count = in.readUnsignedShort();
             Map<String, String> fields = HashMap.newHashMap(count);
             for (int i = 0; i < count; i++) {
-                fields.put(in.readUTF(), text(in));
+                fields.put(in.readUTF(), readString(in));
             }
             return new Description(description, fields);
         } catch (IOException e) {
@@ -65,7 +65,7 @@ public final class Descriptions {
         }
     }
 
-    private static String text(DataInputStream in) throws IOException {
+    private static String readString(DataInputStream in) throws IOException {
         return new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8);
     }
 
@@ -73,7 +73,7 @@ public final class Descriptions {
         return new DataInputStream(new ByteArrayInputStream(bytes, position, bytes.length - position));
     }
 
-    private static Descriptions open() {
+    private static Descriptions load() {
         try (InputStream in = Descriptions.class.getResourceAsStream("descriptions.bin")) {
             if (in == null) {
                 throw new IllegalStateException(
@@ -86,6 +86,6 @@ public final class Descriptions {
     }
 
     private static final class Holder {
-        private static final Descriptions INSTANCE = open();
+        private static final Descriptions INSTANCE = load();
     }
 }

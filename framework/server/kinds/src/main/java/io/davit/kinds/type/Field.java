@@ -13,7 +13,7 @@ public final class Field {
     private final GoType type;
     private final boolean alwaysWritten;
     private final boolean required;
-    private final int number;
+    private final int protobufNumber;
     private final String attributesJson;
     private volatile @Nullable JsonNode attributes;
 
@@ -23,7 +23,7 @@ public final class Field {
             boolean omitEmpty,
             boolean omitZero,
             boolean required,
-            int number,
+            int protobufNumber,
             String attributesJson) {
         this.name = name;
         this.type = type;
@@ -32,7 +32,7 @@ public final class Field {
                 || (type instanceof GoType.Custom custom && custom.encoding() != GoType.CustomEncoding.JSON);
         this.alwaysWritten = struct ? !omitZero : !omitEmpty;
         this.required = required;
-        this.number = number;
+        this.protobufNumber = protobufNumber;
         this.attributesJson = attributesJson;
     }
 
@@ -60,8 +60,8 @@ public final class Field {
     }
 
     /** Returns the protobuf field number, or 0 if the field is not in protobuf. */
-    public int number() {
-        return number;
+    public int protobufNumber() {
+        return protobufNumber;
     }
 
     public boolean isInline() {
@@ -83,9 +83,9 @@ public final class Field {
 
     /** Returns an attribute that is a list of strings; empty if it is absent. */
     public List<String> stringListAttribute(String attribute) {
-        List<String> texts = new ArrayList<>();
-        attributes().path(attribute).forEach(element -> texts.add(element.asString()));
-        return texts;
+        List<String> values = new ArrayList<>();
+        attributes().path(attribute).forEach(element -> values.add(element.asString()));
+        return values;
     }
 
     @Override

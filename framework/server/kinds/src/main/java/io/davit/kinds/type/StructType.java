@@ -16,7 +16,7 @@ public final class StructType implements GoType {
     private final String name;
     private final String group;
     private final String version;
-    private final Supplier<TypeReader.RawStruct> content;
+    private final Supplier<TypeReader.RawStruct> structLoader;
     private volatile @Nullable Body body;
 
     /** The loaded content of a struct, with inlined structs flattened. */
@@ -28,13 +28,13 @@ public final class StructType implements GoType {
             String attributes) {}
 
     /**
-     * @param content loads the fields on first use
+     * @param structLoader loads the fields on first use
      */
-    StructType(String name, String group, String version, Supplier<TypeReader.RawStruct> content) {
+    StructType(String name, String group, String version, Supplier<TypeReader.RawStruct> structLoader) {
         this.name = name;
         this.group = group;
         this.version = version;
-        this.content = content;
+        this.structLoader = structLoader;
     }
 
     /** Returns the definition name, such as {@code io.k8s.api.core.v1.PodSpec}. */
@@ -103,14 +103,14 @@ public final class StructType implements GoType {
     private Body body() {
         Body cached = body;
         if (cached == null) {
-            cached = read();
+            cached = loadBody();
             body = cached;
         }
         return cached;
     }
 
-    private Body read() {
-        TypeReader.RawStruct raw = content.get();
+    private Body loadBody() {
+        TypeReader.RawStruct raw = structLoader.get();
         List<Field> all = new ArrayList<>();
         List<List<String>> embeddings = new ArrayList<>();
         for (Field field : raw.fields()) {

@@ -27,8 +27,8 @@ final class TypeReader {
     private final String[] stringPool;
     private final int bodyStart;
     private final Map<String, StructType> structs = new ConcurrentHashMap<>();
-    private final Map<String, Integer> otherOffsets = new HashMap<>();
-    private final Map<String, GoType> types = new ConcurrentHashMap<>();
+    private final Map<String, Integer> nonStructOffsets = new HashMap<>();
+    private final Map<String, GoType> typesByExpression = new ConcurrentHashMap<>();
 
     private TypeReader(byte[] bytes) throws IOException {
         this.bytes = bytes;
@@ -64,7 +64,7 @@ final class TypeReader {
         if (bytes[bodyStart + offset] == STRUCT_TAG) {
             structs.put(name, new StructType(name, group, version, () -> struct(offset)));
         } else {
-            otherOffsets.put(name, offset);
+            nonStructOffsets.put(name, offset);
         }
     }
 
@@ -100,10 +100,10 @@ final class TypeReader {
      * map[string][]io.k8s.api.core.v1.Container}.
      */
     GoType resolveType(String expression) {
-        GoType cached = types.get(expression);
+        GoType cached = typesByExpression.get(expression);
         if (cached == null) {
             cached = parse(expression, "");
-            types.put(expression, cached);
+            typesByExpression.put(expression, cached);
         }
         return cached;
     }
@@ -146,7 +146,7 @@ final class TypeReader {
         if (struct != null) {
             return struct;
         }
-        Integer offset = otherOffsets.get(name);
+        Integer offset = nonStructOffsets.get(name);
         if (offset == null) {
             throw new IllegalStateException("unknown type " + name);
         }

@@ -13,13 +13,13 @@ public final class TypeTable {
     private static final String META_PREFIX = "io.k8s.apimachinery.pkg.apis.meta.v1.";
 
     private final TypeReader reader;
-    private final Map<GroupVersionKind, StructType> kinds = new ConcurrentHashMap<>();
+    private final Map<GroupVersionKind, StructType> structsByKind = new ConcurrentHashMap<>();
 
     private TypeTable(TypeReader reader) {
         this.reader = reader;
         for (StructType type : reader.structs().values()) {
             if (type.isKind() && !type.name().startsWith(META_PREFIX)) {
-                kinds.put(type.kind(), type);
+                structsByKind.put(type.kind(), type);
             }
         }
     }
@@ -34,17 +34,17 @@ public final class TypeTable {
      *
      * @param fields the Go type of each field by path, such as {@code int32} for {@code spec.size}
      */
-    public void declare(GroupVersionKind kind, Map<String, String> fields) {
+    public void registerKind(GroupVersionKind kind, Map<String, String> fields) {
         for (StructType type : DeclaredTypes.declare(kind, fields, reader)) {
             reader.structs().putIfAbsent(type.name(), type);
             if (type.isKind()) {
-                kinds.putIfAbsent(type.kind(), type);
+                structsByKind.putIfAbsent(type.kind(), type);
             }
         }
     }
 
     /** Looks up the struct of a definition, such as {@code io.k8s.api.core.v1.PodSpec}. */
-    public @Nullable StructType struct(String definition) {
+    public @Nullable StructType findStruct(String definition) {
         return reader.struct(definition);
     }
 
@@ -58,7 +58,7 @@ public final class TypeTable {
     }
 
     /** Returns a {@code meta/v1} struct that must exist, such as {@code Status}. */
-    public StructType metaStruct(String simpleName) {
+    public StructType requireMetaStruct(String simpleName) {
         return requireStruct(META_PREFIX + simpleName);
     }
 
@@ -66,8 +66,8 @@ public final class TypeTable {
      * Looks up the struct of a kind. Kinds of {@code meta/v1}, such as {@code DeleteOptions}, are found in every group
      * and version.
      */
-    public @Nullable StructType kind(GroupVersionKind kind) {
-        StructType struct = kinds.get(kind);
+    public @Nullable StructType findByKind(GroupVersionKind kind) {
+        StructType struct = structsByKind.get(kind);
         if (struct != null) {
             return struct;
         }
@@ -77,7 +77,8 @@ public final class TypeTable {
 
     /** Returns whether the group version has a built-in kind, other than those of {@code meta/v1}. */
     public boolean hasGroupVersion(GroupVersion groupVersion) {
-        return kinds.keySet().stream().anyMatch(kind -> kind.groupVersion().equals(groupVersion));
+        return structsByKind.keySet().stream()
+                .anyMatch(kind -> kind.groupVersion().equals(groupVersion));
     }
 
     public Collection<StructType> structs() {

@@ -17,26 +17,26 @@ import tools.jackson.databind.node.ObjectNode;
 
 class KindCodecTest {
 
-    private static final KindCodec CONFIG_MAPS = codec("v1", "ConfigMap");
-    private static final KindCodec DEPLOYMENTS = codec("apps/v1", "Deployment");
+    private static final KindCodec CONFIG_MAP_CODEC = codecFor("v1", "ConfigMap");
+    private static final KindCodec DEPLOYMENT_CODEC = codecFor("apps/v1", "Deployment");
 
     @Test
     void defaultsKindAndVersion() {
-        Decoded decoded = decodeJson(CONFIG_MAPS, "{'metadata':{'name':'a'},'data':{'k':'v'}}");
+        DecodedObject decoded = decodeJson(CONFIG_MAP_CODEC, "{'metadata':{'name':'a'},'data':{'k':'v'}}");
         assertThat(decoded.object())
                 .isEqualTo(
                         parseTree("{'kind':'ConfigMap','apiVersion':'v1','metadata':{'name':'a'},'data':{'k':'v'}}"));
-        assertThat(decoded.problems()).isEmpty();
+        assertThat(decoded.strictErrors()).isEmpty();
     }
 
     @Test
     void omitsEmptyValuesExceptRequiredOnes() {
         ObjectNode object = decodeJson(
-                        DEPLOYMENTS,
+                        DEPLOYMENT_CODEC,
                         "{'metadata':{'labels':null,'name':'d'},'spec':{'paused':false,'minReadySeconds':0,'selector':null,"
                                 + "'template':{'spec':{'containers':[{'name':'c','env':[],'stdin':null}],'nodeSelector':{}}}}}")
                 .object();
-        DEPLOYMENTS.normalize(object);
+        DEPLOYMENT_CODEC.normalize(object);
         assertThat(object)
                 .isEqualTo(parseTree(
                         "{'kind':'Deployment','apiVersion':'apps/v1','metadata':{'name':'d'},'spec':{'selector':null,"
@@ -46,16 +46,16 @@ class KindCodecTest {
 
     @Test
     void keepsEmptyCollectionsUntilStorage() {
-        ObjectNode object = decodeJson(DEPLOYMENTS, "{'spec':{'template':{'metadata':{'labels':{}}}}}")
+        ObjectNode object = decodeJson(DEPLOYMENT_CODEC, "{'spec':{'template':{'metadata':{'labels':{}}}}}")
                 .object();
         assertThat(object.at("/spec/template/metadata")).isEqualTo(parseTree("{'labels':{}}"));
-        DEPLOYMENTS.normalize(object);
+        DEPLOYMENT_CODEC.normalize(object);
         assertThat(object.at("/spec/template/metadata")).isEqualTo(parseTree("{}"));
     }
 
     @Test
     void typeErrorsIncludeInlinedStructs() {
-        KindCodec volumes = codec("v1", "PersistentVolume");
+        KindCodec volumes = codecFor("v1", "PersistentVolume");
         assertThatThrownBy(() -> decodeJson(volumes, "{'spec':{'azureDisk':{'diskName':true}}}"))
                 .hasMessageEndingWith("json: cannot unmarshal bool into Go struct field"
                         + " AzureDiskVolumeSource.spec.PersistentVolumeSource.azureDisk.diskName of type string");
@@ -63,27 +63,27 @@ class KindCodecTest {
 
     @Test
     void strategicMergeResultsUseConverterErrorMessages() {
-        assertThat(DEPLOYMENTS.coerce((ObjectNode) parseTree("{'spec':{'replicas':'5'}}")))
+        assertThat(DEPLOYMENT_CODEC.coerce((ObjectNode) parseTree("{'spec':{'replicas':'5'}}")))
                 .isEqualTo("unrecognized type: int32");
-        assertThat(DEPLOYMENTS.coerce((ObjectNode) parseTree("{'spec':{'replicas':1.5}}")))
+        assertThat(DEPLOYMENT_CODEC.coerce((ObjectNode) parseTree("{'spec':{'replicas':1.5}}")))
                 .isEqualTo("cannot convert float64 to int32");
-        assertThat(DEPLOYMENTS.coerce((ObjectNode) parseTree("{'spec':{'paused':{}}}")))
+        assertThat(DEPLOYMENT_CODEC.coerce((ObjectNode) parseTree("{'spec':{'paused':{}}}")))
                 .isEqualTo("unrecognized type: bool");
-        assertThat(DEPLOYMENTS.coerce((ObjectNode) parseTree("{'spec':5}")))
+        assertThat(DEPLOYMENT_CODEC.coerce((ObjectNode) parseTree("{'spec':5}")))
                 .isEqualTo("cannot restore struct from: int64");
-        assertThat(DEPLOYMENTS.coerce((ObjectNode) parseTree("{'metadata':{'labels':[]}}")))
+        assertThat(DEPLOYMENT_CODEC.coerce((ObjectNode) parseTree("{'metadata':{'labels':[]}}")))
                 .isEqualTo("cannot restore map from slice");
-        assertThat(DEPLOYMENTS.coerce((ObjectNode) parseTree("{'metadata':{'finalizers':'x'}}")))
+        assertThat(DEPLOYMENT_CODEC.coerce((ObjectNode) parseTree("{'metadata':{'finalizers':'x'}}")))
                 .isEqualTo("cannot restore slice from string");
         ObjectNode large = (ObjectNode) parseTree("{'spec':{'replicas':4294967297}}");
-        assertThat(DEPLOYMENTS.coerce(large)).isEmpty();
+        assertThat(DEPLOYMENT_CODEC.coerce(large)).isEmpty();
         assertThat(large.at("/spec/replicas").intValue()).isEqualTo(1);
     }
 
     @Test
-    void keepsPointersToEmptyValues() {
+    void keepsZeroValuesOfPointerFields() {
         JsonNode spec = decodeJson(
-                        DEPLOYMENTS,
+                        DEPLOYMENT_CODEC,
                         "{'spec':{'replicas':0,'template':{'spec':{'containers':[],'hostUsers':false,"
                                 + "'securityContext':{}}}}}")
                 .object()
@@ -97,7 +97,7 @@ class KindCodecTest {
 
     @Test
     void storesAnEmptyRequiredListAsNull() {
-        KindCodec roles = codec("rbac.authorization.k8s.io/v1", "Role");
+        KindCodec roles = codecFor("rbac.authorization.k8s.io/v1", "Role");
         ObjectNode role = decodeJson(roles, "{'rules':[],'metadata':{'managedFields':[],'labels':{}}}")
                 .object();
         assertThat(role.path("rules")).isEqualTo(Json.array());
@@ -109,7 +109,7 @@ class KindCodecTest {
 
     @Test
     void nullsInStringCollectionsBecomeEmptyStrings() {
-        ObjectNode object = decodeJson(CONFIG_MAPS, "{'data':{'b':null,'a':'1'},'metadata':{'finalizers':[null]}}")
+        ObjectNode object = decodeJson(CONFIG_MAP_CODEC, "{'data':{'b':null,'a':'1'},'metadata':{'finalizers':[null]}}")
                 .object();
         assertThat(object.path("data")).isEqualTo(parseTree("{'a':'1','b':''}"));
         assertThat(object.path("data").propertyNames()).containsExactly("a", "b");
@@ -119,11 +119,11 @@ class KindCodecTest {
 
     @Test
     void reportsUnknownAndDuplicateFieldsWithTheirPaths() {
-        Decoded decoded = decodeJson(
-                DEPLOYMENTS,
+        DecodedObject decoded = decodeJson(
+                DEPLOYMENT_CODEC,
                 "{'metadata':{'nam':'x'},'spec':{'Replicas':1,'template':{'spec':{'containers':[{},{'colour':1}]}}},"
                         + "'metadata':{'labels':{'a':'1','a':'2'}}}");
-        assertThat(decoded.problems())
+        assertThat(decoded.strictErrors())
                 .containsExactly(
                         "unknown field \"metadata.nam\"",
                         "unknown field \"spec.Replicas\"",
@@ -131,7 +131,7 @@ class KindCodecTest {
                         "duplicate field \"metadata\"",
                         "duplicate field \"metadata.labels.a\"");
         assertThat(decoded.object().path("metadata").path("labels")).isEqualTo(parseTree("{'a':'2'}"));
-        assertThatThrownBy(decoded::requireNoProblems)
+        assertThatThrownBy(decoded::requireNoStrictErrors)
                 .hasMessageStartingWith("Deployment in version \"v1\" cannot be handled as a Deployment: "
                         + "strict decoding error: unknown field \"metadata.nam\", unknown field");
     }
@@ -142,7 +142,7 @@ class KindCodecTest {
         for (int i = 0; i < 500; i++) {
             body.append(i == 0 ? "" : ",").append("'f").append(i).append("':0");
         }
-        assertThat(decodeJson(CONFIG_MAPS, body + "}").problems()).hasSize(100);
+        assertThat(decodeJson(CONFIG_MAP_CODEC, body + "}").strictErrors()).hasSize(100);
     }
 
     @ParameterizedTest
@@ -159,13 +159,13 @@ class KindCodecTest {
             {'spec':{'strategy':{'rollingUpdate':{'maxSurge':1.5}}}} | cannot unmarshal number 1.5 into Go struct field RollingUpdateDeployment.spec.strategy.rollingUpdate.maxSurge of type int32
             """)
     void rejectsWrongTypesWithGoMessages(String body, String message) {
-        assertRejected(() -> decodeJson(DEPLOYMENTS, body))
+        assertRejected(() -> decodeJson(DEPLOYMENT_CODEC, body))
                 .hasMessage("Deployment in version \"v1\" cannot be handled as a Deployment: json: " + message);
     }
 
     @Test
     void reportsTheFirstTypeError() {
-        assertRejected(() -> decodeJson(CONFIG_MAPS, "{'data':{'a':1},'immutable':'x'}"))
+        assertRejected(() -> decodeJson(CONFIG_MAP_CODEC, "{'data':{'a':1},'immutable':'x'}"))
                 .hasMessageEndingWith("Go struct field ConfigMap.data of type string");
     }
 
@@ -178,7 +178,7 @@ class KindCodecTest {
             9999-12-31T23:59:59Z           | 9999-12-31T23:59:59Z
             """)
     void writesTimesInUtcAndWholeSeconds(String given, String written) {
-        ObjectNode object = decodeJson(CONFIG_MAPS, "{'metadata':{'creationTimestamp':'" + given + "'}}")
+        ObjectNode object = decodeJson(CONFIG_MAP_CODEC, "{'metadata':{'creationTimestamp':'" + given + "'}}")
                 .object();
         assertThat(object.path("metadata").path("creationTimestamp").asString()).isEqualTo(written);
     }
@@ -191,14 +191,14 @@ class KindCodecTest {
             2024-02-30T10:00:00Z | parsing time "2024-02-30T10:00:00Z": day out of range
             2016-12-31T23:59:60Z | parsing time "2016-12-31T23:59:60Z": second out of range
             """)
-    void rejectsTimesWithoutDateTimeOrZone(String given, String message) {
-        assertRejected(() -> decodeJson(CONFIG_MAPS, "{'metadata':{'creationTimestamp':'" + given + "'}}"))
+    void rejectsInvalidRfc3339Timestamps(String given, String message) {
+        assertRejected(() -> decodeJson(CONFIG_MAP_CODEC, "{'metadata':{'creationTimestamp':'" + given + "'}}"))
                 .hasMessageEndingWith(": " + message);
     }
 
     @Test
-    void microTimesHaveSixDigits() {
-        KindCodec leases = codec("coordination.k8s.io/v1", "Lease");
+    void requiresSixFractionalDigitsInMicroTime() {
+        KindCodec leases = codecFor("coordination.k8s.io/v1", "Lease");
         ObjectNode lease = decodeJson(leases, "{'spec':{'renewTime':'2024-05-01T12:00:00.120000+02:00'}}")
                 .object();
         assertThat(lease.path("spec").path("renewTime").asString()).isEqualTo("2024-05-01T10:00:00.120000Z");
@@ -209,10 +209,11 @@ class KindCodecTest {
     @Test
     void writesQuantitiesAndBytesInCanonicalForm() {
         ObjectNode quota = decodeJson(
-                        codec("v1", "ResourceQuota"), "{'spec':{'hard':{'cpu':'1000m','memory':1.5,'pods':'+1'}}}")
+                        codecFor("v1", "ResourceQuota"), "{'spec':{'hard':{'cpu':'1000m','memory':1.5,'pods':'+1'}}}")
                 .object();
         assertThat(quota.path("spec").path("hard")).isEqualTo(parseTree("{'cpu':'1','memory':'1500m','pods':'+1'}"));
-        ObjectNode secret = decodeJson(codec("v1", "Secret"), "{'data':{'bits':'YR==','list':[97,98],'nothing':null}}")
+        ObjectNode secret = decodeJson(
+                        codecFor("v1", "Secret"), "{'data':{'bits':'YR==','list':[97,98],'nothing':null}}")
                 .object();
         assertThat(secret.path("data")).isEqualTo(parseTree("{'bits':'YQ==','list':'YWI=','nothing':''}"));
     }
@@ -220,13 +221,13 @@ class KindCodecTest {
     @ParameterizedTest
     @CsvSource({"%%%, 0", "YQ, 0", "AP8Q-_-_, 4", "YW Jj, 2"})
     void rejectsInvalidBase64(String text, int at) {
-        assertRejected(() -> decodeJson(codec("v1", "Secret"), "{'data':{'a':'" + text + "'}}"))
+        assertRejected(() -> decodeJson(codecFor("v1", "Secret"), "{'data':{'a':'" + text + "'}}"))
                 .hasMessageEndingWith(": illegal base64 data at input byte " + at);
     }
 
     @Test
     void rejectsMalformedQuantities() {
-        assertRejected(() -> decodeJson(codec("v1", "ResourceQuota"), "{'spec':{'hard':{'cpu':'one'}}}"))
+        assertRejected(() -> decodeJson(codecFor("v1", "ResourceQuota"), "{'spec':{'hard':{'cpu':'one'}}}"))
                 .hasMessageContaining("quantities must match the regular expression");
     }
 
@@ -241,13 +242,13 @@ class KindCodecTest {
             {'kind':'ConfigMap' | the object provided is unrecognized (must be of type ConfigMap): couldn't get version/kind; json parse error: unexpected end of JSON input ({"kind":"ConfigMap")
             """)
     void rejectsOtherKindsAndMalformedBodies(String body, String message) {
-        assertRejected(() -> decodeJson(CONFIG_MAPS, body)).hasMessage(message.replace("\\\\", "\\"));
+        assertRejected(() -> decodeJson(CONFIG_MAP_CODEC, body)).hasMessage(message.replace("\\\\", "\\"));
     }
 
     @Test
     void rejectsAnotherVersionOfTheSameKind() {
         assertRejected(() -> decodeJson(
-                        codec("autoscaling/v2", "HorizontalPodAutoscaler"),
+                        codecFor("autoscaling/v2", "HorizontalPodAutoscaler"),
                         "{'kind':'HorizontalPodAutoscaler','apiVersion':'autoscaling/v1'}"))
                 .hasMessage(
                         "the API version in the data (autoscaling/v1) does not match the expected API version (autoscaling/v2)");
@@ -255,51 +256,53 @@ class KindCodecTest {
 
     @Test
     void rejectsAnEmptyBodyButReadsNullAsEmpty() {
-        assertRejected(() -> CONFIG_MAPS.decodeJson(new byte[0]))
+        assertRejected(() -> CONFIG_MAP_CODEC.decodeJson(new byte[0]))
                 .hasMessageEndingWith("unexpected end of JSON input (<empty>)");
-        assertThat(decodeJson(CONFIG_MAPS, "null").object())
+        assertThat(decodeJson(CONFIG_MAP_CODEC, "null").object())
                 .isEqualTo(parseTree("{'kind':'ConfigMap','apiVersion':'v1','metadata':{}}"));
     }
 
     @Test
     void rejectsByteOrderMarksAndExcessiveNesting() {
         byte[] marked = "\uFEFF{}".getBytes(StandardCharsets.UTF_8);
-        assertRejected(() -> CONFIG_MAPS.decodeJson(marked)).hasMessageContaining("invalid character 'ï'");
+        assertRejected(() -> CONFIG_MAP_CODEC.decodeJson(marked)).hasMessageContaining("invalid character 'ï'");
         String deep = "{'x':" + "[".repeat(100_000);
-        assertRejected(() -> decodeJson(CONFIG_MAPS, deep)).hasMessageContaining("json parse error");
+        assertRejected(() -> decodeJson(CONFIG_MAP_CODEC, deep)).hasMessageContaining("json parse error");
     }
 
     @Test
-    void replacesLoneSurrogatesSoThatTheObjectCanBeWritten() {
-        ObjectNode object = decodeJson(CONFIG_MAPS, "{'data':{'a':'\\ud800x'}}").object();
+    void replacesUnpairedSurrogatesInStrings() {
+        ObjectNode object =
+                decodeJson(CONFIG_MAP_CODEC, "{'data':{'a':'\\ud800x'}}").object();
         assertThat(object.path("data").path("a").asString()).isEqualTo("\uFFFDx");
         assertThat(Json.bytes(object)).isNotEmpty();
     }
 
     @Test
     void normalizesAModifiedObject() {
-        ObjectNode object = decodeJson(DEPLOYMENTS, "{'spec':{'replicas':1}}").object();
+        ObjectNode object =
+                decodeJson(DEPLOYMENT_CODEC, "{'spec':{'replicas':1}}").object();
         ObjectNode before = object.deepCopy();
-        DEPLOYMENTS.normalize(object);
+        DEPLOYMENT_CODEC.normalize(object);
         assertThat(object).isEqualTo(before);
         object.remove("status");
         object.withObject("spec").put("paused", false).set("template", Json.object());
-        DEPLOYMENTS.normalize(object);
+        DEPLOYMENT_CODEC.normalize(object);
         assertThat(object).isEqualTo(before);
     }
 
     @Test
     void decodesAPatchedObjectLikeARequestBody() {
-        Decoded decoded = DEPLOYMENTS.decode(parseTree("{'spec':{'replicas':3,'colour':'red'}}"));
-        assertThat(decoded.problems()).containsExactly("unknown field \"spec.colour\"");
+        DecodedObject decoded = DEPLOYMENT_CODEC.decode(parseTree("{'spec':{'replicas':3,'colour':'red'}}"));
+        assertThat(decoded.strictErrors()).containsExactly("unknown field \"spec.colour\"");
         assertThat(decoded.object().path("spec").path("replicas").intValue()).isEqualTo(3);
-        assertRejected(() -> DEPLOYMENTS.decode(parseTree("{'spec':{'replicas':'x'}}")))
+        assertRejected(() -> DEPLOYMENT_CODEC.decode(parseTree("{'spec':{'replicas':'x'}}")))
                 .hasMessageContaining("of type int32");
     }
 
     @Test
     void decodesDeleteOptionsOfAnyApiGroup() {
-        KindCodec options = codec("v1", "DeleteOptions");
+        KindCodec options = codecFor("v1", "DeleteOptions");
         assertThat(decodeJson(options, "{'kind':'DeleteOptions','apiVersion':'policy/v1','gracePeriodSeconds':0}")
                         .object()
                         .path("gracePeriodSeconds")
@@ -308,8 +311,8 @@ class KindCodecTest {
     }
 
     @Test
-    void readsYamlAsYaml11AndOnlyTheFirstDocument() {
-        Decoded decoded = decodeYaml("""
+    void decodesFirstYamlDocumentWithYaml11Rules() {
+        DecodedObject decoded = decodeYaml("""
                 metadata: {name: anchors, labels: &l {a: b}, annotations: *l}
                 data: {<<: *l, c: "yes"}
                 ---
@@ -326,7 +329,7 @@ class KindCodecTest {
 
     @Test
     void reportsDuplicateYamlKeys() {
-        Decoded decoded = decodeYaml("""
+        DecodedObject decoded = decodeYaml("""
                 metadata: {name: i}
                 unknown: 1
                 data:
@@ -335,14 +338,14 @@ class KindCodecTest {
                 """);
         assertThat(decoded.warnings())
                 .containsExactly("line 5: key \"k\" already set in map", "unknown field \"unknown\"");
-        assertThat(decoded.strictError())
+        assertThat(decoded.strictErrorMessage())
                 .isEqualTo(
                         "strict decoding error: yaml: unmarshal errors:\n  line 5: key \"k\" already set in map, unknown field \"unknown\"");
         assertThat(decoded.object().path("data").path("k").asString()).isEqualTo("2");
     }
 
     @Test
-    void rejectsExcessiveYamlExpansion() {
+    void rejectsExcessiveYamlAliasingAndNesting() {
         StringBuilder bomb = new StringBuilder("a0: &a0 [x,x,x,x,x,x,x,x,x,x]\n");
         for (int i = 1; i < 10; i++) {
             String alias = "*a" + (i - 1);
@@ -359,17 +362,17 @@ class KindCodecTest {
                         ApiException.class, e -> assertThat(e.code()).isEqualTo(400));
     }
 
-    private static KindCodec codec(String apiVersion, String kind) {
+    private static KindCodec codecFor(String apiVersion, String kind) {
         return Objects.requireNonNull(
-                KindCodec.of(GroupVersion.parse(apiVersion).kind(kind)));
+                KindCodec.forKind(GroupVersion.parse(apiVersion).kind(kind)));
     }
 
-    private static Decoded decodeJson(KindCodec codec, String body) {
+    private static DecodedObject decodeJson(KindCodec codec, String body) {
         return codec.decodeJson(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Decoded decodeYaml(String body) {
-        return CONFIG_MAPS.decodeYaml(body.getBytes(StandardCharsets.UTF_8));
+    private static DecodedObject decodeYaml(String body) {
+        return CONFIG_MAP_CODEC.decodeYaml(body.getBytes(StandardCharsets.UTF_8));
     }
 
     private static JsonNode parseTree(String json) {

@@ -11,11 +11,11 @@ class MetadataCodecTest {
 
     @Test
     void omitsEmptyFields() {
-        MetadataCodec.Metadata read = MetadataCodec.decode(Json.parse("""
+        MetadataCodec.DecodedMetadata read = MetadataCodec.decode(Json.parse("""
                 {"name":"a","namespace":"","labels":{},"annotations":{},"finalizers":[],"ownerReferences":[],
                  "managedFields":[],"deletionGracePeriodSeconds":0,"x":1}"""));
         assertThat(read.metadata()).isEqualTo(Json.parse("{\"name\":\"a\",\"deletionGracePeriodSeconds\":0}"));
-        assertThat(read.problems()).containsExactly("unknown field \"metadata.x\"");
+        assertThat(read.strictErrors()).containsExactly("unknown field \"metadata.x\"");
     }
 
     @Test

@@ -105,7 +105,7 @@ class YamlSyntaxErrorsTest {
     @ValueSource(strings = {"[", "{a: ", "- ", "? ", "[\n", "{a: [", "[&a ", "{[a]: b, c: ", "!!int x, [", "- [a, "})
     void rejectsExcessiveNestingQuickly(String unit) {
         String text = unit.repeat(3_000_000 / unit.length());
-        assertThat(measureSeconds(() -> readOrReject(text.getBytes(StandardCharsets.UTF_8))))
+        assertThat(measureSeconds(() -> assertParsesOrRejects(text.getBytes(StandardCharsets.UTF_8))))
                 .isLessThan(20);
         assertThatThrownBy(() -> YamlBody.read(("[" + text).getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(YamlBody.InvalidYamlException.class);
@@ -122,7 +122,7 @@ class YamlSyntaxErrorsTest {
     }
 
     @Test
-    void readsAThousandNestingLevels() throws YamlBody.InvalidYamlException {
+    void enforcesMaxNestingDepth() throws YamlBody.InvalidYamlException {
         assertThat(YamlBody.read(("[".repeat(1000) + "]".repeat(1000)).getBytes(StandardCharsets.UTF_8))
                         .root())
                 .hasSize(1);
@@ -156,7 +156,7 @@ class YamlSyntaxErrorsTest {
 
     /** Pieces of the grammar in any order: most are refused, none in any other way. */
     @Test
-    void parsesOrRejectsAnyInput() {
+    void randomInputThrowsOnlyInvalidYamlException() {
         List<String> parts = List.of(
                 "a",
                 "b: ",
@@ -203,11 +203,11 @@ class YamlSyntaxErrorsTest {
             if (bytes.length > 0 && random.nextInt(10) == 0) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             }
-            readOrReject(bytes);
+            assertParsesOrRejects(bytes);
         }
     }
 
-    private static void readOrReject(byte[] bytes) {
+    private static void assertParsesOrRejects(byte[] bytes) {
         try {
             YamlBody.read(bytes);
         } catch (YamlBody.InvalidYamlException e) {
@@ -227,7 +227,7 @@ class YamlSyntaxErrorsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void readsTextsThatBeginWithAByteOrderMark(String encoding) throws YamlBody.InvalidYamlException {
+    void readsYamlWithByteOrderMark(String encoding) throws YamlBody.InvalidYamlException {
         byte[] text = "\uFEFFa: \u00e9\uD83C\uDF89\n".getBytes(Charset.forName(encoding));
         assertThat(YamlBody.read(text).root()).hasToString("{\"a\":\"\u00e9\uD83C\uDF89\"}");
         byte[] nothing = "\uFEFF".getBytes(Charset.forName(encoding));
@@ -236,22 +236,22 @@ class YamlSyntaxErrorsTest {
 
     @Test
     void rejectsMalformedUtf16() {
-        assertRejected(utf16("a: \uD83C"), "yaml: incomplete UTF-16 surrogate pair");
-        assertRejected(Arrays.copyOf(utf16("a: \uD83C\uDF89"), 11), "yaml: incomplete UTF-16 surrogate pair");
-        assertRejected(Arrays.copyOf(utf16("a: b"), 9), "yaml: incomplete UTF-16 character");
-        assertRejected(utf16("a: \uDF89"), "yaml: unexpected low surrogate area");
-        assertRejected(utf16("a: \uD83Cbc"), "yaml: expected low surrogate area");
-        assertRejected(utf16("a: \u0007"), "yaml: control characters are not allowed");
+        assertRejected(toUtf16Bytes("a: \uD83C"), "yaml: incomplete UTF-16 surrogate pair");
+        assertRejected(Arrays.copyOf(toUtf16Bytes("a: \uD83C\uDF89"), 11), "yaml: incomplete UTF-16 surrogate pair");
+        assertRejected(Arrays.copyOf(toUtf16Bytes("a: b"), 9), "yaml: incomplete UTF-16 character");
+        assertRejected(toUtf16Bytes("a: \uDF89"), "yaml: unexpected low surrogate area");
+        assertRejected(toUtf16Bytes("a: \uD83Cbc"), "yaml: expected low surrogate area");
+        assertRejected(toUtf16Bytes("a: \u0007"), "yaml: control characters are not allowed");
     }
 
-    private static byte[] utf16(String text) {
+    private static byte[] toUtf16Bytes(String text) {
         ByteBuffer bytes = ByteBuffer.allocate(2 + 2 * text.length()).putChar('\uFEFF');
         text.chars().forEach(c -> bytes.putChar((char) c));
         return bytes.array();
     }
 
     @Test
-    void readsLongOverflowAsAFloat() throws YamlBody.InvalidYamlException {
+    void readsIntegerOverflowingLongAsFloat() throws YamlBody.InvalidYamlException {
         assertThat(YamlBody.read("[9223372036854775807, 12345678901234567890]".getBytes(StandardCharsets.UTF_8))
                         .root())
                 .hasToString("[9223372036854775807,12345678901234567000]");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.kinds.PopulatedObjects;
-import io.davit.kinds.codec.Decoded;
+import io.davit.kinds.codec.DecodedObject;
 import io.davit.kinds.codec.KindCodec;
 import io.davit.kinds.type.StructType;
 import io.davit.kinds.type.TypeTable;
@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class ProtobufTest {
 
-    private static final KindCodec CONFIG_MAPS = codec(new GroupVersionKind("", "v1", "ConfigMap"));
+    private static final KindCodec CONFIG_MAP_CODEC = codecFor(new GroupVersionKind("", "v1", "ConfigMap"));
 
     static List<String> recordedCases() throws IOException, URISyntaxException {
         Path folder = Path.of(Objects.requireNonNull(ProtobufTest.class.getResource("pod-v1-1.json"))
@@ -50,16 +50,16 @@ class ProtobufTest {
     void roundTripsRecordedUpstreamMessages(String file) {
         JsonNode both = Json.mapper().readTree(ProtobufTest.class.getResourceAsStream(file));
         ObjectNode json = (ObjectNode) both.path("json");
-        KindCodec codec = codec(kind(json));
+        KindCodec codec = codecFor(kindOf(json));
         byte[] protobuf = Base64.getDecoder().decode(both.path("protobuf").asString());
         ObjectNode decoded = Protobuf.decode(protobuf, codec).object();
         assertThat(Protobuf.decode(protobuf)).isEqualTo(decoded);
         codec.normalize(decoded);
         assertThat(withoutUnstableFields(decoded)).isEqualTo(withoutUnstableFields(json));
         assertThat(Protobuf.decode(Protobuf.encode(json), codec).object()).isEqualTo(json);
-        Decoded fromJson = codec.decodeJson(Json.bytes(json));
+        DecodedObject fromJson = codec.decodeJson(Json.bytes(json));
         assertThat(fromJson.object()).isEqualTo(json);
-        assertThat(fromJson.problems()).isEmpty();
+        assertThat(fromJson.strictErrors()).isEmpty();
     }
 
     /** A definition of custom resources was recorded twice while its status still changed. */
@@ -83,9 +83,9 @@ class ProtobufTest {
     @MethodSource("kinds")
     void everyFieldOfEveryKindRoundTrips(StructType type) {
         ObjectNode full = PopulatedObjects.create(type);
-        KindCodec codec = codec(type.kind());
-        Decoded decoded = codec.decode(full);
-        assertThat(decoded.problems()).isEmpty();
+        KindCodec codec = codecFor(type.kind());
+        DecodedObject decoded = codec.decode(full);
+        assertThat(decoded.strictErrors()).isEmpty();
         assertThat(Protobuf.decode(Protobuf.encode(decoded.object()), codec).object())
                 .isEqualTo(decoded.object());
     }
@@ -95,12 +95,12 @@ class ProtobufTest {
         ObjectNode list = (ObjectNode) Json.parse("""
                 {"kind":"ConfigMapList","apiVersion":"v1","metadata":{"resourceVersion":"5"},
                  "items":[{"metadata":{"name":"a"},"data":{"k":""}},{"metadata":{"name":"b"}}]}""");
-        KindCodec codec = codec(kind(list));
+        KindCodec codec = codecFor(kindOf(list));
         assertThat(Protobuf.decode(Protobuf.encode(list), codec).object()).isEqualTo(list);
     }
 
     @Test
-    void customKindsAndTablesHaveNoProtobuf() {
+    void doesNotSupportCustomResourcesOrTables() {
         assertThat(Protobuf.supports(new GroupVersionKind("example.com", "v1", "Thing")))
                 .isFalse();
         assertThat(Protobuf.supports(new GroupVersionKind("meta.k8s.io", "v1", "Table")))
@@ -111,10 +111,10 @@ class ProtobufTest {
     }
 
     @Test
-    void watchFramesBeginWithTheirLength() throws MalformedException {
+    void prefixesWatchFramesWithLength() throws MalformedProtobufException {
         ObjectNode object =
                 (ObjectNode) Json.parse("{\"kind\":\"ConfigMap\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"a\"}}");
-        byte[] frame = Protobuf.watchFrame("ADDED", Json.bytes(object));
+        byte[] frame = Protobuf.encodeWatchFrame("ADDED", Json.bytes(object));
         assertThat(ByteBuffer.wrap(frame).getInt()).isEqualTo(frame.length - 4);
         WireReader event = new WireReader(frame, 4, frame.length);
         assertThat(event.readTag()).isEqualTo(1);
@@ -122,13 +122,13 @@ class ProtobufTest {
         assertThat(event.readTag()).isEqualTo(2);
         WireReader raw = event.readNested();
         assertThat(raw.readTag()).isEqualTo(1);
-        assertThat(Protobuf.decode(raw.bytes(), CONFIG_MAPS).object()).isEqualTo(object);
+        assertThat(Protobuf.decode(raw.readBytes(), CONFIG_MAP_CODEC).object()).isEqualTo(object);
         assertThat(event.isAtEnd()).isTrue();
     }
 
     @Test
-    void rejectsABodyWithoutThePrefix() {
-        assertThatThrownBy(() -> Protobuf.decode("{\"kind\": 1}".getBytes(), CONFIG_MAPS))
+    void rejectsBodyWithoutMagicPrefix() {
+        assertThatThrownBy(() -> Protobuf.decode("{\"kind\": 1}".getBytes(), CONFIG_MAP_CODEC))
                 .hasMessage(
                         "the object provided is unrecognized (must be of type ConfigMap): provided data does not appear to be"
                                 + " a protobuf message, expected prefix [107 56 115 0] ({\"kind\": 1})");
@@ -137,38 +137,38 @@ class ProtobufTest {
     @Test
     void rejectsABodyOfAnotherKind() {
         byte[] secret = Protobuf.encode(Json.parse("{\"kind\":\"Secret\",\"apiVersion\":\"v1\",\"metadata\":{}}"));
-        assertThatThrownBy(() -> Protobuf.decode(secret, CONFIG_MAPS)).hasMessageContaining("unknown conversion");
+        assertThatThrownBy(() -> Protobuf.decode(secret, CONFIG_MAP_CODEC)).hasMessageContaining("unknown conversion");
     }
 
     @Test
     void everyTruncatedBodyParsesOrIsABadRequest() {
-        StructType pod = Objects.requireNonNull(TypeTable.get().kind(new GroupVersionKind("", "v1", "Pod")));
-        byte[] whole = Protobuf.encode(PopulatedObjects.create(pod));
-        KindCodec codec = codec(pod.kind());
-        for (int length = 0; length < whole.length; length += 7) {
-            readOrReject(Arrays.copyOf(whole, length), codec);
+        StructType pod = Objects.requireNonNull(TypeTable.get().findByKind(new GroupVersionKind("", "v1", "Pod")));
+        byte[] encoded = Protobuf.encode(PopulatedObjects.create(pod));
+        KindCodec codec = codecFor(pod.kind());
+        for (int length = 0; length < encoded.length; length += 7) {
+            assertDecodesOrIsBadRequest(Arrays.copyOf(encoded, length), codec);
         }
     }
 
     @Test
-    void damagedBodiesAreReadOrRejectedAsBadRequests() {
+    void decodesOrRejectsCorruptBodiesAsBadRequest() {
         Random random = new Random(1);
-        StructType pod = Objects.requireNonNull(TypeTable.get().kind(new GroupVersionKind("", "v1", "Pod")));
-        byte[] whole = Protobuf.encode(PopulatedObjects.create(pod));
-        KindCodec codec = codec(pod.kind());
+        StructType pod = Objects.requireNonNull(TypeTable.get().findByKind(new GroupVersionKind("", "v1", "Pod")));
+        byte[] encoded = Protobuf.encode(PopulatedObjects.create(pod));
+        KindCodec codec = codecFor(pod.kind());
         for (int i = 0; i < 2000; i++) {
-            byte[] damaged = whole.clone();
+            byte[] damaged = encoded.clone();
             for (int j = 0; j < 5; j++) {
                 damaged[4 + random.nextInt(damaged.length - 4)] = (byte) random.nextInt();
             }
-            readOrReject(damaged, codec);
+            assertDecodesOrIsBadRequest(damaged, codec);
         }
     }
 
     @Test
     void rejectsLengthsBeyondTheInput() {
         byte[] huge = {'k', '8', 's', 0, 0x12, (byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0x07, 1};
-        assertThatThrownBy(() -> Protobuf.decode(huge, CONFIG_MAPS)).hasMessageEndingWith(": unexpected EOF");
+        assertThatThrownBy(() -> Protobuf.decode(huge, CONFIG_MAP_CODEC)).hasMessageEndingWith(": unexpected EOF");
     }
 
     @Test
@@ -186,7 +186,7 @@ class ProtobufTest {
                 .hasMessage("proto: message is nested too deep");
     }
 
-    private static void readOrReject(byte[] body, KindCodec codec) {
+    private static void assertDecodesOrIsBadRequest(byte[] body, KindCodec codec) {
         try {
             assertThat(Protobuf.decode(body, codec).object().has("kind")).isTrue();
         } catch (ApiException e) {
@@ -194,12 +194,12 @@ class ProtobufTest {
         }
     }
 
-    private static GroupVersionKind kind(JsonNode object) {
+    private static GroupVersionKind kindOf(JsonNode object) {
         return GroupVersion.parse(object.path("apiVersion").asString())
                 .kind(object.path("kind").asString());
     }
 
-    private static KindCodec codec(GroupVersionKind kind) {
-        return Objects.requireNonNull(KindCodec.of(kind), kind::toString);
+    private static KindCodec codecFor(GroupVersionKind kind) {
+        return Objects.requireNonNull(KindCodec.forKind(kind), kind::toString);
     }
 }

@@ -39,6 +39,7 @@ class AgesTest {
     @ParameterizedTest
     @CsvSource({"2026-03-01T11:00:00Z, 60m", "2026-03-01T11:00:00.123456+01:00, 119m", "'', <unknown>"})
     void acceptsAnyRfc3339Timestamp(String time, String age) {
-        assertThat(Ages.since(time, Instant.parse("2026-03-01T12:00:00Z"))).isEqualTo(age);
+        assertThat(Ages.formatAgeSince(time, Instant.parse("2026-03-01T12:00:00Z")))
+                .isEqualTo(age);
     }
 }

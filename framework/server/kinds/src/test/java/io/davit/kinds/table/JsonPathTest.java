@@ -32,7 +32,7 @@ class JsonPathTest {
 
     private static void assertOutput(ObjectNode object, String[] parts) {
         String path = Json.parse(parts[1]).stringValue();
-        TablePrinter printer = CustomPrinter.of(List.of(new PrinterColumn("C", parts[0], "", "", 0, path)));
+        TablePrinter printer = CustomResourcePrinter.of(List.of(new PrinterColumn("C", parts[0], "", "", 0, path)));
         if (parts.length < 3) {
             assertThat(printer.columns()).extracting(TableColumn::name).containsExactly("Name");
         } else {

@@ -18,7 +18,7 @@ public final class AdmissionChain {
     private static final String VALIDATE_STEP = "validate";
 
     private final List<AdmissionPlugin> allPlugins;
-    private volatile EnabledPlugins enabled;
+    private volatile EnabledPlugins enabledPlugins;
 
     /** The enabled plugins, and those that take part in each phase. */
     private record EnabledPlugins(
@@ -40,7 +40,7 @@ public final class AdmissionChain {
 
     public AdmissionChain(List<AdmissionPlugin> plugins) {
         this.allPlugins = List.copyOf(plugins);
-        this.enabled = EnabledPlugins.of(
+        this.enabledPlugins = EnabledPlugins.of(
                 allPlugins.stream().filter(AdmissionPlugin::isOnByDefault).toList());
     }
 
@@ -63,33 +63,33 @@ public final class AdmissionChain {
                             .map(AdmissionPlugin::name)
                             .toList());
         }
-        List<AdmissionPlugin> before = enabled.plugins;
-        enabled = EnabledPlugins.of(allPlugins.stream()
+        List<AdmissionPlugin> before = enabledPlugins.plugins;
+        enabledPlugins = EnabledPlugins.of(allPlugins.stream()
                 .filter(plugin -> plugin.name().equals(name) ? enable : before.contains(plugin))
                 .toList());
     }
 
     /** Runs mutating admission, a second time if a plugin requests reinvocation. */
     public void admit(Attributes attributes) {
-        List<AdmissionPlugin> mutating = enabled.mutating;
+        List<AdmissionPlugin> mutating = enabledPlugins.mutating;
         runTimed(attributes, ADMIT_STEP, "", () -> {
-            run(attributes, ADMIT_STEP, mutating, AdmissionPlugin::admit);
+            runPlugins(attributes, ADMIT_STEP, mutating, AdmissionPlugin::admit);
             if (attributes.reinvocation().beginReinvocation()) {
-                run(attributes, ADMIT_STEP, mutating, AdmissionPlugin::admit);
+                runPlugins(attributes, ADMIT_STEP, mutating, AdmissionPlugin::admit);
             }
         });
     }
 
     public void validate(Attributes attributes) {
-        List<AdmissionPlugin> validating = enabled.validating;
+        List<AdmissionPlugin> validating = enabledPlugins.validating;
         runTimed(
                 attributes,
                 VALIDATE_STEP,
                 "",
-                () -> run(attributes, VALIDATE_STEP, validating, AdmissionPlugin::validate));
+                () -> runPlugins(attributes, VALIDATE_STEP, validating, AdmissionPlugin::validate));
     }
 
-    private static void run(
+    private static void runPlugins(
             Attributes attributes,
             String step,
             List<AdmissionPlugin> plugins,

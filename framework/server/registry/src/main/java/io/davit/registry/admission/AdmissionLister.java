@@ -30,7 +30,7 @@ public record AdmissionLister(Catalog catalog) {
 
     /** The labels of a cluster-scoped object; null when there is none. */
     @Nullable
-    Map<String, String> labels(GroupVersionResource resource, String name) {
+    Map<String, String> findLabels(GroupVersionResource resource, String name) {
         CachedObject cached = catalog.get(resource, "", name);
         return cached == null ? null : cached.labels();
     }
@@ -39,7 +39,7 @@ public record AdmissionLister(Catalog catalog) {
         ServedVersion servedVersion = catalog.find(resource);
         return servedVersion == null
                 ? List.of()
-                : servedVersion.stored().cache().list(servedVersion.stored().prefix()).objects().stream()
+                : servedVersion.storage().cache().list(servedVersion.storage().prefix()).objects().stream()
                         .map(CachedObject::tree)
                         .toList();
     }
@@ -49,7 +49,7 @@ public record AdmissionLister(Catalog catalog) {
         ServedVersion servedVersion = catalog.find(resource);
         return servedVersion == null
                 ? List.of()
-                : servedVersion.stored().cache().list(servedVersion.stored().keyPrefix(namespace)).objects().stream()
+                : servedVersion.storage().cache().list(servedVersion.storage().keyPrefix(namespace)).objects().stream()
                         .map(CachedObject::tree)
                         .toList();
     }
@@ -59,14 +59,14 @@ public record AdmissionLister(Catalog catalog) {
         ServedVersion servedVersion = catalog.find(resource);
         return servedVersion == null
                 ? List.of()
-                : servedVersion.stored().cache().list(servedVersion.stored().keyPrefix(namespace)).objects().stream()
+                : servedVersion.storage().cache().list(servedVersion.storage().keyPrefix(namespace)).objects().stream()
                         .<Supplier<ObjectNode>>map(object -> object::tree)
                         .toList();
     }
 
     /** Returns the newest object that is marked as default, breaking ties by name. */
     @Nullable
-    ObjectNode newestDefault(GroupVersionResource resource, Predicate<ObjectNode> isDefault) {
+    ObjectNode findNewestDefault(GroupVersionResource resource, Predicate<ObjectNode> isDefault) {
         return list(resource).stream()
                 .filter(isDefault)
                 .min(Comparator.comparing((ObjectNode each) ->

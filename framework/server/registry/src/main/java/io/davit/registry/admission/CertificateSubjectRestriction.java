@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class CertificateSubjectRestriction implements AdmissionPlugin {
 
-    private static final String CLIENT_SIGNER = "kubernetes.io/kube-apiserver-client";
+    private static final String CLIENT_SIGNER_NAME = "kubernetes.io/kube-apiserver-client";
 
     @Override
     public String name() {
@@ -24,13 +24,14 @@ public final class CertificateSubjectRestriction implements AdmissionPlugin {
         if (attributes.operation() != Operation.CREATE
                 || request == null
                 || !attributes.matchesResource("certificates.k8s.io", "certificatesigningrequests")
-                || !request.path("spec").path("signerName").asString("").equals(CLIENT_SIGNER)) {
+                || !request.path("spec").path("signerName").asString("").equals(CLIENT_SIGNER_NAME)) {
             return;
         }
-        if (CertificateSubject.organizations(
+        if (CertificateSubject.parseOrganizations(
                         request.path("spec").path("request").asString(""))
                 .contains("system:masters")) {
-            throw attributes.forbidden("use of " + CLIENT_SIGNER + " signer with system:masters group is not allowed");
+            throw attributes.forbidden(
+                    "use of " + CLIENT_SIGNER_NAME + " signer with system:masters group is not allowed");
         }
     }
 }

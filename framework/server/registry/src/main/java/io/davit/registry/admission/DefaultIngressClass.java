@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class DefaultIngressClass implements AdmissionPlugin {
 
-    private static final GroupVersionResource CLASSES =
+    private static final GroupVersionResource INGRESS_CLASSES_RESOURCE =
             new GroupVersionResource("networking.k8s.io", "v1", "ingressclasses");
     private static final String IS_DEFAULT_ANNOTATION = "ingressclass.kubernetes.io/is-default-class";
     private static final String LEGACY_CLASS_ANNOTATION = "kubernetes.io/ingress.class";
@@ -39,8 +39,8 @@ public final class DefaultIngressClass implements AdmissionPlugin {
                 || spec.has("ingressClassName")) {
             return;
         }
-        ObjectNode found =
-                admissionLister.newestDefault(CLASSES, AdmissionLister.hasTrueAnnotation(IS_DEFAULT_ANNOTATION));
+        ObjectNode found = admissionLister.findNewestDefault(
+                INGRESS_CLASSES_RESOURCE, AdmissionLister.hasTrueAnnotation(IS_DEFAULT_ANNOTATION));
         if (found != null) {
             spec.put("ingressClassName", Meta.of(found).name());
         }

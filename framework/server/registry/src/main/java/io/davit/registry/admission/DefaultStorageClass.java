@@ -12,7 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class DefaultStorageClass implements AdmissionPlugin {
 
-    static final GroupVersionResource CLASSES = new GroupVersionResource("storage.k8s.io", "v1", "storageclasses");
+    static final GroupVersionResource STORAGE_CLASSES_RESOURCE =
+            new GroupVersionResource("storage.k8s.io", "v1", "storageclasses");
     private static final String IS_DEFAULT_ANNOTATION = "storageclass.kubernetes.io/is-default-class";
     private static final String LEGACY_CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
@@ -29,17 +30,17 @@ public final class DefaultStorageClass implements AdmissionPlugin {
 
     @Override
     public void admit(Attributes attributes) {
-        ObjectNode claim = attributes.object();
+        ObjectNode pvc = attributes.object();
         if (attributes.operation() != Operation.CREATE
-                || claim == null
+                || pvc == null
                 || !attributes.matchesResource("", "persistentvolumeclaims")
-                || Meta.of(claim).annotations().containsKey(LEGACY_CLASS_ANNOTATION)
-                || !(claim.get("spec") instanceof ObjectNode spec)
+                || Meta.of(pvc).annotations().containsKey(LEGACY_CLASS_ANNOTATION)
+                || !(pvc.get("spec") instanceof ObjectNode spec)
                 || spec.has("storageClassName")) {
             return;
         }
-        ObjectNode found =
-                admissionLister.newestDefault(CLASSES, AdmissionLister.hasTrueAnnotation(IS_DEFAULT_ANNOTATION));
+        ObjectNode found = admissionLister.findNewestDefault(
+                STORAGE_CLASSES_RESOURCE, AdmissionLister.hasTrueAnnotation(IS_DEFAULT_ANNOTATION));
         if (found != null) {
             spec.put("storageClassName", Meta.of(found).name());
         }

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class DefaultTolerationSeconds implements AdmissionPlugin {
 
-    private static final List<String> TAINTS =
+    private static final List<String> TAINT_KEYS =
             List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
     private static final int TOLERATION_SECONDS = 300;
 
@@ -28,7 +28,7 @@ public final class DefaultTolerationSeconds implements AdmissionPlugin {
         if (pod == null || !attributes.matchesResource("", "pods") || !(pod.get("spec") instanceof ObjectNode spec)) {
             return;
         }
-        for (String taint : TAINTS) {
+        for (String taint : TAINT_KEYS) {
             if (!tolerates(spec.path("tolerations"), taint)) {
                 ArrayNode tolerations =
                         spec.get("tolerations") instanceof ArrayNode existing ? existing : spec.putArray("tolerations");

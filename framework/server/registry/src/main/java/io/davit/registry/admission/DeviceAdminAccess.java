@@ -18,12 +18,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class DeviceAdminAccess implements AdmissionPlugin {
 
-    private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
-    private static final String GROUP = "resource.k8s.io";
-    private static final String LABEL = "resource.kubernetes.io/admin-access";
-    private static final GroupResource CLAIMS = new GroupResource(GROUP, "resourceclaims");
+    private static final GroupVersionResource NAMESPACES_RESOURCE = new GroupVersionResource("", "v1", "namespaces");
+    private static final String API_GROUP = "resource.k8s.io";
+    private static final String ADMIN_ACCESS_LABEL = "resource.kubernetes.io/admin-access";
+    private static final GroupResource RESOURCE_CLAIMS_RESOURCE = new GroupResource(API_GROUP, "resourceclaims");
     private static final String MISSING_LABEL_MESSAGE =
-            "admin access to devices requires the `" + LABEL + ": true` label on the containing namespace";
+            "admin access to devices requires the `" + ADMIN_ACCESS_LABEL + ": true` label on the containing namespace";
 
     private final AdmissionLister admissionLister;
 
@@ -42,17 +42,17 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
         ObjectNode old = attributes.old();
         if (object != null
                 && old != null
-                && isClaimStatus(attributes)
+                && isResourceClaimStatusUpdate(attributes)
                 && !old.path("status").hasNonNull("allocation")) {
             checkAllocation(attributes, object);
         }
         if (attributes.operation() != Operation.CREATE || object == null) {
             return;
         }
-        if (attributes.matchesResource(GROUP, "resourceclaims")) {
-            check(attributes, "ResourceClaim", object, object.path("spec"));
-        } else if (attributes.matchesResource(GROUP, "resourceclaimtemplates")) {
-            check(
+        if (attributes.matchesResource(API_GROUP, "resourceclaims")) {
+            checkDeviceRequests(attributes, "ResourceClaim", object, object.path("spec"));
+        } else if (attributes.matchesResource(API_GROUP, "resourceclaimtemplates")) {
+            checkDeviceRequests(
                     attributes,
                     "ResourceClaimTemplate",
                     object,
@@ -60,7 +60,7 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
         }
     }
 
-    private void check(Attributes attributes, String kind, ObjectNode object, JsonNode spec) {
+    private void checkDeviceRequests(Attributes attributes, String kind, ObjectNode object, JsonNode spec) {
         FieldErrors errors = new FieldErrors();
         JsonNode requests = spec.path("devices").path("requests");
         for (int i = 0; i < requests.size(); i++) {
@@ -73,8 +73,8 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
         requireLabel(attributes, kind, object, errors);
     }
 
-    private static boolean isClaimStatus(Attributes attributes) {
-        return attributes.target().groupResource().equals(CLAIMS)
+    private static boolean isResourceClaimStatusUpdate(Attributes attributes) {
+        return attributes.target().groupResource().equals(RESOURCE_CLAIMS_RESOURCE)
                 && attributes.target().subresource().equals("status");
     }
 
@@ -95,12 +95,12 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
 
     private void requireLabel(Attributes attributes, String kind, ObjectNode object, FieldErrors errors) {
         if (!errors.isEmpty() && !allowsAdminAccess(attributes.target().namespace())) {
-            throw ApiException.invalid(GROUP, kind, Meta.of(object).name(), errors.causes());
+            throw ApiException.invalid(API_GROUP, kind, Meta.of(object).name(), errors.causes());
         }
     }
 
     private boolean allowsAdminAccess(String namespace) {
-        ObjectNode found = admissionLister.find(NAMESPACES, namespace);
-        return found != null && "true".equals(Meta.of(found).labels().get(LABEL));
+        ObjectNode found = admissionLister.find(NAMESPACES_RESOURCE, namespace);
+        return found != null && "true".equals(Meta.of(found).labels().get(ADMIN_ACCESS_LABEL));
     }
 }

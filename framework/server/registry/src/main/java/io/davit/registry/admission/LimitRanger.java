@@ -25,9 +25,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class LimitRanger implements AdmissionPlugin {
 
-    private static final String ANNOTATION = "kubernetes.io/limit-ranger";
-    private static final GroupVersionResource LIMIT_RANGES = new GroupVersionResource("", "v1", "limitranges");
-    private static final GroupResource PODS = new GroupResource("", "pods");
+    private static final String LIMIT_RANGER_ANNOTATION = "kubernetes.io/limit-ranger";
+    private static final GroupVersionResource LIMIT_RANGES_RESOURCE = new GroupVersionResource("", "v1", "limitranges");
+    private static final GroupResource PODS_RESOURCE = new GroupResource("", "pods");
 
     private final AdmissionLister admissionLister;
 
@@ -46,10 +46,10 @@ public final class LimitRanger implements AdmissionPlugin {
         if (pod == null || attributes.operation() != Operation.CREATE || !attributes.matchesResource("", "pods")) {
             return;
         }
-        for (ObjectNode range : limitRanges(attributes)) {
+        for (ObjectNode range : listLimitRanges(attributes)) {
             List<String> notes = applyDefaults(pod, range);
             if (!notes.isEmpty()) {
-                Meta.of(pod).annotation(ANNOTATION, "LimitRanger plugin set: " + String.join("; ", notes));
+                Meta.of(pod).annotation(LIMIT_RANGER_ANNOTATION, "LimitRanger plugin set: " + String.join("; ", notes));
             }
         }
     }
@@ -60,10 +60,10 @@ public final class LimitRanger implements AdmissionPlugin {
         if (object == null || !appliesTo(attributes)) {
             return;
         }
-        for (ObjectNode range : limitRanges(attributes)) {
+        for (ObjectNode range : listLimitRanges(attributes)) {
             Set<String> problems = new LinkedHashSet<>();
             for (JsonNode limit : range.path("spec").path("limits")) {
-                checkLimit(object, attributes.target().groupResource().equals(PODS), limit, problems);
+                checkLimit(object, attributes.target().groupResource().equals(PODS_RESOURCE), limit, problems);
             }
             if (!problems.isEmpty()) {
                 String all = String.join(", ", problems);
@@ -78,13 +78,15 @@ public final class LimitRanger implements AdmissionPlugin {
             ObjectNode old = attributes.old();
             return old == null || !old.path("metadata").has("deletionTimestamp");
         }
-        boolean resize = attributes.target().groupResource().equals(PODS)
+        boolean resize = attributes.target().groupResource().equals(PODS_RESOURCE)
                 && attributes.target().subresource().equals("resize");
         return resize || attributes.operation() == Operation.CREATE && attributes.matchesResource("", "pods");
     }
 
-    private List<ObjectNode> limitRanges(Attributes attributes) {
-        return admissionLister.listInNamespace(LIMIT_RANGES, attributes.target().namespace()).stream()
+    private List<ObjectNode> listLimitRanges(Attributes attributes) {
+        return admissionLister
+                .listInNamespace(LIMIT_RANGES_RESOURCE, attributes.target().namespace())
+                .stream()
                 .sorted(Comparator.comparing(each -> Meta.of(each).name()))
                 .toList();
     }
@@ -102,9 +104,9 @@ public final class LimitRanger implements AdmissionPlugin {
         }
         List<String> notes = new ArrayList<>();
         for (String field : List.of("containers", "initContainers")) {
-            String word = field.equals("containers") ? "container " : "init container ";
+            String containerType = field.equals("containers") ? "container " : "init container ";
             for (JsonNode container : pod.path("spec").path(field)) {
-                String name = word + container.path("name").asString("");
+                String name = containerType + container.path("name").asString("");
                 addNote(notes, setMissing((ObjectNode) container, "requests", requests), " request for " + name);
                 addNote(notes, setMissing((ObjectNode) container, "limits", limits), " limit for " + name);
             }
@@ -179,32 +181,32 @@ public final class LimitRanger implements AdmissionPlugin {
      * @param limits null for objects that have no limits
      */
     private record LimitCheck(
-            JsonNode item, ResourceList requests, @Nullable ResourceList limits, Set<String> problems) {
+            JsonNode item, ResourceList requests, @Nullable ResourceList limits, Set<String> violations) {
 
         void run() {
             String type = item.path("type").asString("");
             ResourceList.of(item.path("min")).forEach((resource, bound) -> {
                 String rule = "minimum " + resource + " usage per " + type + " is " + bound;
                 if (!requests.has(resource)) {
-                    problems.add(rule + ".  No request is specified");
+                    violations.add(rule + ".  No request is specified");
                 } else if (requests.get(resource).compareTo(bound) < 0) {
-                    problems.add(rule + ", but request is " + requests.get(resource));
+                    violations.add(rule + ", but request is " + requests.get(resource));
                 } else if (limits != null
                         && limits.has(resource)
                         && limits.get(resource).compareTo(bound) < 0) {
-                    problems.add(rule + ", but limit is " + limits.get(resource));
+                    violations.add(rule + ", but limit is " + limits.get(resource));
                 }
             });
             ResourceList.of(item.path("max")).forEach((resource, bound) -> {
                 String rule = "maximum " + resource + " usage per " + type + " is " + bound;
                 if (limits != null && !limits.has(resource)) {
-                    problems.add(rule + ".  No limit is specified");
+                    violations.add(rule + ".  No limit is specified");
                 } else if (limits != null && limits.get(resource).compareTo(bound) > 0) {
-                    problems.add(rule + ", but limit is " + limits.get(resource));
+                    violations.add(rule + ", but limit is " + limits.get(resource));
                 } else if (limits == null && !requests.has(resource)) {
-                    problems.add(rule + ".  No request is specified");
+                    violations.add(rule + ".  No request is specified");
                 } else if (requests.has(resource) && requests.get(resource).compareTo(bound) > 0) {
-                    problems.add(rule + ", but request is " + requests.get(resource));
+                    violations.add(rule + ", but request is " + requests.get(resource));
                 }
             });
             if (limits != null) {
@@ -216,14 +218,14 @@ public final class LimitRanger implements AdmissionPlugin {
         private void checkRatio(String type, String resource, Quantity bound, ResourceList existing) {
             String rule = resource + " max limit to request ratio per " + type + " is " + bound;
             if (requests.get(resource).isZero()) {
-                problems.add(rule + ", but no request is specified or request is 0");
+                violations.add(rule + ", but no request is specified or request is 0");
             } else if (existing.get(resource).isZero()) {
-                problems.add(rule + ", but no limit is specified or limit is 0");
+                violations.add(rule + ", but no limit is specified or limit is 0");
             } else {
                 double ratio = existing.get(resource).amount().doubleValue()
                         / requests.get(resource).amount().doubleValue();
                 if (ratio > bound.amount().doubleValue()) {
-                    problems.add(rule + ", but provided ratio is " + String.format(Locale.ROOT, "%f", ratio));
+                    violations.add(rule + ", but provided ratio is " + String.format(Locale.ROOT, "%f", ratio));
                 }
             }
         }

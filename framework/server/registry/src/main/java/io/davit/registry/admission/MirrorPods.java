@@ -12,7 +12,7 @@ final class MirrorPods {
         if (!spec.path("serviceAccountName").asString("").isEmpty()) {
             throw attributes.forbidden("a mirror pod may not reference service accounts");
         }
-        if (PodSecrets.of(spec).findAny().isPresent()
+        if (SecretReference.findInPodSpec(spec).findAny().isPresent()
                 || !spec.path("imagePullSecrets").isEmpty()) {
             throw attributes.forbidden("a mirror pod may not reference secrets");
         }

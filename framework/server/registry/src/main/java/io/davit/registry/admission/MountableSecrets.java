@@ -6,16 +6,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The Secrets that pods may reference if their service account is annotated to enforce mountable secrets. */
-record MountableSecrets(String account, Set<String> secrets, Set<String> pullSecrets) {
+record MountableSecrets(String serviceAccountName, Set<String> secrets, Set<String> imagePullSecrets) {
 
-    MountableSecrets(ObjectNode account) {
+    MountableSecrets(ObjectNode serviceAccountName) {
         this(
-                account.path("metadata").path("name").asString(""),
-                names(account.path("secrets")),
-                names(account.path("imagePullSecrets")));
+                serviceAccountName.path("metadata").path("name").asString(""),
+                referencedNames(serviceAccountName.path("secrets")),
+                referencedNames(serviceAccountName.path("imagePullSecrets")));
     }
 
-    private static Set<String> names(JsonNode references) {
+    private static Set<String> referencedNames(JsonNode references) {
         return references
                 .valueStream()
                 .map(reference -> reference.path("name").asString(""))
@@ -23,20 +23,20 @@ record MountableSecrets(String account, Set<String> secrets, Set<String> pullSec
     }
 
     void enforce(Attributes attributes, JsonNode spec) {
-        PodSecrets.of(spec)
-                .filter(each -> !secrets.contains(each.secret()))
+        SecretReference.findInPodSpec(spec)
+                .filter(each -> !secrets.contains(each.secretName()))
                 .findFirst()
                 .ifPresent(each -> {
-                    throw attributes.forbidden(each.source() + " secret.secretName=\"" + each.secret()
-                            + "\" is not allowed because service account " + account
+                    throw attributes.forbidden(each.source() + " secret.secretName=\"" + each.secretName()
+                            + "\" is not allowed because service account " + serviceAccountName
                             + " does not reference that secret");
                 });
-        names(spec.path("imagePullSecrets")).stream()
-                .filter(name -> !pullSecrets.contains(name))
+        referencedNames(spec.path("imagePullSecrets")).stream()
+                .filter(name -> !imagePullSecrets.contains(name))
                 .findFirst()
                 .ifPresent(name -> {
                     throw attributes.forbidden("imagePullSecret=\"" + name
-                            + "\" is not allowed because service account " + account
+                            + "\" is not allowed because service account " + serviceAccountName
                             + " does not reference that imagePullSecret");
                 });
     }

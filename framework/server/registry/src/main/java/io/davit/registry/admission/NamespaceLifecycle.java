@@ -24,23 +24,23 @@ import tools.jackson.databind.node.ObjectNode;
 public final class NamespaceLifecycle implements AdmissionPlugin {
 
     private static final Set<String> IMMORTAL_NAMESPACES = Set.of("default", "kube-system", "kube-public");
-    private static final GroupResource NAMESPACES = new GroupResource("", "namespaces");
+    private static final GroupResource NAMESPACES_RESOURCE = new GroupResource("", "namespaces");
 
     /** Access reviews are allowed in namespaces that do not exist. */
-    private static final GroupResource ACCESS_REVIEWS =
+    private static final GroupResource ACCESS_REVIEWS_RESOURCE =
             new GroupResource("authorization.k8s.io", "localsubjectaccessreviews");
 
-    private static final Function<ObjectNode, Boolean> IS_TERMINATING =
+    private static final Function<ObjectNode, Boolean> TERMINATING_READER =
             namespace -> namespace.path("status").path("phase").asString("").equals("Terminating");
 
-    private final StoredResource namespaces;
+    private final StoredResource namespaceStorage;
 
     public NamespaceLifecycle(Catalog catalog) {
         ServedVersion servedVersion = catalog.find(new GroupVersionResource("", "v1", "namespaces"));
         if (servedVersion == null) {
             throw new IllegalStateException("namespaces are not served");
         }
-        this.namespaces = servedVersion.stored();
+        this.namespaceStorage = servedVersion.storage();
     }
 
     @Override
@@ -51,35 +51,36 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
     @Override
     public void admit(Attributes attributes) {
         if (attributes.operation() == Operation.DELETE && attributes.matchesResource("", "namespaces")) {
-            rejectImmortal(attributes);
+            rejectIfImmortal(attributes);
             return;
         }
         String namespace = attributes.target().namespace();
         if (namespace.isEmpty()
                 || !attributes.target().servedVersion().definition().namespaced()
-                || attributes.target().groupResource().equals(ACCESS_REVIEWS)) {
+                || attributes.target().groupResource().equals(ACCESS_REVIEWS_RESOURCE)) {
             return;
         }
-        CachedObject cached = namespaces.cache().get(namespaces.key("", namespace));
+        CachedObject cached = namespaceStorage.cache().get(namespaceStorage.key("", namespace));
         if (cached == null) {
             if (attributes.operation() == Operation.DELETE) {
                 return;
             }
-            throw ApiException.notFound(NAMESPACES, namespace);
+            throw ApiException.notFound(NAMESPACES_RESOURCE, namespace);
         }
         if (attributes.operation() == Operation.CREATE) {
-            rejectTerminating(attributes, namespace, cached);
+            rejectIfTerminating(attributes, namespace, cached);
         }
     }
 
-    private static void rejectImmortal(Attributes attributes) {
+    private static void rejectIfImmortal(Attributes attributes) {
         if (IMMORTAL_NAMESPACES.contains(attributes.target().name())) {
-            throw ApiException.forbidden(NAMESPACES, attributes.target().name(), "this namespace may not be deleted");
+            throw ApiException.forbidden(
+                    NAMESPACES_RESOURCE, attributes.target().name(), "this namespace may not be deleted");
         }
     }
 
-    private static void rejectTerminating(Attributes attributes, String namespace, CachedObject cached) {
-        if (!cached.readMemoized(IS_TERMINATING)) {
+    private static void rejectIfTerminating(Attributes attributes, String namespace, CachedObject cached) {
+        if (!cached.readMemoized(TERMINATING_READER)) {
             return;
         }
         ApiException plain = attributes.forbidden(

@@ -21,7 +21,7 @@ public final class NodeRestriction implements AdmissionPlugin {
 
     private static final String MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
     private static final String NODE_LEASE_NAMESPACE = "kube-node-lease";
-    private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
+    private static final GroupVersionResource PODS_RESOURCE = new GroupVersionResource("", "v1", "pods");
 
     /** The Kubernetes labels that a node may set on itself. */
     private static final Set<String> KUBELET_LABELS = Set.of(
@@ -103,7 +103,7 @@ public final class NodeRestriction implements AdmissionPlugin {
                 }
             }
             case "eviction" -> {
-                if (!isBoundTo(node, admissionLister.find(PODS, attributes.namespace(), attributes.name()))) {
+                if (!isBoundTo(node, admissionLister.find(PODS_RESOURCE, attributes.namespace(), attributes.name()))) {
                     throw attributes.forbidden(
                             "node %s can only evict pods with spec.nodeName set to itself".formatted(node));
                 }
@@ -147,15 +147,15 @@ public final class NodeRestriction implements AdmissionPlugin {
                             attributes.operation() == Operation.CREATE ? "set the following" : "modify",
                             String.join(", ", forbidden)));
         }
-        boolean sameTaints = taints(attributes.object()).equals(taints(attributes.old()));
+        boolean sameTaints = taintsOf(attributes.object()).equals(taintsOf(attributes.old()));
         if (attributes.operation() == Operation.UPDATE && !sameTaints) {
             throw attributes.forbidden("node \"%s\" is not allowed to modify taints".formatted(node));
         }
     }
 
     private static Set<String> changedLabels(Attributes attributes) {
-        JsonNode after = labels(attributes.object());
-        JsonNode before = labels(attributes.old());
+        JsonNode after = labelsOf(attributes.object());
+        JsonNode before = labelsOf(attributes.old());
         Set<String> changed = new TreeSet<>();
         after.propertyNames().forEach(changed::add);
         before.propertyNames().forEach(changed::add);
@@ -168,9 +168,11 @@ public final class NodeRestriction implements AdmissionPlugin {
         int slash = label.indexOf('/');
         String domain = slash < 0 ? "" : label.substring(0, slash);
         return KUBELET_LABELS.contains(label)
-                || KUBELET_LABEL_PREFIXES.stream().anyMatch(own -> domain.equals(own) || domain.endsWith("." + own))
+                || KUBELET_LABEL_PREFIXES.stream()
+                        .anyMatch(allowedDomain -> domain.equals(allowedDomain) || domain.endsWith("." + allowedDomain))
                 || !List.of("kubernetes.io", "k8s.io").stream()
-                        .anyMatch(theirs -> domain.equals(theirs) || domain.endsWith("." + theirs));
+                        .anyMatch(reservedDomain ->
+                                domain.equals(reservedDomain) || domain.endsWith("." + reservedDomain));
     }
 
     private static void admitLease(Attributes attributes, String node) {
@@ -189,11 +191,11 @@ public final class NodeRestriction implements AdmissionPlugin {
                 : attributes.name();
     }
 
-    private static JsonNode labels(@Nullable ObjectNode object) {
+    private static JsonNode labelsOf(@Nullable ObjectNode object) {
         return orMissing(object).path("metadata").path("labels");
     }
 
-    private static List<JsonNode> taints(@Nullable ObjectNode node) {
+    private static List<JsonNode> taintsOf(@Nullable ObjectNode node) {
         return orMissing(node).path("spec").path("taints").valueStream().toList();
     }
 

@@ -26,40 +26,41 @@ public final class PersistentVolumeClaimResize implements AdmissionPlugin {
 
     @Override
     public void validate(Attributes attributes) {
-        ObjectNode claim = attributes.object();
+        ObjectNode pvc = attributes.object();
         ObjectNode old = attributes.old();
         if (attributes.operation() != Operation.UPDATE
-                || claim == null
+                || pvc == null
                 || old == null
                 || !attributes.matchesResource("", "persistentvolumeclaims")
-                || !isExpansion(old, claim)) {
+                || !isExpansion(old, pvc)) {
             return;
         }
         if (!old.path("status").path("phase").asString("").equals("Bound")) {
-            throw reject(attributes, "Only bound persistent volume claims can be expanded");
+            throw forbiddenError(attributes, "Only bound persistent volume claims can be expanded");
         }
-        String className = claim.path("spec").path("storageClassName").asString("");
-        ObjectNode storageClass =
-                className.isEmpty() ? null : admissionLister.find(DefaultStorageClass.CLASSES, className);
+        String className = pvc.path("spec").path("storageClassName").asString("");
+        ObjectNode storageClass = className.isEmpty()
+                ? null
+                : admissionLister.find(DefaultStorageClass.STORAGE_CLASSES_RESOURCE, className);
         if (storageClass == null || !storageClass.path("allowVolumeExpansion").asBoolean(false)) {
-            throw reject(
+            throw forbiddenError(
                     attributes,
                     "only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must"
                             + " support resize");
         }
     }
 
-    private static boolean isExpansion(ObjectNode old, ObjectNode claim) {
+    private static boolean isExpansion(ObjectNode old, ObjectNode pvc) {
         String before = requestedStorage(old).asString("");
-        String now = requestedStorage(claim).asString("");
+        String now = requestedStorage(pvc).asString("");
         return !before.isEmpty() && !now.isEmpty() && Quantity.parse(now).compareTo(Quantity.parse(before)) > 0;
     }
 
-    private static JsonNode requestedStorage(ObjectNode claim) {
-        return claim.path("spec").path("resources").path("requests").path("storage");
+    private static JsonNode requestedStorage(ObjectNode pvc) {
+        return pvc.path("spec").path("resources").path("requests").path("storage");
     }
 
-    private static ApiException reject(Attributes attributes, String reason) {
+    private static ApiException forbiddenError(Attributes attributes, String reason) {
         return attributes.forbidden(reason);
     }
 }

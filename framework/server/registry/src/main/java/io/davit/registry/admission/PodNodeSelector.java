@@ -18,9 +18,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PodNodeSelector implements AdmissionPlugin {
 
-    private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
-    private static final String ANNOTATION = "scheduler.alpha.kubernetes.io/node-selector";
-    private static final String SELECTOR = "nodeSelector";
+    private static final GroupVersionResource NAMESPACES_RESOURCE = new GroupVersionResource("", "v1", "namespaces");
+    private static final String NODE_SELECTOR_ANNOTATION = "scheduler.alpha.kubernetes.io/node-selector";
+    private static final String NODE_SELECTOR_FIELD = "nodeSelector";
 
     private final AdmissionLister admissionLister;
     private final Settings settings;
@@ -59,7 +59,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
     /** Merges the namespace's node selector into the pod's. */
     @Override
     public void admit(Attributes attributes) {
-        ObjectNode pod = newPod(attributes);
+        ObjectNode pod = podIfCreate(attributes);
         if (pod == null || !(pod.get("spec") instanceof ObjectNode spec)) {
             return;
         }
@@ -73,13 +73,13 @@ public final class PodNodeSelector implements AdmissionPlugin {
         if (!merged.isEmpty()) {
             ObjectNode selector = Json.object();
             merged.forEach(selector::put);
-            spec.set(SELECTOR, selector);
+            spec.set(NODE_SELECTOR_FIELD, selector);
         }
     }
 
     @Override
     public void validate(Attributes attributes) {
-        ObjectNode pod = newPod(attributes);
+        ObjectNode pod = podIfCreate(attributes);
         Map<String, String> allowed =
                 settings.allowed().getOrDefault(attributes.target().namespace(), Map.of());
         if (pod != null
@@ -89,7 +89,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
         }
     }
 
-    private static @Nullable ObjectNode newPod(Attributes attributes) {
+    private static @Nullable ObjectNode podIfCreate(Attributes attributes) {
         return attributes.operation() == Operation.CREATE && attributes.matchesResource("", "pods")
                 ? attributes.object()
                 : null;
@@ -97,7 +97,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
 
     private static Map<String, String> podSelector(JsonNode spec) {
         Map<String, String> labels = new TreeMap<>();
-        spec.path(SELECTOR)
+        spec.path(NODE_SELECTOR_FIELD)
                 .properties()
                 .forEach(each -> labels.put(each.getKey(), each.getValue().asString("")));
         return labels;
@@ -105,16 +105,16 @@ public final class PodNodeSelector implements AdmissionPlugin {
 
     private Map<String, String> namespaceSelector(Attributes attributes) {
         ObjectNode namespace =
-                admissionLister.find(NAMESPACES, attributes.target().namespace());
+                admissionLister.find(NAMESPACES_RESOURCE, attributes.target().namespace());
         String annotation =
-                namespace == null ? null : Meta.of(namespace).annotations().get(ANNOTATION);
+                namespace == null ? null : Meta.of(namespace).annotations().get(NODE_SELECTOR_ANNOTATION);
         if (annotation == null) {
             return settings.usual();
         }
         Map<String, String> labels = parseLabels(annotation);
         if (labels == null) {
-            throw attributes.forbidden("the annotation " + ANNOTATION + " of its namespace is " + Json.quote(annotation)
-                    + ": it must have the form a=b,c=d");
+            throw attributes.forbidden("the annotation " + NODE_SELECTOR_ANNOTATION + " of its namespace is "
+                    + Json.quote(annotation) + ": it must have the form a=b,c=d");
         }
         return labels;
     }

@@ -27,8 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PodSecurity implements AdmissionPlugin {
 
-    private static final GroupResource NAMESPACES = new GroupResource("", "namespaces");
-    private static final GroupResource PODS = new GroupResource("", "pods");
+    private static final GroupResource NAMESPACES_RESOURCE = new GroupResource("", "namespaces");
+    private static final GroupResource PODS_RESOURCE = new GroupResource("", "pods");
     private static final GroupVersionResource NAMESPACES_V1 = new GroupVersionResource("", "v1", "namespaces");
     private static final GroupVersionResource PODS_V1 = new GroupVersionResource("", "v1", "pods");
 
@@ -60,11 +60,11 @@ public final class PodSecurity implements AdmissionPlugin {
         }
         GroupResource resource = attributes.target().groupResource();
         String subresource = attributes.target().subresource();
-        if (resource.equals(PODS)) {
+        if (resource.equals(PODS_RESOURCE)) {
             if (!IGNORED_SUBRESOURCES.contains(subresource)) {
                 validatePod(attributes, object);
             }
-        } else if (subresource.isEmpty() && resource.equals(NAMESPACES)) {
+        } else if (subresource.isEmpty() && resource.equals(NAMESPACES_RESOURCE)) {
             validateLabels(attributes, object);
         } else if (subresource.isEmpty() && PodTemplates.hasTemplate(resource)) {
             validateTemplate(attributes, object);
@@ -122,9 +122,9 @@ public final class PodSecurity implements AdmissionPlugin {
 
     private NamespacePolicy namespacePolicy(Attributes attributes) {
         String namespace = attributes.target().namespace();
-        Map<String, String> labels = admissionLister.labels(NAMESPACES_V1, namespace);
+        Map<String, String> labels = admissionLister.findLabels(NAMESPACES_V1, namespace);
         if (labels == null) {
-            throw ApiException.notFound(NAMESPACES, namespace);
+            throw ApiException.notFound(NAMESPACES_RESOURCE, namespace);
         }
         return settings.policy(labels);
     }
@@ -132,8 +132,8 @@ public final class PodSecurity implements AdmissionPlugin {
     private static void applyResult(Attributes attributes, PodSecurityResult result) {
         result.auditAnnotations()
                 .forEach((key, text) -> attributes.annotate().accept(NamespacePolicy.LABEL_PREFIX + key, text));
-        if (!result.rejection().isEmpty()) {
-            throw ApiException.forbidden(PODS, attributes.target().name(), result.rejection());
+        if (!result.rejectionReason().isEmpty()) {
+            throw ApiException.forbidden(PODS_RESOURCE, attributes.target().name(), result.rejectionReason());
         }
         if (!result.warning().isEmpty()) {
             attributes.warn().accept(result.warning());
@@ -151,7 +151,7 @@ public final class PodSecurity implements AdmissionPlugin {
             case LabelChange.NoAction() -> {
                 // Nothing to report.
             }
-            case LabelChange.Refused(var causes) -> throw ApiException.invalid("", "Namespace", name, causes);
+            case LabelChange.Invalid(var causes) -> throw ApiException.invalid("", "Namespace", name, causes);
             case LabelChange.EnforcementTightened(LevelVersion enforce) ->
                 existingPodWarnings(name, enforce).forEach(attributes.warn());
         }
@@ -159,7 +159,7 @@ public final class PodSecurity implements AdmissionPlugin {
 
     private List<String> existingPodWarnings(String namespace, LevelVersion enforce) {
         return settings.exemption(namespace, "").isEmpty()
-                ? ExistingPodsCheck.warnings(
+                ? ExistingPodsCheck.collectWarnings(
                         namespace, enforce, settings, admissionLister.listLazily(PODS_V1, namespace), System::nanoTime)
                 : List.of();
     }

@@ -22,13 +22,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PodTolerationRestriction implements AdmissionPlugin {
 
-    private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
-    private static final String DEFAULT_TOLERATIONS = "scheduler.alpha.kubernetes.io/defaultTolerations";
+    private static final GroupVersionResource NAMESPACES_RESOURCE = new GroupVersionResource("", "v1", "namespaces");
+    private static final String DEFAULT_TOLERATIONS_ANNOTATION = "scheduler.alpha.kubernetes.io/defaultTolerations";
     private static final String ALLOWLIST_ANNOTATION = "scheduler.alpha.kubernetes.io/tolerationsWhitelist";
-    private static final String TOLERATIONS = "tolerations";
+    private static final String TOLERATIONS_FIELD = "tolerations";
 
     /** Pods that are not BestEffort tolerate memory pressure, because they are not evicted first. */
-    private static final ArrayNode MEMORY_PRESSURE = Json.array()
+    private static final ArrayNode MEMORY_PRESSURE_TOLERATIONS = Json.array()
             .add(Json.object()
                     .put("key", "node.kubernetes.io/memory-pressure")
                     .put("operator", "Exists")
@@ -64,17 +64,17 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         if (pod == null || !attributes.matchesResource("", "pods") || !(pod.get("spec") instanceof ObjectNode spec)) {
             return;
         }
-        JsonNode tolerations = spec.path(TOLERATIONS);
+        JsonNode tolerations = spec.path(TOLERATIONS_FIELD);
         if (attributes.operation() == Operation.CREATE) {
-            ArrayNode namespaceTolerations = namespaceTolerations(attributes, DEFAULT_TOLERATIONS);
+            ArrayNode namespaceTolerations = readNamespaceTolerations(attributes, DEFAULT_TOLERATIONS_ANNOTATION);
             tolerations = Tolerations.merge(
                     tolerations, namespaceTolerations == null ? settings.usual() : namespaceTolerations);
         }
         if (!QosClass.compute(Field.of(spec)).equals("BestEffort")) {
-            tolerations = Tolerations.merge(tolerations, MEMORY_PRESSURE);
+            tolerations = Tolerations.merge(tolerations, MEMORY_PRESSURE_TOLERATIONS);
         }
         if (!tolerations.isEmpty()) {
-            spec.set(TOLERATIONS, tolerations.deepCopy());
+            spec.set(TOLERATIONS_FIELD, tolerations.deepCopy());
         }
     }
 
@@ -84,9 +84,9 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         if (pod == null || !attributes.matchesResource("", "pods")) {
             return;
         }
-        ArrayNode namespaceTolerations = namespaceTolerations(attributes, ALLOWLIST_ANNOTATION);
+        ArrayNode namespaceTolerations = readNamespaceTolerations(attributes, ALLOWLIST_ANNOTATION);
         ArrayNode allowed = namespaceTolerations == null ? settings.allowed() : namespaceTolerations;
-        for (JsonNode each : pod.path("spec").path(TOLERATIONS)) {
+        for (JsonNode each : pod.path("spec").path(TOLERATIONS_FIELD)) {
             if (!allowed.isEmpty() && !Tolerations.covers(allowed, each)) {
                 throw attributes.forbidden(
                         "pod tolerations (possibly merged with namespace default tolerations) conflict with its "
@@ -96,9 +96,9 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
     }
 
     /** Returns null if the namespace does not have the annotation. */
-    private @Nullable ArrayNode namespaceTolerations(Attributes attributes, String annotation) {
+    private @Nullable ArrayNode readNamespaceTolerations(Attributes attributes, String annotation) {
         ObjectNode namespace =
-                admissionLister.find(NAMESPACES, attributes.target().namespace());
+                admissionLister.find(NAMESPACES_RESOURCE, attributes.target().namespace());
         String text =
                 namespace == null ? null : Meta.of(namespace).annotations().get(annotation);
         if (text == null) {

@@ -15,8 +15,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PodTopologyLabels implements AdmissionPlugin {
 
-    private static final GroupVersionResource NODES = new GroupVersionResource("", "v1", "nodes");
-    private static final List<String> LABELS = List.of("topology.kubernetes.io/region", "topology.kubernetes.io/zone");
+    private static final GroupVersionResource NODES_RESOURCE = new GroupVersionResource("", "v1", "nodes");
+    private static final List<String> TOPOLOGY_LABELS =
+            List.of("topology.kubernetes.io/region", "topology.kubernetes.io/zone");
 
     private final AdmissionLister admissionLister;
 
@@ -36,11 +37,12 @@ public final class PodTopologyLabels implements AdmissionPlugin {
             return;
         }
         String node = nodeName(attributes, object);
-        @Nullable Map<String, String> existing = node.isEmpty() ? null : admissionLister.labels(NODES, node);
+        @Nullable
+        Map<String, String> existing = node.isEmpty() ? null : admissionLister.findLabels(NODES_RESOURCE, node);
         if (existing == null) {
             return;
         }
-        for (String label : LABELS) {
+        for (String label : TOPOLOGY_LABELS) {
             String value = existing.get(label);
             if (value != null) {
                 Meta.of(object).label(label, value);

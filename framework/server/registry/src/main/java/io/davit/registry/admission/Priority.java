@@ -17,8 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Priority implements AdmissionPlugin {
 
-    private static final Set<String> SYSTEM_CLASSES = Set.of("system-cluster-critical", "system-node-critical");
-    private static final GroupVersionResource CLASSES =
+    private static final Set<String> SYSTEM_CLASS_NAMES = Set.of("system-cluster-critical", "system-node-critical");
+    private static final GroupVersionResource PRIORITY_CLASSES_RESOURCE =
             new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses");
     private static final String PREEMPT_LOWER_PRIORITY = "PreemptLowerPriority";
 
@@ -63,8 +63,8 @@ public final class Priority implements AdmissionPlugin {
     public void validate(Attributes attributes) {
         if (attributes.operation() == Operation.DELETE
                 && attributes.matchesResource("scheduling.k8s.io", "priorityclasses")
-                && SYSTEM_CLASSES.contains(attributes.name())) {
-            throw reject(attributes, "this is a system priority class and cannot be deleted");
+                && SYSTEM_CLASS_NAMES.contains(attributes.name())) {
+            throw forbiddenError(attributes, "this is a system priority class and cannot be deleted");
         }
         ObjectNode object = attributes.object();
         if (object == null
@@ -73,9 +73,9 @@ public final class Priority implements AdmissionPlugin {
             return;
         }
         String name = Meta.of(object).name();
-        for (ObjectNode other : defaultClasses()) {
+        for (ObjectNode other : listDefaultClasses()) {
             if (!Meta.of(other).name().equals(name)) {
-                throw reject(
+                throw forbiddenError(
                         attributes,
                         "PriorityClass " + Meta.of(other).name()
                                 + " is already marked as default. Only one default can exist");
@@ -85,9 +85,11 @@ public final class Priority implements AdmissionPlugin {
 
     private void resolvePriority(Attributes attributes, ObjectNode spec) {
         String className = spec.path("priorityClassName").asString("");
-        ObjectNode priorityClass = className.isEmpty() ? lowestDefault() : admissionLister.find(CLASSES, className);
+        ObjectNode priorityClass = className.isEmpty()
+                ? findLowestDefaultClass()
+                : admissionLister.find(PRIORITY_CLASSES_RESOURCE, className);
         if (priorityClass == null && !className.isEmpty()) {
-            throw reject(attributes, "no PriorityClass with name " + className + " was found");
+            throw forbiddenError(attributes, "no PriorityClass with name " + className + " was found");
         }
         int priority = priorityClass == null ? 0 : priorityClass.path("value").asInt(0);
         String policy = priorityClass == null
@@ -98,7 +100,7 @@ public final class Priority implements AdmissionPlugin {
         }
         JsonNode sent = spec.path("priority");
         if (sent.isNumber() && sent.asInt(0) != priority) {
-            throw reject(
+            throw forbiddenError(
                     attributes,
                     "the integer value of priority (" + sent.asInt(0) + ") must not be provided in pod spec;"
                             + " priority admission controller computed " + priority
@@ -107,7 +109,7 @@ public final class Priority implements AdmissionPlugin {
         spec.put("priority", priority);
         String sentPolicy = spec.path("preemptionPolicy").asString("");
         if (spec.hasNonNull("preemptionPolicy") && !sentPolicy.equals(policy)) {
-            throw reject(
+            throw forbiddenError(
                     attributes,
                     "the string value of PreemptionPolicy (" + sentPolicy + ") must not be provided in pod spec;"
                             + " priority admission controller computed " + policy
@@ -116,9 +118,9 @@ public final class Priority implements AdmissionPlugin {
         spec.put("preemptionPolicy", policy);
     }
 
-    private @Nullable ObjectNode lowestDefault() {
+    private @Nullable ObjectNode findLowestDefaultClass() {
         ObjectNode lowest = null;
-        for (ObjectNode each : defaultClasses()) {
+        for (ObjectNode each : listDefaultClasses()) {
             if (lowest == null
                     || each.path("value").asInt(0) < lowest.path("value").asInt(0)) {
                 lowest = each;
@@ -127,13 +129,13 @@ public final class Priority implements AdmissionPlugin {
         return lowest;
     }
 
-    private List<ObjectNode> defaultClasses() {
-        return admissionLister.list(CLASSES).stream()
+    private List<ObjectNode> listDefaultClasses() {
+        return admissionLister.list(PRIORITY_CLASSES_RESOURCE).stream()
                 .filter(each -> each.path("globalDefault").asBoolean(false))
                 .toList();
     }
 
-    private static ApiException reject(Attributes attributes, String reason) {
+    private static ApiException forbiddenError(Attributes attributes, String reason) {
         return attributes.forbidden(reason);
     }
 }

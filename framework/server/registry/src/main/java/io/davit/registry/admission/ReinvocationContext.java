@@ -28,8 +28,8 @@ public final class ReinvocationContext {
     }
 
     /** Returns the state that a plugin keeps between passes, creating it on first use. */
-    public <T> T pluginState(Class<T> type, Supplier<T> fresh) {
-        return type.cast(pluginStates.computeIfAbsent(type, missing -> fresh.get()));
+    public <T> T pluginState(Class<T> type, Supplier<T> factory) {
+        return type.cast(pluginStates.computeIfAbsent(type, missing -> factory.get()));
     }
 
     /** Starts the second pass if it was requested and has not run yet. */

@@ -16,7 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class RuntimeClass implements AdmissionPlugin {
 
-    private static final GroupVersionResource CLASSES = new GroupVersionResource("node.k8s.io", "v1", "runtimeclasses");
+    private static final GroupVersionResource RUNTIME_CLASSES_RESOURCE =
+            new GroupVersionResource("node.k8s.io", "v1", "runtimeclasses");
 
     private final AdmissionLister admissionLister;
 
@@ -31,7 +32,7 @@ public final class RuntimeClass implements AdmissionPlugin {
 
     @Override
     public void admit(Attributes attributes) {
-        ObjectNode spec = podSpec(attributes);
+        ObjectNode spec = podSpecIfCreate(attributes);
         if (spec == null) {
             return;
         }
@@ -42,7 +43,8 @@ public final class RuntimeClass implements AdmissionPlugin {
         if (runtime.path("overhead").path("podFixed") instanceof ObjectNode cost) {
             JsonNode sent = spec.get("overhead");
             if (sent != null && !sent.equals(cost)) {
-                throw reject(attributes, "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
+                throw forbiddenError(
+                        attributes, "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
             }
             spec.set("overhead", cost.deepCopy());
         }
@@ -53,18 +55,18 @@ public final class RuntimeClass implements AdmissionPlugin {
 
     @Override
     public void validate(Attributes attributes) {
-        ObjectNode spec = podSpec(attributes);
+        ObjectNode spec = podSpecIfCreate(attributes);
         if (spec == null || !spec.has("overhead")) {
             return;
         }
         ObjectNode runtime = findRuntimeClass(attributes, spec);
         if (runtime == null || !runtime.path("overhead").has("podFixed")) {
-            throw reject(
+            throw forbiddenError(
                     attributes, "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead");
         }
     }
 
-    private static @Nullable ObjectNode podSpec(Attributes attributes) {
+    private static @Nullable ObjectNode podSpecIfCreate(Attributes attributes) {
         ObjectNode pod = attributes.object();
         return attributes.operation() == Operation.CREATE
                         && pod != null
@@ -79,9 +81,9 @@ public final class RuntimeClass implements AdmissionPlugin {
         if (name.isEmpty()) {
             return null;
         }
-        ObjectNode found = admissionLister.find(CLASSES, name);
+        ObjectNode found = admissionLister.find(RUNTIME_CLASSES_RESOURCE, name);
         if (found == null) {
-            throw reject(attributes, "pod rejected: RuntimeClass \"" + name + "\" not found");
+            throw forbiddenError(attributes, "pod rejected: RuntimeClass \"" + name + "\" not found");
         }
         return found;
     }
@@ -93,7 +95,7 @@ public final class RuntimeClass implements AdmissionPlugin {
             desired.properties().forEach(label -> {
                 JsonNode podValue = selector.get(label.getKey());
                 if (podValue != null && !podValue.equals(label.getValue())) {
-                    throw reject(
+                    throw forbiddenError(
                             attributes,
                             "conflict: runtimeClass.scheduling.nodeSelector[" + label.getKey() + "] = "
                                     + label.getValue().asString("") + "; pod.spec.nodeSelector[" + label.getKey()
@@ -102,19 +104,19 @@ public final class RuntimeClass implements AdmissionPlugin {
                 selector.set(label.getKey(), label.getValue());
             });
         }
-        if (scheduling.path("tolerations") instanceof ArrayNode wanted) {
+        if (scheduling.path("tolerations") instanceof ArrayNode classTolerations) {
             ArrayNode tolerations =
                     spec.get("tolerations") instanceof ArrayNode existing ? existing : spec.putArray("tolerations");
-            Set<JsonNode> there = new HashSet<>(tolerations.values());
-            wanted.forEach(toleration -> {
-                if (there.add(toleration)) {
+            Set<JsonNode> existingTolerations = new HashSet<>(tolerations.values());
+            classTolerations.forEach(toleration -> {
+                if (existingTolerations.add(toleration)) {
                     tolerations.add(toleration.deepCopy());
                 }
             });
         }
     }
 
-    private static ApiException reject(Attributes attributes, String reason) {
+    private static ApiException forbiddenError(Attributes attributes, String reason) {
         return attributes.forbidden(reason);
     }
 }

@@ -23,18 +23,19 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ServiceAccount implements AdmissionPlugin {
 
-    private static final GroupVersionResource ACCOUNTS = new GroupVersionResource("", "v1", "serviceaccounts");
-    private static final String DEFAULT_NAME = "default";
+    private static final GroupVersionResource SERVICE_ACCOUNTS_RESOURCE =
+            new GroupVersionResource("", "v1", "serviceaccounts");
+    private static final String DEFAULT_SERVICE_ACCOUNT_NAME = "default";
     private static final String MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
-    private static final String ENFORCE_MOUNTABLE_SECRETS = "kubernetes.io/enforce-mountable-secrets";
+    private static final String ENFORCE_MOUNTABLE_SECRETS_ANNOTATION = "kubernetes.io/enforce-mountable-secrets";
 
-    private static final String MOUNT_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
+    private static final String TOKEN_MOUNT_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
     private static final String VOLUME_NAME_PREFIX = "kube-api-access-";
-    private static final int DEFAULT_MODE = 0644;
-    private static final int TOKEN_SECONDS = 3607;
+    private static final int DEFAULT_FILE_MODE = 0644;
+    private static final int TOKEN_EXPIRATION_SECONDS = 3607;
 
     /** How long to wait for the default service account of a new namespace. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration DEFAULT_ACCOUNT_WAIT_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
@@ -61,7 +62,7 @@ public final class ServiceAccount implements AdmissionPlugin {
             return;
         }
         if (spec.path("serviceAccountName").asString("").isEmpty()) {
-            spec.put("serviceAccountName", DEFAULT_NAME);
+            spec.put("serviceAccountName", DEFAULT_SERVICE_ACCOUNT_NAME);
         }
         ObjectNode account = findServiceAccount(attributes, spec);
         if (shouldAutomount(spec, account)) {
@@ -91,7 +92,7 @@ public final class ServiceAccount implements AdmissionPlugin {
         ObjectNode account = findServiceAccount(attributes, spec);
         if (Meta.of(account)
                 .annotations()
-                .getOrDefault(ENFORCE_MOUNTABLE_SECRETS, "")
+                .getOrDefault(ENFORCE_MOUNTABLE_SECRETS_ANNOTATION, "")
                 .equals("true")) {
             new MountableSecrets(account).enforce(attributes, spec);
         }
@@ -107,12 +108,12 @@ public final class ServiceAccount implements AdmissionPlugin {
 
     private ObjectNode findServiceAccount(Attributes attributes, JsonNode spec) {
         String name = spec.path("serviceAccountName").asString("");
-        ObjectNode found = admissionLister.find(ACCOUNTS, attributes.namespace(), name);
-        for (long left = name.equals(DEFAULT_NAME) ? TIMEOUT.toMillis() : 0;
+        ObjectNode found = admissionLister.find(SERVICE_ACCOUNTS_RESOURCE, attributes.namespace(), name);
+        for (long left = name.equals(DEFAULT_SERVICE_ACCOUNT_NAME) ? DEFAULT_ACCOUNT_WAIT_TIMEOUT.toMillis() : 0;
                 found == null && left > 0;
                 left -= RETRY_DELAY.toMillis()) {
-            backoff();
-            found = admissionLister.find(ACCOUNTS, attributes.namespace(), name);
+            sleepBeforeRetry();
+            found = admissionLister.find(SERVICE_ACCOUNTS_RESOURCE, attributes.namespace(), name);
         }
         if (found == null) {
             throw attributes.forbidden("error looking up service account " + attributes.namespace() + "/" + name
@@ -121,7 +122,7 @@ public final class ServiceAccount implements AdmissionPlugin {
         return found;
     }
 
-    private static void backoff() {
+    private static void sleepBeforeRetry() {
         try {
             Thread.sleep(RETRY_DELAY);
         } catch (InterruptedException e) {
@@ -145,20 +146,20 @@ public final class ServiceAccount implements AdmissionPlugin {
                 .filter(name -> name.startsWith(VOLUME_NAME_PREFIX))
                 .findFirst();
         String volume = existingVolume.orElseGet(() -> GeneratedName.from(VOLUME_NAME_PREFIX));
-        List<ObjectNode> without = Stream.of("initContainers", "containers")
+        List<ObjectNode> unmounted = Stream.of("initContainers", "containers")
                 .flatMap(field -> spec.path(field).valueStream())
                 .filter(ServiceAccount::needsTokenMount)
                 .map(ObjectNode.class::cast)
                 .toList();
-        for (ObjectNode container : without) {
+        for (ObjectNode container : unmounted) {
             ensureArray(container, "volumeMounts")
                     .addObject()
                     .put("name", volume)
                     .put("readOnly", true)
-                    .put("mountPath", MOUNT_PATH);
+                    .put("mountPath", TOKEN_MOUNT_PATH);
         }
-        if (existingVolume.isEmpty() && !without.isEmpty()) {
-            ensureArray(spec, "volumes").add(tokenVolume(volume));
+        if (existingVolume.isEmpty() && !unmounted.isEmpty()) {
+            ensureArray(spec, "volumes").add(createTokenVolume(volume));
         }
     }
 
@@ -167,20 +168,20 @@ public final class ServiceAccount implements AdmissionPlugin {
                 && container
                         .path("volumeMounts")
                         .valueStream()
-                        .noneMatch(mount -> mount.path("mountPath").asString("").equals(MOUNT_PATH));
+                        .noneMatch(mount -> mount.path("mountPath").asString("").equals(TOKEN_MOUNT_PATH));
     }
 
     private static ArrayNode ensureArray(ObjectNode parent, String field) {
         return parent.get(field) instanceof ArrayNode existing ? existing : parent.putArray(field);
     }
 
-    private static ObjectNode tokenVolume(String name) {
+    private static ObjectNode createTokenVolume(String name) {
         ObjectNode volume = Json.object().put("name", name);
         ObjectNode projected = volume.putObject("projected");
         ArrayNode sources = projected.putArray("sources");
         sources.addObject()
                 .putObject("serviceAccountToken")
-                .put("expirationSeconds", TOKEN_SECONDS)
+                .put("expirationSeconds", TOKEN_EXPIRATION_SECONDS)
                 .put("path", "token");
         ObjectNode rootCa = sources.addObject().putObject("configMap").put("name", "kube-root-ca.crt");
         rootCa.putArray("items").addObject().put("key", "ca.crt").put("path", "ca.crt");
@@ -190,7 +191,7 @@ public final class ServiceAccount implements AdmissionPlugin {
                 .addObject()
                 .put("path", "namespace");
         namespace.putObject("fieldRef").put("apiVersion", "v1").put("fieldPath", "metadata.namespace");
-        projected.put("defaultMode", DEFAULT_MODE);
+        projected.put("defaultMode", DEFAULT_FILE_MODE);
         return volume;
     }
 }

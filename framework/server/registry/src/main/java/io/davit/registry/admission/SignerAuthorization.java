@@ -16,8 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class SignerAuthorization implements AdmissionPlugin {
 
-    private static final String GROUP = "certificates.k8s.io";
-    private static final GroupResource CSRS = new GroupResource(GROUP, "certificatesigningrequests");
+    private static final String API_GROUP = "certificates.k8s.io";
+    private static final GroupResource CSRS_RESOURCE = new GroupResource(API_GROUP, "certificatesigningrequests");
 
     private final Authorizer authorizer;
     private final String name;
@@ -51,7 +51,7 @@ public final class SignerAuthorization implements AdmissionPlugin {
         if (request == null
                 || old == null
                 || !attributes.target().subresource().equals(subresource)
-                || !attributes.target().groupResource().equals(CSRS)
+                || !attributes.target().groupResource().equals(CSRS_RESOURCE)
                 || (verb.equals("sign") && isUnchanged(request.path("status"), old.path("status")))) {
             return;
         }
@@ -64,7 +64,7 @@ public final class SignerAuthorization implements AdmissionPlugin {
 
     private boolean isAuthorized(Attributes attributes, String signer) {
         return authorizer
-                .decide(attributes.caller(), new Action.OnResource(verb, GROUP, "signers", "", "", signer))
+                .decide(attributes.caller(), new Action.OnResource(verb, API_GROUP, "signers", "", "", signer))
                 .allowed();
     }
 

@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class TaintNodesByCondition implements AdmissionPlugin {
 
-    private static final String NOT_READY = "node.kubernetes.io/not-ready";
-    private static final String EFFECT = "NoSchedule";
+    private static final String NOT_READY_TAINT_KEY = "node.kubernetes.io/not-ready";
+    private static final String TAINT_EFFECT = "NoSchedule";
 
     @Override
     public String name() {
@@ -28,12 +28,12 @@ public final class TaintNodesByCondition implements AdmissionPlugin {
         }
         ObjectNode spec = node.get("spec") instanceof ObjectNode existing ? existing : node.putObject("spec");
         for (JsonNode taint : spec.path("taints")) {
-            if (taint.path("key").asString("").equals(NOT_READY)
-                    && taint.path("effect").asString("").equals(EFFECT)) {
+            if (taint.path("key").asString("").equals(NOT_READY_TAINT_KEY)
+                    && taint.path("effect").asString("").equals(TAINT_EFFECT)) {
                 return;
             }
         }
         ArrayNode taints = spec.get("taints") instanceof ArrayNode current ? current : spec.putArray("taints");
-        taints.addObject().put("key", NOT_READY).put("effect", EFFECT);
+        taints.addObject().put("key", NOT_READY_TAINT_KEY).put("effect", TAINT_EFFECT);
     }
 }

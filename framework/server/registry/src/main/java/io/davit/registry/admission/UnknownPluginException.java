@@ -7,7 +7,8 @@ public final class UnknownPluginException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    UnknownPluginException(String name, List<String> known) {
-        super("there is no admission plugin \"" + name + "\"; the known plugins are " + String.join(", ", known));
+    UnknownPluginException(String name, List<String> knownPlugins) {
+        super("there is no admission plugin \"" + name + "\"; the known plugins are "
+                + String.join(", ", knownPlugins));
     }
 }

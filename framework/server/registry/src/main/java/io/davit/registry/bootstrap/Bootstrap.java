@@ -40,7 +40,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Bootstrap {
 
-    private static final List<String> NAMESPACES = List.of("kube-system", "kube-public", "kube-node-lease", "default");
+    private static final List<String> SYSTEM_NAMESPACES =
+            List.of("kube-system", "kube-public", "kube-node-lease", "default");
 
     private static final List<PriorityClass> PRIORITY_CLASSES = List.of(
             new PriorityClass(
@@ -57,11 +58,11 @@ public final class Bootstrap {
     public static final Cidr DEFAULT_SERVICE_RANGE = Cidr.of("10.0.0.0/16");
 
     private static final Logger LOG = System.getLogger(Bootstrap.class.getName());
-    private static final GroupVersionResource SERVICE_CIDRS =
+    private static final GroupVersionResource SERVICE_CIDRS_RESOURCE =
             new GroupVersionResource("networking.k8s.io", "v1", "servicecidrs");
 
-    private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
-    private static final GroupVersionResource IP_ADDRESSES =
+    private static final GroupVersionResource SERVICES_RESOURCE = new GroupVersionResource("", "v1", "services");
+    private static final GroupVersionResource IP_ADDRESSES_RESOURCE =
             new GroupVersionResource("networking.k8s.io", "v1", "ipaddresses");
 
     /** How many attempts to allow while another starting server creates the same object. */
@@ -81,11 +82,11 @@ public final class Bootstrap {
 
     /** @param serviceRange the range of the default ServiceCIDR, unless that exists */
     public void run(Cidr serviceRange) {
-        NAMESPACES.forEach(this::ensureNamespace);
+        SYSTEM_NAMESPACES.forEach(this::ensureNamespace);
         PRIORITY_CLASSES.forEach(this::ensurePriorityClass);
-        ensureServiceRange(serviceRange);
+        ensureServiceCidr(serviceRange);
         warnIfRejected(() -> ensureKubernetesService(
-                storedRange().orElse(serviceRange).addressAt(1).toString()));
+                findStoredServiceCidr().orElse(serviceRange).addressAt(1).toString()));
         ensureBootstrapObjects();
     }
 
@@ -101,15 +102,15 @@ public final class Bootstrap {
         }
     }
 
-    private Optional<Cidr> storedRange() {
-        return Optional.ofNullable(catalog.get(SERVICE_CIDRS, "", "kubernetes"))
+    private Optional<Cidr> findStoredServiceCidr() {
+        return Optional.ofNullable(catalog.get(SERVICE_CIDRS_RESOURCE, "", "kubernetes"))
                 .map(range -> Cidr.lenient(range.tree().at("/spec/cidrs/0").asString("")));
     }
 
     /** Creates the objects concurrently, because a durable store commits concurrent writes together. */
     private void ensureBootstrapObjects() {
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<? extends Future<?>> created = BootstrapObjects.all().stream()
+            List<? extends Future<?>> created = BootstrapObjects.load().stream()
                     .map(each -> writers.submit(() -> warnIfRejected(() -> ensureBootstrapObject(each))))
                     .toList();
             for (Future<?> each : created) {
@@ -138,7 +139,7 @@ public final class Bootstrap {
     }
 
     private void reconcileRbac(ResourceTarget target, ObjectNode expected) {
-        CachedObject cached = target.servedVersion().stored().cache().get(target.key());
+        CachedObject cached = target.servedVersion().storage().cache().get(target.key());
         if (cached == null || Json.same(RbacReconciliation.reconcile(cached.tree(), expected), cached.tree())) {
             return;
         }
@@ -151,7 +152,7 @@ public final class Bootstrap {
     }
 
     private void writeStatus(GroupVersionResource resource, String name, JsonNode status) {
-        ObjectUpdater now = existing -> {
+        ObjectUpdater updater = existing -> {
             if (hasConditions(existing)) {
                 return Decoded.withoutErrors(existing);
             }
@@ -163,7 +164,7 @@ public final class Bootstrap {
         };
         writer.update(
                 new ResourceTarget(catalog.require(resource), "", name, "status"),
-                now,
+                updater,
                 Precondition.NONE,
                 false,
                 WriteOptions.system());
@@ -193,11 +194,12 @@ public final class Bootstrap {
     }
 
     /** Creates the default ServiceCIDR and marks it ready, which no controller does. */
-    private void ensureServiceRange(Cidr cidr) {
+    private void ensureServiceCidr(Cidr cidr) {
         ObjectNode range = newObject("networking.k8s.io/v1", "ServiceCIDR", "kubernetes");
         range.putObject("spec").putArray("cidrs").add(cidr.toString());
-        if (ensureExists(SERVICE_CIDRS, "", "kubernetes", range) || hasNoStatus(SERVICE_CIDRS, "kubernetes")) {
-            ServedVersion servedVersion = catalog.require(SERVICE_CIDRS);
+        if (ensureExists(SERVICE_CIDRS_RESOURCE, "", "kubernetes", range)
+                || hasNoStatus(SERVICE_CIDRS_RESOURCE, "kubernetes")) {
+            ServedVersion servedVersion = catalog.require(SERVICE_CIDRS_RESOURCE);
             ResourceTarget status = new ResourceTarget(servedVersion, "", "kubernetes", "status");
             writer.update(status, this::withReadyCondition, Precondition.NONE, false, WriteOptions.system());
         }
@@ -229,10 +231,10 @@ public final class Bootstrap {
                 .put("protocol", "TCP")
                 .put("port", 443)
                 .put("targetPort", 6443);
-        boolean shared = catalog.require(SERVICES).stored().store().isShared();
+        boolean shared = catalog.require(SERVICES_RESOURCE).storage().store().isShared();
         for (int left = shared ? MAX_ATTEMPTS : 0; true; left--) {
             try {
-                ensureExists(SERVICES, "default", "kubernetes", service);
+                ensureExists(SERVICES_RESOURCE, "default", "kubernetes", service);
                 return;
             } catch (ApiException e) {
                 if (e.reason() != Reason.INVALID || left < 0) {
@@ -263,7 +265,7 @@ public final class Bootstrap {
      * Service is kept.
      */
     private void releaseAddress(String address) {
-        StoredResource addresses = catalog.require(IP_ADDRESSES).stored();
+        StoredResource addresses = catalog.require(IP_ADDRESSES_RESOURCE).storage();
         CachedObject existing = addresses.cache().get(addresses.key("", address));
         if (existing != null && isKubernetesService(existing.tree().path("spec").path("parentRef"))) {
             addresses.store().compareAndSet(existing.key(), existing.revision(), null);
@@ -291,7 +293,7 @@ public final class Bootstrap {
     /** Creates the object unless it exists. Returns whether it was created. */
     private boolean ensureExists(GroupVersionResource resource, String namespace, String name, ObjectNode object) {
         ServedVersion servedVersion = catalog.require(resource);
-        if (servedVersion.stored().cache().get(servedVersion.stored().key(namespace, name)) != null) {
+        if (servedVersion.storage().cache().get(servedVersion.storage().key(namespace, name)) != null) {
             return false;
         }
         try {
@@ -303,7 +305,7 @@ public final class Bootstrap {
             }
             return false;
         } finally {
-            awaitCached(servedVersion.stored(), servedVersion.stored().key(namespace, name));
+            awaitCached(servedVersion.storage(), servedVersion.storage().key(namespace, name));
         }
     }
 

@@ -22,7 +22,7 @@ public final class BootstrapObjects {
 
     private BootstrapObjects() {}
 
-    public static List<ObjectNode> all() {
+    public static List<ObjectNode> load() {
         try (InputStream in = Objects.requireNonNull(BootstrapObjects.class.getResourceAsStream("objects.jsonl"));
                 BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
             return lines.lines().map(line -> (ObjectNode) Json.parse(line)).toList();

@@ -18,14 +18,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class RbacReconciliation {
 
-    private static final String GROUP = "rbac.authorization.k8s.io/";
+    private static final String API_GROUP_PREFIX = "rbac.authorization.k8s.io/";
     private static final String AUTOUPDATE_ANNOTATION = "rbac.authorization.kubernetes.io/autoupdate";
 
     private RbacReconciliation() {}
 
     /** Returns whether a bootstrap object is a role or a binding. */
     static boolean appliesTo(ObjectNode expected) {
-        return expected.path("apiVersion").asString("").startsWith(GROUP);
+        return expected.path("apiVersion").asString("").startsWith(API_GROUP_PREFIX);
     }
 
     /** Returns the existing object with any missing parts added. */
@@ -40,9 +40,9 @@ final class RbacReconciliation {
         }
         for (String field : List.of("labels", "annotations")) {
             expected.path("metadata").path(field).properties().forEach(each -> {
-                ObjectNode there = next.withObjectProperty("metadata").withObjectProperty(field);
-                if (!there.has(each.getKey())) {
-                    there.set(each.getKey(), each.getValue());
+                ObjectNode target = next.withObjectProperty("metadata").withObjectProperty(field);
+                if (!target.has(each.getKey())) {
+                    target.set(each.getKey(), each.getValue());
                 }
             });
         }

@@ -19,7 +19,7 @@ import java.util.Map;
  */
 public final class BuiltInResources {
 
-    private static final String ROOT = "/registry/";
+    private static final String KEY_PREFIX = "/registry/";
 
     private BuiltInResources() {}
 
@@ -29,13 +29,13 @@ public final class BuiltInResources {
     public static void register(
             BuiltInKinds kinds, Map<GroupResource, Strategy> strategies, Store store, Catalog catalog) {
         Map<String, StoredResource> storedResources = new HashMap<>();
-        catalog.change(all -> {
+        catalog.update(all -> {
             for (BuiltInKind kind : kinds.all()) {
                 ResourceDefinition definition = kind.definition();
                 StoredResource storedResource = storedResources.computeIfAbsent(
                         definition.plural(),
                         plural -> new StoredResource(
-                                store, definition.groupResource(), ROOT + plural + "/", definition.namespaced()));
+                                store, definition.groupResource(), KEY_PREFIX + plural + "/", definition.namespaced()));
                 Strategy strategy = strategies.getOrDefault(definition.groupResource(), kind.strategy());
                 BuiltInVersionCodec codec = new BuiltInVersionCodec(
                         kind, storageVersion(kind, kinds), otherVersions(kind, kinds), strategy);
@@ -47,7 +47,7 @@ public final class BuiltInResources {
 
     /** Returns the storage version of a resource. */
     private static ResourceDefinition storageVersion(BuiltInKind kind, BuiltInKinds kinds) {
-        ResourceDefinition stored = kinds.resource(kind.storageVersion());
+        ResourceDefinition stored = kinds.findResourceDefinition(kind.storageVersion());
         return stored == null ? kind.definition() : stored;
     }
 

@@ -40,8 +40,8 @@ final class BuiltInVersionCodec implements VersionCodec {
             BuiltInKind kind, ResourceDefinition stored, List<BuiltInKind> otherVersions, Strategy strategy) {
         this.definition = kind.definition();
         this.otherVersions = otherVersions;
-        this.codec = codec(definition);
-        this.storedCodec = codec(stored);
+        this.codec = requireCodec(definition);
+        this.storedCodec = requireCodec(stored);
         this.converter = kind.converter();
         this.strategy = strategy;
         this.view = converter != Converter.IDENTITY
@@ -51,7 +51,7 @@ final class BuiltInVersionCodec implements VersionCodec {
 
     @Override
     public Decoded decode(Body sent) {
-        Decoded read = toDecoded(sent.read(codec));
+        Decoded read = toDecoded(sent.decode(codec));
         String problem = strategy instanceof DecodingCheck body ? body.decodingError(read.object()) : "";
         if (!problem.isEmpty()) {
             throw codec.decodeError(problem);
@@ -65,16 +65,16 @@ final class BuiltInVersionCodec implements VersionCodec {
         String apiVersion = tree.path("apiVersion").asString("");
         for (BuiltInKind other : otherVersions) {
             if (other.definition().kind().apiVersion().equals(apiVersion)) {
-                Decoded read = toDecoded(codec(other.definition()).decode(tree));
-                ObjectNode stored = other.converter().toStored(read.object());
+                Decoded read = toDecoded(requireCodec(other.definition()).decode(tree));
+                ObjectNode stored = other.converter().toStorageVersion(read.object());
                 return new Decoded(workingToServed(stored), read.warnings(), read.strictError());
             }
         }
         return toDecoded(codec.decode(tree));
     }
 
-    private static Decoded toDecoded(io.davit.kinds.codec.Decoded decoded) {
-        return new Decoded(decoded.object(), decoded.warnings(), decoded.strictError());
+    private static Decoded toDecoded(io.davit.kinds.codec.DecodedObject decoded) {
+        return new Decoded(decoded.object(), decoded.warnings(), decoded.strictErrorMessage());
     }
 
     @Override
@@ -89,7 +89,7 @@ final class BuiltInVersionCodec implements VersionCodec {
 
     @Override
     public ObjectNode inApiOrder(ObjectNode served) {
-        return codec.inFieldOrder(served);
+        return codec.orderFields(served);
     }
 
     @Override
@@ -99,12 +99,12 @@ final class BuiltInVersionCodec implements VersionCodec {
 
     @Override
     public ObjectNode servedToWorking(ObjectNode served) {
-        return converter.toStored(served);
+        return converter.toStorageVersion(served);
     }
 
     @Override
     public ObjectNode workingToServed(ObjectNode working) {
-        ObjectNode served = converter.toServed(working);
+        ObjectNode served = converter.toServedVersion(working);
         codec.normalizeUnstored(served);
         return served;
     }
@@ -155,8 +155,8 @@ final class BuiltInVersionCodec implements VersionCodec {
         return definition.subresource("scale") == null ? null : ScalePaths.WORKLOAD;
     }
 
-    private static KindCodec codec(ResourceDefinition definition) {
-        KindCodec codec = KindCodec.of(definition.kind());
+    private static KindCodec requireCodec(ResourceDefinition definition) {
+        KindCodec codec = KindCodec.forKind(definition.kind());
         if (codec == null) {
             throw new IllegalStateException("no types for " + definition.kind());
         }

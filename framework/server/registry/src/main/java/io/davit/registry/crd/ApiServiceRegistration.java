@@ -38,67 +38,67 @@ import tools.jackson.databind.node.ObjectNode;
 final class ApiServiceRegistration {
 
     private static final Logger LOG = System.getLogger(ApiServiceRegistration.class.getName());
-    private static final GroupVersionResource API_SERVICES =
+    private static final GroupVersionResource API_SERVICES_RESOURCE =
             new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices");
     private static final String AUTOMANAGED_LABEL = "kube-aggregator.kubernetes.io/automanaged";
     private static final int GROUP_PRIORITY = 1000;
     private static final int VERSION_PRIORITY = 100;
 
     /** The write options, which name the field manager. */
-    private static final WriteOptions OPTIONS = WriteOptions.system("kube-apiserver");
+    private static final WriteOptions WRITE_OPTIONS = WriteOptions.system("kube-apiserver");
 
     private static final Function<ObjectNode, ObjectNode> SPEC_READER = object -> object.withObject("spec");
 
     private final ServedVersion servedVersion;
     private final Writer writer;
     private final Deleter deleter;
-    private final ChangeSignal changes;
+    private final ChangeSignal changeSignal;
 
     /** {@code changed} is called when an APIService changes. */
-    ApiServiceRegistration(Catalog catalog, Writer writer, Deleter deleter, Runnable changed) {
-        ServedVersion version = catalog.find(API_SERVICES);
+    ApiServiceRegistration(Catalog catalog, Writer writer, Deleter deleter, Runnable onChange) {
+        ServedVersion version = catalog.find(API_SERVICES_RESOURCE);
         if (version == null) {
             throw new IllegalStateException("APIServices are not served");
         }
         this.servedVersion = version;
         this.writer = writer;
         this.deleter = deleter;
-        this.changes = new ChangeSignal(version.stored().cache(), changed);
+        this.changeSignal = new ChangeSignal(version.storage().cache(), onChange);
     }
 
     /** Creates, updates and deletes APIServices to match the given versions. Returns true if a retry is needed. */
     boolean sync(Set<GroupVersion> versions) {
-        changes.acknowledge();
+        changeSignal.acknowledge();
         Map<String, GroupVersion> missing = new HashMap<>();
-        versions.forEach(version -> missing.put(name(version), version));
-        boolean left = false;
+        versions.forEach(version -> missing.put(apiServiceName(version), version));
+        boolean retry = false;
         for (CachedObject existing : servedVersion
-                .stored()
+                .storage()
                 .cache()
-                .list(servedVersion.stored().prefix())
+                .list(servedVersion.storage().prefix())
                 .objects()) {
             GroupVersion desired = missing.remove(existing.name());
             if ("true".equals(existing.labels().get(AUTOMANAGED_LABEL))) {
-                left |= desired == null
-                        ? needsRetry(existing.name(), () -> delete(existing))
-                        : !Json.same(existing.readMemoized(SPEC_READER), spec(desired))
-                                && needsRetry(existing.name(), () -> repair(existing, desired));
+                retry |= desired == null
+                        ? writeAndCheckRetry(existing.name(), () -> delete(existing))
+                        : !Json.same(existing.readMemoized(SPEC_READER), desiredSpec(desired))
+                                && writeAndCheckRetry(existing.name(), () -> restoreSpec(existing, desired));
             }
         }
         for (GroupVersion version : missing.values()) {
-            left |= needsRetry(name(version), () -> create(version));
+            retry |= writeAndCheckRetry(apiServiceName(version), () -> create(version));
         }
-        return left;
+        return retry;
     }
 
     void close() {
-        changes.close();
+        changeSignal.close();
     }
 
     /**
      * Returns whether a write must be retried. A conflict need not be, because the winning write triggers another sync.
      */
-    private static boolean needsRetry(String name, Runnable write) {
+    private static boolean writeAndCheckRetry(String name, Runnable write) {
         try {
             write.run();
             return false;
@@ -115,41 +115,41 @@ final class ApiServiceRegistration {
 
     private void create(GroupVersion version) {
         ObjectNode object = Json.object()
-                .put("apiVersion", API_SERVICES.groupVersion().toString())
+                .put("apiVersion", API_SERVICES_RESOURCE.groupVersion().toString())
                 .put("kind", "APIService");
-        object.putObject("metadata").put("name", name(version));
+        object.putObject("metadata").put("name", apiServiceName(version));
         Meta.of(object).label(AUTOMANAGED_LABEL, "true");
-        object.set("spec", spec(version));
-        writer.create(target(name(version)), Body.of(object), OPTIONS);
+        object.set("spec", desiredSpec(version));
+        writer.create(resourceTarget(apiServiceName(version)), Body.of(object), WRITE_OPTIONS);
     }
 
-    private void repair(CachedObject existing, GroupVersion version) {
-        Precondition same = new Precondition(Meta.of(existing.tree()).uid(), "");
+    private void restoreSpec(CachedObject existing, GroupVersion version) {
+        Precondition uidPrecondition = new Precondition(Meta.of(existing.tree()).uid(), "");
         writer.update(
-                target(existing.name()),
+                resourceTarget(existing.name()),
                 object -> {
-                    object.set("spec", spec(version));
+                    object.set("spec", desiredSpec(version));
                     return Decoded.withoutErrors(object);
                 },
-                same,
+                uidPrecondition,
                 false,
-                OPTIONS);
+                WRITE_OPTIONS);
     }
 
     private void delete(CachedObject existing) {
-        Precondition same = new Precondition(Meta.of(existing.tree()).uid(), "");
-        deleter.delete(target(existing.name()), new DeleteRequest(null, null, same), OPTIONS);
+        Precondition uidPrecondition = new Precondition(Meta.of(existing.tree()).uid(), "");
+        deleter.delete(resourceTarget(existing.name()), new DeleteRequest(null, null, uidPrecondition), WRITE_OPTIONS);
     }
 
-    private ResourceTarget target(String name) {
+    private ResourceTarget resourceTarget(String name) {
         return ResourceTarget.of(servedVersion, "", name);
     }
 
-    private static String name(GroupVersion version) {
+    private static String apiServiceName(GroupVersion version) {
         return version.version() + "." + version.group();
     }
 
-    private static ObjectNode spec(GroupVersion version) {
+    private static ObjectNode desiredSpec(GroupVersion version) {
         return Json.object()
                 .put("group", version.group())
                 .put("version", version.version())

@@ -37,7 +37,7 @@ final class Crd {
     private final ObjectNode crd;
 
     /** Versions with identical schemas share one parsed schema. */
-    private final Map<ObjectNode, Schema> schemas = new HashMap<>();
+    private final Map<ObjectNode, Schema> parsedSchemas = new HashMap<>();
 
     Crd(CachedObject cachedObject) {
         this.cachedObject = cachedObject;
@@ -106,7 +106,7 @@ final class Crd {
         GroupVersionKind kind =
                 new GroupVersionKind(group(), version.name(), names.path("kind").asString(""));
         Schema schema = schema(version);
-        List<PrinterColumn> columns = columns(version);
+        List<PrinterColumn> columns = printerColumns(version);
         ResourceDefinition.Builder definition = ResourceDefinition.builder(kind, plural())
                 .singular(names.path("singular").asString(""))
                 .listKind(names.path("listKind").asString(""))
@@ -116,12 +116,12 @@ final class Crd {
                 .verbs(broken ? Set.of() : VERBS)
                 .customResource(true)
                 .schema(() -> schema)
-                .describedSchema(describedSchema(cachedObject, version.name()))
+                .schemaWithDescriptions(schemaWithDescriptions(cachedObject, version.name()))
                 .selectableFields(selectableFields(version))
-                .table(() -> TablePrinters.forCustomColumns(columns))
+                .tablePrinter(() -> TablePrinters.forCustomColumns(columns))
                 .requiresResourceVersion(true)
                 .deprecationWarning(deprecationWarning(version, kind));
-        if (hasStatus(version)) {
+        if (hasStatusSubresource(version)) {
             definition.subresource(new Subresource("status", kind, false, SUBRESOURCE_VERBS));
         }
         if (scalePaths(version) != null) {
@@ -132,11 +132,11 @@ final class Crd {
     }
 
     Schema schema(Version version) {
-        return schemas.computeIfAbsent(version.schema(), SharedSchemas::withoutDescriptions);
+        return parsedSchemas.computeIfAbsent(version.schema(), SharedSchemas::internWithoutDescriptions);
     }
 
     /** Returns a supplier that parses the schema from the stored bytes on each call and caches nothing. */
-    private static Supplier<Schema> describedSchema(CachedObject state, String version) {
+    private static Supplier<Schema> schemaWithDescriptions(CachedObject state, String version) {
         return () -> Schema.read(new Crd(state)
                 .versions().stream()
                         .filter(each -> each.name().equals(version))
@@ -146,7 +146,7 @@ final class Crd {
     }
 
     /** Returns the converter between all versions. */
-    VersionConverter versionConverter(WebhookClient client) {
+    VersionConverter createVersionConverter(WebhookClient client) {
         Map<String, Schema> byVersion = new HashMap<>();
         versions().forEach(version -> byVersion.put(apiVersion(version.name()), schema(version)));
         JsonNode conversion = crd.path("spec").path("conversion");
@@ -182,7 +182,7 @@ final class Crd {
      * Returns whether the names are accepted but the CRD cannot be established, because its conversion webhook cannot
      * be trusted.
      */
-    boolean isBroken() {
+    boolean hasInvalidCaBundle() {
         return Conditions.isTrue(crd, "NamesAccepted")
                 && Conditions.find(crd, "Established")
                         .path("reason")
@@ -190,7 +190,7 @@ final class Crd {
                         .equals("InvalidCABundle");
     }
 
-    static boolean hasStatus(Version version) {
+    static boolean hasStatusSubresource(Version version) {
         return version.json().path("subresources").has("status");
     }
 
@@ -214,7 +214,7 @@ final class Crd {
         return fields;
     }
 
-    private static List<PrinterColumn> columns(Version version) {
+    private static List<PrinterColumn> printerColumns(Version version) {
         List<PrinterColumn> columns = new ArrayList<>();
         for (JsonNode column : version.json().path("additionalPrinterColumns")) {
             columns.add(new PrinterColumn(

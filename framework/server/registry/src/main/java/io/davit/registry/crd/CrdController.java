@@ -56,40 +56,40 @@ public final class CrdController implements AutoCloseable {
     private static final Duration MIN_BACKOFF = Duration.ofMillis(100);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
     static final String CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io";
-    static final GroupVersionResource CRDS =
+    static final GroupVersionResource CRDS_RESOURCE =
             new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
 
     /** The field manager for the status of CRDs. */
-    private static final Manager MANAGER =
-            Manager.updater("kube-apiserver", CRDS.groupVersion().toString(), "status");
+    private static final Manager FIELD_MANAGER =
+            Manager.updater("kube-apiserver", CRDS_RESOURCE.groupVersion().toString(), "status");
 
     private final Clock clock;
-    private final StoredResource crds;
+    private final StoredResource crdStorage;
     private final ServedCrds servedCrds;
     private final CrdFinalizer finalizer;
-    private final RetryLoop loop = new RetryLoop("crd-life", this::runOnce, MIN_BACKOFF, MAX_BACKOFF);
+    private final RetryLoop retryLoop = new RetryLoop("crd-life", this::runOnce, MIN_BACKOFF, MAX_BACKOFF);
     private final SingleVersion crdVersion;
 
     /** The revision at which each CRD was last synced. Confined to the controller thread. */
     private final Map<String, Long> syncedRevisions = new HashMap<>();
 
-    private final ChangeSignal changes;
-    private final ApiServiceRegistration apiServices;
+    private final ChangeSignal changeSignal;
+    private final ApiServiceRegistration apiServiceRegistration;
 
     public CrdController(
             Store store, Catalog catalog, Writer writer, Deleter deleter, WebhookClient webhooks, Clock clock) {
-        ServedVersion crdVersion = catalog.find(CRDS);
+        ServedVersion crdVersion = catalog.find(CRDS_RESOURCE);
         if (crdVersion == null) {
             throw new IllegalStateException("CustomResourceDefinitions are not served");
         }
         this.clock = clock;
-        this.crds = crdVersion.stored();
-        this.servedCrds = new ServedCrds(store, catalog, crds, webhooks);
-        this.finalizer = new CrdFinalizer(deleter, servedCrds, loop::trigger);
-        this.changes = new ChangeSignal(crds.cache(), loop::trigger);
-        this.apiServices = new ApiServiceRegistration(catalog, writer, deleter, loop::trigger);
+        this.crdStorage = crdVersion.storage();
+        this.servedCrds = new ServedCrds(store, catalog, crdStorage, webhooks);
+        this.finalizer = new CrdFinalizer(deleter, servedCrds, retryLoop::trigger);
+        this.changeSignal = new ChangeSignal(crdStorage.cache(), retryLoop::trigger);
+        this.apiServiceRegistration = new ApiServiceRegistration(catalog, writer, deleter, retryLoop::trigger);
         this.crdVersion =
-                new SingleVersion(MANAGER.apiVersion(), crdVersion.codec().type(), FieldSet.ofFields("spec"));
+                new SingleVersion(FIELD_MANAGER.apiVersion(), crdVersion.codec().type(), FieldSet.ofFields("spec"));
     }
 
     /** Returns the hook that updates the served resources before a CRD update is acknowledged. */
@@ -110,20 +110,20 @@ public final class CrdController implements AutoCloseable {
     /** Serves the established CRDs and starts watching for changes. */
     public void start() {
         servedCrds.refresh();
-        loop.trigger();
+        retryLoop.trigger();
     }
 
     @Override
     public void close() {
-        loop.close();
-        changes.close();
-        apiServices.close();
+        retryLoop.close();
+        changeSignal.close();
+        apiServiceRegistration.close();
         servedCrds.close();
     }
 
     private boolean runOnce() {
-        finalizer.stopWaiting();
-        changes.acknowledge();
+        finalizer.closeWatchers();
+        changeSignal.acknowledge();
         servedCrds.refresh();
         boolean requeue = syncAll();
         servedCrds.refresh();
@@ -133,7 +133,7 @@ public final class CrdController implements AutoCloseable {
     private boolean syncApiServices() {
         Set<GroupVersion> versions = new HashSet<>();
         servedCrds.all().values().forEach(each -> versions.addAll(each.summary().servedVersions()));
-        return apiServices.sync(versions);
+        return apiServiceRegistration.sync(versions);
     }
 
     private boolean syncAll() {
@@ -166,7 +166,7 @@ public final class CrdController implements AutoCloseable {
         CrdSummary crdSummary = servedCrd.summary();
         ObjectNode crd = crdSummary.crd();
         if (crdSummary.isTerminating()) {
-            return Meta.of(crd).finalizers().contains(CLEANUP_FINALIZER) && cleanUp(servedCrd);
+            return Meta.of(crd).finalizers().contains(CLEANUP_FINALIZER) && finalizeCrd(servedCrd);
         }
         List<ObjectNode> sameGroup = all.stream()
                 .map(ServedCrd::summary)
@@ -175,7 +175,7 @@ public final class CrdController implements AutoCloseable {
                 .toList();
         NamesDecision names = NamesDecision.of(crd, sameGroup);
         ObjectNode next = crd.deepCopy();
-        status(next).set("acceptedNames", names.acceptedNames());
+        getOrCreateStatus(next).set("acceptedNames", names.acceptedNames());
         setCondition(next, names.namesAccepted());
         if (!Conditions.isTrue(crd, "Established")) {
             setCondition(next, establishedCondition(crd, names.established()));
@@ -204,7 +204,7 @@ public final class CrdController implements AutoCloseable {
     }
 
     /** Deletes the custom resources of a terminating CRD, and removes its finalizer when none remain. */
-    private boolean cleanUp(ServedCrd servedCrd) {
+    private boolean finalizeCrd(ServedCrd servedCrd) {
         CachedObject state = servedCrd.summary().cachedObject();
         ObjectNode crd = state.tree();
         if (Conditions.find(crd, "Terminating").path("reason").asString("").equals("InstanceDeletionPending")) {
@@ -243,7 +243,7 @@ public final class CrdController implements AutoCloseable {
         finalizers.remove(CLEANUP_FINALIZER);
         Meta.of(crd).finalizers(finalizers);
         if (finalizers.isEmpty()) {
-            crds.store().compareAndSet(state.key(), state.revision(), null);
+            crdStorage.store().compareAndSet(state.key(), state.revision(), null);
         } else {
             writeCrd(state, crd);
         }
@@ -252,11 +252,11 @@ public final class CrdController implements AutoCloseable {
 
     /** A conflict is resolved by the next sync, which the winning write triggers. */
     private void writeCrd(CachedObject state, ObjectNode next) {
-        ManagedFields.update(state.tree(), next, crdVersion, MANAGER, currentTimestamp());
-        crds.store().compareAndSet(state.key(), state.revision(), Json.bytes(StoredJson.inStorageOrder(next)));
+        ManagedFields.update(state.tree(), next, crdVersion, FIELD_MANAGER, currentTimestamp());
+        crdStorage.store().compareAndSet(state.key(), state.revision(), Json.bytes(StoredJson.inStorageOrder(next)));
     }
 
-    private static ObjectNode status(ObjectNode crd) {
+    private static ObjectNode getOrCreateStatus(ObjectNode crd) {
         return crd.get("status") instanceof ObjectNode existing ? existing : crd.putObject("status");
     }
 

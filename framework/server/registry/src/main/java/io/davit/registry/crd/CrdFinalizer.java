@@ -35,7 +35,7 @@ final class CrdFinalizer {
     }
 
     /** Stops the watch that {@link #deleteAll} started. */
-    void stopWaiting() {
+    void closeWatchers() {
         watchers.forEach(CacheWatcher::close);
         watchers.clear();
     }

@@ -21,24 +21,24 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record CrdSummary(CachedObject cachedObject, ObjectNode crd) {
 
-    static CrdSummary of(CachedObject state, ObjectNode whole) {
+    static CrdSummary of(CachedObject state, ObjectNode fullCrd) {
         ObjectNode crd = Json.object();
-        crd.set("metadata", whole.path("metadata").deepCopy());
+        crd.set("metadata", fullCrd.path("metadata").deepCopy());
         Meta.of(crd).node().remove("managedFields");
         ObjectNode spec = crd.putObject("spec");
         for (String part : List.of("group", "names", "conversion")) {
-            JsonNode value = whole.path("spec").get(part);
+            JsonNode value = fullCrd.path("spec").get(part);
             if (value != null) {
                 spec.set(part, value.deepCopy());
             }
         }
         ArrayNode versions = spec.putArray("versions");
-        whole.path("spec").path("versions").forEach(version -> {
+        fullCrd.path("spec").path("versions").forEach(version -> {
             ObjectNode entry = versions.addObject();
             entry.set("name", version.path("name"));
             entry.set("served", version.path("served"));
         });
-        if (whole.get("status") instanceof ObjectNode status) {
+        if (fullCrd.get("status") instanceof ObjectNode status) {
             crd.set("status", status.deepCopy());
         }
         return new CrdSummary(state, crd);

@@ -37,18 +37,18 @@ final class CustomResourceStrategy implements Strategy {
 
     private final GroupVersionKind kind;
     private final Schema schema;
-    private final boolean hasStatus;
+    private final boolean hasStatusSubresource;
     private final ScaleValidation scaleValidation;
 
     /** Compiled lazily, because many CRDs never have objects written. */
-    private final Lazy<@Nullable Rules> rules;
+    private final Lazy<@Nullable Rules> celRules;
 
     CustomResourceStrategy(ResourceDefinition definition, Schema schema, @Nullable ScalePaths scale) {
         this.kind = definition.kind();
         this.schema = schema;
-        this.hasStatus = definition.subresource("status") != null;
+        this.hasStatusSubresource = definition.subresource("status") != null;
         this.scaleValidation = new ScaleValidation(scale);
-        this.rules = new Lazy<>(() -> Rules.of(schema, true));
+        this.celRules = new Lazy<>(() -> Rules.of(schema, true));
     }
 
     @Override
@@ -58,7 +58,7 @@ final class CustomResourceStrategy implements Strategy {
 
     @Override
     public void prepareForCreate(ObjectNode object) {
-        if (hasStatus) {
+        if (hasStatusSubresource) {
             object.remove("status");
         }
         Meta.of(object).generation(1);
@@ -66,7 +66,7 @@ final class CustomResourceStrategy implements Strategy {
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        if (hasStatus) {
+        if (hasStatusSubresource) {
             Defaulting.copyField("status", object, old);
         }
         if (!generationFields(object).equals(generationFields(old))) {
@@ -76,10 +76,10 @@ final class CustomResourceStrategy implements Strategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        checkType(object);
+        requireMatchingTypeMeta(object);
         errors.addAll(Validator.validate(object, schema));
         scaleValidation.validate(object, errors);
-        Rules compiled = rules.get();
+        Rules compiled = celRules.get();
         if (compiled != null && !hasBlockingErrors(errors)) {
             compiled.check(FieldPath.root(), object, Budget.perObject(), errors);
         }
@@ -87,15 +87,15 @@ final class CustomResourceStrategy implements Strategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        checkType(object);
+        requireMatchingTypeMeta(object);
         Correlation change = Correlation.of(object, old, schema);
         errors.addAll(Validator.validateUpdate(object, old, change, schema));
         scaleValidation.validate(object, errors);
-        checkRules(object, old, change, errors);
+        validateCelRules(object, old, change, errors);
     }
 
-    private void checkRules(ObjectNode object, ObjectNode old, Correlation change, FieldErrors errors) {
-        Rules compiled = rules.get();
+    private void validateCelRules(ObjectNode object, ObjectNode old, Correlation change, FieldErrors errors) {
+        Rules compiled = celRules.get();
         if (compiled != null && !hasBlockingErrors(errors)) {
             compiled.checkUpdate(FieldPath.root(), object, old, change, Budget.perObject(), errors, errors::warn);
         }
@@ -115,11 +115,11 @@ final class CustomResourceStrategy implements Strategy {
 
     @Override
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-        FinalizerNames.check(object, old, warn);
+        FinalizerNames.warnIfUnqualified(object, old, warn);
     }
 
     /** Rejects an object of another kind or version under the kind that it declares, without reporting other errors. */
-    private void checkType(ObjectNode object) {
+    private void requireMatchingTypeMeta(ObjectNode object) {
         String apiVersion = object.path("apiVersion").asString("");
         String declaredKind = object.path("kind").asString("");
         FieldErrors errors = new FieldErrors();
@@ -142,7 +142,7 @@ final class CustomResourceStrategy implements Strategy {
 
     @Override
     public @Nullable Strategy subresource(String name) {
-        return name.equals("status") && hasStatus ? new StatusStrategy() : null;
+        return name.equals("status") && hasStatusSubresource ? new StatusStrategy() : null;
     }
 
     /**
@@ -153,7 +153,7 @@ final class CustomResourceStrategy implements Strategy {
         ObjectNode content = Json.object();
         object.properties().forEach(field -> {
             if (!field.getKey().equals("metadata")
-                    && !(hasStatus && field.getKey().equals("status"))) {
+                    && !(hasStatusSubresource && field.getKey().equals("status"))) {
                 content.set(field.getKey(), field.getValue());
             }
         });
@@ -195,11 +195,11 @@ final class CustomResourceStrategy implements Strategy {
 
         @Override
         public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-            checkType(object);
+            requireMatchingTypeMeta(object);
             Correlation change = Correlation.of(object, old, schema);
             errors.addAll(Validator.validateStatusUpdate(object, old, change, schema));
             scaleValidation.validateStatus(object, errors);
-            checkRules(object, old, change, errors);
+            validateCelRules(object, old, change, errors);
         }
 
         @Override

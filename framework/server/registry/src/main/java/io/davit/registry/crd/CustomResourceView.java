@@ -36,7 +36,7 @@ final class CustomResourceView implements ObjectView {
 
     @Override
     public byte[] renderCached(CachedObject object) {
-        return object.isShownAsStored(this)
+        return object.isServedAsStored(this)
                 ? object.json()
                 : renderAll(List.of(object)).getFirst();
     }
@@ -47,7 +47,7 @@ final class CustomResourceView implements ObjectView {
         List<Integer> missing = new ArrayList<>();
         for (int i = 0; i < objects.size(); i++) {
             CachedObject object = objects.get(i);
-            if (!object.isShownAsStored(this)) {
+            if (!object.isServedAsStored(this)) {
                 byte[] cached = renderCache.get(object, this);
                 if (cached == null) {
                     missing.add(i);
@@ -72,7 +72,7 @@ final class CustomResourceView implements ObjectView {
             CachedObject object = objects.get(indexes.get(i));
             byte[] rendered = Json.bytes(converted.get(i));
             if (Arrays.equals(rendered, object.json())) {
-                object.setShownAsStored(this);
+                object.markServedAsStored(this);
             } else {
                 renderCache.put(object, this, rendered);
                 into.replace(indexes.get(i), rendered);

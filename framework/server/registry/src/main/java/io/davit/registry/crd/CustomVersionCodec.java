@@ -32,43 +32,44 @@ import tools.jackson.databind.node.ObjectNode;
 /** The codec for one version of a custom resource. Its working form is the served version. */
 final class CustomVersionCodec implements VersionCodec {
 
-    private static final Schema EMPTY = Schema.read(Json.object());
+    private static final Schema EMPTY_SCHEMA = Schema.read(Json.object());
 
-    private static final Schema OBJECT_META = objectMeta();
+    private static final Schema OBJECT_META_SCHEMA = loadObjectMetaSchema();
 
     private final ResourceDefinition definition;
     private final Schema schema;
     private final VersionConverter converter;
-    private final @Nullable ScalePaths scale;
+    private final @Nullable ScalePaths scalePaths;
     private final Strategy strategy;
     private final ObjectView view;
 
     CustomVersionCodec(
             ResourceDefinition definition,
             VersionConverter converter,
-            @Nullable ScalePaths scale,
+            @Nullable ScalePaths scalePaths,
             RenderCache renderCache) {
         this.definition = definition;
         this.schema = definition.schema();
         this.converter = converter;
-        this.scale = scale;
-        this.strategy = new CustomResourceStrategy(definition, schema, scale);
+        this.scalePaths = scalePaths;
+        this.strategy = new CustomResourceStrategy(definition, schema, scalePaths);
         this.view = new CustomResourceView(converter, definition.kind().apiVersion(), renderCache);
     }
 
-    private static Schema objectMeta() {
-        Schema any = BuiltInSchemas.schemaFor(new GroupVersionKind("meta.k8s.io", "v1", "PartialObjectMetadata"));
-        return Objects.requireNonNull(any.property("metadata"), "a schema of metadata");
+    private static Schema loadObjectMetaSchema() {
+        Schema partialObjectSchema =
+                BuiltInSchemas.schemaFor(new GroupVersionKind("meta.k8s.io", "v1", "PartialObjectMetadata"));
+        return Objects.requireNonNull(partialObjectSchema.property("metadata"), "a schema of metadata");
     }
 
     @Override
     public Decoded decode(Body body) {
         return switch (body.format()) {
-            case JSON -> fromJson(body.bytes());
+            case JSON -> decodeJson(body.bytes());
             case YAML -> {
                 try {
                     YamlBody document = YamlBody.read(body.bytes());
-                    yield decode(document.root(), document.problems(), body.bytes());
+                    yield decode(document.root(), document.strictErrors(), body.bytes());
                 } catch (YamlBody.InvalidYamlException e) {
                     throw KindCodec.unrecognizedKindError(definition.kind(), e.message(), body.bytes());
                 }
@@ -94,7 +95,7 @@ final class CustomVersionCodec implements VersionCodec {
         return toDecoded(
                 object,
                 List.of(),
-                apiVersion.equals(definition.kind().apiVersion()) ? schema : EMPTY,
+                apiVersion.equals(definition.kind().apiVersion()) ? schema : EMPTY_SCHEMA,
                 definition.kind());
     }
 
@@ -114,7 +115,7 @@ final class CustomVersionCodec implements VersionCodec {
         return Decoded.withoutErrors(object);
     }
 
-    private Decoded fromJson(byte[] bytes) {
+    private Decoded decodeJson(byte[] bytes) {
         JsonDocument document = KindCodec.parseDocument(definition.kind(), bytes);
         List<String> duplicates = document.duplicates().stream()
                 .map(path -> "duplicate field \"" + path + "\"")
@@ -123,7 +124,7 @@ final class CustomVersionCodec implements VersionCodec {
     }
 
     private Decoded decode(JsonNode root, List<String> problems, byte[] body) {
-        GroupVersionKind kind = KindCodec.declaredKind(definition.kind(), root, body);
+        GroupVersionKind kind = KindCodec.readDeclaredKind(definition.kind(), root, body);
         if (!(root instanceof ObjectNode object) || kind.kind().isEmpty()) {
             throw missingFieldError("Kind", body);
         }
@@ -159,8 +160,9 @@ final class CustomVersionCodec implements VersionCodec {
             }
             Defaulter.dropNulls(object, pruningSchema);
         }
-        io.davit.kinds.codec.Decoded words = new io.davit.kinds.codec.Decoded(object, definition.kind(), all);
-        return new Decoded(object, words.warnings(), words.strictError());
+        io.davit.kinds.codec.DecodedObject decodedWithProblems =
+                new io.davit.kinds.codec.DecodedObject(object, definition.kind(), all);
+        return new Decoded(object, decodedWithProblems.warnings(), decodedWithProblems.strictErrorMessage());
     }
 
     /** Decodes the metadata like that of a built-in kind, since it is the same for all kinds. */
@@ -170,8 +172,8 @@ final class CustomVersionCodec implements VersionCodec {
             return;
         }
         try {
-            MetadataCodec.Metadata read = MetadataCodec.decode(sent);
-            problems.addAll(read.problems());
+            MetadataCodec.DecodedMetadata read = MetadataCodec.decode(sent);
+            problems.addAll(read.strictErrors());
             object.set("metadata", read.metadata());
         } catch (ApiException e) {
             throw KindCodec.decodeError(kind, definition.kind(), e.message());
@@ -247,11 +249,11 @@ final class CustomVersionCodec implements VersionCodec {
 
     @Override
     public Type type() {
-        return Type.custom(schema, OBJECT_META, !converter.prunesUnknownFields());
+        return Type.custom(schema, OBJECT_META_SCHEMA, !converter.prunesUnknownFields());
     }
 
     @Override
     public @Nullable ScalePaths scalePaths() {
-        return scale;
+        return scalePaths;
     }
 }

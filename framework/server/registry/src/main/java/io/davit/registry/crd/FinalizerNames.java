@@ -18,7 +18,7 @@ final class FinalizerNames {
 
     private FinalizerNames() {}
 
-    static void check(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    static void warnIfUnqualified(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Set<String> added = new TreeSet<>(Meta.of(object).finalizers());
         if (old != null) {
             Meta.of(old).finalizers().forEach(added::remove);

@@ -57,22 +57,22 @@ final class ScaleValidation {
     }
 
     private static @Nullable JsonNode find(ObjectNode object, List<String> path, Object empty, FieldErrors errors) {
-        JsonNode at = object;
+        JsonNode node = object;
         for (int i = 0; i < path.size(); i++) {
-            if (!(at instanceof ObjectNode map)) {
+            if (!(node instanceof ObjectNode map)) {
                 errors.invalid(
                         toFieldPath(path),
                         empty,
-                        wrongTypeMessage(path.subList(0, i + 1), at, "map[string]interface{}"));
+                        wrongTypeMessage(path.subList(0, i + 1), node, "map[string]interface{}"));
                 return null;
             }
             JsonNode next = map.get(path.get(i));
             if (next == null || (next.isNull() && i < path.size() - 1)) {
                 return null;
             }
-            at = next;
+            node = next;
         }
-        return at;
+        return node;
     }
 
     private static FieldPath toFieldPath(List<String> path) {
@@ -81,19 +81,20 @@ final class ScaleValidation {
 
     /** Returns upstream's error message. */
     private static String wrongTypeMessage(List<String> path, JsonNode value, String expected) {
-        return "." + String.join(".", path) + " accessor error: " + format(value) + " is of the type "
+        return "." + String.join(".", path) + " accessor error: " + formatGoValue(value) + " is of the type "
                 + GoType.nameOf(value) + ", expected " + expected;
     }
 
     /** A value as Go prints it. */
-    private static String format(JsonNode value) {
+    private static String formatGoValue(JsonNode value) {
         return switch (value.getNodeType()) {
             case OBJECT ->
                 value.propertyStream()
                         .sorted(Map.Entry.comparingByKey())
-                        .map(member -> member.getKey() + ":" + format(member.getValue()))
+                        .map(member -> member.getKey() + ":" + formatGoValue(member.getValue()))
                         .collect(Collectors.joining(" ", "map[", "]"));
-            case ARRAY -> value.valueStream().map(ScaleValidation::format).collect(Collectors.joining(" ", "[", "]"));
+            case ARRAY ->
+                value.valueStream().map(ScaleValidation::formatGoValue).collect(Collectors.joining(" ", "[", "]"));
             case STRING -> value.stringValue();
             case NUMBER -> GoNumber.text(value);
             case NULL -> "<nil>";

@@ -25,71 +25,71 @@ final class ServedCrds {
 
     private final Store store;
     private final Catalog catalog;
-    private final StoredResource crds;
-    private final WebhookClient webhooks;
+    private final StoredResource crdStorage;
+    private final WebhookClient webhookClient;
     private final RenderCache renderCache = RenderCache.create();
-    private volatile Map<String, ServedCrd> entries = Map.of();
+    private volatile Map<String, ServedCrd> crdsByName = Map.of();
 
     /** The cache's change count at the last refresh. */
-    private volatile long changesSeen = -1;
+    private volatile long lastChangeCount = -1;
 
-    ServedCrds(Store store, Catalog catalog, StoredResource crds, WebhookClient webhooks) {
+    ServedCrds(Store store, Catalog catalog, StoredResource crdStorage, WebhookClient webhookClient) {
         this.store = store;
         this.catalog = catalog;
-        this.crds = crds;
-        this.webhooks = webhooks;
+        this.crdStorage = crdStorage;
+        this.webhookClient = webhookClient;
     }
 
     /** Returns the CRDs by name, as of the last {@link #refresh}. */
     Map<String, ServedCrd> all() {
-        return entries;
+        return crdsByName;
     }
 
     /** Updates the catalog if a CRD has changed since the last refresh. */
     void refreshIfChanged() {
-        if (crds.cache().changeCount() != changesSeen) {
+        if (crdStorage.cache().changeCount() != lastChangeCount) {
             refresh();
         }
     }
 
     /** Updates the catalog from the stored CRDs. */
     synchronized void refresh() {
-        long changes = crds.cache().changeCount();
-        Map<String, ServedCrd> now = new HashMap<>();
-        WatchCache.Snapshot stored = crds.cache().list(crds.prefix());
+        long changes = crdStorage.cache().changeCount();
+        Map<String, ServedCrd> updated = new HashMap<>();
+        WatchCache.Snapshot stored = crdStorage.cache().list(crdStorage.prefix());
         for (CachedObject state : stored.objects()) {
-            ServedCrd before = entries.get(state.name());
-            boolean unread = before == null || before.summary.cachedObject().revision() != state.revision();
-            now.put(state.name(), unread ? read(state, before) : before);
+            ServedCrd before = crdsByName.get(state.name());
+            boolean changed = before == null || before.summary.cachedObject().revision() != state.revision();
+            updated.put(state.name(), changed ? parseCrd(state, before) : before);
         }
-        Set<ServedVersion> removed = servedVersions(entries);
-        Set<ServedVersion> added = servedVersions(now);
-        Set<StoredResource> left = storedResources(entries);
-        removed.removeAll(servedVersions(now));
-        added.removeAll(servedVersions(entries));
-        left.removeAll(storedResources(now));
-        entries = Map.copyOf(now);
-        added.forEach(each -> each.stored().registerVersion(each));
+        Set<ServedVersion> removed = servedVersions(crdsByName);
+        Set<ServedVersion> added = servedVersions(updated);
+        Set<StoredResource> obsolete = storedResources(crdsByName);
+        removed.removeAll(servedVersions(updated));
+        added.removeAll(servedVersions(crdsByName));
+        obsolete.removeAll(storedResources(updated));
+        crdsByName = Map.copyOf(updated);
+        added.forEach(each -> each.storage().registerVersion(each));
         if (!removed.isEmpty() || !added.isEmpty()) {
-            catalog.change(all -> {
+            catalog.update(all -> {
                 all.values().removeIf(removed::contains);
                 added.forEach(each -> all.put(each.definition().resource(), each));
                 return all;
             });
         }
-        changesSeen = changes;
-        left.forEach(storedResource -> storedResource.closeAfter(stored.revision()));
+        lastChangeCount = changes;
+        obsolete.forEach(storedResource -> storedResource.closeAfterRevision(stored.revision()));
         // watches of a terminating CRD stay open to see its objects being deleted
-        entries.values().stream()
+        crdsByName.values().stream()
                 .filter(each -> !each.summary.isTerminating())
                 .filter(each -> each.versions.stream().anyMatch(added::contains)
                         || each.storedResource != null
-                                && removed.stream().anyMatch(old -> old.stored() == each.storedResource))
+                                && removed.stream().anyMatch(old -> old.storage() == each.storedResource))
                 .forEach(ServedCrd::restartWatches);
     }
 
     /** Parses a new or changed CRD. The served versions are reused if the change does not affect them. */
-    private ServedCrd read(CachedObject state, @Nullable ServedCrd before) {
+    private ServedCrd parseCrd(CachedObject state, @Nullable ServedCrd before) {
         CrdSummary crdSummary = CrdSummary.of(state, state.tree());
         if (before == null || !before.summary.uid().equals(crdSummary.uid())) {
             return toServedCrd(crdSummary, new Crd(state), null);
@@ -100,17 +100,17 @@ final class ServedCrds {
     }
 
     private ServedCrd toServedCrd(CrdSummary crdSummary, Crd crd, @Nullable StoredResource existing) {
-        boolean broken = crd.isBroken();
+        boolean broken = crd.hasInvalidCaBundle();
         if (!crd.isServed() && !broken) {
             return new ServedCrd(crdSummary, existing, List.of());
         }
-        StoredResource storedResource = existing == null ? storedResource(crd) : existing;
-        return new ServedCrd(crdSummary, storedResource, servedVersions(crd, storedResource, broken));
+        StoredResource storedResource = existing == null ? createStoredResource(crd) : existing;
+        return new ServedCrd(crdSummary, storedResource, createServedVersions(crd, storedResource, broken));
     }
 
     /** A broken CRD has routes, but they allow no verbs. */
-    private List<ServedVersion> servedVersions(Crd crd, StoredResource storedResource, boolean broken) {
-        VersionConverter converter = crd.versionConverter(webhooks);
+    private List<ServedVersion> createServedVersions(Crd crd, StoredResource storedResource, boolean broken) {
+        VersionConverter converter = crd.createVersionConverter(webhookClient);
         List<ServedVersion> all = new ArrayList<>();
         for (Crd.Version version : crd.versions()) {
             if (version.isServed()) {
@@ -138,7 +138,7 @@ final class ServedCrds {
         return all;
     }
 
-    private StoredResource storedResource(Crd crd) {
+    private StoredResource createStoredResource(Crd crd) {
         String prefix = "/registry/" + crd.group() + "/" + crd.plural() + "/";
         return new StoredResource(store, new GroupResource(crd.group(), crd.plural()), prefix, crd.namespaced());
     }
@@ -149,7 +149,7 @@ final class ServedCrds {
     }
 
     void close() {
-        storedResources(entries).forEach(StoredResource::close);
+        storedResources(crdsByName).forEach(StoredResource::close);
     }
 
     /**

@@ -21,40 +21,40 @@ final class SharedSchemas {
 
     private SharedSchemas() {}
 
-    static Schema withoutDescriptions(ObjectNode schema) {
+    static Schema internWithoutDescriptions(ObjectNode schema) {
         ObjectNode plain = Json.object();
-        Map<JsonNode, Schema> parts = new IdentityHashMap<>();
+        Map<JsonNode, Schema> subschemas = new IdentityHashMap<>();
         schema.forEachEntry((keyword, value) -> {
             switch (keyword) {
                 case "description" -> {}
-                case "items", "additionalProperties" -> plain.set(keyword, internSubschema(value, parts));
+                case "items", "additionalProperties" -> plain.set(keyword, internSubschema(value, subschemas));
                 case "properties" -> {
                     ObjectNode properties = plain.putObject(keyword);
-                    value.forEachEntry((name, property) -> properties.set(name, internSubschema(property, parts)));
+                    value.forEachEntry((name, property) -> properties.set(name, internSubschema(property, subschemas)));
                 }
                 default -> plain.set(keyword, value);
             }
         });
-        return intern(plain, parts);
+        return intern(plain, subschemas);
     }
 
     /** Returns the interned JSON of a subschema, and adds its schema to {@code parts}. */
-    private static JsonNode internSubschema(JsonNode value, Map<JsonNode, Schema> parts) {
+    private static JsonNode internSubschema(JsonNode value, Map<JsonNode, Schema> subschemas) {
         if (!(value instanceof ObjectNode json)) {
             return value;
         }
-        Schema schema = withoutDescriptions(json);
-        parts.put(schema.source(), schema);
+        Schema schema = internWithoutDescriptions(json);
+        subschemas.put(schema.source(), schema);
         return schema.source();
     }
 
-    private static synchronized Schema intern(ObjectNode json, Map<JsonNode, Schema> parts) {
+    private static synchronized Schema intern(ObjectNode json, Map<JsonNode, Schema> subschemas) {
         WeakReference<Schema> reference = CACHE.get(json);
         Schema cached = reference == null ? null : reference.get();
         if (cached != null) {
             return cached;
         }
-        Schema schema = Schema.read(json, part -> Objects.requireNonNull(parts.get(part)));
+        Schema schema = Schema.read(json, part -> Objects.requireNonNull(subschemas.get(part)));
         CACHE.remove(json); // put alone would keep the old key, which is about to be garbage-collected
         CACHE.put(json, new WeakReference<>(schema));
         return schema;

@@ -17,20 +17,20 @@ import java.util.WeakHashMap;
 /** Rejects creating custom resources while their CRD is terminating. */
 public final class TerminatingCrdAdmission implements AdmissionPlugin {
 
-    private static final GroupVersionResource CRDS =
+    private static final GroupVersionResource CRDS_RESOURCE =
             new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
 
-    private final StoredResource crds;
+    private final StoredResource crdStorage;
 
     /** Cached per CRD revision, because CRDs are too large to parse for each create. */
-    private final Map<CachedObject, Boolean> terminating = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<CachedObject, Boolean> terminatingByCrd = Collections.synchronizedMap(new WeakHashMap<>());
 
     public TerminatingCrdAdmission(Catalog catalog) {
-        ServedVersion servedVersion = catalog.find(CRDS);
+        ServedVersion servedVersion = catalog.find(CRDS_RESOURCE);
         if (servedVersion == null) {
             throw new IllegalStateException("CustomResourceDefinitions are not served");
         }
-        this.crds = servedVersion.stored();
+        this.crdStorage = servedVersion.storage();
     }
 
     @Override
@@ -50,9 +50,10 @@ public final class TerminatingCrdAdmission implements AdmissionPlugin {
                 || !servedVersion.definition().isCustomResource()) {
             return;
         }
-        CachedObject crd =
-                crds.cache().get(crds.key("", servedVersion.groupResource().toString()));
-        if (crd != null && terminating.computeIfAbsent(crd, TerminatingCrdAdmission::isTerminating)) {
+        CachedObject crd = crdStorage
+                .cache()
+                .get(crdStorage.key("", servedVersion.groupResource().toString()));
+        if (crd != null && terminatingByCrd.computeIfAbsent(crd, TerminatingCrdAdmission::isTerminating)) {
             throw ApiException.forbidden(
                     servedVersion.groupResource(),
                     attributes.target().name(),

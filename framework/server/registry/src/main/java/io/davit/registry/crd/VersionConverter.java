@@ -13,17 +13,20 @@ import tools.jackson.databind.node.ObjectNode;
  * Converts custom resources between the stored and served versions of a CRD. Changes to their content are delegated to
  * a {@link Conversion}, such as {@link WebhookConversion}.
  *
- * @param schemas the schemas by apiVersion, including versions that are not served
+ * @param schemasByApiVersion the schemas by apiVersion, including versions that are not served
  * @param storageVersion the current storage apiVersion; older objects may be stored in others
  * @param prunesUnknownFields whether unknown fields are pruned
  */
 record VersionConverter(
-        Map<String, Schema> schemas, String storageVersion, boolean prunesUnknownFields, Conversion conversion) {
+        Map<String, Schema> schemasByApiVersion,
+        String storageVersion,
+        boolean prunesUnknownFields,
+        Conversion conversion) {
 
-    private static final Schema EMPTY = Schema.read(Json.object());
+    private static final Schema EMPTY_SCHEMA = Schema.read(Json.object());
 
     Schema schema(String apiVersion) {
-        return schemas.getOrDefault(apiVersion, EMPTY);
+        return schemasByApiVersion.getOrDefault(apiVersion, EMPTY_SCHEMA);
     }
 
     /**
@@ -32,7 +35,7 @@ record VersionConverter(
      */
     List<ObjectNode> fromStored(List<ObjectNode> objects, String apiVersion) {
         for (ObjectNode object : objects) {
-            Schema schema = schemas.get(apiVersion(object));
+            Schema schema = schemasByApiVersion.get(apiVersionOf(object));
             if (schema != null) {
                 prune(object, schema);
                 Defaulter.apply(object, schema);
@@ -47,7 +50,7 @@ record VersionConverter(
 
     /** Converts an object to another version, without pruning or defaulting. */
     ObjectNode toVersion(ObjectNode object, String apiVersion) {
-        return apiVersion(object).equals(apiVersion)
+        return apiVersionOf(object).equals(apiVersion)
                 ? object
                 : conversion.convert(List.of(object), apiVersion).getFirst();
     }
@@ -57,7 +60,7 @@ record VersionConverter(
         List<Integer> indexes = new ArrayList<>();
         List<ObjectNode> others = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
-            if (!apiVersion(all.get(i)).equals(apiVersion)) {
+            if (!apiVersionOf(all.get(i)).equals(apiVersion)) {
                 indexes.add(i);
                 others.add(all.get(i));
             }
@@ -78,7 +81,7 @@ record VersionConverter(
         }
     }
 
-    private static String apiVersion(ObjectNode object) {
+    private static String apiVersionOf(ObjectNode object) {
         return object.path("apiVersion").asString("");
     }
 }

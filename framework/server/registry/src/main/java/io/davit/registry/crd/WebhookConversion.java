@@ -32,9 +32,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class WebhookConversion implements Conversion {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final String GROUP = "apiextensions.k8s.io";
-    private static final List<String> SUPPORTED_VERSIONS = List.of("v1", "v1beta1");
+    private static final Duration WEBHOOK_TIMEOUT = Duration.ofSeconds(30);
+    private static final String API_GROUP = "apiextensions.k8s.io";
+    private static final List<String> SUPPORTED_REVIEW_VERSIONS = List.of("v1", "v1beta1");
     private static final int BATCH_SIZE = 500;
 
     private final WebhookClient client;
@@ -43,10 +43,10 @@ final class WebhookConversion implements Conversion {
 
     WebhookConversion(WebhookClient client, JsonNode webhook) {
         this.client = client;
-        this.endpoint = WebhookEndpoint.read(webhook.path("clientConfig"));
+        this.endpoint = WebhookEndpoint.fromClientConfig(webhook.path("clientConfig"));
         this.reviewVersions = webhook.path("conversionReviewVersions").values().stream()
                 .map(version -> version.asString(""))
-                .filter(SUPPORTED_VERSIONS::contains)
+                .filter(SUPPORTED_REVIEW_VERSIONS::contains)
                 .toList();
     }
 
@@ -69,19 +69,19 @@ final class WebhookConversion implements Conversion {
         Call call = new Call(objects, apiVersion);
         String version = reviewVersions.isEmpty() ? "" : reviewVersions.getFirst();
         if (version.isEmpty()) {
-            throw failure("no supported conversion review versions");
+            throw conversionError("no supported conversion review versions");
         }
         String uid = UUID.randomUUID().toString();
         ObjectNode response;
         try {
-            response = client.call(endpoint, call.buildReview(version, uid), TIMEOUT);
+            response = client.call(endpoint, call.buildReview(version, uid), WEBHOOK_TIMEOUT);
         } catch (WebhookCallException e) {
             throw call.conversionFailure(e.message());
         }
         return call.readConvertedObjects(call.extractConvertedObjects(response, version, uid));
     }
 
-    private static ApiException failure(String message) {
+    private static ApiException conversionError(String message) {
         return new ApiException(Reason.UNKNOWN, message);
     }
 
@@ -89,7 +89,8 @@ final class WebhookConversion implements Conversion {
     private record Call(List<ObjectNode> objects, String apiVersion) {
 
         ObjectNode buildReview(String version, String uid) {
-            ObjectNode review = Json.object().put("kind", "ConversionReview").put("apiVersion", GROUP + "/" + version);
+            ObjectNode review =
+                    Json.object().put("kind", "ConversionReview").put("apiVersion", API_GROUP + "/" + version);
             ArrayNode list = review.putObject("request")
                     .put("uid", uid)
                     .put("desiredAPIVersion", apiVersion)
@@ -102,7 +103,7 @@ final class WebhookConversion implements Conversion {
         JsonNode extractConvertedObjects(ObjectNode review, String version, String uid) {
             JsonNode response = review.path("response");
             if (version.equals("v1")) {
-                String expected = GROUP + "/v1, Kind=ConversionReview";
+                String expected = API_GROUP + "/v1, Kind=ConversionReview";
                 String actual = formatGvk(review);
                 if (!actual.equals(expected)) {
                     throw conversionFailure("expected webhook response of " + expected + ", got " + actual);
@@ -128,7 +129,7 @@ final class WebhookConversion implements Conversion {
 
         List<ObjectNode> readConvertedObjects(JsonNode converted) {
             if (converted.size() != objects.size()) {
-                throw failure("conversion webhook for " + describeKind() + " returned " + converted.size()
+                throw conversionError("conversion webhook for " + describeKind() + " returned " + converted.size()
                         + " objects, expected " + objects.size());
             }
             List<ObjectNode> all = new ArrayList<>(objects.size());
@@ -140,19 +141,21 @@ final class WebhookConversion implements Conversion {
 
         private ObjectNode validateConverted(int index, JsonNode converted) {
             ObjectNode original = objects.get(index);
-            String at = "conversion webhook for " + formatGvk(original) + " returned invalid object at index " + index
-                    + ": ";
+            String messagePrefix = "conversion webhook for " + formatGvk(original)
+                    + " returned invalid object at index " + index + ": ";
             if (!(converted instanceof ObjectNode object)) {
-                throw failure(at + "not a JSON object");
+                throw conversionError(messagePrefix + "not a JSON object");
             }
             String version = object.path("apiVersion").asString("");
             if (!version.equals(apiVersion)) {
-                throw failure(at + "invalid groupVersion (expected " + apiVersion + ", received " + version + ")");
+                throw conversionError(
+                        messagePrefix + "invalid groupVersion (expected " + apiVersion + ", received " + version + ")");
             }
             String expected = original.path("kind").asString("");
             String actual = object.path("kind").asString("");
             if (!actual.equals(expected)) {
-                throw failure(at + "invalid kind (expected " + expected + ", received " + actual + ")");
+                throw conversionError(
+                        messagePrefix + "invalid kind (expected " + expected + ", received " + actual + ")");
             }
             Meta before = Meta.of(original);
             JsonNode metadata = object.path("metadata");
@@ -166,7 +169,7 @@ final class WebhookConversion implements Conversion {
             requireUnchanged(original, "UID", before.uid(), metadata.path("uid").asString(""));
             String problem = restoreMetadata(original, object);
             if (problem != null) {
-                throw failure(
+                throw conversionError(
                         "conversion webhook for " + formatGvk(original) + " returned invalid metadata: " + problem);
             }
             return object;
@@ -174,13 +177,13 @@ final class WebhookConversion implements Conversion {
 
         private static void requireUnchanged(ObjectNode original, String field, String expected, String actual) {
             if (!expected.equals(actual)) {
-                throw failure("conversion webhook for " + formatGvk(original)
+                throw conversionError("conversion webhook for " + formatGvk(original)
                         + " returned invalid object: must have the same " + field + ": " + expected + " != " + actual);
             }
         }
 
         ApiException conversionFailure(String reason) {
-            return failure("conversion webhook for " + describeKind() + " failed: " + reason);
+            return conversionError("conversion webhook for " + describeKind() + " failed: " + reason);
         }
 
         private String describeKind() {
@@ -217,7 +220,7 @@ final class WebhookConversion implements Conversion {
             if (!(values instanceof ObjectNode map)) {
                 return "invalid metadata." + field + " of type " + GoType.nameOf(values) + " in converted object";
             }
-            String problem = Json.same(map, metadata.path(field)) ? null : problem(field, map);
+            String problem = Json.same(map, metadata.path(field)) ? null : validateLabelsOrAnnotations(field, map);
             if (problem != null) {
                 return problem;
             }
@@ -227,20 +230,20 @@ final class WebhookConversion implements Conversion {
         return null;
     }
 
-    private static @Nullable String problem(String field, ObjectNode map) {
-        Map<String, String> texts = new HashMap<>();
+    private static @Nullable String validateLabelsOrAnnotations(String field, ObjectNode map) {
+        Map<String, String> values = new HashMap<>();
         for (Map.Entry<String, JsonNode> entry : map.properties()) {
             if (!entry.getValue().isString()) {
                 return "metadata." + field + "[" + entry.getKey() + "] must be a string, but is "
                         + GoType.nameOf(entry.getValue()) + " in converted object";
             }
-            texts.put(entry.getKey(), entry.getValue().stringValue());
+            values.put(entry.getKey(), entry.getValue().stringValue());
         }
         FieldErrors errors = new FieldErrors();
         if (field.equals("labels")) {
-            ObjectMetaValidation.validateLabels(texts, FieldPath.of("metadata", "labels"), errors);
+            ObjectMetaValidation.validateLabels(values, FieldPath.of("metadata", "labels"), errors);
         } else {
-            ObjectMetaValidation.validateAnnotations(texts, FieldPath.of("metadata", "annotation"), errors);
+            ObjectMetaValidation.validateAnnotations(values, FieldPath.of("metadata", "annotation"), errors);
         }
         return errors.isEmpty() ? null : formatCauses(errors.causes());
     }

@@ -31,13 +31,13 @@ public final class EventExpiry implements AutoCloseable {
     public static final Duration DEFAULT_TTL = Duration.ofHours(1);
 
     private static final Logger LOG = System.getLogger(EventExpiry.class.getName());
-    private static final GroupVersionResource EVENTS = new GroupVersionResource("", "v1", "events");
+    private static final GroupVersionResource EVENTS_RESOURCE = new GroupVersionResource("", "v1", "events");
     private static final Duration MAX_SWEEP_INTERVAL = Duration.ofMinutes(1);
 
     /** Delays the first sweep, to keep it out of startup. */
     private static final Duration INITIAL_DELAY = Duration.ofSeconds(5);
 
-    private final StoredResource events;
+    private final StoredResource eventStorage;
     private final Duration ttl;
     private final Clock clock;
     private final ExpiryStart expiryStart;
@@ -45,19 +45,19 @@ public final class EventExpiry implements AutoCloseable {
             Thread.ofPlatform().name("event-expiry").daemon().factory());
 
     /** The Events seen in the previous sweep, by key. Used by one sweep at a time. */
-    private Map<String, ObservedEvent> observed = new HashMap<>();
+    private Map<String, ObservedEvent> observedByKey = new HashMap<>();
 
-    private boolean swept;
+    private boolean hasSwept;
 
     /** A revision of an Event, and the latest time at which it can have been written. */
     private record ObservedEvent(long revision, Instant writeTime) {}
 
     private EventExpiry(Store store, Catalog catalog, Duration ttl, Clock clock) {
-        ServedVersion servedVersion = catalog.require(EVENTS);
-        this.events = servedVersion.stored();
+        ServedVersion servedVersion = catalog.require(EVENTS_RESOURCE);
+        this.eventStorage = servedVersion.storage();
         this.ttl = ttl;
         this.clock = clock;
-        this.expiryStart = ExpiryStart.of(store, clock.instant());
+        this.expiryStart = ExpiryStart.loadOrCreate(store, clock.instant());
     }
 
     /**
@@ -94,20 +94,21 @@ public final class EventExpiry implements AutoCloseable {
     synchronized void sweep() {
         Instant now = clock.instant();
         Map<String, ObservedEvent> existing = new HashMap<>();
-        for (CachedObject event : events.cache().list(events.prefix()).objects()) {
-            ObservedEvent before = observed.get(event.key());
+        for (CachedObject event :
+                eventStorage.cache().list(eventStorage.prefix()).objects()) {
+            ObservedEvent before = observedByKey.get(event.key());
             ObservedEvent state = before != null && before.revision == event.revision()
                     ? before
-                    : new ObservedEvent(event.revision(), swept ? now : estimateWriteTime(event, now));
+                    : new ObservedEvent(event.revision(), hasSwept ? now : estimateWriteTime(event, now));
             if (state.writeTime.plus(ttl).isAfter(now)) {
                 existing.put(event.key(), state);
             } else {
                 // an Event that was updated concurrently is kept
-                events.store().compareAndSet(event.key(), event.revision(), null);
+                eventStorage.store().compareAndSet(event.key(), event.revision(), null);
             }
         }
-        observed = existing;
-        swept = true;
+        observedByKey = existing;
+        hasSwept = true;
     }
 
     /** Estimates the write time of an Event that predates this process from its timestamps. */

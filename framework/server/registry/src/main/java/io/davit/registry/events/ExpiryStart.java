@@ -13,14 +13,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record ExpiryStart(Instant time, long revision) {
 
-    private static final String KEY = "/registry/davit/events-expire";
+    private static final String STORAGE_KEY = "/registry/davit/events-expire";
 
     /** Reads the record from the store, creating it if it is missing. */
-    static ExpiryStart of(Store store, Instant now) {
-        if (store.get(KEY).isEmpty()) {
-            store.compareAndSet(KEY, 0, Json.bytes(Json.object().put("since", now.toString())));
+    static ExpiryStart loadOrCreate(Store store, Instant now) {
+        if (store.get(STORAGE_KEY).isEmpty()) {
+            store.compareAndSet(STORAGE_KEY, 0, Json.bytes(Json.object().put("since", now.toString())));
         }
-        Entry entry = store.get(KEY).orElseThrow();
+        Entry entry = store.get(STORAGE_KEY).orElseThrow();
         ObjectNode since = Json.parseObject(entry.value());
         return new ExpiryStart(Instant.parse(since.path("since").asString()), entry.createRevision());
     }

@@ -38,7 +38,7 @@ public final class AddedStep implements AdmissionPlugin {
 
     @Override
     public void admit(Attributes attributes) {
-        AdmissionRequest request = request(attributes);
+        AdmissionRequest request = toAdmissionRequest(attributes);
         if (attributes.object() != null && appliesTo(attributes, request)) {
             step.mutate(request);
             request.commitChanges();
@@ -47,13 +47,13 @@ public final class AddedStep implements AdmissionPlugin {
 
     @Override
     public void validate(Attributes attributes) {
-        AdmissionRequest request = request(attributes);
+        AdmissionRequest request = toAdmissionRequest(attributes);
         if (appliesTo(attributes, request)) {
             step.validate(request);
         }
     }
 
-    private AdmissionRequest request(Attributes attributes) {
+    private AdmissionRequest toAdmissionRequest(Attributes attributes) {
         return new AdmissionRequest(attributes, new VersionedAdmissionRequest(attributes, catalog, authorizer));
     }
 

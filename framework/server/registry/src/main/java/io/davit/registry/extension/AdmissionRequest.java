@@ -15,14 +15,14 @@ import tools.jackson.databind.node.ObjectNode;
 public final class AdmissionRequest {
 
     private final Attributes attributes;
-    private final VersionedAdmissionRequest admitted;
+    private final VersionedAdmissionRequest versionedRequest;
     private final MatchedVersion version;
-    private @Nullable ObjectNode original;
+    private @Nullable ObjectNode originalObject;
 
-    AdmissionRequest(Attributes attributes, VersionedAdmissionRequest admitted) {
+    AdmissionRequest(Attributes attributes, VersionedAdmissionRequest versionedRequest) {
         this.attributes = attributes;
-        this.admitted = admitted;
-        this.version = admitted.requestVersion();
+        this.versionedRequest = versionedRequest;
+        this.version = versionedRequest.requestVersion();
     }
 
     public Operation operation() {
@@ -50,17 +50,17 @@ public final class AdmissionRequest {
 
     /** Returns the subresource, such as {@code scale}; empty for the main resource. */
     public String subresource() {
-        return admitted.subresource();
+        return versionedRequest.subresource();
     }
 
     /** Returns the namespace; empty for cluster-scoped objects. */
     public String namespace() {
-        return admitted.namespace();
+        return versionedRequest.namespace();
     }
 
     /** Returns the name; empty if it has not been generated yet, and for a deletecollection. */
     public String name() {
-        return admitted.name();
+        return versionedRequest.name();
     }
 
     /** Returns the requesting user. */
@@ -70,25 +70,25 @@ public final class AdmissionRequest {
 
     /** Returns whether this is a dry run, in which case a step must have no side effects. */
     public boolean dryRun() {
-        return admitted.dryRun();
+        return versionedRequest.dryRun();
     }
 
     /** Returns the new object, or for a delete the existing one. */
     public ObjectNode object() {
-        ObjectNode object = admitted.object(version);
+        ObjectNode object = versionedRequest.object(version);
         if (object == null) {
             ObjectNode old = oldObject();
             return old == null ? Json.object() : old;
         }
-        if (original == null) {
-            original = object.deepCopy();
+        if (originalObject == null) {
+            originalObject = object.deepCopy();
         }
         return object;
     }
 
     /** Returns the existing object, or null for a create. */
     public @Nullable ObjectNode oldObject() {
-        return admitted.oldObject(version);
+        return versionedRequest.oldObject(version);
     }
 
     /** Sends a warning to the client, which kubectl prints. */
@@ -109,9 +109,10 @@ public final class AdmissionRequest {
 
     /** Makes this step's changes visible to later steps. */
     void commitChanges() {
-        ObjectNode object = original == null ? null : admitted.object(version);
-        if (object != null && !object.equals(original)) {
-            admitted.replaceObject(version, admitted.decode(version, object).object());
+        ObjectNode object = originalObject == null ? null : versionedRequest.object(version);
+        if (object != null && !object.equals(originalObject)) {
+            versionedRequest.replaceObject(
+                    version, versionedRequest.decode(version, object).object());
         }
     }
 }

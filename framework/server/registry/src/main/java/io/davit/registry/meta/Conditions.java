@@ -28,21 +28,21 @@ public final class Conditions {
         ObjectNode status = object.get("status") instanceof ObjectNode existing ? existing : object.putObject("status");
         ArrayNode conditions =
                 status.get("conditions") instanceof ArrayNode current ? current : status.putArray("conditions");
-        String word = value ? "True" : "False";
+        String statusValue = value ? "True" : "False";
         for (JsonNode each : conditions) {
             if (each instanceof ObjectNode condition
                     && condition.path("type").asString("").equals(type)) {
-                if (!condition.path("status").asString("").equals(word)) {
+                if (!condition.path("status").asString("").equals(statusValue)) {
                     condition.put("lastTransitionTime", now);
                 }
-                condition.put("status", word).put("reason", reason).put("message", message);
+                condition.put("status", statusValue).put("reason", reason).put("message", message);
                 return;
             }
         }
         conditions
                 .addObject()
                 .put("type", type)
-                .put("status", word)
+                .put("status", statusValue)
                 .put("lastTransitionTime", now)
                 .put("reason", reason)
                 .put("message", message);

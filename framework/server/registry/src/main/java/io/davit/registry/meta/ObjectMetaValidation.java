@@ -28,7 +28,7 @@ public final class ObjectMetaValidation {
     /** The maximum total size of an object's annotations, in bytes. */
     private static final int MAX_ANNOTATIONS_BYTES = 256 * 1024;
 
-    private static final FieldPath METADATA = FieldPath.of("metadata");
+    private static final FieldPath METADATA_PATH = FieldPath.of("metadata");
     private static final Set<String> STANDARD_FINALIZERS = Set.of("kubernetes", "orphan", "foregroundDeletion");
 
     private static final int MAX_MANAGER_LENGTH = 128;
@@ -41,33 +41,33 @@ public final class ObjectMetaValidation {
         Meta meta = Meta.of(object);
         if (!meta.generateName().isEmpty()) {
             for (String problem : strategy.checkName(meta.generateName(), true)) {
-                errors.invalid(METADATA.child("generateName"), meta.generateName(), problem);
+                errors.invalid(METADATA_PATH.child("generateName"), meta.generateName(), problem);
             }
         }
         if (meta.name().isEmpty()) {
-            errors.required(METADATA.child("name"), "name or generateName is required");
+            errors.required(METADATA_PATH.child("name"), "name or generateName is required");
         } else {
             for (String problem : strategy.checkName(meta.name(), false)) {
-                errors.invalid(METADATA.child("name"), meta.name(), problem);
+                errors.invalid(METADATA_PATH.child("name"), meta.name(), problem);
             }
         }
         if (definition.namespaced()) {
             if (meta.namespace().isEmpty()) {
-                errors.required(METADATA.child("namespace"), "");
+                errors.required(METADATA_PATH.child("namespace"), "");
             } else {
                 for (String problem : Names.dns1123Label(meta.namespace())) {
-                    errors.invalid(METADATA.child("namespace"), meta.namespace(), problem);
+                    errors.invalid(METADATA_PATH.child("namespace"), meta.namespace(), problem);
                 }
             }
         } else if (!meta.namespace().isEmpty()) {
-            errors.forbidden(METADATA.child("namespace"), "not allowed on this type");
+            errors.forbidden(METADATA_PATH.child("namespace"), "not allowed on this type");
         }
         if (meta.generation() < 0) {
-            errors.invalid(METADATA.child("generation"), meta.generation(), "must be greater than or equal to 0");
+            errors.invalid(METADATA_PATH.child("generation"), meta.generation(), "must be greater than or equal to 0");
         }
         validateContent(meta, errors);
         if (!definition.isCustomResource()) {
-            validateKnownFinalizers(meta, errors);
+            validateBuiltInFinalizerNames(meta, errors);
         }
     }
 
@@ -79,33 +79,34 @@ public final class ObjectMetaValidation {
             ObjectNode object, ObjectNode old, ResourceDefinition definition, Strategy strategy, FieldErrors errors) {
         Meta meta = Meta.of(object);
         MetadataChecks checks = definition.metadataChecks();
-        checkPrefix(meta, Names.pathSegmentPrefix(meta.generateName()), errors);
+        addGenerateNameErrors(meta, Names.pathSegmentPrefix(meta.generateName()), errors);
         validateContent(meta, errors);
-        for (int i = 0; i < checks.immutabilityChecks(); i++) {
-            validateChange(object, old, errors);
+        for (int i = 0; i < checks.immutabilityCheckCount(); i++) {
+            validateMetadataUpdate(object, old, errors);
         }
-        for (int i = 0; i < checks.finalizerChecks() && !definition.isCustomResource(); i++) {
-            validateKnownFinalizers(meta, errors);
+        for (int i = 0; i < checks.finalizerCheckCount() && !definition.isCustomResource(); i++) {
+            validateBuiltInFinalizerNames(meta, errors);
         }
-        for (int i = 0; i < checks.fullChecks(); i++) {
-            checkPrefix(meta, strategy.checkName(meta.generateName(), true), errors);
+        for (int i = 0; i < checks.fullCheckCount(); i++) {
+            addGenerateNameErrors(meta, strategy.checkName(meta.generateName(), true), errors);
             validateContent(meta, errors);
         }
     }
 
     /** Validates the metadata of a Scale. Its name and namespace are those of an existing object. */
     public static void validateScale(Meta meta, FieldErrors errors) {
-        checkPrefix(meta, Names.dns1123Subdomain(meta.generateName() + "a"), errors);
+        addGenerateNameErrors(meta, Names.dns1123Subdomain(meta.generateName() + "a"), errors);
         if (meta.generation() < 0) {
-            errors.invalid(METADATA.child("generation"), meta.generation(), "must be greater than or equal to 0");
+            errors.invalid(METADATA_PATH.child("generation"), meta.generation(), "must be greater than or equal to 0");
         }
         validateContent(meta, errors);
-        validateKnownFinalizers(meta, errors);
+        validateBuiltInFinalizerNames(meta, errors);
     }
 
-    private static void checkPrefix(Meta meta, List<String> problems, FieldErrors errors) {
+    private static void addGenerateNameErrors(Meta meta, List<String> problems, FieldErrors errors) {
         if (!meta.generateName().isEmpty()) {
-            problems.forEach(problem -> errors.invalid(METADATA.child("generateName"), meta.generateName(), problem));
+            problems.forEach(
+                    problem -> errors.invalid(METADATA_PATH.child("generateName"), meta.generateName(), problem));
         }
     }
 
@@ -118,7 +119,7 @@ public final class ObjectMetaValidation {
     private static void validateManagedFields(JsonNode managers, FieldErrors errors) {
         int at = 0;
         for (JsonNode manager : managers) {
-            FieldPath path = METADATA.child("managedFields").index(at++);
+            FieldPath path = METADATA_PATH.child("managedFields").index(at++);
             if (byteLength(manager.path("manager").asString("")) > MAX_MANAGER_LENGTH) {
                 errors.tooLong(path.child("manager"), MAX_MANAGER_LENGTH);
             }
@@ -129,13 +130,13 @@ public final class ObjectMetaValidation {
     }
 
     private static void validateCommonFields(Meta meta, FieldErrors errors) {
-        validateLabels(meta.labels(), METADATA.child("labels"), errors);
-        validateAnnotations(meta.annotations(), METADATA.child("annotations"), errors);
-        validateOwners(meta.node().path("ownerReferences"), errors);
+        validateLabels(meta.labels(), METADATA_PATH.child("labels"), errors);
+        validateAnnotations(meta.annotations(), METADATA_PATH.child("annotations"), errors);
+        validateOwnerReferences(meta.node().path("ownerReferences"), errors);
         validateManagedFields(meta.node().path("managedFields"), errors);
     }
 
-    private static void validateChange(ObjectNode object, ObjectNode old, FieldErrors errors) {
+    private static void validateMetadataUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Meta meta = Meta.of(object);
         Meta before = Meta.of(old);
         if (before.isTerminating()) {
@@ -148,7 +149,7 @@ public final class ObjectMetaValidation {
                         .map(f -> "\"" + f + "\"")
                         .collect(Collectors.joining(", "));
                 errors.forbidden(
-                        METADATA.child("finalizers"),
+                        METADATA_PATH.child("finalizers"),
                         "no new finalizers can be added if the object is being deleted, found new finalizers []string{"
                                 + listed + "}");
             }
@@ -159,7 +160,7 @@ public final class ObjectMetaValidation {
         validateImmutable("deletionTimestamp", meta, before, errors);
         validateImmutable("deletionGracePeriodSeconds", meta, before, errors);
         if (meta.generation() < before.generation()) {
-            errors.invalid(METADATA.child("generation"), meta.generation(), "must not be decremented");
+            errors.invalid(METADATA_PATH.child("generation"), meta.generation(), "must not be decremented");
         }
         validateCommonFields(meta, errors);
     }
@@ -185,11 +186,11 @@ public final class ObjectMetaValidation {
         }
     }
 
-    private static void validateOwners(JsonNode owners, FieldErrors errors) {
-        FieldPath path = METADATA.child("ownerReferences");
+    private static void validateOwnerReferences(JsonNode owners, FieldErrors errors) {
+        FieldPath path = METADATA_PATH.child("ownerReferences");
         String controller = "";
         for (JsonNode owner : owners) {
-            validateOwner(owner, path, errors);
+            validateOwnerReference(owner, path, errors);
             if (owner.path("controller").asBoolean(false)) {
                 String existing = owner.path("kind").asString("") + "/"
                         + owner.path("name").asString("");
@@ -206,7 +207,7 @@ public final class ObjectMetaValidation {
         }
     }
 
-    private static void validateOwner(JsonNode owner, FieldPath path, FieldErrors errors) {
+    private static void validateOwnerReference(JsonNode owner, FieldPath path, FieldErrors errors) {
         String apiVersion = owner.path("apiVersion").asString("");
         String kind = owner.path("kind").asString("");
         String version = apiVersion.substring(apiVersion.indexOf('/') + 1);
@@ -224,7 +225,7 @@ public final class ObjectMetaValidation {
     }
 
     private static void validateFinalizers(Meta meta, FieldErrors errors) {
-        FieldPath path = METADATA.child("finalizers");
+        FieldPath path = METADATA_PATH.child("finalizers");
         List<String> finalizers = meta.finalizers();
         for (String finalizer : finalizers) {
             Labels.key(finalizer).forEach(problem -> errors.invalid(path, finalizer, problem));
@@ -236,13 +237,13 @@ public final class ObjectMetaValidation {
     }
 
     /** Finalizers of built-in kinds must be domain-qualified or standard finalizers. */
-    private static void validateKnownFinalizers(Meta meta, FieldErrors errors) {
+    private static void validateBuiltInFinalizerNames(Meta meta, FieldErrors errors) {
         List<String> finalizers = meta.finalizers();
         for (int i = 0; i < finalizers.size(); i++) {
             String finalizer = finalizers.get(i);
             if (!finalizer.contains("/") && !STANDARD_FINALIZERS.contains(finalizer)) {
                 errors.invalid(
-                        METADATA.child("finalizers").index(i),
+                        METADATA_PATH.child("finalizers").index(i),
                         finalizer,
                         "name is neither a standard finalizer name nor is it fully qualified");
             }
@@ -252,7 +253,8 @@ public final class ObjectMetaValidation {
     private static void validateImmutable(String field, Meta updated, Meta before, FieldErrors errors) {
         JsonNode value = updated.node().path(field);
         if (!value.equals(before.node().path(field))) {
-            errors.invalid(METADATA.child(field), value.isMissingNode() ? null : (Object) value, "field is immutable");
+            errors.invalid(
+                    METADATA_PATH.child(field), value.isMissingNode() ? null : (Object) value, "field is immutable");
         }
     }
 

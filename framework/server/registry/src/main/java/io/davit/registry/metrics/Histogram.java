@@ -9,16 +9,16 @@ public final class Histogram extends Metric<Distribution> {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final double unit;
+    private final double unitScale;
     private final double[] bounds;
     private final long[] integerBounds;
 
-    private Histogram(double unit, double[] bounds, String name, String help, String... labels) {
+    private Histogram(double unitScale, double[] bounds, String name, String help, String... labels) {
         super(name, help, labels);
-        this.unit = unit;
+        this.unitScale = unitScale;
         this.bounds = bounds;
         this.integerBounds = Arrays.stream(bounds)
-                .mapToLong(bound -> Math.round(bound * unit))
+                .mapToLong(bound -> Math.round(bound * unitScale))
                 .toArray();
     }
 
@@ -39,7 +39,7 @@ public final class Histogram extends Metric<Distribution> {
 
     /** Returns the sum of a series, in the exported unit. */
     public double sum(Distribution cell) {
-        return cell.sum() / unit;
+        return cell.sum() / unitScale;
     }
 
     @Override

@@ -17,16 +17,16 @@ public abstract sealed class Metric<C> permits Counter, Gauge, Histogram {
 
     private final String name;
     private final String help;
-    private final List<String> labels;
+    private final List<String> labelNames;
     private final Map<List<String>, C> series = new ConcurrentHashMap<>();
 
     /**
      * @param help a one-line description
      */
-    Metric(String name, String help, String... labels) {
+    Metric(String name, String help, String... labelNames) {
         this.name = name;
         this.help = help;
-        this.labels = List.of(labels);
+        this.labelNames = List.of(labelNames);
     }
 
     public final String name() {
@@ -37,8 +37,8 @@ public abstract sealed class Metric<C> permits Counter, Gauge, Histogram {
         return help;
     }
 
-    public final List<String> labels() {
-        return labels;
+    public final List<String> labelNames() {
+        return labelNames;
     }
 
     /** Returns the cells by label values. */
@@ -55,11 +55,11 @@ public abstract sealed class Metric<C> permits Counter, Gauge, Histogram {
         if (existing != null) {
             return existing;
         }
-        if (key.size() != labels.size()) {
-            throw new IllegalArgumentException(name + " has the labels " + labels + ", not " + key.size());
+        if (key.size() != labelNames.size()) {
+            throw new IllegalArgumentException(name + " has the labels " + labelNames + ", not " + key.size());
         }
         return series.computeIfAbsent(
-                series.size() < MAX_SERIES ? key : Collections.nCopies(labels.size(), "other"), any -> newSeries());
+                series.size() < MAX_SERIES ? key : Collections.nCopies(labelNames.size(), "other"), any -> newSeries());
     }
 
     abstract C newSeries();

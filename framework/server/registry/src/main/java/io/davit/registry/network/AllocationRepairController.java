@@ -29,7 +29,7 @@ import java.util.random.RandomGenerator;
 public final class AllocationRepairController implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(AllocationRepairController.class.getName());
-    private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
+    private static final GroupVersionResource SERVICES_RESOURCE = new GroupVersionResource("", "v1", "services");
 
     /** The interval and the number of rounds, as in kube-apiserver. */
     private static final Duration INTERVAL = Duration.ofMinutes(3);
@@ -37,11 +37,11 @@ public final class AllocationRepairController implements AutoCloseable {
     private static final int ROUNDS_BEFORE_RELEASE = 3;
 
     private final Store store;
-    private final StoredResource services;
-    private final ClusterIpAllocator addresses;
-    private final NodePortAllocator ports;
-    private final LeakDetector<String> addressLeaks = new LeakDetector<>(ROUNDS_BEFORE_RELEASE);
-    private final LeakDetector<Integer> portLeaks = new LeakDetector<>(ROUNDS_BEFORE_RELEASE);
+    private final StoredResource serviceStorage;
+    private final ClusterIpAllocator clusterIpAllocator;
+    private final NodePortAllocator nodePortAllocator;
+    private final LeakDetector<String> addressLeakDetector = new LeakDetector<>(ROUNDS_BEFORE_RELEASE);
+    private final LeakDetector<Integer> portLeakDetector = new LeakDetector<>(ROUNDS_BEFORE_RELEASE);
 
     private final BooleanSupplier isLeader;
     private final Thread thread = Thread.ofVirtual().name("unused-allocations").unstarted(this::run);
@@ -50,21 +50,22 @@ public final class AllocationRepairController implements AutoCloseable {
         this.isLeader = isLeader;
         RandomGenerator random = new SecureRandom();
         this.store = store;
-        this.services = catalog.require(SERVICES).stored();
-        this.addresses = new ClusterIpAllocator(catalog, writer, deleter, random);
-        this.ports = new NodePortAllocator(store, random);
+        this.serviceStorage = catalog.require(SERVICES_RESOURCE).storage();
+        this.clusterIpAllocator = new ClusterIpAllocator(catalog, writer, deleter, random);
+        this.nodePortAllocator = new NodePortAllocator(store, random);
     }
 
     /**
      * Checks for leaks every few minutes, until closed.
      *
-     * @param selected whether this server is the one that runs the check, among all that share the store
+     * @param isLeader whether this server is the one that runs the check, among all that share the store
      */
     public static AllocationRepairController start(
-            Catalog catalog, Writer writer, Deleter deleter, Store store, BooleanSupplier selected) {
-        AllocationRepairController unused = new AllocationRepairController(catalog, writer, deleter, store, selected);
-        unused.thread.start();
-        return unused;
+            Catalog catalog, Writer writer, Deleter deleter, Store store, BooleanSupplier isLeader) {
+        AllocationRepairController controller =
+                new AllocationRepairController(catalog, writer, deleter, store, isLeader);
+        controller.thread.start();
+        return controller;
     }
 
     private void run() {
@@ -93,23 +94,24 @@ public final class AllocationRepairController implements AutoCloseable {
     /** Runs one round. */
     void runOnce() {
         // Allocation precedes the write of a Service, so read the allocations before the Services.
-        Map<String, Long> allocatedAddresses = addresses.allocatedAddresses();
-        Map<Integer, Long> allocatedPorts = ports.allocatedPorts();
+        Map<String, Long> allocatedAddresses = clusterIpAllocator.allocatedAddresses();
+        Map<Integer, Long> allocatedPorts = nodePortAllocator.allocatedPorts();
         store.catchUp();
         Set<String> usedAddresses = new HashSet<>();
         Set<Integer> usedPorts = new HashSet<>();
-        for (CachedObject service : services.cache().list(services.prefix()).objects()) {
-            AllocatedValues holdings = AllocatedValues.of(service.tree());
-            usedAddresses.addAll(holdings.addresses());
-            usedPorts.addAll(holdings.ports());
+        for (CachedObject service :
+                serviceStorage.cache().list(serviceStorage.prefix()).objects()) {
+            AllocatedValues allocated = AllocatedValues.of(service.tree());
+            usedAddresses.addAll(allocated.clusterIps());
+            usedPorts.addAll(allocated.nodePorts());
         }
-        addressLeaks.findLeaks(allocatedAddresses, usedAddresses).forEach((address, revision) -> {
+        addressLeakDetector.findLeaks(allocatedAddresses, usedAddresses).forEach((address, revision) -> {
             LOG.log(Level.INFO, "releasing a leaked cluster IP address={0}", address);
-            addresses.release(address, revision);
+            clusterIpAllocator.release(address, revision);
         });
-        portLeaks.findLeaks(allocatedPorts, usedPorts).forEach((port, revision) -> {
+        portLeakDetector.findLeaks(allocatedPorts, usedPorts).forEach((port, revision) -> {
             LOG.log(Level.INFO, "releasing a leaked node port port={0}", port.toString());
-            ports.release(port, revision);
+            nodePortAllocator.release(port, revision);
         });
     }
 

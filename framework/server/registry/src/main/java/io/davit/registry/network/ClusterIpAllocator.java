@@ -32,13 +32,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ClusterIpAllocator {
 
-    private static final GroupVersionResource IP_ADDRESSES =
+    private static final GroupVersionResource IP_ADDRESSES_RESOURCE =
             new GroupVersionResource("networking.k8s.io", "v1", "ipaddresses");
-    private static final GroupVersionResource SERVICE_CIDRS =
+    private static final GroupVersionResource SERVICE_CIDRS_RESOURCE =
             new GroupVersionResource("networking.k8s.io", "v1", "servicecidrs");
-    private static final String MANAGED_BY = "ipaddress.kubernetes.io/managed-by";
+    private static final String MANAGED_BY_LABEL = "ipaddress.kubernetes.io/managed-by";
     private static final String ALLOCATOR_NAME = "ipallocator.k8s.io";
-    private static final int RANDOM_ATTEMPTS = 32;
+    private static final int MAX_RANDOM_ATTEMPTS = 32;
 
     private final Catalog catalog;
     private final Writer writer;
@@ -53,13 +53,13 @@ final class ClusterIpAllocator {
     }
 
     /** Returns the ranges that are ready for allocation. */
-    List<AddressRange> ranges() {
+    List<AddressRange> listReadyRanges() {
         List<AddressRange> ranges = new ArrayList<>();
-        ServedVersion servedVersion = catalog.require(SERVICE_CIDRS);
+        ServedVersion servedVersion = catalog.require(SERVICE_CIDRS_RESOURCE);
         for (CachedObject object : servedVersion
-                .stored()
+                .storage()
                 .cache()
-                .list(servedVersion.stored().prefix())
+                .list(servedVersion.storage().prefix())
                 .objects()) {
             ObjectNode range = object.tree();
             if (isReady(range) && !Meta.of(range).isTerminating()) {
@@ -74,13 +74,13 @@ final class ClusterIpAllocator {
     }
 
     boolean allocate(String address, String namespace, String service) {
-        ServedVersion servedVersion = catalog.require(IP_ADDRESSES);
+        ServedVersion servedVersion = catalog.require(IP_ADDRESSES_RESOURCE);
         ObjectNode object =
                 Json.object().put("apiVersion", "networking.k8s.io/v1").put("kind", "IPAddress");
         ObjectNode metadata = object.putObject("metadata").put("name", address);
         metadata.putObject("labels")
                 .put("ipaddress.kubernetes.io/ip-family", "IPv4")
-                .put(MANAGED_BY, ALLOCATOR_NAME);
+                .put(MANAGED_BY_LABEL, ALLOCATOR_NAME);
         object.putObject("spec")
                 .putObject("parentRef")
                 .put("group", "")
@@ -100,10 +100,11 @@ final class ClusterIpAllocator {
 
     /** Allocates any free address. Returns an empty string if all ranges are full. */
     String allocateNext(String namespace, String service) {
-        List<AddressRange> bands =
-                ranges().stream().flatMap(range -> range.bands().stream()).toList();
+        List<AddressRange> bands = listReadyRanges().stream()
+                .flatMap(range -> range.allocationBands().stream())
+                .toList();
         for (AddressRange band : bands) {
-            for (int i = 0; i < RANDOM_ATTEMPTS; i++) {
+            for (int i = 0; i < MAX_RANDOM_ATTEMPTS; i++) {
                 String address = band.addressAt(random.nextLong(band.size()));
                 if (allocate(address, namespace, service)) {
                     return address;
@@ -129,7 +130,7 @@ final class ClusterIpAllocator {
     }
 
     private void release(String address, DeleteRequest request) {
-        ServedVersion servedVersion = catalog.require(IP_ADDRESSES);
+        ServedVersion servedVersion = catalog.require(IP_ADDRESSES_RESOURCE);
         try {
             deleter.delete(ResourceTarget.of(servedVersion, "", address), request, WriteOptions.system());
         } catch (ApiException e) {
@@ -145,11 +146,11 @@ final class ClusterIpAllocator {
      * are ignored.
      */
     Map<String, Long> allocatedAddresses() {
-        StoredResource stored = catalog.require(IP_ADDRESSES).stored();
+        StoredResource stored = catalog.require(IP_ADDRESSES_RESOURCE).storage();
         Map<String, Long> allocated = new HashMap<>();
         for (CachedObject object : stored.cache().list(stored.prefix()).objects()) {
-            boolean ours = ALLOCATOR_NAME.equals(object.labels().get(MANAGED_BY));
-            if (ours) {
+            boolean managed = ALLOCATOR_NAME.equals(object.labels().get(MANAGED_BY_LABEL));
+            if (managed) {
                 allocated.put(Meta.of(object.tree()).name(), object.revision());
             }
         }
@@ -157,8 +158,8 @@ final class ClusterIpAllocator {
     }
 
     private boolean isFree(String address) {
-        ServedVersion servedVersion = catalog.require(IP_ADDRESSES);
-        return servedVersion.stored().cache().get(servedVersion.stored().key("", address)) == null;
+        ServedVersion servedVersion = catalog.require(IP_ADDRESSES_RESOURCE);
+        return servedVersion.storage().cache().get(servedVersion.storage().key("", address)) == null;
     }
 
     private static boolean isReady(ObjectNode range) {

@@ -17,7 +17,7 @@ final class NodePortAllocator {
     /** The ports below this one are the static band, which Kubernetes keeps for Services that request a port. */
     private static final int FIRST_DYNAMIC_PORT = 30_086;
 
-    private static final String PREFIX = "/registry/ranges/servicenodeports/";
+    private static final String KEY_PREFIX = "/registry/ranges/servicenodeports/";
     private static final byte[] ALLOCATED_MARKER = "{}".getBytes(StandardCharsets.US_ASCII);
 
     private final Store store;
@@ -29,18 +29,18 @@ final class NodePortAllocator {
     }
 
     boolean allocate(int port) {
-        return store.compareAndSet(PREFIX + port, 0, ALLOCATED_MARKER) instanceof Outcome.Committed;
+        return store.compareAndSet(KEY_PREFIX + port, 0, ALLOCATED_MARKER) instanceof Outcome.Committed;
     }
 
     boolean isAllocated(int port) {
-        return store.get(PREFIX + port).isPresent();
+        return store.get(KEY_PREFIX + port).isPresent();
     }
 
     /** Returns the allocated ports, with their revisions. */
     Map<Integer, Long> allocatedPorts() {
         Map<Integer, Long> allocated = new HashMap<>();
-        for (Entry entry : store.list(PREFIX, null, 0, 0).entries()) {
-            allocated.put(Integer.valueOf(entry.key().substring(PREFIX.length())), entry.modRevision());
+        for (Entry entry : store.list(KEY_PREFIX, null, 0, 0).entries()) {
+            allocated.put(Integer.valueOf(entry.key().substring(KEY_PREFIX.length())), entry.modRevision());
         }
         return allocated;
     }
@@ -64,15 +64,15 @@ final class NodePortAllocator {
     }
 
     void release(int port) {
-        store.get(PREFIX + port).ifPresent(entry -> store.compareAndSet(entry.key(), entry.modRevision(), null));
+        store.get(KEY_PREFIX + port).ifPresent(entry -> store.compareAndSet(entry.key(), entry.modRevision(), null));
     }
 
     /** Releases a port, unless it was reallocated after the given revision. */
     void release(int port, long revision) {
-        store.compareAndSet(PREFIX + port, revision, null);
+        store.compareAndSet(KEY_PREFIX + port, revision, null);
     }
 
-    static boolean inRange(int port) {
+    static boolean isInRange(int port) {
         return port >= MIN_PORT && port <= MAX_PORT;
     }
 }

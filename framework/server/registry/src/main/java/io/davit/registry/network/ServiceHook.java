@@ -21,13 +21,13 @@ public final class ServiceHook implements WriteHook {
 
     private static final String PORT_ALLOCATED_MESSAGE = "provided port is already allocated";
 
-    private final ClusterIpAllocator addresses;
-    private final NodePortAllocator ports;
+    private final ClusterIpAllocator clusterIpAllocator;
+    private final NodePortAllocator nodePortAllocator;
 
     public ServiceHook(Catalog catalog, Writer writer, Deleter deleter, Store store) {
         RandomGenerator random = new SecureRandom();
-        this.addresses = new ClusterIpAllocator(catalog, writer, deleter, random);
-        this.ports = new NodePortAllocator(store, random);
+        this.clusterIpAllocator = new ClusterIpAllocator(catalog, writer, deleter, random);
+        this.nodePortAllocator = new NodePortAllocator(store, random);
     }
 
     @Override
@@ -36,10 +36,10 @@ public final class ServiceHook implements WriteHook {
         try {
             ServiceAllocation.allocateOnCreate(object, allocations);
         } catch (RuntimeException e) {
-            allocations.undo();
+            allocations.rollback();
             throw e;
         }
-        return allocations::undo;
+        return allocations::rollback;
     }
 
     @Override
@@ -48,10 +48,10 @@ public final class ServiceHook implements WriteHook {
         try {
             ServiceAllocation.allocateOnUpdate(object, old, allocations);
         } catch (RuntimeException e) {
-            allocations.undo();
+            allocations.rollback();
             throw e;
         }
-        return allocations::undo;
+        return allocations::rollback;
     }
 
     @Override
@@ -65,8 +65,8 @@ public final class ServiceHook implements WriteHook {
     }
 
     private void release(AllocatedValues released) {
-        released.addresses().forEach(addresses::release);
-        released.ports().forEach(ports::release);
+        released.clusterIps().forEach(clusterIpAllocator::release);
+        released.nodePorts().forEach(nodePortAllocator::release);
     }
 
     /** The allocations of one write, which are released if it fails. */
@@ -83,13 +83,13 @@ public final class ServiceHook implements WriteHook {
             this.dryRun = dryRun;
         }
 
-        void undo() {
-            allocatedAddresses.forEach(addresses::release);
-            allocatedPorts.forEach(ports::release);
+        void rollback() {
+            allocatedAddresses.forEach(clusterIpAllocator::release);
+            allocatedPorts.forEach(nodePortAllocator::release);
         }
 
         @Override
-        public List<String> families() {
+        public List<String> ipFamilies() {
             return List.of("IPv4");
         }
 
@@ -97,13 +97,13 @@ public final class ServiceHook implements WriteHook {
         public String allocateNextAddress(String family) {
             if (dryRun) {
                 // A dry run cannot predict the address, so it returns the network address.
-                return addresses.ranges().stream()
+                return clusterIpAllocator.listReadyRanges().stream()
                         .findFirst()
                         .map(AddressRange::networkAddress)
                         .orElseThrow(() -> ApiException.internal("failed to allocate a serviceIP: no range is ready"));
             }
             Meta meta = Meta.of(service);
-            String address = addresses.allocateNext(meta.namespace(), meta.name());
+            String address = clusterIpAllocator.allocateNext(meta.namespace(), meta.name());
             if (address.isEmpty()) {
                 throw ApiException.internal("failed to allocate a serviceIP: range is full");
             }
@@ -113,7 +113,7 @@ public final class ServiceHook implements WriteHook {
 
         @Override
         public String allocateAddress(String address) {
-            List<AddressRange> ranges = addresses.ranges();
+            List<AddressRange> ranges = clusterIpAllocator.listReadyRanges();
             if (ranges.stream().noneMatch(range -> range.contains(address))) {
                 return dryRun && !ranges.isEmpty()
                         ? "the provided IP (" + address + ") is not in the valid range. The range of valid IPs is "
@@ -124,7 +124,7 @@ public final class ServiceHook implements WriteHook {
                 return "";
             }
             Meta meta = Meta.of(service);
-            if (!addresses.allocate(address, meta.namespace(), meta.name())) {
+            if (!clusterIpAllocator.allocate(address, meta.namespace(), meta.name())) {
                 return "provided IP is already allocated";
             }
             allocatedAddresses.add(address);
@@ -140,7 +140,7 @@ public final class ServiceHook implements WriteHook {
                 dryRunPorts.add(highest + 1);
                 return highest + 1;
             }
-            int port = ports.allocateNext();
+            int port = nodePortAllocator.allocateNext();
             if (port == 0) {
                 throw ApiException.internal("failed to allocate a nodePort: range is full");
             }
@@ -152,15 +152,15 @@ public final class ServiceHook implements WriteHook {
         public String allocatePort(int port) {
             if (dryRun) {
                 // the range is not checked here, as in upstream
-                boolean allocated = dryRunPorts.contains(port) || ports.isAllocated(port);
+                boolean allocated = dryRunPorts.contains(port) || nodePortAllocator.isAllocated(port);
                 dryRunPorts.add(port);
                 return allocated ? PORT_ALLOCATED_MESSAGE : "";
             }
-            if (!NodePortAllocator.inRange(port)) {
+            if (!NodePortAllocator.isInRange(port)) {
                 return "provided port is not in the valid range. The range of valid ports is "
                         + NodePortAllocator.MIN_PORT + "-" + NodePortAllocator.MAX_PORT;
             }
-            if (!ports.allocate(port)) {
+            if (!nodePortAllocator.allocate(port)) {
                 return PORT_ALLOCATED_MESSAGE;
             }
             allocatedPorts.add(port);

@@ -5,18 +5,18 @@ import io.davit.rbac.Action;
 import io.davit.registry.request.Caller;
 
 /** The {@code authorizer} variable in CEL expressions, backed by the request authorizer. Selectors are ignored. */
-record CelAuthorizer(io.davit.rbac.Authorizer rights, Caller caller) implements Authorizer {
+record CelAuthorizer(io.davit.rbac.Authorizer delegate, Caller caller) implements Authorizer {
 
     @Override
     public Decision authorize(Attributes attributes) {
-        io.davit.rbac.Decision decision = rights.decide(caller, toAction(attributes));
+        io.davit.rbac.Decision decision = delegate.decide(caller, toAction(attributes));
         String failure = decision instanceof io.davit.rbac.Decision.Deny denied ? denied.failure() : "";
         return new Decision(decision.allowed(), decision.reason(), failure.isEmpty() ? null : failure);
     }
 
     @Override
     public Authorizer forServiceAccount(String namespace, String name) {
-        return new CelAuthorizer(rights, Caller.serviceAccount(namespace, name));
+        return new CelAuthorizer(delegate, Caller.serviceAccount(namespace, name));
     }
 
     private static Action toAction(Attributes attributes) {

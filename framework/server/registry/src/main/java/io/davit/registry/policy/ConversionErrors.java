@@ -33,7 +33,7 @@ final class ConversionErrors {
     }
 
     private static @Nullable DecodingError findDecodingError(GroupVersionKind kind, ObjectNode object) {
-        KindCodec codec = KindCodec.of(kind);
+        KindCodec codec = KindCodec.forKind(kind);
         if (codec != null) {
             return codec.findDecodingError(object);
         }

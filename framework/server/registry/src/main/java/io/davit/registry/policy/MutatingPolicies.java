@@ -6,11 +6,11 @@ import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.policy.BoundPolicy;
-import io.davit.policy.Invocation;
 import io.davit.policy.MatchConditionResult;
 import io.davit.policy.MutatingPolicy;
 import io.davit.policy.MutationException;
 import io.davit.policy.PolicyBinding;
+import io.davit.policy.PolicyInvocation;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.admission.AdmissionPlugin;
 import io.davit.registry.admission.Attributes;
@@ -32,14 +32,14 @@ public final class MutatingPolicies implements AdmissionPlugin {
 
     private final Catalog catalog;
     private final Authorizer authorizer;
-    private final StoredParams params;
-    private final PolicyIndex<MutatingPolicy> policies;
+    private final StoredParams paramSource;
+    private final PolicyIndex<MutatingPolicy> policyIndex;
 
     public MutatingPolicies(Catalog catalog, Authorizer authorizer) {
         this.catalog = catalog;
         this.authorizer = authorizer;
-        this.params = new StoredParams(catalog);
-        this.policies = PolicyResources.createIndex(
+        this.paramSource = new StoredParams(catalog);
+        this.policyIndex = PolicyResources.createIndex(
                 catalog, "mutatingadmissionpolicies", "mutatingadmissionpolicybindings", MutatingPolicy::of);
     }
 
@@ -54,43 +54,44 @@ public final class MutatingPolicies implements AdmissionPlugin {
             return;
         }
         List<BoundPolicy<MutatingPolicy>> bound =
-                policies.boundPolicies(attributes.target().groupResource());
+                policyIndex.boundPolicies(attributes.target().groupResource());
         if (bound.isEmpty()) {
             return;
         }
         VersionedAdmissionRequest request = new VersionedAdmissionRequest(attributes, catalog, authorizer);
         // policies are matched before any mutation
-        List<Invocation<MutatingPolicy>> invocations = Invocation.forRequest(bound, request, params);
+        List<PolicyInvocation<MutatingPolicy>> invocations = PolicyInvocation.forRequest(bound, request, paramSource);
         List<Rejection> rejections = new ArrayList<>();
-        for (Invocation<MutatingPolicy> each : invocations) {
+        for (PolicyInvocation<MutatingPolicy> each : invocations) {
             if (each
                     instanceof
-                    Invocation.Misconfigured<MutatingPolicy>(
+                    PolicyInvocation.Misconfigured<MutatingPolicy>(
                             MutatingPolicy policy,
                             PolicyBinding binding,
                             String reason)) {
                 rejections.add(new Rejection(policy, binding, reason, null));
             }
         }
-        ReinvocationState rerun =
+        ReinvocationState reinvocationState =
                 attributes.reinvocation().pluginState(ReinvocationState.class, ReinvocationState::new);
-        rerun.beginPass(attributes);
+        reinvocationState.beginPass(attributes);
         boolean mutated = false;
-        for (Invocation<MutatingPolicy> each : invocations) {
-            if (each instanceof Invocation.Ready<MutatingPolicy> ready) {
-                mutated |= invoke(ready, request, attributes.reinvocation().isReinvocation(), rerun, rejections);
+        for (PolicyInvocation<MutatingPolicy> each : invocations) {
+            if (each instanceof PolicyInvocation.Ready<MutatingPolicy> ready) {
+                mutated |= invoke(
+                        ready, request, attributes.reinvocation().isReinvocation(), reinvocationState, rejections);
             }
         }
         if (mutated) {
-            rerun.markChanged();
+            reinvocationState.markChanged();
             attributes.reinvocation().requestReinvocation();
         }
-        rerun.endPass(attributes);
-        List<Rejection> counting = rejections.stream()
+        reinvocationState.endPass(attributes);
+        List<Rejection> enforced = rejections.stream()
                 .filter(rejection -> !rejection.policy().ignoresFailures())
                 .toList();
-        if (!counting.isEmpty()) {
-            throw reject(counting, attributes);
+        if (!enforced.isEmpty()) {
+            throw toApiException(enforced, attributes);
         }
     }
 
@@ -99,10 +100,10 @@ public final class MutatingPolicies implements AdmissionPlugin {
      * reinvocation.
      */
     private boolean invoke(
-            Invocation.Ready<MutatingPolicy> invocation,
+            PolicyInvocation.Ready<MutatingPolicy> invocation,
             VersionedAdmissionRequest request,
             boolean reinvocation,
-            ReinvocationState rerun,
+            ReinvocationState reinvocationState,
             List<Rejection> rejections) {
         MutatingPolicy policy = invocation.policy();
         MatchConditionResult conditions = invocation.evaluateMatchConditions(request);
@@ -110,7 +111,7 @@ public final class MutatingPolicies implements AdmissionPlugin {
             rejections.add(new Rejection(policy, invocation.binding(), fail.reason(), Reason.INVALID));
         }
         if (!(conditions instanceof MatchConditionResult.Matched)
-                || (reinvocation && !rerun.shouldReinvoke(InvocationKey.of(invocation)))) {
+                || (reinvocation && !reinvocationState.shouldReinvoke(InvocationKey.of(invocation)))) {
             return false;
         }
         ObjectNode before = request.object(invocation.matchedVersion());
@@ -119,16 +120,16 @@ public final class MutatingPolicies implements AdmissionPlugin {
         }
         boolean mutated = mutate(invocation, request, rejections);
         if (!before.equals(request.object(invocation.matchedVersion()))) {
-            rerun.markChanged();
+            reinvocationState.markChanged();
         }
         if (policy.reinvokeIfNeeded()) {
-            rerun.recordInvocation(InvocationKey.of(invocation));
+            reinvocationState.recordInvocation(InvocationKey.of(invocation));
         }
         return mutated;
     }
 
     private boolean mutate(
-            Invocation.Ready<MutatingPolicy> invocation,
+            PolicyInvocation.Ready<MutatingPolicy> invocation,
             VersionedAdmissionRequest request,
             List<Rejection> rejections) {
         Mutator mutator = new Mutator(invocation, request, catalog);
@@ -145,7 +146,7 @@ public final class MutatingPolicies implements AdmissionPlugin {
     }
 
     /** The first denial sets the message and reason, and all denials become causes. The status code is always 403. */
-    private static ApiException reject(List<Rejection> rejections, Attributes attributes) {
+    private static ApiException toApiException(List<Rejection> rejections, Attributes attributes) {
         Rejection first = rejections.getFirst();
         List<Cause> causes = rejections.stream()
                 .map(rejection -> new Cause("", rejection.message(), ""))
@@ -164,17 +165,17 @@ public final class MutatingPolicies implements AdmissionPlugin {
             @Nullable Reason reason) {
 
         String message() {
-            String user = binding == null
+            String subject = binding == null
                     ? Json.quote(policy.name())
                     : "'" + policy.name() + "' with binding '" + binding.name() + "'";
-            return "policy " + user + " denied request: " + explanation;
+            return "policy " + subject + " denied request: " + explanation;
         }
     }
 
     /** A policy with a binding and a parameter. */
     private record InvocationKey(String policy, String binding, String paramNamespace, String paramName) {
 
-        static InvocationKey of(Invocation.Ready<MutatingPolicy> invocation) {
+        static InvocationKey of(PolicyInvocation.Ready<MutatingPolicy> invocation) {
             Meta param = invocation.param() == null ? null : Meta.of(invocation.param());
             return new InvocationKey(
                     invocation.policy().name(),

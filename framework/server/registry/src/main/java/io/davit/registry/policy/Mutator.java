@@ -5,11 +5,11 @@ import io.davit.model.error.ApiException;
 import io.davit.patch.JsonPatch;
 import io.davit.patch.typed.Type;
 import io.davit.policy.ApplyConfigurationMerger;
-import io.davit.policy.Invocation;
 import io.davit.policy.MutatingPolicy;
 import io.davit.policy.MutatingPolicy.Mutation;
 import io.davit.policy.MutationEvaluator;
 import io.davit.policy.MutationException;
+import io.davit.policy.PolicyInvocation;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.Decoded;
 import io.davit.registry.resource.ServedVersion;
@@ -20,11 +20,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** Applies the mutations of one policy to one request, with one parameter. */
 final class Mutator {
 
-    private final Invocation.Ready<MutatingPolicy> invocation;
+    private final PolicyInvocation.Ready<MutatingPolicy> invocation;
     private final VersionedAdmissionRequest request;
     private final Catalog catalog;
 
-    Mutator(Invocation.Ready<MutatingPolicy> invocation, VersionedAdmissionRequest request, Catalog catalog) {
+    Mutator(PolicyInvocation.Ready<MutatingPolicy> invocation, VersionedAdmissionRequest request, Catalog catalog) {
         this.invocation = invocation;
         this.request = request;
         this.catalog = catalog;
@@ -40,28 +40,29 @@ final class Mutator {
         }
     }
 
-    private ObjectNode object() {
+    private ObjectNode currentObject() {
         return Objects.requireNonNull(request.object(invocation.matchedVersion()));
     }
 
     private void applyConfiguration(ObjectNode configuration) throws MutationException {
         replaceObject(ApplyConfigurationMerger.merge(
-                type(), invocation.matchedVersion().kind(), object(), configuration));
+                resolveType(), invocation.matchedVersion().kind(), currentObject(), configuration));
     }
 
     /** A subresource's kind has a type only if it is also the kind of a resource: Binding is, and Scale is not. */
-    private Type type() throws MutationException {
+    private Type resolveType() throws MutationException {
         GroupVersionKind kind = invocation.matchedVersion().kind();
-        ServedVersion as = request.resolveVersion(invocation.matchedVersion());
-        ServedVersion servedVersion = kind.equals(as.definition().kind()) ? as : catalog.find(kind);
+        ServedVersion resolvedVersion = request.resolveVersion(invocation.matchedVersion());
+        ServedVersion servedVersion =
+                kind.equals(resolvedVersion.definition().kind()) ? resolvedVersion : catalog.find(kind);
         if (servedVersion == null) {
-            throw ApplyConfigurationMerger.unknownType(kind);
+            throw ApplyConfigurationMerger.unknownTypeError(kind);
         }
         return servedVersion.codec().type();
     }
 
     private void applyJsonPatch(ArrayNode operations) throws MutationException {
-        switch (JsonPatch.of(operations).tryOn(object())) {
+        switch (JsonPatch.of(operations).tryOn(currentObject())) {
             case JsonPatch.Result.Patched(ObjectNode patched) -> replaceObjectStrictly(patched);
             case JsonPatch.Result.TestFailed failed -> {
                 // a failed test operation means that the patch does not apply to this object

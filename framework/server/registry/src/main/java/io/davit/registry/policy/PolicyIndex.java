@@ -26,80 +26,80 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class PolicyIndex<P extends Policy> {
 
-    private final StoredResource policies;
-    private final StoredResource bindings;
-    private final Function<ObjectNode, P> reader;
+    private final StoredResource policyStorage;
+    private final StoredResource bindingStorage;
+    private final Function<ObjectNode, P> parser;
     private volatile @Nullable IndexSnapshot<P> snapshot;
 
-    PolicyIndex(StoredResource policies, StoredResource bindings, Function<ObjectNode, P> reader) {
-        this.policies = policies;
-        this.bindings = bindings;
-        this.reader = reader;
+    PolicyIndex(StoredResource policyStorage, StoredResource bindingStorage, Function<ObjectNode, P> parser) {
+        this.policyStorage = policyStorage;
+        this.bindingStorage = bindingStorage;
+        this.parser = parser;
     }
 
     /** Returns the policies that may match a write to the resource. */
     List<BoundPolicy<P>> boundPolicies(GroupResource resource) {
         IndexSnapshot<P> cached = snapshot;
-        return (cached != null && cached.isCurrent(policies.cache(), bindings.cache()) ? cached : refresh())
+        return (cached != null && cached.isCurrent(policyStorage.cache(), bindingStorage.cache()) ? cached : refresh())
                 .boundPolicies.candidatesFor(resource);
     }
 
     private synchronized IndexSnapshot<P> refresh() {
         IndexSnapshot<P> cached = snapshot;
-        WatchCache policyCache = policies.cache();
-        WatchCache bindingCache = bindings.cache();
+        WatchCache policyCache = policyStorage.cache();
+        WatchCache bindingCache = bindingStorage.cache();
         if (cached != null && cached.isCurrent(policyCache, bindingCache)) {
             return cached;
         }
         // read the counters first, so that a concurrent change invalidates the snapshot
-        long policyChanges = policyCache.changeCount();
-        long bindingChanges = bindingCache.changeCount();
+        long policyChangeCount = policyCache.changeCount();
+        long bindingChangeCount = bindingCache.changeCount();
         Map<String, List<PolicyBinding>> byPolicy = new TreeMap<>();
-        for (CachedObject each : bindingCache.list(bindings.prefix()).objects()) {
+        for (CachedObject each : bindingCache.list(bindingStorage.prefix()).objects()) {
             PolicyBinding binding = PolicyBinding.of(each.tree());
             byPolicy.computeIfAbsent(binding.policyName(), name -> new ArrayList<>())
                     .add(binding);
         }
-        Map<String, ParsedPolicy<P>> read = new HashMap<>();
+        Map<String, ParsedPolicy<P>> parsedPolicies = new HashMap<>();
         List<BoundPolicy<P>> bound = new ArrayList<>();
         byPolicy.forEach((name, policyBindings) -> {
-            CachedObject state = policyCache.get(policies.key("", name));
+            CachedObject state = policyCache.get(policyStorage.key("", name));
             if (state != null) {
-                ParsedPolicy<P> before = cached == null ? null : cached.parsed.get(name);
+                ParsedPolicy<P> before = cached == null ? null : cached.parsedByName.get(name);
                 ParsedPolicy<P> now =
-                        before != null && before.revision == state.revision() ? before : read(state, before);
-                read.put(name, now);
+                        before != null && before.revision == state.revision() ? before : parsePolicy(state, before);
+                parsedPolicies.put(name, now);
                 bound.add(new BoundPolicy<>(now.policy, policyBindings));
             }
         });
         IndexSnapshot<P> created = new IndexSnapshot<>(
-                policyChanges,
-                bindingChanges,
+                policyChangeCount,
+                bindingChangeCount,
                 new PoliciesByResource<>(bound, each -> each.policy().matchConstraints()),
-                read);
+                parsedPolicies);
         snapshot = created;
         return created;
     }
 
     /** Reuses the compiled policy if only its status or metadata changed. */
-    private ParsedPolicy<P> read(CachedObject state, @Nullable ParsedPolicy<P> before) {
+    private ParsedPolicy<P> parsePolicy(CachedObject state, @Nullable ParsedPolicy<P> before) {
         ObjectNode object = state.tree();
         Meta meta = Meta.of(object);
         boolean same = before != null && before.uid.equals(meta.uid()) && before.generation == meta.generation();
-        P policy = before != null && same ? before.policy : reader.apply(object);
+        P policy = before != null && same ? before.policy : parser.apply(object);
         return new ParsedPolicy<>(state.revision(), meta.uid(), meta.generation(), policy);
     }
 
     private record ParsedPolicy<P>(long revision, String uid, long generation, P policy) {}
 
     private record IndexSnapshot<P extends Policy>(
-            long policyChanges,
-            long bindingChanges,
+            long policyChangeCount,
+            long bindingChangeCount,
             PoliciesByResource<BoundPolicy<P>> boundPolicies,
-            Map<String, ParsedPolicy<P>> parsed) {
+            Map<String, ParsedPolicy<P>> parsedByName) {
 
         boolean isCurrent(WatchCache policies, WatchCache bindings) {
-            return policyChanges == policies.changeCount() && bindingChanges == bindings.changeCount();
+            return policyChangeCount == policies.changeCount() && bindingChangeCount == bindings.changeCount();
         }
     }
 }

@@ -10,22 +10,22 @@ import tools.jackson.databind.node.ObjectNode;
 /** Looks up the resources of policies and their bindings. */
 final class PolicyResources {
 
-    private static final String GROUP = "admissionregistration.k8s.io";
+    private static final String API_GROUP = "admissionregistration.k8s.io";
 
     private PolicyResources() {}
 
     /** The index of the policies of one kind. */
     static <P extends Policy> PolicyIndex<P> createIndex(
-            Catalog catalog, String policies, String bindings, Function<ObjectNode, P> reader) {
+            Catalog catalog, String policies, String bindings, Function<ObjectNode, P> parser) {
         return new PolicyIndex<>(
-                servedVersion(catalog, policies).stored(),
-                servedVersion(catalog, bindings).stored(),
-                reader);
+                requireServedVersion(catalog, policies).storage(),
+                requireServedVersion(catalog, bindings).storage(),
+                parser);
     }
 
     /** Returns the served version of a policy or binding resource. */
-    static ServedVersion servedVersion(Catalog catalog, String resource) {
-        ServedVersion servedVersion = catalog.find(new GroupVersionResource(GROUP, "v1", resource));
+    static ServedVersion requireServedVersion(Catalog catalog, String resource) {
+        ServedVersion servedVersion = catalog.find(new GroupVersionResource(API_GROUP, "v1", resource));
         if (servedVersion == null) {
             throw new IllegalStateException(resource + " are not served");
         }

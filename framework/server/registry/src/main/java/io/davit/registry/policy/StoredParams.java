@@ -42,19 +42,20 @@ final class StoredParams implements ParamSource {
             throw new MisconfiguredPolicyException(
                     "failed to find resource referenced by paramKind: '" + version + ", Kind=" + kind.kind() + "'");
         }
-        return (reference, namespace) -> find(servedVersion, reference, namespace).stream()
-                .map(state -> tree(servedVersion, state))
+        return (reference, namespace) -> findParams(servedVersion, reference, namespace).stream()
+                .map(state -> parseCached(servedVersion, state))
                 .toList();
     }
 
-    private static List<CachedObject> find(ServedVersion params, ParamReference reference, String namespace)
+    private static List<CachedObject> findParams(ServedVersion params, ParamReference reference, String namespace)
             throws MisconfiguredPolicyException {
-        StoredResource stored = params.stored();
+        StoredResource stored = params.storage();
         return reference.applyNotFoundAction(
-                find(stored, reference, reference.resolveNamespace(stored.namespaced(), namespace)));
+                findParams(stored, reference, reference.resolveNamespace(stored.namespaced(), namespace)));
     }
 
-    private static List<CachedObject> find(StoredResource storedResource, ParamReference reference, String namespace) {
+    private static List<CachedObject> findParams(
+            StoredResource storedResource, ParamReference reference, String namespace) {
         WatchCache cache = storedResource.cache();
         if (!reference.name().isEmpty()) {
             CachedObject one = cache.get(storedResource.key(namespace, reference.name()));
@@ -69,7 +70,7 @@ final class StoredParams implements ParamSource {
                 .objects();
     }
 
-    private ObjectNode tree(ServedVersion servedVersion, CachedObject state) {
+    private ObjectNode parseCached(ServedVersion servedVersion, CachedObject state) {
         CachedParam before = cache.get(state);
         if (before != null && before.servedVersion == servedVersion) {
             return before.tree;

@@ -7,7 +7,7 @@ import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.policy.ParamKind;
-import io.davit.policy.PolicyTypeCheck;
+import io.davit.policy.PolicyTypeChecker;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.ServedVersion;
@@ -59,8 +59,8 @@ public final class TypeCheckingController implements AutoCloseable {
     private final Catalog catalog;
     private final Writer writer;
     private final InstantSource clock;
-    private final ServedVersion policies;
-    private final RetryLoop loop = new RetryLoop("policy-types", this::runOnce, MIN_BACKOFF, MAX_BACKOFF);
+    private final ServedVersion policyVersion;
+    private final RetryLoop retryLoop = new RetryLoop("policy-types", this::runOnce, MIN_BACKOFF, MAX_BACKOFF);
     private volatile @Nullable CacheWatcher watcher;
 
     /** The unchecked policies, and when each last changed. Confined to the controller thread. */
@@ -70,17 +70,17 @@ public final class TypeCheckingController implements AutoCloseable {
         this.catalog = catalog;
         this.writer = writer;
         this.clock = clock;
-        this.policies = PolicyResources.servedVersion(catalog, "validatingadmissionpolicies");
+        this.policyVersion = PolicyResources.requireServedVersion(catalog, "validatingadmissionpolicies");
     }
 
     /** Checks pending policies and starts watching for changes. */
     public void start() {
-        loop.trigger();
+        retryLoop.trigger();
     }
 
     @Override
     public void close() {
-        loop.close();
+        retryLoop.close();
         CacheWatcher open = watcher;
         if (open != null) {
             open.close();
@@ -94,29 +94,29 @@ public final class TypeCheckingController implements AutoCloseable {
 
     /** Returns true if policies remain to be checked. */
     boolean checkAll() {
-        StoredResource storedResource = policies.stored();
+        StoredResource storedResource = policyVersion.storage();
         Instant now = clock.instant();
-        Map<String, PendingCheck> left = new HashMap<>();
+        Map<String, PendingCheck> stillPending = new HashMap<>();
         for (CachedObject state :
                 storedResource.cache().list(storedResource.prefix()).objects()) {
             PendingCheck before = pendingChecks.get(state.name());
             boolean same = before != null && before.revision == state.revision();
-            Instant since = before != null && same ? before.since : now;
-            boolean rested = !now.isBefore(since.plus(DEBOUNCE_DELAY));
-            if (!isChecked(state) && !(rested && checkPolicy(state))) {
-                left.put(state.name(), new PendingCheck(state.revision(), since));
+            Instant since = before != null && same ? before.unchangedSince : now;
+            boolean debounced = !now.isBefore(since.plus(DEBOUNCE_DELAY));
+            if (!isChecked(state) && !(debounced && checkPolicy(state))) {
+                stillPending.put(state.name(), new PendingCheck(state.revision(), since));
             }
         }
-        pendingChecks = left;
-        return !left.isEmpty();
+        pendingChecks = stillPending;
+        return !stillPending.isEmpty();
     }
 
     /** Drains the watch, since each sync examines all policies. Restarts the watch if it fell behind. */
     private void drainWatch() {
         CacheWatcher open = watcher;
         if (open == null || open.isTerminated()) {
-            WatchCache cache = policies.stored().cache();
-            watcher = cache.watch(cache.revision(), loop::trigger);
+            WatchCache cache = policyVersion.storage().cache();
+            watcher = cache.watch(cache.revision(), retryLoop::trigger);
             return;
         }
         while (open.next() != null) {
@@ -127,7 +127,7 @@ public final class TypeCheckingController implements AutoCloseable {
     /** Checks one policy, isolating its failures from the others. Returns false if it must be retried. */
     private boolean checkPolicy(CachedObject state) {
         try {
-            applyStatus(state.name(), withTypeChecking(state.tree()));
+            applyStatus(state.name(), buildTypeCheckingStatus(state.tree()));
             return true;
         } catch (ApiException e) {
             // another write won: either a newer generation, which triggers its own sync, or the same result
@@ -151,25 +151,27 @@ public final class TypeCheckingController implements AutoCloseable {
                 <= policy.path("status").path("observedGeneration").asLong(0);
     }
 
-    private ObjectNode withTypeChecking(ObjectNode policy) {
+    private ObjectNode buildTypeCheckingStatus(ObjectNode policy) {
         JsonNode spec = policy.path("spec");
-        List<PolicyTypeCheck.TypedKind> objects = KindsToCheck.resolve(spec.path("matchConstraints"), catalog).stream()
-                .map(each -> new PolicyTypeCheck.TypedKind(
-                        each.kind(), KindsToCheck.celType(each, each.kind().kind())))
-                .toList();
+        List<PolicyTypeChecker.TypedKind> objects =
+                TypeCheckKindResolver.resolve(spec.path("matchConstraints"), catalog).stream()
+                        .map(each -> new PolicyTypeChecker.TypedKind(
+                                each.kind(),
+                                TypeCheckKindResolver.celType(each, each.kind().kind())))
+                        .toList();
         ParamKind paramKind = ParamKind.of(spec.path("paramKind"));
         ServedVersion params = paramKind == null ? null : catalog.find(paramKind.kind());
-        PolicyTypeCheck check =
-                new PolicyTypeCheck(spec, objects, params == null ? null : paramType(params.definition()));
+        PolicyTypeChecker check =
+                new PolicyTypeChecker(spec, objects, params == null ? null : paramType(params.definition()));
 
         ObjectNode applied = Json.object();
-        applied.put("apiVersion", policies.definition().groupVersion().toString());
-        applied.put("kind", policies.definition().kind().kind());
+        applied.put("apiVersion", policyVersion.definition().groupVersion().toString());
+        applied.put("kind", policyVersion.definition().kind().kind());
         Meta meta = Meta.of(policy);
         applied.putObject("metadata").put("name", meta.name()).put("resourceVersion", meta.resourceVersion());
         ObjectNode status = applied.putObject("status").put("observedGeneration", meta.generation());
         ObjectNode checking = status.putObject("typeChecking");
-        List<PolicyTypeCheck.Warning> warnings = check.warnings();
+        List<PolicyTypeChecker.Warning> warnings = check.warnings();
         if (!warnings.isEmpty()) {
             ArrayNode list = checking.putArray("expressionWarnings");
             warnings.forEach(
@@ -179,16 +181,16 @@ public final class TypeCheckingController implements AutoCloseable {
     }
 
     private static Type paramType(ResourceDefinition definition) {
-        return KindsToCheck.celType(definition, definition.kind().kind() + "Params");
+        return TypeCheckKindResolver.celType(definition, definition.kind().kind() + "Params");
     }
 
     private void applyStatus(String name, ObjectNode applied) {
         writer.apply(
-                new ResourceTarget(policies, "", name, "status"),
+                new ResourceTarget(policyVersion, "", name, "status"),
                 new AppliedBody(applied, List.of()),
                 true,
                 WriteOptions.system(FIELD_MANAGER));
     }
 
-    private record PendingCheck(long revision, Instant since) {}
+    private record PendingCheck(long revision, Instant unchangedSince) {}
 }

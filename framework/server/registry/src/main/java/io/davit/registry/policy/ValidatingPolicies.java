@@ -21,14 +21,14 @@ public final class ValidatingPolicies implements AdmissionPlugin {
 
     private final Catalog catalog;
     private final Authorizer authorizer;
-    private final StoredParams params;
-    private final PolicyIndex<ValidatingPolicy> policies;
+    private final StoredParams paramSource;
+    private final PolicyIndex<ValidatingPolicy> policyIndex;
 
     public ValidatingPolicies(Catalog catalog, Authorizer authorizer) {
         this.catalog = catalog;
         this.authorizer = authorizer;
-        this.params = new StoredParams(catalog);
-        this.policies = PolicyResources.createIndex(
+        this.paramSource = new StoredParams(catalog);
+        this.policyIndex = PolicyResources.createIndex(
                 catalog, "validatingadmissionpolicies", "validatingadmissionpolicybindings", ValidatingPolicy::of);
     }
 
@@ -43,21 +43,21 @@ public final class ValidatingPolicies implements AdmissionPlugin {
             return;
         }
         List<BoundPolicy<ValidatingPolicy>> bound =
-                policies.boundPolicies(attributes.target().groupResource());
+                policyIndex.boundPolicies(attributes.target().groupResource());
         if (bound.isEmpty()) {
             return;
         }
-        ValidationResults results =
-                ValidationResults.of(bound, new VersionedAdmissionRequest(attributes, catalog, authorizer), params);
+        ValidationResults results = ValidationResults.evaluatePolicies(
+                bound, new VersionedAdmissionRequest(attributes, catalog, authorizer), paramSource);
         results.warnings().forEach(each -> attributes.warn().accept(each.message()));
         results.annotations().forEach(each -> attributes.annotate().accept(each.key(), each.value()));
         if (!results.rejections().isEmpty()) {
-            throw rejection(attributes, results.rejections().getFirst());
+            throw toApiException(attributes, results.rejections().getFirst());
         }
     }
 
     /** Only the first denial is reported. */
-    private static ApiException rejection(Attributes attributes, ValidationResults.Rejection first) {
+    private static ApiException toApiException(Attributes attributes, ValidationResults.Rejection first) {
         ApiException forbidden = attributes.forbidden(first.message());
         return new ApiException(
                 first.reason(),

@@ -32,15 +32,15 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class VersionedAdmissionRequest implements PolicyRequest {
 
-    private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
-    private static final GroupResource NAMESPACE = NAMESPACES.groupResource();
+    private static final GroupVersionResource NAMESPACES_RESOURCE = new GroupVersionResource("", "v1", "namespaces");
+    private static final GroupResource NAMESPACES_GROUP_RESOURCE = NAMESPACES_RESOURCE.groupResource();
 
     private final Attributes attributes;
     private final Catalog catalog;
     private final Authorizer authorizer;
     private final MatchedVersion requestVersion;
-    private final Map<GroupVersionResource, ObjectNode> objects = new HashMap<>();
-    private final Map<GroupVersionResource, ObjectNode> oldObjects = new HashMap<>();
+    private final Map<GroupVersionResource, ObjectNode> objectsByVersion = new HashMap<>();
+    private final Map<GroupVersionResource, ObjectNode> oldObjectsByVersion = new HashMap<>();
     private @Nullable List<MatchedVersion> equivalentVersions;
 
     public VersionedAdmissionRequest(Attributes attributes, Catalog catalog, io.davit.rbac.Authorizer authorizer) {
@@ -75,17 +75,17 @@ public final class VersionedAdmissionRequest implements PolicyRequest {
     public List<MatchedVersion> equivalentVersions() {
         List<MatchedVersion> cached = equivalentVersions;
         if (cached == null) {
-            cached = findEquivalents();
+            cached = findEquivalentVersions();
             equivalentVersions = cached;
         }
         return cached;
     }
 
-    private List<MatchedVersion> findEquivalents() {
+    private List<MatchedVersion> findEquivalentVersions() {
         List<MatchedVersion> versions = new ArrayList<>();
         for (ServedVersion other : catalog.all()) {
             Subresource part = other.definition().subresource(subresource());
-            if (other.stored() == targetVersion().stored()
+            if (other.storage() == targetVersion().storage()
                     && other != targetVersion()
                     && (subresource().isEmpty() || part != null)) {
                 versions.add(new MatchedVersion(
@@ -113,50 +113,50 @@ public final class VersionedAdmissionRequest implements PolicyRequest {
 
     @Override
     public boolean hasNamespace() {
-        return !namespace().isEmpty() || isNamespace();
+        return !namespace().isEmpty() || isNamespaceResource();
     }
 
     @Override
     public Map<String, String> namespaceLabels() {
         ObjectNode object = attributes.object();
-        if (isNamespace() && subresource().isEmpty() && object != null) {
+        if (isNamespaceResource() && subresource().isEmpty() && object != null) {
             return Meta.of(object).labels();
         }
-        return cachedNamespace(namespace()).labels();
+        return requireNamespace(namespace()).labels();
     }
 
     @Override
     public @Nullable ObjectNode namespaceObject() {
-        return isNamespace() || namespace().isEmpty()
+        return isNamespaceResource() || namespace().isEmpty()
                 ? null
-                : cachedNamespace(namespace()).tree();
+                : requireNamespace(namespace()).tree();
     }
 
-    private boolean isNamespace() {
-        return targetVersion().groupResource().equals(NAMESPACE);
+    private boolean isNamespaceResource() {
+        return targetVersion().groupResource().equals(NAMESPACES_GROUP_RESOURCE);
     }
 
-    private CachedObject cachedNamespace(String name) {
-        ServedVersion namespaces = catalog.require(NAMESPACES);
+    private CachedObject requireNamespace(String name) {
+        ServedVersion namespaces = catalog.require(NAMESPACES_RESOURCE);
         CachedObject cached =
-                namespaces.stored().cache().get(namespaces.stored().key("", name));
+                namespaces.storage().cache().get(namespaces.storage().key("", name));
         if (cached == null) {
-            throw ApiException.notFound(NAMESPACE, name);
+            throw ApiException.notFound(NAMESPACES_GROUP_RESOURCE, name);
         }
         return cached;
     }
 
     @Override
     public @Nullable Map<String, String> labels() {
-        return labels(attributes.object());
+        return labelsOf(attributes.object());
     }
 
     @Override
     public @Nullable Map<String, String> oldLabels() {
-        return labels(attributes.old());
+        return labelsOf(attributes.old());
     }
 
-    private static @Nullable Map<String, String> labels(@Nullable ObjectNode object) {
+    private static @Nullable Map<String, String> labelsOf(@Nullable ObjectNode object) {
         return object == null ? null : Meta.of(object).labels();
     }
 
@@ -165,7 +165,7 @@ public final class VersionedAdmissionRequest implements PolicyRequest {
         ObjectNode object = attributes.object();
         return object == null
                 ? null
-                : objects.computeIfAbsent(version.resource(), any -> convert(object, resolveVersion(version)));
+                : objectsByVersion.computeIfAbsent(version.resource(), any -> convert(object, resolveVersion(version)));
     }
 
     @Override
@@ -173,7 +173,7 @@ public final class VersionedAdmissionRequest implements PolicyRequest {
         ObjectNode old = attributes.old();
         return old == null
                 ? null
-                : oldObjects.computeIfAbsent(version.resource(), any -> convert(old, resolveVersion(version)));
+                : oldObjectsByVersion.computeIfAbsent(version.resource(), any -> convert(old, resolveVersion(version)));
     }
 
     private ObjectNode convert(ObjectNode working, ServedVersion version) {
@@ -190,13 +190,13 @@ public final class VersionedAdmissionRequest implements PolicyRequest {
 
     /** Decodes a tree as the kind that a policy sees, normalizing it and reporting unknown fields. */
     public Decoded decode(MatchedVersion version, ObjectNode tree) {
-        ServedVersion as = resolveVersion(version);
-        if (version.kind().equals(as.definition().kind())) {
-            return as.codec().decode(tree);
+        ServedVersion resolved = resolveVersion(version);
+        if (version.kind().equals(resolved.definition().kind())) {
+            return resolved.codec().decode(tree);
         }
-        KindCodec codec = Objects.requireNonNull(KindCodec.of(version.kind()), "types of a subresource");
-        io.davit.kinds.codec.Decoded read = codec.decode(tree);
-        return new Decoded(read.object(), read.warnings(), read.strictError());
+        KindCodec codec = Objects.requireNonNull(KindCodec.forKind(version.kind()), "types of a subresource");
+        io.davit.kinds.codec.DecodedObject read = codec.decode(tree);
+        return new Decoded(read.object(), read.warnings(), read.strictErrorMessage());
     }
 
     /**
@@ -208,16 +208,17 @@ public final class VersionedAdmissionRequest implements PolicyRequest {
         ObjectNode object = Objects.requireNonNull(attributes.object());
         ObjectNode working = changed;
         if (attributes.isOwnKind()) {
-            ServedVersion as = resolveVersion(version);
-            working = as.codec().servedToWorking(changed);
-            if (as != targetVersion()) {
-                working = targetVersion().codec().storedToWorking(as.codec().workingToStored(working));
+            ServedVersion resolved = resolveVersion(version);
+            working = resolved.codec().servedToWorking(changed);
+            if (resolved != targetVersion()) {
+                working =
+                        targetVersion().codec().storedToWorking(resolved.codec().workingToStored(working));
             }
             targetVersion().strategy().setDefaults(working);
         }
         object.removeAll();
         object.setAll(working);
-        objects.clear();
+        objectsByVersion.clear();
     }
 
     @Override

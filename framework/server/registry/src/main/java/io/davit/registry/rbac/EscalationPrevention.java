@@ -29,12 +29,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class EscalationPrevention implements AdmissionPlugin {
 
-    private static final String GROUP = "rbac.authorization.k8s.io";
+    private static final String RBAC_API_GROUP = "rbac.authorization.k8s.io";
 
     /** The metadata fields that the garbage collector must be able to change in any role. */
     private static final List<String> GC_FIELDS = List.of("ownerReferences", "finalizers", "managedFields");
 
-    private static final List<Rule> FULL_AUTHORITY = List.of(
+    private static final List<Rule> FULL_AUTHORITY_RULES = List.of(
             new Rule(List.of("*"), List.of("*"), List.of("*"), List.of(), List.of()),
             new Rule(List.of("*"), List.of(), List.of(), List.of(), List.of("*")));
 
@@ -61,7 +61,7 @@ public final class EscalationPrevention implements AdmissionPlugin {
         ObjectNode object = attributes.object();
         GroupResource resource = attributes.target().groupResource();
         if (object == null
-                || !resource.group().equals(GROUP)
+                || !resource.group().equals(RBAC_API_GROUP)
                 || RoleAuthorizer.isAdministrator(attributes.caller())
                 || changesOnlyGcFields(object, attributes.old())) {
             return;
@@ -80,9 +80,9 @@ public final class EscalationPrevention implements AdmissionPlugin {
         if (isAuthorized(attributes, "escalate", resource.resource(), name)) {
             return;
         }
-        checkRules(attributes, role, Rule.all(role.path("rules")));
+        confirmNoEscalation(attributes, role, Rule.all(role.path("rules")));
         boolean aggregates = hasAggregationRule(role) || hasAggregationRule(attributes.old());
-        if (aggregates && !escalationMessage(attributes, FULL_AUTHORITY).isEmpty()) {
+        if (aggregates && !escalationMessage(attributes, FULL_AUTHORITY_RULES).isEmpty()) {
             throw forbidden(attributes, role, "must have cluster-admin privileges to use the aggregationRule");
         }
     }
@@ -100,10 +100,10 @@ public final class EscalationPrevention implements AdmissionPlugin {
         if (rules == null) {
             throw ApiException.notFound(attributes.target().groupResource(), role.name());
         }
-        checkRules(attributes, binding, rules);
+        confirmNoEscalation(attributes, binding, rules);
     }
 
-    private void checkRules(Attributes attributes, ObjectNode object, List<Rule> rules) {
+    private void confirmNoEscalation(Attributes attributes, ObjectNode object, List<Rule> rules) {
         String rejection = escalationMessage(attributes, rules);
         if (!rejection.isEmpty()) {
             throw forbidden(attributes, object, rejection);
@@ -120,7 +120,12 @@ public final class EscalationPrevention implements AdmissionPlugin {
                 .decide(
                         attributes.caller(),
                         new Action.OnResource(
-                                verb, GROUP, resource, "", attributes.target().namespace(), name))
+                                verb,
+                                RBAC_API_GROUP,
+                                resource,
+                                "",
+                                attributes.target().namespace(),
+                                name))
                 .allowed();
     }
 

@@ -48,8 +48,8 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
         if (object == null || !attributes.isOwnKind()) {
             return;
         }
-        JsonNode owners = owners(object);
-        JsonNode before = owners(attributes.old());
+        JsonNode owners = ownerReferencesOf(object);
+        JsonNode before = ownerReferencesOf(attributes.old());
         if (owners.equals(before) || (owners.isEmpty() && before.isEmpty())) {
             return;
         }
@@ -86,7 +86,7 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
                 servedVersion.groupResource().group(),
                 servedVersion.groupResource().resource(),
                 "finalizers",
-                servedVersion.stored().namespaced() ? attributes.namespace() : "",
+                servedVersion.storage().namespaced() ? attributes.namespace() : "",
                 owner.path("name").asString(""));
         requirePermission(
                 attributes,
@@ -101,7 +101,7 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
         }
     }
 
-    private static JsonNode owners(@Nullable ObjectNode object) {
+    private static JsonNode ownerReferencesOf(@Nullable ObjectNode object) {
         return object == null
                 ? MissingNode.getInstance()
                 : object.path("metadata").path("ownerReferences");

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class StoredRbacAuthorizer implements Authorizer, AutoCloseable {
 
-    private static final String GROUP = "rbac.authorization.k8s.io";
+    private static final String RBAC_API_GROUP = "rbac.authorization.k8s.io";
 
     private final Catalog catalog;
     private volatile @Nullable RbacState state;
@@ -48,54 +48,54 @@ public final class StoredRbacAuthorizer implements Authorizer, AutoCloseable {
 
     /** Returns an authorizer for the current roles and bindings. */
     public RoleAuthorizer currentAuthorizer() {
-        RbacState now = state;
-        return now != null && !now.isTerminated() ? now.roles : reload();
+        RbacState current = state;
+        return current != null && !current.isTerminated() ? current.roleAuthorizer : reload();
     }
 
     /** Lists and watches all roles and bindings, initially and whenever the store ends a watch. */
     private synchronized RoleAuthorizer reload() {
-        RbacState now = state;
-        if (now != null && (closed || !now.isTerminated())) {
-            return now.roles;
+        RbacState current = state;
+        if (current != null && (closed || !current.isTerminated())) {
+            return current.roleAuthorizer;
         }
-        if (now != null) {
-            now.close();
+        if (current != null) {
+            current.close();
         }
         RbacState next = new RbacState(catalog);
         state = next;
-        return next.roles;
+        return next.roleAuthorizer;
     }
 
     @Override
     public synchronized void close() {
         closed = true;
-        RbacState now = state;
-        if (now != null) {
-            now.close();
+        RbacState current = state;
+        if (current != null) {
+            current.close();
         }
     }
 
     /** The loaded roles and bindings, and the four watches that update them. */
     private static final class RbacState {
 
-        private final RoleAuthorizer roles = new RoleAuthorizer();
+        private final RoleAuthorizer roleAuthorizer = new RoleAuthorizer();
         private final List<SynchronousWatcher> watchers;
 
         RbacState(Catalog catalog) {
             StoredResource clusterRoles = storedResource(catalog, "clusterroles");
-            StoredResource local = storedResource(catalog, "roles");
+            StoredResource namespacedRoles = storedResource(catalog, "roles");
             StoredResource clusterBindings = storedResource(catalog, "clusterrolebindings");
             StoredResource bindings = storedResource(catalog, "rolebindings");
             watchers = List.of(
-                    new SynchronousWatcher(clusterRoles, new RoleHandler(roles)),
-                    new SynchronousWatcher(local, new RoleHandler(roles)),
-                    new SynchronousWatcher(clusterBindings, new BindingHandler(roles)),
-                    new SynchronousWatcher(bindings, new BindingHandler(roles)));
+                    new SynchronousWatcher(clusterRoles, new RoleHandler(roleAuthorizer)),
+                    new SynchronousWatcher(namespacedRoles, new RoleHandler(roleAuthorizer)),
+                    new SynchronousWatcher(clusterBindings, new BindingHandler(roleAuthorizer)),
+                    new SynchronousWatcher(bindings, new BindingHandler(roleAuthorizer)));
         }
 
         private static StoredResource storedResource(Catalog catalog, String resource) {
-            return catalog.require(new GroupVersionResource(GROUP, "v1", resource))
-                    .stored();
+            return catalog.require(new GroupVersionResource(RBAC_API_GROUP, "v1", resource))
+                    .storage();
         }
 
         boolean isTerminated() {
@@ -112,29 +112,29 @@ public final class StoredRbacAuthorizer implements Authorizer, AutoCloseable {
         }
     }
 
-    private record RoleHandler(RoleAuthorizer roles) implements SynchronousWatcher.EventHandler {
+    private record RoleHandler(RoleAuthorizer roleAuthorizer) implements SynchronousWatcher.EventHandler {
 
         @Override
         public void onUpsert(String namespace, String name, ObjectNode role) {
-            roles.role(new RoleRef(namespace, name), Rule.all(role.path("rules")));
+            roleAuthorizer.role(new RoleRef(namespace, name), Rule.all(role.path("rules")));
         }
 
         @Override
         public void onDelete(String namespace, String name) {
-            roles.withoutRole(new RoleRef(namespace, name));
+            roleAuthorizer.withoutRole(new RoleRef(namespace, name));
         }
     }
 
-    private record BindingHandler(RoleAuthorizer roles) implements SynchronousWatcher.EventHandler {
+    private record BindingHandler(RoleAuthorizer roleAuthorizer) implements SynchronousWatcher.EventHandler {
 
         @Override
         public void onUpsert(String namespace, String name, ObjectNode binding) {
-            roles.binding(Binding.of(binding));
+            roleAuthorizer.binding(Binding.of(binding));
         }
 
         @Override
         public void onDelete(String namespace, String name) {
-            roles.withoutBinding(namespace, name);
+            roleAuthorizer.withoutBinding(namespace, name);
         }
     }
 }

@@ -27,7 +27,7 @@ final class SynchronousWatcher implements AutoCloseable {
         this.storedResource = storedResource;
         this.handler = handler;
         WatchCache.ListAndWatch start =
-                storedResource.cache().listAndWatch(storedResource.prefix(), any -> true, this::catchUp);
+                storedResource.cache().listAndWatch(storedResource.prefix(), any -> true, this::dispatchPendingEvents);
         this.watcher = start.watcher();
         start(start.state());
     }
@@ -35,17 +35,17 @@ final class SynchronousWatcher implements AutoCloseable {
     private synchronized void start(WatchCache.Snapshot state) {
         state.objects().forEach(this::onUpsert);
         started = true;
-        catchUp();
+        dispatchPendingEvents();
     }
 
-    private synchronized void catchUp() {
+    private synchronized void dispatchPendingEvents() {
         if (!started) {
             return;
         }
         for (CacheEvent event = watcher.next(); event != null; event = watcher.next()) {
             CachedObject object = event.object();
             if (object == null) {
-                handler.onDelete(storedResource.namespaceOf(event.key()), name(event.key()));
+                handler.onDelete(storedResource.namespaceOf(event.key()), nameFromKey(event.key()));
             } else {
                 onUpsert(object);
             }
@@ -56,7 +56,7 @@ final class SynchronousWatcher implements AutoCloseable {
         handler.onUpsert(storedResource.namespaceOf(object.key()), object.name(), object.tree());
     }
 
-    private static String name(String key) {
+    private static String nameFromKey(String key) {
         return key.substring(key.lastIndexOf('/') + 1);
     }
 

@@ -11,7 +11,7 @@ public record ResourceTarget(ServedVersion servedVersion, String namespace, Stri
     }
 
     public String key() {
-        return servedVersion.stored().key(namespace, name);
+        return servedVersion.storage().key(namespace, name);
     }
 
     public GroupResource groupResource() {

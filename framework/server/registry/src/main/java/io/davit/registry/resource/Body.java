@@ -16,7 +16,7 @@ public record Body(byte[] bytes, Format format) {
     }
 
     /** Decodes the body as a built-in kind. */
-    public io.davit.kinds.codec.Decoded read(KindCodec codec) {
+    public io.davit.kinds.codec.DecodedObject decode(KindCodec codec) {
         return switch (format) {
             case JSON -> codec.decodeJson(bytes);
             case YAML -> codec.decodeYaml(bytes);

@@ -21,7 +21,7 @@ public final class Catalog {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     public @Nullable ServedVersion find(GroupVersionResource resource) {
-        return snapshot.all.get(resource);
+        return snapshot.versionsByResource.get(resource);
     }
 
     /** Returns the served version of a resource that every cluster has. */
@@ -42,11 +42,11 @@ public final class Catalog {
         ServedVersion servedVersion = find(resource);
         return servedVersion == null
                 ? null
-                : servedVersion.stored().cache().get(servedVersion.stored().key(namespace, name));
+                : servedVersion.storage().cache().get(servedVersion.storage().key(namespace, name));
     }
 
     public @Nullable ServedVersion find(GroupVersionKind kind) {
-        for (ServedVersion servedVersion : snapshot.all.values()) {
+        for (ServedVersion servedVersion : snapshot.versionsByResource.values()) {
             if (servedVersion.definition().kind().equals(kind)) {
                 return servedVersion;
             }
@@ -55,8 +55,8 @@ public final class Catalog {
     }
 
     /** Returns any served version of a resource, or null if there is none. */
-    public @Nullable ServedVersion any(String group, String resource) {
-        for (ServedVersion servedVersion : snapshot.all.values()) {
+    public @Nullable ServedVersion findAnyVersion(String group, String resource) {
+        for (ServedVersion servedVersion : snapshot.versionsByResource.values()) {
             if (servedVersion.groupResource().group().equals(group)
                     && servedVersion.groupResource().resource().equals(resource)) {
                 return servedVersion;
@@ -66,15 +66,18 @@ public final class Catalog {
     }
 
     public Collection<ServedVersion> all() {
-        return snapshot.all.values();
+        return snapshot.versionsByResource.values();
     }
 
     public List<ResourceDefinition> definitions() {
-        return snapshot.all.values().stream().map(ServedVersion::definition).toList();
+        return snapshot.versionsByResource.values().stream()
+                .map(ServedVersion::definition)
+                .toList();
     }
 
     public boolean serves(GroupVersion groupVersion) {
-        return snapshot.all.keySet().stream().anyMatch(r -> r.groupVersion().equals(groupVersion));
+        return snapshot.versionsByResource.keySet().stream()
+                .anyMatch(r -> r.groupVersion().equals(groupVersion));
     }
 
     /** Returns a counter that increases with every change, for invalidating derived data. */
@@ -83,16 +86,16 @@ public final class Catalog {
     }
 
     /** Registers a listener that is called after each change, on the thread that made it. */
-    public void onChange(Runnable listener) {
+    public void addListener(Runnable listener) {
         listeners.add(listener);
     }
 
     /** Replaces the served resources. The function receives a mutable copy. */
-    public synchronized void change(UnaryOperator<Map<GroupVersionResource, ServedVersion>> edit) {
-        Map<GroupVersionResource, ServedVersion> next = edit.apply(new LinkedHashMap<>(snapshot.all));
+    public synchronized void update(UnaryOperator<Map<GroupVersionResource, ServedVersion>> edit) {
+        Map<GroupVersionResource, ServedVersion> next = edit.apply(new LinkedHashMap<>(snapshot.versionsByResource));
         snapshot = new Snapshot(java.util.Collections.unmodifiableMap(next), snapshot.generation + 1);
         new ArrayList<>(listeners).forEach(Runnable::run);
     }
 
-    private record Snapshot(Map<GroupVersionResource, ServedVersion> all, long generation) {}
+    private record Snapshot(Map<GroupVersionResource, ServedVersion> versionsByResource, long generation) {}
 }

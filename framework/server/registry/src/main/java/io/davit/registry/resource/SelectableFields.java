@@ -21,7 +21,7 @@ public record SelectableFields(List<SelectableField> all) implements Function<Ob
     @Override
     public Map<String, String> apply(ObjectNode object) {
         Map<String, String> values = HashMap.newHashMap(all.size());
-        all.forEach(field -> values.put(field.label(), field.valueIn(object)));
+        all.forEach(field -> values.put(field.label(), field.extractValue(object)));
         return values;
     }
 }

@@ -15,10 +15,10 @@ import java.util.Map;
  * @param fields extracts the selectable fields other than name and namespace
  */
 public record ServedVersion(
-        StoredResource stored, ResourceDefinition definition, VersionCodec codec, SelectableFields fields) {
+        StoredResource storage, ResourceDefinition definition, VersionCodec codec, SelectableFields fields) {
 
-    public ServedVersion(StoredResource stored, ResourceDefinition definition, VersionCodec codec) {
-        this(stored, definition, codec, new SelectableFields(definition.selectableFields()));
+    public ServedVersion(StoredResource storage, ResourceDefinition definition, VersionCodec codec) {
+        this(storage, definition, codec, new SelectableFields(definition.selectableFields()));
     }
 
     public GroupResource groupResource() {
@@ -31,7 +31,7 @@ public record ServedVersion(
 
     /** Returns the current instance of this version, for long-running requests during which the CRD may change. */
     public ServedVersion current() {
-        return stored.currentVersion(this);
+        return storage.currentVersion(this);
     }
 
     public byte[] render(CachedObject object) {
@@ -45,7 +45,7 @@ public record ServedVersion(
 
     /** Returns whether {@link #render} is known to return this object's stored bytes. */
     public boolean isServedAsStored(CachedObject object) {
-        return object.isShownAsStored(codec.view());
+        return object.isServedAsStored(codec.view());
     }
 
     /** Returns an object's selectable fields, by field label. */

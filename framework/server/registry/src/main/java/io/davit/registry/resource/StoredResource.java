@@ -112,7 +112,7 @@ public final class StoredResource implements AutoCloseable {
      * Closes once watchers can see all changes up to a revision, so that they see the deletion of a CRD's objects
      * first.
      */
-    public void closeAfter(long revision) {
+    public void closeAfterRevision(long revision) {
         restartWatches(revision);
         close();
     }

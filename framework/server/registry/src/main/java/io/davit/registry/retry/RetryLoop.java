@@ -28,9 +28,9 @@ public final class RetryLoop implements AutoCloseable {
     private final ScheduledExecutorService executor;
 
     /** Both fields are confined to the loop's thread. */
-    private int attempts;
+    private int retryCount;
 
-    private @Nullable Future<?> retry;
+    private @Nullable Future<?> scheduledRetry;
 
     /**
      * @param task the task, which returns true if it must be retried even without a further change
@@ -61,7 +61,7 @@ public final class RetryLoop implements AutoCloseable {
     /** Schedules the next run of a completed task after at most the given delay. */
     public void triggerAfter(Duration wait) {
         try {
-            retry = executor.schedule(this::trigger, wait.toMillis(), TimeUnit.MILLISECONDS);
+            scheduledRetry = executor.schedule(this::trigger, wait.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.log(Level.DEBUG, "the retry loop is closed");
         }
@@ -74,15 +74,15 @@ public final class RetryLoop implements AutoCloseable {
 
     private void run() {
         triggered.set(false);
-        Future<?> waiting = retry;
+        Future<?> waiting = scheduledRetry;
         if (waiting != null) {
             waiting.cancel(false);
-            retry = null;
+            scheduledRetry = null;
         }
         if (runAndCheckRetry()) {
             scheduleRetry();
         } else {
-            attempts = 0;
+            retryCount = 0;
         }
     }
 
@@ -106,8 +106,8 @@ public final class RetryLoop implements AutoCloseable {
     }
 
     private void scheduleRetry() {
-        long wait = Math.min(maxBackoff.toMillis(), minBackoff.toMillis() << Math.min(attempts, 20));
-        attempts++;
+        long wait = Math.min(maxBackoff.toMillis(), minBackoff.toMillis() << Math.min(retryCount, 20));
+        retryCount++;
         triggerAfter(Duration.ofMillis(wait));
     }
 }

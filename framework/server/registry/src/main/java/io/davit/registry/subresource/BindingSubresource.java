@@ -37,15 +37,15 @@ public final class BindingSubresource {
     private static final GroupVersionKind KIND = new GroupVersionKind("", "v1", "Binding");
     private static final GroupResource RESOURCE = new GroupResource("", "pods/binding");
 
-    private final AdmissionChain admission;
+    private final AdmissionChain admissionChain;
     private final Writer writer;
     private final Clock clock;
 
     /**
-     * @param admission runs on the Binding instead of the pod
+     * @param admissionChain runs on the Binding instead of the pod
      */
-    public BindingSubresource(AdmissionChain admission, Writer writer, Clock clock) {
-        this.admission = admission;
+    public BindingSubresource(AdmissionChain admissionChain, Writer writer, Clock clock) {
+        this.admissionChain = admissionChain;
         this.writer = writer.withoutAdmission();
         this.clock = clock;
     }
@@ -57,23 +57,24 @@ public final class BindingSubresource {
      * @param pods the pods resource and namespace; if the name is empty, the body's name is used
      */
     public void bind(ResourceTarget target, ResourceTarget pods, Body body, WriteOptions options) {
-        var decoded = body.read(codec());
-        StrictDecoding.apply(KIND, new Decoded(decoded.object(), decoded.warnings(), decoded.strictError()), options);
+        var decoded = body.decode(requireCodec());
+        StrictDecoding.reportErrors(
+                KIND, new Decoded(decoded.object(), decoded.warnings(), decoded.strictErrorMessage()), options);
         ObjectNode binding = decoded.object();
         Meta meta = Meta.of(binding);
         Attributes attributes = options.attributes(Operation.CREATE, target.withName(meta.name()), binding, null);
-        admission.admit(attributes);
+        admissionChain.admit(attributes);
         if (!pods.name().isEmpty() && !meta.name().equals(pods.name())) {
             throw ApiException.badRequest("name in URL does not match name in Binding object");
         }
         BodyNamespace.requireMatch(pods, binding);
         validate(binding);
-        admission.validate(attributes);
+        admissionChain.validate(attributes);
         requireName(meta.name());
         ResourceTarget pod = ResourceTarget.of(pods.servedVersion(), pods.namespace(), meta.name());
-        ResourceTarget through = new ResourceTarget(pod.servedVersion(), pod.namespace(), pod.name(), "binding");
+        ResourceTarget bindingTarget = new ResourceTarget(pod.servedVersion(), pod.namespace(), pod.name(), "binding");
         writer.update(
-                through,
+                bindingTarget,
                 existing -> Decoded.withoutErrors(assignNode(existing, binding, pod.name())),
                 new Precondition(meta.uid(), meta.resourceVersion()),
                 false,
@@ -137,7 +138,7 @@ public final class BindingSubresource {
         ObjectNode status = pod.get("status") instanceof ObjectNode existing ? existing : pod.putObject("status");
         status.remove("nominatedNodeName");
         ArrayNode conditions =
-                status.get("conditions") instanceof ArrayNode there ? there : status.putArray("conditions");
+                status.get("conditions") instanceof ArrayNode current ? current : status.putArray("conditions");
         ObjectNode condition = Json.object().put("type", "PodScheduled").put("status", "True");
         condition.put(
                 "lastTransitionTime",
@@ -151,8 +152,8 @@ public final class BindingSubresource {
         conditions.add(condition);
     }
 
-    private static KindCodec codec() {
-        KindCodec codec = KindCodec.of(KIND);
+    private static KindCodec requireCodec() {
+        KindCodec codec = KindCodec.forKind(KIND);
         if (codec == null) {
             throw new IllegalStateException("no types for " + KIND);
         }

@@ -11,10 +11,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Runs admission for CONNECT requests to pods, Services and nodes, with their options as the object. */
 public final class ConnectAdmission {
 
-    private final AdmissionChain admission;
+    private final AdmissionChain admissionChain;
 
-    public ConnectAdmission(AdmissionChain admission) {
-        this.admission = admission;
+    public ConnectAdmission(AdmissionChain admissionChain) {
+        this.admissionChain = admissionChain;
     }
 
     /**
@@ -29,7 +29,7 @@ public final class ConnectAdmission {
         object.put("kind", attributes.kind().kind())
                 .put("apiVersion", attributes.kind().apiVersion());
         object.setAll(options);
-        admission.admit(attributes);
-        admission.validate(attributes);
+        admissionChain.admit(attributes);
+        admissionChain.validate(attributes);
     }
 }

@@ -46,13 +46,14 @@ import tools.jackson.databind.node.ObjectNode;
 public final class EvictionSubresource {
 
     private static final GroupVersionKind KIND = new GroupVersionKind("policy", "v1", "Eviction");
-    private static final GroupVersionResource PDBS = new GroupVersionResource("policy", "v1", "poddisruptionbudgets");
+    private static final GroupVersionResource PDBS_RESOURCE =
+            new GroupVersionResource("policy", "v1", "poddisruptionbudgets");
     private static final String PDB_VIOLATION_MESSAGE =
             "Cannot evict pod as it would violate the pod's disruption budget.";
-    private static final String IGNORE_READ_ERROR = "ignoreStoreReadErrorWithClusterBreakingPotential";
-    private static final Set<String> TERMINAL_PHASES = Set.of("Succeeded", "Failed", "Pending");
+    private static final String IGNORE_READ_ERROR_FIELD = "ignoreStoreReadErrorWithClusterBreakingPotential";
+    private static final Set<String> PDB_EXEMPT_PHASES = Set.of("Succeeded", "Failed", "Pending");
 
-    private final AdmissionChain admission;
+    private final AdmissionChain admissionChain;
     private final Writer writer;
     private final Writer writerWithoutAdmission;
     private final Deleter deleterWithoutAdmission;
@@ -60,10 +61,11 @@ public final class EvictionSubresource {
     private final Clock clock;
 
     /**
-     * @param admission runs on the Eviction instead of the pod
+     * @param admissionChain runs on the Eviction instead of the pod
      */
-    public EvictionSubresource(AdmissionChain admission, Writer writer, Deleter deleter, Catalog catalog, Clock clock) {
-        this.admission = admission;
+    public EvictionSubresource(
+            AdmissionChain admissionChain, Writer writer, Deleter deleter, Catalog catalog, Clock clock) {
+        this.admissionChain = admissionChain;
         this.writer = writer;
         this.writerWithoutAdmission = writer.withoutAdmission();
         this.deleterWithoutAdmission = deleter.withoutAdmission();
@@ -73,22 +75,23 @@ public final class EvictionSubresource {
 
     /** Evicts a pod, or fails with 429. */
     public void evict(ResourceTarget pod, Body body, WriteOptions options) {
-        var decoded = body.read(codec());
-        StrictDecoding.apply(KIND, new Decoded(decoded.object(), decoded.warnings(), decoded.strictError()), options);
+        var decoded = body.decode(requireCodec());
+        StrictDecoding.reportErrors(
+                KIND, new Decoded(decoded.object(), decoded.warnings(), decoded.strictErrorMessage()), options);
         ObjectNode eviction = decoded.object();
         BodyNamespace.requireMatch(pod, eviction);
         Attributes attributes = options.attributes(Operation.CREATE, pod, eviction, null);
-        admission.admit(attributes);
+        admissionChain.admit(attributes);
         if (!Meta.of(eviction).name().equals(pod.name())) {
             throw ApiException.badRequest("name in URL does not match name in Eviction object");
         }
-        admission.validate(attributes);
+        admissionChain.validate(attributes);
         JsonNode requested = eviction.path("deleteOptions");
-        validate(requested);
+        validateDeleteOptions(requested);
         boolean dryRun = options.dryRun() || requested.path("dryRun").size() > 0;
-        WriteOptions as = options.withoutFieldManager().dryRun(dryRun);
+        WriteOptions deleteOptions = options.withoutFieldManager().dryRun(dryRun);
         ResourceTarget main = ResourceTarget.of(pod.servedVersion(), pod.namespace(), pod.name());
-        CachedObject cached = main.servedVersion().stored().cache().get(main.key());
+        CachedObject cached = main.servedVersion().storage().cache().get(main.key());
         if (cached == null) {
             throw ApiException.notFound(pod.groupResource(), pod.name());
         }
@@ -97,31 +100,35 @@ public final class EvictionSubresource {
                 .precondition()
                 .check(existing, pod.servedVersion().definition().kind(), pod.name());
         if (!canIgnoreBudget(existing)) {
-            checkAndDecrementBudget(main, existing, as);
+            checkAndDecrementBudget(main, existing, deleteOptions);
         }
         if (!dryRun) {
             ResourceTarget status = new ResourceTarget(main.servedVersion(), main.namespace(), main.name(), "status");
             writerWithoutAdmission.update(
-                    status, now -> Decoded.withoutErrors(withDisruptionTarget(now)), Precondition.NONE, false, as);
+                    status,
+                    now -> Decoded.withoutErrors(withDisruptionTarget(now)),
+                    Precondition.NONE,
+                    false,
+                    deleteOptions);
         }
-        deleterWithoutAdmission.delete(main, toDeleteRequest(requested), as);
+        deleterWithoutAdmission.delete(main, toDeleteRequest(requested), deleteOptions);
     }
 
     /** Terminated, pending and terminating pods do not count as disruptions. */
     private static boolean canIgnoreBudget(ObjectNode pod) {
         return Meta.of(pod).isTerminating()
-                || TERMINAL_PHASES.contains(pod.path("status").path("phase").asString(""));
+                || PDB_EXEMPT_PHASES.contains(pod.path("status").path("phase").asString(""));
     }
 
     private void checkAndDecrementBudget(ResourceTarget pod, ObjectNode existing, WriteOptions options) {
-        ServedVersion budgets = catalog.find(PDBS);
+        ServedVersion budgets = catalog.find(PDBS_RESOURCE);
         if (budgets == null) {
             return;
         }
         List<CachedObject> matching = new ArrayList<>();
-        for (CachedObject budget : budgets.stored()
+        for (CachedObject budget : budgets.storage()
                 .cache()
-                .list(budgets.stored().keyPrefix(pod.namespace()))
+                .list(budgets.storage().keyPrefix(pod.namespace()))
                 .objects()) {
             LabelSelector selector = LabelSelector.of(budget.tree().path("spec").get("selector"));
             if (selector.matches(Meta.of(existing).labels())) {
@@ -137,7 +144,8 @@ public final class EvictionSubresource {
         }
         String name = matching.getFirst().name();
         ResourceTarget budget = new ResourceTarget(budgets, pod.namespace(), name, "status");
-        if (isUnhealthy(existing) && alwaysAllowsUnhealthy(matching.getFirst().tree())) {
+        if (isUnhealthy(existing)
+                && allowsEvictingUnhealthyPods(matching.getFirst().tree())) {
             return;
         }
         writer.update(
@@ -158,7 +166,7 @@ public final class EvictionSubresource {
     }
 
     /** Unhealthy pods may be evicted under the {@code AlwaysAllow} policy, or if enough other pods are healthy. */
-    private static boolean alwaysAllowsUnhealthy(ObjectNode budget) {
+    private static boolean allowsEvictingUnhealthyPods(ObjectNode budget) {
         if (budget.path("spec").path("unhealthyPodEvictionPolicy").asString("").equals("AlwaysAllow")) {
             return true;
         }
@@ -172,11 +180,11 @@ public final class EvictionSubresource {
         String name = Meta.of(budget).name();
         JsonNode before = budget.path("status");
         if (before.path("observedGeneration").asLong(0) < Meta.of(budget).generation()) {
-            throw rejection("The disruption budget " + name + " is still being processed by the server.", 10);
+            throw pdbViolationError("The disruption budget " + name + " is still being processed by the server.", 10);
         }
         int allowed = before.path("disruptionsAllowed").asInt(0);
         if (allowed <= 0) {
-            throw rejection(
+            throw pdbViolationError(
                     "The disruption budget " + name + " needs "
                             + before.path("desiredHealthy").asInt(0) + " healthy pods and has "
                             + before.path("currentHealthy").asInt(0) + " currently",
@@ -185,7 +193,7 @@ public final class EvictionSubresource {
         ObjectNode status = budget.get("status") instanceof ObjectNode existing ? existing : budget.putObject("status");
         status.put("disruptionsAllowed", allowed - 1);
         ObjectNode disrupted =
-                status.get("disruptedPods") instanceof ObjectNode there ? there : status.putObject("disruptedPods");
+                status.get("disruptedPods") instanceof ObjectNode current ? current : status.putObject("disruptedPods");
         disrupted.put(pod, currentTimestamp());
         if (allowed == 1) {
             ArrayNode conditions = status.putArray("conditions");
@@ -204,7 +212,7 @@ public final class EvictionSubresource {
     private ObjectNode withDisruptionTarget(ObjectNode pod) {
         ObjectNode status = pod.get("status") instanceof ObjectNode existing ? existing : pod.putObject("status");
         ArrayNode conditions =
-                status.get("conditions") instanceof ArrayNode there ? there : status.putArray("conditions");
+                status.get("conditions") instanceof ArrayNode current ? current : status.putArray("conditions");
         ObjectNode condition = Json.object()
                 .put("type", "DisruptionTarget")
                 .put("status", "True")
@@ -215,11 +223,11 @@ public final class EvictionSubresource {
         return pod;
     }
 
-    private static void validate(JsonNode options) {
+    private static void validateDeleteOptions(JsonNode options) {
         FieldErrors errors = new FieldErrors();
-        if (options.path(IGNORE_READ_ERROR).asBoolean(false)) {
+        if (options.path(IGNORE_READ_ERROR_FIELD).asBoolean(false)) {
             errors.invalid(
-                    FieldPath.of("deleteOptions", IGNORE_READ_ERROR),
+                    FieldPath.of("deleteOptions", IGNORE_READ_ERROR_FIELD),
                     true,
                     "can not be set for pod eviction, try after removing the option");
         }
@@ -252,7 +260,7 @@ public final class EvictionSubresource {
                         preconditions.path("resourceVersion").asString("")));
     }
 
-    private static ApiException rejection(String reason, int retryAfter) {
+    private static ApiException pdbViolationError(String reason, int retryAfter) {
         Details details = Details.NONE
                 .withCauses(List.of(new Cause("DisruptionBudget", reason, "")))
                 .withRetryAfter(retryAfter);
@@ -263,8 +271,8 @@ public final class EvictionSubresource {
         return clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    private static KindCodec codec() {
-        KindCodec codec = KindCodec.of(KIND);
+    private static KindCodec requireCodec() {
+        KindCodec codec = KindCodec.forKind(KIND);
         if (codec == null) {
             throw new IllegalStateException("no types for " + KIND);
         }

@@ -48,15 +48,15 @@ final class ScaleConverter {
 
     /** Sets the object's desired replica count. */
     static void setReplicas(ObjectNode object, ScalePaths paths, int replicas) {
-        ObjectNode at = object;
+        ObjectNode node = object;
         List<String> path = paths.specReplicas();
         for (String name : path.subList(0, path.size() - 1)) {
-            at = at.get(name) instanceof ObjectNode existing ? existing : at.putObject(name);
+            node = node.get(name) instanceof ObjectNode existing ? existing : node.putObject(name);
         }
-        at.put(path.getLast(), replicas);
+        node.put(path.getLast(), replicas);
     }
 
-    static int replicas(ObjectNode scale) {
+    static int specReplicas(ObjectNode scale) {
         return scale.path("spec").path("replicas").asInt(0);
     }
 
@@ -78,11 +78,11 @@ final class ScaleConverter {
     }
 
     static JsonNode valueAt(JsonNode object, List<String> path) {
-        JsonNode at = object;
+        JsonNode node = object;
         for (String name : path) {
-            at = at.path(name);
+            node = node.path(name);
         }
-        return at;
+        return node;
     }
 
     static boolean changesUid(ObjectNode scale, ObjectNode object) {

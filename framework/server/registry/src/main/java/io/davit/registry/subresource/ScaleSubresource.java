@@ -50,24 +50,25 @@ public final class ScaleSubresource {
 
     public static final GroupVersionKind KIND = new GroupVersionKind("autoscaling", "v1", "Scale");
 
-    private static final Versions VERSION =
+    private static final Versions SCALE_VERSIONS =
             new SingleVersion(KIND.apiVersion(), Type.builtIn(BuiltInSchemas.schemaFor(KIND)), new FieldSet());
-    private static final ObjectNode EMPTY = codec().decode(Json.object()).object();
+    private static final ObjectNode EMPTY_SCALE =
+            requireCodec().decode(Json.object()).object();
 
     private static final TreeCodec TREE_CODEC = new TreeCodec() {
         @Override
         public Decoded decode(ObjectNode tree) {
-            return toDecoded(codec().decode(tree));
+            return toDecoded(requireCodec().decode(tree));
         }
 
         @Override
         public ObjectNode inApiOrder(ObjectNode object) {
-            return codec().inFieldOrder(object);
+            return requireCodec().orderFields(object);
         }
 
         @Override
         public String coerce(ObjectNode patched) {
-            return codec().coerce(patched);
+            return requireCodec().coerce(patched);
         }
     };
 
@@ -83,28 +84,30 @@ public final class ScaleSubresource {
     public byte[] renderScale(ResourceTarget target, CachedObject cached) {
         ObjectNode object = Json.parseObject(target.servedVersion().render(cached));
         return Json.bytes(ScaleConverter.toScale(
-                object, paths(target), target.servedVersion().definition().isCustomResource()));
+                object,
+                requireScalePaths(target),
+                target.servedVersion().definition().isCustomResource()));
     }
 
     /** A PUT of a Scale. */
     public WriteResult replace(ResourceTarget target, Body body, WriteOptions options) {
-        Decoded read = toDecoded(body.read(codec()));
-        StrictDecoding.apply(KIND, read, options);
+        Decoded read = toDecoded(body.decode(requireCodec()));
+        StrictDecoding.reportErrors(KIND, read, options);
         ObjectNode sent = read.object();
-        ObjectUpdaters.checkName(target, sent);
-        return write(target, scale -> sent.deepCopy(), options);
+        ObjectUpdaters.requireNameMatchesUrl(target, sent);
+        return updateScale(target, scale -> sent.deepCopy(), options);
     }
 
     /** A PATCH of a Scale. */
     public WriteResult patch(ResourceTarget target, Patch patch, WriteOptions options) {
         AtomicBoolean first = new AtomicBoolean(true);
-        return write(
+        return updateScale(
                 target,
                 scale -> {
                     ObjectNode patched = ObjectUpdaters.applyPatch(
                                     TREE_CODEC, patch, scale, options, first.getAndSet(false))
                             .object();
-                    ObjectUpdaters.checkName(target, patched);
+                    ObjectUpdaters.requireNameMatchesUrl(target, patched);
                     return patched;
                 },
                 options);
@@ -118,20 +121,20 @@ public final class ScaleSubresource {
     public WriteResult apply(ResourceTarget target, AppliedBody body, boolean force, WriteOptions options) {
         String now = writer.currentTimestamp();
         Manager applier = Manager.applier(options.fieldManager(), KIND.apiVersion(), target.subresource());
-        return write(
+        return updateScale(
                 target,
                 scale -> {
                     body.requireKind(KIND);
-                    ObjectNode merged =
-                            ManagedFields.apply(scale, body.object(), EMPTY.deepCopy(), VERSION, applier, force, now);
+                    ObjectNode merged = ManagedFields.apply(
+                            scale, body.object(), EMPTY_SCALE.deepCopy(), SCALE_VERSIONS, applier, force, now);
                     body.reportStrictErrors(options);
                     if (target.servedVersion().definition().isCustomResource() && hasChanged(scale, merged)) {
                         throw ApiException.badRequest(
                                 "the scale of a custom resource does not support server-side apply:"
                                         + " update or patch it, or apply the resource itself");
                     }
-                    ObjectNode applied = codec().decode(merged).object();
-                    ObjectUpdaters.checkName(target, applied);
+                    ObjectNode applied = requireCodec().decode(merged).object();
+                    ObjectUpdaters.requireNameMatchesUrl(target, applied);
                     return applied;
                 },
                 options.withoutFieldManager());
@@ -146,12 +149,12 @@ public final class ScaleSubresource {
         return !Values.same(before, after);
     }
 
-    private static Decoded toDecoded(io.davit.kinds.codec.Decoded decoded) {
-        return new Decoded(decoded.object(), decoded.warnings(), decoded.strictError());
+    private static Decoded toDecoded(io.davit.kinds.codec.DecodedObject decoded) {
+        return new Decoded(decoded.object(), decoded.warnings(), decoded.strictErrorMessage());
     }
 
-    private WriteResult write(ResourceTarget target, UnaryOperator<ObjectNode> change, WriteOptions options) {
-        ScalePaths paths = paths(target);
+    private WriteResult updateScale(ResourceTarget target, UnaryOperator<ObjectNode> change, WriteOptions options) {
+        ScalePaths paths = requireScalePaths(target);
         WriteResult writeResult = writer.update(
                 target,
                 object -> Decoded.withoutErrors(applyScale(target, object, paths, change, options)),
@@ -172,7 +175,7 @@ public final class ScaleSubresource {
 
             @Override
             public void mergeInto(ObjectNode served, ObjectNode scale) {
-                ScaleConverter.setReplicas(served, paths, checkedReplicas(target, scale));
+                ScaleConverter.setReplicas(served, paths, validateAndGetReplicas(target, scale));
             }
         };
     }
@@ -184,7 +187,7 @@ public final class ScaleSubresource {
             ScalePaths paths,
             UnaryOperator<ObjectNode> change,
             WriteOptions options) {
-        ScaleOwnership owners = ownership(target, object);
+        ScaleOwnership owners = replicasOwnership(target, object);
         ObjectNode before = ScaleConverter.toScale(object, paths, false);
         Meta.of(before).node().set("managedFields", owners.ofScale());
         ObjectNode scale = change.apply(before.deepCopy());
@@ -198,7 +201,7 @@ public final class ScaleSubresource {
         }
         if (!options.fieldManager().isEmpty()) {
             Manager updater = Manager.updater(options.fieldManager(), KIND.apiVersion(), target.subresource());
-            ManagedFields.update(before, scale, VERSION, updater, writer.currentTimestamp());
+            ManagedFields.update(before, scale, SCALE_VERSIONS, updater, writer.currentTimestamp());
         }
         if (ScaleConverter.changesUid(scale, object)) {
             throw ApiException.conflict(
@@ -209,7 +212,7 @@ public final class ScaleSubresource {
                             + Meta.of(scale).uid() + ", UID in object meta: "
                             + Meta.of(object).uid());
         }
-        int replicas = checkedReplicas(target, scale);
+        int replicas = validateAndGetReplicas(target, scale);
         String version = Meta.of(scale).resourceVersion();
         if (!version.isEmpty()) {
             Meta.of(object).resourceVersion(version);
@@ -226,8 +229,8 @@ public final class ScaleSubresource {
         return object;
     }
 
-    private static int checkedReplicas(ResourceTarget target, ObjectNode scale) {
-        int replicas = ScaleConverter.replicas(scale);
+    private static int validateAndGetReplicas(ResourceTarget target, ObjectNode scale) {
+        int replicas = ScaleConverter.specReplicas(scale);
         // a custom resource is validated against its whole schema when it is written
         if (replicas < 0 && !target.servedVersion().definition().isCustomResource()) {
             FieldErrors errors = new FieldErrors();
@@ -238,7 +241,7 @@ public final class ScaleSubresource {
     }
 
     /** Returns the managers of the replicas field, whose path may differ between versions. */
-    private ScaleOwnership ownership(ResourceTarget target, ObjectNode object) {
+    private ScaleOwnership replicasOwnership(ResourceTarget target, ObjectNode object) {
         Map<String, FieldSet> replicas = new HashMap<>();
         for (ServedVersion servedVersion : catalog.all()) {
             if (servedVersion.groupResource().equals(target.groupResource())) {
@@ -251,7 +254,7 @@ public final class ScaleSubresource {
         return ScaleOwnership.of(object.path("metadata").path("managedFields"), replicas);
     }
 
-    private static ScalePaths paths(ResourceTarget target) {
+    private static ScalePaths requireScalePaths(ResourceTarget target) {
         ScalePaths paths = target.servedVersion().codec().scalePaths();
         if (paths == null) {
             throw ApiException.notFound(target.groupResource(), target.name());
@@ -259,8 +262,8 @@ public final class ScaleSubresource {
         return paths;
     }
 
-    private static KindCodec codec() {
-        KindCodec codec = KindCodec.of(KIND);
+    private static KindCodec requireCodec() {
+        KindCodec codec = KindCodec.forKind(KIND);
         if (codec == null) {
             throw new IllegalStateException("no types for " + KIND);
         }

@@ -15,7 +15,7 @@ import java.util.Map;
 public record TokenGrant(
         String id,
         String namespace,
-        BoundObject account,
+        BoundObject serviceAccount,
         Map<String, BoundObject> boundObjects,
         List<String> audiences,
         Instant issuedAt,

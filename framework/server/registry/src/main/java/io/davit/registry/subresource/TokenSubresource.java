@@ -48,7 +48,7 @@ public final class TokenSubresource {
     private static final GroupVersionKind KIND = new GroupVersionKind("authentication.k8s.io", "v1", "TokenRequest");
     private static final GroupResource KIND_AS_RESOURCE = new GroupResource(KIND.group(), KIND.kind());
     private static final FieldPath EXPIRATION_SECONDS_PATH = FieldPath.of("spec", "expirationSeconds");
-    private static final Map<String, String> BINDABLE_KINDS =
+    private static final Map<String, String> RESOURCE_BY_BINDABLE_KIND =
             Map.of("Pod", "pods", "Secret", "secrets", "Node", "nodes");
 
     private static final long MIN_EXPIRATION_SECONDS = 600;
@@ -59,13 +59,13 @@ public final class TokenSubresource {
     private static final long POD_EXPIRATION_SECONDS = 3607;
     private static final Duration EXTENDED_EXPIRATION = Duration.ofDays(365);
 
-    private final AdmissionChain admission;
+    private final AdmissionChain admissionChain;
     private final Catalog catalog;
     private final TokenGrant.Issuer issuer;
     private final Clock clock;
 
-    public TokenSubresource(AdmissionChain admission, Catalog catalog, TokenGrant.Issuer issuer, Clock clock) {
-        this.admission = admission;
+    public TokenSubresource(AdmissionChain admissionChain, Catalog catalog, TokenGrant.Issuer issuer, Clock clock) {
+        this.admissionChain = admissionChain;
         this.catalog = catalog;
         this.issuer = issuer;
         this.clock = clock;
@@ -73,24 +73,25 @@ public final class TokenSubresource {
 
     /** Returns the TokenRequest with a token in its status. A dry run also issues a token, as in upstream. */
     public ObjectNode create(ResourceTarget account, Body body, WriteOptions options) {
-        var decoded = body.read(codec());
-        StrictDecoding.apply(KIND, new Decoded(decoded.object(), decoded.warnings(), decoded.strictError()), options);
+        var decoded = body.decode(requireCodec());
+        StrictDecoding.reportErrors(
+                KIND, new Decoded(decoded.object(), decoded.warnings(), decoded.strictErrorMessage()), options);
         ObjectNode request = decoded.object();
         Meta meta = Meta.of(request);
         BodyNamespace.requireMatch(account, request);
         meta.node().removeIf(field -> field.isContainer() && field.isEmpty());
         Attributes attributes = options.attributes(Operation.CREATE, account, request, null);
-        admission.admit(attributes);
-        BoundObject owner = resolveServiceAccount(account, meta);
+        admissionChain.admit(attributes);
+        BoundObject serviceAccount = resolveServiceAccount(account, meta);
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         meta.name(account.name());
         meta.namespace(account.namespace());
-        meta.set("uid", owner.uid());
+        meta.set("uid", serviceAccount.uid());
         meta.set("creationTimestamp", now.toString());
-        ObjectNode spec = defaultedSpec(request);
-        admission.validate(attributes);
+        ObjectNode spec = applySpecDefaults(request);
+        admissionChain.validate(attributes);
         String id = UUID.randomUUID().toString();
-        request.set("status", status(id, account, owner, spec, now));
+        request.set("status", issueTokenStatus(id, account, serviceAccount, spec, now));
         options.annotate().accept("authentication.kubernetes.io/issued-credential-id", "JTI=" + id);
         return request;
     }
@@ -104,7 +105,7 @@ public final class TokenSubresource {
                     "must match the service account name if specified");
             throw ApiException.invalid(KIND.group(), KIND.kind(), account.name(), errors.causes());
         }
-        CachedObject cached = account.servedVersion().stored().cache().get(account.key());
+        CachedObject cached = account.servedVersion().storage().cache().get(account.key());
         if (cached == null) {
             throw ApiException.notFound(account.groupResource(), account.name());
         }
@@ -120,7 +121,7 @@ public final class TokenSubresource {
     }
 
     /** Returns the spec with defaults applied. */
-    private static ObjectNode defaultedSpec(ObjectNode request) {
+    private static ObjectNode applySpecDefaults(ObjectNode request) {
         JsonNode requested = request.path("spec");
         JsonNode seconds = requested.path("expirationSeconds");
         ObjectNode spec = Json.object();
@@ -150,7 +151,8 @@ public final class TokenSubresource {
         }
     }
 
-    private ObjectNode status(String id, ResourceTarget account, BoundObject owner, ObjectNode spec, Instant now) {
+    private ObjectNode issueTokenStatus(
+            String id, ResourceTarget account, BoundObject serviceAccount, ObjectNode spec, Instant now) {
         Map<String, BoundObject> bound = resolveBoundObjects(account, spec.path("boundObjectRef"));
         List<String> audiences = new ArrayList<>();
         spec.path("audiences").forEach(each -> audiences.add(each.asString("")));
@@ -162,7 +164,7 @@ public final class TokenSubresource {
         String token = issuer.issue(new TokenGrant(
                 id,
                 account.namespace(),
-                owner,
+                serviceAccount,
                 bound,
                 audiences,
                 now,
@@ -180,7 +182,7 @@ public final class TokenSubresource {
         }
         String version = reference.path("apiVersion").asString("");
         String kind = reference.path("kind").asString("");
-        String resource = version.indexOf('/') < 0 ? BINDABLE_KINDS.get(kind) : null;
+        String resource = version.indexOf('/') < 0 ? RESOURCE_BY_BINDABLE_KIND.get(kind) : null;
         if (resource == null) {
             throw ApiException.badRequest("cannot bind token to object of type " + formatKind(version, kind));
         }
@@ -188,16 +190,16 @@ public final class TokenSubresource {
         if (name.isEmpty()) {
             throw ApiException.badRequest("Name parameter required.");
         }
-        ObjectNode object = find(resource, account.namespace(), name);
+        ObjectNode object = findCoreObject(resource, account.namespace(), name);
         if (object == null) {
             throw ApiException.notFound(new GroupResource("", resource), name);
         }
         Map<String, BoundObject> bound = new LinkedHashMap<>();
         if (kind.equals("Pod")) {
-            requireAccount(object, account.name());
+            requireMatchingServiceAccount(object, account.name());
             String node = object.path("spec").path("nodeName").asString("");
             if (!node.isEmpty()) {
-                ObjectNode found = find("nodes", "", node);
+                ObjectNode found = findCoreObject("nodes", "", node);
                 bound.put(
                         "node",
                         new BoundObject(
@@ -217,14 +219,14 @@ public final class TokenSubresource {
         return bound;
     }
 
-    private static void requireAccount(ObjectNode pod, String account) {
+    private static void requireMatchingServiceAccount(ObjectNode pod, String account) {
         if (!pod.path("spec").path("serviceAccountName").asString("").equals(account)) {
             throw ApiException.badRequest("cannot bind token for serviceaccount " + Json.quote(account)
                     + " to pod running with different serviceaccount name.");
         }
     }
 
-    private @Nullable ObjectNode find(String resource, String namespace, String name) {
+    private @Nullable ObjectNode findCoreObject(String resource, String namespace, String name) {
         CachedObject cached = catalog.get(
                 new GroupVersionResource("", "v1", resource), resource.equals("nodes") ? "" : namespace, name);
         return cached == null ? null : cached.tree();
@@ -235,8 +237,8 @@ public final class TokenSubresource {
         return (version.contains("/") ? version : "/" + version) + ", Kind=" + kind;
     }
 
-    private static KindCodec codec() {
-        KindCodec codec = KindCodec.of(KIND);
+    private static KindCodec requireCodec() {
+        KindCodec codec = KindCodec.forKind(KIND);
         if (codec == null) {
             throw new IllegalStateException("no types for " + KIND);
         }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class CacheCompression {
 
     /** The total object size up to which nothing is compressed. */
-    static final long THRESHOLD = 8L << 20;
+    static final long THRESHOLD_BYTES = 8L << 20;
 
     private static final Logger LOG = System.getLogger(CacheCompression.class.getName());
 
@@ -28,13 +28,13 @@ final class CacheCompression {
     /** Accounts for a new object and returns the form in which to cache it. */
     synchronized CachedObject trackAndCompress(CachedObject object) {
         totalBytes += object.size();
-        if (totalBytes <= THRESHOLD || !object.isReadable()) {
+        if (totalBytes <= THRESHOLD_BYTES || !object.isReadable()) {
             return object;
         }
         if (sampledBytes < TRAINING_BYTES) {
             addSample(object.json());
         }
-        return dictionary == null ? object : object.compressedBy(dictionary);
+        return dictionary == null ? object : object.compressWith(dictionary);
     }
 
     synchronized void untrack(CachedObject object) {
@@ -47,7 +47,7 @@ final class CacheCompression {
         sampledBytes += sample.length;
         if (sampledBytes >= TRAINING_BYTES) {
             try {
-                dictionary = CompressionDictionary.trainedOn(samples);
+                dictionary = CompressionDictionary.train(samples);
             } catch (LinkageError e) {
                 LOG.log(
                         Level.WARNING,

@@ -21,7 +21,7 @@ public final class CacheEvent {
     private final long createdAtNanos;
     private final long sequence;
     private volatile @Nullable CacheEvent next;
-    private volatile @Nullable Frame frame;
+    private volatile @Nullable Frame cachedFrames;
 
     CacheEvent(
             long revision,
@@ -78,7 +78,7 @@ public final class CacheEvent {
     }
 
     /** Returns the approximate memory that the event's state and frame retain. */
-    long weight() {
+    long estimatedSizeBytes() {
         CachedObject cached = object == null ? previous : object;
         return OVERHEAD_BYTES + (cached == null ? 0 : 2L * cached.size());
     }
@@ -93,9 +93,9 @@ public final class CacheEvent {
      * @param kind the cache key, equal for watchers that get the same bytes; only the first {@value #MAX_FRAMES} keys are
      *     cached
      */
-    public byte[] frame(Object kind, Supplier<byte[]> encoder) {
+    public byte[] getOrEncodeFrame(Object kind, Supplier<byte[]> encoder) {
         int retained = 0;
-        for (Frame cached = frame; cached != null; cached = cached.nextFrame) {
+        for (Frame cached = cachedFrames; cached != null; cached = cached.nextFrame) {
             if (cached.cacheKey.equals(kind)) {
                 return cached.bytes;
             }
@@ -103,7 +103,7 @@ public final class CacheEvent {
         }
         byte[] created = encoder.get();
         if (retained < MAX_FRAMES) {
-            frame = new Frame(kind, created, frame);
+            cachedFrames = new Frame(kind, created, cachedFrames);
         }
         return created;
     }

@@ -11,7 +11,7 @@ public final class CacheWatcher implements AutoCloseable {
 
     private final WatchCache cache;
     private final Runnable onEvent;
-    private final Replay replay;
+    private final ReplayBuffer replay;
     private final long startRevision;
     private volatile CacheEvent position;
     private volatile boolean terminated;
@@ -21,7 +21,7 @@ public final class CacheWatcher implements AutoCloseable {
      * @param startRevision the revision that the reader already has, which may come from another server and be ahead of this
      *     cache
      */
-    CacheWatcher(WatchCache cache, Replay replay, CacheEvent position, long startRevision, Runnable onEvent) {
+    CacheWatcher(WatchCache cache, ReplayBuffer replay, CacheEvent position, long startRevision, Runnable onEvent) {
         this.cache = cache;
         this.replay = replay;
         this.position = position;
@@ -48,8 +48,8 @@ public final class CacheWatcher implements AutoCloseable {
 
     /** Returns the revision up to which all changes have been read. Valid right after {@link #next()} returns null. */
     public long revision() {
-        long all = cache.logged();
-        return Math.max(startRevision, position.next() == null ? all : position.revision());
+        long loggedRevision = cache.loggedRevision();
+        return Math.max(startRevision, position.next() == null ? loggedRevision : position.revision());
     }
 
     /** Returns whether the watch has terminated, because it was ended or fell behind. */
@@ -69,11 +69,11 @@ public final class CacheWatcher implements AutoCloseable {
 
     /** Returns whether the approximate size of the unread changes is within the given limit. */
     public boolean isBacklogWithin(long bytes) {
-        long left = bytes;
-        for (CacheEvent event = position.next(); event != null && left >= 0; event = event.next()) {
-            left -= event.weight();
+        long remainingBytes = bytes;
+        for (CacheEvent event = position.next(); event != null && remainingBytes >= 0; event = event.next()) {
+            remainingBytes -= event.estimatedSizeBytes();
         }
-        return left >= 0 && replay.isEmpty();
+        return remainingBytes >= 0 && replay.isEmpty();
     }
 
     /** The last event of the log that was read. */

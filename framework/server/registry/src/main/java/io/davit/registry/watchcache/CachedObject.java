@@ -34,12 +34,12 @@ public final class CachedObject {
     private final int metadataOffset;
 
     /** The error to throw if the stored value is unreadable. */
-    private final @Nullable StoreException unreadable;
+    private final @Nullable StoreException readError;
 
     private volatile @Nullable Map<String, String> labels;
-    private volatile @Nullable ServedVersion served;
-    private volatile @Nullable ObjectView shownAsStored;
-    private volatile @Nullable Reading reading;
+    private volatile @Nullable Rendering lastRendering;
+    private volatile @Nullable ObjectView identityView;
+    private volatile @Nullable Memoized memoized;
 
     /** Creates an instance from a store entry. */
     static CachedObject of(Entry entry) {
@@ -71,19 +71,19 @@ public final class CachedObject {
     }
 
     private CachedObject(
-            String key, byte[] json, long createRevision, long revision, @Nullable StoreException unreadable) {
-        this.unreadable = unreadable;
+            String key, byte[] json, long createRevision, long revision, @Nullable StoreException readError) {
+        this.readError = readError;
         this.key = key;
         this.bytes = json;
         this.dictionary = null;
         this.size = json.length;
-        this.metadataOffset = unreadable == null ? StoredJson.metadataOffset(json) : 0;
+        this.metadataOffset = readError == null ? StoredJson.metadataOffset(json) : 0;
         this.revision = revision;
         this.createRevision = createRevision;
     }
 
     private CachedObject(CachedObject plain, byte[] compressed, CompressionDictionary dictionary) {
-        this.unreadable = null;
+        this.readError = null;
         this.key = plain.key;
         this.bytes = compressed;
         this.dictionary = dictionary;
@@ -94,7 +94,7 @@ public final class CachedObject {
     }
 
     /** Returns a compressed copy, or this instance if compression saves less than a tenth. */
-    CachedObject compressedBy(CompressionDictionary newDictionary) {
+    CachedObject compressWith(CompressionDictionary newDictionary) {
         byte[] compressed = newDictionary.compress(json());
         return compressed.length > size - size / 10 ? this : new CachedObject(this, compressed, newDictionary);
     }
@@ -115,14 +115,14 @@ public final class CachedObject {
     }
 
     void requireReadable() {
-        if (unreadable != null) {
-            throw unreadable;
+        if (readError != null) {
+            throw readError;
         }
     }
 
     /** Returns whether the value is readable. If not, {@link #json()} throws. */
     public boolean isReadable() {
-        return unreadable == null;
+        return readError == null;
     }
 
     /** The length of {@link #json()}. */
@@ -147,7 +147,7 @@ public final class CachedObject {
     }
 
     /** Returns this state as the result of a failed compare-and-set that expected no value. */
-    public Outcome.Stale asStale() {
+    public Outcome.Stale toStaleOutcome() {
         return new Outcome.Stale(new Entry(key, StoredJson.withoutRevision(json()), createRevision, revision));
     }
 
@@ -168,12 +168,12 @@ public final class CachedObject {
     /** Applies a function to the tree. The result is cached until a different function is passed. */
     @SuppressWarnings("unchecked") // the cached value was produced by this reader
     public <T> T readMemoized(Function<ObjectNode, T> reader) {
-        Reading cached = reading;
+        Memoized cached = memoized;
         if (cached == null || cached.reader != reader) {
-            cached = new Reading(reader, reader.apply(tree()));
-            reading = cached;
+            cached = new Memoized(reader, reader.apply(tree()));
+            memoized = cached;
         }
-        return (T) cached.made;
+        return (T) cached.value;
     }
 
     /** Returns a copy with another resourceVersion, for a DELETED event. */
@@ -183,16 +183,16 @@ public final class CachedObject {
     }
 
     /** Returns the JSON as rendered by a view, cached per view. */
-    byte[] renderedBy(ObjectView view) {
-        ServedVersion cached = served;
+    byte[] renderWith(ObjectView view) {
+        Rendering cached = lastRendering;
         if (cached != null && cached.view == view) {
             return cached.json;
         }
         byte[] created = view.render(this);
         if (Arrays.equals(created, json())) {
-            setShownAsStored(view);
+            markServedAsStored(view);
         } else {
-            served = new ServedVersion(view, created);
+            lastRendering = new Rendering(view, created);
         }
         return created;
     }
@@ -200,12 +200,12 @@ public final class CachedObject {
     /**
      * Returns whether a view is known to serve the stored bytes unchanged. Only the most recent such view is recorded.
      */
-    public boolean isShownAsStored(ObjectView view) {
-        return view.servesStoredBytes() || shownAsStored == view;
+    public boolean isServedAsStored(ObjectView view) {
+        return view.servesStoredBytes() || identityView == view;
     }
 
-    public void setShownAsStored(ObjectView view) {
-        shownAsStored = view;
+    public void markServedAsStored(ObjectView view) {
+        identityView = view;
     }
 
     private static Map<String, String> readLabels(byte[] json) {
@@ -215,7 +215,7 @@ public final class CachedObject {
                 boolean metadata = parser.currentName().equals("metadata");
                 parser.nextToken();
                 if (metadata) {
-                    return labelsOfMetadata(parser);
+                    return readLabelsFromMetadata(parser);
                 }
                 parser.skipChildren();
             }
@@ -223,7 +223,7 @@ public final class CachedObject {
         return Map.of();
     }
 
-    private static Map<String, String> labelsOfMetadata(JsonParser parser) {
+    private static Map<String, String> readLabelsFromMetadata(JsonParser parser) {
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             boolean labels = parser.currentName().equals("labels");
             parser.nextToken();
@@ -245,7 +245,7 @@ public final class CachedObject {
         return Map.copyOf(all);
     }
 
-    private record ServedVersion(ObjectView view, byte[] json) {}
+    private record Rendering(ObjectView view, byte[] json) {}
 
-    private record Reading(Function<ObjectNode, ?> reader, Object made) {}
+    private record Memoized(Function<ObjectNode, ?> reader, Object value) {}
 }

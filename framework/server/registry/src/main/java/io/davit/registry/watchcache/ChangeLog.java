@@ -24,7 +24,7 @@ final class ChangeLog {
     private final Runnable onEviction;
     private volatile CacheEvent oldestEvent;
     private long sizeBytes;
-    private volatile long evictedUpTo;
+    private volatile long evictedUpToSequence;
     private int eventCount;
 
     /**
@@ -49,24 +49,24 @@ final class ChangeLog {
 
     /** Returns whether a change after this event was evicted. */
     boolean hasEvictedAfter(CacheEvent event) {
-        return event.sequence() < evictedUpTo;
+        return event.sequence() < evictedUpToSequence;
     }
 
     /**
      * Accounts for an event that is already linked into the list.
      *
-     * @param slowest the position of the slowest watch
+     * @param slowestSequence the position of the slowest watch
      */
-    void append(CacheEvent event, long slowest) {
+    void append(CacheEvent event, long slowestSequence) {
         long dropped = 0;
         synchronized (this) {
             eventCount++;
-            sizeBytes += event.weight();
-            while (eventCount > 0 && shouldEvict(event.createdAtNanos()) && oldestEvent.sequence() < slowest) {
+            sizeBytes += event.estimatedSizeBytes();
+            while (eventCount > 0 && shouldEvict(event.createdAtNanos()) && oldestEvent.sequence() < slowestSequence) {
                 dropped += evictOldest();
             }
         }
-        budget.charge(event.weight() - dropped);
+        budget.charge(event.estimatedSizeBytes() - dropped);
     }
 
     private boolean shouldEvict(long now) {
@@ -82,7 +82,7 @@ final class ChangeLog {
             while (dropped < max && eventCount > 0) {
                 dropped += evictOldest();
             }
-            evictedUpTo = oldestEvent.sequence();
+            evictedUpToSequence = oldestEvent.sequence();
         }
         budget.release(dropped);
         onEviction.run();
@@ -98,8 +98,8 @@ final class ChangeLog {
         }
         oldestEvent = next;
         eventCount--;
-        sizeBytes -= next.weight();
-        return next.weight();
+        sizeBytes -= next.estimatedSizeBytes();
+        return next.estimatedSizeBytes();
     }
 
     void close() {

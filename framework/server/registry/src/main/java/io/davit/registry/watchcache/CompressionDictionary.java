@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 final class CompressionDictionary {
 
-    private static final int SIZE = 16 * 1024;
-    private static final int LEVEL = 1;
+    private static final int DICTIONARY_SIZE_BYTES = 16 * 1024;
+    private static final int COMPRESSION_LEVEL = 1;
     private static final Cleaner CLEANER = Cleaner.create();
 
     private final Contexts contexts;
@@ -29,9 +29,9 @@ final class CompressionDictionary {
         CLEANER.register(this, contexts::close);
     }
 
-    static CompressionDictionary trainedOn(List<byte[]> samples) {
-        byte[] content = new byte[SIZE];
-        long size = Zstd.trainFromBuffer(samples.toArray(byte[][]::new), content, false, LEVEL);
+    static CompressionDictionary train(List<byte[]> samples) {
+        byte[] content = new byte[DICTIONARY_SIZE_BYTES];
+        long size = Zstd.trainFromBuffer(samples.toArray(byte[][]::new), content, false, COMPRESSION_LEVEL);
         // Training can fail, as on samples with nothing in common. Any bytes are a valid dictionary.
         return new CompressionDictionary(Zstd.isError(size) ? samples.getFirst() : Arrays.copyOf(content, (int) size));
     }
@@ -62,7 +62,7 @@ final class CompressionDictionary {
         private final Queue<ZstdDecompressCtx> idleDecompressors = new ConcurrentLinkedQueue<>();
 
         Contexts(byte[] content) {
-            compressDictionary = new ZstdDictCompress(content, LEVEL);
+            compressDictionary = new ZstdDictCompress(content, COMPRESSION_LEVEL);
             decompressDictionary = new ZstdDictDecompress(content);
             compressor = new ZstdCompressCtx().loadDict(compressDictionary).setDictID(false);
         }

@@ -27,7 +27,7 @@ public interface ObjectView {
 
     /** Renders an object. The result is cached for the most recently used view. */
     default byte[] renderCached(CachedObject object) {
-        return object.isShownAsStored(this) ? object.json() : object.renderedBy(this);
+        return object.isServedAsStored(this) ? object.json() : object.renderWith(this);
     }
 
     /** Renders several objects, preserving their order. */
@@ -35,9 +35,9 @@ public interface ObjectView {
         ServedObjects all = new ServedObjects(objects);
         for (int i = 0; i < objects.size(); i++) {
             CachedObject object = objects.get(i);
-            if (!object.isShownAsStored(this)) {
+            if (!object.isServedAsStored(this)) {
                 byte[] json = renderCached(object);
-                if (!object.isShownAsStored(this)) {
+                if (!object.isServedAsStored(this)) {
                     all.replace(i, json);
                 }
             }

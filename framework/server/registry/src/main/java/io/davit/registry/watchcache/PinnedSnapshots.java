@@ -47,7 +47,7 @@ final class PinnedSnapshots {
                         || replacedBytes - pinned.replacedBytes > MAX_BYTES);
     }
 
-    synchronized @Nullable SortedObjects atRevision(long revision) {
+    synchronized @Nullable SortedObjects find(long revision) {
         PinnedSnapshot pinned = snapshots.get(revision);
         return pinned == null ? null : pinned.objects;
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RenderCache {
 
-    private static final long DEFAULT_BYTES =
+    private static final long DEFAULT_CAPACITY_BYTES =
             Math.max(8L << 20, Runtime.getRuntime().maxMemory() / 16);
 
     /** The memory overhead of an entry. */
@@ -30,7 +30,7 @@ public final class RenderCache {
 
     /** Creates a cache that is limited to a small fraction of the heap. */
     public static RenderCache create() {
-        return new RenderCache(DEFAULT_BYTES);
+        return new RenderCache(DEFAULT_CAPACITY_BYTES);
     }
 
     public synchronized byte @Nullable [] get(CachedObject object, ObjectView view) {

@@ -129,13 +129,13 @@ final class SortedObjects {
 
         @Override
         public @Nullable CachedObject get(String key) {
-            int at = find(key);
+            int at = binarySearch(key);
             return at < 0 ? null : objects[at];
         }
 
         @Override
         public Node[] with(CachedObject object) {
-            int at = find(object.key());
+            int at = binarySearch(object.key());
             if (at >= 0) {
                 CachedObject[] replaced = objects.clone();
                 replaced[at] = object;
@@ -153,7 +153,7 @@ final class SortedObjects {
 
         @Override
         public @Nullable Node without(String key) {
-            int at = find(key);
+            int at = binarySearch(key);
             if (at < 0) {
                 return this;
             }
@@ -162,7 +162,7 @@ final class SortedObjects {
 
         @Override
         public int countBefore(String key) {
-            int at = find(key);
+            int at = binarySearch(key);
             return at >= 0 ? at : -at - 1;
         }
 
@@ -182,7 +182,7 @@ final class SortedObjects {
         }
 
         /** Returns the index of the key, or {@code -(insertion point) - 1} if it is absent. */
-        private int find(String key) {
+        private int binarySearch(String key) {
             int low = 0;
             int high = objects.length - 1;
             while (low <= high) {

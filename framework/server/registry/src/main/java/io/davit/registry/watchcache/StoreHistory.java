@@ -44,25 +44,25 @@ final class StoreHistory {
     }
 
     /** Objects as they were at a revision. */
-    Snapshot list(String keyPrefix, @Nullable String after, int limit, long at, Predicate<CachedObject> filter) {
-        List<CachedObject> taken = new ArrayList<>();
+    Snapshot list(String keyPrefix, @Nullable String after, int limit, long revision, Predicate<CachedObject> filter) {
+        List<CachedObject> matches = new ArrayList<>();
         String from = after;
         while (true) {
-            Page page = store.list(keyPrefix, from, limit > 0 ? limit : 0, at);
+            Page page = store.list(keyPrefix, from, limit > 0 ? limit : 0, revision);
             for (Entry entry : page.entries()) {
                 CachedObject object = CachedObject.of(entry);
                 from = entry.key();
                 if (filter.test(object)) {
-                    taken.add(object);
-                    if (limit > 0 && taken.size() == limit) {
+                    matches.add(object);
+                    if (limit > 0 && matches.size() == limit) {
                         boolean more =
                                 page.more() || !entry.equals(page.entries().getLast());
-                        return new Snapshot(taken, at, more, page.remaining());
+                        return new Snapshot(matches, revision, more, page.remaining());
                     }
                 }
             }
             if (!page.more()) {
-                return new Snapshot(taken, at, false, 0);
+                return new Snapshot(matches, revision, false, 0);
             }
         }
     }
@@ -72,13 +72,13 @@ final class StoreHistory {
     }
 
     /** Adds the changes in a revision range that the change log has evicted, from the store's history. */
-    void replay(long after, long upTo, Replay to) {
+    void replay(long after, long upTo, ReplayBuffer buffer) {
         CountDownLatch done = new CountDownLatch(1);
         AtomicBoolean full = new AtomicBoolean();
         try (Subscription replay = store.watch(prefix, after, new WatchListener() {
             @Override
             public void changed(Change change) {
-                if (change.revision() <= upTo && !full.get() && !to.add(toEvent(change))) {
+                if (change.revision() <= upTo && !full.get() && !buffer.add(toEvent(change))) {
                     full.set(true);
                 }
                 if (change.revision() >= upTo || full.get()) {

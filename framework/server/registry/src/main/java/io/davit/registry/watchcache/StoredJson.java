@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class StoredJson {
 
-    private static final byte[] METADATA = "\"metadata\":{".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] MANAGED_FIELDS = "\"managedFields\":[".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] METADATA_PREFIX = "\"metadata\":{".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] MANAGED_FIELDS_PREFIX = "\"managedFields\":[".getBytes(StandardCharsets.US_ASCII);
 
     private StoredJson() {}
 
@@ -35,7 +35,7 @@ public final class StoredJson {
 
     /** Inserts the resourceVersion into stored JSON. */
     public static byte[] withRevision(byte[] stored, long revision) {
-        int at = metadataOffset(stored) + METADATA.length;
+        int at = metadataOffset(stored) + METADATA_PREFIX.length;
         boolean empty = stored[at] == '}';
         byte[] field =
                 ("\"resourceVersion\":\"" + revision + (empty ? "\"" : "\",")).getBytes(StandardCharsets.US_ASCII);
@@ -55,7 +55,7 @@ public final class StoredJson {
 
     /** The inverse of {@link #withRevision}. */
     public static byte[] withoutRevision(byte[] served) {
-        int at = metadataOffset(served) + METADATA.length;
+        int at = metadataOffset(served) + METADATA_PREFIX.length;
         int end = at;
         while (served[end] != ',' && served[end] != '}') {
             end++;
@@ -69,18 +69,19 @@ public final class StoredJson {
 
     /** The value of {@code metadata}, without parsing. */
     public static byte[] extractMetadata(byte[] json) {
-        int start = metadataOffset(json) + METADATA.length - 1;
+        int start = metadataOffset(json) + METADATA_PREFIX.length - 1;
         return Arrays.copyOfRange(json, start, endOfValue(json, start));
     }
 
     /** Returns the JSON with empty {@code metadata.managedFields}, which often make up half of an object. */
     public static byte[] withEmptyManagedFields(byte[] json) {
-        for (int at = metadataOffset(json) + METADATA.length; json[at] != '}'; ) {
-            int behind = at + MANAGED_FIELDS.length;
-            if (behind < json.length && Arrays.equals(json, at, behind, MANAGED_FIELDS, 0, MANAGED_FIELDS.length)) {
-                int closing = endOfValue(json, behind - 1) - 1;
-                byte[] rest = Arrays.copyOf(json, json.length - (closing - behind));
-                System.arraycopy(json, closing, rest, behind, json.length - closing);
+        for (int at = metadataOffset(json) + METADATA_PREFIX.length; json[at] != '}'; ) {
+            int arrayStart = at + MANAGED_FIELDS_PREFIX.length;
+            if (arrayStart < json.length
+                    && Arrays.equals(json, at, arrayStart, MANAGED_FIELDS_PREFIX, 0, MANAGED_FIELDS_PREFIX.length)) {
+                int closing = endOfValue(json, arrayStart - 1) - 1;
+                byte[] rest = Arrays.copyOf(json, json.length - (closing - arrayStart));
+                System.arraycopy(json, closing, rest, arrayStart, json.length - closing);
                 return rest;
             }
             at = endOfValue(json, at);
@@ -96,7 +97,7 @@ public final class StoredJson {
             switch (json[end]) {
                 case '{', '[' -> depth++;
                 case '}', ']' -> depth--;
-                case '"' -> end = closingQuote(json, end);
+                case '"' -> end = indexOfClosingQuote(json, end);
                 default -> {
                     // Other bytes are not delimiters.
                 }
@@ -106,7 +107,7 @@ public final class StoredJson {
         return end;
     }
 
-    private static int closingQuote(byte[] json, int opening) {
+    private static int indexOfClosingQuote(byte[] json, int opening) {
         int at = opening + 1;
         while (json[at] != '"') {
             at += json[at] == '\\' ? 2 : 1;
@@ -116,9 +117,10 @@ public final class StoredJson {
 
     /** Returns the offset of {@code "metadata":}, which only apiVersion and kind precede. */
     public static int metadataOffset(byte[] json) {
-        int last = json.length - METADATA.length;
+        int last = json.length - METADATA_PREFIX.length;
         for (int i = 1; i <= last; i++) {
-            if (json[i] == '"' && Arrays.equals(json, i, i + METADATA.length, METADATA, 0, METADATA.length)) {
+            if (json[i] == '"'
+                    && Arrays.equals(json, i, i + METADATA_PREFIX.length, METADATA_PREFIX, 0, METADATA_PREFIX.length)) {
                 return i;
             }
         }

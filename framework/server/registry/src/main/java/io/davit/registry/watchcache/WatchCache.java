@@ -32,11 +32,11 @@ public final class WatchCache implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(WatchCache.class.getName());
 
-    private static final long AWAIT_NANOS = Duration.ofMillis(5).toNanos();
+    private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(5).toNanos();
     private static final Duration MAX_RESTART_BACKOFF = Duration.ofSeconds(5);
 
     /** The maximum number of changes that a watch may lag behind, unless the memory limit ends it first. */
-    private static final long MAX_LAG = 20_000;
+    private static final long MAX_LAG_EVENTS = 20_000;
 
     /** The shared memory budget of watches that replay old changes from the store. */
     private static final MemoryBudget REPLAY_BUDGET =
@@ -45,30 +45,30 @@ public final class WatchCache implements AutoCloseable {
     private final Store store;
     private final StoreHistory history;
     private final String prefix;
-    private final PinnedSnapshots pinned = new PinnedSnapshots();
+    private final PinnedSnapshots pinnedSnapshots = new PinnedSnapshots();
     private final CacheCompression compression = new CacheCompression();
     private final Set<CacheWatcher> watchers = ConcurrentHashMap.newKeySet();
     private final Subscription subscription;
     private volatile State state;
 
     /** The revision of the last restart. Watches cannot resume from before it. */
-    private volatile long restarted;
+    private volatile long restartRevision;
 
     /** The revision up to which all changes are in the log, and which a watcher may report as its progress. */
-    private volatile long logged;
+    private volatile long loggedRevision;
 
-    private final ChangeLog log;
+    private final ChangeLog changeLog;
     private volatile @Nullable StoreException failure;
 
-    private WatchCache(Store store, String prefix, ChangeLogBudget memory) {
+    private WatchCache(Store store, String prefix, ChangeLogBudget budget) {
         this.store = store;
         this.prefix = prefix;
         this.history = new StoreHistory(store, prefix);
         Scan<CachedObject> all = store.scan(prefix, entry -> compression.trackAndCompress(CachedObject.of(entry)));
         CacheEvent start = new CacheEvent(all.revision(), "", null, null, System.nanoTime(), 0);
-        log = new ChangeLog(start, memory, this::terminateSlowWatchers);
+        changeLog = new ChangeLog(start, budget, this::terminateSlowWatchers);
         state = new State(SortedObjects.of(all.items()), start, all.revision());
-        logged = all.revision();
+        loggedRevision = all.revision();
         subscription = store.watch(prefix, all.revision(), new StoreListener());
     }
 
@@ -85,7 +85,7 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /** Counts the objects whose keys start with {@code keyPrefix}, without scanning them. */
-    public int size(String keyPrefix) {
+    public int countWithPrefix(String keyPrefix) {
         SortedObjects objects = currentState().objects();
         return objects.countBefore(prefixEnd(keyPrefix)) - objects.countBefore(keyPrefix);
     }
@@ -103,10 +103,10 @@ public final class WatchCache implements AutoCloseable {
      * @param filter the filter
      */
     public Snapshot list(String keyPrefix, @Nullable String after, int limit, Predicate<CachedObject> filter) {
-        State now = currentState();
-        Snapshot page = page(now.objects(), keyPrefix, after, limit, now.revision(), filter);
+        State current = currentState();
+        Snapshot page = readPage(current.objects(), keyPrefix, after, limit, current.revision(), filter);
         if (page.hasMore()) {
-            pinned.pin(now.revision(), now.objects());
+            pinnedSnapshots.pin(current.revision(), current.objects());
         }
         return page;
     }
@@ -117,15 +117,16 @@ public final class WatchCache implements AutoCloseable {
      */
     public Snapshot listAt(
             String keyPrefix, @Nullable String after, int limit, long at, Predicate<CachedObject> filter) {
-        State now = currentState();
-        SortedObjects then =
-                now.newest().revision() <= at && at <= now.revision() ? now.objects() : pinned.atRevision(at);
-        return then == null
+        State current = currentState();
+        SortedObjects objectsAtRevision = current.latestEvent().revision() <= at && at <= current.revision()
+                ? current.objects()
+                : pinnedSnapshots.find(at);
+        return objectsAtRevision == null
                 ? history.list(keyPrefix, after, limit, at, filter)
-                : page(then, keyPrefix, after, limit, at, filter);
+                : readPage(objectsAtRevision, keyPrefix, after, limit, at, filter);
     }
 
-    private static Snapshot page(
+    private static Snapshot readPage(
             SortedObjects objects,
             String keyPrefix,
             @Nullable String after,
@@ -159,9 +160,9 @@ public final class WatchCache implements AutoCloseable {
      * @throws io.davit.storage.FutureRevisionException if the revision is in the future
      */
     public @Nullable CachedObject getAt(String key, long at) {
-        State now = currentState();
-        CachedObject newest = now.objects().get(key);
-        if (newest != null && newest.revision() <= at && at <= now.revision() && at > store.compactedRevision()) {
+        State current = currentState();
+        CachedObject newest = current.objects().get(key);
+        if (newest != null && newest.revision() <= at && at <= current.revision() && at > store.compactedRevision()) {
             return newest;
         }
         return store.get(key, at).map(CachedObject::of).orElse(null);
@@ -174,7 +175,7 @@ public final class WatchCache implements AutoCloseable {
 
     /** Returns a counter that increases with every change, for invalidating derived data. */
     public long changeCount() {
-        return currentState().newest().sequence();
+        return currentState().latestEvent().sequence();
     }
 
     /** Waits until the cache reaches a revision. Returns false on timeout. */
@@ -184,7 +185,7 @@ public final class WatchCache implements AutoCloseable {
             if (System.nanoTime() >= deadline) {
                 return false;
             }
-            LockSupport.parkNanos(AWAIT_NANOS);
+            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
         }
         return true;
     }
@@ -197,8 +198,8 @@ public final class WatchCache implements AutoCloseable {
      */
     public CacheWatcher watch(long after, Runnable onEvent) {
         requireHistorySince(after);
-        CacheWatcher watcher = register(watcherAt(after, onEvent));
-        if (after < restarted) {
+        CacheWatcher watcher = register(createWatcher(after, onEvent));
+        if (after < restartRevision) {
             watcher.close();
             requireHistorySince(after);
         }
@@ -206,46 +207,47 @@ public final class WatchCache implements AutoCloseable {
     }
 
     private void requireHistorySince(long after) {
-        if (after < restarted) {
-            throw StoreHistory.tooOldError(after, restarted);
+        if (after < restartRevision) {
+            throw StoreHistory.tooOldError(after, restartRevision);
         }
     }
 
     /**
      * The log may advance during the replay. Its events stay linked, so the watcher still starts where the replay ends.
      */
-    private CacheWatcher watcherAt(long from, Runnable onEvent) {
-        Replay older = new Replay(REPLAY_BUDGET);
+    private CacheWatcher createWatcher(long from, Runnable onEvent) {
+        ReplayBuffer replay = new ReplayBuffer(REPLAY_BUDGET);
         try {
-            CacheEvent at = log.oldestEvent();
+            CacheEvent at = changeLog.oldestEvent();
             if (from < at.revision()) {
-                history.replay(from, at.revision(), older);
+                history.replay(from, at.revision(), replay);
             }
             for (CacheEvent next = at.next(); next != null && next.revision() <= from; next = at.next()) {
                 at = next;
             }
-            return new CacheWatcher(this, older, at, from, onEvent);
+            return new CacheWatcher(this, replay, at, from, onEvent);
         } catch (RuntimeException e) {
-            older.close();
+            replay.close();
             throw e;
         }
     }
 
     /** Atomically lists the matching objects and starts a watcher at that state. */
     public ListAndWatch listAndWatch(String keyPrefix, Predicate<CachedObject> filter, Runnable onEvent) {
-        long before = restarted;
-        State now = currentState();
+        long before = restartRevision;
+        State current = currentState();
         ListAndWatch start = new ListAndWatch(
-                page(now.objects(), keyPrefix, null, 0, now.revision(), filter),
-                register(new CacheWatcher(this, new Replay(REPLAY_BUDGET), now.newest(), now.revision(), onEvent)));
-        if (before != restarted) {
+                readPage(current.objects(), keyPrefix, null, 0, current.revision(), filter),
+                register(new CacheWatcher(
+                        this, new ReplayBuffer(REPLAY_BUDGET), current.latestEvent(), current.revision(), onEvent)));
+        if (before != restartRevision) {
             start.watcher().terminate();
         }
         return start;
     }
 
-    long logged() {
-        return logged;
+    long loggedRevision() {
+        return loggedRevision;
     }
 
     void unregister(CacheWatcher watcher) {
@@ -259,7 +261,7 @@ public final class WatchCache implements AutoCloseable {
     public void restartWatches(long revision) {
         // later lists must return a resourceVersion from which a watch can start
         awaitRevision(revision, MAX_RESTART_BACKOFF);
-        restarted = revision;
+        restartRevision = revision;
         endWatches();
     }
 
@@ -272,7 +274,7 @@ public final class WatchCache implements AutoCloseable {
     private void terminateSlowWatchers() {
         int terminated = 0;
         for (CacheWatcher watcher : watchers) {
-            if (log.hasEvictedAfter(watcher.position()) && watcher.terminateAsTooSlow()) {
+            if (changeLog.hasEvictedAfter(watcher.position()) && watcher.terminateAsTooSlow()) {
                 terminated++;
             }
         }
@@ -297,7 +299,7 @@ public final class WatchCache implements AutoCloseable {
     public void close() {
         subscription.close();
         endWatches();
-        log.close();
+        changeLog.close();
     }
 
     /** Events between the watcher's start position and its registration have not woken it. */
@@ -332,7 +334,8 @@ public final class WatchCache implements AutoCloseable {
             int terminated = 0;
             for (CacheWatcher watcher : watchers) {
                 CacheEvent cacheEvent = watcher.position();
-                if (event.sequence() - cacheEvent.sequence() > MAX_LAG || log.hasEvictedAfter(cacheEvent)) {
+                if (event.sequence() - cacheEvent.sequence() > MAX_LAG_EVENTS
+                        || changeLog.hasEvictedAfter(cacheEvent)) {
                     terminated += watcher.terminateAsTooSlow() ? 1 : 0;
                 } else {
                     slowest = Math.min(slowest, cacheEvent.sequence());
@@ -340,15 +343,15 @@ public final class WatchCache implements AutoCloseable {
                 }
             }
             reportTerminated(terminated);
-            log.append(event, slowest);
+            changeLog.append(event, slowest);
         }
 
         @Override
         public void progress(long reached) {
-            State now = state;
-            if (reached > now.revision()) {
-                state = new State(now.objects(), now.newest(), reached);
-                logged = reached;
+            State current = state;
+            if (reached > current.revision()) {
+                state = new State(current.objects(), current.latestEvent(), reached);
+                loggedRevision = reached;
             }
         }
 
@@ -360,11 +363,11 @@ public final class WatchCache implements AutoCloseable {
 
         /** Publishes the new state before linking the event, so that a reader of the event also sees its state. */
         private CacheEvent apply(Change change) {
-            State now = state;
+            State current = state;
             Entry entry = change.entry();
-            CachedObject before = now.objects().get(change.key());
+            CachedObject before = current.objects().get(change.key());
             if (before != null) {
-                pinned.recordReplaced(before.size());
+                pinnedSnapshots.recordReplaced(before.size());
                 compression.untrack(before);
             }
             CachedObject object = entry == null ? null : compression.trackAndCompress(CachedObject.of(entry));
@@ -374,21 +377,21 @@ public final class WatchCache implements AutoCloseable {
                     object,
                     before,
                     System.nanoTime(),
-                    now.newest().sequence() + 1);
+                    current.latestEvent().sequence() + 1);
             state = new State(
                     object == null
-                            ? now.objects().without(change.key())
-                            : now.objects().with(object),
+                            ? current.objects().without(change.key())
+                            : current.objects().with(object),
                     event,
-                    Math.max(now.revision(), change.revision()));
-            now.newest().setNext(event);
-            logged = state.revision();
+                    Math.max(current.revision(), change.revision()));
+            current.latestEvent().setNext(event);
+            loggedRevision = state.revision();
             return event;
         }
     }
 
     /** An immutable snapshot: the objects, the latest event, and the revision up to which nothing else has changed. */
-    private record State(SortedObjects objects, CacheEvent newest, long revision) {}
+    private record State(SortedObjects objects, CacheEvent latestEvent, long revision) {}
 
     /**
      * A page of objects at a revision. {@code hasMore} is whether further keys follow, and {@code remainingCount} is their

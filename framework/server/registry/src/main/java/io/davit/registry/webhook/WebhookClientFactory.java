@@ -11,5 +11,5 @@ public interface WebhookClientFactory {
     /**
      * @param plugin the admission plugin that uses the client; empty for none
      */
-    WebhookClient client(Catalog catalog, String plugin);
+    WebhookClient createClient(Catalog catalog, String plugin);
 }

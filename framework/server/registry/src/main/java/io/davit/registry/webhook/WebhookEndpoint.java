@@ -24,7 +24,7 @@ public record WebhookEndpoint(String url, @Nullable Service service, String caBu
     }
 
     /** Reads a {@code clientConfig}, which was validated when it was written. */
-    public static WebhookEndpoint read(JsonNode clientConfig) {
+    public static WebhookEndpoint fromClientConfig(JsonNode clientConfig) {
         JsonNode service = clientConfig.path("service");
         return new WebhookEndpoint(
                 clientConfig.path("url").asString(""),

@@ -12,12 +12,12 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The applied configuration of a server-side apply, without defaulting or pruning.
  *
- * @param problems the strict decoding errors: duplicate keys
+ * @param strictErrors the strict decoding errors: duplicate keys
  */
-public record AppliedBody(ObjectNode object, List<String> problems) {
+public record AppliedBody(ObjectNode object, List<String> strictErrors) {
 
     /** Parses YAML or JSON. An empty body is an empty object. */
-    public static AppliedBody read(byte[] yaml) {
+    public static AppliedBody parse(byte[] yaml) {
         YamlBody body;
         try {
             body = YamlBody.read(yaml);
@@ -55,16 +55,16 @@ public record AppliedBody(ObjectNode object, List<String> problems) {
 
     /** Reports the strict decoding errors according to {@code fieldValidation}. */
     public void reportStrictErrors(WriteOptions options) {
-        if (problems.isEmpty()) {
+        if (strictErrors.isEmpty()) {
             return;
         }
         switch (options.fieldValidation()) {
             case IGNORE -> {}
-            case WARN -> problems.forEach(options.warn());
+            case WARN -> strictErrors.forEach(options.warn());
             case STRICT ->
                 throw ApiException.badRequest(
                         "error strict decoding YAML: error converting YAML to JSON: yaml: unmarshal errors:\n  "
-                                + String.join("\n  ", problems));
+                                + String.join("\n  ", strictErrors));
         }
     }
 }

@@ -72,6 +72,6 @@ final class ApplyUpdater implements ObjectUpdater {
                     "uid mismatch: the provided object specified uid " + meta.uid()
                             + ", and no existing object was found");
         }
-        ObjectUpdaters.checkName(target, object);
+        ObjectUpdaters.requireNameMatchesUrl(target, object);
     }
 }

@@ -6,13 +6,13 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The strategy for bindings, the only writes that may set a pod's node. Their changes are validated beforehand. */
-record BindingStrategy(Strategy main) implements Strategy {
+record BindingStrategy(Strategy delegate) implements Strategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {}
 
     @Override
     public List<String> checkName(String name, boolean prefix) {
-        return main.checkName(name, prefix);
+        return delegate.checkName(name, prefix);
     }
 }

@@ -26,7 +26,7 @@ final class CreateAttempt extends WriteSteps {
                 target.servedVersion().codec().servedToWorking(decoded),
                 null,
                 options);
-        context.metadata().wipeSystemFields(object);
+        context.metadataInitializer().wipeSystemFields(object);
     }
 
     String name() {
@@ -40,13 +40,13 @@ final class CreateAttempt extends WriteSteps {
 
     @Override
     void fillSystemMetadata() {
-        context.metadata().fillSystemFields(object);
+        context.metadataInitializer().fillSystemFields(object);
     }
 
     @Override
     void prepare() {
         if (strategy instanceof EarlyWarnings early) {
-            early.warnEarly(object, options.warn());
+            early.warnBeforeCreate(object, options.warn());
         }
         strategy.prepareForCreate(object);
     }
@@ -77,16 +77,16 @@ final class CreateAttempt extends WriteSteps {
 
     @Override
     Outcome compareAndSet() {
-        context.limits().checkCreate(bytes, options);
+        context.sizeLimits().checkCreate(storedBytes, options);
         String key = target.withName(name()).key();
         if (options.dryRun()) {
-            CachedObject existing = servedVersion.stored().cache().get(key);
-            return existing == null ? new Outcome.Committed(0) : existing.asStale();
+            CachedObject existing = servedVersion.storage().cache().get(key);
+            return existing == null ? new Outcome.Committed(0) : existing.toStaleOutcome();
         }
         if (isRevision(Meta.of(object).resourceVersion())) {
             throw ApiException.badRequest("resourceVersion should not be set on objects to be created");
         }
-        return write(key, 0, bytes);
+        return write(key, 0, storedBytes);
     }
 
     /** Returns whether a resourceVersion is a valid revision. */
@@ -103,8 +103,8 @@ final class CreateAttempt extends WriteSteps {
     WriteResult toResult(long revision) {
         byte[] json = options.dryRun()
                 ? WriteResponses.renderUnstored(
-                        servedVersion, object, bytes, Meta.of(object).resourceVersion())
-                : WriteResponses.renderStored(servedVersion, object, bytes, revision);
+                        servedVersion, object, storedBytes, Meta.of(object).resourceVersion())
+                : WriteResponses.renderStored(servedVersion, object, storedBytes, revision);
         return new WriteResult(json, true);
     }
 }

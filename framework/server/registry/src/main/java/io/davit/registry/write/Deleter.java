@@ -25,24 +25,27 @@ public final class Deleter {
     private static final int MAX_CONFLICT_RETRIES = 100;
 
     /** The concurrency of a deletecollection. Concurrent deletes share commits, but more would delay other clients. */
-    private static final int CONCURRENCY = 2;
+    private static final int DELETE_COLLECTION_CONCURRENCY = 2;
 
-    private final AdmissionChain admission;
+    private final AdmissionChain admissionChain;
     private final Map<GroupResource, WriteHook> hooks;
-    private final RevisionAuthors authors;
+    private final RevisionAuthors revisionAuthors;
     private final Clock clock;
 
     public Deleter(
-            AdmissionChain admission, Map<GroupResource, WriteHook> hooks, RevisionAuthors authors, Clock clock) {
-        this.admission = admission;
+            AdmissionChain admissionChain,
+            Map<GroupResource, WriteHook> hooks,
+            RevisionAuthors revisionAuthors,
+            Clock clock) {
+        this.admissionChain = admissionChain;
         this.hooks = hooks;
-        this.authors = authors;
+        this.revisionAuthors = revisionAuthors;
         this.clock = clock;
     }
 
     /** Returns a deleter that skips admission, for deletes that were admitted as another request. */
     public Deleter withoutAdmission() {
-        return new Deleter(AdmissionChain.NONE, hooks, authors, clock);
+        return new Deleter(AdmissionChain.NONE, hooks, revisionAuthors, clock);
     }
 
     public DeleteResult delete(ResourceTarget target, DeleteRequest deletion, WriteOptions options) {
@@ -52,7 +55,7 @@ public final class Deleter {
 
     /** Removes an object whose stored value is unreadable, and so bypasses admission, finalizers and hooks. */
     public DeleteResult deleteUnreadable(ResourceTarget target) {
-        CachedObject current = target.servedVersion().stored().cache().get(target.key());
+        CachedObject current = target.servedVersion().storage().cache().get(target.key());
         if (current == null) {
             throw ApiException.notFound(target.groupResource(), target.name());
         }
@@ -61,7 +64,10 @@ public final class Deleter {
                     "ignoreStoreReadErrorWithClusterBreakingPotential is exclusively used to delete"
                             + " corrupt object(s), try again by removing this option");
         }
-        return switch (target.servedVersion().stored().store().compareAndSet(current.key(), current.revision(), null)) {
+        return switch (target.servedVersion()
+                .storage()
+                .store()
+                .compareAndSet(current.key(), current.revision(), null)) {
             case Outcome.Committed done -> new DeleteResult(target.name(), "", null, true);
             case Outcome.Stale stale ->
                 throw ApiException.conflict(
@@ -71,24 +77,24 @@ public final class Deleter {
 
     /** Deletes an object. {@code name} is the name in the request, which is empty for a deletecollection. */
     private DeleteResult delete(ResourceTarget target, String name, DeleteRequest deletion, WriteOptions options) {
-        CachedObject current = target.servedVersion().stored().cache().get(target.key());
+        CachedObject current = target.servedVersion().storage().cache().get(target.key());
         warnAboutDefaultPropagation(target, deletion, options);
-        for (int race = 0; race < MAX_CONFLICT_RETRIES; race++) {
+        for (int attempt = 0; attempt < MAX_CONFLICT_RETRIES; attempt++) {
             if (current == null) {
                 throw ApiException.notFound(target.groupResource(), target.name());
             }
             ObjectNode old = target.servedVersion().codec().storedToWorking(current.tree());
             checkPrecondition(target, deletion.precondition(), old);
             Attributes attributes = options.attributes(Operation.DELETE, target, name, null, old);
-            admission.admit(attributes);
-            admission.validate(attributes);
+            admissionChain.admit(attributes);
+            admissionChain.validate(attributes);
             options.deadline().throwIfExpired();
             DeletionPlan plan = DeletionPlan.of(old, deletionRules(target), deletion, clock.instant());
-            switch (run(target, current, old, plan, options)) {
+            switch (executePlan(target, current, old, plan, options)) {
                 case Done done -> {
                     return done.response();
                 }
-                case Conflict lost -> current = CachedObject.of(lost.stale());
+                case Conflict conflict -> current = CachedObject.of(conflict.stale());
             }
         }
         throw ApiException.conflict(
@@ -125,7 +131,10 @@ public final class Deleter {
     public void deleteAll(
             ResourceTarget collection, List<CachedObject> objects, DeleteRequest deletion, WriteOptions options) {
         warnAboutDefaultPropagation(collection, deletion, options);
-        Concurrently.map(objects, CONCURRENCY, object -> deleteIfPresent(collection, object, deletion, options));
+        Concurrently.map(
+                objects,
+                DELETE_COLLECTION_CONCURRENCY,
+                object -> deleteIfPresent(collection, object, deletion, options));
     }
 
     /** Returns whether the object still existed. */
@@ -133,7 +142,7 @@ public final class Deleter {
             ResourceTarget collection, CachedObject object, DeleteRequest deletion, WriteOptions options) {
         ServedVersion servedVersion = collection.servedVersion();
         ResourceTarget one =
-                ResourceTarget.of(servedVersion, servedVersion.stored().namespaceOf(object.key()), object.name());
+                ResourceTarget.of(servedVersion, servedVersion.storage().namespaceOf(object.key()), object.name());
         try {
             delete(one, "", deletion, options);
             return true;
@@ -145,10 +154,10 @@ public final class Deleter {
         }
     }
 
-    private Result run(
+    private Result executePlan(
             ResourceTarget target, CachedObject current, ObjectNode old, DeletionPlan plan, WriteOptions options) {
         return switch (plan) {
-            case DeletionPlan.Leave leave -> new Done(toResult(target, old, render(target, current)));
+            case DeletionPlan.NoOp leave -> new Done(toResult(target, old, render(target, current)));
             case DeletionPlan.Remove remove -> remove(target, current, old, options);
             case DeletionPlan.Mark mark -> markForDeletion(target, current, mark.marked(), options);
             case DeletionPlan.MarkAndRemove both -> {
@@ -156,7 +165,7 @@ public final class Deleter {
                 if (options.dryRun() || !(marked instanceof Done)) {
                     yield marked;
                 }
-                CachedObject now = target.servedVersion().stored().cache().get(target.key());
+                CachedObject now = target.servedVersion().storage().cache().get(target.key());
                 yield now == null ? marked : remove(target, now, both.marked(), options);
             }
         };
@@ -171,8 +180,8 @@ public final class Deleter {
         }
         byte[] bytes =
                 Json.bytes(StoredJson.inStorageOrder(servedVersion.codec().workingToStored(marked.deepCopy())));
-        return switch (authors.compareAndSet(
-                servedVersion.stored().store(), current.key(), current.revision(), bytes, options)) {
+        return switch (revisionAuthors.compareAndSet(
+                servedVersion.storage().store(), current.key(), current.revision(), bytes, options)) {
             case Outcome.Committed done ->
                 new Done(toResult(
                         target, marked, WriteResponses.renderStored(servedVersion, marked, bytes, done.revision())));
@@ -181,11 +190,11 @@ public final class Deleter {
     }
 
     private Result remove(ResourceTarget target, CachedObject current, ObjectNode old, WriteOptions options) {
-        boolean responses = target.servedVersion().definition().returnsDeletedObject();
+        boolean returnsObject = target.servedVersion().definition().returnsDeletedObject();
         long revision = current.revision();
         if (!options.dryRun()) {
-            Outcome outcome = authors.compareAndSet(
-                    target.servedVersion().stored().store(), current.key(), current.revision(), null, options);
+            Outcome outcome = revisionAuthors.compareAndSet(
+                    target.servedVersion().storage().store(), current.key(), current.revision(), null, options);
             if (outcome instanceof Outcome.Stale stale) {
                 return new Conflict(stale);
             }
@@ -194,8 +203,9 @@ public final class Deleter {
             }
             hooks.getOrDefault(target.groupResource(), WriteHook.NONE).afterDelete(old);
         }
-        byte[] json =
-                responses ? WriteResponses.renderExisting(target.servedVersion(), old, Long.toString(revision)) : null;
+        byte[] json = returnsObject
+                ? WriteResponses.renderExisting(target.servedVersion(), old, Long.toString(revision))
+                : null;
         return new Done(new DeleteResult(target.name(), Meta.of(old).uid(), json, true));
     }
 

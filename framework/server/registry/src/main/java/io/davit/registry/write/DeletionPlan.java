@@ -27,34 +27,34 @@ sealed interface DeletionPlan {
     record Mark(ObjectNode marked) implements DeletionPlan {}
 
     /** Does nothing, because the object is already terminating. */
-    record Leave() implements DeletionPlan {}
+    record NoOp() implements DeletionPlan {}
 
     static DeletionPlan of(ObjectNode object, DeletionRules rules, DeleteRequest request, Instant now) {
         ObjectNode next = object.deepCopy();
         rules.beforeDelete(next);
-        List<String> finalizers = finalizers(Meta.of(next).finalizers(), rules, request.propagation());
+        List<String> finalizers = computeFinalizers(Meta.of(next).finalizers(), rules, request.propagation());
         Meta.of(next).finalizers(finalizers);
-        boolean held = !finalizers.isEmpty() || !rules.shouldDeleteDuringUpdate(next);
-        Long grace = rules.gracePeriod(object, request.gracePeriodSeconds());
-        if (grace != null && isPending(object, grace, request)) {
-            return next.equals(object) ? new Leave() : new Mark(next);
+        boolean blocked = !finalizers.isEmpty() || !rules.shouldDeleteDuringUpdate(next);
+        Long grace = rules.gracePeriodSeconds(object, request.gracePeriodSeconds());
+        if (grace != null && isGracefulDeletionPending(object, grace, request)) {
+            return next.equals(object) ? new NoOp() : new Mark(next);
         }
         if (grace != null) {
             markForDeletion(next, rules, grace, now);
-            return grace > 0 || held ? new Mark(next) : new MarkAndRemove(next);
+            return grace > 0 || blocked ? new Mark(next) : new MarkAndRemove(next);
         }
-        if (!held && !rules.hasCustomDeletionMarking()) {
+        if (!blocked && !rules.hasCustomDeletionMarking()) {
             return new Remove();
         }
         markForDeletion(next, rules, 0, now);
-        if (!held) {
+        if (!blocked) {
             return new MarkAndRemove(next);
         }
-        return next.equals(object) ? new Leave() : new Mark(next);
+        return next.equals(object) ? new NoOp() : new Mark(next);
     }
 
     /** Returns whether a graceful deletion is in progress that this request does not shorten. */
-    private static boolean isPending(ObjectNode object, long grace, DeleteRequest request) {
+    private static boolean isGracefulDeletionPending(ObjectNode object, long grace, DeleteRequest request) {
         Meta meta = Meta.of(object);
         Long running = meta.deletionGracePeriodSeconds();
         if (!meta.isTerminating() || running == null || running == 0) {
@@ -90,7 +90,7 @@ sealed interface DeletionPlan {
         rules.markDeleted(object);
     }
 
-    private static List<String> finalizers(
+    private static List<String> computeFinalizers(
             List<String> existing, DeletionRules rules, DeleteRequest.@Nullable Propagation propagation) {
         List<String> next = new ArrayList<>(existing);
         next.removeAll(List.of("orphan", "foregroundDeletion"));

@@ -50,7 +50,7 @@ record FieldManagement(Catalog catalog) {
     }
 
     /** Returns the update for a server-side apply. */
-    ObjectUpdater applyUpdater(
+    ObjectUpdater createApplyUpdater(
             ResourceTarget target, AppliedBody body, boolean force, WriteOptions options, String timestamp) {
         return new ApplyUpdater(target, body, force, options, new KindVersions(target, catalog), timestamp);
     }

@@ -20,7 +20,7 @@ record KindVersions(ResourceTarget target, Catalog catalog) implements Versions 
     /** A removed CRD version is treated like an unknown one: objects are not converted to it. */
     @Override
     public @Nullable Type type(String apiVersion) {
-        ServedVersion servedVersion = servedVersion(apiVersion);
+        ServedVersion servedVersion = findServedVersion(apiVersion);
         if (servedVersion == null && target.servedVersion().definition().isCustomResource()) {
             throw ApiException.badRequest("request to convert CR to an unserved version: " + apiVersion);
         }
@@ -29,8 +29,8 @@ record KindVersions(ResourceTarget target, Catalog catalog) implements Versions 
 
     @Override
     public ObjectNode convert(ObjectNode object, String from, String to) {
-        ServedVersion source = servedVersion(from);
-        ServedVersion destination = servedVersion(to);
+        ServedVersion source = findServedVersion(from);
+        ServedVersion destination = findServedVersion(to);
         if (source == null || destination == null) {
             throw ApiException.badRequest("cannot convert between unknown versions: " + from + ", " + to);
         }
@@ -46,7 +46,7 @@ record KindVersions(ResourceTarget target, Catalog catalog) implements Versions 
                 : new FieldSet();
     }
 
-    private @Nullable ServedVersion servedVersion(String apiVersion) {
+    private @Nullable ServedVersion findServedVersion(String apiVersion) {
         ServedVersion requestVersion = target.servedVersion();
         if (apiVersion.equals(requestVersion.definition().kind().apiVersion())) {
             return requestVersion;

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Sets the server-generated metadata of a new object: UID, creation timestamp and generated name. */
 final class MetadataInitializer {
 
-    private static final List<String> SERVER_FIELDS =
+    private static final List<String> SYSTEM_FIELDS =
             List.of("uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "selfLink");
 
     private final Clock clock;
@@ -25,7 +25,7 @@ final class MetadataInitializer {
      * stored.
      */
     void wipeSystemFields(ObjectNode object) {
-        Meta.of(object).node().remove(SERVER_FIELDS);
+        Meta.of(object).node().remove(SYSTEM_FIELDS);
     }
 
     void fillSystemFields(ObjectNode object) {

@@ -22,10 +22,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Creates the updates for PUT and PATCH requests. */
 public final class ObjectUpdaters {
 
-    private static final Pattern BODY_ERROR_PREFIX =
+    private static final Pattern BODY_ERROR_PREFIX_PATTERN =
             Pattern.compile("^\\S+ in version \"[^\"]*\" cannot be handled as a \\S+: ");
 
-    private static final Pattern UNRECOGNIZED = Pattern.compile(
+    private static final Pattern UNRECOGNIZED_OBJECT_PATTERN = Pattern.compile(
             "^the object provided is unrecognized \\(must be of type \\S+\\): (.*) \\(.*\\)$", Pattern.DOTALL);
 
     private ObjectUpdaters() {}
@@ -33,8 +33,8 @@ public final class ObjectUpdaters {
     /** Returns the update for a PUT. */
     public static ObjectUpdater replace(ResourceTarget target, Body body, WriteOptions options) {
         Decoded decoded = target.servedVersion().codec().decode(body);
-        StrictDecoding.apply(target.servedVersion().definition().kind(), decoded, options);
-        checkName(target, decoded.object());
+        StrictDecoding.reportErrors(target.servedVersion().definition().kind(), decoded, options);
+        requireNameMatchesUrl(target, decoded.object());
         return existing -> Decoded.withoutErrors(decoded.object().deepCopy());
     }
 
@@ -48,7 +48,7 @@ public final class ObjectUpdaters {
                 Decoded decoded =
                         applyPatch(target.servedVersion().codec(), patch, existing, options, !strictErrorsReported);
                 strictErrorsReported = true;
-                checkName(target, decoded.object());
+                requireNameMatchesUrl(target, decoded.object());
                 return decoded;
             }
         };
@@ -60,11 +60,11 @@ public final class ObjectUpdaters {
      * @param report whether to report strict decoding errors according to {@code fieldValidation}
      */
     public static Decoded applyPatch(
-            TreeCodec kind, Patch patch, ObjectNode existing, WriteOptions options, boolean report) {
+            TreeCodec codec, Patch patch, ObjectNode existing, WriteOptions options, boolean report) {
         ObjectNode before = existing.deepCopy();
         ObjectNode patched = patch.applyTo(existing);
-        Supplier<String> errorValue = () -> patch.errorValue(kind.inApiOrder(before));
-        Decoded decoded = decode(kind, patch, patched, errorValue);
+        Supplier<String> errorValue = () -> patch.errorValue(codec.inApiOrder(before));
+        Decoded decoded = decode(codec, patch, patched, errorValue);
         if (report) {
             reportStrictErrors(patched, patch, decoded, errorValue, options);
         }
@@ -72,8 +72,8 @@ public final class ObjectUpdaters {
     }
 
     /** Decodes the patched object. If it is invalid, the error blames the patch instead of the request body. */
-    private static Decoded decode(TreeCodec kind, Patch patch, ObjectNode patched, Supplier<String> errorValue) {
-        if (lacksRequiredApiVersion(kind, patch, patched)) {
+    private static Decoded decode(TreeCodec codec, Patch patch, ObjectNode patched, Supplier<String> errorValue) {
+        if (lacksRequiredApiVersion(codec, patch, patched)) {
             List<String> unknown = patched.propertyNames().stream()
                     .filter(name -> !name.equals("apiVersion") && !name.equals("kind"))
                     .sorted()
@@ -81,39 +81,39 @@ public final class ObjectUpdaters {
                     .toList();
             return Decoded.of(Json.object(), unknown);
         }
-        String problem = patch.problem(patched, kind);
+        String problem = patch.checkPatchedObject(patched, codec);
         if (!problem.isEmpty()) {
             throw invalidPatch(errorValue.get(), problem);
         }
         try {
-            return kind.decode(patched);
+            return codec.decode(patched);
         } catch (ApiException e) {
             throw e.reason() == Reason.BAD_REQUEST
                     ? invalidPatch(
                             errorValue.get(),
-                            stripBodyPrefix(firstErrorInFieldOrder(kind, patch, errorValue, e)
+                            stripBodyPrefix(firstErrorInFieldOrder(codec, patch, errorValue, e)
                                     .message()))
                     : e;
         }
     }
 
     /** Without an apiVersion, upstream treats all fields as unknown. */
-    private static boolean lacksRequiredApiVersion(TreeCodec kind, Patch patch, ObjectNode patched) {
+    private static boolean lacksRequiredApiVersion(TreeCodec codec, Patch patch, ObjectNode patched) {
         JsonNode version = patched.path("apiVersion");
         boolean none = version.isMissingNode()
                 || version.isNull()
                 || (version.isString() && version.asString().isEmpty());
-        return none && kind.requiresApiVersion() && !(patch instanceof Patch.Strategic);
+        return none && codec.requiresApiVersion() && !(patch instanceof Patch.Strategic);
     }
 
     /** Reports the first error in API field order, which differs from the order in memory. */
     private static ApiException firstErrorInFieldOrder(
-            TreeCodec kind, Patch patch, Supplier<String> errorValue, ApiException exception) {
+            TreeCodec codec, Patch patch, Supplier<String> errorValue, ApiException exception) {
         if (patch instanceof Patch.Strategic) {
             return exception;
         }
         try {
-            kind.decode(Json.parseObject(errorValue.get().getBytes(StandardCharsets.UTF_8)));
+            codec.decode(Json.parseObject(errorValue.get().getBytes(StandardCharsets.UTF_8)));
             return exception;
         } catch (ApiException e) {
             return e;
@@ -122,16 +122,17 @@ public final class ObjectUpdaters {
 
     /** Strips the prefix that refers to the whole request body. */
     private static String stripBodyPrefix(String rejection) {
-        Matcher unrecognized = UNRECOGNIZED.matcher(rejection);
+        Matcher unrecognized = UNRECOGNIZED_OBJECT_PATTERN.matcher(rejection);
         return unrecognized.matches()
                 ? unrecognized.group(1)
-                : BODY_ERROR_PREFIX.matcher(rejection).replaceFirst("");
+                : BODY_ERROR_PREFIX_PATTERN.matcher(rejection).replaceFirst("");
     }
 
     private static void reportStrictErrors(
             ObjectNode patched, Patch patch, Decoded decoded, Supplier<String> errorValue, WriteOptions options) {
         List<String> problems = Stream.concat(
-                        patch.problems().stream(), decoded.warnings().stream().sorted())
+                        patch.strictErrors().stream(),
+                        decoded.warnings().stream().sorted())
                 .toList();
         switch (options.fieldValidation()) {
             case IGNORE -> {}
@@ -152,7 +153,7 @@ public final class ObjectUpdaters {
     }
 
     /** Checks that the object's name matches the request path. */
-    public static void checkName(ResourceTarget target, ObjectNode object) {
+    public static void requireNameMatchesUrl(ResourceTarget target, ObjectNode object) {
         String name = Meta.of(object).name();
         if (name.isEmpty()) {
             throw ApiException.badRequest("the name of the object (" + target.name()

@@ -18,30 +18,30 @@ final class OwnerReferences {
     /**
      * Removes duplicates in place, and sends a warning with their UIDs.
      *
-     * @param sent whether the client sent the duplicates, rather than a patch producing them
+     * @param sentByClient whether the client sent the duplicates, rather than a patch producing them
      */
-    static void dropDuplicates(ObjectNode object, boolean sent, Consumer<String> warn) {
+    static void dropDuplicates(ObjectNode object, boolean sentByClient, Consumer<String> warn) {
         if (!(object.path("metadata").path("ownerReferences") instanceof ArrayNode owners)) {
             return;
         }
         Set<JsonNode> seen = new HashSet<>();
-        Set<String> repeated = new LinkedHashSet<>();
-        List<JsonNode> left = new ArrayList<>();
+        Set<String> duplicateUids = new LinkedHashSet<>();
+        List<JsonNode> unique = new ArrayList<>();
         for (JsonNode owner : owners) {
             if (seen.add(owner)) {
-                left.add(owner);
+                unique.add(owner);
             } else {
-                repeated.add(owner.path("uid").asString(""));
+                duplicateUids.add(owner.path("uid").asString(""));
             }
         }
-        if (!repeated.isEmpty()) {
+        if (!duplicateUids.isEmpty()) {
             owners.removeAll();
-            owners.addAll(left);
+            owners.addAll(unique);
             warn.accept(".metadata.ownerReferences contains duplicate entries"
-                    + (sent ? "" : " after mutating admission happens")
+                    + (sentByClient ? "" : " after mutating admission happens")
                     + "; API server dedups owner references in 1.20+,"
                     + " and may reject such requests as early as 1.24; please fix your requests; duplicate UID(s) observed: "
-                    + String.join(", ", repeated));
+                    + String.join(", ", duplicateUids));
         }
     }
 }

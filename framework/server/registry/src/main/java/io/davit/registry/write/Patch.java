@@ -35,12 +35,12 @@ public sealed interface Patch {
      * Returns why the patched object is invalid, if this patch type words that differently from the decoder; otherwise
      * empty.
      */
-    default String problem(ObjectNode patched, TreeCodec kind) {
+    default String checkPatchedObject(ObjectNode patched, TreeCodec codec) {
         return "";
     }
 
     /** Returns the strict decoding errors of the patch itself, such as duplicate keys. */
-    List<String> problems();
+    List<String> strictErrors();
 
     static Patch parse(String mediaType, byte[] document, ServedVersion servedVersion) {
         return parse(mediaType, document, servedVersion, servedVersion.codec().patchSchema());
@@ -62,11 +62,11 @@ public sealed interface Patch {
             case "application/merge-patch+json" -> deferParseError(() -> Schemaless.of(MergePatch.parse(document)));
             case "application/strategic-merge-patch+json" -> {
                 if (schema == null) {
-                    throw unsupported(servedVersion);
+                    throw unsupportedMediaType(servedVersion);
                 }
                 yield deferParseError(() -> new Strategic(StrategicMergePatch.parse(document), schema));
             }
-            default -> throw unsupported(servedVersion);
+            default -> throw unsupportedMediaType(servedVersion);
         };
     }
 
@@ -79,7 +79,7 @@ public sealed interface Patch {
         }
     }
 
-    private static ApiException unsupported(ServedVersion servedVersion) {
+    private static ApiException unsupportedMediaType(ServedVersion servedVersion) {
         return servedVersion.definition().isCustomResource()
                 ? new ApiException(
                         Reason.UNSUPPORTED_MEDIA_TYPE,
@@ -102,14 +102,14 @@ public sealed interface Patch {
         }
 
         @Override
-        public List<String> problems() {
+        public List<String> strictErrors() {
             return List.of();
         }
     }
 
     /** A patch that needs no schema: a JSON patch (RFC 6902) or a merge patch (RFC 7386). */
     record Schemaless(
-            UnaryOperator<ObjectNode> patch, Function<ObjectNode, String> errorFormatter, List<String> problems)
+            UnaryOperator<ObjectNode> patch, Function<ObjectNode, String> errorFormatter, List<String> strictErrors)
             implements Patch {
 
         static Schemaless of(JsonPatch patch) {
@@ -144,12 +144,12 @@ public sealed interface Patch {
         }
 
         @Override
-        public String problem(ObjectNode patched, TreeCodec kind) {
-            return kind.coerce(patched);
+        public String checkPatchedObject(ObjectNode patched, TreeCodec codec) {
+            return codec.coerce(patched);
         }
 
         @Override
-        public List<String> problems() {
+        public List<String> strictErrors() {
             return patch.problems();
         }
     }

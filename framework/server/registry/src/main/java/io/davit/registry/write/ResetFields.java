@@ -13,9 +13,9 @@ import java.util.Set;
 final class ResetFields {
 
     private static final FieldSet EMPTY = new FieldSet();
-    private static final FieldSet STATUS = FieldSet.ofFields("status");
-    private static final FieldSet SPEC = FieldSet.ofFields("spec");
-    private static final FieldSet SPEC_AND_METADATA = FieldSet.ofFields("spec", "metadata");
+    private static final FieldSet STATUS_FIELDS = FieldSet.ofFields("status");
+    private static final FieldSet SPEC_FIELDS = FieldSet.ofFields("spec");
+    private static final FieldSet SPEC_AND_METADATA_FIELDS = FieldSet.ofFields("spec", "metadata");
 
     /** The groups in which all status writes preserve the metadata. */
     private static final Set<String> METADATA_PRESERVING_GROUPS = Set.of(
@@ -33,11 +33,11 @@ final class ResetFields {
             new GroupResource("", "pods"),
             FieldSet.ofFields("spec", "metadata.deletionTimestamp", "metadata.ownerReferences"),
             new GroupResource("networking.k8s.io", "servicecidrs"),
-            SPEC_AND_METADATA,
+            SPEC_AND_METADATA_FIELDS,
             new GroupResource("storage.k8s.io", "volumeattachments"),
-            SPEC_AND_METADATA,
+            SPEC_AND_METADATA_FIELDS,
             new GroupResource("scheduling.k8s.io", "podgroups"),
-            SPEC_AND_METADATA,
+            SPEC_AND_METADATA_FIELDS,
             new GroupResource("certificates.k8s.io", "certificatesigningrequests"),
             FieldSet.ofFields("spec", "status.conditions"));
 
@@ -45,7 +45,7 @@ final class ResetFields {
 
     static FieldSet forTarget(ResourceTarget target) {
         GroupResource resource = target.groupResource();
-        boolean requests = resource.equals(new GroupResource("certificates.k8s.io", "certificatesigningrequests"));
+        boolean isCsr = resource.equals(new GroupResource("certificates.k8s.io", "certificatesigningrequests"));
         return switch (target.subresource()) {
             case "status" -> {
                 FieldSet other = STATUS_RESET_FIELDS.get(resource);
@@ -54,15 +54,15 @@ final class ResetFields {
                 }
                 boolean all = target.servedVersion().definition().isCustomResource()
                         || METADATA_PRESERVING_GROUPS.contains(resource.group());
-                yield all ? SPEC_AND_METADATA : SPEC;
+                yield all ? SPEC_AND_METADATA_FIELDS : SPEC_FIELDS;
             }
             case "approval" -> FieldSet.ofFields("spec", "status.certificate");
             case "" -> {
                 boolean status = target.servedVersion().definition().subresource("status") != null;
                 // the spec of a CertificateSigningRequest is immutable, so it has no manager
-                yield requests ? FieldSet.ofFields("spec", "status") : status ? STATUS : EMPTY;
+                yield isCsr ? FieldSet.ofFields("spec", "status") : status ? STATUS_FIELDS : EMPTY;
             }
-            default -> STATUS;
+            default -> STATUS_FIELDS;
         };
     }
 }

@@ -27,16 +27,16 @@ public final class RevisionAuthors {
     }
 
     /** The author and time of a revision. */
-    public record Write(String user, Instant time) {}
+    public record Authorship(String user, Instant time) {}
 
     private static final class Page {
         final String[] users = new String[PAGE_SIZE];
-        final long[] millis = new long[PAGE_SIZE];
+        final long[] timestampsMillis = new long[PAGE_SIZE];
     }
 
     /** Calls {@link Store#compareAndSet} and records the author on success. */
-    Outcome compareAndSet(Store to, String key, long expected, byte @Nullable [] value, WriteOptions options) {
-        Outcome outcome = to.compareAndSet(key, expected, value);
+    Outcome compareAndSet(Store store, String key, long expected, byte @Nullable [] value, WriteOptions options) {
+        Outcome outcome = store.compareAndSet(key, expected, value);
         if (outcome instanceof Outcome.Committed committed) {
             recordAuthor(committed.revision(), options.caller().name());
         }
@@ -53,15 +53,15 @@ public final class RevisionAuthors {
             pages.put(revision / PAGE_SIZE, page);
         }
         page.users[(int) (revision % PAGE_SIZE)] = user;
-        page.millis[(int) (revision % PAGE_SIZE)] = clock.millis();
+        page.timestampsMillis[(int) (revision % PAGE_SIZE)] = clock.millis();
     }
 
     /** Returns the author of a revision; empty if another server, an earlier run or internal housekeeping wrote it. */
-    public synchronized Optional<Write> authorOf(long revision) {
+    public synchronized Optional<Authorship> authorOf(long revision) {
         Page page = revision < 0 ? null : pages.get(revision / PAGE_SIZE);
         int at = (int) (revision % PAGE_SIZE);
         return page == null || page.users[at] == null
                 ? Optional.empty()
-                : Optional.of(new Write(page.users[at], Instant.ofEpochMilli(page.millis[at])));
+                : Optional.of(new Authorship(page.users[at], Instant.ofEpochMilli(page.timestampsMillis[at])));
     }
 }

@@ -15,7 +15,7 @@ final class SizeLimits {
     private static final int MAX_BODY_BYTES = 3 * 1024 * 1024;
 
     /** The headroom for updates, so that a status or finalizer can be added to an object of the maximum size. */
-    private static final int UPDATE_HEADROOM = 64 * 1024;
+    private static final int UPDATE_HEADROOM_BYTES = 64 * 1024;
 
     private static final int MAX_ETCD_BYTES = 3 * 1024 * 1024 / 2;
 
@@ -31,7 +31,7 @@ final class SizeLimits {
     }
 
     void checkUpdate(byte[] stored, WriteOptions options) {
-        check(stored, MAX_BODY_BYTES + UPDATE_HEADROOM, options);
+        check(stored, MAX_BODY_BYTES + UPDATE_HEADROOM_BYTES, options);
     }
 
     private void check(byte[] stored, int max, WriteOptions options) {

@@ -10,7 +10,7 @@ public final class StrictDecoding {
     private StrictDecoding() {}
 
     /** Warns or rejects according to {@code fieldValidation}. */
-    public static void apply(GroupVersionKind kind, Decoded decoded, WriteOptions options) {
+    public static void reportErrors(GroupVersionKind kind, Decoded decoded, WriteOptions options) {
         if (decoded.strictError().isEmpty()) {
             return;
         }

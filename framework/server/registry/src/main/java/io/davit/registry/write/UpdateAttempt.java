@@ -1,7 +1,7 @@
 package io.davit.registry.write;
 
-import io.davit.kinds.CompletedByUpdate;
 import io.davit.kinds.DeletionRules;
+import io.davit.kinds.FirstUpdateStrategy;
 import io.davit.kinds.Strategy;
 import io.davit.model.GroupResource;
 import io.davit.model.error.ApiException;
@@ -68,7 +68,7 @@ final class UpdateAttempt extends WriteSteps {
         Meta sent = Meta.of(object);
         requireNamespace(target, sent);
         if (isPut && !sent.uid().isEmpty() && !sent.uid().equals(Meta.of(old).uid())) {
-            throw uidConflict(target, sent.uid(), Meta.of(old).uid());
+            throw uidConflictError(target, sent.uid(), Meta.of(old).uid());
         }
         String version = sent.resourceVersion();
         if (version.isEmpty() || version.equals("0")) {
@@ -78,7 +78,7 @@ final class UpdateAttempt extends WriteSteps {
         }
     }
 
-    static ApiException uidConflict(ResourceTarget target, String sent, String actual) {
+    static ApiException uidConflictError(ResourceTarget target, String sent, String actual) {
         return ApiException.conflict(
                 target.groupResource(),
                 target.name(),
@@ -99,19 +99,19 @@ final class UpdateAttempt extends WriteSteps {
     @Override
     void runMutatingAdmission() {
         Attributes attributes = attributes();
-        context.admission().admit(attributes);
+        context.admissionChain().admit(attributes);
         mergeIntoParent(attributes.object());
         requireNamespace(target, Meta.of(object));
     }
 
     /** Copies admission's changes to the subresource object back into its parent. */
-    private void mergeIntoParent(@Nullable ObjectNode part) {
-        if (subresourceView == null || part == null) {
+    private void mergeIntoParent(@Nullable ObjectNode subresourceObject) {
+        if (subresourceView == null || subresourceObject == null) {
             return;
         }
         ObjectNode parent = codec.workingToServed(object.deepCopy());
-        if (!part.equals(subresourceView.extractFrom(parent))) {
-            subresourceView.mergeInto(parent, part);
+        if (!subresourceObject.equals(subresourceView.extractFrom(parent))) {
+            subresourceView.mergeInto(parent, subresourceObject);
             ObjectNode working = codec.servedToWorking(parent);
             object.removeAll();
             object.setAll(working);
@@ -121,11 +121,11 @@ final class UpdateAttempt extends WriteSteps {
     /** Carries over the server-generated metadata, which clients may omit. */
     @Override
     void fillSystemMetadata() {
-        ObjectNode now = Meta.of(object).node();
-        ObjectNode was = Meta.of(old).node();
+        ObjectNode newMetadata = Meta.of(object).node();
+        ObjectNode oldMetadata = Meta.of(old).node();
         for (String field : SYSTEM_FIELDS) {
-            if (!now.has(field) && was.has(field)) {
-                now.set(field, was.get(field));
+            if (!newMetadata.has(field) && oldMetadata.has(field)) {
+                newMetadata.set(field, oldMetadata.get(field));
             }
         }
         // an unconditional update gets the current resourceVersion, which validating admission then sees
@@ -133,15 +133,15 @@ final class UpdateAttempt extends WriteSteps {
         if (meta.resourceVersion().isEmpty() || meta.resourceVersion().equals("0")) {
             meta.resourceVersion(Long.toString(current.revision()));
         }
-        if (was.has("deletionTimestamp")) {
-            now.set("deletionTimestamp", was.get("deletionTimestamp"));
+        if (oldMetadata.has("deletionTimestamp")) {
+            newMetadata.set("deletionTimestamp", oldMetadata.get("deletionTimestamp"));
         }
         for (String field : List.of("creationTimestamp", "generation")) {
-            JsonNode value = was.get(field);
+            JsonNode value = oldMetadata.get(field);
             if (value == null) {
-                now.remove(field);
+                newMetadata.remove(field);
             } else {
-                now.set(field, value);
+                newMetadata.set(field, value);
             }
         }
     }
@@ -160,16 +160,16 @@ final class UpdateAttempt extends WriteSteps {
     @Override
     Outcome compareAndSet() {
         unchanged = isUnchanged()
-                && (options.dryRun() || !servedVersion.stored().store().isOutdated(current.key()));
+                && (options.dryRun() || !servedVersion.storage().store().isOutdated(current.key()));
         if (unchanged || options.dryRun()) {
             return new Outcome.Committed(current.revision());
         }
-        boolean finished = completesDeletion();
-        if (!finished) {
-            context.limits().checkUpdate(bytes, options);
+        boolean deletes = completesDeletion();
+        if (!deletes) {
+            context.sizeLimits().checkUpdate(storedBytes, options);
         }
-        Outcome outcome = write(current.key(), current.revision(), finished ? null : bytes);
-        if (finished && outcome instanceof Outcome.Committed) {
+        Outcome outcome = write(current.key(), current.revision(), deletes ? null : storedBytes);
+        if (deletes && outcome instanceof Outcome.Committed) {
             context.hookFor(target).afterDelete(object);
         }
         return outcome;
@@ -186,18 +186,18 @@ final class UpdateAttempt extends WriteSteps {
     }
 
     private boolean isUnchanged() {
-        if (bytes.length != StoredJson.lengthWithoutRevision(current.size(), current.revision())) {
+        if (storedBytes.length != StoredJson.lengthWithoutRevision(current.size(), current.revision())) {
             return false; // fast path that avoids parsing the stored object
         }
         ObjectNode stored = current.tree();
         Meta.of(stored).resourceVersion("");
         boolean created = current.revision() == current.createRevision();
         if (created
-                && servedVersion.strategy() instanceof CompletedByUpdate kind
-                && kind.isCompletedByFirstUpdate(stored)) {
+                && servedVersion.strategy() instanceof FirstUpdateStrategy kind
+                && kind.requiresWriteOnFirstUpdate(stored)) {
             return false;
         }
-        return ManagedFields.differOnlyInTimes(stored, Json.parseObject(bytes));
+        return ManagedFields.differOnlyInTimes(stored, Json.parseObject(storedBytes));
     }
 
     @Override
@@ -229,12 +229,12 @@ final class UpdateAttempt extends WriteSteps {
         if (unchanged && !(options.dryRun() && object.path("metadata").has("selfLink"))) {
             json = servedVersion.render(current);
         } else if (options.dryRun()) {
-            json = WriteResponses.renderUnstored(servedVersion, object, bytes, Long.toString(revision));
+            json = WriteResponses.renderUnstored(servedVersion, object, storedBytes, Long.toString(revision));
         } else if (completesDeletion()) {
             // an object that an update deletes keeps its last stored resourceVersion
-            json = WriteResponses.renderUnstored(servedVersion, object, bytes, Long.toString(current.revision()));
+            json = WriteResponses.renderUnstored(servedVersion, object, storedBytes, Long.toString(current.revision()));
         } else {
-            json = WriteResponses.renderStored(servedVersion, object, bytes, revision);
+            json = WriteResponses.renderStored(servedVersion, object, storedBytes, revision);
         }
         return new WriteResult(json, false);
     }

@@ -11,12 +11,12 @@ import java.util.Map;
  * @param hooks the write hooks by resource
  */
 record WriteContext(
-        AdmissionChain admission,
+        AdmissionChain admissionChain,
         Map<GroupResource, WriteHook> hooks,
-        MetadataInitializer metadata,
+        MetadataInitializer metadataInitializer,
         FieldManagement fieldManagement,
-        SizeLimits limits,
-        RevisionAuthors authors) {
+        SizeLimits sizeLimits,
+        RevisionAuthors revisionAuthors) {
 
     /** Returns the write hook for a resource. */
     WriteHook hookFor(ResourceTarget target) {

@@ -32,7 +32,7 @@ public record WriteOptions(
         BiConsumer<String, String> annotate,
         Deadline deadline) {
 
-    private static final String META = "meta.k8s.io/v1";
+    private static final String META_API_VERSION = "meta.k8s.io/v1";
 
     /** Creates options without a deadline. */
     public WriteOptions(
@@ -105,14 +105,14 @@ public record WriteOptions(
                 old,
                 caller,
                 dryRun,
-                optionsOf(operation),
+                optionsObjectFor(operation),
                 new ReinvocationContext(),
                 warn,
                 annotate,
                 deadline);
     }
 
-    private ObjectNode optionsOf(Operation operation) {
+    private ObjectNode optionsObjectFor(Operation operation) {
         String kind = switch (operation) {
             case CREATE -> "CreateOptions";
             case UPDATE -> "UpdateOptions";
@@ -122,7 +122,7 @@ public record WriteOptions(
         if (kind.isEmpty()) {
             return Json.object();
         }
-        ObjectNode options = Json.object().put("kind", kind).put("apiVersion", META);
+        ObjectNode options = Json.object().put("kind", kind).put("apiVersion", META_API_VERSION);
         options.setAll(rawOptions);
         return options;
     }

@@ -32,11 +32,11 @@ final class WriteResponses {
 
     /** Caches the comparison result, so that the first read of this revision need not repeat it. */
     private static void markServedAsStored(ServedVersion servedVersion, Meta meta, long revision) {
-        StoredResource resource = servedVersion.stored();
+        StoredResource resource = servedVersion.storage();
         CachedObject cached =
                 resource.isCached() ? resource.cache().get(resource.key(meta.namespace(), meta.name())) : null;
         if (cached != null && cached.revision() == revision) {
-            cached.setShownAsStored(servedVersion.codec().view());
+            cached.markServedAsStored(servedVersion.codec().view());
         }
     }
 

@@ -49,9 +49,9 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
     final @Nullable ObjectNode oldObject;
 
     /** The bytes that were written, or would have been in a dry run. */
-    byte[] bytes = {};
+    byte[] storedBytes = {};
 
-    private Runnable undo = () -> {};
+    private Runnable rollbackAction = () -> {};
     private Outcome outcome = new Outcome.Stale(null);
 
     /**
@@ -83,7 +83,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
             throw e;
         }
         if (options.dryRun() || outcome instanceof Outcome.Stale) {
-            undo.run();
+            rollbackAction.run();
         } else {
             afterStore();
         }
@@ -93,7 +93,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
     /** Rolls back reservations. The client gets the original error even if the rollback fails. */
     private void rollBack(Throwable cause) {
         try {
-            undo.run();
+            rollbackAction.run();
         } catch (RuntimeException e) {
             cause.addSuppressed(e);
         }
@@ -109,12 +109,16 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
     private void updateManagedFields() {
         context.fieldManagement()
                 .updateManagedFields(
-                        target, oldObject, object, options, context.metadata().currentTimestamp());
+                        target,
+                        oldObject,
+                        object,
+                        options,
+                        context.metadataInitializer().currentTimestamp());
     }
 
     /** Mutating admission. */
     void runMutatingAdmission() {
-        context.admission().admit(attributes());
+        context.admissionChain().admit(attributes());
         requireNamespace(target, Meta.of(object));
     }
 
@@ -125,7 +129,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
     private void reserveResources() {
         if (target.subresource().isEmpty()) {
             WriteHook hook = context.hookFor(target);
-            undo = oldObject == null
+            rollbackAction = oldObject == null
                     ? hook.beforeCreate(object, options.dryRun())
                     : hook.beforeUpdate(object, oldObject, options.dryRun());
         }
@@ -152,27 +156,27 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
 
     /** Validating admission. */
     private void runValidatingAdmission() {
-        context.admission().validate(attributes());
+        context.admissionChain().validate(attributes());
     }
 
     private void store() {
         options.deadline().throwIfExpired();
-        bytes = Json.bytes(StoredJson.inStorageOrder(codec.workingToStored(object.deepCopy())));
+        storedBytes = Json.bytes(StoredJson.inStorageOrder(codec.workingToStored(object.deepCopy())));
         try {
             outcome = compareAndSet();
         } catch (UnknownOutcomeException e) {
             // The write may have succeeded, so keep the reservations.
-            undo = () -> {};
+            rollbackAction = () -> {};
             throw e;
         }
     }
 
     /** Writes a key and records the author of the new revision. */
     final Outcome write(String key, long expected, byte @Nullable [] value) {
-        return context.authors().compareAndSet(servedVersion.stored().store(), key, expected, value, options);
+        return context.revisionAuthors().compareAndSet(servedVersion.storage().store(), key, expected, value, options);
     }
 
-    /** Writes {@link #bytes}, unless this is a dry run or nothing has changed. */
+    /** Writes {@link #storedBytes}, unless this is a dry run or nothing has changed. */
     abstract Outcome compareAndSet();
 
     /** Called after the object is stored. */

@@ -62,52 +62,60 @@ public final class Writer {
         return new Writer(new WriteContext(
                 AdmissionChain.NONE,
                 context.hooks(),
-                context.metadata(),
+                context.metadataInitializer(),
                 context.fieldManagement(),
                 new SizeLimits(),
-                context.authors()));
+                context.revisionAuthors()));
     }
 
     /** Rejects objects that exceed etcd's size limit from now on. */
     public void enforceEtcdSizeLimit() {
-        context.limits().enforceEtcdLimit();
+        context.sizeLimits().enforceEtcdLimit();
     }
 
     /** Stores a new object. */
     public WriteResult create(ResourceTarget target, Body body, WriteOptions options) {
         ServedVersion servedVersion = target.servedVersion();
         Decoded decoded = servedVersion.codec().decode(body);
-        StrictDecoding.apply(servedVersion.definition().kind(), decoded, options);
+        StrictDecoding.reportErrors(servedVersion.definition().kind(), decoded, options);
         return create(target, decoded.object(), options);
     }
 
     /** Decodes an object that is returned but never stored, such as a review, and records its field manager. */
-    public ObjectNode decodeBody(ResourceTarget target, Body body, WriteOptions options) {
+    public ObjectNode decodeAndAdmit(ResourceTarget target, Body body, WriteOptions options) {
         VersionCodec codec = target.servedVersion().codec();
         Decoded decoded = codec.decode(body);
-        StrictDecoding.apply(target.servedVersion().definition().kind(), decoded, options);
+        StrictDecoding.reportErrors(target.servedVersion().definition().kind(), decoded, options);
         ObjectNode object = codec.servedToWorking(decoded.object());
         WriteSteps.requireNamespace(target, Meta.of(object));
         Attributes attributes = options.attributes(Operation.CREATE, target, object, null);
-        context.admission().admit(attributes);
-        context.admission().validate(attributes);
+        context.admissionChain().admit(attributes);
+        context.admissionChain().validate(attributes);
         context.fieldManagement()
                 .updateManagedFields(
-                        target, null, object, options, context.metadata().currentTimestamp());
+                        target,
+                        null,
+                        object,
+                        options,
+                        context.metadataInitializer().currentTimestamp());
         return codec.workingToServed(object);
     }
 
     /**
      * Replaces or patches an object.
      *
-     * @param change computes the new object from the current one; called again after a conflict
+     * @param updater computes the new object from the current one; called again after a conflict
      * @param precondition the preconditions on the current object
      * @param put whether the client sent the whole object, in which case its UID is a precondition and it may be
      *     created
      */
     public WriteResult update(
-            ResourceTarget target, ObjectUpdater change, Precondition precondition, boolean put, WriteOptions options) {
-        return update(target, change, precondition, put, null, options);
+            ResourceTarget target,
+            ObjectUpdater updater,
+            Precondition precondition,
+            boolean put,
+            WriteOptions options) {
+        return update(target, updater, precondition, put, null, options);
     }
 
     /**
@@ -118,19 +126,19 @@ public final class Writer {
      */
     public WriteResult update(
             ResourceTarget target,
-            ObjectUpdater change,
+            ObjectUpdater updater,
             Precondition precondition,
             boolean put,
             @Nullable SubresourceView view,
             WriteOptions options) {
-        return update(new UpdateRequest(target, change, precondition, put, view, options));
+        return update(new UpdateRequest(target, updater, precondition, put, view, options));
     }
 
     private WriteResult update(UpdateRequest request) {
         ResourceTarget target = request.target();
         Strategy strategy = strategyFor(target);
-        CachedObject current = target.servedVersion().stored().cache().get(target.key());
-        for (int race = 0; race < MAX_CONFLICT_RETRIES; race++) {
+        CachedObject current = target.servedVersion().storage().cache().get(target.key());
+        for (int attempt = 0; attempt < MAX_CONFLICT_RETRIES; attempt++) {
             if (current == null) {
                 if (request.updater().createsIfMissing()) {
                     CreateAttempt createAttempt = toCreateAttempt(request);
@@ -166,9 +174,14 @@ public final class Writer {
      * @param force whether to take ownership of conflicting fields
      */
     public WriteResult apply(ResourceTarget target, AppliedBody body, boolean force, WriteOptions options) {
-        ObjectUpdater change = context.fieldManagement()
-                .applyUpdater(target, body, force, options, context.metadata().currentTimestamp());
-        return update(target, change, Precondition.NONE, false, options.withoutFieldManager());
+        ObjectUpdater updater = context.fieldManagement()
+                .createApplyUpdater(
+                        target,
+                        body,
+                        force,
+                        options,
+                        context.metadataInitializer().currentTimestamp());
+        return update(target, updater, Precondition.NONE, false, options.withoutFieldManager());
     }
 
     private CreateAttempt toCreateAttempt(UpdateRequest request) {
@@ -184,7 +197,7 @@ public final class Writer {
 
     /** Returns the current timestamp. */
     public String currentTimestamp() {
-        return context.metadata().currentTimestamp();
+        return context.metadataInitializer().currentTimestamp();
     }
 
     private Strategy strategyFor(ResourceTarget target) {
@@ -207,7 +220,7 @@ public final class Writer {
         ObjectNode object = request.updater().apply(Json.object()).object();
         Meta meta = Meta.of(object);
         if (!meta.uid().isEmpty()) {
-            throw UpdateAttempt.uidConflict(request.target(), meta.uid(), "");
+            throw UpdateAttempt.uidConflictError(request.target(), meta.uid(), "");
         }
         meta.resourceVersion("");
         return create(request.target(), object, request.options());
@@ -218,15 +231,15 @@ public final class Writer {
         OwnerReferences.dropDuplicates(decoded, true, options.warn());
         WriteSteps.requireNamespace(target, sent);
         boolean generated = !sent.generateName().isEmpty();
-        for (int tried = 1; ; tried++) {
+        for (int attempt = 1; ; attempt++) {
             CreateAttempt createAttempt = new CreateAttempt(context, target, decoded.deepCopy(), options);
             switch (createAttempt.run()) {
                 case Outcome.Committed committed -> {
                     return createAttempt.toResult(committed.revision());
                 }
                 case Outcome.Stale stale -> {
-                    if (!generated || !sent.name().isEmpty() || tried == MAX_GENERATE_NAME_ATTEMPTS) {
-                        throw alreadyExists(
+                    if (!generated || !sent.name().isEmpty() || attempt == MAX_GENERATE_NAME_ATTEMPTS) {
+                        throw alreadyExistsError(
                                 target.groupResource(), createAttempt.name(), CachedObject.of(stale), generated);
                     }
                 }
@@ -234,7 +247,7 @@ public final class Writer {
         }
     }
 
-    private static ApiException alreadyExists(
+    private static ApiException alreadyExistsError(
             GroupResource resource, String name, @Nullable CachedObject existing, boolean generated) {
         ApiException plain = ApiException.alreadyExists(resource, name);
         if (generated) {

@@ -47,7 +47,7 @@ class LimitRangerTest {
 
     @Test
     void defaultsMissingContainerResources() {
-        JsonNode pod = create("pods", pod("a", "{\"limits\":{\"memory\":\"64Mi\"}}"));
+        JsonNode pod = create("pods", podJson("a", "{\"limits\":{\"memory\":\"64Mi\"}}"));
         JsonNode resources = pod.path("spec").path("containers").path(0).path("resources");
         assertThat(resources.path("limits").path("cpu").asString()).isEqualTo("500m");
         assertThat(resources.path("requests").path("cpu").asString()).isEqualTo("250m");
@@ -62,7 +62,7 @@ class LimitRangerTest {
     void reportsAllLimitViolations() {
         assertThatThrownBy(() -> create(
                         "pods",
-                        pod("b", "{\"requests\":{\"cpu\":\"50m\"},\"limits\":{\"cpu\":\"2\",\"memory\":\"2Gi\"}}")))
+                        podJson("b", "{\"requests\":{\"cpu\":\"50m\"},\"limits\":{\"cpu\":\"2\",\"memory\":\"2Gi\"}}")))
                 .isInstanceOf(ApiException.class)
                 .hasMessage("pods \"b\" is forbidden: [minimum cpu usage per Container is 100m, but request is 50m,"
                         + " maximum cpu usage per Container is 1, but limit is 2,"
@@ -97,14 +97,14 @@ class LimitRangerTest {
         create("limitranges", """
                 {"apiVersion":"v1","kind":"LimitRange","metadata":{"name":"later"},"spec":{"limits":[
                   {"type":"PersistentVolumeClaim","max":{"storage":"1Gi"}}]}}""");
-        ServedVersion claims = Objects.requireNonNull(
+        ServedVersion pvcs = Objects.requireNonNull(
                 registry.catalog().find(new GroupVersionResource("", "v1", "persistentvolumeclaims")));
-        ResourceTarget claim = ResourceTarget.of(claims, "default", "old");
-        registry.deleter().delete(claim, DeleteRequest.DEFAULT, WriteOptions.system());
+        ResourceTarget pvc = ResourceTarget.of(pvcs, "default", "old");
+        registry.deleter().delete(pvc, DeleteRequest.DEFAULT, WriteOptions.system());
 
         registry.writer()
                 .update(
-                        claim,
+                        pvc,
                         object -> {
                             ObjectNode free = object.deepCopy();
                             free.withObjectProperty("metadata").remove("finalizers");
@@ -114,10 +114,10 @@ class LimitRangerTest {
                         false,
                         WriteOptions.system());
 
-        assertThat(claims.stored().cache().get(claim.key())).isNull();
+        assertThat(pvcs.storage().cache().get(pvc.key())).isNull();
     }
 
-    private static String pod(String name, String resources) {
+    private static String podJson(String name, String resources) {
         return "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{\"name\":\"" + name
                 + "\"},\"spec\":{\"containers\":[{\"name\":\"c\",\"image\":\"i\",\"resources\":" + resources + "}]}}";
     }
@@ -131,7 +131,7 @@ class LimitRangerTest {
         registry.writer()
                 .create(ResourceTarget.of(servedVersion, "default", name), Body.of(object), WriteOptions.system());
         CachedObject retained =
-                servedVersion.stored().cache().get(servedVersion.stored().key("default", name));
+                servedVersion.storage().cache().get(servedVersion.storage().key("default", name));
         return Objects.requireNonNull(retained).tree();
     }
 }

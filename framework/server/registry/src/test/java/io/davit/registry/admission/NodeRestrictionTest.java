@@ -3,7 +3,7 @@ package io.davit.registry.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.Caller;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.write.DeleteRequest;
@@ -18,15 +18,16 @@ import org.junit.jupiter.api.Test;
 
 class NodeRestrictionTest {
 
-    private static final String NODE = "{'apiVersion':'v1','kind':'Node','metadata':{'name':'%s','labels':{'%s':'x'}}}";
-    private static final String STATUS = "{'status':{'phase':'Running'}}";
+    private static final String NODE_JSON_TEMPLATE =
+            "{'apiVersion':'v1','kind':'Node','metadata':{'name':'%s','labels':{'%s':'x'}}}";
+    private static final String STATUS_PATCH = "{'status':{'phase':'Running'}}";
 
-    private final LocalRegistry localRegistry = new LocalRegistry();
+    private final TestRegistry localRegistry = new TestRegistry();
 
     @BeforeEach
     void putPodsOnNodes() {
         for (String node : List.of("mine", "other")) {
-            localRegistry.create(pod(""), """
+            localRegistry.create(podTarget(""), """
                     {'apiVersion':'v1','kind':'Pod','metadata':{'name':'on-%s'},
                      'spec':{'nodeName':'%s','containers':[{'name':'c','image':'i'}]}}""".formatted(node, node));
         }
@@ -48,20 +49,20 @@ class NodeRestrictionTest {
         localRegistry.close();
     }
 
-    private ResourceTarget pod(String name) {
+    private ResourceTarget podTarget(String name) {
         return localRegistry.target("v1/pods", "default", name);
     }
 
-    private ResourceTarget status(String name) {
-        return new ResourceTarget(pod(name).servedVersion(), "default", name, "status");
+    private ResourceTarget podStatusTarget(String name) {
+        return new ResourceTarget(podTarget(name).servedVersion(), "default", name, "status");
     }
 
-    private ResourceTarget node(String name) {
+    private ResourceTarget nodeTarget(String name) {
         return localRegistry.target("v1/nodes", "", name);
     }
 
-    private WriteOptions asNode() {
-        WriteOptions options = localRegistry.options("");
+    private WriteOptions nodeWriteOptions() {
+        WriteOptions options = localRegistry.writeOptions("");
         Caller mine = new Caller("system:node:mine", "", List.of("system:nodes"), Map.of());
         return new WriteOptions(false, options.fieldValidation(), "", mine, warning -> {});
     }
@@ -71,68 +72,76 @@ class NodeRestrictionTest {
     }
 
     @Test
-    void nodesRegisterOnlyThemselves() {
+    void rejectsNodeCreatingAnotherNode() {
         String label = "kubernetes.io/os";
-        localRegistry.create(node(""), NODE.formatted("mine", label), asNode());
+        localRegistry.create(nodeTarget(""), NODE_JSON_TEMPLATE.formatted("mine", label), nodeWriteOptions());
 
         assertForbidden(
-                () -> localRegistry.create(node(""), NODE.formatted("other", label), asNode()),
+                () -> localRegistry.create(
+                        nodeTarget(""), NODE_JSON_TEMPLATE.formatted("other", label), nodeWriteOptions()),
                 "node \"mine\" is not allowed to modify node \"other\"");
     }
 
     @Test
-    void nodesCannotSetRestrictedFieldsOnThemselves() {
+    void rejectsNodeSettingRestrictedLabelsOrTaints() {
         String secure = "node-restriction.kubernetes.io/secure";
         assertForbidden(
-                () -> localRegistry.create(node(""), NODE.formatted("mine", secure), asNode()),
+                () -> localRegistry.create(
+                        nodeTarget(""), NODE_JSON_TEMPLATE.formatted("mine", secure), nodeWriteOptions()),
                 "node \"mine\" is not allowed to set the following labels: " + secure);
 
-        localRegistry.create(node(""), NODE.formatted("mine", "example.com/any"), asNode());
+        localRegistry.create(
+                nodeTarget(""), NODE_JSON_TEMPLATE.formatted("mine", "example.com/any"), nodeWriteOptions());
         assertForbidden(
-                () -> localRegistry.patch(node("mine"), "{'spec':{'taints':[]}}", Precondition.NONE, asNode()),
+                () -> localRegistry.patch(
+                        nodeTarget("mine"), "{'spec':{'taints':[]}}", Precondition.NONE, nodeWriteOptions()),
                 "node \"mine\" is not allowed to modify taints");
     }
 
     @Test
-    void nodesUpdateOnlyTheirOwnPodsStatus() {
+    void rejectsStatusUpdateOfPodOnAnotherNode() {
         assertThat(localRegistry
-                        .patch(status("on-mine"), STATUS, Precondition.NONE, asNode())
+                        .patch(podStatusTarget("on-mine"), STATUS_PATCH, Precondition.NONE, nodeWriteOptions())
                         .path("status")
                         .path("phase")
                         .asString())
                 .isEqualTo("Running");
         assertForbidden(
-                () -> localRegistry.patch(status("on-other"), STATUS, Precondition.NONE, asNode()),
+                () -> localRegistry.patch(
+                        podStatusTarget("on-other"), STATUS_PATCH, Precondition.NONE, nodeWriteOptions()),
                 "node \"mine\" can only update pod status for pods with spec.nodeName set to itself");
     }
 
     @Test
-    void nodesDeleteOnlyTheirPods() {
+    void rejectsDeletionOfPodOnAnotherNode() {
         assertForbidden(
-                () -> localRegistry.registry().deleter().delete(pod("on-other"), DeleteRequest.DEFAULT, asNode()),
+                () -> localRegistry
+                        .registry()
+                        .deleter()
+                        .delete(podTarget("on-other"), DeleteRequest.DEFAULT, nodeWriteOptions()),
                 "node \"mine\" can only delete pods with spec.nodeName set to itself");
-        localRegistry.registry().deleter().delete(pod("on-mine"), DeleteRequest.DEFAULT, asNode());
+        localRegistry.registry().deleter().delete(podTarget("on-mine"), DeleteRequest.DEFAULT, nodeWriteOptions());
     }
 
     @Test
-    void nodesCreateOnlyTheirOwnMirrorPods() {
+    void rejectsNodeCreatingNonMirrorPod() {
         assertForbidden(
                 () -> localRegistry.create(
-                        pod(""),
+                        podTarget(""),
                         "{'apiVersion':'v1','kind':'Pod','metadata':{'name':'new'},'spec':{'containers':[{'name':'c','image':'i'}]}}",
-                        asNode()),
+                        nodeWriteOptions()),
                 "pod does not have \"kubernetes.io/config.mirror\" annotation, node \"mine\" can only create mirror pods");
     }
 
     @Test
-    void nodesRenewOnlyTheirOwnLease() {
+    void rejectsLeaseOutsideNodeLeaseNamespace() {
         ResourceTarget lease = localRegistry.target("coordination.k8s.io/v1/leases", "default", "");
 
         assertForbidden(
                 () -> localRegistry.create(
                         lease,
                         "{'apiVersion':'coordination.k8s.io/v1','kind':'Lease','metadata':{'name':'mine'}}",
-                        asNode()),
+                        nodeWriteOptions()),
                 "can only access leases in the \"kube-node-lease\" system namespace");
     }
 }

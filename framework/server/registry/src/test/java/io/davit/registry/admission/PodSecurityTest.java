@@ -27,8 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 class PodSecurityTest {
 
-    private static final String HOST_PID = "'hostPID':true,'containers':[{'name':'c','image':'i'}]";
-    private static final String WARNING =
+    private static final String HOST_PID_POD_SPEC = "'hostPID':true,'containers':[{'name':'c','image':'i'}]";
+    private static final String HOST_PID_WARNING =
             "would violate PodSecurity \"baseline:latest\": host namespaces (hostPID=true)";
 
     private final MemoryStore store = MemoryStore.create();
@@ -45,7 +45,7 @@ class PodSecurityTest {
     @Test
     void rejectsPodsAndRecordsAuditAnnotations() {
         createNamespace("a", "'pod-security.kubernetes.io/enforce':'baseline'");
-        assertThatThrownBy(() -> create("v1", "pods", "a", "Pod", HOST_PID))
+        assertThatThrownBy(() -> create("v1", "pods", "a", "Pod", HOST_PID_POD_SPEC))
                 .isInstanceOfSatisfying(
                         ApiException.class,
                         rejection -> assertThat(rejection.reason()).isEqualTo(Reason.FORBIDDEN))
@@ -58,7 +58,7 @@ class PodSecurityTest {
     @Test
     void allowsAllPodsInUnlabeledNamespaces() {
         createNamespace("a", "'other':'label'");
-        create("v1", "pods", "a", "Pod", HOST_PID);
+        create("v1", "pods", "a", "Pod", HOST_PID_POD_SPEC);
         assertThat(warnings).isEmpty();
         assertThat(auditAnnotations)
                 .isEqualTo(Map.of("pod-security.kubernetes.io/enforce-policy", "privileged:latest"));
@@ -68,9 +68,9 @@ class PodSecurityTest {
     void warnsAboutAllWorkloadKinds() {
         createNamespace("a", "'pod-security.kubernetes.io/enforce':'baseline'");
         String labels = "'metadata':{'labels':{'a':'b'}}";
-        String template = "'template':{" + labels + ",'spec':{" + HOST_PID + "}}";
+        String template = "'template':{" + labels + ",'spec':{" + HOST_PID_POD_SPEC + "}}";
         String selected = "'selector':{'matchLabels':{'a':'b'}}," + template;
-        String once = "'template':{" + labels + ",'spec':{'restartPolicy':'Never'," + HOST_PID + "}}";
+        String once = "'template':{" + labels + ",'spec':{'restartPolicy':'Never'," + HOST_PID_POD_SPEC + "}}";
         create("v1", "replicationcontrollers", "a", "ReplicationController", template);
         create("apps/v1", "replicasets", "a", "ReplicaSet", selected);
         create("apps/v1", "deployments", "a", "Deployment", selected);
@@ -78,19 +78,19 @@ class PodSecurityTest {
         create("apps/v1", "statefulsets", "a", "StatefulSet", "'serviceName':'s'," + selected);
         create("batch/v1", "jobs", "a", "Job", once);
         create("batch/v1", "cronjobs", "a", "CronJob", "'schedule':'0 0 * * *','jobTemplate':{'spec':{" + once + "}}");
-        assertThat(warnings).hasSize(7).containsOnly(WARNING);
+        assertThat(warnings).hasSize(7).containsOnly(HOST_PID_WARNING);
     }
 
     @Test
     void warnsAboutPodTemplates() {
         createNamespace("a", "'pod-security.kubernetes.io/warn':'baseline'");
-        write(
+        createFromJson(
                 "v1",
                 "podtemplates",
                 "a",
                 "{'apiVersion':'v1','kind':'PodTemplate','metadata':{'name':'x'},"
-                        + "'template':{'metadata':{'labels':{'a':'b'}},'spec':{" + HOST_PID + "}}}");
-        assertThat(warnings).containsExactly(WARNING);
+                        + "'template':{'metadata':{'labels':{'a':'b'}},'spec':{" + HOST_PID_POD_SPEC + "}}}");
+        assertThat(warnings).containsExactly(HOST_PID_WARNING);
     }
 
     @Test
@@ -112,7 +112,7 @@ class PodSecurityTest {
     }
 
     private void createNamespace(String name, String labels) {
-        write(
+        createFromJson(
                 "v1",
                 "namespaces",
                 "",
@@ -120,24 +120,24 @@ class PodSecurityTest {
     }
 
     private void create(String version, String resource, String namespace, String kind, String spec) {
-        write(
+        createFromJson(
                 version,
                 resource,
                 namespace,
                 "{'apiVersion':'" + version + "','kind':'" + kind + "','metadata':{'name':'x'},'spec':{" + spec + "}}");
     }
 
-    private void write(String version, String resource, String namespace, String json) {
+    private void createFromJson(String version, String resource, String namespace, String json) {
         int slash = version.indexOf('/');
         String group = slash < 0 ? "" : version.substring(0, slash);
         ServedVersion servedVersion = Objects.requireNonNull(
                 registry.catalog().find(new GroupVersionResource(group, version.substring(slash + 1), resource)));
         ObjectNode object = (ObjectNode) Json.parse(json.replace('\'', '"'));
         String name = object.path("metadata").path("name").asString();
-        registry.writer().create(ResourceTarget.of(servedVersion, namespace, name), Body.of(object), options());
+        registry.writer().create(ResourceTarget.of(servedVersion, namespace, name), Body.of(object), writeOptions());
     }
 
-    private WriteOptions options() {
+    private WriteOptions writeOptions() {
         return new WriteOptions(
                 false, FieldValidation.IGNORE, "", Caller.SYSTEM, Json.object(), warnings::add, auditAnnotations::put);
     }

@@ -2,8 +2,8 @@ package io.davit.registry.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.registry.LocalRegistry;
 import io.davit.registry.Registry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.ResourceTarget;
 import java.time.Clock;
 import org.junit.jupiter.api.AfterEach;
@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 /** The Service {@code kubernetes} where its address is taken already. */
 class KubernetesServiceTest {
 
-    private final LocalRegistry registry = new LocalRegistry();
-    private final ResourceTarget service = registry.target("v1/services", "default", "kubernetes");
-    private final ResourceTarget address = registry.target("networking.k8s.io/v1/ipaddresses", "", "10.0.0.1");
+    private final TestRegistry registry = new TestRegistry();
+    private final ResourceTarget serviceTarget = registry.target("v1/services", "default", "kubernetes");
+    private final ResourceTarget ipAddressTarget = registry.target("networking.k8s.io/v1/ipaddresses", "", "10.0.0.1");
 
     @AfterEach
     void close() {
@@ -23,40 +23,40 @@ class KubernetesServiceTest {
 
     @Test
     void reusesAnAddressAllocatedBeforeACrash() {
-        long revision = registry.store().get(service.key()).orElseThrow().modRevision();
-        registry.store().compareAndSet(service.key(), revision, null);
-        assertThat(registry.get(address)).isNotNull();
+        long revision = registry.store().get(serviceTarget.key()).orElseThrow().modRevision();
+        registry.store().compareAndSet(serviceTarget.key(), revision, null);
+        assertThat(registry.get(ipAddressTarget)).isNotNull();
 
         restart();
 
-        assertThat(registry.get(service)).isNotNull();
-        assertThat(registry.get(address)).isNotNull();
+        assertThat(registry.get(serviceTarget)).isNotNull();
+        assertThat(registry.get(ipAddressTarget)).isNotNull();
     }
 
     @Test
-    void doesNotTakeAnotherServicesAddress() {
-        registry.delete(service);
+    void skipsBootstrapServiceWhenClusterIpIsTaken() {
+        registry.delete(serviceTarget);
         registry.create(
-                service.withName("other"),
+                serviceTarget.withName("other"),
                 "{'metadata':{'name':'other'},'spec':{'clusterIP':'10.0.0.1','ports':[{'port':80}]}}");
 
         restart();
 
-        assertThat(registry.get(service)).isNull();
+        assertThat(registry.get(serviceTarget)).isNull();
 
-        assertThat(registry.get(address)).isNotNull();
+        assertThat(registry.get(ipAddressTarget)).isNotNull();
     }
 
     @Test
-    void aTerminatingServiceCidrDoesNotPreventStartup() {
+    void startsDespiteTerminatingServiceCidr() {
         ResourceTarget range = registry.target("networking.k8s.io/v1/servicecidrs", "", "kubernetes");
         registry.patch(range, "{'metadata':{'finalizers':['example.com/keep']}}");
         registry.delete(range);
-        registry.delete(service);
+        registry.delete(serviceTarget);
 
         restart();
 
-        assertThat(registry.get(service)).isNull();
+        assertThat(registry.get(serviceTarget)).isNull();
     }
 
     private void restart() {

@@ -20,48 +20,48 @@ import tools.jackson.databind.node.ObjectNode;
 
 class RbacReconciliationTest {
 
-    private static final ObjectNode EXPECTED = role("""
+    private static final ObjectNode EXPECTED_ROLE = parseRole("""
             {"apiVersion":"rbac.authorization.k8s.io/v1","kind":"ClusterRole","metadata":{"name":"r","labels":{"a":"b"}},
              "rules":[{"verbs":["get","list"],"apiGroups":[""],"resources":["pods"]}]}""");
 
     @Test
     void addsMissingRulesAndKeepsExtraOnes() {
-        ObjectNode existing = role("""
+        ObjectNode existing = parseRole("""
                 {"metadata":{"name":"r","labels":{"a":"mine"}},
                  "rules":[{"verbs":["get"],"apiGroups":[""],"resources":["pods","secrets"]}]}""");
 
-        ObjectNode completed = RbacReconciliation.reconcile(existing, EXPECTED);
+        ObjectNode completed = RbacReconciliation.reconcile(existing, EXPECTED_ROLE);
 
         assertThat(completed.path("rules").size()).isEqualTo(2);
         assertThat(completed.path("rules").get(0))
                 .isEqualTo(existing.path("rules").get(0));
         assertThat(completed.path("metadata").path("labels").path("a").asString())
                 .isEqualTo("mine");
-        assertThat(RbacReconciliation.reconcile(completed, EXPECTED)).isEqualTo(completed);
+        assertThat(RbacReconciliation.reconcile(completed, EXPECTED_ROLE)).isEqualTo(completed);
     }
 
     @Test
     void skipsObjectsWithAutoupdateDisabled() {
-        ObjectNode existing = role("""
+        ObjectNode existing = parseRole("""
                 {"metadata":{"name":"r","annotations":{"rbac.authorization.kubernetes.io/autoupdate":"false"}},"rules":null}""");
 
-        assertThat(RbacReconciliation.reconcile(existing, EXPECTED)).isEqualTo(existing);
+        assertThat(RbacReconciliation.reconcile(existing, EXPECTED_ROLE)).isEqualTo(existing);
     }
 
     @Test
-    void recreatesDefaultsOnRestart() {
+    void restoresDefaultRulesAndSubjectsOnRestart() {
         try (Store store = MemoryStore.create()) {
             try (Registry first = Registry.open(store, Clock.systemUTC())) {
-                change(first, "clusterroles", "system:basic-user", role -> role.putArray("rules"));
-                change(first, "clusterrolebindings", "system:discovery", binding -> binding.remove("subjects"));
+                updateObject(first, "clusterroles", "system:basic-user", role -> role.putArray("rules"));
+                updateObject(first, "clusterrolebindings", "system:discovery", binding -> binding.remove("subjects"));
             }
             long before = store.revision();
             try (Registry second = Registry.open(store, Clock.systemUTC())) {
-                assertThat(read(second, "clusterroles", "system:basic-user")
+                assertThat(getObject(second, "clusterroles", "system:basic-user")
                                 .path("rules")
                                 .size())
                         .isEqualTo(2);
-                assertThat(read(second, "clusterrolebindings", "system:discovery")
+                assertThat(getObject(second, "clusterrolebindings", "system:discovery")
                                 .path("subjects")
                                 .path(0)
                                 .path("name")
@@ -72,7 +72,7 @@ class RbacReconciliationTest {
         }
     }
 
-    private static void change(Registry registry, String resource, String name, Consumer<ObjectNode> change) {
+    private static void updateObject(Registry registry, String resource, String name, Consumer<ObjectNode> change) {
         registry.writer()
                 .update(
                         target(registry, resource, name),
@@ -85,9 +85,9 @@ class RbacReconciliationTest {
                         WriteOptions.system());
     }
 
-    private static ObjectNode read(Registry registry, String resource, String name) {
+    private static ObjectNode getObject(Registry registry, String resource, String name) {
         ResourceTarget target = target(registry, resource, name);
-        return Objects.requireNonNull(target.servedVersion().stored().cache().get(target.key()))
+        return Objects.requireNonNull(target.servedVersion().storage().cache().get(target.key()))
                 .tree();
     }
 
@@ -97,7 +97,7 @@ class RbacReconciliationTest {
         return ResourceTarget.of(Objects.requireNonNull(servedVersion), "", name);
     }
 
-    private static ObjectNode role(String json) {
+    private static ObjectNode parseRole(String json) {
         return (ObjectNode) Json.parse(json);
     }
 }

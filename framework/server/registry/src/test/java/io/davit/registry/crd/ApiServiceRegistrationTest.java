@@ -3,8 +3,8 @@ package io.davit.registry.crd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.model.meta.Meta;
-import io.davit.registry.LocalRegistry;
 import io.davit.registry.Registry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.watchcache.CacheWatcher;
 import io.davit.registry.watchcache.WatchCache;
@@ -22,13 +22,13 @@ import tools.jackson.databind.node.ObjectNode;
 
 class ApiServiceRegistrationTest {
 
-    private static final String LABEL = "kube-aggregator.kubernetes.io/automanaged";
+    private static final String AUTOMANAGED_LABEL = "kube-aggregator.kubernetes.io/automanaged";
 
-    private final LocalRegistry localRegistry = new LocalRegistry();
+    private final TestRegistry localRegistry = new TestRegistry();
     private final ResourceTarget apiServices = localRegistry.target("apiregistration.k8s.io/v1/apiservices", "", "");
-    private final WatchCache cache = apiServices.servedVersion().stored().cache();
-    private final Semaphore changed = new Semaphore(0);
-    private final CacheWatcher watcher = cache.watch(cache.revision(), changed::release);
+    private final WatchCache cache = apiServices.servedVersion().storage().cache();
+    private final Semaphore changeSemaphore = new Semaphore(0);
+    private final CacheWatcher watcher = cache.watch(cache.revision(), changeSemaphore::release);
 
     @AfterEach
     void close() {
@@ -38,12 +38,12 @@ class ApiServiceRegistrationTest {
 
     @Test
     void registersEachServedCrdVersion() throws InterruptedException {
-        writeCrd("boats", "v1", "v2beta1");
+        createCrd("boats", "v1", "v2beta1");
         awaitCondition(() -> isRegistered("v1") && isRegistered("v2beta1"));
         ObjectNode service = apiService("v1");
-        assertThat(Meta.of(service).labels()).containsExactlyEntriesOf(Map.of(LABEL, "true"));
+        assertThat(Meta.of(service).labels()).containsExactlyEntriesOf(Map.of(AUTOMANAGED_LABEL, "true"));
         assertThat(service.get("spec"))
-                .isEqualTo(LocalRegistry.parse(
+                .isEqualTo(TestRegistry.parse(
                         "{'group':'example.com','groupPriorityMinimum':1000,'version':'v1','versionPriority':100}"));
         assertThat(service.at("/status/conditions/0/reason").asString()).isEqualTo("Local");
         assertThat(service.at("/metadata/managedFields/0/manager").asString()).isEqualTo("kube-apiserver");
@@ -52,92 +52,95 @@ class ApiServiceRegistrationTest {
 
     @Test
     void keepsASharedApiServiceUntilBothCrdsAreDeleted() throws InterruptedException {
-        writeCrd("boats", "v1");
-        writeCrd("ships", "v1", "v2");
+        createCrd("boats", "v1");
+        createCrd("ships", "v1", "v2");
         awaitCondition(() -> isRegistered("v1") && isRegistered("v2"));
         String uid = Meta.of(apiService("v1")).uid();
-        delete("ships");
+        deleteCrd("ships");
         awaitCondition(() -> !isRegistered("v2"));
         assertThat(Meta.of(apiService("v1")).uid()).isEqualTo(uid);
-        delete("boats");
+        deleteCrd("boats");
         awaitCondition(() -> !isRegistered("v1"));
     }
 
     @Test
     void unregistersAnUnservedVersion() throws InterruptedException {
-        writeCrd("boats", "v1", "v2");
+        createCrd("boats", "v1", "v2");
         awaitCondition(() -> isRegistered("v1") && isRegistered("v2"));
         localRegistry.patch(
                 crdTarget("boats"),
-                "{'spec':{'versions':[" + version("v1", true, true) + "," + version("v2", false, false) + "]}}");
+                "{'spec':{'versions':[" + versionJson("v1", true, true) + "," + versionJson("v2", false, false)
+                        + "]}}");
         awaitCondition(() -> !isRegistered("v2"));
         assertThat(isRegistered("v1")).isTrue();
     }
 
     @Test
     void repairsAModifiedOrDeletedApiService() throws InterruptedException {
-        writeCrd("boats", "v1");
+        createCrd("boats", "v1");
         awaitCondition(() -> isRegistered("v1"));
-        localRegistry.patch(target("v1"), "{'spec':{'versionPriority':7},'metadata':{'annotations':{'kept':'yes'}}}");
+        localRegistry.patch(
+                apiServiceTarget("v1"), "{'spec':{'versionPriority':7},'metadata':{'annotations':{'kept':'yes'}}}");
         awaitCondition(() -> apiService("v1").at("/spec/versionPriority").asInt() == 100);
         assertThat(Meta.of(apiService("v1")).annotations()).containsEntry("kept", "yes");
         String uid = Meta.of(apiService("v1")).uid();
-        localRegistry.delete(target("v1"));
+        localRegistry.delete(apiServiceTarget("v1"));
         awaitCondition(
                 () -> isRegistered("v1") && !Meta.of(apiService("v1")).uid().equals(uid));
     }
 
     @Test
-    void ignoresAnApiServiceWithoutTheLabel() throws InterruptedException {
-        writeCrd("boats", "v1");
+    void ignoresApiServiceWithoutAutomanagedLabel() throws InterruptedException {
+        createCrd("boats", "v1");
         awaitCondition(() -> isRegistered("v1"));
         localRegistry.patch(
-                target("v1"), "{'spec':{'versionPriority':7},'metadata':{'labels':{'" + LABEL + "':'onstart'}}}");
+                apiServiceTarget("v1"),
+                "{'spec':{'versionPriority':7},'metadata':{'labels':{'" + AUTOMANAGED_LABEL + "':'onstart'}}}");
         // a step that was made after the change
-        writeCrd("ships", "v3");
+        createCrd("ships", "v3");
         awaitCondition(() -> isRegistered("v3"));
         assertThat(apiService("v1").at("/spec/versionPriority").asInt()).isEqualTo(7);
-        delete("boats");
-        delete("ships");
+        deleteCrd("boats");
+        deleteCrd("ships");
         awaitCondition(() -> !isRegistered("v3"));
         assertThat(isRegistered("v1")).isTrue();
     }
 
     @Test
     void completesRegistrationAfterACrash() throws InterruptedException {
-        writeCrd("boats", "v1");
-        writeCrd("ships", "v2");
+        createCrd("boats", "v1");
+        createCrd("ships", "v2");
         awaitCondition(() -> isRegistered("v1") && isRegistered("v2"));
         localRegistry.registry().close();
-        remove(target("v1").key());
-        remove(crdTarget("ships").key());
-        try (Registry again = Registry.open(localRegistry.store(), Clock.fixed(LocalRegistry.NOW, ZoneOffset.UTC))) {
+        deleteFromStore(apiServiceTarget("v1").key());
+        deleteFromStore(crdTarget("ships").key());
+        try (Registry again = Registry.open(localRegistry.store(), Clock.fixed(TestRegistry.NOW, ZoneOffset.UTC))) {
             ResourceTarget served = ResourceTarget.of(
                     Objects.requireNonNull(again.catalog()
                             .find(apiServices.servedVersion().definition().resource())),
                     "",
                     "");
-            WatchCache restarted = served.servedVersion().stored().cache();
-            try (CacheWatcher ignored = restarted.watch(restarted.revision(), changed::release)) {
-                awaitCondition(() -> restarted.get(target("v1").key()) != null
-                        && restarted.get(target("v2").key()) == null);
+            WatchCache restarted = served.servedVersion().storage().cache();
+            try (CacheWatcher ignored = restarted.watch(restarted.revision(), changeSemaphore::release)) {
+                awaitCondition(() -> restarted.get(apiServiceTarget("v1").key()) != null
+                        && restarted.get(apiServiceTarget("v2").key()) == null);
             }
         }
     }
 
-    private void remove(String key) {
+    private void deleteFromStore(String key) {
         localRegistry
                 .store()
                 .get(key)
                 .ifPresent(entry -> localRegistry.store().compareAndSet(key, entry.modRevision(), null));
     }
 
-    private void writeCrd(String plural, String... versions) {
+    private void createCrd(String plural, String... versions) {
         StringBuilder all = new StringBuilder();
         for (String version : versions) {
-            all.append(all.isEmpty() ? "" : ",").append(version(version, true, all.isEmpty()));
+            all.append(all.isEmpty() ? "" : ",").append(versionJson(version, true, all.isEmpty()));
         }
-        all.append(",").append(version("v9", false, false));
+        all.append(",").append(versionJson("v9", false, false));
         localRegistry.create(crdTarget(plural), """
                 {'apiVersion':'apiextensions.k8s.io/v1','kind':'CustomResourceDefinition',
                  'metadata':{'name':'%1$s.example.com'},
@@ -145,12 +148,12 @@ class ApiServiceRegistrationTest {
                   'versions':[%2$s]}}""".formatted(plural, all));
     }
 
-    private static String version(String name, boolean served, boolean storage) {
+    private static String versionJson(String name, boolean served, boolean storage) {
         return "{'name':'%s','served':%s,'storage':%s,'schema':{'openAPIV3Schema':{'type':'object'}}}"
                 .formatted(name, served, storage);
     }
 
-    private void delete(String plural) {
+    private void deleteCrd(String plural) {
         localRegistry.delete(crdTarget(plural));
     }
 
@@ -158,25 +161,25 @@ class ApiServiceRegistrationTest {
         return localRegistry.target("apiextensions.k8s.io/v1/customresourcedefinitions", "", plural + ".example.com");
     }
 
-    private ResourceTarget target(String version) {
+    private ResourceTarget apiServiceTarget(String version) {
         return apiServices.withName(version + ".example.com");
     }
 
     private boolean isRegistered(String version) {
-        return find(version) != null;
+        return findApiService(version) != null;
     }
 
     private ObjectNode apiService(String version) {
-        return Objects.requireNonNull(find(version), version);
+        return Objects.requireNonNull(findApiService(version), version);
     }
 
-    private @Nullable ObjectNode find(String version) {
-        return localRegistry.get(target(version));
+    private @Nullable ObjectNode findApiService(String version) {
+        return localRegistry.get(apiServiceTarget(version));
     }
 
-    private void awaitCondition(BooleanSupplier isSo) throws InterruptedException {
-        while (!isSo.getAsBoolean()) {
-            assertThat(changed.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+    private void awaitCondition(BooleanSupplier condition) throws InterruptedException {
+        while (!condition.getAsBoolean()) {
+            assertThat(changeSemaphore.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
         }
     }
 }

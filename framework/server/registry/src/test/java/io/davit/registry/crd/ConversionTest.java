@@ -36,18 +36,18 @@ import tools.jackson.databind.node.ObjectNode;
 @Timeout(60)
 class ConversionTest {
 
-    private static final GroupVersionResource CRDS =
+    private static final GroupVersionResource CRDS_RESOURCE =
             new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
 
     private final MemoryStore store = MemoryStore.create();
-    private final List<ObjectNode> reviews = new ArrayList<>();
+    private final List<ObjectNode> receivedReviews = new ArrayList<>();
 
     /** What the webhook does beside converting. */
     private Consumer<ObjectNode> sideEffect = object -> {};
 
     private final WebhookClient webhook = (endpoint, review, timeout) -> {
-        reviews.add(review);
-        return convert(review);
+        receivedReviews.add(review);
+        return handleConversionReview(review);
     };
     private final Registry registry =
             Registry.open(store, (catalog, plugin) -> webhook, Extensions.NONE, Clock.systemUTC());
@@ -67,10 +67,10 @@ class ConversionTest {
                       {"spec":{"type":"object","properties":{"host":{"type":"string"},"port":{"type":"string"},
                         "size":{"type":"integer"}}}}}}}]}}
                 """.getBytes(java.nio.charset.StandardCharsets.UTF_8));
-        create(CRDS, crd);
+        create(CRDS_RESOURCE, crd);
         Await.atMost(Duration.ofMinutes(1))
                 .alias("v2 is served")
-                .until(() -> registry.catalog().find(resource("v2")) != null);
+                .until(() -> registry.catalog().find(routesResource("v2")) != null);
     }
 
     @AfterEach
@@ -81,10 +81,10 @@ class ConversionTest {
 
     @Test
     void storesOneVersionAndServesBoth() {
-        create(resource("v2"), route("v2", "a", "{\"host\":\"h\",\"port\":\"1\"}"));
+        create(routesResource("v2"), route("v2", "a", "{\"host\":\"h\",\"port\":\"1\"}"));
         assertThat(read("v1", "a").path("spec").toString()).isEqualTo("{\"hostPort\":\"h:1\",\"size\":1}");
         assertThat(read("v2", "a").path("spec").toString()).isEqualTo("{\"size\":1,\"host\":\"h\",\"port\":\"1\"}");
-        assertThat(storedObject(servedVersion("v1"), key("a"))
+        assertThat(storedObject(servedVersion("v1"), storageKey("a"))
                         .tree()
                         .path("apiVersion")
                         .asString())
@@ -94,16 +94,16 @@ class ConversionTest {
     @Test
     void convertsAListInOneCallAndCachesIt() {
         for (int i = 0; i < 20; i++) {
-            create(resource("v1"), route("v1", "r" + i, "{\"hostPort\":\"h:" + i + "\"}"));
+            create(routesResource("v1"), route("v1", "r" + i, "{\"hostPort\":\"h:" + i + "\"}"));
         }
-        reviews.clear();
+        receivedReviews.clear();
         ServedVersion v2 = servedVersion("v2");
-        var objects = v2.stored().cache().list(v2.stored().prefix()).objects();
+        var objects = v2.storage().cache().list(v2.storage().prefix()).objects();
         List<byte[]> first = v2.render(objects);
-        assertThat(reviews).hasSize(1);
-        assertThat(reviews.getFirst().path("request").path("objects")).hasSize(20);
+        assertThat(receivedReviews).hasSize(1);
+        assertThat(receivedReviews.getFirst().path("request").path("objects")).hasSize(20);
         List<byte[]> second = v2.render(objects);
-        assertThat(reviews).hasSize(1);
+        assertThat(receivedReviews).hasSize(1);
         assertThat(second.getFirst()).isSameAs(first.getFirst());
         assertThat(new String(first.getLast(), java.nio.charset.StandardCharsets.UTF_8))
                 .contains("\"host\":\"h\",\"port\":\"9\"");
@@ -117,7 +117,7 @@ class ConversionTest {
             metadata.putObject("labels").put("converted", "yes");
             metadata.putNull("annotations");
         };
-        create(resource("v1"), route("v1", "a", "{\"hostPort\":\"h:1\"}"));
+        create(routesResource("v1"), route("v1", "a", "{\"hostPort\":\"h:1\"}"));
         JsonNode metadata = read("v2", "a").path("metadata");
         assertThat(metadata.path("generation").asInt()).isEqualTo(1);
         assertThat(metadata.has("finalizers")).isFalse();
@@ -126,7 +126,7 @@ class ConversionTest {
 
     @Test
     void reportsInvalidWebhookResponses() {
-        create(resource("v1"), route("v1", "a", "{\"hostPort\":\"h:1\"}"));
+        create(routesResource("v1"), route("v1", "a", "{\"hostPort\":\"h:1\"}"));
         sideEffect = object -> ((ObjectNode) object.path("metadata")).put("name", "other");
         assertThatThrownBy(() -> read("v2", "a"))
                 .isInstanceOf(ApiException.class)
@@ -146,26 +146,26 @@ class ConversionTest {
 
     @Test
     void finalizesACrdWhoseConversionWebhookIsUnavailable() throws InterruptedException {
-        create(resource("v1"), route("v1", "a", "{\"hostPort\":\"h:1\"}"));
+        create(routesResource("v1"), route("v1", "a", "{\"hostPort\":\"h:1\"}"));
         sideEffect = object -> {
             throw new WebhookCallException("gone");
         };
-        ServedVersion definitions = servedVersion(CRDS);
+        ServedVersion crds = servedVersion(CRDS_RESOURCE);
         registry.deleter()
                 .delete(
-                        ResourceTarget.of(definitions, "", "routes.example.com"),
+                        ResourceTarget.of(crds, "", "routes.example.com"),
                         io.davit.registry.write.DeleteRequest.DEFAULT,
                         WriteOptions.system());
         Await.atMost(Duration.ofMinutes(1))
                 .alias("v1 is not served")
-                .until(() -> registry.catalog().find(resource("v1")) == null);
+                .until(() -> registry.catalog().find(routesResource("v1")) == null);
         assertThat(store.list("/registry/example.com/routes/", null, 0, 0).entries())
                 .isEmpty();
     }
 
     /** What was written in one version comes back from the other and is the same. */
     @Test
-    void roundTripsAnyObject() {
+    void roundTripsRandomObjectsBetweenVersions() {
         Random random = new Random(11);
         for (int i = 0; i < 200; i++) {
             String name = "r" + i;
@@ -182,29 +182,29 @@ class ConversionTest {
                 spec.put("size", random.nextInt());
             }
             ObjectNode sent = route(first ? "v1" : "v2", name, spec.toString());
-            JsonNode answered = create(resource(first ? "v1" : "v2"), sent);
-            ObjectNode here = read(first ? "v1" : "v2", name);
-            assertThat(here).isEqualTo(answered);
+            JsonNode created = create(routesResource(first ? "v1" : "v2"), sent);
+            ObjectNode served = read(first ? "v1" : "v2", name);
+            assertThat(served).isEqualTo(created);
             VersionConverter converter = converter();
             ObjectNode existing = converter
-                    .fromStored(List.of(converter.toStored(here.deepCopy())), "example.com/" + (first ? "v2" : "v1"))
+                    .fromStored(List.of(converter.toStored(served.deepCopy())), "example.com/" + (first ? "v2" : "v1"))
                     .getFirst();
             ObjectNode back = converter
                     .fromStored(
                             List.of(converter.toStored(existing)),
-                            here.path("apiVersion").asString())
+                            served.path("apiVersion").asString())
                     .getFirst();
-            assertThat(back).isEqualTo(here);
+            assertThat(back).isEqualTo(served);
         }
     }
 
     private VersionConverter converter() {
-        ServedVersion definitions = servedVersion(CRDS);
-        return new Crd(storedObject(definitions, definitions.stored().key("", "routes.example.com")))
-                .versionConverter(webhook);
+        ServedVersion crds = servedVersion(CRDS_RESOURCE);
+        return new Crd(storedObject(crds, crds.storage().key("", "routes.example.com")))
+                .createVersionConverter(webhook);
     }
 
-    private ObjectNode convert(ObjectNode review) {
+    private ObjectNode handleConversionReview(ObjectNode review) {
         JsonNode request = review.path("request");
         String desired = request.path("desiredAPIVersion").asString();
         ObjectNode response = Json.object().put("uid", request.path("uid").asString());
@@ -233,12 +233,12 @@ class ConversionTest {
         return result;
     }
 
-    private static GroupVersionResource resource(String version) {
+    private static GroupVersionResource routesResource(String version) {
         return new GroupVersionResource("example.com", version, "routes");
     }
 
     private ServedVersion servedVersion(String version) {
-        return servedVersion(resource(version));
+        return servedVersion(routesResource(version));
     }
 
     private ServedVersion servedVersion(GroupVersionResource resource) {
@@ -246,16 +246,16 @@ class ConversionTest {
     }
 
     private static CachedObject storedObject(ServedVersion servedVersion, String key) {
-        return Objects.requireNonNull(servedVersion.stored().cache().get(key), key);
+        return Objects.requireNonNull(servedVersion.storage().cache().get(key), key);
     }
 
-    private static String key(String name) {
+    private static String storageKey(String name) {
         return "/registry/example.com/routes/default/" + name;
     }
 
     private ObjectNode read(String version, String name) {
         ServedVersion servedVersion = servedVersion(version);
-        return Json.parseObject(servedVersion.render(storedObject(servedVersion, key(name))));
+        return Json.parseObject(servedVersion.render(storedObject(servedVersion, storageKey(name))));
     }
 
     private static ObjectNode route(String version, String name, String spec) {

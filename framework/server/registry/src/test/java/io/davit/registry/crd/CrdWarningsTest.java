@@ -2,14 +2,14 @@ package io.davit.registry.crd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.ResourceTarget;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class CrdWarningsTest {
 
-    private final LocalRegistry registry = new LocalRegistry();
+    private final TestRegistry registry = new TestRegistry();
     private final ResourceTarget crdTarget =
             registry.target("apiextensions.k8s.io/v1/customresourcedefinitions", "", "boats.example.com");
 
@@ -20,7 +20,7 @@ class CrdWarningsTest {
 
     @Test
     void reportsAnUnknownFormatOnce() {
-        registry.create(crdTarget, crd("'a':{'type':'string','format':'colour'}"));
+        registry.create(crdTarget, crdJson("'a':{'type':'string','format':'colour'}"));
         assertThat(registry.warnings()).containsExactly("unrecognized format \"colour\"");
         registry.warnings().clear();
 
@@ -28,12 +28,12 @@ class CrdWarningsTest {
         assertThat(registry.warnings()).isEmpty();
 
         registry.patch(
-                crdTarget, crd("'a':{'type':'string','format':'colour'},'b':{'type':'string','format':'shape'}"));
+                crdTarget, crdJson("'a':{'type':'string','format':'colour'},'b':{'type':'string','format':'shape'}"));
         // a write that meets another begins again, and warns again; an answer has each text once
         assertThat(registry.warnings()).containsOnly("unrecognized format \"shape\"");
     }
 
-    private static String crd(String properties) {
+    private static String crdJson(String properties) {
         return "{'metadata':{'name':'boats.example.com'},'spec':{'group':'example.com','scope':'Namespaced',"
                 + "'names':{'plural':'boats','singular':'boat','kind':'Boat','listKind':'BoatList'},"
                 + "'versions':[{'name':'v1','served':true,'storage':true,'schema':{'openAPIV3Schema':"

@@ -28,7 +28,7 @@ class SharedSchemasTest {
     }
 
     private static ObjectNode withoutDescriptions(String schema) {
-        return SharedSchemas.withoutDescriptions((ObjectNode) Json.parse(schema))
+        return SharedSchemas.internWithoutDescriptions((ObjectNode) Json.parse(schema))
                 .source();
     }
 }

@@ -3,7 +3,7 @@ package io.davit.registry.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.await.Await;
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.ResourceTarget;
 import java.time.Clock;
 import java.time.Duration;
@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 
 class EventExpiryTest {
 
-    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration ONE_HOUR_TTL = Duration.ofHours(1);
 
-    private final LocalRegistry localRegistry = new LocalRegistry();
+    private final TestRegistry localRegistry = new TestRegistry();
     private final ResourceTarget events = localRegistry.target("v1/events", "default", "");
-    private Instant now = LocalRegistry.NOW;
+    private Instant now = TestRegistry.NOW;
     private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
 
     @AfterEach
@@ -28,91 +28,91 @@ class EventExpiryTest {
     }
 
     @Test
-    void deletesEventsAnHourAfterTheirLastWrite() {
-        try (EventExpiry expiry = open(HOUR)) {
-            create("a", "");
-            create("b", "");
+    void deletesEventsOneTtlAfterLastWrite() {
+        try (EventExpiry expiry = startExpiry(ONE_HOUR_TTL)) {
+            createEvent("a", "");
+            createEvent("b", "");
             expiry.sweep();
             advanceClock(Duration.ofMinutes(40));
-            localRegistry.replace(localRegistry.target("v1/events", "default", "b"), event("b", ",'count':2"));
+            localRegistry.replace(localRegistry.target("v1/events", "default", "b"), eventJson("b", ",'count':2"));
             expiry.sweep();
 
             advanceClock(Duration.ofMinutes(20));
             expiry.sweep();
-            assertThat(names()).containsExactly("b");
+            assertThat(eventNames()).containsExactly("b");
 
             advanceClock(Duration.ofMinutes(39));
             expiry.sweep();
-            assertThat(names()).containsExactly("b");
+            assertThat(eventNames()).containsExactly("b");
 
             advanceClock(Duration.ofMinutes(1));
             expiry.sweep();
-            assertThat(names()).isEmpty();
+            assertThat(eventNames()).isEmpty();
         }
     }
 
     /** Also where restarts come more often than Events expire. */
     @Test
     void preservesEventAgeAcrossRestarts() {
-        open(HOUR).close();
-        create("a", "");
-        create("counted", ",'lastTimestamp':'" + LocalRegistry.NOW.plus(Duration.ofMinutes(50)) + "'");
-        create("dated-ahead", ",'lastTimestamp':'2999-01-01T00:00:00Z'");
+        startExpiry(ONE_HOUR_TTL).close();
+        createEvent("a", "");
+        createEvent("counted", ",'lastTimestamp':'" + TestRegistry.NOW.plus(Duration.ofMinutes(50)) + "'");
+        createEvent("dated-ahead", ",'lastTimestamp':'2999-01-01T00:00:00Z'");
         for (int i = 0; i < 3; i++) {
             advanceClock(Duration.ofMinutes(20));
-            try (EventExpiry expiry = open(HOUR)) {
+            try (EventExpiry expiry = startExpiry(ONE_HOUR_TTL)) {
                 expiry.sweep();
             }
         }
-        assertThat(names()).containsExactly("counted");
+        assertThat(eventNames()).containsExactly("counted");
     }
 
     @Test
-    void givesEventsOfEarlierReleasesAFullTtl() {
-        create("old", "");
+    void startsTtlOfPreexistingEventsWhenExpiryIsEnabled() {
+        createEvent("old", "");
         advanceClock(Duration.ofDays(30));
-        open(HOUR).close();
+        startExpiry(ONE_HOUR_TTL).close();
         advanceClock(Duration.ofMinutes(59));
-        try (EventExpiry expiry = open(HOUR)) {
+        try (EventExpiry expiry = startExpiry(ONE_HOUR_TTL)) {
             expiry.sweep();
-            assertThat(names()).containsExactly("old");
+            assertThat(eventNames()).containsExactly("old");
 
             advanceClock(Duration.ofMinutes(1));
             expiry.sweep();
-            assertThat(names()).isEmpty();
+            assertThat(eventNames()).isEmpty();
         }
     }
 
     @Test
     void sweepsPeriodically() throws InterruptedException {
-        create("a", "");
+        createEvent("a", "");
         try (EventExpiry expiry = EventExpiry.start(
                 localRegistry.store(), localRegistry.registry().catalog(), Duration.ofMillis(100), Clock.systemUTC())) {
             Await.atMost(Duration.ofSeconds(10))
-                    .untilAsserted(
-                            () -> assertThat(names()).as("after %s", expiry).isEmpty());
+                    .untilAsserted(() ->
+                            assertThat(eventNames()).as("after %s", expiry).isEmpty());
         }
     }
 
-    private EventExpiry open(Duration retention) {
+    private EventExpiry startExpiry(Duration retention) {
         return EventExpiry.start(localRegistry.store(), localRegistry.registry().catalog(), retention, clock);
     }
 
-    private void create(String name, String more) {
-        localRegistry.create(events, event(name, more));
+    private void createEvent(String name, String extraFields) {
+        localRegistry.create(events, eventJson(name, extraFields));
     }
 
-    private static String event(String name, String more) {
+    private static String eventJson(String name, String extraFields) {
         return "{'apiVersion':'v1','kind':'Event','metadata':{'name':'" + name + "','namespace':'default'},"
-                + "'involvedObject':{'namespace':'default'}" + more + "}";
+                + "'involvedObject':{'namespace':'default'}" + extraFields + "}";
     }
 
-    private java.util.List<String> names() {
+    private java.util.List<String> eventNames() {
         return events
                 .servedVersion()
-                .stored()
+                .storage()
                 .cache()
-                .list(events.servedVersion().stored().prefix())
+                .list(events.servedVersion().storage().prefix())
                 .objects()
                 .stream()
                 .map(each -> each.name())

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.model.GroupResource;
 import io.davit.model.json.Json;
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.admission.PodNodeSelector;
 import io.davit.registry.admission.PodTolerationRestriction;
 import io.davit.registry.admission.events.EventLimit;
@@ -38,20 +38,21 @@ class PluginSettingsTest {
                     Set.of("kube-system"),
                     Set.of("sandbox")),
             new PodNodeSelector.Settings(Map.of("zone", "a"), Map.of("kept", Map.of("zone", "a", "disk", "fast"))),
-            new PodTolerationRestriction.Settings((ArrayNode) json("[" + DEFAULT_TOLERATION + "]"), (ArrayNode)
-                    json("[" + DEFAULT_TOLERATION + "," + COMMON_TOLERATIONS + "]")),
+            new PodTolerationRestriction.Settings((ArrayNode) parseJson("[" + DEFAULT_TOLERATION + "]"), (ArrayNode)
+                    parseJson("[" + DEFAULT_TOLERATION + "," + COMMON_TOLERATIONS + "]")),
             List.of(new EventLimit(EventLimit.Type.NAMESPACE, 1, 2, 10)),
             List.of(new LimitedResource(
                     new GroupResource("", "pods"),
                     List.of(),
-                    List.of(json("{'scopeName':'PriorityClass','operator':'In','values':['system-node-critical']}")))));
+                    List.of(parseJson(
+                            "{'scopeName':'PriorityClass','operator':'In','values':['system-node-critical']}")))));
 
-    private static LocalRegistry localRegistry;
+    private static TestRegistry localRegistry;
 
     @BeforeAll
     static void start() {
         localRegistry =
-                new LocalRegistry(new Extensions(delegate -> delegate, List.of(), ImagePolicy.MISSING, SETTINGS));
+                new TestRegistry(new Extensions(delegate -> delegate, List.of(), ImagePolicy.MISSING, SETTINGS));
         for (String plugin : List.of("PodNodeSelector", "PodTolerationRestriction", "EventRateLimit")) {
             localRegistry.registry().enableAdmission(plugin);
         }
@@ -69,44 +70,47 @@ class PluginSettingsTest {
     @Test
     void podSecurityDefaultsApplyWithoutLabels() {
         String host = "'hostPID':true," + MINIMAL_SPEC;
-        assertThatThrownBy(() -> pod("default", host)).hasMessageContaining("violates PodSecurity \"baseline:latest\"");
-        pod("kube-system", host);
+        assertThatThrownBy(() -> createPod("default", host))
+                .hasMessageContaining("violates PodSecurity \"baseline:latest\"");
+        createPod("kube-system", host);
         localRegistry.create(localRegistry.target("node.k8s.io/v1/runtimeclasses", "", ""), """
                 {'apiVersion':'node.k8s.io/v1','kind':'RuntimeClass','metadata':{'name':'sandbox'},'handler':'s'}""");
-        pod("default", "'runtimeClassName':'sandbox'," + host);
+        createPod("default", "'runtimeClassName':'sandbox'," + host);
     }
 
     @Test
     void appliesTheNamespacesNodeSelector() {
-        assertThat(pod("default", MINIMAL_SPEC).path("spec").path("nodeSelector"))
-                .isEqualTo(json("{'zone':'a'}"));
-        assertThat(pod("own", MINIMAL_SPEC).path("spec").path("nodeSelector")).isEqualTo(json("{'zone':'b'}"));
-        assertThatThrownBy(() -> pod("own", "'nodeSelector':{'zone':'a'}," + MINIMAL_SPEC))
+        assertThat(createPod("default", MINIMAL_SPEC).path("spec").path("nodeSelector"))
+                .isEqualTo(parseJson("{'zone':'a'}"));
+        assertThat(createPod("own", MINIMAL_SPEC).path("spec").path("nodeSelector"))
+                .isEqualTo(parseJson("{'zone':'b'}"));
+        assertThatThrownBy(() -> createPod("own", "'nodeSelector':{'zone':'a'}," + MINIMAL_SPEC))
                 .hasMessageContaining("pod node label selector conflicts with its namespace node label selector");
-        pod("kept", "'nodeSelector':{'disk':'fast'}," + MINIMAL_SPEC);
-        assertThatThrownBy(() -> pod("kept", "'nodeSelector':{'gpu':'any'}," + MINIMAL_SPEC))
+        createPod("kept", "'nodeSelector':{'disk':'fast'}," + MINIMAL_SPEC);
+        assertThatThrownBy(() -> createPod("kept", "'nodeSelector':{'gpu':'any'}," + MINIMAL_SPEC))
                 .hasMessageContaining("pod node label selector labels conflict with its namespace whitelist");
     }
 
     @Test
     void appliesTheNamespacesTolerations() {
-        assertThat(tolerationKeys(pod("default", MINIMAL_SPEC)))
+        assertThat(tolerationKeys(createPod("default", MINIMAL_SPEC)))
                 .containsExactly("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable", "usual");
         String other = "'tolerations':[{'key':'other','operator':'Exists'}]," + MINIMAL_SPEC;
-        assertThatThrownBy(() -> pod("default", other)).hasMessageContaining("conflict with its cluster whitelist");
-        assertThat(tolerationKeys(pod("own", other))).contains("other").doesNotContain("usual");
+        assertThatThrownBy(() -> createPod("default", other))
+                .hasMessageContaining("conflict with its cluster whitelist");
+        assertThat(tolerationKeys(createPod("own", other))).contains("other").doesNotContain("usual");
     }
 
     @Test
-    void highPriorityPodsNeedACoveringQuota() {
+    void requiresCoveringQuotaForLimitedPriorityClass() {
         String important = "'priorityClassName':'system-node-critical'," + MINIMAL_SPEC;
-        assertThatThrownBy(() -> pod("default", important))
+        assertThatThrownBy(() -> createPod("default", important))
                 .hasMessageContaining(
                         "insufficient quota to match these scopes: [{PriorityClass In [system-node-critical]}]");
         localRegistry.create(localRegistry.target("v1/resourcequotas", "kept", ""), """
                 {'apiVersion':'v1','kind':'ResourceQuota','metadata':{'name':'q'},'spec':{'hard':{'pods':'1'},
                  'scopeSelector':{'matchExpressions':[{'scopeName':'PriorityClass','operator':'Exists'}]}}}""");
-        pod("kept", important);
+        createPod("kept", important);
     }
 
     @Test
@@ -130,7 +134,7 @@ class PluginSettingsTest {
                         .formatted(name, annotations));
     }
 
-    private static ObjectNode pod(String namespace, String spec) {
+    private static ObjectNode createPod(String namespace, String spec) {
         return localRegistry.create(
                 localRegistry.target("v1/pods", namespace, ""),
                 "{'apiVersion':'v1','kind':'Pod','metadata':{'generateName':'p'},'spec':{" + spec + "}}");
@@ -144,7 +148,7 @@ class PluginSettingsTest {
                 .toList();
     }
 
-    private static JsonNode json(String text) {
+    private static JsonNode parseJson(String text) {
         return Json.parse(text.replace('\'', '"'));
     }
 }

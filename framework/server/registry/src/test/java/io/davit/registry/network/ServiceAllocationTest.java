@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.model.error.ApiException;
 import io.davit.model.meta.Meta;
-import io.davit.registry.LocalRegistry;
 import io.davit.registry.Registry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.storage.UnknownOutcomeException;
 import io.davit.storage.memory.MemoryStore;
@@ -32,10 +32,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Addresses and node ports of Services: each held by one, and free again when it lets go. */
 class ServiceAllocationTest {
 
-    private static final AddressRange RANGE = AddressRange.parse("10.0.0.0/16");
+    private static final AddressRange SERVICE_CIDR_RANGE = AddressRange.parse("10.0.0.0/16");
 
-    private final LocalRegistry registry = new LocalRegistry();
-    private final ResourceTarget addresses = registry.target("networking.k8s.io/v1/ipaddresses", "", "");
+    private final TestRegistry registry = new TestRegistry();
+    private final ResourceTarget ipAddressesTarget = registry.target("networking.k8s.io/v1/ipaddresses", "", "");
 
     @AfterEach
     void close() {
@@ -44,22 +44,22 @@ class ServiceAllocationTest {
 
     @Test
     void allocatesAnIpAddressThatReferencesTheService() {
-        ObjectNode service = registry.create(service("a"), spec("a", "'ports':[{'port':80}]"));
+        ObjectNode service = registry.create(serviceTarget("a"), serviceJson("a", "'ports':[{'port':80}]"));
         String address = service.at("/spec/clusterIP").asString();
 
-        assertThat(RANGE.contains(address)).isTrue();
+        assertThat(SERVICE_CIDR_RANGE.contains(address)).isTrue();
         assertThat(service.at("/spec/clusterIPs/0").asString()).isEqualTo(address);
-        ObjectNode holder = Objects.requireNonNull(registry.get(addresses.withName(address)));
+        ObjectNode holder = Objects.requireNonNull(registry.get(ipAddressesTarget.withName(address)));
         assertThat(holder.at("/spec/parentRef/name").asString()).isEqualTo("a");
         assertThat(holder.at("/spec/parentRef/namespace").asString()).isEqualTo("default");
     }
 
     @Test
     void rejectsAnAlreadyAllocatedClusterIp() {
-        registry.create(service("a"), spec("a", "'clusterIP':'10.0.7.7','ports':[{'port':80}]"));
+        registry.create(serviceTarget("a"), serviceJson("a", "'clusterIP':'10.0.7.7','ports':[{'port':80}]"));
 
-        assertThatThrownBy(
-                        () -> registry.create(service("b"), spec("b", "'clusterIP':'10.0.7.7','ports':[{'port':80}]")))
+        assertThatThrownBy(() -> registry.create(
+                        serviceTarget("b"), serviceJson("b", "'clusterIP':'10.0.7.7','ports':[{'port':80}]")))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining("failed to allocate IP 10.0.7.7: provided IP is already allocated");
     }
@@ -69,28 +69,29 @@ class ServiceAllocationTest {
         String desired = "'type':'NodePort','clusterIP':'10.0.7.7','ports':[{'port':80,'nodePort':30777}]";
         registry.store().loseNextResponse("/registry/services/");
 
-        assertThatThrownBy(() -> registry.create(service("a"), spec("a", desired)))
+        assertThatThrownBy(() -> registry.create(serviceTarget("a"), serviceJson("a", desired)))
                 .isInstanceOf(UnknownOutcomeException.class);
 
-        assertThat(registry.get(service("a"))).isNotNull();
+        assertThat(registry.get(serviceTarget("a"))).isNotNull();
         assertThat(allocatedAddresses()).contains("10.0.7.7");
         assertThatThrownBy(() -> registry.create(
-                        service("b"), spec("b", "'type':'NodePort','ports':[{'port':80,'nodePort':30777}]")))
+                        serviceTarget("b"),
+                        serviceJson("b", "'type':'NodePort','ports':[{'port':80,'nodePort':30777}]")))
                 .hasMessageContaining("provided port is already allocated");
     }
 
     @Test
-    void anAddressOutsideOfTheRangeIsRejected() {
-        assertThatThrownBy(() ->
-                        registry.create(service("a"), spec("a", "'clusterIP':'192.168.0.1','ports':[{'port':80}]")))
+    void rejectsClusterIpOutsideServiceCidr() {
+        assertThatThrownBy(() -> registry.create(
+                        serviceTarget("a"), serviceJson("a", "'clusterIP':'192.168.0.1','ports':[{'port':80}]")))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining("failed to allocate IP 192.168.0.1");
     }
 
     @Test
-    void aHeadlessServiceAllocatesNothing() {
+    void allocatesNoClusterIpForHeadlessService() {
         Set<String> before = allocatedAddresses();
-        registry.create(service("a"), spec("a", "'clusterIP':'None','ports':[{'port':80}]"));
+        registry.create(serviceTarget("a"), serviceJson("a", "'clusterIP':'None','ports':[{'port':80}]"));
 
         assertThat(allocatedAddresses()).isEqualTo(before);
     }
@@ -98,96 +99,102 @@ class ServiceAllocationTest {
     @Test
     void deletionReleasesAllAllocations() {
         Set<String> before = allocatedAddresses();
-        registry.create(service("a"), spec("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]"));
+        registry.create(
+                serviceTarget("a"), serviceJson("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]"));
         assertThat(allocatedAddresses()).hasSize(before.size() + 1);
-        registry.delete(service("a"));
+        registry.delete(serviceTarget("a"));
 
         assertThat(allocatedAddresses()).isEqualTo(before);
-        assertThat(isFree(30123)).isTrue();
+        assertThat(isNodePortFree(30123)).isTrue();
     }
 
     @Test
-    void aTypeChangeReleasesUnneededAllocations() {
+    void releasesUnusedAllocationsOnServiceTypeChange() {
         Set<String> before = allocatedAddresses();
-        registry.create(service("a"), spec("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]"));
-        registry.patch(service("a"), "{'spec':{'type':'ClusterIP','ports':[{'port':80}]}}");
-        assertThat(isFree(30123)).isTrue();
+        registry.create(
+                serviceTarget("a"), serviceJson("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]"));
+        registry.patch(serviceTarget("a"), "{'spec':{'type':'ClusterIP','ports':[{'port':80}]}}");
+        assertThat(isNodePortFree(30123)).isTrue();
 
         registry.patch(
-                service("a"),
+                serviceTarget("a"),
                 "{'spec':{'type':'ExternalName','externalName':'x.example.com','clusterIP':null,'clusterIPs':null}}");
         assertThat(allocatedAddresses()).isEqualTo(before);
     }
 
     @Test
     void nodePortsAreInRangeAndUnique() {
-        ObjectNode first = registry.create(service("a"), spec("a", "'type':'NodePort','ports':[{'port':80}]"));
+        ObjectNode first =
+                registry.create(serviceTarget("a"), serviceJson("a", "'type':'NodePort','ports':[{'port':80}]"));
         int port = first.at("/spec/ports/0/nodePort").asInt();
 
         assertThat(port).isBetween(30000, 32767);
         assertThatThrownBy(() -> registry.create(
-                        service("b"), spec("b", "'type':'NodePort','ports':[{'port':80,'nodePort':" + port + "}]")))
+                        serviceTarget("b"),
+                        serviceJson("b", "'type':'NodePort','ports':[{'port':80,'nodePort':" + port + "}]")))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining(
                         "spec.ports[0].nodePort: Invalid value: " + port + ": provided port is already allocated");
         assertThatThrownBy(() -> registry.create(
-                        service("b"), spec("b", "'type':'NodePort','ports':[{'port':80,'nodePort':80}]")))
+                        serviceTarget("b"), serviceJson("b", "'type':'NodePort','ports':[{'port':80,'nodePort':80}]")))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining("The range of valid ports is 30000-32767");
     }
 
     @Test
-    void aDryRunAllocatesNothing() {
+    void doesNotAllocateOnDryRun() {
         Set<String> before = allocatedAddresses();
         long revision = registry.store().revision();
         registry.create(
-                service("a"),
-                spec("a", "'type':'NodePort','ports':[{'name':'x','port':80},{'name':'y','port':81}]"),
-                registry.options("").dryRun(true));
+                serviceTarget("a"),
+                serviceJson("a", "'type':'NodePort','ports':[{'name':'x','port':80},{'name':'y','port':81}]"),
+                registry.writeOptions("").dryRun(true));
 
         assertThat(allocatedAddresses()).isEqualTo(before);
         assertThat(registry.store().revision()).isEqualTo(revision);
     }
 
     @Test
-    void aRejectedServiceAllocatesNothing() {
+    void rollsBackAllocationsWhenValidationFails() {
         Set<String> before = allocatedAddresses();
         assertThatThrownBy(() -> registry.create(
-                        service("a"),
-                        spec(
+                        serviceTarget("a"),
+                        serviceJson(
                                 "a",
                                 "'type':'NodePort','sessionAffinity':'Bogus','ports':[{'port':80,'nodePort':30123}]")))
                 .isInstanceOf(ApiException.class);
 
         assertThat(allocatedAddresses()).isEqualTo(before);
-        assertThat(isFree(30123)).isTrue();
+        assertThat(isNodePortFree(30123)).isTrue();
     }
 
     @Test
-    void aNameConflictAllocatesNothing() {
-        registry.create(service("a"), spec("a", "'ports':[{'port':80}]"));
+    void rollsBackAllocationsWhenServiceAlreadyExists() {
+        registry.create(serviceTarget("a"), serviceJson("a", "'ports':[{'port':80}]"));
         Set<String> before = allocatedAddresses();
         assertThatThrownBy(() -> registry.create(
-                        service("a"), spec("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]")))
+                        serviceTarget("a"),
+                        serviceJson("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]")))
                 .isInstanceOf(ApiException.class);
 
         assertThat(allocatedAddresses()).isEqualTo(before);
-        assertThat(isFree(30123)).isTrue();
+        assertThat(isNodePortFree(30123)).isTrue();
     }
 
     @Test
-    void aRejectedUpdateKeepsAllocations() {
-        ObjectNode created =
-                registry.create(service("a"), spec("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]"));
+    void keepsExistingAllocationsWhenUpdateIsRejected() {
+        ObjectNode created = registry.create(
+                serviceTarget("a"), serviceJson("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]"));
         Set<String> before = allocatedAddresses();
         assertThatThrownBy(() -> registry.patch(
-                        service("a"), "{'spec':{'sessionAffinity':'Bogus','ports':[{'port':80,'nodePort':30124}]}}"))
+                        serviceTarget("a"),
+                        "{'spec':{'sessionAffinity':'Bogus','ports':[{'port':80,'nodePort':30124}]}}"))
                 .isInstanceOf(ApiException.class);
 
         assertThat(allocatedAddresses()).isEqualTo(before);
-        assertThat(isFree(30123)).isFalse();
-        assertThat(isFree(30124)).isTrue();
-        assertThat(registry.get(service("a"))).isEqualTo(created);
+        assertThat(isNodePortFree(30123)).isFalse();
+        assertThat(isNodePortFree(30124)).isTrue();
+        assertThat(registry.get(serviceTarget("a"))).isEqualTo(created);
     }
 
     @Test
@@ -196,7 +203,8 @@ class ServiceAllocationTest {
         List<Callable<ObjectNode>> creations = new ArrayList<>();
         for (int i = 0; i < services; i++) {
             String name = "s" + i;
-            creations.add(() -> registry.create(service(name), spec(name, "'type':'NodePort','ports':[{'port':80}]")));
+            creations.add(() ->
+                    registry.create(serviceTarget(name), serviceJson(name, "'type':'NodePort','ports':[{'port':80}]")));
         }
         Set<String> given = new HashSet<>();
         Set<Integer> ports = new HashSet<>();
@@ -220,7 +228,7 @@ class ServiceAllocationTest {
             }
             assertThat(used)
                     .hasSize(NodePortAllocator.MAX_PORT - NodePortAllocator.MIN_PORT + 1)
-                    .allMatch(NodePortAllocator::inRange);
+                    .allMatch(NodePortAllocator::isInRange);
             assertThat(ports.allocateNext()).isZero();
             ports.release(31000);
             assertThat(ports.allocateNext()).isEqualTo(31000);
@@ -248,7 +256,7 @@ class ServiceAllocationTest {
         "10.96.0.0/32, ''"
     })
     void allocatesAddressesOfTheStaticBandLast(String cidr, String bands) {
-        assertThat(AddressRange.parse(cidr).bands().stream()
+        assertThat(AddressRange.parse(cidr).allocationBands().stream()
                         .map(band -> band.addressAt(0) + "-" + band.addressAt(band.size() - 1))
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(bands);
@@ -265,7 +273,7 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void aRangeOmitsItsFirstAndLastAddress() {
+    void excludesNetworkAndBroadcastAddressesFromRange() {
         AddressRange small = AddressRange.parse("10.1.2.0/30");
 
         assertThat(small.size()).isEqualTo(2);
@@ -278,22 +286,22 @@ class ServiceAllocationTest {
         assertThat(AddressRange.parse("10.1.2.0/32").size()).isZero();
     }
 
-    private ResourceTarget service(String name) {
+    private ResourceTarget serviceTarget(String name) {
         return registry.target("v1/services", "default", name);
     }
 
-    private static String spec(String name, String fields) {
+    private static String serviceJson(String name, String fields) {
         return "{'metadata':{'name':'" + name + "'},'spec':{" + fields + "}}";
     }
 
     private Set<String> allocatedAddresses() {
         Set<String> held = new HashSet<>();
-        registry.list(addresses).forEach(each -> held.add(Meta.of(each).name()));
+        registry.list(ipAddressesTarget).forEach(each -> held.add(Meta.of(each).name()));
         return held;
     }
 
     /** Whether a service can have the port, tried without keeping it. */
-    private boolean isFree(int port) {
+    private boolean isNodePortFree(int port) {
         NodePortAllocator ports = new NodePortAllocator(registry.store(), new Random());
         boolean free = ports.allocate(port);
         if (free) {

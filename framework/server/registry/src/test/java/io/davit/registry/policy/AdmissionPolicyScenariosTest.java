@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import io.davit.registry.write.FieldValidation;
@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** What administrators write as policies, and what becomes of their users' objects. */
 class AdmissionPolicyScenariosTest {
 
-    private final LocalRegistry localRegistry = new LocalRegistry();
+    private final TestRegistry localRegistry = new TestRegistry();
     private final Map<String, String> auditAnnotations = new LinkedHashMap<>();
 
     @AfterEach
@@ -31,21 +31,21 @@ class AdmissionPolicyScenariosTest {
     }
 
     @Test
-    void aPolicyAppliesOnlyWhileBound() {
+    void enforcesPolicyOnlyWhileBindingExists() {
         createValidatingPolicy("small", "object.data.size() < 2", "too many");
         createConfigMap("before", "{a: x, b: z}");
-        bind("small", "Deny");
+        bindValidatingPolicy("small", "Deny");
         assertThatThrownBy(() -> createConfigMap("refused", "{a: x, b: z}"))
                 .hasMessage(
                         "configmaps \"refused\" is forbidden: ValidatingAdmissionPolicy 'small' with binding 'small'"
                                 + " denied request: too many");
         createConfigMap("fits", "{a: x}");
-        localRegistry.delete(localRegistry.target(policies("validatingadmissionpolicybindings"), "", "small"));
+        localRegistry.delete(localRegistry.target(admissionResource("validatingadmissionpolicybindings"), "", "small"));
         createConfigMap("after", "{a: x, b: z}");
     }
 
     @Test
-    void aDenyAllPolicyCanStillBeDeleted() {
+    void allowsUpdatingAndDeletingDenyAllPolicy() {
         createPolicy("ValidatingAdmissionPolicy", "none", """
                 matchConstraints:
                   resourceRules:
@@ -53,23 +53,23 @@ class AdmissionPolicyScenariosTest {
                 validations:
                 - expression: 'false'
                 """);
-        bind("none", "Deny");
+        bindValidatingPolicy("none", "Deny");
         assertThatThrownBy(() -> createConfigMap("a", "{}")).hasMessageContaining("failed expression: false");
         localRegistry.patch(
-                localRegistry.target(policies("validatingadmissionpolicies"), "", "none"),
+                localRegistry.target(admissionResource("validatingadmissionpolicies"), "", "none"),
                 "{'spec':{'validations':[{'expression':'true'}]}}");
         createConfigMap("a", "{}");
-        localRegistry.delete(localRegistry.target(policies("validatingadmissionpolicies"), "", "none"));
+        localRegistry.delete(localRegistry.target(admissionResource("validatingadmissionpolicies"), "", "none"));
     }
 
     @Test
-    void anOverBudgetExpressionDoesNotStopOthers() {
+    void rejectsOnlyRequestsThatExceedCelCostLimit() {
         createValidatingPolicy(
                 "dear",
                 "object.data.all(a, object.data.all(b, object.data.all(c, object.data.all(d, a.contains(b + c + d)"
                         + " || true))))",
                 "");
-        bind("dear", "Deny");
+        bindValidatingPolicy("dear", "Deny");
         List<String> entries = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             entries.add("k" + i + ": x");
@@ -83,13 +83,13 @@ class AdmissionPolicyScenariosTest {
     @Test
     void supportsWarnAndAuditActions() {
         createValidatingPolicy("small", "object.data.size() < 2", "too many");
-        bind("small", "Warn");
+        bindValidatingPolicy("small", "Warn");
         createConfigMap("warned", "{a: x, b: z}");
         assertThat(localRegistry.warnings())
                 .containsExactly(
                         "Validation failed for ValidatingAdmissionPolicy 'small' with binding 'small': too many");
         localRegistry.patch(
-                localRegistry.target(policies("validatingadmissionpolicybindings"), "", "small"),
+                localRegistry.target(admissionResource("validatingadmissionpolicybindings"), "", "small"),
                 "{'spec':{'validationActions':['Audit']}}");
         createConfigMap("audited", "{a: x, b: z}");
         assertThat(localRegistry.warnings()).hasSize(1);
@@ -101,13 +101,13 @@ class AdmissionPolicyScenariosTest {
     }
 
     @Test
-    void auditAnnotationsAreNamedAfterTheirPolicy() {
-        createPolicy("ValidatingAdmissionPolicy", "told", CONFIG_MAPS + """
+    void prefixesAuditAnnotationKeysWithPolicyName() {
+        createPolicy("ValidatingAdmissionPolicy", "told", CONFIG_MAP_MATCH_CONSTRAINTS + """
                 auditAnnotations:
                 - {key: size, valueExpression: "string(object.data.size()) + ' entries'"}
                 - {key: nothing, valueExpression: "null"}
                 """);
-        bind("told", "Deny");
+        bindValidatingPolicy("told", "Deny");
         createConfigMap("a", "{a: x}");
         assertThat(auditAnnotations).containsExactly(Map.entry("told/size", "1 entries"));
     }
@@ -120,9 +120,9 @@ class AdmissionPolicyScenariosTest {
                 - patchType: JSONPatch
                   jsonPatch: {expression: "[JSONPatch{op: 'add', path: '/data/' + jsonpatch.escapeKey('a.b'), value: 'c'}]"}
                 """);
-        bindMutating("label");
+        bindMutatingPolicy("label");
         createValidatingPolicy("labelled", "object.metadata.labels.team == 'blue' && object.data['a.b'] == 'c'", "");
-        bind("labelled", "Deny");
+        bindValidatingPolicy("labelled", "Deny");
         ObjectNode created = createConfigMap("a", "{x: z}");
         assertThat(created.path("metadata").path("labels").path("team").asString())
                 .isEqualTo("blue");
@@ -136,29 +136,29 @@ class AdmissionPolicyScenariosTest {
                   applyConfiguration:
                     expression: "'late' in object.data ? Object{data: {'seen': 'yes'}} : Object{}"
                 """, "IfNeeded");
-        bindMutating("first");
+        bindMutatingPolicy("first");
         createMutatingPolicy("second", """
                 - patchType: ApplyConfiguration
                   applyConfiguration: {expression: "Object{data: {'late': 'yes'}}"}
                 """);
-        bindMutating("second");
+        bindMutatingPolicy("second");
         assertThat(createConfigMap("a", "{x: z}").path("data").path("seen").asString(""))
                 .isEqualTo("yes");
     }
 
     @Test
-    void aFailedMutationFollowsTheFailurePolicy() {
+    void appliesFailurePolicyToFailedMutation() {
         createMutatingPolicy("wrong", """
                 - patchType: ApplyConfiguration
                   applyConfiguration: {expression: "Object{spec: Object.spec{a: 1}}"}
                 """);
-        bindMutating("wrong");
+        bindMutatingPolicy("wrong");
         assertThatThrownBy(() -> createConfigMap("a", "{x: z}"))
                 .hasMessage(
                         "policy 'wrong' with binding 'wrong' denied request: error applying patch: failed to convert"
                                 + " patch object to typed object: .spec: field not declared in schema");
         localRegistry.patch(
-                localRegistry.target(policies("mutatingadmissionpolicies"), "", "wrong"),
+                localRegistry.target(admissionResource("mutatingadmissionpolicies"), "", "wrong"),
                 "{'spec':{'failurePolicy':'Ignore'}}");
         createConfigMap("a", "{x: z}");
     }
@@ -170,7 +170,7 @@ class AdmissionPolicyScenariosTest {
                   applyConfiguration:
                     expression: "has(object.data.nothing) ? Object{data: Object.data{b: dyn(null)}} : Object{data: Object.data{b: 5}}"
                 """);
-        bindMutating("wrong");
+        bindMutatingPolicy("wrong");
         assertThatThrownBy(() -> createConfigMap("a", "{x: z}"))
                 .hasMessageEndingWith("failed to convert patch object to typed object: .data.b: expected string, got"
                         + " &value.valueUnstructured{Value:5}");
@@ -189,7 +189,7 @@ class AdmissionPolicyScenariosTest {
                 - patchType: ApplyConfiguration
                   applyConfiguration: {expression: "Object{spec: Object.spec{replicas: 1.5}}"}
                 """);
-        bindMutating("half");
+        bindMutatingPolicy("half");
         assertThatThrownBy(() -> createDeployment("a"))
                 .hasMessageEndingWith("unable to convert unstructured object to apps/v1, Kind=Deployment:"
                         + " cannot convert float64 to int32");
@@ -207,13 +207,15 @@ class AdmissionPolicyScenariosTest {
                 - patchType: ApplyConfiguration
                   applyConfiguration: {expression: "Object{spec: Object.spec{replicas: 7}}"}
                 """);
-        bindMutating("scale");
+        bindMutatingPolicy("scale");
         ResourceTarget scale = new ResourceTarget(
                 localRegistry.target("apps/v1/deployments", "default", "a").servedVersion(), "default", "a", "scale");
-        ObjectNode desired = LocalRegistry.parse(
+        ObjectNode desired = TestRegistry.parse(
                 "{'apiVersion':'autoscaling/v1','kind':'Scale','metadata':{'name':'a','namespace':'default'},'spec':{'replicas':3}}");
-        assertThatThrownBy(() ->
-                        localRegistry.registry().scales().replace(scale, Body.of(desired), localRegistry.options("")))
+        assertThatThrownBy(() -> localRegistry
+                        .registry()
+                        .scales()
+                        .replace(scale, Body.of(desired), localRegistry.writeOptions("")))
                 .hasMessageEndingWith("no corresponding type for autoscaling/v1, Kind=Scale");
     }
 
@@ -223,7 +225,7 @@ class AdmissionPolicyScenariosTest {
                 - patchType: JSONPatch
                   jsonPatch: {expression: "[JSONPatch{op: 'add', path: '/metadata/annotations', value: {1: 'x'}}]"}
                 """);
-        bindMutating("types");
+        bindMutatingPolicy("types");
         assertThatThrownBy(() -> createConfigMap("a", "{x: z}"))
                 .hasMessageEndingWith("JSONPath valueExpression evaluated to a type that could not marshal to JSON:"
                         + " unsupported type conversion from 'int' to string");
@@ -236,7 +238,7 @@ class AdmissionPolicyScenariosTest {
                 kind: ConfigMap
                 metadata: {name: params, annotations: {from: params}}
                 """);
-        createPolicy("MutatingAdmissionPolicy", "copy", CONFIG_MAPS + """
+        createPolicy("MutatingAdmissionPolicy", "copy", CONFIG_MAP_MATCH_CONSTRAINTS + """
                 reinvocationPolicy: Never
                 paramKind: {apiVersion: v1, kind: ConfigMap}
                 mutations:
@@ -271,11 +273,11 @@ class AdmissionPolicyScenariosTest {
     @Test
     void policiesSeeTheStoredResourceVersionOnUnconditionalUpdates() {
         createConfigMap("a", "{x: z}");
-        createPolicy("ValidatingAdmissionPolicy", "version", CONFIG_MAPS + """
+        createPolicy("ValidatingAdmissionPolicy", "version", CONFIG_MAP_MATCH_CONSTRAINTS + """
                 validations:
                 - expression: "oldObject == null || object.metadata.resourceVersion == oldObject.metadata.resourceVersion"
                 """);
-        bind("version", "Deny");
+        bindValidatingPolicy("version", "Deny");
         localRegistry.put(
                 localRegistry.target("v1/configmaps", "default", "a"),
                 "{'apiVersion':'v1','kind':'ConfigMap','metadata':{'name':'a'},'data':{'x':'y'}}");
@@ -292,7 +294,7 @@ class AdmissionPolicyScenariosTest {
                 - patchType: ApplyConfiguration
                   applyConfiguration: {expression: "Object{spec: Object.spec{selector: {'a': 'b'}}}"}
                 """);
-        bindMutating("atomic");
+        bindMutatingPolicy("atomic");
         assertThatThrownBy(() -> create("v1/services", "default", """
                         apiVersion: v1
                         kind: Service
@@ -303,8 +305,8 @@ class AdmissionPolicyScenariosTest {
     }
 
     @Test
-    void parametersAreFoundInTheNamespaceOfTheRequest() {
-        createPolicy("ValidatingAdmissionPolicy", "limit", CONFIG_MAPS + """
+    void resolvesParamsInRequestNamespace() {
+        createPolicy("ValidatingAdmissionPolicy", "limit", CONFIG_MAP_MATCH_CONSTRAINTS + """
                 paramKind: {apiVersion: v1, kind: Secret}
                 validations:
                 - expression: "object.data.size() <= int(params.metadata.labels.most)"
@@ -336,7 +338,7 @@ class AdmissionPolicyScenariosTest {
                 - expression: "object == null && !('keep' in oldObject.data)"
                   messageExpression: "oldObject.metadata.name + ' stays'"
                 """);
-        bind("keep", "Deny");
+        bindValidatingPolicy("keep", "Deny");
         createConfigMap("kept", "{keep: x}");
         createConfigMap("loose", "{a: x}");
         assertThatThrownBy(() -> localRegistry.delete(localRegistry.target("v1/configmaps", "default", "kept")))
@@ -344,18 +346,19 @@ class AdmissionPolicyScenariosTest {
         localRegistry.delete(localRegistry.target("v1/configmaps", "default", "loose"));
     }
 
-    private static final String CONFIG_MAPS = """
+    private static final String CONFIG_MAP_MATCH_CONSTRAINTS = """
             matchConstraints:
               resourceRules:
               - {apiGroups: [''], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [configmaps]}
             """;
 
     private void createValidatingPolicy(String name, String expression, String message) {
-        String told = message.isEmpty() ? "" : "  message: " + Json.quote(message) + "\n";
+        String messageLine = message.isEmpty() ? "" : "  message: " + Json.quote(message) + "\n";
         createPolicy(
                 "ValidatingAdmissionPolicy",
                 name,
-                CONFIG_MAPS + "validations:\n- expression: " + Json.quote(expression) + "\n" + told);
+                CONFIG_MAP_MATCH_CONSTRAINTS + "validations:\n- expression: " + Json.quote(expression) + "\n"
+                        + messageLine);
     }
 
     private void createMutatingPolicy(String name, String mutations) {
@@ -366,17 +369,17 @@ class AdmissionPolicyScenariosTest {
         createPolicy(
                 "MutatingAdmissionPolicy",
                 name,
-                CONFIG_MAPS + "reinvocationPolicy: " + reinvocation + "\nmutations:\n" + mutations);
+                CONFIG_MAP_MATCH_CONSTRAINTS + "reinvocationPolicy: " + reinvocation + "\nmutations:\n" + mutations);
     }
 
-    private void bind(String policy, String action) {
+    private void bindValidatingPolicy(String policy, String action) {
         createPolicy(
                 "ValidatingAdmissionPolicyBinding",
                 policy,
                 "policyName: " + policy + "\nvalidationActions: [" + action + "]\n");
     }
 
-    private void bindMutating(String policy) {
+    private void bindMutatingPolicy(String policy) {
         createPolicy("MutatingAdmissionPolicyBinding", policy, "policyName: " + policy + "\n");
     }
 
@@ -388,13 +391,13 @@ class AdmissionPolicyScenariosTest {
             default -> "mutatingadmissionpolicybindings";
         };
         create(
-                policies(resource),
+                admissionResource(resource),
                 "",
                 "apiVersion: admissionregistration.k8s.io/v1\nkind: " + kind + "\nmetadata: {name: " + name
                         + "}\nspec:\n" + spec.indent(2));
     }
 
-    private static String policies(String resource) {
+    private static String admissionResource(String resource) {
         return "admissionregistration.k8s.io/v1/" + resource;
     }
 
@@ -423,12 +426,12 @@ class AdmissionPolicyScenariosTest {
                 false,
                 FieldValidation.STRICT,
                 "",
-                LocalRegistry.ADMIN,
+                TestRegistry.ADMIN,
                 Json.object(),
                 localRegistry.warnings()::add,
                 auditAnnotations::put);
         Body body = new Body(yaml.getBytes(StandardCharsets.UTF_8), Body.Format.YAML);
-        return LocalRegistry.parse(localRegistry
+        return TestRegistry.parse(localRegistry
                 .registry()
                 .writer()
                 .create(localRegistry.target(resource, namespace, ""), body, options)

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class MatchConstraintsTest {
 
-    private static final String HPA_V1 = """
+    private static final String HPA_V1_CONSTRAINTS_TEMPLATE = """
             {"matchPolicy":"%s","namespaceSelector":%s,"objectSelector":%s,"excludeResourceRules":%s,
              "resourceRules":[{"operations":["CREATE","UPDATE"],"apiGroups":["autoscaling"],"apiVersions":["v1"],
                "resources":["horizontalpodautoscalers"]}]}""";
@@ -38,55 +38,60 @@ class MatchConstraintsTest {
     }
 
     @Test
-    void exactPolicyMatchesOnlyThatVersion() {
-        MatchConstraints exact = constraint("Exact", "{}", "{}", "[]");
-        assertThat(exact.match(autoscaler("v1", object("")))).isNotNull();
-        assertThat(exact.match(autoscaler("v2", object("")))).isNull();
+    void exactMatchPolicyMatchesOnlyListedVersion() {
+        MatchConstraints exact = matchConstraints("Exact", "{}", "{}", "[]");
+        assertThat(exact.match(hpaCreateRequest("v1", objectWithLabels("")))).isNotNull();
+        assertThat(exact.match(hpaCreateRequest("v2", objectWithLabels("")))).isNull();
     }
 
     @Test
     void equivalentPolicyConvertsToTheRulesVersion() {
         MatchedVersion match = Objects.requireNonNull(
-                constraint("Equivalent", "{}", "{}", "[]").match(autoscaler("v2", object(""))));
+                matchConstraints("Equivalent", "{}", "{}", "[]").match(hpaCreateRequest("v2", objectWithLabels(""))));
         assertThat(match.resource().version()).isEqualTo("v1");
         assertThat(match.kind().version()).isEqualTo("v1");
     }
 
     @Test
-    void anExcludedRequestDoesNotMatch() {
+    void skipsRequestMatchingExcludeResourceRules() {
         String excluded = """
                 [{"operations":["*"],"apiGroups":["*"],"apiVersions":["*"],"resources":["*"],"resourceNames":["a"]}]""";
-        MatchConstraints constraint = constraint("Equivalent", "{}", "{}", excluded);
-        assertThat(constraint.match(autoscaler("v1", object("")))).isNull();
+        MatchConstraints constraint = matchConstraints("Equivalent", "{}", "{}", excluded);
+        assertThat(constraint.match(hpaCreateRequest("v1", objectWithLabels(""))))
+                .isNull();
     }
 
     @Test
-    void theObjectSelectorMatchesTheOldOrNewObject() {
-        MatchConstraints constraint = constraint("Exact", "{}", "{\"matchLabels\":{\"use\":\"me\"}}", "[]");
-        assertThat(constraint.match(autoscaler("v1", object("")))).isNull();
-        assertThat(constraint.match(autoscaler("v1", object("\"use\":\"me\"")))).isNotNull();
-        assertThat(constraint.match(update(object(""), object("\"use\":\"me\""))))
+    void matchesObjectSelectorAgainstOldOrNewObject() {
+        MatchConstraints constraint = matchConstraints("Exact", "{}", "{\"matchLabels\":{\"use\":\"me\"}}", "[]");
+        assertThat(constraint.match(hpaCreateRequest("v1", objectWithLabels(""))))
+                .isNull();
+        assertThat(constraint.match(hpaCreateRequest("v1", objectWithLabels("\"use\":\"me\""))))
+                .isNotNull();
+        assertThat(constraint.match(hpaUpdateRequest(objectWithLabels(""), objectWithLabels("\"use\":\"me\""))))
                 .isNotNull();
     }
 
     @Test
-    void theNamespaceIsSelectedByItsLabels() {
+    void matchesNamespaceSelectorAgainstNamespaceLabels() {
         create(
                 "namespaces",
                 "",
                 "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"blue\",\"labels\":{\"team\":\"blue\"}}}");
-        MatchConstraints constraint = constraint("Exact", "{\"matchLabels\":{\"team\":\"blue\"}}", "{}", "[]");
-        assertThat(constraint.match(autoscaler("v1", object("")))).isNull();
+        MatchConstraints constraint = matchConstraints("Exact", "{\"matchLabels\":{\"team\":\"blue\"}}", "{}", "[]");
+        assertThat(constraint.match(hpaCreateRequest("v1", objectWithLabels(""))))
+                .isNull();
         ServedVersion servedVersion = servedVersion("autoscaling", "v1", "horizontalpodautoscalers");
-        assertThat(constraint.match(request(Operation.CREATE, servedVersion, "blue", object(""), null)))
+        assertThat(constraint.match(request(Operation.CREATE, servedVersion, "blue", objectWithLabels(""), null)))
                 .isNotNull();
     }
 
-    private MatchConstraints constraint(String policy, String namespaces, String objects, String excluded) {
-        return MatchConstraints.of(parseTree(HPA_V1.formatted(policy, namespaces, objects, excluded)));
+    private MatchConstraints matchConstraints(String policy, String namespaces, String objects, String excluded) {
+        return MatchConstraints.of(
+                parseTree(HPA_V1_CONSTRAINTS_TEMPLATE.formatted(policy, namespaces, objects, excluded)));
     }
 
-    private VersionedAdmissionRequest autoscaler(String version, ObjectNode object) {
+    private VersionedAdmissionRequest hpaCreateRequest(String version, ObjectNode object) {
         return request(
                 Operation.CREATE,
                 servedVersion("autoscaling", version, "horizontalpodautoscalers"),
@@ -95,7 +100,7 @@ class MatchConstraintsTest {
                 null);
     }
 
-    private VersionedAdmissionRequest update(ObjectNode object, ObjectNode old) {
+    private VersionedAdmissionRequest hpaUpdateRequest(ObjectNode object, ObjectNode old) {
         return request(
                 Operation.UPDATE,
                 servedVersion("autoscaling", "v1", "horizontalpodautoscalers"),
@@ -117,7 +122,7 @@ class MatchConstraintsTest {
                 registry.authorizer());
     }
 
-    private static ObjectNode object(String labels) {
+    private static ObjectNode objectWithLabels(String labels) {
         return parseTree("{\"metadata\":{\"name\":\"a\",\"labels\":{" + labels + "}}}");
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.model.GroupResource;
 import io.davit.policy.PolicyBinding;
 import io.davit.policy.ValidatingPolicy;
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.StoredResource;
 import java.util.ArrayList;
@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 
 class PolicyIndexTest {
 
-    private static final GroupResource PODS = new GroupResource("", "pods");
-    private static final String GROUP = "admissionregistration.k8s.io/v1/";
+    private static final GroupResource PODS_RESOURCE = new GroupResource("", "pods");
+    private static final String GROUP_VERSION_PREFIX = "admissionregistration.k8s.io/v1/";
 
-    private final LocalRegistry localRegistry = new LocalRegistry();
+    private final TestRegistry localRegistry = new TestRegistry();
     private final List<String> parsedPolicies = new ArrayList<>();
     private final PolicyIndex<ValidatingPolicy> index = new PolicyIndex<>(
             storedResource("validatingadmissionpolicies"),
@@ -39,61 +39,61 @@ class PolicyIndexTest {
         createPolicy("b");
         createPolicy("a");
         createPolicy("unbound");
-        bind("one", "b");
-        bind("two", "a");
-        bind("three", "a");
-        bind("four", "missing");
-        assertThat(index.boundPolicies(PODS))
+        createBinding("one", "b");
+        createBinding("two", "a");
+        createBinding("three", "a");
+        createBinding("four", "missing");
+        assertThat(index.boundPolicies(PODS_RESOURCE))
                 .extracting(each -> each.policy().name())
                 .containsExactly("a", "b");
-        assertThat(index.boundPolicies(PODS).getFirst().bindings())
+        assertThat(index.boundPolicies(PODS_RESOURCE).getFirst().bindings())
                 .extracting(PolicyBinding::name)
                 .containsExactly("three", "two");
     }
 
     @Test
-    void readsAPolicyOncePerChange() {
+    void parsesPolicyOncePerSpecChange() {
         createPolicy("a");
         createPolicy("b");
-        bind("a", "a");
-        bind("b", "b");
-        index.boundPolicies(PODS);
-        index.boundPolicies(PODS);
-        bind("more", "a");
-        index.boundPolicies(PODS);
+        createBinding("a", "a");
+        createBinding("b", "b");
+        index.boundPolicies(PODS_RESOURCE);
+        index.boundPolicies(PODS_RESOURCE);
+        createBinding("more", "a");
+        index.boundPolicies(PODS_RESOURCE);
         assertThat(parsedPolicies).containsExactly("a", "b");
         localRegistry.patch(target("validatingadmissionpolicies", "b"), "{'spec':{'failurePolicy':'Ignore'}}");
-        index.boundPolicies(PODS);
+        index.boundPolicies(PODS_RESOURCE);
         assertThat(parsedPolicies).containsExactly("a", "b", "b");
     }
 
     @Test
     void doesNotReparseAPolicyOnStatusUpdates() {
         createPolicy("a");
-        bind("a", "a");
-        index.boundPolicies(PODS);
+        createBinding("a", "a");
+        index.boundPolicies(PODS_RESOURCE);
         ResourceTarget status =
                 new ResourceTarget(target("validatingadmissionpolicies", "a").servedVersion(), "", "a", "status");
         localRegistry.patch(status, "{'status':{'observedGeneration':1}}");
         localRegistry.patch(target("validatingadmissionpolicies", "a"), "{'metadata':{'labels':{'new':'label'}}}");
-        index.boundPolicies(PODS);
+        index.boundPolicies(PODS_RESOURCE);
         assertThat(parsedPolicies).containsExactly("a");
     }
 
     @Test
     void reusesTheIndexWhileNothingChanges() {
         createPolicy("a");
-        bind("a", "a");
-        assertThat(index.boundPolicies(PODS).getFirst())
-                .isSameAs(index.boundPolicies(PODS).getFirst());
+        createBinding("a", "a");
+        assertThat(index.boundPolicies(PODS_RESOURCE).getFirst())
+                .isSameAs(index.boundPolicies(PODS_RESOURCE).getFirst());
     }
 
     private StoredResource storedResource(String resource) {
-        return target(resource, "").servedVersion().stored();
+        return target(resource, "").servedVersion().storage();
     }
 
     private ResourceTarget target(String resource, String name) {
-        return localRegistry.target(GROUP + resource, "", name);
+        return localRegistry.target(GROUP_VERSION_PREFIX + resource, "", name);
     }
 
     private void createPolicy(String name) {
@@ -103,7 +103,7 @@ class PolicyIndexTest {
                   {'apiGroups':[''],'apiVersions':['v1'],'operations':['CREATE'],'resources':['pods']}]}}}""".formatted(name));
     }
 
-    private void bind(String name, String policy) {
+    private void createBinding(String name, String policy) {
         localRegistry.create(target("validatingadmissionpolicybindings", ""), """
                 {'apiVersion':'admissionregistration.k8s.io/v1','kind':'ValidatingAdmissionPolicyBinding',
                  'metadata':{'name':'%s'},'spec':{'policyName':'%s','validationActions':['Deny']}}""".formatted(name, policy));

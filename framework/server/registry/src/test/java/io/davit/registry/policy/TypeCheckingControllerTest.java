@@ -2,7 +2,7 @@ package io.davit.registry.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Catalog;
 import java.time.Instant;
@@ -16,10 +16,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 class TypeCheckingControllerTest {
 
-    private static final String DEPLOYMENTS = rule("apps", "v1", "deployments");
+    private static final String DEPLOYMENTS_RULE = resourceRuleJson("apps", "v1", "deployments");
 
-    private final LocalRegistry localRegistry = new LocalRegistry();
-    private Instant now = LocalRegistry.NOW;
+    private final TestRegistry localRegistry = new TestRegistry();
+    private Instant now = TestRegistry.NOW;
     private final TypeCheckingController controller = new TypeCheckingController(
             localRegistry.registry().catalog(), localRegistry.registry().writer(), () -> now);
 
@@ -31,11 +31,12 @@ class TypeCheckingControllerTest {
 
     @Test
     void reportsTypeErrorsOfAnExpression() {
-        createPolicy(DEPLOYMENTS, "{'expression':'object.spec.replicas > 1'},{'expression':'object.replicas > 1'}");
-        JsonNode warnings = warnings();
+        createPolicy(
+                DEPLOYMENTS_RULE, "{'expression':'object.spec.replicas > 1'},{'expression':'object.replicas > 1'}");
+        JsonNode warnings = checkAndGetWarnings();
         assertThat(warnings).hasSize(1);
         assertThat(warnings.path(0).path("fieldRef").asString()).isEqualTo("spec.validations[1].expression");
-        assertThat(warning(0)).isEqualTo("""
+        assertThat(warningAt(0)).isEqualTo("""
                         apps/v1, Kind=Deployment: ERROR: <input>:1:7: undefined field 'replicas'
                          | object.replicas > 1
                          | ......^
@@ -45,104 +46,106 @@ class TypeCheckingControllerTest {
     @Test
     void reportsPerKindAndChecksMessageExpressions() {
         createPolicy(
-                rule("", "v1", "pods", "configmaps"),
+                resourceRuleJson("", "v1", "pods", "configmaps"),
                 "{'expression':'object.spec.nodeName != oldObject.spec.nodeName',"
                         + "'messageExpression':'string(object.data.a) + object.spec.nodeName'}");
-        assertThat(warnings())
+        assertThat(checkAndGetWarnings())
                 .extracting(each -> each.path("fieldRef").asString())
                 .containsExactly("spec.validations[0].expression", "spec.validations[0].messageExpression");
-        assertThat(warning(0)).startsWith("/v1, Kind=ConfigMap: ERROR: <input>:1:7: undefined field 'spec'");
-        assertThat(warning(1))
+        assertThat(warningAt(0)).startsWith("/v1, Kind=ConfigMap: ERROR: <input>:1:7: undefined field 'spec'");
+        assertThat(warningAt(1))
                 .contains(
                         "/v1, Kind=ConfigMap: ERROR: <input>:1:31: undefined field 'spec'",
                         "\n\n/v1, Kind=Pod: ERROR: <input>:1:14: undefined field 'data'");
     }
 
     @Test
-    void anEmptyGroupMatchesAnyGroupWithThatVersion() {
-        createPolicy(rule("", "v1", "events"), "{'expression':'object.nothing == 1'}");
-        assertThat(warnings()).hasSize(1);
-        assertThat(warning(0)).contains("/v1, Kind=Event: ERROR", "events.k8s.io/v1, Kind=Event: ERROR");
+    void matchesAnyGroupForEmptyApiGroup() {
+        createPolicy(resourceRuleJson("", "v1", "events"), "{'expression':'object.nothing == 1'}");
+        assertThat(checkAndGetWarnings()).hasSize(1);
+        assertThat(warningAt(0)).contains("/v1, Kind=Event: ERROR", "events.k8s.io/v1, Kind=Event: ERROR");
     }
 
     @Test
     void skipsWildcardsAndSubresources() {
         createPolicy(
-                rule("*", "v1", "pods") + "," + rule("apps", "*", "deployments") + ","
-                        + rule("apps", "v1", "replicasets/*", "deployments/status", "unheard"),
+                resourceRuleJson("*", "v1", "pods") + "," + resourceRuleJson("apps", "*", "deployments") + ","
+                        + resourceRuleJson("apps", "v1", "replicasets/*", "deployments/status", "unheard"),
                 "{'expression':'object.nothing == 1'}");
-        assertThat(warnings()).isEmpty();
-        assertThat(status().path("typeChecking").isObject()).isTrue();
-        assertThat(status().path("observedGeneration").asInt()).isEqualTo(1);
+        assertThat(checkAndGetWarnings()).isEmpty();
+        assertThat(policyStatus().path("typeChecking").isObject()).isTrue();
+        assertThat(policyStatus().path("observedGeneration").asInt()).isEqualTo(1);
     }
 
     @Test
     void infersVariableTypesAndUsesDynOnErrors() {
-        createPolicy(DEPLOYMENTS, """
+        createPolicy(DEPLOYMENTS_RULE, """
                 {'expression':'variables.count.size() > 1'},{'expression':'variables.wrong.size() > 1'},
                 {'expression':'variables.object.anything == 1'}""", """
                 ,'variables':[{'name':'count','expression':'object.spec.replicas'},
                  {'name':'wrong','expression':'object.replicas'},{'name':'object','expression':'object.spec'}]""");
-        assertThat(warnings()).hasSize(1);
-        assertThat(warning(0)).contains("<input>:1:21: found no matching overload for 'size' applied to 'int.()'");
+        assertThat(checkAndGetWarnings()).hasSize(1);
+        assertThat(warningAt(0)).contains("<input>:1:21: found no matching overload for 'size' applied to 'int.()'");
     }
 
     @Test
     void quantityFieldsAreInaccessible() {
-        createPolicy(rule("", "v1", "pods"), "{'expression':'object.spec.containers[0].resources.limits.size() > 0'}");
-        assertThat(warning(0)).contains("undefined field 'limits'");
+        createPolicy(
+                resourceRuleJson("", "v1", "pods"),
+                "{'expression':'object.spec.containers[0].resources.limits.size() > 0'}");
+        assertThat(warningAt(0)).contains("undefined field 'limits'");
     }
 
     @Test
-    void parametersAreCheckedByTheirKind() {
+    void typeChecksParamsAgainstParamKind() {
         createPolicy(
-                DEPLOYMENTS,
+                DEPLOYMENTS_RULE,
                 "{'expression':'object.spec.replicas > params.data.most'}",
                 ",'paramKind':{'apiVersion':'v1','kind':'ConfigMap'}");
-        assertThat(warning(0))
+        assertThat(warningAt(0))
                 .contains("<input>:1:22: found no matching overload for '_>_' applied to '(int, string)'");
     }
 
     @Test
     void parametersOfAnUnknownKindAreDynamic() {
         createPolicy(
-                DEPLOYMENTS,
+                DEPLOYMENTS_RULE,
                 "{'expression':'object.spec.replicas > params.data.most'}",
                 ",'paramKind':{'apiVersion':'example.com/v1','kind':'Limit'}");
-        assertThat(warnings()).isEmpty();
+        assertThat(checkAndGetWarnings()).isEmpty();
     }
 
     @Test
     void debouncesPolicyChanges() {
-        createPolicy(DEPLOYMENTS, "{'expression':'true'}");
+        createPolicy(DEPLOYMENTS_RULE, "{'expression':'true'}");
         assertThat(controller.checkAll()).isTrue();
         advancePastDebounce();
-        localRegistry.patch(target(), "{'spec':{'failurePolicy':'Ignore'}}");
+        localRegistry.patch(policyTarget(), "{'spec':{'failurePolicy':'Ignore'}}");
         assertThat(controller.checkAll()).isTrue();
-        assertThat(status().has("observedGeneration")).isFalse();
+        assertThat(policyStatus().has("observedGeneration")).isFalse();
         advancePastDebounce();
         assertThat(controller.checkAll()).isFalse();
-        assertThat(status().path("observedGeneration").asInt()).isEqualTo(2);
+        assertThat(policyStatus().path("observedGeneration").asInt()).isEqualTo(2);
     }
 
     @Test
     void rechecksOnlyWhenTheSpecChanges() {
-        createPolicy(DEPLOYMENTS, "{'expression':'object.replicas > 1'}");
-        assertThat(warnings()).hasSize(1);
-        localRegistry.patch(target(), "{'metadata':{'labels':{'a':'b'}}}");
+        createPolicy(DEPLOYMENTS_RULE, "{'expression':'object.replicas > 1'}");
+        assertThat(checkAndGetWarnings()).hasSize(1);
+        localRegistry.patch(policyTarget(), "{'metadata':{'labels':{'a':'b'}}}");
         assertThat(controller.checkAll()).isFalse();
-        localRegistry.patch(target(), "{'spec':{'validations':[{'expression':'object.spec.replicas > 1'}]}}");
+        localRegistry.patch(policyTarget(), "{'spec':{'validations':[{'expression':'object.spec.replicas > 1'}]}}");
         assertThat(controller.checkAll()).isTrue();
         advancePastDebounce();
         assertThat(controller.checkAll()).isFalse();
-        assertThat(status()).isEqualTo(LocalRegistry.parse("{'observedGeneration':2}"));
+        assertThat(policyStatus()).isEqualTo(TestRegistry.parse("{'observedGeneration':2}"));
     }
 
     @Test
     void appliesTheStatusWithItsOwnFieldManager() {
-        createPolicy(DEPLOYMENTS, "{'expression':'true'}");
-        warnings();
-        JsonNode manager = Objects.requireNonNull(localRegistry.get(target()))
+        createPolicy(DEPLOYMENTS_RULE, "{'expression':'true'}");
+        checkAndGetWarnings();
+        JsonNode manager = Objects.requireNonNull(localRegistry.get(policyTarget()))
                 .path("metadata")
                 .path("managedFields")
                 .path(0);
@@ -152,26 +155,26 @@ class TypeCheckingControllerTest {
     }
 
     @Test
-    void yieldsToAConcurrentUpdate() {
-        createPolicy(DEPLOYMENTS, "{'expression':'object.replicas > 1'}");
+    void discardsResultWhenPolicyIsUpdatedConcurrently() {
+        createPolicy(DEPLOYMENTS_RULE, "{'expression':'object.replicas > 1'}");
         controller.checkAll();
         advancePastDebounce();
         localRegistry
                 .store()
                 .beforeNextWrite(
-                        () -> localRegistry.patch(target(), "{'spec':{'validations':[{'expression':'true'}]}}"));
+                        () -> localRegistry.patch(policyTarget(), "{'spec':{'validations':[{'expression':'true'}]}}"));
         controller.checkAll();
-        assertThat(status().has("observedGeneration")).isFalse();
-        assertThat(warnings()).isEmpty();
-        assertThat(status().path("observedGeneration").asInt()).isEqualTo(2);
+        assertThat(policyStatus().has("observedGeneration")).isFalse();
+        assertThat(checkAndGetWarnings()).isEmpty();
+        assertThat(policyStatus().path("observedGeneration").asInt()).isEqualTo(2);
     }
 
     @Test
     void usesTheCrdSchemaAndMetadata() throws InterruptedException {
         CountDownLatch served = new CountDownLatch(1);
         Catalog catalog = localRegistry.registry().catalog();
-        catalog.onChange(() -> {
-            if (catalog.any("example.com", "boats") != null) {
+        catalog.addListener(() -> {
+            if (catalog.findAnyVersion("example.com", "boats") != null) {
                 served.countDown();
             }
         });
@@ -182,24 +185,24 @@ class TypeCheckingControllerTest {
                   'versions':[{'name':'v1','served':true,'storage':true,'schema':{'openAPIV3Schema':{'type':'object',
                    'properties':{'spec':{'type':'object','properties':{'length':{'type':'integer'}}}}}}}]}}""");
         assertThat(served.await(30, TimeUnit.SECONDS)).isTrue();
-        createPolicy(rule("example.com", "v1", "boats"), """
+        createPolicy(resourceRuleJson("example.com", "v1", "boats"), """
                 {'expression':'object.spec.length > 1 && object.metadata.generation > 1'},
                 {'expression':'object.spec.width > 1'},{'expression':'object.metadata.name > 1'}""");
-        assertThat(warnings()).hasSize(2);
-        assertThat(warning(0)).startsWith("example.com/v1, Kind=Boat: ERROR: <input>:1:12: undefined field 'width'");
-        assertThat(warning(1)).contains("applied to '(string, int)'");
+        assertThat(checkAndGetWarnings()).hasSize(2);
+        assertThat(warningAt(0)).startsWith("example.com/v1, Kind=Boat: ERROR: <input>:1:12: undefined field 'width'");
+        assertThat(warningAt(1)).contains("applied to '(string, int)'");
     }
 
-    private JsonNode warnings() {
+    private JsonNode checkAndGetWarnings() {
         controller.checkAll();
         advancePastDebounce();
         assertThat(controller.checkAll()).isFalse();
-        return status().path("typeChecking").path("expressionWarnings");
+        return policyStatus().path("typeChecking").path("expressionWarnings");
     }
 
-    private String warning(int index) {
-        JsonNode existing = status().path("typeChecking").path("expressionWarnings");
-        return (existing.isMissingNode() ? warnings() : existing)
+    private String warningAt(int index) {
+        JsonNode existing = policyStatus().path("typeChecking").path("expressionWarnings");
+        return (existing.isMissingNode() ? checkAndGetWarnings() : existing)
                 .path(index)
                 .path("warning")
                 .asString("");
@@ -209,11 +212,12 @@ class TypeCheckingControllerTest {
         now = now.plus(TypeCheckingController.DEBOUNCE_DELAY);
     }
 
-    private ObjectNode status() {
-        return (ObjectNode) Objects.requireNonNull(localRegistry.get(target())).path("status");
+    private ObjectNode policyStatus() {
+        return (ObjectNode)
+                Objects.requireNonNull(localRegistry.get(policyTarget())).path("status");
     }
 
-    private ResourceTarget target() {
+    private ResourceTarget policyTarget() {
         return localRegistry.target("admissionregistration.k8s.io/v1/validatingadmissionpolicies", "", "p");
     }
 
@@ -222,12 +226,12 @@ class TypeCheckingControllerTest {
     }
 
     private void createPolicy(String rules, String validations, String more) {
-        localRegistry.create(target().withName(""), """
+        localRegistry.create(policyTarget().withName(""), """
                 {'apiVersion':'admissionregistration.k8s.io/v1','kind':'ValidatingAdmissionPolicy','metadata':{'name':'p'},
                  'spec':{'matchConstraints':{'resourceRules':[%s]},'validations':[%s]%s}}""".formatted(rules, validations, more));
     }
 
-    private static String rule(String group, String version, String... resources) {
+    private static String resourceRuleJson(String group, String version, String... resources) {
         return "{'apiGroups':['%s'],'apiVersions':['%s'],'operations':['CREATE'],'resources':['%s']}"
                 .formatted(group, version, String.join("','", resources));
     }

@@ -3,7 +3,7 @@ package io.davit.registry.rbac;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.Caller;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.write.FieldValidation;
@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 class OwnerReferencesPermissionEnforcementTest {
 
     private static final Caller JANE = Caller.of("jane", "system:authenticated");
-    private static final String OWNED_OBJECT =
+    private static final String OWNED_OBJECT_TEMPLATE =
             "{'metadata':{'name':'%s','ownerReferences':[{'apiVersion':'v1','kind':'Secret','name':'owner','uid':'u'%s}]}}";
 
-    private final LocalRegistry localRegistry = new LocalRegistry();
+    private final TestRegistry localRegistry = new TestRegistry();
 
     @BeforeEach
-    void enable() {
-        allow("creating", "{'apiGroups':[''],'resources':['configmaps'],'verbs':['create','patch']}");
+    void enablePlugin() {
+        grantRule("creating", "{'apiGroups':[''],'resources':['configmaps'],'verbs':['create','patch']}");
         localRegistry.registry().enableAdmission("OwnerReferencesPermissionEnforcement");
     }
 
@@ -34,26 +34,30 @@ class OwnerReferencesPermissionEnforcementTest {
 
     @Test
     void blockOwnerDeletionRequiresFinalizersPermission() {
-        assertThat(create("free", "")).isNotNull();
-        assertThatThrownBy(() -> create("blocking", ",'blockOwnerDeletion':true"))
+        assertThat(createOwnedConfigMap("free", "")).isNotNull();
+        assertThatThrownBy(() -> createOwnedConfigMap("blocking", ",'blockOwnerDeletion':true"))
                 .hasMessageContaining(
                         "cannot set blockOwnerDeletion if an ownerReference refers to a resource you can't"
                                 + " set finalizers on");
 
-        allow("finalizing", "{'apiGroups':[''],'resources':['secrets/finalizers'],'verbs':['update']}");
-        assertThat(create("blocking", ",'blockOwnerDeletion':true")).isNotNull();
+        grantRule("finalizing", "{'apiGroups':[''],'resources':['secrets/finalizers'],'verbs':['update']}");
+        assertThat(createOwnedConfigMap("blocking", ",'blockOwnerDeletion':true"))
+                .isNotNull();
     }
 
     @Test
     void settingAnOwnerRequiresDeletePermission() {
-        localRegistry.create(configMap("plain"), "{'metadata':{'name':'plain'}}");
+        localRegistry.create(configMapTarget("plain"), "{'metadata':{'name':'plain'}}");
         assertThatThrownBy(() -> localRegistry.patch(
-                        configMap("plain"), OWNED_OBJECT.formatted("plain", ""), Precondition.NONE, optionsFor(JANE)))
+                        configMapTarget("plain"),
+                        OWNED_OBJECT_TEMPLATE.formatted("plain", ""),
+                        Precondition.NONE,
+                        optionsFor(JANE)))
                 .hasMessageContaining("cannot set an ownerRef on a resource you can't delete");
     }
 
     /** Gives Jane a rule everywhere. */
-    private void allow(String name, String rule) {
+    private void grantRule(String name, String rule) {
         String rbac = "rbac.authorization.k8s.io/v1/";
         localRegistry.create(
                 localRegistry.target(rbac + "clusterroles", "", name),
@@ -63,11 +67,12 @@ class OwnerReferencesPermissionEnforcementTest {
                  'roleRef':{'kind':'ClusterRole','name':'%s'}}""".formatted(name, name));
     }
 
-    private Object create(String name, String more) {
-        return localRegistry.create(configMap(name), OWNED_OBJECT.formatted(name, more), optionsFor(JANE));
+    private Object createOwnedConfigMap(String name, String more) {
+        return localRegistry.create(
+                configMapTarget(name), OWNED_OBJECT_TEMPLATE.formatted(name, more), optionsFor(JANE));
     }
 
-    private ResourceTarget configMap(String name) {
+    private ResourceTarget configMapTarget(String name) {
         return localRegistry.target("v1/configmaps", "default", name);
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.rbac.Action;
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.Caller;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.write.FieldValidation;
@@ -17,7 +17,7 @@ class StoredRbacAuthorizerTest {
 
     private static final Caller JANE = Caller.of("jane", "system:authenticated");
 
-    private final LocalRegistry localRegistry = new LocalRegistry();
+    private final TestRegistry localRegistry = new TestRegistry();
 
     @AfterEach
     void close() {
@@ -25,7 +25,7 @@ class StoredRbacAuthorizerTest {
     }
 
     @Test
-    void permissionsApplyOnlyWhileBound() {
+    void grantsPermissionsOnlyWhileRoleBindingExists() {
         assertThat(isAllowed(JANE, "get", "", "pods", "default")).isFalse();
         create("roles", "default", "reader", "'rules':[{'apiGroups':[''],'resources':['pods'],'verbs':['get']}]");
         create(
@@ -36,9 +36,9 @@ class StoredRbacAuthorizerTest {
         assertThat(isAllowed(JANE, "get", "", "pods", "default")).isTrue();
         assertThat(isAllowed(JANE, "get", "", "pods", "kube-system")).isFalse();
 
-        localRegistry.patch(rbac("roles", "default", "reader"), "{'rules':[]}");
+        localRegistry.patch(resourceTarget("roles", "default", "reader"), "{'rules':[]}");
         assertThat(isAllowed(JANE, "get", "", "pods", "default")).isFalse();
-        localRegistry.delete(rbac("rolebindings", "default", "jane"));
+        localRegistry.delete(resourceTarget("rolebindings", "default", "jane"));
         assertThat(isAllowed(JANE, "get", "", "pods", "default")).isFalse();
     }
 
@@ -82,8 +82,9 @@ class StoredRbacAuthorizerTest {
                         + " \"leases\" in API group \"coordination.k8s.io\" in the namespace \"default\"");
     }
 
-    private boolean isAllowed(Caller caller, String verb, String group, String description, String namespace) {
-        String[] resource = description.split("/", 2);
+    private boolean isAllowed(
+            Caller caller, String verb, String group, String resourceAndSubresource, String namespace) {
+        String[] resource = resourceAndSubresource.split("/", 2);
         return localRegistry
                 .registry()
                 .authorizer()
@@ -99,14 +100,14 @@ class StoredRbacAuthorizerTest {
     }
 
     private void create(String resource, String namespace, String name, String fields, Caller caller) {
-        ResourceTarget target = rbac(resource, namespace, name);
+        ResourceTarget target = resourceTarget(resource, namespace, name);
         String json = "{'apiVersion':'" + target.servedVersion().definition().groupVersion() + "','kind':'"
                 + target.servedVersion().definition().kind().kind() + "','metadata':{'name':'" + name + "'}," + fields
                 + "}";
         localRegistry.create(target, json, new WriteOptions(false, FieldValidation.WARN, "", caller, warning -> {}));
     }
 
-    private ResourceTarget rbac(String resource, String namespace, String name) {
+    private ResourceTarget resourceTarget(String resource, String namespace, String name) {
         String group = resource.equals("leases") ? "coordination.k8s.io" : "rbac.authorization.k8s.io";
         return localRegistry.target(group + "/v1/" + resource, namespace, name);
     }

@@ -19,7 +19,7 @@ class RetryLoopTest {
 
     @Test
     void runsWheneverTriggered() throws InterruptedException {
-        try (RetryLoop loop = loop(() -> false)) {
+        try (RetryLoop loop = createLoop(() -> false)) {
             loop.trigger();
             awaitNextRun();
             assertThat(runTimes.poll(200, TimeUnit.MILLISECONDS)).isNull();
@@ -30,7 +30,7 @@ class RetryLoopTest {
 
     @Test
     void backsOffBetweenRetries() throws InterruptedException {
-        try (RetryLoop loop = loop(() -> true)) {
+        try (RetryLoop loop = createLoop(() -> true)) {
             loop.trigger();
             List<Long> waits = new ArrayList<>();
             long last = awaitNextRun();
@@ -48,7 +48,7 @@ class RetryLoopTest {
     }
 
     @Test
-    void aTriggerSkipsTheBackoff() throws InterruptedException {
+    void runsImmediatelyWhenTriggeredDuringBackoff() throws InterruptedException {
         try (RetryLoop loop = new RetryLoop(
                 "test",
                 () -> {
@@ -65,9 +65,9 @@ class RetryLoopTest {
     }
 
     @Test
-    void survivesAnError() throws InterruptedException {
+    void retriesAfterTaskThrowsError() throws InterruptedException {
         AtomicBoolean failed = new AtomicBoolean();
-        try (RetryLoop loop = loop(() -> {
+        try (RetryLoop loop = createLoop(() -> {
             if (failed.compareAndSet(false, true)) {
                 throw new StackOverflowError("of the test");
             }
@@ -84,7 +84,7 @@ class RetryLoopTest {
         boolean attempt();
     }
 
-    private RetryLoop loop(Step step) {
+    private RetryLoop createLoop(Step step) {
         return new RetryLoop(
                 "test",
                 () -> {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.model.error.ApiException;
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import org.junit.jupiter.api.AfterAll;
@@ -20,15 +20,15 @@ class InvalidRequestsTest {
 
     private static final String POD_SPEC = "{'containers':[{'name':'c','image':'i'}]}";
 
-    private final LocalRegistry localRegistry = new LocalRegistry();
-    private final ResourceTarget pod = localRegistry.target("v1/pods", "default", "a");
-    private final ResourceTarget controller = localRegistry.target("v1/replicationcontrollers", "default", "a");
+    private final TestRegistry localRegistry = new TestRegistry();
+    private final ResourceTarget podTarget = localRegistry.target("v1/pods", "default", "a");
+    private final ResourceTarget controllerTarget = localRegistry.target("v1/replicationcontrollers", "default", "a");
 
     @BeforeAll
     void createPodAndController() {
-        localRegistry.create(pod.withName(""), "{'metadata':{'name':'a'},'spec':%s}".formatted(POD_SPEC));
+        localRegistry.create(podTarget.withName(""), "{'metadata':{'name':'a'},'spec':%s}".formatted(POD_SPEC));
         localRegistry.create(
-                controller.withName(""),
+                controllerTarget.withName(""),
                 "{'metadata':{'name':'a'},'spec':{'template':{'metadata':{'labels':{'a':'b'}},'spec':%s}}}"
                         .formatted(POD_SPEC));
     }
@@ -48,19 +48,24 @@ class InvalidRequestsTest {
             scale    | 'name':'a','namespace':'b'    | 'spec':{'replicas':2}                         | 400 | does not match the namespace
             scale    | 'name':'a','labels':{'!':'a'} | 'spec':{'replicas':2}                         | 422 | metadata.labels: Invalid value
             """)
-    void rejectsInvalidRequests(String subresource, String metadata, String fields, int code, String message) {
-        ResourceTarget owner = subresource.equals("scale") ? controller : pod;
+    void rejectsInvalidBindingEvictionAndScaleBodies(
+            String subresource, String metadata, String fields, int code, String message) {
+        ResourceTarget owner = subresource.equals("scale") ? controllerTarget : podTarget;
         ResourceTarget target = new ResourceTarget(owner.servedVersion(), "default", "a", subresource);
-        Body body = Body.of(LocalRegistry.parse("{'metadata':{%s},%s}".formatted(metadata, fields)));
+        Body body = Body.of(TestRegistry.parse("{'metadata':{%s},%s}".formatted(metadata, fields)));
         var before = localRegistry.get(owner);
 
         assertThatThrownBy(() -> {
                     switch (subresource) {
                         case "binding" ->
-                            localRegistry.registry().binding().bind(target, pod, body, localRegistry.options(""));
+                            localRegistry
+                                    .registry()
+                                    .binding()
+                                    .bind(target, podTarget, body, localRegistry.writeOptions(""));
                         case "eviction" ->
-                            localRegistry.registry().eviction().evict(target, body, localRegistry.options(""));
-                        default -> localRegistry.registry().scales().replace(target, body, localRegistry.options(""));
+                            localRegistry.registry().eviction().evict(target, body, localRegistry.writeOptions(""));
+                        default ->
+                            localRegistry.registry().scales().replace(target, body, localRegistry.writeOptions(""));
                     }
                 })
                 .hasMessageContaining(message)
@@ -86,7 +91,7 @@ class InvalidRequestsTest {
     void rejectsAnEmptyPreemptionPolicy() {
         assertThatThrownBy(
                         () -> localRegistry.create(
-                                pod.withName(""),
+                                podTarget.withName(""),
                                 "{'metadata':{'name':'b'},'spec':{'preemptionPolicy':'','containers':[{'name':'c','image':'i'}]}}"))
                 .hasMessageContaining("PreemptionPolicy () must not be provided");
     }

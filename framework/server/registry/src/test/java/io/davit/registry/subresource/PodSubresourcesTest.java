@@ -3,7 +3,7 @@ package io.davit.registry.subresource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.model.meta.Meta;
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import java.util.Map;
@@ -16,23 +16,27 @@ import tools.jackson.databind.node.ObjectNode;
 /** What binding and eviction leave behind on a pod. */
 class PodSubresourcesTest {
 
-    private final LocalRegistry localRegistry = new LocalRegistry();
+    private final TestRegistry localRegistry = new TestRegistry();
 
     @BeforeEach
-    void bind() {
+    void createAndBindPod() {
         localRegistry.create(localRegistry.target("v1/nodes", "", ""), """
                 {'apiVersion':'v1','kind':'Node','metadata':{'name':'n',
                  'labels':{'topology.kubernetes.io/zone':'z1','kubernetes.io/os':'linux'}}}""");
-        localRegistry.create(pod(""), """
+        localRegistry.create(podTarget(""), """
                 {'apiVersion':'v1','kind':'Pod','metadata':{'name':'p','labels':{'a':'old','own':'label'}},
                  'spec':{'containers':[{'name':'c','image':'i'}]}}""");
-        ResourceTarget binding = new ResourceTarget(pod("p").servedVersion(), "default", "p", "binding");
+        ResourceTarget binding = new ResourceTarget(podTarget("p").servedVersion(), "default", "p", "binding");
         localRegistry
                 .registry()
                 .binding()
-                .bind(binding, pod("p"), Body.of(LocalRegistry.parse("""
+                .bind(
+                        binding,
+                        podTarget("p"),
+                        Body.of(TestRegistry.parse("""
                 {'apiVersion':'v1','kind':'Binding','metadata':{'name':'p','labels':{'a':'new'},'annotations':{'b':'c'}},
-                 'target':{'kind':'Node','name':'n'}}""")), localRegistry.options("scheduler"));
+                 'target':{'kind':'Node','name':'n'}}""")),
+                        localRegistry.writeOptions("scheduler"));
     }
 
     @AfterEach
@@ -41,7 +45,7 @@ class PodSubresourcesTest {
     }
 
     @Test
-    void aBindingCopiesLabelsAnnotationsAndNodeTopology() {
+    void bindingCopiesLabelsAnnotationsAndNodeTopologyToPod() {
         Meta meta = Meta.of(livePod());
         assertThat(meta.labels()).isEqualTo(Map.of("a", "new", "own", "label", "topology.kubernetes.io/zone", "z1"));
         assertThat(meta.annotations()).isEqualTo(Map.of("b", "c"));
@@ -49,12 +53,12 @@ class PodSubresourcesTest {
 
     @Test
     void evictionSetsDisruptionTargetWithoutABudget() {
-        ResourceTarget eviction = new ResourceTarget(pod("p").servedVersion(), "default", "p", "eviction");
+        ResourceTarget eviction = new ResourceTarget(podTarget("p").servedVersion(), "default", "p", "eviction");
         localRegistry
                 .registry()
                 .eviction()
-                .evict(eviction, Body.of(LocalRegistry.parse("""
-                {'apiVersion':'policy/v1','kind':'Eviction','metadata':{'name':'p'}}""")), localRegistry.options(""));
+                .evict(eviction, Body.of(TestRegistry.parse("""
+                {'apiVersion':'policy/v1','kind':'Eviction','metadata':{'name':'p'}}""")), localRegistry.writeOptions(""));
         assertThat(Meta.of(livePod()).isTerminating()).isTrue();
         assertThat(livePod().path("status").path("conditions")).anySatisfy(condition -> {
             assertThat(condition.path("type").asString()).isEqualTo("DisruptionTarget");
@@ -63,10 +67,10 @@ class PodSubresourcesTest {
     }
 
     private ObjectNode livePod() {
-        return Objects.requireNonNull(localRegistry.get(pod("p")));
+        return Objects.requireNonNull(localRegistry.get(podTarget("p")));
     }
 
-    private ResourceTarget pod(String name) {
+    private ResourceTarget podTarget(String name) {
         return localRegistry.target("v1/pods", "default", name);
     }
 }

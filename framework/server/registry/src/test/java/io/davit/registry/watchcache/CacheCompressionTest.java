@@ -12,47 +12,48 @@ import org.junit.jupiter.api.Test;
 class CacheCompressionTest {
 
     private static final int TEXT_LENGTH = 2_000;
-    private static final int OBJECT_COUNT = (int) (CacheCompression.THRESHOLD / TEXT_LENGTH) + 1_000;
+    private static final int OBJECT_COUNT = (int) (CacheCompression.THRESHOLD_BYTES / TEXT_LENGTH) + 1_000;
 
     private final CacheCompression compression = new CacheCompression();
 
     @Test
-    void largeCachesCompressAndAllThreadsReadTheSameBytes() {
-        List<CachedObject> retained = fill();
+    void compressesAboveThresholdAndDecompressesConcurrently() {
+        List<CachedObject> retained = fillPastThreshold();
 
         assertThat(isCompressed(retained.getFirst())).isFalse();
         assertThat(isCompressed(retained.getLast())).isTrue();
         assertThat(IntStream.range(0, OBJECT_COUNT).parallel().boxed())
-                .allSatisfy(i ->
-                        assertThat(retained.get(i).json()).isEqualTo(object(i).json()));
+                .allSatisfy(i -> assertThat(retained.get(i).json())
+                        .isEqualTo(createObject(i).json()));
         assertThat(retained.getLast().size()).isEqualTo(retained.getLast().json().length);
         assertThat(retained.getLast().labels()).containsEntry("n", Integer.toString(OBJECT_COUNT - 1));
     }
 
     @Test
     void stopsCompressingWhenTheCacheShrinks() {
-        List<CachedObject> retained = fill();
+        List<CachedObject> retained = fillPastThreshold();
 
         retained.subList(0, OBJECT_COUNT - 1).forEach(compression::untrack);
 
-        assertThat(isCompressed(compression.trackAndCompress(object(0)))).isFalse();
-        assertThat(retained.getLast().json()).isEqualTo(object(OBJECT_COUNT - 1).json());
+        assertThat(isCompressed(compression.trackAndCompress(createObject(0)))).isFalse();
+        assertThat(retained.getLast().json())
+                .isEqualTo(createObject(OBJECT_COUNT - 1).json());
     }
 
     @Test
-    void trainsOnAFewHugeObjects() {
-        CachedObject last = object(0);
+    void trainsDictionaryOnFewLargeObjects() {
+        CachedObject last = createObject(0);
         for (int i = 0; i < 60; i++) {
-            last = compression.trackAndCompress(object(i, 1_000_000));
+            last = compression.trackAndCompress(createObject(i, 1_000_000));
         }
 
         assertThat(isCompressed(last)).isTrue();
-        assertThat(last.json()).isEqualTo(object(59, 1_000_000).json());
+        assertThat(last.json()).isEqualTo(createObject(59, 1_000_000).json());
     }
 
-    private List<CachedObject> fill() {
+    private List<CachedObject> fillPastThreshold() {
         List<CachedObject> retained = new ArrayList<>();
-        IntStream.range(0, OBJECT_COUNT).forEach(i -> retained.add(compression.trackAndCompress(object(i))));
+        IntStream.range(0, OBJECT_COUNT).forEach(i -> retained.add(compression.trackAndCompress(createObject(i))));
         return retained;
     }
 
@@ -63,11 +64,11 @@ class CacheCompressionTest {
         return first != object.json();
     }
 
-    private static CachedObject object(int number) {
-        return object(number, TEXT_LENGTH);
+    private static CachedObject createObject(int number) {
+        return createObject(number, TEXT_LENGTH);
     }
 
-    private static CachedObject object(int number, int length) {
+    private static CachedObject createObject(int number, int length) {
         String json = """
                 {"apiVersion":"v1","kind":"Note","metadata":{"labels":{"n":"%d"}},"text":"%s"}""".formatted(number, "%09d ".formatted(number).repeat(length / 10));
         return CachedObject.of(new Entry("/" + number, json.getBytes(StandardCharsets.UTF_8), 1, number + 1));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class CacheWatcherTest {
 
-    private static final byte[] OBJECT =
+    private static final byte[] OBJECT_JSON =
             "{\"apiVersion\":\"v1\",\"kind\":\"Thing\",\"metadata\":{\"name\":\"a\"}}".getBytes(StandardCharsets.UTF_8);
 
     @Test
@@ -26,7 +26,7 @@ class CacheWatcherTest {
         try (MemoryStore store = MemoryStore.create();
                 WatchCache cache = WatchCache.open(store, "/registry/things/")) {
             CacheWatcher watcher = cache.watch(cache.revision(), () -> {});
-            store.compareAndSet("/registry/things/a", 0, OBJECT);
+            store.compareAndSet("/registry/things/a", 0, OBJECT_JSON);
             assertThat(cache.get("/registry/things/a")).isNotNull();
 
             cache.close();
@@ -44,10 +44,10 @@ class CacheWatcherTest {
         try (MemoryStore store = MemoryStore.create();
                 WatchCache cache = WatchCache.open(store, "/registry/things/")) {
             CacheWatcher watcher = cache.watch(cache.revision(), () -> {});
-            store.compareAndSet("/registry/things/a", 0, OBJECT);
+            store.compareAndSet("/registry/things/a", 0, OBJECT_JSON);
             assertThat(watcher.isBacklogWithin(500)).isTrue();
 
-            store.compareAndSet("/registry/things/b", 0, OBJECT);
+            store.compareAndSet("/registry/things/b", 0, OBJECT_JSON);
             assertThat(watcher.isBacklogWithin(500)).isFalse();
 
             assertThat(watcher.next()).isNotNull();
@@ -56,12 +56,12 @@ class CacheWatcherTest {
     }
 
     @Test
-    void anEventCachesUpToThreeEncodings() {
+    void cachesUpToThreeEncodingsPerEvent() {
         CacheEvent event = new CacheEvent(1, "/registry/things/a", null, null, 0, 1);
         List<String> created = new ArrayList<>();
 
         for (String kind : List.of("a", "b", "a", "c", "d", "b", "c", "d")) {
-            byte[] frame = event.frame(kind, () -> {
+            byte[] frame = event.getOrEncodeFrame(kind, () -> {
                 created.add(kind);
                 return kind.getBytes(StandardCharsets.UTF_8);
             });
@@ -72,12 +72,12 @@ class CacheWatcherTest {
     }
 
     @Test
-    void restartingWatchesTerminatesThemAndExpiresOlderRevisions() {
+    void restartTerminatesWatchesAndExpiresOlderRevisions() {
         try (MemoryStore store = MemoryStore.create();
                 WatchCache cache = WatchCache.open(store, "/registry/things/")) {
             long before = cache.revision();
             CacheWatcher watcher = cache.watch(before, () -> {});
-            store.compareAndSet("/registry/definitions/things", 0, OBJECT);
+            store.compareAndSet("/registry/definitions/things", 0, OBJECT_JSON);
 
             cache.restartWatches(store.revision());
 
@@ -89,14 +89,15 @@ class CacheWatcherTest {
     }
 
     @Test
-    void terminatesASlowWatcherWhichResumesWithoutAGap() {
+    void terminatesSlowWatcherAndResumesWithoutGap() {
         try (MemoryStore store = MemoryStore.create();
                 WatchCache cache = WatchCache.open(store, "/registry/things/")) {
             long start = cache.revision();
             CacheWatcher slow = cache.watch(start, () -> {});
             long written = 0;
             for (int i = 0; i < 20_002; i++) {
-                if (!(store.compareAndSet("/registry/things/a", written, OBJECT) instanceof Outcome.Committed done)) {
+                if (!(store.compareAndSet("/registry/things/a", written, OBJECT_JSON)
+                        instanceof Outcome.Committed done)) {
                     throw new AssertionError("nobody else writes");
                 }
                 written = done.revision();

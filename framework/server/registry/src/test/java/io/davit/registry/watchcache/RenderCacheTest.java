@@ -14,20 +14,20 @@ class RenderCacheTest {
     @Test
     void cachesPerView() {
         RenderCache renderCache = new RenderCache(10_000);
-        CachedObject object = object("a");
+        CachedObject object = createObject("a");
         renderCache.put(object, VIEW, new byte[10]);
         renderCache.put(object, OTHER_VIEW, new byte[20]);
         assertThat(renderCache.get(object, VIEW)).hasSize(10);
         assertThat(renderCache.get(object, OTHER_VIEW)).hasSize(20);
-        assertThat(renderCache.get(object("a"), VIEW)).as("another state").isNull();
+        assertThat(renderCache.get(createObject("a"), VIEW)).as("another state").isNull();
     }
 
     @Test
     void evictsTheLeastRecentlyUsed() {
         RenderCache renderCache = new RenderCache(3_000);
-        CachedObject first = object("first");
-        CachedObject second = object("second");
-        CachedObject third = object("third");
+        CachedObject first = createObject("first");
+        CachedObject second = createObject("second");
+        CachedObject third = createObject("third");
         renderCache.put(first, VIEW, new byte[1_000]);
         renderCache.put(second, VIEW, new byte[1_000]);
         assertThat(renderCache.get(first, VIEW)).isNotNull();
@@ -40,12 +40,12 @@ class RenderCacheTest {
     @Test
     void neverExceedsItsCapacity() {
         RenderCache renderCache = new RenderCache(3_000);
-        CachedObject object = object("large");
+        CachedObject object = createObject("large");
         renderCache.put(object, VIEW, new byte[5_000]);
         assertThat(renderCache.get(object, VIEW)).isNull();
     }
 
-    private static CachedObject object(String name) {
+    private static CachedObject createObject(String name) {
         byte[] json = ("{\"apiVersion\":\"v1\",\"kind\":\"Thing\",\"metadata\":{\"name\":\"" + name + "\"}}")
                 .getBytes(StandardCharsets.UTF_8);
         return CachedObject.of(new Entry("/registry/things/" + name, json, 1, 1));

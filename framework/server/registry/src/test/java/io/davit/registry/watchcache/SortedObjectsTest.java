@@ -24,7 +24,7 @@ class SortedObjectsTest {
             String key = "/registry/x/" + random.nextInt(3_000);
             boolean grows = i / 5_000 % 2 == 0;
             if (random.nextInt(10) < (grows ? 8 : 2)) {
-                CachedObject object = object(key, i + 1);
+                CachedObject object = createObject(key, i + 1);
                 objects = objects.with(object);
                 model.put(key, object);
             } else {
@@ -32,10 +32,10 @@ class SortedObjectsTest {
                 model.remove(key);
             }
             if (i % 500 == 0) {
-                assertSame(objects, model, random);
+                assertMatchesModel(objects, model, random);
             }
         }
-        assertSame(objects, model, random);
+        assertMatchesModel(objects, model, random);
         for (String key : List.copyOf(model.keySet())) {
             objects = objects.without(key);
         }
@@ -46,11 +46,11 @@ class SortedObjectsTest {
     void earlierVersionsAreImmutable() {
         SortedObjects before = SortedObjects.EMPTY;
         for (int i = 0; i < 200; i++) {
-            before = before.with(object("/k/" + i, i + 1));
+            before = before.with(createObject("/k/" + i, i + 1));
         }
-        List<CachedObject> seen = all(before);
-        before.with(object("/k/new", 900)).without("/k/7").with(object("/k/8", 901));
-        assertThat(all(before)).isEqualTo(seen).hasSize(200);
+        List<CachedObject> snapshot = toList(before);
+        before.with(createObject("/k/new", 900)).without("/k/7").with(createObject("/k/8", 901));
+        assertThat(toList(before)).isEqualTo(snapshot).hasSize(200);
     }
 
     @ParameterizedTest
@@ -58,15 +58,15 @@ class SortedObjectsTest {
     void bulkLoadsFromAList(int size) {
         TreeMap<String, CachedObject> model = new TreeMap<>();
         for (int i = 0; i < size; i++) {
-            CachedObject object = object("/k/" + i, i + 1);
+            CachedObject object = createObject("/k/" + i, i + 1);
             model.put(object.key(), object);
         }
-        assertSame(SortedObjects.of(List.copyOf(model.values())), model, new Random(1));
+        assertMatchesModel(SortedObjects.of(List.copyOf(model.values())), model, new Random(1));
     }
 
-    private static void assertSame(SortedObjects objects, TreeMap<String, CachedObject> model, Random random) {
+    private static void assertMatchesModel(SortedObjects objects, TreeMap<String, CachedObject> model, Random random) {
         assertThat(objects.size()).isEqualTo(model.size());
-        assertThat(all(objects)).isEqualTo(List.copyOf(model.values()));
+        assertThat(toList(objects)).isEqualTo(List.copyOf(model.values()));
         for (int i = 0; i < 20; i++) {
             String key = "/registry/x/" + random.nextInt(3_000);
             assertThat(objects.get(key)).isSameAs(model.get(key));
@@ -77,13 +77,13 @@ class SortedObjectsTest {
         }
     }
 
-    private static List<CachedObject> all(SortedObjects objects) {
+    private static List<CachedObject> toList(SortedObjects objects) {
         List<CachedObject> all = new ArrayList<>();
         objects.visitFrom("", all::add);
         return all;
     }
 
-    private static CachedObject object(String key, long revision) {
+    private static CachedObject createObject(String key, long revision) {
         byte[] json = "{\"metadata\":{}}".getBytes(StandardCharsets.UTF_8);
         return CachedObject.of(new Entry(key, json, revision, revision));
     }

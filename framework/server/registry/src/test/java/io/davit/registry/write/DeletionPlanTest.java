@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.kinds.DeletionRules;
 import io.davit.model.meta.Meta;
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.write.DeleteRequest.Propagation;
 import java.time.Instant;
 import java.util.List;
@@ -20,19 +20,19 @@ class DeletionPlanTest {
     /** Waits as long as it is asked to, else 30 seconds. */
     private static final DeletionRules GRACEFUL_RULES = new DeletionRules() {
         @Override
-        public Long gracePeriod(ObjectNode object, @Nullable Long asked) {
-            return asked == null ? 30 : asked;
+        public Long gracePeriodSeconds(ObjectNode object, @Nullable Long requested) {
+            return requested == null ? 30 : requested;
         }
     };
 
     @Test
     void deletesImmediatelyWithoutFinalizers() {
-        assertThat(plan(object(), DEFAULT_RULES, null, null)).isInstanceOf(DeletionPlan.Remove.class);
+        assertThat(plan(objectWithFinalizers(), DEFAULT_RULES, null, null)).isInstanceOf(DeletionPlan.Remove.class);
     }
 
     @Test
     void setsTheDeletionTimestampWithFinalizers() {
-        Meta marked = markedMetadata(plan(object("example.com/f"), DEFAULT_RULES, null, null));
+        Meta marked = markedMetadata(plan(objectWithFinalizers("example.com/f"), DEFAULT_RULES, null, null));
 
         assertThat(marked.deletionTimestamp()).isEqualTo("2026-01-02T03:04:05Z");
         assertThat(marked.deletionGracePeriodSeconds()).isZero();
@@ -42,7 +42,7 @@ class DeletionPlanTest {
 
     @Test
     void doesNotModifyItsInput() {
-        ObjectNode object = object("example.com/f");
+        ObjectNode object = objectWithFinalizers("example.com/f");
         ObjectNode copy = object.deepCopy();
         plan(object, GRACEFUL_RULES, null, Propagation.FOREGROUND);
 
@@ -50,33 +50,34 @@ class DeletionPlanTest {
     }
 
     @Test
-    void aSecondDeletionChangesNothing() {
-        DeletionPlan first = plan(object("example.com/f"), DEFAULT_RULES, null, null);
+    void ignoresRepeatedDeletionOfTerminatingObject() {
+        DeletionPlan first = plan(objectWithFinalizers("example.com/f"), DEFAULT_RULES, null, null);
 
-        assertThat(plan(tree(first), DEFAULT_RULES, null, null)).isInstanceOf(DeletionPlan.Leave.class);
+        assertThat(plan(markedObject(first), DEFAULT_RULES, null, null)).isInstanceOf(DeletionPlan.NoOp.class);
     }
 
     @Test
     void foregroundDeletionWaitsForDependents() {
-        assertThat(markedMetadata(plan(object(), DEFAULT_RULES, null, Propagation.FOREGROUND))
+        assertThat(markedMetadata(plan(objectWithFinalizers(), DEFAULT_RULES, null, Propagation.FOREGROUND))
                         .finalizers())
                 .containsExactly("foregroundDeletion");
-        assertThat(markedMetadata(plan(object("example.com/f"), DEFAULT_RULES, null, Propagation.ORPHAN))
+        assertThat(markedMetadata(plan(objectWithFinalizers("example.com/f"), DEFAULT_RULES, null, Propagation.ORPHAN))
                         .finalizers())
                 .containsExactly("example.com/f", "orphan");
     }
 
     @Test
     void backgroundDeletionDoesNotWait() {
-        assertThat(plan(object("orphan"), DEFAULT_RULES, null, Propagation.BACKGROUND))
+        assertThat(plan(objectWithFinalizers("orphan"), DEFAULT_RULES, null, Propagation.BACKGROUND))
                 .isInstanceOf(DeletionPlan.Remove.class);
-        assertThat(plan(object("foregroundDeletion"), DEFAULT_RULES, null, Propagation.BACKGROUND))
+        assertThat(plan(objectWithFinalizers("foregroundDeletion"), DEFAULT_RULES, null, Propagation.BACKGROUND))
                 .isInstanceOf(DeletionPlan.Remove.class);
     }
 
     @Test
-    void aLaterPropagationPolicyReplacesTheFirst() {
-        ObjectNode first = tree(plan(object("example.com/f"), DEFAULT_RULES, null, Propagation.FOREGROUND));
+    void replacesGcFinalizerWhenPropagationPolicyChanges() {
+        ObjectNode first =
+                markedObject(plan(objectWithFinalizers("example.com/f"), DEFAULT_RULES, null, Propagation.FOREGROUND));
 
         assertThat(markedMetadata(plan(first, DEFAULT_RULES, null, Propagation.ORPHAN))
                         .finalizers())
@@ -85,10 +86,10 @@ class DeletionPlanTest {
 
     @Test
     void keepsExistingFinalizersWithoutAPolicy() {
-        assertThat(markedMetadata(plan(object("orphan"), DEFAULT_RULES, null, null))
+        assertThat(markedMetadata(plan(objectWithFinalizers("orphan"), DEFAULT_RULES, null, null))
                         .finalizers())
                 .containsExactly("orphan");
-        assertThat(markedMetadata(plan(object("foregroundDeletion"), DEFAULT_RULES, null, null))
+        assertThat(markedMetadata(plan(objectWithFinalizers("foregroundDeletion"), DEFAULT_RULES, null, null))
                         .finalizers())
                 .containsExactly("foregroundDeletion");
     }
@@ -102,13 +103,15 @@ class DeletionPlanTest {
             }
         };
 
-        assertThat(markedMetadata(plan(object(), old, null, null)).finalizers()).containsExactly("orphan");
-        assertThat(plan(object(), old, null, Propagation.BACKGROUND)).isInstanceOf(DeletionPlan.Remove.class);
+        assertThat(markedMetadata(plan(objectWithFinalizers(), old, null, null)).finalizers())
+                .containsExactly("orphan");
+        assertThat(plan(objectWithFinalizers(), old, null, Propagation.BACKGROUND))
+                .isInstanceOf(DeletionPlan.Remove.class);
     }
 
     @Test
     void honorsTheGracePeriod() {
-        DeletionPlan plan = plan(object(), GRACEFUL_RULES, null, null);
+        DeletionPlan plan = plan(objectWithFinalizers(), GRACEFUL_RULES, null, null);
 
         assertThat(plan).isInstanceOf(DeletionPlan.Mark.class);
         assertThat(markedMetadata(plan).deletionTimestamp()).isEqualTo("2026-01-02T03:04:35Z");
@@ -116,25 +119,26 @@ class DeletionPlanTest {
     }
 
     @Test
-    void aZeroGracePeriodMarksAndDeletes() {
-        DeletionPlan plan = plan(object(), GRACEFUL_RULES, 0L, null);
+    void marksAndRemovesWithZeroGracePeriod() {
+        DeletionPlan plan = plan(objectWithFinalizers(), GRACEFUL_RULES, 0L, null);
 
         assertThat(plan).isInstanceOf(DeletionPlan.MarkAndRemove.class);
         assertThat(markedMetadata(plan).deletionTimestamp()).isEqualTo("2026-01-02T03:04:05Z");
     }
 
     @Test
-    void aFinalizerBlocksDespiteAZeroGracePeriod() {
-        assertThat(plan(object("example.com/f"), GRACEFUL_RULES, 0L, null)).isInstanceOf(DeletionPlan.Mark.class);
+    void waitsForFinalizerDespiteZeroGracePeriod() {
+        assertThat(plan(objectWithFinalizers("example.com/f"), GRACEFUL_RULES, 0L, null))
+                .isInstanceOf(DeletionPlan.Mark.class);
     }
 
     @Test
-    void theGracePeriodCanOnlyBeShortened() {
-        ObjectNode going = tree(plan(object(), GRACEFUL_RULES, null, null));
+    void allowsOnlyShorteningGracePeriod() {
+        ObjectNode terminating = markedObject(plan(objectWithFinalizers(), GRACEFUL_RULES, null, null));
 
-        assertThat(plan(going, GRACEFUL_RULES, 60L, null)).isInstanceOf(DeletionPlan.Leave.class);
-        assertThat(plan(going, GRACEFUL_RULES, null, null)).isInstanceOf(DeletionPlan.Leave.class);
-        Meta sooner = markedMetadata(plan(going, GRACEFUL_RULES, 10L, null));
+        assertThat(plan(terminating, GRACEFUL_RULES, 60L, null)).isInstanceOf(DeletionPlan.NoOp.class);
+        assertThat(plan(terminating, GRACEFUL_RULES, null, null)).isInstanceOf(DeletionPlan.NoOp.class);
+        Meta sooner = markedMetadata(plan(terminating, GRACEFUL_RULES, 10L, null));
         assertThat(sooner.deletionTimestamp()).isEqualTo("2026-01-02T03:04:15Z");
         assertThat(sooner.deletionGracePeriodSeconds()).isEqualTo(10);
     }
@@ -144,22 +148,22 @@ class DeletionPlanTest {
         return DeletionPlan.of(object, rules, new DeleteRequest(grace, propagation, Precondition.NONE), NOW);
     }
 
-    private static ObjectNode object(String... finalizers) {
-        ObjectNode object = LocalRegistry.parse("{'metadata':{'name':'m','generation':1}}");
+    private static ObjectNode objectWithFinalizers(String... finalizers) {
+        ObjectNode object = TestRegistry.parse("{'metadata':{'name':'m','generation':1}}");
         Meta.of(object).finalizers(List.of(finalizers));
         return object;
     }
 
-    private static ObjectNode tree(DeletionPlan plan) {
+    private static ObjectNode markedObject(DeletionPlan plan) {
         return switch (plan) {
             case DeletionPlan.Mark mark -> mark.marked();
             case DeletionPlan.MarkAndRemove both -> both.marked();
             case DeletionPlan.Remove remove -> throw new AssertionError("removed");
-            case DeletionPlan.Leave leave -> throw new AssertionError("left");
+            case DeletionPlan.NoOp leave -> throw new AssertionError("left");
         };
     }
 
     private static Meta markedMetadata(DeletionPlan plan) {
-        return Meta.of(tree(plan));
+        return Meta.of(markedObject(plan));
     }
 }

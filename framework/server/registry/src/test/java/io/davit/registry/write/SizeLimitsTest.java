@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.model.error.ApiException;
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.ResourceTarget;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -13,8 +13,8 @@ class SizeLimitsTest {
 
     private static final int MIB = 1024 * 1024;
 
-    private final LocalRegistry registry = new LocalRegistry();
-    private final ResourceTarget template = registry.target("v1/podtemplates", "default", "t");
+    private final TestRegistry registry = new TestRegistry();
+    private final ResourceTarget podTemplateTarget = registry.target("v1/podtemplates", "default", "t");
 
     @AfterEach
     void close() {
@@ -23,10 +23,10 @@ class SizeLimitsTest {
 
     @Test
     void warnsAboutObjectsOverTheEtcdSizeLimit() {
-        registry.create(template, object(14 * MIB / 10));
+        registry.create(podTemplateTarget, podTemplateJson(14 * MIB / 10));
         assertThat(registry.warnings()).isEmpty();
 
-        registry.replace(template, object(16 * MIB / 10));
+        registry.replace(podTemplateTarget, podTemplateJson(16 * MIB / 10));
         assertThat(registry.warnings())
                 .singleElement()
                 .asString()
@@ -36,18 +36,19 @@ class SizeLimitsTest {
     @Test
     void rejectsOversizedObjectsLikeEtcdIfConfigured() {
         registry.registry().writer().enforceEtcdSizeLimit();
-        String large = object(16 * MIB / 10);
+        String large = podTemplateJson(16 * MIB / 10);
 
-        assertThatThrownBy(() -> registry.create(template, large))
+        assertThatThrownBy(() -> registry.create(podTemplateTarget, large))
                 .isInstanceOfSatisfying(
                         ApiException.class,
                         rejection -> assertThat(rejection.code()).isEqualTo(500))
                 .hasMessage("etcdserver: request is too large");
-        registry.create(template, object(14 * MIB / 10));
-        assertThatThrownBy(() -> registry.replace(template, large)).hasMessage("etcdserver: request is too large");
+        registry.create(podTemplateTarget, podTemplateJson(14 * MIB / 10));
+        assertThatThrownBy(() -> registry.replace(podTemplateTarget, large))
+                .hasMessage("etcdserver: request is too large");
     }
 
-    private static String object(int size) {
+    private static String podTemplateJson(int size) {
         return "{'metadata':{'name':'t'},'template':{'spec':{'containers':[{'name':'c','image':'i','args':['"
                 + "x".repeat(size) + "']}]}}}";
     }

@@ -7,7 +7,7 @@ import io.davit.model.error.ApiException;
 import io.davit.model.error.Cause;
 import io.davit.model.error.Reason;
 import io.davit.model.meta.Meta;
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.ResourceTarget;
 import java.util.Objects;
 import org.assertj.core.api.AbstractThrowableAssert;
@@ -22,9 +22,9 @@ class WriterTest {
     private static final String CONFLICT_MESSAGE =
             "the object has been modified; please apply your changes to the latest version and try again";
 
-    private final LocalRegistry registry = new LocalRegistry();
-    private final ResourceTarget configMap = registry.target("v1/configmaps", "default", "m");
-    private final ResourceTarget deployment = registry.target("apps/v1/deployments", "default", "web");
+    private final TestRegistry registry = new TestRegistry();
+    private final ResourceTarget configMapTarget = registry.target("v1/configmaps", "default", "m");
+    private final ResourceTarget deploymentTarget = registry.target("apps/v1/deployments", "default", "web");
 
     @AfterEach
     void close() {
@@ -34,20 +34,21 @@ class WriterTest {
     @Test
     void createPopulatesSystemMetadata() {
         ObjectNode created = registry.create(
-                configMap, "{'metadata':{'name':'m','uid':'mine','creationTimestamp':'1999-01-01T00:00:00Z'}}");
+                configMapTarget, "{'metadata':{'name':'m','uid':'mine','creationTimestamp':'1999-01-01T00:00:00Z'}}");
 
         Meta meta = Meta.of(created);
         assertThat(meta.uid()).hasSize(36).isNotEqualTo("mine");
-        assertThat(meta.creationTimestamp()).isEqualTo(LocalRegistry.NOW.toString());
+        assertThat(meta.creationTimestamp()).isEqualTo(TestRegistry.NOW.toString());
         assertThat(meta.namespace()).isEqualTo("default");
-        assertThat(LocalRegistry.revision(created)).isEqualTo(registry.store().revision());
-        assertThat(registry.get(configMap)).isEqualTo(created);
+        assertThat(TestRegistry.resourceVersionOf(created))
+                .isEqualTo(registry.store().revision());
+        assertThat(registry.get(configMapTarget)).isEqualTo(created);
     }
 
     @Test
     void createRecordsTheFieldManager() {
-        ObjectNode created =
-                registry.create(configMap, "{'metadata':{'name':'m'},'data':{'a':'1'}}", registry.options("maker"));
+        ObjectNode created = registry.create(
+                configMapTarget, "{'metadata':{'name':'m'},'data':{'a':'1'}}", registry.writeOptions("maker"));
 
         assertThat(created.at("/metadata/managedFields/0/manager").asString()).isEqualTo("maker");
         assertThat(created.at("/metadata/managedFields/0/fieldsV1/f:data/f:a").isObject())
@@ -56,24 +57,24 @@ class WriterTest {
 
     @Test
     void rejectsAnExistingName() {
-        registry.create(configMap, "{'metadata':{'name':'m'}}");
+        registry.create(configMapTarget, "{'metadata':{'name':'m'}}");
 
-        assertRejected(() -> registry.create(configMap, "{'metadata':{'name':'m'}}"), Reason.ALREADY_EXISTS)
+        assertRejected(() -> registry.create(configMapTarget, "{'metadata':{'name':'m'}}"), Reason.ALREADY_EXISTS)
                 .hasMessage("configmaps \"m\" already exists");
     }
 
     @Test
     void reportsThatAnExistingObjectIsBeingDeleted() {
-        registry.create(configMap, "{'metadata':{'name':'m','finalizers':['example.com/f']}}");
-        registry.delete(configMap);
+        registry.create(configMapTarget, "{'metadata':{'name':'m','finalizers':['example.com/f']}}");
+        registry.delete(configMapTarget);
 
-        assertRejected(() -> registry.create(configMap, "{'metadata':{'name':'m'}}"), Reason.ALREADY_EXISTS)
+        assertRejected(() -> registry.create(configMapTarget, "{'metadata':{'name':'m'}}"), Reason.ALREADY_EXISTS)
                 .hasMessage("object is being deleted: configmaps \"m\" already exists");
     }
 
     @Test
     void generatesANameFromItsPrefix() {
-        ObjectNode created = registry.create(configMap.withName(""), "{'metadata':{'generateName':'box-'}}");
+        ObjectNode created = registry.create(configMapTarget.withName(""), "{'metadata':{'generateName':'box-'}}");
 
         assertThat(Meta.of(created).name()).startsWith("box-").hasSize("box-".length() + 5);
         assertThat(Meta.of(created).generateName()).isEqualTo("box-");
@@ -81,7 +82,7 @@ class WriterTest {
 
     @Test
     void retriesAGeneratedNameOnCollision() {
-        ResourceTarget any = configMap.withName("");
+        ResourceTarget any = configMapTarget.withName("");
         registry.store().collideOnNextCreates(2);
         ObjectNode created = registry.create(any, "{'metadata':{'generateName':'box-'}}");
 
@@ -96,7 +97,7 @@ class WriterTest {
     void suggestsARetryWhenGeneratedNamesKeepColliding() {
         registry.store().collideOnNextCreates(1000);
 
-        assertThatThrownBy(() -> registry.create(configMap.withName(""), "{'metadata':{'generateName':'box-'}}"))
+        assertThatThrownBy(() -> registry.create(configMapTarget.withName(""), "{'metadata':{'generateName':'box-'}}"))
                 .hasMessageEndingWith(
                         "already exists, the server was not able to generate a unique name for the object")
                 .isInstanceOfSatisfying(ApiException.class, rejection -> {
@@ -108,7 +109,7 @@ class WriterTest {
     @Test
     void createRejectsAResourceVersion() {
         assertRejected(
-                        () -> registry.create(configMap, "{'metadata':{'name':'m','resourceVersion':'5'}}"),
+                        () -> registry.create(configMapTarget, "{'metadata':{'name':'m','resourceVersion':'5'}}"),
                         Reason.BAD_REQUEST)
                 .hasMessage("resourceVersion should not be set on objects to be created");
     }
@@ -116,44 +117,45 @@ class WriterTest {
     @Test
     void validatesBeforeCheckingTheResourceVersion() {
         assertRejected(
-                () -> registry.create(configMap, "{'metadata':{'name':'M_','resourceVersion':'5'}}"), Reason.INVALID);
+                () -> registry.create(configMapTarget, "{'metadata':{'name':'M_','resourceVersion':'5'}}"),
+                Reason.INVALID);
     }
 
     @Test
-    void aDryRunCreateAcceptsAResourceVersion() {
-        ObjectNode shown = registry.create(
-                configMap,
+    void dryRunCreateAcceptsResourceVersion() {
+        ObjectNode dryRunResult = registry.create(
+                configMapTarget,
                 "{'metadata':{'name':'m','resourceVersion':'5'}}",
-                registry.options("").dryRun(true));
+                registry.writeOptions("").dryRun(true));
 
-        assertThat(Meta.of(shown).resourceVersion()).isEqualTo("5");
+        assertThat(Meta.of(dryRunResult).resourceVersion()).isEqualTo("5");
     }
 
     @Test
-    void droppedFieldsHaveNoManager() {
+    void omitsWipedSystemFieldsFromManagedFields() {
         ObjectNode created = registry.create(
-                configMap,
+                configMapTarget,
                 "{'metadata':{'name':'m','uid':'u','selfLink':'/m','creationTimestamp':'1999-01-01T00:00:00Z',"
                         + "'deletionTimestamp':'1999-01-01T00:00:00Z','deletionGracePeriodSeconds':0},'data':{'a':'1'}}",
-                registry.options("maker"));
+                registry.writeOptions("maker"));
 
         assertThat(created.at("/metadata/managedFields/0/fieldsV1"))
-                .isEqualTo(LocalRegistry.parse("{'f:data':{'.':{},'f:a':{}}}"));
+                .isEqualTo(TestRegistry.parse("{'f:data':{'.':{},'f:a':{}}}"));
         assertThat(Meta.of(created).isTerminating()).isFalse();
     }
 
     @Test
     void rejectsANamespaceThatDiffersFromThePath() {
         assertRejected(
-                        () -> registry.create(configMap, "{'metadata':{'name':'m','namespace':'other'}}"),
+                        () -> registry.create(configMapTarget, "{'metadata':{'name':'m','namespace':'other'}}"),
                         Reason.BAD_REQUEST)
                 .hasMessage("the namespace of the provided object does not match the namespace sent on the request");
     }
 
     @Test
-    void everyProblemIsReportedAtOnce() {
-        assertThatThrownBy(() ->
-                        registry.create(configMap, "{'metadata':{'name':'M_','labels':{'-':'x'}},'data':{'a/b':'1'}}"))
+    void reportsAllValidationErrorsAtOnce() {
+        assertThatThrownBy(() -> registry.create(
+                        configMapTarget, "{'metadata':{'name':'M_','labels':{'-':'x'}},'data':{'a/b':'1'}}"))
                 .isInstanceOfSatisfying(ApiException.class, rejection -> {
                     assertThat(rejection.reason()).isEqualTo(Reason.INVALID);
                     assertThat(rejection.details().causes())
@@ -163,60 +165,60 @@ class WriterTest {
     }
 
     @Test
-    void aRejectedObjectIsNotStored() {
+    void doesNotStoreInvalidObject() {
         long before = registry.store().revision();
 
-        assertRejected(() -> registry.create(configMap, "{'metadata':{'name':'M_'}}"), Reason.INVALID);
+        assertRejected(() -> registry.create(configMapTarget, "{'metadata':{'name':'M_'}}"), Reason.INVALID);
         assertThat(registry.store().revision()).isEqualTo(before);
     }
 
     @Test
-    void aDryRunReturnsTheObjectWithoutStoringIt() {
+    void dryRunReturnsObjectWithoutPersisting() {
         long before = registry.store().revision();
-        ObjectNode shown = registry.create(
-                configMap,
+        ObjectNode dryRunResult = registry.create(
+                configMapTarget,
                 "{'metadata':{'name':'m'},'data':{'a':'1'}}",
-                registry.options("").dryRun(true));
+                registry.writeOptions("").dryRun(true));
 
-        assertThat(shown.at("/data/a").asString()).isEqualTo("1");
-        assertThat(Meta.of(shown).uid()).isNotEmpty();
+        assertThat(dryRunResult.at("/data/a").asString()).isEqualTo("1");
+        assertThat(Meta.of(dryRunResult).uid()).isNotEmpty();
         assertThat(registry.store().revision()).isEqualTo(before);
-        assertThat(registry.get(configMap)).isNull();
+        assertThat(registry.get(configMapTarget)).isNull();
     }
 
     @Test
-    void aDryRunDetectsNameConflicts() {
-        registry.create(configMap, "{'metadata':{'name':'m'}}");
+    void dryRunCreateRejectsExistingName() {
+        registry.create(configMapTarget, "{'metadata':{'name':'m'}}");
 
         assertRejected(
                 () -> registry.create(
-                        configMap,
+                        configMapTarget,
                         "{'metadata':{'name':'m'}}",
-                        registry.options("").dryRun(true)),
+                        registry.writeOptions("").dryRun(true)),
                 Reason.ALREADY_EXISTS);
     }
 
     @Test
     void updateKeepsSystemMetadata() {
-        ObjectNode created = registry.create(configMap, "{'metadata':{'name':'m'},'data':{'a':'1'}}");
-        ObjectNode replaced = registry.replace(configMap, "{'metadata':{'name':'m'},'data':{'b':'2'}}");
+        ObjectNode created = registry.create(configMapTarget, "{'metadata':{'name':'m'},'data':{'a':'1'}}");
+        ObjectNode replaced = registry.replace(configMapTarget, "{'metadata':{'name':'m'},'data':{'b':'2'}}");
 
-        assertThat(replaced.get("data")).isEqualTo(LocalRegistry.parse("{'b':'2'}"));
+        assertThat(replaced.get("data")).isEqualTo(TestRegistry.parse("{'b':'2'}"));
         assertThat(Meta.of(replaced).uid()).isEqualTo(Meta.of(created).uid());
         assertThat(Meta.of(replaced).creationTimestamp())
                 .isEqualTo(Meta.of(created).creationTimestamp());
-        assertThat(LocalRegistry.revision(replaced)).isGreaterThan(LocalRegistry.revision(created));
+        assertThat(TestRegistry.resourceVersionOf(replaced)).isGreaterThan(TestRegistry.resourceVersionOf(created));
     }
 
     @Test
     void updateRejectsAStaleResourceVersion() {
-        ObjectNode created = registry.create(configMap, "{'metadata':{'name':'m'}}");
-        registry.patch(configMap, "{'data':{'a':'1'}}");
+        ObjectNode created = registry.create(configMapTarget, "{'metadata':{'name':'m'}}");
+        registry.patch(configMapTarget, "{'data':{'a':'1'}}");
 
         assertRejected(
                         () -> registry.replace(
-                                configMap,
-                                "{'metadata':{'name':'m','resourceVersion':'" + LocalRegistry.revision(created)
+                                configMapTarget,
+                                "{'metadata':{'name':'m','resourceVersion':'" + TestRegistry.resourceVersionOf(created)
                                         + "'}}"),
                         Reason.CONFLICT)
                 .hasMessage("Operation cannot be fulfilled on configmaps \"m\": " + CONFLICT_MESSAGE);
@@ -224,19 +226,21 @@ class WriterTest {
 
     @Test
     void updateRejectsADifferentUid() {
-        registry.create(configMap, "{'metadata':{'name':'m'}}");
+        registry.create(configMapTarget, "{'metadata':{'name':'m'}}");
 
-        assertRejected(() -> registry.replace(configMap, "{'metadata':{'name':'m','uid':'another'}}"), Reason.CONFLICT)
+        assertRejected(
+                        () -> registry.replace(configMapTarget, "{'metadata':{'name':'m','uid':'another'}}"),
+                        Reason.CONFLICT)
                 .hasMessageContaining("UID in precondition: another, UID in object meta: ");
     }
 
     @Test
     void updateOfAMissingObjectIsNotFound() {
-        assertRejected(() -> registry.replace(configMap, "{'metadata':{'name':'m'}}"), Reason.NOT_FOUND);
+        assertRejected(() -> registry.replace(configMapTarget, "{'metadata':{'name':'m'}}"), Reason.NOT_FOUND);
     }
 
     @Test
-    void someKindsAllowCreateOnUpdate() {
+    void createsLeaseOnUpdate() {
         ResourceTarget lease = registry.target("coordination.k8s.io/v1/leases", "default", "l");
 
         assertThat(registry.put(lease, "{'metadata':{'name':'l'}}").created()).isTrue();
@@ -244,7 +248,7 @@ class WriterTest {
     }
 
     @Test
-    void someKindsRejectUnconditionalUpdates() {
+    void rejectsLeaseUpdateWithoutResourceVersion() {
         ResourceTarget lease = registry.target("coordination.k8s.io/v1/leases", "default", "l");
         registry.create(lease, "{'metadata':{'name':'l'}}");
 
@@ -254,81 +258,89 @@ class WriterTest {
 
     @Test
     void skipsNoOpUpdates() {
-        ObjectNode created = registry.create(configMap, "{'metadata':{'name':'m'},'data':{'a':'1'}}");
+        ObjectNode created = registry.create(configMapTarget, "{'metadata':{'name':'m'},'data':{'a':'1'}}");
         long before = registry.store().revision();
 
-        assertThat(registry.patch(configMap, "{'data':{'a':'1'}}")).isEqualTo(created);
-        assertThat(registry.replace(configMap, "{'metadata':{'name':'m'},'data':{'a':'1'}}"))
+        assertThat(registry.patch(configMapTarget, "{'data':{'a':'1'}}")).isEqualTo(created);
+        assertThat(registry.replace(configMapTarget, "{'metadata':{'name':'m'},'data':{'a':'1'}}"))
                 .isEqualTo(created);
         assertThat(registry.store().revision()).isEqualTo(before);
     }
 
     @Test
     void retriesAPatchOnConflict() {
-        registry.create(configMap, "{'metadata':{'name':'m'}}");
-        registry.store().beforeNextWrite(() -> registry.patch(configMap, "{'data':{'theirs':'1'}}"));
+        registry.create(configMapTarget, "{'metadata':{'name':'m'}}");
+        registry.store().beforeNextWrite(() -> registry.patch(configMapTarget, "{'data':{'theirs':'1'}}"));
 
-        ObjectNode patched = registry.patch(configMap, "{'data':{'ours':'1'}}");
-        assertThat(patched.get("data")).isEqualTo(LocalRegistry.parse("{'theirs':'1','ours':'1'}"));
+        ObjectNode patched = registry.patch(configMapTarget, "{'data':{'ours':'1'}}");
+        assertThat(patched.get("data")).isEqualTo(TestRegistry.parse("{'theirs':'1','ours':'1'}"));
     }
 
     @Test
-    void aConditionalUpdateFailsOnConflict() {
-        ObjectNode created = registry.create(configMap, "{'metadata':{'name':'m'}}");
-        registry.store().beforeNextWrite(() -> registry.patch(configMap, "{'data':{'theirs':'1'}}"));
+    void conditionalUpdateFailsOnConcurrentWrite() {
+        ObjectNode created = registry.create(configMapTarget, "{'metadata':{'name':'m'}}");
+        registry.store().beforeNextWrite(() -> registry.patch(configMapTarget, "{'data':{'theirs':'1'}}"));
 
-        String version = "'resourceVersion':'" + LocalRegistry.revision(created) + "'";
+        String version = "'resourceVersion':'" + TestRegistry.resourceVersionOf(created) + "'";
         assertRejected(
-                () -> registry.replace(configMap, "{'metadata':{'name':'m'," + version + "},'data':{'ours':'1'}}"),
+                () -> registry.replace(
+                        configMapTarget, "{'metadata':{'name':'m'," + version + "},'data':{'ours':'1'}}"),
                 Reason.CONFLICT);
     }
 
     @Test
     void retriesAnUnconditionalUpdateOnConflict() {
-        registry.create(configMap, "{'metadata':{'name':'m'}}");
-        registry.store().beforeNextWrite(() -> registry.patch(configMap, "{'data':{'theirs':'1'}}"));
+        registry.create(configMapTarget, "{'metadata':{'name':'m'}}");
+        registry.store().beforeNextWrite(() -> registry.patch(configMapTarget, "{'data':{'theirs':'1'}}"));
 
-        ObjectNode replaced = registry.replace(configMap, "{'metadata':{'name':'m'},'data':{'ours':'1'}}");
-        assertThat(replaced.get("data")).isEqualTo(LocalRegistry.parse("{'ours':'1'}"));
+        ObjectNode replaced = registry.replace(configMapTarget, "{'metadata':{'name':'m'},'data':{'ours':'1'}}");
+        assertThat(replaced.get("data")).isEqualTo(TestRegistry.parse("{'ours':'1'}"));
     }
 
     @Test
-    void anObjectDeletedDuringAPatchIsNotFound() {
-        registry.create(configMap, "{'metadata':{'name':'m'}}");
-        registry.store().beforeNextWrite(() -> registry.delete(configMap));
+    void returnsNotFoundWhenObjectIsDeletedDuringPatch() {
+        registry.create(configMapTarget, "{'metadata':{'name':'m'}}");
+        registry.store().beforeNextWrite(() -> registry.delete(configMapTarget));
 
-        assertRejected(() -> registry.patch(configMap, "{'data':{'a':'1'}}"), Reason.NOT_FOUND);
+        assertRejected(() -> registry.patch(configMapTarget, "{'data':{'a':'1'}}"), Reason.NOT_FOUND);
     }
 
     @Test
     void suggestsARetryAfterRepeatedConflicts() {
-        registry.create(configMap, "{'metadata':{'name':'m'}}");
+        registry.create(configMapTarget, "{'metadata':{'name':'m'}}");
         int[] writes = new int[1];
-        registry.store().beforeEachWrite(() -> registry.patch(configMap, "{'data':{'theirs':'" + writes[0]++ + "'}}"));
+        registry.store()
+                .beforeEachWrite(() -> registry.patch(configMapTarget, "{'data':{'theirs':'" + writes[0]++ + "'}}"));
 
-        assertRejected(() -> registry.patch(configMap, "{'data':{'ours':'1'}}"), Reason.CONFLICT)
+        assertRejected(() -> registry.patch(configMapTarget, "{'data':{'ours':'1'}}"), Reason.CONFLICT)
                 .hasMessageEndingWith(CONFLICT_MESSAGE);
         assertThat(writes[0]).isGreaterThan(1);
     }
 
     @Test
-    void anUnmetPreconditionIsAConflict() {
-        ObjectNode created = registry.create(configMap, "{'metadata':{'name':'m'}}");
+    void returnsConflictForUnmetPrecondition() {
+        ObjectNode created = registry.create(configMapTarget, "{'metadata':{'name':'m'}}");
 
         assertRejected(
                         () -> registry.patch(
-                                configMap, "{'data':{'a':'1'}}", new Precondition("other", ""), registry.options("")),
+                                configMapTarget,
+                                "{'data':{'a':'1'}}",
+                                new Precondition("other", ""),
+                                registry.writeOptions("")),
                         Reason.CONFLICT)
                 .hasMessageContaining("the UID in the precondition (other) does not match the UID in record ("
                         + Meta.of(created).uid() + "). The object might have been deleted and then recreated");
         assertRejected(
                         () -> registry.patch(
-                                configMap, "{'data':{'a':'1'}}", new Precondition("", "7"), registry.options("")),
+                                configMapTarget,
+                                "{'data':{'a':'1'}}",
+                                new Precondition("", "7"),
+                                registry.writeOptions("")),
                         Reason.CONFLICT)
                 .hasMessageContaining("The object might have been modified");
         Precondition met =
                 new Precondition(Meta.of(created).uid(), Meta.of(created).resourceVersion());
-        assertThat(registry.patch(configMap, "{'data':{'a':'1'}}", met, registry.options(""))
+        assertThat(registry.patch(configMapTarget, "{'data':{'a':'1'}}", met, registry.writeOptions(""))
                         .at("/data/a")
                         .asString())
                 .isEqualTo("1");
@@ -336,21 +348,21 @@ class WriterTest {
 
     @Test
     void specChangesIncrementTheGeneration() {
-        registry.create(deployment, deployment(1, "i"));
-        assertThat(generation()).isEqualTo(1);
-        registry.patch(deployment, "{'metadata':{'labels':{'a':'b'}}}");
-        assertThat(generation()).isEqualTo(1);
-        registry.patch(deployment, "{'spec':{'replicas':2}}");
-        assertThat(generation()).isEqualTo(2);
+        registry.create(deploymentTarget, deploymentJson(1, "i"));
+        assertThat(deploymentGeneration()).isEqualTo(1);
+        registry.patch(deploymentTarget, "{'metadata':{'labels':{'a':'b'}}}");
+        assertThat(deploymentGeneration()).isEqualTo(1);
+        registry.patch(deploymentTarget, "{'spec':{'replicas':2}}");
+        assertThat(deploymentGeneration()).isEqualTo(2);
     }
 
     @Test
-    void aMainResourceUpdateIgnoresStatus() {
-        registry.create(deployment, deployment(1, "i"));
-        ObjectNode patched = registry.patch(deployment, "{'status':{'replicas':7},'spec':{'replicas':2}}");
+    void separatesSpecAndStatusUpdates() {
+        registry.create(deploymentTarget, deploymentJson(1, "i"));
+        ObjectNode patched = registry.patch(deploymentTarget, "{'status':{'replicas':7},'spec':{'replicas':2}}");
         assertThat(patched.at("/status/replicas").isMissingNode()).isTrue();
 
-        ResourceTarget status = new ResourceTarget(deployment.servedVersion(), "default", "web", "status");
+        ResourceTarget status = new ResourceTarget(deploymentTarget.servedVersion(), "default", "web", "status");
         ObjectNode written = registry.patch(status, "{'status':{'replicas':7},'spec':{'replicas':9}}");
         assertThat(written.at("/status/replicas").asInt()).isEqualTo(7);
         assertThat(written.at("/spec/replicas").asInt()).isEqualTo(2);
@@ -358,50 +370,50 @@ class WriterTest {
 
     @Test
     void removingTheLastFinalizerCompletesDeletion() {
-        registry.create(configMap, "{'metadata':{'name':'m','finalizers':['example.com/a','example.com/b']}}");
-        registry.delete(configMap);
-        registry.patch(configMap, "{'metadata':{'finalizers':['example.com/b']}}");
-        assertThat(registry.get(configMap)).isNotNull();
+        registry.create(configMapTarget, "{'metadata':{'name':'m','finalizers':['example.com/a','example.com/b']}}");
+        registry.delete(configMapTarget);
+        registry.patch(configMapTarget, "{'metadata':{'finalizers':['example.com/b']}}");
+        assertThat(registry.get(configMapTarget)).isNotNull();
 
-        registry.patch(configMap, "{'metadata':{'finalizers':null}}");
-        assertThat(registry.get(configMap)).isNull();
+        registry.patch(configMapTarget, "{'metadata':{'finalizers':null}}");
+        assertThat(registry.get(configMapTarget)).isNull();
     }
 
     @Test
     void rejectsNewFinalizersDuringDeletion() {
-        registry.create(configMap, "{'metadata':{'name':'m','finalizers':['example.com/a']}}");
-        registry.delete(configMap);
+        registry.create(configMapTarget, "{'metadata':{'name':'m','finalizers':['example.com/a']}}");
+        registry.delete(configMapTarget);
 
         assertRejected(
                         () -> registry.patch(
-                                configMap, "{'metadata':{'finalizers':['example.com/a','example.com/b']}}"),
+                                configMapTarget, "{'metadata':{'finalizers':['example.com/a','example.com/b']}}"),
                         Reason.INVALID)
                 .hasMessageContaining("no new finalizers can be added if the object is being deleted");
     }
 
     @Test
-    void aPatchedResourceVersionIsAPrecondition() {
-        registry.create(configMap, "{'metadata':{'name':'m'}}");
+    void rejectsPatchWithStaleResourceVersion() {
+        registry.create(configMapTarget, "{'metadata':{'name':'m'}}");
 
         assertRejected(
-                () -> registry.patch(configMap, "{'metadata':{'resourceVersion':'1'},'data':{'a':'1'}}"),
+                () -> registry.patch(configMapTarget, "{'metadata':{'resourceVersion':'1'},'data':{'a':'1'}}"),
                 Reason.CONFLICT);
     }
 
     @Test
     void warnsOfUnknownFieldsOnceAcrossRetries() {
-        registry.create(configMap, "{'metadata':{'name':'m'}}");
-        registry.store().beforeNextWrite(() -> registry.patch(configMap, "{'data':{'theirs':'1'}}"));
-        registry.patch(configMap, "{'data':{'ours':'1'},'bogus':1}");
+        registry.create(configMapTarget, "{'metadata':{'name':'m'}}");
+        registry.store().beforeNextWrite(() -> registry.patch(configMapTarget, "{'data':{'theirs':'1'}}"));
+        registry.patch(configMapTarget, "{'data':{'ours':'1'},'bogus':1}");
 
         assertThat(registry.warnings()).containsExactly("unknown field \"bogus\"");
     }
 
-    private long generation() {
-        return Meta.of(Objects.requireNonNull(registry.get(deployment))).generation();
+    private long deploymentGeneration() {
+        return Meta.of(Objects.requireNonNull(registry.get(deploymentTarget))).generation();
     }
 
-    private static String deployment(int replicas, String image) {
+    private static String deploymentJson(int replicas, String image) {
         return "{'metadata':{'name':'web'},'spec':{'replicas':" + replicas + ",'selector':{'matchLabels':{'a':'b'}},"
                 + "'template':{'metadata':{'labels':{'a':'b'}},'spec':{'containers':[{'name':'c','image':'" + image
                 + "'}]}}}}";

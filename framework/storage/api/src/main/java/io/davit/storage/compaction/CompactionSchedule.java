@@ -38,13 +38,13 @@ public final class CompactionSchedule implements AutoCloseable {
 
     private @Nullable Future<?> scheduledTask;
     private @Nullable ScheduledExecutorService ownedExecutor;
-    private boolean started;
+    private boolean timelineRestored;
     private boolean closed;
 
-    private CompactionSchedule(Store store, Clock clock, InstantSource passing, Duration retention) {
+    private CompactionSchedule(Store store, Clock clock, InstantSource elapsedTimeSource, Duration retention) {
         this.store = store;
         this.clock = clock;
-        this.revisionTimeline = new RevisionTimeline(passing);
+        this.revisionTimeline = new RevisionTimeline(elapsedTimeSource);
         this.retention = retention;
     }
 
@@ -55,25 +55,26 @@ public final class CompactionSchedule implements AutoCloseable {
 
     /** Starts compacting on a dedicated thread, every 5 minutes or every {@code retention}, whichever is shorter. */
     public static CompactionSchedule start(Store store, Duration retention) {
-        Duration every = retention.compareTo(DEFAULT_EVERY) < 0 ? retention : DEFAULT_EVERY;
+        Duration interval = retention.compareTo(DEFAULT_EVERY) < 0 ? retention : DEFAULT_EVERY;
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("davit-compaction").factory());
-        InstantSource steady = () -> Instant.EPOCH.plusNanos(System.nanoTime());
-        CompactionSchedule schedule = new CompactionSchedule(store, Clock.systemUTC(), steady, retention);
+        InstantSource monotonicClock = () -> Instant.EPOCH.plusNanos(System.nanoTime());
+        CompactionSchedule schedule = new CompactionSchedule(store, Clock.systemUTC(), monotonicClock, retention);
         schedule.ownedExecutor = thread;
-        return schedule.scheduleEvery(every, thread);
+        return schedule.scheduleEvery(interval, thread);
     }
 
     /**
      * @param scheduler runs the compactions; {@link #close()} does not shut it down
      */
     public static CompactionSchedule start(
-            Store store, Duration every, Duration retention, Clock clock, ScheduledExecutorService scheduler) {
-        return new CompactionSchedule(store, clock, clock, retention).scheduleEvery(every, scheduler);
+            Store store, Duration interval, Duration retention, Clock clock, ScheduledExecutorService scheduler) {
+        return new CompactionSchedule(store, clock, clock, retention).scheduleEvery(interval, scheduler);
     }
 
-    private CompactionSchedule scheduleEvery(Duration every, ScheduledExecutorService scheduler) {
-        scheduledTask = scheduler.scheduleWithFixedDelay(this::run, 0, every.toMillis(), TimeUnit.MILLISECONDS);
+    private CompactionSchedule scheduleEvery(Duration interval, ScheduledExecutorService scheduler) {
+        scheduledTask = scheduler.scheduleWithFixedDelay(
+                this::compactExpiredRevisions, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
         return this;
     }
 
@@ -89,14 +90,14 @@ public final class CompactionSchedule implements AutoCloseable {
         }
     }
 
-    private synchronized void run() {
+    private synchronized void compactExpiredRevisions() {
         if (closed) {
             return;
         }
         try {
-            if (!started) {
+            if (!timelineRestored) {
                 revisionTimeline.restore(store.remembered(), clock.instant(), store.revision());
-                started = true;
+                timelineRestored = true;
             }
             revisionTimeline.addSample(store.revision());
             Long old = revisionTimeline.pollOlderThan(retention);

@@ -20,7 +20,7 @@ final class RevisionTimeline {
 
     private final InstantSource clock;
     private final Deque<Sample> samples = new ArrayDeque<>();
-    private Instant lastReading;
+    private Instant lastClockReading;
     private Duration elapsed = Duration.ZERO;
 
     /**
@@ -33,11 +33,11 @@ final class RevisionTimeline {
      */
     RevisionTimeline(InstantSource clock) {
         this.clock = clock;
-        this.lastReading = clock.instant();
+        this.lastClockReading = clock.instant();
     }
 
     void addSample(long revision) {
-        samples.addLast(new Sample(elapsed(), revision));
+        samples.addLast(new Sample(updateElapsed(), revision));
     }
 
     /**
@@ -46,7 +46,7 @@ final class RevisionTimeline {
      */
     @Nullable
     Long pollOlderThan(Duration age) {
-        Duration limit = elapsed().minus(age);
+        Duration limit = updateElapsed().minus(age);
         Long found = null;
         while (!samples.isEmpty() && samples.getFirst().recordedAt().compareTo(limit) <= 0) {
             found = samples.removeFirst().revision();
@@ -58,30 +58,30 @@ final class RevisionTimeline {
     byte[] serialize(Instant now) {
         ByteBuffer bytes = ByteBuffer.allocate(samples.size() * SAMPLE_BYTES);
         for (Sample sample : samples) {
-            bytes.putLong(now.minus(elapsed().minus(sample.recordedAt())).toEpochMilli())
+            bytes.putLong(now.minus(updateElapsed().minus(sample.recordedAt())).toEpochMilli())
                     .putLong(sample.revision());
         }
         return bytes.array();
     }
 
     /** Loads the records that an earlier process wrote, up to revision {@code newest}. */
-    void restore(byte[] written, Instant now, long newest) {
-        ByteBuffer bytes = ByteBuffer.wrap(written);
+    void restore(byte[] serialized, Instant now, long maxRevision) {
+        ByteBuffer bytes = ByteBuffer.wrap(serialized);
         while (bytes.remaining() >= SAMPLE_BYTES) {
             Duration age = Duration.between(Instant.ofEpochMilli(bytes.getLong()), now);
             long revision = bytes.getLong();
-            if (revision <= newest) {
-                samples.addLast(new Sample(elapsed().minus(age.isNegative() ? Duration.ZERO : age), revision));
+            if (revision <= maxRevision) {
+                samples.addLast(new Sample(updateElapsed().minus(age.isNegative() ? Duration.ZERO : age), revision));
             }
         }
     }
 
-    private Duration elapsed() {
+    private Duration updateElapsed() {
         Instant now = clock.instant();
-        if (now.isAfter(lastReading)) {
-            elapsed = elapsed.plus(Duration.between(lastReading, now));
+        if (now.isAfter(lastClockReading)) {
+            elapsed = elapsed.plus(Duration.between(lastClockReading, now));
         }
-        lastReading = now;
+        lastClockReading = now;
         return elapsed;
     }
 }

@@ -19,14 +19,14 @@ final class KeyVersions {
     /** @param entry null when the key was deleted at this revision */
     record Version(long revision, @Nullable Entry entry) {}
 
-    KeyVersions with(long revision, @Nullable Entry entry) {
+    KeyVersions withVersion(long revision, @Nullable Entry entry) {
         Version[] more = Arrays.copyOf(versions, versions.length + 1);
         more[versions.length] = new Version(revision, entry);
         return new KeyVersions(more);
     }
 
     @Nullable
-    Entry newest() {
+    Entry latestEntry() {
         return versions.length == 0 ? null : versions[versions.length - 1].entry();
     }
 

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  */
 record MemoryCheckpoint(long revision, long compactedRevision, List<Entry> baseEntries, List<Change> log) {
 
-    private static final String FILE = "davit-memory-store";
+    private static final String FILE_NAME = "davit-memory-store";
     private static final int FORMAT_VERSION = 1;
 
     void write(Path directory) {
         try {
             Files.createDirectory(directory);
-            try (var out =
-                    new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(directory.resolve(FILE))))) {
+            try (var out = new DataOutputStream(
+                    new BufferedOutputStream(Files.newOutputStream(directory.resolve(FILE_NAME))))) {
                 out.writeInt(FORMAT_VERSION);
                 out.writeLong(revision);
                 out.writeLong(compactedRevision);
@@ -54,7 +54,8 @@ record MemoryCheckpoint(long revision, long compactedRevision, List<Entry> baseE
     }
 
     static MemoryCheckpoint read(Path directory) {
-        try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(directory.resolve(FILE))))) {
+        try (var in =
+                new DataInputStream(new BufferedInputStream(Files.newInputStream(directory.resolve(FILE_NAME))))) {
             int format = in.readInt();
             if (format != FORMAT_VERSION) {
                 throw new StoreException(
@@ -62,16 +63,16 @@ record MemoryCheckpoint(long revision, long compactedRevision, List<Entry> baseE
             }
             long revision = in.readLong();
             long compacted = in.readLong();
-            Map<String, Entry> newest = new HashMap<>();
+            Map<String, Entry> latestByKey = new HashMap<>();
             List<Entry> before = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--) {
                 Entry entry = new Entry(readString(in), readBytes(in), in.readLong(), in.readLong());
-                newest.put(entry.key(), entry);
+                latestByKey.put(entry.key(), entry);
                 before.add(entry);
             }
             List<Change> log = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--) {
-                log.add(readChange(in, newest));
+                log.add(readChange(in, latestByKey));
             }
             return new MemoryCheckpoint(revision, compacted, before, log);
         } catch (IOException e) {
@@ -81,8 +82,8 @@ record MemoryCheckpoint(long revision, long compactedRevision, List<Entry> baseE
     }
 
     private static void writeEntry(DataOutputStream out, Entry entry) throws IOException {
-        write(out, entry.key().getBytes(StandardCharsets.UTF_8));
-        write(out, entry.value());
+        writeBytes(out, entry.key().getBytes(StandardCharsets.UTF_8));
+        writeBytes(out, entry.value());
         out.writeLong(entry.createRevision());
         out.writeLong(entry.modRevision());
     }
@@ -90,23 +91,23 @@ record MemoryCheckpoint(long revision, long compactedRevision, List<Entry> baseE
     private static void writeChange(DataOutputStream out, Change change) throws IOException {
         Entry entry = change.entry();
         out.writeLong(change.revision());
-        write(out, change.key().getBytes(StandardCharsets.UTF_8));
+        writeBytes(out, change.key().getBytes(StandardCharsets.UTF_8));
         out.writeBoolean(entry != null);
         if (entry != null) {
-            write(out, entry.value());
+            writeBytes(out, entry.value());
             out.writeLong(entry.createRevision());
         }
     }
 
-    private static Change readChange(DataInputStream in, Map<String, Entry> newest) throws IOException {
+    private static Change readChange(DataInputStream in, Map<String, Entry> latestByKey) throws IOException {
         long revision = in.readLong();
         String key = readString(in);
         @Nullable Entry entry = in.readBoolean() ? new Entry(key, readBytes(in), in.readLong(), revision) : null;
-        @Nullable Entry previous = entry == null ? newest.remove(key) : newest.put(key, entry);
+        @Nullable Entry previous = entry == null ? latestByKey.remove(key) : latestByKey.put(key, entry);
         return new Change(key, revision, entry, previous);
     }
 
-    private static void write(DataOutputStream out, byte[] bytes) throws IOException {
+    private static void writeBytes(DataOutputStream out, byte[] bytes) throws IOException {
         out.writeInt(bytes.length);
         out.write(bytes);
     }

@@ -36,9 +36,9 @@ public final class MemoryStore implements Store {
             Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8);
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final ConcurrentNavigableMap<String, KeyVersions> keys =
+    private final ConcurrentNavigableMap<String, KeyVersions> versionsByKey =
             new ConcurrentSkipListMap<>(KeyOrder.BY_UTF8_BYTES);
-    private final ConcurrentNavigableMap<Long, Change> log = new ConcurrentSkipListMap<>();
+    private final ConcurrentNavigableMap<Long, Change> changeLog = new ConcurrentSkipListMap<>();
     private final Watches watches;
     private final long maxHistoryBytes;
 
@@ -62,10 +62,10 @@ public final class MemoryStore implements Store {
     }
 
     /**
-     * @param max the maximum total size in bytes of retained replaced values
+     * @param limitBytes the maximum total size in bytes of retained replaced values
      */
-    static MemoryStore withHistoryLimit(long max) {
-        return new MemoryStore(1, 0, max);
+    static MemoryStore withHistoryLimit(long limitBytes) {
+        return new MemoryStore(1, 0, limitBytes);
     }
 
     /** Opens the store that {@link #checkpoint} wrote to this directory. */
@@ -75,7 +75,7 @@ public final class MemoryStore implements Store {
                 memoryCheckpoint.revision(), memoryCheckpoint.compactedRevision(), DEFAULT_MAX_HISTORY_BYTES);
         memoryCheckpoint.baseEntries().forEach(entry -> store.putVersion(entry.key(), entry.modRevision(), entry));
         memoryCheckpoint.log().forEach(change -> {
-            store.log.put(change.revision(), change);
+            store.changeLog.put(change.revision(), change);
             store.putVersion(change.key(), change.revision(), change.entry());
             store.historyBytes += supersededBytes(change);
         });
@@ -96,17 +96,17 @@ public final class MemoryStore implements Store {
 
     @Override
     public Optional<Entry> get(String key) {
-        return readLatest(at -> versions(key).entryAt(at));
+        return readLatest(at -> versionsOf(key).entryAt(at));
     }
 
     @Override
     public Optional<Entry> get(String key, long revision) {
-        return readAt(revision, at -> versions(key).entryAt(at));
+        return readAt(revision, at -> versionsOf(key).entryAt(at));
     }
 
     @Override
     public Page list(String prefix, @Nullable String after, int limit, long revision) {
-        LongFunction<Page> page = at -> page(prefix, after, limit, at);
+        LongFunction<Page> page = at -> readPage(prefix, after, limit, at);
         return revision == 0 ? readLatest(page) : readAt(revision, page);
     }
 
@@ -116,7 +116,7 @@ public final class MemoryStore implements Store {
         lock.lock();
         try {
             requireOpen();
-            Entry previous = versions(key).newest();
+            Entry previous = versionsOf(key).latestEntry();
             long actual = previous == null ? 0 : previous.modRevision();
             if (actual != expected || (previous == null && value == null)) {
                 return new Outcome.Stale(previous);
@@ -146,12 +146,12 @@ public final class MemoryStore implements Store {
             }
             if (revision > compactedRevision) {
                 compactedRevision = revision;
-                historyBytes -= log.headMap(revision, true).values().stream()
+                historyBytes -= changeLog.headMap(revision, true).values().stream()
                         .mapToLong(MemoryStore::supersededBytes)
                         .sum();
-                log.headMap(revision, true).clear();
-                keys.replaceAll((key, versions) -> versions.compactedTo(revision));
-                keys.values().removeIf(KeyVersions::isEmpty);
+                changeLog.headMap(revision, true).clear();
+                versionsByKey.replaceAll((key, versions) -> versions.compactedTo(revision));
+                versionsByKey.values().removeIf(KeyVersions::isEmpty);
             }
         } finally {
             lock.unlock();
@@ -164,9 +164,10 @@ public final class MemoryStore implements Store {
         try {
             requireOpen();
             List<Entry> before = new ArrayList<>();
-            keys.values()
+            versionsByKey
+                    .values()
                     .forEach(versions -> versions.entryAt(compactedRevision).ifPresent(before::add));
-            new MemoryCheckpoint(revision, compactedRevision, before, List.copyOf(log.values())).write(directory);
+            new MemoryCheckpoint(revision, compactedRevision, before, List.copyOf(changeLog.values())).write(directory);
         } finally {
             lock.unlock();
         }
@@ -190,7 +191,7 @@ public final class MemoryStore implements Store {
         long created = previous == null ? next : previous.createRevision();
         Entry entry = value == null ? null : new Entry(key, value, created, next);
         Change change = new Change(key, next, entry, previous);
-        log.put(next, change);
+        changeLog.put(next, change);
         putVersion(key, next, entry);
         watches.publish(List.of(change), publishedRevision -> revision = publishedRevision);
         historyBytes += supersededBytes(change);
@@ -202,7 +203,7 @@ public final class MemoryStore implements Store {
 
     private void compactOlderHalf() {
         long older = 0;
-        for (Change change : log.values()) {
+        for (Change change : changeLog.values()) {
             older += supersededBytes(change);
             if (older >= historyBytes / 2) {
                 compact(Math.min(change.revision(), revision - 1));
@@ -218,12 +219,12 @@ public final class MemoryStore implements Store {
     }
 
     private void putVersion(String key, long revision, @Nullable Entry entry) {
-        keys.put(key, versions(key).with(revision, entry));
+        versionsByKey.put(key, versionsOf(key).withVersion(revision, entry));
     }
 
-    private Page page(String prefix, @Nullable String after, int limit, long at) {
+    private Page readPage(String prefix, @Nullable String after, int limit, long at) {
         boolean beyondPrefix = after != null && KeyOrder.BY_UTF8_BYTES.compare(after, prefix) >= 0;
-        var candidates = beyondPrefix ? keys.tailMap(after, false) : keys.tailMap(prefix, true);
+        var candidates = beyondPrefix ? versionsByKey.tailMap(after, false) : versionsByKey.tailMap(prefix, true);
         List<Entry> entries = new ArrayList<>();
         long remaining = 0;
         for (var candidate : candidates.entrySet()) {
@@ -243,12 +244,13 @@ public final class MemoryStore implements Store {
         return new Page(entries, at, remaining > 0, remaining);
     }
 
-    private void replay(long after, long upTo, Consumer<Change> to) {
-        List<Change> changes = List.copyOf(log.subMap(after, false, upTo, true).values());
+    private void replay(long after, long upTo, Consumer<Change> consumer) {
+        List<Change> changes =
+                List.copyOf(changeLog.subMap(after, false, upTo, true).values());
         if (compactedRevision > after) {
             throw new CompactedException(after, compactedRevision);
         }
-        changes.forEach(to);
+        changes.forEach(consumer);
     }
 
     /* A compaction may overtake a read. What is compacted beyond the revision that was read may be torn, so it is read again. */
@@ -275,8 +277,8 @@ public final class MemoryStore implements Store {
         return result;
     }
 
-    private KeyVersions versions(String key) {
-        return keys.getOrDefault(key, KeyVersions.NONE);
+    private KeyVersions versionsOf(String key) {
+        return versionsByKey.getOrDefault(key, KeyVersions.NONE);
     }
 
     private void requireOpen() {

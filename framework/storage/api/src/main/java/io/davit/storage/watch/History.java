@@ -13,5 +13,5 @@ public interface History {
      *
      * @throws CompactedException if some of them have been compacted
      */
-    void replay(long after, long upTo, Consumer<Change> to);
+    void replay(long after, long upTo, Consumer<Change> consumer);
 }

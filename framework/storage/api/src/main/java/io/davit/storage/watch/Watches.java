@@ -43,24 +43,24 @@ public final class Watches {
      * Makes changes visible and delivers them to the watches.
      *
      * @param changes the next changes, in revision order; not empty
-     * @param visible called with the latest revision before any delivery, so that listeners can read the changes they
+     * @param onVisible called with the latest revision before any delivery, so that listeners can read the changes they
      *     receive
      */
-    public void publish(List<Change> changes, LongConsumer visible) {
-        publish(changes, changes.getLast().revision(), visible);
+    public void publish(List<Change> changes, LongConsumer onVisible) {
+        publish(changes, changes.getLast().revision(), onVisible);
     }
 
     /**
      * Makes changes visible and delivers them, for engines in which a revision may have several changes, or no relevant
      * one.
      *
-     * @param reached the revision up to which {@code changes} is complete
+     * @param completeRevision the revision up to which {@code changes} is complete
      */
-    public void publish(List<Change> changes, long reached, LongConsumer visible) {
+    public void publish(List<Change> changes, long completeRevision, LongConsumer onVisible) {
         deliveryLock.lock();
         try {
-            publishedRevision = reached;
-            visible.accept(publishedRevision);
+            publishedRevision = completeRevision;
+            onVisible.accept(publishedRevision);
             for (Watch watch : activeWatches) {
                 watch.deliver(changes);
                 watch.notifyProgress(publishedRevision);

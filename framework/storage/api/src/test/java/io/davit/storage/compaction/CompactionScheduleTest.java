@@ -21,15 +21,15 @@ import org.junit.jupiter.api.Test;
 class CompactionScheduleTest {
 
     private final MemoryStore store = MemoryStore.create();
-    private final FakeTime time = new FakeTime();
-    private final CompactionSchedule schedule =
-            CompactionSchedule.start(store, Duration.ofMinutes(5), Duration.ofMinutes(5), time.clock, time.scheduler);
+    private final FakeTime fakeTime = new FakeTime();
+    private final CompactionSchedule schedule = CompactionSchedule.start(
+            store, Duration.ofMinutes(5), Duration.ofMinutes(5), fakeTime.clock, fakeTime.scheduler);
 
     @AfterEach
     void tearDown() {
         schedule.close();
         store.close();
-        time.scheduler.shutdownNow();
+        fakeTime.scheduler.shutdownNow();
     }
 
     @Test
@@ -41,13 +41,13 @@ class CompactionScheduleTest {
 
     @Test
     void compactsRevisionsOlderThanFiveMinutes() {
-        time.advance(Duration.ZERO);
-        long first = write("/a");
-        long second = write("/b");
-        time.advance(Duration.ofMinutes(5));
-        long third = write("/c");
+        fakeTime.advance(Duration.ZERO);
+        long first = createKey("/a");
+        long second = createKey("/b");
+        fakeTime.advance(Duration.ofMinutes(5));
+        long third = createKey("/c");
         assertThat(store.list("", null, 0, first).entries()).hasSize(1);
-        time.advance(Duration.ofMinutes(5));
+        fakeTime.advance(Duration.ofMinutes(5));
         assertThat(store.compactedRevision()).isEqualTo(first);
         assertThat(store.list("", null, 0, second).entries()).hasSize(2);
         assertThat(store.list("", null, 0, third).entries()).hasSize(3);
@@ -56,9 +56,9 @@ class CompactionScheduleTest {
 
     @Test
     void keepsTheNewestRevisionOfAnIdleStoreReadable() {
-        long only = write("/a");
+        long only = createKey("/a");
         for (int i = 0; i < 10; i++) {
-            time.advance(Duration.ofMinutes(5));
+            fakeTime.advance(Duration.ofMinutes(5));
         }
         assertThat(store.list("", null, 0, only).entries()).hasSize(1);
         assertThat(store.compactedRevision()).isEqualTo(only - 1);
@@ -66,77 +66,77 @@ class CompactionScheduleTest {
 
     @Test
     void compactsAfterTheClockIsSetBack() {
-        time.advance(Duration.ZERO);
-        write("/a");
-        time.advance(Duration.ofDays(-365));
-        long second = write("/b");
-        time.advance(Duration.ofMinutes(5));
-        time.advance(Duration.ofMinutes(5));
+        fakeTime.advance(Duration.ZERO);
+        createKey("/a");
+        fakeTime.advance(Duration.ofDays(-365));
+        long second = createKey("/b");
+        fakeTime.advance(Duration.ofMinutes(5));
+        fakeTime.advance(Duration.ofMinutes(5));
         assertThat(store.compactedRevision()).isEqualTo(second - 1);
     }
 
     @Test
-    void theTimelineSurvivesARestart() {
-        RevisionTimeline revisionTimeline = new RevisionTimeline(time.clock);
+    void restoresRevisionTimelineAfterRestart() {
+        RevisionTimeline revisionTimeline = new RevisionTimeline(fakeTime.clock);
         revisionTimeline.addSample(7);
-        time.advance(Duration.ofMinutes(3));
+        fakeTime.advance(Duration.ofMinutes(3));
         revisionTimeline.addSample(8);
-        byte[] written = revisionTimeline.serialize(time.now);
+        byte[] written = revisionTimeline.serialize(fakeTime.now);
 
-        time.advance(Duration.ofMinutes(2));
-        RevisionTimeline next = new RevisionTimeline(time.clock);
-        next.restore(written, time.now, 100);
+        fakeTime.advance(Duration.ofMinutes(2));
+        RevisionTimeline next = new RevisionTimeline(fakeTime.clock);
+        next.restore(written, fakeTime.now, 100);
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isEqualTo(7);
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isNull();
-        time.advance(Duration.ofMinutes(3));
+        fakeTime.advance(Duration.ofMinutes(3));
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isEqualTo(8);
     }
 
     @Test
     void clampsFutureSampleTimesToNow() {
-        RevisionTimeline revisionTimeline = new RevisionTimeline(time.clock);
+        RevisionTimeline revisionTimeline = new RevisionTimeline(fakeTime.clock);
         revisionTimeline.addSample(7);
-        byte[] written = revisionTimeline.serialize(time.now.plus(Duration.ofDays(365)));
+        byte[] written = revisionTimeline.serialize(fakeTime.now.plus(Duration.ofDays(365)));
 
-        RevisionTimeline next = new RevisionTimeline(time.clock);
-        next.restore(written, time.now, 100);
+        RevisionTimeline next = new RevisionTimeline(fakeTime.clock);
+        next.restore(written, fakeTime.now, 100);
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isNull();
-        time.advance(Duration.ofMinutes(5));
+        fakeTime.advance(Duration.ofMinutes(5));
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isEqualTo(7);
     }
 
     @Test
-    void ignoresSamplesOfLostRevisions() {
-        RevisionTimeline revisionTimeline = new RevisionTimeline(time.clock);
+    void ignoresRestoredSamplesAboveCurrentRevision() {
+        RevisionTimeline revisionTimeline = new RevisionTimeline(fakeTime.clock);
         revisionTimeline.addSample(7);
-        byte[] written = revisionTimeline.serialize(time.now);
+        byte[] written = revisionTimeline.serialize(fakeTime.now);
 
-        time.advance(Duration.ofMinutes(5));
-        RevisionTimeline next = new RevisionTimeline(time.clock);
-        next.restore(written, time.now, 6);
+        fakeTime.advance(Duration.ofMinutes(5));
+        RevisionTimeline next = new RevisionTimeline(fakeTime.clock);
+        next.restore(written, fakeTime.now, 6);
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isNull();
     }
 
     @Test
-    void doesNothingOnceClosed() {
-        time.advance(Duration.ZERO);
-        write("/a");
+    void stopsCompactingAfterClose() {
+        fakeTime.advance(Duration.ZERO);
+        createKey("/a");
         schedule.close();
-        time.advance(Duration.ofMinutes(5));
-        time.advance(Duration.ofMinutes(5));
+        fakeTime.advance(Duration.ofMinutes(5));
+        fakeTime.advance(Duration.ofMinutes(5));
         assertThat(store.compactedRevision()).isZero();
     }
 
     @Test
-    void continuesAfterAFailure() {
-        time.advance(Duration.ZERO);
+    void keepsRunningAfterFailedCompaction() {
+        fakeTime.advance(Duration.ZERO);
         store.close();
-        time.advance(Duration.ofMinutes(5));
-        time.advance(Duration.ofMinutes(5));
-        assertThat(time.runs).isEqualTo(3);
+        fakeTime.advance(Duration.ofMinutes(5));
+        fakeTime.advance(Duration.ofMinutes(5));
+        assertThat(fakeTime.runCount).isEqualTo(3);
     }
 
-    private long write(String key) {
+    private long createKey(String key) {
         return ((Outcome.Committed) store.compareAndSet(key, 0, new byte[0])).revision();
     }
 
@@ -146,7 +146,7 @@ class CompactionScheduleTest {
         private Instant now = Instant.EPOCH;
         private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
         private @Nullable Runnable task;
-        private int runs;
+        private int runCount;
 
         private final ScheduledThreadPoolExecutor scheduler = new ScheduledThreadPoolExecutor(1) {
             @Override
@@ -161,7 +161,7 @@ class CompactionScheduleTest {
             now = now.plus(duration);
             if (task != null) {
                 task.run();
-                runs++;
+                runCount++;
             }
         }
     }

@@ -24,31 +24,35 @@ final class CompactionSweep {
 
     /** Sweeps up to and including this revision, which readers already treat as compacted. */
     void sweepUpTo(long revision) {
-        long swept = rocks.execute(db -> RowFormat.decodeLong(db.get(RowFormat.SWEPT_KEY)));
+        long swept = rocks.execute(db -> RowFormat.decodeLong(db.get(RowFormat.SWEPT_REVISION_KEY)));
         while (swept < revision) {
-            List<RowFormat.LogEntry> step = readLog(swept, revision);
-            swept = step.size() < BATCH_SIZE ? revision : step.getLast().revision();
-            deleteCompactedRows(step, swept);
+            List<RowFormat.LogEntry> logEntries = readLog(swept, revision);
+            swept = logEntries.size() < BATCH_SIZE
+                    ? revision
+                    : logEntries.getLast().revision();
+            deleteCompactedRows(logEntries, swept);
         }
     }
 
     private List<RowFormat.LogEntry> readLog(long after, long upTo) {
         return rocks.iterate(rows -> {
-            List<RowFormat.LogEntry> step = new ArrayList<>(BATCH_SIZE);
-            for (rows.seek(RowFormat.logKey(after + 1)); rows.isValid() && step.size() < BATCH_SIZE; rows.next()) {
+            List<RowFormat.LogEntry> logEntries = new ArrayList<>(BATCH_SIZE);
+            for (rows.seek(RowFormat.logKey(after + 1));
+                    rows.isValid() && logEntries.size() < BATCH_SIZE;
+                    rows.next()) {
                 byte[] row = rows.key();
                 if (!RowFormat.isLogKey(row) || RowFormat.logRevision(row) > upTo) {
                     break;
                 }
-                step.add(RowFormat.decodeLogEntry(row, rows.value()));
+                logEntries.add(RowFormat.decodeLogEntry(row, rows.value()));
             }
-            return step;
+            return logEntries;
         });
     }
 
-    private void deleteCompactedRows(List<RowFormat.LogEntry> step, long swept) {
+    private void deleteCompactedRows(List<RowFormat.LogEntry> logEntries, long swept) {
         try (WriteBatch rows = new WriteBatch()) {
-            for (RowFormat.LogEntry logged : step) {
+            for (RowFormat.LogEntry logged : logEntries) {
                 rows.delete(RowFormat.logKey(logged.revision()));
                 if (logged.previousRevision() != 0) {
                     rows.delete(RowFormat.versionKey(logged.key(), logged.previousRevision()));
@@ -57,7 +61,7 @@ final class CompactionSweep {
                     rows.delete(RowFormat.versionKey(logged.key(), logged.revision()));
                 }
             }
-            rows.put(RowFormat.SWEPT_KEY, RowFormat.encodeLong(swept));
+            rows.put(RowFormat.SWEPT_REVISION_KEY, RowFormat.encodeLong(swept));
             rocks.writeWithoutSync(rows);
         } catch (RocksDBException e) {
             throw new IllegalStateException("cannot build a RocksDB write batch", e);

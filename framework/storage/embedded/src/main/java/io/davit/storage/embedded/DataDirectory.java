@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * lock      locked by the process that uses the directory
  * newest    see {@link DurabilityMarker}; written once the database exists, so without it no write was ever acknowledged
  * db/       the database
- * damaged-N, replaced-N   earlier databases that {@link Salvage} and {@link Restore} have set aside
+ * damaged-N, replaced-N   earlier databases that {@link StoreRecovery} and {@link SnapshotRestorer} have set aside
  * </pre>
  */
 final class DataDirectory implements AutoCloseable {
@@ -37,18 +37,18 @@ final class DataDirectory implements AutoCloseable {
     /** The name prefix of temporary directories. */
     static final String TEMP_PREFIX = "unfinished";
 
-    private static final String NAME = "davit-store ";
+    private static final String FORMAT_PREFIX = "davit-store ";
     private static final Set<String> IGNORED_ENTRIES = Set.of("lost+found", "lock", "format.new");
 
     /* The operating system's lock is the process's: a second open in this process would get it too, and lose it for both when it closes. */
     private static final Set<Path> LOCKED_DIRECTORIES = ConcurrentHashMap.newKeySet();
 
     private final Path path;
-    private final FileChannel lock;
+    private final FileChannel lockChannel;
 
-    private DataDirectory(Path path, FileChannel lock) {
+    private DataDirectory(Path path, FileChannel lockChannel) {
         this.path = path;
-        this.lock = lock;
+        this.lockChannel = lockChannel;
     }
 
     /**
@@ -64,7 +64,7 @@ final class DataDirectory implements AutoCloseable {
         }
         FileChannel lock = null;
         try {
-            rejectForeignDirectory(path);
+            rejectNonDavitDirectory(path);
             lock = FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             FileLock held = lock.tryLock();
             if (held == null) {
@@ -77,12 +77,12 @@ final class DataDirectory implements AutoCloseable {
             return new DataDirectory(path, lock);
         } catch (IOException | StoreException e) {
             LOCKED_DIRECTORIES.remove(path);
-            closeAfter(lock, e);
+            closeAndSuppress(lock, e);
             throw e instanceof IOException io ? unusableError(path, io) : (StoreException) e;
         }
     }
 
-    Path database() {
+    Path databaseDirectory() {
         return path.resolve("db");
     }
 
@@ -105,7 +105,7 @@ final class DataDirectory implements AutoCloseable {
         if (Files.exists(markerFile())) {
             return false;
         }
-        if (Files.exists(database().resolve("CURRENT")) || !hasContent()) {
+        if (Files.exists(databaseDirectory().resolve("CURRENT")) || !hasSstFiles()) {
             return true;
         }
         throw new DamagedException("the data in " + path + " is damaged: newest and db/CURRENT are missing");
@@ -125,7 +125,7 @@ final class DataDirectory implements AutoCloseable {
     @Override
     public void close() {
         try {
-            lock.close();
+            lockChannel.close();
         } catch (IOException e) {
             throw new StoreException("cannot unlock " + path + ": " + e, e);
         } finally {
@@ -135,7 +135,8 @@ final class DataDirectory implements AutoCloseable {
 
     static StoreException unusableError(Path path, IOException e) {
         return new StoreException(
-                "cannot use " + path + " for data: " + reason(e) + "; specify a directory that this user can write to",
+                "cannot use " + path + " for data: " + describeFailure(e)
+                        + "; specify a directory that this user can write to",
                 e);
     }
 
@@ -147,13 +148,13 @@ final class DataDirectory implements AutoCloseable {
             throw new StoreException("cannot use " + directory + " for data: it is a file; specify a directory", e);
         } catch (IOException e) {
             throw new StoreException(
-                    "cannot create " + directory + ": " + reason(e)
+                    "cannot create " + directory + ": " + describeFailure(e)
                             + "; specify a directory that this user can write to",
                     e);
         }
     }
 
-    private static void rejectForeignDirectory(Path path) throws IOException {
+    private static void rejectNonDavitDirectory(Path path) throws IOException {
         Path format = path.resolve("format");
         if (Files.exists(format)) {
             rejectOtherFormats(path, Files.readString(format).strip());
@@ -172,20 +173,20 @@ final class DataDirectory implements AutoCloseable {
     }
 
     private static void removeTempDirectories(Path path) throws IOException {
-        try (DirectoryStream<Path> left = Files.newDirectoryStream(path, TEMP_PREFIX + "*")) {
-            for (Path each : left) {
+        try (DirectoryStream<Path> tempDirectories = Files.newDirectoryStream(path, TEMP_PREFIX + "*")) {
+            for (Path each : tempDirectories) {
                 Archive.delete(each);
             }
         }
     }
 
     private static void rejectOtherFormats(Path path, String found) {
-        if (!found.matches(NAME + "\\d{1,9}")) {
+        if (!found.matches(FORMAT_PREFIX + "\\d{1,9}")) {
             throw new StoreException(
                     path
                             + " is not a Davit data directory: its 'format' file was not written by Davit; specify another directory");
         }
-        int format = Integer.parseInt(found.substring(NAME.length()));
+        int format = Integer.parseInt(found.substring(FORMAT_PREFIX.length()));
         if (format != FORMAT_VERSION) {
             throw new StoreException(
                     path + " has data of format " + format + ", but this version of Davit reads format "
@@ -197,18 +198,18 @@ final class DataDirectory implements AutoCloseable {
         Path fresh = path.resolve("format.new");
         try (FileChannel channel = FileChannel.open(
                 fresh, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            channel.write(java.nio.charset.StandardCharsets.UTF_8.encode(NAME + FORMAT_VERSION + "\n"));
+            channel.write(java.nio.charset.StandardCharsets.UTF_8.encode(FORMAT_PREFIX + FORMAT_VERSION + "\n"));
             channel.force(true);
         }
         Files.move(fresh, path.resolve("format"), StandardCopyOption.ATOMIC_MOVE);
         PortableFiles.syncDirectory(path);
     }
 
-    private boolean hasContent() {
-        if (Files.notExists(database())) {
+    private boolean hasSstFiles() {
+        if (Files.notExists(databaseDirectory())) {
             return false;
         }
-        try (Stream<Path> files = Files.list(database())) {
+        try (Stream<Path> files = Files.list(databaseDirectory())) {
             return files.map(Path::toString).anyMatch(name -> name.endsWith(".sst"));
         } catch (IOException e) {
             throw unusableError(path, e);
@@ -219,7 +220,7 @@ final class DataDirectory implements AutoCloseable {
         return new StoreException(path + " is in use by another Davit process; stop it, or specify another directory");
     }
 
-    private static String reason(IOException e) {
+    private static String describeFailure(IOException e) {
         return switch (e) {
             case AccessDeniedException denied -> "permission denied for " + denied.getFile();
             case FileAlreadyExistsException exists -> exists.getFile() + " is a file";
@@ -228,7 +229,7 @@ final class DataDirectory implements AutoCloseable {
         };
     }
 
-    private static void closeAfter(@org.jspecify.annotations.Nullable FileChannel lock, Exception cause) {
+    private static void closeAndSuppress(@org.jspecify.annotations.Nullable FileChannel lock, Exception cause) {
         if (lock == null) {
             return;
         }

@@ -27,7 +27,7 @@ final class DatabaseFiles {
     /**
      * Copies the files into a new directory. SST files are immutable, so they are hard-linked and take no extra space.
      */
-    static void link(Path from, Path to) throws IOException {
+    static void copyWithHardLinks(Path from, Path to) throws IOException {
         Files.createDirectory(to);
         for (Path file : list(from)) {
             Path copy = to.resolve(file.getFileName());
@@ -40,7 +40,7 @@ final class DatabaseFiles {
     }
 
     /** Returns the next unused directory of {@code name-1}, {@code name-2} and so on. */
-    static Path nextNumbered(Path directory, String name) throws IOException {
+    static Path createNumberedDirectory(Path directory, String name) throws IOException {
         int number = 1;
         while (Files.exists(directory.resolve(name + "-" + number))) {
             number++;

@@ -21,7 +21,7 @@ final class DurabilityMarker implements AutoCloseable {
     private static final int REVISION_OFFSET = 0;
     private static final int MANIFEST_NUMBER_OFFSET = 8;
     private static final int MANIFEST_SIZE_OFFSET = 16;
-    private static final int SIZE = 24;
+    private static final int FILE_SIZE_BYTES = 24;
 
     private final MappedByteBuffer buffer;
 
@@ -33,7 +33,7 @@ final class DurabilityMarker implements AutoCloseable {
     static void create(Path file, long revision) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            channel.write(ByteBuffer.allocate(SIZE).putLong(REVISION_OFFSET, revision));
+            channel.write(ByteBuffer.allocate(FILE_SIZE_BYTES).putLong(REVISION_OFFSET, revision));
             channel.force(true);
         }
     }
@@ -43,11 +43,11 @@ final class DurabilityMarker implements AutoCloseable {
      */
     static DurabilityMarker open(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            if (channel.size() != SIZE) {
+            if (channel.size() != FILE_SIZE_BYTES) {
                 throw new DamagedException("the data in " + file.getParent() + " is damaged: " + file + " has "
-                        + channel.size() + " bytes instead of " + SIZE);
+                        + channel.size() + " bytes instead of " + FILE_SIZE_BYTES);
             }
-            return new DurabilityMarker(channel.map(MapMode.READ_WRITE, 0, SIZE));
+            return new DurabilityMarker(channel.map(MapMode.READ_WRITE, 0, FILE_SIZE_BYTES));
         }
     }
 

@@ -48,7 +48,7 @@ public final class EmbeddedStore implements Store {
     private final RevisionReader reader;
     private final Watches watches;
     private final WriteSequencer sequencer;
-    private final CompactionSweep sweep;
+    private final CompactionSweep compactionSweep;
     private final WriteSequencer.SpaceCheck spaceCheck;
     private final Object compactionLock = new Object();
 
@@ -63,8 +63,8 @@ public final class EmbeddedStore implements Store {
         this.durabilityMarker = durabilityMarker;
         this.revisions = recoverRevisions(directory, rocks, durabilityMarker);
         this.reader = new RevisionReader(rocks, revisions);
-        this.watches = new Watches(revisions.visible, reader::replay);
-        this.sweep = new CompactionSweep(rocks);
+        this.watches = new Watches(revisions.visibleRevision, reader::replay);
+        this.compactionSweep = new CompactionSweep(rocks);
         this.spaceCheck = hooks.spaceCheck(directory, rocks);
         this.sequencer = new WriteSequencer(
                 reader, revisions, watches, this::markDurable, hooks.committer(rocks), spaceCheck, this::writeError);
@@ -79,7 +79,7 @@ public final class EmbeddedStore implements Store {
         }
 
         default WriteSequencer.SpaceCheck spaceCheck(DataDirectory directory, RocksDatabase rocks) throws IOException {
-            return DiskSpace.of(directory, rocks);
+            return DiskSpaceCheck.of(directory, rocks);
         }
     }
 
@@ -103,7 +103,7 @@ public final class EmbeddedStore implements Store {
         try {
             return open(directory);
         } catch (DamagedException e) {
-            reporter.accept(Salvage.recover(directory));
+            reporter.accept(StoreRecovery.recover(directory));
             return open(directory);
         }
     }
@@ -113,8 +113,8 @@ public final class EmbeddedStore implements Store {
      *
      * @throws StoreException if the snapshot is invalid or corrupt, in which case nothing is changed
      */
-    public static Restored restore(Path copy, Path directory) {
-        return Restore.restore(copy, directory);
+    public static Restored restore(Path checkpointDirectory, Path directory) {
+        return SnapshotRestorer.restore(checkpointDirectory, directory);
     }
 
     /**
@@ -139,27 +139,27 @@ public final class EmbeddedStore implements Store {
     }
 
     /**
-     * @param before the last revision of the store that this one succeeds; 0 for none
+     * @param previousRevision the last revision of the store that this one succeeds; 0 for none
      */
-    private static EmbeddedStore open(Path path, TestHooks hooks, long before) {
+    private static EmbeddedStore open(Path path, TestHooks hooks, long previousRevision) {
         DataDirectory directory = DataDirectory.acquire(path);
         RocksDatabase rocks = null;
         try {
             boolean create = directory.isNew();
-            if (!create && before > 0) {
+            if (!create && previousRevision > 0) {
                 throw new StoreException(path + " already contains a store; specify a new directory");
             }
             if (!create) {
                 rejectTruncatedManifest(directory);
             }
-            Files.createDirectories(directory.database());
-            rocks = RocksDatabase.open(directory.database(), create);
+            Files.createDirectories(directory.databaseDirectory());
+            rocks = RocksDatabase.open(directory.databaseDirectory(), create);
             if (create) {
-                if (before > 0) {
+                if (previousRevision > 0) {
                     // The previous store's history counts as compacted.
-                    rocks.putDurably(RowFormat.COMPACTED_KEY, RowFormat.encodeLong(before));
+                    rocks.putDurably(RowFormat.COMPACTED_REVISION_KEY, RowFormat.encodeLong(previousRevision));
                 }
-                DurabilityMarker.create(directory.markerFile(), Math.max(1, before));
+                DurabilityMarker.create(directory.markerFile(), Math.max(1, previousRevision));
                 directory.sync();
             }
             EmbeddedStore store =
@@ -183,13 +183,13 @@ public final class EmbeddedStore implements Store {
     @Override
     public long revision() {
         requireOpen();
-        return revisions.visible;
+        return revisions.visibleRevision;
     }
 
     @Override
     public long compactedRevision() {
         requireOpen();
-        return revisions.compacted;
+        return revisions.compactedRevision;
     }
 
     @Override
@@ -211,9 +211,9 @@ public final class EmbeddedStore implements Store {
     }
 
     @Override
-    public <T> Scan<T> scan(String prefix, Function<Entry, T> keep) {
+    public <T> Scan<T> scan(String prefix, Function<Entry, T> mapper) {
         requireOpen();
-        return reader.scan(prefix, keep);
+        return reader.scan(prefix, mapper);
     }
 
     @Override
@@ -226,8 +226,8 @@ public final class EmbeddedStore implements Store {
     @Override
     public Subscription watch(String prefix, long revision, WatchListener listener) {
         requireOpen();
-        if (revision < revisions.compacted) {
-            throw new CompactedException(revision, revisions.compacted);
+        if (revision < revisions.compactedRevision) {
+            throw new CompactedException(revision, revisions.compactedRevision);
         }
         return watches.start(prefix, revision, listener);
     }
@@ -235,16 +235,16 @@ public final class EmbeddedStore implements Store {
     @Override
     public void compact(long revision) {
         requireOpen();
-        if (revision > revisions.visible) {
-            throw new FutureRevisionException(revision, revisions.visible);
+        if (revision > revisions.visibleRevision) {
+            throw new FutureRevisionException(revision, revisions.visibleRevision);
         }
         synchronized (compactionLock) {
-            if (revision <= revisions.compacted) {
+            if (revision <= revisions.compactedRevision) {
                 return;
             }
             saveCompactedRevision(revision);
-            revisions.compacted = revision;
-            sweep.sweepUpTo(revision);
+            revisions.compactedRevision = revision;
+            compactionSweep.sweepUpTo(revision);
             if (spaceCheck.checkFreeSpace() != null) {
                 rocks.reclaimSpace();
             }
@@ -265,17 +265,17 @@ public final class EmbeddedStore implements Store {
     }
 
     @Override
-    public void checkpoint(Path copy) {
+    public void checkpoint(Path checkpointDirectory) {
         requireOpen();
         try {
-            long revision = revisions.visible;
-            Files.createDirectory(copy);
-            rocks.checkpoint(copy.resolve("db"));
-            DurabilityMarker.create(copy.resolve("newest"), revision);
-            DataDirectory.markInitialized(copy);
+            long revision = revisions.visibleRevision;
+            Files.createDirectory(checkpointDirectory);
+            rocks.checkpoint(checkpointDirectory.resolve("db"));
+            DurabilityMarker.create(checkpointDirectory.resolve("newest"), revision);
+            DataDirectory.markInitialized(checkpointDirectory);
         } catch (IOException e) {
             throw new StoreException(
-                    "cannot write a checkpoint into " + copy + ": " + e
+                    "cannot write a checkpoint into " + checkpointDirectory + ": " + e
                             + "; specify a directory that does not exist yet",
                     e);
         }
@@ -316,18 +316,18 @@ public final class EmbeddedStore implements Store {
     }
 
     void saveCompactedRevision(long revision) {
-        rocks.putWithoutSync(RowFormat.COMPACTED_KEY, RowFormat.encodeLong(revision));
+        rocks.putWithoutSync(RowFormat.COMPACTED_REVISION_KEY, RowFormat.encodeLong(revision));
     }
 
     private static ReadableRevisions recoverRevisions(
-            DataDirectory directory, RocksDatabase rocks, DurabilityMarker mark) {
-        long compacted = rocks.execute(db -> RowFormat.decodeLong(db.get(RowFormat.COMPACTED_KEY)));
+            DataDirectory directory, RocksDatabase rocks, DurabilityMarker marker) {
+        long compacted = rocks.execute(db -> RowFormat.decodeLong(db.get(RowFormat.COMPACTED_REVISION_KEY)));
         long logged = rocks.iterate(EmbeddedStore::lastLoggedRevision);
         long newest = Math.max(1, Math.max(compacted, logged));
-        if (newest < mark.revision()) {
+        if (newest < marker.revision()) {
             throw corruptionError(
                     directory,
-                    describeCorruptLog(directory) + " ends at revision " + newest + ", but " + mark.revision()
+                    describeCorruptLog(directory) + " ends at revision " + newest + ", but " + marker.revision()
                             + " was acknowledged");
         }
         long complete = Math.max(Math.max(1, compacted), newest - MAX_UNFLUSHED_REVISIONS);
@@ -336,24 +336,25 @@ public final class EmbeddedStore implements Store {
             throw corruptionError(
                     directory, "revision " + missing + " is missing, although revision " + newest + " exists");
         }
-        mark.advance(newest);
+        marker.advance(newest);
         return new ReadableRevisions(newest, compacted);
     }
 
     /* RocksDB removes tables that its manifest does not name, so this is asked before it opens the database. */
     private static void rejectTruncatedManifest(DataDirectory directory) throws IOException {
-        try (DurabilityMarker mark = DurabilityMarker.open(directory.markerFile())) {
-            ManifestPosition position = ManifestPosition.read(directory.database());
-            if (position.isBehind(mark.manifestPosition())) {
+        try (DurabilityMarker marker = DurabilityMarker.open(directory.markerFile())) {
+            ManifestPosition position = ManifestPosition.read(directory.databaseDirectory());
+            if (position.isBehind(marker.manifestPosition())) {
                 throw corruptionError(
-                        directory, ManifestPosition.file(directory.database()) + " is missing or truncated");
+                        directory,
+                        ManifestPosition.findManifestFile(directory.databaseDirectory()) + " is missing or truncated");
             }
         }
     }
 
     private static String describeCorruptLog(DataDirectory directory) {
         try {
-            Path log = WalScanner.findCorruptLog(directory.database());
+            Path log = WalScanner.findCorruptLog(directory.databaseDirectory());
             return log == null ? "the write-ahead log is missing, and the remaining data" : log.toString();
         } catch (IOException e) {
             return "the write-ahead log cannot be read (" + e + "), and the remaining data";
@@ -402,13 +403,13 @@ public final class EmbeddedStore implements Store {
 
     private void markDurable(long revision) throws RocksDBException {
         durabilityMarker.advance(revision);
-        if (rocks.generation() != markedGeneration) {
+        if (rocks.superVersionNumber() != markedGeneration) {
             recordManifestPosition();
         }
     }
 
     private void recordManifestPosition() throws RocksDBException {
-        markedGeneration = rocks.generation();
+        markedGeneration = rocks.superVersionNumber();
         durabilityMarker.advance(rocks.manifestPosition());
     }
 

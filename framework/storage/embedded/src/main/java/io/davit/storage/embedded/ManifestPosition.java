@@ -14,18 +14,20 @@ record ManifestPosition(long number, long size) {
 
     static final ManifestPosition NONE = new ManifestPosition(0, 0);
 
-    private static final String MANIFEST = "MANIFEST-";
+    private static final String MANIFEST_FILE_PREFIX = "MANIFEST-";
 
     static ManifestPosition of(String manifest, long size) {
         return new ManifestPosition(
-                Long.parseLong(manifest.substring(manifest.indexOf(MANIFEST) + MANIFEST.length())), size);
+                Long.parseLong(
+                        manifest.substring(manifest.indexOf(MANIFEST_FILE_PREFIX) + MANIFEST_FILE_PREFIX.length())),
+                size);
     }
 
     /** Reads the position from a database directory; {@link #NONE} if it has no manifest. */
     static ManifestPosition read(Path database) throws IOException {
         try {
             String manifest = Files.readString(database.resolve("CURRENT")).strip();
-            return manifest.matches(MANIFEST + "\\d{1,18}")
+            return manifest.matches(MANIFEST_FILE_PREFIX + "\\d{1,18}")
                     ? of(manifest, Files.size(database.resolve(manifest)))
                     : NONE;
         } catch (NoSuchFileException e) {
@@ -34,10 +36,10 @@ record ManifestPosition(long number, long size) {
     }
 
     /** Returns the manifest file, or else the file that should name it. */
-    static Path file(Path database) throws IOException {
+    static Path findManifestFile(Path database) throws IOException {
         Path current = database.resolve("CURRENT");
         String manifest = Files.exists(current) ? Files.readString(current).strip() : "";
-        return manifest.matches(MANIFEST + "\\d{1,18}") ? database.resolve(manifest) : current;
+        return manifest.matches(MANIFEST_FILE_PREFIX + "\\d{1,18}") ? database.resolve(manifest) : current;
     }
 
     boolean isBehind(ManifestPosition other) {

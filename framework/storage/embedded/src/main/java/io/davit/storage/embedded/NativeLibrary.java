@@ -48,7 +48,7 @@ public final class NativeLibrary {
     static void load() {
         RocksDB.loadLibrary();
         try {
-            for (Path unpacked : extractedFiles()) {
+            for (Path unpacked : findExtractedFiles()) {
                 Files.deleteIfExists(unpacked);
             }
         } catch (IOException e) {
@@ -56,7 +56,7 @@ public final class NativeLibrary {
         }
     }
 
-    private static List<Path> extractedFiles() throws IOException {
+    private static List<Path> findExtractedFiles() throws IOException {
         if (Files.notExists(PROC_SELF_MAPS)) {
             return List.of();
         }

@@ -22,9 +22,9 @@ final class PendingWrite {
     final byte[] versionKey;
     final byte[] versionValue;
     final byte[] logValue;
-    final long hash;
+    final long keyHash;
 
-    private final Thread writer = Thread.currentThread();
+    private final Thread writerThread = Thread.currentThread();
     private volatile @Nullable Outcome outcome;
     private volatile @Nullable StoreException failure;
 
@@ -35,9 +35,9 @@ final class PendingWrite {
         this.value = value;
         this.previous = previous;
         this.versionKey = versionKey;
-        this.versionValue = RowFormat.versionValue(value);
-        this.logValue = RowFormat.logValue(value != null, key);
-        this.hash = RevisionIndex.hash(versionKey);
+        this.versionValue = RowFormat.encodeVersionValue(value);
+        this.logValue = RowFormat.encodeLogValue(value != null, key);
+        this.keyHash = RevisionIndex.hash(versionKey);
     }
 
     static PendingWrite prepare(RevisionReader reader, String key, long expected, byte @Nullable [] value) {
@@ -46,18 +46,18 @@ final class PendingWrite {
         return new PendingWrite(key, versionKey, previous, expected, value);
     }
 
-    int size() {
+    int sizeBytes() {
         return versionValue.length;
     }
 
     void complete(Outcome outcome) {
         this.outcome = outcome;
-        LockSupport.unpark(writer);
+        LockSupport.unpark(writerThread);
     }
 
     void complete(StoreException failure) {
         this.failure = failure;
-        LockSupport.unpark(writer);
+        LockSupport.unpark(writerThread);
     }
 
     /** Waits uninterruptibly, because a submitted write may be committed and the caller must learn its outcome. */
@@ -68,7 +68,7 @@ final class PendingWrite {
             interrupted |= Thread.interrupted();
         }
         if (interrupted) {
-            writer.interrupt();
+            writerThread.interrupt();
         }
         Outcome result = outcome;
         if (result != null) {

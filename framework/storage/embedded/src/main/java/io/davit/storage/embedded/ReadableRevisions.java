@@ -3,11 +3,11 @@ package io.davit.storage.embedded;
 /** The range of readable revisions: after {@code compacted}, up to and including {@code visible}. */
 final class ReadableRevisions {
 
-    volatile long visible;
-    volatile long compacted;
+    volatile long visibleRevision;
+    volatile long compactedRevision;
 
-    ReadableRevisions(long visible, long compacted) {
-        this.visible = visible;
-        this.compacted = compacted;
+    ReadableRevisions(long visibleRevision, long compactedRevision) {
+        this.visibleRevision = visibleRevision;
+        this.compactedRevision = compactedRevision;
     }
 }

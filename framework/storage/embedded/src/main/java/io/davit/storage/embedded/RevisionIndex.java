@@ -10,26 +10,26 @@ import java.util.Arrays;
  * An in-memory index of the latest revision of every live key, so that most compare-and-set checks need no read.
  *
  * <p>Keys are stored as 64-bit hashes, at about 30 bytes per key. If two keys collide, the index reports {@link
- * #UNKNOWN} and the caller must read the database; it never returns a wrong revision. Not thread-safe.
+ * #UNKNOWN_REVISION} and the caller must read the database; it never returns a wrong revision. Not thread-safe.
  */
 final class RevisionIndex {
 
     /** The key may or may not exist, so the caller must read the database. */
-    static final long UNKNOWN = -1;
+    static final long UNKNOWN_REVISION = -1;
 
     private static final VarHandle LONG_VIEW =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long SEED = new SecureRandom().nextLong();
+    private static final long HASH_SEED = new SecureRandom().nextLong();
 
     /* Open addressing with linear probing: a revision of 0 is a free slot, so a hash is only looked at beside a revision. */
     private long[] hashes = new long[1 << 10];
     private long[] revisions = new long[1 << 10];
-    private int usedSlots;
+    private int usedSlotCount;
 
     /** Returns the hash of a key, given the row of one of its versions. */
     static long hash(byte[] versionRow) {
         int end = versionRow.length - Long.BYTES;
-        long hash = SEED ^ end;
+        long hash = HASH_SEED ^ end;
         int at = 0;
         for (; at + Long.BYTES <= end; at += Long.BYTES) {
             hash = mix(hash ^ (long) LONG_VIEW.get(versionRow, at));
@@ -41,38 +41,38 @@ final class RevisionIndex {
         return mix(hash ^ rest);
     }
 
-    /** Returns the latest revision, 0 if no key has this hash, or {@link #UNKNOWN}. */
-    long find(long hash) {
-        return revisions[slot(hash)];
+    /** Returns the latest revision, 0 if no key has this hash, or {@link #UNKNOWN_REVISION}. */
+    long findRevision(long hash) {
+        return revisions[findSlot(hash)];
     }
 
     /**
-     * @param revision {@link #UNKNOWN} if two keys have this hash, which is permanent
+     * @param revision {@link #UNKNOWN_REVISION} if two keys have this hash, which is permanent
      */
     void put(long hash, long revision) {
-        int slot = slot(hash);
-        if (revisions[slot] == UNKNOWN) {
+        int slot = findSlot(hash);
+        if (revisions[slot] == UNKNOWN_REVISION) {
             return;
         }
-        if (revisions[slot] == 0 && ++usedSlots > revisions.length / 3 * 2) {
+        if (revisions[slot] == 0 && ++usedSlotCount > revisions.length / 3 * 2) {
             grow();
-            slot = slot(hash);
+            slot = findSlot(hash);
         }
         hashes[slot] = hash;
         revisions[slot] = revision;
     }
 
     void remove(long hash) {
-        int hole = slot(hash);
+        int hole = findSlot(hash);
         if (revisions[hole] <= 0) {
             return;
         }
-        usedSlots--;
+        usedSlotCount--;
         int mask = revisions.length - 1;
         // Shift later entries back into the freed slot, so that linear probing does not stop early.
         for (int next = (hole + 1) & mask; revisions[next] != 0; next = (next + 1) & mask) {
-            int home = (int) hashes[next] & mask;
-            if (((next - home) & mask) >= ((next - hole) & mask)) {
+            int idealSlot = (int) hashes[next] & mask;
+            if (((next - idealSlot) & mask) >= ((next - hole) & mask)) {
                 hashes[hole] = hashes[next];
                 revisions[hole] = revisions[next];
                 hole = next;
@@ -81,7 +81,7 @@ final class RevisionIndex {
         revisions[hole] = 0;
     }
 
-    private int slot(long hash) {
+    private int findSlot(long hash) {
         int mask = revisions.length - 1;
         int slot = (int) hash & mask;
         while (revisions[slot] != 0 && hashes[slot] != hash) {
@@ -97,7 +97,7 @@ final class RevisionIndex {
         revisions = new long[oldRevisions.length * 2];
         for (int i = 0; i < oldRevisions.length; i++) {
             if (oldRevisions[i] != 0) {
-                int slot = slot(oldHashes[i]);
+                int slot = findSlot(oldHashes[i]);
                 hashes[slot] = oldHashes[i];
                 revisions[slot] = oldRevisions[i];
             }
@@ -113,9 +113,9 @@ final class RevisionIndex {
 
     @Override
     public String toString() {
-        return usedSlots + " keys, "
+        return usedSlotCount + " keys, "
                 + Arrays.stream(revisions)
-                        .filter(revision -> revision == UNKNOWN)
+                        .filter(revision -> revision == UNKNOWN_REVISION)
                         .count() + " of them with a shared hash";
     }
 }

@@ -58,11 +58,13 @@ final class RevisionReader {
             while (rows.isValid() && rows.key()[0] == RowFormat.VERSION_ROW) {
                 byte[] row = rows.key();
                 rows.value(ByteBuffer.wrap(kind));
-                if (kind[0] == RowFormat.PRESENT) {
+                if (kind[0] == RowFormat.KIND_PRESENT) {
                     long hash = RevisionIndex.hash(row);
                     revisionIndex.put(
                             hash,
-                            revisionIndex.find(hash) == 0 ? RowFormat.versionRevision(row) : RevisionIndex.UNKNOWN);
+                            revisionIndex.findRevision(hash) == 0
+                                    ? RowFormat.versionRevision(row)
+                                    : RevisionIndex.UNKNOWN_REVISION);
                 }
                 skipNewerVersions(rows, row, -1);
             }
@@ -79,10 +81,10 @@ final class RevisionReader {
         return revision == 0 ? readLatest(page) : readAt(revision, page);
     }
 
-    <T> Scan<T> scan(String prefix, Function<Entry, T> keep) {
+    <T> Scan<T> scan(String prefix, Function<Entry, T> mapper) {
         return readLatest(at -> {
             List<T> items = new ArrayList<>();
-            forEachEntry(prefix, null, 0, at, entry -> items.add(keep.apply(entry)));
+            forEachEntry(prefix, null, 0, at, entry -> items.add(mapper.apply(entry)));
             return new Scan<>(items, at);
         });
     }
@@ -96,24 +98,24 @@ final class RevisionReader {
                 return Optional.empty();
             }
             byte[] row = rows.key();
-            return RowFormat.sameKey(row, from)
+            return RowFormat.hasSameKey(row, from)
                     ? Optional.ofNullable(
                             RowFormat.decodeVersion(row, rows.value()).entry())
                     : Optional.empty();
         });
     }
 
-    void replay(long after, long upTo, Consumer<Change> to) {
+    void replay(long after, long upTo, Consumer<Change> consumer) {
         rocks.readFromSnapshot((db, at, rows) -> {
-            if (revisions.compacted > after) {
-                throw new CompactedException(after, revisions.compacted);
+            if (revisions.compactedRevision > after) {
+                throw new CompactedException(after, revisions.compactedRevision);
             }
             for (rows.seek(RowFormat.logKey(after + 1)); rows.isValid(); rows.next()) {
                 byte[] row = rows.key();
                 if (!RowFormat.isLogKey(row) || RowFormat.logRevision(row) > upTo) {
                     break;
                 }
-                to.accept(readChange(db, at, RowFormat.decodeLogEntry(row, rows.value())));
+                consumer.accept(readChange(db, at, RowFormat.decodeLogEntry(row, rows.value())));
             }
             return true;
         });
@@ -145,7 +147,7 @@ final class RevisionReader {
     }
 
     /** Passes up to {@code limit} entries to the consumer, and returns the number of remaining keys. */
-    private long forEachEntry(String prefix, @Nullable String after, int limit, long at, Consumer<Entry> to) {
+    private long forEachEntry(String prefix, @Nullable String after, int limit, long at, Consumer<Entry> consumer) {
         byte[] start = RowFormat.versionPrefix(prefix);
         byte[] from = after != null && KeyOrder.BY_UTF8_BYTES.compare(after, prefix) >= 0
                 ? RowFormat.upperBoundOf(after)
@@ -167,12 +169,12 @@ final class RevisionReader {
                 if (limit == 0 || count < limit) {
                     Entry entry = RowFormat.decodeVersion(row, rows.value()).entry();
                     if (entry != null) {
-                        to.accept(entry);
+                        consumer.accept(entry);
                         count++;
                     }
                 } else {
                     rows.value(ByteBuffer.wrap(kind));
-                    remaining += kind[0] == RowFormat.PRESENT ? 1 : 0;
+                    remaining += kind[0] == RowFormat.KIND_PRESENT ? 1 : 0;
                 }
                 skipNewerVersions(rows, row, -1);
             }
@@ -188,7 +190,7 @@ final class RevisionReader {
                 return;
             }
             byte[] next = rows.key();
-            if (!RowFormat.sameKey(next, row) || RowFormat.versionRevision(next) <= at) {
+            if (!RowFormat.hasSameKey(next, row) || RowFormat.versionRevision(next) <= at) {
                 return;
             }
         }
@@ -198,21 +200,21 @@ final class RevisionReader {
     /* A compaction may overtake a read. What is compacted beyond the revision that was read may be torn, so it is read again. */
     private <T> T readLatest(LongFunction<T> read) {
         while (true) {
-            long at = revisions.visible;
+            long at = revisions.visibleRevision;
             T result = read.apply(at);
-            if (revisions.compacted <= at) {
+            if (revisions.compactedRevision <= at) {
                 return result;
             }
         }
     }
 
     private <T> T readAt(long requested, LongFunction<T> read) {
-        if (requested > revisions.visible) {
-            throw new FutureRevisionException(requested, revisions.visible);
+        if (requested > revisions.visibleRevision) {
+            throw new FutureRevisionException(requested, revisions.visibleRevision);
         }
         T result = read.apply(requested);
-        if (requested <= revisions.compacted) {
-            throw new CompactedException(requested, revisions.compacted);
+        if (requested <= revisions.compactedRevision) {
+            throw new CompactedException(requested, revisions.compactedRevision);
         }
         return result;
     }

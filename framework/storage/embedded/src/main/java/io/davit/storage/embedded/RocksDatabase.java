@@ -39,15 +39,15 @@ final class RocksDatabase implements AutoCloseable {
 
     private static final long MIN_BUFFER_BYTES = 1L << 20;
     private static final long MAX_BUFFER_BYTES = 16L << 20;
-    private static final int WRITE_BUFFERS = 3;
+    private static final int WRITE_BUFFER_COUNT = 3;
 
     /* A small disk has small buffers, tables and logs, so that the room that is kept for them is a small part of it. */
     private static final long DISK_TO_BUFFER_RATIO = 128;
 
     /* In buffers: the tables that are merged at a time, which are in two places until that is done. */
-    private static final int LEVEL0_FILES = 8;
-    private static final int BASE_LEVEL_FILES = 8;
-    private static final int MAX_COMPACTION_FILES = LEVEL0_FILES + BASE_LEVEL_FILES + 4;
+    private static final int LEVEL0_FILE_COUNT = 8;
+    private static final int BASE_LEVEL_FILE_COUNT = 8;
+    private static final int MAX_COMPACTION_FILES = LEVEL0_FILE_COUNT + BASE_LEVEL_FILE_COUNT + 4;
 
     private static final long STALL_POLL_NANOS = 1_000_000;
     private static final long BLOCK_CACHE_BYTES = 16L << 20;
@@ -57,8 +57,8 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     private final ReentrantReadWriteLock closeLock = new ReentrantReadWriteLock();
-    private final LRUCache cache = new LRUCache(BLOCK_CACHE_BYTES);
-    private final BloomFilter filter = new BloomFilter(10);
+    private final LRUCache blockCache = new LRUCache(BLOCK_CACHE_BYTES);
+    private final BloomFilter bloomFilter = new BloomFilter(10);
     private final Options options = new Options();
     private final WriteOptions syncOptions = new WriteOptions().setSync(true);
     private final WriteOptions syncNoStallOptions =
@@ -70,12 +70,12 @@ final class RocksDatabase implements AutoCloseable {
     private final long writeBufferBytes;
     private boolean closed;
 
-    private RocksDatabase(Path directory, boolean create, boolean bestEffort, long disk) throws RocksDBException {
+    private RocksDatabase(Path directory, boolean create, boolean bestEffort, long diskBytes) throws RocksDBException {
         this.directory = directory;
-        this.writeBufferBytes = Math.clamp(disk / DISK_TO_BUFFER_RATIO, MIN_BUFFER_BYTES, MAX_BUFFER_BYTES);
+        this.writeBufferBytes = Math.clamp(diskBytes / DISK_TO_BUFFER_RATIO, MIN_BUFFER_BYTES, MAX_BUFFER_BYTES);
         options.setCreateIfMissing(create)
                 .setWriteBufferSize(writeBufferBytes)
-                .setMaxWriteBufferNumber(WRITE_BUFFERS)
+                .setMaxWriteBufferNumber(WRITE_BUFFER_COUNT)
                 .setRecycleLogFileNum(3)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 // Leaves a corrupt log unmodified.
@@ -83,8 +83,8 @@ final class RocksDatabase implements AutoCloseable {
                 .setBestEffortsRecovery(bestEffort)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setMaxBackgroundJobs(2)
-                .setLevel0FileNumCompactionTrigger(LEVEL0_FILES)
-                .setMaxBytesForLevelBase(BASE_LEVEL_FILES * writeBufferBytes)
+                .setLevel0FileNumCompactionTrigger(LEVEL0_FILE_COUNT)
+                .setMaxBytesForLevelBase(BASE_LEVEL_FILE_COUNT * writeBufferBytes)
                 .setTargetFileSizeBase(writeBufferBytes)
                 .setMaxCompactionBytes(MAX_COMPACTION_FILES * writeBufferBytes)
                 .setKeepLogFileNum(2)
@@ -92,7 +92,7 @@ final class RocksDatabase implements AutoCloseable {
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setStatsDumpPeriodSec(0)
                 .setTableFormatConfig(
-                        new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
+                        new BlockBasedTableConfig().setBlockCache(blockCache).setFilterPolicy(bloomFilter));
         db = RocksDB.open(options, directory.toString());
     }
 
@@ -123,13 +123,13 @@ final class RocksDatabase implements AutoCloseable {
         T apply(RocksDB db) throws RocksDBException;
     }
 
-    <T> T execute(Operation<T> use) {
+    <T> T execute(Operation<T> operation) {
         this.closeLock.readLock().lock();
         try {
             if (closed) {
                 throw closedException();
             }
-            return use.apply(db);
+            return operation.apply(db);
         } catch (RocksDBException e) {
             throw readError(e);
         } finally {
@@ -254,7 +254,7 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /** Returns a number that changes whenever the manifest may have changed. */
-    long generation() throws RocksDBException {
+    long superVersionNumber() throws RocksDBException {
         return db.getLongProperty("rocksdb.current-super-version-number");
     }
 
@@ -270,7 +270,7 @@ final class RocksDatabase implements AutoCloseable {
 
     /** Returns an upper bound on the bytes needed to flush the memtables and start a new log file. */
     long unflushedBytes() {
-        return (WRITE_BUFFERS + 1) * writeBufferBytes;
+        return (WRITE_BUFFER_COUNT + 1) * writeBufferBytes;
     }
 
     /**
@@ -320,8 +320,8 @@ final class RocksDatabase implements AutoCloseable {
             noSyncOptions.close();
             reclaimOptions.close();
             options.close();
-            filter.close();
-            cache.close();
+            bloomFilter.close();
+            blockCache.close();
         } finally {
             closeLock.writeLock().unlock();
         }

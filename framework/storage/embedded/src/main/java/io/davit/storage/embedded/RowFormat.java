@@ -27,15 +27,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class RowFormat {
 
-    static final byte LOG = 'l';
+    static final byte LOG_ROW = 'l';
     static final byte META_ROW = 'm';
     static final byte VERSION_ROW = 'v';
 
-    static final byte DELETED = 0;
-    static final byte PRESENT = 1;
+    static final byte KIND_DELETED = 0;
+    static final byte KIND_PRESENT = 1;
 
-    static final byte[] COMPACTED_KEY = {META_ROW, 'c'};
-    static final byte[] SWEPT_KEY = {META_ROW, 's'};
+    static final byte[] COMPACTED_REVISION_KEY = {META_ROW, 'c'};
+    static final byte[] SWEPT_REVISION_KEY = {META_ROW, 's'};
 
     /** The row for {@link EmbeddedStore#remember}, whose value is not a number. */
     static final byte[] METADATA_KEY = {META_ROW, 'r'};
@@ -57,11 +57,14 @@ final class RowFormat {
     // The log
 
     static byte[] logKey(long revision) {
-        return ByteBuffer.allocate(1 + NUMBER_BYTES).put(LOG).putLong(revision).array();
+        return ByteBuffer.allocate(1 + NUMBER_BYTES)
+                .put(LOG_ROW)
+                .putLong(revision)
+                .array();
     }
 
     static boolean isLogKey(byte[] row) {
-        return row.length == 1 + NUMBER_BYTES && row[0] == LOG;
+        return row.length == 1 + NUMBER_BYTES && row[0] == LOG_ROW;
     }
 
     static long logRevision(byte[] row) {
@@ -69,10 +72,10 @@ final class RowFormat {
     }
 
     /** Encodes a log value whose revisions are {@linkplain #setLogRevisions filled in} later. */
-    static byte[] logValue(boolean present, String key) {
-        byte[] name = utf8(key);
+    static byte[] encodeLogValue(boolean present, String key) {
+        byte[] name = toUtf8(key);
         return ByteBuffer.allocate(1 + 2 * NUMBER_BYTES + name.length)
-                .put(present ? PRESENT : DELETED)
+                .put(present ? KIND_PRESENT : KIND_DELETED)
                 .position(1 + 2 * NUMBER_BYTES)
                 .put(name)
                 .array();
@@ -85,7 +88,7 @@ final class RowFormat {
 
     static LogEntry decodeLogEntry(byte[] row, byte[] value) {
         ByteBuffer in = ByteBuffer.wrap(value);
-        boolean present = in.get() == PRESENT;
+        boolean present = in.get() == KIND_PRESENT;
         long previous = in.getLong();
         long created = in.getLong();
         String key = new String(value, in.position(), in.remaining(), StandardCharsets.UTF_8);
@@ -96,10 +99,10 @@ final class RowFormat {
 
     /** Returns the common prefix of the rows of all keys with this prefix. */
     static byte[] versionPrefix(String prefix) {
-        byte[] key = utf8(prefix);
+        byte[] key = toUtf8(prefix);
         byte[] row = new byte[1 + key.length + countZeroBytes(key)];
         row[0] = VERSION_ROW;
-        escape(key, row);
+        escapeZeroBytes(key, row);
         return row;
     }
 
@@ -135,7 +138,7 @@ final class RowFormat {
         return ~ByteBuffer.wrap(row).getLong(row.length - NUMBER_BYTES);
     }
 
-    static boolean sameKey(byte[] row, byte[] other) {
+    static boolean hasSameKey(byte[] row, byte[] other) {
         return row.length == other.length
                 && Arrays.equals(row, 0, row.length - NUMBER_BYTES, other, 0, other.length - NUMBER_BYTES);
     }
@@ -145,18 +148,18 @@ final class RowFormat {
     }
 
     /** Encodes a version whose create revision is {@linkplain #setCreateRevision filled in} later. */
-    static byte[] versionValue(byte @Nullable [] value) {
+    static byte[] encodeVersionValue(byte @Nullable [] value) {
         if (value == null) {
-            return new byte[] {DELETED};
+            return new byte[] {KIND_DELETED};
         }
         byte[] row = new byte[HEADER_SIZE + value.length];
-        row[0] = PRESENT;
+        row[0] = KIND_PRESENT;
         System.arraycopy(value, 0, row, HEADER_SIZE, value.length);
         return row;
     }
 
     static void setCreateRevision(byte[] versionValue, long created) {
-        if (versionValue[0] == PRESENT) {
+        if (versionValue[0] == KIND_PRESENT) {
             LONG_VIEW.set(versionValue, 1, created);
         }
     }
@@ -167,15 +170,15 @@ final class RowFormat {
 
     static Version decodeVersion(byte[] row, byte[] value) {
         long revision = versionRevision(row);
-        if (value[0] == DELETED) {
+        if (value[0] == KIND_DELETED) {
             return new Version(revision, null);
         }
         long created = ByteBuffer.wrap(value).getLong(1);
         byte[] content = Arrays.copyOfRange(value, HEADER_SIZE, value.length);
-        return new Version(revision, new Entry(keyOf(row), content, created, revision));
+        return new Version(revision, new Entry(decodeKey(row), content, created, revision));
     }
 
-    static String keyOf(byte[] row) {
+    static String decodeKey(byte[] row) {
         byte[] key = new byte[row.length - 1 - TERMINATOR_BYTES - NUMBER_BYTES];
         int length = 0;
         for (int i = 1; i < row.length - TERMINATOR_BYTES - NUMBER_BYTES; i++) {
@@ -197,8 +200,8 @@ final class RowFormat {
         return value == null ? 0 : ByteBuffer.wrap(value).getLong();
     }
 
-    private static byte[] utf8(String text) {
-        return hasSurrogates(text) ? encodeUtf8(text) : text.getBytes(StandardCharsets.UTF_8);
+    private static byte[] toUtf8(String text) {
+        return hasSurrogates(text) ? encodeUtf8Strictly(text) : text.getBytes(StandardCharsets.UTF_8);
     }
 
     private static boolean hasSurrogates(String text) {
@@ -211,7 +214,7 @@ final class RowFormat {
     }
 
     /* The simple way would turn half a pair into a question mark, and so into another key. */
-    private static byte[] encodeUtf8(String text) {
+    private static byte[] encodeUtf8Strictly(String text) {
         try {
             ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
             byte[] bytes = new byte[encoded.remaining()];
@@ -230,7 +233,7 @@ final class RowFormat {
         return zeros;
     }
 
-    private static void escape(byte[] key, byte[] row) {
+    private static void escapeZeroBytes(byte[] key, byte[] row) {
         int at = 1;
         for (byte b : key) {
             row[at++] = b;

@@ -48,17 +48,17 @@ final class WalScanner {
                     .sorted(Comparator.comparingLong(WalScanner::logNumber))
                     .toList();
         }
-        Path doubtful = logs.isEmpty() ? null : logs.getLast();
+        Path suspectLog = logs.isEmpty() ? null : logs.getLast();
         for (Path log : logs) {
-            TailState end = findEnd(log);
+            TailState end = readTailState(log);
             if (end == TailState.CORRUPT) {
                 return log;
             }
             if (end == TailState.POSSIBLY_CORRUPT) {
-                doubtful = log;
+                suspectLog = log;
             }
         }
-        return doubtful;
+        return suspectLog;
     }
 
     private static long logNumber(Path log) {
@@ -66,16 +66,16 @@ final class WalScanner {
         return Long.parseLong(name.substring(0, name.indexOf('.')));
     }
 
-    private static TailState findEnd(Path log) throws IOException {
+    private static TailState readTailState(Path log) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(log)).order(ByteOrder.LITTLE_ENDIAN);
         int number = (int) logNumber(log);
         int at = 0;
-        for (int next = recordEnd(bytes, 0, number); next > 0; next = recordEnd(bytes, at, number)) {
+        for (int next = findRecordEnd(bytes, 0, number); next > 0; next = findRecordEnd(bytes, at, number)) {
             at = next;
         }
         boolean clean = true;
         for (int offset = at; offset < bytes.limit(); offset++) {
-            if (recordEnd(bytes, offset, number) > 0) {
+            if (findRecordEnd(bytes, offset, number) > 0) {
                 return TailState.CORRUPT;
             }
             clean &= bytes.get(offset) == 0;
@@ -84,7 +84,7 @@ final class WalScanner {
     }
 
     /** Returns the end of the record that starts at {@code from}, or 0 if there is no complete record of this file. */
-    private static int recordEnd(ByteBuffer bytes, int from, int number) {
+    private static int findRecordEnd(ByteBuffer bytes, int from, int number) {
         int left = BLOCK_SIZE - from % BLOCK_SIZE;
         int at = left < HEADER_SIZE ? from + left : from;
         if (at + RECYCLABLE_HEADER_SIZE > bytes.limit()

@@ -32,12 +32,12 @@ import org.rocksdb.WriteBatch;
 final class WriteSequencer implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(WriteSequencer.class.getName());
-    private static final int MAX_WRITES = 1024;
-    private static final long MAX_BYTES = 8L << 20;
+    private static final int MAX_BATCH_WRITES = 1024;
+    private static final long MAX_BATCH_BYTES = 8L << 20;
 
-    private final Queue<PendingWrite> queue = new ConcurrentLinkedQueue<>();
+    private final Queue<PendingWrite> pendingWrites = new ConcurrentLinkedQueue<>();
     private final ReentrantLock lock = new ReentrantLock();
-    private final Thread thread = new Thread(this::run, "davit-store");
+    private final Thread commitThread = new Thread(this::run, "davit-store");
     private final RevisionReader reader;
     private final ReadableRevisions revisions;
     private final Watches watches;
@@ -46,12 +46,12 @@ final class WriteSequencer implements AutoCloseable {
     private final SpaceCheck spaceCheck;
     private final Function<RocksDBException, StoreException> errorTranslator;
     private final RevisionIndex revisionIndex = new RevisionIndex();
-    private final Map<String, Change> batch = new HashMap<>();
-    private final WriteBatch rows = new WriteBatch();
+    private final Map<String, Change> batchChangesByKey = new HashMap<>();
+    private final WriteBatch writeBatch = new WriteBatch();
 
     private boolean rejectingWrites;
     private volatile boolean idle;
-    private volatile @Nullable StoreException rejection;
+    private volatile @Nullable StoreException rejectionCause;
 
     /** Makes a batch of rows durable, or throws. */
     @FunctionalInterface
@@ -88,29 +88,29 @@ final class WriteSequencer implements AutoCloseable {
         this.spaceCheck = spaceCheck;
         this.errorTranslator = errorTranslator;
         reader.populateIndex(revisionIndex);
-        thread.setDaemon(true);
+        commitThread.setDaemon(true);
     }
 
     void start() {
-        thread.start();
+        commitThread.start();
     }
 
     Outcome submit(PendingWrite write) {
-        StoreException before = rejection;
+        StoreException before = rejectionCause;
         if (before != null) {
             throw new StoreException(String.valueOf(before.getMessage()), before);
         }
-        boolean canLead = !Thread.currentThread().isVirtual() && queue.isEmpty();
-        queue.add(write);
+        boolean canLead = !Thread.currentThread().isVirtual() && pendingWrites.isEmpty();
+        pendingWrites.add(write);
         if (canLead && lock.tryLock()) {
             writeBatchAndUnlock();
         }
-        if (idle && !queue.isEmpty()) {
-            LockSupport.unpark(thread);
+        if (idle && !pendingWrites.isEmpty()) {
+            LockSupport.unpark(commitThread);
         }
         // The thread may have exited between the check and the enqueue, and then nothing would complete the write.
-        if (rejection != null) {
-            rejectWaiting();
+        if (rejectionCause != null) {
+            rejectPendingWrites();
         }
         return write.await();
     }
@@ -119,8 +119,8 @@ final class WriteSequencer implements AutoCloseable {
     would keep its carrier from others. */
     private void writeBatchAndUnlock() {
         try {
-            if (rejection == null) {
-                writeNext();
+            if (rejectionCause == null) {
+                writeNextBatch();
             }
         } finally {
             lock.unlock();
@@ -130,12 +130,12 @@ final class WriteSequencer implements AutoCloseable {
     /** Rejects all writes that have not started, and waits for those in progress. */
     @Override
     public void close() {
-        reject(RocksDatabase.closedException());
-        LockSupport.unpark(thread);
+        startRejectingWrites(RocksDatabase.closedException());
+        LockSupport.unpark(commitThread);
         boolean interrupted = false;
-        while (thread.isAlive()) {
+        while (commitThread.isAlive()) {
             try {
-                thread.join();
+                commitThread.join();
             } catch (InterruptedException e) {
                 interrupted = true;
             }
@@ -143,21 +143,21 @@ final class WriteSequencer implements AutoCloseable {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        rejectWaiting();
+        rejectPendingWrites();
         lock.lock();
         try {
-            rows.close();
+            writeBatch.close();
         } finally {
             lock.unlock();
         }
     }
 
     private void run() {
-        while (rejection == null) {
+        while (rejectionCause == null) {
             boolean wrote;
             lock.lock();
             try {
-                wrote = writeNext();
+                wrote = writeNextBatch();
             } finally {
                 lock.unlock();
             }
@@ -165,10 +165,10 @@ final class WriteSequencer implements AutoCloseable {
                 parkIfIdle();
             }
         }
-        rejectWaiting();
+        rejectPendingWrites();
     }
 
-    private boolean writeNext() {
+    private boolean writeNextBatch() {
         List<PendingWrite> writes = takeBatch();
         if (!writes.isEmpty()) {
             write(writes);
@@ -179,20 +179,20 @@ final class WriteSequencer implements AutoCloseable {
     private List<PendingWrite> takeBatch() {
         List<PendingWrite> writes = new ArrayList<>();
         long bytes = 0;
-        while (writes.size() < MAX_WRITES && bytes < MAX_BYTES) {
-            PendingWrite next = queue.poll();
+        while (writes.size() < MAX_BATCH_WRITES && bytes < MAX_BATCH_BYTES) {
+            PendingWrite next = pendingWrites.poll();
             if (next == null) {
                 break;
             }
             writes.add(next);
-            bytes += next.size();
+            bytes += next.sizeBytes();
         }
         return writes;
     }
 
     private void parkIfIdle() {
         idle = true;
-        if (queue.isEmpty() && rejection == null) {
+        if (pendingWrites.isEmpty() && rejectionCause == null) {
             LockSupport.park(this);
         }
         idle = false;
@@ -227,8 +227,8 @@ final class WriteSequencer implements AutoCloseable {
     }
 
     private void commit(List<PendingWrite> writes) throws RocksDBException {
-        rows.clear();
-        batch.clear();
+        writeBatch.clear();
+        batchChangesByKey.clear();
         List<Change> changes = new ArrayList<>(writes.size());
         List<@Nullable Outcome> outcomes = new ArrayList<>(writes.size());
         for (PendingWrite write : writes) {
@@ -236,7 +236,7 @@ final class WriteSequencer implements AutoCloseable {
         }
         if (!changes.isEmpty()) {
             try {
-                committer.commit(rows);
+                committer.commit(writeBatch);
             } catch (RocksDBException e) {
                 if (!RocksDatabase.isDiskFull(e)) {
                     throw e;
@@ -249,7 +249,7 @@ final class WriteSequencer implements AutoCloseable {
             }
             commitListener.onCommit(changes.getLast().revision());
             logWritesResumed(changes.getLast());
-            watches.publish(changes, revision -> revisions.visible = revision);
+            watches.publish(changes, revision -> revisions.visibleRevision = revision);
         }
         for (int i = 0; i < writes.size(); i++) {
             Outcome outcome = outcomes.get(i);
@@ -297,16 +297,16 @@ final class WriteSequencer implements AutoCloseable {
     }
 
     private Outcome evaluateWrite(PendingWrite write, List<Change> changes) throws RocksDBException {
-        long head = revisionIndex.find(write.hash);
+        long head = revisionIndex.findRevision(write.keyHash);
         boolean creates = head == 0 && write.expectedRevision == 0 && write.value != null;
         boolean follows = head == write.expectedRevision && write.previous != null;
         Entry current = creates
                 ? null
-                : follows && !batch.containsKey(write.key) ? write.previous : readCurrentEntry(write, head);
+                : follows && !batchChangesByKey.containsKey(write.key) ? write.previous : readCurrentEntry(write, head);
         if (isStale(current, write)) {
             return new Outcome.Stale(current);
         }
-        Change change = toChange(write, revisions.visible + changes.size() + 1, current);
+        Change change = toChange(write, revisions.visibleRevision + changes.size() + 1, current);
         addToBatch(change, write);
         changes.add(change);
         return new Outcome.Committed(change.revision());
@@ -314,13 +314,13 @@ final class WriteSequencer implements AutoCloseable {
 
     /** Returns the key's latest entry, from this batch or from the database. */
     private @Nullable Entry readCurrentEntry(PendingWrite write, long head) {
-        Change pending = batch.get(write.key);
+        Change pending = batchChangesByKey.get(write.key);
         if (pending != null) {
             return pending.entry();
         }
         Entry current = reader.read(write.key, Long.MAX_VALUE).orElse(null);
         if (head > 0 && (current == null || current.modRevision() != head)) {
-            revisionIndex.put(write.hash, RevisionIndex.UNKNOWN);
+            revisionIndex.put(write.keyHash, RevisionIndex.UNKNOWN_REVISION);
         }
         return current;
     }
@@ -344,30 +344,30 @@ final class WriteSequencer implements AutoCloseable {
         RowFormat.setRevision(write.versionKey, change.revision());
         RowFormat.setCreateRevision(write.versionValue, created);
         RowFormat.setLogRevisions(write.logValue, previous == null ? 0 : previous.modRevision(), created);
-        rows.put(write.versionKey, write.versionValue);
-        rows.put(RowFormat.logKey(change.revision()), write.logValue);
-        batch.put(write.key, change);
+        writeBatch.put(write.versionKey, write.versionValue);
+        writeBatch.put(RowFormat.logKey(change.revision()), write.logValue);
+        batchChangesByKey.put(write.key, change);
         if (entry == null) {
-            revisionIndex.remove(write.hash);
+            revisionIndex.remove(write.keyHash);
         } else {
-            revisionIndex.put(write.hash, change.revision());
+            revisionIndex.put(write.keyHash, change.revision());
         }
     }
 
     private void fail(List<PendingWrite> writes, StoreException cause) {
-        reject(cause);
+        startRejectingWrites(cause);
         writes.forEach(write -> write.complete(cause));
     }
 
-    private synchronized void reject(StoreException cause) {
-        if (rejection == null) {
-            rejection = cause;
+    private synchronized void startRejectingWrites(StoreException cause) {
+        if (rejectionCause == null) {
+            rejectionCause = cause;
         }
     }
 
-    private void rejectWaiting() {
-        StoreException cause = rejection;
-        for (PendingWrite write = queue.poll(); write != null && cause != null; write = queue.poll()) {
+    private void rejectPendingWrites() {
+        StoreException cause = rejectionCause;
+        for (PendingWrite write = pendingWrites.poll(); write != null && cause != null; write = pendingWrites.poll()) {
             write.complete(cause);
         }
     }

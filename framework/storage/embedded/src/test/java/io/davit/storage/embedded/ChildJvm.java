@@ -17,8 +17,8 @@ final class ChildJvm {
 
     private ChildJvm() {}
 
-    /** @param libraries where it finds the native library, or else unpacks it */
-    static Process start(Path libraries, Class<?> main, Object... arguments) throws IOException {
+    /** @param libraryDirectory where it finds the native library, or else unpacks it */
+    static Process start(Path libraryDirectory, Class<?> main, Object... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xshare:auto",
@@ -27,8 +27,8 @@ final class ChildJvm {
                 "-Xmx128m",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
-                "-Djava.library.path=" + libraries,
-                "-Djava.io.tmpdir=" + libraries,
+                "-Djava.library.path=" + libraryDirectory,
+                "-Djava.io.tmpdir=" + libraryDirectory,
                 "-cp",
                 classPath(),
                 main.getName()));

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class CrashTest {
 
-    private static final int KILLS = Integer.getInteger("davit.crash.kills", 100);
+    private static final int KILL_COUNT = Integer.getInteger("davit.crash.kills", 100);
     private static final int PARALLEL_STORES = Integer.getInteger("davit.crash.lanes", 2);
     private static final long SEED = Long.getLong("davit.crash.seed", System.nanoTime());
 
@@ -44,22 +44,23 @@ class CrashTest {
 
     @Test
     void everyAcknowledgedWriteSurvivesAKill() throws Exception {
-        System.out.println("crash test: " + KILLS + " kills, seed " + SEED);
-        Path libraries = ChildJvm.unpackLibrary(tempDir);
+        System.out.println("crash test: " + KILL_COUNT + " kills, seed " + SEED);
+        Path libraryDirectory = ChildJvm.unpackLibrary(tempDir);
         long acknowledged = 0;
         try (ExecutorService threads = Executors.newFixedThreadPool(PARALLEL_STORES)) {
             List<Future<StoreUnderTest>> lanes = new ArrayList<>();
             for (int i = 0; i < PARALLEL_STORES; i++) {
-                StoreUnderTest lane = new StoreUnderTest(tempDir.resolve("data-" + i), libraries, new Random(SEED + i));
-                int kills = KILLS / PARALLEL_STORES + (i < KILLS % PARALLEL_STORES ? 1 : 0);
+                StoreUnderTest lane =
+                        new StoreUnderTest(tempDir.resolve("data-" + i), libraryDirectory, new Random(SEED + i));
+                int kills = KILL_COUNT / PARALLEL_STORES + (i < KILL_COUNT % PARALLEL_STORES ? 1 : 0);
                 lanes.add(threads.submit(() -> lane.killRepeatedly(kills)));
             }
             for (Future<StoreUnderTest> lane : lanes) {
-                acknowledged += lane.get().acknowledged;
+                acknowledged += lane.get().acknowledgedCount;
             }
         }
         System.out.println("crash test: " + acknowledged + " acknowledged writes survived");
-        assertThat(acknowledged).isGreaterThan(KILLS);
+        assertThat(acknowledged).isGreaterThan(KILL_COUNT);
     }
 
     /** One store, and what is known of it. */
@@ -68,21 +69,21 @@ class CrashTest {
         private static final int KILLS_PER_STORE = 20;
 
         private final Path directory;
-        private final Path libraries;
+        private final Path libraryDirectory;
         private final Random random;
-        private final Map<String, Acknowledged> state = new HashMap<>();
-        private Path data;
+        private final Map<String, KeyVersion> expectedState = new HashMap<>();
+        private Path dataDirectory;
         private long revision = 1;
-        private long acknowledged;
+        private long acknowledgedCount;
 
-        private record Acknowledged(long revision, int fingerprint) {}
+        private record KeyVersion(long revision, int fingerprint) {}
 
         private record Report(byte kind, long revision, int fingerprint, String key) {}
 
-        StoreUnderTest(Path directory, Path libraries, Random random) {
+        StoreUnderTest(Path directory, Path libraryDirectory, Random random) {
             this.directory = directory;
-            this.data = directory;
-            this.libraries = libraries;
+            this.dataDirectory = directory;
+            this.libraryDirectory = libraryDirectory;
             this.random = random;
         }
 
@@ -93,27 +94,28 @@ class CrashTest {
                     reset(kill);
                 }
                 List<Report> reports = runAndKill(fresh || random.nextInt(10) == 0);
-                check("seed " + SEED + ", kill " + kill + " of " + data, reports);
+                verifyRecoveredStore("seed " + SEED + ", kill " + kill + " of " + dataDirectory, reports);
             }
             return this;
         }
 
         private void reset(int kill) {
-            data = directory.resolve("from-" + kill);
+            dataDirectory = directory.resolve("from-" + kill);
             revision = 1;
-            state.clear();
+            expectedState.clear();
         }
 
         private List<Report> runAndKill(boolean whileOpening) throws Exception {
-            Process child = ChildJvm.start(libraries, CrashWriter.class, data, random.nextLong(), revision - 1);
+            Process child =
+                    ChildJvm.start(libraryDirectory, CrashWriter.class, dataDirectory, random.nextLong(), revision - 1);
             int moment = whileOpening ? 100 + random.nextInt(300) : random.nextInt(120);
             List<Report> reports = new ArrayList<>();
             try (DataInputStream in = new DataInputStream(new BufferedInputStream(child.getInputStream(), 1 << 16))) {
                 if (!whileOpening) {
-                    reports.add(read(in));
+                    reports.add(readReport(in));
                 }
                 Thread killer = Thread.startVirtualThread(() -> killAfter(child, moment));
-                readAll(in, reports);
+                readAllReports(in, reports);
                 killer.join();
             } finally {
                 child.destroyForcibly();
@@ -135,10 +137,10 @@ class CrashTest {
             child.toHandle().destroyForcibly();
         }
 
-        private static void readAll(DataInputStream in, List<Report> reports) throws IOException {
+        private static void readAllReports(DataInputStream in, List<Report> reports) throws IOException {
             try {
                 while (true) {
-                    reports.add(read(in));
+                    reports.add(readReport(in));
                 }
             } catch (EOFException e) {
                 // The pipe ends when the writer is dead; a report that was cut off does not count.
@@ -146,7 +148,7 @@ class CrashTest {
             }
         }
 
-        private static Report read(DataInputStream in) throws IOException {
+        private static Report readReport(DataInputStream in) throws IOException {
             byte kind = in.readByte();
             long revision = in.readLong();
             int fingerprint = in.readInt();
@@ -155,54 +157,54 @@ class CrashTest {
             return new Report(kind, revision, fingerprint, new String(key, StandardCharsets.UTF_8));
         }
 
-        private void check(String when, List<Report> reports) {
-            if (Files.notExists(data) && reports.isEmpty()) {
+        private void verifyRecoveredStore(String failureContext, List<Report> reports) {
+            if (Files.notExists(dataDirectory) && reports.isEmpty()) {
                 return;
             }
-            try (EmbeddedStore store = EmbeddedStore.open(data)) {
+            try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
                 RecordingWatchListener resumed = new RecordingWatchListener();
                 store.watch("", revision, resumed);
-                Map<Long, Acknowledged> found = apply(when, resumed.changes(), store.revision());
+                Map<Long, KeyVersion> found = applyChanges(failureContext, resumed.changes(), store.revision());
                 for (Report report : reports) {
-                    assertReported(when, report, found);
+                    assertReported(failureContext, report, found);
                 }
-                assertThat(contentOf(store)).as(when).isEqualTo(state);
+                assertThat(contentOf(store)).as(failureContext).isEqualTo(expectedState);
             }
         }
 
-        private Map<Long, Acknowledged> apply(String when, List<Change> changes, long newest) {
-            assertThat(newest).as(when).isGreaterThanOrEqualTo(revision);
-            assertThat(changes).as(when).hasSize((int) (newest - revision));
-            Map<Long, Acknowledged> found = new HashMap<>();
+        private Map<Long, KeyVersion> applyChanges(String failureContext, List<Change> changes, long newest) {
+            assertThat(newest).as(failureContext).isGreaterThanOrEqualTo(revision);
+            assertThat(changes).as(failureContext).hasSize((int) (newest - revision));
+            Map<Long, KeyVersion> found = new HashMap<>();
             for (Change change : changes) {
-                assertThat(change.revision()).as(when).isEqualTo(++revision);
+                assertThat(change.revision()).as(failureContext).isEqualTo(++revision);
                 Entry entry = change.entry();
-                Acknowledged known = new Acknowledged(
+                KeyVersion version = new KeyVersion(
                         change.revision(), CrashWriter.fingerprint(entry == null ? null : entry.value()));
-                found.put(change.revision(), known);
+                found.put(change.revision(), version);
                 if (entry == null) {
-                    state.remove(change.key());
+                    expectedState.remove(change.key());
                 } else {
-                    state.put(change.key(), known);
+                    expectedState.put(change.key(), version);
                 }
             }
             return found;
         }
 
-        private void assertReported(String when, Report report, Map<Long, Acknowledged> found) {
-            if (report.kind() == CrashWriter.READY) {
+        private void assertReported(String failureContext, Report report, Map<Long, KeyVersion> found) {
+            if (report.kind() == CrashWriter.REPORT_READY) {
                 return;
             }
-            acknowledged += report.kind() == CrashWriter.ACKNOWLEDGED ? 1 : 0;
+            acknowledgedCount += report.kind() == CrashWriter.REPORT_ACKNOWLEDGED ? 1 : 0;
             assertThat(found.get(report.revision()))
-                    .as("%s: %s", when, report)
-                    .isEqualTo(new Acknowledged(report.revision(), report.fingerprint()));
+                    .as("%s: %s", failureContext, report)
+                    .isEqualTo(new KeyVersion(report.revision(), report.fingerprint()));
         }
 
-        private static Map<String, Acknowledged> contentOf(EmbeddedStore store) {
-            Map<String, Acknowledged> content = new HashMap<>();
+        private static Map<String, KeyVersion> contentOf(EmbeddedStore store) {
+            Map<String, KeyVersion> content = new HashMap<>();
             for (Entry entry : store.list("", null, 0, 0).entries()) {
-                content.put(entry.key(), new Acknowledged(entry.modRevision(), CrashWriter.fingerprint(entry.value())));
+                content.put(entry.key(), new KeyVersion(entry.modRevision(), CrashWriter.fingerprint(entry.value())));
             }
             return content;
         }

@@ -19,12 +19,12 @@ import java.util.Random;
  */
 final class CrashWriter {
 
-    static final byte READY = 'r';
-    static final byte PUBLISHED = 't';
-    static final byte ACKNOWLEDGED = 'a';
+    static final byte REPORT_READY = 'r';
+    static final byte REPORT_PUBLISHED = 't';
+    static final byte REPORT_ACKNOWLEDGED = 'a';
 
-    private static final int KEYS = 40;
-    private static final int WRITERS = 4;
+    private static final int KEY_COUNT = 40;
+    private static final int WRITER_COUNT = 4;
 
     private final FileOutputStream out = new FileOutputStream(FileDescriptor.out);
     private final EmbeddedStore store;
@@ -39,38 +39,38 @@ final class CrashWriter {
         writer.run(Long.parseLong(arguments[1]), Long.parseLong(arguments[2]));
     }
 
-    private void run(long seed, long compactable) {
-        store.watch("", store.revision(), change -> report(PUBLISHED, change));
-        report(READY, new Change("", store.revision(), null, null));
-        for (int i = 0; i < WRITERS; i++) {
+    private void run(long seed, long maxCompactRevision) {
+        store.watch("", store.revision(), change -> report(REPORT_PUBLISHED, change));
+        report(REPORT_READY, new Change("", store.revision(), null, null));
+        for (int i = 0; i < WRITER_COUNT; i++) {
             Random random = new Random(seed + i);
-            new Thread(() -> write(random)).start();
+            new Thread(() -> writeForever(random)).start();
         }
-        compactSometimes(new Random(seed), compactable);
+        compactInRandomSteps(new Random(seed), maxCompactRevision);
     }
 
-    private void compactSometimes(Random random, long compactable) {
+    private void compactInRandomSteps(Random random, long maxCompactRevision) {
         long compacted = store.compactedRevision();
-        while (compacted < compactable) {
-            compacted = Math.min(compactable, compacted + 1 + random.nextInt(200));
+        while (compacted < maxCompactRevision) {
+            compacted = Math.min(maxCompactRevision, compacted + 1 + random.nextInt(200));
             store.compact(compacted);
         }
     }
 
     @SuppressWarnings("InfiniteLoopStatement")
-    private void write(Random random) {
+    private void writeForever(Random random) {
         while (true) {
-            String key = "/crash/" + random.nextInt(KEYS);
+            String key = "/crash/" + random.nextInt(KEY_COUNT);
             long expected = store.get(key).map(Entry::modRevision).orElse(0L);
-            byte[] value = random.nextInt(5) == 0 ? null : value(random);
+            byte[] value = random.nextInt(5) == 0 ? null : randomValue(random);
             if (store.compareAndSet(key, expected, value) instanceof Outcome.Committed(long revision)) {
                 Entry entry = value == null ? null : new Entry(key, value, 0, revision);
-                report(ACKNOWLEDGED, new Change(key, revision, entry, null));
+                report(REPORT_ACKNOWLEDGED, new Change(key, revision, entry, null));
             }
         }
     }
 
-    private static byte[] value(Random random) {
+    private static byte[] randomValue(Random random) {
         byte[] value = new byte[random.nextInt(20) == 0 ? 40_000 : 8 + random.nextInt(1500)];
         random.nextBytes(value);
         return value;

@@ -30,28 +30,28 @@ import org.rocksdb.RocksDBException;
 class RestartTest {
 
     @TempDir
-    Path data;
+    Path dataDirectory;
 
     @Test
     void keepsValuesHistoryAndDeletions() {
-        try (EmbeddedStore store = EmbeddedStore.open(data)) {
+        try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
             write(store, "/a", 0, "a1");
             write(store, "/a", 2, "a2");
             write(store, "/b", 0, "b1");
             write(store, "/b", 4, null);
         }
-        try (EmbeddedStore store = EmbeddedStore.open(data)) {
+        try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
             assertThat(store.revision()).isEqualTo(5);
-            assertThat(store.get("/a").map(RestartTest::text)).contains("a2");
+            assertThat(store.get("/a").map(RestartTest::valueAsString)).contains("a2");
             assertThat(store.get("/a").map(Entry::createRevision)).contains(2L);
             assertThat(store.get("/b")).isEmpty();
-            assertThat(store.get("/b", 4).map(RestartTest::text)).contains("b1");
+            assertThat(store.get("/b", 4).map(RestartTest::valueAsString)).contains("b1");
             RecordingWatchListener recorder = new RecordingWatchListener();
             store.watch("", 2, recorder);
             assertThat(recorder.revisions()).containsExactly(3L, 4L, 5L);
             Change deletion = recorder.changes().getLast();
             assertThat(deletion.isDelete()).isTrue();
-            assertThat(Optional.ofNullable(deletion.previous()).map(RestartTest::text))
+            assertThat(Optional.ofNullable(deletion.previous()).map(RestartTest::valueAsString))
                     .contains("b1");
             assertThat(write(store, "/c", 0, "c1")).isEqualTo(6);
         }
@@ -59,12 +59,12 @@ class RestartTest {
 
     @Test
     void keepsTheRevisionWhenAllHistoryIsCompacted() {
-        try (EmbeddedStore store = EmbeddedStore.open(data)) {
+        try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
             write(store, "/a", 0, "a1");
             write(store, "/a", 2, null);
             store.compact(3);
         }
-        try (EmbeddedStore store = EmbeddedStore.open(data)) {
+        try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
             assertThat(store.revision()).isEqualTo(3);
             assertThat(store.compactedRevision()).isEqualTo(3);
             assertThat(write(store, "/a", 0, "again")).isEqualTo(4);
@@ -73,13 +73,13 @@ class RestartTest {
 
     @Test
     void keepsTheCompactedRevision() {
-        try (EmbeddedStore store = EmbeddedStore.open(data)) {
+        try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
             write(store, "/a", 0, "a1");
             write(store, "/a", 2, "a2");
             write(store, "/a", 3, "a3");
             store.compact(3);
         }
-        try (EmbeddedStore store = EmbeddedStore.open(data)) {
+        try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
             assertThat(store.compactedRevision()).isEqualTo(3);
             assertThatExceptionOfType(CompactedException.class).isThrownBy(() -> store.get("/a", 3));
             assertThatExceptionOfType(CompactedException.class)
@@ -91,19 +91,19 @@ class RestartTest {
     }
 
     @Test
-    void finishesASweepThatWasInterrupted() {
-        try (EmbeddedStore store = EmbeddedStore.open(data)) {
+    void resumesInterruptedCompactionSweep() {
+        try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
             write(store, "/a", 0, "a1");
             write(store, "/a", 2, "a2");
             write(store, "/b", 0, "b1");
             write(store, "/b", 4, null);
             store.saveCompactedRevision(4);
         }
-        try (EmbeddedStore store = EmbeddedStore.open(data)) {
+        try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
             assertThat(store.compactedRevision()).isEqualTo(4);
             store.compact(5);
         }
-        assertThat(rowsLeft()).containsExactly("m", "m", "v");
+        assertThat(remainingRowTypes()).containsExactly("m", "m", "v");
     }
 
     @Test
@@ -111,7 +111,7 @@ class RestartTest {
         Clock[] now = {Clock.fixed(Instant.parse("2026-03-01T12:00:00Z"), ZoneOffset.UTC)};
         long last = 0;
         for (int start = 0; start < 5; start++) {
-            try (EmbeddedStore store = EmbeddedStore.open(data);
+            try (EmbeddedStore store = EmbeddedStore.open(dataDirectory);
                     ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
                     CompactionSchedule schedule = CompactionSchedule.start(
                             store, Duration.ofMinutes(5), Duration.ofMinutes(5), now[0], thread)) {
@@ -128,7 +128,7 @@ class RestartTest {
 
     @Test
     void removesAllCompactedRows() {
-        try (EmbeddedStore store = EmbeddedStore.open(data)) {
+        try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
             long revision = 0;
             for (int i = 0; i < 2500; i += 2) {
                 revision = write(store, "/a", 0, "a");
@@ -137,27 +137,27 @@ class RestartTest {
             long retained = write(store, "/kept", 0, "x");
             store.compact(retained);
         }
-        assertThat(rowsLeft()).containsExactly("m", "m", "v");
+        assertThat(remainingRowTypes()).containsExactly("m", "m", "v");
     }
 
     @Test
     void readsManyVersionsOfOneKey() {
-        try (EmbeddedStore store = EmbeddedStore.open(data)) {
+        try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
             long revision = 0;
             for (int i = 0; i < 50; i++) {
                 revision = write(store, "/hot", revision, "" + i);
             }
             write(store, "/next", 0, "n");
-            assertThat(store.list("/", null, 0, 0).entries().stream().map(RestartTest::text))
+            assertThat(store.list("/", null, 0, 0).entries().stream().map(RestartTest::valueAsString))
                     .containsExactly("49", "n");
-            assertThat(store.list("/", null, 0, 11).entries().stream().map(RestartTest::text))
+            assertThat(store.list("/", null, 0, 11).entries().stream().map(RestartTest::valueAsString))
                     .containsExactly("9");
             assertThat(store.list("/", null, 1, 0).remaining()).isEqualTo(1);
         }
     }
 
-    private List<String> rowsLeft() {
-        try (RocksDatabase rocks = RocksDatabase.open(data.resolve("db"), false)) {
+    private List<String> remainingRowTypes() {
+        try (RocksDatabase rocks = RocksDatabase.open(dataDirectory.resolve("db"), false)) {
             return rocks.iterate(all -> {
                 List<String> left = new ArrayList<>();
                 for (all.seekToFirst(); all.isValid(); all.next()) {
@@ -176,7 +176,7 @@ class RestartTest {
         return ((Outcome.Committed) outcome).revision();
     }
 
-    private static String text(Entry entry) {
+    private static String valueAsString(Entry entry) {
         return new String(entry.value(), UTF_8);
     }
 }

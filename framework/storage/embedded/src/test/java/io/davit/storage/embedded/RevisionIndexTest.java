@@ -14,26 +14,26 @@ class RevisionIndexTest {
     @Test
     void findsOnlyInsertedKeys() {
         revisionIndex.put(7, 100);
-        assertThat(revisionIndex.find(7)).isEqualTo(100);
-        assertThat(revisionIndex.find(8)).isZero();
+        assertThat(revisionIndex.findRevision(7)).isEqualTo(100);
+        assertThat(revisionIndex.findRevision(8)).isZero();
         revisionIndex.put(7, 101);
-        assertThat(revisionIndex.find(7)).isEqualTo(101);
+        assertThat(revisionIndex.findRevision(7)).isEqualTo(101);
         revisionIndex.remove(7);
         revisionIndex.remove(7);
-        assertThat(revisionIndex.find(7)).isZero();
+        assertThat(revisionIndex.findRevision(7)).isZero();
     }
 
     @Test
     void aHashCollisionYieldsUnknown() {
         revisionIndex.put(7, 100);
-        revisionIndex.put(7, RevisionIndex.UNKNOWN);
+        revisionIndex.put(7, RevisionIndex.UNKNOWN_REVISION);
         revisionIndex.put(7, 101);
         revisionIndex.remove(7);
-        assertThat(revisionIndex.find(7)).isEqualTo(RevisionIndex.UNKNOWN);
+        assertThat(revisionIndex.findRevision(7)).isEqualTo(RevisionIndex.UNKNOWN_REVISION);
     }
 
     @Test
-    void behavesLikeAMap() {
+    void matchesHashMapUnderRandomOperations() {
         Random random = new Random(11);
         Map<Long, Long> map = new HashMap<>();
         for (int i = 0; i < 200_000; i++) {
@@ -47,12 +47,13 @@ class RevisionIndexTest {
                 map.put(hash, i + 1L);
             }
         }
-        map.forEach((hash, revision) -> assertThat(revisionIndex.find(hash)).isEqualTo(revision));
+        map.forEach(
+                (hash, revision) -> assertThat(revisionIndex.findRevision(hash)).isEqualTo(revision));
         assertThat(revisionIndex).hasToString(map.size() + " keys, 0 of them with a shared hash");
     }
 
     @Test
-    void distinguishesKeysButNotTheirVersions() {
+    void hashDependsOnKeyButNotOnRevision() {
         long one = RevisionIndex.hash(RowFormat.versionKey("/pods/default/one", 5));
         assertThat(RevisionIndex.hash(RowFormat.versionKey("/pods/default/one", 77)))
                 .isEqualTo(one);

@@ -57,21 +57,21 @@ class StoreFailureTest {
     }
 
     @Test
-    void acceptsAFreshFileSystem() throws IOException {
+    void acceptsDirectoryContainingOnlyLostAndFound() throws IOException {
         Files.createDirectory(tempDir.resolve("lost+found"));
         EmbeddedStore.open(tempDir).close();
     }
 
     @Test
-    void rejectsAFile() throws IOException {
+    void rejectsRegularFileAsDataDirectory() throws IOException {
         Path file = Files.writeString(tempDir.resolve("file"), "x");
-        assertRejected(file, "cannot use " + file + " for data: it is a file; specify a directory");
+        assertOpenFails(file, "cannot use " + file + " for data: it is a file; specify a directory");
     }
 
     @Test
     void rejectsADirectoryThatCannotBeCreated() throws IOException {
         Path file = Files.writeString(tempDir.resolve("file"), "x");
-        assertRejected(
+        assertOpenFails(
                 file.resolve("data"),
                 "cannot create " + file.resolve("data"),
                 "specify a directory that this user can write to");
@@ -80,39 +80,39 @@ class StoreFailureTest {
     @Test
     @Tag("e2e")
     void rejectsADirectoryThatCannotBeWrittenTo() throws IOException {
-        try (TinyDisk disk = TinyDisk.mount(tempDir.resolve("disk"), 1)) {
+        try (TmpfsDisk disk = TmpfsDisk.mount(tempDir.resolve("disk"), 1)) {
             disk.remount("ro");
-            assertRejected(
+            assertOpenFails(
                     disk.path(),
                     "cannot use " + disk.path() + " for data",
                     "Read-only",
                     "specify a directory that this user can write to");
-            assertRejected(
+            assertOpenFails(
                     disk.path().resolve("data"), "cannot create ", "specify a directory that this user can write to");
         }
     }
 
     @Test
-    void rejectsAForeignDirectory() throws IOException {
+    void rejectsNonEmptyDirectoryWithoutStore() throws IOException {
         Files.writeString(tempDir.resolve("holiday.jpg"), "x");
-        assertRejected(
+        assertOpenFails(
                 tempDir,
                 tempDir
                         + " is not a Davit data directory and not empty (it contains holiday.jpg); specify an empty directory");
-        assertThat(filesOf(tempDir)).containsExactly("holiday.jpg");
+        assertThat(listFiles(tempDir)).containsExactly("holiday.jpg");
     }
 
     @Test
-    void rejectsADirectoryWithAForeignFormatFile() throws IOException {
+    void rejectsUnrecognizedFormatFile() throws IOException {
         Files.writeString(tempDir.resolve("format"), "QCOW2");
-        assertRejected(tempDir, "is not a Davit data directory: its 'format' file was not written by Davit");
+        assertOpenFails(tempDir, "is not a Davit data directory: its 'format' file was not written by Davit");
     }
 
     @Test
     void rejectsANewerStorageFormat() throws IOException {
-        write(tempDir, 3);
+        writeKeys(tempDir, 3);
         Files.writeString(tempDir.resolve("format"), "davit-store 2\n");
-        assertRejected(
+        assertOpenFails(
                 tempDir,
                 tempDir
                         + " has data of format 2, but this version of Davit reads format 1; use the version that wrote it, or a newer one");
@@ -125,9 +125,9 @@ class StoreFailureTest {
     @Test
     void rejectsASecondStoreInTheSameProcess() {
         try (EmbeddedStore store = EmbeddedStore.open(tempDir)) {
-            assertRejected(
+            assertOpenFails(
                     tempDir, tempDir + " is in use by another Davit process; stop it, or specify another directory");
-            assertRejected(tempDir.resolve("../" + tempDir.getFileName()), "is in use by another Davit");
+            assertOpenFails(tempDir.resolve("../" + tempDir.getFileName()), "is in use by another Davit");
             assertThat(store.compareAndSet("/a", 0, new byte[0])).isInstanceOf(Outcome.Committed.class);
         }
         EmbeddedStore.open(tempDir).close();
@@ -139,7 +139,7 @@ class StoreFailureTest {
         Path libraries = ChildJvm.unpackLibrary(tempDir);
         try (EmbeddedStore store = EmbeddedStore.open(data)) {
             // A refused open in this process must not give the lock away.
-            assertRejected(data, "is in use by another Davit");
+            assertOpenFails(data, "is in use by another Davit");
             assertThat(openInChildJvm(libraries, data))
                     .isEqualTo(data + " is in use by another Davit process; stop it, or specify another directory");
             assertThat(store.revision()).isEqualTo(1);
@@ -148,58 +148,58 @@ class StoreFailureTest {
     }
 
     @Test
-    void leavesNoCopyOfTheNativeLibraryBehind() throws Exception {
+    void deletesExtractedNativeLibraryAfterLoading() throws Exception {
         Path temporary = Files.createDirectory(tempDir.resolve("tmp"));
         Process child = ChildJvm.start(temporary, CrashWriter.class, tempDir.resolve("data"), 1, 0);
-        assertThat(child.getInputStream().read()).isEqualTo(CrashWriter.READY);
+        assertThat(child.getInputStream().read()).isEqualTo(CrashWriter.REPORT_READY);
         child.destroyForcibly().waitFor();
-        assertThat(filesOf(temporary)).isEmpty();
+        assertThat(listFiles(temporary)).isEmpty();
     }
 
     private static String openInChildJvm(Path libraries, Path data) throws Exception {
         Process child = ChildJvm.start(libraries, OpenStoreMain.class, data);
-        String said = new String(child.getInputStream().readAllBytes(), UTF_8).strip();
+        String output = new String(child.getInputStream().readAllBytes(), UTF_8).strip();
         assertThat(child.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        return said;
+        return output;
     }
 
     // Damage
 
     @ParameterizedTest
     @ValueSource(strings = {"CURRENT", "MANIFEST-*", "*.log", "*.sst"})
-    void rejectsWhenAFileOfTheDatabaseIsMissing(String name) throws IOException {
-        writeFlushed(tempDir);
+    void failsToOpenWhenDatabaseFileIsMissing(String name) throws IOException {
+        writeKeysToSstAndWal(tempDir);
         Files.delete(databaseFile(name));
-        assertDamaged();
+        assertOpenReportsCorruption();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"CURRENT", "MANIFEST-*", "*.log", "*.sst"})
-    void rejectsWhenAFileOfTheDatabaseIsTruncated(String name) throws IOException {
-        writeFlushed(tempDir);
+    void failsToOpenWhenDatabaseFileIsTruncated(String name) throws IOException {
+        writeKeysToSstAndWal(tempDir);
         Path file = databaseFile(name);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.truncate(name.equals("*.log") ? 200 : Files.size(file) / 2);
         }
-        assertDamaged();
+        assertOpenReportsCorruption();
     }
 
     @Test
-    void rejectsWhenTheLogIsDamagedInTheMiddle() throws IOException {
-        writeFlushed(tempDir);
-        flip(databaseFile("*.log"), 300);
-        assertDamaged();
+    void failsToOpenWhenWalIsCorrupt() throws IOException {
+        writeKeysToSstAndWal(tempDir);
+        flipByte(databaseFile("*.log"), 300);
+        assertOpenReportsCorruption();
     }
 
     @Test
-    void rejectsWhenARevisionInTheMiddleIsMissing() throws Exception {
-        write(tempDir, 5);
+    void failsToOpenWhenChangeLogHasGap() throws Exception {
+        writeKeys(tempDir, 5);
         try (RocksDatabase rocks = RocksDatabase.open(tempDir.resolve("db"), false);
                 WriteBatch rows = new WriteBatch()) {
             rows.delete(RowFormat.logKey(4));
             rocks.writeDurably(rows);
         }
-        assertRejected(
+        assertOpenFails(
                 tempDir,
                 "the data in " + tempDir
                         + " is damaged: revision 4 is missing, although revision 6 exists; restore a snapshot, or"
@@ -207,36 +207,36 @@ class StoreFailureTest {
     }
 
     @Test
-    void rejectsWhenTheMarkerAndCurrentFileAreMissing() throws IOException {
-        writeFlushed(tempDir);
+    void failsToOpenWhenMarkerAndCurrentFileAreMissing() throws IOException {
+        writeKeysToSstAndWal(tempDir);
         Files.delete(tempDir.resolve("newest"));
         Files.delete(databaseFile("CURRENT"));
-        assertRejected(tempDir, "the data in " + tempDir + " is damaged", "restore a snapshot");
+        assertOpenFails(tempDir, "the data in " + tempDir + " is damaged", "restore a snapshot");
     }
 
     @Test
     void rejectsATruncatedDurabilityMarker() throws IOException {
-        write(tempDir, 3);
+        writeKeys(tempDir, 3);
         Files.write(tempDir.resolve("newest"), new byte[3]);
-        assertRejected(tempDir, "newest has 3 bytes instead of 24");
+        assertOpenFails(tempDir, "newest has 3 bytes instead of 24");
     }
 
     @Test
     void survivesAMissingDurabilityMarker() throws IOException {
-        write(tempDir, 3);
+        writeKeys(tempDir, 3);
         Files.delete(tempDir.resolve("newest"));
         assertContainsKeys(tempDir, 3);
     }
 
     /** Damages one random place, and expects an error or everything: never less than what was acknowledged without a word. {@code -Ddavit.damage.rounds=N} does it more often. */
     @Test
-    void neverLosesDataSilently() throws IOException {
+    void reportsErrorOrKeepsAllDataAfterRandomCorruption() throws IOException {
         long seed = Long.getLong("davit.seed", System.nanoTime());
         Random random = new Random(seed);
         Path original = Files.createDirectory(tempDir.resolve("original"));
-        writeFlushed(original);
+        writeKeysToSstAndWal(original);
         Map<String, String> expected = contentOf(original);
-        List<String> files = filesOf(original).stream()
+        List<String> files = listFiles(original).stream()
                 .filter(name -> !name.endsWith("/LOG") && !name.contains("OPTIONS"))
                 .toList();
         int rounds = Integer.getInteger("davit.damage.rounds", 60);
@@ -245,7 +245,7 @@ class StoreFailureTest {
             Path copy = tempDir.resolve("copy-" + round);
             copy(original, copy);
             Path victim = copy.resolve(files.get(random.nextInt(files.size())));
-            String damage = damage(victim, random);
+            String damage = corruptRandomly(victim, random);
             try {
                 assertThat(contentOf(copy)).as("seed %s, %s", seed, damage).isEqualTo(expected);
             } catch (StoreException e) {
@@ -264,11 +264,11 @@ class StoreFailureTest {
     @Test
     @Tag("e2e")
     void rejectsWritesOnlyWhileTheDiskIsFull() throws IOException {
-        try (TinyDisk disk = TinyDisk.mount(tempDir.resolve("disk"), 64);
+        try (TmpfsDisk disk = TmpfsDisk.mount(tempDir.resolve("disk"), 64);
                 EmbeddedStore store = EmbeddedStore.open(disk.path().resolve("data"))) {
             long a = committedRevision(store.compareAndSet("/a", 0, new byte[1000]));
             Path filler = disk.path().resolve("filler");
-            fill(filler);
+            fillDisk(filler);
             assertThatExceptionOfType(StoreException.class)
                     .isThrownBy(() -> store.compareAndSet("/b", 0, new byte[1000]))
                     .withMessageContaining("the disk of " + disk.path().resolve("data") + " is full")
@@ -284,7 +284,7 @@ class StoreFailureTest {
     @Test
     @Tag("e2e")
     void acceptsDeletionsOnAFullDiskAndReclaimsSpace() throws IOException {
-        try (TinyDisk disk = TinyDisk.mount(tempDir.resolve("disk"), 100);
+        try (TmpfsDisk disk = TmpfsDisk.mount(tempDir.resolve("disk"), 100);
                 EmbeddedStore store = EmbeddedStore.open(disk.path().resolve("data"))) {
             Random random = new Random(7);
             List<Long> revisions = new ArrayList<>();
@@ -318,7 +318,7 @@ class StoreFailureTest {
                 return () -> null;
             }
         };
-        try (TinyDisk disk = TinyDisk.mount(tempDir.resolve("disk"), 40)) {
+        try (TmpfsDisk disk = TmpfsDisk.mount(tempDir.resolve("disk"), 40)) {
             Path data = disk.path().resolve("data");
             Random random = new Random(5);
             int acknowledged = 0;
@@ -378,12 +378,12 @@ class StoreFailureTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void rejectsWritesAfterAFailedSync(boolean writtenNevertheless) {
+    void rejectsWritesAfterAFailedSync(boolean writtenDespiteFailure) {
         AtomicInteger left = new AtomicInteger(2);
         EmbeddedStore.TestHooks failing = new EmbeddedStore.TestHooks() {
             @Override
             public WriteSequencer.Committer committer(RocksDatabase rocks) {
-                return rows -> failAfter(left, rocks, rows, writtenNevertheless);
+                return rows -> commitOrFail(left, rocks, rows, writtenDespiteFailure);
             }
         };
         long b;
@@ -407,9 +407,9 @@ class StoreFailureTest {
         }
         try (EmbeddedStore store = EmbeddedStore.open(tempDir)) {
             assertThat(store.get("/b").map(Entry::modRevision)).contains(b);
-            assertThat(store.get("/c").isPresent()).isEqualTo(writtenNevertheless);
+            assertThat(store.get("/c").isPresent()).isEqualTo(writtenDespiteFailure);
             assertThat(committedRevision(store.compareAndSet("/d", 0, new byte[1])))
-                    .isEqualTo(writtenNevertheless ? b + 2 : b + 1);
+                    .isEqualTo(writtenDespiteFailure ? b + 2 : b + 1);
         }
     }
 
@@ -431,9 +431,9 @@ class StoreFailureTest {
             long a = committedRevision(store.compareAndSet("/a", 0, new byte[1]));
             long b = committedRevision(store.compareAndSet("/b", 0, new byte[1]));
             rejections.set(3);
-            assertFull(() -> store.compareAndSet("/a", a, new byte[2]));
-            assertFull(() -> store.compareAndSet("/b", b, null));
-            assertFull(() -> store.compareAndSet("/c", 0, new byte[1]));
+            assertRejectedAsDiskFull(() -> store.compareAndSet("/a", a, new byte[2]));
+            assertRejectedAsDiskFull(() -> store.compareAndSet("/b", b, null));
+            assertRejectedAsDiskFull(() -> store.compareAndSet("/c", 0, new byte[1]));
             assertThat(store.revision()).isEqualTo(b);
             assertThat(committedRevision(store.compareAndSet("/a", a, new byte[2])))
                     .isEqualTo(b + 1);
@@ -443,17 +443,18 @@ class StoreFailureTest {
         }
     }
 
-    private static void assertFull(Supplier<Outcome> write) {
+    private static void assertRejectedAsDiskFull(Supplier<Outcome> write) {
         assertThatExceptionOfType(StoreException.class)
                 .isThrownBy(write::get)
                 .withMessageContaining("no acknowledged write is lost")
                 .withMessageContaining("shortly after space is freed");
     }
 
-    private static void failAfter(AtomicInteger left, RocksDatabase rocks, WriteBatch rows, boolean writtenNevertheless)
+    private static void commitOrFail(
+            AtomicInteger left, RocksDatabase rocks, WriteBatch rows, boolean writtenDespiteFailure)
             throws RocksDBException {
         boolean fails = left.getAndDecrement() <= 0;
-        if (!fails || writtenNevertheless) {
+        if (!fails || writtenDespiteFailure) {
             rocks.writeDurably(rows);
         }
         if (fails) {
@@ -463,19 +464,20 @@ class StoreFailureTest {
 
     // Words of the tests
 
-    private void assertDamaged() {
-        assertRejected(tempDir, "the data in " + tempDir + " is damaged", "restore a snapshot");
+    private void assertOpenReportsCorruption() {
+        assertOpenFails(tempDir, "the data in " + tempDir + " is damaged", "restore a snapshot");
         // The refusal has let go of the directory.
-        assertRejected(tempDir, "the data in " + tempDir + " is damaged");
+        assertOpenFails(tempDir, "the data in " + tempDir + " is damaged");
     }
 
-    private static void assertRejected(Path directory, String... words) {
+    private static void assertOpenFails(Path directory, String... messageParts) {
         assertThatExceptionOfType(StoreException.class)
                 .isThrownBy(() -> EmbeddedStore.open(directory).close())
-                .satisfies(e -> assertThat(e.getMessage()).contains(words).doesNotContain("\n"));
+                .satisfies(
+                        e -> assertThat(e.getMessage()).contains(messageParts).doesNotContain("\n"));
     }
 
-    private static void write(Path directory, int keys) {
+    private static void writeKeys(Path directory, int keys) {
         try (EmbeddedStore store = EmbeddedStore.open(directory)) {
             for (int i = 0; i < keys; i++) {
                 committedRevision(store.compareAndSet("/k/" + i, 0, ("value " + i).getBytes(UTF_8)));
@@ -484,8 +486,8 @@ class StoreFailureTest {
     }
 
     /** Some of it in a sorted table, some in the log. */
-    private static void writeFlushed(Path directory) {
-        write(directory, 30);
+    private static void writeKeysToSstAndWal(Path directory) {
+        writeKeys(directory, 30);
         try (RocksDatabase rocks = RocksDatabase.open(directory.resolve("db"), false);
                 FlushOptions waiting = new FlushOptions()) {
             rocks.execute(db -> {
@@ -530,7 +532,7 @@ class StoreFailureTest {
         }
     }
 
-    private static String damage(Path victim, Random random) throws IOException {
+    private static String corruptRandomly(Path victim, Random random) throws IOException {
         long size = Files.size(victim);
         return switch (random.nextInt(3)) {
             case 0 -> {
@@ -546,13 +548,13 @@ class StoreFailureTest {
             }
             default -> {
                 long at = size == 0 ? 0 : random.nextLong(size);
-                flip(victim, at);
+                flipByte(victim, at);
                 yield "flipped byte " + at + " of " + victim;
             }
         };
     }
 
-    private static void flip(Path file, long at) throws IOException {
+    private static void flipByte(Path file, long at) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             ByteBuffer one = ByteBuffer.allocate(1);
             channel.read(one, at);
@@ -560,7 +562,7 @@ class StoreFailureTest {
         }
     }
 
-    private static void fill(Path file) throws IOException {
+    private static void fillDisk(Path file) throws IOException {
         try (var out = Files.newOutputStream(file)) {
             byte[] chunk = new byte[4096];
             while (true) {
@@ -571,7 +573,7 @@ class StoreFailureTest {
         }
     }
 
-    private static List<String> filesOf(Path directory) throws IOException {
+    private static List<String> listFiles(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile)
                     .map(file -> directory.relativize(file).toString())
@@ -581,7 +583,7 @@ class StoreFailureTest {
     }
 
     private static void copy(Path from, Path to) throws IOException {
-        for (String file : filesOf(from)) {
+        for (String file : listFiles(from)) {
             Files.createDirectories(to.resolve(file).getParent());
             Files.copy(from.resolve(file), to.resolve(file));
         }

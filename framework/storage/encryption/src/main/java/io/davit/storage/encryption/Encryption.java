@@ -26,16 +26,16 @@ public final class Encryption implements AutoCloseable {
     /** How long replaced providers stay open for calls that are in progress. */
     private static final Duration CLOSE_GRACE_PERIOD = Duration.ofSeconds(30);
 
-    private final Path file;
-    private final Thread poller;
+    private final Path configurationFile;
+    private final Thread reloadThread;
     private volatile byte[] loadedContent;
     private volatile EncryptionConfiguration configuration;
 
-    private Encryption(Path file) {
-        this.file = file;
+    private Encryption(Path configurationFile) {
+        this.configurationFile = configurationFile;
         this.loadedContent = readContent();
-        this.configuration = EncryptionConfigurationReader.parse(file, loadedContent);
-        this.poller = Thread.ofVirtual().name("follow-encryption").unstarted(this::poll);
+        this.configuration = EncryptionConfigurationReader.parse(configurationFile, loadedContent);
+        this.reloadThread = Thread.ofVirtual().name("follow-encryption").unstarted(this::pollForChanges);
     }
 
     /**
@@ -45,7 +45,7 @@ public final class Encryption implements AutoCloseable {
      */
     public static Encryption of(Path file) {
         Encryption encryption = new Encryption(file);
-        encryption.poller.start();
+        encryption.reloadThread.start();
         return encryption;
     }
 
@@ -63,11 +63,11 @@ public final class Encryption implements AutoCloseable {
     /** Stops reloading the file. The wrapped stores can no longer decrypt their values afterwards. */
     @Override
     public void close() {
-        poller.interrupt();
+        reloadThread.interrupt();
         configuration.close();
     }
 
-    private void poll() {
+    private void pollForChanges() {
         try {
             while (true) {
                 Thread.sleep(RELOAD_INTERVAL);
@@ -80,13 +80,13 @@ public final class Encryption implements AutoCloseable {
 
     private void reload() {
         try {
-            byte[] now = readContent();
-            if (!Arrays.equals(now, loadedContent)) {
-                loadedContent = now;
-                EncryptionConfiguration before = configuration;
-                configuration = EncryptionConfigurationReader.parse(file, now);
-                LOG.log(Level.INFO, "reloaded the encryption configuration {0}", file);
-                Thread.ofVirtual().name("close-encryption").start(() -> closeAfterGracePeriod(before));
+            byte[] content = readContent();
+            if (!Arrays.equals(content, loadedContent)) {
+                loadedContent = content;
+                EncryptionConfiguration previousConfiguration = configuration;
+                configuration = EncryptionConfigurationReader.parse(configurationFile, content);
+                LOG.log(Level.INFO, "reloaded the encryption configuration {0}", configurationFile);
+                Thread.ofVirtual().name("close-encryption").start(() -> closeAfterGracePeriod(previousConfiguration));
             }
         } catch (StoreException e) {
             // An unreadable file is probably being replaced, so it is retried. An invalid one is logged once.
@@ -96,22 +96,23 @@ public final class Encryption implements AutoCloseable {
         }
     }
 
-    private static void closeAfterGracePeriod(EncryptionConfiguration before) {
+    private static void closeAfterGracePeriod(EncryptionConfiguration previousConfiguration) {
         try {
             Thread.sleep(CLOSE_GRACE_PERIOD);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        before.close();
+        previousConfiguration.close();
     }
 
     private byte[] readContent() {
         try {
-            return Files.readAllBytes(file);
+            return Files.readAllBytes(configurationFile);
         } catch (NoSuchFileException e) {
-            throw new StoreException("the encryption configuration " + file + " does not exist", e);
+            throw new StoreException("the encryption configuration " + configurationFile + " does not exist", e);
         } catch (IOException e) {
-            throw new StoreException("cannot read the encryption configuration " + file + ": " + e.getMessage(), e);
+            throw new StoreException(
+                    "cannot read the encryption configuration " + configurationFile + ": " + e.getMessage(), e);
         }
     }
 }

@@ -9,9 +9,9 @@ import java.util.Map;
 /**
  * The encryption providers of each resource.
  *
- * @param providers the providers by resource; {@code *} matches every resource of a group, or every group
+ * @param providersByResource the providers by resource; {@code *} matches every resource of a group, or every group
  */
-record EncryptionConfiguration(Map<GroupResource, List<Provider>> providers) {
+record EncryptionConfiguration(Map<GroupResource, List<Provider>> providersByResource) {
 
     static final String WILDCARD = "*";
     static final GroupResource ALL_RESOURCES = new GroupResource(WILDCARD, WILDCARD);
@@ -22,12 +22,13 @@ record EncryptionConfiguration(Map<GroupResource, List<Provider>> providers) {
      * configured are not encrypted.
      */
     List<Provider> providersFor(GroupResource resource) {
-        List<Provider> exact = providers.get(resource);
-        List<Provider> ofGroup = exact == null ? providers.get(new GroupResource(resource.group(), WILDCARD)) : exact;
-        return ofGroup == null ? providers.getOrDefault(ALL_RESOURCES, IDENTITY_ONLY) : ofGroup;
+        List<Provider> exact = providersByResource.get(resource);
+        List<Provider> ofGroup =
+                exact == null ? providersByResource.get(new GroupResource(resource.group(), WILDCARD)) : exact;
+        return ofGroup == null ? providersByResource.getOrDefault(ALL_RESOURCES, IDENTITY_ONLY) : ofGroup;
     }
 
     void close() {
-        providers.values().stream().flatMap(List::stream).distinct().forEach(Provider::close);
+        providersByResource.values().stream().flatMap(List::stream).distinct().forEach(Provider::close);
     }
 }

@@ -26,7 +26,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 final class EncryptionConfigurationReader {
 
     private static final char BYTE_ORDER_MARK = '\uFEFF';
-    private static final YAMLMapper YAML = YAMLMapper.builder()
+    private static final YAMLMapper YAML_MAPPER = YAMLMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
 
@@ -47,7 +47,7 @@ final class EncryptionConfigurationReader {
         root.end();
         if (!errors.isEmpty()) {
             providers.values().stream().flatMap(List::stream).distinct().forEach(Provider::close);
-            throw invalid(file, errors.inOneLine());
+            throw invalidConfigurationError(file, errors.inOneLine());
         }
         return new EncryptionConfiguration(Map.copyOf(providers));
     }
@@ -85,10 +85,10 @@ final class EncryptionConfigurationReader {
     @SuppressWarnings("UnusedException")
     private static JsonNode parseTree(Path file, byte[] content) {
         try {
-            return YAML.readTree(YamlTabs.toSpaces(decodeText(file, content)));
+            return YAML_MAPPER.readTree(YamlTabs.toSpaces(decodeText(file, content)));
         } catch (JacksonException e) {
             TokenStreamLocation at = e.getLocation();
-            throw invalid(
+            throw invalidConfigurationError(
                     file,
                     at == null || at.getLineNr() < 1
                             ? "invalid YAML"
@@ -104,13 +104,14 @@ final class EncryptionConfigurationReader {
             String text = encoding.newDecoder().decode(ByteBuffer.wrap(content)).toString();
             return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
-            StoreException error = invalid(file, "it is not encoded in UTF-8; save it with that encoding");
+            StoreException error =
+                    invalidConfigurationError(file, "it is not encoded in UTF-8; save it with that encoding");
             error.initCause(e);
             throw error;
         }
     }
 
-    private static StoreException invalid(Path file, String description) {
+    private static StoreException invalidConfigurationError(Path file, String description) {
         return new StoreException("the encryption configuration " + file + " is invalid: " + description);
     }
 }

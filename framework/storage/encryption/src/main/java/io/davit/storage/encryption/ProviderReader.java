@@ -20,11 +20,12 @@ import java.util.stream.Collectors;
 /** Reads the encryption providers of a rule. */
 final class ProviderReader {
 
-    private static final String IDENTITY = "identity";
-    private static final String KMS = "kms";
-    private static final List<String> PROVIDER_TYPES = List.of("aescbc", "aesgcm", IDENTITY, KMS, "secretbox");
+    private static final String IDENTITY_TYPE = "identity";
+    private static final String KMS_TYPE = "kms";
+    private static final List<String> PROVIDER_TYPES =
+            List.of("aescbc", "aesgcm", IDENTITY_TYPE, KMS_TYPE, "secretbox");
     private static final String UNIX_SCHEME = "unix://";
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration DEFAULT_KMS_TIMEOUT = Duration.ofSeconds(3);
 
     private final Set<String> kmsNames = new HashSet<>();
 
@@ -50,11 +51,11 @@ final class ProviderReader {
         String name = configured.getFirst();
         Section settings = entry.section(name);
         return switch (name) {
-            case IDENTITY -> {
+            case IDENTITY_TYPE -> {
                 settings.end();
                 yield List.of(Identity.PROVIDER);
             }
-            case KMS -> readKms(settings);
+            case KMS_TYPE -> readKms(settings);
             default -> readKeys(settings, Algorithm.valueOf(name.toUpperCase(Locale.ROOT)));
         };
     }
@@ -89,13 +90,14 @@ final class ProviderReader {
         if (algorithm.lengths().contains(secret.length)) {
             return secret;
         }
-        String desired = algorithm.lengths().stream().map(String::valueOf).collect(Collectors.joining(" or "));
-        boolean echoed = secret.length > 0 && secret[secret.length - 1] == '\n';
+        String allowedLengths =
+                algorithm.lengths().stream().map(String::valueOf).collect(Collectors.joining(" or "));
+        boolean endsWithNewline = secret.length > 0 && secret[secret.length - 1] == '\n';
         key.errors()
                 .invalid(
                         key.at("secret"),
-                        "must be " + desired + " bytes in base64, not " + secret.length
-                                + (echoed ? " (the last byte is a line break, probably added by echo)" : "")
+                        "must be " + allowedLengths + " bytes in base64, not " + secret.length
+                                + (endsWithNewline ? " (the last byte is a line break, probably added by echo)" : "")
                                 + "; generate a key with head -c 32 /dev/urandom | base64");
         return new byte[0];
     }
@@ -129,7 +131,7 @@ final class ProviderReader {
     private static Duration readTimeout(Section section) {
         String text = section.textOrNull("timeout");
         if (text == null) {
-            return DEFAULT_TIMEOUT;
+            return DEFAULT_KMS_TIMEOUT;
         }
         try {
             Duration timeout = Durations.parse(text);
@@ -140,6 +142,6 @@ final class ProviderReader {
             // reported below
         }
         section.errors().invalid(section.at("timeout"), text, "must be a positive duration such as 3s");
-        return DEFAULT_TIMEOUT;
+        return DEFAULT_KMS_TIMEOUT;
     }
 }

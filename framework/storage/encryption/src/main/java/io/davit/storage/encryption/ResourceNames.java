@@ -29,7 +29,7 @@ final class ResourceNames {
         List<GroupResource> resources = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);
-            String problem = problem(name);
+            String problem = validateName(name);
             if (problem.isEmpty()) {
                 resources.add(parse(name));
             } else {
@@ -63,7 +63,7 @@ final class ResourceNames {
                 : new GroupResource(name.substring(dot + 1), name.substring(0, dot));
     }
 
-    private static String problem(String name) {
+    private static String validateName(String name) {
         if (name.isEmpty()) {
             return "must not be empty";
         }

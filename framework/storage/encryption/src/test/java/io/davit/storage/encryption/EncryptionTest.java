@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class EncryptionTest {
 
-    private static final GroupResource SECRETS = new GroupResource("", "secrets");
+    private static final GroupResource SECRETS_RESOURCE = new GroupResource("", "secrets");
     private static final String FIRST_KEY = "/registry/secrets/default/one";
     private static final String SECOND_KEY = "/registry/secrets/default/two";
 
@@ -35,11 +35,11 @@ class EncryptionTest {
     private Path directory;
 
     private final Store underlyingStore = MemoryStore.create();
-    private Path file;
+    private Path configurationFile;
 
     @BeforeEach
     void setUp() {
-        file = directory.resolve("encryption.yaml");
+        configurationFile = directory.resolve("encryption.yaml");
     }
 
     @AfterEach
@@ -47,13 +47,13 @@ class EncryptionTest {
         underlyingStore.close();
     }
 
-    private static String key(int number) {
+    private static String base64Key(int number) {
         byte[] key = new byte[32];
         key[0] = (byte) number;
         return Base64.getEncoder().encodeToString(key);
     }
 
-    private static String configuration(String resources, String... providers) {
+    private static String configurationYaml(String resources, String... providers) {
         return """
                 apiVersion: apiserver.config.k8s.io/v1
                 kind: EncryptionConfiguration
@@ -63,36 +63,37 @@ class EncryptionTest {
                 """.formatted(resources, String.join(", ", providers));
     }
 
-    private static String aesgcm(int number) {
-        return "{aesgcm: {keys: [{name: key%d, secret: %s}]}}".formatted(number, key(number));
+    private static String aesGcmProviderYaml(int number) {
+        return "{aesgcm: {keys: [{name: key%d, secret: %s}]}}".formatted(number, base64Key(number));
     }
 
-    private Encryption open(String text) throws IOException {
-        Files.writeString(file, text);
-        return Encryption.of(file);
+    private Encryption loadEncryption(String text) throws IOException {
+        Files.writeString(configurationFile, text);
+        return Encryption.of(configurationFile);
     }
 
     private String storedValue(String key) {
         return new String(underlyingStore.get(key).orElseThrow().value(), UTF_8);
     }
 
-    private static String read(Store store, String key) {
+    private static String readValue(Store store, String key) {
         return new String(store.get(key).orElseThrow().value(), UTF_8);
     }
 
     @Test
     @Timeout(30)
     void keysAreRotatedWithoutARestart() throws Exception {
-        try (Encryption encryption = open(configuration("[secrets]", aesgcm(1)))) {
-            Store secrets = encryption.over(underlyingStore).keeping(SECRETS);
+        try (Encryption encryption = loadEncryption(configurationYaml("[secrets]", aesGcmProviderYaml(1)))) {
+            Store secrets = encryption.over(underlyingStore).keeping(SECRETS_RESOURCE);
             secrets.compareAndSet(FIRST_KEY, 0, "hush".getBytes(UTF_8));
             assertThat(storedValue(FIRST_KEY)).startsWith("k8s:enc:aesgcm:v1:key1:");
             assertThat(secrets.isOutdated(FIRST_KEY)).isFalse();
 
-            Files.writeString(file, configuration("[secrets]", aesgcm(2), aesgcm(1)));
+            Files.writeString(
+                    configurationFile, configurationYaml("[secrets]", aesGcmProviderYaml(2), aesGcmProviderYaml(1)));
             awaitOutdated(secrets);
 
-            assertThat(read(secrets, FIRST_KEY)).isEqualTo("hush");
+            assertThat(readValue(secrets, FIRST_KEY)).isEqualTo("hush");
             secrets.compareAndSet(FIRST_KEY, underlyingStore.revision(), "hush".getBytes(UTF_8));
             assertThat(storedValue(FIRST_KEY)).startsWith("k8s:enc:aesgcm:v1:key2:");
             assertThat(secrets.isOutdated(FIRST_KEY)).isFalse();
@@ -106,16 +107,17 @@ class EncryptionTest {
     @Test
     void readsPlaintextAndEncryptsItOnRewrite() throws Exception {
         underlyingStore.compareAndSet(FIRST_KEY, 0, "{}".getBytes(UTF_8));
-        try (Encryption encryption = open(configuration("['*.*']", aesgcm(1), "{identity: {}}"))) {
-            Store secrets = encryption.over(underlyingStore).keeping(SECRETS);
+        try (Encryption encryption =
+                loadEncryption(configurationYaml("['*.*']", aesGcmProviderYaml(1), "{identity: {}}"))) {
+            Store secrets = encryption.over(underlyingStore).keeping(SECRETS_RESOURCE);
 
-            assertThat(read(secrets, FIRST_KEY)).isEqualTo("{}");
+            assertThat(readValue(secrets, FIRST_KEY)).isEqualTo("{}");
             assertThat(secrets.isOutdated(FIRST_KEY)).isTrue();
         }
-        try (Encryption encryption = open(configuration("['*.']", aesgcm(1)))) {
+        try (Encryption encryption = loadEncryption(configurationYaml("['*.']", aesGcmProviderYaml(1)))) {
             Entry entry = encryption
                     .over(underlyingStore)
-                    .keeping(SECRETS)
+                    .keeping(SECRETS_RESOURCE)
                     .get(FIRST_KEY)
                     .orElseThrow();
 
@@ -129,8 +131,8 @@ class EncryptionTest {
 
     @Test
     void anUndecryptableValueDoesNotAffectOthers() throws Exception {
-        try (Encryption encryption = open(configuration("[secrets]", aesgcm(1)))) {
-            Store secrets = encryption.over(underlyingStore).keeping(SECRETS);
+        try (Encryption encryption = loadEncryption(configurationYaml("[secrets]", aesGcmProviderYaml(1)))) {
+            Store secrets = encryption.over(underlyingStore).keeping(SECRETS_RESOURCE);
             secrets.compareAndSet(FIRST_KEY, 0, "one".getBytes(UTF_8));
             secrets.compareAndSet(SECOND_KEY, 0, "two".getBytes(UTF_8));
             // somebody with access to the store swaps them
@@ -151,9 +153,9 @@ class EncryptionTest {
 
     @Test
     void onlyConfiguredResourcesAreEncrypted() throws Exception {
-        String both = configuration("[secrets, deployments.apps]", aesgcm(1)) + "- {resources: ['*.apps'], providers: ["
-                + aesgcm(2) + "]}\n";
-        try (Encryption encryption = open(both)) {
+        String both = configurationYaml("[secrets, deployments.apps]", aesGcmProviderYaml(1))
+                + "- {resources: ['*.apps'], providers: [" + aesGcmProviderYaml(2) + "]}\n";
+        try (Encryption encryption = loadEncryption(both)) {
             Store store = encryption.over(underlyingStore);
             write(store, new GroupResource("", "configmaps"), "/a");
             write(store, new GroupResource("apps", "deployments"), "/b");
@@ -173,11 +175,12 @@ class EncryptionTest {
 
     @Test
     void readsCommonFileEncodings() throws Exception {
-        String text = '\uFEFF' + configuration("[secrets]", aesgcm(1)).replace("\n", "\r\n");
+        String text =
+                '\uFEFF' + configurationYaml("[secrets]", aesGcmProviderYaml(1)).replace("\n", "\r\n");
         for (var encoding : List.of(UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            Files.write(file, text.getBytes(encoding));
+            Files.write(configurationFile, text.getBytes(encoding));
 
-            Encryption.of(file).close();
+            Encryption.of(configurationFile).close();
         }
     }
 
@@ -191,7 +194,8 @@ class EncryptionTest {
             [secrets, '*.'] | `resources[0].resources: Invalid value: "secrets": using overlapping resources such as 'secrets' and '*.' in the same resource list is not allowed as they will be masked`
             """, quoteCharacter = '`')
     void reportsInvalidConfiguration(String text, String message) throws Exception {
-        String content = text.startsWith("[") ? configuration(text, aesgcm(1)) : text.replace("\\n", "\n");
+        String content =
+                text.startsWith("[") ? configurationYaml(text, aesGcmProviderYaml(1)) : text.replace("\\n", "\n");
         assertInvalid(content, message);
     }
 
@@ -207,21 +211,22 @@ class EncryptionTest {
             {kms: {name: a, endpoint: 'unix:///a', timeout: soon}} | `.kms.apiVersion: Invalid value: must be v2: KMS v1, which is the default, is not supported; resources[0].providers[0].kms.timeout: Invalid value: "soon": must be a positive duration such as 3s`
             """)
     void reportsAnInvalidProvider(String provider, String message) throws Exception {
-        assertInvalid(configuration("[secrets]", provider), "resources[0].providers[0]" + message);
+        assertInvalid(configurationYaml("[secrets]", provider), "resources[0].providers[0]" + message);
     }
 
     @Test
     void rejectsAShadowedRule() throws Exception {
         assertInvalid(
-                configuration("['*.*']", aesgcm(1)) + "- {resources: [secrets], providers: [identity: {}]}\n",
+                configurationYaml("['*.*']", aesGcmProviderYaml(1))
+                        + "- {resources: [secrets], providers: [identity: {}]}\n",
                 "resources[1].resources: Invalid value: \"secrets\": masked by earlier rule \"*.*\"");
     }
 
     private void assertInvalid(String content, String message) throws IOException {
-        Files.writeString(file, content);
-        assertThatThrownBy(() -> Encryption.of(file))
+        Files.writeString(configurationFile, content);
+        assertThatThrownBy(() -> Encryption.of(configurationFile))
                 .isInstanceOf(StoreException.class)
-                .hasMessage("the encryption configuration " + file + " is invalid: " + message)
+                .hasMessage("the encryption configuration " + configurationFile + " is invalid: " + message)
                 .hasNoCause();
     }
 }

@@ -36,29 +36,31 @@ final class EtcdCompactor implements AutoCloseable {
     private static final long MAX_INTERVAL_MILLIS = Duration.ofMinutes(1).toMillis();
 
     private final Members members;
-    private final CompactedRevision compaction;
+    private final CompactedRevisionTracker compactionTracker;
     private final Duration retention;
     private final Clock clock;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("davit-etcd-compaction").factory());
 
-    private EtcdCompactor(Members members, CompactedRevision compaction, Duration retention, Clock clock) {
+    private EtcdCompactor(
+            Members members, CompactedRevisionTracker compactionTracker, Duration retention, Clock clock) {
         this.members = members;
-        this.compaction = compaction;
+        this.compactionTracker = compactionTracker;
         this.retention = retention;
         this.clock = clock;
     }
 
-    static EtcdCompactor start(Members members, CompactedRevision compaction, Duration retention) {
-        EtcdCompactor compactor = new EtcdCompactor(members, compaction, retention, Clock.systemUTC());
+    static EtcdCompactor start(Members members, CompactedRevisionTracker compactionTracker, Duration retention) {
+        EtcdCompactor compactor = new EtcdCompactor(members, compactionTracker, retention, Clock.systemUTC());
         long intervalMillis = Math.clamp(retention.toMillis() / 10, 10, MAX_INTERVAL_MILLIS);
-        var unused = compactor.timer.scheduleWithFixedDelay(compactor::run, 0, intervalMillis, TimeUnit.MILLISECONDS);
+        var unused = compactor.timer.scheduleWithFixedDelay(
+                compactor::compactAndLogFailure, 0, intervalMillis, TimeUnit.MILLISECONDS);
         return compactor;
     }
 
-    private void run() {
+    private void compactAndLogFailure() {
         try {
-            runOnce();
+            compactIfDue();
         } catch (RuntimeException e) {
             if (!timer.isShutdown()) {
                 LOG.log(Level.WARNING, "etcd compaction failed and will be retried reason={0}", e.getMessage());
@@ -66,26 +68,26 @@ final class EtcdCompactor implements AutoCloseable {
         }
     }
 
-    private void runOnce() {
+    private void compactIfDue() {
         RangeResponse response = members.read(
                 KVGrpc.getRangeMethod(),
                 RangeRequest.newBuilder().setKey(COMPACTION_KEY).build());
         KeyValue key = response.getKvsCount() == 0 ? KeyValue.getDefaultInstance() : response.getKvs(0);
-        RevisionSample then = RevisionSample.read(key.getValue().toStringUtf8());
+        RevisionSample previousSample = RevisionSample.parse(key.getValue().toStringUtf8());
         RevisionSample now = new RevisionSample(response.getHeader().getRevision(), clock.instant());
-        if (then != null && then.isWithin(retention, now)) {
-            compaction.fetch();
+        if (previousSample != null && previousSample.isWithin(retention, now)) {
+            compactionTracker.fetchFromEtcd();
             return;
         }
-        boolean ours = members.write(
+        boolean wonCompareAndSet = members.write(
                         KVGrpc.getTxnMethod(),
-                        KvMapper.compareAndSet(
+                        KvMapper.buildCompareAndSetTxn(
                                 COMPACTION_KEY,
                                 key.getModRevision(),
                                 now.toString().getBytes(StandardCharsets.UTF_8)))
                 .getSucceeded();
-        if (ours && then != null && then.time().isBefore(now.time())) {
-            compaction.compact(then.revision());
+        if (wonCompareAndSet && previousSample != null && previousSample.time().isBefore(now.time())) {
+            compactionTracker.compact(previousSample.revision());
         }
     }
 
@@ -98,7 +100,7 @@ final class EtcdCompactor implements AutoCloseable {
     private record RevisionSample(long revision, Instant time) {
 
         /** Parses the record; returns null if it is missing or was not written by this class. */
-        static @Nullable RevisionSample read(String text) {
+        static @Nullable RevisionSample parse(String text) {
             int space = text.indexOf(' ');
             try {
                 return space < 0

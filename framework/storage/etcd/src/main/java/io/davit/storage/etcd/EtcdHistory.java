@@ -21,56 +21,56 @@ import org.jspecify.annotations.Nullable;
 final class EtcdHistory implements History {
 
     /** etcd syncs watches that start at an earlier revision only every 100 ms. */
-    private static final Duration TIMEOUT = Duration.ofMillis(150);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(150);
 
     private static final int MAX_IDLE_POLLS = 60;
-    private static final int PREFETCH = 4;
+    private static final int PREFETCH_BATCH_COUNT = 4;
 
     private final Members members;
     private final KeySpace.Range range;
-    private final KvMapper kv;
-    private final ProgressRequester progress;
+    private final KvMapper kvMapper;
+    private final ProgressRequester progressRequester;
     private final RecentChanges recentChanges;
-    private final CompactedRevision revision;
+    private final CompactedRevisionTracker compactionTracker;
 
     EtcdHistory(
             Members members,
             KeySpace keys,
-            ProgressRequester progress,
+            ProgressRequester progressRequester,
             RecentChanges recentChanges,
-            CompactedRevision revision) {
+            CompactedRevisionTracker compactionTracker) {
         this.members = members;
         this.range = keys.fullRange();
-        this.kv = new KvMapper(keys);
-        this.progress = progress;
+        this.kvMapper = new KvMapper(keys);
+        this.progressRequester = progressRequester;
         this.recentChanges = recentChanges;
-        this.revision = revision;
+        this.compactionTracker = compactionTracker;
     }
 
     @Override
-    public void replay(long after, long upTo, Consumer<Change> to) {
-        List<Change> cached = recentChanges.between(after, upTo);
+    public void replay(long after, long upTo, Consumer<Change> consumer) {
+        List<Change> cached = recentChanges.changesBetween(after, upTo);
         if (cached != null) {
-            cached.forEach(to);
+            cached.forEach(consumer);
             return;
         }
-        EventQueue steps = new EventQueue();
+        EventQueue eventQueue = new EventQueue();
         try (WatchStream stream =
-                WatchStream.open(members.current(), range.rangeStart(), range.rangeEnd(), after, steps)) {
+                WatchStream.open(members.current(), range.rangeStart(), range.rangeEnd(), after, eventQueue)) {
             long reached = after;
             while (reached < upTo) {
-                EventBatch step = steps.next(() -> progress.requestProgress(stream));
-                if (step.failure() != null) {
-                    throw step.failure() instanceof RevisionRefusedException
-                            ? new CompactedException(after, revision.fetch())
-                            : step.failure();
+                EventBatch batch = eventQueue.next(() -> progressRequester.requestProgress(stream));
+                if (batch.failure() != null) {
+                    throw batch.failure() instanceof RevisionRefusedException
+                            ? new CompactedException(after, compactionTracker.fetchFromEtcd())
+                            : batch.failure();
                 }
                 // etcd silently omits a deletion at exactly the compacted revision.
-                revision.requireRetained(reached);
-                kv.toChanges(step.events()).stream()
+                compactionTracker.requireRetained(reached);
+                kvMapper.toChanges(batch.events()).stream()
                         .filter(change -> change.revision() <= upTo)
-                        .forEach(to);
-                reached = step.reachedRevision();
+                        .forEach(consumer);
+                reached = batch.reachedRevision();
             }
         }
     }
@@ -83,7 +83,7 @@ final class EtcdHistory implements History {
     /** Queues the watch's events for the replaying thread. */
     private static final class EventQueue implements WatchStream.Listener {
 
-        private final BlockingQueue<EventBatch> queue = new ArrayBlockingQueue<>(PREFETCH);
+        private final BlockingQueue<EventBatch> queue = new ArrayBlockingQueue<>(PREFETCH_BATCH_COUNT);
         private volatile boolean abandoned;
 
         @Override
@@ -96,9 +96,9 @@ final class EtcdHistory implements History {
             put(new EventBatch(List.of(), 0, cause));
         }
 
-        private void put(EventBatch step) {
+        private void put(EventBatch batch) {
             try {
-                while (!abandoned && !queue.offer(step, 1, TimeUnit.SECONDS)) {
+                while (!abandoned && !queue.offer(batch, 1, TimeUnit.SECONDS)) {
                     // the reader is slow
                 }
             } catch (InterruptedException e) {
@@ -108,10 +108,10 @@ final class EtcdHistory implements History {
 
         EventBatch next(Runnable onIdle) {
             try {
-                for (int silences = 0; silences < MAX_IDLE_POLLS; silences++) {
-                    EventBatch step = queue.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-                    if (step != null) {
-                        return step;
+                for (int idlePolls = 0; idlePolls < MAX_IDLE_POLLS; idlePolls++) {
+                    EventBatch batch = queue.poll(POLL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                    if (batch != null) {
+                        return batch;
                     }
                     onIdle.run();
                 }

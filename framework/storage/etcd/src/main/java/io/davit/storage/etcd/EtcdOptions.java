@@ -36,7 +36,7 @@ public record EtcdOptions(
         if (servers.isEmpty()) {
             throw new StoreException("--etcd-servers must be specified");
         }
-        servers = servers.stream().map(EtcdOptions::validate).toList();
+        servers = servers.stream().map(EtcdOptions::normalizeServerUrl).toList();
         boolean secure = isSecure(servers.getFirst());
         if (servers.stream().anyMatch(server -> isSecure(server) != secure)) {
             throw new StoreException("--etcd-servers: must not mix http and https URLs");
@@ -47,7 +47,7 @@ public record EtcdOptions(
         if (!secure && (caFile != null || certFile != null)) {
             throw new StoreException("--etcd-servers must use https URLs when certificates are specified");
         }
-        prefix = "/" + withoutSlashes(prefix);
+        prefix = "/" + trimSlashes(prefix);
         if (prefix.length() == 1) {
             throw new StoreException("--etcd-prefix must not be empty: the default is " + DEFAULT_PREFIX);
         }
@@ -73,13 +73,13 @@ public record EtcdOptions(
         return "https".equals(server.getScheme());
     }
 
-    private static URI validate(URI server) {
+    private static URI normalizeServerUrl(URI server) {
         boolean http = "http".equals(server.getScheme()) || isSecure(server);
-        boolean more = server.getRawUserInfo() != null
+        boolean hasExtraParts = server.getRawUserInfo() != null
                 || server.getRawQuery() != null
-                || !withoutSlashes(server.getRawPath() == null ? "" : server.getRawPath())
+                || !trimSlashes(server.getRawPath() == null ? "" : server.getRawPath())
                         .isEmpty();
-        if (!http || server.getHost() == null || more) {
+        if (!http || server.getHost() == null || hasExtraParts) {
             throw new StoreException(
                     "--etcd-servers: " + server + " is not a valid URL; expected one such as https://10.0.0.1:2379");
         }
@@ -87,7 +87,7 @@ public record EtcdOptions(
         return URI.create(server.getScheme() + "://" + server.getHost() + ":" + port);
     }
 
-    private static String withoutSlashes(String path) {
+    private static String trimSlashes(String path) {
         int start = 0;
         int end = path.length();
         while (start < end && path.charAt(start) == '/') {

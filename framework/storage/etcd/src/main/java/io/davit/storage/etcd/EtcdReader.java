@@ -27,10 +27,10 @@ final class EtcdReader {
     private static final long TARGET_PAGE_BYTES = 16L << 20;
 
     private final Members members;
-    private final KeySpace keys;
-    private final KvMapper kv;
+    private final KeySpace keySpace;
+    private final KvMapper kvMapper;
     private final WatchProgress watchProgress;
-    private final CompactedRevision compaction;
+    private final CompactedRevisionTracker compactionTracker;
     private final SharedWatch sharedWatch;
 
     /**
@@ -38,46 +38,46 @@ final class EtcdReader {
      */
     EtcdReader(
             Members members,
-            KeySpace keys,
+            KeySpace keySpace,
             WatchProgress watchProgress,
-            CompactedRevision compaction,
+            CompactedRevisionTracker compactionTracker,
             SharedWatch sharedWatch) {
         this.members = members;
-        this.keys = keys;
-        this.kv = new KvMapper(keys);
+        this.keySpace = keySpace;
+        this.kvMapper = new KvMapper(keySpace);
         this.watchProgress = watchProgress;
-        this.compaction = compaction;
+        this.compactionTracker = compactionTracker;
         this.sharedWatch = sharedWatch;
     }
 
     /** Queries etcd for its latest revision. */
-    static long latestRevision(Members members, ByteString anyKey) {
+    static long fetchLatestRevision(Members members, ByteString anyKey) {
         RangeRequest request =
                 RangeRequest.newBuilder().setKey(anyKey).setCountOnly(true).build();
         return members.read(KVGrpc.getRangeMethod(), request).getHeader().getRevision();
     }
 
     Optional<Entry> get(String key) {
-        return kv.firstEntry(read(singleKeyRequest(key).build()));
+        return kvMapper.firstEntry(read(singleKeyRequest(key).build()));
     }
 
     Optional<Entry> get(String key, long revision) {
-        return kv.firstEntry(readAt(revision, singleKeyRequest(key)));
+        return kvMapper.firstEntry(readAt(revision, singleKeyRequest(key)));
     }
 
     private RangeRequest.Builder singleKeyRequest(String key) {
-        return RangeRequest.newBuilder().setKey(keys.toEtcdKey(key));
+        return RangeRequest.newBuilder().setKey(keySpace.toEtcdKey(key));
     }
 
     /** Implements {@link io.davit.storage.Store#list}. */
     Page list(String prefix, @Nullable String after, int limit, long revision) {
-        KeySpace.Range range = keys.rangeOf(prefix, after);
+        KeySpace.Range range = keySpace.rangeOf(prefix, after);
         if (limit > 0) {
-            return range(range, limit, revision);
+            return readRange(range, limit, revision);
         }
         while (true) {
             try {
-                return readRemaining(prefix, range(range, FIRST_PAGE_SIZE, revision));
+                return readRemaining(prefix, readRange(range, FIRST_PAGE_SIZE, revision));
             } catch (CompactedException e) {
                 if (revision > 0) {
                     throw e;
@@ -91,7 +91,8 @@ final class EtcdReader {
         List<Entry> entries = new ArrayList<>(first.entries());
         Page page = first;
         while (page.more()) {
-            page = range(keys.rangeOf(prefix, entries.getLast().key()), nextPageSize(page.entries()), first.revision());
+            page = readRange(
+                    keySpace.rangeOf(prefix, entries.getLast().key()), nextPageSize(page.entries()), first.revision());
             entries.addAll(page.entries());
         }
         return new Page(entries, first.revision(), false, 0);
@@ -103,20 +104,21 @@ final class EtcdReader {
         return Math.clamp(TARGET_PAGE_BYTES * before.size() / Math.max(1, bytes), 1, MAX_PAGE_SIZE);
     }
 
-    private Page range(KeySpace.Range range, int limit, long revision) {
+    private Page readRange(KeySpace.Range range, int limit, long revision) {
         RangeRequest.Builder request = RangeRequest.newBuilder()
                 .setKey(range.rangeStart())
                 .setRangeEnd(range.isEmpty() ? range.rangeStart() : range.rangeEnd())
                 .setLimit(limit);
         RangeResponse response = revision == 0 ? read(request.build()) : readAt(revision, request);
-        List<Entry> entries = response.getKvsList().stream().map(kv::toEntry).toList();
+        List<Entry> entries =
+                response.getKvsList().stream().map(kvMapper::toEntry).toList();
         long at = revision == 0 ? response.getHeader().getRevision() : revision;
         return new Page(entries, at, response.getMore(), response.getCount() - entries.size());
     }
 
     /** Returns whether etcd has keys outside the store, other than those that coordinate compaction. */
-    boolean findForeignKeys() {
-        return keys.foreignRanges().stream()
+    boolean hasKeysOutsidePrefix() {
+        return keySpace.rangesOutsidePrefix().stream()
                 .map(range -> RangeRequest.newBuilder()
                         .setKey(range.rangeStart())
                         .setRangeEnd(range.rangeEnd())
@@ -128,14 +130,14 @@ final class EtcdReader {
     }
 
     private RangeResponse readAt(long revision, RangeRequest.Builder request) {
-        if (revision <= compaction.revision()) {
-            throw new CompactedException(revision, compaction.revision());
+        if (revision <= compactionTracker.revision()) {
+            throw new CompactedException(revision, compactionTracker.revision());
         }
         try {
             return read(request.setRevision(revision).build());
         } catch (RevisionRefusedException e) {
             throw e.isCompacted()
-                    ? new CompactedException(revision, compaction.fetch())
+                    ? new CompactedException(revision, compactionTracker.fetchFromEtcd())
                     : new FutureRevisionException(revision, watchProgress.revision());
         }
     }

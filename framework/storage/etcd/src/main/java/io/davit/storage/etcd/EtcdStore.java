@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * from Kubernetes.
  *
  * <p>Reads are linearizable. A write is delivered to this process's watches before it returns, unless etcd's event
- * takes longer than {@link #MAX_WAIT}.
+ * takes longer than {@link #MAX_DELIVERY_WAIT}.
  */
 public final class EtcdStore implements Store {
 
@@ -44,22 +44,22 @@ public final class EtcdStore implements Store {
     public static final String SNAPSHOT = "snapshot.db";
 
     /** The prefix of all object keys in this API, regardless of their prefix in etcd. */
-    private static final String ROOT = "/registry/";
+    private static final String STORE_KEY_PREFIX = "/registry/";
 
-    private static final Duration MAX_WAIT = Duration.ofSeconds(2);
+    private static final Duration MAX_DELIVERY_WAIT = Duration.ofSeconds(2);
     private static final Duration MAX_WATCH_LAG = Duration.ofSeconds(5);
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
-    private static final long MAX_RECENT_BYTES =
+    private static final long MAX_RECENT_CHANGES_BYTES =
             Math.max(4L << 20, Runtime.getRuntime().maxMemory() / 64);
 
     /** The number of empty writes after which they are compacted, so that they do not fill etcd. */
     private static final long MAX_EMPTY_WRITES = 100_000;
 
     private final Members members;
-    private final KeySpace keys;
-    private final KvMapper kv;
+    private final KeySpace keySpace;
+    private final KvMapper kvMapper;
     private final WatchProgress watchProgress;
-    private final CompactedRevision compaction;
+    private final CompactedRevisionTracker compactionTracker;
     private final RecentChanges recentChanges;
     private final Watches watches;
     private final SharedWatch sharedWatch;
@@ -68,18 +68,20 @@ public final class EtcdStore implements Store {
 
     private volatile @Nullable StoreException closeCause;
 
-    private EtcdStore(Members members, KeySpace keys) {
+    private EtcdStore(Members members, KeySpace keySpace) {
         this.members = members;
-        this.keys = keys;
-        this.kv = new KvMapper(keys);
-        this.watchProgress = new WatchProgress(EtcdReader.latestRevision(members, keys.markerKey()));
-        this.compaction = new CompactedRevision(members, keys.markerKey(), watchProgress);
-        this.recentChanges = new RecentChanges(watchProgress.revision(), MAX_RECENT_BYTES);
-        ProgressRequester progress = new ProgressRequester(members, keys.markerKey());
+        this.keySpace = keySpace;
+        this.kvMapper = new KvMapper(keySpace);
+        this.watchProgress = new WatchProgress(EtcdReader.fetchLatestRevision(members, keySpace.markerKey()));
+        this.compactionTracker = new CompactedRevisionTracker(members, keySpace.markerKey(), watchProgress);
+        this.recentChanges = new RecentChanges(watchProgress.revision(), MAX_RECENT_CHANGES_BYTES);
+        ProgressRequester progress = new ProgressRequester(members, keySpace.markerKey());
         this.watches = new Watches(
-                watchProgress.revision(), new EtcdHistory(members, keys, progress, recentChanges, compaction));
-        this.sharedWatch = new SharedWatch(members, keys, progress, watchProgress, compaction, new EventPublisher());
-        this.reader = new EtcdReader(members, keys, watchProgress, compaction, sharedWatch);
+                watchProgress.revision(),
+                new EtcdHistory(members, keySpace, progress, recentChanges, compactionTracker));
+        this.sharedWatch =
+                new SharedWatch(members, keySpace, progress, watchProgress, compactionTracker, new EventPublisher());
+        this.reader = new EtcdReader(members, keySpace, watchProgress, compactionTracker, sharedWatch);
     }
 
     /**
@@ -88,19 +90,19 @@ public final class EtcdStore implements Store {
      * @throws StoreException if etcd does not respond or rejects the request
      */
     public static EtcdStore open(EtcdOptions options) {
-        return open(options.connect(), new KeySpace(ROOT, options.prefix() + "/"));
+        return open(options.connect(), new KeySpace(STORE_KEY_PREFIX, options.prefix() + "/"));
     }
 
     /**
      * Opens the store, waiting for etcd to become available.
      *
      * @param timeout the maximum time to wait
-     * @param waiting receives the cause, once, if the wait is long
+     * @param onWaiting receives the cause, once, if the wait is long
      * @throws StoreException if etcd rejects the request or does not respond in time
      */
-    public static EtcdStore open(EtcdOptions options, Duration timeout, Consumer<String> waiting) {
+    public static EtcdStore open(EtcdOptions options, Duration timeout, Consumer<String> onWaiting) {
         long start = System.nanoTime();
-        boolean told = false;
+        boolean reported = false;
         while (true) {
             try {
                 return open(options);
@@ -109,20 +111,20 @@ public final class EtcdStore implements Store {
                         || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
-                if (!told) {
-                    waiting.accept(e.getMessage());
-                    told = true;
+                if (!reported) {
+                    onWaiting.accept(e.getMessage());
+                    reported = true;
                 }
                 LockSupport.parkNanos(RETRY_DELAY.toNanos());
             }
         }
     }
 
-    static EtcdStore open(Members members, KeySpace keys) {
+    static EtcdStore open(Members members, KeySpace keySpace) {
         EtcdStore store = null;
         try {
-            store = new EtcdStore(members, keys);
-            store.compaction.fetch();
+            store = new EtcdStore(members, keySpace);
+            store.compactionTracker.fetchFromEtcd();
             store.sharedWatch.start();
             return store;
         } catch (RuntimeException e) {
@@ -142,15 +144,15 @@ public final class EtcdStore implements Store {
      * @param retention the minimum time for which history stays readable
      */
     public AutoCloseable compactKeeping(Duration retention) {
-        return EtcdCompactor.start(members, compaction, retention);
+        return EtcdCompactor.start(members, compactionTracker, retention);
     }
 
     /**
      * Registers a callback that runs once if this store was disconnected for so long that etcd compacted changes it had
      * missed. The store then rejects all calls, and state derived from it must be rebuilt.
      */
-    public void whenLost(Consumer<StoreException> then) {
-        var unused = fatalError.thenAccept(then);
+    public void whenLost(Consumer<StoreException> callback) {
+        var unused = fatalError.thenAccept(callback);
     }
 
     /**
@@ -159,8 +161,8 @@ public final class EtcdStore implements Store {
      */
     public void raise(long revision) {
         requireOpen();
-        for (long newest = latestRevision(); newest < revision; newest = latestRevision()) {
-            new RevisionBump(members, keys.markerKey()).advanceTo(Math.min(revision, newest + MAX_EMPTY_WRITES));
+        for (long newest = fetchLatestRevision(); newest < revision; newest = fetchLatestRevision()) {
+            new RevisionBumper(members, keySpace.markerKey()).advanceTo(Math.min(revision, newest + MAX_EMPTY_WRITES));
             catchUp();
             compact(revision());
         }
@@ -169,7 +171,7 @@ public final class EtcdStore implements Store {
     /** Deletes every key under the prefix atomically. No server may be using them. */
     public void deleteAll() {
         requireOpen();
-        KeySpace.Range all = keys.fullRange();
+        KeySpace.Range all = keySpace.fullRange();
         members.write(
                 KVGrpc.getDeleteRangeMethod(),
                 DeleteRangeRequest.newBuilder()
@@ -197,7 +199,7 @@ public final class EtcdStore implements Store {
     @Override
     public void catchUp() {
         requireOpen();
-        long revision = latestRevision();
+        long revision = fetchLatestRevision();
         sharedWatch.expectRevision(revision);
         if (!watchProgress.await(revision, MAX_WATCH_LAG)) {
             throw UnavailableException.late("timed out waiting for the etcd watch to catch up: try again");
@@ -208,7 +210,7 @@ public final class EtcdStore implements Store {
     @Override
     public long compactedRevision() {
         requireOpen();
-        return compaction.revision();
+        return compactionTracker.revision();
     }
 
     @Override
@@ -236,11 +238,12 @@ public final class EtcdStore implements Store {
         if (value == null && expected == 0) {
             return new Outcome.Stale(get(key).orElse(null));
         }
-        TxnResponse response =
-                members.write(KVGrpc.getTxnMethod(), KvMapper.compareAndSet(keys.toEtcdKey(key), expected, value));
+        TxnResponse response = members.write(
+                KVGrpc.getTxnMethod(), KvMapper.buildCompareAndSetTxn(keySpace.toEtcdKey(key), expected, value));
         if (!response.getSucceeded()) {
             ResponseOp read = response.getResponses(0);
-            return new Outcome.Stale(kv.firstEntry(read.getResponseRange()).orElse(null));
+            return new Outcome.Stale(
+                    kvMapper.firstEntry(read.getResponseRange()).orElse(null));
         }
         long revision = response.getHeader().getRevision();
         if (expected == 0 && value != null) {
@@ -248,7 +251,7 @@ public final class EtcdStore implements Store {
             sharedWatch.deliverLocalWrite(
                     new Change(key, revision, new Entry(key, value.clone(), revision, revision), null));
         }
-        if (!watchProgress.await(revision, MAX_WAIT)) {
+        if (!watchProgress.await(revision, MAX_DELIVERY_WAIT)) {
             sharedWatch.expectRevision(revision);
         }
         return new Outcome.Committed(revision);
@@ -257,8 +260,8 @@ public final class EtcdStore implements Store {
     @Override
     public Subscription watch(String prefix, long revision, WatchListener listener) {
         requireOpen();
-        if (revision < compaction.revision()) {
-            throw new CompactedException(revision, compaction.revision());
+        if (revision < compactionTracker.revision()) {
+            throw new CompactedException(revision, compactionTracker.revision());
         }
         return watches.start(prefix, revision, listener);
     }
@@ -266,18 +269,18 @@ public final class EtcdStore implements Store {
     @Override
     public void compact(long revision) {
         requireOpen();
-        compaction.compact(revision);
+        compactionTracker.compact(revision);
     }
 
     @Override
     public void checkpoint(Path directory) {
         requireOpen();
-        if (reader.findForeignKeys()) {
+        if (reader.hasKeysOutsidePrefix()) {
             throw new StoreException("this etcd has keys outside this server's prefix, which a"
                     + " snapshot would include: use etcdctl snapshot save instead");
         }
         // The member that serves the snapshot must have applied all acknowledged writes.
-        latestRevision();
+        fetchLatestRevision();
         try {
             Path file = Files.createDirectory(directory).resolve(SNAPSHOT);
             var responses = members.stream(MaintenanceGrpc.getSnapshotMethod(), SnapshotRequest.getDefaultInstance());
@@ -307,8 +310,8 @@ public final class EtcdStore implements Store {
         watchProgress.advanceTo(Long.MAX_VALUE);
     }
 
-    private long latestRevision() {
-        return EtcdReader.latestRevision(members, keys.markerKey());
+    private long fetchLatestRevision() {
+        return EtcdReader.fetchLatestRevision(members, keySpace.markerKey());
     }
 
     private void requireOpen() {

@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
 final class KeySpace {
 
     private static final Comparator<ByteString> BYTE_ORDER = ByteString.unsignedLexicographicalComparator();
-    private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+    private static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
 
     private final String storePrefix;
     private final String etcdPrefix;
     private final ByteString markerKey;
-    private final int length;
+    private final int etcdPrefixLength;
 
     KeySpace(String storePrefix, String etcdPrefix) {
         this.storePrefix = storePrefix;
         this.etcdPrefix = etcdPrefix;
         this.markerKey = ByteString.copyFromUtf8(etcdPrefix);
-        this.length = markerKey.size();
+        this.etcdPrefixLength = markerKey.size();
     }
 
     /** The keys from {@code rangeStart}, inclusive, to {@code rangeEnd}, exclusive. */
@@ -51,7 +51,7 @@ final class KeySpace {
     }
 
     String toStoreKey(ByteString key) {
-        return storePrefix + key.substring(length).toStringUtf8();
+        return storePrefix + key.substring(etcdPrefixLength).toStringUtf8();
     }
 
     /** Returns the range of all store keys and the marker key. */
@@ -60,8 +60,8 @@ final class KeySpace {
     }
 
     /** Returns the ranges outside the store. In etcd, a range end of one zero byte means unbounded. */
-    List<Range> foreignRanges() {
-        return List.of(new Range(ZERO, markerKey), new Range(prefixEnd(markerKey), ZERO));
+    List<Range> rangesOutsidePrefix() {
+        return List.of(new Range(ZERO_BYTE, markerKey), new Range(prefixEnd(markerKey), ZERO_BYTE));
     }
 
     /**
@@ -69,7 +69,7 @@ final class KeySpace {
      */
     Range rangeOf(String prefix, @Nullable String after) {
         ByteString first = storePrefix.startsWith(prefix) ? markerKey : toEtcdKey(prefix);
-        Range range = new Range(first.equals(markerKey) ? markerKey.concat(ZERO) : first, prefixEnd(first));
+        Range range = new Range(first.equals(markerKey) ? markerKey.concat(ZERO_BYTE) : first, prefixEnd(first));
         if (after == null) {
             return range;
         }
@@ -78,7 +78,7 @@ final class KeySpace {
                     ? range
                     : new Range(range.rangeEnd(), range.rangeEnd());
         }
-        ByteString next = toEtcdKey(after).concat(ZERO);
+        ByteString next = toEtcdKey(after).concat(ZERO_BYTE);
         return BYTE_ORDER.compare(next, range.rangeStart()) > 0 ? new Range(next, range.rangeEnd()) : range;
     }
 

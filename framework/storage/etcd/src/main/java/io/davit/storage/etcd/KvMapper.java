@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 /** Converts between the store's types and etcd's KV messages. */
 final class KvMapper {
 
-    private final KeySpace keys;
+    private final KeySpace keySpace;
 
-    KvMapper(KeySpace keys) {
-        this.keys = keys;
+    KvMapper(KeySpace keySpace) {
+        this.keySpace = keySpace;
     }
 
     Entry toEntry(KeyValue keyValue) {
         return new Entry(
-                keys.toStoreKey(keyValue.getKey()),
+                keySpace.toStoreKey(keyValue.getKey()),
                 keyValue.getValue().toByteArray(),
                 keyValue.getCreateRevision(),
                 keyValue.getModRevision());
@@ -41,7 +41,7 @@ final class KvMapper {
     /** Converts watch events, skipping writes to the marker key, which only advance the revision. */
     List<Change> toChanges(List<Event> events) {
         return events.stream()
-                .filter(event -> !event.getKv().getKey().equals(keys.markerKey()))
+                .filter(event -> !event.getKv().getKey().equals(keySpace.markerKey()))
                 .map(this::toChange)
                 .toList();
     }
@@ -49,7 +49,7 @@ final class KvMapper {
     private Change toChange(Event event) {
         KeyValue written = event.getKv();
         return new Change(
-                keys.toStoreKey(written.getKey()),
+                keySpace.toStoreKey(written.getKey()),
                 written.getModRevision(),
                 event.getType() == Event.EventType.DELETE ? null : toEntry(written),
                 event.hasPrevKv() ? toEntry(event.getPrevKv()) : null);
@@ -59,7 +59,7 @@ final class KvMapper {
      * Builds a transaction that writes or deletes the key if it is unchanged since {@code expected}, and reads it
      * otherwise.
      */
-    static TxnRequest compareAndSet(ByteString key, long expected, byte @Nullable [] value) {
+    static TxnRequest buildCompareAndSetTxn(ByteString key, long expected, byte @Nullable [] value) {
         RequestOp.Builder write = RequestOp.newBuilder();
         if (value == null) {
             write.setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key));

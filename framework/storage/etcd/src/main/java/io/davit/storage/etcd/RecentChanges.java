@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /** Buffers the most recent changes, so that a watch that resumes after a short break needs no request to etcd. */
 final class RecentChanges {
 
-    private static final long OVERHEAD_BYTES = 200;
+    private static final long CHANGE_OVERHEAD_BYTES = 200;
 
     private final Deque<Change> changes = new ArrayDeque<>();
     private final long maxBytes;
-    private long size;
+    private long sizeBytes;
 
     /** The buffer holds all changes after this revision. */
     private long startRevision;
@@ -30,17 +30,17 @@ final class RecentChanges {
     synchronized void add(List<Change> next) {
         for (Change change : next) {
             changes.addLast(change);
-            size += size(change);
+            sizeBytes += estimateBytes(change);
         }
-        while (size > maxBytes || (!changes.isEmpty() && changes.getFirst().revision() <= startRevision)) {
+        while (sizeBytes > maxBytes || (!changes.isEmpty() && changes.getFirst().revision() <= startRevision)) {
             Change oldest = changes.removeFirst();
-            size -= size(oldest);
+            sizeBytes -= estimateBytes(oldest);
             startRevision = oldest.revision();
         }
     }
 
     /** Returns the changes with {@code after < revision <= upTo}, or null if some have been evicted. */
-    synchronized @Nullable List<Change> between(long after, long upTo) {
+    synchronized @Nullable List<Change> changesBetween(long after, long upTo) {
         return after < startRevision
                 ? null
                 : changes.stream()
@@ -48,11 +48,11 @@ final class RecentChanges {
                         .toList();
     }
 
-    private static long size(Change change) {
-        return OVERHEAD_BYTES + size(change.entry()) + size(change.previous());
+    private static long estimateBytes(Change change) {
+        return CHANGE_OVERHEAD_BYTES + estimateBytes(change.entry()) + estimateBytes(change.previous());
     }
 
-    private static long size(@Nullable Entry entry) {
+    private static long estimateBytes(@Nullable Entry entry) {
         return entry == null ? 0 : entry.value().length;
     }
 }

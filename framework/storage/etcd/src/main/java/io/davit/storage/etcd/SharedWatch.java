@@ -41,11 +41,11 @@ final class SharedWatch implements AutoCloseable {
 
     private final Members members;
     private final KeySpace.Range range;
-    private final KvMapper kv;
-    private final ProgressRequester progress;
+    private final KvMapper kvMapper;
+    private final ProgressRequester progressRequester;
     private final WatchProgress watchProgress;
-    private final CompactedRevision compaction;
-    private final Sink sink;
+    private final CompactedRevisionTracker compactionTracker;
+    private final Sink changeSink;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("davit-etcd-feed").factory());
 
@@ -59,7 +59,7 @@ final class SharedWatch implements AutoCloseable {
     private final Object deliveryLock = new Object();
 
     private volatile @Nullable Connection connection;
-    private volatile long disconnectedAt = System.nanoTime();
+    private volatile long disconnectedAtNanos = System.nanoTime();
     private volatile boolean closed;
 
     /** Receives the changes. */
@@ -74,18 +74,18 @@ final class SharedWatch implements AutoCloseable {
     SharedWatch(
             Members members,
             KeySpace keys,
-            ProgressRequester progress,
+            ProgressRequester progressRequester,
             WatchProgress watchProgress,
-            CompactedRevision compaction,
-            Sink sink) {
+            CompactedRevisionTracker compactionTracker,
+            Sink changeSink) {
         this.members = members;
         this.range = keys.fullRange();
-        this.kv = new KvMapper(keys);
-        this.progress = progress;
+        this.kvMapper = new KvMapper(keys);
+        this.progressRequester = progressRequester;
         this.watchProgress = watchProgress;
-        this.compaction = compaction;
+        this.compactionTracker = compactionTracker;
         this.observedRevision = new AtomicLong(watchProgress.revision());
-        this.sink = sink;
+        this.changeSink = changeSink;
     }
 
     /**
@@ -96,7 +96,7 @@ final class SharedWatch implements AutoCloseable {
     }
 
     boolean isDisconnected() {
-        return connection == null && System.nanoTime() - disconnectedAt > FAILOVER_TIMEOUT.toNanos();
+        return connection == null && System.nanoTime() - disconnectedAtNanos > FAILOVER_TIMEOUT.toNanos();
     }
 
     /** Records an observed revision, which the watch must reach. */
@@ -114,7 +114,7 @@ final class SharedWatch implements AutoCloseable {
         if (change.revision() == watchProgress.revision() + 1) {
             synchronized (deliveryLock) {
                 if (!closed && change.revision() == watchProgress.revision() + 1) {
-                    sink.onChanges(List.of(change), change.revision());
+                    changeSink.onChanges(List.of(change), change.revision());
                 }
             }
         }
@@ -126,7 +126,7 @@ final class SharedWatch implements AutoCloseable {
         }
     }
 
-    private void pollProgress(Duration delay, long since) {
+    private void pollProgress(Duration delay, long sinceNanos) {
         if (watchProgress.revision() >= awaitedRevision.get()) {
             awaitedRevision.set(0);
             if (watchProgress.revision() < observedRevision.get()) {
@@ -134,15 +134,15 @@ final class SharedWatch implements AutoCloseable {
             }
             return;
         }
-        Connection now = connection;
-        boolean late = System.nanoTime() - since > MAX_LAG.toNanos();
+        Connection currentConnection = connection;
+        boolean late = System.nanoTime() - sinceNanos > MAX_LAG.toNanos();
         // The next check is scheduled even if the code below fails.
         Duration next = nextBackoff(delay);
-        schedule(next, () -> pollProgress(next, late ? System.nanoTime() : since));
-        if (now != null && late) {
-            now.ended(new StoreException("the watch is lagging behind"));
-        } else if (now != null) {
-            progress.requestProgress(now.stream());
+        schedule(next, () -> pollProgress(next, late ? System.nanoTime() : sinceNanos));
+        if (currentConnection != null && late) {
+            currentConnection.ended(new StoreException("the watch is lagging behind"));
+        } else if (currentConnection != null) {
+            progressRequester.requestProgress(currentConnection.stream());
         }
     }
 
@@ -161,11 +161,11 @@ final class SharedWatch implements AutoCloseable {
         Member member = members.current();
         try {
             // etcd accepts a watch from exactly the compacted revision, but omits a deletion at that revision.
-            compaction.requireRetained(watchProgress.revision());
+            compactionTracker.requireRetained(watchProgress.revision());
             member = members.current();
             connect(member);
         } catch (CompactedException e) {
-            sink.onCompacted();
+            changeSink.onCompacted();
         } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "could not re-establish the etcd watch, will retry", e);
             members.leave(member);
@@ -226,7 +226,7 @@ final class SharedWatch implements AutoCloseable {
                     List<Event> newEvents = events.stream()
                             .filter(event -> event.getKv().getModRevision() > watchProgress.revision())
                             .toList();
-                    sink.onChanges(kv.toChanges(newEvents), upTo);
+                    changeSink.onChanges(kvMapper.toChanges(newEvents), upTo);
                 }
             }
         }
@@ -237,12 +237,12 @@ final class SharedWatch implements AutoCloseable {
                 if (connection != this || closed) {
                     return;
                 }
-                disconnectedAt = System.nanoTime();
+                disconnectedAtNanos = System.nanoTime();
                 connection = null;
             }
             stream().close();
             if (cause instanceof RevisionRefusedException) {
-                sink.onCompacted();
+                changeSink.onCompacted();
                 return;
             }
             Member failed = stream().member();

@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 /** Tracks the etcd revision that this process has reached, and lets threads wait for a revision. */
 final class WatchProgress {
 
-    private final ConcurrentNavigableMap<Long, CompletableFuture<Void>> waiters = new ConcurrentSkipListMap<>();
+    private final ConcurrentNavigableMap<Long, CompletableFuture<Void>> waitersByRevision =
+            new ConcurrentSkipListMap<>();
 
     private volatile long revision;
     private volatile long deliveredRevision;
@@ -33,7 +34,7 @@ final class WatchProgress {
     /** Records that all changes up to this revision have been delivered. */
     void advanceTo(long to) {
         deliveredRevision = to;
-        Map<Long, CompletableFuture<Void>> reached = waiters.headMap(to, true);
+        Map<Long, CompletableFuture<Void>> reached = waitersByRevision.headMap(to, true);
         reached.values().forEach(each -> each.complete(null));
         reached.clear();
     }
@@ -41,7 +42,8 @@ final class WatchProgress {
     /** Waits until the revision has been delivered to the watches; returns false on timeout. */
     boolean await(long minRevision, Duration timeout) {
         if (deliveredRevision < minRevision) {
-            CompletableFuture<Void> arrival = waiters.computeIfAbsent(minRevision, unused -> new CompletableFuture<>());
+            CompletableFuture<Void> arrival =
+                    waitersByRevision.computeIfAbsent(minRevision, unused -> new CompletableFuture<>());
             if (deliveredRevision < minRevision) {
                 arrival.copy()
                         .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)

@@ -28,7 +28,7 @@ final class EtcdBench {
     private static final int VALUE_BYTES = 1300;
     private static final long DURATION_NANOS = 3_000_000_000L;
 
-    private final AtomicLong next = new AtomicLong();
+    private final AtomicLong keyCounter = new AtomicLong();
 
     private EtcdBench() {}
 
@@ -41,50 +41,51 @@ final class EtcdBench {
         }
     }
 
-    private void run(EtcdStore store, Members bare) throws InterruptedException, ExecutionException {
+    private void run(EtcdStore store, Members rawClient) throws InterruptedException, ExecutionException {
         byte[] value = new byte[VALUE_BYTES];
         for (int round = 0; round < 2; round++) {
             for (int clients : new int[] {1, 16, 64}) {
-                double calls = rate(
+                double calls = measureRequestsPerSecond(
                         clients,
-                        () -> bare.write(
+                        () -> rawClient.write(
                                 KVGrpc.getTxnMethod(),
-                                KvMapper.compareAndSet(ByteString.copyFromUtf8(key()), 0, value)));
-                double creates =
-                        rate(clients, () -> require(store.compareAndSet(key(), 0, value) instanceof Outcome.Committed));
-                print("create", clients, calls, creates);
+                                KvMapper.buildCompareAndSetTxn(ByteString.copyFromUtf8(nextKey()), 0, value)));
+                double creates = measureRequestsPerSecond(
+                        clients, () -> require(store.compareAndSet(nextKey(), 0, value) instanceof Outcome.Committed));
+                printResult("create", clients, calls, creates);
             }
             store.compareAndSet("/registry/one", 0, value);
             RangeRequest one = RangeRequest.newBuilder()
                     .setKey(ByteString.copyFromUtf8("/registry/one"))
                     .build();
             for (int clients : new int[] {1, 16, 64}) {
-                double calls = rate(clients, () -> bare.read(KVGrpc.getRangeMethod(), one));
-                double reads =
-                        rate(clients, () -> require(store.get("/registry/one").isPresent()));
-                double catchUps = rate(clients, store::catchUp);
-                print("get", clients, calls, reads);
-                print("catch up", clients, calls, catchUps);
+                double calls = measureRequestsPerSecond(clients, () -> rawClient.read(KVGrpc.getRangeMethod(), one));
+                double reads = measureRequestsPerSecond(
+                        clients, () -> require(store.get("/registry/one").isPresent()));
+                double catchUps = measureRequestsPerSecond(clients, store::catchUp);
+                printResult("get", clients, calls, reads);
+                printResult("catch up", clients, calls, catchUps);
             }
         }
     }
 
-    private String key() {
-        return "/registry/bench/" + next.incrementAndGet();
+    private String nextKey() {
+        return "/registry/bench/" + keyCounter.incrementAndGet();
     }
 
-    private static void print(String description, int clients, double bare, double ours) {
+    private static void printResult(String description, int clients, double bare, double storeRate) {
         System.out.printf(
                 Locale.ROOT,
                 "%-9s %3d clients %7.0f/s, bare %7.0f/s: %.2f%n",
                 description,
                 clients,
-                ours,
+                storeRate,
                 bare,
-                ours / bare);
+                storeRate / bare);
     }
 
-    private static double rate(int clients, Runnable request) throws InterruptedException, ExecutionException {
+    private static double measureRequestsPerSecond(int clients, Runnable request)
+            throws InterruptedException, ExecutionException {
         AtomicLong done = new AtomicLong();
         long start = System.nanoTime();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** A real etcd on this machine, with etcd's own command line. */
 public final class EtcdServer implements AutoCloseable {
 
-    private static final Path ETCDCTL = Path.of("/usr/bin/etcdctl");
+    private static final Path ETCDCTL_PATH = Path.of("/usr/bin/etcdctl");
 
     private final Path directory;
     private final LocalEtcd etcd;
@@ -56,13 +56,13 @@ public final class EtcdServer implements AutoCloseable {
         List<CompletableFuture<EtcdServer>> starting = new ArrayList<>();
         for (String member : cluster.split(",")) {
             String[] nameAndUrl = member.split("=");
-            Path own = directory.resolve(nameAndUrl[0]);
+            Path memberDirectory = directory.resolve(nameAndUrl[0]);
             // Each waits until the others are there.
             starting.add(CompletableFuture.supplyAsync(
                     () -> new EtcdServer(
-                            own,
+                            memberDirectory,
                             LocalEtcd.start(
-                                    own.resolve("data"),
+                                    memberDirectory.resolve("data"),
                                     "--name=" + nameAndUrl[0],
                                     "--listen-peer-urls=" + nameAndUrl[1],
                                     "--initial-advertise-peer-urls=" + nameAndUrl[1],
@@ -81,7 +81,7 @@ public final class EtcdServer implements AutoCloseable {
 
     private EtcdServer awaitReady() throws IOException, InterruptedException {
         try {
-            run("--dial-timeout=20s", "--command-timeout=20s", "get", "ready");
+            runEtcdctl("--dial-timeout=20s", "--command-timeout=20s", "get", "ready");
             return this;
         } catch (IOException | IllegalStateException e) {
             close();
@@ -94,25 +94,25 @@ public final class EtcdServer implements AutoCloseable {
     }
 
     /** What etcdctl answers. */
-    public String run(String... arguments) throws IOException, InterruptedException {
-        return run("", arguments);
+    public String runEtcdctl(String... arguments) throws IOException, InterruptedException {
+        return runEtcdctl("", arguments);
     }
 
     /** All lines in one transaction, such as {@code put name "value"}. */
-    public void transact(List<String> operations) throws IOException, InterruptedException {
-        run("\n" + String.join("\n", operations) + "\n\n\n", new String[] {"txn"});
+    public void runTransaction(List<String> operations) throws IOException, InterruptedException {
+        runEtcdctl("\n" + String.join("\n", operations) + "\n\n\n", new String[] {"txn"});
     }
 
     /** A snapshot as {@code etcdctl snapshot save} writes it. */
-    public Path save(String name) throws IOException, InterruptedException {
+    public Path saveSnapshot(String name) throws IOException, InterruptedException {
         Path snapshot = directory.resolve(name);
-        run("snapshot", "save", snapshot.toString());
+        runEtcdctl("snapshot", "save", snapshot.toString());
         return snapshot;
     }
 
-    private String run(String input, String[] arguments) throws IOException, InterruptedException {
+    private String runEtcdctl(String input, String[] arguments) throws IOException, InterruptedException {
         List<String> command = Stream.of(
-                        Stream.of(ETCDCTL.toString(), "--endpoints=" + url()),
+                        Stream.of(ETCDCTL_PATH.toString(), "--endpoints=" + url()),
                         clientFlags.stream(),
                         Stream.of(arguments))
                 .flatMap(part -> part)

@@ -28,7 +28,7 @@ class EtcdStoreTest extends StoreContract {
         Path data = directory.resolveSibling(directory.getFileName() + "-restored");
         try {
             ProcessBuilder restore = new ProcessBuilder(
-                    restoreTool(),
+                    findRestoreExecutable(),
                     "snapshot",
                     "restore",
                     directory.resolve("snapshot.db").toString(),
@@ -43,10 +43,10 @@ class EtcdStoreTest extends StoreContract {
     }
 
     /** A newer release than the one on the PATH takes only what its own {@code etcdutl} has written, which is beside it. */
-    private static String restoreTool() {
+    private static String findRestoreExecutable() {
         String selected = System.getProperty("davit.etcd");
-        Path beside = selected == null ? Path.of("none") : Path.of(selected).resolveSibling("etcdutl");
-        return Files.isExecutable(beside) ? beside.toString() : "etcdctl";
+        Path etcdutl = selected == null ? Path.of("none") : Path.of(selected).resolveSibling("etcdutl");
+        return Files.isExecutable(etcdutl) ? etcdutl.toString() : "etcdctl";
     }
 
     private Store open(LocalEtcd etcd) {
@@ -56,7 +56,7 @@ class EtcdStoreTest extends StoreContract {
     }
 
     @AfterEach
-    void stop() {
+    void stopServers() {
         store.close();
         runningServers.forEach(LocalEtcd::close);
     }

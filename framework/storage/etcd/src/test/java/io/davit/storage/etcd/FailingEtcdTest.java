@@ -1,6 +1,6 @@
 package io.davit.storage.etcd;
 
-import static io.davit.storage.etcd.Linearizability.ABSENT;
+import static io.davit.storage.etcd.LinearizabilityChecker.ABSENT_VALUE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,8 +13,8 @@ import io.davit.storage.RecordingWatchListener;
 import io.davit.storage.StoreException;
 import io.davit.storage.UnavailableException;
 import io.davit.storage.UnknownOutcomeException;
-import io.davit.storage.etcd.Linearizability.Action;
-import io.davit.storage.etcd.Linearizability.Step;
+import io.davit.storage.etcd.LinearizabilityChecker.Action;
+import io.davit.storage.etcd.LinearizabilityChecker.Step;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class FailingEtcdTest {
 
-    private static final int KEYS = 6;
+    private static final int KEY_COUNT = 6;
 
     @TempDir
     Path tempDir;
@@ -64,14 +64,14 @@ class FailingEtcdTest {
     }
 
     @Test
-    void neverReportsAnAmbiguousWriteAsRejected() {
+    void reportsUnknownOutcomeForTimedOutWrite() {
         try (LocalEtcd etcd = LocalEtcd.start(tempDir.resolve("etcd"));
                 EtcdStore store = EtcdStore.open(EtcdOptions.at(etcd.url()))) {
-            etcd.freeze();
+            etcd.suspend();
             assertThatThrownBy(() -> store.compareAndSet("/registry/a", 0, new byte[1]))
                     .isInstanceOf(UnknownOutcomeException.class);
             assertThatThrownBy(() -> store.get("/registry/a")).isInstanceOf(UnavailableException.class);
-            etcd.thaw();
+            etcd.resume();
             assertThat(store.get("/registry/b")).isEmpty();
         }
     }
@@ -79,20 +79,20 @@ class FailingEtcdTest {
     @Test
     void failsWhenMissedRevisionsAreCompacted() throws Exception {
         try (LocalEtcd etcd = LocalEtcd.start(tempDir.resolve("etcd"));
-                ForeignEtcdClient others = new ForeignEtcdClient(etcd.url());
-                Relay relay = Relay.to(etcd.url());
+                RawEtcdClient otherClient = new RawEtcdClient(etcd.url());
+                TcpProxy relay = TcpProxy.start(etcd.url());
                 EtcdStore store = EtcdStore.open(EtcdOptions.at(relay.url()))) {
             CompletableFuture<StoreException> lost = new CompletableFuture<>();
             store.whenLost(lost::complete);
             RecordingWatchListener watch = new RecordingWatchListener();
             store.watch("", store.revision(), watch);
-            others.put("/registry/a", "1");
-            assertThat(watch.await(1)).hasSize(1);
+            otherClient.put("/registry/a", "1");
+            assertThat(watch.awaitChanges(1)).hasSize(1);
 
-            relay.freeze();
-            others.put("/registry/a", "2");
-            others.compact(others.put("/registry/a", "3"));
-            relay.thaw();
+            relay.blockTraffic();
+            otherClient.put("/registry/a", "2");
+            otherClient.compact(otherClient.put("/registry/a", "3"));
+            relay.resetAndUnblockTraffic();
 
             assertThat(lost.get(60, TimeUnit.SECONDS))
                     .isInstanceOf(UnavailableException.class)
@@ -104,19 +104,19 @@ class FailingEtcdTest {
     }
 
     @Test
-    void resumesAfterDisconnects() {
+    void resumesWatchAfterDisconnects() {
         try (LocalEtcd etcd = LocalEtcd.start(tempDir.resolve("etcd"));
-                ForeignEtcdClient others = new ForeignEtcdClient(etcd.url());
-                Relay relay = Relay.to(etcd.url());
+                RawEtcdClient otherClient = new RawEtcdClient(etcd.url());
+                TcpProxy relay = TcpProxy.start(etcd.url());
                 EtcdStore store = EtcdStore.open(EtcdOptions.at(relay.url()))) {
             RecordingWatchListener watch = new RecordingWatchListener();
             store.watch("", store.revision(), watch);
             List<Long> written = new ArrayList<>();
             for (int i = 0; i < 10; i++) {
-                relay.freeze();
-                written.add(others.put("/registry/a", "missed"));
-                relay.thaw();
-                assertThat(watch.await(written.size()))
+                relay.blockTraffic();
+                written.add(otherClient.put("/registry/a", "missed"));
+                relay.resetAndUnblockTraffic();
+                assertThat(watch.awaitChanges(written.size()))
                         .extracting(Change::revision)
                         .isEqualTo(written);
             }
@@ -124,7 +124,7 @@ class FailingEtcdTest {
     }
 
     @Test
-    void aFullEtcdStillReadsAndDeletes() {
+    void allowsReadsAndDeletesWhenEtcdQuotaIsExceeded() {
         try (LocalEtcd etcd = LocalEtcd.start(tempDir.resolve("etcd"), "--quota-backend-bytes=3000000");
                 EtcdStore store = EtcdStore.open(EtcdOptions.at(etcd.url()))) {
             assertThatThrownBy(() -> {
@@ -158,7 +158,8 @@ class FailingEtcdTest {
             other.watch("", start, watch);
             List<Future<?>> running = new ArrayList<>();
             for (int i = 0; i < 6; i++) {
-                Client client = new Client(i % 2 == 0 ? one : other, i, history, acknowledged);
+                RandomWorkloadClient client =
+                        new RandomWorkloadClient(i % 2 == 0 ? one : other, i, history, acknowledged);
                 running.add(clients.submit(() -> client.runUntil(done)));
             }
             for (LocalEtcd member : cluster) {
@@ -170,21 +171,21 @@ class FailingEtcdTest {
             }
             for (LocalEtcd member : cluster) {
                 awaitMoreWrites(acknowledged);
-                member.freeze();
+                member.suspend();
                 awaitMoreWrites(acknowledged);
-                member.thaw();
+                member.resume();
             }
             done.set(true);
             for (Future<?> client : running) {
                 client.get();
             }
-            catchUp(other);
+            awaitCatchUp(other);
 
             assertThat(acknowledged).hasSizeGreaterThan(100);
             assertThat(watch.revisions()).isSorted().doesNotHaveDuplicates().containsAll(acknowledged);
             assertThat(replayedRevisions(one, start)).isEqualTo(watch.revisions());
             assertThat(history)
-                    .allSatisfy((key, steps) -> assertThat(Linearizability.isLinearizable(steps))
+                    .allSatisfy((key, steps) -> assertThat(LinearizabilityChecker.isLinearizable(steps))
                             .as(key)
                             .isTrue());
         } finally {
@@ -198,29 +199,30 @@ class FailingEtcdTest {
     }
 
     /** Members that have just been frozen may need longer than a client would wait. */
-    private static void catchUp(EtcdStore store) {
+    private static void awaitCatchUp(EtcdStore store) {
         Await.atMost(Duration.ofMinutes(1))
                 .ignoreExceptionsInstanceOf(UnavailableException.class)
                 .untilAsserted(store::catchUp);
     }
 
     private static List<Long> replayedRevisions(EtcdStore store, long start) {
-        catchUp(store);
+        awaitCatchUp(store);
         RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", start, recorder);
         return recorder.changes().stream().map(Change::revision).collect(Collectors.toList());
     }
 
     /** Reads and writes some keys, and notes what it is told. */
-    private record Client(EtcdStore store, int number, Map<String, List<Step>> history, Set<Long> acknowledged) {
+    private record RandomWorkloadClient(
+            EtcdStore store, int number, Map<String, List<Step>> history, Set<Long> acknowledged) {
 
         void runUntil(AtomicBoolean done) {
             Random random = new Random(number);
             for (int i = 0; !done.get(); i++) {
-                String key = "/registry/k" + random.nextInt(KEYS);
-                Entry seen = read(key);
-                if (seen != null && random.nextInt(3) > 0) {
-                    write(key, seen, random.nextInt(5) == 0 ? ABSENT : number + "." + i);
+                String key = "/registry/k" + random.nextInt(KEY_COUNT);
+                Entry observed = read(key);
+                if (observed != null && random.nextInt(3) > 0) {
+                    write(key, observed, random.nextInt(5) == 0 ? ABSENT_VALUE : number + "." + i);
                 }
                 pause();
             }
@@ -230,30 +232,31 @@ class FailingEtcdTest {
         private @Nullable Entry read(String key) {
             long startTime = System.nanoTime();
             try {
-                Entry seen = store.get(key).orElse(new Entry(key, new byte[0], 0, 0));
-                recordStep(key, new Step(startTime, System.nanoTime(), new Action.Read(text(seen))));
-                return seen;
+                Entry observed = store.get(key).orElse(new Entry(key, new byte[0], 0, 0));
+                recordStep(key, new Step(startTime, System.nanoTime(), new Action.Read(valueAsString(observed))));
+                return observed;
             } catch (UnavailableException e) {
                 return null;
             }
         }
 
-        private void write(String key, Entry seen, String value) {
-            if (value.equals(ABSENT) && seen.modRevision() == 0) {
+        private void write(String key, Entry observed, String value) {
+            if (value.equals(ABSENT_VALUE) && observed.modRevision() == 0) {
                 return;
             }
-            Action.Write write = new Action.Write(text(seen), value);
+            Action.Write write = new Action.Write(valueAsString(observed), value);
             long startTime = System.nanoTime();
             try {
-                byte @Nullable [] bytes = value.equals(ABSENT) ? null : value.getBytes(UTF_8);
-                switch (store.compareAndSet(key, seen.modRevision(), bytes)) {
+                byte @Nullable [] bytes = value.equals(ABSENT_VALUE) ? null : value.getBytes(UTF_8);
+                switch (store.compareAndSet(key, observed.modRevision(), bytes)) {
                     case Outcome.Committed(long revision) -> {
                         acknowledged.add(revision);
                         recordStep(key, new Step(startTime, System.nanoTime(), write));
                     }
                     case Outcome.Stale(Entry current) -> {
-                        String now =
-                                Optional.ofNullable(current).map(Client::text).orElse(ABSENT);
+                        String now = Optional.ofNullable(current)
+                                .map(RandomWorkloadClient::valueAsString)
+                                .orElse(ABSENT_VALUE);
                         recordStep(
                                 key,
                                 new Step(
@@ -277,7 +280,7 @@ class FailingEtcdTest {
             });
         }
 
-        private static String text(Entry entry) {
+        private static String valueAsString(Entry entry) {
             return new String(entry.value(), UTF_8);
         }
 

@@ -28,27 +28,27 @@ import org.jspecify.annotations.Nullable;
 public final class LocalEtcd implements AutoCloseable {
 
     /* The shell lives as long as its input is open, and takes etcd with it. */
-    private static final String EXIT_WITH_PARENT = "\"$@\" <&- & echo $!; read -r _; kill -9 $!; wait";
+    private static final String EXIT_WITH_PARENT_SCRIPT = "\"$@\" <&- & echo $!; read -r _; kill -9 $!; wait";
 
     private final List<String> command;
-    private final Path log;
+    private final Path logFile;
     private final URI url;
-    private @Nullable Process shell;
+    private @Nullable Process shellProcess;
     private long pid;
 
-    private LocalEtcd(List<String> command, Path log, URI url) {
+    private LocalEtcd(List<String> command, Path logFile, URI url) {
         this.command = command;
-        this.log = log;
+        this.logFile = logFile;
         this.url = url;
     }
 
     private LocalEtcd(LocalEtcd running, URI url) {
-        this(running.command, running.log, url);
-        this.shell = running.shell;
+        this(running.command, running.logFile, url);
+        this.shellProcess = running.shellProcess;
         this.pid = running.pid;
     }
 
-    private static Path executable() {
+    private static Path findExecutable() {
         String selected = System.getProperty("davit.etcd");
         if (selected != null) {
             return Path.of(selected);
@@ -104,14 +104,14 @@ public final class LocalEtcd implements AutoCloseable {
         for (int i = 0; i < members; i++) {
             String name = "member-" + i;
             // Elections need calmer times than one member alone.
-            List<String> calm = new ArrayList<>(List.of("--heartbeat-interval=100", "--election-timeout=1000"));
-            calm.addAll(List.of(flags));
+            List<String> memberFlags = new ArrayList<>(List.of("--heartbeat-interval=100", "--election-timeout=1000"));
+            memberFlags.addAll(List.of(flags));
             cluster.add(start(
                     name,
                     directory.resolve(name),
                     FreePort.next(),
                     String.join(",", peers),
-                    calm.toArray(String[]::new)));
+                    memberFlags.toArray(String[]::new)));
         }
         cluster.forEach(LocalEtcd::awaitReady);
         awaitLeader(cluster);
@@ -120,8 +120,8 @@ public final class LocalEtcd implements AutoCloseable {
 
     /* etcd takes connections earlier. */
     private static void awaitLeader(List<LocalEtcd> members) {
-        try (ForeignEtcdClient client =
-                new ForeignEtcdClient(members.stream().map(LocalEtcd::url).toArray(URI[]::new))) {
+        try (RawEtcdClient client =
+                new RawEtcdClient(members.stream().map(LocalEtcd::url).toArray(URI[]::new))) {
             client.awaitLeader();
         }
     }
@@ -134,7 +134,7 @@ public final class LocalEtcd implements AutoCloseable {
                 .orElseThrow()
                 .substring(name.length() + 1);
         List<String> command = new ArrayList<>(List.of(
-                executable().toString(),
+                findExecutable().toString(),
                 "--name=" + name,
                 "--data-dir=" + directory,
                 "--listen-client-urls=" + client,
@@ -166,14 +166,15 @@ public final class LocalEtcd implements AutoCloseable {
 
     /** Starts it again after {@link #kill}, with the data that it had. */
     public void start() {
-        List<String> line = new ArrayList<>(List.of("sh", "-c", EXIT_WITH_PARENT, "etcd"));
+        List<String> line = new ArrayList<>(List.of("sh", "-c", EXIT_WITH_PARENT_SCRIPT, "etcd"));
         line.addAll(command);
         try {
-            Files.createDirectories(log.getParent());
-            shell = new ProcessBuilder(line)
-                    .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
+            Files.createDirectories(logFile.getParent());
+            shellProcess = new ProcessBuilder(line)
+                    .redirectError(ProcessBuilder.Redirect.appendTo(logFile.toFile()))
                     .start();
-            pid = Long.parseLong(new BufferedReader(new InputStreamReader(shell.getInputStream(), UTF_8)).readLine());
+            pid = Long.parseLong(
+                    new BufferedReader(new InputStreamReader(shellProcess.getInputStream(), UTF_8)).readLine());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -182,8 +183,10 @@ public final class LocalEtcd implements AutoCloseable {
     /** Waits until it takes connections. */
     public void awaitReady() {
         Await.atMost(Duration.ofSeconds(30))
-                .alias("etcd starts; see " + log)
-                .failFast("etcd exited; see " + log, () -> ProcessHandle.of(pid).isEmpty())
+                .alias("etcd starts; see " + logFile)
+                .failFast(
+                        "etcd exited; see " + logFile,
+                        () -> ProcessHandle.of(pid).isEmpty())
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> {
                     try (Socket socket = new Socket()) {
@@ -194,18 +197,18 @@ public final class LocalEtcd implements AutoCloseable {
 
     /** Whether the other members of its cluster follow it. */
     public boolean isLeader() {
-        try (ForeignEtcdClient client = new ForeignEtcdClient(url)) {
+        try (RawEtcdClient client = new RawEtcdClient(url)) {
             return client.isLeader();
         }
     }
 
     /** Ends it at once, as a power failure would. */
     public void kill() {
-        Process running = shell;
+        Process running = shellProcess;
         if (running == null) {
             return;
         }
-        signal("CONT");
+        sendSignal("CONT");
         try {
             running.getOutputStream().close();
             running.waitFor();
@@ -214,19 +217,19 @@ public final class LocalEtcd implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        shell = null;
+        shellProcess = null;
     }
 
     /** Stops it in its tracks: its connections stay open, and nobody answers. */
-    public void freeze() {
-        signal("STOP");
+    public void suspend() {
+        sendSignal("STOP");
     }
 
-    public void thaw() {
-        signal("CONT");
+    public void resume() {
+        sendSignal("CONT");
     }
 
-    private void signal(String name) {
+    private void sendSignal(String name) {
         try {
             new ProcessBuilder("kill", "-" + name, Long.toString(pid)).start().waitFor();
         } catch (IOException e) {

@@ -43,37 +43,37 @@ class SecureEtcdTest {
 
     @Test
     void authenticatesWithAClientCertificate() {
-        try (EtcdStore store = EtcdStore.open(options("etcd/ca", "apiserver-etcd-client"))) {
+        try (EtcdStore store = EtcdStore.open(tlsOptions("etcd/ca", "apiserver-etcd-client"))) {
             assertThat(store.compareAndSet("/registry/a", 0, new byte[1])).isInstanceOf(Outcome.Committed.class);
         }
     }
 
     @Test
-    void reportsWhyItDoesNotTrustTheServer() {
-        assertThatThrownBy(() -> EtcdStore.open(options("ca", "apiserver-etcd-client")))
+    void reportsUntrustedServerCertificate() {
+        assertThatThrownBy(() -> EtcdStore.open(tlsOptions("ca", "apiserver-etcd-client")))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining(etcd.url().toString())
                 .hasMessageContaining("certif");
     }
 
     @Test
-    void isRejectedWithoutAClientCertificate() {
-        assertThatThrownBy(() -> EtcdStore.open(options("etcd/ca", null)))
+    void failsToConnectWithoutClientCertificate() {
+        assertThatThrownBy(() -> EtcdStore.open(tlsOptions("etcd/ca", null)))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining(etcd.url().toString());
     }
 
     @Test
     void reportsAnUnusableTlsFile() {
-        assertThatThrownBy(() -> EtcdStore.open(options("missing", null)))
+        assertThatThrownBy(() -> EtcdStore.open(tlsOptions("missing", null)))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("missing.crt");
     }
 
-    private static EtcdOptions options(String authority, @Nullable String client) {
+    private static EtcdOptions tlsOptions(String caName, @Nullable String client) {
         return new EtcdOptions(
                 List.of(etcd.url()),
-                certificates.resolve(authority + ".crt"),
+                certificates.resolve(caName + ".crt"),
                 client == null ? null : certificates.resolve(client + ".crt"),
                 client == null ? null : certificates.resolve(client + ".key"),
                 "/registry");

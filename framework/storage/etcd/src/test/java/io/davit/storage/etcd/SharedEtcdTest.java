@@ -32,14 +32,14 @@ class SharedEtcdTest {
     static Path tempDir;
 
     private static LocalEtcd etcd;
-    private static ForeignEtcdClient otherClient;
+    private static RawEtcdClient otherClient;
 
     private EtcdStore store;
 
     @BeforeAll
     static void startEtcd() {
         etcd = LocalEtcd.start(tempDir.resolve("etcd"));
-        otherClient = new ForeignEtcdClient(etcd.url());
+        otherClient = new RawEtcdClient(etcd.url());
     }
 
     @AfterAll
@@ -59,7 +59,7 @@ class SharedEtcdTest {
     }
 
     @Test
-    void storesObjectsUnderTheStandardKeys() {
+    void storesObjectsUnderConfiguredPrefix() {
         String key = "/registry/pods/default/web";
         store.compareAndSet(key, 0, "{}".getBytes(UTF_8));
         assertThat(otherClient.get(key)).isEqualTo("{}");
@@ -78,9 +78,11 @@ class SharedEtcdTest {
         store.watch("/registry/theirs/", store.revision(), recorder);
         otherClient.put("/registry/theirs/a", "1");
         otherClient.put("/registry/theirs/b", "2");
-        long deleted = otherClient.delete("/registry/theirs/", "/registry/theirs0");
+        long deleted = otherClient.deleteRange("/registry/theirs/", "/registry/theirs0");
 
-        assertThat(recorder.await(4)).extracting(Change::key).endsWith("/registry/theirs/a", "/registry/theirs/b");
+        assertThat(recorder.awaitChanges(4))
+                .extracting(Change::key)
+                .endsWith("/registry/theirs/a", "/registry/theirs/b");
         assertThat(recorder.revisions().subList(2, 4)).containsExactly(deleted, deleted);
         assertThat(recorder.changes().getLast().previous()).isNotNull();
     }
@@ -91,33 +93,33 @@ class SharedEtcdTest {
         store.watch("/registry/leased/", store.revision(), recorder);
         otherClient.putWithLease(1, "/registry/leased/a", "soon gone");
 
-        assertThat(recorder.await(2)).extracting(Change::isDelete).containsExactly(false, true);
+        assertThat(recorder.awaitChanges(2)).extracting(Change::isDelete).containsExactly(false, true);
         assertThat(store.get("/registry/leased/a")).isEmpty();
     }
 
     @Test
-    void tracksTheRevisionWhenForeignKeysChange() {
+    void advancesRevisionWhenKeysOutsidePrefixChange() {
         long theirs = otherClient.put("/somewhere/else", "x");
         store.catchUp();
         assertThat(store.revision()).isGreaterThanOrEqualTo(theirs);
     }
 
     @Test
-    void replaysChangesFromBeforeItOpened() {
+    void replaysChangesWrittenBeforeStoreWasOpened() {
         long before = otherClient.put("/registry/old/a", "1");
         otherClient.put("/registry/old/a", "2");
         otherClient.put("/somewhere/else", "x");
         try (EtcdStore late = EtcdStore.open(EtcdOptions.at(etcd.url()))) {
             RecordingWatchListener recorder = new RecordingWatchListener();
             late.watch("/registry/old/", before - 1, recorder);
-            assertThat(recorder.await(2))
-                    .extracting(change -> new String(entry(change).value(), UTF_8))
+            assertThat(recorder.awaitChanges(2))
+                    .extracting(change -> new String(requireEntry(change).value(), UTF_8))
                     .containsExactly("1", "2");
         }
     }
 
     @Test
-    void reportsTheRevisionCompactedByOthers() {
+    void detectsCompactionByAnotherClient() {
         long old = otherClient.put("/registry/compacted/a", "1");
         long newer = otherClient.put("/registry/compacted/a", "2");
         otherClient.put("/registry/compacted/a", "3");
@@ -135,7 +137,7 @@ class SharedEtcdTest {
     }
 
     @Test
-    void onlyOneServerCompacts() throws Exception {
+    void sharesCompactionBetweenConcurrentCompactors() throws Exception {
         try (EtcdStore other = EtcdStore.open(EtcdOptions.at(etcd.url()));
                 AutoCloseable firstCompactor = store.compactKeeping(Duration.ofMillis(300));
                 AutoCloseable secondCompactor = other.compactKeeping(Duration.ofMillis(300))) {
@@ -161,7 +163,7 @@ class SharedEtcdTest {
     }
 
     @Test
-    void rejectsASnapshotWithForeignKeys() {
+    void rejectsSnapshotWhenKeysExistOutsidePrefix() {
         otherClient.put("/clusters/two/secrets/default/a", "theirs");
         assertThatThrownBy(() -> store.checkpoint(tempDir.resolve("copy")))
                 .isInstanceOf(StoreException.class)
@@ -183,7 +185,7 @@ class SharedEtcdTest {
         assertThat(store.compareAndSet("/registry/small", 0, new byte[1])).isInstanceOf(Outcome.Committed.class);
     }
 
-    private static Entry entry(Change change) {
+    private static Entry requireEntry(Change change) {
         return Objects.requireNonNull(change.entry());
     }
 }

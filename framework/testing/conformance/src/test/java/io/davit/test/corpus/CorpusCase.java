@@ -7,19 +7,19 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A request about one object, and what Kubernetes answered.
  *
- * @param file its name, such as {@code rejected-no-key}; what follows the first hyphen is the object's name
+ * @param fileName its name, such as {@code rejected-no-key}; what follows the first hyphen is the object's name
  * @param content what the file says: {@code about}, {@code before} (the object that exists already), {@code under} (the schema it was
  *     made under), {@code do} (create, update, merge, apply or json), {@code subresource}, {@code query}, {@code version}, {@code object} or
  *     {@code patch}, {@code readAs} (another version it is read in), and the {@code answer}
  */
-record CorpusCase(String file, ObjectNode content) {
+record CorpusCase(String fileName, ObjectNode content) {
 
-    String name() {
-        return file.substring(file.indexOf('-') + 1);
+    String objectName() {
+        return fileName.substring(fileName.indexOf('-') + 1);
     }
 
     boolean isAccepted() {
-        return file.startsWith("accepted-");
+        return fileName.startsWith("accepted-");
     }
 
     boolean createdUnderLaxerSchema() {
@@ -34,12 +34,12 @@ record CorpusCase(String file, ObjectNode content) {
         return content.path("do").asString();
     }
 
-    JsonNode body() {
+    JsonNode requestBody() {
         return content.path(content.has("patch") ? "patch" : "object").deepCopy();
     }
 
     String version() {
-        return content.has("version") ? content.path("version").asString() : version(body());
+        return content.has("version") ? content.path("version").asString() : version(requestBody());
     }
 
     static String version(JsonNode object) {
@@ -55,7 +55,7 @@ record CorpusCase(String file, ObjectNode content) {
         return content.path("query").asString("");
     }
 
-    Optional<String> readAs() {
+    Optional<String> readAsVersion() {
         return content.has("readAs") ? Optional.of(content.path("readAs").asString()) : Optional.empty();
     }
 

@@ -25,56 +25,56 @@ import tools.jackson.databind.node.StringNode;
 /** The administrator's way to the server: plain requests, whole answers. A request that is not answered in time is a failure. */
 final class CorpusClient {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
 
-    private final HttpClient http;
+    private final HttpClient httpClient;
     private final URI url;
     private final String token;
 
     CorpusClient(RunningDavit davit) {
         url = davit.url();
         token = davit.tokenOf("admin");
-        http = HttpClient.newBuilder()
-                .sslContext(sslContext(davit.config("admin").getCaCertData()))
+        httpClient = HttpClient.newBuilder()
+                .sslContext(createSslContext(davit.config("admin").getCaCertData()))
                 .version(HttpClient.Version.HTTP_1_1)
                 .build();
     }
 
-    Reply get(String path) throws IOException, InterruptedException {
+    ApiResponse get(String path) throws IOException, InterruptedException {
         return send("GET", path, "application/json", Optional.empty());
     }
 
-    Reply delete(String path) throws IOException, InterruptedException {
+    ApiResponse delete(String path) throws IOException, InterruptedException {
         return send("DELETE", path, "application/json", Optional.empty());
     }
 
-    Reply post(String path, JsonNode body) throws IOException, InterruptedException {
+    ApiResponse post(String path, JsonNode body) throws IOException, InterruptedException {
         return send("POST", path, "application/json", Optional.of(body.toString()));
     }
 
-    Reply put(String path, JsonNode body) throws IOException, InterruptedException {
+    ApiResponse put(String path, JsonNode body) throws IOException, InterruptedException {
         return send("PUT", path, "application/json", Optional.of(body.toString()));
     }
 
-    Reply patch(String path, String type, JsonNode body) throws IOException, InterruptedException {
+    ApiResponse patch(String path, String type, JsonNode body) throws IOException, InterruptedException {
         return send("PATCH", path, type, Optional.of(body.toString()));
     }
 
-    Reply send(String method, String path, String type, Optional<String> body)
+    ApiResponse send(String method, String path, String type, Optional<String> body)
             throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(url.resolve(path))
-                .timeout(TIMEOUT)
+                .timeout(REQUEST_TIMEOUT)
                 .header("Authorization", "Bearer " + token)
                 .header("Accept", "application/json")
                 .header("User-Agent", "writer/1")
                 .header("Content-Type", type)
                 .method(method, body.map(BodyPublishers::ofString).orElseGet(BodyPublishers::noBody))
                 .build();
-        HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
-        return new Reply(response.statusCode(), warnings(response), parseBody(response.body()));
+        HttpResponse<String> response = httpClient.send(request, BodyHandlers.ofString());
+        return new ApiResponse(response.statusCode(), parseWarnings(response), parseBody(response.body()));
     }
 
-    private static List<String> warnings(HttpResponse<String> response) {
+    private static List<String> parseWarnings(HttpResponse<String> response) {
         return response.headers().allValues("warning").stream()
                 .map(each ->
                         each.substring(each.indexOf('"') + 1, each.length() - 1).replace("\\\"", "\""))
@@ -86,7 +86,7 @@ final class CorpusClient {
         return body.startsWith("{") ? Json.parse(body) : StringNode.valueOf(body);
     }
 
-    private static SSLContext sslContext(String authority) {
+    private static SSLContext createSslContext(String caCertData) {
         try {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null);
@@ -94,7 +94,7 @@ final class CorpusClient {
                     "authority",
                     CertificateFactory.getInstance("X.509")
                             .generateCertificate(
-                                    new ByteArrayInputStream(Base64.getDecoder().decode(authority))));
+                                    new ByteArrayInputStream(Base64.getDecoder().decode(caCertData))));
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(trusted);
             SSLContext tls = SSLContext.getInstance("TLS");

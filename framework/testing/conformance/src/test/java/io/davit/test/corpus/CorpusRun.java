@@ -20,39 +20,39 @@ final class CorpusRun {
             "json", "application/json-patch+json");
 
     private final CorpusClient client;
-    private final CorpusCrd definition;
+    private final CorpusCrd corpusCrd;
 
-    CorpusRun(CorpusClient client, CorpusCrd definition) {
+    CorpusRun(CorpusClient client, CorpusCrd corpusCrd) {
         this.client = client;
-        this.definition = definition;
+        this.corpusCrd = corpusCrd;
     }
 
     /** The differences of each case, by its file. */
     Map<String, List<String>> run() throws IOException, InterruptedException {
         installCrd();
-        Map<String, List<String>> found = new LinkedHashMap<>();
-        for (CorpusCase each : definition.cases()) {
-            found.put(each.file(), run(each));
+        Map<String, List<String>> differences = new LinkedHashMap<>();
+        for (CorpusCase each : corpusCrd.cases()) {
+            differences.put(each.fileName(), run(each));
         }
-        return found;
+        return differences;
     }
 
     private void installCrd() throws IOException, InterruptedException {
-        String all = definition.crdPath().substring(0, definition.crdPath().lastIndexOf('/'));
-        Reply created = client.post(all, definition.previousCrd().orElse(definition.crd()));
+        String all = corpusCrd.crdPath().substring(0, corpusCrd.crdPath().lastIndexOf('/'));
+        ApiResponse created = client.post(all, corpusCrd.previousCrd().orElse(corpusCrd.crd()));
         expectStatus(201, created);
         awaitEstablished();
-        if (definition.previousCrd().isPresent()) {
-            for (CorpusCase each : definition.cases()) {
+        if (corpusCrd.previousCrd().isPresent()) {
+            for (CorpusCase each : corpusCrd.cases()) {
                 if (each.createdUnderLaxerSchema()) {
                     create(each.existingObject().orElseThrow());
                 }
             }
-            ObjectNode now = definition.crd().deepCopy();
-            JsonNode existing = client.get(definition.crdPath()).body();
+            ObjectNode now = corpusCrd.crd().deepCopy();
+            JsonNode existing = client.get(corpusCrd.crdPath()).body();
             ((ObjectNode) now.path("metadata"))
                     .set("resourceVersion", existing.path("metadata").path("resourceVersion"));
-            expectStatus(200, client.put(definition.crdPath(), now));
+            expectStatus(200, client.put(corpusCrd.crdPath(), now));
             awaitEstablished();
         }
     }
@@ -60,9 +60,9 @@ final class CorpusRun {
     private void awaitEstablished() {
         Await.atMost(Duration.ofSeconds(10))
                 .pollInterval(Duration.ofMillis(50))
-                .alias(definition.name() + " is established")
+                .alias(corpusCrd.name() + " is established")
                 .until(
-                        () -> client.get(definition.crdPath()).body().path("status"),
+                        () -> client.get(corpusCrd.crdPath()).body().path("status"),
                         status -> status.path("conditions")
                                 .valueStream()
                                 .anyMatch(condition -> condition
@@ -76,29 +76,29 @@ final class CorpusRun {
         if (corpusCase.existingObject().isPresent() && !corpusCase.createdUnderLaxerSchema()) {
             create(corpusCase.existingObject().get());
         }
-        List<String> found =
-                new ArrayList<>(ResponseComparison.differences(corpusCase.expectedResponse(), send(corpusCase)));
-        if (corpusCase.readAs().isPresent()) {
-            Reply read =
-                    client.get(definition.collectionPath(corpusCase.readAs().get()) + "/" + corpusCase.name());
-            ResponseComparison.differences(corpusCase.expectedResponse().path("read"), read)
-                    .forEach(each -> found.add("read: " + each));
+        List<String> differences =
+                new ArrayList<>(ResponseComparison.findDifferences(corpusCase.expectedResponse(), send(corpusCase)));
+        if (corpusCase.readAsVersion().isPresent()) {
+            ApiResponse read = client.get(
+                    corpusCrd.collectionPath(corpusCase.readAsVersion().get()) + "/" + corpusCase.objectName());
+            ResponseComparison.findDifferences(corpusCase.expectedResponse().path("read"), read)
+                    .forEach(each -> differences.add("read: " + each));
         }
-        client.delete(definition.collectionPath(definition.storageVersion()) + "/" + corpusCase.name());
-        return found;
+        client.delete(corpusCrd.collectionPath(corpusCrd.storageVersion()) + "/" + corpusCase.objectName());
+        return differences;
     }
 
     private void create(JsonNode object) throws IOException, InterruptedException {
-        expectStatus(201, client.post(definition.collectionPath(CorpusCase.version(object)), object));
+        expectStatus(201, client.post(corpusCrd.collectionPath(CorpusCase.version(object)), object));
     }
 
-    private Reply send(CorpusCase corpusCase) throws IOException, InterruptedException {
-        JsonNode body = corpusCase.body();
+    private ApiResponse send(CorpusCase corpusCase) throws IOException, InterruptedException {
+        JsonNode body = corpusCase.requestBody();
         String query = corpusCase.query().isEmpty() ? "" : "?" + corpusCase.query();
-        String one =
-                definition.collectionPath(corpusCase.version()) + "/" + corpusCase.name() + corpusCase.subresource();
+        String one = corpusCrd.collectionPath(corpusCase.version()) + "/" + corpusCase.objectName()
+                + corpusCase.subresource();
         return switch (corpusCase.verb()) {
-            case "create" -> client.post(definition.collectionPath(corpusCase.version()) + query, body);
+            case "create" -> client.post(corpusCrd.collectionPath(corpusCase.version()) + query, body);
             case "update" -> {
                 ObjectNode metadata = (ObjectNode) body.path("metadata");
                 if (!metadata.has("resourceVersion")) {
@@ -117,9 +117,9 @@ final class CorpusRun {
         };
     }
 
-    private void expectStatus(int code, Reply reply) {
-        if (reply.code() != code) {
-            throw new AssertionError(definition.name() + ": not " + code + " but " + reply);
+    private void expectStatus(int code, ApiResponse reply) {
+        if (reply.statusCode() != code) {
+            throw new AssertionError(corpusCrd.name() + ": not " + code + " but " + reply);
         }
     }
 }

@@ -49,34 +49,34 @@ class CorpusTest {
     @RegisterExtension
     static final DavitExtension davit = DavitExtension.builder().build();
 
-    private static Path root;
+    private static Path corpusRoot;
     private static Set<String> knownFailures;
-    private static List<CorpusCrd> definitions;
+    private static List<CorpusCrd> corpusCrds;
 
     @BeforeAll
     static void loadCorpus(RunningDavit running) throws Exception {
-        root = corpusDirectory();
-        knownFailures = new TreeSet<>(Files.readAllLines(root.resolve("known-differences.txt")));
+        corpusRoot = corpusDirectory();
+        knownFailures = new TreeSet<>(Files.readAllLines(corpusRoot.resolve("known-differences.txt")));
         knownFailures.removeIf(line -> line.isBlank() || line.startsWith("#"));
-        definitions = new ArrayList<>();
-        for (Path each : CorpusCrd.listFiles(root)) {
+        corpusCrds = new ArrayList<>();
+        for (Path each : CorpusCrd.listFiles(corpusRoot)) {
             if (Files.isDirectory(each)) {
-                definitions.add(CorpusCrd.read(each));
+                corpusCrds.add(CorpusCrd.read(each));
             }
         }
-        Reply namespace = new CorpusClient(running).post("/api/v1/namespaces", Json.parse("""
+        ApiResponse namespace = new CorpusClient(running).post("/api/v1/namespaces", Json.parse("""
                                 {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "corpus"}}"""));
-        assertThat(namespace.code()).isEqualTo(201);
+        assertThat(namespace.statusCode()).isEqualTo(201);
     }
 
     @TestFactory
-    Stream<DynamicNode> respondsAsRecorded(RunningDavit running) {
-        CorpusClient wire = new CorpusClient(running);
+    Stream<DynamicNode> responsesMatchRecordedKubeApiserverResponses(RunningDavit running) {
+        CorpusClient client = new CorpusClient(running);
         Map<CorpusCrd, Future<Map<String, List<String>>>> runs = new LinkedHashMap<>();
         ExecutorService threads = Executors.newFixedThreadPool(CONCURRENCY);
-        definitions.stream()
+        corpusCrds.stream()
                 .filter(CorpusTest::isSelected)
-                .forEach(each -> runs.put(each, threads.submit(() -> new CorpusRun(wire, each).run())));
+                .forEach(each -> runs.put(each, threads.submit(() -> new CorpusRun(client, each).run())));
         threads.shutdown();
         return runs.entrySet().stream()
                 .map(run -> dynamicContainer(
@@ -85,24 +85,24 @@ class CorpusTest {
 
     /** Each file has one definition that is refused, with the answer. */
     @TestFactory
-    Stream<DynamicTest> rejectsAsRecorded(RunningDavit running) throws Exception {
-        CorpusClient wire = new CorpusClient(running);
-        return CorpusCrd.listFiles(root.resolveSibling("corpus-refused")).stream()
+    Stream<DynamicTest> rejectsInvalidCrdsLikeKubeApiserver(RunningDavit running) throws Exception {
+        CorpusClient client = new CorpusClient(running);
+        return CorpusCrd.listFiles(corpusRoot.resolveSibling("corpus-refused")).stream()
                 .map(file -> dynamicTest(file.getFileName().toString(), () -> {
                     ObjectNode rejected = CorpusCrd.readYaml(file);
                     String name = "refused/" + file.getFileName().toString().replace(".yaml", "");
-                    Reply reply = wire.post(
+                    ApiResponse reply = client.post(
                             "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", rejected.path("definition"));
                     verify(
                             name,
                             rejected.path("about").asString(""),
-                            ResponseComparison.differences(rejected.path("answer"), reply));
+                            ResponseComparison.findDifferences(rejected.path("answer"), reply));
                 }));
     }
 
     @Test
-    void coversEnoughCrdsAndObjects() {
-        assertThat(definitions).allSatisfy(each -> {
+    void everyCrdHasEnoughAcceptedAndRejectedCases() {
+        assertThat(corpusCrds).allSatisfy(each -> {
             assertThat(each.cases())
                     .as(each.name())
                     .filteredOn(CorpusCase::isAccepted)
@@ -115,47 +115,47 @@ class CorpusTest {
     }
 
     @Test
-    void usesEveryFile() {
-        assertThat(definitions)
+    void hasNoUnusedFilesOrStaleKnownDifferences() {
+        assertThat(corpusCrds)
                 .allSatisfy(
                         each -> assertThat(each.unusedFiles()).as(each.name()).isEmpty());
         Set<String> names = new TreeSet<>(knownFailures);
         names.removeIf(name -> name.startsWith("refused/")
-                && Files.exists(root.resolveSibling("corpus-refused").resolve(name.substring(8) + ".yaml")));
-        definitions.forEach(each -> each.cases().forEach(one -> names.remove(each.name() + "/" + one.file())));
+                && Files.exists(corpusRoot.resolveSibling("corpus-refused").resolve(name.substring(8) + ".yaml")));
+        corpusCrds.forEach(each -> each.cases().forEach(one -> names.remove(each.name() + "/" + one.fileName())));
         assertThat(names).as("no such cases, delete their lines").isEmpty();
     }
 
     private static DynamicTest dynamicTestFor(
             Map.Entry<CorpusCrd, Future<Map<String, List<String>>>> run, CorpusCase corpusCase) {
-        return dynamicTest(corpusCase.file(), () -> verify(run, corpusCase));
+        return dynamicTest(corpusCase.fileName(), () -> verify(run, corpusCase));
     }
 
     private static void verify(Map.Entry<CorpusCrd, Future<Map<String, List<String>>>> run, CorpusCase corpusCase)
             throws InterruptedException {
-        String name = run.getKey().name() + "/" + corpusCase.file();
-        List<String> found;
+        String name = run.getKey().name() + "/" + corpusCase.fileName();
+        List<String> differences;
         try {
-            found = Objects.requireNonNull(run.getValue().get().get(corpusCase.file()));
+            differences = Objects.requireNonNull(run.getValue().get().get(corpusCase.fileName()));
         } catch (ExecutionException e) {
-            found = List.of(run.getKey().name() + " came to no end: " + e.getCause());
+            differences = List.of(run.getKey().name() + " came to no end: " + e.getCause());
         }
-        verify(name, corpusCase.content().path("about").asString(""), found);
+        verify(name, corpusCase.content().path("about").asString(""), differences);
     }
 
-    private static void verify(String name, String about, List<String> found) {
+    private static void verify(String name, String about, List<String> differences) {
         boolean listed = knownFailures.contains(name);
-        if (found.isEmpty() && listed) {
+        if (differences.isEmpty() && listed) {
             System.out.println(name + " is right now: delete its line from known-differences.txt");
         }
-        if (!found.isEmpty() && !listed) {
-            fail(name + ": " + about + "\n    " + String.join("\n    ", found));
+        if (!differences.isEmpty() && !listed) {
+            fail(name + ": " + about + "\n    " + String.join("\n    ", differences));
         }
-        assumeTrue(found.isEmpty(), "known to differ");
+        assumeTrue(differences.isEmpty(), "known to differ");
     }
 
-    private static boolean isSelected(CorpusCrd definition) {
-        return Stream.of(System.getProperty("corpus", "").split(",")).anyMatch(definition.name()::contains);
+    private static boolean isSelected(CorpusCrd corpusCrd) {
+        return Stream.of(System.getProperty("corpus", "").split(",")).anyMatch(corpusCrd.name()::contains);
     }
 
     private static Path corpusDirectory() throws URISyntaxException {

@@ -25,39 +25,41 @@ final class ResponseComparison {
     private ResponseComparison() {}
 
     /** What differs, in words; nothing where all is as recorded. */
-    static List<String> differences(JsonNode response, Reply reply) {
-        List<String> found = new ArrayList<>();
+    static List<String> findDifferences(JsonNode response, ApiResponse reply) {
+        List<String> differences = new ArrayList<>();
         if (response.path("code").asInt() == INTERNAL_SERVER_ERROR) {
-            boolean clientsError = reply.code() >= 400 && reply.code() < 500;
-            return clientsError ? found : List.of("recorded an error of the server, now " + reply);
+            boolean clientsError = reply.statusCode() >= 400 && reply.statusCode() < 500;
+            return clientsError ? differences : List.of("recorded an error of the server, now " + reply);
         }
-        compare("code", response.path("code").asString(), String.valueOf(reply.code()), found);
+        compare("code", response.path("code").asString(), String.valueOf(reply.statusCode()), differences);
         List<String> warnings = new ArrayList<>();
         response.path("warnings").forEach(each -> warnings.add(each.asString()));
-        compare("warnings", warnings, reply.warnings(), found);
+        compare("warnings", warnings, reply.warnings(), differences);
         if (response.has("object")) {
-            compareTrees("object", response.path("object"), withoutVolatileFields(reply.body()), found);
+            compareTrees("object", response.path("object"), withoutVolatileFields(reply.body()), differences);
         } else if (response.has("status")) {
-            compareStatus(response.path("status"), reply.body(), found);
+            compareStatus(response.path("status"), reply.body(), differences);
         } else {
-            compare("body", response.path("raw").asString(), reply.body().asString(), found);
+            compare("body", response.path("raw").asString(), reply.body().asString(), differences);
         }
-        return found;
+        return differences;
     }
 
-    private static void compareStatus(JsonNode recorded, JsonNode body, List<String> found) {
-        compare("reason", recorded.path("reason"), body.path("reason"), found);
-        String desired = recorded.path("message").asString();
-        String said = body.path("message").asString("");
+    private static void compareStatus(JsonNode recorded, JsonNode body, List<String> differences) {
+        compare("reason", recorded.path("reason"), body.path("reason"), differences);
+        String expectedMessage = recorded.path("message").asString();
+        String actualMessage = body.path("message").asString("");
         boolean many = recorded.path("causes").size() > 1;
-        if (!(many ? sortCharacters(desired).equals(sortCharacters(said)) : desired.equals(said))) {
-            found.add("message\n      recorded " + desired + "\n      now      " + said);
+        if (!(many
+                ? sortCharacters(expectedMessage).equals(sortCharacters(actualMessage))
+                : expectedMessage.equals(actualMessage))) {
+            differences.add("message\n      recorded " + expectedMessage + "\n      now      " + actualMessage);
         }
         compare(
                 "causes",
                 formatCauses(recorded.path("causes")),
                 formatCauses(body.path("details").path("causes")),
-                found);
+                differences);
     }
 
     private static String sortCharacters(String text) {
@@ -85,23 +87,23 @@ final class ResponseComparison {
         return copy;
     }
 
-    private static void compare(String description, Object recorded, Object now, List<String> found) {
-        if (!recorded.equals(now)) {
-            found.add(description + "\n      recorded " + recorded + "\n      now      " + now);
+    private static void compare(String description, Object recorded, Object actual, List<String> differences) {
+        if (!recorded.equals(actual)) {
+            differences.add(description + "\n      recorded " + recorded + "\n      now      " + actual);
         }
     }
 
-    private static void compareTrees(String path, JsonNode recorded, JsonNode now, List<String> found) {
-        if (recorded.isObject() && now.isObject()) {
+    private static void compareTrees(String path, JsonNode recorded, JsonNode actual, List<String> differences) {
+        if (recorded.isObject() && actual.isObject()) {
             Set<String> names = new TreeSet<>(recorded.propertyNames());
-            names.addAll(now.propertyNames());
-            names.forEach(name -> compareTrees(path + "." + name, recorded.path(name), now.path(name), found));
-        } else if (recorded.isArray() && now.isArray() && recorded.size() == now.size()) {
+            names.addAll(actual.propertyNames());
+            names.forEach(name -> compareTrees(path + "." + name, recorded.path(name), actual.path(name), differences));
+        } else if (recorded.isArray() && actual.isArray() && recorded.size() == actual.size()) {
             for (int i = 0; i < recorded.size(); i++) {
-                compareTrees(path + "[" + i + "]", recorded.path(i), now.path(i), found);
+                compareTrees(path + "[" + i + "]", recorded.path(i), actual.path(i), differences);
             }
-        } else if (!Json.parse("[" + format(recorded) + "]").equals(Json.parse("[" + format(now) + "]"))) {
-            found.add(path + "\n      recorded " + format(recorded) + "\n      now      " + format(now));
+        } else if (!Json.parse("[" + format(recorded) + "]").equals(Json.parse("[" + format(actual) + "]"))) {
+            differences.add(path + "\n      recorded " + format(recorded) + "\n      now      " + format(actual));
         }
     }
 

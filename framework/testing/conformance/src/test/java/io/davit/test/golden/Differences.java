@@ -25,52 +25,52 @@ final class Differences {
         return differences.differences;
     }
 
-    private void compare(JsonNode expected, JsonNode actual, String at) {
+    private void compare(JsonNode expected, JsonNode actual, String path) {
         if (isWildcard(expected)) {
             return;
         }
         if (expected.isObject() && expected.path("code").asString("").equals("4xx")) {
             int code = actual.path("code").asInt(0);
             if (code < 400 || code >= 500) {
-                differences.add(at + ".code: want a 4xx, got " + code);
+                differences.add(path + ".code: want a 4xx, got " + code);
             }
             return;
         }
-        if (at.endsWith(".message") && looseFields.contains("message") && expected.isString() && actual.isString()) {
+        if (path.endsWith(".message") && looseFields.contains("message") && expected.isString() && actual.isString()) {
             return;
         }
         if (expected.isObject() && actual.isObject()) {
-            compareFields(expected, actual, at);
+            compareFields(expected, actual, path);
         } else if (expected.isArray() && actual.isArray()) {
-            compareElements(expected, actual, at);
+            compareElements(expected, actual, path);
         } else if (!isEqual(expected, actual)) {
-            differences.add(at + ": want " + truncate(expected) + ", got " + truncate(actual));
+            differences.add(path + ": want " + truncate(expected) + ", got " + truncate(actual));
         }
     }
 
-    private void compareFields(JsonNode expected, JsonNode actual, String at) {
+    private void compareFields(JsonNode expected, JsonNode actual, String path) {
         expected.properties().forEach(e -> {
             JsonNode other = actual.get(e.getKey());
             if (other != null) {
-                compare(e.getValue(), other, at + "." + e.getKey());
+                compare(e.getValue(), other, path + "." + e.getKey());
             } else if (!isWildcard(e.getValue())) {
-                differences.add(at + "." + e.getKey() + ": missing, want " + truncate(e.getValue()));
+                differences.add(path + "." + e.getKey() + ": missing, want " + truncate(e.getValue()));
             }
         });
         actual.properties().forEach(e -> {
             if (!((ObjectNode) expected).has(e.getKey())) {
-                differences.add(at + "." + e.getKey() + ": not expected, got " + truncate(e.getValue()));
+                differences.add(path + "." + e.getKey() + ": not expected, got " + truncate(e.getValue()));
             }
         });
     }
 
-    private void compareElements(JsonNode expected, JsonNode actual, String at) {
+    private void compareElements(JsonNode expected, JsonNode actual, String path) {
         if (expected.size() != actual.size()) {
             differences.add(
-                    at + ": want " + expected.size() + " elements, got " + actual.size() + ": " + truncate(actual));
+                    path + ": want " + expected.size() + " elements, got " + actual.size() + ": " + truncate(actual));
         }
         for (int i = 0; i < Math.min(expected.size(), actual.size()); i++) {
-            compare(expected.get(i), actual.get(i), at + "[" + i + "]");
+            compare(expected.get(i), actual.get(i), path + "[" + i + "]");
         }
     }
 

@@ -76,16 +76,16 @@ record GoldenCase(String name, ObjectNode content) {
     }
 
     /** The case without its answers, as compact JSON. */
-    String text() {
-        ObjectNode asked = Json.object();
-        asked.setAll(content);
-        ArrayNode steps = asked.putArray("steps");
+    String toJsonWithoutResponses() {
+        ObjectNode withoutResponses = Json.object();
+        withoutResponses.setAll(content);
+        ArrayNode steps = withoutResponses.putArray("steps");
         for (ObjectNode step : steps()) {
             ObjectNode copy = Json.object();
             copy.setAll(step);
             copy.remove("answer");
             steps.add(copy);
         }
-        return Json.text(asked);
+        return Json.text(withoutResponses);
     }
 }

@@ -49,16 +49,16 @@ final class GoldenRun {
             .with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
     /** Who waits longer waits for the clock, which is moved by as much. */
-    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final Duration CLOCK_ADVANCE_THRESHOLD = Duration.ofMinutes(1);
 
     /** For what is known to fail. */
     private static final Duration KNOWN_FAILURE_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]+)\\}");
+    private static final Pattern VARIABLE_PATTERN = Pattern.compile("\\$\\{([^}]+)\\}");
     private static final Set<String> COMPARED_HEADERS =
             Set.of("content-type", "warning", "retry-after", "location", "allow");
 
-    private final Server server;
+    private final GoldenClient server;
     private final GoldenCase goldenCase;
     private final Duration maxWait;
     private final Consumer<Duration> advanceClock;
@@ -66,21 +66,21 @@ final class GoldenRun {
     private final List<Problem> problems = new ArrayList<>();
     private final Map<String, String> variables = new LinkedHashMap<>();
     private final Map<String, JsonNode> rawResponses = new LinkedHashMap<>();
-    private final Map<String, Watch> watches = new LinkedHashMap<>();
-    private final List<String> namespaces = new ArrayList<>();
+    private final Map<String, BufferedWatch> watches = new LinkedHashMap<>();
+    private final List<String> namespaceVariables = new ArrayList<>();
     private final Normalizer normalizer;
 
     /** Something that differs from what was recorded. */
-    record Problem(String step, String text) {
+    record Problem(String step, String message) {
 
         @Override
         public String toString() {
-            return "step " + step + text;
+            return "step " + step + message;
         }
     }
 
     private GoldenRun(
-            Server server,
+            GoldenClient server,
             GoldenCase goldenCase,
             Duration maxWait,
             Consumer<Duration> advanceClock,
@@ -96,7 +96,7 @@ final class GoldenRun {
         variables.put("id2", "h" + randomSuffix());
         Map<String, String> names = new LinkedHashMap<>();
         variables.forEach((name, value) -> names.put(value, "<" + name + ">"));
-        normalizer = new Normalizer(goldenCase.text(), names, server.hostAndPort());
+        normalizer = new Normalizer(goldenCase.toJsonWithoutResponses(), names, server.hostAndPort());
     }
 
     /**
@@ -107,8 +107,8 @@ final class GoldenRun {
      * @param isKnownFailure whether a step is known to fail: it is not waited for, and the others are compared as if it were not there
      * @return what differs from the recorded answers
      */
-    static List<Problem> differences(
-            Server server,
+    static List<Problem> replay(
+            GoldenClient server,
             GoldenCase golden,
             Duration maxWait,
             Consumer<Duration> time,
@@ -120,7 +120,7 @@ final class GoldenRun {
     private List<Problem> run() throws IOException, InterruptedException {
         Map<String, JsonNode> responses = new LinkedHashMap<>();
         try {
-            prepare();
+            createNamespaces();
             for (ObjectNode step : goldenCase.steps()) {
                 JsonNode response = tryPerformStep(step);
                 if (response != null) {
@@ -129,7 +129,7 @@ final class GoldenRun {
                 }
             }
             compare(responses);
-        } catch (CaseFailed e) {
+        } catch (CaseFailedException e) {
             problems.add(new Problem("", String.valueOf(e.getMessage())));
         } finally {
             cleanUp();
@@ -140,39 +140,40 @@ final class GoldenRun {
     private @Nullable JsonNode tryPerformStep(ObjectNode step) throws IOException, InterruptedException {
         try {
             return performStep(step);
-        } catch (CaseFailed e) {
+        } catch (CaseFailedException e) {
             problems.add(new Problem(goldenCase.stepId(step), ": " + e.getMessage()));
             return null;
         }
     }
 
-    private void compare(Map<String, JsonNode> responses) throws CaseFailed {
-        List<ObjectNode> counted = new ArrayList<>();
-        List<ObjectNode> off = new ArrayList<>();
-        Map<String, JsonNode> shaped = new LinkedHashMap<>();
+    private void compare(Map<String, JsonNode> responses) throws CaseFailedException {
+        List<ObjectNode> comparedSteps = new ArrayList<>();
+        List<ObjectNode> knownFailingSteps = new ArrayList<>();
+        Map<String, JsonNode> normalizedResponses = new LinkedHashMap<>();
         for (ObjectNode step : goldenCase.steps()) {
             String id = goldenCase.stepId(step);
             JsonNode response = responses.get(id);
-            shaped.put(id, response == null ? Json.object() : normalize(step, response));
+            normalizedResponses.put(id, response == null ? Json.object() : normalize(step, response));
             if (step.has("answer")
                     && problems.stream().noneMatch(each -> each.step().equals(id))) {
-                (isKnownFailure.test(id) ? off : counted).add(step);
+                (isKnownFailure.test(id) ? knownFailingSteps : comparedSteps).add(step);
             }
         }
-        List<JsonNode> desired =
-                counted.stream().map(step -> step.path("answer")).toList();
-        List<JsonNode> actual =
-                counted.stream().map(step -> requireResponse(shaped, step)).toList();
-        boolean anew = counted.size() < goldenCase.recordedResponseCount();
-        if (anew) {
-            desired = Renumbering.renumberAll(desired);
-            actual = Renumbering.renumberAll(actual);
+        List<JsonNode> expectedResponses =
+                comparedSteps.stream().map(step -> step.path("answer")).toList();
+        List<JsonNode> actual = comparedSteps.stream()
+                .map(step -> requireResponse(normalizedResponses, step))
+                .toList();
+        boolean needsRenumbering = comparedSteps.size() < goldenCase.recordedResponseCount();
+        if (needsRenumbering) {
+            expectedResponses = PlaceholderRenumberer.renumberAll(expectedResponses);
+            actual = PlaceholderRenumberer.renumberAll(actual);
         }
-        for (int i = 0; i < counted.size(); i++) {
-            compare(counted.get(i), desired.get(i), actual.get(i));
+        for (int i = 0; i < comparedSteps.size(); i++) {
+            compare(comparedSteps.get(i), expectedResponses.get(i), actual.get(i));
         }
-        for (ObjectNode step : off) {
-            compare(step, step.path("answer"), requireResponse(shaped, step));
+        for (ObjectNode step : knownFailingSteps) {
+            compare(step, step.path("answer"), requireResponse(normalizedResponses, step));
         }
     }
 
@@ -191,7 +192,8 @@ final class GoldenRun {
 
     // ------------------------------------------------------------------ steps
 
-    private @Nullable JsonNode performStep(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
+    private @Nullable JsonNode performStep(ObjectNode step)
+            throws IOException, InterruptedException, CaseFailedException {
         if (step.has("open")) {
             return openWatch(step);
         }
@@ -205,30 +207,31 @@ final class GoldenRun {
             Thread.sleep((long) (step.path("sleep").asDouble() * 1000));
             return null;
         }
-        ObjectNode response = execute(step);
+        ObjectNode response = executeUntilConditionHolds(step);
         rawResponses.put(goldenCase.stepId(step), response.has("body") ? response.path("body") : NullNode.instance);
         return response;
     }
 
-    private @Nullable JsonNode openWatch(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
-        Watch watch = server.openWatch(substituteToText(step.path("open")), requestHeaders(step), user(step));
+    private @Nullable JsonNode openWatch(ObjectNode step)
+            throws IOException, InterruptedException, CaseFailedException {
+        BufferedWatch watch = server.openWatch(substituteToText(step.path("open")), requestHeaders(step), userOf(step));
         watches.put(goldenCase.stepId(step), watch);
         if (watch.statusCode() == 200) {
             return null;
         }
-        watch.awaitEnd(timeout(step));
+        watch.awaitEnd(timeoutFor(step));
         return Json.object().put("code", watch.statusCode()).set("events", watch.drainEvents());
     }
 
-    private JsonNode collectWatchEvents(ObjectNode step) throws InterruptedException, CaseFailed {
-        Watch watch = watches.get(step.path("collect").asString());
+    private JsonNode collectWatchEvents(ObjectNode step) throws InterruptedException, CaseFailedException {
+        BufferedWatch watch = watches.get(step.path("collect").asString());
         if (watch == null) {
-            throw new CaseFailed("no watch " + step.path("collect"));
+            throw new CaseFailedException("no watch " + step.path("collect"));
         }
         Duration within = durationField(step, "within", 5);
         Integer count = step.has("count") ? Integer.valueOf(step.path("count").asInt()) : null;
         // The recorded times fit the recording machine. What arrived there may take longer here.
-        watch.awaitEvents(step.path("answer").path("events").size(), timeout(step));
+        watch.awaitEvents(step.path("answer").path("events").size(), timeoutFor(step));
         ArrayNode events = watch.collectEvents(count, within, durationField(step, "settle", 0.3));
         ObjectNode response = Json.object();
         response.set("events", events);
@@ -236,16 +239,16 @@ final class GoldenRun {
         if (step.path("closed").asBoolean(false)) {
             response.put(
                     "closed",
-                    watch.awaitEnd(step.path("answer").path("closed").asBoolean(false) ? timeout(step) : within));
+                    watch.awaitEnd(step.path("answer").path("closed").asBoolean(false) ? timeoutFor(step) : within));
         }
         return response;
     }
 
-    private JsonNode runKubectl(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
+    private JsonNode runKubectl(ObjectNode step) throws IOException, InterruptedException, CaseFailedException {
         JsonNode stdin = step.has("stdin") ? substitute(step.path("stdin")) : StringNode.valueOf("");
         return Kubectl.run(
                         server,
-                        user(step),
+                        userOf(step),
                         variables.getOrDefault("ns", ""),
                         ShellWords.split(substituteToText(step.path("kubectl"))),
                         stdin.isString() ? stdin.stringValue() : Json.text(stdin))
@@ -253,44 +256,45 @@ final class GoldenRun {
     }
 
     /** Asks, again and again where the step says until when. */
-    private ObjectNode execute(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
+    private ObjectNode executeUntilConditionHolds(ObjectNode step)
+            throws IOException, InterruptedException, CaseFailedException {
         JsonNode until = step.has("until") ? substitute(step.path("until")) : Json.object();
         Duration within = durationField(step, "within", 10);
-        long end = System.nanoTime() + timeout(step).toNanos();
-        boolean waitsForTheClock = within.compareTo(MINUTE) > 0;
+        long end = System.nanoTime() + timeoutFor(step).toNanos();
+        boolean waitsForTheClock = within.compareTo(CLOCK_ADVANCE_THRESHOLD) > 0;
         while (true) {
             ObjectNode response = executeOnce(step);
             boolean holds = until.properties().stream()
-                    .allMatch(
-                            e -> Path.toText(Path.of(e.getKey()).get(response)).equals(Path.toText(e.getValue())));
+                    .allMatch(e -> Path.toPythonString(Path.parse(e.getKey()).get(response))
+                            .equals(Path.toPythonString(e.getValue())));
             if (holds) {
                 return response;
             }
             if (System.nanoTime() > end) {
                 String last = Json.text(response);
-                throw new CaseFailed(
+                throw new CaseFailedException(
                         "still not " + Json.text(until) + "; last: " + last.substring(0, Math.min(300, last.length())));
             }
             if (waitsForTheClock) {
-                advanceClock.accept(MINUTE);
+                advanceClock.accept(CLOCK_ADVANCE_THRESHOLD);
                 waitsForTheClock = false;
             }
             Thread.sleep(100);
         }
     }
 
-    private ObjectNode executeOnce(ObjectNode step) throws IOException, CaseFailed {
+    private ObjectNode executeOnce(ObjectNode step) throws IOException, CaseFailedException {
         String[] request = substituteToText(step.path("do")).split(" ", 2);
         Map<String, List<String>> headers = requestHeaders(step);
         byte[] body = requestBody(step);
         if (body != null && headers.keySet().stream().noneMatch("content-type"::equalsIgnoreCase)) {
             headers.put("Content-Type", List.of("application/json"));
         }
-        return toResponse(server.send(request[0], request[1], headers, body, user(step)));
+        return toResponse(server.send(request[0], request[1], headers, body, userOf(step)));
     }
 
     private static ObjectNode toResponse(RawResponse received) {
-        ObjectNode response = Json.object().put("code", received.code());
+        ObjectNode response = Json.object().put("code", received.statusCode());
         ObjectNode headers = response.putObject("headers");
         received.headers().forEach((name, values) -> {
             if (COMPARED_HEADERS.contains(name)) {
@@ -312,7 +316,7 @@ final class GoldenRun {
         return response;
     }
 
-    private byte @Nullable [] requestBody(ObjectNode step) throws CaseFailed {
+    private byte @Nullable [] requestBody(ObjectNode step) throws CaseFailedException {
         if (step.has("body")) {
             return SPACED_JSON_WRITER.writeValueAsBytes(substitute(step.path("body")));
         }
@@ -324,42 +328,42 @@ final class GoldenRun {
                 : null;
     }
 
-    private Map<String, List<String>> requestHeaders(ObjectNode step) throws CaseFailed {
+    private Map<String, List<String>> requestHeaders(ObjectNode step) throws CaseFailedException {
         Map<String, List<String>> headers = new LinkedHashMap<>();
         for (Map.Entry<String, JsonNode> each : substitute(step.path("headers")).properties()) {
             List<String> values = new ArrayList<>();
             if (each.getValue().isArray()) {
-                each.getValue().forEach(value -> values.add(Path.toText(value)));
+                each.getValue().forEach(value -> values.add(Path.toPythonString(value)));
             } else if (!each.getValue().isNull()) {
-                values.add(Path.toText(each.getValue()));
+                values.add(Path.toPythonString(each.getValue()));
             }
             headers.put(each.getKey(), values);
         }
         return headers;
     }
 
-    private static String user(ObjectNode step) {
+    private static String userOf(ObjectNode step) {
         return step.path("as").asString("admin");
     }
 
     private Duration durationField(ObjectNode step, String field, double fallback) {
-        Duration asked = Duration.ofMillis((long) (step.path(field).asDouble(fallback) * 1000));
-        Duration max = timeout(step);
-        return asked.compareTo(max) > 0 ? max : asked;
+        Duration requested = Duration.ofMillis((long) (step.path(field).asDouble(fallback) * 1000));
+        Duration max = timeoutFor(step);
+        return requested.compareTo(max) > 0 ? max : requested;
     }
 
     /** How long to wait for something that has to happen. */
-    private Duration timeout(ObjectNode step) {
+    private Duration timeoutFor(ObjectNode step) {
         return isKnownFailure.test(goldenCase.stepId(step)) ? KNOWN_FAILURE_TIMEOUT : maxWait;
     }
 
     // ------------------------------------------------------------------ variables
 
-    private String substituteToText(JsonNode value) throws CaseFailed {
-        return Path.toText(substitute(value));
+    private String substituteToText(JsonNode value) throws CaseFailedException {
+        return Path.toPythonString(substitute(value));
     }
 
-    private JsonNode substitute(JsonNode value) throws CaseFailed {
+    private JsonNode substitute(JsonNode value) throws CaseFailedException {
         if (value.isString()) {
             return substituteString(value.stringValue());
         }
@@ -375,41 +379,42 @@ final class GoldenRun {
         }
         ObjectNode out = Json.object();
         for (Map.Entry<String, JsonNode> each : value.properties()) {
-            out.set(Path.toText(substituteString(each.getKey())), substitute(each.getValue()));
+            out.set(Path.toPythonString(substituteString(each.getKey())), substitute(each.getValue()));
         }
         return out;
     }
 
-    private JsonNode substituteString(String text) throws CaseFailed {
-        Matcher matcher = VARIABLE.matcher(text);
+    private JsonNode substituteString(String text) throws CaseFailedException {
+        Matcher matcher = VARIABLE_PATTERN.matcher(text);
         if (matcher.matches()) {
-            return lookUp(matcher.group(1));
+            return resolveVariable(matcher.group(1));
         }
         StringBuilder out = new StringBuilder();
         matcher.reset();
         while (matcher.find()) {
-            matcher.appendReplacement(out, Matcher.quoteReplacement(Path.toText(lookUp(matcher.group(1)))));
+            matcher.appendReplacement(
+                    out, Matcher.quoteReplacement(Path.toPythonString(resolveVariable(matcher.group(1)))));
         }
         return StringNode.valueOf(matcher.appendTail(out).toString());
     }
 
-    private JsonNode lookUp(String name) throws CaseFailed {
+    private JsonNode resolveVariable(String name) throws CaseFailedException {
         String variable = variables.get(name);
         if (variable != null) {
             return StringNode.valueOf(variable);
         }
         int colon = name.indexOf(':');
         JsonNode previous = rawResponses.get(colon < 0 ? name : name.substring(0, colon));
-        JsonNode found = Path.of(colon < 0 ? "" : name.substring(colon + 1)).get(previous);
+        JsonNode found = Path.parse(colon < 0 ? "" : name.substring(colon + 1)).get(previous);
         if (found == null) {
-            throw new CaseFailed("${" + name + "}: nothing there");
+            throw new CaseFailedException("${" + name + "}: nothing there");
         }
         return found;
     }
 
     // ------------------------------------------------------------------ the comparable form
 
-    private JsonNode normalize(ObjectNode step, JsonNode response) throws CaseFailed {
+    private JsonNode normalize(ObjectNode step, JsonNode response) throws CaseFailedException {
         Set<String> keep = new HashSet<>(toStrings(goldenCase.content().path("keep")));
         keep.addAll(toStrings(step.path("keep")));
         JsonNode out = normalizer.normalize(response, keep.contains("managedFields"));
@@ -417,10 +422,10 @@ final class GoldenRun {
             pickPaths(step, (ObjectNode) out, body);
         }
         for (JsonNode path : step.path("ignore")) {
-            out = Path.of(path.asString()).transform(out, old -> StringNode.valueOf("<any>"));
+            out = Path.parse(path.asString()).transform(out, old -> StringNode.valueOf("<any>"));
         }
         for (JsonNode path : step.path("unordered")) {
-            out = Path.of(path.asString()).transform(out, GoldenRun::sorted);
+            out = Path.parse(path.asString()).transform(out, GoldenRun::sortArray);
         }
         if (out instanceof ObjectNode object
                 && object.has("base64")
@@ -431,12 +436,12 @@ final class GoldenRun {
     }
 
     /** Only the picked paths of the body; an unexpected Status stays visible. */
-    private void pickPaths(ObjectNode step, ObjectNode out, ObjectNode body) throws CaseFailed {
+    private void pickPaths(ObjectNode step, ObjectNode out, ObjectNode body) throws CaseFailedException {
         ObjectNode picked = Json.object();
         boolean any = false;
         for (JsonNode path : step.path("pick")) {
-            JsonNode found =
-                    Path.of(normalizer.normalizeString(substituteToText(path))).get(body);
+            JsonNode found = Path.parse(normalizer.normalizeString(substituteToText(path)))
+                    .get(body);
             picked.set(path.asString(), found == null ? NullNode.instance : found);
             any = any || found != null;
         }
@@ -445,7 +450,7 @@ final class GoldenRun {
         }
     }
 
-    private static JsonNode sorted(JsonNode list) {
+    private static JsonNode sortArray(JsonNode list) {
         if (!list.isArray()) {
             return list;
         }
@@ -481,8 +486,8 @@ final class GoldenRun {
 
     // ------------------------------------------------------------------ before and after
 
-    private void prepare() throws IOException, InterruptedException, CaseFailed {
-        String text = goldenCase.text();
+    private void createNamespaces() throws IOException, InterruptedException, CaseFailedException {
+        String text = goldenCase.toJsonWithoutResponses();
         for (String name : List.of("ns", "ns2")) {
             if (text.contains("${" + name + "}") || name.equals("ns") && goldenCase.usesKubectl()) {
                 ObjectNode namespace = namespaceManifest(name);
@@ -490,16 +495,16 @@ final class GoldenRun {
                     ((ObjectNode) namespace.path("metadata")).set("labels", labels);
                 }
                 RawResponse response = send("POST", "/api/v1/namespaces", namespace);
-                if (response.code() != 201) {
-                    throw new CaseFailed("cannot create namespace: " + response.code());
+                if (response.statusCode() != 201) {
+                    throw new CaseFailedException("cannot create namespace: " + response.statusCode());
                 }
-                namespaces.add(name);
+                namespaceVariables.add(name);
                 if (!goldenCase.isApiOnly()) {
                     ObjectNode wait = Json.object()
                             .put("id", "wait")
                             .put("do", "GET /api/v1/namespaces/${" + name + "}/serviceaccounts/default");
                     wait.putObject("until").put("code", 200);
-                    execute(wait);
+                    executeUntilConditionHolds(wait);
                 }
             }
         }
@@ -507,16 +512,16 @@ final class GoldenRun {
     }
 
     private void cleanUp() throws IOException {
-        watches.values().forEach(Watch::close);
+        watches.values().forEach(BufferedWatch::close);
         for (JsonNode line : goldenCase.content().path("finally")) {
             try {
                 String[] request = substituteToText(line).split(" ", 2);
                 server.send(request[0], request[1], Map.of(), null, "admin");
-            } catch (CaseFailed e) {
+            } catch (CaseFailedException e) {
                 continue; // nothing was made that the line could name
             }
         }
-        for (String name : namespaces) {
+        for (String name : namespaceVariables) {
             String path = "/api/v1/namespaces/" + variables.get(name);
             server.send("DELETE", path, Map.of(), null, "admin");
             // No controller ends a namespace on a bare API layer.
@@ -546,8 +551,8 @@ final class GoldenRun {
     }
 
     /** A case that came to no end. */
-    private static final class CaseFailed extends Exception {
-        CaseFailed(String message) {
+    private static final class CaseFailedException extends Exception {
+        CaseFailedException(String message) {
             super(message);
         }
     }

@@ -31,8 +31,8 @@ final class GoldenServer implements AutoCloseable {
 
     private final Store store;
     private final OperatorClock clock = new OperatorClock(Clock.systemUTC());
-    private final DavitServer davit;
-    private final Server server;
+    private final DavitServer davitServer;
+    private final GoldenClient client;
     private final List<TestControllers.Running> controllers;
 
     /**
@@ -43,7 +43,7 @@ final class GoldenServer implements AutoCloseable {
         this.store = store;
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         List<StaticToken> tokens = new ArrayList<>();
-        Map<String, String> byUser = new HashMap<>();
+        Map<String, String> tokensByUser = new HashMap<>();
         for (String line : Files.readAllLines(users)) {
             String[] parts = line.split(",", 4);
             String groups = parts.length > 3 ? parts[3].replace("\"", "") : "";
@@ -51,26 +51,27 @@ final class GoldenServer implements AutoCloseable {
                     parts[0],
                     new Caller(
                             parts[1], parts[2], groups.isEmpty() ? List.of() : List.of(groups.split(",")), Map.of())));
-            byUser.put(parts[1], parts[0]);
+            tokensByUser.put(parts[1], parts[0]);
         }
         DavitServerOptions options =
                 DavitServerOptions.of(store, keyring).withClock(clock).withTokens(tokens);
-        davit = DavitServer.start(controllers.isEmpty() ? options : options.withServiceAccounts());
+        davitServer = DavitServer.start(controllers.isEmpty() ? options : options.withServiceAccounts());
         Config administrator = new ConfigBuilder(Config.empty())
-                .withMasterUrl(davit.url().toString())
+                .withMasterUrl(davitServer.url().toString())
                 .withCaCertData(Base64.getEncoder()
                         .encodeToString(
                                 Pem.certificates(List.of(keyring.authority())).getBytes(StandardCharsets.US_ASCII)))
-                .withOauthToken(byUser.get("admin"))
+                .withOauthToken(tokensByUser.get("admin"))
                 .build();
         this.controllers = controllers.stream()
                 .map(each -> each.start(administrator, TestNodes.NONE, clock, keyring.signer()))
                 .toList();
-        server = new Server(davit.url(), ClientTls.trusting(List.of(keyring.authority()), null), byUser);
+        client = new GoldenClient(
+                davitServer.url(), ClientTls.trusting(List.of(keyring.authority()), null), tokensByUser);
     }
 
-    Server server() {
-        return server;
+    GoldenClient client() {
+        return client;
     }
 
     /** Moves the time of server and controllers, for a case that waits for it. No other may run meanwhile. */
@@ -81,7 +82,7 @@ final class GoldenServer implements AutoCloseable {
     @Override
     public void close() {
         controllers.forEach(TestControllers.Running::close);
-        davit.close();
+        davitServer.close();
         store.close();
     }
 }

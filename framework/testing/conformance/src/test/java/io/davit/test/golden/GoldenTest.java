@@ -62,35 +62,35 @@ public class GoldenTest {
     /** Cases wait for one another's sleeps more than for the processor. */
     private static final int CONCURRENCY = 12;
 
-    private static final Semaphore PERMITS = new Semaphore(CONCURRENCY, true);
+    private static final Semaphore CONCURRENCY_PERMITS = new Semaphore(CONCURRENCY, true);
 
     private static final boolean STRICT = Boolean.getBoolean("golden.strict");
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(2);
 
-    private static final Map<String, List<Problem>> RESULTS = new ConcurrentSkipListMap<>();
+    private static final Map<String, List<Problem>> PROBLEMS_BY_CASE = new ConcurrentSkipListMap<>();
 
     private static final List<TestControllers> CONTROLLERS = ServiceLoader.load(TestControllers.class).stream()
             .map(ServiceLoader.Provider::get)
             .toList();
 
-    private GoldenServer davit;
-    private Path root;
+    private GoldenServer goldenServer;
+    private Path goldenRoot;
     private KnownFailures knownFailures;
     private Set<String> isolatedCases;
 
     @BeforeAll
-    void start() throws Exception {
-        root = goldenDirectory();
-        List<String> listed = new ArrayList<>(Files.readAllLines(root.resolve("known-failures.txt")));
+    void startServer() throws Exception {
+        goldenRoot = goldenDirectory();
+        List<String> listed = new ArrayList<>(Files.readAllLines(goldenRoot.resolve("known-failures.txt")));
         listed.addAll(storeSpecificDifferences());
-        knownFailures = KnownFailures.of(listed);
+        knownFailures = KnownFailures.parse(listed);
         isolatedCases = readLines("alone.txt");
-        davit = new GoldenServer(store(), root.resolve("users.csv"), CONTROLLERS);
+        goldenServer = new GoldenServer(createStore(), goldenRoot.resolve("users.csv"), CONTROLLERS);
     }
 
     /** Where the server keeps its objects. */
-    protected Store store() throws IOException {
+    protected Store createStore() throws IOException {
         return MemoryStore.create();
     }
 
@@ -100,25 +100,25 @@ public class GoldenTest {
     }
 
     @AfterAll
-    void stop() throws Exception {
-        davit.close();
-        Report.write(Path.of("target", "golden-report.txt"), RESULTS);
+    void stopServerAndWriteReport() throws Exception {
+        goldenServer.close();
+        GoldenReport.write(Path.of("target", "golden-report.txt"), PROBLEMS_BY_CASE);
     }
 
     @TestFactory
-    Stream<DynamicTest> respondsAsRecorded() throws Exception {
+    Stream<DynamicTest> responsesMatchRecordedKubeApiserverResponses() throws Exception {
         return replay(each -> !each.usesKubectl());
     }
 
     @Tag("e2e")
     @TestFactory
-    Stream<DynamicTest> kubectlPrintsAsRecorded() throws Exception {
+    Stream<DynamicTest> kubectlOutputMatchesRecording() throws Exception {
         assertTrue(Kubectl.isInstalled(), "kubectl is not on the PATH");
         return replay(GoldenCase::usesKubectl);
     }
 
     private Stream<DynamicTest> replay(Predicate<GoldenCase> included) throws IOException {
-        List<GoldenCase> cases = GoldenCase.loadAll(root).stream()
+        List<GoldenCase> cases = GoldenCase.loadAll(goldenRoot).stream()
                 .filter(each -> each.isApiOnly() == CONTROLLERS.isEmpty() && isSelected(each.name()))
                 .filter(included)
                 .toList();
@@ -135,11 +135,11 @@ public class GoldenTest {
     }
 
     @Test
-    void listsOnlyCasesThatExist() throws Exception {
-        List<GoldenCase> cases = GoldenCase.loadAll(root);
+    void knownFailureAndIsolationListsHaveNoStaleEntries() throws Exception {
+        List<GoldenCase> cases = GoldenCase.loadAll(goldenRoot);
         Set<String> names = new TreeSet<>(isolatedCases);
         cases.forEach(each -> names.remove(each.name()));
-        names.addAll(knownFailures.staleEntries(cases));
+        names.addAll(knownFailures.findStaleEntries(cases));
         if (!names.isEmpty()) {
             fail("no such cases or steps, delete them: " + names);
         }
@@ -147,18 +147,18 @@ public class GoldenTest {
 
     /** A case that must be alone takes all seats, and so may move the time. */
     private List<Problem> run(GoldenCase golden) throws Exception {
-        boolean lone = isolatedCases.contains(golden.name());
-        int required = lone ? CONCURRENCY : 1;
-        PERMITS.acquire(required);
+        boolean isolated = isolatedCases.contains(golden.name());
+        int required = isolated ? CONCURRENCY : 1;
+        CONCURRENCY_PERMITS.acquire(required);
         try {
-            return GoldenRun.differences(
-                    davit.server(),
+            return GoldenRun.replay(
+                    goldenServer.client(),
                     golden,
-                    TIMEOUT,
-                    lone ? davit::advanceClock : by -> {},
+                    STEP_TIMEOUT,
+                    isolated ? goldenServer::advanceClock : by -> {},
                     step -> knownFailures.contains(golden.name(), step));
         } finally {
-            PERMITS.release(required);
+            CONCURRENCY_PERMITS.release(required);
         }
     }
 
@@ -170,9 +170,9 @@ public class GoldenTest {
         } catch (ExecutionException e) {
             problems.add(new Problem("", "came to no end: " + e.getCause()));
         }
-        RESULTS.put(golden.name(), problems);
+        PROBLEMS_BY_CASE.put(golden.name(), problems);
         reportUnexpectedPasses(golden, problems);
-        List<Problem> unexpected = newProblems(golden, problems);
+        List<Problem> unexpected = withoutKnownFailures(golden, problems);
         if (!unexpected.isEmpty()) {
             String lines = unexpected.stream().map(Problem::toString).collect(Collectors.joining("\n  "));
             fail(golden.name() + ": " + golden.description() + "\n  " + lines);
@@ -180,7 +180,7 @@ public class GoldenTest {
     }
 
     /** What is not known yet. */
-    private List<Problem> newProblems(GoldenCase golden, List<Problem> problems) {
+    private List<Problem> withoutKnownFailures(GoldenCase golden, List<Problem> problems) {
         return problems.stream()
                 .filter(each -> !knownFailures.contains(golden.name(), each.step()))
                 .toList();
@@ -204,7 +204,7 @@ public class GoldenTest {
     }
 
     private Set<String> readLines(String file) throws Exception {
-        Path list = root.resolve(file);
+        Path list = goldenRoot.resolve(file);
         Set<String> names = new TreeSet<>();
         if (Files.exists(list)) {
             Files.readAllLines(list).stream()

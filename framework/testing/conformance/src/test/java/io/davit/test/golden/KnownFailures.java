@@ -16,14 +16,14 @@ final class KnownFailures {
     private static final String ALL_STEPS = "*";
 
     /** Reasons by case, then by step. */
-    private final Map<String, Map<String, String>> reasons;
+    private final Map<String, Map<String, String>> reasonsByCase;
 
-    private KnownFailures(Map<String, Map<String, String>> reasons) {
-        this.reasons = reasons;
+    private KnownFailures(Map<String, Map<String, String>> reasonsByCase) {
+        this.reasonsByCase = reasonsByCase;
     }
 
-    static KnownFailures of(List<String> lines) {
-        Map<String, Map<String, String>> reasons = new TreeMap<>();
+    static KnownFailures parse(List<String> lines) {
+        Map<String, Map<String, String>> reasonsByCase = new TreeMap<>();
         for (String line : lines) {
             if (line.isBlank() || line.startsWith("#")) {
                 continue;
@@ -33,44 +33,46 @@ final class KnownFailures {
                 throw new IllegalArgumentException("a case, its steps and the reason are needed: " + line);
             }
             for (String step : parts[1].split(",")) {
-                reasons.computeIfAbsent(parts[0], name -> new LinkedHashMap<>()).put(step, parts[2]);
+                reasonsByCase
+                        .computeIfAbsent(parts[0], name -> new LinkedHashMap<>())
+                        .put(step, parts[2]);
             }
         }
-        return new KnownFailures(reasons);
+        return new KnownFailures(reasonsByCase);
     }
 
     boolean contains(String name, String step) {
-        Map<String, String> steps = reasons.getOrDefault(name, Map.of());
+        Map<String, String> steps = reasonsByCase.getOrDefault(name, Map.of());
         return steps.containsKey(step) || steps.containsKey(ALL_STEPS);
     }
 
     boolean containsAllSteps(String name) {
-        return reasons.getOrDefault(name, Map.of()).containsKey(ALL_STEPS);
+        return reasonsByCase.getOrDefault(name, Map.of()).containsKey(ALL_STEPS);
     }
 
     /** Steps of a case that are listed one by one. */
     List<String> failingSteps(String name) {
-        return reasons.getOrDefault(name, Map.of()).keySet().stream()
+        return reasonsByCase.getOrDefault(name, Map.of()).keySet().stream()
                 .filter(step -> !step.equals(ALL_STEPS))
                 .toList();
     }
 
     /** What is listed and does not exist. */
-    List<String> staleEntries(List<GoldenCase> cases) {
-        List<String> strangers = new ArrayList<>();
+    List<String> findStaleEntries(List<GoldenCase> cases) {
+        List<String> stale = new ArrayList<>();
         Map<String, GoldenCase> byName = new TreeMap<>();
         cases.forEach(each -> byName.put(each.name(), each));
-        for (String name : reasons.keySet()) {
+        for (String name : reasonsByCase.keySet()) {
             GoldenCase golden = byName.get(name);
             if (golden == null) {
-                strangers.add(name);
+                stale.add(name);
                 continue;
             }
             List<String> ids = golden.steps().stream().map(golden::stepId).toList();
             failingSteps(name).stream()
                     .filter(step -> !ids.contains(step))
-                    .forEach(step -> strangers.add(name + " " + step));
+                    .forEach(step -> stale.add(name + " " + step));
         }
-        return strangers;
+        return stale;
     }
 }

@@ -20,10 +20,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** Runs the kubectl on the PATH with a kubeconfig of its own. */
 final class Kubectl {
 
-    private static final Pattern AGE = Pattern.compile("(?<![^\\s(])(\\d+[smhdy]){1,2}(?=[\\s)]|$)", Pattern.MULTILINE);
-    private static final Pattern LONG_TIME =
+    private static final Pattern AGE_PATTERN =
+            Pattern.compile("(?<![^\\s(])(\\d+[smhdy]){1,2}(?=[\\s)]|$)", Pattern.MULTILINE);
+    private static final Pattern RFC1123_TIME_PATTERN =
             Pattern.compile("\\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun), \\d\\d \\w{3} \\d{4} \\d\\d:\\d\\d:\\d\\d [+-]\\d{4}");
-    private static final Pattern LOG_LINE = Pattern.compile("^[EWI]\\d{4} .*\\n?", Pattern.MULTILINE);
+    private static final Pattern LOG_LINE_PATTERN = Pattern.compile("^[EWI]\\d{4} .*\\n?", Pattern.MULTILINE);
 
     private Kubectl() {}
 
@@ -34,15 +35,15 @@ final class Kubectl {
     }
 
     /** What kubectl printed, with what differs from run to run replaced. */
-    record Output(int exitCode, String out, String err) {
+    record Output(int exitCode, String stdout, String stderr) {
 
         ObjectNode toJson() {
-            ObjectNode response = Json.object().put("exit", exitCode).put("out", out);
-            return err.isEmpty() ? response : response.put("err", err);
+            ObjectNode response = Json.object().put("exit", exitCode).put("out", stdout);
+            return stderr.isEmpty() ? response : response.put("err", stderr);
         }
     }
 
-    static Output run(Server server, String user, String namespace, List<String> arguments, String stdin)
+    static Output run(GoldenClient server, String user, String namespace, List<String> arguments, String stdin)
             throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("kubectl");
         try {
@@ -80,11 +81,13 @@ final class Kubectl {
 
     private static String normalizeText(String printed, Path folder) {
         String text = printed.replace(folder.toString(), "<dir>");
-        text = LONG_TIME.matcher(AGE.matcher(text).replaceAll("<age>")).replaceAll("<time>");
+        text = RFC1123_TIME_PATTERN
+                .matcher(AGE_PATTERN.matcher(text).replaceAll("<age>"))
+                .replaceAll("<time>");
         text = text.replaceAll("(Resource Version:\\s+|resourceVersion: \"?)\\d+", "$1<rv>");
         text = text.replaceAll("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d(\\.\\d+)? \\+0000( UTC)?", "<time>");
         text = text.replaceAll("/tmp/(LIVE|MERGED)-\\d+", "/tmp/$1-<n>");
-        text = LOG_LINE.matcher(text).replaceAll("");
+        text = LOG_LINE_PATTERN.matcher(text).replaceAll("");
         return text.replaceAll("  +", "  ");
     }
 
@@ -114,7 +117,7 @@ final class Kubectl {
                 : text;
     }
 
-    private static String kubeconfig(Server server, String user, String namespace) {
+    private static String kubeconfig(GoldenClient server, String user, String namespace) {
         ObjectNode config = Json.object().put("apiVersion", "v1").put("kind", "Config");
         config.put("current-context", "golden");
         config.putArray("clusters")
@@ -123,7 +126,7 @@ final class Kubectl {
                 .putObject("cluster")
                 .put("server", server.url().toString())
                 .put("insecure-skip-tls-verify", true);
-        config.putArray("users").addObject().put("name", user).putObject("user").put("token", server.token(user));
+        config.putArray("users").addObject().put("name", user).putObject("user").put("token", server.tokenFor(user));
         config.putArray("contexts")
                 .addObject()
                 .put("name", "golden")

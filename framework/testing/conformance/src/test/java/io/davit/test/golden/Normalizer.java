@@ -27,44 +27,45 @@ import tools.jackson.databind.node.StringNode;
  */
 final class Normalizer {
 
-    private static final Pattern UUID =
+    private static final Pattern UUID_PATTERN =
             Pattern.compile("\\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\\b");
-    private static final Pattern TIME =
+    private static final Pattern TIME_PATTERN =
             Pattern.compile("\\b\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?(?:Z|[+-]\\d\\d:\\d\\d)");
-    private static final Pattern JWT = Pattern.compile("\\beyJ[\\w-]+\\.[\\w-]+\\.[\\w-]+");
-    private static final Pattern AGE = Pattern.compile("(\\d+[smhdy])+");
-    private static final Pattern ADDRESS = Pattern.compile("\\b10\\.0\\.\\d+\\.\\d+\\b");
+    private static final Pattern JWT_PATTERN = Pattern.compile("\\beyJ[\\w-]+\\.[\\w-]+\\.[\\w-]+");
+    private static final Pattern AGE_PATTERN = Pattern.compile("(\\d+[smhdy])+");
+    private static final Pattern IP_ADDRESS_PATTERN = Pattern.compile("\\b10\\.0\\.\\d+\\.\\d+\\b");
     /** Also matches a whole UUID and a Service's port, so that their digits are not taken for a version. */
-    private static final Pattern NUMBER = Pattern.compile(UUID.pattern() + "|\\.svc:\\d+|\\b\\d{2,}\\b");
+    private static final Pattern NUMBER_PATTERN =
+            Pattern.compile(UUID_PATTERN.pattern() + "|\\.svc:\\d+|\\b\\d{2,}\\b");
 
-    private static final Pattern DIGITS = Pattern.compile("\\d+");
-    private static final Pattern GENERATE_NAME = Pattern.compile("\"generateName\":\"([^\"$]+)\"");
+    private static final Pattern DIGITS_PATTERN = Pattern.compile("\\d+");
+    private static final Pattern GENERATE_NAME_PATTERN = Pattern.compile("\"generateName\":\"([^\"$]+)\"");
     private static final Set<String> AGE_COLUMNS =
             Set.of("Age", "Last Seen", "First Seen", "Last Schedule", "Duration", "AGE");
 
     private final String caseText;
-    private final Map<String, String> names;
-    private final String server;
-    private final List<Pattern> prefixes = new ArrayList<>();
-    private final Map<String, String> uids = new LinkedHashMap<>();
-    private final Map<String, String> addresses = new LinkedHashMap<>();
+    private final Map<String, String> placeholdersByName;
+    private final String serverHostAndPort;
+    private final List<Pattern> generatedNamePatterns = new ArrayList<>();
+    private final Map<String, String> uidPlaceholders = new LinkedHashMap<>();
+    private final Map<String, String> addressPlaceholders = new LinkedHashMap<>();
     private final Map<String, String> generatedNames = new LinkedHashMap<>();
-    private final Map<Long, String> ports = new LinkedHashMap<>();
-    private final TreeSet<Long> versions = new TreeSet<>();
+    private final Map<Long, String> portPlaceholders = new LinkedHashMap<>();
+    private final TreeSet<Long> resourceVersions = new TreeSet<>();
 
     /**
      * @param caseText the case without its answers; what stands in it is left as it is
-     * @param names the names made for the case, with their placeholders
-     * @param server host and port of the server
+     * @param placeholdersByName the names made for the case, with their placeholders
+     * @param serverHostAndPort host and port of the server
      */
-    Normalizer(String caseText, Map<String, String> names, String server) {
+    Normalizer(String caseText, Map<String, String> placeholdersByName, String serverHostAndPort) {
         this.caseText = caseText;
-        this.names = names;
-        this.server = server;
-        GENERATE_NAME
+        this.placeholdersByName = placeholdersByName;
+        this.serverHostAndPort = serverHostAndPort;
+        GENERATE_NAME_PATTERN
                 .matcher(caseText)
                 .results()
-                .forEach(m -> prefixes.add(Pattern.compile(
+                .forEach(m -> generatedNamePatterns.add(Pattern.compile(
                         "(" + Pattern.quote(m.group(1)) + ")[bcdfghjklmnpqrstvwxz2456789]{5}(?![\\w<])")));
     }
 
@@ -77,8 +78,10 @@ final class Normalizer {
                         meta.path("generateName").asString(""),
                         meta.path("name").asString(""));
                 JsonNode version = meta.path("resourceVersion");
-                if (version.isString() && DIGITS.matcher(version.stringValue()).matches() && isObject(object)) {
-                    versions.add(Long.parseLong(version.stringValue()));
+                if (version.isString()
+                        && DIGITS_PATTERN.matcher(version.stringValue()).matches()
+                        && isSingleResource(object)) {
+                    resourceVersions.add(Long.parseLong(version.stringValue()));
                 }
             }
         }
@@ -93,18 +96,18 @@ final class Normalizer {
         }
     }
 
-    private static boolean isObject(JsonNode value) {
+    private static boolean isSingleResource(JsonNode value) {
         JsonNode meta = value.path("metadata");
         return !value.has("items") && !value.has("rows") && (meta.has("uid") || meta.has("name"));
     }
 
-    JsonNode normalize(JsonNode value, boolean keepManaged) {
+    JsonNode normalize(JsonNode value, boolean keepManagedFields) {
         if (value.isString()) {
             return StringNode.valueOf(normalizeString(value.stringValue()));
         }
         if (value instanceof ArrayNode array) {
             ArrayNode out = Json.array();
-            array.forEach(each -> out.add(normalize(each, keepManaged)));
+            array.forEach(each -> out.add(normalize(each, keepManagedFields)));
             return out;
         }
         if (!(value instanceof ObjectNode object)) {
@@ -113,8 +116,10 @@ final class Normalizer {
         ObjectNode out = Json.object();
         for (Map.Entry<String, JsonNode> each : object.properties()) {
             String key = each.getKey();
-            if (!key.equals("managedFields") || keepManaged || !each.getValue().isArray()) {
-                out.set(normalizeString(key), normalizeField(object, key, each.getValue(), keepManaged));
+            if (!key.equals("managedFields")
+                    || keepManagedFields
+                    || !each.getValue().isArray()) {
+                out.set(normalizeString(key), normalizeField(object, key, each.getValue(), keepManagedFields));
             }
         }
         if (object.path("kind").asString("").equals("Table")) {
@@ -123,7 +128,7 @@ final class Normalizer {
         return out;
     }
 
-    private JsonNode normalizeField(ObjectNode owner, String key, JsonNode value, boolean keepManaged) {
+    private JsonNode normalizeField(ObjectNode owner, String key, JsonNode value, boolean keepManagedFields) {
         JsonNode existing = value;
         if (key.equals("metadata") && value.path("resourceVersion").isString()) {
             ObjectNode copy = Json.object();
@@ -138,35 +143,35 @@ final class Normalizer {
         }
         boolean port = key.equals("nodePort") || key.equals("healthCheckNodePort");
         if (port && value.isIntegralNumber() && !caseText.contains(value.asString())) {
-            existing = StringNode.valueOf(
-                    ports.computeIfAbsent(value.longValue(), p -> "<port:" + (ports.size() + 1) + ">"));
+            existing = StringNode.valueOf(portPlaceholders.computeIfAbsent(
+                    value.longValue(), p -> "<port:" + (portPlaceholders.size() + 1) + ">"));
         }
         return key.equals("message") && existing.isString()
                 ? StringNode.valueOf(normalizeMessage(existing.stringValue()))
-                : normalize(existing, keepManaged);
+                : normalize(existing, keepManagedFields);
     }
 
     private String normalizeVersion(String version, ObjectNode owner) {
-        if (!DIGITS.matcher(version).matches() || version.equals("0")) {
+        if (!DIGITS_PATTERN.matcher(version).matches() || version.equals("0")) {
             return version;
         }
-        return isObject(owner) && versions.contains(Long.parseLong(version))
+        return isSingleResource(owner) && resourceVersions.contains(Long.parseLong(version))
                 ? versionPlaceholder(Long.parseLong(version))
                 : "<rv>";
     }
 
     private String versionPlaceholder(long version) {
-        return "<rv:" + (versions.headSet(version).size() + 1) + ">";
+        return "<rv:" + (resourceVersions.headSet(version).size() + 1) + ">";
     }
 
     /** A text for people: numbers in it that are versions of the case become placeholders too. */
     private String normalizeMessage(String text) {
         return normalizeString(replace(
-                NUMBER,
+                NUMBER_PATTERN,
                 text,
-                m -> DIGITS.matcher(m.group()).matches()
+                m -> DIGITS_PATTERN.matcher(m.group()).matches()
                                 && m.group().length() < 19
-                                && versions.contains(Long.parseLong(m.group()))
+                                && resourceVersions.contains(Long.parseLong(m.group()))
                                 && !caseText.contains(m.group())
                         ? versionPlaceholder(Long.parseLong(m.group()))
                         : m.group()));
@@ -179,30 +184,32 @@ final class Normalizer {
         for (String name : longestFirst) {
             s = s.replace(name, generatedNames.getOrDefault(name, name));
         }
-        for (Pattern prefix : prefixes) {
+        for (Pattern prefix : generatedNamePatterns) {
             s = prefix.matcher(s).replaceAll("$1<rand>");
         }
-        for (Map.Entry<String, String> name : names.entrySet()) {
+        for (Map.Entry<String, String> name : placeholdersByName.entrySet()) {
             s = s.replace(name.getKey(), name.getValue());
         }
-        s = replaceWithNumbered(UUID, s, uids, "uid");
-        s = JWT.matcher(s).replaceAll("<jwt>");
-        s = replace(TIME, s, m -> isNearNow(m.group()) ? "<time>" : m.group());
+        s = replaceWithNumbered(UUID_PATTERN, s, uidPlaceholders, "uid");
+        s = JWT_PATTERN.matcher(s).replaceAll("<jwt>");
+        s = replace(TIME_PATTERN, s, m -> isNearNow(m.group()) ? "<time>" : m.group());
         s = s.replaceAll("kube-api-access-[a-z0-9]{5}", "kube-api-access-<rand>");
         s = s.replaceAll("too old resource version: \\d+ \\(\\d+\\)", "too old resource version: <n> (<n>)");
         s = s.replaceAll(
                 "Too large resource version: (\\d+), current: \\d+", "Too large resource version: $1, current: <n>");
-        s = replaceWithNumbered(ADDRESS, s, addresses, "ip");
-        return s.replace(server, "<server>");
+        s = replaceWithNumbered(IP_ADDRESS_PATTERN, s, addressPlaceholders, "ip");
+        return s.replace(serverHostAndPort, "<server>");
     }
 
-    private String replaceWithNumbered(Pattern pattern, String text, Map<String, String> known, String word) {
+    private String replaceWithNumbered(
+            Pattern pattern, String text, Map<String, String> placeholders, String placeholderType) {
         return replace(
                 pattern,
                 text,
                 m -> caseText.contains(m.group())
                         ? m.group()
-                        : known.computeIfAbsent(m.group(), k -> "<" + word + ":" + (known.size() + 1) + ">"));
+                        : placeholders.computeIfAbsent(
+                                m.group(), k -> "<" + placeholderType + ":" + (placeholders.size() + 1) + ">"));
     }
 
     private static String replace(Pattern pattern, String text, Function<MatchResult, String> with) {
@@ -227,7 +234,7 @@ final class Normalizer {
                     JsonNode cell = cells.get(i);
                     if (AGE_COLUMNS.contains(columns.get(i))
                             && cell.isString()
-                            && AGE.matcher(cell.stringValue()).matches()) {
+                            && AGE_PATTERN.matcher(cell.stringValue()).matches()) {
                         cells.set(i, "<age>");
                     }
                 }

@@ -49,7 +49,7 @@ class NormalizerTest {
     }
 
     @Test
-    void replacesNamesOfTheRunAndOfTheServer() {
+    void replacesNamespaceNamesAndServerAddress() {
         assertThat(normalize("{\"golden-abc\":\"in golden-abc at https://127.0.0.1:6443/x\"}"))
                 .isEqualTo("{\"<ns>\":\"in <ns> at https://<server>/x\"}");
     }
@@ -83,7 +83,7 @@ class NormalizerTest {
     }
 
     @Test
-    void replacesAgesInTheirColumns() {
+    void replacesAgesOnlyInAgeColumns() {
         assertThat(normalize("{\"kind\":\"Table\",\"columnDefinitions\":[{\"name\":\"Name\"},{\"name\":\"Age\"}],"
                         + "\"rows\":[{\"cells\":[\"5m\",\"5m3s\"]}]}"))
                 .contains("\"cells\":[\"5m\",\"<age>\"]");

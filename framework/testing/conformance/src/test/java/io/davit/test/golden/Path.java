@@ -19,8 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class Path {
 
-    private static final Pattern PART = Pattern.compile("\\[[^\\]]*\\]|[^.\\[\\]]+");
-    private static final Pattern INDEX = Pattern.compile("-*[0-9]+");
+    private static final Pattern SEGMENT_PATTERN = Pattern.compile("\\[[^\\]]*\\]|[^.\\[\\]]+");
+    private static final Pattern INDEX_PATTERN = Pattern.compile("-*[0-9]+");
 
     private final List<String> parts;
 
@@ -28,9 +28,9 @@ final class Path {
         this.parts = parts;
     }
 
-    static Path of(String text) {
+    static Path parse(String text) {
         List<String> parts = new ArrayList<>();
-        Matcher matcher = PART.matcher(text);
+        Matcher matcher = SEGMENT_PATTERN.matcher(text);
         while (matcher.find()) {
             parts.add(matcher.group());
         }
@@ -51,7 +51,7 @@ final class Path {
     /**
      * A value as the recording tool writes it into a text: {@code True}, {@code None}, {@code ['a', 'b']}, numbers and texts as they are.
      */
-    static String toText(@Nullable JsonNode value) {
+    static String toPythonString(@Nullable JsonNode value) {
         if (value == null || value.isNull()) {
             return "None";
         }
@@ -60,7 +60,7 @@ final class Path {
         }
         if (value.isArray()) {
             return value.valueStream()
-                    .map(each -> each.isString() ? "'" + each.stringValue() + "'" : toText(each))
+                    .map(each -> each.isString() ? "'" + each.stringValue() + "'" : toPythonString(each))
                     .collect(Collectors.joining(", ", "[", "]"));
         }
         return value.isString() ? value.stringValue() : Json.text(value);
@@ -97,7 +97,7 @@ final class Path {
         if (inner.startsWith("'")) {
             return at.get(unquote(inner));
         }
-        if (INDEX.matcher(inner).matches()) {
+        if (INDEX_PATTERN.matcher(inner).matches()) {
             int index = Integer.parseInt(inner);
             return at.isArray() ? at.get(index < 0 ? at.size() + index : index) : null;
         }
@@ -114,7 +114,8 @@ final class Path {
         if (equals < 0) {
             throw new IllegalArgumentException("bad path: [" + condition + "]");
         }
-        return toText(of(condition.substring(0, equals)).get(element)).equals(condition.substring(equals + 1));
+        return toPythonString(parse(condition.substring(0, equals)).get(element))
+                .equals(condition.substring(equals + 1));
     }
 
     private static String unquote(String inner) {
@@ -161,7 +162,7 @@ final class Path {
             return at;
         }
         ArrayNode copy = Json.array();
-        boolean byIndex = INDEX.matcher(inner).matches();
+        boolean byIndex = INDEX_PATTERN.matcher(inner).matches();
         int desired = byIndex && !array.isEmpty() ? Math.floorMod(Integer.parseInt(inner), array.size()) : -1;
         for (int i = 0; i < array.size(); i++) {
             JsonNode element = array.get(i);

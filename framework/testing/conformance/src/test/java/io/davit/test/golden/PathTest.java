@@ -11,7 +11,7 @@ import tools.jackson.databind.node.StringNode;
 
 class PathTest {
 
-    private final JsonNode value = Json.parse(
+    private final JsonNode document = Json.parse(
             "{\"a\":{\"x/y\":1,\"n\":null},\"l\":[{\"name\":\"p\",\"v\":1},{\"name\":\"q\",\"v\":2,\"on\":true}]}");
 
     @ParameterizedTest
@@ -30,7 +30,7 @@ class PathTest {
                 "l[].none|[null,null]"
             })
     void findsValuesByPath(String path, String found) {
-        assertThat(String.valueOf(Path.of(path).get(value))).isEqualTo(found);
+        assertThat(String.valueOf(Path.parse(path).get(document))).isEqualTo(found);
     }
 
     @ParameterizedTest
@@ -45,15 +45,15 @@ class PathTest {
                 "z.y|{\"a\":{\"x/y\":1,\"n\":null},\"l\":[{\"name\":\"p\",\"v\":1},{\"name\":\"q\",\"v\":2,\"on\":true}]}"
             })
     void transformReplacesTheValueAtAPath(String path, String changed) {
-        assertThat(Json.text(Path.of(path).transform(value, old -> StringNode.valueOf("!"))))
+        assertThat(Json.text(Path.parse(path).transform(document, old -> StringNode.valueOf("!"))))
                 .isEqualTo(changed);
     }
 
     @Test
     void doesNotModifyTheOriginal() {
-        String before = Json.text(value);
-        JsonNode copy = Path.of("**.v").transform(value, old -> StringNode.valueOf("!"));
-        assertThat(copy).isNotEqualTo(value);
-        assertThat(Json.text(value)).isEqualTo(before);
+        String before = Json.text(document);
+        JsonNode copy = Path.parse("**.v").transform(document, old -> StringNode.valueOf("!"));
+        assertThat(copy).isNotEqualTo(document);
+        assertThat(Json.text(document)).isEqualTo(before);
     }
 }

@@ -30,12 +30,12 @@ import tools.jackson.databind.node.StringNode;
  */
 public final class PlainYaml {
 
-    private static final Pattern INTEGER = Pattern.compile("[-+]?(0|[1-9][0-9_]*)");
-    private static final Pattern FLOAT =
+    private static final Pattern INTEGER_PATTERN = Pattern.compile("[-+]?(0|[1-9][0-9_]*)");
+    private static final Pattern FLOAT_PATTERN =
             Pattern.compile("[-+]?([0-9][0-9_]*\\.[0-9_]*|\\.[0-9][0-9_]*)([eE][-+][0-9]+)?");
-    private static final Pattern TRUE = Pattern.compile("yes|Yes|YES|true|True|TRUE|on|On|ON");
-    private static final Pattern FALSE = Pattern.compile("no|No|NO|false|False|FALSE|off|Off|OFF");
-    private static final Pattern NULL = Pattern.compile("~|null|Null|NULL|");
+    private static final Pattern TRUE_PATTERN = Pattern.compile("yes|Yes|YES|true|True|TRUE|on|On|ON");
+    private static final Pattern FALSE_PATTERN = Pattern.compile("no|No|NO|false|False|FALSE|off|Off|OFF");
+    private static final Pattern NULL_PATTERN = Pattern.compile("~|null|Null|NULL|");
 
     private PlainYaml() {}
 
@@ -86,16 +86,16 @@ public final class PlainYaml {
         if (event.getScalarStyle() != ScalarStyle.PLAIN) {
             return StringNode.valueOf(text);
         }
-        if (NULL.matcher(text).matches()) {
+        if (NULL_PATTERN.matcher(text).matches()) {
             return NullNode.instance;
         }
-        if (TRUE.matcher(text).matches() || FALSE.matcher(text).matches()) {
-            return BooleanNode.valueOf(TRUE.matcher(text).matches());
+        if (TRUE_PATTERN.matcher(text).matches() || FALSE_PATTERN.matcher(text).matches()) {
+            return BooleanNode.valueOf(TRUE_PATTERN.matcher(text).matches());
         }
-        if (INTEGER.matcher(text).matches()) {
+        if (INTEGER_PATTERN.matcher(text).matches()) {
             return BigIntegerNode.valueOf(new BigInteger(text.replace("_", "").replace("+", "")));
         }
-        return FLOAT.matcher(text).matches()
+        return FLOAT_PATTERN.matcher(text).matches()
                 ? DoubleNode.valueOf(Double.parseDouble(text.replace("_", "")))
                 : StringNode.valueOf(text);
     }

@@ -25,7 +25,7 @@ class PlainYamlTest {
                 "on a boat|\"on a boat\"",
                 "[a, {b: [c]}, {}]|[\"a\",{\"b\":[\"c\"]},{}]"
             })
-    void readsPlainValuesAsTheRecordingToolDoes(String yaml, String json) {
+    void parsesPlainScalarsLikePyYaml(String yaml, String json) {
         assertThat(PlainYaml.parse(yaml)).hasToString(json);
     }
 

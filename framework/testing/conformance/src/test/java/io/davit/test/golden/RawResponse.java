@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param headers by name in small letters, in the order they came
  */
-record RawResponse(int code, Map<String, List<String>> headers, byte[] body) {
+record RawResponse(int statusCode, Map<String, List<String>> headers, byte[] body) {
 
     String header(String name) {
         return headers.getOrDefault(name, List.of("")).getFirst();

@@ -29,7 +29,7 @@ class ExampleManifestsTest {
     private static KubectlSession kubectl;
 
     @BeforeAll
-    static void start() throws IOException {
+    static void createSession() throws IOException {
         kubectl = KubectlSession.of(davit.running(), folder);
     }
 
@@ -55,7 +55,8 @@ class ExampleManifestsTest {
                 "crd-example | customresourcedefinition.apiextensions.k8s.io/backups.example.com"
             })
     void manifestsWorkWithCommonCommands(String manifest, String names) throws IOException {
-        String file = kubectl.writeFile(manifest + ".yaml", read(manifest)).toString();
+        String file =
+                kubectl.writeFile(manifest + ".yaml", readManifest(manifest)).toString();
         List<String> objects = List.of(names.split(" "));
         // A list without merge keys is sent again whenever it differs, and claim templates come back with their
         // defaults.
@@ -105,11 +106,12 @@ class ExampleManifestsTest {
         kubectl.run(
                         "apply",
                         "-f",
-                        kubectl.writeFile("crd.yaml", read("crd-example")).toString())
+                        kubectl.writeFile("crd.yaml", readManifest("crd-example"))
+                                .toString())
                 .assertSuccess();
         kubectl.run("wait", "crd/backups.example.com", "--for=condition=Established", "--timeout=10s")
                 .assertSuccess();
-        String file = kubectl.writeFile("backup.yaml", read("custom-resource-example"))
+        String file = kubectl.writeFile("backup.yaml", readManifest("custom-resource-example"))
                 .toString();
         assertThat(kubectl.run("apply", "-f", file).lines())
                 .containsExactly("backup.example.com/database-backup created");
@@ -124,10 +126,10 @@ class ExampleManifestsTest {
         assertThat(kubectl.run("explain", "backup.spec").assertSuccess())
                 .contains("retention")
                 .contains("<integer>");
-        KubectlSession.Output rejected = kubectl.withStdin(
-                read("custom-resource-example").replace("retention: 7", "retention: week"), "apply", "-f", "-");
+        KubectlSession.Output rejected = kubectl.runWithStdin(
+                readManifest("custom-resource-example").replace("retention: 7", "retention: week"), "apply", "-f", "-");
         assertThat(rejected.exitCode()).isEqualTo(1);
-        assertThat(rejected.err()).contains("spec.retention: Invalid value: \"string\"");
+        assertThat(rejected.stderr()).contains("spec.retention: Invalid value: \"string\"");
         assertThat(kubectl.run("delete", "backup", "database-backup").assertSuccess())
                 .contains("deleted");
         kubectl.run("delete", "crd", "backups.example.com").assertSuccess();
@@ -139,15 +141,15 @@ class ExampleManifestsTest {
         "pod-affinity-example, .spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].weight, 100",
         "taint-toleration-example, .spec.tolerations[0].effect, NoSchedule"
     })
-    void fragmentsAreValidInAPod(String fragment, String path, String value) throws IOException {
+    void acceptsPodsWithAffinityAndTolerations(String fragment, String path, String value) throws IOException {
         String pod = """
                 apiVersion: v1
                 kind: Pod
                 metadata: {name: with-%s}
                 spec:
                   containers: [{name: a, image: nginx}]
-                """.formatted(fragment) + indent(fragment(fragment));
-        assertThat(kubectl.withStdin(pod, "apply", "-f", "-").lines())
+                """.formatted(fragment) + indent(readYamlFragment(fragment));
+        assertThat(kubectl.runWithStdin(pod, "apply", "-f", "-").lines())
                 .containsExactly("pod/with-" + fragment + " created");
         assertThat(kubectl.run("get", "pod", "with-" + fragment, "-o", "jsonpath={" + path + "}")
                         .assertSuccess())
@@ -156,7 +158,7 @@ class ExampleManifestsTest {
 
     @Test
     void nodesCanBeTainted() {
-        kubectl.withStdin("apiVersion: v1\nkind: Node\nmetadata: {name: node1}\n", "create", "-f", "-")
+        kubectl.runWithStdin("apiVersion: v1\nkind: Node\nmetadata: {name: node1}\n", "create", "-f", "-")
                 .assertSuccess();
         assertThat(kubectl.run("taint", "nodes", "node1", "key=value:NoSchedule")
                         .lines())
@@ -165,12 +167,12 @@ class ExampleManifestsTest {
     }
 
     @Test
-    void rejectsAnInvalidCertificate() throws IOException {
-        KubectlSession.Output rejected = kubectl.withStdin(read("webhook-example"), "create", "-f", "-");
+    void rejectsWebhookWithInvalidCaBundle() throws IOException {
+        KubectlSession.Output rejected = kubectl.runWithStdin(readManifest("webhook-example"), "create", "-f", "-");
         assertThat(rejected.exitCode()).isEqualTo(1);
-        assertThat(rejected.err()).contains("BadRequest").contains("illegal base64 data at input byte 0");
-        String repaired = read("webhook-example").replace("<base64-encoded-ca-cert>", "");
-        assertThat(kubectl.withStdin(repaired, "create", "-f", "-").lines())
+        assertThat(rejected.stderr()).contains("BadRequest").contains("illegal base64 data at input byte 0");
+        String repaired = readManifest("webhook-example").replace("<base64-encoded-ca-cert>", "");
+        assertThat(kubectl.runWithStdin(repaired, "create", "-f", "-").lines())
                 .containsExactly(
                         "validatingwebhookconfiguration.admissionregistration.k8s.io/pod-policy-validator created");
         kubectl.run("delete", "validatingwebhookconfiguration", "pod-policy-validator")
@@ -178,8 +180,8 @@ class ExampleManifestsTest {
     }
 
     /** The manifest's part that is YAML: some begin with commands. */
-    private static String fragment(String name) throws IOException {
-        String text = read(name);
+    private static String readYamlFragment(String name) throws IOException {
+        String text = readManifest(name);
         int start = text.indexOf("tolerations:");
         return start < 0 ? text : text.substring(start);
     }
@@ -188,7 +190,7 @@ class ExampleManifestsTest {
         return text.lines().map(line -> "  " + line + "\n").reduce("", String::concat);
     }
 
-    private static String read(String manifest) throws IOException {
+    private static String readManifest(String manifest) throws IOException {
         try (InputStream in = ExampleManifestsTest.class.getResourceAsStream("/manifests/" + manifest + ".yaml")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -29,11 +29,11 @@ class KubectlRbacTest {
     private static KubectlSession kubectl;
 
     @BeforeAll
-    static void start() throws IOException {
+    static void applyRbacManifest() throws IOException {
         kubectl = KubectlSession.of(davit.running(), folder);
         try (InputStream in = KubectlRbacTest.class.getResourceAsStream("/manifests/rbac-example.yaml")) {
             String manifest = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-            kubectl.withStdin(manifest, "apply", "-f", "-").assertSuccess();
+            kubectl.runWithStdin(manifest, "apply", "-f", "-").assertSuccess();
         }
     }
 
@@ -53,7 +53,7 @@ class KubectlRbacTest {
         "get /metrics, no"
     })
     void authCanIReportsAUsersAccess(String description, String response) {
-        assertThat(runAs("jane", "auth can-i " + description).out().strip()).isEqualTo(response);
+        assertThat(runAs("jane", "auth can-i " + description).stdout().strip()).isEqualTo(response);
     }
 
     @Test
@@ -61,12 +61,12 @@ class KubectlRbacTest {
         kubectl.run("run", "web", "--image=nginx").assertSuccess();
 
         assertThat(runAs("jane", "get pods -o name").assertSuccess().strip()).isEqualTo("pod/web");
-        assertThat(runAs("jane", "delete pod web").err())
+        assertThat(runAs("jane", "delete pod web").stderr())
                 .contains("Error from server (Forbidden): pods \"web\" is forbidden: User \"jane\" cannot delete"
                         + " resource \"pods\" in API group \"\" in the namespace \"default\"");
-        assertThat(runAs("jane", "get secrets").err()).contains("User \"jane\" cannot list resource \"secrets\"");
-        assertThat(runAs("jane", "get pods -n kube-system").err()).contains("in the namespace \"kube-system\"");
-        assertThat(runAs("joe", "get pods").err()).contains("User \"joe\" cannot list resource \"pods\"");
+        assertThat(runAs("jane", "get secrets").stderr()).contains("User \"jane\" cannot list resource \"secrets\"");
+        assertThat(runAs("jane", "get pods -n kube-system").stderr()).contains("in the namespace \"kube-system\"");
+        assertThat(runAs("joe", "get pods").stderr()).contains("User \"joe\" cannot list resource \"pods\"");
     }
 
     @Test
@@ -80,14 +80,14 @@ class KubectlRbacTest {
     @Test
     void aUserCannotEscalatePrivileges() {
         assertThat(runAs("jane", "create rolebinding more --clusterrole=cluster-admin --user=jane")
-                        .err())
+                        .stderr())
                 .contains("User \"jane\" cannot create resource \"rolebindings\"");
         kubectl.run("create", "role", "binder", "--verb=create", "--resource=rolebindings")
                 .assertSuccess();
         kubectl.run("create", "rolebinding", "binder", "--role=binder", "--user=jane")
                 .assertSuccess();
         assertThat(runAs("jane", "create rolebinding more --clusterrole=cluster-admin --user=jane")
-                        .err())
+                        .stderr())
                 .contains("is attempting to grant RBAC permissions not currently held:")
                 .contains("{APIGroups:[\"*\"], Resources:[\"*\"], Verbs:[\"*\"]}");
         runAs("jane", "create rolebinding others --role=pod-reader --user=ann").assertSuccess();

@@ -57,15 +57,15 @@ public final class KubectlSession {
     }
 
     /** What kubectl left behind. */
-    public record Output(List<String> command, int exitCode, String out, String err) {
+    public record Output(List<String> command, int exitCode, String stdout, String stderr) {
 
         /** The standard output of a command that must have succeeded. */
         public String assertSuccess() {
             if (exitCode != 0) {
                 throw new AssertionError(
-                        "kubectl " + String.join(" ", command) + "\nexit " + exitCode + "\n" + out + err);
+                        "kubectl " + String.join(" ", command) + "\nexit " + exitCode + "\n" + stdout + stderr);
             }
-            return out;
+            return stdout;
         }
 
         /** Without the blanks that align columns. */
@@ -81,7 +81,7 @@ public final class KubectlSession {
         return run(Map.of(), "", arguments);
     }
 
-    public Output withStdin(String stdin, String... arguments) {
+    public Output runWithStdin(String stdin, String... arguments) {
         return run(Map.of(), stdin, arguments);
     }
 

@@ -23,7 +23,7 @@ class BackupOperatorTest {
     private Operator operator;
 
     @BeforeEach
-    void start() {
+    void startOperator() {
         operator = new Operator(configuration ->
                 configuration.withKubernetesClient(davit.running().client("admin")));
         operator.register(new BackupReconciler());
@@ -31,12 +31,12 @@ class BackupOperatorTest {
     }
 
     @AfterEach
-    void stop() {
+    void stopOperator() {
         operator.stop();
     }
 
     @Test
-    void plansABackupAndReportsIt() {
+    void createsOwnedConfigMapAndUpdatesStatus() {
         Backup backup = client.resource(client.resources(Backup.class)
                         .load(BackupOperatorTest.class.getResourceAsStream("/manifests/custom-resource-example.yaml"))
                         .item())

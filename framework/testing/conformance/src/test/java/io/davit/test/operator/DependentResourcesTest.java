@@ -41,7 +41,7 @@ class DependentResourcesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void dependentsConverge(boolean serverSideApply) throws InterruptedException {
+    void updatesDependentsOnlyWhenSpecChanges(boolean serverSideApply) throws InterruptedException {
         Operator operator = new Operator(configuration -> configuration
                 .withKubernetesClient(davit.running().client("admin"))
                 .withUseSSAToPatchPrimaryResource(serverSideApply)
@@ -49,7 +49,7 @@ class DependentResourcesTest {
         operator.register(reconciler);
         operator.start();
         try {
-            Backup backup = client.resource(backup(serverSideApply ? "applied" : "updated"))
+            Backup backup = client.resource(newBackup(serverSideApply ? "applied" : "updated"))
                     .create();
             awaitGeneration(backup, 1);
             int created = awaitIdle();
@@ -57,11 +57,11 @@ class DependentResourcesTest {
             assertThat(versions).hasSize(4);
 
             // looking again changes nothing
-            resource(backup).edit(existing -> {
+            backupResource(backup).edit(existing -> {
                 existing.getMetadata().setAnnotations(Map.of("look", "again"));
                 return existing;
             });
-            resource(backup).edit(existing -> {
+            backupResource(backup).edit(existing -> {
                 existing.getMetadata().setAnnotations(Map.of("look", "once more"));
                 return existing;
             });
@@ -69,7 +69,7 @@ class DependentResourcesTest {
             assertThat(resourceVersions(backup)).isEqualTo(versions);
 
             // one change is one update of what it concerns
-            resource(backup).edit(existing -> {
+            backupResource(backup).edit(existing -> {
                 existing.getSpec().retention = 3;
                 return existing;
             });
@@ -93,7 +93,7 @@ class DependentResourcesTest {
         }
     }
 
-    private Resource<Backup> resource(Backup backup) {
+    private Resource<Backup> backupResource(Backup backup) {
         return client.resources(Backup.class).withName(backup.getMetadata().getName());
     }
 
@@ -136,7 +136,7 @@ class DependentResourcesTest {
                 .toList();
     }
 
-    private static Backup backup(String name) {
+    private static Backup newBackup(String name) {
         Backup backup = new Backup();
         backup.setMetadata(new ObjectMetaBuilder().withName(name).build());
         Backup.Spec spec = new Backup.Spec();

@@ -12,9 +12,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 @Workflow(
         dependents = {
             @Dependent(type = PlanConfigMap.class),
-            @Dependent(type = Workloads.Front.class),
-            @Dependent(type = Workloads.Workers.class),
-            @Dependent(type = Workloads.Store.class)
+            @Dependent(type = Workloads.ServiceDependent.class),
+            @Dependent(type = Workloads.DeploymentDependent.class),
+            @Dependent(type = Workloads.StatefulSetDependent.class)
         })
 @ControllerConfiguration
 public class WorkloadReconciler implements Reconciler<Backup> {

@@ -25,12 +25,12 @@ final class Workloads {
 
     /** A port without a protocol, a target port by name. */
     @KubernetesDependent
-    public static class Front extends CRUDKubernetesDependentResource<Service, Backup> {
+    public static class ServiceDependent extends CRUDKubernetesDependentResource<Service, Backup> {
 
         @Override
         protected Service desired(Backup backup, Context<Backup> context) {
             return new ServiceBuilder()
-                    .withMetadata(meta(backup, "front"))
+                    .withMetadata(metadataFor(backup, "front"))
                     .withNewSpec()
                     .withSelector(labels(backup))
                     .addNewPort()
@@ -49,18 +49,18 @@ final class Workloads {
 
     /** As many replicas as the backup retains. */
     @KubernetesDependent
-    public static class Workers extends CRUDKubernetesDependentResource<Deployment, Backup> {
+    public static class DeploymentDependent extends CRUDKubernetesDependentResource<Deployment, Backup> {
 
         @Override
         protected Deployment desired(Backup backup, Context<Backup> context) {
             return new DeploymentBuilder()
-                    .withMetadata(meta(backup, "workers"))
+                    .withMetadata(metadataFor(backup, "workers"))
                     .withNewSpec()
                     .withReplicas(backup.getSpec().retention)
                     .withNewSelector()
                     .withMatchLabels(labels(backup))
                     .endSelector()
-                    .withTemplate(template(backup))
+                    .withTemplate(podTemplate(backup))
                     .endSpec()
                     .build();
         }
@@ -68,18 +68,18 @@ final class Workloads {
 
     /** With a claim for each replica. */
     @KubernetesDependent
-    public static class Store extends CRUDKubernetesDependentResource<StatefulSet, Backup> {
+    public static class StatefulSetDependent extends CRUDKubernetesDependentResource<StatefulSet, Backup> {
 
         @Override
         protected StatefulSet desired(Backup backup, Context<Backup> context) {
             return new StatefulSetBuilder()
-                    .withMetadata(meta(backup, "store"))
+                    .withMetadata(metadataFor(backup, "store"))
                     .withNewSpec()
                     .withServiceName(dependentName(backup, "front"))
                     .withNewSelector()
                     .withMatchLabels(labels(backup))
                     .endSelector()
-                    .withTemplate(template(backup))
+                    .withTemplate(podTemplate(backup))
                     .withVolumeClaimTemplates(new PersistentVolumeClaimBuilder()
                             .withNewMetadata()
                             .withName("data")
@@ -96,7 +96,7 @@ final class Workloads {
         }
     }
 
-    private static PodTemplateSpec template(Backup backup) {
+    private static PodTemplateSpec podTemplate(Backup backup) {
         return new PodTemplateSpecBuilder()
                 .withNewMetadata()
                 .withLabels(labels(backup))
@@ -141,16 +141,16 @@ final class Workloads {
                 .build();
     }
 
-    private static ObjectMeta meta(Backup backup, String description) {
+    private static ObjectMeta metadataFor(Backup backup, String suffix) {
         return new ObjectMetaBuilder()
-                .withName(dependentName(backup, description))
+                .withName(dependentName(backup, suffix))
                 .withNamespace(backup.getMetadata().getNamespace())
                 .withLabels(labels(backup))
                 .build();
     }
 
-    private static String dependentName(Backup backup, String description) {
-        return backup.getMetadata().getName() + "-" + description;
+    private static String dependentName(Backup backup, String suffix) {
+        return backup.getMetadata().getName() + "-" + suffix;
     }
 
     private static Map<String, String> labels(Backup backup) {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** Extracts the comparable state of an object, omitting the fields that the API server generates. */
 public final class ClusterObject {
 
-    private static final Set<String> METADATA_FIELDS = Set.of("labels", "annotations", "finalizers");
+    private static final Set<String> COMPARED_METADATA_FIELDS = Set.of("labels", "annotations", "finalizers");
 
     private ClusterObject() {}
 
@@ -33,7 +33,7 @@ public final class ClusterObject {
                                 .properties()
                                 .forEach(each -> fields.put(
                                         ".data." + each.getKey(),
-                                        decode(each.getValue().asText())));
+                                        decodeBase64Text(each.getValue().asText())));
                     } else {
                         addFields(".data", field.getValue(), fields);
                     }
@@ -50,7 +50,7 @@ public final class ClusterObject {
 
     private static void addMetadata(JsonNode metadata, Map<String, String> fields) {
         metadata.properties().stream()
-                .filter(field -> METADATA_FIELDS.contains(field.getKey()))
+                .filter(field -> COMPARED_METADATA_FIELDS.contains(field.getKey()))
                 .forEach(field -> addFields(".metadata." + field.getKey(), field.getValue(), fields));
         metadata.path("ownerReferences")
                 .forEach(owner -> fields.put(
@@ -83,7 +83,7 @@ public final class ClusterObject {
     }
 
     /** Decodes Base64 that holds text, so that the value can be matched elsewhere. */
-    private static String decode(String base64) {
+    private static String decodeBase64Text(String base64) {
         byte[] bytes = Base64.getDecoder().decode(base64);
         try {
             return StandardCharsets.UTF_8

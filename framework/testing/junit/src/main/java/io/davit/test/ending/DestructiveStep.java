@@ -15,7 +15,7 @@ public record DestructiveStep(String group, String name, String path, String eff
     /** Returns whether it affects one of these kinds or fields of fakes, or lies within one of these paths. */
     public boolean isExempt(List<String> disposable, List<String> ignoredPaths) {
         return disposable.contains(group.replace(OutsideWorld.ENTRY_PREFIX, ""))
-                || ignoredPaths.stream().anyMatch(ignored -> Ending.isWithin(path, "." + ignored));
+                || ignoredPaths.stream().anyMatch(ignored -> Ending.isWithinPath(path, "." + ignored));
     }
 
     /** Compares without names, which may be generated. */

@@ -10,22 +10,22 @@ import java.util.regex.Pattern;
 /** The final state of a run, normalized so that runs at different times and in different namespaces can be compared. */
 public record Ending(List<Item> items) {
 
-    private static final Pattern TIME =
+    private static final Pattern TIMESTAMP_PATTERN =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?(Z|[+-]\\d\\d:\\d\\d)");
 
     public Ending {
         items = List.copyOf(items);
     }
 
-    /** @param homeNamespace the run's namespace, which becomes {@code ~} wherever it is named; times become {@code <time>} */
-    public static Ending of(Collection<Item> items, String homeNamespace) {
+    /** @param runNamespace the run's namespace, which becomes {@code ~} wherever it is named; times become {@code <time>} */
+    public static Ending of(Collection<Item> items, String runNamespace) {
         return new Ending(items.stream()
                 .map(item -> {
                     Map<String, String> fields = new TreeMap<>();
                     item.fields()
                             .forEach((path, value) ->
-                                    fields.put(normalize(path, homeNamespace), normalize(value, homeNamespace)));
-                    return new Item(item.group(), normalize(item.name(), homeNamespace), fields, item.isSecret());
+                                    fields.put(normalize(path, runNamespace), normalize(value, runNamespace)));
+                    return new Item(item.group(), normalize(item.name(), runNamespace), fields, item.isSecret());
                 })
                 .toList());
     }
@@ -42,13 +42,13 @@ public record Ending(List<Item> items) {
         return new Ending(items.stream()
                 .map(item -> {
                     Map<String, String> fields = new TreeMap<>(item.fields());
-                    fields.keySet().removeIf(field -> paths.stream().anyMatch(path -> isWithin(field, "." + path)));
+                    fields.keySet().removeIf(field -> paths.stream().anyMatch(path -> isWithinPath(field, "." + path)));
                     return new Item(item.group(), item.name(), fields, item.isSecret());
                 })
                 .toList());
     }
 
-    static boolean isWithin(String field, String path) {
+    static boolean isWithinPath(String field, String path) {
         return field.equals(path) || field.startsWith(path + ".") || field.startsWith(path + "[");
     }
 
@@ -59,7 +59,7 @@ public record Ending(List<Item> items) {
         return new Ending(all);
     }
 
-    private static String normalize(String text, String homeNamespace) {
-        return TIME.matcher(text.replace(homeNamespace, "~")).replaceAll("<time>");
+    private static String normalize(String text, String runNamespace) {
+        return TIMESTAMP_PATTERN.matcher(text.replace(runNamespace, "~")).replaceAll("<time>");
     }
 }

@@ -22,8 +22,8 @@ public final class ExpectedEnding {
     private final Ending firstBaseline;
     private final Ending secondBaseline;
     private final List<String> ignoredFields;
-    private final Map<FieldKey, String> firstValues;
-    private final Map<FieldKey, String> secondValues;
+    private final Map<FieldKey, String> firstBaselineValues;
+    private final Map<FieldKey, String> secondBaselineValues;
 
     /** Derives the expected state from two fault-free runs. */
     public ExpectedEnding(Ending first, Ending second) {
@@ -35,8 +35,8 @@ public final class ExpectedEnding {
         this.firstBaseline = firstBaseline;
         this.secondBaseline = secondBaseline;
         this.ignoredFields = List.copyOf(ignoredFields);
-        this.firstValues = fieldValues(itemsByLabel(firstBaseline));
-        this.secondValues = fieldValues(itemsByLabel(secondBaseline));
+        this.firstBaselineValues = fieldValues(itemsByLabel(firstBaseline));
+        this.secondBaselineValues = fieldValues(itemsByLabel(secondBaseline));
     }
 
     /**
@@ -60,7 +60,7 @@ public final class ExpectedEnding {
     public List<String> differences(Ending state) {
         Map<String, Item> expected = itemsByLabel(firstBaseline);
         Map<String, Item> existing = itemsByLabel(state);
-        List<String> differences = new ArrayList<>(countDifferences(state));
+        List<String> differences = new ArrayList<>(describeCountDifferences(state));
         if (differences.isEmpty()) {
             List<String> missing = namesOnlyIn(expected, existing);
             if (!missing.isEmpty()) {
@@ -68,18 +68,18 @@ public final class ExpectedEnding {
                         + String.join(", ", missing));
             }
         }
-        Map<FieldKey, String> found = fieldValues(existing);
+        Map<FieldKey, String> actualValues = fieldValues(existing);
         existing.forEach((label, item) -> {
             if (expected.containsKey(label)) {
-                differences.addAll(fieldDifferences(label, item, found));
+                differences.addAll(describeFieldDifferences(label, item, actualValues));
             }
         });
-        differences.addAll(divergedFields(found));
+        differences.addAll(describeDivergedFields(actualValues));
         return differences;
     }
 
     /** Describes the groups whose number of items differs. */
-    private List<String> countDifferences(Ending state) {
+    private List<String> describeCountDifferences(Ending state) {
         Map<String, List<Item>> expected = itemsByGroup(firstBaseline);
         Map<String, List<Item>> existing = itemsByGroup(state);
         return Stream.of(expected, existing)
@@ -101,19 +101,23 @@ public final class ExpectedEnding {
                 .toList();
     }
 
-    private List<String> fieldDifferences(String label, Item item, Map<FieldKey, String> found) {
+    private List<String> describeFieldDifferences(String label, Item item, Map<FieldKey, String> actualValues) {
         List<String> differences = new ArrayList<>();
-        Stream.of(firstValues, found)
+        Stream.of(firstBaselineValues, actualValues)
                 .flatMap(all -> all.keySet().stream())
-                .filter(of -> of.item().equals(label))
+                .filter(fieldKey -> fieldKey.item().equals(label))
                 .distinct()
                 .sorted()
-                .filter(of -> Objects.equals(firstValues.get(of), secondValues.get(of)))
-                .filter(of -> !Objects.equals(firstValues.get(of), found.get(of)))
-                .forEach(of -> differences.add(of
+                .filter(fieldKey ->
+                        Objects.equals(firstBaselineValues.get(fieldKey), secondBaselineValues.get(fieldKey)))
+                .filter(fieldKey -> !Objects.equals(firstBaselineValues.get(fieldKey), actualValues.get(fieldKey)))
+                .forEach(fieldKey -> differences.add(fieldKey
                         + (item.isSecret()
                                 ? " has a different value"
-                                : ": %s instead of %s".formatted(format(found.get(of)), format(firstValues.get(of))))));
+                                : ": %s instead of %s"
+                                        .formatted(
+                                                format(actualValues.get(fieldKey)),
+                                                format(firstBaselineValues.get(fieldKey))))));
         return differences;
     }
 
@@ -122,22 +126,22 @@ public final class ExpectedEnding {
     }
 
     /** Returns the fields that were equal to each other in both fault-free runs, but differ in this one. */
-    private List<String> divergedFields(Map<FieldKey, String> found) {
+    private List<String> describeDivergedFields(Map<FieldKey, String> actualValues) {
         Map<String, FieldKey> leaders = new HashMap<>();
         List<String> diverged = new ArrayList<>();
-        for (Map.Entry<FieldKey, String> each : new TreeMap<>(firstValues).entrySet()) {
-            FieldKey of = each.getKey();
+        for (Map.Entry<FieldKey, String> each : new TreeMap<>(firstBaselineValues).entrySet()) {
+            FieldKey fieldKey = each.getKey();
             String value = each.getValue();
-            String other = secondValues.get(of);
+            String other = secondBaselineValues.get(fieldKey);
             if (other == null || value.equals(other)) {
                 continue;
             }
-            FieldKey leader = leaders.putIfAbsent(value + "\n" + other, of);
+            FieldKey leader = leaders.putIfAbsent(value + "\n" + other, fieldKey);
             if (leader != null
-                    && found.containsKey(of)
-                    && found.containsKey(leader)
-                    && !found.get(of).equals(found.get(leader))) {
-                diverged.add("%s and %s are no longer equal".formatted(leader, of));
+                    && actualValues.containsKey(fieldKey)
+                    && actualValues.containsKey(leader)
+                    && !actualValues.get(fieldKey).equals(actualValues.get(leader))) {
+                diverged.add("%s and %s are no longer equal".formatted(leader, fieldKey));
             }
         }
         return diverged;

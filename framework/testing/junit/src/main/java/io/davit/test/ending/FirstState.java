@@ -40,66 +40,66 @@ public final class FirstState {
             case Map<?, ?> map -> captureMap(map);
             case Collection<?> all -> captureCollection(all);
             case AtomicInteger number -> {
-                int first = number.get();
-                restoreActions.add(() -> number.set(first));
+                int initial = number.get();
+                restoreActions.add(() -> number.set(initial));
             }
             case AtomicLong number -> {
-                long first = number.get();
-                restoreActions.add(() -> number.set(first));
+                long initial = number.get();
+                restoreActions.add(() -> number.set(initial));
             }
             case AtomicBoolean flag -> {
-                boolean first = flag.get();
-                restoreActions.add(() -> flag.set(first));
+                boolean initial = flag.get();
+                restoreActions.add(() -> flag.set(initial));
             }
             case AtomicReference<?> reference -> captureReference(reference);
             case Record ignored -> {}
             case Enum<?> ignored -> {}
-            default -> OutsideWorld.fields(value.getClass()).forEach(field -> captureField(field, value));
+            default -> OutsideWorld.applicationFields(value.getClass()).forEach(field -> captureField(field, value));
         }
     }
 
     private <K, V> void captureMap(Map<K, V> map) {
-        Map<K, V> first = new LinkedHashMap<>(map);
+        Map<K, V> initial = new LinkedHashMap<>(map);
         restoreActions.add(() -> {
-            if (!map.equals(first)) {
+            if (!map.equals(initial)) {
                 map.clear();
-                map.putAll(first);
+                map.putAll(initial);
             }
         });
-        first.values().forEach(this::capture);
+        initial.values().forEach(this::capture);
     }
 
     private <E> void captureCollection(Collection<E> all) {
-        List<E> first = new ArrayList<>(all);
+        List<E> initial = new ArrayList<>(all);
         restoreActions.add(() -> {
-            if (!first.equals(new ArrayList<>(all))) {
+            if (!initial.equals(new ArrayList<>(all))) {
                 all.clear();
-                all.addAll(first);
+                all.addAll(initial);
             }
         });
-        first.forEach(this::capture);
+        initial.forEach(this::capture);
     }
 
     private <V> void captureReference(AtomicReference<V> reference) {
-        V first = reference.get();
-        restoreActions.add(() -> reference.set(first));
-        capture(first);
+        V initial = reference.get();
+        restoreActions.add(() -> reference.set(initial));
+        capture(initial);
     }
 
     private void captureField(Field field, Object owner) {
         if (!field.trySetAccessible()) {
             return;
         }
-        Object first = OutsideWorld.readField(field, owner);
+        Object initial = OutsideWorld.readField(field, owner);
         if (!Modifier.isFinal(field.getModifiers())) {
-            restoreActions.add(() -> setField(field, owner, first));
+            restoreActions.add(() -> setField(field, owner, initial));
         }
-        capture(first);
+        capture(initial);
     }
 
-    private static void setField(Field field, Object owner, @Nullable Object first) {
+    private static void setField(Field field, Object owner, @Nullable Object initial) {
         try {
-            field.set(owner, first);
+            field.set(owner, initial);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(field + " cannot be set", e);
         }

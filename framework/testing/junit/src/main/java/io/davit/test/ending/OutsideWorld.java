@@ -30,7 +30,7 @@ public final class OutsideWorld {
     public static List<Item> of(Collection<Object> beans) {
         List<Item> items = new ArrayList<>();
         for (Object bean : beans) {
-            for (Field field : fields(bean.getClass())) {
+            for (Field field : applicationFields(bean.getClass())) {
                 addItems(bean.getClass().getSimpleName() + "." + field.getName(), readIfAccessible(field, bean), items);
             }
         }
@@ -62,7 +62,7 @@ public final class OutsideWorld {
     }
 
     /** Returns the fields of the user's own classes. Library internals are not part of the state. */
-    static List<Field> fields(Class<?> type) {
+    static List<Field> applicationFields(Class<?> type) {
         List<Field> fields = new ArrayList<>();
         for (Class<?> each = type; each != null && isApplicationType(each); each = each.getSuperclass()) {
             Arrays.stream(each.getDeclaredFields())
@@ -123,18 +123,18 @@ public final class OutsideWorld {
                 if (isApplicationType(value.getClass())) {
                     yield depth == 0
                             ? ""
-                            : fields(value.getClass()).stream()
+                            : applicationFields(value.getClass()).stream()
                                     .map(field ->
                                             field.getName() + "=" + describe(readIfAccessible(field, value), depth - 1))
                                     .collect(Collectors.joining(", ", "(", ")"));
                 }
-                yield isValue(value.getClass()) ? value.toString() : "";
+                yield isSimpleValueType(value.getClass()) ? value.toString() : "";
             }
         };
     }
 
     /** Returns whether the type is a simple value, such as a URI, a time or an {@code AtomicInteger}. */
-    private static boolean isValue(Class<?> type) {
+    private static boolean isSimpleValueType(Class<?> type) {
         return Stream.of("java.net.UR", "java.time.", "java.util.UUID", "java.util.concurrent.atomic.", "java.io.File")
                 .anyMatch(type.getName()::startsWith);
     }

@@ -17,24 +17,24 @@ public final class RunHistory {
 
     private static final String REPLICAS_PATH = ".spec.replicas";
 
-    private record Id(String group, String name) {
+    private record ItemId(String group, String name) {
 
-        static Id of(Item item) {
-            return new Id(item.group(), item.name());
+        static ItemId of(Item item) {
+            return new ItemId(item.group(), item.name());
         }
     }
 
     private final List<DestructiveStep> steps = new ArrayList<>();
-    private final Map<Id, Item> objects = new HashMap<>();
-    private final Set<Id> deletedObjects = new LinkedHashSet<>();
-    private final Map<Id, Item> settledItems = new HashMap<>();
+    private final Map<ItemId, Item> latestObjects = new HashMap<>();
+    private final Set<ItemId> deletedObjects = new LinkedHashSet<>();
+    private final Map<ItemId, Item> settledItems = new HashMap<>();
     private final Set<Item> seen = new HashSet<>();
-    private Set<Id> externalEntries = Set.of();
+    private Set<ItemId> externalEntries = Set.of();
 
     /** Records an object as the test has written it. */
     public synchronized void applied(Item object) {
-        objects.put(Id.of(object), object);
-        deletedObjects.remove(Id.of(object));
+        latestObjects.put(ItemId.of(object), object);
+        deletedObjects.remove(ItemId.of(object));
     }
 
     /**
@@ -44,7 +44,7 @@ public final class RunHistory {
      */
     public synchronized void written(Item object, String generateName) {
         seen.add(object);
-        Item before = objects.put(Id.of(object), object);
+        Item before = latestObjects.put(ItemId.of(object), object);
         exists(object);
         if (before != null) {
             before.fields().forEach((path, value) -> compareField(object, path, value));
@@ -58,17 +58,17 @@ public final class RunHistory {
 
     /** Records a deletion by the operators. It counts only if the object returns, because the final state shows the rest. */
     public synchronized void deleted(String kind, String name) {
-        deletedObjects.add(new Id(kind, name));
+        deletedObjects.add(new ItemId(kind, name));
     }
 
     /** Records that an object exists, whoever has created it. */
     public synchronized void exists(Item object) {
         if (!object.fields().containsKey(".metadata.deletionTimestamp")) {
-            recordRecreation(Id.of(object));
+            recordRecreation(ItemId.of(object));
         }
     }
 
-    private void recordRecreation(Id id) {
+    private void recordRecreation(ItemId id) {
         if (deletedObjects.remove(id)) {
             addDestructiveStep(id, "", "was deleted and created again", false);
         }
@@ -80,12 +80,13 @@ public final class RunHistory {
             return;
         }
         if (path.startsWith(".data.") || path.startsWith(".binaryData.")) {
-            addDestructiveStep(Id.of(object), path, after == null ? "was removed" : "was replaced", !object.isSecret());
+            addDestructiveStep(
+                    ItemId.of(object), path, after == null ? "was removed" : "was replaced", !object.isSecret());
         } else if (object.group().equals("StatefulSet")
                 && path.equals(REPLICAS_PATH)
                 && after != null
                 && Long.parseLong(after) < Long.parseLong(before)) {
-            addDestructiveStep(Id.of(object), path, "was reduced", false);
+            addDestructiveStep(ItemId.of(object), path, "was reduced", false);
         }
     }
 
@@ -96,8 +97,8 @@ public final class RunHistory {
      *     result was lost.
      */
     public synchronized void outside(List<Item> items, boolean atTestStep) {
-        Map<Id, Item> existing = new LinkedHashMap<>();
-        items.stream().filter(item -> !item.name().isEmpty()).forEach(item -> existing.put(Id.of(item), item));
+        Map<ItemId, Item> existing = new LinkedHashMap<>();
+        items.stream().filter(item -> !item.name().isEmpty()).forEach(item -> existing.put(ItemId.of(item), item));
         seen.addAll(existing.values());
         externalEntries.stream()
                 .filter(id -> !existing.containsKey(id))
@@ -115,7 +116,7 @@ public final class RunHistory {
         }
     }
 
-    private void addDestructiveStep(Id id, String path, String effect, boolean onlyIfRandom) {
+    private void addDestructiveStep(ItemId id, String path, String effect, boolean onlyIfRandom) {
         steps.add(new DestructiveStep(id.group(), id.name(), path, effect, onlyIfRandom));
     }
 

@@ -16,16 +16,17 @@ import org.jspecify.annotations.Nullable;
 record ApiPath(String apiVersion, @Nullable String namespace, String resource, String name, String subresource) {
 
     /** Returns null for a non-resource path such as {@code /version}. */
-    static @Nullable ApiPath of(String path) {
-        List<String> words =
-                Arrays.stream(path.split("/")).filter(word -> !word.isEmpty()).toList();
-        String root = words.isEmpty() ? "" : words.getFirst();
+    static @Nullable ApiPath parse(String path) {
+        List<String> segments = Arrays.stream(path.split("/"))
+                .filter(segment -> !segment.isEmpty())
+                .toList();
+        String root = segments.isEmpty() ? "" : segments.getFirst();
         int group = root.equals("api") ? 2 : root.equals("apis") ? 3 : Integer.MAX_VALUE;
-        if (words.size() <= group) {
+        if (segments.size() <= group) {
             return null;
         }
-        String apiVersion = String.join("/", words.subList(1, group));
-        List<String> rest = words.subList(group, words.size());
+        String apiVersion = String.join("/", segments.subList(1, group));
+        List<String> rest = segments.subList(group, segments.size());
         // A Namespace has only the subresources status and finalize.
         boolean inNamespace = rest.size() > 2
                 && rest.getFirst().equals("namespaces")

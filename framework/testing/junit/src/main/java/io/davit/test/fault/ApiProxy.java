@@ -62,7 +62,7 @@ public final class ApiProxy implements AutoCloseable {
             "upgrade",
             ":status");
 
-    private static final Pattern WATCH_QUERY = Pattern.compile("(.*&)?watch=(true|1)(&.*)?");
+    private static final Pattern WATCH_QUERY_PATTERN = Pattern.compile("(.*&)?watch=(true|1)(&.*)?");
 
     /** How long the operator must be inactive before delayed watch events are released. */
     private static final Duration EVENT_RELEASE_DELAY = Duration.ofMillis(40);
@@ -80,16 +80,16 @@ public final class ApiProxy implements AutoCloseable {
 
     private final ApiServer server;
     private final String testNamespace;
-    private final WriteReader reader;
+    private final WriteRequestParser writeParser;
     private final HttpServer httpServer;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final OpenWatches watches = new OpenWatches(this::recordActivity);
-    private final AtomicInteger inFlight = new AtomicInteger();
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+    private final OpenWatches openWatches = new OpenWatches(this::recordActivity);
+    private final AtomicInteger inFlightRequestCount = new AtomicInteger();
+    private final CountDownLatch closedLatch = new CountDownLatch(1);
     private volatile FaultPlan plan;
     private volatile RunObserver observer;
-    private volatile long lastActivity = System.nanoTime();
-    private volatile long latency;
+    private volatile long lastActivityNanos = System.nanoTime();
+    private volatile long latencyNanos;
     private volatile boolean delaysEvents;
     private volatile boolean crashed;
 
@@ -104,7 +104,7 @@ public final class ApiProxy implements AutoCloseable {
     public ApiProxy(ApiServer server, String testNamespace, FaultPlan plan, RunObserver observer) {
         this.server = server;
         this.testNamespace = testNamespace;
-        this.reader = new WriteReader(server.kinds(), testNamespace);
+        this.writeParser = new WriteRequestParser(server.kindResolver(), testNamespace);
         this.plan = plan;
         this.observer = observer;
         try {
@@ -112,7 +112,7 @@ public final class ApiProxy implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        httpServer.setExecutor(threads);
+        httpServer.setExecutor(executor);
         httpServer.createContext("/", this::handle);
         httpServer.start();
     }
@@ -155,27 +155,27 @@ public final class ApiProxy implements AutoCloseable {
     /**
      * Returns whether the operator has no request in flight and no events are held back.
      *
-     * @param handled the last {@code resourceVersion} handled by each watch of Davit's runtime. If the operator has no
+     * @param handledRevisions the last {@code resourceVersion} handled by each watch of Davit's runtime. If the operator has no
      *     other watches and none is behind, no event is in flight, however slow the machine is.
      */
-    public boolean isIdle(LongStream handled) {
-        boolean upToDate = Arrays.equals(handled.sorted().toArray(), watches.revisions());
+    public boolean isIdle(LongStream handledRevisions) {
+        boolean upToDate = Arrays.equals(handledRevisions.sorted().toArray(), openWatches.deliveredRevisions());
         return !delaysEvents && isIdleFor(upToDate ? IDLE_THRESHOLD : adjustForLatency(IDLE_THRESHOLD));
     }
 
     /** Returns whether there has been no request or event for the given time. */
     private boolean isIdleFor(Duration time) {
-        return inFlight.get() == 0 && System.nanoTime() - lastActivity > time.toNanos();
+        return inFlightRequestCount.get() == 0 && System.nanoTime() - lastActivityNanos > time.toNanos();
     }
 
     /** Extends the time if responses are slow, because watch events are then late too. */
     private Duration adjustForLatency(Duration time) {
-        return Duration.ofNanos(Math.max(time.toNanos(), 3 * latency));
+        return Duration.ofNanos(Math.max(time.toNanos(), 3 * latencyNanos));
     }
 
     /** Returns whether this version of an object has been delivered to the operator, if it watches the entire kind. */
     public boolean hasTold(String apiVersion, String kind, String resourceVersion) {
-        return watches.haveDelivered(apiVersion + "/" + kind, Long.parseLong(resourceVersion));
+        return openWatches.haveDelivered(apiVersion + "/" + kind, Long.parseLong(resourceVersion));
     }
 
     /** Returns whether the operator process has crashed. */
@@ -186,16 +186,16 @@ public final class ApiProxy implements AutoCloseable {
     @Override
     public void close() {
         crashed = true;
-        watches.dropSilently();
-        closed.countDown();
+        openWatches.dropSilently();
+        closedLatch.countDown();
         httpServer.stop(0);
-        threads.shutdownNow();
+        executor.shutdownNow();
     }
 
     /** Makes an external call of the process, or injects the planned fault at it. A crashed process makes no more calls. */
     public @Nullable Object call(String method, Key resource, Callable<@Nullable Object> call) throws Exception {
         haltIfCrashed();
-        Fault fault = plan.onWrite(Write.call(method, resource, testNamespace));
+        Fault fault = plan.onWrite(Write.forExternalCall(method, resource, testNamespace));
         if (fault == Fault.DEATH_BEFORE_CALL) {
             crash();
             haltIfCrashed();
@@ -224,7 +224,7 @@ public final class ApiProxy implements AutoCloseable {
     private void haltIfCrashed() {
         if (crashed) {
             try {
-                closed.await();
+                closedLatch.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -238,22 +238,23 @@ public final class ApiProxy implements AutoCloseable {
         }
         try {
             if (!("Bearer " + token).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
-                reject(exchange, 401, "Unauthorized", "Unauthorized");
+                sendErrorStatus(exchange, 401, "Unauthorized", "Unauthorized");
                 return;
             }
             byte[] body = exchange.getRequestBody().readAllBytes();
             String query = Objects.toString(exchange.getRequestURI().getQuery(), "");
-            if (WATCH_QUERY.matcher(query).matches()) {
+            if (WATCH_QUERY_PATTERN.matcher(query).matches()) {
                 proxyWatch(exchange);
             } else {
                 long startTime = System.nanoTime();
-                inFlight.incrementAndGet();
+                inFlightRequestCount.incrementAndGet();
                 try {
-                    respond(exchange, body);
+                    proxyRequest(exchange, body);
                 } finally {
                     recordActivity();
-                    latency = Math.max(Math.min(lastActivity - startTime, MAX_LATENCY.toNanos()), latency / 2);
-                    inFlight.decrementAndGet();
+                    latencyNanos =
+                            Math.max(Math.min(lastActivityNanos - startTime, MAX_LATENCY.toNanos()), latencyNanos / 2);
+                    inFlightRequestCount.decrementAndGet();
                 }
             }
         } catch (InterruptedException e) {
@@ -266,20 +267,20 @@ public final class ApiProxy implements AutoCloseable {
     }
 
     private void recordActivity() {
-        lastActivity = System.nanoTime();
+        lastActivityNanos = System.nanoTime();
     }
 
-    private void respond(HttpExchange exchange, byte[] body) throws IOException, InterruptedException {
-        UnreadableNeighbor neighbor = neighborAt(exchange);
-        if (neighbor != null && !isCollection(exchange)) {
-            reply(
+    private void proxyRequest(HttpExchange exchange, byte[] body) throws IOException, InterruptedException {
+        UnreadableNeighbor neighbor = findNeighborFor(exchange);
+        if (neighbor != null && !isCollectionRequest(exchange)) {
+            sendResponse(
                     exchange,
                     200,
                     Map.of("Content-Type", List.of("application/json")),
                     neighbor.respond(body, testNamespace));
             return;
         }
-        Write write = reader.read(
+        Write write = writeParser.parse(
                 exchange.getRequestMethod(),
                 exchange.getRequestURI(),
                 exchange.getRequestHeaders().getFirst("Content-Type"),
@@ -290,7 +291,7 @@ public final class ApiProxy implements AutoCloseable {
             return;
         }
         if (fault == Fault.CONFLICT) {
-            reject(
+            sendErrorStatus(
                     exchange,
                     409,
                     "Conflict",
@@ -304,32 +305,34 @@ public final class ApiProxy implements AutoCloseable {
         }
         HttpResponse<byte[]> response = forward(exchange, body, BodyHandlers.ofByteArray());
         if (write != null && response.statusCode() < 300) {
-            Write created = reader.withCreatedName(write, response.body());
+            Write created = writeParser.withCreatedName(write, response.body());
             plan.recordCompleted(created);
             observer.wrote(created, response.body());
         }
         if (fault == Fault.DEATH_AFTER) {
             crash();
         } else if (fault == Fault.LOST_ANSWER) {
-            reject(exchange, 504, "Timeout", "Timeout: request did not complete within the allotted timeout");
+            sendErrorStatus(exchange, 504, "Timeout", "Timeout: request did not complete within the allotted timeout");
         } else if (!crashed) {
             boolean isList = exchange.getRequestMethod().equals("GET") && response.statusCode() == 200;
-            reply(
+            sendResponse(
                     exchange,
                     response.statusCode(),
                     response.headers().map(),
-                    neighbor != null && isList ? neighbor.addTo(response.body(), testNamespace) : response.body());
+                    neighbor != null && isList
+                            ? neighbor.addToListResponse(response.body(), testNamespace)
+                            : response.body());
         }
     }
 
     /** The unreadable object of this run, if the request concerns it. */
-    private @Nullable UnreadableNeighbor neighborAt(HttpExchange exchange) {
-        UnreadableNeighbor neighbor = plan.neighbor();
-        ApiPath path = ApiPath.of(exchange.getRequestURI().getPath());
+    private @Nullable UnreadableNeighbor findNeighborFor(HttpExchange exchange) {
+        UnreadableNeighbor neighbor = plan.unreadableNeighbor();
+        ApiPath path = ApiPath.parse(exchange.getRequestURI().getPath());
         return neighbor != null
                         && path != null
                         && requestsFullObjects(exchange)
-                        && neighbor.isAt(path, kindOf(exchange.getRequestURI()), testNamespace)
+                        && neighbor.matchesRequest(path, kindOf(exchange.getRequestURI()), testNamespace)
                 ? neighbor
                 : null;
     }
@@ -346,23 +349,23 @@ public final class ApiProxy implements AutoCloseable {
                 && !query.contains("continue=");
     }
 
-    private static boolean isCollection(HttpExchange exchange) {
-        ApiPath path = ApiPath.of(exchange.getRequestURI().getPath());
+    private static boolean isCollectionRequest(HttpExchange exchange) {
+        ApiPath path = ApiPath.parse(exchange.getRequestURI().getPath());
         return path != null && path.name().isEmpty();
     }
 
     /** Disrupts the watches until the operator has done all that it can without new events. */
     private void disruptWatches(@Nullable Fault fault, URI written) {
         if (fault == Fault.ENDED_WATCHES) {
-            watches.closeAll();
+            openWatches.closeAll();
         } else if (fault == Fault.LATE_WATCH || fault == Fault.EXPIRED_WATCHES) {
             if (fault == Fault.LATE_WATCH) {
-                watches.delayEvents(kindOf(written));
+                openWatches.delayEvents(kindOf(written));
             } else {
-                watches.expire();
+                openWatches.expire();
             }
             delaysEvents = true;
-            threads.execute(() -> {
+            executor.execute(() -> {
                 try {
                     do {
                         Thread.sleep(EVENT_RELEASE_DELAY.dividedBy(10));
@@ -370,7 +373,7 @@ public final class ApiProxy implements AutoCloseable {
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
-                watches.resume();
+                openWatches.resume();
                 recordActivity();
                 delaysEvents = false;
             });
@@ -379,13 +382,13 @@ public final class ApiProxy implements AutoCloseable {
 
     private void proxyWatch(HttpExchange exchange) throws IOException, InterruptedException {
         String request = watchKey(exchange.getRequestURI());
-        if (watches.hasExpired(request)) {
-            reject(exchange, 410, "Expired", "too old resource version");
+        if (openWatches.awaitAndConsumeExpiry(request)) {
+            sendErrorStatus(exchange, 410, "Expired", "too old resource version");
             return;
         }
         HttpResponse<InputStream> response = forward(exchange, new byte[0], BodyHandlers.ofInputStream());
         if (response.statusCode() != 200) {
-            reply(
+            sendResponse(
                     exchange,
                     response.statusCode(),
                     response.headers().map(),
@@ -397,12 +400,12 @@ public final class ApiProxy implements AutoCloseable {
         if (requestsFullObjects(exchange)) {
             plan.recordWatch(kindOf(exchange.getRequestURI()));
         }
-        UnreadableNeighbor neighbor = neighborAt(exchange);
+        UnreadableNeighbor neighbor = findNeighborFor(exchange);
         if (neighbor != null) {
             exchange.getResponseBody()
                     .write(neighbor.watchEvent(startResourceVersion(exchange.getRequestURI()), testNamespace));
         }
-        watches.forward(
+        openWatches.forward(
                 exchange,
                 kindOf(exchange.getRequestURI()),
                 request,
@@ -427,10 +430,10 @@ public final class ApiProxy implements AutoCloseable {
     }
 
     private String kindOf(URI uri) {
-        ApiPath path = ApiPath.of(uri.getPath());
+        ApiPath path = ApiPath.parse(uri.getPath());
         return path == null
                 ? uri.getPath()
-                : path.apiVersion() + "/" + server.kinds().kindFor(path.apiVersion(), path.resource());
+                : path.apiVersion() + "/" + server.kindResolver().kindFor(path.apiVersion(), path.resource());
     }
 
     private void crash() {
@@ -440,7 +443,7 @@ public final class ApiProxy implements AutoCloseable {
             }
             crashed = true;
         }
-        watches.dropSilently();
+        openWatches.dropSilently();
         observer.died();
     }
 
@@ -455,25 +458,26 @@ public final class ApiProxy implements AutoCloseable {
                 values.forEach(value -> request.header(name, value));
             }
         });
-        String authorization = server.authorization();
+        String authorization = server.authorizationHeader();
         if (authorization != null) {
             request.header("Authorization", authorization);
         }
         return server.client().send(request.build(), handler);
     }
 
-    private static void reject(HttpExchange exchange, int code, String reason, String message) throws IOException {
+    private static void sendErrorStatus(HttpExchange exchange, int code, String reason, String message)
+            throws IOException {
         String status =
                 "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Failure\",\"message\":\"%s\",\"reason\":\"%s\",\"code\":%d}"
                         .formatted(message, reason, code);
-        reply(
+        sendResponse(
                 exchange,
                 code,
                 Map.of("Content-Type", List.of("application/json")),
                 status.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void reply(HttpExchange exchange, int code, Map<String, List<String>> headers, byte[] body)
+    private static void sendResponse(HttpExchange exchange, int code, Map<String, List<String>> headers, byte[] body)
             throws IOException {
         copyHeaders(headers, exchange.getResponseHeaders());
         exchange.sendResponseHeaders(code, body.length == 0 ? -1 : body.length);

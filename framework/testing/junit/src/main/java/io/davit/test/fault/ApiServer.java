@@ -15,13 +15,13 @@ public final class ApiServer implements AutoCloseable {
     private final HttpClient client;
     private final Config operatorConfig;
     private final String url;
-    private final KindNames kinds;
+    private final KindResolver kindResolver;
 
-    private ApiServer(HttpClient client, Config operatorConfig, String url, KindNames kinds) {
+    private ApiServer(HttpClient client, Config operatorConfig, String url, KindResolver kindResolver) {
         this.client = client;
         this.operatorConfig = operatorConfig;
         this.url = url;
-        this.kinds = kinds;
+        this.kindResolver = kindResolver;
     }
 
     /**
@@ -29,7 +29,7 @@ public final class ApiServer implements AutoCloseable {
      *
      * @param operators the configuration with the operators' credentials
      */
-    public static ApiServer of(KubernetesClient administrator, Config operators) {
+    public static ApiServer of(KubernetesClient adminClient, Config operators) {
         try {
             return new ApiServer(
                     HttpClient.newBuilder()
@@ -37,8 +37,8 @@ public final class ApiServer implements AutoCloseable {
                             .executor(Runnable::run) // No handler blocks, and each thread switch costs time.
                             .build(),
                     operators,
-                    administrator.getMasterUrl().toString().replaceFirst("/+$", ""),
-                    new KindNames(administrator));
+                    adminClient.getMasterUrl().toString().replaceFirst("/+$", ""),
+                    new KindResolver(adminClient));
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("the proxy cannot reach the API server: " + e.getMessage(), e);
         }
@@ -55,7 +55,7 @@ public final class ApiServer implements AutoCloseable {
 
     /** Returns the operators' Authorization header, or null if they use only a client certificate. */
     @Nullable
-    String authorization() {
+    String authorizationHeader() {
         String token = operatorConfig.getOauthTokenProvider() != null
                 ? operatorConfig.getOauthTokenProvider().getToken()
                 : operatorConfig.getOauthToken() != null
@@ -64,8 +64,8 @@ public final class ApiServer implements AutoCloseable {
         return token == null ? null : "Bearer " + token;
     }
 
-    KindNames kinds() {
-        return kinds;
+    KindResolver kindResolver() {
+        return kindResolver;
     }
 
     @Override

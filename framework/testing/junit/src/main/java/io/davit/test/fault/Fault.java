@@ -55,12 +55,12 @@ public enum Fault {
     }
 
     /** Whether it happens at a write of the operators. */
-    boolean isAtWrite() {
+    boolean appliesToWrites() {
         return compareTo(EXPIRED_WATCHES) <= 0;
     }
 
     /** Whether it happens at a call of a method that acts outside the cluster. */
-    boolean isAtCall() {
+    boolean appliesToExternalCalls() {
         return compareTo(DEATH_BEFORE_CALL) >= 0;
     }
 

@@ -15,17 +15,17 @@ public final class FaultPlan {
 
     private final @Nullable PlannedFault plannedFault;
     private final List<Write> writes = new ArrayList<>();
-    private final List<Write> objects = new ArrayList<>();
-    private final List<TestChange> changes = new ArrayList<>();
+    private final List<Write> writtenObjects = new ArrayList<>();
+    private final List<TestChange> testChanges = new ArrayList<>();
     private final Map<String, Write> appliedKinds = new LinkedHashMap<>();
     private final Set<String> watchedKinds = new HashSet<>();
-    private final @Nullable UnreadableNeighbor neighbor;
+    private final @Nullable UnreadableNeighbor unreadableNeighbor;
     private int matchCount;
 
     /** @param plannedFault null for a run without a fault */
     public FaultPlan(@Nullable PlannedFault plannedFault) {
         this.plannedFault = plannedFault;
-        this.neighbor = plannedFault != null && plannedFault.fault().needsOwnProcess()
+        this.unreadableNeighbor = plannedFault != null && plannedFault.fault().needsOwnProcess()
                 ? new UnreadableNeighbor(plannedFault.write(), plannedFault.fault() == Fault.UNREADABLE_IN_LIST)
                 : null;
     }
@@ -41,19 +41,19 @@ public final class FaultPlan {
 
     /** Returns the written objects, with the names that the API server assigned. */
     public synchronized List<Write> objects() {
-        return List.copyOf(objects);
+        return List.copyOf(writtenObjects);
     }
 
     /** Whether the fault has happened, if one was planned. */
     public synchronized boolean isDone() {
         return plannedFault == null
                 || matchCount >= plannedFault.nth()
-                || (neighbor != null && neighbor.wasDelivered());
+                || (unreadableNeighbor != null && unreadableNeighbor.wasDelivered());
     }
 
     /** What the test has applied and deleted, in order. */
     public synchronized List<TestChange> changes() {
-        return List.copyOf(changes);
+        return List.copyOf(testChanges);
     }
 
     /** A template of an unreadable object for each kind that the test has applied and the operators watch. */
@@ -67,9 +67,9 @@ public final class FaultPlan {
     /** Records a change that the test is about to make, and returns the fault to inject around it. */
     public synchronized @Nullable Fault beforeChange(Write write) {
         Write apply = new Write("apply", "", write.apiVersion(), write.kind(), write.namespace(), write.name());
-        List<Write> previous = changes.stream().map(TestChange::write).toList();
+        List<Write> previous = testChanges.stream().map(TestChange::write).toList();
         TestChange change = new TestChange(write, Collections.frequency(previous, write) + 1, previous.contains(apply));
-        changes.add(change);
+        testChanges.add(change);
         return faultAt(change);
     }
 
@@ -80,7 +80,7 @@ public final class FaultPlan {
 
     private @Nullable Fault faultAt(TestChange change) {
         if (plannedFault == null
-                || plannedFault.fault().isAtWrite()
+                || plannedFault.fault().appliesToWrites()
                 || !plannedFault.equals(change.with(plannedFault.fault()))) {
             return null;
         }
@@ -111,8 +111,8 @@ public final class FaultPlan {
     }
 
     @Nullable
-    UnreadableNeighbor neighbor() {
-        return neighbor;
+    UnreadableNeighbor unreadableNeighbor() {
+        return unreadableNeighbor;
     }
 
     /** Records the write and returns the fault to inject at it. */
@@ -127,6 +127,6 @@ public final class FaultPlan {
     }
 
     synchronized void recordCompleted(Write object) {
-        objects.add(object);
+        writtenObjects.add(object);
     }
 }

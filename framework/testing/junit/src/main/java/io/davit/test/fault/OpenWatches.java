@@ -17,7 +17,7 @@ final class OpenWatches {
 
     private static final int BUFFER_SIZE = 1 << 13;
     private static final int MAX_VERSION_LENGTH = 40;
-    private static final Pattern RESOURCE_VERSION = Pattern.compile("\"resourceVersion\":\"(\\d{1,18})\"");
+    private static final Pattern RESOURCE_VERSION_PATTERN = Pattern.compile("\"resourceVersion\":\"(\\d{1,18})\"");
 
     private final Set<OpenWatch> watches = new HashSet<>();
     /** One entry per watch, because several may have the same request. */
@@ -25,8 +25,8 @@ final class OpenWatches {
 
     private final Runnable onEvent;
     private @Nullable String delayedKind;
-    private boolean closed;
-    private boolean muted;
+    private boolean blocksNewWatches;
+    private boolean droppedSilently;
 
     /**
      * @param onEvent called before an event is delivered
@@ -38,19 +38,19 @@ final class OpenWatches {
     private static final class OpenWatch {
 
         final String kind;
-        final String request;
-        final InputStream events;
+        final String requestKey;
+        final InputStream eventStream;
         long deliveredRevision;
 
-        OpenWatch(String kind, String request, long deliveredRevision, InputStream events) {
+        OpenWatch(String kind, String requestKey, long deliveredRevision, InputStream eventStream) {
             this.kind = kind;
-            this.request = request;
+            this.requestKey = requestKey;
             this.deliveredRevision = deliveredRevision;
-            this.events = events;
+            this.eventStream = eventStream;
         }
 
         boolean hasSelector() {
-            return request.contains("Selector=");
+            return requestKey.contains("Selector=");
         }
     }
 
@@ -70,7 +70,7 @@ final class OpenWatches {
             client.flush();
             byte[] part = new byte[BUFFER_SIZE];
             String text = "";
-            for (int size = events.read(part); size > 0 && canDeliver(kind); size = events.read(part)) {
+            for (int size = events.read(part); size > 0 && awaitDeliverable(kind); size = events.read(part)) {
                 onEvent.run();
                 // A resource version may be split across two chunks.
                 text = text.substring(Math.max(0, text.length() - MAX_VERSION_LENGTH))
@@ -99,7 +99,7 @@ final class OpenWatches {
     }
 
     /** Returns the last delivered {@code resourceVersion} of each watch, sorted. */
-    synchronized long[] revisions() {
+    synchronized long[] deliveredRevisions() {
         return watches.stream()
                 .mapToLong(watch -> watch.deliveredRevision)
                 .sorted()
@@ -107,7 +107,7 @@ final class OpenWatches {
     }
 
     private synchronized void recordDelivered(OpenWatch watch, String events) {
-        RESOURCE_VERSION
+        RESOURCE_VERSION_PATTERN
                 .matcher(events)
                 .results()
                 .forEach(match ->
@@ -121,43 +121,43 @@ final class OpenWatches {
 
     /** Closes all watches. */
     synchronized void closeAll() {
-        watches.forEach(watch -> closeAll(watch.events));
+        watches.forEach(watch -> closeQuietly(watch.eventStream));
     }
 
     /** Closes all watches and blocks new ones until {@link #resume}. Each then gets 410 Gone. */
     synchronized void expire() {
-        closed = true;
-        watches.forEach(watch -> expiredRequests.add(watch.request));
+        blocksNewWatches = true;
+        watches.forEach(watch -> expiredRequests.add(watch.requestKey));
         closeAll();
     }
 
     synchronized void resume() {
         delayedKind = null;
-        closed = false;
+        blocksNewWatches = false;
         notifyAll();
     }
 
     /** Drops all watches without notifying the operator. */
     synchronized void dropSilently() {
-        muted = true;
+        droppedSilently = true;
         closeAll();
         notifyAll();
     }
 
     /** Blocks until a watch may start. Returns true once for each expired watch. */
-    synchronized boolean hasExpired(String request) throws InterruptedException {
-        while (closed && !muted) {
+    synchronized boolean awaitAndConsumeExpiry(String request) throws InterruptedException {
+        while (blocksNewWatches && !droppedSilently) {
             wait();
         }
         return expiredRequests.remove(request);
     }
 
-    private synchronized boolean canDeliver(String kind) {
+    private synchronized boolean awaitDeliverable(String kind) {
         try {
-            while (kind.equals(delayedKind) && !muted) {
+            while (kind.equals(delayedKind) && !droppedSilently) {
                 wait();
             }
-            return !muted;
+            return !droppedSilently;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -166,18 +166,18 @@ final class OpenWatches {
 
     private synchronized void add(OpenWatch watch) {
         watches.add(watch);
-        if (muted) {
-            closeAll(watch.events);
+        if (droppedSilently) {
+            closeQuietly(watch.eventStream);
         }
     }
 
     /** @return whether the operator must not notice */
     private synchronized boolean remove(OpenWatch watch) {
         watches.remove(watch);
-        return muted;
+        return droppedSilently;
     }
 
-    private static void closeAll(InputStream events) {
+    private static void closeQuietly(InputStream events) {
         try {
             events.close();
         } catch (IOException e) {

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnreadableNeighbor {
 
-    private static final String NAME = "unreadable-neighbor";
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String OBJECT_NAME = "unreadable-neighbor";
+    private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
 
     private final Write template;
-    private final boolean listed;
+    private final boolean appearsInLists;
     private final String uid = UUID.randomUUID().toString();
     private volatile String resourceVersion = "1";
     private volatile @Nullable ObjectNode status;
@@ -27,18 +27,18 @@ final class UnreadableNeighbor {
 
     /**
      * @param template its kind and scope; {@link Write#part} is the field to corrupt
-     * @param listed whether lists contain it; otherwise watches report it
+     * @param appearsInLists whether lists contain it; otherwise watches report it
      */
-    UnreadableNeighbor(Write template, boolean listed) {
+    UnreadableNeighbor(Write template, boolean appearsInLists) {
         this.template = template;
-        this.listed = listed;
+        this.appearsInLists = appearsInLists;
     }
 
     /** Whether a request for a collection of this kind, or for an object in it, concerns the neighbor. */
-    boolean isAt(ApiPath path, String kind, String homeNamespace) {
+    boolean matchesRequest(ApiPath path, String kind, String runNamespace) {
         return kind.equals(template.apiVersion() + "/" + template.kind())
-                && (path.namespace() == null || path.namespace().equals(homeNamespace))
-                && (path.name().isEmpty() || path.name().equals(NAME));
+                && (path.namespace() == null || path.namespace().equals(runNamespace))
+                && (path.name().isEmpty() || path.name().equals(OBJECT_NAME));
     }
 
     boolean wasDelivered() {
@@ -46,47 +46,49 @@ final class UnreadableNeighbor {
     }
 
     /** The response to a list request, with the neighbor if it belongs there. */
-    byte[] addTo(byte[] list, String homeNamespace) throws IOException {
-        JsonNode response = JSON.readTree(list);
-        if (!listed || !(response.get("items") instanceof ArrayNode items)) {
+    byte[] addToListResponse(byte[] list, String runNamespace) throws IOException {
+        JsonNode response = OBJECT_MAPPER.readTree(list);
+        if (!appearsInLists || !(response.get("items") instanceof ArrayNode items)) {
             return list;
         }
         resourceVersion = response.path("metadata").path("resourceVersion").asText(resourceVersion);
-        items.insert(0, toJson(homeNamespace));
+        items.insert(0, toJson(runNamespace));
         delivered = true;
-        return JSON.writeValueAsBytes(response);
+        return OBJECT_MAPPER.writeValueAsBytes(response);
     }
 
     /** The first event of a watch; empty if the list had the neighbor. It does not move the position of the watch. */
-    byte[] watchEvent(long since, String homeNamespace) {
-        if (listed) {
+    byte[] watchEvent(long since, String runNamespace) {
+        if (appearsInLists) {
             return new byte[0];
         }
         resourceVersion = Long.toString(Math.max(since, 1));
         delivered = true;
-        ObjectNode event = JSON.createObjectNode().put("type", "ADDED").set("object", toJson(homeNamespace));
+        ObjectNode event = OBJECT_MAPPER.createObjectNode().put("type", "ADDED").set("object", toJson(runNamespace));
         return (event + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** The response to any request for the neighbor itself. A written status is kept, or the operator would conclude that the CRD prunes it. */
-    byte[] respond(byte[] request, String homeNamespace) throws IOException {
-        if (JSON.readTree(request).get("status") instanceof ObjectNode written) {
+    byte[] respond(byte[] request, String runNamespace) throws IOException {
+        if (OBJECT_MAPPER.readTree(request).get("status") instanceof ObjectNode written) {
             status = written;
         }
-        return JSON.writeValueAsBytes(toJson(homeNamespace));
+        return OBJECT_MAPPER.writeValueAsBytes(toJson(runNamespace));
     }
 
-    private ObjectNode toJson(String homeNamespace) {
-        ObjectNode object =
-                JSON.createObjectNode().put("apiVersion", template.apiVersion()).put("kind", template.kind());
+    private ObjectNode toJson(String runNamespace) {
+        ObjectNode object = OBJECT_MAPPER
+                .createObjectNode()
+                .put("apiVersion", template.apiVersion())
+                .put("kind", template.kind());
         ObjectNode metadata = object.putObject("metadata")
-                .put("name", NAME)
+                .put("name", OBJECT_NAME)
                 .put("uid", uid)
                 .put("resourceVersion", resourceVersion)
                 .put("generation", 1)
                 .put("creationTimestamp", "2020-01-01T00:00:00Z");
         if (template.namespace() != null) {
-            metadata.put("namespace", homeNamespace);
+            metadata.put("namespace", runNamespace);
         }
         if (status != null) {
             object.set("status", status);

@@ -26,21 +26,21 @@ public record Write(
 
     private static final String CALL_VERB = "call";
 
-    /** @param homeNamespace the run's namespace */
-    static Write call(String method, Key resource, String homeNamespace) {
+    /** @param runNamespace the run's namespace */
+    static Write forExternalCall(String method, Key resource, String runNamespace) {
         String namespace = resource.namespace();
         return new Write(
                 CALL_VERB,
                 "",
                 "",
                 method,
-                namespace == null ? null : namespace.replace(homeNamespace, HOME),
-                resource.name().replace(homeNamespace, HOME));
+                namespace == null ? null : namespace.replace(runNamespace, HOME),
+                resource.name().replace(runNamespace, HOME));
     }
 
     /** Returns whether the fault can be injected here. */
     boolean supports(Fault fault) {
-        return verb.equals(CALL_VERB) ? fault.isAtCall() : fault.isAtWrite();
+        return verb.equals(CALL_VERB) ? fault.appliesToExternalCalls() : fault.appliesToWrites();
     }
 
     /** Returns this write with a wildcard name, for names that are random. */

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
         verbs = {"list", "watch", "create", "patch"})
 class BelievesItsCache implements Reconciler<Order> {
 
-    private static final int PAUSE = 1;
+    private static final int POLL_INTERVAL_MILLIS = 1;
 
     @Override
     public List<EventSource<?, Order>> prepareEventSources(EventSourceContext<Order> context) {
@@ -44,18 +44,18 @@ class BelievesItsCache implements Reconciler<Order> {
             context.getClient().resource(Invoices.withGeneratedName(order)).create();
         }
         if (context.getSecondaryResources(Secret.class).isEmpty()) {
-            context.getClient().resource(key(order)).serverSideApply();
+            context.getClient().resource(keySecret(order)).serverSideApply();
         }
         while (context.getSecondaryResources(Secret.class).isEmpty()) {
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL_MILLIS);
         }
         order.setStatus(new Order.Status("done"));
         return UpdateControl.patchStatus(order);
     }
 
-    private static Secret key(Order order) {
+    private static Secret keySecret(Order order) {
         return new SecretBuilder()
-                .withMetadata(Invoices.named(order.name(), order).getMetadata())
+                .withMetadata(Invoices.withName(order.name(), order).getMetadata())
                 .addToStringData("key", order.getSpec().item())
                 .build();
     }

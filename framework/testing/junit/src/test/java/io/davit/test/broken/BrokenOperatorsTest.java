@@ -43,19 +43,19 @@ class BrokenOperatorsTest {
     }
 
     @AfterAll
-    static void close() {
+    static void closeSession() {
         session.close();
     }
 
     /** What the only failure of a test class says. */
-    private static String failureOf(Class<?> test) {
-        List<String> failures = messagesOf(test).getOrDefault(Status.FAILED, List.of());
+    private static String runAndGetOnlyFailure(Class<?> test) {
+        List<String> failures = runAndCollectMessages(test).getOrDefault(Status.FAILED, List.of());
         assertThat(failures).hasSize(1);
         return failures.getFirst();
     }
 
     /** Of the runs that did not pass. */
-    private static Map<Status, List<String>> messagesOf(Class<?> test) {
+    private static Map<Status, List<String>> runAndCollectMessages(Class<?> test) {
         Map<Status, List<String>> messages = new EnumMap<>(Status.class);
         session.getLauncher().execute(request().selectors(selectClass(test)).build(), new TestExecutionListener() {
             @Override
@@ -73,8 +73,8 @@ class BrokenOperatorsTest {
         return cluster.await(Order.class, order.name(), it -> it.getStatus() != null);
     }
 
-    @OperatorTest(CreatesOnce.class)
-    static class Creating {
+    @OperatorTest(UncheckedCreateReconciler.class)
+    static class UncheckedCreateScenario {
 
         @ExploreFaults
         void createsAnInvoice(TestCluster cluster) {
@@ -84,7 +84,7 @@ class BrokenOperatorsTest {
 
     @Test
     void findsACreateWithoutAnExistenceCheck() {
-        assertThat(failureOf(Creating.class))
+        assertThat(runAndGetOnlyFailure(UncheckedCreateScenario.class))
                 .startsWith(
                         "When the operator dies before 'apply status of Order tea', the test ends in a different state:")
                 .contains("ConfigMap: 2 instead of 1 (tea-");
@@ -92,20 +92,21 @@ class BrokenOperatorsTest {
 
     @Test
     void replaysAFailureFromItsSeed() {
-        String found = failureOf(Creating.class);
+        String found = runAndGetOnlyFailure(UncheckedCreateScenario.class);
         try {
             System.setProperty("davit.faults.seed", found.replaceAll("(?s).*-Ddavit.faults.seed=(\\d+).*", "$1"));
-            assertThat(failureOf(Creating.class))
+            assertThat(runAndGetOnlyFailure(UncheckedCreateScenario.class))
                     .startsWith(found.lines().findFirst().orElseThrow());
             System.setProperty("davit.faults.seed", "1");
-            assertThat(failureOf(Creating.class)).contains("\"1\", which cannot happen in this test");
+            assertThat(runAndGetOnlyFailure(UncheckedCreateScenario.class))
+                    .contains("\"1\", which cannot happen in this test");
         } finally {
             System.clearProperty("davit.faults.seed");
         }
     }
 
     @OperatorTest(BelievesItsCache.class)
-    static class Caching {
+    static class StaleCacheScenario {
 
         @ExploreFaults("the watch is late to tell of 'create ConfigMap tea-*'")
         void createsAnInvoice(TestCluster cluster) {
@@ -115,14 +116,14 @@ class BrokenOperatorsTest {
 
     @Test
     void findsAStaleCacheRead() {
-        assertThat(failureOf(Caching.class))
+        assertThat(runAndGetOnlyFailure(StaleCacheScenario.class))
                 .startsWith(
                         "When the watch is late to tell of 'create ConfigMap tea-*', the test ends in a different state:")
                 .contains("ConfigMap: 2 instead of 1 (tea-");
     }
 
-    @OperatorTest(ReleasesTooEarly.class)
-    static class Releasing {
+    @OperatorTest(EarlyFinalizerRemovalReconciler.class)
+    static class EarlyFinalizerRemovalScenario {
 
         @TestBean
         Warehouse warehouse;
@@ -132,7 +133,7 @@ class BrokenOperatorsTest {
         }
 
         @ExploreFaults
-        void releasesWhatWasReserved(TestCluster cluster) {
+        void releasesReservationOnOrderDeletion(TestCluster cluster) {
             Order order = applyOrder(cluster);
             cluster.delete(order);
             cluster.awaitDeleted(order);
@@ -141,11 +142,12 @@ class BrokenOperatorsTest {
 
     @Test
     void findsAFinalizerThatIsRemovedTooEarly() {
-        assertThat(failureOf(Releasing.class)).contains("entry of Warehouse.reserved: 1 instead of 0 (tea)");
+        assertThat(runAndGetOnlyFailure(EarlyFinalizerRemovalScenario.class))
+                .contains("entry of Warehouse.reserved: 1 instead of 0 (tea)");
     }
 
-    @OperatorTest(NamesAnew.class)
-    static class Naming {
+    @OperatorTest(UnstableNameReconciler.class)
+    static class UnstableNameScenario {
 
         @ExploreFaults
         void createsAnInvoice(TestCluster cluster) {
@@ -155,11 +157,11 @@ class BrokenOperatorsTest {
 
     @Test
     void findsUnstableNames() {
-        assertThat(failureOf(Naming.class)).contains("ConfigMap: 2 instead of 1 (tea-");
+        assertThat(runAndGetOnlyFailure(UnstableNameScenario.class)).contains("ConfigMap: 2 instead of 1 (tea-");
     }
 
     @OperatorTest(SendsTwice.class)
-    static class Sending {
+    static class DuplicateSideEffectScenario {
 
         @TestBean
         Warehouse warehouse;
@@ -180,7 +182,7 @@ class BrokenOperatorsTest {
 
     @Test
     void findsADuplicatedSideEffect() {
-        assertThat(failureOf(Sending.class))
+        assertThat(runAndGetOnlyFailure(DuplicateSideEffectScenario.class))
                 .contains(
                         "entry of Warehouse.sent: 2 instead of 1 (tea, tea)", "Warehouse.parcels: '2' instead of '1'");
     }
@@ -196,25 +198,25 @@ class BrokenOperatorsTest {
     }
 
     @OperatorTest(SendsTwice.class)
-    static class Calling extends WithWarehouse {
+    static class NonIdempotentCallScenario extends WithWarehouse {
 
         @ExploreFaults({
             "the operator dies before 'call SendsTwice.sent tea'",
             "the operator dies after 'call SendsTwice.sent tea'"
         })
-        void crashes(TestCluster cluster) {
+        void becomesReadyAfterCrashAroundExternalCall(TestCluster cluster) {
             cluster.awaitReady(cluster.apply(ORDER_YAML));
         }
 
         @ExploreFaults({"'call SendsTwice.sent tea' fails", "the result of 'call SendsTwice.sent tea' is lost"})
-        void fails(TestCluster cluster) {
+        void becomesReadyAfterFailedExternalCall(TestCluster cluster) {
             cluster.awaitReady(cluster.apply(ORDER_YAML));
         }
     }
 
     @Test
     void findsAnExternalCallThatIsNotIdempotent() {
-        assertThat(messagesOf(Calling.class).get(Status.FAILED))
+        assertThat(runAndCollectMessages(NonIdempotentCallScenario.class).get(Status.FAILED))
                 .allMatch(message -> message.contains("Warehouse.sent: 2 instead of 1"))
                 .map(message -> message.substring(0, message.indexOf(',')))
                 .containsExactlyInAnyOrder(
@@ -223,7 +225,7 @@ class BrokenOperatorsTest {
     }
 
     @OperatorTest(Reserves.class)
-    static class Reserving extends WithWarehouse {
+    static class IdempotentCallScenario extends WithWarehouse {
 
         @ExploreFaults
         void reservesAndReleases(TestCluster cluster) {
@@ -235,10 +237,10 @@ class BrokenOperatorsTest {
 
     @Test
     void acceptsIdempotentExternalCalls() {
-        assertThat(messagesOf(Reserving.class)).doesNotContainKey(Status.FAILED);
+        assertThat(runAndCollectMessages(IdempotentCallScenario.class)).doesNotContainKey(Status.FAILED);
     }
 
-    abstract static class Restarting {
+    abstract static class RestartScenario {
 
         @ExploreFaults(atWrites = false, include = OptionalFault.RESTART_BETWEEN_CHANGES)
         void reconcilesAnUpdatedOrder(TestCluster cluster) {
@@ -248,15 +250,16 @@ class BrokenOperatorsTest {
     }
 
     @OperatorTest(RegeneratesKeys.class)
-    static class Regenerating extends Restarting {}
+    static class RegeneratedKeyScenario extends RestartScenario {}
 
     @Test
     void findsARegeneratedKey() {
-        assertThat(failureOf(Regenerating.class)).contains("destructive steps", "Secret tea .data.key was replaced");
+        assertThat(runAndGetOnlyFailure(RegeneratedKeyScenario.class))
+                .contains("destructive steps", "Secret tea .data.key was replaced");
     }
 
     @OperatorTest(RecreatesServers.class)
-    static class Recreating extends Restarting {
+    static class RecreatedStatefulSetScenario extends RestartScenario {
 
         @ExploreFaults(
                 value = "the operator restarts before the 2nd 'apply Order tea' of the test",
@@ -268,11 +271,12 @@ class BrokenOperatorsTest {
 
     @Test
     void findsARecreatedStatefulSetUnlessItIsDisposable() {
-        assertThat(failureOf(Recreating.class)).contains("StatefulSet tea was deleted and created again");
+        assertThat(runAndGetOnlyFailure(RecreatedStatefulSetScenario.class))
+                .contains("StatefulSet tea was deleted and created again");
     }
 
-    @OperatorTest(MissesAnswers.class)
-    static class Waiting {
+    @OperatorTest(InMemoryWaitReconciler.class)
+    static class MissedEventScenario {
 
         @ExploreFaults
         void waitsForThePayment(TestCluster cluster) {
@@ -285,13 +289,13 @@ class BrokenOperatorsTest {
     }
 
     @Test
-    void findsAWaitForAMissedEvent() {
-        assertThat(failureOf(Waiting.class))
+    void detectsReconcilerStuckAfterMissedEvent() {
+        assertThat(runAndGetOnlyFailure(MissedEventScenario.class))
                 .contains("When the operator dies before 'apply status of Order tea'", "Order tea is not as expected");
     }
 
-    @OperatorTest(RemembersNames.class)
-    static class Remembering {
+    @OperatorTest(NameReuseRejectingReconciler.class)
+    static class LeftoverStateScenario {
 
         @ExploreFaults
         void reconcilesANewOrder(TestCluster cluster) {
@@ -300,16 +304,16 @@ class BrokenOperatorsTest {
     }
 
     @Test
-    void doesNotBlameAFaultForStateFromEarlierRuns() {
-        Map<Status, List<String>> messages = messagesOf(Remembering.class);
+    void repeatsRunInNewProcessWhenReusedProcessFails() {
+        Map<Status, List<String>> messages = runAndCollectMessages(LeftoverStateScenario.class);
 
         assertThat(messages).doesNotContainKey(Status.FAILED);
         assertThat(messages.get(Status.ABORTED))
                 .containsOnlyOnce("will be repeated in a new process, because this one was reused from earlier runs");
     }
 
-    @OperatorTest(RemembersItems.class)
-    static class Changing {
+    @OperatorTest(InMemoryChangeDetectionReconciler.class)
+    static class LostStateScenario {
 
         @ExploreFaults(atWrites = false, include = OptionalFault.RESTART_BETWEEN_CHANGES)
         void reconcilesAnUpdatedOrder(TestCluster cluster) {
@@ -320,14 +324,14 @@ class BrokenOperatorsTest {
 
     @Test
     void findsStateLostInARestartBetweenTwoChanges() {
-        assertThat(failureOf(Changing.class))
+        assertThat(runAndGetOnlyFailure(LostStateScenario.class))
                 .startsWith(
                         "When the operator is down during the 2nd 'apply Order tea' of the test, the test ends in a different state:")
                 .contains("'ordered' instead of 'changed'");
     }
 
-    @OperatorTest(RemembersItems.class)
-    static class NeverChanging {
+    @OperatorTest(InMemoryChangeDetectionReconciler.class)
+    static class ImpossibleFaultScenario {
 
         @ExploreFaults(include = OptionalFault.RESTART_BETWEEN_CHANGES)
         void reconcilesANewOrder(TestCluster cluster) {
@@ -337,12 +341,12 @@ class BrokenOperatorsTest {
 
     @Test
     void rejectsAnIncludedFaultThatCannotHappen() {
-        assertThat(failureOf(NeverChanging.class))
+        assertThat(runAndGetOnlyFailure(ImpossibleFaultScenario.class))
                 .contains("includes RESTART_BETWEEN_CHANGES, which cannot happen here: the test does not change");
     }
 
     @OperatorTest(ReplacesPasswords.class)
-    static class Restoring {
+    static class RestoredDependentsScenario {
 
         @ExploreFaults("dependents are restored from a backup at the end of the test")
         void createsALogin(TestCluster cluster) {
@@ -351,14 +355,14 @@ class BrokenOperatorsTest {
     }
 
     @Test
-    void findsAPasswordThatARestoreLoses() {
-        assertThat(failureOf(Restoring.class))
+    void detectsSecretDataReplacedAfterRestore() {
+        assertThat(runAndGetOnlyFailure(RestoredDependentsScenario.class))
                 .startsWith("When dependents are restored from a backup at the end of the test")
                 .contains("the operators replaced the data of the restored Secret tea");
     }
 
-    @OperatorTest(RemembersItems.class)
-    static class Reading {
+    @OperatorTest(InMemoryChangeDetectionReconciler.class)
+    static class UnreadableObjectScenario {
 
         @ExploreFaults("a list has an unreadable Order")
         void reconcilesANewOrder(TestCluster cluster) {
@@ -368,12 +372,12 @@ class BrokenOperatorsTest {
 
     /** Davit's client decodes each object separately, also for the informers of java-operator-sdk. */
     @Test
-    void aReconcilerToleratesAnUnreadableNeighbor() {
-        assertThat(messagesOf(Reading.class)).isEmpty();
+    void reconcilerToleratesUndeserializableObjectInList() {
+        assertThat(runAndCollectMessages(UnreadableObjectScenario.class)).isEmpty();
     }
 
     @OperatorTest(ReleasesWithoutRight.class)
-    static class CleaningUp {
+    static class CleanupPermissionScenario {
 
         @Test
         void leavesItsResourceForTestCleanup(TestCluster cluster) {
@@ -382,8 +386,8 @@ class BrokenOperatorsTest {
     }
 
     @Test
-    void findsPermissionsThatOnlyTheCleanUpNeeds() {
-        assertThat(failureOf(CleaningUp.class))
+    void detectsPermissionsMissingDuringCleanup() {
+        assertThat(runAndGetOnlyFailure(CleanupPermissionScenario.class))
                 .startsWith("the operators lack permissions:\n  ReleasesWithoutRight.cleanup (")
                 .contains("may not get secrets");
     }

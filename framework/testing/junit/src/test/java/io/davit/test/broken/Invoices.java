@@ -13,7 +13,7 @@ final class Invoices {
 
     private Invoices() {}
 
-    static ConfigMap named(String name, Order order) {
+    static ConfigMap withName(String name, Order order) {
         return new ConfigMapBuilder(forOrder(order))
                 .editMetadata()
                 .withName(name)

@@ -16,11 +16,11 @@ import java.util.concurrent.ConcurrentHashMap;
 @Operator
 class RecreatesServers {
 
-    private final Set<String> checked = ConcurrentHashMap.newKeySet();
+    private final Set<String> checkedOrderUids = ConcurrentHashMap.newKeySet();
 
     @Desired(awaited = false)
     Optional<StatefulSet> servers(Order order) {
-        if (!checked.contains(order.getMetadata().getUid())) {
+        if (!checkedOrderUids.contains(order.getMetadata().getUid())) {
             return Optional.empty();
         }
         return Optional.of(new StatefulSetBuilder()
@@ -45,7 +45,7 @@ class RecreatesServers {
 
     @External(keep = true)
     void check(Order order, Optional<StatefulSet> servers) {
-        if (checked.add(order.getMetadata().getUid())) {
+        if (checkedOrderUids.add(order.getMetadata().getUid())) {
             throw new Waiting("Checking", "the order is being checked").retryAfter(Duration.ofMillis(50));
         }
     }

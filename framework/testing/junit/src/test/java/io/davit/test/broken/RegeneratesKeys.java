@@ -12,11 +12,11 @@ import java.util.concurrent.ConcurrentHashMap;
 @Operator
 class RegeneratesKeys {
 
-    private final Map<String, UUID> keys = new ConcurrentHashMap<>();
+    private final Map<String, UUID> keysByOrderUid = new ConcurrentHashMap<>();
 
     @Desired
     Secret key(Order order) {
-        UUID key = keys.computeIfAbsent(order.getMetadata().getUid(), any -> UUID.randomUUID());
+        UUID key = keysByOrderUid.computeIfAbsent(order.getMetadata().getUid(), any -> UUID.randomUUID());
         return new SecretBuilder().addToStringData("key", key.toString()).build();
     }
 }

@@ -23,8 +23,8 @@ class ExpectedEndingTest {
     }
 
     /** In a namespace of its own. */
-    static Ending finalState(String homeNamespace, Item... items) {
-        return Ending.of(Arrays.asList(items), homeNamespace);
+    static Ending finalState(String runNamespace, Item... items) {
+        return Ending.of(Arrays.asList(items), runNamespace);
     }
 
     @Test
@@ -50,14 +50,14 @@ class ExpectedEndingTest {
 
     @Test
     void ignoresOnlyTheNamedFields() {
-        Ending defaultValue = finalState("run-1", configMap("sea", "blue"));
+        Ending baseline = finalState("run-1", configMap("sea", "blue"));
         Ending other = finalState("run-2", configMap("sea", "red"));
 
-        assertThat(new ExpectedEnding(defaultValue, defaultValue, List.of("data")).differences(other))
+        assertThat(new ExpectedEnding(baseline, baseline, List.of("data")).differences(other))
                 .isEmpty();
-        assertThat(new ExpectedEnding(defaultValue, defaultValue, List.of("data.colour")).differences(other))
+        assertThat(new ExpectedEnding(baseline, baseline, List.of("data.colour")).differences(other))
                 .isEmpty();
-        assertThat(new ExpectedEnding(defaultValue, defaultValue, List.of("data.col")).differences(other))
+        assertThat(new ExpectedEnding(baseline, baseline, List.of("data.col")).differences(other))
                 .hasSize(1);
     }
 
@@ -90,7 +90,7 @@ class ExpectedEndingTest {
     }
 
     @Test
-    void ignoresTimes() {
+    void ignoresTimestamps() {
         ExpectedEnding expected = new ExpectedEnding(
                 finalState("run-1", configMap("sea", "since 2026-01-01T10:00:00Z")),
                 finalState("run-2", configMap("sea", "since 2026-01-01T10:00:00Z")));

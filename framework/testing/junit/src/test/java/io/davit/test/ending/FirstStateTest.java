@@ -14,19 +14,19 @@ import org.junit.jupiter.api.Test;
 
 class FirstStateTest {
 
-    static final class Office {
+    static final class StatefulFake {
 
         final Set<String> guests = new TreeSet<>(Set.of("ann"));
         final Map<String, List<String>> mail = new HashMap<>(Map.of("ann", new ArrayList<>()));
         final AtomicInteger calls = new AtomicInteger(1);
         final List<String> rooms = List.of("red");
-        final Office itself = this;
+        final StatefulFake itself = this;
         int sent;
     }
 
     @Test
     void restoresTheInitialState() {
-        Office office = new Office();
+        StatefulFake office = new StatefulFake();
         FirstState first = new FirstState(List.of(office));
         for (int run = 0; run < 2; run++) {
             office.guests.add("bob");

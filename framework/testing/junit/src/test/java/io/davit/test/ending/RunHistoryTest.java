@@ -19,12 +19,14 @@ class RunHistoryTest {
 
     /** Returns what is reported for a run that takes the usual steps, and then further ones. */
     private static List<String> reportedSteps(Consumer<RunHistory> baseline, Consumer<RunHistory> extraSteps) {
-        return run(baseline.andThen(extraSteps)).beyond(run(baseline), run(baseline)).stream()
+        return recordHistory(baseline.andThen(extraSteps))
+                .beyond(recordHistory(baseline), recordHistory(baseline))
+                .stream()
                 .map(Object::toString)
                 .toList();
     }
 
-    private static RunHistory.Snapshot run(Consumer<RunHistory> steps) {
+    private static RunHistory.Snapshot recordHistory(Consumer<RunHistory> steps) {
         RunHistory history = new RunHistory();
         steps.accept(history);
         return history.snapshot();
@@ -41,7 +43,7 @@ class RunHistoryTest {
     }
 
     @Test
-    void acceptsAnotherChangeOfAComputedValue() {
+    void acceptsExtraUpdateOfDeterministicValue() {
         assertThat(reportedSteps(
                         run -> run.written(item("ConfigMap", "db", ".data.peers", 1), ""),
                         run -> run.written(item("ConfigMap", "db", ".data.peers", 2), "")))
@@ -77,7 +79,7 @@ class RunHistoryTest {
     }
 
     @Test
-    void reportsAReplacedExternalKeyOnlyAfterItHasSettled() {
+    void reportsReplacedExternalValueOnlyAfterTestStep() {
         Supplier<List<Item>> vault = () -> List.of(item("entry of Vault.keys", "db", "", UUID.randomUUID()));
 
         assertThat(reportedSteps(run -> run.outside(vault.get(), false), run -> run.outside(vault.get(), false)))
@@ -87,7 +89,7 @@ class RunHistoryTest {
     }
 
     @Test
-    void acceptsABaselineRemovalWithAnotherGeneratedId() {
+    void acceptsRemovalThatBaselineMakesUnderAnotherId() {
         Consumer<RunHistory> openAndClose = run -> {
             run.outside(List.of(item("entry of Bank.accounts", UUID.randomUUID().toString(), "", "shop")), false);
             run.outside(List.of(), false);

@@ -32,7 +32,7 @@ class PlannedFaultTest {
     }
 
     @Test
-    void firesOnlyOnce() {
+    void injectsFaultOnlyAtNthMatchingWrite() {
         FaultPlan plan = new FaultPlan(new PlannedFault(Fault.CONFLICT, write("apply", "login"), 2));
         assertThat(plan.onWrite(write("apply", "login"))).isNull();
         assertThat(plan.onWrite(write("apply", "key"))).isNull();

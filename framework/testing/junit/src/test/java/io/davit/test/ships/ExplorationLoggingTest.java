@@ -32,7 +32,7 @@ class ExplorationLoggingTest {
 
     @ExploreFaults("the operator dies before 'apply ConfigMap ketch'")
     void keepsTheLoggingConfiguration(TestCluster cluster) {
-        cluster.apply(ShipsTest.SHIP.replace("NAME", "ketch"));
+        cluster.apply(ShipsTest.SHIP_YAML.replace("NAME", "ketch"));
         cluster.await(ConfigMap.class, "ketch", any -> true);
 
         assertThat(LOGGER.isAttached(APPENDER)).isTrue();

@@ -8,13 +8,13 @@ import org.springframework.stereotype.Component;
 @Component
 public class Harbour {
 
-    private final List<String> departed = new CopyOnWriteArrayList<>();
+    private final List<String> departedShips = new CopyOnWriteArrayList<>();
 
     void recordDeparture(String ship) {
-        departed.add(ship);
+        departedShips.add(ship);
     }
 
-    List<String> recordDeparture() {
-        return departed;
+    List<String> departedShips() {
+        return departedShips;
     }
 }

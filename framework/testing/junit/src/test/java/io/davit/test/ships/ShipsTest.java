@@ -12,11 +12,11 @@ import org.springframework.beans.factory.annotation.Autowired;
 @OperatorTest
 class ShipsTest {
 
-    static final String SHIP = "apiVersion: davit.test/v1\nkind: Ship\nmetadata: {name: NAME}\nspec: {cargo: tea}";
+    static final String SHIP_YAML = "apiVersion: davit.test/v1\nkind: Ship\nmetadata: {name: NAME}\nspec: {cargo: tea}";
 
     @Test
     void runsTheApplicationsOperators(TestCluster cluster) {
-        Ship ship = cluster.apply(SHIP.replace("NAME", "clipper"));
+        Ship ship = cluster.apply(SHIP_YAML.replace("NAME", "clipper"));
         cluster.simulateReady(Job.class, "clipper");
         assertThat(cluster.awaitReady(ship).getStatus().log()).isEqualTo("clipper");
         assertThat(cluster.get(ConfigMap.class, "clipper").getData()).containsEntry("cargo", "tea");
@@ -25,10 +25,10 @@ class ShipsTest {
 
     @Test
     void injectsBeans(TestCluster cluster, @Autowired Harbour harbour) {
-        Ship ship = cluster.apply(SHIP.replace("NAME", "barge"));
+        Ship ship = cluster.apply(SHIP_YAML.replace("NAME", "barge"));
         cluster.await(ConfigMap.class, "barge", it -> true);
         cluster.delete(ship);
         cluster.awaitDeleted(ship);
-        assertThat(harbour.recordDeparture()).containsExactly("barge");
+        assertThat(harbour.departedShips()).containsExactly("barge");
     }
 }

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandOutputStream extends InputStream {
 
-    private static final int HIGH_WATERMARK = 1 << 20;
+    private static final int HIGH_WATERMARK_BYTES = 1 << 20;
 
     private final Runnable requestMore;
     private final Deque<ByteBuffer> buffers = new ArrayDeque<>();
-    private int size;
+    private int bufferedBytes;
     private boolean paused;
     private boolean finished;
     private boolean discarding;
@@ -34,10 +34,10 @@ final class CommandOutputStream extends InputStream {
     synchronized void add(ByteBuffer message) {
         if (!discarding) {
             buffers.add(message);
-            size += message.remaining();
+            bufferedBytes += message.remaining();
         }
         notifyAll();
-        if (size < HIGH_WATERMARK) {
+        if (bufferedBytes < HIGH_WATERMARK_BYTES) {
             requestMore.run();
         } else {
             paused = true;
@@ -48,7 +48,7 @@ final class CommandOutputStream extends InputStream {
     synchronized void discard() {
         discarding = true;
         buffers.clear();
-        size = 0;
+        bufferedBytes = 0;
         if (paused) {
             paused = false;
             requestMore.run();
@@ -73,7 +73,7 @@ final class CommandOutputStream extends InputStream {
     }
 
     @Override
-    public synchronized int read(byte[] into, int offset, int length) throws IOException {
+    public synchronized int read(byte[] buffer, int offset, int length) throws IOException {
         while (buffers.isEmpty() && !finished) {
             try {
                 wait();
@@ -90,12 +90,12 @@ final class CommandOutputStream extends InputStream {
             return -1;
         }
         int read = Math.min(length, first.remaining());
-        first.get(into, offset, read);
-        size -= read;
+        first.get(buffer, offset, read);
+        bufferedBytes -= read;
         if (!first.hasRemaining()) {
             buffers.remove();
         }
-        if (paused && size < HIGH_WATERMARK / 2) {
+        if (paused && bufferedBytes < HIGH_WATERMARK_BYTES / 2) {
             paused = false;
             requestMore.run();
         }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param image null if Davit's data mover image is not known to be available
  * @param imagePullSecrets the names of Secrets in each pod's namespace
  * @param template the labels, annotations, placement and priority of the pods
- * @param server what restic in the pods connects to; null if they use only the exec stream
+ * @param resticServer what restic in the pods connects to; null if they use only the exec stream
  * @param parallelism how many volumes one run copies at a time
  */
 public record DataMover(
@@ -24,7 +24,7 @@ public record DataMover(
         List<String> imagePullSecrets,
         ResourceRequirements resources,
         HelperPodTemplate template,
-        @Nullable ResticServer server,
+        @Nullable ResticServer resticServer,
         int parallelism) {
 
     /** The default of the CRDs, and the image that is used if no other is configured. */
@@ -58,11 +58,12 @@ public record DataMover(
 
     /** Returns a copy with a template in JSON; null for none. */
     public DataMover withTemplate(@Nullable String json) {
-        return new DataMover(image, imagePullSecrets, resources, HelperPodTemplate.parse(json), server, parallelism);
+        return new DataMover(
+                image, imagePullSecrets, resources, HelperPodTemplate.parse(json), resticServer, parallelism);
     }
 
-    public DataMover withServer(ResticServer resticServer, int volumes) {
-        return new DataMover(image, imagePullSecrets, resources, template, resticServer, volumes);
+    public DataMover withResticServer(ResticServer newServer, int volumes) {
+        return new DataMover(image, imagePullSecrets, resources, template, newServer, volumes);
     }
 
     private static Map<String, Quantity> parseQuantities(List<String> pairs) {

@@ -39,7 +39,7 @@ public final class ExecPods {
     static final String DEFAULT_CONTAINER_ANNOTATION = "kubectl.kubernetes.io/default-container";
 
     /** The operator's CPU architecture, as in the label {@code kubernetes.io/arch}. */
-    private static final String ARCHITECTURE =
+    private static final String OPERATOR_ARCHITECTURE =
             System.getProperty("os.arch").replace("aarch64", "arm64").replace("x86_64", "amd64");
 
     /** The resource that pods are started for. */
@@ -47,33 +47,33 @@ public final class ExecPods {
 
     private final KubernetesClient client;
     private final AccessChecker accessChecker;
-    private final String owner;
+    private final String ownerId;
     private final @Nullable Requester requester;
-    private final DataMover mover;
+    private final DataMover dataMover;
 
     public ExecPods(KubernetesClient client) {
         this(client, UUID.randomUUID().toString());
     }
 
-    public ExecPods(KubernetesClient client, String owner) {
-        this(client, owner, null, DataMover.DEFAULT);
+    public ExecPods(KubernetesClient client, String ownerId) {
+        this(client, ownerId, null, DataMover.DEFAULT);
     }
 
     /**
-     * @param owner identifies the work that pods are started for, across restarts of the operator
+     * @param ownerId identifies the work that pods are started for, across restarts of the operator
      * @param requester null if the work is not a resource of the cluster
      */
-    public ExecPods(KubernetesClient client, String owner, @Nullable Requester requester, DataMover mover) {
-        this.owner =
-                UUID.nameUUIDFromBytes(owner.getBytes(StandardCharsets.UTF_8)).toString();
+    public ExecPods(KubernetesClient client, String ownerId, @Nullable Requester requester, DataMover dataMover) {
+        this.ownerId =
+                UUID.nameUUIDFromBytes(ownerId.getBytes(StandardCharsets.UTF_8)).toString();
         this.client = client;
         this.accessChecker = new AccessChecker(client);
         this.requester = requester;
-        this.mover = mover;
+        this.dataMover = dataMover;
     }
 
-    public DataMover mover() {
-        return mover;
+    public DataMover dataMover() {
+        return dataMover;
     }
 
     /**
@@ -98,7 +98,7 @@ public final class ExecPods {
                         "cannot run the command: no pod in namespace %s with the labels %s is ready"
                                 .formatted(namespace, LabelSelectors.format(selector)));
             }
-            sleep();
+            sleepPollInterval();
         }
     }
 
@@ -113,7 +113,7 @@ public final class ExecPods {
         return client.pods().inAnyNamespace().withLabel(HELPER_LABEL).list().getItems();
     }
 
-    public static Optional<Requester> requester(Pod pod) {
+    public static Optional<Requester> findRequester(Pod pod) {
         return Optional.ofNullable(pod.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(REQUESTER_ANNOTATION))
                 .map(text -> text.split("/", -1))
@@ -122,8 +122,8 @@ public final class ExecPods {
     }
 
     /** Returns a scheduled pod that mounts the PVC; a {@linkplain #isHelperPod helper pod} only if there is no other. */
-    public Optional<Pod> findPodUsing(String namespace, String claim) {
-        return podsMounting(namespace, claim)
+    public Optional<Pod> findPodUsingPvc(String namespace, String pvcName) {
+        return findPodsMountingPvc(namespace, pvcName)
                 .filter(pod -> pod.getSpec().getNodeName() != null)
                 .min(Comparator.comparing(ExecPods::isHelperPod).thenComparing(pod -> !isReady(pod)));
     }
@@ -134,17 +134,17 @@ public final class ExecPods {
      * @param timeout how long to wait for pods that are about to be deleted: terminating ones, and those of other
      *     backups and restores
      */
-    public Optional<Pod> findBlockingPod(String namespace, String claim, Duration timeout) {
+    public Optional<Pod> findBlockingPod(String namespace, String pvcName, Duration timeout) {
         long end = System.nanoTime() + timeout.toNanos();
         while (true) {
-            Optional<Pod> found = podsMounting(namespace, claim)
+            Optional<Pod> found = findPodsMountingPvc(namespace, pvcName)
                     .filter(pod -> !isHelperPod(pod)
-                            || !owner.equals(pod.getMetadata().getLabels().get(OWNER_LABEL)))
+                            || !ownerId.equals(pod.getMetadata().getLabels().get(OWNER_LABEL)))
                     .min(Comparator.comparing(ExecPods::isHelperOrTerminating));
             if (found.filter(ExecPods::isHelperOrTerminating).isEmpty() || System.nanoTime() >= end) {
                 return found;
             }
-            sleep();
+            sleepPollInterval();
         }
     }
 
@@ -152,25 +152,26 @@ public final class ExecPods {
         return isHelperPod(pod) || pod.getMetadata().getDeletionTimestamp() != null;
     }
 
-    private Stream<Pod> podsMounting(String namespace, String claim) {
+    private Stream<Pod> findPodsMountingPvc(String namespace, String pvcName) {
         return client.pods().inNamespace(namespace).list().getItems().stream()
-                .filter(pod -> !isTerminated(pod) && !volumesOf(pod, claim).isEmpty());
+                .filter(pod ->
+                        !isTerminated(pod) && !volumeNamesForPvc(pod, pvcName).isEmpty());
     }
 
     /** Returns the names of the pod's volumes that refer to the PVC. */
-    static List<String> volumesOf(Pod pod, String claim) {
+    static List<String> volumeNamesForPvc(Pod pod, String pvcName) {
         return pod.getSpec().getVolumes().stream()
-                .filter(volume -> claimOf(pod, volume).equals(Optional.of(claim)))
+                .filter(volume -> findPvcName(pod, volume).equals(Optional.of(pvcName)))
                 .map(Volume::getName)
                 .toList();
     }
 
     /** Returns the names of the PVCs that the pod mounts. */
-    public static Stream<String> claimNames(Pod pod) {
-        return pod.getSpec().getVolumes().stream().flatMap(volume -> claimOf(pod, volume).stream());
+    public static Stream<String> pvcNames(Pod pod) {
+        return pod.getSpec().getVolumes().stream().flatMap(volume -> findPvcName(pod, volume).stream());
     }
 
-    private static Optional<String> claimOf(Pod pod, Volume volume) {
+    private static Optional<String> findPvcName(Pod pod, Volume volume) {
         return volume.getEphemeral() != null
                 ? Optional.of(pod.getMetadata().getName() + "-" + volume.getName())
                 : Optional.ofNullable(volume.getPersistentVolumeClaim())
@@ -178,7 +179,7 @@ public final class ExecPods {
     }
 
     /** Waits before the next poll. */
-    public static void sleep() {
+    public static void sleepPollInterval() {
         try {
             TimeUnit.MILLISECONDS.sleep(500);
         } catch (InterruptedException e) {
@@ -220,7 +221,7 @@ public final class ExecPods {
 
     /** Starts a pod that must run as root. */
     public HelperPod start(Pod desired, Duration timeout) {
-        return start(desired, () -> new PodAdmission(mover.resources(), null, _ -> false), true, timeout);
+        return start(desired, () -> new PodAdmission(dataMover.resources(), null, _ -> false), true, timeout);
     }
 
     /**
@@ -238,10 +239,10 @@ public final class ExecPods {
     }
 
     private PodAdmission newPodAdmission(@Nullable PodUser user) {
-        return new PodAdmission(mover.resources(), user, pod -> HelperPodStarter.isUserAssigned(client, pod));
+        return new PodAdmission(dataMover.resources(), user, pod -> HelperPodStarter.isUserAssigned(client, pod));
     }
 
-    private HelperPod start(Pod desired, Supplier<PodAdmission> admissions, boolean anyNode, Duration timeout) {
+    private HelperPod start(Pod desired, Supplier<PodAdmission> admissions, boolean allowAnyNode, Duration timeout) {
         accessChecker.requireExecPermission(desired.getMetadata().getNamespace());
         client.pods()
                 .inNamespace(desired.getMetadata().getNamespace())
@@ -251,13 +252,13 @@ public final class ExecPods {
         return new HelperPodStarter(client, admissions, timeout)
                 .start(
                         applySettings(desired),
-                        anyNode && !desired.getSpec().getVolumes().isEmpty());
+                        allowAnyNode && !desired.getSpec().getVolumes().isEmpty());
     }
 
     private Pod applySettings(Pod desired) {
         Pod pod = new PodBuilder(desired)
                 .editMetadata()
-                .addToLabels(OWNER_LABEL, owner)
+                .addToLabels(OWNER_LABEL, ownerId)
                 .addToAnnotations(
                         requester == null
                                 ? Map.of()
@@ -273,28 +274,29 @@ public final class ExecPods {
                     .getContainers()
                     .getFirst()
                     .setResources(new ResourceRequirementsBuilder()
-                            .withRequests(mover.resources().getRequests())
+                            .withRequests(dataMover.resources().getRequests())
                             .build());
         } else {
-            if (mover.server() != null) {
-                HelperPodSpecs.addScratch(pod);
+            if (dataMover.resticServer() != null) {
+                HelperPodSpecs.addScratchVolume(pod);
             }
-            pod.getSpec().getContainers().getFirst().setResources(mover.resources());
+            pod.getSpec().getContainers().getFirst().setResources(dataMover.resources());
             pod.getSpec()
                     .setImagePullSecrets(Stream.concat(
-                                    mover.imagePullSecrets().stream().map(LocalObjectReference::new),
+                                    dataMover.imagePullSecrets().stream().map(LocalObjectReference::new),
                                     pod.getSpec().getImagePullSecrets().stream())
                             .distinct()
                             .toList());
         }
         if (pod.getSpec().getNodeName() != null) {
             PodPlacement.tolerateAll(pod.getSpec());
-        } else if (pod.getSpec().getContainers().getFirst().getImage().equals(mover.image())) {
+        } else if (pod.getSpec().getContainers().getFirst().getImage().equals(dataMover.image())) {
             // The image is built with the operator's, possibly for no other architecture.
             PodPlacement.addPreferredTerm(
-                    pod.getSpec(), PodPlacement.term("kubernetes.io/arch", "In", List.of(ARCHITECTURE)));
+                    pod.getSpec(),
+                    PodPlacement.nodeSelectorTerm("kubernetes.io/arch", "In", List.of(OPERATOR_ARCHITECTURE)));
         }
-        mover.template().applyTo(pod);
+        dataMover.template().applyTo(pod);
         return pod;
     }
 
@@ -302,7 +304,7 @@ public final class ExecPods {
     public void deleteLeftovers() {
         delete(client.pods()
                 .inAnyNamespace()
-                .withLabel(OWNER_LABEL, owner)
+                .withLabel(OWNER_LABEL, ownerId)
                 .list()
                 .getItems());
     }
@@ -311,7 +313,7 @@ public final class ExecPods {
     public void deleteLeftovers(String namespace) {
         delete(client.pods()
                 .inNamespace(namespace)
-                .withLabel(OWNER_LABEL, owner)
+                .withLabel(OWNER_LABEL, ownerId)
                 .list()
                 .getItems());
     }

@@ -11,42 +11,42 @@ import java.util.Set;
 /** Counts the files that have each kind of problem, and keeps the first names. */
 public final class FileProblems {
 
-    public static final String NOT_RESTORED = "missing or incomplete";
+    public static final String NOT_RESTORED_PROBLEM = "missing or incomplete";
 
-    static final String REMOVED = "removed or renamed before they were read";
-    static final String OWNER_CHANGED = "restored with another owner or group";
-    static final String MODE_CHANGED = "restored with another mode or time";
-    static final String ATTRIBUTES_LOST = "restored without an extended attribute, ACL or capability";
+    static final String REMOVED_PROBLEM = "removed or renamed before they were read";
+    static final String OWNER_CHANGED_PROBLEM = "restored with another owner or group";
+    static final String MODE_CHANGED_PROBLEM = "restored with another mode or time";
+    static final String ATTRIBUTES_LOST_PROBLEM = "restored without an extended attribute, ACL or capability";
 
     private static final int MAX_LENGTH = 200;
 
-    private final int maxListed;
-    private final Map<String, Long> counts = new LinkedHashMap<>();
-    private final Map<String, Set<String>> names = new HashMap<>();
-    private String previous = "";
+    private final int maxListedFiles;
+    private final Map<String, Long> fileCountsByProblem = new LinkedHashMap<>();
+    private final Map<String, Set<String>> filesByProblem = new HashMap<>();
+    private String previousEntry = "";
     private String firstCause = "";
 
-    private FileProblems(int maxListed) {
-        this.maxListed = maxListed;
+    private FileProblems(int maxListedFiles) {
+        this.maxListedFiles = maxListedFiles;
     }
 
-    static FileProblems warnings() {
+    static FileProblems forWarnings() {
         return new FileProblems(3);
     }
 
-    public static FileProblems errors() {
+    public static FileProblems forErrors() {
         return new FileProblems(50);
     }
 
     void add(String problem, String file) {
-        Set<String> paths = names.computeIfAbsent(problem, _ -> new LinkedHashSet<>());
-        if (!paths.contains(truncate(file)) && !previous.equals(problem + file)) {
-            counts.merge(problem, 1L, Long::sum);
-            if (paths.size() < maxListed) {
+        Set<String> paths = filesByProblem.computeIfAbsent(problem, _ -> new LinkedHashSet<>());
+        if (!paths.contains(truncate(file)) && !previousEntry.equals(problem + file)) {
+            fileCountsByProblem.merge(problem, 1L, Long::sum);
+            if (paths.size() < maxListedFiles) {
                 paths.add(truncate(file));
             }
         }
-        previous = problem + file;
+        previousEntry = problem + file;
     }
 
     public void add(String problem, String file, String cause) {
@@ -60,19 +60,19 @@ public final class FileProblems {
 
     /** Returns one sentence for each kind of problem. */
     List<String> messages() {
-        return counts.entrySet().stream()
+        return fileCountsByProblem.entrySet().stream()
                 .map(each -> "files %s (%d): %s%s"
                         .formatted(
                                 each.getKey(),
                                 each.getValue(),
-                                String.join(", ", names.getOrDefault(each.getKey(), Set.of())),
-                                each.getValue() > maxListed ? ", …" : ""))
+                                String.join(", ", filesByProblem.getOrDefault(each.getKey(), Set.of())),
+                                each.getValue() > maxListedFiles ? ", …" : ""))
                 .toList();
     }
 
     /** @throws IOException that names the files, if there are any */
     public void requireNone() throws IOException {
-        if (!counts.isEmpty()) {
+        if (!fileCountsByProblem.isEmpty()) {
             throw new IOException(String.join("; ", messages()) + "; first cause: " + firstCause);
         }
     }

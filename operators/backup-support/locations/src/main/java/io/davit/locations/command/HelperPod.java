@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 /** A temporary pod, which is deleted on close. */
 public final class HelperPod implements AutoCloseable {
 
-    static final String OOM_KILLED = "OOMKilled";
+    static final String OOM_KILLED_REASON = "OOMKilled";
 
     private static final int STATUS_DELAY_SECONDS = 10;
 
@@ -31,7 +31,7 @@ public final class HelperPod implements AutoCloseable {
     }
 
     public PodContainer container() {
-        return ExecPods.resolveContainer(pod, HelperPodSpecs.CONTAINER);
+        return ExecPods.resolveContainer(pod, HelperPodSpecs.CONTAINER_NAME);
     }
 
     public String nodeName() {
@@ -48,7 +48,7 @@ public final class HelperPod implements AutoCloseable {
                             TimeUnit.SECONDS);
             if (last != null && last.getStatus().getContainerStatuses().stream().anyMatch(HelperPod::isOomKilled)) {
                 throw new BackupException(
-                        OOM_KILLED,
+                        OOM_KILLED_REASON,
                         container() + " ran out of memory: raise dataMover.resources.limits.memory in the chart");
             }
             return true;
@@ -60,12 +60,12 @@ public final class HelperPod implements AutoCloseable {
     private static boolean isOomKilled(ContainerStatus status) {
         return Optional.ofNullable(status.getState())
                 .map(ContainerState::getTerminated)
-                .filter(end -> OOM_KILLED.equals(end.getReason()))
+                .filter(end -> OOM_KILLED_REASON.equals(end.getReason()))
                 .isPresent();
     }
 
     /** Returns the user ID that the pod runs as; empty unless it was created to run as a user other than root. */
-    Optional<Long> nonRootUser() {
+    Optional<Long> nonRootUid() {
         return helperContainer()
                 .map(Container::getSecurityContext)
                 .map(SecurityContext::getRunAsUser)
@@ -84,7 +84,7 @@ public final class HelperPod implements AutoCloseable {
 
     private Optional<Container> helperContainer() {
         return pod.getSpec().getContainers().stream()
-                .filter(container -> container.getName().equals(HelperPodSpecs.CONTAINER))
+                .filter(container -> container.getName().equals(HelperPodSpecs.CONTAINER_NAME))
                 .findFirst();
     }
 

@@ -22,13 +22,13 @@ public final class HelperPodSpecs {
     public static final String MOUNT_PATH = "/data";
 
     /** The name of a helper pod's own container. Admission may add others, also in front of it. */
-    static final String CONTAINER = "commands";
+    static final String CONTAINER_NAME = "commands";
 
     /** The path of an emptyDir volume for restic's cache and for the packs that it has yet to upload. */
     static final String SCRATCH_PATH = "/scratch";
 
-    private static final String VOLUME = "data";
-    private static final String SCRATCH_VOLUME = "scratch";
+    private static final String DATA_VOLUME_NAME = "data";
+    private static final String SCRATCH_VOLUME_NAME = "scratch";
 
     /** The maximum lifetime of a helper pod, so that it terminates even if the operator that started it is gone. */
     private static final Duration ACTIVE_DEADLINE = Duration.ofDays(1);
@@ -45,13 +45,13 @@ public final class HelperPodSpecs {
     private HelperPodSpecs() {}
 
     /** Returns a pod with this image and environment that idles until commands are run in it. */
-    public static Pod withImage(String namespace, String image, List<EnvVar> environment) {
+    public static Pod buildIdlePod(String namespace, String image, List<EnvVar> environment) {
         return new PodBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
                 .withGenerateName("davit-backup-")
                 .addToLabels(ExecPods.HELPER_LABEL, "true")
-                .addToAnnotations(ExecPods.DEFAULT_CONTAINER_ANNOTATION, CONTAINER)
+                .addToAnnotations(ExecPods.DEFAULT_CONTAINER_ANNOTATION, CONTAINER_NAME)
                 .endMetadata()
                 .withNewSpec()
                 .addToNodeSelector("kubernetes.io/os", "linux")
@@ -61,7 +61,7 @@ public final class HelperPodSpecs {
                 .withAutomountServiceAccountToken(false)
                 .withEnableServiceLinks(false)
                 .addNewContainer()
-                .withName(CONTAINER)
+                .withName(CONTAINER_NAME)
                 .withImage(image)
                 .withCommand("sleep", Long.toString(ACTIVE_DEADLINE.toSeconds()))
                 .withEnv(environment)
@@ -75,9 +75,9 @@ public final class HelperPodSpecs {
      *
      * @param workload the pod that has the volume mounted, if any
      */
-    public static Pod withVolume(
-            String namespace, String image, String claim, boolean readOnly, @Nullable Pod workload) {
-        Pod pod = new PodBuilder(withImage(namespace, image, List.of()))
+    public static Pod buildVolumePod(
+            String namespace, String image, String pvcName, boolean readOnly, @Nullable Pod workload) {
+        Pod pod = new PodBuilder(buildIdlePod(namespace, image, List.of()))
 
                 // A data mover has its own TLS connection, so it need not wait for a service mesh.
                 .editMetadata()
@@ -86,11 +86,11 @@ public final class HelperPodSpecs {
                 .endMetadata()
                 .editSpec()
                 .addNewVolume()
-                .withName(VOLUME)
-                .withNewPersistentVolumeClaim(claim, readOnly)
+                .withName(DATA_VOLUME_NAME)
+                .withNewPersistentVolumeClaim(pvcName, readOnly)
                 .endVolume()
                 .editFirstContainer()
-                .withSecurityContext(hardenedContext()
+                .withSecurityContext(hardenedSecurityContext()
                         .withRunAsUser(0L)
                         .withRunAsNonRoot(false)
                         .withReadOnlyRootFilesystem(true)
@@ -99,7 +99,7 @@ public final class HelperPodSpecs {
                         .endCapabilities()
                         .build())
                 .addNewVolumeMount()
-                .withName(VOLUME)
+                .withName(DATA_VOLUME_NAME)
                 .withMountPath(MOUNT_PATH)
                 .withReadOnly(readOnly)
                 .endVolumeMount()
@@ -131,17 +131,17 @@ public final class HelperPodSpecs {
                 .ifPresent(pod.getSpec().getContainers().getFirst().getSecurityContext()::setSeLinuxOptions);
     }
 
-    static void addScratch(Pod pod) {
+    static void addScratchVolume(Pod pod) {
         pod.setSpec(pod.getSpec()
                 .edit()
                 .addNewVolume()
-                .withName(SCRATCH_VOLUME)
+                .withName(SCRATCH_VOLUME_NAME)
                 .withNewEmptyDir()
                 .endEmptyDir()
                 .endVolume()
                 .editFirstContainer()
                 .addNewVolumeMount()
-                .withName(SCRATCH_VOLUME)
+                .withName(SCRATCH_VOLUME_NAME)
                 .withMountPath(SCRATCH_PATH)
                 .endVolumeMount()
                 .endContainer()
@@ -149,35 +149,36 @@ public final class HelperPodSpecs {
     }
 
     /** Returns a copy that meets the restricted Pod Security Standard. */
-    static Pod restricted(Pod original, PodUser user) {
+    static Pod withRestrictedSecurityContext(Pod original, PodUser user) {
         Pod pod = new PodBuilder(original).build();
         Container container = pod.getSpec().getContainers().getFirst();
         SecurityContext before = Objects.requireNonNullElseGet(container.getSecurityContext(), SecurityContext::new);
-        container.setSecurityContext(hardenedContext()
+        container.setSecurityContext(hardenedSecurityContext()
                 .withRunAsUser(user.uid())
                 .withRunAsGroup(user.gid())
                 .withRunAsNonRoot(true)
                 .withReadOnlyRootFilesystem(before.getReadOnlyRootFilesystem())
                 .withSeLinuxOptions(before.getSeLinuxOptions())
                 .build());
-        PodSecurityContext shared = new PodSecurityContext();
+        PodSecurityContext podSecurityContext = new PodSecurityContext();
         List<Long> groups = new ArrayList<>(Objects.requireNonNullElse(user.supplementalGroups(), List.of()));
         if (user.fsGroup() != null) {
             groups.add(user.fsGroup());
             // The kubelet changes file ownership for an fsGroup, which a backup must not cause.
             if (container.getVolumeMounts().stream()
-                    .anyMatch(mount -> mount.getName().equals(VOLUME) && !Boolean.TRUE.equals(mount.getReadOnly()))) {
-                shared.setFsGroup(user.fsGroup());
+                    .anyMatch(mount ->
+                            mount.getName().equals(DATA_VOLUME_NAME) && !Boolean.TRUE.equals(mount.getReadOnly()))) {
+                podSecurityContext.setFsGroup(user.fsGroup());
             }
         }
-        shared.setSupplementalGroups(groups);
-        pod.getSpec().setSecurityContext(shared);
+        podSecurityContext.setSupplementalGroups(groups);
+        pod.getSpec().setSecurityContext(podSecurityContext);
         return pod;
     }
 
     /** Returns a restricted copy that leaves its user, groups and SELinux label to admission, as OpenShift requires. */
     static Pod withAssignedUser(Pod original) {
-        Pod pod = restricted(original, PodUser.NOBODY);
+        Pod pod = withRestrictedSecurityContext(original, PodUser.NOBODY);
         SecurityContext context = pod.getSpec().getContainers().getFirst().getSecurityContext();
         context.setRunAsUser(null);
         context.setRunAsGroup(null);
@@ -185,7 +186,7 @@ public final class HelperPodSpecs {
         return pod;
     }
 
-    private static SecurityContextBuilder hardenedContext() {
+    private static SecurityContextBuilder hardenedSecurityContext() {
         return new SecurityContextBuilder()
                 .withAllowPrivilegeEscalation(false)
                 .withSeccompProfile(

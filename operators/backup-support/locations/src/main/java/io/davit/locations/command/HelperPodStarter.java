@@ -36,12 +36,12 @@ final class HelperPodStarter {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(15);
 
     private final KubernetesClient client;
-    private final Supplier<PodAdmission> admissions;
+    private final Supplier<PodAdmission> admissionFactory;
     private final Duration timeout;
 
-    HelperPodStarter(KubernetesClient client, Supplier<PodAdmission> admissions, Duration timeout) {
+    HelperPodStarter(KubernetesClient client, Supplier<PodAdmission> admissionFactory, Duration timeout) {
         this.client = client;
-        this.admissions = admissions;
+        this.admissionFactory = admissionFactory;
         this.timeout = timeout;
     }
 
@@ -49,7 +49,7 @@ final class HelperPodStarter {
     static boolean isUserAssigned(KubernetesClient client, Pod pod) {
         try {
             return new HelperPod(client, client.resource(pod).dryRun().create())
-                    .nonRootUser()
+                    .nonRootUid()
                     .isPresent();
         } catch (KubernetesClientException e) {
             if (!REJECTION_CODES.contains(e.getCode())) {
@@ -59,12 +59,12 @@ final class HelperPodStarter {
         }
     }
 
-    /** @param anyNode whether to tolerate all taints if no other node fits, as for a local volume on a cordoned node */
-    HelperPod start(Pod desired, boolean anyNode) {
+    /** @param allowAnyNode whether to tolerate all taints if no other node fits, as for a local volume on a cordoned node */
+    HelperPod start(Pod desired, boolean allowAnyNode) {
         Pod created = create(desired);
         Pod pod = null;
         try {
-            pod = awaitUsable(created, anyNode);
+            pod = awaitUsable(created, allowAnyNode);
         } finally {
             if (pod == null || !isUsable(pod)) {
                 new HelperPod(client, created).close();
@@ -72,12 +72,12 @@ final class HelperPodStarter {
         }
         PodContainer name = ExecPods.resolveContainer(created, null);
         if (pod == null || pod.isMarkedForDeletion()) {
-            throw new BackupException(Disruptions.REASON, name + " was deleted before it started");
+            throw new BackupException(Disruptions.DISRUPTED_REASON, name + " was deleted before it started");
         }
         if (isUsable(pod)) {
             return new HelperPod(client, pod);
         }
-        if (anyNode && isBlockedByTaints(pod)) {
+        if (allowAnyNode && isBlockedByTaints(pod)) {
             Pod tolerant = new PodBuilder(desired).build();
             PodPlacement.tolerateAll(tolerant.getSpec());
             return start(tolerant, false);
@@ -88,13 +88,13 @@ final class HelperPodStarter {
                 && (containerStatuses(pod).findAny().isEmpty()
                         || pod.getStatus().getReason() != null);
         throw new BackupException(
-                nodeFailed ? Disruptions.REASON : "PodNotStarted",
+                nodeFailed ? Disruptions.DISRUPTED_REASON : "PodNotStarted",
                 name + " did not start: " + pendingReason(pod) + imagePullHint(pod));
     }
 
     private Pod create(Pod desired) {
         long end = System.nanoTime() + timeout.toNanos();
-        PodAdmission admission = admissions.get();
+        PodAdmission admission = admissionFactory.get();
         Pod pod = desired;
         while (true) {
             try {
@@ -103,7 +103,7 @@ final class HelperPodStarter {
                 String message = FailureCause.describe(e);
                 boolean temporary = PodAdmission.isTemporary(message);
                 if (temporary && System.nanoTime() < end) {
-                    ExecPods.sleep();
+                    ExecPods.sleepPollInterval();
                 } else if (temporary
                         || !REJECTION_CODES.contains(e.getCode())
                         || message.contains("cannot create resource")
@@ -117,7 +117,7 @@ final class HelperPodStarter {
     }
 
     /** Waits until the pod is usable or is not expected to become so, and returns its latest state; null if it is gone. */
-    private @Nullable Pod awaitUsable(Pod created, boolean anyNode) {
+    private @Nullable Pod awaitUsable(Pod created, boolean allowAnyNode) {
         long start = System.nanoTime();
         while (true) {
             try {
@@ -132,7 +132,7 @@ final class HelperPodStarter {
                 if (pod == null
                         || waited >= timeout.toNanos()
                         || (waited >= STUCK_TIMEOUT.toNanos() && isStuck(pod))
-                        || (anyNode && isBlockedByTaints(pod))) {
+                        || (allowAnyNode && isBlockedByTaints(pod))) {
                     return pod;
                 }
             }
@@ -150,7 +150,7 @@ final class HelperPodStarter {
     static boolean isRunning(Pod pod) {
         return !ExecPods.isTerminated(pod)
                 && containerStatuses(pod)
-                        .anyMatch(status -> status.getName().equals(HelperPodSpecs.CONTAINER)
+                        .anyMatch(status -> status.getName().equals(HelperPodSpecs.CONTAINER_NAME)
                                 && status.getState() != null
                                 && status.getState().getRunning() != null);
     }

@@ -41,7 +41,7 @@ public record HelperPodTemplate(
                 .addToAnnotations(podAnnotations)
                 .build());
         PodSpec spec = pod.getSpec();
-        PodPlacement.tolerate(spec, Objects.requireNonNullElse(tolerations, List.of()));
+        PodPlacement.addTolerations(spec, Objects.requireNonNullElse(tolerations, List.of()));
         if (priorityClassName != null && !priorityClassName.isEmpty()) {
             spec.setPriorityClassName(priorityClassName);
         }

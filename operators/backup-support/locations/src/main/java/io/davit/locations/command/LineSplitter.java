@@ -11,11 +11,11 @@ final class LineSplitter {
 
     private static final int MAX_LINE_LENGTH = 1 << 15;
 
-    private final Consumer<String> lines;
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private final Consumer<String> lineConsumer;
+    private final ByteArrayOutputStream currentLine = new ByteArrayOutputStream();
 
-    LineSplitter(Consumer<String> lines) {
-        this.lines = lines;
+    LineSplitter(Consumer<String> lineConsumer) {
+        this.lineConsumer = lineConsumer;
     }
 
     void add(ByteBuffer bytes) {
@@ -23,17 +23,17 @@ final class LineSplitter {
             byte next = bytes.get();
             if (next == '\n') {
                 endLine();
-            } else if (line.size() < MAX_LINE_LENGTH) {
-                line.write(next);
+            } else if (currentLine.size() < MAX_LINE_LENGTH) {
+                currentLine.write(next);
             }
         }
     }
 
     void endLine() {
-        String text = line.toString(UTF_8);
-        line.reset();
+        String text = currentLine.toString(UTF_8);
+        currentLine.reset();
         if (!text.isBlank()) {
-            lines.accept(text);
+            lineConsumer.accept(text);
         }
     }
 }

@@ -59,7 +59,7 @@ final class PodAdmission {
             return withResources(rejected, new ResourceRequirements());
         }
         if (!quota && !limitRange && user != null && attemptedChanges.add(Change.NON_ROOT)) {
-            return HelperPodSpecs.restricted(rejected, user);
+            return HelperPodSpecs.withRestrictedSecurityContext(rejected, user);
         }
         if (!quota && !limitRange && attemptedChanges.add(Change.ASSIGNED_USER)) {
             Pod assigned = HelperPodSpecs.withAssignedUser(rejected);

@@ -30,21 +30,22 @@ public final class PodPlacement {
 
     /** Adds the tolerations of a workload, except those for unhealthy and cordoned nodes. */
     public static void copyTolerations(PodSpec pod, PodSpec workload) {
-        tolerate(
+        addTolerations(
                 pod,
                 workload.getTolerations().stream()
                         .filter(each -> each.getKey() == null || !each.getKey().startsWith("node.kubernetes.io/"))
                         .toList());
     }
 
-    static void tolerate(PodSpec pod, List<Toleration> more) {
-        pod.setTolerations(Stream.concat(pod.getTolerations().stream(), more.stream())
+    static void addTolerations(PodSpec pod, List<Toleration> additional) {
+        pod.setTolerations(Stream.concat(pod.getTolerations().stream(), additional.stream())
                 .distinct()
                 .toList());
     }
 
     static void tolerateAll(PodSpec pod) {
-        tolerate(pod, List.of(new TolerationBuilder().withOperator("Exists").build()));
+        addTolerations(
+                pod, List.of(new TolerationBuilder().withOperator("Exists").build()));
     }
 
     static boolean toleratesAll(PodSpec pod) {
@@ -58,12 +59,12 @@ public final class PodPlacement {
         pod.setNodeSelector(all);
     }
 
-    public static void addNodeAffinity(PodSpec pod, @Nullable NodeAffinity more) {
-        if (more != null) {
+    public static void addNodeAffinity(PodSpec pod, @Nullable NodeAffinity additional) {
+        if (additional != null) {
             ensureNodeAffinity(pod)
                     .getPreferredDuringSchedulingIgnoredDuringExecution()
-                    .addAll(more.getPreferredDuringSchedulingIgnoredDuringExecution());
-            Optional.ofNullable(more.getRequiredDuringSchedulingIgnoredDuringExecution())
+                    .addAll(additional.getPreferredDuringSchedulingIgnoredDuringExecution());
+            Optional.ofNullable(additional.getRequiredDuringSchedulingIgnoredDuringExecution())
                     .ifPresent(nodes -> addRequiredTerms(pod, nodes.getNodeSelectorTerms()));
         }
     }
@@ -85,7 +86,7 @@ public final class PodPlacement {
                 .add(new PreferredSchedulingTerm(term, MAX_WEIGHT));
     }
 
-    public static NodeSelectorTerm term(String label, String operator, Collection<String> values) {
+    public static NodeSelectorTerm nodeSelectorTerm(String label, String operator, Collection<String> values) {
         return new NodeSelectorTerm(
                 List.of(new NodeSelectorRequirement(label, operator, List.copyOf(values))), List.of());
     }

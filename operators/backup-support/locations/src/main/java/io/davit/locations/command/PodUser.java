@@ -21,8 +21,8 @@ public record PodUser(
     public static final PodUser NOBODY = new PodUser(65_534, 65_534, null, null);
 
     /** Returns the user of the first container that mounts the PVC and is known not to run as root. */
-    public static Optional<PodUser> of(Pod pod, String claim) {
-        List<String> volumes = ExecPods.volumesOf(pod, claim);
+    public static Optional<PodUser> of(Pod pod, String pvcName) {
+        List<String> volumes = ExecPods.volumeNamesForPvc(pod, pvcName);
         return pod.getSpec().getContainers().stream()
                 .filter(container ->
                         container.getVolumeMounts().stream().anyMatch(mount -> volumes.contains(mount.getName())))
@@ -32,7 +32,8 @@ public record PodUser(
 
     private static Optional<PodUser> of(Pod pod, Container container) {
         Optional<SecurityContext> containerContext = Optional.ofNullable(container.getSecurityContext());
-        Optional<PodSecurityContext> shared = Optional.ofNullable(pod.getSpec().getSecurityContext());
+        Optional<PodSecurityContext> podSecurityContext =
+                Optional.ofNullable(pod.getSpec().getSecurityContext());
         // The status also reports a user that is set only by the image.
         Optional<LinuxContainerUser> reported = Optional.ofNullable(pod.getStatus()).stream()
                 .flatMap(status -> status.getContainerStatuses().stream())
@@ -42,18 +43,20 @@ public record PodUser(
                 .map(ContainerUser::getLinux);
         long gid = containerContext
                 .map(SecurityContext::getRunAsGroup)
-                .or(() -> shared.map(PodSecurityContext::getRunAsGroup))
+                .or(() -> podSecurityContext.map(PodSecurityContext::getRunAsGroup))
                 .or(() -> reported.map(LinuxContainerUser::getGid))
                 .orElse(0L);
         return containerContext
                 .map(SecurityContext::getRunAsUser)
-                .or(() -> shared.map(PodSecurityContext::getRunAsUser))
+                .or(() -> podSecurityContext.map(PodSecurityContext::getRunAsUser))
                 .or(() -> reported.map(LinuxContainerUser::getUid))
                 .filter(uid -> uid != 0)
                 .map(uid -> new PodUser(
                         uid,
                         gid,
-                        shared.map(PodSecurityContext::getFsGroup).orElse(null),
-                        shared.map(PodSecurityContext::getSupplementalGroups).orElse(null)));
+                        podSecurityContext.map(PodSecurityContext::getFsGroup).orElse(null),
+                        podSecurityContext
+                                .map(PodSecurityContext::getSupplementalGroups)
+                                .orElse(null)));
     }
 }

@@ -19,11 +19,12 @@ import java.util.stream.Stream;
 /** Runs the restic program in a data mover. Secrets reach it on standard input, because audit logs record command lines. */
 public final class Restic {
 
-    static final String OUT_OF_MEMORY =
+    static final String OUT_OF_MEMORY_MESSAGE =
             "restic ran out of memory: raise dataMover.resources.limits.memory in the chart to at least 128Mi,"
                     + " plus 256Mi per million files and per TiB, plus 256Mi per 100,000 entries in the largest directory";
 
-    private static final Pattern VERSION = Pattern.compile("restic (0\\.(1[89]|[2-9][0-9])|[1-9][0-9]*)\\..*");
+    private static final Pattern SUPPORTED_VERSION_PATTERN =
+            Pattern.compile("restic (0\\.(1[89]|[2-9][0-9])|[1-9][0-9]*)\\..*");
     private static final int CONNECT_TIMEOUT_SECONDS = 20;
 
     /** The data mover's shell. */
@@ -49,39 +50,46 @@ public final class Restic {
     }
 
     private final Shell shell;
-    private final String parent;
-    private final String scratch;
-    private final Map<String, Quantity> limits;
+    private final String parentDirectory;
+    private final String scratchDirectory;
+    private final Map<String, Quantity> resourceLimits;
     private final boolean runsAsRoot;
 
     /**
-     * @param parent the directory in which the volume is mounted as {@code data}, with a trailing slash
-     * @param scratch a writable directory outside the volume
-     * @param limits those of the container
+     * @param parentDirectory the directory in which the volume is mounted as {@code data}, with a trailing slash
+     * @param scratchDirectory a writable directory outside the volume
+     * @param resourceLimits those of the container
      * @param runsAsRoot whether the container runs as root
      */
-    Restic(Shell shell, String parent, String scratch, Map<String, Quantity> limits, boolean runsAsRoot) {
+    Restic(
+            Shell shell,
+            String parentDirectory,
+            String scratchDirectory,
+            Map<String, Quantity> resourceLimits,
+            boolean runsAsRoot) {
         this.shell = shell;
-        this.parent = parent;
-        this.scratch = scratch;
-        this.limits = limits;
+        this.parentDirectory = parentDirectory;
+        this.scratchDirectory = scratchDirectory;
+        this.resourceLimits = resourceLimits;
         this.runsAsRoot = runsAsRoot;
     }
 
     /** Returns whether the image has restic 0.18 or later. */
     boolean isInstalled() throws IOException {
-        return VERSION.matcher(lastLine("restic version 2> /dev/null; true")).matches();
+        return SUPPORTED_VERSION_PATTERN
+                .matcher(runForLastLine("restic version 2> /dev/null; true"))
+                .matches();
     }
 
     /** Configures restic for the session, and checks that it reaches the operator. */
     void connect(ResticSession session) throws IOException, UnusableException {
         shell.write(
-                scratch + "/environment",
+                scratchDirectory + "/environment",
                 environment(session).entrySet().stream()
                         .map(each ->
                                 "export " + each.getKey() + "=" + AcknowledgedCommand.quote(each.getValue()) + "\n")
                         .collect(Collectors.joining()));
-        lastLine(withEnvironment(
+        runForLastLine(withEnvironment(
                 "echo \"$CA_BUNDLE\" > \"$RESTIC_CACERT\"; timeout -s KILL %d restic cat config --no-lock > /dev/null 2>&1; true"
                         .formatted(CONNECT_TIMEOUT_SECONDS)));
         if (!session.wasContacted()) {
@@ -94,9 +102,9 @@ public final class Restic {
     private Map<String, String> environment(ResticSession session) {
         Map<String, String> variables = new HashMap<>(session.environment());
         variables.put("CA_BUNDLE", session.caBundle());
-        variables.put("RESTIC_CACERT", scratch + "/ca.crt");
-        variables.put("RESTIC_CACHE_DIR", scratch + "/cache");
-        variables.put("TMPDIR", scratch);
+        variables.put("RESTIC_CACERT", scratchDirectory + "/ca.crt");
+        variables.put("RESTIC_CACHE_DIR", scratchDirectory + "/cache");
+        variables.put("TMPDIR", scratchDirectory);
         variables.put("NO_PROXY", "*");
         variables.put("RESTIC_PROGRESS_FPS", "0.5");
         // A clone has another device number, which would change every tree.
@@ -104,13 +112,16 @@ public final class Restic {
         // restic has buffers for each CPU that it may use.
         variables.put(
                 "GOMAXPROCS",
-                Long.toString(limit("cpu").map(cpus -> (long) Math.ceil(cpus)).orElse(2L)));
-        limit("memory").ifPresent(bytes -> variables.put("GOMEMLIMIT", Long.toString((long) (bytes * 0.75))));
+                Long.toString(findResourceLimit("cpu")
+                        .map(cpus -> (long) Math.ceil(cpus))
+                        .orElse(2L)));
+        findResourceLimit("memory")
+                .ifPresent(bytes -> variables.put("GOMEMLIMIT", Long.toString((long) (bytes * 0.75))));
         return variables;
     }
 
-    private Optional<Double> limit(String resource) {
-        return Optional.ofNullable(limits.get(resource))
+    private Optional<Double> findResourceLimit(String resource) {
+        return Optional.ofNullable(resourceLimits.get(resource))
                 .map(limit -> limit.getNumericalAmount().doubleValue())
                 .filter(amount -> amount > 0);
     }
@@ -121,16 +132,20 @@ public final class Restic {
      */
     public Result backup(ResticSession session, ExcludedPaths excluded, boolean clone, LongConsumer progress)
             throws IOException, UnusableException {
-        List<String> arguments = new ArrayList<>(List.of("backup", TreeWalker.ROOT, "--no-scan", "--host=davit"));
+        List<String> arguments =
+                new ArrayList<>(List.of("backup", TreeWalker.ROOT_DIRECTORY_NAME, "--no-scan", "--host=davit"));
         session.snapshotId().ifPresent(previous -> arguments.add("--parent=" + previous));
-        arguments.addAll(excluded.excludeOptions(parent + TreeWalker.ROOT));
+        arguments.addAll(excluded.excludeOptions(parentDirectory + TreeWalker.ROOT_DIRECTORY_NAME));
         if (!runsAsRoot) {
-            arguments.add("--exclude=" + parent + TreeWalker.ROOT + "/lost+found");
+            arguments.add("--exclude=" + parentDirectory + TreeWalker.ROOT_DIRECTORY_NAME + "/lost+found");
         }
         if (clone) {
             arguments.add("--ignore-inode");
         }
-        return run(session, arguments, new ResticMessages(parent + TreeWalker.ROOT, true, progress));
+        return run(
+                session,
+                arguments,
+                new ResticOutputParser(parentDirectory + TreeWalker.ROOT_DIRECTORY_NAME, true, progress));
     }
 
     /** Restores the files and flushes them to disk. What an interrupted attempt has written is not downloaded again. */
@@ -141,12 +156,12 @@ public final class Restic {
                 List.of(
                         "restore",
                         session.snapshotId().orElseThrow(),
-                        "--target=" + parent,
+                        "--target=" + parentDirectory,
                         "--no-lock",
                         "--sparse",
                         "--exclude-xattr=security.selinux"),
-                new ResticMessages(parent + TreeWalker.ROOT, false, progress));
-        lastLine("sync -f " + AcknowledgedCommand.quote(parent + TreeWalker.ROOT));
+                new ResticOutputParser(parentDirectory + TreeWalker.ROOT_DIRECTORY_NAME, false, progress));
+        runForLastLine("sync -f " + AcknowledgedCommand.quote(parentDirectory + TreeWalker.ROOT_DIRECTORY_NAME));
         return runsAsRoot
                 ? result
                 : new Result(
@@ -157,9 +172,9 @@ public final class Restic {
 
     /** Without root, restic silently omits the metadata that it may not set. */
     private List<String> metadataWarnings(VolumeReader volume) throws IOException {
-        List<String> ids = List.of(lastLine("echo $(id -u) $(id -G)").split(" ", -1));
-        FileProblems problems = FileProblems.warnings();
-        volume.list(
+        List<String> ids = List.of(runForLastLine("echo $(id -u) $(id -G)").split(" ", -1));
+        FileProblems problems = FileProblems.forWarnings();
+        volume.forEachFile(
                 List.of(),
                 file -> {
                     if (file.path().isEmpty() || file.path().equals("lost+found")) {
@@ -167,23 +182,23 @@ public final class Restic {
                     }
                     if (!ids.getFirst().equals(Long.toString(file.uid()))
                             || ids.lastIndexOf(Long.toString(file.gid())) < 1) {
-                        problems.add(FileProblems.OWNER_CHANGED, "./" + file.path());
+                        problems.add(FileProblems.OWNER_CHANGED_PROBLEM, "./" + file.path());
                     }
                     if (file.attributeNames().contains("security.capability")) {
-                        problems.add(FileProblems.ATTRIBUTES_LOST, "./" + file.path());
+                        problems.add(FileProblems.ATTRIBUTES_LOST_PROBLEM, "./" + file.path());
                     }
                 },
                 (_, _) -> {});
         return problems.messages();
     }
 
-    private Result run(ResticSession session, List<String> arguments, ResticMessages messages)
+    private Result run(ResticSession session, List<String> arguments, ResticOutputParser messages)
             throws IOException, UnusableException {
         String script = "restic --json -o rest.connections=%d %s 2>&1; printf '\\n%s%%d\\n' $?"
                 .formatted(
                         ResticSession.MAX_CONNECTIONS,
                         arguments.stream().map(AcknowledgedCommand::quote).collect(Collectors.joining(" ")),
-                        ResticMessages.EXIT_CODE_PREFIX);
+                        ResticOutputParser.EXIT_CODE_PREFIX);
         shell.run(withEnvironment(script), messages.andThen(_ -> session.throwIfFailed()));
         return messages.result();
     }
@@ -191,10 +206,12 @@ public final class Restic {
     private String withEnvironment(String script) {
         return "cd %s && . %s || exit 1; %s"
                 .formatted(
-                        AcknowledgedCommand.quote(parent), AcknowledgedCommand.quote(scratch + "/environment"), script);
+                        AcknowledgedCommand.quote(parentDirectory),
+                        AcknowledgedCommand.quote(scratchDirectory + "/environment"),
+                        script);
     }
 
-    private String lastLine(String script) throws IOException {
+    private String runForLastLine(String script) throws IOException {
         StringBuilder last = new StringBuilder();
         shell.run(script, line -> last.replace(0, last.length(), line));
         return last.toString();

@@ -19,11 +19,11 @@ public final class ResticTransfer {
         Restic.Result run(Restic restic, ResticSession session) throws IOException, Restic.UnusableException;
     }
 
-    private final @Nullable ResticServer server;
+    private final @Nullable ResticServer resticServer;
     private @Nullable String fallbackReason;
 
     public ResticTransfer(DataMover mover) {
-        this.server = mover.server();
+        this.resticServer = mover.resticServer();
     }
 
     /**
@@ -34,39 +34,39 @@ public final class ResticTransfer {
      */
     public Optional<Restic.Result> attempt(Restic restic, Supplier<Optional<RepositoryView>> view, Operation operation)
             throws IOException {
-        if (server == null || fallbackReason != null || !restic.isInstalled()) {
+        if (resticServer == null || fallbackReason != null || !restic.isInstalled()) {
             return Optional.empty();
         }
         Optional<RepositoryView> served = view.get();
         if (served.isEmpty()) {
             return Optional.empty();
         }
-        try (ResticSession session = open(server, served.get())) {
+        try (ResticSession session = open(resticServer, served.get())) {
             restic.connect(session);
             return Optional.of(operation.run(restic, session));
         } catch (Restic.UnusableException | FormatException e) {
             fallbackReason = e.getMessage();
             return Optional.empty();
         } catch (BackupException e) {
-            if (!e.reason().equals(HelperPod.OOM_KILLED)) {
+            if (!e.reason().equals(HelperPod.OOM_KILLED_REASON)) {
                 throw e;
             }
             // With cgroup v2, the kernel kills the whole container.
-            fallbackReason = Restic.OUT_OF_MEMORY;
+            fallbackReason = Restic.OUT_OF_MEMORY_MESSAGE;
             throw new ConnectionLostException(fallbackReason, e);
         }
     }
 
     private static ResticSession open(ResticServer server, RepositoryView view) throws Restic.UnusableException {
         try {
-            return server.open(view);
+            return server.openSession(view);
         } catch (IOException e) {
             throw new Restic.UnusableException(e.getMessage() + ": set dataMover.port in the chart");
         }
     }
 
     /** Returns why restic was given up, and the remedy. */
-    public Optional<String> warning() {
+    public Optional<String> fallbackWarning() {
         return Optional.ofNullable(fallbackReason)
                 .map(cause -> "all files were sent through the API server, because " + cause);
     }

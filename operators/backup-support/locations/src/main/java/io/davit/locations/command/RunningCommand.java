@@ -32,15 +32,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunningCommand implements AutoCloseable {
 
-    private static final String PROTOCOL = "v5.channel.k8s.io";
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int CHUNK_SIZE = 1 << 15;
+    private static final String WEBSOCKET_SUBPROTOCOL = "v5.channel.k8s.io";
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final int CHUNK_SIZE_BYTES = 1 << 15;
     private static final int MAX_QUEUED_BYTES = 1 << 20;
     private static final int START_TIMEOUT_SECONDS = 60;
     private static final int KEEP_ALIVE_SECONDS = 5;
 
     /** The API server reports a failure of its own connection to the kubelet as the command's status. */
-    private static final List<String> NODE_UNREACHABLE = List.of(
+    private static final List<String> NODE_UNREACHABLE_MESSAGES = List.of(
             "error dialing backend",
             "error sending request",
             "unable to upgrade connection",
@@ -66,7 +66,7 @@ public final class RunningCommand implements AutoCloseable {
     private final List<String> command;
     private final CompletableFuture<@Nullable IOException> outcome = new CompletableFuture<>();
     private final Diagnostics diagnostics;
-    private final StandardError errors;
+    private final StderrCollector standardError;
     private final CompletableFuture<WebSocket> socket = new CompletableFuture<>();
     private final CommandOutputStream output = new CommandOutputStream(() -> socket.thenAccept(WebSocket::request));
 
@@ -76,7 +76,7 @@ public final class RunningCommand implements AutoCloseable {
 
     private RunningCommand(List<String> command, PodContainer container, Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
-        this.errors = new StandardError(diagnostics);
+        this.standardError = new StderrCollector(diagnostics);
         this.name = command.getFirst() + " in " + container;
         this.command = command;
     }
@@ -117,12 +117,12 @@ public final class RunningCommand implements AutoCloseable {
                         .formatted(container.namespace(), container.pod()))
                 .append(input ? "&stdin=true" : "")
                 .append("&container=")
-                .append(encode(container.container()));
-        invocation.forEach(word -> uri.append("&command=").append(encode(word)));
+                .append(urlEncode(container.container()));
+        invocation.forEach(word -> uri.append("&command=").append(urlEncode(word)));
         RunningCommand running = new RunningCommand(command, container, diagnostics);
         CompletableFuture<WebSocket> opening = client.getHttpClient()
                 .newWebSocketBuilder()
-                .subprotocol(PROTOCOL)
+                .subprotocol(WEBSOCKET_SUBPROTOCOL)
                 .uri(URI.create(uri.toString()))
                 .connectTimeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .buildAsync(running.new MessageListener());
@@ -138,7 +138,7 @@ public final class RunningCommand implements AutoCloseable {
             // A connection that opens later is closed immediately.
             opening.cancel(true);
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            String message = running.name + " could not be started: " + reason(cause);
+            String message = running.name + " could not be started: " + describeStartFailure(cause);
             boolean invalid = cause instanceof WebSocketHandshakeException rejection
                     && rejection.getResponse().code() == 400;
             throw invalid ? new IOException(message, cause) : new ConnectionLostException(message, cause);
@@ -162,7 +162,7 @@ public final class RunningCommand implements AutoCloseable {
                 });
     }
 
-    private static String reason(Throwable cause) {
+    private static String describeStartFailure(Throwable cause) {
         return switch (cause) {
             case WebSocketHandshakeException rejection ->
                 "the API server responded with HTTP status "
@@ -172,7 +172,7 @@ public final class RunningCommand implements AutoCloseable {
         };
     }
 
-    private static String encode(String text) {
+    private static String urlEncode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
@@ -187,7 +187,7 @@ public final class RunningCommand implements AutoCloseable {
     /** Sends the data to standard input, and waits for the command to exit with 0. Standard output is discarded. */
     public void sendInput(InputStream data) throws IOException {
         output.discard();
-        try (OutputStream input = new Input()) {
+        try (OutputStream input = new StdinStream()) {
             data.transferTo(input);
         }
         awaitSuccess();
@@ -195,7 +195,7 @@ public final class RunningCommand implements AutoCloseable {
 
     /** Sends the data to standard input, and leaves it open. */
     void send(byte[] data) throws IOException {
-        new Input().write(data);
+        new StdinStream().write(data);
     }
 
     /** Returns the exit code that the API server reported, after the output has ended. */
@@ -237,7 +237,7 @@ public final class RunningCommand implements AutoCloseable {
         }
 
         @Override
-        public void onMessage(WebSocket from, ByteBuffer bytes) {
+        public void onMessage(WebSocket webSocket, ByteBuffer bytes) {
             idle = false;
             int stream = bytes.hasRemaining() ? bytes.get() & 0xff : -1;
             if (stream == 1 && bytes.hasRemaining()) {
@@ -246,20 +246,20 @@ public final class RunningCommand implements AutoCloseable {
                 return;
             }
             if (stream == 2) {
-                errors.add(bytes);
+                standardError.add(bytes);
             } else if (stream == 3 && bytes.hasRemaining()) {
                 complete(toException(StandardCharsets.UTF_8.decode(bytes).toString()));
             }
-            from.request();
+            webSocket.request();
         }
 
         @Override
-        public void onClose(WebSocket from, int code, String reason) {
+        public void onClose(WebSocket webSocket, int code, String reason) {
             complete(new ConnectionLostException(name + ": the connection closed before the command finished", null));
         }
 
         @Override
-        public void onError(WebSocket from, Throwable error) {
+        public void onError(WebSocket webSocket, Throwable error) {
             complete(new ConnectionLostException(
                     name + ": the connection failed before the command finished: " + error.getMessage(), error));
         }
@@ -270,20 +270,22 @@ public final class RunningCommand implements AutoCloseable {
      */
     private @Nullable IOException toException(String status) {
         try {
-            JsonNode read = JSON.readTree(status);
-            String stderr = errors.finish();
-            int code = read.path("reason").asText().equals("NonZeroExitCode")
-                    ? read.at("/details/causes/0/message").asInt()
+            JsonNode statusNode = MAPPER.readTree(status);
+            String stderr = standardError.finish();
+            int code = statusNode.path("reason").asText().equals("NonZeroExitCode")
+                    ? statusNode.at("/details/causes/0/message").asInt()
                     : 0;
             exitCode = code;
-            if (read.path("status").asText().equals("Success") || (code > 0 && diagnostics.acceptsExitCode(code))) {
+            if (statusNode.path("status").asText().equals("Success")
+                    || (code > 0 && diagnostics.acceptsExitCode(code))) {
                 hasStatus = true;
                 return null;
             }
             String message =
-                    name + " failed: " + describeOutcome(read, command) + (stderr.isEmpty() ? "" : ": " + stderr);
+                    name + " failed: " + describeOutcome(statusNode, command) + (stderr.isEmpty() ? "" : ": " + stderr);
             boolean lost = code == 0
-                    && NODE_UNREACHABLE.stream().anyMatch(read.path("message").asText()::contains);
+                    && NODE_UNREACHABLE_MESSAGES.stream()
+                            .anyMatch(statusNode.path("message").asText()::contains);
             hasStatus = !lost;
             return lost ? new ConnectionLostException(message, null) : new IOException(message);
         } catch (IOException e) {
@@ -306,7 +308,7 @@ public final class RunningCommand implements AutoCloseable {
                 : message;
     }
 
-    private final class Input extends OutputStream {
+    private final class StdinStream extends OutputStream {
 
         private boolean closed;
 
@@ -317,8 +319,8 @@ public final class RunningCommand implements AutoCloseable {
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-            for (int at = offset; at < offset + length; at += CHUNK_SIZE) {
-                int size = Math.min(CHUNK_SIZE, offset + length - at);
+            for (int at = offset; at < offset + length; at += CHUNK_SIZE_BYTES) {
+                int size = Math.min(CHUNK_SIZE_BYTES, offset + length - at);
                 send(ByteBuffer.allocate(size + 1).put((byte) 0).put(bytes, at, size));
             }
         }

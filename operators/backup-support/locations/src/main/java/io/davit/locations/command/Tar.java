@@ -16,7 +16,7 @@ public enum Tar {
             List.of("--numeric-owner", "--xattrs", "--xattrs-include=*", "--xattrs-exclude=security.selinux");
 
     /** @param version the output of {@code tar --version} */
-    static Tar of(String version) {
+    static Tar fromVersionOutput(String version) {
         if (version.contains("GNU tar")) {
             return GNU;
         }
@@ -29,7 +29,7 @@ public enum Tar {
 
     List<String> createCommand(String directory, ExcludedPaths excluded) {
         // Access and change times cannot be restored, and would defeat deduplication.
-        return command(
+        return buildCommand(
                 directory,
                 List.of(
                         "--format=posix",
@@ -44,13 +44,13 @@ public enum Tar {
     List<String> extractCommand(String directory) {
         // The default record size of 10 KiB takes twice the CPU time. Only with a multiple of it does tar read all of
         // an archive's padding before it exits.
-        return command(
+        return buildCommand(
                 directory,
                 List.of("--same-owner", "--same-permissions", "--warning=no-timestamp", "--record-size=61440"),
                 List.of("-xf", "-"));
     }
 
-    private List<String> command(String directory, List<String> gnuOptions, List<String> operation) {
+    private List<String> buildCommand(String directory, List<String> gnuOptions, List<String> operation) {
         List<String> command = new ArrayList<>(List.of("tar", "-C", directory));
         if (this == GNU) {
             command.addAll(METADATA_OPTIONS);

@@ -25,7 +25,7 @@ final class TrailerInputStream extends InputStream {
     /** The buffer has data up to {@code released}, and then bytes that may be the start of the trailer. */
     private int position;
 
-    private int released;
+    private int releasedLimit;
     private int limit;
     private boolean trailerFound;
 
@@ -47,23 +47,23 @@ final class TrailerInputStream extends InputStream {
     }
 
     @Override
-    public int read(byte[] into, int offset, int length) throws IOException {
-        while (position == released && length > 0) {
+    public int read(byte[] destination, int offset, int length) throws IOException {
+        while (position == releasedLimit && length > 0) {
             if (!fill()) {
                 listener.onEnd();
                 return -1;
             }
         }
-        int count = Math.min(length, released - position);
-        System.arraycopy(buffer, position, into, offset, count);
+        int count = Math.min(length, releasedLimit - position);
+        System.arraycopy(buffer, position, destination, offset, count);
         position += count;
         return count;
     }
 
     private boolean fill() throws IOException {
-        remove(0, released);
+        remove(0, releasedLimit);
         position = 0;
-        released = 0;
+        releasedLimit = 0;
         int count = in.read(buffer, limit, buffer.length - limit);
         if (count < 0) {
             return false;
@@ -76,7 +76,7 @@ final class TrailerInputStream extends InputStream {
             remove(start, trailerLength);
             listener.onTrailer(value);
         }
-        released = trailerFound ? limit : Math.max(0, limit - trailerLength + 1);
+        releasedLimit = trailerFound ? limit : Math.max(0, limit - trailerLength + 1);
         return true;
     }
 

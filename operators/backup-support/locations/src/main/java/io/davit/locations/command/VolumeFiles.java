@@ -39,24 +39,25 @@ public final class VolumeFiles implements AutoCloseable {
     }
 
     private final KubernetesClient client;
-    private final HelperPod pod;
+    private final HelperPod helperPod;
 
-    public VolumeFiles(KubernetesClient client, HelperPod pod) {
+    public VolumeFiles(KubernetesClient client, HelperPod helperPod) {
         this.client = client;
-        this.pod = pod;
+        this.helperPod = helperPod;
     }
 
-    public boolean isRoot() {
-        return pod.nonRootUser().isEmpty();
+    public boolean runsAsRoot() {
+        return helperPod.nonRootUid().isEmpty();
     }
 
     public Tar detectTar() throws IOException {
-        return Tar.of(run("tar --version < /dev/null 2>&1; true"));
+        return Tar.fromVersionOutput(runScript("tar --version < /dev/null 2>&1; true"));
     }
 
     /** Returns the first owner other than root among the files near the top of the volume. */
     public Optional<PodUser> findNonRootOwner() throws IOException {
-        String found = run("find . -maxdepth 3 ! -user 0 -exec stat -c %u:%g {} + 2> /dev/null | head -n 1; true");
+        String found =
+                runScript("find . -maxdepth 3 ! -user 0 -exec stat -c %u:%g {} + 2> /dev/null | head -n 1; true");
         if (!found.matches("[0-9]{1,10}:[0-9]{1,10}")) {
             return Optional.empty();
         }
@@ -67,13 +68,13 @@ public final class VolumeFiles implements AutoCloseable {
     }
 
     /** Starts to watch the volume's databases for writes. */
-    public LiveDatabases watchDatabases(ExcludedPaths excluded) throws IOException {
-        return new LiveDatabases(this::run, "/dev/shm/davit-copy-started", excluded);
+    public LiveDatabaseDetector watchDatabases(ExcludedPaths excluded) throws IOException {
+        return new LiveDatabaseDetector(this::runScript, "/dev/shm/davit-copy-started", excluded);
     }
 
     /** Returns the approximate size of the files; empty if the image has no {@code du}, or it takes too long. */
     public OptionalLong estimateSize() throws IOException {
-        String size = run("timeout 10 du -sk . 2> /dev/null; true").split("\\s", -1)[0];
+        String size = runScript("timeout 10 du -sk . 2> /dev/null; true").split("\\s", -1)[0];
         return size.matches("[0-9]{1,15}") ? OptionalLong.of(Long.parseLong(size) * 1024) : OptionalLong.empty();
     }
 
@@ -83,7 +84,7 @@ public final class VolumeFiles implements AutoCloseable {
             throws IOException {
         try {
             return transfer.attempt(
-                    new Restic(new PodShell(), "/", HelperPodSpecs.SCRATCH_PATH, pod.limits(), isRoot()),
+                    new Restic(new PodShell(), "/", HelperPodSpecs.SCRATCH_PATH, helperPod.limits(), runsAsRoot()),
                     view,
                     operation);
         } catch (IOException e) {
@@ -98,12 +99,12 @@ public final class VolumeFiles implements AutoCloseable {
         if (tar != Tar.GNU && !excluded.patterns().isEmpty()) {
             throw new BackupException(
                     "UnsupportedImage",
-                    "excludedPaths requires restic or GNU tar, and " + pod.container()
+                    "excludedPaths requires restic or GNU tar, and " + helperPod.container()
                             + " can use neither: set image to one with GNU tar");
         }
-        TarMessages messages = new TarMessages(true);
+        TarMessageClassifier messages = new TarMessageClassifier(true);
         try (AcknowledgedCommand running = AcknowledgedCommand.start(
-                client, pod.container(), tar.createCommand(HelperPodSpecs.MOUNT_PATH, excluded), messages)) {
+                client, helperPod.container(), tar.createCommand(HelperPodSpecs.MOUNT_PATH, excluded), messages)) {
             consumer.accept(running.output());
         } catch (IOException | RuntimeException e) {
             throwIfAccessDenied(messages.isPermissionDenied(), e);
@@ -120,9 +121,9 @@ public final class VolumeFiles implements AutoCloseable {
 
     /** Extracts an archive, and returns warnings about metadata that could not be restored. */
     public List<String> extract(Tar tar, InputStream archive) throws IOException {
-        TarMessages messages = new TarMessages(false);
+        TarMessageClassifier messages = new TarMessageClassifier(false);
         try (RunningCommand running = RunningCommand.start(
-                client, pod.container(), tar.extractCommand(HelperPodSpecs.MOUNT_PATH), true, messages)) {
+                client, helperPod.container(), tar.extractCommand(HelperPodSpecs.MOUNT_PATH), true, messages)) {
             running.sendInput(archive);
         } catch (IOException e) {
             throwIfAccessDenied(messages.isPermissionDenied(), e);
@@ -130,7 +131,7 @@ public final class VolumeFiles implements AutoCloseable {
             throw e;
         }
         if (tar == Tar.GNU) {
-            run("sync -f .");
+            runScript("sync -f .");
         }
         return withLikelyCause(messages.warnings());
     }
@@ -138,17 +139,17 @@ public final class VolumeFiles implements AutoCloseable {
     /** Adds the likely cause to warnings about metadata that could not be restored. */
     public List<String> withLikelyCause(List<String> warnings) {
         return warnings.stream()
-                .map(warning -> isRoot() ? warning : warning + " (" + nonRootMessage() + ")")
+                .map(warning -> runsAsRoot() ? warning : warning + " (" + nonRootMessage() + ")")
                 .toList();
     }
 
     /** Deletes everything but {@code lost+found}. */
     public void deleteAll() throws IOException {
-        run(DELETE_SCRIPT);
+        runScript(DELETE_SCRIPT);
     }
 
     private void throwIfAccessDenied(boolean denied, Exception failure) {
-        if (!isRoot() && denied) {
+        if (!runsAsRoot() && denied) {
             throw new BackupException(
                     "FilesNotAccessible",
                     "%s; %s. Give that user access to the files, allow root with the baseline Pod Security Standard, or use a VolumeSnapshotClass"
@@ -165,7 +166,7 @@ public final class VolumeFiles implements AutoCloseable {
                 && !reported
                 && !Thread.currentThread().isInterrupted()
                 && !Disruptions.isDisruption(failure)
-                && pod.isLost()) {
+                && helperPod.isLost()) {
             throw new ConnectionLostException(
                     "the data mover was deleted, evicted or killed: " + failure.getMessage(), failure);
         }
@@ -173,12 +174,14 @@ public final class VolumeFiles implements AutoCloseable {
 
     private String nonRootMessage() {
         return "namespace %s does not admit root, so the data mover ran as user %d"
-                .formatted(pod.container().namespace(), pod.nonRootUser().orElseThrow());
+                .formatted(
+                        helperPod.container().namespace(),
+                        helperPod.nonRootUid().orElseThrow());
     }
 
-    private String run(String script) throws IOException {
+    private String runScript(String script) throws IOException {
         List<String> command = List.of("sh", "-c", "cd " + HelperPodSpecs.MOUNT_PATH + " || exit 1\n" + script);
-        try (RunningCommand running = RunningCommand.start(client, pod.container(), command, false)) {
+        try (RunningCommand running = RunningCommand.start(client, helperPod.container(), command, false)) {
             String output = new String(running.output().readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8);
             running.awaitSuccess();
             return output.strip();
@@ -190,7 +193,7 @@ public final class VolumeFiles implements AutoCloseable {
 
     @Override
     public void close() {
-        pod.close();
+        helperPod.close();
     }
 
     private final class PodShell implements Restic.Shell {
@@ -198,7 +201,7 @@ public final class VolumeFiles implements AutoCloseable {
         @Override
         public void run(String script, Consumer<String> lines) throws IOException {
             try (AcknowledgedCommand running =
-                    AcknowledgedCommand.start(client, pod.container(), List.of("sh", "-c", script))) {
+                    AcknowledgedCommand.start(client, helperPod.container(), List.of("sh", "-c", script))) {
                 LineSplitter splitter = new LineSplitter(lines);
                 byte[] buffer = new byte[1 << 13];
                 for (int count; (count = running.output().read(buffer)) >= 0; ) {
@@ -214,7 +217,7 @@ public final class VolumeFiles implements AutoCloseable {
         @Override
         public void write(String file, String content) throws IOException {
             try (RunningCommand running = AcknowledgedCommand.startWithInput(
-                    client, pod.container(), List.of("sh", "-c", "umask 077; cat > " + file))) {
+                    client, helperPod.container(), List.of("sh", "-c", "umask 077; cat > " + file))) {
                 running.sendInput(new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)));
             } catch (IOException e) {
                 throwIfPodLost(e);

@@ -33,7 +33,7 @@ public final class ClusterIdentity {
     public static final String LEASE_NAME = "davit-cluster-identity";
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterIdentity.class);
-    private static final String SEPARATOR = ".";
+    private static final String SUFFIX_SEPARATOR = ".";
 
     /** The revision bump that Davit applies, and that the etcd documentation recommends. */
     private static final long REVISION_BUMP = 1_000_000_000;
@@ -54,12 +54,12 @@ public final class ClusterIdentity {
 
     /** Returns whether the ID is that of a cluster that was restored from a snapshot. */
     public static boolean isRestored(String id) {
-        return id.contains(SEPARATOR);
+        return id.contains(SUFFIX_SEPARATOR);
     }
 
     /** Returns the UID of the {@code kube-system} namespace of the cluster with this ID. */
     public static String kubeSystemUid(String id) {
-        return isRestored(id) ? id.substring(0, id.indexOf(SEPARATOR)) : id;
+        return isRestored(id) ? id.substring(0, id.indexOf(SUFFIX_SEPARATOR)) : id;
     }
 
     /**
@@ -100,15 +100,15 @@ public final class ClusterIdentity {
                 && runs.stream()
                         .anyMatch(run -> run.cluster().equals(Optional.of(id)) && run.clusterRevision() > revision);
         if (gap >= REVISION_BUMP || rolledBack) {
-            String fresh = system.getUid()
-                    + SEPARATOR
+            String newId = system.getUid()
+                    + SUFFIX_SEPARATOR
                     + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
-            saveId(lease, fresh);
+            saveId(lease, newId);
             LOG.warn(
                     "This cluster may have been restored from a snapshot of cluster {}. Its ID is now {}, and retention ignores earlier backups until they are taken over",
                     id,
-                    fresh);
-            return new Origin(fresh, revision);
+                    newId);
+            return new Origin(newId, revision);
         }
         if (lease.isEmpty() || gap >= REVISION_BUMP / 10) {
             renewLease(lease, id);

@@ -15,10 +15,10 @@ public record DefaultLocation(@Nullable Path root, @Nullable Path keyFile) {
 
     /** Returns the directory for backups that specify no location. */
     public Path defaultDirectory() {
-        return directory().resolve("own");
+        return requireRoot().resolve("own");
     }
 
-    private Path directory() {
+    private Path requireRoot() {
         if (root == null) {
             throw new BackupException(
                     "NoLocation",
@@ -32,14 +32,14 @@ public record DefaultLocation(@Nullable Path root, @Nullable Path keyFile) {
      * Returns the directory of a location. Each namespace has its own, because any user might create a BackupLocation.
      */
     Path resolveDirectory(String namespace, String path) {
-        Path folder = directory().resolve("namespaces").resolve(namespace);
+        Path folder = requireRoot().resolve("namespaces").resolve(namespace);
         try {
             Path relative = Path.of(path);
-            boolean leadsOut = relative.isAbsolute();
+            boolean escapesRoot = relative.isAbsolute();
             for (Path part : relative) {
-                leadsOut |= part.toString().equals("..") || part.toString().equals(".");
+                escapesRoot |= part.toString().equals("..") || part.toString().equals(".");
             }
-            if (!leadsOut && !path.isBlank()) {
+            if (!escapesRoot && !path.isBlank()) {
                 return folder.resolve(relative);
             }
         } catch (InvalidPathException e) {

@@ -33,8 +33,8 @@ final class EncryptionKeys {
 
     private static final Logger LOG = LoggerFactory.getLogger(EncryptionKeys.class);
     private static final String UNIX_SCHEME = "unix://";
-    private static final String KEY = "key";
-    private static final String PASSWORD = "password";
+    private static final String KEY_SECRET_KEY = "key";
+    private static final String PASSWORD_SECRET_KEY = "password";
     private static final String SAVE_KEY_MESSAGE =
             "%s contains the backup encryption key: save it elsewhere, because the backups cannot be read without it";
 
@@ -53,15 +53,15 @@ final class EncryptionKeys {
             // A new key could not decrypt the contents of a read-only location.
             return LocationResolver.isReadOnly(location)
                     ? loadKey(getSecret(namespace, new LocalObjectReference(DEFAULT_SECRET_NAME)))
-                    : defaultKey(namespace, location);
+                    : loadOrCreateDefaultKey(namespace, location);
         }
         return encryption.kms() != null
-                ? KeyEncryptionKey.ofKms(socketPath(encryption.kms().endpoint()))
+                ? KeyEncryptionKey.ofKms(parseSocketPath(encryption.kms().endpoint()))
                 : loadKey(getSecret(namespace, encryption.secretRef()));
     }
 
     /** Returns the key that the location rotates away from; empty once its Secret has been deleted. */
-    Optional<KeyEncryptionKey> previousKey(BackupLocation location) {
+    Optional<KeyEncryptionKey> loadPreviousKey(BackupLocation location) {
         return Optional.ofNullable(location.getSpec().encryption())
                 .map(BackupLocation.Encryption::previousSecretRef)
                 .flatMap(reference ->
@@ -69,7 +69,7 @@ final class EncryptionKeys {
                 .map(EncryptionKeys::loadKey);
     }
 
-    private static Path socketPath(String endpoint) {
+    private static Path parseSocketPath(String endpoint) {
         if (!endpoint.startsWith(UNIX_SCHEME)) {
             throw new BackupException(
                     "InvalidEndpoint", "spec.encryption.kms.endpoint must be a socket such as unix:///run/kms.sock");
@@ -89,8 +89,8 @@ final class EncryptionKeys {
      * files often have one.
      */
     private static KeyEncryptionKey loadKey(Secret secret) {
-        Optional<byte[]> key = decodeValue(secret, KEY);
-        Optional<byte[]> password = decodeValue(secret, PASSWORD);
+        Optional<byte[]> key = decodeValue(secret, KEY_SECRET_KEY);
+        Optional<byte[]> password = decodeValue(secret, PASSWORD_SECRET_KEY);
         if (key.isEmpty() && password.isEmpty()) {
             throw new Waiting("MissingKey", "Secret %s has neither key nor password".formatted(name(secret)));
         }
@@ -110,7 +110,7 @@ final class EncryptionKeys {
     /**
      * @param eventTarget the object that gets an Event if a key is generated; null for none
      */
-    KeyEncryptionKey defaultKey(String namespace, @Nullable HasMetadata eventTarget) {
+    KeyEncryptionKey loadOrCreateDefaultKey(String namespace, @Nullable HasMetadata eventTarget) {
         Optional<Secret> secret = api.get(Secret.class, namespace, DEFAULT_SECRET_NAME);
         return loadKey(secret.orElseGet(() -> generateKeySecret(namespace, eventTarget)));
     }
@@ -122,7 +122,7 @@ final class EncryptionKeys {
                 .withName(DEFAULT_SECRET_NAME)
                 .endMetadata()
                 .withImmutable(true)
-                .addToData(KEY, Base64.getEncoder().encodeToString(KeyEncryptionKey.generateKeyBytes()))
+                .addToData(KEY_SECRET_KEY, Base64.getEncoder().encodeToString(KeyEncryptionKey.generateKeyBytes()))
                 .build();
         try {
             Secret created = api.create(secret);

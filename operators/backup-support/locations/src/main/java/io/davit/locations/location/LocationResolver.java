@@ -25,30 +25,30 @@ import org.jspecify.annotations.Nullable;
 public final class LocationResolver {
 
     private final ClusterClient api;
-    private final EncryptionKeys keys;
-    private final ClusterIdentity identity;
+    private final EncryptionKeys encryptionKeys;
+    private final ClusterIdentity clusterIdentity;
     private final DefaultLocation defaultLocation;
-    private final String namespace;
-    private final Function<Path, BlobStore> directories;
+    private final String operatorNamespace;
+    private final Function<Path, BlobStore> directoryStoreFactory;
     private final InstantSource clock;
 
     /**
-     * @param namespace the operator's namespace
-     * @param directories opens a directory as a blob store
+     * @param operatorNamespace the operator's namespace
+     * @param directoryStoreFactory opens a directory as a blob store
      */
     public LocationResolver(
             ClusterClient api,
             Events events,
             DefaultLocation defaultLocation,
-            String namespace,
-            Function<Path, BlobStore> directories,
+            String operatorNamespace,
+            Function<Path, BlobStore> directoryStoreFactory,
             InstantSource clock) {
         this.api = api;
-        this.keys = new EncryptionKeys(api, events);
-        this.identity = new ClusterIdentity(api, namespace);
+        this.encryptionKeys = new EncryptionKeys(api, events);
+        this.clusterIdentity = new ClusterIdentity(api, operatorNamespace);
         this.defaultLocation = defaultLocation;
-        this.namespace = namespace;
-        this.directories = directories;
+        this.operatorNamespace = operatorNamespace;
+        this.directoryStoreFactory = directoryStoreFactory;
         this.clock = clock;
     }
 
@@ -67,8 +67,9 @@ public final class LocationResolver {
             boolean writable = !repository.isReadOnly();
             boolean deletesDenied = writable && !repository.probeWriteAccess();
             if (writable) {
-                keys.previousKey(location)
-                        .ifPresent(previous -> repository.rotateKey(previous, keys.loadKey(location)));
+                encryptionKeys
+                        .loadPreviousKey(location)
+                        .ifPresent(previous -> repository.rotateKey(previous, encryptionKeys.loadKey(location)));
             }
             List<RepositoryException> problems = repository.findCorruption();
             if (!problems.isEmpty()) {
@@ -83,10 +84,11 @@ public final class LocationResolver {
     }
 
     /** Returns the named location. A missing one is a retryable failure, because it may not have been created yet. */
-    public BackupLocation find(String location, LocalObjectReference reference) {
-        return api.get(BackupLocation.class, location, reference.getName())
+    public BackupLocation requireLocation(String locationNamespace, LocalObjectReference reference) {
+        return api.get(BackupLocation.class, locationNamespace, reference.getName())
                 .orElseThrow(() -> new Waiting(
-                        "Missing", "BackupLocation %s/%s does not exist".formatted(location, reference.getName())));
+                        "Missing",
+                        "BackupLocation %s/%s does not exist".formatted(locationNamespace, reference.getName())));
     }
 
     /**
@@ -94,15 +96,18 @@ public final class LocationResolver {
      *
      * @param reference null for the operator's default location
      */
-    public Repository open(String path, @Nullable LocalObjectReference reference) {
+    public Repository open(String locationNamespace, @Nullable LocalObjectReference reference) {
         if (reference != null) {
-            BackupLocation location = find(path, reference);
+            BackupLocation location = requireLocation(locationNamespace, reference);
             return open(location, openBlobStore(location));
         }
         Path defaultDirectory = defaultLocation.defaultDirectory();
         Path keyFile = defaultLocation.keyFile();
-        KeyEncryptionKey key = keyFile == null ? keys.defaultKey(namespace, null) : EncryptionKeys.loadKey(keyFile);
-        return Repository.open(directories.apply(defaultDirectory), key, clock).forCluster(identity::identify);
+        KeyEncryptionKey key = keyFile == null
+                ? encryptionKeys.loadOrCreateDefaultKey(operatorNamespace, null)
+                : EncryptionKeys.loadKey(keyFile);
+        return Repository.open(directoryStoreFactory.apply(defaultDirectory), key, clock)
+                .forCluster(clusterIdentity::identify);
     }
 
     /**
@@ -110,7 +115,7 @@ public final class LocationResolver {
      * created yet.
      */
     public Secret getSecret(BackupLocation location, LocalObjectReference reference) {
-        return keys.getSecret(location.getMetadata().getNamespace(), reference);
+        return encryptionKeys.getSecret(location.getMetadata().getNamespace(), reference);
     }
 
     static boolean isReadOnly(BackupLocation location) {
@@ -119,29 +124,32 @@ public final class LocationResolver {
 
     private Repository open(BackupLocation location, BlobStore blobStore) {
         try {
-            return open(location, blobStore, keys.loadKey(location));
+            return open(location, blobStore, encryptionKeys.loadKey(location));
         } catch (RepositoryException e) {
             if (e.reason() != RepositoryException.Reason.WrongKey) {
                 throw e;
             }
-            return open(location, blobStore, keys.previousKey(location).orElseThrow(() -> e));
+            return open(
+                    location,
+                    blobStore,
+                    encryptionKeys.loadPreviousKey(location).orElseThrow(() -> e));
         }
     }
 
     private Repository open(BackupLocation location, BlobStore blobStore, KeyEncryptionKey key) {
         if (!isReadOnly(location)) {
-            return Repository.open(blobStore, key, clock).forCluster(identity::identify);
+            return Repository.open(blobStore, key, clock).forCluster(clusterIdentity::identify);
         }
         String message = "BackupLocation %s is read-only: use another location, or remove spec.readOnly"
                 .formatted(Resources.name(location));
         return Repository.openExisting(new ReadOnlyBlobStore(blobStore, message), key, clock)
-                .forCluster(identity::identify);
+                .forCluster(clusterIdentity::identify);
     }
 
     private BlobStore openBlobStore(BackupLocation location) {
         BackupLocation.Spec spec = location.getSpec();
         if (spec.directory() != null) {
-            return directories.apply(defaultLocation.resolveDirectory(
+            return directoryStoreFactory.apply(defaultLocation.resolveDirectory(
                     location.getMetadata().getNamespace(), spec.directory().path()));
         }
         return new ObjectStores(reference -> getSecret(location, reference), System.getenv())

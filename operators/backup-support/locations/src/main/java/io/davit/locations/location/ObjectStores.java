@@ -15,7 +15,7 @@ import io.davit.repository.blobstore.GcsCredentials;
 import io.davit.repository.blobstore.Prefixes;
 import io.davit.repository.blobstore.S3BlobStore;
 import io.davit.repository.blobstore.S3Bucket;
-import io.davit.repository.blobstore.S3Upload;
+import io.davit.repository.blobstore.S3UploadOptions;
 import io.davit.repository.error.RepositoryException;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -36,15 +36,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ObjectStores {
 
-    private final Function<LocalObjectReference, Secret> secrets;
+    private final Function<LocalObjectReference, Secret> secretReader;
     private final Map<String, String> environment;
 
     /**
-     * @param secrets reads a Secret in the location's namespace
+     * @param secretReader reads a Secret in the location's namespace
      * @param environment the operator's environment variables
      */
-    ObjectStores(Function<LocalObjectReference, Secret> secrets, Map<String, String> environment) {
-        this.secrets = secrets;
+    ObjectStores(Function<LocalObjectReference, Secret> secretReader, Map<String, String> environment) {
+        this.secretReader = secretReader;
         this.environment = environment;
     }
 
@@ -62,7 +62,7 @@ final class ObjectStores {
 
     private BlobStore openS3(BackupLocation.S3 settings) {
         Optional<S3Bucket.Credentials> credentials = Optional.ofNullable(settings.secretRef())
-                .map(secrets)
+                .map(secretReader)
                 .map(secret -> new S3Bucket.Credentials(
                         Resources.text(secret, "accessKeyId"),
                         Resources.text(secret, "secretAccessKey"),
@@ -75,10 +75,11 @@ final class ObjectStores {
                 Objects.requireNonNullElseGet(settings.region(), defaults::region),
                 credentials,
                 Optional.ofNullable(settings.caBundle())
-                        .or(() -> defaults.caBundle().map(ObjectStores::caBundle)),
+                        .or(() -> defaults.caBundle().map(ObjectStores::readCaBundle)),
                 Optional.empty(),
                 Optional.ofNullable(settings.forcePathStyle()));
-        S3Upload upload = new S3Upload(settings.storageClass(), settings.serverSideEncryption(), settings.kmsKeyId());
+        S3UploadOptions upload =
+                new S3UploadOptions(settings.storageClass(), settings.serverSideEncryption(), settings.kmsKeyId());
         // Earlier releases ignored the environment, so their locations in us-east-1 need not name a region.
         S3Bucket fallback = bucket.withRegion(S3Bucket.DEFAULT_REGION);
         boolean useFallback =
@@ -88,7 +89,7 @@ final class ObjectStores {
 
     private static boolean isDenied(S3Bucket bucket) {
         try (BlobStore store = new S3BlobStore(bucket)) {
-            store.list(Prefixes.KEYS);
+            store.list(Prefixes.KEYS_PREFIX);
             return false;
         } catch (RepositoryException e) {
             if (e.reason() != RepositoryException.Reason.Denied) {
@@ -98,7 +99,7 @@ final class ObjectStores {
         }
     }
 
-    private static String caBundle(Path file) {
+    private static String readCaBundle(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {
@@ -114,12 +115,12 @@ final class ObjectStores {
                 parseEndpoint("azure", settings.endpoint(), "https://example.blob.core.windows.net"),
                 settings.secretRef() == null
                         ? ambientAzureCredentials()
-                        : azureCredentials(secrets.apply(settings.secretRef())),
+                        : azureCredentials(secretReader.apply(settings.secretRef())),
                 Optional.ofNullable(settings.caBundle())));
     }
 
     private AzureCredentials ambientAzureCredentials() {
-        return AzureCredentials.of(environment)
+        return AzureCredentials.fromEnvironment(environment)
                 .orElseThrow(() -> new BackupException(
                         "Denied",
                         "no credentials found; set spec.azure.secretRef in the BackupLocation, or enable workload"
@@ -149,9 +150,9 @@ final class ObjectStores {
                 Objects.requireNonNullElse(settings.prefix(), ""),
                 parseEndpoint("gcs", settings.endpoint(), "https://storage.googleapis.com"),
                 settings.secretRef() == null
-                        ? GcsCredentials.of(environment)
+                        ? GcsCredentials.fromEnvironment(environment)
                         : new GcsCredentials.ServiceAccountKey(
-                                Resources.text(secrets.apply(settings.secretRef()), "serviceAccountKey")),
+                                Resources.text(secretReader.apply(settings.secretRef()), "serviceAccountKey")),
                 Optional.ofNullable(settings.caBundle())));
     }
 
@@ -161,12 +162,12 @@ final class ObjectStores {
                 : Optional.empty();
     }
 
-    private static Optional<URI> parseEndpoint(String store, @Nullable String text, String example) {
-        if (text == null) {
+    private static Optional<URI> parseEndpoint(String store, @Nullable String endpoint, String example) {
+        if (endpoint == null) {
             return Optional.empty();
         }
         try {
-            URI uri = new URI(text);
+            URI uri = new URI(endpoint);
             if (uri.getHost() != null
                     && uri.getUserInfo() == null
                     && uri.getQuery() == null

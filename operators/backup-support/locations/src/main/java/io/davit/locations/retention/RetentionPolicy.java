@@ -36,7 +36,7 @@ public record RetentionPolicy(
     private static final Duration UNVERIFIED_RETENTION = Duration.ofDays(7);
 
     /** The tolerated clock skew. Runs further in the future have a wrong timestamp, and count as the oldest. */
-    private static final Duration CLOCK_SKEW = Duration.ofDays(1);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
 
     public RetentionPolicy(@Nullable Integer newest, Backup.@Nullable Gfs periods, ZoneId zone) {
         this(newest, periods, zone, null);
@@ -48,7 +48,7 @@ public record RetentionPolicy(
 
     /** Returns the backups that may be deleted. */
     public List<Run> expiredRuns(List<Run> runs, Instant now) {
-        Instant latest = now.plus(CLOCK_SKEW);
+        Instant latest = now.plus(MAX_CLOCK_SKEW);
         List<Run> verified = runs.stream()
                 .filter(Run::isVerified)
                 .sorted(Comparator.comparing((Run run) -> run.started().isBefore(latest))
@@ -95,11 +95,11 @@ public record RetentionPolicy(
 
     /** Keeps the newest backup from each of the most recent periods that have one. */
     private void retainPerPeriod(List<Run> verified, int count, UnaryOperator<LocalDate> period, Set<RunId> retained) {
-        Set<LocalDate> seen = new HashSet<>();
+        Set<LocalDate> coveredPeriods = new HashSet<>();
         for (Run run : verified) {
             LocalDate start = period.apply(LocalDate.ofInstant(run.started(), zone));
-            if (!seen.contains(start) && seen.size() < count) {
-                seen.add(start);
+            if (!coveredPeriods.contains(start) && coveredPeriods.size() < count) {
+                coveredPeriods.add(start);
                 retained.add(run.id());
             }
         }

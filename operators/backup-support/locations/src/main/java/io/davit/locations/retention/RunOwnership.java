@@ -27,14 +27,14 @@ public record RunOwnership(String cluster, List<Run> ownedRuns, List<Run> foreig
             List<Run> runs, String cluster, @Nullable Takeover takeover, Predicate<Run> hasObject) {
         List<String> takenOver = takeover != null && takeover.by().equals(cluster) ? takeover.from() : List.of();
         Map<Boolean, List<Run>> parts = runs.stream()
-                .collect(Collectors.partitioningBy(run -> takenOver.contains(clusterOf(run))
+                .collect(Collectors.partitioningBy(run -> takenOver.contains(clusterIdOf(run))
                         || run.cluster()
                                 .map(cluster::equals)
                                 .orElseGet(() -> !ClusterIdentity.isRestored(cluster) && hasObject.test(run))));
         return new RunOwnership(cluster, parts.getOrDefault(true, List.of()), parts.getOrDefault(false, List.of()));
     }
 
-    private static String clusterOf(Run run) {
+    private static String clusterIdOf(Run run) {
         return run.cluster().orElse(UNKNOWN_CLUSTER);
     }
 
@@ -44,7 +44,7 @@ public record RunOwnership(String cluster, List<Run> ownedRuns, List<Run> foreig
                 cluster,
                 foreignRuns.size(),
                 foreignRuns.stream()
-                        .map(RunOwnership::clusterOf)
+                        .map(RunOwnership::clusterIdOf)
                         .distinct()
                         .sorted()
                         .toList());

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ScheduleDecision(Optional<Instant> start, Instant lastScheduleTime, long missedCount) {
 
-    private static final int MAX_MISSED = 10_000;
+    private static final int MAX_MISSED_COUNT = 10_000;
 
     /**
      * The settings of a schedule other than its cron expression.
@@ -38,29 +38,36 @@ public record ScheduleDecision(Optional<Instant> start, Instant lastScheduleTime
      * deadline allows. Times that passed while the schedule was suspended are neither run nor counted as missed. Times
      * in the future come from a wrong clock and are ignored.
      *
-     * @param before the latest scheduled time that the previous evaluation handled
+     * @param previousScheduleTime the latest scheduled time that the previous evaluation handled
      * @param runs the scheduled times of the existing runs
-     * @param busy whether a run is in progress
+     * @param runInProgress whether a run is in progress
      */
-    public static ScheduleDecision of(
-            Rules rules, CronSchedule schedule, Instant before, Collection<Instant> runs, boolean busy, Now now) {
-        Instant since = now.reached(before) ? before : now.instant();
+    public static ScheduleDecision evaluate(
+            Rules rules,
+            CronSchedule schedule,
+            Instant previousScheduleTime,
+            Collection<Instant> runs,
+            boolean runInProgress,
+            Now now) {
+        Instant since = now.reached(previousScheduleTime) ? previousScheduleTime : now.instant();
         List<Instant> started = runs.stream().filter(now::reached).toList();
-        Instant settled = Collections.max(
+        Instant lastHandledTime = Collections.max(
                 Stream.concat(Stream.of(since), started.stream()).toList());
-        schedule.next(settled, now.instant()).ifPresent(now::reached);
-        Optional<Instant> latest = schedule.latest(settled, now.instant());
+        schedule.next(lastHandledTime, now.instant()).ifPresent(now::reached);
+        Optional<Instant> latest = schedule.latest(lastHandledTime, now.instant());
         if (rules.suspend()) {
-            return new ScheduleDecision(Optional.empty(), latest.orElse(settled), 0);
+            return new ScheduleDecision(Optional.empty(), latest.orElse(lastHandledTime), 0);
         }
         boolean late = latest.isPresent() && isPastDeadline(rules, latest.get(), now);
-        boolean waits = busy && rules.concurrencyPolicy() == ConcurrencyPolicy.Forbid;
+        boolean waits = runInProgress && rules.concurrencyPolicy() == ConcurrencyPolicy.Forbid;
         Optional<Instant> start = late || waits ? Optional.empty() : latest;
-        Instant lastScheduleTime = late ? latest.get() : start.orElse(settled);
+        Instant lastScheduleTime = late ? latest.get() : start.orElse(lastHandledTime);
         long created =
                 started.stream().filter(time -> time.isAfter(since)).distinct().count() + (start.isPresent() ? 1 : 0);
         return new ScheduleDecision(
-                start, lastScheduleTime, Math.max(0, schedule.count(since, lastScheduleTime, MAX_MISSED) - created));
+                start,
+                lastScheduleTime,
+                Math.max(0, schedule.count(since, lastScheduleTime, MAX_MISSED_COUNT) - created));
     }
 
     private static boolean isPastDeadline(Rules rules, Instant time, Now now) {

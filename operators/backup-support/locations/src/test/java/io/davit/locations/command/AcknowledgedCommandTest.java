@@ -32,44 +32,45 @@ class AcknowledgedCommandTest {
 
     @Test
     void isSupportedIfTheShellRuns() throws IOException {
-        assertThat(probe(status("""
+        assertThat(probeShellSupport(respondWithStatus("""
                 {"status":"Success"}"""))).isTrue();
     }
 
     @Test
     void isNotSupportedIfTheRuntimeFindsNoShell() throws IOException {
-        assertThat(probe(status("""
+        assertThat(probeShellSupport(respondWithStatus("""
                 {"status":"Failure","reason":"InternalError","message":"executable file not found in $PATH"}"""))).isFalse();
     }
 
     @Test
     void doesNotMistakeALostConnectionForAMissingShell() {
         assertThatIOException()
-                .isThrownBy(() -> probe(session -> session.close()))
+                .isThrownBy(() -> probeShellSupport(session -> session.close()))
                 .withMessageContaining("the connection closed before the command finished");
     }
 
     @Test
     void doesNotMistakeAnUnreachableKubeletForAMissingShell() {
         assertThatIOException()
-                .isThrownBy(() -> probe(status("{\"status\":\"Failure\",\"message\":\"error dialing backend: EOF\"}")))
+                .isThrownBy(() -> probeShellSupport(
+                        respondWithStatus("{\"status\":\"Failure\",\"message\":\"error dialing backend: EOF\"}")))
                 .matches(Disruptions::isDisruption);
     }
 
     @Test
     @Tag("e2e")
     void keepsTheConnectionOfASilentCommandAlive() throws IOException {
-        assertThat(probe(session -> session.binaryMessageHandler(
-                        _ -> status("{\"status\":\"Success\"}").handle(session))))
+        assertThat(probeShellSupport(session -> session.binaryMessageHandler(
+                        _ -> respondWithStatus("{\"status\":\"Success\"}").handle(session))))
                 .isTrue();
     }
 
-    private static Handler<ServerWebSocket> status(String json) {
+    private static Handler<ServerWebSocket> respondWithStatus(String json) {
         return session ->
                 session.writeBinaryMessage(Buffer.buffer().appendByte((byte) 3).appendString(json));
     }
 
-    private boolean probe(Handler<ServerWebSocket> session) throws IOException {
+    private boolean probeShellSupport(Handler<ServerWebSocket> session) throws IOException {
         HttpServer server = vertx.createHttpServer(new HttpServerOptions().addWebSocketSubProtocol("v5.channel.k8s.io"))
                 .webSocketHandler(session)
                 .listen(0, "127.0.0.1")

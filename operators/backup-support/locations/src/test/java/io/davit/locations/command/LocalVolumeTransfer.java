@@ -25,7 +25,7 @@ final class LocalVolumeTransfer {
     private LocalVolumeTransfer() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        KeyEncryptionKey key = KeyEncryptionKey.of(new byte[KeyEncryptionKey.LENGTH]);
+        KeyEncryptionKey key = KeyEncryptionKey.of(new byte[KeyEncryptionKey.KEY_LENGTH_BYTES]);
         RunId id = new RunId("shop/nightly", arguments[2]);
         try (Repository repository = Repository.open(new FileBlobStore(Path.of(arguments[1])), key, Instant::now)) {
             if (arguments[0].equals("backup")) {
@@ -39,29 +39,29 @@ final class LocalVolumeTransfer {
     private static void backUp(Repository repository, RunId id, String directory)
             throws IOException, InterruptedException {
         try (RunWriter run = repository.beginRun(id)) {
-            Process tar = start(Tar.GNU.createCommand(directory));
+            Process tar = startProcess(Tar.GNU.createCommand(directory));
             run.add("volumes/shop/data", tar.getInputStream());
-            await(tar);
+            awaitSuccess(tar);
             run.commit(Json.object());
         }
     }
 
     private static void restore(Repository repository, RunId id, String directory)
             throws IOException, InterruptedException {
-        Process tar = start(Tar.GNU.extractCommand(directory));
-        try (RunReader run = repository.read(id);
+        Process tar = startProcess(Tar.GNU.extractCommand(directory));
+        try (RunReader run = repository.openRun(id);
                 InputStream archive = run.open(run.entries().findFirst().orElseThrow());
                 OutputStream input = tar.getOutputStream()) {
             archive.transferTo(input);
         }
-        await(tar);
+        awaitSuccess(tar);
     }
 
-    private static Process start(List<String> command) throws IOException {
+    private static Process startProcess(List<String> command) throws IOException {
         return new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
     }
 
-    private static void await(Process tar) throws IOException, InterruptedException {
+    private static void awaitSuccess(Process tar) throws IOException, InterruptedException {
         if (tar.waitFor() != 0) {
             throw new IOException("tar failed with exit code " + tar.exitValue());
         }

@@ -65,13 +65,13 @@ class ResticTest {
     @TempDir
     Path temp;
 
-    private final DataMover mover =
-            DataMover.DEFAULT.withServer(new ResticServer(InetAddress.getLoopbackAddress(), 0, Clock.systemUTC()), 1);
-    private final List<String> output = new ArrayList<>();
+    private final DataMover dataMover = DataMover.DEFAULT.withResticServer(
+            new ResticServer(InetAddress.getLoopbackAddress(), 0, Clock.systemUTC()), 1);
+    private final List<String> outputLines = new ArrayList<>();
     private Repository repository;
 
     @BeforeEach
-    void open() {
+    void openRepository() {
         repository = Repository.open(
                 new FileBlobStore(temp.resolve("location")), KeyEncryptionKey.of(new byte[32]), Clock.systemUTC());
     }
@@ -84,7 +84,7 @@ class ResticTest {
         assertThat(restore(run, "restic", true)).isEmpty();
         sh("restic", "truncate -s 100 hard; rm pipe");
         assertThat(restore(run, "restic", true)).isEmpty();
-        assertThat(extract(run, "tar")).isEmpty();
+        assertThat(extractWithTar(run, "tar")).isEmpty();
 
         String original = sh("from", DESCRIBE_FILES_SCRIPT);
         assertThat(sh("restic", DESCRIBE_FILES_SCRIPT))
@@ -94,7 +94,7 @@ class ResticTest {
     }
 
     @Test
-    void aRestoreWithoutRootReportsTheOwnersThatItCannotSet() throws Exception {
+    void warnsAboutChangedOwnersOnNonRootRestore() throws Exception {
         sh("from", "touch own other; chown 1234:1234 own");
         Run run = backUp("first", "from", ExcludedPaths.NONE);
         sh("to", "chmod 777 . ../..");
@@ -104,25 +104,25 @@ class ResticTest {
     }
 
     @Test
-    void anUnreadableFileFailsTheBackup() throws Exception {
+    void failsBackupOnUnreadableFile() throws Exception {
         sh("from", "chmod 777 ../..; mkdir -m 700 lost+found; install -m 600 /dev/null secret");
         try (RunWriter run = repository.beginRun(new RunId(SERIES, "first"))) {
-            assertThatThrownBy(() -> new ResticTransfer(mover)
+            assertThatThrownBy(() -> new ResticTransfer(dataMover)
                             .attempt(
-                                    restic("from", false),
-                                    () -> run.beginVolume("shop/data").map(VolumeWriter::view),
+                                    newRestic("from", false),
+                                    () -> run.beginVolume("shop/data").map(VolumeWriter::openView),
                                     (restic, session) -> restic.backup(session, ExcludedPaths.NONE, false, _ -> {})))
                     .hasMessage("files not readable (1): ./secret; first cause: permission denied");
         }
     }
 
     @Test
-    void aCloneIsNotReadAgainAndRetentionLeavesAValidSmallRepository() throws Exception {
+    void skipsUnchangedFilesOfCloneAndKeepsRepositoryValidAfterGc() throws Exception {
         sh("from", "for i in $(seq 20); do head -c 400K /dev/urandom >$i; done");
         Run first = backUp("first", "from", ExcludedPaths.NONE);
         sh("clone", "cp -a ../../from/data/. .");
         Run second = backUp("second", "clone", ExcludedPaths.NONE);
-        assertThat(output).anyMatch(line -> line.contains("\"files_new\":0"));
+        assertThat(outputLines).anyMatch(line -> line.contains("\"files_new\":0"));
         assertThat(second.storedBytes()).isLessThan(20_000);
 
         sh("clone", "rm $(seq 18)");
@@ -147,7 +147,7 @@ class ResticTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"printf flip | dd conv=notrunc bs=1 seek=1000 of=$pack", "truncate -s -2000 $pack", "rm $pack"})
-    void aCorruptPackAffectsOnlyItsFilesAndTheNextRunReplacesIt(String damage) throws Exception {
+    void limitsCorruptPackToItsFilesAndReplacesItInNextRun(String damage) throws Exception {
         sh("from", "head -c 400K /dev/urandom >lost");
         backUp("first", "from", ExcludedPaths.NONE);
         sh("from", "echo intact >kept");
@@ -156,7 +156,7 @@ class ResticTest {
 
         assertThatThrownBy(() -> restore(run, "restic", true))
                 .hasMessageStartingWith("files missing or incomplete (1): ./lost;");
-        assertThat(extract(run, "tar")).containsExactly("lost");
+        assertThat(extractWithTar(run, "tar")).containsExactly("lost");
         assertThat(sh("restic", "cat kept ../../tar/data/kept")).isEqualTo("intact\nintact\n");
 
         assertThatThrownBy(() -> verify(run)).isInstanceOf(RepositoryException.class);
@@ -165,7 +165,7 @@ class ResticTest {
     }
 
     @Test
-    void aCorruptParentTreeFailsOnlyOneAttempt() throws Exception {
+    void recoversFromCorruptParentTreeOnRetry() throws Exception {
         sh("from", "head -c 400K /dev/urandom >file");
         backUp("first", "from", ExcludedPaths.NONE);
         sh(
@@ -197,8 +197,8 @@ class ResticTest {
         try (RunWriter writer = repository.beginRun(new RunId(SERIES, name))) {
             VolumeWriter volume = writer.beginVolume("shop/data").orElseThrow();
             volume.finish(transfer(
-                            restic(directory, true),
-                            volume.view(),
+                            newRestic(directory, true),
+                            volume.openView(),
                             (restic, session) -> restic.backup(session, excluded, directory.equals("clone"), _ -> {}))
                     .bytes());
             Run run = writer.commit(Json.object());
@@ -208,16 +208,16 @@ class ResticTest {
     }
 
     private void verify(Run run) {
-        try (VolumeReader volume = read(run)) {
+        try (VolumeReader volume = openVolume(run)) {
             volume.verify(true);
         }
     }
 
     private List<String> restore(Run run, String directory, boolean root) throws IOException {
-        try (VolumeReader volume = read(run)) {
+        try (VolumeReader volume = openVolume(run)) {
             return transfer(
-                            restic(directory, root),
-                            volume.view(),
+                            newRestic(directory, root),
+                            volume.openView(),
                             (restic, session) -> restic.restore(session, volume, _ -> {}))
                     .warnings();
         }
@@ -225,15 +225,15 @@ class ResticTest {
 
     private Restic.Result transfer(Restic restic, RepositoryView view, ResticTransfer.Operation operation)
             throws IOException {
-        ResticTransfer transfer = new ResticTransfer(mover);
+        ResticTransfer transfer = new ResticTransfer(dataMover);
         return transfer.attempt(restic, () -> Optional.of(view), operation)
-                .orElseThrow(() -> new AssertionError(transfer.warning() + " " + output));
+                .orElseThrow(() -> new AssertionError(transfer.fallbackWarning() + " " + outputLines));
     }
 
     /** Returns the damaged files. */
-    private List<String> extract(Run run, String directory) throws IOException {
+    private List<String> extractWithTar(Run run, String directory) throws IOException {
         List<String> damaged = new ArrayList<>();
-        try (VolumeReader volume = read(run);
+        try (VolumeReader volume = openVolume(run);
                 InputStream tar = volume.openTar(List.of(), true, (file, _) -> damaged.add(file))) {
             Files.copy(tar, temp.resolve("archive"));
         }
@@ -242,11 +242,11 @@ class ResticTest {
         return damaged;
     }
 
-    private VolumeReader read(Run run) {
-        return repository.read(run.id()).open(run.volumes().getFirst());
+    private VolumeReader openVolume(Run run) {
+        return repository.openRun(run.id()).open(run.volumes().getFirst());
     }
 
-    private Restic restic(String directory, boolean root) throws IOException {
+    private Restic newRestic(String directory, boolean root) throws IOException {
         Path scratch = Files.createTempDirectory(temp, "scratch");
         // The program may be in a directory that only root can enter.
         sh(directory, "chmod 777 %1$s; cp \"$(command -v restic)\" %1$s".formatted(scratch));
@@ -259,7 +259,7 @@ class ResticTest {
                         sh(directory, shell + AcknowledgedCommand.quote(script))
                                 .lines()
                                 .filter(line -> !line.isBlank())
-                                .forEach(lines.andThen(output::add));
+                                .forEach(lines.andThen(outputLines::add));
                     }
 
                     @Override
@@ -269,7 +269,7 @@ class ResticTest {
                 },
                 temp.resolve(directory) + "/",
                 scratch.toString(),
-                mover.resources().getLimits(),
+                dataMover.resources().getLimits(),
                 root);
     }
 

@@ -20,12 +20,12 @@ class SmallFilesTest {
     Path temp;
 
     @Test
-    void aSecondBackupStoresLittleMoreThanTheChangedFiles() throws Exception {
+    void deduplicatesUnchangedFilesInSecondBackup() throws Exception {
         Path from = Files.createDirectory(temp.resolve("from"));
         Path to = Files.createDirectory(temp.resolve("to"));
-        write(from, 1);
+        writeEveryNthFile(from, 1);
         long first = transfer("backup", "first", from);
-        write(from, 100);
+        writeEveryNthFile(from, 100);
 
         long both = transfer("backup", "second", from);
         transfer("restore", "second", to);
@@ -37,7 +37,7 @@ class SmallFilesTest {
     }
 
     /** Writes every nth of 1,000 files. */
-    private static void write(Path directory, int nth) throws IOException {
+    private static void writeEveryNthFile(Path directory, int nth) throws IOException {
         Random random = new Random(nth);
         for (int number = 0; number < 1000; number += nth) {
             byte[] content = new byte[random.nextInt(16, 10_000)];

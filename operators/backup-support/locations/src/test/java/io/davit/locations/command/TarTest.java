@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class TarTest {
 
-    private static final String LIST =
+    private static final String LIST_FILES_SCRIPT =
             "find . -printf '%p %y %m %U %G %n %l %T@\\n' | sort; find . -type f -exec cksum {} + | sort";
 
     @TempDir
@@ -25,7 +25,7 @@ class TarTest {
 
     @BeforeEach
     void createFiles() throws Exception {
-        run("""
+        runScript("""
                 mkdir from to; cd from; mkdir private
                 echo text > private/file; ln private/file hard; ln -s /etc/absent symbolic; mkfifo fifo; truncate -s 8M sparse
                 chown 1234:5678 hard private; chmod 6750 hard; chmod 500 private""");
@@ -33,33 +33,35 @@ class TarTest {
 
     @Test
     void keepsOwnersModesTimesLinksAttributesAndHoles() throws Exception {
-        run("chown 1000680000:1000680000 from/sparse");
+        runScript("chown 1000680000:1000680000 from/sparse");
         Files.setAttribute(temp.resolve("from/sparse"), "user:color", "blue".getBytes(StandardCharsets.UTF_8));
 
-        run(commandLine(Tar.GNU.createCommand("from")) + " > archive; " + commandLine(Tar.GNU.extractCommand("to"))
-                + " < archive");
+        runScript(commandLine(Tar.GNU.createCommand("from")) + " > archive; "
+                + commandLine(Tar.GNU.extractCommand("to")) + " < archive");
 
-        assertThat(run("cd to; " + LIST)).isEqualTo(run("cd from; " + LIST)).contains("1000680000 1000680000");
+        assertThat(runScript("cd to; " + LIST_FILES_SCRIPT))
+                .isEqualTo(runScript("cd from; " + LIST_FILES_SCRIPT))
+                .contains("1000680000 1000680000");
         assertThat((byte[]) Files.getAttribute(temp.resolve("to/sparse"), "user:color"))
                 .asString(StandardCharsets.UTF_8)
                 .isEqualTo("blue");
-        assertThat(run("stat -c %b to/sparse")).asInt().isLessThan(100);
+        assertThat(runScript("stat -c %b to/sparse")).asInt().isLessThan(100);
     }
 
     @Test
     void extractsTheArchivesOfBusyBox() throws Exception {
-        run("find from -exec touch -h -d 2026-01-01 {} +");
+        runScript("find from -exec touch -h -d 2026-01-01 {} +");
 
-        run("busybox " + commandLine(Tar.BUSYBOX.createCommand("from")) + " > archive; "
+        runScript("busybox " + commandLine(Tar.BUSYBOX.createCommand("from")) + " > archive; "
                 + commandLine(Tar.GNU.extractCommand("to")) + " < archive");
 
-        assertThat(run("cd to; " + LIST)).isEqualTo(run("cd from; " + LIST));
+        assertThat(runScript("cd to; " + LIST_FILES_SCRIPT)).isEqualTo(runScript("cd from; " + LIST_FILES_SCRIPT));
     }
 
     /** Unread input would fail the restore. */
     @Test
     void readsArchivesOfAnySizeToTheirEnd() throws Exception {
-        String unread = run("mkdir one; for size in $(seq 0 2048 131072); do head -c $size /dev/zero > one/file; "
+        String unread = runScript("mkdir one; for size in $(seq 0 2048 131072); do head -c $size /dev/zero > one/file; "
                 + commandLine(Tar.GNU.createCommand("one")) + " | { " + commandLine(Tar.GNU.extractCommand("to"))
                 + "; wc -c; }; done");
 
@@ -67,16 +69,17 @@ class TarTest {
     }
 
     @Test
-    void recognizesBothImplementations() throws Exception {
-        assertThat(Tar.of(run("tar --version"))).isEqualTo(Tar.GNU);
-        assertThat(Tar.of(run("busybox tar --version; true"))).isEqualTo(Tar.BUSYBOX);
+    void detectsGnuAndBusyBoxTar() throws Exception {
+        assertThat(Tar.fromVersionOutput(runScript("tar --version"))).isEqualTo(Tar.GNU);
+        assertThat(Tar.fromVersionOutput(runScript("busybox tar --version; true")))
+                .isEqualTo(Tar.BUSYBOX);
     }
 
     private static String commandLine(List<String> command) {
         return command.stream().collect(Collectors.joining("' '", "'", "'"));
     }
 
-    private String run(String script) throws IOException, InterruptedException {
+    private String runScript(String script) throws IOException, InterruptedException {
         Process process = new ProcessBuilder("sh", "-ec", script)
                 .directory(temp.toFile())
                 .redirectErrorStream(true)

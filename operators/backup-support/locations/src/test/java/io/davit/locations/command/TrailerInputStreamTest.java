@@ -18,23 +18,24 @@ class TrailerInputStreamTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 7, 4096, 1 << 20})
-    void removesTheTrailerHoweverTheStreamIsSplit(int part) throws IOException {
+    void removesTrailerForAnyReadSize(int readSize) throws IOException {
         String data = "MARMAR-MARK".repeat(10_000);
 
-        assertThat(read(inChunks(data + "MARKER007late", part))).isEqualTo(data + "late");
+        assertThat(readWithoutTrailer(inChunks(data + "MARKER007late", readSize)))
+                .isEqualTo(data + "late");
         assertThat(events).containsExactly("007", "end");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "data", "dataMARKER00"})
     void reportsNoTrailerForATruncatedStream(String truncated) throws IOException {
-        read(inChunks(truncated, 3));
+        readWithoutTrailer(inChunks(truncated, 3));
 
         assertThat(events).containsExactly("end");
     }
 
     @Test
-    void theShellWaitsForTheAcknowledgementAndKeepsTheExitCode() throws Exception {
+    void shellWaitsForAcknowledgementAndPreservesExitCode() throws Exception {
         List<String> command = List.of("sh", "-c", "cat; printf %s \"$0\"; exit 3", "a 'b' $c");
         Process shell = new ProcessBuilder(AcknowledgedCommand.wrap(command, "MARKER")).start();
         InputStream output = withoutTrailer(shell.getInputStream());
@@ -49,7 +50,7 @@ class TrailerInputStreamTest {
         assertThat(shell.waitFor()).isEqualTo(3);
     }
 
-    private String read(InputStream in) throws IOException {
+    private String readWithoutTrailer(InputStream in) throws IOException {
         return new String(withoutTrailer(in).readAllBytes(), US_ASCII);
     }
 

@@ -14,7 +14,7 @@ class DefaultLocationTest {
     private static final DefaultLocation LOCATION = new DefaultLocation(Path.of("/backups"), null);
 
     @Test
-    void givesEachNamespaceADirectory() {
+    void resolvesSeparateDirectoryPerNamespace() {
         assertThat(LOCATION.defaultDirectory()).isEqualTo(Path.of("/backups/own"));
         assertThat(LOCATION.resolveDirectory("a", "own")).isEqualTo(Path.of("/backups/namespaces/a/own"));
         assertThat(LOCATION.resolveDirectory("a", "x/y..z")).isEqualTo(Path.of("/backups/namespaces/a/x/y..z"));

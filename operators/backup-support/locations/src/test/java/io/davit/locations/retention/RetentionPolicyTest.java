@@ -28,15 +28,15 @@ class RetentionPolicyTest {
 
     private static final Instant NOW = Instant.parse("2026-12-20T12:00:00Z");
 
-    /** @param text such as {@code 2026-12-20T03:00}, with a {@code !} behind it if its test failed, and a {@code ?} if there was none */
-    private static Run run(String text) {
-        char mark = text.charAt(text.length() - 1);
-        String time = Character.isDigit(mark) ? text : text.substring(0, text.length() - 1);
-        return run(
+    /** @param timeAndMark such as {@code 2026-12-20T03:00}, with a {@code !} behind it if its test failed, and a {@code ?} if there was none */
+    private static Run newRun(String timeAndMark) {
+        char mark = timeAndMark.charAt(timeAndMark.length() - 1);
+        String time = Character.isDigit(mark) ? timeAndMark : timeAndMark.substring(0, timeAndMark.length() - 1);
+        return newRun(
                 LocalDateTime.parse(time).toInstant(ZoneOffset.UTC), mark == '?' ? null : Boolean.valueOf(mark != '!'));
     }
 
-    private static Run run(Instant time, @Nullable Boolean passed) {
+    private static Run newRun(Instant time, @Nullable Boolean passed) {
         return new Run(
                 new RunId("shop/nightly", time.toString()),
                 time,
@@ -48,8 +48,8 @@ class RetentionPolicyTest {
                 Optional.ofNullable(passed).map(it -> new Verification(time, it, 1, "")));
     }
 
-    private static String retainedRuns(RetentionPolicy rules, List<Run> runs, Instant now) {
-        List<Run> expired = rules.expiredRuns(runs, now);
+    private static String retainedRuns(RetentionPolicy policy, List<Run> runs, Instant now) {
+        List<Run> expired = policy.expiredRuns(runs, now);
         return runs.stream()
                 .filter(run -> !expired.contains(run))
                 .map(run -> run.started().toString().substring(5, 13))
@@ -59,7 +59,7 @@ class RetentionPolicyTest {
     @Test
     void partialRunsNeverExpireACompleteRun() {
         List<Run> runs = IntStream.rangeClosed(11, 16)
-                .mapToObj(day -> run("2026-12-%dT03:00".formatted(day)))
+                .mapToObj(day -> newRun("2026-12-%dT03:00".formatted(day)))
                 .toList();
         runs.subList(3, 6)
                 .forEach(run -> run.metadata().putObject(Run.MISSING_KEY).put("*.example.com", "unavailable"));
@@ -78,23 +78,23 @@ class RetentionPolicyTest {
             a clock ahead   | 1 | 2031-01-01T03:00 2026-12-18T03:00 2026-12-19T03:00           | 12-19T03
             fresh doubts    | 1 | 2026-12-17T03:00! 2026-12-18T03:00? 2026-12-19T03:00         | 12-17T03 12-18T03 12-19T03
             """)
-    void countsVerifiedRunsOnly(String description, int newest, String runs, String left) {
-        RetentionPolicy rules = new RetentionPolicy(newest, null, ZoneOffset.UTC);
+    void countsVerifiedRunsOnly(String description, int keepLast, String runs, String expectedRetained) {
+        RetentionPolicy policy = new RetentionPolicy(keepLast, null, ZoneOffset.UTC);
         assertThat(retainedRuns(
-                        rules,
+                        policy,
                         Arrays.stream(runs.split(" "))
-                                .map(RetentionPolicyTest::run)
+                                .map(RetentionPolicyTest::newRun)
                                 .toList(),
                         NOW))
                 .as(description)
-                .isEqualTo(left);
+                .isEqualTo(expectedRetained);
     }
 
     @Test
     void partlyRestorableRunsNeverExpireTheLastCompleteOne() {
         List<Run> runs = List.of(
-                run("2026-12-16T03:00"),
-                run("2026-12-17T03:00"),
+                newRun("2026-12-16T03:00"),
+                newRun("2026-12-17T03:00"),
                 partlyRestorableRun("2026-12-18T03:00"),
                 partlyRestorableRun("2026-12-19T03:00"));
         assertThat(retainedRuns(new RetentionPolicy(1, null, ZoneOffset.UTC), runs, NOW))
@@ -102,7 +102,7 @@ class RetentionPolicyTest {
     }
 
     private static Run partlyRestorableRun(String time) {
-        Run run = run(time);
+        Run run = newRun(time);
         Verification result = new Verification(run.started(), true, 2, "", 1, List.of());
         return new Run(run.id(), run.started(), run.completed(), 2, 1, 1, run.metadata(), Optional.of(result));
     }
@@ -110,14 +110,14 @@ class RetentionPolicyTest {
     @Test
     void keepsAllRunsWithoutRules() {
         assertThat(new RetentionPolicy(null, null, ZoneOffset.UTC)
-                        .expiredRuns(List.of(run("2020-01-01T00:00"), run("2026-01-01T00:00")), NOW))
+                        .expiredRuns(List.of(newRun("2020-01-01T00:00"), newRun("2026-01-01T00:00")), NOW))
                 .isEmpty();
     }
 
     @Test
     void keepsOneRunPerPeriod() {
         List<Run> daily = IntStream.range(0, 800)
-                .mapToObj(day -> run(NOW.minus(Duration.ofDays(799L - day)), true))
+                .mapToObj(day -> newRun(NOW.minus(Duration.ofDays(799L - day)), true))
                 .toList();
         assertThat(retainedRuns(new RetentionPolicy(null, new Gfs(3, 2, 3, 2), ZoneOffset.UTC), daily, NOW))
                 .isEqualTo("12-31T12 10-31T12 11-30T12 12-13T12 12-18T12 12-19T12 12-20T12");
@@ -126,7 +126,7 @@ class RetentionPolicyTest {
     /** 23:30 in London is the next day in Berlin. */
     @Test
     void countsDaysInTheTimeZone() {
-        List<Run> runs = List.of(run("2026-12-18T23:30"), run("2026-12-19T12:00"), run("2026-12-19T22:30"));
+        List<Run> runs = List.of(newRun("2026-12-18T23:30"), newRun("2026-12-19T12:00"), newRun("2026-12-19T22:30"));
         Gfs days = new Gfs(2, 0, 0, 0);
         assertThat(retainedRuns(new RetentionPolicy(null, days, ZoneOffset.UTC), runs, NOW))
                 .isEqualTo("12-18T23 12-19T22");
@@ -136,10 +136,10 @@ class RetentionPolicyTest {
 
     /** Whatever the rules are, and however often they are applied while runs come and fail. */
     @Test
-    void randomRulesKeepTheLastGoodRunAndDeleteOnlyExpiredRuns() {
+    void keepsNewestVerifiedRunUnderRandomPolicies() {
         for (long seed = 0; seed < 50; seed++) {
             Random random = new Random(seed);
-            RetentionPolicy rules = new RetentionPolicy(
+            RetentionPolicy policy = new RetentionPolicy(
                     random.nextBoolean() ? null : 1 + random.nextInt(4),
                     random.nextInt(3) == 0
                             ? null
@@ -149,27 +149,27 @@ class RetentionPolicyTest {
             Instant now = NOW;
             for (int i = 0; i < 60; i++) {
                 now = now.plus(Duration.ofMinutes(random.nextInt(3000)));
-                runs.add(run(now, random.nextInt(4) == 0 ? null : Boolean.valueOf(random.nextInt(4) != 0)));
+                runs.add(newRun(now, random.nextInt(4) == 0 ? null : Boolean.valueOf(random.nextInt(4) != 0)));
                 Optional<Run> lastGood =
                         runs.reversed().stream().filter(Run::isVerified).findFirst();
                 long verified = runs.stream().filter(Run::isVerified).count();
 
-                runs.removeAll(rules.expiredRuns(runs, now));
+                runs.removeAll(policy.expiredRuns(runs, now));
 
                 assertThat(runs)
                         .as("seed %d", seed)
                         .containsAll(lastGood.stream().toList());
                 assertThat(runs.stream().filter(Run::isVerified).count())
                         .as("seed %d", seed)
-                        .isGreaterThanOrEqualTo(Math.min(verified, rules.keepLast() == null ? 1 : rules.keepLast()));
-                assertThat(rules.expiredRuns(runs, now)).as("seed %d", seed).isEmpty();
+                        .isGreaterThanOrEqualTo(Math.min(verified, policy.keepLast() == null ? 1 : policy.keepLast()));
+                assertThat(policy.expiredRuns(runs, now)).as("seed %d", seed).isEmpty();
             }
         }
     }
 
     @Test
     void expiresByAgeButKeepsTheNewestRun() {
-        List<Run> runs = List.of(run("2026-12-17T03:00"), run("2026-12-18T03:00"), run("2026-12-19T03:00"));
+        List<Run> runs = List.of(newRun("2026-12-17T03:00"), newRun("2026-12-18T03:00"), newRun("2026-12-19T03:00"));
         RetentionPolicy threeDays = new RetentionPolicy(null, null, ZoneOffset.UTC, 3);
 
         assertThat(retainedRuns(threeDays, runs, NOW)).isEqualTo("12-18T03 12-19T03");

@@ -16,9 +16,13 @@ import tools.jackson.databind.node.ObjectNode;
 class RunOwnershipTest {
 
     private static final List<Run> RUNS = List.of(
-            run("of-a", "a"), run("of-b", "b"), run("of-c", "c"), run("old-with-object", null), run("old", null));
+            newRun("of-a", "a"),
+            newRun("of-b", "b"),
+            newRun("of-c", "c"),
+            newRun("old-with-object", null),
+            newRun("old", null));
 
-    private static Run run(String name, @Nullable String cluster) {
+    private static Run newRun(String name, @Nullable String cluster) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         if (cluster != null) {
             metadata.put("clusterUid", cluster);
@@ -31,7 +35,7 @@ class RunOwnershipTest {
         return RunOwnership.of(RUNS, "a", takeover, run -> !run.id().name().equals("old"));
     }
 
-    private static List<String> ownedRuns(@Nullable Takeover takeover) {
+    private static List<String> ownedRunNames(@Nullable Takeover takeover) {
         return ownershipInClusterA(takeover).ownedRuns().stream()
                 .map(run -> run.id().name())
                 .toList();
@@ -39,7 +43,7 @@ class RunOwnershipTest {
 
     @Test
     void ownsARunWithoutAClusterIdOnlyIfItsObjectExists() {
-        assertThat(ownedRuns(null)).containsExactly("of-a", "old-with-object");
+        assertThat(ownedRunNames(null)).containsExactly("of-a", "old-with-object");
         assertThat(ownershipInClusterA(null)
                         .foreignRunsNotice()
                         .toCondition()
@@ -49,18 +53,18 @@ class RunOwnershipTest {
     }
 
     @Test
-    void aTakeoverCoversOnlyTheNamedClusters() {
-        assertThat(ownedRuns(new Takeover("a", List.of("b", "unknown"))))
+    void takesOverRunsOfListedClustersOnly() {
+        assertThat(ownedRunNames(new Takeover("a", List.of("b", "unknown"))))
                 .containsExactly("of-a", "of-b", "old-with-object", "old");
     }
 
     @Test
-    void aTakeoverByAnotherClusterHasNoEffect() {
-        assertThat(ownedRuns(new Takeover("c", List.of("b", "unknown")))).isEqualTo(ownedRuns(null));
+    void ignoresTakeoverByAnotherCluster() {
+        assertThat(ownedRunNames(new Takeover("c", List.of("b", "unknown")))).isEqualTo(ownedRunNames(null));
     }
 
     @Test
-    void aClusterRestoredFromASnapshotOwnsNoRunsOfTheOriginal() {
+    void restoredClusterOwnsNoRunsOfOriginalCluster() {
         assertThat(RunOwnership.of(RUNS, "a.0123abcd", new Takeover("a", List.of("b")), _ -> true)
                         .ownedRuns())
                 .isEmpty();

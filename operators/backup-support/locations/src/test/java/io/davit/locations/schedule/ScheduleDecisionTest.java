@@ -21,9 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ScheduleDecisionTest {
 
-    private static final CronSchedule HOURLY = CronSchedule.parse("0 * * * *", ZoneOffset.UTC);
+    private static final CronSchedule HOURLY_SCHEDULE = CronSchedule.parse("0 * * * *", ZoneOffset.UTC);
 
-    private static Instant at(String time) {
+    private static Instant parseTime(String time) {
         return Instant.parse("2026-12-20T" + time + ":00Z");
     }
 
@@ -49,7 +49,7 @@ class ScheduleDecisionTest {
             ConcurrencyPolicy policy,
             boolean suspend,
             @Nullable Long deadline,
-            String told,
+            String previousScheduleTime,
             @Nullable String started,
             boolean busy,
             String now,
@@ -59,28 +59,45 @@ class ScheduleDecisionTest {
         List<Instant> runs = started == null
                 ? List.of()
                 : Arrays.stream(started.split(" "))
-                        .map(ScheduleDecisionTest::at)
+                        .map(ScheduleDecisionTest::parseTime)
                         .toList();
 
-        ScheduleDecision scheduleDecision = ScheduleDecision.of(
-                new Rules(suspend, policy, deadline), HOURLY, at(told), runs, busy, Now.at(at(now)));
+        ScheduleDecision scheduleDecision = ScheduleDecision.evaluate(
+                new Rules(suspend, policy, deadline),
+                HOURLY_SCHEDULE,
+                parseTime(previousScheduleTime),
+                runs,
+                busy,
+                Now.at(parseTime(now)));
 
-        assertThat(scheduleDecision.start().orElse(null)).as(description).isEqualTo(start == null ? null : at(start));
-        assertThat(scheduleDecision.lastScheduleTime()).as(description).isEqualTo(at(last));
+        assertThat(scheduleDecision.start().orElse(null))
+                .as(description)
+                .isEqualTo(start == null ? null : parseTime(start));
+        assertThat(scheduleDecision.lastScheduleTime()).as(description).isEqualTo(parseTime(last));
         assertThat(scheduleDecision.missedCount()).as(description).isEqualTo(missed);
     }
 
     @Test
     void requeuesForTheNextRunAndTheDeadline() {
-        Now early = Now.at(at("09:30"));
-        ScheduleDecision.of(
-                new Rules(false, ConcurrencyPolicy.Forbid, 60L), HOURLY, at("09:00"), List.of(), false, early);
-        assertThat(early.next()).contains(at("10:00"));
+        Now early = Now.at(parseTime("09:30"));
+        ScheduleDecision.evaluate(
+                new Rules(false, ConcurrencyPolicy.Forbid, 60L),
+                HOURLY_SCHEDULE,
+                parseTime("09:00"),
+                List.of(),
+                false,
+                early);
+        assertThat(early.next()).contains(parseTime("10:00"));
 
-        Now busy = Now.at(at("10:00"));
-        ScheduleDecision.of(
-                new Rules(false, ConcurrencyPolicy.Forbid, 60L), HOURLY, at("09:00"), List.of(), true, busy);
-        assertThat(busy.next()).contains(at("10:01").plusSeconds(1));
+        Now busy = Now.at(parseTime("10:00"));
+        ScheduleDecision.evaluate(
+                new Rules(false, ConcurrencyPolicy.Forbid, 60L),
+                HOURLY_SCHEDULE,
+                parseTime("09:00"),
+                List.of(),
+                true,
+                busy);
+        assertThat(busy.next()).contains(parseTime("10:01").plusSeconds(1));
     }
 
     /** Each time is started or missed, once, also where the operator ends between the start and the note of it. */
@@ -91,15 +108,15 @@ class ScheduleDecisionTest {
             Random random = new Random(seed);
             Instant start = Instant.parse("2026-10-24T12:00:00Z"); // the night after has an hour twice
             Instant now = start;
-            Instant told = start;
+            Instant previousScheduleTime = start;
             Set<Instant> started = new HashSet<>();
             long missed = 0;
             while (now.isBefore(start.plusSeconds(200_000))) {
                 now = now.plusSeconds(random.nextInt(2000));
-                ScheduleDecision scheduleDecision = ScheduleDecision.of(
+                ScheduleDecision scheduleDecision = ScheduleDecision.evaluate(
                         new Rules(false, ConcurrencyPolicy.Forbid, random.nextBoolean() ? null : 300L),
                         schedule,
-                        told,
+                        previousScheduleTime,
                         started,
                         random.nextInt(3) == 0,
                         Now.at(now));
@@ -107,12 +124,17 @@ class ScheduleDecisionTest {
                         .start()
                         .ifPresent(time -> assertThat(started.add(time)).isTrue());
                 if (random.nextInt(4) != 0) {
-                    told = scheduleDecision.lastScheduleTime();
+                    previousScheduleTime = scheduleDecision.lastScheduleTime();
                     missed += scheduleDecision.missedCount();
                 }
             }
-            ScheduleDecision last = ScheduleDecision.of(
-                    new Rules(false, ConcurrencyPolicy.Forbid, 0L), schedule, told, started, false, Now.at(now));
+            ScheduleDecision last = ScheduleDecision.evaluate(
+                    new Rules(false, ConcurrencyPolicy.Forbid, 0L),
+                    schedule,
+                    previousScheduleTime,
+                    started,
+                    false,
+                    Now.at(now));
             last.start().ifPresent(started::add);
             assertThat(started.size() + missed + last.missedCount())
                     .as("seed %d", seed)

@@ -44,19 +44,19 @@ public final class AwsSettings {
     }
 
     public String region() {
-        return variable("AWS_REGION")
-                .or(() -> variable("AWS_DEFAULT_REGION"))
+        return findEnvironmentVariable("AWS_REGION")
+                .or(() -> findEnvironmentVariable("AWS_DEFAULT_REGION"))
                 .or(() -> profile.flatMap(each -> each.property("region")))
                 .orElse(S3Bucket.DEFAULT_REGION);
     }
 
     public Optional<Path> caBundle() {
-        return variable("AWS_CA_BUNDLE")
+        return findEnvironmentVariable("AWS_CA_BUNDLE")
                 .or(() -> profile.flatMap(each -> each.property("ca_bundle")))
                 .map(Path::of);
     }
 
-    private Optional<String> variable(String name) {
+    private Optional<String> findEnvironmentVariable(String name) {
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
     }
 }

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AzureBlobStore implements BlobStore {
 
-    private static final HttpHeaderName ERROR_CODE = HttpHeaderName.fromString("x-ms-error-code");
+    private static final HttpHeaderName ERROR_CODE_HEADER = HttpHeaderName.fromString("x-ms-error-code");
 
     private final AzureContainer container;
     private final String folder;
@@ -47,24 +47,24 @@ public final class AzureBlobStore implements BlobStore {
 
     /** @throws IllegalArgumentException if the settings are invalid */
     public AzureBlobStore(AzureContainer container) {
-        this(container, Requests.MAX_ATTEMPTS);
+        this(container, RequestLimits.MAX_ATTEMPTS);
     }
 
-    /** @param attempts the maximum number of attempts per request, with backoff between them */
-    AzureBlobStore(AzureContainer container, int attempts) {
+    /** @param maxAttempts the maximum number of attempts per request, with backoff between them */
+    AzureBlobStore(AzureContainer container, int maxAttempts) {
         this.container = container;
         this.folder = Prefixes.toFolder(container.prefix());
-        this.client = AzureClients.create(container, attempts);
+        this.client = AzureClients.create(container, maxAttempts);
     }
 
     @Override
     public boolean create(String name, byte[] content) {
         // The same content means that an attempt whose response was lost created the blob.
-        return execute("write", name, () -> upload(name, content)) || Arrays.equals(read(name), content);
+        return execute("write", name, () -> upload(name, content)) || Arrays.equals(openVolume(name), content);
     }
 
     @Override
-    public byte[] read(String name) {
+    public byte[] openVolume(String name) {
         return execute("read", name, () -> download(name, null, new ByteArrayOutputStream()));
     }
 
@@ -118,7 +118,7 @@ public final class AzureBlobStore implements BlobStore {
 
     @Override
     public int concurrency() {
-        return Requests.CONCURRENCY;
+        return RequestLimits.CONCURRENCY;
     }
 
     @Override
@@ -172,7 +172,8 @@ public final class AzureBlobStore implements BlobStore {
             String message = String.valueOf(entraId.get().getMessage());
             return isRejection(entraId.get())
                     ? errors.tokenDenied(message)
-                    : errors.failure(Reason.Unavailable, "cannot get an access token: " + message, "try again later");
+                    : errors.newException(
+                            Reason.Unavailable, "cannot get an access token: " + message, "try again later");
         }
         Optional<FileSystemException> unreadable = findCause(thrown, FileSystemException.class);
         if (unreadable.isPresent()) {
@@ -180,13 +181,13 @@ public final class AzureBlobStore implements BlobStore {
         }
         if (container.credentials() instanceof AzureCredentials.AzureCli
                 && findCause(thrown, ClientAuthenticationException.class).isPresent()) {
-            return errors.failure(
+            return errors.newException(
                     Reason.Denied,
                     "no credentials found (" + ObjectStoreErrors.describe(thrown) + ")",
                     "run az login, or set AZURE_STORAGE_KEY or AZURE_STORAGE_SAS_TOKEN");
         }
         if (thrown instanceof HttpResponseException rejected && rejected.getResponse() != null) {
-            String code = rejected.getResponse().getHeaderValue(ERROR_CODE);
+            String code = rejected.getResponse().getHeaderValue(ERROR_CODE_HEADER);
             return switch (String.valueOf(code)) {
                 case "BlobNotFound" -> errors.missingFile();
                 case "ContainerNotFound" -> ObjectStoreErrors.missingBucket("container " + container.name());

@@ -29,15 +29,15 @@ final class AzureClients {
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
     /** Shared, because the SDK cannot close a client. One with a CA bundle ends when it is garbage collected. */
-    private static final HttpClient DEFAULT_HTTP_CLIENT = httpClient(java.net.http.HttpClient.newBuilder());
+    private static final HttpClient DEFAULT_HTTP_CLIENT = buildHttpClient(java.net.http.HttpClient.newBuilder());
 
     private AzureClients() {}
 
-    static BlobContainerClient create(AzureContainer container, int attempts) {
+    static BlobContainerClient create(AzureContainer container, int maxAttempts) {
         HttpClient http = container
                 .caBundle()
-                .map(bundle ->
-                        httpClient(java.net.http.HttpClient.newBuilder().sslContext(CaBundles.withSystemRoots(bundle))))
+                .map(bundle -> buildHttpClient(
+                        java.net.http.HttpClient.newBuilder().sslContext(CaBundles.withSystemRoots(bundle))))
                 .orElse(DEFAULT_HTTP_CLIENT);
         BlobContainerClientBuilder builder = new BlobContainerClientBuilder()
                 .endpoint(container.url().toString())
@@ -46,7 +46,12 @@ final class AzureClients {
                 .serviceVersion(BlobServiceVersion.V2023_11_03)
                 .httpClient(http)
                 .retryOptions(new RequestRetryOptions(
-                        RetryPolicyType.EXPONENTIAL, attempts, null, Requests.INITIAL_BACKOFF, MAX_BACKOFF, null));
+                        RetryPolicyType.EXPONENTIAL,
+                        maxAttempts,
+                        null,
+                        RequestLimits.INITIAL_BACKOFF,
+                        MAX_BACKOFF,
+                        null));
         BlobContainerClientBuilder authenticated = switch (container.credentials()) {
             case AccountKey(String key) -> builder.credential(new StorageSharedKeyCredential(container.account(), key));
             case SasToken(String query) -> builder.sasToken(query);
@@ -75,12 +80,12 @@ final class AzureClients {
                 .retryOptions(new RetryOptions(new ExponentialBackoffOptions().setMaxRetries(0)));
     }
 
-    private static HttpClient httpClient(java.net.http.HttpClient.Builder jdk) {
+    private static HttpClient buildHttpClient(java.net.http.HttpClient.Builder jdk) {
         return new JdkHttpClientBuilder(EnvironmentProxy.SYSTEM.configure(jdk))
-                .connectionTimeout(Requests.CONNECT_TIMEOUT)
-                .writeTimeout(Requests.READ_TIMEOUT)
-                .responseTimeout(Requests.READ_TIMEOUT)
-                .readTimeout(Requests.READ_TIMEOUT)
+                .connectionTimeout(RequestLimits.CONNECT_TIMEOUT)
+                .writeTimeout(RequestLimits.READ_TIMEOUT)
+                .responseTimeout(RequestLimits.READ_TIMEOUT)
+                .readTimeout(RequestLimits.READ_TIMEOUT)
                 .build();
     }
 }

@@ -61,7 +61,7 @@ public sealed interface AzureCredentials {
         /** Returns a principal in the cloud that {@code AZURE_AUTHORITY_HOST} selects, by default the public one. */
         public static Principal of(String tenantId, String clientId, Map<String, String> environment) {
             return new Principal(
-                    variable(environment, "AZURE_AUTHORITY_HOST").orElse("https://login.microsoftonline.com/"),
+                    findVariable(environment, "AZURE_AUTHORITY_HOST").orElse("https://login.microsoftonline.com/"),
                     tenantId,
                     clientId);
         }
@@ -87,29 +87,29 @@ public sealed interface AzureCredentials {
     record AzureCli() implements AzureCredentials {}
 
     /** Returns the credentials in the variables that the Azure CLI and the workload identity webhook use. */
-    static Optional<AzureCredentials> of(Map<String, String> environment) {
-        return variable(environment, "AZURE_STORAGE_KEY")
+    static Optional<AzureCredentials> fromEnvironment(Map<String, String> environment) {
+        return findVariable(environment, "AZURE_STORAGE_KEY")
                 .<AzureCredentials>map(AccountKey::new)
-                .or(() -> variable(environment, "AZURE_STORAGE_SAS_TOKEN").map(SasToken::new))
-                .or(() -> variable(environment, "AZURE_CLIENT_SECRET")
-                        .map(secret -> new ClientSecret(principal(environment), secret)))
-                .or(() -> variable(environment, "AZURE_FEDERATED_TOKEN_FILE")
-                        .map(file -> new WorkloadIdentity(principal(environment), Path.of(file))));
+                .or(() -> findVariable(environment, "AZURE_STORAGE_SAS_TOKEN").map(SasToken::new))
+                .or(() -> findVariable(environment, "AZURE_CLIENT_SECRET")
+                        .map(secret -> new ClientSecret(principalFromEnvironment(environment), secret)))
+                .or(() -> findVariable(environment, "AZURE_FEDERATED_TOKEN_FILE")
+                        .map(file -> new WorkloadIdentity(principalFromEnvironment(environment), Path.of(file))));
     }
 
-    private static Principal principal(Map<String, String> environment) {
+    private static Principal principalFromEnvironment(Map<String, String> environment) {
         return Principal.of(
-                requiredVariable(environment, "AZURE_TENANT_ID"),
-                requiredVariable(environment, "AZURE_CLIENT_ID"),
+                requireVariable(environment, "AZURE_TENANT_ID"),
+                requireVariable(environment, "AZURE_CLIENT_ID"),
                 environment);
     }
 
-    private static String requiredVariable(Map<String, String> environment, String name) {
-        return variable(environment, name)
+    private static String requireVariable(Map<String, String> environment, String name) {
+        return findVariable(environment, name)
                 .orElseThrow(() -> new IllegalArgumentException("the environment variable " + name + " is not set"));
     }
 
-    private static Optional<String> variable(Map<String, String> environment, String name) {
+    private static Optional<String> findVariable(Map<String, String> environment, String name) {
         return Optional.ofNullable(environment.get(name)).map(String::strip).filter(value -> !value.isEmpty());
     }
 }

@@ -20,15 +20,15 @@ import java.util.function.Predicate;
 public final class BlobContent {
 
     /** The total size of the content that is copied into memory at a time, for stores that cannot stream it. */
-    public static final int MEMORY_LIMIT = Math.max(26 << 20, HeapBudget.capacity(6, 1, 512 << 20));
+    public static final int MEMORY_LIMIT_BYTES = Math.max(26 << 20, HeapBudget.capacity(6, 1, 512 << 20));
 
-    private static final Semaphore MEMORY_PERMITS = new Semaphore(MEMORY_LIMIT, true);
+    private static final Semaphore MEMORY_PERMITS = new Semaphore(MEMORY_LIMIT_BYTES, true);
 
     /** The JDK copies each read of a file through a native buffer of the same size. */
     private static final int BUFFER_SIZE = 64 << 10;
 
     private interface Source {
-        void read(int from, byte[] into, int offset, int length) throws IOException;
+        void read(int from, byte[] destination, int offset, int length) throws IOException;
     }
 
     private final int size;
@@ -41,15 +41,16 @@ public final class BlobContent {
 
     public static BlobContent of(byte[] bytes) {
         return new BlobContent(
-                bytes.length, (from, into, offset, length) -> System.arraycopy(bytes, from, into, offset, length));
+                bytes.length,
+                (from, destination, offset, length) -> System.arraycopy(bytes, from, destination, offset, length));
     }
 
     /** @param file must stay open and unchanged while the content is in use */
     public static BlobContent of(RandomAccessFile file) throws IOException {
-        return new BlobContent(Math.toIntExact(file.length()), (from, into, offset, length) -> {
+        return new BlobContent(Math.toIntExact(file.length()), (from, destination, offset, length) -> {
             file.seek(from);
             for (int done = 0; done < length; done += BUFFER_SIZE) {
-                file.readFully(into, offset + done, Math.min(BUFFER_SIZE, length - done));
+                file.readFully(destination, offset + done, Math.min(BUFFER_SIZE, length - done));
             }
         });
     }
@@ -76,9 +77,9 @@ public final class BlobContent {
                     private int position;
 
                     @Override
-                    protected int readSome(byte[] into, int offset, int length) throws IOException {
+                    protected int readSome(byte[] destination, int offset, int length) throws IOException {
                         int count = Math.min(length, size - position);
-                        source.read(position, into, offset, count);
+                        source.read(position, destination, offset, count);
                         position += count;
                         return count == 0 ? -1 : count;
                     }
@@ -87,12 +88,12 @@ public final class BlobContent {
     }
 
     /** Passes a copy to an upload once there is memory for it, and returns the upload's result. */
-    boolean withBytes(Predicate<byte[]> upload) {
-        int permits = Math.min(size, MEMORY_LIMIT);
+    boolean uploadFromMemory(Predicate<byte[]> upload) {
+        int permits = Math.min(size, MEMORY_LIMIT_BYTES);
         try {
             MEMORY_PERMITS.acquire(permits);
         } catch (InterruptedException e) {
-            throw Parallel.interrupted(e);
+            throw Parallel.interruptedException(e);
         }
         try {
             return upload.test(read(0, size));

@@ -24,11 +24,11 @@ public interface BlobStore extends AutoCloseable {
 
     /** Like {@link #create(String, byte[])}. Unless the store overrides this, the content is copied into memory. */
     default boolean create(String name, BlobContent content) {
-        return content.withBytes(bytes -> create(name, bytes));
+        return content.uploadFromMemory(bytes -> create(name, bytes));
     }
 
     /** Reads an entire file. */
-    byte[] read(String name);
+    byte[] openVolume(String name);
 
     /** Reads a range of a file. Returns fewer bytes if the file ends within the range. */
     byte[] read(String name, long from, int length);

@@ -42,12 +42,12 @@ public final class FileBlobStore implements BlobStore {
     /** Directories that are not part of the repository. */
     private static final Set<String> IGNORED_DIRECTORIES = Set.of(TEMP_DIRECTORY, "lost+found");
 
-    private static final int SLICE_SIZE = 256 << 10;
+    private static final int READ_SLICE_BYTES = 256 << 10;
 
     private static final Duration MAX_WRITE_DURATION = Duration.ofDays(1);
 
     private final Path root;
-    private final AtomicBoolean cleaned = new AtomicBoolean();
+    private final AtomicBoolean staleTempFilesDeleted = new AtomicBoolean();
 
     /**
      * @param root created on the first write if it does not exist
@@ -64,16 +64,16 @@ public final class FileBlobStore implements BlobStore {
     @Override
     public boolean create(String name, BlobContent content) {
         Path target = root.resolve(name);
-        Path unfinished = root.resolve(TEMP_DIRECTORY).resolve(UUID.randomUUID().toString());
+        Path tempFile = root.resolve(TEMP_DIRECTORY).resolve(UUID.randomUUID().toString());
         try {
             createDirectories(target.getParent());
-            createDirectories(unfinished.getParent());
+            createDirectories(tempFile.getParent());
             try {
-                write(unfinished, content);
-                deleteStaleTempFiles(unfinished);
-                return linkIfAbsent(unfinished, target);
+                write(tempFile, content);
+                deleteStaleTempFiles(tempFile);
+                return linkIfAbsent(tempFile, target);
             } finally {
-                Files.deleteIfExists(unfinished);
+                Files.deleteIfExists(tempFile);
             }
         } catch (IOException e) {
             throw translateException("write", target, e);
@@ -81,7 +81,7 @@ public final class FileBlobStore implements BlobStore {
     }
 
     @Override
-    public byte[] read(String name) {
+    public byte[] openVolume(String name) {
         Path file = root.resolve(name);
         try {
             return Files.readAllBytes(file);
@@ -97,7 +97,7 @@ public final class FileBlobStore implements BlobStore {
             byte[] content = new byte[Math.clamp(channel.size() - from, 0, length)];
             for (int at = 0; at < content.length; ) {
                 int read = channel.read(
-                        ByteBuffer.wrap(content, at, Math.min(SLICE_SIZE, content.length - at)), from + at);
+                        ByteBuffer.wrap(content, at, Math.min(READ_SLICE_BYTES, content.length - at)), from + at);
                 if (read < 0) {
                     return Arrays.copyOf(content, at);
                 }
@@ -132,14 +132,14 @@ public final class FileBlobStore implements BlobStore {
             Files.walkFileTree(folder, new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                    return IGNORED_DIRECTORIES.contains(nameOf(directory))
+                    return IGNORED_DIRECTORIES.contains(toBlobName(directory))
                             ? FileVisitResult.SKIP_SUBTREE
                             : FileVisitResult.CONTINUE;
                 }
 
                 @Override
                 public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    String name = nameOf(file);
+                    String name = toBlobName(file);
                     // NFS renames a deleted file that is still open to a hidden name.
                     if (name.startsWith(prefix) && !name.contains("/.")) {
                         files.add(new BlobInfo(name, attributes.size()));
@@ -167,7 +167,7 @@ public final class FileBlobStore implements BlobStore {
         Path file = root.resolve(name);
         try {
             if (Files.deleteIfExists(file)) {
-                sync(file.getParent());
+                syncDirectory(file.getParent());
             }
         } catch (IOException e) {
             throw translateException("delete", file, e);
@@ -190,7 +190,7 @@ public final class FileBlobStore implements BlobStore {
      * differ from the local one.
      */
     private void deleteStaleTempFiles(Path ownFile) throws IOException {
-        if (cleaned.getAndSet(true)) {
+        if (staleTempFilesDeleted.getAndSet(true)) {
             return;
         }
         Instant old = Files.getLastModifiedTime(ownFile).toInstant().minus(MAX_WRITE_DURATION);
@@ -201,7 +201,7 @@ public final class FileBlobStore implements BlobStore {
                 }
             }
         } catch (NoSuchFileException e) {
-            cleaned.set(false);
+            staleTempFilesDeleted.set(false);
         }
     }
 
@@ -233,7 +233,7 @@ public final class FileBlobStore implements BlobStore {
                 return false;
             }
         }
-        sync(target.getParent());
+        syncDirectory(target.getParent());
         return true;
     }
 
@@ -245,7 +245,7 @@ public final class FileBlobStore implements BlobStore {
         createDirectories(parent);
         try {
             Files.createDirectory(directory, PortableFiles.ownerOnlyDirectory(directory));
-            sync(parent);
+            syncDirectory(parent);
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory)) {
                 throw e;
@@ -254,7 +254,7 @@ public final class FileBlobStore implements BlobStore {
     }
 
     /** Syncs a directory so that its entries survive a power failure, if the file system supports that. */
-    private static void sync(@Nullable Path directory) {
+    private static void syncDirectory(@Nullable Path directory) {
         if (directory == null) {
             return;
         }
@@ -266,7 +266,7 @@ public final class FileBlobStore implements BlobStore {
         }
     }
 
-    private String nameOf(Path file) {
+    private String toBlobName(Path file) {
         return root.relativize(file).toString().replace('\\', '/');
     }
 

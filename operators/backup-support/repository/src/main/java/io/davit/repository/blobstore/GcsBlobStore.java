@@ -41,14 +41,14 @@ public final class GcsBlobStore implements BlobStore {
 
     /** @throws IllegalArgumentException if the settings are invalid */
     public GcsBlobStore(GcsBucket bucket) {
-        this(bucket, GcsClients.transport(bucket), Requests.MAX_ATTEMPTS);
+        this(bucket, GcsClients.createTransport(bucket), RequestLimits.MAX_ATTEMPTS);
     }
 
-    /** @param attempts the maximum number of attempts per request, with backoff between them */
-    GcsBlobStore(GcsBucket bucket, HttpTransport transport, int attempts) {
+    /** @param maxAttempts the maximum number of attempts per request, with backoff between them */
+    GcsBlobStore(GcsBucket bucket, HttpTransport transport, int maxAttempts) {
         this.bucket = bucket;
         this.folder = Prefixes.toFolder(bucket.prefix());
-        this.objects = GcsClients.create(bucket, transport, attempts).objects();
+        this.objects = GcsClients.create(bucket, transport, maxAttempts).objects();
     }
 
     @Override
@@ -62,7 +62,7 @@ public final class GcsBlobStore implements BlobStore {
     }
 
     @Override
-    public byte[] read(String name) {
+    public byte[] openVolume(String name) {
         return execute("read", name, () -> {
             try (InputStream content = objects.get(bucket.name(), folder + name).executeMediaAsInputStream()) {
                 return content.readAllBytes();
@@ -138,7 +138,7 @@ public final class GcsBlobStore implements BlobStore {
 
     @Override
     public int concurrency() {
-        return Requests.CONCURRENCY;
+        return RequestLimits.CONCURRENCY;
     }
 
     @Override
@@ -159,7 +159,7 @@ public final class GcsBlobStore implements BlobStore {
             insert.execute();
             return true;
         } catch (HttpResponseException e) {
-            if (e.getStatusCode() == 412 && !reason(e).equals("orgPolicyConstraintFailed")) {
+            if (e.getStatusCode() == 412 && !errorReason(e).equals("orgPolicyConstraintFailed")) {
                 return false;
             }
             throw e;
@@ -190,10 +190,10 @@ public final class GcsBlobStore implements BlobStore {
         try {
             return request.send();
         } catch (TokenException e) {
-            throw tokenFailure(errors, e);
+            throw translateTokenException(errors, e);
         } catch (HttpResponseException e) {
             if (e.getStatusCode() != 404) {
-                throw errors.fromResponse(e.getStatusCode(), reason(e));
+                throw errors.fromResponse(e.getStatusCode(), errorReason(e));
             }
             throw verb.equals("read") && !isBucketMissing(e)
                     ? errors.missingFile()
@@ -204,7 +204,7 @@ public final class GcsBlobStore implements BlobStore {
         }
     }
 
-    private RepositoryException tokenFailure(ObjectStoreErrors errors, TokenException thrown) {
+    private RepositoryException translateTokenException(ObjectStoreErrors errors, TokenException thrown) {
         boolean rejected = findCause(thrown, Retryable.class)
                 .filter(each -> !each.isRetryable())
                 .isPresent();
@@ -214,15 +214,15 @@ public final class GcsBlobStore implements BlobStore {
             JsonNode body = parseBody(response.get());
             int status = response.get().getStatusCode();
             String detail = "the token endpoint responded with %d %s %s"
-                    .formatted(status, text(body.path("error")), text(body.path("error_description")))
+                    .formatted(status, stringOrEmpty(body.path("error")), stringOrEmpty(body.path("error_description")))
                     .strip();
             return status == 429 || status >= 500
-                    ? errors.failure(Reason.Unavailable, detail, "try again later")
+                    ? errors.newException(Reason.Unavailable, detail, "try again later")
                     : errors.tokenDenied(detail);
         }
         if (bucket.credentials() instanceof GcsCredentials.MetadataServer
                 && findCause(thrown, UnknownHostException.class).isPresent()) {
-            return errors.failure(
+            return errors.newException(
                     Reason.Denied,
                     "no credentials found",
                     "set spec.gcs.secretRef in the BackupLocation, or configure Application Default Credentials");
@@ -237,7 +237,7 @@ public final class GcsBlobStore implements BlobStore {
         return String.valueOf(response.getMessage()).contains("bucket does not exist");
     }
 
-    private static String reason(HttpResponseException response) {
+    private static String errorReason(HttpResponseException response) {
         return response instanceof GoogleJsonResponseException json
                         && json.getDetails() != null
                         && json.getDetails().getErrors() != null
@@ -254,7 +254,7 @@ public final class GcsBlobStore implements BlobStore {
         }
     }
 
-    private static String text(JsonNode value) {
+    private static String stringOrEmpty(JsonNode value) {
         return value.isString() ? value.asString() : "";
     }
 }

@@ -42,14 +42,14 @@ final class GcsClients {
         }
     }
 
-    static HttpTransport transport(GcsBucket bucket) {
+    static HttpTransport createTransport(GcsBucket bucket) {
         return transportBuilder(bucket).build();
     }
 
-    static Storage create(GcsBucket bucket, HttpTransport transport, int attempts) {
+    static Storage create(GcsBucket bucket, HttpTransport transport, int maxAttempts) {
         GoogleCredentials credentials = switch (bucket.credentials()) {
             case ServiceAccountKey(String json) ->
-                serviceAccount(
+                parseServiceAccountKey(
                         json,
                         transportBuilder(bucket)
                                 .setConnectionFactory(GcsClients::openHttps)
@@ -61,7 +61,7 @@ final class GcsClients {
                         .build();
         };
         return new Storage.Builder(transport, GsonFactory.getDefaultInstance(), request -> {
-                    configure(request, attempts);
+                    configure(request, maxAttempts);
                     try {
                         credentials.getRequestMetadata(bucket.url()).forEach(request.getHeaders()::put);
                     } catch (IOException | RuntimeException e) {
@@ -73,21 +73,21 @@ final class GcsClients {
                 .build();
     }
 
-    private static void configure(HttpRequest request, int attempts) {
-        request.setConnectTimeout((int) Requests.CONNECT_TIMEOUT.toMillis())
-                .setReadTimeout((int) Requests.READ_TIMEOUT.toMillis())
+    private static void configure(HttpRequest request, int maxAttempts) {
+        request.setConnectTimeout((int) RequestLimits.CONNECT_TIMEOUT.toMillis())
+                .setReadTimeout((int) RequestLimits.READ_TIMEOUT.toMillis())
                 .setFollowRedirects(false)
-                .setNumberOfRetries(attempts - 1)
-                .setIOExceptionHandler(new HttpBackOffIOExceptionHandler(backoff()))
-                .setUnsuccessfulResponseHandler(new HttpBackOffUnsuccessfulResponseHandler(backoff())
+                .setNumberOfRetries(maxAttempts - 1)
+                .setIOExceptionHandler(new HttpBackOffIOExceptionHandler(newBackOff()))
+                .setUnsuccessfulResponseHandler(new HttpBackOffUnsuccessfulResponseHandler(newBackOff())
                         .setBackOffRequired(response -> response.getStatusCode() == 408
                                 || response.getStatusCode() == 429
                                 || response.getStatusCode() >= 500));
     }
 
-    private static BackOff backoff() {
+    private static BackOff newBackOff() {
         return new ExponentialBackOff.Builder()
-                .setInitialIntervalMillis((int) Requests.INITIAL_BACKOFF.toMillis())
+                .setInitialIntervalMillis((int) RequestLimits.INITIAL_BACKOFF.toMillis())
                 .setMultiplier(2)
                 .build();
     }
@@ -110,26 +110,26 @@ final class GcsClients {
     }
 
     /** Passes only the fields of a key to the library. Parsers' messages are dropped, because they quote the input. */
-    private static GoogleCredentials serviceAccount(String json, HttpTransport transport) {
+    private static GoogleCredentials parseServiceAccountKey(String json, HttpTransport transport) {
         JsonNode key;
         try {
             key = Json.parse(json);
         } catch (RuntimeException e) {
             throw new IllegalArgumentException("the service account key is not JSON");
         }
-        if (!text(key, "type").equals("service_account")) {
+        if (!requireStringField(key, "type").equals("service_account")) {
             throw new IllegalArgumentException("the service account key must have the type service_account");
         }
-        String tokenUri = text(key, "token_uri");
+        String tokenUri = requireStringField(key, "token_uri");
         if (!tokenUri.startsWith("https://")) {
             throw new IllegalArgumentException("the token_uri of the service account key must begin with https://");
         }
         ServiceAccountCredentials.Builder builder = ServiceAccountCredentials.newBuilder()
-                .setClientEmail(text(key, "client_email"))
-                .setPrivateKeyId(text(key, "private_key_id"))
+                .setClientEmail(requireStringField(key, "client_email"))
+                .setPrivateKeyId(requireStringField(key, "private_key_id"))
                 .setTokenServerUri(URI.create(tokenUri))
                 .setHttpTransportFactory(() -> transport);
-        String privateKey = text(key, "private_key");
+        String privateKey = requireStringField(key, "private_key");
         try {
             builder.setPrivateKeyString(privateKey);
         } catch (IOException | RuntimeException e) {
@@ -138,7 +138,7 @@ final class GcsClients {
         return builder.build().createScoped(StorageScopes.DEVSTORAGE_READ_WRITE);
     }
 
-    private static String text(JsonNode key, String field) {
+    private static String requireStringField(JsonNode key, String field) {
         if (!key.path(field).isString()) {
             throw new IllegalArgumentException("the service account key has no " + field);
         }

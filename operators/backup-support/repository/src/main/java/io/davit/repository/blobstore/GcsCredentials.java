@@ -32,18 +32,18 @@ public sealed interface GcsCredentials {
      * @see <a href="https://cloud.google.com/docs/authentication/application-default-credentials">The search order of
      *     Application Default Credentials</a>
      */
-    static GcsCredentials of(Map<String, String> environment) {
-        return path(environment, "GOOGLE_APPLICATION_CREDENTIALS")
-                .or(() -> path(environment, "CLOUDSDK_CONFIG")
-                        .or(() -> path(environment, "APPDATA").map(data -> data.resolve("gcloud")))
-                        .or(() -> path(environment, "HOME").map(home -> home.resolve(".config/gcloud")))
+    static GcsCredentials fromEnvironment(Map<String, String> environment) {
+        return findPathVariable(environment, "GOOGLE_APPLICATION_CREDENTIALS")
+                .or(() -> findPathVariable(environment, "CLOUDSDK_CONFIG")
+                        .or(() -> findPathVariable(environment, "APPDATA").map(data -> data.resolve("gcloud")))
+                        .or(() -> findPathVariable(environment, "HOME").map(home -> home.resolve(".config/gcloud")))
                         .map(gcloud -> gcloud.resolve("application_default_credentials.json"))
                         .filter(Files::isRegularFile))
                 .<GcsCredentials>map(CredentialFile::new)
                 .orElseGet(MetadataServer::new);
     }
 
-    private static Optional<Path> path(Map<String, String> environment, String name) {
+    private static Optional<Path> findPathVariable(Map<String, String> environment, String name) {
         return Optional.ofNullable(environment.get(name))
                 .filter(value -> !value.isBlank())
                 .map(Path::of);

@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Translates the failure of one request to an object store, so that all stores report the same reasons and remedies.
  *
- * @param store the name of the store
+ * @param storeName the name of the store
  * @param verb the operation, such as {@code read}
- * @param name the name of the file
+ * @param fileName the name of the file
  */
-record ObjectStoreErrors(String store, String verb, String name) {
+record ObjectStoreErrors(String storeName, String verb, String fileName) {
 
     private static final int MAX_DETAIL_LENGTH = 400;
     private static final int MAX_CAUSES = 20;
 
     RepositoryException missingFile() {
-        return new RepositoryException(Reason.Missing, store + "/" + name + " is missing");
+        return new RepositoryException(Reason.Missing, storeName + "/" + fileName + " is missing");
     }
 
     /** @param bucket its kind and name, such as {@code container backups} */
@@ -42,51 +42,51 @@ record ObjectStoreErrors(String store, String verb, String name) {
         String response = ("the server responded with " + status + " " + errorCode).strip();
         String lower = errorCode.toLowerCase(Locale.ROOT);
         if (status == 507) {
-            return failure(Reason.NoSpace, response, "free up space on the server, or keep fewer runs");
+            return newException(Reason.NoSpace, response, "free up space on the server, or keep fewer runs");
         }
         if (status == 408 || status == 429 || status >= 500) {
-            return failure(Reason.Unavailable, response, "try again later");
+            return newException(Reason.Unavailable, response, "try again later");
         }
         if (lower.contains("quota")) {
-            return failure(Reason.NoSpace, response, "raise the quota, or keep fewer runs");
+            return newException(Reason.NoSpace, response, "raise the quota, or keep fewer runs");
         }
         if (lower.equals("invalidobjectstate") || lower.equals("blobarchived")) {
-            return failure(Reason.Denied, response, "the file is archived: move it to an online storage class");
+            return newException(Reason.Denied, response, "the file is archived: move it to an online storage class");
         }
         if (lower.startsWith("blobimmutable")) {
-            return failure(Reason.Denied, response, "wait until the immutability policy allows it");
+            return newException(Reason.Denied, response, "wait until the immutability policy allows it");
         }
         if (lower.equals("invalidstorageclass")) {
-            return failure(Reason.Denied, response, "use a storage class that the server supports");
+            return newException(Reason.Denied, response, "use a storage class that the server supports");
         }
         if (lower.startsWith("kms")) {
-            return failure(Reason.Denied, response, "check the KMS key and its policy");
+            return newException(Reason.Denied, response, "check the KMS key and its policy");
         }
         return status == 400 || status == 401 || status == 403
-                ? failure(Reason.Denied, response, "check the credentials and their permissions")
-                : failure(Reason.Unavailable, response, "check the endpoint, or try again later");
+                ? newException(Reason.Denied, response, "check the credentials and their permissions")
+                : newException(Reason.Unavailable, response, "check the endpoint, or try again later");
     }
 
     /** Translates a request that got no usable response. */
     RepositoryException unreachable(String detail) {
-        return failure(Reason.Unavailable, detail, "check the endpoint, the CA bundle and the network");
+        return newException(Reason.Unavailable, detail, "check the endpoint, the CA bundle and the network");
     }
 
     /** Translates an identity provider's refusal to issue a token. */
     RepositoryException tokenDenied(String detail) {
-        return failure(Reason.Denied, "cannot get an access token: " + detail, "check the credentials");
+        return newException(Reason.Denied, "cannot get an access token: " + detail, "check the credentials");
     }
 
     /** @param detail may come from a server, so only the beginning of its first line is used */
-    RepositoryException failure(Reason reason, String detail, String remedy) {
+    RepositoryException newException(Reason reason, String detail, String remedy) {
         String line = detail.lines().findFirst().orElse("").replaceAll("\\p{Cntrl}", " ");
         return new RepositoryException(
                 reason,
                 "cannot %s %s/%s: %s; %s"
                         .formatted(
                                 verb,
-                                store,
-                                name,
+                                storeName,
+                                fileName,
                                 line.substring(0, Math.min(line.length(), MAX_DETAIL_LENGTH)),
                                 remedy));
     }

@@ -3,8 +3,8 @@ package io.davit.repository.blobstore;
 /** The key prefixes by which a repository is recognized in a blob store. */
 public final class Prefixes {
 
-    public static final String KEYS = "keys/";
-    public static final String PACKS = "packs/";
+    public static final String KEYS_PREFIX = "keys/";
+    public static final String PACKS_PREFIX = "packs/";
 
     private Prefixes() {}
 

@@ -11,32 +11,33 @@ import java.io.InputStream;
  */
 final class RangeInputStream extends BulkInputStream {
 
-    private static final int SLICE_SIZE = 2 << 20;
+    private static final int RETRY_SLICE_BYTES = 2 << 20;
 
     private final BlobStore store;
-    private final String name;
-    private final long end;
-    private final InputStream response;
+    private final String fileName;
+    private final long endOffset;
+    private final InputStream responseBody;
     private InputStream source;
     private long position;
 
-    RangeInputStream(BlobStore store, String name, long from, int length, InputStream response) {
+    RangeInputStream(BlobStore store, String fileName, long from, int length, InputStream responseBody) {
         this.store = store;
-        this.name = name;
+        this.fileName = fileName;
         this.position = from;
-        this.end = from + length;
-        this.response = response;
-        this.source = response;
+        this.endOffset = from + length;
+        this.responseBody = responseBody;
+        this.source = responseBody;
     }
 
     @Override
     protected int readSome(byte[] into, int offset, int length) {
-        if (position >= end) {
+        if (position >= endOffset) {
             return -1;
         }
         int count = tryRead(into, offset, length);
         if (count < 0) {
-            source = new ByteArrayInputStream(store.read(name, position, (int) Math.min(SLICE_SIZE, end - position)));
+            source = new ByteArrayInputStream(
+                    store.read(fileName, position, (int) Math.min(RETRY_SLICE_BYTES, endOffset - position)));
             count = tryRead(into, offset, length);
         }
         position += Math.max(count, 0);
@@ -45,7 +46,7 @@ final class RangeInputStream extends BulkInputStream {
 
     private int tryRead(byte[] into, int offset, int length) {
         try {
-            return source.read(into, offset, (int) Math.min(length, end - position));
+            return source.read(into, offset, (int) Math.min(length, endOffset - position));
         } catch (IOException | RuntimeException e) {
             // If the failure persists, the next request reports it.
             return -1;
@@ -55,7 +56,7 @@ final class RangeInputStream extends BulkInputStream {
     @Override
     public void close() {
         try {
-            response.close();
+            responseBody.close();
         } catch (IOException | RuntimeException e) {
             // A broken connection does not affect what has been read.
         }

@@ -8,52 +8,52 @@ import java.util.List;
 /**
  * A blob store decorator that rejects all writes.
  *
- * @param message the message of the rejection
+ * @param rejectionMessage the message of the rejection
  */
-public record ReadOnlyBlobStore(BlobStore place, String message) implements BlobStore {
+public record ReadOnlyBlobStore(BlobStore delegate, String rejectionMessage) implements BlobStore {
 
     @Override
     public boolean create(String name, byte[] content) {
-        throw new RepositoryException(Reason.Denied, message);
+        throw new RepositoryException(Reason.Denied, rejectionMessage);
     }
 
     @Override
     public void delete(String name) {
-        throw new RepositoryException(Reason.Denied, message);
+        throw new RepositoryException(Reason.Denied, rejectionMessage);
     }
 
     @Override
-    public byte[] read(String name) {
-        return place.read(name);
+    public byte[] openVolume(String name) {
+        return delegate.openVolume(name);
     }
 
     @Override
     public byte[] read(String name, long from, int length) {
-        return place.read(name, from, length);
+        return delegate.read(name, from, length);
     }
 
     @Override
     public InputStream open(String name, long from, int length) {
-        return place.open(name, from, length);
+        return delegate.open(name, from, length);
     }
 
     @Override
     public List<BlobInfo> list(String prefix) {
-        return place.list(prefix);
+        return delegate.list(prefix);
     }
 
     @Override
     public int concurrency() {
-        return place.concurrency();
+        return delegate.concurrency();
     }
 
     @Override
     public void close() {
-        place.close();
+        delegate.close();
     }
 
     @Override
     public String toString() {
-        return place.toString();
+        return delegate.toString();
     }
 }

@@ -46,21 +46,21 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
  */
 public final class S3BlobStore implements BlobStore {
 
-    private static final int MOVED_PERMANENTLY = 301;
-    private static final int NOT_FOUND = 404;
-    private static final int CONFLICT = 409;
-    private static final int PRECONDITION_FAILED = 412;
-    private static final int RANGE_NOT_SATISFIABLE = 416;
-    private static final int NOT_IMPLEMENTED = 501;
+    private static final int HTTP_MOVED_PERMANENTLY = 301;
+    private static final int HTTP_NOT_FOUND = 404;
+    private static final int HTTP_CONFLICT = 409;
+    private static final int HTTP_PRECONDITION_FAILED = 412;
+    private static final int HTTP_RANGE_NOT_SATISFIABLE = 416;
+    private static final int HTTP_NOT_IMPLEMENTED = 501;
 
     /** A body up to this size is sent at once, and is cheap to send again as a test of conditional writes. */
     private static final int SMALL_BODY_BYTES = 64 << 10;
 
     private final S3Bucket bucket;
-    private final S3Upload upload;
+    private final S3UploadOptions uploadOptions;
     private final int maxAttempts;
     private final S3Client client;
-    private volatile @Nullable String folder;
+    private volatile @Nullable String cachedFolder;
     private volatile ConditionalWrites conditionalWrites = ConditionalWrites.UNKNOWN;
 
     /** How the server handles conditional writes ({@code If-None-Match}). */
@@ -71,23 +71,23 @@ public final class S3BlobStore implements BlobStore {
     }
 
     public S3BlobStore(S3Bucket bucket) {
-        this(bucket, S3Upload.DEFAULT);
+        this(bucket, S3UploadOptions.DEFAULT);
     }
 
-    public S3BlobStore(S3Bucket bucket, S3Upload upload) {
-        this(bucket, upload, Requests.MAX_ATTEMPTS);
+    public S3BlobStore(S3Bucket bucket, S3UploadOptions uploadOptions) {
+        this(bucket, uploadOptions, RequestLimits.MAX_ATTEMPTS);
     }
 
     /**
      * @param attempts the maximum number of attempts per request, with backoff between them
      */
     S3BlobStore(S3Bucket bucket, int attempts) {
-        this(bucket, S3Upload.DEFAULT, attempts);
+        this(bucket, S3UploadOptions.DEFAULT, attempts);
     }
 
-    private S3BlobStore(S3Bucket bucket, S3Upload upload, int maxAttempts) {
+    private S3BlobStore(S3Bucket bucket, S3UploadOptions uploadOptions, int maxAttempts) {
         this.bucket = bucket;
-        this.upload = upload;
+        this.uploadOptions = uploadOptions;
         this.maxAttempts = maxAttempts;
         this.client = buildClient(bucket, maxAttempts);
     }
@@ -124,7 +124,7 @@ public final class S3BlobStore implements BlobStore {
     }
 
     @Override
-    public byte[] read(String name) {
+    public byte[] openVolume(String name) {
         return execute(
                 "read",
                 name,
@@ -156,7 +156,7 @@ public final class S3BlobStore implements BlobStore {
                         .range("bytes=" + from + "-" + (from + length - 1))
                         .build());
             } catch (S3Exception e) {
-                if (e.statusCode() == RANGE_NOT_SATISFIABLE) {
+                if (e.statusCode() == HTTP_RANGE_NOT_SATISFIABLE) {
                     return empty;
                 }
                 throw e;
@@ -166,7 +166,7 @@ public final class S3BlobStore implements BlobStore {
 
     @Override
     public List<BlobInfo> list(String prefix) {
-        int prefixLength = execute("list", prefix, this::folder).length();
+        int prefixLength = execute("list", prefix, this::resolveFolder).length();
         return execute(
                 "list",
                 prefix,
@@ -189,7 +189,7 @@ public final class S3BlobStore implements BlobStore {
 
     @Override
     public int concurrency() {
-        return Requests.CONCURRENCY;
+        return RequestLimits.CONCURRENCY;
     }
 
     @Override
@@ -203,16 +203,16 @@ public final class S3BlobStore implements BlobStore {
     }
 
     private String objectKey(String name) {
-        return folder() + name;
+        return resolveFolder() + name;
     }
 
     /** Returns the folder to use. A repository that already exists under a prefix such as {@code /west} stays there. */
-    private String folder() {
-        String cached = folder;
+    private String resolveFolder() {
+        String cached = cachedFolder;
         if (cached == null) {
             String literal = bucket.literalFolder();
             cached = !literal.equals(bucket.folder()) && hasRepository(literal) ? literal : bucket.folder();
-            folder = cached;
+            cachedFolder = cached;
         }
         return cached;
     }
@@ -220,7 +220,7 @@ public final class S3BlobStore implements BlobStore {
     private boolean hasRepository(String prefix) {
         try {
             return client
-                    .listObjectsV2(list -> list.bucket(bucket.name()).prefix(prefix + Prefixes.KEYS))
+                    .listObjectsV2(list -> list.bucket(bucket.name()).prefix(prefix + Prefixes.KEYS_PREFIX))
                     .contents()
                     .stream()
                     .anyMatch(file -> file.key().startsWith(prefix));
@@ -240,7 +240,7 @@ public final class S3BlobStore implements BlobStore {
         return putIfAbsent(name, content, maxAttempts);
     }
 
-    private boolean putIfAbsent(String name, BlobContent content, int left) {
+    private boolean putIfAbsent(String name, BlobContent content, int remainingAttempts) {
         try {
             client.putObject(
                     put -> {
@@ -248,9 +248,9 @@ public final class S3BlobStore implements BlobStore {
                         put.bucket(bucket.name())
                                 .key(objectKey(name))
                                 .contentMD5(Base64.getEncoder().encodeToString(content.md5()));
-                        put.storageClass(upload.storageClass())
-                                .serverSideEncryption(upload.serverSideEncryption())
-                                .ssekmsKeyId(upload.kmsKeyId());
+                        put.storageClass(uploadOptions.storageClass())
+                                .serverSideEncryption(uploadOptions.serverSideEncryption())
+                                .ssekmsKeyId(uploadOptions.kmsKeyId());
                         if (conditionalWrites != ConditionalWrites.UNSUPPORTED) {
                             put.ifNoneMatch("*");
                         }
@@ -258,16 +258,16 @@ public final class S3BlobStore implements BlobStore {
                     RequestBody.fromContentProvider(content::open, content.size(), "application/octet-stream"));
             return true;
         } catch (S3Exception e) {
-            if (e.statusCode() == NOT_IMPLEMENTED && conditionalWrites != ConditionalWrites.UNSUPPORTED) {
+            if (e.statusCode() == HTTP_NOT_IMPLEMENTED && conditionalWrites != ConditionalWrites.UNSUPPORTED) {
                 conditionalWrites = ConditionalWrites.UNSUPPORTED;
-                return putIfAbsent(name, content, left);
+                return putIfAbsent(name, content, remainingAttempts);
             }
-            if (e.statusCode() == PRECONDITION_FAILED) {
+            if (e.statusCode() == HTTP_PRECONDITION_FAILED) {
                 return false;
             }
             // A concurrent request is creating or deleting the object.
-            if (e.statusCode() == CONFLICT && left > 1) {
-                return putIfAbsent(name, content, left - 1);
+            if (e.statusCode() == HTTP_CONFLICT && remainingAttempts > 1) {
+                return putIfAbsent(name, content, remainingAttempts - 1);
             }
             throw e;
         }
@@ -290,7 +290,7 @@ public final class S3BlobStore implements BlobStore {
         if (!(cause instanceof S3Exception response)) {
             String message = String.valueOf(cause.getMessage());
             return message.contains("credentials")
-                    ? errors.failure(
+                    ? errors.newException(
                             Reason.Denied,
                             "no credentials found",
                             "set spec.s3.secretRef in the BackupLocation, or configure them as for the AWS CLI ("
@@ -301,12 +301,12 @@ public final class S3BlobStore implements BlobStore {
                 ? null
                 : response.awsErrorDetails().errorCode();
         return switch (response.statusCode()) {
-            case NOT_FOUND ->
+            case HTTP_NOT_FOUND ->
                 "NoSuchBucket".equals(code)
                         ? ObjectStoreErrors.missingBucket("bucket " + bucket.name())
                         : errors.missingFile();
-            case MOVED_PERMANENTLY ->
-                errors.failure(
+            case HTTP_MOVED_PERMANENTLY ->
+                errors.newException(
                         Reason.Denied,
                         "the server responded with 301 " + code,
                         "the bucket is not in the region " + bucket.region());
@@ -319,17 +319,17 @@ public final class S3BlobStore implements BlobStore {
                 .region(Region.of(bucket.region()))
                 .credentialsProvider(credentialsProvider(bucket))
                 // Use only features that S3-compatible servers support. All content is authenticated anyway.
-                .serviceConfiguration(own -> own.chunkedEncodingEnabled(false))
+                .serviceConfiguration(s3Config -> s3Config.chunkedEncodingEnabled(false))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .overrideConfiguration(
-                        all -> all.defaultProfileName(bucket.profile().orElse(null))
-                                .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
-                                        .maxAttempts(attempts)
-                                        .build()))
+                .overrideConfiguration(overrides -> overrides
+                        .defaultProfileName(bucket.profile().orElse(null))
+                        .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                                .maxAttempts(attempts)
+                                .build()))
                 .httpClient(
                         EnvironmentProxy.SYSTEM.hasHttpsProxy()
-                                ? httpClientFor(bucket)
+                                ? createProxyAwareHttpClient(bucket)
                                 : httpClientBuilder(bucket).build());
         bucket.endpoint().ifPresent(builder::endpointOverride);
         builder.forcePathStyle(bucket.pathStyle().orElse(bucket.endpoint().isPresent()));
@@ -352,7 +352,8 @@ public final class S3BlobStore implements BlobStore {
     }
 
     private static UrlConnectionHttpClient.Builder httpClientBuilder(S3Bucket bucket) {
-        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder().socketTimeout(Requests.READ_TIMEOUT);
+        UrlConnectionHttpClient.Builder http =
+                UrlConnectionHttpClient.builder().socketTimeout(RequestLimits.READ_TIMEOUT);
         bucket.caBundle().ifPresent(certificates -> {
             TrustManager[] trusted = {Authorities.trusting(CaBundles.parseCertificates(certificates))};
             http.tlsTrustManagersProvider(() -> trusted);
@@ -361,15 +362,15 @@ public final class S3BlobStore implements BlobStore {
     }
 
     /** The SDK's own proxy support ignores {@code HTTPS_PROXY}, and the domains and CIDRs in {@code NO_PROXY}. */
-    private static SdkHttpClient httpClientFor(S3Bucket bucket) {
+    private static SdkHttpClient createProxyAwareHttpClient(S3Bucket bucket) {
         Optional<SSLSocketFactory> tls = bucket.caBundle()
                 .map(bundle -> ClientTls.trusting(CaBundles.parseCertificates(bundle), null)
                         .getSocketFactory());
         return UrlConnectionHttpClient.create(uri -> {
             try {
                 HttpURLConnection connection = EnvironmentProxy.SYSTEM.open(uri.toURL());
-                connection.setConnectTimeout((int) Requests.CONNECT_TIMEOUT.toMillis());
-                connection.setReadTimeout((int) Requests.READ_TIMEOUT.toMillis());
+                connection.setConnectTimeout((int) RequestLimits.CONNECT_TIMEOUT.toMillis());
+                connection.setReadTimeout((int) RequestLimits.READ_TIMEOUT.toMillis());
                 if (connection instanceof HttpsURLConnection https) {
                     tls.ifPresent(https::setSSLSocketFactory);
                 }

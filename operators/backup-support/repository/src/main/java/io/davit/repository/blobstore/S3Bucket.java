@@ -34,7 +34,7 @@ public record S3Bucket(
         }
     }
 
-    public static S3Bucket withName(String name) {
+    public static S3Bucket named(String name) {
         return new S3Bucket(
                 name,
                 "",
@@ -46,8 +46,8 @@ public record S3Bucket(
                 Optional.empty());
     }
 
-    public S3Bucket withPrefix(String names) {
-        return new S3Bucket(name, names, endpoint, region, credentials, caBundle, profile, pathStyle);
+    public S3Bucket withPrefix(String newPrefix) {
+        return new S3Bucket(name, newPrefix, endpoint, region, credentials, caBundle, profile, pathStyle);
     }
 
     public S3Bucket withEndpoint(URI address) {
@@ -62,8 +62,8 @@ public record S3Bucket(
         return withCredentials(new Credentials(accessKeyId, secretAccessKey, Optional.empty()));
     }
 
-    public S3Bucket withCredentials(Credentials newProfile) {
-        return new S3Bucket(name, prefix, endpoint, region, Optional.of(newProfile), caBundle, profile, pathStyle);
+    public S3Bucket withCredentials(Credentials newCredentials) {
+        return new S3Bucket(name, prefix, endpoint, region, Optional.of(newCredentials), caBundle, profile, pathStyle);
     }
 
     String folder() {

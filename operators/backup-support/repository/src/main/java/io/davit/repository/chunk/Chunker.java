@@ -18,9 +18,9 @@ import java.util.OptionalInt;
  */
 public final class Chunker {
 
-    public static final int MIN_SIZE = 256 << 10;
-    static final int AVERAGE_SIZE = 1 << 20;
-    public static final int MAX_SIZE = 4 << 20;
+    public static final int MIN_CHUNK_SIZE = 256 << 10;
+    static final int AVERAGE_CHUNK_SIZE = 1 << 20;
+    public static final int MAX_CHUNK_SIZE = 4 << 20;
 
     /** Reading in small steps lets the producer work during the search. All sizes above are multiples of this. */
     private static final int READ_SIZE = 64 << 10;
@@ -50,23 +50,23 @@ public final class Chunker {
     /** Splits the content into chunks. There is at least one, which may be empty. */
     public void split(InputStream content, ChunkConsumer chunks) throws IOException {
         // Allocate no more than the content needs: most entries are single objects.
-        byte[] buffer = content.readNBytes(MIN_SIZE + 1);
-        if (buffer.length <= MIN_SIZE) {
+        byte[] buffer = content.readNBytes(MIN_CHUNK_SIZE + 1);
+        if (buffer.length <= MIN_CHUNK_SIZE) {
             chunks.accept(buffer, true);
             return;
         }
         int filled = buffer.length;
-        int from = MIN_SIZE;
+        int from = MIN_CHUNK_SIZE;
         boolean first = true;
         while (filled > 0) {
             // The extra byte shows whether anything follows.
             int desired = from + READ_SIZE + 1;
             if (buffer.length < desired) {
-                buffer = Arrays.copyOf(buffer, Math.min(2 * desired, MAX_SIZE + 1));
+                buffer = Arrays.copyOf(buffer, Math.min(2 * desired, MAX_CHUNK_SIZE + 1));
             }
             filled += content.readNBytes(buffer, filled, desired - filled);
             int to = Math.min(filled, from + READ_SIZE);
-            int end = findBoundary(buffer, from, to).orElse(to == filled || to == MAX_SIZE ? to : 0);
+            int end = findBoundary(buffer, from, to).orElse(to == filled || to == MAX_CHUNK_SIZE ? to : 0);
             if (end == 0) {
                 from = to;
                 continue;
@@ -75,17 +75,17 @@ public final class Chunker {
             first = false;
             filled -= end;
             System.arraycopy(buffer, end, buffer, 0, filled);
-            from = MIN_SIZE;
+            from = MIN_CHUNK_SIZE;
         }
     }
 
     /** Searches one step of a chunk for its end. Changing the result would defeat deduplication against older runs. */
     private OptionalInt findBoundary(byte[] chunk, int from, int to) {
         long hash = 0;
-        for (int at = Math.max(MIN_SIZE, from - Long.SIZE); at < from; at++) {
+        for (int at = Math.max(MIN_CHUNK_SIZE, from - Long.SIZE); at < from; at++) {
             hash = (hash << 1) + gearTable[chunk[at] & 0xff];
         }
-        long mask = from < AVERAGE_SIZE ? STRICT_MASK : LOOSE_MASK;
+        long mask = from < AVERAGE_CHUNK_SIZE ? STRICT_MASK : LOOSE_MASK;
         for (int at = from; at < to; at++) {
             hash = (hash << 1) + gearTable[chunk[at] & 0xff];
             if ((hash & mask) == 0) {

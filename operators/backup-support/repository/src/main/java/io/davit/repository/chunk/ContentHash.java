@@ -9,9 +9,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** A SHA-256 digest. */
-public record ContentHash(long first, long second, long third, long fourth) {
+public record ContentHash(long word0, long word1, long word2, long word3) {
 
-    private static final int LENGTH = 32;
+    private static final int LENGTH_BYTES = 32;
     private static final int SLICE_SIZE = 16 << 10;
 
     public static ContentHash of(byte[] content) {
@@ -24,12 +24,12 @@ public record ContentHash(long first, long second, long third, long fourth) {
 
     public static ContentHash of(byte[] content, int from, int length) {
         MessageDigest digest = newDigest();
-        update(digest, content, from, length);
+        updateDigest(digest, content, from, length);
         return of(digest);
     }
 
     /** In small parts, for the same reason as {@code FrameCipher}. */
-    public static void update(MessageDigest digest, byte[] content, int from, int length) {
+    public static void updateDigest(MessageDigest digest, byte[] content, int from, int length) {
         for (int done = 0; done < length; done += SLICE_SIZE) {
             digest.update(content, from + done, Math.min(SLICE_SIZE, length - done));
         }
@@ -48,19 +48,19 @@ public record ContentHash(long first, long second, long third, long fourth) {
     }
 
     public static ContentHash read(CodedInputStream in) throws IOException {
-        return read(ByteBuffer.wrap(in.readRawBytes(LENGTH)));
+        return read(ByteBuffer.wrap(in.readRawBytes(LENGTH_BYTES)));
     }
 
     /** Reads the next 32 bytes, whatever the buffer's byte order. */
     public static ContentHash read(ByteBuffer in) {
         ByteBuffer bytes = in.slice();
-        in.position(in.position() + LENGTH);
+        in.position(in.position() + LENGTH_BYTES);
         return new ContentHash(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong());
     }
 
     /** @throws IllegalArgumentException unless the string has 64 hexadecimal digits */
     public static ContentHash parse(String hex) {
-        if (hex.length() != 2 * LENGTH) {
+        if (hex.length() != 2 * LENGTH_BYTES) {
             throw new IllegalArgumentException("not a SHA-256 digest");
         }
         return read(ByteBuffer.wrap(HexFormat.of().parseHex(hex)));
@@ -71,11 +71,11 @@ public record ContentHash(long first, long second, long third, long fourth) {
     }
 
     public byte[] bytes() {
-        return ByteBuffer.allocate(LENGTH)
-                .putLong(first)
-                .putLong(second)
-                .putLong(third)
-                .putLong(fourth)
+        return ByteBuffer.allocate(LENGTH_BYTES)
+                .putLong(word0)
+                .putLong(word1)
+                .putLong(word2)
+                .putLong(word3)
                 .array();
     }
 

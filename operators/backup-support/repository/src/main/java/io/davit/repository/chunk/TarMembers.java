@@ -28,7 +28,7 @@ public final class TarMembers {
      *
      * @param offset the chunk's offset in its stream
      */
-    public static int[] startOffsets(byte[] chunk, long offset) {
+    public static int[] findStartOffsets(byte[] chunk, long offset) {
         IntStream.Builder starts = IntStream.builder();
         boolean extended = false;
         for (int at = Math.floorMod(-offset, BLOCK_SIZE); at + BLOCK_SIZE <= chunk.length; at += BLOCK_SIZE) {

@@ -20,29 +20,29 @@ public final class DerivedKeys {
 
     private static final byte[] EMPTY = {};
 
-    private final SecretKey root;
+    private final SecretKey rootKey;
 
     public DerivedKeys(byte[] repositoryKey) {
-        this.root = new SecretKeySpec(repositoryKey, "Generic");
+        this.rootKey = new SecretKeySpec(repositoryKey, "Generic");
     }
 
     /** Returns the key file with which a user key can open the repository. */
     byte[] wrap(KeyEncryptionKey key) {
-        return key.wrap(root.getEncoded());
+        return key.wrap(rootKey.getEncoded());
     }
 
     /** Encrypts an entire file. */
-    public byte[] seal(String name, byte[] content) {
+    public byte[] encrypt(String name, byte[] content) {
         try {
-            return AesGcm.encrypt(keyOf(name), EMPTY, EMPTY, content);
+            return AesGcm.encrypt(deriveFileKey(name), EMPTY, EMPTY, content);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    public byte[] open(BlobStore blobStore, String name, byte[] sealed) {
+    public byte[] decrypt(BlobStore blobStore, String name, byte[] sealed) {
         try {
-            return AesGcm.decrypt(keyOf(name), 0, EMPTY, sealed);
+            return AesGcm.decrypt(deriveFileKey(name), 0, EMPTY, sealed);
         } catch (GeneralSecurityException e) {
             throw new RepositoryException(
                     Reason.Damaged,
@@ -53,18 +53,19 @@ public final class DerivedKeys {
     }
 
     /** Returns an opaque pseudonym for a string, for use in file names. */
-    public String pseudonym(String text, int bytes) {
+    public String derivePseudonym(String text, int bytes) {
         return HexFormat.of().formatHex(derive("name\0" + text, bytes));
     }
 
-    public SecretKey keyOf(String name) {
-        return new SecretKeySpec(derive("file\0" + name, KeyEncryptionKey.LENGTH), "AES");
+    public SecretKey deriveFileKey(String name) {
+        return new SecretKeySpec(derive("file\0" + name, KeyEncryptionKey.KEY_LENGTH_BYTES), "AES");
     }
 
     public byte[] derive(String purpose, int length) {
         try {
             return KDF.getInstance("HKDF-SHA256")
-                    .deriveData(HKDFParameterSpec.expandOnly(root, purpose.getBytes(StandardCharsets.UTF_8), length));
+                    .deriveData(
+                            HKDFParameterSpec.expandOnly(rootKey, purpose.getBytes(StandardCharsets.UTF_8), length));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

@@ -10,10 +10,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads and writes small encrypted JSON files. */
 public final class EncryptedDocuments {
 
-    private static final String FORMAT = "format";
+    private static final String FORMAT_FIELD = "format";
 
     /** The format version, incremented for changes that older releases cannot read. */
-    private static final int CURRENT_FORMAT = 1;
+    private static final int CURRENT_FORMAT_VERSION = 1;
 
     private static final int COMPRESSION_LEVEL = 9;
 
@@ -29,19 +29,19 @@ public final class EncryptedDocuments {
      * @return false if the file exists
      */
     public boolean create(String name, ObjectNode document) {
-        return blobStore.create(name, seal(name, document));
+        return blobStore.create(name, encrypt(name, document));
     }
 
-    byte[] seal(String name, ObjectNode document) {
-        byte[] json = Json.bytes(document.put(FORMAT, CURRENT_FORMAT));
-        return derivedKeys.seal(name, Zstd.compress(json, COMPRESSION_LEVEL));
+    byte[] encrypt(String name, ObjectNode document) {
+        byte[] json = Json.bytes(document.put(FORMAT_FIELD, CURRENT_FORMAT_VERSION));
+        return derivedKeys.encrypt(name, Zstd.compress(json, COMPRESSION_LEVEL));
     }
 
     public ObjectNode read(String name) {
-        byte[] packed = derivedKeys.open(blobStore, name, blobStore.read(name));
-        ObjectNode document = Json.parseObject(Zstd.decompress(packed, (int) Zstd.getFrameContentSize(packed)));
-        int format = document.path(FORMAT).asInt();
-        if (format > CURRENT_FORMAT) {
+        byte[] compressed = derivedKeys.decrypt(blobStore, name, blobStore.openVolume(name));
+        ObjectNode document = Json.parseObject(Zstd.decompress(compressed, (int) Zstd.getFrameContentSize(compressed)));
+        int format = document.path(FORMAT_FIELD).asInt();
+        if (format > CURRENT_FORMAT_VERSION) {
             throw new RepositoryException(
                     Reason.Damaged,
                     blobStore + "/" + name + " has format " + format

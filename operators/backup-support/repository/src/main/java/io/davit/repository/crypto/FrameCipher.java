@@ -19,14 +19,14 @@ public final class FrameCipher {
     private static final String ALGORITHM = "AES/GCM/NoPadding";
     private static final int NONCE_LENGTH = 12;
     private static final int TAG_LENGTH = 16;
-    private static final int PLAINTEXT_SIZE = 16 << 10;
-    private static final int CIPHERTEXT_SIZE = NONCE_LENGTH + PLAINTEXT_SIZE + TAG_LENGTH;
+    private static final int FRAME_PLAINTEXT_SIZE = 16 << 10;
+    private static final int FRAME_CIPHERTEXT_SIZE = NONCE_LENGTH + FRAME_PLAINTEXT_SIZE + TAG_LENGTH;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private FrameCipher() {}
 
     public static int sealedLength(int plainLength) {
-        return plainLength + Math.ceilDiv(plainLength, PLAINTEXT_SIZE) * (NONCE_LENGTH + TAG_LENGTH);
+        return plainLength + Math.ceilDiv(plainLength, FRAME_PLAINTEXT_SIZE) * (NONCE_LENGTH + TAG_LENGTH);
     }
 
     /**
@@ -40,21 +40,21 @@ public final class FrameCipher {
 
     /** Encrypts the first {@code length} bytes of the content into {@code sealed}, starting at index {@code start}. */
     public static void seal(SecretKey packKey, int offset, byte[] content, int length, byte[] sealed, int start) {
-        int frames = Math.ceilDiv(length, PLAINTEXT_SIZE);
+        int frames = Math.ceilDiv(length, FRAME_PLAINTEXT_SIZE);
         byte[] nonces = new byte[frames * NONCE_LENGTH];
         RANDOM.nextBytes(nonces);
         try {
             Cipher cipher = Cipher.getInstance(ALGORITHM);
             for (int frame = 0; frame < frames; frame++) {
-                int from = frame * PLAINTEXT_SIZE;
-                int to = start + frame * CIPHERTEXT_SIZE;
+                int from = frame * FRAME_PLAINTEXT_SIZE;
+                int to = start + frame * FRAME_CIPHERTEXT_SIZE;
                 System.arraycopy(nonces, frame * NONCE_LENGTH, sealed, to, NONCE_LENGTH);
                 cipher.init(
                         Cipher.ENCRYPT_MODE,
                         packKey,
                         new GCMParameterSpec(TAG_LENGTH * Byte.SIZE, sealed, to, NONCE_LENGTH));
                 cipher.updateAAD(associatedData(offset, frame));
-                cipher.doFinal(content, from, Math.min(PLAINTEXT_SIZE, length - from), sealed, to + NONCE_LENGTH);
+                cipher.doFinal(content, from, Math.min(FRAME_PLAINTEXT_SIZE, length - from), sealed, to + NONCE_LENGTH);
             }
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
@@ -62,14 +62,14 @@ public final class FrameCipher {
     }
 
     public static byte[] open(SecretKey packKey, int offset, byte[] sealed) throws GeneralSecurityException {
-        int frames = Math.ceilDiv(sealed.length, CIPHERTEXT_SIZE);
-        if (sealed.length - (frames - 1) * CIPHERTEXT_SIZE < NONCE_LENGTH + TAG_LENGTH) {
+        int frames = Math.ceilDiv(sealed.length, FRAME_CIPHERTEXT_SIZE);
+        if (sealed.length - (frames - 1) * FRAME_CIPHERTEXT_SIZE < NONCE_LENGTH + TAG_LENGTH) {
             throw new GeneralSecurityException("the stored data is too short");
         }
         byte[] content = new byte[sealed.length - frames * (NONCE_LENGTH + TAG_LENGTH)];
         Cipher cipher = Cipher.getInstance(ALGORITHM);
         for (int frame = 0; frame < frames; frame++) {
-            int from = frame * CIPHERTEXT_SIZE;
+            int from = frame * FRAME_CIPHERTEXT_SIZE;
             cipher.init(
                     Cipher.DECRYPT_MODE,
                     packKey,
@@ -78,9 +78,9 @@ public final class FrameCipher {
             cipher.doFinal(
                     sealed,
                     from + NONCE_LENGTH,
-                    Math.min(CIPHERTEXT_SIZE, sealed.length - from) - NONCE_LENGTH,
+                    Math.min(FRAME_CIPHERTEXT_SIZE, sealed.length - from) - NONCE_LENGTH,
                     content,
-                    frame * PLAINTEXT_SIZE);
+                    frame * FRAME_PLAINTEXT_SIZE);
         }
         return content;
     }

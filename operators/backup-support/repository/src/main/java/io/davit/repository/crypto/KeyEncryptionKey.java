@@ -25,12 +25,12 @@ import tools.jackson.databind.node.ObjectNode;
 public final class KeyEncryptionKey {
 
     /** The length of a raw key, in bytes. */
-    public static final int LENGTH = 32;
+    public static final int KEY_LENGTH_BYTES = 32;
 
     /** The minimum length of a password, in characters. */
     public static final int MIN_PASSWORD_LENGTH = 12;
 
-    private static final String KMS = "kms";
+    private static final String KMS_KIND = "kms";
     private static final byte[] ASSOCIATED_DATA = "davit repository key".getBytes(StandardCharsets.US_ASCII);
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final Duration KMS_TIMEOUT = Duration.ofSeconds(10);
@@ -51,9 +51,9 @@ public final class KeyEncryptionKey {
 
     /** @param key 32 random bytes */
     public static KeyEncryptionKey of(byte[] key) {
-        if (key.length != LENGTH) {
-            throw new IllegalArgumentException("the key has " + key.length + " bytes, but must have " + LENGTH
-                    + "; generate one with: openssl rand " + LENGTH);
+        if (key.length != KEY_LENGTH_BYTES) {
+            throw new IllegalArgumentException("the key has " + key.length + " bytes, but must have " + KEY_LENGTH_BYTES
+                    + "; generate one with: openssl rand " + KEY_LENGTH_BYTES);
         }
         byte[] copy = key.clone();
         return new KeyEncryptionKey("key", new Wrapper() {
@@ -103,22 +103,22 @@ public final class KeyEncryptionKey {
      * @param socket the socket of a Kubernetes KMS v2 plugin
      */
     public static KeyEncryptionKey ofKms(Path socket) {
-        return new KeyEncryptionKey(KMS, new Wrapper() {
+        return new KeyEncryptionKey(KMS_KIND, new Wrapper() {
             @Override
             public byte[] wrap(byte[] plain, ObjectNode file) throws GeneralSecurityException {
-                try (KmsProvider plugin = plugin()) {
+                try (KmsProvider plugin = connectToPlugin()) {
                     return plugin.encrypt(ASSOCIATED_DATA, plain);
                 }
             }
 
             @Override
             public byte[] unwrap(byte[] wrapped, ObjectNode file) throws GeneralSecurityException {
-                try (KmsProvider plugin = plugin()) {
+                try (KmsProvider plugin = connectToPlugin()) {
                     return plugin.decrypt(ASSOCIATED_DATA, wrapped);
                 }
             }
 
-            private KmsProvider plugin() {
+            private KmsProvider connectToPlugin() {
                 return new KmsProvider("davit", socket, KMS_TIMEOUT);
             }
         });
@@ -126,7 +126,7 @@ public final class KeyEncryptionKey {
 
     /** Generates a random key. Store it safely: data that is encrypted with it cannot be recovered without it. */
     public static byte[] generateKeyBytes() {
-        byte[] key = new byte[LENGTH];
+        byte[] key = new byte[KEY_LENGTH_BYTES];
         RANDOM.nextBytes(key);
         return key;
     }
@@ -150,7 +150,7 @@ public final class KeyEncryptionKey {
 
     /** Returns whether the key is held by an external service, which may be unavailable. */
     boolean isRemote() {
-        return kind.equals(KMS);
+        return kind.equals(KMS_KIND);
     }
 
     byte[] unwrap(ObjectNode file) throws GeneralSecurityException {
@@ -178,7 +178,7 @@ public final class KeyEncryptionKey {
                     .withParallelism(LANES)
                     .withSalt(salt)
                     .build());
-            byte[] key = new byte[LENGTH];
+            byte[] key = new byte[KEY_LENGTH_BYTES];
             generator.generateBytes(password.toCharArray(), key);
             return key;
         }

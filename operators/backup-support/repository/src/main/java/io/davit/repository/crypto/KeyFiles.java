@@ -20,10 +20,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class KeyFiles {
 
-    static final String FOLDER = Prefixes.KEYS;
+    static final String FOLDER = Prefixes.KEYS_PREFIX;
     private static final String FIRST_FILE = FOLDER + "1";
     private static final String SECOND_FILE = FOLDER + "2";
-    private static final int COPIES = 2;
+    private static final int REPLICA_COUNT = 2;
 
     private final BlobStore blobStore;
 
@@ -34,7 +34,7 @@ public final class KeyFiles {
         this.blobStore = blobStore;
     }
 
-    public boolean exist() {
+    public boolean hasKeyFiles() {
         return !blobStore.list(FOLDER).isEmpty();
     }
 
@@ -42,22 +42,22 @@ public final class KeyFiles {
      * Generates and stores the repository key. If another process initialized the repository first, its key prevails.
      */
     public void initialize(KeyEncryptionKey key) {
-        if (!blobStore.list(Prefixes.PACKS).isEmpty() && !exist()) {
+        if (!blobStore.list(Prefixes.PACKS_PREFIX).isEmpty() && !hasKeyFiles()) {
             throw new RepositoryException(
                     Reason.Missing,
                     blobStore + " is missing " + FOLDER
                             + ", which is required to read it; recover that directory from a replica, or use an empty location");
         }
         blobStore.create(FIRST_FILE, key.wrap(KeyEncryptionKey.generateKeyBytes()));
-        blobStore.create(SECOND_FILE, blobStore.read(FIRST_FILE));
+        blobStore.create(SECOND_FILE, blobStore.openVolume(FIRST_FILE));
     }
 
     /** Unwraps and returns the repository key. */
     public byte[] unwrapRepositoryKey(KeyEncryptionKey key) {
-        return read(key).repositoryKey;
+        return findAndUnwrapKey(key).repositoryKey;
     }
 
-    private UnwrappedKey read(KeyEncryptionKey key) {
+    private UnwrappedKey findAndUnwrapKey(KeyEncryptionKey key) {
         Optional<GeneralSecurityException> problem = Optional.empty();
         Optional<RepositoryException> damage = Optional.empty();
         for (BlobInfo file : blobStore.list(FOLDER)) {
@@ -70,7 +70,7 @@ public final class KeyFiles {
             } catch (GeneralSecurityException e) {
                 problem = Optional.of(e);
             } catch (ApiException | JacksonException e) {
-                damage = Optional.of(corruptKeyFile(file.name(), e));
+                damage = Optional.of(corruptKeyFileException(file.name(), e));
             }
         }
         if (problem.isPresent() && key.isRemote()) {
@@ -88,7 +88,7 @@ public final class KeyFiles {
                 cause));
     }
 
-    private RepositoryException corruptKeyFile(String name, RuntimeException cause) {
+    private RepositoryException corruptKeyFileException(String name, RuntimeException cause) {
         return new RepositoryException(
                 Reason.Damaged,
                 blobStore + "/" + name
@@ -97,10 +97,10 @@ public final class KeyFiles {
     }
 
     public void addKey(KeyEncryptionKey key, DerivedKeys derivedKeys) {
-        writeCopies(derivedKeys.wrap(key), COPIES);
+        writeReplicas(derivedKeys.wrap(key), REPLICA_COUNT);
     }
 
-    private void writeCopies(byte[] file, long count) {
+    private void writeReplicas(byte[] file, long count) {
         int number = blobStore.list(FOLDER).size();
         for (int copies = 0; copies < count; copies++) {
             do {
@@ -110,10 +110,10 @@ public final class KeyFiles {
     }
 
     public void removeAllExcept(KeyEncryptionKey key) {
-        byte[] retained = read(key).file;
+        byte[] retained = findAndUnwrapKey(key).file;
         blobStore.list(FOLDER).stream()
                 .map(BlobInfo::name)
-                .filter(name -> !Arrays.equals(blobStore.read(name), retained))
+                .filter(name -> !Arrays.equals(blobStore.openVolume(name), retained))
                 .forEach(blobStore::delete);
     }
 
@@ -122,12 +122,12 @@ public final class KeyFiles {
         if (blobStore.list(FOLDER).stream().noneMatch(file -> canUnwrap(next, readFile(file)))) {
             addKey(next, derivedKeys);
         }
-        byte[] retained = read(next).file;
+        byte[] retained = findAndUnwrapKey(next).file;
         List<BlobInfo> files = blobStore.list(FOLDER);
         List<BlobInfo> others = files.stream()
                 .filter(file -> !Arrays.equals(readFile(file), retained))
                 .toList();
-        writeCopies(retained, COPIES - (files.size() - others.size()));
+        writeReplicas(retained, REPLICA_COUNT - (files.size() - others.size()));
         others.stream()
                 .filter(file -> canUnwrap(previous, readFile(file)))
                 .forEach(file -> blobStore.delete(file.name()));
@@ -144,7 +144,7 @@ public final class KeyFiles {
 
     private byte[] readFile(BlobInfo blob) {
         try {
-            return blobStore.read(blob.name());
+            return blobStore.openVolume(blob.name());
         } catch (RepositoryException e) {
             throw e.reason() == Reason.Missing
                     ? new RepositoryException(

@@ -34,10 +34,10 @@ public final class Spool implements AutoCloseable {
 
     private final Path directory;
     private final SecretKey key = new SecretKeySpec(KeyEncryptionKey.generateKeyBytes(), "AES");
-    private final AtomicInteger parts = new AtomicInteger();
+    private final AtomicInteger nextPartNumber = new AtomicInteger();
     private @Nullable FileChannel file;
     private int bytesInMemory;
-    private long size;
+    private long fileSize;
     private long syncedBytes;
     private boolean closed;
 
@@ -57,19 +57,19 @@ public final class Spool implements AutoCloseable {
      * @throws RepositoryException if the temporary file cannot be written
      */
     public Supplier<byte[]> add(byte[] content) {
-        int plain = content.length;
+        int plainLength = content.length;
         byte[] compressed = Zstd.compress(content, COMPRESSION_LEVEL);
-        if (reserve(compressed.length)) {
-            return () -> Zstd.decompress(compressed, plain);
+        if (tryReserveMemory(compressed.length)) {
+            return () -> Zstd.decompress(compressed, plainLength);
         }
-        int number = parts.getAndIncrement();
+        int number = nextPartNumber.getAndIncrement();
         byte[] sealed = FrameCipher.seal(key, number, compressed);
         int length = sealed.length;
         long position = append(sealed);
-        return () -> Zstd.decompress(read(number, position, length), plain);
+        return () -> Zstd.decompress(read(number, position, length), plainLength);
     }
 
-    private synchronized boolean reserve(int bytes) {
+    private synchronized boolean tryReserveMemory(int bytes) {
         boolean fits = bytes <= MAX_MEMORY_BYTES - bytesInMemory;
         bytesInMemory += fits ? bytes : 0;
         return fits;
@@ -77,18 +77,18 @@ public final class Spool implements AutoCloseable {
 
     private synchronized long append(byte[] sealed) {
         try {
-            FileChannel channel = file();
-            long position = size;
+            FileChannel channel = ensureFileOpen();
+            long position = fileSize;
             for (ByteBuffer bytes = ByteBuffer.wrap(sealed); bytes.hasRemaining(); ) {
-                size += channel.write(bytes, size);
+                fileSize += channel.write(bytes, fileSize);
             }
-            if (size - syncedBytes > MAX_DIRTY_BYTES) {
+            if (fileSize - syncedBytes > MAX_DIRTY_BYTES) {
                 channel.force(false);
-                syncedBytes = size;
+                syncedBytes = fileSize;
             }
             return position;
         } catch (IOException e) {
-            throw failure("write", e);
+            throw tempFileException("write", e);
         }
     }
 
@@ -96,17 +96,17 @@ public final class Spool implements AutoCloseable {
         try {
             ByteBuffer bytes = ByteBuffer.allocate(length);
             while (bytes.hasRemaining()) {
-                if (file().read(bytes, position + bytes.position()) < 0) {
+                if (ensureFileOpen().read(bytes, position + bytes.position()) < 0) {
                     throw new EOFException("the file is truncated");
                 }
             }
             return FrameCipher.open(key, number, bytes.array());
         } catch (IOException | GeneralSecurityException e) {
-            throw failure("read", e);
+            throw tempFileException("read", e);
         }
     }
 
-    private synchronized FileChannel file() throws IOException {
+    private synchronized FileChannel ensureFileOpen() throws IOException {
         if (closed) {
             throw new IllegalStateException("the spool is closed");
         }
@@ -120,7 +120,7 @@ public final class Spool implements AutoCloseable {
         return file;
     }
 
-    private RepositoryException failure(String verb, Exception cause) {
+    private RepositoryException tempFileException(String verb, Exception cause) {
         return new RepositoryException(
                 Reason.Unavailable,
                 "cannot %s a temporary file in %s (%s); the directory must be writable and have free space for the compressed objects"

@@ -58,7 +58,7 @@ import java.util.stream.Stream;
 public final class PackCollector {
 
     /** For how many grace periods the packs of an interrupted volume backup are kept for the next attempt. */
-    private static final int RESUMABLE_PERIODS = 3;
+    private static final int RESUMABLE_GRACE_PERIODS = 3;
 
     private final BlobStore blobStore;
     private final EncryptedDocuments documents;
@@ -67,17 +67,17 @@ public final class PackCollector {
     private final Duration gracePeriod;
 
     private final List<BlobInfo> packs;
-    private final List<BlobInfo> verifications;
+    private final List<BlobInfo> verificationFiles;
 
     /** The results of earlier collections, by file name. */
     private final Map<String, UnreferencedPacks> previousResults;
 
     /** The writers in progress, each with its latest heartbeat. */
-    private final Map<RunSlot, String> writers;
+    private final Map<RunSlot, String> heartbeatsByWriter;
 
     private final Set<RunSlot> finishedSlots;
     private final Set<String> referencedFiles;
-    private final Queue<StoredVolume> volumes = new ConcurrentLinkedQueue<>();
+    private final Queue<StoredVolume> referencedVolumes = new ConcurrentLinkedQueue<>();
 
     /** The unreferenced files that unfinished backups have written. */
     private final Set<String> resumableFiles;
@@ -100,37 +100,39 @@ public final class PackCollector {
         List<BlobInfo> ownPacks = blobStore.list(PackId.FOLDER).stream()
                 .filter(file -> PackId.isPack(file.name()))
                 .toList();
-        VolumeGarbageFinder garbage = repositories.listGarbage();
-        this.verifications = blobStore.list(RunSlot.VERIFICATIONS);
-        this.previousResults = previousResults();
-        this.writers = writers();
-        List<BlobInfo> manifests = blobStore.list(RunSlot.MANIFESTS);
-        this.finishedSlots =
-                manifests.stream().map(file -> RunSlot.of(file.name())).collect(Collectors.toSet());
+        VolumeGarbageFinder garbage = repositories.newGarbageFinder();
+        this.verificationFiles = blobStore.list(RunSlot.VERIFICATIONS_FOLDER);
+        this.previousResults = loadPreviousResults();
+        this.heartbeatsByWriter = listWriterHeartbeats();
+        List<BlobInfo> manifests = blobStore.list(RunSlot.MANIFESTS_FOLDER);
+        this.finishedSlots = manifests.stream()
+                .map(file -> RunSlot.fromFileName(file.name()))
+                .collect(Collectors.toSet());
         abandonStaleWriters();
         removeWriterMarkers();
-        this.referencedFiles = referencedPacks(manifests);
-        Map<Long, String> atWork = writers.keySet().stream()
+        this.referencedFiles = findReferencedPacks(manifests);
+        Map<Long, String> seriesByActiveWriter = heartbeatsByWriter.keySet().stream()
                 .collect(Collectors.toMap(RunSlot::writerId, RunSlot::seriesPrefix, (first, _) -> first));
-        VolumeGarbageFinder.Unreferenced unreferenced =
-                garbage.find(volumes, atWork, now.minus(gracePeriod.multipliedBy(RESUMABLE_PERIODS)));
+        VolumeGarbageFinder.UnreferencedFiles unreferenced = garbage.findUnreferenced(
+                referencedVolumes, seriesByActiveWriter, now.minus(gracePeriod.multipliedBy(RESUMABLE_GRACE_PERIODS)));
         this.packs =
                 Stream.concat(ownPacks.stream(), unreferenced.files().stream()).toList();
         this.resumableFiles = new HashSet<>(unreferenced.resumable());
         ownPacks.stream()
                 .map(BlobInfo::name)
-                .filter(pack -> atWork.containsKey(PackId.of(pack).writerId()))
+                .filter(pack -> seriesByActiveWriter.containsKey(
+                        PackId.fromFileName(pack).writerId()))
                 .forEach(resumableFiles::add);
     }
 
-    public CollectionResult run() {
-        verifications.stream()
-                .filter(file ->
-                        !finishedSlots.contains(RunSlot.of(file.name())) && !catalog.indicatesLostRun(file.name()))
+    public CollectionResult collect() {
+        verificationFiles.stream()
+                .filter(file -> !finishedSlots.contains(RunSlot.fromFileName(file.name()))
+                        && !catalog.indicatesLostRun(file.name()))
                 .forEach(orphan -> blobStore.delete(orphan.name()));
         Set<String> deleted = deleteMarked();
         blobStore.list(BlockReader.CORRUPT_MARKER_FOLDER).stream()
-                .filter(file -> packNames().noneMatch(BlockReader.packOfMarker(file.name())::equals))
+                .filter(file -> packNames().noneMatch(BlockReader.packFileForMarker(file.name())::equals))
                 .forEach(file -> blobStore.delete(file.name()));
         Set<String> marked = markUnreferenced(deleted);
         long freed = packs.stream()
@@ -140,44 +142,46 @@ public final class PackCollector {
         return new CollectionResult(marked.size(), deleted.size(), freed);
     }
 
-    private Map<String, UnreferencedPacks> previousResults() {
+    private Map<String, UnreferencedPacks> loadPreviousResults() {
         Map<String, UnreferencedPacks> read = UnreferencedPacks.readAll(blobStore, documents);
         // The clock was wrong then or is wrong now, so these records are discarded and rewritten.
         read.entrySet().removeIf(each -> {
-            boolean ofTheFuture = each.getValue().time().isAfter(now);
-            if (ofTheFuture) {
+            boolean inFuture = each.getValue().time().isAfter(now);
+            if (inFuture) {
                 blobStore.delete(each.getKey());
             }
-            return ofTheFuture;
+            return inFuture;
         });
         return read;
     }
 
-    private Map<RunSlot, String> writers() {
-        return blobStore.list(RunSlot.MARKERS).stream()
+    private Map<RunSlot, String> listWriterHeartbeats() {
+        return blobStore.list(RunSlot.MARKERS_FOLDER).stream()
                 .map(BlobInfo::name)
                 .collect(Collectors.toMap(
-                        RunSlot::of, sign -> sign, (one, other) -> one.compareTo(other) > 0 ? one : other));
+                        RunSlot::fromFileName,
+                        heartbeat -> heartbeat,
+                        (one, other) -> one.compareTo(other) > 0 ? one : other));
     }
 
     private void abandonStaleWriters() {
-        writers.forEach((writer, sign) -> {
+        heartbeatsByWriter.forEach((writer, heartbeat) -> {
             boolean stale = resultsPastGracePeriod()
-                    .anyMatch(each -> sign.equals(each.getValue().writers().get(writer.name())));
+                    .anyMatch(each -> heartbeat.equals(each.getValue().writers().get(writer.name())));
             if (stale && !finishedSlots.contains(writer)) {
-                blobStore.create(writer.manifestFile(), RunSlot.ABANDONED);
+                blobStore.create(writer.manifestFile(), RunSlot.ABANDONED_MANIFEST_CONTENT);
             }
         });
     }
 
     private void removeWriterMarkers() {
-        writers.keySet().stream()
+        heartbeatsByWriter.keySet().stream()
                 .filter(finishedSlots::contains)
                 .forEach(writer -> WriterMarker.remove(blobStore, writer));
-        writers.keySet().removeAll(finishedSlots);
+        heartbeatsByWriter.keySet().removeAll(finishedSlots);
     }
 
-    private Set<String> referencedPacks(List<BlobInfo> manifests) {
+    private Set<String> findReferencedPacks(List<BlobInfo> manifests) {
         Set<String> all = ConcurrentHashMap.newKeySet();
         Parallel.map(
                 blobStore.concurrency(),
@@ -193,8 +197,8 @@ public final class PackCollector {
     private Set<String> packsReferencedBy(RunSlot slot) {
         try {
             Manifest manifest = catalog.readManifest(slot);
-            volumes.addAll(manifest.run().volumes());
-            return manifest.packs().keySet().stream().map(PackId::file).collect(Collectors.toSet());
+            referencedVolumes.addAll(manifest.run().volumes());
+            return manifest.packs().keySet().stream().map(PackId::fileName).collect(Collectors.toSet());
         } catch (RepositoryException e) {
             if (e.reason() == Reason.Missing) {
                 return Set.of();
@@ -211,7 +215,7 @@ public final class PackCollector {
                 .collect(Collectors.toSet());
         Map<String, UnreferencedPacks> eligible = resultsPastGracePeriod()
                 .filter(each -> existing.contains(each.getKey()))
-                .filter(each -> isKnownToAllWriters(each.getKey()))
+                .filter(each -> isObservedByAllWriters(each.getKey()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         eligible.values()
                 .forEach(marked -> packNames()
@@ -234,12 +238,14 @@ public final class PackCollector {
         });
     }
 
-    private boolean isKnownToAllWriters(String marked) {
+    private boolean isObservedByAllWriters(String marked) {
         Stream<Set<String>> laterLists = previousResults.values().stream()
                 .filter(each -> each.predecessors().contains(marked))
                 .map(each -> each.writers().keySet());
-        Set<String> undecided = writers.keySet().stream().map(RunSlot::name).collect(Collectors.toSet());
-        return undecided.isEmpty() || laterLists.anyMatch(list -> list.stream().noneMatch(undecided::contains));
+        Set<String> activeWriters =
+                heartbeatsByWriter.keySet().stream().map(RunSlot::name).collect(Collectors.toSet());
+        return activeWriters.isEmpty()
+                || laterLists.anyMatch(list -> list.stream().noneMatch(activeWriters::contains));
     }
 
     private Set<String> markUnreferenced(Set<String> deleted) {
@@ -250,16 +256,16 @@ public final class PackCollector {
                 .filter(pack -> previousResults.values().stream()
                         .noneMatch(each -> each.packs().contains(pack)))
                 .collect(Collectors.toSet());
-        Map<String, String> signs = new HashMap<>();
-        writers.forEach((writer, sign) -> signs.put(writer.name(), sign));
+        Map<String, String> heartbeats = new HashMap<>();
+        heartbeatsByWriter.forEach((writer, heartbeat) -> heartbeats.put(writer.name(), heartbeat));
         boolean hasNewPacks = !previousResults.values().stream()
                 .flatMap(each -> each.writers().entrySet().stream())
                 .collect(Collectors.toSet())
-                .containsAll(signs.entrySet());
+                .containsAll(heartbeats.entrySet());
         if (hasNewPacks || !marked.isEmpty()) {
             documents.create(
                     UnreferencedPacks.FOLDER + UUID.randomUUID(),
-                    new UnreferencedPacks(now, Set.copyOf(previousResults.keySet()), signs, marked).toJson());
+                    new UnreferencedPacks(now, Set.copyOf(previousResults.keySet()), heartbeats, marked).toJson());
         }
         return marked;
     }

@@ -34,8 +34,8 @@ public record UnreferencedPacks(
     ObjectNode toJson() {
         ObjectNode json = Json.object().put("time", time.toString());
         predecessors.forEach(json.putArray("after")::add);
-        ObjectNode signs = json.putObject("writers");
-        writers.forEach(signs::put);
+        ObjectNode heartbeats = json.putObject("writers");
+        writers.forEach(heartbeats::put);
         packs.forEach(json.putArray("packs")::add);
         return json;
     }
@@ -45,7 +45,7 @@ public record UnreferencedPacks(
         Map<String, UnreferencedPacks> all = new HashMap<>();
         for (BlobInfo file : blobStore.list(FOLDER)) {
             try {
-                all.put(file.name(), of(documents.read(file.name())));
+                all.put(file.name(), fromJson(documents.read(file.name())));
             } catch (RepositoryException e) {
                 switch (e.reason()) {
                     case Missing -> {}
@@ -61,7 +61,7 @@ public record UnreferencedPacks(
         return equals(UNKNOWN);
     }
 
-    private static UnreferencedPacks of(ObjectNode json) {
+    private static UnreferencedPacks fromJson(ObjectNode json) {
         Set<String> after = new HashSet<>();
         json.path("after").forEach(each -> after.add(each.asString()));
         Map<String, String> writers = new HashMap<>();

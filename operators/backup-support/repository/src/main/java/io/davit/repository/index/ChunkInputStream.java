@@ -18,80 +18,80 @@ import java.util.concurrent.CompletionException;
 final class ChunkInputStream extends InputStream {
 
     /** Limits the blocks in memory. Each takes three times its size while it is decrypted and decompressed. */
-    private static final int MAX_BYTES = HeapBudget.capacity(12, 3, 16 << 20);
+    private static final int MAX_READ_AHEAD_BYTES = HeapBudget.capacity(12, 3, 16 << 20);
 
-    private static final int MAX_CHUNKS = 4096;
+    private static final int MAX_READ_AHEAD_CHUNKS = 4096;
 
-    private final ListReader list;
-    private final BlockReader blocks;
+    private final ListReader listReader;
+    private final BlockReader blockReader;
     private final Deque<ChunkLocation> upcomingChunks = new ArrayDeque<>();
-    private final Map<ChunkLocation.Block, Request> requests = new HashMap<>();
+    private final Map<ChunkLocation.Block, BlockRead> readsByBlock = new HashMap<>();
     private int requestedBytes;
-    private ByteArrayInputStream chunk = new ByteArrayInputStream(new byte[0]);
+    private ByteArrayInputStream currentChunk = new ByteArrayInputStream(new byte[0]);
 
     /** The read of a block, which all upcoming chunks in that block share. */
-    private static final class Request {
+    private static final class BlockRead {
 
         private final CompletableFuture<byte[]> content;
         private final int bytes;
-        private int chunks;
+        private int pendingChunkCount;
 
-        Request(CompletableFuture<byte[]> content, int bytes) {
+        BlockRead(CompletableFuture<byte[]> content, int bytes) {
             this.content = content;
             this.bytes = bytes;
         }
     }
 
-    ChunkInputStream(InputStream list, BlockReader blocks) {
-        this.list = new ListReader(list);
-        this.blocks = blocks;
+    ChunkInputStream(InputStream listReader, BlockReader blockReader) {
+        this.listReader = new ListReader(listReader);
+        this.blockReader = blockReader;
     }
 
     @Override
     public int read() {
-        return isAtEnd() ? -1 : chunk.read();
+        return isAtEnd() ? -1 : currentChunk.read();
     }
 
     @Override
     public int read(byte[] bytes, int from, int length) {
-        return length == 0 ? 0 : isAtEnd() ? -1 : chunk.read(bytes, from, length);
+        return length == 0 ? 0 : isAtEnd() ? -1 : currentChunk.read(bytes, from, length);
     }
 
     private boolean isAtEnd() {
-        while (chunk.available() == 0) {
+        while (currentChunk.available() == 0) {
             readAhead();
             if (upcomingChunks.isEmpty()) {
                 return true;
             }
-            chunk = awaitChunk(upcomingChunks.remove());
+            currentChunk = awaitChunk(upcomingChunks.remove());
         }
         return false;
     }
 
     private void readAhead() {
-        while (requests.size() <= blocks.concurrency()
-                && requestedBytes < MAX_BYTES
-                && upcomingChunks.size() < MAX_CHUNKS
-                && !list.isAtEnd()) {
-            list.readHash();
-            ChunkLocation next = list.readLocation();
-            requests.computeIfAbsent(next.block(), _ -> start(next)).chunks++;
+        while (readsByBlock.size() <= blockReader.concurrency()
+                && requestedBytes < MAX_READ_AHEAD_BYTES
+                && upcomingChunks.size() < MAX_READ_AHEAD_CHUNKS
+                && !listReader.isAtEnd()) {
+            listReader.readHash();
+            ChunkLocation next = listReader.readLocation();
+            readsByBlock.computeIfAbsent(next.block(), _ -> startBlockRead(next)).pendingChunkCount++;
             upcomingChunks.add(next);
         }
     }
 
-    private Request start(ChunkLocation next) {
+    private BlockRead startBlockRead(ChunkLocation next) {
         // A list does not record the size of a shared block.
-        Request request =
-                new Request(blocks.readBlockAsync(next), Math.max(next.size(), BlockReader.MAX_CACHED_BLOCK_SIZE));
+        BlockRead request = new BlockRead(
+                blockReader.readBlockAsync(next), Math.max(next.size(), BlockReader.MAX_CACHED_BLOCK_SIZE));
         requestedBytes += request.bytes;
         return request;
     }
 
     private ByteArrayInputStream awaitChunk(ChunkLocation next) {
-        Request request = Objects.requireNonNull(requests.get(next.block()));
-        if (--request.chunks == 0) {
-            requests.remove(next.block());
+        BlockRead request = Objects.requireNonNull(readsByBlock.get(next.block()));
+        if (--request.pendingChunkCount == 0) {
+            readsByBlock.remove(next.block());
             requestedBytes -= request.bytes;
         }
         return new ByteArrayInputStream(await(request.content), next.position(), next.size());

@@ -16,20 +16,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChunkListWriter {
 
-    private static final int MIN_ENTRIES = 4;
+    private static final int MIN_PAGE_ENTRIES = 4;
     private static final int AVERAGE_EXTRA_ENTRIES = 12;
-    private static final int MAX_ENTRIES = 128;
+    private static final int MAX_PAGE_ENTRIES = 128;
 
     /** The size of the pages that are stored together. */
-    private static final int BATCH_SIZE = 256 << 10;
+    private static final int BATCH_SIZE_BYTES = 256 << 10;
 
     private final PackWriter packWriter;
-    private final ListWriter page = new ListWriter();
+    private final ListWriter pageWriter = new ListWriter();
     private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
     private final List<Integer> pageOffsets = new ArrayList<>();
-    private int pageLength;
-    private long length;
-    private @Nullable StoredChunk last;
+    private int pageEntryCount;
+    private long chunkCount;
+    private @Nullable StoredChunk lastChunk;
     private @Nullable ChunkListWriter parentWriter;
 
     public ChunkListWriter(PackWriter packWriter) {
@@ -37,15 +37,15 @@ public final class ChunkListWriter {
     }
 
     public void add(StoredChunk chunk) {
-        page.writeHash(chunk.hash()).writeLocation(chunk.location());
-        last = chunk;
-        length++;
-        pageLength++;
-        if (pageLength >= MAX_ENTRIES
-                || (pageLength >= MIN_ENTRIES && chunk.hash().fourth() % AVERAGE_EXTRA_ENTRIES == 0)) {
+        pageWriter.writeHash(chunk.hash()).writeLocation(chunk.location());
+        lastChunk = chunk;
+        chunkCount++;
+        pageEntryCount++;
+        if (pageEntryCount >= MAX_PAGE_ENTRIES
+                || (pageEntryCount >= MIN_PAGE_ENTRIES && chunk.hash().word3() % AVERAGE_EXTRA_ENTRIES == 0)) {
             endPage();
         }
-        if (batch.size() >= BATCH_SIZE) {
+        if (batch.size() >= BATCH_SIZE_BYTES) {
             storeBatch();
         }
     }
@@ -54,7 +54,7 @@ public final class ChunkListWriter {
     public IndexEntry finish(String path, long size, ContentHash hash) {
         ChunkListWriter level = this;
         int depth = 0;
-        while (level.length > 1) {
+        while (level.chunkCount > 1) {
             level.endPage();
             level.storeBatch();
             level = Objects.requireNonNull(level.parentWriter);
@@ -65,16 +65,16 @@ public final class ChunkListWriter {
                 size,
                 hash,
                 depth,
-                new PendingChunk(Objects.requireNonNull(level.last).location()));
+                new PendingChunk(Objects.requireNonNull(level.lastChunk).location()));
     }
 
     private void endPage() {
-        if (pageLength > 0) {
+        if (pageEntryCount > 0) {
             if (batch.size() > 0) {
                 pageOffsets.add(batch.size());
             }
-            batch.writeBytes(page.drain());
-            pageLength = 0;
+            batch.writeBytes(pageWriter.drain());
+            pageEntryCount = 0;
         }
     }
 

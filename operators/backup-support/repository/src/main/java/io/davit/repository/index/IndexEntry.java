@@ -25,7 +25,7 @@ public record IndexEntry(String path, long size, ContentHash hash, int depth, Pe
         return new IndexEntry(path, list.readNumber(), hash, depth, new PendingChunk(list.readLocation()));
     }
 
-    public Entry entry() {
+    public Entry toEntry() {
         return new Entry(path, size, hash.toString());
     }
 }

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IndexEntrySorter {
 
-    private static final int RUN_SIZE = 1 << 14;
+    private static final int BATCH_SIZE = 1 << 14;
 
     private final Runnable flushPending;
     private final List<IndexEntry> unsorted = new ArrayList<>();
-    private final List<byte[]> parts = new ArrayList<>();
+    private final List<byte[]> batches = new ArrayList<>();
 
     /**
      * @param flushPending assigns a location to every pending chunk
@@ -29,37 +29,37 @@ public final class IndexEntrySorter {
 
     public void add(IndexEntry indexEntry) {
         unsorted.add(indexEntry);
-        if (unsorted.size() >= RUN_SIZE) {
-            finishPart();
+        if (unsorted.size() >= BATCH_SIZE) {
+            finishBatch();
         }
     }
 
     /** Returns the entries in path order. For a duplicate path, the last one added wins. */
-    public Iterator<IndexEntry> sorted() {
-        finishPart();
-        return new MergingIterator(parts);
+    public Iterator<IndexEntry> sortedIterator() {
+        finishBatch();
+        return new MergingIterator(batches);
     }
 
-    private void finishPart() {
+    private void finishBatch() {
         flushPending.run();
         unsorted.sort(Comparator.comparing(IndexEntry::path));
         ListWriter list = new ListWriter();
         unsorted.forEach(indexEntry -> indexEntry.write(list));
         unsorted.clear();
-        parts.add(list.drain());
+        batches.add(list.drain());
     }
 
     private static final class MergingIterator implements Iterator<IndexEntry> {
 
-        private final PriorityQueue<Part> parts = new PriorityQueue<>(
-                Comparator.comparing((Part part) -> part.next.path()).thenComparingInt(part -> part.number));
+        private final PriorityQueue<Batch> batches = new PriorityQueue<>(
+                Comparator.comparing((Batch batch) -> batch.next.path()).thenComparingInt(batch -> batch.number));
         private @Nullable IndexEntry next;
 
         MergingIterator(List<byte[]> lists) {
             for (int i = 0; i < lists.size(); i++) {
                 ListReader list = new ListReader(lists.get(i));
                 if (!list.isAtEnd()) {
-                    parts.add(new Part(i, list));
+                    batches.add(new Batch(i, list));
                 }
             }
             next = poll();
@@ -85,26 +85,26 @@ public final class IndexEntrySorter {
         }
 
         private @Nullable IndexEntry poll() {
-            Part first = parts.poll();
+            Batch first = batches.poll();
             if (first == null) {
                 return null;
             }
             IndexEntry indexEntry = first.next;
             if (!first.list.isAtEnd()) {
                 first.next = IndexEntry.read(first.list);
-                parts.add(first);
+                batches.add(first);
             }
             return indexEntry;
         }
     }
 
-    private static final class Part {
+    private static final class Batch {
 
         private final int number;
         private final ListReader list;
         private IndexEntry next;
 
-        Part(int number, ListReader list) {
+        Batch(int number, ListReader list) {
             this.number = number;
             this.list = list;
             this.next = IndexEntry.read(list);

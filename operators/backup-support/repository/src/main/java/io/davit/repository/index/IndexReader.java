@@ -15,11 +15,11 @@ import java.util.function.BiConsumer;
 /** Reads the entries of a run and their content. */
 public final class IndexReader {
 
-    private final BlockReader blocks;
+    private final BlockReader blockReader;
     private final IndexWriter.Root root;
 
-    public IndexReader(BlockReader blocks, IndexWriter.Root root) {
-        this.blocks = blocks;
+    public IndexReader(BlockReader blockReader, IndexWriter.Root root) {
+        this.blockReader = blockReader;
         this.root = root;
     }
 
@@ -31,9 +31,9 @@ public final class IndexReader {
     public Optional<IndexEntry> find(String path) {
         ChunkLocation page = root.page();
         for (int height = root.height(); height > 0; height--) {
-            page = findChildPage(new ListReader(blocks.read(page)), path);
+            page = findChildPage(new ListReader(blockReader.read(page)), path);
         }
-        ListReader items = new ListReader(blocks.read(page));
+        ListReader items = new ListReader(blockReader.read(page));
         while (!items.isAtEnd()) {
             IndexEntry indexEntry = IndexEntry.read(items);
             if (indexEntry.path().equals(path)) {
@@ -54,14 +54,14 @@ public final class IndexReader {
     }
 
     public InputStream open(IndexEntry indexEntry) {
-        return openContent(blocks.read(indexEntry.content().location()), indexEntry.depth());
+        return openContent(blockReader.read(indexEntry.content().location()), indexEntry.depth());
     }
 
     /** Streams the content that is the given number of levels below a chunk list. */
     private InputStream openContent(byte[] list, int levels) {
         InputStream content = new ByteArrayInputStream(list);
         for (int level = 0; level < levels; level++) {
-            content = new ChunkInputStream(content, blocks);
+            content = new ChunkInputStream(content, blockReader);
         }
         return content;
     }
@@ -85,7 +85,7 @@ public final class IndexReader {
      * parsed.
      */
     private void visitLists(ChunkLocation content, int depth, BiConsumer<ContentHash, ChunkLocation> chunks) {
-        byte[] top = blocks.read(content);
+        byte[] top = blockReader.read(content);
         chunks.accept(ContentHash.of(top, top.length), content);
         for (int level = 0; level < depth; level++) {
             ListReader parts = new ListReader(openContent(top, level));
@@ -132,7 +132,7 @@ public final class IndexReader {
         }
 
         private void open(ChunkLocation page) {
-            byte[] bytes = blocks.read(page);
+            byte[] bytes = blockReader.read(page);
             pageVisitor.accept(ContentHash.of(bytes, bytes.length), page);
             openPages.push(new ListReader(bytes));
         }

@@ -19,9 +19,9 @@ import java.util.function.Function;
  */
 public final class IndexWriter {
 
-    private static final int MIN_ENTRIES = 2;
-    private static final int AVERAGE_ENTRIES = 5;
-    private static final int MAX_ENTRIES = 128;
+    private static final int MIN_PAGE_ENTRIES = 2;
+    private static final int AVERAGE_PAGE_ENTRIES = 5;
+    private static final int MAX_PAGE_ENTRIES = 128;
 
     private final PackWriter packWriter;
 
@@ -58,34 +58,35 @@ public final class IndexWriter {
             Iterator<T> values, Function<T, String> path, BiConsumer<T, ListWriter> write, int height) {
         List<Page> pages = new ArrayList<>();
         ListWriter list = new ListWriter();
-        String first = "";
+        String firstPath = "";
         int length = 0;
         while (values.hasNext()) {
             T value = values.next();
             if (length == 0) {
-                first = path.apply(value);
+                firstPath = path.apply(value);
             }
             write.accept(value, list);
             length++;
-            if (endsPage(path.apply(value), height, length)) {
-                pages.add(writePage(first, list));
+            if (isPageBoundary(path.apply(value), height, length)) {
+                pages.add(writePage(firstPath, list));
                 length = 0;
             }
         }
         if (length > 0 || pages.isEmpty()) {
-            pages.add(writePage(first, list));
+            pages.add(writePage(firstPath, list));
         }
         packWriter.flush();
         return pages;
     }
 
-    private Page writePage(String first, ListWriter list) {
+    private Page writePage(String firstPath, ListWriter list) {
         byte[] chunk = list.drain();
-        return new Page(first, packWriter.store(ContentHash.of(chunk, chunk.length), chunk));
+        return new Page(firstPath, packWriter.store(ContentHash.of(chunk, chunk.length), chunk));
     }
 
-    private static boolean endsPage(String path, int height, int length) {
+    private static boolean isPageBoundary(String path, int height, int length) {
         int spread = (path.hashCode() + height) * 0x9e3779b9;
-        return length >= MAX_ENTRIES || (length >= MIN_ENTRIES && (spread >>> 16) % AVERAGE_ENTRIES == 0);
+        return length >= MAX_PAGE_ENTRIES
+                || (length >= MIN_PAGE_ENTRIES && (spread >>> 16) % AVERAGE_PAGE_ENTRIES == 0);
     }
 }

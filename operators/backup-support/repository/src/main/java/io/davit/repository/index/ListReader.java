@@ -17,8 +17,8 @@ public final class ListReader {
     private static final int BUFFER_SIZE = 4096;
 
     private final CodedInputStream in;
-    private String path = "";
-    private @Nullable ChunkLocation location;
+    private String previousPath = "";
+    private @Nullable ChunkLocation previousLocation;
 
     private interface Step<T> {
         T read() throws IOException;
@@ -43,8 +43,8 @@ public final class ListReader {
 
     String readPath() {
         return read(() -> {
-            path = path.substring(0, in.readUInt32()) + in.readString();
-            return path;
+            previousPath = previousPath.substring(0, in.readUInt32()) + in.readString();
+            return previousPath;
         });
     }
 
@@ -59,22 +59,22 @@ public final class ListReader {
     public ChunkLocation readLocation() {
         return read(() -> {
             ChunkLocation next = decodeLocation();
-            location = next;
+            previousLocation = next;
             return next;
         });
     }
 
     private ChunkLocation decodeLocation() throws IOException {
         int kind = in.readUInt32();
-        if (kind == ListWriter.NEW_PACK) {
+        if (kind == ListWriter.NEW_PACK_TAG) {
             PackId pack = new PackId(in.readFixed64(), in.readUInt32());
             return new ChunkLocation(pack, in.readUInt32(), in.readUInt32(), in.readUInt32(), in.readUInt32());
         }
-        ChunkLocation before = location;
+        ChunkLocation before = previousLocation;
         if (before == null) {
             throw new IOException("the first chunk location is relative to a missing predecessor");
         }
-        if (kind == ListWriter.SAME_PACK) {
+        if (kind == ListWriter.SAME_PACK_TAG) {
             int offset = before.offset() + before.length() + in.readSInt32();
             return new ChunkLocation(before.pack(), offset, in.readUInt32(), in.readUInt32(), in.readUInt32());
         }

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ListWriter {
 
-    static final int NEW_PACK = 0;
-    static final int SAME_PACK = 1;
-    static final int SAME_BLOCK = 2;
+    static final int NEW_PACK_TAG = 0;
+    static final int SAME_PACK_TAG = 1;
+    static final int SAME_BLOCK_TAG = 2;
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final CodedOutputStream out = CodedOutputStream.newInstance(bytes, 512);
-    private String path = "";
-    private @Nullable ChunkLocation location;
+    private String previousPath = "";
+    private @Nullable ChunkLocation previousLocation;
 
     private interface Step {
         void write() throws IOException;
@@ -29,13 +29,13 @@ public final class ListWriter {
 
     ListWriter writePath(String next) {
         int shared = 0;
-        int max = Math.min(path.length(), next.length());
-        while (shared < max && path.charAt(shared) == next.charAt(shared)) {
+        int max = Math.min(previousPath.length(), next.length());
+        while (shared < max && previousPath.charAt(shared) == next.charAt(shared)) {
             shared++;
         }
         // Do not split a surrogate pair.
         int retained = shared > 0 && Character.isHighSurrogate(next.charAt(shared - 1)) ? shared - 1 : shared;
-        path = next;
+        previousPath = next;
         return write(() -> {
             out.writeUInt32NoTag(retained);
             out.writeStringNoTag(next.substring(retained));
@@ -51,11 +51,11 @@ public final class ListWriter {
     }
 
     public ListWriter writeLocation(ChunkLocation next) {
-        ChunkLocation before = location;
-        location = next;
+        ChunkLocation before = previousLocation;
+        previousLocation = next;
         return write(() -> {
             if (before != null && before.sharesBlock(next)) {
-                out.writeUInt32NoTag(SAME_BLOCK);
+                out.writeUInt32NoTag(SAME_BLOCK_TAG);
                 out.writeSInt32NoTag(next.position() - before.position() - before.size());
             } else {
                 writeBlock(before, next);
@@ -68,10 +68,10 @@ public final class ListWriter {
 
     private void writeBlock(@Nullable ChunkLocation before, ChunkLocation next) throws IOException {
         if (before != null && before.pack().equals(next.pack())) {
-            out.writeUInt32NoTag(SAME_PACK);
+            out.writeUInt32NoTag(SAME_PACK_TAG);
             out.writeSInt32NoTag(next.offset() - before.offset() - before.length());
         } else {
-            out.writeUInt32NoTag(NEW_PACK);
+            out.writeUInt32NoTag(NEW_PACK_TAG);
             out.writeFixed64NoTag(next.pack().writerId());
             out.writeUInt32NoTag(next.pack().number());
             out.writeUInt32NoTag(next.offset());
@@ -83,8 +83,8 @@ public final class ListWriter {
         write(out::flush);
         byte[] result = bytes.toByteArray();
         bytes.reset();
-        path = "";
-        location = null;
+        previousPath = "";
+        previousLocation = null;
         return result;
     }
 

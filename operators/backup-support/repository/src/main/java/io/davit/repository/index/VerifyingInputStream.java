@@ -30,7 +30,7 @@ public final class VerifyingInputStream extends FilterInputStream {
     public int read(byte[] bytes, int from, int length) throws IOException {
         int read = in.read(bytes, from, length);
         if (read > 0) {
-            ContentHash.update(digest, bytes, from, read);
+            ContentHash.updateDigest(digest, bytes, from, read);
         } else if (read < 0 && !verified) {
             if (!ContentHash.of(digest).equals(indexEntry.hash())) {
                 throw new RepositoryException(

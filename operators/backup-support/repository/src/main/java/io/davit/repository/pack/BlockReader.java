@@ -32,8 +32,8 @@ public final class BlockReader {
 
     private final BlobStore blobStore;
     private final DerivedKeys derivedKeys;
-    private final Map<Block, byte[]> cache = new LinkedHashMap<>(16, 0.75f, true);
-    private final Map<PackId, SecretKey> keys = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<Block, byte[]> blockCache = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<PackId, SecretKey> packKeyCache = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
@@ -48,7 +48,7 @@ public final class BlockReader {
         this.derivedKeys = derivedKeys;
     }
 
-    public static String packOfMarker(String file) {
+    public static String packFileForMarker(String file) {
         return PackId.FOLDER + file.substring(CORRUPT_MARKER_FOLDER.length());
     }
 
@@ -74,7 +74,7 @@ public final class BlockReader {
     private byte[] readBlock(ChunkLocation chunk) {
         byte[] content = getCached(chunk.block());
         if (content == null) {
-            content = load(chunk);
+            content = loadBlock(chunk);
             if (content.length <= MAX_CACHED_BLOCK_SIZE) {
                 putCached(chunk.block(), content);
             }
@@ -82,15 +82,15 @@ public final class BlockReader {
         return content;
     }
 
-    private byte[] load(ChunkLocation chunk) {
-        String file = chunk.pack().file();
+    private byte[] loadBlock(ChunkLocation chunk) {
+        String file = chunk.pack().fileName();
         byte[] stored = blobStore.read(file, chunk.offset(), chunk.length());
         if (stored.length < chunk.length()) {
             throw markCorrupt(file, "it is truncated before byte " + (chunk.offset() + chunk.length()), null);
         }
         try {
-            byte[] packed = FrameCipher.open(keyOf(chunk.pack()), chunk.offset(), stored);
-            return Zstd.decompress(packed, (int) Zstd.getFrameContentSize(packed));
+            byte[] compressed = FrameCipher.open(getPackKey(chunk.pack()), chunk.offset(), stored);
+            return Zstd.decompress(compressed, (int) Zstd.getFrameContentSize(compressed));
         } catch (GeneralSecurityException | ZstdException e) {
             throw markCorrupt(
                     file,
@@ -104,7 +104,7 @@ public final class BlockReader {
             blobStore.create(
                     CORRUPT_MARKER_FOLDER + file.substring(PackId.FOLDER.length()),
                     problem.getBytes(StandardCharsets.UTF_8));
-        } catch (RepositoryException onlyForReading) {
+        } catch (RepositoryException readOnly) {
             // The next reader with write access will detect the corruption too.
         }
         return new RepositoryException(
@@ -114,18 +114,18 @@ public final class BlockReader {
                 cause);
     }
 
-    private synchronized SecretKey keyOf(PackId pack) {
-        return keys.computeIfAbsent(pack, each -> derivedKeys.keyOf(each.file()));
+    private synchronized SecretKey getPackKey(PackId pack) {
+        return packKeyCache.computeIfAbsent(pack, each -> derivedKeys.deriveFileKey(each.fileName()));
     }
 
     private synchronized byte @Nullable [] getCached(Block block) {
-        return cache.get(block);
+        return blockCache.get(block);
     }
 
     private synchronized void putCached(Block block, byte[] content) {
-        byte[] before = cache.put(block, content);
+        byte[] before = blockCache.put(block, content);
         cachedBytes += content.length - (before == null ? 0 : before.length);
-        Iterator<byte[]> eldest = cache.values().iterator();
+        Iterator<byte[]> eldest = blockCache.values().iterator();
         while (cachedBytes > MAX_CACHED_BYTES && eldest.hasNext()) {
             cachedBytes -= eldest.next().length;
             eldest.remove();

@@ -32,7 +32,7 @@ public final class ChunkIndex {
 
     @Nullable
     ChunkLocation find(ContentHash hash) {
-        int at = findSlot(hash.first(), hash.second(), hash.third()) * LOCATION_WORDS;
+        int at = findSlot(hash.word0(), hash.word1(), hash.word2()) * LOCATION_WORDS;
         return locations[at] == 0
                 ? null
                 : new ChunkLocation(
@@ -50,12 +50,12 @@ public final class ChunkIndex {
         if (size * 5L >= locations.length / LOCATION_WORDS * 4L) {
             grow();
         }
-        int slot = findSlot(hash.first(), hash.second(), hash.third());
+        int slot = findSlot(hash.word0(), hash.word1(), hash.word2());
         if (locations[slot * LOCATION_WORDS] != 0) {
             return;
         }
         size++;
-        set(slot, hash.first(), hash.second(), hash.third());
+        setHash(slot, hash.word0(), hash.word1(), hash.word2());
         int at = slot * LOCATION_WORDS;
         locations[at] = packNumbers.computeIfAbsent(location.pack(), pack -> {
             packs.add(pack);
@@ -71,7 +71,7 @@ public final class ChunkIndex {
         return size >= CAPACITY;
     }
 
-    private void set(int slot, long first, long second, long third) {
+    private void setHash(int slot, long first, long second, long third) {
         hashes[slot * HASH_WORDS] = first;
         hashes[slot * HASH_WORDS + 1] = second;
         hashes[slot * HASH_WORDS + 2] = third;
@@ -94,14 +94,14 @@ public final class ChunkIndex {
         long[] oldHashes = hashes;
         int[] oldLocations = locations;
         int slots = locations.length / LOCATION_WORDS;
-        int more = Math.toIntExact(slots + (long) slots / 2);
-        hashes = new long[Math.multiplyExact(more, HASH_WORDS)];
-        locations = new int[Math.multiplyExact(more, LOCATION_WORDS)];
+        int newSlotCount = Math.toIntExact(slots + (long) slots / 2);
+        hashes = new long[Math.multiplyExact(newSlotCount, HASH_WORDS)];
+        locations = new int[Math.multiplyExact(newSlotCount, LOCATION_WORDS)];
         for (int old = 0; old < slots; old++) {
             if (oldLocations[old * LOCATION_WORDS] != 0) {
                 int from = old * HASH_WORDS;
                 int slot = findSlot(oldHashes[from], oldHashes[from + 1], oldHashes[from + 2]);
-                set(slot, oldHashes[from], oldHashes[from + 1], oldHashes[from + 2]);
+                setHash(slot, oldHashes[from], oldHashes[from + 1], oldHashes[from + 2]);
                 System.arraycopy(oldLocations, old * LOCATION_WORDS, locations, slot * LOCATION_WORDS, LOCATION_WORDS);
             }
         }

@@ -8,8 +8,8 @@ import java.util.List;
 /** A block that is ready to be encrypted into a pack. */
 final class CompressedBlock {
 
-    static final int FAST_LEVEL = 3;
-    static final int HIGH_LEVEL = 9;
+    static final int FAST_COMPRESSION_LEVEL = 3;
+    static final int HIGH_COMPRESSION_LEVEL = 9;
 
     private final byte[] bytes;
     private final int length;
@@ -28,7 +28,7 @@ final class CompressedBlock {
         this.members = members;
     }
 
-    static CompressedBlock of(byte[] content, int level, List<Member> members) {
+    static CompressedBlock compress(byte[] content, int level, List<Member> members) {
         byte[] bytes = new byte[Math.toIntExact(Zstd.compressBound(content.length))];
         try (ZstdCompressCtx zstd = new ZstdCompressCtx()) {
             return new CompressedBlock(bytes, zstd.setLevel(level).compress(bytes, content), members);

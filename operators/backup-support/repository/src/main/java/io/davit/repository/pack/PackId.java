@@ -12,23 +12,23 @@ import java.util.regex.Pattern;
  */
 public record PackId(long writerId, int number) {
 
-    public static final String FOLDER = Prefixes.PACKS;
+    public static final String FOLDER = Prefixes.PACKS_PREFIX;
 
-    private static final Pattern FILE = Pattern.compile(FOLDER + "[0-9a-f]{16}-[0-9]{1,9}");
+    private static final Pattern FILE_NAME_PATTERN = Pattern.compile(FOLDER + "[0-9a-f]{16}-[0-9]{1,9}");
 
     /** Returns whether a file is a pack. The folder may also contain foreign files. */
     public static boolean isPack(String file) {
-        return FILE.matcher(file).matches();
+        return FILE_NAME_PATTERN.matcher(file).matches();
     }
 
-    public static PackId of(String file) {
+    public static PackId fromFileName(String file) {
         int hyphen = file.lastIndexOf('-');
         return new PackId(
                 HexFormat.fromHexDigitsToLong(file, FOLDER.length(), hyphen),
                 Integer.parseInt(file.substring(hyphen + 1)));
     }
 
-    public String file() {
+    public String fileName() {
         return FOLDER + HexFormat.of().toHexDigits(writerId) + "-" + number;
     }
 }

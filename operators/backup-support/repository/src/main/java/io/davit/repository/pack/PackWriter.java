@@ -30,40 +30,40 @@ public final class PackWriter implements AutoCloseable {
     private final DerivedKeys derivedKeys;
     private final long writerId;
     private final ChunkIndex chunkIndex;
-    private final UploadQueue uploads;
+    private final UploadQueue uploadQueue;
 
     /** The number of bytes that the run uses in each pack. */
-    private final Map<PackId, Long> usedBytes = new HashMap<>();
+    private final Map<PackId, Long> usedBytesByPack = new HashMap<>();
 
-    private final Map<PackId, PackUsage> usage;
+    private final Map<PackId, PackUsage> usageByPack;
 
-    private final ByteArrayOutputStream block = new ByteArrayOutputStream();
-    private final List<CompressedBlock.Member> pending = new ArrayList<>();
+    private final ByteArrayOutputStream blockBuffer = new ByteArrayOutputStream();
+    private final List<CompressedBlock.Member> pendingMembers = new ArrayList<>();
 
-    private byte[] pack = new byte[0];
+    private byte[] packBuffer = new byte[0];
     private int packSize;
-    private PackId id;
-    private SecretKey key;
+    private PackId currentPackId;
+    private SecretKey currentPackKey;
     private long uncompressedSize;
     private long storedBytes;
 
     /**
-     * @param others the packs that hold the known chunks
+     * @param reusablePacks the packs that hold the known chunks
      */
     public PackWriter(
             BlobStore blobStore,
             DerivedKeys derivedKeys,
             long writerId,
             ChunkIndex chunkIndex,
-            Map<PackId, PackUsage> others) {
+            Map<PackId, PackUsage> reusablePacks) {
         this.blobStore = blobStore;
         this.derivedKeys = derivedKeys;
         this.writerId = writerId;
         this.chunkIndex = chunkIndex;
-        this.usage = new HashMap<>(others);
-        this.uploads = new UploadQueue(blobStore.concurrency());
-        this.id = new PackId(writerId, 0);
-        this.key = derivedKeys.keyOf(id.file());
+        this.usageByPack = new HashMap<>(reusablePacks);
+        this.uploadQueue = new UploadQueue(blobStore.concurrency());
+        this.currentPackId = new PackId(writerId, 0);
+        this.currentPackKey = derivedKeys.deriveFileKey(currentPackId.fileName());
     }
 
     /** Stores a chunk. A small one gets its location when its block is full or {@linkplain #flush flushed}. */
@@ -75,11 +75,11 @@ public final class PackWriter implements AutoCloseable {
         }
         PendingChunk pendingChunk = new PendingChunk();
         if (chunk.length >= BLOCK_SIZE) {
-            write(chunk, List.of(new CompressedBlock.Member(hash, pendingChunk, 0, chunk.length)));
+            writeBlock(chunk, List.of(new CompressedBlock.Member(hash, pendingChunk, 0, chunk.length)));
         } else {
-            pending.add(new CompressedBlock.Member(hash, pendingChunk, block.size(), chunk.length));
-            block.writeBytes(chunk);
-            if (block.size() >= BLOCK_SIZE) {
+            pendingMembers.add(new CompressedBlock.Member(hash, pendingChunk, blockBuffer.size(), chunk.length));
+            blockBuffer.writeBytes(chunk);
+            if (blockBuffer.size() >= BLOCK_SIZE) {
                 flush();
             }
         }
@@ -90,10 +90,10 @@ public final class PackWriter implements AutoCloseable {
      * Hashes, deduplicates and compresses a chunk of a stream, without changing the repository. Several threads can
      * do that in parallel.
      *
-     * @param cuts the ascending positions at which to split the chunk, unless all of it is already stored
+     * @param splitOffsets the ascending positions at which to split the chunk, unless all of it is already stored
      */
-    public PreparedChunk prepare(byte[] chunk, int[] cuts) {
-        return PreparedChunk.of(chunk, cuts, this::find);
+    public PreparedChunk prepare(byte[] chunk, int[] splitOffsets) {
+        return PreparedChunk.of(chunk, splitOffsets, this::find);
     }
 
     /** Stores a prepared chunk, and returns its parts in order. */
@@ -104,19 +104,19 @@ public final class PackWriter implements AutoCloseable {
             recordUsage(existing);
             return List.of(new StoredChunk(chunk.hash(), existing));
         }
-        chunk.reused().forEach(this::recordUsage);
-        chunk.blocks().forEach(this::write);
+        chunk.reusedLocations().forEach(this::recordUsage);
+        chunk.blocks().forEach(this::writeBlock);
         return chunk.parts();
     }
 
     /** Assigns a location to every pending chunk. */
     public synchronized void flush() {
-        if (!pending.isEmpty()) {
-            byte[] content = block.toByteArray();
-            List<CompressedBlock.Member> chunks = List.copyOf(pending);
-            block.reset();
-            pending.clear();
-            write(content, chunks);
+        if (!pendingMembers.isEmpty()) {
+            byte[] content = blockBuffer.toByteArray();
+            List<CompressedBlock.Member> chunks = List.copyOf(pendingMembers);
+            blockBuffer.reset();
+            pendingMembers.clear();
+            writeBlock(content, chunks);
         }
     }
 
@@ -128,15 +128,15 @@ public final class PackWriter implements AutoCloseable {
     /** Writes all remaining data and waits for the uploads. */
     public synchronized void finish() {
         flush();
-        endPack();
-        uploads.finish();
+        finishPack();
+        uploadQueue.awaitCompletion();
     }
 
     /** Returns the packs that the finished run references. */
     public synchronized Map<PackId, PackUsage> referencedPacks() {
         Map<PackId, PackUsage> packs = new HashMap<>();
-        usedBytes.forEach((pack, bytes) -> {
-            PackUsage all = Objects.requireNonNull(usage.get(pack));
+        usedBytesByPack.forEach((pack, bytes) -> {
+            PackUsage all = Objects.requireNonNull(usageByPack.get(pack));
             packs.put(
                     pack,
                     new PackUsage(all.storedBytes(), all.uncompressedSize(), Math.min(bytes, all.uncompressedSize())));
@@ -146,15 +146,15 @@ public final class PackWriter implements AutoCloseable {
 
     /** Deletes all packs written. No other run can use them until a manifest references them. */
     public synchronized void deleteWrittenPacks() {
-        uploads.close();
-        for (int number = 0; number <= id.number(); number++) {
-            blobStore.delete(new PackId(writerId, number).file());
+        uploadQueue.close();
+        for (int number = 0; number <= currentPackId.number(); number++) {
+            blobStore.delete(new PackId(writerId, number).fileName());
         }
     }
 
     @Override
     public void close() {
-        uploads.close();
+        uploadQueue.close();
     }
 
     private synchronized @Nullable ChunkLocation find(ContentHash hash) {
@@ -162,49 +162,52 @@ public final class PackWriter implements AutoCloseable {
     }
 
     private void recordUsage(ChunkLocation chunk) {
-        usedBytes.merge(chunk.pack(), (long) chunk.size(), Long::sum);
+        usedBytesByPack.merge(chunk.pack(), (long) chunk.size(), Long::sum);
     }
 
-    private void write(byte[] content, List<CompressedBlock.Member> chunks) {
-        write(CompressedBlock.of(
+    private void writeBlock(byte[] content, List<CompressedBlock.Member> chunks) {
+        writeBlock(CompressedBlock.compress(
                 content,
-                content.length > BLOCK_SIZE ? CompressedBlock.FAST_LEVEL : CompressedBlock.HIGH_LEVEL,
+                content.length > BLOCK_SIZE
+                        ? CompressedBlock.FAST_COMPRESSION_LEVEL
+                        : CompressedBlock.HIGH_COMPRESSION_LEVEL,
                 chunks));
     }
 
-    private void write(CompressedBlock compressed) {
+    private void writeBlock(CompressedBlock compressed) {
         int offset = packSize;
         int length = FrameCipher.sealedLength(compressed.length());
-        if (offset + length > pack.length) {
-            pack = Arrays.copyOf(pack, Math.max(offset + length, Math.min(2 * pack.length, PACK_SIZE)));
+        if (offset + length > packBuffer.length) {
+            packBuffer =
+                    Arrays.copyOf(packBuffer, Math.max(offset + length, Math.min(2 * packBuffer.length, PACK_SIZE)));
         }
-        FrameCipher.seal(key, offset, compressed.bytes(), compressed.length(), pack, offset);
+        FrameCipher.seal(currentPackKey, offset, compressed.bytes(), compressed.length(), packBuffer, offset);
         packSize += length;
         for (CompressedBlock.Member chunk : compressed.members()) {
-            ChunkLocation location = new ChunkLocation(id, offset, length, chunk.position(), chunk.size());
+            ChunkLocation location = new ChunkLocation(currentPackId, offset, length, chunk.position(), chunk.size());
             chunk.pending().setLocation(location);
             chunkIndex.add(chunk.hash(), location);
             uncompressedSize += chunk.size();
             recordUsage(location);
         }
         if (packSize >= PACK_SIZE) {
-            endPack();
+            finishPack();
         }
     }
 
-    private void endPack() {
+    private void finishPack() {
         if (packSize == 0) {
             return;
         }
-        byte[] content = Arrays.copyOf(pack, packSize);
-        String file = id.file();
-        usage.put(id, new PackUsage(content.length, uncompressedSize, uncompressedSize));
+        byte[] content = Arrays.copyOf(packBuffer, packSize);
+        String file = currentPackId.fileName();
+        usageByPack.put(currentPackId, new PackUsage(content.length, uncompressedSize, uncompressedSize));
         storedBytes += content.length;
         packSize = 0;
         uncompressedSize = 0;
-        id = new PackId(writerId, id.number() + 1);
-        key = derivedKeys.keyOf(id.file());
-        uploads.start(() -> {
+        currentPackId = new PackId(writerId, currentPackId.number() + 1);
+        currentPackKey = derivedKeys.deriveFileKey(currentPackId.fileName());
+        uploadQueue.submit(() -> {
             if (!blobStore.create(file, content)) {
                 throw new RepositoryException(
                         Reason.Exists,

@@ -26,7 +26,7 @@ public final class PreparedChunk {
     private final byte[] content;
     private final ContentHash hash;
     private final List<Part> parts;
-    private final List<ChunkLocation> reused = new ArrayList<>();
+    private final List<ChunkLocation> reusedLocations = new ArrayList<>();
     private final List<CompressedBlock> blocks = new ArrayList<>();
 
     private record Part(
@@ -38,18 +38,18 @@ public final class PreparedChunk {
         this.parts = parts;
     }
 
-    static PreparedChunk of(byte[] content, int[] cuts, Function<ContentHash, @Nullable ChunkLocation> index) {
+    static PreparedChunk of(byte[] content, int[] splitOffsets, Function<ContentHash, @Nullable ChunkLocation> index) {
         ContentHash hash = ContentHash.of(content, content.length);
         ChunkLocation existing = index.apply(hash);
         List<Part> parts = new ArrayList<>();
-        if (existing != null || cuts.length == 0) {
+        if (existing != null || splitOffsets.length == 0) {
             parts.add(new Part(hash, 0, content.length, existing, new PendingChunk()));
         } else {
-            for (int i = 0; i <= cuts.length; i++) {
-                int from = i == 0 ? 0 : cuts[i - 1];
-                int size = (i == cuts.length ? content.length : cuts[i]) - from;
-                ContentHash ofPart = ContentHash.of(content, from, size);
-                parts.add(new Part(ofPart, from, size, index.apply(ofPart), new PendingChunk()));
+            for (int i = 0; i <= splitOffsets.length; i++) {
+                int from = i == 0 ? 0 : splitOffsets[i - 1];
+                int size = (i == splitOffsets.length ? content.length : splitOffsets[i]) - from;
+                ContentHash partHash = ContentHash.of(content, from, size);
+                parts.add(new Part(partHash, from, size, index.apply(partHash), new PendingChunk()));
             }
         }
         PreparedChunk chunk = new PreparedChunk(content, hash, parts);
@@ -62,8 +62,8 @@ public final class PreparedChunk {
     }
 
     /** Returns the locations of the parts that are not stored again. */
-    List<ChunkLocation> reused() {
-        return reused;
+    List<ChunkLocation> reusedLocations() {
+        return reusedLocations;
     }
 
     List<CompressedBlock> blocks() {
@@ -85,7 +85,7 @@ public final class PreparedChunk {
             ChunkLocation existing = part.existing();
             if (existing != null && reusable.contains(existing.block())) {
                 part.pending().setLocation(existing);
-                reused.add(existing);
+                reusedLocations.add(existing);
                 continue;
             }
             // A reader would not cache a larger block, and would decompress it for each part.
@@ -122,17 +122,17 @@ public final class PreparedChunk {
     }
 
     private void compress(List<Part> block, int size) {
-        boolean whole = size == content.length;
-        byte[] plain = whole ? content : new byte[size];
+        boolean isEntireChunk = size == content.length;
+        byte[] plain = isEntireChunk ? content : new byte[size];
         List<CompressedBlock.Member> members = new ArrayList<>();
         int position = 0;
         for (Part part : block) {
-            if (!whole) {
+            if (!isEntireChunk) {
                 System.arraycopy(content, part.from(), plain, position, part.size());
             }
             members.add(new CompressedBlock.Member(part.hash(), part.pending(), position, part.size()));
             position += part.size();
         }
-        blocks.add(CompressedBlock.of(plain, CompressedBlock.FAST_LEVEL, members));
+        blocks.add(CompressedBlock.compress(plain, CompressedBlock.FAST_COMPRESSION_LEVEL, members));
     }
 }

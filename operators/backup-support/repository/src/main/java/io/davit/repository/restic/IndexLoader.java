@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /** Fills a {@link BlobIndex} from index files, and from the headers of the packs that no intact index file lists. */
 final class IndexLoader {
 
-    private static final int CONCURRENT_HEADERS = 4;
+    private static final int MAX_CONCURRENT_HEADER_READS = 4;
 
     private IndexLoader() {}
 
@@ -26,7 +26,7 @@ final class IndexLoader {
     static Map<String, List<ContentHash>> load(ResticRepository repository, Map<String, Long> files, BlobIndex index) {
         Map<String, List<ContentHash>> listed = new HashMap<>();
         files.forEach((file, size) -> {
-            if (file.startsWith(ResticRepository.INDEXES)) {
+            if (file.startsWith(ResticRepository.INDEXES_FOLDER)) {
                 tryRead(() -> IndexFile.read(
                                 repository.key(),
                                 repository.rangeReader(file).read(0, size.intValue()),
@@ -36,11 +36,11 @@ final class IndexLoader {
             }
         });
         List<Map.Entry<String, Long>> unlisted = files.entrySet().stream()
-                .filter(file -> file.getKey().startsWith(ResticRepository.PACKS)
+                .filter(file -> file.getKey().startsWith(ResticRepository.PACKS_FOLDER)
                         && !index.hasPack(ResticRepository.parseId(file.getKey())))
                 .toList();
         Parallel.map(
-                Math.min(CONCURRENT_HEADERS, repository.concurrency()),
+                Math.min(MAX_CONCURRENT_HEADER_READS, repository.concurrency()),
                 unlisted,
                 pack -> tryRead(() -> index.addPack(
                         ResticRepository.parseId(pack.getKey()),

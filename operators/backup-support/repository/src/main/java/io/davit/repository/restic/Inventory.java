@@ -19,7 +19,7 @@ record Inventory(Map<String, Long> fileSizes, Set<String> addedFiles) {
 
     static final Inventory EMPTY = new Inventory(Map.of(), Set.of());
 
-    static Inventory of(JsonNode json) {
+    static Inventory fromJson(JsonNode json) {
         Map<String, Long> files = new TreeMap<>();
         for (String group : List.of("added", "reused")) {
             json.path(group).forEachEntry((name, size) -> files.put(name, size.asLong()));

@@ -26,49 +26,51 @@ final class PackCompactor {
 
     private final ResticKey key;
     private final BlobIndex index;
-    private final BlobReader blobs;
+    private final BlobReader blobReader;
     private final BiConsumer<ContentHash, BlobContent> packSink;
     private final BitSet usedBlobs = new BitSet();
-    private final Set<ContentHash> packs = new HashSet<>();
+    private final Set<ContentHash> requiredPacks = new HashSet<>();
 
-    PackCompactor(ResticKey key, BlobIndex index, BlobReader blobs, BiConsumer<ContentHash, BlobContent> packSink) {
+    PackCompactor(
+            ResticKey key, BlobIndex index, BlobReader blobReader, BiConsumer<ContentHash, BlobContent> packSink) {
         this.key = key;
         this.index = index;
-        this.blobs = blobs;
+        this.blobReader = blobReader;
         this.packSink = packSink;
     }
 
     /** @throws FormatException if the snapshot is incomplete */
-    Set<ContentHash> packsOf(ContentHash tree) {
+    Set<ContentHash> compact(ContentHash tree) {
         markUsed(tree);
         // restic keeps trees and chunks in separate packs.
         PackFile trees = new PackFile();
         PackFile chunks = new PackFile();
         for (BlobIndex.Pack pack : index.packs()) {
             if (2 * totalSize(pack.blobs().filter(usedBlobs::get)) > totalSize(pack.blobs())) {
-                packs.add(pack.id());
+                requiredPacks.add(pack.id());
             } else {
                 pack.blobs()
                         .filter(usedBlobs::get)
-                        .forEach(number -> copyBlob(number, index.blob(number).isTree() ? trees : chunks));
+                        .forEach(
+                                number -> copyBlob(number, index.getBlob(number).isTree() ? trees : chunks));
             }
         }
         flush(trees);
         flush(chunks);
-        return packs;
+        return requiredPacks;
     }
 
     private void markUsed(ContentHash tree) {
         Predicate<FileNode> isNew =
-                file -> !file.blobs().allMatch(number -> number != BlobIndex.ABSENT && usedBlobs.get(number));
-        try (TreeWalker files = new TreeWalker(blobs, tree, isNew, (_, damage) -> {
+                file -> !file.blobNumbers().allMatch(number -> number != BlobIndex.ABSENT && usedBlobs.get(number));
+        try (TreeWalker files = new TreeWalker(blobReader, tree, isNew, (_, damage) -> {
             throw damage;
         })) {
             for (FileNode file; (file = files.next()) != null; ) {
-                if (file.blobs().anyMatch(number -> number == BlobIndex.ABSENT)) {
+                if (file.blobNumbers().anyMatch(number -> number == BlobIndex.ABSENT)) {
                     throw new FormatException("a chunk of " + file.path() + " was not uploaded");
                 }
-                file.blobs().forEach(usedBlobs::set);
+                file.blobNumbers().forEach(usedBlobs::set);
             }
         }
         if (usedBlobs.isEmpty()) {
@@ -78,11 +80,11 @@ final class PackCompactor {
     }
 
     private long totalSize(IntStream numbers) {
-        return numbers.mapToLong(number -> index.blob(number).length()).sum();
+        return numbers.mapToLong(number -> index.getBlob(number).length()).sum();
     }
 
     private void copyBlob(int number, PackFile pack) {
-        pack.add(index.blob(number), blobs.readRaw(number));
+        pack.add(index.getBlob(number), blobReader.readRaw(number));
         if (pack.size() >= PACK_SIZE) {
             flush(pack);
         }
@@ -93,7 +95,7 @@ final class PackCompactor {
             byte[] content = pack.finish(key);
             ContentHash id = ContentHash.of(content);
             packSink.accept(id, BlobContent.of(content));
-            packs.add(id);
+            requiredPacks.add(id);
         }
     }
 }

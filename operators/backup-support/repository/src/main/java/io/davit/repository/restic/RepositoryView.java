@@ -25,10 +25,10 @@ import tools.jackson.databind.util.ByteBufferBackedInputStream;
 public final class RepositoryView implements AutoCloseable {
 
     /** A readable file. */
-    record Content(int size, Ranges ranges) {}
+    record FileContent(int size, RangeOpener rangeOpener) {}
 
     /** Streams a range of a file. */
-    interface Ranges {
+    interface RangeOpener {
         InputStream open(int from, int length);
     }
 
@@ -37,8 +37,8 @@ public final class RepositoryView implements AutoCloseable {
     private final Map<String, Long> packSizes;
     private final @Nullable VolumeWriter writer;
     private final String password = randomSecret();
-    private final MappedFile scratch = new MappedFile();
-    private final Map<String, Content> generatedFiles = new HashMap<>();
+    private final MappedFile scratchFile = new MappedFile();
+    private final Map<String, FileContent> generatedFiles = new HashMap<>();
     private long scratchSize;
 
     /** @param writer null for a read-only view */
@@ -53,16 +53,17 @@ public final class RepositoryView implements AutoCloseable {
         this.packSizes = packSizes;
         this.writer = writer;
         try {
-            repository.configAndKey(password).forEach(this::addGeneratedFile);
+            repository.generateConfigAndKeyFiles(password).forEach(this::addGeneratedFile);
             IndexFile.write(
                     repository.key(),
                     index,
                     index.packs(),
-                    file -> addGeneratedFile(ResticRepository.INDEXES + ContentHash.of(file), file));
-            tree.map(root -> SnapshotFile.write(repository.key(), root, Instant.EPOCH, "davit", List.of()))
-                    .ifPresent(file -> addGeneratedFile(ResticRepository.SNAPSHOTS + ContentHash.of(file), file));
+                    file -> addGeneratedFile(ResticRepository.INDEXES_FOLDER + ContentHash.of(file), file));
+            tree.map(root -> SnapshotFile.encode(repository.key(), root, Instant.EPOCH, "davit", List.of()))
+                    .ifPresent(
+                            file -> addGeneratedFile(ResticRepository.SNAPSHOTS_FOLDER + ContentHash.of(file), file));
         } catch (RuntimeException e) {
-            scratch.close();
+            scratchFile.close();
             throw e;
         }
     }
@@ -74,11 +75,11 @@ public final class RepositoryView implements AutoCloseable {
     }
 
     private void addGeneratedFile(String name, byte[] content) {
-        ByteBuffer stored = scratch.slice(scratchSize, content.length).put(content);
+        ByteBuffer stored = scratchFile.slice(scratchSize, content.length).put(content);
         scratchSize += content.length;
         generatedFiles.put(
                 name,
-                new Content(
+                new FileContent(
                         content.length, (from, length) -> new ByteBufferBackedInputStream(stored.slice(from, length))));
     }
 
@@ -100,19 +101,19 @@ public final class RepositoryView implements AutoCloseable {
     }
 
     /** @param name as in the REST protocol, in which packs have no subfolders */
-    Optional<Content> find(String name) {
-        if (!name.startsWith(ResticRepository.PACKS)) {
+    Optional<FileContent> find(String name) {
+        if (!name.startsWith(ResticRepository.PACKS_FOLDER)) {
             return Optional.ofNullable(generatedFiles.get(name));
         }
         ContentHash id = ResticRepository.parseId(name);
         String pack = ResticRepository.packFile(id);
         return Optional.ofNullable(packSizes.get(pack))
                 .filter(_ -> index.hasPack(id))
-                .map(size -> new Content(size.intValue(), (from, length) -> repository.open(pack, from, length)));
+                .map(size -> new FileContent(size.intValue(), (from, length) -> repository.open(pack, from, length)));
     }
 
     @Override
     public void close() {
-        scratch.close();
+        scratchFile.close();
     }
 }

@@ -25,12 +25,13 @@ import tools.jackson.databind.node.ArrayNode;
  */
 final class RestProtocol {
 
-    private static final Pattern PATH = Pattern.compile("/(config|(data|index|keys|locks|snapshots)/([0-9a-f]{64})?)");
-    private static final Pattern RANGE = Pattern.compile("bytes=([0-9]{1,9})-([0-9]{1,9})?");
+    private static final Pattern REQUEST_PATH_PATTERN =
+            Pattern.compile("/(config|(data|index|keys|locks|snapshots)/([0-9a-f]{64})?)");
+    private static final Pattern RANGE_HEADER_PATTERN = Pattern.compile("bytes=([0-9]{1,9})-([0-9]{1,9})?");
     private static final int MAX_SNAPSHOT_BYTES = 1 << 20;
     private static final int BUFFER_SIZE = 64 << 10;
 
-    private static final int MAX_PACK_BYTES = BlobContent.MEMORY_LIMIT;
+    private static final int MAX_PACK_BYTES = BlobContent.MEMORY_LIMIT_BYTES;
 
     /** Fits into one TLS record. The JDK's server follows each full record with a tiny one, in a packet of its own. */
     private static final int TLS_RECORD_SIZE = 16_256;
@@ -42,7 +43,7 @@ final class RestProtocol {
     }
 
     void handle(HttpExchange exchange) throws IOException {
-        Matcher path = PATH.matcher(exchange.getRequestURI().getRawPath());
+        Matcher path = REQUEST_PATH_PATTERN.matcher(exchange.getRequestURI().getRawPath());
         if (!path.matches()) {
             respond(exchange, 404);
             return;
@@ -50,7 +51,7 @@ final class RestProtocol {
         String name = path.group(1);
         String method = exchange.getRequestMethod();
         Optional<VolumeWriter> writer =
-                view.writer().filter(_ -> path.group(3) != null && !name.startsWith(ResticRepository.KEYS));
+                view.writer().filter(_ -> path.group(3) != null && !name.startsWith(ResticRepository.KEYS_FOLDER));
         if (method.equals("GET") && name.endsWith("/")) {
             handleList(exchange, name);
         } else if ((method.equals("GET") || method.equals("HEAD")) && !name.endsWith("/")) {
@@ -77,7 +78,7 @@ final class RestProtocol {
     }
 
     private void handleRead(HttpExchange exchange, String name) throws IOException {
-        RepositoryView.Content file = view.find(name).orElse(null);
+        RepositoryView.FileContent file = view.find(name).orElse(null);
         if (file == null) {
             respond(exchange, 404);
             return;
@@ -87,7 +88,7 @@ final class RestProtocol {
             respond(exchange, 200);
             return;
         }
-        Matcher range = RANGE.matcher(
+        Matcher range = RANGE_HEADER_PATTERN.matcher(
                 Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Range"), ""));
         boolean partial = range.matches();
         int from = partial ? Integer.parseInt(range.group(1)) : 0;
@@ -96,7 +97,7 @@ final class RestProtocol {
             respond(exchange, 416);
             return;
         }
-        try (InputStream content = file.ranges().open(from, end - from)) {
+        try (InputStream content = file.rangeOpener().open(from, end - from)) {
             byte[] buffer = new byte[TLS_RECORD_SIZE];
             // Before the headers, so that a failure of the location can still determine the status.
             int count = content.readNBytes(buffer, 0, TLS_RECORD_SIZE);
@@ -115,9 +116,9 @@ final class RestProtocol {
 
     private static void handleWrite(HttpExchange exchange, String name, VolumeWriter writer) throws IOException {
         InputStream body = exchange.getRequestBody();
-        if (name.startsWith(ResticRepository.PACKS)) {
+        if (name.startsWith(ResticRepository.PACKS_FOLDER)) {
             writePack(body, ResticRepository.parseId(name), writer);
-        } else if (name.startsWith(ResticRepository.SNAPSHOTS)) {
+        } else if (name.startsWith(ResticRepository.SNAPSHOTS_FOLDER)) {
             writer.addSnapshot(body.readNBytes(MAX_SNAPSHOT_BYTES));
         } else {
             body.transferTo(OutputStream.nullOutputStream());
@@ -127,7 +128,7 @@ final class RestProtocol {
 
     /** Receives the pack into a file, because nothing may be stored before its hash is checked. */
     private static void writePack(InputStream body, ContentHash id, VolumeWriter writer) throws IOException {
-        try (RandomAccessFile spool = MappedFile.temporaryFile()) {
+        try (RandomAccessFile spool = MappedFile.openTemporaryFile()) {
             MessageDigest digest = ContentHash.newDigest();
             byte[] buffer = new byte[BUFFER_SIZE];
             int size = 0;
@@ -136,7 +137,7 @@ final class RestProtocol {
                     throw new FormatException(
                             "a pack exceeds %d MiB: raise the operator's memory limit".formatted(MAX_PACK_BYTES >> 20));
                 }
-                ContentHash.update(digest, buffer, 0, count);
+                ContentHash.updateDigest(digest, buffer, 0, count);
                 spool.write(buffer, 0, count);
             }
             if (!ContentHash.of(digest).equals(id)) {

@@ -34,47 +34,47 @@ import java.util.stream.LongStream;
 /** The layout and the key of one volume's restic repository. File names are relative to its folder. */
 final class ResticRepository {
 
-    static final String CONFIG = "config";
-    static final String KEYS = "keys/";
-    static final String PACKS = "data/";
-    static final String INDEXES = "index/";
-    static final String SNAPSHOTS = "snapshots/";
+    static final String CONFIG_FILE = "config";
+    static final String KEYS_FOLDER = "keys/";
+    static final String PACKS_FOLDER = "data/";
+    static final String INDEXES_FOLDER = "index/";
+    static final String SNAPSHOTS_FOLDER = "snapshots/";
 
     /** Followed by the ID of the run's writer. restic ignores the folder {@code davit}. */
     static final String INVENTORY_PREFIX = "davit/inventory-";
 
     /** Followed by the same ID. */
-    static final String READ_BACK_PREFIX = "davit/verified-";
+    static final String VERIFIED_MARKER_PREFIX = "davit/verified-";
 
     /** Followed by the epoch second at which an unfinished backup began. */
-    static final String STARTED_PREFIX = "davit/started-";
+    static final String STARTED_MARKER_PREFIX = "davit/started-";
 
     /** Followed by the last epoch day whose share has been scrubbed. */
-    static final String SCRUBBED_PREFIX = "davit/scrubbed-";
+    static final String SCRUBBED_MARKER_PREFIX = "davit/scrubbed-";
 
     /** Followed by the ID of a corrupt file. */
-    static final String DAMAGED_PREFIX = "davit/damaged-";
+    static final String CORRUPT_MARKER_PREFIX = "davit/damaged-";
 
     private static final Pattern CONTENT_ADDRESSED_FILE =
             Pattern.compile("(data/[0-9a-f]{2}|index|snapshots)/[0-9a-f]{64}");
     private static final int ID_LENGTH = 64;
     private static final int BUFFER_SIZE = 64 << 10;
 
-    private final BlobStore store;
-    private final DerivedKeys keys;
+    private final BlobStore blobStore;
+    private final DerivedKeys derivedKeys;
     private final String folder;
     private final ResticKey key;
 
-    ResticRepository(BlobStore store, DerivedKeys keys, String folder) {
-        this.store = store;
-        this.keys = keys;
+    ResticRepository(BlobStore blobStore, DerivedKeys derivedKeys, String folder) {
+        this.blobStore = blobStore;
+        this.derivedKeys = derivedKeys;
         this.folder = folder;
-        this.key = new ResticKey(derive("key", ResticKey.LENGTH));
+        this.key = new ResticKey(derive("key", ResticKey.KEY_LENGTH_BYTES));
     }
 
     static String packFile(ContentHash id) {
         String hex = id.toString();
-        return PACKS + hex.substring(0, 2) + "/" + hex;
+        return PACKS_FOLDER + hex.substring(0, 2) + "/" + hex;
     }
 
     /** Returns whether the file is a pack, an index file or a snapshot file, which are named by their hash. */
@@ -87,7 +87,7 @@ final class ResticRepository {
     }
 
     /** Returns the numbers in the names of the markers with this prefix. */
-    static LongStream markerNumbers(Collection<String> files, String prefix) {
+    static LongStream parseMarkerNumbers(Collection<String> files, String prefix) {
         return files.stream()
                 .filter(file -> file.startsWith(prefix))
                 .map(file -> file.substring(prefix.length()))
@@ -95,12 +95,12 @@ final class ResticRepository {
                 .mapToLong(Long::parseLong);
     }
 
-    static String derivePassword(DerivedKeys keys) {
-        return HexFormat.of().formatHex(keys.derive("restic password", 32));
+    static String derivePassword(DerivedKeys derivedKeys) {
+        return HexFormat.of().formatHex(derivedKeys.derive("restic password", 32));
     }
 
     private byte[] derive(String purpose, int length) {
-        return keys.derive("restic " + purpose + "\0" + folder, length);
+        return derivedKeys.derive("restic " + purpose + "\0" + folder, length);
     }
 
     ResticKey key() {
@@ -112,35 +112,36 @@ final class ResticRepository {
     }
 
     /** Returns the name of a file in the blob store. */
-    String path(String file) {
+    String toBlobName(String file) {
         return folder + "/" + file;
     }
 
     int concurrency() {
-        return store.concurrency();
+        return blobStore.concurrency();
     }
 
     /** Returns the files with which restic opens the repository. They are derived, so concurrent writers agree on them. */
-    Map<String, byte[]> configAndKey(String password) {
-        long polynomial = ChunkerPolynomial.from(
+    Map<String, byte[]> generateConfigAndKeyFiles(String password) {
+        long polynomial = ChunkerPolynomial.fromSeed(
                 ByteBuffer.wrap(derive("chunker", Long.BYTES)).getLong());
         byte[] config = Json.bytes(Json.object()
                 .put("version", 2)
                 .put("id", HexFormat.of().formatHex(derive("id", 32)))
                 .put("chunker_polynomial", Long.toHexString(polynomial)));
-        byte[] keyFile = key.keyFile(password, derive("salt", ResticKey.SALT_LENGTH));
+        byte[] keyFile = key.createKeyFile(password, derive("salt", ResticKey.SALT_LENGTH));
         return Map.of(
-                CONFIG,
+                CONFIG_FILE,
                 key.encrypt(config, derive("nonce " + ContentHash.of(config), ResticKey.NONCE_LENGTH)),
-                KEYS + ContentHash.of(keyFile),
+                KEYS_FOLDER + ContentHash.of(keyFile),
                 keyFile);
     }
 
     /** Creates or repairs the files that plain restic needs. */
     void initialize(Set<String> existing) {
-        configAndKey(derivePassword(keys)).forEach((file, content) -> {
+        generateConfigAndKeyFiles(derivePassword(derivedKeys)).forEach((file, content) -> {
             if (!existing.contains(file)
-                    || (!Arrays.equals(store.read(path(file)), content) && store.deleteIfAllowed(path(file)))) {
+                    || (!Arrays.equals(blobStore.openVolume(toBlobName(file)), content)
+                            && blobStore.deleteIfAllowed(toBlobName(file)))) {
                 create(file, BlobContent.of(content));
             }
         });
@@ -148,12 +149,12 @@ final class ResticRepository {
 
     /** Returns the sizes of the files whose names have the prefix. */
     Map<String, Long> list(String prefix) {
-        return store.list(path(prefix)).stream()
+        return blobStore.list(toBlobName(prefix)).stream()
                 .collect(Collectors.toMap(file -> file.name().substring(folder.length() + 1), BlobInfo::size));
     }
 
     void create(String file, BlobContent content) {
-        store.create(path(file), content);
+        blobStore.create(toBlobName(file), content);
     }
 
     /** Creates a marker, unless the location is read-only. */
@@ -168,20 +169,20 @@ final class ResticRepository {
     }
 
     void deleteMarker(String marker) {
-        store.deleteIfAllowed(path(marker));
+        blobStore.deleteIfAllowed(toBlobName(marker));
     }
 
     void deleteStartMarkers() {
-        list(STARTED_PREFIX).keySet().forEach(this::deleteMarker);
+        list(STARTED_MARKER_PREFIX).keySet().forEach(this::deleteMarker);
     }
 
     /** Gives access to a file. If it is missing, a read throws a {@link FormatException}, as for other damage. */
-    PackFile.Ranges rangeReader(String file) {
+    PackFile.RangeReader rangeReader(String file) {
         return (from, length) -> {
             try {
-                return store.read(path(file), from, length);
+                return blobStore.read(toBlobName(file), from, length);
             } catch (RepositoryException e) {
-                throw missingAsCorrupt(e);
+                throw translateMissingFile(e);
             }
         };
     }
@@ -189,9 +190,10 @@ final class ResticRepository {
     /** Streams a range of a file. If it is missing or too short, a {@link FormatException} is thrown. */
     InputStream open(String file, int from, int length) {
         try {
-            return new BufferedInputStream(requireLength(store.open(path(file), from, length), length), BUFFER_SIZE);
+            return new BufferedInputStream(
+                    requireLength(blobStore.open(toBlobName(file), from, length), length), BUFFER_SIZE);
         } catch (RepositoryException e) {
-            throw missingAsCorrupt(e);
+            throw translateMissingFile(e);
         }
     }
 
@@ -212,7 +214,7 @@ final class ResticRepository {
                     remaining -= count;
                     return count;
                 } catch (RepositoryException e) {
-                    throw missingAsCorrupt(e);
+                    throw translateMissingFile(e);
                 }
             }
 
@@ -223,24 +225,25 @@ final class ResticRepository {
         };
     }
 
-    private static RuntimeException missingAsCorrupt(RepositoryException e) {
+    private static RuntimeException translateMissingFile(RepositoryException e) {
         return e.reason() == Reason.Missing ? new FormatException("it is missing") : e;
     }
 
-    BlobReader blobReader(BlobIndex index, Consumer<ContentHash> onDamage) {
-        return new BlobReader(key, index, id -> rangeReader(packFile(id)), onDamage);
+    BlobReader newBlobReader(BlobIndex index, Consumer<ContentHash> onCorruption) {
+        return new BlobReader(key, index, id -> rangeReader(packFile(id)), onCorruption);
     }
 
     void writeInventory(String file, Inventory inventory) {
-        if (!new EncryptedDocuments(store, keys).create(path(file), inventory.toJson())) {
-            throw new RepositoryException(Reason.Abandoned, store + "/" + path(file) + " already exists");
+        if (!new EncryptedDocuments(blobStore, derivedKeys).create(toBlobName(file), inventory.toJson())) {
+            throw new RepositoryException(Reason.Abandoned, blobStore + "/" + toBlobName(file) + " already exists");
         }
     }
 
     /** Returns empty if the file is missing or corrupt. */
     Optional<Inventory> readInventory(String file) {
         try {
-            return Optional.of(Inventory.of(new EncryptedDocuments(store, keys).read(path(file))));
+            return Optional.of(
+                    Inventory.fromJson(new EncryptedDocuments(blobStore, derivedKeys).read(toBlobName(file))));
         } catch (RepositoryException e) {
             if (e.reason() != Reason.Missing && e.reason() != Reason.Damaged) {
                 throw e;
@@ -249,10 +252,10 @@ final class ResticRepository {
         }
     }
 
-    RepositoryException corruptFile(String file, String problem) {
+    RepositoryException corruptFileException(String file, String problem) {
         return new RepositoryException(
                 Reason.Damaged,
                 "%s/%s %s; recover it from a replica and run davit backup verify, or take a new backup"
-                        .formatted(store, path(file), problem));
+                        .formatted(blobStore, toBlobName(file), problem));
     }
 }

@@ -64,11 +64,11 @@ public final class ResticServer {
      *
      * @throws IOException if the port cannot be opened
      */
-    public synchronized ResticSession open(RepositoryView view) throws IOException {
+    public synchronized ResticSession openSession(RepositoryView view) throws IOException {
         String host = address instanceof Inet6Address ? "[" + address.getHostAddress() + "]" : address.getHostAddress();
         if (server == null) {
             try {
-                server = start();
+                server = startServer();
             } catch (IOException e) {
                 view.close();
                 throw new IOException(
@@ -76,12 +76,16 @@ public final class ResticServer {
             }
         }
         ResticSession session = new ResticSession(
-                view, "https://" + host + ":" + server.getAddress().getPort() + "/", caBundle, clock, this::remove);
-        sessions.put(hash(session.authorization()), session);
+                view,
+                "https://" + host + ":" + server.getAddress().getPort() + "/",
+                caBundle,
+                clock,
+                this::removeSession);
+        sessions.put(hashAuthorization(session.authorizationHeader()), session);
         return session;
     }
 
-    private HttpsServer start() throws IOException {
+    private HttpsServer startServer() throws IOException {
         ServerIdentity identity =
                 ServerIdentity.create("davit-backup", HostNames.of(List.of(address.getHostAddress())), clock);
         caBundle = Pem.certificates(identity.authorities());
@@ -95,8 +99,8 @@ public final class ResticServer {
     }
 
     private void handle(HttpExchange exchange) throws IOException {
-        ResticSession session =
-                sessions.get(hash(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"))));
+        ResticSession session = sessions.get(
+                hashAuthorization(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"))));
         if (session == null) {
             exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"davit\"");
             exchange.getResponseHeaders().set("Connection", "close");
@@ -107,11 +111,11 @@ public final class ResticServer {
         exchange.close();
     }
 
-    private static ContentHash hash(String authorization) {
+    private static ContentHash hashAuthorization(String authorization) {
         return ContentHash.of(authorization.getBytes(UTF_8));
     }
 
-    private synchronized void remove(ResticSession session) {
+    private synchronized void removeSession(ResticSession session) {
         sessions.values().remove(session);
         if (sessions.isEmpty() && server != null) {
             // Canceled work arrives here interrupted, and the port would then still be open when this returns.

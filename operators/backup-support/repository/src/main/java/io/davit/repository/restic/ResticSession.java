@@ -25,7 +25,7 @@ public final class ResticSession implements AutoCloseable {
     /** The number of requests that are handled at a time. */
     public static final int MAX_CONNECTIONS = 3;
 
-    private static final String USER = "mover";
+    private static final String REST_USERNAME = "mover";
 
     /** How long restic is told to retry while the location is unavailable. */
     private static final Duration MAX_OUTAGE = Duration.ofMinutes(1);
@@ -37,7 +37,7 @@ public final class ResticSession implements AutoCloseable {
     private final Consumer<ResticSession> onClose;
     private final String token = RepositoryView.randomSecret();
     private final Semaphore requestPermits = new Semaphore(MAX_CONNECTIONS, true);
-    private final Set<Thread> handlers = ConcurrentHashMap.newKeySet();
+    private final Set<Thread> handlerThreads = ConcurrentHashMap.newKeySet();
     private final AtomicReference<Instant> unavailableSince = new AtomicReference<>(Instant.MAX);
     private volatile @Nullable RuntimeException failure;
     private volatile boolean contacted;
@@ -58,7 +58,7 @@ public final class ResticSession implements AutoCloseable {
                 "RESTIC_REPOSITORY",
                 "rest:" + url,
                 "RESTIC_REST_USERNAME",
-                USER,
+                REST_USERNAME,
                 "RESTIC_REST_PASSWORD",
                 token,
                 "RESTIC_PASSWORD",
@@ -76,7 +76,7 @@ public final class ResticSession implements AutoCloseable {
 
     /** Returns the ID of the snapshot to restore, or of the parent of a backup. */
     public Optional<String> snapshotId() {
-        return view.list(ResticRepository.SNAPSHOTS).keySet().stream().findAny();
+        return view.list(ResticRepository.SNAPSHOTS_FOLDER).keySet().stream().findAny();
     }
 
     /** Returns whether a request with the token has arrived. */
@@ -92,13 +92,13 @@ public final class ResticSession implements AutoCloseable {
         }
     }
 
-    String authorization() {
-        return "Basic " + Base64.getEncoder().encodeToString((USER + ":" + token).getBytes(US_ASCII));
+    String authorizationHeader() {
+        return "Basic " + Base64.getEncoder().encodeToString((REST_USERNAME + ":" + token).getBytes(US_ASCII));
     }
 
     void handle(HttpExchange exchange) throws IOException {
         contacted = true;
-        handlers.add(Thread.currentThread());
+        handlerThreads.add(Thread.currentThread());
         try {
             requestPermits.acquire();
             try {
@@ -109,7 +109,7 @@ public final class ResticSession implements AutoCloseable {
         } catch (InterruptedException e) {
             throw new IOException("the session was closed", e);
         } finally {
-            handlers.remove(Thread.currentThread());
+            handlerThreads.remove(Thread.currentThread());
         }
     }
 
@@ -122,7 +122,7 @@ public final class ResticSession implements AutoCloseable {
         try {
             new RestProtocol(view).handle(exchange);
             if (exchange.getResponseCode() < 300
-                    && exchange.getRequestURI().getPath().contains(ResticRepository.PACKS)) {
+                    && exchange.getRequestURI().getPath().contains(ResticRepository.PACKS_FOLDER)) {
                 unavailableSince.set(Instant.MAX);
             }
         } catch (RuntimeException e) {
@@ -142,7 +142,7 @@ public final class ResticSession implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        handlers.forEach(Thread::interrupt);
+        handlerThreads.forEach(Thread::interrupt);
         onClose.accept(this);
         requestPermits.acquireUninterruptibly(MAX_CONNECTIONS);
         requestPermits.release(MAX_CONNECTIONS);

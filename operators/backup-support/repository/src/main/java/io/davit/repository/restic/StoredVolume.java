@@ -14,11 +14,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record StoredVolume(String name, String repository, String snapshot, String tree, String inventory, long bytes) {
 
-    private static final String KEY = "restic";
+    private static final String METADATA_KEY = "restic";
 
     /** Returns the volumes in a run's metadata. */
-    public static List<StoredVolume> of(JsonNode metadata) {
-        return metadata.path(KEY)
+    public static List<StoredVolume> fromMetadata(JsonNode metadata) {
+        return metadata.path(METADATA_KEY)
                 .valueStream()
                 .map(each -> new StoredVolume(
                         each.path("name").asString(),
@@ -31,12 +31,12 @@ public record StoredVolume(String name, String repository, String snapshot, Stri
     }
 
     /** Returns the marker that the added files have been read back. An earlier release verifies a run without reading them. */
-    String readBackMarker() {
-        return inventory.replace(ResticRepository.INVENTORY_PREFIX, ResticRepository.READ_BACK_PREFIX);
+    String verifiedMarker() {
+        return inventory.replace(ResticRepository.INVENTORY_PREFIX, ResticRepository.VERIFIED_MARKER_PREFIX);
     }
 
     public void writeTo(ObjectNode metadata) {
-        metadata.withArrayProperty(KEY)
+        metadata.withArrayProperty(METADATA_KEY)
                 .addObject()
                 .put("name", name)
                 .put("repository", repository)

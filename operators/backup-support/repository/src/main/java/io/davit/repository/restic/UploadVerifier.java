@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
 final class UploadVerifier implements AutoCloseable {
 
     private final ResticRepository repository;
-    private final ThreadPoolExecutor readers;
+    private final ThreadPoolExecutor readExecutor;
     private final Set<String> intactFiles = ConcurrentHashMap.newKeySet();
 
     UploadVerifier(ResticRepository repository) {
-        int threads = VolumeCheck.concurrency(repository);
+        int threads = VolumeIntegrityChecker.concurrency(repository);
         this.repository = repository;
-        this.readers = new ThreadPoolExecutor(
+        this.readExecutor = new ThreadPoolExecutor(
                 threads,
                 threads,
                 1,
@@ -28,34 +28,34 @@ final class UploadVerifier implements AutoCloseable {
                 new LinkedBlockingQueue<>(),
                 Thread.ofPlatform().daemon().name("read-back").factory(),
                 new ThreadPoolExecutor.DiscardPolicy());
-        readers.allowCoreThreadTimeOut(true);
+        readExecutor.allowCoreThreadTimeOut(true);
     }
 
     void submit(String file, int size) {
-        readers.execute(() -> {
+        readExecutor.execute(() -> {
             try {
-                VolumeCheck.requireIntact(repository, file, size);
+                VolumeIntegrityChecker.requireIntact(repository, file, size);
                 intactFiles.add(file);
             } catch (RuntimeException e) {
-                readers.shutdown();
-                readers.getQueue().clear();
+                readExecutor.shutdown();
+                readExecutor.getQueue().clear();
             }
         });
     }
 
     /** Waits for the pending reads, and returns the files that are intact. */
     Set<String> finish() {
-        readers.shutdown();
+        readExecutor.shutdown();
         try {
-            readers.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+            readExecutor.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
-            throw Parallel.interrupted(e);
+            throw Parallel.interruptedException(e);
         }
         return intactFiles;
     }
 
     @Override
     public void close() {
-        readers.shutdownNow();
+        readExecutor.shutdownNow();
     }
 }

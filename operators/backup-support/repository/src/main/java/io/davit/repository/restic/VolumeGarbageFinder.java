@@ -22,26 +22,26 @@ public final class VolumeGarbageFinder {
      * @param files the files that no run needs
      * @param resumable the names of those that a backup in progress, or the next one, may use
      */
-    public record Unreferenced(List<BlobInfo> files, Set<String> resumable) {}
+    public record UnreferencedFiles(List<BlobInfo> files, Set<String> resumable) {}
 
-    private final Map<String, List<BlobInfo>> folders;
-    private final Function<String, ResticRepository> repositories;
+    private final Map<String, List<BlobInfo>> filesByFolder;
+    private final Function<String, ResticRepository> repositoryFactory;
 
-    VolumeGarbageFinder(List<BlobInfo> files, Function<String, ResticRepository> repositories) {
+    VolumeGarbageFinder(List<BlobInfo> files, Function<String, ResticRepository> repositoryFactory) {
         int start = VolumeRepositories.FOLDER.length();
-        this.folders = files.stream()
+        this.filesByFolder = files.stream()
                 .filter(file -> file.name().indexOf('/', start) > 0)
                 .collect(Collectors.groupingBy(
                         file -> file.name().substring(0, file.name().indexOf('/', start))));
-        this.repositories = repositories;
+        this.repositoryFactory = repositoryFactory;
     }
 
     /** Returns the rank of a file in the order of deletion, in which restic never sees a reference to a deleted file. */
     public static int deletionRank(String name) {
-        if (name.contains("/" + ResticRepository.SNAPSHOTS)) {
+        if (name.contains("/" + ResticRepository.SNAPSHOTS_FOLDER)) {
             return 0;
         }
-        return name.contains("/" + ResticRepository.INDEXES) ? 1 : 2;
+        return name.contains("/" + ResticRepository.INDEXES_FOLDER) ? 1 : 2;
     }
 
     /**
@@ -49,17 +49,18 @@ public final class VolumeGarbageFinder {
      * @param writers the slot name prefix of each writer in progress, by its ID
      * @param resumableSince interrupted backups that began earlier are given up
      */
-    public Unreferenced find(Collection<StoredVolume> volumes, Map<Long, String> writers, Instant resumableSince) {
+    public UnreferencedFiles findUnreferenced(
+            Collection<StoredVolume> volumes, Map<Long, String> writers, Instant resumableSince) {
         Map<String, List<StoredVolume>> committed = VolumeRepositories.groupByRepository(volumes);
-        Unreferenced unreferenced = new Unreferenced(new ArrayList<>(), new HashSet<>());
-        folders.forEach((folder, listed) -> {
-            ResticRepository repository = repositories.apply(folder);
+        UnreferencedFiles unreferenced = new UnreferencedFiles(new ArrayList<>(), new HashSet<>());
+        filesByFolder.forEach((folder, listed) -> {
+            ResticRepository repository = repositoryFactory.apply(folder);
             Map<String, BlobInfo> files = listed.stream()
                     .collect(Collectors.toMap(file -> file.name().substring(folder.length() + 1), file -> file));
-            boolean unfinished =
-                    writers.values().stream().anyMatch(series -> folder.startsWith(VolumeRepositories.FOLDER + series))
-                            || ResticRepository.markerNumbers(files.keySet(), ResticRepository.STARTED_PREFIX)
-                                    .anyMatch(second -> second > resumableSince.getEpochSecond());
+            boolean unfinished = writers.values().stream()
+                            .anyMatch(series -> folder.startsWith(VolumeRepositories.FOLDER + series))
+                    || ResticRepository.parseMarkerNumbers(files.keySet(), ResticRepository.STARTED_MARKER_PREFIX)
+                            .anyMatch(second -> second > resumableSince.getEpochSecond());
             retainUnreferenced(repository, files.keySet(), committed.getOrDefault(folder, List.of()));
             unreferenced.files().addAll(files.values());
             if (unfinished) {
@@ -74,20 +75,20 @@ public final class VolumeGarbageFinder {
         // A marker outlives its corrupt file.
         files.stream()
                 .filter(ResticRepository::isContentAddressed)
-                .map(VolumeCheck::corruptionMarker)
+                .map(VolumeIntegrityChecker::corruptionMarkerFile)
                 .filter(files::contains)
                 .toList()
                 .forEach(files::remove);
         files.removeIf(file -> !ResticRepository.isContentAddressed(file)
                 && Stream.of(
                                 ResticRepository.INVENTORY_PREFIX,
-                                ResticRepository.READ_BACK_PREFIX,
-                                ResticRepository.STARTED_PREFIX,
-                                ResticRepository.DAMAGED_PREFIX)
+                                ResticRepository.VERIFIED_MARKER_PREFIX,
+                                ResticRepository.STARTED_MARKER_PREFIX,
+                                ResticRepository.CORRUPT_MARKER_PREFIX)
                         .noneMatch(file::startsWith));
         for (StoredVolume volume : volumes) {
             files.remove(volume.inventory());
-            files.remove(volume.readBackMarker());
+            files.remove(volume.verifiedMarker());
             // Without its inventory, a run may need any file.
             repository
                     .readInventory(volume.inventory())

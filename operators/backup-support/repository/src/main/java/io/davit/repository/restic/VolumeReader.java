@@ -20,13 +20,13 @@ public final class VolumeReader implements AutoCloseable {
 
     private final ResticRepository repository;
     private final StoredVolume volume;
-    private final ContentHash tree;
+    private final ContentHash rootTreeId;
     private @Nullable BlobIndex index;
 
     VolumeReader(ResticRepository repository, StoredVolume volume) {
         this.repository = repository;
         this.volume = volume;
-        this.tree = ContentHash.parse(volume.tree());
+        this.rootTreeId = ContentHash.parse(volume.tree());
     }
 
     /** Returns the total size of the files. */
@@ -41,7 +41,7 @@ public final class VolumeReader implements AutoCloseable {
      * @throws RepositoryException with {@link Reason#Damaged} if the check fails
      */
     public void verify(boolean readReused) {
-        VolumeCheck check = new VolumeCheck(repository);
+        VolumeIntegrityChecker check = new VolumeIntegrityChecker(repository);
         repository
                 .readInventory(volume.inventory())
                 .ifPresent(inventory ->
@@ -49,45 +49,51 @@ public final class VolumeReader implements AutoCloseable {
         check.findProblem(volume).ifPresent(problem -> {
             throw problem;
         });
-        repository.createMarker(volume.readBackMarker());
+        repository.createMarker(volume.verifiedMarker());
     }
 
     /**
      * Visits the files and directories.
      *
      * @param paths the files and directories to select, with their parents; empty for all
-     * @param onDamage receives each path that cannot be read, and the cause
+     * @param onCorruption receives each path that cannot be read, and the cause
      */
-    public void list(
-            Collection<String> paths, Consumer<FileNode> visitor, BiConsumer<String, FormatException> onDamage) {
-        try (TreeWalker files = walk(blobReader(), paths, onDamage)) {
+    public void forEachFile(
+            Collection<String> paths, Consumer<FileNode> visitor, BiConsumer<String, FormatException> onCorruption) {
+        try (TreeWalker files = newTreeWalker(newBlobReader(), paths, onCorruption)) {
             for (FileNode file; (file = files.next()) != null; ) {
                 visitor.accept(file);
             }
         }
     }
 
-    /** Returns what {@link #list} visits as a {@link TarStream}. */
-    public InputStream openTar(Collection<String> paths, boolean sparse, BiConsumer<String, FormatException> onDamage) {
-        BlobReader blobs = blobReader();
-        return new TarStream(blobs, walk(blobs, paths, onDamage), sparse, onDamage);
+    /** Returns what {@link #forEachFile} visits as a {@link TarStream}. */
+    public InputStream openTar(
+            Collection<String> paths, boolean sparse, BiConsumer<String, FormatException> onCorruption) {
+        BlobReader blobs = newBlobReader();
+        return new TarStream(blobs, newTreeWalker(blobs, paths, onCorruption), sparse, onCorruption);
     }
 
     /** Returns a read-only repository that has only this backup. */
-    public RepositoryView view() {
+    public RepositoryView openView() {
         return new RepositoryView(
-                repository, index(), repository.list(ResticRepository.PACKS), Optional.of(tree), null);
+                repository,
+                getOrLoadIndex(),
+                repository.list(ResticRepository.PACKS_FOLDER),
+                Optional.of(rootTreeId),
+                null);
     }
 
-    private TreeWalker walk(BlobReader blobs, Collection<String> paths, BiConsumer<String, FormatException> onDamage) {
+    private TreeWalker newTreeWalker(
+            BlobReader blobs, Collection<String> paths, BiConsumer<String, FormatException> onCorruption) {
         return new TreeWalker(
                 blobs,
-                tree,
+                rootTreeId,
                 file -> paths.isEmpty()
                         || paths.stream()
                                 .anyMatch(path ->
                                         isSameOrAncestor(path, file.path()) || isSameOrAncestor(file.path(), path)),
-                onDamage);
+                onCorruption);
     }
 
     /** Returns whether a path is the other one, or one of its parents. */
@@ -95,11 +101,11 @@ public final class VolumeReader implements AutoCloseable {
         return parent.isEmpty() || path.equals(parent) || path.startsWith(parent + "/");
     }
 
-    private BlobReader blobReader() {
-        return repository.blobReader(index(), _ -> {});
+    private BlobReader newBlobReader() {
+        return repository.newBlobReader(getOrLoadIndex(), _ -> {});
     }
 
-    private BlobIndex index() {
+    private BlobIndex getOrLoadIndex() {
         BlobIndex loaded = index;
         if (loaded == null) {
             loaded = new BlobIndex();
@@ -109,7 +115,7 @@ public final class VolumeReader implements AutoCloseable {
                         repository
                                 .readInventory(volume.inventory())
                                 .map(Inventory::fileSizes)
-                                .orElseGet(this::allPacks),
+                                .orElseGet(this::listPackSizes),
                         loaded);
             } catch (RuntimeException e) {
                 loaded.close();
@@ -120,8 +126,8 @@ public final class VolumeReader implements AutoCloseable {
         return loaded;
     }
 
-    private Map<String, Long> allPacks() {
-        Map<String, Long> packs = repository.list(ResticRepository.PACKS);
+    private Map<String, Long> listPackSizes() {
+        Map<String, Long> packs = repository.list(ResticRepository.PACKS_FOLDER);
         packs.keySet().removeIf(file -> !ResticRepository.isContentAddressed(file));
         return packs;
     }

@@ -18,17 +18,17 @@ public final class VolumeRepositories {
     /** Earlier releases neither read nor delete anything in this folder. */
     static final String FOLDER = "restic/";
 
-    private final BlobStore store;
-    private final DerivedKeys keys;
+    private final BlobStore blobStore;
+    private final DerivedKeys derivedKeys;
 
-    public VolumeRepositories(BlobStore store, DerivedKeys keys) {
-        this.store = store;
-        this.keys = keys;
+    public VolumeRepositories(BlobStore blobStore, DerivedKeys derivedKeys) {
+        this.blobStore = blobStore;
+        this.derivedKeys = derivedKeys;
     }
 
     /** Returns the password with which plain restic opens all of them. No data mover receives it. */
     public String password() {
-        return ResticRepository.derivePassword(keys);
+        return ResticRepository.derivePassword(derivedKeys);
     }
 
     /**
@@ -36,8 +36,8 @@ public final class VolumeRepositories {
      *
      * @param series the prefix of the slot names of its series
      */
-    public String folder(String series, String cluster, String volume) {
-        return FOLDER + series + keys.pseudonym("volume " + cluster + " " + volume, 16);
+    public String folderFor(String series, String cluster, String volume) {
+        return FOLDER + series + derivedKeys.derivePseudonym("volume " + cluster + " " + volume, 16);
     }
 
     public VolumeReader openReader(StoredVolume volume) {
@@ -66,7 +66,7 @@ public final class VolumeRepositories {
     public Map<StoredVolume, RepositoryException> findCorruption(Collection<StoredVolume> volumes) {
         Map<StoredVolume, RepositoryException> problems = new HashMap<>();
         groupByRepository(volumes).forEach((folder, matching) -> {
-            VolumeCheck check = new VolumeCheck(open(folder));
+            VolumeIntegrityChecker check = new VolumeIntegrityChecker(open(folder));
             matching.forEach(volume -> check.findProblem(volume).ifPresent(problem -> problems.put(volume, problem)));
         });
         return problems;
@@ -84,8 +84,8 @@ public final class VolumeRepositories {
     }
 
     /** Lists the files for a garbage collection. */
-    public VolumeGarbageFinder listGarbage() {
-        return new VolumeGarbageFinder(store.list(FOLDER), this::open);
+    public VolumeGarbageFinder newGarbageFinder() {
+        return new VolumeGarbageFinder(blobStore.list(FOLDER), this::open);
     }
 
     static Map<String, List<StoredVolume>> groupByRepository(Collection<StoredVolume> volumes) {
@@ -93,6 +93,6 @@ public final class VolumeRepositories {
     }
 
     private ResticRepository open(String folder) {
-        return new ResticRepository(store, keys, folder);
+        return new ResticRepository(blobStore, derivedKeys, folder);
     }
 }

@@ -16,28 +16,29 @@ final class VolumeScrubber {
     private VolumeScrubber() {}
 
     static List<RepositoryException> scrub(
-            ResticRepository repository, List<StoredVolume> volumes, int days, Instant since, Instant now) {
+            ResticRepository repository, List<StoredVolume> volumes, int periodDays, Instant since, Instant now) {
         long today = epochDay(now);
-        Set<String> markers = repository.list(ResticRepository.SCRUBBED_PREFIX).keySet();
-        long done = ResticRepository.markerNumbers(markers, ResticRepository.SCRUBBED_PREFIX)
+        Set<String> markers =
+                repository.list(ResticRepository.SCRUBBED_MARKER_PREFIX).keySet();
+        long lastScrubbedDay = ResticRepository.parseMarkerNumbers(markers, ResticRepository.SCRUBBED_MARKER_PREFIX)
                 .filter(day -> day <= today)
                 .max()
                 .orElse(epochDay(since));
-        if (done >= today) {
+        if (lastScrubbedDay >= today) {
             return List.of();
         }
         Map<Integer, Set<String>> shares = volumes.stream()
                 .flatMap(volume -> repository.readInventory(volume.inventory()).stream())
                 .flatMap(inventory -> inventory.fileSizes().keySet().stream())
                 .collect(Collectors.groupingBy(
-                        file -> Math.floorMod(ResticRepository.parseId(file).first(), days), Collectors.toSet()));
-        VolumeCheck check = new VolumeCheck(repository);
+                        file -> Math.floorMod(ResticRepository.parseId(file).word0(), periodDays), Collectors.toSet()));
+        VolumeIntegrityChecker check = new VolumeIntegrityChecker(repository);
         List<RepositoryException> problems = new ArrayList<>();
-        for (long day = Math.max(done, today - days) + 1; day <= today; day++) {
-            problems.addAll(check.verifyFiles(shares.getOrDefault(Math.floorMod(day, days), Set.of())));
-            repository.createMarker(ResticRepository.SCRUBBED_PREFIX + day);
+        for (long day = Math.max(lastScrubbedDay, today - periodDays) + 1; day <= today; day++) {
+            problems.addAll(check.verifyFiles(shares.getOrDefault(Math.floorMod(day, periodDays), Set.of())));
+            repository.createMarker(ResticRepository.SCRUBBED_MARKER_PREFIX + day);
             markers.forEach(repository::deleteMarker);
-            markers = Set.of(ResticRepository.SCRUBBED_PREFIX + day);
+            markers = Set.of(ResticRepository.SCRUBBED_MARKER_PREFIX + day);
         }
         return problems;
     }

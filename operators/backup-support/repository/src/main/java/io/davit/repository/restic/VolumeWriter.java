@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds one backup to a volume's restic repository. A data mover uploads packs through a {@linkplain #view view}, as
+ * Adds one backup to a volume's restic repository. A data mover uploads packs through a {@linkplain #openView view}, as
  * often as it is interrupted, and {@link #finish} then writes the index, the snapshot and the inventory.
  */
 public final class VolumeWriter implements AutoCloseable {
@@ -66,16 +66,16 @@ public final class VolumeWriter implements AutoCloseable {
     private final ResticRepository repository;
     private final Target target;
     private final BlobIndex index;
-    private final UploadVerifier readBack;
+    private final UploadVerifier uploadVerifier;
 
     /** The sizes of the files that the backup may use. */
-    private final Map<String, Long> usableFiles = new ConcurrentHashMap<>();
+    private final Map<String, Long> usableFileSizes = new ConcurrentHashMap<>();
 
     private final Set<String> verifiedFiles;
     private final Set<ContentHash> uploadedPacks = ConcurrentHashMap.newKeySet();
-    private final Map<String, List<ContentHash>> indexFiles;
+    private final Map<String, List<ContentHash>> packsByIndexFile;
     private final Optional<ContentHash> parentTree;
-    private volatile @Nullable ContentHash tree;
+    private volatile @Nullable ContentHash snapshotTree;
 
     VolumeWriter(
             ResticRepository repository,
@@ -84,43 +84,46 @@ public final class VolumeWriter implements AutoCloseable {
             Predicate<String> isMarkedForDeletion) {
         this.repository = repository;
         this.target = target;
-        this.readBack = new UploadVerifier(repository);
+        this.uploadVerifier = new UploadVerifier(repository);
         Map<String, Long> existing = repository.list("");
         repository.initialize(existing.keySet());
-        repository.createMarker(ResticRepository.STARTED_PREFIX + target.time().getEpochSecond());
+        repository.createMarker(
+                ResticRepository.STARTED_MARKER_PREFIX + target.time().getEpochSecond());
 
         Inventory previous = parent.flatMap(
                         each -> repository.readInventory(each.volume().inventory()))
                 .orElse(Inventory.EMPTY);
         long previousStart = parent.map(each -> each.started().getEpochSecond()).orElse(0L);
         boolean resuming = previous.fileSizes().isEmpty()
-                || ResticRepository.markerNumbers(existing.keySet(), ResticRepository.STARTED_PREFIX)
+                || ResticRepository.parseMarkerNumbers(existing.keySet(), ResticRepository.STARTED_MARKER_PREFIX)
                         .anyMatch(second -> second > previousStart);
         existing.forEach((file, size) -> {
             boolean desired = previous.fileSizes().containsKey(file)
                     ? size.equals(previous.fileSizes().get(file))
-                    : resuming && file.startsWith(ResticRepository.PACKS);
+                    : resuming && file.startsWith(ResticRepository.PACKS_FOLDER);
             if (desired
                     && ResticRepository.isContentAddressed(file)
-                    && !existing.containsKey(VolumeCheck.corruptionMarker(file))
-                    && !isMarkedForDeletion.test(repository.path(file))) {
-                usableFiles.put(file, size);
+                    && !existing.containsKey(VolumeIntegrityChecker.corruptionMarkerFile(file))
+                    && !isMarkedForDeletion.test(repository.toBlobName(file))) {
+                usableFileSizes.put(file, size);
             }
         });
         boolean parentVerified = parent.filter(
-                        each -> existing.containsKey(each.volume().readBackMarker()))
+                        each -> existing.containsKey(each.volume().verifiedMarker()))
                 .isPresent();
-        this.verifiedFiles = usableFiles.keySet().stream()
+        this.verifiedFiles = usableFileSizes.keySet().stream()
                 .filter(file -> previous.fileSizes().containsKey(file)
                         && (parentVerified || !previous.addedFiles().contains(file)))
                 .collect(Collectors.toSet());
         // Without a parent, restic reads all files, and uploads only the chunks that the index lacks.
         this.parentTree = parent.filter(_ -> !previous.fileSizes().isEmpty()
-                        && usableFiles.keySet().containsAll(previous.fileSizes().keySet()))
+                        && usableFileSizes
+                                .keySet()
+                                .containsAll(previous.fileSizes().keySet()))
                 .map(each -> ContentHash.parse(each.volume().tree()));
         this.index = new BlobIndex();
         try {
-            this.indexFiles = IndexLoader.load(repository, usableFiles, index);
+            this.packsByIndexFile = IndexLoader.load(repository, usableFileSizes, index);
         } catch (RuntimeException e) {
             index.close();
             throw e;
@@ -132,9 +135,9 @@ public final class VolumeWriter implements AutoCloseable {
     }
 
     /** Returns an append-only repository with the previous backup and the packs of interrupted attempts. */
-    public RepositoryView view() {
-        tree = null;
-        return new RepositoryView(repository, index, usableFiles, parentTree, this);
+    public RepositoryView openView() {
+        snapshotTree = null;
+        return new RepositoryView(repository, index, usableFileSizes, parentTree, this);
     }
 
     /** Stores a pack whose hash has been checked. */
@@ -142,7 +145,7 @@ public final class VolumeWriter implements AutoCloseable {
         withValidHeader(content, _ -> {});
         store(ResticRepository.packFile(id), content);
         if (!index.hasPack(id) && uploadedPacks.add(id)) {
-            readBack.submit(ResticRepository.packFile(id), content.size());
+            uploadVerifier.submit(ResticRepository.packFile(id), content.size());
             // On another thread, because the interrupt that ends a session would close the index's files.
             CompletableFuture.runAsync(
                             () -> withValidHeader(content, blobs -> index.addPack(id, blobs.iterator())),
@@ -158,7 +161,7 @@ public final class VolumeWriter implements AutoCloseable {
     }
 
     void addSnapshot(byte[] content) {
-        tree = SnapshotFile.readTree(repository.key(), content);
+        snapshotTree = SnapshotFile.readTree(repository.key(), content);
     }
 
     /**
@@ -169,7 +172,7 @@ public final class VolumeWriter implements AutoCloseable {
      * @throws RepositoryException with {@link Reason#Abandoned} if reused data is corrupt, which the next attempt avoids
      */
     public StoredVolume finish(long bytes) {
-        ContentHash root = tree;
+        ContentHash root = snapshotTree;
         if (root == null) {
             throw new FormatException("the data mover stored no snapshot");
         }
@@ -177,20 +180,23 @@ public final class VolumeWriter implements AutoCloseable {
         boolean acquired = acquirePermit();
         try {
             packs = new PackCompactor(
-                            repository.key(), index, repository.blobReader(index, this::onDamage), this::addPack)
-                    .packsOf(root);
+                            repository.key(),
+                            index,
+                            repository.newBlobReader(index, this::onCorruptPack),
+                            this::addPack)
+                    .compact(root);
         } finally {
             FINISH_PERMITS.release(acquired ? 1 : 0);
         }
         Set<String> files = writeIndex(packs);
         packs.forEach(pack -> files.add(ResticRepository.packFile(pack)));
         byte[] snapshot =
-                SnapshotFile.write(repository.key(), root, target.time(), target.volume(), List.of(target.run()));
+                SnapshotFile.encode(repository.key(), root, target.time(), target.volume(), List.of(target.run()));
         String snapshotId = ContentHash.of(snapshot).toString();
-        files.add(store(ResticRepository.SNAPSHOTS + snapshotId, BlobContent.of(snapshot)));
-        usableFiles.keySet().retainAll(files);
+        files.add(store(ResticRepository.SNAPSHOTS_FOLDER + snapshotId, BlobContent.of(snapshot)));
+        usableFileSizes.keySet().retainAll(files);
         files.removeAll(verifiedFiles);
-        files.removeAll(readBack.finish());
+        files.removeAll(uploadVerifier.finish());
 
         StoredVolume volume = new StoredVolume(
                 target.volume(),
@@ -199,7 +205,7 @@ public final class VolumeWriter implements AutoCloseable {
                 root.toString(),
                 inventoryFile(target.writerId()),
                 bytes);
-        repository.writeInventory(volume.inventory(), new Inventory(usableFiles, files));
+        repository.writeInventory(volume.inventory(), new Inventory(usableFileSizes, files));
         target.listener().onFinished(volume);
         return volume;
     }
@@ -209,16 +215,16 @@ public final class VolumeWriter implements AutoCloseable {
         try {
             return FINISH_PERMITS.tryAcquire(PERMIT_TIMEOUT_MINUTES, TimeUnit.MINUTES);
         } catch (InterruptedException e) {
-            throw Parallel.interrupted(e);
+            throw Parallel.interruptedException(e);
         }
     }
 
-    private void onDamage(ContentHash pack) {
-        repository.createMarker(ResticRepository.DAMAGED_PREFIX + pack);
+    private void onCorruptPack(ContentHash pack) {
+        repository.createMarker(ResticRepository.CORRUPT_MARKER_PREFIX + pack);
         if (!uploadedPacks.contains(pack)) {
             throw new RepositoryException(
                     Reason.Abandoned,
-                    repository.path(ResticRepository.packFile(pack))
+                    repository.toBlobName(ResticRepository.packFile(pack))
                             + " is damaged, so the run starts again without it");
         }
     }
@@ -227,10 +233,10 @@ public final class VolumeWriter implements AutoCloseable {
     private Set<String> writeIndex(Set<ContentHash> packs) {
         Map<ContentHash, BlobIndex.Pack> unlisted = new LinkedHashMap<>();
         index.packs().stream().filter(pack -> packs.contains(pack.id())).forEach(pack -> unlisted.put(pack.id(), pack));
-        boolean unchanged =
-                packs.equals(indexFiles.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
+        boolean unchanged = packs.equals(
+                packsByIndexFile.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
         Set<String> files = new HashSet<>();
-        indexFiles.forEach((file, listed) -> {
+        packsByIndexFile.forEach((file, listed) -> {
             long blobs = listed.stream()
                     .flatMap(id -> Stream.ofNullable(unlisted.get(id)))
                     .mapToLong(pack -> pack.end() - pack.first())
@@ -244,14 +250,14 @@ public final class VolumeWriter implements AutoCloseable {
                 repository.key(),
                 index,
                 unlisted.values(),
-                content ->
-                        files.add(store(ResticRepository.INDEXES + ContentHash.of(content), BlobContent.of(content))));
+                content -> files.add(
+                        store(ResticRepository.INDEXES_FOLDER + ContentHash.of(content), BlobContent.of(content))));
         return files;
     }
 
     private String store(String file, BlobContent content) {
         repository.create(file, content);
-        if (usableFiles.put(file, (long) content.size()) == null) {
+        if (usableFileSizes.put(file, (long) content.size()) == null) {
             target.listener().onStored(content.size());
         }
         return file;
@@ -266,9 +272,9 @@ public final class VolumeWriter implements AutoCloseable {
     /** Keeps the uploaded packs, from which another attempt can resume. */
     @Override
     public void close() {
-        readBack.close();
+        uploadVerifier.close();
         index.close();
-        usableFiles.clear();
+        usableFileSizes.clear();
         verifiedFiles.clear();
     }
 }

@@ -22,10 +22,10 @@ public final class DefaultRunReader implements RunReader {
 
     private final Run run;
     private final IndexReader indexReader;
-    private final VolumeRepositories volumes;
+    private final VolumeRepositories volumeRepositories;
 
-    public DefaultRunReader(Run run, IndexReader indexReader, VolumeRepositories volumes) {
-        this.volumes = volumes;
+    public DefaultRunReader(Run run, IndexReader indexReader, VolumeRepositories volumeRepositories) {
+        this.volumeRepositories = volumeRepositories;
         this.run = run;
         this.indexReader = indexReader;
     }
@@ -41,7 +41,7 @@ public final class DefaultRunReader implements RunReader {
                         Spliterators.spliterator(
                                 indexReader.entries(), run.entryCount(), Spliterator.ORDERED | Spliterator.NONNULL),
                         false)
-                .map(IndexEntry::entry);
+                .map(IndexEntry::toEntry);
     }
 
     @Override
@@ -55,14 +55,14 @@ public final class DefaultRunReader implements RunReader {
 
     @Override
     public VolumeReader open(StoredVolume volume) {
-        return volumes.openReader(volume);
+        return volumeRepositories.openReader(volume);
     }
 
     @Override
     public InputStream open(Entry entry) {
         IndexEntry indexEntry = indexReader
                 .find(entry.path())
-                .filter(found -> found.entry().equals(entry))
+                .filter(found -> found.toEntry().equals(entry))
                 .orElseThrow(() -> new RepositoryException(
                         Reason.Missing, "the run " + run.id() + " has no such entry: " + entry.path()));
         return new VerifyingInputStream(indexReader.open(indexEntry), indexEntry);

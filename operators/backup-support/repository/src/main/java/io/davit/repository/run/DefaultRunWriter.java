@@ -36,8 +36,8 @@ public final class DefaultRunWriter implements RunWriter {
     private final Chunker chunker;
     private final PackWriter packWriter;
     private final RunVolumes volumes;
-    private final IndexEntrySorter items;
-    private final Instant started;
+    private final IndexEntrySorter indexEntries;
+    private final Instant startTime;
     private final AtomicLong addedBytes = new AtomicLong();
 
     /** Splitting archives by file may take a third of the next run's index. Later files are stored in whole chunks. */
@@ -66,8 +66,8 @@ public final class DefaultRunWriter implements RunWriter {
         this.chunker = chunker;
         this.packWriter = packWriter;
         this.volumes = volumes;
-        this.items = new IndexEntrySorter(packWriter::flush);
-        this.started = clock.instant();
+        this.indexEntries = new IndexEntrySorter(packWriter::flush);
+        this.startTime = clock.instant();
     }
 
     @Override
@@ -77,7 +77,7 @@ public final class DefaultRunWriter implements RunWriter {
 
     @Override
     public void add(String path, byte[] content) {
-        if (content.length > Chunker.MIN_SIZE) {
+        if (content.length > Chunker.MIN_CHUNK_SIZE) {
             try {
                 add(path, new ByteArrayInputStream(content));
             } catch (IOException e) {
@@ -102,19 +102,19 @@ public final class DefaultRunWriter implements RunWriter {
 
     private void add(IndexEntry indexEntry) {
         addedBytes.addAndGet(indexEntry.size());
-        synchronized (items) {
-            items.add(indexEntry);
+        synchronized (indexEntries) {
+            indexEntries.add(indexEntry);
         }
     }
 
     @Override
     public Optional<VolumeWriter> beginVolume(String name) {
-        return Optional.of(volumes.begin(name, id, origin, started));
+        return Optional.of(volumes.beginVolume(name, id, origin, startTime));
     }
 
     @Override
-    public long bytes() {
-        return addedBytes.get() + volumes.bytes();
+    public long totalBytes() {
+        return addedBytes.get() + volumes.totalBytes();
     }
 
     @Override
@@ -124,7 +124,7 @@ public final class DefaultRunWriter implements RunWriter {
 
     @Override
     public Run commit(ObjectNode metadata) {
-        CountingIterator sorted = new CountingIterator(items.sorted());
+        CountingIterator sorted = new CountingIterator(indexEntries.sortedIterator());
         IndexWriter.Root list = new IndexWriter(packWriter).write(sorted);
         packWriter.finish();
         ObjectNode recorded = metadata.deepCopy();
@@ -133,10 +133,10 @@ public final class DefaultRunWriter implements RunWriter {
                 each -> recorded.put(Run.CLUSTER_KEY, each.cluster()).put(Run.CLUSTER_REVISION_KEY, each.revision()));
         Run run = new Run(
                 id,
-                started,
+                startTime,
                 clock.instant(),
-                sorted.entries,
-                sorted.bytes + volumes.bytes(),
+                sorted.entryCount,
+                sorted.bytes + volumes.totalBytes(),
                 storedBytes(),
                 recorded,
                 Optional.empty());
@@ -174,30 +174,30 @@ public final class DefaultRunWriter implements RunWriter {
     private static void cleanUpQuietly(Runnable removal) {
         try {
             removal.run();
-        } catch (RepositoryException leftToCollections) {
+        } catch (RepositoryException ignored) {
             return;
         }
     }
 
     private static final class CountingIterator implements Iterator<IndexEntry> {
 
-        private final Iterator<IndexEntry> items;
-        private long entries;
+        private final Iterator<IndexEntry> indexEntries;
+        private long entryCount;
         private long bytes;
 
-        CountingIterator(Iterator<IndexEntry> items) {
-            this.items = items;
+        CountingIterator(Iterator<IndexEntry> indexEntries) {
+            this.indexEntries = indexEntries;
         }
 
         @Override
         public boolean hasNext() {
-            return items.hasNext();
+            return indexEntries.hasNext();
         }
 
         @Override
         public IndexEntry next() {
-            IndexEntry indexEntry = items.next();
-            entries++;
+            IndexEntry indexEntry = indexEntries.next();
+            entryCount++;
             bytes += indexEntry.size();
             return indexEntry;
         }

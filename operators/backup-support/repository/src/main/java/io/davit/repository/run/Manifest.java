@@ -54,7 +54,7 @@ public record Manifest(Run run, IndexWriter.Root indexRoot, Map<PackId, PackUsag
         return json;
     }
 
-    static Manifest of(ObjectNode json) {
+    static Manifest fromJson(ObjectNode json) {
         Run run = new Run(
                 new RunId(json.path("series").asString(), json.path("name").asString()),
                 Instant.parse(json.path("started").asString()),

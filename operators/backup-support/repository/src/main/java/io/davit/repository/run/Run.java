@@ -50,7 +50,7 @@ public record Run(
 
     /** Returns the volumes whose files are in restic repositories. */
     public List<StoredVolume> volumes() {
-        return StoredVolume.of(metadata);
+        return StoredVolume.fromMetadata(metadata);
     }
 
     public boolean isVerified() {

@@ -40,7 +40,7 @@ public final class RunCatalog {
     private final BlobStore blobStore;
     private final EncryptedDocuments documents;
     private final Map<String, Run> runs = new ConcurrentHashMap<>();
-    private final Map<String, Verification> verifications = new ConcurrentHashMap<>();
+    private final Map<String, Verification> verificationCache = new ConcurrentHashMap<>();
 
     /**
      * @param runsWithCorruptVerification runs whose verification record is corrupt, reported as unverified
@@ -65,56 +65,63 @@ public final class RunCatalog {
      * @param prefix the prefix of the slot names
      */
     public List<RunSlot> listSlots(String prefix) {
-        return committedSlots(blobStore.list(RunSlot.MANIFESTS + prefix));
+        return committedSlots(blobStore.list(RunSlot.MANIFESTS_FOLDER + prefix));
     }
 
     /** Returns the slots that hold a committed run. */
     public static List<RunSlot> committedSlots(List<BlobInfo> manifests) {
         return manifests.stream()
-                .filter(file -> file.size() != RunSlot.ABANDONED.length)
-                .map(file -> RunSlot.of(file.name()))
+                .filter(file -> file.size() != RunSlot.ABANDONED_MANIFEST_CONTENT.length)
+                .map(file -> RunSlot.fromFileName(file.name()))
                 .toList();
     }
 
     public Manifest readManifest(RunSlot slot) {
-        return Manifest.of(documents.read(slot.manifestFile()));
+        return Manifest.fromJson(documents.read(slot.manifestFile()));
     }
 
     /** Lists the runs, newest first. */
     public Listing list(String prefix) {
-        Map<RunSlot, List<String>> verified = listVerificationFiles(prefix);
+        Map<RunSlot, List<String>> verificationRecords = listVerificationFiles(prefix);
         List<RunSlot> slots = listSlots(prefix);
-        evictAllExcept(slots, verified, prefix);
-        List<Run> doubtful = Collections.synchronizedList(new ArrayList<>());
+        evictAllExcept(slots, verificationRecords, prefix);
+        List<Run> runsWithCorruptRecord = Collections.synchronizedList(new ArrayList<>());
         List<RepositoryException> problems = Collections.synchronizedList(new ArrayList<>());
         List<Run> runs = Parallel.map(
                         blobStore.concurrency(),
                         slots,
-                        slot -> run(slot, verified.getOrDefault(slot, List.of()), doubtful, problems))
+                        slot -> loadRunWithVerification(
+                                slot,
+                                verificationRecords.getOrDefault(slot, List.of()),
+                                runsWithCorruptRecord,
+                                problems))
                 .stream()
                 .flatMap(Optional::stream)
                 .sorted(NEWEST_FIRST)
                 .toList();
-        return new Listing(runs, List.copyOf(doubtful), List.copyOf(problems));
+        return new Listing(runs, List.copyOf(runsWithCorruptRecord), List.copyOf(problems));
     }
 
     /** Returns the run; empty if it was deleted concurrently, or is corrupt, which adds a problem. */
-    private Optional<Run> run(
-            RunSlot slot, List<String> verified, List<Run> doubtful, List<RepositoryException> problems) {
+    private Optional<Run> loadRunWithVerification(
+            RunSlot slot,
+            List<String> verificationRecords,
+            List<Run> runsWithCorruptRecord,
+            List<RepositoryException> problems) {
         Optional<Run> readable = Optional.empty();
         try {
-            Run run = run(slot);
+            Run run = loadRun(slot);
             readable = Optional.of(withVerification(Optional.empty(), run));
-            return verified.isEmpty()
+            return verificationRecords.isEmpty()
                     ? readable
-                    : latestVerification(slot, verified)
+                    : latestVerification(slot, verificationRecords)
                             .map(verification -> withVerification(Optional.of(verification), run));
         } catch (RepositoryException e) {
             switch (e.reason()) {
                 case Missing -> {}
                 case Damaged -> {
                     problems.add(e);
-                    readable.ifPresent(doubtful::add);
+                    readable.ifPresent(runsWithCorruptRecord::add);
                 }
                 default -> throw e;
             }
@@ -122,27 +129,29 @@ public final class RunCatalog {
         }
     }
 
-    private Run run(RunSlot slot) {
+    private Run loadRun(RunSlot slot) {
         return getOrLoad(runs, slot.manifestFile(), _ -> readManifest(slot).run());
     }
 
     /** Returns the first corrupt or lost file that hides a run that may have started after this time. */
     public Optional<RepositoryException> findCorruptionAfter(String prefix, Instant time) {
-        Map<RunSlot, List<String>> verified = listVerificationFiles(prefix);
+        Map<RunSlot, List<String>> verificationRecords = listVerificationFiles(prefix);
         Set<RunSlot> slots = new HashSet<>(listSlots(prefix));
-        slots.addAll(verified.keySet());
+        slots.addAll(verificationRecords.keySet());
         return slots.stream()
-                .flatMap(slot -> findCorruptionAfter(slot, verified.getOrDefault(slot, List.of()), time).stream())
+                .flatMap(slot ->
+                        findCorruptionAfter(slot, verificationRecords.getOrDefault(slot, List.of()), time).stream())
                 .findFirst();
     }
 
-    private Optional<RepositoryException> findCorruptionAfter(RunSlot slot, List<String> verified, Instant time) {
+    private Optional<RepositoryException> findCorruptionAfter(
+            RunSlot slot, List<String> verificationRecords, Instant time) {
         boolean readable = false;
         try {
-            boolean newer = run(slot).started().isAfter(time);
+            boolean newer = loadRun(slot).started().isAfter(time);
             readable = true;
             if (newer) {
-                latestVerification(slot, verified);
+                latestVerification(slot, verificationRecords);
             }
             return Optional.empty();
         } catch (RepositoryException e) {
@@ -152,7 +161,9 @@ public final class RunCatalog {
             // A lost manifest is detectable only by the verification records that it leaves behind.
             boolean isRelevant = readable
                     ? e.reason() == Reason.Damaged
-                    : latestPossibleStart(verified).map(time::isBefore).orElse(e.reason() == Reason.Damaged);
+                    : latestPossibleStart(verificationRecords)
+                            .map(time::isBefore)
+                            .orElse(e.reason() == Reason.Damaged);
             return isRelevant ? Optional.of(e) : Optional.empty();
         }
     }
@@ -160,15 +171,15 @@ public final class RunCatalog {
     /** Returns whether an orphaned verification record is the only evidence that the newest run of a series is lost. */
     public boolean indicatesLostRun(String verification) {
         return latestPossibleStart(List.of(verification))
-                .flatMap(lost -> list(RunSlot.of(verification).seriesPrefix()).readableRuns().stream()
+                .flatMap(lost -> list(RunSlot.fromFileName(verification).seriesPrefix()).readableRuns().stream()
                         .findFirst()
                         .filter(newest -> newest.started().isBefore(lost)))
                 .isPresent();
     }
 
     /** Returns the latest time at which a run can have started, according to its verification records. */
-    private Optional<Instant> latestPossibleStart(List<String> verified) {
-        for (String file : verified) {
+    private Optional<Instant> latestPossibleStart(List<String> verificationRecords) {
+        for (String file : verificationRecords) {
             try {
                 ObjectNode json = documents.read(file);
                 return Optional.of(Instant.parse(json.path(json.has(STARTED_FIELD) ? STARTED_FIELD : "time")
@@ -183,26 +194,26 @@ public final class RunCatalog {
     }
 
     private Map<RunSlot, List<String>> listVerificationFiles(String prefix) {
-        return blobStore.list(RunSlot.VERIFICATIONS + prefix).stream()
+        return blobStore.list(RunSlot.VERIFICATIONS_FOLDER + prefix).stream()
                 .map(BlobInfo::name)
-                .collect(Collectors.groupingBy(RunSlot::of));
+                .collect(Collectors.groupingBy(RunSlot::fromFileName));
     }
 
     private Optional<Verification> latestVerification(RunSlot slot, List<String> files) {
         try {
             return latestVerification(files);
         } catch (RepositoryException perhapsReplaced) {
-            return latestVerification(verificationFiles(slot));
+            return latestVerification(listSlotVerificationFiles(slot));
         }
     }
 
     private Optional<Verification> latestVerification(List<String> files) {
         return files.stream()
-                .map(file -> getOrLoad(verifications, file, this::readVerification))
+                .map(file -> getOrLoad(verificationCache, file, this::readVerification))
                 .max(BY_TIME);
     }
 
-    private List<String> verificationFiles(RunSlot slot) {
+    private List<String> listSlotVerificationFiles(RunSlot slot) {
         return blobStore.list(slot.verificationPrefix()).stream()
                 .map(BlobInfo::name)
                 .toList();
@@ -213,9 +224,9 @@ public final class RunCatalog {
      * clock.
      */
     public void recordVerification(RunSlot slot, Verification verification) {
-        List<String> before = verificationFiles(slot);
+        List<String> before = listSlotVerificationFiles(slot);
         ObjectNode json = Json.object()
-                .put(STARTED_FIELD, run(slot).started().toString())
+                .put(STARTED_FIELD, loadRun(slot).started().toString())
                 .put("time", verification.time().toString())
                 .put("passed", verification.passed())
                 .put("compared", verification.comparedCount())
@@ -258,14 +269,14 @@ public final class RunCatalog {
         return value;
     }
 
-    private void evictAllExcept(List<RunSlot> slots, Map<RunSlot, List<String>> verified, String prefix) {
+    private void evictAllExcept(List<RunSlot> slots, Map<RunSlot, List<String>> verificationRecords, String prefix) {
         Set<String> existing = new HashSet<>();
         slots.forEach(slot -> existing.add(slot.manifestFile()));
-        verified.values().forEach(existing::addAll);
-        runs.keySet().removeIf(file -> file.startsWith(RunSlot.MANIFESTS + prefix) && !existing.contains(file));
-        verifications
+        verificationRecords.values().forEach(existing::addAll);
+        runs.keySet().removeIf(file -> file.startsWith(RunSlot.MANIFESTS_FOLDER + prefix) && !existing.contains(file));
+        verificationCache
                 .keySet()
-                .removeIf(file -> file.startsWith(RunSlot.VERIFICATIONS + prefix) && !existing.contains(file));
+                .removeIf(file -> file.startsWith(RunSlot.VERIFICATIONS_FOLDER + prefix) && !existing.contains(file));
     }
 
     private static Run withVerification(Optional<Verification> verification, Run run) {

@@ -5,31 +5,31 @@ import java.util.HexFormat;
 
 /**
  * The name under which one writer's run appears in file names. Only two parties can create its manifest: the writer,
- * which thereby commits the run, or a process that abandons the writer, with {@link #ABANDONED} as the content. The
+ * which thereby commits the run, or a process that abandons the writer, with {@link #ABANDONED_MANIFEST_CONTENT} as the content. The
  * first one wins.
  */
 public record RunSlot(String name) {
 
-    public static final String MANIFESTS = "runs/";
-    public static final String MARKERS = "writers/";
-    public static final String VERIFICATIONS = "verifications/";
+    public static final String MANIFESTS_FOLDER = "runs/";
+    public static final String MARKERS_FOLDER = "writers/";
+    public static final String VERIFICATIONS_FOLDER = "verifications/";
 
     /** The manifest content of an abandoned run. It is shorter than any real manifest. */
-    public static final byte[] ABANDONED = "given up\n".getBytes(StandardCharsets.US_ASCII);
+    public static final byte[] ABANDONED_MANIFEST_CONTENT = "given up\n".getBytes(StandardCharsets.US_ASCII);
 
     private static final char SUFFIX_SEPARATOR = '.';
 
     /**
      * @param file any file of the slot
      */
-    public static RunSlot of(String file) {
+    public static RunSlot fromFileName(String file) {
         String name = file.substring(file.indexOf('/') + 1);
-        int more = name.indexOf(SUFFIX_SEPARATOR);
-        return new RunSlot(more < 0 ? name : name.substring(0, more));
+        int suffixStart = name.indexOf(SUFFIX_SEPARATOR);
+        return new RunSlot(suffixStart < 0 ? name : name.substring(0, suffixStart));
     }
 
     public String manifestFile() {
-        return MANIFESTS + name;
+        return MANIFESTS_FOLDER + name;
     }
 
     /**
@@ -37,7 +37,7 @@ public record RunSlot(String name) {
      * is committed or abandoned.
      */
     public String markerFile() {
-        return MARKERS + name;
+        return MARKERS_FOLDER + name;
     }
 
     String heartbeatFile(long number) {
@@ -45,7 +45,7 @@ public record RunSlot(String name) {
     }
 
     public String verificationPrefix() {
-        return VERIFICATIONS + name + SUFFIX_SEPARATOR;
+        return VERIFICATIONS_FOLDER + name + SUFFIX_SEPARATOR;
     }
 
     /** Returns the name prefix that all slots of its series share. */

@@ -19,27 +19,27 @@ public final class RunVolumes implements VolumeWriter.Listener {
     private final RunCatalog catalog;
     private final RunSlot slot;
     private final WriterMarker marker;
-    private final Supplier<Predicate<String>> isMarkedForDeletion;
+    private final Supplier<Predicate<String>> deletionMarksLoader;
     private final Queue<VolumeWriter> writers = new ConcurrentLinkedQueue<>();
     private final Queue<StoredVolume> finishedVolumes = new ConcurrentLinkedQueue<>();
     private final AtomicLong storedBytes = new AtomicLong();
 
-    /** @param isMarkedForDeletion reads which files garbage collection may delete */
+    /** @param deletionMarksLoader reads which files garbage collection may delete */
     public RunVolumes(
             VolumeRepositories repositories,
             RunCatalog catalog,
             RunSlot slot,
             WriterMarker marker,
-            Supplier<Predicate<String>> isMarkedForDeletion) {
+            Supplier<Predicate<String>> deletionMarksLoader) {
         this.repositories = repositories;
         this.catalog = catalog;
         this.slot = slot;
         this.marker = marker;
-        this.isMarkedForDeletion = isMarkedForDeletion;
+        this.deletionMarksLoader = deletionMarksLoader;
     }
 
-    VolumeWriter begin(String volume, RunId id, Optional<Origin> origin, Instant started) {
-        String folder = repositories.folder(
+    VolumeWriter beginVolume(String volume, RunId id, Optional<Origin> origin, Instant started) {
+        String folder = repositories.folderFor(
                 slot.seriesPrefix(), origin.map(Origin::cluster).orElse(""), volume);
         Optional<VolumeWriter.Parent> parent = catalog.list(slot.seriesPrefix()).readableRuns().stream()
                 .flatMap(run -> run.volumes().stream()
@@ -50,7 +50,7 @@ public final class RunVolumes implements VolumeWriter.Listener {
                 folder,
                 new VolumeWriter.Target(volume, id.toString(), slot.writerId(), started, this),
                 parent,
-                isMarkedForDeletion.get());
+                deletionMarksLoader.get());
         writers.add(writer);
         return writer;
     }
@@ -66,7 +66,7 @@ public final class RunVolumes implements VolumeWriter.Listener {
         finishedVolumes.add(volume);
     }
 
-    long bytes() {
+    long totalBytes() {
         return finishedVolumes.stream().mapToLong(StoredVolume::bytes).sum();
     }
 

@@ -27,7 +27,7 @@ public interface RunWriter extends AutoCloseable {
     }
 
     /** Returns the total size of the added content. */
-    long bytes();
+    long totalBytes();
 
     /** Returns the number of bytes added to the repository. */
     long storedBytes();

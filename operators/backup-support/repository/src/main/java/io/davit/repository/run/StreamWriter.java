@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 final class StreamWriter implements Chunker.ChunkConsumer {
 
     /** Limits the chunks in progress. Each takes up to three times its size. */
-    private static final int MAX_BYTES = HeapBudget.capacity(12, 3, 16 << 20);
+    private static final int MAX_BYTES_IN_PROGRESS = HeapBudget.capacity(12, 3, 16 << 20);
 
-    private static final int[] NO_CUTS = {};
+    private static final int[] NO_SPLIT_OFFSETS = {};
 
     private final PackWriter packWriter;
     private final AtomicLong remainingSplits;
-    private final ChunkListWriter list;
+    private final ChunkListWriter chunkListWriter;
     private final MessageDigest digest = ContentHash.newDigest();
     private final Deque<Task> tasks = new ArrayDeque<>();
     private CompletableFuture<Void> digestFuture = CompletableFuture.completedFuture(null);
@@ -48,19 +48,19 @@ final class StreamWriter implements Chunker.ChunkConsumer {
     StreamWriter(PackWriter packWriter, AtomicLong remainingSplits) {
         this.packWriter = packWriter;
         this.remainingSplits = remainingSplits;
-        this.list = new ChunkListWriter(packWriter);
+        this.chunkListWriter = new ChunkListWriter(packWriter);
     }
 
     @Override
-    public void accept(byte[] chunk, boolean only) {
-        if (only) {
+    public void accept(byte[] chunk, boolean isOnlyChunk) {
+        if (isOnlyChunk) {
             ContentHash hash = ContentHash.of(chunk, chunk.length);
             singleChunk = new SingleChunk(hash, packWriter.store(hash, chunk));
         } else {
-            start(chunk);
+            prepareAsync(chunk);
         }
         size += chunk.length;
-        while (bytesInProgress > MAX_BYTES) {
+        while (bytesInProgress > MAX_BYTES_IN_PROGRESS) {
             storeOldest();
         }
     }
@@ -72,17 +72,18 @@ final class StreamWriter implements Chunker.ChunkConsumer {
         while (!tasks.isEmpty()) {
             storeOldest();
         }
-        return list.finish(path, size, ContentHash.of(digest));
+        return chunkListWriter.finish(path, size, ContentHash.of(digest));
     }
 
-    private void start(byte[] chunk) {
-        int[] cuts = remainingSplits.get() > 0 ? TarMembers.startOffsets(chunk, size) : NO_CUTS;
-        remainingSplits.addAndGet(-cuts.length);
+    private void prepareAsync(byte[] chunk) {
+        int[] splitOffsets = remainingSplits.get() > 0 ? TarMembers.findStartOffsets(chunk, size) : NO_SPLIT_OFFSETS;
+        remainingSplits.addAndGet(-splitOffsets.length);
         digestFuture = digestFuture.thenRunAsync(
-                () -> ContentHash.update(digest, chunk, 0, chunk.length), Thread::startVirtualThread);
+                () -> ContentHash.updateDigest(digest, chunk, 0, chunk.length), Thread::startVirtualThread);
         tasks.add(new Task(
                 chunk.length,
-                CompletableFuture.supplyAsync(() -> packWriter.prepare(chunk, cuts), Thread::startVirtualThread),
+                CompletableFuture.supplyAsync(
+                        () -> packWriter.prepare(chunk, splitOffsets), Thread::startVirtualThread),
                 digestFuture));
         bytesInProgress += chunk.length;
     }
@@ -90,7 +91,7 @@ final class StreamWriter implements Chunker.ChunkConsumer {
     private void storeOldest() {
         Task task = tasks.remove();
         task.digestFuture().join();
-        packWriter.store(task.prepared().join()).forEach(list::add);
+        packWriter.store(task.prepared().join()).forEach(chunkListWriter::add);
         bytesInProgress -= task.size();
     }
 }

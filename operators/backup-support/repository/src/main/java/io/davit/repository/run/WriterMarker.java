@@ -38,7 +38,7 @@ public final class WriterMarker {
     /** Returns whether the slot's mark exists and records a cluster other than the given one. */
     public static boolean belongsToOtherCluster(BlobStore blobStore, RunSlot slot, String cluster) {
         try {
-            String writer = new String(blobStore.read(slot.markerFile()), StandardCharsets.US_ASCII).strip();
+            String writer = new String(blobStore.openVolume(slot.markerFile()), StandardCharsets.US_ASCII).strip();
             return !cluster.isEmpty() && !writer.isEmpty() && !writer.equals(cluster);
         } catch (RepositoryException e) {
             if (e.reason() != RepositoryException.Reason.Missing) {

@@ -7,7 +7,7 @@ import java.io.InputStream;
 public abstract class BulkInputStream extends InputStream {
 
     /** Reads at least one byte and returns their number, or -1 at the end. {@code length} is positive. */
-    protected abstract int readSome(byte[] into, int offset, int length) throws IOException;
+    protected abstract int readSome(byte[] destination, int offset, int length) throws IOException;
 
     @Override
     public final int read() throws IOException {
@@ -16,7 +16,7 @@ public abstract class BulkInputStream extends InputStream {
     }
 
     @Override
-    public final int read(byte[] into, int offset, int length) throws IOException {
-        return length == 0 ? 0 : readSome(into, offset, length);
+    public final int read(byte[] destination, int offset, int length) throws IOException {
+        return length == 0 ? 0 : readSome(destination, offset, length);
     }
 }

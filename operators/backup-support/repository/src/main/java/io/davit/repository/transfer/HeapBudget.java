@@ -8,10 +8,10 @@ public final class HeapBudget {
     /**
      * Returns how many items fit into a fraction of the heap, but at least one.
      *
-     * @param divisor 8 for an eighth of the heap
+     * @param heapDivisor 8 for an eighth of the heap
      * @param itemBytes the size of one item
      */
-    public static int capacity(int divisor, int itemBytes, int max) {
-        return Math.clamp(Runtime.getRuntime().maxMemory() / divisor / itemBytes, 1, max);
+    public static int capacity(int heapDivisor, int itemBytes, int max) {
+        return Math.clamp(Runtime.getRuntime().maxMemory() / heapDivisor / itemBytes, 1, max);
     }
 }

@@ -16,11 +16,11 @@ public final class MappedFile implements AutoCloseable {
     private static final int WRITE_SIZE = 64 << 10;
 
     private final Arena arena = Arena.ofShared();
-    private final RandomAccessFile file = temporaryFile();
+    private final RandomAccessFile file = openTemporaryFile();
     private MemorySegment segment = MemorySegment.NULL;
 
     /** Opens a file that has no name, so that a crash leaves nothing behind. */
-    public static RandomAccessFile temporaryFile() {
+    public static RandomAccessFile openTemporaryFile() {
         try {
             Path path = Files.createTempFile("davit-", null);
             RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw");

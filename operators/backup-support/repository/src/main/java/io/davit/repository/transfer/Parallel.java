@@ -56,7 +56,7 @@ public final class Parallel {
                         ? failure
                         : new IllegalStateException(e.getCause());
             } catch (InterruptedException e) {
-                throw interrupted(e);
+                throw interruptedException(e);
             } finally {
                 threads.shutdownNow();
             }
@@ -64,7 +64,7 @@ public final class Parallel {
     }
 
     /** Restores the thread's interrupt status, and returns an exception that ends its work. */
-    public static RepositoryException interrupted(InterruptedException cause) {
+    public static RepositoryException interruptedException(InterruptedException cause) {
         Thread.currentThread().interrupt();
         return new RepositoryException(Reason.Abandoned, "interrupted", cause);
     }

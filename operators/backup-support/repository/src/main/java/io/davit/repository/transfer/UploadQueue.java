@@ -21,14 +21,14 @@ public final class UploadQueue implements AutoCloseable {
         this.permits = new Semaphore(this.concurrency);
     }
 
-    public void start(Runnable upload) {
+    public void submit(Runnable upload) {
         if (concurrency <= 1) {
-            run(upload);
+            runUpload(upload);
         } else {
             permits.acquireUninterruptibly();
             executor.execute(() -> {
                 try {
-                    run(upload);
+                    runUpload(upload);
                 } finally {
                     permits.release();
                 }
@@ -38,13 +38,13 @@ public final class UploadQueue implements AutoCloseable {
     }
 
     /** Waits for all uploads to complete. */
-    public void finish() {
+    public void awaitCompletion() {
         permits.acquireUninterruptibly(concurrency);
         permits.release(concurrency);
         throwIfFailed();
     }
 
-    private void run(Runnable upload) {
+    private void runUpload(Runnable upload) {
         try {
             if (failure == null) {
                 upload.run();

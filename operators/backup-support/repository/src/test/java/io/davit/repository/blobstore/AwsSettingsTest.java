@@ -10,7 +10,7 @@ import software.amazon.awssdk.profiles.ProfileFile;
 
 class AwsSettingsTest {
 
-    private static final ProfileFile FILE = ProfileFile.builder()
+    private static final ProfileFile PROFILE_FILE = ProfileFile.builder()
             .type(ProfileFile.Type.CONFIGURATION)
             .content("""
                     [profile ops]
@@ -22,7 +22,7 @@ class AwsSettingsTest {
             .build();
 
     private static AwsSettings settings(String profile, Map<String, String> environment) {
-        return new AwsSettings(environment, FILE, profile);
+        return new AwsSettings(environment, PROFILE_FILE, profile);
     }
 
     @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class AzureBlobStoreTest extends ObjectStoreContract {
 
-    private static final AccountKey KEY = new AccountKey(Azurite.KEY);
+    private static final AccountKey ACCOUNT_KEY = new AccountKey(Azurite.ACCOUNT_KEY);
 
     @TempDir
     private static Path directory;
@@ -43,45 +43,47 @@ class AzureBlobStoreTest extends ObjectStoreContract {
         return new AzureBlobStore(server.container("clusters/" + UUID.randomUUID(), credentials));
     }
 
-    private static BlobStore container(String name, URI endpoint, Optional<String> caBundle) {
+    private static BlobStore storeForContainer(String name, URI endpoint, Optional<String> caBundle) {
         return new AzureBlobStore(
-                new AzureContainer(Azurite.ACCOUNT, name, "", Optional.of(endpoint), KEY, caBundle), 2);
+                new AzureContainer(Azurite.ACCOUNT_NAME, name, "", Optional.of(endpoint), ACCOUNT_KEY, caBundle), 2);
     }
 
     private static Principal principal() throws IOException {
-        return Principal.of("tenant", "client", server.workloadIdentity(""));
+        return Principal.of("tenant", "client", server.workloadIdentityEnvironment(""));
     }
 
     private static void assertUsable(BlobStore store) {
         assertThat(store.create("runs/a", new byte[] {7})).isTrue();
-        assertThat(store.read("runs/a")).containsExactly(7);
+        assertThat(store.openVolume("runs/a")).containsExactly(7);
         store.delete("runs/a");
         assertThat(store.list("")).isEmpty();
     }
 
     @Override
     BlobStore newBlobStore() {
-        return storeWith(KEY);
+        return storeWith(ACCOUNT_KEY);
     }
 
     @Override
-    BlobStore withWrongCredentials() {
+    BlobStore storeWithWrongCredentials() {
         return storeWith(new AccountKey("d3Jvbmc="));
     }
 
     @Override
-    BlobStore withoutBucket() {
-        return container("absent", server.endpoint(), Optional.of(LocalHttps.CA_BUNDLE));
+    BlobStore storeWithMissingBucket() {
+        return storeForContainer("absent", server.endpoint(), Optional.of(LocalHttpsServer.CA_BUNDLE));
     }
 
     @Override
-    BlobStore withEndpoint(URI endpoint) {
-        return container(Azurite.CONTAINER, endpoint, Optional.empty());
+    BlobStore storeWithEndpoint(URI endpoint) {
+        return storeForContainer(Azurite.CONTAINER_NAME, endpoint, Optional.empty());
     }
 
     @Test
     void verifiesTheServersCertificate() {
-        assertFails(Reason.Unavailable, () -> withEndpoint(server.endpoint()).list(""))
+        assertFails(
+                        Reason.Unavailable,
+                        () -> storeWithEndpoint(server.endpoint()).list(""))
                 .hasMessageContainingAll("certification path", "the CA bundle");
     }
 
@@ -108,11 +110,13 @@ class AzureBlobStoreTest extends ObjectStoreContract {
 
     @Test
     void exchangesTheServiceAccountToken() throws IOException {
-        assertUsable(storeWith(AzureCredentials.of(server.workloadIdentity(Azurite.SERVICE_ACCOUNT_TOKEN))
-                .orElseThrow()));
+        assertUsable(storeWith(
+                AzureCredentials.fromEnvironment(server.workloadIdentityEnvironment(Azurite.SERVICE_ACCOUNT_TOKEN))
+                        .orElseThrow()));
 
-        BlobStore wrong = storeWith(
-                AzureCredentials.of(server.workloadIdentity("another-token")).orElseThrow());
+        BlobStore wrong =
+                storeWith(AzureCredentials.fromEnvironment(server.workloadIdentityEnvironment("another-token"))
+                        .orElseThrow());
         assertFails(Reason.Denied, () -> wrong.create("runs/a", new byte[1]))
                 .hasMessageContaining("AADSTS7000215")
                 .hasMessageNotContaining("another-token");

@@ -25,9 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The responses that Azurite cannot produce. */
 class AzureFailureTest {
 
-    private static final SasToken SAS = new SasToken("sv=2023-11-03&sig=signature");
+    private static final SasToken SAS_TOKEN = new SasToken("sv=2023-11-03&sig=signature");
 
-    private static BlobStore store(LocalHttps server, AzureCredentials credentials) {
+    private static BlobStore newBlobStore(LocalHttpsServer server, AzureCredentials credentials) {
         return new AzureBlobStore(
                 new AzureContainer(
                         "davit",
@@ -35,11 +35,11 @@ class AzureFailureTest {
                         "",
                         Optional.of(URI.create(server.url() + "/davit")),
                         credentials,
-                        Optional.of(LocalHttps.CA_BUNDLE)),
+                        Optional.of(LocalHttpsServer.CA_BUNDLE)),
                 3);
     }
 
-    private static void fail(HttpExchange exchange, int status, String code) throws IOException {
+    private static void sendError(HttpExchange exchange, int status, String code) throws IOException {
         exchange.getResponseHeaders().set("x-ms-error-code", code);
         sendXml(
                 exchange,
@@ -50,7 +50,7 @@ class AzureFailureTest {
 
     private static void sendXml(HttpExchange exchange, int status, String xml) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", "application/xml");
-        LocalHttps.send(exchange, status, xml.getBytes(UTF_8));
+        LocalHttpsServer.send(exchange, status, xml.getBytes(UTF_8));
     }
 
     @ParameterizedTest
@@ -62,8 +62,8 @@ class AzureFailureTest {
         "503, ServerBusy, Unavailable, try again later"
     })
     void reportsTheCauseWithoutTheSasToken(int status, String code, Reason reason, String remedy) throws IOException {
-        try (LocalHttps server = new LocalHttps(exchange -> fail(exchange, status, code))) {
-            assertFails(reason, () -> store(server, SAS).create("runs/a", new byte[1]))
+        try (LocalHttpsServer server = new LocalHttpsServer(exchange -> sendError(exchange, status, code))) {
+            assertFails(reason, () -> newBlobStore(server, SAS_TOKEN).create("runs/a", new byte[1]))
                     .hasMessageContaining(remedy)
                     .hasMessageNotContaining("signature")
                     .hasNoCause();
@@ -71,17 +71,18 @@ class AzureFailureTest {
     }
 
     @Test
-    void anUploadWhoseResponseWasLostSucceeds() throws IOException {
+    void treatsRetriedUploadWithLostResponseAsSuccess() throws IOException {
         Queue<Integer> statuses = new ConcurrentLinkedQueue<>(List.of(503, 409, 200));
-        try (LocalHttps server = new LocalHttps(exchange -> {
+        try (LocalHttpsServer server = new LocalHttpsServer(exchange -> {
             exchange.getResponseHeaders().set("ETag", "\"1\"");
             switch (statuses.remove()) {
-                case 503 -> fail(exchange, 503, "ServerBusy");
-                case 409 -> fail(exchange, 409, "BlobAlreadyExists");
-                default -> LocalHttps.send(exchange, 200, new byte[] {7});
+                case 503 -> sendError(exchange, 503, "ServerBusy");
+                case 409 -> sendError(exchange, 409, "BlobAlreadyExists");
+                default -> LocalHttpsServer.send(exchange, 200, new byte[] {7});
             }
         })) {
-            assertThat(store(server, SAS).create("runs/a", new byte[] {7})).isTrue();
+            assertThat(newBlobStore(server, SAS_TOKEN).create("runs/a", new byte[] {7}))
+                    .isTrue();
             assertThat(statuses).isEmpty();
         }
     }
@@ -91,23 +92,23 @@ class AzureFailureTest {
         String blob = "<Blob><Name>%s</Name><Properties><Content-Length>%d</Content-Length></Properties>%s</Blob>";
         String page = "<EnumerationResults><Blobs>%s</Blobs><NextMarker>%s</NextMarker></EnumerationResults>";
         String directory = blob.formatted("runs", 0, "<Metadata><hdi_isfolder>true</hdi_isfolder></Metadata>");
-        try (LocalHttps server = new LocalHttps(exchange -> sendXml(
+        try (LocalHttpsServer server = new LocalHttpsServer(exchange -> sendXml(
                 exchange,
                 200,
                 exchange.getRequestURI().getQuery().contains("marker=next")
                         ? page.formatted(blob.formatted("runs/b", 2, ""), "")
                         : page.formatted(directory + blob.formatted("runs/a", 1, ""), "next")))) {
-            assertThat(store(server, SAS).list(""))
+            assertThat(newBlobStore(server, SAS_TOKEN).list(""))
                     .containsExactly(new BlobInfo("runs/a", 1), new BlobInfo("runs/b", 2));
         }
     }
 
     @Test
-    void anOutageOfTheIdentityProviderIsTransient() throws IOException {
-        try (LocalHttps server = new LocalHttps(
-                exchange -> LocalHttps.sendJson(exchange, 503, "{\"error\": \"temporarily_unavailable\"}"))) {
-            BlobStore store =
-                    store(server, new ClientSecret(new Principal(server.url() + "/", "tenant", "throttled"), "secret"));
+    void reportsIdentityProviderOutageAsUnavailable() throws IOException {
+        try (LocalHttpsServer server = new LocalHttpsServer(
+                exchange -> LocalHttpsServer.sendJson(exchange, 503, "{\"error\": \"temporarily_unavailable\"}"))) {
+            BlobStore store = newBlobStore(
+                    server, new ClientSecret(new Principal(server.url() + "/", "tenant", "throttled"), "secret"));
             assertFails(Reason.Unavailable, () -> store.list("")).hasMessageContaining("503");
         }
     }
@@ -121,7 +122,7 @@ class AzureFailureTest {
     })
     void rejectsMalformedCredentialsWithoutQuotingThem(String variable, String value, String message) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> AzureCredentials.of(Map.of(variable, value)))
+                .isThrownBy(() -> AzureCredentials.fromEnvironment(Map.of(variable, value)))
                 .withMessageContaining(message)
                 .withMessageNotContaining("hidden");
     }

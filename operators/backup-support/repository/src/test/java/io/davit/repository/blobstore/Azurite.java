@@ -23,17 +23,18 @@ import java.util.regex.Pattern;
 /** Microsoft's emulator of Azure Blob Storage with one container, and a fake token endpoint of Microsoft Entra ID. */
 public final class Azurite implements AutoCloseable {
 
-    public static final String ACCOUNT = "davit";
-    public static final String CONTAINER = "backups";
-    public static final String KEY = Base64.getEncoder().encodeToString("the key of the account".getBytes(UTF_8));
+    public static final String ACCOUNT_NAME = "davit";
+    public static final String CONTAINER_NAME = "backups";
+    public static final String ACCOUNT_KEY =
+            Base64.getEncoder().encodeToString("the key of the account".getBytes(UTF_8));
     public static final String CLIENT_SECRET = "secret-of-the-client";
     public static final String SERVICE_ACCOUNT_TOKEN = "token-of-the-service-account";
 
-    private static final Pattern LISTENING = Pattern.compile("listens on (https://127.0.0.1:\\d+)\\s");
+    private static final Pattern LISTENING_LOG_PATTERN = Pattern.compile("listens on (https://127.0.0.1:\\d+)\\s");
 
     private final Path directory;
     private final Process process;
-    private final LocalHttps entraId;
+    private final LocalHttpsServer entraIdServer;
     private final URI endpoint;
 
     /** @param directory for the certificate, the token file and the log; blobs are kept in memory */
@@ -50,25 +51,27 @@ public final class Azurite implements AutoCloseable {
                         "--oauth=basic",
                         "--cert="
                                 + Files.writeString(
-                                        directory.resolve("tls.pem"), LocalHttps.CERTIFICATE.certificatePem()),
-                        "--key=" + Files.writeString(directory.resolve("key.pem"), LocalHttps.CERTIFICATE.keyPem()))
+                                        directory.resolve("tls.pem"), LocalHttpsServer.CERTIFICATE.certificatePem()),
+                        "--key="
+                                + Files.writeString(
+                                        directory.resolve("key.pem"), LocalHttpsServer.CERTIFICATE.keyPem()))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        command.environment().put("AZURITE_ACCOUNTS", ACCOUNT + ":" + KEY);
+        command.environment().put("AZURITE_ACCOUNTS", ACCOUNT_NAME + ":" + ACCOUNT_KEY);
         Process started = command.start();
         process = started;
         try {
             Matcher listening = Await.atMost(Duration.ofMinutes(2))
                     .failFast(() -> !started.isAlive())
-                    .until(() -> LISTENING.matcher(Files.readString(log)), Matcher::find);
-            endpoint = URI.create(listening.group(1) + "/" + ACCOUNT);
-            client().create();
+                    .until(() -> LISTENING_LOG_PATTERN.matcher(Files.readString(log)), Matcher::find);
+            endpoint = URI.create(listening.group(1) + "/" + ACCOUNT_NAME);
+            newContainerClient().create();
         } catch (RuntimeException e) {
             started.destroyForcibly();
             throw new IOException("Azurite did not start: " + Files.readString(log), e);
         }
-        entraId = new LocalHttps(Azurite::issueToken);
+        entraIdServer = new LocalHttpsServer(Azurite::issueToken);
     }
 
     public URI endpoint() {
@@ -77,21 +80,27 @@ public final class Azurite implements AutoCloseable {
 
     public AzureContainer container(String prefix, AzureCredentials credentials) {
         return new AzureContainer(
-                ACCOUNT, CONTAINER, prefix, Optional.of(endpoint), credentials, Optional.of(LocalHttps.CA_BUNDLE));
+                ACCOUNT_NAME,
+                CONTAINER_NAME,
+                prefix,
+                Optional.of(endpoint),
+                credentials,
+                Optional.of(LocalHttpsServer.CA_BUNDLE));
     }
 
     /** @param permissions such as {@code rl} for read and list */
     public String sasToken(String permissions) {
-        return client().generateSas(new BlobServiceSasSignatureValues(
-                Instant.now().plus(Duration.ofDays(1)).atOffset(ZoneOffset.UTC),
-                BlobContainerSasPermission.parse(permissions)));
+        return newContainerClient()
+                .generateSas(new BlobServiceSasSignatureValues(
+                        Instant.now().plus(Duration.ofDays(1)).atOffset(ZoneOffset.UTC),
+                        BlobContainerSasPermission.parse(permissions)));
     }
 
     /** Returns the variables that the workload identity webhook adds to a pod with this service account token. */
-    public Map<String, String> workloadIdentity(String token) throws IOException {
+    public Map<String, String> workloadIdentityEnvironment(String token) throws IOException {
         return Map.of(
                 "AZURE_AUTHORITY_HOST",
-                entraId.url() + "/",
+                entraIdServer.url() + "/",
                 "AZURE_TENANT_ID",
                 "tenant",
                 "AZURE_CLIENT_ID",
@@ -112,23 +121,24 @@ public final class Azurite implements AutoCloseable {
                 + base64.encodeToString(claims.getBytes(UTF_8)) + ".c2lnbmF0dXJl";
     }
 
-    private BlobContainerClient client() {
-        return AzureClients.create(container("", new AzureCredentials.AccountKey(KEY)), Requests.MAX_ATTEMPTS);
+    private BlobContainerClient newContainerClient() {
+        return AzureClients.create(
+                container("", new AzureCredentials.AccountKey(ACCOUNT_KEY)), RequestLimits.MAX_ATTEMPTS);
     }
 
     private static void issueToken(HttpExchange exchange) throws IOException {
-        Map<String, String> form =
-                LocalHttps.parameters(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+        Map<String, String> form = LocalHttpsServer.parseParameters(
+                new String(exchange.getRequestBody().readAllBytes(), UTF_8));
         if (exchange.getRequestURI().getPath().equals("/tenant/oauth2/v2.0/token")
                 && "client".equals(form.get("client_id"))
                 && form.getOrDefault("scope", "").contains("https://storage.azure.com/.default")
                 && (CLIENT_SECRET.equals(form.get("client_secret"))
                         || SERVICE_ACCOUNT_TOKEN.equals(form.get("client_assertion")))) {
-            LocalHttps.sendJson(exchange, 200, """
+            LocalHttpsServer.sendJson(exchange, 200, """
                     {"token_type": "Bearer", "expires_in": 3600, "access_token": "%s"}
                     """.formatted(accessToken()));
         } else {
-            LocalHttps.sendJson(exchange, 401, """
+            LocalHttpsServer.sendJson(exchange, 401, """
                     {"error": "invalid_client", "error_description": "AADSTS7000215: Invalid client credentials."}
                     """);
         }
@@ -136,7 +146,7 @@ public final class Azurite implements AutoCloseable {
 
     @Override
     public void close() {
-        entraId.close();
+        entraIdServer.close();
         process.destroyForcibly().onExit().join();
     }
 }

@@ -40,7 +40,7 @@ abstract class BlobStoreContract {
         BlobStore blobStore = newBlobStore();
         assertThat(blobStore.create("runs/a-1", "one".getBytes(UTF_8))).isTrue();
         assertThat(blobStore.create("runs/a-1", "two".getBytes(UTF_8))).isFalse();
-        assertThat(blobStore.read("runs/a-1")).asString(UTF_8).isEqualTo("one");
+        assertThat(blobStore.openVolume("runs/a-1")).asString(UTF_8).isEqualTo("one");
     }
 
     @Test
@@ -73,20 +73,20 @@ abstract class BlobStoreContract {
         BlobStore store = newBlobStore();
         byte[] content = new byte[(2 << 20) + 100];
         new Random(1).nextBytes(content);
-        try (RandomAccessFile file = MappedFile.temporaryFile()) {
+        try (RandomAccessFile file = MappedFile.openTemporaryFile()) {
             file.write(content);
             assertThat(store.create("packs/a", BlobContent.of(file))).isTrue();
             file.setLength(2 << 20);
             assertThat(store.create("packs/a", BlobContent.of(file))).isFalse();
         }
 
-        assertThat(stream(store, "packs/a", 3, 4)).isEqualTo(Arrays.copyOfRange(content, 3, 7));
-        assertThat(stream(store, "packs/a", 0, content.length + 1)).isEqualTo(content);
-        assertThat(stream(store, "packs/a", content.length, 1)).isEmpty();
-        assertThatThrownBy(() -> stream(store, "packs/b", 0, 1)).hasMessage(store + "/packs/b is missing");
+        assertThat(readRangeAsStream(store, "packs/a", 3, 4)).isEqualTo(Arrays.copyOfRange(content, 3, 7));
+        assertThat(readRangeAsStream(store, "packs/a", 0, content.length + 1)).isEqualTo(content);
+        assertThat(readRangeAsStream(store, "packs/a", content.length, 1)).isEmpty();
+        assertThatThrownBy(() -> readRangeAsStream(store, "packs/b", 0, 1)).hasMessage(store + "/packs/b is missing");
     }
 
-    static byte[] stream(BlobStore store, String name, int from, int length) throws IOException {
+    static byte[] readRangeAsStream(BlobStore store, String name, int from, int length) throws IOException {
         try (InputStream range = store.open(name, from, length)) {
             return range.readAllBytes();
         }
@@ -113,7 +113,7 @@ abstract class BlobStoreContract {
     void reportsAMissingBlob() {
         BlobStore blobStore = newBlobStore();
         blobStore.create("runs/a", new byte[1]);
-        assertThatThrownBy(() -> blobStore.read("runs/b"))
+        assertThatThrownBy(() -> blobStore.openVolume("runs/b"))
                 .isInstanceOfSatisfying(
                         RepositoryException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Missing))
                 .hasMessage(blobStore + "/runs/b is missing");
@@ -146,7 +146,7 @@ abstract class BlobStoreContract {
             assertThat(run.isVerified()).isTrue();
             assertThat(run.storedBytes()).isLessThan(10_000);
         });
-        try (RunReader reader = repository.read(tuesday)) {
+        try (RunReader reader = repository.openRun(tuesday)) {
             assertThat(reader.entries().map(reader::read)).containsExactly(large, "tuesday".getBytes(UTF_8));
         }
     }

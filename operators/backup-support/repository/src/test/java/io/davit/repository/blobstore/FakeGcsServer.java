@@ -1,7 +1,7 @@
 package io.davit.repository.blobstore;
 
-import static io.davit.repository.blobstore.LocalHttps.send;
-import static io.davit.repository.blobstore.LocalHttps.sendJson;
+import static io.davit.repository.blobstore.LocalHttpsServer.send;
+import static io.davit.repository.blobstore.LocalHttpsServer.sendJson;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -37,28 +37,28 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class FakeGcsServer implements AutoCloseable {
 
-    public static final String BUCKET = "backups";
+    public static final String BUCKET_NAME = "backups";
     public static final String SERVICE_ACCOUNT_TOKEN = "token-of-the-service-account";
 
     private static final String ACCESS_TOKEN = "access-token";
     private static final int PAGE_SIZE = 3;
-    private static final KeyPair KEY = newKey();
+    private static final KeyPair SERVICE_ACCOUNT_KEY_PAIR = generateKeyPair();
 
     /** The responses to the next storage requests, such as {@code 503 backendError}. */
-    final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    final Queue<String> queuedFailures = new ConcurrentLinkedQueue<>();
 
     /** Whether the next upload succeeds, but is answered with an error. */
-    final AtomicBoolean loseResponse = new AtomicBoolean();
+    final AtomicBoolean loseNextUploadResponse = new AtomicBoolean();
 
     final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
-    volatile long quota = Long.MAX_VALUE;
+    volatile long quotaBytes = Long.MAX_VALUE;
 
-    private final LocalHttps server;
+    private final LocalHttpsServer server;
 
     public FakeGcsServer() throws IOException {
-        server = new LocalHttps(exchange -> {
+        server = new LocalHttpsServer(exchange -> {
             try {
-                respond(exchange);
+                handleRequest(exchange);
             } catch (GeneralSecurityException e) {
                 throw new IOException(e);
             }
@@ -70,12 +70,13 @@ public final class FakeGcsServer implements AutoCloseable {
     }
 
     public GcsBucket bucket(String prefix, GcsCredentials credentials) {
-        return new GcsBucket(BUCKET, prefix, Optional.of(endpoint()), credentials, Optional.of(LocalHttps.CA_BUNDLE));
+        return new GcsBucket(
+                BUCKET_NAME, prefix, Optional.of(endpoint()), credentials, Optional.of(LocalHttpsServer.CA_BUNDLE));
     }
 
     /** Returns the JSON key of a service account that has access. */
     public ObjectNode serviceAccountKey() {
-        return serviceAccountKey(KEY);
+        return serviceAccountKey(SERVICE_ACCOUNT_KEY_PAIR);
     }
 
     ObjectNode serviceAccountKey(KeyPair key) {
@@ -92,7 +93,7 @@ public final class FakeGcsServer implements AutoCloseable {
     }
 
     /** Writes the configuration of Workload Identity Federation for a pod with this service account token. */
-    public Path workloadIdentity(Path directory, String token) throws IOException {
+    public Path writeWorkloadIdentityConfig(Path directory, String token) throws IOException {
         ObjectNode configuration = Json.object()
                 .put("type", "external_account")
                 .put("audience", "//iam.googleapis.com/projects/1/locations/global/workloadIdentityPools/a/providers/b")
@@ -106,7 +107,7 @@ public final class FakeGcsServer implements AutoCloseable {
         return Files.write(directory.resolve("credentials.json"), Json.bytes(configuration));
     }
 
-    static KeyPair newKey() {
+    static KeyPair generateKeyPair() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
             generator.initialize(2048);
@@ -116,38 +117,38 @@ public final class FakeGcsServer implements AutoCloseable {
         }
     }
 
-    private void respond(HttpExchange exchange) throws IOException, GeneralSecurityException {
+    private void handleRequest(HttpExchange exchange) throws IOException, GeneralSecurityException {
         String path = exchange.getRequestURI().getPath();
         if (path.equals("/token")) {
             issueToken(exchange);
             return;
         }
         Map<String, String> query =
-                LocalHttps.parameters(exchange.getRequestURI().getRawQuery());
+                LocalHttpsServer.parseParameters(exchange.getRequestURI().getRawQuery());
         // The bucket, "o", and the object's name.
         String[] target =
                 path.replaceFirst("^(/upload|/download)?/storage/v1/b/", "").split("/", 3);
-        String failure = failures.poll();
+        String failure = queuedFailures.poll();
         if (failure != null) {
-            error(exchange, Integer.parseInt(failure.substring(0, 3)), failure.substring(4), "Failed.");
+            sendError(exchange, Integer.parseInt(failure.substring(0, 3)), failure.substring(4), "Failed.");
         } else if (!("Bearer " + ACCESS_TOKEN)
                 .equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
-            error(exchange, 401, "authError", "Invalid Credentials");
-        } else if (!target[0].equals(BUCKET)) {
-            error(exchange, 404, "notFound", "The specified bucket does not exist.");
+            sendError(exchange, 401, "authError", "Invalid Credentials");
+        } else if (!target[0].equals(BUCKET_NAME)) {
+            sendError(exchange, 404, "notFound", "The specified bucket does not exist.");
         } else if (exchange.getRequestMethod().equals("POST")) {
-            insert(exchange, query);
+            handleInsert(exchange, query);
         } else if (target.length == 2) {
-            list(exchange, query);
+            handleList(exchange, query);
         } else {
             boolean delete = exchange.getRequestMethod().equals("DELETE");
             byte[] content = delete ? objects.remove(target[2]) : objects.get(target[2]);
             if (content == null) {
-                error(exchange, 404, "notFound", "No such object: " + BUCKET + "/" + target[2]);
+                sendError(exchange, 404, "notFound", "No such object: " + BUCKET_NAME + "/" + target[2]);
             } else if (delete) {
                 send(exchange, 204, new byte[0]);
             } else if ("media".equals(query.get("alt"))) {
-                download(exchange, content);
+                handleDownload(exchange, content);
             } else {
                 sendJson(exchange, 200, "{}");
             }
@@ -155,13 +156,13 @@ public final class FakeGcsServer implements AutoCloseable {
     }
 
     private static void issueToken(HttpExchange exchange) throws IOException, GeneralSecurityException {
-        Map<String, String> form =
-                LocalHttps.parameters(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+        Map<String, String> form = LocalHttpsServer.parseParameters(
+                new String(exchange.getRequestBody().readAllBytes(), UTF_8));
         String assertion = form.get("assertion");
         if (assertion == null
                 ? SERVICE_ACCOUNT_TOKEN.equals(form.get("subject_token"))
                 : JsonWebSignature.parse(GsonFactory.getDefaultInstance(), assertion)
-                        .verifySignature(KEY.getPublic())) {
+                        .verifySignature(SERVICE_ACCOUNT_KEY_PAIR.getPublic())) {
             sendJson(exchange, 200, """
                     {"access_token": "%s", "expires_in": 3600, "token_type": "Bearer",
                      "issued_token_type": "urn:ietf:params:oauth:token-type:access_token"}
@@ -171,7 +172,8 @@ public final class FakeGcsServer implements AutoCloseable {
         }
     }
 
-    private void insert(HttpExchange exchange, Map<String, String> query) throws IOException, GeneralSecurityException {
+    private void handleInsert(HttpExchange exchange, Map<String, String> query)
+            throws IOException, GeneralSecurityException {
         String boundary = String.valueOf(exchange.getRequestHeaders().getFirst("Content-Type"))
                 .replaceFirst(".*boundary=", "");
         String[] parts =
@@ -182,22 +184,23 @@ public final class FakeGcsServer implements AutoCloseable {
         String md5 = Base64.getEncoder()
                 .encodeToString(MessageDigest.getInstance("MD5").digest(content));
         if (!md5.equals(metadata.path("md5Hash").asString())) {
-            error(exchange, 400, "invalid", "Provided MD5 hash doesn't match calculated MD5 hash.");
-        } else if (objects.values().stream().mapToLong(each -> each.length).sum() + content.length > quota) {
-            error(exchange, 403, "quotaExceeded", "Quota exceeded.");
+            sendError(exchange, 400, "invalid", "Provided MD5 hash doesn't match calculated MD5 hash.");
+        } else if (objects.values().stream().mapToLong(each -> each.length).sum() + content.length > quotaBytes) {
+            sendError(exchange, 403, "quotaExceeded", "Quota exceeded.");
         } else if (!"0".equals(query.get("ifGenerationMatch"))) {
             objects.put(name, content);
             sendJson(exchange, 200, "{}");
         } else if (objects.putIfAbsent(name, content) != null) {
-            error(exchange, 412, "conditionNotMet", "At least one of the pre-conditions you specified did not hold.");
-        } else if (loseResponse.getAndSet(false)) {
-            error(exchange, 503, "backendError", "Backend Error");
+            sendError(
+                    exchange, 412, "conditionNotMet", "At least one of the pre-conditions you specified did not hold.");
+        } else if (loseNextUploadResponse.getAndSet(false)) {
+            sendError(exchange, 503, "backendError", "Backend Error");
         } else {
             sendJson(exchange, 200, "{}");
         }
     }
 
-    private void list(HttpExchange exchange, Map<String, String> query) throws IOException {
+    private void handleList(HttpExchange exchange, Map<String, String> query) throws IOException {
         List<Map.Entry<String, byte[]>> found = objects.tailMap(query.getOrDefault("pageToken", "")).entrySet().stream()
                 .filter(object -> object.getKey().startsWith(query.getOrDefault("prefix", "")))
                 .toList();
@@ -214,7 +217,7 @@ public final class FakeGcsServer implements AutoCloseable {
         sendJson(exchange, 200, Json.text(page));
     }
 
-    private static void download(HttpExchange exchange, byte[] content) throws IOException {
+    private static void handleDownload(HttpExchange exchange, byte[] content) throws IOException {
         String range = exchange.getRequestHeaders().getFirst("Range");
         if (range == null) {
             send(exchange, 200, content);
@@ -223,7 +226,7 @@ public final class FakeGcsServer implements AutoCloseable {
         String[] bounds = range.substring("bytes=".length()).split("-", 2);
         int from = Integer.parseInt(bounds[0]);
         if (from >= content.length) {
-            error(exchange, 416, "requestedRangeNotSatisfiable", "The requested range cannot be satisfied.");
+            sendError(exchange, 416, "requestedRangeNotSatisfiable", "The requested range cannot be satisfied.");
         } else {
             int end = Math.min(content.length, Integer.parseInt(bounds[1]) + 1);
             send(exchange, 206, Arrays.copyOfRange(content, from, end));
@@ -231,7 +234,7 @@ public final class FakeGcsServer implements AutoCloseable {
     }
 
     /** The errors of downloads are plain text. */
-    private static void error(HttpExchange exchange, int status, String reason, String message) throws IOException {
+    private static void sendError(HttpExchange exchange, int status, String reason, String message) throws IOException {
         if (String.valueOf(exchange.getRequestURI().getQuery()).contains("alt=media")) {
             send(exchange, status, message.getBytes(UTF_8));
         } else {

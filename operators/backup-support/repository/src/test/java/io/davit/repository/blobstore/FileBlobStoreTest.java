@@ -39,7 +39,7 @@ class FileBlobStoreTest extends BlobStoreContract {
     }
 
     @Test
-    void removesLeftoversOfKilledWriters() throws IOException {
+    void deletesStaleTempFiles() throws IOException {
         Path unfinished = Files.createDirectories(directory.resolve("backups/.unfinished"));
         Path old = Files.write(unfinished.resolve("old"), new byte[10]);
         Path fresh = Files.write(unfinished.resolve("fresh"), new byte[10]);
@@ -53,7 +53,7 @@ class FileBlobStoreTest extends BlobStoreContract {
     }
 
     @Test
-    void aLinkWhoseResponseWasLostSucceeds() throws IOException {
+    void treatsExistingLinkToSameFileAsSuccess() throws IOException {
         Path unfinished = Files.write(directory.resolve("unfinished"), new byte[1]);
         Path target = Files.createLink(directory.resolve("target"), unfinished);
         assertThat(FileBlobStore.linkIfAbsent(unfinished, target)).isTrue();

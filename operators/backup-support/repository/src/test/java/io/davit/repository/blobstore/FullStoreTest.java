@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A run that does not fit fails with {@code NoSpace}, and leaves the earlier runs and the repository usable. */
 class FullStoreTest {
 
-    private static final int CAPACITY = 2 << 20;
+    private static final int CAPACITY_BYTES = 2 << 20;
 
     @TempDir
     private Path directory;
@@ -31,7 +31,7 @@ class FullStoreTest {
     @Tag("e2e")
     void handlesAFullDirectory() throws Exception {
         try (var _ = mountSmallVolume()) {
-            overfill(new FileBlobStore(directory), "expand the volume");
+            assertSurvivesOutOfSpace(new FileBlobStore(directory), "expand the volume");
         }
     }
 
@@ -40,30 +40,30 @@ class FullStoreTest {
     void handlesAFullS3Bucket() throws Exception {
         try (var _ = mountSmallVolume();
                 S3Gateway server = S3Gateway.start(directory)) {
-            overfill(new S3BlobStore(server.bucket(), 2), "keep fewer runs");
+            assertSurvivesOutOfSpace(new S3BlobStore(server.bucket(), 2), "keep fewer runs");
         }
     }
 
     @Test
     void handlesAFullGcsBucket() throws IOException {
         try (FakeGcsServer server = new FakeGcsServer()) {
-            server.quota = CAPACITY;
+            server.quotaBytes = CAPACITY_BYTES;
             GcsCredentials key = new GcsCredentials.ServiceAccountKey(Json.text(server.serviceAccountKey()));
-            overfill(new GcsBlobStore(server.bucket("", key)), "raise the quota");
+            assertSurvivesOutOfSpace(new GcsBlobStore(server.bucket("", key)), "raise the quota");
         }
     }
 
-    private static void overfill(BlobStore store, String remedy) {
+    private static void assertSurvivesOutOfSpace(BlobStore store, String remedy) {
         try (Repository repository = Repository.open(
                 store, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), InstantSource.system())) {
             byte[] monday = backUp(repository, "monday", 100_000);
 
-            assertFails(Reason.NoSpace, () -> backUp(repository, "tuesday", 2 * CAPACITY))
+            assertFails(Reason.NoSpace, () -> backUp(repository, "tuesday", 2 * CAPACITY_BYTES))
                     .hasMessageContaining(remedy);
 
             assertThat(repository.findCorruption()).isEmpty();
             assertThat(repository.runs()).hasSize(1);
-            try (RunReader reader = repository.read(new RunId("shop/nightly", "monday"))) {
+            try (RunReader reader = repository.openRun(new RunId("shop/nightly", "monday"))) {
                 assertThat(reader.entries().map(reader::read)).containsExactly(monday);
             }
         }
@@ -80,11 +80,11 @@ class FullStoreTest {
     }
 
     private AutoCloseable mountSmallVolume() throws IOException, InterruptedException {
-        run("mount", "-t", "tmpfs", "-o", "size=" + CAPACITY, "tmpfs", directory.toString());
-        return () -> run("umount", "--lazy", directory.toString());
+        runCommand("mount", "-t", "tmpfs", "-o", "size=" + CAPACITY_BYTES, "tmpfs", directory.toString());
+        return () -> runCommand("umount", "--lazy", directory.toString());
     }
 
-    private static void run(String... command) throws IOException, InterruptedException {
+    private static void runCommand(String... command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();

@@ -50,56 +50,58 @@ class GcsBlobStoreTest extends ObjectStoreContract {
         return new GcsBlobStore(server.bucket("/clusters//west", credentials));
     }
 
-    private BlobStore withKey(JsonNode key) {
+    private BlobStore storeWithKey(JsonNode key) {
         return storeWith(new ServiceAccountKey(Json.text(key)));
     }
 
-    private BlobStore bucket(String name, URI endpoint) {
+    private BlobStore storeForBucket(String name, URI endpoint) {
         GcsBucket bucket = new GcsBucket(
                 name,
                 "",
                 Optional.of(endpoint),
                 new ServiceAccountKey(Json.text(server.serviceAccountKey())),
-                Optional.of(LocalHttps.CA_BUNDLE));
-        return new GcsBlobStore(bucket, GcsClients.transport(bucket), 2);
+                Optional.of(LocalHttpsServer.CA_BUNDLE));
+        return new GcsBlobStore(bucket, GcsClients.createTransport(bucket), 2);
     }
 
     @Override
     BlobStore newBlobStore() {
-        return withKey(server.serviceAccountKey());
+        return storeWithKey(server.serviceAccountKey());
     }
 
     @Override
-    BlobStore withWrongCredentials() {
-        return withKey(server.serviceAccountKey(FakeGcsServer.newKey()));
+    BlobStore storeWithWrongCredentials() {
+        return storeWithKey(server.serviceAccountKey(FakeGcsServer.generateKeyPair()));
     }
 
     @Override
-    BlobStore withoutBucket() {
-        return bucket("absent", server.endpoint());
+    BlobStore storeWithMissingBucket() {
+        return storeForBucket("absent", server.endpoint());
     }
 
     @Override
-    BlobStore withEndpoint(URI endpoint) {
-        return bucket(FakeGcsServer.BUCKET, endpoint);
+    BlobStore storeWithEndpoint(URI endpoint) {
+        return storeForBucket(FakeGcsServer.BUCKET_NAME, endpoint);
     }
 
     @Test
     void retriesWhileTheServerIsBusy() {
-        server.failures.addAll(List.of("429 rateLimitExceeded", "503 backendError"));
+        server.queuedFailures.addAll(List.of("429 rateLimitExceeded", "503 backendError"));
         assertThat(newBlobStore().create("runs/a", new byte[1])).isTrue();
         assertThat(server.objects).containsOnlyKeys("clusters/west/runs/a");
 
-        server.failures.addAll(List.of("503 backendError", "503 backendError"));
-        assertFails(Reason.Unavailable, () -> withEndpoint(server.endpoint()).list(""))
+        server.queuedFailures.addAll(List.of("503 backendError", "503 backendError"));
+        assertFails(
+                        Reason.Unavailable,
+                        () -> storeWithEndpoint(server.endpoint()).list(""))
                 .hasMessageContaining("503 backendError");
     }
 
     @Test
-    void anUploadWhoseResponseWasLostSucceeds() {
-        server.loseResponse.set(true);
+    void treatsRetriedUploadWithLostResponseAsSuccess() {
+        server.loseNextUploadResponse.set(true);
         assertThat(newBlobStore().create("runs/a", new byte[1])).isTrue();
-        assertThat(server.loseResponse).isFalse();
+        assertThat(server.loseNextUploadResponse).isFalse();
     }
 
     @Test
@@ -110,25 +112,26 @@ class GcsBlobStoreTest extends ObjectStoreContract {
 
     @Test
     void exchangesTheServiceAccountToken() throws IOException {
-        Path file = server.workloadIdentity(directory, FakeGcsServer.SERVICE_ACCOUNT_TOKEN);
-        GcsCredentials credentials = GcsCredentials.of(Map.of("GOOGLE_APPLICATION_CREDENTIALS", file.toString()));
+        Path file = server.writeWorkloadIdentityConfig(directory, FakeGcsServer.SERVICE_ACCOUNT_TOKEN);
+        GcsCredentials credentials =
+                GcsCredentials.fromEnvironment(Map.of("GOOGLE_APPLICATION_CREDENTIALS", file.toString()));
         assertThat(credentials).isEqualTo(new CredentialFile(file));
         assertThat(storeWith(credentials).create("runs/a", new byte[1])).isTrue();
 
-        server.workloadIdentity(directory, "another-token");
+        server.writeWorkloadIdentityConfig(directory, "another-token");
         assertFails(Reason.Denied, () -> storeWith(credentials).list(""))
                 .hasMessageContaining("invalid_grant")
                 .hasMessageNotContaining("another-token");
     }
 
     @Test
-    void prefersTheLoginOfGcloudToTheMetadataServer() throws IOException {
+    void prefersGcloudCredentialsToMetadataServer() throws IOException {
         Map<String, String> environment = Map.of("HOME", directory.toString());
-        assertThat(GcsCredentials.of(environment)).isEqualTo(new MetadataServer());
+        assertThat(GcsCredentials.fromEnvironment(environment)).isEqualTo(new MetadataServer());
 
         Path login = Files.createFile(Files.createDirectories(directory.resolve(".config/gcloud"))
                 .resolve("application_default_credentials.json"));
-        assertThat(GcsCredentials.of(environment)).isEqualTo(new CredentialFile(login));
+        assertThat(GcsCredentials.fromEnvironment(environment)).isEqualTo(new CredentialFile(login));
     }
 
     /** The mock transport opens no connection. */
@@ -174,20 +177,20 @@ class GcsBlobStoreTest extends ObjectStoreContract {
     @Test
     void rejectsAWorkloadIdentityConfigAsAServiceAccountKey() throws IOException {
         String configuration =
-                Files.readString(server.workloadIdentity(directory, FakeGcsServer.SERVICE_ACCOUNT_TOKEN));
+                Files.readString(server.writeWorkloadIdentityConfig(directory, FakeGcsServer.SERVICE_ACCOUNT_TOKEN));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> storeWith(new ServiceAccountKey(configuration)))
                 .withMessage("the service account key must have the type service_account");
     }
 
     @Test
-    void aKeysTokenEndpointCannotRedirectToPlainHttp() throws IOException {
-        try (LocalHttps redirecting = new LocalHttps(exchange -> {
+    void rejectsTokenEndpointRedirectToPlainHttp() throws IOException {
+        try (LocalHttpsServer redirecting = new LocalHttpsServer(exchange -> {
             exchange.getResponseHeaders()
                     .set("Location", "http://" + server.endpoint().getAuthority() + "/token");
-            LocalHttps.send(exchange, 303, new byte[0]);
+            LocalHttpsServer.send(exchange, 303, new byte[0]);
         })) {
-            BlobStore store = withKey(server.serviceAccountKey().put("token_uri", redirecting.url() + "/token"));
+            BlobStore store = storeWithKey(server.serviceAccountKey().put("token_uri", redirecting.url() + "/token"));
             assertFails(Reason.Denied, () -> store.list("")).hasMessageContaining("responded with 303");
         }
     }
@@ -200,7 +203,7 @@ class GcsBlobStoreTest extends ObjectStoreContract {
     })
     void rejectsAMalformedKeyWithoutQuotingIt(String field, String value, String message) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> withKey(server.serviceAccountKey().put(field, value)))
+                .isThrownBy(() -> storeWithKey(server.serviceAccountKey().put(field, value)))
                 .withMessageContaining(message)
                 .withMessageNotContaining("hidden");
     }

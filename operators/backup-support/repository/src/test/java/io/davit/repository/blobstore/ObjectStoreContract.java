@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 /** How every store behind a server reports failures. */
 abstract class ObjectStoreContract extends BlobStoreContract {
 
-    abstract BlobStore withWrongCredentials();
+    abstract BlobStore storeWithWrongCredentials();
 
     /** Returns a store in the bucket {@code absent}. */
-    abstract BlobStore withoutBucket();
+    abstract BlobStore storeWithMissingBucket();
 
     /** Returns a store that makes two attempts per request. */
-    abstract BlobStore withEndpoint(URI endpoint);
+    abstract BlobStore storeWithEndpoint(URI endpoint);
 
     static AbstractThrowableAssert<?, ? extends Throwable> assertFails(Reason reason, ThrowingCallable request) {
         return assertThatThrownBy(request)
@@ -36,30 +36,30 @@ abstract class ObjectStoreContract extends BlobStoreContract {
         try (store) {
             assertFails(reason, () -> store.list("keys/")).hasMessageContaining(message);
             assertFails(reason, () -> store.create("keys/1", new byte[1])).hasMessageContaining(message);
-            assertFails(reason, () -> store.read("keys/1")).hasMessageContaining(message);
+            assertFails(reason, () -> store.openVolume("keys/1")).hasMessageContaining(message);
             assertFails(reason, () -> store.read("keys/1", 0, 1)).hasMessageContaining(message);
-            assertFails(reason, () -> stream(store, "keys/1", 0, 1)).hasMessageContaining(message);
+            assertFails(reason, () -> readRangeAsStream(store, "keys/1", 0, 1)).hasMessageContaining(message);
             assertFails(reason, () -> store.delete("keys/1")).hasMessageContaining(message);
         }
     }
 
     @Test
     void wrongCredentialsAreDenied() {
-        assertAllRequestsFail(withWrongCredentials(), Reason.Denied, "check the credentials");
+        assertAllRequestsFail(storeWithWrongCredentials(), Reason.Denied, "check the credentials");
     }
 
     @Test
-    void aMissingBucketIsReported() {
-        assertAllRequestsFail(withoutBucket(), Reason.Missing, "absent does not exist; create it first");
+    void reportsMissingBucket() {
+        assertAllRequestsFail(storeWithMissingBucket(), Reason.Missing, "absent does not exist; create it first");
     }
 
     @Test
-    void anUnreachableEndpointIsUnavailable() throws IOException {
+    void reportsUnreachableEndpointAsUnavailable() throws IOException {
         // A bound socket that does not listen refuses connections, and reserves the port.
         try (Socket reserved = new Socket()) {
             reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             assertAllRequestsFail(
-                    withEndpoint(URI.create("http://127.0.0.1:" + reserved.getLocalPort() + "/davit")),
+                    storeWithEndpoint(URI.create("http://127.0.0.1:" + reserved.getLocalPort() + "/davit")),
                     Reason.Unavailable,
                     "Connection refused");
         }

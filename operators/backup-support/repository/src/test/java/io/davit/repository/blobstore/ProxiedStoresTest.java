@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class ProxiedStoresTest {
 
-    private final Set<String> authenticated = ConcurrentHashMap.newKeySet();
+    private final Set<String> authenticatedTargets = ConcurrentHashMap.newKeySet();
 
     @Test
     void eachStoreAuthenticatesToTheHttpsProxy(@TempDir Path temp) throws Exception {
@@ -58,7 +58,7 @@ class ProxiedStoresTest {
             String output = new String(
                     java.redirectErrorStream(true).start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-            assertThat(authenticated)
+            assertThat(authenticatedTargets)
                     .as(output)
                     .containsExactlyInAnyOrder("s3.test:443", "azure.test:443", "gcs.test:443");
         }
@@ -76,7 +76,7 @@ class ProxiedStoresTest {
                         .toList();
                 String status = "407 Authenticate\r\nProxy-Authenticate: Basic realm=\"test\"";
                 if (head.stream().anyMatch(line -> line.endsWith(credentials))) {
-                    authenticated.add(head.getFirst().split(" ", -1)[1]);
+                    authenticatedTargets.add(head.getFirst().split(" ", -1)[1]);
                     status = "403 Forbidden";
                 }
                 client.getOutputStream()
@@ -104,7 +104,7 @@ class ProxiedStoresTest {
                     .toString();
             List.of(
                             new S3BlobStore(
-                                    S3Bucket.withName("backups")
+                                    S3Bucket.named("backups")
                                             .withEndpoint(URI.create("https://s3.test"))
                                             .withCredentials("a", "b"),
                                     1),

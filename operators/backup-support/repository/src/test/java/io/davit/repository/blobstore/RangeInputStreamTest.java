@@ -25,7 +25,7 @@ class RangeInputStreamTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void reportsWhyItCannotResume(boolean withError) {
+    void reportsMissingBlobWhenResumeFails(boolean withError) {
         ObjectStoreContract.assertFails(
                 Reason.Missing, () -> truncatedResponse(withError).readAllBytes());
     }

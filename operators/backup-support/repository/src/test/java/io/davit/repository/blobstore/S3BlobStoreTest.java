@@ -37,7 +37,7 @@ class S3BlobStoreTest extends ObjectStoreContract {
     }
 
     @Test
-    void aPrefixMayStartWithASlash() {
+    void acceptsPrefixWithLeadingSlash() {
         KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
         Repository.open(new S3BlobStore(server.bucket().withPrefix("/west")), key, InstantSource.system())
                 .close();
@@ -50,19 +50,19 @@ class S3BlobStoreTest extends ObjectStoreContract {
     }
 
     @Override
-    BlobStore withWrongCredentials() {
+    BlobStore storeWithWrongCredentials() {
         return new S3BlobStore(server.bucket().withCredentials("test", "wrong"));
     }
 
     @Override
-    BlobStore withoutBucket() {
-        return new S3BlobStore(S3Bucket.withName("absent")
+    BlobStore storeWithMissingBucket() {
+        return new S3BlobStore(S3Bucket.named("absent")
                 .withEndpoint(server.bucket().endpoint().orElseThrow())
                 .withCredentials(server.bucket().credentials().orElseThrow()));
     }
 
     @Override
-    BlobStore withEndpoint(URI endpoint) {
+    BlobStore storeWithEndpoint(URI endpoint) {
         return new S3BlobStore(server.bucket().withEndpoint(endpoint), 2);
     }
 

@@ -18,12 +18,12 @@ class S3FailureTest {
 
     private static final int MAX_ATTEMPTS = 2;
 
-    private OldS3Server server;
+    private LegacyS3Server server;
     private S3BlobStore blobStore;
 
     @BeforeEach
     void start() throws IOException {
-        server = new OldS3Server();
+        server = new LegacyS3Server();
         blobStore = new S3BlobStore(server.bucket(), MAX_ATTEMPTS);
     }
 
@@ -43,8 +43,8 @@ class S3FailureTest {
         "507 InsufficientStorage, NoSpace, free up space on the server"
     })
     void failuresIncludeARemedy(String response, Reason reason, String help) {
-        server.failures.addAll(Collections.nCopies(MAX_ATTEMPTS, response));
-        assertThatThrownBy(() -> blobStore.read("runs/a"))
+        server.queuedFailures.addAll(Collections.nCopies(MAX_ATTEMPTS, response));
+        assertThatThrownBy(() -> blobStore.openVolume("runs/a"))
                 .isInstanceOfSatisfying(
                         RepositoryException.class, e -> assertThat(e.reason()).isEqualTo(reason))
                 .hasMessageContaining(help)
@@ -54,8 +54,8 @@ class S3FailureTest {
     @Test
     void retriesWhileTheServerIsBusy() {
         blobStore.create("runs/a", "one".getBytes(UTF_8));
-        server.failures.add("503 SlowDown");
-        assertThat(blobStore.read("runs/a")).asString(UTF_8).isEqualTo("one");
+        server.queuedFailures.add("503 SlowDown");
+        assertThat(blobStore.openVolume("runs/a")).asString(UTF_8).isEqualTo("one");
     }
 
     @Test
@@ -64,7 +64,7 @@ class S3FailureTest {
         assertThat(blobStore.create("runs/a", "two".getBytes(UTF_8))).isFalse();
         assertThat(new S3BlobStore(server.bucket(), MAX_ATTEMPTS).create("runs/a", "two".getBytes(UTF_8)))
                 .isFalse();
-        assertThat(blobStore.read("runs/a")).asString(UTF_8).isEqualTo("one");
+        assertThat(blobStore.openVolume("runs/a")).asString(UTF_8).isEqualTo("one");
     }
 
     @Test
@@ -78,9 +78,9 @@ class S3FailureTest {
 
     @Test
     void keepsUsingAnExistingRepositoryUnderALeadingSlash() {
-        server.files.create("/west/keys/1", new byte[1]);
+        server.blobStore.create("/west/keys/1", new byte[1]);
         try (S3BlobStore west = new S3BlobStore(server.bucket().withPrefix("/west"))) {
-            assertThat(west.read("keys/1")).hasSize(1);
+            assertThat(west.openVolume("keys/1")).hasSize(1);
             west.create("runs/a", new byte[1]);
         }
         assertThat(blobStore.list(""))

@@ -16,11 +16,11 @@ import org.awaitility.core.TerminalFailureException;
 /** A real S3 server on this machine, Versity's, if it is there: {@code go install github.com/versity/versitygw/cmd/versitygw@latest}. */
 public final class S3Gateway implements AutoCloseable {
 
-    private final Process server;
+    private final Process serverProcess;
     private final S3Bucket bucket;
 
-    private S3Gateway(Process server, S3Bucket bucket) {
-        this.server = server;
+    private S3Gateway(Process serverProcess, S3Bucket bucket) {
+        this.serverProcess = serverProcess;
         this.bucket = bucket;
     }
 
@@ -44,17 +44,17 @@ public final class S3Gateway implements AutoCloseable {
                 command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         S3Gateway gateway = new S3Gateway(
                 server,
-                S3Bucket.withName("backups")
+                S3Bucket.named("backups")
                         .withEndpoint(URI.create("http://127.0.0.1:" + port))
                         .withCredentials("test", "test-secret"));
-        gateway.await(port, log);
+        gateway.awaitListening(port, log);
         return gateway;
     }
 
-    private void await(int port, Path log) throws IOException, InterruptedException {
+    private void awaitListening(int port, Path log) throws IOException, InterruptedException {
         try {
             Await.atMost(Duration.ofSeconds(20))
-                    .failFast(() -> !server.isAlive())
+                    .failFast(() -> !serverProcess.isAlive())
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
         } catch (ConditionTimeoutException | TerminalFailureException e) {
@@ -69,7 +69,7 @@ public final class S3Gateway implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
-        server.destroy();
-        server.waitFor(10, TimeUnit.SECONDS);
+        serverProcess.destroy();
+        serverProcess.waitFor(10, TimeUnit.SECONDS);
     }
 }

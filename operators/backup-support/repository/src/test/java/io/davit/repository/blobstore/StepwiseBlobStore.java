@@ -9,38 +9,38 @@ import org.jspecify.annotations.Nullable;
 /** The same place as one process sees it, whose every request waits until it is its turn. From one moment on it may be dead. */
 public final class StepwiseBlobStore implements BlobStore {
 
-    private final BlobStore blobStore;
-    private final Semaphore permit = new Semaphore(0);
-    private final Semaphore done = new Semaphore(0);
+    private final BlobStore delegate;
+    private final Semaphore stepPermit = new Semaphore(0);
+    private final Semaphore stepCompleted = new Semaphore(0);
     private volatile boolean killed;
     private volatile boolean finished;
     private volatile @Nullable Throwable failure;
 
-    private static final class Killed extends Error {
+    private static final class KilledError extends Error {
         private static final long serialVersionUID = 1;
     }
 
-    public StepwiseBlobStore(BlobStore blobStore, Consumer<BlobStore> process) {
-        this.blobStore = blobStore;
+    public StepwiseBlobStore(BlobStore delegate, Consumer<BlobStore> process) {
+        this.delegate = delegate;
         Thread.ofVirtual().start(() -> {
-            permit.acquireUninterruptibly();
+            stepPermit.acquireUninterruptibly();
             try {
                 process.accept(this);
-            } catch (Killed e) {
+            } catch (KilledError e) {
                 finished = true;
             } catch (RuntimeException | Error e) {
                 failure = e;
             } finally {
                 finished = true;
-                done.release();
+                stepCompleted.release();
             }
         });
     }
 
     /** Lets the process do its next request, and go on to the one after it. */
     public void step() {
-        permit.release();
-        done.acquireUninterruptibly();
+        stepPermit.release();
+        stepCompleted.acquireUninterruptibly();
         if (failure != null) {
             throw new AssertionError(failure);
         }
@@ -54,45 +54,45 @@ public final class StepwiseBlobStore implements BlobStore {
         return finished;
     }
 
-    private <T> T whenPermitted(Supplier<T> request) {
-        done.release();
-        permit.acquireUninterruptibly();
+    private <T> T runOnNextStep(Supplier<T> request) {
+        stepCompleted.release();
+        stepPermit.acquireUninterruptibly();
         if (killed) {
-            throw new Killed();
+            throw new KilledError();
         }
         return request.get();
     }
 
     @Override
     public boolean create(String name, byte[] content) {
-        return whenPermitted(() -> blobStore.create(name, content));
+        return runOnNextStep(() -> delegate.create(name, content));
     }
 
     @Override
-    public byte[] read(String name) {
-        return whenPermitted(() -> blobStore.read(name));
+    public byte[] openVolume(String name) {
+        return runOnNextStep(() -> delegate.openVolume(name));
     }
 
     @Override
     public byte[] read(String name, long from, int length) {
-        return whenPermitted(() -> blobStore.read(name, from, length));
+        return runOnNextStep(() -> delegate.read(name, from, length));
     }
 
     @Override
     public List<BlobInfo> list(String prefix) {
-        return whenPermitted(() -> blobStore.list(prefix));
+        return runOnNextStep(() -> delegate.list(prefix));
     }
 
     @Override
     public void delete(String name) {
-        whenPermitted(() -> {
-            blobStore.delete(name);
+        runOnNextStep(() -> {
+            delegate.delete(name);
             return name;
         });
     }
 
     @Override
     public String toString() {
-        return blobStore.toString();
+        return delegate.toString();
     }
 }

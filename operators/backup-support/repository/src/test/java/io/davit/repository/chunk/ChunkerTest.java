@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ChunkerTest {
 
-    private final Chunker chunker = new Chunker(new DerivedKeys(new byte[KeyEncryptionKey.LENGTH]));
+    private final Chunker chunker = new Chunker(new DerivedKeys(new byte[KeyEncryptionKey.KEY_LENGTH_BYTES]));
 
     private List<byte[]> split(byte[] content) throws IOException {
         List<byte[]> chunks = new ArrayList<>();
@@ -27,16 +27,24 @@ class ChunkerTest {
         return chunks;
     }
 
-    private static byte[] random(int size) {
+    private static byte[] randomBytes(int size) {
         byte[] content = new byte[size];
         new Random(3).nextBytes(content);
         return content;
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, Chunker.MIN_SIZE, Chunker.MIN_SIZE + 1, 2 * Chunker.MAX_SIZE, 2 * Chunker.MAX_SIZE + 1})
+    @ValueSource(
+            ints = {
+                0,
+                1,
+                Chunker.MIN_CHUNK_SIZE,
+                Chunker.MIN_CHUNK_SIZE + 1,
+                2 * Chunker.MAX_CHUNK_SIZE,
+                2 * Chunker.MAX_CHUNK_SIZE + 1
+            })
     void chunksConcatenateToTheInput(int size) throws IOException {
-        byte[] content = random(size);
+        byte[] content = randomBytes(size);
         ByteArrayOutputStream together = new ByteArrayOutputStream();
         split(content).forEach(together::writeBytes);
         assertThat(together.toByteArray()).isEqualTo(content);
@@ -45,7 +53,7 @@ class ChunkerTest {
     /** Other boundaries would defeat deduplication against the runs that earlier releases wrote. */
     @Test
     void chunkBoundariesMatchEarlierReleases() throws IOException {
-        byte[] content = random(24 << 20);
+        byte[] content = randomBytes(24 << 20);
         Arrays.fill(content, 12 << 20, 18 << 20, (byte) 0);
 
         assertThat(split(content))
@@ -57,24 +65,25 @@ class ChunkerTest {
 
     @Test
     void sizesAreNearTheAverage() throws IOException {
-        List<byte[]> chunks = split(random(24 << 20));
+        List<byte[]> chunks = split(randomBytes(24 << 20));
         assertThat(chunks).hasSizeBetween(14, 36);
         assertThat(chunks.subList(0, chunks.size() - 1))
-                .allSatisfy(chunk -> assertThat(chunk.length).isBetween(Chunker.MIN_SIZE, Chunker.MAX_SIZE));
+                .allSatisfy(
+                        chunk -> assertThat(chunk.length).isBetween(Chunker.MIN_CHUNK_SIZE, Chunker.MAX_CHUNK_SIZE));
     }
 
     @Test
     void anInsertedByteChangesFewChunks() throws IOException {
-        byte[] before = random(12 << 20);
+        byte[] before = randomBytes(12 << 20);
         byte[] after = new byte[before.length + 1];
         int at = before.length / 2;
         System.arraycopy(before, 0, after, 0, at);
         System.arraycopy(before, at, after, at + 1, before.length - at);
 
-        Set<ContentHash> known = new HashSet<>();
-        split(before).forEach(chunk -> known.add(ContentHash.of(chunk, chunk.length)));
+        Set<ContentHash> originalHashes = new HashSet<>();
+        split(before).forEach(chunk -> originalHashes.add(ContentHash.of(chunk, chunk.length)));
         assertThat(split(after))
-                .filteredOn(chunk -> !known.contains(ContentHash.of(chunk, chunk.length)))
+                .filteredOn(chunk -> !originalHashes.contains(ContentHash.of(chunk, chunk.length)))
                 .hasSizeBetween(1, 3);
     }
 

@@ -21,14 +21,14 @@ class TarMembersTest {
     }
 
     @Test
-    void aFileStartsWithItsExtendedHeaders() {
-        assertThat(TarMembers.startOffsets(archive("5x.0..K.L.20."), 0)).containsExactly(512, 6 * 512, 11 * 512);
+    void startsMemberAtFirstExtendedHeader() {
+        assertThat(TarMembers.findStartOffsets(archive("5x.0..K.L.20."), 0)).containsExactly(512, 6 * 512, 11 * 512);
     }
 
     @Test
-    void aChunkMayStartAndEndWithinABlock() {
+    void findsOffsetsInChunkNotAlignedToBlocks() {
         byte[] chunk = Arrays.copyOfRange(archive("0.0.0"), 100, 4 * 512 + 260);
 
-        assertThat(TarMembers.startOffsets(chunk, (1L << 40) + 100)).containsExactly(2 * 512 - 100);
+        assertThat(TarMembers.findStartOffsets(chunk, (1L << 40) + 100)).containsExactly(2 * 512 - 100);
     }
 }

@@ -14,22 +14,22 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SpoolTest {
 
-    private static byte[] content(int number) {
+    private static byte[] randomContent(int number) {
         byte[] content = new byte[300_000 + number];
         new Random(number).nextBytes(content);
         return content;
     }
 
     @Test
-    void returnsWhatManyThreadsAddedAndLeavesNoFile(@TempDir Path directory) {
+    void roundTripsConcurrentWritesAndDeletesTempFile(@TempDir Path directory) {
         try (Spool spool = new Spool(directory)) {
             List<Supplier<byte[]>> parts = IntStream.range(0, 30)
                     .parallel()
-                    .mapToObj(i -> spool.add(content(i)))
+                    .mapToObj(i -> spool.add(randomContent(i)))
                     .toList();
 
             for (int i = 0; i < parts.size(); i++) {
-                assertThat(parts.get(i).get()).isEqualTo(content(i));
+                assertThat(parts.get(i).get()).isEqualTo(randomContent(i));
             }
         }
         assertThat(directory).isEmptyDirectory();
@@ -39,9 +39,9 @@ class SpoolTest {
     void spillsOnlyLargeDataToDisk(@TempDir Path directory) {
         Path missing = directory.resolve("missing");
         try (Spool spool = new Spool(missing)) {
-            assertThat(spool.add(content(0)).get()).isEqualTo(content(0));
+            assertThat(spool.add(randomContent(0)).get()).isEqualTo(randomContent(0));
 
-            assertThatThrownBy(() -> IntStream.range(0, 30).forEach(i -> spool.add(content(i))))
+            assertThatThrownBy(() -> IntStream.range(0, 30).forEach(i -> spool.add(randomContent(i))))
                     .isInstanceOf(RepositoryException.class)
                     .hasMessageContaining("cannot write a temporary file in " + missing);
         }

@@ -40,19 +40,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("e2e")
 class ConcurrentGarbageCollectionTest {
 
-    private static final int INTERLEAVINGS = Integer.getInteger("davit.repository.orders", 75);
+    private static final int INTERLEAVING_COUNT = Integer.getInteger("davit.repository.orders", 75);
     private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
-    private static final Instant START = Instant.parse("2026-12-21T01:00:00Z");
+    private static final Instant START_TIME = Instant.parse("2026-12-21T01:00:00Z");
 
     private final InMemoryBlobStore store = new InMemoryBlobStore();
-    private final Set<RunId> committed = ConcurrentHashMap.newKeySet();
-    private final Set<RunId> deleted = ConcurrentHashMap.newKeySet();
-    private volatile Instant now = START;
+    private final Set<RunId> committedRuns = ConcurrentHashMap.newKeySet();
+    private final Set<RunId> deletedRuns = ConcurrentHashMap.newKeySet();
+    private volatile Instant now = START_TIME;
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
     void collectsGarbageWithoutDamagingCompleteRuns(int group) {
-        for (int order = 0; order < INTERLEAVINGS; order++) {
+        for (int order = 0; order < INTERLEAVING_COUNT; order++) {
             long seed = group * 1_000_000L + order;
             try {
                 runInterleaving(new Random(seed));
@@ -64,38 +64,38 @@ class ConcurrentGarbageCollectionTest {
 
     private void runInterleaving(Random random) {
         store.files.clear();
-        committed.clear();
-        deleted.clear();
-        now = START;
-        write(store, Duration.ZERO, 0, random);
+        committedRuns.clear();
+        deletedRuns.clear();
+        now = START_TIME;
+        writeRun(store, Duration.ZERO, 0, random);
         List<StepwiseBlobStore> processes = new ArrayList<>();
         int writers = random.nextInt(1, 4);
         for (int i = 1; i <= writers; i++) {
             int number = i;
-            Duration wrong = clockSkew(random);
-            Random own = new Random(random.nextLong());
+            Duration skew = clockSkew(random);
+            Random processRandom = new Random(random.nextLong());
             processes.add(new StepwiseBlobStore(store, blobStore -> {
-                write(blobStore, wrong, number, own);
-                write(blobStore, wrong, number + 10, own);
+                writeRun(blobStore, skew, number, processRandom);
+                writeRun(blobStore, skew, number + 10, processRandom);
             }));
         }
         for (int i = 0; i < 2; i++) {
-            Duration wrong = clockSkew(random);
+            Duration skew = clockSkew(random);
             processes.add(new StepwiseBlobStore(store, blobStore -> {
                 for (int times = 0; times < 4; times++) {
-                    open(blobStore, wrong).collectGarbage();
+                    openRepository(blobStore, skew).collectGarbage();
                 }
             }));
         }
-        Random own = new Random(random.nextLong());
-        processes.add(new StepwiseBlobStore(store, blobStore -> delete(blobStore, own)));
-        run(processes, random);
-        assertThatNothingIsLost();
+        Random processRandom = new Random(random.nextLong());
+        processes.add(new StepwiseBlobStore(store, blobStore -> deleteRandomRuns(blobStore, processRandom)));
+        runProcesses(processes, random);
+        assertCommittedRunsIntact();
         assertThatGarbageIsCollected();
     }
 
     /** Some processes get many turns in a row, others one by one, with days between them. */
-    private void run(List<StepwiseBlobStore> processes, Random random) {
+    private void runProcesses(List<StepwiseBlobStore> processes, Random random) {
         List<StepwiseBlobStore> alive = new ArrayList<>(processes);
         Map<StepwiseBlobStore, Integer> speeds = new HashMap<>();
         processes.forEach(each -> speeds.put(each, random.nextBoolean() ? 2 : 50));
@@ -116,7 +116,7 @@ class ConcurrentGarbageCollectionTest {
         }
     }
 
-    private Repository open(BlobStore blobStore, Duration skew) {
+    private Repository openRepository(BlobStore blobStore, Duration skew) {
         return Repository.open(blobStore, KEY, () -> now.plus(skew));
     }
 
@@ -125,9 +125,9 @@ class ConcurrentGarbageCollectionTest {
     }
 
     /** Two of the contents are those of other runs. */
-    private void write(BlobStore blobStore, Duration skew, int number, Random random) {
+    private void writeRun(BlobStore blobStore, Duration skew, int number, Random random) {
         RunId id = new RunId("shop/nightly", Integer.toString(number % 10));
-        try (RunWriter writer = open(blobStore, skew).beginRun(id)) {
+        try (RunWriter writer = openRepository(blobStore, skew).beginRun(id)) {
             writer.add("a", ("content " + random.nextInt(3)).getBytes(UTF_8));
             for (int times = random.nextInt(8); times > 0; times--) {
                 blobStore.list("takes its time/");
@@ -135,57 +135,57 @@ class ConcurrentGarbageCollectionTest {
             }
             writer.add("c", ("content of " + number).getBytes(UTF_8));
             writer.commit(Json.object());
-            committed.add(id);
+            committedRuns.add(id);
         } catch (RepositoryException e) {
             assertThat(e.reason()).isIn(Reason.Exists, Reason.Abandoned);
         }
     }
 
-    private void delete(BlobStore blobStore, Random random) {
-        Repository repository = open(blobStore, Duration.ZERO);
+    private void deleteRandomRuns(BlobStore blobStore, Random random) {
+        Repository repository = openRepository(blobStore, Duration.ZERO);
         for (int times = 0; times < 3; times++) {
             List<Run> runs = repository.runs();
             if (!runs.isEmpty()) {
                 RunId id = runs.get(random.nextInt(runs.size())).id();
-                deleted.add(id);
+                deletedRuns.add(id);
                 repository.delete(id);
             }
         }
     }
 
-    private void assertThatNothingIsLost() {
-        Repository repository = open(store, Duration.ZERO);
+    private void assertCommittedRunsIntact() {
+        Repository repository = openRepository(store, Duration.ZERO);
         assertThat(repository.findCorruption()).isEmpty();
         Set<RunId> ids = new HashSet<>();
         for (Run run : repository.runs()) {
             assertThat(ids.add(run.id())).as("%s is there once", run.id()).isTrue();
-            try (RunReader reader = repository.read(run.id())) {
+            try (RunReader reader = repository.openRun(run.id())) {
                 assertThat(reader.entries().map(reader::read)).hasSizeBetween(2, 3);
             }
         }
-        committed.stream()
-                .filter(id -> !deleted.contains(id))
+        committedRuns.stream()
+                .filter(id -> !deletedRuns.contains(id))
                 .forEach(id -> assertThat(ids).contains(id));
     }
 
     /** Two days after the last writer ended, another two for clocks that were wrong, and one for writers that are given up. */
     private void assertThatGarbageIsCollected() {
         now = now.plus(Duration.ofHours(100));
-        Repository repository = open(store, Duration.ZERO);
+        Repository repository = openRepository(store, Duration.ZERO);
         for (int days = 0; days < 5; days++) {
             repository.collectGarbage();
             now = now.plus(Duration.ofDays(1));
         }
-        assertThatNothingIsLost();
+        assertCommittedRunsIntact();
         Set<String> required = new HashSet<>();
         EncryptedDocuments documents =
                 new EncryptedDocuments(store, new DerivedKeys(new KeyFiles(store).unwrapRepositoryKey(KEY)));
         RunCatalog catalog = new RunCatalog(store, documents);
         catalog.listSlots("")
-                .forEach(
-                        slot -> catalog.readManifest(slot).packs().keySet().forEach(pack -> required.add(pack.file())));
+                .forEach(slot ->
+                        catalog.readManifest(slot).packs().keySet().forEach(pack -> required.add(pack.fileName())));
         assertThat(store.list(PackId.FOLDER)).extracting(BlobInfo::name).containsExactlyInAnyOrderElementsOf(required);
-        assertThat(store.list(RunSlot.MARKERS)).isEmpty();
+        assertThat(store.list(RunSlot.MARKERS_FOLDER)).isEmpty();
         assertThat(store.list(UnreferencedPacks.FOLDER)).isEmpty();
     }
 }

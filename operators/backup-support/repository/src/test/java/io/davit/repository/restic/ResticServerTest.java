@@ -25,29 +25,31 @@ class ResticServerTest {
     private final ResticServer server = new ResticServer(InetAddress.getLoopbackAddress(), 0, Clock.systemUTC());
 
     @Test
-    void aDataMoverReadsOnlyItsOwnBackupAndChangesNothing() throws Exception {
+    void restrictsSessionToItsBackupAndRejectsModifications() throws Exception {
         Run first = location.backUp("first", "old");
         location.backUp("second", "new");
-        try (RunWriter run = location.begin("third");
-                VolumeReader volume = location.read(first);
-                ResticSession restore = server.open(volume.view());
-                ResticSession backup = server.open(
-                        run.beginVolume(SampleLocation.VOLUME).orElseThrow().view())) {
-            ResticSession other =
-                    server.open(run.beginVolume("mail/data").orElseThrow().view());
+        try (RunWriter run = location.beginRun("third");
+                VolumeReader volume = location.openVolume(first);
+                ResticSession restore = server.openSession(volume.openView());
+                ResticSession backup = server.openSession(run.beginVolume(SampleLocation.VOLUME_NAME)
+                        .orElseThrow()
+                        .openView())) {
+            ResticSession other = server.openSession(
+                    run.beginVolume("mail/data").orElseThrow().openView());
             Map<String, byte[]> before = Map.copyOf(location.store.files);
 
-            assertThat(status(restore, "GET", pack("old"))).isEqualTo(200);
-            assertThat(status(restore, "GET", pack("new"))).isEqualTo(404);
-            assertThat(status(restore, "POST", pack("new"))).isEqualTo(403);
-            assertThat(status(other, "GET", pack("new"))).isEqualTo(404);
-            assertThat(status(other, "GET", "../../keys/1")).isEqualTo(404);
+            assertThat(sendAndGetStatus(restore, "GET", packPath("old"))).isEqualTo(200);
+            assertThat(sendAndGetStatus(restore, "GET", packPath("new"))).isEqualTo(404);
+            assertThat(sendAndGetStatus(restore, "POST", packPath("new"))).isEqualTo(403);
+            assertThat(sendAndGetStatus(other, "GET", packPath("new"))).isEqualTo(404);
+            assertThat(sendAndGetStatus(other, "GET", "../../keys/1")).isEqualTo(404);
             other.close();
-            assertThat(status(other, "GET", "config")).isEqualTo(401);
-            assertThat(status(backup, "POST", "locks/" + "0".repeat(64))).isEqualTo(200);
-            assertThat(status(backup, "DELETE", pack("new"))).isEqualTo(403);
-            assertThat(status(backup, "POST", "config")).isEqualTo(403);
-            assertThat(status(backup, "POST", pack("new"))).isEqualTo(403);
+            assertThat(sendAndGetStatus(other, "GET", "config")).isEqualTo(401);
+            assertThat(sendAndGetStatus(backup, "POST", "locks/" + "0".repeat(64)))
+                    .isEqualTo(200);
+            assertThat(sendAndGetStatus(backup, "DELETE", packPath("new"))).isEqualTo(403);
+            assertThat(sendAndGetStatus(backup, "POST", "config")).isEqualTo(403);
+            assertThat(sendAndGetStatus(backup, "POST", packPath("new"))).isEqualTo(403);
 
             assertThatThrownBy(backup::throwIfFailed).hasMessageContaining("does not match its hash");
             assertThat(Map.copyOf(location.store.files)).isEqualTo(before);
@@ -56,24 +58,24 @@ class ResticServerTest {
     }
 
     @Test
-    void anOutageOfTheLocationIsRetriedAndADenialEndsTheSession() throws Exception {
-        try (VolumeReader volume = location.read(location.backUp("first", "file"));
-                ResticSession session = server.open(volume.view())) {
-            location.failure = new RepositoryException(Reason.Unavailable, "restarting");
-            assertThat(status(session, "GET", pack("file"))).isEqualTo(503);
+    void returns503WhenStoreUnavailableAndFailsSessionWhenDenied() throws Exception {
+        try (VolumeReader volume = location.openVolume(location.backUp("first", "file"));
+                ResticSession session = server.openSession(volume.openView())) {
+            location.readFailure = new RepositoryException(Reason.Unavailable, "restarting");
+            assertThat(sendAndGetStatus(session, "GET", packPath("file"))).isEqualTo(503);
             session.throwIfFailed();
 
-            location.failure = new RepositoryException(Reason.Denied, "expired");
-            assertThat(status(session, "GET", pack("file"))).isEqualTo(403);
+            location.readFailure = new RepositoryException(Reason.Denied, "expired");
+            assertThat(sendAndGetStatus(session, "GET", packPath("file"))).isEqualTo(403);
             assertThatThrownBy(session::throwIfFailed).hasMessage("expired");
         }
     }
 
-    private String pack(String file) {
-        return "data/" + ResticRepository.parseId(location.packOf(file));
+    private String packPath(String file) {
+        return "data/" + ResticRepository.parseId(location.packFileOf(file));
     }
 
-    private static int status(ResticSession session, String method, String path) throws Exception {
+    private static int sendAndGetStatus(ResticSession session, String method, String path) throws Exception {
         try (HttpClient client = HttpClient.newBuilder()
                 .proxy(HttpClient.Builder.NO_PROXY)
                 .sslContext(
@@ -81,7 +83,7 @@ class ResticServerTest {
                 .build()) {
             return client.send(
                             HttpRequest.newBuilder(URI.create(session.url() + path))
-                                    .header("Authorization", session.authorization())
+                                    .header("Authorization", session.authorizationHeader())
                                     .method(method, HttpRequest.BodyPublishers.noBody())
                                     .build(),
                             HttpResponse.BodyHandlers.discarding())

@@ -34,13 +34,13 @@ import tools.jackson.databind.node.ObjectNode;
 final class SampleLocation {
 
     static final String SERIES = "shop/nightly";
-    static final String VOLUME = "shop/data";
+    static final String VOLUME_NAME = "shop/data";
 
     private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(new byte[32]);
 
-    final List<String> reads = new CopyOnWriteArrayList<>();
+    final List<String> readFileNames = new CopyOnWriteArrayList<>();
     volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    volatile @Nullable RepositoryException failure;
+    volatile @Nullable RepositoryException readFailure;
 
     /** Whether the store flips a bit in the next pack. */
     volatile boolean corruptNextPack;
@@ -57,39 +57,40 @@ final class SampleLocation {
         }
 
         @Override
-        public byte[] read(String name) {
-            reads.add(name);
-            if (failure != null) {
-                throw failure;
+        public byte[] openVolume(String name) {
+            readFileNames.add(name);
+            if (readFailure != null) {
+                throw readFailure;
             }
-            return super.read(name);
+            return super.openVolume(name);
         }
     };
 
     final Repository repository = Repository.open(store, KEY, () -> now);
-    private final DerivedKeys keys = new DerivedKeys(new KeyFiles(store).unwrapRepositoryKey(KEY));
-    final ResticRepository restic = new ResticRepository(
+    private final DerivedKeys derivedKeys = new DerivedKeys(new KeyFiles(store).unwrapRepositoryKey(KEY));
+    final ResticRepository resticRepository = new ResticRepository(
             store,
-            keys,
-            new VolumeRepositories(store, keys).folder(new RunSlotNames(keys).seriesPrefix(SERIES), "", VOLUME));
+            derivedKeys,
+            new VolumeRepositories(store, derivedKeys)
+                    .folderFor(new RunSlotNames(derivedKeys).seriesPrefix(SERIES), "", VOLUME_NAME));
 
     /** The name in the store of the pack that was last uploaded for each content. */
-    private final Map<String, String> packs = new HashMap<>();
+    private final Map<String, String> packFilesByContent = new HashMap<>();
 
-    RunWriter begin(String name) {
+    RunWriter beginRun(String name) {
         now = now.plusSeconds(60);
         return repository.beginRun(new RunId(SERIES, name));
     }
 
     /** Stores a verified run of files whose content is their name. */
     Run backUp(String name, String... files) {
-        try (RunWriter run = begin(name)) {
+        try (RunWriter run = beginRun(name)) {
             upload(run, files).finish(0);
-            return commit(run);
+            return commitAndVerify(run);
         }
     }
 
-    Run commit(RunWriter writer) {
+    Run commitAndVerify(RunWriter writer) {
         Run run = writer.commit(Json.object());
         verify(run, false);
         repository.recordVerification(run.id(), new Verification(now, true, 1, ""));
@@ -97,22 +98,22 @@ final class SampleLocation {
     }
 
     void verify(Run run, boolean readReused) {
-        try (VolumeReader volume = read(run)) {
+        try (VolumeReader volume = openVolume(run)) {
             volume.verify(readReused);
         }
     }
 
-    VolumeReader read(Run run) {
-        return repository.read(run.id()).open(run.volumes().getFirst());
+    VolumeReader openVolume(Run run) {
+        return repository.openRun(run.id()).open(run.volumes().getFirst());
     }
 
     VolumeWriter upload(RunWriter run, String... files) {
-        VolumeWriter writer = run.beginVolume(VOLUME).orElseThrow();
+        VolumeWriter writer = run.beginVolume(VOLUME_NAME).orElseThrow();
         ObjectNode tree = Json.object();
-        try (RepositoryView view = writer.view()) {
+        try (RepositoryView view = writer.openView()) {
             for (String file : files) {
-                if (!packs.containsKey(file)
-                        || view.find("data/" + ResticRepository.parseId(packOf(file)))
+                if (!packFilesByContent.containsKey(file)
+                        || view.find("data/" + ResticRepository.parseId(packFileOf(file)))
                                 .isEmpty()) {
                     addBlob(writer, file, false);
                 }
@@ -131,29 +132,30 @@ final class SampleLocation {
     void addSnapshot(VolumeWriter writer, String tree) {
         String root = "{\"nodes\":[{\"name\":\"data\",\"type\":\"dir\",\"subtree\":\"%s\"}]}"
                 .formatted(addBlob(writer, tree, true));
-        writer.addSnapshot(SnapshotFile.write(restic.key(), addBlob(writer, root, true), now, "", List.of()));
+        writer.addSnapshot(
+                SnapshotFile.encode(resticRepository.key(), addBlob(writer, root, true), now, "", List.of()));
     }
 
     ContentHash addBlob(VolumeWriter writer, String content, boolean tree) {
         byte[] plain = content.getBytes(UTF_8);
-        byte[] stored = restic.key().encrypt(Zstd.compress(plain));
+        byte[] stored = resticRepository.key().encrypt(Zstd.compress(plain));
         PackFile pack = new PackFile();
         pack.add(new Blob(ContentHash.of(plain), tree, 0, stored.length, plain.length), stored);
-        byte[] file = pack.finish(restic.key());
+        byte[] file = pack.finish(resticRepository.key());
         writer.addPack(ContentHash.of(file), BlobContent.of(file));
-        packs.put(content, restic.path(ResticRepository.packFile(ContentHash.of(file))));
+        packFilesByContent.put(content, resticRepository.toBlobName(ResticRepository.packFile(ContentHash.of(file))));
         return ContentHash.of(plain);
     }
 
-    String packOf(String file) {
-        return Objects.requireNonNull(packs.get(file));
+    String packFileOf(String file) {
+        return Objects.requireNonNull(packFilesByContent.get(file));
     }
 
     void flipBit(String file) {
-        Objects.requireNonNull(store.files.get(packOf(file)))[20] ^= 1;
+        Objects.requireNonNull(store.files.get(packFileOf(file)))[20] ^= 1;
     }
 
-    void collectDaily(int days) {
+    void collectGarbageDaily(int days) {
         for (int day = 0; day < days; day++) {
             now = now.plus(Duration.ofDays(1));
             repository.collectGarbage();

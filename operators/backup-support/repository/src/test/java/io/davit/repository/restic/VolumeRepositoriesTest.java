@@ -27,43 +27,45 @@ class VolumeRepositoriesTest {
     @Test
     void verificationReadsNewDataAndChecksThatReusedDataExists() {
         location.backUp("first", "old");
-        location.reads.clear();
+        location.readFileNames.clear();
         Run second = location.backUp("second", "old", "new");
-        assertThat(location.reads).contains(location.packOf("new")).doesNotContain(location.packOf("old"));
+        assertThat(location.readFileNames)
+                .contains(location.packFileOf("new"))
+                .doesNotContain(location.packFileOf("old"));
 
-        location.store.delete(location.packOf("old"));
+        location.store.delete(location.packFileOf("old"));
         assertThatThrownBy(() -> location.verify(second, false))
-                .hasMessageContaining(location.packOf("old") + " is missing");
+                .hasMessageContaining(location.packFileOf("old") + " is missing");
         repository.invalidateDamagedRuns();
         assertThat(repository.runs()).hasSize(2).noneMatch(Run::isVerified);
     }
 
     @Test
     void packsAreReadBackOnceDuringTheUpload() {
-        try (RunWriter run = location.begin("first")) {
+        try (RunWriter run = location.beginRun("first")) {
             location.upload(run, "new").finish(0);
-            assertThat(location.reads).contains(location.packOf("new"));
+            assertThat(location.readFileNames).contains(location.packFileOf("new"));
 
-            location.reads.clear();
-            location.commit(run);
-            assertThat(location.reads).doesNotContain(location.packOf("new"));
+            location.readFileNames.clear();
+            location.commitAndVerify(run);
+            assertThat(location.readFileNames).doesNotContain(location.packFileOf("new"));
         }
     }
 
     @Test
-    void aPackThatTheStoreCorruptsFailsVerification() {
+    void failsVerificationWhenStoreCorruptsPack() {
         location.corruptNextPack = true;
 
         assertThatThrownBy(() -> location.backUp("first", "a", "b"))
-                .hasMessageContaining(location.packOf("a") + " is damaged");
+                .hasMessageContaining(location.packFileOf("a") + " is damaged");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void theUploadOfAnInterruptedRunIsReusedAndVerified(boolean committed) {
+    void reusesAndVerifiesPacksOfInterruptedRun(boolean committed) {
         location.backUp("first", "old");
         location.corruptNextPack = true;
-        try (RunWriter run = location.begin("interrupted")) {
+        try (RunWriter run = location.beginRun("interrupted")) {
             VolumeWriter volume = location.upload(run, "new");
             if (committed) {
                 volume.finish(0);
@@ -72,14 +74,14 @@ class VolumeRepositoriesTest {
                         run.commit(Json.object()).id(), new Verification(location.now, true, 1, ""));
             }
         }
-        String uploaded = location.packOf("new");
-        location.collectDaily(2);
+        String uploaded = location.packFileOf("new");
+        location.collectGarbageDaily(2);
 
         assertThatThrownBy(() -> location.backUp("next", "new")).hasMessageContaining(uploaded + " is damaged");
     }
 
     @Test
-    void theScrubFindsCorruptionWithinItsPeriodAndARecoveredFileVerifiesAgain() {
+    void scrubDetectsCorruptPackAndRepairedPackPassesVerification() {
         Run run = location.backUp("first", "a", "b", "c");
         location.flipBit("b");
         List<RepositoryException> exceptions = new ArrayList<>();
@@ -87,7 +89,7 @@ class VolumeRepositoriesTest {
             location.now = location.now.plus(Duration.ofDays(days));
             exceptions.addAll(repository.scrub(SampleLocation.SERIES, 7));
         }
-        assertThat(exceptions).singleElement().asString().contains(location.packOf("b"));
+        assertThat(exceptions).singleElement().asString().contains(location.packFileOf("b"));
         repository.invalidateDamagedRuns();
         assertThat(repository.runs()).noneMatch(Run::isVerified);
 
@@ -99,12 +101,12 @@ class VolumeRepositoriesTest {
     @Test
     void garbageCollectionLeavesOnlyTheConfigAndTheKeyOfADeletedVolume() {
         repository.delete(location.backUp("first", "old").id());
-        try (RunWriter run = location.begin("interrupted")) {
+        try (RunWriter run = location.beginRun("interrupted")) {
             location.upload(run, "new");
         }
-        location.collectDaily(5);
+        location.collectGarbageDaily(5);
 
-        assertThat(location.restic.list("").keySet())
+        assertThat(location.resticRepository.list("").keySet())
                 .hasSize(2)
                 .allMatch(file -> file.equals("config") || file.startsWith("keys/"));
     }
@@ -112,52 +114,52 @@ class VolumeRepositoriesTest {
     @Test
     void reusedDataSurvivesConcurrentDeletionOfItsRun() {
         Run first = location.backUp("first", "reused", "removed");
-        try (RunWriter writer = location.begin("second")) {
+        try (RunWriter writer = location.beginRun("second")) {
             VolumeWriter volume = location.upload(writer, "reused", "new");
             repository.delete(first.id());
             assertThat(repository.collectGarbage().markedFiles()).isPositive();
             volume.finish(0);
-            location.commit(writer);
+            location.commitAndVerify(writer);
         }
-        String uploaded = location.packOf("new");
+        String uploaded = location.packFileOf("new");
         location.backUp("third", "new");
-        location.collectDaily(3);
+        location.collectGarbageDaily(3);
 
         assertThat(repository.findCorruption()).isEmpty();
-        assertThat(location.packOf("new")).isEqualTo(uploaded);
-        assertThat(location.store.files).doesNotContainKey(location.packOf("removed"));
+        assertThat(location.packFileOf("new")).isEqualTo(uploaded);
+        assertThat(location.store.files).doesNotContainKey(location.packFileOf("removed"));
     }
 
     @Test
-    void aRunDoesNotReuseAPackThatMayBeDeleted() {
+    void doesNotReusePackMarkedForDeletion() {
         repository.delete(location.backUp("first", "file").id());
-        String condemned = location.packOf("file");
+        String condemned = location.packFileOf("file");
         repository.collectGarbage();
         location.backUp("second", "file");
 
-        assertThat(location.packOf("file")).isNotEqualTo(condemned);
+        assertThat(location.packFileOf("file")).isNotEqualTo(condemned);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"index/", "snapshots/", "davit/inventory"})
-    void lostMetadataIsReportedAndNoFileIsLost(String lost) {
+    void reportsLostMetadataAndKeepsFilesReadable(String lost) {
         Run run = location.backUp("first", "a", "b");
-        location.store.files.keySet().removeIf(file -> file.startsWith(location.restic.path(lost)));
-        location.collectDaily(3);
+        location.store.files.keySet().removeIf(file -> file.startsWith(location.resticRepository.toBlobName(lost)));
+        location.collectGarbageDaily(3);
 
         assertThat(repository.findCorruption()).singleElement().asString().contains(lost);
-        assertThat(list(run)).containsExactly("", "a", "b");
-        assertThat(location.store.files).containsKey(location.packOf("a"));
+        assertThat(listPaths(run)).containsExactly("", "a", "b");
+        assertThat(location.store.files).containsKey(location.packFileOf("a"));
     }
 
     @Test
     void streamsADirectoryListingThatIsLargerThanAChunk() {
-        try (RunWriter run = location.begin("first")) {
+        try (RunWriter run = location.beginRun("first")) {
             VolumeWriter volume = location.upload(run, "a");
             location.addSnapshot(volume, "{\"nodes\":[" + " ".repeat(9 << 20) + "{\"name\":\"last\"}]}");
             volume.finish(0);
 
-            assertThat(list(location.commit(run))).containsExactly("", "last");
+            assertThat(listPaths(location.commitAndVerify(run))).containsExactly("", "last");
         }
     }
 
@@ -172,7 +174,7 @@ class VolumeRepositoriesTest {
                 "{"
             })
     void rejectsAnInvalidOrIncompleteSnapshot(String node) {
-        try (RunWriter run = location.begin("first")) {
+        try (RunWriter run = location.beginRun("first")) {
             VolumeWriter volume = location.upload(run, "a");
             location.addSnapshot(
                     volume, "{\"nodes\":[" + node.replace('\'', '"').replace("ABSENT", "0".repeat(64)) + "]}");
@@ -183,13 +185,13 @@ class VolumeRepositoriesTest {
 
     @Test
     void checksARepeatedDirectoryOnceAndRejectsExcessiveDepth() {
-        assertThat(finishNested(60).name()).isEqualTo(SampleLocation.VOLUME);
-        assertThatThrownBy(() -> finishNested(100)).hasMessageContaining("too deep");
+        assertThat(backUpNestedDirectories(60).name()).isEqualTo(SampleLocation.VOLUME_NAME);
+        assertThatThrownBy(() -> backUpNestedDirectories(100)).hasMessageContaining("too deep");
     }
 
     /** Each level has two equal directories. */
-    private StoredVolume finishNested(int depth) {
-        try (RunWriter run = location.begin("nested")) {
+    private StoredVolume backUpNestedDirectories(int depth) {
+        try (RunWriter run = location.beginRun("nested")) {
             VolumeWriter volume = location.upload(run, "a");
             String tree = "{\"nodes\":[]}";
             for (int level = 0; level < depth; level++) {
@@ -208,10 +210,10 @@ class VolumeRepositoriesTest {
         }
     }
 
-    private List<String> list(Run run) {
+    private List<String> listPaths(Run run) {
         List<String> paths = new ArrayList<>();
-        try (VolumeReader volume = location.read(run)) {
-            volume.list(List.of(), file -> paths.add(file.path()), (_, damage) -> {
+        try (VolumeReader volume = location.openVolume(run)) {
+            volume.forEachFile(List.of(), file -> paths.add(file.path()), (_, damage) -> {
                 throw damage;
             });
         }

@@ -34,11 +34,11 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ArchiveDeduplicationTest {
 
-    private final AtomicInteger reads = new AtomicInteger();
+    private final AtomicInteger readCount = new AtomicInteger();
     private final InMemoryBlobStore store = new InMemoryBlobStore() {
         @Override
         public byte[] read(String name, long from, int length) {
-            reads.incrementAndGet();
+            readCount.incrementAndGet();
             return Arrays.copyOfRange(Objects.requireNonNull(files.get(name)), (int) from, (int) from + length);
         }
 
@@ -63,7 +63,7 @@ class ArchiveDeduplicationTest {
     }
 
     private void assertRestores(Run run, byte[] expected) {
-        try (RunReader reader = repository.read(run.id())) {
+        try (RunReader reader = repository.openRun(run.id())) {
             byte[] restored = reader.read(reader.entries().findFirst().orElseThrow());
             assertThat(Arrays.mismatch(restored, expected)).isEqualTo(-1);
         }
@@ -73,7 +73,7 @@ class ArchiveDeduplicationTest {
     void storesOnlyTheChangedFiles() {
         byte[] before = archive.bytes();
         Run first = backUp();
-        archive.change(20);
+        archive.changeRandomFiles(20);
 
         Run second = backUp();
 
@@ -86,9 +86,9 @@ class ArchiveDeduplicationTest {
     @Test
     void garbageCollectionKeepsTheFilesThatALaterRunReuses() {
         Run first = backUp();
-        archive.change(20);
+        archive.changeRandomFiles(20);
         Run second = backUp();
-        archive.change(20);
+        archive.changeRandomFiles(20);
         Run third = backUp();
 
         repository.delete(first.id());
@@ -101,21 +101,21 @@ class ArchiveDeduplicationTest {
     }
 
     @Test
-    void theRequestsOfARestoreDoNotGrowWithTheNumberOfRuns() {
+    void boundsRestoreRequestsRegardlessOfRunCount() {
         PackFixture packs = new PackFixture();
         SampleArchive small = new SampleArchive(1000);
         IndexReader reader = packs.write(small.bytes(), 10_000);
         for (int run = 0; run < 30; run++) {
-            small.change(10);
+            small.changeRandomFiles(10);
             reader = packs.write(small.bytes(), 10_000);
         }
         IndexEntry entry = reader.entries().next();
 
-        reads.set(0);
+        readCount.set(0);
         InputStream content = reader.open(entry);
 
         assertThat(content).hasBinaryContent(small.bytes());
-        assertThat(reads).hasValueLessThan(35);
+        assertThat(readCount).hasValueLessThan(35);
     }
 
     /** Earlier releases never split a chunk by file. */
@@ -123,11 +123,11 @@ class ArchiveDeduplicationTest {
     void reusesChunksThatWereStoredWhole() {
         PackFixture packs = new PackFixture();
         packs.write(archive.bytes(), 0);
-        long before = packs.stored;
+        long before = packs.storedBytes;
 
         packs.write(archive.bytes(), 10_000);
 
-        assertThat(packs.stored).isEqualTo(before);
+        assertThat(packs.storedBytes).isEqualTo(before);
     }
 
     @Test
@@ -137,12 +137,12 @@ class ArchiveDeduplicationTest {
         AtomicInteger chunks = new AtomicInteger();
         reader.visitChunks((_, _) -> chunks.incrementAndGet());
 
-        assertThat(chunks).hasValueBetween(Chunker.MIN_SIZE / SampleArchive.MEMBER_SIZE, 1000);
+        assertThat(chunks).hasValueBetween(Chunker.MIN_CHUNK_SIZE / SampleArchive.MEMBER_SIZE, 1000);
         assertThat(reader.open(reader.entries().next())).hasBinaryContent(archive.bytes());
     }
 
     @Test
-    void aStreamThatFailsLeavesNothingBehind() {
+    void deletesWrittenPacksWhenInputStreamFails() {
         InputStream failing = new InputStream() {
             @Override
             public int read() throws IOException {
@@ -163,19 +163,19 @@ class ArchiveDeduplicationTest {
     /** Writes runs with a fixed key, so that their chunks are the same in every test run. */
     private final class PackFixture {
 
-        private final DerivedKeys keys = new DerivedKeys(new byte[KeyEncryptionKey.LENGTH]);
+        private final DerivedKeys keys = new DerivedKeys(new byte[KeyEncryptionKey.KEY_LENGTH_BYTES]);
         private ChunkIndex chunkIndex = new ChunkIndex();
-        private long writers;
-        private long stored;
+        private long writerCount;
+        private long storedBytes;
 
-        IndexReader write(byte[] content, long cuts) {
-            try (PackWriter packs = new PackWriter(store, keys, ++writers, chunkIndex, Map.of())) {
-                StreamWriter stream = new StreamWriter(packs, new AtomicLong(cuts));
+        IndexReader write(byte[] content, long maxSplits) {
+            try (PackWriter packs = new PackWriter(store, keys, ++writerCount, chunkIndex, Map.of())) {
+                StreamWriter stream = new StreamWriter(packs, new AtomicLong(maxSplits));
                 new Chunker(keys).split(new ByteArrayInputStream(content), stream);
                 IndexWriter.Root root = new IndexWriter(packs)
                         .write(List.of(stream.finish("volume")).iterator());
                 packs.finish();
-                stored += packs.storedBytes();
+                storedBytes += packs.storedBytes();
                 chunkIndex = new ChunkIndex();
                 new IndexReader(new BlockReader(store, keys), root).visitChunks(chunkIndex::add);
                 return new IndexReader(new BlockReader(store, keys), root);

@@ -14,13 +14,13 @@ final class SampleArchive {
     private final Random random = new Random(1);
     private final byte[][] members;
 
-    SampleArchive(int files) {
-        members = new byte[files][];
-        Arrays.setAll(members, _ -> member());
+    SampleArchive(int fileCount) {
+        members = new byte[fileCount][];
+        Arrays.setAll(members, _ -> randomMember());
     }
 
-    void change(int files) {
-        random.ints(files, 0, members.length).forEach(index -> members[index] = member());
+    void changeRandomFiles(int fileCount) {
+        random.ints(fileCount, 0, members.length).forEach(index -> members[index] = randomMember());
     }
 
     byte[] bytes() {
@@ -29,7 +29,7 @@ final class SampleArchive {
         return archive.toByteArray();
     }
 
-    private byte[] member() {
+    private byte[] randomMember() {
         byte[] member = new byte[MEMBER_SIZE];
         random.nextBytes(member);
         member[156] = '0';

@@ -11,10 +11,10 @@ class UploadQueueTest {
         OutOfMemoryError error = new OutOfMemoryError("for a test");
         try (UploadQueue uploads = new UploadQueue(2)) {
             assertThatThrownBy(() -> {
-                        uploads.start(() -> {
+                        uploads.submit(() -> {
                             throw error;
                         });
-                        uploads.finish();
+                        uploads.awaitCompletion();
                     })
                     .isSameAs(error);
         }

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class Discovery {
 
-    private static final String HTTPS = "https://";
+    private static final String HTTPS_PREFIX = "https://";
 
     /** Most providers reject a scope that they do not know. {@code offline_access} requests a refresh token. */
     private static final List<String> DEFAULT_SCOPES = List.of("profile", "email", "groups", "offline_access");
@@ -33,7 +33,7 @@ final class Discovery {
 
     static ClientRegistration toClientRegistration(TrustedIssuer issuer, OidcSettings settings) {
         try {
-            return toClientRegistration(issuer.discover(), settings);
+            return toClientRegistration(issuer.fetchDiscoveryDocument(), settings);
         } catch (IOException | IllegalArgumentException | IllegalStateException e) {
             throw new ApiException(Reason.SERVICE_UNAVAILABLE, "OpenID Connect discovery failed: " + e.getMessage());
         }
@@ -41,30 +41,30 @@ final class Discovery {
 
     static ClientRegistration toClientRegistration(JsonNode document, OidcSettings settings) throws IOException {
         for (String endpoint : List.of("authorization_endpoint", "token_endpoint")) {
-            if (!document.path(endpoint).asString("").startsWith(HTTPS)) {
-                throw new IOException(settings.issuer() + " has no " + endpoint + " that begins with " + HTTPS);
+            if (!document.path(endpoint).asString("").startsWith(HTTPS_PREFIX)) {
+                throw new IOException(settings.issuer() + " has no " + endpoint + " that begins with " + HTTPS_PREFIX);
             }
         }
         ClientRegistration.Builder builder = ClientRegistrations.fromOidcConfiguration(
                         Json.mapper().convertValue(document, new TypeReference<Map<String, Object>>() {}))
                 .clientId(settings.clientId())
-                .scope(scopes(document, settings));
+                .scope(resolveScopes(document, settings));
         return builder.clientSecret(settings.clientSecret())
-                .clientAuthenticationMethod(authenticationMethod(document, settings))
+                .clientAuthenticationMethod(selectAuthenticationMethod(document, settings))
                 .build();
     }
 
     /** Returns an optional endpoint, such as {@code revocation_endpoint}, if the provider serves it with TLS. */
-    static Optional<String> endpoint(ClientRegistration registration, String name) {
+    static Optional<String> findEndpoint(ClientRegistration registration, String name) {
         return Optional.ofNullable(registration
                         .getProviderDetails()
                         .getConfigurationMetadata()
                         .get(name))
                 .map(Object::toString)
-                .filter(url -> url.startsWith(HTTPS));
+                .filter(url -> url.startsWith(HTTPS_PREFIX));
     }
 
-    private static ClientAuthenticationMethod authenticationMethod(JsonNode document, OidcSettings settings)
+    private static ClientAuthenticationMethod selectAuthenticationMethod(JsonNode document, OidcSettings settings)
             throws IOException {
         if (settings.clientSecret().isEmpty()) {
             return ClientAuthenticationMethod.NONE;
@@ -81,7 +81,7 @@ final class Discovery {
         return list.valueStream().map(each -> each.asString("")).toList();
     }
 
-    private static Set<String> scopes(JsonNode document, OidcSettings settings) {
+    private static Set<String> resolveScopes(JsonNode document, OidcSettings settings) {
         Set<String> scopes = new LinkedHashSet<>(List.of("openid"));
         scopes.addAll(settings.scopes());
         if (settings.scopes().isEmpty()) {

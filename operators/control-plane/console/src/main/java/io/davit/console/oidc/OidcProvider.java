@@ -56,8 +56,8 @@ import org.springframework.web.util.UriUtils;
 public final class OidcProvider implements IdentityProvider {
 
     private static final Logger LOG = LoggerFactory.getLogger(OidcProvider.class);
-    private static final String OFFLINE_ACCESS = "offline_access";
-    private static final StringKeyGenerator RANDOM =
+    private static final String OFFLINE_ACCESS_SCOPE = "offline_access";
+    private static final StringKeyGenerator KEY_GENERATOR =
             new Base64StringKeyGenerator(Base64.getUrlEncoder().withoutPadding());
 
     private final OidcSettings settings;
@@ -80,22 +80,22 @@ public final class OidcProvider implements IdentityProvider {
     }
 
     @Override
-    public Redirect start(String redirectUri, boolean silent) {
-        return redirect(redirectUri, !silent, silent);
+    public Redirect startLogin(String redirectUri, boolean silent) {
+        return createAuthorizationRedirect(redirectUri, !silent, silent);
     }
 
-    private Redirect redirect(String redirectUri, boolean allowOffline, boolean silent) {
+    private Redirect createAuthorizationRedirect(String redirectUri, boolean allowOffline, boolean silent) {
         ClientRegistration registration = Discovery.toClientRegistration(requireIssuer(), settings);
         Set<String> scopes = new LinkedHashSet<>(registration.getScopes());
         if (!allowOffline) {
-            scopes.remove(OFFLINE_ACCESS);
+            scopes.remove(OFFLINE_ACCESS_SCOPE);
         }
-        boolean offline = scopes.contains(OFFLINE_ACCESS);
-        String state = RANDOM.generateKey();
-        String nonce = RANDOM.generateKey();
-        OAuth2AuthorizationRequest.Builder builder = authorizationRequest(registration, redirectUri, state)
+        boolean offline = scopes.contains(OFFLINE_ACCESS_SCOPE);
+        String state = KEY_GENERATOR.generateKey();
+        String nonce = KEY_GENERATOR.generateKey();
+        OAuth2AuthorizationRequest.Builder builder = authorizationRequestBuilder(registration, redirectUri, state)
                 .scopes(scopes)
-                .additionalParameters(Map.of(OidcParameterNames.NONCE, hash(nonce)));
+                .additionalParameters(Map.of(OidcParameterNames.NONCE, hashNonce(nonce)));
         if (offline || silent) {
             // Without consent, a provider must ignore offline_access (OpenID Connect Core, section 11).
             builder.additionalParameters(Map.of("prompt", silent ? "none" : "consent"));
@@ -113,7 +113,7 @@ public final class OidcProvider implements IdentityProvider {
      * client or a user, at either endpoint and with different error codes.
      */
     @Override
-    public Step completeLogin(String secrets, Query query) {
+    public LoginStep completeLogin(String secrets, Query query) {
         PendingLogin pending = Json.mapper().readValue(secrets, PendingLogin.class);
         // first, so that a link cannot make the console display an error of its choice
         if (!query.firstValue("state").equals(pending.state())) {
@@ -124,18 +124,18 @@ public final class OidcProvider implements IdentityProvider {
             return exchangeCode(pending, parseAuthorizationResponse(pending, query));
         } catch (ApiException e) {
             if (pending.offline() && e.reason() == Reason.UNAUTHORIZED) {
-                return redirect(pending.redirectUri(), false, false);
+                return createAuthorizationRedirect(pending.redirectUri(), false, false);
             }
             throw e;
         }
     }
 
     @Override
-    public Caller user(Tokens tokens) {
+    public Caller authenticate(Tokens tokens) {
         return IdTokenDecoder.verify(requireIssuer(Reason.UNAUTHORIZED), tokens.idToken());
     }
 
-    /** Leaves the signature to {@link #user}, so that a failure to fetch the keys cannot lose a new refresh token. */
+    /** Leaves the signature to {@link #authenticate}, so that a failure to fetch the keys cannot lose a new refresh token. */
     @Override
     public Tokens refresh(Tokens tokens) {
         TrustedIssuer issuer = requireIssuer(Reason.UNAUTHORIZED);
@@ -161,7 +161,7 @@ public final class OidcProvider implements IdentityProvider {
     private void revokeNow(Tokens tokens) {
         try {
             ClientRegistration registration = Discovery.toClientRegistration(requireIssuer(), settings);
-            Discovery.endpoint(registration, "revocation_endpoint")
+            Discovery.findEndpoint(registration, "revocation_endpoint")
                     .ifPresent(endpoint ->
                             new TokenClient(requireIssuer()).revoke(endpoint, registration, tokens.refreshToken()));
         } catch (ApiException e) {
@@ -172,11 +172,12 @@ public final class OidcProvider implements IdentityProvider {
 
     @Override
     public Optional<String> logoutUrl(Tokens tokens, String returnUri) {
-        if (!settings.logout()) {
+        if (!settings.logoutAtProvider()) {
             return Optional.empty();
         }
         try {
-            return Discovery.endpoint(Discovery.toClientRegistration(requireIssuer(), settings), "end_session_endpoint")
+            return Discovery.findEndpoint(
+                            Discovery.toClientRegistration(requireIssuer(), settings), "end_session_endpoint")
                     .map(endpoint -> UriComponentsBuilder.fromUriString(endpoint)
                             .queryParam("id_token_hint", tokens.idToken())
                             .queryParam("client_id", UriUtils.encode(settings.clientId(), UTF_8))
@@ -201,7 +202,8 @@ public final class OidcProvider implements IdentityProvider {
     private Tokens exchangeCode(PendingLogin pending, OAuth2AuthorizationResponse response) {
         TrustedIssuer issuer = requireIssuer();
         ClientRegistration registration = Discovery.toClientRegistration(issuer, settings);
-        OAuth2AuthorizationRequest request = authorizationRequest(registration, pending.redirectUri(), pending.state())
+        OAuth2AuthorizationRequest request = authorizationRequestBuilder(
+                        registration, pending.redirectUri(), pending.state())
                 .attributes(Map.of(
                         OidcParameterNames.NONCE, pending.nonce(),
                         PkceParameterNames.CODE_VERIFIER, pending.codeVerifier()))
@@ -220,7 +222,7 @@ public final class OidcProvider implements IdentityProvider {
         } catch (OAuth2AuthenticationException e) {
             throw new ApiException(
                     Reason.UNAUTHORIZED,
-                    "the response of " + settings.issuer() + " is invalid: " + TokenClient.describe(e.getError()));
+                    "the response of " + settings.issuer() + " is invalid: " + TokenClient.formatError(e.getError()));
         }
     }
 
@@ -228,7 +230,7 @@ public final class OidcProvider implements IdentityProvider {
         if (!query.firstValue("error").isBlank()) {
             OAuth2Error error = new OAuth2Error(query.firstValue("error"), query.firstValue("error_description"), null);
             throw new ApiException(
-                    Reason.UNAUTHORIZED, settings.issuer() + " denied the login: " + TokenClient.describe(error));
+                    Reason.UNAUTHORIZED, settings.issuer() + " denied the login: " + TokenClient.formatError(error));
         }
         if (query.firstValue("code").isBlank()) {
             throw new ApiException(Reason.UNAUTHORIZED, settings.issuer() + " returned no authorization code");
@@ -251,7 +253,7 @@ public final class OidcProvider implements IdentityProvider {
                         ifRemoved, settings.issuer() + " is no longer in the server's authentication configuration"));
     }
 
-    private static OAuth2AuthorizationRequest.Builder authorizationRequest(
+    private static OAuth2AuthorizationRequest.Builder authorizationRequestBuilder(
             ClientRegistration registration, String redirectUri, String state) {
         return OAuth2AuthorizationRequest.authorizationCode()
                 .authorizationUri(
@@ -263,7 +265,7 @@ public final class OidcProvider implements IdentityProvider {
     }
 
     /** Spring Security expects the ID token to contain this hash of the nonce. */
-    private static String hash(String nonce) {
+    private static String hashNonce(String nonce) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(nonce.getBytes(US_ASCII));
             return Base64.getUrlEncoder().withoutPadding().encodeToString(digest);

@@ -9,9 +9,10 @@ import java.util.List;
  * @param clientId one of that issuer's audiences
  * @param clientSecret empty for a public client
  * @param scopes requested in addition to {@code openid}; empty for those of the usual scopes that the provider supports
- * @param logout whether signing out also ends the user's session at the provider
+ * @param logoutAtProvider whether signing out also ends the user's session at the provider
  */
-public record OidcSettings(String issuer, String clientId, String clientSecret, List<String> scopes, boolean logout) {
+public record OidcSettings(
+        String issuer, String clientId, String clientSecret, List<String> scopes, boolean logoutAtProvider) {
 
     public OidcSettings {
         scopes = List.copyOf(scopes);

@@ -42,7 +42,7 @@ import org.springframework.web.client.RestClientException;
 final class TokenClient {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Set<String> TEMPORARY_ERRORS =
+    private static final Set<String> TRANSIENT_ERROR_CODES =
             Set.of("server_error", "temporarily_unavailable", "invalid_token_response");
 
     private final TrustedIssuer issuer;
@@ -69,7 +69,7 @@ final class TokenClient {
         MultiValueMap<String, String> form = new LinkedMultiValueMap<>();
         form.add("token", token);
         form.add("token_type_hint", "refresh_token");
-        call(rest -> rest.post()
+        withRestClient(rest -> rest.post()
                 .uri(URI.create(endpoint))
                 .headers(headers -> {
                     if (method.equals(ClientAuthenticationMethod.CLIENT_SECRET_BASIC)) {
@@ -92,24 +92,24 @@ final class TokenClient {
                 .toBodilessEntity());
     }
 
-    static String describe(OAuth2Error error) {
+    static String formatError(OAuth2Error error) {
         String description = error.getDescription();
         return error.getErrorCode() + (description == null || description.isEmpty() ? "" : " (" + description + ")");
     }
 
     private <T extends AbstractOAuth2AuthorizationGrantRequest> OAuth2AccessTokenResponse requestTokens(
             AbstractRestClientOAuth2AccessTokenResponseClient<T> client, T request) {
-        return call(rest -> {
+        return withRestClient(rest -> {
             client.setRestClient(rest);
             return client.getTokenResponse(request);
         });
     }
 
     /** Uses a new connection, because calls are minutes apart and the CA can change between them. */
-    private <T> T call(Function<RestClient, T> request) {
+    private <T> T withRestClient(Function<RestClient, T> request) {
         try (HttpClient http = EnvironmentProxy.SYSTEM
                 .configure(HttpClient.newBuilder())
-                .sslContext(issuer.tls())
+                .sslContext(issuer.sslContext())
                 .connectTimeout(TIMEOUT)
                 .build()) {
             JdkClientHttpRequestFactory requests = new JdkClientHttpRequestFactory(http);
@@ -138,10 +138,10 @@ final class TokenClient {
             return new ApiException(Reason.UNAUTHORIZED, issuer.url() + " rejected the token request: invalid_grant");
         }
         if (cause instanceof OAuth2AuthorizationException rejected
-                && !TEMPORARY_ERRORS.contains(rejected.getError().getErrorCode())) {
+                && !TRANSIENT_ERROR_CODES.contains(rejected.getError().getErrorCode())) {
             return new ApiException(
                     Reason.UNAUTHORIZED,
-                    issuer.url() + " rejected the token request: " + describe(rejected.getError()));
+                    issuer.url() + " rejected the token request: " + formatError(rejected.getError()));
         }
         return new ApiException(
                 Reason.SERVICE_UNAVAILABLE,

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class DiscoveryTest {
 
-    private final ObjectNode document = (ObjectNode) Json.parse("""
+    private final ObjectNode discoveryDocument = (ObjectNode) Json.parse("""
             {"issuer": "https://login.invalid",
              "authorization_endpoint": "https://login.invalid/authorize",
              "token_endpoint": "https://login.invalid/token",
@@ -34,7 +34,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void authenticatesTheClientAsTheProviderExpects() throws IOException {
+    void selectsSupportedClientAuthenticationMethod() throws IOException {
         assertThat(registration("secret").getClientAuthenticationMethod())
                 .isEqualTo(ClientAuthenticationMethod.CLIENT_SECRET_POST);
         assertThat(registration("").getClientAuthenticationMethod()).isEqualTo(ClientAuthenticationMethod.NONE);
@@ -42,7 +42,7 @@ class DiscoveryTest {
 
     @Test
     void rejectsAProviderThatAcceptsNoClientSecret() {
-        document.putArray("token_endpoint_auth_methods_supported").add("private_key_jwt");
+        discoveryDocument.putArray("token_endpoint_auth_methods_supported").add("private_key_jwt");
 
         assertThatThrownBy(() -> registration("secret"))
                 .hasMessageContaining("supports neither client_secret_basic nor client_secret_post");
@@ -51,7 +51,7 @@ class DiscoveryTest {
     @ParameterizedTest
     @ValueSource(strings = {"authorization_endpoint", "token_endpoint"})
     void rejectsARequiredEndpointWithoutTls(String endpoint) {
-        document.put(endpoint, "http://login.invalid/plain");
+        discoveryDocument.put(endpoint, "http://login.invalid/plain");
 
         assertThatThrownBy(() -> registration(""))
                 .hasMessageContaining("no " + endpoint + " that begins with https://");
@@ -59,12 +59,15 @@ class DiscoveryTest {
 
     @Test
     void ignoresAnOptionalEndpointWithoutTls() throws IOException {
-        assertThat(Discovery.endpoint(registration(""), "end_session_endpoint")).isPresent();
-        assertThat(Discovery.endpoint(registration(""), "revocation_endpoint")).isEmpty();
+        assertThat(Discovery.findEndpoint(registration(""), "end_session_endpoint"))
+                .isPresent();
+        assertThat(Discovery.findEndpoint(registration(""), "revocation_endpoint"))
+                .isEmpty();
     }
 
     private ClientRegistration registration(String secret, String... scopes) throws IOException {
         return Discovery.toClientRegistration(
-                document, new OidcSettings("https://login.invalid", "console", secret, List.of(scopes), false));
+                discoveryDocument,
+                new OidcSettings("https://login.invalid", "console", secret, List.of(scopes), false));
     }
 }

@@ -18,11 +18,11 @@ final class ActiveNamespaces {
     private ActiveNamespaces() {}
 
     /** Returns the key of an object's namespace. */
-    static @Nullable Key keyOf(HasMetadata object) {
+    static @Nullable Key namespaceKeyOf(HasMetadata object) {
         return new Key(null, object.getMetadata().getNamespace());
     }
 
-    static boolean contains(Cache<Namespace> namespaces, Key namespace) {
+    static boolean isActive(Cache<Namespace> namespaces, Key namespace) {
         return namespaces
                 .get(namespace)
                 .filter(found -> found.getMetadata().getDeletionTimestamp() == null)
@@ -30,7 +30,7 @@ final class ActiveNamespaces {
     }
 
     /** Delays readiness until the namespaces {@code default} and {@code kube-system} have the object. */
-    static void requireAtStartup(Cluster cluster, Cache<?> objects, String kind, String name) {
+    static void addStartupChecks(Cluster cluster, Cache<?> objects, String kind, String name) {
         for (String namespace : List.of("default", "kube-system")) {
             ControlPlaneCluster.of(cluster)
                     .addStartupCheck(() -> objects.get(new Key(namespace, name)).isPresent()

@@ -35,16 +35,20 @@ public final class RootCaPublisher implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<Namespace> namespaces = cluster.watch(Namespace.class);
-        Cache<ConfigMap> maps = cluster.watch(
-                cluster.cache(ConfigMap.class, "", "metadata.name=" + CONFIG_MAP_NAME), ActiveNamespaces::keyOf);
-        Optional<String> rootCa = rootCa(cluster.client().getConfiguration());
+        Cache<ConfigMap> configMaps = cluster.watch(
+                cluster.cache(ConfigMap.class, "", "metadata.name=" + CONFIG_MAP_NAME),
+                ActiveNamespaces::namespaceKeyOf);
+        Optional<String> rootCa = readRootCa(cluster.client().getConfiguration());
         if (rootCa.isPresent()) {
-            ActiveNamespaces.requireAtStartup(cluster, maps, "ConfigMap", CONFIG_MAP_NAME);
+            ActiveNamespaces.addStartupChecks(cluster, configMaps, "ConfigMap", CONFIG_MAP_NAME);
         }
         return namespace -> {
-            if (rootCa.isPresent() && ActiveNamespaces.contains(namespaces, namespace)) {
+            if (rootCa.isPresent() && ActiveNamespaces.isActive(namespaces, namespace)) {
                 publishConfigMap(
-                        cluster, namespace.name(), rootCa.get(), maps.get(new Key(namespace.name(), CONFIG_MAP_NAME)));
+                        cluster,
+                        namespace.name(),
+                        rootCa.get(),
+                        configMaps.get(new Key(namespace.name(), CONFIG_MAP_NAME)));
             }
             return Result.done();
         };
@@ -77,7 +81,7 @@ public final class RootCaPublisher implements Controller {
     }
 
     /** Returns the CA that this controller's client trusts; empty if it skips TLS verification. */
-    static Optional<String> rootCa(Config config) {
+    static Optional<String> readRootCa(Config config) {
         if (config.getCaCertData() != null) {
             return Optional.of(new String(Base64.getDecoder().decode(config.getCaCertData()), StandardCharsets.UTF_8));
         }

@@ -23,10 +23,10 @@ public final class ServiceAccountController implements Controller {
         Cache<Namespace> namespaces = cluster.watch(Namespace.class);
         Cache<ServiceAccount> accounts = cluster.watch(
                 cluster.cache(ServiceAccount.class, "", "metadata.name=" + DEFAULT_SERVICE_ACCOUNT),
-                ActiveNamespaces::keyOf);
-        ActiveNamespaces.requireAtStartup(cluster, accounts, "ServiceAccount", DEFAULT_SERVICE_ACCOUNT);
+                ActiveNamespaces::namespaceKeyOf);
+        ActiveNamespaces.addStartupChecks(cluster, accounts, "ServiceAccount", DEFAULT_SERVICE_ACCOUNT);
         return namespace -> {
-            if (ActiveNamespaces.contains(namespaces, namespace)
+            if (ActiveNamespaces.isActive(namespaces, namespace)
                     && accounts.get(new Key(namespace.name(), DEFAULT_SERVICE_ACCOUNT))
                             .isEmpty()) {
                 ActiveNamespaces.createIfAbsent(

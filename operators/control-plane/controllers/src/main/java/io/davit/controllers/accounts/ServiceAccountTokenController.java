@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServiceAccountTokenController implements Controller {
 
-    static final String SELECTOR = "type=kubernetes.io/service-account-token";
+    static final String TOKEN_SECRET_FIELD_SELECTOR = "type=kubernetes.io/service-account-token";
     private static final String ACCOUNT_NAME_ANNOTATION = "kubernetes.io/service-account.name";
     private static final String ACCOUNT_UID_ANNOTATION = "kubernetes.io/service-account.uid";
     private static final String TOKEN_KEY = "token";
@@ -40,41 +40,47 @@ public final class ServiceAccountTokenController implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Cache<Secret> secrets = cluster.watch(cluster.cache(Secret.class, "", SELECTOR));
+        Cache<Secret> secrets = cluster.watch(cluster.cache(Secret.class, "", TOKEN_SECRET_FIELD_SELECTOR));
         Cache<ServiceAccount> accounts = cluster.watchAll(
                 ServiceAccount.class,
                 account -> secrets.all().stream()
-                        .filter(secret -> accountOf(secret).equals(Key.of(account)))
+                        .filter(secret -> serviceAccountKeyOf(secret).equals(Key.of(account)))
                         .map(Key::of)
                         .toList());
         String rootCa =
-                RootCaPublisher.rootCa(cluster.client().getConfiguration()).orElse("");
+                RootCaPublisher.readRootCa(cluster.client().getConfiguration()).orElse("");
         return key -> {
             Secret secret = secrets.get(key).orElse(null);
             if (secret != null && !secret.isMarkedForDeletion()) {
-                syncSecret(cluster, secret, accounts.get(accountOf(secret)).orElse(null), rootCa);
+                syncSecret(
+                        cluster,
+                        secret,
+                        accounts.get(serviceAccountKeyOf(secret)).orElse(null),
+                        rootCa);
             }
             return Result.done();
         };
     }
 
-    static Key accountOf(Secret secret) {
+    static Key serviceAccountKeyOf(Secret secret) {
         return new Key(
                 secret.getMetadata().getNamespace(),
                 secret.getMetadata().getAnnotations().getOrDefault(ACCOUNT_NAME_ANNOTATION, ""));
     }
 
-    private static void syncSecret(Cluster cluster, Secret secret, @Nullable ServiceAccount watched, String rootCa) {
+    private static void syncSecret(
+            Cluster cluster, Secret secret, @Nullable ServiceAccount cachedAccount, String rootCa) {
         KubernetesClient client = cluster.client();
         String uid = secret.getMetadata().getAnnotations().getOrDefault(ACCOUNT_UID_ANNOTATION, "");
         // The cache may see the Secret before its account, including an account that replaces another.
-        ServiceAccount account = watched == null
-                        || (!uid.isEmpty() && !uid.equals(watched.getMetadata().getUid()))
+        ServiceAccount account = cachedAccount == null
+                        || (!uid.isEmpty()
+                                && !uid.equals(cachedAccount.getMetadata().getUid()))
                 ? client.serviceAccounts()
-                        .inNamespace(accountOf(secret).namespace())
-                        .withName(accountOf(secret).name())
+                        .inNamespace(serviceAccountKeyOf(secret).namespace())
+                        .withName(serviceAccountKeyOf(secret).name())
                         .get()
-                : watched;
+                : cachedAccount;
         if (account == null
                 || (!uid.isEmpty() && !uid.equals(account.getMetadata().getUid()))) {
             cluster.api().deleteUnchanged(secret, DeletionPropagation.BACKGROUND);

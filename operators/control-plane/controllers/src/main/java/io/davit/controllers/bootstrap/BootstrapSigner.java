@@ -29,9 +29,9 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class BootstrapSigner implements Controller {
 
-    private static final Key CLUSTER_INFO = new Key("kube-public", "cluster-info");
+    private static final Key CLUSTER_INFO_KEY = new Key("kube-public", "cluster-info");
     private static final String SIGNATURE_KEY_PREFIX = "jws-kubeconfig-";
-    private static final String ALGORITHM = "HmacSHA256";
+    private static final String HMAC_ALGORITHM = "HmacSHA256";
 
     @Override
     public String name() {
@@ -43,7 +43,7 @@ public final class BootstrapSigner implements Controller {
         Cache<ConfigMap> maps = cluster.watch(
                 cluster.cache(ConfigMap.class, "", "metadata.namespace=kube-public,metadata.name=cluster-info"));
         Cache<Secret> secrets =
-                cluster.watch(cluster.cache(Secret.class, "", BootstrapToken.FIELD_SELECTOR), any -> CLUSTER_INFO);
+                cluster.watch(cluster.cache(Secret.class, "", BootstrapToken.FIELD_SELECTOR), any -> CLUSTER_INFO_KEY);
         ControllerClient controllerClient = new ControllerClient(cluster.api());
         return ControllerClient.requeueOnConflict(key -> {
             Instant now = cluster.now();
@@ -51,7 +51,7 @@ public final class BootstrapSigner implements Controller {
                     .map(BootstrapToken::new)
                     .filter(token -> token.canSign(now))
                     .toList();
-            maps.get(CLUSTER_INFO)
+            maps.get(CLUSTER_INFO_KEY)
                     .filter(map -> map.getData().containsKey("kubeconfig"))
                     .ifPresent(map -> {
                         Map<String, String> data = sign(map.getData(), tokens);
@@ -71,21 +71,21 @@ public final class BootstrapSigner implements Controller {
         Map<String, String> signed = new TreeMap<>(data);
         signed.keySet().removeIf(name -> name.startsWith(SIGNATURE_KEY_PREFIX));
         String kubeconfig = data.getOrDefault("kubeconfig", "");
-        tokens.forEach(token -> signed.put(SIGNATURE_KEY_PREFIX + token.id(), signature(kubeconfig, token)));
+        tokens.forEach(token -> signed.put(SIGNATURE_KEY_PREFIX + token.id(), computeDetachedJws(kubeconfig, token)));
         return signed;
     }
 
     /** Returns a JWS with detached content (RFC 7515, appendix F). kubeadm compares it as a string, so the header must be exactly this. */
-    private static String signature(String content, BootstrapToken token) {
+    private static String computeDetachedJws(String content, BootstrapToken token) {
         String header = base64Url(
                 "{\"alg\":\"HS256\",\"kid\":\"%s\"}".formatted(token.id()).getBytes(UTF_8));
         try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(token.secret().getBytes(UTF_8), ALGORITHM));
+            Mac mac = Mac.getInstance(HMAC_ALGORITHM);
+            mac.init(new SecretKeySpec(token.secret().getBytes(UTF_8), HMAC_ALGORITHM));
             return header + ".."
                     + base64Url(mac.doFinal((header + "." + base64Url(content.getBytes(UTF_8))).getBytes(UTF_8)));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + ALGORITHM, e);
+            throw new IllegalStateException("every JDK has " + HMAC_ALGORITHM, e);
         }
     }
 

@@ -18,16 +18,16 @@ record BootstrapToken(Secret source) {
     static final String FIELD_SELECTOR = "metadata.namespace=kube-system,type=bootstrap.kubernetes.io/token";
 
     String id() {
-        return value("token-id");
+        return decodeDataValue("token-id");
     }
 
     String secret() {
-        return value("token-secret");
+        return decodeDataValue("token-secret");
     }
 
     /** Returns empty for a token that never expires. An invalid time counts as past, as it does for authentication. */
     Optional<Instant> expiration() {
-        String text = value("expiration");
+        String text = decodeDataValue("expiration");
         try {
             return text.isEmpty()
                     ? Optional.empty()
@@ -41,11 +41,11 @@ record BootstrapToken(Secret source) {
         return id().matches("[a-z0-9]{6}")
                 && source.getMetadata().getName().equals("bootstrap-token-" + id())
                 && !secret().isEmpty()
-                && value("usage-bootstrap-signing").equals("true")
+                && decodeDataValue("usage-bootstrap-signing").equals("true")
                 && expiration().map(now::isBefore).orElse(true);
     }
 
-    private String value(String key) {
+    private String decodeDataValue(String key) {
         String encoded = source.getData() == null ? "" : source.getData().getOrDefault(key, "");
         return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
     }

@@ -40,13 +40,13 @@ public final class CsrApprovingController implements Controller {
 
     private static boolean isPending(CertificateSigningRequest request) {
         return !request.isMarkedForDeletion()
-                && Csrs.condition(request, Csrs.APPROVED).isEmpty()
-                && Csrs.condition(request, Csrs.DENIED).isEmpty();
+                && Csrs.findTrueCondition(request, Csrs.APPROVED_CONDITION).isEmpty()
+                && Csrs.findTrueCondition(request, Csrs.DENIED_CONDITION).isEmpty();
     }
 
     private static boolean isKubeletClientCsr(CertificateSigningRequest request) {
         CertificateSigningRequestSpec spec = request.getSpec();
-        if (!spec.getSignerName().equals(SignerRules.KUBELET_CLIENT)) {
+        if (!spec.getSignerName().equals(SignerRules.KUBELET_CLIENT_SIGNER)) {
             return false;
         }
         try {
@@ -97,7 +97,7 @@ public final class CsrApprovingController implements Controller {
                 .certificateSigningRequests()
                 .withName(request.getMetadata().getName())
                 .approve(new CertificateSigningRequestConditionBuilder()
-                        .withType(Csrs.APPROVED)
+                        .withType(Csrs.APPROVED_CONDITION)
                         .withStatus("True")
                         .withReason("AutoApproved")
                         .withMessage(message)

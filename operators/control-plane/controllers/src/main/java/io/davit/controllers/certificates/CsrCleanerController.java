@@ -33,7 +33,7 @@ public final class CsrCleanerController implements Controller {
         return key -> {
             Optional<CertificateSigningRequest> request =
                     requests.get(key).filter(found -> !found.isMarkedForDeletion());
-            Optional<Instant> end = request.flatMap(CsrCleanerController::expiry);
+            Optional<Instant> end = request.flatMap(CsrCleanerController::deletionTime);
             if (request.isEmpty() || end.isEmpty()) {
                 return Result.done();
             }
@@ -49,13 +49,13 @@ public final class CsrCleanerController implements Controller {
     /**
      * Returns when to delete a CSR; empty if it is approved but not signed, because another signer may still sign it.
      */
-    static Optional<Instant> expiry(CertificateSigningRequest request) {
+    static Optional<Instant> deletionTime(CertificateSigningRequest request) {
         if (Csrs.conditions(request).isEmpty()) {
             return Optional.of(
                     Instant.parse(request.getMetadata().getCreationTimestamp()).plus(PENDING_TTL));
         }
-        String conditionType = Csrs.isIssued(request) ? Csrs.APPROVED : Csrs.DENIED;
-        Optional<Instant> decidedAt = Csrs.condition(request, conditionType)
+        String conditionType = Csrs.isIssued(request) ? Csrs.APPROVED_CONDITION : Csrs.DENIED_CONDITION;
+        Optional<Instant> decidedAt = Csrs.findTrueCondition(request, conditionType)
                 .map(CertificateSigningRequestCondition::getLastUpdateTime)
                 .map(time -> Instant.parse(time).plus(DECIDED_TTL));
         return Stream.of(decidedAt, certificateExpiry(request))

@@ -80,8 +80,8 @@ public final class CsrSigningController implements Controller {
         return SignerRules.isBuiltIn(request.getSpec().getSignerName())
                 && !request.isMarkedForDeletion()
                 && !Csrs.isIssued(request)
-                && Csrs.condition(request, Csrs.APPROVED).isPresent()
-                && Csrs.condition(request, Csrs.FAILED).isEmpty();
+                && Csrs.findTrueCondition(request, Csrs.APPROVED_CONDITION).isPresent()
+                && Csrs.findTrueCondition(request, Csrs.FAILED_CONDITION).isEmpty();
     }
 
     private static CertificateSigningRequest signOrMarkFailed(
@@ -94,7 +94,7 @@ public final class CsrSigningController implements Controller {
                     ? withCertificate(
                             request,
                             Pem.certificates(List.of(signer.sign(
-                                    content, spec.getUsages(), validity(spec.getExpirationSeconds()), now))))
+                                    content, spec.getUsages(), certificateValidity(spec.getExpirationSeconds()), now))))
                     : withFailure(request, problem);
         } catch (PkiException e) {
             return withFailure(request, e.getMessage());
@@ -102,7 +102,7 @@ public final class CsrSigningController implements Controller {
     }
 
     /** Returns the time from now until the certificate expires. */
-    static Duration validity(@Nullable Integer seconds) {
+    static Duration certificateValidity(@Nullable Integer seconds) {
         Duration requested = seconds == null ? MAX_DURATION : Duration.ofSeconds(seconds);
         Duration validity = requested.compareTo(MAX_DURATION) > 0
                 ? MAX_DURATION
@@ -122,7 +122,7 @@ public final class CsrSigningController implements Controller {
         return new CertificateSigningRequestBuilder(request)
                 .editStatus()
                 .addNewCondition()
-                .withType(Csrs.FAILED)
+                .withType(Csrs.FAILED_CONDITION)
                 .withStatus("True")
                 .withReason("SignerValidationFailure")
                 .withMessage(reason)

@@ -10,14 +10,15 @@ import java.util.Optional;
 /** Reads the fields of CertificateSigningRequests. */
 final class Csrs {
 
-    static final String APPROVED = "Approved";
-    static final String DENIED = "Denied";
-    static final String FAILED = "Failed";
+    static final String APPROVED_CONDITION = "Approved";
+    static final String DENIED_CONDITION = "Denied";
+    static final String FAILED_CONDITION = "Failed";
 
     private Csrs() {}
 
     /** Returns the condition of a type if its status is true. */
-    static Optional<CertificateSigningRequestCondition> condition(CertificateSigningRequest request, String type) {
+    static Optional<CertificateSigningRequestCondition> findTrueCondition(
+            CertificateSigningRequest request, String type) {
         return conditions(request).stream()
                 .filter(each -> each.getType().equals(type) && each.getStatus().equals("True"))
                 .findFirst();

@@ -17,46 +17,46 @@ import java.util.TreeSet;
  */
 final class SignerRules {
 
-    static final String API_SERVER_CLIENT = "kubernetes.io/kube-apiserver-client";
-    static final String KUBELET_CLIENT = "kubernetes.io/kube-apiserver-client-kubelet";
-    static final String KUBELET_SERVING = "kubernetes.io/kubelet-serving";
-    static final String LEGACY_UNKNOWN = "kubernetes.io/legacy-unknown";
+    static final String API_SERVER_CLIENT_SIGNER = "kubernetes.io/kube-apiserver-client";
+    static final String KUBELET_CLIENT_SIGNER = "kubernetes.io/kube-apiserver-client-kubelet";
+    static final String KUBELET_SERVING_SIGNER = "kubernetes.io/kubelet-serving";
+    static final String LEGACY_UNKNOWN_SIGNER = "kubernetes.io/legacy-unknown";
 
-    private static final Set<String> SIGNERS =
-            Set.of(API_SERVER_CLIENT, KUBELET_CLIENT, KUBELET_SERVING, LEGACY_UNKNOWN);
+    private static final Set<String> BUILT_IN_SIGNERS =
+            Set.of(API_SERVER_CLIENT_SIGNER, KUBELET_CLIENT_SIGNER, KUBELET_SERVING_SIGNER, LEGACY_UNKNOWN_SIGNER);
 
-    private static final String DIGITAL_SIGNATURE = "digital signature";
-    private static final String KEY_ENCIPHERMENT = "key encipherment";
-    private static final String CLIENT_AUTH = "client auth";
-    private static final String SERVER_AUTH = "server auth";
+    private static final String DIGITAL_SIGNATURE_USAGE = "digital signature";
+    private static final String KEY_ENCIPHERMENT_USAGE = "key encipherment";
+    private static final String CLIENT_AUTH_USAGE = "client auth";
+    private static final String SERVER_AUTH_USAGE = "server auth";
 
     private SignerRules() {}
 
     /** Returns whether this is one of the built-in signers. */
     static boolean isBuiltIn(String signer) {
-        return SIGNERS.contains(signer);
+        return BUILT_IN_SIGNERS.contains(signer);
     }
 
     /** Returns why a built-in signer must not sign the request; empty if it may. */
     static String validate(String signer, SigningRequest request, Collection<String> usages) {
         return switch (signer) {
-            case API_SERVER_CLIENT -> validateClient(usages);
-            case KUBELET_CLIENT -> validateKubeletClient(request, usages);
-            case KUBELET_SERVING -> validateKubeletServing(request, usages);
+            case API_SERVER_CLIENT_SIGNER -> validateClient(usages);
+            case KUBELET_CLIENT_SIGNER -> validateKubeletClient(request, usages);
+            case KUBELET_SERVING_SIGNER -> validateKubeletServing(request, usages);
             default -> "";
         };
     }
 
     private static String validateClient(Collection<String> usages) {
         return usages.stream()
-                .filter(usage -> !Set.of(DIGITAL_SIGNATURE, KEY_ENCIPHERMENT, CLIENT_AUTH)
+                .filter(usage -> !Set.of(DIGITAL_SIGNATURE_USAGE, KEY_ENCIPHERMENT_USAGE, CLIENT_AUTH_USAGE)
                         .contains(usage))
                 .findFirst()
                 .map(problem -> "invalid usage for client certificate: " + problem)
                 .orElse(
-                        usages.contains(CLIENT_AUTH)
+                        usages.contains(CLIENT_AUTH_USAGE)
                                 ? ""
-                                : "missing required usage for client certificate: " + CLIENT_AUTH);
+                                : "missing required usage for client certificate: " + CLIENT_AUTH_USAGE);
     }
 
     private static String validateKubeletClient(SigningRequest request, Collection<String> usages) {
@@ -68,8 +68,8 @@ final class SignerRules {
                 return notAllowedMessage(kind);
             }
         }
-        String unnamed = validateCommonName(request);
-        return unnamed.isEmpty() ? validateUsages(usages, CLIENT_AUTH) : unnamed;
+        String commonNameError = validateCommonName(request);
+        return commonNameError.isEmpty() ? validateUsages(usages, CLIENT_AUTH_USAGE) : commonNameError;
     }
 
     private static String validateKubeletServing(SigningRequest request, Collection<String> usages) {
@@ -84,7 +84,7 @@ final class SignerRules {
                 return notAllowedMessage(kind);
             }
         }
-        String problem = validateUsages(usages, SERVER_AUTH);
+        String problem = validateUsages(usages, SERVER_AUTH_USAGE);
         return problem.isEmpty() ? validateCommonName(request) : problem;
     }
 
@@ -111,8 +111,8 @@ final class SignerRules {
     /** Validates the key usages. Key encipherment is optional, because only RSA keys support it. */
     private static String validateUsages(Collection<String> usages, String purpose) {
         Set<String> requested = new HashSet<>(usages);
-        requested.add(KEY_ENCIPHERMENT);
-        Set<String> desired = new TreeSet<>(Set.of(DIGITAL_SIGNATURE, KEY_ENCIPHERMENT, purpose));
+        requested.add(KEY_ENCIPHERMENT_USAGE);
+        Set<String> desired = new TreeSet<>(Set.of(DIGITAL_SIGNATURE_USAGE, KEY_ENCIPHERMENT_USAGE, purpose));
         return requested.equals(desired) ? "" : "usages did not match [" + String.join(" ", desired) + "]";
     }
 }

@@ -41,7 +41,7 @@ public final class ResourceClaimController implements Controller {
     public Reconciler start(Cluster cluster) {
         Cache<Pod> pods = cluster.watchAll(Pod.class, ResourceClaimController::affectedKeys);
         Cache<ResourceClaim> claims =
-                cluster.indexed(ResourceClaim.class, OWNER_INDEX, ResourceClaimController::owners);
+                cluster.indexed(ResourceClaim.class, OWNER_INDEX, ResourceClaimController::controllerUids);
         cluster.watchAll(ResourceClaim.class, ResourceClaimController::affectedKeys);
         Cache<ResourceClaimTemplate> templates = cluster.watchAll(
                 ResourceClaimTemplate.class,
@@ -59,7 +59,7 @@ public final class ResourceClaimController implements Controller {
             } else {
                 pods.get(key)
                         .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
-                        .ifPresent(pod -> creator.createFor(pod, claims));
+                        .ifPresent(pod -> creator.ensureClaims(pod, claims));
             }
             return Result.done();
         });
@@ -93,11 +93,11 @@ public final class ResourceClaimController implements Controller {
                 .toList();
     }
 
-    private static Key claimKey(HasMetadata near, String name) {
-        return new Key(near.getMetadata().getNamespace(), CLAIM_KEY_PREFIX + name);
+    private static Key claimKey(HasMetadata object, String name) {
+        return new Key(object.getMetadata().getNamespace(), CLAIM_KEY_PREFIX + name);
     }
 
-    private static List<String> owners(ResourceClaim claim) {
+    private static List<String> controllerUids(ResourceClaim claim) {
         return ControllerRefs.controllerOf(claim).map(OwnerReference::getUid).stream()
                 .toList();
     }

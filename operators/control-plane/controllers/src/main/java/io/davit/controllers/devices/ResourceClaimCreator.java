@@ -57,12 +57,12 @@ final class ResourceClaimCreator {
     static Stream<String> claimNames(Pod pod) {
         return Stream.concat(
                         pod.getSpec().getResourceClaims().stream().map(PodResourceClaim::getResourceClaimName),
-                        generatedNames(pod).values().stream())
+                        generatedClaimNames(pod).values().stream())
                 .filter(Objects::nonNull);
     }
 
     /** Returns the names of the generated ResourceClaims by pod entry; the name is empty for one that is not needed. */
-    private static Map<String, String> generatedNames(Pod pod) {
+    private static Map<String, String> generatedClaimNames(Pod pod) {
         Map<String, String> created = new LinkedHashMap<>();
         if (pod.getStatus() != null) {
             for (PodResourceClaimStatus each : pod.getStatus().getResourceClaimStatuses()) {
@@ -72,8 +72,8 @@ final class ResourceClaimCreator {
         return created;
     }
 
-    void createFor(Pod pod, Cache<ResourceClaim> claims) {
-        Map<String, String> created = generatedNames(pod);
+    void ensureClaims(Pod pod, Cache<ResourceClaim> claims) {
+        Map<String, String> created = generatedClaimNames(pod);
         boolean changed = false;
         for (PodResourceClaim entry : pod.getSpec().getResourceClaims()) {
             String name = created.get(entry.getName());
@@ -83,7 +83,7 @@ final class ResourceClaimCreator {
                                     .anyMatch(claim ->
                                             claim.getMetadata().getName().equals(name)));
             if (entry.getResourceClaimTemplateName() != null && !exists) {
-                Optional<ResourceClaim> claim = claimFor(pod, entry);
+                Optional<ResourceClaim> claim = findOrCreateClaim(pod, entry);
                 if (claim.isEmpty()) {
                     return; // Creating the template triggers another reconcile.
                 }
@@ -103,7 +103,7 @@ final class ResourceClaimCreator {
     }
 
     /** Returns a ResourceClaim that was created earlier but not recorded in the status, or else creates one. */
-    private Optional<ResourceClaim> claimFor(Pod pod, PodResourceClaim entry) {
+    private Optional<ResourceClaim> findOrCreateClaim(Pod pod, PodResourceClaim entry) {
         Optional<ResourceClaim> existing = ownedClaims.apply(pod).stream()
                 .filter(claim -> claim.getMetadata().getAnnotations() != null
                         && entry.getName()

@@ -34,21 +34,21 @@ final class ResourceClaimReleaser {
         List<ResourceClaimConsumerReference> before =
                 claim.getStatus() == null ? List.of() : claim.getStatus().getReservedFor();
         List<ResourceClaimConsumerReference> users =
-                before.stream().filter(user -> isUsing(claim, user)).toList();
+                before.stream().filter(user -> isUsedBy(claim, user)).toList();
         boolean hasFinalizer = claim.getMetadata().getFinalizers().contains(FINALIZER);
-        boolean isLeaving = claim.getMetadata().getDeletionTimestamp() != null;
+        boolean isDeleting = claim.getMetadata().getDeletionTimestamp() != null;
         if (users.size() < before.size()) {
             ResourceClaim changed = updateReservedFor(claim, users, hasFinalizer);
             if (users.isEmpty() && hasFinalizer) {
                 removeFinalizer(changed);
             }
-        } else if (hasFinalizer && isLeaving && users.isEmpty()) {
+        } else if (hasFinalizer && isDeleting && users.isEmpty()) {
             removeFinalizer(
                     claim.getStatus() == null || claim.getStatus().getAllocation() == null
                             ? claim
                             : updateReservedFor(claim, users, true));
         }
-        if (users.isEmpty() && !isLeaving && isOrphaned(claim)) {
+        if (users.isEmpty() && !isDeleting && isOrphaned(claim)) {
             controllerClient.delete(claim);
         }
     }
@@ -77,7 +77,7 @@ final class ResourceClaimReleaser {
      * Returns whether a consumer still uses the claim. A pod that is not in the cache may be new, so it is read from
      * the API server.
      */
-    private boolean isUsing(ResourceClaim claim, ResourceClaimConsumerReference user) {
+    private boolean isUsedBy(ResourceClaim claim, ResourceClaimConsumerReference user) {
         if (!"pods".equals(user.getResource())) {
             return true;
         }

@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 public final class Diagnosis {
 
-    private static final int MAX_REPORTED = 10;
+    private static final int MAX_REPORTED_EVENTS = 10;
 
     private Diagnosis() {}
 
@@ -38,13 +38,14 @@ public final class Diagnosis {
                 .map(pod -> format(
                         pod,
                         new PodDiagnosis(cluster, server, pod).findCauses(),
-                        PodDiagnosis.conditions(pod),
+                        PodDiagnosis.conditionSymptoms(pod),
                         cluster));
     }
 
     public static Optional<String> diagnoseNode(ObjectSource cluster, String name) {
         return cluster.find(Node.class, null, name)
-                .map(node -> format(node, NodeDiagnosis.findCauses(node), NodeDiagnosis.conditions(node), cluster));
+                .map(node ->
+                        format(node, NodeDiagnosis.findCauses(node), NodeDiagnosis.conditionSymptoms(node), cluster));
     }
 
     public static Optional<String> diagnosePvc(ObjectSource cluster, String namespace, String name) {
@@ -70,7 +71,7 @@ public final class Diagnosis {
         TextTable table = new TextTable();
         table.add(List.of("SAID BY", "REASON", "MESSAGE"));
         conditions.forEach(each -> table.add(List.of(each.source(), each.reason(), each.message())));
-        events(object, cluster)
+        recentEvents(object, cluster)
                 .forEach(event -> table.add(List.of(
                         "Event",
                         Objects.toString(event.getReason(), ""),
@@ -79,7 +80,7 @@ public final class Diagnosis {
     }
 
     /** Returns the object's most recent Events, oldest first. */
-    private static List<Event> events(HasMetadata object, ObjectSource cluster) {
+    private static List<Event> recentEvents(HasMetadata object, ObjectSource cluster) {
         List<Event> all = cluster.list(Event.class).stream()
                 .filter(event -> event.getInvolvedObject() != null
                         && object.getKind().equals(event.getInvolvedObject().getKind())
@@ -94,6 +95,6 @@ public final class Diagnosis {
                         event.getLastTimestamp(),
                         Objects.toString(event.getMetadata().getCreationTimestamp(), ""))))
                 .toList();
-        return all.subList(Math.max(0, all.size() - MAX_REPORTED), all.size());
+        return all.subList(Math.max(0, all.size() - MAX_REPORTED_EVENTS), all.size());
     }
 }

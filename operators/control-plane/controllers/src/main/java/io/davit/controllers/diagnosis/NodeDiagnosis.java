@@ -10,7 +10,7 @@ import java.util.Objects;
 /** Explains why a node accepts no pods or evicts its pods. */
 final class NodeDiagnosis {
 
-    private static final String READY = "Ready";
+    private static final String READY_CONDITION = "Ready";
 
     private NodeDiagnosis() {}
 
@@ -18,13 +18,13 @@ final class NodeDiagnosis {
         List<String> causes = new ArrayList<>();
         List<NodeCondition> conditions = abnormalConditions(node);
         if (node.getStatus().getConditions().stream()
-                .noneMatch(each -> each.getType().equals(READY))) {
+                .noneMatch(each -> each.getType().equals(READY_CONDITION))) {
             causes.add("its kubelet has never posted the node status");
         } else if (conditions.stream().anyMatch(each -> "Unknown".equals(each.getStatus()))) {
             causes.add("its kubelet stopped posting the node status: it is down or unreachable");
         } else {
             conditions.forEach(each -> causes.add(
-                    each.getType().equals(READY)
+                    each.getType().equals(READY_CONDITION)
                             ? "it is not ready: " + each.getMessage()
                             : (each.getType().endsWith("Pressure")
                                             ? "it is under resource pressure: "
@@ -37,7 +37,7 @@ final class NodeDiagnosis {
         return causes;
     }
 
-    static List<Symptom> conditions(Node node) {
+    static List<Symptom> conditionSymptoms(Node node) {
         return abnormalConditions(node).stream()
                 .map(each -> new Symptom(
                         each.getType() + "=" + each.getStatus(),
@@ -48,7 +48,7 @@ final class NodeDiagnosis {
 
     private static List<NodeCondition> abnormalConditions(Node node) {
         return node.getStatus().getConditions().stream()
-                .filter(each -> !(each.getType().equals(READY) ? "True" : "False").equals(each.getStatus()))
+                .filter(each -> !(each.getType().equals(READY_CONDITION) ? "True" : "False").equals(each.getStatus()))
                 .toList();
     }
 }

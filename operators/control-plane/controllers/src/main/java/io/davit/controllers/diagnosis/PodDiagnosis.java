@@ -28,7 +28,7 @@ final class PodDiagnosis {
     private static final String CRASH_LOOP_BACK_OFF = "CrashLoopBackOff";
     private static final int EXIT_NOT_EXECUTABLE = 126;
     private static final int EXIT_NOT_FOUND = 127;
-    private static final int MAX_LENGTH = 500;
+    private static final int MAX_LOG_LINE_BYTES = 500;
 
     private final ObjectSource cluster;
     private final ObjectSource.Server server;
@@ -63,7 +63,7 @@ final class PodDiagnosis {
                 }
             }
         }
-        causes.add(conditions(pod).stream()
+        causes.add(conditionSymptoms(pod).stream()
                 .filter(each -> each.source().startsWith("PodScheduled"))
                 .map(Symptom::message)
                 .findFirst()
@@ -121,15 +121,15 @@ final class PodDiagnosis {
 
     private String describeTermination(ContainerStatus status, ContainerStateTerminated last) {
         if ("OOMKilled".equals(last.getReason())) {
-            return "was killed because it needs more memory than " + memoryLimit(status.getName());
+            return "was killed because it needs more memory than " + describeMemoryLimit(status.getName());
         }
-        String words = lastLogLine(status);
+        String logLine = lastLogLine(status);
         return switch (last.getExitCode()) {
                     case EXIT_NOT_EXECUTABLE, EXIT_NOT_FOUND ->
                         "exits with code %d: its command cannot be started".formatted(last.getExitCode());
                     default -> "fails with exit code " + last.getExitCode();
                 }
-                + (words.isEmpty() ? "" : ", with the message: " + words);
+                + (logLine.isEmpty() ? "" : ", with the message: " + logLine);
     }
 
     /** Returns the last line of the container's log, or an empty string if it cannot be read. */
@@ -141,13 +141,13 @@ final class PodDiagnosis {
                         status.getName(),
                         status.getState().getRunning() != null);
         try (InputStream log = server.read(path)) {
-            return new String(log.readNBytes(MAX_LENGTH), StandardCharsets.UTF_8).strip();
+            return new String(log.readNBytes(MAX_LOG_LINE_BYTES), StandardCharsets.UTF_8).strip();
         } catch (IOException | RuntimeException e) {
             return "";
         }
     }
 
-    private String memoryLimit(String container) {
+    private String describeMemoryLimit(String container) {
         return Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
                 .filter(each -> each.getName().equals(container))
                 .map(Container::getResources)
@@ -159,7 +159,7 @@ final class PodDiagnosis {
                 .orElse("its node has");
     }
 
-    static List<Symptom> conditions(Pod pod) {
+    static List<Symptom> conditionSymptoms(Pod pod) {
         return pod.getStatus().getConditions().stream()
                 .filter(each -> "False".equals(each.getStatus()))
                 .map(PodDiagnosis::toSymptom)

@@ -39,7 +39,7 @@ public final class DisruptionController implements Controller {
     private static final String EVENT_SOURCE = "controllermanager";
     private static final String SELECTOR_INDEX = "selector";
     private static final String LABEL_INDEX = "labels";
-    private static final String DISRUPTION_ALLOWED = "DisruptionAllowed";
+    private static final String DISRUPTION_ALLOWED_CONDITION = "DisruptionAllowed";
 
     /** How long an evicted pod may remain undeleted before it counts as healthy again. */
     private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(2);
@@ -52,7 +52,7 @@ public final class DisruptionController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<PodDisruptionBudget> budgets =
-                cluster.indexed(PodDisruptionBudget.class, SELECTOR_INDEX, budget -> List.of(key(budget)));
+                cluster.indexed(PodDisruptionBudget.class, SELECTOR_INDEX, budget -> List.of(selectorKey(budget)));
         cluster.watch(PodDisruptionBudget.class);
         Cache<Pod> pods = cluster.indexed(Pod.class, LABEL_INDEX, SelectorKeys.INDEX);
         cluster.watchAll(
@@ -62,7 +62,7 @@ public final class DisruptionController implements Controller {
                         .filter(budget -> selects(budget, pod))
                         .map(Key::of)
                         .toList());
-        ExpectedScale expectedScale = new ExpectedScale(cluster);
+        ExpectedScaleResolver expectedScale = new ExpectedScaleResolver(cluster);
         cluster.cache(Pod.class).onChange(change -> {
             if (change.before() == null && budgets.size() > 1) {
                 warnOfMultipleBudgets(cluster, change.object(), budgets);
@@ -72,7 +72,7 @@ public final class DisruptionController implements Controller {
                 .map(budget -> syncStatus(
                         cluster,
                         budget,
-                        pods.find(LABEL_INDEX, key(budget)).stream()
+                        pods.find(LABEL_INDEX, selectorKey(budget)).stream()
                                 .filter(pod -> selects(budget, pod) && !PodStates.isTerminal(pod))
                                 .toList(),
                         expectedScale))
@@ -94,7 +94,7 @@ public final class DisruptionController implements Controller {
         }
     }
 
-    private static String key(PodDisruptionBudget budget) {
+    private static String selectorKey(PodDisruptionBudget budget) {
         LabelSelector selector = budget.getSpec().getSelector();
         return SelectorKeys.ofSelector(
                 budget.getMetadata().getNamespace(), selector == null ? null : selector.getMatchLabels());
@@ -106,7 +106,7 @@ public final class DisruptionController implements Controller {
     }
 
     private static Result syncStatus(
-            Cluster cluster, PodDisruptionBudget budget, List<Pod> pods, ExpectedScale expectedScale) {
+            Cluster cluster, PodDisruptionBudget budget, List<Pod> pods, ExpectedScaleResolver expectedScale) {
         Instant now = cluster.now();
         PodDisruptionBudgetStatus before =
                 Objects.requireNonNullElseGet(budget.getStatus(), PodDisruptionBudgetStatus::new);
@@ -136,27 +136,27 @@ public final class DisruptionController implements Controller {
                 .withObservedGeneration(budget.getMetadata().getGeneration())
                 .withDisruptedPods(disrupted);
         try {
-            boolean counts = BudgetCounts.needsControllerScale(budget.getSpec());
-            if (counts
+            boolean needsScale = PdbCounts.needsControllerScale(budget.getSpec());
+            if (needsScale
                     && pods.stream()
                             .anyMatch(pod -> ControllerRefs.controllerOf(pod).isEmpty())) {
                 recordEvent(cluster, budget, Events.Type.WARNING, "UnmanagedPods", unmanagedPodsMessage(budget));
             }
-            int desired = counts ? expectedScale.totalReplicas(pods) : pods.size();
-            BudgetCounts numbers = BudgetCounts.of(budget.getSpec(), pods.size(), desired);
-            int allowed = numbers.disruptionsAllowed(healthy);
-            status.withExpectedPods(numbers.expectedPods())
-                    .withDesiredHealthy(numbers.desiredHealthy())
+            int desired = needsScale ? expectedScale.totalReplicas(pods) : pods.size();
+            PdbCounts pdbCounts = PdbCounts.of(budget.getSpec(), pods.size(), desired);
+            int allowed = pdbCounts.disruptionsAllowed(healthy);
+            status.withExpectedPods(pdbCounts.expectedPods())
+                    .withDesiredHealthy(pdbCounts.desiredHealthy())
                     .withCurrentHealthy(healthy)
                     .withDisruptionsAllowed(allowed)
-                    .withConditions(condition(
+                    .withConditions(buildCondition(
                             budget, before, allowed > 0, allowed > 0 ? "SufficientPods" : "InsufficientPods", "", now));
-        } catch (ExpectedScale.UnknownScaleException e) {
+        } catch (ExpectedScaleResolver.UnknownScaleException e) {
             String message = "Failed to calculate the number of expected pods: " + e.getMessage();
             recordEvent(cluster, budget, Events.Type.WARNING, "CalculateExpectedPodCountFailed", message);
             status.withDisruptionsAllowed(0)
                     .withConditions(
-                            condition(budget, before, false, "SyncFailed", String.valueOf(e.getMessage()), now));
+                            buildCondition(budget, before, false, "SyncFailed", String.valueOf(e.getMessage()), now));
         }
         PodDisruptionBudgetStatus after = status.build();
         if (!after.equals(budget.getStatus())) {
@@ -184,7 +184,7 @@ public final class DisruptionController implements Controller {
         cluster.events().from(EVENT_SOURCE).warning(pod, "NotDeleted", message);
     }
 
-    private static Condition condition(
+    private static Condition buildCondition(
             PodDisruptionBudget budget,
             PodDisruptionBudgetStatus before,
             boolean isTrue,
@@ -193,13 +193,13 @@ public final class DisruptionController implements Controller {
             Instant now) {
         String status = isTrue ? "True" : "False";
         String since = before.getConditions().stream()
-                .filter(each -> each.getType().equals(DISRUPTION_ALLOWED)
+                .filter(each -> each.getType().equals(DISRUPTION_ALLOWED_CONDITION)
                         && each.getStatus().equals(status))
                 .map(Condition::getLastTransitionTime)
                 .findFirst()
                 .orElseGet(() -> now.truncatedTo(ChronoUnit.SECONDS).toString());
         return new ConditionBuilder()
-                .withType(DISRUPTION_ALLOWED)
+                .withType(DISRUPTION_ALLOWED_CONDITION)
                 .withStatus(status)
                 .withObservedGeneration(budget.getMetadata().getGeneration())
                 .withLastTransitionTime(since)

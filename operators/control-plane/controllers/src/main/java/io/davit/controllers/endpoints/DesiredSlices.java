@@ -37,7 +37,7 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> e
             Map<List<PodEndpoint.Port>, List<Endpoint>> groups = new LinkedHashMap<>();
             for (PodEndpoint podEndpoint : backends) {
                 podEndpoint
-                        .address(family.equals("IPv6"))
+                        .findAddress(family.equals("IPv6"))
                         .ifPresent(address -> groups.computeIfAbsent(podEndpoint.ports(), any -> new ArrayList<>())
                                 .add(toEndpoint(service, podEndpoint, address, nodes)));
             }
@@ -75,7 +75,7 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> e
         return new EndpointBuilder()
                 .withAddresses(address)
                 .withNewConditions()
-                .withReady(podEndpoint.ready())
+                .withReady(podEndpoint.isReady())
                 .withServing(podEndpoint.serving())
                 .withTerminating(podEndpoint.terminating())
                 .endConditions()
@@ -102,7 +102,7 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> e
         labels.put(
                 EndpointSliceController.SERVICE_NAME_LABEL,
                 service.getMetadata().getName());
-        labels.put(EndpointSliceController.MANAGED_BY_LABEL, EndpointSliceController.CONTROLLER_NAME);
+        labels.put(EndpointSliceController.MANAGED_BY_LABEL, EndpointSliceController.MANAGED_BY_VALUE);
         if (ServicePods.isHeadless(service)) {
             labels.put(HEADLESS_LABEL, "");
         }

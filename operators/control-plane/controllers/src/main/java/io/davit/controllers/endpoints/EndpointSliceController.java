@@ -25,7 +25,7 @@ public final class EndpointSliceController implements Controller {
 
     static final String SERVICE_NAME_LABEL = "kubernetes.io/service-name";
     static final String MANAGED_BY_LABEL = "endpointslice.kubernetes.io/managed-by";
-    static final String CONTROLLER_NAME = "endpointslice-controller.k8s.io";
+    static final String MANAGED_BY_VALUE = "endpointslice-controller.k8s.io";
 
     private static final String SERVICE_INDEX = "service";
     private static final String NAME = "endpointslice-controller";
@@ -40,10 +40,13 @@ public final class EndpointSliceController implements Controller {
     public Reconciler start(Cluster cluster) {
         ServicePods pods = new ServicePods(cluster);
         Cache<EndpointSlice> slices =
-                cluster.indexed(EndpointSlice.class, SERVICE_INDEX, EndpointSliceController::indexKeys);
+                cluster.indexed(EndpointSlice.class, SERVICE_INDEX, EndpointSliceController::serviceIndexKeys);
         cluster.watch(
                 EndpointSlice.class,
-                slice -> indexKeys(slice).stream().findFirst().map(Key::parse).orElse(null));
+                slice -> serviceIndexKeys(slice).stream()
+                        .findFirst()
+                        .map(Key::parse)
+                        .orElse(null));
         Cache<Node> nodes = cluster.cache(Node.class);
         nodes.onChange(change -> {
             if (!nodeCapacity(change.before()).equals(nodeCapacity(change.after()))) {
@@ -61,7 +64,7 @@ public final class EndpointSliceController implements Controller {
                 return Result.done();
             }
             List<PodEndpoint> backends = new ArrayList<>(pods.endpointsOf(service));
-            Optional<PodEndpoint> lost = backends.stream()
+            Optional<PodEndpoint> onMissingNode = backends.stream()
                     .filter(podEndpoint -> isOnMissingNode(podEndpoint, nodes))
                     .findFirst();
             backends.removeIf(podEndpoint -> isOnMissingNode(podEndpoint, nodes));
@@ -72,10 +75,10 @@ public final class EndpointSliceController implements Controller {
                     .forEach(hintEvent -> cluster.events()
                             .from(NAME)
                             .record(service, hintEvent.type(), hintEvent.reason(), hintEvent.message()));
-            if (lost.isEmpty()) {
+            if (onMissingNode.isEmpty()) {
                 return Result.done();
             }
-            String message = skippedPodMessage(service, lost.get());
+            String message = skippedPodMessage(service, onMissingNode.get());
             cluster.events().from(NAME).warning(service, "FailedToUpdateEndpointSlices", message);
             return Result.requeueAfter(SYNC_DELAY);
         });
@@ -92,11 +95,11 @@ public final class EndpointSliceController implements Controller {
                         .isEmpty();
     }
 
-    private static List<String> indexKeys(EndpointSlice slice) {
+    private static List<String> serviceIndexKeys(EndpointSlice slice) {
         Map<String, String> labels =
                 Objects.requireNonNullElse(slice.getMetadata().getLabels(), Map.of());
         String service = labels.get(SERVICE_NAME_LABEL);
-        return service == null || !CONTROLLER_NAME.equals(labels.get(MANAGED_BY_LABEL))
+        return service == null || !MANAGED_BY_VALUE.equals(labels.get(MANAGED_BY_LABEL))
                 ? List.of()
                 : List.of(new Key(slice.getMetadata().getNamespace(), service).toString());
     }

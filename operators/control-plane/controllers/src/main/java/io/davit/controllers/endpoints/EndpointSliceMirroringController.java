@@ -34,7 +34,7 @@ public final class EndpointSliceMirroringController implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Cache<Endpoints> all = cluster.watch(Endpoints.class);
+        Cache<Endpoints> endpointsCache = cluster.watch(Endpoints.class);
         Cache<Service> services = cluster.watch(Service.class);
         Cache<EndpointSlice> slices =
                 cluster.indexed(EndpointSlice.class, ENDPOINTS_INDEX, EndpointSliceMirroringController::endpointsKeys);
@@ -47,7 +47,8 @@ public final class EndpointSliceMirroringController implements Controller {
         ControllerClient controllerClient = new ControllerClient(cluster.api());
         return ControllerClient.requeueOnConflict(key -> {
             List<EndpointSlice> existing = slices.find(ENDPOINTS_INDEX, key.toString());
-            Optional<Endpoints> endpoints = all.get(key)
+            Optional<Endpoints> endpoints = endpointsCache
+                    .get(key)
                     .filter(each -> shouldMirrorEndpoints(each)
                             && services.get(key)
                                     .filter(EndpointSliceMirroringController::shouldMirror)

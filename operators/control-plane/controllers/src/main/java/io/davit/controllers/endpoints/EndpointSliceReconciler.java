@@ -18,9 +18,9 @@ final class EndpointSliceReconciler {
      * @param desired the desired slices; one without annotations leaves the existing annotations unchanged
      */
     static void apply(ControllerClient controllerClient, List<EndpointSlice> existing, List<EndpointSlice> desired) {
-        List<EndpointSlice> left = new ArrayList<>(existing);
+        List<EndpointSlice> unmatched = new ArrayList<>(existing);
         for (EndpointSlice slice : desired) {
-            EndpointSlice similar = left.stream()
+            EndpointSlice similar = unmatched.stream()
                     .filter(each -> each.getAddressType().equals(slice.getAddressType()))
                     .max(Comparator.comparing(
                                     (EndpointSlice each) -> each.getPorts().equals(slice.getPorts()))
@@ -30,17 +30,17 @@ final class EndpointSliceReconciler {
                 controllerClient.create(slice);
                 continue;
             }
-            left.remove(similar);
+            unmatched.remove(similar);
             EndpointSlice changed = withUpdates(similar, slice);
             if (!changed.equals(similar)) {
                 controllerClient.replace(changed);
             }
         }
-        left.forEach(controllerClient::delete);
+        unmatched.forEach(controllerClient::delete);
     }
 
     /** A slice that was orphaned, or that a deleted Service of the same name has left, gets the current owner. */
-    private static List<OwnerReference> owners(EndpointSlice existing, EndpointSlice desired) {
+    private static List<OwnerReference> desiredOwnerReferences(EndpointSlice existing, EndpointSlice desired) {
         List<OwnerReference> owners = existing.getMetadata().getOwnerReferences();
         List<OwnerReference> required = desired.getMetadata().getOwnerReferences();
         return owners.containsAll(required) ? owners : required;
@@ -51,7 +51,7 @@ final class EndpointSliceReconciler {
         return new EndpointSliceBuilder(existing)
                 .editMetadata()
                 .withLabels(meta.getLabels())
-                .withOwnerReferences(owners(existing, desired))
+                .withOwnerReferences(desiredOwnerReferences(existing, desired))
                 .withAnnotations(
                         meta.getAnnotations() == null ? existing.getMetadata().getAnnotations() : meta.getAnnotations())
                 .endMetadata()

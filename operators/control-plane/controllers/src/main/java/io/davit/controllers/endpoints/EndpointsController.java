@@ -49,10 +49,10 @@ public final class EndpointsController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         ServicePods pods = new ServicePods(cluster);
-        Cache<Endpoints> all = cluster.watch(Endpoints.class, each -> isManaged(each) ? Key.of(each) : null);
+        Cache<Endpoints> endpointsCache = cluster.watch(Endpoints.class, each -> isManaged(each) ? Key.of(each) : null);
         ControllerClient controllerClient = new ControllerClient(cluster.api());
         return ControllerClient.requeueOnConflict(key -> {
-            Optional<Endpoints> existing = all.get(key);
+            Optional<Endpoints> existing = endpointsCache.get(key);
             Optional<Service> service = pods.findService(key);
             if (service.isEmpty()) {
                 existing.filter(EndpointsController::isManaged).ifPresent(controllerClient::delete);
@@ -107,17 +107,17 @@ public final class EndpointsController implements Controller {
 
     private static Endpoints desiredEndpoints(Service service, List<PodEndpoint> backends, Instant now) {
         List<String> families = service.getSpec().getIpFamilies();
-        boolean six =
+        boolean ipv6 =
                 families != null && !families.isEmpty() && families.getFirst().equals("IPv6");
         List<PodEndpoint> endpoints = backends.stream()
-                .filter(podEndpoint -> podEndpoint.address(six).isPresent()
+                .filter(podEndpoint -> podEndpoint.findAddress(ipv6).isPresent()
                         && (!podEndpoint.terminating() || podEndpoint.publishNotReady()))
                 .filter(podEndpoint -> !podEndpoint.ports().isEmpty()
                         || service.getSpec().getPorts().isEmpty())
                 .toList();
         List<PodEndpoint> fitting = Stream.concat(
-                        endpoints.stream().filter(PodEndpoint::ready),
-                        endpoints.stream().filter(podEndpoint -> !podEndpoint.ready()))
+                        endpoints.stream().filter(PodEndpoint::isReady),
+                        endpoints.stream().filter(podEndpoint -> !podEndpoint.isReady()))
                 .limit(MAX_ADDRESSES)
                 .toList();
         Map<String, String> annotations = new TreeMap<>();
@@ -130,10 +130,10 @@ public final class EndpointsController implements Controller {
                 .withNewMetadata()
                 .withNamespace(service.getMetadata().getNamespace())
                 .withName(service.getMetadata().getName())
-                .withLabels(labels(service))
+                .withLabels(endpointsLabels(service))
                 .withAnnotations(annotations)
                 .endMetadata()
-                .withSubsets(buildSubsets(service, fitting, six))
+                .withSubsets(buildSubsets(service, fitting, ipv6))
                 .build();
     }
 
@@ -157,7 +157,7 @@ public final class EndpointsController implements Controller {
             Map<Boolean, List<EndpointAddress>> byReadiness = members.stream()
                     .map(backends::get)
                     .collect(Collectors.partitioningBy(
-                            PodEndpoint::ready,
+                            PodEndpoint::isReady,
                             Collectors.mapping(
                                     podEndpoint -> toEndpointAddress(service, podEndpoint, ipv6),
                                     Collectors.toList())));
@@ -166,7 +166,7 @@ public final class EndpointsController implements Controller {
         return subsets;
     }
 
-    private static Map<String, String> labels(Service service) {
+    private static Map<String, String> endpointsLabels(Service service) {
         Map<String, String> labels =
                 new TreeMap<>(Objects.requireNonNullElse(service.getMetadata().getLabels(), Map.of()));
         labels.put(MANAGED_BY_LABEL, CONTROLLER_NAME);
@@ -178,7 +178,7 @@ public final class EndpointsController implements Controller {
 
     private static EndpointAddress toEndpointAddress(Service service, PodEndpoint podEndpoint, boolean ipv6) {
         return new EndpointAddressBuilder()
-                .withIp(podEndpoint.address(ipv6).orElseThrow())
+                .withIp(podEndpoint.findAddress(ipv6).orElseThrow())
                 .withHostname(podEndpoint.hostname(service))
                 .withNodeName(podEndpoint.pod().getSpec().getNodeName())
                 .withTargetRef(podEndpoint.targetRef())

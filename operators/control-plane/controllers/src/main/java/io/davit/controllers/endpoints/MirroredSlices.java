@@ -73,10 +73,10 @@ record MirroredSlices(List<EndpointSlice> slices, Map<String, String> warnings) 
         }
         List<EndpointSlice> slices = new ArrayList<>();
         groups.forEach((group, addresses) -> slices.add(buildSlice(endpoints, group, addresses)));
-        return new MirroredSlices(slices, warnings(invalid, skipped));
+        return new MirroredSlices(slices, buildWarnings(invalid, skipped));
     }
 
-    private static Map<String, String> warnings(int invalid, int skipped) {
+    private static Map<String, String> buildWarnings(int invalid, int skipped) {
         Map<String, String> warnings = new TreeMap<>();
         if (invalid > 0) {
             warnings.put(

@@ -43,12 +43,12 @@ record PodEndpoint(Pod pod, List<Port> ports, boolean serving, boolean terminati
     }
 
     /** Returns whether the endpoint may receive new connections. */
-    boolean ready() {
+    boolean isReady() {
         return publishNotReady || (serving && !terminating);
     }
 
     /** Returns the pod's IP address of one family; empty if it has none. */
-    Optional<String> address(boolean ipv6) {
+    Optional<String> findAddress(boolean ipv6) {
         Stream<String> all = Stream.concat(
                 Stream.ofNullable(pod.getStatus().getPodIP()),
                 pod.getStatus().getPodIPs().stream().map(PodIP::getIp));

@@ -24,7 +24,9 @@ final class ServicePods {
 
     ServicePods(Cluster cluster) {
         services = cluster.indexed(
-                Service.class, SELECTOR_INDEX, service -> isManaged(service) ? List.of(key(service)) : List.of());
+                Service.class,
+                SELECTOR_INDEX,
+                service -> isManaged(service) ? List.of(selectorKey(service)) : List.of());
         pods = cluster.indexed(Pod.class, LABEL_INDEX, SelectorKeys.INDEX);
         cluster.watch(Service.class);
         cluster.watchAll(
@@ -36,7 +38,7 @@ final class ServicePods {
                         .toList());
     }
 
-    private static String key(Service service) {
+    private static String selectorKey(Service service) {
         return SelectorKeys.ofSelector(
                 service.getMetadata().getNamespace(), service.getSpec().getSelector());
     }
@@ -58,7 +60,7 @@ final class ServicePods {
 
     /** Returns the selected pods that have an IP address and have not terminated. */
     List<PodEndpoint> endpointsOf(Service service) {
-        return pods.find(LABEL_INDEX, key(service)).stream()
+        return pods.find(LABEL_INDEX, selectorKey(service)).stream()
                 .filter(pod -> selects(service, pod) && !PodStates.isTerminal(pod))
                 .filter(pod -> pod.getStatus() != null
                         && pod.getStatus().getPodIP() != null

@@ -64,29 +64,30 @@ final class TopologyHints {
                             .map(each -> Objects.requireNonNullElse(each.getZone(), ""))
                             .toList());
             for (int i = 0; i < ready.size(); i++) {
-                ready.get(i).setHints(hints(allotted.get(i), null));
+                ready.get(i).setHints(buildHints(allotted.get(i), null));
             }
             return hadHints
                     ? Optional.empty()
-                    : event(Type.NORMAL, "TopologyAwareHintsEnabled", "Topology Aware Hints has been enabled", family);
+                    : hintEvent(
+                            Type.NORMAL, "TopologyAwareHintsEnabled", "Topology Aware Hints has been enabled", family);
         } catch (ZoneCpuRatios.HintsDisabledException e) {
-            return event(Type.WARNING, HINTS_DISABLED_REASON, String.valueOf(e.getMessage()), family);
+            return hintEvent(Type.WARNING, HINTS_DISABLED_REASON, String.valueOf(e.getMessage()), family);
         }
     }
 
-    private static Optional<HintEvent> event(Type type, String reason, String message, String family) {
+    private static Optional<HintEvent> hintEvent(Type type, String reason, String message, String family) {
         return Optional.of(new HintEvent(type, reason, message + ", addressType: " + family));
     }
 
     private static @Nullable EndpointHints trafficDistributionHints(Endpoint endpoint, String desired) {
         return switch (desired) {
-            case "PreferClose", "PreferSameZone" -> hints(endpoint.getZone(), null);
-            case "PreferSameNode" -> hints(endpoint.getZone(), endpoint.getNodeName());
+            case "PreferClose", "PreferSameZone" -> buildHints(endpoint.getZone(), null);
+            case "PreferSameNode" -> buildHints(endpoint.getZone(), endpoint.getNodeName());
             default -> null;
         };
     }
 
-    private static @Nullable EndpointHints hints(@Nullable String zone, @Nullable String node) {
+    private static @Nullable EndpointHints buildHints(@Nullable String zone, @Nullable String node) {
         if (zone == null && node == null) {
             return null;
         }

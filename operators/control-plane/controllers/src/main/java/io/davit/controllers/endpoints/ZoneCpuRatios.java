@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @see <a href="https://kubernetes.io/docs/concepts/services-networking/topology-aware-routing/">Topology aware
  *     routing</a>
  */
-record ZoneCpuRatios(Map<String, Double> shares) {
+record ZoneCpuRatios(Map<String, Double> ratiosByZone) {
 
     static final String ZONE_LABEL = "topology.kubernetes.io/zone";
 
@@ -56,18 +56,18 @@ record ZoneCpuRatios(Map<String, Double> shares) {
                     : Optional.of(new NodeCapacity(
                             labels.getOrDefault(ZONE_LABEL, ""),
                             PodRequests.toAmounts(node.getStatus().getAllocatable())
-                                    .getOrDefault(PodRequests.CPU, 0L)));
+                                    .getOrDefault(PodRequests.CPU_RESOURCE, 0L)));
         }
     }
 
     /** Computes the shares. There are none if a node lacks its zone or CPU, or if all nodes are in one zone. */
     static ZoneCpuRatios of(Collection<Node> nodes) {
-        List<NodeCapacity> supplies =
+        List<NodeCapacity> capacities =
                 nodes.stream().flatMap(node -> NodeCapacity.of(node).stream()).toList();
         Map<String, Double> shares = new TreeMap<>();
-        double all = supplies.stream().mapToLong(NodeCapacity::milliCpu).sum();
-        supplies.forEach(each -> shares.merge(each.zone(), each.milliCpu() / all, Double::sum));
-        boolean complete = supplies.stream().noneMatch(each -> each.zone().isEmpty() || each.milliCpu() == 0);
+        double all = capacities.stream().mapToLong(NodeCapacity::milliCpu).sum();
+        capacities.forEach(each -> shares.merge(each.zone(), each.milliCpu() / all, Double::sum));
+        boolean complete = capacities.stream().noneMatch(each -> each.zone().isEmpty() || each.milliCpu() == 0);
         return new ZoneCpuRatios(complete && shares.size() > 1 ? shares : Map.of());
     }
 
@@ -85,7 +85,7 @@ record ZoneCpuRatios(Map<String, Double> shares) {
      * @param endpointZones the endpoints' zones; empty where unknown
      */
     List<String> allocate(List<String> endpointZones) throws HintsDisabledException {
-        Map<String, Double> desired = desiredPerZone(endpointZones.size());
+        Map<String, Double> desired = desiredEndpointsPerZone(endpointZones.size());
         if (endpointZones.contains("")) {
             throw new HintsDisabledException("One or more endpoints do not have a zone specified");
         }
@@ -121,18 +121,18 @@ record ZoneCpuRatios(Map<String, Double> shares) {
     }
 
     /** Returns the desired number of endpoints per zone. */
-    private Map<String, Double> desiredPerZone(int endpoints) throws HintsDisabledException {
-        if (shares.isEmpty()) {
+    private Map<String, Double> desiredEndpointsPerZone(int endpoints) throws HintsDisabledException {
+        if (ratiosByZone.isEmpty()) {
             throw new HintsDisabledException(
                     "Insufficient Node information: allocatable CPU or zone not specified on one or more nodes");
         }
-        if (shares.size() > endpoints) {
-            throw new HintsDisabledException(
-                    "Insufficient number of endpoints (%d endpoints, %d zones)".formatted(endpoints, shares.size()));
+        if (ratiosByZone.size() > endpoints) {
+            throw new HintsDisabledException("Insufficient number of endpoints (%d endpoints, %d zones)"
+                    .formatted(endpoints, ratiosByZone.size()));
         }
         Map<String, Double> desired = new TreeMap<>();
         int min = 0;
-        for (Map.Entry<String, Double> zone : shares.entrySet()) {
+        for (Map.Entry<String, Double> zone : ratiosByZone.entrySet()) {
             double fair = zone.getValue() * endpoints;
             int minimum = (int) Math.ceil(fair / (1 + OVERLOAD_THRESHOLD));
             desired.put(zone.getKey(), Math.max(fair, minimum));
@@ -141,7 +141,7 @@ record ZoneCpuRatios(Map<String, Double> shares) {
         if (min > endpoints) {
             throw new HintsDisabledException(
                     "Unable to allocate minimum required endpoints to each zone without exceeding overload threshold (%d endpoints, %d zones)"
-                            .formatted(endpoints, shares.size()));
+                            .formatted(endpoints, ratiosByZone.size()));
         }
         return desired;
     }

@@ -37,16 +37,16 @@ public final class FlowSchemaStatusController implements Controller {
         Cache<FlowSchema> schemas = cluster.watch(FlowSchema.class);
         Cache<PriorityLevelConfiguration> levels = cluster.watchAll(
                 PriorityLevelConfiguration.class,
-                level -> schemas.all().stream()
+                priorityLevel -> schemas.all().stream()
                         .filter(schema -> priorityLevelOf(schema)
-                                .equals(level.getMetadata().getName()))
+                                .equals(priorityLevel.getMetadata().getName()))
                         .map(Key::of)
                         .toList());
         return key -> {
             schemas.get(key).ifPresent(schema -> {
-                String level = priorityLevelOf(schema);
-                boolean exists = levels.get(new Key(null, level)).isPresent();
-                FlowSchemaCondition desired = condition(level, exists, cluster.now());
+                String priorityLevel = priorityLevelOf(schema);
+                boolean exists = levels.get(new Key(null, priorityLevel)).isPresent();
+                FlowSchemaCondition desired = danglingCondition(priorityLevel, exists, cluster.now());
                 if (!hasCondition(schema, desired)) {
                     applyCondition(cluster, schema, desired);
                 }
@@ -59,13 +59,13 @@ public final class FlowSchemaStatusController implements Controller {
         return schema.getSpec().getPriorityLevelConfiguration().getName();
     }
 
-    private static FlowSchemaCondition condition(String level, boolean exists, Instant now) {
+    private static FlowSchemaCondition danglingCondition(String priorityLevel, boolean exists, Instant now) {
         return new FlowSchemaConditionBuilder()
                 .withType(DANGLING_CONDITION)
                 .withStatus(exists ? "False" : "True")
                 .withReason(exists ? "Found" : "NotFound")
                 .withMessage("This FlowSchema references the PriorityLevelConfiguration object named \"%s\" %s"
-                        .formatted(level, exists ? "and it exists" : "but there is no such object"))
+                        .formatted(priorityLevel, exists ? "and it exists" : "but there is no such object"))
                 .withLastTransitionTime(now.truncatedTo(ChronoUnit.SECONDS).toString())
                 .build();
     }

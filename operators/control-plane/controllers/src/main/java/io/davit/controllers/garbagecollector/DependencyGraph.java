@@ -24,8 +24,8 @@ final class DependencyGraph {
     private static final int CACHE_SIZE = 10_000;
 
     private final Map<String, GraphNode> nodesByUid = new HashMap<>();
-    private final Map<String, Set<String>> dependents = new HashMap<>();
-    private final Map<String, Integer> rechecks = new HashMap<>();
+    private final Map<String, Set<String>> dependentsByOwnerUid = new HashMap<>();
+    private final Map<String, Integer> recheckCounts = new HashMap<>();
     private final Set<Identity> absentOwners = newBoundedSet();
     private final Set<String> orphaningOwners = newBoundedSet();
     private final Set<String> unblockedOwners = newBoundedSet();
@@ -47,7 +47,7 @@ final class DependencyGraph {
 
     /** Records the current state of an object. */
     synchronized Collection<String> observe(GraphNode graphNode) {
-        GraphNode before = graphNode.isRelevant()
+        GraphNode before = graphNode.hasOwnersOrIsDeleting()
                 ? nodesByUid.put(graphNode.uid(), graphNode)
                 : nodesByUid.remove(graphNode.uid());
         Set<String> affected = new LinkedHashSet<>();
@@ -63,26 +63,26 @@ final class DependencyGraph {
             affected.add(graphNode.uid());
         }
         if (differs && graphNode.isDeleting()) {
-            affected.addAll(dependentsOf(graphNode.uid()));
+            affected.addAll(dependentUidsOf(graphNode.uid()));
         }
-        return retainKnownUids(affected);
+        return retainTrackedUids(affected);
     }
 
     /** Records the deletion of an object. */
     synchronized Collection<String> remove(GraphNode graphNode) {
         String uid = graphNode.uid();
         GraphNode before = nodesByUid.remove(uid);
-        Set<String> affected = new LinkedHashSet<>(dependentsOf(uid));
+        Set<String> affected = new LinkedHashSet<>(dependentUidsOf(uid));
         // Even without dependents, because one may be observed after its owner's deletion.
         absentOwners.add(new Identity(
                 graphNode.resource().apiVersion(), graphNode.resource().kind(), graphNode.namespace(), uid));
         if (before != null) {
             unlink(before, affected);
         }
-        return retainKnownUids(affected);
+        return retainTrackedUids(affected);
     }
 
-    private Collection<String> retainKnownUids(Set<String> uids) {
+    private Collection<String> retainTrackedUids(Set<String> uids) {
         uids.removeIf(uid -> !nodesByUid.containsKey(uid));
         return uids;
     }
@@ -93,7 +93,7 @@ final class DependencyGraph {
 
     synchronized List<GraphNode> dependents(String uid) {
         List<GraphNode> nodes = new ArrayList<>();
-        for (String dependent : dependentsOf(uid)) {
+        for (String dependent : dependentUidsOf(uid)) {
             @Nullable GraphNode graphNode = nodesByUid.get(dependent);
             if (graphNode != null) {
                 nodes.add(graphNode);
@@ -104,19 +104,19 @@ final class DependencyGraph {
 
     /** Returns whether a dependent blocks the owner's deletion. */
     synchronized boolean isBlocked(String owner) {
-        return dependentsOf(owner).stream().anyMatch(uid -> {
+        return dependentUidsOf(owner).stream().anyMatch(uid -> {
             GraphNode dependent = nodesByUid.get(uid);
             return dependent != null && dependent.blocksDeletionOf(owner);
         });
     }
 
     /** Increments and returns the dependent's recheck count, which is reset when its owners change. */
-    synchronized int countRecheck(String dependent) {
-        return nodesByUid.containsKey(dependent) ? rechecks.merge(dependent, 1, Integer::sum) : 1;
+    synchronized int incrementRecheckCount(String dependent) {
+        return nodesByUid.containsKey(dependent) ? recheckCounts.merge(dependent, 1, Integer::sum) : 1;
     }
 
     /** Returns true only the first time that it is called for an unblocked owner. */
-    synchronized boolean isFirstVisit(String owner) {
+    synchronized boolean markUnblocked(String owner) {
         return unblockedOwners.add(owner);
     }
 
@@ -132,22 +132,22 @@ final class DependencyGraph {
         orphaningOwners.add(owner);
     }
 
-    synchronized boolean hasOrphaned(String owner) {
+    synchronized boolean isOrphaning(String owner) {
         return orphaningOwners.contains(owner);
     }
 
-    private Set<String> dependentsOf(String uid) {
-        return dependents.getOrDefault(uid, Set.of());
+    private Set<String> dependentUidsOf(String uid) {
+        return dependentsByOwnerUid.getOrDefault(uid, Set.of());
     }
 
     private void link(String owner, String dependent) {
-        dependents.computeIfAbsent(owner, any -> new HashSet<>()).add(dependent);
+        dependentsByOwnerUid.computeIfAbsent(owner, any -> new HashSet<>()).add(dependent);
     }
 
     private void unlink(GraphNode dependent, Set<String> owners) {
-        rechecks.remove(dependent.uid());
+        recheckCounts.remove(dependent.uid());
         for (OwnerReference owner : dependent.owners()) {
-            dependents.computeIfPresent(owner.getUid(), (any, linked) -> {
+            dependentsByOwnerUid.computeIfPresent(owner.getUid(), (any, linked) -> {
                 linked.remove(dependent.uid());
                 return linked.isEmpty() ? null : linked;
             });

@@ -36,7 +36,7 @@ final class GarbageCollectorWorker {
     private static final Duration LATE_EVENT_DELAY = Duration.ofMillis(100);
 
     /** The number of dependents that are orphaned concurrently. */
-    private static final int CONCURRENCY = 8;
+    private static final int ORPHAN_CONCURRENCY = 8;
 
     private final Cluster cluster;
     private final DependencyGraph graph;
@@ -61,12 +61,12 @@ final class GarbageCollectorWorker {
         try {
             if (graphNode.orphansDependents()) {
                 orphanDependents(graphNode);
-            } else if (graphNode.waitsForDependents()) {
+            } else if (graphNode.isDeletingDependents()) {
                 return finalizeOwner(graphNode);
             } else if (!graphNode.isDeleting() && !graphNode.owners().isEmpty()) {
-                Duration rest = namespaceDeletionDelay(graphNode);
-                if (rest.isPositive()) {
-                    return Result.requeueAfter(rest);
+                Duration remainingDelay = namespaceDeletionDelay(graphNode);
+                if (remainingDelay.isPositive()) {
+                    return Result.requeueAfter(remainingDelay);
                 }
                 // An owner that is deleted before its informer has listed it causes no event.
                 boolean observed = graphNode.owners().stream()
@@ -92,7 +92,8 @@ final class GarbageCollectorWorker {
     }
 
     private Result recheckLater(GraphNode dependent) {
-        Duration delay = LATE_EVENT_DELAY.multipliedBy(1L << Math.min(graph.countRecheck(dependent.uid()), 10));
+        Duration delay =
+                LATE_EVENT_DELAY.multipliedBy(1L << Math.min(graph.incrementRecheckCount(dependent.uid()), 10));
         return Result.requeueAfter(delay.compareTo(MAX_RECHECK_DELAY) < 0 ? delay : MAX_RECHECK_DELAY);
     }
 
@@ -104,7 +105,8 @@ final class GarbageCollectorWorker {
         return informers
                 .terminatingSince(graphNode.namespace())
                 .map(end -> Duration.between(cluster.now(), end.plus(NAMESPACE_DELETION_GRACE)))
-                .filter(rest -> rest.compareTo(NAMESPACE_DELETION_GRACE) <= 0) // or the server's clock differs
+                .filter(remainingDelay ->
+                        remainingDelay.compareTo(NAMESPACE_DELETION_GRACE) <= 0) // or the server's clock differs
                 .orElse(Duration.ZERO);
     }
 
@@ -136,7 +138,7 @@ final class GarbageCollectorWorker {
         if (graph.isBlocked(owner.uid())) {
             return Result.done();
         }
-        if (graph.isFirstVisit(owner.uid())) {
+        if (graph.markUnblocked(owner.uid())) {
             return Result.requeueAfter(LATE_EVENT_DELAY);
         }
         retryIfStale(owner, existing -> removeFinalizer(existing, GraphNode.FOREGROUND_FINALIZER));
@@ -146,15 +148,17 @@ final class GarbageCollectorWorker {
     private void orphanDependents(GraphNode owner) {
         graph.markOrphaning(owner.uid());
         Concurrently.map(
-                graph.dependents(owner.uid()), CONCURRENCY, dependent -> removeOwnerReference(dependent, owner.uid()));
+                graph.dependents(owner.uid()),
+                ORPHAN_CONCURRENCY,
+                dependent -> removeOwnerReference(dependent, owner.uid()));
         retryIfStale(owner, existing -> removeFinalizer(existing, GraphNode.ORPHAN_FINALIZER));
     }
 
     private GraphNode removeOwnerReference(GraphNode dependent, String owner) {
         retryIfStale(
                 dependent,
-                existing ->
-                        keepOwners(existing, reference -> !reference.getUid().equals(owner)));
+                existing -> retainOwnerReferences(
+                        existing, reference -> !reference.getUid().equals(owner)));
         return dependent;
     }
 
@@ -162,8 +166,8 @@ final class GarbageCollectorWorker {
         if (graphNode.isDeleting() || graphNode.owners().isEmpty()) {
             return;
         }
-        if (graphNode.owners().stream().anyMatch(owner -> graph.hasOrphaned(owner.getUid()))) {
-            keepOwners(graphNode, owner -> !graph.hasOrphaned(owner.getUid()));
+        if (graphNode.owners().stream().anyMatch(owner -> graph.isOrphaning(owner.getUid()))) {
+            retainOwnerReferences(graphNode, owner -> !graph.isOrphaning(owner.getUid()));
             return;
         }
         Map<OwnerReference, OwnerState> ownerStates = ownerResolver.resolveOwners(graphNode);
@@ -177,7 +181,7 @@ final class GarbageCollectorWorker {
         }
         if (ownerStates.values().stream().anyMatch(OwnerState::isPresent)) {
             if (!ownerStates.values().stream().allMatch(OwnerState::isPresent)) {
-                keepOwners(
+                retainOwnerReferences(
                         graphNode,
                         owner -> ownerStates
                                 .getOrDefault(owner, OwnerState.PRESENT)
@@ -187,8 +191,9 @@ final class GarbageCollectorWorker {
         }
         List<GraphNode> dependents = graph.dependents(graphNode.uid());
         if (ownerStates.containsValue(OwnerState.DELETING_DEPENDENTS) && !dependents.isEmpty()) {
-            GraphNode last =
-                    dependents.stream().anyMatch(GraphNode::waitsForDependents) ? unblockOwners(graphNode) : graphNode;
+            GraphNode last = dependents.stream().anyMatch(GraphNode::isDeletingDependents)
+                    ? unblockOwners(graphNode)
+                    : graphNode;
             delete(last, "Foreground");
         } else {
             delete(graphNode, "Background");
@@ -227,7 +232,7 @@ final class GarbageCollectorWorker {
         metadataClient.delete(graphNode.resource(), graphNode.meta(), options);
     }
 
-    private void keepOwners(GraphNode graphNode, Predicate<OwnerReference> keep) {
+    private void retainOwnerReferences(GraphNode graphNode, Predicate<OwnerReference> keep) {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         ArrayNode retained = change.putArray("ownerReferences");
         graphNode.owners().stream()

@@ -39,7 +39,7 @@ record GraphNode(ServerResource resource, ObjectMeta meta) {
     }
 
     /** Returns whether the object is in foreground deletion. */
-    boolean waitsForDependents() {
+    boolean isDeletingDependents() {
         return isDeleting() && hasFinalizer(FOREGROUND_FINALIZER);
     }
 
@@ -49,14 +49,14 @@ record GraphNode(ServerResource resource, ObjectMeta meta) {
     }
 
     /** Returns whether the object is relevant, that is, it has owners or is being deleted. */
-    boolean isRelevant() {
+    boolean hasOwnersOrIsDeleting() {
         return !owners().isEmpty() || isDeleting();
     }
 
     /** Returns whether a change since the earlier state affects the collection of the object or its dependents. */
     boolean hasRelevantChange(GraphNode before) {
         return isDeleting() != before.isDeleting()
-                || waitsForDependents() != before.waitsForDependents()
+                || isDeletingDependents() != before.isDeletingDependents()
                 || orphansDependents() != before.orphansDependents();
     }
 

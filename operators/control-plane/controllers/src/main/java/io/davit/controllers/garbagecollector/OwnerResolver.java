@@ -103,10 +103,10 @@ final class OwnerResolver {
                         metadata.getUid().equals(owner.getUid()) && metadata.getDeletionTimestamp() == null);
         return cached.isPresent()
                 ? OwnerState.PRESENT
-                : lookUp(new OwnerKey(resource, namespace, owner.getName(), owner.getUid()));
+                : fetchOwnerState(new OwnerKey(resource, namespace, owner.getName(), owner.getUid()));
     }
 
-    private OwnerState lookUp(OwnerKey key) {
+    private OwnerState fetchOwnerState(OwnerKey key) {
         OwnerState before = absentOwners.get(key);
         if (before != null) {
             return before;
@@ -115,7 +115,7 @@ final class OwnerResolver {
                 .get(key.resource(), key.namespace(), key.name())
                 .filter(owner -> owner.getUid().equals(key.uid()));
         if (found.isPresent()) {
-            return new GraphNode(key.resource(), found.get()).waitsForDependents()
+            return new GraphNode(key.resource(), found.get()).isDeletingDependents()
                     ? OwnerState.DELETING_DEPENDENTS
                     : OwnerState.PRESENT;
         }

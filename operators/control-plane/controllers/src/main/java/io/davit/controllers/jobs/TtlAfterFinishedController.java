@@ -27,11 +27,11 @@ public final class TtlAfterFinishedController implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Cache<Job> jobs = cluster.watch(Job.class, job -> expiry(job).isPresent() ? Key.of(job) : null);
+        Cache<Job> jobs = cluster.watch(Job.class, job -> expiryTime(job).isPresent() ? Key.of(job) : null);
         return key -> {
             Optional<Job> job =
                     jobs.get(key).filter(found -> found.getMetadata().getDeletionTimestamp() == null);
-            Optional<Instant> expiry = job.flatMap(TtlAfterFinishedController::expiry);
+            Optional<Instant> expiry = job.flatMap(TtlAfterFinishedController::expiryTime);
             if (job.isEmpty() || expiry.isEmpty()) {
                 return Result.done();
             }
@@ -46,7 +46,7 @@ public final class TtlAfterFinishedController implements Controller {
     }
 
     /** Returns when the Job's TTL expires; empty if it has not finished or has no TTL. */
-    static Optional<Instant> expiry(Job job) {
+    static Optional<Instant> expiryTime(Job job) {
         Integer seconds = job.getSpec().getTtlSecondsAfterFinished();
         return seconds == null || job.getStatus() == null
                 ? Optional.empty()

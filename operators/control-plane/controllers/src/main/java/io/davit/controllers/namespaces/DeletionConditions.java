@@ -20,36 +20,40 @@ final class DeletionConditions {
 
     static List<NamespaceCondition> compute(
             List<NamespaceCondition> before,
-            Map<String, String> undiscovered,
-            Map<String, String> undeleted,
+            Map<String, String> discoveryFailures,
+            Map<String, String> deletionFailures,
             RemainingContent remaining,
             Instant now) {
         List<NamespaceCondition> conditions = new ArrayList<>(List.of(
-                condition(
+                buildCondition(
                         "NamespaceDeletionDiscoveryFailure",
-                        undiscovered.isEmpty() ? Optional.empty() : Optional.of(discoveryFailureMessage(undiscovered)),
+                        discoveryFailures.isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(discoveryFailureMessage(discoveryFailures)),
                         "DiscoveryFailed",
                         "ResourcesDiscovered",
                         "All resources successfully discovered"),
-                condition(
+                buildCondition(
                         "NamespaceDeletionGroupVersionParsingFailure",
                         Optional.empty(),
                         "GroupVersionParsingFailed",
                         "ParsedGroupVersions",
                         "All legacy kube types successfully parsed"),
-                condition(
+                buildCondition(
                         "NamespaceDeletionContentFailure",
-                        undeleted.isEmpty() ? Optional.empty() : Optional.of(deletionFailureMessage(undeleted)),
+                        deletionFailures.isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(deletionFailureMessage(deletionFailures)),
                         "ContentDeletionFailed",
                         "ContentDeleted",
                         "All content successfully deleted, may be waiting on finalization"),
-                condition(
+                buildCondition(
                         "NamespaceContentRemaining",
                         remaining.isEmpty() ? Optional.empty() : Optional.of(remaining.describeObjects()),
                         "SomeResourcesRemain",
                         "ContentRemoved",
                         "All content successfully removed"),
-                condition(
+                buildCondition(
                         "NamespaceFinalizersRemaining",
                         remaining.hasFinalizers() ? Optional.of(remaining.describeFinalizers()) : Optional.empty(),
                         "SomeFinalizersRemain",
@@ -80,13 +84,13 @@ final class DeletionConditions {
     }
 
     /** @param problem the message if the condition is true */
-    private static NamespaceCondition condition(
-            String type, Optional<String> problem, String failureReason, String successReason, String goodMessage) {
+    private static NamespaceCondition buildCondition(
+            String type, Optional<String> problem, String failureReason, String successReason, String successMessage) {
         return new NamespaceConditionBuilder()
                 .withType(type)
                 .withStatus(problem.isPresent() ? "True" : "False")
                 .withReason(problem.isPresent() ? failureReason : successReason)
-                .withMessage(problem.orElse(goodMessage))
+                .withMessage(problem.orElse(successMessage))
                 .build();
     }
 

@@ -12,28 +12,28 @@ import java.util.Set;
 /** The remaining contents of one terminating namespace, according to the watches. */
 final class NamespaceContent {
 
-    private final Map<ServerResource, Map<String, ObjectMeta>> objects = new HashMap<>();
-    private final Instant deadline;
+    private final Map<ServerResource, Map<String, ObjectMeta>> objectsByResource = new HashMap<>();
+    private final Instant expiresAt;
     private Set<ServerResource> awaitedResources = Set.of();
     private Instant suspendedUntil = Instant.MIN;
 
     /**
-     * @param deadline when this view expires
+     * @param expiresAt when this view expires
      */
-    NamespaceContent(Instant deadline) {
-        this.deadline = deadline;
+    NamespaceContent(Instant expiresAt) {
+        this.expiresAt = expiresAt;
     }
 
-    Instant deadline() {
-        return deadline;
+    Instant expiresAt() {
+        return expiresAt;
     }
 
     synchronized void put(ServerResource resource, ObjectMeta object) {
-        objects.computeIfAbsent(resource, any -> new HashMap<>()).put(object.getUid(), object);
+        objectsByResource.computeIfAbsent(resource, any -> new HashMap<>()).put(object.getUid(), object);
     }
 
     synchronized void remove(ServerResource resource, ObjectMeta object) {
-        objects.computeIfPresent(resource, (any, existing) -> {
+        objectsByResource.computeIfPresent(resource, (any, existing) -> {
             existing.remove(object.getUid());
             return existing.isEmpty() ? null : existing;
         });
@@ -41,18 +41,18 @@ final class NamespaceContent {
 
     synchronized Map<ServerResource, List<ObjectMeta>> remainingObjects() {
         Map<ServerResource, List<ObjectMeta>> existing = new HashMap<>();
-        objects.forEach((resource, each) -> existing.put(resource, new ArrayList<>(each.values())));
+        objectsByResource.forEach((resource, each) -> existing.put(resource, new ArrayList<>(each.values())));
         return existing;
     }
 
     /** Suspends processing until these resources have no objects, or until the given time. */
-    synchronized void await(Set<ServerResource> resources, Instant until) {
+    synchronized void suspendUntilDeleted(Set<ServerResource> resources, Instant until) {
         awaitedResources = Set.copyOf(resources);
         suspendedUntil = until;
     }
 
     /** Returns when to process the namespace next; see {@link NamespaceContentTracker#nextSyncTime}. */
     synchronized Instant nextSyncTime() {
-        return awaitedResources.stream().anyMatch(objects::containsKey) ? suspendedUntil : Instant.MIN;
+        return awaitedResources.stream().anyMatch(objectsByResource::containsKey) ? suspendedUntil : Instant.MIN;
     }
 }

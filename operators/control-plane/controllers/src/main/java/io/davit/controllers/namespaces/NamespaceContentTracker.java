@@ -33,7 +33,7 @@ final class NamespaceContentTracker implements MetadataInformers.Listener {
     /** Returns the contents of a namespace, and starts tracking them. */
     NamespaceContent track(String namespace, MetadataInformers.ClusterInformers informers) {
         NamespaceContent cached = terminatingNamespaces.get(namespace);
-        if (cached != null && cluster.now().isBefore(cached.deadline())) {
+        if (cached != null && cluster.now().isBefore(cached.expiresAt())) {
             return cached;
         }
         NamespaceContent content = new NamespaceContent(cluster.now().plus(RESYNC_PERIOD));

@@ -50,10 +50,10 @@ public final class NamespaceController implements Controller {
         NamespaceContentTracker contents = new NamespaceContentTracker(cluster);
         MetadataInformers.ClusterInformers started = informers.register(cluster, contents);
         return started.gateOnCacheSync(key -> {
-            Duration rest = Duration.between(cluster.now(), contents.nextSyncTime(key.name()));
-            if (rest.isPositive()) {
+            Duration remainingDelay = Duration.between(cluster.now(), contents.nextSyncTime(key.name()));
+            if (remainingDelay.isPositive()) {
                 return Result.requeueAfter(
-                        rest); // Every deleted object enqueues the namespace, and there may be thousands.
+                        remainingDelay); // Every deleted object enqueues the namespace, and there may be thousands.
             }
             // The cache may be stale: the namespace may have been recreated with new contents.
             Optional<Namespace> terminating = namespaces
@@ -98,34 +98,36 @@ public final class NamespaceController implements Controller {
         }
 
         Result sync() {
-            Map<ServerResource, List<ObjectMeta>> left = deleter.delete(content.remainingObjects());
-            Map<String, String> undiscovered = informers.failedGroups();
-            boolean hasCachedContent = !left.isEmpty();
+            Map<ServerResource, List<ObjectMeta>> remaining = deleter.delete(content.remainingObjects());
+            Map<String, String> discoveryFailures = informers.failedGroups();
+            boolean hasCachedContent = !remaining.isEmpty();
             if (!hasCachedContent) {
                 Discovery discovery = Discovery.read(cluster.api()::read);
-                undiscovered = discovery.failedGroupVersions();
-                left = deleter.delete(deleter.listContent(discovery.resources().stream()
+                discoveryFailures = discovery.failedGroupVersions();
+                remaining = deleter.delete(deleter.listContent(discovery.resources().stream()
                         .filter(resource -> resource.namespaced() && resource.supportsVerbs("delete", "list"))
                         .toList()));
             }
-            updateStatus(undiscovered, left);
-            if (!undiscovered.isEmpty() || !deleter.failures().isEmpty()) {
-                throw new IllegalStateException("not everything can be deleted: " + undiscovered + deleter.failures());
+            updateStatus(discoveryFailures, remaining);
+            if (!discoveryFailures.isEmpty() || !deleter.failures().isEmpty()) {
+                throw new IllegalStateException(
+                        "not everything can be deleted: " + discoveryFailures + deleter.failures());
             }
-            if (left.isEmpty()) {
+            if (remaining.isEmpty()) {
                 removeFinalizer();
                 return Result.done();
             }
-            content.await(left.keySet(), cluster.now().plus(MIN_UPDATE_INTERVAL));
+            content.suspendUntilDeleted(remaining.keySet(), cluster.now().plus(MIN_UPDATE_INTERVAL));
             return Result.requeueAfter(hasCachedContent ? NamespaceContentTracker.RESYNC_PERIOD : MIN_UPDATE_INTERVAL);
         }
 
-        private void updateStatus(Map<String, String> undiscovered, Map<ServerResource, List<ObjectMeta>> left) {
+        private void updateStatus(
+                Map<String, String> discoveryFailures, Map<ServerResource, List<ObjectMeta>> remaining) {
             List<NamespaceCondition> before = namespace.getStatus() == null
                     ? List.of()
                     : namespace.getStatus().getConditions();
             List<NamespaceCondition> now = DeletionConditions.compute(
-                    before, undiscovered, deleter.failures(), new RemainingContent(left), cluster.now());
+                    before, discoveryFailures, deleter.failures(), new RemainingContent(remaining), cluster.now());
             if (!now.equals(before)) {
                 Namespace reported = new NamespaceBuilder(namespace)
                         .editOrNewStatus()
@@ -140,13 +142,13 @@ public final class NamespaceController implements Controller {
         private void removeFinalizer() {
             List<String> finalizers = new ArrayList<>(namespace.getSpec().getFinalizers());
             finalizers.remove(FINALIZER);
-            Namespace free = new NamespaceBuilder(namespace)
+            Namespace finalized = new NamespaceBuilder(namespace)
                     .editSpec()
                     .withFinalizers(finalizers)
                     .endSpec()
                     .build();
-            free.getMetadata().setResourceVersion(null);
-            updateSubresource(free, "finalize");
+            finalized.getMetadata().setResourceVersion(null);
+            updateSubresource(finalized, "finalize");
         }
 
         private void updateSubresource(Namespace changed, String subresource) {

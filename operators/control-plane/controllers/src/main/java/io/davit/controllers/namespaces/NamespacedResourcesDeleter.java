@@ -83,12 +83,12 @@ final class NamespacedResourcesDeleter {
     /** Applies an action to each resource and returns the remaining objects, omitting resources that have none. */
     private Map<ServerResource, List<ObjectMeta>> forEachResource(
             Collection<ServerResource> resources, int concurrency, Function<ServerResource, List<ObjectMeta>> action) {
-        Map<ServerResource, List<ObjectMeta>> left = new HashMap<>();
+        Map<ServerResource, List<ObjectMeta>> remaining = new HashMap<>();
         Concurrently.map(resources, concurrency, resource -> Map.entry(resource, runAndRecordFailure(resource, action)))
                 .stream()
                 .filter(each -> !each.getValue().isEmpty())
-                .forEach(each -> left.put(each.getKey(), each.getValue()));
-        return left;
+                .forEach(each -> remaining.put(each.getKey(), each.getValue()));
+        return remaining;
     }
 
     private List<ObjectMeta> runAndRecordFailure(

@@ -41,12 +41,12 @@ final class AttachDetachReconciler implements Reconciler {
 
     private static final String VOLUME_INDEX = "PersistentVolume";
     private static final String EVENT_SOURCE = "attachdetach-controller";
-    private static final String FAILED_ATTACH_VOLUME = "FailedAttachVolume";
+    private static final String FAILED_ATTACH_VOLUME_REASON = "FailedAttachVolume";
     private static final Duration MAX_WAIT_FOR_UNMOUNT = Duration.ofMinutes(6);
 
     private final Cluster cluster;
     private final ControllerClient controllerClient;
-    private final PodVolumes volumes;
+    private final PodVolumes podVolumes;
     private final Cache<Node> nodes;
     private final Cache<CSIDriver> drivers;
     private final Cache<VolumeAttachment> attachmentsByNode;
@@ -58,7 +58,7 @@ final class AttachDetachReconciler implements Reconciler {
     AttachDetachReconciler(Cluster cluster) {
         this.cluster = cluster;
         controllerClient = new ControllerClient(cluster.api());
-        volumes = new PodVolumes(cluster);
+        podVolumes = new PodVolumes(cluster);
         nodes = cluster.watch(Node.class);
         drivers = cluster.watchAll(
                 CSIDriver.class, any -> nodes.all().stream().map(Key::of).toList());
@@ -72,15 +72,15 @@ final class AttachDetachReconciler implements Reconciler {
     private List<Key> affectedNodes(VolumeAttachment attachment) {
         return Stream.concat(
                         Stream.of(new Key(null, nodeName(attachment))),
-                        volumes.findVolume(volumeName(attachment)).stream()
-                                .flatMap(each -> volumes.nodesUsing(each).stream()))
+                        podVolumes.findVolume(volumeName(attachment)).stream()
+                                .flatMap(each -> podVolumes.nodesUsing(each).stream()))
                 .toList();
     }
 
     @Override
     public Result reconcile(Key key) {
         Optional<Node> node = nodes.get(key);
-        Map<String, List<Pod>> used = volumes.podsByVolume(key.name());
+        Map<String, List<Pod>> used = podVolumes.podsByVolume(key.name());
         List<VolumeAttachment> unused = attachmentsByNode.find(PodReadinessMarker.NODE_INDEX, key.name()).stream()
                 .filter(each -> !each.isMarkedForDeletion() && !used.containsKey(volumeName(each)))
                 .toList();
@@ -95,7 +95,7 @@ final class AttachDetachReconciler implements Reconciler {
         // First, so that the kubelet does not mount a volume that is about to be detached.
         managed.ifPresent(existing -> updateStatus(existing, used, detachable));
         detachable.forEach(controllerClient::delete);
-        managed.ifPresent(existing -> used.forEach((volume, pods) -> attachableVolume(volume, pods)
+        managed.ifPresent(existing -> used.forEach((volume, pods) -> findAttachableVolume(volume, pods)
                 .ifPresent(persistentVolume -> attach(key.name(), persistentVolume, pods))));
         return since.values().stream()
                 .map(start -> Duration.between(cluster.now(), start.plus(MAX_WAIT_FOR_UNMOUNT)))
@@ -112,7 +112,8 @@ final class AttachDetachReconciler implements Reconciler {
      */
     private boolean canDetach(Node node, VolumeAttachment attachment, Map<String, Instant> since) {
         String nodeName = node.getMetadata().getName();
-        Optional<String> name = volumes.findVolume(volumeName(attachment))
+        Optional<String> name = podVolumes
+                .findVolume(volumeName(attachment))
                 .flatMap(CsiVolume::of)
                 .filter(csi -> csi.attachmentName(nodeName)
                         .equals(attachment.getMetadata().getName()))
@@ -120,7 +121,7 @@ final class AttachDetachReconciler implements Reconciler {
         if (!isManaged(node) || name.isEmpty()) {
             return false; // another client created it
         }
-        if (!status(node).getVolumesInUse().contains(name.get())) {
+        if (!statusOf(node).getVolumesInUse().contains(name.get())) {
             return true;
         }
         Instant start = unusedSince.getOrDefault(nodeName, Map.of()).getOrDefault(name.get(), cluster.now());
@@ -129,10 +130,11 @@ final class AttachDetachReconciler implements Reconciler {
     }
 
     /** A driver without a CSIDriver object requires attaching. */
-    private Optional<PersistentVolume> attachableVolume(String name, List<Pod> pods) {
-        return volumes.findVolume(name)
+    private Optional<PersistentVolume> findAttachableVolume(String name, List<Pod> pods) {
+        return podVolumes
+                .findVolume(name)
                 .filter(volume -> volume.getSpec().getCsi() != null)
-                .filter(volume -> pods.stream().anyMatch(pod -> volumes.isBound(volume, pod)))
+                .filter(volume -> pods.stream().anyMatch(pod -> podVolumes.isBound(volume, pod)))
                 .filter(volume -> drivers.get(
                                 new Key(null, volume.getSpec().getCsi().getDriver()))
                         .map(driver -> driver.getSpec().getAttachRequired())
@@ -151,7 +153,7 @@ final class AttachDetachReconciler implements Reconciler {
                     .ifPresent(error -> recordEvent(
                             pods,
                             Events.Type.WARNING,
-                            FAILED_ATTACH_VOLUME,
+                            FAILED_ATTACH_VOLUME_REASON,
                             "AttachVolume.Attach failed for volume \"%s\" : %s".formatted(name, error.getMessage())));
         } else if (isExclusive(volume)
                 && attachmentsByVolume.find(VOLUME_INDEX, name).stream()
@@ -159,7 +161,7 @@ final class AttachDetachReconciler implements Reconciler {
             recordEvent(
                     pods,
                     Events.Type.WARNING,
-                    FAILED_ATTACH_VOLUME,
+                    FAILED_ATTACH_VOLUME_REASON,
                     "Multi-Attach error for volume \"%s\" Volume is already exclusively attached to one node and can't be attached to another"
                             .formatted(name));
         } else {
@@ -190,13 +192,13 @@ final class AttachDetachReconciler implements Reconciler {
                 .filter(each -> !each.isMarkedForDeletion())
                 .forEach(each -> attached.add(each.getMetadata().getName()));
         detachable.forEach(each -> attached.remove(each.getMetadata().getName()));
-        List<AttachedVolume> before = status(node).getVolumesAttached();
+        List<AttachedVolume> before = statusOf(node).getVolumesAttached();
         List<AttachedVolume> after = new ArrayList<>(before);
         after.removeIf(entry -> CsiVolume.parse(entry.getName())
                 .filter(csi -> !attached.contains(csi.attachmentName(nodeName)))
                 .isPresent());
         Map<String, List<Pod>> added = new HashMap<>();
-        used.forEach((name, pods) -> attachableVolume(name, pods)
+        used.forEach((name, pods) -> findAttachableVolume(name, pods)
                 .flatMap(CsiVolume::of)
                 .filter(csi -> attached.contains(csi.attachmentName(nodeName)))
                 .filter(csi -> after.stream().noneMatch(entry -> entry.getName().equals(csi.uniqueName())))
@@ -233,7 +235,7 @@ final class AttachDetachReconciler implements Reconciler {
         return annotations != null && annotations.containsKey(CONTROLLER_MANAGED_ANNOTATION);
     }
 
-    private static NodeStatus status(Node node) {
+    private static NodeStatus statusOf(Node node) {
         return Objects.requireNonNullElseGet(node.getStatus(), NodeStatus::new);
     }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** The identity of a CSI volume, with the names that the kubelet derives from it. */
 record CsiVolume(String driver, String handle) {
 
-    private static final String PREFIX = "kubernetes.io/csi/";
+    private static final String UNIQUE_NAME_PREFIX = "kubernetes.io/csi/";
 
     static Optional<CsiVolume> of(PersistentVolume volume) {
         CSIPersistentVolumeSource csi = volume.getSpec().getCsi();
@@ -21,15 +21,16 @@ record CsiVolume(String driver, String handle) {
     /** Parses a {@linkplain #uniqueName() unique name}. Returns empty for that of another volume plugin. */
     static Optional<CsiVolume> parse(String uniqueName) {
         int separator = uniqueName.indexOf('^');
-        return uniqueName.startsWith(PREFIX) && separator > 0
+        return uniqueName.startsWith(UNIQUE_NAME_PREFIX) && separator > 0
                 ? Optional.of(new CsiVolume(
-                        uniqueName.substring(PREFIX.length(), separator), uniqueName.substring(separator + 1)))
+                        uniqueName.substring(UNIQUE_NAME_PREFIX.length(), separator),
+                        uniqueName.substring(separator + 1)))
                 : Optional.empty();
     }
 
     /** Returns the name in a Node's {@code volumesAttached} and {@code volumesInUse}. */
     String uniqueName() {
-        return PREFIX + driver + "^" + handle;
+        return UNIQUE_NAME_PREFIX + driver + "^" + handle;
     }
 
     /** Returns the name of the VolumeAttachment that the node's kubelet looks up. */

@@ -31,7 +31,7 @@ public final class DeviceTaintEvictionController implements Controller {
 
     private static final String NAME = "device-taint-eviction-controller";
     private static final String POOL_INDEX = "driver and pool";
-    private static final PodDisruptor.Cause CAUSE = new PodDisruptor.Cause(
+    private static final PodDisruptor.Cause DISRUPTION_CAUSE = new PodDisruptor.Cause(
             "DeletionByDeviceTaintManager", "Device Taint manager: deleting due to NoExecute taint");
 
     @Override
@@ -69,15 +69,15 @@ public final class DeviceTaintEvictionController implements Controller {
             Optional<ResourceClaim> claim = claims.get(key);
             Optional<Duration> left = claim.stream()
                     .flatMap(DeviceTaintEvictionController::allocatedDevices)
-                    .flatMap(device -> taints(device, slices)
+                    .flatMap(device -> noExecuteTaints(device, slices)
                             .flatMap(taint -> remainingToleration(taint, device, cluster.now()).stream()))
                     .min(Comparator.naturalOrder());
             if (left.isEmpty() || left.get().isPositive()) {
                 return new Result(left);
             }
-            for (Pod pod : consumers(claim.orElseThrow(), pods)) {
+            for (Pod pod : consumerPods(claim.orElseThrow(), pods)) {
                 cluster.events().from(NAME).normal(pod, "DeviceTaintManagerEviction", "Marking for deletion");
-                podDisruptor.evict(pod, CAUSE);
+                podDisruptor.evict(pod, DISRUPTION_CAUSE);
             }
             return Result.done();
         });
@@ -103,27 +103,28 @@ public final class DeviceTaintEvictionController implements Controller {
     }
 
     /** Returns the device's {@code NoExecute} taints in the latest generation of its pool. */
-    private static Stream<DeviceTaint> taints(DeviceRequestAllocationResult device, Cache<ResourceSlice> slices) {
+    private static Stream<DeviceTaint> noExecuteTaints(
+            DeviceRequestAllocationResult device, Cache<ResourceSlice> slices) {
         List<ResourceSlice> pool = slices.find(POOL_INDEX, poolKey(device));
         long latest = pool.stream()
-                .mapToLong(DeviceTaintEvictionController::generation)
+                .mapToLong(DeviceTaintEvictionController::poolGeneration)
                 .max()
                 .orElse(0);
         return pool.stream()
-                .filter(slice -> generation(slice) == latest)
+                .filter(slice -> poolGeneration(slice) == latest)
                 .flatMap(slice -> slice.getSpec().getDevices().stream())
                 .filter(each -> each.getName().equals(device.getDevice()))
                 .flatMap(each -> each.getTaints().stream())
                 .filter(taint -> Taints.NO_EXECUTE.equals(taint.getEffect()));
     }
 
-    private static List<Pod> consumers(ResourceClaim claim, Cache<Pod> pods) {
+    private static List<Pod> consumerPods(ResourceClaim claim, Cache<Pod> pods) {
         return claim.getStatus().getReservedFor().stream()
                 .flatMap(consumer -> pods
                         .get(new Key(claim.getMetadata().getNamespace(), consumer.getName()))
                         .filter(pod -> pod.getMetadata().getUid().equals(consumer.getUid()))
                         .stream())
-                .filter(pod -> !PodReadinessMarker.nodeNames(pod).isEmpty()
+                .filter(pod -> !PodReadinessMarker.boundNodeNames(pod).isEmpty()
                         && !pod.isMarkedForDeletion()
                         && !PodStates.isTerminal(pod))
                 .toList();
@@ -146,7 +147,7 @@ public final class DeviceTaintEvictionController implements Controller {
                 .flatMap(devices -> devices.getResults().stream());
     }
 
-    private static long generation(ResourceSlice slice) {
+    private static long poolGeneration(ResourceSlice slice) {
         return slice.getSpec().getPool().getGeneration();
     }
 

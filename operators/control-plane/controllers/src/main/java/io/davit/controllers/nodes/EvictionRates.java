@@ -24,9 +24,9 @@ public record EvictionRates(
      * failed while others have not.
      */
     double rateFor(ZoneHealth.Zone zone) {
-        boolean partly = zone.readyNodes() > 0
-                && zone.notReadyNodes() > MAX_TOLERATED_NOT_READY
-                && zone.notReadyNodes() >= unhealthyZoneThreshold * zone.size();
-        return !partly ? primaryRate : zone.size() > largeClusterThreshold ? secondaryRate : 0;
+        boolean partialDisruption = zone.readyCount() > 0
+                && zone.notReadyCount() > MAX_TOLERATED_NOT_READY
+                && zone.notReadyCount() >= unhealthyZoneThreshold * zone.size();
+        return !partialDisruption ? primaryRate : zone.size() > largeClusterThreshold ? secondaryRate : 0;
     }
 }

@@ -31,9 +31,9 @@ final class NodeHeartbeatMonitor {
     private static final Duration OVERDUE_GRACE_PERIOD = Duration.ofSeconds(1);
     private static final List<String> CONDITION_TYPES =
             List.of("MemoryPressure", "DiskPressure", "PIDPressure", "Ready");
-    private static final String UNKNOWN = "Unknown";
+    private static final String UNKNOWN_STATUS = "Unknown";
 
-    private final Map<String, Heartbeat> heartbeats = new ConcurrentHashMap<>();
+    private final Map<String, Heartbeat> heartbeatsByNode = new ConcurrentHashMap<>();
 
     private final LongSupplier nanoTime;
 
@@ -60,27 +60,27 @@ final class NodeHeartbeatMonitor {
                 .map(spec -> String.valueOf(spec.getRenewTime()))
                 .orElse("");
         String reported = findCondition(node, "Ready")
-                .filter(ready -> !UNKNOWN.equals(ready.getStatus()))
+                .filter(ready -> !UNKNOWN_STATUS.equals(ready.getStatus()))
                 .map(NodeCondition::getLastHeartbeatTime)
                 .orElse("");
-        Duration timeout = renewed.isEmpty() && reported.isEmpty() ? STARTUP_GRACE_PERIOD : remainingGracePeriod(lease);
-        String text = renewed + " " + reported;
-        Heartbeat sign =
-                Objects.requireNonNull(heartbeats.compute(node.getMetadata().getName(), (name, before) -> {
-                    Heartbeat last = before != null && before.fingerprint().equals(text)
+        Duration timeout = renewed.isEmpty() && reported.isEmpty() ? STARTUP_GRACE_PERIOD : gracePeriodFor(lease);
+        String currentFingerprint = renewed + " " + reported;
+        Heartbeat heartbeat = Objects.requireNonNull(heartbeatsByNode.compute(
+                node.getMetadata().getName(), (name, before) -> {
+                    Heartbeat last = before != null && before.fingerprint().equals(currentFingerprint)
                             ? before
-                            : new Heartbeat(text, now, null);
+                            : new Heartbeat(currentFingerprint, now, null);
                     boolean due = last.overdueSinceNanos() == null
                             && !last.observedAt().plus(timeout).isAfter(now);
-                    return due ? new Heartbeat(text, last.observedAt(), nanoTime.getAsLong()) : last;
+                    return due ? new Heartbeat(currentFingerprint, last.observedAt(), nanoTime.getAsLong()) : last;
                 }));
-        return sign.overdueSinceNanos() == null
-                ? Duration.between(now, sign.observedAt().plus(timeout))
-                : OVERDUE_GRACE_PERIOD.minusNanos(nanoTime.getAsLong() - sign.overdueSinceNanos());
+        return heartbeat.overdueSinceNanos() == null
+                ? Duration.between(now, heartbeat.observedAt().plus(timeout))
+                : OVERDUE_GRACE_PERIOD.minusNanos(nanoTime.getAsLong() - heartbeat.overdueSinceNanos());
     }
 
     /** Returns the grace period. A node that renews its Lease less often specifies a longer duration in it. */
-    private static Duration remainingGracePeriod(Optional<Lease> lease) {
+    private static Duration gracePeriodFor(Optional<Lease> lease) {
         return lease.map(Lease::getSpec)
                 .map(LeaseSpec::getLeaseDurationSeconds)
                 .map(seconds -> Duration.ofSeconds(seconds).plus(LEASE_GRACE_PERIOD))
@@ -89,12 +89,12 @@ final class NodeHeartbeatMonitor {
     }
 
     void forget(String node) {
-        heartbeats.remove(node);
+        heartbeatsByNode.remove(node);
     }
 
     static boolean isMarkedUnknown(Node node) {
         return findCondition(node, "Ready")
-                .filter(ready -> UNKNOWN.equals(ready.getStatus()))
+                .filter(ready -> UNKNOWN_STATUS.equals(ready.getStatus()))
                 .isPresent();
     }
 
@@ -108,7 +108,7 @@ final class NodeHeartbeatMonitor {
             before.ifPresent(conditions::remove);
             conditions.add(new NodeConditionBuilder()
                     .withType(type)
-                    .withStatus(UNKNOWN)
+                    .withStatus(UNKNOWN_STATUS)
                     .withReason(before.isPresent() ? "NodeStatusUnknown" : "NodeStatusNeverUpdated")
                     .withMessage(
                             before.isPresent()

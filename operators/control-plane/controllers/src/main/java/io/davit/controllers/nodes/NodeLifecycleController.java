@@ -31,10 +31,10 @@ public final class NodeLifecycleController implements Controller {
     static final String EVENT_SOURCE = "node-controller";
     private static final String LEASE_NAMESPACE = "kube-node-lease";
 
-    private final EvictionRates rates;
+    private final EvictionRates evictionRates;
 
-    public NodeLifecycleController(EvictionRates rates) {
-        this.rates = rates;
+    public NodeLifecycleController(EvictionRates evictionRates) {
+        this.evictionRates = evictionRates;
     }
 
     @Override
@@ -50,8 +50,9 @@ public final class NodeLifecycleController implements Controller {
                 lease -> LEASE_NAMESPACE.equals(lease.getMetadata().getNamespace())
                         ? new Key(null, lease.getMetadata().getName())
                         : null);
-        Set<Key> bad = ConcurrentHashMap.newKeySet();
-        cluster.watchAll(Node.class, any -> List.copyOf(bad)); // The number of nodes affects the decision for each.
+        Set<Key> notReadyNodes = ConcurrentHashMap.newKeySet();
+        cluster.watchAll(
+                Node.class, any -> List.copyOf(notReadyNodes)); // The number of nodes affects the decision for each.
         PodReadinessMarker pods = new PodReadinessMarker(cluster);
         NodeRegistrationEvents events = new NodeRegistrationEvents(cluster);
         NodeHeartbeatMonitor monitor = new NodeHeartbeatMonitor(System::nanoTime);
@@ -61,7 +62,7 @@ public final class NodeLifecycleController implements Controller {
             if (node == null) {
                 monitor.forget(key.name());
                 events.onNodeRemoved(key.name());
-                bad.remove(key);
+                notReadyNodes.remove(key);
                 return Result.done();
             }
             events.onNodeAdded(node);
@@ -73,9 +74,9 @@ public final class NodeLifecycleController implements Controller {
             }
             boolean ready = ZoneHealth.isReady(node).orElse(true);
             if (ready) {
-                bad.remove(key);
+                notReadyNodes.remove(key);
             } else {
-                bad.add(key);
+                notReadyNodes.add(key);
             }
             Optional<Duration> evictionDelay =
                     ready ? Optional.empty() : evictionDelay(node, ZoneHealth.of(nodes.all()), limiter, cluster.now());
@@ -99,12 +100,12 @@ public final class NodeLifecycleController implements Controller {
         if (zoneHealth.isFullDisruption()) {
             return Optional.empty();
         }
-        if (NodeTaints.evictsPods(node)) {
+        if (NodeTaints.hasNoExecuteTaint(node)) {
             return Optional.of(Duration.ZERO);
         }
-        double rate = rates.rateFor(zoneHealth.zoneOf(node));
+        double rate = evictionRates.rateFor(zoneHealth.zoneOf(node));
         return rate > 0
-                ? Optional.of(limiter.delayFor(
+                ? Optional.of(limiter.reserveEviction(
                         ZoneHealth.zoneKey(node), node.getMetadata().getName(), rate, now))
                 : Optional.empty();
     }

@@ -12,7 +12,7 @@ final class NodeRegistrationEvents {
     private final Cluster cluster;
 
     /** The known nodes by name, without their mutable fields. */
-    private final Map<String, Node> nodes = new ConcurrentHashMap<>();
+    private final Map<String, Node> nodesByName = new ConcurrentHashMap<>();
 
     NodeRegistrationEvents(Cluster cluster) {
         this.cluster = cluster;
@@ -26,13 +26,13 @@ final class NodeRegistrationEvents {
                 .withUid(node.getMetadata().getUid())
                 .endMetadata()
                 .build();
-        if (!reference.equals(nodes.put(name, reference))) {
+        if (!reference.equals(nodesByName.put(name, reference))) {
             recordEvent(reference, "RegisteredNode", "Registered Node");
         }
     }
 
     void onNodeRemoved(String name) {
-        Node node = nodes.remove(name);
+        Node node = nodesByName.remove(name);
         if (node != null) {
             recordEvent(node, "RemovingNode", "Removing Node");
         }

@@ -21,29 +21,29 @@ import java.util.TreeSet;
  */
 final class NodeTaints {
 
-    private static final String PREFIX = "node.kubernetes.io/";
-    private static final String OUT_OF_SERVICE = PREFIX + "out-of-service";
-    private static final String UNSCHEDULABLE = PREFIX + "unschedulable";
-    private static final String NOT_READY = PREFIX + "not-ready";
-    private static final String UNREACHABLE = PREFIX + "unreachable";
+    private static final String TAINT_PREFIX = "node.kubernetes.io/";
+    private static final String OUT_OF_SERVICE_TAINT = TAINT_PREFIX + "out-of-service";
+    private static final String UNSCHEDULABLE_TAINT = TAINT_PREFIX + "unschedulable";
+    private static final String NOT_READY_TAINT = TAINT_PREFIX + "not-ready";
+    private static final String UNREACHABLE_TAINT = TAINT_PREFIX + "unreachable";
 
     /** The taint keys, by condition type and status. */
     private static final Map<String, String> KEYS_BY_CONDITION = Map.of(
-            "Ready=False", NOT_READY,
-            "Ready=Unknown", UNREACHABLE,
-            "MemoryPressure=True", PREFIX + "memory-pressure",
-            "DiskPressure=True", PREFIX + "disk-pressure",
-            "PIDPressure=True", PREFIX + "pid-pressure",
-            "NetworkUnavailable=True", PREFIX + "network-unavailable");
+            "Ready=False", NOT_READY_TAINT,
+            "Ready=Unknown", UNREACHABLE_TAINT,
+            "MemoryPressure=True", TAINT_PREFIX + "memory-pressure",
+            "DiskPressure=True", TAINT_PREFIX + "disk-pressure",
+            "PIDPressure=True", TAINT_PREFIX + "pid-pressure",
+            "NetworkUnavailable=True", TAINT_PREFIX + "network-unavailable");
 
     private NodeTaints() {}
 
     /**
      * Returns the desired taints: those that others have set, plus one for each matching condition.
      *
-     * @param clears whether a not-ready node also gets a {@code NoExecute} taint, which eventually evicts its pods
+     * @param addNoExecute whether a not-ready node also gets a {@code NoExecute} taint, which eventually evicts its pods
      */
-    static List<Taint> desiredTaints(Node node, boolean clears) {
+    static List<Taint> desiredTaints(Node node, boolean addNoExecute) {
         Map<String, Set<String>> desired = new TreeMap<>();
         if (node.getStatus() != null) {
             for (NodeCondition condition : node.getStatus().getConditions()) {
@@ -52,14 +52,14 @@ final class NodeTaints {
                     desired.put(
                             key,
                             new TreeSet<>(
-                                    clears && condition.getType().equals("Ready")
+                                    addNoExecute && condition.getType().equals("Ready")
                                             ? Set.of(Taints.NO_SCHEDULE, Taints.NO_EXECUTE)
                                             : Set.of(Taints.NO_SCHEDULE)));
                 }
             }
         }
         if (Boolean.TRUE.equals(node.getSpec().getUnschedulable())) {
-            desired.put(UNSCHEDULABLE, new TreeSet<>(Set.of(Taints.NO_SCHEDULE)));
+            desired.put(UNSCHEDULABLE_TAINT, new TreeSet<>(Set.of(Taints.NO_SCHEDULE)));
         }
         List<Taint> taints = new ArrayList<>();
         for (Taint existing : node.getSpec().getTaints()) {
@@ -75,7 +75,7 @@ final class NodeTaints {
     }
 
     /** Returns whether the node has a {@code NoExecute} taint for not being ready. */
-    static boolean evictsPods(Node node) {
+    static boolean hasNoExecuteTaint(Node node) {
         return node.getSpec().getTaints().stream()
                 .anyMatch(taint -> taint.getEffect().equals(Taints.NO_EXECUTE) && isManaged(taint));
     }
@@ -91,15 +91,15 @@ final class NodeTaints {
     static boolean isOutOfService(Node node) {
         return !ZoneHealth.isReady(node).orElse(false)
                 && node.getSpec().getTaints().stream()
-                        .anyMatch(taint -> taint.getKey().equals(OUT_OF_SERVICE));
+                        .anyMatch(taint -> taint.getKey().equals(OUT_OF_SERVICE_TAINT));
     }
 
     private static boolean isManaged(Taint taint) {
         boolean isReadinessTaint =
-                taint.getKey().equals(NOT_READY) || taint.getKey().equals(UNREACHABLE);
+                taint.getKey().equals(NOT_READY_TAINT) || taint.getKey().equals(UNREACHABLE_TAINT);
         return (taint.getEffect().equals(Taints.NO_SCHEDULE)
                         && (KEYS_BY_CONDITION.containsValue(taint.getKey())
-                                || taint.getKey().equals(UNSCHEDULABLE)))
+                                || taint.getKey().equals(UNSCHEDULABLE_TAINT)))
                 || (taint.getEffect().equals(Taints.NO_EXECUTE) && isReadinessTaint);
     }
 }

@@ -58,12 +58,12 @@ final class PodDisruptor {
         return status;
     }
 
-    private void patchStatusAndDelete(Pod pod, ObjectNode status, @Nullable Long grace) {
+    private void patchStatusAndDelete(Pod pod, ObjectNode status, @Nullable Long gracePeriodSeconds) {
         ObjectMeta meta = pod.getMetadata();
         String path = Kind.of(Pod.class).path(meta.getNamespace(), meta.getName());
         DeleteOptions options = new DeleteOptions();
         options.setPreconditions(new Preconditions(null, meta.getUid()));
-        options.setGracePeriodSeconds(grace);
+        options.setGracePeriodSeconds(gracePeriodSeconds);
         try {
             if (!status.isEmpty()) {
                 ObjectNode patch = JsonNodeFactory.instance.objectNode();

@@ -74,9 +74,9 @@ public final class PodGcController implements Controller {
     /**
      * @param node the pod's node; null if there is none
      */
-    static Action decide(Pod pod, @Nullable Node node) {
+    static Action decideAction(Pod pod, @Nullable Node node) {
         boolean deleted = pod.getMetadata().getDeletionTimestamp() != null;
-        if (PodReadinessMarker.nodeNames(pod).isEmpty()) {
+        if (PodReadinessMarker.boundNodeNames(pod).isEmpty()) {
             return deleted ? Action.DELETE : Action.KEEP;
         }
         if (node == null) {
@@ -106,7 +106,7 @@ public final class PodGcController implements Controller {
         /** When each node was first found to be missing. */
         private final Map<String, Instant> nodeMissingSince = new ConcurrentHashMap<>();
 
-        private Instant lastCollection = Instant.MIN;
+        private Instant lastGcTime = Instant.MIN;
 
         Collector(Cluster cluster) {
             this.cluster = cluster;
@@ -132,7 +132,7 @@ public final class PodGcController implements Controller {
 
         private Collection<Key> affectedKeys(Pod pod) {
             List<Key> keys = new ArrayList<>();
-            if (decide(pod, nodeOf(pod)) != Action.KEEP) {
+            if (decideAction(pod, nodeOf(pod)) != Action.KEEP) {
                 keys.add(Key.of(pod));
             }
             if (threshold > 0 && PodStates.isTerminal(pod)) {
@@ -142,7 +142,7 @@ public final class PodGcController implements Controller {
         }
 
         private @Nullable Node nodeOf(Pod pod) {
-            return PodReadinessMarker.nodeNames(pod).stream()
+            return PodReadinessMarker.boundNodeNames(pod).stream()
                     .flatMap(name -> nodes.get(new Key(null, name)).stream())
                     .findFirst()
                     .orElse(null);
@@ -150,7 +150,7 @@ public final class PodGcController implements Controller {
 
         Result sync(Key key) {
             Optional<Pod> pod = pods.get(key);
-            return switch (pod.map(found -> decide(found, nodeOf(found))).orElse(Action.KEEP)) {
+            return switch (pod.map(found -> decideAction(found, nodeOf(found))).orElse(Action.KEEP)) {
                 case KEEP -> Result.done();
                 case DELETE -> deletePod(pod.orElseThrow());
                 case ORPHANED -> collectOrphaned(pod.orElseThrow());
@@ -161,7 +161,7 @@ public final class PodGcController implements Controller {
         private Result deletePod(Pod pod) {
             Instant end =
                     Instant.parse(pod.getMetadata().getDeletionTimestamp()).plus(GC_PERIOD);
-            if (PodReadinessMarker.nodeNames(pod).isEmpty() && end.isAfter(cluster.now())) {
+            if (PodReadinessMarker.boundNodeNames(pod).isEmpty() && end.isAfter(cluster.now())) {
                 return Result.requeueAfter(Duration.between(cluster.now(), end));
             }
             podDisruptor.forceDelete(pod, null);
@@ -183,11 +183,11 @@ public final class PodGcController implements Controller {
 
         /** Deletes excess terminated pods, periodically rather than on every termination. */
         Result collectTerminated() {
-            Instant next = lastCollection.equals(Instant.MIN) ? lastCollection : lastCollection.plus(GC_PERIOD);
+            Instant next = lastGcTime.equals(Instant.MIN) ? lastGcTime : lastGcTime.plus(GC_PERIOD);
             if (next.isAfter(cluster.now())) {
                 return Result.requeueAfter(Duration.between(cluster.now(), next));
             }
-            lastCollection = cluster.now();
+            lastGcTime = cluster.now();
             excessPods(pods.find(TERMINATED_INDEX, TERMINATED_INDEX), threshold)
                     .forEach(pod -> podDisruptor.forceDelete(pod, null));
             return Result.done();

@@ -19,7 +19,7 @@ final class PodReadinessMarker {
     static final String NODE_INDEX = "node";
 
     /** One instance, so that the controllers share the index. */
-    static final Function<Pod, List<String>> NODE_INDEXER = PodReadinessMarker::nodeNames;
+    static final Function<Pod, List<String>> NODE_INDEXER = PodReadinessMarker::boundNodeNames;
 
     private final Cluster cluster;
     private final ControllerClient controllerClient;
@@ -32,7 +32,7 @@ final class PodReadinessMarker {
     }
 
     /** Returns the node that a pod is bound to, if any. */
-    static List<String> nodeNames(Pod pod) {
+    static List<String> boundNodeNames(Pod pod) {
         String node = pod.getSpec().getNodeName();
         return node == null || node.isEmpty() ? List.of() : List.of(node);
     }

@@ -92,11 +92,12 @@ final class PodVolumes {
     }
 
     private static List<String> nodeNames(Pod pod) {
-        return claimKeys(pod).isEmpty() ? List.of() : PodReadinessMarker.nodeNames(pod);
+        return claimKeys(pod).isEmpty() ? List.of() : PodReadinessMarker.boundNodeNames(pod);
     }
 
     private static List<String> claimKeys(Pod pod) {
-        return PodStates.isTerminal(pod) || PodReadinessMarker.nodeNames(pod).isEmpty()
+        return PodStates.isTerminal(pod)
+                        || PodReadinessMarker.boundNodeNames(pod).isEmpty()
                 ? List.of()
                 : pod.getSpec().getVolumes().stream()
                         .flatMap(volume -> PodStates.pvcName(pod, volume).stream())

@@ -30,7 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class TaintEvictionController implements Controller {
 
     private static final String NAME = "taint-eviction-controller";
-    private static final PodDisruptor.Cause CAUSE =
+    private static final PodDisruptor.Cause DISRUPTION_CAUSE =
             new PodDisruptor.Cause("DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint");
 
     @Override
@@ -40,11 +40,11 @@ public final class TaintEvictionController implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Map<Key, Instant> since = new ConcurrentHashMap<>();
+        Map<Key, Instant> taintedSince = new ConcurrentHashMap<>();
         Cache<Pod> pods = cluster.indexed(Pod.class, PodReadinessMarker.NODE_INDEX, PodReadinessMarker.NODE_INDEXER);
         Cache<Node> nodes = cluster.watchAll(
                 Node.class,
-                node -> taints(node).isEmpty()
+                node -> noExecuteTaints(node).isEmpty()
                         ? List.of()
                         : pods
                                 .find(
@@ -55,9 +55,9 @@ public final class TaintEvictionController implements Controller {
                                 .toList());
         cluster.watch(
                 Pod.class,
-                pod -> PodReadinessMarker.nodeNames(pod).stream()
+                pod -> PodReadinessMarker.boundNodeNames(pod).stream()
                                 .flatMap(name -> nodes.get(new Key(null, name)).stream())
-                                .allMatch(node -> taints(node).isEmpty())
+                                .allMatch(node -> noExecuteTaints(node).isEmpty())
                         ? null
                         : Key.of(pod));
         PodDisruptor podDisruptor = new PodDisruptor(cluster);
@@ -65,26 +65,27 @@ public final class TaintEvictionController implements Controller {
             Optional<Pod> pod = pods.get(key)
                     .filter(each -> each.getMetadata().getDeletionTimestamp() == null && !PodStates.isTerminal(each));
             List<Taint> taints = pod.stream()
-                    .flatMap(each -> PodReadinessMarker.nodeNames(each).stream())
+                    .flatMap(each -> PodReadinessMarker.boundNodeNames(each).stream())
                     .flatMap(name -> nodes.get(new Key(null, name)).stream())
-                    .flatMap(node -> taints(node).stream())
+                    .flatMap(node -> noExecuteTaints(node).stream())
                     .toList();
             Optional<Duration> timeout = pod.isEmpty() || taints.isEmpty()
                     ? Optional.empty()
                     : tolerationTime(taints, pod.get().getSpec().getTolerations());
             if (timeout.isEmpty()) {
-                if (since.remove(key) != null && pod.isPresent()) {
+                if (taintedSince.remove(key) != null && pod.isPresent()) {
                     recordEvent(cluster, pod.get(), "Cancelling deletion of Pod " + key);
                 }
                 return Result.done();
             }
-            Instant end = since.computeIfAbsent(key, any -> cluster.now()).plus(timeout.get());
+            Instant end =
+                    taintedSince.computeIfAbsent(key, any -> cluster.now()).plus(timeout.get());
             if (end.isAfter(cluster.now())) {
                 return Result.requeueAfter(Duration.between(cluster.now(), end));
             }
             recordEvent(cluster, pod.get(), "Marking for deletion Pod " + key);
-            podDisruptor.evict(pod.get(), CAUSE);
-            since.remove(key);
+            podDisruptor.evict(pod.get(), DISRUPTION_CAUSE);
+            taintedSince.remove(key);
             return Result.done();
         });
     }
@@ -103,7 +104,7 @@ public final class TaintEvictionController implements Controller {
                 .map(seconds -> Duration.ofSeconds(Math.max(0, seconds)));
     }
 
-    private static List<Taint> taints(Node node) {
+    private static List<Taint> noExecuteTaints(Node node) {
         return node.getSpec() == null
                 ? List.of()
                 : node.getSpec().getTaints().stream()

@@ -17,7 +17,7 @@ import java.util.Objects;
 /** Annotates nodes with the TTL for their cached ConfigMaps and Secrets, which grows with the size of the cluster. */
 public final class TtlController implements Controller {
 
-    private static final String ANNOTATION = "node.alpha.kubernetes.io/ttl";
+    private static final String TTL_ANNOTATION = "node.alpha.kubernetes.io/ttl";
 
     /** How long the node count must be stable before nodes are annotated. */
     private static final Duration STABILIZATION_PERIOD = Duration.ofSeconds(5);
@@ -26,7 +26,7 @@ public final class TtlController implements Controller {
      * @param maxNodes the maximum number of nodes; above it the next step applies, until the count falls below that step's
      *     minimum
      */
-    private record TtlBoundary(int minNodes, int maxNodes, int seconds) {}
+    private record TtlBoundary(int minNodes, int maxNodes, int ttlSeconds) {}
 
     private static final List<TtlBoundary> TTL_BOUNDARIES = List.of(
             new TtlBoundary(0, 100, 0),
@@ -53,7 +53,7 @@ public final class TtlController implements Controller {
     }
 
     static int ttlSecondsAt(int step) {
-        return TTL_BOUNDARIES.get(step).seconds();
+        return TTL_BOUNDARIES.get(step).ttlSeconds();
     }
 
     @Override
@@ -69,7 +69,7 @@ public final class TtlController implements Controller {
             String desired = Integer.toString(ttlSecondsAt(size.boundaryIndex));
             nodes.get(key).filter(node -> !desired.equals(ttlAnnotation(node))).ifPresent(node -> {
                 ObjectNode metadata = JsonNodeFactory.instance.objectNode();
-                metadata.putObject("annotations").put(ANNOTATION, desired);
+                metadata.putObject("annotations").put(TTL_ANNOTATION, desired);
                 controllerClient.patchMetadata(node, metadata);
             });
             return Result.done();
@@ -78,7 +78,7 @@ public final class TtlController implements Controller {
 
     private static String ttlAnnotation(Node node) {
         return Objects.requireNonNullElse(node.getMetadata().getAnnotations(), Map.<String, String>of())
-                .getOrDefault(ANNOTATION, "");
+                .getOrDefault(TTL_ANNOTATION, "");
     }
 
     /** Tracks the number of nodes and when it last changed. */
@@ -87,7 +87,7 @@ public final class TtlController implements Controller {
         private final Cluster cluster;
         private final Cache<Node> nodes;
         private int nodeCount = -1;
-        private Instant lastChange = Instant.EPOCH;
+        private Instant lastChangeTime = Instant.EPOCH;
         private volatile int boundaryIndex;
 
         ClusterSize(Cluster cluster, Cache<Node> nodes) {
@@ -99,9 +99,9 @@ public final class TtlController implements Controller {
         synchronized Duration timeUntilStable() {
             if (nodes.size() != nodeCount) {
                 nodeCount = nodes.size();
-                lastChange = cluster.now();
+                lastChangeTime = cluster.now();
             }
-            Duration left = Duration.between(cluster.now(), lastChange.plus(STABILIZATION_PERIOD));
+            Duration left = Duration.between(cluster.now(), lastChangeTime.plus(STABILIZATION_PERIOD));
             if (!left.isPositive() && nextBoundaryIndex(boundaryIndex, nodeCount) != boundaryIndex) {
                 boundaryIndex = nextBoundaryIndex(boundaryIndex, nodeCount);
                 nodes.all().forEach(node -> cluster.enqueue(Key.of(node)));

@@ -10,7 +10,7 @@ final class ZoneEvictionLimiter {
 
     private static final Duration MAX_DELAY = Duration.ofDays(1);
 
-    private final Map<String, LastEviction> lastEvictions = new HashMap<>();
+    private final Map<String, LastEviction> lastEvictionByZone = new HashMap<>();
 
     private record LastEviction(String node, Instant time) {}
 
@@ -20,10 +20,10 @@ final class ZoneEvictionLimiter {
      *
      * @param rate the nodes per second, greater than 0
      */
-    synchronized Duration delayFor(String zone, String node, double rate, Instant now) {
-        LastEviction before = lastEvictions.get(zone);
+    synchronized Duration reserveEviction(String zone, String node, double rate, Instant now) {
+        LastEviction before = lastEvictionByZone.get(zone);
         if (before == null || before.node().equals(node)) {
-            lastEvictions.put(zone, new LastEviction(node, before == null ? now : before.time()));
+            lastEvictionByZone.put(zone, new LastEviction(node, before == null ? now : before.time()));
             return Duration.ZERO;
         }
         Duration delay = Duration.ofMillis((long) Math.min(1000 / rate, MAX_DELAY.toMillis()));
@@ -31,7 +31,7 @@ final class ZoneEvictionLimiter {
         if (left.isPositive()) {
             return left;
         }
-        lastEvictions.put(zone, new LastEviction(node, now));
+        lastEvictionByZone.put(zone, new LastEviction(node, now));
         return Duration.ZERO;
     }
 }

@@ -16,16 +16,16 @@ record ZoneHealth(Map<String, Zone> zones) {
     private static final String EXCLUDE_DISRUPTION_LABEL = "node.kubernetes.io/exclude-disruption";
 
     /**
-     * @param notReadyNodes the number of nodes that are not ready
+     * @param notReadyCount the number of nodes that are not ready
      */
-    record Zone(int readyNodes, int notReadyNodes) {
+    record Zone(int readyCount, int notReadyCount) {
 
         int size() {
-            return readyNodes + notReadyNodes;
+            return readyCount + notReadyCount;
         }
 
         private Zone plus(Zone more) {
-            return new Zone(readyNodes + more.readyNodes, notReadyNodes + more.notReadyNodes);
+            return new Zone(readyCount + more.readyCount, notReadyCount + more.notReadyCount);
         }
     }
 
@@ -46,7 +46,7 @@ record ZoneHealth(Map<String, Zone> zones) {
      * pods should be evicted.
      */
     boolean isFullDisruption() {
-        return zones.values().stream().allMatch(zone -> zone.readyNodes() == 0);
+        return zones.values().stream().allMatch(zone -> zone.readyCount() == 0);
     }
 
     Zone zoneOf(Node node) {

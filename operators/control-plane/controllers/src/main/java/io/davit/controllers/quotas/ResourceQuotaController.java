@@ -56,26 +56,27 @@ public final class ResourceQuotaController implements Controller {
     public Reconciler start(Cluster cluster) {
         Cache<ResourceQuota> quotas = cluster.watch(
                 ResourceQuota.class, quota -> new Key(null, quota.getMetadata().getNamespace()));
-        Map<String, Instant> limited = new ConcurrentHashMap<>();
+        Map<String, Instant> nextSyncTimes = new ConcurrentHashMap<>();
         MetadataInformers.ClusterInformers started =
-                informers.register(cluster, new ReplenishmentListener(cluster, limited.keySet()));
+                informers.register(cluster, new ReplenishmentListener(cluster, nextSyncTimes.keySet()));
         return started.gateOnCacheSync(key -> {
             String namespace = key.name();
             List<ResourceQuota> existing = quotas.all().stream()
                     .filter(quota -> namespace.equals(quota.getMetadata().getNamespace()))
                     .toList();
             if (existing.isEmpty()) {
-                limited.remove(namespace);
+                nextSyncTimes.remove(namespace);
                 return Result.done();
             }
-            Duration rest = Duration.between(cluster.now(), limited.computeIfAbsent(namespace, any -> cluster.now()));
-            if (rest.isPositive()) {
-                return Result.requeueAfter(rest);
+            Duration remainingDelay =
+                    Duration.between(cluster.now(), nextSyncTimes.computeIfAbsent(namespace, any -> cluster.now()));
+            if (remainingDelay.isPositive()) {
+                return Result.requeueAfter(remainingDelay);
             }
             long start = System.nanoTime();
             boolean written = syncUsage(cluster, namespace, existing, started.servedResources());
             Duration delay = Duration.ofNanos(System.nanoTime() - start).multipliedBy(SYNC_DELAY_FACTOR);
-            limited.put(
+            nextSyncTimes.put(
                     namespace, cluster.now().plus(delay.compareTo(MIN_SYNC_INTERVAL) < 0 ? MIN_SYNC_INTERVAL : delay));
             return Result.requeueAfter(written ? RESYNC_PERIOD : MIN_SYNC_INTERVAL);
         });

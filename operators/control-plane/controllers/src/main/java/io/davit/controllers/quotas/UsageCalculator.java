@@ -36,7 +36,8 @@ final class UsageCalculator {
     List<ResourceList> calculateUsage(List<Quota> quotas, List<ServerResource> resources) {
         List<ResourceList> used = new ArrayList<>(Collections.nCopies(quotas.size(), ResourceList.empty()));
         for (ServerResource resource : resources) {
-            QuotaEvaluator quotaEvaluator = QuotaEvaluator.of(new GroupResource(resource.group(), resource.plural()));
+            QuotaEvaluator quotaEvaluator =
+                    QuotaEvaluator.forResource(new GroupResource(resource.group(), resource.plural()));
             if (!resource.namespaced() || !resource.supportsVerbs("list")) {
                 continue;
             }

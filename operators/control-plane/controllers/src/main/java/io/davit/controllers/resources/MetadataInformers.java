@@ -194,7 +194,7 @@ public final class MetadataInformers {
          */
         public Optional<ServerResource> findResource(String apiVersion, String kind) {
             Discovery now = discovery;
-            return now.allVersions().stream()
+            return now.resourcesInAllVersions().stream()
                     .filter(match ->
                             match.kind().equals(kind) && match.apiVersion().equals(apiVersion))
                     .findFirst()

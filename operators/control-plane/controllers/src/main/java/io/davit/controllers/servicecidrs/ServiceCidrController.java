@@ -27,8 +27,8 @@ public final class ServiceCidrController implements Controller {
 
     private static final String NAME = "service-cidr-controller";
     private static final String FINALIZER = "networking.k8s.io/service-cidr-finalizer";
-    private static final String MANAGED_BY = "ipaddress.kubernetes.io/managed-by";
-    private static final String ALLOCATOR = "ipallocator.k8s.io";
+    private static final String MANAGED_BY_LABEL = "ipaddress.kubernetes.io/managed-by";
+    private static final String IP_ALLOCATOR_NAME = "ipallocator.k8s.io";
 
     /** The time that API servers get to stop allocating from a deleted range. */
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
@@ -59,11 +59,11 @@ public final class ServiceCidrController implements Controller {
             Cluster cluster, ServiceCIDR range, Cache<ServiceCIDR> ranges, Cache<IPAddress> addresses) {
         if (!range.isMarkedForDeletion()) {
             setFinalizer(cluster, range, true);
-            setReady(cluster, range, "True", "", "Kubernetes Service CIDR is ready");
+            setReadyCondition(cluster, range, "True", "", "Kubernetes Service CIDR is ready");
             return Result.done();
         }
-        if (isNeeded(range, ranges.all(), addresses.all())) {
-            setReady(
+        if (isInUse(range, ranges.all(), addresses.all())) {
+            setReadyCondition(
                     cluster,
                     range,
                     "False",
@@ -81,7 +81,7 @@ public final class ServiceCidrController implements Controller {
     }
 
     /** Returns whether the range contains an allocated address that no remaining range contains. */
-    private static boolean isNeeded(ServiceCIDR range, List<ServiceCIDR> all, List<IPAddress> addresses) {
+    private static boolean isInUse(ServiceCIDR range, List<ServiceCIDR> all, List<IPAddress> addresses) {
         List<Cidr> ownCidrs = cidrs(range).toList();
         List<Cidr> remaining = all.stream()
                 .filter(other -> !other.isMarkedForDeletion())
@@ -89,7 +89,8 @@ public final class ServiceCidrController implements Controller {
                 .toList();
         return addresses.stream()
                 .filter(address -> address.getMetadata().getLabels() != null
-                        && ALLOCATOR.equals(address.getMetadata().getLabels().get(MANAGED_BY)))
+                        && IP_ALLOCATOR_NAME.equals(
+                                address.getMetadata().getLabels().get(MANAGED_BY_LABEL)))
                 .flatMap(address ->
                         Stream.ofNullable(Ip.lenient(address.getMetadata().getName())))
                 .anyMatch(ip -> ownCidrs.stream().anyMatch(cidr -> cidr.contains(ip))
@@ -117,7 +118,8 @@ public final class ServiceCidrController implements Controller {
         new ControllerClient(cluster.api()).patchMetadata(range, metadata);
     }
 
-    private static void setReady(Cluster cluster, ServiceCIDR range, String status, String reason, String message) {
+    private static void setReadyCondition(
+            Cluster cluster, ServiceCIDR range, String status, String reason, String message) {
         if (range.getStatus() != null
                 && range.getStatus().getConditions().stream()
                         .anyMatch(each -> each.getType().equals("Ready")

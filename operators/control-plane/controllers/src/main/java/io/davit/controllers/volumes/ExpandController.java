@@ -16,7 +16,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
  */
 public final class ExpandController implements Controller {
 
-    private static final String STORAGE = "storage";
+    private static final String STORAGE_RESOURCE = "storage";
 
     @Override
     public String name() {
@@ -26,10 +26,10 @@ public final class ExpandController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<PersistentVolumeClaim> claims =
-                cluster.watch(PersistentVolumeClaim.class, claim -> awaitsResizer(claim) ? Key.of(claim) : null);
+                cluster.watch(PersistentVolumeClaim.class, claim -> isWaitingForResizer(claim) ? Key.of(claim) : null);
         return key -> {
             claims.get(key)
-                    .filter(ExpandController::awaitsResizer)
+                    .filter(ExpandController::isWaitingForResizer)
                     .ifPresent(claim -> cluster.events()
                             .from("volume_expand")
                             .normal(
@@ -41,12 +41,12 @@ public final class ExpandController implements Controller {
     }
 
     /** A resizer that has started sets a condition. */
-    private static boolean awaitsResizer(PersistentVolumeClaim claim) {
+    private static boolean isWaitingForResizer(PersistentVolumeClaim claim) {
         if (claim.getStatus() == null || !"Bound".equals(claim.getStatus().getPhase())) {
             return false;
         }
-        Quantity requested = claim.getSpec().getResources().getRequests().get(STORAGE);
-        Quantity capacity = claim.getStatus().getCapacity().get(STORAGE);
+        Quantity requested = claim.getSpec().getResources().getRequests().get(STORAGE_RESOURCE);
+        Quantity capacity = claim.getStatus().getCapacity().get(STORAGE_RESOURCE);
         return requested != null
                 && capacity != null
                 && requested.compareTo(capacity) > 0

@@ -30,13 +30,13 @@ public final class PersistentVolumeController implements Controller {
 
     private static final String NAME = "persistentvolume-binder-controller";
     private static final String EVENT_SOURCE = "persistentvolume-controller";
-    private static final String BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller";
-    private static final String BIND_COMPLETED = "pv.kubernetes.io/bind-completed";
+    private static final String BOUND_BY_CONTROLLER_ANNOTATION = "pv.kubernetes.io/bound-by-controller";
+    private static final String BIND_COMPLETED_ANNOTATION = "pv.kubernetes.io/bind-completed";
     private static final String PROVISIONER_ANNOTATION = "volume.kubernetes.io/storage-provisioner";
     private static final String BETA_PROVISIONER_ANNOTATION = "volume.beta.kubernetes.io/storage-provisioner";
-    private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
-    private static final String DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
-    private static final String YES = "yes";
+    private static final String SELECTED_NODE_ANNOTATION = "volume.kubernetes.io/selected-node";
+    private static final String DEFAULT_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-class";
+    private static final String ANNOTATION_VALUE_YES = "yes";
 
     /** The index of the pods that are waiting for a PVC. */
     private static final String PVC_INDEX = "waits-for-claims";
@@ -111,7 +111,7 @@ public final class PersistentVolumeController implements Controller {
         /** Returns whether the PVC has completed binding to the PV that it names. */
         private static boolean isBindCompleted(PersistentVolumeClaim claim) {
             return claim.getMetadata().getAnnotations() != null
-                    && claim.getMetadata().getAnnotations().containsKey(BIND_COMPLETED);
+                    && claim.getMetadata().getAnnotations().containsKey(BIND_COMPLETED_ANNOTATION);
         }
 
         /** Updates the PV's phase: available, bound or released. */
@@ -139,7 +139,7 @@ public final class PersistentVolumeController implements Controller {
             }
             String name = claim.getSpec().getVolumeName();
             Optional<PersistentVolume> volume =
-                    VolumeMatcher.isEmpty(name) ? volumeFor(claim) : volumes.get(new Key(null, name));
+                    VolumeMatcher.isEmpty(name) ? findVolumeToBind(claim) : volumes.get(new Key(null, name));
             if (volume.isEmpty()) {
                 if (isBound(claim)) {
                     markLost(
@@ -178,7 +178,7 @@ public final class PersistentVolumeController implements Controller {
          * Returns the PV to bind. Until a node is selected, a {@code WaitForFirstConsumer} PVC gets only a PV that is
          * reserved for it.
          */
-        private Optional<PersistentVolume> volumeFor(PersistentVolumeClaim claim) {
+        private Optional<PersistentVolume> findVolumeToBind(PersistentVolumeClaim claim) {
             return waitsForFirstConsumer(claim)
                     ? VolumeMatcher.findPrebound(claim, volumes.all())
                     : VolumeMatcher.findBestMatch(claim, volumes.all());
@@ -186,13 +186,13 @@ public final class PersistentVolumeController implements Controller {
 
         private boolean waitsForFirstConsumer(PersistentVolumeClaim claim) {
             Map<String, String> annotations = claim.getMetadata().getAnnotations();
-            return (annotations == null || !annotations.containsKey(SELECTED_NODE))
-                    && classOf(claim)
+            return (annotations == null || !annotations.containsKey(SELECTED_NODE_ANNOTATION))
+                    && storageClassOf(claim)
                             .filter(each -> "WaitForFirstConsumer".equals(each.getVolumeBindingMode()))
                             .isPresent();
         }
 
-        private Optional<StorageClass> classOf(PersistentVolumeClaim claim) {
+        private Optional<StorageClass> storageClassOf(PersistentVolumeClaim claim) {
             String name = claim.getSpec().getStorageClassName();
             return VolumeMatcher.isEmpty(name) ? Optional.empty() : storageClasses.get(new Key(null, name));
         }
@@ -217,7 +217,7 @@ public final class PersistentVolumeController implements Controller {
                         reference != null
                                 ? change.build()
                                 : change.editMetadata()
-                                        .addToAnnotations(BOUND_BY_CONTROLLER, YES)
+                                        .addToAnnotations(BOUND_BY_CONTROLLER_ANNOTATION, ANNOTATION_VALUE_YES)
                                         .endMetadata()
                                         .build());
             }
@@ -236,14 +236,14 @@ public final class PersistentVolumeController implements Controller {
             boolean boundByController = VolumeMatcher.isEmpty(claim.getSpec().getVolumeName());
             PersistentVolumeClaimBuilder change = new PersistentVolumeClaimBuilder(claim)
                     .editMetadata()
-                    .addToAnnotations(BIND_COMPLETED, YES)
+                    .addToAnnotations(BIND_COMPLETED_ANNOTATION, ANNOTATION_VALUE_YES)
                     .endMetadata()
                     .editSpec()
                     .withVolumeName(volume.getMetadata().getName())
                     .endSpec();
             PersistentVolumeClaim desired = boundByController
                     ? change.editMetadata()
-                            .addToAnnotations(BOUND_BY_CONTROLLER, YES)
+                            .addToAnnotations(BOUND_BY_CONTROLLER_ANNOTATION, ANNOTATION_VALUE_YES)
                             .endMetadata()
                             .build()
                     : change.build();
@@ -289,7 +289,7 @@ public final class PersistentVolumeController implements Controller {
                     return;
                 }
             }
-            Optional<StorageClass> storage = classOf(claim);
+            Optional<StorageClass> storage = storageClassOf(claim);
             if (storage.isEmpty() && name != null && !name.isEmpty()) {
                 recordWarning(
                         claim, "ProvisioningFailed", "storageclass.storage.k8s.io \"%s\" not found".formatted(name));
@@ -299,13 +299,13 @@ public final class PersistentVolumeController implements Controller {
                         "FailedBinding",
                         "no persistent volumes available for this claim and no storage class is set");
             } else if (waitsForFirstConsumer(claim)) {
-                reportMissingProvisioner(claim);
+                recordWaitForConsumerEvent(claim);
             } else {
-                provision(claim, storage.get().getProvisioner());
+                requestExternalProvisioning(claim, storage.get().getProvisioner());
             }
         }
 
-        private void reportMissingProvisioner(PersistentVolumeClaim claim) {
+        private void recordWaitForConsumerEvent(PersistentVolumeClaim claim) {
             List<String> waiting = pods.find(PVC_INDEX, Key.of(claim).toString()).stream()
                     .map(pod -> pod.getMetadata().getName())
                     .sorted()
@@ -325,7 +325,7 @@ public final class PersistentVolumeController implements Controller {
             }
         }
 
-        private void provision(PersistentVolumeClaim claim, String provisioner) {
+        private void requestExternalProvisioning(PersistentVolumeClaim claim, String provisioner) {
             boolean requested = claim.getMetadata().getAnnotations() != null
                     && provisioner.equals(claim.getMetadata().getAnnotations().get(PROVISIONER_ANNOTATION));
             if (!requested) {
@@ -353,8 +353,8 @@ public final class PersistentVolumeController implements Controller {
     }
 
     /** Returns whether this is a default StorageClass. */
-    public static boolean isDefaultClass(StorageClass each) {
-        return each.getMetadata().getAnnotations() != null
-                && "true".equals(each.getMetadata().getAnnotations().get(DEFAULT_CLASS));
+    public static boolean isDefaultClass(StorageClass storageClass) {
+        return storageClass.getMetadata().getAnnotations() != null
+                && "true".equals(storageClass.getMetadata().getAnnotations().get(DEFAULT_CLASS_ANNOTATION));
     }
 }

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 final class PvcsInUse {
 
     private final Cluster cluster;
-    private String namespace = "";
-    private long requestedAt = System.nanoTime();
-    private Set<String> claims = Set.of();
+    private String cachedNamespace = "";
+    private long listedAtNanos = System.nanoTime();
+    private Set<String> cachedPvcNames = Set.of();
 
     PvcsInUse(Cluster cluster) {
         this.cluster = cluster;
@@ -33,17 +33,17 @@ final class PvcsInUse {
     }
 
     /** Returns the PVCs in use in a namespace, as of this {@link System#nanoTime()} or later. */
-    private synchronized Set<String> namesInNamespace(String desired, long since) {
-        if (!desired.equals(namespace) || requestedAt - since < 0) {
+    private synchronized Set<String> namesInNamespace(String targetNamespace, long sinceNanos) {
+        if (!targetNamespace.equals(cachedNamespace) || listedAtNanos - sinceNanos < 0) {
             long now = System.nanoTime();
-            claims = cluster.client().pods().inNamespace(desired).list().getItems().stream()
+            cachedPvcNames = cluster.client().pods().inNamespace(targetNamespace).list().getItems().stream()
                     .filter(PvcsInUse::isScheduled)
                     .flatMap(PvcsInUse::claimNames)
                     .collect(Collectors.toSet());
-            namespace = desired;
-            requestedAt = now;
+            cachedNamespace = targetNamespace;
+            listedAtNanos = now;
         }
-        return claims;
+        return cachedPvcNames;
     }
 
     private static boolean isScheduled(Pod pod) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class VacProtectionController implements Controller {
 
     private static final String FINALIZER = "kubernetes.io/vac-protection";
-    private static final String INDEX = "VolumeAttributesClass";
+    private static final String ATTRIBUTES_CLASS_INDEX = "VolumeAttributesClass";
 
     @Override
     public String name() {
@@ -33,16 +33,17 @@ public final class VacProtectionController implements Controller {
     public Reconciler start(Cluster cluster) {
         Cache<VolumeAttributesClass> classes = cluster.watch(VolumeAttributesClass.class);
         Cache<PersistentVolume> volumes =
-                cluster.indexed(PersistentVolume.class, INDEX, each -> attributesClassNames(each));
-        Cache<PersistentVolumeClaim> claims =
-                cluster.indexed(PersistentVolumeClaim.class, INDEX, each -> attributesClassNames(each));
-        cluster.watchAll(PersistentVolume.class, each -> keys(attributesClassNames(each)));
-        cluster.watchAll(PersistentVolumeClaim.class, each -> keys(attributesClassNames(each)));
+                cluster.indexed(PersistentVolume.class, ATTRIBUTES_CLASS_INDEX, each -> attributesClassNames(each));
+        Cache<PersistentVolumeClaim> claims = cluster.indexed(
+                PersistentVolumeClaim.class, ATTRIBUTES_CLASS_INDEX, each -> attributesClassNames(each));
+        cluster.watchAll(PersistentVolume.class, each -> toKeys(attributesClassNames(each)));
+        cluster.watchAll(PersistentVolumeClaim.class, each -> toKeys(attributesClassNames(each)));
         return ControllerClient.requeueOnConflict(key -> {
             classes.get(key)
                     .filter(found -> Finalizers.isBlockedBy(found, FINALIZER))
-                    .filter(found -> volumes.find(INDEX, key.name()).isEmpty()
-                            && claims.find(INDEX, key.name()).isEmpty())
+                    .filter(found -> volumes.find(ATTRIBUTES_CLASS_INDEX, key.name())
+                                    .isEmpty()
+                            && claims.find(ATTRIBUTES_CLASS_INDEX, key.name()).isEmpty())
                     .ifPresent(found -> Finalizers.remove(cluster, found, FINALIZER));
             return Result.done();
         });
@@ -66,7 +67,7 @@ public final class VacProtectionController implements Controller {
                 .toList();
     }
 
-    private static List<Key> keys(List<String> names) {
+    private static List<Key> toKeys(List<String> names) {
         return names.stream().map(name -> new Key(null, name)).toList();
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class VolumeMatcher {
 
-    private static final String STORAGE = "storage";
+    private static final String STORAGE_RESOURCE = "storage";
 
     private VolumeMatcher() {}
 
@@ -76,7 +76,7 @@ final class VolumeMatcher {
     }
 
     private static BigDecimal storageSize(@Nullable Map<String, Quantity> amounts) {
-        Quantity size = amounts == null ? null : amounts.get(STORAGE);
+        Quantity size = amounts == null ? null : amounts.get(STORAGE_RESOURCE);
         return size == null ? BigDecimal.ZERO : size.getNumericalAmount();
     }
 

@@ -40,12 +40,12 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     private final Kind<O> ownerKind;
     private final Cache<O> owners;
     private final Cache<T> objects;
-    private final Function<O, @Nullable LabelSelector> selector;
+    private final Function<O, @Nullable LabelSelector> selectorOf;
     private final BiPredicate<O, T> ownershipFilter;
 
     public ControlledObjects(
-            Cluster cluster, Class<O> owner, Class<T> kind, Function<O, @Nullable LabelSelector> selector) {
-        this(cluster, owner, kind, selector, (any, object) -> true);
+            Cluster cluster, Class<O> owner, Class<T> kind, Function<O, @Nullable LabelSelector> selectorOf) {
+        this(cluster, owner, kind, selectorOf, (any, object) -> true);
     }
 
     /**
@@ -55,12 +55,12 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
             Cluster cluster,
             Class<O> owner,
             Class<T> kind,
-            Function<O, @Nullable LabelSelector> selector,
+            Function<O, @Nullable LabelSelector> selectorOf,
             BiPredicate<O, T> ownershipFilter) {
         this.cluster = cluster;
         this.controllerClient = new ControllerClient(cluster.api());
         this.ownerKind = Kind.of(owner);
-        this.selector = selector;
+        this.selectorOf = selectorOf;
         this.ownershipFilter = ownershipFilter;
         this.owners = cluster.indexed(owner, SELECTOR_INDEX, each -> List.of(selectorKey(each)));
         this.objects = cacheByController(cluster, kind);
@@ -85,7 +85,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     }
 
     private String selectorKey(O owner) {
-        LabelSelector selecting = selector.apply(owner);
+        LabelSelector selecting = selectorOf.apply(owner);
         return SelectorKeys.ofSelector(
                 owner.getMetadata().getNamespace(), selecting == null ? null : selecting.getMatchLabels());
     }
@@ -105,7 +105,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
             }
         }
         if (ownerIsLive) {
-            adopt(owner, all);
+            adoptOrphans(owner, all);
         }
         return all;
     }
@@ -148,14 +148,14 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
                         .isEmpty();
     }
 
-    private void adopt(O owner, List<T> all) {
-        List<T> free = objects.find(CONTROLLER_INDEX, ORPHAN_KEY_PREFIX + selectorKey(owner)).stream()
+    private void adoptOrphans(O owner, List<T> all) {
+        List<T> orphans = objects.find(CONTROLLER_INDEX, ORPHAN_KEY_PREFIX + selectorKey(owner)).stream()
                 .filter(each -> selects(owner, each) && !isDeleted(each))
                 .toList();
-        if (free.isEmpty() || !stillExists(owner)) {
+        if (orphans.isEmpty() || !canAdopt(owner)) {
             return;
         }
-        for (T each : free) {
+        for (T each : orphans) {
             ArrayNode references = JsonNodeFactory.instance.arrayNode();
             ControllerRefs.ownerReferences(each)
                     .forEach(reference -> references.add(cluster.api().toTree(reference)));
@@ -181,7 +181,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     }
 
     /** Checks with the API server that the owner still exists, because a deleted owner must not adopt. */
-    private boolean stillExists(O owner) {
+    private boolean canAdopt(O owner) {
         return cluster.api()
                 .get(
                         ownerKind.type(),
@@ -195,7 +195,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
 
     private boolean selects(O owner, T object) {
         return LabelSelectors.matches(
-                        selector.apply(owner), object.getMetadata().getLabels())
+                        selectorOf.apply(owner), object.getMetadata().getLabels())
                 && ownershipFilter.test(owner, object);
     }
 

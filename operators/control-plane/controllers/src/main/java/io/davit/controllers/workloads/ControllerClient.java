@@ -70,8 +70,8 @@ public final class ControllerClient {
 
     public <T extends HasMetadata> T create(T object) {
         Kind<T> kind = Kind.of(object);
-        String one = kind.path(object.getMetadata().getNamespace(), "-");
-        return send("POST", one.substring(0, one.length() - 2), object);
+        String placeholderPath = kind.path(object.getMetadata().getNamespace(), "-");
+        return send("POST", placeholderPath.substring(0, placeholderPath.length() - 2), object);
     }
 
     public <T extends HasMetadata> T replace(T object) {

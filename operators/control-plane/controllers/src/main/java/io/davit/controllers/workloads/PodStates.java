@@ -45,7 +45,7 @@ public final class PodStates {
     }
 
     /** Returns when the pod counts as available; empty if it is not ready. */
-    public static Optional<Instant> availableFrom(Pod pod, int minReadySeconds) {
+    public static Optional<Instant> availableAt(Pod pod, int minReadySeconds) {
         return minReadySeconds == 0
                 ? readyCondition(pod).map(any -> Instant.MIN)
                 : readySince(pod).map(since -> since.plusSeconds(minReadySeconds));

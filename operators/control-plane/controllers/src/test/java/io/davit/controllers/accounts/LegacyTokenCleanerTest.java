@@ -41,7 +41,7 @@ class LegacyTokenCleanerTest {
                 .endMetadata()
                 .build();
 
-        assertThat(LegacyTokenCleaner.decide(secret, LocalDate.parse("2026-06-01"), required))
+        assertThat(LegacyTokenCleaner.decideAction(secret, LocalDate.parse("2026-06-01"), required))
                 .isEqualTo(action);
     }
 }

@@ -39,7 +39,7 @@ class BootstrapTokensTest {
     }
 
     @Test
-    void signsClusterInfoUntilATokenExpiresAndThenDeletesTheToken() {
+    void signsClusterInfoAndDeletesExpiredTokens() {
         client.resource("""
                 apiVersion: v1
                 kind: ConfigMap
@@ -62,14 +62,14 @@ class BootstrapTokensTest {
                             "content",
                             "jws-kubeconfig-abcdef",
                             "eyJhbGciOiJIUzI1NiIsImtpZCI6ImFiY2RlZiJ9..psz1NayrXM3IaFzKZGsb5n_mBl7MjtlsZ1xE8MRmF_4"));
-            assertThat(tokens()).containsExactly("bootstrap-token-abcdef", "bootstrap-token-nosign");
+            assertThat(tokenSecretNames()).containsExactly("bootstrap-token-abcdef", "bootstrap-token-nosign");
         });
 
         clock.advance(Duration.ofHours(2));
 
         eventually().untilAsserted(() -> {
             assertThat(clusterInfo()).containsOnlyKeys("kubeconfig");
-            assertThat(tokens()).containsExactly("bootstrap-token-nosign");
+            assertThat(tokenSecretNames()).containsExactly("bootstrap-token-nosign");
         });
         assertThat(client.resource(elsewhere).get()).isNotNull();
     }
@@ -93,7 +93,7 @@ class BootstrapTokensTest {
                 .getData();
     }
 
-    private List<String> tokens() {
+    private List<String> tokenSecretNames() {
         return client.secrets().inNamespace("kube-system").list().getItems().stream()
                 .map(each -> each.getMetadata().getName())
                 .toList();

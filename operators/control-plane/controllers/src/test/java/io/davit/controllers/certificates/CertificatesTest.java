@@ -49,14 +49,14 @@ class CertificatesTest {
 
     private static RunningDavit davit;
     private static KubernetesClient client;
-    private static KeyPair keys;
+    private static KeyPair keyPair;
     private static ControlPlane controllers;
 
     @BeforeAll
     static void start(RunningDavit running) throws Exception {
         davit = running;
         client = running.client();
-        keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
+        keyPair = KeyPairGenerator.getInstance("EC").generateKeyPair();
         controllers = ControlPlane.start(
                 running.config("admin"),
                 CsrSigningController.withSigner(
@@ -73,12 +73,12 @@ class CertificatesTest {
     }
 
     @Test
-    void anApprovedCsrYieldsAWorkingCertificate() throws Exception {
-        CertificateSigningRequest request =
-                createCsr(client, "mary", "CN=mary,O=devs", SignerRules.API_SERVER_CLIENT, List.of("client auth"));
+    void issuesUsableClientCertificateForApprovedCsr() throws Exception {
+        CertificateSigningRequest request = createCsr(
+                client, "mary", "CN=mary,O=devs", SignerRules.API_SERVER_CLIENT_SIGNER, List.of("client auth"));
         approve("mary");
 
-        String certificate = await(request, Csrs::isIssued).getStatus().getCertificate();
+        String certificate = awaitCsr(request, Csrs::isIssued).getStatus().getCertificate();
 
         Config config = new ConfigBuilder(davit.config("admin"))
                 .withOauthToken(null)
@@ -87,7 +87,7 @@ class CertificatesTest {
                         .encodeToString(("-----BEGIN PRIVATE KEY-----\n"
                                         + Base64.getMimeEncoder()
                                                 .encodeToString(
-                                                        keys.getPrivate().getEncoded())
+                                                        keyPair.getPrivate().getEncoded())
                                         + "\n-----END PRIVATE KEY-----\n")
                                 .getBytes(StandardCharsets.US_ASCII)))
                 .withClientKeyAlgo("EC")
@@ -123,12 +123,12 @@ class CertificatesTest {
                 .create();
         String node = "CN=system:node:one,O=system:nodes";
         CertificateSigningRequest janes =
-                createCsr(davit.client("jane"), "janes", node, SignerRules.KUBELET_CLIENT, KUBELET_USAGES);
+                createCsr(davit.client("jane"), "janes", node, SignerRules.KUBELET_CLIENT_SIGNER, KUBELET_USAGES);
         CertificateSigningRequest admins =
-                createCsr(client, "admins", node, SignerRules.KUBELET_CLIENT, KUBELET_USAGES);
+                createCsr(client, "admins", node, SignerRules.KUBELET_CLIENT_SIGNER, KUBELET_USAGES);
 
         CertificateSigningRequestCondition approved =
-                Csrs.conditions(await(admins, Csrs::isIssued)).getFirst();
+                Csrs.conditions(awaitCsr(admins, Csrs::isIssued)).getFirst();
 
         assertThat(approved.getReason()).isEqualTo("AutoApproved");
         assertThat(approved.getMessage())
@@ -139,13 +139,14 @@ class CertificatesTest {
     @Test
     void failsACsrThatViolatesSignerRules() throws Exception {
         CertificateSigningRequest request =
-                createCsr(client, "serving", "CN=one", SignerRules.KUBELET_SERVING, List.of("server auth"));
+                createCsr(client, "serving", "CN=one", SignerRules.KUBELET_SERVING_SIGNER, List.of("server auth"));
         approve("serving");
 
-        CertificateSigningRequest failed =
-                await(request, each -> Csrs.condition(each, Csrs.FAILED).isPresent());
+        CertificateSigningRequest failed = awaitCsr(
+                request,
+                each -> Csrs.findTrueCondition(each, Csrs.FAILED_CONDITION).isPresent());
 
-        assertThat(Csrs.condition(failed, Csrs.FAILED)).hasValueSatisfying(condition -> {
+        assertThat(Csrs.findTrueCondition(failed, Csrs.FAILED_CONDITION)).hasValueSatisfying(condition -> {
             assertThat(condition.getReason()).isEqualTo("SignerValidationFailure");
             assertThat(condition.getMessage()).isEqualTo("subject organization is not system:nodes");
         });
@@ -179,7 +180,7 @@ class CertificatesTest {
                         .build())
                 .create();
         createCsr(client, "ours", "CN=one", "example.com/ours", List.of("client auth"));
-        createCsr(client, "theirs", "CN=one", SignerRules.API_SERVER_CLIENT, List.of("client auth"));
+        createCsr(client, "theirs", "CN=one", SignerRules.API_SERVER_CLIENT_SIGNER, List.of("client auth"));
 
         approve(davit.client("jane"), "ours");
 
@@ -192,33 +193,33 @@ class CertificatesTest {
     @Test
     void deletesExpiredCsrs() throws Exception {
         Instant created = Instant.parse("2026-03-01T12:00:00Z");
-        CertificateSigningRequest open = new CertificateSigningRequestBuilder()
+        CertificateSigningRequest pendingCsr = new CertificateSigningRequestBuilder()
                 .withNewMetadata()
                 .withCreationTimestamp(created.toString())
                 .endMetadata()
                 .build();
 
-        assertThat(CsrCleanerController.expiry(open)).contains(created.plus(Duration.ofDays(1)));
-        assertThat(CsrCleanerController.expiry(withCondition(open, "Denied", "")))
+        assertThat(CsrCleanerController.deletionTime(pendingCsr)).contains(created.plus(Duration.ofDays(1)));
+        assertThat(CsrCleanerController.deletionTime(withCondition(pendingCsr, "Denied", "")))
                 .contains(created.plus(Duration.ofHours(3)));
-        assertThat(CsrCleanerController.expiry(withCondition(open, "Approved", "")))
+        assertThat(CsrCleanerController.deletionTime(withCondition(pendingCsr, "Approved", "")))
                 .isEmpty();
         String old = Pem.certificates(List.of(davit.signer()
                 .sign(
-                        SigningRequest.fromPem(request("CN=one")),
+                        SigningRequest.fromPem(csrPem("CN=one")),
                         List.of("client auth"),
                         Duration.ofMinutes(10),
                         created)));
-        assertThat(CsrCleanerController.expiry(withCondition(open, "Approved", old)))
+        assertThat(CsrCleanerController.deletionTime(withCondition(pendingCsr, "Approved", old)))
                 .contains(created.plus(Duration.ofMinutes(10)));
     }
 
     private static CertificateSigningRequest withCondition(
-            CertificateSigningRequest open, String type, String certificate) {
-        String at = Instant.parse(open.getMetadata().getCreationTimestamp())
+            CertificateSigningRequest pendingCsr, String type, String certificate) {
+        String at = Instant.parse(pendingCsr.getMetadata().getCreationTimestamp())
                 .plus(Duration.ofHours(2))
                 .toString();
-        return new CertificateSigningRequestBuilder(open)
+        return new CertificateSigningRequestBuilder(pendingCsr)
                 .withNewStatus()
                 .withCertificate(
                         certificate.isEmpty()
@@ -234,13 +235,15 @@ class CertificatesTest {
     }
 
     private static CertificateSigningRequest createCsr(
-            KubernetesClient who, String name, String subject, String signer, List<String> usages) throws Exception {
-        return who.resource(new CertificateSigningRequestBuilder()
+            KubernetesClient userClient, String name, String subject, String signer, List<String> usages)
+            throws Exception {
+        return userClient
+                .resource(new CertificateSigningRequestBuilder()
                         .withNewMetadata()
                         .withName(name)
                         .endMetadata()
                         .withNewSpec()
-                        .withRequest(Base64.getEncoder().encodeToString(request(subject)))
+                        .withRequest(Base64.getEncoder().encodeToString(csrPem(subject)))
                         .withSignerName(signer)
                         .withUsages(usages)
                         .endSpec()
@@ -248,9 +251,9 @@ class CertificatesTest {
                 .create();
     }
 
-    private static byte[] request(String subject) throws IOException, OperatorCreationException {
-        byte[] der = new JcaPKCS10CertificationRequestBuilder(new X500Name(subject), keys.getPublic())
-                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()))
+    private static byte[] csrPem(String subject) throws IOException, OperatorCreationException {
+        byte[] der = new JcaPKCS10CertificationRequestBuilder(new X500Name(subject), keyPair.getPublic())
+                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keyPair.getPrivate()))
                 .getEncoded();
         return ("-----BEGIN CERTIFICATE REQUEST-----\n"
                         + Base64.getMimeEncoder().encodeToString(der)
@@ -262,8 +265,9 @@ class CertificatesTest {
         approve(client, name);
     }
 
-    private static void approve(KubernetesClient who, String name) {
-        who.certificates()
+    private static void approve(KubernetesClient userClient, String name) {
+        userClient
+                .certificates()
                 .v1()
                 .certificateSigningRequests()
                 .withName(name)
@@ -273,7 +277,7 @@ class CertificatesTest {
                         .build());
     }
 
-    private static CertificateSigningRequest await(
+    private static CertificateSigningRequest awaitCsr(
             CertificateSigningRequest request, Predicate<CertificateSigningRequest> done) {
         return client.resource(request).waitUntilCondition(done, 30, TimeUnit.SECONDS);
     }

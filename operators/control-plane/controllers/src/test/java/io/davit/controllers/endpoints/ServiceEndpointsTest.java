@@ -64,12 +64,12 @@ class ServiceEndpointsTest {
     }
 
     @Test
-    void aPodWithoutTheNamedPortIsNotListed() {
+    void omitsPodWithoutNamedTargetPort() {
         assertSubsets(NAMED_PORTS, "[a] [192.0.2.1]");
     }
 
     @Test
-    void portsWithTheSamePodsShareASubset() {
+    void groupsPortsWithSamePodsIntoOneSubset() {
         assertSubsets(
                 NAMED_PORTS + ", {name: b, port: 81}, {name: c, port: 82}",
                 "[a] [192.0.2.1]",
@@ -77,7 +77,7 @@ class ServiceEndpointsTest {
     }
 
     @Test
-    void aHeadlessServiceWithoutPortsListsAllPods() {
+    void listsAllPodsOfHeadlessServiceWithoutPorts() {
         assertSubsets("", "[] [192.0.2.1, 192.0.2.2]");
     }
 

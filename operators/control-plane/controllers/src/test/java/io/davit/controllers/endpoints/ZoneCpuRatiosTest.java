@@ -17,7 +17,7 @@ class ZoneCpuRatiosTest {
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
 
     /** @param text such as {@code a 4 True} */
-    private static Node node(String text) {
+    private static Node parseNode(String text) {
         String[] parts = text.split(" ");
         return YAML.unmarshal("""
                 apiVersion: v1
@@ -27,7 +27,7 @@ class ZoneCpuRatiosTest {
                 """.formatted((Object[]) parts), Node.class);
     }
 
-    private static List<String> letters(String text) {
+    private static List<String> toZoneNames(String text) {
         return text.chars().mapToObj(Character::toString).toList();
     }
 
@@ -41,21 +41,21 @@ class ZoneCpuRatiosTest {
         "a 4 True, '\"\" 4 True', '{}'",
     })
     void weightsZonesByTheCpuOfReadyNodes(String one, String other, String shares) {
-        Stream<Node> nodes = Stream.of(one, other).map(text -> node(text.replace("\"\"", "")));
+        Stream<Node> nodes = Stream.of(one, other).map(text -> parseNode(text.replace("\"\"", "")));
 
-        assertThat(ZoneCpuRatios.of(nodes.toList()).shares()).hasToString(shares);
+        assertThat(ZoneCpuRatios.of(nodes.toList()).ratiosByZone()).hasToString(shares);
     }
 
     @ParameterizedTest
     @CsvSource({"0.5, aabb, aabb", "0.5, aaaa, bbaa", "0.75, aabb, aaab", "0.5, ab, ab"})
-    void minimizesCrossZoneHints(double ofA, String places, String allotted) throws Exception {
+    void minimizesCrossZoneHints(double ofA, String endpointZones, String allotted) throws Exception {
         ZoneCpuRatios shares = new ZoneCpuRatios(Map.of("a", ofA, "b", 1 - ofA));
 
-        assertThat(shares.allocate(letters(places))).isEqualTo(letters(allotted));
+        assertThat(shares.allocate(toZoneNames(endpointZones))).isEqualTo(toZoneNames(allotted));
     }
 
     @Test
-    void reportsWhyThereAreNoHints() {
+    void reportsReasonWhenHintsAreDisabled() {
         ZoneCpuRatios shares = new ZoneCpuRatios(Map.of("a", 0.5, "b", 0.5));
 
         assertThatThrownBy(() -> shares.allocate(List.of("a")))

@@ -75,7 +75,7 @@ class OwnershipTest {
     @ParameterizedTest
     @MethodSource("seeds")
     @Tag("slow")
-    void remainingObjectsMatchTheModel(long seed) throws Exception {
+    void collectsRandomOwnerGraphsLikeReferenceModel(long seed) throws Exception {
         Random random = new Random(seed);
         namespace = "graph-" + seed;
         client.resource(new NamespaceBuilder()
@@ -121,7 +121,7 @@ class OwnershipTest {
                     .withNamespace(namespace)
                     .withName(name)
                     .withOwnerReferences(owners.stream()
-                            .map(owner -> reference(owner, random.nextBoolean()))
+                            .map(owner -> ownerReference(owner, random.nextBoolean()))
                             .toList())
                     .endMetadata()
                     .build();
@@ -136,7 +136,7 @@ class OwnershipTest {
             // Without owners an object would become a dependent; that is another graph, not a circle.
             Set<String> owners = model.remainingObjects().getOrDefault(dependent, Set.of());
             if (!owners.isEmpty() && !owner.equals(dependent) && !owners.contains(owner)) {
-                addOwner(dependent, reference(owner, random.nextBoolean()));
+                addOwner(dependent, ownerReference(owner, random.nextBoolean()));
                 model.addOwner(owner, dependent);
             }
         }
@@ -159,7 +159,7 @@ class OwnershipTest {
         }
     }
 
-    private OwnerReference reference(String owner, boolean blocks) {
+    private OwnerReference ownerReference(String owner, boolean blocks) {
         return new OwnerReferenceBuilder()
                 .withApiVersion("v1")
                 .withKind("ConfigMap")
@@ -198,9 +198,9 @@ class OwnershipTest {
 
     @Test
     void deletesDependentsWhenTheOwnersCrdIsDeleted() throws Exception {
-        List<HasMetadata> definition = client.load(OwnershipTest.class.getResourceAsStream("/boats.yaml"))
+        List<HasMetadata> crd = client.load(OwnershipTest.class.getResourceAsStream("/boats.yaml"))
                 .create();
-        client.resource(definition.getFirst()).waitUntilCondition(OwnershipTest::isServed, 30, TimeUnit.SECONDS);
+        client.resource(crd.getFirst()).waitUntilCondition(OwnershipTest::isEstablished, 30, TimeUnit.SECONDS);
         awaitBoatsDiscovered();
         GenericKubernetesResource owner = client.resource(boat("cutter")).create();
         ConfigMap sail = client.resource(new ConfigMapBuilder()
@@ -217,7 +217,7 @@ class OwnershipTest {
                         .build())
                 .create();
 
-        client.resource(definition.getFirst()).delete();
+        client.resource(crd.getFirst()).delete();
 
         client.resource(sail).waitUntilCondition(map -> map == null, 1, TimeUnit.MINUTES);
         assertThat(client.resource(sail).get()).isNull();
@@ -241,8 +241,8 @@ class OwnershipTest {
         return boat;
     }
 
-    private static boolean isServed(HasMetadata definition) {
-        return definition instanceof CustomResourceDefinition served
+    private static boolean isEstablished(HasMetadata crd) {
+        return crd instanceof CustomResourceDefinition served
                 && served.getStatus() != null
                 && served.getStatus().getConditions() != null
                 && served.getStatus().getConditions().stream()

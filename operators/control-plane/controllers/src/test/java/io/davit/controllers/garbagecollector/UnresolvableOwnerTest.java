@@ -50,16 +50,16 @@ class UnresolvableOwnerTest {
         return client.resource(object).create();
     }
 
-    private static HasMetadata configMap(String name, OwnerReference... owners) {
+    private static HasMetadata createConfigMap(String name, OwnerReference... owners) {
         return create(
                 "apiVersion: v1\nkind: ConfigMap\nmetadata: {namespace: default, name: %s}".formatted(name), owners);
     }
 
-    private static HasMetadata namespace(String name, OwnerReference... owners) {
+    private static HasMetadata createNamespace(String name, OwnerReference... owners) {
         return create("apiVersion: v1\nkind: Namespace\nmetadata: {name: %s}".formatted(name), owners);
     }
 
-    private static OwnerReference reference(String apiVersion, HasMetadata owner) {
+    private static OwnerReference ownerReference(String apiVersion, HasMetadata owner) {
         return new OwnerReferenceBuilder()
                 .withApiVersion(apiVersion)
                 .withKind(owner.getKind())
@@ -69,7 +69,7 @@ class UnresolvableOwnerTest {
     }
 
     /** Returns when the owner and a valid dependent are gone, and the collector has nothing left to do. */
-    private static void delete(HasMetadata owner, DeletionPropagation policy, HasMetadata valid) {
+    private static void deleteOwnerAndAwaitIdle(HasMetadata owner, DeletionPropagation policy, HasMetadata valid) {
         client.resource(owner).withPropagationPolicy(policy).delete();
         client.resource(owner).waitUntilCondition(Objects::isNull, 30, TimeUnit.SECONDS);
         client.resource(valid).waitUntilCondition(Objects::isNull, 30, TimeUnit.SECONDS);
@@ -86,19 +86,19 @@ class UnresolvableOwnerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BACKGROUND", "FOREGROUND"})
-    void aClusterScopedObjectOutlivesANamespacedOwner(DeletionPropagation policy) {
+    void keepsClusterScopedDependentOfNamespacedOwner(DeletionPropagation policy) {
         String name = policy.name().toLowerCase(Locale.ROOT);
-        HasMetadata owner = configMap(name);
+        HasMetadata owner = createConfigMap(name);
         OwnerReference missing = new OwnerReferenceBuilder()
                 .withApiVersion("v1")
                 .withKind("Node")
                 .withName("missing")
                 .withUid("missing")
                 .build();
-        HasMetadata dependent = namespace(name, reference("v1", owner));
-        HasMetadata ofTwo = namespace(name + "-of-two", reference("v1", owner), missing);
+        HasMetadata dependent = createNamespace(name, ownerReference("v1", owner));
+        HasMetadata ofTwo = createNamespace(name + "-of-two", ownerReference("v1", owner), missing);
 
-        delete(owner, policy, configMap(name + "-valid", reference("v1", owner)));
+        deleteOwnerAndAwaitIdle(owner, policy, createConfigMap(name + "-valid", ownerReference("v1", owner)));
 
         assertUnchanged(dependent);
         assertUnchanged(ofTwo);
@@ -106,22 +106,24 @@ class UnresolvableOwnerTest {
 
     /** Events are not watched, so they stand in for an owner whose informer is reconnecting. */
     @Test
-    void collectsTheDependentOfAnOwnerThatNoWatchReports() {
+    void deletesDependentOfUnwatchedOwner() {
         HasMetadata owner = create("""
                 apiVersion: v1
                 kind: Event
                 metadata: {namespace: default, name: unwatched}
                 involvedObject: {namespace: default, kind: Pod, name: web}
                 """);
-        HasMetadata other = configMap("other-owner");
-        HasMetadata dependent = configMap("of-unwatched", reference("events.k8s.io/v1", owner), reference("v1", other));
+        HasMetadata other = createConfigMap("other-owner");
+        HasMetadata dependent =
+                createConfigMap("of-unwatched", ownerReference("events.k8s.io/v1", owner), ownerReference("v1", other));
         // The collector has found the Event to exist once it has removed the other reference.
-        delete(other, DeletionPropagation.BACKGROUND, configMap("of-other", reference("v1", other)));
+        deleteOwnerAndAwaitIdle(
+                other, DeletionPropagation.BACKGROUND, createConfigMap("of-other", ownerReference("v1", other)));
         client.resource(dependent)
                 .waitUntilCondition(
                         each -> each.getMetadata().getOwnerReferences().size() == 1, 30, TimeUnit.SECONDS);
 
-        delete(owner, DeletionPropagation.BACKGROUND, dependent);
+        deleteOwnerAndAwaitIdle(owner, DeletionPropagation.BACKGROUND, dependent);
 
         assertThat(client.resource(dependent).get()).isNull();
     }
@@ -134,10 +136,13 @@ class UnresolvableOwnerTest {
                 metadata: {namespace: default, name: web}
                 spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}
                 """);
-        HasMetadata removedVersion = configMap("removed-version", reference("autoscaling/v2beta1", owner));
-        HasMetadata unknownGroup = configMap("unknown-group", reference("example.com/v1", owner));
+        HasMetadata removedVersion = createConfigMap("removed-version", ownerReference("autoscaling/v2beta1", owner));
+        HasMetadata unknownGroup = createConfigMap("unknown-group", ownerReference("example.com/v1", owner));
 
-        delete(owner, DeletionPropagation.BACKGROUND, configMap("older-version", reference("autoscaling/v1", owner)));
+        deleteOwnerAndAwaitIdle(
+                owner,
+                DeletionPropagation.BACKGROUND,
+                createConfigMap("older-version", ownerReference("autoscaling/v1", owner)));
 
         assertUnchanged(removedVersion);
         assertUnchanged(unknownGroup);

@@ -65,15 +65,15 @@ class AttachDetachControllerTest {
         awaitIdle();
         clock.advance(Duration.ofHours(1));
         awaitIdle();
-        assertThat(nodesOf("data")).as("a ready node is never forced").containsExactly("a");
+        assertThat(attachedNodeNames("data")).as("a ready node is never forced").containsExactly("a");
 
         patchStatus(node, "{'volumesInUse': null}");
-        eventually().untilAsserted(() -> assertThat(nodesOf("data")).containsExactly("b"));
+        eventually().untilAsserted(() -> assertThat(attachedNodeNames("data")).containsExactly("b"));
         assertThat(volumesAttachedTo("a")).isEmpty();
     }
 
     @Test
-    void forcesTheDetachFromANodeThatIsNotReadyAfterSixMinutes() {
+    void forceDetachesFromNotReadyNodeAfterSixMinutes() {
         HasMetadata node = createNode("c");
         createVolume("stuck", "disks.example.com", "ReadWriteOnce");
         HasMetadata pod = createPod("stuck", "c", "stuck");
@@ -84,16 +84,16 @@ class AttachDetachControllerTest {
         awaitIdle();
         patchStatus(pod, "{'phase': 'Failed'}");
         awaitIdle();
-        assertThat(nodesOf("stuck")).containsExactly("c");
+        assertThat(attachedNodeNames("stuck")).containsExactly("c");
 
         eventually().untilAsserted(() -> {
             clock.advance(Duration.ofMinutes(6));
-            assertThat(nodesOf("stuck")).isEmpty();
+            assertThat(attachedNodeNames("stuck")).isEmpty();
         });
     }
 
     @Test
-    void attachesSharedVolumesEverywhereAndSkipsDriversThatNeedNoAttach() {
+    void multiAttachesReadWriteManyAndHonorsAttachRequired() {
         client.resource(
                         "apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata: {name: nfs}\nspec: {attachRequired: false}")
                 .create();
@@ -106,23 +106,23 @@ class AttachDetachControllerTest {
             createPod("shared-" + name, name, "shared");
         }
 
-        eventually().untilAsserted(() -> assertThat(nodesOf("shared")).containsExactlyInAnyOrder("d", "e"));
-        assertThat(nodesOf("plain")).isEmpty();
+        eventually().untilAsserted(() -> assertThat(attachedNodeNames("shared")).containsExactlyInAnyOrder("d", "e"));
+        assertThat(attachedNodeNames("plain")).isEmpty();
     }
 
     @Test
-    void aDeletedNodeKeepsVolumesUntilTheirPodsHaveTerminated() {
+    void keepsAttachmentsOfDeletedNodeUntilPodsTerminate() {
         HasMetadata node = createNode("lost");
         createVolume("orphan", "disks.example.com", "ReadWriteOnce");
         HasMetadata pod = createPod("orphan", "lost", "orphan");
         awaitAttachment("orphan");
         client.resource(node).delete();
         awaitIdle();
-        assertThat(nodesOf("orphan")).containsExactly("lost");
+        assertThat(attachedNodeNames("orphan")).containsExactly("lost");
 
         patchStatus(pod, "{'phase': 'Succeeded'}");
 
-        eventually().untilAsserted(() -> assertThat(nodesOf("orphan")).isEmpty());
+        eventually().untilAsserted(() -> assertThat(attachedNodeNames("orphan")).isEmpty());
     }
 
     private HasMetadata createNode(String name) {
@@ -184,7 +184,7 @@ class AttachDetachControllerTest {
                 .getFirst();
     }
 
-    private List<String> nodesOf(String volume) {
+    private List<String> attachedNodeNames(String volume) {
         return attachments(volume).stream()
                 .map(each -> each.getSpec().getNodeName())
                 .toList();

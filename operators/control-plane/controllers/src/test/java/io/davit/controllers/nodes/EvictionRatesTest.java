@@ -40,13 +40,13 @@ class EvictionRatesTest {
         "0, 1, 0.1", // all of a zone, while others are well
         "0, 60, 0.1"
     })
-    void evictionSlowsAsMoreOfAZoneFails(int ready, int bad, double rate) {
-        assertThat(EvictionRates.DEFAULT.rateFor(new ZoneHealth.Zone(ready, bad)))
+    void reducesEvictionRateInUnhealthyZone(int ready, int notReady, double rate) {
+        assertThat(EvictionRates.DEFAULT.rateFor(new ZoneHealth.Zone(ready, notReady)))
                 .isEqualTo(rate);
     }
 
     @Test
-    void flagsSetThresholdsAndRates() {
+    void usesConfiguredThresholdsAndRates() {
         EvictionRates rates = new EvictionRates(2, 1, 0.3, 5);
 
         assertThat(rates.rateFor(new ZoneHealth.Zone(8, 2))).isEqualTo(2);
@@ -69,10 +69,14 @@ class EvictionRatesTest {
     void rateLimitsEvictionsPerZone() {
         ZoneEvictionLimiter limiter = new ZoneEvictionLimiter();
 
-        assertThat(limiter.delayFor("a", "node1", 0.1, START)).isZero();
-        assertThat(limiter.delayFor("a", "node2", 0.1, START.plusSeconds(4))).isEqualTo(Duration.ofSeconds(6));
-        assertThat(limiter.delayFor("a", "node1", 0.1, START.plusSeconds(4))).isZero();
-        assertThat(limiter.delayFor("b", "node3", 0.1, START.plusSeconds(4))).isZero();
-        assertThat(limiter.delayFor("a", "node2", 0.1, START.plusSeconds(10))).isZero();
+        assertThat(limiter.reserveEviction("a", "node1", 0.1, START)).isZero();
+        assertThat(limiter.reserveEviction("a", "node2", 0.1, START.plusSeconds(4)))
+                .isEqualTo(Duration.ofSeconds(6));
+        assertThat(limiter.reserveEviction("a", "node1", 0.1, START.plusSeconds(4)))
+                .isZero();
+        assertThat(limiter.reserveEviction("b", "node3", 0.1, START.plusSeconds(4)))
+                .isZero();
+        assertThat(limiter.reserveEviction("a", "node2", 0.1, START.plusSeconds(10)))
+                .isZero();
     }
 }

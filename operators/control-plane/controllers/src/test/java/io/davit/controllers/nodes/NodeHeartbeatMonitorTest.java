@@ -34,7 +34,7 @@ class NodeHeartbeatMonitorTest {
     }
 
     @Test
-    void aNodeIsUnresponsiveAfter51Seconds() {
+    void expiresGracePeriod51SecondsAfterLastHeartbeat() {
         assertThat(remainingGracePeriod(START, 0)).isEqualTo(Duration.ofSeconds(50));
         assertThat(remainingGracePeriod(START, 20)).isEqualTo(Duration.ofSeconds(30));
         assertThat(remainingGracePeriod(START, 50)).isEqualTo(Duration.ofSeconds(1));
@@ -43,14 +43,14 @@ class NodeHeartbeatMonitorTest {
     }
 
     @Test
-    void aClockJumpGrantsAGracePeriod() {
+    void grantsExtraGracePeriodAfterClockJump() {
         remainingGracePeriod(START, 0);
         assertThat(remainingGracePeriod(START, 3600)).isEqualTo(Duration.ofSeconds(1));
         assertThat(remainingGracePeriod(START.plusSeconds(3600), 3600)).isEqualTo(Duration.ofSeconds(50));
     }
 
     @Test
-    void aLongerLeaseExtendsTheGracePeriod() {
+    void extendsGracePeriodForLongerLeaseDuration() {
         Optional<Lease> lease = leaseRenewedAt(START);
         lease.orElseThrow().getSpec().setLeaseDurationSeconds(40);
         assertThat(monitor.remainingGracePeriod(NODE, lease, START)).isEqualTo(Duration.ofSeconds(50));
@@ -59,7 +59,7 @@ class NodeHeartbeatMonitorTest {
     }
 
     @Test
-    void theStartupGracePeriodIsOneMinute() {
+    void usesOneMinuteStartupGracePeriod() {
         assertThat(monitor.remainingGracePeriod(NODE, Optional.empty(), START)).isEqualTo(Duration.ofSeconds(60));
     }
 }

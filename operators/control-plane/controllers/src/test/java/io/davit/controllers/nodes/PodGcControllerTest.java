@@ -67,7 +67,7 @@ class PodGcControllerTest {
                 .endSpec()
                 .build();
 
-        assertThat(PodGcController.decide(pod, taint == null ? null : node(ready, taint)))
+        assertThat(PodGcController.decideAction(pod, taint == null ? null : node(ready, taint)))
                 .isEqualTo(action);
     }
 

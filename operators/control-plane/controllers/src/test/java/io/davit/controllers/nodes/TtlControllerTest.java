@@ -17,11 +17,11 @@ class TtlControllerTest {
         "1001, 60, 899, 30",
         "2001, 300, 5, 0"
     })
-    void theTtlGrowsWithClusterSize(int many, int seconds, int fewer, int then) {
-        int step = TtlController.nextBoundaryIndex(0, many);
+    void scalesTtlWithClusterSize(int peakNodeCount, int seconds, int laterNodeCount, int laterSeconds) {
+        int step = TtlController.nextBoundaryIndex(0, peakNodeCount);
 
         assertThat(TtlController.ttlSecondsAt(step)).isEqualTo(seconds);
-        assertThat(TtlController.ttlSecondsAt(TtlController.nextBoundaryIndex(step, fewer)))
-                .isEqualTo(then);
+        assertThat(TtlController.ttlSecondsAt(TtlController.nextBoundaryIndex(step, laterNodeCount)))
+                .isEqualTo(laterSeconds);
     }
 }

@@ -13,7 +13,7 @@ final class LoadGenerator {
 
     private final KubernetesClient client;
     private final Random random = new Random(4);
-    private final Map<String, String> colors = new ConcurrentHashMap<>();
+    private final Map<String, String> colorsByLampName = new ConcurrentHashMap<>();
     private final Thread thread = Thread.ofPlatform().name("traffic").unstarted(this::run);
     private volatile boolean stopped;
 
@@ -29,7 +29,7 @@ final class LoadGenerator {
     Map<String, String> stop() throws InterruptedException {
         stopped = true;
         thread.join();
-        return colors;
+        return colorsByLampName;
     }
 
     private void run() {
@@ -39,11 +39,12 @@ final class LoadGenerator {
             lamp.getMetadata().setName("lamp-" + random.nextInt(NAME_COUNT));
             if (random.nextInt(5) == 0) {
                 client.resource(lamp).delete();
-                colors.remove(lamp.getMetadata().getName());
+                colorsByLampName.remove(lamp.getMetadata().getName());
             } else {
                 lamp.setSpec(new Lamp.Spec("colour-" + i));
                 client.resource(lamp).serverSideApply();
-                colors.put(lamp.getMetadata().getName(), lamp.getSpec().colour());
+                colorsByLampName.put(
+                        lamp.getMetadata().getName(), lamp.getSpec().colour());
             }
             pause();
         }

@@ -19,7 +19,7 @@ final class PartitionableProxy implements AutoCloseable {
     PartitionableProxy(int serverPort) throws IOException {
         this.serverPort = serverPort;
         this.listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
-        Thread.ofVirtual().start(this::accept);
+        Thread.ofVirtual().start(this::acceptLoop);
     }
 
     int port() {
@@ -37,16 +37,16 @@ final class PartitionableProxy implements AutoCloseable {
         partitioned = false;
     }
 
-    private void accept() {
+    private void acceptLoop() {
         while (!listener.isClosed()) {
             try {
                 Socket client = listener.accept();
                 openSockets.add(client);
                 if (!partitioned) {
-                    Socket onward = new Socket(InetAddress.getLoopbackAddress(), serverPort);
-                    openSockets.add(onward);
-                    Thread.ofVirtual().start(() -> relay(client, onward));
-                    Thread.ofVirtual().start(() -> relay(onward, client));
+                    Socket upstream = new Socket(InetAddress.getLoopbackAddress(), serverPort);
+                    openSockets.add(upstream);
+                    Thread.ofVirtual().start(() -> relay(client, upstream));
+                    Thread.ofVirtual().start(() -> relay(upstream, client));
                 }
             } catch (IOException e) {
                 // Closed, or the server is away: the client tries again.

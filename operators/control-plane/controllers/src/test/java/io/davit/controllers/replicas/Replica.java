@@ -20,7 +20,7 @@ import org.springframework.context.support.GenericApplicationContext;
 /** One replica: an annotated operator and a controller. */
 record Replica(Process process, PartitionableProxy proxy) {
 
-    static final String LEASE = "lamps";
+    static final String LEASE_NAME = "lamps";
 
     @Operator
     static class Lamps {
@@ -65,7 +65,7 @@ record Replica(Process process, PartitionableProxy proxy) {
         command.addAll(List.of(
                 "--davit.operator.kubeconfig=" + kubeconfig,
                 "--davit.operator.leader-election.enabled=true",
-                "--davit.operator.leader-election.lease-name=" + LEASE,
+                "--davit.operator.leader-election.lease-name=" + LEASE_NAME,
                 "--davit.operator.leader-election.lease-duration=4s",
                 "--davit.operator.leader-election.renew-deadline=2500ms",
                 "--davit.operator.leader-election.retry-period=250ms"));
@@ -77,7 +77,7 @@ record Replica(Process process, PartitionableProxy proxy) {
     }
 
     /** Sends a signal, such as {@code STOP}. */
-    void signal(String signal) throws IOException, InterruptedException {
+    void sendSignal(String signal) throws IOException, InterruptedException {
         Process kill = new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())).start();
         if (!kill.waitFor(5, TimeUnit.SECONDS) || kill.exitValue() != 0) {
             throw new IOException("kill -" + signal + " did not work");

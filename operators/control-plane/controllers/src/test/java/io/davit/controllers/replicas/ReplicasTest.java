@@ -51,7 +51,7 @@ class ReplicasTest {
                 .forEach(each -> davit.client().resource(each).create());
         writeHistory = new WriteHistory(davit.client());
         for (String name : List.of("first", "second", "third")) {
-            start(name);
+            startReplica(name);
         }
     }
 
@@ -65,22 +65,22 @@ class ReplicasTest {
     }
 
     @Test
-    void onlyTheLeaderActsAndFailoverMissesNothing() throws Exception {
-        await("a leader", () -> !writeHistory.holder().isEmpty());
+    void writesOnlyFromLeaderAndLosesNoUpdatesOnFailover() throws Exception {
+        await("a leader", () -> !writeHistory.leaseHolder().isEmpty());
         LoadGenerator loadGenerator = new LoadGenerator(davit.client());
         loadGenerator.start();
 
-        String killed = writeHistory.holder();
+        String killed = writeHistory.leaseHolder();
         replica(killed).process().destroyForcibly();
         awaitFailoverFrom(killed);
-        start("fourth");
+        startReplica("fourth");
 
-        String stopped = writeHistory.holder();
-        replica(stopped).signal("STOP");
+        String stopped = writeHistory.leaseHolder();
+        replica(stopped).sendSignal("STOP");
         awaitFailoverFrom(stopped);
-        replica(stopped).signal("CONT");
+        replica(stopped).sendSignal("CONT");
 
-        String cutOff = writeHistory.holder();
+        String cutOff = writeHistory.leaseHolder();
         replica(cutOff).proxy().partition();
         awaitFailoverFrom(cutOff);
         replica(cutOff).proxy().heal();
@@ -88,14 +88,14 @@ class ReplicasTest {
         Map<String, String> colours = loadGenerator.stop();
         Await.atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(50))
-                .untilAsserted(() -> assertThat(lights())
+                .untilAsserted(() -> assertThat(colorsByConfigMapName())
                         .as("the lights of all lamps that are left")
                         .containsAllEntriesOf(colours));
         // What a process had already sent when it was stopped arrives once it goes on; the new leader corrects it.
         assertThat(writeHistory.nonLeaderWriters()).isSubsetOf(stopped);
     }
 
-    private Map<String, String> lights() {
+    private Map<String, String> colorsByConfigMapName() {
         return davit.client().configMaps().inNamespace("default").list().getItems().stream()
                 .filter(each -> each.getMetadata().getName().startsWith("lamp-"))
                 .collect(Collectors.toMap(each -> each.getMetadata().getName(), ReplicasTest::color));
@@ -109,13 +109,14 @@ class ReplicasTest {
         return Objects.requireNonNull(replicas.get(name));
     }
 
-    private void start(String name) throws IOException {
+    private void startReplica(String name) throws IOException {
         PartitionableProxy proxy = new PartitionableProxy(davit.url().getPort());
         replicas.put(
-                name, Replica.start(name, kubeconfig(name, proxy.port()), proxy, directory.resolve(name + ".log")));
+                name,
+                Replica.start(name, writeKubeconfig(name, proxy.port()), proxy, directory.resolve(name + ".log")));
     }
 
-    private Path kubeconfig(String name, int port) throws IOException {
+    private Path writeKubeconfig(String name, int port) throws IOException {
         Config config = davit.config("admin");
         return Files.writeString(
                 directory.resolve(name + ".yaml"), """
@@ -129,20 +130,22 @@ class ReplicasTest {
     }
 
     private void awaitFailoverFrom(String replica) throws Exception {
-        await("another leader than " + replica, () -> !writeHistory.holder().equals(replica));
-        await("a write by the new leader", () -> writeHistory.lastWriter().equals(writeHistory.holder()));
+        await(
+                "another leader than " + replica,
+                () -> !writeHistory.leaseHolder().equals(replica));
+        await("a write by the new leader", () -> writeHistory.lastWriter().equals(writeHistory.leaseHolder()));
     }
 
     private void await(String description, Callable<Boolean> condition) throws Exception {
         try {
             Await.atMost(TIMEOUT).pollInterval(Duration.ofMillis(50)).until(condition);
         } catch (ConditionTimeoutException e) {
-            throw new AssertionError("timed out waiting for " + description + logs(), e);
+            throw new AssertionError("timed out waiting for " + description + tailReplicaLogs(), e);
         }
     }
 
     /** The last lines of each replica. */
-    private String logs() throws IOException {
+    private String tailReplicaLogs() throws IOException {
         StringBuilder all = new StringBuilder();
         for (String name : replicas.keySet()) {
             List<String> lines = Files.readAllLines(directory.resolve(name + ".log"));

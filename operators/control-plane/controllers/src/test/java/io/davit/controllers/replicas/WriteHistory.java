@@ -19,53 +19,55 @@ import java.util.stream.Collectors;
 /** Who held the Lease, and who wrote, in the order of the store. */
 final class WriteHistory implements AutoCloseable {
 
-    private final NavigableMap<Long, String> holders = new ConcurrentSkipListMap<>();
-    private final NavigableMap<Long, String> writers = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Long, String> holdersByResourceVersion = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Long, String> writersByResourceVersion = new ConcurrentSkipListMap<>();
     private final List<Watch> watches;
 
     WriteHistory(KubernetesClient client) {
         watches = List.of(
                 client.leases()
                         .inNamespace("default")
-                        .withName(Replica.LEASE)
+                        .withName(Replica.LEASE_NAME)
                         .watch(new CallbackWatcher<Lease>(this::recordHolder)),
                 client.configMaps().inNamespace("default").watch(new CallbackWatcher<ConfigMap>(this::recordWrite)));
     }
 
     /** The replica that holds the Lease; empty before the first one does. */
-    String holder() {
-        var last = holders.lastEntry();
+    String leaseHolder() {
+        var last = holdersByResourceVersion.lastEntry();
         return last == null ? "" : last.getValue();
     }
 
     /** The replica that wrote last; empty before the first write. */
     String lastWriter() {
-        var last = writers.lastEntry();
+        var last = writersByResourceVersion.lastEntry();
         return last == null ? "" : last.getValue();
     }
 
     /** The replicas that wrote while another one held the Lease. */
     Set<String> nonLeaderWriters() {
-        return writers.entrySet().stream()
+        return writersByResourceVersion.entrySet().stream()
                 .filter(write -> !write.getValue()
-                        .equals(holders.floorEntry(write.getKey()).getValue()))
+                        .equals(holdersByResourceVersion
+                                .floorEntry(write.getKey())
+                                .getValue()))
                 .map(Map.Entry::getValue)
                 .collect(Collectors.toSet());
     }
 
     private void recordHolder(Lease lease) {
         String identity = Objects.requireNonNullElse(lease.getSpec().getHolderIdentity(), "");
-        holders.put(version(lease), identity.replaceFirst("_.*", ""));
+        holdersByResourceVersion.put(resourceVersion(lease), identity.replaceFirst("_.*", ""));
     }
 
     private void recordWrite(ConfigMap light) {
         String writer = light.getData() == null ? null : light.getData().get("writer");
         if (writer != null) {
-            writers.put(version(light), writer);
+            writersByResourceVersion.put(resourceVersion(light), writer);
         }
     }
 
-    private static long version(HasMetadata object) {
+    private static long resourceVersion(HasMetadata object) {
         return Long.parseLong(object.getMetadata().getResourceVersion());
     }
 

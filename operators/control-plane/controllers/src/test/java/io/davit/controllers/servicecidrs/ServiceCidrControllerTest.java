@@ -40,7 +40,7 @@ class ServiceCidrControllerTest {
     @Test
     void keepsADeletedServiceCidrUntilAnotherCoversItsIps() {
         HasMetadata extra = createServiceCidr("extra", "10.1.0.0/28");
-        awaitReady("extra", "True");
+        awaitReadyCondition("extra", "True");
         client.resource("""
                 apiVersion: v1
                 kind: Service
@@ -49,25 +49,26 @@ class ServiceCidrControllerTest {
                 """).create();
 
         client.resource(extra).delete();
-        awaitReady("extra", "False");
+        awaitReadyCondition("extra", "False");
         clock.advance(Duration.ofMinutes(1));
         eventually().until(controllers::isIdle);
-        assertThat(get("extra")).isNotNull();
+        assertThat(getServiceCidr("extra")).isNotNull();
 
         createServiceCidr("wider", "10.1.0.0/24");
-        eventually().until(() -> get("extra") == null);
+        eventually().until(() -> getServiceCidr("extra") == null);
     }
 
     @Test
     void deletesAnUnusedServiceCidrAfterTheGracePeriod() {
         HasMetadata unused = createServiceCidr("unused", "10.2.0.0/28");
-        awaitReady("unused", "True");
-        assertThat(get("unused").getFinalizers()).containsExactly("networking.k8s.io/service-cidr-finalizer");
+        awaitReadyCondition("unused", "True");
+        assertThat(getServiceCidr("unused").getFinalizers())
+                .containsExactly("networking.k8s.io/service-cidr-finalizer");
 
         client.resource(unused).delete();
         clock.advance(Duration.ofMinutes(1));
 
-        eventually().until(() -> get("unused") == null);
+        eventually().until(() -> getServiceCidr("unused") == null);
     }
 
     private HasMetadata createServiceCidr(String name, String cidr) {
@@ -77,13 +78,13 @@ class ServiceCidrControllerTest {
                 .create();
     }
 
-    private ServiceCIDR get(String name) {
+    private ServiceCIDR getServiceCidr(String name) {
         return client.resources(ServiceCIDR.class).withName(name).get();
     }
 
-    private void awaitReady(String name, String status) {
+    private void awaitReadyCondition(String name, String status) {
         eventually()
-                .untilAsserted(() -> assertThat(get(name).getStatus().getConditions())
+                .untilAsserted(() -> assertThat(getServiceCidr(name).getStatus().getConditions())
                         .extracting(condition -> condition.getType() + "=" + condition.getStatus())
                         .containsExactly("Ready=" + status));
     }

@@ -20,13 +20,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("e2e")
 class PvcProtectionControllerTest {
 
-    private static final String CLAIM = """
+    private static final String PVC_YAML = """
             apiVersion: v1
             kind: PersistentVolumeClaim
             metadata: {name: data, namespace: default}
             spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
             """;
-    private static final String POD = """
+    private static final String POD_YAML = """
             apiVersion: v1
             kind: Pod
             metadata: {name: user, namespace: default}
@@ -42,8 +42,8 @@ class PvcProtectionControllerTest {
     void removesTheFinalizerOnceNoPodUsesThePvc(RunningDavit davit) {
         KubernetesClient client = davit.client();
         PersistentVolumeClaim claim =
-                (PersistentVolumeClaim) client.resource(CLAIM).create();
-        Pod pod = (Pod) client.resource(POD).create();
+                (PersistentVolumeClaim) client.resource(PVC_YAML).create();
+        Pod pod = (Pod) client.resource(POD_YAML).create();
         try (ControlPlane ignored = ControlPlane.start(
                 davit.config("admin"), List.of(new PvcProtectionController(new MetadataInformers())))) {
             client.resource(claim).delete();
@@ -59,13 +59,13 @@ class PvcProtectionControllerTest {
 
     /** As a pod that is deleted in the foreground. */
     @Test
-    void releasesAnEphemeralPvcWhileAFinalizerKeepsItsDeletedPod(RunningDavit davit) {
+    void releasesEphemeralPvcOfPodHeldByFinalizer(RunningDavit davit) {
         KubernetesClient client = davit.client();
         PersistentVolumeClaim claim =
-                (PersistentVolumeClaim) client.resource(CLAIM.replace("name: data", "name: waiting-data"))
+                (PersistentVolumeClaim) client.resource(PVC_YAML.replace("name: data", "name: waiting-data"))
                         .create();
         Pod pod = (Pod) client.resource(
-                        POD.replace("name: user,", "name: waiting, finalizers: [example.com/claims],")
+                        POD_YAML.replace("name: user,", "name: waiting, finalizers: [example.com/claims],")
                                 .replace(
                                         "persistentVolumeClaim: {claimName: data}",
                                         "ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}"))

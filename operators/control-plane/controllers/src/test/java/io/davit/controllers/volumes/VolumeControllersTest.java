@@ -44,7 +44,7 @@ class VolumeControllersTest {
     }
 
     @Test
-    void aVolumeAttributesClassStaysWhileAVolumeOrAPvcRefersToIt() {
+    void keepsVolumeAttributesClassReferencedByPvOrPvc() {
         HasMetadata volume = client.resource("""
                 apiVersion: v1
                 kind: PersistentVolume
@@ -78,7 +78,7 @@ class VolumeControllersTest {
     }
 
     @Test
-    void aPvcThatRequestsMoreThanItsCapacityWaitsForAnExternalResizer() {
+    void recordsExternalExpandingEventForUndersizedPvc() {
         patchStatus(createPvc("enough"), "{'phase': 'Bound', 'capacity': {'storage': '2048Mi'}}");
         patchStatus(createPvc("small"), "{'phase': 'Bound', 'capacity': {'storage': '1Gi'}}");
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class WorkloadFixture implements AutoCloseable {
 
     private static final AtomicInteger NAMESPACE_COUNTER = new AtomicInteger();
-    private static final String LONG_AGO = "2020-01-01T00:00:00Z";
+    private static final String PAST_TIMESTAMP = "2020-01-01T00:00:00Z";
 
     private final RunningDavit davit;
     private final KubernetesClient client;
@@ -37,8 +37,8 @@ public final class WorkloadFixture implements AutoCloseable {
         create("{apiVersion: v1, kind: ServiceAccount, metadata: {name: default}}");
     }
 
-    public void start(Controller... some) {
-        controllers = ControlPlane.start(davit.config("admin"), List.of(some));
+    public void start(Controller... controllersToStart) {
+        controllers = ControlPlane.start(davit.config("admin"), List.of(controllersToStart));
     }
 
     public void start(OperatorClock clock, Controller controller) {
@@ -55,10 +55,10 @@ public final class WorkloadFixture implements AutoCloseable {
     }
 
     public void patch(HasMetadata object, String patch) {
-        client.resource(object).patch(PatchContext.of(PatchType.JSON_MERGE), json(patch));
+        client.resource(object).patch(PatchContext.of(PatchType.JSON_MERGE), yamlToJson(patch));
     }
 
-    private String json(String yaml) {
+    private String yamlToJson(String yaml) {
         var serialization = client.getKubernetesSerialization();
         return serialization.asJson(serialization.unmarshal("---\n" + yaml, Object.class));
     }
@@ -102,13 +102,13 @@ public final class WorkloadFixture implements AutoCloseable {
     public void markExited(Pod pod, int code) {
         patchStatus(pod, code == 0 ? "Succeeded" : "Failed", "False", """
                 , containerStatuses: [{name: app, image: app, imageID: '', ready: false, restartCount: 0,
-                  state: {terminated: {exitCode: %d, finishedAt: '%s'}}}]""".formatted(code, LONG_AGO));
+                  state: {terminated: {exitCode: %d, finishedAt: '%s'}}}]""".formatted(code, PAST_TIMESTAMP));
     }
 
-    public void patchStatus(Pod pod, String phase, String ready, String more) {
+    public void patchStatus(Pod pod, String phase, String ready, String extraStatusYaml) {
         String patch = "{status: {phase: %s, conditions: [{type: Ready, status: '%s', lastTransitionTime: '%s'}]%s}}"
-                .formatted(phase, ready, LONG_AGO, more);
-        client.resource(pod).subresource("status").patch(PatchContext.of(PatchType.JSON_MERGE), json(patch));
+                .formatted(phase, ready, PAST_TIMESTAMP, extraStatusYaml);
+        client.resource(pod).subresource("status").patch(PatchContext.of(PatchType.JSON_MERGE), yamlToJson(patch));
     }
 
     /** Completes the termination of a pod. */

@@ -4,8 +4,8 @@ package io.davit.scheduler.autoscaler;
 public interface CloudProvider {
 
     /** Starts a machine, which joins the cluster asynchronously. */
-    void start(String node);
+    void startNode(String nodeName);
 
     /** Stops the machine of a node that has left the cluster. */
-    void stopNode(String node);
+    void stopNode(String nodeName);
 }

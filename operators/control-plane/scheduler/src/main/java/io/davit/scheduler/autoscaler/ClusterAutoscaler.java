@@ -29,11 +29,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterAutoscaler implements Controller {
 
-    static final String COMPONENT = "cluster-autoscaler";
+    static final String COMPONENT_NAME = "cluster-autoscaler";
     private static final Logger LOG = LoggerFactory.getLogger(ClusterAutoscaler.class);
     private static final Key QUEUE_KEY = new Key(null, "node-groups");
     private static final Duration SCAN_INTERVAL = Duration.ofSeconds(10);
-    private static final String NOT_READY = "node.kubernetes.io/not-ready";
+    private static final String NOT_READY_TAINT_KEY = "node.kubernetes.io/not-ready";
 
     /** The maximum time for a new machine to join. */
     private static final Duration MAX_PROVISION_TIME = Duration.ofMinutes(15);
@@ -41,33 +41,33 @@ public final class ClusterAutoscaler implements Controller {
     /** The maximum number of empty nodes removed at once. Other nodes are drained one at a time. */
     private static final int MAX_SCALE_DOWN_PARALLELISM = 10;
 
-    private final List<NodeGroup> groups;
+    private final List<NodeGroup> nodeGroups;
     private final CloudProvider cloudProvider;
-    private final ScaleDownDelays times;
+    private final ScaleDownDelays scaleDownDelays;
 
-    public ClusterAutoscaler(List<NodeGroup> groups, CloudProvider cloudProvider, ScaleDownDelays times) {
-        this.groups = List.copyOf(groups);
+    public ClusterAutoscaler(List<NodeGroup> nodeGroups, CloudProvider cloudProvider, ScaleDownDelays scaleDownDelays) {
+        this.nodeGroups = List.copyOf(nodeGroups);
         this.cloudProvider = cloudProvider;
-        this.times = times;
+        this.scaleDownDelays = scaleDownDelays;
     }
 
     @Override
     public String name() {
-        return COMPONENT;
+        return COMPONENT_NAME;
     }
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Scanner scan = new Scanner(cluster);
+        AutoscalerLoop scan = new AutoscalerLoop(cluster);
         cluster.enqueue(QUEUE_KEY);
         return key -> {
-            scan.run();
+            scan.runOnce();
             return Result.requeueAfter(SCAN_INTERVAL);
         };
     }
 
     /** The autoscaler's state for one cluster, kept between scans. */
-    private final class Scanner {
+    private final class AutoscalerLoop {
 
         private final Cluster cluster;
         private final Cache<Node> nodes;
@@ -75,21 +75,21 @@ public final class ClusterAutoscaler implements Controller {
         private final Listers listers;
         private final List<FilterPlugin.NamedFilter> filters =
                 Profile.defaults(Scheduler.DEFAULT_SCHEDULER_NAME).filters();
-        private final NodeRemoval nodeRemoval;
+        private final NodeDrainer nodeRemoval;
         private final Map<String, Instant> provisioningNodes = new HashMap<>();
         private final Map<String, String> noScaleUpReasons = new HashMap<>();
         private Map<String, Instant> unneededSince = Map.of();
         private Instant lastScaleUpTime = Instant.MIN;
 
-        Scanner(Cluster cluster) {
+        AutoscalerLoop(Cluster cluster) {
             this.cluster = cluster;
             this.nodes = cluster.cache(Node.class);
             this.pods = cluster.cache(Pod.class);
             this.listers = Listers.of(cluster);
-            this.nodeRemoval = new NodeRemoval(cluster, cloudProvider);
+            this.nodeRemoval = new NodeDrainer(cluster, cloudProvider);
         }
 
-        void run() {
+        void runOnce() {
             Instant now = cluster.now();
             List<Node> existing = nodes.all();
             List<Pod> all = pods.all();
@@ -105,13 +105,14 @@ public final class ClusterAutoscaler implements Controller {
                             || each.getValue().plus(MAX_PROVISION_TIME).isBefore(now));
             names.addAll(provisioningNodes.keySet());
             List<Node> remaining = existing.stream()
-                    .filter(node -> !NodeRemoval.isBeingRemoved(node))
+                    .filter(node -> !NodeDrainer.isBeingRemoved(node))
                     .toList();
-            boolean grows = scaleUp(withUpcomingNodes(remaining), all, names, now);
+            boolean scaledUp = scaleUp(withUpcomingNodes(remaining), all, names, now);
             existing.stream()
-                    .filter(NodeRemoval::isBeingRemoved)
+                    .filter(NodeDrainer::isBeingRemoved)
                     .forEach(node -> nodeRemoval.continueRemoval(node, all));
-            if (!grows && lastScaleUpTime.plus(times.delayAfterAdd()).isBefore(now)) {
+            if (!scaledUp
+                    && lastScaleUpTime.plus(scaleDownDelays.delayAfterAdd()).isBefore(now)) {
                 scaleDown(remaining, all, now, remaining.size() < existing.size());
             }
         }
@@ -119,7 +120,7 @@ public final class ClusterAutoscaler implements Controller {
         /** Returns the given nodes plus the upcoming ones, as they will be once ready. */
         private List<Node> withUpcomingNodes(List<Node> remaining) {
             Map<String, Node> fresh = new HashMap<>();
-            groups.forEach(group ->
+            nodeGroups.forEach(group ->
                     group.nodes().forEach(node -> fresh.put(node.getMetadata().getName(), node)));
             List<Node> upcoming = new ArrayList<>();
             remaining.stream()
@@ -131,62 +132,67 @@ public final class ClusterAutoscaler implements Controller {
         }
 
         private boolean scaleUp(List<Node> upcoming, List<Pod> all, Set<String> names, Instant now) {
-            List<Pod> waiting =
+            List<Pod> unschedulablePods =
                     all.stream().filter(ClusterAutoscaler::isUnschedulable).toList();
             noScaleUpReasons
                     .keySet()
-                    .retainAll(waiting.stream()
+                    .retainAll(unschedulablePods.stream()
                             .map(pod -> pod.getMetadata().getUid())
                             .toList());
-            if (waiting.isEmpty()) {
+            if (unschedulablePods.isEmpty()) {
                 return false;
             }
-            ScaleUp growth =
-                    ScaleUp.of(waiting, names, groups, () -> new SchedulingSimulation(upcoming, all, listers, filters));
-            growth.expansion().ifPresent(more -> {
-                LOG.info("node group {} grows: {}", more.group().name(), more);
+            ScaleUpPlan scaleUpPlan = ScaleUpPlan.compute(
+                    unschedulablePods,
+                    names,
+                    nodeGroups,
+                    () -> new SchedulingSimulation(upcoming, all, listers, filters));
+            scaleUpPlan.expansion().ifPresent(expansion -> {
+                LOG.info("node group {} grows: {}", expansion.group().name(), expansion);
                 lastScaleUpTime = now;
-                more.nodes().forEach(node -> {
+                expansion.nodes().forEach(node -> {
                     String name = node.getMetadata().getName();
                     provisioningNodes.put(name, now);
-                    cloudProvider.start(name);
+                    cloudProvider.startNode(name);
                 });
-                growth.triggeringPods()
+                scaleUpPlan
+                        .triggeringPods()
                         .forEach(pod ->
-                                recordEvent(pod, "TriggeredScaleUp", "pod triggered scale-up: [{" + more + "}]"));
+                                recordEvent(pod, "TriggeredScaleUp", "pod triggered scale-up: [{" + expansion + "}]"));
             });
-            growth.rejectionReasons().forEach((pod, reasons) -> {
+            scaleUpPlan.rejectionReasons().forEach((pod, reasons) -> {
                 if (!reasons.equals(noScaleUpReasons.put(pod.getMetadata().getUid(), reasons))) {
                     recordEvent(pod, "NotTriggerScaleUp", "pod didn't trigger scale-up: " + reasons);
                 }
             });
-            return growth.expansion().isPresent();
+            return scaleUpPlan.expansion().isPresent();
         }
 
         private void recordEvent(Pod pod, String reason, String message) {
-            cluster.events().from(COMPONENT).normal(pod, reason, message);
+            cluster.events().from(COMPONENT_NAME).normal(pod, reason, message);
         }
 
-        private void scaleDown(List<Node> remaining, List<Pod> all, Instant now, boolean busy) {
+        private void scaleDown(List<Node> remaining, List<Pod> all, Instant now, boolean deletionInProgress) {
             List<Node> ready =
                     remaining.stream().filter(ClusterAutoscaler::isReady).toList();
-            UnneededNodes nodes = UnneededNodes.of(
+            UnneededNodes nodes = UnneededNodes.compute(
                     ready,
                     all,
-                    groups,
+                    nodeGroups,
                     listers.disruptionBudgets().all(),
                     new SchedulingSimulation(ready, all, listers, filters));
             LOG.debug("idle nodes: {}, others: {}", nodes.podsByUnneededNode().keySet(), nodes.unremovableReasons());
             Map<String, Instant> since = new HashMap<>();
             nodes.podsByUnneededNode().keySet().forEach(name -> since.put(name, unneededSince.getOrDefault(name, now)));
             unneededSince = since;
-            if (busy) {
+            if (deletionInProgress) {
                 return;
             }
             List<Node> removable = ready.stream()
                     .filter(node -> {
                         Instant from = since.get(node.getMetadata().getName());
-                        return from != null && !from.plus(times.unneededTime()).isAfter(now);
+                        return from != null
+                                && !from.plus(scaleDownDelays.unneededTime()).isAfter(now);
                     })
                     .toList();
             List<Node> empty = removable.stream()
@@ -197,7 +203,7 @@ public final class ClusterAutoscaler implements Controller {
                     .toList();
             (empty.isEmpty() ? removable.stream().limit(1).toList() : empty).forEach(node -> {
                 LOG.info("node {} is unneeded", node.getMetadata().getName());
-                nodeRemoval.begin(node);
+                nodeRemoval.startRemoval(node);
             });
         }
     }
@@ -219,7 +225,7 @@ public final class ClusterAutoscaler implements Controller {
     /** Returns whether the node is ready and has lost its not-ready taint, which lingers briefly. */
     private static boolean isReady(Node node) {
         return node.getStatus() != null
-                && node.getSpec().getTaints().stream().noneMatch(taint -> NOT_READY.equals(taint.getKey()))
+                && node.getSpec().getTaints().stream().noneMatch(taint -> NOT_READY_TAINT_KEY.equals(taint.getKey()))
                 && node.getStatus().getConditions().stream()
                         .anyMatch(each -> "Ready".equals(each.getType()) && "True".equals(each.getStatus()));
     }

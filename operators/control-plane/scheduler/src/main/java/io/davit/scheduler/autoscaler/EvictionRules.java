@@ -18,9 +18,9 @@ import java.util.Optional;
  */
 final class EvictionRules {
 
-    private static final String PREFIX = "cluster-autoscaler.kubernetes.io/";
-    private static final String SAFE_TO_EVICT = PREFIX + "safe-to-evict";
-    private static final String SAFE_TO_EVICT_LOCAL_VOLUMES = PREFIX + "safe-to-evict-local-volumes";
+    private static final String ANNOTATION_PREFIX = "cluster-autoscaler.kubernetes.io/";
+    private static final String SAFE_TO_EVICT_ANNOTATION = ANNOTATION_PREFIX + "safe-to-evict";
+    private static final String SAFE_LOCAL_VOLUMES_ANNOTATION = ANNOTATION_PREFIX + "safe-to-evict-local-volumes";
     private static final String MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
 
     /** Pods below this priority neither block a scale-down nor trigger a scale-up. */
@@ -44,39 +44,39 @@ final class EvictionRules {
 
     static boolean isDaemonSetOrMirrorPod(Pod pod) {
         return annotations(pod).containsKey(MIRROR_ANNOTATION)
-                || controller(pod).filter("DaemonSet"::equals).isPresent();
+                || controllerKind(pod).filter("DaemonSet"::equals).isPresent();
     }
 
     /**
      * Returns why the pod blocks a scale-down, or empty if it may be evicted.
      *
-     * @param budgeted whether a PodDisruptionBudget selects it
+     * @param hasPdb whether a PodDisruptionBudget selects it
      */
-    static Optional<String> blockingReason(Pod pod, boolean budgeted) {
-        String safe = annotations(pod).getOrDefault(SAFE_TO_EVICT, "");
+    static Optional<String> findBlockingReason(Pod pod, boolean hasPdb) {
+        String safe = annotations(pod).getOrDefault(SAFE_TO_EVICT_ANNOTATION, "");
         if (safe.equals("true")) {
             return Optional.empty();
         }
         if (safe.equals("false")) {
-            return Optional.of("has the annotation " + SAFE_TO_EVICT + "=false");
+            return Optional.of("has the annotation " + SAFE_TO_EVICT_ANNOTATION + "=false");
         }
-        if (controller(pod).isEmpty()) {
+        if (controllerKind(pod).isEmpty()) {
             return Optional.of("is not replicated");
         }
-        if ("kube-system".equals(pod.getMetadata().getNamespace()) && !budgeted) {
+        if ("kube-system".equals(pod.getMetadata().getNamespace()) && !hasPdb) {
             return Optional.of("is in kube-system and has no disruption budget");
         }
         List<String> allowed = List.of(annotations(pod)
-                .getOrDefault(SAFE_TO_EVICT_LOCAL_VOLUMES, "")
+                .getOrDefault(SAFE_LOCAL_VOLUMES_ANNOTATION, "")
                 .strip()
                 .split("\\s*,\\s*"));
         return Objects.requireNonNullElse(pod.getSpec().getVolumes(), List.<Volume>of()).stream()
-                .filter(volume -> isLocal(volume) && !allowed.contains(volume.getName()))
+                .filter(volume -> isLocalStorage(volume) && !allowed.contains(volume.getName()))
                 .findFirst()
                 .map(volume -> "has local storage: " + volume.getName());
     }
 
-    private static boolean isLocal(Volume volume) {
+    private static boolean isLocalStorage(Volume volume) {
         return volume.getHostPath() != null
                 || volume.getEmptyDir() != null
                         && !"Memory".equals(volume.getEmptyDir().getMedium());
@@ -86,7 +86,7 @@ final class EvictionRules {
         return Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of());
     }
 
-    private static Optional<String> controller(Pod pod) {
+    private static Optional<String> controllerKind(Pod pod) {
         return pod.getMetadata().getOwnerReferences().stream()
                 .filter(owner -> Boolean.TRUE.equals(owner.getController()))
                 .map(OwnerReference::getKind)

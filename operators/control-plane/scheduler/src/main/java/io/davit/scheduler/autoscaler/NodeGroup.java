@@ -19,7 +19,7 @@ public record NodeGroup(String name, int minSize, List<Node> nodes) {
         return nodes.size();
     }
 
-    boolean contains(String node) {
-        return nodes.stream().anyMatch(each -> each.getMetadata().getName().equals(node));
+    boolean contains(String nodeName) {
+        return nodes.stream().anyMatch(each -> each.getMetadata().getName().equals(nodeName));
     }
 }

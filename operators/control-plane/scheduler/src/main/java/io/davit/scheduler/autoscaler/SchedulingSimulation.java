@@ -31,19 +31,19 @@ final class SchedulingSimulation {
         pods.stream().filter(SchedulerCache::consumesResources).forEach(schedulerCache::put);
     }
 
-    void add(Node node) {
+    void addNode(Node node) {
         schedulerCache.put(node);
     }
 
-    void remove(String node) {
+    void removeNode(String node) {
         schedulerCache.removeNode(node);
     }
 
     /** Places the pod on a node that fits it, if any, and returns the node's name. */
     Optional<String> schedule(Pod pod) {
-        PodInfo demand = unassignedPodInfo(pod);
+        PodInfo podInfo = unassignedPodInfo(pod);
         ClusterSnapshot cluster = schedulerCache.snapshot(listers);
-        FilterRunner filterRunner = FilterRunner.of(demand, cluster, filters);
+        FilterRunner filterRunner = FilterRunner.of(podInfo, cluster, filters);
         if (filterRunner.preFilterRejection().isPresent()) {
             return Optional.empty();
         }
@@ -51,7 +51,7 @@ final class SchedulingSimulation {
                 .filter(filterRunner::isFeasible)
                 .map(NodeInfo::name)
                 .findFirst();
-        node.ifPresent(name -> schedulerCache.assign(demand, name));
+        node.ifPresent(name -> schedulerCache.assign(podInfo, name));
         return node;
     }
 
@@ -59,10 +59,10 @@ final class SchedulingSimulation {
      * Removes a node if its pods fit on other nodes, and moves them there.
      *
      * @param pods the pods to reschedule; the others are removed with the node
-     * @param to receives the names of the destination nodes
+     * @param destinationNodes receives the names of the destination nodes
      * @return whether the node was removed
      */
-    boolean tryDrain(Node node, Collection<Pod> pods, Collection<String> to) {
+    boolean tryDrain(Node node, Collection<Pod> pods, Collection<String> destinationNodes) {
         schedulerCache.removeNode(node.getMetadata().getName());
         List<Pod> moved = new ArrayList<>();
         List<String> targets = new ArrayList<>();
@@ -77,7 +77,7 @@ final class SchedulingSimulation {
             moved.add(pod);
             targets.add(target.get());
         }
-        to.addAll(targets);
+        destinationNodes.addAll(targets);
         return true;
     }
 
@@ -91,11 +91,11 @@ final class SchedulingSimulation {
                 .orElseGet(() -> cluster.nodes().stream()
                         .filter(each -> each.name().equals(node))
                         .flatMap(each -> filterRunner.rejectionReasons(each).stream())
-                        .map(Reason::text)
+                        .map(Reason::message)
                         .toList());
     }
 
-    NodeInfo node(String name) {
+    NodeInfo nodeInfo(String name) {
         return schedulerCache.nodes().stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()

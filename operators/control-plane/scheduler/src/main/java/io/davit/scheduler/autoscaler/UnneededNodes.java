@@ -38,13 +38,13 @@ record UnneededNodes(Map<String, List<Pod>> podsByUnneededNode, Map<String, Stri
     /**
      * @param simulation a simulation that contains these nodes and pods
      */
-    static UnneededNodes of(
+    static UnneededNodes compute(
             List<Node> nodes,
             Collection<Pod> pods,
             List<NodeGroup> groups,
             Collection<PodDisruptionBudget> budgets,
             SchedulingSimulation simulation) {
-        Map<String, List<Pod>> idle = new LinkedHashMap<>();
+        Map<String, List<Pod>> unneeded = new LinkedHashMap<>();
         Map<String, String> unremovable = new LinkedHashMap<>();
         Map<String, Integer> sizes = new HashMap<>();
         nodes.forEach(
@@ -59,7 +59,7 @@ record UnneededNodes(Map<String, List<Pod>> podsByUnneededNode, Map<String, Stri
                 continue;
             }
             String name = node.getMetadata().getName();
-            List<Pod> moved = moving.getOrDefault(name, List.of());
+            List<Pod> podsToMove = moving.getOrDefault(name, List.of());
             Optional<String> reason = Optional.<String>empty()
                     .or(() -> targets.contains(name)
                             ? Optional.of("is the destination for pods of another node")
@@ -67,16 +67,16 @@ record UnneededNodes(Map<String, List<Pod>> podsByUnneededNode, Map<String, Stri
                     .or(() -> sizes.getOrDefault(group.name(), 0) <= group.minSize()
                             ? Optional.of("its node group is at its minimum size")
                             : Optional.empty())
-                    .or(() -> reason(node, simulation.node(name), moved, budgets));
-            if (reason.isEmpty() && !simulation.tryDrain(node, moved, targets)) {
+                    .or(() -> findUnremovableReason(node, simulation.nodeInfo(name), podsToMove, budgets));
+            if (reason.isEmpty() && !simulation.tryDrain(node, podsToMove, targets)) {
                 reason = Optional.of("its pods fit on no other node");
             }
             reason.ifPresentOrElse(explanation -> unremovable.put(name, explanation), () -> {
-                idle.put(name, moved);
+                unneeded.put(name, podsToMove);
                 sizes.merge(group.name(), -1, Integer::sum);
             });
         }
-        return new UnneededNodes(idle, unremovable);
+        return new UnneededNodes(unneeded, unremovable);
     }
 
     private static Optional<NodeGroup> findNodeGroup(Node node, List<NodeGroup> groups) {
@@ -86,26 +86,27 @@ record UnneededNodes(Map<String, List<Pod>> podsByUnneededNode, Map<String, Stri
     }
 
     /** Returns why the node cannot be removed, regardless of the other nodes. */
-    private static Optional<String> reason(
-            Node node, NodeInfo state, List<Pod> moved, Collection<PodDisruptionBudget> budgets) {
+    private static Optional<String> findUnremovableReason(
+            Node node, NodeInfo nodeInfo, List<Pod> podsToMove, Collection<PodDisruptionBudget> budgets) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(node.getMetadata().getAnnotations(), Map.of());
         if ("true".equals(annotations.get(SCALE_DOWN_DISABLED_ANNOTATION))) {
             return Optional.of("has the annotation " + SCALE_DOWN_DISABLED_ANNOTATION);
         }
-        double used = Math.max(utilization(state, PodRequests.CPU), utilization(state, PodRequests.MEMORY));
+        double used = Math.max(
+                utilization(nodeInfo, PodRequests.CPU_RESOURCE), utilization(nodeInfo, PodRequests.MEMORY_RESOURCE));
         if (used >= UTILIZATION_THRESHOLD) {
             return Optional.of("%.0f%% of its resources are requested".formatted(100 * used));
         }
-        List<PodInfo> demands = new ArrayList<>();
-        for (Pod pod : moved) {
-            Optional<String> blocker = EvictionRules.blockingReason(pod, hasDisruptionBudget(pod, budgets));
+        List<PodInfo> podInfos = new ArrayList<>();
+        for (Pod pod : podsToMove) {
+            Optional<String> blocker = EvictionRules.findBlockingReason(pod, hasDisruptionBudget(pod, budgets));
             if (blocker.isPresent()) {
                 return Optional.of("pod " + Key.of(pod) + " " + blocker.get());
             }
-            demands.add(PodInfo.of(pod));
+            podInfos.add(PodInfo.of(pod));
         }
-        return DisruptionBudgets.violatingPods(demands, budgets).stream()
+        return DisruptionBudgets.findPodsViolatingPdbs(podInfos, budgets).stream()
                 .findFirst()
                 .map(pod -> "pod " + Key.of(pod.pod()) + " has a disruption budget that allows no disruption");
     }

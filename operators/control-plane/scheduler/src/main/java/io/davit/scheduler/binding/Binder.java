@@ -15,33 +15,33 @@ import java.util.Optional;
 /** Writes scheduling decisions to the API server and records their Events. */
 public final class Binder {
 
-    private static final String POD_SCHEDULED = "PodScheduled";
+    private static final String POD_SCHEDULED_CONDITION = "PodScheduled";
 
     private final Cluster cluster;
-    private final PodStatusPatch statusPatch;
+    private final PodStatusPatcher statusPatcher;
 
-    public Binder(Cluster cluster, PodStatusPatch statusPatch) {
+    public Binder(Cluster cluster, PodStatusPatcher statusPatcher) {
         this.cluster = cluster;
-        this.statusPatch = statusPatch;
+        this.statusPatcher = statusPatcher;
     }
 
     /** Binds the pod to the node. Returns false if the pod was deleted or is already bound. */
-    public boolean bind(Pod pod, Profile profile, String node) {
-        PodInfo demand = PodInfo.of(pod);
-        Optional<Extender> other = profile.extenders().stream()
-                .filter(each -> each.isBinderFor(demand))
+    public boolean bind(Pod pod, Profile profile, String nodeName) {
+        PodInfo podInfo = PodInfo.of(pod);
+        Optional<Extender> binderExtender = profile.extenders().stream()
+                .filter(each -> each.isBinderFor(podInfo))
                 .findFirst();
-        if (other.isPresent()) {
-            other.get().bind(pod, node);
-        } else if (!bind(pod, node)) {
+        if (binderExtender.isPresent()) {
+            binderExtender.get().bind(pod, nodeName);
+        } else if (!bind(pod, nodeName)) {
             return false;
         }
-        String message = "Successfully assigned %s/%s to %s".formatted(demand.namespace(), demand.name(), node);
+        String message = "Successfully assigned %s/%s to %s".formatted(podInfo.namespace(), podInfo.name(), nodeName);
         cluster.events().from(pod.getSpec().getSchedulerName()).normal(pod, "Scheduled", message);
         return true;
     }
 
-    private boolean bind(Pod pod, String node) {
+    private boolean bind(Pod pod, String nodeName) {
         ObjectMeta meta = pod.getMetadata();
         String path = Kind.of(Pod.class).path(meta.getNamespace(), meta.getName());
         try {
@@ -58,7 +58,7 @@ public final class Binder {
                                     .endMetadata()
                                     .withNewTarget()
                                     .withKind("Node")
-                                    .withName(node)
+                                    .withName(nodeName)
                                     .endTarget()
                                     .build());
         } catch (KubernetesClientException e) {
@@ -74,13 +74,15 @@ public final class Binder {
      * Reports why the pod was not scheduled, in its condition and in an Event.
      *
      * @param reason {@code Unschedulable}, or {@code SchedulerError} if scheduling failed with an error
-     * @param nominated the nominated node, or an empty string
+     * @param nominatedNodeName the nominated node, or an empty string
      */
-    public void reportFailure(Pod pod, String reason, String message, String nominated) {
+    public void reportFailure(Pod pod, String reason, String message, String nominatedNodeName) {
         cluster.events().from(pod.getSpec().getSchedulerName()).warning(pod, "FailedScheduling", message);
-        PodCondition before = PodStatusPatch.findCondition(pod, POD_SCHEDULED);
-        if (before == null || !message.equals(before.getMessage()) || !nominated.equals(PodInfo.nominatedNode(pod))) {
-            statusPatch.setCondition(pod, POD_SCHEDULED, "False", reason, message, nominated);
+        PodCondition before = PodStatusPatcher.findCondition(pod, POD_SCHEDULED_CONDITION);
+        if (before == null
+                || !message.equals(before.getMessage())
+                || !nominatedNodeName.equals(PodInfo.nominatedNode(pod))) {
+            statusPatcher.setCondition(pod, POD_SCHEDULED_CONDITION, "False", reason, message, nominatedNodeName);
         }
     }
 }

@@ -14,17 +14,17 @@ import java.util.List;
 public final class VictimEvictor {
 
     private final Cluster cluster;
-    private final PodStatusPatch statusPatch;
+    private final PodStatusPatcher statusPatcher;
 
-    public VictimEvictor(Cluster cluster, PodStatusPatch statusPatch) {
+    public VictimEvictor(Cluster cluster, PodStatusPatcher statusPatcher) {
         this.cluster = cluster;
-        this.statusPatch = statusPatch;
+        this.statusPatcher = statusPatcher;
     }
 
-    public void evict(List<PodInfo> victims, Pod preemptor, String node) {
+    public void evict(List<PodInfo> victims, Pod preemptor, String nodeName) {
         String scheduler = preemptor.getSpec().getSchedulerName();
         for (PodInfo victim : victims) {
-            if (!victim.isLeaving()) {
+            if (!victim.isTerminating()) {
                 evict(victim.pod(), scheduler);
                 cluster.events()
                         .from(scheduler)
@@ -32,17 +32,17 @@ public final class VictimEvictor {
                                 victim.pod(),
                                 "Preempted",
                                 "Preempted by pod %s on node %s"
-                                        .formatted(preemptor.getMetadata().getUid(), node));
+                                        .formatted(preemptor.getMetadata().getUid(), nodeName));
             }
         }
     }
 
     private void evict(Pod victim, String scheduler) {
-        statusPatch.setCondition(
+        statusPatcher.setCondition(
                 victim,
-                PodInfo.DISRUPTION_TARGET,
+                PodInfo.DISRUPTION_TARGET_CONDITION,
                 "True",
-                PodInfo.PREEMPTION_BY_SCHEDULER,
+                PodInfo.PREEMPTION_BY_SCHEDULER_REASON,
                 scheduler + ": preempting to accommodate a higher priority pod");
         DeleteOptions options = new DeleteOptions();
         options.setPreconditions(new Preconditions(null, victim.getMetadata().getUid()));

@@ -16,22 +16,24 @@ public record AffinityTerms(
         List<WeightedPodAffinityTerm> preferredAffinity,
         List<WeightedPodAffinityTerm> preferredAntiAffinity) {
 
-    private static final AffinityTerms NONE = new AffinityTerms(List.of(), List.of(), List.of(), List.of());
+    private static final AffinityTerms EMPTY = new AffinityTerms(List.of(), List.of(), List.of(), List.of());
 
     public static AffinityTerms of(PodSpec spec) {
         Affinity affinity = spec.getAffinity();
         if (affinity == null || (affinity.getPodAffinity() == null && affinity.getPodAntiAffinity() == null)) {
-            return NONE;
+            return EMPTY;
         }
-        var near = Optional.ofNullable(affinity.getPodAffinity());
+        var podAffinity = Optional.ofNullable(affinity.getPodAffinity());
         var podAntiAffinity = Optional.ofNullable(affinity.getPodAntiAffinity());
         return new AffinityTerms(
-                near.map(each -> each.getRequiredDuringSchedulingIgnoredDuringExecution())
+                podAffinity
+                        .map(each -> each.getRequiredDuringSchedulingIgnoredDuringExecution())
                         .orElse(List.of()),
                 podAntiAffinity
                         .map(each -> each.getRequiredDuringSchedulingIgnoredDuringExecution())
                         .orElse(List.of()),
-                near.map(each -> each.getPreferredDuringSchedulingIgnoredDuringExecution())
+                podAffinity
+                        .map(each -> each.getPreferredDuringSchedulingIgnoredDuringExecution())
                         .orElse(List.of()),
                 podAntiAffinity
                         .map(each -> each.getPreferredDuringSchedulingIgnoredDuringExecution())

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * The snapshot of the cluster on which a scheduling decision is based.
  *
  * @param nodes sorted by name
- * @param pods the pods on these nodes
+ * @param podIndex the pods on these nodes
  */
-public record ClusterSnapshot(List<NodeInfo> nodes, Topology topology, PodIndex pods, Listers listers) {
+public record ClusterSnapshot(List<NodeInfo> nodes, Topology topology, PodIndex podIndex, Listers listers) {
 
     public static ClusterSnapshot of(List<NodeInfo> nodes, Listers listers) {
         return new ClusterSnapshot(nodes, new Topology(nodes), PodIndex.of(nodes), listers);
@@ -29,17 +29,17 @@ public record ClusterSnapshot(List<NodeInfo> nodes, Topology topology, PodIndex 
     }
 
     /** Finds a PVC in the pod's namespace. */
-    public Optional<PersistentVolumeClaim> pvc(PodInfo pod, String name) {
+    public Optional<PersistentVolumeClaim> findPvc(PodInfo pod, String name) {
         return listers.pvcs().get(new Key(pod.namespace(), name));
     }
 
-    public Optional<PersistentVolume> volume(@Nullable String name) {
+    public Optional<PersistentVolume> findVolume(@Nullable String name) {
         return name == null ? Optional.empty() : listers.volumes().get(new Key(null, name));
     }
 
     /** Finds the StorageClass of a PVC. */
-    public Optional<StorageClass> storageClass(PersistentVolumeClaim claim) {
-        String name = claim.getSpec().getStorageClassName();
+    public Optional<StorageClass> findStorageClass(PersistentVolumeClaim pvc) {
+        String name = pvc.getSpec().getStorageClassName();
         return name == null ? Optional.empty() : listers.storageClasses().get(new Key(null, name));
     }
 }

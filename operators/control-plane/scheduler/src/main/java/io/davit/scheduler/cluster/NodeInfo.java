@@ -19,7 +19,7 @@ public final class NodeInfo {
     private final List<Taint> taints;
     private final ResourceAmounts allocatable;
     private final boolean unschedulable;
-    private final Map<String, Long> images;
+    private final Map<String, Long> imageSizes;
     private final NodeInfo original;
     private final Map<String, PodInfo> pods = new LinkedHashMap<>();
     private final Map<String, PodInfo> nominatedPods;
@@ -40,12 +40,12 @@ public final class NodeInfo {
                         node.getStatus() == null ? null : node.getStatus().getAllocatable()));
         this.unschedulable =
                 node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
-        this.images = images(node);
+        this.imageSizes = readImageSizes(node);
         this.original = this;
         this.nominatedPods = new LinkedHashMap<>();
         this.requested = new ResourceAmounts();
         this.nonZeroRequested = new ResourceAmounts();
-        this.freePodSlots = allocatable.get(ResourceAmounts.PODS);
+        this.freePodSlots = allocatable.get(ResourceAmounts.PODS_RESOURCE);
         pods.forEach(this::addPod);
     }
 
@@ -55,7 +55,7 @@ public final class NodeInfo {
         this.taints = other.taints;
         this.allocatable = other.allocatable;
         this.unschedulable = other.unschedulable;
-        this.images = other.images;
+        this.imageSizes = other.imageSizes;
         this.original = other.original;
         this.nominatedPods = other.nominatedPods;
         this.pods.putAll(other.pods);
@@ -64,7 +64,7 @@ public final class NodeInfo {
         this.nonZeroRequested = other.nonZeroRequested.copy();
     }
 
-    private static Map<String, Long> images(Node node) {
+    private static Map<String, Long> readImageSizes(Node node) {
         Map<String, Long> images = new HashMap<>();
         if (node.getStatus() != null) {
             node.getStatus()
@@ -116,13 +116,13 @@ public final class NodeInfo {
     }
 
     /** Returns whether the node has reached its pod limit. */
-    public boolean isFull() {
+    public boolean isAtPodLimit() {
         return freePodSlots <= 0;
     }
 
     /** Returns the sizes of the node's images, by image name. */
-    public Map<String, Long> images() {
-        return images;
+    public Map<String, Long> imageSizes() {
+        return imageSizes;
     }
 
     public long allocatable(String resource) {
@@ -148,7 +148,7 @@ public final class NodeInfo {
         pods.put(pod.uid(), pod);
         freePodSlots--;
         requested.add(pod.requests());
-        nonZeroRequested.add(pod.weights());
+        nonZeroRequested.add(pod.nonZeroRequests());
     }
 
     public void removePod(String uid) {
@@ -156,12 +156,12 @@ public final class NodeInfo {
         if (removed != null) {
             freePodSlots++;
             requested.subtract(removed.requests());
-            nonZeroRequested.subtract(removed.weights());
+            nonZeroRequested.subtract(removed.nonZeroRequests());
         }
     }
 
     /** Nominates a pod to this node. It may still be scheduled elsewhere. */
-    public void nominate(PodInfo pod) {
+    public void addNominatedPod(PodInfo pod) {
         nominatedPods.put(pod.uid(), pod);
         original.everNominated = true;
     }

@@ -27,7 +27,7 @@ public final class PodIndex {
     private final Map<String, AssignedPod> allPods = new HashMap<>();
 
     /** By controller UID, then by node name. */
-    private final Map<String, Map<String, Siblings>> byController = new HashMap<>();
+    private final Map<String, Map<String, ControllerPodCount>> byController = new HashMap<>();
 
     /** A pod with its node. */
     public record AssignedPod(NodeInfo node, PodInfo pod) {}
@@ -37,7 +37,7 @@ public final class PodIndex {
      *
      * @param count excludes terminating pods
      */
-    public record Siblings(NodeInfo node, int count) {}
+    public record ControllerPodCount(NodeInfo node, int count) {}
 
     static PodIndex of(Collection<NodeInfo> nodes) {
         PodIndex index = new PodIndex();
@@ -54,9 +54,9 @@ public final class PodIndex {
         AssignedPod located = new AssignedPod(node, pod);
         AssignedPod before = allPods.put(pod.uid(), located);
         if (before != null) {
-            adjustSiblingCount(before, -1);
+            adjustControllerPodCount(before, -1);
         }
-        adjustSiblingCount(located, 1);
+        adjustControllerPodCount(located, 1);
         pod.labels().forEach((key, value) -> put(byLabel, indexKey(key, value), located));
         affinityLabels(pod).forEach(label -> put(byAffinityLabel, label, located));
     }
@@ -64,57 +64,58 @@ public final class PodIndex {
     void remove(PodInfo pod) {
         AssignedPod before = allPods.remove(pod.uid());
         if (before != null) {
-            adjustSiblingCount(before, -1);
+            adjustControllerPodCount(before, -1);
         }
         pod.labels().forEach((key, value) -> removeFromIndex(byLabel, indexKey(key, value), pod));
         affinityLabels(pod).forEach(label -> removeFromIndex(byAffinityLabel, label, pod));
     }
 
     /** Returns the pods that the selector may match. */
-    public Collection<AssignedPod> candidates(@Nullable LabelSelector selector) {
+    public Collection<AssignedPod> findCandidates(@Nullable LabelSelector selector) {
         String label = indexKey(selector);
         return label.equals(WILDCARD_KEY)
                 ? allPods.values()
                 : byLabel.getOrDefault(label, Map.of()).values();
     }
 
-    private void adjustSiblingCount(AssignedPod assignedPod, int difference) {
+    private void adjustControllerPodCount(AssignedPod assignedPod, int difference) {
         PodInfo pod = assignedPod.pod();
-        if (pod.controller().isEmpty() || pod.isLeaving()) {
+        if (pod.controllerUid().isEmpty() || pod.isTerminating()) {
             return;
         }
-        Map<String, Siblings> nodes = byController.computeIfAbsent(pod.controller(), unused -> new HashMap<>());
+        Map<String, ControllerPodCount> nodes =
+                byController.computeIfAbsent(pod.controllerUid(), unused -> new HashMap<>());
         String name = assignedPod.node().name();
-        Siblings before = nodes.get(name);
+        ControllerPodCount before = nodes.get(name);
         int count = (before == null ? 0 : before.count()) + difference;
         if (count > 0) {
-            nodes.put(name, new Siblings(assignedPod.node(), count));
+            nodes.put(name, new ControllerPodCount(assignedPod.node(), count));
         } else {
             nodes.remove(name);
         }
         if (nodes.isEmpty()) {
-            byController.remove(pod.controller());
+            byController.remove(pod.controllerUid());
         }
     }
 
     /** Returns the pod count of a controller on each node. */
-    public Collection<Siblings> siblings(String controller) {
-        return byController.getOrDefault(controller, Map.of()).values();
+    public Collection<ControllerPodCount> podCountsByNode(String controllerUid) {
+        return byController.getOrDefault(controllerUid, Map.of()).values();
     }
 
     /** Returns the pods that any of the terms may match. */
-    public Collection<AssignedPod> candidatesOfAny(List<PodAffinityTerm> terms) {
+    public Collection<AssignedPod> findCandidatesForTerms(List<PodAffinityTerm> terms) {
         if (terms.size() == 1) {
-            return candidates(terms.getFirst().getLabelSelector());
+            return findCandidates(terms.getFirst().getLabelSelector());
         }
         Map<String, AssignedPod> found = new LinkedHashMap<>();
-        terms.forEach(term -> candidates(term.getLabelSelector())
+        terms.forEach(term -> findCandidates(term.getLabelSelector())
                 .forEach(each -> found.put(each.pod().uid(), each)));
         return found.values();
     }
 
     /** Returns the pods whose affinity or anti-affinity terms may match this pod. */
-    public Collection<AssignedPod> withAffinityFor(PodInfo pod) {
+    public Collection<AssignedPod> findPodsWithAffinityFor(PodInfo pod) {
         if (byAffinityLabel.isEmpty()) {
             return List.of();
         }
@@ -126,7 +127,7 @@ public final class PodIndex {
 
     /** Returns an index label for each affinity term of the pod. */
     private static Set<String> affinityLabels(PodInfo pod) {
-        AffinityTerms terms = pod.terms();
+        AffinityTerms terms = pod.affinityTerms();
         if (terms.isEmpty()) {
             return Set.of();
         }

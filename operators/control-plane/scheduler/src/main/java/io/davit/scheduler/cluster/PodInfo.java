@@ -14,26 +14,26 @@ import java.util.Objects;
  * A pod with its precomputed scheduling requirements, like kube-scheduler's {@code PodInfo}.
  *
  * @param requests its resource requests
- * @param weights its requests for scoring, with defaults for containers that have none
- * @param terms its pod affinity and anti-affinity terms
- * @param controller the UID of its controller; empty for a bare pod
+ * @param nonZeroRequests its requests for scoring, with defaults for containers that have none
+ * @param affinityTerms its pod affinity and anti-affinity terms
+ * @param controllerUid the UID of its controller; empty for a bare pod
  */
 public record PodInfo(
         Pod pod,
         Map<String, Long> requests,
-        Map<String, Long> weights,
-        List<HostPort> ports,
-        AffinityTerms terms,
-        List<PvcReference> claims,
-        String controller) {
+        Map<String, Long> nonZeroRequests,
+        List<HostPort> hostPorts,
+        AffinityTerms affinityTerms,
+        List<PvcReference> pvcReferences,
+        String controllerUid) {
 
     /** The condition type of a disrupted pod, and its reason for a preemption by the scheduler. */
-    public static final String DISRUPTION_TARGET = "DisruptionTarget";
+    public static final String DISRUPTION_TARGET_CONDITION = "DisruptionTarget";
 
-    public static final String PREEMPTION_BY_SCHEDULER = "PreemptionByScheduler";
+    public static final String PREEMPTION_BY_SCHEDULER_REASON = "PreemptionByScheduler";
 
     private static final Map<String, Long> DEFAULT_REQUESTS =
-            Map.of(PodRequests.CPU, 100L, PodRequests.MEMORY, 200L << 20);
+            Map.of(PodRequests.CPU_RESOURCE, 100L, PodRequests.MEMORY_RESOURCE, 200L << 20);
 
     public static PodInfo of(Pod pod) {
         PodSpec spec = pod.getSpec();
@@ -44,7 +44,7 @@ public record PodInfo(
                 HostPort.of(spec),
                 AffinityTerms.of(spec),
                 PvcReference.of(pod),
-                controller(pod));
+                controllerUidOf(pod));
     }
 
     public String uid() {
@@ -63,7 +63,7 @@ public record PodInfo(
         return Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of());
     }
 
-    private static String controller(Pod pod) {
+    private static String controllerUidOf(Pod pod) {
         return pod.getMetadata().getOwnerReferences().stream()
                 .filter(owner -> Boolean.TRUE.equals(owner.getController()))
                 .map(OwnerReference::getUid)
@@ -71,7 +71,7 @@ public record PodInfo(
                 .orElse("");
     }
 
-    public boolean isLeaving() {
+    public boolean isTerminating() {
         return pod.getMetadata().getDeletionTimestamp() != null;
     }
 
@@ -97,11 +97,11 @@ public record PodInfo(
 
     /** Returns whether the pod is terminating because it was preempted. */
     public boolean isPreempted() {
-        return isLeaving()
+        return isTerminating()
                 && pod.getStatus() != null
                 && pod.getStatus().getConditions().stream()
-                        .anyMatch(each -> DISRUPTION_TARGET.equals(each.getType())
-                                && PREEMPTION_BY_SCHEDULER.equals(each.getReason())
+                        .anyMatch(each -> DISRUPTION_TARGET_CONDITION.equals(each.getType())
+                                && PREEMPTION_BY_SCHEDULER_REASON.equals(each.getReason())
                                 && "True".equals(each.getStatus()));
     }
 }

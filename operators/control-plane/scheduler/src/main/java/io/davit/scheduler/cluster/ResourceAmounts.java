@@ -9,18 +9,18 @@ import java.util.Map;
  */
 final class ResourceAmounts {
 
-    static final String PODS = "pods";
+    static final String PODS_RESOURCE = "pods";
 
-    private long cpu;
-    private long memory;
-    private long pods;
+    private long milliCpu;
+    private long memoryBytes;
+    private long podCount;
     private final Map<String, Long> scalarResources = new HashMap<>();
 
     long get(String resource) {
         return switch (resource) {
-            case PodRequests.CPU -> cpu;
-            case PodRequests.MEMORY -> memory;
-            case PODS -> pods;
+            case PodRequests.CPU_RESOURCE -> milliCpu;
+            case PodRequests.MEMORY_RESOURCE -> memoryBytes;
+            case PODS_RESOURCE -> podCount;
             default -> scalarResources.getOrDefault(resource, 0L);
         };
     }
@@ -36,18 +36,18 @@ final class ResourceAmounts {
 
     ResourceAmounts copy() {
         ResourceAmounts copy = new ResourceAmounts().add(scalarResources);
-        copy.cpu = cpu;
-        copy.memory = memory;
-        copy.pods = pods;
+        copy.milliCpu = milliCpu;
+        copy.memoryBytes = memoryBytes;
+        copy.podCount = podCount;
         return copy;
     }
 
-    private void adjust(String resource, long by) {
+    private void adjust(String resource, long delta) {
         switch (resource) {
-            case PodRequests.CPU -> cpu += by;
-            case PodRequests.MEMORY -> memory += by;
-            case PODS -> pods += by;
-            default -> scalarResources.merge(resource, by, Long::sum);
+            case PodRequests.CPU_RESOURCE -> milliCpu += delta;
+            case PodRequests.MEMORY_RESOURCE -> memoryBytes += delta;
+            case PODS_RESOURCE -> podCount += delta;
+            default -> scalarResources.merge(resource, delta, Long::sum);
         }
     }
 }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** The scheduler's cache of nodes and their pods, including assumed pods that are not bound yet. Not thread-safe. */
 public final class SchedulerCache {
 
-    private final Map<String, NodeInfo> nodes = new TreeMap<>();
-    private final PodIndex index = new PodIndex();
+    private final Map<String, NodeInfo> nodesByName = new TreeMap<>();
+    private final PodIndex podIndex = new PodIndex();
     private List<NodeInfo> sortedNodes = List.of();
     private Topology topology = new Topology(sortedNodes);
 
@@ -29,7 +29,7 @@ public final class SchedulerCache {
     /** Returns the nodes, sorted by name. */
     public List<NodeInfo> nodes() {
         if (sortedNodes.isEmpty()) {
-            sortedNodes = List.copyOf(nodes.values());
+            sortedNodes = List.copyOf(nodesByName.values());
             topology = new Topology(sortedNodes);
         }
         return sortedNodes;
@@ -37,25 +37,26 @@ public final class SchedulerCache {
 
     /** Returns a view of the cluster, which is valid until the cache changes. */
     public ClusterSnapshot snapshot(Listers listers) {
-        return new ClusterSnapshot(nodes(), topology, index, listers);
+        return new ClusterSnapshot(nodes(), topology, podIndex, listers);
     }
 
     public void put(Node node) {
         String name = node.getMetadata().getName();
-        if (Unreadable.of(node).isPresent()) {
+        if (Unreadable.findMarker(node).isPresent()) {
             // Its taints may be missing, so no pods are scheduled on it.
             removeNode(name);
             return;
         }
-        NodeInfo before = nodes.get(name);
-        NodeInfo after = new NodeInfo(node, before != null ? List.copyOf(before.pods()) : podsOn(name, assignedPods));
-        (before != null ? before.nominatedPods() : podsOn(name, nominatedPods)).forEach(after::nominate);
-        nodes.put(name, after);
-        index.add(after); // replaces the previous state
+        NodeInfo before = nodesByName.get(name);
+        NodeInfo after =
+                new NodeInfo(node, before != null ? List.copyOf(before.pods()) : podsOnNode(name, assignedPods));
+        (before != null ? before.nominatedPods() : podsOnNode(name, nominatedPods)).forEach(after::addNominatedPod);
+        nodesByName.put(name, after);
+        podIndex.add(after); // replaces the previous state
         sortedNodes = List.of();
     }
 
-    private static Collection<PodInfo> podsOn(String node, Map<String, Assignment> pods) {
+    private static Collection<PodInfo> podsOnNode(String node, Map<String, Assignment> pods) {
         return pods.values().stream()
                 .filter(each -> each.node().equals(node))
                 .map(Assignment::pod)
@@ -63,9 +64,9 @@ public final class SchedulerCache {
     }
 
     public void removeNode(String name) {
-        NodeInfo removed = nodes.remove(name);
+        NodeInfo removed = nodesByName.remove(name);
         if (removed != null) {
-            removed.pods().forEach(index::remove);
+            removed.pods().forEach(podIndex::remove);
         }
         sortedNodes = List.of();
     }
@@ -79,10 +80,10 @@ public final class SchedulerCache {
         } else if (isTerminal(pod)) {
             removePod(uid);
         } else if (!assignedPods.containsKey(uid)) { // otherwise it is already assumed on a node
-            PodInfo demand = PodInfo.of(pod);
+            PodInfo podInfo = PodInfo.of(pod);
             removeNomination(uid);
-            if (!demand.nominatedNode().isEmpty()) {
-                nominate(demand, demand.nominatedNode());
+            if (!podInfo.nominatedNode().isEmpty()) {
+                nominate(podInfo, podInfo.nominatedNode());
             }
         }
     }
@@ -96,10 +97,10 @@ public final class SchedulerCache {
     public void assign(PodInfo pod, String node) {
         unassign(pod.uid());
         assignedPods.put(pod.uid(), new Assignment(node, pod));
-        @Nullable NodeInfo state = nodes.get(node);
-        if (state != null) {
-            state.addPod(pod);
-            index.add(state, pod);
+        @Nullable NodeInfo nodeInfo = nodesByName.get(node);
+        if (nodeInfo != null) {
+            nodeInfo.addPod(pod);
+            podIndex.add(nodeInfo, pod);
         }
     }
 
@@ -107,9 +108,9 @@ public final class SchedulerCache {
     public void nominate(PodInfo pod, String node) {
         removeNomination(pod.uid());
         nominatedPods.put(pod.uid(), new Assignment(node, pod));
-        @Nullable NodeInfo state = nodes.get(node);
-        if (state != null) {
-            state.nominate(pod);
+        @Nullable NodeInfo nodeInfo = nodesByName.get(node);
+        if (nodeInfo != null) {
+            nodeInfo.addNominatedPod(pod);
         }
     }
 
@@ -121,16 +122,16 @@ public final class SchedulerCache {
     /** Removes a pod from its node, but keeps its nomination. */
     public void unassign(String uid) {
         Assignment removed = assignedPods.remove(uid);
-        if (removed != null && nodes.containsKey(removed.node())) {
-            nodes.get(removed.node()).removePod(uid);
-            index.remove(removed.pod());
+        if (removed != null && nodesByName.containsKey(removed.node())) {
+            nodesByName.get(removed.node()).removePod(uid);
+            podIndex.remove(removed.pod());
         }
     }
 
     private void removeNomination(String uid) {
         Assignment removed = nominatedPods.remove(uid);
-        if (removed != null && nodes.containsKey(removed.node())) {
-            nodes.get(removed.node()).removeNomination(uid);
+        if (removed != null && nodesByName.containsKey(removed.node())) {
+            nodesByName.get(removed.node()).removeNomination(uid);
         }
     }
 

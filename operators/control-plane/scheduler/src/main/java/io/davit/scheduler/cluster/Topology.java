@@ -11,7 +11,7 @@ import java.util.Set;
 public final class Topology {
 
     private final List<NodeInfo> nodes;
-    private final Map<List<String>, Set<String>> domains = new HashMap<>();
+    private final Map<List<String>, Set<String>> domainCache = new HashMap<>();
 
     Topology(List<NodeInfo> nodes) {
         this.nodes = nodes;
@@ -21,7 +21,7 @@ public final class Topology {
     public Set<String> domains(String key, List<String> labels) {
         List<String> request = new ArrayList<>(labels);
         request.addFirst(key);
-        return domains.computeIfAbsent(request, unused -> computeDomains(key, labels));
+        return domainCache.computeIfAbsent(request, unused -> computeDomains(key, labels));
     }
 
     private Set<String> computeDomains(String key, List<String> labels) {

@@ -32,7 +32,7 @@ record ConfigurationSection(String path, JsonNode node) {
     }
 
     /** Rejects all other fields, which are misspelled or unsupported. */
-    ConfigurationSection allowOnly(String... allowed) {
+    ConfigurationSection rejectUnknownFields(String... allowed) {
         Set<String> names = new TreeSet<>(Set.of(allowed));
         node.fieldNames().forEachRemaining(name -> {
             if (!names.contains(name)) {

@@ -32,8 +32,8 @@ public record ExtenderSettings(
 
     private static final Pattern DURATION_PATTERN = Pattern.compile("([1-9][0-9]{0,5})(ms|s|m)");
 
-    static ExtenderSettings of(ConfigurationSection section) {
-        section.allowOnly(
+    static ExtenderSettings parse(ConfigurationSection section) {
+        section.rejectUnknownFields(
                 "urlPrefix",
                 "filterVerb",
                 "prioritizeVerb",
@@ -44,7 +44,7 @@ public record ExtenderSettings(
                 "ignorable",
                 "managedResources");
         List<ConfigurationSection> managed = section.sections("managedResources");
-        managed.forEach(each -> each.allowOnly("name", "ignoredByScheduler"));
+        managed.forEach(each -> each.rejectUnknownFields("name", "ignoredByScheduler"));
         return new ExtenderSettings(
                 parseUrlPrefix(section),
                 section.getString("filterVerb", ""),

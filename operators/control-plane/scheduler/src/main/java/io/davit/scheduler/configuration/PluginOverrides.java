@@ -5,8 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A profile's changes to the default plugins. */
-public record PluginOverrides(
-        ExtensionPoint multiPoint, ExtensionPoint filter, ExtensionPoint postFilter, ExtensionPoint score) {
+public record PluginOverrides(PluginSet multiPoint, PluginSet filter, PluginSet postFilter, PluginSet score) {
 
     private static final String WILDCARD = "*";
     private static final int MAX_WEIGHT = 1_000_000;
@@ -36,22 +35,23 @@ public record PluginOverrides(
     private record PluginEntry(String name, int weight) {}
 
     /** An extension point. */
-    public record ExtensionPoint(List<PluginEntry> enabled, Set<String> disabled) {
+    public record PluginSet(List<PluginEntry> enabled, Set<String> disabled) {
 
-        static ExtensionPoint of(ConfigurationSection section) {
-            section.allowOnly("enabled", "disabled");
-            return new ExtensionPoint(
+        static PluginSet parse(ConfigurationSection section) {
+            section.rejectUnknownFields("enabled", "disabled");
+            return new PluginSet(
                     section.sections("enabled").stream()
                             .map(each -> new PluginEntry(
-                                    name(each.allowOnly("name", "weight")), each.getInt("weight", 0, 0, MAX_WEIGHT)))
+                                    parsePluginName(each.rejectUnknownFields("name", "weight")),
+                                    each.getInt("weight", 0, 0, MAX_WEIGHT)))
                             .toList(),
                     Set.copyOf(section.sections("disabled").stream()
-                            .map(each -> WILDCARD.equals(each.getString("name", "")) ? WILDCARD : name(each))
+                            .map(each -> WILDCARD.equals(each.getString("name", "")) ? WILDCARD : parsePluginName(each))
                             .distinct()
                             .toList()));
         }
 
-        private static String name(ConfigurationSection plugin) {
+        private static String parsePluginName(ConfigurationSection plugin) {
             String name = plugin.getRequiredString("name");
             if (!KNOWN_PLUGINS.contains(name)) {
                 throw plugin.invalidFieldError(
@@ -71,26 +71,26 @@ public record PluginOverrides(
         }
 
         /** Returns whether the plugin is enabled. A plugin that is not mentioned keeps its previous state. */
-        boolean isEnabled(String plugin, boolean before) {
+        boolean isEnabled(String plugin, boolean defaultSetting) {
             return findEnabled(plugin).isPresent()
-                    || (before && !disabled.contains(plugin) && !disabled.contains(WILDCARD));
+                    || (defaultSetting && !disabled.contains(plugin) && !disabled.contains(WILDCARD));
         }
 
-        int weight(String plugin, int before) {
+        int weight(String plugin, int defaultSetting) {
             return findEnabled(plugin)
                     .map(PluginEntry::weight)
                     .filter(weight -> weight > 0)
-                    .orElse(before);
+                    .orElse(defaultSetting);
         }
     }
 
-    static PluginOverrides of(ConfigurationSection section) {
-        section.allowOnly("multiPoint", "filter", "postFilter", "score");
+    static PluginOverrides parse(ConfigurationSection section) {
+        section.rejectUnknownFields("multiPoint", "filter", "postFilter", "score");
         return new PluginOverrides(
-                ExtensionPoint.of(section.section("multiPoint")),
-                ExtensionPoint.of(section.section("filter")),
-                ExtensionPoint.of(section.section("postFilter")),
-                ExtensionPoint.of(section.section("score")));
+                PluginSet.parse(section.section("multiPoint")),
+                PluginSet.parse(section.section("filter")),
+                PluginSet.parse(section.section("postFilter")),
+                PluginSet.parse(section.section("score")));
     }
 
     public boolean isFilterEnabled(String plugin) {

@@ -13,7 +13,7 @@ import java.util.Map;
 public record ProfileSettings(
         String schedulerName, int percentageOfNodesToScore, PluginOverrides plugins, ScoringStrategy scoringStrategy) {
 
-    private static final String NODE_RESOURCES_FIT = "NodeResourcesFit";
+    private static final String NODE_RESOURCES_FIT_PLUGIN = "NodeResourcesFit";
 
     /**
      * @param mostAllocated true for {@code MostAllocated}, false for {@code LeastAllocated}
@@ -24,28 +24,31 @@ public record ProfileSettings(
         public static final ScoringStrategy DEFAULT = new ScoringStrategy(false, Map.of("cpu", 1, "memory", 1));
     }
 
-    static ProfileSettings of(ConfigurationSection profile, int percentage, boolean single) {
-        profile.allowOnly("schedulerName", "percentageOfNodesToScore", "plugins", "pluginConfig");
+    static ProfileSettings parse(ConfigurationSection profile, int percentage, boolean onlyProfile) {
+        profile.rejectUnknownFields("schedulerName", "percentageOfNodesToScore", "plugins", "pluginConfig");
         return new ProfileSettings(
-                single
+                onlyProfile
                         ? profile.getString("schedulerName", "default-scheduler")
                         : profile.getRequiredString("schedulerName"),
                 profile.getInt("percentageOfNodesToScore", percentage, 0, 100),
-                PluginOverrides.of(profile.section("plugins")),
+                PluginOverrides.parse(profile.section("plugins")),
                 parseScoringStrategy(profile.sections("pluginConfig")));
     }
 
     private static ScoringStrategy parseScoringStrategy(List<ConfigurationSection> configurations) {
         ScoringStrategy scoringStrategy = ScoringStrategy.DEFAULT;
         for (ConfigurationSection each : configurations) {
-            if (!each.allowOnly("name", "args").getRequiredString("name").equals(NODE_RESOURCES_FIT)) {
+            if (!each.rejectUnknownFields("name", "args")
+                    .getRequiredString("name")
+                    .equals(NODE_RESOURCES_FIT_PLUGIN)) {
                 throw each.invalidFieldError(
-                        "name", "must be " + NODE_RESOURCES_FIT + ": arguments of other plugins are not supported");
+                        "name",
+                        "must be " + NODE_RESOURCES_FIT_PLUGIN + ": arguments of other plugins are not supported");
             }
             scoringStrategy = parseScoringStrategy(each.section("args")
-                    .allowOnly("apiVersion", "kind", "scoringStrategy")
+                    .rejectUnknownFields("apiVersion", "kind", "scoringStrategy")
                     .section("scoringStrategy")
-                    .allowOnly("type", "resources"));
+                    .rejectUnknownFields("type", "resources"));
         }
         return scoringStrategy;
     }
@@ -58,7 +61,8 @@ public record ProfileSettings(
         Map<String, Integer> weights = new LinkedHashMap<>();
         strategy.sections("resources")
                 .forEach(each -> weights.put(
-                        each.allowOnly("name", "weight").getRequiredString("name"), each.getInt("weight", 1, 1, 100)));
+                        each.rejectUnknownFields("name", "weight").getRequiredString("name"),
+                        each.getInt("weight", 1, 1, 100)));
         return new ScoringStrategy(
                 type.equals("MostAllocated"), weights.isEmpty() ? ScoringStrategy.DEFAULT.weights() : weights);
     }

@@ -31,7 +31,7 @@ public record SchedulerConfiguration(
         ObjectNode file = JsonNodeFactory.instance.objectNode();
         file.put("apiVersion", API_VERSION).put("kind", KIND);
         file.putArray("profiles").addObject().put("schedulerName", schedulerName);
-        return of(file);
+        return fromJson(file);
     }
 
     /**
@@ -39,18 +39,18 @@ public record SchedulerConfiguration(
      *
      * @throws ConfigurationException if the configuration is invalid or uses an unsupported feature
      */
-    public static SchedulerConfiguration read(String text) {
-        return of(parse(text));
+    public static SchedulerConfiguration read(String yaml) {
+        return fromJson(parseYaml(yaml));
     }
 
-    private static SchedulerConfiguration of(JsonNode content) {
+    private static SchedulerConfiguration fromJson(JsonNode content) {
         ConfigurationSection file = new ConfigurationSection("", content);
         if (!file.getString("kind", "").equals(KIND)
                 || !file.getString("apiVersion", "").equals(API_VERSION)) {
             throw new ConfigurationException(
                     "the file must begin with apiVersion: " + API_VERSION + " and kind: " + KIND);
         }
-        file.allowOnly(
+        file.rejectUnknownFields(
                 "apiVersion",
                 "kind",
                 "percentageOfNodesToScore",
@@ -71,12 +71,12 @@ public record SchedulerConfiguration(
                 Duration.ofSeconds(first),
                 Duration.ofSeconds(file.getInt("podMaxBackoffSeconds", Math.max(10, first), first, SECONDS_PER_HOUR)),
                 parseProfiles(file, percentage),
-                file.sections("extenders").stream().map(ExtenderSettings::of).toList());
+                file.sections("extenders").stream().map(ExtenderSettings::parse).toList());
     }
 
-    private static JsonNode parse(String text) {
+    private static JsonNode parseYaml(String yaml) {
         try {
-            return new KubernetesJson().serialization().unmarshal(YamlTabs.toSpaces(text), JsonNode.class);
+            return new KubernetesJson().serialization().unmarshal(YamlTabs.toSpaces(yaml), JsonNode.class);
         } catch (RuntimeException e) {
             throw new ConfigurationException("the file is not valid YAML: " + e.getMessage());
         }
@@ -89,7 +89,7 @@ public record SchedulerConfiguration(
                     "profiles", "is required: define at least one profile, such as profiles: [{schedulerName: mine}]");
         }
         List<ProfileSettings> profiles = parts.stream()
-                .map(each -> ProfileSettings.of(each, percentage, parts.size() == 1))
+                .map(each -> ProfileSettings.parse(each, percentage, parts.size() == 1))
                 .toList();
         Set<String> names = new HashSet<>();
         for (int i = 0; i < profiles.size(); i++) {

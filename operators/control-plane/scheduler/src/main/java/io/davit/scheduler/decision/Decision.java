@@ -14,7 +14,7 @@ import java.util.List;
 /** The result of a scheduling cycle. It is deterministic for a given state and {@link SchedulerRandom}. */
 public sealed interface Decision {
 
-    record Chosen(String node) implements Decision {}
+    record NodeSelected(String node) implements Decision {}
 
     /**
      * @param message the message for the pod's condition and Event
@@ -34,7 +34,7 @@ public sealed interface Decision {
      */
     record Preempting(String node, List<PodInfo> victims, String message) implements Decision {}
 
-    static Decision of(PodInfo pod, ClusterSnapshot cluster, Profile profile, SchedulerRandom schedulerRandom) {
+    static Decision schedule(PodInfo pod, ClusterSnapshot cluster, Profile profile, SchedulerRandom schedulerRandom) {
         List<NodeInfo> nodes = cluster.nodes();
         if (nodes.isEmpty()) {
             return new Unschedulable("no nodes available to schedule pods");
@@ -46,7 +46,7 @@ public sealed interface Decision {
         }
         FilterResult result;
         try {
-            result = FilterResult.of(pod, nodes, filterRunner, profile, schedulerRandom);
+            result = FilterResult.findFeasibleNodes(pod, nodes, filterRunner, profile, schedulerRandom);
         } catch (SchedulingException e) {
             return new Failed(String.valueOf(e.getMessage()));
         }
@@ -56,9 +56,9 @@ public sealed interface Decision {
                         ? new Preemption(pod, cluster, filterRunner).preempt(result.rejectedNodes(), schedulerRandom)
                         : new Unschedulable(UnschedulableMessage.summarize(
                                 result.rejectedNodes().values()));
-            case 1 -> new Chosen(result.feasibleNodes().getFirst().name());
+            case 1 -> new NodeSelected(result.feasibleNodes().getFirst().name());
             default ->
-                new Chosen(schedulerRandom
+                new NodeSelected(schedulerRandom
                         .pickOne(highestScoringNodes(pod, result.feasibleNodes(), cluster, profile))
                         .name());
         };

@@ -21,7 +21,7 @@ public final class DisruptionBudgets {
     private DisruptionBudgets() {}
 
     /** Returns the pods whose eviction would violate a budget if all were evicted in this order. */
-    public static List<PodInfo> violatingPods(List<PodInfo> pods, Collection<PodDisruptionBudget> budgets) {
+    public static List<PodInfo> findPodsViolatingPdbs(List<PodInfo> pods, Collection<PodDisruptionBudget> budgets) {
         Map<PodDisruptionBudget, Integer> left = new IdentityHashMap<>();
         List<PodInfo> violated = new ArrayList<>();
         for (PodInfo pod : pods) {

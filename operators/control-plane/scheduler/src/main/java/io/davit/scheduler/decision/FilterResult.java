@@ -19,7 +19,7 @@ import java.util.Map;
  */
 record FilterResult(List<NodeInfo> feasibleNodes, Map<NodeInfo, List<Reason>> rejectedNodes) {
 
-    static FilterResult of(
+    static FilterResult findFeasibleNodes(
             PodInfo pod,
             List<NodeInfo> nodes,
             FilterRunner filterRunner,
@@ -36,10 +36,10 @@ record FilterResult(List<NodeInfo> feasibleNodes, Map<NodeInfo, List<Reason>> re
         List<NodeInfo> feasible = new ArrayList<>();
         Map<NodeInfo, List<Reason>> rejected = new LinkedHashMap<>();
         int nodesToFind = profile.feasibleNodesToFind(nodes.size());
-        int start = schedulerRandom.start(nodes.size());
-        int seen = 0;
-        while (seen < nodes.size() && feasible.size() < nodesToFind) {
-            NodeInfo node = nodes.get((start + seen++) % nodes.size());
+        int start = schedulerRandom.nextStartIndex(nodes.size());
+        int evaluatedCount = 0;
+        while (evaluatedCount < nodes.size() && feasible.size() < nodesToFind) {
+            NodeInfo node = nodes.get((start + evaluatedCount++) % nodes.size());
             List<Reason> reasons = filterRunner.rejectionReasons(node);
             if (reasons.isEmpty()) {
                 feasible.add(node);
@@ -47,7 +47,7 @@ record FilterResult(List<NodeInfo> feasibleNodes, Map<NodeInfo, List<Reason>> re
                 rejected.put(node, reasons);
             }
         }
-        schedulerRandom.recordEvaluatedNodes(seen);
+        schedulerRandom.recordEvaluatedNodes(evaluatedCount);
         for (Extender extender : profile.extenders()) {
             feasible = extender.filter(pod, feasible, rejected);
         }

@@ -24,8 +24,10 @@ import java.util.stream.Collectors;
  */
 final class Preemption {
 
-    private static final List<Reason> NOT_HELPFUL = Reason.unresolvable("Preemption is not helpful for scheduling");
-    private static final List<Reason> NO_VICTIMS = Reason.unresolvable("No preemption victims found for incoming pod");
+    private static final List<Reason> NOT_HELPFUL_REASONS =
+            Reason.unresolvable("Preemption is not helpful for scheduling");
+    private static final List<Reason> NO_VICTIMS_REASONS =
+            Reason.unresolvable("No preemption victims found for incoming pod");
 
     /** The number of candidate nodes to look for, unless 10% of all nodes is more. */
     private static final int MIN_CANDIDATES = 100;
@@ -34,7 +36,7 @@ final class Preemption {
     private static final Comparator<PodInfo> MOST_IMPORTANT_FIRST =
             Comparator.comparing(PodInfo::priority).reversed().thenComparing(PodInfo::startTime);
 
-    private static final Comparator<Candidate> CANDIDATE_ORDER = Comparator.comparing(Candidate::pdbViolations)
+    private static final Comparator<Candidate> CANDIDATE_ORDER = Comparator.comparing(Candidate::pdbViolationCount)
             .thenComparing(candidate -> candidate.mostImportantVictim().priority())
             .thenComparing(Candidate::prioritySum)
             .thenComparing(candidate -> candidate.victims().size())
@@ -42,7 +44,7 @@ final class Preemption {
 
     private final PodInfo pod;
     private final FilterRunner filterRunner;
-    private final List<PodDisruptionBudget> budgets;
+    private final List<PodDisruptionBudget> disruptionBudgets;
 
     /** The part of the message about the pod's ResourceClaims, which are checked before preemption. */
     private final String resourceClaimsMessage;
@@ -50,14 +52,14 @@ final class Preemption {
     Preemption(PodInfo pod, ClusterSnapshot cluster, FilterRunner filterRunner) {
         this.pod = pod;
         this.filterRunner = filterRunner;
-        this.budgets = cluster.listers().disruptionBudgets().all();
+        this.disruptionBudgets = cluster.listers().disruptionBudgets().all();
         this.resourceClaimsMessage = DynamicResourcesFilter.postFilterMessage(pod, cluster);
     }
 
     /**
-     * @param pdbViolations the number of victims whose eviction violates a PodDisruptionBudget
+     * @param pdbViolationCount the number of victims whose eviction violates a PodDisruptionBudget
      */
-    private record Candidate(NodeInfo node, List<PodInfo> victims, int pdbViolations) {
+    private record Candidate(NodeInfo node, List<PodInfo> victims, int pdbViolationCount) {
 
         /** Returns the most important victim: the longest-running of those with the highest priority. */
         PodInfo mostImportantVictim() {
@@ -85,22 +87,22 @@ final class Preemption {
             return new Decision.AwaitingVictims(
                     formatMessage(rejected, "not eligible due to a terminating pod on the nominated node."));
         }
-        Map<NodeInfo, List<Reason>> useless = new LinkedHashMap<>();
-        List<NodeInfo> helpful = new ArrayList<>();
+        Map<NodeInfo, List<Reason>> failedNodes = new LinkedHashMap<>();
+        List<NodeInfo> potentialNodes = new ArrayList<>();
         rejected.forEach((node, reasons) -> {
             if (reasons.stream().allMatch(Reason::resolvable)) {
-                helpful.add(node);
+                potentialNodes.add(node);
             } else {
-                useless.put(node, NOT_HELPFUL);
+                failedNodes.put(node, NOT_HELPFUL_REASONS);
             }
         });
         int candidatesToFind = Math.max(MIN_CANDIDATES, rejected.size() / 10);
         List<Candidate> candidates = new ArrayList<>();
-        for (NodeInfo node : schedulerRandom.fromRandomOffset(helpful)) {
+        for (NodeInfo node : schedulerRandom.rotateRandomly(potentialNodes)) {
             if (candidates.size() < candidatesToFind) {
                 List<Reason> reasons = dryRunOnNode(node, candidates);
                 if (!reasons.isEmpty()) {
-                    useless.put(node, reasons);
+                    failedNodes.put(node, reasons);
                 }
             }
         }
@@ -109,7 +111,7 @@ final class Preemption {
                 .<Decision>map(best -> new Decision.Preempting(
                         best.node().name(), best.victims(), UnschedulableMessage.summarize(rejected.values())))
                 .orElseGet(() -> new Decision.Unschedulable(
-                        formatMessage(rejected, UnschedulableMessage.summarize(useless.values()))));
+                        formatMessage(rejected, UnschedulableMessage.summarize(failedNodes.values()))));
     }
 
     /** Returns whether victims are still terminating on the pod's nominated node. */
@@ -128,7 +130,7 @@ final class Preemption {
                 .sorted(MOST_IMPORTANT_FIRST)
                 .toList();
         if (lower.isEmpty()) {
-            return NO_VICTIMS;
+            return NO_VICTIMS_REASONS;
         }
         NodeInfo trial = node.copy();
         lower.forEach(other -> trial.removePod(other.uid()));
@@ -136,16 +138,16 @@ final class Preemption {
         if (!reasons.isEmpty()) {
             return reasons;
         }
-        Set<String> budgeted = DisruptionBudgets.violatingPods(lower, budgets).stream()
+        Set<String> pdbViolatingUids = DisruptionBudgets.findPodsViolatingPdbs(lower, disruptionBudgets).stream()
                 .map(PodInfo::uid)
                 .collect(Collectors.toSet());
         List<PodInfo> victims = new ArrayList<>(lower.stream()
-                .filter(other -> budgeted.contains(other.uid()))
+                .filter(other -> pdbViolatingUids.contains(other.uid()))
                 .filter(other -> !reprievePod(trial, other))
                 .toList());
         int violations = victims.size();
         lower.stream()
-                .filter(other -> !budgeted.contains(other.uid()))
+                .filter(other -> !pdbViolatingUids.contains(other.uid()))
                 .filter(other -> !reprievePod(trial, other))
                 .forEach(victims::add);
         candidates.add(new Candidate(node, List.copyOf(victims), violations));

@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 public final class SchedulerRandom {
 
     private final RandomGenerator random;
-    private int start;
+    private int nextStartNodeIndex;
 
     public SchedulerRandom(long seed) {
         this.random = new Random(seed);
@@ -23,18 +23,18 @@ public final class SchedulerRandom {
     }
 
     /** Returns the nodes, starting at a random offset. */
-    List<NodeInfo> fromRandomOffset(List<NodeInfo> nodes) {
+    List<NodeInfo> rotateRandomly(List<NodeInfo> nodes) {
         List<NodeInfo> moved = new ArrayList<>(nodes);
         Collections.rotate(moved, nodes.isEmpty() ? 0 : random.nextInt(nodes.size()));
         return moved;
     }
 
     /** Returns the index at which the next search starts: after the last node that was checked. */
-    int start(int nodes) {
-        return start % nodes;
+    int nextStartIndex(int nodeCount) {
+        return nextStartNodeIndex % nodeCount;
     }
 
-    void recordEvaluatedNodes(int nodes) {
-        start = (start + nodes) & Integer.MAX_VALUE;
+    void recordEvaluatedNodes(int nodeCount) {
+        nextStartNodeIndex = (nextStartNodeIndex + nodeCount) & Integer.MAX_VALUE;
     }
 }

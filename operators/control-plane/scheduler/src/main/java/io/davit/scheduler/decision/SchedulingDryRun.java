@@ -29,7 +29,7 @@ public final class SchedulingDryRun {
             Collection<Node> nodes,
             Collection<? extends HasMetadata> objects,
             long seed) {
-        this.profile = Profile.of(configuration).getFirst();
+        this.profile = Profile.fromConfiguration(configuration).getFirst();
         this.listers = Listers.from(new Listers.Source() {
             @Override
             public <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind) {
@@ -45,15 +45,15 @@ public final class SchedulingDryRun {
 
     /** Schedules the pod and returns its node, or empty if it is unschedulable. Preempted pods are removed. */
     public Optional<String> schedule(Pod pod) {
-        PodInfo demand = PodInfo.of(pod);
-        return switch (Decision.of(demand, schedulerCache.snapshot(listers), profile, schedulerRandom)) {
-            case Decision.Chosen(String node) -> {
-                schedulerCache.assign(demand, node);
+        PodInfo podInfo = PodInfo.of(pod);
+        return switch (Decision.schedule(podInfo, schedulerCache.snapshot(listers), profile, schedulerRandom)) {
+            case Decision.NodeSelected(String node) -> {
+                schedulerCache.assign(podInfo, node);
                 yield Optional.of(node);
             }
             case Decision.Preempting preempting -> {
                 preempting.victims().forEach(victim -> schedulerCache.removePod(victim.uid()));
-                schedulerCache.assign(demand, preempting.node());
+                schedulerCache.assign(podInfo, preempting.node());
                 yield Optional.of(preempting.node());
             }
             case Decision.Unschedulable ignored -> Optional.empty();
@@ -63,12 +63,12 @@ public final class SchedulingDryRun {
     }
 
     /** Adds a pod that is already bound. */
-    public void put(Pod pod) {
+    public void addBoundPod(Pod pod) {
         schedulerCache.put(pod);
     }
 
     /** Removes a pod from its node. */
-    public void remove(Pod pod) {
+    public void removePod(Pod pod) {
         schedulerCache.removePod(pod.getMetadata().getUid());
     }
 }

@@ -49,44 +49,44 @@ public final class SchedulingExplanation {
 
     private final Pod pod;
     private final PodInfo podInfo;
-    private final ClusterSnapshot cluster;
+    private final ClusterSnapshot snapshot;
     private final Profile profile;
     private final FilterRunner filterRunner;
 
     /** Reads from an API server. */
     @FunctionalInterface
-    public interface Server {
+    public interface ApiReader {
 
         /** Returns the JSON response for a path. */
         InputStream read(String path);
     }
 
     /** Lists all objects of a kind. */
-    interface Source {
+    interface ObjectSource {
         <T extends HasMetadata> List<T> list(Class<T> kind);
     }
 
-    private record Lists(Server server) implements Source {
+    private record ApiObjectSource(ApiReader server) implements ObjectSource {
 
-        private static final ObjectMapper JSON = new KubernetesJson().mapper();
+        private static final ObjectMapper JSON_MAPPER = new KubernetesJson().mapper();
 
         @Override
         public <T extends HasMetadata> List<T> list(Class<T> kind) {
             try (InputStream response = server.read(Kind.of(kind).path(null))) {
-                CollectionType list = JSON.getTypeFactory().constructCollectionType(List.class, kind);
-                return JSON.convertValue(JSON.readTree(response).path("items"), list);
+                CollectionType list = JSON_MAPPER.getTypeFactory().constructCollectionType(List.class, kind);
+                return JSON_MAPPER.convertValue(JSON_MAPPER.readTree(response).path("items"), list);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
     }
 
-    private SchedulingExplanation(Pod pod, ClusterSnapshot cluster, Profile profile) {
+    private SchedulingExplanation(Pod pod, ClusterSnapshot snapshot, Profile profile) {
         this.pod = pod;
         this.podInfo = asUnscheduled(pod);
-        this.cluster = cluster;
+        this.snapshot = snapshot;
         this.profile = profile;
-        this.filterRunner = FilterRunner.of(podInfo, cluster, profile.filters());
+        this.filterRunner = FilterRunner.of(podInfo, snapshot, profile.filters());
     }
 
     /** Returns the pod as if it were unscheduled. */
@@ -101,16 +101,16 @@ public final class SchedulingExplanation {
      * @param configuration the scheduler's configuration; its first profile is used if none matches the pod
      */
     public static Optional<String> explain(
-            String namespace, String name, SchedulerConfiguration configuration, Server server) {
-        Source source = new Lists(server);
+            String namespace, String name, SchedulerConfiguration configuration, ApiReader server) {
+        ObjectSource source = new ApiObjectSource(server);
         return source.list(Pod.class).stream()
                 .filter(pod -> Key.of(pod).equals(new Key(namespace, name)))
                 .findFirst()
                 .map(pod -> explain(pod, configuration, source));
     }
 
-    static String explain(Pod pod, SchedulerConfiguration configuration, Source source) {
-        List<Profile> profiles = Profile.of(configuration);
+    static String explain(Pod pod, SchedulerConfiguration configuration, ObjectSource source) {
+        List<Profile> profiles = Profile.fromConfiguration(configuration);
         return explain(
                 pod,
                 profiles.stream()
@@ -121,7 +121,7 @@ public final class SchedulingExplanation {
                 source);
     }
 
-    private static String explain(Pod pod, Profile profile, Source source) {
+    private static String explain(Pod pod, Profile profile, ObjectSource source) {
         SchedulerCache schedulerCache = new SchedulerCache();
         source.list(Node.class).forEach(schedulerCache::put);
         source.list(Pod.class).forEach(schedulerCache::put);
@@ -139,7 +139,7 @@ public final class SchedulingExplanation {
         List<NodeInfo> fitting = new ArrayList<>();
         Map<NodeInfo, Map<String, List<Reason>>> rejected = new LinkedHashMap<>();
         String rejection = filterRunner.preFilterRejection().orElse("");
-        for (NodeInfo node : cluster.nodes()) {
+        for (NodeInfo node : snapshot.nodes()) {
             Map<String, List<Reason>> reasons = filterRunner.reasonsByPlugin(node);
             if (reasons.isEmpty()) {
                 fitting.add(node);
@@ -150,7 +150,7 @@ public final class SchedulingExplanation {
         StringBuilder text = new StringBuilder();
         text.append(Key.of(pod)).append(describeState());
         text.append("It fits %d of %d nodes.%n"
-                .formatted(fitting.size(), cluster.nodes().size()));
+                .formatted(fitting.size(), snapshot.nodes().size()));
         if (!rejection.isEmpty()) {
             return text.append("It cannot be scheduled on any node: ")
                     .append(rejection)
@@ -158,7 +158,7 @@ public final class SchedulingExplanation {
                     .toString();
         }
         if (!fitting.isEmpty()) {
-            text.append('\n').append(new ScoreTable(podInfo, fitting, cluster, profile.scorePlugins()));
+            text.append('\n').append(new ScoreTable(podInfo, fitting, snapshot, profile.scorePlugins()));
         } else {
             text.append(describePreemption());
         }
@@ -207,24 +207,24 @@ public final class SchedulingExplanation {
     private String describeWithAmounts(Reason reason, NodeInfo node) {
         for (Map.Entry<String, Long> request : podInfo.requests().entrySet()) {
             String resource = request.getKey();
-            if (reason.text().equals(NodeFilters.insufficientMessage(resource))) {
+            if (reason.message().equals(NodeFilters.insufficientMessage(resource))) {
                 return "%s (requested %s, free %s of %s)"
                         .formatted(
-                                reason.text(),
+                                reason.message(),
                                 formatAmount(resource, request.getValue(), Math::ceilDiv),
                                 formatAmount(resource, Math.max(0, node.freeAmount(resource)), Math::floorDiv),
                                 formatAmount(resource, node.allocatable(resource), Math::floorDiv));
             }
         }
-        return reason.text();
+        return reason.message();
     }
 
     /** Formats an amount as a quantity, with bytes in whole mebibytes. */
     private static String formatAmount(String resource, long amount, LongBinaryOperator division) {
-        if (resource.equals(PodRequests.CPU)) {
+        if (resource.equals(PodRequests.CPU_RESOURCE)) {
             return amount % 1000 == 0 ? Long.toString(amount / 1000) : amount + "m";
         }
-        boolean isBytes = resource.equals(PodRequests.MEMORY)
+        boolean isBytes = resource.equals(PodRequests.MEMORY_RESOURCE)
                 || resource.equals("ephemeral-storage")
                 || resource.startsWith("hugepages-");
         return isBytes
@@ -236,7 +236,8 @@ public final class SchedulingExplanation {
 
     /** Describes which pods could be preempted for this pod. */
     private String describePreemption() {
-        return Decision.of(podInfo, cluster, profile, new SchedulerRandom(0)) instanceof Decision.Preempting preempting
+        return Decision.schedule(podInfo, snapshot, profile, new SchedulerRandom(0))
+                        instanceof Decision.Preempting preempting
                 ? "It would preempt %s on %s.%n"
                         .formatted(
                                 preempting.victims().stream()
@@ -248,7 +249,7 @@ public final class SchedulingExplanation {
 
     private String describePassedFilters(Map<NodeInfo, Map<String, List<Reason>>> rejected) {
         Set<String> passed = profile.filters().stream()
-                .map(FilterPlugin.NamedFilter::plugin)
+                .map(FilterPlugin.NamedFilter::name)
                 .collect(toCollection(LinkedHashSet::new));
         rejected.values().forEach(reasons -> passed.removeAll(reasons.keySet()));
         return "No node is rejected by " + String.join(", ", passed) + ".\n";

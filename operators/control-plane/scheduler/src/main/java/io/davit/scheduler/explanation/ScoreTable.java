@@ -36,9 +36,9 @@ final class ScoreTable {
                 .toList();
     }
 
-    private long totalScore(int node) {
+    private long totalScore(int nodeIndex) {
         return columns.stream()
-                .mapToLong(each -> each.plugin().weight() * each.scores()[node])
+                .mapToLong(each -> each.plugin().weight() * each.scores()[nodeIndex])
                 .sum();
     }
 
@@ -49,20 +49,21 @@ final class ScoreTable {
         TextTable table = new TextTable();
         List<String> header = new ArrayList<>(List.of("NODE", "TOTAL"));
         distinguishing.forEach(
-                each -> header.add(each.plugin().plugin() + " ×" + each.plugin().weight()));
+                each -> header.add(each.plugin().name() + " ×" + each.plugin().weight()));
         table.add(header);
         IntStream.range(0, nodes.size())
                 .boxed()
-                .sorted(Comparator.comparing((Integer node) -> totalScore(node)).reversed())
-                .forEach(node -> {
-                    List<String> line =
-                            new ArrayList<>(List.of(nodes.get(node).name(), String.valueOf(totalScore(node))));
-                    distinguishing.forEach(each -> line.add(String.valueOf(each.scores()[node])));
+                .sorted(Comparator.comparing((Integer nodeIndex) -> totalScore(nodeIndex))
+                        .reversed())
+                .forEach(nodeIndex -> {
+                    List<String> line = new ArrayList<>(
+                            List.of(nodes.get(nodeIndex).name(), String.valueOf(totalScore(nodeIndex))));
+                    distinguishing.forEach(each -> line.add(String.valueOf(each.scores()[nodeIndex])));
                     table.add(line);
                 });
         String same = columns.stream()
                 .filter(each -> !each.distinguishesNodes())
-                .map(each -> each.plugin().plugin() + " " + each.scores()[0])
+                .map(each -> each.plugin().name() + " " + each.scores()[0])
                 .collect(joining(", "));
         return table + (same.isEmpty() ? "" : "Same score on all nodes: " + same + ".\n");
     }

@@ -10,21 +10,21 @@ import java.util.List;
 public interface FilterPlugin {
 
     /** The check of a filter that does not apply to a pod. */
-    Check ANY_NODE = node -> List.of();
+    NodeCheck ACCEPT_ALL_NODES = node -> List.of();
 
     /** Precomputes the check for a pod before any node is filtered, like kube-scheduler's PreFilter. */
-    Check prepare(PodInfo pod, ClusterSnapshot cluster);
+    NodeCheck preFilter(PodInfo pod, ClusterSnapshot cluster);
 
     /** Checks one node, or a {@linkplain NodeInfo#copy copy} of one with different pods. */
     @FunctionalInterface
-    interface Check {
+    interface NodeCheck {
 
         /** Returns why the node is rejected, or an empty list if it is feasible. */
         List<Reason> rejectionReasons(NodeInfo node);
     }
 
     /** The check for a pod that is unschedulable on any node. */
-    record Rejection(String message) implements Check {
+    record PreFilterRejection(String message) implements NodeCheck {
 
         @Override
         public List<Reason> rejectionReasons(NodeInfo node) {
@@ -35,22 +35,22 @@ public interface FilterPlugin {
     /**
      * A reason why a node cannot run a pod.
      *
-     * @param text the reason as it appears in the message
+     * @param message the reason as it appears in the message
      * @param resolvable whether preemption may help
      */
-    record Reason(String text, boolean resolvable) {
+    record Reason(String message, boolean resolvable) {
 
-        public static List<Reason> resolvableByPreemption(String text) {
-            return List.of(new Reason(text, true));
+        public static List<Reason> resolvableByPreemption(String message) {
+            return List.of(new Reason(message, true));
         }
 
-        public static List<Reason> unresolvable(String text) {
-            return List.of(new Reason(text, false));
+        public static List<Reason> unresolvable(String message) {
+            return List.of(new Reason(message, false));
         }
     }
 
     /**
-     * @param plugin the plugin's name in kube-scheduler
+     * @param name the plugin's name in kube-scheduler
      */
-    record NamedFilter(String plugin, FilterPlugin filter) {}
+    record NamedFilter(String name, FilterPlugin filter) {}
 }

@@ -3,9 +3,9 @@ package io.davit.scheduler.plugin;
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodInfo;
-import io.davit.scheduler.plugin.FilterPlugin.Check;
+import io.davit.scheduler.plugin.FilterPlugin.NodeCheck;
+import io.davit.scheduler.plugin.FilterPlugin.PreFilterRejection;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
-import io.davit.scheduler.plugin.FilterPlugin.Rejection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,17 +16,17 @@ public final class FilterRunner {
 
     private final PodInfo pod;
     private final List<PreparedCheck> checks;
-    private final Check[] activeChecks;
+    private final NodeCheck[] activeChecks;
 
-    private record PreparedCheck(String plugin, Check check) {}
+    private record PreparedCheck(String plugin, NodeCheck check) {}
 
     private FilterRunner(PodInfo pod, List<PreparedCheck> checks) {
         this.pod = pod;
         this.checks = checks;
         this.activeChecks = checks.stream()
                 .map(PreparedCheck::check)
-                .filter(check -> check != FilterPlugin.ANY_NODE)
-                .toArray(Check[]::new);
+                .filter(check -> check != FilterPlugin.ACCEPT_ALL_NODES)
+                .toArray(NodeCheck[]::new);
     }
 
     public static FilterRunner of(PodInfo pod, ClusterSnapshot cluster, List<FilterPlugin.NamedFilter> filters) {
@@ -34,7 +34,7 @@ public final class FilterRunner {
                 pod,
                 filters.stream()
                         .map(each ->
-                                new PreparedCheck(each.plugin(), each.filter().prepare(pod, cluster)))
+                                new PreparedCheck(each.name(), each.filter().preFilter(pod, cluster)))
                         .toList());
     }
 
@@ -42,8 +42,8 @@ public final class FilterRunner {
     public Optional<String> preFilterRejection() {
         return checks.stream()
                 .map(PreparedCheck::check)
-                .filter(Rejection.class::isInstance)
-                .map(check -> ((Rejection) check).message())
+                .filter(PreFilterRejection.class::isInstance)
+                .map(check -> ((PreFilterRejection) check).message())
                 .findFirst();
     }
 
@@ -56,15 +56,16 @@ public final class FilterRunner {
      * without the nominated pods, which may still be scheduled elsewhere.
      */
     public List<Reason> rejectionReasons(NodeInfo node) {
-        List<PodInfo> expected = node.competingNominatedPods(pod);
-        List<Reason> reasons = expected.isEmpty() ? List.of() : firstRejection(withNominatedPods(node, expected));
+        List<PodInfo> nominatedPods = node.competingNominatedPods(pod);
+        List<Reason> reasons =
+                nominatedPods.isEmpty() ? List.of() : firstRejection(withNominatedPods(node, nominatedPods));
         return reasons.isEmpty() ? firstRejection(node) : reasons;
     }
 
     /** Returns the reasons of every filter that rejects the node, by plugin name. */
     public Map<String, List<Reason>> reasonsByPlugin(NodeInfo node) {
-        List<PodInfo> expected = node.competingNominatedPods(pod);
-        NodeInfo full = expected.isEmpty() ? node : withNominatedPods(node, expected);
+        List<PodInfo> nominatedPods = node.competingNominatedPods(pod);
+        NodeInfo full = nominatedPods.isEmpty() ? node : withNominatedPods(node, nominatedPods);
         Map<String, List<Reason>> all = new LinkedHashMap<>();
         for (PreparedCheck each : checks) {
             List<Reason> reasons = each.check().rejectionReasons(node);
@@ -77,14 +78,14 @@ public final class FilterRunner {
         return all;
     }
 
-    private static NodeInfo withNominatedPods(NodeInfo node, List<PodInfo> expected) {
+    private static NodeInfo withNominatedPods(NodeInfo node, List<PodInfo> nominatedPods) {
         NodeInfo full = node.copy();
-        expected.forEach(full::addPod);
+        nominatedPods.forEach(full::addPod);
         return full;
     }
 
     private List<Reason> firstRejection(NodeInfo node) {
-        for (Check each : activeChecks) {
+        for (NodeCheck each : activeChecks) {
             List<Reason> reasons = each.rejectionReasons(node);
             if (!reasons.isEmpty()) {
                 return reasons;

@@ -21,13 +21,13 @@ public interface ScorePlugin {
     long[] scoreNodes(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster);
 
     /**
-     * @param plugin the plugin's name in kube-scheduler
+     * @param name the plugin's name in kube-scheduler
      * @param weight the multiplier of its scores
      */
-    record WeightedPlugin(String plugin, int weight, ScorePlugin score) {
+    record WeightedPlugin(String name, int weight, ScorePlugin score) {
 
-        public WeightedPlugin withWeight(int other) {
-            return new WeightedPlugin(plugin, other, score);
+        public WeightedPlugin withWeight(int newWeight) {
+            return new WeightedPlugin(name, newWeight, score);
         }
     }
 

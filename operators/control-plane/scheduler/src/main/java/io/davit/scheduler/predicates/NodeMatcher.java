@@ -60,8 +60,12 @@ public final class NodeMatcher {
             case "NotIn" -> value == null || !values.contains(value);
             case "Exists" -> value != null;
             case "DoesNotExist" -> value == null;
-            case "Gt" -> value != null && Numbers.compare(value, values.getFirst(), difference -> difference > 0);
-            case "Lt" -> value != null && Numbers.compare(value, values.getFirst(), difference -> difference < 0);
+            case "Gt" ->
+                value != null
+                        && IntegerStrings.matchesComparison(value, values.getFirst(), difference -> difference > 0);
+            case "Lt" ->
+                value != null
+                        && IntegerStrings.matchesComparison(value, values.getFirst(), difference -> difference < 0);
             default -> false;
         };
     }

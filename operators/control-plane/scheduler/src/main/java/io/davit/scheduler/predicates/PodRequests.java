@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PodRequests {
 
-    public static final String CPU = "cpu";
-    public static final String MEMORY = "memory";
+    public static final String CPU_RESOURCE = "cpu";
+    public static final String MEMORY_RESOURCE = "memory";
 
     private static final BigDecimal MAX_AMOUNT = BigDecimal.valueOf(Long.MAX_VALUE);
 
@@ -34,25 +34,25 @@ public final class PodRequests {
      */
     public static Map<String, Long> compute(PodSpec pod, Map<String, Long> defaults) {
         Map<String, Long> podLevel = toAmounts(pod.getResources());
-        Map<String, Long> unnamed = new TreeMap<>(defaults);
-        unnamed.keySet().removeAll(podLevel.keySet());
+        Map<String, Long> containerDefaults = new TreeMap<>(defaults);
+        containerDefaults.keySet().removeAll(podLevel.keySet());
         Map<String, Long> running = new TreeMap<>();
-        pod.getContainers().forEach(container -> add(running, compute(container, unnamed)));
+        pod.getContainers().forEach(container -> addAmounts(running, compute(container, containerDefaults)));
         Map<String, Long> sidecars = new TreeMap<>();
         Map<String, Long> max = new TreeMap<>();
         for (Container container : pod.getInitContainers()) {
-            Map<String, Long> containerRequests = compute(container, unnamed);
+            Map<String, Long> containerRequests = compute(container, containerDefaults);
             if ("Always".equals(container.getRestartPolicy())) {
-                add(sidecars, containerRequests);
+                addAmounts(sidecars, containerRequests);
             } else {
-                add(containerRequests, sidecars);
+                addAmounts(containerRequests, sidecars);
                 containerRequests.forEach((resource, amount) -> max.merge(resource, amount, Math::max));
             }
         }
-        add(running, sidecars);
+        addAmounts(running, sidecars);
         running.forEach((resource, amount) -> max.merge(resource, amount, Math::max));
         max.putAll(podLevel);
-        add(max, toAmounts(pod.getOverhead()));
+        addAmounts(max, toAmounts(pod.getOverhead()));
         return max;
     }
 
@@ -78,11 +78,11 @@ public final class PodRequests {
     private static long toAmount(String resource, Quantity quantity) {
         BigDecimal amount = quantity.getNumericalAmount();
         BigDecimal rounded =
-                (resource.equals(CPU) ? amount.movePointRight(3) : amount).setScale(0, RoundingMode.CEILING);
+                (resource.equals(CPU_RESOURCE) ? amount.movePointRight(3) : amount).setScale(0, RoundingMode.CEILING);
         return rounded.min(MAX_AMOUNT).longValue();
     }
 
-    private static void add(Map<String, Long> to, Map<String, Long> more) {
-        more.forEach((resource, amount) -> to.merge(resource, amount, Long::sum));
+    private static void addAmounts(Map<String, Long> total, Map<String, Long> amounts) {
+        amounts.forEach((resource, amount) -> total.merge(resource, amount, Long::sum));
     }
 }

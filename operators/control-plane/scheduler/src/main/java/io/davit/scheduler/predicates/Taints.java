@@ -31,25 +31,25 @@ public final class Taints {
     }
 
     public static boolean tolerates(Toleration toleration, Taint taint) {
-        if (isSet(toleration.getEffect()) && !toleration.getEffect().equals(taint.getEffect())) {
+        if (hasText(toleration.getEffect()) && !toleration.getEffect().equals(taint.getEffect())) {
             return false;
         }
-        if (isSet(toleration.getKey()) && !toleration.getKey().equals(taint.getKey())) {
+        if (hasText(toleration.getKey()) && !toleration.getKey().equals(taint.getKey())) {
             return false;
         }
-        String operator = isSet(toleration.getOperator()) ? toleration.getOperator() : "Equal";
-        String desired = Objects.requireNonNullElse(toleration.getValue(), "");
-        String existing = Objects.requireNonNullElse(taint.getValue(), "");
+        String operator = hasText(toleration.getOperator()) ? toleration.getOperator() : "Equal";
+        String tolerationValue = Objects.requireNonNullElse(toleration.getValue(), "");
+        String taintValue = Objects.requireNonNullElse(taint.getValue(), "");
         return switch (operator) {
             case "Exists" -> true;
-            case "Equal" -> desired.equals(existing);
-            case "Gt" -> Numbers.compare(existing, desired, difference -> difference > 0);
-            case "Lt" -> Numbers.compare(existing, desired, difference -> difference < 0);
+            case "Equal" -> tolerationValue.equals(taintValue);
+            case "Gt" -> IntegerStrings.matchesComparison(taintValue, tolerationValue, difference -> difference > 0);
+            case "Lt" -> IntegerStrings.matchesComparison(taintValue, tolerationValue, difference -> difference < 0);
             default -> false;
         };
     }
 
-    private static boolean isSet(@Nullable String text) {
+    private static boolean hasText(@Nullable String text) {
         return text != null && !text.isEmpty();
     }
 }

@@ -32,17 +32,18 @@ import java.util.Set;
  */
 public final class Extender {
 
-    private static final ObjectMapper JSON = new KubernetesJson().mapper();
+    private static final ObjectMapper JSON_MAPPER = new KubernetesJson().mapper();
 
     /** Scales extender scores (0 to 10) to plugin scores (0 to 100). */
     private static final int SCORE_FACTOR = 10;
 
     private final ExtenderSettings settings;
-    private final HttpClient client;
+    private final HttpClient httpClient;
 
     Extender(ExtenderSettings settings) {
         this.settings = settings;
-        this.client = HttpClient.newBuilder().connectTimeout(settings.timeout()).build();
+        this.httpClient =
+                HttpClient.newBuilder().connectTimeout(settings.timeout()).build();
     }
 
     private boolean isInterested(PodInfo pod) {
@@ -73,12 +74,12 @@ public final class Extender {
             }
             throw e;
         }
-        Set<String> left = nodeNames(response);
+        Set<String> acceptedNodeNames = nodeNames(response);
         List<NodeInfo> fitting = new ArrayList<>();
         for (NodeInfo node : nodes) {
             JsonNode unresolvable = response.path("FailedAndUnresolvableNodes").path(node.name());
             JsonNode solvable = response.path("FailedNodes").path(node.name());
-            if (left.contains(node.name())) {
+            if (acceptedNodeNames.contains(node.name())) {
                 fitting.add(node);
             } else if (unresolvable.isTextual()) {
                 rejected.put(node, Reason.unresolvable(unresolvable.asText()));
@@ -129,7 +130,8 @@ public final class Extender {
         ObjectMeta meta = pod.getMetadata();
         JsonNode response = send(
                 settings.bindVerb(),
-                JSON.createObjectNode()
+                JSON_MAPPER
+                        .createObjectNode()
                         .put("PodName", meta.getName())
                         .put("PodNamespace", meta.getNamespace())
                         .put("PodUID", meta.getUid())
@@ -141,8 +143,8 @@ public final class Extender {
     }
 
     private ObjectNode extenderArgs(PodInfo pod, List<NodeInfo> nodes) {
-        ObjectNode request = JSON.createObjectNode();
-        request.set("Pod", JSON.valueToTree(pod.pod()));
+        ObjectNode request = JSON_MAPPER.createObjectNode();
+        request.set("Pod", JSON_MAPPER.valueToTree(pod.pod()));
         if (settings.nodeCacheCapable()) {
             request.putNull("Nodes");
             ArrayNode names = request.putArray("NodeNames");
@@ -151,7 +153,7 @@ public final class Extender {
             ObjectNode list = request.putObject("Nodes").put("apiVersion", "v1").put("kind", "NodeList");
             list.putObject("metadata");
             ArrayNode items = list.putArray("items");
-            nodes.forEach(node -> items.add(JSON.<JsonNode>valueToTree(node.node())));
+            nodes.forEach(node -> items.add(JSON_MAPPER.<JsonNode>valueToTree(node.node())));
             request.putNull("NodeNames");
         }
         return request;
@@ -166,13 +168,13 @@ public final class Extender {
             HttpRequest request = HttpRequest.newBuilder(settings.urlPrefix().resolve(verb))
                     .timeout(settings.timeout())
                     .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(query)))
+                    .POST(HttpRequest.BodyPublishers.ofByteArray(JSON_MAPPER.writeValueAsBytes(query)))
                     .build();
-            HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+            HttpResponse<byte[]> response = httpClient.send(request, HttpResponse.BodyHandlers.ofByteArray());
             if (response.statusCode() != 200) {
                 throw new SchedulingException(describeEndpoint(verb) + " answered " + response.statusCode());
             }
-            return JSON.readTree(response.body());
+            return JSON_MAPPER.readTree(response.body());
         } catch (JsonProcessingException e) {
             throw new SchedulingException(describeEndpoint(verb) + " did not respond with JSON");
         } catch (IOException e) {

@@ -27,34 +27,40 @@ final class PluginRegistry {
      */
     static List<FilterPlugin.NamedFilter> filterPlugins(Set<String> ignoredResources) {
         return List.of(
-                new FilterPlugin.NamedFilter("NodeUnschedulable", (pod, cluster) -> NodeFilters.nodeUnschedulable(pod)),
-                new FilterPlugin.NamedFilter("NodeName", (pod, cluster) -> NodeFilters.nodeName(pod)),
-                new FilterPlugin.NamedFilter("TaintToleration", (pod, cluster) -> NodeFilters.taintToleration(pod)),
-                new FilterPlugin.NamedFilter("NodeAffinity", (pod, cluster) -> NodeFilters.nodeAffinity(pod)),
-                new FilterPlugin.NamedFilter("NodePorts", (pod, cluster) -> NodeFilters.nodePorts(pod)),
                 new FilterPlugin.NamedFilter(
-                        "NodeResourcesFit", (pod, cluster) -> NodeFilters.nodeResourcesFit(pod, ignoredResources)),
-                new FilterPlugin.NamedFilter("VolumeRestrictions", VolumeFilters::volumeRestrictions),
-                new FilterPlugin.NamedFilter("NodeVolumeLimits", VolumeFilters::nodeVolumeLimits),
-                new FilterPlugin.NamedFilter("VolumeBinding", VolumeBindingFilter::prepare),
-                new FilterPlugin.NamedFilter("VolumeZone", VolumeFilters::volumeZone),
-                new FilterPlugin.NamedFilter("PodTopologySpread", TopologySpreadFilter::prepare),
-                new FilterPlugin.NamedFilter("InterPodAffinity", InterPodAffinityFilter::prepare),
-                new FilterPlugin.NamedFilter("DynamicResources", DynamicResourcesFilter::prepare),
+                        "NodeUnschedulable", (pod, cluster) -> NodeFilters.nodeUnschedulableFilter(pod)),
+                new FilterPlugin.NamedFilter("NodeName", (pod, cluster) -> NodeFilters.nodeNameFilter(pod)),
                 new FilterPlugin.NamedFilter(
-                        "NodeDeclaredFeatures", (pod, cluster) -> DeclaredFeatures.prepareFilter(pod)));
+                        "TaintToleration", (pod, cluster) -> NodeFilters.taintTolerationFilter(pod)),
+                new FilterPlugin.NamedFilter("NodeAffinity", (pod, cluster) -> NodeFilters.nodeAffinityFilter(pod)),
+                new FilterPlugin.NamedFilter("NodePorts", (pod, cluster) -> NodeFilters.nodePortsFilter(pod)),
+                new FilterPlugin.NamedFilter(
+                        "NodeResourcesFit",
+                        (pod, cluster) -> NodeFilters.nodeResourcesFitFilter(pod, ignoredResources)),
+                new FilterPlugin.NamedFilter("VolumeRestrictions", VolumeFilters::volumeRestrictionsFilter),
+                new FilterPlugin.NamedFilter("NodeVolumeLimits", VolumeFilters::nodeVolumeLimitsFilter),
+                new FilterPlugin.NamedFilter("VolumeBinding", VolumeBindingFilter::preFilter),
+                new FilterPlugin.NamedFilter("VolumeZone", VolumeFilters::volumeZoneFilter),
+                new FilterPlugin.NamedFilter("PodTopologySpread", TopologySpreadFilter::preFilter),
+                new FilterPlugin.NamedFilter("InterPodAffinity", InterPodAffinityFilter::preFilter),
+                new FilterPlugin.NamedFilter("DynamicResources", DynamicResourcesFilter::preFilter),
+                new FilterPlugin.NamedFilter(
+                        "NodeDeclaredFeatures", (pod, cluster) -> DeclaredFeatures.preFilter(pod)));
     }
 
     /** Returns all score plugins with their weights. */
     static List<ScorePlugin.WeightedPlugin> scorePlugins(ScoringStrategy strategy) {
         return List.of(
-                new ScorePlugin.WeightedPlugin("TaintToleration", 3, NodeScores::taintToleration),
-                new ScorePlugin.WeightedPlugin("NodeAffinity", 2, NodeScores::nodeAffinity),
+                new ScorePlugin.WeightedPlugin("TaintToleration", 3, NodeScores::scoreTaintToleration),
+                new ScorePlugin.WeightedPlugin("NodeAffinity", 2, NodeScores::scoreNodeAffinity),
                 new ScorePlugin.WeightedPlugin(
-                        "NodeResourcesFit", 1, (pod, nodes, cluster) -> NodeScores.resourcesFit(pod, nodes, strategy)),
-                new ScorePlugin.WeightedPlugin("NodeResourcesBalancedAllocation", 1, NodeScores::balancedAllocation),
-                new ScorePlugin.WeightedPlugin("PodTopologySpread", 2, TopologyScores::podTopologySpread),
-                new ScorePlugin.WeightedPlugin("InterPodAffinity", 2, TopologyScores::interPodAffinity),
-                new ScorePlugin.WeightedPlugin("ImageLocality", 1, NodeScores::imageLocality));
+                        "NodeResourcesFit",
+                        1,
+                        (pod, nodes, cluster) -> NodeScores.scoreResourcesFit(pod, nodes, strategy)),
+                new ScorePlugin.WeightedPlugin(
+                        "NodeResourcesBalancedAllocation", 1, NodeScores::scoreBalancedAllocation),
+                new ScorePlugin.WeightedPlugin("PodTopologySpread", 2, TopologyScores::scorePodTopologySpread),
+                new ScorePlugin.WeightedPlugin("InterPodAffinity", 2, TopologyScores::scoreInterPodAffinity),
+                new ScorePlugin.WeightedPlugin("ImageLocality", 1, NodeScores::scoreImageLocality));
     }
 }

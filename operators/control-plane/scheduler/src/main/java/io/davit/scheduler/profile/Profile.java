@@ -37,26 +37,27 @@ public record Profile(
                 List.of());
     }
 
-    public static List<Profile> of(SchedulerConfiguration configuration) {
+    public static List<Profile> fromConfiguration(SchedulerConfiguration configuration) {
         List<Extender> extenders =
                 configuration.extenders().stream().map(Extender::new).toList();
-        Set<String> ignored = configuration.extenders().stream()
+        Set<String> ignoredResources = configuration.extenders().stream()
                 .flatMap(each -> each.ignoredResources().stream())
                 .collect(Collectors.toUnmodifiableSet());
         return configuration.profiles().stream()
-                .map(each -> of(each, ignored, extenders))
+                .map(each -> fromSettings(each, ignoredResources, extenders))
                 .toList();
     }
 
-    private static Profile of(ProfileSettings settings, Set<String> ignored, List<Extender> extenders) {
+    private static Profile fromSettings(
+            ProfileSettings settings, Set<String> ignoredResources, List<Extender> extenders) {
         return new Profile(
                 settings.schedulerName(),
-                PluginRegistry.filterPlugins(ignored).stream()
-                        .filter(each -> settings.plugins().isFilterEnabled(each.plugin()))
+                PluginRegistry.filterPlugins(ignoredResources).stream()
+                        .filter(each -> settings.plugins().isFilterEnabled(each.name()))
                         .toList(),
                 PluginRegistry.scorePlugins(settings.scoringStrategy()).stream()
-                        .filter(each -> settings.plugins().isScoreEnabled(each.plugin()))
-                        .map(each -> each.withWeight(settings.plugins().weight(each.plugin(), each.weight())))
+                        .filter(each -> settings.plugins().isScoreEnabled(each.name()))
+                        .map(each -> each.withWeight(settings.plugins().weight(each.name(), each.weight())))
                         .toList(),
                 settings.percentageOfNodesToScore(),
                 settings.plugins().isPreemptionEnabled(),
@@ -64,10 +65,10 @@ public record Profile(
     }
 
     /** Returns the number of feasible nodes after which the search stops. */
-    public int feasibleNodesToFind(int nodes) {
-        int share = percentageOfNodesToScore > 0 ? percentageOfNodesToScore : Math.max(5, 50 - nodes / 125);
-        return nodes < MIN_FEASIBLE_NODES || !extenders.isEmpty()
-                ? nodes
-                : Math.max(MIN_FEASIBLE_NODES, (int) ((long) nodes * share / 100));
+    public int feasibleNodesToFind(int nodeCount) {
+        int share = percentageOfNodesToScore > 0 ? percentageOfNodesToScore : Math.max(5, 50 - nodeCount / 125);
+        return nodeCount < MIN_FEASIBLE_NODES || !extenders.isEmpty()
+                ? nodeCount
+                : Math.max(MIN_FEASIBLE_NODES, (int) ((long) nodeCount * share / 100));
     }
 }

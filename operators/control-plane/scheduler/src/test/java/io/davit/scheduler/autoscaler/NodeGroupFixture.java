@@ -24,24 +24,24 @@ import java.util.stream.IntStream;
 /** Groups of nodes, of which some nodes are there, with pods on them. */
 final class NodeGroupFixture {
 
-    private static final KubernetesSerialization YAML = new KubernetesSerialization();
+    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
     final List<NodeGroup> groups = new ArrayList<>();
     final List<Node> nodes = new ArrayList<>();
     final List<Pod> pods = new ArrayList<>();
     final List<PodDisruptionBudget> budgets = new ArrayList<>();
-    private int count;
+    private int podCount;
 
     /**
      * Adds a group.
      *
-     * @param described such as {@code worker 1-5 cpu 4}: from one to five nodes with four cores each
+     * @param groupSpec such as {@code worker 1-5 cpu 4}: from one to five nodes with four cores each
      * @param existing how many there are
      */
-    NodeGroupFixture addGroup(String described, int existing) {
-        String[] parts = described.split("[ -]");
+    NodeGroupFixture addGroup(String groupSpec, int existing) {
+        String[] parts = groupSpec.split("[ -]");
         List<Node> all = IntStream.rangeClosed(1, Integer.parseInt(parts[2]))
-                .mapToObj(number -> YAML.unmarshal("""
+                .mapToObj(number -> SERIALIZATION.unmarshal("""
                         apiVersion: v1
                         kind: Node
                         metadata: {name: %1$s%2$d, labels: {kubernetes.io/hostname: %1$s%2$d, group: %1$s}}
@@ -57,10 +57,10 @@ final class NodeGroupFixture {
     /**
      * Adds a pod to a node.
      *
-     * @param more of its YAML that replaces what a pod of a ReplicaSet usually has, such as {@code spec: {priority: -20}}
+     * @param yamlOverrides of its YAML that replaces what a pod of a ReplicaSet usually has, such as {@code spec: {priority: -20}}
      */
-    NodeGroupFixture addPod(String node, String cpu, String more) {
-        pods.add(new PodBuilder(pendingPod(cpu, more))
+    NodeGroupFixture addPod(String node, String cpu, String yamlOverrides) {
+        pods.add(new PodBuilder(pendingPod(cpu, yamlOverrides))
                 .editSpec()
                 .withNodeName(node)
                 .endSpec()
@@ -69,9 +69,9 @@ final class NodeGroupFixture {
     }
 
     /** A pod without a node. */
-    Pod pendingPod(String cpu, String more) {
-        String name = "p" + ++count;
-        Pod defaultValue = YAML.unmarshal("""
+    Pod pendingPod(String cpu, String yamlOverrides) {
+        String name = "p" + ++podCount;
+        Pod defaultValue = SERIALIZATION.unmarshal("""
                 apiVersion: v1
                 kind: Pod
                 metadata:
@@ -79,9 +79,9 @@ final class NodeGroupFixture {
                   ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: r, controller: true}]
                 spec: {containers: [{name: c, image: i, resources: {requests: {cpu: "%s"}}}]}
                 """.formatted(cpu), Pod.class);
-        Pod desired = more.isEmpty()
+        Pod desired = yamlOverrides.isEmpty()
                 ? defaultValue
-                : YAML.unmarshal("--- {apiVersion: v1, kind: Pod, " + more + "}", Pod.class);
+                : SERIALIZATION.unmarshal("--- {apiVersion: v1, kind: Pod, " + yamlOverrides + "}", Pod.class);
         ObjectMeta metadata = desired.getMetadata() == null ? defaultValue.getMetadata() : desired.getMetadata();
         PodSpec spec = desired.getSpec() == null ? defaultValue.getSpec() : desired.getSpec();
         spec.setContainers(defaultValue.getSpec().getContainers());
@@ -91,7 +91,7 @@ final class NodeGroupFixture {
         return new PodBuilder(desired).withMetadata(metadata).withSpec(spec).build();
     }
 
-    NodeGroupFixture annotate(String node, String key, String value) {
+    NodeGroupFixture annotateNode(String node, String key, String value) {
         nodes.replaceAll(each -> each.getMetadata().getName().equals(node)
                 ? new NodeBuilder(each)
                         .editMetadata()
@@ -103,7 +103,7 @@ final class NodeGroupFixture {
     }
 
     NodeGroupFixture addDisruptionBudget(int allowed) {
-        budgets.add(YAML.unmarshal("""
+        budgets.add(SERIALIZATION.unmarshal("""
                 apiVersion: policy/v1
                 kind: PodDisruptionBudget
                 metadata: {name: web, namespace: default}
@@ -113,7 +113,7 @@ final class NodeGroupFixture {
         return this;
     }
 
-    SchedulingSimulation simulation() {
+    SchedulingSimulation newSimulation() {
         return new SchedulingSimulation(
                 nodes,
                 pods,
@@ -126,15 +126,15 @@ final class NodeGroupFixture {
                 Profile.defaults(Scheduler.DEFAULT_SCHEDULER_NAME).filters());
     }
 
-    ScaleUp scaleUp(List<Pod> waiting) {
+    ScaleUpPlan planScaleUp(List<Pod> waiting) {
         Set<String> existing =
                 nodes.stream().map(node -> node.getMetadata().getName()).collect(Collectors.toSet());
-        return ScaleUp.of(waiting, existing, groups, this::simulation);
+        return ScaleUpPlan.compute(waiting, existing, groups, this::newSimulation);
     }
 
     /** What is idle, or why a node is kept. */
     String describeScaleDown(String node) {
-        UnneededNodes unneededNodes = UnneededNodes.of(nodes, pods, groups, budgets, simulation());
+        UnneededNodes unneededNodes = UnneededNodes.compute(nodes, pods, groups, budgets, newSimulation());
         return Optional.ofNullable(unneededNodes.unremovableReasons().get(node))
                 .orElse(unneededNodes.podsByUnneededNode().containsKey(node) ? "idle" : "of no group");
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UnneededNodesTest {
 
-    private static final String SAFE_TO_EVICT = "cluster-autoscaler.kubernetes.io/safe-to-evict";
+    private static final String SAFE_TO_EVICT_ANNOTATION = "cluster-autoscaler.kubernetes.io/safe-to-evict";
 
     /** Each rule for one pod on a node that is otherwise empty, beside another with much room. */
     @ParameterizedTest
@@ -27,10 +27,10 @@ class UnneededNodesTest {
             1 | status: {phase: Succeeded}, metadata: {}                              | idle
             1 | metadata: {ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: d, uid: d, controller: true}]} | idle
             """)
-    void aNodeIsUnneededIfItsPodsCanMove(String cpu, String pod, String expected) {
+    void marksNodeUnneededOnlyIfPodsAreReschedulable(String cpu, String pod, String expected) {
         String more = pod == null
                 ? ""
-                : pod.replace("SAFE", SAFE_TO_EVICT)
+                : pod.replace("SAFE", SAFE_TO_EVICT_ANNOTATION)
                         .replace(
                                 "OWNED",
                                 "ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: w, uid: w, controller: true}]");
@@ -39,7 +39,7 @@ class UnneededNodesTest {
                 .addPod("worker2", "2", "")
                 .addPod("worker1", cpu, more);
 
-        assertThat(fixture.describeScaleDown("worker1")).isEqualTo(expected.replace("SAFE", SAFE_TO_EVICT));
+        assertThat(fixture.describeScaleDown("worker1")).isEqualTo(expected.replace("SAFE", SAFE_TO_EVICT_ANNOTATION));
     }
 
     @Test
@@ -68,7 +68,7 @@ class UnneededNodesTest {
     }
 
     @Test
-    void keepsANodeNeededForAnotherNodesPods() {
+    void keepsDestinationNodeOfRescheduledPods() {
         NodeGroupFixture fixture = new NodeGroupFixture()
                 .addGroup("worker 0-2 cpu 4", 2)
                 .addPod("worker1", "1", "")
@@ -82,7 +82,7 @@ class UnneededNodesTest {
     void keepsANodeWithScaleDownDisabled() {
         NodeGroupFixture fixture = new NodeGroupFixture()
                 .addGroup("worker 0-1 cpu 4", 1)
-                .annotate("worker1", UnneededNodes.SCALE_DOWN_DISABLED_ANNOTATION, "true");
+                .annotateNode("worker1", UnneededNodes.SCALE_DOWN_DISABLED_ANNOTATION, "true");
 
         assertThat(fixture.describeScaleDown("worker1"))
                 .isEqualTo("has the annotation " + UnneededNodes.SCALE_DOWN_DISABLED_ANNOTATION);

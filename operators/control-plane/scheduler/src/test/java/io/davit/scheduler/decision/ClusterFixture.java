@@ -18,7 +18,7 @@ import java.util.List;
 /** A cluster to decide about: nodes with 4 cpus and room for three pods, and pods in the namespace {@code default}. */
 public final class ClusterFixture {
 
-    private static final KubernetesSerialization YAML = new KubernetesSerialization();
+    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
     public final List<NodeInfo> nodes = new ArrayList<>();
     private final List<HasMetadata> objects = new ArrayList<>();
@@ -32,8 +32,8 @@ public final class ClusterFixture {
                 .build());
     }
 
-    public NodeInfo node(String name, String spec, String labels) {
-        Node node = YAML.unmarshal("""
+    public NodeInfo addNode(String name, String spec, String labels) {
+        Node node = SERIALIZATION.unmarshal("""
                 apiVersion: v1
                 kind: Node
                 metadata: {name: %s, labels: {kubernetes.io/hostname: %s%s}}
@@ -45,14 +45,14 @@ public final class ClusterFixture {
         return state;
     }
 
-    public NodeInfo node(String name) {
-        return node(name, "", "");
+    public NodeInfo addNode(String name) {
+        return addNode(name, "", "");
     }
 
     /** @param spec flow or block style; without containers it gets one */
-    public PodInfo pod(String labels, String spec) {
+    public PodInfo newPod(String labels, String spec) {
         podCount++;
-        return PodInfo.of(YAML.unmarshal(
+        return PodInfo.of(SERIALIZATION.unmarshal(
                 """
                 apiVersion: v1
                 kind: Pod
@@ -68,19 +68,19 @@ public final class ClusterFixture {
         return spec.startsWith("containers") ? spec : "containers: [{name: c, image: i}]\n" + spec;
     }
 
-    public static String cpu(String amount) {
+    public static String containerWithCpuRequest(String amount) {
         return "containers: [{name: c, image: i, resources: {requests: {cpu: \"" + amount + "\"}}}]";
     }
 
     public <T extends HasMetadata> void add(Class<T> kind, String yaml) {
-        add(YAML.unmarshal(yaml, kind));
+        add(SERIALIZATION.unmarshal(yaml, kind));
     }
 
     public void add(HasMetadata object) {
         objects.add(object);
     }
 
-    public <T extends HasMetadata> List<T> all(Class<T> kind) {
+    public <T extends HasMetadata> List<T> list(Class<T> kind) {
         return objects.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
@@ -88,12 +88,13 @@ public final class ClusterFixture {
         return ClusterSnapshot.of(nodes, Listers.from(new Listers.Source() {
             @Override
             public <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind) {
-                return ObjectLister.of(all(kind));
+                return ObjectLister.of(list(kind));
             }
         }));
     }
 
-    public Decision decide(PodInfo pod) {
-        return Decision.of(pod, snapshot(), Profile.defaults(Scheduler.DEFAULT_SCHEDULER_NAME), new SchedulerRandom(1));
+    public Decision schedule(PodInfo pod) {
+        return Decision.schedule(
+                pod, snapshot(), Profile.defaults(Scheduler.DEFAULT_SCHEDULER_NAME), new SchedulerRandom(1));
     }
 }

@@ -1,6 +1,6 @@
 package io.davit.scheduler.decision;
 
-import static io.davit.scheduler.decision.ClusterFixture.cpu;
+import static io.davit.scheduler.decision.ClusterFixture.containerWithCpuRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.scheduler.cluster.NodeInfo;
@@ -14,24 +14,24 @@ class DecisionTest {
     private final ClusterFixture clusterFixture = new ClusterFixture();
     private final List<NodeInfo> nodes = clusterFixture.nodes;
 
-    private NodeInfo node(String name, String spec, String labels) {
-        return clusterFixture.node(name, spec, labels);
+    private NodeInfo addNode(String name, String spec, String labels) {
+        return clusterFixture.addNode(name, spec, labels);
     }
 
-    private NodeInfo node(String name) {
-        return clusterFixture.node(name);
+    private NodeInfo addNode(String name) {
+        return clusterFixture.addNode(name);
     }
 
-    private PodInfo pod(String labels, String spec) {
-        return clusterFixture.pod(labels, spec);
+    private PodInfo newPod(String labels, String spec) {
+        return clusterFixture.newPod(labels, spec);
     }
 
-    private Decision decide(PodInfo pod) {
-        return clusterFixture.decide(pod);
+    private Decision schedule(PodInfo pod) {
+        return clusterFixture.schedule(pod);
     }
 
     private void assertUnschedulable(PodInfo pod, String reasons, String preemption) {
-        assertThat(decide(pod))
+        assertThat(schedule(pod))
                 .isEqualTo(new Decision.Unschedulable(
                         "0/%1$d nodes are available: %2$s. no new claims to deallocate, preemption: 0/%1$d nodes are available: %3$s."
                                 .formatted(nodes.size(), reasons, preemption)));
@@ -39,117 +39,124 @@ class DecisionTest {
 
     @Test
     void reportsWhyEachNodeIsInfeasible() {
-        node("a", "taints: [{key: dedicated, value: db, effect: NoSchedule}]", "");
-        node("b").addPod(pod("", cpu("3")));
-        node("c").addPod(pod("", cpu("3")));
+        addNode("a", "taints: [{key: dedicated, value: db, effect: NoSchedule}]", "");
+        addNode("b").addPod(newPod("", containerWithCpuRequest("3")));
+        addNode("c").addPod(newPod("", containerWithCpuRequest("3")));
 
         assertUnschedulable(
-                pod("", cpu("2")),
+                newPod("", containerWithCpuRequest("2")),
                 "1 node(s) had untolerated taint(s), 2 Insufficient cpu",
                 "1 Preemption is not helpful for scheduling, 2 No preemption victims found for incoming pod");
     }
 
     @Test
     void reportsThatNoNodeIsLargeEnough() {
-        node("a");
+        addNode("a");
 
-        assertUnschedulable(pod("", cpu("5")), "1 Insufficient cpu", "1 Preemption is not helpful for scheduling");
+        assertUnschedulable(
+                newPod("", containerWithCpuRequest("5")),
+                "1 Insufficient cpu",
+                "1 Preemption is not helpful for scheduling");
     }
 
     @Test
     void requiresNodeDeclaredFeatures() {
-        node("old");
-        PodInfo pod = pod("", "hostNetwork: true\nhostUsers: false");
+        addNode("old");
+        PodInfo pod = newPod("", "hostNetwork: true\nhostUsers: false");
         assertUnschedulable(
                 pod,
                 "1 node declared features check failed - unsatisfied requirements: UserNamespacesHostNetworkSupport",
                 "1 Preemption is not helpful for scheduling");
 
-        node("new").node().getStatus().setDeclaredFeatures(List.of("UserNamespacesHostNetworkSupport"));
-        assertThat(decide(pod)).isEqualTo(new Decision.Chosen("new"));
+        addNode("new").node().getStatus().setDeclaredFeatures(List.of("UserNamespacesHostNetworkSupport"));
+        assertThat(schedule(pod)).isEqualTo(new Decision.NodeSelected("new"));
     }
 
     @Test
     void reportsThatThereAreNoNodes() {
-        assertThat(decide(pod("", ""))).isEqualTo(new Decision.Unschedulable("no nodes available to schedule pods"));
+        assertThat(schedule(newPod("", "")))
+                .isEqualTo(new Decision.Unschedulable("no nodes available to schedule pods"));
     }
 
     @Test
     void honorsTolerations() {
-        node("a", "taints: [{key: dedicated, value: db, effect: NoSchedule}]", "");
+        addNode("a", "taints: [{key: dedicated, value: db, effect: NoSchedule}]", "");
 
-        assertThat(decide(pod("", "tolerations: [{key: dedicated, operator: Equal, value: db, effect: NoSchedule}]")))
-                .isEqualTo(new Decision.Chosen("a"));
+        assertThat(schedule(
+                        newPod("", "tolerations: [{key: dedicated, operator: Equal, value: db, effect: NoSchedule}]")))
+                .isEqualTo(new Decision.NodeSelected("a"));
     }
 
     @Test
     void prefersTheLeastAllocatedNode() {
-        node("a").addPod(pod("", cpu("2")));
-        node("b").addPod(pod("", cpu("1")));
-        node("c").addPod(pod("", cpu("3")));
+        addNode("a").addPod(newPod("", containerWithCpuRequest("2")));
+        addNode("b").addPod(newPod("", containerWithCpuRequest("1")));
+        addNode("c").addPod(newPod("", containerWithCpuRequest("3")));
 
-        assertThat(decide(pod("", cpu("500m")))).isEqualTo(new Decision.Chosen("b"));
+        assertThat(schedule(newPod("", containerWithCpuRequest("500m")))).isEqualTo(new Decision.NodeSelected("b"));
     }
 
     @Test
     void honorsNodeSelectorAndNodeAffinity() {
-        node("a", "", ", disk: hdd, size: \"3\"");
-        node("b", "", ", disk: ssd, size: \"9\"");
+        addNode("a", "", ", disk: hdd, size: \"3\"");
+        addNode("b", "", ", disk: ssd, size: \"9\"");
 
-        assertThat(decide(pod("", "nodeSelector: {disk: ssd}"))).isEqualTo(new Decision.Chosen("b"));
-        assertThat(decide(pod("", """
+        assertThat(schedule(newPod("", "nodeSelector: {disk: ssd}"))).isEqualTo(new Decision.NodeSelected("b"));
+        assertThat(schedule(newPod("", """
                 affinity:
                   nodeAffinity:
                     requiredDuringSchedulingIgnoredDuringExecution:
                       nodeSelectorTerms:
                       - matchExpressions: [{key: size, operator: Lt, values: ["5"]}]
-                """))).isEqualTo(new Decision.Chosen("a"));
+                """))).isEqualTo(new Decision.NodeSelected("a"));
         assertUnschedulable(
-                pod("", "nodeSelector: {disk: tape}"),
+                newPod("", "nodeSelector: {disk: tape}"),
                 "2 node(s) didn't match Pod's node affinity/selector",
                 "2 Preemption is not helpful for scheduling");
     }
 
     @Test
     void honorsPodAntiAffinity() {
-        String apart = """
+        String antiAffinity = """
                 affinity:
                   podAntiAffinity:
                     requiredDuringSchedulingIgnoredDuringExecution:
                     - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}
                 """;
-        node("a").addPod(pod("app: web", apart));
+        addNode("a").addPod(newPod("app: web", antiAffinity));
 
         assertUnschedulable(
-                pod("app: web", apart),
+                newPod("app: web", antiAffinity),
                 "1 node(s) didn't match pod anti-affinity rules",
                 "1 No preemption victims found for incoming pod");
         assertUnschedulable(
-                pod("app: web", ""),
+                newPod("app: web", ""),
                 "1 node(s) didn't satisfy existing pods anti-affinity rules",
                 "1 No preemption victims found for incoming pod");
-        node("b");
-        assertThat(decide(pod("app: web", apart))).isEqualTo(new Decision.Chosen("b"));
+        addNode("b");
+        assertThat(schedule(newPod("app: web", antiAffinity))).isEqualTo(new Decision.NodeSelected("b"));
     }
 
     @Test
     void honorsPodAffinity() {
-        String near = """
+        String affinity = """
                 affinity:
                   podAffinity:
                     requiredDuringSchedulingIgnoredDuringExecution:
                     - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: cache}}}
                 """;
-        node("a");
-        node("b");
+        addNode("a");
+        addNode("b");
 
         assertUnschedulable(
-                pod("app: web", near),
+                newPod("app: web", affinity),
                 "2 node(s) didn't match pod affinity rules",
                 "2 Preemption is not helpful for scheduling");
-        assertThat(decide(pod("app: cache", near))).as("the first of its group").isInstanceOf(Decision.Chosen.class);
-        nodes.getLast().addPod(pod("app: cache", ""));
-        assertThat(decide(pod("app: web", near))).isEqualTo(new Decision.Chosen("b"));
+        assertThat(schedule(newPod("app: cache", affinity)))
+                .as("the first of its group")
+                .isInstanceOf(Decision.NodeSelected.class);
+        nodes.getLast().addPod(newPod("app: cache", ""));
+        assertThat(schedule(newPod("app: web", affinity))).isEqualTo(new Decision.NodeSelected("b"));
     }
 
     @Test
@@ -158,16 +165,16 @@ class DecisionTest {
                 topologySpreadConstraints:
                 - {maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}
                 """;
-        node("a", "", ", zone: one").addPod(pod("app: web", ""));
-        node("b", "", ", zone: two");
-        node("c");
+        addNode("a", "", ", zone: one").addPod(newPod("app: web", ""));
+        addNode("b", "", ", zone: two");
+        addNode("c");
 
-        assertThat(decide(pod("app: web", spread))).isEqualTo(new Decision.Chosen("b"));
+        assertThat(schedule(newPod("app: web", spread))).isEqualTo(new Decision.NodeSelected("b"));
         nodes.remove(1);
-        nodes.get(0).addPod(pod("app: web", ""));
-        node("d", "unschedulable: true", ", zone: two");
+        nodes.get(0).addPod(newPod("app: web", ""));
+        addNode("d", "unschedulable: true", ", zone: two");
         assertUnschedulable(
-                pod("app: web", spread),
+                newPod("app: web", spread),
                 "1 node(s) didn't match pod topology spread constraints, 1 node(s) didn't match pod topology spread"
                         + " constraints (missing required label), 1 node(s) were unschedulable",
                 "1 No preemption victims found for incoming pod, 2 Preemption is not helpful for scheduling");
@@ -175,13 +182,14 @@ class DecisionTest {
 
     @Test
     void spreadsPodsOfOneController() {
-        node("a");
-        node("b");
-        PodInfo first = withController(pod("", cpu("100m")));
+        addNode("a");
+        addNode("b");
+        PodInfo first = withController(newPod("", containerWithCpuRequest("100m")));
         nodes.getFirst().addPod(first);
-        nodes.getLast().addPod(pod("", cpu("1")));
+        nodes.getLast().addPod(newPod("", containerWithCpuRequest("1")));
 
-        assertThat(decide(withController(pod("", cpu("100m"))))).isEqualTo(new Decision.Chosen("b"));
+        assertThat(schedule(withController(newPod("", containerWithCpuRequest("100m")))))
+                .isEqualTo(new Decision.NodeSelected("b"));
     }
 
     private static PodInfo withController(PodInfo pod) {
@@ -199,10 +207,10 @@ class DecisionTest {
     @Test
     void avoidsHostPortConflicts() {
         String port = "containers: [{name: c, image: i, ports: [{containerPort: 80, hostPort: 80}]}]";
-        node("a").addPod(pod("", port));
+        addNode("a").addPod(newPod("", port));
 
         assertUnschedulable(
-                pod("", port),
+                newPod("", port),
                 "1 node(s) didn't have free ports for the requested pod ports",
                 "1 No preemption victims found for incoming pod");
     }

@@ -23,27 +23,27 @@ import org.junit.jupiter.api.Test;
 
 class ExtenderTest {
 
-    private final Map<String, JsonNode> requests = new ConcurrentHashMap<>();
+    private final Map<String, JsonNode> requestsByPath = new ConcurrentHashMap<>();
     private final ClusterFixture clusterFixture = new ClusterFixture();
     private HttpServer server;
 
     @BeforeEach
-    void start() throws IOException {
+    void startServer() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.start();
-        clusterFixture.node("a");
-        clusterFixture.node("b");
-        clusterFixture.node("c");
+        clusterFixture.addNode("a");
+        clusterFixture.addNode("b");
+        clusterFixture.addNode("c");
     }
 
     @AfterEach
-    void stop() {
+    void stopServer() {
         server.stop(0);
     }
 
-    private void stub(String path, int code, String body) {
+    private void stubResponse(String path, int code, String body) {
         server.createContext(path, exchange -> {
-            requests.put(path, new ObjectMapper().readTree(exchange.getRequestBody()));
+            requestsByPath.put(path, new ObjectMapper().readTree(exchange.getRequestBody()));
             exchange.sendResponseHeaders(code, body.length());
             try (exchange) {
                 exchange.getResponseBody().write(body.getBytes(java.nio.charset.StandardCharsets.UTF_8));
@@ -52,11 +52,11 @@ class ExtenderTest {
     }
 
     private JsonNode requestTo(String path) {
-        return Objects.requireNonNull(requests.get(path), path);
+        return Objects.requireNonNull(requestsByPath.get(path), path);
     }
 
-    private Profile profile(String settings) {
-        return Profile.of(SchedulerConfiguration.read(
+    private Profile profileWithExtender(String settings) {
+        return Profile.fromConfiguration(SchedulerConfiguration.read(
                         """
                         apiVersion: kubescheduler.config.k8s.io/v1
                         kind: KubeSchedulerConfiguration
@@ -66,21 +66,21 @@ class ExtenderTest {
                 .getFirst();
     }
 
-    private Decision decide(PodInfo pod, String settings) {
-        return Decision.of(pod, clusterFixture.snapshot(), profile(settings), new SchedulerRandom(1));
+    private Decision schedule(PodInfo pod, String settings) {
+        return Decision.schedule(pod, clusterFixture.snapshot(), profileWithExtender(settings), new SchedulerRandom(1));
     }
 
     @Test
     void filtersNodesByName() {
-        stub("/x/filter", 200, """
+        stubResponse("/x/filter", 200, """
                 {"NodeNames": ["b", "c"], "FailedNodes": {"a": "too warm"}}""");
-        stub("/x/score", 200, """
+        stubResponse("/x/score", 200, """
                 [{"Host": "b", "Score": 1}, {"Host": "c", "Score": 9}]""");
 
-        assertThat(decide(
-                        clusterFixture.pod("", ""),
+        assertThat(schedule(
+                        clusterFixture.newPod("", ""),
                         "filterVerb: filter, prioritizeVerb: score, nodeCacheCapable: true"))
-                .isEqualTo(new Decision.Chosen("c"));
+                .isEqualTo(new Decision.NodeSelected("c"));
         assertThat(requestTo("/x/filter").path("NodeNames")).hasSize(3);
         assertThat(requestTo("/x/filter")
                         .path("Pod")
@@ -93,11 +93,11 @@ class ExtenderTest {
 
     @Test
     void sendsFullNodesUnlessNodeCacheCapable() {
-        stub("/x/filter", 200, """
+        stubResponse("/x/filter", 200, """
                 {"Nodes": {"items": []}, "FailedNodes": {"a": "too warm", "b": "too warm"},
                  "FailedAndUnresolvableNodes": {"c": "no power"}}""");
 
-        assertThat(decide(clusterFixture.pod("", ""), "filterVerb: filter"))
+        assertThat(schedule(clusterFixture.newPod("", ""), "filterVerb: filter"))
                 .isEqualTo(new Decision.Unschedulable(
                         "0/3 nodes are available: 1 no power, 2 too warm. no new claims to deallocate, preemption:"
                                 + " 0/3 nodes are available: 1 Preemption is not helpful for scheduling, 2 No"
@@ -113,44 +113,44 @@ class ExtenderTest {
     }
 
     @Test
-    void onlyNonIgnorableFailuresBlockPods() {
-        stub("/x/filter", 500, "");
+    void failsSchedulingOnExtenderErrorUnlessIgnorable() {
+        stubResponse("/x/filter", 500, "");
 
-        assertThat(decide(clusterFixture.pod("", ""), "filterVerb: filter"))
+        assertThat(schedule(clusterFixture.newPod("", ""), "filterVerb: filter"))
                 .isInstanceOfSatisfying(
                         Decision.Failed.class,
                         created -> assertThat(created.message()).endsWith("/x/filter answered 500"));
-        assertThat(decide(clusterFixture.pod("", ""), "filterVerb: filter, ignorable: true"))
-                .isInstanceOf(Decision.Chosen.class);
+        assertThat(schedule(clusterFixture.newPod("", ""), "filterVerb: filter, ignorable: true"))
+                .isInstanceOf(Decision.NodeSelected.class);
     }
 
     @Test
-    void isCalledOnlyForManagedResources() {
+    void callsExtenderOnlyForManagedResources() {
         String settings = "filterVerb: filter, managedResources: [{name: example.com/lamp, ignoredByScheduler: true}]";
 
-        assertThat(decide(clusterFixture.pod("", ""), settings)).isInstanceOf(Decision.Chosen.class);
-        stub("/x/filter", 200, """
+        assertThat(schedule(clusterFixture.newPod("", ""), settings)).isInstanceOf(Decision.NodeSelected.class);
+        stubResponse("/x/filter", 200, """
                 {"Nodes": {"items": [{"metadata": {"name": "b"}}]}}""");
-        assertThat(decide(
-                        clusterFixture.pod(
+        assertThat(schedule(
+                        clusterFixture.newPod(
                                 "", "containers: [{name: c, image: i, resources: {requests: {example.com/lamp: 1}}}]"),
                         settings))
-                .isEqualTo(new Decision.Chosen("b"));
+                .isEqualTo(new Decision.NodeSelected("b"));
     }
 
     @Test
-    void bindsPods() {
-        stub("/x/bind", 200, "{}");
-        stub("/x/refuse", 200, """
+    void delegatesBindingToExtender() {
+        stubResponse("/x/bind", 200, "{}");
+        stubResponse("/x/refuse", 200, """
                 {"Error": "no"}""");
-        PodInfo pod = clusterFixture.pod("", "");
-        Extender binder = profile("bindVerb: bind").extenders().getFirst();
+        PodInfo pod = clusterFixture.newPod("", "");
+        Extender binder = profileWithExtender("bindVerb: bind").extenders().getFirst();
 
         assertThat(binder.isBinderFor(pod)).isTrue();
         assertThatCode(() -> binder.bind(pod.pod(), "a")).doesNotThrowAnyException();
         assertThat(requestTo("/x/bind").toString()).isEqualTo("""
                         {"PodName":"p1","PodNamespace":"default","PodUID":"u1","Node":"a"}""");
-        Extender rejecting = profile("bindVerb: refuse").extenders().getFirst();
+        Extender rejecting = profileWithExtender("bindVerb: refuse").extenders().getFirst();
         assertThatThrownBy(() -> rejecting.bind(pod.pod(), "a")).hasMessageEndingWith("/x/refuse: no");
     }
 }

@@ -1,6 +1,6 @@
 package io.davit.scheduler.decision;
 
-import static io.davit.scheduler.decision.ClusterFixture.cpu;
+import static io.davit.scheduler.decision.ClusterFixture.containerWithCpuRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.scheduler.cluster.NodeInfo;
@@ -20,7 +20,7 @@ class PreemptionTest {
     /** @param notation {@code name/cpus/priority/start} of pods, for each node */
     private void addRunningPods(String notation) {
         for (String line : notation.split(";")) {
-            NodeInfo node = clusterFixture.node(line.strip().substring(0, 1));
+            NodeInfo node = clusterFixture.addNode(line.strip().substring(0, 1));
             for (String pod : line.strip().substring(2).strip().split(" +")) {
                 String[] parts = pod.split("/");
                 node.addPod(runningPod(parts[0], parts[1], parts[2], parts[3]));
@@ -30,7 +30,7 @@ class PreemptionTest {
 
     private PodInfo runningPod(String name, String cpus, String priority, String start) {
         return PodInfo.of(new PodBuilder(clusterFixture
-                        .pod("app: " + name, cpu(cpus) + "\npriority: " + priority)
+                        .newPod("app: " + name, containerWithCpuRequest(cpus) + "\npriority: " + priority)
                         .pod())
                 .editMetadata()
                 .withName(name)
@@ -41,8 +41,8 @@ class PreemptionTest {
                 .build());
     }
 
-    private PodInfo highPriorityPod(String more) {
-        return clusterFixture.pod("", cpu("3") + "\npriority: 100\n" + more);
+    private PodInfo highPriorityPod(String extraSpec) {
+        return clusterFixture.newPod("", containerWithCpuRequest("3") + "\npriority: 100\n" + extraSpec);
     }
 
     /** @param notation {@code name=disruptions} */
@@ -79,12 +79,12 @@ class PreemptionTest {
             addDisruptionBudgets(budgets);
         }
 
-        assertThat(clusterFixture.decide(highPriorityPod("")))
+        assertThat(clusterFixture.schedule(highPriorityPod("")))
                 .as(title)
                 .isInstanceOfSatisfying(
                         Decision.Preempting.class,
-                        created -> assertThat(created.node() + ": "
-                                        + created.victims().stream()
+                        decision -> assertThat(decision.node() + ": "
+                                        + decision.victims().stream()
                                                 .map(PodInfo::name)
                                                 .collect(Collectors.joining(" ")))
                                 .isEqualTo(expected));
@@ -94,10 +94,10 @@ class PreemptionTest {
     void omitsThePreemptionMessageOnSuccess() {
         addRunningPods("a: x/3/1/1; b: y/3/100/1");
 
-        assertThat(clusterFixture.decide(highPriorityPod("")))
+        assertThat(clusterFixture.schedule(highPriorityPod("")))
                 .isInstanceOfSatisfying(
                         Decision.Preempting.class,
-                        created -> assertThat(created.message())
+                        decision -> assertThat(decision.message())
                                 .isEqualTo("0/2 nodes are available: 2 Insufficient cpu."));
     }
 
@@ -105,7 +105,7 @@ class PreemptionTest {
     void reportsWhyPreemptionDoesNotHelp() {
         addRunningPods("a: x/1/1/1 y/3/100/1");
 
-        assertThat(clusterFixture.decide(highPriorityPod("")))
+        assertThat(clusterFixture.schedule(highPriorityPod("")))
                 .isEqualTo(new Decision.Unschedulable(
                         "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption:"
                                 + " 0/1 nodes are available: 1 Insufficient cpu."));
@@ -115,7 +115,7 @@ class PreemptionTest {
     void honorsThePreemptionPolicy() {
         addRunningPods("a: x/3/1/1");
 
-        assertThat(clusterFixture.decide(highPriorityPod("preemptionPolicy: Never")))
+        assertThat(clusterFixture.schedule(highPriorityPod("preemptionPolicy: Never")))
                 .isEqualTo(new Decision.Unschedulable(
                         "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption:"
                                 + " not eligible due to preemptionPolicy=Never."));
@@ -131,9 +131,9 @@ class PreemptionTest {
                 .endMetadata()
                 .editStatus()
                 .addNewCondition()
-                .withType(PodInfo.DISRUPTION_TARGET)
+                .withType(PodInfo.DISRUPTION_TARGET_CONDITION)
                 .withStatus("True")
-                .withReason(PodInfo.PREEMPTION_BY_SCHEDULER)
+                .withReason(PodInfo.PREEMPTION_BY_SCHEDULER_REASON)
                 .endCondition()
                 .endStatus()
                 .build());
@@ -144,7 +144,7 @@ class PreemptionTest {
                 .endStatus()
                 .build());
 
-        assertThat(clusterFixture.decide(nominated))
+        assertThat(clusterFixture.schedule(nominated))
                 .isEqualTo(new Decision.AwaitingVictims(
                         "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption:"
                                 + " not eligible due to a terminating pod on the nominated node."));
@@ -152,28 +152,29 @@ class PreemptionTest {
 
     @Test
     void reservesCapacityForNominatedPods() {
-        NodeInfo node = clusterFixture.node("a");
-        node.nominate(highPriorityPod(""));
+        NodeInfo node = clusterFixture.addNode("a");
+        node.addNominatedPod(highPriorityPod(""));
 
-        assertThat(clusterFixture.decide(clusterFixture.pod("", cpu("2")))).isInstanceOf(Decision.Unschedulable.class);
-        assertThat(clusterFixture.decide(clusterFixture.pod("", cpu("2") + "\npriority: 101")))
-                .isEqualTo(new Decision.Chosen("a"));
+        assertThat(clusterFixture.schedule(clusterFixture.newPod("", containerWithCpuRequest("2"))))
+                .isInstanceOf(Decision.Unschedulable.class);
+        assertThat(clusterFixture.schedule(clusterFixture.newPod("", containerWithCpuRequest("2") + "\npriority: 101")))
+                .isEqualTo(new Decision.NodeSelected("a"));
     }
 
     @Test
     void preemptsPodsWithConflictingAntiAffinity() {
-        String apart = """
+        String antiAffinity = """
                 affinity:
                   podAntiAffinity:
                     requiredDuringSchedulingIgnoredDuringExecution:
                     - {topologyKey: zone, labelSelector: {matchLabels: {app: web}}}
                 """;
-        clusterFixture.node("a", "", ", zone: one").addPod(clusterFixture.pod("", apart));
+        clusterFixture.addNode("a", "", ", zone: one").addPod(clusterFixture.newPod("", antiAffinity));
 
-        assertThat(clusterFixture.decide(clusterFixture.pod("app: web", "priority: 1")))
+        assertThat(clusterFixture.schedule(clusterFixture.newPod("app: web", "priority: 1")))
                 .isInstanceOf(Decision.Preempting.class);
-        clusterFixture.node("b", "", ", zone: one").addPod(clusterFixture.pod("", apart));
-        assertThat(clusterFixture.decide(clusterFixture.pod("app: web", "priority: 1")))
+        clusterFixture.addNode("b", "", ", zone: one").addPod(clusterFixture.newPod("", antiAffinity));
+        assertThat(clusterFixture.schedule(clusterFixture.newPod("app: web", "priority: 1")))
                 .as("a victim on each node of the zone would be needed")
                 .isInstanceOf(Decision.Unschedulable.class);
     }

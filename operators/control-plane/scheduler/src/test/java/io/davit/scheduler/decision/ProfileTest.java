@@ -1,6 +1,6 @@
 package io.davit.scheduler.decision;
 
-import static io.davit.scheduler.decision.ClusterFixture.cpu;
+import static io.davit.scheduler.decision.ClusterFixture.containerWithCpuRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,52 +20,52 @@ class ProfileTest {
 
     private final ClusterFixture clusterFixture = new ClusterFixture();
 
-    private static SchedulerConfiguration read(String text) {
+    private static SchedulerConfiguration parseConfiguration(String text) {
         return SchedulerConfiguration.read(
                 "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n" + text);
     }
 
-    private static Profile profile(String fields) {
-        return Profile.of(read("profiles: [{schedulerName: mine, " + fields + "}]"))
+    private static Profile parseProfile(String fields) {
+        return Profile.fromConfiguration(parseConfiguration("profiles: [{schedulerName: mine, " + fields + "}]"))
                 .getFirst();
     }
 
-    private Decision decide(PodInfo pod, String fields) {
-        return Decision.of(pod, clusterFixture.snapshot(), profile(fields), new SchedulerRandom(1));
+    private Decision schedule(PodInfo pod, String fields) {
+        return Decision.schedule(pod, clusterFixture.snapshot(), parseProfile(fields), new SchedulerRandom(1));
     }
 
     @Test
     void usesDefaultsForUnsetFields() {
         Profile defaultValue = Profile.defaults("mine");
-        Profile read = profile("plugins: {}");
+        Profile read = parseProfile("plugins: {}");
 
-        assertThat(read.filters().stream().map(FilterPlugin.NamedFilter::plugin))
+        assertThat(read.filters().stream().map(FilterPlugin.NamedFilter::name))
                 .containsExactlyElementsOf(defaultValue.filters().stream()
-                        .map(FilterPlugin.NamedFilter::plugin)
+                        .map(FilterPlugin.NamedFilter::name)
                         .toList());
-        assertThat(read.scorePlugins().stream().map(each -> each.plugin() + each.weight()))
+        assertThat(read.scorePlugins().stream().map(each -> each.name() + each.weight()))
                 .containsExactlyElementsOf(defaultValue.scorePlugins().stream()
-                        .map(each -> each.plugin() + each.weight())
+                        .map(each -> each.name() + each.weight())
                         .toList());
         assertThat(read.preemptionEnabled()).isTrue();
-        assertThat(read("profiles: [{}]").profiles().getFirst().schedulerName())
+        assertThat(parseConfiguration("profiles: [{}]").profiles().getFirst().schedulerName())
                 .isEqualTo(Scheduler.DEFAULT_SCHEDULER_NAME);
-        assertThat(read("profiles: [{}]").initialBackoff()).isEqualTo(Duration.ofSeconds(1));
-        assertThat(read("profiles: [{}]").maxBackoff()).isEqualTo(Duration.ofSeconds(10));
+        assertThat(parseConfiguration("profiles: [{}]").initialBackoff()).isEqualTo(Duration.ofSeconds(1));
+        assertThat(parseConfiguration("profiles: [{}]").maxBackoff()).isEqualTo(Duration.ofSeconds(10));
     }
 
     @Test
     void overridesWeightsAndDisablesPlugins() {
-        Profile profile = profile("""
+        Profile profile = parseProfile("""
                 percentageOfNodesToScore: 100, plugins: {
                   multiPoint: {disabled: [{name: DefaultPreemption}], enabled: [{name: NodeAffinity, weight: 7}]},
                   filter: {disabled: [{name: TaintToleration}]},
                   score: {disabled: [{name: "*"}], enabled: [{name: NodeAffinity}, {name: ImageLocality, weight: 4}]}}
                 """);
 
-        assertThat(profile.scorePlugins().stream().map(each -> each.plugin() + " " + each.weight()))
+        assertThat(profile.scorePlugins().stream().map(each -> each.name() + " " + each.weight()))
                 .isEqualTo(List.of("NodeAffinity 7", "ImageLocality 4"));
-        assertThat(profile.filters().stream().map(FilterPlugin.NamedFilter::plugin))
+        assertThat(profile.filters().stream().map(FilterPlugin.NamedFilter::name))
                 .doesNotContain("TaintToleration")
                 .contains("NodeName");
         assertThat(profile.preemptionEnabled()).isFalse();
@@ -74,22 +74,24 @@ class ProfileTest {
 
     @Test
     void supportsMostAllocatedScoring() {
-        clusterFixture.node("a").addPod(clusterFixture.pod("", cpu("2")));
-        clusterFixture.node("b").addPod(clusterFixture.pod("", cpu("1")));
+        clusterFixture.addNode("a").addPod(clusterFixture.newPod("", containerWithCpuRequest("2")));
+        clusterFixture.addNode("b").addPod(clusterFixture.newPod("", containerWithCpuRequest("1")));
 
-        assertThat(decide(clusterFixture.pod("", cpu("1")), "plugins: {}")).isEqualTo(new Decision.Chosen("b"));
-        assertThat(decide(clusterFixture.pod("", cpu("1")), """
+        assertThat(schedule(clusterFixture.newPod("", containerWithCpuRequest("1")), "plugins: {}"))
+                .isEqualTo(new Decision.NodeSelected("b"));
+        assertThat(schedule(clusterFixture.newPod("", containerWithCpuRequest("1")), """
                 plugins: {score: {disabled: [{name: NodeResourcesBalancedAllocation}]}},
                 pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: MostAllocated}}}]
-                """)).isEqualTo(new Decision.Chosen("a"));
+                """))
+                .isEqualTo(new Decision.NodeSelected("a"));
     }
 
     @Test
     void canDisablePreemption() {
-        clusterFixture.node("a").addPod(clusterFixture.pod("", cpu("3")));
+        clusterFixture.addNode("a").addPod(clusterFixture.newPod("", containerWithCpuRequest("3")));
 
-        assertThat(decide(
-                        clusterFixture.pod("", cpu("3") + "\npriority: 1"),
+        assertThat(schedule(
+                        clusterFixture.newPod("", containerWithCpuRequest("3") + "\npriority: 1"),
                         "plugins: {postFilter: {disabled: [{name: DefaultPreemption}]}}"))
                 .isEqualTo(new Decision.Unschedulable("0/1 nodes are available: 1 Insufficient cpu."));
     }
@@ -109,11 +111,11 @@ class ProfileTest {
             {profiles: [{}], extenders: [{urlPrefix: here}]}            | extenders[0].urlPrefix must be a URL such as http://
             {profiles: [{}], extenders: [{urlPrefix: "http://e", preemptVerb: p}]} | extenders[0].preemptVerb is not supported
             """)
-    void reportsAnInvalidFile(String text, String problem) {
+    void rejectsInvalidConfigurationWithFieldPath(String text, String problem) {
         String fields =
                 text.startsWith("{") ? text.substring(1, text.length() - 1).replace("], ext", "]\next") : text;
 
-        assertThatThrownBy(() -> read(fields))
+        assertThatThrownBy(() -> parseConfiguration(fields))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageStartingWith(problem);
     }

@@ -16,23 +16,24 @@ class SchedulingDryRunTest {
     private static List<Optional<String>> schedulePods(int pods, long seed) {
         ClusterFixture clusterFixture = new ClusterFixture();
         List<Node> nodes = IntStream.range(0, 150)
-                .mapToObj(number -> clusterFixture.node("n" + number).node())
+                .mapToObj(number -> clusterFixture.addNode("n" + number).node())
                 .toList();
         SchedulingDryRun schedulingDryRun = new SchedulingDryRun(
                 SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME), nodes, List.of(), seed);
         return IntStream.range(0, pods)
-                .mapToObj(unused -> schedulingDryRun.schedule(
-                        clusterFixture.pod("", ClusterFixture.cpu("3")).pod()))
+                .mapToObj(unused -> schedulingDryRun.schedule(clusterFixture
+                        .newPod("", ClusterFixture.containerWithCpuRequest("3"))
+                        .pod()))
                 .toList();
     }
 
     @Test
-    void isDeterministic() {
+    void schedulesDeterministicallyForSameSeed() {
         assertThat(schedulePods(20, 1)).isEqualTo(schedulePods(20, 1)).isNotEqualTo(schedulePods(20, 2));
     }
 
     @Test
-    void rotatesTheEvaluatedNodes() {
+    void rotatesStartNodeAcrossSchedulingCycles() {
         List<Optional<String>> placed = schedulePods(151, 1);
 
         assertThat(new HashSet<>(placed))

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class VolumeFiltersTest {
 
-    private static final String WITH_CLAIM = "volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]";
+    private static final String PVC_VOLUME_SPEC = "volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]";
 
     private final ClusterFixture clusterFixture = new ClusterFixture();
 
@@ -53,22 +53,22 @@ class VolumeFiltersTest {
                 """.formatted(provisioner));
     }
 
-    private static String nodeAffinity(String name) {
+    private static String nodeAffinityYaml(String name) {
         return ", nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname,"
                 + " operator: In, values: [" + name + "]}]}]}}";
     }
 
     private void assertUnschedulable(String text) {
-        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM)))
+        assertThat(clusterFixture.schedule(clusterFixture.newPod("", PVC_VOLUME_SPEC)))
                 .isInstanceOfSatisfying(
                         Decision.Unschedulable.class,
-                        created -> assertThat(created.message())
+                        decision -> assertThat(decision.message())
                                 .startsWith("0/" + clusterFixture.nodes.size() + " nodes are available: " + text));
     }
 
     @Test
     void aMissingOrUnboundPvcMakesThePodUnschedulable() {
-        clusterFixture.node("a");
+        clusterFixture.addNode("a");
         assertUnschedulable("persistentvolumeclaim \"data\" not found. not found");
 
         addPvc("", "");
@@ -76,20 +76,20 @@ class VolumeFiltersTest {
     }
 
     @Test
-    void reportsThatAClaimIsBeingDeleted() {
-        clusterFixture.node("a");
+    void reportsThatPvcIsBeingDeleted() {
+        clusterFixture.addNode("a");
         addPvc(", deletionTimestamp: \"2026-01-01T00:00:00Z\"", "");
 
         assertUnschedulable("persistentvolumeclaim \"data\" is being deleted. not found");
     }
 
     @Test
-    void waitsForTheClaimsOfEphemeralVolumes() {
-        clusterFixture.node("a");
+    void waitsForPvcOfEphemeralVolume() {
+        clusterFixture.addNode("a");
         PodInfo pod =
-                clusterFixture.pod("", "volumes: [{name: scratch, ephemeral: {volumeClaimTemplate: {spec: {}}}}]");
+                clusterFixture.newPod("", "volumes: [{name: scratch, ephemeral: {volumeClaimTemplate: {spec: {}}}}]");
 
-        assertThat(clusterFixture.decide(pod))
+        assertThat(clusterFixture.schedule(pod))
                 .isEqualTo(new Decision.Unschedulable(
                         "0/1 nodes are available: waiting for ephemeral volume controller to create the"
                                 + " persistentvolumeclaim \"" + pod.name() + "-scratch\". not found"));
@@ -97,45 +97,49 @@ class VolumeFiltersTest {
 
     @Test
     void honorsVolumeNodeAffinity() {
-        clusterFixture.node("a");
+        clusterFixture.addNode("a");
         addBoundPvc();
         assertUnschedulable("1 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s).");
 
-        addVolume("", nodeAffinity("b"));
+        addVolume("", nodeAffinityYaml("b"));
         assertUnschedulable("1 node(s) didn't match PersistentVolume's node affinity.");
-        clusterFixture.node("b");
-        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
+        clusterFixture.addNode("b");
+        assertThat(clusterFixture.schedule(clusterFixture.newPod("", PVC_VOLUME_SPEC)))
+                .isEqualTo(new Decision.NodeSelected("b"));
     }
 
     @Test
     void honorsVolumeZones() {
-        clusterFixture.node("a", "", ", topology.kubernetes.io/zone: one");
+        clusterFixture.addNode("a", "", ", topology.kubernetes.io/zone: one");
         addBoundPvc();
         addVolume("topology.kubernetes.io/zone: two", "");
 
         assertUnschedulable("1 node(s) had no available volume zone.");
-        clusterFixture.node("b", "", ", topology.kubernetes.io/zone: two");
-        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
+        clusterFixture.addNode("b", "", ", topology.kubernetes.io/zone: two");
+        assertThat(clusterFixture.schedule(clusterFixture.newPod("", PVC_VOLUME_SPEC)))
+                .isEqualTo(new Decision.NodeSelected("b"));
     }
 
     @Test
     void selectsNodesWhereVolumesCanBind() {
-        clusterFixture.node("a");
-        clusterFixture.node("b");
+        clusterFixture.addNode("a");
+        clusterFixture.addNode("b");
         addPvc("", ", storageClassName: late");
         addStorageClass("kubernetes.io/no-provisioner");
         assertUnschedulable("2 node(s) didn't find available persistent volumes to bind.");
 
-        addVolume("", ", storageClassName: late" + nodeAffinity("b"));
-        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
+        addVolume("", ", storageClassName: late" + nodeAffinityYaml("b"));
+        assertThat(clusterFixture.schedule(clusterFixture.newPod("", PVC_VOLUME_SPEC)))
+                .isEqualTo(new Decision.NodeSelected("b"));
     }
 
     @Test
     void honorsStorageCapacity() {
-        clusterFixture.node("a");
+        clusterFixture.addNode("a");
         addPvc("", ", storageClassName: late");
         addStorageClass("disks.example.com");
-        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("a"));
+        assertThat(clusterFixture.schedule(clusterFixture.newPod("", PVC_VOLUME_SPEC)))
+                .isEqualTo(new Decision.NodeSelected("a"));
 
         clusterFixture.add(CSIDriver.class, """
                 apiVersion: storage.k8s.io/v1
@@ -156,19 +160,20 @@ class VolumeFiltersTest {
 
     @Test
     void keepsTheSelectedNodeDuringProvisioning() {
-        clusterFixture.node("a");
-        clusterFixture.node("b");
+        clusterFixture.addNode("a");
+        clusterFixture.addNode("b");
         addPvc(", annotations: {volume.kubernetes.io/selected-node: b}", ", storageClassName: late");
         addStorageClass("disks.example.com");
 
-        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
+        assertThat(clusterFixture.schedule(clusterFixture.newPod("", PVC_VOLUME_SPEC)))
+                .isEqualTo(new Decision.NodeSelected("b"));
     }
 
     @Test
     void honorsAttachLimits() {
         clusterFixture
-                .node("a")
-                .addPod(clusterFixture.pod("", WITH_CLAIM.replace("claimName: data", "claimName: other")));
+                .addNode("a")
+                .addPod(clusterFixture.newPod("", PVC_VOLUME_SPEC.replace("claimName: data", "claimName: other")));
         addBoundPvc();
         addVolume("", ", csi: {driver: disks.example.com, volumeHandle: one}");
         clusterFixture.add(PersistentVolumeClaim.class, """
@@ -183,7 +188,8 @@ class VolumeFiltersTest {
                 metadata: {name: other}
                 spec: {csi: {driver: disks.example.com, volumeHandle: two}}
                 """);
-        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("a"));
+        assertThat(clusterFixture.schedule(clusterFixture.newPod("", PVC_VOLUME_SPEC)))
+                .isEqualTo(new Decision.NodeSelected("a"));
 
         clusterFixture.add(CSINode.class, """
                 apiVersion: storage.k8s.io/v1
@@ -195,32 +201,32 @@ class VolumeFiltersTest {
     }
 
     @Test
-    void doesNotShareReadWriteOncePodClaims() {
+    void rejectsSecondPodUsingReadWriteOncePodPvc() {
         addPvc("ReadWriteOncePod", ", annotations: {pv.kubernetes.io/bind-completed: \"yes\"}", ", volumeName: disk");
         addVolume("", "");
-        clusterFixture.node("a").addPod(clusterFixture.pod("", WITH_CLAIM));
-        clusterFixture.node("b");
+        clusterFixture.addNode("a").addPod(clusterFixture.newPod("", PVC_VOLUME_SPEC));
+        clusterFixture.addNode("b");
 
         assertUnschedulable("2 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode"
                 + " already in-use by another pod.");
-        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM + "\npriority: 1")))
+        assertThat(clusterFixture.schedule(clusterFixture.newPod("", PVC_VOLUME_SPEC + "\npriority: 1")))
                 .as("taking the other one away helps, on its node alone")
                 .isInstanceOfSatisfying(
                         Decision.Preempting.class,
-                        created -> assertThat(created.node()).isEqualTo("a"));
+                        decision -> assertThat(decision.node()).isEqualTo("a"));
     }
 
     @Test
     void doesNotShareWritableDisks() {
         String disk = "volumes: [{name: d, gcePersistentDisk: {pdName: one, readOnly: %s}}]";
-        clusterFixture.node("a").addPod(clusterFixture.pod("", disk.formatted(true)));
+        clusterFixture.addNode("a").addPod(clusterFixture.newPod("", disk.formatted(true)));
 
-        assertThat(clusterFixture.decide(clusterFixture.pod("", disk.formatted(true))))
-                .isEqualTo(new Decision.Chosen("a"));
-        assertThat(clusterFixture.decide(clusterFixture.pod("", disk.formatted(false))))
+        assertThat(clusterFixture.schedule(clusterFixture.newPod("", disk.formatted(true))))
+                .isEqualTo(new Decision.NodeSelected("a"));
+        assertThat(clusterFixture.schedule(clusterFixture.newPod("", disk.formatted(false))))
                 .isInstanceOfSatisfying(
                         Decision.Unschedulable.class,
-                        created -> assertThat(created.message())
+                        decision -> assertThat(decision.message())
                                 .startsWith("0/1 nodes are available: 1 node(s) had no available disk."));
     }
 }

@@ -1,6 +1,6 @@
 package io.davit.scheduler.explanation;
 
-import static io.davit.scheduler.decision.ClusterFixture.cpu;
+import static io.davit.scheduler.decision.ClusterFixture.containerWithCpuRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.scheduler.Scheduler;
@@ -15,7 +15,7 @@ class SchedulingExplanationTest {
 
     private final ClusterFixture clusterFixture = new ClusterFixture();
 
-    private static Pod boundTo(String node, PodInfo pod) {
+    private static Pod withNodeName(String node, PodInfo pod) {
         return new PodBuilder(pod.pod()).editSpec().withNodeName(node).endSpec().build();
     }
 
@@ -23,19 +23,19 @@ class SchedulingExplanationTest {
         clusterFixture.nodes.forEach(node -> clusterFixture.add(node.node()));
         clusterFixture.add(pod);
         return SchedulingExplanation.explain(
-                pod, SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME), clusterFixture::all);
+                pod, SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME), clusterFixture::list);
     }
 
     @Test
     void showsFilterResultsAndScoresPerNode() {
-        clusterFixture.node("busy");
-        clusterFixture.node("free");
-        clusterFixture.node("old", "taints: [{key: old, effect: NoSchedule}]", "");
-        clusterFixture.node("closed", "unschedulable: true, taints: [{key: old, effect: NoSchedule}]", "");
-        clusterFixture.add(boundTo("busy", clusterFixture.pod("", cpu("2"))));
+        clusterFixture.addNode("busy");
+        clusterFixture.addNode("free");
+        clusterFixture.addNode("old", "taints: [{key: old, effect: NoSchedule}]", "");
+        clusterFixture.addNode("closed", "unschedulable: true, taints: [{key: old, effect: NoSchedule}]", "");
+        clusterFixture.add(withNodeName("busy", clusterFixture.newPod("", containerWithCpuRequest("2"))));
 
         String text = explain(clusterFixture
-                .pod("", cpu("1") + "\nschedulerName: default-scheduler")
+                .newPod("", containerWithCpuRequest("1") + "\nschedulerName: default-scheduler")
                 .pod());
 
         assertThat(text.indexOf("free ")).as("the best first").isLessThan(text.indexOf("busy "));
@@ -54,11 +54,12 @@ class SchedulingExplanationTest {
     @Test
     void showsTheRequestedAndFreeAmountsOfInsufficientResources() {
         String requesting = "containers: [{name: c, resources: {requests: {%s}}}]";
-        clusterFixture.node("a");
-        clusterFixture.add(boundTo("a", clusterFixture.pod("", requesting.formatted("cpu: 2500m, memory: 1G"))));
+        clusterFixture.addNode("a");
+        clusterFixture.add(
+                withNodeName("a", clusterFixture.newPod("", requesting.formatted("cpu: 2500m, memory: 1G"))));
 
         assertThat(explain(clusterFixture
-                        .pod("", requesting.formatted("cpu: 2, memory: 8Gi, example.com/gpu: 1"))
+                        .newPod("", requesting.formatted("cpu: 2, memory: 8Gi, example.com/gpu: 1"))
                         .pod()))
                 .contains(
                         "Insufficient cpu (requested 2, free 1500m of 4)",
@@ -68,28 +69,30 @@ class SchedulingExplanationTest {
 
     @Test
     void ignoresThePodsCurrentNode() {
-        clusterFixture.node("a");
-        clusterFixture.node("b");
+        clusterFixture.addNode("a");
+        clusterFixture.addNode("b");
 
-        assertThat(explain(boundTo("a", clusterFixture.pod("", cpu("3")))))
+        assertThat(explain(withNodeName("a", clusterFixture.newPod("", containerWithCpuRequest("3")))))
                 .startsWith("default/p1 is on a. This is how it would be scheduled now.\nIt fits 2 of 2 nodes.\n");
     }
 
     @Test
     void listsPreemptionVictims() {
-        clusterFixture.node("a");
-        clusterFixture.add(boundTo("a", clusterFixture.pod("", cpu("3"))));
+        clusterFixture.addNode("a");
+        clusterFixture.add(withNodeName("a", clusterFixture.newPod("", containerWithCpuRequest("3"))));
 
-        assertThat(explain(clusterFixture.pod("", cpu("3") + "\npriority: 5").pod()))
+        assertThat(explain(clusterFixture
+                        .newPod("", containerWithCpuRequest("3") + "\npriority: 5")
+                        .pod()))
                 .contains("It would preempt default/p1 on a.");
     }
 
     @Test
     void reportsAMissingPvcAsBlockingAllNodes() {
-        clusterFixture.node("a");
+        clusterFixture.addNode("a");
 
         assertThat(explain(clusterFixture
-                        .pod("", "volumes: [{name: v, persistentVolumeClaim: {claimName: gone}}]")
+                        .newPod("", "volumes: [{name: v, persistentVolumeClaim: {claimName: gone}}]")
                         .pod()))
                 .contains(
                         "It fits 0 of 1 nodes.",

@@ -55,7 +55,7 @@ public final class AccessOptions {
             paramLabel = "HOST[:PORT]",
             description =
                     "The address that kubelets and kube-proxy connect to, such as a load balancer's (default: --advertise-address).")
-    private @Nullable String endpoint;
+    private @Nullable String controlPlaneEndpoint;
 
     @OptionGroup(Heading.AUTHENTICATION)
     @Option(
@@ -64,7 +64,7 @@ public final class AccessOptions {
             paramLabel = "BOOL",
             fallbackValue = "true",
             description = "Allows requests without credentials, as system:anonymous (default: true).")
-    private @Nullable Boolean anonymous;
+    private @Nullable Boolean anonymousAuth;
 
     @OptionGroup(Heading.AUTHENTICATION)
     @Option(
@@ -82,28 +82,28 @@ public final class AccessOptions {
             fallbackValue = "true",
             description =
                     "Lets new nodes authenticate with Secrets of type bootstrap.kubernetes.io/token (default: false).")
-    private boolean bootstrapTokens;
+    private boolean bootstrapTokenAuth;
 
     @OptionGroup(Heading.AUTHENTICATION)
     @Option(
             names = "--authentication-config",
             paramLabel = "FILE",
             description = "An AuthenticationConfiguration: JWT issuers, and the paths that allow anonymous requests.")
-    private @Nullable Path configuration;
+    private @Nullable Path authenticationConfigFile;
 
     @Mixin
-    private OidcOptions oidc = new OidcOptions();
+    private OidcOptions oidcOptions = new OidcOptions();
 
     @Mixin
-    private TokenWebhookOptions webhook = new TokenWebhookOptions();
+    private TokenWebhookOptions tokenWebhookOptions = new TokenWebhookOptions();
 
     @Mixin
-    private ProxyOptions proxy = new ProxyOptions();
+    private ProxyOptions proxyOptions = new ProxyOptions();
 
     @Mixin
-    private AuthorizationFlags authorization = new AuthorizationFlags();
+    private AuthorizationFlags authorizationFlags = new AuthorizationFlags();
 
-    private @Nullable ReloadingJwtAuthenticator jwt;
+    private @Nullable ReloadingJwtAuthenticator activeJwtAuthenticator;
 
     public String bindAddress() {
         return bindAddress;
@@ -112,63 +112,65 @@ public final class AccessOptions {
     public ServerAddresses serverAddresses() {
         ServerAddresses addresses =
                 ServerAddresses.of(bindAddress, advertiseAddress).withAlternativeNames(alternativeNames);
-        return endpoint == null ? addresses : addresses.withEndpoint(endpoint);
+        return controlPlaneEndpoint == null ? addresses : addresses.withEndpoint(controlPlaneEndpoint);
     }
 
     /** Returns the server settings. Files are read here, so that errors are reported before anything is opened. */
-    public UnaryOperator<DavitServerOptions> settings() {
+    public UnaryOperator<DavitServerOptions> toCustomizer() {
         List<StaticToken> staticTokens = tokenFile == null ? List.of() : TokenFile.read(tokenFile);
-        TrustedProxies proxies = proxy.proxies();
-        List<Authenticator> others = new ArrayList<>();
-        ReloadingJwtAuthenticator users = jwtAuthenticator();
-        jwt = users;
-        if (users != null) {
-            others.add(users);
+        TrustedProxies proxies = proxyOptions.toTrustedProxies();
+        List<Authenticator> authenticators = new ArrayList<>();
+        ReloadingJwtAuthenticator authenticator = createJwtAuthenticator();
+        activeJwtAuthenticator = authenticator;
+        if (authenticator != null) {
+            authenticators.add(authenticator);
         }
-        others.addAll(webhook.authenticators());
-        Authorization authorizers = authorization.read();
+        authenticators.addAll(tokenWebhookOptions.createAuthenticators());
+        Authorization authorizers = authorizationFlags.toAuthorization();
         return options -> {
             List<StaticToken> all = new ArrayList<>(options.tokens());
             all.addAll(staticTokens);
-            DavitServerOptions with =
-                    options.withTokens(all).withAuthenticators(others).withAuthorization(authorizers);
-            with = bootstrapTokens ? with.withBootstrapTokens() : with;
-            with = proxies == null ? with : with.withProxies(proxies);
-            if (anonymous != null) {
-                boolean allowed = anonymous;
-                return with.withAnonymousPaths(path -> allowed);
+            DavitServerOptions customized =
+                    options.withTokens(all).withAuthenticators(authenticators).withAuthorization(authorizers);
+            customized = bootstrapTokenAuth ? customized.withBootstrapTokens() : customized;
+            customized = proxies == null ? customized : customized.withProxies(proxies);
+            if (anonymousAuth != null) {
+                boolean allowed = anonymousAuth;
+                return customized.withAnonymousPaths(path -> allowed);
             }
-            return users == null ? with : with.withAnonymousPaths(users::allowsAnonymous);
+            return authenticator == null ? customized : customized.withAnonymousPaths(authenticator::allowsAnonymous);
         };
     }
 
-    /** Returns the issuers whose tokens the server currently accepts. Call {@link #settings} first. */
+    /** Returns the issuers whose tokens the server currently accepts. Call {@link #toCustomizer} first. */
     public List<TrustedIssuer> issuers() {
-        return jwt == null ? List.of() : jwt.issuers();
+        return activeJwtAuthenticator == null ? List.of() : activeJwtAuthenticator.issuers();
     }
 
-    private @Nullable ReloadingJwtAuthenticator jwtAuthenticator() {
-        if (configuration == null) {
-            return oidc.isConfigured() ? watchFile("the --oidc options", oidc::configuration) : null;
+    private @Nullable ReloadingJwtAuthenticator createJwtAuthenticator() {
+        if (authenticationConfigFile == null) {
+            return oidcOptions.isConfigured()
+                    ? watchConfiguration("the --oidc options", oidcOptions::toConfigurationJson)
+                    : null;
         }
-        if (oidc.isConfigured()) {
+        if (oidcOptions.isConfigured()) {
             throw new CommandException(
                     "--authentication-config and --oidc-issuer-url are mutually exclusive: configure the issuer in the file");
         }
-        Path file = configuration;
-        ReloadingJwtAuthenticator users = watchFile(
+        Path file = authenticationConfigFile;
+        ReloadingJwtAuthenticator authenticator = watchConfiguration(
                 "the authentication configuration " + file,
                 () -> TextFiles.read("the authentication configuration", file));
-        if (anonymous != null && users.configuresAnonymous()) {
-            users.close();
+        if (anonymousAuth != null && authenticator.configuresAnonymous()) {
+            authenticator.close();
             throw new CommandException("--anonymous-auth and \"anonymous\" in " + file + " are mutually exclusive");
         }
-        return users;
+        return authenticator;
     }
 
-    private static ReloadingJwtAuthenticator watchFile(String description, Supplier<String> text) {
+    private static ReloadingJwtAuthenticator watchConfiguration(String description, Supplier<String> text) {
         try {
-            return ReloadingJwtAuthenticator.watch(text, Clock.systemUTC());
+            return ReloadingJwtAuthenticator.start(text, Clock.systemUTC());
         } catch (ConfigurationException e) {
             throw new CommandException(description + " cannot be used: " + e.getMessage(), e);
         }

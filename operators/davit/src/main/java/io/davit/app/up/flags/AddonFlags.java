@@ -17,20 +17,20 @@ final class AddonFlags {
             paramLabel = "NAMES",
             split = ",",
             description = "The addons to install when a kubelet joins, or none (default: kube-proxy,coredns).")
-    private List<String> addons = AddonController.ADDONS;
+    private List<String> addons = AddonController.SUPPORTED_ADDONS;
 
     @Option(
             names = "--image-repository",
             paramLabel = "REGISTRY",
             description = "The registry of the addons' images, as for kubeadm (default: "
-                    + KubeadmManifests.DEFAULT_REPOSITORY + ").")
-    private String imageRepository = KubeadmManifests.DEFAULT_REPOSITORY;
+                    + KubeadmManifests.DEFAULT_IMAGE_REPOSITORY + ").")
+    private String imageRepository = KubeadmManifests.DEFAULT_IMAGE_REPOSITORY;
 
     List<String> addons() {
         if (addons.equals(List.of("none"))) {
             return List.of();
         }
-        if (!AddonController.ADDONS.containsAll(addons)) {
+        if (!AddonController.SUPPORTED_ADDONS.containsAll(addons)) {
             throw new CommandException(
                     "--addons must be kube-proxy, coredns, both or none, not \"" + String.join(",", addons) + "\"");
         }

@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
 @OptionGroup(Heading.ADMISSION)
 public final class AdmissionFlags {
 
-    private static final String IMAGE_POLICY_WEBHOOK = "ImagePolicyWebhook";
-    private static final String EVENT_RATE_LIMIT = "EventRateLimit";
+    private static final String IMAGE_POLICY_WEBHOOK_PLUGIN = "ImagePolicyWebhook";
+    private static final String EVENT_RATE_LIMIT_PLUGIN = "EventRateLimit";
 
     @Option(
             names = "--enable-admission-plugins",
@@ -44,26 +44,26 @@ public final class AdmissionFlags {
             names = "--admission-control-config-file",
             paramLabel = "FILE",
             description = "An AdmissionConfiguration with the admission plugins' settings.")
-    private @Nullable Path configuration;
+    private @Nullable Path configFile;
 
     /** Returns the server settings. Files are read here, so that errors are reported before anything is opened. */
-    public UnaryOperator<DavitServerOptions> settings() {
-        List<String> on = pluginNames(enabledPlugins);
-        AdmissionSettings set = readConfiguration();
-        if (set.images() == null && on.contains(IMAGE_POLICY_WEBHOOK)) {
-            throw new CommandException("the admission plugin " + IMAGE_POLICY_WEBHOOK
+    public UnaryOperator<DavitServerOptions> toCustomizer() {
+        List<String> enabled = normalizePluginNames(enabledPlugins);
+        AdmissionSettings admissionSettings = readConfiguration();
+        if (admissionSettings.images() == null && enabled.contains(IMAGE_POLICY_WEBHOOK_PLUGIN)) {
+            throw new CommandException("the admission plugin " + IMAGE_POLICY_WEBHOOK_PLUGIN
                     + " requires --admission-control-config-file to configure its webhook");
         }
-        if (set.plugins().events().isEmpty() && on.contains(EVENT_RATE_LIMIT)) {
-            throw new CommandException("the admission plugin " + EVENT_RATE_LIMIT
+        if (admissionSettings.plugins().events().isEmpty() && enabled.contains(EVENT_RATE_LIMIT_PLUGIN)) {
+            throw new CommandException("the admission plugin " + EVENT_RATE_LIMIT_PLUGIN
                     + " requires --admission-control-config-file to configure its limits");
         }
-        return options ->
-                options.withAdmissionPlugins(on, pluginNames(disabledPlugins)).withAdmissionSettings(set);
+        return options -> options.withAdmissionPlugins(enabled, normalizePluginNames(disabledPlugins))
+                .withAdmissionSettings(admissionSettings);
     }
 
     private AdmissionSettings readConfiguration() {
-        Path file = configuration;
+        Path file = configFile;
         if (file == null) {
             return AdmissionSettings.NONE;
         }
@@ -84,13 +84,13 @@ public final class AdmissionFlags {
         }
 
         @Override
-        public WebhookTarget readTarget(Path kubeconfig) {
+        public WebhookTarget readWebhookTarget(Path kubeconfig) {
             return WebhookFile.read(resolve(kubeconfig));
         }
 
         @Override
-        public WebhookUsers readUsers(Path kubeconfig) {
-            return new WebhookUsers(Kubeconfigs.webhookUsers(resolve(kubeconfig)));
+        public WebhookUsers readWebhookUsers(Path kubeconfig) {
+            return new WebhookUsers(Kubeconfigs.loadWebhookUsers(resolve(kubeconfig)));
         }
 
         private Path resolve(Path other) {
@@ -98,7 +98,7 @@ public final class AdmissionFlags {
         }
     }
 
-    private static List<String> pluginNames(List<String> plugins) {
+    private static List<String> normalizePluginNames(List<String> plugins) {
         return plugins.stream()
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())

@@ -20,19 +20,19 @@ public final class AuditFlags {
             names = "--audit-policy-file",
             paramLabel = "FILE",
             description = "An audit.k8s.io/v1 Policy that selects which requests are logged, and at what level.")
-    private @Nullable Path policy;
+    private @Nullable Path policyFile;
 
     @Option(
             names = "--audit-log-path",
             paramLabel = "FILE",
             description = "The audit log file, one event per line; - is standard output.")
-    private @Nullable Path log;
+    private @Nullable Path logFile;
 
     @Option(
             names = "--audit-log-maxsize",
             paramLabel = "MIB",
             description = "The size in MiB at which the audit log is rotated (default: 100).")
-    private int maxSize;
+    private int maxSizeMib;
 
     @Option(
             names = "--audit-log-maxbackup",
@@ -60,23 +60,23 @@ public final class AuditFlags {
     private @Nullable Path webhookConfigFile;
 
     /** Returns the audit options, or null if auditing is disabled. */
-    public @Nullable AuditOptions read() {
-        Map.of("--audit-log-maxsize", maxSize, "--audit-log-maxbackup", maxBackups, "--audit-log-maxage", maxAgeDays)
+    public @Nullable AuditOptions toAuditOptions() {
+        Map.of("--audit-log-maxsize", maxSizeMib, "--audit-log-maxbackup", maxBackups, "--audit-log-maxage", maxAgeDays)
                 .forEach(AuditFlags::requireNonNegative);
-        Path rules = policy;
+        Path rules = policyFile;
         if (rules == null) {
-            if (log != null || webhookConfigFile != null) {
+            if (logFile != null || webhookConfigFile != null) {
                 throw new CommandException("audit logging requires --audit-policy-file");
             }
             return null;
         }
-        if (log == null && webhookConfigFile == null) {
+        if (logFile == null && webhookConfigFile == null) {
             throw new CommandException(
                     "--audit-policy-file requires --audit-log-path, --audit-webhook-config-file or both");
         }
         return new AuditOptions(
                 readPolicy(rules),
-                log == null ? null : new AuditOptions.Log(log, maxSize, maxBackups, maxAgeDays, compress),
+                logFile == null ? null : new AuditOptions.Log(logFile, maxSizeMib, maxBackups, maxAgeDays, compress),
                 webhookConfigFile == null ? null : WebhookFile.read("--audit-webhook-config-file", webhookConfigFile));
     }
 

@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 @OptionGroup(Heading.AUTHORIZATION)
 final class AuthorizationFlags {
 
-    private static final String WEBHOOK = AuthorizerType.WEBHOOK.value();
+    private static final String WEBHOOK_MODE = AuthorizerType.WEBHOOK.value();
 
     @Option(
             names = "--authorization-mode",
@@ -41,7 +41,7 @@ final class AuthorizationFlags {
             names = "--authorization-config",
             paramLabel = "FILE",
             description = "An AuthorizationConfiguration, which also supports multiple webhooks.")
-    private @Nullable Path configuration;
+    private @Nullable Path configFile;
 
     @Option(
             names = "--authorization-webhook-config-file",
@@ -68,8 +68,8 @@ final class AuthorizationFlags {
     private @Nullable String unauthorizedTtl;
 
     /** Reads the referenced files, so that errors are reported before anything is opened. */
-    Authorization read() {
-        Path file = configuration;
+    Authorization toAuthorization() {
+        Path file = configFile;
         if (file != null) {
             if (!modes.isEmpty()
                     || webhookConfigFile != null
@@ -80,17 +80,17 @@ final class AuthorizationFlags {
                         + " --authorization-webhook-* flags are defined: configure everything in the file");
             }
             String name = "the authorization configuration";
-            return watchFile(name + " " + file, () -> TextFiles.read(name, file));
+            return watchConfiguration(name + " " + file, () -> TextFiles.read(name, file));
         }
         validateFlags();
         if (modes.isEmpty()) {
             return Authorization.USUAL;
         }
-        String text = Json.text(asConfiguration());
-        return watchFile("--authorization-mode", () -> text);
+        String text = Json.text(toConfigurationJson());
+        return watchConfiguration("--authorization-mode", () -> text);
     }
 
-    private static Authorization watchFile(String description, Supplier<String> text) {
+    private static Authorization watchConfiguration(String description, Supplier<String> text) {
         try {
             return Authorization.follow(text, WebhookFile::read, Clock.systemUTC());
         } catch (ConfigurationException e) {
@@ -101,7 +101,7 @@ final class AuthorizationFlags {
     private void validateFlags() {
         Set<String> seen = new HashSet<>();
         for (String mode : modes) {
-            if (AuthorizerType.of(mode) == null) {
+            if (AuthorizerType.fromValue(mode) == null) {
                 throw new CommandException(
                         "authorization-mode " + Json.quote(mode) + " is not a valid mode: must be one of "
                                 + String.join(
@@ -114,10 +114,10 @@ final class AuthorizationFlags {
                 throw new CommandException("--authorization-mode lists " + mode + " twice");
             }
         }
-        if (modes.contains(WEBHOOK) && webhookConfigFile == null) {
+        if (modes.contains(WEBHOOK_MODE) && webhookConfigFile == null) {
             throw new CommandException("--authorization-mode Webhook needs --authorization-webhook-config-file");
         }
-        if (!modes.contains(WEBHOOK) && webhookConfigFile != null) {
+        if (!modes.contains(WEBHOOK_MODE) && webhookConfigFile != null) {
             throw new CommandException("cannot specify --authorization-webhook-config-file without mode Webhook");
         }
         if (webhookConfigFile != null) {
@@ -128,14 +128,14 @@ final class AuthorizationFlags {
         }
     }
 
-    private ObjectNode asConfiguration() {
+    private ObjectNode toConfigurationJson() {
         ObjectNode root =
                 Json.object().put("apiVersion", "apiserver.config.k8s.io/v1").put("kind", "AuthorizationConfiguration");
         ArrayNode authorizers = root.putArray("authorizers");
         for (String mode : modes) {
             ObjectNode entry = authorizers.addObject().put("type", mode).put("name", mode.toLowerCase(Locale.ROOT));
             Path file = webhookConfigFile;
-            if (mode.equals(WEBHOOK) && file != null) {
+            if (mode.equals(WEBHOOK_MODE) && file != null) {
                 ObjectNode settings = entry.putObject("webhook")
                         .put("timeout", "30s")
                         .put("failurePolicy", "NoOpinion")
@@ -154,11 +154,11 @@ final class AuthorizationFlags {
      * Sets a cache TTL. A flag value of zero disables caching, which the configuration file expresses with a separate
      * field.
      */
-    private static void setCacheTtl(ObjectNode settings, String time, String enabledField, @Nullable String value) {
+    private static void setCacheTtl(ObjectNode settings, String ttlField, String enabledField, @Nullable String value) {
         if (value == null) {
             return;
         }
         Duration duration = DurationFlag.parse("--authorization-webhook-cache-…", value);
-        settings.put(time, value).put(enabledField, !duration.isZero());
+        settings.put(ttlField, value).put(enabledField, !duration.isZero());
     }
 }

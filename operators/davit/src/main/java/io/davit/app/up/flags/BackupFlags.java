@@ -15,21 +15,21 @@ import picocli.CommandLine.Option;
 @OptionGroup(Heading.STORAGE)
 public final class BackupFlags {
 
-    private static final String NONE = "none";
-    private static final String FOLDER = "backups";
-    private static final String KEY_FILE = "backup.key";
+    private static final String DISABLED_KEYWORD = "none";
+    private static final String BACKUP_DIRECTORY_NAME = "backups";
+    private static final String KEY_FILE_NAME = "backup.key";
 
     /** The default key file of {@code davit up}, relative to the working directory. */
-    public static final Path DEFAULT_KEY = DefaultPaths.DATA_DIRECTORY.resolve(KEY_FILE);
+    public static final Path DEFAULT_KEY_FILE = DefaultPaths.DATA_DIRECTORY.resolve(KEY_FILE_NAME);
 
     public static final Path DEFAULT_LOCATION = defaultLocation(
-                    DefaultPaths.DATA_DIRECTORY.resolve(FOLDER), DefaultPaths.DATA_DIRECTORY)
+                    DefaultPaths.DATA_DIRECTORY.resolve(BACKUP_DIRECTORY_NAME), DefaultPaths.DATA_DIRECTORY)
             .defaultDirectory();
 
     @Option(
             names = "--backup-dir",
             paramLabel = "DIR",
-            description = "The directory for backups that specify no location (default: " + FOLDER
+            description = "The directory for backups that specify no location (default: " + BACKUP_DIRECTORY_NAME
                     + " in the data directory); none disables the backup operator.")
     private @Nullable String directory;
 
@@ -39,16 +39,17 @@ public final class BackupFlags {
      * @param data the data directory, which also holds the key; without one, the key is stored next to the backups
      */
     public @Nullable DefaultLocation defaultLocation(@Nullable Path data) {
-        if (NONE.equals(directory)) {
+        if (DISABLED_KEYWORD.equals(directory)) {
             return null;
         }
-        Path path =
-                directory != null ? Path.of(directory) : (data == null ? createTempDirectory() : data).resolve(FOLDER);
+        Path path = directory != null
+                ? Path.of(directory)
+                : (data == null ? createTempDirectory() : data).resolve(BACKUP_DIRECTORY_NAME);
         return defaultLocation(path, data == null ? path : data);
     }
 
     private static DefaultLocation defaultLocation(Path backups, Path keys) {
-        return new DefaultLocation(backups, keys.resolve(KEY_FILE));
+        return new DefaultLocation(backups, keys.resolve(KEY_FILE_NAME));
     }
 
     /** Creates a temporary directory for an in-memory server. The operating system cleans it up. */

@@ -36,7 +36,7 @@ public final class ClusterFlags {
             names = "--join",
             paramLabel = "HOST:PORT",
             description = "Joins the cluster of this server, which prints the full join command.")
-    private @Nullable String join;
+    private @Nullable String joinAddress;
 
     @Option(names = "--token", paramLabel = "TOKEN", description = "With --join: the bootstrap token.")
     private String token = "";
@@ -52,8 +52,9 @@ public final class ClusterFlags {
             paramLabel = "KEY",
             description =
                     "With --join: the key that decrypts the shared certificates (default: the environment variable "
-                            + JoinCredentials.KEY_VARIABLE + ", which other users of this machine can't read).")
-    private String key = "";
+                            + JoinCredentials.CERTIFICATE_KEY_ENV_VAR
+                            + ", which other users of this machine can't read).")
+    private String certificateKey = "";
 
     @Option(
             names = "--replace",
@@ -72,56 +73,60 @@ public final class ClusterFlags {
             description = "The etcd executable for a cluster member (default: etcd on the PATH).")
     private @Nullable Path etcdExecutable;
 
-    private boolean restarted;
+    private boolean existingMember;
 
-    boolean isRequested() {
-        return init || forceNewCluster || join != null;
+    boolean isClusterRequested() {
+        return init || forceNewCluster || joinAddress != null;
     }
 
     /** Returns the member's settings, or null if the server is not a cluster member. */
     @Nullable
-    MemberSettings read(Path data, ServerAddresses serverAddresses) {
+    MemberSettings toMemberSettings(Path data, ServerAddresses serverAddresses) {
         boolean isMember = MemberDirectory.isMemberDirectory(data);
-        restarted = isMember;
-        if (join == null && Stream.of(token, caHash, key, replacedMember).anyMatch(each -> !each.isEmpty())) {
+        existingMember = isMember;
+        if (joinAddress == null
+                && Stream.of(token, caHash, certificateKey, replacedMember).anyMatch(each -> !each.isEmpty())) {
             throw new CommandException("--token, --certificate-key and --replace require --join");
         }
-        if (init && join != null) {
+        if (init && joinAddress != null) {
             throw new CommandException("--cluster and --join are mutually exclusive");
         }
         if (forceNewCluster && !isMember) {
             throw new CommandException(
                     "--force-new-cluster requires a cluster member, but " + data + " is not a member's data directory");
         }
-        if (!isMember && !isRequested()) {
+        if (!isMember && !isClusterRequested()) {
             return null;
         }
         if (isMember) {
-            requireReachable(new MemberDirectory(data).address(), serverAddresses);
+            requireReachable(new MemberDirectory(data).peerAddress(), serverAddresses);
         }
-        JoinCredentials joinCredentials =
-                join == null || isMember ? null : JoinCredentials.of(join, token, caHash, key());
+        JoinCredentials joinCredentials = joinAddress == null || isMember
+                ? null
+                : JoinCredentials.parse(joinAddress, token, caHash, resolveCertificateKey());
         String address = serverAddresses.advertiseAddress().isEmpty()
                 ? serverAddresses.bindAddress()
                 : serverAddresses.advertiseAddress();
         return new MemberSettings(
                 Executables.findEtcd(etcdExecutable),
                 serverAddresses.bindAddress(),
-                RunningServer.hosts(serverAddresses),
+                RunningServer.servingHostNames(serverAddresses),
                 address,
                 joinCredentials,
                 replacedMember,
                 forceNewCluster);
     }
 
-    private String key() {
-        return key.isEmpty() ? System.getenv().getOrDefault(JoinCredentials.KEY_VARIABLE, "") : key;
+    private String resolveCertificateKey() {
+        return certificateKey.isEmpty()
+                ? System.getenv().getOrDefault(JoinCredentials.CERTIFICATE_KEY_ENV_VAR, "")
+                : certificateKey;
     }
 
     /** Checks that the server still listens on the member's original address, which the other members keep using. */
     private static void requireReachable(InetAddress address, ServerAddresses serverAddresses) {
         if (!address.isLoopbackAddress()
-                && serverAddresses.isLocal()
+                && serverAddresses.isLoopbackOnly()
                 && serverAddresses.advertiseAddress().isEmpty()) {
             throw new CommandException("the other members reach this one at " + address.getHostAddress()
                     + ": start it with the same options as before, such as --bind-address 0.0.0.0");
@@ -130,7 +135,7 @@ public final class ClusterFlags {
 
     /** The join command grants full access, so it is created only at the first start, and never for the journal. */
     void printJoinCommand(PrintWriter out, Path data, Path kubeconfig) {
-        if (init && (restarted || isJournal(Path.of("/proc/self/fd/1"), System.getenv("JOURNAL_STREAM")))) {
+        if (init && (existingMember || isSystemdJournal(Path.of("/proc/self/fd/1"), System.getenv("JOURNAL_STREAM")))) {
             out.println("To join another server, run: ./davit member add --data " + data);
             out.flush();
         } else if (init) {
@@ -146,7 +151,7 @@ public final class ClusterFlags {
     }
 
     /** @param stream the device and inode of the journal's stream, as described in systemd.exec(5) */
-    static boolean isJournal(Path output, @Nullable String stream) {
+    static boolean isSystemdJournal(Path output, @Nullable String stream) {
         try {
             return stream != null
                     && stream.equals(
@@ -158,11 +163,12 @@ public final class ClusterFlags {
 
     /** Returns the instructions for joining another server. */
     public static String joinInstructions(JoinCredentials joinCredentials) {
-        return joinCredentials.isLocal()
-                ? "To join another server on this machine, run this within two hours:\n\n  " + joinCredentials.command()
+        return joinCredentials.isLoopback()
+                ? "To join another server on this machine, run this within two hours:\n\n  "
+                        + joinCredentials.joinCommand()
                         + " --data .davit-2 --port 0\n\nTo let other machines join, start this server with --bind-address"
                         + " 0.0.0.0."
-                : "To join another machine, run this on it within two hours:\n\n  " + joinCredentials.command()
+                : "To join another machine, run this on it within two hours:\n\n  " + joinCredentials.joinCommand()
                         + " --bind-address 0.0.0.0\n";
     }
 }

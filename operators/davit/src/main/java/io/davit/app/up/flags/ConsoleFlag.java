@@ -36,7 +36,7 @@ public final class ConsoleFlag {
     private boolean disabled;
 
     @Mixin
-    private ConsoleLoginFlags login = new ConsoleLoginFlags();
+    private ConsoleLoginFlags loginFlags = new ConsoleLoginFlags();
 
     private volatile @Nullable Backend backend;
 
@@ -47,40 +47,40 @@ public final class ConsoleFlag {
      *
      * @param issuers supplies the issuers whose tokens the server accepts
      */
-    public UnaryOperator<DavitServerOptions> settings(Supplier<List<TrustedIssuer>> issuers) {
-        if (!login.isConfigured()) {
-            return options -> disabled ? options : Console.addTo(options, this::handle);
+    public UnaryOperator<DavitServerOptions> toCustomizer(Supplier<List<TrustedIssuer>> issuers) {
+        if (!loginFlags.isConfigured()) {
+            return options -> disabled ? options : Console.addTo(options, this::handleQuery);
         }
         if (disabled) {
             throw new CommandException("--no-console and the --console-oidc options are mutually exclusive");
         }
-        OidcSettings client = login.read(issuers.get());
-        return options -> Console.addTo(options, this::handle, new OidcProvider(client, issuers, options.clock()));
+        OidcSettings client = loginFlags.toOidcSettings(issuers.get());
+        return options -> Console.addTo(options, this::handleQuery, new OidcProvider(client, issuers, options.clock()));
     }
 
     /**
      * Enables the console's backend endpoints.
      *
-     * @param schedulers the server's scheduler configuration file
+     * @param schedulerConfigFile the server's scheduler configuration file
      * @return the output line with the console's URL
      */
-    public Optional<String> serve(DavitServer server, URI address, @Nullable Path schedulers) {
-        backend = new Backend(server, schedulers);
+    public Optional<String> attachBackend(DavitServer server, URI address, @Nullable Path schedulerConfigFile) {
+        backend = new Backend(server, schedulerConfigFile);
         return disabled ? Optional.empty() : Optional.of("The console is at " + address + Console.PATH);
     }
 
-    private JsonNode handle(String topic, Query query, Visitor visitor) {
-        Backend now = backend;
-        if (now == null) {
+    private JsonNode handleQuery(String topic, Query query, Visitor visitor) {
+        Backend current = backend;
+        if (current == null) {
             throw new ApiException(Reason.SERVICE_UNAVAILABLE, "the server is still starting");
         }
-        DavitServer server = now.server();
+        DavitServer server = current.server();
         return switch (topic) {
             case "revisions" -> new Timeline(server.registry()).revisionRange(query);
             case "namespaces" -> UserNamespaces.list(visitor.caller(), server.registry());
             case "changes" -> new Timeline(server.registry()).listChanges(query, visitor.caller());
             default ->
-                new ConsoleExplanations(clientConfigFor(visitor, server), now.schedulerConfigFile())
+                new ConsoleExplanations(clientConfigFor(visitor, server), current.schedulerConfigFile())
                         .handle(topic, query);
         };
     }

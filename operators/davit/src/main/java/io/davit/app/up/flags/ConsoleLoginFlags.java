@@ -52,7 +52,7 @@ final class ConsoleLoginFlags {
     }
 
     /** @param issuers the issuers whose tokens the server accepts */
-    OidcSettings read(List<TrustedIssuer> issuers) {
+    OidcSettings toOidcSettings(List<TrustedIssuer> issuers) {
         if (clientId.isEmpty()) {
             throw new CommandException("the --console-oidc options require --console-oidc-client-id");
         }

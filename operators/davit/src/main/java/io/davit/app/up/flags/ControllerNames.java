@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  */
 public final class ControllerNames {
 
-    private static final String ALL = "*";
+    private static final String WILDCARD = "*";
 
     private ControllerNames() {}
 
@@ -41,20 +41,22 @@ public final class ControllerNames {
     }
 
     /** Applies the scheduler configuration, if the scheduler is selected. */
-    public static List<Controller> withSchedulers(List<Controller> selected, SchedulerConfiguration configuration) {
+    public static List<Controller> withSchedulerConfiguration(
+            List<Controller> selected, SchedulerConfiguration configuration) {
         return selected.stream()
                 .map(each -> each instanceof Scheduler ? new Scheduler(configuration) : each)
                 .toList();
     }
 
     /** Adds the controllers for simulated nodes, including their volumes and metrics. */
-    public static List<Controller> withNodes(List<Controller> selected, List<Node> nodes, ScaleDownDelays times) {
+    public static List<Controller> withSimulatedNodes(
+            List<Controller> selected, List<Node> nodes, ScaleDownDelays scaleDownDelays) {
         List<Controller> all = new ArrayList<>(selected);
         if (!nodes.isEmpty()) {
             KubeletController simulated = KubeletController.withTokens(nodes, new SimulatedRuntime());
             all.add(simulated);
             if (!simulated.pools().isEmpty()) {
-                all.add(new ClusterAutoscaler(nodeGroups(simulated), cloudProvider(simulated), times));
+                all.add(new ClusterAutoscaler(nodeGroups(simulated), cloudProvider(simulated), scaleDownDelays));
             }
             all.add(new LocalVolumeProvisioner());
             all.add(new MetricsServer());
@@ -71,7 +73,7 @@ public final class ControllerNames {
     private static CloudProvider cloudProvider(KubeletController controller) {
         return new CloudProvider() {
             @Override
-            public void start(String node) {
+            public void startNode(String node) {
                 controller.join(node);
             }
 
@@ -88,7 +90,7 @@ public final class ControllerNames {
         Set<String> valid = controllers.stream().map(Controller::name).collect(Collectors.toSet());
         for (String name : names) {
             String plain = name.startsWith("-") ? name.substring(1) : name;
-            if (!name.isEmpty() && !name.equals(ALL) && !valid.contains(plain)) {
+            if (!name.isEmpty() && !name.equals(WILDCARD) && !valid.contains(plain)) {
                 throw new CommandException("--controllers: \"%s\" is not in the list of known controllers: %s"
                         .formatted(
                                 plain,
@@ -104,6 +106,6 @@ public final class ControllerNames {
     }
 
     private static boolean isEnabled(String name, List<String> names) {
-        return names.contains(name) || (!names.contains("-" + name) && names.contains(ALL));
+        return names.contains(name) || (!names.contains("-" + name) && names.contains(WILDCARD));
     }
 }

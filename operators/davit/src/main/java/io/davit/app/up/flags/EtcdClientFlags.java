@@ -23,10 +23,10 @@ public final class EtcdClientFlags {
     private @Nullable Path caFile;
 
     @Option(names = "--etcd-certfile", paramLabel = "FILE", description = "The client certificate for etcd.")
-    private @Nullable Path certificate;
+    private @Nullable Path certFile;
 
     @Option(names = "--etcd-keyfile", paramLabel = "FILE", description = "The private key for --etcd-certfile.")
-    private @Nullable Path key;
+    private @Nullable Path keyFile;
 
     @Option(
             names = "--etcd-prefix",
@@ -35,8 +35,8 @@ public final class EtcdClientFlags {
     private @Nullable String prefix;
 
     /** Returns whether any of these options is set. */
-    boolean isSet() {
-        return Stream.of(caFile, certificate, key, prefix).anyMatch(each -> each != null);
+    boolean isAnySet() {
+        return Stream.of(caFile, certFile, keyFile, prefix).anyMatch(each -> each != null);
     }
 
     /**
@@ -50,8 +50,8 @@ public final class EtcdClientFlags {
         return new EtcdOptions(
                 servers.stream().map(EtcdClientFlags::parseUrl).toList(),
                 caFile,
-                certificate,
-                key,
+                certFile,
+                keyFile,
                 prefix == null ? EtcdOptions.DEFAULT_PREFIX : prefix);
     }
 

@@ -25,7 +25,7 @@ final class EtcdFlags {
 
     /** Returns the etcd options, or null if etcd is not used. */
     @Nullable
-    EtcdOptions read() {
-        return servers.isEmpty() && !clientFlags.isSet() ? null : clientFlags.toOptions(servers);
+    EtcdOptions toEtcdOptions() {
+        return servers.isEmpty() && !clientFlags.isAnySet() ? null : clientFlags.toOptions(servers);
     }
 }

@@ -52,22 +52,22 @@ public final class EvictionFlags {
     private int terminatedPodThreshold = PodGcController.DEFAULT_THRESHOLD;
 
     public List<Controller> applyTo(List<Controller> controllers) {
-        check(
+        validateOption(
                 "--node-eviction-rate",
                 evictionRate >= 0 && Double.isFinite(evictionRate),
                 "a non-negative number",
                 evictionRate);
-        check(
+        validateOption(
                 "--secondary-node-eviction-rate",
                 secondaryEvictionRate >= 0 && Double.isFinite(secondaryEvictionRate),
                 "a non-negative number",
                 secondaryEvictionRate);
-        check(
+        validateOption(
                 "--unhealthy-zone-threshold",
                 unhealthyZoneThreshold >= 0 && unhealthyZoneThreshold <= 1,
                 "between 0 and 1",
                 unhealthyZoneThreshold);
-        check(
+        validateOption(
                 "--large-cluster-size-threshold",
                 largeClusterSizeThreshold >= 0,
                 "a non-negative number",
@@ -83,9 +83,9 @@ public final class EvictionFlags {
                 .toList();
     }
 
-    private void check(String option, boolean valid, String desired, Number number) {
+    private void validateOption(String option, boolean valid, String requirement, Number number) {
         if (!valid) {
-            throw new ParameterException(spec.commandLine(), option + " must be " + desired + ", not " + number);
+            throw new ParameterException(spec.commandLine(), option + " must be " + requirement + ", not " + number);
         }
     }
 }

@@ -33,14 +33,14 @@ public final class FlowControlFlags {
     private String timeout = "1m";
 
     /** Returns the server settings. */
-    public UnaryOperator<DavitServerOptions> settings() {
-        int seats = seats();
+    public UnaryOperator<DavitServerOptions> toCustomizer() {
+        int seats = totalConcurrencyLimit();
         Duration requestTimeout = DurationFlag.parsePositive("--request-timeout", timeout);
         return options -> options.withSeats(seats).withRequestTimeout(requestTimeout);
     }
 
     /** Returns the total concurrency limit. */
-    private int seats() {
+    private int totalConcurrencyLimit() {
         if (maxRequestsInflight < 0
                 || maxMutatingRequestsInflight < 0
                 || (long) maxRequestsInflight + maxMutatingRequestsInflight > Integer.MAX_VALUE

@@ -42,7 +42,7 @@ final class LeaderElectionFlags {
     /**
      * @throws CommandException if the durations are inconsistent
      */
-    LeaseTimes times() {
+    LeaseTimes parseLeaseTimes() {
         LeaseTimes times;
         try {
             times = new LeaseTimes(
@@ -62,7 +62,7 @@ final class LeaderElectionFlags {
         return times;
     }
 
-    LeaderLeases leases(LeaseTimes times) {
+    LeaderLeases toLeaderLeases(LeaseTimes times) {
         return leaderElect ? LeaderLeases.enabled(times) : LeaderLeases.DISABLED;
     }
 }

@@ -14,20 +14,20 @@ import picocli.CommandLine.Option;
 @OptionGroup(Heading.NODES)
 public final class LoadBalancerFlag {
 
-    private static final String NONE = "none";
+    private static final String DISABLED_KEYWORD = "none";
 
     @Option(
             names = "--load-balancer-range",
             paramLabel = "CIDR",
             description = "The loopback address range for LoadBalancer Services and Ingresses; none assigns no"
-                    + " addresses and disables node ports (default: " + LoopbackRange.DEFAULT + ").")
-    private String range = LoopbackRange.DEFAULT;
+                    + " addresses and disables node ports (default: " + LoopbackRange.DEFAULT_CIDR + ").")
+    private String range = LoopbackRange.DEFAULT_CIDR;
 
     public boolean isDisabled() {
-        return range.equals(NONE);
+        return range.equals(DISABLED_KEYWORD);
     }
 
-    public List<Controller> controllers() {
+    public List<Controller> createControllers() {
         if (isDisabled()) {
             return List.of();
         }

@@ -20,14 +20,14 @@ import picocli.CommandLine.Option;
 final class NetworkFlags {
 
     @Option(
-            names = ClusterRanges.SERVICES_FLAG,
+            names = ClusterRanges.SERVICE_CIDR_FLAG,
             paramLabel = "CIDR",
             description =
                     "The CIDR range for the Services of a new cluster (default: 10.0.0.0/16, or another if this machine uses that).")
     private @Nullable String serviceCidr;
 
     @Option(
-            names = ClusterRanges.PODS_FLAG,
+            names = ClusterRanges.POD_CIDR_FLAG,
             paramLabel = "CIDR",
             description = "The CIDR range for real pods; each node gets a /24 (default: as at the last start, or "
                     + ClusterRanges.DEFAULT_POD_CIDR + ").")
@@ -36,18 +36,18 @@ final class NetworkFlags {
     private volatile @Nullable ClusterRanges selectedRanges;
 
     /** Validates the flags, and returns the settings that choose the ranges once the store is open. */
-    UnaryOperator<DavitServerOptions> settings(boolean realNodes) {
-        Optional<Cidr> serviceRange = Optional.ofNullable(serviceCidr).map(ClusterRanges::parseServices);
-        Optional<Cidr> podRange = Optional.ofNullable(podCidr).map(ClusterRanges::parsePods);
+    UnaryOperator<DavitServerOptions> toCustomizer(boolean realNodes) {
+        Optional<Cidr> serviceRange = Optional.ofNullable(serviceCidr).map(ClusterRanges::parseServiceCidr);
+        Optional<Cidr> podRange = Optional.ofNullable(podCidr).map(ClusterRanges::parsePodCidr);
         if (serviceRange.isPresent() && podRange.isPresent()) {
-            new ClusterRanges(serviceRange.get(), podRange.get()).check(StoredRanges.NONE, List.of());
+            new ClusterRanges(serviceRange.get(), podRange.get()).checkOverlaps(StoredRanges.NONE, List.of());
         }
         return options -> {
             StoredRanges stored = StoredRanges.read(options.store(), options.encryption());
-            List<HostNetwork> host = HostNetwork.discover();
-            ClusterRanges ranges = ClusterRanges.choose(serviceRange, podRange, stored, host);
+            List<HostNetwork> hostNetworks = HostNetwork.discover();
+            ClusterRanges ranges = ClusterRanges.resolve(serviceRange, podRange, stored, hostNetworks);
             if (realNodes) {
-                ranges.check(stored, host).forEach(LoggerFactory.getLogger(NetworkFlags.class)::warn);
+                ranges.checkOverlaps(stored, hostNetworks).forEach(LoggerFactory.getLogger(NetworkFlags.class)::warn);
             }
             selectedRanges = ranges;
             return options.withServiceClusterIpRange(ranges.services());

@@ -23,22 +23,22 @@ public final class NodesFlag {
             paramLabel = "NUMBER|FILE",
             description =
                     "The number of nodes to simulate, or a file in the format of kubectl get nodes -o yaml. Simulated nodes run no containers, but their pods start, become ready and terminate (default: 1).")
-    private String nodes = "1";
+    private String countOrFile = "1";
 
-    public List<Node> read() {
-        if (nodes.matches("-?[0-9]{1,9}")) {
-            int count = Integer.parseInt(nodes);
+    public List<Node> resolveNodes() {
+        if (countOrFile.matches("-?[0-9]{1,9}")) {
+            int count = Integer.parseInt(countOrFile);
             if (count < 0 || count > KubeletController.MAX_NODES) {
                 throw new ParameterException(
                         spec.commandLine(),
-                        "--nodes must be between 0 and " + KubeletController.MAX_NODES + ", not " + nodes);
+                        "--nodes must be between 0 and " + KubeletController.MAX_NODES + ", not " + countOrFile);
             }
             return KubeletController.defaultNodes(count);
         }
-        Path file = Path.of(nodes);
+        Path file = Path.of(countOrFile);
         if (!Files.exists(file)) {
             throw new ParameterException(
-                    spec.commandLine(), "--nodes must be a number or a file, and there is no file " + nodes);
+                    spec.commandLine(), "--nodes must be a number or a file, and there is no file " + countOrFile);
         }
         try {
             return KubeletController.parseNodes(TextFiles.read("the nodes' file", file));

@@ -21,7 +21,7 @@ final class OidcOptions {
             paramLabel = "URL",
             description =
                     "Accepts ID tokens from this OpenID Connect issuer; --authentication-config offers more settings.")
-    private String issuer = "";
+    private String issuerUrl = "";
 
     @Option(
             names = "--oidc-client-id",
@@ -39,14 +39,14 @@ final class OidcOptions {
             names = "--oidc-username-claim",
             paramLabel = "CLAIM",
             description = "The JWT claim to use as the user name (default: sub).")
-    private String userClaim = "sub";
+    private String usernameClaim = "sub";
 
     @Option(
             names = "--oidc-username-prefix",
             paramLabel = "PREFIX",
             description =
                     "The prefix for user names; - disables it (default: the issuer URL and #, or none for the email claim).")
-    private String userPrefix = "";
+    private String usernamePrefix = "";
 
     @Option(
             names = "--oidc-groups-claim",
@@ -64,25 +64,25 @@ final class OidcOptions {
     private Map<String, String> requiredClaims = new LinkedHashMap<>();
 
     boolean isConfigured() {
-        return !issuer.isEmpty() || !clientId.isEmpty();
+        return !issuerUrl.isEmpty() || !clientId.isEmpty();
     }
 
     /** Returns the equivalent AuthenticationConfiguration. */
-    String configuration() {
-        if (issuer.isEmpty() || clientId.isEmpty()) {
+    String toConfigurationJson() {
+        if (issuerUrl.isEmpty() || clientId.isEmpty()) {
             throw new CommandException("--oidc-issuer-url and --oidc-client-id must be specified together");
         }
         ObjectNode root = Json.object()
                 .put("apiVersion", "apiserver.config.k8s.io/v1")
                 .put("kind", "AuthenticationConfiguration");
         ObjectNode entry = root.putArray("jwt").addObject();
-        ObjectNode described = entry.putObject("issuer").put("url", issuer);
-        described.putArray("audiences").add(clientId);
+        ObjectNode issuerNode = entry.putObject("issuer").put("url", issuerUrl);
+        issuerNode.putArray("audiences").add(clientId);
         if (caFile != null) {
-            described.put("certificateAuthority", TextFiles.read("--oidc-ca-file", caFile));
+            issuerNode.put("certificateAuthority", TextFiles.read("--oidc-ca-file", caFile));
         }
         ObjectNode mappings = entry.putObject("claimMappings");
-        mappings.putObject("username").put("claim", userClaim).put("prefix", userPrefix());
+        mappings.putObject("username").put("claim", usernameClaim).put("prefix", effectiveUsernamePrefix());
         if (!groupsClaim.isEmpty()) {
             mappings.putObject("groups").put("claim", groupsClaim).put("prefix", groupsPrefix);
         }
@@ -93,10 +93,10 @@ final class OidcOptions {
         return Json.text(root);
     }
 
-    private String userPrefix() {
-        if (userPrefix.isEmpty()) {
-            return userClaim.equals("email") ? "" : issuer + "#";
+    private String effectiveUsernamePrefix() {
+        if (usernamePrefix.isEmpty()) {
+            return usernameClaim.equals("email") ? "" : issuerUrl + "#";
         }
-        return userPrefix.equals("-") ? "" : userPrefix;
+        return usernamePrefix.equals("-") ? "" : usernamePrefix;
     }
 }

@@ -60,7 +60,7 @@ final class ProxyOptions {
     private List<String> extraPrefixes = List.of("X-Remote-Extra-");
 
     @Nullable
-    TrustedProxies proxies() {
+    TrustedProxies toTrustedProxies() {
         if (caFile == null) {
             return null;
         }

@@ -61,15 +61,15 @@ public final class RuntimeFlags {
     private RuntimeType runtimeType = RuntimeType.SIMULATED;
 
     @Mixin
-    private NetworkFlags network = new NetworkFlags();
+    private NetworkFlags networkFlags = new NetworkFlags();
 
     @Mixin
-    private AddonFlags addons = new AddonFlags();
+    private AddonFlags addonFlags = new AddonFlags();
 
     @Mixin
-    private AgentFlags agent = new AgentFlags();
+    private AgentFlags agentFlags = new AgentFlags();
 
-    private @Nullable NodeSettings node;
+    private @Nullable NodeSettings nodeSettings;
 
     public boolean usesRealNodes() {
         return runtimeType != RuntimeType.SIMULATED;
@@ -78,11 +78,12 @@ public final class RuntimeFlags {
     /**
      * Validates the options and the machine, and returns the controllers that real nodes need.
      *
-     * @param balancing whether LoadBalancer Services and Ingresses are served
+     * @param loadBalancerEnabled whether LoadBalancer Services and Ingresses are served
      */
-    public List<Controller> controllers(Path data, ServerAddresses serverAddresses, int port, boolean balancing) {
+    public List<Controller> createNodeControllers(
+            Path data, ServerAddresses serverAddresses, int port, boolean loadBalancerEnabled) {
         rejectOptionIf(usesRealNodes(), "--nodes", "is for --runtime simulated");
-        List.of(ClusterRanges.PODS_FLAG, "--addons", "--image-repository")
+        List.of(ClusterRanges.POD_CIDR_FLAG, "--addons", "--image-repository")
                 .forEach(option -> rejectOptionIf(!usesRealNodes(), option, "needs --runtime containerd or none"));
         CommandSpec.forAnnotatedObject(new AgentFlags())
                 .options()
@@ -92,33 +93,34 @@ public final class RuntimeFlags {
             return List.of();
         }
         List<Controller> all = new ArrayList<>(List.of(
-                new NodeIpamController(() -> network.ranges().pods()),
-                new AddonController(addons.addons(), manifests()),
+                new NodeIpamController(() -> networkFlags.ranges().pods()),
+                new AddonController(addonFlags.addons(), kubeadmManifests()),
                 LocalVolumeProvisioner.forRealNodes(),
                 new MetricsServer()));
         if (runtimeType == RuntimeType.CONTAINERD) {
-            node = agent.toSettings(data, serverAddresses.advertiseAddress(), serverAddresses.isLocal());
+            nodeSettings =
+                    agentFlags.toSettings(data, serverAddresses.advertiseAddress(), serverAddresses.isLoopbackOnly());
         }
-        if (balancing) {
+        if (loadBalancerEnabled) {
             all.add(new NodeLoadBalancerController(Set.copyOf(List.of(SSH_PORT, port, AgentFlags.KUBELET_PORT))));
         }
-        if (balancing && node != null) {
-            all.add(IngressController.onNode(node.address()));
+        if (loadBalancerEnabled && nodeSettings != null) {
+            all.add(IngressController.forRealNode(nodeSettings.address()));
         }
         return all;
     }
 
     /** Returns the settings for the address ranges. They read the store, so encryption must be configured first. */
-    public UnaryOperator<DavitServerOptions> networkSettings() {
-        return network.settings(usesRealNodes());
+    public UnaryOperator<DavitServerOptions> networkCustomizer() {
+        return networkFlags.toCustomizer(usesRealNodes());
     }
 
     /** Creates the objects that real nodes need. The server writes them itself, because no webhook runs before a node does. */
     public void applyNodeManifests(Registry registry) {
         if (usesRealNodes()) {
-            manifests().publishJoinConfiguration(registry);
+            kubeadmManifests().publishJoinConfiguration(registry);
         }
-        if (node != null) {
+        if (nodeSettings != null) {
             NodeRbac.grantToNodes(object -> BundledManifests.applyOrLog(registry, object, true));
         }
     }
@@ -126,17 +128,19 @@ public final class RuntimeFlags {
     /**
      * Starts the local node agent, if this machine is a node.
      *
-     * @param failed called if the node fails permanently
+     * @param onFailure called if the node fails permanently
      * @return a callback that stops the agent but leaves pods running
      */
-    public Runnable startNode(RunningServer server, PrintWriter out, Consumer<RuntimeException> failed) {
-        NodeSettings settings = node;
-        return settings == null ? () -> {} : NodeCommand.startInBackground(() -> run(settings, server, out), failed);
+    public Runnable startNode(RunningServer server, PrintWriter out, Consumer<RuntimeException> onFailure) {
+        NodeSettings settings = nodeSettings;
+        return settings == null
+                ? () -> {}
+                : NodeCommand.startInBackground(() -> runNodeAgent(settings, server, out), onFailure);
     }
 
-    private static void run(NodeSettings settings, RunningServer server, PrintWriter out)
+    private static void runNodeAgent(NodeSettings settings, RunningServer server, PrintWriter out)
             throws InterruptedException, IOException {
-        try (Closeable _ = NodeSetup.lock(settings.directory(), settings.socket())) {
+        try (Closeable _ = NodeSetup.lock(settings.directory(), settings.runtimeSocket())) {
 
             NodeIdentity identity = new NodeIdentity(settings.directory(), settings.name());
             new NodeAgent(
@@ -151,8 +155,8 @@ public final class RuntimeFlags {
         }
     }
 
-    private KubeadmManifests manifests() {
-        return new KubeadmManifests(network::ranges, addons.imageRepository());
+    private KubeadmManifests kubeadmManifests() {
+        return new KubeadmManifests(networkFlags::ranges, addonFlags.imageRepository());
     }
 
     private void rejectOptionIf(boolean invalid, String option, String reason) {

@@ -20,11 +20,11 @@ public final class ScalingFlags {
             names = "--scale-down-delay-after-add",
             paramLabel = "TIME",
             description = "How long scale-down is paused after a scale-up (default: 10m).")
-    private String delay = "10m";
+    private String delayAfterAdd = "10m";
 
-    public ScaleDownDelays read() {
+    public ScaleDownDelays toScaleDownDelays() {
         return new ScaleDownDelays(
                 DurationFlag.parse("--scale-down-unneeded-time", unneededTime),
-                DurationFlag.parse("--scale-down-delay-after-add", delay));
+                DurationFlag.parse("--scale-down-delay-after-add", delayAfterAdd));
     }
 }

@@ -15,38 +15,39 @@ import picocli.CommandLine.Mixin;
 public final class SharedStoreFlags {
 
     @Mixin
-    private EtcdFlags etcd = new EtcdFlags();
+    private EtcdFlags etcdFlags = new EtcdFlags();
 
     @Mixin
-    private ClusterFlags cluster = new ClusterFlags();
+    private ClusterFlags clusterFlags = new ClusterFlags();
 
     @Mixin
-    private LeaderElectionFlags leaderElection = new LeaderElectionFlags();
+    private LeaderElectionFlags leaderElectionFlags = new LeaderElectionFlags();
 
     /**
      * @param data the data directory; null for an in-memory server
      * @return null for a standalone server
      */
-    public @Nullable SharedStoreSettings read(@Nullable Path data, ServerAddresses serverAddresses) {
-        EtcdOptions external = etcd.read();
-        if (external != null && cluster.isRequested()) {
+    public @Nullable SharedStoreSettings toSharedStoreSettings(@Nullable Path data, ServerAddresses serverAddresses) {
+        EtcdOptions external = etcdFlags.toEtcdOptions();
+        if (external != null && clusterFlags.isClusterRequested()) {
             throw new CommandException("--cluster and --join start their own etcd: omit --etcd-servers");
         }
         if (data == null && external != null) {
             throw new CommandException("--in-memory and --etcd-servers are mutually exclusive");
         }
-        if (data == null && cluster.isRequested()) {
+        if (data == null && clusterFlags.isClusterRequested()) {
             throw new CommandException("a cluster member needs persistent storage: omit --in-memory");
         }
-        LeaseTimes times = leaderElection.times();
-        MemberSettings member = data == null || external != null ? null : cluster.read(data, serverAddresses);
+        LeaseTimes times = leaderElectionFlags.parseLeaseTimes();
+        MemberSettings member =
+                data == null || external != null ? null : clusterFlags.toMemberSettings(data, serverAddresses);
         return external == null && member == null
                 ? null
-                : new SharedStoreSettings(external, member, leaderElection.leases(times));
+                : new SharedStoreSettings(external, member, leaderElectionFlags.toLeaderLeases(times));
     }
 
     /** Prints the join command, if a new cluster was just created. */
     public void printJoinCommand(PrintWriter out, Path data, Path kubeconfig) {
-        cluster.printJoinCommand(out, data, kubeconfig);
+        clusterFlags.printJoinCommand(out, data, kubeconfig);
     }
 }

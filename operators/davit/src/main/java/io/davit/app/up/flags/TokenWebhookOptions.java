@@ -23,7 +23,7 @@ final class TokenWebhookOptions {
             names = "--authentication-token-webhook-config-file",
             paramLabel = "FILE",
             description = "A kubeconfig file that defines the token authentication webhook.")
-    private @Nullable Path file;
+    private @Nullable Path configFile;
 
     @Option(
             names = "--authentication-token-webhook-cache-ttl",
@@ -35,21 +35,22 @@ final class TokenWebhookOptions {
             names = "--authentication-token-webhook-version",
             paramLabel = "VERSION",
             description = "The webhook's authentication.k8s.io API version: v1 or v1beta1 (default: v1beta1).")
-    private String version = "v1beta1";
+    private String apiVersion = "v1beta1";
 
-    List<Authenticator> authenticators() {
-        if (file == null) {
+    List<Authenticator> createAuthenticators() {
+        if (configFile == null) {
             return List.of();
         }
-        if (!List.of("v1", "v1beta1").contains(version)) {
-            throw new CommandException("--authentication-token-webhook-version must be v1 or v1beta1, not " + version);
+        if (!List.of("v1", "v1beta1").contains(apiVersion)) {
+            throw new CommandException(
+                    "--authentication-token-webhook-version must be v1 or v1beta1, not " + apiVersion);
         }
-        WebhookTarget target = WebhookFile.read("--authentication-token-webhook-config-file", file);
+        WebhookTarget target = WebhookFile.read("--authentication-token-webhook-config-file", configFile);
         if (!target.server().getScheme().equals("https")) {
             throw new CommandException(
-                    "the server in " + file + " would receive tokens in plain text: its URL must use https");
+                    "the server in " + configFile + " would receive tokens in plain text: its URL must use https");
         }
-        WebhookTokenAuthenticator webhook = new WebhookTokenAuthenticator(target, version);
+        WebhookTokenAuthenticator webhook = new WebhookTokenAuthenticator(target, apiVersion);
         Duration time = DurationFlag.parse("--authentication-token-webhook-cache-ttl", cacheTtl);
         return List.of(new CachingTokenAuthenticator(webhook, time, time, Clock.systemUTC()));
     }

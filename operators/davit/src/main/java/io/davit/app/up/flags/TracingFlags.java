@@ -19,11 +19,11 @@ public final class TracingFlags {
             names = "--tracing-config-file",
             paramLabel = "FILE",
             description = "A TracingConfiguration for exporting traces to an OpenTelemetry collector.")
-    private @Nullable Path file;
+    private @Nullable Path configFile;
 
     /** Returns the tracing settings, or null if tracing is disabled. */
-    public @Nullable TracingSettings read() {
-        Path configuration = file;
+    public @Nullable TracingSettings toTracingSettings() {
+        Path configuration = configFile;
         if (configuration == null) {
             return null;
         }

@@ -54,7 +54,7 @@ class AccessOptionsTest {
     }
 
     @Test
-    void anIssuerCanBeConfiguredWithFlags() throws Exception {
+    void configuresIssuerFromOidcFlags() throws Exception {
         DavitServerOptions options = parseOptions(
                 "--oidc-issuer-url", "https://127.0.0.1:1", "--oidc-client-id", "davit", "--oidc-groups-claim", "g");
         assertThat(options.authenticators()).hasSize(1);
@@ -114,7 +114,7 @@ class AccessOptionsTest {
                 "--authorization-config FILE | the authorization configuration FILE cannot be used: kind: Unsupported value: \"AuthenticationConfiguration\"",
                 "--authentication-token-webhook-config-file none | --authentication-token-webhook-config-file none does not exist",
             })
-    void errorsAreReportedWithTheirOption(String line, String problem) throws IOException {
+    void namesInvalidOptionInErrorMessage(String line, String problem) throws IOException {
         Path file = Files.writeString(temp.resolve("login.yaml"), AUTHENTICATION_CONFIG);
         Path wrong = Files.writeString(temp.resolve("wrong.yaml"), AUTHENTICATION_CONFIG.replace("https", "http"));
 
@@ -127,7 +127,7 @@ class AccessOptionsTest {
     private static DavitServerOptions parseOptions(String... line) {
         Keyring keyring = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
         return CommandLine.populateCommand(new AccessOptions(), line)
-                .settings()
+                .toCustomizer()
                 .apply(DavitServerOptions.of(MemoryStore.create(), keyring));
     }
 

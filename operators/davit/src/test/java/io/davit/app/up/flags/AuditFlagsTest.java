@@ -20,61 +20,65 @@ class AuditFlagsTest {
 
     @Test
     void configuresAuditBackends() throws IOException {
-        String policy = file(
+        String policy = writeFile(
                 "policy.yaml", "\uFEFFapiVersion: audit.k8s.io/v1\r\nkind: Policy\r\nrules: [{level: Metadata}]\r\n");
 
-        AuditOptions.Log log = Objects.requireNonNull(Objects.requireNonNull(read(
+        AuditOptions.Log log = Objects.requireNonNull(Objects.requireNonNull(parseFlags(
                         "--audit-policy-file=" + policy,
                         "--audit-log-path=-",
                         "--audit-log-maxage=7",
                         "--audit-log-compress=true"))
                 .log());
         assertThat(log).isEqualTo(new AuditOptions.Log(Path.of("-"), 100, 0, 7, true));
-        assertThat(read()).isNull();
+        assertThat(parseFlags()).isNull();
     }
 
     @Test
     void reportsMissingFlags() throws IOException {
-        String policy = file("policy.yaml", "kind: Policy");
+        String policy = writeFile("policy.yaml", "kind: Policy");
 
-        assertThatThrownBy(() -> read("--audit-log-path=x")).hasMessage("audit logging requires --audit-policy-file");
-        assertThatThrownBy(() -> read("--audit-policy-file=" + policy))
+        assertThatThrownBy(() -> parseFlags("--audit-log-path=x"))
+                .hasMessage("audit logging requires --audit-policy-file");
+        assertThatThrownBy(() -> parseFlags("--audit-policy-file=" + policy))
                 .hasMessageContaining("requires --audit-log-path");
-        assertThatThrownBy(() -> read("--audit-policy-file=" + policy, "--audit-log-path=x"))
+        assertThatThrownBy(() -> parseFlags("--audit-policy-file=" + policy, "--audit-log-path=x"))
                 .hasMessageStartingWith("the audit policy " + policy + ": apiVersion: Unsupported value");
-        assertThatThrownBy(() -> read("--audit-policy-file=missing", "--audit-log-path=x"))
+        assertThatThrownBy(() -> parseFlags("--audit-policy-file=missing", "--audit-log-path=x"))
                 .hasMessage("the audit policy missing does not exist");
-        assertThatThrownBy(() -> read("--audit-log-maxsize=-1"))
+        assertThatThrownBy(() -> parseFlags("--audit-log-maxsize=-1"))
                 .hasMessage("--audit-log-maxsize must not be negative, but is -1");
     }
 
     @Test
     void reportsAnInvalidWebhook() throws IOException {
-        String policy = file("policy.yaml", "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}");
+        String policy =
+                writeFile("policy.yaml", "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}");
         String head =
                 "{current-context: a, contexts: [{name: a, context: {cluster: c}}], clusters: [{name: c, cluster: ";
 
-        assertThatThrownBy(() -> read("--audit-policy-file=" + policy, "--audit-webhook-config-file=missing"))
+        assertThatThrownBy(() -> parseFlags("--audit-policy-file=" + policy, "--audit-webhook-config-file=missing"))
                 .hasMessage("--audit-webhook-config-file missing does not exist");
-        assertThatThrownBy(() -> readWebhook(policy, "server: x")).hasMessageContaining("has no current-context");
-        assertThatThrownBy(() -> readWebhook(policy, "{current-context: b, contexts: [{name: a}]}"))
+        assertThatThrownBy(() -> parseWithWebhookConfig(policy, "server: x"))
+                .hasMessageContaining("has no current-context");
+        assertThatThrownBy(() -> parseWithWebhookConfig(policy, "{current-context: b, contexts: [{name: a}]}"))
                 .hasMessageContaining("has no context 'b'");
-        assertThatThrownBy(() -> readWebhook(policy, head + "{server: 'ftp://example.com'}}]}"))
+        assertThatThrownBy(() -> parseWithWebhookConfig(policy, head + "{server: 'ftp://example.com'}}]}"))
                 .hasMessageContaining("has an invalid server URL: ftp://example.com");
-        assertThatThrownBy(() -> readWebhook(
+        assertThatThrownBy(() -> parseWithWebhookConfig(
                         policy, head + "{server: 'https://a.example', certificate-authority: missing.crt}}]}"))
                 .hasMessageContaining("missing.crt does not exist (referenced by the kubeconfig");
     }
 
-    private @Nullable AuditOptions readWebhook(String policy, String text) throws IOException {
-        return read("--audit-policy-file=" + policy, "--audit-webhook-config-file=" + file("webhook.yaml", text));
+    private @Nullable AuditOptions parseWithWebhookConfig(String policy, String text) throws IOException {
+        return parseFlags(
+                "--audit-policy-file=" + policy, "--audit-webhook-config-file=" + writeFile("webhook.yaml", text));
     }
 
-    private String file(String name, String text) throws IOException {
+    private String writeFile(String name, String text) throws IOException {
         return Files.writeString(directory.resolve(name), text).toString();
     }
 
-    private static @Nullable AuditOptions read(String... arguments) {
-        return CommandLine.populateCommand(new AuditFlags(), arguments).read();
+    private static @Nullable AuditOptions parseFlags(String... arguments) {
+        return CommandLine.populateCommand(new AuditFlags(), arguments).toAuditOptions();
     }
 }

@@ -17,29 +17,30 @@ class ClusterFlagsTest {
     Path data;
 
     @Test
-    void recognizesTheJournalByItsDeviceAndInode() throws Exception {
+    void detectsSystemdJournalByDeviceAndInode() throws Exception {
         Path journal = Files.createFile(data.resolve("journal"));
         String stream = Files.getAttribute(journal, "unix:dev") + ":" + Files.getAttribute(journal, "unix:ino");
 
-        assertThat(ClusterFlags.isJournal(journal, stream)).isTrue();
-        assertThat(ClusterFlags.isJournal(data, stream)).isFalse();
-        assertThat(ClusterFlags.isJournal(journal, null)).isFalse();
+        assertThat(ClusterFlags.isSystemdJournal(journal, stream)).isTrue();
+        assertThat(ClusterFlags.isSystemdJournal(data, stream)).isFalse();
+        assertThat(ClusterFlags.isSystemdJournal(journal, null)).isFalse();
     }
 
     @Test
-    void aMemberRequiresAReachableAddress() throws Exception {
+    void rejectsLoopbackBindForMemberWithExternalPeerUrl() throws Exception {
         Files.writeString(Files.createDirectory(data.resolve("etcd")).resolve("member.json"), """
                 {"name": "a", "peer": "https://10.0.0.1:2380", "client": "https://10.0.0.1:2379", "others": []}
                 """);
         Path program = Path.of(System.getProperty("java.home"), "bin", "java");
         ClusterFlags flags = CommandLine.populateCommand(new ClusterFlags(), "--etcd-program", program.toString());
 
-        assertThatThrownBy(() -> flags.read(data, ServerAddresses.LOOPBACK))
+        assertThatThrownBy(() -> flags.toMemberSettings(data, ServerAddresses.LOOPBACK))
                 .isInstanceOf(CommandException.class)
                 .hasMessage("the other members reach this one at 10.0.0.1: start it with the same options as before,"
                         + " such as --bind-address 0.0.0.0");
-        assertThat(flags.read(data, new ServerAddresses("0.0.0.0", "10.0.0.1"))).isNotNull();
-        assertThat(flags.read(data, new ServerAddresses("127.0.0.1", "10.0.0.1")))
+        assertThat(flags.toMemberSettings(data, new ServerAddresses("0.0.0.0", "10.0.0.1")))
+                .isNotNull();
+        assertThat(flags.toMemberSettings(data, new ServerAddresses("127.0.0.1", "10.0.0.1")))
                 .isNotNull();
     }
 }

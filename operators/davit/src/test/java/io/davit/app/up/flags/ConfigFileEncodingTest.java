@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Files that users hand to {@code davit up} are read as editors and shells save them. */
 class ConfigFileEncodingTest {
 
-    private static final String SCHEDULERS = """
+    private static final String SCHEDULER_CONFIG = """
             apiVersion: kubescheduler.config.k8s.io/v1
             kind: KubeSchedulerConfiguration
             profiles: [{schedulerName: Zoë}]
@@ -42,12 +42,12 @@ class ConfigFileEncodingTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE"})
     void readsAnyUnicodeEncoding(String encoding) throws IOException {
-        assertThat(SchedulerFile.read(save("schedulers.yaml", SCHEDULERS, encoding)))
-                .isEqualTo(SchedulerFile.read(Files.writeString(temp.resolve("plain.yaml"), SCHEDULERS)));
+        assertThat(SchedulerFile.read(writeEncoded("schedulers.yaml", SCHEDULER_CONFIG, encoding)))
+                .isEqualTo(SchedulerFile.read(Files.writeString(temp.resolve("plain.yaml"), SCHEDULER_CONFIG)));
 
-        save("ca.crt", certificate(), encoding);
-        save("token", "secret\n", encoding);
-        ClientConfig clientConfig = ClientConfig.read(save("kubeconfig", KUBECONFIG, encoding));
+        writeEncoded("ca.crt", certificate(), encoding);
+        writeEncoded("token", "secret\n", encoding);
+        ClientConfig clientConfig = ClientConfig.read(writeEncoded("kubeconfig", KUBECONFIG, encoding));
         assertThat(clientConfig.token()).isEqualTo("secret");
         assertThat(clientConfig.caCertificates()).hasSize(1);
     }
@@ -66,7 +66,7 @@ class ConfigFileEncodingTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "# later\n"})
     void reportsAnEmptyFile(String text) throws IOException {
-        Path file = save("schedulers.yaml", text, "UTF-8");
+        Path file = writeEncoded("schedulers.yaml", text, "UTF-8");
         assertThatThrownBy(() -> SchedulerFile.read(file)).hasMessageContaining(file + ": the file is empty");
     }
 
@@ -76,7 +76,7 @@ class ConfigFileEncodingTest {
                 List.of(Keyring.inMemory(names, Clock.systemUTC()).authority()));
     }
 
-    private Path save(String name, String text, String encoding) throws IOException {
+    private Path writeEncoded(String name, String text, String encoding) throws IOException {
         String mark = encoding.equals("UTF-16") ? "" : "\uFEFF";
         return Files.write(temp.resolve(name), (mark + text.replace("\n", "\r\n")).getBytes(Charset.forName(encoding)));
     }

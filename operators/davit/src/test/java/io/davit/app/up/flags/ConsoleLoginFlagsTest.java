@@ -19,7 +19,7 @@ import picocli.CommandLine;
 
 class ConsoleLoginFlagsTest {
 
-    private static final String ISSUERS = """
+    private static final String AUTHENTICATION_CONFIG = """
             apiVersion: apiserver.config.k8s.io/v1
             kind: AuthenticationConfiguration
             jwt:
@@ -36,7 +36,7 @@ class ConsoleLoginFlagsTest {
     void selectsTheIssuerByItsAudienceOrUrl() throws IOException {
         Path secret = Files.writeString(temp.resolve("secret"), "s3cret\r\n");
 
-        OidcSettings settings = read(
+        OidcSettings settings = parseFlags(
                 "--console-oidc-client-id=console",
                 "--console-oidc-client-secret-file=" + secret,
                 "--console-oidc-scopes=email,groups");
@@ -45,7 +45,7 @@ class ConsoleLoginFlagsTest {
                 .isEqualTo(
                         new OidcSettings("https://b.invalid", "console", "s3cret", List.of("email", "groups"), false));
         assertThat(settings.toString()).doesNotContain("s3cret");
-        assertThat(read("--console-oidc-client-id=shared", "--console-oidc-issuer-url=https://a.invalid")
+        assertThat(parseFlags("--console-oidc-client-id=shared", "--console-oidc-issuer-url=https://a.invalid")
                         .issuer())
                 .isEqualTo("https://a.invalid");
     }
@@ -63,28 +63,30 @@ class ConsoleLoginFlagsTest {
                 "--console-oidc-client-id=console;--console-oidc-client-secret-file=none | none does not exist",
                 "--console-oidc-client-id=console;--console-oidc-client-secret-file=EMPTY | is empty",
             })
-    void reportsErrorsWithTheirOption(String line, String problem) throws IOException {
+    void namesInvalidOptionInErrorMessage(String line, String problem) throws IOException {
         Path empty = Files.writeString(temp.resolve("empty"), "\n");
         ConsoleFlag flags = CommandLine.populateCommand(
                 new ConsoleFlag(), line.replace("EMPTY", empty.toString()).split(";"));
 
-        assertThatThrownBy(() -> flags.settings(ConsoleLoginFlagsTest::issuers)).hasMessageContaining(problem);
+        assertThatThrownBy(() -> flags.toCustomizer(ConsoleLoginFlagsTest::issuers))
+                .hasMessageContaining(problem);
     }
 
     @Test
     void requiresAnIssuer() {
         ConsoleFlag flags = CommandLine.populateCommand(new ConsoleFlag(), "--console-oidc-client-id=console");
 
-        assertThatThrownBy(() -> flags.settings(List::of))
+        assertThatThrownBy(() -> flags.toCustomizer(List::of))
                 .hasMessageContaining("set --oidc-issuer-url or --authentication-config");
     }
 
-    private static OidcSettings read(String... line) {
-        return CommandLine.populateCommand(new ConsoleLoginFlags(), line).read(issuers());
+    private static OidcSettings parseFlags(String... line) {
+        return CommandLine.populateCommand(new ConsoleLoginFlags(), line).toOidcSettings(issuers());
     }
 
     private static List<TrustedIssuer> issuers() {
-        try (ReloadingJwtAuthenticator users = ReloadingJwtAuthenticator.watch(() -> ISSUERS, Clock.systemUTC())) {
+        try (ReloadingJwtAuthenticator users =
+                ReloadingJwtAuthenticator.start(() -> AUTHENTICATION_CONFIG, Clock.systemUTC())) {
             return users.issuers();
         }
     }

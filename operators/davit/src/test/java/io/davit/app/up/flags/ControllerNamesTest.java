@@ -10,38 +10,38 @@ import org.junit.jupiter.api.Test;
 
 class ControllerNamesTest {
 
-    private static final List<String> ALL = ControllerNames.availableControllers().stream()
+    private static final List<String> ALL_CONTROLLER_NAMES = ControllerNames.availableControllers().stream()
             .map(Controller::name)
             .toList();
 
     @Test
-    void aStarEnablesAllControllers() {
-        assertThat(selected("*")).isEqualTo(ALL);
+    void wildcardEnablesAllControllers() {
+        assertThat(selectedNames("*")).isEqualTo(ALL_CONTROLLER_NAMES);
     }
 
     @Test
-    void aMinusDisablesAController() {
-        assertThat(selected("*", "-garbage-collector-controller"))
-                .hasSize(ALL.size() - 1)
+    void minusPrefixDisablesController() {
+        assertThat(selectedNames("*", "-garbage-collector-controller"))
+                .hasSize(ALL_CONTROLLER_NAMES.size() - 1)
                 .doesNotContain("garbage-collector-controller");
     }
 
     @Test
     void plainNamesEnableOnlyThoseControllers() {
-        assertThat(selected("namespace-controller")).containsExactly("namespace-controller");
-        assertThat(selected("-namespace-controller")).isEmpty();
-        assertThat(selected("")).isEmpty();
+        assertThat(selectedNames("namespace-controller")).containsExactly("namespace-controller");
+        assertThat(selectedNames("-namespace-controller")).isEmpty();
+        assertThat(selectedNames("")).isEmpty();
     }
 
     @Test
-    void anUnknownNameIsRejectedWithTheKnownOnes() {
-        assertThatThrownBy(() -> selected("*", "-garbage"))
+    void rejectsUnknownControllerAndListsValidNames() {
+        assertThatThrownBy(() -> selectedNames("*", "-garbage"))
                 .isInstanceOf(CommandException.class)
                 .hasMessageStartingWith("--controllers: \"garbage\" is not in the list of known controllers: ")
                 .hasMessageContaining("garbage-collector-controller");
     }
 
-    private static List<String> selected(String... names) {
+    private static List<String> selectedNames(String... names) {
         return ControllerNames.selectControllers(List.of(names)).stream()
                 .map(Controller::name)
                 .toList();

@@ -31,14 +31,14 @@ class DnsFlagTest {
     Path temp;
 
     @Test
-    void recordsTrackClusterChanges() throws Exception {
+    void resolvesServiceNameToClusterIp() throws Exception {
         try (EmbeddedStore store = EmbeddedStore.open(temp.resolve("store"))) {
             store.compareAndSet("/registry/services/shop/db", 0, """
                     {"apiVersion":"v1","kind":"Service","metadata":{"name":"db","namespace":"shop","uid":"1"},\
                     "spec":{"clusterIP":"10.0.0.7","clusterIPs":["10.0.0.7"],"ports":[{"port":5432}]}}""".getBytes(StandardCharsets.UTF_8));
         }
         try (ClusterDns dns = ClusterDns.open(0);
-                RunningServer runningServer = RunningServer.of(new RunningServer.StartupConfig(
+                RunningServer runningServer = RunningServer.launch(new RunningServer.StartupConfig(
                         temp,
                         false,
                         0,
@@ -51,14 +51,14 @@ class DnsFlagTest {
                         UnaryOperator.identity(),
                         null))) {
             assertThat(runningServer.address()).isNotNull();
-            assertThat(query(dns).getSection(Section.ANSWER))
+            assertThat(awaitDnsResponse(dns).getSection(Section.ANSWER))
                     .extracting(Record::rdataToString)
                     .containsExactly("10.0.0.7");
         }
     }
 
     /** Asks until the server knows the cluster. */
-    private static Message query(ClusterDns dns) throws IOException, InterruptedException {
+    private static Message awaitDnsResponse(ClusterDns dns) throws IOException, InterruptedException {
         SimpleResolver client = new SimpleResolver(dns.address());
         client.setTimeout(Duration.ofSeconds(20));
         Message query =

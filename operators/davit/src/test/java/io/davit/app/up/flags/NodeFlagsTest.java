@@ -33,13 +33,13 @@ class NodeFlagsTest {
             node reset --data=target/absent | no node has run in target/absent
             image load target/absent.tar | target/absent.tar does not exist
             """)
-    void errorsAreReportedInOneLine(String line, String told) {
+    void errorsAreReportedInOneLine(String line, String expectedMessage) {
         String[] arguments = line.split(" ");
         StringWriter err = new StringWriter();
 
         int code = Davit.commandLine(arguments).setErr(new PrintWriter(err)).execute(arguments);
 
         assertThat(code).isNotZero();
-        assertThat(err.toString()).contains(told).hasLineCount(1);
+        assertThat(err.toString()).contains(expectedMessage).hasLineCount(1);
     }
 }

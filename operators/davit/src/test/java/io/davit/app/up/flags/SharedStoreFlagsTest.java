@@ -31,7 +31,7 @@ class SharedStoreFlagsTest {
             --leader-elect-lease-duration 5s                    | must be less than
             --leader-elect-retry-period soon                    | --leader-elect-retry-period must be a duration such as 30s
             """)
-    void rejectsConflictingFlags(String flags, String said) {
+    void rejectsConflictingFlags(String flags, String expectedMessage) {
         StringWriter err = new StringWriter();
         CommandLine davit = Davit.commandLine();
         String[] line = Stream.concat(
@@ -45,7 +45,7 @@ class SharedStoreFlagsTest {
                 .toArray(String[]::new);
 
         assertThat(davit.setErr(new PrintWriter(err)).execute(line)).isNotZero();
-        assertThat(err.toString().lines()).singleElement().asString().contains(said);
+        assertThat(err.toString().lines()).singleElement().asString().contains(expectedMessage);
         assertThat(data.resolve("new")).doesNotExist();
     }
 }

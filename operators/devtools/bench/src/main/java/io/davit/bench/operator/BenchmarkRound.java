@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 final class BenchmarkRound {
 
     private static final int CHANGE_COUNT = 50;
-    private static final long TIMEOUT = 10;
+    private static final long TIMEOUT_MINUTES = 10;
 
     private final Config config;
     private final String namespace;
@@ -41,7 +41,8 @@ final class BenchmarkRound {
                     .create();
             IntStream.range(0, resourceCount)
                     .parallel()
-                    .forEach(number -> client.resource(parcel(number, "first")).create());
+                    .forEach(number ->
+                            client.resource(newParcel(number, "first")).create());
             Set<String> ready = ConcurrentHashMap.newKeySet();
             CountDownLatch all = new CountDownLatch(1);
             long before = liveHeapBytes();
@@ -56,36 +57,36 @@ final class BenchmarkRound {
                     }))) {
                 long startTime = System.nanoTime();
                 try (AutoCloseable _ = operator.start(config, namespace)) {
-                    if (!all.await(TIMEOUT, TimeUnit.MINUTES)) {
+                    if (!all.await(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
                         throw new IllegalStateException("%s: only %d of %d are ready after %d minutes"
-                                .formatted(operator, ready.size(), resourceCount, TIMEOUT));
+                                .formatted(operator, ready.size(), resourceCount, TIMEOUT_MINUTES));
                     }
                     double seconds = (System.nanoTime() - startTime) / 1e9;
-                    double reaction = measureLatency(client);
+                    double latencyMillis = measureMedianLatencyMillis(client);
                     double bytes = (liveHeapBytes() - before) / (2.0 * resourceCount);
-                    return new Result(resourceCount / seconds, reaction, bytes);
+                    return new Result(resourceCount / seconds, latencyMillis, bytes);
                 }
             }
         }
     }
 
     /** Returns the median time from an update's response until the dependent's update is observed. */
-    private double measureLatency(KubernetesClient client) throws InterruptedException {
+    private double measureMedianLatencyMillis(KubernetesClient client) throws InterruptedException {
         double[] millis = new double[CHANGE_COUNT];
         for (int i = 0; i < CHANGE_COUNT; i++) {
-            Parcel changed = parcel(i % resourceCount, "change-" + i);
-            CountDownLatch seen = new CountDownLatch(1);
+            Parcel changed = newParcel(i % resourceCount, "change-" + i);
+            CountDownLatch observed = new CountDownLatch(1);
             try (var _ = client.configMaps()
                     .inNamespace(namespace)
                     .withName(changed.getMetadata().getName())
                     .watch(new ChangeHandler<ConfigMap>(map -> {
                         if (changed.getSpec().address().equals(map.getData().get("address"))) {
-                            seen.countDown();
+                            observed.countDown();
                         }
                     }))) {
                 long startTime = System.nanoTime();
                 client.resource(changed).update();
-                if (!seen.await(TIMEOUT, TimeUnit.MINUTES)) {
+                if (!observed.await(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
                     throw new IllegalStateException("a change was not reconciled");
                 }
                 millis[i] = (System.nanoTime() - startTime) / 1e6;
@@ -95,7 +96,7 @@ final class BenchmarkRound {
         return millis[CHANGE_COUNT / 2];
     }
 
-    private Parcel parcel(int number, String address) {
+    private Parcel newParcel(int number, String address) {
         Parcel parcel = new Parcel();
         parcel.getMetadata().setNamespace(namespace);
         parcel.getMetadata().setName("parcel-" + number);

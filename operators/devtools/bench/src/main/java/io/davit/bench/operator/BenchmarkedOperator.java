@@ -33,7 +33,7 @@ enum BenchmarkedOperator {
                     json,
                     new Settings(
                             Set.of(namespace),
-                            WORKERS,
+                            WORKER_COUNT,
                             TIMEOUT,
                             TIMEOUT,
                             TIMEOUT,
@@ -54,14 +54,14 @@ enum BenchmarkedOperator {
             Operator operator = new Operator(overrider -> overrider
                     .withKubernetesClient(
                             new KubernetesClientBuilder().withConfig(config).build())
-                    .withConcurrentReconciliationThreads(WORKERS));
+                    .withConcurrentReconciliationThreads(WORKER_COUNT));
             operator.register(new PlainParcels(), overrider -> overrider.settingNamespace(namespace));
             operator.start();
             return operator::stop;
         }
     };
 
-    private static final int WORKERS = 50;
+    private static final int WORKER_COUNT = 50;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** Starts reconciling the resources in the namespace. */

@@ -17,7 +17,7 @@ public final class OperatorBench {
     private static final int WARM_UP_RESOURCES = 300;
 
     /** With fewer objects, their heap usage is lost in the noise. */
-    private static final int MIN_FOR_HEAP_MEASUREMENT = 5_000;
+    private static final int MIN_RESOURCES_FOR_HEAP_MEASUREMENT = 5_000;
 
     private OperatorBench() {}
 
@@ -33,19 +33,25 @@ public final class OperatorBench {
         Config config = Config.fromKubeconfig(kubeconfig.toFile());
         installCrd(config);
         for (BenchmarkedOperator each : BenchmarkedOperator.values()) {
-            progress.println("  warming up " + name(each));
-            new BenchmarkRound(config, "warm-" + name(each), WARM_UP_RESOURCES).run(each);
+            progress.println("  warming up " + displayName(each));
+            new BenchmarkRound(config, "warm-" + displayName(each), WARM_UP_RESOURCES).run(each);
         }
-        progress.println("  " + name(BenchmarkedOperator.PLAIN));
-        Result plain =
-                new BenchmarkRound(config, name(BenchmarkedOperator.PLAIN), resources).run(BenchmarkedOperator.PLAIN);
-        progress.println("  " + name(BenchmarkedOperator.ANNOTATED));
-        Result annotated = new BenchmarkRound(config, name(BenchmarkedOperator.ANNOTATED), resources)
+        progress.println("  " + displayName(BenchmarkedOperator.PLAIN));
+        Result plain = new BenchmarkRound(config, displayName(BenchmarkedOperator.PLAIN), resources)
+                .run(BenchmarkedOperator.PLAIN);
+        progress.println("  " + displayName(BenchmarkedOperator.ANNOTATED));
+        Result annotated = new BenchmarkRound(config, displayName(BenchmarkedOperator.ANNOTATED), resources)
                 .run(BenchmarkedOperator.ANNOTATED);
         return String.format(Locale.ROOT, "%-38s %10s %18s %7s%n", "", "annotated", "java-operator-sdk", "ratio")
-                + formatRow(resources + " resources reconciled, per s", annotated.perSecond(), plain.perSecond())
-                + formatRow("change propagation to the dependent, ms", annotated.medianLatency(), plain.medianLatency())
-                + (resources < MIN_FOR_HEAP_MEASUREMENT
+                + formatRow(
+                        resources + " resources reconciled, per s",
+                        annotated.reconcilesPerSecond(),
+                        plain.reconcilesPerSecond())
+                + formatRow(
+                        "change propagation to the dependent, ms",
+                        annotated.medianLatencyMillis(),
+                        plain.medianLatencyMillis())
+                + (resources < MIN_RESOURCES_FOR_HEAP_MEASUREMENT
                         ? ""
                         : formatRow(
                                 "live heap per watched object, bytes",
@@ -53,26 +59,32 @@ public final class OperatorBench {
                                 plain.bytesPerObject()));
     }
 
-    private static String formatRow(String title, double ours, double theirs) {
-        return String.format(Locale.ROOT, "%-38s %,10.1f %,18.1f %6.2f×%n", title, ours, theirs, ours / theirs);
+    private static String formatRow(String title, double annotatedValue, double plainValue) {
+        return String.format(
+                Locale.ROOT,
+                "%-38s %,10.1f %,18.1f %6.2f×%n",
+                title,
+                annotatedValue,
+                plainValue,
+                annotatedValue / plainValue);
     }
 
-    private static String name(BenchmarkedOperator operator) {
+    private static String displayName(BenchmarkedOperator operator) {
         return operator.name().toLowerCase(Locale.ROOT);
     }
 
     private static void installCrd(Config config) {
         try (KubernetesClient client =
                 new KubernetesClientBuilder().withConfig(config).build()) {
-            HasMetadata definition = client.load(OperatorBench.class.getResourceAsStream("parcels.yaml"))
+            HasMetadata crd = client.load(OperatorBench.class.getResourceAsStream("parcels.yaml"))
                     .create()
                     .getFirst();
-            client.resource(definition).waitUntilCondition(OperatorBench::isServed, 1, TimeUnit.MINUTES);
+            client.resource(crd).waitUntilCondition(OperatorBench::isEstablished, 1, TimeUnit.MINUTES);
         }
     }
 
-    private static boolean isServed(HasMetadata definition) {
-        return definition instanceof CustomResourceDefinition existing
+    private static boolean isEstablished(HasMetadata crd) {
+        return crd instanceof CustomResourceDefinition existing
                 && existing.getStatus() != null
                 && existing.getStatus().getConditions() != null
                 && existing.getStatus().getConditions().stream()

@@ -21,7 +21,7 @@ import java.util.Map;
 @ControllerConfiguration(name = "plain-parcels")
 final class PlainParcels implements Reconciler<Parcel> {
 
-    private static final PatchContext APPLY = new PatchContext.Builder()
+    private static final PatchContext APPLY_PATCH_CONTEXT = new PatchContext.Builder()
             .withPatchType(PatchType.SERVER_SIDE_APPLY)
             .withFieldManager("plain-parcels")
             .withForce(true)
@@ -51,7 +51,7 @@ final class PlainParcels implements Reconciler<Parcel> {
                     .withData(data)
                     .build();
             label.addOwnerReference(parcel);
-            context.getClient().resource(label).patch(APPLY);
+            context.getClient().resource(label).patch(APPLY_PATCH_CONTEXT);
         }
         return parcel.isReady() ? UpdateControl.noUpdate() : UpdateControl.patchStatus(withReadyStatus(parcel));
     }

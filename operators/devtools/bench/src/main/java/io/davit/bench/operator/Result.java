@@ -3,8 +3,8 @@ package io.davit.bench.operator;
 /**
  * The results for one operator implementation.
  *
- * @param perSecond resources reconciled per second, from operator startup with all resources present
- * @param medianLatency the median time from a resource update to its dependent's update, in milliseconds
+ * @param reconcilesPerSecond resources reconciled per second, from operator startup with all resources present
+ * @param medianLatencyMillis the median time from a resource update to its dependent's update, in milliseconds
  * @param bytesPerObject the live heap per watched object
  */
-record Result(double perSecond, double medianLatency, double bytesPerObject) {}
+record Result(double reconcilesPerSecond, double medianLatencyMillis, double bytesPerObject) {}

@@ -33,7 +33,7 @@ class HelmInstallTest {
 
     private static AutoCloseable controllers = () -> {};
 
-    private record Output(int exitCode, String text) {}
+    private record HelmResult(int exitCode, String output) {}
 
     @BeforeAll
     static void start() throws IOException {
@@ -47,12 +47,12 @@ class HelmInstallTest {
         controllers.close();
     }
 
-    private static Output install(String release, String timeout, String... more) throws Exception {
+    private static HelmResult helmInstall(String release, String timeout, String... extraArgs) throws Exception {
         Path chart = Path.of(Objects.requireNonNull(HelmInstallTest.class.getResource("/charts/shop"))
                 .toURI());
         List<String> command = new ArrayList<>(List.of(
                 "helm", "install", release, chart.toString(), "--wait", "--wait-for-jobs", "--timeout", timeout));
-        command.addAll(List.of(more));
+        command.addAll(List.of(extraArgs));
         Path out = folder.resolve(release + ".out");
         ProcessBuilder helm =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(out.toFile());
@@ -60,30 +60,31 @@ class HelmInstallTest {
         helm.environment().put("HOME", folder.toString());
         Process running = helm.start();
         assertThat(running.waitFor(2, TimeUnit.MINUTES)).isTrue();
-        return new Output(running.exitValue(), Files.readString(out));
+        return new HelmResult(running.exitValue(), Files.readString(out));
     }
 
     @Test
     void waitsForDeploymentStatefulSetAndJob() throws Exception {
-        Output installed = install("shop", "90s");
+        HelmResult installed = helmInstall("shop", "90s");
 
-        assertThat(installed.exitCode()).as(installed.text()).isZero();
-        assertThat(installed.text()).contains("STATUS: deployed");
+        assertThat(installed.exitCode()).as(installed.output()).isZero();
+        assertThat(installed.output()).contains("STATUS: deployed");
     }
 
     @Test
     void failsIfAnImageCannotBePulled() throws Exception {
-        assertTimedOut(install("unknown", "6s", "--set", "image=nowhere.invalid/shop:1"), "unknown-web");
+        assertTimedOut(helmInstall("unknown", "6s", "--set", "image=nowhere.invalid/shop:1"), "unknown-web");
     }
 
     @Test
     void failsIfAProbeNeverPasses() throws Exception {
-        assertTimedOut(install("slow", "6s", "--set", "annotations.simulated\\.davit\\.io/ready-after=1h"), "slow-web");
+        assertTimedOut(
+                helmInstall("slow", "6s", "--set", "annotations.simulated\\.davit\\.io/ready-after=1h"), "slow-web");
     }
 
-    private static void assertTimedOut(Output printed, String deployment) {
-        assertThat(printed.exitCode()).as(printed.text()).isNotZero();
-        assertThat(printed.text())
+    private static void assertTimedOut(HelmResult printed, String deployment) {
+        assertThat(printed.exitCode()).as(printed.output()).isNotZero();
+        assertThat(printed.output())
                 .contains("resource Deployment/default/" + deployment + " not ready. status: InProgress")
                 .contains("context deadline exceeded");
     }

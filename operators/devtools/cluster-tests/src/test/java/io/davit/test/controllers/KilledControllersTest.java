@@ -78,7 +78,7 @@ class KilledControllersTest {
                 spec: {restartPolicy: Never, containers: [{name: main, image: job}]}
             """;
 
-    private static List<Controller> controllers(WriteBudget writeBudget) {
+    private static List<Controller> crashableControllers(WriteBudget writeBudget) {
         List<Controller> all = new ArrayList<>();
         ControlPlane.workloads().stream()
                 .filter(each -> KILLED_CONTROLLERS.contains(each.name()))
@@ -98,7 +98,7 @@ class KilledControllersTest {
                 .toList();
     }
 
-    private static boolean isDone(KubernetesClient client) {
+    private static boolean areWorkloadsComplete(KubernetesClient client) {
         Deployment web = client.apps()
                 .deployments()
                 .inNamespace(NAMESPACE)
@@ -135,10 +135,10 @@ class KilledControllersTest {
     }
 
     @Test
-    void nothingIsCreatedOrCountedTwice(RunningDavit davit, KubernetesClient client) throws Exception {
+    void createsNoDuplicatePodsAcrossControllerCrashes(RunningDavit davit, KubernetesClient client) throws Exception {
         Random random = new Random(SEED);
         try (ControlPlane nodes = ControlPlane.start(davit.config("admin"), nodeControllers());
-                WorkloadHistory workloadHistory = WorkloadHistory.from(client, NAMESPACE)) {
+                WorkloadHistory workloadHistory = WorkloadHistory.startRecording(client, NAMESPACE)) {
             assertThat(nodes.running()).hasSize(2);
             List<HasMetadata> objects = client.load(
                             new ByteArrayInputStream(MANIFESTS.getBytes(StandardCharsets.UTF_8)))
@@ -182,11 +182,11 @@ class KilledControllersTest {
     /** Until the end of this life, or until there is nothing more to do. */
     private static void runUntilKilled(RunningDavit davit, KubernetesClient client, WriteBudget writeBudget)
             throws InterruptedException {
-        try (ControlPlane mortal = ControlPlane.start(davit.config("admin"), controllers(writeBudget))) {
-            assertThat(mortal.running()).isNotEmpty();
+        try (ControlPlane controlPlane = ControlPlane.start(davit.config("admin"), crashableControllers(writeBudget))) {
+            assertThat(controlPlane.running()).isNotEmpty();
             Await.atMost(Duration.ofMinutes(1))
                     .alias("the controllers finish or are killed, seed " + SEED)
-                    .until(() -> writeBudget.isExhausted() || isDone(client));
+                    .until(() -> writeBudget.isExhausted() || areWorkloadsComplete(client));
         }
     }
 }

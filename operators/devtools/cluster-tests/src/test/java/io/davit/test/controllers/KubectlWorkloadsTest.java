@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class KubectlWorkloadsTest {
 
-    private static final List<String> MANIFESTS = List.of(
+    private static final List<String> MANIFEST_NAMES = List.of(
             "configmap-example",
             "secret-example",
             "service-example",
@@ -58,8 +58,8 @@ class KubectlWorkloadsTest {
         all.add(KubeletController.withImpersonation(KubeletController.defaultNodes(3), new SimulatedRuntime()));
         all.add(new LocalVolumeProvisioner());
         controllers = ControlPlane.start(davit.running().config("admin"), all);
-        for (String manifest : MANIFESTS) {
-            kubectl.withStdin(read(manifest), "apply", "-f", "-").assertSuccess();
+        for (String manifest : MANIFEST_NAMES) {
+            kubectl.runWithStdin(readManifest(manifest), "apply", "-f", "-").assertSuccess();
         }
     }
 
@@ -70,7 +70,7 @@ class KubectlWorkloadsTest {
         }
     }
 
-    private static String read(String manifest) throws IOException {
+    private static String readManifest(String manifest) throws IOException {
         try (InputStream in = KubectlSession.class.getResourceAsStream("/manifests/" + manifest + ".yaml")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }

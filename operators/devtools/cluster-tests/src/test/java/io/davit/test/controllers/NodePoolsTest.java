@@ -54,7 +54,7 @@ class NodePoolsTest {
     private final OperatorClock clock = new OperatorClock(Clock.systemUTC());
 
     @Test
-    void poolsScaleWithTheirPods() throws InterruptedException {
+    void scalesNodePoolUpAndDownWithPodDemand() throws InterruptedException {
         KubernetesClient client = davit.client();
         KubeletController controller = KubeletController.withImpersonation(
                 KubeletController.parseNodes(NODE_POOL_YAML), new SimulatedRuntime());
@@ -68,7 +68,7 @@ class NodePoolsTest {
                         .toList(),
                 new CloudProvider() {
                     @Override
-                    public void start(String node) {
+                    public void startNode(String node) {
                         controller.join(node);
                     }
 

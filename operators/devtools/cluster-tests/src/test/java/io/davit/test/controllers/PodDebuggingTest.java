@@ -137,8 +137,8 @@ class PodDebuggingTest {
         }
 
         @Override
-        public PodAccess access(ClusterView cluster) {
-            PodAccess access = delegate.access(cluster);
+        public PodAccess podAccess(ClusterView cluster) {
+            PodAccess access = delegate.podAccess(cluster);
             return new PodAccess() {
                 @Override
                 public void streamLogs(ContainerInstance run, LogConsumer lines)
@@ -150,8 +150,8 @@ class PodDebuggingTest {
                 }
 
                 @Override
-                public ResourceUsage usage() {
-                    return access.usage();
+                public ResourceUsage resourceUsage() {
+                    return access.resourceUsage();
                 }
 
                 @Override
@@ -188,13 +188,13 @@ class PodDebuggingTest {
         }
 
         @Override
-        public State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
+        public RuntimeState inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
             return delegate.inspect(pod, container, reported, now);
         }
 
         @Override
-        public Exited stop(Pod pod, Container container, Instant asked, Instant deadline) {
-            return delegate.stop(pod, container, asked, deadline);
+        public Exited stop(Pod pod, Container container, Instant requestedAt, Instant deadline) {
+            return delegate.stop(pod, container, requestedAt, deadline);
         }
     }
 
@@ -208,7 +208,7 @@ class PodDebuggingTest {
         all.add(new LoadBalancerController(LoopbackRange.parse("127.8.0.0/24")));
         all.add(new IngressController(LoopbackRange.parse("127.8.0.0/24")));
         controllers = ControlPlane.start(davit.running().config("admin"), all);
-        kubectl.withStdin(MANIFESTS, "apply", "-f", "-").assertSuccess();
+        kubectl.runWithStdin(MANIFESTS, "apply", "-f", "-").assertSuccess();
         runKubectl("wait --for=condition=Ready pod/web --timeout=60s");
         runKubectl("wait --for=jsonpath={.status.containerStatuses[0].restartCount}=1 pod/broken --timeout=60s");
     }
@@ -241,10 +241,10 @@ class PodDebuggingTest {
         assertThat(runKubectl("logs -l app=web --all-containers --prefix --tail=-1"))
                 .startsWith("[pod/web/web] started nginx\n");
         assertThat(runKubectl("logs broken --previous")).isEqualTo("no configuration\n");
-        assertThat(kubectl.run("logs", "web", "--previous").err())
+        assertThat(kubectl.run("logs", "web", "--previous").stderr())
                 .isEqualTo("Error from server (BadRequest): previous terminated container \"web\" in pod \"web\""
                         + " not found\n");
-        assertThat(kubectl.run("logs", "nowhere").err())
+        assertThat(kubectl.run("logs", "nowhere").stderr())
                 .startsWith(
                         "Error from server (BadRequest): container \"app\" in pod \"nowhere\" is waiting to start: ");
     }
@@ -256,12 +256,12 @@ class PodDebuggingTest {
         Output script = kubectl.run(
                 protocol, "", "exec", "web", "--", "sh", "-c", "echo $SKY; cat /colors/sky; echo no >&2; exit 3");
         assertThat(script.exitCode()).isEqualTo(3);
-        assertThat(script.out()).isEqualTo("blue\nblue");
-        assertThat(script.err()).isEqualTo("no\ncommand terminated with exit code 3\n");
+        assertThat(script.stdout()).isEqualTo("blue\nblue");
+        assertThat(script.stderr()).isEqualTo("no\ncommand terminated with exit code 3\n");
         assertThat(kubectl.run(protocol, "typed\n", "exec", "-i", "web", "--", "cat")
                         .assertSuccess())
                 .isEqualTo("typed\n");
-        assertThat(kubectl.run(protocol, "", "exec", "nowhere", "--", "ls").err())
+        assertThat(kubectl.run(protocol, "", "exec", "nowhere", "--", "ls").stderr())
                 .contains("container not found (\"app\")");
 
         Path file = kubectl.writeFile("local-" + webSockets, "x".repeat(100_000));
@@ -272,21 +272,21 @@ class PodDebuggingTest {
     }
 
     @Test
-    void aOneOffPodPrintsItsOutput() {
+    void kubectlRunPrintsPodOutput() {
         Output page = kubectl.run(
                 "run", "try", "--image=busybox", "-i", "--rm", "--restart=Never", "--", "wget", "-qO-", "web:8080");
         assertThat(page.assertSuccess()).contains("welcome\n");
         Output failure = kubectl.run(
                 "run", "fail", "--image=busybox", "-i", "--rm", "--restart=Never", "--", "wget", "-qO-", "none:8080");
         assertThat(failure.exitCode()).isEqualTo(1);
-        assertThat(failure.out() + failure.err()).contains("bad address 'none'");
+        assertThat(failure.stdout() + failure.stderr()).contains("bad address 'none'");
     }
 
     @Test
-    void anEphemeralContainerJoinsAPod() {
+    void kubectlDebugAddsEphemeralContainer() {
         runKubectl("run helped --image=nginx --annotations=simulated.davit.io/page=welcome");
         runKubectl("wait --for=condition=Ready pod/helped --timeout=60s");
-        Output debugging = kubectl.withStdin(
+        Output debugging = kubectl.runWithStdin(
                 "wget -qO- localhost\nexit\n", "debug", "helped", "--image=busybox", "-i", "-c", "debugger");
         assertThat(debugging.assertSuccess()).contains("welcome\n");
     }
@@ -301,9 +301,11 @@ class PodDebuggingTest {
                 builder.redirectError(folder.resolve("forward").toFile()).start();
         try (BufferedReader out =
                 new BufferedReader(new InputStreamReader(forwarding.getInputStream(), StandardCharsets.UTF_8))) {
-            String told = String.valueOf(out.readLine());
-            assertThat(told).as(() -> read(folder.resolve("forward"))).matches("Forwarding from 127.0.0.1:\\d+ -> 80");
-            String port = told.replaceAll(".*:(\\d+) .*", "$1");
+            String firstLine = String.valueOf(out.readLine());
+            assertThat(firstLine)
+                    .as(() -> read(folder.resolve("forward")))
+                    .matches("Forwarding from 127.0.0.1:\\d+ -> 80");
+            String port = firstLine.replaceAll(".*:(\\d+) .*", "$1");
             for (int i = 0; i < 3; i++) {
                 assertThat(fetchPage(port)).isEqualTo("welcome\n");
             }
@@ -377,22 +379,22 @@ class PodDebuggingTest {
     }
 
     @Test
-    void theApiServerProxiesToPodsAndServices() {
+    void proxiesRequestsToPodsAndServices() {
         assertThat(runKubectl("get --raw /api/v1/namespaces/default/pods/web:80/proxy/"))
                 .isEqualTo("welcome\n");
         assertThat(runKubectl("get --raw /api/v1/namespaces/default/services/http:web:8080/proxy/x"))
                 .isEqualTo("welcome\n");
         assertThat(kubectl.run("get", "--raw", "/api/v1/namespaces/default/pods/web:81/proxy/")
-                        .err())
+                        .stderr())
                 .startsWith("Error from server (ServiceUnavailable): error trying to reach service: ")
                 .endsWith("dial tcp4 127.0.0.1:81: connect: connection refused\n");
         assertThat(kubectl.run("get", "--raw", "/api/v1/namespaces/default/services/web:1/proxy/")
-                        .err())
+                        .stderr())
                 .isEqualTo("Error from server (ServiceUnavailable): no service port 1 found for service \"web\"\n");
     }
 
     @Test
-    void anIngressIsServedOnlyWithoutAccessControls() throws Exception {
+    void doesNotServeIngressWithUnsupportedAuthAnnotation() throws Exception {
         String addresses = "get ingress web -o jsonpath={.status.loadBalancer.ingress[*].ip}";
         runKubectl("create ingress web --class=davit --default-backend=web:8080");
         Await.atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
@@ -433,7 +435,7 @@ class PodDebuggingTest {
 
     @Test
     void networkPoliciesApplyInsidePods() {
-        kubectl.withStdin("""
+        kubectl.runWithStdin("""
                 apiVersion: networking.k8s.io/v1
                 kind: NetworkPolicy
                 metadata: {name: closed}
@@ -444,12 +446,12 @@ class PodDebuggingTest {
         String address = runKubectl("get pod closed -o jsonpath={.status.podIP}");
 
         assertThat(runKubectl("exec closed -- wget -qO- localhost")).startsWith("nginx in pod closed");
-        assertThat(kubectl.run("exec", "web", "--", "wget", "-qO-", address).err())
+        assertThat(kubectl.run("exec", "web", "--", "wget", "-qO-", address).stderr())
                 .startsWith("wget: can't connect to remote host (" + address + "): Connection timed out");
     }
 
     @Test
-    void clientLibrariesWorkLikeKubectl() throws Exception {
+    void supportsLogsExecAndPortForwardWithFabric8() throws Exception {
         assertThat(pod("web").tailingLines(1).getLog()).isNotEmpty();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (ExecWatch command = pod("web").writingOutput(out).exec("sh", "-c", "hostname; exit 4")) {
@@ -463,7 +465,7 @@ class PodDebuggingTest {
     }
 
     @Test
-    void aDroppedConnectionLeaksNothing() throws Exception {
+    void releasesExecAndLogStreamsOnDisconnect() throws Exception {
         awaitActiveClients(0);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ExecWatch sleeping = pod("web").writingOutput(out).exec("sleep", "1000");

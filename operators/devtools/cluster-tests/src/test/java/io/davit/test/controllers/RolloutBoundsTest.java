@@ -35,14 +35,14 @@ class RolloutBoundsTest {
 
     private static final int REPLICAS = 10;
     private static final int CONCURRENCY = 2;
-    private static final int CASES = Integer.getInteger("davit.bounds", CONCURRENCY);
+    private static final int CASE_COUNT = Integer.getInteger("davit.bounds", CONCURRENCY);
     private static final long SEED = Long.getLong("davit.seed", System.nanoTime());
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     static class WithoutOperators {}
 
-    private record Bounds(int surge, int unavailable) {
+    private record RollingUpdateBounds(int surge, int unavailable) {
 
         String name() {
             return "web-%d-%d".formatted(surge, unavailable);
@@ -64,41 +64,41 @@ class RolloutBoundsTest {
         }
     }
 
-    private static List<Bounds> sampleBounds() {
-        List<Bounds> pairs = new ArrayList<>();
+    private static List<RollingUpdateBounds> sampleBounds() {
+        List<RollingUpdateBounds> pairs = new ArrayList<>();
         IntStream.rangeClosed(0, REPLICAS)
                 .forEach(surge -> IntStream.rangeClosed(0, REPLICAS)
                         .filter(unavailable -> surge + unavailable > 0)
-                        .forEach(unavailable -> pairs.add(new Bounds(surge, unavailable))));
+                        .forEach(unavailable -> pairs.add(new RollingUpdateBounds(surge, unavailable))));
         Collections.shuffle(pairs, new Random(SEED));
-        return pairs.subList(0, Math.min(CASES, pairs.size()));
+        return pairs.subList(0, Math.min(CASE_COUNT, pairs.size()));
     }
 
     @Test
-    void aRolloutRespectsMaxSurgeAndMaxUnavailable(TestCluster cluster, KubernetesClient client) throws Exception {
-        List<Bounds> pairs = sampleBounds();
+    void rolloutRespectsMaxSurgeAndMaxUnavailable(TestCluster cluster, KubernetesClient client) throws Exception {
+        List<RollingUpdateBounds> pairs = sampleBounds();
         for (int i = 0; i < pairs.size(); i += CONCURRENCY) {
-            List<Bounds> some = pairs.subList(i, Math.min(pairs.size(), i + CONCURRENCY));
-            List<Deployment> all = some.stream()
+            List<RollingUpdateBounds> batch = pairs.subList(i, Math.min(pairs.size(), i + CONCURRENCY));
+            List<Deployment> all = batch.stream()
                     .map(each -> cluster.<Deployment>apply(each.deploymentYaml("web:1")))
                     .toList();
             all.forEach(cluster::awaitReady);
-            try (WorkloadHistory workloadHistory = WorkloadHistory.from(client, cluster.namespace())) {
-                some.forEach(each -> cluster.apply(each.deploymentYaml("web:2")));
-                some.forEach(each -> cluster.await(
+            try (WorkloadHistory workloadHistory = WorkloadHistory.startRecording(client, cluster.namespace())) {
+                batch.forEach(each -> cluster.apply(each.deploymentYaml("web:2")));
+                batch.forEach(each -> cluster.await(
                         Deployment.class,
                         each.name(),
                         it -> it.getStatus().getUpdatedReplicas() == REPLICAS
                                 && it.getStatus().getReplicas() == REPLICAS
                                 && it.getStatus().getAvailableReplicas() == REPLICAS));
                 workloadHistory.awaitSynced();
-                some.forEach(each -> assertWithinBounds(workloadHistory, each));
+                batch.forEach(each -> assertWithinBounds(workloadHistory, each));
             }
             all.forEach(cluster::delete);
         }
     }
 
-    private static void assertWithinBounds(WorkloadHistory workloadHistory, Bounds bounds) {
+    private static void assertWithinBounds(WorkloadHistory workloadHistory, RollingUpdateBounds bounds) {
         workloadHistory.replay(now -> {
             String state = "%s with seed %d at revision %d".formatted(bounds, SEED, now.revision());
             int desired = now.list(ReplicaSet.class, bounds.name()).stream()
@@ -111,7 +111,7 @@ class RolloutBoundsTest {
         });
     }
 
-    private record Drain(int pods, int minAvailable) {
+    private record DrainScenario(int pods, int minAvailable) {
 
         String name() {
             return "drained-%d-%d".formatted(pods, minAvailable);
@@ -138,17 +138,17 @@ class RolloutBoundsTest {
     }
 
     @Test
-    void aDrainRespectsDisruptionBudgets(TestCluster cluster, KubernetesClient client) throws Exception {
+    void drainRespectsDisruptionBudgets(TestCluster cluster, KubernetesClient client) throws Exception {
         Random random = new Random(SEED);
-        for (int i = 0; i < CASES / 2; i++) {
+        for (int i = 0; i < CASE_COUNT / 2; i++) {
             int pods = 2 + random.nextInt(7);
-            Drain drain = new Drain(pods, random.nextInt(pods));
+            DrainScenario drain = new DrainScenario(pods, random.nextInt(pods));
             cluster.awaitReady(cluster.<Deployment>apply(drain.manifests()));
             cluster.await(
                     PodDisruptionBudget.class,
                     drain.name(),
                     it -> it.getStatus().getDisruptionsAllowed() == drain.pods() - drain.minAvailable());
-            try (WorkloadHistory workloadHistory = WorkloadHistory.from(client, cluster.namespace())) {
+            try (WorkloadHistory workloadHistory = WorkloadHistory.startRecording(client, cluster.namespace())) {
                 List<Pod> old = client.pods()
                         .inNamespace(cluster.namespace())
                         .withLabel("app", drain.name())

@@ -70,7 +70,7 @@ class RolloutsTest {
     }
 
     /** Events come a little later than what they are about. */
-    private static void awaitScaling(TestCluster cluster, int count) {
+    private static void awaitScalingEvents(TestCluster cluster, int count) {
         Await.atMost(Duration.ofSeconds(10))
                 .untilAsserted(() -> assertThat(scalingEvents(cluster)).hasSizeGreaterThanOrEqualTo(count));
     }
@@ -83,14 +83,14 @@ class RolloutsTest {
     }
 
     @Test
-    void aStalledRolloutKeepsOldPodsUntilRolledBack(TestCluster cluster) throws Exception {
+    void stalledRolloutKeepsOldPodsUntilRolledBack(TestCluster cluster) throws Exception {
         cluster.awaitReady(applyDeployment(cluster, 10, "web:1"));
 
         applyDeployment(cluster, 10, BROKEN_IMAGE);
         cluster.await(Deployment.class, "web", it -> it.getStatus().getUpdatedReplicas() == 5);
         cluster.awaitIdle();
         assertThat(replicasByImage(cluster)).isEqualTo(Map.of("web:1", 8, BROKEN_IMAGE, 5));
-        awaitScaling(cluster, 4);
+        awaitScalingEvents(cluster, 4);
         assertThat(scalingEvents(cluster))
                 .containsExactlyInAnyOrder("up from 0 to 10", "up from 0 to 3", "down from 10 to 8", "up from 3 to 5");
 
@@ -136,7 +136,7 @@ class RolloutsTest {
     }
 
     @Test
-    void aStatefulSetWaitsForABrokenPodAndDeletesPvcsOnScaleDown(TestCluster cluster) {
+    void statefulSetBlocksOnUnreadyPodAndDeletesPvcsOnScaleDown(TestCluster cluster) {
         applyStatefulSet(cluster, 3, "nowhere.invalid/db");
         Pod broken = cluster.await(
                 Pod.class, "db-0", it -> it.getStatus().getContainerStatuses().size() == 1);

@@ -27,7 +27,7 @@ final class WorkloadHistory implements AutoCloseable {
     private final KubernetesClient client;
     private final String namespace;
     private final Map<String, HasMetadata> initialState = new HashMap<>();
-    private final TreeMap<Long, Event> events = new TreeMap<>();
+    private final TreeMap<Long, Event> eventsByRevision = new TreeMap<>();
     private final List<Watch> watches = new ArrayList<>();
 
     private record Event(Watcher.Action action, HasMetadata object) {}
@@ -37,7 +37,7 @@ final class WorkloadHistory implements AutoCloseable {
         this.namespace = namespace;
     }
 
-    static WorkloadHistory from(KubernetesClient client, String namespace) {
+    static WorkloadHistory startRecording(KubernetesClient client, String namespace) {
         WorkloadHistory workloadHistory = new WorkloadHistory(client, namespace);
         workloadHistory.watch(client.pods().inNamespace(namespace));
         workloadHistory.watch(client.apps().replicaSets().inNamespace(namespace));
@@ -47,7 +47,7 @@ final class WorkloadHistory implements AutoCloseable {
     private <T extends HasMetadata, L extends KubernetesResourceList<T>> void watch(
             NonNamespaceOperation<T, L, ? extends Resource<T>> all) {
         L existing = all.list();
-        existing.getItems().forEach(object -> initialState.put(key(object), object));
+        existing.getItems().forEach(object -> initialState.put(objectKey(object), object));
         String revision = existing.getMetadata().getResourceVersion();
         watches.add(
                 all.watch(new ListOptionsBuilder().withResourceVersion(revision).build(), new Watcher<>() {
@@ -64,7 +64,7 @@ final class WorkloadHistory implements AutoCloseable {
     }
 
     private synchronized void recordEvent(Watcher.Action action, HasMetadata object) {
-        events.put(revision(object), new Event(action, object));
+        eventsByRevision.put(resourceVersionOf(object), new Event(action, object));
     }
 
     /** Waits until the watches have brought what there is now. */
@@ -78,13 +78,14 @@ final class WorkloadHistory implements AutoCloseable {
     }
 
     private synchronized boolean isObserved(HasMetadata object) {
-        HasMetadata first = initialState.get(key(object));
-        return events.containsKey(revision(object)) || (first != null && revision(first) == revision(object));
+        HasMetadata first = initialState.get(objectKey(object));
+        return eventsByRevision.containsKey(resourceVersionOf(object))
+                || (first != null && resourceVersionOf(first) == resourceVersionOf(object));
     }
 
     /** How many pods were made with this value of the label {@code app}. */
     synchronized long createdPodCount(String app) {
-        return events.values().stream()
+        return eventsByRevision.values().stream()
                 .filter(event -> event.action() == Watcher.Action.ADDED && event.object() instanceof Pod)
                 .filter(event ->
                         app.equals(event.object().getMetadata().getLabels().get("app")))
@@ -94,11 +95,11 @@ final class WorkloadHistory implements AutoCloseable {
     /** Shows each state, the oldest first. */
     synchronized void replay(Consumer<StateAtRevision> assertion) {
         Map<String, HasMetadata> existing = new HashMap<>(initialState);
-        events.forEach((revision, event) -> {
+        eventsByRevision.forEach((revision, event) -> {
             if (event.action() == Watcher.Action.DELETED) {
-                existing.remove(key(event.object()));
+                existing.remove(objectKey(event.object()));
             } else {
-                existing.put(key(event.object()), event.object());
+                existing.put(objectKey(event.object()), event.object());
             }
             assertion.accept(new StateAtRevision(revision, existing.values()));
         });
@@ -147,11 +148,11 @@ final class WorkloadHistory implements AutoCloseable {
         }
     }
 
-    private static long revision(HasMetadata object) {
+    private static long resourceVersionOf(HasMetadata object) {
         return Long.parseLong(object.getMetadata().getResourceVersion());
     }
 
-    private static String key(HasMetadata object) {
+    private static String objectKey(HasMetadata object) {
         return object.getKind() + " " + object.getMetadata().getName();
     }
 

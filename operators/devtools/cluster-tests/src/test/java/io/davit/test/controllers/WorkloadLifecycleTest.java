@@ -113,7 +113,7 @@ class WorkloadLifecycleTest {
     }
 
     @Test
-    void jobsSucceedAndFail(TestCluster cluster) {
+    void reportsJobSuccessAndBackoffLimitExceeded(TestCluster cluster) {
         String job = """
                 apiVersion: batch/v1
                 kind: Job
@@ -133,7 +133,7 @@ class WorkloadLifecycleTest {
     }
 
     @Test
-    void statefulSetsGetTheirVolumes(TestCluster cluster) {
+    void provisionsVolumesForStatefulSet(TestCluster cluster) {
         cluster.apply("""
                 apiVersion: apps/v1
                 kind: StatefulSet
@@ -374,7 +374,7 @@ class WorkloadLifecycleTest {
     }
 
     @Test
-    void aCriticalPodPreemptsAnother(TestCluster cluster) {
+    void kubeletPreemptsPodForCriticalPod(TestCluster cluster) {
         cluster.apply("""
                 apiVersion: v1
                 kind: Pod
@@ -399,7 +399,7 @@ class WorkloadLifecycleTest {
     }
 
     @Test
-    void aNodeRejectsPodsThatDoNotFit(TestCluster cluster) {
+    void kubeletRejectsPodExceedingNodeCapacity(TestCluster cluster) {
         cluster.apply("""
                 apiVersion: v1
                 kind: Pod

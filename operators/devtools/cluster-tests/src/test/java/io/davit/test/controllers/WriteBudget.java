@@ -14,20 +14,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** How many writes some controllers have left, together. After the last they can change nothing any more, as if their process had been killed. */
 final class WriteBudget implements Leadership {
 
-    private final AtomicInteger remaining;
+    private final AtomicInteger remainingWrites;
 
     WriteBudget(int writes) {
-        remaining = new AtomicInteger(writes);
+        remainingWrites = new AtomicInteger(writes);
     }
 
     /** Asked once before each write. */
     @Override
     public boolean isLeading() {
-        return remaining.getAndUpdate(writes -> Math.max(0, writes - 1)) > 0;
+        return remainingWrites.getAndUpdate(writes -> Math.max(0, writes - 1)) > 0;
     }
 
     boolean isExhausted() {
-        return remaining.get() == 0;
+        return remainingWrites.get() == 0;
     }
 
     @Override

@@ -34,8 +34,9 @@ public final class ControlPlaneOfTests implements TestControllers {
         return start(administrator, nodes, clock, CsrSigningController.withSigner(signer, ControlPlane.controllers()));
     }
 
-    private static Running start(Config administrator, TestNodes nodes, OperatorClock clock, List<Controller> always) {
-        List<Controller> controllers = new ArrayList<>(always);
+    private static Running start(
+            Config administrator, TestNodes nodes, OperatorClock clock, List<Controller> baseControllers) {
+        List<Controller> controllers = new ArrayList<>(baseControllers);
         if (!nodes.isEmpty()) {
             controllers.addAll(ControlPlane.workloads());
             controllers.add(new HpaController(HpaSettings.DEFAULT));

@@ -45,12 +45,12 @@ class ClockAdvanceTest {
     }
 
     /** Moves to the first seconds of the next minute. */
-    private static void awaitNextMinute(TestCluster cluster, String lastTime) {
+    private static void advanceToNextMinute(TestCluster cluster, String lastTime) {
         cluster.advance(Duration.ofSeconds(61 - Instant.parse(lastTime).getEpochSecond() % 60));
     }
 
     @Test
-    void aCronJobWithForbidCatchesUpAfterTheActiveJob(TestCluster cluster) throws Exception {
+    void startsMissedCronJobRunAfterActiveJobWithForbidPolicy(TestCluster cluster) throws Exception {
         CronJob tick = cluster.apply("""
                 apiVersion: batch/v1
                 kind: CronJob
@@ -64,7 +64,7 @@ class ClockAdvanceTest {
                         metadata: {annotations: {simulated.davit.io/run-for: 90s}}
                         spec: {restartPolicy: Never, containers: [{name: main, image: job}]}
                 """);
-        awaitNextMinute(cluster, tick.getMetadata().getCreationTimestamp());
+        advanceToNextMinute(cluster, tick.getMetadata().getCreationTimestamp());
         String first = cluster.await(
                         CronJob.class, "tick", it -> it.getStatus().getActive().size() == 1)
                 .getStatus()
@@ -85,7 +85,7 @@ class ClockAdvanceTest {
     }
 
     @Test
-    void aFinishedJobIsDeletedAfterItsTtl(TestCluster cluster) {
+    void deletesFinishedJobAfterTtl(TestCluster cluster) {
         Job job = cluster.apply("""
                 apiVersion: batch/v1
                 kind: Job
@@ -150,7 +150,7 @@ class ClockAdvanceTest {
     }
 
     /** As the node's agent would. */
-    private static Pod run(TestCluster cluster, KubernetesClient client, String app) {
+    private static Pod markPodRunning(TestCluster cluster, KubernetesClient client, String app) {
         String name = podOf(cluster, app).getMetadata().getName();
         cluster.await(Pod.class, name, it -> it.getSpec().getNodeName().equals("silent"));
         client.pods()
@@ -163,14 +163,14 @@ class ClockAdvanceTest {
     }
 
     @Test
-    void podsOfAnUnresponsiveNodeAreEvicted(TestCluster cluster, KubernetesClient client) {
+    void evictsPodsOfUnresponsiveNode(TestCluster cluster, KubernetesClient client) {
         registerNode(cluster, client);
         cluster.apply(workloadYaml("Deployment", "web"));
         cluster.apply(workloadYaml("StatefulSet", "db"));
         cluster.await(Pod.class, "db-0");
         cluster.await(Deployment.class, "web", it -> it.getStatus().getReplicas() == 1);
-        Pod web = run(cluster, client, "web");
-        Pod db = run(cluster, client, "db");
+        Pod web = markPodRunning(cluster, client, "web");
+        Pod db = markPodRunning(cluster, client, "db");
         cluster.await(StatefulSet.class, "db", it -> it.getStatus().getAvailableReplicas() == 1);
 
         cluster.advance(Duration.ofSeconds(50));

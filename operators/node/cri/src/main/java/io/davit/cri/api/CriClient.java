@@ -55,9 +55,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CriClient implements AutoCloseable {
 
-    private static final String RUNTIME_SERVICE = "runtime.v1.RuntimeService/";
-    private static final Empty EMPTY = Empty.getDefaultInstance();
-    private static final int SANDBOX_READY = 0;
+    private static final String RUNTIME_SERVICE_PREFIX = "runtime.v1.RuntimeService/";
+    private static final Empty EMPTY_RESPONSE = Empty.getDefaultInstance();
+    private static final int SANDBOX_READY_STATE = 0;
     private static final String MANAGED_LABEL = "davit.io/managed";
     private static final String POD_UID_LABEL = "io.kubernetes.pod.uid";
     private static final String POD_NAME_LABEL = "io.kubernetes.pod.name";
@@ -115,7 +115,7 @@ public final class CriClient implements AutoCloseable {
     public record SandboxItem(String id, Owner owner, int attempt, boolean ready, Map<String, String> labels) {}
 
     public record ContainerItem(
-            String id, Owner owner, String sandbox, String name, int attempt, Phase phase, String imageId) {}
+            String id, Owner owner, String sandboxId, String name, int attempt, Phase phase, String imageId) {}
 
     /**
      * @param startedAt the epoch if the container never started
@@ -131,12 +131,12 @@ public final class CriClient implements AutoCloseable {
             String imageId,
             int attempt,
             Map<String, String> annotations,
-            Path log) {}
+            Path logPath) {}
 
     /**
      * @param uid the image's numeric user, if any; otherwise {@code userName} may specify one
      */
-    public record Image(String id, List<String> names, long size, Optional<Long> uid, String userName) {}
+    public record Image(String id, List<String> names, long sizeBytes, Optional<Long> uid, String userName) {}
 
     public record ContainerStats(String id, Instant timestamp, long cpuNanos, long workingSetBytes) {}
 
@@ -150,7 +150,7 @@ public final class CriClient implements AutoCloseable {
 
     /** Returns why the runtime or its network is not ready; empty if both are. */
     public Optional<String> notReadyReason() {
-        return status(false).getStatus().getConditionsList().stream()
+        return fetchRuntimeStatus(false).getStatus().getConditionsList().stream()
                 .filter(condition -> !condition.getStatus()
                         && Set.of("RuntimeReady", "NetworkReady").contains(condition.getType()))
                 .map(condition -> "container runtime not ready: %s=false reason:%s message:%s"
@@ -160,10 +160,10 @@ public final class CriClient implements AutoCloseable {
 
     /** Returns containerd's configuration as JSON. Other runtimes report less or nothing. */
     public String runtimeConfigJson() {
-        return status(true).getInfoOrDefault("config", "{}");
+        return fetchRuntimeStatus(true).getInfoOrDefault("config", "{}");
     }
 
-    private StatusResponse status(boolean verbose) {
+    private StatusResponse fetchRuntimeStatus(boolean verbose) {
         return callRuntime(
                 "Status", StatusRequest.newBuilder().setVerbose(verbose), StatusResponse.getDefaultInstance());
     }
@@ -182,12 +182,12 @@ public final class CriClient implements AutoCloseable {
 
     /** Stops a sandbox: kills its containers and releases its IP address. */
     public void stopSandbox(String id) {
-        callIgnoringNotFound("StopPodSandbox", idRequest(id), EMPTY, TIMEOUT);
+        callIgnoringNotFound("StopPodSandbox", idRequest(id), EMPTY_RESPONSE, TIMEOUT);
     }
 
     /** Removes a sandbox and its containers. */
     public void removeSandbox(String id) {
-        callIgnoringNotFound("RemovePodSandbox", idRequest(id), EMPTY, TIMEOUT);
+        callIgnoringNotFound("RemovePodSandbox", idRequest(id), EMPTY_RESPONSE, TIMEOUT);
     }
 
     /**
@@ -203,7 +203,7 @@ public final class CriClient implements AutoCloseable {
                         item.getId(),
                         Owner.of(item.getLabelsMap()),
                         item.getMetadata().getAttempt(),
-                        item.getState() == SANDBOX_READY,
+                        item.getState() == SANDBOX_READY_STATE,
                         item.getLabelsMap()))
                 .sorted(Comparator.comparingInt(SandboxItem::attempt))
                 .toList();
@@ -239,17 +239,17 @@ public final class CriClient implements AutoCloseable {
     }
 
     public void startContainer(String id) {
-        callRuntime("StartContainer", idRequest(id), EMPTY);
+        callRuntime("StartContainer", idRequest(id), EMPTY_RESPONSE);
     }
 
     /** Sends the stop signal, then SIGKILL after the grace period, and returns once the container has exited. */
     public void stopContainer(String id, long graceSeconds) {
         var request = StopContainerRequest.newBuilder().setContainerId(id).setTimeout(graceSeconds);
-        callIgnoringNotFound("StopContainer", request, EMPTY, TIMEOUT.plusSeconds(graceSeconds));
+        callIgnoringNotFound("StopContainer", request, EMPTY_RESPONSE, TIMEOUT.plusSeconds(graceSeconds));
     }
 
     public void removeContainer(String id) {
-        callIgnoringNotFound("RemoveContainer", idRequest(id), EMPTY, TIMEOUT);
+        callIgnoringNotFound("RemoveContainer", idRequest(id), EMPTY_RESPONSE, TIMEOUT);
     }
 
     public Optional<ContainerDetails> containerStatus(String id) {
@@ -271,14 +271,14 @@ public final class CriClient implements AutoCloseable {
     }
 
     public void reopenLog(String id) {
-        callRuntime("ReopenContainerLog", idRequest(id), EMPTY);
+        callRuntime("ReopenContainerLog", idRequest(id), EMPTY_RESPONSE);
     }
 
     public void updateResources(String id, LinuxContainerResources.Builder resources) {
         callRuntime(
                 "UpdateContainerResources",
                 UpdateContainerResourcesRequest.newBuilder().setContainerId(id).setLinux(resources),
-                EMPTY);
+                EMPTY_RESPONSE);
     }
 
     /** Returns the bytes in each container's writable layer, by ID. containerd measures them every ten seconds. */
@@ -315,7 +315,10 @@ public final class CriClient implements AutoCloseable {
                 .addAllCmd(command)
                 .setTimeout(Math.max(1, timeout.toSeconds()));
         var response = grpc.call(
-                RUNTIME_SERVICE + "ExecSync", request, ExecSyncResponse.getDefaultInstance(), TIMEOUT.plus(timeout));
+                RUNTIME_SERVICE_PREFIX + "ExecSync",
+                request,
+                ExecSyncResponse.getDefaultInstance(),
+                TIMEOUT.plus(timeout));
         return new ExecResult(
                 response.getExitCode(),
                 response.getStdout().toStringUtf8() + response.getStderr().toStringUtf8());
@@ -324,18 +327,18 @@ public final class CriClient implements AutoCloseable {
     /** Returns the single-use streaming URL of a new process. A TTY has no separate stderr. */
     URI exec(String id, List<String> command, boolean stdin, boolean tty) {
         var request = ExecRequest.newBuilder().setContainerId(id).addAllCmd(command);
-        return streamingUrl(
+        return requestStreamingUrl(
                 "Exec", request.setTty(tty).setStdin(stdin).setStdout(true).setStderr(!tty));
     }
 
     URI attach(String id, boolean stdin, boolean tty) {
         var request = AttachRequest.newBuilder().setContainerId(id);
-        return streamingUrl(
+        return requestStreamingUrl(
                 "Attach", request.setTty(tty).setStdin(stdin).setStdout(true).setStderr(!tty));
     }
 
     URI portForward(String sandbox) {
-        return streamingUrl("PortForward", idRequest(sandbox));
+        return requestStreamingUrl("PortForward", idRequest(sandbox));
     }
 
     public Optional<Image> imageStatus(String name) {
@@ -355,16 +358,16 @@ public final class CriClient implements AutoCloseable {
         callImageService(
                 "PullImage",
                 auth == null ? imageRequest(name) : imageRequest(name).setAuth(auth),
-                EMPTY,
+                EMPTY_RESPONSE,
                 PULL_TIMEOUT);
     }
 
     public void removeImage(String id) {
-        callImageService("RemoveImage", imageRequest(id), EMPTY, TIMEOUT);
+        callImageService("RemoveImage", imageRequest(id), EMPTY_RESPONSE, TIMEOUT);
     }
 
     /** Returns a directory on the image file system. */
-    public Path imageDirectory() {
+    public Path imageFsMountPoint() {
         var all = callImageService("ImageFsInfo", Empty.newBuilder(), ImageFsInfoResponse.getDefaultInstance(), TIMEOUT)
                 .getImageFilesystemsList();
         return Path.of(all.isEmpty() ? "" : all.getLast().getFsId().getMountpoint());
@@ -401,7 +404,7 @@ public final class CriClient implements AutoCloseable {
         return ImageRequest.newBuilder().setImage(ImageSpec.newBuilder().setImage(image));
     }
 
-    private URI streamingUrl(String method, Message.Builder request) {
+    private URI requestStreamingUrl(String method, Message.Builder request) {
         return URI.create(callRuntime(method, request, StreamingResponse.getDefaultInstance())
                 .getUrl());
     }
@@ -409,7 +412,7 @@ public final class CriClient implements AutoCloseable {
     private <R extends Message> Optional<R> callIgnoringNotFound(
             String method, Message.Builder request, R responseType, Duration timeout) {
         try {
-            return Optional.of(grpc.call(RUNTIME_SERVICE + method, request, responseType, timeout));
+            return Optional.of(grpc.call(RUNTIME_SERVICE_PREFIX + method, request, responseType, timeout));
         } catch (CriException e) {
             if (e.isNotFound()) {
                 return Optional.empty();
@@ -419,7 +422,7 @@ public final class CriClient implements AutoCloseable {
     }
 
     private <R extends Message> R callRuntime(String method, Message.Builder request, R responseType) {
-        return grpc.call(RUNTIME_SERVICE + method, request, responseType, TIMEOUT);
+        return grpc.call(RUNTIME_SERVICE_PREFIX + method, request, responseType, TIMEOUT);
     }
 
     private <R extends Message> R callImageService(

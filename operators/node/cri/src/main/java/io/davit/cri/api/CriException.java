@@ -32,7 +32,7 @@ public final class CriException extends RuntimeException {
     }
 
     /** Returns the error as the kubelet quotes it in Events. */
-    public String describe() {
+    public String toRpcErrorMessage() {
         String name = Stream.of(code.name().split("_"))
                 .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining());

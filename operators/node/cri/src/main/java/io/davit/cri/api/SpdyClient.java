@@ -34,16 +34,17 @@ final class SpdyClient implements AutoCloseable {
     private static final int SYN_STREAM = 1;
     private static final int SYN_REPLY = 2;
     private static final int RST_STREAM = 3;
-    private static final int FIN = 1 << 24;
+    private static final int FIN_FLAG = 1 << 24;
     private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
 
     private final Socket socket;
     private final DataInputStream in;
     private final DataOutputStream out;
     private final ByteArrayOutputStream compressedHeaders = new ByteArrayOutputStream();
-    private final DataOutputStream headers = new DataOutputStream(new DeflaterOutputStream(compressedHeaders, true));
-    private final Map<Integer, OutputStream> receivers = new HashMap<>();
-    private final Set<Integer> awaitingReply = new HashSet<>();
+    private final DataOutputStream headerDeflater =
+            new DataOutputStream(new DeflaterOutputStream(compressedHeaders, true));
+    private final Map<Integer, OutputStream> receiversByStreamId = new HashMap<>();
+    private final Set<Integer> streamIdsAwaitingReply = new HashSet<>();
     private int nextStreamId = 1;
 
     private SpdyClient(Socket socket) throws IOException {
@@ -91,16 +92,16 @@ final class SpdyClient implements AutoCloseable {
         int stream = nextStreamId;
         nextStreamId += 2;
         if (receiver != null) {
-            receivers.put(stream, receiver);
+            receiversByStreamId.put(stream, receiver);
         }
-        headers.writeInt(streamHeaders.size());
+        headerDeflater.writeInt(streamHeaders.size());
         for (Map.Entry<String, String> header : streamHeaders.entrySet()) {
             for (String text : List.of(header.getKey(), header.getValue())) {
-                headers.writeInt(text.length());
-                headers.writeBytes(text);
+                headerDeflater.writeInt(text.length());
+                headerDeflater.writeBytes(text);
             }
         }
-        headers.flush();
+        headerDeflater.flush();
         // The stream ID is followed by the associated stream and the priority, both unset.
         byte[] frame = ByteBuffer.allocate(10 + compressedHeaders.size())
                 .putInt(stream)
@@ -110,21 +111,21 @@ final class SpdyClient implements AutoCloseable {
                 .array();
         compressedHeaders.reset();
         sendFrame(CONTROL_VERSION_3 | SYN_STREAM, 0, frame, 0, frame.length);
-        awaitingReply.add(stream);
-        while (!awaitingReply.isEmpty()) {
+        streamIdsAwaitingReply.add(stream);
+        while (!streamIdsAwaitingReply.isEmpty()) {
             receiveFrame();
         }
-        return new Sender(stream);
+        return new DataFrameOutputStream(stream);
     }
 
     /** Dispatches data to the receivers until their streams or the connection are closed. */
     void receiveUntilEnd() throws IOException {
         try {
-            while (!receivers.isEmpty()) {
+            while (!receiversByStreamId.isEmpty()) {
                 receiveFrame();
             }
         } catch (EOFException closed) {
-            receivers.clear();
+            receiversByStreamId.clear();
         }
     }
 
@@ -134,13 +135,14 @@ final class SpdyClient implements AutoCloseable {
         byte[] payload = new byte[second & 0xff_ffff];
         in.readFully(payload);
         if (first == (CONTROL_VERSION_3 | SYN_REPLY)) {
-            awaitingReply.remove(ByteBuffer.wrap(payload).getInt());
+            streamIdsAwaitingReply.remove(ByteBuffer.wrap(payload).getInt());
         } else if (first == (CONTROL_VERSION_3 | RST_STREAM)) {
             int stream = ByteBuffer.wrap(payload).getInt();
-            awaitingReply.remove(stream);
-            receivers.remove(stream);
+            streamIdsAwaitingReply.remove(stream);
+            receiversByStreamId.remove(stream);
         } else if (first > 0) {
-            OutputStream receiver = (second & FIN) == 0 ? receivers.get(first) : receivers.remove(first);
+            OutputStream receiver =
+                    (second & FIN_FLAG) == 0 ? receiversByStreamId.get(first) : receiversByStreamId.remove(first);
             if (receiver != null && payload.length > 0) {
                 receiver.write(payload);
                 receiver.flush();
@@ -156,11 +158,11 @@ final class SpdyClient implements AutoCloseable {
         out.flush();
     }
 
-    private final class Sender extends OutputStream {
+    private final class DataFrameOutputStream extends OutputStream {
 
         private final int streamId;
 
-        Sender(int streamId) {
+        DataFrameOutputStream(int streamId) {
             this.streamId = streamId;
         }
 
@@ -176,13 +178,13 @@ final class SpdyClient implements AutoCloseable {
 
         @Override
         public void close() throws IOException {
-            sendFrame(streamId, FIN, new byte[0], 0, 0);
+            sendFrame(streamId, FIN_FLAG, new byte[0], 0, 0);
         }
     }
 
     @Override
     public void close() throws IOException {
         socket.close();
-        headers.close();
+        headerDeflater.close();
     }
 }

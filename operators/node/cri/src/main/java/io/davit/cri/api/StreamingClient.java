@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 /** Connects a client's streams to a process or a port, through the runtime's streaming server. */
 public final class StreamingClient {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration RESIZE_INTERVAL = Duration.ofMillis(100);
+    private static final ObjectMapper JSON_MAPPER = new ObjectMapper();
+    private static final Duration RESIZE_POLL_INTERVAL = Duration.ofMillis(100);
     private static final String STREAM_TYPE_HEADER = "streamtype";
 
     private final CriClient cri;
@@ -55,7 +55,7 @@ public final class StreamingClient {
                     .close();
             OutputStream data = client.openStream(
                     Map.of(STREAM_TYPE_HEADER, "data", "port", Integer.toString(port), "requestid", "0"), out);
-            pumpStreams(client, List.of(() -> copy(in, data)));
+            pumpStreams(client, List.of(() -> copyAndClose(in, data)));
         }
         if (error.size() > 0) {
             String message = error.toString(UTF_8);
@@ -64,13 +64,13 @@ public final class StreamingClient {
     }
 
     private static int runSession(URI url, ExecStreams streams, boolean input) throws IOException {
-        ByteArrayOutputStream outcome = new ByteArrayOutputStream();
+        ByteArrayOutputStream statusJson = new ByteArrayOutputStream();
         try (SpdyClient client = SpdyClient.connect(url, "v4.channel.k8s.io")) {
             List<Runnable> senders = new ArrayList<>();
-            client.openStream(Map.of(STREAM_TYPE_HEADER, "error"), outcome);
+            client.openStream(Map.of(STREAM_TYPE_HEADER, "error"), statusJson);
             if (input) {
                 OutputStream stdin = client.openStream(Map.of(STREAM_TYPE_HEADER, "stdin"), null);
-                senders.add(() -> copy(streams.in(), stdin));
+                senders.add(() -> copyAndClose(streams.in(), stdin));
             }
             client.openStream(Map.of(STREAM_TYPE_HEADER, "stdout"), streams.out());
             if (streams.tty()) {
@@ -81,7 +81,7 @@ public final class StreamingClient {
             }
             pumpStreams(client, senders);
         }
-        return parseExitCode(outcome.toByteArray());
+        return parseExitCode(statusJson.toByteArray());
     }
 
     private static void pumpStreams(SpdyClient client, List<Runnable> senders) throws IOException {
@@ -95,11 +95,11 @@ public final class StreamingClient {
         }
     }
 
-    private static int parseExitCode(byte[] outcome) throws IOException {
-        if (outcome.length == 0) {
+    private static int parseExitCode(byte[] statusJson) throws IOException {
+        if (statusJson.length == 0) {
             throw new IOException("the container runtime closed the connection");
         }
-        JsonNode status = JSON.readTree(outcome);
+        JsonNode status = JSON_MAPPER.readTree(statusJson);
         if (status.path("reason").asText().equals("NonZeroExitCode")) {
             return status.at("/details/causes/0/message").asInt(1);
         }
@@ -109,7 +109,7 @@ public final class StreamingClient {
         return 0;
     }
 
-    private static void copy(InputStream from, OutputStream to) {
+    private static void copyAndClose(InputStream from, OutputStream to) {
         try (to) {
             from.transferTo(to);
         } catch (IOException e) {
@@ -117,10 +117,10 @@ public final class StreamingClient {
         }
     }
 
-    private static void sendTerminalResizes(Supplier<ExecStreams.Size> size, OutputStream to) {
+    private static void sendTerminalResizes(Supplier<ExecStreams.TerminalSize> size, OutputStream to) {
         try {
-            for (ExecStreams.Size sent = null; ; Thread.sleep(RESIZE_INTERVAL)) {
-                ExecStreams.Size now = size.get();
+            for (ExecStreams.TerminalSize sent = null; ; Thread.sleep(RESIZE_POLL_INTERVAL)) {
+                ExecStreams.TerminalSize now = size.get();
                 if (!now.equals(sent)) {
                     to.write("{\"Width\":%d,\"Height\":%d}\n"
                             .formatted(now.width(), now.height())

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 public final class HostInfo {
 
     /** The unit of {@code /proc/stat} is a hundredth of a second on every architecture. */
-    private static final long TICK_NANOS = 10_000_000;
+    private static final long NANOS_PER_TICK = 10_000_000;
 
     private HostInfo() {}
 
@@ -31,8 +31,8 @@ public final class HostInfo {
     }
 
     /** Returns the host name in lower case, as kubelet does. */
-    public static String name() {
-        return readFile("/proc/sys/kernel/hostname").toLowerCase(Locale.ROOT);
+    public static String hostname() {
+        return readFileOrEmpty("/proc/sys/kernel/hostname").toLowerCase(Locale.ROOT);
     }
 
     /** Returns the CPU architecture under its Go name, such as {@code amd64}. */
@@ -41,15 +41,15 @@ public final class HostInfo {
         return name.equals("aarch64") ? "arm64" : name;
     }
 
-    public static String operatingSystem() {
+    public static String osPrettyName() {
         return readValue("/etc/os-release", "PRETTY_NAME=").replace("\"", "");
     }
 
-    public static long totalMemory() {
+    public static long totalMemoryBytes() {
         return readMeminfo("MemTotal:");
     }
 
-    public static long availableMemory() {
+    public static long availableMemoryBytes() {
         return readMeminfo("MemAvailable:");
     }
 
@@ -58,20 +58,20 @@ public final class HostInfo {
     }
 
     /** Returns the non-idle CPU time of all cores since boot. */
-    public static long busyNanos() {
+    public static long busyCpuNanos() {
         String[] ticks = readValue("/proc/stat", "cpu ").split("\\s+");
         return IntStream.of(0, 1, 2, 5, 6)
                         .mapToLong(i -> Long.parseLong(ticks[i]))
                         .sum()
-                * TICK_NANOS;
+                * NANOS_PER_TICK;
     }
 
     /**
      * Returns the IPv4 address of the interface with the default route, or otherwise of any non-loopback interface that
      * is up.
      */
-    public static Optional<String> address() {
-        String preferred = readFile("/proc/net/route")
+    public static Optional<String> findPrimaryAddress() {
+        String preferred = readFileOrEmpty("/proc/net/route")
                 .lines()
                 .map(line -> line.split("\\s+"))
                 .filter(route -> route[1].equals("00000000"))
@@ -96,7 +96,7 @@ public final class HostInfo {
     }
 
     /** Finds the interface that has the given address. */
-    public static Optional<NetworkInterface> interfaceOf(String address) {
+    public static Optional<NetworkInterface> findInterfaceByAddress(String address) {
         try {
             return Optional.ofNullable(NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address)));
         } catch (SocketException e) {
@@ -105,7 +105,7 @@ public final class HostInfo {
     }
 
     /** Returns a file's trimmed content, or an empty string if it cannot be read. */
-    public static String readFile(String file) {
+    public static String readFileOrEmpty(String file) {
         try {
             return Files.readString(Path.of(file)).strip();
         } catch (IOException e) {
@@ -118,7 +118,7 @@ public final class HostInfo {
     }
 
     private static String readValue(String file, String prefix) {
-        return readFile(file)
+        return readFileOrEmpty(file)
                 .lines()
                 .filter(line -> line.startsWith(prefix))
                 .findFirst()

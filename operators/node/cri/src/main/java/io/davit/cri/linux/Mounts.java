@@ -53,7 +53,7 @@ public final class Mounts {
     /** Mounts a tmpfs on a directory, unless one is already mounted. A size of 0 uses the kernel's default. */
     public static void mountTmpfs(Path directory, long bytes) throws IOException {
         if (Files.getAttribute(directory, "unix:dev").equals(Files.getAttribute(directory.resolve(".."), "unix:dev"))) {
-            call(
+            callNative(
                     "mount tmpfs on " + directory,
                     MOUNT,
                     "tmpfs",
@@ -71,47 +71,48 @@ public final class Mounts {
      * any time. The kernel therefore resolves the path without leaving the volume, and the result is mounted by its
      * file descriptor.
      */
-    public static void bindBeneath(Path volume, Path inside, Path target) throws IOException {
+    public static void bindMountSubPath(Path volume, Path subPath, Path target) throws IOException {
         Deque<Long> open = new ArrayDeque<>();
         try {
-            long root = open(AT_FDCWD, volume.toString(), 0);
+            long root = openPathDescriptor(AT_FDCWD, volume.toString(), 0);
             open.push(root);
-            for (int i = 0; i < inside.getNameCount(); i++) {
-                String part = inside.subpath(0, i + 1).toString();
+            for (int i = 0; i < subPath.getNameCount(); i++) {
+                String part = subPath.subpath(0, i + 1).toString();
                 try {
-                    open.push(open(root, part, RESOLVE_BENEATH));
+                    open.push(openPathDescriptor(root, part, RESOLVE_BENEATH));
                 } catch (NoSuchFileException missing) {
-                    Files.createDirectory(path(open.element()).resolve(inside.getName(i)));
-                    open.push(open(root, part, RESOLVE_BENEATH));
-                    Files.setAttribute(path(open.element()), "unix:mode", Files.getAttribute(volume, "unix:mode"));
+                    Files.createDirectory(procFdPath(open.element()).resolve(subPath.getName(i)));
+                    open.push(openPathDescriptor(root, part, RESOLVE_BENEATH));
+                    Files.setAttribute(
+                            procFdPath(open.element()), "unix:mode", Files.getAttribute(volume, "unix:mode"));
                 }
             }
-            Path source = path(open.element());
-            remove(target);
+            Path source = procFdPath(open.element());
+            unmountAndDelete(target);
             Files.createDirectories(target.getParent());
             if (Files.isDirectory(source)) {
                 Files.createDirectory(target);
             } else {
                 Files.createFile(target);
             }
-            call("mount " + inside, MOUNT, source.toString(), target.toString(), "", MS_BIND_RECURSIVE, "");
+            callNative("mount " + subPath, MOUNT, source.toString(), target.toString(), "", MS_BIND_RECURSIVE, "");
         } finally {
             for (long descriptor : open) {
-                call("close", CLOSE, (int) descriptor);
+                callNative("close", CLOSE, (int) descriptor);
             }
         }
     }
 
     /** Deletes a tree after unmounting everything in it, so that no mounted data is deleted. Symbolic links are not followed. */
-    public static void remove(Path tree) throws IOException {
+    public static void unmountAndDelete(Path tree) throws IOException {
         if (!Files.exists(tree, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
-        for (List<Path> left = mountPointsUnder(tree); !left.isEmpty(); left = mountPointsUnder(tree)) {
+        for (List<Path> left = findMountPointsUnder(tree); !left.isEmpty(); left = findMountPointsUnder(tree)) {
             Path outermost = Collections.min(left, Comparator.comparingInt(Path::getNameCount));
             // Otherwise, unmounting below a recursive bind mount would propagate to its source.
-            call("unshare " + outermost, MOUNT, "", outermost.toString(), "", (1L << 18) | 16_384, "");
-            call("unmount " + outermost, UMOUNT, outermost.toString(), MNT_DETACH_NOFOLLOW);
+            callNative("unshare " + outermost, MOUNT, "", outermost.toString(), "", (1L << 18) | 16_384, "");
+            callNative("unmount " + outermost, UMOUNT, outermost.toString(), MNT_DETACH_NOFOLLOW);
         }
         try (Stream<Path> files = Files.walk(tree)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -120,7 +121,7 @@ public final class Mounts {
         }
     }
 
-    private static List<Path> mountPointsUnder(Path tree) throws IOException {
+    private static List<Path> findMountPointsUnder(Path tree) throws IOException {
         Path real = tree.toRealPath();
         return new String(Files.readAllBytes(Path.of("/proc/self/mountinfo")), UTF_8)
                 .lines()
@@ -133,12 +134,12 @@ public final class Mounts {
                 .toList();
     }
 
-    private static Path path(long descriptor) {
+    private static Path procFdPath(long descriptor) {
         return Path.of("/proc/self/fd/" + descriptor);
     }
 
-    private static long open(long directory, String path, long resolve) throws IOException {
-        return call(
+    private static long openPathDescriptor(long directory, String path, long resolve) throws IOException {
+        return callNative(
                 "open " + path,
                 OPENAT2,
                 SYS_OPENAT2,
@@ -154,7 +155,7 @@ public final class Mounts {
                 linker.defaultLookup().findOrThrow(name), signature, Linker.Option.captureCallState("errno"));
     }
 
-    private static long call(String action, MethodHandle function, Object... arguments) throws IOException {
+    private static long callNative(String action, MethodHandle function, Object... arguments) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(CALL_STATE_LAYOUT);
             List<Object> passed = new ArrayList<>(List.of(state));
@@ -172,7 +173,9 @@ public final class Mounts {
             }
             int errno = state.get(
                     ValueLayout.JAVA_INT, CALL_STATE_LAYOUT.byteOffset(MemoryLayout.PathElement.groupElement("errno")));
-            throw errno == ENOENT ? new NoSuchFileException(action) : new IOException(action + ": " + describe(errno));
+            throw errno == ENOENT
+                    ? new NoSuchFileException(action)
+                    : new IOException(action + ": " + describeErrno(errno));
         }
     }
 
@@ -184,7 +187,7 @@ public final class Mounts {
         }
     }
 
-    private static String describe(int errno) {
+    private static String describeErrno(int errno) {
         return switch (errno) {
             case 1, 13 -> "operation not permitted";
             case 18 -> "the path leads out of the volume";

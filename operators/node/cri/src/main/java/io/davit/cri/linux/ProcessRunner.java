@@ -51,7 +51,7 @@ public final class ProcessRunner {
     public static String run(InputStream input, List<String> command) {
         Process process = start(command, true);
         try {
-            Thread.ofVirtual().start(() -> copy(input, process));
+            Thread.ofVirtual().start(() -> copyToStdin(input, process));
             var _ = process.onExit()
                     .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .exceptionally(late -> process.destroyForcibly());
@@ -69,11 +69,11 @@ public final class ProcessRunner {
     }
 
     /** Starts a program and returns its standard output as a stream. */
-    public static InputStream outputOf(String... command) {
+    public static InputStream startAndStreamOutput(String... command) {
         return start(List.of(command), false).getInputStream();
     }
 
-    private static Process start(List<String> command, boolean withErrors) {
+    private static Process start(List<String> command, boolean mergeStderr) {
         List<String> resolved = new ArrayList<>(command);
         String name = command.getFirst();
         resolved.set(
@@ -84,14 +84,14 @@ public final class ProcessRunner {
         try {
             return new ProcessBuilder(resolved)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .redirectErrorStream(withErrors)
+                    .redirectErrorStream(mergeStderr)
                     .start();
         } catch (IOException e) {
             throw NodeException.of("cannot run " + name, e);
         }
     }
 
-    private static void copy(InputStream input, Process process) {
+    private static void copyToStdin(InputStream input, Process process) {
         try (OutputStream to = process.getOutputStream()) {
             input.transferTo(to);
         } catch (IOException e) {

@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The settings of a resolver, as in {@code resolv.conf(5)}. */
-public record ResolvConf(List<String> servers, List<String> searches, List<String> options) {
+public record ResolvConf(List<String> nameservers, List<String> searches, List<String> options) {
 
     public static final ResolvConf EMPTY = new ResolvConf(List.of(), List.of(), List.of());
 
     /** Parses the file. A missing file is treated as empty, as the C library does. */
     public static ResolvConf read(Path file) {
-        return parse(HostInfo.readFile(file.toString()));
+        return parse(HostInfo.readFileOrEmpty(file.toString()));
     }
 
     static ResolvConf parse(String text) {

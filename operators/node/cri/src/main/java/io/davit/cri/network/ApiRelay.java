@@ -19,20 +19,20 @@ final class ApiRelay implements AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
     private final ServerSocket serverSocket;
-    private final URI server;
+    private final URI apiServerUri;
     private final Semaphore connectionPermits = new Semaphore(MAX_CONNECTIONS);
 
-    ApiRelay(String address, URI server) throws IOException {
+    ApiRelay(String address, URI apiServerUri) throws IOException {
         this.serverSocket = new ServerSocket(0, MAX_CONNECTIONS, InetAddress.ofLiteral(address));
-        this.server = server;
-        Thread.ofVirtual().name("api-relay").start(this::accept);
+        this.apiServerUri = apiServerUri;
+        Thread.ofVirtual().name("api-relay").start(this::acceptConnections);
     }
 
     int port() {
         return serverSocket.getLocalPort();
     }
 
-    private void accept() {
+    private void acceptConnections() {
         while (!serverSocket.isClosed()) {
             try {
                 Socket client = serverSocket.accept();
@@ -50,7 +50,7 @@ final class ApiRelay implements AutoCloseable {
 
     private void relay(Socket client) {
         try (client;
-                Socket upstream = new Socket(server.getHost(), server.getPort())) {
+                Socket upstream = new Socket(apiServerUri.getHost(), apiServerUri.getPort())) {
             client.setKeepAlive(true);
             Thread.ofVirtual().name("api-relay").start(() -> copy(client, upstream));
             copy(upstream, client);

@@ -17,18 +17,20 @@ import java.util.stream.Stream;
 final class CniConfigWriter {
 
     private static final String FILE_NAME = "10-davit.conflist";
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON_MAPPER = new ObjectMapper();
 
     /** Container engines keep the networks of their own containers in the same directory. */
-    private static final List<String> CONTAINER_ENGINES = List.of("podman", "nerdctl", "\"crio\"");
+    private static final List<String> CONTAINER_ENGINE_MARKERS = List.of("podman", "nerdctl", "\"crio\"");
 
     private final Path directory;
 
     /** Locates the file in the runtime's CNI configuration directory. */
     CniConfigWriter(CriClient cri) {
         try {
-            String configured =
-                    JSON.readTree(cri.runtimeConfigJson()).at("/cni/confDir").asText();
+            String configured = JSON_MAPPER
+                    .readTree(cri.runtimeConfigJson())
+                    .at("/cni/confDir")
+                    .asText();
             this.directory = Path.of(configured.isEmpty() ? "/etc/cni/net.d" : configured);
         } catch (IOException e) {
             throw NodeException.of("cannot read the runtime's configuration", e);
@@ -36,20 +38,22 @@ final class CniConfigWriter {
     }
 
     /** Writes the file, unless another pod network is configured. The runtime uses the first file by name. */
-    void write(String podRange, int mtu, Path leases) {
-        ObjectNode config = JSON.createObjectNode().put("cniVersion", "0.4.0").put("name", "davit");
+    void write(String podCidr, int mtu, Path ipamDataDirectory) {
+        ObjectNode config =
+                JSON_MAPPER.createObjectNode().put("cniVersion", "0.4.0").put("name", "davit");
         ArrayNode plugins = config.putArray("plugins");
         ObjectNode ipam = plugins.addObject().put("type", "ptp").put("mtu", mtu).putObject("ipam");
-        ipam.put("type", "host-local").put("dataDir", leases.toString());
-        ipam.putArray("ranges").addArray().addObject().put("subnet", podRange);
+        ipam.put("type", "host-local").put("dataDir", ipamDataDirectory.toString());
+        ipam.putArray("ranges").addArray().addObject().put("subnet", podCidr);
         ipam.putArray("routes").addObject().put("dst", "0.0.0.0/0");
         plugins.addObject().put("type", "portmap").putObject("capabilities").put("portMappings", true);
         Path file = directory.resolve(FILE_NAME);
         try (Stream<Path> existing = Files.list(Files.createDirectories(directory))) {
             boolean other = existing.anyMatch(each -> !each.equals(file)
                     && each.toString().matches(".*\\.(conf|conflist|json)")
-                    && CONTAINER_ENGINES.stream().noneMatch(HostInfo.readFile(each.toString())::contains));
-            if (!other && !HostInfo.readFile(file.toString()).equals(config.toPrettyString())) {
+                    && CONTAINER_ENGINE_MARKERS.stream()
+                            .noneMatch(HostInfo.readFileOrEmpty(each.toString())::contains));
+            if (!other && !HostInfo.readFileOrEmpty(file.toString()).equals(config.toPrettyString())) {
                 Files.move(
                         Files.writeString(directory.resolve(".davit.tmp"), config.toPrettyString()),
                         file,

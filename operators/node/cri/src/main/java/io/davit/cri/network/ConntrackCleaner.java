@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class ConntrackCleaner {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConntrackCleaner.class);
-    private static final Pattern ENTRY =
+    private static final Pattern CONNTRACK_ENTRY_PATTERN =
             Pattern.compile("dst=(\\S+) sport=\\d+ dport=(\\d+) .*?src=(\\S+) dst=\\S+ sport=(\\d+)");
 
     /** Stands for every address of the node in the target of a node port. */
@@ -35,11 +35,11 @@ final class ConntrackCleaner {
     record Flow(Target service, Target endpoint) {}
 
     private Map<Target, Set<Target>> lastEndpoints = Map.of();
-    private boolean failing;
+    private boolean lastCleanFailed;
 
     /** Must be called after the rules for these ports are applied. A failure is retried by the next call. */
-    void clean(List<PortRules> ports) {
-        Map<Target, Set<Target>> current = endpoints(ports);
+    void deleteStaleFlows(List<PortRules> ports) {
+        Map<Target, Set<Target>> current = udpEndpointsByService(ports);
         if (current.equals(lastEndpoints)) {
             return;
         }
@@ -47,15 +47,18 @@ final class ConntrackCleaner {
         lastEndpoints.keySet().forEach(removed -> all.putIfAbsent(removed, Set.of()));
         try {
             String table = ProcessRunner.run("conntrack", "-L", "-f", "ipv4", "-p", "udp");
-            staleFlows(table, all, address -> HostInfo.interfaceOf(address).isPresent())
+            findStaleFlows(
+                            table,
+                            all,
+                            address -> HostInfo.findInterfaceByAddress(address).isPresent())
                     .forEach(ConntrackCleaner::delete);
             lastEndpoints = current;
-            failing = false;
+            lastCleanFailed = false;
         } catch (NodeException e) {
-            if (!failing) {
+            if (!lastCleanFailed) {
                 LOG.warn("UDP clients may keep sending to removed endpoints: {}", e.getMessage());
             }
-            failing = true;
+            lastCleanFailed = true;
         }
     }
 
@@ -64,12 +67,13 @@ final class ConntrackCleaner {
      * lost.
      */
     void requestRecheck() {
-        lastEndpoints = lastEndpoints.keySet().stream().collect(Collectors.toMap(service -> service, any -> Set.of()));
+        lastEndpoints = lastEndpoints.keySet().stream().collect(Collectors.toMap(service -> service, key -> Set.of()));
     }
 
     /** @param table the output of {@code conntrack -L} */
-    static List<Flow> staleFlows(String table, Map<Target, Set<Target>> endpoints, Predicate<String> isLocal) {
-        return ENTRY.matcher(table)
+    static List<Flow> findStaleFlows(String table, Map<Target, Set<Target>> endpoints, Predicate<String> isLocal) {
+        return CONNTRACK_ENTRY_PATTERN
+                .matcher(table)
                 .results()
                 .map(entry -> new Flow(
                         new Target(entry.group(1), Integer.parseInt(entry.group(2))),
@@ -89,7 +93,7 @@ final class ConntrackCleaner {
                 .toList();
     }
 
-    private static Map<Target, Set<Target>> endpoints(List<PortRules> ports) {
+    private static Map<Target, Set<Target>> udpEndpointsByService(List<PortRules> ports) {
         Map<Target, Set<Target>> all = new HashMap<>();
         for (PortRules port : ports) {
             Frontend frontend = port.frontend();

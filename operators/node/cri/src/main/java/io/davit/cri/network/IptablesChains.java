@@ -22,10 +22,10 @@ import java.util.stream.Collectors;
  */
 final class IptablesChains {
 
-    static final String PREFIX = "DAVIT-";
+    static final String CHAIN_PREFIX = "DAVIT-";
 
     /** By table, the built-in chains that jump to the prefixed chain of the same name. */
-    static final Map<String, Set<String>> HOOKS = new TreeMap<>(Map.of(
+    static final Map<String, Set<String>> BUILT_IN_CHAINS_BY_TABLE = new TreeMap<>(Map.of(
             "raw", Set.of("PREROUTING"),
             "nat", Set.of("PREROUTING", "OUTPUT", "POSTROUTING"),
             "filter", Set.of("INPUT", "OUTPUT", "FORWARD")));
@@ -33,7 +33,7 @@ final class IptablesChains {
     private static final String MASQUERADE_MARK =
             NftablesRuleset.MASQUERADE_MARK + "/" + NftablesRuleset.MASQUERADE_MARK;
 
-    private final Map<String, Map<String, List<String>>> tables = new TreeMap<>();
+    private final Map<String, Map<String, List<String>>> chainsByTable = new TreeMap<>();
     private final String podCidrs;
 
     private IptablesChains(PacketFilterState state) {
@@ -50,7 +50,7 @@ final class IptablesChains {
         state.isolatedPods()
                 .forEach((direction, pods) ->
                         pods.forEach((address, allowed) -> chains.addPolicyChains(direction, address, allowed)));
-        return chains.tables;
+        return chains.chainsByTable;
     }
 
     private void addServiceRules(PortRules port) {
@@ -59,8 +59,8 @@ final class IptablesChains {
             if (line.startsWith("*")) {
                 table = line.substring(1);
             } else {
-                String[] words = line.replace("KUBE-", PREFIX).split(" ", 3);
-                addRules(table, words[1].substring(PREFIX.length()), adaptKubeProxyRule(words[2]));
+                String[] words = line.replace("KUBE-", CHAIN_PREFIX).split(" ", 3);
+                addRules(table, words[1].substring(CHAIN_PREFIX.length()), adaptKubeProxyRule(words[2]));
             }
         }
     }
@@ -101,7 +101,7 @@ final class IptablesChains {
     private void addFilterRules(PacketFilterState state) {
         String established = "-m conntrack --ctstate ESTABLISHED,RELATED -j RETURN";
         String external = "! -d 127.0.0.0/8 -j DAVIT-EXTERNAL-SERVICES";
-        addRules("filter", "INPUT", established, "-d " + state.gateway() + " ! -i lo -j DAVIT-PODS-ONLY", external);
+        addRules("filter", "INPUT", established, "-d " + state.gatewayIp() + " ! -i lo -j DAVIT-PODS-ONLY", external);
         addRules("filter", "OUTPUT", established, external);
         addRules("filter", "FORWARD", established, external);
         for (String hook : List.of("INPUT", "OUTPUT", "FORWARD")) {
@@ -127,26 +127,26 @@ final class IptablesChains {
                         .number()
                         .toString(16) + "-";
         int part = 0;
-        addRules("filter", "FORWARD", (ingress ? "-d " : "-s ") + address + " -j " + PREFIX + name + part);
+        addRules("filter", "FORWARD", (ingress ? "-d " : "-s ") + address + " -j " + CHAIN_PREFIX + name + part);
         addRules("filter", name + part, peer + address + " -j RETURN");
         for (AllowedTraffic each : allowed) {
             String peers = joinIpv4Addresses(each.peers());
-            String except = joinIpv4Addresses(each.except());
+            String except = joinIpv4Addresses(each.exceptCidrs());
             if (peers.isEmpty()) {
                 continue;
             }
-            String allow = peer + peers + portMatch(each) + " -j RETURN";
+            String allow = peer + peers + formatPortMatch(each) + " -j RETURN";
             if (except.isEmpty()) {
                 addRules("filter", name + part, allow);
             } else {
-                String next = "-g " + PREFIX + name + (part + 1);
+                String next = "-g " + CHAIN_PREFIX + name + (part + 1);
                 addRules("filter", name + part++, peer + except + " " + next, allow, next);
             }
         }
         addRules("filter", name + part, "-j DROP");
     }
 
-    private static String portMatch(AllowedTraffic allowedTraffic) {
+    private static String formatPortMatch(AllowedTraffic allowedTraffic) {
         String protocol = allowedTraffic.protocol().toLowerCase(Locale.ROOT);
         return protocol.isEmpty()
                 ? ""
@@ -160,8 +160,9 @@ final class IptablesChains {
 
     /** Appends rules to a chain, whose name is given without the prefix. */
     private void addRules(String table, String chain, String... rules) {
-        tables.computeIfAbsent(table, any -> new LinkedHashMap<>())
-                .computeIfAbsent(PREFIX + chain, any -> new ArrayList<>())
+        chainsByTable
+                .computeIfAbsent(table, key -> new LinkedHashMap<>())
+                .computeIfAbsent(CHAIN_PREFIX + chain, key -> new ArrayList<>())
                 .addAll(List.of(rules));
     }
 }

@@ -19,7 +19,7 @@ final class IptablesFilter implements PacketFilter {
 
     private @Nullable Map<String, Map<String, List<String>>> appliedChains;
 
-    static void remove() {
+    static void removeRules() {
         restore(Map.of());
     }
 
@@ -36,7 +36,7 @@ final class IptablesFilter implements PacketFilter {
     @Override
     public void invalidateIfFlushed() {
         Map<String, List<String>> existing = splitByTable(ProcessRunner.run(IPTABLES_SAVE));
-        IptablesChains.HOOKS.forEach((table, hooks) -> {
+        IptablesChains.BUILT_IN_CHAINS_BY_TABLE.forEach((table, hooks) -> {
             if (!hooks.stream()
                     .allMatch(hook -> existing.getOrDefault(table, List.of()).contains("-A " + jumpRule(hook)))) {
                 appliedChains = null;
@@ -45,7 +45,7 @@ final class IptablesFilter implements PacketFilter {
     }
 
     private static void restore(Map<String, Map<String, List<String>>> desired) {
-        String script = restoreScript(desired, ProcessRunner.run(IPTABLES_SAVE));
+        String script = buildRestoreScript(desired, ProcessRunner.run(IPTABLES_SAVE));
         if (!script.isEmpty()) {
             ProcessRunner.runWithInput(script, IPTABLES_RESTORE, "--noflush", "--wait");
         }
@@ -56,11 +56,11 @@ final class IptablesFilter implements PacketFilter {
      *
      * @param saved the current output of {@code iptables-save}
      */
-    static String restoreScript(Map<String, Map<String, List<String>>> desired, String saved) {
+    static String buildRestoreScript(Map<String, Map<String, List<String>>> desired, String saved) {
         Map<String, List<String>> existing = splitByTable(saved);
         List<String> script = new ArrayList<>();
-        IptablesChains.HOOKS.forEach((table, hooks) -> {
-            List<String> lines = restoreCommands(
+        IptablesChains.BUILT_IN_CHAINS_BY_TABLE.forEach((table, hooks) -> {
+            List<String> lines = buildRestoreCommands(
                     hooks, desired.getOrDefault(table, Map.of()), existing.getOrDefault(table, List.of()));
             if (!lines.isEmpty()) {
                 script.add("*" + table);
@@ -75,10 +75,10 @@ final class IptablesFilter implements PacketFilter {
      * Returns the commands for one table. Declaring a chain creates or flushes it, and only an empty chain can be
      * deleted.
      */
-    private static List<String> restoreCommands(
+    private static List<String> buildRestoreCommands(
             Set<String> hooks, Map<String, List<String>> desired, List<String> existing) {
         List<String> stale = existing.stream()
-                .filter(line -> line.startsWith(":" + IptablesChains.PREFIX))
+                .filter(line -> line.startsWith(":" + IptablesChains.CHAIN_PREFIX))
                 .map(line -> line.substring(1, line.indexOf(' ')))
                 .filter(chain -> !desired.containsKey(chain))
                 .toList();
@@ -96,7 +96,7 @@ final class IptablesFilter implements PacketFilter {
     }
 
     private static String jumpRule(String hook) {
-        return hook + " -j " + IptablesChains.PREFIX + hook;
+        return hook + " -j " + IptablesChains.CHAIN_PREFIX + hook;
     }
 
     private static Map<String, List<String>> splitByTable(String saved) {
@@ -104,7 +104,7 @@ final class IptablesFilter implements PacketFilter {
         List<String> table = new ArrayList<>();
         for (String line : saved.lines().toList()) {
             if (line.startsWith("*")) {
-                table = tables.computeIfAbsent(line.substring(1), any -> new ArrayList<>());
+                table = tables.computeIfAbsent(line.substring(1), key -> new ArrayList<>());
             } else {
                 table.add(line);
             }

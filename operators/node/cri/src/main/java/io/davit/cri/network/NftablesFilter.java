@@ -1,7 +1,7 @@
 package io.davit.cri.network;
 
 import io.davit.cri.linux.ProcessRunner;
-import io.davit.network.service.ServiceRules;
+import io.davit.network.service.NftablesServiceRules;
 import org.jspecify.annotations.Nullable;
 
 /** Programs a {@link NftablesRuleset} into the kernel. Each update is one transaction. */
@@ -9,9 +9,9 @@ final class NftablesFilter implements PacketFilter {
 
     private @Nullable NftablesRuleset appliedRuleset;
 
-    static void remove() {
+    static void removeRules() {
         ProcessRunner.runWithInput(
-                "add table %s\ndelete table %s\n".formatted(NftablesRuleset.TABLE, NftablesRuleset.TABLE),
+                "add table %s\ndelete table %s\n".formatted(NftablesRuleset.TABLE_NAME, NftablesRuleset.TABLE_NAME),
                 "nft",
                 "-f",
                 "-");
@@ -19,14 +19,14 @@ final class NftablesFilter implements PacketFilter {
 
     @Override
     public void apply(PacketFilterState state) {
-        ServiceRules services = new ServiceRules();
+        NftablesServiceRules services = new NftablesServiceRules();
         state.ports().forEach(services::add);
         NftablesRuleset desired = new NftablesRuleset(state, services);
         state.isolatedPods().forEach(desired::addPolicyRules);
         if (!desired.isSameAs(appliedRuleset)) {
             NftablesRuleset before = appliedRuleset;
             appliedRuleset = null; // after a failure the entire table is replaced
-            ProcessRunner.runWithInput(desired.updateScript(before), "nft", "-f", "-");
+            ProcessRunner.runWithInput(desired.buildUpdateScript(before), "nft", "-f", "-");
             appliedRuleset = desired;
         }
     }
@@ -36,7 +36,7 @@ final class NftablesFilter implements PacketFilter {
         if (!ProcessRunner.run("nft", "list", "tables", "ip")
                 .lines()
                 .toList()
-                .contains("table " + NftablesRuleset.TABLE)) {
+                .contains("table " + NftablesRuleset.TABLE_NAME)) {
             appliedRuleset = null;
         }
     }

@@ -2,7 +2,7 @@ package io.davit.cri.network;
 
 import io.davit.network.policy.AllowedTraffic;
 import io.davit.network.policy.Direction;
-import io.davit.network.service.ServiceRules;
+import io.davit.network.service.NftablesServiceRules;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class NftablesRuleset {
 
-    static final String TABLE = "ip davit";
+    static final String TABLE_NAME = "ip davit";
 
-    private static final String BY_ADDRESS = "ipv4_addr . inet_proto . inet_service : verdict";
-    private static final String BY_PORT = "inet_proto . inet_service : verdict";
-    private static final String DESTINATION_LOOKUP = "ip daddr . meta l4proto . th dport vmap @";
+    private static final String ADDRESS_VERDICT_MAP_TYPE = "ipv4_addr . inet_proto . inet_service : verdict";
+    private static final String PORT_VERDICT_MAP_TYPE = "inet_proto . inet_service : verdict";
+    private static final String DESTINATION_VMAP_PREFIX = "ip daddr . meta l4proto . th dport vmap @";
 
     /**
      * The masquerade mark. It differs from kube-proxy's 0x4000 and the portmap plugin's 0x2000, whose rules may also be
@@ -33,37 +33,41 @@ final class NftablesRuleset {
     static final String MASQUERADE_MARK = "0x1000";
 
     /** The table's objects, keyed by {@code map NAME}, {@code set NAME} or {@code chain NAME}. */
-    private final Map<String, List<String>> objects = new LinkedHashMap<>();
+    private final Map<String, List<String>> linesByObjectName = new LinkedHashMap<>();
 
-    NftablesRuleset(PacketFilterState state, ServiceRules services) {
-        addCollection("set pod-ranges", "ipv4_addr; flags interval; auto-merge", state.podCidrs());
-        addCollection("set other-pods", "ipv4_addr", state.foreignPodIps());
-        addCollection("set cluster-ips", "ipv4_addr", state.clusterIps());
+    NftablesRuleset(PacketFilterState state, NftablesServiceRules services) {
+        addSetOrMap("set pod-ranges", "ipv4_addr; flags interval; auto-merge", state.podCidrs());
+        addSetOrMap("set other-pods", "ipv4_addr", state.foreignPodIps());
+        addSetOrMap("set cluster-ips", "ipv4_addr", state.clusterIps());
         List.of("service-ips", "no-endpoint-services", "firewall-ips")
-                .forEach(name -> addMap(name, BY_ADDRESS, services.map(name)));
+                .forEach(name -> addMap(name, ADDRESS_VERDICT_MAP_TYPE, services.verdictMap(name)));
         List.of("service-nodeports", "no-endpoint-nodeports")
-                .forEach(name -> addMap(name, BY_PORT, services.map(name)));
+                .forEach(name -> addMap(name, PORT_VERDICT_MAP_TYPE, services.verdictMap(name)));
         services.affinitySets()
-                .forEach((name, seconds) -> objects.put(
+                .forEach((name, seconds) -> linesByObjectName.put(
                         affinitySetName(name, seconds),
                         List.of("type ipv4_addr; flags dynamic,timeout; timeout " + seconds + "s")));
         services.chains()
-                .forEach((name, rules) -> objects.put(
+                .forEach((name, rules) -> linesByObjectName.put(
                         "chain " + name,
-                        rules.stream().map(rule -> withTimeouts(rule, services)).toList()));
+                        rules.stream()
+                                .map(rule -> withAffinityTimeout(rule, services))
+                                .toList()));
         addChain("mark-for-masquerade", "meta mark set meta mark | " + MASQUERADE_MARK);
         addChain("reject-chain", "meta l4proto tcp reject with tcp reset", "reject");
         addChain(
                 "services",
-                DESTINATION_LOOKUP + "service-ips",
+                DESTINATION_VMAP_PREFIX + "service-ips",
                 "fib daddr type local ip daddr != 127.0.0.0/8 meta l4proto . th dport vmap @service-nodeports");
         addChain(
-                "no-endpoints", DESTINATION_LOOKUP + "no-endpoint-services", "ip daddr @cluster-ips goto reject-chain");
+                "no-endpoints",
+                DESTINATION_VMAP_PREFIX + "no-endpoint-services",
+                "ip daddr @cluster-ips goto reject-chain");
         addChain(
                 "filter-prerouting",
                 "type filter hook prerouting priority -110",
                 "iifname \"veth*\" ip saddr @pod-ranges fib saddr . iif oif missing drop",
-                "ct state new " + DESTINATION_LOOKUP + "firewall-ips");
+                "ct state new " + DESTINATION_VMAP_PREFIX + "firewall-ips");
         addChain("nat-prerouting", "type nat hook prerouting priority -100", "jump services");
         addChain("nat-output", "type nat hook output priority -100", "jump services");
         addChain(
@@ -76,7 +80,8 @@ final class NftablesRuleset {
                 "filter-input",
                 "type filter hook input priority 0",
                 "ct state != new accept",
-                "ip daddr %s ip saddr != @pod-ranges ip saddr != @other-pods iif != lo drop".formatted(state.gateway()),
+                "ip daddr %s ip saddr != @pod-ranges ip saddr != @other-pods iif != lo drop"
+                        .formatted(state.gatewayIp()),
                 "ip daddr != 127.0.0.0/8 meta l4proto . th dport vmap @no-endpoint-nodeports",
                 "jump no-endpoints");
         addChain("filter-output", "type filter hook output priority 0", "ct state new jump no-endpoints");
@@ -102,17 +107,17 @@ final class NftablesRuleset {
         Map<String, String> verdicts = new TreeMap<>();
         pods.forEach((address, allowed) -> {
             List<String> rules = new ArrayList<>(List.of(peer + address + " return"));
-            allowed.forEach(each -> rule(peer, each).ifPresent(rules::add));
+            allowed.forEach(each -> formatAllowRule(peer, each).ifPresent(rules::add));
             rules.add("drop");
-            objects.put("chain " + direction + "-" + address, rules);
+            linesByObjectName.put("chain " + direction + "-" + address, rules);
             verdicts.put(address, "jump " + direction + "-" + address);
         });
         addMap(direction.toString(), "ipv4_addr : verdict", verdicts);
     }
 
-    private static Optional<String> rule(String peer, AllowedTraffic allowedTraffic) {
+    private static Optional<String> formatAllowRule(String peer, AllowedTraffic allowedTraffic) {
         String peers = joinIpv4Addresses(allowedTraffic.peers());
-        String except = joinIpv4Addresses(allowedTraffic.except());
+        String except = joinIpv4Addresses(allowedTraffic.exceptCidrs());
         StringBuilder rule = new StringBuilder(peer + "{ " + peers + " } ");
         if (!except.isEmpty()) {
             rule.append(peer).append("!= { ").append(except).append(" } ");
@@ -139,16 +144,18 @@ final class NftablesRuleset {
      *
      * @param before the current ruleset, or null to replace the entire table
      */
-    String updateScript(@Nullable NftablesRuleset before) {
-        StringBuilder script = new StringBuilder("add table " + TABLE + "\n");
-        script.append(before == null ? "delete" : "flush").append(" table " + TABLE + "\n");
-        Set<String> old = before == null ? Set.of() : before.objects.keySet();
+    String buildUpdateScript(@Nullable NftablesRuleset before) {
+        StringBuilder script = new StringBuilder("add table " + TABLE_NAME + "\n");
+        script.append(before == null ? "delete" : "flush").append(" table " + TABLE_NAME + "\n");
+        Set<String> old = before == null ? Set.of() : before.linesByObjectName.keySet();
         old.stream()
                 .filter(name -> !name.startsWith("chain ") && !name.startsWith("set affinity-"))
-                .forEach(name -> script.append(command("flush", name)));
-        old.stream().filter(name -> !objects.containsKey(name)).forEach(name -> script.append(command("delete", name)));
-        script.append("table " + TABLE + " {\n");
-        objects.forEach((name, lines) -> script.append(name)
+                .forEach(name -> script.append(formatCommand("flush", name)));
+        old.stream()
+                .filter(name -> !linesByObjectName.containsKey(name))
+                .forEach(name -> script.append(formatCommand("delete", name)));
+        script.append("table " + TABLE_NAME + " {\n");
+        linesByObjectName.forEach((name, lines) -> script.append(name)
                 .append(" {\n")
                 .append(String.join("\n", lines))
                 .append("\n}\n"));
@@ -156,7 +163,7 @@ final class NftablesRuleset {
     }
 
     boolean isSameAs(@Nullable NftablesRuleset other) {
-        return other != null && objects.equals(other.objects);
+        return other != null && linesByObjectName.equals(other.linesByObjectName);
     }
 
     /** Returns the name of an affinity set. It includes the timeout, because a set's timeout is immutable. */
@@ -164,7 +171,7 @@ final class NftablesRuleset {
         return "set " + name + "/" + seconds;
     }
 
-    private static String withTimeouts(String rule, ServiceRules services) {
+    private static String withAffinityTimeout(String rule, NftablesServiceRules services) {
         int start = rule.indexOf("@affinity-");
         if (start < 0) {
             return rule;
@@ -174,16 +181,16 @@ final class NftablesRuleset {
                 + rule.substring(end);
     }
 
-    private static String command(String verb, String object) {
-        return verb + " " + object.replaceFirst(" ", " " + TABLE + " ") + "\n";
+    private static String formatCommand(String verb, String object) {
+        return verb + " " + object.replaceFirst(" ", " " + TABLE_NAME + " ") + "\n";
     }
 
     private void addChain(String name, String... lines) {
-        objects.put("chain " + name, List.of(lines));
+        linesByObjectName.put("chain " + name, List.of(lines));
     }
 
     private void addMap(String name, String type, Map<String, String> verdicts) {
-        addCollection(
+        addSetOrMap(
                 "map " + name,
                 type,
                 verdicts.entrySet().stream()
@@ -191,8 +198,8 @@ final class NftablesRuleset {
                         .toList());
     }
 
-    private void addCollection(String name, String type, Collection<String> elements) {
-        objects.put(
+    private void addSetOrMap(String name, String type, Collection<String> elements) {
+        linesByObjectName.put(
                 name,
                 elements.isEmpty()
                         ? List.of("type " + type)

@@ -37,13 +37,13 @@ public final class NodeIpamController implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Cache<Node> nodes = cluster.watch(Node.class, any -> QUEUE_KEY);
+        Cache<Node> nodes = cluster.watch(Node.class, changed -> QUEUE_KEY);
         return key -> {
             for (Node node : nodes.all()) {
                 if (node.getSpec().getPodCIDR() == null) {
                     nextFreeCidr(nodes.all())
                             .ifPresentOrElse(
-                                    block -> nodes.wrote(assignPodCidr(cluster.api(), node, block)),
+                                    podCidr -> nodes.wrote(assignPodCidr(cluster.api(), node, podCidr)),
                                     () -> cluster.events()
                                             .from(name())
                                             .warning(
@@ -63,13 +63,13 @@ public final class NodeIpamController implements Controller {
         return IntStream.range(0, 1 << (NODE_CIDR_MASK_SIZE - range.length()))
                 .mapToObj(index ->
                         range.addressAt(index << (Integer.SIZE - NODE_CIDR_MASK_SIZE)) + "/" + NODE_CIDR_MASK_SIZE)
-                .filter(block -> !used.contains(block))
+                .filter(podCidr -> !used.contains(podCidr))
                 .findFirst();
     }
 
-    private Node assignPodCidr(ClusterClient api, Node node, String block) {
+    private Node assignPodCidr(ClusterClient api, Node node, String podCidr) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("spec").put("podCIDR", block).putArray("podCIDRs").add(block);
+        patch.putObject("spec").put("podCIDR", podCidr).putArray("podCIDRs").add(podCidr);
         return api.merge(Node.class, node.getMetadata(), patch, name());
     }
 }

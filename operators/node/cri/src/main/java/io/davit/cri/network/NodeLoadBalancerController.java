@@ -23,7 +23,7 @@ import java.util.Set;
  */
 public final class NodeLoadBalancerController implements Controller {
 
-    private static final String COMPONENT = "service-controller";
+    private static final String COMPONENT_NAME = "service-controller";
     private static final Key QUEUE_KEY = new Key(null, "services");
     private static final String EXCLUDE_LABEL = "node.kubernetes.io/exclude-from-external-load-balancers";
 
@@ -43,15 +43,15 @@ public final class NodeLoadBalancerController implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Cache<Service> services = cluster.watch(Service.class, any -> QUEUE_KEY);
-        Cache<Node> nodes = cluster.watch(Node.class, any -> QUEUE_KEY);
+        Cache<Service> services = cluster.watch(Service.class, changed -> QUEUE_KEY);
+        Cache<Node> nodes = cluster.watch(Node.class, changed -> QUEUE_KEY);
         return key -> {
             List<String> addresses = nodes.all().stream()
                     .filter(NodeLoadBalancerController::isEligible)
                     .flatMap(node -> IpAddresses.ipsOf(node).stream().limit(1))
                     .toList();
-            Map<String, String> owners = new HashMap<>();
-            reservedPorts.forEach(port -> owners.put(port + "/TCP", "the node itself"));
+            Map<String, String> ownersByPort = new HashMap<>();
+            reservedPorts.forEach(port -> ownersByPort.put(port + "/TCP", "the node itself"));
             services.all().stream()
                     .filter(each -> "LoadBalancer".equals(each.getSpec().getType())
                             && each.getSpec().getLoadBalancerClass() == null)
@@ -59,7 +59,7 @@ public final class NodeLoadBalancerController implements Controller {
                                     IpAddresses.loadBalancerIps(each).isEmpty())
                             .thenComparing(each -> each.getMetadata().getCreationTimestamp()))
                     .forEach(service -> updateStatus(
-                            cluster, service, tryReservePorts(cluster, service, owners) ? addresses : List.of()));
+                            cluster, service, tryReservePorts(cluster, service, ownersByPort) ? addresses : List.of()));
             return Result.done();
         };
     }
@@ -71,19 +71,19 @@ public final class NodeLoadBalancerController implements Controller {
                                 && each.getStatus().equals("True"));
     }
 
-    private static boolean tryReservePorts(Cluster cluster, Service service, Map<String, String> owners) {
+    private static boolean tryReservePorts(Cluster cluster, Service service, Map<String, String> ownersByPort) {
         List<String> ports = service.getSpec().getPorts().stream()
                 .map(port -> port.getPort() + "/" + port.getProtocol())
                 .toList();
         for (String port : ports) {
-            if (owners.containsKey(port)) {
+            if (ownersByPort.containsKey(port)) {
                 String message = "Error syncing load balancer: port %s of the nodes is used by %s"
-                        .formatted(port, owners.get(port));
-                cluster.events().from(COMPONENT).warning(service, "SyncLoadBalancerFailed", message);
+                        .formatted(port, ownersByPort.get(port));
+                cluster.events().from(COMPONENT_NAME).warning(service, "SyncLoadBalancerFailed", message);
                 return false;
             }
         }
-        ports.forEach(port -> owners.put(port, "Service " + Key.of(service)));
+        ports.forEach(port -> ownersByPort.put(port, "Service " + Key.of(service)));
         return true;
     }
 
@@ -98,7 +98,11 @@ public final class NodeLoadBalancerController implements Controller {
                             service.getMetadata().getNamespace(),
                             service.getMetadata().getName());
             cluster.api()
-                    .send("PATCH", path + "/status?fieldManager=" + COMPONENT, "application/merge-patch+json", patch);
+                    .send(
+                            "PATCH",
+                            path + "/status?fieldManager=" + COMPONENT_NAME,
+                            "application/merge-patch+json",
+                            patch);
         }
     }
 }

@@ -57,11 +57,11 @@ import org.jspecify.annotations.Nullable;
 public final class NodeNetwork implements AutoCloseable {
 
     /** The key under which the controller reconciles the network. */
-    public static final Key KEY = new Key(null, "network");
+    public static final Key QUEUE_KEY = new Key(null, "network");
 
     private static final List<Class<? extends HasMetadata>> WATCHED_KINDS =
             List.of(Namespace.class, Node.class, Pod.class, Service.class, EndpointSlice.class, NetworkPolicy.class);
-    private static final Key API_SERVER = new Key("default", "kubernetes");
+    private static final Key API_SERVER_SERVICE_KEY = new Key("default", "kubernetes");
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
     private static final int DNS_PORT = 53;
     private static final int DEFAULT_MTU = 1500;
@@ -70,20 +70,20 @@ public final class NodeNetwork implements AutoCloseable {
     private final NodeSettings settings;
     private final CriClient cri;
     private final PacketFilter packetFilter = PacketFilter.detect();
-    private final ConntrackCleaner conntrack = new ConntrackCleaner();
+    private final ConntrackCleaner conntrackCleaner = new ConntrackCleaner();
     private final Consumer<InetSocketAddress> onRelayAddress;
     private final NetworkInformers informers;
-    private final Cache<NetworkPolicy> policies;
+    private final Cache<NetworkPolicy> policyCache;
 
     /** The addresses of this node's sandboxes by pod UID, which are known before they appear in the pods' status. */
-    private final Map<String, String> podAddresses = new ConcurrentHashMap<>();
+    private final Map<String, String> podIpsByUid = new ConcurrentHashMap<>();
 
-    private volatile String gateway = "";
+    private volatile String gatewayIp = "";
     private volatile String notReadyReason = "the node has no podCIDR yet";
     private @Nullable PodDns dns;
-    private @Nullable ApiRelay relay;
-    private @Nullable Map<String, String> routes;
-    private Instant lastCheck = Instant.EPOCH;
+    private @Nullable ApiRelay apiRelay;
+    private @Nullable Map<String, String> appliedRoutes;
+    private Instant lastCheckTime = Instant.EPOCH;
 
     /** Must be called during controller startup. */
     public NodeNetwork(
@@ -93,12 +93,12 @@ public final class NodeNetwork implements AutoCloseable {
         this.cri = cri;
         this.onRelayAddress = onRelayAddress;
         this.informers = NetworkInformers.of(cluster, WATCHED_KINDS, new NetworkState());
-        this.policies = cluster.watch(NetworkPolicy.class, any -> KEY);
-        cluster.watch(Service.class, any -> KEY);
-        cluster.watch(EndpointSlice.class, any -> KEY);
-        cluster.watch(Node.class, any -> KEY);
-        cluster.watch(Pod.class, any -> policies.size() == 0 ? null : KEY);
-        cluster.watch(Namespace.class, any -> policies.size() == 0 ? null : KEY);
+        this.policyCache = cluster.watch(NetworkPolicy.class, changed -> QUEUE_KEY);
+        cluster.watch(Service.class, changed -> QUEUE_KEY);
+        cluster.watch(EndpointSlice.class, changed -> QUEUE_KEY);
+        cluster.watch(Node.class, changed -> QUEUE_KEY);
+        cluster.watch(Pod.class, changed -> policyCache.size() == 0 ? null : QUEUE_KEY);
+        cluster.watch(Namespace.class, changed -> policyCache.size() == 0 ? null : QUEUE_KEY);
     }
 
     /** Removes the node's rules, routes and network files after its pods have been removed. */
@@ -120,23 +120,24 @@ public final class NodeNetwork implements AutoCloseable {
 
     /** Returns the address of the pods' DNS server. */
     public String dnsAddress() {
-        return gateway;
+        return gatewayIp;
     }
 
     /** Blocks until a new sandbox has its NetworkPolicies and access to DNS, so that no container runs without them. */
     public void awaitPodNetwork(Pod pod, String address) {
         String uid = pod.getMetadata().getUid();
-        if (!address.equals(podAddresses.put(uid, address)) && (policies.size() > 0 || isFromOtherPlugin(address))) {
+        if (!address.equals(podIpsByUid.put(uid, address))
+                && (policyCache.size() > 0 || isFromOtherCniPlugin(address))) {
             try {
                 reconcile();
             } catch (RuntimeException e) {
-                podAddresses.remove(uid);
+                podIpsByUid.remove(uid);
                 throw e;
             }
         }
     }
 
-    private boolean isFromOtherPlugin(String address) {
+    private boolean isFromOtherCniPlugin(String address) {
         Ip ip = Ip.strict(address);
         return ip != null
                 && ip.isV4()
@@ -144,20 +145,20 @@ public final class NodeNetwork implements AutoCloseable {
                 && informers
                         .state()
                         .node(settings.name())
-                        .map(NodeNetwork::podCidr)
+                        .map(NodeNetwork::findIpv4PodCidr)
                         .filter(range -> !range.contains(ip))
                         .isPresent();
     }
 
     /** Records that a pod's sandbox has released its address. */
-    public void release(String uid) {
-        podAddresses.remove(uid);
+    public void releasePodIp(String uid) {
+        podIpsByUid.remove(uid);
     }
 
     public synchronized Result reconcile() {
         NetworkState network = informers.state();
         Node node = network.node(settings.name()).orElse(null);
-        Cidr range = node == null ? null : podCidr(node);
+        Cidr range = node == null ? null : findIpv4PodCidr(node);
         if (node == null || range == null) {
             return Result.done();
         }
@@ -165,7 +166,7 @@ public final class NodeNetwork implements AutoCloseable {
             if (dns == null) {
                 setUpPodNetwork(range);
             }
-            if (cluster.now().isAfter(lastCheck.plus(CHECK_INTERVAL))) {
+            if (cluster.now().isAfter(lastCheckTime.plus(CHECK_INTERVAL))) {
                 invalidateLostState();
             }
             syncRoutes(network);
@@ -179,23 +180,23 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private void setUpPodNetwork(Cidr range) {
-        gateway = range.addressAt(1).toString();
-        NodeRoutes.setGateway(gateway);
+        gatewayIp = range.addressAt(1).toString();
+        NodeRoutes.setGateway(gatewayIp);
         try {
             int mtu = DEFAULT_MTU;
-            Optional<NetworkInterface> hostInterface = HostInfo.interfaceOf(settings.address());
+            Optional<NetworkInterface> hostInterface = HostInfo.findInterfaceByAddress(settings.address());
             if (hostInterface.isPresent()) {
                 mtu = Math.min(hostInterface.get().getMTU(), DEFAULT_MTU);
             }
             new CniConfigWriter(cri)
                     .write(range.toString(), mtu, settings.directory().resolve("cni"));
-            List<InetSocketAddress> upstream = ResolvConf.read(settings.resolvConf()).servers().stream()
-                    .filter(server -> !server.equals(gateway))
+            List<InetSocketAddress> upstream = ResolvConf.read(settings.resolvConf()).nameservers().stream()
+                    .filter(server -> !server.equals(gatewayIp))
                     .map(server -> new InetSocketAddress(server, DNS_PORT))
                     .toList();
-            dns = PodDns.open(new InetSocketAddress(gateway, DNS_PORT), informers.state(), upstream);
+            dns = PodDns.open(new InetSocketAddress(gatewayIp, DNS_PORT), informers.state(), upstream);
         } catch (IOException e) {
-            throw NodeException.of("cannot serve DNS at " + gateway + ":" + DNS_PORT, e);
+            throw NodeException.of("cannot serve DNS at " + gatewayIp + ":" + DNS_PORT, e);
         }
     }
 
@@ -204,16 +205,16 @@ public final class NodeNetwork implements AutoCloseable {
      * its routes.
      */
     private void invalidateLostState() {
-        lastCheck = cluster.now();
-        routes = null;
+        lastCheckTime = cluster.now();
+        appliedRoutes = null;
         packetFilter.invalidateIfFlushed();
-        conntrack.requestRecheck();
+        conntrackCleaner.requestRecheck();
     }
 
     private void syncRoutes(NetworkState network) {
         Map<String, String> desired = new TreeMap<>();
         for (Node other : network.nodes()) {
-            Cidr range = podCidr(other);
+            Cidr range = findIpv4PodCidr(other);
             if (range != null && !other.getMetadata().getName().equals(settings.name())) {
                 IpAddresses.ipsOf(other).stream()
                         .filter(NodeNetwork::isV4)
@@ -221,9 +222,9 @@ public final class NodeNetwork implements AutoCloseable {
                         .ifPresent(address -> desired.put(range.toString(), address));
             }
         }
-        if (!desired.equals(routes)) {
+        if (!desired.equals(appliedRoutes)) {
             NodeRoutes.syncRoutes(desired);
-            routes = desired;
+            appliedRoutes = desired;
         }
     }
 
@@ -232,36 +233,41 @@ public final class NodeNetwork implements AutoCloseable {
         List<PortRules> ports = new ArrayList<>();
         Set<String> clusterIps = new TreeSet<>();
         for (Service service : network.services()) {
-            rules.forService(Key.of(service)).forEach(port -> ports.add(withRelay(port)));
+            rules.forService(Key.of(service)).forEach(port -> ports.add(withApiRelayEndpoint(port)));
             IpAddresses.clusterIps(service).stream().filter(NodeNetwork::isV4).forEach(clusterIps::add);
         }
         List<String> ranges = network.nodes().stream()
-                .map(NodeNetwork::podCidr)
+                .map(NodeNetwork::findIpv4PodCidr)
                 .filter(Objects::nonNull)
                 .map(Cidr::toString)
                 .sorted()
                 .toList();
-        List<String> others = podAddresses.values().stream()
-                .filter(this::isFromOtherPlugin)
+        List<String> others = podIpsByUid.values().stream()
+                .filter(this::isFromOtherCniPlugin)
                 .distinct()
                 .sorted()
                 .toList();
         packetFilter.apply(new PacketFilterState(
-                gateway, ranges, others, clusterIps, ports, policies.size() > 0 ? isolatedPods(network) : Map.of()));
-        conntrack.clean(ports);
+                gatewayIp,
+                ranges,
+                others,
+                clusterIps,
+                ports,
+                policyCache.size() > 0 ? computeIsolatedPods(network) : Map.of()));
+        conntrackCleaner.deleteStaleFlows(ports);
     }
 
-    private Map<Direction, Map<String, List<AllowedTraffic>>> isolatedPods(NetworkState network) {
+    private Map<Direction, Map<String, List<AllowedTraffic>>> computeIsolatedPods(NetworkState network) {
         Map<Direction, Map<String, List<AllowedTraffic>>> all = new EnumMap<>(Direction.class);
         List<Pod> pods = network.pods().stream()
-                .filter(pod -> !IpAddresses.isFinished(pod) && !IpAddresses.isHostNetwork(pod))
-                .map(this::withAddress)
+                .filter(pod -> !IpAddresses.isTerminal(pod) && !IpAddresses.isHostNetwork(pod))
+                .map(this::withSandboxIp)
                 .toList();
         for (Direction direction : Direction.values()) {
             Map<String, List<AllowedTraffic>> isolated = new TreeMap<>();
             for (Pod pod : pods) {
                 if (settings.name().equals(pod.getSpec().getNodeName())) {
-                    AllowedTraffic.of(pod, direction, pods, network)
+                    AllowedTraffic.computeForPod(pod, direction, pods, network)
                             .ifPresent(allowed -> IpAddresses.ipsOf(pod).stream()
                                     .filter(NodeNetwork::isV4)
                                     .forEach(address -> isolated.put(address, allowed)));
@@ -272,8 +278,8 @@ public final class NodeNetwork implements AutoCloseable {
         return all;
     }
 
-    private Pod withAddress(Pod pod) {
-        String address = podAddresses.get(pod.getMetadata().getUid());
+    private Pod withSandboxIp(Pod pod) {
+        String address = podIpsByUid.get(pod.getMetadata().getUid());
         return address == null || IpAddresses.ipsOf(pod).contains(address)
                 ? pod
                 : new PodBuilder(pod)
@@ -285,29 +291,30 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     /** Adds the relay as the endpoint of an API server on loopback, which publishes no other. */
-    private PortRules withRelay(PortRules port) {
-        if (!port.frontend().key().equals(API_SERVER)
+    private PortRules withApiRelayEndpoint(PortRules port) {
+        if (!port.frontend().key().equals(API_SERVER_SERVICE_KEY)
                 || port.usableEndpoints().clusterEndpoints().stream()
-                        .anyMatch(each -> !each.address().equals(gateway))) {
+                        .anyMatch(each -> !each.address().equals(gatewayIp))) {
             return port;
         }
         try {
-            if (relay == null) {
-                relay = new ApiRelay(
-                        gateway, URI.create(cluster.client().getConfiguration().getMasterUrl()));
-                InetSocketAddress address = new InetSocketAddress(gateway, relay.port());
+            if (apiRelay == null) {
+                apiRelay = new ApiRelay(
+                        gatewayIp,
+                        URI.create(cluster.client().getConfiguration().getMasterUrl()));
+                InetSocketAddress address = new InetSocketAddress(gatewayIp, apiRelay.port());
                 // Publishing may call a webhook, which needs this network.
                 Thread.ofVirtual().name("api-relay").start(() -> onRelayAddress.accept(address));
             }
         } catch (IOException e) {
-            throw NodeException.of("cannot listen at " + gateway, e);
+            throw NodeException.of("cannot listen at " + gatewayIp, e);
         }
-        List<ServiceEndpoint> localEndpoints = List.of(
-                new ServiceEndpoint(gateway, relay.port(), settings.name(), true, false, Set.of(), Set.of(), null));
+        List<ServiceEndpoint> localEndpoints = List.of(new ServiceEndpoint(
+                gatewayIp, apiRelay.port(), settings.name(), true, false, Set.of(), Set.of(), null));
         return new PortRules(port.frontend(), new UsableEndpoints(localEndpoints, localEndpoints, true, ""));
     }
 
-    private static @Nullable Cidr podCidr(Node node) {
+    private static @Nullable Cidr findIpv4PodCidr(Node node) {
         return node.getSpec().getPodCIDRs().stream()
                 .map(Cidr::strict)
                 .filter(range -> range != null && range.isV4())
@@ -324,8 +331,8 @@ public final class NodeNetwork implements AutoCloseable {
         if (dns != null) {
             dns.close();
         }
-        if (relay != null) {
-            relay.close();
+        if (apiRelay != null) {
+            apiRelay.close();
         }
     }
 }

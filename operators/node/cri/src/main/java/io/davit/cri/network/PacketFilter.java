@@ -8,7 +8,7 @@ sealed interface PacketFilter permits NftablesFilter, IptablesFilter {
 
     /** Returns the nftables backend, or the iptables backend if {@code nft} or kernel support is missing. */
     static PacketFilter detect() {
-        return succeeds("nft", "list", "tables")
+        return commandSucceeds("nft", "list", "tables")
                         || ProcessRunner.findExecutable(IptablesFilter.IPTABLES_RESTORE)
                                 .isEmpty()
                 ? new NftablesFilter()
@@ -17,15 +17,15 @@ sealed interface PacketFilter permits NftablesFilter, IptablesFilter {
 
     /** Removes the rules of both backends, because an earlier agent may have used either. */
     static void removeAll() {
-        if (succeeds("nft", "list", "tables")) {
-            NftablesFilter.remove();
+        if (commandSucceeds("nft", "list", "tables")) {
+            NftablesFilter.removeRules();
         }
-        if (succeeds(IptablesFilter.IPTABLES_SAVE)) {
-            IptablesFilter.remove();
+        if (commandSucceeds(IptablesFilter.IPTABLES_SAVE)) {
+            IptablesFilter.removeRules();
         }
     }
 
-    private static boolean succeeds(String... command) {
+    private static boolean commandSucceeds(String... command) {
         try {
             ProcessRunner.run(command);
             return true;

@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * The desired IPv4 state of a node's packet filter.
  *
- * @param gateway the node's address in its pod CIDR, where DNS is served
+ * @param gatewayIp the node's address in its pod CIDR, where DNS is served
  * @param podCidrs the pod CIDRs of all nodes
  * @param foreignPodIps the addresses outside these CIDRs that another CNI plugin has given to this node's pods
  * @param clusterIps the cluster IPs of all Services
@@ -18,7 +18,7 @@ import java.util.Map;
  * @param isolatedPods the allowances of this node's isolated pods, by address
  */
 record PacketFilterState(
-        String gateway,
+        String gatewayIp,
         Collection<String> podCidrs,
         Collection<String> foreignPodIps,
         Collection<String> clusterIps,

@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
  */
 record CriLogFile(Path path) {
 
-    private static final long MAX_BYTES = 10 << 20;
+    private static final long ROTATION_THRESHOLD_BYTES = 10 << 20;
     private static final int TAIL_BYTES = 2048;
     private static final int TAIL_LINES = 80;
 
     /** Receives log lines. */
-    private interface Sink {
+    private interface LineSink {
         void write(Instant time, byte[] content) throws IOException;
     }
 
@@ -47,7 +47,7 @@ record CriLogFile(Path path) {
     }
 
     /** Returns the last lines, for a termination message. */
-    String tail() throws IOException {
+    String readTail() throws IOException {
         Deque<byte[]> lines = new ArrayDeque<>();
         try (Reader reader = new Reader((time, content) -> {
             lines.add(content);
@@ -65,7 +65,7 @@ record CriLogFile(Path path) {
 
     /** Rotates a file larger than 10 MiB, replacing the previous rotation, and makes the runtime reopen the log. */
     void rotate(Runnable reopen) throws IOException {
-        if (Files.exists(path) && Files.size(path) > MAX_BYTES) {
+        if (Files.exists(path) && Files.size(path) > ROTATION_THRESHOLD_BYTES) {
             Files.move(path, rotatedPath(), StandardCopyOption.ATOMIC_MOVE);
         }
         if (!Files.exists(path)) {
@@ -84,20 +84,20 @@ record CriLogFile(Path path) {
 
     private final class Reader implements Closeable {
 
-        private final Sink sink;
+        private final LineSink sink;
         private final ByteBuffer buffer = ByteBuffer.allocate(64 * 1024);
-        private final ByteArrayOutputStream entry = new ByteArrayOutputStream();
+        private final ByteArrayOutputStream pendingLine = new ByteArrayOutputStream();
         private @Nullable FileChannel file;
         private @Nullable Object fileKey;
 
-        Reader(Sink sink) throws IOException {
+        Reader(LineSink sink) throws IOException {
             this.sink = sink;
             open(rotatedPath());
         }
 
         /** Reads up to the current end of the log. */
         void readToEnd() throws IOException {
-            Object current = fileKeyOf(path);
+            Object current = readFileKey(path);
             drain();
             if (current != null && !current.equals(fileKey)) {
                 open(path);
@@ -106,7 +106,7 @@ record CriLogFile(Path path) {
         }
 
         private void open(Path next) throws IOException {
-            Object found = fileKeyOf(next);
+            Object found = readFileKey(next);
             if (found != null) {
                 close();
                 file = FileChannel.open(next);
@@ -114,7 +114,7 @@ record CriLogFile(Path path) {
             }
         }
 
-        private static @Nullable Object fileKeyOf(Path file) throws IOException {
+        private static @Nullable Object readFileKey(Path file) throws IOException {
             try {
                 return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
             } catch (NoSuchFileException e) {
@@ -130,17 +130,17 @@ record CriLogFile(Path path) {
                 int start = 0;
                 for (int i = 0; i < buffer.position(); i++) {
                     if (buffer.get(i) == '\n') {
-                        entry.write(buffer.array(), start, i + 1 - start);
-                        parse(entry.toByteArray());
-                        entry.reset();
+                        pendingLine.write(buffer.array(), start, i + 1 - start);
+                        parseLine(pendingLine.toByteArray());
+                        pendingLine.reset();
                         start = i + 1;
                     }
                 }
-                entry.write(buffer.array(), start, buffer.position() - start);
+                pendingLine.write(buffer.array(), start, buffer.position() - start);
             }
         }
 
-        private void parse(byte[] bytes) throws IOException {
+        private void parseLine(byte[] bytes) throws IOException {
             String[] head = new String(bytes, 0, Math.min(bytes.length, 64), StandardCharsets.ISO_8859_1).split(" ", 4);
             if (head.length < 4) {
                 return;

@@ -29,20 +29,20 @@ import org.jspecify.annotations.Nullable;
 final class CriPodAccess implements PodAccess {
 
     /** The shortest window for CPU rates; shorter ones are too noisy. */
-    private static final Duration MIN_WINDOW = Duration.ofSeconds(1);
+    private static final Duration MIN_SAMPLE_WINDOW = Duration.ofSeconds(1);
 
     private static final String NODE_SAMPLE_KEY = "";
 
     private final CriClient cri;
-    private final StreamingClient streaming;
+    private final StreamingClient streamingClient;
     private final InstantSource clock;
-    private Map<String, CriClient.ContainerStats> samples = Map.of();
-    private @Nullable ResourceUsage usage;
+    private Map<String, CriClient.ContainerStats> lastSamplesById = Map.of();
+    private @Nullable ResourceUsage cachedUsage;
     private Instant lastSampleTime = Instant.EPOCH;
 
     CriPodAccess(CriClient cri, InstantSource clock) {
         this.cri = cri;
-        this.streaming = new StreamingClient(cri);
+        this.streamingClient = new StreamingClient(cri);
         this.clock = clock;
     }
 
@@ -51,18 +51,18 @@ final class CriPodAccess implements PodAccess {
         Optional<CriClient.ContainerDetails> details =
                 cri.containerStatus(CriRuntime.stripRuntimePrefix(instance.id()));
         if (details.isPresent()) {
-            new CriLogFile(details.get().log()).read(lines);
+            new CriLogFile(details.get().logPath()).read(lines);
         }
     }
 
     @Override
     public int exec(ContainerInstance instance, List<String> command, ExecStreams streams) throws IOException {
-        return streaming.exec(CriRuntime.stripRuntimePrefix(instance.id()), command, streams);
+        return streamingClient.exec(CriRuntime.stripRuntimePrefix(instance.id()), command, streams);
     }
 
     @Override
     public void attach(ContainerInstance instance, ExecStreams streams, LogConsumer printed) throws IOException {
-        streaming.attach(
+        streamingClient.attach(
                 CriRuntime.stripRuntimePrefix(instance.id()),
                 streams,
                 Boolean.TRUE.equals(instance.container().getStdin()));
@@ -75,7 +75,7 @@ final class CriPodAccess implements PodAccess {
                     .filter(CriClient.SandboxItem::ready)
                     .findFirst()
                     .orElseThrow(() -> new ConnectException("the pod has no sandbox"));
-            streaming.portForward(sandbox.id(), port, in, out);
+            streamingClient.portForward(sandbox.id(), port, in, out);
         } catch (CriException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -83,9 +83,9 @@ final class CriPodAccess implements PodAccess {
 
     /** Returns the current usage. CPU is averaged since the last call, or since the container started. */
     @Override
-    public synchronized ResourceUsage usage() {
+    public synchronized ResourceUsage resourceUsage() {
         Instant now = clock.instant();
-        if (usage == null || now.isAfter(lastSampleTime.plus(MIN_WINDOW))) {
+        if (cachedUsage == null || now.isAfter(lastSampleTime.plus(MIN_SAMPLE_WINDOW))) {
             Map<String, CriClient.ContainerStats> current = new HashMap<>();
             cri.listContainerStats().forEach(each -> current.put(each.id(), each));
             current.put(
@@ -93,23 +93,24 @@ final class CriPodAccess implements PodAccess {
                     new CriClient.ContainerStats(
                             NODE_SAMPLE_KEY,
                             now,
-                            HostInfo.busyNanos(),
-                            HostInfo.totalMemory() - HostInfo.availableMemory()));
-            usage = new Window(samples, current);
-            samples = current;
+                            HostInfo.busyCpuNanos(),
+                            HostInfo.totalMemoryBytes() - HostInfo.availableMemoryBytes()));
+            cachedUsage = new UsageWindow(lastSamplesById, current);
+            lastSamplesById = current;
             lastSampleTime = now;
         }
-        return usage;
+        return cachedUsage;
     }
 
-    private record Window(Map<String, CriClient.ContainerStats> before, Map<String, CriClient.ContainerStats> after)
+    private record UsageWindow(
+            Map<String, CriClient.ContainerStats> before, Map<String, CriClient.ContainerStats> after)
             implements ResourceUsage {
 
         @Override
         public Usage containerUsage(Pod pod, Container container) {
-            return PodContainers.status(pod, container.getName())
+            return PodContainers.findStatus(pod, container.getName())
                     .filter(status -> status.getState().getRunning() != null)
-                    .flatMap(status -> usageOf(
+                    .flatMap(status -> computeUsage(
                             CriRuntime.stripRuntimePrefix(status.getContainerID()),
                             Instant.parse(status.getState().getRunning().getStartedAt())))
                     .orElse(new Usage(0, 0));
@@ -117,10 +118,10 @@ final class CriPodAccess implements PodAccess {
 
         @Override
         public Optional<Usage> nodeUsage() {
-            return usageOf(NODE_SAMPLE_KEY, HostInfo.bootTime());
+            return computeUsage(NODE_SAMPLE_KEY, HostInfo.bootTime());
         }
 
-        private Optional<Usage> usageOf(String id, Instant started) {
+        private Optional<Usage> computeUsage(String id, Instant started) {
             return Optional.ofNullable(after.get(id)).map(last -> {
                 CriClient.ContainerStats first =
                         before.getOrDefault(id, new CriClient.ContainerStats(id, started, 0, 0));

@@ -37,46 +37,47 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofSeconds(10);
     private static final long ORPHAN_GRACE_SECONDS = 2;
 
-    private final NodeContext node;
+    private final NodeContext nodeContext;
     private final CriClient cri;
     private final String version;
     private final PulledImages pulledImages;
-    private final CriPodAccess access;
-    private final PodLifecycleEventGenerator generator;
-    private final Map<Owner, RunningPod> pods = new ConcurrentHashMap<>();
+    private final CriPodAccess podAccess;
+    private final PodLifecycleEventGenerator lifecycleEventGenerator;
+    private final Map<Owner, RunningPod> runningPods = new ConcurrentHashMap<>();
 
     /** The pods that may have containers or files on the node. */
-    private final Set<Owner> knownPods = ConcurrentHashMap.newKeySet();
+    private final Set<Owner> trackedPods = ConcurrentHashMap.newKeySet();
 
-    private final Set<Owner> finishedPods = ConcurrentHashMap.newKeySet();
+    private final Set<Owner> cleanedUpPods = ConcurrentHashMap.newKeySet();
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
-    public CriRuntime(NodeContext node) {
-        this.node = node;
-        this.cri = node.cri();
+    public CriRuntime(NodeContext nodeContext) {
+        this.nodeContext = nodeContext;
+        this.cri = nodeContext.cri();
         this.version = cri.version();
-        this.pulledImages = new PulledImages(node.settings().directory().resolve("pulled"), cri);
-        this.access = new CriPodAccess(cri, node.cluster()::now);
-        this.generator = new PodLifecycleEventGenerator(
-                cri, this::trackAndEnqueue, () -> knownPods.forEach(this::trackAndEnqueue));
-        knownPods.addAll(node.directory().owners());
+        this.pulledImages = new PulledImages(nodeContext.settings().directory().resolve("pulled"), cri);
+        this.podAccess = new CriPodAccess(cri, nodeContext.cluster()::now);
+        this.lifecycleEventGenerator = new PodLifecycleEventGenerator(
+                cri, this::trackAndEnqueue, () -> trackedPods.forEach(this::trackAndEnqueue));
+        trackedPods.addAll(nodeContext.directory().listPodOwners());
     }
 
     /** Starts watching the runtime. Call it once the pod cache has synced. */
     public void startWatching() {
-        knownPods.forEach(this::trackAndEnqueue);
+        trackedPods.forEach(this::trackAndEnqueue);
         var _ = executor.submit(() -> {
-            generator.run();
+            lifecycleEventGenerator.run();
             return null;
         });
         runPeriodically("update volumes", () -> {
-            VolumeSourceCache sources = new VolumeSourceCache(node.cluster().api());
-            pods.values().forEach(pod -> pod.refreshVolumes(sources));
+            VolumeSourceCache sources =
+                    new VolumeSourceCache(nodeContext.cluster().api());
+            runningPods.values().forEach(pod -> pod.refreshVolumes(sources));
         });
         runPeriodically("rotate logs", this::rotateLogs);
         runPeriodically(
                 "remove unused images",
-                () -> pulledImages.garbageCollect(node.cluster().now()));
+                () -> pulledImages.garbageCollect(nodeContext.cluster().now()));
     }
 
     /** Strips the runtime's prefix from a container ID. */
@@ -85,8 +86,8 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     @Override
-    public PodAccess access(ClusterView cluster) {
-        return access;
+    public PodAccess podAccess(ClusterView cluster) {
+        return podAccess;
     }
 
     @Override
@@ -100,58 +101,58 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     @Override
-    public SandboxState ensureSandbox(Pod pod, String proposed) {
-        return runningPod(pod).ensureSandbox(pod);
+    public SandboxState ensureSandbox(Pod pod, String proposedIp) {
+        return getOrCreateRunningPod(pod).ensureSandbox(pod);
     }
 
     @Override
     public boolean isInSandbox(Pod pod, ContainerStatus reported) {
         return reported.getContainerID() != null
-                && runningPod(pod).isInSandbox(stripRuntimePrefix(reported.getContainerID()));
+                && getOrCreateRunningPod(pod).isInSandbox(stripRuntimePrefix(reported.getContainerID()));
     }
 
     @Override
     public StartResult start(Pod pod, Container container, int attempt, Instant now) {
-        StartResult start = runningPod(pod).start(pod, container, attempt, now);
+        StartResult start = getOrCreateRunningPod(pod).start(pod, container, attempt, now);
         if (start instanceof Started
                 && (!"Always".equals(pod.getSpec().getRestartPolicy())
                         || pod.getSpec().getInitContainers().contains(container))) {
-            generator.requestRelist();
+            lifecycleEventGenerator.requestRelist();
         }
         return start;
     }
 
     @Override
-    public State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
-        return runningPod(pod).inspect(pod, container, reported, now);
+    public RuntimeState inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
+        return getOrCreateRunningPod(pod).inspect(pod, container, reported, now);
     }
 
     @Override
     public Exited stop(Pod pod, Container container, Instant requestedAt, Instant deadline) {
-        return runningPod(pod).stop(pod, container, containerId(pod, container), deadline);
+        return getOrCreateRunningPod(pod).stop(pod, container, resolveContainerId(pod, container), deadline);
     }
 
     @Override
     public void startPreStop(Pod pod, Container container, Instant deadline) {
-        runningPod(pod)
-                .runningContainer(pod, container, containerId(pod, container))
+        getOrCreateRunningPod(pod)
+                .getOrCreateRunningContainer(pod, container, resolveContainerId(pod, container))
                 .startPreStop("Stopping container " + container.getName(), deadline);
     }
 
     /** Stops a container gracefully, so that its restart policy starts it again. */
     void restart(Pod pod, Container container, String message) {
-        runningPod(pod)
-                .runningContainer(pod, container, containerId(pod, container))
+        getOrCreateRunningPod(pod)
+                .getOrCreateRunningContainer(pod, container, resolveContainerId(pod, container))
                 .restart(message, null);
     }
 
     /** Removes all unused images that the agent pulled. */
     public void reclaimImages() throws IOException {
-        pulledImages.freeSpace(Long.MAX_VALUE, node.cluster().now());
+        pulledImages.freeSpace(Long.MAX_VALUE, nodeContext.cluster().now());
     }
 
-    private String containerId(Pod pod, Container container) {
-        return PodContainers.status(pod, container.getName())
+    private String resolveContainerId(Pod pod, Container container) {
+        return PodContainers.findStatus(pod, container.getName())
                 .filter(status -> status.getState().getRunning() != null)
                 .map(status -> stripRuntimePrefix(status.getContainerID()))
                 .orElseGet(() -> latestContainerId(pod, container));
@@ -170,7 +171,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
      * status update.
      */
     public void recordStartEvents(Pod pod) {
-        Optional.ofNullable(pods.get(Owner.of(pod))).ifPresent(each -> each.recordStartEvents(pod));
+        Optional.ofNullable(runningPods.get(Owner.of(pod))).ifPresent(each -> each.recordStartEvents(pod));
     }
 
     /**
@@ -179,31 +180,31 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
      */
     public void cleanUpTerminatedPod(Pod pod) throws IOException {
         Owner owner = Owner.of(pod);
-        knownPods.add(owner);
-        if (!finishedPods.contains(owner)) {
-            forget(owner);
+        trackedPods.add(owner);
+        if (!cleanedUpPods.contains(owner)) {
+            releaseRunningPod(owner);
             cri.listSandboxes(owner.uid()).forEach(sandbox -> cri.stopSandbox(sandbox.id()));
-            Mounts.remove(node.directory().podDirectory(owner).resolve("subpaths"));
-            Mounts.remove(node.directory().podDirectory(owner).resolve("volumes"));
+            Mounts.unmountAndDelete(nodeContext.directory().podDirectory(owner).resolve("subpaths"));
+            Mounts.unmountAndDelete(nodeContext.directory().podDirectory(owner).resolve("volumes"));
             if (TerminationReason.isEviction(pod.getStatus().getReason())) {
-                removePod(cri, node.directory(), owner);
+                removePod(cri, nodeContext.directory(), owner);
             }
-            finishedPods.add(owner);
+            cleanedUpPods.add(owner);
         }
     }
 
     /**
      * Removes everything that earlier pods with this name left behind.
      *
-     * @param current the UID of the current pod with this name; empty if there is none
+     * @param currentUid the UID of the current pod with this name; empty if there is none
      */
-    public void removePreviousPods(Key name, String current) throws IOException {
-        for (Owner owner : List.copyOf(knownPods)) {
-            if (owner.pod().equals(name) && !owner.uid().equals(current)) {
-                forget(owner);
-                removePod(cri, node.directory(), owner);
-                knownPods.remove(owner);
-                finishedPods.remove(owner);
+    public void removePreviousPods(Key name, String currentUid) throws IOException {
+        for (Owner owner : List.copyOf(trackedPods)) {
+            if (owner.pod().equals(name) && !owner.uid().equals(currentUid)) {
+                releaseRunningPod(owner);
+                removePod(cri, nodeContext.directory(), owner);
+                trackedPods.remove(owner);
+                cleanedUpPods.remove(owner);
             }
         }
     }
@@ -219,25 +220,26 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         }
         cri.listContainers(owner.uid()).forEach(each -> cri.removeContainer(each.id()));
         PodLogs.removeAll(owner);
-        Mounts.remove(directory.podDirectory(owner));
+        Mounts.unmountAndDelete(directory.podDirectory(owner));
     }
 
-    private void forget(Owner owner) {
-        Optional.ofNullable(pods.remove(owner)).ifPresent(RunningPod::close);
-        node.network().release(owner.uid());
+    private void releaseRunningPod(Owner owner) {
+        Optional.ofNullable(runningPods.remove(owner)).ifPresent(RunningPod::close);
+        nodeContext.network().releasePodIp(owner.uid());
     }
 
-    private RunningPod runningPod(Pod pod) {
+    private RunningPod getOrCreateRunningPod(Pod pod) {
         Owner owner = Owner.of(pod);
-        boolean isNew = knownPods.add(owner);
-        return pods.computeIfAbsent(
+        boolean isNew = trackedPods.add(owner);
+        return runningPods.computeIfAbsent(
                 owner,
-                any -> new RunningPod(node, pulledImages, version.substring(0, version.lastIndexOf('/') + 1), isNew));
+                key -> new RunningPod(
+                        nodeContext, pulledImages, version.substring(0, version.lastIndexOf('/') + 1), isNew));
     }
 
     private void trackAndEnqueue(Owner owner) {
-        knownPods.add(owner);
-        node.cluster().enqueue(owner.pod());
+        trackedPods.add(owner);
+        nodeContext.cluster().enqueue(owner.pod());
     }
 
     private void rotateLogs() throws IOException {
@@ -245,7 +247,8 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
             if (container.phase() == CriClient.Phase.RUNNING) {
                 Path file = Path.of(container.name(), container.attempt() + ".log");
                 // A container that an earlier release started still logs to the pod's directory.
-                Path legacy = node.directory()
+                Path legacy = nodeContext
+                        .directory()
                         .podDirectory(container.owner())
                         .resolve("logs")
                         .resolve(file);
@@ -253,7 +256,8 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
                 new CriLogFile(
                                 isLegacy
                                         ? legacy
-                                        : PodLogs.directory(container.owner()).resolve(file))
+                                        : PodLogs.podLogDirectory(container.owner())
+                                                .resolve(file))
                         .rotate(() -> cri.reopenLog(container.id()));
             }
         }
@@ -281,6 +285,6 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     @Override
     public void close() {
         executor.shutdownNow();
-        pods.values().forEach(RunningPod::close);
+        runningPods.values().forEach(RunningPod::close);
     }
 }

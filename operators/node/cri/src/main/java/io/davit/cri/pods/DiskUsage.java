@@ -24,33 +24,34 @@ import java.util.stream.Stream;
 /** Measures the ephemeral storage of pods. An instance serves one round of measurements. */
 public final class DiskUsage {
 
-    private final NodeContext node;
+    private final NodeContext nodeContext;
     private final Predicate<Path> pathFilter;
     private final Map<String, Long> writableLayerBytes;
 
-    private DiskUsage(NodeContext node, Predicate<Path> pathFilter) {
-        this.node = node;
+    private DiskUsage(NodeContext nodeContext, Predicate<Path> pathFilter) {
+        this.nodeContext = nodeContext;
         this.pathFilter = pathFilter;
-        this.writableLayerBytes =
-                pathFilter.test(node.cri().imageDirectory()) ? node.cri().writableLayerBytes() : Map.of();
+        this.writableLayerBytes = pathFilter.test(nodeContext.cri().imageFsMountPoint())
+                ? nodeContext.cri().writableLayerBytes()
+                : Map.of();
     }
 
-    public static DiskUsage onAllFilesystems(NodeContext node) {
-        return new DiskUsage(node, Files::exists);
+    public static DiskUsage forAllFilesystems(NodeContext nodeContext) {
+        return new DiskUsage(nodeContext, Files::exists);
     }
 
     /** Counts only what an eviction would free on the filesystem of the node's directory. */
-    public static DiskUsage onNodeFilesystem(NodeContext node) {
-        Optional<Object> nodeDevice = device(node.settings().directory());
-        return new DiskUsage(node, path -> device(path).equals(nodeDevice));
+    public static DiskUsage forNodeFilesystem(NodeContext nodeContext) {
+        Optional<Object> nodeDevice = findDeviceId(nodeContext.settings().directory());
+        return new DiskUsage(nodeContext, path -> findDeviceId(path).equals(nodeDevice));
     }
 
     public EphemeralStorage measure(Pod pod) {
-        Map<String, Long> containers = sizes(
-                PodLogs.directory(Owner.of(pod)),
+        Map<String, Long> containers = measureDirectoryBytes(
+                PodLogs.podLogDirectory(Owner.of(pod)),
                 PodContainers.initAndAppContainers(pod).map(Container::getName));
         PodContainers.initAndAppContainers(pod)
-                .flatMap(container -> PodContainers.status(pod, container.getName()).stream())
+                .flatMap(container -> PodContainers.findStatus(pod, container.getName()).stream())
                 .filter(status -> status.getContainerID() != null)
                 .forEach(status -> containers.merge(
                         status.getName(),
@@ -61,21 +62,22 @@ public final class DiskUsage {
                         && !"Memory".equals(volume.getEmptyDir().getMedium()))
                 .map(Volume::getName);
         return new EphemeralStorage(
-                containers, sizes(node.directory().podDirectory(pod).resolve("volumes"), volumes));
+                containers,
+                measureDirectoryBytes(nodeContext.directory().podDirectory(pod).resolve("volumes"), volumes));
     }
 
     /**
      * Uses {@code du}, because Java cannot read the allocated size of a sparse file. Files that vanish meanwhile are
      * skipped.
      */
-    private Map<String, Long> sizes(Path parent, Stream<String> names) {
+    private Map<String, Long> measureDirectoryBytes(Path parent, Stream<String> names) {
         List<String> paths = names.map(parent::resolve)
                 .filter(pathFilter)
                 .map(Path::toString)
                 .toList();
         Map<String, Long> sizes = new HashMap<>();
         if (!paths.isEmpty()) {
-            try (InputStream output = ProcessRunner.outputOf(
+            try (InputStream output = ProcessRunner.startAndStreamOutput(
                     Stream.concat(Stream.of("du", "-skx"), paths.stream()).toArray(String[]::new))) {
                 new String(output.readAllBytes(), UTF_8)
                         .lines()
@@ -89,7 +91,7 @@ public final class DiskUsage {
         return sizes;
     }
 
-    private static Optional<Object> device(Path path) {
+    private static Optional<Object> findDeviceId(Path path) {
         try {
             return Optional.of(Files.getAttribute(path, "unix:dev"));
         } catch (IOException e) {

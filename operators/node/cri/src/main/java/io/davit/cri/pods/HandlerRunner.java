@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs the probes and lifecycle hooks of one container. */
 record HandlerRunner(CriClient cri, Container container, String containerId, String podAddress) {
 
-    private static final int MAX_OUTPUT = 10 * 1024;
+    private static final int MAX_OUTPUT_LENGTH = 10 * 1024;
 
     /**
      * @throws CriException if the runtime is unavailable, which does not count as a probe failure
@@ -34,12 +34,14 @@ record HandlerRunner(CriClient cri, Container container, String containerId, Str
         Duration timeout = Duration.ofSeconds(Objects.requireNonNullElse(probe.getTimeoutSeconds(), 1));
         try {
             if (probe.getExec() != null) {
-                return exec(ContainerEnvironment.expandStatic(probe.getExec().getCommand(), container), timeout);
+                return runExec(ContainerEnvironment.expandStatic(probe.getExec().getCommand(), container), timeout);
             }
             if (probe.getHttpGet() != null) {
-                return httpGet(probe.getHttpGet(), "kube-probe", timeout);
+                return runHttpGet(probe.getHttpGet(), "kube-probe", timeout);
             }
-            return probe.getGrpc() != null ? grpc(probe.getGrpc(), timeout) : tcpSocket(probe.getTcpSocket(), timeout);
+            return probe.getGrpc() != null
+                    ? runGrpc(probe.getGrpc(), timeout)
+                    : runTcpSocket(probe.getTcpSocket(), timeout);
         } catch (IOException e) {
             return ProbeResult.failure(String.valueOf(e.getMessage()));
         } catch (NodeException e) {
@@ -51,10 +53,10 @@ record HandlerRunner(CriClient cri, Container container, String containerId, Str
     boolean runHook(LifecycleHandler hook, Duration timeout) throws InterruptedException {
         try {
             if (hook.getExec() != null) {
-                return exec(hook.getExec().getCommand(), timeout).equals(ProbeResult.SUCCESS);
+                return runExec(hook.getExec().getCommand(), timeout).equals(ProbeResult.SUCCESS);
             }
             if (hook.getHttpGet() != null) {
-                var _ = httpGet(hook.getHttpGet(), "kube-lifecycle", timeout);
+                var _ = runHttpGet(hook.getHttpGet(), "kube-lifecycle", timeout);
             } else if (hook.getSleep() != null) {
                 Thread.sleep(Duration.ofSeconds(Math.min(hook.getSleep().getSeconds(), timeout.toSeconds())));
             }
@@ -64,13 +66,13 @@ record HandlerRunner(CriClient cri, Container container, String containerId, Str
         }
     }
 
-    private ProbeResult exec(List<String> command, Duration timeout) {
+    private ProbeResult runExec(List<String> command, Duration timeout) {
         try {
             CriClient.ExecResult result = cri.execSync(containerId, command, timeout);
             String output = result.output();
             return result.exitCode() == 0
                     ? ProbeResult.SUCCESS
-                    : ProbeResult.failure(output.substring(0, Math.min(output.length(), MAX_OUTPUT)));
+                    : ProbeResult.failure(output.substring(0, Math.min(output.length(), MAX_OUTPUT_LENGTH)));
         } catch (CriException e) {
             if (e.isUnavailable()) {
                 throw e;
@@ -78,11 +80,11 @@ record HandlerRunner(CriClient cri, Container container, String containerId, Str
             return e.isTimeout()
                     ? ProbeResult.failure("command timed out: \"%s\" timed out after %ds"
                             .formatted(String.join(" ", command), timeout.toSeconds()))
-                    : new ProbeResult(ProbeResult.Status.UNKNOWN, e.describe());
+                    : new ProbeResult(ProbeResult.Status.UNKNOWN, e.toRpcErrorMessage());
         }
     }
 
-    private ProbeResult grpc(GRPCAction action, Duration timeout) {
+    private ProbeResult runGrpc(GRPCAction action, Duration timeout) {
         try {
             return GrpcConnection.isServing(
                             new InetSocketAddress(podAddress, action.getPort()), action.getService(), timeout)
@@ -94,12 +96,12 @@ record HandlerRunner(CriClient cri, Container container, String containerId, Str
         }
     }
 
-    private ProbeResult httpGet(HTTPGetAction action, String agent, Duration timeout)
+    private ProbeResult runHttpGet(HTTPGetAction action, String agent, Duration timeout)
             throws IOException, InterruptedException {
         return new HttpProbe(action, resolveHost(action.getHost()), resolvePort(action.getPort()), agent).run(timeout);
     }
 
-    private ProbeResult tcpSocket(TCPSocketAction action, Duration timeout) {
+    private ProbeResult runTcpSocket(TCPSocketAction action, Duration timeout) {
         String host = resolveHost(action.getHost());
         int port = resolvePort(action.getPort());
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {

@@ -47,9 +47,10 @@ record HttpProbe(HTTPGetAction action, String host, int port, String userAgent) 
     private static final int MAX_BODY_BYTES = 10 * 1024;
     private static final int MAX_REQUESTS = 10;
     private static final Set<Integer> REDIRECT_CODES = Set.of(301, 302, 303, 307, 308);
-    private static final Pattern UNESCAPED = Pattern.compile("[^-\\w.~:/?#@!$&'()*+,;=%]|%(?!\\p{XDigit}{2})");
+    private static final Pattern ILLEGAL_URI_CHARACTER_PATTERN =
+            Pattern.compile("[^-\\w.~:/?#@!$&'()*+,;=%]|%(?!\\p{XDigit}{2})");
 
-    private static final CloseableHttpClient CLIENT = HttpClients.custom()
+    private static final CloseableHttpClient HTTP_CLIENT = HttpClients.custom()
             .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
                     .setTlsSocketStrategy(new DefaultClientTlsStrategy(
                             ClientTls.trustingAnybody(null),
@@ -87,7 +88,7 @@ record HttpProbe(HTTPGetAction action, String host, int port, String userAgent) 
         String url = ("HTTPS".equals(action.getScheme()) ? "https://" : "http://")
                 + authority
                 + (path.startsWith("/") ? "" : "/")
-                + escape(path);
+                + escapeUri(path);
         FutureTask<ProbeResult> result = new FutureTask<>(() -> followRedirects(URI.create(url)));
         Thread.ofVirtual().name("http-probe").start(result);
         try {
@@ -107,16 +108,16 @@ record HttpProbe(HTTPGetAction action, String host, int port, String userAgent) 
 
     private ProbeResult followRedirects(URI first) throws IOException {
         URI url = first;
-        boolean customHost = true;
+        boolean keepHostHeader = true;
         for (int i = 0; i < MAX_REQUESTS; i++) {
-            Response response = get(url, customHost);
+            Response response = get(url, keepHostHeader);
             URI location = response.location();
             if (location == null
                     || (location.getAuthority() != null && !Objects.equals(location.getHost(), first.getHost()))) {
                 return toResult(response);
             }
             url = URIUtils.resolve(url, location);
-            customHost &= !location.isAbsolute();
+            keepHostHeader &= !location.isAbsolute();
         }
         throw new IOException("stopped after " + MAX_REQUESTS + " redirects");
     }
@@ -131,14 +132,14 @@ record HttpProbe(HTTPGetAction action, String host, int port, String userAgent) 
         };
     }
 
-    private Response get(URI url, boolean customHost) throws IOException {
-        HttpGet request = request(url, customHost);
+    private Response get(URI url, boolean keepHostHeader) throws IOException {
+        HttpGet request = buildRequest(url, keepHostHeader);
         try {
-            ClassicHttpResponse response = CLIENT.executeOpen(null, request, null);
+            ClassicHttpResponse response = HTTP_CLIENT.executeOpen(null, request, null);
             Header location = REDIRECT_CODES.contains(response.getCode()) ? response.getFirstHeader("Location") : null;
             return new Response(
                     response.getCode(),
-                    location == null ? null : URI.create(escape(location.getValue())),
+                    location == null ? null : URI.create(escapeUri(location.getValue())),
                     response.getEntity() == null
                             ? ""
                             : new String(response.getEntity().getContent().readNBytes(MAX_BODY_BYTES), UTF_8));
@@ -147,10 +148,10 @@ record HttpProbe(HTTPGetAction action, String host, int port, String userAgent) 
         }
     }
 
-    private HttpGet request(URI url, boolean customHost) {
+    private HttpGet buildRequest(URI url, boolean keepHostHeader) {
         HttpGet request = new HttpGet(url);
         for (HTTPHeader header : action.getHttpHeaders()) {
-            if (customHost || !header.getName().equalsIgnoreCase("Host")) {
+            if (keepHostHeader || !header.getName().equalsIgnoreCase("Host")) {
                 request.addHeader(header.getName(), Objects.toString(header.getValue(), ""));
             }
         }
@@ -166,8 +167,8 @@ record HttpProbe(HTTPGetAction action, String host, int port, String userAgent) 
     }
 
     /** Escapes the characters that Go tolerates in a URL and {@link URI} does not. */
-    private static String escape(String text) {
-        return UNESCAPED
+    private static String escapeUri(String text) {
+        return ILLEGAL_URI_CHARACTER_PATTERN
                 .matcher(text)
                 .replaceAll(match -> HexFormat.of()
                         .withPrefix("%")

@@ -38,18 +38,18 @@ final class ImagePuller {
 
     private sealed interface PullState {}
 
-    private record Running(Thread thread) implements PullState {}
+    private record Pulling(Thread thread) implements PullState {}
 
-    private record Done() implements PullState {}
+    private record Pulled() implements PullState {}
 
-    private record Failed(String message, Duration delay, Instant failedAt) implements PullState {}
+    private record PullFailed(String message, Duration delay, Instant failedAt) implements PullState {}
 
-    private final NodeContext node;
+    private final NodeContext nodeContext;
     private final PulledImages pulledImages;
-    private final Map<String, PullState> pulls = new HashMap<>();
+    private final Map<String, PullState> pullStatesByImage = new HashMap<>();
 
-    ImagePuller(NodeContext node, PulledImages pulledImages) {
-        this.node = node;
+    ImagePuller(NodeContext nodeContext, PulledImages pulledImages) {
+        this.nodeContext = nodeContext;
         this.pulledImages = pulledImages;
     }
 
@@ -62,81 +62,83 @@ final class ImagePuller {
             Container container,
             Instant now,
             Consumer<Map.Entry<String, String>> events,
-            Function<CriClient.Image, StartResult> then) {
+            Function<CriClient.Image, StartResult> onImagePresent) {
         String name = container.getImage();
         String policy = Objects.requireNonNullElse(container.getImagePullPolicy(), "IfNotPresent");
-        boolean fresh = consumeCompleted(name);
-        Optional<CriClient.Image> existing = policy.equals("Always") && !fresh
+        boolean justPulled = consumeCompletedPull(name);
+        Optional<CriClient.Image> existing = policy.equals("Always") && !justPulled
                 ? Optional.empty()
-                : node.cri().imageStatus(name);
+                : nodeContext.cri().imageStatus(name);
         if (existing.isPresent()) {
-            if (!fresh) {
+            if (!justPulled) {
                 events.accept(Map.entry(
                         "Pulled",
                         "Container image \"%s\" already present on machine and can be accessed by the pod"
                                 .formatted(name)));
             }
-            return then.apply(existing.get());
+            return onImagePresent.apply(existing.get());
         }
         return policy.equals("Never")
                 ? new StartFailed(
                         "ErrImageNeverPull",
                         "Container image \"%s\" is not present with pull policy of Never".formatted(name))
-                : pull(pod, name, now);
+                : startPullUnlessBackingOff(pod, name, now);
     }
 
-    private synchronized boolean consumeCompleted(String name) {
-        return pulls.remove(name, new Done());
+    private synchronized boolean consumeCompletedPull(String name) {
+        return pullStatesByImage.remove(name, new Pulled());
     }
 
-    private synchronized StartResult pull(Pod pod, String name, Instant now) {
-        PullState last = pulls.get(name);
-        if (last instanceof Failed failed && now.isBefore(failed.failedAt().plus(failed.delay()))) {
+    private synchronized StartResult startPullUnlessBackingOff(Pod pod, String name, Instant now) {
+        PullState last = pullStatesByImage.get(name);
+        if (last instanceof PullFailed failed && now.isBefore(failed.failedAt().plus(failed.delay()))) {
             return new StartFailed(
                     failed.message().contains("failed to parse image reference") ? "InvalidImageName" : "ErrImagePull",
                     failed.message());
         }
-        if (last == null || last instanceof Failed) {
-            Duration delay = last instanceof Failed failed ? failed.delay().multipliedBy(2) : INITIAL_BACKOFF;
+        if (last == null || last instanceof PullFailed) {
+            Duration delay = last instanceof PullFailed failed ? failed.delay().multipliedBy(2) : INITIAL_BACKOFF;
             Duration bounded = delay.compareTo(MAX_BACKOFF) < 0 ? delay : MAX_BACKOFF;
-            pulls.put(name, new Running(Thread.ofVirtual().name("pull").start(() -> run(pod, name, bounded))));
+            pullStatesByImage.put(
+                    name, new Pulling(Thread.ofVirtual().name("pull").start(() -> runPull(pod, name, bounded))));
         }
         return new Preparing(now.plus(INITIAL_BACKOFF));
     }
 
-    private void run(Pod pod, String name, Duration delay) {
-        PodEvents events = node.events(pod);
-        Instant start = node.cluster().now();
+    private void runPull(Pod pod, String name, Duration delay) {
+        PodEvents events = nodeContext.podEvents(pod);
+        Instant start = nodeContext.cluster().now();
         events.normal("Pulling", "Pulling image \"%s\"".formatted(name));
-        PullState result = new Done();
+        PullState result = new Pulled();
         try {
-            Optional<String> before = node.cri().imageStatus(name).map(CriClient.Image::id);
-            pullWithCredentials(name, credentials(pod, name));
-            CriClient.Image image = node.cri()
+            Optional<String> before = nodeContext.cri().imageStatus(name).map(CriClient.Image::id);
+            pullWithCredentials(name, resolveCredentials(pod, name));
+            CriClient.Image image = nodeContext
+                    .cri()
                     .imageStatus(name)
                     .orElseThrow(() -> new NodeException("the runtime does not list the image that it has pulled"));
             if (!before.equals(Optional.of(image.id()))) {
-                pulledImages.add(image.id());
+                pulledImages.markPulled(image.id());
             }
-            String time = Duration.between(start, node.cluster().now()).toMillis() / 1000.0 + "s";
+            String time = Duration.between(start, nodeContext.cluster().now()).toMillis() / 1000.0 + "s";
             events.normal(
                     "Pulled",
                     "Successfully pulled image \"%s\" in %s (%s including waiting). Image size: %d bytes."
-                            .formatted(name, time, time, image.size()));
+                            .formatted(name, time, time, image.sizeBytes()));
         } catch (RuntimeException e) {
             events.warning("Failed", "Failed to pull image \"%s\": %s".formatted(name, e.getMessage()));
-            result = new Failed(
-                    String.valueOf(e.getMessage()), delay, node.cluster().now());
+            result = new PullFailed(
+                    String.valueOf(e.getMessage()), delay, nodeContext.cluster().now());
         }
         synchronized (this) {
-            pulls.put(name, result);
+            pullStatesByImage.put(name, result);
         }
-        node.cluster().enqueue(Key.of(pod));
+        nodeContext.cluster().enqueue(Key.of(pod));
     }
 
-    private List<AuthConfig> credentials(Pod pod, String image) {
+    private List<AuthConfig> resolveCredentials(Pod pod, String image) {
         DockerKeyring keyring = new DockerKeyring();
-        for (Secret secret : pullSecrets(pod)) {
+        for (Secret secret : fetchPullSecrets(pod)) {
             if (!keyring.add(key -> secret.getData().getOrDefault(key, ""))) {
                 throw new NodeException(
                         "the pull secret " + secret.getMetadata().getName() + " is not a valid Docker configuration");
@@ -151,20 +153,22 @@ final class ImagePuller {
                 .toList();
     }
 
-    private List<Secret> pullSecrets(Pod pod) {
+    private List<Secret> fetchPullSecrets(Pod pod) {
         List<Secret> secrets = new ArrayList<>();
         List<String> missing = new ArrayList<>();
         for (LocalObjectReference reference : pod.getSpec().getImagePullSecrets()) {
             String name = reference.getName();
             if (name != null && !name.isEmpty()) {
-                node.cluster()
+                nodeContext
+                        .cluster()
                         .api()
                         .get(Secret.class, pod.getMetadata().getNamespace(), name)
                         .ifPresentOrElse(secrets::add, () -> missing.add(name));
             }
         }
         if (!missing.isEmpty()) {
-            node.events(pod)
+            nodeContext
+                    .podEvents(pod)
                     .warning(
                             "FailedToRetrieveImagePullSecret",
                             "Unable to retrieve some image pull secrets (%s); attempting to pull the image may not succeed."
@@ -176,13 +180,13 @@ final class ImagePuller {
     /** Tries each of the credentials in turn. The pull is anonymous only if there are none. */
     private void pullWithCredentials(String name, List<AuthConfig> credentials) {
         if (credentials.isEmpty()) {
-            node.cri().pullImage(name, null);
+            nodeContext.cri().pullImage(name, null);
             return;
         }
         Set<String> errors = new LinkedHashSet<>();
         for (AuthConfig each : credentials) {
             try {
-                node.cri().pullImage(name, each);
+                nodeContext.cri().pullImage(name, each);
                 return;
             } catch (CriException e) {
                 errors.add(String.valueOf(e.getMessage()));
@@ -191,9 +195,9 @@ final class ImagePuller {
         throw new NodeException(String.join(", ", errors));
     }
 
-    synchronized void cancel() {
-        pulls.values().stream()
-                .filter(Running.class::isInstance)
-                .forEach(each -> ((Running) each).thread().interrupt());
+    synchronized void cancelPulls() {
+        pullStatesByImage.values().stream()
+                .filter(Pulling.class::isInstance)
+                .forEach(each -> ((Pulling) each).thread().interrupt());
     }
 }

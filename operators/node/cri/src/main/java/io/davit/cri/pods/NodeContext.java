@@ -28,7 +28,7 @@ public record NodeContext(
         return new NodeDirectory(settings.directory());
     }
 
-    PodEvents events(Pod pod) {
+    PodEvents podEvents(Pod pod) {
         return new PodEvents(cluster.events(), pod);
     }
 }

@@ -21,21 +21,23 @@ record PodDnsSettings(Pod pod) {
 
     private static final String CLUSTER_DOMAIN = "cluster.local";
     private static final int MAX_HOSTNAME_LENGTH = 63;
-    private static final int MAX_SERVERS = 3;
+    private static final int MAX_NAMESERVERS = 3;
 
     /** Returns the host name; empty for a {@code hostNetwork} pod, which uses the node's. */
     String hostname() {
         if (IpAddresses.isHostNetwork(pod)) {
             return "";
         }
-        return Boolean.TRUE.equals(pod.getSpec().getSetHostnameAsFQDN()) ? fqdn().orElse(shortName()) : shortName();
+        return Boolean.TRUE.equals(pod.getSpec().getSetHostnameAsFQDN())
+                ? fqdn().orElse(shortHostname())
+                : shortHostname();
     }
 
-    String hostsFile(String address) {
+    String buildHostsFile(String address) {
         StringBuilder hosts = new StringBuilder();
         if (IpAddresses.isHostNetwork(pod)) {
             hosts.append("# Kubernetes-managed hosts file (host network).\n")
-                    .append(HostInfo.readFile("/etc/hosts"))
+                    .append(HostInfo.readFileOrEmpty("/etc/hosts"))
                     .append('\n');
         } else {
             hosts.append("""
@@ -50,7 +52,7 @@ record PodDnsSettings(Pod pod) {
             hosts.append(address)
                     .append('\t')
                     .append(fqdn().map(name -> name + "\t").orElse(""))
-                    .append(shortName())
+                    .append(shortHostname())
                     .append('\n');
         }
         if (!pod.getSpec().getHostAliases().isEmpty()) {
@@ -65,33 +67,39 @@ record PodDnsSettings(Pod pod) {
         return hosts.toString();
     }
 
-    /** @param server the cluster's DNS server on this node */
-    ResolvConf resolvConf(String server, ResolvConf node) {
+    /** @param clusterDnsIp the cluster's DNS server on this node */
+    ResolvConf buildResolvConf(String clusterDnsIp, ResolvConf nodeResolvConf) {
         String policy = Objects.requireNonNullElse(pod.getSpec().getDnsPolicy(), "ClusterFirst");
         ResolvConf base;
         if (policy.equals("None")) {
             base = ResolvConf.EMPTY;
         } else if (policy.equals("Default") || (policy.equals("ClusterFirst") && IpAddresses.isHostNetwork(pod))) {
-            base = IpAddresses.isHostNetwork(pod) ? node : replaceLoopbackServers(node, server);
+            base = IpAddresses.isHostNetwork(pod)
+                    ? nodeResolvConf
+                    : replaceLoopbackServers(nodeResolvConf, clusterDnsIp);
         } else {
             List<String> clusterSearches = List.of(
                     pod.getMetadata().getNamespace() + ".svc." + CLUSTER_DOMAIN,
                     "svc." + CLUSTER_DOMAIN,
                     CLUSTER_DOMAIN);
-            base = new ResolvConf(List.of(server), join(clusterSearches, node.searches()), List.of("ndots:5"));
+            base = new ResolvConf(
+                    List.of(clusterDnsIp),
+                    concatDistinct(clusterSearches, nodeResolvConf.searches()),
+                    List.of("ndots:5"));
         }
-        PodDNSConfig more = Objects.requireNonNullElseGet(pod.getSpec().getDnsConfig(), PodDNSConfig::new);
+        PodDNSConfig dnsConfig = Objects.requireNonNullElseGet(pod.getSpec().getDnsConfig(), PodDNSConfig::new);
         Map<String, String> options = new LinkedHashMap<>();
         base.options().forEach(option -> options.put(option.split(":")[0], option));
-        more.getOptions()
+        dnsConfig
+                .getOptions()
                 .forEach(option -> options.put(
                         option.getName(),
                         option.getName() + (option.getValue() == null ? "" : ":" + option.getValue())));
         return new ResolvConf(
-                join(base.servers(), more.getNameservers()).stream()
-                        .limit(MAX_SERVERS)
+                concatDistinct(base.nameservers(), dnsConfig.getNameservers()).stream()
+                        .limit(MAX_NAMESERVERS)
                         .toList(),
-                join(base.searches(), more.getSearches()),
+                concatDistinct(base.searches(), dnsConfig.getSearches()),
                 List.copyOf(options.values()));
     }
 
@@ -99,16 +107,16 @@ record PodDnsSettings(Pod pod) {
      * Replaces loopback resolvers, such as systemd-resolved, which a pod cannot reach, with the node's DNS server,
      * which forwards to them.
      */
-    private static ResolvConf replaceLoopbackServers(ResolvConf node, String server) {
+    private static ResolvConf replaceLoopbackServers(ResolvConf nodeResolvConf, String clusterDnsIp) {
         return new ResolvConf(
-                node.servers().stream()
-                        .map(each -> each.startsWith("127.") ? server : each)
+                nodeResolvConf.nameservers().stream()
+                        .map(each -> each.startsWith("127.") ? clusterDnsIp : each)
                         .toList(),
-                node.searches(),
-                node.options());
+                nodeResolvConf.searches(),
+                nodeResolvConf.options());
     }
 
-    private String shortName() {
+    private String shortHostname() {
         String name = Objects.requireNonNullElse(
                 pod.getSpec().getHostname(), pod.getMetadata().getName());
         return name.length() <= MAX_HOSTNAME_LENGTH
@@ -119,10 +127,10 @@ record PodDnsSettings(Pod pod) {
     private Optional<String> fqdn() {
         return Optional.ofNullable(pod.getSpec().getSubdomain())
                 .map(subdomain -> String.join(
-                        ".", shortName(), subdomain, pod.getMetadata().getNamespace(), "svc", CLUSTER_DOMAIN));
+                        ".", shortHostname(), subdomain, pod.getMetadata().getNamespace(), "svc", CLUSTER_DOMAIN));
     }
 
-    private static List<String> join(List<String> first, List<String> second) {
+    private static List<String> concatDistinct(List<String> first, List<String> second) {
         return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 }

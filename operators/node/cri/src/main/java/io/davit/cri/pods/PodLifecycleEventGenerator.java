@@ -32,8 +32,8 @@ final class PodLifecycleEventGenerator {
     private final Consumer<Owner> onChange;
     private final Runnable onRecovered;
     private final Semaphore relistSignal = new Semaphore(0);
-    private Map<Owner, Set<Object>> lastStates = Map.of();
-    private boolean failing;
+    private Map<Owner, Set<Object>> lastStatesByPod = Map.of();
+    private boolean lastRelistFailed;
 
     /**
      * @param onRecovered called when the runtime becomes available again
@@ -66,25 +66,25 @@ final class PodLifecycleEventGenerator {
         Map<Owner, Set<Object>> now = new HashMap<>();
         try {
             cri.listSandboxes("")
-                    .forEach(each -> now.computeIfAbsent(each.owner(), any -> new HashSet<>())
+                    .forEach(each -> now.computeIfAbsent(each.owner(), key -> new HashSet<>())
                             .add(each));
             cri.listContainers("")
-                    .forEach(each -> now.computeIfAbsent(each.owner(), any -> new HashSet<>())
+                    .forEach(each -> now.computeIfAbsent(each.owner(), key -> new HashSet<>())
                             .add(each));
         } catch (CriException | NodeException e) {
-            if (!failing && !Thread.currentThread().isInterrupted()) {
+            if (!lastRelistFailed && !Thread.currentThread().isInterrupted()) {
                 LOG.warn("The container runtime is not responding: {}", e.getMessage());
             }
-            failing = true;
+            lastRelistFailed = true;
             return;
         }
-        Stream.concat(now.keySet().stream(), lastStates.keySet().stream())
+        Stream.concat(now.keySet().stream(), lastStatesByPod.keySet().stream())
                 .distinct()
-                .filter(owner -> !Objects.equals(now.get(owner), lastStates.get(owner)))
+                .filter(owner -> !Objects.equals(now.get(owner), lastStatesByPod.get(owner)))
                 .forEach(onChange);
-        lastStates = now;
-        if (failing) {
-            failing = false;
+        lastStatesByPod = now;
+        if (lastRelistFailed) {
+            lastRelistFailed = false;
             onRecovered.run();
         }
     }

@@ -20,22 +20,24 @@ final class PodLogs {
     private static final Logger LOG = LoggerFactory.getLogger(PodLogs.class);
     private static final Path POD_LOG_DIRECTORY = Path.of("/var/log/pods");
     private static final Path CONTAINER_LOG_DIRECTORY = Path.of("/var/log/containers");
-    private static final int MAX_LINK_NAME = 255 - ".log".length();
+    private static final int MAX_LINK_NAME_LENGTH = 255 - ".log".length();
 
     private PodLogs() {}
 
-    static Path directory(Owner owner) {
+    static Path podLogDirectory(Owner owner) {
         return POD_LOG_DIRECTORY.resolve(owner.directoryName());
     }
 
     /** Links a log from {@code /var/log/containers}. The container runs even if that fails. */
-    static void link(Owner owner, String container, String id, int attempt) {
+    static void createContainerLogLink(Owner owner, String container, String id, int attempt) {
         String name = "%s_%s_%s-%s".formatted(owner.pod().name(), owner.pod().namespace(), container, id);
-        Path link = CONTAINER_LOG_DIRECTORY.resolve(name.substring(0, Math.min(name.length(), MAX_LINK_NAME)) + ".log");
+        Path link = CONTAINER_LOG_DIRECTORY.resolve(
+                name.substring(0, Math.min(name.length(), MAX_LINK_NAME_LENGTH)) + ".log");
         try {
             Files.createDirectories(CONTAINER_LOG_DIRECTORY);
             Files.deleteIfExists(link);
-            Files.createSymbolicLink(link, directory(owner).resolve(container).resolve(attempt + ".log"));
+            Files.createSymbolicLink(
+                    link, podLogDirectory(owner).resolve(container).resolve(attempt + ".log"));
         } catch (IOException e) {
             LOG.warn("Cannot create {}: {}", link, e.toString());
         }
@@ -43,17 +45,17 @@ final class PodLogs {
 
     /** Removes the log of one container instance. */
     static void remove(Path log) {
-        unlink(log);
+        removeLinksTo(log);
         new CriLogFile(log).delete();
     }
 
     /** Removes all logs of a pod. */
     static void removeAll(Owner owner) throws IOException {
-        unlink(directory(owner));
-        Mounts.remove(directory(owner));
+        removeLinksTo(podLogDirectory(owner));
+        Mounts.unmountAndDelete(podLogDirectory(owner));
     }
 
-    private static void unlink(Path target) {
+    private static void removeLinksTo(Path target) {
         for (File link :
                 Objects.requireNonNullElse(CONTAINER_LOG_DIRECTORY.toFile().listFiles(), new File[0])) {
             try {

@@ -27,14 +27,14 @@ import java.util.stream.Stream;
  */
 public final class PodResizer {
 
-    private static final String RESIZE_PENDING = "PodResizePending";
-    private static final String RESIZE_IN_PROGRESS = "PodResizeInProgress";
+    private static final String RESIZE_PENDING_CONDITION = "PodResizePending";
+    private static final String RESIZE_IN_PROGRESS_CONDITION = "PodResizeInProgress";
 
-    private final NodeContext node;
+    private final NodeContext nodeContext;
     private final CriRuntime runtime;
 
-    public PodResizer(NodeContext node, CriRuntime runtime) {
-        this.node = node;
+    public PodResizer(NodeContext nodeContext, CriRuntime runtime) {
+        this.nodeContext = nodeContext;
         this.runtime = runtime;
     }
 
@@ -42,7 +42,7 @@ public final class PodResizer {
     public static boolean needsRetry(Pod pod) {
         return pod.getStatus().getConditions().stream()
                 .map(PodCondition::getType)
-                .anyMatch(Set.of(RESIZE_PENDING, RESIZE_IN_PROGRESS)::contains);
+                .anyMatch(Set.of(RESIZE_PENDING_CONDITION, RESIZE_IN_PROGRESS_CONDITION)::contains);
     }
 
     /**
@@ -63,7 +63,7 @@ public final class PodResizer {
             }
             status.setAllocatedResources(desired.getRequests());
             try {
-                if (status.getState().getRunning() == null || apply(pod, container, status)) {
+                if (status.getState().getRunning() == null || tryApplyResources(pod, container, status)) {
                     status.setResources(desired);
                 } else if (inProgress == null) {
                     inProgress = new PodConditionBuilder();
@@ -72,21 +72,21 @@ public final class PodResizer {
                 inProgress = new PodConditionBuilder().withReason("Error").withMessage(e.getMessage());
             }
         }
-        setCondition(pod, next, RESIZE_IN_PROGRESS, Optional.ofNullable(inProgress));
+        setCondition(pod, next, RESIZE_IN_PROGRESS_CONDITION, Optional.ofNullable(inProgress));
         setCondition(
                 pod,
                 next,
-                RESIZE_PENDING,
+                RESIZE_PENDING_CONDITION,
                 pending.map(reason ->
                         new PodConditionBuilder().withReason(reason.reason()).withMessage(reason.message())));
     }
 
     /** Returns whether the running container has its resources now. */
-    private boolean apply(Pod pod, Container container, ContainerStatus status) {
+    private boolean tryApplyResources(Pod pod, Container container, ContainerStatus status) {
         if (Objects.equals(pod.getMetadata().getGeneration(), 1L)) {
             return true; // it was created from this spec
         }
-        boolean sameInstance = PodContainers.status(pod, container.getName())
+        boolean sameInstance = PodContainers.findStatus(pod, container.getName())
                 .filter(before -> status.getContainerID().equals(before.getContainerID()))
                 .isPresent();
         if (sameInstance && status.getResources() != null && needsRestart(container, status.getResources())) {
@@ -94,16 +94,16 @@ public final class PodResizer {
             return false;
         }
         String id = CriRuntime.stripRuntimePrefix(status.getContainerID());
-        var resources = new PodConfigs(pod, node).linuxResources(container);
+        var resources = new CriConfigFactory(pod, nodeContext).buildLinuxResources(container);
         long limit = resources.getMemoryLimitInBytes();
         // With cgroup v2, the kernel would kill the container instead of rejecting the limit.
         if (limit > 0
-                && node.cri().listContainerStats().stream()
+                && nodeContext.cri().listContainerStats().stream()
                         .anyMatch(each -> each.id().equals(id) && each.workingSetBytes() > limit)) {
             throw new NodeException("cannot decrease memory limits: container \"%s\" uses more than %d bytes"
                     .formatted(container.getName(), limit));
         }
-        node.cri().updateResources(id, resources);
+        nodeContext.cri().updateResources(id, resources);
         return true;
     }
 
@@ -125,8 +125,11 @@ public final class PodResizer {
                 .filter(each -> each.getType().equals(type))
                 .findFirst()
                 .map(PodCondition::getLastTransitionTime)
-                .orElseGet(() ->
-                        node.cluster().now().truncatedTo(ChronoUnit.SECONDS).toString());
+                .orElseGet(() -> nodeContext
+                        .cluster()
+                        .now()
+                        .truncatedTo(ChronoUnit.SECONDS)
+                        .toString());
         status.getConditions().removeIf(each -> each.getType().equals(type));
         condition.ifPresent(builder -> status.getConditions()
                 .addFirst(builder.withType(type)

@@ -26,19 +26,19 @@ final class Prober implements AutoCloseable {
 
     /** Receives probe results. */
     interface Listener {
-        void warn(String reason, String message);
+        void recordWarning(String reason, String message);
 
         /** Returns whether the container is being stopped. Only its readiness probe continues then. */
         boolean isTerminating();
 
-        void onChange();
+        void onStatusChange();
 
         /** Called when a failed probe requires the container to be killed. */
         void onUnhealthy(String name, Probe probe);
     }
 
     private final Container container;
-    private final HandlerRunner runner;
+    private final HandlerRunner handlerRunner;
     private final Listener listener;
     private final Instant startTime;
     private final InstantSource clock;
@@ -53,18 +53,18 @@ final class Prober implements AutoCloseable {
     Prober(
             Container container,
             ContainerStatus reported,
-            HandlerRunner runner,
+            HandlerRunner handlerRunner,
             Listener listener,
             InstantSource clock) {
         this.container = container;
-        this.runner = runner;
+        this.handlerRunner = handlerRunner;
         this.listener = listener;
         this.clock = clock;
         this.startTime = Instant.parse(reported.getState().getRunning().getStartedAt());
         this.started = container.getStartupProbe() == null || Boolean.TRUE.equals(reported.getStarted());
         this.ready = container.getReadinessProbe() == null || Boolean.TRUE.equals(reported.getReady());
         if (started) {
-            afterStartup();
+            startReadinessAndLivenessProbes();
         } else {
             runPeriodically("Startup", container.getStartupProbe(), this::onStartupResult);
         }
@@ -81,19 +81,19 @@ final class Prober implements AutoCloseable {
     private boolean onStartupResult(boolean passed) {
         if (passed) {
             started = true;
-            afterStartup();
-            listener.onChange();
+            startReadinessAndLivenessProbes();
+            listener.onStatusChange();
         } else {
             listener.onUnhealthy("startup", container.getStartupProbe());
         }
         return false;
     }
 
-    private void afterStartup() {
+    private void startReadinessAndLivenessProbes() {
         runPeriodically("Readiness", container.getReadinessProbe(), passed -> {
             if (ready != passed) {
                 ready = passed;
-                listener.onChange();
+                listener.onStatusChange();
             }
             return true;
         });
@@ -108,13 +108,13 @@ final class Prober implements AutoCloseable {
     /**
      * Runs a probe periodically.
      *
-     * @param verdict receives each result that reaches its threshold, and returns whether to continue
+     * @param resultHandler receives each result that reaches its threshold, and returns whether to continue
      */
-    private synchronized void runPeriodically(String name, @Nullable Probe probe, Predicate<Boolean> verdict) {
+    private synchronized void runPeriodically(String name, @Nullable Probe probe, Predicate<Boolean> resultHandler) {
         if (probe != null && !closed) {
             threads.add(Thread.ofVirtual().name("probe").start(() -> {
                 try {
-                    runProbeLoop(name, probe, verdict);
+                    runProbeLoop(name, probe, resultHandler);
                 } catch (InterruptedException e) {
                     LOG.trace("Stopped probing a terminated container");
                 }
@@ -122,7 +122,7 @@ final class Prober implements AutoCloseable {
         }
     }
 
-    private void runProbeLoop(String name, Probe probe, Predicate<Boolean> verdict) throws InterruptedException {
+    private void runProbeLoop(String name, Probe probe, Predicate<Boolean> resultHandler) throws InterruptedException {
         Instant next = startTime.plusSeconds(Objects.requireNonNullElse(probe.getInitialDelaySeconds(), 0));
         int successes = 0;
         int failures = 0;
@@ -134,7 +134,7 @@ final class Prober implements AutoCloseable {
             }
             ProbeResult result;
             try {
-                result = runner.runProbe(probe);
+                result = handlerRunner.runProbe(probe);
             } catch (CriException e) {
                 continue;
             }
@@ -143,10 +143,10 @@ final class Prober implements AutoCloseable {
             }
             switch (result.status()) {
                 case SUCCESS -> {}
-                case WARNING -> listener.warn("ProbeWarning", name + " probe warning: " + result.output());
-                case FAILURE -> listener.warn("Unhealthy", name + " probe failed: " + result.output());
+                case WARNING -> listener.recordWarning("ProbeWarning", name + " probe warning: " + result.output());
+                case FAILURE -> listener.recordWarning("Unhealthy", name + " probe failed: " + result.output());
                 case UNKNOWN -> {
-                    listener.warn(
+                    listener.recordWarning(
                             "Unhealthy", name + " probe errored and resulted in unknown state: " + result.output());
                     continue;
                 }
@@ -156,7 +156,7 @@ final class Prober implements AutoCloseable {
             failures = passed ? 0 : failures + 1;
             boolean decided = successes >= Objects.requireNonNullElse(probe.getSuccessThreshold(), 1)
                     || failures >= Objects.requireNonNullElse(probe.getFailureThreshold(), 3);
-            if (decided && !verdict.test(passed)) {
+            if (decided && !resultHandler.test(passed)) {
                 return;
             }
         }

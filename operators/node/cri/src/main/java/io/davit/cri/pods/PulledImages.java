@@ -23,21 +23,21 @@ import org.slf4j.LoggerFactory;
 final class PulledImages {
 
     private static final Logger LOG = LoggerFactory.getLogger(PulledImages.class);
-    private static final double HIGH_THRESHOLD = 0.85;
-    private static final double LOW_THRESHOLD = 0.80;
-    private static final Duration MINIMUM_AGE = Duration.ofMinutes(2);
+    private static final double GC_HIGH_THRESHOLD = 0.85;
+    private static final double GC_LOW_THRESHOLD = 0.80;
+    private static final Duration GC_MINIMUM_AGE = Duration.ofMinutes(2);
 
-    private final Path directory;
+    private final Path markerDirectory;
     private final CriClient cri;
 
-    PulledImages(Path directory, CriClient cri) {
-        this.directory = directory;
+    PulledImages(Path markerDirectory, CriClient cri) {
+        this.markerDirectory = markerDirectory;
         this.cri = cri;
     }
 
-    void add(String id) {
+    void markPulled(String id) {
         try {
-            Files.writeString(Files.createDirectories(directory).resolve(id), "");
+            Files.writeString(Files.createDirectories(markerDirectory).resolve(id), "");
         } catch (IOException e) {
             LOG.warn("The image {} will not be garbage collected: {}", id, e.toString());
         }
@@ -45,11 +45,11 @@ final class PulledImages {
 
     /** Removes unused images, oldest first, when the image file system is 85% full, until it is 80% full. */
     void garbageCollect(Instant now) throws IOException {
-        if (Files.isDirectory(directory)) {
-            FileStore disk = Files.getFileStore(cri.imageDirectory());
+        if (Files.isDirectory(markerDirectory)) {
+            FileStore disk = Files.getFileStore(cri.imageFsMountPoint());
             long used = disk.getTotalSpace() - disk.getUsableSpace();
-            if (used >= HIGH_THRESHOLD * disk.getTotalSpace()) {
-                freeSpace(used - (long) (LOW_THRESHOLD * disk.getTotalSpace()), now);
+            if (used >= GC_HIGH_THRESHOLD * disk.getTotalSpace()) {
+                freeSpace(used - (long) (GC_LOW_THRESHOLD * disk.getTotalSpace()), now);
             }
         }
     }
@@ -58,26 +58,26 @@ final class PulledImages {
         Set<String> inUse = cri.listContainers("").stream()
                 .map(CriClient.ContainerItem::imageId)
                 .collect(Collectors.toSet());
-        for (CriClient.Image image : imagesToRemove(cri.listImages(), inUse, bytes, now)) {
-            LOG.info("Removing image {} to free {} bytes", image.names(), image.size());
+        for (CriClient.Image image : selectImagesToRemove(cri.listImages(), inUse, bytes, now)) {
+            LOG.info("Removing image {} to free {} bytes", image.names(), image.sizeBytes());
             cri.removeImage(image.id());
-            Files.delete(directory.resolve(image.id()));
+            Files.delete(markerDirectory.resolve(image.id()));
         }
     }
 
     /** Returns the images to remove to free the given number of bytes. */
-    List<CriClient.Image> imagesToRemove(List<CriClient.Image> all, Set<String> inUse, long bytes, Instant now) {
+    List<CriClient.Image> selectImagesToRemove(List<CriClient.Image> all, Set<String> inUse, long bytes, Instant now) {
         ToLongFunction<CriClient.Image> pulledAt =
-                image -> directory.resolve(image.id()).toFile().lastModified();
+                image -> markerDirectory.resolve(image.id()).toFile().lastModified();
         List<CriClient.Image> selected = new ArrayList<>();
         long missing = bytes;
         for (CriClient.Image image :
                 all.stream().sorted(Comparator.comparingLong(pulledAt)).toList()) {
             long at = pulledAt.applyAsLong(image);
             boolean used = inUse.contains(image.id()) || image.names().stream().anyMatch(inUse::contains);
-            if (missing > 0 && !used && at > 0 && at < now.minus(MINIMUM_AGE).toEpochMilli()) {
+            if (missing > 0 && !used && at > 0 && at < now.minus(GC_MINIMUM_AGE).toEpochMilli()) {
                 selected.add(image);
-                missing -= image.size();
+                missing -= image.sizeBytes();
             }
         }
         return selected;

@@ -25,33 +25,33 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
     private static final long MIN_GRACE_SECONDS = 2;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    private final NodeContext node;
+    private final NodeContext nodeContext;
     private final Pod pod;
     private final Container container;
-    private final String id;
+    private final String containerId;
     private final HandlerRunner handlerRunner;
     private final List<Thread> stopThreads = new ArrayList<>();
     private @Nullable Prober prober;
     private volatile @Nullable Thread preStopThread;
     private volatile boolean postStartFailed;
-    private Instant deadline = Instant.MAX;
+    private Instant killDeadline = Instant.MAX;
 
-    RunningContainer(NodeContext node, Pod pod, Container container, String id) {
-        this.node = node;
+    RunningContainer(NodeContext nodeContext, Pod pod, Container container, String containerId) {
+        this.nodeContext = nodeContext;
         this.pod = pod;
         this.container = container;
-        this.id = id;
+        this.containerId = containerId;
         this.handlerRunner = new HandlerRunner(
-                node.cri(),
+                nodeContext.cri(),
                 container,
-                id,
+                containerId,
                 Objects.requireNonNullElse(pod.getStatus().getPodIP(), ""));
     }
 
     /** Returns the container's state. The first call starts the probes. */
-    synchronized ContainerRuntime.Running state(ContainerStatus reported) {
+    synchronized ContainerRuntime.Running currentState(ContainerStatus reported) {
         if (prober == null) {
-            prober = new Prober(container, reported, handlerRunner, this, node.cluster()::now);
+            prober = new Prober(container, reported, handlerRunner, this, nodeContext.cluster()::now);
         }
         boolean finishes =
                 pod.getSpec().getInitContainers().contains(container) && !"Always".equals(container.getRestartPolicy());
@@ -68,7 +68,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
                 ? null
                 : container.getLifecycle().getPostStart();
         if (hook != null && !handlerRunner.runHook(hook, Duration.ofMinutes(10))) {
-            node.events(pod).warning("FailedPostStartHook", "PostStartHook failed");
+            nodeContext.podEvents(pod).warning("FailedPostStartHook", "PostStartHook failed");
             postStartFailed = true;
             restart("FailedPostStartHook", null);
         }
@@ -80,7 +80,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
             long grace = graceSeconds != null
                     ? graceSeconds
                     : Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L);
-            stop(message, node.cluster().now().plusSeconds(grace));
+            stop(message, nodeContext.cluster().now().plusSeconds(grace));
         }
     }
 
@@ -89,8 +89,8 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
      * requeued when it exits.
      */
     synchronized void stop(String message, Instant stopDeadline) {
-        if (stopDeadline.isBefore(deadline)) {
-            deadline = stopDeadline;
+        if (stopDeadline.isBefore(killDeadline)) {
+            killDeadline = stopDeadline;
             Thread hook = startPreStop(message, stopDeadline);
             stopThreads.add(Thread.ofVirtual().name("stop-container").start(() -> terminate(hook, stopDeadline)));
         }
@@ -99,7 +99,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
     /** Starts the {@code preStop} hook unless it was started before, and returns its thread. */
     synchronized Thread startPreStop(String message, Instant stopDeadline) {
         if (preStopThread == null) {
-            node.events(pod).normal("Killing", message);
+            nodeContext.podEvents(pod).normal("Killing", message);
             preStopThread = Thread.ofVirtual().name("pre-stop").start(() -> runPreStop(stopDeadline));
             stopThreads.add(preStopThread);
         }
@@ -115,7 +115,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
                     && secondsUntil(stopDeadline) > 0
                     && !handlerRunner.runHook(hook, Duration.ofSeconds(secondsUntil(stopDeadline)))
                     && !Thread.interrupted()) {
-                node.events(pod).warning("FailedPreStopHook", "PreStopHook failed");
+                nodeContext.podEvents(pod).warning("FailedPreStopHook", "PreStopHook failed");
             }
         } catch (InterruptedException e) {
             LOG.trace("The preStop hook was canceled");
@@ -124,11 +124,11 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
 
     private void terminate(Thread hook, Instant stopDeadline) {
         try {
-            var _ = hook.join(Duration.between(node.cluster().now(), stopDeadline));
+            var _ = hook.join(Duration.between(nodeContext.cluster().now(), stopDeadline));
             while (!tryStop(stopDeadline)) {
                 Thread.sleep(RETRY_DELAY);
             }
-            onChange();
+            onStatusChange();
         } catch (InterruptedException e) {
             LOG.trace("The container has terminated, or the agent is stopping");
         }
@@ -136,7 +136,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
 
     private boolean tryStop(Instant stopDeadline) {
         try {
-            node.cri().stopContainer(id, Math.max(MIN_GRACE_SECONDS, secondsUntil(stopDeadline)));
+            nodeContext.cri().stopContainer(containerId, Math.max(MIN_GRACE_SECONDS, secondsUntil(stopDeadline)));
             return true;
         } catch (CriException e) {
             LOG.debug("Container {} of {} was not stopped: {}", container.getName(), Key.of(pod), e.getMessage());
@@ -145,12 +145,13 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
     }
 
     private long secondsUntil(Instant stopDeadline) {
-        return Math.ceilDiv(Duration.between(node.cluster().now(), stopDeadline).toMillis(), 1_000);
+        return Math.ceilDiv(
+                Duration.between(nodeContext.cluster().now(), stopDeadline).toMillis(), 1_000);
     }
 
     @Override
-    public void warn(String reason, String message) {
-        node.events(pod).warning(reason, message);
+    public void recordWarning(String reason, String message) {
+        nodeContext.podEvents(pod).warning(reason, message);
     }
 
     @Override
@@ -159,8 +160,8 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
     }
 
     @Override
-    public void onChange() {
-        node.cluster().enqueue(Key.of(pod));
+    public void onStatusChange() {
+        nodeContext.cluster().enqueue(Key.of(pod));
     }
 
     @Override
@@ -169,7 +170,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
         restart(
                 "Container %s failed %s probe%s".formatted(container.getName(), name, then),
                 probe.getTerminationGracePeriodSeconds());
-        onChange();
+        onStatusChange();
     }
 
     @Override

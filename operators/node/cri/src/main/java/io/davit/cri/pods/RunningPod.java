@@ -12,13 +12,13 @@ import io.davit.cri.linux.NodeException;
 import io.davit.cri.volumes.PodVolumes;
 import io.davit.cri.volumes.VolumeSourceCache;
 import io.davit.kubelet.ContainerRuntime.Exited;
-import io.davit.kubelet.ContainerRuntime.Prepared;
+import io.davit.kubelet.ContainerRuntime.RuntimeState;
+import io.davit.kubelet.ContainerRuntime.SandboxNotReady;
+import io.davit.kubelet.ContainerRuntime.SandboxReady;
 import io.davit.kubelet.ContainerRuntime.SandboxState;
 import io.davit.kubelet.ContainerRuntime.StartFailed;
 import io.davit.kubelet.ContainerRuntime.StartResult;
 import io.davit.kubelet.ContainerRuntime.Started;
-import io.davit.kubelet.ContainerRuntime.State;
-import io.davit.kubelet.ContainerRuntime.Unprepared;
 import io.davit.network.state.IpAddresses;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -50,13 +50,13 @@ import org.jspecify.annotations.Nullable;
 final class RunningPod implements AutoCloseable {
 
     /** Keeps the current container instance, and the previous one for {@code kubectl logs --previous}. */
-    private static final int RETAINED_INSTANCES = 2;
+    private static final int RETAINED_INSTANCE_COUNT = 2;
 
     private static final int MAX_MESSAGE_LENGTH = 4096;
     private static final int MAX_POD_MESSAGE_BYTES = 12 * 1024;
     private static final int SIGKILL_EXIT_CODE = 137;
 
-    private final NodeContext node;
+    private final NodeContext nodeContext;
     private final CriClient cri;
     private final String containerIdPrefix;
     private final PodVolumes volumes;
@@ -66,7 +66,7 @@ final class RunningPod implements AutoCloseable {
     /** The last seen state of the pod, once its volumes are set up. */
     private volatile @Nullable Pod mountedPod;
 
-    private @Nullable SandboxItem sandbox;
+    private @Nullable SandboxItem currentSandbox;
     private List<SandboxItem> sandboxes = List.of();
     private List<ContainerItem> containers = List.of();
 
@@ -82,13 +82,13 @@ final class RunningPod implements AutoCloseable {
      * @param containerIdPrefix the prefix of container IDs in a status, such as {@code containerd://}
      * @param isNew whether the pod is known to have no state on the node
      */
-    RunningPod(NodeContext node, PulledImages pulled, String containerIdPrefix, boolean isNew) {
+    RunningPod(NodeContext nodeContext, PulledImages pulled, String containerIdPrefix, boolean isNew) {
         this.isNew = isNew;
-        this.node = node;
-        this.cri = node.cri();
+        this.nodeContext = nodeContext;
+        this.cri = nodeContext.cri();
         this.containerIdPrefix = containerIdPrefix;
-        this.volumes = new PodVolumes(node.cluster().api(), node.directory(), node.allocatable());
-        this.imagePuller = new ImagePuller(node, pulled);
+        this.volumes = new PodVolumes(nodeContext.cluster().api(), nodeContext.directory(), nodeContext.allocatable());
+        this.imagePuller = new ImagePuller(nodeContext, pulled);
     }
 
     /**
@@ -100,7 +100,7 @@ final class RunningPod implements AutoCloseable {
             mountedPod = pod;
             return ensureReadySandbox(pod);
         }
-        Instant now = node.cluster().now();
+        Instant now = nodeContext.cluster().now();
         Optional<SandboxState> failed = tryMount(() -> volumes.setUpDeclaredVolumes(pod, now));
         if (failed.isPresent()) {
             return failed.get();
@@ -123,7 +123,7 @@ final class RunningPod implements AutoCloseable {
             mount.run();
             return Optional.empty();
         } catch (NodeException e) {
-            return Optional.of(new Unprepared("FailedMount", String.valueOf(e.getMessage())));
+            return Optional.of(new SandboxNotReady("FailedMount", String.valueOf(e.getMessage())));
         }
     }
 
@@ -134,49 +134,56 @@ final class RunningPod implements AutoCloseable {
         containers = sandboxes.isEmpty() ? List.of() : cri.listContainers(uid);
         Optional<String> existing = sandboxes.isEmpty() || !sandboxes.getLast().ready()
                 ? Optional.empty()
-                : podIp(pod, sandboxes.getLast());
+                : findPodIp(pod, sandboxes.getLast());
         if (existing.isPresent()) {
             return activateSandbox(pod, sandboxes.getLast(), existing.get());
         }
-        Optional<String> problem = node.network().notReadyReason();
+        Optional<String> problem = nodeContext.network().notReadyReason();
         if (problem.isPresent()) {
-            return new Unprepared("NetworkNotReady", "network is not ready: " + problem.get());
+            return new SandboxNotReady("NetworkNotReady", "network is not ready: " + problem.get());
         }
         try {
             SandboxItem created = createSandbox(pod);
             return activateSandbox(
-                    pod, created, podIp(pod, created).orElseThrow(() -> new NodeException("it has no address")));
+                    pod, created, findPodIp(pod, created).orElseThrow(() -> new NodeException("it has no address")));
         } catch (CriException | NodeException e) {
-            return new Unprepared("FailedCreatePodSandBox", "Failed to create pod sandbox: " + e.getMessage());
+            return new SandboxNotReady("FailedCreatePodSandBox", "Failed to create pod sandbox: " + e.getMessage());
         }
     }
 
     private SandboxState activateSandbox(Pod pod, SandboxItem current, String address) {
-        sandbox = current;
-        node.network().awaitPodNetwork(pod, address);
-        return new Prepared(address);
+        currentSandbox = current;
+        nodeContext.network().awaitPodNetwork(pod, address);
+        return new SandboxReady(address);
     }
 
-    private Optional<String> podIp(Pod pod, SandboxItem podSandbox) {
-        return Optional.of(IpAddresses.isHostNetwork(pod) ? node.settings().address() : cri.sandboxIp(podSandbox.id()))
+    private Optional<String> findPodIp(Pod pod, SandboxItem podSandbox) {
+        return Optional.of(
+                        IpAddresses.isHostNetwork(pod)
+                                ? nodeContext.settings().address()
+                                : cri.sandboxIp(podSandbox.id()))
                 .filter(text -> !text.isEmpty());
     }
 
     private SandboxItem createSandbox(Pod pod) {
         if (!sandboxes.isEmpty()) {
-            node.events(pod).normal("SandboxChanged", "Pod sandbox changed, it will be killed and re-created.");
+            nodeContext
+                    .podEvents(pod)
+                    .normal("SandboxChanged", "Pod sandbox changed, it will be killed and re-created.");
             sandboxes.forEach(old -> cri.stopSandbox(old.id()));
         }
         int attempt = sandboxes.isEmpty() ? 0 : sandboxes.getLast().attempt() + 1;
-        String id = cri.runSandbox(new PodConfigs(pod, node).sandboxConfig(attempt), runtimeHandler(pod));
+        String id = cri.runSandbox(
+                new CriConfigFactory(pod, nodeContext).buildSandboxConfig(attempt), resolveRuntimeHandler(pod));
         return new SandboxItem(id, CriClient.Owner.of(pod), attempt, true, Map.of());
     }
 
-    private String runtimeHandler(Pod pod) {
+    private String resolveRuntimeHandler(Pod pod) {
         String name = pod.getSpec().getRuntimeClassName();
         return name == null
                 ? ""
-                : node.cluster()
+                : nodeContext
+                        .cluster()
                         .api()
                         .get(RuntimeClass.class, null, name)
                         .orElseThrow(() -> new NodeException("RuntimeClass \"" + name + "\" not found"))
@@ -188,11 +195,11 @@ final class RunningPod implements AutoCloseable {
     }
 
     private boolean isInSandbox(ContainerItem container) {
-        return sandbox != null && container.sandbox().equals(sandbox.id());
+        return currentSandbox != null && container.sandboxId().equals(currentSandbox.id());
     }
 
     StartResult start(Pod pod, Container container, int attempt, Instant now) {
-        ContainerItem unreported = instances(container).stream()
+        ContainerItem unreported = findInstances(container).stream()
                 .filter(each -> each.attempt() >= attempt)
                 .findFirst()
                 .orElse(null);
@@ -200,7 +207,7 @@ final class RunningPod implements AutoCloseable {
                 unreported == null ? null : cri.containerStatus(unreported.id()).orElse(null);
         if (unreported != null && details != null) {
             if (details.phase() == Phase.CREATED && isInSandbox(unreported)) {
-                return run(pod, container, unreported.id());
+                return startCreatedContainer(pod, container, unreported.id());
             }
             if (!wasInterrupted(details)) {
                 return markStarted(unreported.id(), details);
@@ -214,7 +221,7 @@ final class RunningPod implements AutoCloseable {
     void recordStartEvents(Pod pod) {
         justStartedContainers.clear();
         for (var event = pendingStartEvents.poll(); event != null; event = pendingStartEvents.poll()) {
-            node.events(pod).normal(event.getKey(), event.getValue());
+            nodeContext.podEvents(pod).normal(event.getKey(), event.getValue());
         }
     }
 
@@ -228,14 +235,14 @@ final class RunningPod implements AutoCloseable {
     }
 
     private StartResult createContainer(Pod pod, Container container, int attempt, CriClient.Image image) {
-        SandboxItem current = Objects.requireNonNull(sandbox, "the agent asks for the sandbox first");
-        PodConfigs configs = new PodConfigs(pod, node);
+        SandboxItem current = Objects.requireNonNull(currentSandbox, "the agent asks for the sandbox first");
+        CriConfigFactory configs = new CriConfigFactory(pod, nodeContext);
         String id;
         try {
             id = cri.createContainer(
                     current.id(),
-                    configs.containerConfig(container, attempt, image, volumes),
-                    configs.sandboxConfig(current.attempt()));
+                    configs.buildContainerConfig(container, attempt, image, volumes),
+                    configs.buildSandboxConfig(current.attempt()));
         } catch (NodeException e) {
             return new StartFailed("CreateContainerConfigError", String.valueOf(e.getMessage()));
         } catch (CriException e) {
@@ -244,21 +251,21 @@ final class RunningPod implements AutoCloseable {
             }
             return new StartFailed("CreateContainerError", String.valueOf(e.getMessage()));
         }
-        PodLogs.link(CriClient.Owner.of(pod), container.getName(), id, attempt);
+        PodLogs.createContainerLogLink(CriClient.Owner.of(pod), container.getName(), id, attempt);
         pendingStartEvents.add(Map.entry("Created", "Container created"));
-        StartResult start = run(pod, container, id);
+        StartResult start = startCreatedContainer(pod, container, id);
         removeOldInstances(pod, container);
         return start;
     }
 
-    private StartResult run(Pod pod, Container container, String id) {
+    private StartResult startCreatedContainer(Pod pod, Container container, String id) {
         try {
             cri.startContainer(id);
             pendingStartEvents.add(Map.entry("Started", "Container started"));
             if (container.getLifecycle() != null) {
                 recordStartEvents(pod); // a hook may take minutes
             }
-            runningContainer(pod, container, id).runPostStart();
+            getOrCreateRunningContainer(pod, container, id).runPostStart();
         } catch (CriException e) {
             if (e.isUnavailable()) {
                 throw e;
@@ -269,7 +276,9 @@ final class RunningPod implements AutoCloseable {
                 return new StartFailed("RunContainerError", String.valueOf(e.getMessage()));
             }
             recordStartEvents(pod);
-            node.events(pod).warning("Failed", "Error: " + e.getMessage()); // it has terminated with StartError
+            nodeContext
+                    .podEvents(pod)
+                    .warning("Failed", "Error: " + e.getMessage()); // it has terminated with StartError
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -287,28 +296,30 @@ final class RunningPod implements AutoCloseable {
 
     /** Removes old container instances after a new one was created. */
     private void removeOldInstances(Pod pod, Container container) {
-        List<ContainerItem> before = instances(container);
-        for (ContainerItem old : before.subList(0, Math.max(0, before.size() - (RETAINED_INSTANCES - 1)))) {
+        List<ContainerItem> before = findInstances(container);
+        for (ContainerItem old : before.subList(0, Math.max(0, before.size() - (RETAINED_INSTANCE_COUNT - 1)))) {
             Optional<ContainerDetails> details = cri.containerStatus(old.id());
             cri.removeContainer(old.id());
-            details.ifPresent(containerDetails -> PodLogs.remove(containerDetails.log()));
-            var _ = PodConfigs.terminationLog(node.directory().podDirectory(pod), old.name(), old.attempt())
+            details.ifPresent(containerDetails -> PodLogs.remove(containerDetails.logPath()));
+            var _ = CriConfigFactory.terminationLogPath(
+                            nodeContext.directory().podDirectory(pod), old.name(), old.attempt())
                     .toFile()
                     .delete();
         }
         sandboxes.stream()
-                .filter(old -> !old.equals(sandbox)
-                        && containers.stream().noneMatch(each -> each.sandbox().equals(old.id())))
+                .filter(old -> !old.equals(currentSandbox)
+                        && containers.stream()
+                                .noneMatch(each -> each.sandboxId().equals(old.id())))
                 .forEach(old -> cri.removeSandbox(old.id()));
     }
 
-    private List<ContainerItem> instances(Container container) {
+    private List<ContainerItem> findInstances(Container container) {
         return containers.stream()
                 .filter(each -> each.name().equals(container.getName()))
                 .toList();
     }
 
-    State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
+    RuntimeState inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
         String id = CriRuntime.stripRuntimePrefix(reported.getContainerID());
         ContainerDetails details = Optional.ofNullable(justStartedContainers.remove(id))
                 .or(() -> cri.containerStatus(id))
@@ -316,38 +327,38 @@ final class RunningPod implements AutoCloseable {
         if (details == null || details.phase() == Phase.EXITED) {
             return terminatedState(pod, container, id, details, now);
         }
-        RunningContainer run = runningContainer(pod, container, id);
+        RunningContainer run = getOrCreateRunningContainer(pod, container, id);
         if (details.phase() == Phase.UNKNOWN) {
             run.restart("Container is in 'unknown' state, try killing it before restart", 0L);
-        } else if (!container.getImage().equals(details.annotations().get(PodConfigs.IMAGE_ANNOTATION))) {
+        } else if (!container.getImage().equals(details.annotations().get(CriConfigFactory.IMAGE_ANNOTATION))) {
             run.restart("Container %s definition changed, will be restarted".formatted(container.getName()), null);
         }
-        return run.state(reported);
+        return run.currentState(reported);
     }
 
     /** Stops the container. While it is still running, the result has a time in the future. */
     Exited stop(Pod pod, Container container, String id, Instant deadline) {
-        Instant now = node.cluster().now();
+        Instant now = nodeContext.cluster().now();
         ContainerDetails details = cri.containerStatus(id).orElse(null);
         if (details == null || details.phase() == Phase.EXITED) {
             return terminatedState(
                     pod, container, id, details, deadline.isBefore(now) ? deadline : now.minusSeconds(1));
         }
-        runningContainer(pod, container, id).stop("Stopping container " + container.getName(), deadline);
+        getOrCreateRunningContainer(pod, container, id).stop("Stopping container " + container.getName(), deadline);
         return Exited.of(SIGKILL_EXIT_CODE, now.plusSeconds(10));
     }
 
     private Exited terminatedState(
-            Pod pod, Container container, String id, @Nullable ContainerDetails details, Instant noticed) {
+            Pod pod, Container container, String id, @Nullable ContainerDetails details, Instant observedAt) {
         Optional.ofNullable(runningContainers.remove(id)).ifPresent(RunningContainer::close);
         if (details == null) {
             return new Exited(
                     SIGKILL_EXIT_CODE,
                     "ContainerStatusUnknown",
-                    noticed,
+                    observedAt,
                     Optional.of("The container could not be located when the pod was terminated"));
         }
-        String message = Stream.of(details.message(), terminationMessage(pod, container, details))
+        String message = Stream.of(details.message(), readTerminationMessage(pod, container, details))
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(": "));
         PodSpec spec = pod.getSpec();
@@ -356,7 +367,7 @@ final class RunningPod implements AutoCloseable {
                         + spec.getInitContainers().size()
                         + spec.getEphemeralContainers().size());
         String reason = details.reason().isEmpty()
-                ? Exited.of(details.exitCode(), noticed).reason()
+                ? Exited.of(details.exitCode(), observedAt).reason()
                 : details.reason();
         return new Exited(
                 details.exitCode(),
@@ -366,31 +377,31 @@ final class RunningPod implements AutoCloseable {
                         .filter(text -> !text.isEmpty()));
     }
 
-    private String terminationMessage(Pod pod, Container container, ContainerDetails details) {
-        Path file =
-                PodConfigs.terminationLog(node.directory().podDirectory(pod), container.getName(), details.attempt());
+    private String readTerminationMessage(Pod pod, Container container, ContainerDetails details) {
+        Path file = CriConfigFactory.terminationLogPath(
+                nodeContext.directory().podDirectory(pod), container.getName(), details.attempt());
         try (InputStream in = Files.newInputStream(file)) {
             in.skipNBytes(Math.max(0, Files.size(file) - MAX_MESSAGE_LENGTH));
             String written = new String(in.readNBytes(MAX_MESSAGE_LENGTH), UTF_8);
             boolean fromLog = written.isEmpty()
                     && details.exitCode() != 0
                     && "FallbackToLogsOnError".equals(container.getTerminationMessagePolicy());
-            return fromLog ? new CriLogFile(details.log()).tail() : written;
+            return fromLog ? new CriLogFile(details.logPath()).readTail() : written;
         } catch (IOException e) {
             return "";
         }
     }
 
-    RunningContainer runningContainer(Pod pod, Container container, String id) {
-        return runningContainers.computeIfAbsent(id, any -> new RunningContainer(node, pod, container, id));
+    RunningContainer getOrCreateRunningContainer(Pod pod, Container container, String id) {
+        return runningContainers.computeIfAbsent(id, key -> new RunningContainer(nodeContext, pod, container, id));
     }
 
     /** Refreshes the pod's volumes. Thread-safe. */
     void refreshVolumes(VolumeSourceCache sources) {
         Pod pod = mountedPod;
         if (pod != null) {
-            volumes.refresh(pod, sources, node.cluster().now())
-                    .forEach(failure -> node.events(pod).warning("FailedMount", failure));
+            volumes.refresh(pod, sources, nodeContext.cluster().now())
+                    .forEach(failure -> nodeContext.podEvents(pod).warning("FailedMount", failure));
         }
     }
 
@@ -398,7 +409,7 @@ final class RunningPod implements AutoCloseable {
     @Override
     public void close() {
         volumes.close();
-        imagePuller.cancel();
+        imagePuller.cancelPulls();
         runningContainers.values().forEach(RunningContainer::close);
     }
 }

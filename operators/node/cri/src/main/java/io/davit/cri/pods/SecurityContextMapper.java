@@ -69,37 +69,38 @@ public final class SecurityContextMapper {
             "net.ipv4.tcp_rmem",
             "net.ipv4.tcp_wmem");
 
-    private final ObjectMeta meta;
+    private final ObjectMeta podMetadata;
     private final PodSpec spec;
-    private final PodSecurityContext podContext;
+    private final PodSecurityContext podSecurityContext;
     private final Path seccompProfileRoot;
 
     /** @param seccompProfileRoot the directory of seccomp profiles of type {@code Localhost} */
     public SecurityContextMapper(Pod pod, Path seccompProfileRoot) {
-        this.meta = pod.getMetadata();
+        this.podMetadata = pod.getMetadata();
         this.spec = pod.getSpec();
-        this.podContext = Objects.requireNonNullElseGet(spec.getSecurityContext(), PodSecurityContext::new);
+        this.podSecurityContext = Objects.requireNonNullElseGet(spec.getSecurityContext(), PodSecurityContext::new);
         this.seccompProfileRoot = seccompProfileRoot;
     }
 
     /** Returns the {@code LinuxSandboxSecurityContext}. */
-    public LinuxSandboxSecurityContext forSandbox() {
+    public LinuxSandboxSecurityContext toSandboxSecurityContext() {
         if (Boolean.FALSE.equals(spec.getHostUsers())) {
             throw new NodeException("hostUsers: false is not supported by this node");
         }
         boolean privileged = Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
-                .anyMatch(each -> Boolean.TRUE.equals(contextOf(each).getPrivileged()));
+                .anyMatch(
+                        each -> Boolean.TRUE.equals(securityContextOrEmpty(each).getPrivileged()));
         var context = LinuxSandboxSecurityContext.newBuilder()
                 .setNamespaceOptions(namespaceOptions(""))
                 .addAllSupplementalGroups(supplementalGroups())
                 .setPrivileged(privileged)
                 .setSeccomp(securityProfile("RuntimeDefault", null));
-        toSelinuxOption(podContext.getSeLinuxOptions()).ifPresent(context::setSelinuxOptions);
+        toSelinuxOption(podSecurityContext.getSeLinuxOptions()).ifPresent(context::setSelinuxOptions);
         return context.build();
     }
 
     /** Returns a sysctl of the pod that could affect other pods. The node does not admit such a pod. */
-    public static Optional<String> forbiddenSysctl(PodSpec spec) {
+    public static Optional<String> findForbiddenSysctl(PodSpec spec) {
         return Stream.ofNullable(spec.getSecurityContext())
                 .flatMap(context -> context.getSysctls().stream())
                 .map(each -> each.getName().replace('/', '.'))
@@ -110,7 +111,7 @@ public final class SecurityContextMapper {
 
     Map<String, String> sysctls() {
         Map<String, String> all = new TreeMap<>();
-        for (Sysctl each : podContext.getSysctls()) {
+        for (Sysctl each : podSecurityContext.getSysctls()) {
             all.put(each.getName().replace('/', '.'), Objects.requireNonNullElse(each.getValue(), ""));
         }
         return all;
@@ -119,35 +120,43 @@ public final class SecurityContextMapper {
     /**
      * Returns the {@code LinuxContainerSecurityContext}.
      *
-     * @param target the ID of the container whose PID namespace it joins; empty for none
+     * @param targetContainerId the ID of the container whose PID namespace it joins; empty for none
      * @throws NodeException if the container would violate {@code runAsNonRoot}
      */
-    public LinuxContainerSecurityContext forContainer(Container container, CriClient.Image image, String target) {
-        SecurityContext containerContext = contextOf(container);
-        Long user = firstNonNull(containerContext.getRunAsUser(), podContext.getRunAsUser());
-        if (Boolean.TRUE.equals(firstNonNull(containerContext.getRunAsNonRoot(), podContext.getRunAsNonRoot()))) {
+    public LinuxContainerSecurityContext toContainerSecurityContext(
+            Container container, CriClient.Image image, String targetContainerId) {
+        SecurityContext containerContext = securityContextOrEmpty(container);
+        Long user = firstNonNull(containerContext.getRunAsUser(), podSecurityContext.getRunAsUser());
+        if (Boolean.TRUE.equals(
+                firstNonNull(containerContext.getRunAsNonRoot(), podSecurityContext.getRunAsNonRoot()))) {
             requireNonRoot(
                     user,
                     image,
                     " (pod: \"%s_%s(%s)\", container: %s)"
-                            .formatted(meta.getName(), meta.getNamespace(), meta.getUid(), container.getName()));
+                            .formatted(
+                                    podMetadata.getName(),
+                                    podMetadata.getNamespace(),
+                                    podMetadata.getUid(),
+                                    container.getName()));
         }
         if (user == null && image.userName().isEmpty()) {
             user = image.uid().orElse(0L);
         }
-        Long group = firstNonNull(containerContext.getRunAsGroup(), podContext.getRunAsGroup());
+        Long group = firstNonNull(containerContext.getRunAsGroup(), podSecurityContext.getRunAsGroup());
         boolean asInImage =
-                group == null && containerContext.getRunAsUser() == null && podContext.getRunAsUser() == null;
+                group == null && containerContext.getRunAsUser() == null && podSecurityContext.getRunAsUser() == null;
         Capabilities capabilities =
                 Objects.requireNonNullElseGet(containerContext.getCapabilities(), Capabilities::new);
-        SeccompProfile seccomp = firstNonNull(containerContext.getSeccompProfile(), podContext.getSeccompProfile());
-        AppArmorProfile appArmor = firstNonNull(containerContext.getAppArmorProfile(), podContext.getAppArmorProfile());
+        SeccompProfile seccomp =
+                firstNonNull(containerContext.getSeccompProfile(), podSecurityContext.getSeccompProfile());
+        AppArmorProfile appArmor =
+                firstNonNull(containerContext.getAppArmorProfile(), podSecurityContext.getAppArmorProfile());
         var context = LinuxContainerSecurityContext.newBuilder()
                 .setPrivileged(Boolean.TRUE.equals(containerContext.getPrivileged()))
-                .setNamespaceOptions(namespaceOptions(target))
+                .setNamespaceOptions(namespaceOptions(targetContainerId))
                 .setReadonlyRootfs(Boolean.TRUE.equals(containerContext.getReadOnlyRootFilesystem()))
                 .addAllSupplementalGroups(supplementalGroups())
-                .setSupplementalGroupsPolicy("Strict".equals(podContext.getSupplementalGroupsPolicy()) ? 1 : 0)
+                .setSupplementalGroupsPolicy("Strict".equals(podSecurityContext.getSupplementalGroupsPolicy()) ? 1 : 0)
                 .setNoNewPrivs(Boolean.FALSE.equals(containerContext.getAllowPrivilegeEscalation()))
                 .addAllMaskedPaths(MASKED_PATHS)
                 .addAllReadonlyPaths(READ_ONLY_PATHS)
@@ -158,7 +167,7 @@ public final class SecurityContextMapper {
         context.getCapabilitiesBuilder()
                 .addAllAddCapabilities(capabilities.getAdd())
                 .addAllDropCapabilities(capabilities.getDrop());
-        toSelinuxOption(firstNonNull(containerContext.getSeLinuxOptions(), podContext.getSeLinuxOptions()))
+        toSelinuxOption(firstNonNull(containerContext.getSeLinuxOptions(), podSecurityContext.getSeLinuxOptions()))
                 .ifPresent(context::setSelinuxOptions);
         if (!asInImage && user != null) {
             context.getRunAsUserBuilder().setValue(user);
@@ -189,19 +198,21 @@ public final class SecurityContextMapper {
         }
     }
 
-    private NamespaceOption.Builder namespaceOptions(String target) {
+    private NamespaceOption.Builder namespaceOptions(String targetContainerId) {
         int pidMode = Boolean.TRUE.equals(spec.getShareProcessNamespace())
                 ? NAMESPACE_MODE_POD
-                : target.isEmpty() ? NAMESPACE_MODE_CONTAINER : NAMESPACE_MODE_TARGET;
+                : targetContainerId.isEmpty() ? NAMESPACE_MODE_CONTAINER : NAMESPACE_MODE_TARGET;
         return NamespaceOption.newBuilder()
                 .setNetwork(Boolean.TRUE.equals(spec.getHostNetwork()) ? NAMESPACE_MODE_NODE : NAMESPACE_MODE_POD)
                 .setPid(Boolean.TRUE.equals(spec.getHostPID()) ? NAMESPACE_MODE_NODE : pidMode)
                 .setIpc(Boolean.TRUE.equals(spec.getHostIPC()) ? NAMESPACE_MODE_NODE : NAMESPACE_MODE_POD)
-                .setTargetId(target);
+                .setTargetId(targetContainerId);
     }
 
     private List<Long> supplementalGroups() {
-        return Stream.concat(Stream.ofNullable(podContext.getFsGroup()), podContext.getSupplementalGroups().stream())
+        return Stream.concat(
+                        Stream.ofNullable(podSecurityContext.getFsGroup()),
+                        podSecurityContext.getSupplementalGroups().stream())
                 .toList();
     }
 
@@ -228,11 +239,11 @@ public final class SecurityContextMapper {
                         .build());
     }
 
-    private static SecurityContext contextOf(Container container) {
+    private static SecurityContext securityContextOrEmpty(Container container) {
         return Objects.requireNonNullElseGet(container.getSecurityContext(), SecurityContext::new);
     }
 
-    private static <T> @Nullable T firstNonNull(@Nullable T preferred, @Nullable T shared) {
-        return preferred != null ? preferred : shared;
+    private static <T> @Nullable T firstNonNull(@Nullable T preferred, @Nullable T fallback) {
+        return preferred != null ? preferred : fallback;
     }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param address the node's IPv4 address
  * @param directory the absolute path of the directory for pod files
- * @param socket the container runtime's socket
+ * @param runtimeSocket the container runtime's socket
  * @param listenAddress the address at which the API server reaches the agent
  * @param resolvConf the file that lists the upstream DNS servers
  * @param cgroupRoot the parent of the {@code kubepods} cgroup
@@ -19,10 +19,10 @@ public record NodeSettings(
         String name,
         String address,
         Path directory,
-        Path socket,
+        Path runtimeSocket,
         InetSocketAddress listenAddress,
         Path resolvConf,
         String cgroupRoot,
         int maxPods,
-        EvictionThresholds eviction,
+        EvictionThresholds evictionThresholds,
         Optional<Path> staticPodPath) {}

@@ -25,17 +25,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class AtomicWriter {
 
-    private static final String DATA_LINK = "..data";
+    private static final String DATA_LINK_NAME = "..data";
     private static final DateTimeFormatter DIRECTORY_NAME_FORMAT =
             DateTimeFormatter.ofPattern("'..'yyyy_MM_dd_HH_mm_ss.nnnnnnnnn").withZone(ZoneOffset.UTC);
 
     private AtomicWriter() {}
 
     /** @param mode permission bits */
-    record Content(ByteBuffer bytes, int mode) {
+    record FileContent(ByteBuffer bytes, int mode) {
 
-        static Content of(byte[] bytes, int mode) {
-            return new Content(ByteBuffer.wrap(bytes), mode);
+        static FileContent of(byte[] bytes, int mode) {
+            return new FileContent(ByteBuffer.wrap(bytes), mode);
         }
     }
 
@@ -44,10 +44,11 @@ final class AtomicWriter {
      *
      * @param group the group that owns and may read the files
      */
-    static void write(Path volume, Map<String, Content> files, @Nullable Long group, Instant now) throws IOException {
+    static void write(Path volume, Map<String, FileContent> files, @Nullable Long group, Instant now)
+            throws IOException {
         Path version = Files.createDirectory(volume.resolve(DIRECTORY_NAME_FORMAT.format(now)));
         Set<String> visible = new HashSet<>();
-        for (Map.Entry<String, Content> file : files.entrySet()) {
+        for (Map.Entry<String, FileContent> file : files.entrySet()) {
             Path path = version.resolve(file.getKey()).normalize();
             if (!path.startsWith(version) || file.getKey().startsWith("..")) {
                 throw new IOException("invalid path: " + file.getKey());
@@ -71,10 +72,10 @@ final class AtomicWriter {
         Path next = volume.resolve("..data_tmp");
         Files.deleteIfExists(next);
         Files.createSymbolicLink(next, version.getFileName());
-        Files.move(next, volume.resolve(DATA_LINK), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(next, volume.resolve(DATA_LINK_NAME), StandardCopyOption.ATOMIC_MOVE);
         for (String name : visible) {
             if (!Files.isSymbolicLink(volume.resolve(name))) {
-                Files.createSymbolicLink(volume.resolve(name), Path.of(DATA_LINK, name));
+                Files.createSymbolicLink(volume.resolve(name), Path.of(DATA_LINK_NAME, name));
             }
         }
         removeStaleFiles(volume, version, visible);
@@ -86,11 +87,11 @@ final class AtomicWriter {
             for (Path entry : entries) {
                 String name = entry.getFileName().toString();
                 if (Files.isSymbolicLink(entry)) {
-                    if (!name.equals(DATA_LINK) && !visible.contains(name)) {
+                    if (!name.equals(DATA_LINK_NAME) && !visible.contains(name)) {
                         Files.delete(entry);
                     }
                 } else if (name.startsWith("..") && !entry.equals(version)) {
-                    Mounts.remove(entry);
+                    Mounts.unmountAndDelete(entry);
                 }
             }
         }

@@ -28,7 +28,7 @@ public record NodeDirectory(Path root) {
     }
 
     /** Returns the pods that have a directory. */
-    public List<Owner> owners() {
+    public List<Owner> listPodOwners() {
         if (!Files.isDirectory(podsDirectory())) {
             return List.of();
         }

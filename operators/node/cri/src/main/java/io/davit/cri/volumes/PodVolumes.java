@@ -2,7 +2,7 @@ package io.davit.cri.volumes;
 
 import io.davit.cri.linux.Mounts;
 import io.davit.cri.linux.NodeException;
-import io.davit.cri.volumes.AtomicWriter.Content;
+import io.davit.cri.volumes.AtomicWriter.FileContent;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.HostPathVolumeSource;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -34,15 +34,15 @@ import org.jspecify.annotations.Nullable;
 /** The volumes of one pod. Setting them up again, such as after an agent restart, preserves their data. */
 public final class PodVolumes {
 
-    private static final int SETGID = 02000;
-    private static final String API_ACCESS = "kube-api-access-";
+    private static final int SETGID_BIT = 02000;
+    private static final String API_ACCESS_VOLUME_PREFIX = "kube-api-access-";
 
     private final ClusterClient api;
     private final NodeDirectory nodeDirectory;
     private final Map<String, Quantity> allocatable;
-    private final TokenCache tokens;
+    private final TokenCache tokenCache;
     private final Map<String, MountSource> readyVolumes = new ConcurrentHashMap<>();
-    private final Map<String, Map<String, Content>> writtenFiles = new HashMap<>();
+    private final Map<String, Map<String, FileContent>> writtenFilesByVolume = new HashMap<>();
     private boolean closed;
 
     /** The host path that a container mounts. */
@@ -52,7 +52,7 @@ public final class PodVolumes {
         this.api = api;
         this.nodeDirectory = nodeDirectory;
         this.allocatable = allocatable;
-        this.tokens = new TokenCache(api);
+        this.tokenCache = new TokenCache(api);
     }
 
     /**
@@ -61,12 +61,12 @@ public final class PodVolumes {
      * @throws NodeException with kubelet's message if a volume cannot be set up
      */
     public void setUp(Pod pod, Instant now) {
-        setUp(pod, any -> true, now);
+        setUp(pod, volume -> true, now);
     }
 
     /** Sets up all volumes except the injected service account token volume, which rarely fails. */
     public void setUpDeclaredVolumes(Pod pod, Instant now) {
-        setUp(pod, volume -> !volume.getName().startsWith(API_ACCESS), now);
+        setUp(pod, volume -> !volume.getName().startsWith(API_ACCESS_VOLUME_PREFIX), now);
     }
 
     private synchronized void setUp(Pod pod, Predicate<Volume> filter, Instant now) {
@@ -109,9 +109,9 @@ public final class PodVolumes {
     }
 
     /**
-     * @param slot a name for this mount that is unique within the pod
+     * @param mountName a name for this mount that is unique within the pod
      */
-    public MountSource mountSource(Pod pod, String volume, String subPath, String slot) {
+    public MountSource resolveMountSource(Pod pod, String volume, String subPath, String mountName) {
         MountSource volumeSource = readyVolumes.get(volume);
         if (volumeSource == null) {
             throw new NodeException("cannot find volume \"" + volume + "\" to mount");
@@ -119,9 +119,9 @@ public final class PodVolumes {
         if (subPath.isEmpty()) {
             return volumeSource;
         }
-        Path target = nodeDirectory.podDirectory(pod).resolve("subpaths").resolve(slot);
+        Path target = nodeDirectory.podDirectory(pod).resolve("subpaths").resolve(mountName);
         try {
-            Mounts.bindBeneath(volumeSource.path(), Path.of(subPath), target);
+            Mounts.bindMountSubPath(volumeSource.path(), Path.of(subPath), target);
         } catch (IOException e) {
             throw NodeException.of("failed to prepare subPath for volumeMount \"" + volume + "\"", e);
         }
@@ -137,13 +137,13 @@ public final class PodVolumes {
                 nodeDirectory.podDirectory(pod).resolve("volumes").resolve(volume.getName());
         Optional<ProjectedVolumeSource> projected = ProjectedFiles.asProjectedVolume(volume);
         if (projected.isPresent()) {
-            Map<String, Content> files = new ProjectedFiles(
-                            pod, sources, desired -> tokens.getToken(pod, desired, now), allocatable)
-                    .files(projected.get());
-            if (!files.equals(writtenFiles.get(volume.getName()))) {
+            Map<String, FileContent> files = new ProjectedFiles(
+                            pod, sources, desired -> tokenCache.getToken(pod, desired, now), allocatable)
+                    .collectFiles(projected.get());
+            if (!files.equals(writtenFilesByVolume.get(volume.getName()))) {
                 Mounts.mountTmpfs(Files.createDirectories(volumeDirectory), 0); // secrets never reach the disk
                 AtomicWriter.write(volumeDirectory, files, fsGroup(pod), now);
-                writtenFiles.put(volume.getName(), files);
+                writtenFilesByVolume.put(volume.getName(), files);
             }
             return new MountSource(volumeDirectory, true);
         }
@@ -158,28 +158,28 @@ public final class PodVolumes {
             return new MountSource(makeWritable(volumeDirectory, pod), false);
         }
         if (volume.getHostPath() != null) {
-            return new MountSource(hostPath(volume.getHostPath()), false);
+            return new MountSource(prepareHostPath(volume.getHostPath()), false);
         }
         if (volume.getPersistentVolumeClaim() != null) {
             PersistentVolumeClaimVolumeSource claim = volume.getPersistentVolumeClaim();
-            return new MountSource(claimPath(pod, claim.getClaimName()), Boolean.TRUE.equals(claim.getReadOnly()));
+            return new MountSource(resolvePvcPath(pod, claim.getClaimName()), Boolean.TRUE.equals(claim.getReadOnly()));
         }
         if (volume.getEphemeral() != null) {
-            return new MountSource(claimPath(pod, pod.getMetadata().getName() + "-" + volume.getName()), false);
+            return new MountSource(resolvePvcPath(pod, pod.getMetadata().getName() + "-" + volume.getName()), false);
         }
         throw new NodeException(
                 "this node supports only configMap, secret, downwardAPI, projected, emptyDir, hostPath and PVC volumes");
     }
 
-    private Path claimPath(Pod pod, String claim) throws IOException {
+    private Path resolvePvcPath(Pod pod, String pvcName) throws IOException {
         PersistentVolumeSpec spec = api.get(
-                        PersistentVolumeClaim.class, pod.getMetadata().getNamespace(), claim)
+                        PersistentVolumeClaim.class, pod.getMetadata().getNamespace(), pvcName)
                 .map(found -> found.getSpec().getVolumeName())
                 .flatMap(name -> api.get(PersistentVolume.class, null, name))
-                .orElseThrow(() -> new NodeException("persistentvolumeclaim \"" + claim + "\" is not bound"))
+                .orElseThrow(() -> new NodeException("persistentvolumeclaim \"" + pvcName + "\" is not bound"))
                 .getSpec();
         if (spec.getHostPath() != null) {
-            return hostPath(spec.getHostPath());
+            return prepareHostPath(spec.getHostPath());
         }
         if (spec.getLocal() == null || "Block".equals(spec.getVolumeMode())) {
             throw new NodeException(
@@ -205,7 +205,7 @@ public final class PodVolumes {
      */
     private static void applyFsGroup(Path volume, int group) throws IOException {
         if (Files.getAttribute(volume, "unix:gid").equals(group)
-                && ((int) Files.getAttribute(volume, "unix:mode") & SETGID) != 0) {
+                && ((int) Files.getAttribute(volume, "unix:mode") & SETGID_BIT) != 0) {
             return;
         }
         try (Stream<Path> all = Files.walk(volume)) {
@@ -217,7 +217,7 @@ public final class PodVolumes {
                 Files.setAttribute(
                         file,
                         "unix:mode",
-                        mode | (Files.isDirectory(file) ? SETGID | 0770 : 0660),
+                        mode | (Files.isDirectory(file) ? SETGID_BIT | 0770 : 0660),
                         LinkOption.NOFOLLOW_LINKS);
             }
         }
@@ -229,10 +229,10 @@ public final class PodVolumes {
         if (group != null) {
             Files.setAttribute(directory, "unix:gid", group.intValue());
         }
-        return Files.setAttribute(directory, "unix:mode", group == null ? 0777 : SETGID | 0777);
+        return Files.setAttribute(directory, "unix:mode", group == null ? 0777 : SETGID_BIT | 0777);
     }
 
-    private static Path hostPath(HostPathVolumeSource source) throws IOException {
+    private static Path prepareHostPath(HostPathVolumeSource source) throws IOException {
         Path path = Path.of(source.getPath());
         String type = Objects.requireNonNullElse(source.getType(), "");
         if (!Files.exists(path) && type.equals("DirectoryOrCreate")) {

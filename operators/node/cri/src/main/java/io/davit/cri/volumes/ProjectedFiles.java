@@ -3,7 +3,7 @@ package io.davit.cri.volumes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.cri.linux.NodeException;
-import io.davit.cri.volumes.AtomicWriter.Content;
+import io.davit.cri.volumes.AtomicWriter.FileContent;
 import io.davit.kubelet.configuration.DownwardApi;
 import io.fabric8.kubernetes.api.model.ConfigMapProjection;
 import io.fabric8.kubernetes.api.model.ConfigMapVolumeSource;
@@ -31,21 +31,21 @@ import org.jspecify.annotations.Nullable;
 /** The files of a volume whose contents come from the API: ConfigMap, Secret, downward API or projected. */
 final class ProjectedFiles {
 
-    private static final int DEFAULT_MODE = 0644;
+    private static final int DEFAULT_FILE_MODE = 0644;
 
     private final Pod pod;
-    private final VolumeSourceCache sources;
-    private final Function<ServiceAccountTokenProjection, String> tokens;
+    private final VolumeSourceCache sourceCache;
+    private final Function<ServiceAccountTokenProjection, String> tokenProvider;
     private final Map<String, Quantity> allocatable;
 
     ProjectedFiles(
             Pod pod,
-            VolumeSourceCache sources,
-            Function<ServiceAccountTokenProjection, String> tokens,
+            VolumeSourceCache sourceCache,
+            Function<ServiceAccountTokenProjection, String> tokenProvider,
             Map<String, Quantity> allocatable) {
         this.pod = pod;
-        this.sources = sources;
-        this.tokens = tokens;
+        this.sourceCache = sourceCache;
+        this.tokenProvider = tokenProvider;
         this.allocatable = allocatable;
     }
 
@@ -75,17 +75,17 @@ final class ProjectedFiles {
     }
 
     /** Returns the volume's files by path. */
-    Map<String, Content> files(ProjectedVolumeSource volume) {
-        int mode = Objects.requireNonNullElse(volume.getDefaultMode(), DEFAULT_MODE);
+    Map<String, FileContent> collectFiles(ProjectedVolumeSource volume) {
+        int mode = Objects.requireNonNullElse(volume.getDefaultMode(), DEFAULT_FILE_MODE);
         String namespace = pod.getMetadata().getNamespace();
-        Map<String, Content> files = new TreeMap<>();
+        Map<String, FileContent> files = new TreeMap<>();
         for (VolumeProjection source : volume.getSources()) {
             if (source.getConfigMap() != null) {
                 ConfigMapProjection map = source.getConfigMap();
                 files.putAll(projectKeys(
                         "configmap",
                         map.getName(),
-                        sources.configMap(namespace, map.getName()),
+                        sourceCache.getConfigMapData(namespace, map.getName()),
                         map.getItems(),
                         map.getOptional(),
                         mode));
@@ -94,7 +94,7 @@ final class ProjectedFiles {
                 files.putAll(projectKeys(
                         "secret",
                         secret.getName(),
-                        sources.secret(namespace, secret.getName()),
+                        sourceCache.getSecretData(namespace, secret.getName()),
                         secret.getItems(),
                         secret.getOptional(),
                         mode));
@@ -102,13 +102,15 @@ final class ProjectedFiles {
                 for (DownwardAPIVolumeFile item : source.getDownwardAPI().getItems()) {
                     files.put(
                             item.getPath(),
-                            Content.of(
+                            FileContent.of(
                                     downwardApiValue(item).getBytes(UTF_8),
                                     Objects.requireNonNullElse(item.getMode(), mode)));
                 }
             } else if (source.getServiceAccountToken() != null) {
                 ServiceAccountTokenProjection token = source.getServiceAccountToken();
-                files.put(token.getPath(), Content.of(tokens.apply(token).getBytes(UTF_8), mode));
+                files.put(
+                        token.getPath(),
+                        FileContent.of(tokenProvider.apply(token).getBytes(UTF_8), mode));
             } else {
                 throw new NodeException("only configMap, secret, downwardAPI and serviceAccountToken can be projected");
             }
@@ -119,12 +121,12 @@ final class ProjectedFiles {
     private String downwardApiValue(DownwardAPIVolumeFile item) {
         return item.getFieldRef() != null
                 ? Objects.requireNonNullElse(
-                        DownwardApi.fieldValue(pod, item.getFieldRef().getFieldPath()), "")
-                : DownwardApi.resourceValue(
+                        DownwardApi.resolveFieldRef(pod, item.getFieldRef().getFieldPath()), "")
+                : DownwardApi.resolveResourceFieldRef(
                         pod, pod.getSpec().getContainers().getFirst(), item.getResourceFieldRef(), allocatable);
     }
 
-    private static Map<String, Content> projectKeys(
+    private static Map<String, FileContent> projectKeys(
             String kind,
             String name,
             Optional<Map<String, byte[]>> found,
@@ -136,14 +138,14 @@ final class ProjectedFiles {
             throw new NodeException("%s \"%s\" not found".formatted(kind, name));
         }
         Map<String, byte[]> data = found.orElse(Map.of());
-        Map<String, Content> files = new HashMap<>();
+        Map<String, FileContent> files = new HashMap<>();
         if (items.isEmpty()) {
-            data.forEach((key, value) -> files.put(key, Content.of(value, mode)));
+            data.forEach((key, value) -> files.put(key, FileContent.of(value, mode)));
         }
         for (KeyToPath item : items) {
             byte[] value = data.get(item.getKey());
             if (value != null) {
-                files.put(item.getPath(), Content.of(value, Objects.requireNonNullElse(item.getMode(), mode)));
+                files.put(item.getPath(), FileContent.of(value, Objects.requireNonNullElse(item.getMode(), mode)));
             } else if (required) {
                 throw new NodeException("%s \"%s\" has no key %s".formatted(kind, name, item.getKey()));
             }

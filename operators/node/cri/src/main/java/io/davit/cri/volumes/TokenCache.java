@@ -21,23 +21,23 @@ final class TokenCache {
     private record Token(String value, Instant refreshAt) {}
 
     private final ClusterClient api;
-    private final Map<ServiceAccountTokenProjection, Token> tokens = new HashMap<>();
+    private final Map<ServiceAccountTokenProjection, Token> tokensByProjection = new HashMap<>();
 
     TokenCache(ClusterClient api) {
         this.api = api;
     }
 
-    String getToken(Pod pod, ServiceAccountTokenProjection desired, Instant now) {
-        Token token = tokens.get(desired);
+    String getToken(Pod pod, ServiceAccountTokenProjection projection, Instant now) {
+        Token token = tokensByProjection.get(projection);
         if (token == null || now.isAfter(token.refreshAt())) {
-            token = requestToken(pod, desired, now);
-            tokens.put(desired, token);
+            token = requestToken(pod, projection, now);
+            tokensByProjection.put(projection, token);
         }
         return token.value();
     }
 
-    private Token requestToken(Pod pod, ServiceAccountTokenProjection desired, Instant now) {
-        JsonNode status = PodTokens.request(api, pod, desired);
+    private Token requestToken(Pod pod, ServiceAccountTokenProjection projection, Instant now) {
+        JsonNode status = PodTokens.requestToken(api, pod, projection);
         Duration use = Duration.between(
                         now, Instant.parse(status.path("expirationTimestamp").asText()))
                 .multipliedBy(4)

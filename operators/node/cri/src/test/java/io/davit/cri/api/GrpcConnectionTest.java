@@ -21,7 +21,7 @@ class GrpcConnectionTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @Test
-    void aProbeSendsTheServiceNameToTheHealthService() throws Exception {
+    void sendsServiceNameInGrpcHealthCheck() throws Exception {
         var check = GrpcCalls.methodDescriptor(
                 "grpc.health.v1.Health/Check",
                 HealthCheckRequest.getDefaultInstance(),

@@ -22,7 +22,7 @@ class IptablesFilterTest {
             COMMIT
             """;
 
-    private static Map<String, Map<String, List<String>>> chains(AllowedTraffic... allowed) {
+    private static Map<String, Map<String, List<String>>> buildChains(AllowedTraffic... allowed) {
         return IptablesChains.build(new PacketFilterState(
                 "10.244.0.1",
                 List.of("10.244.0.0/24"),
@@ -33,16 +33,18 @@ class IptablesFilterTest {
     }
 
     @Test
-    void addsMissingJumpsAndDeletesOnlyItsOwnStaleChains() {
-        assertThat(IptablesFilter.restoreScript(chains(), IPTABLES_SAVE_OUTPUT).lines())
+    void addsMissingJumpsAndDeletesOnlyStaleDavitChains() {
+        assertThat(IptablesFilter.buildRestoreScript(buildChains(), IPTABLES_SAVE_OUTPUT)
+                        .lines())
                 .contains("-I POSTROUTING -j DAVIT-POSTROUTING", "-X DAVIT-SVC-GONE")
                 .containsOnlyOnce("-I OUTPUT -j DAVIT-OUTPUT") // in the table filter
                 .noneMatch(line -> line.contains("KUBE"));
     }
 
     @Test
-    void removesAllItsRulesForAnEmptyState() {
-        assertThat(IptablesFilter.restoreScript(Map.of(), IPTABLES_SAVE_OUTPUT).lines())
+    void removesAllDavitChainsForEmptyState() {
+        assertThat(IptablesFilter.buildRestoreScript(Map.of(), IPTABLES_SAVE_OUTPUT)
+                        .lines())
                 .containsExactly(
                         "*nat",
                         ":DAVIT-OUTPUT - [0:0]",
@@ -54,8 +56,8 @@ class IptablesFilterTest {
     }
 
     @Test
-    void anExceptedAddressMayStillBeAllowedByALaterRule() {
-        Map<String, List<String>> filter = chains(
+    void allowsIpBlockExceptionThatMatchesLaterRule() {
+        Map<String, List<String>> filter = buildChains(
                         new AllowedTraffic(Set.of("10.0.0.0/8"), Set.of("10.1.0.0/16"), "", 0, 65_535),
                         new AllowedTraffic(Set.of("10.1.0.7"), Set.of(), "TCP", 80, 80))
                 .get("filter");

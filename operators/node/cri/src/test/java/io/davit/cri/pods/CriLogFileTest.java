@@ -19,17 +19,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CriLogFileTest {
 
-    private static final String TIME = "2026-01-31T10:00:00.123456789Z ";
+    private static final String TIMESTAMP_PREFIX = "2026-01-31T10:00:00.123456789Z ";
 
     @TempDir
-    Path folder;
+    Path tempDir;
 
     private interface Step {
         void run() throws IOException;
     }
 
     /** Reads once after each step. */
-    private static List<String> follow(CriLogFile log, Step... steps) throws Exception {
+    private static List<String> readAfterEachStep(CriLogFile log, Step... steps) throws Exception {
         List<String> lines = new ArrayList<>();
         Iterator<Step> next = List.of(steps).iterator();
         log.read(new LogConsumer() {
@@ -61,41 +61,41 @@ class CriLogFileTest {
 
     @Test
     void buffersPartialEntries() throws Exception {
-        Path file = folder.resolve("0.log");
+        Path file = tempDir.resolve("0.log");
 
-        assertThat(follow(
+        assertThat(readAfterEachStep(
                         new CriLogFile(file),
-                        () -> append(file, TIME + "stdout P grü\n" + TIME + "stdout F ß"),
-                        () -> append(file, " dich\n" + TIME + "stderr F \n")))
+                        () -> append(file, TIMESTAMP_PREFIX + "stdout P grü\n" + TIMESTAMP_PREFIX + "stdout F ß"),
+                        () -> append(file, " dich\n" + TIMESTAMP_PREFIX + "stderr F \n")))
                 .containsExactly("grü", "ß dich\n", "\n");
     }
 
     @Test
     void emitsAnUnterminatedLastLine() throws Exception {
-        Path file = folder.resolve("0.log");
-        append(file, TIME + "stdout F first\n" + TIME + "stdout P <h1>Ahoy</h1>\n");
+        Path file = tempDir.resolve("0.log");
+        append(file, TIMESTAMP_PREFIX + "stdout F first\n" + TIMESTAMP_PREFIX + "stdout P <h1>Ahoy</h1>\n");
 
-        assertThat(follow(new CriLogFile(file), () -> {})).containsExactly("first\n", "<h1>Ahoy</h1>");
-        assertThat(new CriLogFile(file).tail()).isEqualTo("first\n<h1>Ahoy</h1>");
+        assertThat(readAfterEachStep(new CriLogFile(file), () -> {})).containsExactly("first\n", "<h1>Ahoy</h1>");
+        assertThat(new CriLogFile(file).readTail()).isEqualTo("first\n<h1>Ahoy</h1>");
     }
 
     @Test
-    void followsALogAcrossItsRotationWithoutLosingALine() throws Exception {
-        Path file = folder.resolve("0.log");
+    void followsLogAcrossRotationWithoutLosingLines() throws Exception {
+        Path file = tempDir.resolve("0.log");
         CriLogFile log = new CriLogFile(file);
         AtomicInteger reopened = new AtomicInteger();
-        String large = (TIME + "stdout F " + "x".repeat(1 << 14) + "\n").repeat(700);
+        String large = (TIMESTAMP_PREFIX + "stdout F " + "x".repeat(1 << 14) + "\n").repeat(700);
 
-        List<String> lines = follow(log, () -> append(file, TIME + "stdout F first\n"), () -> {
+        List<String> lines = readAfterEachStep(log, () -> append(file, TIMESTAMP_PREFIX + "stdout F first\n"), () -> {
             log.rotate(reopened::incrementAndGet);
             append(file, large);
             log.rotate(reopened::incrementAndGet);
-            append(file, TIME + "stdout F last\n");
+            append(file, TIMESTAMP_PREFIX + "stdout F last\n");
         });
 
         assertThat(reopened).hasValue(1);
         assertThat(Files.size(file)).isLessThan(100);
         assertThat(lines).hasSize(702).startsWith("first\n").endsWith("last\n");
-        assertThat(follow(log, () -> {})).hasSize(702);
+        assertThat(readAfterEachStep(log, () -> {})).hasSize(702);
     }
 }

@@ -60,7 +60,7 @@ class HttpProbeTest {
         server.stop(0);
     }
 
-    private static HttpProbe probe(String path, HTTPHeader... headers) {
+    private static HttpProbe newHttpsProbe(String path, HTTPHeader... headers) {
         HTTPGetAction action = new HTTPGetAction()
                 .edit()
                 .withScheme("HTTPS")
@@ -80,19 +80,19 @@ class HttpProbeTest {
         "/unfinished?20000, SUCCESS"
     })
     void followsRedirectsOnlyToTheSameHost(String path, ProbeResult.Status status) throws Exception {
-        assertThat(probe(path).run(TIMEOUT).status()).isEqualTo(status);
+        assertThat(newHttpsProbe(path).run(TIMEOUT).status()).isEqualTo(status);
     }
 
     @Test
     void failsOnARedirectLoopAndOnAStalledBody() {
-        assertThatThrownBy(() -> probe("/302").run(TIMEOUT)).hasMessageEndingWith("stopped after 10 redirects");
-        assertThatThrownBy(() -> probe("/unfinished?1").run(Duration.ofMillis(300)))
+        assertThatThrownBy(() -> newHttpsProbe("/302").run(TIMEOUT)).hasMessageEndingWith("stopped after 10 redirects");
+        assertThatThrownBy(() -> newHttpsProbe("/unfinished?1").run(Duration.ofMillis(300)))
                 .hasMessageEndingWith("context deadline exceeded");
     }
 
     @Test
-    void sendsTheProbesHeaders() throws Exception {
-        var _ = probe(
+    void sendsConfiguredHttpHeaders() throws Exception {
+        var _ = newHttpsProbe(
                         "/302?/200",
                         new HTTPHeader("Host", "shop.example"),
                         new HTTPHeader("Accept", ""),

@@ -21,7 +21,7 @@ class PodDnsSettingsTest {
     @Test
     void clusterSearchDomainsPrecedeDnsConfig() {
         assertThat(dnsSettings("dnsConfig: {searches: [more.example], options: [{name: ndots, value: '2'}]}")
-                        .resolvConf("10.244.0.1", NODE_RESOLV_CONF))
+                        .buildResolvConf("10.244.0.1", NODE_RESOLV_CONF))
                 .isEqualTo(new ResolvConf(
                         List.of("10.244.0.1"),
                         List.of(
@@ -35,17 +35,17 @@ class PodDnsSettingsTest {
 
     @Test
     void onlyHostNetworkPodsUseALoopbackResolver() {
-        assertThat(dnsSettings("hostNetwork: true").resolvConf("10.244.0.1", NODE_RESOLV_CONF))
+        assertThat(dnsSettings("hostNetwork: true").buildResolvConf("10.244.0.1", NODE_RESOLV_CONF))
                 .isEqualTo(NODE_RESOLV_CONF);
         assertThat(dnsSettings("dnsPolicy: Default")
-                        .resolvConf("10.244.0.1", NODE_RESOLV_CONF)
-                        .servers())
+                        .buildResolvConf("10.244.0.1", NODE_RESOLV_CONF)
+                        .nameservers())
                 .containsExactly("10.244.0.1");
     }
 
     @Test
-    void aSubdomainQualifiesTheHostName() {
-        assertThat(dnsSettings("hostname: db-0, subdomain: db").hostsFile("10.244.0.5"))
+    void addsFqdnToHostsFileWhenSubdomainIsSet() {
+        assertThat(dnsSettings("hostname: db-0, subdomain: db").buildHostsFile("10.244.0.5"))
                 .contains("10.244.0.5\tdb-0.db.shop.svc.cluster.local\tdb-0\n");
     }
 }

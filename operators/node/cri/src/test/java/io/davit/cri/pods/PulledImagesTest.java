@@ -26,7 +26,7 @@ class PulledImagesTest {
             PulledImages pulled = new PulledImages(folder, unconnected);
             for (Map.Entry<String, Integer> age : Map.of("used", 50, "oldest", 40, "older", 30, "old", 20, "new", 1)
                     .entrySet()) {
-                pulled.add(age.getKey());
+                pulled.markPulled(age.getKey());
                 Files.setLastModifiedTime(
                         folder.resolve(age.getKey()), FileTime.from(now.minus(Duration.ofMinutes(age.getValue()))));
             }
@@ -34,10 +34,10 @@ class PulledImagesTest {
                     .map(id -> new CriClient.Image(id, List.of(), 10, Optional.empty(), ""))
                     .toList();
 
-            assertThat(pulled.imagesToRemove(all, Set.of("used"), 15, now))
+            assertThat(pulled.selectImagesToRemove(all, Set.of("used"), 15, now))
                     .extracting(CriClient.Image::id)
                     .containsExactly("oldest", "older");
-            assertThat(pulled.imagesToRemove(all, Set.of("used"), 1_000, now))
+            assertThat(pulled.selectImagesToRemove(all, Set.of("used"), 1_000, now))
                     .extracting(CriClient.Image::id)
                     .containsExactly("oldest", "older", "old");
         }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.cri.volumes.AtomicWriter.Content;
+import io.davit.cri.volumes.AtomicWriter.FileContent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,14 +22,15 @@ class AtomicWriterTest {
     @TempDir
     Path volume;
 
-    private static Content text(String text) {
-        return Content.of(text.getBytes(UTF_8), 0640);
+    private static FileContent fileContent(String text) {
+        return FileContent.of(text.getBytes(UTF_8), 0640);
     }
 
     @Test
-    void anUpdateReplacesAllFilesAndLeavesOneVersion() throws IOException {
-        AtomicWriter.write(volume, Map.of("gone", text("1"), "deep/kept", text("1")), null, Instant.EPOCH);
-        AtomicWriter.write(volume, Map.of("deep/kept", text("2")), null, Instant.EPOCH.plusSeconds(1));
+    void replacesAllFilesAndRemovesOldDataDirectoryOnUpdate() throws IOException {
+        AtomicWriter.write(
+                volume, Map.of("gone", fileContent("1"), "deep/kept", fileContent("1")), null, Instant.EPOCH);
+        AtomicWriter.write(volume, Map.of("deep/kept", fileContent("2")), null, Instant.EPOCH.plusSeconds(1));
 
         assertThat(volume.toFile().list())
                 .containsExactlyInAnyOrder("deep", "..data", "..1970_01_01_00_00_01.000000000");
@@ -40,8 +41,8 @@ class AtomicWriterTest {
     }
 
     @Test
-    void rejectsPathsThatLeaveTheVolume() {
-        assertThatThrownBy(() -> AtomicWriter.write(volume, Map.of("a/../../b", text("1")), null, Instant.EPOCH))
+    void rejectsPathTraversalOutsideVolume() {
+        assertThatThrownBy(() -> AtomicWriter.write(volume, Map.of("a/../../b", fileContent("1")), null, Instant.EPOCH))
                 .hasMessageContaining("invalid path");
     }
 }

@@ -11,16 +11,16 @@ import java.util.Optional;
 public interface ClusterView {
 
     /** Returns an API client with a node's permissions. */
-    ClusterClient api(String node);
+    ClusterClient apiForNode(String node);
 
     /** Returns all pods of the cluster. */
     Collection<Pod> pods();
 
     /** Finds a pod on a node of this process. */
-    Optional<Pod> pod(String namespace, String name);
+    Optional<Pod> findLocalPod(String namespace, String name);
 
     /** Returns the cluster's network state. */
-    NetworkState network();
+    NetworkState networkState();
 
     Instant now();
 

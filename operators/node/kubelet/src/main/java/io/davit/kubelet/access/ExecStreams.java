@@ -18,16 +18,17 @@ public record ExecStreams(
         OutputStream out,
         OutputStream err,
         boolean tty,
-        Supplier<Size> terminalSize,
+        Supplier<TerminalSize> terminalSize,
         boolean stdinRequested) {
 
-    public ExecStreams(InputStream in, OutputStream out, OutputStream err, boolean terminal, Supplier<Size> size) {
+    public ExecStreams(
+            InputStream in, OutputStream out, OutputStream err, boolean terminal, Supplier<TerminalSize> size) {
         this(in, out, err, terminal, size, true);
     }
 
     /** A terminal size in characters. */
-    public record Size(int width, int height) {
+    public record TerminalSize(int width, int height) {
 
-        public static final Size DEFAULT = new Size(80, 24);
+        public static final TerminalSize DEFAULT = new TerminalSize(80, 24);
     }
 }

@@ -15,10 +15,10 @@ import java.util.List;
 public interface PodAccess {
 
     /** Emits a container's log lines, oldest first. */
-    void streamLogs(ContainerInstance instance, LogConsumer lines) throws IOException, InterruptedException;
+    void streamLogs(ContainerInstance instance, LogConsumer logConsumer) throws IOException, InterruptedException;
 
     /** Returns the containers' current resource usage. */
-    ResourceUsage usage();
+    ResourceUsage resourceUsage();
 
     /** Runs a command in a container, and returns its exit code. */
     int exec(ContainerInstance instance, List<String> command, ExecStreams streams)
@@ -27,9 +27,9 @@ public interface PodAccess {
     /**
      * Attaches the streams to the container's main process until it exits.
      *
-     * @param printed sends the client the output of a process that reads no input
+     * @param outputConsumer sends the client the output of a process that reads no input
      */
-    void attach(ContainerInstance instance, ExecStreams streams, LogConsumer printed)
+    void attach(ContainerInstance instance, ExecStreams streams, LogConsumer outputConsumer)
             throws IOException, InterruptedException;
 
     /**

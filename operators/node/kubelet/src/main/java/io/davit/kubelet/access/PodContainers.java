@@ -36,7 +36,7 @@ public final class PodContainers {
                 .findFirst();
     }
 
-    public static Optional<ContainerStatus> status(Pod pod, String name) {
+    public static Optional<ContainerStatus> findStatus(Pod pod, String name) {
         PodStatus status = pod.getStatus();
         return status == null
                 ? Optional.empty()

@@ -23,7 +23,7 @@ public final class AllocatedResources {
 
     private static boolean isResized(Pod pod) {
         return PodContainers.initAndAppContainers(pod)
-                .anyMatch(container -> fromStatus(pod, container)
+                .anyMatch(container -> findStatusResources(pod, container)
                         .filter(resources -> !resources.equals(desiredResources(container)))
                         .isPresent());
     }
@@ -35,11 +35,11 @@ public final class AllocatedResources {
         }
         Pod allocated = new PodBuilder(pod).build();
         PodContainers.initAndAppContainers(allocated)
-                .forEach(container -> fromStatus(pod, container).ifPresent(container::setResources));
+                .forEach(container -> findStatusResources(pod, container).ifPresent(container::setResources));
         return allocated;
     }
 
-    private static Optional<ResourceRequirements> fromStatus(Pod pod, Container container) {
-        return PodContainers.status(pod, container.getName()).map(ContainerStatus::getResources);
+    private static Optional<ResourceRequirements> findStatusResources(Pod pod, Container container) {
+        return PodContainers.findStatus(pod, container.getName()).map(ContainerStatus::getResources);
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.kubelet.admission;
 
-import static io.davit.scheduler.predicates.PodRequests.CPU;
-import static io.davit.scheduler.predicates.PodRequests.MEMORY;
+import static io.davit.scheduler.predicates.PodRequests.CPU_RESOURCE;
+import static io.davit.scheduler.predicates.PodRequests.MEMORY_RESOURCE;
 
 import io.davit.scheduler.predicates.NodeMatcher;
 import io.davit.scheduler.predicates.PodRequests;
@@ -21,21 +21,21 @@ import java.util.stream.Stream;
  */
 record NodeFit(Node node, Collection<PodFootprint> admittedPods) {
 
-    private static final String PODS = "pods";
-    private static final List<String> CORE_RESOURCES = List.of(CPU, MEMORY, "ephemeral-storage");
+    private static final String PODS_RESOURCE = "pods";
+    private static final List<String> CORE_RESOURCES = List.of(CPU_RESOURCE, MEMORY_RESOURCE, "ephemeral-storage");
     private static final String OS_LABEL = "kubernetes.io/os";
 
-    Optional<Rejection> findRejection(PodSpec pod, PodFootprint desired) {
-        return checkOs(pod).or(() -> checkResources(desired)).or(() -> checkPlacement(pod, desired));
+    Optional<Rejection> findRejection(PodSpec pod, PodFootprint footprint) {
+        return checkOs(pod).or(() -> checkResources(footprint)).or(() -> checkPlacement(pod, footprint));
     }
 
     /** Returns the shortfall by resource, or an empty map if the pod is also rejected for another reason. */
-    Map<String, Long> shortfall(PodSpec pod, PodFootprint desired) {
+    Map<String, Long> computeShortfall(PodSpec pod, PodFootprint footprint) {
         Map<String, Long> missing = new TreeMap<>();
-        if (checkOs(pod).or(() -> checkPlacement(pod, desired)).isEmpty()) {
+        if (checkOs(pod).or(() -> checkPlacement(pod, footprint)).isEmpty()) {
             Map<String, Long> capacity = PodRequests.toAmounts(node.getStatus().getAllocatable());
-            missing.put(PODS, admittedPods.size() + 1 - capacity.getOrDefault(PODS, 0L));
-            desired.requests().forEach((resource, amount) -> {
+            missing.put(PODS_RESOURCE, admittedPods.size() + 1 - capacity.getOrDefault(PODS_RESOURCE, 0L));
+            footprint.requests().forEach((resource, amount) -> {
                 if (isTrackedResource(resource, capacity)) {
                     missing.put(resource, amount + requestedAmount(resource) - capacity.getOrDefault(resource, 0L));
                 }
@@ -49,17 +49,17 @@ record NodeFit(Node node, Collection<PodFootprint> admittedPods) {
      * Returns why a pod cannot be resized: {@code Infeasible} if it exceeds the node, {@code Deferred} if other pods
      * are in the way.
      */
-    Optional<Rejection> checkResize(PodFootprint desired) {
+    Optional<Rejection> checkResize(PodFootprint footprint) {
         Map<String, Long> capacity = PodRequests.toAmounts(node.getStatus().getAllocatable());
-        return Stream.of(MEMORY, CPU)
-                .filter(resource -> desired.requestFor(resource) > capacity.getOrDefault(resource, 0L))
+        return Stream.of(MEMORY_RESOURCE, CPU_RESOURCE)
+                .filter(resource -> footprint.requestFor(resource) > capacity.getOrDefault(resource, 0L))
                 .findFirst()
                 .map(resource -> new Rejection(
                         "Infeasible",
                         "Node didn't have enough capacity: %s, requested: %d, capacity: %d"
                                 .formatted(
-                                        resource, desired.requestFor(resource), capacity.getOrDefault(resource, 0L))))
-                .or(() -> checkResources(desired).map(rejection -> new Rejection("Deferred", rejection.message())));
+                                        resource, footprint.requestFor(resource), capacity.getOrDefault(resource, 0L))))
+                .or(() -> checkResources(footprint).map(rejection -> new Rejection("Deferred", rejection.message())));
     }
 
     private long requestedAmount(String resource) {
@@ -68,14 +68,14 @@ record NodeFit(Node node, Collection<PodFootprint> admittedPods) {
                 .sum();
     }
 
-    private Optional<Rejection> checkPlacement(PodSpec pod, PodFootprint desired) {
+    private Optional<Rejection> checkPlacement(PodSpec pod, PodFootprint footprint) {
         return (NodeMatcher.matchesSelectorAndAffinity(pod, node)
                         ? Optional.<Rejection>empty()
                         : predicateFailed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector"))
-                .or(() -> checkHostPorts(desired))
+                .or(() -> checkHostPorts(footprint))
                 .or(() -> Taints.findUntolerated(
                                 node.getSpec().getTaints(), pod.getTolerations(), List.of(Taints.NO_EXECUTE))
-                        .flatMap(any ->
+                        .flatMap(taint ->
                                 predicateFailed("TaintToleration", "node(s) had taints that the pod didn't tolerate")));
     }
 
@@ -88,23 +88,23 @@ record NodeFit(Node node, Collection<PodFootprint> admittedPods) {
                         "PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS"));
     }
 
-    private Optional<Rejection> checkResources(PodFootprint desired) {
+    private Optional<Rejection> checkResources(PodFootprint footprint) {
         Map<String, Long> capacity = PodRequests.toAmounts(node.getStatus().getAllocatable());
-        long maxPods = capacity.getOrDefault(PODS, 0L);
+        long maxPods = capacity.getOrDefault(PODS_RESOURCE, 0L);
         if (admittedPods.size() + 1 > maxPods) {
-            return insufficientResource(PODS, 1, admittedPods.size(), maxPods);
+            return insufficientResource(PODS_RESOURCE, 1, admittedPods.size(), maxPods);
         }
         return Stream.concat(
                         CORE_RESOURCES.stream(),
-                        desired.requests().keySet().stream()
+                        footprint.requests().keySet().stream()
                                 .filter(resource -> !CORE_RESOURCES.contains(resource))
                                 .sorted())
-                .filter(resource -> desired.requestFor(resource) > 0 && isTrackedResource(resource, capacity))
+                .filter(resource -> footprint.requestFor(resource) > 0 && isTrackedResource(resource, capacity))
                 .flatMap(resource -> {
                     long used = requestedAmount(resource);
                     long all = capacity.getOrDefault(resource, 0L);
-                    return desired.requestFor(resource) > all - used
-                            ? insufficientResource(resource, desired.requestFor(resource), used, all).stream()
+                    return footprint.requestFor(resource) > all - used
+                            ? insufficientResource(resource, footprint.requestFor(resource), used, all).stream()
                             : Stream.empty();
                 })
                 .findFirst();
@@ -125,10 +125,10 @@ record NodeFit(Node node, Collection<PodFootprint> admittedPods) {
                         .formatted(resource, requested, used, capacity)));
     }
 
-    private Optional<Rejection> checkHostPorts(PodFootprint desired) {
-        boolean portInUse = desired.ports().stream()
+    private Optional<Rejection> checkHostPorts(PodFootprint footprint) {
+        boolean portInUse = footprint.hostPorts().stream()
                 .anyMatch(port -> admittedPods.stream()
-                        .flatMap(each -> each.ports().stream())
+                        .flatMap(each -> each.hostPorts().stream())
                         .anyMatch(port::conflictsWith));
         return portInUse
                 ? predicateFailed("NodePorts", "node(s) didn't have free ports for the requested pod ports")

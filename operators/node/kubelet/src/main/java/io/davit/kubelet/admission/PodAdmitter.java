@@ -15,36 +15,38 @@ import java.util.Optional;
  */
 public final class PodAdmitter {
 
-    private final Cache<Pod> pods;
-    private final Cache<Node> nodes;
+    private final Cache<Pod> podCache;
+    private final Cache<Node> nodeCache;
 
     /** The resources of admitted pods, by node and UID. */
-    private final Map<String, Map<String, PodFootprint>> admittedPods = new HashMap<>();
+    private final Map<String, Map<String, PodFootprint>> footprintsByNode = new HashMap<>();
 
     private boolean initialized;
 
-    public PodAdmitter(Cache<Pod> pods, Cache<Node> nodes) {
-        this.pods = pods;
-        this.nodes = nodes;
-        pods.onChange(this::onChange);
+    public PodAdmitter(Cache<Pod> podCache, Cache<Node> nodeCache) {
+        this.podCache = podCache;
+        this.nodeCache = nodeCache;
+        podCache.onChange(this::onPodChange);
     }
 
     /** Admits the pod and reserves its resources, or returns why it is rejected. Idempotent for an admitted pod. */
     public synchronized Optional<Rejection> admit(Pod pod) {
         if (!initialized) {
-            pods.all().stream().filter(PodAdmitter::hasStarted).forEach(this::markAdmitted);
+            podCache.all().stream().filter(PodAdmitter::hasStarted).forEach(this::markAdmitted);
             initialized = true;
         }
         if (hasStarted(pod) || pod.getMetadata().getDeletionTimestamp() != null || isAdmitted(pod)) {
             return Optional.empty();
         }
-        PodFootprint desired = PodFootprint.of(pod.getSpec());
-        Optional<Rejection> rejection = nodes.get(new Key(null, pod.getSpec().getNodeName()))
+        PodFootprint footprint = PodFootprint.of(pod.getSpec());
+        Optional<Rejection> rejection = nodeCache
+                .get(new Key(null, pod.getSpec().getNodeName()))
                 .flatMap(node -> new NodeFit(
-                                node, podsOn(node.getMetadata().getName()).values())
-                        .findRejection(pod.getSpec(), desired));
+                                node,
+                                footprintsOnNode(node.getMetadata().getName()).values())
+                        .findRejection(pod.getSpec(), footprint));
         if (rejection.isEmpty() && isActive(pod)) {
-            podsOn(pod.getSpec().getNodeName()).put(pod.getMetadata().getUid(), desired);
+            footprintsOnNode(pod.getSpec().getNodeName()).put(pod.getMetadata().getUid(), footprint);
         }
         return rejection;
     }
@@ -53,16 +55,17 @@ public final class PodAdmitter {
     public synchronized Optional<Rejection> admitResize(Pod pod) {
         String uid = pod.getMetadata().getUid();
         String node = pod.getSpec().getNodeName();
-        PodFootprint desired = PodFootprint.of(pod.getSpec());
-        if (desired.equals(podsOn(node).getOrDefault(uid, desired))) {
+        PodFootprint footprint = PodFootprint.of(pod.getSpec());
+        if (footprint.equals(footprintsOnNode(node).getOrDefault(uid, footprint))) {
             return Optional.empty();
         }
-        Map<String, PodFootprint> others = new HashMap<>(podsOn(node));
+        Map<String, PodFootprint> others = new HashMap<>(footprintsOnNode(node));
         others.remove(uid);
-        Optional<Rejection> rejection = nodes.get(new Key(null, node))
-                .flatMap(found -> new NodeFit(found, others.values()).checkResize(desired));
+        Optional<Rejection> rejection = nodeCache
+                .get(new Key(null, node))
+                .flatMap(found -> new NodeFit(found, others.values()).checkResize(footprint));
         if (rejection.isEmpty()) {
-            podsOn(node).put(uid, desired);
+            footprintsOnNode(node).put(uid, footprint);
         }
         return rejection;
     }
@@ -71,11 +74,13 @@ public final class PodAdmitter {
      * Returns the node's shortfall for the pod by resource, or an empty map if the pod is also rejected for another
      * reason.
      */
-    public synchronized Map<String, Long> shortfall(Pod pod) {
-        return nodes.get(new Key(null, pod.getSpec().getNodeName()))
+    public synchronized Map<String, Long> computeShortfall(Pod pod) {
+        return nodeCache
+                .get(new Key(null, pod.getSpec().getNodeName()))
                 .map(node -> new NodeFit(
-                                node, podsOn(node.getMetadata().getName()).values())
-                        .shortfall(pod.getSpec(), PodFootprint.of(pod.getSpec())))
+                                node,
+                                footprintsOnNode(node.getMetadata().getName()).values())
+                        .computeShortfall(pod.getSpec(), PodFootprint.of(pod.getSpec())))
                 .orElse(Map.of());
     }
 
@@ -84,7 +89,7 @@ public final class PodAdmitter {
      * released.
      */
     private boolean isActive(Pod pod) {
-        return pods.get(Key.of(pod))
+        return podCache.get(Key.of(pod))
                 .filter(now -> hasSameUid(now, pod) && !isTerminal(now))
                 .isPresent();
     }
@@ -93,17 +98,18 @@ public final class PodAdmitter {
         return one.getMetadata().getUid().equals(other.getMetadata().getUid());
     }
 
-    private Map<String, PodFootprint> podsOn(String node) {
-        return admittedPods.computeIfAbsent(node, any -> new HashMap<>());
+    private Map<String, PodFootprint> footprintsOnNode(String node) {
+        return footprintsByNode.computeIfAbsent(node, key -> new HashMap<>());
     }
 
     private boolean isAdmitted(Pod pod) {
-        return podsOn(pod.getSpec().getNodeName()).containsKey(pod.getMetadata().getUid());
+        return footprintsOnNode(pod.getSpec().getNodeName())
+                .containsKey(pod.getMetadata().getUid());
     }
 
     private void markAdmitted(Pod pod) {
         if (!isTerminal(pod) && pod.getSpec().getNodeName() != null) {
-            podsOn(pod.getSpec().getNodeName())
+            footprintsOnNode(pod.getSpec().getNodeName())
                     .put(
                             pod.getMetadata().getUid(),
                             PodFootprint.of(AllocatedResources.applyTo(pod).getSpec()));
@@ -120,7 +126,7 @@ public final class PodAdmitter {
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }
 
-    private synchronized void onChange(ObjectChange<Pod> change) {
+    private synchronized void onPodChange(ObjectChange<Pod> change) {
         Pod pod = change.object();
         if (change.after() == null || isTerminal(pod)) {
             release(pod);
@@ -131,8 +137,9 @@ public final class PodAdmitter {
     }
 
     private void release(Pod pod) {
-        if (admittedPods.containsKey(pod.getSpec().getNodeName())) {
-            podsOn(pod.getSpec().getNodeName()).remove(pod.getMetadata().getUid());
+        if (footprintsByNode.containsKey(pod.getSpec().getNodeName())) {
+            footprintsOnNode(pod.getSpec().getNodeName())
+                    .remove(pod.getMetadata().getUid());
         }
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The resources and host ports that a pod occupies on its node. */
-record PodFootprint(Map<String, Long> requests, List<HostPort> ports) {
+record PodFootprint(Map<String, Long> requests, List<HostPort> hostPorts) {
 
     static PodFootprint of(PodSpec pod) {
         return new PodFootprint(Map.copyOf(PodRequests.compute(pod, Map.of())), HostPort.of(pod));

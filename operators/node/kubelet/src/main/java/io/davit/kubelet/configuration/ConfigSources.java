@@ -25,19 +25,19 @@ public interface ConfigSources {
             @Override
             public Optional<Set<String>> configMapKeys(String name) {
                 return api.get(ConfigMap.class, namespace, name)
-                        .map(configMap -> keys(configMap.getData(), configMap.getBinaryData()));
+                        .map(configMap -> mergeKeys(configMap.getData(), configMap.getBinaryData()));
             }
 
             @Override
             public Optional<Set<String>> secretKeys(String name) {
-                return api.get(Secret.class, namespace, name).map(secret -> keys(secret.getData(), null));
+                return api.get(Secret.class, namespace, name).map(secret -> mergeKeys(secret.getData(), null));
             }
         };
     }
 
-    private static Set<String> keys(@Nullable Map<String, String> data, @Nullable Map<String, String> more) {
+    private static Set<String> mergeKeys(@Nullable Map<String, String> data, @Nullable Map<String, String> binaryData) {
         Set<String> keys = new HashSet<>();
-        Stream.of(data, more).flatMap(Stream::ofNullable).forEach(each -> keys.addAll(each.keySet()));
+        Stream.of(data, binaryData).flatMap(Stream::ofNullable).forEach(each -> keys.addAll(each.keySet()));
         return keys;
     }
 }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ContainerEnvironment {
 
-    private static final Pattern VARIABLE_REFERENCE = Pattern.compile("\\$\\$|\\$\\(([^()]+)\\)");
+    private static final Pattern VARIABLE_REFERENCE_PATTERN = Pattern.compile("\\$\\$|\\$\\(([^()]+)\\)");
     private static final String CLUSTER_IP_NONE = "None";
 
     private final ClusterClient api;
@@ -67,7 +67,7 @@ public final class ContainerEnvironment {
             Collection<Service> services,
             Map<String, Quantity> allocatable) {
         ContainerEnvironment environment = new ContainerEnvironment(api, pod, container, allocatable);
-        services.stream().filter(environment::isLinked).forEach(environment::addServiceVariables);
+        services.stream().filter(environment::isLinkedService).forEach(environment::addServiceVariables);
         environment.collectVariables();
         return environment;
     }
@@ -93,11 +93,11 @@ public final class ContainerEnvironment {
     private void addEnvFrom(EnvFromSource source) {
         String prefix = Objects.requireNonNullElse(source.getPrefix(), "");
         if (source.getConfigMapRef() != null) {
-            configMapData(api, pod, source.getConfigMapRef().getName())
+            fetchConfigMapData(api, pod, source.getConfigMapRef().getName())
                     .forEach((key, value) -> declaredVariables.put(prefix + key, value));
         }
         if (source.getSecretRef() != null) {
-            secretData(api, pod, source.getSecretRef().getName())
+            fetchSecretData(api, pod, source.getSecretRef().getName())
                     .forEach((key, value) ->
                             declaredVariables.put(prefix + key, new String(value, StandardCharsets.UTF_8)));
         }
@@ -105,20 +105,20 @@ public final class ContainerEnvironment {
 
     private @Nullable String resolveValueFrom(EnvVarSource source) {
         if (source.getConfigMapKeyRef() != null) {
-            return configMapData(api, pod, source.getConfigMapKeyRef().getName())
+            return fetchConfigMapData(api, pod, source.getConfigMapKeyRef().getName())
                     .get(source.getConfigMapKeyRef().getKey());
         }
         if (source.getSecretKeyRef() != null) {
-            byte[] value = secretData(api, pod, source.getSecretKeyRef().getName())
+            byte[] value = fetchSecretData(api, pod, source.getSecretKeyRef().getName())
                     .get(source.getSecretKeyRef().getKey());
             return value == null ? null : new String(value, StandardCharsets.UTF_8);
         }
         if (source.getFieldRef() != null) {
-            return DownwardApi.fieldValue(pod, source.getFieldRef().getFieldPath());
+            return DownwardApi.resolveFieldRef(pod, source.getFieldRef().getFieldPath());
         }
         return source.getResourceFieldRef() == null
                 ? null
-                : DownwardApi.resourceValue(pod, container, source.getResourceFieldRef(), allocatable);
+                : DownwardApi.resolveResourceFieldRef(pod, container, source.getResourceFieldRef(), allocatable);
     }
 
     /**
@@ -137,7 +137,7 @@ public final class ContainerEnvironment {
     }
 
     private static String expand(String text, Map<String, String> declared, Map<String, String> services) {
-        return VARIABLE_REFERENCE
+        return VARIABLE_REFERENCE_PATTERN
                 .matcher(text)
                 .replaceAll(match -> Matcher.quoteReplacement(
                         match.group(1) == null
@@ -150,7 +150,7 @@ public final class ContainerEnvironment {
      * Returns whether the Service gets environment variables: those in the pod's namespace, and always the API
      * server's.
      */
-    private boolean isLinked(Service service) {
+    private boolean isLinkedService(Service service) {
         ObjectMeta meta = service.getMetadata();
         return meta.getName().equals("kubernetes")
                 ? meta.getNamespace().equals("default")
@@ -175,17 +175,17 @@ public final class ContainerEnvironment {
                 .forEach(port -> serviceVariables.put(
                         name + "_SERVICE_PORT_" + toVariableName(port.getName()),
                         port.getPort().toString()));
-        serviceVariables.put(name + "_PORT", url(first, address));
+        serviceVariables.put(name + "_PORT", formatServiceUrl(first, address));
         for (ServicePort port : service.getSpec().getPorts()) {
             String prefix = name + "_PORT_" + port.getPort() + "_" + port.getProtocol();
-            serviceVariables.put(prefix, url(port, address));
+            serviceVariables.put(prefix, formatServiceUrl(port, address));
             serviceVariables.put(prefix + "_PROTO", port.getProtocol().toLowerCase(Locale.ROOT));
             serviceVariables.put(prefix + "_PORT", port.getPort().toString());
             serviceVariables.put(prefix + "_ADDR", address);
         }
     }
 
-    private static String url(ServicePort port, String address) {
+    private static String formatServiceUrl(ServicePort port, String address) {
         return port.getProtocol().toLowerCase(Locale.ROOT) + "://" + address + ":" + port.getPort();
     }
 
@@ -194,14 +194,14 @@ public final class ContainerEnvironment {
     }
 
     /** Returns the data of a ConfigMap, or an empty map if it does not exist. */
-    public static Map<String, String> configMapData(ClusterClient api, Pod pod, String name) {
+    public static Map<String, String> fetchConfigMapData(ClusterClient api, Pod pod, String name) {
         return find(api, ConfigMap.class, pod.getMetadata().getNamespace(), name)
                 .map(ConfigMap::getData)
                 .orElse(Map.of());
     }
 
     /** Returns the data of a Secret, or an empty map if it does not exist. */
-    public static Map<String, byte[]> secretData(ClusterClient api, Pod pod, String name) {
+    public static Map<String, byte[]> fetchSecretData(ClusterClient api, Pod pod, String name) {
         Map<String, byte[]> all = new LinkedHashMap<>();
         find(api, Secret.class, pod.getMetadata().getNamespace(), name)
                 .map(Secret::getData)

@@ -24,7 +24,7 @@ public final class DownwardApi {
 
     private DownwardApi() {}
 
-    public static @Nullable String fieldValue(Pod pod, String path) {
+    public static @Nullable String resolveFieldRef(Pod pod, String path) {
         Matcher entry = SUBSCRIPT_PATTERN.matcher(path);
         if (entry.matches()) {
             return labelsOrAnnotations(pod, entry.group(1)).getOrDefault(entry.group(2), "");
@@ -35,7 +35,7 @@ public final class DownwardApi {
             case "metadata.uid" -> pod.getMetadata().getUid();
             case "metadata.labels", "metadata.annotations" ->
                 labelsOrAnnotations(pod, path.substring("metadata.".length())).entrySet().stream()
-                        .map(each -> each.getKey() + "=\"" + quote(each.getValue()) + "\"")
+                        .map(each -> each.getKey() + "=\"" + escapeValue(each.getValue()) + "\"")
                         .sorted()
                         .collect(Collectors.joining("\n"));
             case "spec.nodeName" -> pod.getSpec().getNodeName();
@@ -46,7 +46,7 @@ public final class DownwardApi {
         };
     }
 
-    private static String quote(String value) {
+    private static String escapeValue(String value) {
         return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }
 
@@ -61,25 +61,25 @@ public final class DownwardApi {
     /**
      * Resolves a resource field, rounded up to the divisor. Unset limits default to the node's allocatable resources.
      */
-    public static String resourceValue(
-            Pod pod, Container container, ResourceFieldSelector desired, Map<String, Quantity> allocatable) {
-        Container of = pod.getSpec().getContainers().stream()
-                .filter(each -> each.getName().equals(desired.getContainerName()))
+    public static String resolveResourceFieldRef(
+            Pod pod, Container container, ResourceFieldSelector selector, Map<String, Quantity> allocatable) {
+        Container targetContainer = pod.getSpec().getContainers().stream()
+                .filter(each -> each.getName().equals(selector.getContainerName()))
                 .findFirst()
                 .orElse(container);
-        String[] parts = desired.getResource().split("\\.", 2);
-        Map<String, Quantity> amounts = of.getResources() == null
+        String[] parts = selector.getResource().split("\\.", 2);
+        Map<String, Quantity> amounts = targetContainer.getResources() == null
                 ? Map.of()
                 : parts[0].equals("limits")
-                        ? of.getResources().getLimits()
-                        : of.getResources().getRequests();
+                        ? targetContainer.getResources().getLimits()
+                        : targetContainer.getResources().getRequests();
         String name = parts[parts.length - 1];
         Quantity none = new Quantity("0");
         Quantity amount = Objects.requireNonNullElse(amounts, Map.<String, Quantity>of())
                 .getOrDefault(name, parts[0].equals("limits") ? allocatable.getOrDefault(name, none) : none);
-        BigDecimal divisor = desired.getDivisor() == null
+        BigDecimal divisor = selector.getDivisor() == null
                 ? BigDecimal.ONE
-                : desired.getDivisor().getNumericalAmount();
+                : selector.getDivisor().getNumericalAmount();
         return amount.getNumericalAmount()
                 .divide(divisor.signum() == 0 ? BigDecimal.ONE : divisor, 0, RoundingMode.CEILING)
                 .toPlainString();

@@ -14,15 +14,15 @@ public final class PodTokens {
     private PodTokens() {}
 
     /** Returns the status of the TokenRequest. */
-    public static JsonNode request(ClusterClient api, Pod pod, ServiceAccountTokenProjection desired) {
+    public static JsonNode requestToken(ClusterClient api, Pod pod, ServiceAccountTokenProjection projection) {
         ObjectNode request = JsonNodeFactory.instance.objectNode();
         request.put("apiVersion", "authentication.k8s.io/v1").put("kind", "TokenRequest");
         ObjectNode spec = request.putObject("spec");
-        if (desired.getAudience() != null) {
-            spec.putArray("audiences").add(desired.getAudience());
+        if (projection.getAudience() != null) {
+            spec.putArray("audiences").add(projection.getAudience());
         }
-        if (desired.getExpirationSeconds() != null) {
-            spec.put("expirationSeconds", desired.getExpirationSeconds());
+        if (projection.getExpirationSeconds() != null) {
+            spec.put("expirationSeconds", projection.getExpirationSeconds());
         }
         ObjectMeta meta = pod.getMetadata();
         spec.putObject("boundObjectRef")

@@ -67,7 +67,7 @@ public record RequiredReferences(String namespace, ConfigSources sources, boolea
     private Optional<String> checkConfigMap(String name, List<KeyToPath> items, @Nullable Boolean optional) {
         return name.equals(ROOT_CA_CONFIG_MAP) || Boolean.TRUE.equals(optional)
                 ? Optional.empty()
-                : findMissing(
+                : findMissingObjectOrKey(
                         "configmap",
                         name,
                         sources.configMapKeys(name),
@@ -78,13 +78,14 @@ public record RequiredReferences(String namespace, ConfigSources sources, boolea
     private Optional<String> checkSecret(String name, List<KeyToPath> items, @Nullable Boolean optional) {
         return Boolean.TRUE.equals(optional)
                 ? Optional.empty()
-                : findMissing("secret", name, sources.secretKeys(name), items, "references non-existent secret");
+                : findMissingObjectOrKey(
+                        "secret", name, sources.secretKeys(name), items, "references non-existent secret");
     }
 
-    private Optional<String> findMissing(
+    private Optional<String> findMissingObjectOrKey(
             String kind, String name, Optional<Set<String>> keys, List<KeyToPath> items, String problem) {
         return keys.isEmpty()
-                ? Optional.of(notFound(kind, name))
+                ? Optional.of(notFoundMessage(kind, name))
                 : items.stream()
                         .map(KeyToPath::getKey)
                         .filter(key -> !keys.get().contains(key))
@@ -119,9 +120,13 @@ public record RequiredReferences(String namespace, ConfigSources sources, boolea
     }
 
     private Optional<String> checkValueFrom(EnvVarSource source) {
-        var text = source.getConfigMapKeyRef();
-        if (text != null && !Boolean.TRUE.equals(text.getOptional())) {
-            return checkKey("ConfigMap", text.getName(), text.getKey(), sources.configMapKeys(text.getName()));
+        var configMapRef = source.getConfigMapKeyRef();
+        if (configMapRef != null && !Boolean.TRUE.equals(configMapRef.getOptional())) {
+            return checkKey(
+                    "ConfigMap",
+                    configMapRef.getName(),
+                    configMapRef.getKey(),
+                    sources.configMapKeys(configMapRef.getName()));
         }
         var secret = source.getSecretKeyRef();
         return secret == null || Boolean.TRUE.equals(secret.getOptional())
@@ -131,14 +136,14 @@ public record RequiredReferences(String namespace, ConfigSources sources, boolea
 
     private Optional<String> checkKey(String kind, String name, String key, Optional<Set<String>> keys) {
         if (keys.isEmpty()) {
-            return Optional.of(notFound(kind.toLowerCase(Locale.ROOT), name));
+            return Optional.of(notFoundMessage(kind.toLowerCase(Locale.ROOT), name));
         }
         return keys.get().contains(key)
                 ? Optional.empty()
                 : Optional.of("couldn't find key %s in %s %s/%s".formatted(key, kind, namespace, name));
     }
 
-    private String notFound(String kind, String name) {
+    private String notFoundMessage(String kind, String name) {
         return "%s \"%s\" not found%s".formatted(kind, name, simulated && kind.equals("secret") ? SIMULATION_HINT : "");
     }
 }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 public record EphemeralStorage(Map<String, Long> bytesByContainer, Map<String, Long> bytesByVolume) {
 
-    public static final String RESOURCE = "ephemeral-storage";
+    public static final String RESOURCE_NAME = "ephemeral-storage";
 
     /** Returns whether the pod has a limit to enforce. */
     public static boolean hasLimit(Pod pod) {
@@ -39,32 +39,32 @@ public record EphemeralStorage(Map<String, Long> bytesByContainer, Map<String, L
     /**
      * Returns the reason to evict the pod, if it exceeds the limit of a volume, of all containers together, or of one.
      */
-    public Optional<TerminationReason> exceededLimit(Pod pod) {
+    public Optional<TerminationReason> findExceededLimit(Pod pod) {
         for (Volume volume : pod.getSpec().getVolumes()) {
-            if (exceeds(bytesByVolume.getOrDefault(volume.getName(), 0L), limitBytes(volume))) {
+            if (exceedsLimit(bytesByVolume.getOrDefault(volume.getName(), 0L), limitBytes(volume))) {
                 return evictionReason("Usage of EmptyDir volume \"%s\" exceeds the limit \"%s\". "
                         .formatted(volume.getName(), volume.getEmptyDir().getSizeLimit()));
             }
         }
-        if (exceeds(totalBytes(), limitBytes(pod))) {
+        if (exceedsLimit(totalBytes(), limitBytes(pod))) {
             return evictionReason("Pod ephemeral local storage usage exceeds the total limit of containers %s. "
                     .formatted(Quantity.ofBytes(limitBytes(pod))));
         }
         return PodContainers.initAndAppContainers(pod)
                 .filter(container ->
-                        exceeds(bytesByContainer.getOrDefault(container.getName(), 0L), limitBytes(container)))
+                        exceedsLimit(bytesByContainer.getOrDefault(container.getName(), 0L), limitBytes(container)))
                 .findFirst()
                 .flatMap(container -> evictionReason("Container %s exceeded its local ephemeral storage limit \"%s\". "
                         .formatted(
                                 container.getName(),
-                                container.getResources().getLimits().get(RESOURCE))));
+                                container.getResources().getLimits().get(RESOURCE_NAME))));
     }
 
     private static Optional<TerminationReason> evictionReason(String message) {
-        return Optional.of(TerminationReason.overLimit(message));
+        return Optional.of(TerminationReason.limitExceeded(message));
     }
 
-    private static boolean exceeds(long used, long limit) {
+    private static boolean exceedsLimit(long used, long limit) {
         return limit > 0 && used > limit;
     }
 
@@ -75,13 +75,13 @@ public record EphemeralStorage(Map<String, Long> bytesByContainer, Map<String, L
                 .map(Container::getResources)
                 .filter(Objects::nonNull)
                 .forEach(resources -> resources.setRequests(resources.getLimits()));
-        return PodRequests.compute(copy.getSpec(), Map.of()).getOrDefault(RESOURCE, 0L);
+        return PodRequests.compute(copy.getSpec(), Map.of()).getOrDefault(RESOURCE_NAME, 0L);
     }
 
     private static long limitBytes(Container container) {
         return container.getResources() == null
                 ? 0
-                : PodRequests.toAmounts(container.getResources().getLimits()).getOrDefault(RESOURCE, 0L);
+                : PodRequests.toAmounts(container.getResources().getLimits()).getOrDefault(RESOURCE_NAME, 0L);
     }
 
     private static long limitBytes(Volume volume) {

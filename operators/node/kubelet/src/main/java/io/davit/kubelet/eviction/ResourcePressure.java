@@ -25,16 +25,16 @@ import java.util.function.ToLongFunction;
  */
 public record ResourcePressure(String resource, Optional<String> threshold) {
 
-    private static final String DISK = EphemeralStorage.RESOURCE;
+    private static final String DISK_RESOURCE = EphemeralStorage.RESOURCE_NAME;
 
     public static ResourcePressure ofMemory() {
-        return new ResourcePressure(PodRequests.MEMORY, Optional.of("100Mi"));
+        return new ResourcePressure(PodRequests.MEMORY_RESOURCE, Optional.of("100Mi"));
     }
 
     /** Returns disk pressure with a threshold of 10% of the node's disk. */
     public static ResourcePressure ofDisk(Node node) {
-        long all = PodRequests.toAmounts(node.getStatus().getCapacity()).getOrDefault(DISK, 0L);
-        return new ResourcePressure(DISK, Optional.of(Long.toString(all / 10)));
+        long all = PodRequests.toAmounts(node.getStatus().getCapacity()).getOrDefault(DISK_RESOURCE, 0L);
+        return new ResourcePressure(DISK_RESOURCE, Optional.of(Long.toString(all / 10)));
     }
 
     public static ResourcePressure ofPids() {
@@ -48,7 +48,7 @@ public record ResourcePressure(String resource, Optional<String> threshold) {
     public Optional<Pod> selectVictim(Collection<Pod> running, ResourceUsage usage) {
         return selectVictimBy(
                 running,
-                pod -> resource.equals(PodRequests.MEMORY)
+                pod -> resource.equals(PodRequests.MEMORY_RESOURCE)
                         ? PodContainers.longRunningContainers(pod)
                                 .mapToLong(container ->
                                         usage.containerUsage(pod, container).memoryBytes())
@@ -82,10 +82,10 @@ public record ResourcePressure(String resource, Optional<String> threshold) {
         StringBuilder message = new StringBuilder("The node was low on resource: %s. ".formatted(resource));
         threshold.ifPresent(
                 amount -> message.append("Threshold quantity: %s, available: %s. ".formatted(amount, available)));
-        if (resource.equals(PodRequests.MEMORY)) {
+        if (resource.equals(PodRequests.MEMORY_RESOURCE)) {
             for (Container container : victim.getSpec().getContainers()) {
                 long used = usage.containerUsage(victim, container).memoryBytes();
-                Quantity request = request(container);
+                Quantity request = containerRequest(container);
                 if (request.getNumericalAmount().compareTo(BigDecimal.valueOf(used)) < 0) {
                     message.append("Container %s was using %s, request is %s, has larger consumption of %s. "
                             .formatted(
@@ -99,7 +99,7 @@ public record ResourcePressure(String resource, Optional<String> threshold) {
         return TerminationReason.evicted(message.toString());
     }
 
-    private Quantity request(Container container) {
+    private Quantity containerRequest(Container container) {
         Map<String, Quantity> requests = container.getResources() == null
                 ? null
                 : container.getResources().getRequests();

@@ -16,19 +16,19 @@ public record TerminationReason(String reason, String message, String disruption
             "Preempted in order to admit critical pod",
             "Pod was preempted by Kubelet to accommodate a critical pod.");
 
-    private static final String EVICTED = "Evicted";
+    private static final String EVICTED_REASON = "Evicted";
 
     static TerminationReason evicted(String message) {
-        return new TerminationReason(EVICTED, message, message);
+        return new TerminationReason(EVICTED_REASON, message, message);
     }
 
     /** Exceeding its own limit is the pod's fault, so it is not a disruption. */
-    static TerminationReason overLimit(String message) {
-        return new TerminationReason(EVICTED, message, "");
+    static TerminationReason limitExceeded(String message) {
+        return new TerminationReason(EVICTED_REASON, message, "");
     }
 
     /** Returns whether this is the reason of a pod that was evicted to free resources. */
     public static boolean isEviction(@Nullable String reason) {
-        return EVICTED.equals(reason);
+        return EVICTED_REASON.equals(reason);
     }
 }

@@ -20,19 +20,19 @@ final class ContainerLookup {
     private ContainerLookup() {}
 
     /** Returns the instance whose log to show: the current or last one, or the previous one if requested. */
-    static ContainerInstance instanceForLogs(Pod pod, String name, boolean previous) {
+    static ContainerInstance resolveInstanceForLogs(Pod pod, String name, boolean previous) {
         String description = "container \"%s\" in pod \"%s\""
                 .formatted(name, pod.getMetadata().getName());
         Container container = PodContainers.find(pod, name)
                 .orElseThrow(() -> HttpStatusException.notFound("container \"%s\" not found in pod \"%s\""
                         .formatted(name, pod.getMetadata().getName())));
-        ContainerStatus status = PodContainers.status(pod, name)
+        ContainerStatus status = PodContainers.findStatus(pod, name)
                 .orElseThrow(() -> HttpStatusException.badRequest(description + " is not available"));
         ContainerState state = Objects.requireNonNullElseGet(status.getState(), ContainerState::new);
         Optional<ContainerStateTerminated> last =
                 Optional.ofNullable(status.getLastState()).map(ContainerState::getTerminated);
         if (previous) {
-            return last.map(end -> terminatedInstance(pod, container, end))
+            return last.map(terminated -> terminatedInstance(pod, container, terminated))
                     .orElseThrow(
                             () -> HttpStatusException.badRequest("previous terminated " + description + " not found"));
         }
@@ -41,12 +41,12 @@ final class ContainerLookup {
         }
         return Stream.concat(Stream.ofNullable(state.getTerminated()), last.stream())
                 .findFirst()
-                .map(end -> terminatedInstance(pod, container, end))
+                .map(terminated -> terminatedInstance(pod, container, terminated))
                 .orElseThrow(() -> HttpStatusException.badRequest(
-                        description + " is waiting to start" + reason(state.getWaiting())));
+                        description + " is waiting to start" + waitingReasonSuffix(state.getWaiting())));
     }
 
-    private static String reason(@Nullable ContainerStateWaiting waiting) {
+    private static String waitingReasonSuffix(@Nullable ContainerStateWaiting waiting) {
         String reason = waiting == null ? "" : Objects.requireNonNullElse(waiting.getReason(), "");
         return switch (reason) {
             case "" -> " - no logs yet";
@@ -57,30 +57,30 @@ final class ContainerLookup {
     }
 
     /** Returns the running instance of the container. */
-    static ContainerInstance runningInstance(Pod pod, String name) {
-        Container container = PodContainers.find(pod, name).orElseThrow(() -> notRunning(name));
-        return PodContainers.status(pod, name)
+    static ContainerInstance requireRunningInstance(Pod pod, String name) {
+        Container container = PodContainers.find(pod, name).orElseThrow(() -> notRunningException(name));
+        return PodContainers.findStatus(pod, name)
                 .filter(status -> status.getState() != null && status.getState().getRunning() != null)
                 .map(status -> runningInstance(pod, container, status))
-                .orElseThrow(() -> notRunning(name));
+                .orElseThrow(() -> notRunningException(name));
     }
 
-    private static HttpStatusException notRunning(String name) {
+    private static HttpStatusException notRunningException(String name) {
         return HttpStatusException.internal("container not found (\"" + name + "\")");
     }
 
     /** Finds the same instance in the pod's current status; empty if the status no longer lists it. */
-    static Optional<ContainerInstance> refresh(Pod pod, ContainerInstance instance) {
-        return PodContainers.status(pod, instance.container().getName()).flatMap(status -> {
+    static Optional<ContainerInstance> findCurrentState(Pod pod, ContainerInstance instance) {
+        return PodContainers.findStatus(pod, instance.container().getName()).flatMap(status -> {
             if (status.getState().getRunning() != null && instance.id().equals(status.getContainerID())) {
                 return Optional.of(runningInstance(pod, instance.container(), status));
             }
             return Stream.of(status.getState(), status.getLastState())
                     .filter(Objects::nonNull)
                     .map(ContainerState::getTerminated)
-                    .filter(end -> end != null && instance.id().equals(end.getContainerID()))
+                    .filter(terminated -> terminated != null && instance.id().equals(terminated.getContainerID()))
                     .findFirst()
-                    .map(end -> terminatedInstance(pod, instance.container(), end));
+                    .map(terminated -> terminatedInstance(pod, instance.container(), terminated));
         });
     }
 
@@ -93,16 +93,17 @@ final class ContainerLookup {
                 Optional.empty());
     }
 
-    private static ContainerInstance terminatedInstance(Pod pod, Container container, ContainerStateTerminated end) {
-        if (end.getStartedAt() == null) {
+    private static ContainerInstance terminatedInstance(
+            Pod pod, Container container, ContainerStateTerminated terminated) {
+        if (terminated.getStartedAt() == null) {
             throw HttpStatusException.badRequest("container \"%s\" in pod \"%s\" is terminated"
                     .formatted(container.getName(), pod.getMetadata().getName()));
         }
         return new ContainerInstance(
                 pod,
                 container,
-                Objects.requireNonNullElse(end.getContainerID(), ""),
-                Instant.parse(end.getStartedAt()),
-                Optional.of(Instant.parse(end.getFinishedAt())));
+                Objects.requireNonNullElse(terminated.getContainerID(), ""),
+                Instant.parse(terminated.getStartedAt()),
+                Optional.of(Instant.parse(terminated.getFinishedAt())));
     }
 }

@@ -11,10 +11,10 @@ import java.io.OutputStream;
 interface ExecChannels extends AutoCloseable {
 
     /** Returns a stream from the client. */
-    InputStream in(String name);
+    InputStream inputStream(String name);
 
     /** Returns a stream to the client. */
-    OutputStream out(String name);
+    OutputStream outputStream(String name);
 
     /** Closes the connection, after briefly waiting for the client to read the output and disconnect first. */
     @Override

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class InboundStream extends InputStream {
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final Condition dataAvailable = lock.newCondition();
     private final Deque<byte[]> chunks = new ArrayDeque<>();
     private final Backpressure backpressure;
     private int consumedBytes;
@@ -26,13 +26,13 @@ final class InboundStream extends InputStream {
     }
 
     /** Appends data without blocking. */
-    void add(byte[] chunk) {
+    void append(byte[] chunk) {
         lock.lock();
         try {
             if (!finished && chunk.length > 0) {
                 chunks.add(chunk);
                 backpressure.onReceived(chunk.length);
-                changed.signalAll();
+                dataAvailable.signalAll();
             }
         } finally {
             lock.unlock();
@@ -44,7 +44,7 @@ final class InboundStream extends InputStream {
         lock.lock();
         try {
             finished = true;
-            changed.signalAll();
+            dataAvailable.signalAll();
         } finally {
             lock.unlock();
         }
@@ -80,7 +80,7 @@ final class InboundStream extends InputStream {
                 if (finished) {
                     return -1;
                 }
-                changed.await();
+                dataAvailable.await();
             }
             byte[] chunk = chunks.element();
             int count = Math.min(length, chunk.length - consumedBytes);

@@ -18,82 +18,87 @@ public final class KubeletApi {
     private static final LogOptions FOLLOW_NEW_LINES =
             new LogOptions(true, false, false, OptionalLong.of(0), OptionalLong.empty(), OptionalLong.empty(), "");
 
-    private final ClusterView cluster;
-    private final PodAccess access;
+    private final ClusterView clusterView;
+    private final PodAccess podAccess;
 
     private final Function<KubeletExchange, String> nodeResolver;
 
     /** Creates a handler for several nodes that share a port. */
-    public KubeletApi(ClusterView cluster, PodAccess access) {
-        this(cluster, access, KubeletApi::nodeName);
+    public KubeletApi(ClusterView clusterView, PodAccess podAccess) {
+        this(clusterView, podAccess, KubeletApi::nodeNameFromHostHeader);
     }
 
     /** Creates a handler for one node. */
-    public KubeletApi(ClusterView cluster, PodAccess access, String node) {
-        this(cluster, access, any -> node);
+    public KubeletApi(ClusterView clusterView, PodAccess podAccess, String node) {
+        this(clusterView, podAccess, any -> node);
     }
 
-    private KubeletApi(ClusterView cluster, PodAccess access, Function<KubeletExchange, String> nodeResolver) {
+    private KubeletApi(ClusterView clusterView, PodAccess podAccess, Function<KubeletExchange, String> nodeResolver) {
         this.nodeResolver = nodeResolver;
-        this.cluster = cluster;
-        this.access = access;
+        this.clusterView = clusterView;
+        this.podAccess = podAccess;
     }
 
-    void handle(KubeletExchange request) throws IOException, InterruptedException {
-        if (request.path().equals("/healthz")) {
-            request.respondText(200, "ok");
+    void handle(KubeletExchange exchange) throws IOException, InterruptedException {
+        if (exchange.path().equals("/healthz")) {
+            exchange.respondText(200, "ok");
             return;
         }
-        String node = nodeResolver.apply(request);
-        KubeletAuth.checkAccess(request, node, cluster.api(node));
-        List<String> path = request.segments();
+        String node = nodeResolver.apply(exchange);
+        KubeletAuth.checkAccess(exchange, node, clusterView.apiForNode(node));
+        List<String> path = exchange.pathSegments();
         switch (path.isEmpty() ? "" : path.getFirst()) {
-            case "containerLogs" -> serveLogs(request, pod(path), segment(path, 3));
-            case "exec" -> exec(request, ContainerLookup.runningInstance(pod(path), segment(path, 3)));
-            case "attach" -> attach(request, ContainerLookup.runningInstance(pod(path), segment(path, 3)));
-            case "portForward" -> new PortForwarder(access, runningPod(path)).serve(request);
+            case "containerLogs" -> serveLogs(exchange, requirePod(path), requireSegment(path, 3));
+            case "exec" ->
+                serveExec(exchange, ContainerLookup.requireRunningInstance(requirePod(path), requireSegment(path, 3)));
+            case "attach" ->
+                serveAttach(
+                        exchange, ContainerLookup.requireRunningInstance(requirePod(path), requireSegment(path, 3)));
+            case "portForward" -> new PortForwarder(podAccess, requireRunningPod(path)).serve(exchange);
             case "stats" ->
-                request.respond(
+                exchange.respond(
                         200,
                         "application/json",
-                        StatsSummary.build(node, cluster, access.usage()).toString());
+                        StatsSummary.build(node, clusterView, podAccess.resourceUsage())
+                                .toString());
             case "metrics" -> {
-                if (!segment(path, 1).equals("resource")) {
+                if (!requireSegment(path, 1).equals("resource")) {
                     throw notFound();
                 }
-                request.respond(
+                exchange.respond(
                         200,
                         ResourceMetrics.CONTENT_TYPE,
-                        ResourceMetrics.render(StatsSummary.build(node, cluster, access.usage())));
+                        ResourceMetrics.render(StatsSummary.build(node, clusterView, podAccess.resourceUsage())));
             }
             default -> throw notFound();
         }
     }
 
     /** Returns the target node. The nodes share a port, so the requested host name identifies it. */
-    private static String nodeName(KubeletExchange request) {
-        return request.header(HttpHeaderNames.HOST).split("[.:]", 2)[0];
+    private static String nodeNameFromHostHeader(KubeletExchange exchange) {
+        return exchange.header(HttpHeaderNames.HOST).split("[.:]", 2)[0];
     }
 
     private static HttpStatusException notFound() {
         return HttpStatusException.notFound("404 page not found");
     }
 
-    private static String segment(List<String> path, int index) {
+    private static String requireSegment(List<String> path, int index) {
         if (index >= path.size()) {
             throw notFound();
         }
         return path.get(index);
     }
 
-    private Pod pod(List<String> path) {
-        String name = segment(path, 2);
-        return cluster.pod(segment(path, 1), name)
+    private Pod requirePod(List<String> path) {
+        String name = requireSegment(path, 2);
+        return clusterView
+                .findLocalPod(requireSegment(path, 1), name)
                 .orElseThrow(() -> HttpStatusException.notFound("pod \"" + name + "\" not found"));
     }
 
-    private Pod runningPod(List<String> path) {
-        Pod pod = pod(path);
+    private Pod requireRunningPod(List<String> path) {
+        Pod pod = requirePod(path);
         if (pod.getStatus() == null || !"Running".equals(pod.getStatus().getPhase())) {
             throw HttpStatusException.internal("pod not running (\""
                     + pod.getMetadata().getName() + "_" + pod.getMetadata().getNamespace() + "\")");
@@ -101,32 +106,34 @@ public final class KubeletApi {
         return pod;
     }
 
-    private void serveLogs(KubeletExchange request, Pod pod, String container)
+    private void serveLogs(KubeletExchange exchange, Pod pod, String container)
             throws IOException, InterruptedException {
-        LogOptions options = LogOptions.of(request);
-        ContainerInstance run = ContainerLookup.instanceForLogs(pod, container, options.previous());
-        try (OutputStream body = request.startChunkedResponse()) {
-            access.streamLogs(run, logWriter(options, run, body));
-        } catch (LogWriter.LimitReached e) {
+        LogOptions options = LogOptions.fromQuery(exchange);
+        ContainerInstance instance = ContainerLookup.resolveInstanceForLogs(pod, container, options.previous());
+        try (OutputStream body = exchange.startChunkedResponse()) {
+            podAccess.streamLogs(instance, newLogWriter(options, instance, body));
+        } catch (LogWriter.LimitReachedException e) {
             // the body is complete
         }
     }
 
-    private LogWriter logWriter(LogOptions options, ContainerInstance instance, OutputStream to) {
-        return new LogWriter(options, () -> currentInstance(instance), cluster::now, to);
+    private LogWriter newLogWriter(LogOptions options, ContainerInstance instance, OutputStream to) {
+        return new LogWriter(options, () -> currentInstance(instance), clusterView::now, to);
     }
 
-    private void exec(KubeletExchange request, ContainerInstance instance) throws IOException, InterruptedException {
-        List<String> command = request.parameters("command");
+    private void serveExec(KubeletExchange exchange, ContainerInstance instance)
+            throws IOException, InterruptedException {
+        List<String> command = exchange.parameters("command");
         if (command.isEmpty()) {
             throw HttpStatusException.badRequest("you must specify a command for the container");
         }
-        RemoteCommandHandler.serve(request, streams -> access.exec(instance, command, streams));
+        RemoteCommandHandler.serve(exchange, streams -> podAccess.exec(instance, command, streams));
     }
 
-    private void attach(KubeletExchange request, ContainerInstance instance) throws IOException, InterruptedException {
-        RemoteCommandHandler.serve(request, streams -> {
-            access.attach(instance, streams, logWriter(FOLLOW_NEW_LINES, instance, streams.out()));
+    private void serveAttach(KubeletExchange exchange, ContainerInstance instance)
+            throws IOException, InterruptedException {
+        RemoteCommandHandler.serve(exchange, streams -> {
+            podAccess.attach(instance, streams, newLogWriter(FOLLOW_NEW_LINES, instance, streams.out()));
             return 0;
         });
     }
@@ -135,15 +142,16 @@ public final class KubeletApi {
     private ContainerInstance currentInstance(ContainerInstance instance) {
         return instance.finishedAt().isPresent()
                 ? instance
-                : cluster.pod(
+                : clusterView
+                        .findLocalPod(
                                 instance.pod().getMetadata().getNamespace(),
                                 instance.pod().getMetadata().getName())
-                        .flatMap(pod -> ContainerLookup.refresh(pod, instance))
+                        .flatMap(pod -> ContainerLookup.findCurrentState(pod, instance))
                         .orElseGet(() -> new ContainerInstance(
                                 instance.pod(),
                                 instance.container(),
                                 instance.id(),
                                 instance.startedAt(),
-                                Optional.of(cluster.now())));
+                                Optional.of(clusterView.now())));
     }
 }

@@ -32,11 +32,12 @@ final class KubeletAuth {
     private KubeletAuth() {}
 
     /** Rejects the request unless it is authenticated and authorized. */
-    static void checkAccess(KubeletExchange request, String node, ClusterClient api) {
-        User user = authenticate(request, api);
-        String part = subresource(request.path());
+    static void checkAccess(KubeletExchange exchange, String node, ClusterClient api) {
+        User user = authenticate(exchange, api);
+        String part = subresourceForPath(exchange.path());
         // a WebSocket upgrade uses GET, but is not read-only
-        String verb = request.isGet() && request.header(HttpHeaderNames.UPGRADE).isEmpty() ? "get" : "create";
+        String verb =
+                exchange.isGet() && exchange.header(HttpHeaderNames.UPGRADE).isEmpty() ? "get" : "create";
         SubjectAccessReview review = new SubjectAccessReviewBuilder()
                 .withNewSpec()
                 .withUser(user.name())
@@ -65,18 +66,18 @@ final class KubeletAuth {
     }
 
     /** Returns the node subresource under which the path is authorized. */
-    private static String subresource(String path) {
+    private static String subresourceForPath(String path) {
         return path.startsWith("/stats")
                 ? "stats"
                 : path.startsWith("/metrics") ? "metrics" : path.startsWith("/logs") ? "log" : "proxy";
     }
 
-    private static User authenticate(KubeletExchange request, ClusterClient api) {
-        User certified = userFromCertificate(request);
-        if (certified != null) {
-            return certified;
+    private static User authenticate(KubeletExchange exchange, ClusterClient api) {
+        User certificateUser = userFromCertificate(exchange);
+        if (certificateUser != null) {
+            return certificateUser;
         }
-        String authorization = request.header(HttpHeaderNames.AUTHORIZATION);
+        String authorization = exchange.header(HttpHeaderNames.AUTHORIZATION);
         if (!authorization.startsWith("Bearer ")) {
             throw HttpStatusException.unauthorized();
         }
@@ -98,8 +99,8 @@ final class KubeletAuth {
         return new User(user.getUsername(), user.getGroups());
     }
 
-    private static @Nullable User userFromCertificate(KubeletExchange request) {
-        SslHandler tls = request.writer().channel().pipeline().get(SslHandler.class);
+    private static @Nullable User userFromCertificate(KubeletExchange exchange) {
+        SslHandler tls = exchange.writer().channel().pipeline().get(SslHandler.class);
         try {
             X509Certificate certificate =
                     (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];

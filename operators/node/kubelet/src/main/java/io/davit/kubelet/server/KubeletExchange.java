@@ -60,7 +60,7 @@ final class KubeletExchange {
     }
 
     /** Returns the path segments. */
-    List<String> segments() {
+    List<String> pathSegments() {
         return Arrays.stream(path().split("/")).filter(each -> !each.isEmpty()).toList();
     }
 
@@ -108,28 +108,28 @@ final class KubeletExchange {
                 .set(HttpHeaderNames.CONTENT_TYPE, "text/plain")
                 .set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
         writer.send(head);
-        return new Body(writer);
+        return new ChunkedResponseBody(writer);
     }
 
-    private static final class Body extends OutputStream {
+    private static final class ChunkedResponseBody extends OutputStream {
 
         private final BlockingChannelWriter writer;
-        private final ChunkedOutputStream startChunkedResponse;
+        private final ChunkedOutputStream delegate;
 
-        Body(BlockingChannelWriter writer) {
+        ChunkedResponseBody(BlockingChannelWriter writer) {
             this.writer = writer;
-            this.startChunkedResponse = new ChunkedOutputStream(
+            this.delegate = new ChunkedOutputStream(
                     chunk -> writer.send(new DefaultHttpContent(Unpooled.wrappedBuffer(chunk))));
         }
 
         @Override
         public void write(int single) throws IOException {
-            startChunkedResponse.write(single);
+            delegate.write(single);
         }
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-            startChunkedResponse.write(bytes, offset, length);
+            delegate.write(bytes, offset, length);
         }
 
         @Override

@@ -36,12 +36,12 @@ public final class KubeletServer implements AutoCloseable {
     private final EventLoopGroup eventLoops =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("nodes", true), NioIoHandler.newFactory());
     private final Channel serverChannel;
-    private final String fingerprint;
+    private final String certificateFingerprint;
 
-    private KubeletServer(KubeletApi paths, List<X509Certificate> caCertificates, InetSocketAddress address) {
+    private KubeletServer(KubeletApi kubeletApi, List<X509Certificate> caCertificates, InetSocketAddress address) {
         Credential selfSigned = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC())
                 .serving();
-        this.fingerprint = PinnedCertificate.fingerprint(selfSigned.certificate());
+        this.certificateFingerprint = PinnedCertificate.fingerprint(selfSigned.certificate());
         SslContext tls = new JdkSslContext(
                 ClientTls.trusting(caCertificates, selfSigned),
                 false,
@@ -62,7 +62,7 @@ public final class KubeletServer implements AutoCloseable {
                                         tls.newHandler(channel.alloc()),
                                         new HttpServerCodec(),
                                         new HttpObjectAggregator(MAX_BODY_BYTES),
-                                        new RequestDispatcher(paths));
+                                        new RequestDispatcher(kubeletApi));
                     }
                 })
                 .bind(address)
@@ -75,14 +75,14 @@ public final class KubeletServer implements AutoCloseable {
      *
      * @param caCertificates the client CAs; other clients authenticate with a token
      */
-    public static KubeletServer start(KubeletApi paths, List<X509Certificate> caCertificates) {
-        return start(paths, caCertificates, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    public static KubeletServer start(KubeletApi kubeletApi, List<X509Certificate> caCertificates) {
+        return start(kubeletApi, caCertificates, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 
     /** Starts the server at the given address. */
     public static KubeletServer start(
-            KubeletApi paths, List<X509Certificate> caCertificates, InetSocketAddress address) {
-        return new KubeletServer(paths, caCertificates, address);
+            KubeletApi kubeletApi, List<X509Certificate> caCertificates, InetSocketAddress address) {
+        return new KubeletServer(kubeletApi, caCertificates, address);
     }
 
     public int port() {
@@ -91,7 +91,7 @@ public final class KubeletServer implements AutoCloseable {
 
     /** Returns the fingerprint of the serving certificate, for pinning. */
     public String fingerprint() {
-        return fingerprint;
+        return certificateFingerprint;
     }
 
     @Override

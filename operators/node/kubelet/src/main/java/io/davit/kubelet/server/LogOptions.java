@@ -14,7 +14,7 @@ record LogOptions(
         OptionalLong sinceSeconds,
         String sinceTime) {
 
-    static LogOptions of(KubeletExchange request) {
+    static LogOptions fromQuery(KubeletExchange request) {
         return new LogOptions(
                 request.booleanParameter("follow"),
                 request.booleanParameter("previous"),
@@ -25,7 +25,7 @@ record LogOptions(
                 request.parameter("sinceTime"));
     }
 
-    Instant since(Instant now) {
+    Instant resolveSinceTime(Instant now) {
         if (sinceSeconds.isPresent()) {
             return now.minusSeconds(Math.min(sinceSeconds.getAsLong(), now.getEpochSecond()));
         }

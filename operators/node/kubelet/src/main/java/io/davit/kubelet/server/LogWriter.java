@@ -23,7 +23,7 @@ final class LogWriter implements LogConsumer {
     /** The polling interval when following a log. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private static final int FLUSH_THRESHOLD = 16 * 1024;
+    private static final int FLUSH_THRESHOLD_BYTES = 16 * 1024;
 
     /** The maximum tail size, which is as much of a log as a node keeps. */
     private static final int MAX_TAIL_BYTES = 10 << 20;
@@ -32,10 +32,10 @@ final class LogWriter implements LogConsumer {
             new DateTimeFormatterBuilder().appendInstant(9).toFormatter();
 
     private final LogOptions options;
-    private final Supplier<ContainerInstance> run;
+    private final Supplier<ContainerInstance> instanceSupplier;
     private final InstantSource clock;
     private final OutputStream out;
-    private final Deque<Entry> tail = new ArrayDeque<>();
+    private final Deque<Entry> tailEntries = new ArrayDeque<>();
     private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private final Instant since;
     private long remainingBytes;
@@ -49,20 +49,20 @@ final class LogWriter implements LogConsumer {
     private record Entry(Instant time, byte[] content) {}
 
     /** Thrown when the requested byte limit is reached. */
-    static final class LimitReached extends IOException {
+    static final class LimitReachedException extends IOException {
 
         private static final long serialVersionUID = 1;
     }
 
     /**
-     * @param run supplies the current state of the container instance
+     * @param instanceSupplier supplies the current state of the container instance
      */
-    LogWriter(LogOptions options, Supplier<ContainerInstance> run, InstantSource clock, OutputStream out) {
+    LogWriter(LogOptions options, Supplier<ContainerInstance> instanceSupplier, InstantSource clock, OutputStream out) {
         this.options = options;
-        this.run = run;
+        this.instanceSupplier = instanceSupplier;
         this.clock = clock;
         this.out = out;
-        this.since = options.since(clock.instant());
+        this.since = options.resolveSinceTime(clock.instant());
         this.remainingBytes = options.limitBytes().orElse(Long.MAX_VALUE);
     }
 
@@ -88,10 +88,10 @@ final class LogWriter implements LogConsumer {
     }
 
     private void addToTail(Entry entry, long max) {
-        tail.add(entry);
+        tailEntries.add(entry);
         tailBytes += entry.content().length;
-        while (tail.size() > max || tailBytes > MAX_TAIL_BYTES) {
-            tailBytes -= tail.remove().content().length;
+        while (tailEntries.size() > max || tailBytes > MAX_TAIL_BYTES) {
+            tailBytes -= tailEntries.remove().content().length;
         }
     }
 
@@ -101,9 +101,9 @@ final class LogWriter implements LogConsumer {
         remainingBytes -= length;
         if (remainingBytes == 0) {
             flush();
-            throw new LimitReached();
+            throw new LimitReachedException();
         }
-        if (buffer.size() >= FLUSH_THRESHOLD) {
+        if (buffer.size() >= FLUSH_THRESHOLD_BYTES) {
             flush();
         }
     }
@@ -119,8 +119,8 @@ final class LogWriter implements LogConsumer {
     public Optional<Instant> nextCutoff() throws IOException, InterruptedException {
         if (cutoff != null) {
             readingBacklog = false;
-            while (!tail.isEmpty()) {
-                Entry entry = tail.remove();
+            while (!tailEntries.isEmpty()) {
+                Entry entry = tailEntries.remove();
                 write(entry.time(), entry.content());
             }
             flush();
@@ -129,7 +129,7 @@ final class LogWriter implements LogConsumer {
             }
             Thread.sleep(POLL_INTERVAL);
         }
-        Optional<Instant> end = run.get().finishedAt();
+        Optional<Instant> end = instanceSupplier.get().finishedAt();
         finalRead = end.isPresent();
         cutoff = end.orElseGet(clock::instant);
         return Optional.of(cutoff);

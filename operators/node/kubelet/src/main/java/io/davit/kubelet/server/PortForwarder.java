@@ -23,33 +23,36 @@ final class PortForwarder {
 
     private static final List<String> SPDY_PROTOCOLS = List.of("portforward.k8s.io");
 
-    private final PodAccess access;
+    private final PodAccess podAccess;
     private final Pod pod;
 
-    PortForwarder(PodAccess access, Pod pod) {
-        this.access = access;
+    PortForwarder(PodAccess podAccess, Pod pod) {
+        this.podAccess = podAccess;
         this.pod = pod;
     }
 
-    void serve(KubeletExchange request) throws IOException, InterruptedException {
-        ProtocolUpgrade upgrade = new ProtocolUpgrade(request);
+    void serve(KubeletExchange exchange) throws IOException, InterruptedException {
+        ProtocolUpgrade upgrade = new ProtocolUpgrade(exchange);
         if (!upgrade.isWebSocket()) {
-            SpdyStreams streams = new SpdyStreams(request.writer());
-            upgrade.toSpdy(SPDY_PROTOCOLS, streams);
+            SpdyStreams streams = new SpdyStreams(exchange.writer());
+            upgrade.upgradeToSpdy(SPDY_PROTOCOLS, streams);
             serve(streams);
-        } else if (upgrade.offers(WebSocketTunnel.SPDY)) {
-            SpdyStreams streams = new SpdyStreams(request.writer());
-            upgrade.toWebSocket(
-                    List.of(WebSocketTunnel.SPDY), new WebSocketTunnel(), ProtocolUpgrade.spdyCodec(), streams);
+        } else if (upgrade.isProtocolOffered(WebSocketTunnel.SPDY_SUBPROTOCOL)) {
+            SpdyStreams streams = new SpdyStreams(exchange.writer());
+            upgrade.upgradeToWebSocket(
+                    List.of(WebSocketTunnel.SPDY_SUBPROTOCOL),
+                    new WebSocketTunnel(),
+                    ProtocolUpgrade.newSpdyCodec(),
+                    streams);
             serve(streams);
         } else {
-            List<Integer> ports = request.parameters("port").stream()
+            List<Integer> ports = exchange.parameters("port").stream()
                     .map(PortForwarder::parsePort)
                     .toList();
             if (ports.isEmpty()) {
                 throw HttpStatusException.badRequest("query parameter \"port\" is required");
             }
-            serve(ports, WebSocketChannels.open(request, upgrade));
+            serve(ports, WebSocketChannels.open(exchange, upgrade));
         }
     }
 
@@ -72,7 +75,7 @@ final class PortForwarder {
                     waiting.put(next.header("requestid"), next);
                 } else {
                     boolean data = next.header("streamtype").equals("data");
-                    connections.execute(() -> connect(data ? next : other, data ? other : next));
+                    connections.execute(() -> forward(data ? next : other, data ? other : next));
                 }
             }
         } finally {
@@ -80,18 +83,18 @@ final class PortForwarder {
         }
     }
 
-    private void connect(SpdyStreams.Stream data, SpdyStreams.Stream errors) {
+    private void forward(SpdyStreams.Stream data, SpdyStreams.Stream errors) {
         try (errors;
                 data) {
-            connect(parsePort(data.header("port")), data.in(), data.out(), errors.out());
+            forward(parsePort(data.header("port")), data.in(), data.out(), errors.out());
         } catch (IOException | HttpStatusException e) {
             // the client disconnected, or its request was invalid
         }
     }
 
-    private void connect(int port, InputStream in, OutputStream out, OutputStream errors) throws IOException {
+    private void forward(int port, InputStream in, OutputStream out, OutputStream errors) throws IOException {
         try {
-            access.portForward(pod, port, in, out);
+            podAccess.portForward(pod, port, in, out);
         } catch (InterruptedIOException | InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {
@@ -116,7 +119,7 @@ final class PortForwarder {
                 InputStream in = channels.in(2 * i);
                 connections.execute(() -> {
                     try {
-                        connect(port, in, out, errors);
+                        forward(port, in, out, errors);
                     } catch (IOException e) {
                         // the client disconnected
                     }

@@ -26,29 +26,29 @@ import java.util.concurrent.TimeUnit;
 final class ProtocolUpgrade {
 
     private static final String PROTOCOL_VERSION_HEADER = "X-Stream-Protocol-Version";
-    private static final String SPDY = "SPDY/3.1";
+    private static final String SPDY_PROTOCOL = "SPDY/3.1";
     private static final int MAX_FRAME_BYTES = 1 << 20;
-    private static final long TIMEOUT_SECONDS = 5;
+    private static final long CLOSE_TIMEOUT_SECONDS = 5;
 
-    private final KubeletExchange request;
+    private final KubeletExchange exchange;
     private final Channel channel;
 
-    ProtocolUpgrade(KubeletExchange request) {
-        this.request = request;
-        this.channel = request.writer().channel();
+    ProtocolUpgrade(KubeletExchange exchange) {
+        this.exchange = exchange;
+        this.channel = exchange.writer().channel();
     }
 
     boolean isWebSocket() {
-        return request.header(HttpHeaderNames.UPGRADE).equalsIgnoreCase("websocket");
+        return exchange.header(HttpHeaderNames.UPGRADE).equalsIgnoreCase("websocket");
     }
 
     /** Returns whether the client offers this WebSocket subprotocol. */
-    boolean offers(String protocol) {
+    boolean isProtocolOffered(String protocol) {
         return offeredProtocols(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL).contains(protocol);
     }
 
     private List<String> offeredProtocols(CharSequence header) {
-        return request.headers().getAll(header).stream()
+        return exchange.headers().getAll(header).stream()
                 .flatMap(value -> Arrays.stream(value.split(",")))
                 .map(String::strip)
                 .toList();
@@ -60,27 +60,27 @@ final class ProtocolUpgrade {
      * @param protocols the supported subprotocols, in order of preference
      * @param handlers the frame handlers
      */
-    void toWebSocket(List<String> protocols, ChannelHandler... handlers) throws InterruptedException {
+    void upgradeToWebSocket(List<String> protocols, ChannelHandler... handlers) throws InterruptedException {
         WebSocketServerHandshaker handshaker = new WebSocketServerHandshakerFactory(
-                        request.path(), selectProtocol(protocols), false, MAX_FRAME_BYTES)
-                .newHandshaker(request.request());
+                        exchange.path(), selectProtocol(protocols), false, MAX_FRAME_BYTES)
+                .newHandshaker(exchange.request());
         if (handshaker == null) {
             throw HttpStatusException.badRequest("unsupported WebSocket version");
         }
         runOnEventLoop(() -> {
-            handshaker.handshake(channel, request.request());
+            handshaker.handshake(channel, exchange.request());
             channel.pipeline().addLast(handlers);
         });
     }
 
     /** Selects the subprotocol by the server's preference; Netty would use the client's. */
     private String selectProtocol(List<String> protocols) {
-        return protocols.stream().filter(this::offers).findFirst().orElse("");
+        return protocols.stream().filter(this::isProtocolOffered).findFirst().orElse("");
     }
 
     /** Upgrades to SPDY/3.1, with a stream protocol that the client offers. */
-    void toSpdy(List<String> protocols, SpdyStreams streams) throws InterruptedException {
-        if (!request.header(HttpHeaderNames.UPGRADE).equalsIgnoreCase(SPDY)) {
+    void upgradeToSpdy(List<String> protocols, SpdyStreams streams) throws InterruptedException {
+        if (!exchange.header(HttpHeaderNames.UPGRADE).equalsIgnoreCase(SPDY_PROTOCOL)) {
             throw HttpStatusException.badRequest("unable to upgrade: missing upgrade headers in request");
         }
         String selected = protocols.stream()
@@ -93,17 +93,17 @@ final class ProtocolUpgrade {
                 new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS);
         response.headers()
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE)
-                .set(HttpHeaderNames.UPGRADE, SPDY)
+                .set(HttpHeaderNames.UPGRADE, SPDY_PROTOCOL)
                 .set(PROTOCOL_VERSION_HEADER, selected);
         runOnEventLoop(() -> {
             channel.writeAndFlush(response);
             channel.pipeline().remove(HttpObjectAggregator.class);
-            channel.pipeline().addLast(spdyCodec(), streams);
+            channel.pipeline().addLast(newSpdyCodec(), streams);
             channel.pipeline().remove(HttpServerCodec.class);
         });
     }
 
-    static SpdyFrameCodec spdyCodec() {
+    static SpdyFrameCodec newSpdyCodec() {
         return new SpdyFrameCodec(SpdyVersion.SPDY_3_1);
     }
 
@@ -114,7 +114,7 @@ final class ProtocolUpgrade {
     /** Closes a connection once the client has, or after a short timeout. Closing earlier could lose data in flight. */
     static void awaitClose(Channel channel) {
         try {
-            channel.closeFuture().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            channel.closeFuture().await(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

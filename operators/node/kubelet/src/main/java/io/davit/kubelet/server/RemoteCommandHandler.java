@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.kubelet.access.ExecStreams;
-import io.davit.kubelet.access.ExecStreams.Size;
+import io.davit.kubelet.access.ExecStreams.TerminalSize;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Connects an exec or attach client to a container process, and reports the exit status at the end. */
 final class RemoteCommandHandler {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON_MAPPER = new ObjectMapper();
 
     /** Runs with the client's streams and returns the exit code. */
     interface RemoteProcess {
@@ -26,57 +26,63 @@ final class RemoteCommandHandler {
 
     private RemoteCommandHandler() {}
 
-    static void serve(KubeletExchange request, RemoteProcess process) throws IOException, InterruptedException {
-        boolean terminal = request.booleanParameter("tty");
-        Set<String> desired = new HashSet<>(Set.of("error"));
-        addIfRequested(request, "input", "stdin", desired);
-        addIfRequested(request, "output", "stdout", desired);
+    static void serve(KubeletExchange exchange, RemoteProcess process) throws IOException, InterruptedException {
+        boolean terminal = exchange.booleanParameter("tty");
+        Set<String> streamNames = new HashSet<>(Set.of("error"));
+        addIfRequested(exchange, "input", "stdin", streamNames);
+        addIfRequested(exchange, "output", "stdout", streamNames);
         if (terminal) {
-            desired.add("resize");
+            streamNames.add("resize");
         } else {
-            addIfRequested(request, "error", "stderr", desired);
+            addIfRequested(exchange, "error", "stderr", streamNames);
         }
-        if (desired.stream().noneMatch(name -> name.startsWith("std"))) {
+        if (streamNames.stream().noneMatch(name -> name.startsWith("std"))) {
             throw HttpStatusException.badRequest("you must specify at least 1 of stdin, stdout, stderr");
         }
-        ProtocolUpgrade upgrade = new ProtocolUpgrade(request);
+        ProtocolUpgrade upgrade = new ProtocolUpgrade(exchange);
         try (ExecChannels channels = upgrade.isWebSocket()
-                ? WebSocketChannels.open(request, upgrade)
-                : SpdyChannels.open(request, upgrade, desired)) {
-            ExecStreams streams = streams(channels, desired, terminal);
-            channels.out("error").write(JSON.writeValueAsBytes(runProcess(process, streams)));
+                ? WebSocketChannels.open(exchange, upgrade)
+                : SpdyChannels.open(exchange, upgrade, streamNames)) {
+            ExecStreams streams = openExecStreams(channels, streamNames, terminal);
+            channels.outputStream("error").write(JSON_MAPPER.writeValueAsBytes(runProcess(process, streams)));
         }
     }
 
-    private static void addIfRequested(KubeletExchange request, String flag, String name, Set<String> desired) {
-        if (request.booleanParameter(flag)) {
-            desired.add(name);
+    private static void addIfRequested(KubeletExchange exchange, String flag, String name, Set<String> streamNames) {
+        if (exchange.booleanParameter(flag)) {
+            streamNames.add(name);
         }
     }
 
-    private static ExecStreams streams(ExecChannels channels, Set<String> desired, boolean terminal) {
-        OutputStream out = desired.contains("stdout") ? channels.out("stdout") : OutputStream.nullOutputStream();
-        AtomicReference<Size> size = new AtomicReference<>(Size.DEFAULT);
+    private static ExecStreams openExecStreams(ExecChannels channels, Set<String> streamNames, boolean terminal) {
+        OutputStream out =
+                streamNames.contains("stdout") ? channels.outputStream("stdout") : OutputStream.nullOutputStream();
+        AtomicReference<TerminalSize> size = new AtomicReference<>(TerminalSize.DEFAULT);
         if (terminal) {
-            InputStream sizes = channels.in("resize");
+            InputStream sizes = channels.inputStream("resize");
             Thread.ofVirtual().name("terminal-size").start(() -> applyResizes(sizes, size));
         }
         return new ExecStreams(
-                desired.contains("stdin") ? channels.in("stdin") : InputStream.nullInputStream(),
+                streamNames.contains("stdin") ? channels.inputStream("stdin") : InputStream.nullInputStream(),
                 out,
-                terminal ? out : desired.contains("stderr") ? channels.out("stderr") : OutputStream.nullOutputStream(),
+                terminal
+                        ? out
+                        : streamNames.contains("stderr")
+                                ? channels.outputStream("stderr")
+                                : OutputStream.nullOutputStream(),
                 terminal,
                 size::get,
-                desired.contains("stdin"));
+                streamNames.contains("stdin"));
     }
 
     /** Applies terminal resize messages until the connection closes. */
-    private static void applyResizes(InputStream sizes, AtomicReference<Size> size) {
-        try (MappingIterator<JsonNode> all = JSON.readerFor(JsonNode.class).readValues(sizes)) {
+    private static void applyResizes(InputStream sizes, AtomicReference<TerminalSize> size) {
+        try (MappingIterator<JsonNode> all =
+                JSON_MAPPER.readerFor(JsonNode.class).readValues(sizes)) {
             while (all.hasNextValue()) {
                 JsonNode next = all.nextValue();
-                size.set(
-                        new Size(next.path("Width").asInt(), next.path("Height").asInt()));
+                size.set(new TerminalSize(
+                        next.path("Width").asInt(), next.path("Height").asInt()));
             }
         } catch (IOException e) {
             // Keep the previous terminal size.
@@ -85,7 +91,7 @@ final class RemoteCommandHandler {
 
     /** Runs the process and returns its result as a {@code Status}. */
     private static ObjectNode runProcess(RemoteProcess process, ExecStreams streams) throws InterruptedException {
-        ObjectNode status = JSON.createObjectNode();
+        ObjectNode status = JSON_MAPPER.createObjectNode();
         status.putObject("metadata");
         try {
             int code = process.run(streams);

@@ -14,10 +14,10 @@ final class ResourceMetrics {
     static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     private final Map<String, StringBuilder> metricFamilies = new TreeMap<>();
-    private final long timestamp;
+    private final long timestampMillis;
 
     private ResourceMetrics(Instant time) {
-        this.timestamp = time.toEpochMilli();
+        this.timestampMillis = time.toEpochMilli();
     }
 
     static String render(JsonNode summary) {
@@ -60,7 +60,7 @@ final class ResourceMetrics {
 
     private void addSample(String name, String type, String labels, Number value) {
         metricFamilies
-                .computeIfAbsent(name, any -> new StringBuilder("# TYPE " + name + " " + type + "\n"))
-                .append(name + labels + " " + value + " " + timestamp + "\n");
+                .computeIfAbsent(name, key -> new StringBuilder("# TYPE " + name + " " + type + "\n"))
+                .append(name + labels + " " + value + " " + timestampMillis + "\n");
     }
 }

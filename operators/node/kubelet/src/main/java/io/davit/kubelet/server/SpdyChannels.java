@@ -12,48 +12,48 @@ import java.util.Set;
 final class SpdyChannels implements ExecChannels {
 
     private static final List<String> PROTOCOLS = List.of("v4.channel.k8s.io");
-    private static final long TIMEOUT_SECONDS = 30;
+    private static final long STREAM_CREATION_TIMEOUT_SECONDS = 30;
 
-    private final KubeletExchange request;
-    private final Map<String, SpdyStreams.Stream> streams = new HashMap<>();
+    private final KubeletExchange exchange;
+    private final Map<String, SpdyStreams.Stream> streamsByType = new HashMap<>();
 
-    private SpdyChannels(KubeletExchange request) {
-        this.request = request;
+    private SpdyChannels(KubeletExchange exchange) {
+        this.exchange = exchange;
     }
 
     /** Waits until the client has opened these streams. */
-    static SpdyChannels open(KubeletExchange request, ProtocolUpgrade upgrade, Set<String> names)
+    static SpdyChannels open(KubeletExchange exchange, ProtocolUpgrade upgrade, Set<String> names)
             throws IOException, InterruptedException {
-        SpdyStreams opened = new SpdyStreams(request.writer());
-        upgrade.toSpdy(PROTOCOLS, opened);
-        SpdyChannels channels = new SpdyChannels(request);
-        while (!channels.streams.keySet().containsAll(names)) {
-            SpdyStreams.Stream next = opened.poll(TIMEOUT_SECONDS);
+        SpdyStreams opened = new SpdyStreams(exchange.writer());
+        upgrade.upgradeToSpdy(PROTOCOLS, opened);
+        SpdyChannels channels = new SpdyChannels(exchange);
+        while (!channels.streamsByType.keySet().containsAll(names)) {
+            SpdyStreams.Stream next = opened.poll(STREAM_CREATION_TIMEOUT_SECONDS);
             if (next == null) {
                 throw new IOException("timed out waiting for client to create streams");
             }
-            channels.streams.put(next.header("streamtype"), next);
+            channels.streamsByType.put(next.header("streamtype"), next);
         }
         return channels;
     }
 
     @Override
-    public InputStream in(String name) {
-        SpdyStreams.Stream stream = streams.get(name);
+    public InputStream inputStream(String name) {
+        SpdyStreams.Stream stream = streamsByType.get(name);
         return stream == null ? InputStream.nullInputStream() : stream.in();
     }
 
     @Override
-    public OutputStream out(String name) {
-        SpdyStreams.Stream stream = streams.get(name);
+    public OutputStream outputStream(String name) {
+        SpdyStreams.Stream stream = streamsByType.get(name);
         return stream == null ? OutputStream.nullOutputStream() : stream.out();
     }
 
     @Override
     public void close() throws IOException {
-        for (SpdyStreams.Stream stream : streams.values()) {
+        for (SpdyStreams.Stream stream : streamsByType.values()) {
             stream.close();
         }
-        ProtocolUpgrade.awaitClose(request.writer().channel());
+        ProtocolUpgrade.awaitClose(exchange.writer().channel());
     }
 }

@@ -37,7 +37,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
 
     private final BlockingChannelWriter writer;
     private final Backpressure backpressure;
-    private final Map<Integer, Stream> streams = new ConcurrentHashMap<>();
+    private final Map<Integer, Stream> streamsById = new ConcurrentHashMap<>();
     private final BlockingQueue<Stream> acceptQueue = new LinkedBlockingQueue<>();
 
     SpdyStreams(BlockingChannelWriter writer) {
@@ -73,7 +73,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
 
         @Override
         public void close() throws IOException {
-            if (streams.remove(id, this)) {
+            if (streamsById.remove(id, this)) {
                 inboundStream.close();
                 writer.send(new DefaultSpdyDataFrame(id).setLast(true));
             }
@@ -95,18 +95,18 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
     @SuppressWarnings("FutureReturnValueIgnored") // a write fails only if the client has disconnected
     protected void channelRead0(ChannelHandlerContext context, SpdyFrame frame) {
         switch (frame) {
-            case SpdySynStreamFrame syn -> open(context, syn);
+            case SpdySynStreamFrame syn -> openStream(context, syn);
             case SpdyDataFrame data -> {
-                Stream stream = streams.get(data.streamId());
+                Stream stream = streamsById.get(data.streamId());
                 if (stream != null) {
-                    stream.inboundStream.add(ByteBufUtil.getBytes(data.content()));
+                    stream.inboundStream.append(ByteBufUtil.getBytes(data.content()));
                     if (data.isLast()) {
                         stream.inboundStream.finish();
                     }
                 }
             }
             case SpdyRstStreamFrame reset -> {
-                Stream stream = streams.remove(reset.streamId());
+                Stream stream = streamsById.remove(reset.streamId());
                 if (stream != null) {
                     stream.inboundStream.finish();
                 }
@@ -119,13 +119,13 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // as above
-    private void open(ChannelHandlerContext context, SpdySynStreamFrame syn) {
-        if (streams.size() >= MAX_STREAMS || syn.isInvalid()) {
+    private void openStream(ChannelHandlerContext context, SpdySynStreamFrame syn) {
+        if (streamsById.size() >= MAX_STREAMS || syn.isInvalid()) {
             context.writeAndFlush(new DefaultSpdyRstStreamFrame(syn.streamId(), SpdyStreamStatus.REFUSED_STREAM));
             return;
         }
         Stream stream = new Stream(syn.streamId(), syn.headers());
-        streams.put(syn.streamId(), stream);
+        streamsById.put(syn.streamId(), stream);
         if (syn.isLast()) {
             stream.inboundStream.finish();
         }
@@ -138,7 +138,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        streams.values().forEach(stream -> stream.inboundStream.finish());
+        streamsById.values().forEach(stream -> stream.inboundStream.finish());
         context.fireChannelInactive();
     }
 }

@@ -15,7 +15,7 @@ import java.time.Instant;
 /** Builds the resource usage of a node and its pods for {@code /stats/summary}. */
 final class StatsSummary {
 
-    private static final Usage ZERO = new Usage(0, 0);
+    private static final Usage ZERO_USAGE = new Usage(0, 0);
 
     private final String timestamp;
     private final ResourceUsage usage;
@@ -28,15 +28,15 @@ final class StatsSummary {
     static ObjectNode build(String node, ClusterView cluster, ResourceUsage usage) {
         StatsSummary summary = new StatsSummary(cluster.now(), usage);
         ObjectNode all = JsonNodeFactory.instance.objectNode();
-        ObjectNode ofNode = all.putObject("node").put("nodeName", node);
+        ObjectNode nodeStats = all.putObject("node").put("nodeName", node);
         ArrayNode pods = all.putArray("pods");
-        Usage sum = ZERO;
+        Usage sum = ZERO_USAGE;
         for (Pod pod : cluster.pods()) {
             if (node.equals(pod.getSpec().getNodeName()) && pod.getStatus() != null) {
                 sum = sum.plus(summary.writePodStats(pod, pods.addObject()));
             }
         }
-        summary.writeUsage(ofNode, usage.nodeUsage().orElse(sum));
+        summary.writeUsage(nodeStats, usage.nodeUsage().orElse(sum));
         return all;
     }
 
@@ -47,9 +47,10 @@ final class StatsSummary {
                 .put("uid", pod.getMetadata().getUid());
         podStats.put("startTime", pod.getStatus().getStartTime());
         ArrayNode containers = podStats.putArray("containers");
-        Usage sum = ZERO;
+        Usage sum = ZERO_USAGE;
         for (Container each : PodContainers.longRunningContainers(pod).toList()) {
-            ContainerStatus status = PodContainers.status(pod, each.getName()).orElse(null);
+            ContainerStatus status =
+                    PodContainers.findStatus(pod, each.getName()).orElse(null);
             if (status == null || status.getState() == null || status.getState().getRunning() == null) {
                 continue;
             }

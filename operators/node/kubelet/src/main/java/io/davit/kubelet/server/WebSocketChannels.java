@@ -30,13 +30,13 @@ final class WebSocketChannels implements ExecChannels {
     static final List<String> PROTOCOLS = List.of("v5.channel.k8s.io", "v4.channel.k8s.io");
 
     private static final List<String> CHANNEL_NAMES = List.of("stdin", "stdout", "stderr", "error", "resize");
-    private static final int CLOSE_CHANNEL = 255;
+    private static final int CLOSE_SIGNAL_CHANNEL = 255;
     private static final int MAX_MESSAGE_BYTES = 4 << 20;
 
     private final BlockingChannelWriter writer;
     private final Backpressure backpressure;
     private final Map<Integer, InboundStream> inboundStreams = new ConcurrentHashMap<>();
-    private volatile boolean finished;
+    private volatile boolean disconnected;
 
     private WebSocketChannels(BlockingChannelWriter writer) {
         this.writer = writer;
@@ -45,34 +45,35 @@ final class WebSocketChannels implements ExecChannels {
 
     static WebSocketChannels open(KubeletExchange request, ProtocolUpgrade upgrade) throws InterruptedException {
         WebSocketChannels channels = new WebSocketChannels(request.writer());
-        upgrade.toWebSocket(PROTOCOLS, new WebSocketFrameAggregator(MAX_MESSAGE_BYTES), channels.new FrameHandler());
+        upgrade.upgradeToWebSocket(
+                PROTOCOLS, new WebSocketFrameAggregator(MAX_MESSAGE_BYTES), channels.new FrameHandler());
         return channels;
     }
 
     @Override
-    public InputStream in(String name) {
+    public InputStream inputStream(String name) {
         return in(CHANNEL_NAMES.indexOf(name));
     }
 
-    InputStream in(int number) {
-        return inboundStream(number);
+    InputStream in(int channelId) {
+        return inboundStream(channelId);
     }
 
-    private InboundStream inboundStream(int number) {
-        InboundStream inboundStream = inboundStreams.computeIfAbsent(number, any -> new InboundStream(backpressure));
-        if (finished) {
+    private InboundStream inboundStream(int channelId) {
+        InboundStream inboundStream = inboundStreams.computeIfAbsent(channelId, any -> new InboundStream(backpressure));
+        if (disconnected) {
             inboundStream.finish();
         }
         return inboundStream;
     }
 
     @Override
-    public OutputStream out(String name) {
+    public OutputStream outputStream(String name) {
         return out(CHANNEL_NAMES.indexOf(name));
     }
 
-    OutputStream out(int number) {
-        byte[] prefix = {(byte) number};
+    OutputStream out(int channelId) {
+        byte[] prefix = {(byte) channelId};
         return new ChunkedOutputStream(
                 chunk -> writer.send(new BinaryWebSocketFrame(Unpooled.wrappedBuffer(prefix, chunk))));
     }
@@ -108,9 +109,9 @@ final class WebSocketChannels implements ExecChannels {
             if (!content.isReadable()) {
                 return;
             }
-            int number = content.readUnsignedByte();
-            if (number != CLOSE_CHANNEL) {
-                inboundStream(number).add(ByteBufUtil.getBytes(content));
+            int channelId = content.readUnsignedByte();
+            if (channelId != CLOSE_SIGNAL_CHANNEL) {
+                inboundStream(channelId).append(ByteBufUtil.getBytes(content));
             } else if (content.isReadable()) {
                 inboundStream(content.readUnsignedByte()).finish();
             }
@@ -118,7 +119,7 @@ final class WebSocketChannels implements ExecChannels {
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            finished = true;
+            disconnected = true;
             inboundStreams.values().forEach(InboundStream::finish);
             context.fireChannelInactive();
         }

@@ -15,7 +15,7 @@ import java.util.List;
 /** Tunnels a byte stream through WebSocket messages, regardless of message boundaries. */
 final class WebSocketTunnel extends MessageToMessageCodec<WebSocketFrame, ByteBuf> {
 
-    static final String SPDY = "SPDY/3.1+portforward.k8s.io";
+    static final String SPDY_SUBPROTOCOL = "SPDY/3.1+portforward.k8s.io";
 
     @Override
     protected void encode(ChannelHandlerContext context, ByteBuf bytes, List<Object> out) {

@@ -22,9 +22,9 @@ final class CommandReplay extends OutputStream implements ShellEnvironment {
 
     private final ShellEnvironment environment;
     private final LogConsumer logConsumer;
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-    private Instant time;
-    private Instant until;
+    private final ByteArrayOutputStream lineBuffer = new ByteArrayOutputStream();
+    private Instant virtualTime;
+    private Instant cutoff;
 
     /** Aborts the replay once no more output is needed. */
     static final class ReplayStoppedException extends RuntimeException {
@@ -39,28 +39,28 @@ final class CommandReplay extends OutputStream implements ShellEnvironment {
     CommandReplay(ShellEnvironment environment, LogConsumer logConsumer, Instant start) {
         this.environment = environment;
         this.logConsumer = logConsumer;
-        this.time = start;
-        this.until = start.minusNanos(1);
+        this.virtualTime = start;
+        this.cutoff = start.minusNanos(1);
     }
 
     /** Waits until the given time, or aborts the replay. */
     void advanceTo(Instant next) throws IOException, InterruptedException {
-        time = next;
-        while (time.isAfter(until)) {
+        virtualTime = next;
+        while (virtualTime.isAfter(cutoff)) {
             Optional<Instant> more = logConsumer.nextCutoff();
-            until = more.orElseThrow(ReplayStoppedException::new);
+            cutoff = more.orElseThrow(ReplayStoppedException::new);
         }
     }
 
     @Override
     public Instant now() {
-        return time;
+        return virtualTime;
     }
 
     @Override
     public void sleep(Duration duration) throws InterruptedException {
         try {
-            advanceTo(time.plus(duration));
+            advanceTo(virtualTime.plus(duration));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -79,17 +79,17 @@ final class CommandReplay extends OutputStream implements ShellEnvironment {
     @Override
     public void write(int single) throws IOException {
         if (single == '\n') {
-            logConsumer.writeLine(time, line.toString(StandardCharsets.UTF_8));
-            line.reset();
-        } else if (line.size() < MAX_LINE_LENGTH) {
-            line.write(single);
+            logConsumer.writeLine(virtualTime, lineBuffer.toString(StandardCharsets.UTF_8));
+            lineBuffer.reset();
+        } else if (lineBuffer.size() < MAX_LINE_LENGTH) {
+            lineBuffer.write(single);
         }
     }
 
     /** Emits the last line if it has no line terminator. */
     @Override
     public void close() throws IOException {
-        if (line.size() > 0) {
+        if (lineBuffer.size() > 0) {
             write('\n');
         }
     }

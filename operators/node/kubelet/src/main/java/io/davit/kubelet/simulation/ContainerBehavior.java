@@ -61,25 +61,25 @@ record ContainerBehavior(
                 MainProcess.isInteractive(container) ? Optional.empty() : SleepScript.of(container);
         Optional<Duration> defaultValue =
                 isJobPod(pod) || isInitContainer(pod, container) ? Optional.of(JOB_DURATION) : Optional.empty();
-        Optional<String> code = annotation(pod, container, "exit-code");
-        boolean tooLarge = exceedsMemoryLimit(pod, container);
-        Optional<Duration> runs = durationAnnotation(pod, container, "run-for")
-                .or(() -> tooLarge ? Optional.of(JOB_DURATION) : Optional.empty())
+        Optional<String> code = findAnnotation(pod, container, "exit-code");
+        boolean exceedsLimit = exceedsMemoryLimit(pod, container);
+        Optional<Duration> runs = parseDurationAnnotation(pod, container, "run-for")
+                .or(() -> exceedsLimit ? Optional.of(JOB_DURATION) : Optional.empty())
                 .or(() -> script.map(SleepScript::runTime))
                 .or(() -> code.map(any -> JOB_DURATION))
                 .or(() -> defaultValue);
         return new ContainerBehavior(
-                durationAnnotation(pod, container, "start-after").orElse(Duration.ZERO),
-                durationAnnotation(pod, container, "ready-after").orElse(Duration.ZERO),
-                durationAnnotation(pod, container, "unhealthy-after"),
+                parseDurationAnnotation(pod, container, "start-after").orElse(Duration.ZERO),
+                parseDurationAnnotation(pod, container, "ready-after").orElse(Duration.ZERO),
+                parseDurationAnnotation(pod, container, "unhealthy-after"),
                 runs,
-                tooLarge
+                exceedsLimit
                         ? SIGKILL_EXIT_CODE
                         : code.map(ContainerBehavior::parseExitCode)
                                 .or(() -> script.map(SleepScript::exitCode))
                                 .orElse(0),
-                durationAnnotation(pod, container, "stop-after").orElse(Duration.ZERO),
-                tooLarge);
+                parseDurationAnnotation(pod, container, "stop-after").orElse(Duration.ZERO),
+                exceedsLimit);
     }
 
     /** Returns the container's state after it exits on its own. */
@@ -95,7 +95,7 @@ record ContainerBehavior(
                         : container.getResources().getLimits().get("memory");
         try {
             return limit != null
-                    && annotation(pod, container, "memory")
+                    && findAnnotation(pod, container, "memory")
                             .filter(text -> new Quantity(text.strip())
                                             .getNumericalAmount()
                                             .compareTo(limit.getNumericalAmount())
@@ -120,7 +120,7 @@ record ContainerBehavior(
     }
 
     /** Returns the annotation for this container, such as {@code run-for.web}, or else the one for all containers. */
-    static Optional<String> annotation(Pod pod, Container container, String name) {
+    static Optional<String> findAnnotation(Pod pod, Container container, String name) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of());
         if (annotations.isEmpty()) {
@@ -131,8 +131,8 @@ record ContainerBehavior(
                 .or(() -> Optional.ofNullable(annotations.get(ANNOTATION_PREFIX + name)));
     }
 
-    private static Optional<Duration> durationAnnotation(Pod pod, Container container, String name) {
-        return annotation(pod, container, name).map(text -> {
+    private static Optional<Duration> parseDurationAnnotation(Pod pod, Container container, String name) {
+        return findAnnotation(pod, container, name).map(text -> {
             if (!DURATION_PATTERN.matcher(text).matches()) {
                 throw new InvalidAnnotationException(
                         "annotation %s%s must be a duration such as 500ms, 5s or 2m, not %s"

@@ -15,7 +15,7 @@ final class MainProcess {
     private MainProcess() {}
 
     /** Returns the container's command; empty if it runs the image's default server. */
-    static List<String> commandOf(Container container) {
+    static List<String> resolveCommand(Container container) {
         List<String> words = new ArrayList<>(container.getCommand());
         words.addAll(container.getArgs());
         String image = container.getImage().replaceAll(".*/", "").replaceAll("[:@].*", "");

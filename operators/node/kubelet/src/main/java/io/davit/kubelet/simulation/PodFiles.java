@@ -34,17 +34,17 @@ import org.jspecify.annotations.Nullable;
 /** The files of simulated containers: the volumes that a kubelet would mount, and the files written since. */
 final class PodFiles {
 
-    private static final int DEFAULT_MODE = 0644;
+    private static final int DEFAULT_FILE_MODE = 0644;
 
-    private final ClusterView cluster;
+    private final ClusterView clusterView;
 
     /** The writable disks, by pod UID and then by volume or container. */
-    private final Map<String, Map<String, Disk>> writableDisks = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Disk>> writableDisksByPodUid = new ConcurrentHashMap<>();
 
     private final PvcDisks pvcDisks = new PvcDisks();
 
-    PodFiles(ClusterView cluster) {
-        this.cluster = cluster;
+    PodFiles(ClusterView clusterView) {
+        this.clusterView = clusterView;
     }
 
     static String hostname(Pod pod) {
@@ -52,11 +52,12 @@ final class PodFiles {
                 pod.getSpec().getHostname(), pod.getMetadata().getName());
     }
 
-    ContainerFileSystem fileSystemOf(ContainerInstance instance) {
-        forgetDeletedPods();
+    ContainerFileSystem openFileSystem(ContainerInstance instance) {
+        releaseDisksOfDeletedPods();
         return buildFileSystem(
                 instance,
-                writableDisks.computeIfAbsent(instance.pod().getMetadata().getUid(), any -> new ConcurrentHashMap<>()),
+                writableDisksByPodUid.computeIfAbsent(
+                        instance.pod().getMetadata().getUid(), any -> new ConcurrentHashMap<>()),
                 true);
     }
 
@@ -66,10 +67,10 @@ final class PodFiles {
     }
 
     /** Runs an action on the files as they were when the container started, and discards its writes. */
-    void withTransientFiles(ContainerInstance instance, FileAction use) throws IOException, InterruptedException {
+    void withTransientFiles(ContainerInstance instance, FileAction action) throws IOException, InterruptedException {
         Map<String, Disk> disks = new HashMap<>();
         try {
-            use.accept(buildFileSystem(instance, disks, false));
+            action.accept(buildFileSystem(instance, disks, false));
         } finally {
             disks.values().forEach(Disk::clear);
         }
@@ -81,9 +82,9 @@ final class PodFiles {
     private ContainerFileSystem buildFileSystem(
             ContainerInstance instance, Map<String, Disk> disks, boolean persistent) {
         Pod pod = instance.pod();
-        ClusterClient api = cluster.api(pod.getSpec().getNodeName());
+        ClusterClient api = clusterView.apiForNode(pod.getSpec().getNodeName());
         Disk containerDisk =
-                disks.computeIfAbsent("container " + instance.id(), any -> rootDisk(pod, instance.startedAt()));
+                disks.computeIfAbsent("container " + instance.id(), any -> createRootDisk(pod, instance.startedAt()));
         Map<String, Disk> mounted = new HashMap<>();
         for (VolumeMount mount : instance.container().getVolumeMounts()) {
             pod.getSpec().getVolumes().stream()
@@ -94,7 +95,8 @@ final class PodFiles {
                             String claim = volume.getPersistentVolumeClaim().getClaimName();
                             mounted.put(
                                     mountPath(mount),
-                                    pvcDisks.diskFor(api, pod.getMetadata().getNamespace(), claim));
+                                    pvcDisks.getOrCreateDisk(
+                                            api, pod.getMetadata().getNamespace(), claim));
                         } else {
                             mountVolume(
                                     new VolumeContents(api, pod, instance.startedAt()), volume, mount, disks, mounted);
@@ -104,21 +106,22 @@ final class PodFiles {
         return new ContainerFileSystem(containerDisk, mounted);
     }
 
-    private void forgetDeletedPods() {
+    private void releaseDisksOfDeletedPods() {
         Set<String> existing = new HashSet<>();
-        cluster.pods().forEach(pod -> existing.add(pod.getMetadata().getUid()));
-        writableDisks.forEach((uid, disks) -> {
+        clusterView.pods().forEach(pod -> existing.add(pod.getMetadata().getUid()));
+        writableDisksByPodUid.forEach((uid, disks) -> {
             if (!existing.contains(uid)) {
-                writableDisks.remove(uid);
+                writableDisksByPodUid.remove(uid);
                 disks.values().forEach(Disk::clear);
             }
         });
     }
 
-    private static Disk rootDisk(Pod pod, Instant time) {
+    private static Disk createRootDisk(Pod pod, Instant time) {
         Disk disk = Disk.writable();
-        Shell.programs().forEach(program -> disk.addFile("/bin/" + program, 0755, time, () -> new byte[0]));
-        BiConsumer<String, String> files = (path, text) -> disk.addFile(path, DEFAULT_MODE, time, text(text));
+        Shell.programNames().forEach(program -> disk.addFile("/bin/" + program, 0755, time, () -> new byte[0]));
+        BiConsumer<String, String> files =
+                (path, text) -> disk.addFile(path, DEFAULT_FILE_MODE, time, utf8Content(text));
         files.accept("/etc/hostname", hostname(pod) + "\n");
         files.accept("/etc/hosts", hostsFile(pod));
         files.accept("/etc/resolv.conf", resolvConf(pod));
@@ -128,7 +131,7 @@ final class PodFiles {
         return disk;
     }
 
-    private static Supplier<byte[]> text(String text) {
+    private static Supplier<byte[]> utf8Content(String text) {
         return () -> text.getBytes(StandardCharsets.UTF_8);
     }
 
@@ -166,7 +169,7 @@ final class PodFiles {
             VolumeMount mount,
             Map<String, Disk> disks,
             Map<String, Disk> mounted) {
-        Map<String, Supplier<byte[]>> files = source.files(volume);
+        Map<String, Supplier<byte[]>> files = source.projectFiles(volume);
         String path = mountPath(mount);
         if (files == null) {
             mounted.put(path, disks.computeIfAbsent("volume " + volume.getName(), any -> Disk.writable()));
@@ -176,9 +179,9 @@ final class PodFiles {
         String part = mount.getSubPath();
         files.forEach((name, content) -> {
             if (part == null || part.isEmpty()) {
-                disk.addFile("/" + name, DEFAULT_MODE, source.time(), content);
+                disk.addFile("/" + name, DEFAULT_FILE_MODE, source.time(), content);
             } else if (name.equals(part)) {
-                disk.addFile("", DEFAULT_MODE, source.time(), content);
+                disk.addFile("", DEFAULT_FILE_MODE, source.time(), content);
             }
         });
         mounted.put(path, disk);
@@ -189,7 +192,7 @@ final class PodFiles {
 
         /** Returns a volume's files by path; null for a volume that starts empty. */
         @Nullable
-        Map<String, Supplier<byte[]>> files(Volume volume) {
+        Map<String, Supplier<byte[]>> projectFiles(Volume volume) {
             if (volume.getConfigMap() != null) {
                 return configMapFiles(
                         volume.getConfigMap().getName(), volume.getConfigMap().getItems());
@@ -205,11 +208,11 @@ final class PodFiles {
                 return null;
             }
             Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
-            volume.getProjected().getSources().forEach(each -> all.putAll(files(each)));
+            volume.getProjected().getSources().forEach(each -> all.putAll(projectFiles(each)));
             return all;
         }
 
-        private Map<String, Supplier<byte[]>> files(VolumeProjection source) {
+        private Map<String, Supplier<byte[]>> projectFiles(VolumeProjection source) {
             if (source.getConfigMap() != null) {
                 return configMapFiles(
                         source.getConfigMap().getName(), source.getConfigMap().getItems());
@@ -227,13 +230,14 @@ final class PodFiles {
 
         private Map<String, Supplier<byte[]>> configMapFiles(String name, List<KeyToPath> items) {
             Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
-            ContainerEnvironment.configMapData(api, pod, name).forEach((key, value) -> all.put(key, text(value)));
+            ContainerEnvironment.fetchConfigMapData(api, pod, name)
+                    .forEach((key, value) -> all.put(key, utf8Content(value)));
             return selectItems(all, items);
         }
 
         private Map<String, Supplier<byte[]>> secretFiles(String name, List<KeyToPath> items) {
             Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
-            ContainerEnvironment.secretData(api, pod, name).forEach((key, value) -> all.put(key, () -> value));
+            ContainerEnvironment.fetchSecretData(api, pod, name).forEach((key, value) -> all.put(key, () -> value));
             return selectItems(all, items);
         }
 
@@ -256,17 +260,20 @@ final class PodFiles {
             Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
             for (DownwardAPIVolumeFile item : items) {
                 String value = item.getFieldRef() != null
-                        ? DownwardApi.fieldValue(pod, item.getFieldRef().getFieldPath())
-                        : DownwardApi.resourceValue(
+                        ? DownwardApi.resolveFieldRef(pod, item.getFieldRef().getFieldPath())
+                        : DownwardApi.resolveResourceFieldRef(
                                 pod, pod.getSpec().getContainers().getFirst(), item.getResourceFieldRef(), Map.of());
-                all.put(item.getPath(), text(Objects.requireNonNullElse(value, "")));
+                all.put(item.getPath(), utf8Content(Objects.requireNonNullElse(value, "")));
             }
             return all;
         }
 
         /** Requests a new token, bound to this pod, on every read. */
-        private byte[] requestToken(ServiceAccountTokenProjection desired) {
-            return PodTokens.request(api, pod, desired).path("token").asText().getBytes(StandardCharsets.UTF_8);
+        private byte[] requestToken(ServiceAccountTokenProjection projection) {
+            return PodTokens.requestToken(api, pod, projection)
+                    .path("token")
+                    .asText()
+                    .getBytes(StandardCharsets.UTF_8);
         }
     }
 }

@@ -14,14 +14,14 @@ final class ProbeMessages {
     private ProbeMessages() {}
 
     /**
-     * @param listens whether the container accepts connections
+     * @param listening whether the container accepts connections
      */
-    static String failureMessage(Pod pod, Container container, Probe probe, boolean listens) {
+    static String failureMessage(Pod pod, Container container, Probe probe, boolean listening) {
         String host = pod.getStatus() == null
                 ? ""
                 : Objects.requireNonNullElse(pod.getStatus().getPodIP(), "");
         if (probe.getHttpGet() != null) {
-            if (listens) {
+            if (listening) {
                 return "HTTP probe failed with statuscode: 503";
             }
             String address =
@@ -31,14 +31,14 @@ final class ProbeMessages {
                     ? "https"
                     : "http";
             String path = Objects.requireNonNullElse(probe.getHttpGet().getPath(), "/");
-            return "Get \"%s://%s%s\": %s".formatted(scheme, address, path, connectionRefused(address));
+            return "Get \"%s://%s%s\": %s".formatted(scheme, address, path, connectionRefusedMessage(address));
         }
         if (probe.getTcpSocket() != null) {
-            return connectionRefused(
+            return connectionRefusedMessage(
                     host + ":" + resolvePort(container, probe.getTcpSocket().getPort()));
         }
         if (probe.getGrpc() != null) {
-            return listens
+            return listening
                     ? "service unhealthy (responded with \"NOT_SERVING\")"
                     : "timeout: failed to connect service \"%s:%d\" within %ds: context deadline exceeded"
                             .formatted(
@@ -49,7 +49,7 @@ final class ProbeMessages {
         return ""; // The command printed nothing.
     }
 
-    private static String connectionRefused(String address) {
+    private static String connectionRefusedMessage(String address) {
         return "dial tcp " + address + ": connect: connection refused";
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param failsFrom when they start to fail again; {@link Instant#MAX} for never
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/probes/">Probes</a>
  */
-record ProbeTimeline(Container container, Instant start, Instant succeedsFrom, Instant failsFrom) {
+record ProbeTimeline(Container container, Instant containerStartTime, Instant succeedsFrom, Instant failsFrom) {
 
     static ProbeTimeline of(Container container, ContainerBehavior behavior, Instant start) {
         return new ProbeTimeline(
@@ -26,12 +26,12 @@ record ProbeTimeline(Container container, Instant start, Instant succeedsFrom, I
     }
 
     /** A probe that has reached its failure threshold. */
-    record Failure(String name, Probe probe, Instant time) {}
+    record Failure(String probeType, Probe probe, Instant time) {}
 
     /** Returns when the container counts as started. */
     Instant startedAt() {
         Probe startup = container.getStartupProbe();
-        return startup == null ? start : successTime(startup, start, succeedsFrom);
+        return startup == null ? containerStartTime : successTime(startup, containerStartTime, succeedsFrom);
     }
 
     /** Returns when the container becomes ready, unless it fails first. */
@@ -54,24 +54,25 @@ record ProbeTimeline(Container container, Instant start, Instant succeedsFrom, I
         Probe readiness = container.getReadinessProbe();
         return readiness != null
                 && startedAt()
-                        .plus(seconds(readiness.getInitialDelaySeconds(), 0))
+                        .plus(secondsOrDefault(readiness.getInitialDelaySeconds(), 0))
                         .isBefore(succeedsFrom);
     }
 
     /** Returns the probe failure for which the container is killed, if any. */
-    Optional<Failure> failure() {
+    Optional<Failure> findFatalFailure() {
         Probe startup = container.getStartupProbe();
         Optional<Failure> failed = startup == null
                 ? Optional.empty()
-                : failureTime(startup, start, start, succeedsFrom).map(at -> new Failure("Startup", startup, at));
-        return failed.or(this::livenessFailure);
+                : failureTime(startup, containerStartTime, containerStartTime, succeedsFrom)
+                        .map(at -> new Failure("Startup", startup, at));
+        return failed.or(this::findLivenessFailure);
     }
 
-    private Optional<Failure> livenessFailure() {
+    private Optional<Failure> findLivenessFailure() {
         Probe liveness = container.getLivenessProbe();
         return liveness == null
                 ? Optional.empty()
-                : failureTime(liveness, startedAt(), start, succeedsFrom)
+                : failureTime(liveness, startedAt(), containerStartTime, succeedsFrom)
                         .or(() -> failureTime(liveness, startedAt(), failsFrom, Instant.MAX))
                         .map(at -> new Failure("Liveness", liveness, at));
     }
@@ -80,14 +81,14 @@ record ProbeTimeline(Container container, Instant start, Instant succeedsFrom, I
      * Returns when a probe reaches its success threshold.
      *
      * @param startTime when probing began
-     * @param responses when the container starts to respond
+     * @param respondsFrom when the container starts to respond
      */
-    private static Instant successTime(@Nullable Probe probe, Instant startTime, Instant responses) {
+    private static Instant successTime(@Nullable Probe probe, Instant startTime, Instant respondsFrom) {
         if (probe == null) {
-            return responses.isAfter(startTime) ? responses : startTime;
+            return respondsFrom.isAfter(startTime) ? respondsFrom : startTime;
         }
         int required = Math.max(1, Objects.requireNonNullElse(probe.getSuccessThreshold(), 1));
-        return nextProbeTime(probe, startTime, responses).plus(period(probe).multipliedBy(required - 1L));
+        return nextProbeTime(probe, startTime, respondsFrom).plus(period(probe).multipliedBy(required - 1L));
     }
 
     /**
@@ -104,7 +105,7 @@ record ProbeTimeline(Container container, Instant start, Instant succeedsFrom, I
 
     /** Returns the time of the first probe at or after a moment. */
     private static Instant nextProbeTime(Probe probe, Instant startTime, Instant time) {
-        Instant first = startTime.plus(seconds(probe.getInitialDelaySeconds(), 0));
+        Instant first = startTime.plus(secondsOrDefault(probe.getInitialDelaySeconds(), 0));
         long late = Duration.between(first, time).toMillis();
         long period = period(probe).toMillis();
         return late <= 0 ? first : first.plusMillis((late + period - 1) / period * period);
@@ -116,10 +117,10 @@ record ProbeTimeline(Container container, Instant start, Instant succeedsFrom, I
     }
 
     private static Duration period(Probe probe) {
-        return seconds(probe.getPeriodSeconds(), 10);
+        return secondsOrDefault(probe.getPeriodSeconds(), 10);
     }
 
-    private static Duration seconds(@Nullable Integer seconds, int fallback) {
+    private static Duration secondsOrDefault(@Nullable Integer seconds, int fallback) {
         return Duration.ofSeconds(seconds == null ? fallback : seconds);
     }
 }

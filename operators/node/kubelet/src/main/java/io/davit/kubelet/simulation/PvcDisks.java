@@ -13,15 +13,15 @@ final class PvcDisks {
     private static final int MAX_DISKS = 100;
 
     /** By the PVC's UID, so that a new PVC with the same name starts empty. */
-    private final Map<String, Disk> disks = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, Disk> disksByPvcUid = new LinkedHashMap<>(16, 0.75f, true);
 
-    Disk diskFor(ClusterClient api, String namespace, String name) {
+    Disk getOrCreateDisk(ClusterClient api, String namespace, String name) {
         String uid = api.get(PersistentVolumeClaim.class, namespace, name)
-                .map(claim -> claim.getMetadata().getUid())
+                .map(pvc -> pvc.getMetadata().getUid())
                 .orElse(namespace + "/" + name);
-        synchronized (disks) {
-            Disk disk = disks.computeIfAbsent(uid, any -> Disk.writable());
-            for (Iterator<Disk> oldest = disks.values().iterator(); disks.size() > MAX_DISKS; ) {
+        synchronized (disksByPvcUid) {
+            Disk disk = disksByPvcUid.computeIfAbsent(uid, any -> Disk.writable());
+            for (Iterator<Disk> oldest = disksByPvcUid.values().iterator(); disksByPvcUid.size() > MAX_DISKS; ) {
                 oldest.next().clear();
                 oldest.remove();
             }

@@ -24,15 +24,15 @@ final class SimulatedLog {
 
     static final Comparator<Line> BY_TIME = Comparator.comparing(Line::time);
 
-    private static final String ANNOTATION = "log";
-    private static final Pattern TIMED_LINE = Pattern.compile("(after|every) (\\d{1,9}(?:ms|s|m|h)): ?(.*)");
+    private static final String LOG_ANNOTATION = "log";
+    private static final Pattern TIMED_LINE_PATTERN = Pattern.compile("(after|every) (\\d{1,9}(?:ms|s|m|h)): ?(.*)");
 
-    private final ContainerInstance run;
-    private final List<Series> allSeries;
+    private final ContainerInstance containerInstance;
+    private final List<ScheduledLine> scheduledLines;
 
-    private SimulatedLog(ContainerInstance run, List<Series> allSeries) {
-        this.run = run;
-        this.allSeries = allSeries;
+    private SimulatedLog(ContainerInstance containerInstance, List<ScheduledLine> scheduledLines) {
+        this.containerInstance = containerInstance;
+        this.scheduledLines = scheduledLines;
     }
 
     /** A log line with its timestamp. */
@@ -44,7 +44,7 @@ final class SimulatedLog {
      * @param initialDelay the delay after the container's start
      * @param period zero to print it once
      */
-    private record Series(Duration initialDelay, Duration period, String text) {
+    private record ScheduledLine(Duration initialDelay, Duration period, String text) {
 
         /** Returns the lines after {@code from}, up to {@code to}. */
         Stream<Line> linesBetween(Instant start, Instant from, Instant to) {
@@ -61,59 +61,60 @@ final class SimulatedLog {
 
     /** Returns whether the pod specifies its container's log. */
     static boolean hasCustomLog(ContainerInstance instance) {
-        return ContainerBehavior.annotation(instance.pod(), instance.container(), ANNOTATION)
+        return ContainerBehavior.findAnnotation(instance.pod(), instance.container(), LOG_ANNOTATION)
                 .isPresent();
     }
 
     static SimulatedLog of(ContainerInstance instance) {
-        Optional<String> written = ContainerBehavior.annotation(instance.pod(), instance.container(), ANNOTATION);
+        Optional<String> written =
+                ContainerBehavior.findAnnotation(instance.pod(), instance.container(), LOG_ANNOTATION);
         return new SimulatedLog(
                 instance,
                 written.map(text -> text.strip()
                                 .lines()
-                                .map(SimulatedLog::parseSeries)
+                                .map(SimulatedLog::parseScheduledLine)
                                 .toList())
-                        .orElseGet(() -> serverSeries(instance.container())));
+                        .orElseGet(() -> defaultServerLines(instance.container())));
     }
 
-    private static Series parseSeries(String line) {
-        Matcher timed = TIMED_LINE.matcher(line);
+    private static ScheduledLine parseScheduledLine(String line) {
+        Matcher timed = TIMED_LINE_PATTERN.matcher(line);
         if (!timed.matches()) {
-            return new Series(Duration.ZERO, Duration.ZERO, line);
+            return new ScheduledLine(Duration.ZERO, Duration.ZERO, line);
         }
         Duration time = ContainerBehavior.parseDuration(timed.group(2));
-        return new Series(time, timed.group(1).equals("every") ? time : Duration.ZERO, timed.group(3));
+        return new ScheduledLine(time, timed.group(1).equals("every") ? time : Duration.ZERO, timed.group(3));
     }
 
-    private static List<Series> serverSeries(Container container) {
-        List<Series> all = new ArrayList<>();
+    private static List<ScheduledLine> defaultServerLines(Container container) {
+        List<ScheduledLine> all = new ArrayList<>();
         List<String> words = new ArrayList<>(container.getCommand());
         words.addAll(container.getArgs());
         String process = words.isEmpty() ? container.getImage() : String.join(" ", words);
-        all.add(new Series(Duration.ZERO, Duration.ZERO, "started " + process));
+        all.add(new ScheduledLine(Duration.ZERO, Duration.ZERO, "started " + process));
         container
                 .getPorts()
-                .forEach(port -> all.add(
-                        new Series(Duration.ZERO, Duration.ZERO, "listening on port " + port.getContainerPort())));
+                .forEach(port -> all.add(new ScheduledLine(
+                        Duration.ZERO, Duration.ZERO, "listening on port " + port.getContainerPort())));
         Stream.of(container.getStartupProbe(), container.getReadinessProbe(), container.getLivenessProbe())
-                .forEach(probe -> probeSeries(probe).ifPresent(all::add));
+                .forEach(probe -> probeAccessLine(probe).ifPresent(all::add));
         return all;
     }
 
-    private static Optional<Series> probeSeries(@Nullable Probe probe) {
+    private static Optional<ScheduledLine> probeAccessLine(@Nullable Probe probe) {
         if (probe == null || probe.getHttpGet() == null) {
             return Optional.empty();
         }
         String path = Objects.requireNonNullElse(probe.getHttpGet().getPath(), "/");
         Duration first = Duration.ofSeconds(Objects.requireNonNullElse(probe.getInitialDelaySeconds(), 0));
         Duration period = Duration.ofSeconds(Math.max(1, Objects.requireNonNullElse(probe.getPeriodSeconds(), 10)));
-        return Optional.of(new Series(first, period, "GET " + path + " 200 kube-probe"));
+        return Optional.of(new ScheduledLine(first, period, "GET " + path + " 200 kube-probe"));
     }
 
     /** Returns the lines after {@code from}, up to {@code to}. */
     List<Line> linesBetween(Instant from, Instant to) {
-        return allSeries.stream()
-                .flatMap(series -> series.linesBetween(run.startedAt(), from, to))
+        return scheduledLines.stream()
+                .flatMap(series -> series.linesBetween(containerInstance.startedAt(), from, to))
                 .sorted(BY_TIME)
                 .toList();
     }

@@ -25,15 +25,15 @@ import java.util.Optional;
  */
 final class SimulatedNetwork implements ShellEnvironment {
 
-    private static final String LOOPBACK = "127.0.0.1";
+    private static final String LOOPBACK_ADDRESS = "127.0.0.1";
 
-    private final ClusterView cluster;
+    private final ClusterView clusterView;
     private final SimulatedServers servers;
     private final EndpointSelector endpointSelector;
     private final Pod pod;
 
-    SimulatedNetwork(ClusterView cluster, SimulatedServers servers, EndpointSelector endpointSelector, Pod pod) {
-        this.cluster = cluster;
+    SimulatedNetwork(ClusterView clusterView, SimulatedServers servers, EndpointSelector endpointSelector, Pod pod) {
+        this.clusterView = clusterView;
         this.servers = servers;
         this.endpointSelector = endpointSelector;
         this.pod = pod;
@@ -41,7 +41,7 @@ final class SimulatedNetwork implements ShellEnvironment {
 
     @Override
     public Instant now() {
-        return cluster.now();
+        return clusterView.now();
     }
 
     @Override
@@ -52,9 +52,9 @@ final class SimulatedNetwork implements ShellEnvironment {
     @Override
     public List<String> resolveHost(String name) {
         return name.equals("localhost")
-                ? List.of(LOOPBACK)
+                ? List.of(LOOPBACK_ADDRESS)
                 : PodResolver.of(pod)
-                        .resolve(name, new ClusterDnsZone(cluster.network()))
+                        .resolve(name, new ClusterDnsZone(clusterView.networkState()))
                         .addresses();
     }
 
@@ -66,11 +66,11 @@ final class SimulatedNetwork implements ShellEnvironment {
             throw unknownHost(host);
         }
         String address = addresses.getFirst();
-        if (address.equals(LOOPBACK) || IpAddresses.ipsOf(pod).contains(address)) {
-            return connect(pod, host, port, path);
+        if (address.equals(LOOPBACK_ADDRESS) || IpAddresses.ipsOf(pod).contains(address)) {
+            return sendToPod(pod, host, port, path);
         }
-        ConnectionTrace trace = trace(host, port);
-        Optional<ConnectionTrace.Branch> branch = endpointSelector.next(trace, now());
+        ConnectionTrace trace = traceConnection(host, port);
+        Optional<ConnectionTrace.Branch> branch = endpointSelector.select(trace, now());
         Optional<Step> end = branch.isPresent() ? branch.get().failedStep() : trace.decisiveStep();
         if (isHostName && end.filter(step -> step.name().equals(Step.DNS)).isPresent()) {
             throw unknownHost(host);
@@ -80,22 +80,24 @@ final class SimulatedNetwork implements ShellEnvironment {
         }
         ConnectionTrace.PodPort podPort = branch.flatMap(ConnectionTrace.Branch::reachedPort)
                 .orElseThrow(() -> connectFailure(host, end.isPresent() ? "Connection refused" : "No route to host"));
-        Pod existing =
-                cluster.network().pod(podPort.podKey()).orElseThrow(() -> connectFailure(host, "Connection refused"));
-        return connect(existing, host, podPort.port(), path);
+        Pod existing = clusterView
+                .networkState()
+                .pod(podPort.podKey())
+                .orElseThrow(() -> connectFailure(host, "Connection refused"));
+        return sendToPod(existing, host, podPort.port(), path);
     }
 
-    private ConnectionTrace trace(String host, int port) throws ConnectException {
-        Pod existing = cluster.network().pod(Key.of(pod)).orElse(pod);
+    private ConnectionTrace traceConnection(String host, int port) throws ConnectException {
+        Pod existing = clusterView.networkState().pod(Key.of(pod)).orElse(pod);
         try {
-            return new Connections(cluster.network())
+            return new Connections(clusterView.networkState())
                     .trace(existing, (host.contains(":") ? "[" + host + "]" : host) + ":" + port);
         } catch (ConnectionException e) {
             throw connectFailure(host, "Connection refused");
         }
     }
 
-    private HttpResult connect(Pod to, String host, int port, String path) throws ConnectException {
+    private HttpResult sendToPod(Pod to, String host, int port, String path) throws ConnectException {
         try {
             return servers.httpGet(to, port, path);
         } catch (ConnectException e) {

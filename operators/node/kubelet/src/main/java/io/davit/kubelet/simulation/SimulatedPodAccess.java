@@ -3,7 +3,7 @@ package io.davit.kubelet.simulation;
 import io.davit.kubelet.access.ClusterView;
 import io.davit.kubelet.access.ContainerInstance;
 import io.davit.kubelet.access.ExecStreams;
-import io.davit.kubelet.access.ExecStreams.Size;
+import io.davit.kubelet.access.ExecStreams.TerminalSize;
 import io.davit.kubelet.access.LogConsumer;
 import io.davit.kubelet.access.PodAccess;
 import io.davit.kubelet.access.ResourceUsage;
@@ -41,35 +41,36 @@ final class SimulatedPodAccess implements PodAccess {
     /** The time span of a long log that is held in memory at once. */
     private static final Duration BATCH_SPAN = Duration.ofHours(1);
 
-    private final ClusterView cluster;
+    private final ClusterView clusterView;
     private final ObjIntConsumer<ContainerInstance> onExit;
-    private final PodFiles files;
+    private final PodFiles podFiles;
     private final SimulatedServers servers;
     private final EndpointSelector endpointSelector = new EndpointSelector();
 
     /**
      * @param onExit receives the exit code of a container's main process
      */
-    SimulatedPodAccess(ClusterView cluster, ObjIntConsumer<ContainerInstance> onExit) {
-        this.cluster = cluster;
+    SimulatedPodAccess(ClusterView clusterView, ObjIntConsumer<ContainerInstance> onExit) {
+        this.clusterView = clusterView;
         this.onExit = onExit;
-        this.files = new PodFiles(cluster);
-        this.servers = new SimulatedServers(cluster);
+        this.podFiles = new PodFiles(clusterView);
+        this.servers = new SimulatedServers(clusterView);
     }
 
     @Override
     public void streamLogs(ContainerInstance instance, LogConsumer lines) throws IOException, InterruptedException {
-        List<String> command = MainProcess.commandOf(instance.container());
+        List<String> command = MainProcess.resolveCommand(instance.container());
         if (SimulatedLog.hasCustomLog(instance)
                 || MainProcess.isInteractive(instance.container())
                 || !Shell.supports(command)) {
-            writeLog(instance, lines);
+            writeSimulatedLog(instance, lines);
         } else {
             replayCommand(instance, command, lines);
         }
     }
 
-    private void writeLog(ContainerInstance instance, LogConsumer lines) throws IOException, InterruptedException {
+    private void writeSimulatedLog(ContainerInstance instance, LogConsumer lines)
+            throws IOException, InterruptedException {
         SimulatedLog simulatedLog = SimulatedLog.of(instance);
         Instant before = instance.startedAt().minusNanos(1);
         Instant writtenUntil = lines.since().isAfter(before) ? lines.since().minusNanos(1) : before;
@@ -79,7 +80,7 @@ final class SimulatedPodAccess implements PodAccess {
                 Instant to = from.plus(BATCH_SPAN).isBefore(until.get()) ? from.plus(BATCH_SPAN) : until.get();
                 List<SimulatedLog.Line> next = Stream.concat(
                                 simulatedLog.linesBetween(from, to).stream(),
-                                servers.accessLog(instance.id(), from, to).stream())
+                                servers.accessLogBetween(instance.id(), from, to).stream())
                         .sorted(SimulatedLog.BY_TIME)
                         .toList();
                 for (SimulatedLog.Line line : next) {
@@ -92,14 +93,15 @@ final class SimulatedPodAccess implements PodAccess {
 
     private void replayCommand(ContainerInstance instance, List<String> command, LogConsumer lines)
             throws IOException, InterruptedException {
-        CommandReplay replay = new CommandReplay(network(instance), lines, instance.startedAt());
+        CommandReplay replay = new CommandReplay(newSimulatedNetwork(instance), lines, instance.startedAt());
         try {
             replay.advanceTo(instance.startedAt());
             ExecStreams streams =
-                    new ExecStreams(InputStream.nullInputStream(), replay, replay, false, () -> Size.DEFAULT);
-            files.withTransientFiles(
+                    new ExecStreams(InputStream.nullInputStream(), replay, replay, false, () -> TerminalSize.DEFAULT);
+            podFiles.withTransientFiles(
                     instance,
-                    system -> newShell(instance, system, replay, streams).exec(command));
+                    fileSystem ->
+                            newShell(instance, fileSystem, replay, streams).exec(command));
             replay.close();
             replay.advanceTo(Instant.MAX);
         } catch (CommandReplay.ReplayStoppedException e) {
@@ -110,37 +112,37 @@ final class SimulatedPodAccess implements PodAccess {
     }
 
     @Override
-    public ResourceUsage usage() {
-        return new SimulatedUsage(cluster.pods());
+    public ResourceUsage resourceUsage() {
+        return new SimulatedUsage(clusterView.pods());
     }
 
     private Shell newShell(
             ContainerInstance instance,
-            ContainerFileSystem system,
+            ContainerFileSystem fileSystem,
             ShellEnvironment shellEnvironment,
             ExecStreams streams) {
         Map<String, String> environment = environmentVariables(instance.pod(), instance.container());
         String directory = Objects.requireNonNullElse(instance.container().getWorkingDir(), "/");
-        return new Shell(environment, directory, system, shellEnvironment, streams);
+        return new Shell(environment, directory, fileSystem, shellEnvironment, streams);
     }
 
     @Override
     public int exec(ContainerInstance instance, List<String> command, ExecStreams streams)
             throws IOException, InterruptedException {
-        return newShell(instance, files.fileSystemOf(instance), network(instance), streams)
+        return newShell(instance, podFiles.openFileSystem(instance), newSimulatedNetwork(instance), streams)
                 .exec(command);
     }
 
-    private SimulatedNetwork network(ContainerInstance instance) {
-        return new SimulatedNetwork(cluster, servers, endpointSelector, instance.pod());
+    private SimulatedNetwork newSimulatedNetwork(ContainerInstance instance) {
+        return new SimulatedNetwork(clusterView, servers, endpointSelector, instance.pod());
     }
 
     @Override
-    public void attach(ContainerInstance instance, ExecStreams streams, LogConsumer printed)
+    public void attach(ContainerInstance instance, ExecStreams streams, LogConsumer outputConsumer)
             throws IOException, InterruptedException {
-        List<String> command = MainProcess.commandOf(instance.container());
+        List<String> command = MainProcess.resolveCommand(instance.container());
         if (!MainProcess.isInteractive(instance.container()) || !Shell.supports(command)) {
-            streamLogs(instance, printed);
+            streamLogs(instance, outputConsumer);
             return;
         }
         int code = 0;
@@ -151,7 +153,7 @@ final class SimulatedPodAccess implements PodAccess {
         } finally {
             if (finished) {
                 onExit.accept(instance, code);
-                cluster.requeue(instance.pod());
+                clusterView.requeue(instance.pod());
             }
         }
     }
@@ -159,7 +161,7 @@ final class SimulatedPodAccess implements PodAccess {
     @Override
     public void portForward(Pod pod, int port, InputStream in, OutputStream out) throws IOException {
         try {
-            servers.listeningContainer(pod, port);
+            servers.requireListeningContainer(pod, port);
         } catch (ConnectException e) {
             throw new ConnectException(
                     "failed to connect to localhost:%d inside pod: dial tcp4 127.0.0.1:%d: connect: connection refused"
@@ -170,7 +172,7 @@ final class SimulatedPodAccess implements PodAccess {
 
     /** Returns the environment: the image's variables, then the container's. */
     private Map<String, String> environmentVariables(Pod pod, Container container) {
-        ClusterClient api = cluster.api(pod.getSpec().getNodeName());
+        ClusterClient api = clusterView.apiForNode(pod.getSpec().getNodeName());
         List<Service> services = new ArrayList<>();
         api.get(Service.class, "default", "kubernetes").ifPresent(services::add);
         api.list(Service.class, pod.getMetadata().getNamespace()).forEach(services::add);

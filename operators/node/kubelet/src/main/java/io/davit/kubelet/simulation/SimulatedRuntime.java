@@ -30,24 +30,24 @@ public final class SimulatedRuntime implements ContainerRuntime {
             Pattern.compile("(?:[\\w.-]+(?::\\d+)?/)?[a-z0-9]+(?:[._/-]+[a-z0-9]+)*"
                     + "(?::\\w[\\w.-]{0,127})?(?:@[A-Za-z][\\w+.-]*:[0-9a-fA-F]{32,})?");
 
-    private static final int CACHE_SIZE = 1_000;
+    private static final int MAX_SHELL_EXITS = 1_000;
 
     /**
      * The exit states of containers whose main process was an interactive shell, until their pods' statuses report
      * them.
      */
-    private final Map<String, Exited> shellExits = new LinkedHashMap<>() {
+    private final Map<String, Exited> shellExitsByContainerId = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Exited> eldest) {
-            return size() > CACHE_SIZE;
+            return size() > MAX_SHELL_EXITS;
         }
     };
 
     @Override
-    public PodAccess access(ClusterView cluster) {
-        return new SimulatedPodAccess(cluster, (run, code) -> {
-            synchronized (shellExits) {
-                shellExits.put(run.id(), Exited.of(code, cluster.now()));
+    public PodAccess podAccess(ClusterView cluster) {
+        return new SimulatedPodAccess(cluster, (instance, code) -> {
+            synchronized (shellExitsByContainerId) {
+                shellExitsByContainerId.put(instance.id(), Exited.of(code, cluster.now()));
             }
         });
     }
@@ -73,7 +73,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
                             .formatted(container.getImage(), registry));
         }
         try {
-            Instant start = startTime(pod)
+            Instant start = podStartTime(pod)
                     .orElse(now)
                     .plus(ContainerBehavior.of(pod, container).startAfter());
             return start.isAfter(now)
@@ -88,7 +88,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
      * Returns the container's behavior. An annotation that becomes invalid while the container is running does not
      * affect it.
      */
-    static ContainerBehavior behavior(Pod pod, Container container) {
+    static ContainerBehavior behaviorOrDefault(Pod pod, Container container) {
         try {
             return ContainerBehavior.of(pod, container);
         } catch (ContainerBehavior.InvalidAnnotationException e) {
@@ -96,26 +96,26 @@ public final class SimulatedRuntime implements ContainerRuntime {
         }
     }
 
-    private static Optional<Instant> startTime(Pod pod) {
+    private static Optional<Instant> podStartTime(Pod pod) {
         return pod.getStatus() == null
                 ? Optional.empty()
                 : Optional.ofNullable(pod.getStatus().getStartTime()).map(Instant::parse);
     }
 
     @Override
-    public State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
-        synchronized (shellExits) {
-            Exited exited = shellExits.get(reported.getContainerID());
+    public RuntimeState inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
+        synchronized (shellExitsByContainerId) {
+            Exited exited = shellExitsByContainerId.get(reported.getContainerID());
             if (exited != null) {
                 return exited;
             }
         }
-        ContainerBehavior behavior = behavior(pod, container);
+        ContainerBehavior behavior = behaviorOrDefault(pod, container);
         Instant start = Instant.parse(reported.getState().getRunning().getStartedAt());
         Optional<Instant> end = behavior.runFor().map(start::plus);
         ProbeTimeline probeTimeline = ProbeTimeline.of(container, behavior, start);
         Optional<ProbeTimeline.Failure> failure = probeTimeline
-                .failure()
+                .findFatalFailure()
                 .filter(failed -> end.isEmpty() || failed.time().isBefore(end.get()));
         if (failure.isEmpty() && end.isPresent() && !end.get().isAfter(now)) {
             return behavior.exitedState(end.get());
@@ -124,7 +124,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
             ProbeTimeline.Failure failed = failure.get();
             boolean listens = !failed.time().isBefore(probeTimeline.succeedsFrom());
             return new Unhealthy(
-                    failed.name(),
+                    failed.probeType(),
                     failed.probe(),
                     ProbeTimeline.failureThreshold(failed.probe()),
                     ProbeMessages.failureMessage(pod, container, failed.probe(), listens),
@@ -142,11 +142,11 @@ public final class SimulatedRuntime implements ContainerRuntime {
         return new Running(
                 !probeTimeline.startedAt().isAfter(now),
                 ready,
-                ready ? Optional.empty() : probeFailure(pod, container, probeTimeline, now),
+                ready ? Optional.empty() : readinessFailureMessage(pod, container, probeTimeline, now),
                 change);
     }
 
-    private static Optional<String> probeFailure(
+    private static Optional<String> readinessFailureMessage(
             Pod pod, Container container, ProbeTimeline probeTimeline, Instant now) {
         boolean listens = !probeTimeline.succeedsFrom().isAfter(now);
         return container.getReadinessProbe() != null && (listens || probeTimeline.failsReadinessInitially())
@@ -156,7 +156,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
 
     @Override
     public Exited stop(Pod pod, Container container, Instant requestedAt, Instant deadline) {
-        Instant end = requestedAt.plus(behavior(pod, container).stopAfter());
+        Instant end = requestedAt.plus(behaviorOrDefault(pod, container).stopAfter());
         return end.isAfter(deadline) ? new Exited(137, "Error", deadline) : Exited.of(0, end);
     }
 }

@@ -30,25 +30,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedServers {
 
-    private static final String ANNOTATION = "page";
+    private static final String PAGE_ANNOTATION = "page";
     private static final int MAX_ENTRIES = 1_000;
 
-    private final ClusterView cluster;
+    private final ClusterView clusterView;
 
     /** The most recent requests by container, for the access log. */
-    private final Map<String, Deque<SimulatedLog.Line>> accessLogs = new LinkedHashMap<>() {
+    private final Map<String, Deque<SimulatedLog.Line>> accessLogsByContainerId = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Deque<SimulatedLog.Line>> eldest) {
             return size() > MAX_ENTRIES;
         }
     };
 
-    SimulatedServers(ClusterView cluster) {
-        this.cluster = cluster;
+    SimulatedServers(ClusterView clusterView) {
+        this.clusterView = clusterView;
     }
 
     /** Returns the container that listens on a port. */
-    Container listeningContainer(Pod pod, int port) throws ConnectException {
+    Container requireListeningContainer(Pod pod, int port) throws ConnectException {
         return pod.getSpec().getContainers().stream()
                 .filter(each -> listensOn(each, port))
                 .filter(each -> isServing(pod, each))
@@ -57,50 +57,52 @@ final class SimulatedServers {
     }
 
     HttpResult httpGet(Pod pod, int port, String path) throws ConnectException {
-        Container container = listeningContainer(pod, port);
+        Container container = requireListeningContainer(pod, port);
         if (isUnhealthy(pod, container)) {
             return new HttpResult(503, "Service Unavailable\n");
         }
-        String page = ContainerBehavior.annotation(pod, container, ANNOTATION)
+        String page = ContainerBehavior.findAnnotation(pod, container, PAGE_ANNOTATION)
                 .map(text -> text.endsWith("\n") ? text : text + "\n")
                 .orElseGet(() -> "%s in pod %s answers %s%n"
                         .formatted(container.getImage(), pod.getMetadata().getName(), path));
-        PodContainers.status(pod, container.getName())
-                .ifPresent(status -> appendLog(status.getContainerID(), "GET " + path + " 200"));
+        PodContainers.findStatus(pod, container.getName())
+                .ifPresent(status -> appendAccessLog(status.getContainerID(), "GET " + path + " 200"));
         return new HttpResult(200, page);
     }
 
     /** Returns whether the container is running and its readiness delay has passed. */
     private boolean isServing(Pod pod, Container container) {
         return probeTimeline(pod, container)
-                .filter(probeTimeline -> !probeTimeline.succeedsFrom().isAfter(cluster.now()))
+                .filter(probeTimeline -> !probeTimeline.succeedsFrom().isAfter(clusterView.now()))
                 .isPresent();
     }
 
     private boolean isUnhealthy(Pod pod, Container container) {
         return probeTimeline(pod, container)
-                .filter(probeTimeline -> !probeTimeline.failsFrom().isAfter(cluster.now()))
+                .filter(probeTimeline -> !probeTimeline.failsFrom().isAfter(clusterView.now()))
                 .isPresent();
     }
 
     private static Optional<ProbeTimeline> probeTimeline(Pod pod, Container container) {
-        return PodContainers.status(pod, container.getName())
+        return PodContainers.findStatus(pod, container.getName())
                 .map(ContainerStatus::getState)
                 .map(ContainerState::getRunning)
                 .map(running -> ProbeTimeline.of(
-                        container, SimulatedRuntime.behavior(pod, container), Instant.parse(running.getStartedAt())));
+                        container,
+                        SimulatedRuntime.behaviorOrDefault(pod, container),
+                        Instant.parse(running.getStartedAt())));
     }
 
     private static boolean listensOn(Container container, int port) {
         Set<Integer> ports = new HashSet<>();
         container.getPorts().forEach(each -> ports.add(each.getContainerPort()));
         Stream.of(container.getStartupProbe(), container.getReadinessProbe(), container.getLivenessProbe())
-                .flatMap(probe -> port(probe).stream())
+                .flatMap(probe -> probePort(probe).stream())
                 .forEach(ports::add);
-        return ports.isEmpty() ? !Shell.supports(MainProcess.commandOf(container)) : ports.contains(port);
+        return ports.isEmpty() ? !Shell.supports(MainProcess.resolveCommand(container)) : ports.contains(port);
     }
 
-    private static Optional<Integer> port(@Nullable Probe probe) {
+    private static Optional<Integer> probePort(@Nullable Probe probe) {
         IntOrString port = probe == null
                 ? null
                 : probe.getHttpGet() != null
@@ -111,17 +113,17 @@ final class SimulatedServers {
         return Optional.ofNullable(port).map(IntOrString::getIntVal);
     }
 
-    private synchronized void appendLog(String container, String line) {
-        Deque<SimulatedLog.Line> lines = accessLogs.computeIfAbsent(container, any -> new ArrayDeque<>());
-        lines.add(new SimulatedLog.Line(cluster.now(), line));
+    private synchronized void appendAccessLog(String container, String line) {
+        Deque<SimulatedLog.Line> lines = accessLogsByContainerId.computeIfAbsent(container, any -> new ArrayDeque<>());
+        lines.add(new SimulatedLog.Line(clusterView.now(), line));
         if (lines.size() > MAX_ENTRIES) {
             lines.remove();
         }
     }
 
     /** Returns the requests after {@code from}, up to {@code to}. */
-    synchronized List<SimulatedLog.Line> accessLog(String container, Instant from, Instant to) {
-        return accessLogs.getOrDefault(container, new ArrayDeque<>()).stream()
+    synchronized List<SimulatedLog.Line> accessLogBetween(String container, Instant from, Instant to) {
+        return accessLogsByContainerId.getOrDefault(container, new ArrayDeque<>()).stream()
                 .filter(line -> line.time().isAfter(from) && !line.time().isAfter(to))
                 .toList();
     }

@@ -21,15 +21,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedUsage implements ResourceUsage {
 
-    private static final BigDecimal NANO = BigDecimal.valueOf(1_000_000_000);
-    private static final long IDLE_CPU = 1_000_000;
-    private static final long IDLE_MEMORY = 1 << 20;
+    private static final BigDecimal NANOCORES_PER_CORE = BigDecimal.valueOf(1_000_000_000);
+    private static final long IDLE_CPU_NANOCORES = 1_000_000;
+    private static final long IDLE_MEMORY_BYTES = 1 << 20;
 
-    private final Map<String, WorkloadGroup> groups = new HashMap<>();
+    private final Map<String, WorkloadGroup> groupsByControllerUid = new HashMap<>();
 
     /** The running pods of a workload. */
     private static final class WorkloadGroup {
-        private long sharedCpu;
+        private long sharedCpuNanoCores;
         private int podCount;
     }
 
@@ -38,23 +38,24 @@ final class SimulatedUsage implements ResourceUsage {
      */
     SimulatedUsage(Collection<Pod> pods) {
         for (Pod pod : pods) {
-            String workload = workload(pod);
+            String workload = controllerUid(pod);
             if (workload != null
                     && pod.getStatus() != null
                     && "Running".equals(pod.getStatus().getPhase())) {
-                WorkloadGroup group = groups.computeIfAbsent(workload, any -> new WorkloadGroup());
+                WorkloadGroup group = groupsByControllerUid.computeIfAbsent(workload, any -> new WorkloadGroup());
                 group.podCount++;
                 for (Container container : pod.getSpec().getContainers()) {
                     // Pods that were added later may lack the annotation.
-                    group.sharedCpu = Math.max(
-                            group.sharedCpu,
-                            fromAnnotation(pod, container, "shared-cpu", NANO).orElse(0L));
+                    group.sharedCpuNanoCores = Math.max(
+                            group.sharedCpuNanoCores,
+                            parseQuantityAnnotation(pod, container, "shared-cpu", NANOCORES_PER_CORE)
+                                    .orElse(0L));
                 }
             }
         }
     }
 
-    private static @Nullable String workload(Pod pod) {
+    private static @Nullable String controllerUid(Pod pod) {
         ObjectMeta meta = pod.getMetadata();
         return meta.getOwnerReferences().stream()
                 .filter(owner -> Boolean.TRUE.equals(owner.getController()))
@@ -65,25 +66,25 @@ final class SimulatedUsage implements ResourceUsage {
 
     @Override
     public Usage containerUsage(Pod pod, Container container) {
-        WorkloadGroup group = groups.get(Objects.requireNonNullElse(workload(pod), ""));
+        WorkloadGroup group = groupsByControllerUid.get(Objects.requireNonNullElse(controllerUid(pod), ""));
         long cpu = group != null
-                        && group.sharedCpu > 0
+                        && group.sharedCpuNanoCores > 0
                         && !pod.getSpec().getInitContainers().contains(container)
-                ? group.sharedCpu
+                ? group.sharedCpuNanoCores
                         / group.podCount
                         / pod.getSpec().getContainers().size()
-                : fromAnnotation(pod, container, "cpu", NANO)
-                        .orElseGet(() -> halfOfRequest(container, "cpu", NANO, IDLE_CPU));
-        long memory = fromAnnotation(pod, container, "memory", BigDecimal.ONE)
-                .orElseGet(() -> halfOfRequest(container, "memory", BigDecimal.ONE, IDLE_MEMORY));
+                : parseQuantityAnnotation(pod, container, "cpu", NANOCORES_PER_CORE)
+                        .orElseGet(() -> halfOfRequest(container, "cpu", NANOCORES_PER_CORE, IDLE_CPU_NANOCORES));
+        long memory = parseQuantityAnnotation(pod, container, "memory", BigDecimal.ONE)
+                .orElseGet(() -> halfOfRequest(container, "memory", BigDecimal.ONE, IDLE_MEMORY_BYTES));
         return new Usage(cpu, memory);
     }
 
     /** Parses an annotation; empty if it is invalid, so that one typo does not hide the usage of other pods. */
-    private static Optional<Long> fromAnnotation(Pod pod, Container container, String name, BigDecimal unit) {
-        return ContainerBehavior.annotation(pod, container, name).flatMap(text -> {
+    private static Optional<Long> parseQuantityAnnotation(Pod pod, Container container, String name, BigDecimal unit) {
+        return ContainerBehavior.findAnnotation(pod, container, name).flatMap(text -> {
             try {
-                return Optional.of(amount(new Quantity(text.strip()), unit));
+                return Optional.of(toScaledLong(new Quantity(text.strip()), unit));
             } catch (IllegalArgumentException e) {
                 return Optional.empty();
             }
@@ -95,10 +96,10 @@ final class SimulatedUsage implements ResourceUsage {
                 ? null
                 : container.getResources().getRequests();
         Quantity request = requests == null ? null : requests.get(resource);
-        return request == null ? fallback : amount(request, unit) / 2;
+        return request == null ? fallback : toScaledLong(request, unit) / 2;
     }
 
-    private static long amount(Quantity quantity, BigDecimal unit) {
+    private static long toScaledLong(Quantity quantity, BigDecimal unit) {
         return quantity.getNumericalAmount().multiply(unit).longValue();
     }
 }

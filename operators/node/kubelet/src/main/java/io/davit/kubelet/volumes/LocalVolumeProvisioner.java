@@ -37,21 +37,21 @@ public final class LocalVolumeProvisioner implements Controller {
 
     private static final String STORAGE_CLASS_NAME = "local";
     private static final String PROVISIONER_ANNOTATION = "volume.kubernetes.io/storage-provisioner";
-    private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
-    private static final String PROVISIONED_BY = "pv.kubernetes.io/provisioned-by";
-    private static final String DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
-    private static final String STORAGE = "storage";
+    private static final String SELECTED_NODE_ANNOTATION = "volume.kubernetes.io/selected-node";
+    private static final String PROVISIONED_BY_ANNOTATION = "pv.kubernetes.io/provisioned-by";
+    private static final String DEFAULT_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-class";
+    private static final String STORAGE_RESOURCE = "storage";
     private static final Key STORAGE_CLASS_KEY = new Key(null, STORAGE_CLASS_NAME);
 
-    private final String provisioner;
+    private final String provisionerName;
 
     /** Creates the provisioner for simulated nodes, whose volumes have no backing storage. */
     public LocalVolumeProvisioner() {
         this("simulated.davit.io/local");
     }
 
-    private LocalVolumeProvisioner(String provisioner) {
-        this.provisioner = provisioner;
+    private LocalVolumeProvisioner(String provisionerName) {
+        this.provisionerName = provisionerName;
     }
 
     /** Returns the provisioner for real nodes, where a volume is a directory on the node of its first pod. */
@@ -67,9 +67,9 @@ public final class LocalVolumeProvisioner implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<StorageClass> classes = cluster.cache(StorageClass.class);
-        Cache<PersistentVolumeClaim> claims = cluster.watch(
+        Cache<PersistentVolumeClaim> pvcs = cluster.watch(
                 PersistentVolumeClaim.class,
-                claim -> shouldProvision(claim, classes) || needsExpansion(claim) ? Key.of(claim) : null);
+                pvc -> shouldProvision(pvc, classes) || needsExpansion(pvc) ? Key.of(pvc) : null);
         Cache<PersistentVolume> volumes =
                 cluster.watch(PersistentVolume.class, volume -> shouldDelete(volume) ? Key.of(volume) : null);
         cluster.enqueue(STORAGE_CLASS_KEY);
@@ -78,14 +78,12 @@ public final class LocalVolumeProvisioner implements Controller {
                         classes.size() > 0 ? Optional.empty() : Optional.of("StorageClass " + STORAGE_CLASS_NAME));
         return key -> {
             if (key.namespace() != null) {
-                claims.get(key)
-                        .filter(claim -> shouldProvision(claim, classes))
-                        .ifPresent(claim -> provision(cluster, claim));
-                claims.get(key)
+                pvcs.get(key).filter(pvc -> shouldProvision(pvc, classes)).ifPresent(pvc -> provision(cluster, pvc));
+                pvcs.get(key)
                         .filter(LocalVolumeProvisioner::needsExpansion)
-                        .ifPresent(claim -> expand(cluster, claim, volumes));
+                        .ifPresent(pvc -> expand(cluster, pvc, volumes));
             } else if (key.equals(STORAGE_CLASS_KEY) && classes.all().isEmpty()) {
-                create(cluster, storageClass());
+                createIfAbsent(cluster, buildStorageClass());
             } else {
                 volumes.get(key)
                         .filter(this::shouldDelete)
@@ -96,49 +94,49 @@ public final class LocalVolumeProvisioner implements Controller {
     }
 
     /** Returns whether the PVC is ready to be provisioned here. Some wait until a node is selected for their pod. */
-    private boolean shouldProvision(PersistentVolumeClaim claim, Cache<StorageClass> classes) {
-        String volume = claim.getSpec().getVolumeName();
+    private boolean shouldProvision(PersistentVolumeClaim pvc, Cache<StorageClass> classes) {
+        String volume = pvc.getSpec().getVolumeName();
         Map<String, String> annotations =
-                Objects.requireNonNullElse(claim.getMetadata().getAnnotations(), Map.of());
-        String storage = claim.getSpec().getStorageClassName();
+                Objects.requireNonNullElse(pvc.getMetadata().getAnnotations(), Map.of());
+        String storage = pvc.getSpec().getStorageClassName();
         return (volume == null || volume.isEmpty())
-                && claim.getMetadata().getDeletionTimestamp() == null
-                && (provisioner.equals(annotations.get(PROVISIONER_ANNOTATION))
-                        || (annotations.containsKey(SELECTED_NODE)
+                && pvc.getMetadata().getDeletionTimestamp() == null
+                && (provisionerName.equals(annotations.get(PROVISIONER_ANNOTATION))
+                        || (annotations.containsKey(SELECTED_NODE_ANNOTATION)
                                 && storage != null
                                 && classes.get(new Key(null, storage))
-                                        .filter(storageClass -> provisioner.equals(storageClass.getProvisioner()))
+                                        .filter(storageClass -> provisionerName.equals(storageClass.getProvisioner()))
                                         .isPresent()));
     }
 
-    private static boolean needsExpansion(PersistentVolumeClaim claim) {
-        if (claim.getStatus() == null || !"Bound".equals(claim.getStatus().getPhase())) {
+    private static boolean needsExpansion(PersistentVolumeClaim pvc) {
+        if (pvc.getStatus() == null || !"Bound".equals(pvc.getStatus().getPhase())) {
             return false;
         }
-        Quantity capacity = claim.getStatus().getCapacity().get(STORAGE);
-        Quantity requested = claim.getSpec().getResources().getRequests().get(STORAGE);
+        Quantity capacity = pvc.getStatus().getCapacity().get(STORAGE_RESOURCE);
+        Quantity requested = pvc.getSpec().getResources().getRequests().get(STORAGE_RESOURCE);
         return capacity != null && requested != null && requested.compareTo(capacity) > 0;
     }
 
     /** These volumes have no size limit, so only the recorded capacity changes. */
-    private void expand(Cluster cluster, PersistentVolumeClaim claim, Cache<PersistentVolume> volumes) {
-        Quantity size = claim.getSpec().getResources().getRequests().get(STORAGE);
+    private void expand(Cluster cluster, PersistentVolumeClaim pvc, Cache<PersistentVolume> volumes) {
+        Quantity size = pvc.getSpec().getResources().getRequests().get(STORAGE_RESOURCE);
         if (size == null) {
             return;
         }
-        Optional.ofNullable(claim.getSpec().getVolumeName())
+        Optional.ofNullable(pvc.getSpec().getVolumeName())
                 .flatMap(name -> volumes.get(new Key(null, name)))
-                .filter(this::isProvisionedHere)
+                .filter(this::isProvisionedByThisProvisioner)
                 .ifPresent(volume -> {
-                    setCapacity(cluster, volume, "", "spec", size);
-                    setCapacity(cluster, claim, "/status", "status", size);
+                    patchCapacity(cluster, volume, "", "spec", size);
+                    patchCapacity(cluster, pvc, "/status", "status", size);
                     cluster.events()
-                            .from(provisioner)
-                            .normal(claim, "VolumeResizeSuccessful", "Resize volume succeeded");
+                            .from(provisionerName)
+                            .normal(pvc, "VolumeResizeSuccessful", "Resize volume succeeded");
                 });
     }
 
-    private static void setCapacity(
+    private static void patchCapacity(
             Cluster cluster, HasMetadata object, String subresource, String part, Quantity size) {
         ObjectMeta meta = object.getMetadata();
         cluster.api()
@@ -150,70 +148,70 @@ public final class LocalVolumeProvisioner implements Controller {
                                 "metadata",
                                 Map.of("uid", meta.getUid()),
                                 part,
-                                Map.of("capacity", Map.of(STORAGE, size))));
+                                Map.of("capacity", Map.of(STORAGE_RESOURCE, size))));
     }
 
-    private boolean isProvisionedHere(PersistentVolume volume) {
+    private boolean isProvisionedByThisProvisioner(PersistentVolume volume) {
         return volume.getMetadata().getAnnotations() != null
-                && provisioner.equals(volume.getMetadata().getAnnotations().get(PROVISIONED_BY));
+                && provisionerName.equals(volume.getMetadata().getAnnotations().get(PROVISIONED_BY_ANNOTATION));
     }
 
     /** Returns whether the volume was provisioned here and its PVC is deleted. */
     private boolean shouldDelete(PersistentVolume volume) {
-        return isProvisionedHere(volume)
+        return isProvisionedByThisProvisioner(volume)
                 && volume.getStatus() != null
                 && "Released".equals(volume.getStatus().getPhase())
                 && "Delete".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())
                 && volume.getMetadata().getDeletionTimestamp() == null;
     }
 
-    private StorageClass storageClass() {
+    private StorageClass buildStorageClass() {
         return new StorageClassBuilder()
                 .withNewMetadata()
                 .withName(STORAGE_CLASS_NAME)
-                .addToAnnotations(DEFAULT_CLASS, "true")
+                .addToAnnotations(DEFAULT_CLASS_ANNOTATION, "true")
                 .endMetadata()
-                .withProvisioner(provisioner)
+                .withProvisioner(provisionerName)
                 .withReclaimPolicy("Delete")
-                .withVolumeBindingMode(provisioner.equals(NODE_PROVISIONER) ? "WaitForFirstConsumer" : "Immediate")
+                .withVolumeBindingMode(provisionerName.equals(NODE_PROVISIONER) ? "WaitForFirstConsumer" : "Immediate")
                 .build();
     }
 
-    private void provision(Cluster cluster, PersistentVolumeClaim claim) {
-        String name = "pvc-" + claim.getMetadata().getUid();
+    private void provision(Cluster cluster, PersistentVolumeClaim pvc) {
+        String name = "pvc-" + pvc.getMetadata().getUid();
         PersistentVolume volume = new PersistentVolumeBuilder()
                 .withNewMetadata()
                 .withName(name)
-                .addToAnnotations(PROVISIONED_BY, provisioner)
+                .addToAnnotations(PROVISIONED_BY_ANNOTATION, provisionerName)
                 .endMetadata()
                 .withNewSpec()
-                .withCapacity(claim.getSpec().getResources().getRequests())
-                .withAccessModes(claim.getSpec().getAccessModes())
-                .withVolumeMode(claim.getSpec().getVolumeMode())
-                .withStorageClassName(claim.getSpec().getStorageClassName())
+                .withCapacity(pvc.getSpec().getResources().getRequests())
+                .withAccessModes(pvc.getSpec().getAccessModes())
+                .withVolumeMode(pvc.getSpec().getVolumeMode())
+                .withStorageClassName(pvc.getSpec().getStorageClassName())
                 .withPersistentVolumeReclaimPolicy("Delete")
                 .withNewHostPath("/var/lib/davit/volumes/" + name, "DirectoryOrCreate")
                 .withNewClaimRef()
                 .withApiVersion("v1")
                 .withKind("PersistentVolumeClaim")
-                .withNamespace(claim.getMetadata().getNamespace())
-                .withName(claim.getMetadata().getName())
-                .withUid(claim.getMetadata().getUid())
+                .withNamespace(pvc.getMetadata().getNamespace())
+                .withName(pvc.getMetadata().getName())
+                .withUid(pvc.getMetadata().getUid())
                 .endClaimRef()
                 .endSpec()
                 .build();
-        if (provisioner.equals(NODE_PROVISIONER) && !pinToNode(cluster, claim, volume)) {
+        if (provisionerName.equals(NODE_PROVISIONER) && !pinToNode(cluster, pvc, volume)) {
             return;
         }
-        if (create(cluster, volume)) {
+        if (createIfAbsent(cluster, volume)) {
             String message = "Successfully provisioned volume " + name;
-            cluster.events().from(provisioner).normal(claim, "ProvisioningSucceeded", message);
+            cluster.events().from(provisionerName).normal(pvc, "ProvisioningSucceeded", message);
         }
     }
 
     /** Pins the volume to the selected node. Returns false if no node is selected yet. */
-    private static boolean pinToNode(Cluster cluster, PersistentVolumeClaim claim, PersistentVolume volume) {
-        String name = claim.getMetadata().getAnnotations().get(SELECTED_NODE);
+    private static boolean pinToNode(Cluster cluster, PersistentVolumeClaim pvc, PersistentVolume volume) {
+        String name = pvc.getMetadata().getAnnotations().get(SELECTED_NODE_ANNOTATION);
         if (name == null) {
             return false;
         }
@@ -245,7 +243,7 @@ public final class LocalVolumeProvisioner implements Controller {
     }
 
     /** Creates the object. Returns false if it already exists. */
-    private static boolean create(Cluster cluster, HasMetadata object) {
+    private static boolean createIfAbsent(Cluster cluster, HasMetadata object) {
         String path = Kind.of(object).path(null, "-");
         try {
             cluster.api()

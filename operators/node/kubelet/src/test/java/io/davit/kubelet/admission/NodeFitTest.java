@@ -14,17 +14,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NodeFitTest {
 
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
-    private static final String NODE = """
+    private static final String NODE_YAML_TEMPLATE = """
             apiVersion: v1
             kind: Node
             metadata: {name: n, labels: {kubernetes.io/os: linux, disk: ssd}}
             spec: {taints: [%s]}
             status: {allocatable: {cpu: "4", memory: 8Gi, pods: "%d"}}
             """;
-    private static final PodSpec ADMITTED_POD = spec("{}", "{cpu: 3900m, memory: 1Gi}", 80);
+    private static final PodSpec ADMITTED_POD = podSpec("{}", "{cpu: 3900m, memory: 1Gi}", 80);
 
-    private static PodSpec spec(String more, String requests, int port) {
-        PodSpec spec = YAML.unmarshal("--- " + more, PodSpec.class);
+    private static PodSpec podSpec(String extraFields, String requests, int port) {
+        PodSpec spec = YAML.unmarshal("--- " + extraFields, PodSpec.class);
         return YAML.unmarshal("""
                         containers: [{name: c, resources: {requests: %s}, ports: [{containerPort: 1, hostPort: %d}]}]
                         """.formatted(requests, port), PodSpec.class)
@@ -48,8 +48,9 @@ class NodeFitTest {
                 "2 | {nodeSelector: {disk: hdd}} | {} | NodeAffinity | Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector",
                 "2 | {os: {name: windows}} | {} | PodOSNotSupported | Failed to admit pod as the OS field doesn't match node OS",
             })
-    void reportsTheFirstRejectionReason(int capacity, String more, String requests, String reason, String message) {
-        assertFit("", capacity, spec(more, requests, 81), reason, message);
+    void reportsTheFirstRejectionReason(
+            int capacity, String extraFields, String requests, String reason, String message) {
+        assertFit("", capacity, podSpec(extraFields, requests, 81), reason, message);
     }
 
     @ParameterizedTest
@@ -62,11 +63,11 @@ class NodeFitTest {
                 "81 | NoExecute | TaintToleration | Predicate TaintToleration failed: node(s) had taints that the pod didn't tolerate",
             })
     void rejectsHostPortConflictsAndNoExecuteTaints(int port, String effect, String reason, String message) {
-        assertFit("{key: k, effect: " + effect + "}", 2, spec("{}", "{}", port), reason, message);
+        assertFit("{key: k, effect: " + effect + "}", 2, podSpec("{}", "{}", port), reason, message);
     }
 
     private static void assertFit(String taint, int capacity, PodSpec desired, String reason, String message) {
-        Node node = YAML.unmarshal(NODE.formatted(taint, capacity), Node.class);
+        Node node = YAML.unmarshal(NODE_YAML_TEMPLATE.formatted(taint, capacity), Node.class);
         assertThat(new NodeFit(node, List.of(PodFootprint.of(ADMITTED_POD)))
                         .findRejection(desired, PodFootprint.of(desired)))
                 .isEqualTo(Optional.ofNullable(reason).map(any -> new Rejection(reason, message)));

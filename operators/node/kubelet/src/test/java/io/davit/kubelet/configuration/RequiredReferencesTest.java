@@ -42,13 +42,14 @@ class RequiredReferencesTest {
                 "projected: {sources: [{configMap: {name: kube-root-ca.crt}}, {secret: {name: gone}}]} | secret \"gone\" not found",
                 "emptyDir: {} | ",
             })
-    void reportsMissingVolumeSources(String source, String lack) {
+    void reportsMissingVolumeSources(String source, String expectedMessage) {
         Pod pod = YAML.unmarshal(
                 "--- {kind: Pod, apiVersion: v1, spec: {volumes: [{name: v, %s}]}}".formatted(source), Pod.class);
 
         assertThat(REFERENCES.checkVolumes(pod))
-                .hasSize(lack == null ? 0 : 1)
-                .allSatisfy(said -> assertThat(said).isEqualTo("MountVolume.SetUp failed for volume \"v\" : " + lack));
+                .hasSize(expectedMessage == null ? 0 : 1)
+                .allSatisfy(message -> assertThat(message)
+                        .isEqualTo("MountVolume.SetUp failed for volume \"v\" : " + expectedMessage));
     }
 
     @ParameterizedTest
@@ -63,9 +64,9 @@ class RequiredReferencesTest {
                 "env: [{name: A, valueFrom: {secretKeyRef: {name: here, key: x}}}] | couldn't find key x in Secret ns/here",
                 "env: [{name: A, value: b}, {name: B, valueFrom: {secretKeyRef: {name: here, key: k}}}] | ",
             })
-    void reportsMissingEnvironmentSources(String source, String lack) {
+    void reportsMissingEnvironmentSources(String source, String expectedMessage) {
         Container container = YAML.unmarshal("--- {name: c, %s}".formatted(source), Container.class);
 
-        assertThat(REFERENCES.checkEnvironment(container)).isEqualTo(Optional.ofNullable(lack));
+        assertThat(REFERENCES.checkEnvironment(container)).isEqualTo(Optional.ofNullable(expectedMessage));
     }
 }

@@ -18,19 +18,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EvictionTest {
 
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
-    private static final long MEGABYTE = 1 << 20;
-    private static final ResourceUsage USAGE =
-            (pod, container) -> new Usage(0, Long.parseLong(pod.getMetadata().getName()) * MEGABYTE);
+    private static final long MEBIBYTE = 1 << 20;
+    private static final ResourceUsage USAGE_FROM_POD_NAME =
+            (pod, container) -> new Usage(0, Long.parseLong(pod.getMetadata().getName()) * MEBIBYTE);
 
-    private static Pod pod(int uses, String qosClass, int priority, String requests) {
-        return YAML.unmarshal("""
+    private static Pod pod(int usageMebibytes, String qosClass, int priority, String requests) {
+        return YAML.unmarshal(
+                """
                 metadata: {name: "%d", uid: "%s-%d"}
                 spec: {priority: %d, containers: [{name: c, resources: {requests: {%s}}}]}
                 status: {qosClass: %s}
-                """.formatted(uses, qosClass, uses, priority, requests, qosClass), Pod.class);
+                """.formatted(usageMebibytes, qosClass, usageMebibytes, priority, requests, qosClass), Pod.class);
     }
 
-    private static List<String> names(List<Pod> pods) {
+    private static List<String> podNames(List<Pod> pods) {
         return pods.stream().map(pod -> pod.getMetadata().getName()).toList();
     }
 
@@ -45,8 +46,9 @@ class EvictionTest {
         ResourcePressure resourcePressure = ResourcePressure.ofMemory();
 
         List<String> order = new ArrayList<>();
-        while (resourcePressure.selectVictim(running, USAGE).isPresent()) {
-            Pod victim = resourcePressure.selectVictim(running, USAGE).get();
+        while (resourcePressure.selectVictim(running, USAGE_FROM_POD_NAME).isPresent()) {
+            Pod victim =
+                    resourcePressure.selectVictim(running, USAGE_FROM_POD_NAME).get();
             running.remove(victim);
             order.add(victim.getMetadata().getName());
         }
@@ -55,16 +57,16 @@ class EvictionTest {
     }
 
     @Test
-    void theEvictionMessageReportsUsage() {
+    void includesContainerUsageInEvictionMessage() {
         assertThat(ResourcePressure.ofMemory()
-                        .terminationReason(pod(300, "Burstable", 0, "memory: 200Mi"), USAGE)
+                        .terminationReason(pod(300, "Burstable", 0, "memory: 200Mi"), USAGE_FROM_POD_NAME)
                         .message())
                 .isEqualTo("The node was low on resource: memory. Threshold quantity: 100Mi, available: 0. "
                         + "Container c was using 300Mi, request is 200Mi, has larger consumption of memory. ");
     }
 
     @Test
-    void aCriticalPodPreemptsAsFewPodsAsPossible() {
+    void selectsMinimalPreemptionVictimsForCriticalPod() {
         Pod critical = pod(1, "Burstable", 2_000_001_000, "cpu: 500m");
         List<Pod> running = List.of(
                 pod(1, "Guaranteed", 0, "cpu: 1"),
@@ -74,11 +76,11 @@ class EvictionTest {
                 pod(5, "BestEffort", 0, ""),
                 pod(6, "Burstable", 2_000_001_000, "cpu: 2"));
 
-        assertThat(names(CriticalPodPreemption.selectVictims(critical, Map.of("cpu", 500L), running)))
+        assertThat(podNames(CriticalPodPreemption.selectVictims(critical, Map.of("cpu", 500L), running)))
                 .containsExactly("4");
-        assertThat(names(CriticalPodPreemption.selectVictims(critical, Map.of("cpu", 1_500L), running)))
+        assertThat(podNames(CriticalPodPreemption.selectVictims(critical, Map.of("cpu", 1_500L), running)))
                 .containsExactly("1", "4");
-        assertThat(names(CriticalPodPreemption.selectVictims(critical, Map.of("pods", 1L), running)))
+        assertThat(podNames(CriticalPodPreemption.selectVictims(critical, Map.of("pods", 1L), running)))
                 .containsExactly("5");
         assertThat(CriticalPodPreemption.selectVictims(critical, Map.of("cpu", 2_300L), running))
                 .as("it would not help")
@@ -86,15 +88,15 @@ class EvictionTest {
     }
 
     @Test
-    void aNodeWithoutDiskSpaceEvictsThePodFurthestOverItsRequest() {
+    void evictsPodFurthestOverRequestUnderDiskPressure() {
         List<Pod> running = List.of(
                 pod(1, "BestEffort", 0, ""),
                 pod(200, "BestEffort", 0, ""),
                 pod(900, "BestEffort", 0, "ephemeral-storage: 1Gi"));
 
-        assertThat(new ResourcePressure(EphemeralStorage.RESOURCE, Optional.empty())
+        assertThat(new ResourcePressure(EphemeralStorage.RESOURCE_NAME, Optional.empty())
                         .selectVictimBy(
-                                running, pod -> Long.parseLong(pod.getMetadata().getName()) * MEGABYTE))
+                                running, pod -> Long.parseLong(pod.getMetadata().getName()) * MEBIBYTE))
                 .contains(running.get(1));
     }
 
@@ -115,7 +117,7 @@ class EvictionTest {
                 """, Pod.class);
 
         assertThat(new EphemeralStorage(Map.of("a", a, "b", b), Map.of("v", volume))
-                        .exceededLimit(pod)
+                        .findExceededLimit(pod)
                         .map(TerminationReason::message)
                         .orElse("none"))
                 .startsWith(message);

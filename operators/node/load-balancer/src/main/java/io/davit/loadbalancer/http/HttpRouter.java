@@ -13,7 +13,7 @@ public interface HttpRouter {
     sealed interface Destination permits Rejection, Backend {}
 
     /** The request gets an error response from this server. */
-    record Rejection(int code, String reason) implements Destination {}
+    record Rejection(int statusCode, String reason) implements Destination {}
 
     /**
      * The request is proxied.
@@ -26,10 +26,10 @@ public interface HttpRouter {
     /**
      * Routes a request.
      *
-     * @param client the client's address
+     * @param clientIp the client's address
      */
-    Destination route(String client, Request request) throws IOException;
+    Destination route(String clientIp, Request request) throws IOException;
 
     /** Returns the certificate for a host. Without one, clients get an untrusted default certificate. */
-    Optional<Credential> certificate(String host);
+    Optional<Credential> findCertificate(String host);
 }

@@ -49,7 +49,7 @@ public final class ReverseProxy implements AutoCloseable {
     static final int MAX_HEADER_BYTES = 64 * 1024;
 
     /** Hop-by-hop headers, which are not forwarded. */
-    private static final Set<String> HOP_BY_HOP = Set.of(
+    private static final Set<String> HOP_BY_HOP_HEADERS = Set.of(
             "connection",
             "keep-alive",
             "proxy-authenticate",
@@ -74,11 +74,12 @@ public final class ReverseProxy implements AutoCloseable {
 
     /** Serves HTTPS, selecting the certificate by SNI. */
     public void listenTls(String address, int port) {
-        SslContext defaultTls = sslContext(Keyring.inMemory(HostNames.of(List.of("ingress.local")), Clock.systemUTC())
-                .serving());
+        SslContext defaultTls =
+                createSslContext(Keyring.inMemory(HostNames.of(List.of("ingress.local")), Clock.systemUTC())
+                        .serving());
         HttpServer server = HttpServer.create()
                 .secure(spec -> spec.sslContext(defaultTls)
-                        .setSniAsyncMappings((host, found) -> findSslProvider(host, defaultTls, found)));
+                        .setSniAsyncMappings((host, promise) -> findSslProvider(host, defaultTls, promise)));
         bind(server, address, port, true);
     }
 
@@ -96,22 +97,22 @@ public final class ReverseProxy implements AutoCloseable {
      * @param host null if the client does not use SNI
      */
     private Future<SslProvider> findSslProvider(
-            @Nullable String host, SslContext fallback, Promise<SslProvider> found) {
+            @Nullable String host, SslContext fallback, Promise<SslProvider> promise) {
         Thread.ofVirtual().name("ingress-certificate").start(() -> {
             try {
                 SslContext context = Optional.ofNullable(host)
-                        .flatMap(router::certificate)
-                        .map(ReverseProxy::sslContext)
+                        .flatMap(router::findCertificate)
+                        .map(ReverseProxy::createSslContext)
                         .orElse(fallback);
-                found.setSuccess(SslProvider.builder().sslContext(context).build());
+                promise.setSuccess(SslProvider.builder().sslContext(context).build());
             } catch (RuntimeException e) {
-                found.setFailure(e);
+                promise.setFailure(e);
             }
         });
-        return found;
+        return promise;
     }
 
-    private static SslContext sslContext(Credential credential) {
+    private static SslContext createSslContext(Credential credential) {
         try {
             return SslContextBuilder.forServer(
                             credential.key(), credential.chain().toArray(X509Certificate[]::new))
@@ -131,11 +132,11 @@ public final class ReverseProxy implements AutoCloseable {
         String query = queryStart < 0 ? "" : target.substring(queryStart);
         String client =
                 Objects.requireNonNull(request.remoteAddress()).getAddress().getHostAddress();
-        Request ingressRequest = new Request(secure, host(request), path);
+        Request ingressRequest = new Request(secure, hostWithoutPort(request), path);
         return Mono.fromCallable(() -> router.route(client, ingressRequest))
                 .subscribeOn(Schedulers.boundedElastic())
                 .flatMap(destination -> switch (destination) {
-                    case HttpRouter.Rejection rejection -> reject(response, rejection.code(), rejection.reason());
+                    case HttpRouter.Rejection rejection -> reject(response, rejection.statusCode(), rejection.reason());
                     case HttpRouter.Backend backend -> forward(request, response, secure, backend, query);
                 })
                 .onErrorResume(failure -> {
@@ -156,7 +157,7 @@ public final class ReverseProxy implements AutoCloseable {
     }
 
     /** Returns the host without its port. */
-    private static String host(HttpServerRequest request) {
+    private static String hostWithoutPort(HttpServerRequest request) {
         String host = request.requestHeaders().get(HttpHeaderNames.HOST, "").toLowerCase(Locale.ROOT);
         return host.startsWith("[") ? host.replaceAll("].*|\\[", "") : host.replaceAll(":.*", "");
     }
@@ -203,7 +204,7 @@ public final class ReverseProxy implements AutoCloseable {
 
     private static void copyHeaders(HttpHeaders from, HttpHeaders to) {
         from.forEach(header -> {
-            if (!HOP_BY_HOP.contains(header.getKey().toLowerCase(Locale.ROOT))) {
+            if (!HOP_BY_HOP_HEADERS.contains(header.getKey().toLowerCase(Locale.ROOT))) {
                 to.add(header.getKey(), header.getValue());
             }
         });

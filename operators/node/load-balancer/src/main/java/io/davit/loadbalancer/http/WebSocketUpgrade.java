@@ -47,14 +47,14 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRespons
     /** A backend's response that declines the upgrade. */
     record DeclinedResponse(HttpResponseStatus status, HttpHeaders headers, byte[] body) {}
 
-    private final Channel client;
+    private final Channel clientChannel;
     private final FullHttpRequest handshake;
-    private final MonoSink<DeclinedResponse> result;
+    private final MonoSink<DeclinedResponse> resultSink;
 
-    private WebSocketUpgrade(Channel client, FullHttpRequest handshake, MonoSink<DeclinedResponse> result) {
-        this.client = client;
+    private WebSocketUpgrade(Channel clientChannel, FullHttpRequest handshake, MonoSink<DeclinedResponse> resultSink) {
+        this.clientChannel = clientChannel;
         this.handshake = handshake;
-        this.result = result;
+        this.resultSink = resultSink;
     }
 
     static boolean isRequested(HttpServerRequest request) {
@@ -79,8 +79,8 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRespons
 
     private void connect(InetSocketAddress address) {
         ChannelFuture connecting = new Bootstrap()
-                .group(client.eventLoop())
-                .channel(client.getClass())
+                .group(clientChannel.eventLoop())
+                .channel(clientChannel.getClass())
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel backend) {
@@ -97,10 +97,10 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRespons
                 .connect(address);
         connecting.addListener(attempt -> {
             if (!attempt.isSuccess()) {
-                result.error(attempt.cause());
+                resultSink.error(attempt.cause());
             }
         });
-        result.onCancel(() -> closeAfterWrites(connecting.channel()));
+        resultSink.onCancel(() -> closeAfterWrites(connecting.channel()));
     }
 
     private static void closeAfterWrites(ChannelOutboundInvoker channel) {
@@ -119,21 +119,21 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRespons
             throw new IOException("malformed response", response.decoderResult().cause());
         }
         if (response.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS) && hasUpgradeHeader(response.headers())) {
-            relay(backend, response.headers());
+            startRelay(backend, response.headers());
         } else if (response.status().code() >= 200) {
-            result.success(new DeclinedResponse(
+            resultSink.success(new DeclinedResponse(
                     response.status(), response.headers(), ByteBufUtil.getBytes(response.content())));
-            abandon(backend);
+            closeBackend(backend);
         }
     }
 
     /** The client's relay goes between TLS and HTTP. The backend's decoder passes bytes through after an upgrade. */
-    private void relay(ChannelHandlerContext backend, HttpHeaders headers) {
+    private void startRelay(ChannelHandlerContext backend, HttpHeaders headers) {
         Relay fromClient = new Relay(backend.channel(), backend.channel());
-        client.pipeline().addBefore(NettyPipeline.HttpCodec, null, fromClient);
-        ChannelHandlerContext toClient = client.pipeline().context(fromClient);
+        clientChannel.pipeline().addBefore(NettyPipeline.HttpCodec, null, fromClient);
+        ChannelHandlerContext toClient = clientChannel.pipeline().context(fromClient);
         backend.pipeline().remove(ReadTimeoutHandler.class);
-        backend.pipeline().replace(this, null, new Relay(client, toClient));
+        backend.pipeline().replace(this, null, new Relay(clientChannel, toClient));
         StringBuilder head = new StringBuilder("HTTP/1.1 101 Switching Protocols\r\n");
         headers.remove(HttpHeaderNames.CONTENT_LENGTH)
                 .forEach(header -> head.append(header.getKey())
@@ -150,13 +150,13 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRespons
 
     @Override
     public void exceptionCaught(ChannelHandlerContext backend, Throwable failure) {
-        abandon(backend);
-        if (client.isActive()) {
-            result.error(failure);
+        closeBackend(backend);
+        if (clientChannel.isActive()) {
+            resultSink.error(failure);
         }
     }
 
-    private void abandon(ChannelHandlerContext backend) {
+    private void closeBackend(ChannelHandlerContext backend) {
         backend.pipeline().remove(this).close();
     }
 

@@ -45,7 +45,7 @@ import reactor.netty.http.server.WebsocketServerSpec;
 /** Requests below {@code /shop} go to a server that repeats them; others are refused. */
 class ReverseProxyTest {
 
-    private static final String LOOPBACK = "127.0.0.1";
+    private static final String LOOPBACK_ADDRESS = "127.0.0.1";
     private static final Keyring SHOP_KEYRING =
             Keyring.inMemory(HostNames.of(List.of("shop.example")), Clock.systemUTC());
 
@@ -53,9 +53,9 @@ class ReverseProxyTest {
     private static final Semaphore CLOSED_WEB_SOCKETS = new Semaphore(0);
 
     private static DisposableServer webSocketBackend;
-    private static ReverseProxy server;
-    private static int port;
-    private static int securePort;
+    private static ReverseProxy proxy;
+    private static int httpPort;
+    private static int httpsPort;
 
     private static final class StubRouter implements HttpRouter {
 
@@ -70,7 +70,7 @@ class ReverseProxyTest {
         }
 
         @Override
-        public Optional<Credential> certificate(String host) {
+        public Optional<Credential> findCertificate(String host) {
             return host.equals("shop.example") ? Optional.of(SHOP_KEYRING.serving()) : Optional.empty();
         }
     }
@@ -81,7 +81,7 @@ class ReverseProxyTest {
         backend.createContext("/", ReverseProxyTest::echo);
         backend.start();
         webSocketBackend = reactor.netty.http.server.HttpServer.create()
-                .host(LOOPBACK)
+                .host(LOOPBACK_ADDRESS)
                 .handle((_, response) -> response.sendWebsocket(
                         (in, out) -> out.sendString(in.receive()
                                 .asString()
@@ -92,22 +92,22 @@ class ReverseProxyTest {
                                 .maxFramePayloadLength(1 << 20)
                                 .build()))
                 .bindNow();
-        server = new ReverseProxy(new StubRouter());
-        port = FreePort.next();
-        server.listen(LOOPBACK, port);
-        securePort = FreePort.next();
-        server.listenTls(LOOPBACK, securePort);
+        proxy = new ReverseProxy(new StubRouter());
+        httpPort = FreePort.next();
+        proxy.listen(LOOPBACK_ADDRESS, httpPort);
+        httpsPort = FreePort.next();
+        proxy.listenTls(LOOPBACK_ADDRESS, httpsPort);
     }
 
     @AfterAll
     static void stop() {
-        server.close();
+        proxy.close();
         backend.stop(0);
         webSocketBackend.disposeNow();
     }
 
     private static void echo(HttpExchange exchange) throws IOException {
-        String seen = "%s %s from %s by %s: "
+        String requestSummary = "%s %s from %s by %s: "
                 .formatted(
                         exchange.getRequestMethod(),
                         exchange.getRequestURI(),
@@ -118,7 +118,7 @@ class ReverseProxyTest {
         exchange.getResponseHeaders()
                 .put("Set-Cookie", exchange.getRequestHeaders().getOrDefault("Cookie", List.of()));
         exchange.sendResponseHeaders(201, 0);
-        exchange.getResponseBody().write(seen.getBytes(StandardCharsets.UTF_8));
+        exchange.getResponseBody().write(requestSummary.getBytes(StandardCharsets.UTF_8));
         exchange.getResponseBody().write(body);
         exchange.close();
     }
@@ -127,7 +127,7 @@ class ReverseProxyTest {
             throws IOException, InterruptedException {
         try (HttpClient client = HttpClient.newHttpClient()) {
             return client.send(
-                    HttpRequest.newBuilder(URI.create("http://" + LOOPBACK + ":" + port + path))
+                    HttpRequest.newBuilder(URI.create("http://" + LOOPBACK_ADDRESS + ":" + httpPort + path))
                             .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
                             .build(),
                     BodyHandlers.ofString());
@@ -135,7 +135,7 @@ class ReverseProxyTest {
     }
 
     @Test
-    void routesRequestsToTheirBackend() throws Exception {
+    void routesRequestsToMatchingBackend() throws Exception {
         HttpResponse<String> response = send("GET", "/shop/cart?x=%2F", "");
         assertThat(response.statusCode()).isEqualTo(201);
         assertThat(response.headers().firstValue("X-Seen")).hasValue("yes");
@@ -154,14 +154,17 @@ class ReverseProxyTest {
         String query = "?q=" + "x".repeat(8_000);
         String cookie = "a=" + "y".repeat(30_000);
 
-        assertThat(exchange("/shop/" + query, "Cookie: " + cookie))
+        assertThat(sendRawGet("/shop/" + query, "Cookie: " + cookie))
                 .startsWith("HTTP/1.1 201 ")
                 .contains(cookie, "GET /?q=x");
     }
 
     @Test
-    void isNotAForwardProxy() throws IOException {
-        assertThat(exchange("http://" + LOOPBACK + ":" + backend.getAddress().getPort() + "/", "Accept: */*"))
+    void rejectsAbsoluteFormRequestTarget() throws IOException {
+        assertThat(sendRawGet(
+                        "http://" + LOOPBACK_ADDRESS + ":"
+                                + backend.getAddress().getPort() + "/",
+                        "Accept: */*"))
                 .startsWith("HTTP/1.1 400 ");
     }
 
@@ -172,8 +175,8 @@ class ReverseProxyTest {
                 .trustManager(SHOP_KEYRING.authority())
                 .build();
         var client = reactor.netty.http.client.HttpClient.newConnection()
-                .host(LOOPBACK)
-                .port(secure ? securePort : port);
+                .host(LOOPBACK_ADDRESS)
+                .port(secure ? httpsPort : httpPort);
         String large = "x".repeat(1_000_000);
 
         List<String> received = (secure
@@ -198,14 +201,14 @@ class ReverseProxyTest {
     }
 
     @Test
-    void forwardsTheResponseOfABackendThatDeclinesAWebSocket() throws IOException {
-        assertThat(exchange("/shop/", "Upgrade: websocket"))
+    void forwardsBackendResponseWhenWebSocketUpgradeIsDeclined() throws IOException {
+        assertThat(sendRawGet("/shop/", "Upgrade: websocket"))
                 .startsWith("HTTP/1.1 201 ")
                 .endsWith("GET / from 127.0.0.1 by http: ");
     }
 
-    private static String exchange(String target, String header) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+    private static String sendRawGet(String target, String header) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), httpPort)) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream()
                     .write(("GET " + target + " HTTP/1.1\r\nHost: shop.example\r\nConnection: close\r\n" + header
@@ -216,11 +219,11 @@ class ReverseProxyTest {
     }
 
     @Test
-    void servesACertificatePerHost() throws IOException {
-        try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), securePort);
+    void selectsCertificateBySniHost() throws IOException {
+        try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), httpsPort);
                 SSLSocket secure = (SSLSocket) ClientTls.trusting(List.of(SHOP_KEYRING.authority()), null)
                         .getSocketFactory()
-                        .createSocket(plain, "shop.example", securePort, true)) {
+                        .createSocket(plain, "shop.example", httpsPort, true)) {
             SSLParameters parameters = secure.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             secure.setSSLParameters(parameters);

@@ -29,30 +29,30 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterDnsZone {
 
-    public static final String DOMAIN = "cluster.local";
+    public static final String CLUSTER_DOMAIN = "cluster.local";
 
     /** The cluster DNS Service. */
-    public static final Key DNS_SERVICE = new Key("kube-system", "kube-dns");
+    public static final Key DNS_SERVICE_KEY = new Key("kube-system", "kube-dns");
 
-    private static final String ROOT = DOMAIN + ".";
+    private static final String ZONE_APEX = CLUSTER_DOMAIN + ".";
     private static final String SCHEMA_VERSION = "1.1.0";
 
-    private final NetworkState network;
+    private final NetworkState networkState;
 
-    public ClusterDnsZone(NetworkState network) {
-        this.network = network;
+    public ClusterDnsZone(NetworkState networkState) {
+        this.networkState = networkState;
     }
 
     /** Resolves a name, with or without a trailing dot. */
     public DnsResponse resolve(String name, RecordType type) {
         String full = name.toLowerCase(Locale.ROOT) + (name.endsWith(".") ? "" : ".");
-        if (ReverseNames.isReverse(full)) {
+        if (ReverseNames.isReverseName(full)) {
             return resolvePtr(full, type);
         }
-        if (!full.equals(ROOT) && !full.endsWith("." + ROOT)) {
+        if (!full.equals(ZONE_APEX) && !full.endsWith("." + ZONE_APEX)) {
             return DnsResponse.OUT_OF_ZONE;
         }
-        String rest = full.substring(0, full.length() - ROOT.length());
+        String rest = full.substring(0, full.length() - ZONE_APEX.length());
         List<String> labels = rest.isEmpty() ? List.of() : Arrays.asList(rest.split("\\."));
         return labels.isEmpty() ? resolveApex(type) : resolveInZone(full, labels.reversed(), type);
     }
@@ -60,8 +60,8 @@ public final class ClusterDnsZone {
     private static DnsResponse resolveApex(RecordType type) {
         return filterByType(
                 List.of(
-                        new DnsRecord.Soa(ROOT, "ns.dns." + ROOT, "hostmaster." + ROOT),
-                        new DnsRecord.Ns(ROOT, "ns.dns." + ROOT)),
+                        new DnsRecord.Soa(ZONE_APEX, "ns.dns." + ZONE_APEX, "hostmaster." + ZONE_APEX),
+                        new DnsRecord.Ns(ZONE_APEX, "ns.dns." + ZONE_APEX)),
                 type);
     }
 
@@ -79,7 +79,8 @@ public final class ClusterDnsZone {
             case "dns" ->
                 labels.equals(List.of("dns", "ns"))
                         ? filterByType(
-                                network.service(DNS_SERVICE)
+                                networkState
+                                        .service(DNS_SERVICE_KEY)
                                         .map(IpAddresses::clusterIps)
                                         .map(ips -> addressRecords(name, ips))
                                         .orElse(List.of()),
@@ -91,24 +92,29 @@ public final class ClusterDnsZone {
 
     private DnsResponse resolvePodName(String name, List<String> labels, RecordType type) {
         if (labels.size() < 3) {
-            return labels.size() == 1 || network.hasNamespace(labels.get(1)) ? DnsResponse.EMPTY : DnsResponse.NXDOMAIN;
+            return labels.size() == 1 || networkState.hasNamespace(labels.get(1))
+                    ? DnsResponse.EMPTY
+                    : DnsResponse.NXDOMAIN;
         }
-        Ip ip = labels.size() == 3 && network.hasNamespace(labels.get(1)) ? parseDashedIp(labels.get(2)) : null;
+        Ip ip = labels.size() == 3 && networkState.hasNamespace(labels.get(1)) ? parseDashedIp(labels.get(2)) : null;
         return ip == null
                 ? DnsResponse.NXDOMAIN
                 : filterByType(List.of(new DnsRecord.Address(name, ip.toString())), type);
     }
 
     private static @Nullable Ip parseDashedIp(String text) {
-        Ip four = Ip.strict(text.replace('-', '.'));
-        return four != null ? four : Ip.strict(text.replace('-', ':'));
+        Ip ipv4 = Ip.strict(text.replace('-', '.'));
+        return ipv4 != null ? ipv4 : Ip.strict(text.replace('-', ':'));
     }
 
     private DnsResponse resolveServiceName(String name, List<String> labels, RecordType type) {
         if (labels.size() < 3) {
-            return labels.size() == 1 || network.hasNamespace(labels.get(1)) ? DnsResponse.EMPTY : DnsResponse.NXDOMAIN;
+            return labels.size() == 1 || networkState.hasNamespace(labels.get(1))
+                    ? DnsResponse.EMPTY
+                    : DnsResponse.NXDOMAIN;
         }
-        Service service = network.service(new Key(labels.get(1), labels.get(2))).orElse(null);
+        Service service =
+                networkState.service(new Key(labels.get(1), labels.get(2))).orElse(null);
         if (service == null || labels.size() > 5) {
             return DnsResponse.NXDOMAIN;
         }
@@ -122,11 +128,11 @@ public final class ClusterDnsZone {
             return labels.size() == 3 ? resolveExternalName(name, service, type) : DnsResponse.NXDOMAIN;
         }
         String host = labels.size() == 4 ? labels.get(3) : "";
-        PortName desired =
+        PortName portName =
                 port ? new PortName(labels.get(4).substring(1), labels.get(3).substring(1)) : new PortName("", "");
         List<SrvTarget> targets = Frontend.isHeadless(service) || !host.isEmpty()
-                ? endpointTargets(service, host, desired)
-                : serviceTargets(service, desired);
+                ? endpointTargets(service, host, portName)
+                : serviceTargets(service, portName);
         return targets.isEmpty() ? DnsResponse.NXDOMAIN : responseForTargets(name, targets, type);
     }
 
@@ -137,7 +143,8 @@ public final class ClusterDnsZone {
         if (!type.matches(records.getFirst())) {
             return DnsResponse.EMPTY;
         }
-        boolean followAlias = type != RecordType.CNAME && !target.equalsIgnoreCase(name) && isService(target);
+        boolean followAlias =
+                type != RecordType.CNAME && !target.equalsIgnoreCase(name) && isNonExternalNameService(target);
         if (followAlias) {
             records.addAll(resolve(target, type).records());
         }
@@ -145,9 +152,9 @@ public final class ClusterDnsZone {
     }
 
     /** Returns whether the name is that of a Service other than an ExternalName, whose chains could loop. */
-    private boolean isService(String name) {
-        return serviceKeyOf(name)
-                .flatMap(network::service)
+    private boolean isNonExternalNameService(String name) {
+        return parseServiceKey(name)
+                .flatMap(networkState::service)
                 .filter(service -> !Frontend.isAlias(service))
                 .isPresent();
     }
@@ -165,25 +172,25 @@ public final class ClusterDnsZone {
     /** An address and port, with their SRV target name. */
     private record SrvTarget(String host, String address, int port) {}
 
-    private static List<SrvTarget> serviceTargets(Service service, PortName desired) {
+    private static List<SrvTarget> serviceTargets(Service service, PortName portName) {
         String host = fqdn(Key.of(service));
         List<SrvTarget> targets = new ArrayList<>();
         for (ServicePort port : service.getSpec().getPorts()) {
-            if (desired.matches(port.getName(), port.getProtocol())) {
+            if (portName.matches(port.getName(), port.getProtocol())) {
                 IpAddresses.clusterIps(service).forEach(ip -> targets.add(new SrvTarget(host, ip, port.getPort())));
             }
         }
         return targets;
     }
 
-    private List<SrvTarget> endpointTargets(Service service, String host, PortName desired) {
+    private List<SrvTarget> endpointTargets(Service service, String host, PortName portName) {
         List<SrvTarget> targets = new ArrayList<>();
-        for (EndpointSlice slice : network.slicesOf(Key.of(service))) {
+        for (EndpointSlice slice : networkState.slicesOf(Key.of(service))) {
             for (Endpoint endpoint : slice.getEndpoints()) {
                 if (isReady(endpoint)) {
                     endpoint.getAddresses().stream()
-                            .filter(ip -> host.isEmpty() || host.equalsIgnoreCase(host(endpoint, ip)))
-                            .forEach(ip -> targets.addAll(srvTargets(service, slice, endpoint, ip, desired)));
+                            .filter(ip -> host.isEmpty() || host.equalsIgnoreCase(endpointHostname(endpoint, ip)))
+                            .forEach(ip -> targets.addAll(srvTargets(service, slice, endpoint, ip, portName)));
                 }
             }
         }
@@ -191,13 +198,13 @@ public final class ClusterDnsZone {
     }
 
     private static List<SrvTarget> srvTargets(
-            Service service, EndpointSlice slice, Endpoint endpoint, String ip, PortName desired) {
-        String host = host(endpoint, ip) + "." + fqdn(Key.of(service));
-        if (slice.getPorts().isEmpty() && desired.name().isEmpty()) {
+            Service service, EndpointSlice slice, Endpoint endpoint, String ip, PortName portName) {
+        String host = endpointHostname(endpoint, ip) + "." + fqdn(Key.of(service));
+        if (slice.getPorts().isEmpty() && portName.name().isEmpty()) {
             return List.of(new SrvTarget(host, ip, 0));
         }
         return slice.getPorts().stream()
-                .filter(port -> desired.matches(port.getName(), port.getProtocol()))
+                .filter(port -> portName.matches(port.getName(), port.getProtocol()))
                 .map(EndpointPort::getPort)
                 .map(port -> new SrvTarget(host, ip, Objects.requireNonNullElse(port, 0)))
                 .toList();
@@ -208,7 +215,7 @@ public final class ClusterDnsZone {
                 || !Boolean.FALSE.equals(endpoint.getConditions().getReady());
     }
 
-    private static String host(Endpoint endpoint, String ip) {
+    private static String endpointHostname(Endpoint endpoint, String ip) {
         String hostname = endpoint.getHostname();
         return hostname != null && !hostname.isEmpty()
                 ? hostname
@@ -240,17 +247,17 @@ public final class ClusterDnsZone {
         }
         String address = ip.toString();
         List<DnsRecord> records = new ArrayList<>();
-        network.servicesAt(address).stream()
+        networkState.servicesAt(address).stream()
                 .filter(service -> IpAddresses.clusterIps(service).contains(address))
                 .forEach(service -> records.add(new DnsRecord.Ptr(name, fqdn(Key.of(service)))));
         if (records.isEmpty()) {
-            for (EndpointSlice slice : network.slicesWith(address)) {
+            for (EndpointSlice slice : networkState.slicesWith(address)) {
                 Key service = NetworkState.serviceKey(slice).orElse(null);
                 if (service != null) {
                     slice.getEndpoints().stream()
                             .filter(each -> each.getAddresses().contains(address))
-                            .forEach(each ->
-                                    records.add(new DnsRecord.Ptr(name, host(each, address) + "." + fqdn(service))));
+                            .forEach(each -> records.add(
+                                    new DnsRecord.Ptr(name, endpointHostname(each, address) + "." + fqdn(service))));
                 }
             }
         }
@@ -272,16 +279,16 @@ public final class ClusterDnsZone {
 
     /** Returns the Service's fully qualified name, such as {@code db.shop.svc.cluster.local.} */
     public static String fqdn(Key service) {
-        return service.name() + "." + service.namespace() + ".svc." + ROOT;
+        return service.name() + "." + service.namespace() + ".svc." + ZONE_APEX;
     }
 
     /** Returns the Service that a Service or endpoint name refers to, whether or not it exists. */
-    public static Optional<Key> serviceKeyOf(String name) {
+    public static Optional<Key> parseServiceKey(String name) {
         String full = name.toLowerCase(Locale.ROOT) + (name.endsWith(".") ? "" : ".");
-        if (!full.endsWith(".svc." + ROOT)) {
+        if (!full.endsWith(".svc." + ZONE_APEX)) {
             return Optional.empty();
         }
-        List<String> labels = Arrays.asList(full.substring(0, full.length() - ".svc.".length() - ROOT.length())
+        List<String> labels = Arrays.asList(full.substring(0, full.length() - ".svc.".length() - ZONE_APEX.length())
                         .split("\\."))
                 .reversed();
         return labels.size() < 2 ? Optional.empty() : Optional.of(new Key(labels.getFirst(), labels.get(1)));

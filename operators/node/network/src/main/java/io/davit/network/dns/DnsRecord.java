@@ -24,5 +24,5 @@ public sealed interface DnsRecord {
     record Ns(String name, String target) implements DnsRecord {}
 
     /** SOA. */
-    record Soa(String name, String server, String mailbox) implements DnsRecord {}
+    record Soa(String name, String primaryNameServer, String mailbox) implements DnsRecord {}
 }

@@ -24,16 +24,16 @@ public record PodResolver(boolean usesClusterDns, List<String> searches, int ndo
 
     public static PodResolver of(Pod pod) {
         String policy = Objects.requireNonNullElse(pod.getSpec().getDnsPolicy(), "ClusterFirst");
-        boolean ofCluster = switch (policy) {
+        boolean clusterFirst = switch (policy) {
             case "ClusterFirst" -> !IpAddresses.isHostNetwork(pod);
             case "ClusterFirstWithHostNet" -> true;
             default -> false;
         };
         List<String> searches = new ArrayList<>();
-        if (ofCluster) {
-            String services = "svc." + ClusterDnsZone.DOMAIN;
-            searches.addAll(
-                    List.of(pod.getMetadata().getNamespace() + "." + services, services, ClusterDnsZone.DOMAIN));
+        if (clusterFirst) {
+            String services = "svc." + ClusterDnsZone.CLUSTER_DOMAIN;
+            searches.addAll(List.of(
+                    pod.getMetadata().getNamespace() + "." + services, services, ClusterDnsZone.CLUSTER_DOMAIN));
         }
         PodDNSConfig config = pod.getSpec().getDnsConfig();
         if (config != null) {
@@ -41,11 +41,13 @@ public record PodResolver(boolean usesClusterDns, List<String> searches, int ndo
         }
         // With dnsPolicy None the pod lists its own servers, which are assumed to be the cluster's.
         return new PodResolver(
-                ofCluster || policy.equals("None"), searches.stream().distinct().toList(), ndotsOf(config, ofCluster));
+                clusterFirst || policy.equals("None"),
+                searches.stream().distinct().toList(),
+                resolveNdots(config, clusterFirst));
     }
 
-    private static int ndotsOf(@Nullable PodDNSConfig config, boolean ofCluster) {
-        int defaultValue = ofCluster ? DEFAULT_NDOTS : 1;
+    private static int resolveNdots(@Nullable PodDNSConfig config, boolean clusterFirst) {
+        int defaultValue = clusterFirst ? DEFAULT_NDOTS : 1;
         return config == null
                 ? defaultValue
                 : config.getOptions().stream()
@@ -72,27 +74,28 @@ public record PodResolver(boolean usesClusterDns, List<String> searches, int ndo
      * The result of a lookup.
      *
      * @param name the fully qualified name that was found, or the last one tried
-     * @param attempts the number of names tried
-     * @param target the external CNAME target, or an empty string
+     * @param attemptCount the number of names tried
+     * @param cnameTarget the external CNAME target, or an empty string
      */
-    public record Resolution(Outcome outcome, String name, int attempts, List<String> addresses, String target) {}
+    public record Resolution(
+            Outcome outcome, String name, int attemptCount, List<String> addresses, String cnameTarget) {}
 
     /** Resolves a name. External names are only identified as external, not resolved. */
-    public Resolution resolve(String name, ClusterDnsZone names) {
+    public Resolution resolve(String name, ClusterDnsZone dnsZone) {
         List<String> candidates = candidateNames(name);
         int attempts = 0;
         String externalName = "";
         for (String candidate : candidates) {
             attempts++;
-            DnsResponse four = names.resolve(candidate, RecordType.A);
-            if (four.outcome() == Outcome.OUT_OF_ZONE) {
+            DnsResponse aResponse = dnsZone.resolve(candidate, RecordType.A);
+            if (aResponse.outcome() == Outcome.OUT_OF_ZONE) {
                 externalName = externalName.isEmpty() ? candidate : externalName;
                 continue;
             }
-            List<DnsRecord> records = new ArrayList<>(four.records());
-            records.addAll(names.resolve(candidate, RecordType.AAAA).records());
-            if (four.outcome() == Outcome.KNOWN && !records.isEmpty()) {
-                return resolution(candidate, attempts, records);
+            List<DnsRecord> records = new ArrayList<>(aResponse.records());
+            records.addAll(dnsZone.resolve(candidate, RecordType.AAAA).records());
+            if (aResponse.outcome() == Outcome.KNOWN && !records.isEmpty()) {
+                return toResolution(candidate, attempts, records);
             }
         }
         return externalName.isEmpty()
@@ -100,7 +103,7 @@ public record PodResolver(boolean usesClusterDns, List<String> searches, int ndo
                 : new Resolution(Outcome.OUT_OF_ZONE, name.endsWith(".") ? name : name + ".", attempts, List.of(), "");
     }
 
-    private static Resolution resolution(String name, int attempts, List<DnsRecord> records) {
+    private static Resolution toResolution(String name, int attempts, List<DnsRecord> records) {
         List<String> addresses = new ArrayList<>();
         String target = "";
         for (DnsRecord record : records) {

@@ -13,23 +13,23 @@ final class ReverseNames {
 
     private ReverseNames() {}
 
-    static boolean isReverse(String name) {
+    static boolean isReverseName(String name) {
         return name.endsWith(IPV4_SUFFIX) || name.endsWith(IPV6_SUFFIX);
     }
 
     /** Returns the address, or null if the name does not denote a single address. */
     static @Nullable Ip parse(String name) {
-        boolean four = name.endsWith(IPV4_SUFFIX);
+        boolean isIpv4 = name.endsWith(IPV4_SUFFIX);
         List<String> labels = Arrays.asList(
-                        name.substring(0, name.length() - (four ? IPV4_SUFFIX : IPV6_SUFFIX).length())
+                        name.substring(0, name.length() - (isIpv4 ? IPV4_SUFFIX : IPV6_SUFFIX).length())
                                 .split("\\."))
                 .reversed();
-        return four
+        return isIpv4
                 ? labels.size() == 4 ? Ip.strict(String.join(".", labels)) : null
-                : labels.size() == 32 ? Ip.strict(hex(labels)) : null;
+                : labels.size() == 32 ? Ip.strict(joinIpv6Nibbles(labels)) : null;
     }
 
-    private static String hex(List<String> digits) {
+    private static String joinIpv6Nibbles(List<String> digits) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < digits.size(); i++) {
             text.append(i > 0 && i % 4 == 0 ? ":" : "").append(digits.get(i));

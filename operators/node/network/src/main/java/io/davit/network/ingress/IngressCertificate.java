@@ -21,18 +21,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The certificate that an Ingress serves for a host.
  *
- * @param secret null if there is none; the controller then serves its own untrusted certificate
+ * @param secretKey null if there is none; the controller then serves its own untrusted certificate
  * @param problem empty if the certificate is valid for the host
  */
-public record IngressCertificate(@Nullable Key secret, String problem) {
+public record IngressCertificate(@Nullable Key secretKey, String problem) {
 
-    private static final int DNS_NAME = 2;
+    private static final int SAN_TYPE_DNS_NAME = 2;
 
     /** Returns the TLS Secrets that an Ingress lists for a host. */
     public static List<Key> tlsSecretKeys(Ingress ingress, String host) {
         return ingress.getSpec().getTls().stream()
                 .filter(each ->
-                        each.getHosts().isEmpty() || each.getHosts().stream().anyMatch(name -> covers(name, host)))
+                        each.getHosts().isEmpty() || each.getHosts().stream().anyMatch(name -> matchesHost(name, host)))
                 .map(IngressTLS::getSecretName)
                 .filter(Objects::nonNull)
                 .map(name -> new Key(ingress.getMetadata().getNamespace(), name))
@@ -40,17 +40,18 @@ public record IngressCertificate(@Nullable Key secret, String problem) {
     }
 
     /** Finds the certificate for a host among all Ingresses, because one may provide it for another's host. */
-    public static IngressCertificate of(String host, NetworkState network, Function<Key, Optional<Secret>> secrets) {
+    public static IngressCertificate of(
+            String host, NetworkState network, Function<Key, Optional<Secret>> secretLookup) {
         Optional<Key> secret = network.ingresses().stream()
                 .flatMap(each -> tlsSecretKeys(each, host).stream())
                 .findFirst();
-        return secret.map(key -> new IngressCertificate(key, findProblem(key, secrets, host)))
+        return secret.map(key -> new IngressCertificate(key, findProblem(key, secretLookup, host)))
                 .orElseGet(() -> new IngressCertificate(null, "no Ingress specifies a TLS Secret for " + host));
     }
 
-    private static String findProblem(Key key, Function<Key, Optional<Secret>> secrets, String host) {
+    private static String findProblem(Key key, Function<Key, Optional<Secret>> secretLookup, String host) {
         try {
-            return findProblem(key, secrets.apply(key).orElse(null), host);
+            return findProblem(key, secretLookup.apply(key).orElse(null), host);
         } catch (RuntimeException e) {
             // Users who can read Ingresses often cannot read Secrets.
             return "the Secret " + key + " cannot be read: " + e.getMessage();
@@ -70,7 +71,7 @@ public record IngressCertificate(@Nullable Key secret, String problem) {
                     .generateCertificate(
                             new ByteArrayInputStream(Base64.getMimeDecoder().decode(data.get("tls.crt"))));
             List<String> names = dnsNames(certificate);
-            return names.stream().anyMatch(name -> covers(name, host))
+            return names.stream().anyMatch(name -> matchesHost(name, host))
                     ? ""
                     : "the certificate in the Secret " + key + " is for " + String.join(", ", names);
         } catch (CertificateException | IllegalArgumentException e) {
@@ -83,13 +84,13 @@ public record IngressCertificate(@Nullable Key secret, String problem) {
         return names == null
                 ? List.of()
                 : names.stream()
-                        .filter(name -> name.getFirst() instanceof Integer kind && kind == DNS_NAME)
+                        .filter(name -> name.getFirst() instanceof Integer kind && kind == SAN_TYPE_DNS_NAME)
                         .map(name -> String.valueOf(name.get(1)))
                         .toList();
     }
 
     /** Returns whether a name matches the host, exactly or as a wildcard for its first label. */
-    private static boolean covers(String name, String host) {
+    private static boolean matchesHost(String name, String host) {
         int dot = host.indexOf('.');
         return name.equalsIgnoreCase(host)
                 || (name.startsWith("*.") && dot > 0 && name.substring(1).equalsIgnoreCase(host.substring(dot)));

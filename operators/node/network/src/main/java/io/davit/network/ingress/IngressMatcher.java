@@ -30,27 +30,27 @@ public final class IngressMatcher {
     public static final String BUILT_IN_CONTROLLER = "davit.io/ingress-controller";
 
     private static final String CLASS_ANNOTATION = "kubernetes.io/ingress.class";
-    private static final String DEFAULT_CLASS = "ingressclass.kubernetes.io/is-default-class";
+    private static final String DEFAULT_CLASS_ANNOTATION = "ingressclass.kubernetes.io/is-default-class";
 
-    private final NetworkState network;
+    private final NetworkState networkState;
     private final boolean onlyBuiltIn;
     private final Map<String, String> controllersByClass = new HashMap<>();
     private final boolean builtInIsDefault;
 
     /** Creates a matcher for the Ingresses of all controllers. */
-    public IngressMatcher(NetworkState network) {
-        this(network, false);
+    public IngressMatcher(NetworkState networkState) {
+        this(networkState, false);
     }
 
-    private IngressMatcher(NetworkState network, boolean onlyBuiltIn) {
-        this.network = network;
+    private IngressMatcher(NetworkState networkState, boolean onlyBuiltIn) {
+        this.networkState = networkState;
         this.onlyBuiltIn = onlyBuiltIn;
         boolean otherIsDefault = false;
-        for (IngressClass each : network.ingressClasses()) {
+        for (IngressClass each : networkState.ingressClasses()) {
             String controller = each.getSpec() == null ? "" : each.getSpec().getController();
             controllersByClass.put(each.getMetadata().getName(), controller);
             otherIsDefault |= !BUILT_IN_CONTROLLER.equals(controller)
-                    && "true".equals(each.getMetadata().getAnnotations().get(DEFAULT_CLASS));
+                    && "true".equals(each.getMetadata().getAnnotations().get(DEFAULT_CLASS_ANNOTATION));
         }
         this.builtInIsDefault =
                 !otherIsDefault && (onlyBuiltIn || controllersByClass.containsValue(BUILT_IN_CONTROLLER));
@@ -65,7 +65,7 @@ public final class IngressMatcher {
     private record HostPath(Ingress ingress, String host, PathRule path, IngressBackend backend) {
 
         String displayName() {
-            return "rule " + (host.isEmpty() ? "*" : host) + path.path() + " (" + path.type() + ")";
+            return "rule " + (host.isEmpty() ? "*" : host) + path.path() + " (" + path.pathType() + ")";
         }
     }
 
@@ -81,8 +81,9 @@ public final class IngressMatcher {
     }
 
     /** Returns why Davit's controller does not serve one of its own Ingresses. */
-    public Optional<IngressRoute> blocked(Ingress ingress) {
-        List<String> annotations = isBuiltIn(ingress) ? IngressAnnotations.accessControls(ingress) : List.of();
+    public Optional<IngressRoute> findBlockedRoute(Ingress ingress) {
+        List<String> annotations =
+                isBuiltIn(ingress) ? IngressAnnotations.accessControlAnnotations(ingress) : List.of();
         return annotations.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new IngressRoute.Blocked(Key.of(ingress), annotations));
@@ -90,29 +91,29 @@ public final class IngressMatcher {
 
     private IngressRoute match(Request request) {
         List<Ingress> served = servedIngresses();
-        List<HostPath> hostPaths = hostPaths(served);
+        List<HostPath> hostPaths = collectHostPaths(served);
         for (String host : matchingHosts(request.host())) {
             List<HostPath> ofHost =
                     hostPaths.stream().filter(each -> each.host().equals(host)).toList();
             Optional<IngressRoute> blocked = ofHost.stream()
                     .map(HostPath::ingress)
-                    .filter(IngressAnnotations::restrictsWholeHost)
-                    .flatMap(each -> blocked(each).stream())
+                    .filter(IngressAnnotations::hasHostWideAccessControl)
+                    .flatMap(each -> findBlockedRoute(each).stream())
                     .findFirst();
             if (blocked.isPresent()) {
                 return blocked.get();
             }
-            boolean patterns = ofHost.stream().anyMatch(each -> PathRewrite.usesRegex(each.ingress()));
+            boolean useRegex = ofHost.stream().anyMatch(each -> PathRewrite.usesRegex(each.ingress()));
             Optional<HostPath> found = ofHost.stream()
-                    .filter(each -> each.path().matches(request.path(), patterns))
-                    .min(Comparator.comparing(HostPath::path, PathRule.precedence(patterns)));
+                    .filter(each -> each.path().matches(request.path(), useRegex))
+                    .min(Comparator.comparing(HostPath::path, PathRule.byPrecedence(useRegex)));
             if (found.isPresent()) {
                 HostPath hostPath = found.get();
                 return routeTo(
                         hostPath.ingress(),
                         hostPath.displayName(),
                         hostPath.backend(),
-                        PathRewrite.apply(hostPath.ingress(), hostPath.path(), request.path()));
+                        PathRewrite.rewrite(hostPath.ingress(), hostPath.path(), request.path()));
             }
             if (!ofHost.isEmpty()) {
                 // A rule owns its host, even for paths that it does not list.
@@ -127,7 +128,7 @@ public final class IngressMatcher {
     }
 
     private IngressRoute routeTo(Ingress ingress, String rule, IngressBackend backend, String path) {
-        return blocked(ingress).orElseGet(() -> toBackend(ingress, rule, backend, path));
+        return findBlockedRoute(ingress).orElseGet(() -> toBackend(ingress, rule, backend, path));
     }
 
     private static IngressRoute toBackend(Ingress ingress, String rule, IngressBackend backend, String path) {
@@ -148,7 +149,7 @@ public final class IngressMatcher {
         return dot < 0 ? List.of(host, "") : List.of(host, "*" + host.substring(dot), "");
     }
 
-    private static List<HostPath> hostPaths(List<Ingress> served) {
+    private static List<HostPath> collectHostPaths(List<Ingress> served) {
         List<HostPath> hostPaths = new ArrayList<>();
         for (Ingress ingress : served) {
             for (IngressRule rule : ingress.getSpec().getRules()) {
@@ -165,7 +166,7 @@ public final class IngressMatcher {
 
     /** Returns the matcher's Ingresses, oldest first, because the oldest wins a conflict. */
     private List<Ingress> servedIngresses() {
-        return network.ingresses().stream()
+        return networkState.ingresses().stream()
                 .filter(this::serves)
                 .sorted(Comparator.comparing(
                         each -> Objects.toString(each.getMetadata().getCreationTimestamp(), "")))
@@ -197,7 +198,7 @@ public final class IngressMatcher {
     }
 
     private String noMatchMessage(Request request, List<HostPath> hostPaths) {
-        String unserved = network.ingresses().stream()
+        String unserved = networkState.ingresses().stream()
                 .filter(this::hasUnknownClass)
                 .filter(each -> each.getSpec().getRules().stream()
                         .anyMatch(rule ->

@@ -15,30 +15,30 @@ import java.util.Set;
  */
 final class PathRewrite {
 
-    private static final String REWRITE_TARGET = "nginx.ingress.kubernetes.io/rewrite-target";
-    private static final String USE_REGEX = "nginx.ingress.kubernetes.io/use-regex";
+    private static final String REWRITE_TARGET_ANNOTATION = "nginx.ingress.kubernetes.io/rewrite-target";
+    private static final String USE_REGEX_ANNOTATION = "nginx.ingress.kubernetes.io/use-regex";
 
-    static final Set<String> ANNOTATIONS = Set.of(REWRITE_TARGET, USE_REGEX);
+    static final Set<String> SUPPORTED_ANNOTATIONS = Set.of(REWRITE_TARGET_ANNOTATION, USE_REGEX_ANNOTATION);
 
     private PathRewrite() {}
 
-    private static String annotation(Ingress ingress, String name) {
+    private static String annotationOrEmpty(Ingress ingress, String name) {
         return Objects.requireNonNullElse(ingress.getMetadata().getAnnotations(), Map.<String, String>of())
                 .getOrDefault(name, "");
     }
 
     static boolean usesRegex(Ingress ingress) {
-        return annotation(ingress, USE_REGEX).equals("true")
-                || !annotation(ingress, REWRITE_TARGET).isEmpty();
+        return annotationOrEmpty(ingress, USE_REGEX_ANNOTATION).equals("true")
+                || !annotationOrEmpty(ingress, REWRITE_TARGET_ANNOTATION).isEmpty();
     }
 
     /**
      * Replaces the entire path with the rewrite target, in which {@code $1} and so on refer to the rule's capture
      * groups.
      */
-    static String apply(Ingress ingress, PathRule rule, String path) {
-        String target = annotation(ingress, REWRITE_TARGET);
-        Pattern pattern = target.isEmpty() ? null : rule.pattern();
+    static String rewrite(Ingress ingress, PathRule rule, String path) {
+        String target = annotationOrEmpty(ingress, REWRITE_TARGET_ANNOTATION);
+        Pattern pattern = target.isEmpty() ? null : rule.compilePattern();
         if (pattern == null) {
             return path;
         }

@@ -8,10 +8,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A path of an Ingress. */
-record PathRule(String path, String type) {
+record PathRule(String path, String pathType) {
 
-    private static final String EXACT = "Exact";
-    private static final String PREFIX = "Prefix";
+    private static final String PATH_TYPE_EXACT = "Exact";
+    private static final String PATH_TYPE_PREFIX = "Prefix";
 
     static PathRule of(HTTPIngressPath path) {
         String written = Objects.requireNonNullElse(path.getPath(), "");
@@ -19,26 +19,27 @@ record PathRule(String path, String type) {
     }
 
     /** Orders matching paths by precedence: exact first, then longest. */
-    static Comparator<PathRule> precedence(boolean patterns) {
+    static Comparator<PathRule> byPrecedence(boolean useRegex) {
         Comparator<PathRule> longest =
                 Comparator.comparingInt((PathRule each) -> each.path().length()).reversed();
-        return patterns
+        return useRegex
                 ? longest
-                : Comparator.comparing((PathRule each) -> !each.type().equals(EXACT))
+                : Comparator.comparing((PathRule each) -> !each.pathType().equals(PATH_TYPE_EXACT))
                         .thenComparing(longest);
     }
 
     /**
-     * @param patterns whether the host's paths are regular expressions, as in ingress-nginx
+     * @param useRegex whether the host's paths are regular expressions, as in ingress-nginx
      */
-    boolean matches(String requestPath, boolean patterns) {
-        if (patterns) {
-            Pattern pattern = pattern();
+    boolean matches(String requestPath, boolean useRegex) {
+        if (useRegex) {
+            Pattern pattern = compilePattern();
             return pattern != null && pattern.matcher(requestPath).lookingAt();
         }
-        return switch (type) {
-            case EXACT -> requestPath.equals(path);
-            case PREFIX -> isPrefixOf(path.endsWith("/") ? path.substring(0, path.length() - 1) : path, requestPath);
+        return switch (pathType) {
+            case PATH_TYPE_EXACT -> requestPath.equals(path);
+            case PATH_TYPE_PREFIX ->
+                isPrefixOf(path.endsWith("/") ? path.substring(0, path.length() - 1) : path, requestPath);
             default -> requestPath.startsWith(path);
         };
     }
@@ -50,7 +51,7 @@ record PathRule(String path, String type) {
 
     /** Returns the path as a case-insensitive regular expression, or null if it is not a valid one. */
     @Nullable
-    Pattern pattern() {
+    Pattern compilePattern() {
         try {
             return Pattern.compile(path, Pattern.CASE_INSENSITIVE);
         } catch (PatternSyntaxException e) {

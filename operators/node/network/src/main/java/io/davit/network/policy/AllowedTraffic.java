@@ -21,11 +21,11 @@ import java.util.stream.Collectors;
  * The connections that a NetworkPolicy allows for a pod, in packet filter terms.
  *
  * @param peers the addresses or CIDR blocks of the other end
- * @param except the blocks excluded from the peers
+ * @param exceptCidrs the blocks excluded from the peers
  * @param protocol {@code TCP}, {@code UDP} or {@code SCTP}; empty for any protocol and port
  * @param firstPort the start of the destination port range, which is inclusive at both ends
  */
-public record AllowedTraffic(Set<String> peers, Set<String> except, String protocol, int firstPort, int lastPort) {
+public record AllowedTraffic(Set<String> peers, Set<String> exceptCidrs, String protocol, int firstPort, int lastPort) {
 
     private static final int MAX_PORT = 65_535;
 
@@ -35,7 +35,7 @@ public record AllowedTraffic(Set<String> peers, Set<String> except, String proto
      * @param pods all pods that have their own IP
      * @return empty if no policy isolates the pod in this direction
      */
-    public static Optional<List<AllowedTraffic>> of(
+    public static Optional<List<AllowedTraffic>> computeForPod(
             Pod pod, Direction direction, Collection<Pod> pods, NetworkState network) {
         String namespace = pod.getMetadata().getNamespace();
         List<NetworkPolicy> isolating = network.policiesIn(namespace).stream()
@@ -58,7 +58,7 @@ public record AllowedTraffic(Set<String> peers, Set<String> except, String proto
                         peers.forEach(each -> all.addAll(each.withNamedPort(port, pod)));
                     } else {
                         selected.get()
-                                .forEach(other -> all.addAll(anyPort(IpAddresses.ipsOf(other), Set.of())
+                                .forEach(other -> all.addAll(onAllPorts(IpAddresses.ipsOf(other), Set.of())
                                         .withNamedPort(port, other)));
                     }
                 }
@@ -69,51 +69,55 @@ public record AllowedTraffic(Set<String> peers, Set<String> except, String proto
 
     private static List<AllowedTraffic> forPeers(NetworkPolicyRule rule, Supplier<List<Pod>> selected) {
         if (rule.peers().isEmpty()) {
-            return List.of(anyPort(Set.of("0.0.0.0/0", "::/0"), Set.of()));
+            return List.of(onAllPorts(Set.of("0.0.0.0/0", "::/0"), Set.of()));
         }
         List<AllowedTraffic> all = new ArrayList<>();
         rule.peers().stream()
                 .map(NetworkPolicyPeer::getIpBlock)
                 .filter(Objects::nonNull)
-                .forEach(block ->
-                        all.add(anyPort(normalizeCidrs(List.of(block.getCidr())), normalizeCidrs(block.getExcept()))));
+                .forEach(block -> all.add(
+                        onAllPorts(normalizeCidrs(List.of(block.getCidr())), normalizeCidrs(block.getExcept()))));
         Set<String> addresses = new TreeSet<>();
         selected.get().forEach(pod -> addresses.addAll(IpAddresses.ipsOf(pod)));
-        all.add(anyPort(addresses, Set.of()));
+        all.add(onAllPorts(addresses, Set.of()));
         return all;
     }
 
-    private static Set<String> normalizeCidrs(List<String> written) {
-        return written.stream()
+    private static Set<String> normalizeCidrs(List<String> cidrs) {
+        return cidrs.stream()
                 .map(Cidr::lenient)
                 .filter(Objects::nonNull)
                 .map(block -> block.network() + "/" + block.length())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static AllowedTraffic anyPort(Set<String> peers, Set<String> except) {
+    private static AllowedTraffic onAllPorts(Set<String> peers, Set<String> except) {
         return new AllowedTraffic(peers, except, "", 0, MAX_PORT);
     }
 
     private AllowedTraffic withPort(NetworkPolicyPort port) {
         if (port.getPort() == null) {
-            return new AllowedTraffic(peers, except, protocol(port), 0, MAX_PORT);
+            return new AllowedTraffic(peers, exceptCidrs, protocolOrDefault(port), 0, MAX_PORT);
         }
         int first = port.getPort().getIntVal();
         return new AllowedTraffic(
-                peers, except, protocol(port), first, Objects.requireNonNullElse(port.getEndPort(), first));
+                peers,
+                exceptCidrs,
+                protocolOrDefault(port),
+                first,
+                Objects.requireNonNullElse(port.getEndPort(), first));
     }
 
     private List<AllowedTraffic> withNamedPort(NetworkPolicyPort port, Pod target) {
         return DestinationPort.containerPorts(target)
                 .filter(each -> port.getPort().getStrVal().equals(each.getName())
-                        && DestinationPort.protocol(each).equals(protocol(port)))
+                        && DestinationPort.protocolOrDefault(each).equals(protocolOrDefault(port)))
                 .map(each -> new AllowedTraffic(
-                        peers, except, protocol(port), each.getContainerPort(), each.getContainerPort()))
+                        peers, exceptCidrs, protocolOrDefault(port), each.getContainerPort(), each.getContainerPort()))
                 .toList();
     }
 
-    private static String protocol(NetworkPolicyPort port) {
+    private static String protocolOrDefault(NetworkPolicyPort port) {
         return Objects.requireNonNullElse(port.getProtocol(), "TCP");
     }
 }

@@ -21,7 +21,7 @@ public record DestinationPort(int number, String protocol, List<String> names) {
                 protocol,
                 containerPorts(pod)
                         .filter(port -> port.getContainerPort() == number
-                                && protocol(port).equals(protocol))
+                                && protocolOrDefault(port).equals(protocol))
                         .map(ContainerPort::getName)
                         .filter(Objects::nonNull)
                         .toList());
@@ -37,7 +37,7 @@ public record DestinationPort(int number, String protocol, List<String> names) {
                 .flatMap(List::stream);
     }
 
-    public static String protocol(ContainerPort port) {
+    public static String protocolOrDefault(ContainerPort port) {
         return Objects.requireNonNullElse(port.getProtocol(), "TCP");
     }
 }

@@ -14,10 +14,10 @@ import java.util.List;
  */
 public final class NetworkPolicyEvaluator {
 
-    private final NetworkState network;
+    private final NetworkState networkState;
 
-    public NetworkPolicyEvaluator(NetworkState network) {
-        this.network = network;
+    public NetworkPolicyEvaluator(NetworkState networkState) {
+        this.networkState = networkState;
     }
 
     /** Evaluates the source's egress policies. */
@@ -43,13 +43,13 @@ public final class NetworkPolicyEvaluator {
             return new Verdict.Exempt("traffic between a pod and its own node is always allowed");
         }
         String namespace = pod.getMetadata().getNamespace();
-        List<NetworkPolicy> isolating = network.policiesIn(namespace).stream()
+        List<NetworkPolicy> isolating = networkState.policiesIn(namespace).stream()
                 .filter(policy -> direction.isIsolatedBy(policy, pod))
                 .toList();
         for (NetworkPolicy policy : isolating) {
             List<NetworkPolicyRule> rules = direction.rules(policy);
             for (int i = 0; i < rules.size(); i++) {
-                if (rules.get(i).allows(other, port, namespace, network)) {
+                if (rules.get(i).allows(other, port, namespace, networkState)) {
                     return new Verdict.Allowed(Key.of(policy), direction, i + 1);
                 }
             }

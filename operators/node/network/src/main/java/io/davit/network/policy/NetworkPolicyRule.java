@@ -31,24 +31,24 @@ record NetworkPolicyRule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> 
         return list == null || list.isEmpty();
     }
 
-    private static boolean matches(NetworkPolicyPeer desired, Peer peer, String namespace, NetworkState network) {
-        if (desired.getIpBlock() != null) {
-            return contains(desired.getIpBlock(), peer);
+    private static boolean matches(NetworkPolicyPeer ruleEntry, Peer peer, String namespace, NetworkState network) {
+        if (ruleEntry.getIpBlock() != null) {
+            return containsPeer(ruleEntry.getIpBlock(), peer);
         }
         if (!(peer instanceof Peer.PodPeer(var pod))) {
             return false;
         }
-        String theirs = pod.getMetadata().getNamespace();
-        boolean namespaceMatches = desired.getNamespaceSelector() == null
-                ? theirs.equals(namespace)
-                : LabelSelectors.matches(desired.getNamespaceSelector(), network.labelsOfNamespace(theirs));
+        String peerNamespace = pod.getMetadata().getNamespace();
+        boolean namespaceMatches = ruleEntry.getNamespaceSelector() == null
+                ? peerNamespace.equals(namespace)
+                : LabelSelectors.matches(ruleEntry.getNamespaceSelector(), network.labelsOfNamespace(peerNamespace));
         return namespaceMatches
-                && (desired.getPodSelector() == null
+                && (ruleEntry.getPodSelector() == null
                         || LabelSelectors.matches(
-                                desired.getPodSelector(), pod.getMetadata().getLabels()));
+                                ruleEntry.getPodSelector(), pod.getMetadata().getLabels()));
     }
 
-    private static boolean contains(IPBlock block, Peer peer) {
+    private static boolean containsPeer(IPBlock block, Peer peer) {
         Cidr range = Cidr.lenient(block.getCidr());
         if (range == null) {
             return false;
@@ -65,18 +65,18 @@ record NetworkPolicyRule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> 
                                 .noneMatch(each -> each != null && each.contains(ip)));
     }
 
-    private static boolean matches(NetworkPolicyPort desired, DestinationPort port) {
-        if (!Objects.requireNonNullElse(desired.getProtocol(), "TCP").equals(port.protocol())) {
+    private static boolean matches(NetworkPolicyPort ruleEntry, DestinationPort port) {
+        if (!Objects.requireNonNullElse(ruleEntry.getProtocol(), "TCP").equals(port.protocol())) {
             return false;
         }
-        if (desired.getPort() == null) {
+        if (ruleEntry.getPort() == null) {
             return true;
         }
-        Integer first = desired.getPort().getIntVal();
+        Integer first = ruleEntry.getPort().getIntVal();
         if (first == null) {
-            return port.names().contains(desired.getPort().getStrVal());
+            return port.names().contains(ruleEntry.getPort().getStrVal());
         }
-        int last = desired.getEndPort() == null ? first : desired.getEndPort();
+        int last = ruleEntry.getEndPort() == null ? first : ruleEntry.getEndPort();
         return first <= port.number() && port.number() <= last;
     }
 }

@@ -35,9 +35,9 @@ public sealed interface Peer {
     /**
      * A node, or a {@code hostNetwork} pod.
      *
-     * @param name the display name
+     * @param displayName the display name
      */
-    record NodePeer(String node, Set<String> addresses, String name) implements Peer {
+    record NodePeer(String node, Set<String> addresses, String displayName) implements Peer {
 
         public NodePeer {
             addresses = Set.copyOf(addresses);
@@ -45,7 +45,7 @@ public sealed interface Peer {
 
         @Override
         public String toString() {
-            return name;
+            return displayName;
         }
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record Frontend(Service service, ServicePort port, boolean six) {
 
     private static final String LOCAL_TRAFFIC_POLICY = "Local";
-    private static final int DEFAULT_AFFINITY_SECONDS = 10_800;
+    private static final int DEFAULT_AFFINITY_TIMEOUT_SECONDS = 10_800;
 
     /** Returns the ports that kube-proxy programs; none for a headless or ExternalName Service. */
     public static List<Frontend> of(Service service) {
@@ -66,11 +66,11 @@ public record Frontend(Service service, ServicePort port, boolean six) {
 
     /** Returns {@code TCP}, {@code UDP} or {@code SCTP}. */
     public String protocol() {
-        return protocol(port.getProtocol());
+        return protocolOrDefault(port.getProtocol());
     }
 
-    static String protocol(@Nullable String written) {
-        return Objects.requireNonNullElse(written, "TCP");
+    static String protocolOrDefault(@Nullable String protocol) {
+        return Objects.requireNonNullElse(protocol, "TCP");
     }
 
     /** Returns the name that kube-proxy uses, such as {@code shop/db:pg}. */
@@ -127,7 +127,7 @@ public record Frontend(Service service, ServicePort port, boolean six) {
         return settings == null
                         || settings.getClientIP() == null
                         || settings.getClientIP().getTimeoutSeconds() == null
-                ? DEFAULT_AFFINITY_SECONDS
+                ? DEFAULT_AFFINITY_TIMEOUT_SECONDS
                 : settings.getClientIP().getTimeoutSeconds();
     }
 

@@ -22,14 +22,14 @@ final class IptablesRenderer {
         this.frontend = port.frontend();
         this.usableEndpoints = port.usableEndpoints();
         this.protocol = frontend.protocol().toLowerCase(Locale.ROOT);
-        this.chainHash = RuleFormat.hash(frontend.name() + protocol, 16);
+        this.chainHash = RuleFormat.base32HashPrefix(frontend.name() + protocol, 16);
     }
 
     static List<String> render(PortRules port) {
         IptablesRenderer rules = new IptablesRenderer(port);
         rules.renderClusterIps();
         if (port.hasExternalRules()) {
-            rules.renderExternal();
+            rules.renderExternalRules();
         }
         rules.renderEndpoints();
         List<String> all = new ArrayList<>();
@@ -59,27 +59,28 @@ final class IptablesRenderer {
         }
     }
 
-    private void renderExternal() {
+    private void renderExternalRules() {
         boolean local = frontend.isExternalPolicyLocal();
-        boolean open = !(local ? usableEndpoints.localEndpoints() : usableEndpoints.clusterEndpoints()).isEmpty();
-        boolean used = open || !usableEndpoints.clusterEndpoints().isEmpty();
+        boolean hasPolicyEndpoints =
+                !(local ? usableEndpoints.localEndpoints() : usableEndpoints.clusterEndpoints()).isEmpty();
+        boolean used = hasPolicyEndpoints || !usableEndpoints.clusterEndpoints().isEmpty();
         String balancer = frontend.sourceRanges().isEmpty() ? "KUBE-EXT-" : "KUBE-FW-";
         for (String ip : frontend.externalIps()) {
-            renderExternalIp(ip, "external IP", "KUBE-EXT-", open, used);
+            renderExternalIp(ip, "external IP", "KUBE-EXT-", hasPolicyEndpoints, used);
         }
         for (String ip : frontend.loadBalancerIps()) {
-            renderExternalIp(ip, "loadbalancer IP", balancer, open, used);
+            renderExternalIp(ip, "loadbalancer IP", balancer, hasPolicyEndpoints, used);
         }
         if (frontend.nodePort() > 0) {
             if (used) {
                 natRules.add("-A KUBE-NODEPORTS -p %s %s -m %s --dport %d -j KUBE-EXT-%s"
-                        .formatted(protocol, comment(""), protocol, frontend.nodePort(), chainHash));
+                        .formatted(protocol, serviceComment(""), protocol, frontend.nodePort(), chainHash));
             }
-            if (!open) {
+            if (!hasPolicyEndpoints) {
                 filterRules.add("-A KUBE-EXTERNAL-SERVICES -p %s %s -m addrtype --dst-type LOCAL -m %s --dport %d -j %s"
                         .formatted(
                                 protocol,
-                                comment(noEndpointsComment()),
+                                serviceComment(noEndpointsComment()),
                                 protocol,
                                 frontend.nodePort(),
                                 rejectTarget()));
@@ -91,15 +92,15 @@ final class IptablesRenderer {
         if (used
                 && !frontend.loadBalancerIps().isEmpty()
                 && !frontend.sourceRanges().isEmpty()) {
-            renderFirewall();
+            renderFirewallChain();
         }
     }
 
-    private void renderExternalIp(String ip, String kind, String chain, boolean open, boolean used) {
+    private void renderExternalIp(String ip, String kind, String chain, boolean hasPolicyEndpoints, boolean used) {
         if (used) {
             addNatRule("KUBE-SERVICES -d " + ip + hostPrefixLength(), kind, chain);
         }
-        if (!open) {
+        if (!hasPolicyEndpoints) {
             addRejectRule("KUBE-EXTERNAL-SERVICES", "-d " + ip + hostPrefixLength());
         }
     }
@@ -110,33 +111,34 @@ final class IptablesRenderer {
         String service = " -j KUBE-SVC-" + chainHash;
         String description = " " + frontend.name() + " external destinations";
         if (!local) {
-            natRules.add(chain + " " + quote("masquerade traffic for" + description) + " -j " + MARK_MASQ_CHAIN);
+            natRules.add(chain + " " + commentMatch("masquerade traffic for" + description) + " -j " + MARK_MASQ_CHAIN);
             natRules.add(chain + service);
             return;
         }
-        natRules.add(chain + " -s " + RuleFormat.PODS + " " + quote("pod traffic for" + description) + service);
-        natRules.add(chain + " " + quote("masquerade LOCAL traffic for" + description)
+        natRules.add(chain + " -s " + RuleFormat.PODS + " " + commentMatch("pod traffic for" + description) + service);
+        natRules.add(chain + " " + commentMatch("masquerade LOCAL traffic for" + description)
                 + " -m addrtype --src-type LOCAL -j " + MARK_MASQ_CHAIN);
-        natRules.add(chain + " " + quote("route LOCAL traffic for" + description) + " -m addrtype --src-type LOCAL"
-                + service);
+        natRules.add(chain + " " + commentMatch("route LOCAL traffic for" + description)
+                + " -m addrtype --src-type LOCAL" + service);
         if (!usableEndpoints.localEndpoints().isEmpty()) {
             natRules.add(chain + " -j KUBE-SVL-" + chainHash);
         }
     }
 
-    private void renderFirewall() {
+    private void renderFirewallChain() {
         String chain = "-A KUBE-FW-" + chainHash;
         for (String range : frontend.sourceRanges()) {
-            natRules.add(chain + " -s " + range + " " + comment(" loadbalancer IP") + " -j KUBE-EXT-" + chainHash);
+            natRules.add(
+                    chain + " -s " + range + " " + serviceComment(" loadbalancer IP") + " -j KUBE-EXT-" + chainHash);
         }
-        natRules.add(
-                chain + " " + quote("other traffic to " + frontend.name() + " will be dropped by KUBE-PROXY-FIREWALL"));
+        natRules.add(chain + " "
+                + commentMatch("other traffic to " + frontend.name() + " will be dropped by KUBE-PROXY-FIREWALL"));
         for (String ip : frontend.loadBalancerIps()) {
             filterRules.add("-A KUBE-PROXY-FIREWALL -d %s -p %s %s -m %s --dport %d -j DROP"
                     .formatted(
                             ip + hostPrefixLength(),
                             protocol,
-                            quote(frontend.name() + " traffic not accepted by KUBE-FW-" + chainHash),
+                            commentMatch(frontend.name() + " traffic not accepted by KUBE-FW-" + chainHash),
                             protocol,
                             frontend.port().getPort()));
         }
@@ -169,7 +171,7 @@ final class IptablesRenderer {
                             RuleFormat.PODS,
                             ip + hostPrefixLength(),
                             protocol,
-                            comment(" cluster IP"),
+                            serviceComment(" cluster IP"),
                             protocol,
                             frontend.port().getPort(),
                             MARK_MASQ_CHAIN));
@@ -179,7 +181,7 @@ final class IptablesRenderer {
                 natRules.add("-A %s %s -m recent --rcheck --seconds %d --reap --name %s %s -j %s"
                         .formatted(
                                 chain,
-                                comment(" -> " + each),
+                                serviceComment(" -> " + each),
                                 frontend.affinity(),
                                 endpointChain(each),
                                 sourceMaskOptions(),
@@ -189,7 +191,7 @@ final class IptablesRenderer {
         int left = endpoints.size();
         for (ServiceEndpoint each : endpoints) {
             String chance = left == 1 ? "" : " -m statistic --mode random --probability " + formatProbability(left);
-            natRules.add("-A " + chain + " " + comment(" -> " + each) + chance + " -j " + endpointChain(each));
+            natRules.add("-A " + chain + " " + serviceComment(" -> " + each) + chance + " -j " + endpointChain(each));
             left--;
         }
     }
@@ -199,14 +201,14 @@ final class IptablesRenderer {
         String affinity = frontend.affinity() > 0
                 ? " -m recent --set --name " + endpointChain(each) + " " + sourceMaskOptions()
                 : "";
-        natRules.add(
-                chain + " -s " + each.address() + hostPrefixLength() + " " + comment("") + " -j " + MARK_MASQ_CHAIN);
-        natRules.add(chain + " -p " + protocol + " " + comment("") + affinity + " -m " + protocol
+        natRules.add(chain + " -s " + each.address() + hostPrefixLength() + " " + serviceComment("") + " -j "
+                + MARK_MASQ_CHAIN);
+        natRules.add(chain + " -p " + protocol + " " + serviceComment("") + affinity + " -m " + protocol
                 + " -j DNAT --to-destination " + each);
     }
 
     private String endpointChain(ServiceEndpoint endpoint) {
-        return "KUBE-SEP-" + RuleFormat.hash(frontend.name() + protocol + endpoint, 16);
+        return "KUBE-SEP-" + RuleFormat.base32HashPrefix(frontend.name() + protocol + endpoint, 16);
     }
 
     /** Formats 1/n as the kernel stores it, in units of 2⁻³¹. */
@@ -220,7 +222,7 @@ final class IptablesRenderer {
                 .formatted(
                         location,
                         protocol,
-                        comment(" " + kind),
+                        serviceComment(" " + kind),
                         protocol,
                         frontend.port().getPort(),
                         chain,
@@ -233,7 +235,7 @@ final class IptablesRenderer {
                         chain,
                         location,
                         protocol,
-                        comment(noEndpointsComment()),
+                        serviceComment(noEndpointsComment()),
                         protocol,
                         frontend.port().getPort(),
                         rejectTarget()));
@@ -249,11 +251,11 @@ final class IptablesRenderer {
                 : "REJECT --reject-with " + (frontend.six() ? "icmp6-port-unreachable" : "icmp-port-unreachable");
     }
 
-    private String comment(String more) {
-        return quote(frontend.name() + more);
+    private String serviceComment(String suffix) {
+        return commentMatch(frontend.name() + suffix);
     }
 
-    private static String quote(String comment) {
+    private static String commentMatch(String comment) {
         return "-m comment --comment \"" + comment + "\"";
     }
 

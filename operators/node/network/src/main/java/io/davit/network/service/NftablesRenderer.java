@@ -17,8 +17,8 @@ final class NftablesRenderer {
     private final Frontend frontend;
     private final UsableEndpoints usableEndpoints;
     private final String protocol;
-    private final String family;
-    private final String id;
+    private final String tableFamily;
+    private final String serviceChainSuffix;
     private final Map<String, List<String>> maps = new LinkedHashMap<>();
     private final Map<String, List<String>> chains = new LinkedHashMap<>();
     private final List<String> affinitySets = new ArrayList<>();
@@ -27,15 +27,15 @@ final class NftablesRenderer {
         this.frontend = port.frontend();
         this.usableEndpoints = port.usableEndpoints();
         this.protocol = frontend.protocol().toLowerCase(Locale.ROOT);
-        this.family = frontend.six() ? "ip6" : "ip";
-        this.id = chainSuffix("");
+        this.tableFamily = frontend.six() ? "ip6" : "ip";
+        this.serviceChainSuffix = chainSuffix("");
     }
 
     static NftablesRenderer of(PortRules port) {
         NftablesRenderer rules = new NftablesRenderer(port);
         rules.renderClusterIps();
         if (port.hasExternalRules()) {
-            rules.renderExternal();
+            rules.renderExternalRules();
         }
         rules.renderEndpoints();
         return rules;
@@ -56,7 +56,7 @@ final class NftablesRenderer {
     static List<String> render(PortRules port) {
         NftablesRenderer rules = of(port);
         List<String> all = new ArrayList<>();
-        all.add("table " + rules.family + " kube-proxy {");
+        all.add("table " + rules.tableFamily + " kube-proxy {");
         rules.maps.forEach((name, elements) -> {
             all.add("\tmap " + name + " {");
             all.add("\t\telements = { " + String.join(",\n\t\t\t     ", elements) + " }");
@@ -78,47 +78,51 @@ final class NftablesRenderer {
             if (none) {
                 addRejectElement(ip);
             } else {
-                addElement("service-ips", mapKey(ip) + " : goto " + (local ? "local-" : "service-") + id);
+                addMapElement(
+                        "service-ips", mapKey(ip) + " : goto " + (local ? "local-" : "service-") + serviceChainSuffix);
             }
         }
     }
 
-    private void renderExternal() {
+    private void renderExternalRules() {
         boolean local = frontend.isExternalPolicyLocal();
-        boolean open = !(local ? usableEndpoints.localEndpoints() : usableEndpoints.clusterEndpoints()).isEmpty();
-        boolean used = !usableEndpoints.clusterEndpoints().isEmpty() || open;
+        boolean hasPolicyEndpoints =
+                !(local ? usableEndpoints.localEndpoints() : usableEndpoints.clusterEndpoints()).isEmpty();
+        boolean used = !usableEndpoints.clusterEndpoints().isEmpty() || hasPolicyEndpoints;
         List<String> ips = new ArrayList<>(frontend.externalIps());
         ips.addAll(frontend.loadBalancerIps());
         for (String ip : ips) {
             if (used) {
-                addElement("service-ips", mapKey(ip) + " : goto external-" + id);
+                addMapElement("service-ips", mapKey(ip) + " : goto external-" + serviceChainSuffix);
             }
-            if (!open) {
+            if (!hasPolicyEndpoints) {
                 addRejectElement(ip);
             }
         }
         if (frontend.nodePort() > 0) {
             String port = protocol + " . " + frontend.nodePort();
             if (used) {
-                addElement("service-nodeports", port + " : goto external-" + id);
+                addMapElement("service-nodeports", port + " : goto external-" + serviceChainSuffix);
             }
-            if (!open) {
-                addElement("no-endpoint-nodeports", port + rejectVerdict());
+            if (!hasPolicyEndpoints) {
+                addMapElement("no-endpoint-nodeports", port + rejectVerdict());
             }
         }
         if (!frontend.sourceRanges().isEmpty() && !frontend.loadBalancerIps().isEmpty()) {
-            frontend.loadBalancerIps().forEach(ip -> addElement("firewall-ips", mapKey(ip) + " : goto firewall-" + id));
+            frontend.loadBalancerIps()
+                    .forEach(
+                            ip -> addMapElement("firewall-ips", mapKey(ip) + " : goto firewall-" + serviceChainSuffix));
             addRule(
-                    "firewall-" + id,
-                    "%s saddr != { %s } drop".formatted(family, String.join(", ", frontend.sourceRanges())));
+                    "firewall-" + serviceChainSuffix,
+                    "%s saddr != { %s } drop".formatted(tableFamily, String.join(", ", frontend.sourceRanges())));
         }
         if (used) {
-            renderExternalChain("external-" + id, local);
+            renderExternalChain("external-" + serviceChainSuffix, local);
         }
     }
 
     private void renderExternalChain(String chain, boolean local) {
-        String service = "goto service-" + id;
+        String service = "goto service-" + serviceChainSuffix;
         if (!local) {
             addRule(chain, "jump mark-for-masquerade");
             addRule(chain, service);
@@ -126,11 +130,12 @@ final class NftablesRenderer {
         }
         addRule(
                 chain,
-                "%s saddr %s %s comment \"short-circuit pod traffic\"".formatted(family, RuleFormat.PODS, service));
+                "%s saddr %s %s comment \"short-circuit pod traffic\""
+                        .formatted(tableFamily, RuleFormat.PODS, service));
         addRule(chain, "fib saddr type local jump mark-for-masquerade comment \"masquerade local traffic\"");
         addRule(chain, "fib saddr type local " + service + " comment \"short-circuit local traffic\"");
         if (!usableEndpoints.localEndpoints().isEmpty()) {
-            addRule(chain, "goto local-" + id);
+            addRule(chain, "goto local-" + serviceChainSuffix);
         }
     }
 
@@ -138,19 +143,19 @@ final class NftablesRenderer {
         boolean outside = frontend.isExternallyAccessible();
         Set<ServiceEndpoint> used = new LinkedHashSet<>();
         if (!frontend.isInternalPolicyLocal() || outside) {
-            renderLoadBalancing("service-" + id, usableEndpoints.clusterEndpoints());
+            renderLoadBalancing("service-" + serviceChainSuffix, usableEndpoints.clusterEndpoints());
             used.addAll(usableEndpoints.clusterEndpoints());
         }
         if (frontend.isInternalPolicyLocal() || (outside && frontend.isExternalPolicyLocal())) {
-            renderLoadBalancing("local-" + id, usableEndpoints.localEndpoints());
+            renderLoadBalancing("local-" + serviceChainSuffix, usableEndpoints.localEndpoints());
             used.addAll(usableEndpoints.localEndpoints());
         }
         for (ServiceEndpoint each : used) {
             String chain = "endpoint-" + endpointChainSuffix(each);
-            addRule(chain, "%s saddr %s jump mark-for-masquerade".formatted(family, each.address()));
+            addRule(chain, "%s saddr %s jump mark-for-masquerade".formatted(tableFamily, each.address()));
             if (frontend.affinity() > 0) {
                 affinitySets.add("affinity-" + endpointChainSuffix(each));
-                addRule(chain, "update @affinity-%s { %s saddr }".formatted(endpointChainSuffix(each), family));
+                addRule(chain, "update @affinity-%s { %s saddr }".formatted(endpointChainSuffix(each), tableFamily));
             }
             addRule(chain, "meta l4proto %s dnat to %s".formatted(protocol, each));
         }
@@ -164,13 +169,19 @@ final class NftablesRenderer {
             addRule(
                     chain,
                     "%s daddr %s %s dport %d %s saddr != %s jump mark-for-masquerade"
-                            .formatted(family, ip, protocol, frontend.port().getPort(), family, RuleFormat.PODS));
+                            .formatted(
+                                    tableFamily,
+                                    ip,
+                                    protocol,
+                                    frontend.port().getPort(),
+                                    tableFamily,
+                                    RuleFormat.PODS));
         }
         if (frontend.affinity() > 0) {
             endpoints.forEach(each -> addRule(
                     chain,
                     "%s saddr @affinity-%s goto endpoint-%s"
-                            .formatted(family, endpointChainSuffix(each), endpointChainSuffix(each))));
+                            .formatted(tableFamily, endpointChainSuffix(each), endpointChainSuffix(each))));
         }
         addRule(
                 chain,
@@ -183,7 +194,7 @@ final class NftablesRenderer {
     }
 
     private void addRejectElement(String ip) {
-        addElement("no-endpoint-services", mapKey(ip) + rejectVerdict());
+        addMapElement("no-endpoint-services", mapKey(ip) + rejectVerdict());
     }
 
     private String rejectVerdict() {
@@ -200,12 +211,12 @@ final class NftablesRenderer {
     }
 
     /** Returns the part of a chain name after its type: a hash, then the Service port. */
-    private String chainSuffix(String more) {
-        String name = frontend.key() + "/" + protocol + "/" + frontend.portName() + more;
-        return RuleFormat.hash(name, 8) + "-" + name;
+    private String chainSuffix(String suffix) {
+        String name = frontend.key() + "/" + protocol + "/" + frontend.portName() + suffix;
+        return RuleFormat.base32HashPrefix(name, 8) + "-" + name;
     }
 
-    private void addElement(String map, String element) {
+    private void addMapElement(String map, String element) {
         maps.computeIfAbsent(map, any -> new ArrayList<>()).add(element);
     }
 

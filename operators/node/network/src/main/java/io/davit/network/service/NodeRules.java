@@ -12,13 +12,13 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The Service rules of one node. A Service's rules are recomputed only when it or its endpoints change. */
 public final class NodeRules {
 
-    private final NetworkState network;
-    private final Viewpoint node;
-    private final Map<Key, CachedRules> cache = new ConcurrentHashMap<>();
+    private final NetworkState networkState;
+    private final Viewpoint viewpoint;
+    private final Map<Key, CachedRules> rulesByService = new ConcurrentHashMap<>();
 
-    public NodeRules(NetworkState network, Viewpoint node) {
-        this.network = network;
-        this.node = node;
+    public NodeRules(NetworkState networkState, Viewpoint viewpoint) {
+        this.networkState = networkState;
+        this.viewpoint = viewpoint;
     }
 
     /** Cached rules, with the objects that they were computed from. */
@@ -43,23 +43,23 @@ public final class NodeRules {
 
     /** Returns the rules for each port and IP family; empty if the Service does not exist. */
     public List<PortRules> forService(Key service) {
-        Service existing = network.service(service).orElse(null);
+        Service existing = networkState.service(service).orElse(null);
         if (existing == null) {
-            cache.remove(service);
+            rulesByService.remove(service);
             return List.of();
         }
-        List<EndpointSlice> slices = network.slicesOf(service);
-        CachedRules before = cache.get(service);
+        List<EndpointSlice> slices = networkState.slicesOf(service);
+        CachedRules before = rulesByService.get(service);
         CachedRules now =
                 before != null && before.hasSameInputs(existing, slices) ? before : computeRules(existing, slices);
-        cache.put(service, now);
+        rulesByService.put(service, now);
         return now.rules();
     }
 
     private CachedRules computeRules(Service service, List<EndpointSlice> slices) {
         List<PortRules> rules = new ArrayList<>();
         for (Frontend frontend : Frontend.of(service)) {
-            rules.add(new PortRules(frontend, UsableEndpoints.of(ServiceEndpoint.of(frontend, slices), node)));
+            rules.add(new PortRules(frontend, UsableEndpoints.of(ServiceEndpoint.of(frontend, slices), viewpoint)));
         }
         return new CachedRules(service, slices, rules);
     }

@@ -52,18 +52,18 @@ public sealed interface ProxyDecision {
     /**
      * Decides what happens to a connection.
      *
-     * @param all the port's endpoints
-     * @param at the first node that the connection reaches
+     * @param allEndpoints the port's endpoints
+     * @param viewpoint the first node that the connection reaches
      * @param client null for an unspecified client
      */
-    static ProxyDecision of(
+    static ProxyDecision decide(
             Frontend frontend,
             EntryPoint entryPoint,
             Origin origin,
             @Nullable Ip client,
-            List<ServiceEndpoint> all,
-            Viewpoint at) {
-        UsableEndpoints usable = UsableEndpoints.of(all, at);
+            List<ServiceEndpoint> allEndpoints,
+            Viewpoint viewpoint) {
+        UsableEndpoints usable = UsableEndpoints.of(allEndpoints, viewpoint);
         if (entryPoint == EntryPoint.LOAD_BALANCER && origin != Origin.NODE && !isInSourceRanges(frontend, client)) {
             return new Dropped("loadBalancerSourceRanges: only " + String.join(", ", frontend.sourceRanges())
                     + " may use the load balancer's address");
@@ -73,7 +73,7 @@ public sealed interface ProxyDecision {
         }
         if (entryPoint == EntryPoint.CLUSTER_IP) {
             return frontend.isInternalPolicyLocal()
-                    ? forLocalPolicy(usable, "internalTrafficPolicy: Local", at)
+                    ? forLocalPolicy(usable, "internalTrafficPolicy: Local", viewpoint)
                     : new Forwarded(usable.clusterEndpoints(), false, describeHints(usable));
         }
         if (!frontend.isExternalPolicyLocal()) {
@@ -87,10 +87,10 @@ public sealed interface ProxyDecision {
         }
         return entryPoint == EntryPoint.LOAD_BALANCER
                 ? new Forwarded(
-                        localEndpointsOfAllNodes(all),
+                        localEndpointsOfAllNodes(allEndpoints),
                         false,
                         "externalTrafficPolicy: Local: the load balancer uses only nodes that have an endpoint")
-                : forLocalPolicy(usable, "externalTrafficPolicy: Local", at);
+                : forLocalPolicy(usable, "externalTrafficPolicy: Local", viewpoint);
     }
 
     private static boolean isInSourceRanges(Frontend frontend, @Nullable Ip client) {
@@ -102,18 +102,18 @@ public sealed interface ProxyDecision {
                                 range != null && (client == null ? range.length() == 0 : range.contains(client)));
     }
 
-    private static ProxyDecision forLocalPolicy(UsableEndpoints usable, String policy, Viewpoint at) {
-        String node = at.node().isEmpty() ? "that node" : at.node();
+    private static ProxyDecision forLocalPolicy(UsableEndpoints usable, String policy, Viewpoint viewpoint) {
+        String node = viewpoint.node().isEmpty() ? "that node" : viewpoint.node();
         return usable.localEndpoints().isEmpty()
                 ? new Dropped(policy + ": there is no endpoint on " + node)
                 : new Forwarded(usable.localEndpoints(), false, policy + ": only endpoints on " + node);
     }
 
-    private static List<ServiceEndpoint> localEndpointsOfAllNodes(List<ServiceEndpoint> all) {
-        return all.stream()
+    private static List<ServiceEndpoint> localEndpointsOfAllNodes(List<ServiceEndpoint> allEndpoints) {
+        return allEndpoints.stream()
                 .map(ServiceEndpoint::node)
                 .distinct()
-                .flatMap(node -> UsableEndpoints.of(all, new Viewpoint(node, "")).localEndpoints().stream())
+                .flatMap(node -> UsableEndpoints.of(allEndpoints, new Viewpoint(node, "")).localEndpoints().stream())
                 .toList();
     }
 

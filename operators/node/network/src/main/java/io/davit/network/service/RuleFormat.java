@@ -23,7 +23,7 @@ public enum RuleFormat {
 
     public static final String PODS = "CLUSTER-CIDR";
 
-    private static final char[] BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567".toCharArray();
+    private static final char[] BASE32_ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567".toCharArray();
 
     public List<String> lines(PortRules port) {
         return switch (this) {
@@ -39,7 +39,7 @@ public enum RuleFormat {
     }
 
     /** Returns a prefix of the string's SHA-256 hash in Base32, because chain names are limited in length. */
-    static String hash(String text, int length) {
+    static String base32HashPrefix(String text, int length) {
         byte[] digest;
         try {
             digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
@@ -50,7 +50,7 @@ public enum RuleFormat {
         for (int i = 0; i < length; i++) {
             int bit = i * 5;
             int two = ((digest[bit / 8] & 0xff) << 8) | (digest[bit / 8 + 1] & 0xff);
-            hash.append(BASE32[(two >> (11 - bit % 8)) & 31]);
+            hash.append(BASE32_ALPHABET[(two >> (11 - bit % 8)) & 31]);
         }
         return hash.toString();
     }

@@ -54,7 +54,7 @@ public record ServiceEndpoint(
     private static Optional<Integer> findPort(Frontend frontend, EndpointSlice slice) {
         return slice.getPorts().stream()
                 .filter(each -> Objects.requireNonNullElse(each.getName(), "").equals(frontend.portName())
-                        && Frontend.protocol(each.getProtocol()).equals(frontend.protocol()))
+                        && Frontend.protocolOrDefault(each.getProtocol()).equals(frontend.protocol()))
                 .map(EndpointPort::getPort)
                 .filter(Objects::nonNull)
                 .findFirst();
@@ -63,8 +63,8 @@ public record ServiceEndpoint(
     private static ServiceEndpoint of(Endpoint endpoint, int port) {
         EndpointConditions conditions = endpoint.getConditions();
         boolean ready = conditions == null || !Boolean.FALSE.equals(conditions.getReady());
-        boolean undecided = conditions == null || conditions.getServing() == null;
-        boolean serving = undecided ? ready : conditions.getServing();
+        boolean servingUnset = conditions == null || conditions.getServing() == null;
+        boolean serving = servingUnset ? ready : conditions.getServing();
         EndpointHints hints = endpoint.getHints();
         return new ServiceEndpoint(
                 endpoint.getAddresses().getFirst(),
@@ -82,10 +82,10 @@ public record ServiceEndpoint(
                         : hints.getForNodes().stream()
                                 .map(each -> each.getName())
                                 .collect(Collectors.toSet()),
-                podKey(endpoint.getTargetRef()));
+                toPodKey(endpoint.getTargetRef()));
     }
 
-    private static @Nullable Key podKey(@Nullable ObjectReference reference) {
+    private static @Nullable Key toPodKey(@Nullable ObjectReference reference) {
         return reference != null && "Pod".equals(reference.getKind())
                 ? new Key(reference.getNamespace(), reference.getName())
                 : null;

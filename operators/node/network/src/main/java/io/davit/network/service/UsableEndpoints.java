@@ -20,29 +20,29 @@ public record UsableEndpoints(
         boolean hasAnyEndpoints,
         String hintedTopology) {
 
-    static UsableEndpoints of(List<ServiceEndpoint> all, Viewpoint from) {
+    static UsableEndpoints of(List<ServiceEndpoint> all, Viewpoint viewpoint) {
         List<ServiceEndpoint> ready =
                 all.stream().filter(ServiceEndpoint::ready).toList();
         Predicate<ServiceEndpoint> isLocal =
-                each -> !from.node().isEmpty() && each.node().equals(from.node());
-        List<ServiceEndpoint> cluster = readyOrTerminating(all, any -> true);
-        String near = "";
-        if (hintsApply(ready, ServiceEndpoint::forNodes, from.node())) {
-            near = "the node " + from.node();
+                each -> !viewpoint.node().isEmpty() && each.node().equals(viewpoint.node());
+        List<ServiceEndpoint> cluster = readyOrTerminating(all, endpoint -> true);
+        String hintedLocation = "";
+        if (hintsApply(ready, ServiceEndpoint::forNodes, viewpoint.node())) {
+            hintedLocation = "the node " + viewpoint.node();
             cluster = ready.stream()
-                    .filter(each -> each.forNodes().contains(from.node()))
+                    .filter(each -> each.forNodes().contains(viewpoint.node()))
                     .toList();
-        } else if (hintsApply(ready, ServiceEndpoint::forZones, from.zone())) {
-            near = "the zone " + from.zone();
+        } else if (hintsApply(ready, ServiceEndpoint::forZones, viewpoint.zone())) {
+            hintedLocation = "the zone " + viewpoint.zone();
             cluster = ready.stream()
-                    .filter(each -> each.forZones().contains(from.zone()))
+                    .filter(each -> each.forZones().contains(viewpoint.zone()))
                     .toList();
         }
         return new UsableEndpoints(
                 cluster,
                 readyOrTerminating(all, isLocal),
-                !readyOrTerminating(all, any -> true).isEmpty(),
-                near);
+                !readyOrTerminating(all, endpoint -> true).isEmpty(),
+                hintedLocation);
     }
 
     /** Returns the ready endpoints or, if there are none, those that are terminating but still serving. */

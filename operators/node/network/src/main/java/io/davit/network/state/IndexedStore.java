@@ -20,7 +20,7 @@ final class IndexedStore<T extends HasMetadata> {
 
     private final Class<T> kind;
     private final Function<T, Set<String>> indexer;
-    private final Map<Key, T> byKey = new ConcurrentHashMap<>();
+    private final Map<Key, T> objectsByKey = new ConcurrentHashMap<>();
     private final Map<String, Map<Key, T>> index = new ConcurrentHashMap<>();
 
     /**
@@ -34,14 +34,14 @@ final class IndexedStore<T extends HasMetadata> {
     synchronized void put(HasMetadata object) {
         T existing = kind.cast(object);
         Key key = Key.of(object);
-        removeFromIndex(byKey.put(key, existing), key);
+        removeFromIndex(objectsByKey.put(key, existing), key);
         indexer.apply(existing)
                 .forEach(term -> index.computeIfAbsent(term, any -> new ConcurrentHashMap<>())
                         .put(key, existing));
     }
 
     synchronized void remove(Key key) {
-        removeFromIndex(byKey.remove(key), key);
+        removeFromIndex(objectsByKey.remove(key), key);
     }
 
     private void removeFromIndex(@Nullable T object, Key key) {
@@ -57,7 +57,7 @@ final class IndexedStore<T extends HasMetadata> {
     }
 
     Optional<T> get(Key key) {
-        return Optional.ofNullable(byKey.get(key));
+        return Optional.ofNullable(objectsByKey.get(key));
     }
 
     /** Returns the objects with an index term, sorted by namespace and name. */
@@ -66,7 +66,7 @@ final class IndexedStore<T extends HasMetadata> {
     }
 
     List<T> all() {
-        return sorted(byKey.values());
+        return sorted(objectsByKey.values());
     }
 
     private static <T extends HasMetadata> List<T> sorted(Collection<T> objects) {

@@ -23,9 +23,9 @@ public final class IpAddresses {
     private IpAddresses() {}
 
     /** Returns the distinct valid addresses, in canonical form. */
-    private static Set<String> canonicalize(Stream<@Nullable String> texts) {
+    private static Set<String> canonicalize(Stream<@Nullable String> candidates) {
         Set<String> addresses = new LinkedHashSet<>();
-        texts.forEach(text -> {
+        candidates.forEach(text -> {
             Ip ip = text == null ? null : Ip.lenient(text);
             if (ip != null) {
                 addresses.add(ip.toString());
@@ -56,7 +56,7 @@ public final class IpAddresses {
     }
 
     /** Returns whether the pod has succeeded or failed, so that its IP may have been reassigned. */
-    public static boolean isFinished(Pod pod) {
+    public static boolean isTerminal(Pod pod) {
         return pod.getStatus() != null
                 && ("Succeeded".equals(pod.getStatus().getPhase())
                         || "Failed".equals(pod.getStatus().getPhase()));
@@ -92,15 +92,15 @@ public final class IpAddresses {
                 : service.getStatus().getLoadBalancer().getIngress().stream();
     }
 
-    static String nodePortKey(int port) {
+    static String nodePortIndexKey(int port) {
         return "port " + port;
     }
 
-    static String nameKey(String service) {
+    static String serviceNameIndexKey(String service) {
         return "name " + service;
     }
 
-    static String hostNetworkKey(String node) {
+    static String hostNetworkIndexKey(String node) {
         return "node " + node;
     }
 
@@ -108,19 +108,21 @@ public final class IpAddresses {
         Set<String> terms = new LinkedHashSet<>(clusterIps(service));
         terms.addAll(externalIps(service));
         terms.addAll(loadBalancerIps(service));
-        terms.add(nameKey(service.getMetadata().getName()));
+        terms.add(serviceNameIndexKey(service.getMetadata().getName()));
         service.getSpec().getPorts().stream()
                 .map(ServicePort::getNodePort)
                 .filter(port -> port != null && port > 0)
-                .forEach(port -> terms.add(nodePortKey(port)));
+                .forEach(port -> terms.add(nodePortIndexKey(port)));
         return terms;
     }
 
     static Set<String> podIndexKeys(Pod pod) {
         Set<String> terms = new LinkedHashSet<>();
-        if (!isFinished(pod)) {
+        if (!isTerminal(pod)) {
             terms.addAll(
-                    isHostNetwork(pod) ? Set.of(hostNetworkKey(pod.getSpec().getNodeName())) : ipsOf(pod));
+                    isHostNetwork(pod)
+                            ? Set.of(hostNetworkIndexKey(pod.getSpec().getNodeName()))
+                            : ipsOf(pod));
         }
         terms.add(pod.getMetadata().getNamespace());
         return terms;

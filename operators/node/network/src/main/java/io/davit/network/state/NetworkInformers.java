@@ -14,14 +14,14 @@ import java.util.List;
 public final class NetworkInformers {
 
     private final NetworkState state;
-    private final List<WatchedKind<?>> kinds = new ArrayList<>();
+    private final List<WatchedKind<?>> watchedKinds = new ArrayList<>();
     private boolean initialized;
 
     private NetworkInformers(NetworkState state) {
         this.state = state;
     }
 
-    private record WatchedKind<T extends HasMetadata>(Class<T> kind, Cache<T> objects) {}
+    private record WatchedKind<T extends HasMetadata>(Class<T> kind, Cache<T> cache) {}
 
     /** Watches all kinds that affect connectivity. Must be called during controller startup. */
     public static NetworkInformers of(Cluster cluster) {
@@ -41,7 +41,7 @@ public final class NetworkInformers {
 
     private <T extends HasMetadata> void watch(Cluster cluster, Class<T> kind) {
         Cache<T> objects = cluster.cache(kind);
-        kinds.add(new WatchedKind<>(kind, objects));
+        watchedKinds.add(new WatchedKind<>(kind, objects));
         objects.onChange(change -> applyChange(kind, change));
     }
 
@@ -59,13 +59,13 @@ public final class NetworkInformers {
     public synchronized NetworkState state() {
         if (!initialized) {
             initialized = true;
-            kinds.forEach(each -> each.objects().all().forEach(state::put));
+            watchedKinds.forEach(each -> each.cache().all().forEach(state::put));
         }
         return state;
     }
 
     /** Returns whether the caches have synced. */
     public boolean hasSynced() {
-        return kinds.stream().allMatch(each -> each.objects().isHealthy());
+        return watchedKinds.stream().allMatch(each -> each.cache().isHealthy());
     }
 }

@@ -118,7 +118,7 @@ public final class NetworkState {
 
     /** Returns a node's {@code hostNetwork} pods. */
     public List<Pod> podsOnNetworkOf(String node) {
-        return pods.byIndex(IpAddresses.hostNetworkKey(node));
+        return pods.byIndex(IpAddresses.hostNetworkIndexKey(node));
     }
 
     public List<Service> services() {
@@ -131,7 +131,7 @@ public final class NetworkState {
 
     /** Returns the namespaces that have a Service with this name. */
     public List<String> namespacesWithService(String name) {
-        return services.byIndex(IpAddresses.nameKey(name)).stream()
+        return services.byIndex(IpAddresses.serviceNameIndexKey(name)).stream()
                 .map(service -> service.getMetadata().getNamespace())
                 .toList();
     }
@@ -142,7 +142,7 @@ public final class NetworkState {
     }
 
     public List<Service> servicesOnNodePort(int port) {
-        return services.byIndex(IpAddresses.nodePortKey(port));
+        return services.byIndex(IpAddresses.nodePortIndexKey(port));
     }
 
     public List<EndpointSlice> slicesOf(Key service) {

@@ -32,7 +32,7 @@ class ClusterDnsZoneTest {
                     ---
                     {apiVersion: v1, kind: Service, metadata: {namespace: shop, name: both},
                      spec: {clusterIP: 10.0.1.2, clusterIPs: [10.0.1.2, "fd00::2"], selector: {app: none}, ports: [{port: 80}]}}
-                    """).network());
+                    """).toNetworkState());
 
     @ParameterizedTest
     @CsvSource({
@@ -101,9 +101,9 @@ class ClusterDnsZoneTest {
                 .containsExactly(new DnsRecord.Ptr("1.1.0.10.in-addr.arpa.", "web." + SHOP_DOMAIN));
         assertThat(dnsZone.resolve("2.0.1.10.in-addr.arpa.", RecordType.PTR).records())
                 .contains(new DnsRecord.Ptr("2.0.1.10.in-addr.arpa.", "10-1-0-2.peers." + SHOP_DOMAIN));
-        String six = "2." + "0.".repeat(27) + "0.0.d.f.ip6.arpa.";
-        assertThat(dnsZone.resolve(six, RecordType.PTR).records())
-                .containsExactly(new DnsRecord.Ptr(six, "both." + SHOP_DOMAIN));
+        String ipv6ReverseName = "2." + "0.".repeat(27) + "0.0.d.f.ip6.arpa.";
+        assertThat(dnsZone.resolve(ipv6ReverseName, RecordType.PTR).records())
+                .containsExactly(new DnsRecord.Ptr(ipv6ReverseName, "both." + SHOP_DOMAIN));
         assertThat(dnsZone.resolve("9.9.9.9.in-addr.arpa.", RecordType.PTR).outcome())
                 .isEqualTo(Outcome.UNKNOWN);
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class IngressMatcherTest {
 
-    private static String ingress(String name, String metadata, String spec) {
+    private static String ingressYaml(String name, String metadata, String spec) {
         return """
                 apiVersion: networking.k8s.io/v1
                 kind: Ingress
@@ -19,21 +19,21 @@ class IngressMatcherTest {
                 """.formatted(name, metadata, spec);
     }
 
-    private static String path(String path, String type, String service) {
+    private static String pathYaml(String path, String type, String service) {
         return "{path: \"%s\", pathType: %s, backend: {service: {name: %s, port: {number: 80}}}}"
                 .formatted(path, type, service);
     }
 
-    private static String rule(String host, String... paths) {
+    private static String ruleYaml(String host, String... paths) {
         return "rules: [{host: \"%s\", http: {paths: [%s]}}]".formatted(host, String.join(", ", paths));
     }
 
     private static IngressRoute route(NetworkFixture networkFixture, String host, String path) {
-        return new IngressMatcher(networkFixture.network()).route(new Request(false, host, path));
+        return new IngressMatcher(networkFixture.toNetworkState()).route(new Request(false, host, path));
     }
 
-    private static IngressCertificate tls(String host, NetworkFixture networkFixture) {
-        NetworkState network = networkFixture.network();
+    private static IngressCertificate findCertificate(String host, NetworkFixture networkFixture) {
+        NetworkState network = networkFixture.toNetworkState();
         return IngressCertificate.of(host, network, network::secret);
     }
 
@@ -56,8 +56,8 @@ class IngressMatcherTest {
         "Prefix, /aaa/bbb, /aaa/bbb/ccc, true",
         "Prefix, /aaa/bbb, /aaa/bbbxyz, false"
     })
-    void matchesPathsElementByElement(String type, String path, String asked, boolean matches) {
-        assertThat(new PathRule(path, type).matches(asked, false)).isEqualTo(matches);
+    void matchesPathsElementByElement(String type, String path, String requestPath, boolean matches) {
+        assertThat(new PathRule(path, type).matches(requestPath, false)).isEqualTo(matches);
     }
 
     @ParameterizedTest
@@ -69,17 +69,17 @@ class IngressMatcherTest {
         "b.c.example, /, star",
         "a.b.c.example, /, nothing"
     })
-    void theMostSpecificRuleWins(String host, String path, String service) {
+    void routesToMostSpecificHostAndPath(String host, String path, String service) {
         NetworkFixture networkFixture = new NetworkFixture()
-                .addYaml(ingress(
+                .addYaml(ingressYaml(
                         "a",
                         "",
-                        rule(
+                        ruleYaml(
                                 "a.example",
-                                path("/", "Prefix", "short"),
-                                path("/x", "Prefix", "long"),
-                                path("/x", "Exact", "exact"))))
-                .addYaml(ingress("c", "", rule("*.c.example", path("/", "Prefix", "star"))));
+                                pathYaml("/", "Prefix", "short"),
+                                pathYaml("/x", "Prefix", "long"),
+                                pathYaml("/x", "Exact", "exact"))))
+                .addYaml(ingressYaml("c", "", ruleYaml("*.c.example", pathYaml("/", "Prefix", "star"))));
 
         IngressRoute route = route(networkFixture, host, path);
 
@@ -97,21 +97,22 @@ class IngressMatcherTest {
         "/cart, /, /cart/items/3, /",
         "/cart, '', /cart/items/3, /cart/items/3"
     })
-    void pathsAreRewritten(String path, String target, String asked, String seen) {
+    void rewritesPathWithRewriteTargetAnnotation(String path, String target, String requestPath, String rewrittenPath) {
         NetworkFixture networkFixture = new NetworkFixture()
-                .addYaml(ingress(
+                .addYaml(ingressYaml(
                         "a",
                         ", annotations: {nginx.ingress.kubernetes.io/rewrite-target: \"" + target + "\"}",
-                        rule("a.example", path(path, "ImplementationSpecific", "cart"))));
+                        ruleYaml("a.example", pathYaml(path, "ImplementationSpecific", "cart"))));
 
-        assertThat(((IngressRoute.ToService) route(networkFixture, "a.example", asked)).path())
-                .isEqualTo(seen);
+        assertThat(((IngressRoute.ToService) route(networkFixture, "a.example", requestPath)).path())
+                .isEqualTo(rewrittenPath);
     }
 
     @Test
-    void ignoresAnIngressOfAMissingClass() {
+    void ignoresIngressWithUnknownIngressClass() {
         NetworkFixture networkFixture = new NetworkFixture()
-                .addYaml(ingress("a", "", "ingressClassName: nginx, " + rule("a.example", path("/", "Prefix", "s"))));
+                .addYaml(ingressYaml(
+                        "a", "", "ingressClassName: nginx, " + ruleYaml("a.example", pathYaml("/", "Prefix", "s"))));
 
         assertThat(route(networkFixture, "a.example", "/"))
                 .hasToString("Ingress shop/a specifies the class nginx, which does not exist");
@@ -143,13 +144,13 @@ class IngressMatcherTest {
     })
     void accessControlAnnotationsBlockOnlyTheBuiltInController(String annotation, String path, boolean blocked) {
         NetworkFixture cluster = new NetworkFixture()
-                .addYaml(ingress("open", "", rule("a.example", path("/", "Prefix", "s"))))
-                .addYaml(ingress(
+                .addYaml(ingressYaml("open", "", ruleYaml("a.example", pathYaml("/", "Prefix", "s"))))
+                .addYaml(ingressYaml(
                         "admin",
                         ", annotations: {" + annotation + "}",
-                        rule("a.example", path("/admin", "Prefix", "s"))));
+                        ruleYaml("a.example", pathYaml("/admin", "Prefix", "s"))));
 
-        assertThat(IngressMatcher.builtIn(cluster.network()).route(new Request(false, "a.example", path)))
+        assertThat(IngressMatcher.builtIn(cluster.toNetworkState()).route(new Request(false, "a.example", path)))
                 .isInstanceOf(blocked ? IngressRoute.Blocked.class : IngressRoute.ToService.class);
         assertThat(route(cluster, "a.example", path)).isInstanceOf(IngressRoute.ToService.class);
     }
@@ -161,10 +162,13 @@ class IngressMatcherTest {
         "null, k8s.io/ingress-nginx, false, true",
         "null, k8s.io/ingress-nginx, true, false"
     })
-    void davitsControllerServesOnlyItsOwnClasses(String name, String controller, boolean isDefault, boolean served) {
+    void builtInControllerServesOnlyMatchingIngressClasses(
+            String name, String controller, boolean isDefault, boolean served) {
         NetworkFixture cluster = new NetworkFixture()
-                .addYaml(ingress(
-                        "a", "", "ingressClassName: " + name + ", " + rule("a.example", path("/", "Prefix", "s"))))
+                .addYaml(ingressYaml(
+                        "a",
+                        "",
+                        "ingressClassName: " + name + ", " + ruleYaml("a.example", pathYaml("/", "Prefix", "s"))))
                 .addYaml("""
                         apiVersion: networking.k8s.io/v1
                         kind: IngressClass
@@ -172,30 +176,30 @@ class IngressMatcherTest {
                         spec: {controller: %s}
                         """.formatted(isDefault, controller));
 
-        assertThat(IngressMatcher.builtIn(cluster.network()).route(new Request(false, "a.example", "/")))
+        assertThat(IngressMatcher.builtIn(cluster.toNetworkState()).route(new Request(false, "a.example", "/")))
                 .isInstanceOf(served ? IngressRoute.ToService.class : IngressRoute.NoMatch.class);
     }
 
     @Test
-    void certificatesComeFromSecrets() {
+    void reportsMissingOrInvalidTlsSecret() {
         NetworkFixture networkFixture = new NetworkFixture()
-                .addYaml(ingress(
+                .addYaml(ingressYaml(
                         "a",
                         "",
                         "tls: [{hosts: [\"*.example\"], secretName: cert}], "
-                                + rule("a.example", path("/", "Prefix", "s"))));
-        assertThat(tls("a.example", networkFixture).problem()).isEqualTo("there is no Secret shop/cert");
-        assertThat(tls("a.b.example", networkFixture).problem())
+                                + ruleYaml("a.example", pathYaml("/", "Prefix", "s"))));
+        assertThat(findCertificate("a.example", networkFixture).problem()).isEqualTo("there is no Secret shop/cert");
+        assertThat(findCertificate("a.b.example", networkFixture).problem())
                 .isEqualTo("no Ingress specifies a TLS Secret for a.b.example");
 
         networkFixture.addYaml(
                 "{apiVersion: v1, kind: Secret, metadata: {namespace: shop, name: cert}, data: {tls.crt: aGk=}}");
-        assertThat(tls("a.example", networkFixture).problem())
+        assertThat(findCertificate("a.example", networkFixture).problem())
                 .isEqualTo("the Secret shop/cert lacks tls.crt or tls.key");
 
         networkFixture.addYaml(
                 "{apiVersion: v1, kind: Secret, metadata: {namespace: shop, name: cert}, data: {tls.crt: aGk=, tls.key: aGk=}}");
-        assertThat(tls("a.example", networkFixture).problem())
+        assertThat(findCertificate("a.example", networkFixture).problem())
                 .isEqualTo("the Secret shop/cert holds no certificate in tls.crt");
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AllowedTrafficTest {
 
-    private static final String CLUSTER = """
+    private static final String CLUSTER_FIXTURE_LINES = """
             namespace shop team=a
             namespace other team=b
             pod shop/web app=web 10.1.1.1 node1 http:8080 dns:53/UDP
@@ -39,19 +39,20 @@ class AllowedTrafficTest {
             })
     void agreesWithTheNetworkPolicyEvaluator(String rule) {
         NetworkState network = new NetworkFixture()
-                .addLines(CLUSTER)
+                .addLines(CLUSTER_FIXTURE_LINES)
                 .addYaml("""
                 {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {namespace: shop, name: p},
                 spec: {podSelector: {}, ingress: [%s], egress: [%s]}}""".formatted(rule, rule.replace("from", "to")))
-                .network();
+                .toNetworkState();
         NetworkPolicyEvaluator evaluator = new NetworkPolicyEvaluator(network);
         List<Peer> peers = new ArrayList<>(network.pods().stream().map(Peer::of).toList());
         peers.addAll(
                 List.of(new Peer.ExternalPeer(Ip.lenient("10.9.9.9")), new Peer.ExternalPeer(Ip.lenient("192.0.2.1"))));
 
         for (Pod pod : network.pods()) {
-            Peer own = Peer.of(pod);
-            for (Peer other : peers.stream().filter(each -> !each.equals(own)).toList()) {
+            Peer podPeer = Peer.of(pod);
+            for (Peer other :
+                    peers.stream().filter(each -> !each.equals(podPeer)).toList()) {
                 for (String protocol : List.of("TCP", "UDP")) {
                     for (int number : List.of(53, 80, 8080, 9090)) {
                         DestinationPort inbound = DestinationPort.of(number, protocol, pod);
@@ -59,14 +60,14 @@ class AllowedTrafficTest {
                                 ? DestinationPort.of(number, protocol, target)
                                 : new DestinationPort(number, protocol, List.of());
                         assertThat(isAllowed(pod, Direction.INGRESS, other, inbound, network))
-                                .as("%s from %s %s", own, other, inbound)
+                                .as("%s from %s %s", podPeer, other, inbound)
                                 .isEqualTo(evaluator
-                                        .evaluateIngress(other, own, inbound)
+                                        .evaluateIngress(other, podPeer, inbound)
                                         .isAllowed());
                         assertThat(isAllowed(pod, Direction.EGRESS, other, outbound, network))
-                                .as("%s to %s %s", own, other, outbound)
+                                .as("%s to %s %s", podPeer, other, outbound)
                                 .isEqualTo(evaluator
-                                        .evaluateEgress(own, other, outbound)
+                                        .evaluateEgress(podPeer, other, outbound)
                                         .isAllowed());
                     }
                 }
@@ -77,17 +78,17 @@ class AllowedTrafficTest {
     private static boolean isAllowed(
             Pod pod, Direction direction, Peer other, DestinationPort port, NetworkState network) {
         String address = other.addresses().iterator().next();
-        return AllowedTraffic.of(pod, direction, network.pods(), network)
+        return AllowedTraffic.computeForPod(pod, direction, network.pods(), network)
                 .map(all -> all.stream()
-                        .anyMatch(each -> contains(each.peers(), address)
-                                && !contains(each.except(), address)
+                        .anyMatch(each -> containsAddress(each.peers(), address)
+                                && !containsAddress(each.exceptCidrs(), address)
                                 && (each.protocol().isEmpty() || each.protocol().equals(port.protocol()))
                                 && each.firstPort() <= port.number()
                                 && port.number() <= each.lastPort()))
                 .orElse(true);
     }
 
-    private static boolean contains(Set<String> blocks, String address) {
+    private static boolean containsAddress(Set<String> blocks, String address) {
         Ip ip = Objects.requireNonNull(Ip.lenient(address));
         return blocks.contains(address)
                 || blocks.stream().map(Cidr::lenient).anyMatch(block -> block != null && block.contains(ip));

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NetworkPolicyAdditivityTest {
 
     private static final List<String> NAMESPACES = List.of("a", "b", "c");
-    private static final List<String> VALUES = List.of("x", "y", "z");
+    private static final List<String> LABEL_VALUES = List.of("x", "y", "z");
 
     private Random random = new Random(0);
 
@@ -34,7 +34,7 @@ class NetworkPolicyAdditivityTest {
     @ValueSource(longs = {1, 2, 3, 4})
     void addingARuleNeverBlocksAConnection(long seed) {
         random = new Random(seed);
-        NetworkState network = cluster();
+        NetworkState network = randomCluster();
         List<NetworkPolicy> policies = new ArrayList<>();
         IntStream.range(0, 6).mapToObj(this::randomPolicy).forEach(policies::add);
         policies.forEach(network::put);
@@ -42,35 +42,35 @@ class NetworkPolicyAdditivityTest {
 
         for (int step = 0; step < 15; step++) {
             int selected = random.nextInt(policies.size());
-            NetworkPolicy more = withRule(policies.get(selected));
-            policies.set(selected, more);
-            network.put(more);
+            NetworkPolicy extendedPolicy = withRandomRule(policies.get(selected));
+            policies.set(selected, extendedPolicy);
+            network.put(extendedPolicy);
             Set<String> now = allowedConnections(network);
 
             assertThat(now)
-                    .as("seed %d, step %d, %s", seed, step, more.getSpec())
+                    .as("seed %d, step %d, %s", seed, step, extendedPolicy.getSpec())
                     .containsAll(open);
             open = now;
         }
     }
 
-    private NetworkState cluster() {
+    private NetworkState randomCluster() {
         NetworkFixture networkFixture = new NetworkFixture();
         for (String namespace : NAMESPACES) {
-            networkFixture.addLines("namespace %s n=%s".formatted(namespace, randomElement(VALUES)));
+            networkFixture.addLines("namespace %s n=%s".formatted(namespace, randomElement(LABEL_VALUES)));
             for (int i = 0; i < 3; i++) {
                 networkFixture.addLines("pod %s/p%d l=%s 10.%d.0.%d node%d http:%d"
                         .formatted(
                                 namespace,
                                 i,
-                                randomElement(VALUES),
+                                randomElement(LABEL_VALUES),
                                 NAMESPACES.indexOf(namespace),
                                 i,
                                 i % 2,
                                 80 + i % 2));
             }
         }
-        return networkFixture.network();
+        return networkFixture.toNetworkState();
     }
 
     private NetworkPolicy randomPolicy(int index) {
@@ -81,7 +81,7 @@ class NetworkPolicyAdditivityTest {
                 .endMetadata()
                 .withNewSpec()
                 .withNewPodSelector()
-                .addToMatchLabels(random.nextBoolean() ? Map.of() : Map.of("l", randomElement(VALUES)))
+                .addToMatchLabels(random.nextBoolean() ? Map.of() : Map.of("l", randomElement(LABEL_VALUES)))
                 .endPodSelector()
                 .withPolicyTypes(
                         random.nextInt(3) == 0
@@ -91,7 +91,7 @@ class NetworkPolicyAdditivityTest {
                 .build();
     }
 
-    private NetworkPolicy withRule(NetworkPolicy policy) {
+    private NetworkPolicy withRandomRule(NetworkPolicy policy) {
         List<NetworkPolicyPeer> peers = IntStream.range(0, random.nextInt(3))
                 .mapToObj(i -> randomPeer())
                 .toList();
@@ -122,13 +122,13 @@ class NetworkPolicyAdditivityTest {
             case 0 ->
                 new NetworkPolicyPeerBuilder()
                         .withNewPodSelector()
-                        .addToMatchLabels("l", randomElement(VALUES))
+                        .addToMatchLabels("l", randomElement(LABEL_VALUES))
                         .endPodSelector()
                         .build();
             case 1 ->
                 new NetworkPolicyPeerBuilder()
                         .withNewNamespaceSelector()
-                        .addToMatchLabels("n", randomElement(VALUES))
+                        .addToMatchLabels("n", randomElement(LABEL_VALUES))
                         .endNamespaceSelector()
                         .build();
             case 2 ->
@@ -136,7 +136,7 @@ class NetworkPolicyAdditivityTest {
                         .withNewNamespaceSelector()
                         .endNamespaceSelector()
                         .withNewPodSelector()
-                        .addToMatchLabels("l", randomElement(VALUES))
+                        .addToMatchLabels("l", randomElement(LABEL_VALUES))
                         .endPodSelector()
                         .build();
             default ->

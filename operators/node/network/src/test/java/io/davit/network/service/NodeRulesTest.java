@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 
 class NodeRulesTest {
 
-    private static final Key DB = new Key("shop", "db");
-    private static final Viewpoint NODE = new Viewpoint("node1", "");
+    private static final Key DB_SERVICE_KEY = new Key("shop", "db");
+    private static final Viewpoint NODE1_VIEWPOINT = new Viewpoint("node1", "");
 
-    private static NodeRules rules(String spec, String... pods) {
+    private static NodeRules nodeRulesFor(String spec, String... pods) {
         NetworkFixture networkFixture =
                 new NetworkFixture().addLines(String.join("\n", pods)).addYaml("""
                 apiVersion: v1
@@ -25,22 +25,23 @@ class NodeRulesTest {
                 metadata: {namespace: shop, name: db}
                 spec: {clusterIP: 10.0.0.7, selector: {app: db}, %s}
                 """.formatted(spec));
-        return new NodeRules(networkFixture.network(), NODE);
+        return new NodeRules(networkFixture.toNetworkState(), NODE1_VIEWPOINT);
     }
 
     private static final String POD_ON_NODE1 = "pod shop/a app=db 10.1.0.1 node1 pg:5432";
     private static final String POD_ON_NODE2 = "pod shop/b app=db 10.1.0.2 node2 pg:5432";
 
     @Test
-    void chainsAreNamedLikeKubeProxys() {
-        assertThat(RuleFormat.hash("default/kubernetes:https" + "tcp", 16)).isEqualTo("NPX46M4PTMTKRN6Y");
-        assertThat(RuleFormat.hash("ns1/svc1/tcp/p80", 8)).isEqualTo("ULMVA6XW");
+    void hashesChainNamesLikeKubeProxy() {
+        assertThat(RuleFormat.base32HashPrefix("default/kubernetes:https" + "tcp", 16))
+                .isEqualTo("NPX46M4PTMTKRN6Y");
+        assertThat(RuleFormat.base32HashPrefix("ns1/svc1/tcp/p80", 8)).isEqualTo("ULMVA6XW");
     }
 
     @Test
     void iptablesBalancesAmongEndpoints() {
-        assertThat(rules("ports: [{name: pg, port: 5432}]", POD_ON_NODE1, POD_ON_NODE2)
-                        .render(DB, RuleFormat.IPTABLES))
+        assertThat(nodeRulesFor("ports: [{name: pg, port: 5432}]", POD_ON_NODE1, POD_ON_NODE2)
+                        .render(DB_SERVICE_KEY, RuleFormat.IPTABLES))
                 .isEqualTo("""
                         *nat
                         -A KUBE-SERVICES -d 10.0.0.7/32 -p tcp -m comment --comment "shop/db:pg cluster IP" -m tcp --dport 5432 -j KUBE-SVC-$S
@@ -51,17 +52,17 @@ class NodeRulesTest {
                         -A KUBE-SEP-$A -p tcp -m comment --comment "shop/db:pg" -m tcp -j DNAT --to-destination 10.1.0.1:5432
                         -A KUBE-SEP-$B -s 10.1.0.2/32 -m comment --comment "shop/db:pg" -j KUBE-MARK-MASQ
                         -A KUBE-SEP-$B -p tcp -m comment --comment "shop/db:pg" -m tcp -j DNAT --to-destination 10.1.0.2:5432
-                        """.replace("$S", RuleFormat.hash("shop/db:pgtcp", 16))
-                        .replace("$A", RuleFormat.hash("shop/db:pgtcp10.1.0.1:5432", 16))
-                        .replace("$B", RuleFormat.hash("shop/db:pgtcp10.1.0.2:5432", 16)));
+                        """.replace("$S", RuleFormat.base32HashPrefix("shop/db:pgtcp", 16))
+                        .replace("$A", RuleFormat.base32HashPrefix("shop/db:pgtcp10.1.0.1:5432", 16))
+                        .replace("$B", RuleFormat.base32HashPrefix("shop/db:pgtcp10.1.0.2:5432", 16)));
     }
 
     @Test
-    void iptablesKeepsExternalTrafficLocal() {
-        String text = rules(
+    void iptablesDropsExternalTrafficWithoutLocalEndpoints() {
+        String text = nodeRulesFor(
                         "type: NodePort, externalTrafficPolicy: Local, ports: [{port: 5432, nodePort: 30432}]",
                         POD_ON_NODE2)
-                .render(DB, RuleFormat.IPTABLES);
+                .render(DB_SERVICE_KEY, RuleFormat.IPTABLES);
 
         assertThat(text)
                 .contains(
@@ -73,20 +74,20 @@ class NodeRulesTest {
 
     @Test
     void everyModeRejectsConnectionsWithoutEndpoints() {
-        NodeRules rules = rules("ports: [{port: 5432}]");
+        NodeRules rules = nodeRulesFor("ports: [{port: 5432}]");
 
-        assertThat(rules.render(DB, RuleFormat.IPTABLES)).isEqualTo("""
+        assertThat(rules.render(DB_SERVICE_KEY, RuleFormat.IPTABLES)).isEqualTo("""
                 *filter
                 -A KUBE-SERVICES -d 10.0.0.7/32 -p tcp -m comment --comment "shop/db has no endpoints" -m tcp --dport 5432 -j REJECT --reject-with icmp-port-unreachable
                 """);
-        assertThat(rules.render(DB, RuleFormat.NFTABLES)).isEqualTo("""
+        assertThat(rules.render(DB_SERVICE_KEY, RuleFormat.NFTABLES)).isEqualTo("""
                 table ip kube-proxy {
                 	map no-endpoint-services {
                 		elements = { 10.0.0.7 . tcp . 5432 comment "shop/db" : goto reject-chain }
                 	}
                 }
                 """);
-        assertThat(rules.render(DB, RuleFormat.IPVS)).isEqualTo("""
+        assertThat(rules.render(DB_SERVICE_KEY, RuleFormat.IPVS)).isEqualTo("""
                 TCP  10.0.0.7:5432 rr
                 KUBE-CLUSTER-IP 10.0.0.7,tcp:5432
                 """);
@@ -94,11 +95,12 @@ class NodeRulesTest {
 
     @Test
     void nftablesImplementsSessionAffinity() {
-        String id = RuleFormat.hash("shop/db/tcp/pg", 8) + "-shop/db/tcp/pg";
-        String endpoint = RuleFormat.hash("shop/db/tcp/pg__10.1.0.1/5432", 8) + "-shop/db/tcp/pg__10.1.0.1/5432";
+        String id = RuleFormat.base32HashPrefix("shop/db/tcp/pg", 8) + "-shop/db/tcp/pg";
+        String endpoint =
+                RuleFormat.base32HashPrefix("shop/db/tcp/pg__10.1.0.1/5432", 8) + "-shop/db/tcp/pg__10.1.0.1/5432";
 
-        assertThat(rules("sessionAffinity: ClientIP, ports: [{name: pg, port: 5432}]", POD_ON_NODE1)
-                        .render(DB, RuleFormat.NFTABLES))
+        assertThat(nodeRulesFor("sessionAffinity: ClientIP, ports: [{name: pg, port: 5432}]", POD_ON_NODE1)
+                        .render(DB_SERVICE_KEY, RuleFormat.NFTABLES))
                 .isEqualTo("""
                         table ip kube-proxy {
                         	map service-ips {
@@ -120,11 +122,11 @@ class NodeRulesTest {
 
     @Test
     void ipvsHasAVirtualServerForEachAddress() {
-        assertThat(rules(
+        assertThat(nodeRulesFor(
                                 "type: NodePort, externalIPs: [198.51.100.1], sessionAffinity: ClientIP,"
                                         + " ports: [{port: 5432, nodePort: 30432}]",
                                 POD_ON_NODE1)
-                        .render(DB, RuleFormat.IPVS))
+                        .render(DB_SERVICE_KEY, RuleFormat.IPVS))
                 .contains(
                         "TCP  10.0.0.7:5432 rr persistent 10800\n  -> 10.1.0.1:5432                Masq    1      0          0\n",
                         "TCP  198.51.100.1:5432 rr persistent 10800\n",
@@ -134,17 +136,17 @@ class NodeRulesTest {
     }
 
     @Test
-    void aDualStackServiceHasRulesForBothIpFamilies() {
-        assertThat(rules(
+    void rendersRulesForBothIpFamiliesOfDualStackService() {
+        assertThat(nodeRulesFor(
                                 "ipFamilies: [IPv4, IPv6], clusterIPs: [10.0.0.7, \"fd00::7\"], ports: [{port: 5432}]",
                                 POD_ON_NODE1)
-                        .render(DB, RuleFormat.NFTABLES))
+                        .render(DB_SERVICE_KEY, RuleFormat.NFTABLES))
                 .contains("table ip kube-proxy", "table ip6 kube-proxy", "fd00::7 . tcp . 5432 comment");
     }
 
     /* 10,000 Services with 50,000 endpoints. */
     @Test
-    void aChangeRegeneratesOnlyAffectedRules() {
+    void recomputesRulesOnlyForChangedService() {
         NetworkState network = new NetworkState();
         List<Key> services = IntStream.range(0, 10_000)
                 .mapToObj(i -> new Key("shop", "s" + i))
@@ -162,12 +164,12 @@ class NodeRulesTest {
                     .endPort()
                     .endSpec()
                     .build());
-            network.put(slice(key, 5));
+            network.put(endpointSlice(key, 5));
         }
-        NodeRules rules = new NodeRules(network, NODE);
+        NodeRules rules = new NodeRules(network, NODE1_VIEWPOINT);
         List<List<PortRules>> before = services.stream().map(rules::forService).toList();
 
-        network.put(slice(services.get(7), 4));
+        network.put(endpointSlice(services.get(7), 4));
 
         for (int i = 0; i < services.size(); i++) {
             List<PortRules> now = rules.forService(services.get(i));
@@ -179,7 +181,7 @@ class NodeRulesTest {
         }
     }
 
-    private static EndpointSlice slice(Key service, int endpoints) {
+    private static EndpointSlice endpointSlice(Key service, int endpoints) {
         EndpointSliceBuilder slice = new EndpointSliceBuilder()
                 .withNewMetadata()
                 .withNamespace(service.namespace())

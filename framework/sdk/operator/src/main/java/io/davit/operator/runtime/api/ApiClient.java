@@ -42,68 +42,70 @@ public final class ApiClient {
     private static final long PAGE_SIZE = 500;
 
     /** The response size above which a list continues with smaller pages. */
-    private static final long PAGE_BYTES = 4 << 20;
+    private static final long TARGET_PAGE_BYTES = 4 << 20;
 
-    static final String APPLY_PATCH = "application/apply-patch+yaml";
-    private static final String MERGE_PATCH = "application/merge-patch+json";
-    private static final String JSON = "application/json";
+    static final String APPLY_PATCH_MEDIA_TYPE = "application/apply-patch+yaml";
+    private static final String MERGE_PATCH_MEDIA_TYPE = "application/merge-patch+json";
+    private static final String JSON_MEDIA_TYPE = "application/json";
 
-    private final RequestSender requests;
-    private final KubernetesJson json;
+    private final RequestSender requestSender;
+    private final KubernetesJson kubernetesJson;
     private final AppliedFields appliedFields;
     private final Reachability reachability;
     private final Map<CacheId, EchoDecoder<?>> echoDecoders;
-    private final @Nullable String cacheManager;
+    private final @Nullable String cacheFieldManager;
 
     private record CacheId(Class<?> type, String manager) {}
 
     /**
      * @param timeout the request timeout
      */
-    public ApiClient(KubernetesClient client, KubernetesJson json, Duration timeout) {
+    public ApiClient(KubernetesClient client, KubernetesJson kubernetesJson, Duration timeout) {
         this(
-                new RequestSender(client, json.mapper(), timeout),
-                json,
+                new RequestSender(client, kubernetesJson.mapper(), timeout),
+                kubernetesJson,
                 new Reachability(),
                 new ConcurrentHashMap<>(),
                 null);
     }
 
     private ApiClient(
-            RequestSender requests,
-            KubernetesJson json,
+            RequestSender requestSender,
+            KubernetesJson kubernetesJson,
             Reachability reachability,
             Map<CacheId, EchoDecoder<?>> echoDecoders,
-            @Nullable String cacheManager) {
-        this.requests = requests;
-        this.json = json;
-        this.appliedFields = new AppliedFields(json.mapper());
+            @Nullable String cacheFieldManager) {
+        this.requestSender = requestSender;
+        this.kubernetesJson = kubernetesJson;
+        this.appliedFields = new AppliedFields(kubernetesJson.mapper());
         this.reachability = reachability;
         this.echoDecoders = echoDecoders;
-        this.cacheManager = cacheManager;
+        this.cacheFieldManager = cacheFieldManager;
     }
 
     /** Returns a copy that sends its requests with another client. */
     public ApiClient through(KubernetesClient other) {
-        return new ApiClient(requests.withClient(other), json, reachability, echoDecoders, cacheManager);
+        return new ApiClient(
+                requestSender.withClient(other), kubernetesJson, reachability, echoDecoders, cacheFieldManager);
     }
 
     /** Returns the namespace of the pod or of the kubeconfig's context. */
     public String namespace() {
-        return Objects.requireNonNullElse(requests.client().getNamespace(), "default");
+        return Objects.requireNonNullElse(requestSender.client().getNamespace(), "default");
     }
 
     /** Returns a copy that sends only its reads to the API server. */
-    public ApiClient writingTo(WriteHandler handler) {
-        return new ApiClient(requests.withWriteHandler(handler), json, reachability, echoDecoders, cacheManager);
+    public ApiClient withWriteHandler(WriteHandler handler) {
+        return new ApiClient(
+                requestSender.withWriteHandler(handler), kubernetesJson, reachability, echoDecoders, cacheFieldManager);
     }
 
     /**
      * Returns a copy for the caches that track this field manager's applied fields, and for writes to their objects. The
      * response to a patch and its watch event {@linkplain EchoDecoder may be one instance}, which must not be modified.
      */
-    public ApiClient forCaches(String manager) {
-        return new ApiClient(requests, json, reachability, echoDecoders, manager);
+    public ApiClient withCacheFieldManager(String manager) {
+        return new ApiClient(requestSender, kubernetesJson, reachability, echoDecoders, manager);
     }
 
     /** The mode of a server-side apply. */
@@ -114,20 +116,20 @@ public final class ApiClient {
 
     /** Returns the object as the JSON tree that is sent to the API server. */
     public ObjectNode tree(HasMetadata object) {
-        return json.mapper().valueToTree(object);
+        return kubernetesJson.mapper().valueToTree(object);
     }
 
     public JsonNode valueTree(@Nullable Object value) {
-        return json.mapper().valueToTree(value);
+        return kubernetesJson.mapper().valueToTree(value);
     }
 
     <T> T copy(T object, Class<T> type) {
-        return json.mapper().convertValue(object, type);
+        return kubernetesJson.mapper().convertValue(object, type);
     }
 
     /** Deserializes a JSON tree. */
     public <T> T value(JsonNode tree, Class<T> type) {
-        return json.mapper().convertValue(tree, type);
+        return kubernetesJson.mapper().convertValue(tree, type);
     }
 
     /** Sends a forced server-side apply, which takes ownership of conflicting fields. */
@@ -135,8 +137,8 @@ public final class ApiClient {
         JsonNode metadata = object.path("metadata");
         String path = kind.path(
                 metadata.path("namespace").asText(null), metadata.path("name").asText());
-        String query = "?force=true&fieldManager=" + encode(manager) + (mode == Mode.DRY_RUN ? "&dryRun=All" : "");
-        return observed(patch(path + query, APPLY_PATCH, object, kind), manager);
+        String query = "?force=true&fieldManager=" + urlEncode(manager) + (mode == Mode.DRY_RUN ? "&dryRun=All" : "");
+        return observed(patch(path + query, APPLY_PATCH_MEDIA_TYPE, object, kind), manager);
     }
 
     /** Applies the status subresource. */
@@ -144,32 +146,33 @@ public final class ApiClient {
         JsonNode metadata = object.path("metadata");
         String path = kind.path(
                 metadata.path("namespace").asText(null), metadata.path("name").asText());
-        String query = "/status?force=true&fieldManager=" + encode(manager);
-        return observed(patch(path + query, APPLY_PATCH, object, kind), manager);
+        String query = "/status?force=true&fieldManager=" + urlEncode(manager);
+        return observed(patch(path + query, APPLY_PATCH_MEDIA_TYPE, object, kind), manager);
     }
 
     /** Sends a JSON merge patch. */
     public <T extends HasMetadata> T merge(Kind<T> kind, ObjectMeta objectMeta, ObjectNode patch, String manager) {
-        String path = kind.path(objectMeta.getNamespace(), objectMeta.getName()) + "?fieldManager=" + encode(manager);
-        return observed(patch(path, MERGE_PATCH, patch, kind), manager);
+        String path =
+                kind.path(objectMeta.getNamespace(), objectMeta.getName()) + "?fieldManager=" + urlEncode(manager);
+        return observed(patch(path, MERGE_PATCH_MEDIA_TYPE, patch, kind), manager);
     }
 
     private <T extends HasMetadata> T patch(String path, String contentType, ObjectNode body, Kind<T> kind) {
-        EchoDecoder<T> echoes = echoDecoder(kind.type());
-        RequestSender.BodyParser<T> reading =
-                echoes == null ? bodyDecoder(kind) : response -> echoes.decode(response, 0, response.length);
-        Supplier<T> request =
-                () -> requests.parse("PATCH", path, requests.sendForBytes("PATCH", path, contentType, body), reading);
-        return echoes == null ? request.get() : echoes.trackWrite(request);
+        EchoDecoder<T> echoDecoder = echoDecoder(kind.type());
+        RequestSender.BodyParser<T> bodyParser =
+                echoDecoder == null ? bodyDecoder(kind) : response -> echoDecoder.decode(response, 0, response.length);
+        Supplier<T> request = () -> requestSender.parseResponse(
+                "PATCH", path, requestSender.sendForBytes("PATCH", path, contentType, body), bodyParser);
+        return echoDecoder == null ? request.get() : echoDecoder.trackWrite(request);
     }
 
     @SuppressWarnings("unchecked")
     private <T extends HasMetadata> @Nullable EchoDecoder<T> echoDecoder(Class<T> type) {
-        if (cacheManager == null) {
+        if (cacheFieldManager == null) {
             return null;
         }
         return (EchoDecoder<T>) echoDecoders.computeIfAbsent(
-                new CacheId(type, cacheManager),
+                new CacheId(type, cacheFieldManager),
                 id -> new EchoDecoder<T>((source, offset, length) ->
                         observed(decoder(type).decodeForCache(source, offset, length), id.manager())));
     }
@@ -179,7 +182,7 @@ public final class ApiClient {
     }
 
     <T extends HasMetadata> ObjectDecoder<T> decoder(Class<T> type) {
-        return new ObjectDecoder<>(json.mapper(), type);
+        return new ObjectDecoder<>(kubernetesJson.mapper(), type);
     }
 
     /** Deletes the object with a UID precondition. Succeeds if it is already deleted. */
@@ -189,7 +192,12 @@ public final class ApiClient {
         options.setPropagationPolicy("Background");
         options.setPreconditions(new Preconditions(null, meta.getUid()));
         try {
-            send("DELETE", Kind.of(object).path(meta.getNamespace(), meta.getName()), JSON, options, JsonNode.class);
+            send(
+                    "DELETE",
+                    Kind.of(object).path(meta.getNamespace(), meta.getName()),
+                    JSON_MEDIA_TYPE,
+                    options,
+                    JsonNode.class);
         } catch (KubernetesClientException e) {
             if (!isGone(object, e)) {
                 throw e;
@@ -208,7 +216,7 @@ public final class ApiClient {
         options.setPropagationPolicy(propagation.toString());
         options.setPreconditions(new Preconditions(meta.getResourceVersion(), meta.getUid()));
         try {
-            tell("DELETE", Kind.of(object).path(meta.getNamespace(), meta.getName()), JSON, options);
+            tell("DELETE", Kind.of(object).path(meta.getNamespace(), meta.getName()), JSON_MEDIA_TYPE, options);
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404 && e.getCode() != 409) {
@@ -259,7 +267,7 @@ public final class ApiClient {
             return Optional.empty();
         }
         try {
-            return Optional.of(requests.read(kind.path(namespace, name), JSON, bodyDecoder(kind)));
+            return Optional.of(requestSender.read(kind.path(namespace, name), JSON_MEDIA_TYPE, bodyDecoder(kind)));
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404) {
                 return Optional.empty();
@@ -289,72 +297,74 @@ public final class ApiClient {
     /**
      * Lists a collection and transforms each object to save memory.
      *
-     * @param reduction returns the part to keep; the rest can be garbage collected after each page
+     * @param transform returns the part to keep; the rest can be garbage collected after each page
      */
-    public <T extends HasMetadata> ListResult<T> list(String path, Class<T> type, UnaryOperator<T> reduction) {
+    public <T extends HasMetadata> ListResult<T> list(String path, Class<T> type, UnaryOperator<T> transform) {
         List<T> items = new ArrayList<>();
-        String revision = forEach(path, type, PAGE_SIZE, (item, source) -> items.add(reduction.apply(item)));
-        return new ListResult<>(revision, items);
+        String resourceVersion = forEach(path, type, PAGE_SIZE, (item, source) -> items.add(transform.apply(item)));
+        return new ListResult<>(resourceVersion, items);
     }
 
     /**
      * Passes each object of a collection and its JSON to the action, holding one page at a time.
      *
-     * @param firstPage the number of objects to request before their size is known
+     * @param firstPageSize the number of objects to request before their size is known
      * @return the list's {@code resourceVersion}
      */
     public <T extends HasMetadata> String forEach(
-            String path, Class<T> type, long firstPage, BiConsumer<T, ByteBuffer> action) {
-        long limit = firstPage;
-        String next = "";
+            String path, Class<T> type, long firstPageSize, BiConsumer<T, ByteBuffer> action) {
+        long limit = firstPageSize;
+        String continueToken = "";
         ListPage<T> page;
         do {
-            String part = pagePath(path, limit, next);
-            page = requests.readCompressed(
-                    part, acceptHeader(type, "List"), body -> ListPage.read(body, json.mapper(), type));
+            String part = pagePath(path, limit, continueToken);
+            page = requestSender.readCompressed(
+                    part, acceptHeader(type, "List"), body -> ListPage.read(body, kubernetesJson.mapper(), type));
             long bytes = 1;
             for (int i = 0; i < page.items().size(); i++) {
-                bytes += page.sources().get(i).remaining();
-                action.accept(page.items().get(i), page.sources().get(i));
+                bytes += page.itemSources().get(i).remaining();
+                action.accept(page.items().get(i), page.itemSources().get(i));
             }
             if (!page.items().isEmpty()) {
-                limit = Math.clamp(PAGE_BYTES * page.items().size() / bytes, 1, PAGE_SIZE);
+                limit = Math.clamp(TARGET_PAGE_BYTES * page.items().size() / bytes, 1, PAGE_SIZE);
             }
-            next = Objects.requireNonNullElse(page.metadata().getContinue(), "");
-        } while (!next.isEmpty());
+            continueToken = Objects.requireNonNullElse(page.metadata().getContinue(), "");
+        } while (!continueToken.isEmpty());
         return page.metadata().getResourceVersion();
     }
 
     /** Like {@link #forEach}, but slower, and in constant memory however the sizes of the objects vary. */
     public <T extends HasMetadata> String stream(String path, Class<T> type, BiConsumer<T, ByteBuffer> action)
             throws IOException {
-        String next = "";
+        String continueToken = "";
         ListMeta metadata;
         do {
-            try (InputStream body = open(pagePath(path, PAGE_SIZE, next), acceptHeader(type, "List"))) {
-                metadata = ListStream.read(body, json.mapper(), type, action);
+            try (InputStream body = open(pagePath(path, PAGE_SIZE, continueToken), acceptHeader(type, "List"))) {
+                metadata = ListStream.read(body, kubernetesJson.mapper(), type, action);
             }
-            next = Objects.requireNonNullElse(metadata.getContinue(), "");
-        } while (!next.isEmpty());
+            continueToken = Objects.requireNonNullElse(metadata.getContinue(), "");
+        } while (!continueToken.isEmpty());
         return metadata.getResourceVersion();
     }
 
-    private static String pagePath(String path, long limit, String next) {
-        return withQuery(path, "limit=" + limit + (next.isEmpty() ? "" : "&continue=" + encode(next)));
+    private static String pagePath(String path, long limit, String continueToken) {
+        return withQuery(
+                path, "limit=" + limit + (continueToken.isEmpty() ? "" : "&continue=" + urlEncode(continueToken)));
     }
 
     /**
      * Watches a collection. Only the managed fields of apply operations are guaranteed to be present.
      *
-     * @param revision the {@code resourceVersion} at which the watch starts
-     * @param time the server-side timeout
+     * @param resourceVersion the {@code resourceVersion} at which the watch starts
+     * @param timeout the server-side timeout
      */
-    public <T extends HasMetadata> WatchStream<T> watch(String path, Class<T> type, String revision, Duration time) {
+    public <T extends HasMetadata> WatchStream<T> watch(
+            String path, Class<T> type, String resourceVersion, Duration timeout) {
         String query = "watch=true&allowWatchBookmarks=true&resourceVersion=%s&timeoutSeconds=%d"
-                .formatted(encode(revision), time.toSeconds());
+                .formatted(urlEncode(resourceVersion), timeout.toSeconds());
         return new WatchStream<>(
-                requests.stream(withQuery(path, query), acceptHeader(type, ""), time),
-                json.mapper(),
+                requestSender.openStream(withQuery(path, query), acceptHeader(type, ""), timeout),
+                kubernetesJson.mapper(),
                 type,
                 echoDecoder(type));
     }
@@ -362,7 +372,7 @@ public final class ApiClient {
     private static String acceptHeader(Class<?> type, String suffix) {
         return type == PartialObjectMetadata.class
                 ? "application/json;as=PartialObjectMetadata" + suffix + ";g=meta.k8s.io;v=v1,application/json"
-                : JSON;
+                : JSON_MEDIA_TYPE;
     }
 
     private static String withQuery(String path, String query) {
@@ -370,8 +380,8 @@ public final class ApiClient {
     }
 
     /** Blocks until the API server has responded to any request since the given {@link System#nanoTime()}. */
-    public void awaitAnswer(long since) throws InterruptedException {
-        reachability.awaitResponse(since, () -> readBytes("/version", JSON));
+    public void awaitAnswer(long sinceNanos) throws InterruptedException {
+        reachability.awaitResponse(sinceNanos, () -> readBytes("/version", JSON_MEDIA_TYPE));
     }
 
     /** Replaces the object's managed fields with a digest of the fields that the manager applied. */
@@ -380,7 +390,7 @@ public final class ApiClient {
         List<ManagedFieldsEntry> managedFields = meta.getManagedFields();
         if (managedFields != null && !managedFields.isEmpty()) {
             meta.setManagedFields(null); // first, because the digest serializes the object
-            meta.recordApplied(appliedFields.digest(object, managedFields, manager));
+            meta.recordAppliedDigest(appliedFields.computeDigest(object, managedFields, manager));
         }
         return object;
     }
@@ -391,30 +401,30 @@ public final class ApiClient {
      * @param accept such as {@code application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1}
      */
     public <R> R read(String path, String accept, Class<R> response) {
-        return requests.read(path, accept, body -> json.mapper().readValue(body, response));
+        return requestSender.read(path, accept, body -> kubernetesJson.mapper().readValue(body, response));
     }
 
     /** Sends a GET request and returns the raw response body. */
     public byte[] readBytes(String path, String accept) {
-        return requests.read(path, accept);
+        return requestSender.read(path, accept);
     }
 
     /** Sends a GET request and streams the response, which may not fit into memory. The caller closes the stream. */
     public InputStream open(String path, String accept) {
-        return new ResponseBody(requests.stream(path, accept, Duration.ZERO));
+        return new ResponseBody(requestSender.openStream(path, accept, Duration.ZERO));
     }
 
     /** Sends an arbitrary mutating request. */
     public <R> R send(String method, String path, String contentType, @Nullable Object body, Class<R> response) {
-        return requests.send(method, path, contentType, body, response);
+        return requestSender.send(method, path, contentType, body, response);
     }
 
     /** Sends a mutating request without parsing the response. */
     public void tell(String method, String path, String contentType, @Nullable Object body) {
-        requests.sendForBytes(method, path, contentType, body);
+        requestSender.sendForBytes(method, path, contentType, body);
     }
 
-    private static String encode(String text) {
+    private static String urlEncode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

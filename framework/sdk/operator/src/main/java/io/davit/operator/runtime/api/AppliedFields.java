@@ -25,18 +25,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class AppliedFields {
 
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final JsonNodeFactory NODE_FACTORY = JsonNodeFactory.instance;
 
-    private final ObjectMapper json;
+    private final ObjectMapper mapper;
 
-    AppliedFields(ObjectMapper json) {
-        this.json = json;
+    AppliedFields(ObjectMapper mapper) {
+        this.mapper = mapper;
     }
 
     /** Returns the digest of the fields that the manager applied, or 0 if there are none. */
-    long digest(HasMetadata object, List<ManagedFieldsEntry> managedFields, String manager) {
+    long computeDigest(HasMetadata object, List<ManagedFieldsEntry> managedFields, String manager) {
         Map<String, Object> fields = fieldsOwnedBy(managedFields, manager);
-        return fields == null ? 0 : Digest.compute(extract(json.valueToTree(object), fields));
+        return fields == null ? 0 : Digest.compute(extract(mapper.valueToTree(object), fields));
     }
 
     private static @Nullable Map<String, Object> fieldsOwnedBy(List<ManagedFieldsEntry> entries, String manager) {
@@ -60,13 +60,13 @@ final class AppliedFields {
         if (value.isArray()) {
             return extractItems(value, fields);
         }
-        ObjectNode object = NODES.objectNode();
-        fields.forEach((path, below) -> {
+        ObjectNode object = NODE_FACTORY.objectNode();
+        fields.forEach((path, childFields) -> {
             if (path.startsWith("f:")) {
                 String name = path.substring(2);
                 JsonNode field = value.get(name);
                 if (field != null) {
-                    object.set(name, extract(field, (Map<String, Object>) below));
+                    object.set(name, extract(field, (Map<String, Object>) childFields));
                 }
             }
         });
@@ -80,27 +80,27 @@ final class AppliedFields {
     private JsonNode extractItems(JsonNode list, Map<String, Object> fields) {
         Map<JsonNode, Map<String, Object>> applied = new HashMap<>();
         Set<String> keys = new TreeSet<>();
-        fields.forEach((path, below) -> {
+        fields.forEach((path, childFields) -> {
             if (path.startsWith("k:") || path.startsWith("v:")) {
                 JsonNode keyFields = parseJson(path.substring(2));
-                applied.put(keyFields, (Map<String, Object>) below);
+                applied.put(keyFields, (Map<String, Object>) childFields);
                 if (path.startsWith("k:")) {
                     keyFields.fieldNames().forEachRemaining(keys::add);
                 }
             }
         });
-        ArrayNode items = NODES.arrayNode();
+        ArrayNode items = NODE_FACTORY.arrayNode();
         for (JsonNode item : list) {
-            Map<String, Object> below = applied.get(keys.isEmpty() ? item : listItemKey(item, keys));
-            if (below != null) {
-                items.add(extract(item, below));
+            Map<String, Object> childFields = applied.get(keys.isEmpty() ? item : listItemKey(item, keys));
+            if (childFields != null) {
+                items.add(extract(item, childFields));
             }
         }
         return items;
     }
 
     private static JsonNode listItemKey(JsonNode item, Set<String> names) {
-        ObjectNode key = NODES.objectNode();
+        ObjectNode key = NODE_FACTORY.objectNode();
         for (String name : names) {
             if (item.has(name)) {
                 key.set(name, item.get(name));
@@ -111,7 +111,7 @@ final class AppliedFields {
 
     private JsonNode parseJson(String text) {
         try {
-            return json.readTree(text);
+            return mapper.readTree(text);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("invalid list key or value in managedFields: " + text, e);
         }

@@ -68,7 +68,7 @@ public final class CachedJson {
             T object = api.decoder(type).decode(json, 0, json.length);
             ObservedMeta meta = ObservedMeta.of(object);
             meta.setManagedFields(null);
-            meta.recordApplied(appliedDigest);
+            meta.recordAppliedDigest(appliedDigest);
             return object;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

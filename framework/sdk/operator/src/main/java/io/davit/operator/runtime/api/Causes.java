@@ -24,8 +24,8 @@ public final class Causes {
     /** Joins the distinct messages of the cause chain, using the class name for a root cause without a message. */
     public static String describe(Throwable failure) {
         List<String> messages = new ArrayList<>();
-        boolean connecting = chain(failure).anyMatch(ConnectException.class::isInstance);
-        chain(failure)
+        boolean connecting = causeChain(failure).anyMatch(ConnectException.class::isInstance);
+        causeChain(failure)
                 .filter(each -> !isPlainWrapper(each))
                 .map(each -> messageOf(each, connecting))
                 .forEach(text -> {
@@ -37,8 +37,8 @@ public final class Causes {
     }
 
     /** Like {@link #describe}, after the class name of the first exception that is more than a wrapper. */
-    public static String summarize(Throwable failure) {
-        String type = chain(failure)
+    public static String describeWithType(Throwable failure) {
+        String type = causeChain(failure)
                 .filter(each -> !isPlainWrapper(each) || each instanceof ConnectException)
                 .findFirst()
                 .orElse(failure)
@@ -71,7 +71,7 @@ public final class Causes {
     }
 
     public static Optional<Throwable> findOutOfMemoryError(Throwable failure) {
-        return chain(failure).filter(OutOfMemoryError.class::isInstance).findFirst();
+        return causeChain(failure).filter(OutOfMemoryError.class::isInstance).findFirst();
     }
 
     /** Passes an error that was caught to the thread's uncaught exception handler, which may end the process. */
@@ -79,7 +79,7 @@ public final class Causes {
         Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), error);
     }
 
-    private static Stream<Throwable> chain(Throwable failure) {
+    private static Stream<Throwable> causeChain(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_DEPTH);
     }
 }

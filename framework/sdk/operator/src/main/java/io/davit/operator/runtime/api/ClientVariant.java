@@ -18,13 +18,13 @@ public final class ClientVariant {
 
     /**
      * @param name replaces any interceptor with this name
-     * @param difference intercepts each request before it is sent
+     * @param interceptor intercepts each request before it is sent
      */
-    public static KubernetesClient derive(KubernetesClient client, String name, Interceptor difference) {
+    public static KubernetesClient derive(KubernetesClient client, String name, Interceptor interceptor) {
         BaseClient base = client.adapt(BaseClient.class);
         HttpClient http = base.getHttpClient()
                 .newBuilder()
-                .addOrReplaceInterceptor(name, difference)
+                .addOrReplaceInterceptor(name, interceptor)
                 .build();
         return derive(base, http, base.getKubernetesSerialization());
     }
@@ -35,7 +35,7 @@ public final class ClientVariant {
     }
 
     private static KubernetesClient derive(BaseClient base, HttpClient http, KubernetesSerialization serialization) {
-        Executor threads = base.getExecutor();
-        return new KubernetesClientImpl(http, base.getConfiguration(), () -> threads, serialization);
+        Executor executor = base.getExecutor();
+        return new KubernetesClientImpl(http, base.getConfiguration(), () -> executor, serialization);
     }
 }

@@ -13,7 +13,7 @@ public final class DeepCopy {
      * Returns a copy, or the object itself if it is {@link Unreadable} or its class does not round-trip through JSON.
      */
     public static <T extends HasMetadata> T copy(ApiClient api, T object) {
-        if (Unreadable.of(object).isPresent()) {
+        if (Unreadable.findMarker(object).isPresent()) {
             return object;
         }
         T copy;
@@ -25,7 +25,7 @@ public final class DeepCopy {
         if (object.getMetadata() instanceof ObservedMeta observed) {
             ObservedMeta meta = ObservedMeta.of(copy);
             meta.recordStatus(observed.conditions(), observed.observedGeneration());
-            meta.recordApplied(observed.appliedDigest());
+            meta.recordAppliedDigest(observed.appliedDigest());
         }
         return copy;
     }

@@ -37,8 +37,8 @@ public final class Digest {
         return hash;
     }
 
-    private static long hashString(String text, int kind) {
-        long hash = FNV_OFFSET_BASIS + kind;
+    private static long hashString(String text, int typeTag) {
+        long hash = FNV_OFFSET_BASIS + typeTag;
         for (int i = 0; i < text.length(); i++) {
             hash = (hash ^ text.charAt(i)) * FNV_PRIME;
         }

@@ -71,7 +71,7 @@ final class Durations {
     /**
      * Deserializes fabric8's class like a {@link Duration}, because its own parser reads {@code 1.5h} as five hours.
      */
-    static final class Fabric8Reader extends JsonDeserializer<io.fabric8.kubernetes.api.model.Duration> {
+    static final class Fabric8Deserializer extends JsonDeserializer<io.fabric8.kubernetes.api.model.Duration> {
         @Override
         public io.fabric8.kubernetes.api.model.Duration deserialize(JsonParser parser, DeserializationContext context)
                 throws IOException {
@@ -83,18 +83,18 @@ final class Durations {
     }
 
     /** Writes fabric8's class as Go's {@code metav1.Duration} reads it. */
-    static final class Fabric8Writer extends JsonSerializer<io.fabric8.kubernetes.api.model.Duration> {
+    static final class Fabric8Serializer extends JsonSerializer<io.fabric8.kubernetes.api.model.Duration> {
         @Override
         public void serialize(
-                io.fabric8.kubernetes.api.model.Duration value, JsonGenerator to, SerializerProvider provider)
+                io.fabric8.kubernetes.api.model.Duration value, JsonGenerator generator, SerializerProvider provider)
                 throws IOException {
             Duration duration = value.getDuration();
             if (duration == null) {
-                to.writeNull();
+                generator.writeNull();
             } else {
                 // PT1H30M0.5S becomes 1h30m0.5s.
                 String parts = duration.abs().toString().substring(2).toLowerCase(Locale.ROOT);
-                to.writeString(duration.isNegative() ? "-" + parts : parts);
+                generator.writeString(duration.isNegative() ? "-" + parts : parts);
             }
         }
     }

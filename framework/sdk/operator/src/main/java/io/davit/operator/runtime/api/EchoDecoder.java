@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 final class EchoDecoder<T> {
 
     /** Bounds the objects that never arrive again, such as the response to a write that changed nothing. */
-    static final int MAX_BYTES = 128 << 10;
+    static final int MAX_UNMATCHED_BYTES = 128 << 10;
 
     /** Decodes one object. */
     interface Decoder<T> {
@@ -27,7 +27,7 @@ final class EchoDecoder<T> {
     private record Decoded<T>(ByteBuffer json, T object) {}
 
     private final Decoder<T> decoder;
-    private final AtomicInteger inFlightWrites = new AtomicInteger();
+    private final AtomicInteger inFlightWriteCount = new AtomicInteger();
     private final Lock lock = new ReentrantLock();
     private final Deque<Decoded<T>> unmatchedObjects = new ArrayDeque<>();
     private final AtomicInteger unmatchedBytes = new AtomicInteger();
@@ -38,23 +38,23 @@ final class EchoDecoder<T> {
 
     /** Runs a write, which must also decode its response. */
     T trackWrite(Supplier<T> request) {
-        inFlightWrites.incrementAndGet();
+        inFlightWriteCount.incrementAndGet();
         try {
             return request.get();
         } finally {
-            inFlightWrites.decrementAndGet();
+            inFlightWriteCount.decrementAndGet();
         }
     }
 
     /** Returns whether a watch event may be that of a write. */
-    boolean expectsEcho() {
-        return inFlightWrites.get() > 0 || unmatchedBytes.get() > 0;
+    boolean expectsWriteEcho() {
+        return inFlightWriteCount.get() > 0 || unmatchedBytes.get() > 0;
     }
 
     /** Keeps a reference to the array. The lock covers decoding, because both copies usually arrive together. */
     T decode(byte[] source, int offset, int length) throws IOException {
         int size = length > 0 && source[offset + length - 1] == '\n' ? length - 1 : length;
-        if (size > MAX_BYTES) {
+        if (size > MAX_UNMATCHED_BYTES) {
             return decoder.decode(source, offset, size);
         }
         ByteBuffer json = ByteBuffer.wrap(source, offset, size);
@@ -69,10 +69,10 @@ final class EchoDecoder<T> {
                 }
             }
             T object = decoder.decode(source, offset, size);
-            if (inFlightWrites.get() > 0) {
+            if (inFlightWriteCount.get() > 0) {
                 unmatchedObjects.add(new Decoded<>(json, object));
                 unmatchedBytes.addAndGet(size);
-                while (unmatchedBytes.get() > MAX_BYTES) {
+                while (unmatchedBytes.get() > MAX_UNMATCHED_BYTES) {
                     unmatchedBytes.addAndGet(-unmatchedObjects.remove().json().remaining());
                 }
             }

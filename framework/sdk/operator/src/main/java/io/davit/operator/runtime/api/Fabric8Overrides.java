@@ -25,19 +25,19 @@ import org.jspecify.annotations.Nullable;
 final class Fabric8Overrides extends JacksonAnnotationIntrospector {
 
     private static final long serialVersionUID = 1;
-    private static final String FABRIC8_PACKAGE = "io.fabric8.";
+    private static final String FABRIC8_PACKAGE_PREFIX = "io.fabric8.";
 
     @Override
     public @Nullable Object findDeserializer(Annotated annotated) {
         if (isDuration(annotated)) {
-            return Durations.Fabric8Reader.class;
+            return Durations.Fabric8Deserializer.class;
         }
         Object declared = super.findDeserializer(annotated);
         if (declared != KubernetesDeserializer.class) {
             return declared;
         }
         if (annotated instanceof AnnotatedMember member) {
-            return isOpaque(member.getDeclaringClass()) ? RawDeserializer.class : declared;
+            return keepsRawExtensions(member.getDeclaringClass()) ? RawDeserializer.class : declared;
         }
         Class<?> type = annotated.getRawType();
         if (type == HasMetadata.class || type == KubernetesResource.class) {
@@ -45,7 +45,7 @@ final class Fabric8Overrides extends JacksonAnnotationIntrospector {
         }
         // A class inherits the annotation from KubernetesResource, and would be read as some other class.
         return type.isInterface()
-                        || type.getName().startsWith(FABRIC8_PACKAGE)
+                        || type.getName().startsWith(FABRIC8_PACKAGE_PREFIX)
                         || HasMetadata.class.isAssignableFrom(type)
                 ? declared
                 : null;
@@ -53,7 +53,7 @@ final class Fabric8Overrides extends JacksonAnnotationIntrospector {
 
     @Override
     public @Nullable Object findSerializer(Annotated annotated) {
-        return isDuration(annotated) ? Durations.Fabric8Writer.class : super.findSerializer(annotated);
+        return isDuration(annotated) ? Durations.Fabric8Serializer.class : super.findSerializer(annotated);
     }
 
     private static boolean isDuration(Annotated annotated) {
@@ -61,9 +61,9 @@ final class Fabric8Overrides extends JacksonAnnotationIntrospector {
     }
 
     /** Watch events and admission requests carry objects that the server has validated. */
-    private static boolean isOpaque(Class<?> owner) {
+    private static boolean keepsRawExtensions(Class<?> owner) {
         return owner != WatchEvent.class
-                && owner.getName().startsWith(FABRIC8_PACKAGE)
+                && owner.getName().startsWith(FABRIC8_PACKAGE_PREFIX)
                 && !owner.getPackageName().contains(".admission.");
     }
 
@@ -94,7 +94,7 @@ final class Fabric8Overrides extends JacksonAnnotationIntrospector {
             JsonDeserializer<Object> found = findKindDeserializer(context);
             boolean inSpec = property != null
                     && property.getMember() != null
-                    && !property.getMember().getDeclaringClass().getName().startsWith(FABRIC8_PACKAGE);
+                    && !property.getMember().getDeclaringClass().getName().startsWith(FABRIC8_PACKAGE_PREFIX);
             return inSpec ? new EmbeddedResourceDeserializer(found) : found;
         }
 

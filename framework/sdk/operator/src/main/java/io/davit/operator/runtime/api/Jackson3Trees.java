@@ -18,18 +18,18 @@ final class Jackson3Trees {
 
     private Jackson3Trees() {}
 
-    static void addTo(SimpleModule module) {
-        module.addDeserializer(JsonNode.class, new Reader<>(JsonNode.class));
-        module.addDeserializer(ObjectNode.class, new Reader<>(ObjectNode.class));
-        module.addDeserializer(ArrayNode.class, new Reader<>(ArrayNode.class));
-        module.addSerializer(JsonNode.class, new Writer());
+    static void registerWith(SimpleModule module) {
+        module.addDeserializer(JsonNode.class, new TreeDeserializer<>(JsonNode.class));
+        module.addDeserializer(ObjectNode.class, new TreeDeserializer<>(ObjectNode.class));
+        module.addDeserializer(ArrayNode.class, new TreeDeserializer<>(ArrayNode.class));
+        module.addSerializer(JsonNode.class, new TreeSerializer());
     }
 
-    private static final class Reader<N extends JsonNode> extends JsonDeserializer<N> {
+    private static final class TreeDeserializer<N extends JsonNode> extends JsonDeserializer<N> {
 
         private final Class<N> type;
 
-        Reader(Class<N> type) {
+        TreeDeserializer(Class<N> type) {
             this.type = type;
         }
 
@@ -42,10 +42,10 @@ final class Jackson3Trees {
         }
     }
 
-    private static final class Writer extends JsonSerializer<JsonNode> {
+    private static final class TreeSerializer extends JsonSerializer<JsonNode> {
         @Override
-        public void serialize(JsonNode tree, JsonGenerator to, SerializerProvider provider) throws IOException {
-            provider.defaultSerializeValue(JsonMapper.shared().convertValue(tree, Object.class), to);
+        public void serialize(JsonNode tree, JsonGenerator generator, SerializerProvider provider) throws IOException {
+            provider.defaultSerializeValue(JsonMapper.shared().convertValue(tree, Object.class), generator);
         }
     }
 }

@@ -16,7 +16,7 @@ public record Kind<T extends HasMetadata>(
         Class<T> type, String apiVersion, String name, String plural, boolean namespaced) {
 
     /** Caches the result of reading each class's annotations. */
-    private static final ClassValue<Kind<?>> CACHE = new ClassValue<>() {
+    private static final ClassValue<Kind<?>> KIND_BY_CLASS = new ClassValue<>() {
         @Override
         protected Kind<?> computeValue(Class<?> type) {
             return introspect(type.asSubclass(HasMetadata.class));
@@ -25,7 +25,7 @@ public record Kind<T extends HasMetadata>(
 
     @SuppressWarnings("unchecked") // it was read from this class
     public static <T extends HasMetadata> Kind<T> of(Class<T> type) {
-        return (Kind<T>) CACHE.get(type);
+        return (Kind<T>) KIND_BY_CLASS.get(type);
     }
 
     private static <T extends HasMetadata> Kind<T> introspect(Class<T> type) {
@@ -51,8 +51,8 @@ public record Kind<T extends HasMetadata>(
     }
 
     /** The path of one object, such as {@code /apis/apps/v1/namespaces/default/deployments/web}. */
-    public String path(@Nullable String namespace, String object) {
-        return path(namespace) + "/" + PathSegment.encode(object);
+    public String path(@Nullable String namespace, String objectName) {
+        return path(namespace) + "/" + PathSegment.encode(objectName);
     }
 
     /** Formats an object reference for messages, such as {@code Deployment default/web}. */

@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KubernetesJson {
 
-    private static final String CONDITIONS = "conditions";
-    static final String OBSERVED_GENERATION = "observedGeneration";
+    private static final String CONDITIONS_FIELD = "conditions";
+    static final String OBSERVED_GENERATION_FIELD = "observedGeneration";
     private static final int BUFFER_POOL_SIZE = 16;
     private static final boolean HAS_JACKSON_3 =
             KubernetesJson.class.getResource("/tools/jackson/databind/JsonNode.class") != null;
@@ -64,13 +64,13 @@ public final class KubernetesJson {
         // Go writes an empty list as null in some places.
         mapper.configOverride(List.class).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
         mapper.setAnnotationIntrospector(new Fabric8Overrides());
-        mapper.addHandler(new StatusFields());
+        mapper.addHandler(new UnknownStatusFieldHandler());
         SimpleModule module = new SimpleModule("davit");
         module.setDeserializerModifier(new DeserializerModifier());
-        module.addDeserializer(String.class, new SharedStrings());
+        module.addDeserializer(String.class, new InterningStringDeserializer());
         module.addDeserializer(Void.class, new VoidStatusDeserializer());
         if (HAS_JACKSON_3) {
-            Jackson3Trees.addTo(module);
+            Jackson3Trees.registerWith(module);
         }
         mapper.registerModules(
                 module, new SimpleModule("formats").setDeserializerModifier(new SchemaFormats()), new Jdk8Module());
@@ -98,7 +98,7 @@ public final class KubernetesJson {
     }
 
     /** Sets unknown status fields aside while a custom resource is read. */
-    private static final class StatusFields extends DeserializationProblemHandler {
+    private static final class UnknownStatusFieldHandler extends DeserializationProblemHandler {
 
         @Override
         public boolean handleUnknownProperty(
@@ -108,7 +108,7 @@ public final class KubernetesJson {
                 Object beanOrClass,
                 String name)
                 throws IOException {
-            if (name.equals(CONDITIONS) || name.equals(OBSERVED_GENERATION)) {
+            if (name.equals(CONDITIONS_FIELD) || name.equals(OBSERVED_GENERATION_FIELD)) {
                 context.setAttribute(name, parser.readValueAsTree());
             } else {
                 parser.skipChildren();
@@ -155,7 +155,7 @@ public final class KubernetesJson {
         public JsonDeserializer<?> modifyDeserializer(
                 DeserializationConfig config, BeanDescription description, JsonDeserializer<?> deserializer) {
             if (description.getBeanClass() == FieldsV1.class) {
-                return new UpdatedFields(deserializer);
+                return new UpdateEntrySkippingDeserializer(deserializer);
             }
             return CustomResource.class.isAssignableFrom(description.getBeanClass())
                     ? new WithStatusFields(deserializer)
@@ -166,7 +166,7 @@ public final class KubernetesJson {
     private static final class WithStatusFields extends DelegatingDeserializer {
 
         private static final long serialVersionUID = 1;
-        private static final TypeReference<List<Condition>> LIST = new TypeReference<>() {};
+        private static final TypeReference<List<Condition>> CONDITION_LIST_TYPE = new TypeReference<>() {};
 
         WithStatusFields(JsonDeserializer<?> delegate) {
             super(delegate);
@@ -179,23 +179,23 @@ public final class KubernetesJson {
 
         @Override
         public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-            context.setAttribute(CONDITIONS, null);
-            context.setAttribute(OBSERVED_GENERATION, null);
+            context.setAttribute(CONDITIONS_FIELD, null);
+            context.setAttribute(OBSERVED_GENERATION_FIELD, null);
             Object read = super.deserialize(parser, context);
             if (read instanceof CustomResource<?, ?> resource && resource.getMetadata() != null) {
                 ObservedMeta.of(resource).recordStatus(readConditions(parser, context), toGeneration((JsonNode)
-                        context.getAttribute(OBSERVED_GENERATION)));
+                        context.getAttribute(OBSERVED_GENERATION_FIELD)));
             }
             return read;
         }
 
         private static List<Condition> readConditions(JsonParser parser, DeserializationContext context)
                 throws IOException {
-            if (!(context.getAttribute(CONDITIONS) instanceof JsonNode found) || !found.isArray()) {
+            if (!(context.getAttribute(CONDITIONS_FIELD) instanceof JsonNode found) || !found.isArray()) {
                 return List.of();
             }
             try (JsonParser treeParser = found.traverse(parser.getCodec())) {
-                return List.copyOf(treeParser.<List<Condition>>readValueAs(LIST));
+                return List.copyOf(treeParser.<List<Condition>>readValueAs(CONDITION_LIST_TYPE));
             }
         }
 

@@ -20,7 +20,7 @@ final class LineReader {
     }
 
     /** Waits for the next line; null at the end of the stream. */
-    byte @Nullable [] next() throws IOException {
+    byte @Nullable [] readLine() throws IOException {
         ByteArrayOutputStream partialLine = null;
         while (true) {
             int start = position;

@@ -17,9 +17,9 @@ import java.util.List;
  * <p>Jackson's class introspection is expensive, so it is deferred until there is an item: most kinds have no objects
  * in most clusters.
  *
- * @param sources the JSON of each item, as views of the response body
+ * @param itemSources the JSON of each item, as views of the response body
  */
-record ListPage<T>(ListMeta metadata, List<T> items, List<ByteBuffer> sources) {
+record ListPage<T>(ListMeta metadata, List<T> items, List<ByteBuffer> itemSources) {
 
     /** Consumes the item at the parser's current token. */
     interface ItemAction {
@@ -30,47 +30,48 @@ record ListPage<T>(ListMeta metadata, List<T> items, List<ByteBuffer> sources) {
         T read() throws IOException;
     }
 
-    static <T extends HasMetadata> ListPage<T> read(byte[] body, ObjectMapper json, Class<T> type) throws IOException {
-        try (JsonParser from = json.createParser(body)) {
-            return read(from, body, json, () -> from.readValueAs(type));
+    static <T extends HasMetadata> ListPage<T> read(byte[] body, ObjectMapper mapper, Class<T> type)
+            throws IOException {
+        try (JsonParser parser = mapper.createParser(body)) {
+            return read(parser, body, mapper, () -> parser.readValueAs(type));
         } catch (IOException | RuntimeException | StackOverflowError e) {
             // Decoding each item on its own parses it twice, so only a page that needs it pays for that.
-            ObjectDecoder<T> decoder = new ObjectDecoder<>(json, type);
-            try (JsonParser from = ObjectDecoder.newParser(body, body.length)) {
-                return read(from, body, json, () -> decoder.decodeNext(from, body));
+            ObjectDecoder<T> decoder = new ObjectDecoder<>(mapper, type);
+            try (JsonParser parser = ObjectDecoder.newParser(body, body.length)) {
+                return read(parser, body, mapper, () -> decoder.decodeNext(parser, body));
             }
         }
     }
 
-    private static <T> ListPage<T> read(JsonParser from, byte[] body, ObjectMapper json, ItemReader<T> item)
+    private static <T> ListPage<T> read(JsonParser parser, byte[] body, ObjectMapper mapper, ItemReader<T> item)
             throws IOException {
         List<T> items = new ArrayList<>();
         List<ByteBuffer> sources = new ArrayList<>();
-        ListMeta metadata = forEachItem(from, json, () -> {
-            JsonLocation start = from.currentTokenLocation();
+        ListMeta metadata = forEachItem(parser, mapper, () -> {
+            JsonLocation start = parser.currentTokenLocation();
             items.add(item.read());
-            sources.add(ObjectDecoder.consumedSince(start, from, body));
+            sources.add(ObjectDecoder.sliceConsumedSince(start, parser, body));
         });
         return new ListPage<>(metadata, items, sources);
     }
 
     /** Returns the metadata of the list. */
-    static ListMeta forEachItem(JsonParser from, ObjectMapper json, ItemAction action) throws IOException {
+    static ListMeta forEachItem(JsonParser parser, ObjectMapper mapper, ItemAction action) throws IOException {
         ListMeta metadata = new ListMeta();
-        if (from.nextToken() != JsonToken.START_OBJECT) {
+        if (parser.nextToken() != JsonToken.START_OBJECT) {
             throw new IOException("not a list");
         }
-        for (String field = from.nextFieldName(); field != null; field = from.nextFieldName()) {
-            JsonToken value = from.nextToken();
+        for (String field = parser.nextFieldName(); field != null; field = parser.nextFieldName()) {
+            JsonToken value = parser.nextToken();
             switch (field) {
-                case "metadata" -> metadata = json.readValue(from, ListMeta.class);
+                case "metadata" -> metadata = mapper.readValue(parser, ListMeta.class);
                 case "items" -> {
                     // Go writes an empty list as null in some places.
-                    while (value == JsonToken.START_ARRAY && from.nextToken() != JsonToken.END_ARRAY) {
+                    while (value == JsonToken.START_ARRAY && parser.nextToken() != JsonToken.END_ARRAY) {
                         action.run();
                     }
                 }
-                default -> from.skipChildren();
+                default -> parser.skipChildren();
             }
         }
         return metadata;

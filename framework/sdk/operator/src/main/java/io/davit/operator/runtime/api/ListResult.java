@@ -5,6 +5,6 @@ import java.util.List;
 /**
  * A consistent snapshot of a collection.
  *
- * @param revision the {@code resourceVersion} of the snapshot, from which a watch can resume
+ * @param resourceVersion the {@code resourceVersion} of the snapshot, from which a watch can resume
  */
-public record ListResult<T>(String revision, List<T> items) {}
+public record ListResult<T>(String resourceVersion, List<T> items) {}

@@ -27,11 +27,11 @@ final class ListStream {
 
     /** Passes each item with its JSON to the action, and returns the metadata of the page. */
     static <T extends HasMetadata> ListMeta read(
-            InputStream body, ObjectMapper json, Class<T> type, BiConsumer<T, ByteBuffer> action) throws IOException {
-        ObjectDecoder<T> decoder = new ObjectDecoder<>(json, type);
-        try (JsonParser from = ObjectDecoder.newParser(body)) {
-            ListMeta metadata = ListPage.forEachItem(from, json, () -> {
-                byte[] item = copyCurrentValue(from);
+            InputStream body, ObjectMapper mapper, Class<T> type, BiConsumer<T, ByteBuffer> action) throws IOException {
+        ObjectDecoder<T> decoder = new ObjectDecoder<>(mapper, type);
+        try (JsonParser parser = ObjectDecoder.newParser(body)) {
+            ListMeta metadata = ListPage.forEachItem(parser, mapper, () -> {
+                byte[] item = copyCurrentValue(parser);
                 action.accept(decoder.decode(item, 0, item.length), ByteBuffer.wrap(item));
             });
             // Closing the body before its end would close the connection.
@@ -40,10 +40,10 @@ final class ListStream {
         }
     }
 
-    private static byte[] copyCurrentValue(JsonParser from) throws IOException {
+    private static byte[] copyCurrentValue(JsonParser parser) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator to = JSON_FACTORY.createGenerator(bytes)) {
-            to.copyCurrentStructure(from);
+        try (JsonGenerator generator = JSON_FACTORY.createGenerator(bytes)) {
+            generator.copyCurrentStructure(parser);
         }
         return bytes.toByteArray();
     }

@@ -39,21 +39,21 @@ final class ObjectDecoder<T extends HasMetadata> {
             .build();
 
     /** The maximum nesting depth that a placeholder retains. */
-    private static final int MAX_DEPTH = 100;
+    private static final int MAX_PLACEHOLDER_DEPTH = 100;
 
     /** The number of invalid values that are dropped one at a time before the entire spec or status is dropped. */
-    private static final int MAX_ATTEMPTS = 8;
+    private static final int MAX_DROPPED_VALUES = 8;
 
-    private static final List<String> SPEC_AND_STATUS = List.of("spec", "status");
+    private static final List<String> SPEC_AND_STATUS_FIELDS = List.of("spec", "status");
 
     private static final int MAX_PATH_LENGTH = 200;
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final JsonNodeFactory NODE_FACTORY = JsonNodeFactory.instance;
 
-    private final ObjectMapper json;
+    private final ObjectMapper mapper;
     private final Class<T> type;
 
-    ObjectDecoder(ObjectMapper json, Class<T> type) {
-        this.json = json;
+    ObjectDecoder(ObjectMapper mapper, Class<T> type) {
+        this.mapper = mapper;
         this.type = type;
     }
 
@@ -67,26 +67,26 @@ final class ObjectDecoder<T extends HasMetadata> {
     }
 
     /** Decodes the object that starts at the parser's current token, and moves the parser to its end. */
-    T decodeNext(JsonParser from, byte[] source) throws IOException {
-        int start = (int) from.currentTokenLocation().getByteOffset();
-        from.skipChildren();
-        return decode(source, start, (int) from.currentLocation().getByteOffset() - start);
+    T decodeNext(JsonParser parser, byte[] source) throws IOException {
+        int start = (int) parser.currentTokenLocation().getByteOffset();
+        parser.skipChildren();
+        return decode(source, start, (int) parser.currentLocation().getByteOffset() - start);
     }
 
     /** Returns a view of what the parser has consumed since the location. */
-    static ByteBuffer consumedSince(JsonLocation start, JsonParser from, byte[] source) {
+    static ByteBuffer sliceConsumedSince(JsonLocation start, JsonParser parser, byte[] source) {
         int offset = (int) start.getByteOffset();
-        return ByteBuffer.wrap(source, offset, (int) from.currentLocation().getByteOffset() - offset);
+        return ByteBuffer.wrap(source, offset, (int) parser.currentLocation().getByteOffset() - offset);
     }
 
     /** @throws IOException if this is not JSON, or not a Kubernetes object */
     T decode(byte[] source, int offset, int length) throws IOException {
         try {
-            return json.readValue(source, offset, length, type);
+            return mapper.readValue(source, offset, length, type);
         } catch (IOException | RuntimeException | StackOverflowError e) {
-            try (JsonParser from = UNLIMITED_JSON_FACTORY.createParser(source, offset, length)) {
-                from.nextToken();
-                if (readTree(from, 0) instanceof ObjectNode tree
+            try (JsonParser parser = UNLIMITED_JSON_FACTORY.createParser(source, offset, length)) {
+                parser.nextToken();
+                if (readTree(parser, 0) instanceof ObjectNode tree
                         && tree.path("metadata").isObject()) {
                     return toPlaceholder(tree, e);
                 }
@@ -95,10 +95,11 @@ final class ObjectDecoder<T extends HasMetadata> {
         }
     }
 
-    /** Like {@link #decode}, but skips {@link UpdatedFields}. */
+    /** Like {@link #decode}, but skips {@link UpdateEntrySkippingDeserializer}. */
     T decodeForCache(byte[] source, int offset, int length) throws IOException {
         try {
-            return UpdatedFields.configure(json.readerFor(type)).readValue(source, offset, length);
+            return UpdateEntrySkippingDeserializer.enableSkipping(mapper.readerFor(type))
+                    .readValue(source, offset, length);
         } catch (IOException | RuntimeException | StackOverflowError e) {
             return decode(source, offset, length);
         }
@@ -116,21 +117,21 @@ final class ObjectDecoder<T extends HasMetadata> {
                                 metadata.path("name").asText(),
                                 describeFailure(failure)),
                 tree.path("status").deepCopy());
-        T object = readablePart(tree);
-        mark.mark(object);
+        T object = decodeReadableFields(tree);
+        mark.attachTo(object);
         return object;
     }
 
-    private T readablePart(ObjectNode tree) throws IOException {
-        for (int attempt = 0; attempt < MAX_ATTEMPTS + SPEC_AND_STATUS.size() + 1; attempt++) {
+    private T decodeReadableFields(ObjectNode tree) throws IOException {
+        for (int attempt = 0; attempt < MAX_DROPPED_VALUES + SPEC_AND_STATUS_FIELDS.size() + 1; attempt++) {
             try {
-                return json.treeToValue(tree, type);
+                return mapper.treeToValue(tree, type);
             } catch (JsonProcessingException | RuntimeException e) {
-                List<Reference> path = failedPath(e);
+                List<Reference> path = failedFieldPath(e);
                 if (path.isEmpty()) {
                     break;
                 }
-                boolean dropTopLevelField = path.size() == 1 || attempt >= MAX_ATTEMPTS;
+                boolean dropTopLevelField = path.size() == 1 || attempt >= MAX_DROPPED_VALUES;
                 boolean smaller =
                         (dropTopLevelField && clearField(tree, path.getFirst().getFieldName()))
                                 || removeField(tree, path);
@@ -143,7 +144,7 @@ final class ObjectDecoder<T extends HasMetadata> {
             var constructor = type.getDeclaredConstructor();
             constructor.setAccessible(true);
             T object = constructor.newInstance();
-            object.setMetadata(json.treeToValue(tree.required("metadata"), ObjectMeta.class));
+            object.setMetadata(mapper.treeToValue(tree.required("metadata"), ObjectMeta.class));
             return object;
         } catch (ReflectiveOperationException e) {
             throw new IOException(type.getName() + " needs a no-argument constructor", e);
@@ -152,8 +153,8 @@ final class ObjectDecoder<T extends HasMetadata> {
 
     /** Empties the spec or status instead of removing it: code that iterates over a cache expects both. */
     private static boolean clearField(ObjectNode tree, @Nullable String field) {
-        ObjectNode empty = NODES.objectNode();
-        return field != null && SPEC_AND_STATUS.contains(field) && !empty.equals(tree.replace(field, empty));
+        ObjectNode empty = NODE_FACTORY.objectNode();
+        return field != null && SPEC_AND_STATUS_FIELDS.contains(field) && !empty.equals(tree.replace(field, empty));
     }
 
     /** Removes the value at the path or, if there is none, the closest value around it. */
@@ -174,48 +175,48 @@ final class ObjectDecoder<T extends HasMetadata> {
         return true;
     }
 
-    private static JsonNode readTree(JsonParser from, int depth) throws IOException {
-        if (depth > MAX_DEPTH) {
-            from.skipChildren();
-            return NODES.nullNode();
+    private static JsonNode readTree(JsonParser parser, int depth) throws IOException {
+        if (depth > MAX_PLACEHOLDER_DEPTH) {
+            parser.skipChildren();
+            return NODE_FACTORY.nullNode();
         }
-        return switch (from.currentToken()) {
+        return switch (parser.currentToken()) {
             case START_OBJECT -> {
-                ObjectNode object = NODES.objectNode();
-                for (String name = from.nextFieldName(); name != null; name = from.nextFieldName()) {
-                    from.nextToken();
-                    object.set(name, readTree(from, depth + 1));
+                ObjectNode object = NODE_FACTORY.objectNode();
+                for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                    parser.nextToken();
+                    object.set(name, readTree(parser, depth + 1));
                 }
                 yield object;
             }
             case START_ARRAY -> {
-                ArrayNode array = NODES.arrayNode();
-                while (from.nextToken() != JsonToken.END_ARRAY) {
-                    array.add(readTree(from, depth + 1));
+                ArrayNode array = NODE_FACTORY.arrayNode();
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    array.add(readTree(parser, depth + 1));
                 }
                 yield array;
             }
-            case VALUE_STRING -> NODES.textNode(from.getText());
-            case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(from.getBooleanValue());
+            case VALUE_STRING -> NODE_FACTORY.textNode(parser.getText());
+            case VALUE_TRUE, VALUE_FALSE -> NODE_FACTORY.booleanNode(parser.getBooleanValue());
             case VALUE_NUMBER_INT ->
-                switch (from.getNumberType()) {
-                    case INT -> NODES.numberNode(from.getIntValue());
-                    case LONG -> NODES.numberNode(from.getLongValue());
-                    default -> NODES.numberNode(from.getDoubleValue());
+                switch (parser.getNumberType()) {
+                    case INT -> NODE_FACTORY.numberNode(parser.getIntValue());
+                    case LONG -> NODE_FACTORY.numberNode(parser.getLongValue());
+                    default -> NODE_FACTORY.numberNode(parser.getDoubleValue());
                 };
-            case VALUE_NUMBER_FLOAT -> NODES.numberNode(from.getDoubleValue());
-            case null, default -> NODES.nullNode();
+            case VALUE_NUMBER_FLOAT -> NODE_FACTORY.numberNode(parser.getDoubleValue());
+            case null, default -> NODE_FACTORY.nullNode();
         };
     }
 
-    private static List<Reference> failedPath(Throwable failure) {
+    private static List<Reference> failedFieldPath(Throwable failure) {
         return failure instanceof JsonMappingException mapping ? mapping.getPath() : List.of();
     }
 
     /** Names the field and the expected type. Jackson's own message quotes the value, which may be a credential. */
     private static String describeFailure(Throwable failure) {
         List<String> steps = new ArrayList<>();
-        for (Reference step : failedPath(failure)) {
+        for (Reference step : failedFieldPath(failure)) {
             steps.add(step.getFieldName() != null ? "." + step.getFieldName() : "[" + step.getIndex() + "]");
         }
         String field = steps.isEmpty() ? "the object" : String.join("", steps).replaceFirst("^\\.", "");

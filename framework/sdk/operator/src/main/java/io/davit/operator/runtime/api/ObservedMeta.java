@@ -19,23 +19,23 @@ public final class ObservedMeta extends ObjectMeta {
     private transient List<Condition> conditions = List.of();
     private transient @Nullable Long observedGeneration;
 
-    ObservedMeta(ObjectMeta from) {
-        setAdditionalProperties(from.getAdditionalProperties());
-        setAnnotations(from.getAnnotations());
-        setCreationTimestamp(from.getCreationTimestamp());
-        setDeletionGracePeriodSeconds(from.getDeletionGracePeriodSeconds());
-        setDeletionTimestamp(from.getDeletionTimestamp());
-        setFinalizers(from.getFinalizers());
-        setGenerateName(from.getGenerateName());
-        setGeneration(from.getGeneration());
-        setLabels(from.getLabels());
-        setManagedFields(from.getManagedFields());
-        setName(from.getName());
-        setNamespace(from.getNamespace());
-        setOwnerReferences(from.getOwnerReferences());
-        setResourceVersion(from.getResourceVersion());
-        setSelfLink(from.getSelfLink());
-        setUid(from.getUid());
+    ObservedMeta(ObjectMeta source) {
+        setAdditionalProperties(source.getAdditionalProperties());
+        setAnnotations(source.getAnnotations());
+        setCreationTimestamp(source.getCreationTimestamp());
+        setDeletionGracePeriodSeconds(source.getDeletionGracePeriodSeconds());
+        setDeletionTimestamp(source.getDeletionTimestamp());
+        setFinalizers(source.getFinalizers());
+        setGenerateName(source.getGenerateName());
+        setGeneration(source.getGeneration());
+        setLabels(source.getLabels());
+        setManagedFields(source.getManagedFields());
+        setName(source.getName());
+        setNamespace(source.getNamespace());
+        setOwnerReferences(source.getOwnerReferences());
+        setResourceVersion(source.getResourceVersion());
+        setSelfLink(source.getSelfLink());
+        setUid(source.getUid());
     }
 
     /** Returns the object's metadata, first replacing it with an instance of this class if necessary. */
@@ -71,7 +71,7 @@ public final class ObservedMeta extends ObjectMeta {
         observedGeneration = generation;
     }
 
-    void recordApplied(long digest) {
+    void recordAppliedDigest(long digest) {
         appliedDigest = digest;
     }
 }

@@ -18,20 +18,20 @@ final class Reachability {
     private static final int PROBE_INTERVAL_MILLIS = 1_000;
 
     private final ReentrantLock probeLock = new ReentrantLock();
-    private long lastResponseTime = System.nanoTime();
+    private long lastResponseNanos = System.nanoTime();
 
     /**
      * Blocks until the API server has responded.
      *
-     * @param since responses before this {@link System#nanoTime()} are ignored
+     * @param sinceNanos responses before this {@link System#nanoTime()} are ignored
      * @param probe a cheap probe request
      */
-    void awaitResponse(long since, Runnable probe) throws InterruptedException {
+    void awaitResponse(long sinceNanos, Runnable probe) throws InterruptedException {
         probeLock.lockInterruptibly();
         try {
-            while (lastResponseTime - since <= 0) {
-                if (responds(probe)) {
-                    lastResponseTime = System.nanoTime();
+            while (lastResponseNanos - sinceNanos <= 0) {
+                if (probeSucceeds(probe)) {
+                    lastResponseNanos = System.nanoTime();
                 } else {
                     Thread.sleep(ThreadLocalRandom.current().nextInt(PROBE_INTERVAL_MILLIS / 2, PROBE_INTERVAL_MILLIS));
                 }
@@ -41,7 +41,7 @@ final class Reachability {
         }
     }
 
-    private static boolean responds(Runnable probe) throws InterruptedException {
+    private static boolean probeSucceeds(Runnable probe) throws InterruptedException {
         try {
             probe.run();
             return true;

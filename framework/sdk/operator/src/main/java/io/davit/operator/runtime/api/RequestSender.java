@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 record RequestSender(
         KubernetesClient client,
         HttpClient singleRetryClient,
-        ObjectMapper json,
+        ObjectMapper mapper,
         Duration timeout,
         @Nullable WriteHandler writeHandler) {
 
-    private static final String JSON = "application/json";
+    private static final String JSON_MEDIA_TYPE = "application/json";
 
-    RequestSender(KubernetesClient client, ObjectMapper json, Duration timeout) {
-        this(client, withSingleRetry(client), json, timeout, null);
+    RequestSender(KubernetesClient client, ObjectMapper mapper, Duration timeout) {
+        this(client, withSingleRetry(client), mapper, timeout, null);
     }
 
     private static HttpClient withSingleRetry(KubernetesClient client) {
@@ -45,11 +45,11 @@ record RequestSender(
     }
 
     RequestSender withClient(KubernetesClient other) {
-        return new RequestSender(other, withSingleRetry(other), json, timeout, writeHandler);
+        return new RequestSender(other, withSingleRetry(other), mapper, timeout, writeHandler);
     }
 
     RequestSender withWriteHandler(WriteHandler handler) {
-        return new RequestSender(client, singleRetryClient, json, timeout, handler);
+        return new RequestSender(client, singleRetryClient, mapper, timeout, handler);
     }
 
     byte[] read(String path, String accept) {
@@ -60,7 +60,7 @@ record RequestSender(
     <R> R readCompressed(String path, String accept, BodyParser<R> parser) {
         byte[] body = exchange(
                 client.getHttpClient(), "GET", path, newRequest(path, accept).header("Accept-Encoding", "gzip"));
-        return parse("GET", path, body, bytes -> parser.read(decompress(bytes)));
+        return parseResponse("GET", path, body, bytes -> parser.parse(decompress(bytes)));
     }
 
     /** Checks the content instead of the header, because some HTTP clients decompress it themselves. */
@@ -75,16 +75,19 @@ record RequestSender(
 
     /** Parses a response body. */
     interface BodyParser<R> {
-        R read(byte[] body) throws IOException;
+        R parse(byte[] body) throws IOException;
     }
 
     <R> R read(String path, String accept, BodyParser<R> parser) {
-        return parse("GET", path, read(path, accept), parser);
+        return parseResponse("GET", path, read(path, accept), parser);
     }
 
     <R> R send(String method, String path, String contentType, @Nullable Object body, Class<R> response) {
-        return parse(
-                method, path, sendForBytes(method, path, contentType, body), bytes -> json.readValue(bytes, response));
+        return parseResponse(
+                method,
+                path,
+                sendForBytes(method, path, contentType, body),
+                bytes -> mapper.readValue(bytes, response));
     }
 
     /**
@@ -92,11 +95,12 @@ record RequestSender(
      */
     byte[] sendForBytes(String method, String path, String contentType, @Nullable Object body) {
         if (writeHandler != null) {
-            return serialize(method, path, writeHandler.handle(method, path, contentType, json.valueToTree(body)))
+            return serialize(method, path, writeHandler.handle(method, path, contentType, mapper.valueToTree(body)))
                     .getBytes(StandardCharsets.UTF_8);
         }
-        HttpRequest.Builder request = newRequest(path, JSON).method(method, contentType, serialize(method, path, body));
-        if (contentType.equals(ApiClient.APPLY_PATCH)) {
+        HttpRequest.Builder request =
+                newRequest(path, JSON_MEDIA_TYPE).method(method, contentType, serialize(method, path, body));
+        if (contentType.equals(ApiClient.APPLY_PATCH_MEDIA_TYPE)) {
             // The client retries each 500 for many seconds, during which an invalid object would hold a worker.
             try {
                 return exchange(singleRetryClient, method, path, request);
@@ -114,7 +118,7 @@ record RequestSender(
      * Returns the response body as soon as the response starts. The stream fails if it is idle for longer than the
      * given time.
      */
-    InputStream stream(String path, String accept, Duration idleTimeout) {
+    InputStream openStream(String path, String accept, Duration idleTimeout) {
         HttpResponse<InputStream> response = awaitResponse(
                 client.getHttpClient(),
                 "GET",
@@ -142,16 +146,16 @@ record RequestSender(
 
     private String serialize(String method, String path, @Nullable Object body) {
         try {
-            return body == null ? "" : json.writeValueAsString(body);
+            return body == null ? "" : mapper.writeValueAsString(body);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
                     method + " " + path + ": the body cannot be written as JSON: " + e.getOriginalMessage(), e);
         }
     }
 
-    <R> R parse(String method, String path, byte[] body, BodyParser<R> parser) {
+    <R> R parseResponse(String method, String path, byte[] body, BodyParser<R> parser) {
         try {
-            return parser.read(body);
+            return parser.parse(body);
         } catch (IOException e) {
             throw new KubernetesClientException(
                     method + " " + path + ": cannot read the response: " + e.getMessage(), e);
@@ -197,7 +201,7 @@ record RequestSender(
 
     private KubernetesClientException toException(String method, String path, int code, byte @Nullable [] body) {
         try {
-            Status status = json.readValue(body == null ? new byte[0] : decompress(body), Status.class);
+            Status status = mapper.readValue(body == null ? new byte[0] : decompress(body), Status.class);
             if (status.getMessage() != null) {
                 return new KubernetesClientException(status.getMessage(), code, status);
             }

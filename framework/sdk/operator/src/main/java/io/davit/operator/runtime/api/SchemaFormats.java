@@ -29,11 +29,11 @@ final class SchemaFormats extends BeanDeserializerModifier {
     private static final long serialVersionUID = 1;
 
     /** The API server ignores case, takes any character for the decimal point, and does not look past a second T. */
-    private static final Pattern DATE_TIME = Pattern.compile(
+    private static final Pattern DATE_TIME_PATTERN = Pattern.compile(
             "(\\d{4}-\\d\\d-\\d\\d)t(\\d\\d:\\d\\d:\\d\\d)(?:[^t](\\d{1,9})\\d*)?(?:z|([-+])(\\d\\d):(\\d\\d))(?:t.*)?",
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
-    private static final Map<Class<?>, Function<String, Optional<?>>> PARSERS = Map.of(
+    private static final Map<Class<?>, Function<String, Optional<?>>> PARSERS_BY_TYPE = Map.of(
             Duration.class, Durations::parse,
             OffsetDateTime.class, SchemaFormats::parseDateTime,
             Instant.class, text -> parseDateTime(text).map(OffsetDateTime::toInstant),
@@ -43,12 +43,12 @@ final class SchemaFormats extends BeanDeserializerModifier {
     @Override
     public JsonDeserializer<?> modifyDeserializer(
             DeserializationConfig config, BeanDescription description, JsonDeserializer<?> deserializer) {
-        Function<String, Optional<?>> parser = PARSERS.get(description.getBeanClass());
-        return parser == null ? deserializer : new Reader(parser, deserializer);
+        Function<String, Optional<?>> parser = PARSERS_BY_TYPE.get(description.getBeanClass());
+        return parser == null ? deserializer : new FormatDeserializer(parser, deserializer);
     }
 
     private static Optional<OffsetDateTime> parseDateTime(String text) {
-        Matcher parts = DATE_TIME.matcher(text);
+        Matcher parts = DATE_TIME_PATTERN.matcher(text);
         if (!parts.matches()) {
             return Optional.empty();
         }
@@ -69,27 +69,27 @@ final class SchemaFormats extends BeanDeserializerModifier {
     }
 
     /** Delegates to Jackson for input that the parser does not recognize. */
-    private static final class Reader extends DelegatingDeserializer {
+    private static final class FormatDeserializer extends DelegatingDeserializer {
 
         private static final long serialVersionUID = 1;
 
         private final transient Function<String, Optional<?>> parser;
 
-        Reader(Function<String, Optional<?>> parser, JsonDeserializer<?> delegate) {
+        FormatDeserializer(Function<String, Optional<?>> parser, JsonDeserializer<?> delegate) {
             super(delegate);
             this.parser = parser;
         }
 
         @Override
         protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> delegate) {
-            return new Reader(parser, delegate);
+            return new FormatDeserializer(parser, delegate);
         }
 
         @Override
-        public Object deserialize(JsonParser from, DeserializationContext context) throws IOException {
+        public Object deserialize(JsonParser jsonParser, DeserializationContext context) throws IOException {
             Optional<?> parsed =
-                    from.hasToken(JsonToken.VALUE_STRING) ? parser.apply(from.getText()) : Optional.empty();
-            return parsed.isPresent() ? parsed.get() : super.deserialize(from, context);
+                    jsonParser.hasToken(JsonToken.VALUE_STRING) ? parser.apply(jsonParser.getText()) : Optional.empty();
+            return parsed.isPresent() ? parsed.get() : super.deserialize(jsonParser, context);
         }
     }
 }

@@ -38,9 +38,10 @@ final class StatusProperty extends SettableBeanProperty.Delegating {
     public void deserializeAndSet(JsonParser parser, DeserializationContext context, Object resource)
             throws IOException {
         TokenBuffer status = context.bufferAsCopyOfValue(parser);
-        if (isDefault(status)) {
+        if (isDefaultStatus(status)) {
             context.setAttribute(
-                    KubernetesJson.OBSERVED_GENERATION, context.getNodeFactory().numberNode(UNOBSERVED_GENERATION));
+                    KubernetesJson.OBSERVED_GENERATION_FIELD,
+                    context.getNodeFactory().numberNode(UNOBSERVED_GENERATION));
             return;
         }
         try (JsonParser buffered = status.asParserOnFirstToken()) {
@@ -48,9 +49,9 @@ final class StatusProperty extends SettableBeanProperty.Delegating {
         }
     }
 
-    private static boolean isDefault(TokenBuffer status) throws IOException {
+    private static boolean isDefaultStatus(TokenBuffer status) throws IOException {
         try (JsonParser parser = status.asParserOnFirstToken()) {
-            return KubernetesJson.OBSERVED_GENERATION.equals(parser.nextFieldName())
+            return KubernetesJson.OBSERVED_GENERATION_FIELD.equals(parser.nextFieldName())
                     && parser.nextLongValue(0) == UNOBSERVED_GENERATION
                     && parser.nextToken() == JsonToken.END_OBJECT;
         }

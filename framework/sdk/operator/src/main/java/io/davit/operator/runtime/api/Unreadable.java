@@ -29,14 +29,14 @@ public record Unreadable(String message, JsonNode status) {
     /** The reason in conditions and Events. */
     public static final String REASON = "Unreadable";
 
-    private static final String KEY = "davit.io/unreadable";
+    private static final String MARKER_PROPERTY = "davit.io/unreadable";
 
     /** Returns the mark if the object is a placeholder. */
-    public static Optional<Unreadable> of(HasMetadata object) {
+    public static Optional<Unreadable> findMarker(HasMetadata object) {
         ObjectMeta meta = object.getMetadata();
         return meta != null
                         && meta.getAdditionalProperties() != null
-                        && meta.getAdditionalProperties().get(KEY) instanceof Unreadable mark
+                        && meta.getAdditionalProperties().get(MARKER_PROPERTY) instanceof Unreadable mark
                 ? Optional.of(mark)
                 : Optional.empty();
     }
@@ -47,7 +47,7 @@ public record Unreadable(String message, JsonNode status) {
      * @throws KubernetesClientException with the reason {@value #REASON}
      */
     public static <T extends HasMetadata> T requireReadable(T object) {
-        Optional<Unreadable> mark = of(object);
+        Optional<Unreadable> mark = findMarker(object);
         if (mark.isPresent()) {
             String message = mark.get().message();
             throw new KubernetesClientException(
@@ -58,18 +58,19 @@ public record Unreadable(String message, JsonNode status) {
         return object;
     }
 
-    void mark(HasMetadata object) {
-        object.getMetadata().setAdditionalProperty(KEY, this);
+    void attachTo(HasMetadata object) {
+        object.getMetadata().setAdditionalProperty(MARKER_PROPERTY, this);
     }
 
     /** Lets a placeholder be converted in memory, but not be written as a request body. */
     static final class WriteGuard extends JsonSerializer<Unreadable> {
         @Override
-        public void serialize(Unreadable mark, JsonGenerator to, SerializerProvider provider) throws IOException {
-            if (!(to instanceof TokenBuffer)) {
-                throw JsonMappingException.from(to, mark.message());
+        public void serialize(Unreadable mark, JsonGenerator generator, SerializerProvider provider)
+                throws IOException {
+            if (!(generator instanceof TokenBuffer)) {
+                throw JsonMappingException.from(generator, mark.message());
             }
-            to.writeString(mark.message());
+            generator.writeString(mark.message());
         }
     }
 }

@@ -76,20 +76,21 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     private static final byte[] EVENT_SUFFIX = {'}', '\n'};
 
     private final InputStream source;
-    private final LineReader lines;
+    private final LineReader lineReader;
     private final ObjectMapper json;
-    private final Supplier<ObjectReader> objects;
+    private final Supplier<ObjectReader> objectReader;
     private final @Nullable EchoDecoder<T> echoDecoder;
     private final ObjectDecoder<T> decoder;
     private boolean truncated;
 
     WatchStream(InputStream source, ObjectMapper json, Class<T> kind, @Nullable EchoDecoder<T> echoDecoder) {
         this.source = source;
-        this.lines = new LineReader(source);
+        this.lineReader = new LineReader(source);
         this.json = json;
         this.echoDecoder = echoDecoder;
         // Creating a reader introspects the class, which an idle watch never needs.
-        this.objects = SingletonSupplier.of(() -> UpdatedFields.configure(json.readerFor(kind)));
+        this.objectReader =
+                SingletonSupplier.of(() -> UpdateEntrySkippingDeserializer.enableSkipping(json.readerFor(kind)));
         this.decoder = new ObjectDecoder<>(json, kind);
     }
 
@@ -114,7 +115,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
 
     private byte @Nullable [] nextLine() throws IOException {
         try {
-            return lines.next();
+            return lineReader.readLine();
         } catch (IOException e) {
             truncated = true;
             throw new IOException("the connection was closed", e);
@@ -122,14 +123,15 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     }
 
     private @Nullable Event<T> decode(byte[] line) {
-        try (JsonParser from = json.createParser(line)) {
-            Event<T> echo = echoDecoder != null && echoDecoder.expectsEcho() ? decodeEcho(line, echoDecoder) : null;
+        try (JsonParser parser = json.createParser(line)) {
+            Event<T> echo =
+                    echoDecoder != null && echoDecoder.expectsWriteEcho() ? decodeEcho(line, echoDecoder) : null;
             return echo != null
                     ? echo
-                    : readEvent(from, line, () -> objects.get().readValue(from));
+                    : readEvent(parser, line, () -> objectReader.get().readValue(parser));
         } catch (IOException | RuntimeException | StackOverflowError first) {
-            try (JsonParser from = ObjectDecoder.newParser(line, line.length)) {
-                return readEvent(from, line, () -> decoder.decodeNext(from, line));
+            try (JsonParser parser = ObjectDecoder.newParser(line, line.length)) {
+                return readEvent(parser, line, () -> decoder.decodeNext(parser, line));
             } catch (IOException e) {
                 throw new UncheckedIOException("the server sent a malformed watch event", e);
             }
@@ -152,31 +154,33 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     }
 
     /** Reads the fields in the order in which every API server writes them: first the type, then the object. Null for a blank line. */
-    private @Nullable Event<T> readEvent(JsonParser from, byte[] line, ObjectParser<T> object) throws IOException {
-        if (from.nextToken() == null) {
+    private @Nullable Event<T> readEvent(JsonParser parser, byte[] line, ObjectParser<T> objectParser)
+            throws IOException {
+        if (parser.nextToken() == null) {
             return null;
         }
         String type = "";
         Event<T> event = null;
-        for (String field = from.nextFieldName(); field != null; field = from.nextFieldName()) {
-            from.nextToken();
+        for (String field = parser.nextFieldName(); field != null; field = parser.nextFieldName()) {
+            parser.nextToken();
             switch (field) {
-                case "type" -> type = from.getText();
+                case "type" -> type = parser.getText();
                 case "object" ->
                     event = switch (type) {
                         case "ADDED", "MODIFIED" -> {
-                            JsonLocation start = from.currentTokenLocation();
-                            yield new Upserted<>(object.read(), ObjectDecoder.consumedSince(start, from, line));
+                            JsonLocation start = parser.currentTokenLocation();
+                            yield new Upserted<>(
+                                    objectParser.read(), ObjectDecoder.sliceConsumedSince(start, parser, line));
                         }
-                        case "DELETED" -> new Deleted<>(object.read());
-                        case "ERROR" -> throw toException(json.readValue(from, Status.class));
+                        case "DELETED" -> new Deleted<>(objectParser.read());
+                        case "ERROR" -> throw toException(json.readValue(parser, Status.class));
                         // Parsed as a tree, so that an idle watch never triggers introspection of the kind's class.
                         default ->
-                            new Bookmark<>(json.<JsonNode>readTree(from)
+                            new Bookmark<>(json.<JsonNode>readTree(parser)
                                     .at("/metadata/resourceVersion")
                                     .asText());
                     };
-                default -> from.skipChildren();
+                default -> parser.skipChildren();
             }
         }
         if (event == null) {

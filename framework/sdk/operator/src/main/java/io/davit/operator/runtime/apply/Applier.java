@@ -27,40 +27,40 @@ import org.jspecify.annotations.Nullable;
 public final class Applier {
 
     /** A {@code resourceVersion} that no object has, so an apply with it succeeds only if the object does not exist. */
-    private static final String CREATE_ONLY_VERSION = "1";
+    private static final String CREATE_ONLY_RESOURCE_VERSION = "1";
 
-    private static final int MAX_WRITES = 20;
+    private static final int MAX_WRITES_PER_MINUTE = 20;
 
     private final ApiClient api;
-    private final OwnershipMetadata metadata;
-    private final ManifestWriter manifests;
+    private final OwnershipMetadata ownershipMetadata;
+    private final ManifestWriter manifestWriter;
     private final Ownership ownership;
-    private final Map<String, ApplyHistory> histories = new ConcurrentHashMap<>();
+    private final Map<String, ApplyHistory> historyByObject = new ConcurrentHashMap<>();
 
-    public Applier(ApiClient api, OwnershipMetadata metadata, Ownership ownership) {
+    public Applier(ApiClient api, OwnershipMetadata ownershipMetadata, Ownership ownership) {
         this.ownership = ownership;
         this.api = api;
-        this.metadata = metadata;
-        this.manifests = new ManifestWriter(api, metadata);
+        this.ownershipMetadata = ownershipMetadata;
+        this.manifestWriter = new ManifestWriter(api, ownershipMetadata);
     }
 
     /**
      * Reconciles one object to its desired state.
      *
-     * @param decidedFrom the previous result that was passed to the method, if the desired state depends on it
-     * @param method the method's name for messages
+     * @param previousResult the previous result that was passed to the method, if the desired state depends on it
+     * @param methodName the method's name for messages
      */
     public <T extends HasMetadata> ApplyResult<T> apply(
             T desired,
             Key key,
             HasMetadata resource,
             ComponentSettings settings,
-            @Nullable List<T> decidedFrom,
-            String method,
+            @Nullable List<T> previousResult,
+            String methodName,
             InformerCache<T> informerCache) {
         Kind<T> kind = Kind.of(desired);
         T live = informerCache.get(key).orElse(null);
-        Manifest manifest = manifests.write(desired, key, resource, settings, live, method);
+        Manifest manifest = manifestWriter.buildManifest(desired, key, resource, settings, live, methodName);
         String cacheKey = kind.plural() + "/" + key;
         if (live == null) {
             T created;
@@ -68,44 +68,44 @@ public final class Applier {
                 created = create(kind, manifest, resource, settings, informerCache);
             } catch (StaleObjectException e) {
                 if (e.isAdoption()
-                        && decidedFrom == null
+                        && previousResult == null
                         && informerCache.get(key).isPresent()) {
-                    return apply(desired, key, resource, settings, null, method, informerCache);
+                    return apply(desired, key, resource, settings, null, methodName, informerCache);
                 }
                 throw e;
             }
-            recordApply(cacheKey, manifest.digest(), digestOf(created), true);
+            recordApply(cacheKey, manifest.digest(), appliedDigestOf(created), true);
             return new ApplyResult<>(created, ApplyResult.Outcome.CREATED, List.of());
         }
-        requireUsable(live, resource, settings, informerCache);
+        requireAdoptable(live, resource, settings, informerCache);
 
         if (isUpToDate(cacheKey, manifest, live)) {
             return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
-        ApplyHistory before = histories.get(cacheKey);
-        if (before == null && matchesOnServer(kind, manifest, live)) {
-            recordApply(cacheKey, manifest.digest(), digestOf(live), false);
+        ApplyHistory previousHistory = historyByObject.get(cacheKey);
+        if (previousHistory == null && isUnchangedByDryRun(kind, manifest, live)) {
+            recordApply(cacheKey, manifest.digest(), appliedDigestOf(live), false);
             return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
-        List<String> fields = FieldDiff.between(manifest.tree(), api.tree(live));
-        if (before != null && before.isLoop(MAX_WRITES, System.nanoTime())) {
-            throw new WriteLoopException(describeCause(kind, manifest, before, fields, method));
+        List<String> fields = FieldDiff.findChangedPaths(manifest.tree(), api.tree(live));
+        if (previousHistory != null && previousHistory.exceedsWriteLimit(MAX_WRITES_PER_MINUTE, System.nanoTime())) {
+            throw new WriteLoopException(describeWriteLoop(kind, manifest, previousHistory, fields, methodName));
         }
-        ObjectNode body = decidedFrom == null
-                ? manifest.withUidOf(live)
-                : manifest.withResourceVersion(baseResourceVersion(decidedFrom, live));
+        ObjectNode body = previousResult == null
+                ? manifest.withUidPrecondition(live)
+                : manifest.withResourceVersionPrecondition(baseResourceVersion(previousResult, live));
         T response;
         try {
             response = update(kind, body, live, informerCache);
         } catch (KubernetesClientException e) {
             Optional<String> strategy = StrategyChange.findStrategyField(e, manifest);
             if (strategy.isPresent()) {
-                StrategyChange.perform(api, live, strategy.get(), manifest, metadata.operatorName());
-                response = update(kind, manifest.withUidOf(live), live, informerCache);
-            } else if (settings.recreate() && Recreation.isForImmutableField(e)) {
-                Manifest replacement = manifests.write(desired, key, resource, settings, null, method);
+                StrategyChange.patchStrategy(api, live, strategy.get(), manifest, ownershipMetadata.operatorName());
+                response = update(kind, manifest.withUidPrecondition(live), live, informerCache);
+            } else if (settings.recreate() && Recreation.isImmutableFieldError(e)) {
+                Manifest replacement = manifestWriter.buildManifest(desired, key, resource, settings, null, methodName);
                 T created = recreate(kind, replacement, live, resource, settings, informerCache);
-                recordApply(cacheKey, replacement.digest(), digestOf(created), true);
+                recordApply(cacheKey, replacement.digest(), appliedDigestOf(created), true);
                 return new ApplyResult<>(created, ApplyResult.Outcome.CREATED, fields);
             } else {
                 throw e;
@@ -115,7 +115,7 @@ public final class Applier {
         boolean same = response.getMetadata()
                 .getResourceVersion()
                 .equals(live.getMetadata().getResourceVersion());
-        recordApply(cacheKey, manifest.digest(), digestOf(response), !same);
+        recordApply(cacheKey, manifest.digest(), appliedDigestOf(response), !same);
         return new ApplyResult<>(response, same ? ApplyResult.Outcome.UNCHANGED : ApplyResult.Outcome.CHANGED, fields);
     }
 
@@ -127,14 +127,14 @@ public final class Applier {
 
     /** Discards the cached state of a deleted object. */
     public void forget(HasMetadata object) {
-        histories.remove(Kind.of(object).plural() + "/" + Key.of(object));
+        historyByObject.remove(Kind.of(object).plural() + "/" + Key.of(object));
     }
 
     /**
      * Returns the {@code resourceVersion} on which the desired state is based, so that a newer one is not overwritten.
      */
-    private static <T extends HasMetadata> String baseResourceVersion(List<T> decidedFrom, T live) {
-        return decidedFrom.stream()
+    private static <T extends HasMetadata> String baseResourceVersion(List<T> previousResult, T live) {
+        return previousResult.stream()
                 .filter(object -> Key.of(object).equals(Key.of(live)))
                 .map(object -> object.getMetadata().getResourceVersion())
                 .findFirst()
@@ -142,18 +142,18 @@ public final class Applier {
     }
 
     private boolean isUpToDate(String cacheKey, Manifest manifest, HasMetadata live) {
-        long applied = digestOf(live);
+        long applied = appliedDigestOf(live);
         if (applied == manifest.digest()) {
             return true;
         }
-        ApplyHistory history = histories.get(cacheKey);
+        ApplyHistory history = historyByObject.get(cacheKey);
         return history != null && history.desiredDigest() == manifest.digest() && history.appliedDigest() == applied;
     }
 
-    private <T extends HasMetadata> boolean matchesOnServer(Kind<T> kind, Manifest manifest, T live) {
+    private <T extends HasMetadata> boolean isUnchangedByDryRun(Kind<T> kind, Manifest manifest, T live) {
         try {
-            T response = api.apply(kind, manifest.tree(), metadata.operatorName(), Mode.DRY_RUN);
-            return digestOf(response) == digestOf(live)
+            T response = api.apply(kind, manifest.tree(), ownershipMetadata.operatorName(), Mode.DRY_RUN);
+            return appliedDigestOf(response) == appliedDigestOf(live)
                     && response.getMetadata()
                             .getResourceVersion()
                             .equals(live.getMetadata().getResourceVersion());
@@ -177,18 +177,18 @@ public final class Applier {
                     key,
                     () -> api.apply(
                             kind,
-                            manifest.withResourceVersion(CREATE_ONLY_VERSION),
-                            metadata.operatorName(),
+                            manifest.withResourceVersionPrecondition(CREATE_ONLY_RESOURCE_VERSION),
+                            ownershipMetadata.operatorName(),
                             Mode.WRITE));
         } catch (KubernetesClientException e) {
             if (e.getCode() != 409) {
                 throw e;
             }
             api.find(kind, key.namespace(), key.name()).ifPresent(found -> {
-                requireUsable(found, resource, settings, informerCache);
+                requireAdoptable(found, resource, settings, informerCache);
                 // The informer sees only labeled objects, so a missing label must be added.
-                if (ownership.claim(found, resource, settings, informerCache)) {
-                    throw StaleObjectException.adopted(Kind.describe(found));
+                if (ownership.adopt(found, resource, settings, informerCache)) {
+                    throw StaleObjectException.forAdoption(Kind.describe(found));
                 }
             });
             throw new StaleObjectException(kind.describe(key.namespace(), key.name()));
@@ -197,9 +197,10 @@ public final class Applier {
 
     private <T extends HasMetadata> T update(Kind<T> kind, ObjectNode body, T live, InformerCache<T> informerCache) {
         try {
-            return informerCache.write(Key.of(live), () -> api.apply(kind, body, metadata.operatorName(), Mode.WRITE));
+            return informerCache.write(
+                    Key.of(live), () -> api.apply(kind, body, ownershipMetadata.operatorName(), Mode.WRITE));
         } catch (KubernetesClientException e) {
-            boolean replaced = Recreation.causes(e).stream()
+            boolean replaced = Recreation.invalidFieldCauses(e).stream()
                     .anyMatch(cause -> cause.getField().equals("metadata.uid"));
             throw e.getCode() == 409 || replaced ? new StaleObjectException(Kind.describe(live)) : e;
         }
@@ -216,9 +217,10 @@ public final class Applier {
             HasMetadata resource,
             ComponentSettings settings,
             InformerCache<T> informerCache) {
-        Recreation.validate(api, kind, replacement);
-        ownership.verifyOwner(resource);
-        ownership.delete(live, Recreation.propagation(settings, replacement.tree(), api.tree(live)), informerCache);
+        Recreation.dryRunCreate(api, kind, replacement);
+        ownership.requireCurrentOwner(resource);
+        ownership.delete(
+                live, Recreation.deletionPropagation(settings, replacement.tree(), api.tree(live)), informerCache);
         try {
             return create(kind, replacement, resource, settings, informerCache);
         } catch (Waiting terminating) {
@@ -228,12 +230,13 @@ public final class Applier {
     }
 
     /** Makes the resource wait if the existing object has another owner or is being deleted. */
-    private void requireUsable(
+    private void requireAdoptable(
             HasMetadata live, HasMetadata resource, ComponentSettings settings, InformerCache<?> informerCache) {
-        if (!metadata.canAdopt(live, resource, settings)) {
-            String remedy = metadata.resourceOf(live)
+        if (!ownershipMetadata.canAdopt(live, resource, settings)) {
+            String remedy = ownershipMetadata
+                    .findPrimaryKey(live)
                     .map(other -> "it belongs to %s, so choose another name"
-                            .formatted(metadata.resourceKind().describe(other.namespace(), other.name())))
+                            .formatted(ownershipMetadata.resourceKind().describe(other.namespace(), other.name())))
                     .orElse("delete it or choose another name");
             throw new Waiting(
                     "Exists",
@@ -244,9 +247,9 @@ public final class Applier {
                                     resource.getMetadata().getName(),
                                     remedy));
         }
-        if (metadata.isOrphaned(live, resource)) {
-            if (OwnershipMetadata.ownerReferences(live).size() == 1 && !metadata.isRetained(live, settings)) {
-                ownership.verifyOwner(resource);
+        if (ownershipMetadata.isOwnedByDeletedResource(live, resource)) {
+            if (OwnershipMetadata.ownerReferences(live).size() == 1 && !ownershipMetadata.isRetained(live, settings)) {
+                ownership.requireCurrentOwner(resource);
                 delete(live, informerCache);
             }
             throw new Waiting(
@@ -260,30 +263,30 @@ public final class Applier {
 
     private void recordApply(String cacheKey, long desired, long applied, boolean written) {
         long now = System.nanoTime();
-        histories.compute(
+        historyByObject.compute(
                 cacheKey,
-                (any, before) -> before == null
+                (any, previousHistory) -> previousHistory == null
                         ? new ApplyHistory(desired, applied, written ? 1 : 0, now)
-                        : before.next(desired, applied, written, now));
+                        : previousHistory.withApply(desired, applied, written, now));
     }
 
-    private <T extends HasMetadata> String describeCause(
-            Kind<T> kind, Manifest manifest, ApplyHistory before, List<String> fields, String method) {
+    private <T extends HasMetadata> String describeWriteLoop(
+            Kind<T> kind, Manifest manifest, ApplyHistory previousHistory, List<String> fields, String methodName) {
         Key key = manifest.key();
         String object = kind.describe(key.namespace(), key.name());
         String field = fields.isEmpty() ? "a field" : fields.getFirst();
-        if (before.desiredDigest() != manifest.digest()) {
+        if (previousHistory.desiredDigest() != manifest.digest()) {
             return "%s returns a different %s for %s on every call; it must depend only on its parameters"
-                    .formatted(method, field, object);
+                    .formatted(methodName, field, object);
         }
         String other = api.get(kind, key.namespace(), key.name())
-                .flatMap(found -> FieldManagers.lastOtherManager(found, metadata.operatorName()))
+                .flatMap(found -> FieldManagers.findLatestOtherManager(found, ownershipMetadata.operatorName()))
                 .orElse("another client");
         return "%s and %s both set %s of %s; omit the field from %s, or stop the other writer"
-                .formatted(metadata.operatorName(), other, field, object, method);
+                .formatted(ownershipMetadata.operatorName(), other, field, object, methodName);
     }
 
-    private static long digestOf(HasMetadata object) {
+    private static long appliedDigestOf(HasMetadata object) {
         return object.getMetadata() instanceof ObservedMeta observed ? observed.appliedDigest() : 0;
     }
 }

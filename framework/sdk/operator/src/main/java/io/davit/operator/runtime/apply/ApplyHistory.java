@@ -5,22 +5,22 @@ package io.davit.operator.runtime.apply;
  *
  * @param desiredDigest the digest of the desired state
  * @param appliedDigest the digest of the fields that the API server recorded for it
- * @param writeCount the number of writes since {@code windowStart}
- * @param windowStart the start of the counting window, in {@link System#nanoTime}
+ * @param writeCount the number of writes since {@code windowStartNanos}
+ * @param windowStartNanos the start of the counting window, in {@link System#nanoTime}
  */
-record ApplyHistory(long desiredDigest, long appliedDigest, int writeCount, long windowStart) {
+record ApplyHistory(long desiredDigest, long appliedDigest, int writeCount, long windowStartNanos) {
 
     private static final long WINDOW_NANOS = 60_000_000_000L;
 
     /** Returns the state after another apply, which may have skipped the write. */
-    ApplyHistory next(long newDesired, long newApplied, boolean written, long now) {
-        boolean expired = now - windowStart > WINDOW_NANOS;
+    ApplyHistory withApply(long newDesired, long newApplied, boolean written, long now) {
+        boolean expired = now - windowStartNanos > WINDOW_NANOS;
         int before = expired ? 0 : writeCount;
-        return new ApplyHistory(newDesired, newApplied, before + (written ? 1 : 0), expired ? now : windowStart);
+        return new ApplyHistory(newDesired, newApplied, before + (written ? 1 : 0), expired ? now : windowStartNanos);
     }
 
     /** Returns whether another write would exceed the limit per minute. */
-    boolean isLoop(int limit, long now) {
-        return writeCount >= limit && now - windowStart <= WINDOW_NANOS;
+    boolean exceedsWriteLimit(int limit, long now) {
+        return writeCount >= limit && now - windowStartNanos <= WINDOW_NANOS;
     }
 }

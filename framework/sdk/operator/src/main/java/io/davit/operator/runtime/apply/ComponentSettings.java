@@ -19,10 +19,10 @@ public record ComponentSettings(
         String name, boolean isOwned, boolean anyNamespace, boolean keep, boolean recreate, Desired.Cascade cascade) {
 
     public static ComponentSettings of(OperatorPlan plan, Step step) {
-        Desired desired = step.desired();
+        Desired desired = step.desiredAnnotation();
         return new ComponentSettings(
                 desired.value(),
-                plan.isOwned(step),
+                plan.hasOwnerReference(step),
                 desired.anyNamespace() || !plan.namespaced(),
                 desired.keep(),
                 desired.recreate() || desired.once(),
@@ -37,16 +37,17 @@ public record ComponentSettings(
      * @param exists tests whether the resource has an object with a key; an existing object keeps a default name that
      *     was not shortened for its kind
      */
-    public Key keyOf(HasMetadata object, HasMetadata resource, Predicate<Key> exists) {
+    public Key resolveKey(HasMetadata object, HasMetadata resource, Predicate<Key> exists) {
         ObjectMeta metadata = object.getMetadata() == null ? new ObjectMeta() : object.getMetadata();
-        String homeNamespace =
+        String effectiveNamespace =
                 metadata.getNamespace() == null ? resource.getMetadata().getNamespace() : metadata.getNamespace();
-        String namespace = OperatorPlan.isNamespaced(object.getClass()) ? homeNamespace : null;
+        String namespace = OperatorPlan.isNamespaced(object.getClass()) ? effectiveNamespace : null;
         if (metadata.getName() != null) {
             return new Key(namespace, metadata.getName());
         }
-        Key fitted = new Key(namespace, Resources.name(resource, name, object.getClass()));
-        Key plain = new Key(namespace, name.isEmpty() ? Resources.name(resource) : Resources.name(resource, name));
-        return plain.equals(fitted) || exists.test(plain) ? plain : fitted;
+        Key shortenedKey = new Key(namespace, Resources.name(resource, name, object.getClass()));
+        Key unshortenedKey =
+                new Key(namespace, name.isEmpty() ? Resources.name(resource) : Resources.name(resource, name));
+        return unshortenedKey.equals(shortenedKey) || exists.test(unshortenedKey) ? unshortenedKey : shortenedKey;
     }
 }

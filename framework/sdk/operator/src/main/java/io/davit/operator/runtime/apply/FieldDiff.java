@@ -15,24 +15,25 @@ final class FieldDiff {
     private FieldDiff() {}
 
     /** Returns the first few differing paths, ignoring fields that only the live object has. */
-    static List<String> between(JsonNode desired, JsonNode live) {
+    static List<String> findChangedPaths(JsonNode desired, JsonNode live) {
         List<String> paths = new ArrayList<>();
-        compare("", desired, live, paths);
+        collectChangedPaths("", desired, live, paths);
         return paths;
     }
 
-    private static void compare(String path, JsonNode desired, JsonNode live, List<String> paths) {
+    private static void collectChangedPaths(String path, JsonNode desired, JsonNode live, List<String> paths) {
         if (paths.size() == MAX_PATHS || desired.equals(live)) {
             return;
         }
         if (desired.isObject() && live.isObject()) {
             for (Map.Entry<String, JsonNode> field : desired.properties()) {
                 JsonNode other = live.path(field.getKey());
-                compare(path.isEmpty() ? field.getKey() : path + "." + field.getKey(), field.getValue(), other, paths);
+                collectChangedPaths(
+                        path.isEmpty() ? field.getKey() : path + "." + field.getKey(), field.getValue(), other, paths);
             }
         } else if (desired.isArray() && live.isArray() && desired.size() <= live.size()) {
             for (int i = 0; i < desired.size(); i++) {
-                compare(path + "[" + i + "]", desired.get(i), live.get(i), paths);
+                collectChangedPaths(path + "[" + i + "]", desired.get(i), live.get(i), paths);
             }
         } else {
             paths.add(path);

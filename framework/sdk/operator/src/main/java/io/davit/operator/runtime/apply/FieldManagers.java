@@ -11,7 +11,7 @@ final class FieldManagers {
     private FieldManagers() {}
 
     /** Returns the most recent field manager other than the given one. */
-    static Optional<String> lastOtherManager(HasMetadata object, String manager) {
+    static Optional<String> findLatestOtherManager(HasMetadata object, String manager) {
         return object.getMetadata().getManagedFields().stream()
                 .filter(entry -> !manager.equals(entry.getManager()) && entry.getTime() != null)
                 .filter(entry ->

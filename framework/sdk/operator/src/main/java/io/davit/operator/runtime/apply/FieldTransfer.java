@@ -20,32 +20,33 @@ import java.util.function.Predicate;
  * @param subresource the subresource whose entries are transferred, or empty for the object itself
  * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/#transferring-ownership">Transferring ownership</a>
  */
-record FieldTransfer(ApiClient api, String operator, String subresource) {
+record FieldTransfer(ApiClient api, String operatorName, String subresource) {
 
     /** A record of a past restart, not desired state. Removing it would restart the pods again. */
     private static final List<String> RESTARTED_AT_PATH =
             List.of("f:spec", "f:template", "f:metadata", "f:annotations", "f:kubectl.kubernetes.io/restartedAt");
 
     /** Returns the new managed fields, or empty if no entry is selected. */
-    Optional<ArrayNode> transferFields(List<ManagedFieldsEntry> entries, Predicate<ManagedFieldsEntry> former) {
+    Optional<ArrayNode> transferFields(List<ManagedFieldsEntry> entries, Predicate<ManagedFieldsEntry> isFormerEntry) {
         List<ManagedFieldsEntry> candidates = entries.stream()
                 .filter(entry -> subresource.equals(Objects.requireNonNullElse(entry.getSubresource(), "")))
                 .filter(entry -> entry.getFieldsV1() != null)
-                .filter(entry -> isOwnEntry(entry) || (!operator.equals(entry.getManager()) && former.test(entry)))
+                .filter(entry -> isOperatorEntry(entry)
+                        || (!operatorName.equals(entry.getManager()) && isFormerEntry.test(entry)))
                 .toList();
         // Field paths depend on the API version, and an Apply manager has only one entry.
         return candidates.stream()
-                .max(Comparator.comparing(this::isOwnEntry)
+                .max(Comparator.comparing(this::isOperatorEntry)
                         .thenComparing(entry -> Objects.requireNonNullElse(entry.getTime(), "")))
                 .map(latest -> candidates.stream()
                         .filter(entry -> Objects.equals(entry.getApiVersion(), latest.getApiVersion()))
                         .toList())
-                .filter(merged -> !merged.stream().allMatch(this::isOwnEntry))
+                .filter(merged -> !merged.stream().allMatch(this::isOperatorEntry))
                 .map(merged -> rewriteEntries(entries, merged));
     }
 
-    private boolean isOwnEntry(ManagedFieldsEntry entry) {
-        return operator.equals(entry.getManager()) && "Apply".equals(entry.getOperation());
+    private boolean isOperatorEntry(ManagedFieldsEntry entry) {
+        return operatorName.equals(entry.getManager()) && "Apply".equals(entry.getOperation());
     }
 
     private ArrayNode rewriteEntries(List<ManagedFieldsEntry> entries, List<ManagedFieldsEntry> merged) {
@@ -58,18 +59,18 @@ record FieldTransfer(ApiClient api, String operator, String subresource) {
                 continue;
             }
             ObjectNode owned = (ObjectNode) tree.required("fieldsV1");
-            if (!isOwnEntry(entry) && removeField(owned, RESTARTED_AT_PATH)) {
+            if (!isOperatorEntry(entry) && removeField(owned, RESTARTED_AT_PATH)) {
                 ObjectNode remaining = tree.putObject("fieldsV1");
                 for (String name : RESTARTED_AT_PATH) {
                     remaining = remaining.putObject(name);
                 }
                 result.add(tree);
             }
-            addAll(fields, owned);
+            mergeFieldSets(fields, owned);
         }
-        ObjectNode ours = (ObjectNode) api.valueTree(merged.getFirst());
-        ours.put("manager", operator).put("operation", "Apply").set("fieldsV1", fields);
-        return result.add(ours);
+        ObjectNode operatorEntry = (ObjectNode) api.valueTree(merged.getFirst());
+        operatorEntry.put("manager", operatorName).put("operation", "Apply").set("fieldsV1", fields);
+        return result.add(operatorEntry);
     }
 
     /** Removes a path from a {@code FieldsV1} set, and returns whether it was a member. */
@@ -85,13 +86,13 @@ record FieldTransfer(ApiClient api, String operator, String subresource) {
     }
 
     /** Forms the union of two {@code FieldsV1} sets, in which a member is either empty or has the child {@code "."}. */
-    private static void addAll(ObjectNode set, JsonNode other) {
+    private static void mergeFieldSets(ObjectNode set, JsonNode other) {
         other.properties().forEach(field -> {
             if (set.get(field.getKey()) instanceof ObjectNode existing) {
                 if (existing.isEmpty() != field.getValue().isEmpty()) {
                     existing.putObject(".");
                 }
-                addAll(existing, field.getValue());
+                mergeFieldSets(existing, field.getValue());
             } else {
                 set.set(field.getKey(), field.getValue());
             }

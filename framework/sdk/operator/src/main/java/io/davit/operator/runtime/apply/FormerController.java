@@ -31,39 +31,41 @@ final class FormerController {
     static boolean wasCreatedFor(HasMetadata object, HasMetadata resource) {
         List<OwnerReference> owners = OwnershipMetadata.ownerReferences(object);
         return owners.isEmpty()
-                ? isAnnotatedWith(object, resource)
+                ? hasPrimaryAnnotationsFor(object, resource)
                 : owners.stream()
                         .allMatch(owner ->
                                 owner.getUid().equals(resource.getMetadata().getUid()));
     }
 
-    private static boolean isAnnotatedWith(HasMetadata object, HasMetadata resource) {
+    private static boolean hasPrimaryAnnotationsFor(HasMetadata object, HasMetadata resource) {
         Kind<?> kind = Kind.of(resource);
         String group = kind.apiVersion().substring(0, kind.apiVersion().indexOf('/') + 1);
-        String type = OwnershipMetadata.annotation(object, PRIMARY_TYPE_ANNOTATION);
+        String type = OwnershipMetadata.annotationValue(object, PRIMARY_TYPE_ANNOTATION);
         return type != null
                 && type.replaceFirst("[^/]+/([^/]+)$", "$1").equals(group + kind.name())
                 && resource.getMetadata()
                         .getName()
-                        .equals(OwnershipMetadata.annotation(object, PRIMARY_NAME_ANNOTATION))
+                        .equals(OwnershipMetadata.annotationValue(object, PRIMARY_NAME_ANNOTATION))
                 && Objects.equals(
                         resource.getMetadata().getNamespace(),
-                        OwnershipMetadata.annotation(object, PRIMARY_NAMESPACE_ANNOTATION));
+                        OwnershipMetadata.annotationValue(object, PRIMARY_NAMESPACE_ANNOTATION));
     }
 
     /**
      * Selects the former controller's entries in an object's managed fields: the one that set the reference to the
      * resource, others with the same name, and those of the declared field managers.
      */
-    static Predicate<ManagedFieldsEntry> entryFilter(ObjectMeta object, HasMetadata resource, Set<String> declared) {
+    static Predicate<ManagedFieldsEntry> managedFieldsFilter(
+            ObjectMeta object, HasMetadata resource, Set<String> declaredManagers) {
         Predicate<ManagedFieldsEntry> setReference =
-                entry -> ownsReference(entry, resource) && !isUnrelatedManager(entry.getManager(), object);
+                entry -> managesOwnerReference(entry, resource) && !isUnrelatedManager(entry.getManager(), object);
         Set<String> names = object.getManagedFields().stream()
                 .filter(setReference)
                 .map(ManagedFieldsEntry::getManager)
                 .filter(name -> !DEFAULT_FIELD_MANAGERS.contains(name))
                 .collect(Collectors.toSet());
-        return setReference.or(entry -> names.contains(entry.getManager()) || declared.contains(entry.getManager()));
+        return setReference.or(
+                entry -> names.contains(entry.getManager()) || declaredManagers.contains(entry.getManager()));
     }
 
     /** Users, Kubernetes' own controllers and other Davit operators are still active, so their fields stay theirs. */
@@ -75,7 +77,7 @@ final class FormerController {
                 || (object.getLabels() != null && object.getLabels().containsKey(manager + "/part"));
     }
 
-    private static boolean ownsReference(ManagedFieldsEntry entry, HasMetadata resource) {
+    private static boolean managesOwnerReference(ManagedFieldsEntry entry, HasMetadata resource) {
         if (entry.getFieldsV1() == null
                 || !(entry.getFieldsV1().getAdditionalProperties().get("f:metadata") instanceof Map<?, ?> metadata)) {
             return false;

@@ -35,14 +35,14 @@ record Manifest(ObjectNode tree, long digest) {
      * Returns the body with a precondition: the API server rejects it if the object exists with a different {@code
      * resourceVersion}.
      */
-    ObjectNode withResourceVersion(String resourceVersion) {
+    ObjectNode withResourceVersionPrecondition(String resourceVersion) {
         ObjectNode guarded = copyWithMetadata(tree);
         ((ObjectNode) guarded.get("metadata")).put("resourceVersion", resourceVersion);
         return guarded;
     }
 
     /** Returns the body with a UID precondition: the API server rejects it if the object was deleted or replaced. */
-    ObjectNode withUidOf(HasMetadata existing) {
+    ObjectNode withUidPrecondition(HasMetadata existing) {
         ObjectNode guarded = copyWithMetadata(tree);
         guarded.withObjectProperty("metadata").put("uid", existing.getMetadata().getUid());
         return guarded;

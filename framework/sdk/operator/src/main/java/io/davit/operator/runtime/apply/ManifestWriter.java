@@ -35,15 +35,15 @@ final class ManifestWriter {
 
     /**
      * @param existing the live object, if it exists
-     * @param method the method's name for messages, such as {@code WebPages.html}
+     * @param methodName the method's name for messages, such as {@code WebPages.html}
      */
-    Manifest write(
+    Manifest buildManifest(
             HasMetadata object,
             Key key,
             HasMetadata resource,
             ComponentSettings settings,
             @Nullable HasMetadata existing,
-            String method) {
+            String methodName) {
         Kind<?> kind = Kind.of(object);
         ObjectNode tree = api.tree(object).put("apiVersion", kind.apiVersion()).put("kind", kind.name());
         tree.remove("status");
@@ -51,15 +51,15 @@ final class ManifestWriter {
         metadata.remove(SERVER_SET_FIELDS);
         metadata.put("name", key.name());
         if (kind.namespaced()) {
-            String namespace = resolveNamespace(metadata, resource, settings, method, kind);
+            String namespace = resolveNamespace(metadata, resource, settings, methodName, kind);
             metadata.put("namespace", namespace);
         } else {
             metadata.remove("namespace");
         }
-        metadata.withObjectProperty("labels").put(ownershipMetadata.partLabel(), settings.name());
-        annotate(metadata, ownershipMetadata.desiredAnnotations(key, resource, settings, existing));
+        metadata.withObjectProperty("labels").put(ownershipMetadata.componentLabelKey(), settings.name());
+        applyAnnotations(metadata, ownershipMetadata.desiredAnnotations(key, resource, settings, existing));
         if (settings.isOwned()) {
-            metadata.putArray("ownerReferences").add(api.valueTree(ownershipMetadata.ownerReference(resource)));
+            metadata.putArray("ownerReferences").add(api.valueTree(ownershipMetadata.createOwnerReference(resource)));
         } else if (settings.keep() && metadata.get("ownerReferences") instanceof ArrayNode owners) {
             // An edited copy of the previous result may still have it.
             owners.removeIf(owner -> owner.path("controller").asBoolean()
@@ -74,24 +74,24 @@ final class ManifestWriter {
     }
 
     private static String resolveNamespace(
-            ObjectNode metadata, HasMetadata resource, ComponentSettings settings, String method, Kind<?> kind) {
-        String homeNamespace = resource.getMetadata().getNamespace();
+            ObjectNode metadata, HasMetadata resource, ComponentSettings settings, String methodName, Kind<?> kind) {
+        String resourceNamespace = resource.getMetadata().getNamespace();
         String namespace =
-                metadata.hasNonNull("namespace") ? metadata.get("namespace").asText() : homeNamespace;
+                metadata.hasNonNull("namespace") ? metadata.get("namespace").asText() : resourceNamespace;
         if (namespace == null) {
             throw new InvalidResultException("%s: %s has no namespace; set one, because the resource is cluster-scoped"
-                    .formatted(method, kind.name()));
+                    .formatted(methodName, kind.name()));
         }
-        if (homeNamespace != null && !namespace.equals(homeNamespace) && !settings.anyNamespace()) {
+        if (resourceNamespace != null && !namespace.equals(resourceNamespace) && !settings.anyNamespace()) {
             String name = metadata.get("name").asText();
             throw new InvalidResultException(
                     "%s: %s is in another namespace; set anyNamespace = true if that is intended"
-                            .formatted(method, kind.describe(namespace, name)));
+                            .formatted(methodName, kind.describe(namespace, name)));
         }
         return namespace;
     }
 
-    private static void annotate(ObjectNode metadata, Map<String, @Nullable String> desiredAnnotations) {
+    private static void applyAnnotations(ObjectNode metadata, Map<String, @Nullable String> desiredAnnotations) {
         ObjectNode annotations = metadata.withObjectProperty("annotations");
         desiredAnnotations.forEach((name, value) -> {
             if (value == null) {
@@ -110,13 +110,14 @@ final class ManifestWriter {
      * always differ.
      */
     static void encodeStringData(ObjectNode tree) {
-        if (tree.remove("stringData") instanceof ObjectNode texts) {
+        if (tree.remove("stringData") instanceof ObjectNode stringData) {
             ObjectNode data = tree.withObjectProperty("data");
-            texts.properties()
-                    .forEach(text -> data.put(
-                            text.getKey(),
+            stringData
+                    .properties()
+                    .forEach(entry -> data.put(
+                            entry.getKey(),
                             Base64.getEncoder()
-                                    .encodeToString(text.getValue().asText().getBytes(StandardCharsets.UTF_8))));
+                                    .encodeToString(entry.getValue().asText().getBytes(StandardCharsets.UTF_8))));
         }
     }
 }

@@ -24,11 +24,11 @@ public final class Ownership {
 
     private final ApiClient api;
     private final OwnershipMetadata ownershipMetadata;
-    private final Set<String> formerManagers;
+    private final Set<String> formerFieldManagers;
 
-    /** @param formerManagers the field managers of the implementation that this operator replaces */
-    public Ownership(ApiClient api, OwnershipMetadata ownershipMetadata, Set<String> formerManagers) {
-        this.formerManagers = formerManagers;
+    /** @param formerFieldManagers the field managers of the implementation that this operator replaces */
+    public Ownership(ApiClient api, OwnershipMetadata ownershipMetadata, Set<String> formerFieldManagers) {
+        this.formerFieldManagers = formerFieldManagers;
         this.api = api;
         this.ownershipMetadata = ownershipMetadata;
     }
@@ -38,7 +38,7 @@ public final class Ownership {
      *
      * @throws StaleObjectException if it is not
      */
-    public void verifyOwner(HasMetadata resource) {
+    public void requireCurrentOwner(HasMetadata resource) {
         ObjectMeta ownerMetadata = resource.getMetadata();
         boolean current = LiveMetadata.fetch(
                         api, ownershipMetadata.resourceKind(), ownerMetadata.getNamespace(), ownerMetadata.getName())
@@ -64,23 +64,23 @@ public final class Ownership {
      *
      * @return whether the object was changed
      */
-    public <T extends HasMetadata> boolean claim(
+    public <T extends HasMetadata> boolean adopt(
             T object, HasMetadata resource, ComponentSettings settings, InformerCache<T> informerCache) {
-        if (object.isMarkedForDeletion() || ownershipMetadata.isOrphaned(object, resource)) {
+        if (object.isMarkedForDeletion() || ownershipMetadata.isOwnedByDeletedResource(object, resource)) {
             return false;
         }
-        ObjectNode metadata = metadataPatch(object, resource, settings);
+        ObjectNode metadata = buildMetadataPatch(object, resource, settings);
         if (metadata.isEmpty()) {
             return false;
         }
         if (settings.isOwned() && !ownershipMetadata.isOwnedBy(object, resource)) {
             // If the resource is being deleted with --cascade=orphan, garbage collection would delete what it adopts
             // now.
-            verifyOwner(resource);
+            requireCurrentOwner(resource);
         }
         String version = object.getMetadata().getResourceVersion();
         if (ownershipMetadata.isUnclaimed(object)) {
-            transferredFields(object, resource).ifPresent(entries -> metadata.set("managedFields", entries));
+            transferManagedFields(object, resource).ifPresent(entries -> metadata.set("managedFields", entries));
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.set("metadata", metadata.put("resourceVersion", version));
@@ -95,14 +95,15 @@ public final class Ownership {
     }
 
     /** Cached objects have no managed fields, so this reads them. The patch's precondition rejects a newer version. */
-    private Optional<ArrayNode> transferredFields(HasMetadata object, HasMetadata resource) {
-        ObjectMeta ownerMetadata = object.getMetadata();
-        return api.find(Kind.of(object), ownerMetadata.getNamespace(), ownerMetadata.getName())
+    private Optional<ArrayNode> transferManagedFields(HasMetadata object, HasMetadata resource) {
+        ObjectMeta objectMetadata = object.getMetadata();
+        return api.find(Kind.of(object), objectMetadata.getNamespace(), objectMetadata.getName())
                 .map(HasMetadata::getMetadata)
                 .filter(live -> live.getManagedFields() != null)
                 .flatMap(live -> new FieldTransfer(api, ownershipMetadata.operatorName(), "")
                         .transferFields(
-                                live.getManagedFields(), FormerController.entryFilter(live, resource, formerManagers)));
+                                live.getManagedFields(),
+                                FormerController.managedFieldsFilter(live, resource, formerFieldManagers)));
     }
 
     /**
@@ -110,15 +111,16 @@ public final class Ownership {
      *
      * @throws StaleObjectException if the resource changed meanwhile
      */
-    public void claimStatus(HasMetadata resource) {
-        if (formerManagers.isEmpty()) {
+    public void takeOverStatusFields(HasMetadata resource) {
+        if (formerFieldManagers.isEmpty()) {
             return;
         }
         ObjectMeta ownerMetadata = resource.getMetadata();
         LiveMetadata.fetch(api, ownershipMetadata.resourceKind(), ownerMetadata.getNamespace(), ownerMetadata.getName())
                 .filter(live -> live.getUid().equals(ownerMetadata.getUid()) && live.getManagedFields() != null)
                 .ifPresent(live -> new FieldTransfer(api, ownershipMetadata.operatorName(), "status")
-                        .transferFields(live.getManagedFields(), entry -> formerManagers.contains(entry.getManager()))
+                        .transferFields(
+                                live.getManagedFields(), entry -> formerFieldManagers.contains(entry.getManager()))
                         .ifPresent(entries -> replaceManagedFields(resource, live, entries)));
     }
 
@@ -136,15 +138,15 @@ public final class Ownership {
     }
 
     /** Returns the metadata patch that the object needs, which is empty if its metadata is correct. */
-    private ObjectNode metadataPatch(HasMetadata object, HasMetadata resource, ComponentSettings settings) {
+    private ObjectNode buildMetadataPatch(HasMetadata object, HasMetadata resource, ComponentSettings settings) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
-        if (!settings.name().equals(ownershipMetadata.partLabelValue(object))) {
-            metadata.putObject("labels").put(ownershipMetadata.partLabel(), settings.name());
+        if (!settings.name().equals(ownershipMetadata.componentLabelValue(object))) {
+            metadata.putObject("labels").put(ownershipMetadata.componentLabelKey(), settings.name());
         }
         ownershipMetadata
                 .desiredAnnotations(Key.of(object), resource, settings, object)
                 .forEach((name, value) -> {
-                    if (!Objects.equals(value, OwnershipMetadata.annotation(object, name))) {
+                    if (!Objects.equals(value, OwnershipMetadata.annotationValue(object, name))) {
                         metadata.withObjectProperty("annotations").put(name, value);
                     }
                 });
@@ -155,7 +157,7 @@ public final class Ownership {
             owners.removeIf(
                     owner -> owner.getUid().equals(resource.getMetadata().getUid()));
             if (settings.isOwned()) {
-                owners.add(ownershipMetadata.ownerReference(resource));
+                owners.add(ownershipMetadata.createOwnerReference(resource));
             }
             metadata.set("ownerReferences", api.valueTree(owners));
         }

@@ -23,17 +23,17 @@ import org.jspecify.annotations.Nullable;
 public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
 
     /** The label {@code <operator>/part}, whose value is empty if the resource has only one object of the kind. */
-    public String partLabel() {
+    public String componentLabelKey() {
         return operatorName + "/part";
     }
 
     /** The annotation {@code <operator>/resource}: {@code <namespace>/<name>}. */
-    public String resourceAnnotation() {
+    public String resourceAnnotationKey() {
         return operatorName + "/resource";
     }
 
     /** The annotation {@code <operator>/keep}: the operator never deletes this object as undesired. */
-    String keepAnnotation() {
+    String keepAnnotationKey() {
         return operatorName + "/keep";
     }
 
@@ -41,32 +41,33 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
      * The annotation {@code <operator>/origin}: {@code <resource name>/<object>}. It identifies the resource after the owner reference is lost.
      * It names the object too, so that a copy under another name is not taken for a dependent.
      */
-    String originAnnotation() {
+    String originAnnotationKey() {
         return operatorName + "/origin";
     }
 
     /** Selects the objects of this operator. */
-    public String selector() {
-        return partLabel();
+    public String labelSelector() {
+        return componentLabelKey();
     }
 
-    public String partOf(HasMetadata object) {
-        return Objects.requireNonNullElse(partLabelValue(object), "");
+    public String componentNameOf(HasMetadata object) {
+        return Objects.requireNonNullElse(componentLabelValue(object), "");
     }
 
     /** The resource for which an object was created. */
-    public Optional<Key> resourceOf(HasMetadata object) {
-        String origin = annotation(object, originAnnotation());
-        String ownerName = annotation(object, resourceAnnotation());
-        if (origin != null && !origin.equals(formatOrigin(resourceName(origin), Key.of(object), ownerName == null))) {
+    public Optional<Key> findPrimaryKey(HasMetadata object) {
+        String origin = annotationValue(object, originAnnotationKey());
+        String ownerName = annotationValue(object, resourceAnnotationKey());
+        if (origin != null
+                && !origin.equals(formatOrigin(parseResourceName(origin), Key.of(object), ownerName == null))) {
             return Optional.empty();
         }
         if (ownerName != null) {
             return Optional.of(Key.parse(ownerName));
         }
-        Optional<String> name = controllerOf(object).isPresent()
-                ? ownerOf(object).map(OwnerReference::getName)
-                : Optional.ofNullable(origin).map(OwnershipMetadata::resourceName);
+        Optional<String> name = findControllerReference(object).isPresent()
+                ? findPrimaryReference(object).map(OwnerReference::getName)
+                : Optional.ofNullable(origin).map(OwnershipMetadata::parseResourceName);
         return name.map(
                 it -> new Key(resourceKind.namespaced() ? object.getMetadata().getNamespace() : null, it));
     }
@@ -75,37 +76,38 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
      * Returns whether the object belongs to the resource, or the resource may adopt it because this component wants its
      * name: it is an orphan, or a {@link FormerController} created it for the resource.
      */
-    public boolean canAdopt(HasMetadata object, HasMetadata claimant, ComponentSettings part) {
-        Optional<Key> ownerKey = resourceOf(object);
+    public boolean canAdopt(HasMetadata object, HasMetadata primary, ComponentSettings settings) {
+        Optional<Key> ownerKey = findPrimaryKey(object);
         if (ownerKey.isPresent()) {
-            return ownerKey.get().equals(Key.of(claimant));
+            return ownerKey.get().equals(Key.of(primary));
         }
-        if (isUnclaimed(object) && FormerController.wasCreatedFor(object, claimant)) {
+        if (isUnclaimed(object) && FormerController.wasCreatedFor(object, primary)) {
             return true;
         }
-        String origin = annotation(object, originAnnotation());
-        return (controllerOf(object).isEmpty() || isOwnedBy(object, claimant))
-                && part.name().equals(partLabelValue(object))
-                && (origin == null || resourceName(origin).equals(Resources.name(claimant)));
+        String origin = annotationValue(object, originAnnotationKey());
+        return (findControllerReference(object).isEmpty() || isOwnedBy(object, primary))
+                && settings.name().equals(componentLabelValue(object))
+                && (origin == null || parseResourceName(origin).equals(Resources.name(primary)));
     }
 
     /** Returns whether this operator has neither created nor adopted the object. A user may have set the label. */
     boolean isUnclaimed(HasMetadata object) {
-        return annotation(object, originAnnotation()) == null
-                && !isUnowned(object)
-                && (partLabelValue(object) == null || ownerOf(object).isEmpty());
+        return annotationValue(object, originAnnotationKey()) == null
+                && !isTrackedByAnnotation(object)
+                && (componentLabelValue(object) == null
+                        || findPrimaryReference(object).isEmpty());
     }
 
     /** Returns whether the object's controller owner reference points to this instance of the resource. */
     public boolean isOwnedBy(HasMetadata object, HasMetadata owner) {
-        return ownerOf(object)
+        return findPrimaryReference(object)
                 .filter(it -> it.getUid().equals(owner.getMetadata().getUid()))
                 .isPresent();
     }
 
     /** Whether the object was created without an owner reference, so that garbage collection does not delete it. */
-    public boolean isUnowned(HasMetadata object) {
-        return annotation(object, resourceAnnotation()) != null;
+    public boolean isTrackedByAnnotation(HasMetadata object) {
+        return annotationValue(object, resourceAnnotationKey()) != null;
     }
 
     /**
@@ -113,18 +115,20 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
      * was created before {@code keep} was recorded. It counts as kept, unless its method still exists and would also
      * have created it unowned without {@code keep}.
      *
-     * @param part the settings of the method that currently returns such objects; null if there is none
+     * @param settings the settings of the method that currently returns such objects; null if there is none
      */
-    public boolean isRetained(HasMetadata object, @Nullable ComponentSettings part) {
-        if ("true".equals(annotation(object, keepAnnotation())) || (part != null && part.keep())) {
+    public boolean isRetained(HasMetadata object, @Nullable ComponentSettings settings) {
+        if ("true".equals(annotationValue(object, keepAnnotationKey())) || (settings != null && settings.keep())) {
             return true;
         }
-        return isUnowned(object) && annotation(object, originAnnotation()) == null && (part == null || part.isOwned());
+        return isTrackedByAnnotation(object)
+                && annotationValue(object, originAnnotationKey()) == null
+                && (settings == null || settings.isOwned());
     }
 
     /** Returns whether the object belongs to a deleted resource of the same name and awaits garbage collection. */
-    boolean isOrphaned(HasMetadata object, HasMetadata existing) {
-        return ownerOf(object).isPresent() && !isOwnedBy(object, existing);
+    boolean isOwnedByDeletedResource(HasMetadata object, HasMetadata primary) {
+        return findPrimaryReference(object).isPresent() && !isOwnedBy(object, primary);
     }
 
     /**
@@ -134,21 +138,23 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
      *     templates may contain its version or checksum.
      */
     Map<String, @Nullable String> desiredAnnotations(
-            Key object, HasMetadata primary, ComponentSettings part, @Nullable HasMetadata existing) {
-        boolean unchanged = part.isOwned()
+            Key object, HasMetadata primary, ComponentSettings settings, @Nullable HasMetadata existing) {
+        boolean unchanged = settings.isOwned()
                 && existing != null
                 && isOwnedBy(existing, primary)
-                && annotation(existing, originAnnotation()) == null;
+                && annotationValue(existing, originAnnotationKey()) == null;
         Map<String, @Nullable String> annotations = new LinkedHashMap<>();
         annotations.put(
-                resourceAnnotation(), part.isOwned() ? null : Key.of(primary).toString());
-        annotations.put(keepAnnotation(), part.keep() ? "true" : null);
+                resourceAnnotationKey(),
+                settings.isOwned() ? null : Key.of(primary).toString());
+        annotations.put(keepAnnotationKey(), settings.keep() ? "true" : null);
         annotations.put(
-                originAnnotation(), unchanged ? null : formatOrigin(Resources.name(primary), object, part.isOwned()));
+                originAnnotationKey(),
+                unchanged ? null : formatOrigin(Resources.name(primary), object, settings.isOwned()));
         return annotations;
     }
 
-    OwnerReference ownerReference(HasMetadata owner) {
+    OwnerReference createOwnerReference(HasMetadata owner) {
         return new OwnerReferenceBuilder()
                 .withApiVersion(resourceKind.apiVersion())
                 .withKind(resourceKind.name())
@@ -160,12 +166,12 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
     }
 
     @Nullable
-    String partLabelValue(HasMetadata object) {
+    String componentLabelValue(HasMetadata object) {
         Map<String, String> labels = object.getMetadata().getLabels();
-        return labels == null ? null : labels.get(partLabel());
+        return labels == null ? null : labels.get(componentLabelKey());
     }
 
-    static @Nullable String annotation(HasMetadata object, String name) {
+    static @Nullable String annotationValue(HasMetadata object, String name) {
         Map<String, String> annotations = object.getMetadata().getAnnotations();
         return annotations == null ? null : annotations.get(name);
     }
@@ -182,18 +188,18 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
         return resourceName + "/" + (owned && resourceKind.namespaced() ? object.name() : object.toString());
     }
 
-    private static String resourceName(String origin) {
+    private static String parseResourceName(String origin) {
         return origin.substring(0, Math.max(0, origin.indexOf('/')));
     }
 
-    private static Optional<OwnerReference> controllerOf(HasMetadata object) {
+    private static Optional<OwnerReference> findControllerReference(HasMetadata object) {
         return ownerReferences(object).stream()
                 .filter(owner -> Boolean.TRUE.equals(owner.getController()))
                 .findFirst();
     }
 
-    private Optional<OwnerReference> ownerOf(HasMetadata object) {
-        return controllerOf(object)
+    private Optional<OwnerReference> findPrimaryReference(HasMetadata object) {
+        return findControllerReference(object)
                 .filter(owner -> owner.getKind().equals(resourceKind.name())
                         && parseGroup(owner.getApiVersion()).equals(parseGroup(resourceKind.apiVersion())));
     }

@@ -22,13 +22,13 @@ public final class PartialApplier {
     private static final int MAX_FIELD_MANAGER_LENGTH = 128;
     private static final int HASH_LENGTH = 17;
 
-    private record Target(String part, Class<?> kind, String uid) {}
+    private record Target(String componentName, Class<?> kind, String uid) {}
 
     private record LastApplied(long digest, String resourceVersion) {}
 
     private final ApiClient api;
     private final String operatorName;
-    private final Map<Key, Map<Target, LastApplied>> lastApplied = new ConcurrentHashMap<>();
+    private final Map<Key, Map<Target, LastApplied>> lastAppliedByResource = new ConcurrentHashMap<>();
 
     public PartialApplier(ApiClient api, String operatorName) {
         this.api = api;
@@ -36,7 +36,8 @@ public final class PartialApplier {
     }
 
     /** Applies the fields to this instance of the object, unless they were applied before and still have their values. */
-    public <T extends HasMetadata> ApplyResult<T> apply(HasMetadata fields, T live, Key resource, String part) {
+    public <T extends HasMetadata> ApplyResult<T> apply(
+            HasMetadata fields, T live, Key resource, String componentName) {
         Kind<T> kind = Kind.of(live);
         ObjectNode tree = api.tree(fields);
         tree.remove(List.of("apiVersion", "kind", "status"));
@@ -48,25 +49,30 @@ public final class PartialApplier {
                     .put("namespace", live.getMetadata().getNamespace());
         }
         ManifestWriter.encodeStringData(tree);
-        List<String> differing = FieldDiff.between(tree, api.tree(live));
+        List<String> differing = FieldDiff.findChangedPaths(tree, api.tree(live));
         Manifest manifest =
                 Manifest.of(tree.put("apiVersion", kind.apiVersion()).put("kind", kind.name()));
 
-        Map<Target, LastApplied> byTarget = lastApplied.computeIfAbsent(resource, any -> new ConcurrentHashMap<>());
-        Target target = new Target(part, kind.type(), live.getMetadata().getUid());
+        Map<Target, LastApplied> byTarget =
+                lastAppliedByResource.computeIfAbsent(resource, any -> new ConcurrentHashMap<>());
+        Target target =
+                new Target(componentName, kind.type(), live.getMetadata().getUid());
         LastApplied last = byTarget.get(target);
-        boolean settled = last != null
+        boolean upToDate = last != null
                 && last.digest() == manifest.digest()
                 && (differing.isEmpty() || last.resourceVersion().equals(resourceVersion(live)));
-        if (settled || live.isMarkedForDeletion()) {
+        if (upToDate || live.isMarkedForDeletion()) {
             return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
         T response;
         try {
-            response =
-                    api.apply(kind, manifest.withUidOf(live), fieldManager(resource, part, live), ApiClient.Mode.WRITE);
+            response = api.apply(
+                    kind,
+                    manifest.withUidPrecondition(live),
+                    fieldManagerName(resource, componentName, live),
+                    ApiClient.Mode.WRITE);
         } catch (KubernetesClientException e) {
-            boolean replaced = Recreation.causes(e).stream()
+            boolean replaced = Recreation.invalidFieldCauses(e).stream()
                     .anyMatch(cause -> cause.getField().equals("metadata.uid"));
             throw e.getCode() == 404 || e.getCode() == 409 || replaced
                     ? new StaleObjectException(Kind.describe(live))
@@ -80,22 +86,25 @@ public final class PartialApplier {
     }
 
     /** Discards the state of a component's objects, except for those with these UIDs. */
-    public void forgetAllExcept(Key resource, String part, List<? extends Class<?>> kinds, Set<String> uids) {
-        Map<Target, LastApplied> byTarget = lastApplied.get(resource);
+    public void forgetAllExcept(Key resource, String componentName, List<? extends Class<?>> kinds, Set<String> uids) {
+        Map<Target, LastApplied> byTarget = lastAppliedByResource.get(resource);
         if (byTarget != null) {
             byTarget.keySet()
-                    .removeIf(it -> it.part().equals(part) && kinds.contains(it.kind()) && !uids.contains(it.uid()));
+                    .removeIf(it -> it.componentName().equals(componentName)
+                            && kinds.contains(it.kind())
+                            && !uids.contains(it.uid()));
         }
     }
 
     public void forget(Key resource) {
-        lastApplied.remove(resource);
+        lastAppliedByResource.remove(resource);
     }
 
     /** Returns {@code <operator>/[<namespace>/]<resource>[:<part>]}. Objects keep it, so the format must never change. */
-    private String fieldManager(Key resource, String part, HasMetadata live) {
+    private String fieldManagerName(Key resource, String componentName, HasMetadata live) {
         boolean local = Objects.equals(resource.namespace(), live.getMetadata().getNamespace());
-        String name = operatorName + "/" + (local ? resource.name() : resource) + (part.isEmpty() ? "" : ":" + part);
+        String name = operatorName + "/" + (local ? resource.name() : resource)
+                + (componentName.isEmpty() ? "" : ":" + componentName);
         return name.length() <= MAX_FIELD_MANAGER_LENGTH
                 ? name
                 : name.substring(0, MAX_FIELD_MANAGER_LENGTH - HASH_LENGTH) + "-"

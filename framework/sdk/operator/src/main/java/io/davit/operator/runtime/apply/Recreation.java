@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 final class Recreation {
 
     /** Kubernetes has no machine-readable reason for an immutable field; these are the wordings of its validation and of CEL rules. */
-    private static final Pattern IMMUTABLE_FIELD_MESSAGE = Pattern.compile(
+    private static final Pattern IMMUTABLE_FIELD_MESSAGE_PATTERN = Pattern.compile(
             "immutable|updates to .{1,300} are forbidden|(may not|cannot|can not) (change|be (changed|updated|modified))"
                     + "|may not add or remove containers|can not be unset|self ?== ?oldSelf",
             Pattern.CASE_INSENSITIVE);
@@ -23,7 +23,7 @@ final class Recreation {
     private Recreation() {}
 
     /** Returns the field errors of an Invalid response; empty for any other error. */
-    static List<StatusCause> causes(KubernetesClientException rejection) {
+    static List<StatusCause> invalidFieldCauses(KubernetesClientException rejection) {
         Status status = rejection.getStatus();
         return rejection.getCode() != 422 || status == null || status.getDetails() == null
                 ? List.of()
@@ -36,10 +36,11 @@ final class Recreation {
      * Returns whether the rejection is for an immutable field. Other update rules, such as "must not decrease", protect
      * the object, so recreation must not bypass them.
      */
-    static boolean isForImmutableField(KubernetesClientException rejection) {
-        return causes(rejection).stream()
-                .anyMatch(cause ->
-                        IMMUTABLE_FIELD_MESSAGE.matcher(cause.getMessage()).find());
+    static boolean isImmutableFieldError(KubernetesClientException rejection) {
+        return invalidFieldCauses(rejection).stream()
+                .anyMatch(cause -> IMMUTABLE_FIELD_MESSAGE_PATTERN
+                        .matcher(cause.getMessage())
+                        .find());
     }
 
     /**
@@ -47,7 +48,7 @@ final class Recreation {
      *
      * @throws KubernetesClientException if it would reject the replacement
      */
-    static void validate(ApiClient api, Kind<?> kind, Manifest replacement) {
+    static void dryRunCreate(ApiClient api, Kind<?> kind, Manifest replacement) {
         try {
             String path = kind.path(replacement.key().namespace()) + "?dryRun=All&fieldValidation=Strict";
             api.tell("POST", path, "application/json", replacement.tree());
@@ -58,7 +59,8 @@ final class Recreation {
         }
     }
 
-    static DeletionPropagation propagation(ComponentSettings settings, JsonNode replacement, JsonNode existing) {
+    static DeletionPropagation deletionPropagation(
+            ComponentSettings settings, JsonNode replacement, JsonNode existing) {
         if (settings.cascade() == Desired.Cascade.FOREGROUND) {
             return DeletionPropagation.FOREGROUND;
         }

@@ -20,7 +20,7 @@ public final class StaleObjectException extends RuntimeException {
     }
 
     /** The object was adopted after its method had run without seeing it. */
-    static StaleObjectException adopted(String object) {
+    static StaleObjectException forAdoption(String object) {
         return new StaleObjectException(object + " was adopted", true);
     }
 

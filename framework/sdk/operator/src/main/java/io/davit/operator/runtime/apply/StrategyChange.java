@@ -25,7 +25,7 @@ final class StrategyChange {
 
     /** The name of the strategy's field in {@code spec}, if the leftover default is the only reason for the rejection. */
     static Optional<String> findStrategyField(KubernetesClientException rejection, Manifest manifest) {
-        List<StatusCause> causes = Recreation.causes(rejection);
+        List<StatusCause> causes = Recreation.invalidFieldCauses(rejection);
         return Stream.of("strategy", "updateStrategy")
                 .filter(field -> !causes.isEmpty()
                         && causes.stream()
@@ -38,7 +38,7 @@ final class StrategyChange {
     }
 
     /** Patches only the strategy, so that no rollout starts with the old one. */
-    static void perform(ApiClient api, HasMetadata live, String field, Manifest manifest, String operator) {
+    static void patchStrategy(ApiClient api, HasMetadata live, String field, Manifest manifest, String operator) {
         String manager = operator + "-switch";
         String path =
                 Kind.of(live).path(manifest.key().namespace(), manifest.key().name());

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param operators resolved on use, because the operators depend on the beans that record Events
  */
-record ApplicationEvents(Supplier<Operators> operators, String component, UnaryOperator<Events> limit)
+record ApplicationEvents(Supplier<Operators> operators, String component, UnaryOperator<Events> rateLimiter)
         implements Events {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApplicationEvents.class);
@@ -34,10 +34,13 @@ record ApplicationEvents(Supplier<Operators> operators, String component, UnaryO
         List<OperatorCluster> clusters = running.clusters();
         boolean single = clusters.size() == 1 && running.isStarted();
         clusters.stream()
-                .filter(cluster -> single || cluster.operators().stream().anyMatch(each -> each.reconciles(object)))
+                .filter(cluster ->
+                        single || cluster.operators().stream().anyMatch(each -> each.watchesResource(object)))
                 .findFirst()
                 .ifPresentOrElse(
-                        cluster -> limit.apply(cluster.events().from(component)).record(object, type, reason, message),
+                        cluster -> rateLimiter
+                                .apply(cluster.eventRecorder().from(component))
+                                .record(object, type, reason, message),
                         () -> LOG.warn(
                                 "Dropped the Event {} for {} {}: no started cluster is known to have the object",
                                 reason,
@@ -47,7 +50,7 @@ record ApplicationEvents(Supplier<Operators> operators, String component, UnaryO
 
     @Override
     public Events from(String other) {
-        return new ApplicationEvents(operators, other, limit);
+        return new ApplicationEvents(operators, other, rateLimiter);
     }
 
     @Override

@@ -10,7 +10,7 @@ import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
  * Creates the dependent resources of java-operator-sdk workflows with dependency injection. Each workflow gets its own
  * instances, because they hold its event sources.
  */
-record AutowiredDependents(AutowireCapableBeanFactory beans)
+record AutowiredDependents(AutowireCapableBeanFactory beanFactory)
         implements DependentResourceFactory<ControllerConfiguration<?>, DependentResourceSpec<?, ?, ?>> {
 
     @Override
@@ -27,6 +27,6 @@ record AutowiredDependents(AutowireCapableBeanFactory beans)
     }
 
     private DependentResource<?, ?> create(DependentResourceSpec<?, ?, ?> spec) {
-        return beans.createBean(spec.getDependentResourceClass());
+        return beanFactory.createBean(spec.getDependentResourceClass());
     }
 }

@@ -6,5 +6,5 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 /** Creates Kubernetes clients with the serialization that operators need. */
 interface ClientFactory {
 
-    KubernetesClient connect(Config config);
+    KubernetesClient createClient(Config config);
 }

@@ -20,28 +20,28 @@ final class ClusterConfigs {
     private ClusterConfigs() {}
 
     /** Returns the configuration from the properties, the environment or the pod's service account. */
-    static Config find(
-            @Nullable Path kubeconfig, @Nullable String context, Map<String, String> environment, Path home) {
+    static Config resolve(
+            @Nullable Path kubeconfig, @Nullable String context, Map<String, String> environment, Path userHome) {
         if (kubeconfig != null) {
             return fromKubeconfig(kubeconfig, context);
         }
-        if (!isDiscoverable(environment, home)) {
+        if (!isDiscoverable(environment, userHome)) {
             throw new StartFailure(
                     "No cluster is configured for the application's operators: no kubeconfig was found, and the application is not running in a pod.",
                     "Set KUBECONFIG or davit.operator.kubeconfig, or add the dependency io.davit:davit-development, which runs an API server inside the application.");
         }
-        return autoConfigure(defaultFiles(), context);
+        return autoConfigure(defaultKubeconfigFiles(), context);
     }
 
     /** Returns whether the application has a default kubeconfig or runs in a pod. */
-    static boolean isDiscoverable(Map<String, String> environment, Path home) {
+    static boolean isDiscoverable(Map<String, String> environment, Path userHome) {
         return !environment.getOrDefault("KUBECONFIG", "").isBlank()
                 || environment.containsKey("KUBERNETES_SERVICE_HOST")
-                || Files.exists(home.resolve(".kube/config"));
+                || Files.exists(userHome.resolve(".kube/config"));
     }
 
     /** Returns the files that fabric8 would read: those of {@code KUBECONFIG}, or else {@code ~/.kube/config}. */
-    private static List<Path> defaultFiles() {
+    private static List<Path> defaultKubeconfigFiles() {
         return Utils.getSystemPropertyOrEnvVar(Config.KUBERNETES_AUTH_TRYKUBECONFIG_SYSTEM_PROPERTY, true)
                 ? Config.getKubeconfigFilenames().stream()
                         .map(Path::of)
@@ -60,15 +60,16 @@ final class ClusterConfigs {
         try {
             KubeconfigFiles merged = files.isEmpty() ? null : KubeconfigFiles.read(files);
             return merged != null && (merged.hasCurrentContext() || StringUtils.hasLength(context))
-                    ? merged.resolveContext(context, "", Clock.systemUTC()).config(Config::configFromSysPropsOrEnvVars)
-                    : inCluster();
+                    ? merged.resolveContext(context, "", Clock.systemUTC())
+                            .toFabric8Config(Config::configFromSysPropsOrEnvVars)
+                    : inClusterConfig();
         } catch (KubeconfigException e) {
             throw toStartFailure(e);
         }
     }
 
     /** fabric8 does not match IPv6 addresses with {@code NO_PROXY}, and rejects wildcards in it. */
-    private static Config inCluster() {
+    private static Config inClusterConfig() {
         Config config = Config.autoConfigure(null);
         if (EnvironmentProxy.SYSTEM.hasHttpsProxy()
                 && EnvironmentProxy.SYSTEM.isDirect(URI.create(config.getMasterUrl()))) {
@@ -87,7 +88,7 @@ final class ClusterConfigs {
         try {
             return KubeconfigFiles.read(List.of(kubeconfig))
                     .resolveContext(context, "", Clock.systemUTC())
-                    .config(unused -> {});
+                    .toFabric8Config(unused -> {});
         } catch (KubeconfigException e) {
             throw toStartFailure(e);
         }

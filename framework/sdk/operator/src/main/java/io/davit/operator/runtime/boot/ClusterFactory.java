@@ -25,18 +25,18 @@ import org.springframework.beans.factory.ObjectProvider;
 /** Connects the application's operators to its clusters. */
 record ClusterFactory(
         OperatorProperties properties,
-        ClientFactory clients,
-        KubernetesJson json,
+        ClientFactory clientFactory,
+        KubernetesJson kubernetesJson,
         OperatorClock clock,
         Telemetry telemetry,
-        OperatorBeans beans,
-        String application) {
+        OperatorBeans operatorBeans,
+        String applicationName) {
 
-    private static final String DEFAULT_CLUSTER = "default";
+    private static final String DEFAULT_CLUSTER_NAME = "default";
 
     /** Returns one supplier per cluster. Each call opens a new connection. */
     Map<String, Supplier<OperatorCluster>> clusterConnectors(ObjectProvider<Config> config) {
-        if (beans.isEmpty()) {
+        if (operatorBeans.isEmpty()) {
             return Map.of();
         }
         Map<String, Supplier<OperatorCluster>> clusters = new TreeMap<>();
@@ -48,25 +48,26 @@ record ClusterFactory(
     }
 
     /** Returns the client configuration of each cluster by its name. */
-    Map<String, Config> clusterConfigs(ObjectProvider<Config> only) {
+    Map<String, Config> clusterConfigs(ObjectProvider<Config> defaultConfig) {
         Map<String, Config> configs = new TreeMap<>();
         properties
                 .clusters()
                 .forEach((name, cluster) ->
                         configs.put(name, ClusterConfigs.fromKubeconfig(cluster.kubeconfig(), cluster.context())));
-        return configs.isEmpty() ? Map.of(DEFAULT_CLUSTER, only.getObject()) : configs;
+        return configs.isEmpty() ? Map.of(DEFAULT_CLUSTER_NAME, defaultConfig.getObject()) : configs;
     }
 
-    private OperatorCluster connect(String name, Config config, Telemetry reports) {
-        Thread.ofPlatform().daemon().name("json-prefetch").start(this::prefetchKinds);
-        KubernetesClient client = clients.connect(config);
+    private OperatorCluster connect(String name, Config config, Telemetry clusterTelemetry) {
+        Thread.ofPlatform().daemon().name("json-prefetch").start(this::warmUpSerializers);
+        KubernetesClient client = clientFactory.createClient(config);
         try {
-            List<String> missing = MissingKinds.find(beans.operators().keySet(), client);
+            List<String> missing = MissingKinds.find(operatorBeans.operators().keySet(), client);
             if (!missing.isEmpty()) {
                 throw new IllegalStateException("%s does not serve %s; install the CRDs"
                         .formatted(config.getMasterUrl(), String.join(", ", missing)));
             }
-            return new OperatorCluster(name, client, json, buildSettings(client), clock, reports, beans);
+            return new OperatorCluster(
+                    name, client, kubernetesJson, buildSettings(client), clock, clusterTelemetry, operatorBeans);
         } catch (KubernetesClientException e) {
             client.close();
             throw new IllegalStateException("a request to %s failed".formatted(config.getMasterUrl()), e);
@@ -76,12 +77,12 @@ record ClusterFactory(
         }
     }
 
-    private void prefetchKinds() {
-        beans.operators().keySet().stream()
+    private void warmUpSerializers() {
+        operatorBeans.operators().keySet().stream()
                 .flatMap(MissingKinds::requiredKinds)
                 .distinct()
-                .forEach(json::warmUp);
-        json.warmUp(Lease.class);
+                .forEach(kubernetesJson::warmUp);
+        kubernetesJson.warmUp(Lease.class);
     }
 
     private Settings buildSettings(KubernetesClient client) {
@@ -104,11 +105,11 @@ record ClusterFactory(
         if (!Objects.requireNonNullElse(election.enabled(), inPod || sharded)) {
             return Optional.empty();
         }
-        String host = Objects.requireNonNullElse(System.getenv("HOSTNAME"), application);
+        String host = Objects.requireNonNullElse(System.getenv("HOSTNAME"), applicationName);
         return Optional.of(new Settings.Lease(
                 Objects.requireNonNullElse(
                         election.leaseNamespace(), Objects.requireNonNullElse(client.getNamespace(), "default")),
-                Objects.requireNonNullElse(election.leaseName(), application),
+                Objects.requireNonNullElse(election.leaseName(), applicationName),
                 host + "_" + UUID.randomUUID(),
                 new LeaseTimes(election.leaseDuration(), election.renewDeadline(), election.retryPeriod()),
                 sharded));

@@ -15,10 +15,10 @@ import org.springframework.context.SmartLifecycle;
 final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandler {
 
     private static final int EXIT_CODE = 3;
-    private static final int MAX_CAUSES = 16;
+    private static final int MAX_CAUSE_DEPTH = 16;
 
     /** Encoded ahead, because there may be no memory to do it later. */
-    private static final byte[] MESSAGE =
+    private static final byte[] TERMINATION_MESSAGE =
             "Terminating due to java.lang.OutOfMemoryError\n".getBytes(StandardCharsets.US_ASCII);
 
     /** The packages of test frameworks and containers, which start an application in a JVM that it does not own. */
@@ -45,7 +45,7 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
     }
 
     /** Whether the application is being started by its own {@code main} method, and not by a test or a servlet container. */
-    static boolean ownsProcess() {
+    static boolean isStandaloneProcess() {
         List<StackTraceElement> stack = List.of(new Throwable().getStackTrace());
         return stack.stream().anyMatch(frame -> frame.getMethodName().equals("main"))
                 && stack.stream()
@@ -89,11 +89,11 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
     public void uncaughtException(Thread thread, Throwable failure) {
         // A plain loop, which allocates nothing.
         Throwable cause = failure;
-        for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
+        for (int depth = 0; cause != null && depth < MAX_CAUSE_DEPTH; depth++, cause = cause.getCause()) {
             if (cause instanceof OutOfMemoryError) {
                 reservedMemory = null;
                 try {
-                    System.err.write(MESSAGE, 0, MESSAGE.length);
+                    System.err.write(TERMINATION_MESSAGE, 0, TERMINATION_MESSAGE.length);
                     failure.printStackTrace();
                 } finally {
                     runtime.halt(EXIT_CODE);

@@ -5,23 +5,22 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
-import java.net.URL;
 
 /** The client configuration of an application that has no cluster, and the interceptor that rejects its requests. */
 final class NoCluster implements Interceptor {
 
     /** Nothing listens on port 0. */
-    private static final String URL = "https://127.0.0.1:0/";
+    private static final String PLACEHOLDER_URL = "https://127.0.0.1:0/";
 
-    static Config config() {
+    static Config placeholderConfig() {
         Config config = Config.empty();
-        config.setMasterUrl(URL);
+        config.setMasterUrl(PLACEHOLDER_URL);
         config.setNamespace("default");
         return config;
     }
 
-    static boolean isSelectedBy(Config config) {
-        return URL.equals(config.getMasterUrl());
+    static boolean isPlaceholder(Config config) {
+        return PLACEHOLDER_URL.equals(config.getMasterUrl());
     }
 
     @Override

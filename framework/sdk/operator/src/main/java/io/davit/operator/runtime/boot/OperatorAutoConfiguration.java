@@ -99,12 +99,12 @@ public final class OperatorAutoConfiguration {
         Path home = Path.of(System.getProperty("user.home"));
         boolean configured = properties.kubeconfig() != null || ClusterConfigs.isDiscoverable(System.getenv(), home);
         if (mode == OperatorMode.ISOLATED_TEST || (mode == OperatorMode.DISABLED && !configured)) {
-            return NoCluster.config();
+            return NoCluster.placeholderConfig();
         }
         return trainingRun
-                .config()
+                .placeholderConfig()
                 .orElseGet(() ->
-                        ClusterConfigs.find(properties.kubeconfig(), properties.context(), System.getenv(), home));
+                        ClusterConfigs.resolve(properties.kubeconfig(), properties.context(), System.getenv(), home));
     }
 
     @Bean
@@ -123,7 +123,7 @@ public final class OperatorAutoConfiguration {
                     if (mode == OperatorMode.PREVIEW) {
                         http.addOrReplaceInterceptor("read-only", new ReadOnlyInterceptor());
                     }
-                    if (NoCluster.isSelectedBy(config)) {
+                    if (NoCluster.isPlaceholder(config)) {
                         http.addOrReplaceInterceptor("no-cluster", new NoCluster());
                     }
                     meters.ifAvailable(
@@ -140,7 +140,7 @@ public final class OperatorAutoConfiguration {
     @Lazy
     @ConditionalOnMissingBean
     KubernetesClient kubernetesClient(Config config, OperatorMode mode, ClientFactory clients) {
-        return clients.connect(mode == OperatorMode.ISOLATED_TEST ? NoCluster.config() : config);
+        return clients.createClient(mode == OperatorMode.ISOLATED_TEST ? NoCluster.placeholderConfig() : config);
     }
 
     /** A fallback, so that the application's own {@link Clock} is injected if it has one. */
@@ -154,7 +154,7 @@ public final class OperatorAutoConfiguration {
     @Bean
     ExitOnOutOfMemory davitExitOnOutOfMemory(OperatorProperties properties, Operators operators) {
         return new ExitOnOutOfMemory(Objects.requireNonNullElse(
-                properties.exitOnOutOfMemory(), !operators.isEmpty() && ExitOnOutOfMemory.ownsProcess()));
+                properties.exitOnOutOfMemory(), !operators.isEmpty() && ExitOnOutOfMemory.isStandaloneProcess()));
     }
 
     @Bean
@@ -282,7 +282,8 @@ public final class OperatorAutoConfiguration {
     private static void checkSelectors(OperatorPlan plan, List<String> errors) {
         Stream.concat(
                         Stream.of(plan.selector()),
-                        plan.steps(Role.RELATED).map(step -> step.related().selector()))
+                        plan.steps(Role.RELATED)
+                                .map(step -> step.relatedAnnotation().selector()))
                 .forEach(selector -> {
                     try {
                         LabelSelector.parse(selector);

@@ -23,16 +23,18 @@ public enum OperatorMode {
     /** A {@code @SpringBootTest} that selects no cluster: they do not run, and the client beans reject all requests. */
     ISOLATED_TEST;
 
-    private static final String TEST_MARKER = "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
-    private static final String TEST_CONFIGURATION = "org.springframework.boot.test.context.TestConfiguration";
+    private static final String TEST_MARKER_PROPERTY =
+            "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
+    private static final String TEST_CONFIGURATION_ANNOTATION =
+            "org.springframework.boot.test.context.TestConfiguration";
 
     /** The property sources that only a test sets. Files and variables may be the developer's. */
-    private static final List<String> TEST_SOURCES =
+    private static final List<String> TEST_PROPERTY_SOURCE_NAMES =
             List.of("Inlined Test Properties", "Dynamic Test Properties", "test", "davit-test");
 
     static OperatorMode of(
             OperatorProperties properties, ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
-        if (environment.getProperty(TEST_MARKER, Boolean.class, false)
+        if (environment.getProperty(TEST_MARKER_PROPERTY, Boolean.class, false)
                 && !testSelectsCluster(environment)
                 && !testDefinesConfig(beans)) {
             return ISOLATED_TEST;
@@ -46,7 +48,7 @@ public enum OperatorMode {
 
     private static boolean testSelectsCluster(ConfigurableEnvironment environment) {
         Binder test = new Binder(ConfigurationPropertySources.from(environment.getPropertySources().stream()
-                .filter(source -> TEST_SOURCES.contains(source.getName()))
+                .filter(source -> TEST_PROPERTY_SOURCE_NAMES.contains(source.getName()))
                 .toList()));
         return test.bind("davit.operator.enabled", String.class)
                         .orElseGet(String::new)
@@ -62,6 +64,7 @@ public enum OperatorMode {
                 .filter(beans::containsBeanDefinition)
                 .flatMap(name -> Stream.ofNullable(beans.getBeanDefinition(name).getFactoryBeanName()))
                 .flatMap(factory -> Stream.ofNullable(beans.getType(factory)))
-                .anyMatch(type -> AnnotatedElementUtils.isAnnotated(ClassUtils.getUserClass(type), TEST_CONFIGURATION));
+                .anyMatch(type -> AnnotatedElementUtils.isAnnotated(
+                        ClassUtils.getUserClass(type), TEST_CONFIGURATION_ANNOTATION));
     }
 }

@@ -55,7 +55,7 @@ public final class OperatorsEndpoint {
                 cluster.isLeading(),
                 cluster.isHealthy(),
                 cluster.queueDepth(),
-                cluster.activeWorkers(),
+                cluster.activeWorkerCount(),
                 cluster.operators().stream().map(OperatorsEndpoint::toView).toList());
     }
 

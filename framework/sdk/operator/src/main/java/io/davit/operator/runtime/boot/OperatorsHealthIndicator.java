@@ -32,7 +32,10 @@ final class OperatorsHealthIndicator extends AbstractHealthIndicator {
     private static String describeRole(OperatorCluster cluster) {
         return cluster.sharding()
                 .map(sharding -> ", %d of %d shards%s"
-                        .formatted(sharding.shards().openCount(), Shards.COUNT, cluster.isLeading() ? ", leader" : ""))
+                        .formatted(
+                                sharding.shards().openShardCount(),
+                                Shards.SHARD_COUNT,
+                                cluster.isLeading() ? ", leader" : ""))
                 .orElse(cluster.isLeading() ? ", leader" : ", standby");
     }
 

@@ -26,15 +26,15 @@ record OperatorsTrigger(Supplier<Operators> operators) implements ReconcileTrigg
                     "%s is namespaced; give the namespace of '%s'".formatted(kind.getSimpleName(), name));
         }
         Key key = new Key(OperatorPlan.isNamespaced(kind) ? namespace : null, name);
-        operatorsFor(kind).forEach(operator -> operator.trigger(key));
+        requireOperatorsFor(kind).forEach(operator -> operator.trigger(key));
     }
 
     @Override
     public void reconcileAll(Class<? extends HasMetadata> kind) {
-        operatorsFor(kind).forEach(RunningOperator::triggerAll);
+        requireOperatorsFor(kind).forEach(RunningOperator::triggerAll);
     }
 
-    private List<RunningOperator<?>> operatorsFor(Class<? extends HasMetadata> kind) {
+    private List<RunningOperator<?>> requireOperatorsFor(Class<? extends HasMetadata> kind) {
         String resource = HasMetadata.getFullResourceName(kind);
         List<OperatorCluster> clusters = operators.get().clusters();
         List<RunningOperator<?>> found = clusters.stream()

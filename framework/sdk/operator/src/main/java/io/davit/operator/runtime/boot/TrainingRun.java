@@ -39,20 +39,20 @@ final class TrainingRun implements SmartInitializingSingleton {
     }
 
     /** In a training run, returns a configuration that selects no cluster, unless a kubeconfig is named explicitly. */
-    Optional<Config> config() {
+    Optional<Config> placeholderConfig() {
         if (!isActive()
                 || Stream.of("KUBECONFIG", "davit.operator.kubeconfig")
                         .map(context.getEnvironment()::getProperty)
                         .anyMatch(StringUtils::hasLength)) {
             return Optional.empty();
         }
-        return Optional.of(NoCluster.config());
+        return Optional.of(NoCluster.placeholderConfig());
     }
 
     @Override
     public void afterSingletonsInstantiated() {
         if (isActive()) {
-            List<String> names = runtimeClasses();
+            List<String> names = runtimeClassNames();
             long loaded = names.stream()
                     .filter(name -> tryLoadClass(name, context.getClassLoader()))
                     .count();
@@ -61,7 +61,7 @@ final class TrainingRun implements SmartInitializingSingleton {
     }
 
     /** Returns the classes that an operator loads once it looks for a cluster. */
-    static List<String> runtimeClasses() {
+    static List<String> runtimeClassNames() {
         try {
             return new ClassPathResource("runtime-classes.txt", TrainingRun.class)
                     .getContentAsString(UTF_8)

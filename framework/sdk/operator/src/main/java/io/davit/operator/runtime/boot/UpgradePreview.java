@@ -18,34 +18,37 @@ import java.util.stream.Stream;
 import org.springframework.aop.support.AopUtils;
 
 /** Previews all operators of an application in each of its clusters. */
-record UpgradePreview(ClusterFactory factory) {
+record UpgradePreview(ClusterFactory clusterFactory) {
 
     /** Prints the report, and returns the exit code. */
     int run(Collection<Config> clusters, Consumer<String> lines) {
         PreviewReport report = new PreviewReport(lines);
         for (Config cluster : clusters) {
             report.beginCluster(cluster.getMasterUrl());
-            try (KubernetesClient client = factory.clients().connect(cluster)) {
-                factory.beans().operators().forEach((plan, bean) -> run(plan, bean, client, report));
+            try (KubernetesClient client = clusterFactory.clientFactory().createClient(cluster)) {
+                clusterFactory
+                        .operatorBeans()
+                        .operators()
+                        .forEach((plan, bean) -> previewOperator(plan, bean, client, report));
             }
         }
         Stream.concat(
-                        factory.beans().controllers().stream()
+                        clusterFactory.operatorBeans().controllers().stream()
                                 .filter(each -> !(each instanceof StorageVersionMigrator))
                                 .map(Controller::name),
-                        factory.beans().reconcilers().stream()
+                        clusterFactory.operatorBeans().reconcilers().stream()
                                 .map(each -> AopUtils.getTargetClass(each).getSimpleName()))
                 .forEach(name -> report.addSection(
                         "Controller " + name, List.of(Finding.unknown("only @Operator classes can be previewed"))));
-        return report.finish();
+        return report.printSummary();
     }
 
-    private void run(OperatorPlan plan, Object bean, KubernetesClient client, PreviewReport report) {
-        OperatorProperties properties = factory.properties();
-        ApiClient api = new ApiClient(client, factory.json(), properties.requestTimeout());
+    private void previewOperator(OperatorPlan plan, Object bean, KubernetesClient client, PreviewReport report) {
+        OperatorProperties properties = clusterFactory.properties();
+        ApiClient api = new ApiClient(client, clusterFactory.kubernetesJson(), properties.requestTimeout());
         String heading = "Operator " + plan.name();
         try (OperatorPreview<?> preview =
-                new OperatorPreview<>(plan, bean, api, properties.namespaces(), factory.clock())) {
+                new OperatorPreview<>(plan, bean, api, properties.namespaces(), clusterFactory.clock())) {
             List<String> missing = MissingKinds.find(List.of(plan), client);
             if (missing.isEmpty()) {
                 preview.run(properties.cacheSyncTimeout(), report);

@@ -15,32 +15,33 @@ public final class ControllerTokens {
     /** All controllers share the client's account. */
     public static final ControllerTokens NONE = new ControllerTokens(Map.of());
 
-    private final Map<String, String> tokens;
+    private final Map<String, String> tokensByController;
 
-    /** @param tokens bearer tokens by the names of controllers */
-    public ControllerTokens(Map<String, String> tokens) {
-        this.tokens = Map.copyOf(tokens);
+    /** @param tokensByController bearer tokens by the names of controllers */
+    public ControllerTokens(Map<String, String> tokensByController) {
+        this.tokensByController = Map.copyOf(tokensByController);
     }
 
     /** Returns a client that authenticates as the controller. */
     KubernetesClient clientFor(Controller controller, KubernetesClient client) {
-        String token = tokens.get(controller.name());
+        String token = tokensByController.get(controller.name());
         return token == null
                 ? client
-                : ClientVariant.derive(client, TokenRefreshInterceptor.NAME, new Authorization("Bearer " + token));
+                : ClientVariant.derive(
+                        client, TokenRefreshInterceptor.NAME, new AuthorizationInterceptor("Bearer " + token));
     }
 
-    private static final class Authorization implements Interceptor {
+    private static final class AuthorizationInterceptor implements Interceptor {
 
-        private final String value;
+        private final String headerValue;
 
-        Authorization(String value) {
-            this.value = value;
+        AuthorizationInterceptor(String headerValue) {
+            this.headerValue = headerValue;
         }
 
         @Override
         public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-            builder.setHeader(TokenRefreshInterceptor.AUTHORIZATION, value);
+            builder.setHeader(TokenRefreshInterceptor.AUTHORIZATION, headerValue);
         }
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class JosdkMetrics implements Metrics, AutoCloseable {
 
     private final Telemetry telemetry;
-    private final Map<String, QueueState> queues = new ConcurrentHashMap<>();
+    private final Map<String, QueueState> queuesByController = new ConcurrentHashMap<>();
 
     JosdkMetrics(Telemetry telemetry) {
         this.telemetry = telemetry;
@@ -32,7 +32,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
     @Override
     public void reconciliationSubmitted(HasMetadata resource, @Nullable RetryInfo retry, Map<String, Object> metadata) {
         QueueState queue = queueStateFor(metadata);
-        queue.enqueueTimes.put(Key.of(resource), System.nanoTime());
+        queue.enqueueNanosByKey.put(Key.of(resource), System.nanoTime());
         queue.meters.recordAdd();
     }
 
@@ -40,11 +40,11 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
     public void reconciliationStarted(HasMetadata resource, Map<String, Object> metadata) {
         QueueState queue = queueStateFor(metadata);
         long now = System.nanoTime();
-        Long added = queue.enqueueTimes.remove(Key.of(resource));
+        Long added = queue.enqueueNanosByKey.remove(Key.of(resource));
         if (added != null) {
             queue.meters.recordQueueDuration(now - added);
         }
-        queue.startTimes.put(Thread.currentThread(), now);
+        queue.startNanosByThread.put(Thread.currentThread(), now);
     }
 
     @Override
@@ -58,7 +58,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
     public void reconciliationFinished(
             @Nullable HasMetadata resource, @Nullable RetryInfo retry, Map<String, Object> metadata) {
         QueueState queue = queueStateFor(metadata);
-        Long startTime = queue.startTimes.remove(Thread.currentThread());
+        Long startTime = queue.startNanosByThread.remove(Thread.currentThread());
         if (startTime != null) {
             queue.meters.recordWorkDuration(System.nanoTime() - startTime);
         }
@@ -66,7 +66,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
 
     @Override
     public void cleanupDone(ResourceID resource, Map<String, Object> metadata) {
-        queueStateFor(metadata).enqueueTimes.remove(toKey(resource));
+        queueStateFor(metadata).enqueueNanosByKey.remove(toKey(resource));
     }
 
     @Override
@@ -81,7 +81,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
 
     @Override
     public void close() {
-        queues.values().forEach(queue -> queue.meters.close());
+        queuesByController.values().forEach(queue -> queue.meters.close());
     }
 
     private QueueState queueStateFor(Map<String, Object> metadata) {
@@ -89,7 +89,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
     }
 
     private QueueState queueStateFor(String controller) {
-        return queues.computeIfAbsent(controller, name -> {
+        return queuesByController.computeIfAbsent(controller, name -> {
             QueueState queue = new QueueState(new QueueMeters(name, telemetry));
             queue.meters.registerGauges(queue);
             return queue;
@@ -103,10 +103,10 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
     private static final class QueueState implements QueueMeters.Queue {
 
         private final QueueMeters meters;
-        private final Map<Key, Long> enqueueTimes = new ConcurrentHashMap<>();
+        private final Map<Key, Long> enqueueNanosByKey = new ConcurrentHashMap<>();
 
         /** By thread, because a resource's next reconciliation may start before the end of the last is reported. */
-        private final Map<Thread, Long> startTimes = new ConcurrentHashMap<>();
+        private final Map<Thread, Long> startNanosByThread = new ConcurrentHashMap<>();
 
         QueueState(QueueMeters meters) {
             this.meters = meters;
@@ -114,12 +114,14 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
 
         @Override
         public int depth() {
-            return enqueueTimes.size();
+            return enqueueNanosByKey.size();
         }
 
         @Override
-        public long[] startTimes() {
-            return startTimes.values().stream().mapToLong(Long::longValue).toArray();
+        public long[] startTimesNanos() {
+            return startNanosByThread.values().stream()
+                    .mapToLong(Long::longValue)
+                    .toArray();
         }
     }
 }

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 final class JosdkNamespaces implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(JosdkNamespaces.class);
-    private static final Duration INTERVAL = Duration.ofSeconds(30);
+    private static final Duration PERMISSION_CHECK_INTERVAL = Duration.ofSeconds(30);
 
     private final ApiClient api;
     private final Set<String> configuredNamespaces;
@@ -53,10 +53,10 @@ final class JosdkNamespaces implements AutoCloseable {
     /** Follows changes of a started controller's permissions. */
     void trackPermissions(RegisteredController<?> controller) {
         if (configuredNamespaces.size() > 1) {
-            recordWatched(
+            recordWatchedNamespaces(
                     controller,
                     controller.getConfiguration().getInformerConfig().getNamespaces());
-            timer.schedule(controller, clock.now().plus(INTERVAL));
+            timer.schedule(controller, clock.now().plus(PERMISSION_CHECK_INTERVAL));
         }
     }
 
@@ -76,7 +76,7 @@ final class JosdkNamespaces implements AutoCloseable {
                         allowedNamespaces(controller.getConfiguration().getResourceClass());
                 if (!allowed.equals(current)) {
                     controller.changeNamespaces(allowed);
-                    recordWatched(controller, allowed);
+                    recordWatchedNamespaces(controller, allowed);
                 }
             }
         } catch (RuntimeException e) {
@@ -85,10 +85,10 @@ final class JosdkNamespaces implements AutoCloseable {
                     controller.getConfiguration().getName(),
                     Causes.describe(e));
         }
-        timer.schedule(controller, clock.now().plus(INTERVAL));
+        timer.schedule(controller, clock.now().plus(PERMISSION_CHECK_INTERVAL));
     }
 
-    private void recordWatched(RegisteredController<?> controller, Set<String> namespaces) {
+    private void recordWatchedNamespaces(RegisteredController<?> controller, Set<String> namespaces) {
         watchedNamespaces.put(controller, namespaces);
         configuredNamespaces.stream()
                 .filter(namespace -> !namespaces.contains(namespace))

@@ -2,7 +2,7 @@ package io.davit.operator.runtime.cluster;
 
 import io.davit.operator.runtime.api.ClientVariant;
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.api.Placeholders;
+import io.davit.operator.runtime.api.PlaceholderSerialization;
 import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.metrics.Telemetry;
@@ -51,7 +51,7 @@ final class JosdkReconcilers implements AutoCloseable {
         this.namespaces = namespaces;
         Collection<Reconciler<?>> reconcilers = beans.reconcilers();
         this.metrics = new JosdkMetrics(telemetry);
-        this.executor = new LeaderOnlyExecutor(settings.workers());
+        this.executor = new LeaderOnlyExecutor(settings.maxConcurrentReconciles());
         Set<Class<?>> primaries = reconcilers.stream()
                 .map(reconciler -> ResolvableType.forClass(
                                 Reconciler.class, unwrapProxy(reconciler).getClass())
@@ -61,15 +61,15 @@ final class JosdkReconcilers implements AutoCloseable {
         this.josdkOperator = reconcilers.isEmpty()
                 ? null
                 : new Operator(overrider -> overrider
-                        .withKubernetesClient(
-                                ClientVariant.derive(client, Placeholders.newSerialization(json, primaries)))
+                        .withKubernetesClient(ClientVariant.derive(
+                                client, PlaceholderSerialization.newSerialization(json, primaries)))
                         .withResourceCloner(new PlaceholderRejectingCloner(json, events))
                         .withMetrics(metrics)
-                        .withDependentResourceFactory(beans.dependents())
+                        .withDependentResourceFactory(beans.dependentResourceFactory())
                         .withCloseClientOnStop(false)
                         .checkingCRDAndValidateLocalModel(false)
-                        .withCacheSyncTimeout(settings.startTimeout())
-                        .withReconciliationTerminationTimeout(settings.stopTimeout())
+                        .withCacheSyncTimeout(settings.cacheSyncTimeout())
+                        .withReconciliationTerminationTimeout(settings.shutdownTimeout())
                         .withStopOnInformerErrorDuringStartup(false)
                         .withInformerStoppedHandler((informer, problem) -> {})
                         .withExecutorService(executor));
@@ -125,11 +125,11 @@ final class JosdkReconcilers implements AutoCloseable {
 
     /** Returns whether no reconciliation is running or queued. */
     boolean isIdle() {
-        return executor.pendingTasks.get() == 0;
+        return executor.pendingTaskCount.get() == 0;
     }
 
     void startLeading() {
-        executor.open();
+        executor.resume();
     }
 
     void stopLeading() {
@@ -139,7 +139,7 @@ final class JosdkReconcilers implements AutoCloseable {
     @Override
     public void close() {
         namespaces.close();
-        executor.open();
+        executor.resume();
         if (josdkOperator != null) {
             josdkOperator.stop();
         }
@@ -155,7 +155,7 @@ final class JosdkReconcilers implements AutoCloseable {
 
         @Override
         public <R extends HasMetadata> R clone(R resource) {
-            Unreadable.of(resource)
+            Unreadable.findMarker(resource)
                     .ifPresent(mark -> events.record(
                             resource,
                             resource.getSingular() + "-reconciler",
@@ -170,9 +170,9 @@ final class JosdkReconcilers implements AutoCloseable {
     private static final class LeaderOnlyExecutor extends ThreadPoolExecutor implements ExecutorService {
 
         /** The pool's own counters miss a task that has left the queue but not yet reached a thread. */
-        private final AtomicInteger pendingTasks = new AtomicInteger();
+        private final AtomicInteger pendingTaskCount = new AtomicInteger();
 
-        private boolean open;
+        private boolean leading;
 
         LeaderOnlyExecutor(int threads) {
             super(
@@ -185,22 +185,22 @@ final class JosdkReconcilers implements AutoCloseable {
             allowCoreThreadTimeOut(true);
         }
 
-        synchronized void open() {
-            open = true;
+        synchronized void resume() {
+            leading = true;
             notifyAll();
         }
 
         synchronized void pause() {
-            open = false;
+            leading = false;
         }
 
         @Override
         public void execute(Runnable task) {
-            pendingTasks.incrementAndGet();
+            pendingTaskCount.incrementAndGet();
             try {
                 super.execute(task);
             } catch (RejectedExecutionException e) {
-                pendingTasks.decrementAndGet();
+                pendingTaskCount.decrementAndGet();
                 throw e;
             }
         }
@@ -208,14 +208,14 @@ final class JosdkReconcilers implements AutoCloseable {
         @Override
         protected void afterExecute(Runnable task, @Nullable Throwable thrown) {
             super.afterExecute(task, thrown);
-            pendingTasks.decrementAndGet();
+            pendingTaskCount.decrementAndGet();
         }
 
         @Override
         protected void beforeExecute(Thread thread, Runnable task) {
             super.beforeExecute(thread, task);
             synchronized (this) {
-                while (!open && !isShutdown()) {
+                while (!leading && !isShutdown()) {
                     try {
                         wait();
                     } catch (InterruptedException e) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Detects kinds that operators need but the cluster does not serve, before a watch fails on them. */
 public final class MissingKinds {
 
-    private static final int CONCURRENCY = 8;
+    private static final int DISCOVERY_CONCURRENCY = 8;
 
     private MissingKinds() {}
 
@@ -28,10 +28,12 @@ public final class MissingKinds {
                 .<Kind<?>>map(Kind::of)
                 .toList();
         List<String> versions = kinds.stream().map(Kind::apiVersion).distinct().toList();
-        Map<String, List<APIResource>> served =
-                Concurrently.map(versions, CONCURRENCY, version -> Map.entry(version, servedResources(version, client)))
-                        .stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        Map<String, List<APIResource>> served = Concurrently.map(
+                        versions,
+                        DISCOVERY_CONCURRENCY,
+                        version -> Map.entry(version, fetchServedResources(version, client)))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         return kinds.stream()
                 .filter(kind -> served.getOrDefault(kind.apiVersion(), List.of()).stream()
                         .noneMatch(resource -> resource.getName().equals(kind.plural())))
@@ -45,10 +47,10 @@ public final class MissingKinds {
                 Stream.of(plan.resource()),
                 plan.steps().stream()
                         .flatMap(step -> step.kinds().stream())
-                        .filter(kind -> !plan.toleratesMissing(kind)));
+                        .filter(kind -> !plan.toleratesMissingKind(kind)));
     }
 
-    private static List<APIResource> servedResources(String apiVersion, KubernetesClient client) {
+    private static List<APIResource> fetchServedResources(String apiVersion, KubernetesClient client) {
         APIResourceList served = client.getApiResources(apiVersion);
         return served == null ? List.of() : served.getResources();
     }

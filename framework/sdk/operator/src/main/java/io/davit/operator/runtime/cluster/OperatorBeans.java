@@ -14,14 +14,14 @@ import java.util.Map;
  * @param operators the {@code @Operator} beans by their plans
  * @param controllers the key-based controllers
  * @param reconcilers the java-operator-sdk reconcilers
- * @param dependents creates the dependent resources of their workflows
+ * @param dependentResourceFactory creates the dependent resources of their workflows
  */
 public record OperatorBeans(
         Map<OperatorPlan, Object> operators,
         Collection<Controller> controllers,
         Collection<Reconciler<?>> reconcilers,
-        DependentResourceFactory<?, ?> dependents,
-        ExternalCallInterceptor externalCalls) {
+        DependentResourceFactory<?, ?> dependentResourceFactory,
+        ExternalCallInterceptor externalCallInterceptor) {
 
     public OperatorBeans(
             Map<OperatorPlan, Object> operators,

@@ -67,7 +67,7 @@ public final class OperatorCluster implements AutoCloseable {
         this.name = name;
         this.client = client;
         this.settings = settings;
-        this.workerPool = new WorkerPool(settings.workers());
+        this.workerPool = new WorkerPool(settings.maxConcurrentReconciles());
         this.sharding = settings.lease()
                 .filter(Settings.Lease::sharded)
                 .map(this::newSharding)
@@ -80,13 +80,14 @@ public final class OperatorCluster implements AutoCloseable {
                         .orElseGet(() -> Leadership.withoutElection(this::startLeading));
         LocalShards shards = sharding == null ? LocalShards.unsharded() : sharding.shards();
         this.leaderGuard = new LeaderCallGuard(leadership::isLeading);
-        KubernetesClient leading = ClientVariant.derive(client, "leader", new LeaderWriteInterceptor(leadership));
-        ApiClient api = new ApiClient(leading, json, settings.requestTimeout());
+        KubernetesClient leaderOnlyClient =
+                ClientVariant.derive(client, "leader", new LeaderWriteInterceptor(leadership));
+        ApiClient api = new ApiClient(leaderOnlyClient, json, settings.requestTimeout());
         this.informerFactory = sharding == null ? new InformerFactory(api) : new InformerFactory(api, shards::isCached);
         Settings.Retry retry = settings.retry();
         EventRecorder events = new EventRecorder(api, clock);
         this.josdkReconcilers = new JosdkReconcilers(
-                leading,
+                leaderOnlyClient,
                 json,
                 events,
                 settings,
@@ -106,17 +107,20 @@ public final class OperatorCluster implements AutoCloseable {
                 () -> new Backoff<>(retry.initialInterval(), retry.maxInterval(), retry.multiplier()));
         this.operatorRuntime = sharding == null
                 ? shared
-                : shared.guardedBy(sharding::hasLease, client, new WorkerPool(settings.workers()));
+                : shared.withGuard(sharding::hasLease, client, new WorkerPool(settings.maxConcurrentReconciles()));
         operators = beans.operators().entrySet().stream()
-                .<RunningOperator<?>>map(
-                        each -> operatorRuntime.newOperator(each.getKey(), each.getValue(), beans.externalCalls()))
+                .<RunningOperator<?>>map(each ->
+                        operatorRuntime.newOperator(each.getKey(), each.getValue(), beans.externalCallInterceptor()))
                 .toList();
         controllers = beans.controllers().stream()
                 .map(controller -> new RunningController(
-                        controller, settings.controllerTokens().clientFor(controller, leading), leading, shared))
+                        controller,
+                        settings.controllerTokens().clientFor(controller, leaderOnlyClient),
+                        leaderOnlyClient,
+                        shared))
                 .toList();
         this.gauges = new Gauges(telemetry);
-        gauges.add(
+        gauges.register(
                 "leader.election.master.status",
                 "Whether this replica is the leader",
                 "name",
@@ -150,7 +154,7 @@ public final class OperatorCluster implements AutoCloseable {
     }
 
     private Stream<WorkerPool> workerPools() {
-        return Stream.of(workerPool, operatorRuntime.turns()).distinct();
+        return Stream.of(workerPool, operatorRuntime.workerPool()).distinct();
     }
 
     /** Returns this replica's membership among the sharded replicas, if sharding is enabled. */
@@ -166,10 +170,10 @@ public final class OperatorCluster implements AutoCloseable {
     public void start() {
         operators.forEach(RunningOperator::discoverOptionalKinds);
         informerFactory.start(
-                operators.stream().flatMap(RunningOperator::informerCaches).toList(), settings.startTimeout());
+                operators.stream().flatMap(RunningOperator::informerCaches).toList(), settings.cacheSyncTimeout());
         operators.forEach(RunningOperator::start);
         josdkReconcilers.start();
-        controllers.forEach(controller -> controller.start(settings.startTimeout()));
+        controllers.forEach(controller -> controller.start(settings.cacheSyncTimeout()));
         started = true;
         leadership.start();
     }
@@ -205,7 +209,7 @@ public final class OperatorCluster implements AutoCloseable {
     public boolean isIdle() {
         return started
                 && (sharding == null || sharding.isSettled())
-                && activeWorkers() == 0
+                && activeWorkerCount() == 0
                 && queueDepth() == 0
                 && operators.stream().allMatch(RunningOperator::isIdle)
                 && josdkReconcilers.isIdle()
@@ -213,7 +217,7 @@ public final class OperatorCluster implements AutoCloseable {
     }
 
     /** Returns, for each watch, the {@code resourceVersion} up to which events have been dispatched. */
-    public LongStream revisions() {
+    public LongStream watchResourceVersions() {
         return informerFactory.revisions();
     }
 
@@ -226,8 +230,8 @@ public final class OperatorCluster implements AutoCloseable {
         return workerPools().mapToInt(WorkerPool::queueDepth).sum();
     }
 
-    public int activeWorkers() {
-        return workerPools().mapToInt(WorkerPool::activeWorkers).sum();
+    public int activeWorkerCount() {
+        return workerPools().mapToInt(WorkerPool::activeWorkerCount).sum();
     }
 
     /** The annotated operators by name. */
@@ -235,8 +239,8 @@ public final class OperatorCluster implements AutoCloseable {
         return operators;
     }
 
-    public EventRecorder events() {
-        return operatorRuntime.events();
+    public EventRecorder eventRecorder() {
+        return operatorRuntime.eventRecorder();
     }
 
     public List<RunningController> controllers() {
@@ -256,14 +260,14 @@ public final class OperatorCluster implements AutoCloseable {
     public void close() {
         started = false;
         workerPools().forEach(pool -> pool.stop(Duration.ZERO));
-        long deadline = System.nanoTime() + settings.stopTimeout().toNanos();
+        long deadline = System.nanoTime() + settings.shutdownTimeout().toNanos();
         workerPools().forEach(pool -> pool.stop(Duration.ofNanos(deadline - System.nanoTime())));
-        operators.forEach(operator -> operator.drain(deadline));
+        operators.forEach(operator -> operator.drainExternalCalls(deadline));
         operators.forEach(RunningOperator::close);
         controllers.forEach(RunningController::close);
         josdkReconcilers.close();
         leaderGuard.interruptAll();
-        operatorRuntime.asLeader().interruptAll();
+        operatorRuntime.leaderGuard().interruptAll();
         leadership.close();
         informerFactory.close();
         gauges.close();
@@ -273,22 +277,24 @@ public final class OperatorCluster implements AutoCloseable {
     private void startLeading() {
         operators.forEach(RunningOperator::startLeading);
         startLeadingControllers();
-        Thread.ofVirtual().name("strays").start(() -> operators.forEach(RunningOperator::finalizeUnwatched));
+        Thread.ofVirtual()
+                .name("strays")
+                .start(() -> operators.forEach(RunningOperator::enqueueUnwatchedForFinalization));
     }
 
     private void startLeadingControllers() {
-        workerPool.open();
+        workerPool.resume();
         josdkReconcilers.startLeading();
     }
 
     private void stopLeading() {
-        workerPool.close();
+        workerPool.pause();
         operators.forEach(RunningOperator::stopLeading);
         stopLeadingControllers();
     }
 
     private void stopLeadingControllers() {
-        workerPool.close();
+        workerPool.pause();
         leaderGuard.interruptAll();
         josdkReconcilers.stopLeading();
     }

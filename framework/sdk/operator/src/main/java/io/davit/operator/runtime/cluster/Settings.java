@@ -9,19 +9,19 @@ import java.util.Set;
  * The settings for running operators against a cluster.
  *
  * @param namespaces the namespaces to watch, or empty for all
- * @param workers the maximum number of concurrent reconciliations
- * @param startTimeout the timeout for the initial cache sync
+ * @param maxConcurrentReconciles the maximum number of concurrent reconciliations
+ * @param cacheSyncTimeout the timeout for the initial cache sync
  * @param requestTimeout the timeout for API requests
- * @param stopTimeout the time to wait for running reconciliations on shutdown
+ * @param shutdownTimeout the time to wait for running reconciliations on shutdown
  * @param lease empty if leader election is disabled
  * @param controllerTokens the per-controller credentials
  */
 public record Settings(
         Set<String> namespaces,
-        int workers,
-        Duration startTimeout,
+        int maxConcurrentReconciles,
+        Duration cacheSyncTimeout,
         Duration requestTimeout,
-        Duration stopTimeout,
+        Duration shutdownTimeout,
         Retry retry,
         Optional<Lease> lease,
         ControllerTokens controllerTokens) {

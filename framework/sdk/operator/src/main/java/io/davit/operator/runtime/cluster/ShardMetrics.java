@@ -11,22 +11,22 @@ final class ShardMetrics {
     private ShardMetrics() {}
 
     static void register(Gauges gauges, String lease, Sharding sharding, List<RunningOperator<?>> operators) {
-        gauges.add(
+        gauges.register(
                 "davit.sharding.shards",
                 "The number of shards that this replica reconciles, out of 256",
                 "name",
                 lease,
                 sharding,
-                each -> each.shards().openCount());
-        gauges.add(
+                each -> each.shards().openShardCount());
+        gauges.register(
                 "davit.sharding.replicas",
                 "The number of sharded replicas in the Lease, or 0 if this replica is not among them",
                 "name",
                 lease,
                 sharding,
-                Sharding::replicas);
+                Sharding::replicaCount);
         for (RunningOperator<?> operator : operators) {
-            gauges.add(
+            gauges.register(
                     "davit.sharding.resources",
                     "The number of resources in this replica's shards",
                     "controller",

@@ -20,33 +20,33 @@ record ShardedOperators(Supplier<List<RunningOperator<?>>> operators, Supplier<S
     @Override
     public void resume() {
         operators.get().forEach(RunningOperator::startLeading);
-        runtime.get().turns().open();
+        runtime.get().workerPool().resume();
     }
 
     @Override
     public void suspend() {
-        runtime.get().turns().close();
+        runtime.get().workerPool().pause();
         operators.get().forEach(RunningOperator::stopLeading);
-        runtime.get().asLeader().interruptAll();
+        runtime.get().leaderGuard().interruptAll();
     }
 
     @Override
-    public void evict() {
-        runtime.get().watches().evictShards();
+    public void evictUncachedResources() {
+        runtime.get().informerFactory().evictShards();
     }
 
     @Override
-    public void load() throws InterruptedException {
-        runtime.get().watches().relistShards();
+    public void reloadCaches() throws InterruptedException {
+        runtime.get().informerFactory().relistShards();
     }
 
     @Override
     public void enqueue(Predicate<Key> resources) {
-        operators.get().forEach(operator -> operator.enqueue(resources));
+        operators.get().forEach(operator -> operator.enqueueAcquiredResources(resources));
     }
 
     @Override
-    public Stream<Key> busyResources() {
+    public Stream<Key> resourcesWithBackgroundTasks() {
         return operators.get().stream().flatMap(RunningOperator::busyResources);
     }
 
@@ -56,10 +56,10 @@ record ShardedOperators(Supplier<List<RunningOperator<?>>> operators, Supplier<S
     }
 
     @Override
-    public void interrupt(Predicate<Key> resources, Duration timeout) {
+    public void interruptBackgroundTasks(Predicate<Key> resources, Duration timeout) {
         operators
                 .get()
-                .forEach(operator -> operator.interrupt(
+                .forEach(operator -> operator.cancelBackgroundTasks(
                         resources, timeout.dividedBy(operators.get().size())));
     }
 }

@@ -12,7 +12,8 @@ import java.time.Duration;
 public final class Connections {
 
     /** fabric8's default HTTP client, used unless the application provides another or excludes this one. */
-    private static final String DEFAULT_FACTORY = "io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory";
+    private static final String DEFAULT_FACTORY_CLASS_NAME =
+            "io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory";
 
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -52,7 +53,7 @@ public final class Connections {
     /** Returns the application's own HTTP client factory, or else one that prefers HTTP/2. */
     public static HttpClient.Factory httpClientFactory(Config config) {
         HttpClient.Factory factory = HttpClientUtils.getHttpClientFactory();
-        boolean isDefault = factory.getClass().getName().equals(DEFAULT_FACTORY);
+        boolean isDefault = factory.getClass().getName().equals(DEFAULT_FACTORY_CLASS_NAME);
         HttpClient.Factory http =
                 isDefault && !config.isHttp2Disable() && config.getMasterUrl().startsWith("https:")
                         ? new Http2(IDLE_TIMEOUT)

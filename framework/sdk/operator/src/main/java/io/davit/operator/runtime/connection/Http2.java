@@ -28,10 +28,10 @@ import javax.net.ssl.SSLException;
 final class Http2 extends VertxHttpClientFactory {
 
     /** The flow-control window of one stream. */
-    private static final int STREAM_WINDOW = 1 << 20;
+    private static final int STREAM_WINDOW_BYTES = 1 << 20;
 
     /** Larger than all stream windows together, so that a slow reader does not block other streams. */
-    private static final int CONNECTION_WINDOW = 1 << 30;
+    private static final int CONNECTION_WINDOW_BYTES = 1 << 30;
 
     private static final ApplicationProtocolConfig ALPN_CONFIG = new ApplicationProtocolConfig(
             Protocol.ALPN,
@@ -55,9 +55,9 @@ final class Http2 extends VertxHttpClientFactory {
                 .setUseAlpn(true)
                 .setTcpKeepAlive(true) // WebSockets have no heartbeat
                 .setHttp2MaxPoolSize(options.getMaxPoolSize())
-                .setHttp2ConnectionWindowSize(CONNECTION_WINDOW)
+                .setHttp2ConnectionWindowSize(CONNECTION_WINDOW_BYTES)
                 .setSslEngineOptions(new AlpnOptions((JdkSSLEngineOptions) options.getSslEngineOptions(), idleTimeout));
-        options.getInitialSettings().setInitialWindowSize(STREAM_WINDOW);
+        options.getInitialSettings().setInitialWindowSize(STREAM_WINDOW_BYTES);
     }
 
     /** TLS options that offer ALPN protocols, except on WebSocket connections. */

@@ -44,19 +44,19 @@ final class RetryAfter implements Interceptor {
     }
 
     /** @param deadlineNanos in {@link System#nanoTime()} */
-    private record Delay(int code, long deadlineNanos) {
+    private record Delay(int statusCode, long deadlineNanos) {
         long remainingNanos() {
             return deadlineNanos - System.nanoTime();
         }
     }
 
-    private final Map<Target, Delay> delays = new ConcurrentHashMap<>();
+    private final Map<Target, Delay> delaysByTarget = new ConcurrentHashMap<>();
 
     @Override
     public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-        if (!delays.isEmpty()) {
-            delays.values().removeIf(delay -> delay.remainingNanos() <= 0);
-            Delay delay = delays.get(Target.of(request));
+        if (!delaysByTarget.isEmpty()) {
+            delaysByTarget.values().removeIf(delay -> delay.remainingNanos() <= 0);
+            Delay delay = delaysByTarget.get(Target.of(request));
             if (delay != null) {
                 throw retryLaterException(request, delay);
             }
@@ -66,7 +66,7 @@ final class RetryAfter implements Interceptor {
     @Override
     public CompletableFuture<Boolean> afterFailure(BasicBuilder builder, HttpResponse<?> response, RequestTags tags) {
         Optional<Duration> requestedDelay =
-                isRetried(response, tags) ? parse(response.header("Retry-After")) : Optional.empty();
+                shouldRetry(response, tags) ? parseRetryAfterHeader(response.header("Retry-After")) : Optional.empty();
         if (requestedDelay.isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
@@ -75,7 +75,7 @@ final class RetryAfter implements Interceptor {
         if (fitsTimeout(response.request(), time)) {
             return new CompletableFuture<Boolean>().completeOnTimeout(false, time.toNanos(), TimeUnit.NANOSECONDS);
         }
-        delays.put(Target.of(response.request()), delay);
+        delaysByTarget.put(Target.of(response.request()), delay);
         if (response.body() instanceof AsyncBody body) {
             body.cancel();
         }
@@ -86,7 +86,7 @@ final class RetryAfter implements Interceptor {
      * Returns whether to retry. Callers that disable retries have their own backoff, and a 429 for an eviction means
      * that a PodDisruptionBudget denied it.
      */
-    private static boolean isRetried(HttpResponse<?> response, RequestTags tags) {
+    private static boolean shouldRetry(HttpResponse<?> response, RequestTags tags) {
         RequestConfig config = tags.getTag(RequestConfig.class);
         return (response.code() == TOO_MANY_REQUESTS || response.code() >= 500)
                 && !(config != null && Integer.valueOf(0).equals(config.getRequestRetryBackoffLimit()))
@@ -98,7 +98,7 @@ final class RetryAfter implements Interceptor {
         return timeout == null || timeout.isZero() || delay.compareTo(timeout) < 0;
     }
 
-    private static Optional<Duration> parse(@Nullable String header) {
+    private static Optional<Duration> parseRetryAfterHeader(@Nullable String header) {
         if (header == null) {
             return Optional.empty();
         }
@@ -115,13 +115,13 @@ final class RetryAfter implements Interceptor {
 
     private static KubernetesClientException retryLaterException(HttpRequest request, Delay delay) {
         String message = "%s %s: the API server responded with %d and asked to retry later"
-                .formatted(request.method(), request.uri().getRawPath(), delay.code());
+                .formatted(request.method(), request.uri().getRawPath(), delay.statusCode());
         return new KubernetesClientException(
                 message,
-                delay.code(),
+                delay.statusCode(),
                 new StatusBuilder()
-                        .withCode(delay.code())
-                        .withReason(delay.code() == TOO_MANY_REQUESTS ? "TooManyRequests" : "ServiceUnavailable")
+                        .withCode(delay.statusCode())
+                        .withReason(delay.statusCode() == TOO_MANY_REQUESTS ? "TooManyRequests" : "ServiceUnavailable")
                         .withMessage(message)
                         .withNewDetails()
                         .withRetryAfterSeconds((int) TimeUnit.NANOSECONDS.toSeconds(delay.remainingNanos()) + 1)

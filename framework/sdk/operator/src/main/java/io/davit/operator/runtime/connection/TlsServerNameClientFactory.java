@@ -12,7 +12,7 @@ record TlsServerNameClientFactory(HttpClient.Factory vertxFactory) implements Ht
             /** fabric8 calls this after it has set the TLS context. */
             @Override
             public VertxHttpClientBuilder<HttpClient.Factory> tlsServerName(String name) {
-                sslContext = ServerName.sslContextFor(name, sslContext);
+                sslContext = ServerNameSslContextSpi.sslContextFor(name, sslContext);
                 return this;
             }
         };

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterAdapter implements Cluster {
 
     private final RunningController cluster;
-    private final Set<String> indexes = new HashSet<>();
+    private final Set<String> indexNames = new HashSet<>();
 
     ClusterAdapter(RunningController cluster) {
         this.cluster = cluster;
@@ -46,7 +46,7 @@ final class ClusterAdapter implements Cluster {
 
     @Override
     public EventRecorder events() {
-        return cluster.runtime().events();
+        return cluster.runtime().eventRecorder();
     }
 
     @Override
@@ -68,8 +68,9 @@ final class ClusterAdapter implements Cluster {
     public <T extends HasMetadata> InformerCache<T> watchAll(Class<T> kind, Function<T, Collection<Key>> keys) {
         return (InformerCache<T>) cluster.watchAll(
                 kind,
-                object ->
-                        keys.apply(object).stream().map(ClusterAdapter::convert).toList());
+                object -> keys.apply(object).stream()
+                        .map(ClusterAdapter::toCacheKey)
+                        .toList());
     }
 
     @Override
@@ -78,7 +79,7 @@ final class ClusterAdapter implements Cluster {
         return (InformerCache<T>) cluster.watchAll(
                 cluster.cache(kind, "", fields),
                 object -> Stream.ofNullable(key.apply(object))
-                        .map(ClusterAdapter::convert)
+                        .map(ClusterAdapter::toCacheKey)
                         .toList());
     }
 
@@ -99,7 +100,7 @@ final class ClusterAdapter implements Cluster {
 
     @Override
     public void wake(Key key) {
-        cluster.enqueue(convert(key));
+        cluster.enqueue(toCacheKey(key));
     }
 
     /** Ignores a repeated index name, which the public API rejects. */
@@ -107,10 +108,12 @@ final class ClusterAdapter implements Cluster {
     public <T extends HasMetadata> InformerCache<T> indexed(
             Class<T> kind, String index, Function<T, List<String>> keys) {
         return (InformerCache<T>)
-                (indexes.add(kind.getName() + "/" + index) ? cluster.indexed(kind, index, keys) : cluster.cache(kind));
+                (indexNames.add(kind.getName() + "/" + index)
+                        ? cluster.indexed(kind, index, keys)
+                        : cluster.cache(kind));
     }
 
-    private static io.davit.operator.cache.Key convert(Key key) {
+    private static io.davit.operator.cache.Key toCacheKey(Key key) {
         return new io.davit.operator.cache.Key(key.namespace(), key.name());
     }
 }

@@ -17,7 +17,7 @@ public interface ControlPlaneCluster extends Cluster {
     KubernetesClient commonClient();
 
     /** Returns a recorder that shares the queue of {@link #events}, but has other credentials. */
-    Events eventsThrough(KubernetesClient client);
+    Events eventsWithClient(KubernetesClient client);
 
     /**
      * Registers a check for objects that the controller creates in a new cluster. The control plane is not ready until

@@ -42,14 +42,14 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
     private final KubernetesClient sharedClient;
     private final SharedRuntime sharedRuntime;
     private final Set<InformerCache<?>> watchedCaches = new LinkedHashSet<>();
-    private final List<AutoCloseable> resources = new CopyOnWriteArrayList<>();
+    private final List<AutoCloseable> closeOnStop = new CopyOnWriteArrayList<>();
     private final List<Runnable> startupActions = new ArrayList<>();
     private final List<Supplier<Optional<String>>> startupChecks = new ArrayList<>();
     private final ControllerLoop loop;
-    private final ClusterClient api;
+    private final ClusterClient clusterClient;
     private final Controller.Reconciler reconciler;
     private @Nullable String primaryKind;
-    private volatile boolean registered;
+    private volatile boolean registrationClosed;
     private boolean started;
 
     /**
@@ -67,10 +67,10 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         this.client = client;
         this.sharedClient = sharedClient;
         this.sharedRuntime = sharedRuntime.withClient(client);
-        this.api = new ClusterClient(this.sharedRuntime.api());
+        this.clusterClient = new ClusterClient(this.sharedRuntime.api());
         this.loop = sharedRuntime.newLoop(name, new Handler());
         this.reconciler = controller.start(this);
-        this.registered = true;
+        this.registrationClosed = true;
     }
 
     public String name() {
@@ -79,7 +79,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     /** Starts the watches and enqueues the keys of all existing objects. */
     public void start(Duration timeout) {
-        sharedRuntime.watches().start(watchedCaches, timeout);
+        sharedRuntime.informerFactory().start(watchedCaches, timeout);
         synchronized (startupActions) {
             started = true;
         }
@@ -111,7 +111,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     @Override
     public boolean isLeading() {
-        return sharedRuntime.asLeader().isLeading();
+        return sharedRuntime.leaderGuard().isLeading();
     }
 
     @Override
@@ -126,18 +126,18 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     @Override
     public ClusterClient api() {
-        return api;
+        return clusterClient;
     }
 
     @Override
     public Events events() {
-        return sharedRuntime.events().from(name);
+        return sharedRuntime.eventRecorder().from(name);
     }
 
     @Override
-    public Events eventsThrough(KubernetesClient other) {
+    public Events eventsWithClient(KubernetesClient other) {
         return sharedRuntime
-                .events()
+                .eventRecorder()
                 .through(sharedRuntime.api().through(other))
                 .from(name);
     }
@@ -159,13 +159,13 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     @Override
     public <T extends HasMetadata> Cache<T> cache(Class<T> kind, String labelSelector, String fieldSelector) {
-        requireStarting();
+        requireRegistrationOpen();
         InformerCache<T> cache = sharedRuntime
-                .watches()
+                .informerFactory()
                 .cacheFor(
                         new WatchScope<>(Kind.of(kind), labelSelector, fieldSelector, sharedRuntime.namespaces(), ""));
         if (watchedCaches.add(cache)) {
-            cache.strict();
+            cache.enableStrictReads();
             cache.keepDecoded();
             cache.onAccessRestored(loop::resume);
         }
@@ -182,27 +182,27 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     @Override
     public <T extends HasMetadata> Cache<T> watchAll(Cache<T> cache, Function<T, Collection<Key>> keys) {
-        requireStarting();
+        requireRegistrationOpen();
         cache.onChange(change -> affectedKeys(change, keys).forEach(this::enqueue));
-        whenStarted(() -> cache.all().stream()
+        runWhenStarted(() -> cache.all().stream()
                 .flatMap(object -> IsolatedCallbacks.computeKeys(keys, object).stream())
                 .distinct()
                 .forEach(loop::enqueue));
         return cache;
     }
 
-    private void requireStarting() {
-        if (registered) {
+    private void requireRegistrationOpen() {
+        if (registrationClosed) {
             throw new IllegalStateException(name + " must register its caches and watches in Controller.start");
         }
     }
 
     @Override
     public void enqueue(Key key) {
-        whenStarted(() -> loop.enqueue(key));
+        runWhenStarted(() -> loop.enqueue(key));
     }
 
-    private void whenStarted(Runnable action) {
+    private void runWhenStarted(Runnable action) {
         synchronized (startupActions) {
             if (!started) {
                 startupActions.add(action);
@@ -214,13 +214,13 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     @Override
     public void onStop(AutoCloseable resource) {
-        resources.add(resource);
+        closeOnStop.add(resource);
     }
 
     @Override
     public void close() {
         loop.close();
-        for (AutoCloseable resource : resources) {
+        for (AutoCloseable resource : closeOnStop) {
             try {
                 resource.close();
             } catch (Exception e) {

@@ -13,12 +13,14 @@ import java.util.Set;
  *
  * @param resources each resource in its preferred version
  * @param failedGroupVersions the groups whose discovery failed, with the reason
- * @param allVersions each resource in every served version
+ * @param resourcesInAllVersions each resource in every served version
  * @see <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/#aggregated-discovery">Aggregated
  *     discovery</a>
  */
 public record Discovery(
-        List<ServerResource> resources, Map<String, String> failedGroupVersions, List<ServerResource> allVersions) {
+        List<ServerResource> resources,
+        Map<String, String> failedGroupVersions,
+        List<ServerResource> resourcesInAllVersions) {
 
     /** Before 1.30, Kubernetes serves the same document as v2beta1. */
     public static final String ACCEPT_HEADER = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,"
@@ -39,12 +41,12 @@ public record Discovery(
 
     /** Sends a GET request. */
     @FunctionalInterface
-    public interface Reader {
+    public interface JsonFetcher {
         JsonNode read(String path, String accept, Class<JsonNode> response);
     }
 
-    public static Discovery read(Reader api) {
-        Map<String, ServerResource> found = new LinkedHashMap<>();
+    public static Discovery read(JsonFetcher api) {
+        Map<String, ServerResource> preferredResources = new LinkedHashMap<>();
         List<ServerResource> allVersions = new ArrayList<>();
         Map<String, String> failed = new LinkedHashMap<>();
         for (String root : List.of("/api", "/apis")) {
@@ -59,13 +61,13 @@ public record Discovery(
                     version.path("resources").forEach(resource -> {
                         ServerResource read =
                                 parseResource(name, version.path("version").asText(), resource);
-                        found.putIfAbsent(read.groupResource(), read);
+                        preferredResources.putIfAbsent(read.groupResource(), read);
                         allVersions.add(read);
                     });
                 }
             }
         }
-        return new Discovery(List.copyOf(found.values()), failed, List.copyOf(allVersions));
+        return new Discovery(List.copyOf(preferredResources.values()), failed, List.copyOf(allVersions));
     }
 
     private static ServerResource parseResource(String group, String version, JsonNode resource) {

@@ -34,7 +34,7 @@ public record ServerResource(
         return path(namespace) + "/" + PathSegment.encode(name);
     }
 
-    public boolean supportsVerbs(String... desired) {
-        return verbs.containsAll(Set.of(desired));
+    public boolean supportsVerbs(String... requiredVerbs) {
+        return verbs.containsAll(Set.of(requiredVerbs));
     }
 }

@@ -12,16 +12,16 @@ import java.util.UUID;
 final class EventCorrelator {
 
     private static final int MAX_CACHE_ENTRIES = 4096;
-    private static final int BURST = 25;
+    private static final int BURST_SIZE = 25;
     private static final Duration REFILL_INTERVAL = Duration.ofMinutes(5);
     private static final Duration MIN_UPDATE_INTERVAL = Duration.ofSeconds(10);
-    private static final Duration NAMESPACE_SUPPRESSION = Duration.ofSeconds(1);
+    private static final Duration NAMESPACE_SUPPRESSION_DURATION = Duration.ofSeconds(1);
 
     private final InstantSource clock;
-    private final String instance = UUID.randomUUID().toString();
-    private final Map<String, Series> series = newLruCache();
+    private final String reportingInstance = UUID.randomUUID().toString();
+    private final Map<String, Series> seriesByKey = newLruCache();
     private final Map<String, TokenBucket> tokenBuckets = newLruCache();
-    private final Map<String, Instant> suppressedUntil = newLruCache();
+    private final Map<String, Instant> suppressedUntilByNamespace = newLruCache();
     private Instant lastTimestamp = Instant.EPOCH;
 
     EventCorrelator(InstantSource clock) {
@@ -29,19 +29,19 @@ final class EventCorrelator {
     }
 
     /** Returns an ID that distinguishes this process's Events from those of others. */
-    String instance() {
-        return instance;
+    String reportingInstance() {
+        return reportingInstance;
     }
 
     /**
      * Records that a namespace is terminating and rejects Events. A namespace with the same name may be created soon.
      */
     synchronized void suppressNamespace(String namespace) {
-        suppressedUntil.put(namespace, clock.instant().plus(NAMESPACE_SUPPRESSION));
+        suppressedUntilByNamespace.put(namespace, clock.instant().plus(NAMESPACE_SUPPRESSION_DURATION));
     }
 
     synchronized boolean isSuppressed(String namespace) {
-        return clock.instant().isBefore(suppressedUntil.getOrDefault(namespace, Instant.MIN));
+        return clock.instant().isBefore(suppressedUntilByNamespace.getOrDefault(namespace, Instant.MIN));
     }
 
     record Series(int count, Instant firstTimestamp, Instant lastSent) {}
@@ -49,35 +49,35 @@ final class EventCorrelator {
     private record TokenBucket(double tokens, Instant updatedAt) {}
 
     /** Counts an occurrence and returns its series, or empty if it is rate-limited. */
-    synchronized Optional<Series> correlate(String uid, String message) {
+    synchronized Optional<Series> correlate(String rateLimitKey, String message) {
         Instant now = clock.instant();
-        String key = uid + " " + message;
-        Series before = series.get(key);
+        String key = rateLimitKey + " " + message;
+        Series before = seriesByKey.get(key);
         if (before != null && before.lastSent().plus(MIN_UPDATE_INTERVAL).isAfter(now)) {
-            series.put(key, new Series(before.count() + 1, before.firstTimestamp(), before.lastSent()));
+            seriesByKey.put(key, new Series(before.count() + 1, before.firstTimestamp(), before.lastSent()));
             return Optional.empty();
         }
-        if (!tryAcquire(uid, now)) {
+        if (!tryAcquire(rateLimitKey, now)) {
             return Optional.empty();
         }
         Series counted = before == null
-                ? new Series(1, uniqueTimestamp(now), now)
+                ? new Series(1, nextUniqueTimestamp(now), now)
                 : new Series(before.count() + 1, before.firstTimestamp(), now);
-        series.put(key, counted);
+        seriesByKey.put(key, counted);
         return Optional.of(counted);
     }
 
     /** Returns a strictly increasing timestamp, so that Event names are unique and sort by time. */
-    private Instant uniqueTimestamp(Instant now) {
+    private Instant nextUniqueTimestamp(Instant now) {
         lastTimestamp = now.isAfter(lastTimestamp) ? now : lastTimestamp.plusNanos(1);
         return lastTimestamp;
     }
 
-    private boolean tryAcquire(String uid, Instant now) {
-        TokenBucket before = tokenBuckets.getOrDefault(uid, new TokenBucket(BURST, now));
+    private boolean tryAcquire(String rateLimitKey, Instant now) {
+        TokenBucket before = tokenBuckets.getOrDefault(rateLimitKey, new TokenBucket(BURST_SIZE, now));
         double refilled = (double) Duration.between(before.updatedAt(), now).toMillis() / REFILL_INTERVAL.toMillis();
-        double tokens = Math.min(BURST, before.tokens() + refilled);
-        tokenBuckets.put(uid, new TokenBucket(tokens < 1 ? tokens : tokens - 1, now));
+        double tokens = Math.min(BURST_SIZE, before.tokens() + refilled);
+        tokenBuckets.put(rateLimitKey, new TokenBucket(tokens < 1 ? tokens : tokens - 1, now));
         return tokens >= 1;
     }
 

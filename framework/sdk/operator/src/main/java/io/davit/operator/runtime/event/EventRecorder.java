@@ -26,7 +26,7 @@ public final class EventRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
     private static final int MAX_MESSAGE_LENGTH = 1024;
     private static final int MAX_NAME_LENGTH = 253;
-    private static final Kind<Event> KIND = Kind.of(Event.class);
+    private static final Kind<Event> EVENT_KIND = Kind.of(Event.class);
 
     private final ApiClient api;
     private final EventCorrelator correlator;
@@ -86,35 +86,35 @@ public final class EventRecorder {
     }
 
     /** Records an Event, without waiting for the server. */
-    public void record(HasMetadata object, String operator, Type type, String reason, String message) {
-        recordWithLimit(object.getMetadata().getUid(), object, operator, type, reason, message);
+    public void record(HasMetadata object, String component, Type type, String reason, String message) {
+        recordWithLimit(object.getMetadata().getUid(), object, component, type, reason, message);
     }
 
     /**
      * Records an Event with a separate rate limit for its reason, so that it never displaces the resource's other
      * Events.
      */
-    public void recordApart(HasMetadata object, String operator, Type type, String reason, String message) {
-        recordWithLimit(object.getMetadata().getUid() + "/" + reason, object, operator, type, reason, message);
+    public void recordApart(HasMetadata object, String component, Type type, String reason, String message) {
+        recordWithLimit(object.getMetadata().getUid() + "/" + reason, object, component, type, reason, message);
     }
 
     /** Records an Event that shares its rate limit with all others of the same subject. */
     public void recordWithLimit(
-            String subject, HasMetadata object, String operator, Type type, String reason, String message) {
+            String rateLimitKey, HasMetadata object, String component, Type type, String reason, String message) {
         String redacted = CredentialRedactor.redact(message);
         String text = redacted.length() <= MAX_MESSAGE_LENGTH
                 ? redacted
                 : redacted.substring(0, MAX_MESSAGE_LENGTH - 1) + "…";
         correlator
-                .correlate(subject, type + " " + reason + " " + text)
-                .map(counted -> newEvent(object, operator, type, reason, text, counted))
+                .correlate(rateLimitKey, type + " " + reason + " " + text)
+                .map(counted -> newEvent(object, component, type, reason, text, counted))
                 .filter(event -> !sender.offer(() -> send(event)))
                 .ifPresent(dropped -> LOG.debug("Dropped an Event: {}", dropped.getMessage()));
     }
 
     private Event newEvent(
             HasMetadata object,
-            String operator,
+            String component,
             Type type,
             String reason,
             String message,
@@ -143,10 +143,10 @@ public final class EventRecorder {
                 .withLastTimestamp(
                         series.lastSent().truncatedTo(ChronoUnit.SECONDS).toString())
                 .withNewSource()
-                .withComponent(operator)
+                .withComponent(component)
                 .endSource()
-                .withReportingComponent(operator)
-                .withReportingInstance(correlator.instance())
+                .withReportingComponent(component)
+                .withReportingInstance(correlator.reportingInstance())
                 .build();
     }
 
@@ -166,18 +166,18 @@ public final class EventRecorder {
         }
         try {
             if (event.getCount() == 1 || !tryPatchCount(event)) {
-                String path = KIND.path(namespace) + "?fieldManager=" + fieldManager(event);
+                String path = EVENT_KIND.path(namespace) + "?fieldManager=" + fieldManager(event);
                 api.tell("POST", path, "application/json", event);
             }
         } catch (RuntimeException e) {
             LOG.debug("Failed to record an Event: {}", e.getMessage());
-            if (e instanceof KubernetesClientException rejection && isTerminating(rejection.getStatus())) {
+            if (e instanceof KubernetesClientException rejection && isNamespaceTerminating(rejection.getStatus())) {
                 correlator.suppressNamespace(namespace);
             }
         }
     }
 
-    private static boolean isTerminating(@Nullable Status rejection) {
+    private static boolean isNamespaceTerminating(@Nullable Status rejection) {
         return rejection != null
                 && rejection.getDetails() != null
                 && rejection.getDetails().getCauses().stream()
@@ -191,7 +191,7 @@ public final class EventRecorder {
                 .put("count", event.getCount())
                 .put("lastTimestamp", event.getLastTimestamp());
         try {
-            api.merge(KIND, event.getMetadata(), patch, event.getReportingComponent());
+            api.merge(EVENT_KIND, event.getMetadata(), patch, event.getReportingComponent());
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404) {

@@ -29,12 +29,12 @@ final class EventSender {
     }
 
     private void sendQueued() {
-        for (Runnable event = next(); event != null; event = next()) {
+        for (Runnable event = pollNext(); event != null; event = pollNext()) {
             event.run();
         }
     }
 
-    private synchronized @Nullable Runnable next() {
+    private synchronized @Nullable Runnable pollNext() {
         Runnable next = queue.poll();
         sending = next != null;
         return next;

@@ -8,39 +8,41 @@ import java.time.Duration;
  */
 final class GcPacer {
 
-    private static final double GROWTH_DURING_BURST = 1.75;
-    private static final double GROWTH_WHILE_BUSY = 1.3;
-    private static final double GROWTH_WHILE_IDLE = 1.15;
+    private static final double GROWTH_FACTOR_DURING_BURST = 1.75;
+    private static final double GROWTH_FACTOR_WHILE_BUSY = 1.3;
+    private static final double GROWTH_FACTOR_WHILE_IDLE = 1.15;
 
     /** The share of one core below which the process is idle. */
-    private static final double IDLE_CPU = 0.05;
+    private static final double IDLE_CPU_THRESHOLD = 0.05;
 
     /** A burst is growth within this multiple of the last GC's CPU time. Collecting slower growth costs at most 2% of a core. */
     private static final int BURST_FACTOR = 50;
 
-    private long baseline;
-    private Duration burst = Duration.ofSeconds(10);
+    private long baselineHeapBytes;
+    private Duration remainingBurstWindow = Duration.ofSeconds(10);
 
-    /** @param committed the current heap size */
-    GcPacer(long committed) {
-        this.baseline = committed;
+    /** @param committedBytes the current heap size */
+    GcPacer(long committedBytes) {
+        this.baselineHeapBytes = committedBytes;
     }
 
     /**
-     * @param committed the current heap size
-     * @param cpu the cores that the process has used since the last call
+     * @param committedBytes the current heap size
+     * @param cpuCores the cores that the process has used since the last call
      * @param elapsed the time since the last call
      */
-    boolean isDue(long committed, double cpu, Duration elapsed) {
-        baseline = Math.min(baseline, committed); // the JVM may have shrunk the heap itself
-        burst = burst.minus(elapsed);
-        double growthUnderLoad = burst.isPositive() ? GROWTH_DURING_BURST : GROWTH_WHILE_BUSY;
-        return committed >= baseline * (cpu < IDLE_CPU ? GROWTH_WHILE_IDLE : growthUnderLoad);
+    boolean isCollectionDue(long committedBytes, double cpuCores, Duration elapsed) {
+        baselineHeapBytes = Math.min(baselineHeapBytes, committedBytes); // the JVM may have shrunk the heap itself
+        remainingBurstWindow = remainingBurstWindow.minus(elapsed);
+        double growthUnderLoad =
+                remainingBurstWindow.isPositive() ? GROWTH_FACTOR_DURING_BURST : GROWTH_FACTOR_WHILE_BUSY;
+        return committedBytes
+                >= baselineHeapBytes * (cpuCores < IDLE_CPU_THRESHOLD ? GROWTH_FACTOR_WHILE_IDLE : growthUnderLoad);
     }
 
     /** Records the heap size after a full GC, and its CPU time. */
-    void recordCollection(long committed, Duration cost) {
-        baseline = committed;
-        burst = cost.multipliedBy(BURST_FACTOR);
+    void recordCollection(long committedBytes, Duration cost) {
+        baselineHeapBytes = committedBytes;
+        remainingBurstWindow = cost.multipliedBy(BURST_FACTOR);
     }
 }

@@ -16,14 +16,14 @@ import org.springframework.context.SmartLifecycle;
  */
 public final class HeapShrinker implements SmartLifecycle {
 
-    private static final Duration INTERVAL = Duration.ofSeconds(1);
-    private static final String SERIAL_COLLECTOR = "MarkSweepCompact";
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final String SERIAL_COLLECTOR_NAME = "MarkSweepCompact";
 
     private final boolean enabled;
     private final Runtime runtime = Runtime.getRuntime();
     private final GcPacer pacer = new GcPacer(runtime.totalMemory());
-    private Duration cpuTime = Duration.ZERO;
-    private volatile @Nullable ScheduledExecutorService timer;
+    private Duration lastCpuTime = Duration.ZERO;
+    private volatile @Nullable ScheduledExecutorService scheduler;
 
     public HeapShrinker(boolean enabled) {
         this.enabled = enabled;
@@ -35,36 +35,36 @@ public final class HeapShrinker implements SmartLifecycle {
             ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("heap-shrinker").factory());
             var unused = started.scheduleWithFixedDelay(
-                    this::collectIfDue, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-            timer = started;
+                    this::collectIfDue, CHECK_INTERVAL.toMillis(), CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            scheduler = started;
         }
     }
 
     private static boolean usesSerialCollector() {
         return ManagementFactory.getGarbageCollectorMXBeans().stream()
-                .anyMatch(collector -> collector.getName().equals(SERIAL_COLLECTOR));
+                .anyMatch(collector -> collector.getName().equals(SERIAL_COLLECTOR_NAME));
     }
 
     private void collectIfDue() {
-        Duration before = cpuTime;
-        cpuTime = readCpuTime();
-        double cores = (double) cpuTime.minus(before).toMillis() / INTERVAL.toMillis();
-        if (pacer.isDue(runtime.totalMemory(), cores, INTERVAL)) {
+        Duration before = lastCpuTime;
+        lastCpuTime = readCpuTime();
+        double cores = (double) lastCpuTime.minus(before).toMillis() / CHECK_INTERVAL.toMillis();
+        if (pacer.isCollectionDue(runtime.totalMemory(), cores, CHECK_INTERVAL)) {
             runtime.gc();
             // The pause itself would also include the time for which the process was throttled.
-            pacer.recordCollection(runtime.totalMemory(), readCpuTime().minus(cpuTime));
+            pacer.recordCollection(runtime.totalMemory(), readCpuTime().minus(lastCpuTime));
         }
     }
 
     /** Assumes one busy core where the operating system does not report it. */
     private Duration readCpuTime() {
-        return ProcessHandle.current().info().totalCpuDuration().orElse(cpuTime.plus(INTERVAL));
+        return ProcessHandle.current().info().totalCpuDuration().orElse(lastCpuTime.plus(CHECK_INTERVAL));
     }
 
     @Override
     public void stop() {
-        ScheduledExecutorService running = timer;
-        timer = null;
+        ScheduledExecutorService running = scheduler;
+        scheduler = null;
         if (running != null) {
             running.shutdownNow();
         }
@@ -72,6 +72,6 @@ public final class HeapShrinker implements SmartLifecycle {
 
     @Override
     public boolean isRunning() {
-        return timer != null;
+        return scheduler != null;
     }
 }

@@ -23,26 +23,26 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
     private final ApiClient api;
     private final Class<T> type;
-    private final String manager;
+    private final String fieldManager;
     private final JsonCompressor compressor = new JsonCompressor();
     private final Queue<Entry> recentlyDecoded = new ArrayDeque<>();
-    private volatile boolean disabled;
+    private volatile boolean compressionDisabled;
 
-    /** @param manager the field manager whose applied fields are digested; empty for none */
-    CompactStorage(ApiClient api, Class<T> type, String manager) {
-        this.manager = manager;
+    /** @param fieldManager the field manager whose applied fields are digested; empty for none */
+    CompactStorage(ApiClient api, Class<T> type, String fieldManager) {
+        this.fieldManager = fieldManager;
         this.api = api;
         this.type = type;
     }
 
     @Override
-    public void keepDecoded() {
-        disabled = true;
+    public void disableCompression() {
+        compressionDisabled = true;
     }
 
     @Override
-    public Supplier<T> store(T object, ByteBuffer json, int cached) {
-        if (staysDecoded(object, cached)) {
+    public Supplier<T> store(T object, ByteBuffer json, int cachedCount) {
+        if (shouldStoreUncompressed(object, cachedCount)) {
             return () -> object;
         }
         Entry entry = new Entry(
@@ -53,8 +53,8 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
     }
 
     @Override
-    public Optional<Supplier<T>> storeDeferred(T object, ByteBuffer json, int cached) {
-        if (manager.isEmpty() || staysDecoded(object, cached)) {
+    public Optional<Supplier<T>> storeDeferred(T object, ByteBuffer json, int cachedCount) {
+        if (fieldManager.isEmpty() || shouldStoreUncompressed(object, cachedCount)) {
             return Optional.empty();
         }
         byte[] source = new byte[json.remaining()];
@@ -62,13 +62,15 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
         return Optional.of(new DeferredEntry(compressor.compress(source)));
     }
 
-    private boolean staysDecoded(T object, int cached) {
-        return disabled || cached < DECODED_CACHE_SIZE || Unreadable.of(object).isPresent();
+    private boolean shouldStoreUncompressed(T object, int cachedCount) {
+        return compressionDisabled
+                || cachedCount < DECODED_CACHE_SIZE
+                || Unreadable.findMarker(object).isPresent();
     }
 
     @Override
     public long firstPageSize() {
-        return disabled ? Storage.super.firstPageSize() : SMALL_PAGE_SIZE;
+        return compressionDisabled ? Storage.super.firstPageSize() : SMALL_PAGE_SIZE;
     }
 
     @Override
@@ -91,7 +93,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
         DeferredEntry(byte[] compressed) {
             delegate = () -> {
                 byte[] json = compressor.decompress(compressed);
-                T object = CachedJson.decodeAndDigest(api, json, type, manager);
+                T object = CachedJson.decodeAndDigest(api, json, type, fieldManager);
                 delegate = store(object, ByteBuffer.wrap(json), DECODED_CACHE_SIZE);
                 return object;
             };

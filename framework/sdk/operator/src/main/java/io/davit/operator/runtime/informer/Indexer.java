@@ -17,38 +17,38 @@ import org.jspecify.annotations.Nullable;
 /** A store of objects with secondary indexes, like client-go's {@code Indexer}. Reads decode {@linkplain Storage stored} objects outside the lock. */
 final class Indexer<T extends HasMetadata> {
 
-    /** @param keys by index key; an immutable set while it has one element, which is the usual case and much smaller */
-    private record Index<T>(Function<T, List<String>> function, Map<String, Set<Key>> keys) {}
+    /** @param keysByIndexKey by index key; an immutable set while it has one element, which is the usual case and much smaller */
+    private record Index<T>(Function<T, List<String>> indexFunction, Map<String, Set<Key>> keysByIndexKey) {}
 
-    private final Map<String, Index<T>> indexes = new HashMap<>();
-    private final Map<Key, Supplier<T>> objects = new HashMap<>();
+    private final Map<String, Index<T>> indexesByName = new HashMap<>();
+    private final Map<Key, Supplier<T>> objectsByKey = new HashMap<>();
 
     /** Adds an index. Must be called while the store is empty. */
     synchronized void addIndex(String name, Function<T, List<String>> indexKeys) {
-        indexes.putIfAbsent(name, new Index<>(indexKeys, new HashMap<>()));
+        indexesByName.putIfAbsent(name, new Index<>(indexKeys, new HashMap<>()));
     }
 
     @Nullable
     T get(Key key) {
         Supplier<T> stored;
         synchronized (this) {
-            stored = objects.get(key);
+            stored = objectsByKey.get(key);
         }
         return stored == null ? null : stored.get();
     }
 
     synchronized List<Key> keys() {
-        return List.copyOf(objects.keySet());
+        return List.copyOf(objectsByKey.keySet());
     }
 
     synchronized int size() {
-        return objects.size();
+        return objectsByKey.size();
     }
 
     List<T> list() {
         List<Supplier<T>> stored;
         synchronized (this) {
-            stored = new ArrayList<>(objects.values());
+            stored = new ArrayList<>(objectsByKey.values());
         }
         return stored.stream().map(Supplier::get).toList();
     }
@@ -58,7 +58,7 @@ final class Indexer<T extends HasMetadata> {
         List<Supplier<T>> stored = new ArrayList<>();
         synchronized (this) {
             keysByIndex(index, indexKey)
-                    .forEach(key -> Optional.ofNullable(objects.get(key)).ifPresent(stored::add));
+                    .forEach(key -> Optional.ofNullable(objectsByKey.get(key)).ifPresent(stored::add));
         }
         return stored.isEmpty() ? List.of() : stored.stream().map(Supplier::get).toList();
     }
@@ -69,8 +69,8 @@ final class Indexer<T extends HasMetadata> {
 
     /** Returns the index keys that at least one object has. */
     synchronized List<String> indexKeys(String index) {
-        Index<T> found = indexes.get(index);
-        return found == null ? List.of() : List.copyOf(found.keys().keySet());
+        Index<T> found = indexesByName.get(index);
+        return found == null ? List.of() : List.copyOf(found.keysByIndexKey().keySet());
     }
 
     void put(T object) {
@@ -84,10 +84,10 @@ final class Indexer<T extends HasMetadata> {
         }
         Key key = Key.of(object);
         remove(key);
-        objects.put(key, stored);
-        for (Index<T> index : indexes.values()) {
-            for (String indexKey : IsolatedCallbacks.computeKeys(index.function(), object)) {
-                index.keys().merge(indexKey, Set.of(key), Indexer::union);
+        objectsByKey.put(key, stored);
+        for (Index<T> index : indexesByName.values()) {
+            for (String indexKey : IsolatedCallbacks.computeKeys(index.indexFunction(), object)) {
+                index.keysByIndexKey().merge(indexKey, Set.of(key), Indexer::union);
             }
         }
         return true;
@@ -103,18 +103,18 @@ final class Indexer<T extends HasMetadata> {
         if (existing == null || !condition.test(existing)) {
             return false;
         }
-        objects.remove(key);
-        for (Index<T> index : indexes.values()) {
-            for (String indexKey : IsolatedCallbacks.computeKeys(index.function(), existing)) {
-                index.keys().computeIfPresent(indexKey, (any, keys) -> without(keys, key));
+        objectsByKey.remove(key);
+        for (Index<T> index : indexesByName.values()) {
+            for (String indexKey : IsolatedCallbacks.computeKeys(index.indexFunction(), existing)) {
+                index.keysByIndexKey().computeIfPresent(indexKey, (any, keys) -> withoutKey(keys, key));
             }
         }
         return true;
     }
 
     private Set<Key> keysByIndex(String index, String indexKey) {
-        Index<T> found = indexes.get(index);
-        return found == null ? Set.of() : found.keys().getOrDefault(indexKey, Set.of());
+        Index<T> found = indexesByName.get(index);
+        return found == null ? Set.of() : found.keysByIndexKey().getOrDefault(indexKey, Set.of());
     }
 
     private static Set<Key> union(Set<Key> keys, Set<Key> more) {
@@ -123,7 +123,7 @@ final class Indexer<T extends HasMetadata> {
         return all;
     }
 
-    private static @Nullable Set<Key> without(Set<Key> keys, Key key) {
+    private static @Nullable Set<Key> withoutKey(Set<Key> keys, Key key) {
         if (keys.size() == 1) {
             return keys.contains(key) ? null : keys;
         }

@@ -38,13 +38,13 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
                     Objects.toString(object.getMetadata().getNamespace(), ""))
             .thenComparing(object -> object.getMetadata().getName());
 
-    private static final String LABEL_INDEX = "label";
+    private static final String LABEL_INDEX_NAME = "label";
 
     private final SharedInformer<T> sharedInformer;
     private final Map<String, Index<T>> indexes = new ConcurrentHashMap<>();
     private final RecentWrites<T> recentWrites;
     private final List<Consumer<ObjectChange<T>>> listeners = new CopyOnWriteArrayList<>();
-    private volatile boolean strict;
+    private volatile boolean strictReads;
     private volatile boolean started;
 
     /** @param id identifies the index in the shared informer, where names of different controllers could collide */
@@ -52,7 +52,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     InformerCache(SharedInformer<T> sharedInformer) {
         this.sharedInformer = sharedInformer;
-        this.recentWrites = new RecentWrites<>(sharedInformer::revision);
+        this.recentWrites = new RecentWrites<>(sharedInformer::lastSyncResourceVersion);
         sharedInformer.onChange(this::handleChange);
         sharedInformer.onList(this::reportMissedDeletions);
         sharedInformer.onEviction(object -> recentWrites.forget(Key.of(object)));
@@ -82,8 +82,8 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         return sharedInformer.isForbidden(namespace);
     }
 
-    boolean isForbiddenClusterWide() {
-        return sharedInformer.isForbiddenClusterWide();
+    boolean isForbiddenInAllNamespaces() {
+        return sharedInformer.isForbiddenInAllNamespaces();
     }
 
     @Override
@@ -104,7 +104,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         recentWrites.addIndex(name, index.keys()::apply);
     }
 
-    private Index<T> index(String name) {
+    private Index<T> requireIndex(String name) {
         Index<T> index = indexes.get(name);
         if (index == null) {
             throw new IllegalArgumentException("%s have no index named %s".formatted(scope(), name));
@@ -113,18 +113,18 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
     }
 
     /** Makes {@link #get} throw as {@link Cache} specifies. Annotated operators check for those cases themselves. */
-    public void strict() {
-        strict = true;
+    public void enableStrictReads() {
+        strictReads = true;
     }
 
     /** Never compresses the objects, for callers that scan the cache. Must be called before the informer starts. */
     public void keepDecoded() {
-        sharedInformer.keepDecoded();
+        sharedInformer.disableCompression();
     }
 
     @Override
     public Optional<T> get(Key key) {
-        return strict ? getOrPlaceholder(key).map(Unreadable::requireReadable) : getLatest(key);
+        return strictReads ? getOrPlaceholder(key).map(Unreadable::requireReadable) : getLatest(key);
     }
 
     /** @deprecated use {@link #get(Key)} */
@@ -154,7 +154,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
     @SuppressWarnings("ReferenceEquality")
     public List<T> find(String index, String indexKey) {
         Map<Key, T> found = new HashMap<>();
-        sharedInformer.collectByIndex(index(index).id(), indexKey, object -> found.put(Key.of(object), object));
+        sharedInformer.forEachByIndex(requireIndex(index).id(), indexKey, object -> found.put(Key.of(object), object));
         recentWrites.pendingWrites(index, indexKey).forEach(object -> found.put(Key.of(object), object));
         if (found.isEmpty()) {
             return List.of();
@@ -174,7 +174,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         Optional<String> narrowest = labels.entrySet().stream()
                 .map(label -> label.getKey() + "=" + label.getValue())
                 .max(Comparator.naturalOrder());
-        List<T> candidates = narrowest.isPresent() ? find(LABEL_INDEX, narrowest.get()) : all();
+        List<T> candidates = narrowest.isPresent() ? find(LABEL_INDEX_NAME, narrowest.get()) : all();
         return candidates.stream()
                 .filter(object -> namespace == null
                         || namespace.equals(object.getMetadata().getNamespace()))
@@ -202,7 +202,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     /** Returns the index keys of the objects that the watch has reported, without decoding the objects. */
     public Stream<String> indexKeys(String index) {
-        return sharedInformer.indexKeys(index(index).id()).distinct();
+        return sharedInformer.indexKeys(requireIndex(index).id()).distinct();
     }
 
     @Override
@@ -226,7 +226,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     @Override
     public void wrote(T object) {
-        if (strict) {
+        if (strictReads) {
             object.getMetadata().setManagedFields(null);
         }
         recentWrites.recordWrite(object);
@@ -250,12 +250,12 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     @Override
     public boolean isHealthy() {
-        return problem().isEmpty();
+        return staleReason().isEmpty();
     }
 
     /** Returns the reason why the cache may be stale, if any. */
-    Optional<String> problem() {
-        return sharedInformer.problem();
+    Optional<String> staleReason() {
+        return sharedInformer.staleReason();
     }
 
     @Override
@@ -269,16 +269,16 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
     }
 
     /** Adds the label index that {@link #labelled} uses. */
-    void indexLabels() {
+    void addLabelIndex() {
         addIndex(
-                LABEL_INDEX,
+                LABEL_INDEX_NAME,
                 object -> labelsOf(object).entrySet().stream()
                         .map(label -> label.getKey() + "=" + label.getValue())
                         .toList());
     }
 
     private boolean hasIndexKey(String index, String indexKey, T object) {
-        return IsolatedCallbacks.computeKeys(index(index).keys(), object).contains(indexKey);
+        return IsolatedCallbacks.computeKeys(requireIndex(index).keys(), object).contains(indexKey);
     }
 
     private static Map<String, String> labelsOf(HasMetadata object) {

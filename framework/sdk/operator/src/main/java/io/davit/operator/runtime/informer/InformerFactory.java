@@ -106,7 +106,7 @@ public final class InformerFactory implements AutoCloseable {
 
     /** Removes the objects of the shards that this replica no longer caches. */
     public void evictShards() {
-        shardedInformers().forEach(SharedInformer::evict);
+        shardedInformers().forEach(SharedInformer::evictFilteredOut);
     }
 
     /** Blocks until the sharded informers have listed their objects again. */
@@ -151,7 +151,7 @@ public final class InformerFactory implements AutoCloseable {
         InformerCache<PartialObjectMetadata> metadata =
                 getOrCreateCache(scope.metadataOnly(), false, any -> true, new MetadataStorage());
         if (byLabels) {
-            metadata.indexLabels();
+            metadata.addLabelIndex();
         }
         return new OnDemandCache<>(api, scope, metadata);
     }
@@ -159,22 +159,22 @@ public final class InformerFactory implements AutoCloseable {
     /** Returns the cache for a scope, with a label index. */
     public <T extends HasMetadata> InformerCache<T> withLabels(WatchScope<T> scope) {
         InformerCache<T> informerCache = cacheFor(scope);
-        informerCache.indexLabels();
+        informerCache.addLabelIndex();
         return informerCache;
     }
 
     /** Starts the informers that are not running, and blocks until their caches have synced, except in forbidden namespaces. */
-    public void start(Collection<? extends InformerCache<?>> watches, Duration timeout) {
+    public void start(Collection<? extends InformerCache<?>> informerCaches, Duration timeout) {
         Map<InformerCache<?>, CompletableFuture<Void>> starting = new LinkedHashMap<>();
-        watches.forEach(watched -> starting.put(watched, watched.start()));
+        informerCaches.forEach(watched -> starting.put(watched, watched.start()));
         starting.forEach((informerCache, start) -> {
             try {
                 start.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-                if (informerCache.isForbiddenClusterWide()) {
+                if (informerCache.isForbiddenInAllNamespaces()) {
                     throw new IllegalStateException("the watch of %s is forbidden in every namespace: %s"
                             .formatted(
                                     informerCache.scope(),
-                                    informerCache.problem().orElse("")));
+                                    informerCache.staleReason().orElse("")));
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -185,7 +185,7 @@ public final class InformerFactory implements AutoCloseable {
                                 .formatted(
                                         informerCache.scope(),
                                         timeout.toSeconds(),
-                                        informerCache.problem().orElse("")),
+                                        informerCache.staleReason().orElse("")),
                         e);
             }
         });
@@ -198,7 +198,7 @@ public final class InformerFactory implements AutoCloseable {
 
     /** For each watch, the {@code resourceVersion} up to which its changes have been reported. */
     public LongStream revisions() {
-        return informers.values().stream().flatMapToLong(SharedInformer::revisions);
+        return informers.values().stream().flatMapToLong(SharedInformer::lastSyncResourceVersions);
     }
 
     /** Whether no watch event is in flight. Lists every scope, so it is meant for tests. */

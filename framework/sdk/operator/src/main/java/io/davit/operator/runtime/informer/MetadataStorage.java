@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class MetadataStorage implements Storage<PartialObjectMetadata> {
 
     private record Entry(
-            @Nullable String namespace, String name, String uid, String version, Map<String, String> labels)
+            @Nullable String namespace, String name, String uid, String resourceVersion, Map<String, String> labels)
             implements Supplier<PartialObjectMetadata> {
 
         @Override
@@ -24,7 +24,7 @@ final class MetadataStorage implements Storage<PartialObjectMetadata> {
             meta.setNamespace(namespace);
             meta.setName(name);
             meta.setUid(uid);
-            meta.setResourceVersion(version);
+            meta.setResourceVersion(resourceVersion);
             meta.setLabels(labels);
             PartialObjectMetadata object = new PartialObjectMetadata();
             object.setMetadata(meta);
@@ -33,7 +33,7 @@ final class MetadataStorage implements Storage<PartialObjectMetadata> {
     }
 
     @Override
-    public Supplier<PartialObjectMetadata> store(PartialObjectMetadata object, ByteBuffer json, int cached) {
+    public Supplier<PartialObjectMetadata> store(PartialObjectMetadata object, ByteBuffer json, int cachedCount) {
         ObjectMeta meta = object.getMetadata();
         return new Entry(
                 meta.getNamespace(),

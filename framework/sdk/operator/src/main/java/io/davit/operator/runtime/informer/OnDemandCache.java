@@ -23,64 +23,66 @@ final class OnDemandCache<T extends HasMetadata> implements RelatedCache<T> {
 
     private final ApiClient api;
     private final WatchScope<T> scope;
-    private final InformerCache<PartialObjectMetadata> metadata;
-    private final Map<Key, Entry> entries = new HashMap<>();
-    private final Map<Key, List<Entry>> references = new HashMap<>();
+    private final InformerCache<PartialObjectMetadata> metadataCache;
+    private final Map<Key, Entry> entriesByKey = new HashMap<>();
+    private final Map<Key, List<Entry>> referencedEntriesByResource = new HashMap<>();
 
-    OnDemandCache(ApiClient api, WatchScope<T> scope, InformerCache<PartialObjectMetadata> metadata) {
+    OnDemandCache(ApiClient api, WatchScope<T> scope, InformerCache<PartialObjectMetadata> metadataCache) {
         this.api = api;
         this.scope = scope;
-        this.metadata = metadata;
+        this.metadataCache = metadataCache;
     }
 
     @Override
-    public InformerCache<?> informer() {
-        return metadata;
+    public InformerCache<?> informerCache() {
+        return metadataCache;
     }
 
     @Override
     public Map<Key, T> getByNames(Key resource, Collection<Key> objects) {
-        return read(
+        return fetchReferenced(
                 resource,
-                objects.stream().flatMap(key -> metadata.get(key).stream()).toList());
+                objects.stream().flatMap(key -> metadataCache.get(key).stream()).toList());
     }
 
     @Override
     public List<T> listByLabels(Key resource, @Nullable String namespace, Map<String, String> labels) {
-        return read(resource, metadata.labelled(namespace, labels)).values().stream()
+        return fetchReferenced(resource, metadataCache.labelled(namespace, labels)).values().stream()
                 .filter(object -> labelsOf(object).entrySet().containsAll(labels.entrySet()))
                 .toList();
     }
 
     @Override
-    public void forget(Key resource) {
+    public void releaseReferences(Key resource) {
         updateReferences(resource, List.of());
     }
 
     /** An object may be newer than its metadata, and then no longer match. The watch will report that change. */
-    private Map<Key, T> read(Key resource, List<PartialObjectMetadata> watched) {
-        List<Entry> referenced = updateReferences(resource, watched);
+    private Map<Key, T> fetchReferenced(Key resource, List<PartialObjectMetadata> watchedMetadata) {
+        List<Entry> referenced = updateReferences(resource, watchedMetadata);
         Map<Key, T> found = new LinkedHashMap<>();
-        for (int i = 0; i < watched.size(); i++) {
+        for (int i = 0; i < watchedMetadata.size(); i++) {
             Entry entry = referenced.get(i);
-            entry.read(watched.get(i).getMetadata().getResourceVersion())
+            entry.getOrFetch(watchedMetadata.get(i).getMetadata().getResourceVersion())
                     .ifPresent(object -> found.put(entry.key, object));
         }
         return found;
     }
 
     private synchronized List<Entry> updateReferences(Key resource, List<PartialObjectMetadata> objects) {
-        List<Entry> now = objects.stream()
-                .map(object -> entries.computeIfAbsent(Key.of(object), Entry::new))
+        List<Entry> currentEntries = objects.stream()
+                .map(object -> entriesByKey.computeIfAbsent(Key.of(object), Entry::new))
                 .toList();
-        now.forEach(entry -> entry.referenceCount++);
-        List<Entry> before = now.isEmpty() ? references.remove(resource) : references.put(resource, now);
+        currentEntries.forEach(entry -> entry.referenceCount++);
+        List<Entry> before = currentEntries.isEmpty()
+                ? referencedEntriesByResource.remove(resource)
+                : referencedEntriesByResource.put(resource, currentEntries);
         for (Entry entry : Objects.requireNonNullElse(before, List.<Entry>of())) {
             if (--entry.referenceCount == 0) {
-                entries.remove(entry.key);
+                entriesByKey.remove(entry.key);
             }
         }
-        return now;
+        return currentEntries;
     }
 
     private static Map<String, String> labelsOf(HasMetadata object) {
@@ -95,7 +97,7 @@ final class OnDemandCache<T extends HasMetadata> implements RelatedCache<T> {
         private int referenceCount;
 
         /** The version that the watch had reported when the object was read. */
-        private @Nullable String readAtVersion;
+        private @Nullable String fetchedAtResourceVersion;
 
         private @Nullable T object;
 
@@ -107,17 +109,17 @@ final class OnDemandCache<T extends HasMetadata> implements RelatedCache<T> {
         }
 
         /** Concurrent reconciliations share one request. It is a list, for which the operator already has the permission. */
-        Optional<T> read(String watchedVersion) {
+        Optional<T> getOrFetch(String watchedVersion) {
             lock.lock();
             try {
                 if (object == null
-                        || !(watchedVersion.equals(readAtVersion)
+                        || !(watchedVersion.equals(fetchedAtResourceVersion)
                                 || watchedVersion.equals(object.getMetadata().getResourceVersion()))) {
-                    object = api.list(scope.path(key), scope.kind().type()).items().stream()
+                    object = api.list(scope.listPath(key), scope.kind().type()).items().stream()
                             .findFirst()
                             .map(found -> api.observed(found, scope.fieldManager()))
                             .orElse(null);
-                    readAtVersion = watchedVersion;
+                    fetchedAtResourceVersion = watchedVersion;
                 }
                 return Optional.ofNullable(object);
             } finally {

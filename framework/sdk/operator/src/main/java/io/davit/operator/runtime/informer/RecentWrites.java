@@ -28,13 +28,13 @@ final class RecentWrites<T extends HasMetadata> {
     private final Map<Key, String> deletedUids = new ConcurrentHashMap<>();
     private final Map<Key, Long> lastWrittenVersions = new ConcurrentHashMap<>();
     private final Map<Key, Queue<ObjectChange<T>>> deferredChanges = new ConcurrentHashMap<>();
-    private final ToLongFunction<Key> observedVersion;
+    private final ToLongFunction<Key> observedResourceVersion;
 
     /**
-     * @param observedVersion returns the last {@code resourceVersion} seen by the watch that covers a key
+     * @param observedResourceVersion returns the last {@code resourceVersion} seen by the watch that covers a key
      */
-    RecentWrites(ToLongFunction<Key> observedVersion) {
-        this.observedVersion = observedVersion;
+    RecentWrites(ToLongFunction<Key> observedResourceVersion) {
+        this.observedResourceVersion = observedResourceVersion;
     }
 
     /** Adds an index for {@link #pendingWrites(String, String)}, before anything is written. */
@@ -49,29 +49,30 @@ final class RecentWrites<T extends HasMetadata> {
 
     /** Ends a write and returns the events that were held. */
     Collection<ObjectChange<T>> endWrite(Key key) {
-        Queue<ObjectChange<T>> held = deferredChanges.remove(key);
-        return held == null ? List.of() : held;
+        Queue<ObjectChange<T>> deferred = deferredChanges.remove(key);
+        return deferred == null ? List.of() : deferred;
     }
 
     /** Holds the event if a write to its object is in flight. */
     boolean deferIfInFlight(ObjectChange<T> change) {
-        boolean[] held = {false};
+        boolean[] deferred = {false};
         deferredChanges.computeIfPresent(Key.of(change.object()), (key, changes) -> {
-            held[0] = changes.add(change);
+            deferred[0] = changes.add(change);
             return changes;
         });
-        return held[0];
+        return deferred[0];
     }
 
     void recordWrite(T object) {
         Key key = Key.of(object);
         deletedUids.remove(key);
-        lastWrittenVersions.put(key, revision(object));
+        lastWrittenVersions.put(key, parseResourceVersion(object));
         writtenObjects.put(object);
         // If the watch overtook the response, no event will remove the record, because the object may be deleted.
-        if (!deferredChanges.containsKey(key) && observedVersion.applyAsLong(key) >= revision(object)) {
-            lastWrittenVersions.remove(key, revision(object));
-            writtenObjects.removeIf(key, ownWrite -> revision(ownWrite) == revision(object));
+        if (!deferredChanges.containsKey(key)
+                && observedResourceVersion.applyAsLong(key) >= parseResourceVersion(object)) {
+            lastWrittenVersions.remove(key, parseResourceVersion(object));
+            writtenObjects.removeIf(key, ownWrite -> parseResourceVersion(ownWrite) == parseResourceVersion(object));
         }
     }
 
@@ -102,8 +103,8 @@ final class RecentWrites<T extends HasMetadata> {
     boolean isAlreadyObserved(ObjectChange<T> change) {
         T object = change.object();
         Key key = Key.of(object);
-        long revision = revision(object);
-        writtenObjects.removeIf(key, ownWrite -> revision(ownWrite) <= revision);
+        long resourceVersion = parseResourceVersion(object);
+        writtenObjects.removeIf(key, ownWrite -> parseResourceVersion(ownWrite) <= resourceVersion);
         if (change.after() == null) {
             lastWrittenVersions.remove(key);
             return object.getMetadata().getUid().equals(deletedUids.remove(key));
@@ -111,17 +112,17 @@ final class RecentWrites<T extends HasMetadata> {
         if (object.getMetadata().getDeletionTimestamp() != null) {
             deletedUids.remove(key);
         }
-        Long ownVersion = lastWrittenVersions.get(key);
-        if (ownVersion != null && revision >= ownVersion) {
-            lastWrittenVersions.remove(key, ownVersion);
+        Long writtenVersion = lastWrittenVersions.get(key);
+        if (writtenVersion != null && resourceVersion >= writtenVersion) {
+            lastWrittenVersions.remove(key, writtenVersion);
         }
-        return ownVersion != null && revision <= ownVersion;
+        return writtenVersion != null && resourceVersion <= writtenVersion;
     }
 
     /** Returns the newer of the pending write and the cached object. */
     Optional<T> getLatest(Key key, @Nullable T observed) {
         T ownWrite = pendingWrite(key);
-        if (ownWrite != null && (observed == null || revision(ownWrite) > revision(observed))) {
+        if (ownWrite != null && (observed == null || parseResourceVersion(ownWrite) > parseResourceVersion(observed))) {
             return Optional.of(ownWrite);
         }
         boolean isDeleted = observed != null
@@ -142,18 +143,18 @@ final class RecentWrites<T extends HasMetadata> {
 
     private @Nullable T pendingWrite(Key key) {
         T ownWrite = writtenObjects.get(key);
-        if (ownWrite != null && observedVersion.applyAsLong(key) >= revision(ownWrite)) {
-            writtenObjects.removeIf(key, existing -> revision(existing) == revision(ownWrite));
+        if (ownWrite != null && observedResourceVersion.applyAsLong(key) >= parseResourceVersion(ownWrite)) {
+            writtenObjects.removeIf(key, existing -> parseResourceVersion(existing) == parseResourceVersion(ownWrite));
             return null;
         }
         return ownWrite;
     }
 
-    static long revision(HasMetadata object) {
-        return revision(object.getMetadata().getResourceVersion());
+    static long parseResourceVersion(HasMetadata object) {
+        return parseResourceVersion(object.getMetadata().getResourceVersion());
     }
 
-    static long revision(@Nullable String resourceVersion) {
+    static long parseResourceVersion(@Nullable String resourceVersion) {
         if (resourceVersion == null || resourceVersion.isEmpty()) {
             return 0;
         }

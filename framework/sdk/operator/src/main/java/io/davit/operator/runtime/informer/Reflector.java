@@ -39,10 +39,10 @@ import org.slf4j.LoggerFactory;
 public final class Reflector<T extends HasMetadata> implements Informer<T> {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reflector.class);
-    private static final int FORBIDDEN = 403;
-    private static final int NOT_FOUND = 404;
-    private static final int GONE = 410;
-    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int HTTP_FORBIDDEN = 403;
+    private static final int HTTP_NOT_FOUND = 404;
+    private static final int HTTP_GONE = 410;
+    private static final int HTTP_TOO_MANY_REQUESTS = 429;
 
     /**
      * After this many consecutive server errors, the reflector relists, because the resource version may be their
@@ -56,7 +56,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     /** A watch that ends sooner, and without an event, counts as failed. */
     private static final Duration MIN_WATCH_DURATION = Duration.ofSeconds(1);
 
-    private static final Duration TIMEOUT = Duration.ofMillis(500);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
     private static final int MIN_BACKOFF_MILLIS = 50;
     private static final int MAX_BACKOFF_MILLIS = 30_000;
 
@@ -67,19 +67,19 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     private final UnaryOperator<T> transform;
     private final Storage<T> storage;
     private final Consumer<ObjectChange<T>> listener;
-    private final Indexer<T> objects = new Indexer<>();
-    private final CompletableFuture<Void> started = new CompletableFuture<>();
+    private final Indexer<T> indexer = new Indexer<>();
+    private final CompletableFuture<Void> initialSync = new CompletableFuture<>();
     private volatile Consumer<Predicate<T>> listListener = missing -> {};
-    private volatile @Nullable Thread thread;
-    private volatile String revision = "";
-    private volatile @Nullable String problem = "the cache has not synced yet";
+    private volatile @Nullable Thread watchThread;
+    private volatile String lastSyncResourceVersion = "";
+    private volatile @Nullable String staleReason = "the cache has not synced yet";
     private volatile boolean closed;
     private volatile boolean streamsLists;
     private volatile boolean forbidden;
-    private volatile @Nullable Runnable accessListener;
+    private volatile @Nullable Runnable accessRestoredListener;
 
     /** The number of consecutive failed attempts. */
-    private int consecutiveFailures;
+    private int consecutiveFailureCount;
 
     /**
      * @param path the collection path, which may have a query with selectors
@@ -118,10 +118,10 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
 
     @Override
     public synchronized CompletableFuture<Void> start() {
-        if (thread == null) {
-            replaceThread(started);
+        if (watchThread == null) {
+            restartWatchThread(initialSync);
         }
-        return started;
+        return initialSync;
     }
 
     /**
@@ -129,61 +129,61 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
      * never if this method is called again before.
      */
     synchronized CompletableFuture<Void> relist() {
-        if (thread == null) {
+        if (watchThread == null) {
             return CompletableFuture.completedFuture(null); // it lists when it starts
         }
         CompletableFuture<Void> synced = new CompletableFuture<>();
-        replaceThread(synced);
+        restartWatchThread(synced);
         return synced;
     }
 
     /** Removes the objects that the filter no longer selects, and passes them to the action instead of the listener. */
     void evict(Consumer<T> action) {
-        for (Key key : objects.keys()) {
-            T object = objects.get(key);
-            if (object != null && !filter.test(object) && objects.removeIf(key, filter.negate())) {
+        for (Key key : indexer.keys()) {
+            T object = indexer.get(key);
+            if (object != null && !filter.test(object) && indexer.removeIf(key, filter.negate())) {
                 action.accept(object);
             }
         }
     }
 
-    private void replaceThread(CompletableFuture<Void> synced) {
-        Thread previous = thread;
+    private void restartWatchThread(CompletableFuture<Void> synced) {
+        Thread previous = watchThread;
         // The response stream blocks inside a monitor, which would pin a virtual thread before Java 24 (JEP 491).
         Thread.Builder builder =
                 Runtime.version().feature() < 24 ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
-        Thread next = builder.name("watch " + path).unstarted(() -> runAfter(previous, synced));
-        thread = next;
+        Thread next = builder.name("watch " + path).unstarted(() -> runAfterPreviousThread(previous, synced));
+        watchThread = next;
         next.start();
     }
 
-    private void runAfter(@Nullable Thread previous, CompletableFuture<Void> synced) {
+    private void runAfterPreviousThread(@Nullable Thread previous, CompletableFuture<Void> synced) {
         try {
             if (previous != null) {
                 previous.interrupt();
                 previous.join();
             }
-            revision = "";
-            run(synced);
+            lastSyncResourceVersion = "";
+            listAndWatch(synced);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     private boolean isCancelled() {
-        return closed || !Thread.currentThread().equals(thread);
+        return closed || !Thread.currentThread().equals(watchThread);
     }
 
     /** Waits briefly for the watch to be cancelled, so that the client has no open watches when it is closed. */
     @Override
     public synchronized void close() {
         closed = true;
-        started.completeExceptionally(new IllegalStateException("closed"));
-        Thread running = thread;
+        initialSync.completeExceptionally(new IllegalStateException("closed"));
+        Thread running = watchThread;
         if (running != null) {
             running.interrupt();
             try {
-                running.join(TIMEOUT);
+                running.join(CLOSE_TIMEOUT);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -192,12 +192,12 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
 
     @Override
     public @Nullable String problem() {
-        return problem;
+        return staleReason;
     }
 
     /** The {@code resourceVersion} up to which everything has been reported; empty before the first list. */
-    String revision() {
-        return revision;
+    String lastSyncResourceVersion() {
+        return lastSyncResourceVersion;
     }
 
     /**
@@ -205,51 +205,51 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
      * started.
      */
     boolean matchesServer() {
-        if (!started.isDone() || forbidden) {
+        if (!initialSync.isDone() || forbidden) {
             return true;
         }
         List<T> listed =
                 api.list(path, type, transform).items().stream().filter(filter).toList();
-        return listed.size() == objects.size()
+        return listed.size() == indexer.size()
                 && listed.stream().allMatch(object -> {
-                    T cached = objects.get(Key.of(object));
+                    T cached = indexer.get(Key.of(object));
                     return cached != null && Objects.equals(resourceVersion(cached), resourceVersion(object));
                 });
     }
 
     @Override
     public List<T> all() {
-        return objects.list();
+        return indexer.list();
     }
 
     @Override
     public @Nullable T get(Key key) {
-        return objects.get(key);
+        return indexer.get(key);
     }
 
     List<T> find(String index, String indexKey) {
-        return objects.find(index, indexKey);
+        return indexer.find(index, indexKey);
     }
 
     List<Key> keys() {
-        return objects.keys();
+        return indexer.keys();
     }
 
     List<String> indexKeys(String index) {
-        return objects.indexKeys(index);
+        return indexer.indexKeys(index);
     }
 
     int size() {
-        return objects.size();
+        return indexer.size();
     }
 
     /** Adds an index. Must be called before the reflector starts. */
     void addIndex(String name, Function<T, List<String>> keys) {
-        objects.addIndex(name, keys);
+        indexer.addIndex(name, keys);
     }
 
     /**
-     * Sets the listener that is called after each list, before {@link #revision} advances. Its argument tests whether an
+     * Sets the listener that is called after each list, before {@link #lastSyncResourceVersion} advances. Its argument tests whether an
      * object is old enough to be in that list, but is not.
      */
     void onList(Consumer<Predicate<T>> listener) {
@@ -262,7 +262,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
      * @param onRestored called when the cache has synced after that
      */
     void tolerateForbidden(Runnable onRestored) {
-        accessListener = onRestored;
+        accessRestoredListener = onRestored;
     }
 
     /** Returns whether a denial was {@linkplain #tolerateForbidden tolerated}, and the cache has not synced since. */
@@ -270,58 +270,58 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         return forbidden;
     }
 
-    private void run(CompletableFuture<Void> synced) {
-        long lost = System.nanoTime();
+    private void listAndWatch(CompletableFuture<Void> synced) {
+        long connectionLostNanos = System.nanoTime();
         if (forbidden) {
-            consecutiveFailures = 0; // a relist must not wait for the backoff
+            consecutiveFailureCount = 0; // a relist must not wait for the backoff
         }
         while (!isCancelled()) {
-            boolean resumes = !revision.isEmpty();
+            boolean resumes = !lastSyncResourceVersion.isEmpty();
             try {
                 // The first watch that ends early without an error is resumed immediately.
-                sleepBeforeRetry(problem == null ? consecutiveFailures - 1 : consecutiveFailures);
-                api.awaitAnswer(lost);
+                sleepBeforeRetry(staleReason == null ? consecutiveFailureCount - 1 : consecutiveFailureCount);
+                api.awaitAnswer(connectionLostNanos);
                 if (!resumes) {
                     list();
                 }
                 if (!watch(synced)) {
-                    consecutiveFailures++;
+                    consecutiveFailureCount++;
                 }
             } catch (InterruptedException e) {
                 return;
             } catch (IOException | RuntimeException e) {
-                if (!Thread.currentThread().equals(thread)) {
+                if (!Thread.currentThread().equals(watchThread)) {
                     return; // interrupted for a relist
                 }
                 int code = e instanceof KubernetesClientException rejection ? rejection.getCode() : 0;
                 if (code == 0) {
-                    lost = System.nanoTime();
+                    connectionLostNanos = System.nanoTime();
                 }
-                if (code == NOT_FOUND && synced != started) {
+                if (code == HTTP_NOT_FOUND && synced != initialSync) {
                     synced.complete(null); // a kind whose CRD was removed has no objects to wait for
                 }
                 if (needsRelist(e, code)) {
-                    revision = "";
+                    lastSyncResourceVersion = "";
                 }
                 Causes.findOutOfMemoryError(e).ifPresent(Causes::reportUncaught);
                 String reason = Causes.describe(e);
                 // An old resourceVersion expires with each compaction and CRD change, but that of a fresh list must
                 // not.
-                if (code != GONE || !resumes) {
+                if (code != HTTP_GONE || !resumes) {
                     recordFailure(reason);
                 }
-                problem = reason;
-                if (code == FORBIDDEN && accessListener != null) {
+                staleReason = reason;
+                if (code == HTTP_FORBIDDEN && accessRestoredListener != null) {
                     forbidden = true;
-                    revision = "";
-                    started.complete(null);
+                    lastSyncResourceVersion = "";
+                    initialSync.complete(null);
                     synced.complete(null);
                 }
             } catch (Error e) {
                 // The handler may end the process. If it does not, the watch must go on.
-                problem = "the watch failed with an error";
-                revision = "";
-                consecutiveFailures++;
+                staleReason = "the watch failed with an error";
+                lastSyncResourceVersion = "";
+                consecutiveFailureCount++;
                 Causes.reportUncaught(e);
             }
         }
@@ -331,16 +331,18 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         return switch (failure) {
             case IOException ignored -> false;
             case KubernetesClientException ignored ->
-                code == GONE
-                        || (code > 0 && code != TOO_MANY_REQUESTS && consecutiveFailures >= FAILURES_BEFORE_RELIST);
+                code == HTTP_GONE
+                        || (code > 0
+                                && code != HTTP_TOO_MANY_REQUESTS
+                                && consecutiveFailureCount >= FAILURES_BEFORE_RELIST);
             default -> true;
         };
     }
 
     private void recordFailure(String reason) {
-        consecutiveFailures++;
+        consecutiveFailureCount++;
         // A single failure is not logged, because dropped connections are normal.
-        if (!closed && (consecutiveFailures == 2 || (consecutiveFailures > 2 && !reason.equals(problem)))) {
+        if (!closed && (consecutiveFailureCount == 2 || (consecutiveFailureCount > 2 && !reason.equals(staleReason)))) {
             LOG.warn("Failed to watch {}, retrying: {}", path, reason);
         }
     }
@@ -354,7 +356,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     }
 
     private void list() throws IOException {
-        Set<Key> absent = new HashSet<>(objects.keys());
+        Set<Key> absent = new HashSet<>(indexer.keys());
         BiConsumer<T, ByteBuffer> action = (object, json) -> {
             absent.remove(Key.of(object));
             put(object, json, true);
@@ -363,10 +365,11 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
                 ? api.stream(path, type, action)
                 : api.forEach(path, type, storage.firstPageSize(), action);
         absent.forEach(this::remove);
-        listListener.accept(object -> RecentWrites.revision(object) <= RecentWrites.revision(listed)
-                && filter.test(object)
-                && objects.get(Key.of(object)) == null);
-        revision = listed;
+        listListener.accept(
+                object -> RecentWrites.parseResourceVersion(object) <= RecentWrites.parseResourceVersion(listed)
+                        && filter.test(object)
+                        && indexer.get(Key.of(object)) == null);
+        lastSyncResourceVersion = listed;
     }
 
     /**
@@ -376,24 +379,25 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     private boolean watch(CompletableFuture<Void> synced) throws IOException {
         Duration time = Duration.ofSeconds(
                 WATCH_TIMEOUT_SECONDS + ThreadLocalRandom.current().nextInt(WATCH_TIMEOUT_SECONDS));
-        String from = revision;
+        String startResourceVersion = lastSyncResourceVersion;
         boolean worked;
-        try (WatchStream<T> events = api.watch(path, type, from, time)) {
+        try (WatchStream<T> events = api.watch(path, type, startResourceVersion, time)) {
             long connected = System.nanoTime();
-            problem = null;
+            staleReason = null;
             if (forbidden) {
                 forbidden = false;
                 LOG.info("Access to {} is restored", path);
-                Objects.requireNonNull(accessListener).run();
+                Objects.requireNonNull(accessRestoredListener).run();
             }
-            started.complete(null);
+            initialSync.complete(null);
             synced.complete(null);
             try {
                 handleEvents(events);
             } finally {
-                worked = !revision.equals(from) || System.nanoTime() - connected > MIN_WATCH_DURATION.toNanos();
+                worked = !lastSyncResourceVersion.equals(startResourceVersion)
+                        || System.nanoTime() - connected > MIN_WATCH_DURATION.toNanos();
                 if (worked) {
-                    consecutiveFailures = 0;
+                    consecutiveFailureCount = 0;
                 }
             }
         }
@@ -409,30 +413,31 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
                     // A bookmark carries only a resourceVersion.
                 }
             }
-            revision = event.revision();
+            lastSyncResourceVersion = event.revision();
         }
     }
 
-    private void put(T read, ByteBuffer json, boolean listed) {
-        Key key = Key.of(read);
-        if (!filter.test(read)) {
+    private void put(T object, ByteBuffer json, boolean listed) {
+        Key key = Key.of(object);
+        if (!filter.test(object)) {
             remove(key);
             return;
         }
-        T before = objects.get(key);
-        if (before != null && Objects.equals(resourceVersion(before), resourceVersion(read))) {
+        T before = indexer.get(key);
+        if (before != null && Objects.equals(resourceVersion(before), resourceVersion(object))) {
             return;
         }
-        Optional<Supplier<T>> deferred = listed ? storage.storeDeferred(read, json, objects.size()) : Optional.empty();
+        Optional<Supplier<T>> deferred =
+                listed ? storage.storeDeferred(object, json, indexer.size()) : Optional.empty();
         if (deferred.isPresent()) {
-            read.getMetadata().setManagedFields(null); // indexes and listeners need no digest
+            object.getMetadata().setManagedFields(null); // indexes and listeners need no digest
         }
-        T after = transform.apply(read);
-        if (objects.putIf(after, deferred.orElseGet(() -> storage.store(after, json, objects.size())), filter)) {
-            Optional<String> unreadable = Unreadable.of(after).map(Unreadable::message);
+        T after = transform.apply(object);
+        if (indexer.putIf(after, deferred.orElseGet(() -> storage.store(after, json, indexer.size())), filter)) {
+            Optional<String> unreadable = Unreadable.findMarker(after).map(Unreadable::message);
             if (unreadable.isPresent()
                     && (before == null
-                            || !unreadable.equals(Unreadable.of(before).map(Unreadable::message)))) {
+                            || !unreadable.equals(Unreadable.findMarker(before).map(Unreadable::message)))) {
                 LOG.warn("{}", unreadable.get());
             }
             notifyListener(new ObjectChange<>(before, after));
@@ -440,7 +445,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     }
 
     private void remove(Key key) {
-        T last = objects.get(key);
+        T last = indexer.get(key);
         if (last != null) {
             remove(last);
         }
@@ -448,7 +453,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
 
     /** @param last its last known state */
     private void remove(T last) {
-        if (objects.remove(Key.of(last))) {
+        if (indexer.remove(Key.of(last))) {
             notifyListener(new ObjectChange<>(last, null));
         }
     }

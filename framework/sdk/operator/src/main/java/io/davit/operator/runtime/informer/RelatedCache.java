@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public interface RelatedCache<T extends HasMetadata> {
 
     /** Returns the informer cache that reports changes. Its objects may have only metadata. */
-    InformerCache<?> informer();
+    InformerCache<?> informerCache();
 
     /** Returns those of the named objects that exist. */
     Map<Key, T> getByNames(Key resource, Collection<Key> objects);
@@ -21,14 +21,14 @@ public interface RelatedCache<T extends HasMetadata> {
     List<T> listByLabels(Key resource, @Nullable String namespace, Map<String, String> labels);
 
     /** Releases the objects that the resource references. */
-    default void forget(Key resource) {}
+    default void releaseReferences(Key resource) {}
 
     /** Returns a view of a cache that holds all objects in full. */
     static <T extends HasMetadata> RelatedCache<T> of(InformerCache<T> cache) {
         return new RelatedCache<>() {
 
             @Override
-            public InformerCache<?> informer() {
+            public InformerCache<?> informerCache() {
                 return cache;
             }
 

@@ -25,14 +25,14 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
     private final Storage<T> storage;
 
     /** One reflector per namespace, or a single one under the empty name for all namespaces. */
-    private final Map<String, Reflector<T>> reflectors = new HashMap<>();
+    private final Map<String, Reflector<T>> reflectorsByNamespace = new HashMap<>();
 
     private final List<Consumer<ObjectChange<T>>> listeners = new CopyOnWriteArrayList<>();
 
     private final List<Consumer<T>> evictionListeners = new CopyOnWriteArrayList<>();
 
     private final List<Consumer<Predicate<T>>> listListeners = new CopyOnWriteArrayList<>();
-    private final List<Runnable> accessListeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> accessRestoredListeners = new CopyOnWriteArrayList<>();
     private final Map<Function<? super T, List<String>>, String> indexIds = new HashMap<>();
 
     /** @param filter selects the objects to cache */
@@ -40,19 +40,19 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
         this.scope = scope;
         this.storage = storage;
         Set<String> namespaces = scope.namespaces().isEmpty() ? Set.of("") : scope.namespaces();
-        namespaces.forEach(namespace -> reflectors.put(
+        namespaces.forEach(namespace -> reflectorsByNamespace.put(
                 namespace,
                 new Reflector<>(
-                        api.forCaches(scope.fieldManager()),
-                        scope.path(namespace),
+                        api.withCacheFieldManager(scope.fieldManager()),
+                        scope.listPath(namespace),
                         scope.kind().type(),
                         filter,
                         object -> api.observed(object, scope.fieldManager()),
                         storage,
                         change -> IsolatedCallbacks.notifyListeners(listeners, change))));
-        for (Reflector<T> reflector : reflectors.values()) {
-            if (reflectors.size() > 1) {
-                reflector.tolerateForbidden(() -> accessListeners.forEach(Runnable::run));
+        for (Reflector<T> reflector : reflectorsByNamespace.values()) {
+            if (reflectorsByNamespace.size() > 1) {
+                reflector.tolerateForbidden(() -> accessRestoredListeners.forEach(Runnable::run));
             }
             reflector.onList(missing -> listListeners.forEach(listener ->
                     listener.accept(object -> reflector.equals(reflectorFor(Key.of(object))) && missing.test(object))));
@@ -77,8 +77,8 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
     }
 
     /** Removes the objects that the filter no longer selects. */
-    void evict() {
-        for (Reflector<T> reflector : reflectors.values()) {
+    void evictFilteredOut() {
+        for (Reflector<T> reflector : reflectorsByNamespace.values()) {
             reflector.evict(object -> evictionListeners.forEach(listener -> listener.accept(object)));
         }
     }
@@ -86,27 +86,27 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
     /** Lists again, to add the objects that the filter now selects. */
     CompletableFuture<Void> relist() {
         return CompletableFuture.allOf(
-                reflectors.values().stream().map(Reflector::relist).toArray(CompletableFuture[]::new));
+                reflectorsByNamespace.values().stream().map(Reflector::relist).toArray(CompletableFuture[]::new));
     }
 
     /** Adds an index unless the function has one, and returns its ID. Must be called before the informer starts. */
     synchronized String addIndex(Function<? super T, List<String>> keys) {
         String id = indexIds.computeIfAbsent(keys, any -> String.valueOf(indexIds.size()));
-        reflectors.values().forEach(reflector -> reflector.addIndex(id, keys::apply));
+        reflectorsByNamespace.values().forEach(reflector -> reflector.addIndex(id, keys::apply));
         return id;
     }
 
     void onAccessRestored(Runnable listener) {
-        accessListeners.add(listener);
+        accessRestoredListeners.add(listener);
     }
 
     boolean isForbidden(@Nullable String namespace) {
-        Reflector<T> reflector = reflectors.get(namespace);
+        Reflector<T> reflector = reflectorsByNamespace.get(namespace);
         return reflector != null && reflector.isForbidden();
     }
 
-    boolean isForbiddenClusterWide() {
-        return reflectors.values().stream().allMatch(Reflector::isForbidden);
+    boolean isForbiddenInAllNamespaces() {
+        return reflectorsByNamespace.values().stream().allMatch(Reflector::isForbidden);
     }
 
     @Nullable
@@ -115,48 +115,50 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
         return reflector == null ? null : reflector.get(key);
     }
 
-    void collectByIndex(String index, String indexKey, Consumer<T> found) {
-        reflectors.values().forEach(reflector -> reflector.find(index, indexKey).forEach(found));
+    void forEachByIndex(String index, String indexKey, Consumer<T> found) {
+        reflectorsByNamespace
+                .values()
+                .forEach(reflector -> reflector.find(index, indexKey).forEach(found));
     }
 
     Stream<Key> keys() {
-        return reflectors.values().stream().flatMap(reflector -> reflector.keys().stream());
+        return reflectorsByNamespace.values().stream().flatMap(reflector -> reflector.keys().stream());
     }
 
     Stream<String> indexKeys(String index) {
-        return reflectors.values().stream().flatMap(reflector -> reflector.indexKeys(index).stream());
+        return reflectorsByNamespace.values().stream().flatMap(reflector -> reflector.indexKeys(index).stream());
     }
 
-    void keepDecoded() {
-        storage.keepDecoded();
+    void disableCompression() {
+        storage.disableCompression();
     }
 
     int size() {
-        return reflectors.values().stream().mapToInt(Reflector::size).sum();
+        return reflectorsByNamespace.values().stream().mapToInt(Reflector::size).sum();
     }
 
     /** Returns the last {@code resourceVersion} seen by the watch that covers this key. */
-    long revision(Key key) {
+    long lastSyncResourceVersion(Key key) {
         Reflector<T> reflector = reflectorFor(key);
-        return reflector == null ? 0 : RecentWrites.revision(reflector.revision());
+        return reflector == null ? 0 : RecentWrites.parseResourceVersion(reflector.lastSyncResourceVersion());
     }
 
     /** Returns the last {@code resourceVersion} of each namespace that has synced. */
-    LongStream revisions() {
-        return reflectors.values().stream()
-                .map(Reflector::revision)
+    LongStream lastSyncResourceVersions() {
+        return reflectorsByNamespace.values().stream()
+                .map(Reflector::lastSyncResourceVersion)
                 .filter(revision -> !revision.isEmpty())
-                .mapToLong(RecentWrites::revision);
+                .mapToLong(RecentWrites::parseResourceVersion);
     }
 
     boolean matchesServer() {
-        return reflectors.values().stream().allMatch(Reflector::matchesServer);
+        return reflectorsByNamespace.values().stream().allMatch(Reflector::matchesServer);
     }
 
     /** Returns the reason why the cache may be stale, if any. A forbidden namespace counts only if all are. */
-    Optional<String> problem() {
-        boolean clusterWide = isForbiddenClusterWide();
-        return reflectors.values().stream()
+    Optional<String> staleReason() {
+        boolean clusterWide = isForbiddenInAllNamespaces();
+        return reflectorsByNamespace.values().stream()
                 .filter(reflector -> clusterWide || !reflector.isForbidden())
                 .flatMap(reflector -> Stream.ofNullable(reflector.problem()))
                 .findFirst();
@@ -165,17 +167,19 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
     /** Starts the informer if necessary. The future completes when the initial list has been delivered. */
     CompletableFuture<Void> start() {
         return CompletableFuture.allOf(
-                reflectors.values().stream().map(Reflector::start).toArray(CompletableFuture[]::new));
+                reflectorsByNamespace.values().stream().map(Reflector::start).toArray(CompletableFuture[]::new));
     }
 
     @Override
     public void close() {
-        reflectors.values().forEach(Reflector::close);
+        reflectorsByNamespace.values().forEach(Reflector::close);
         storage.close();
     }
 
     private @Nullable Reflector<T> reflectorFor(Key key) {
-        Reflector<T> clusterWide = reflectors.get("");
-        return clusterWide != null || key.namespace() == null ? clusterWide : reflectors.get(key.namespace());
+        Reflector<T> clusterWide = reflectorsByNamespace.get("");
+        return clusterWide != null || key.namespace() == null
+                ? clusterWide
+                : reflectorsByNamespace.get(key.namespace());
     }
 }

@@ -15,16 +15,16 @@ interface Storage<T> {
      * Returns what the cache holds for an object. It yields an equal object each time.
      *
      * @param json the JSON from which the object was read; valid only during this call
-     * @param cached the number of objects in the cache
+     * @param cachedCount the number of objects in the cache
      */
-    Supplier<T> store(T object, ByteBuffer json, int cached);
+    Supplier<T> store(T object, ByteBuffer json, int cachedCount);
 
     /**
      * Like {@link #store}, for a listed object whose managed fields need not be digested until it is first used.
      *
      * @return empty if the caller must transform and store the object
      */
-    default Optional<Supplier<T>> storeDeferred(T object, ByteBuffer json, int cached) {
+    default Optional<Supplier<T>> storeDeferred(T object, ByteBuffer json, int cachedCount) {
         return Optional.empty();
     }
 
@@ -34,13 +34,13 @@ interface Storage<T> {
     }
 
     /** Does not compress subsequent objects. */
-    default void keepDecoded() {}
+    default void disableCompression() {}
 
     /** Frees native memory. */
     default void close() {}
 
     /** Holds the objects themselves. */
     static <T> Storage<T> uncompressed() {
-        return (object, json, cached) -> () -> object;
+        return (object, json, cachedCount) -> () -> object;
     }
 }

@@ -44,7 +44,7 @@ public record WatchScope<T extends HasMetadata>(
     }
 
     /** Returns the list path for one namespace, or for all if it is empty. */
-    String path(String namespace) {
+    String listPath(String namespace) {
         List<String> selectors = new ArrayList<>();
         if (!labelSelector.isEmpty()) {
             selectors.add("labelSelector=" + URLEncoder.encode(labelSelector, StandardCharsets.UTF_8));
@@ -57,7 +57,7 @@ public record WatchScope<T extends HasMetadata>(
     }
 
     /** Returns the path of a list that has only this object, if it is in the scope. */
-    String path(Key object) {
+    String listPath(Key object) {
         String nameSelector = LiveMetadata.nameSelector(object.name());
         return new WatchScope<>(
                         kind,
@@ -65,7 +65,7 @@ public record WatchScope<T extends HasMetadata>(
                         fieldSelector.isEmpty() ? nameSelector : fieldSelector + "," + nameSelector,
                         namespaces,
                         fieldManager)
-                .path(Objects.requireNonNullElse(object.namespace(), ""));
+                .listPath(Objects.requireNonNullElse(object.namespace(), ""));
     }
 
     @Override

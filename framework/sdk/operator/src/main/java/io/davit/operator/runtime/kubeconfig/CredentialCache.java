@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class CredentialCache {
 
     /** How long credentials from files are used before they are read again, as in client-go. */
-    private static final Duration FILE_LIFETIME = Duration.ofMinutes(1);
+    private static final Duration FILE_CREDENTIALS_TTL = Duration.ofMinutes(1);
 
-    private static final Duration RENEW_BEFORE = Duration.ofSeconds(10);
+    private static final Duration RENEW_BEFORE_EXPIRY = Duration.ofSeconds(10);
 
     private record CachedCredentials(UserCredentials credentials, Instant expiresAt) {}
 
@@ -60,10 +60,10 @@ final class CredentialCache {
     }
 
     private CachedCredentials load(@Nullable CachedCredentials current) {
-        Instant expiresAt = clock.instant().plus(FILE_LIFETIME);
+        Instant expiresAt = clock.instant().plus(FILE_CREDENTIALS_TTL);
         UserCredentials fromFiles;
         try {
-            fromFiles = user.credentials();
+            fromFiles = user.readCredentials();
         } catch (KubeconfigException e) {
             if (current == null) {
                 throw e;
@@ -78,7 +78,7 @@ final class CredentialCache {
                 CredentialPlugin.run(user.entry().getExec(), cluster, user.source());
         Instant expires = response.expiresAt();
         // A plugin with its own cache may return a token that is about to expire.
-        Instant early = expires.minus(RENEW_BEFORE);
+        Instant early = expires.minus(RENEW_BEFORE_EXPIRY);
         return new CachedCredentials(response.credentials(), clock.instant().isBefore(early) ? early : expires);
     }
 

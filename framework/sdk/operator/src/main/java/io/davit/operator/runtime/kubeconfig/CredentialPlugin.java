@@ -34,10 +34,10 @@ final class CredentialPlugin {
     /** Long enough for a login in a browser. */
     private static final int TIMEOUT_MINUTES = 3;
 
-    private static final int MAX_BYTES = 1 << 20;
+    private static final int MAX_OUTPUT_BYTES = 1 << 20;
 
     /** The cluster's extension that is passed to the plugin. */
-    private static final String EXTENSION = "client.authentication.k8s.io/exec";
+    private static final String EXEC_EXTENSION_NAME = "client.authentication.k8s.io/exec";
 
     private CredentialPlugin() {}
 
@@ -86,9 +86,9 @@ final class CredentialPlugin {
     }
 
     private static ProcessBuilder newProcessBuilder(String program, ExecConfig exec, KubeconfigCluster cluster) {
-        List<String> words = new ArrayList<>(List.of(program));
+        List<String> commandLine = new ArrayList<>(List.of(program));
         Objects.requireNonNullElse(exec.getArgs(), List.<String>of())
-                .forEach(argument -> words.add(Objects.requireNonNullElse(argument, "")));
+                .forEach(argument -> commandLine.add(Objects.requireNonNullElse(argument, "")));
         ObjectNode request = Json.object()
                 .put("apiVersion", Objects.requireNonNullElse(exec.getApiVersion(), ""))
                 .put("kind", "ExecCredential");
@@ -96,7 +96,7 @@ final class CredentialPlugin {
         if (Boolean.TRUE.equals(exec.getProvideClusterInfo())) {
             spec.set("cluster", clusterInfo(cluster));
         }
-        ProcessBuilder builder = new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder builder = new ProcessBuilder(commandLine).redirectError(ProcessBuilder.Redirect.INHERIT);
         for (ExecEnvVar each : Objects.requireNonNullElse(exec.getEnv(), List.<ExecEnvVar>of())) {
             builder.environment()
                     .put(
@@ -112,10 +112,10 @@ final class CredentialPlugin {
         if (!cluster.serverName().isEmpty()) {
             info.put("tls-server-name", cluster.serverName());
         }
-        if (cluster.insecure()) {
+        if (cluster.skipsTlsVerify()) {
             info.put("insecure-skip-tls-verify", true);
         }
-        byte[] caData = cluster.caCertificates().getBytes(StandardCharsets.UTF_8);
+        byte[] caData = cluster.readCaCertificates().getBytes(StandardCharsets.UTF_8);
         if (caData.length > 0) {
             info.put("certificate-authority-data", Base64.getEncoder().encodeToString(caData));
         }
@@ -123,7 +123,7 @@ final class CredentialPlugin {
             info.put("proxy-url", cluster.entry().getProxyUrl());
         }
         Objects.requireNonNullElse(cluster.entry().getExtensions(), List.<NamedExtension>of()).stream()
-                .filter(each -> EXTENSION.equals(each.getName()))
+                .filter(each -> EXEC_EXTENSION_NAME.equals(each.getName()))
                 .forEach(each -> info.set(
                         "config",
                         Json.parse(new KubernetesJson()
@@ -136,8 +136,8 @@ final class CredentialPlugin {
     private static byte[] readOutput(Process process, String plugin) {
         try (InputStream out = process.getInputStream()) {
             process.getOutputStream().close();
-            byte[] response = out.readNBytes(MAX_BYTES);
-            if (response.length < MAX_BYTES && process.onExit().join().exitValue() != 0) {
+            byte[] response = out.readNBytes(MAX_OUTPUT_BYTES);
+            if (response.length < MAX_OUTPUT_BYTES && process.onExit().join().exitValue() != 0) {
                 throw new KubeconfigException(plugin + " failed with exit code " + process.exitValue());
             }
             return response;

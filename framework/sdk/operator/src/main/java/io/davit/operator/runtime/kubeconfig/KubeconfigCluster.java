@@ -21,8 +21,8 @@ public final class KubeconfigCluster {
     KubeconfigCluster(Cluster entry, SourceFile source) {
         this.entry = entry;
         this.source = source;
-        this.server = server(Objects.requireNonNullElse(entry.getServer(), ""), source);
-        this.proxy = isNullOrEmpty(entry.getProxyUrl()) ? null : proxy(entry.getProxyUrl(), source);
+        this.server = parseServerUrl(Objects.requireNonNullElse(entry.getServer(), ""), source);
+        this.proxy = isNullOrEmpty(entry.getProxyUrl()) ? null : parseProxyUrl(entry.getProxyUrl(), source);
         String name = serverName();
         if (!name.isEmpty() && !name.contains(":")) {
             try {
@@ -33,7 +33,7 @@ public final class KubeconfigCluster {
         }
     }
 
-    private static URI server(String text, SourceFile source) {
+    private static URI parseServerUrl(String text, SourceFile source) {
         if (text.isEmpty()) {
             throw source.newException("has no server URL", "");
         }
@@ -45,7 +45,7 @@ public final class KubeconfigCluster {
     }
 
     /** The messages omit the URL, which may contain a password. */
-    private static URI proxy(String text, SourceFile source) {
+    private static URI parseProxyUrl(String text, SourceFile source) {
         String remedy = "use a URL such as http://proxy.example.com:3128 or socks5://localhost:1080";
         URI url = parseUrl(text);
         if (url == null) {
@@ -85,12 +85,12 @@ public final class KubeconfigCluster {
         return Objects.requireNonNullElse(entry.getTlsServerName(), "");
     }
 
-    public boolean insecure() {
+    public boolean skipsTlsVerify() {
         return Boolean.TRUE.equals(entry.getInsecureSkipTlsVerify());
     }
 
     /** Returns the CA certificates as PEM, or an empty string. */
-    public String caCertificates() {
+    public String readCaCertificates() {
         return source.readPem(
                 "certificate-authority", entry.getCertificateAuthorityData(), entry.getCertificateAuthority());
     }

@@ -20,7 +20,7 @@ public final class KubeconfigContext {
     private final Path file;
     private final KubeconfigCluster cluster;
     private final Impersonation impersonation;
-    private final CredentialCache credentials;
+    private final CredentialCache credentialCache;
 
     KubeconfigContext(
             List<NamedContext> allContexts,
@@ -28,13 +28,13 @@ public final class KubeconfigContext {
             Path file,
             KubeconfigCluster cluster,
             Impersonation impersonation,
-            CredentialCache credentials) {
+            CredentialCache credentialCache) {
         this.allContexts = allContexts;
         this.entry = entry;
         this.file = file;
         this.cluster = cluster;
         this.impersonation = impersonation;
-        this.credentials = credentials;
+        this.credentialCache = credentialCache;
         if (impersonation.user().isEmpty() && !impersonation.isEmpty()) {
             throw user().source()
                     .newException("has as-uid, as-groups or as-user-extra without as", "name a user in as");
@@ -62,7 +62,7 @@ public final class KubeconfigContext {
     }
 
     public KubeconfigUser user() {
-        return credentials.user();
+        return credentialCache.user();
     }
 
     public Impersonation impersonation() {
@@ -76,12 +76,12 @@ public final class KubeconfigContext {
      * @throws KubeconfigException if the credentials cannot be obtained
      */
     public UserCredentials credentials() {
-        return credentials.get();
+        return credentialCache.get();
     }
 
-    /** Reports a 401 response, so that the next call of {@link #credentials} obtains new ones. Does not block. */
+    /** Reports a 401 response, so that the next call of {@link #credentialCache} obtains new ones. Does not block. */
     public void onUnauthorized(UserCredentials rejected) {
-        credentials.expire(rejected);
+        credentialCache.expire(rejected);
     }
 
     /** Returns the headers that authenticate a request and name the identity to impersonate. */
@@ -99,7 +99,7 @@ public final class KubeconfigContext {
      * @param overrides changes the configuration, except for the kubeconfig's proxy and impersonation
      * @throws KubeconfigException if the credentials cannot be obtained
      */
-    public Config config(Consumer<Config> overrides) {
+    public Config toFabric8Config(Consumer<Config> overrides) {
         return new RefreshingConfig(this, overrides);
     }
 

@@ -81,11 +81,11 @@ public final class KubeconfigFiles {
      * Selects a context. Its credential plugin is not run until its credentials are needed.
      *
      * @param name null or empty for the current context
-     * @param as the user to impersonate instead of the kubeconfig's {@code as}, or empty
+     * @param impersonatedUser the user to impersonate instead of the kubeconfig's {@code as}, or empty
      * @param clock determines when credentials are refreshed
      * @throws KubeconfigException if the context is missing or incomplete, or has a field that cannot be honored
      */
-    public KubeconfigContext resolveContext(@Nullable String name, String as, Clock clock) {
+    public KubeconfigContext resolveContext(@Nullable String name, String impersonatedUser, Clock clock) {
         String selected = name == null || name.isEmpty() ? currentContext : name;
         Context context = findContext(selected);
         KubeconfigCluster cluster = resolveCluster(context);
@@ -96,9 +96,10 @@ public final class KubeconfigFiles {
                 Objects.requireNonNull(contexts.get(selected)).value(),
                 Objects.requireNonNull(contexts.get(selected)).file(),
                 cluster,
-                as.isEmpty()
+                impersonatedUser.isEmpty()
                         ? impersonation
-                        : new Impersonation(as, impersonation.uid(), impersonation.groups(), impersonation.extra()),
+                        : new Impersonation(
+                                impersonatedUser, impersonation.uid(), impersonation.groups(), impersonation.extra()),
                 new CredentialCache(user, cluster, () -> reloadUser(selected, cluster, user), clock));
     }
 
@@ -111,13 +112,13 @@ public final class KubeconfigFiles {
             return Optional.empty(); // a pipe can be read only once
         }
         try {
-            KubeconfigFiles now = new KubeconfigFiles(files);
-            Context context = now.findContext(name);
-            return Optional.of(now.resolveUser(context, cluster))
+            KubeconfigFiles reloaded = new KubeconfigFiles(files);
+            Context context = reloaded.findContext(name);
+            return Optional.of(reloaded.resolveUser(context, cluster))
                     .filter(each -> each.impersonation().equals(user.impersonation())
                             && Objects.equals(
                                     each.entry().getExec(), user.entry().getExec())
-                            && now.resolveCluster(context).server().equals(cluster.server()));
+                            && reloaded.resolveCluster(context).server().equals(cluster.server()));
         } catch (KubeconfigException ignored) {
             return Optional.empty(); // the file may be half written
         }
@@ -131,7 +132,7 @@ public final class KubeconfigFiles {
     }
 
     /** Returns the name of the current context's user. */
-    public Optional<String> currentUser() {
+    public Optional<String> currentUserName() {
         return currentContext.isEmpty()
                 ? Optional.empty()
                 : Optional.ofNullable(findContext(currentContext).getUser());

@@ -32,7 +32,7 @@ final class KubeconfigParser {
     private KubeconfigParser() {}
 
     static Config parse(Path file) {
-        Object document = load(file);
+        Object document = loadYaml(file);
         if (document == null) {
             return new Config();
         }
@@ -50,7 +50,7 @@ final class KubeconfigParser {
         }
     }
 
-    private static @Nullable Object load(Path file) {
+    private static @Nullable Object loadYaml(Path file) {
         String text = readText("the kubeconfig " + file, file);
         // Unlike fabric8's settings, the core schema resolves merge keys (<<) and ~, as kubectl does.
         LoadSettings settings = LoadSettings.builder()

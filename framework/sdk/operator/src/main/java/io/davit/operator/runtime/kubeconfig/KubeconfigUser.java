@@ -20,7 +20,7 @@ public final class KubeconfigUser {
     }
 
     /** Returns whether the entry has a credential plugin. As in kubectl, any other credentials take precedence. */
-    public boolean hasPlugin() {
+    public boolean hasExecPlugin() {
         return entry.getExec() != null;
     }
 
@@ -38,7 +38,7 @@ public final class KubeconfigUser {
     }
 
     /** Reads the credentials in the entry and in the files that it references. Runs no plugin. */
-    public UserCredentials credentials() {
+    public UserCredentials readCredentials() {
         String certificate =
                 source.readPem("client-certificate", entry.getClientCertificateData(), entry.getClientCertificate());
         String key = source.readPem("client-key", entry.getClientKeyData(), entry.getClientKey());
@@ -46,7 +46,7 @@ public final class KubeconfigUser {
             throw source.newException("has a client-certificate without a client-key", "");
         }
         UserCredentials credentials = new UserCredentials(
-                token(), nullToEmpty(entry.getUsername()), nullToEmpty(entry.getPassword()), certificate, key);
+                readToken(), nullToEmpty(entry.getUsername()), nullToEmpty(entry.getPassword()), certificate, key);
         if (credentials.hasInvalidToken()) {
             throw source.newException("has a token with a line break or another control character", "");
         }
@@ -54,7 +54,7 @@ public final class KubeconfigUser {
     }
 
     /** A readable {@code tokenFile} takes precedence over {@code token}. */
-    private String token() {
+    private String readToken() {
         String embedded = nullToEmpty(entry.getToken()).strip();
         if (isNullOrEmpty(entry.getTokenFile())) {
             return embedded;
@@ -86,7 +86,7 @@ public final class KubeconfigUser {
     }
 
     /** Returns the description in messages of the file that defines the user. */
-    public String origin() {
+    public String sourceDescription() {
         return source.toString();
     }
 }

@@ -23,10 +23,10 @@ final class RefreshingConfig extends Config {
     private static final Logger LOG = LoggerFactory.getLogger(RefreshingConfig.class);
 
     /** The properties in which fabric8 notes an entry's file, where it saves the tokens of an auth-provider. */
-    private static final String CONTEXT_FILE = "KUBERNETES_CONFIG_CONTEXT_FILE_KEY";
+    private static final String CONTEXT_FILE_PROPERTY = "KUBERNETES_CONFIG_CONTEXT_FILE_KEY";
 
-    private static final String CLUSTER_FILE = "KUBERNETES_CONFIG_CLUSTER_FILE_KEY";
-    private static final String USER_FILE = "KUBERNETES_CONFIG_AUTH_INFO_FILE_KEY";
+    private static final String CLUSTER_FILE_PROPERTY = "KUBERNETES_CONFIG_CLUSTER_FILE_KEY";
+    private static final String USER_FILE_PROPERTY = "KUBERNETES_CONFIG_AUTH_INFO_FILE_KEY";
 
     private final KubeconfigContext context;
     private final Consumer<Config> overrides;
@@ -37,7 +37,7 @@ final class RefreshingConfig extends Config {
         this.context = context;
         this.overrides = overrides;
         this.credentials = context.credentials();
-        KubeConfigUtils.merge(this, context.name(), resolve(context, credentials));
+        KubeConfigUtils.merge(this, context.name(), toEmbeddedKubeconfig(context, credentials));
         setNamespace(emptyToNull(context.namespace()));
         overrides.accept(this);
         context.cluster().applyServerNameAndProxy(this);
@@ -45,7 +45,7 @@ final class RefreshingConfig extends Config {
     }
 
     /** Returns a kubeconfig whose user has the credentials embedded, so that fabric8 runs no plugin itself. */
-    private static io.fabric8.kubernetes.api.model.Config resolve(
+    private static io.fabric8.kubernetes.api.model.Config toEmbeddedKubeconfig(
             KubeconfigContext context, UserCredentials credentials) {
         List<NamedContext> contexts = context.allContexts().stream()
                 .map(each -> new NamedContextBuilder(each).build())
@@ -54,16 +54,18 @@ final class RefreshingConfig extends Config {
                 .filter(each -> context.name().equals(each.getName()))
                 .findFirst()
                 .orElseThrow();
-        selected.setAdditionalProperty(CONTEXT_FILE, context.file().toFile());
+        selected.setAdditionalProperty(CONTEXT_FILE_PROPERTY, context.file().toFile());
 
         NamedCluster cluster = new NamedCluster(
                 toCluster(context.cluster()), selected.getContext().getCluster());
         cluster.setAdditionalProperty(
-                CLUSTER_FILE, context.cluster().source().path().toAbsolutePath().toFile());
+                CLUSTER_FILE_PROPERTY,
+                context.cluster().source().path().toAbsolutePath().toFile());
 
         NamedAuthInfo user =
                 new NamedAuthInfo(selected.getContext().getUser(), toAuthInfo(context.user(), credentials));
-        user.setAdditionalProperty(USER_FILE, context.user().source().path().toFile());
+        user.setAdditionalProperty(
+                USER_FILE_PROPERTY, context.user().source().path().toFile());
 
         var kubeconfig = new io.fabric8.kubernetes.api.model.Config();
         kubeconfig.setContexts(contexts);
@@ -75,16 +77,16 @@ final class RefreshingConfig extends Config {
     private static Cluster toCluster(KubeconfigCluster cluster) {
         return new ClusterBuilder()
                 .withServer(cluster.server().toString())
-                .withInsecureSkipTlsVerify(cluster.insecure())
-                .withCertificateAuthorityData(base64(cluster.caCertificates()))
+                .withInsecureSkipTlsVerify(cluster.skipsTlsVerify())
+                .withCertificateAuthorityData(toBase64OrNull(cluster.readCaCertificates()))
                 .build();
     }
 
     private static AuthInfo toAuthInfo(KubeconfigUser entry, UserCredentials credentials) {
         AuthInfo user = new AuthInfo();
         user.setAuthProvider(entry.entry().getAuthProvider());
-        user.setClientCertificateData(base64(credentials.certificate()));
-        user.setClientKeyData(base64(credentials.key()));
+        user.setClientCertificateData(toBase64OrNull(credentials.certificatePem()));
+        user.setClientKeyData(toBase64OrNull(credentials.privateKeyPem()));
         user.setToken(emptyToNull(credentials.token()));
         if (credentials.token().isEmpty()) {
             user.setUsername(emptyToNull(credentials.username()));
@@ -111,7 +113,7 @@ final class RefreshingConfig extends Config {
         }
     }
 
-    private static @Nullable String base64(String pem) {
+    private static @Nullable String toBase64OrNull(String pem) {
         return emptyToNull(Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.UTF_8)));
     }
 

@@ -5,10 +5,11 @@ import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 /**
  * The credentials of a kubeconfig's user at one time. Those that the user lacks are empty.
  *
- * @param certificate the client certificate chain as PEM
- * @param key the private key as PEM
+ * @param certificatePem the client certificate chain as PEM
+ * @param privateKeyPem the private key as PEM
  */
-public record UserCredentials(String token, String username, String password, String certificate, String key) {
+public record UserCredentials(
+        String token, String username, String password, String certificatePem, String privateKeyPem) {
 
     /** Returns the value of the {@code Authorization} header, or an empty string. */
     public String authorizationHeader() {
@@ -24,7 +25,7 @@ public record UserCredentials(String token, String username, String password, St
     }
 
     boolean isEmpty() {
-        return authorizationHeader().isEmpty() && certificate.isEmpty();
+        return authorizationHeader().isEmpty() && certificatePem.isEmpty();
     }
 
     @Override

@@ -23,7 +23,7 @@ public final class LeaderCallGuard {
     }
 
     /** @throws NotLeadingException if this replica does not lead, or lost the leadership during the call */
-    public <T extends @Nullable Object> T call(Callable<T> work) throws Exception {
+    public <T extends @Nullable Object> T callAsLeader(Callable<T> work) throws Exception {
         beginCall();
         T result;
         try {

@@ -33,41 +33,41 @@ public final class LeaderElection implements Leadership {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
     /** Conflicts are normal if several replicas renew one Lease. */
-    private static final int MAX_ATTEMPTS = 5;
+    private static final int MAX_CONFLICT_ATTEMPTS = 5;
 
     private final KubernetesClient client;
     private final String namespace;
     private final String name;
     private final LeaseHolder holder;
-    private final LeaseTimes times;
+    private final LeaseTimes leaseTimes;
     private final LongSupplier nanoTime;
-    private final Runnable onStart;
-    private final Runnable onStop;
-    private final Thread thread;
-    private final Thread watchdog;
+    private final Runnable onStartedLeading;
+    private final Runnable onStoppedLeading;
+    private final Thread electionThread;
+    private final Thread watchdogThread;
 
     private @Nullable String observedRecord;
-    private long observedTime;
-    private volatile long renewedAt;
+    private long observedAtNanos;
+    private volatile long renewedAtNanos;
     private volatile boolean leading;
     private volatile boolean closed;
-    private @Nullable String lastProblem;
+    private @Nullable String lastFailureMessage;
 
     /**
      * @param identity distinct for each replica
-     * @param onStart called when this replica begins to lead
-     * @param onStop called when it no longer does
+     * @param onStartedLeading called when this replica begins to lead
+     * @param onStoppedLeading called when it no longer does
      */
     public LeaderElection(
             KubernetesClient client,
             String namespace,
             String name,
             String identity,
-            LeaseTimes times,
+            LeaseTimes leaseTimes,
             LongSupplier nanoTime,
-            Runnable onStart,
-            Runnable onStop) {
-        this(client, namespace, name, () -> identity, times, nanoTime, onStart, onStop);
+            Runnable onStartedLeading,
+            Runnable onStoppedLeading) {
+        this(client, namespace, name, () -> identity, leaseTimes, nanoTime, onStartedLeading, onStoppedLeading);
     }
 
     /** Creates an election in which this replica acts for the given holder. */
@@ -76,20 +76,22 @@ public final class LeaderElection implements Leadership {
             String namespace,
             String name,
             LeaseHolder holder,
-            LeaseTimes times,
+            LeaseTimes leaseTimes,
             LongSupplier nanoTime,
-            Runnable onStart,
-            Runnable onStop) {
-        this.client = withShortTimeout(client, times);
+            Runnable onStartedLeading,
+            Runnable onStoppedLeading) {
+        this.client = withShortTimeout(client, leaseTimes);
         this.namespace = namespace;
         this.name = name;
         this.holder = holder;
-        this.times = times;
+        this.leaseTimes = leaseTimes;
         this.nanoTime = nanoTime;
-        this.onStart = onStart;
-        this.onStop = onStop;
-        this.thread = Thread.ofPlatform().daemon().name("leader-election").unstarted(this::run);
-        this.watchdog = Thread.ofPlatform().daemon().name("leader-deadline").unstarted(this::watchDeadline);
+        this.onStartedLeading = onStartedLeading;
+        this.onStoppedLeading = onStoppedLeading;
+        this.electionThread =
+                Thread.ofPlatform().daemon().name("leader-election").unstarted(this::runElectionLoop);
+        this.watchdogThread =
+                Thread.ofPlatform().daemon().name("leader-deadline").unstarted(this::enforceRenewDeadline);
     }
 
     /** Shortens the request timeout, so that a hung renewal leaves time for another attempt. */
@@ -106,34 +108,35 @@ public final class LeaderElection implements Leadership {
 
     @Override
     public void start() {
-        thread.start();
-        watchdog.start();
+        electionThread.start();
+        watchdogThread.start();
     }
 
     /** Returns whether this replica is currently the leader. */
     @Override
     public boolean isLeading() {
         return leading
-                && nanoTime.getAsLong() - renewedAt < times.renewDeadline().toNanos();
+                && nanoTime.getAsLong() - renewedAtNanos
+                        < leaseTimes.renewDeadline().toNanos();
     }
 
     /** Stops the election and releases the Lease. */
     @Override
     public void close() {
         closed = true;
-        watchdog.interrupt();
-        thread.interrupt();
+        watchdogThread.interrupt();
+        electionThread.interrupt();
         try {
-            thread.join(times.renewDeadline());
+            electionThread.join(leaseTimes.renewDeadline());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void run() {
+    private void runElectionLoop() {
         while (!closed) {
             tryAcquireOrRenew();
-            sleep(leading ? times.retryPeriod() : times.retryPeriod().plusMillis(jitterMillis()));
+            sleep(leading ? leaseTimes.retryPeriod() : leaseTimes.retryPeriod().plusMillis(jitterMillis()));
         }
         if (leading) {
             // The interrupt that ended the loop must not end the last request.
@@ -143,11 +146,11 @@ public final class LeaderElection implements Leadership {
     }
 
     /** Ends the leadership at the renew deadline: a request that hangs may outlast the Lease itself. */
-    private void watchDeadline() {
+    private void enforceRenewDeadline() {
         while (!closed) {
             stopIfExpired();
-            Duration left = times.renewDeadline().minusNanos(nanoTime.getAsLong() - renewedAt);
-            sleep(leading ? left : times.retryPeriod());
+            Duration left = leaseTimes.renewDeadline().minusNanos(nanoTime.getAsLong() - renewedAtNanos);
+            sleep(leading ? left : leaseTimes.retryPeriod());
         }
     }
 
@@ -159,13 +162,13 @@ public final class LeaderElection implements Leadership {
 
     private synchronized void onRenewed(long at) {
         stopIfExpired(); // after a pause of this process, another replica may have led meanwhile
-        renewedAt = at;
+        renewedAtNanos = at;
         if (!leading) {
             leading = true;
-            LOG.info("{}: acquired Lease {}/{}", holder.describeStart(), namespace, name);
-            onStart.run();
+            LOG.info("{}: acquired Lease {}/{}", holder.describeTermStart(), namespace, name);
+            onStartedLeading.run();
         }
-        holder.onWritten();
+        holder.onLeaseWritten();
     }
 
     /** Makes one attempt to acquire or renew the Lease. */
@@ -173,7 +176,7 @@ public final class LeaderElection implements Leadership {
         long startTime = nanoTime.getAsLong();
         try {
             if (retryOnConflict(this::acquireOrRenew)) {
-                lastProblem = null;
+                lastFailureMessage = null;
                 onRenewed(startTime);
                 return;
             }
@@ -191,7 +194,7 @@ public final class LeaderElection implements Leadership {
             try {
                 return update.getAsBoolean();
             } catch (KubernetesClientException e) {
-                if (e.getCode() != 409 || attempt == MAX_ATTEMPTS) {
+                if (e.getCode() != 409 || attempt == MAX_CONFLICT_ATTEMPTS) {
                     throw e;
                 }
             }
@@ -203,7 +206,7 @@ public final class LeaderElection implements Leadership {
         // Read the clock after the response, because the process may have been paused since the request.
         long now = nanoTime.getAsLong();
         if (lease == null) {
-            Lease first = nextLease(null);
+            Lease first = buildNextLease(null);
             if (!holder.addStateTo(first, false)) {
                 return false;
             }
@@ -215,17 +218,17 @@ public final class LeaderElection implements Leadership {
         String record = spec == null ? "" : current + " " + spec.getRenewTime() + " " + spec.getLeaseTransitions();
         if (!record.equals(observedRecord)) {
             observedRecord = record;
-            observedTime = now;
+            observedAtNanos = now;
         }
         boolean isHolder = holder.holds(lease);
         boolean free = current == null || current.isEmpty();
-        Duration held = spec == null || spec.getLeaseDurationSeconds() == null
-                ? times.leaseDuration()
+        Duration leaseDuration = spec == null || spec.getLeaseDurationSeconds() == null
+                ? leaseTimes.leaseDuration()
                 : Duration.ofSeconds(spec.getLeaseDurationSeconds());
-        if (!isHolder && !free && now - observedTime < held.toNanos()) {
+        if (!isHolder && !free && now - observedAtNanos < leaseDuration.toNanos()) {
             return false;
         }
-        Lease next = nextLease(lease);
+        Lease next = buildNextLease(lease);
         if (!holder.addStateTo(next, isHolder)) {
             return false;
         }
@@ -233,7 +236,7 @@ public final class LeaderElection implements Leadership {
         return true;
     }
 
-    private Lease nextLease(@Nullable Lease before) {
+    private Lease buildNextLease(@Nullable Lease before) {
         ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
         LeaseSpec spec = before == null ? null : before.getSpec();
         boolean isHolder = before != null && holder.holds(before);
@@ -248,7 +251,7 @@ public final class LeaderElection implements Leadership {
                 .withNewSpec()
                 .withHolderIdentity(holder.identity())
                 .withLeaseDurationSeconds(
-                        Math.toIntExact(Math.max(1, times.leaseDuration().toSeconds())))
+                        Math.toIntExact(Math.max(1, leaseTimes.leaseDuration().toSeconds())))
                 .withAcquireTime(isHolder && spec != null ? spec.getAcquireTime() : now)
                 .withRenewTime(now)
                 .withLeaseTransitions(before == null || isHolder ? transitions : transitions + 1)
@@ -280,25 +283,25 @@ public final class LeaderElection implements Leadership {
     private synchronized void onLeadershipLost(String reason) {
         if (leading) {
             leading = false;
-            LOG.info("{}: {}", holder.describeEnd(), reason);
-            onStop.run();
+            LOG.info("{}: {}", holder.describeTermEnd(), reason);
+            onStoppedLeading.run();
         }
     }
 
-    private void logFailure(KubernetesClientException problem) {
-        Throwable root = problem;
+    private void logFailure(KubernetesClientException failure) {
+        Throwable root = failure;
         while (root.getCause() != null) {
             root = root.getCause();
         }
         String message = root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
-        if (problem.getCode() != 409 && !message.equals(lastProblem)) {
-            lastProblem = message;
+        if (failure.getCode() != 409 && !message.equals(lastFailureMessage)) {
+            lastFailureMessage = message;
             LOG.warn("Failed to acquire or renew Lease {}/{}: {}", namespace, name, message);
         }
     }
 
     private long jitterMillis() {
-        return ThreadLocalRandom.current().nextLong(times.retryPeriod().toMillis() + 1);
+        return ThreadLocalRandom.current().nextLong(leaseTimes.retryPeriod().toMillis() + 1);
     }
 
     private void sleep(Duration time) {

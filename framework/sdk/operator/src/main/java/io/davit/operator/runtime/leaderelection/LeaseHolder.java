@@ -24,7 +24,7 @@ public interface LeaseHolder {
     }
 
     /** Called when the API server has accepted the amended Lease. */
-    default void onWritten() {}
+    default void onLeaseWritten() {}
 
     /** Removes this replica's state from the Lease on shutdown, and returns whether the Lease is then vacant. */
     default boolean removeStateFrom(Lease lease) {
@@ -32,12 +32,12 @@ public interface LeaseHolder {
     }
 
     /** Describes the start of this replica's term for the log. */
-    default String describeStart() {
+    default String describeTermStart() {
         return identity() + " became the leader";
     }
 
     /** Describes the end of this replica's term for the log. */
-    default String describeEnd() {
+    default String describeTermEnd() {
         return identity() + " is no longer the leader";
     }
 }

@@ -56,7 +56,7 @@ final class ActuatorRoutes {
             WebOperation operation, HttpServerRequest request, Map<String, Object> variables, Buffer body) {
         WebOperationRequestPredicate predicate = operation.getRequestPredicate();
         try {
-            if (body.length() > 0 && !consumes(predicate, request)) {
+            if (body.length() > 0 && !acceptsContentType(predicate, request)) {
                 return new WebEndpointResponse<>(415);
             }
             Object result = operation.invoke(new InvocationContext(
@@ -74,7 +74,7 @@ final class ActuatorRoutes {
             return response.getContentType() != null
                     ? response
                     : new WebEndpointResponse<>(
-                            response.getBody(), response.getStatus(), contentType(predicate, request));
+                            response.getBody(), response.getStatus(), negotiateContentType(predicate, request));
         } catch (InvalidEndpointRequestException e) {
             return badRequest(String.valueOf(e.getReason()));
 
@@ -99,7 +99,7 @@ final class ActuatorRoutes {
         return arguments;
     }
 
-    private static boolean consumes(WebOperationRequestPredicate predicate, HttpServerRequest request) {
+    private static boolean acceptsContentType(WebOperationRequestPredicate predicate, HttpServerRequest request) {
         String type = request.getHeader("Content-Type");
         return predicate.getConsumes().isEmpty()
                 || (type != null
@@ -109,7 +109,7 @@ final class ActuatorRoutes {
     }
 
     /** Returns the first type that the operation produces and the client names, or else the operation's first. */
-    private static MimeType contentType(WebOperationRequestPredicate predicate, HttpServerRequest request) {
+    private static MimeType negotiateContentType(WebOperationRequestPredicate predicate, HttpServerRequest request) {
         String accept = String.join(",", request.headers().getAll("Accept"));
         return Stream.concat(
                         predicate.getProduces().stream().filter(accept::contains), predicate.getProduces().stream())

@@ -22,9 +22,9 @@ import org.springframework.context.SmartLifecycle;
 final class ManagementServer implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(ManagementServer.class);
-    private static final int MAX_BODY_SIZE = 65536;
+    private static final int MAX_BODY_BYTES = 65536;
     private static final int MAX_CONCURRENT_REQUESTS = 64;
-    private static final int IDLE_SECONDS = 120;
+    private static final int IDLE_TIMEOUT_SECONDS = 120;
 
     private final String address;
     private final int port;
@@ -32,10 +32,10 @@ final class ManagementServer implements SmartLifecycle {
     private final IntConsumer onListening;
 
     /** Platform threads, because reconciliations can occupy all carriers of virtual threads for longer than a probe waits. */
-    private final Executor workers = new ThreadPoolExecutor(
+    private final Executor requestExecutor = new ThreadPoolExecutor(
             0,
             MAX_CONCURRENT_REQUESTS,
-            IDLE_SECONDS,
+            IDLE_TIMEOUT_SECONDS,
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
             Thread.ofPlatform().daemon().name("management-", 0).factory());
@@ -68,10 +68,10 @@ final class ManagementServer implements SmartLifecycle {
         try {
             int actual = started.createHttpServer(new HttpServerOptions()
                             .setHttp2ClearTextEnabled(false)
-                            .setIdleTimeout(IDLE_SECONDS))
+                            .setIdleTimeout(IDLE_TIMEOUT_SECONDS))
                     .connectionHandler(
                             connection -> connection.exceptionHandler(e -> LOG.debug("A connection failed", e)))
-                    .requestHandler(this::receive)
+                    .requestHandler(this::handleRequest)
                     .listen(port, address)
                     .toCompletionStage()
                     .toCompletableFuture()
@@ -87,20 +87,20 @@ final class ManagementServer implements SmartLifecycle {
         }
     }
 
-    private void receive(HttpServerRequest request) {
+    private void handleRequest(HttpServerRequest request) {
         Buffer body = Buffer.buffer();
         request.handler(chunk -> {
-            if (body.length() <= MAX_BODY_SIZE) {
+            if (body.length() <= MAX_BODY_BYTES) {
                 body.appendBuffer(chunk);
             }
         });
         request.endHandler(end -> {
-            if (body.length() > MAX_BODY_SIZE) {
+            if (body.length() > MAX_BODY_BYTES) {
                 request.response().setStatusCode(413).end();
                 return;
             }
             try {
-                workers.execute(() -> dispatcher.dispatch(request, body));
+                requestExecutor.execute(() -> dispatcher.dispatch(request, body));
             } catch (RejectedExecutionException e) {
                 request.response().setStatusCode(429).end();
             }

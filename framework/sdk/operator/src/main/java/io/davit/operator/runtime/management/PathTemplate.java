@@ -19,7 +19,7 @@ record PathTemplate(List<String> segments) {
      *
      * @throws IllegalArgumentException if its percent-encoding is invalid
      */
-    static List<String> decode(String path) {
+    static List<String> decodeSegments(String path) {
         return split(path).stream()
                 .map(segment -> StringUtils.uriDecode(segment, StandardCharsets.UTF_8))
                 .toList();

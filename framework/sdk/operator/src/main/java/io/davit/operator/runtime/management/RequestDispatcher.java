@@ -27,36 +27,37 @@ import org.springframework.util.MimeTypeUtils;
 final class RequestDispatcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestDispatcher.class);
-    private static final List<String> OUTCOMES =
+    private static final List<String> OUTCOMES_BY_STATUS_CLASS =
             List.of("INFORMATIONAL", "SUCCESS", "REDIRECTION", "CLIENT_ERROR", "SERVER_ERROR");
-    private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
-    private static final int CHUNK_SIZE = 65536;
+    private static final Set<String> STANDARD_HTTP_METHODS =
+            Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
+    private static final int CHUNK_BYTES = 65536;
 
     private final List<Route> routes;
-    private final ObservationRegistry observations;
-    private final ObjectMapper json = new ObjectMapper()
+    private final ObservationRegistry observationRegistry;
+    private final ObjectMapper mapper = new ObjectMapper()
             .registerModules(new JavaTimeModule(), new Jdk8Module())
             .disable(
                     SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
                     SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS,
                     SerializationFeature.FAIL_ON_EMPTY_BEANS);
 
-    RequestDispatcher(List<Route> routes, ObservationRegistry observations) {
+    RequestDispatcher(List<Route> routes, ObservationRegistry observationRegistry) {
         this.routes = routes;
-        this.observations = observations;
+        this.observationRegistry = observationRegistry;
     }
 
     /** Blocks until the response is written. */
     void dispatch(HttpServerRequest request, Buffer body) {
         String method = request.method().name();
-        Observation observation = Observation.createNotStarted("http.server.requests", observations)
-                .lowCardinalityKeyValue("method", METHODS.contains(method) ? method : "UNKNOWN")
+        Observation observation = Observation.createNotStarted("http.server.requests", observationRegistry)
+                .lowCardinalityKeyValue("method", STANDARD_HTTP_METHODS.contains(method) ? method : "UNKNOWN")
                 .lowCardinalityKeyValue("uri", "UNKNOWN")
                 .lowCardinalityKeyValue("exception", "none");
         HttpServerResponse response = request.response();
         tagStatus(observation, response).start();
         try {
-            write(route(request, body, observation), response);
+            writeResponse(invokeMatchingRoute(request, body, observation), response);
         } catch (IOException | RuntimeException e) {
             observation
                     .error(e)
@@ -76,13 +77,16 @@ final class RequestDispatcher {
         int status = response.getStatusCode();
         return observation
                 .lowCardinalityKeyValue("status", String.valueOf(status))
-                .lowCardinalityKeyValue("outcome", OUTCOMES.get(Math.clamp(status / 100, 1, OUTCOMES.size()) - 1));
+                .lowCardinalityKeyValue(
+                        "outcome",
+                        OUTCOMES_BY_STATUS_CLASS.get(Math.clamp(status / 100, 1, OUTCOMES_BY_STATUS_CLASS.size()) - 1));
     }
 
-    private WebEndpointResponse<?> route(HttpServerRequest request, Buffer body, Observation observation) {
+    private WebEndpointResponse<?> invokeMatchingRoute(
+            HttpServerRequest request, Buffer body, Observation observation) {
         List<String> path;
         try {
-            path = PathTemplate.decode(Objects.requireNonNullElse(request.path(), ""));
+            path = PathTemplate.decodeSegments(Objects.requireNonNullElse(request.path(), ""));
             request.params();
         } catch (IllegalArgumentException e) {
             return new WebEndpointResponse<>("invalid percent-encoding in the URL", 400, MimeTypeUtils.TEXT_PLAIN);
@@ -104,7 +108,7 @@ final class RequestDispatcher {
         return new WebEndpointResponse<>(status);
     }
 
-    private void write(WebEndpointResponse<?> result, HttpServerResponse response) throws IOException {
+    private void writeResponse(WebEndpointResponse<?> result, HttpServerResponse response) throws IOException {
         response.setStatusCode(result.getStatus())
                 .putHeader(
                         "Content-Type",
@@ -113,18 +117,18 @@ final class RequestDispatcher {
             case null -> response.end();
             case String text -> response.end(text);
             case byte[] bytes -> response.end(Buffer.buffer(bytes));
-            case Resource resource -> stream(resource, response);
-            case Object value -> response.end(Buffer.buffer(json.writeValueAsBytes(value)));
+            case Resource resource -> streamResource(resource, response);
+            case Object value -> response.end(Buffer.buffer(mapper.writeValueAsBytes(value)));
         }
     }
 
     /** Waits for each chunk, because a heap dump does not fit into memory. */
-    private static void stream(Resource resource, HttpServerResponse response) throws IOException {
+    private static void streamResource(Resource resource, HttpServerResponse response) throws IOException {
         try (InputStream source = resource.getInputStream()) {
             response.setChunked(true);
-            for (byte[] chunk = source.readNBytes(CHUNK_SIZE);
+            for (byte[] chunk = source.readNBytes(CHUNK_BYTES);
                     chunk.length > 0;
-                    chunk = source.readNBytes(CHUNK_SIZE)) {
+                    chunk = source.readNBytes(CHUNK_BYTES)) {
                 response.write(Buffer.buffer(chunk))
                         .toCompletionStage()
                         .toCompletableFuture()

@@ -14,10 +14,10 @@ public final class ApiMetrics implements Interceptor {
 
     public static final String METRIC_NAME = "rest.client.requests";
 
-    private final MeterRegistry meters;
+    private final MeterRegistry meterRegistry;
 
-    public ApiMetrics(MeterRegistry meters) {
-        this.meters = meters;
+    public ApiMetrics(MeterRegistry meterRegistry) {
+        this.meterRegistry = meterRegistry;
     }
 
     @Override
@@ -36,7 +36,7 @@ public final class ApiMetrics implements Interceptor {
                 .tag("code", code)
                 .tag("method", request.method())
                 .tag("host", request.uri().getAuthority())
-                .register(meters)
+                .register(meterRegistry)
                 .increment();
     }
 }

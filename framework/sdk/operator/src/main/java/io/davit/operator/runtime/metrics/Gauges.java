@@ -22,9 +22,9 @@ public final class Gauges implements AutoCloseable {
     /**
      * @param tag the name of the tag that distinguishes gauges of the same name
      */
-    public <T> void add(
-            String name, String description, String tag, String value, T source, ToDoubleFunction<T> number) {
-        gauges.add(Gauge.builder(name, source, number)
+    public <T> void register(
+            String name, String description, String tag, String value, T source, ToDoubleFunction<T> valueFunction) {
+        gauges.add(Gauge.builder(name, source, valueFunction)
                 .description(description)
                 .tags(tags.and(tag, value))
                 .register(registry));

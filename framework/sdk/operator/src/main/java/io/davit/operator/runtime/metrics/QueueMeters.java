@@ -12,18 +12,18 @@ import java.util.stream.LongStream;
 public final class QueueMeters implements AutoCloseable {
 
     /** The histogram buckets from 10 ns to 10 s, as in client-go. */
-    private static final Duration[] BUCKETS = LongStream.iterate(10, nanos -> nanos * 10)
+    private static final Duration[] HISTOGRAM_BUCKETS = LongStream.iterate(10, nanos -> nanos * 10)
             .limit(10)
             .mapToObj(Duration::ofNanos)
             .toArray(Duration[]::new);
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final String name;
-    private final Counter adds;
-    private final Counter retries;
-    private final Timer queueDuration;
-    private final Timer workDuration;
+    private final String queueName;
+    private final Counter addCounter;
+    private final Counter retryCounter;
+    private final Timer queueDurationTimer;
+    private final Timer workDurationTimer;
     private final Gauges gauges;
 
     /** The current state of a queue. */
@@ -33,27 +33,27 @@ public final class QueueMeters implements AutoCloseable {
         int depth();
 
         /** Returns the start time of each key in progress, in {@link System#nanoTime}. */
-        long[] startTimes();
+        long[] startTimesNanos();
     }
 
-    public QueueMeters(String name, Telemetry telemetry) {
+    public QueueMeters(String queueName, Telemetry telemetry) {
         MeterRegistry registry = telemetry.meters();
-        Tags tags = telemetry.tags().and("name", name);
-        this.name = name;
-        this.adds = Counter.builder("workqueue.adds")
+        Tags tags = telemetry.tags().and("name", queueName);
+        this.queueName = queueName;
+        this.addCounter = Counter.builder("workqueue.adds")
                 .description("Total number of adds handled by the work queue")
                 .tags(tags)
                 .register(registry);
-        this.retries = Counter.builder("workqueue.retries")
+        this.retryCounter = Counter.builder("workqueue.retries")
                 .description("Total number of retries handled by the work queue")
                 .tags(tags)
                 .register(registry);
-        this.queueDuration = registerTimer(
+        this.queueDurationTimer = registerTimer(
                 "workqueue.queue.duration",
                 "How long an item waits in the work queue before it is processed",
                 tags,
                 registry);
-        this.workDuration = registerTimer(
+        this.workDurationTimer = registerTimer(
                 "workqueue.work.duration", "How long it takes to process an item from the work queue", tags, registry);
         this.gauges = new Gauges(telemetry);
     }
@@ -62,54 +62,54 @@ public final class QueueMeters implements AutoCloseable {
         return Timer.builder(name)
                 .description(description)
                 .tags(tags)
-                .serviceLevelObjectives(BUCKETS)
+                .serviceLevelObjectives(HISTOGRAM_BUCKETS)
                 .register(registry);
     }
 
     public void registerGauges(Queue queue) {
-        gauges.add("workqueue.depth", "Current depth of the work queue", "name", name, queue, Queue::depth);
-        gauges.add(
+        gauges.register("workqueue.depth", "Current depth of the work queue", "name", queueName, queue, Queue::depth);
+        gauges.register(
                 "workqueue.unfinished.work.seconds",
                 "Total elapsed time of the reconciliations in progress",
                 "name",
-                name,
+                queueName,
                 queue,
-                each -> runningDurations(each).sum() / NANOS_PER_SECOND);
-        gauges.add(
+                each -> runningDurationsNanos(each).sum() / NANOS_PER_SECOND);
+        gauges.register(
                 "workqueue.longest.running.processor.seconds",
                 "Elapsed time of the longest reconciliation in progress",
                 "name",
-                name,
+                queueName,
                 queue,
-                each -> runningDurations(each).max().orElse(0) / NANOS_PER_SECOND);
-        gauges.add(
+                each -> runningDurationsNanos(each).max().orElse(0) / NANOS_PER_SECOND);
+        gauges.register(
                 "controller.runtime.active.workers",
                 "Resources being reconciled",
                 "controller",
-                name,
+                queueName,
                 queue,
-                each -> each.startTimes().length);
+                each -> each.startTimesNanos().length);
     }
 
-    private static LongStream runningDurations(Queue queue) {
+    private static LongStream runningDurationsNanos(Queue queue) {
         long now = System.nanoTime();
-        return LongStream.of(queue.startTimes()).map(startTime -> now - startTime);
+        return LongStream.of(queue.startTimesNanos()).map(startTime -> now - startTime);
     }
 
     public void recordAdd() {
-        adds.increment();
+        addCounter.increment();
     }
 
     public void recordRetry() {
-        retries.increment();
+        retryCounter.increment();
     }
 
     public void recordQueueDuration(long nanos) {
-        queueDuration.record(nanos, TimeUnit.NANOSECONDS);
+        queueDurationTimer.record(nanos, TimeUnit.NANOSECONDS);
     }
 
     public void recordWorkDuration(long nanos) {
-        workDuration.record(nanos, TimeUnit.NANOSECONDS);
+        workDurationTimer.record(nanos, TimeUnit.NANOSECONDS);
     }
 
     @Override

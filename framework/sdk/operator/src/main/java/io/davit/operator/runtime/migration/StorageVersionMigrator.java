@@ -26,20 +26,20 @@ import org.slf4j.LoggerFactory;
  * Rewrites the objects of a CRD in its storage version, and then removes all other versions from {@code
  * status.storedVersions}. An interrupted migration starts over.
  *
- * @param crds the names of the CRDs
+ * @param crdNames the names of the CRDs
  * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#upgrade-existing-objects-to-a-new-stored-version">Upgrade
  *     existing objects to a new stored version</a>
  */
-public record StorageVersionMigrator(Set<String> crds) implements Controller {
+public record StorageVersionMigrator(Set<String> crdNames) implements Controller {
 
     private static final Logger LOG = LoggerFactory.getLogger(StorageVersionMigrator.class);
-    private static final String MERGE_PATCH = "application/merge-patch+json";
+    private static final String MERGE_PATCH_MEDIA_TYPE = "application/merge-patch+json";
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(5);
 
     /** API servers load a changed CRD asynchronously, and write the former version until then. */
     private static final Duration PROPAGATION_DELAY = Duration.ofSeconds(15);
 
-    private record ObservedCrd(String resourceVersion, Instant since) {}
+    private record ObservedCrd(String resourceVersion, Instant firstObservedAt) {}
 
     @Override
     public String name() {
@@ -49,7 +49,7 @@ public record StorageVersionMigrator(Set<String> crds) implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Map<String, ObservedCrd> observed = new ConcurrentHashMap<>();
-        crds.forEach(name -> cluster.enqueue(new Key(null, name)));
+        crdNames.forEach(name -> cluster.enqueue(new Key(null, name)));
         return key -> {
             CustomResourceDefinition crd = cluster.api()
                     .get(CustomResourceDefinition.class, null, key.name())
@@ -63,7 +63,8 @@ public record StorageVersionMigrator(Set<String> crds) implements Controller {
                     key.name(),
                     new ObservedCrd(crd.getMetadata().getResourceVersion(), cluster.now()),
                     (before, now) -> before.resourceVersion().equals(now.resourceVersion()) ? before : now);
-            Duration remaining = Duration.between(cluster.now(), first.since().plus(PROPAGATION_DELAY));
+            Duration remaining =
+                    Duration.between(cluster.now(), first.firstObservedAt().plus(PROPAGATION_DELAY));
             if (remaining.isPositive()) {
                 return Result.requeueAfter(remaining);
             }
@@ -84,7 +85,7 @@ public record StorageVersionMigrator(Set<String> crds) implements Controller {
         api.send(
                 "PATCH",
                 Kind.of(crd).path(null, name) + "/status",
-                MERGE_PATCH,
+                MERGE_PATCH_MEDIA_TYPE,
                 Map.of(
                         "metadata", Map.of("resourceVersion", crd.getMetadata().getResourceVersion()),
                         "status", Map.of("storedVersions", List.of(storage))));
@@ -99,7 +100,7 @@ public record StorageVersionMigrator(Set<String> crds) implements Controller {
         List<String> failures = new ArrayList<>();
         for (Key key : keys) {
             try {
-                api.send("PATCH", kind.path(key.namespace(), key.name()), MERGE_PATCH, Map.of());
+                api.send("PATCH", kind.path(key.namespace(), key.name()), MERGE_PATCH_MEDIA_TYPE, Map.of());
             } catch (KubernetesClientException e) {
                 if (e.getStatus() == null) {
                     throw e;

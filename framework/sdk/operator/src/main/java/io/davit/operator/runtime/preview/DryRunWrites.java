@@ -24,16 +24,16 @@ import java.util.UUID;
  */
 public final class DryRunWrites implements WriteHandler {
 
-    private static final JsonNode ABSENT = MissingNode.getInstance();
+    private static final JsonNode MISSING_OBJECT = MissingNode.getInstance();
 
     /** @param deleted whether the live object is deleted on the way */
     private record PlannedWrite(JsonNode liveObject, JsonNode plannedObject, boolean deleted) {}
 
     private final ApiClient api;
-    private final Map<String, PlannedWrite> plannedWrites = new LinkedHashMap<>();
+    private final Map<String, PlannedWrite> plannedWritesByPath = new LinkedHashMap<>();
 
     /** Above every real {@code resourceVersion}, so that no watch event supersedes a planned object. */
-    private long revision = Long.MAX_VALUE / 2;
+    private long lastSyntheticResourceVersion = Long.MAX_VALUE / 2;
 
     public DryRunWrites(ApiClient api) {
         this.api = api;
@@ -41,25 +41,26 @@ public final class DryRunWrites implements WriteHandler {
 
     /** Returns the net effects of the writes since the last call. */
     public List<Finding> drainFindings() {
-        List<Finding> findings = plannedWrites.values().stream()
+        List<Finding> findings = plannedWritesByPath.values().stream()
                 .flatMap(each -> toFinding(each).stream())
                 .toList();
-        plannedWrites.clear();
+        plannedWritesByPath.clear();
         return findings;
     }
 
     @Override
-    public JsonNode handle(String method, String request, String contentType, JsonNode body) {
-        String path = request.split("\\?", 2)[0];
+    public JsonNode handle(String method, String requestUri, String contentType, JsonNode body) {
+        String path = requestUri.split("\\?", 2)[0];
         if (path.matches("/api/v1/namespaces/[^/]+/events(/.*)?")) {
             return body;
         }
-        if (request.contains("dryRun=All")) {
-            return send(method, request, contentType, body);
+        if (requestUri.contains("dryRun=All")) {
+            return send(method, requestUri, contentType, body);
         }
-        PlannedWrite before = plannedWrites.containsKey(path) ? plannedWrites.get(path) : readLiveObject(path);
+        PlannedWrite before =
+                plannedWritesByPath.containsKey(path) ? plannedWritesByPath.get(path) : readLiveObject(path);
         if (method.equals("DELETE")) {
-            plannedWrites.put(path, new PlannedWrite(before.liveObject(), ABSENT, true));
+            plannedWritesByPath.put(path, new PlannedWrite(before.liveObject(), MISSING_OBJECT, true));
             return body;
         }
         if (!(body instanceof ObjectNode patch)) {
@@ -68,28 +69,28 @@ public final class DryRunWrites implements WriteHandler {
         // A replacement has already passed a dry run, and nothing can pass one in a namespace that is only planned.
         ObjectNode next = before.deleted() || isInPlannedNamespace(patch)
                 ? patch.deepCopy()
-                : dryRun(method, request, contentType, patch.deepCopy(), before);
+                : sendDryRun(method, requestUri, contentType, patch.deepCopy(), before);
         ObjectNode metadata = next.withObjectProperty("metadata");
         if (!metadata.has("uid")) {
             metadata.put("uid", UUID.randomUUID().toString());
         }
         metadata.put(
                 "resourceVersion",
-                ObjectDiff.between(before.plannedObject(), next).isEmpty()
+                ObjectDiff.describeChangedFields(before.plannedObject(), next).isEmpty()
                         ? before.plannedObject().at("/metadata/resourceVersion").asText()
-                        : String.valueOf(++revision));
-        plannedWrites.put(path, new PlannedWrite(before.liveObject(), next, before.deleted()));
+                        : String.valueOf(++lastSyntheticResourceVersion));
+        plannedWritesByPath.put(path, new PlannedWrite(before.liveObject(), next, before.deleted()));
         return next;
     }
 
-    private ObjectNode dryRun(
-            String method, String request, String contentType, ObjectNode patch, PlannedWrite before) {
+    private ObjectNode sendDryRun(
+            String method, String requestUri, String contentType, ObjectNode patch, PlannedWrite before) {
         boolean followsAnotherWrite = !before.plannedObject().equals(before.liveObject());
         if (followsAnotherWrite) {
             patch.withObjectProperty("metadata").remove(List.of("resourceVersion", "uid"));
         }
         try {
-            return send(method, request + (request.contains("?") ? "&" : "?") + "dryRun=All", contentType, patch);
+            return send(method, requestUri + (requestUri.contains("?") ? "&" : "?") + "dryRun=All", contentType, patch);
         } catch (KubernetesClientException e) {
             if (e.getCode() == 422
                     && !before.plannedObject()
@@ -104,9 +105,9 @@ public final class DryRunWrites implements WriteHandler {
     }
 
     /** Keeps the values that a rejection quotes out of its message. */
-    private ObjectNode send(String method, String request, String contentType, JsonNode body) {
+    private ObjectNode send(String method, String requestUri, String contentType, JsonNode body) {
         try {
-            return api.send(method, request, contentType, body, ObjectNode.class);
+            return api.send(method, requestUri, contentType, body, ObjectNode.class);
         } catch (KubernetesClientException e) {
             Status status = e.getStatus();
             if (status == null) {
@@ -119,7 +120,7 @@ public final class DryRunWrites implements WriteHandler {
                         .getCauses()
                         .forEach(cause -> reasons.add(cause.getField() + ": " + cause.getReason()));
             }
-            String object = body.has("kind") ? describe(body) : request;
+            String object = body.has("kind") ? describe(body) : requestUri;
             throw new KubernetesClientException(status.edit()
                     .withCode(e.getCode())
                     .withMessage("the dry run of %s was rejected: %s".formatted(object, reasons))
@@ -128,7 +129,7 @@ public final class DryRunWrites implements WriteHandler {
     }
 
     private boolean isInPlannedNamespace(JsonNode object) {
-        PlannedWrite namespace = plannedWrites.get(
+        PlannedWrite namespace = plannedWritesByPath.get(
                 "/api/v1/namespaces/" + object.at("/metadata/namespace").asText());
         return namespace != null && namespace.liveObject().isMissingNode();
     }
@@ -141,7 +142,7 @@ public final class DryRunWrites implements WriteHandler {
             if (e.getCode() != 404) {
                 throw e;
             }
-            return new PlannedWrite(ABSENT, ABSENT, false);
+            return new PlannedWrite(MISSING_OBJECT, MISSING_OBJECT, false);
         }
     }
 
@@ -157,7 +158,7 @@ public final class DryRunWrites implements WriteHandler {
             return Optional.of(
                     new Finding(next.isMissingNode() ? Type.DELETE : Type.REPLACE, describe(live), List.of()));
         }
-        List<String> fields = ObjectDiff.between(live, next);
+        List<String> fields = ObjectDiff.describeChangedFields(live, next);
         Type type = ObjectDiff.restartsPods(live, next) ? Type.RESTART : Type.CHANGE;
         return fields.isEmpty() ? Optional.empty() : Optional.of(new Finding(type, describe(live), fields));
     }

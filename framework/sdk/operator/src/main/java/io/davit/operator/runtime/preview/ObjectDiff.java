@@ -17,9 +17,9 @@ final class ObjectDiff {
 
     private ObjectDiff() {}
 
-    static List<String> between(JsonNode before, JsonNode after) {
+    static List<String> describeChangedFields(JsonNode before, JsonNode after) {
         List<String> fields = new ArrayList<>();
-        compare("", before, after, fields);
+        collectChangedFields("", before, after, fields);
         return fields;
     }
 
@@ -33,7 +33,7 @@ final class ObjectDiff {
                 && !before.at("/spec/template").equals(after.at("/spec/template"));
     }
 
-    private static void compare(String path, JsonNode before, JsonNode after, List<String> fields) {
+    private static void collectChangedFields(String path, JsonNode before, JsonNode after, List<String> fields) {
         if (before.equals(after) || SERVER_SET_FIELDS.contains(path)) {
             return;
         }
@@ -43,21 +43,21 @@ final class ObjectDiff {
             Set<String> names = new TreeSet<>();
             before.fieldNames().forEachRemaining(names::add);
             after.fieldNames().forEachRemaining(names::add);
-            names.forEach(name ->
-                    compare(path.isEmpty() ? name : path + "." + name, before.path(name), after.path(name), fields));
+            names.forEach(name -> collectChangedFields(
+                    path.isEmpty() ? name : path + "." + name, before.path(name), after.path(name), fields));
         } else if (before.isArray() && after.isArray()) {
             for (int i = 0; i < Math.max(before.size(), after.size()); i++) {
-                compare(path + "[" + i + "]", before.path(i), after.path(i), fields);
+                collectChangedFields(path + "[" + i + "]", before.path(i), after.path(i), fields);
             }
         } else {
             fields.add(path + ": "
-                    + (isReported(path, before) && isReported(path, after)
+                    + (isSafeToDisplay(path, before) && isSafeToDisplay(path, after)
                             ? before.asText() + " -> " + after.asText()
                             : "changed"));
         }
     }
 
-    private static boolean isReported(String path, JsonNode value) {
+    private static boolean isSafeToDisplay(String path, JsonNode value) {
         return value.isNumber() || value.isBoolean() || path.matches(".*[cC]ontainers\\[\\d+]\\.image");
     }
 }

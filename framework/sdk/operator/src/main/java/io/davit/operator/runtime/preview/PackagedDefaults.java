@@ -34,11 +34,11 @@ public final class PackagedDefaults<T extends HasMetadata> {
         JsonNode live =
                 api.read(kind.path(metadata.getNamespace(), metadata.getName()), "application/json", JsonNode.class);
         JsonNode defaulted = live.deepCopy();
-        apply(schema, defaulted);
+        applySchemaDefaults(schema, defaulted);
         return defaulted.equals(live) ? resource : api.value(defaulted, kind.type());
     }
 
-    private static void apply(JsonNode schema, JsonNode value) {
+    private static void applySchemaDefaults(JsonNode schema, JsonNode value) {
         if (value instanceof ObjectNode object) {
             JsonNode fields = schema.path("properties");
             fields.forEachEntry((name, field) -> {
@@ -46,10 +46,10 @@ public final class PackagedDefaults<T extends HasMetadata> {
                     object.putIfAbsent(name, field.get("default").deepCopy());
                 }
             });
-            object.forEachEntry((name, nested) ->
-                    apply(fields.has(name) ? fields.get(name) : schema.path("additionalProperties"), nested));
+            object.forEachEntry((name, nested) -> applySchemaDefaults(
+                    fields.has(name) ? fields.get(name) : schema.path("additionalProperties"), nested));
         } else {
-            value.forEach(item -> apply(schema.path("items"), item));
+            value.forEach(item -> applySchemaDefaults(schema.path("items"), item));
         }
     }
 

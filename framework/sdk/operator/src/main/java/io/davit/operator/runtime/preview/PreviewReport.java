@@ -13,7 +13,7 @@ import org.springframework.util.StringUtils;
 public final class PreviewReport {
 
     private final Consumer<String> output;
-    private final Map<Type, Integer> counts = new EnumMap<>(Type.class);
+    private final Map<Type, Integer> countsByType = new EnumMap<>(Type.class);
     private int resourceCount;
 
     public PreviewReport(Consumer<String> output) {
@@ -35,16 +35,16 @@ public final class PreviewReport {
             output.accept(heading);
         }
         for (Finding finding : findings) {
-            counts.merge(finding.type(), 1, Integer::sum);
+            countsByType.merge(finding.type(), 1, Integer::sum);
             output.accept("  %-8s%s".formatted(finding.type().label(), finding.subject()));
             finding.fields().forEach(field -> output.accept(" ".repeat(12) + field));
         }
     }
 
     /** Prints the totals, and returns the exit code of the most serious finding. */
-    public int finish() {
+    public int printSummary() {
         StringJoiner totals = new StringJoiner(", ").setEmptyValue("No changes");
-        counts.forEach((type, count) -> totals.add(type.label() + " " + count));
+        countsByType.forEach((type, count) -> totals.add(type.label() + " " + count));
         output.accept("");
         output.accept("Resources: %d. %s.".formatted(resourceCount, StringUtils.capitalize(totals.toString())));
         if (hasFindings(Type.ERROR)) {
@@ -60,6 +60,6 @@ public final class PreviewReport {
     }
 
     private boolean hasFindings(Type... types) {
-        return Stream.of(types).anyMatch(counts::containsKey);
+        return Stream.of(types).anyMatch(countsByType::containsKey);
     }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 public final class ReadOnlyInterceptor implements Interceptor {
 
     /** These subresources reach into pods and nodes with any method, and ignore {@code dryRun}. */
-    private static final Pattern CONNECT_SUBRESOURCES = Pattern.compile(
+    private static final Pattern CONNECT_SUBRESOURCE_PATTERN = Pattern.compile(
             "/api/v1/(namespaces/[^/]+/(pods|services)|nodes)/[^/]+/(exec|attach|portforward|proxy)(/|$)");
 
     @Override
@@ -23,7 +23,7 @@ public final class ReadOnlyInterceptor implements Interceptor {
         boolean dryRun = !request.method().equals("DELETE")
                 && List.of(Objects.toString(uri.getRawQuery(), "").split("&")).contains("dryRun=All");
         if (!(request.method().equals("GET") || dryRun)
-                || CONNECT_SUBRESOURCES.matcher(uri.getPath()).find()) {
+                || CONNECT_SUBRESOURCE_PATTERN.matcher(uri.getPath()).find()) {
             throw new KubernetesClientException(
                     "%s %s is not allowed in an upgrade preview".formatted(request.method(), uri.getPath()));
         }

@@ -33,7 +33,7 @@ final class ArgumentDigest {
             parts.add(content);
         }
         parts.add(api.valueTree(resource.getMetadata().getLabels()))
-                .add(api.valueTree(StateAnnotation.otherAnnotations(resource.getMetadata())));
+                .add(api.valueTree(StateAnnotation.annotationsWithoutState(resource.getMetadata())));
         for (int i = 1; i < arguments.length; i++) {
             if (step.inputs().get(i) instanceof Input.Result || step.inputs().get(i) instanceof Input.TaskStateInput) {
                 addArgument(arguments[i], parts);

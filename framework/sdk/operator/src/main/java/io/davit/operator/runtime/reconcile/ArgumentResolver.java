@@ -44,31 +44,31 @@ final class ArgumentResolver {
     }
 
     private final OperatorPlan plan;
-    private final ReadinessRules readiness;
+    private final ReadinessRules readinessRules;
     private final ApiClient api;
     private final Events events;
     private final HasMetadata resource;
     private final Now now;
-    private final Map<String, StepResult> results;
+    private final Map<String, StepResult> resultsByMethod;
     private final Function<String, List<?>> previousResults;
 
     /**
-     * @param results the results of the methods that have run, by name
+     * @param resultsByMethod the results of the methods that have run, by name
      * @param previousResults looks up a method's previous result
      */
     ArgumentResolver(
             OperatorContext<?> operator,
             HasMetadata resource,
             Now now,
-            Map<String, StepResult> results,
+            Map<String, StepResult> resultsByMethod,
             Function<String, List<?>> previousResults) {
         this.plan = operator.plan();
-        this.readiness = new ReadinessRules(operator, resource);
+        this.readinessRules = new ReadinessRules(operator, resource);
         this.api = operator.api();
-        this.events = operator.events().from(operator.plan().name());
+        this.events = operator.eventRecorder().from(operator.plan().name());
         this.resource = resource;
         this.now = now;
-        this.results = results;
+        this.resultsByMethod = resultsByMethod;
         this.previousResults = previousResults;
     }
 
@@ -82,10 +82,10 @@ final class ArgumentResolver {
                 // These are filled in when the call starts.
                 case Input.Progress placeholder -> placeholder;
                 case Input.Identity placeholder -> placeholder;
-                case Input.TaskStateInput task -> taskState(step, task.step());
-                case Input.Asked ignored ->
+                case Input.TaskStateInput task -> requireTaskState(step, task.stepName());
+                case Input.AdmissionInput ignored ->
                     throw new IllegalStateException(step + " can be called only during admission");
-                case Input.Previous previous -> copyObjects(previousResults.apply(step.name()), previous.many());
+                case Input.Previous previous -> copyObjects(previousResults.apply(step.name()), previous.cardinality());
                 case Input.Result result -> resolveResult(step, result);
             };
         }
@@ -97,10 +97,10 @@ final class ArgumentResolver {
      * Returns false if an {@code Optional} argument is empty because its method failed or has not finished, rather than
      * because it has no result.
      */
-    boolean areResolved(Step step, Object[] arguments) {
+    boolean allArgumentsResolved(Step step, Object[] arguments) {
         for (int i = 0; i < arguments.length; i++) {
             if (step.inputs().get(i) instanceof Input.Result result
-                    && resultOf(result.step()) instanceof StepResult.Unavailable(Problem cause)
+                    && resultOf(result.stepName()) instanceof StepResult.Unavailable(Problem cause)
                     && !cause.reason().equals("Missing")
                     && arguments[i].equals(Optional.empty())) {
                 return false;
@@ -111,75 +111,75 @@ final class ArgumentResolver {
 
     /** Returns the arguments with those of one type replaced. */
     static Object[] replaceArgument(Step step, Object[] arguments, Class<? extends Input> input, Object value) {
-        Object[] renewed = arguments.clone();
-        for (int i = 0; i < renewed.length; i++) {
+        Object[] replaced = arguments.clone();
+        for (int i = 0; i < replaced.length; i++) {
             if (input.isInstance(step.inputs().get(i))) {
-                renewed[i] = value;
+                replaced[i] = value;
             }
         }
-        return renewed;
+        return replaced;
     }
 
     /** Returns the arguments with the method's previous result replaced. */
-    static Object[] withPrevious(Step step, Object[] arguments, List<HasMetadata> previous) {
+    static Object[] withPreviousResult(Step step, Object[] arguments, List<HasMetadata> previous) {
         List<HasMetadata> sorted =
                 previous.stream().sorted(InformerCache.BY_NAME).toList();
-        Object[] renewed = arguments.clone();
-        for (int i = 0; i < renewed.length; i++) {
+        Object[] replaced = arguments.clone();
+        for (int i = 0; i < replaced.length; i++) {
             if (step.inputs().get(i) instanceof Input.Previous(Cardinality cardinality)) {
-                renewed[i] = toCardinality(sorted, cardinality);
+                replaced[i] = toCardinality(sorted, cardinality);
             }
         }
-        return renewed;
+        return replaced;
     }
 
     private @Nullable StepResult resultOf(String method) {
-        StepResult result = results.get(method);
+        StepResult result = resultsByMethod.get(method);
         return result instanceof StepResult.TaskResult task ? task.result() : result;
     }
 
-    private TaskState<Object> taskState(Step step, String task) throws UnresolvedArgumentException {
-        if (results.get(task) instanceof StepResult.TaskResult result) {
+    private TaskState<Object> requireTaskState(Step step, String task) throws UnresolvedArgumentException {
+        if (resultsByMethod.get(task) instanceof StepResult.TaskResult result) {
             return result.state();
         }
         throw new UnresolvedArgumentException(waitingProblem(step, "Waiting", "waits for " + task));
     }
 
     private Object resolveResult(Step step, Input.Result input) throws Exception {
-        StepResult result = resultOf(input.step());
+        StepResult result = resultOf(input.stepName());
         return switch (result) {
             case StepResult.Objects objects -> {
                 UnreadableObjects.requireReadable(objects.objects());
-                rejectUnready(step, input, objects.objects());
-                yield singleObject(step, input, objects.objects());
+                requireReady(step, input, objects.objects());
+                yield toArgument(step, input, objects.objects());
             }
             case StepResult.Value(Object value)
             when input.cardinality() == Cardinality.OPTIONAL ->
                 value instanceof Optional<?> optional ? optional : Optional.ofNullable(value);
             case StepResult.Value(Object value) when value != null -> value;
             case StepResult.Value ignored ->
-                throw new UnresolvedArgumentException(waitingProblem(step, "Waiting", "waits for " + input.step()));
+                throw new UnresolvedArgumentException(waitingProblem(step, "Waiting", "waits for " + input.stepName()));
             case StepResult.Unavailable(Problem cause)
             when input.cardinality() == Cardinality.OPTIONAL && !mustWait(input, cause) ->
-                copyObjects(previousResults.apply(input.step()), Cardinality.OPTIONAL);
+                copyObjects(previousResults.apply(input.stepName()), Cardinality.OPTIONAL);
             case StepResult.Unavailable(Problem cause) -> throw new UnresolvedArgumentException(cause);
-            case null, default -> copyObjects(previousResults.apply(input.step()), input.cardinality());
+            case null, default -> copyObjects(previousResults.apply(input.stepName()), input.cardinality());
         };
     }
 
     /** Returns whether an {@code Optional} parameter waits for a method without a result. */
     private boolean mustWait(Input.Result input, Problem cause) {
-        Step source = plan.step(input.step());
+        Step source = plan.step(input.stepName());
         if (source.role() != Role.RELATED) {
             return input.requiresReady();
         }
-        return source.related().required()
+        return source.relatedAnnotation().required()
                 || (input.requiresReady() && !cause.reason().equals("Missing"));
     }
 
-    private Object singleObject(Step step, Input.Result input, List<?> objects) throws UnresolvedArgumentException {
+    private Object toArgument(Step step, Input.Result input, List<?> objects) throws UnresolvedArgumentException {
         if (input.cardinality() == Cardinality.ONE && objects.isEmpty()) {
-            throw new UnresolvedArgumentException(waitingProblem(step, "Missing", "waits for " + input.step()));
+            throw new UnresolvedArgumentException(waitingProblem(step, "Missing", "waits for " + input.stepName()));
         }
         return copyObjects(objects, input.cardinality());
     }
@@ -204,11 +204,12 @@ final class ArgumentResolver {
         };
     }
 
-    private void rejectUnready(Step step, Input.Result input, List<?> objects) throws Exception {
+    private void requireReady(Step step, Input.Result input, List<?> objects) throws Exception {
         if (input.requiresReady()) {
             for (Object each : objects) {
                 if (each instanceof HasMetadata object) {
-                    Optional<Problem> unready = readiness.checkArgument(plan.step(input.step()), object, step);
+                    Optional<Problem> unready =
+                            readinessRules.findArgumentProblem(plan.step(input.stepName()), object, step);
                     if (unready.isPresent()) {
                         throw new UnresolvedArgumentException(unready.get());
                     }

@@ -16,18 +16,18 @@ import java.util.stream.Stream;
 final class BackgroundWork {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
-    private final Map<Key, List<Call>> calls = new ConcurrentHashMap<>();
-    private BiConsumer<Key, String> listener = (resource, reason) -> {};
+    private final Map<Key, List<Call>> callsByResource = new ConcurrentHashMap<>();
+    private BiConsumer<Key, String> enqueueListener = (resource, reason) -> {};
     private boolean closed;
     private int leadershipTerm;
 
     /** @param enqueue receives the resource to enqueue and the reason */
-    void onEvent(BiConsumer<Key, String> enqueue) {
-        listener = enqueue;
+    void setEnqueueListener(BiConsumer<Key, String> enqueue) {
+        enqueueListener = enqueue;
     }
 
     /** @throws NotLeadingException after {@link #stopAll}, even for a reconciliation that was already in progress */
-    synchronized Call start(Key resource, Step step, Instant now, Call.Body body) {
+    synchronized Call startCall(Key resource, Step step, Instant now, Call.Body body) {
         if (closed) {
             throw new NotLeadingException();
         }
@@ -36,18 +36,18 @@ final class BackgroundWork {
                 step,
                 now,
                 body,
-                reason -> listener.accept(resource, reason),
+                reason -> enqueueListener.accept(resource, reason),
                 finished -> remove(resource, finished));
         call.start();
-        calls.put(
+        callsByResource.put(
                 resource,
-                Stream.concat(calls.getOrDefault(resource, List.of()).stream(), Stream.of(call))
+                Stream.concat(callsByResource.getOrDefault(resource, List.of()).stream(), Stream.of(call))
                         .toList());
         return call;
     }
 
     private synchronized void remove(Key resource, Call call) {
-        calls.computeIfPresent(
+        callsByResource.computeIfPresent(
                 resource,
                 (any, all) -> all.size() == 1
                         ? null
@@ -55,49 +55,50 @@ final class BackgroundWork {
     }
 
     /** Returns the calls of a resource that have not ended. */
-    Stream<Call> callsFor(Key resource) {
-        return calls.getOrDefault(resource, List.of()).stream().filter(call -> !call.isFinished());
+    Stream<Call> activeCallsFor(Key resource) {
+        return callsByResource.getOrDefault(resource, List.of()).stream().filter(call -> !call.isFinished());
     }
 
     boolean isRunning(Key resource, Step step) {
-        return callsFor(resource).anyMatch(call -> call.step().equals(step));
+        return activeCallsFor(resource).anyMatch(call -> call.step().equals(step));
     }
 
     boolean isIdle() {
-        return calls.values().stream().flatMap(List::stream).allMatch(Call::isIdle);
+        return callsByResource.values().stream().flatMap(List::stream).allMatch(Call::isIdle);
     }
 
     /** Returns the resources that have a call. */
-    Stream<Key> resources() {
-        return calls.keySet().stream();
+    Stream<Key> resourcesWithCalls() {
+        return callsByResource.keySet().stream();
     }
 
     /** Returns the resources with a call that will finish by itself, or that was interrupted and still runs. */
     Stream<Key> pinnedResources() {
-        return resources().filter(key -> callsFor(key).anyMatch(call -> !call.hasNoTimeout() || call.isInterrupted()));
+        return resourcesWithCalls()
+                .filter(key -> activeCallsFor(key).anyMatch(call -> !call.isEndless() || call.isInterrupted()));
     }
 
     /** Interrupts all calls of a resource that no longer exists, and returns false if any of them has not stopped. */
     boolean cancelAll(Key resource) {
-        return stop(callsFor(resource), STOP_TIMEOUT);
+        return interruptAndAwait(activeCallsFor(resource), STOP_TIMEOUT);
     }
 
     /** Interrupts the long-running calls of these resources. Other calls finish, so that their results are stored. */
     void cancelAll(Predicate<Key> resources, Duration timeout) {
-        stop(resources().filter(resources).flatMap(this::longRunningCalls), timeout);
+        interruptAndAwait(resourcesWithCalls().filter(resources).flatMap(this::longRunningCalls), timeout);
     }
 
     /** Interrupts the long-running calls of one resource, which is enqueued when they stop. */
-    void interrupt(Key resource) {
+    void interruptLongRunningCalls(Key resource) {
         longRunningCalls(resource).forEach(Call::interrupt);
     }
 
     private Stream<Call> longRunningCalls(Key resource) {
-        return callsFor(resource).filter(call -> call.step().runsInBackground());
+        return activeCallsFor(resource).filter(call -> call.step().runsInBackground());
     }
 
     /** Allows new calls, when this replica becomes the leader. */
-    synchronized void open() {
+    synchronized void acceptCalls() {
         closed = false;
         leadershipTerm++;
     }
@@ -108,32 +109,32 @@ final class BackgroundWork {
     }
 
     /** Waits for the calls that are not long-running, until the given {@link System#nanoTime()} at most. */
-    void drain(long until) {
-        resources()
-                .flatMap(this::callsFor)
+    void drain(long deadlineNanos) {
+        resourcesWithCalls()
+                .flatMap(this::activeCallsFor)
                 .filter(call -> !call.step().runsInBackground() && !call.isInterrupted())
-                .forEach(call -> call.join(until));
+                .forEach(call -> call.join(deadlineNanos));
     }
 
     /** Interrupts all calls and rejects new ones. */
     void stopAll() {
-        stop(close(), STOP_TIMEOUT);
+        interruptAndAwait(rejectNewCalls(), STOP_TIMEOUT);
     }
 
     /** Like {@link #stopAll}, but does not wait. */
     void interruptAll() {
-        close().forEach(Call::interrupt);
+        rejectNewCalls().forEach(Call::interrupt);
     }
 
-    private synchronized Stream<Call> close() {
+    private synchronized Stream<Call> rejectNewCalls() {
         closed = true;
-        return resources().flatMap(this::callsFor);
+        return resourcesWithCalls().flatMap(this::activeCallsFor);
     }
 
-    private static boolean stop(Stream<Call> running, Duration timeout) {
+    private static boolean interruptAndAwait(Stream<Call> running, Duration timeout) {
         List<Call> stopping = running.toList();
         stopping.forEach(Call::interrupt);
-        long until = System.nanoTime() + timeout.toNanos();
-        return stopping.stream().allMatch(call -> call.join(until));
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        return stopping.stream().allMatch(call -> call.join(deadlineNanos));
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One call of a method with side effects, on its own virtual thread. */
 final class Call {
-    private static final long REPORT_INTERVAL = Duration.ofSeconds(1).toNanos();
+    private static final long REPORT_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** What the thread runs. */
     interface Body {
@@ -27,21 +27,21 @@ final class Call {
 
     private final Step step;
     private final Thread thread;
-    private final Consumer<String> enqueue;
+    private final Consumer<String> enqueueCallback;
     private final @Nullable Instant deadline;
     private final AtomicBoolean reportPending = new AtomicBoolean();
-    private volatile long lastReport = System.nanoTime() - REPORT_INTERVAL;
-    private volatile boolean awaited = true;
+    private volatile long lastReportNanos = System.nanoTime() - REPORT_INTERVAL_NANOS;
+    private volatile boolean awaitedByReconciler = true;
     private volatile boolean interrupted;
     private volatile boolean timedOut;
     private volatile boolean finished;
     private volatile @Nullable Object value;
-    private volatile @Nullable Exception thrown;
+    private volatile @Nullable Exception failure;
 
-    /** @param enqueue enqueues the resource with a reason */
-    Call(Key resource, Step step, Instant now, Body body, Consumer<String> enqueue, Consumer<Call> onExit) {
+    /** @param enqueueCallback enqueues the resource with a reason */
+    Call(Key resource, Step step, Instant now, Body body, Consumer<String> enqueueCallback, Consumer<Call> onExit) {
         this.step = step;
-        this.enqueue = enqueue;
+        this.enqueueCallback = enqueueCallback;
         this.deadline = step.timeout().map(now::plus).orElse(null);
         this.thread = Thread.ofVirtual().name(step.name() + " " + resource).unstarted(LogContext.propagate(() -> {
             try {
@@ -58,14 +58,14 @@ final class Call {
         } catch (NotLeadingException e) {
             interrupted = true;
         } catch (Exception e) {
-            thrown = e;
+            failure = e;
         } catch (Error e) {
             Causes.findOutOfMemoryError(e).ifPresent(Causes::reportUncaught);
-            thrown = new MethodError(e);
+            failure = new MethodError(e);
         }
         finished = true;
-        if (!awaited) {
-            enqueue.accept(step.name() + " finished");
+        if (!awaitedByReconciler) {
+            enqueueCallback.accept(step.name() + " finished");
         }
     }
 
@@ -74,15 +74,15 @@ final class Call {
     }
 
     /** Waits up to the timeout. A call that ends later enqueues the resource, so check {@link #isFinished} afterwards. */
-    void detachAfter(Duration timeout) {
+    void awaitThenDetach(Duration timeout) {
         join(System.nanoTime() + timeout.toNanos());
-        awaited = false;
+        awaitedByReconciler = false;
     }
 
     /** Waits until the given {@link System#nanoTime()} at most, and returns whether the call has ended. */
-    boolean join(long until) {
+    boolean join(long deadlineNanos) {
         try {
-            thread.join(Duration.ofNanos(until - System.nanoTime()));
+            thread.join(Duration.ofNanos(deadlineNanos - System.nanoTime()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -93,19 +93,19 @@ final class Call {
     void reportProgress(Object progress) {
         value = progress;
         if (reportPending.compareAndSet(false, true)) {
-            long delay = Math.max(0, lastReport + REPORT_INTERVAL - System.nanoTime());
+            long delay = Math.max(0, lastReportNanos + REPORT_INTERVAL_NANOS - System.nanoTime());
             CompletableFuture.delayedExecutor(delay, TimeUnit.NANOSECONDS).execute(() -> {
-                lastReport = System.nanoTime();
+                lastReportNanos = System.nanoTime();
                 reportPending.set(false);
                 if (!finished) {
-                    enqueue();
+                    enqueueForProgress();
                 }
             });
         }
     }
 
-    void enqueue() {
-        enqueue.accept(step.name() + " reported progress");
+    void enqueueForProgress() {
+        enqueueCallback.accept(step.name() + " reported progress");
     }
 
     /** Interrupts the thread only once, so that the method can release what it holds. */
@@ -140,22 +140,22 @@ final class Call {
         return timedOut;
     }
 
-    boolean hasNoTimeout() {
-        return step.role() == Role.EXTERNAL && step.external().endless();
+    boolean isEndless() {
+        return step.role() == Role.EXTERNAL && step.externalAnnotation().endless();
     }
 
     /** An endless call is idle once its last report has been passed on. */
     boolean isIdle() {
-        return hasNoTimeout() && !finished && !interrupted && value != null && !reportPending.get();
+        return isEndless() && !finished && !interrupted && value != null && !reportPending.get();
     }
 
     /** Returns the result or, until there is one, the last report. An interrupted call has neither. */
-    Optional<Object> value() {
+    Optional<Object> latestValue() {
         return Optional.ofNullable(value).filter(any -> !interrupted);
     }
 
     @Nullable
-    Exception thrown() {
-        return thrown;
+    Exception failure() {
+        return failure;
     }
 }

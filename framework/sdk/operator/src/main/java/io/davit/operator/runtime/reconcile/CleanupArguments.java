@@ -15,32 +15,32 @@ import java.util.Optional;
 
 /** Resolves the arguments of a {@code @Cleanup} method from live objects, stored copies and stored results. */
 final class CleanupArguments<P extends HasMetadata> {
-    private final ExternalCleanup<P> context;
+    private final ExternalCleanup<P> externalCleanup;
     private final OperatorContext<P> operator;
     private final P resource;
-    private final Step cleanup;
+    private final Step cleanupStep;
     private final Map<String, List<?>> resultsByMethod = new HashMap<>();
 
-    CleanupArguments(ExternalCleanup<P> context, P resource, Step cleanup) {
-        this.context = context;
-        this.operator = context.operator();
+    CleanupArguments(ExternalCleanup<P> externalCleanup, P resource, Step cleanupStep) {
+        this.externalCleanup = externalCleanup;
+        this.operator = externalCleanup.operator();
         this.resource = resource;
-        this.cleanup = cleanup;
+        this.cleanupStep = cleanupStep;
     }
 
     Object[] resolve() throws Exception {
-        findInputs(cleanup);
+        collectInputResults(cleanupStep);
         return new ArgumentResolver(
                         operator,
                         resource,
-                        context.now(),
+                        externalCleanup.now(),
                         Map.of(),
                         name -> resultsByMethod.getOrDefault(name, List.of()))
-                .resolve(cleanup);
+                .resolve(cleanupStep);
     }
 
-    private void findInputs(Step step) throws Exception {
-        for (String name : step.inputNames().toList()) {
+    private void collectInputResults(Step step) throws Exception {
+        for (String name : step.inputStepNames().toList()) {
             if (!resultsByMethod.containsKey(name)) {
                 resultsByMethod.put(name, findResults(operator.plan().step(name)));
             }
@@ -48,24 +48,31 @@ final class CleanupArguments<P extends HasMetadata> {
     }
 
     private List<?> findResults(Step step) throws Exception {
-        CleanupCopies<P> copies = new CleanupCopies<>(operator, context.state().store());
+        CleanupCopies<P> copies =
+                new CleanupCopies<>(operator, externalCleanup.externalState().store());
         return switch (step.role()) {
-            case DESIRED -> copies.withSavedCopies(step, operator.dependents().listDependents(Key.of(resource), step));
+            case DESIRED ->
+                copies.withSavedCopies(step, operator.dependentCaches().listDependents(Key.of(resource), step));
             case RELATED -> copies.withSavedCopies(step, resolveRelated(step));
             case EXTERNAL ->
-                lastExternalResult(step).<List<?>>map(DesiredObjects::asList).orElse(List.of());
+                recoverExternalResult(step).<List<?>>map(DesiredObjects::asList).orElse(List.of());
             case TASK ->
-                context.state().taskFor(step).latestResult(resource).stream().toList();
+                externalCleanup.externalState().taskMethodFor(step).latestResult(resource).stream()
+                        .toList();
             default -> List.of();
         };
     }
 
     private List<?> resolveRelated(Step step) throws Exception {
-        findInputs(step);
+        collectInputResults(step);
         try {
             Object references = operator.invoker().callForValue(step, resolveArguments(step));
-            return switch (operator.related()
-                    .find(Key.of(resource), step, references, operator.invoker().describe(step))) {
+            return switch (operator.relatedObjects()
+                    .resolveReferences(
+                            Key.of(resource),
+                            step,
+                            references,
+                            operator.invoker().qualifiedName(step))) {
                 case RelatedObjects.Resolution.Objects(var objects) -> objects;
                 case RelatedObjects.Resolution.Missing missing -> missing.objects();
             };
@@ -80,13 +87,13 @@ final class CleanupArguments<P extends HasMetadata> {
      * Returns the method's last result. A call that left none may still have created something, so it is repeated,
      * unless the cleanup can find that by its idempotency key.
      */
-    private Optional<Object> lastExternalResult(Step step) throws Exception {
-        ExternalMethod method = context.state().methodFor(step);
+    private Optional<Object> recoverExternalResult(Step step) throws Exception {
+        ExternalMethod method = externalCleanup.externalState().externalMethodFor(step);
         Optional<Object> last = method.result().lastResult();
-        if (last.isPresent() || !isRepeatable(step)) {
+        if (last.isPresent() || !canRepeatCall(step)) {
             return last;
         }
-        findInputs(step);
+        collectInputResults(step);
         Object[] arguments;
         try {
             arguments = resolveArguments(step);
@@ -98,32 +105,34 @@ final class CleanupArguments<P extends HasMetadata> {
             return Optional.empty();
         }
         try {
-            return Optional.of(method.call(arguments, context.now(), context.problems(), context.actions()));
+            return Optional.of(method.callIfDue(
+                    arguments, externalCleanup.now(), externalCleanup.problems(), externalCleanup.actions()));
         } catch (ArgumentResolver.UnresolvedArgumentException e) {
-            if (method.result().isRejected() && !operator.background().isRunning(Key.of(resource), step)) {
+            if (method.result().isRejected() && !operator.backgroundWork().isRunning(Key.of(resource), step)) {
                 return method.result().lastResult();
             }
-            context.problems().add(e.problem());
+            externalCleanup.problems().add(e.problem());
             throw new ArgumentResolver.UnresolvedArgumentException(new Problem(
-                    cleanup.name(),
+                    cleanupStep.name(),
                     Severity.WAITING,
                     "Waiting",
                     "waits for the result of %s; to skip the cleanup, set the annotation %s to Retain"
-                            .formatted(step.name(), DeletionPolicy.ANNOTATION)));
+                            .formatted(step.name(), DeletionPolicy.DELETION_POLICY_ANNOTATION)));
         }
     }
 
-    private boolean isRepeatable(Step step) {
-        StateRecord stored = context.state().store().get();
+    private boolean canRepeatCall(Step step) {
+        StateRecord stored = externalCleanup.externalState().store().currentState();
         return stored.hasStarted(step.storedName())
                 && !stored.isUndone(step.storedName())
                 && !step.runsInBackground()
-                && !(cleanup.hasIdentityParameter() && cleanup.cleanup().value().equals(step.name()));
+                && !(cleanupStep.hasIdentityParameter()
+                        && cleanupStep.cleanupAnnotation().value().equals(step.name()));
     }
 
     private Object[] resolveArguments(Step step) throws Exception {
         Map<String, StepResult> results = new HashMap<>();
         resultsByMethod.forEach((name, objects) -> results.put(name, new StepResult.Objects(objects)));
-        return new ArgumentResolver(operator, resource, context.now(), results, any -> List.of()).resolve(step);
+        return new ArgumentResolver(operator, resource, externalCleanup.now(), results, any -> List.of()).resolve(step);
     }
 }

@@ -23,26 +23,27 @@ import java.util.stream.Stream;
  * Stores what the cleanup methods need and users may remove first: Secrets, ConfigMaps, and the last spec that passed
  * the checks. Unlike finalizers on those objects, copies need no permission and block no deletion.
  */
-record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateStore store) {
+record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateStore stateStore) {
     /** Not a valid method name, so it cannot collide with one. */
     private static final String SPEC_KEY = ".spec";
 
     /** Updates the copies from the results of the methods that have run. */
     void save(P resource, Map<String, StepResult> results) {
-        ExternalPlan plan = operator.external().plan();
+        ExternalPlan plan = operator.externalSupport().plan();
         Map<String, JsonNode> copies = new LinkedHashMap<>();
         if (plan.storesSpec()) {
             copies.put(SPEC_KEY, contentToSave(resource));
         }
         plan.credentialSteps().forEach(step -> {
-            if (results.get(step.name()) instanceof StepResult.Objects(var objects) && !hasShrunk(step, objects)) {
+            if (results.get(step.name()) instanceof StepResult.Objects(var objects)
+                    && !hasSelectionShrunk(step, objects)) {
                 ArrayNode list = JsonNodeFactory.instance.arrayNode();
                 objects.forEach(object -> list.add(contentToSave((HasMetadata) object)));
                 copies.put(step.name(), list);
             }
         });
         if (!copies.isEmpty()) {
-            store.update(state -> copies.forEach((name, copy) -> {
+            stateStore.update(state -> copies.forEach((name, copy) -> {
                 if (!state.saveCopy(name, copy)) {
                     operator.recordWarning(
                             resource, "CopyTooLarge", "'%s' is too large to be stored for the cleanup".formatted(name));
@@ -52,16 +53,18 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
     }
 
     /** A selection does not report that an object is missing. It only yields fewer of them. */
-    private boolean hasShrunk(Step step, List<?> objects) {
+    private boolean hasSelectionShrunk(Step step, List<?> objects) {
         return step.method().getReturnType() == Selection.class
-                && objects.size() < store.get().savedCopy(step.name()).size()
-                && keys(withSavedCopies(step, List.of())).containsAll(keys(objects));
+                && objects.size()
+                        < stateStore.currentState().savedCopy(step.name()).size()
+                && keysOf(withSavedCopies(step, List.of())).containsAll(keysOf(objects));
     }
 
     /** Returns the method's live objects, followed by the copies of those that were deleted. */
     List<?> withSavedCopies(Step step, List<?> live) {
-        Set<Key> existing = keys(live);
-        Stream<HasMetadata> deleted = store.get()
+        Set<Key> existing = keysOf(live);
+        Stream<HasMetadata> deleted = stateStore
+                .currentState()
                 .savedCopy(step.name())
                 .valueStream()
                 .map(copy -> (HasMetadata)
@@ -71,8 +74,8 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
     }
 
     /** Returns the resource with the spec, labels and annotations that last passed the checks. */
-    Optional<P> lastAccepted(P resource) {
-        if (!(store.get().savedCopy(SPEC_KEY) instanceof ObjectNode copy)) {
+    Optional<P> restoreLastAccepted(P resource) {
+        if (!(stateStore.currentState().savedCopy(SPEC_KEY) instanceof ObjectNode copy)) {
             return Optional.empty();
         }
         ObjectNode current = operator.api().tree(resource).retain("metadata", "status");
@@ -85,7 +88,7 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
 
     private ObjectNode contentToSave(HasMetadata object) {
         ObjectNode content = operator.api().tree(object).without("status");
-        Map<String, String> annotations = StateAnnotation.otherAnnotations(object.getMetadata());
+        Map<String, String> annotations = StateAnnotation.annotationsWithoutState(object.getMetadata());
         annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
         content.withObjectProperty("metadata")
                 .retain("namespace", "name", "labels")
@@ -93,7 +96,7 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
         return content;
     }
 
-    private static Set<Key> keys(List<?> objects) {
+    private static Set<Key> keysOf(List<?> objects) {
         return objects.stream().map(each -> Key.of((HasMetadata) each)).collect(Collectors.toSet());
     }
 }

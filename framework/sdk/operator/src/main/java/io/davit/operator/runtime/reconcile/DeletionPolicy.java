@@ -5,20 +5,21 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 
 /** The annotation with which users keep an external resource, like the reclaim policy of a PersistentVolume. */
 final class DeletionPolicy {
-    static final String ANNOTATION = "davit.io/deletion-policy";
+    static final String DELETION_POLICY_ANNOTATION = "davit.io/deletion-policy";
 
     private DeletionPolicy() {}
 
     /** @throws Stalled if the value is unknown, because a typo must not cause a deletion */
-    static boolean retains(HasMetadata resource) {
-        String policy = Annotations.get(resource, ANNOTATION).orElse("Delete");
+    static boolean isRetain(HasMetadata resource) {
+        String policy = Annotations.get(resource, DELETION_POLICY_ANNOTATION).orElse("Delete");
         return switch (policy) {
             case "Retain" -> true;
             case "Delete" -> false;
             default ->
                 throw new Stalled(
                         "InvalidDeletionPolicy",
-                        "the annotation %s is '%s'; set it to Retain or Delete".formatted(ANNOTATION, policy));
+                        "the annotation %s is '%s'; set it to Retain or Delete"
+                                .formatted(DELETION_POLICY_ANNOTATION, policy));
         };
     }
 }

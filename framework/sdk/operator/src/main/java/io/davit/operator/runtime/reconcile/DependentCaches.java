@@ -21,22 +21,26 @@ import java.util.stream.Stream;
 /** The caches of an operator's dependent objects, indexed by resource. */
 final class DependentCaches {
 
-    private static final String RESOURCE_INDEX = "resource";
+    private static final String OWNER_INDEX_NAME = "resource";
 
-    private final OwnershipMetadata metadata;
-    private final Map<Class<?>, InformerCache<?>> caches = new LinkedHashMap<>();
+    private final OwnershipMetadata ownershipMetadata;
+    private final Map<Class<?>, InformerCache<?>> cachesByType = new LinkedHashMap<>();
 
-    DependentCaches(OperatorPlan plan, OwnershipMetadata metadata, InformerFactory shared, Set<String> namespaces) {
-        this.metadata = metadata;
+    DependentCaches(
+            OperatorPlan plan,
+            OwnershipMetadata ownershipMetadata,
+            InformerFactory informerFactory,
+            Set<String> namespaces) {
+        this.ownershipMetadata = ownershipMetadata;
         Stream.concat(
                         plan.steps(Role.DESIRED).<Class<?>>flatMap(step -> step.kinds().stream()),
                         plan.retired().stream())
                 .distinct()
-                .forEach(type -> caches.put(
+                .forEach(type -> cachesByType.put(
                         type,
-                        watch(
+                        createCache(
                                 type.asSubclass(HasMetadata.class),
-                                shared,
+                                informerFactory,
                                 usesAnyNamespace(plan, type) ? Set.of() : namespaces)));
     }
 
@@ -44,50 +48,51 @@ final class DependentCaches {
     private static boolean usesAnyNamespace(OperatorPlan plan, Class<?> type) {
         return !plan.namespaced()
                 || plan.steps(Role.DESIRED)
-                        .anyMatch(step ->
-                                step.kinds().contains(type) && step.desired().anyNamespace());
+                        .anyMatch(step -> step.kinds().contains(type)
+                                && step.desiredAnnotation().anyNamespace());
     }
 
-    private <T extends HasMetadata> InformerCache<T> watch(
-            Class<T> type, InformerFactory shared, Set<String> namespaces) {
-        WatchScope<T> scope =
-                new WatchScope<>(Kind.of(type), metadata.selector(), "", namespaces, metadata.operatorName());
-        return shared.dependentCache(scope, RESOURCE_INDEX, metadata::resourceOf);
+    private <T extends HasMetadata> InformerCache<T> createCache(
+            Class<T> type, InformerFactory informerFactory, Set<String> namespaces) {
+        WatchScope<T> scope = new WatchScope<>(
+                Kind.of(type), ownershipMetadata.labelSelector(), "", namespaces, ownershipMetadata.operatorName());
+        return informerFactory.dependentCache(scope, OWNER_INDEX_NAME, ownershipMetadata::findPrimaryKey);
     }
 
     Collection<InformerCache<?>> caches() {
-        return caches.values();
+        return cachesByType.values();
     }
 
     @SuppressWarnings("unchecked")
     <T extends HasMetadata> InformerCache<T> cacheFor(Class<T> type) {
-        return (InformerCache<T>) Objects.requireNonNull(caches.get(type), () -> "no watch of " + type);
+        return (InformerCache<T>) Objects.requireNonNull(cachesByType.get(type), () -> "no watch of " + type);
     }
 
     /** Returns the existing objects that the method created for the resource, sorted by name. */
     List<? extends HasMetadata> listDependents(Key resource, Step desired) {
         return desired.kinds().stream()
                 .<HasMetadata>flatMap(type -> listDependents(resource, type).stream())
-                .filter(object ->
-                        metadata.partOf(object).equals(desired.desired().value()))
+                .filter(object -> ownershipMetadata
+                        .componentNameOf(object)
+                        .equals(desired.desiredAnnotation().value()))
                 .toList();
     }
 
     /** Returns the resource's dependents of one kind. */
     <T extends HasMetadata> List<T> listDependents(Key resource, Class<T> type) {
-        return cacheFor(type).find(RESOURCE_INDEX, resource.toString());
+        return cacheFor(type).find(OWNER_INDEX_NAME, resource.toString());
     }
 
     /** Returns all dependents of the resource. */
-    Stream<? extends HasMetadata> listAll(Key resource) {
-        return caches.keySet().stream()
+    Stream<? extends HasMetadata> listAllDependents(Key resource) {
+        return cachesByType.keySet().stream()
                 .flatMap(type -> listDependents(resource, type.asSubclass(HasMetadata.class)).stream());
     }
 
     /** Returns the resources that have dependents. */
     Stream<Key> ownerKeys() {
-        return caches.values().stream()
-                .flatMap(informerCache -> informerCache.indexKeys(RESOURCE_INDEX))
+        return cachesByType.values().stream()
+                .flatMap(informerCache -> informerCache.indexKeys(OWNER_INDEX_NAME))
                 .map(Key::parse)
                 .distinct();
     }

@@ -41,12 +41,12 @@ final class DesiredObjects<P extends HasMetadata> {
     }
 
     private final OperatorContext<P> operator;
-    private final Key resource;
+    private final Key resourceKey;
     private final List<Action> actions;
     private final Map<Step, List<HasMetadata>> returnedObjects = new LinkedHashMap<>();
 
     /** The method that returned each object, both by their display names. */
-    private final Map<String, String> claimants = new HashMap<>();
+    private final Map<String, String> methodNameByObject = new HashMap<>();
 
     /** Methods whose result may lack objects only because one of their arguments was unavailable. */
     private final Set<Step> incompleteSteps = new HashSet<>();
@@ -54,21 +54,21 @@ final class DesiredObjects<P extends HasMetadata> {
     /** Objects that are desired, but whose kind the cluster does not serve. */
     private final Set<Target> unservedTargets = new HashSet<>();
 
-    DesiredObjects(OperatorContext<P> operator, Key resource, List<Action> actions) {
+    DesiredObjects(OperatorContext<P> operator, Key resourceKey, List<Action> actions) {
         this.operator = operator;
-        this.resource = resource;
+        this.resourceKey = resourceKey;
         this.actions = actions;
     }
 
     /** Adopts the resource's orphans and records {@code keep}, whether or not the methods can run. */
-    void claimExisting(P owner, Problems problems) {
+    void adoptExisting(P owner, Problems problems) {
         operator.plan().steps(Role.DESIRED).forEach(step -> {
             ComponentSettings settings = ComponentSettings.of(operator.plan(), step);
-            for (HasMetadata object : operator.dependents().listDependents(resource, step)) {
+            for (HasMetadata object : operator.dependentCaches().listDependents(resourceKey, step)) {
                 // A kept object loses that protection only when a method without keep returns it.
                 if (settings.keep() || !operator.ownershipMetadata().isRetained(object, settings)) {
                     try {
-                        claim(step, settings, object, owner);
+                        adopt(step, settings, object, owner);
                     } catch (KubernetesClientException e) {
                         problems.addException(step.name(), e);
                     }
@@ -90,10 +90,10 @@ final class DesiredObjects<P extends HasMetadata> {
         if (!argumentsResolved) {
             incompleteSteps.add(step);
         }
-        int writes = actions.size();
+        int actionCountBefore = actions.size();
         List<HasMetadata> created = applyOnce(step, owner, arguments);
-        if (step.hasPreviousParameter() && actions.size() > writes) {
-            created = applyOnce(step, owner, withPrevious(step, arguments, created));
+        if (step.hasPreviousResultParameter() && actions.size() > actionCountBefore) {
+            created = applyOnce(step, owner, withPreviousResult(step, arguments, created));
         }
         returnedObjects.put(step, created);
         return created;
@@ -103,22 +103,24 @@ final class DesiredObjects<P extends HasMetadata> {
         ComponentSettings settings = ComponentSettings.of(operator.plan(), step);
         Object[] arguments = resolvedArguments;
         Map<Target, HasMetadata> desired = invokeStep(step, settings, owner, arguments);
-        if (claimAll(step, settings, desired, owner) && step.hasPreviousParameter()) {
+        if (adoptAll(step, settings, desired, owner) && step.hasPreviousResultParameter()) {
             // The method ran without seeing an orphaned object, such as a Secret whose password it would have kept.
-            arguments =
-                    withPrevious(step, resolvedArguments, operator.dependents().listDependents(resource, step));
+            arguments = withPreviousResult(
+                    step, resolvedArguments, operator.dependentCaches().listDependents(resourceKey, step));
             desired = invokeStep(step, settings, owner, arguments);
-            claimAll(step, settings, desired, owner);
+            adoptAll(step, settings, desired, owner);
         }
         Set<HasMetadata> previous = hashCachedArguments(step, arguments).keySet();
-        List<HasMetadata> decidedFrom = step.hasPreviousParameter() ? List.copyOf(previous) : null;
+        List<HasMetadata> previousResult = step.hasPreviousResultParameter() ? List.copyOf(previous) : null;
         List<HasMetadata> result = new ArrayList<>();
         Waiting blocked = null;
         for (Map.Entry<Target, HasMetadata> each : desired.entrySet()) {
             HasMetadata object = each.getValue();
             if (operator.optionalKinds().isMissing(object)) {
                 unservedTargets.add(each.getKey());
-                blocked = blocked == null && step.desired().awaited() ? missingKind(Kind.of(object)) : blocked;
+                blocked = blocked == null && step.desiredAnnotation().awaited()
+                        ? missingKindException(Kind.of(object))
+                        : blocked;
                 continue;
             }
             try {
@@ -126,7 +128,7 @@ final class DesiredObjects<P extends HasMetadata> {
                         previous.contains(object)
                                 ? object
                                 : applyObject(
-                                        step, settings, object, each.getKey().key(), owner, decidedFrom));
+                                        step, settings, object, each.getKey().key(), owner, previousResult));
             } catch (Waiting e) {
                 // A name conflict does not block the other objects in the list.
                 blocked = blocked == null ? e : blocked;
@@ -138,14 +140,14 @@ final class DesiredObjects<P extends HasMetadata> {
         return result;
     }
 
-    private static Waiting missingKind(Kind<?> kind) {
+    private static Waiting missingKindException(Kind<?> kind) {
         return new Waiting(
                 "MissingKind",
                 "the cluster does not serve %s of %s; install its CRD".formatted(kind.plural(), kind.apiVersion()));
     }
 
-    private Object[] withPrevious(Step step, Object[] arguments, List<? extends HasMetadata> previous) {
-        return ArgumentResolver.withPrevious(
+    private Object[] withPreviousResult(Step step, Object[] arguments, List<? extends HasMetadata> previous) {
+        return ArgumentResolver.withPreviousResult(
                 step,
                 arguments,
                 previous.stream()
@@ -156,36 +158,36 @@ final class DesiredObjects<P extends HasMetadata> {
     /** Calls the method and returns its objects by their keys. */
     private Map<Target, HasMetadata> invokeStep(Step step, ComponentSettings settings, P owner, Object[] arguments)
             throws Exception {
-        String method = operator.invoker().describe(step);
-        IdentityHashMap<HasMetadata, Integer> shared = hashCachedArguments(step, arguments);
+        String method = operator.invoker().qualifiedName(step);
+        IdentityHashMap<HasMetadata, Integer> cachedHashes = hashCachedArguments(step, arguments);
         Object result = operator.invoker().call(step, arguments);
         if (result == null) {
             throw nullResultException(method);
         }
-        shared.forEach((object, hash) -> rejectModified(object, hash, method));
+        cachedHashes.forEach((object, hash) -> requireUnmodified(object, hash, method));
         Map<Target, HasMetadata> desired = new LinkedHashMap<>();
         for (Object each : asList(result)) {
             if (!(each instanceof HasMetadata returnedObject)) {
                 throw nullResultException(method);
             }
-            if (!shared.containsKey(returnedObject) && returnedObject.getMetadata() instanceof ObservedMeta) {
+            if (!cachedHashes.containsKey(returnedObject) && returnedObject.getMetadata() instanceof ObservedMeta) {
                 throw new InvalidResultException(
                         "%s returned %s, which the operator does not manage; return a new object"
                                 .formatted(method, Kind.describe(returnedObject)));
             }
-            HasMetadata object = shared.containsKey(returnedObject)
+            HasMetadata object = cachedHashes.containsKey(returnedObject)
                     ? returnedObject
                     : ReturnedObjects.prepareForApply(operator, step, returnedObject, arguments);
-            Key key = settings.keyOf(
+            Key key = settings.resolveKey(
                     object,
                     owner,
-                    it -> findClaimable(object, it, settings, owner).isPresent());
+                    it -> findAdoptable(object, it, settings, owner).isPresent());
             if (desired.put(new Target(object.getClass(), key), object) != null) {
                 throw new InvalidResultException(
                         "%s returned two objects named %s; give them names".formatted(method, key));
             }
             Kind<?> kind = Kind.of(object);
-            String other = claimants.putIfAbsent(kind.apiVersion() + " " + kind.name() + " " + key, method);
+            String other = methodNameByObject.putIfAbsent(kind.apiVersion() + " " + kind.name() + " " + key, method);
             if (other != null && !other.equals(method)) {
                 throw new InvalidResultException("%s and %s both return %s; give them different names"
                         .formatted(other, method, kind.describe(key.namespace(), key.name())));
@@ -194,29 +196,29 @@ final class DesiredObjects<P extends HasMetadata> {
         return desired;
     }
 
-    private Optional<? extends HasMetadata> findClaimable(
+    private Optional<? extends HasMetadata> findAdoptable(
             HasMetadata desired, Key key, ComponentSettings settings, P owner) {
-        return operator.dependents()
+        return operator.dependentCaches()
                 .cacheFor(desired.getClass())
                 .get(key)
                 .filter(live -> operator.ownershipMetadata().canAdopt(live, owner, settings));
     }
 
     /** Adopts the existing objects with these keys, and returns whether any was changed. */
-    private boolean claimAll(Step step, ComponentSettings settings, Map<Target, HasMetadata> desired, P owner) {
-        int writes = actions.size();
-        desired.forEach((target, object) -> findClaimable(object, target.key(), settings, owner)
-                .ifPresent(live -> claim(step, settings, live, owner)));
-        return actions.size() > writes;
+    private boolean adoptAll(Step step, ComponentSettings settings, Map<Target, HasMetadata> desired, P owner) {
+        int actionCountBefore = actions.size();
+        desired.forEach((target, object) -> findAdoptable(object, target.key(), settings, owner)
+                .ifPresent(live -> adopt(step, settings, live, owner)));
+        return actions.size() > actionCountBefore;
     }
 
-    private <T extends HasMetadata> void claim(Step step, ComponentSettings settings, T object, P owner) {
+    private <T extends HasMetadata> void adopt(Step step, ComponentSettings settings, T object, P owner) {
         if (operator.ownership()
-                .claim(
+                .adopt(
                         object,
                         owner,
                         settings,
-                        operator.dependents().cacheFor(Kind.of(object).type()))) {
+                        operator.dependentCaches().cacheFor(Kind.of(object).type()))) {
             actions.add(new Action(step.name(), "adopted", Kind.describe(object), List.of()));
         }
     }
@@ -228,13 +230,13 @@ final class DesiredObjects<P extends HasMetadata> {
             T object,
             Key key,
             P owner,
-            @Nullable List<HasMetadata> decidedFrom) {
-        String method = operator.invoker().describe(step);
+            @Nullable List<HasMetadata> previousResult) {
+        String method = operator.invoker().qualifiedName(step);
         InformerCache<T> informerCache =
-                operator.dependents().cacheFor(Kind.of(object).type());
-        List<HasMetadata> ofKind = decidedFrom == null
+                operator.dependentCaches().cacheFor(Kind.of(object).type());
+        List<HasMetadata> ofKind = previousResult == null
                 ? null
-                : decidedFrom.stream().filter(object.getClass()::isInstance).toList();
+                : previousResult.stream().filter(object.getClass()::isInstance).toList();
         ApplyResult<T> applied =
                 operator.applier().apply(object, key, owner, settings, (List<T>) ofKind, method, informerCache);
         if (applied.outcome() != ApplyResult.Outcome.UNCHANGED) {
@@ -256,29 +258,29 @@ final class DesiredObjects<P extends HasMetadata> {
             if (desired != null && !incompleteSteps.contains(step)) {
                 Set<Target> names = new HashSet<>(unservedTargets);
                 desired.forEach(object -> names.add(Target.of(object)));
-                operator.dependents().listDependents(resource, step).stream()
+                operator.dependentCaches().listDependents(resourceKey, step).stream()
                         .filter(object -> !names.contains(Target.of(object)))
                         .forEach(object -> undesired.add(Map.entry(step.name(), object)));
             }
         }
         // A method that has not returned may still want the name of an object whose part was renamed.
-        operator.dependents()
-                .listAll(resource)
-                .filter(object -> operator.settingsOf(object) == null
+        operator.dependentCaches()
+                .listAllDependents(resourceKey)
+                .filter(object -> operator.findComponentSettings(object) == null
                         && steps.stream()
-                                .filter(step -> OperatorContext.isSameKind(step, object))
+                                .filter(step -> OperatorContext.returnsKindOf(step, object))
                                 .allMatch(step -> returnedObjects.containsKey(step) && !incompleteSteps.contains(step)))
                 .forEach(object -> undesired.add(Map.entry("retired", object)));
         undesired.removeIf(each -> !operator.isDeletable(each.getValue(), owner));
         if (!undesired.isEmpty()) {
-            operator.ownership().verifyOwner(owner);
+            operator.ownership().requireCurrentOwner(owner);
             undesired.forEach(each -> delete(each.getKey(), each.getValue(), problems));
         }
     }
 
     private void delete(String method, HasMetadata object, Problems problems) {
         try {
-            operator.applier().delete(object, operator.dependents().cacheFor(object.getClass()));
+            operator.applier().delete(object, operator.dependentCaches().cacheFor(object.getClass()));
             actions.add(new Action(method, "deleted", Kind.describe(object), List.of()));
         } catch (KubernetesClientException e) {
             problems.addException(method, e);
@@ -287,22 +289,22 @@ final class DesiredObjects<P extends HasMetadata> {
 
     /** Returns the cached objects among the arguments, with hashes to detect whether the method modifies them. */
     private static IdentityHashMap<HasMetadata, Integer> hashCachedArguments(Step step, Object[] arguments) {
-        IdentityHashMap<HasMetadata, Integer> shared = new IdentityHashMap<>();
+        IdentityHashMap<HasMetadata, Integer> cachedHashes = new IdentityHashMap<>();
         for (int i = 0; i < arguments.length; i++) {
             if (step.inputs().get(i) instanceof Input.Previous) {
                 for (Object each : asList(arguments[i])) {
-                    shared.put((HasMetadata) each, each.hashCode());
+                    cachedHashes.put((HasMetadata) each, each.hashCode());
                 }
             }
         }
-        return shared;
+        return cachedHashes;
     }
 
     /**
      * Rejects a previous result that the method modified and returned, because it would not be applied and the change
      * would be lost.
      */
-    private static void rejectModified(HasMetadata object, int hash, String method) {
+    private static void requireUnmodified(HasMetadata object, int hash, String method) {
         if (object.hashCode() != hash) {
             throw new InvalidResultException("%s changed %s, which is a shared cached object; modify a copy: %s.edit()"
                     .formatted(

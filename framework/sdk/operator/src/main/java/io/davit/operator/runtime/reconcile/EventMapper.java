@@ -21,10 +21,12 @@ final class EventMapper<P extends HasMetadata> {
     EventMapper(OperatorContext<P> operator, BiConsumer<Key, String> enqueue) {
         this.operator = operator;
         this.enqueue = enqueue;
-        operator.resources().onChange(this::onResourceChange);
-        operator.dependents().caches().forEach(informerCache -> informerCache.onChange(this::onDependentChange));
-        operator.dependents().caches().forEach(informerCache -> informerCache.onEviction(operator.applier()::forget));
-        operator.related().onChange(enqueue);
+        operator.resourceCache().onChange(this::onResourceChange);
+        operator.dependentCaches().caches().forEach(informerCache -> informerCache.onChange(this::onDependentChange));
+        operator.dependentCaches()
+                .caches()
+                .forEach(informerCache -> informerCache.onEviction(operator.applier()::forget));
+        operator.relatedObjects().onChange(enqueue);
     }
 
     private void onResourceChange(ObjectChange<P> change) {
@@ -38,7 +40,7 @@ final class EventMapper<P extends HasMetadata> {
             operator.applier().forget(change.object());
         }
         operator.ownershipMetadata()
-                .resourceOf(change.object())
+                .findPrimaryKey(change.object())
                 .ifPresent(resource -> enqueue.accept(resource, Kind.describe(change.object()) + " " + change.verb()));
     }
 
@@ -47,15 +49,15 @@ final class EventMapper<P extends HasMetadata> {
         if (change.before() == null || change.after() == null) {
             return true;
         }
-        ObjectMeta now = change.after().getMetadata();
-        ObjectMeta then = change.before().getMetadata();
-        return now.getGeneration() == null
-                || !now.getGeneration().equals(then.getGeneration())
-                || Unreadable.of(change.before()).isPresent()
-                        != Unreadable.of(change.after()).isPresent()
-                || !Objects.equals(now.getUid(), then.getUid())
-                || !Objects.equals(now.getDeletionTimestamp(), then.getDeletionTimestamp())
-                || !Objects.equals(now.getLabels(), then.getLabels())
-                || !Objects.equals(now.getAnnotations(), then.getAnnotations());
+        ObjectMeta newMetadata = change.after().getMetadata();
+        ObjectMeta oldMetadata = change.before().getMetadata();
+        return newMetadata.getGeneration() == null
+                || !newMetadata.getGeneration().equals(oldMetadata.getGeneration())
+                || Unreadable.findMarker(change.before()).isPresent()
+                        != Unreadable.findMarker(change.after()).isPresent()
+                || !Objects.equals(newMetadata.getUid(), oldMetadata.getUid())
+                || !Objects.equals(newMetadata.getDeletionTimestamp(), oldMetadata.getDeletionTimestamp())
+                || !Objects.equals(newMetadata.getLabels(), oldMetadata.getLabels())
+                || !Objects.equals(newMetadata.getAnnotations(), oldMetadata.getAnnotations());
     }
 }

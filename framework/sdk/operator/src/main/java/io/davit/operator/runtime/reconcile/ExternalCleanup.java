@@ -17,25 +17,25 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the {@code @Cleanup} methods for the work that the operator began, one after the other. */
 record ExternalCleanup<P extends HasMetadata>(
-        OperatorContext<P> operator, ExternalState state, Now now, Problems problems, List<Action> actions) {
+        OperatorContext<P> operator, ExternalState externalState, Now now, Problems problems, List<Action> actions) {
     /** Adds a problem unless the cleanup is complete. */
     void run(P resource) {
-        ExternalPlan plan = operator.external().plan();
+        ExternalPlan plan = operator.externalSupport().plan();
         String method = "deletion";
         try {
-            if (plan.cleanups().isEmpty() || DeletionPolicy.retains(resource)) {
+            if (plan.cleanups().isEmpty() || DeletionPolicy.isRetain(resource)) {
                 return;
             }
             method = plan.cleanups().getFirst().name();
-            state.load(resource);
-            P accepted = lastAccepted(resource);
+            externalState.load(resource);
+            P accepted = resolveAcceptedResource(resource);
             if (accepted == null) {
                 return;
             }
-            state.beginCleanup();
+            externalState.beginCleanup();
             for (Step step : plan.cleanups()) {
                 method = step.name();
-                cleanUp(plan, step, accepted);
+                runCleanupStep(plan, step, accepted);
             }
         } catch (StaleObjectException | NotLeadingException e) {
             throw e;
@@ -44,25 +44,26 @@ record ExternalCleanup<P extends HasMetadata>(
         }
     }
 
-    private void cleanUp(ExternalPlan plan, Step step, P resource) throws Exception {
-        StateRecord stored = state.store().get();
+    private void runCleanupStep(ExternalPlan plan, Step step, P resource) throws Exception {
+        StateRecord stored = externalState.store().currentState();
         List<String> undone =
                 plan.stepsUndoneBy(step).stream().map(Step::storedName).toList();
         // The general cleanup also covers methods that an earlier release of the operator had.
         boolean started = undone.isEmpty()
                 || undone.stream().anyMatch(stored::hasStarted)
-                || (step.cleanup().value().isEmpty() && stored.startedMethods().anyMatch(this::isRetired));
-        if (started && !stored.isCleaned(step.name())) {
+                || (step.cleanupAnnotation().value().isEmpty()
+                        && stored.startedMethods().anyMatch(this::isRetiredMethod));
+        if (started && !stored.isCleanupFinished(step.name())) {
             Object[] arguments = new CleanupArguments<>(this, resource, step).resolve();
-            state.store().flush();
-            state.methodFor(step).call(arguments, now, problems, actions);
+            externalState.store().flush();
+            externalState.externalMethodFor(step).callIfDue(arguments, now, problems, actions);
             if (plan.storesState()) {
-                state.store().updateUnconditionally(each -> each.setCleaned(step.name(), undone));
+                externalState.store().updateUnconditionally(each -> each.markCleanupFinished(step.name(), undone));
             }
         }
     }
 
-    private boolean isRetired(String method) {
+    private boolean isRetiredMethod(String method) {
         return operator.plan()
                 .steps(Role.EXTERNAL)
                 .noneMatch(step -> step.storedName().equals(method));
@@ -72,34 +73,34 @@ record ExternalCleanup<P extends HasMetadata>(
      * Returns the resource for the cleanup methods, which never receive a spec that the checks reject. Returns null if
      * nothing was begun, or after adding a problem.
      */
-    private @Nullable P lastAccepted(P resource) {
-        boolean inherited = state.isInherited(resource);
-        if (operator.external().plan().storesState()
+    private @Nullable P resolveAcceptedResource(P resource) {
+        boolean inherited = externalState.hasFinalizerWithoutState(resource);
+        if (operator.externalSupport().plan().storesState()
                 && !inherited
-                && !state.store().get().exists()) {
+                && !externalState.store().currentState().isPersisted()) {
             return null; // the finalizer and the state were copied from another resource
         }
         UnreadableObjects.requireReadable(resource);
-        P complete = Specs.withDefaults(operator, resource, problems);
-        if (complete == null) {
+        P defaulted = Specs.withDefaults(operator, resource, problems);
+        if (defaulted == null) {
             return null;
         }
         Problems rejections = new Problems(Kind.describe(resource));
         if ((inherited && operator.statusWriter().wasReadyWhenDeleted(resource))
-                || Specs.runChecks(operator, complete, rejections)) {
+                || Specs.runChecks(operator, defaulted, rejections)) {
             if (inherited) {
-                state.recordAccepted(resource);
+                externalState.recordAccepted(resource);
             }
-            return complete;
+            return defaulted;
         }
-        if (inherited && rejections.problems().stream().allMatch(each -> each.severity() == Severity.STALLED)) {
+        if (inherited && rejections.list().stream().allMatch(each -> each.severity() == Severity.STALLED)) {
             operator.recordWarning(
                     resource, "CleanupSkipped", "the resource fails its checks, and has no record of external work");
             return null;
         }
-        Optional<P> previous = new CleanupCopies<>(operator, state.store()).lastAccepted(resource);
+        Optional<P> previous = new CleanupCopies<>(operator, externalState.store()).restoreLastAccepted(resource);
         if (previous.isEmpty()) {
-            rejections.problems().forEach(problems::addRetried);
+            rejections.list().forEach(problems::addRetryable);
         }
         return previous.orElse(null);
     }

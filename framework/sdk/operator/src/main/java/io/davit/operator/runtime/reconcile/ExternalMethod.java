@@ -38,9 +38,9 @@ final class ExternalMethod {
     /**
      * What a call depends on.
      *
-     * @param term see {@link BackgroundWork#leadershipTerm}
+     * @param leadershipTerm see {@link BackgroundWork#leadershipTerm}
      */
-    private record Inputs(long digest, @Nullable Long generation, int term) {}
+    private record Inputs(long digest, @Nullable Long generation, int leadershipTerm) {}
 
     /** @param now the call's own instance, because that class is not thread-safe */
     private record Attempt(Call call, Inputs inputs, Now now) {}
@@ -54,10 +54,10 @@ final class ExternalMethod {
     /** The inputs of the last call that ended; null if its outcome is unknown. */
     private @Nullable Inputs lastInputs;
 
-    private @Nullable CallFailure failure;
-    private Instant resyncAt = Instant.MIN;
+    private @Nullable CallFailure lastFailure;
+    private Instant nextResyncAt = Instant.MIN;
     private boolean triggered;
-    private boolean outdated;
+    private boolean runningAttemptOutdated;
 
     ExternalMethod(OperatorContext<?> operator, Key key, Step step, ExternalResult result) {
         this.operator = operator;
@@ -71,7 +71,7 @@ final class ExternalMethod {
      *
      * @throws ArgumentResolver.UnresolvedArgumentException if the call failed or is in progress
      */
-    Object call(Object[] arguments, Now now, Problems problems, List<Action> actions)
+    Object callIfDue(Object[] arguments, Now now, Problems problems, List<Action> actions)
             throws ArgumentResolver.UnresolvedArgumentException {
         Long generation = arguments[0] instanceof CustomResource<?, ?> custom
                 ? custom.getMetadata().getGeneration()
@@ -79,18 +79,18 @@ final class ExternalMethod {
         Inputs inputs = new Inputs(
                 ArgumentDigest.compute(operator.api(), step, arguments),
                 generation,
-                operator.background().leadershipTerm());
+                operator.backgroundWork().leadershipTerm());
         boolean finished = collectFinishedCall(now, problems, actions);
-        if (finished && failure == null && step.runsInBackground()) {
+        if (finished && lastFailure == null && step.runsInBackground()) {
             // The result is passed on once even if it is outdated, so that frequent changes cannot starve its readers.
             if (!inputs.equals(lastInputs)) {
                 now.reached(now.instant().plus(SHORT_INLINE_TIMEOUT));
-                if (step.external().awaited()) {
+                if (step.externalAnnotation().awaited()) {
                     problems.add(inProgressProblem(step));
                 }
             }
-        } else if (runningAttempt == null && isDue(inputs, now)) {
-            start(arguments, inputs);
+        } else if (runningAttempt == null && isCallDue(inputs, now)) {
+            startCall(arguments, inputs);
             collectFinishedCall(now, problems, actions);
         }
         if (runningAttempt != null) {
@@ -99,11 +99,11 @@ final class ExternalMethod {
         if (lastInputs == null) {
             throw new NotLeadingException();
         }
-        if (failure != null) {
-            failure.isDue(now);
-            throw new ArgumentResolver.UnresolvedArgumentException(failure.problem());
+        if (lastFailure != null) {
+            lastFailure.isRetryDue(now);
+            throw new ArgumentResolver.UnresolvedArgumentException(lastFailure.problem());
         }
-        if (step.role() == Role.EXTERNAL && now.reached(resyncAt)) {
+        if (step.role() == Role.EXTERNAL && now.reached(nextResyncAt)) {
             now.reached(now.instant().plus(step.resyncInterval()));
         }
         return result.returnedValue();
@@ -121,7 +121,7 @@ final class ExternalMethod {
     /** Returns the last report of a running call, or else the last result. */
     Optional<Object> latestResult() {
         return Optional.ofNullable(runningAttempt)
-                .flatMap(attempt -> attempt.call().value())
+                .flatMap(attempt -> attempt.call().latestValue())
                 .or(result::lastResult);
     }
 
@@ -133,29 +133,30 @@ final class ExternalMethod {
     boolean isFirstCallRunning() {
         return runningAttempt != null
                 && lastInputs == null
-                && !outdated
-                && !runningAttempt.call().hasNoTimeout()
-                && runningAttempt.call().value().isEmpty();
+                && !runningAttemptOutdated
+                && !runningAttempt.call().isEndless()
+                && runningAttempt.call().latestValue().isEmpty();
     }
 
-    private boolean isDue(Inputs inputs, Now now) {
+    private boolean isCallDue(Inputs inputs, Now now) {
         if (triggered || !inputs.equals(lastInputs)) {
             return true;
         }
-        return failure != null && failure.retryAt() != null
-                ? failure.isDue(now)
-                : !now.instant().isBefore(resyncAt);
+        return lastFailure != null && lastFailure.retryAt() != null
+                ? lastFailure.isRetryDue(now)
+                : !now.instant().isBefore(nextResyncAt);
     }
 
-    private void start(Object[] arguments, Inputs inputs) throws ArgumentResolver.UnresolvedArgumentException {
-        if (operator.background().isRunning(key, step)) {
+    private void startCall(Object[] arguments, Inputs inputs) throws ArgumentResolver.UnresolvedArgumentException {
+        if (operator.backgroundWork().isRunning(key, step)) {
             throw new ArgumentResolver.UnresolvedArgumentException(inProgressProblem(step));
         }
         result.recordIntent((HasMetadata) arguments[0]);
         Now time = Now.at(operator.clock().now());
-        Object[] complete = ArgumentResolver.replaceArgument(step, result.addTo(arguments), Input.Time.class, time);
-        Observation parent = operator.observations().getCurrentObservation();
-        Call call = operator.background().start(key, step, time.instant(), self -> {
+        Object[] complete =
+                ArgumentResolver.replaceArgument(step, result.injectArguments(arguments), Input.Time.class, time);
+        Observation parent = operator.observationRegistry().getCurrentObservation();
+        Call call = operator.backgroundWork().startCall(key, step, time.instant(), self -> {
             Progress<Object> progress = self::reportProgress;
             Object value = Observation.tryScopedChecked(
                     parent,
@@ -174,8 +175,8 @@ final class ExternalMethod {
         runningAttempt = new Attempt(call, inputs, time);
         triggered = false;
         boolean slow = step.runsInBackground()
-                || (failure != null && failure.problem().reason().equals(TIMEOUT_REASON));
-        call.detachAfter(slow ? SHORT_INLINE_TIMEOUT : INLINE_TIMEOUT);
+                || (lastFailure != null && lastFailure.problem().reason().equals(TIMEOUT_REASON));
+        call.awaitThenDetach(slow ? SHORT_INLINE_TIMEOUT : INLINE_TIMEOUT);
     }
 
     /** Takes over the outcome of a call that has ended, and returns whether there was one. */
@@ -192,18 +193,18 @@ final class ExternalMethod {
         }
         lastInputs = attempt.inputs();
         attempt.now().next().ifPresent(now::reached);
-        Exception thrown = call.hasTimedOut() ? timeoutException() : call.thrown();
-        failure = thrown == null ? null : CallFailure.of(operator, key, step, thrown, failure);
+        Exception thrown = call.hasTimedOut() ? timeoutException() : call.failure();
+        lastFailure = thrown == null ? null : CallFailure.of(operator, key, step, thrown, lastFailure);
         result.setRejected(thrown instanceof Stalled || thrown instanceof IllegalArgumentException);
         if (step.role() == Role.EXTERNAL) {
-            resyncAt = (call.hasNoTimeout() ? attempt.now() : now).instant().plus(step.resyncInterval());
+            nextResyncAt = (call.isEndless() ? attempt.now() : now).instant().plus(step.resyncInterval());
         } else {
-            resyncAt = failure == null ? Instant.MAX : now.instant().plus(SHORT_INLINE_TIMEOUT);
+            nextResyncAt = lastFailure == null ? Instant.MAX : now.instant().plus(SHORT_INLINE_TIMEOUT);
         }
-        if (failure == null) {
-            actions.add(new Action(step.name(), "called", operator.invoker().describe(step), List.of()));
-        } else if (failure.retryAt() != null) {
-            problems.countCallRetry();
+        if (lastFailure == null) {
+            actions.add(new Action(step.name(), "called", operator.invoker().qualifiedName(step), List.of()));
+        } else if (lastFailure.retryAt() != null) {
+            problems.incrementCallRetryCount();
         }
         return true;
     }
@@ -211,26 +212,26 @@ final class ExternalMethod {
     private Object interimResult(Attempt attempt, Inputs inputs, Now now)
             throws ArgumentResolver.UnresolvedArgumentException {
         Call call = attempt.call();
-        outdated = !inputs.equals(attempt.inputs());
+        runningAttemptOutdated = !inputs.equals(attempt.inputs());
         call.enforceTimeout(now);
         if (call.hasTimedOut()) {
             throw timeoutException();
         }
-        if (call.hasNoTimeout()) {
+        if (call.isEndless()) {
             if (!Objects.equals(inputs.generation(), attempt.inputs().generation())) {
                 call.interrupt();
             }
-            Optional<Object> reported = call.value();
+            Optional<Object> reported = call.latestValue();
             if (reported.isPresent()) {
                 return reported.get();
             }
         }
-        if (inputs.equals(lastInputs) && !outdated) {
-            if (failure == null) {
+        if (inputs.equals(lastInputs) && !runningAttemptOutdated) {
+            if (lastFailure == null) {
                 return result.returnedValue();
             }
-            if (!step.runsInBackground() || !step.external().awaited()) {
-                throw new ArgumentResolver.UnresolvedArgumentException(failure.problem());
+            if (!step.runsInBackground() || !step.externalAnnotation().awaited()) {
+                throw new ArgumentResolver.UnresolvedArgumentException(lastFailure.problem());
             }
         }
         throw new ArgumentResolver.UnresolvedArgumentException(inProgressProblem(step));

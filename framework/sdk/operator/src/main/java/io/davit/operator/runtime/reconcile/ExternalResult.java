@@ -23,90 +23,92 @@ import org.slf4j.LoggerFactory;
 /** The intent and the result of one method for one resource: in memory, and in the resource if the plan requires it. */
 final class ExternalResult {
     private static final Logger LOG = LoggerFactory.getLogger(ExternalResult.class);
-    private static final String EXTERNAL_NAME = "davit.io/external-name";
+    private static final String EXTERNAL_NAME_ANNOTATION = "davit.io/external-name";
 
     private final OperatorPlan plan;
-    private final ExternalPlan external;
+    private final ExternalPlan externalPlan;
     private final Step step;
-    private final StateStore store;
+    private final StateStore stateStore;
     private volatile @Nullable Object returnedValue;
-    private volatile boolean unstorable;
-    private boolean confirmed;
+    private volatile boolean resultUnstorable;
+    private boolean intentRecorded;
     private boolean rejected;
 
-    ExternalResult(OperatorContext<?> operator, Step step, StateStore store) {
+    ExternalResult(OperatorContext<?> operator, Step step, StateStore stateStore) {
         this.plan = operator.plan();
-        this.external = operator.external().plan();
+        this.externalPlan = operator.externalSupport().plan();
         this.step = step;
-        this.store = store;
+        this.stateStore = stateStore;
     }
 
     /** Stores that the method is about to be called. */
     void recordIntent(HasMetadata resource) {
-        if (external.isRecorded(step)) {
-            store.update(state -> {
+        if (externalPlan.isRecorded(step)) {
+            stateStore.update(state -> {
                 state.markStarted(step.storedName(), resource.getMetadata().getUid());
-                if (!confirmed
-                        && step.hasPreviousParameter()
+                if (!intentRecorded
+                        && step.hasPreviousResultParameter()
                         && state.result(step.storedName()).isEmpty()) {
                     // The cache may lack the result that another replica has stored, in which case this write
                     // conflicts.
                     state.incrementRevision();
                 }
             });
-            confirmed = true;
+            intentRecorded = true;
         }
     }
 
     /** Returns the arguments with the previous result and the identity filled in. */
-    Object[] addTo(Object[] arguments) {
-        Object[] complete = arguments;
-        if (step.hasPreviousParameter()) {
+    Object[] injectArguments(Object[] arguments) {
+        Object[] injected = arguments;
+        if (step.hasPreviousResultParameter()) {
             List<?> previous = lastResult().<List<?>>map(DesiredObjects::asList).orElse(List.of());
-            complete = ArgumentResolver.replaceArgument(
+            injected = ArgumentResolver.replaceArgument(
                     step,
-                    complete,
+                    injected,
                     Input.Previous.class,
                     step.resultShape().cardinality() == Shape.Cardinality.LIST
                             ? previous
                             : previous.stream().findFirst());
         }
         if (step.hasIdentityParameter()) {
-            Step owner = step.role() == Role.CLEANUP ? plan.step(step.cleanup().value()) : step;
-            Optional<String> name =
-                    Annotations.get((HasMetadata) arguments[0], EXTERNAL_NAME).filter(each -> !each.isBlank());
-            complete = ArgumentResolver.replaceArgument(
+            Step owner = step.role() == Role.CLEANUP
+                    ? plan.step(step.cleanupAnnotation().value())
+                    : step;
+            Optional<String> name = Annotations.get((HasMetadata) arguments[0], EXTERNAL_NAME_ANNOTATION)
+                    .filter(each -> !each.isBlank());
+            injected = ArgumentResolver.replaceArgument(
                     step,
-                    complete,
+                    injected,
                     Input.Identity.class,
-                    new ExternalIdentity(store.get().idempotencyKey(owner.storedName()), name));
+                    new ExternalIdentity(stateStore.currentState().idempotencyKey(owner.storedName()), name));
         }
-        return complete;
+        return injected;
     }
 
     /** Stores a result. This runs on the call's thread, so it does not depend on another reconciliation. */
     void recordResult(Object value) {
         returnedValue = value;
-        if (!external.storesResult(step)) {
+        if (!externalPlan.storesResult(step)) {
             return;
         }
-        String json = encode(value);
+        String json = encodeIfStorable(value);
         try {
-            store.updateUnconditionally(state -> state.setResult(step.storedName(), json));
+            stateStore.updateUnconditionally(state -> state.setResult(step.storedName(), json));
         } catch (StaleObjectException | KubernetesClientException e) {
             LOG.debug("The result of {} is left to the reconciliation to store: {}", step.name(), e.getMessage());
         }
     }
 
-    private @Nullable String encode(Object value) {
+    private @Nullable String encodeIfStorable(Object value) {
         try {
             String json = ResultCodec.encode(plan, step, value);
-            store.requireCapacity(state -> state.setResult(step.storedName(), json));
-            unstorable = false;
+            stateStore.requireCapacity(state -> state.setResult(step.storedName(), json));
+            resultUnstorable = false;
             return json;
         } catch (Stalled e) {
-            unstorable = true;
-            if (step.hasPreviousParameter()) {
+            resultUnstorable = true;
+            if (step.hasPreviousResultParameter()) {
                 throw e;
             }
             LOG.warn("After a restart, the cleanup must call {} again: {}", step.name(), e.getMessage());
@@ -121,8 +123,9 @@ final class ExternalResult {
 
     /** Returns the last result, which may be that of another replica. */
     Optional<Object> lastResult() {
-        Optional<String> stored =
-                external.storesResult(step) && !unstorable ? store.get().result(step.storedName()) : Optional.empty();
+        Optional<String> stored = externalPlan.storesResult(step) && !resultUnstorable
+                ? stateStore.currentState().result(step.storedName())
+                : Optional.empty();
         return stored.map(json -> ResultCodec.decode(plan, step, json)).or(() -> Optional.ofNullable(returnedValue));
     }
 

@@ -16,27 +16,27 @@ import java.util.Objects;
 /** The external work and the tasks of one resource. Only its reconciliations use this class, one at a time. */
 final class ExternalState {
     private final OperatorContext<?> operator;
-    private final ExternalPlan plan;
+    private final ExternalPlan externalPlan;
     private final Key key;
     private final StateStore store;
-    private final Map<String, ExternalMethod> methods = new HashMap<>();
-    private final Map<String, TaskMethod> tasks = new HashMap<>();
+    private final Map<String, ExternalMethod> externalMethodsByName = new HashMap<>();
+    private final Map<String, TaskMethod> taskMethodsByName = new HashMap<>();
     private boolean cleaningUp;
 
     ExternalState(OperatorContext<?> operator, HasMetadata resource) {
         this.operator = operator;
-        this.plan = operator.external().plan();
+        this.externalPlan = operator.externalSupport().plan();
         this.key = Key.of(resource);
-        this.store = new StateStore(operator.api(), operator.external().annotation(), resource);
+        this.store = new StateStore(operator.api(), operator.externalSupport().stateAnnotation(), resource);
     }
 
-    ExternalMethod methodFor(Step step) {
-        return methods.computeIfAbsent(
+    ExternalMethod externalMethodFor(Step step) {
+        return externalMethodsByName.computeIfAbsent(
                 step.name(), any -> new ExternalMethod(operator, key, step, new ExternalResult(operator, step, store)));
     }
 
-    TaskMethod taskFor(Step step) {
-        return tasks.computeIfAbsent(step.name(), any -> new TaskMethod(operator, key, step));
+    TaskMethod taskMethodFor(Step step) {
+        return taskMethodsByName.computeIfAbsent(step.name(), any -> new TaskMethod(operator, key, step));
     }
 
     StateStore store() {
@@ -44,14 +44,14 @@ final class ExternalState {
     }
 
     /** Makes the {@code @External} methods due. */
-    void trigger() {
-        methods.values().forEach(ExternalMethod::trigger);
+    void triggerExternalMethods() {
+        externalMethodsByName.values().forEach(ExternalMethod::trigger);
     }
 
     /** Reads the stored state, and writes what an earlier attempt could not. */
     void load(HasMetadata resource) {
-        if (plan.storesState()) {
-            store.observe(resource.getMetadata());
+        if (externalPlan.storesState()) {
+            store.loadIfNewer(resource.getMetadata());
             store.flush();
         }
     }
@@ -61,25 +61,26 @@ final class ExternalState {
      * added by an earlier release or implementation, which may have begun any of the work.
      */
     void recordAccepted(HasMetadata resource) {
-        if (!plan.storesState()) {
+        if (!externalPlan.storesState()) {
             return;
         }
         store.update(state -> {
-            if (isInherited(resource)) {
+            if (hasFinalizerWithoutState(resource)) {
                 markAllStarted(state, resource);
             }
-            state.forgetCleaned();
+            state.resetFinishedCleanups();
         });
     }
 
-    boolean isInherited(HasMetadata resource) {
-        return !store.get().exists()
+    boolean hasFinalizerWithoutState(HasMetadata resource) {
+        return !store.currentState().isPersisted()
                 && operator.finalizer().isPresentOn(resource)
-                && operator.external().annotation().value(resource.getMetadata()) == null;
+                && operator.externalSupport().stateAnnotation().rawValue(resource.getMetadata()) == null;
     }
 
     private void markAllStarted(StateRecord state, HasMetadata resource) {
-        plan.recordedSteps()
+        externalPlan
+                .recordedSteps()
                 .forEach(step -> state.markStarted(
                         step.storedName(), resource.getMetadata().getUid()));
     }
@@ -88,7 +89,7 @@ final class ExternalState {
     void beginCleanup() {
         if (!cleaningUp) {
             cleaningUp = true;
-            trigger();
+            triggerExternalMethods();
         }
     }
 
@@ -99,10 +100,10 @@ final class ExternalState {
      */
     void abortCleanup() {
         if (cleaningUp) {
-            if (operator.background().callsFor(key).findAny().isPresent()) {
+            if (operator.backgroundWork().activeCallsFor(key).findAny().isPresent()) {
                 throw new Waiting("Stopping", "its cleanup has not finished yet");
             }
-            methods.clear();
+            externalMethodsByName.clear();
             cleaningUp = false;
         }
     }
@@ -118,11 +119,11 @@ final class ExternalState {
                                 written.getMetadata().getDeletionTimestamp())
                         && Objects.equals(
                                 before.getLabels(), written.getMetadata().getLabels())
-                        && StateAnnotation.otherAnnotations(before)
-                                .equals(StateAnnotation.otherAnnotations(written.getMetadata()))
+                        && StateAnnotation.annotationsWithoutState(before)
+                                .equals(StateAnnotation.annotationsWithoutState(written.getMetadata()))
                         && operator.statusWriter()
-                                .conditions(resource)
-                                .equals(operator.statusWriter().conditions(written)))
+                                .storedConditions(resource)
+                                .equals(operator.statusWriter().storedConditions(written)))
                 .orElse(resource);
     }
 }

@@ -10,7 +10,7 @@ import io.davit.operator.runtime.state.StateKeys;
 import io.davit.operator.runtime.workqueue.Backoff;
 
 /** What the external work of all of an operator's resources shares. */
-record ExternalSupport(ExternalPlan plan, StateAnnotation annotation, Backoff<Key> backoff) {
+record ExternalSupport(ExternalPlan plan, StateAnnotation stateAnnotation, Backoff<Key> backoff) {
     static ExternalSupport of(OperatorPlan operator, ApiClient api, OperatorClock clock, Backoff<Key> backoff) {
         ExternalPlan plan = new ExternalPlan(operator);
         StateKeys keys = new StateKeys(api, plan.keySecretName(), clock);

@@ -43,12 +43,12 @@ final class Finalization<P extends HasMetadata> {
         Problems problems = new Problems(Kind.describe(resource));
         List<Action> actions = new ArrayList<>();
         P written = null;
-        boolean ordered = finalizer.teardownFinalizer().isPresentOn(resource);
-        boolean finalized = finalizer.isPresentOn(resource) && (!resourceRemains || wasManaged(resource));
-        operator.background().interrupt(key);
-        operator.background().callsFor(key).forEach(call -> call.enforceTimeout(now));
-        Optional<Step> running = operator.background()
-                .callsFor(key)
+        boolean hasTeardownFinalizer = finalizer.teardownFinalizer().isPresentOn(resource);
+        boolean hasFinalizer = finalizer.isPresentOn(resource) && (!resourceRemains || wasManaged(resource));
+        operator.backgroundWork().interruptLongRunningCalls(key);
+        operator.backgroundWork().activeCallsFor(key).forEach(call -> call.enforceTimeout(now));
+        Optional<Step> running = operator.backgroundWork()
+                .activeCallsFor(key)
                 .map(Call::step)
                 .filter(step -> step.role() != Role.CLEANUP)
                 .findFirst();
@@ -56,31 +56,31 @@ final class Finalization<P extends HasMetadata> {
             problems.add(
                     new Problem(running.get().name(), Severity.WAITING, "Stopping", "the call has not stopped yet"));
         } else if (resourceRemains && operator.plan().releasesUnselected()) {
-            written = release(resource, state, finalized);
-        } else if (resourceRemains || ordered || finalized) {
+            written = releaseFinalizers(resource, state, hasFinalizer);
+        } else if (resourceRemains || hasTeardownFinalizer || hasFinalizer) {
             // Without the finalizer nothing was done that needs a cleanup.
-            if (finalized) {
+            if (hasFinalizer) {
                 new ExternalCleanup<>(operator, state, now, problems, actions).run(resource);
             }
-            if (problems.problems().isEmpty() && !ordered) {
-                delete(deletableDependents(key, resourceRemains ? resource : null), problems, actions);
+            if (problems.list().isEmpty() && !hasTeardownFinalizer) {
+                deleteDependents(deletableDependents(key, resourceRemains ? resource : null), problems, actions);
             }
-            if (problems.problems().isEmpty() && finalized) {
-                written = finalizer.remove(state.withLatestState(resource));
+            if (problems.list().isEmpty() && hasFinalizer) {
+                written = finalizer.removeFrom(state.withLatestState(resource));
             }
-            if (problems.problems().isEmpty() && ordered) {
+            if (problems.list().isEmpty() && hasTeardownFinalizer) {
                 if (written != null && !resourceRemains) {
-                    operator.resources().wrote(written);
+                    operator.resourceCache().wrote(written);
                 }
-                OrderedTeardown.advance(operator, resource, problems, actions);
-                if (problems.problems().isEmpty()) {
-                    written = finalizer.teardownFinalizer().remove(written == null ? resource : written);
+                OrderedTeardown.deleteNextDependents(operator, resource, problems, actions);
+                if (problems.list().isEmpty()) {
+                    written = finalizer.teardownFinalizer().removeFrom(written == null ? resource : written);
                 }
             }
         }
-        if (problems.problems().isEmpty()) {
+        if (problems.list().isEmpty()) {
 
-            operator.related().forget(key);
+            operator.relatedObjects().releaseReferences(key);
             operator.partialApplier().forget(key);
         } else if (!resourceRemains) {
             written = operator.statusWriter()
@@ -88,9 +88,9 @@ final class Finalization<P extends HasMetadata> {
                             written != null ? written : state.withLatestState(resource),
                             null,
                             List.of(),
-                            problems.problems(),
+                            problems.list(),
                             now.instant(),
-                            problems::addRetried)
+                            problems::addRetryable)
                     .orElse(null);
         }
         return ReconcileResult.of(written, Map.of(), actions, problems, now);
@@ -104,17 +104,19 @@ final class Finalization<P extends HasMetadata> {
         String name = operator.plan().name();
         ObjectMeta metadata = resource.getMetadata();
         return !name.equals(resource.getFullResourceName())
-                || operator.external().annotation().value(metadata) != null
+                || operator.externalSupport().stateAnnotation().rawValue(metadata) != null
                 || Stream.ofNullable(metadata.getManagedFields())
                         .flatMap(List::stream)
                         .anyMatch(entry -> name.equals(entry.getManager()));
     }
 
     /** Removes the operator's own finalizers. The state remains, in case the resource matches the selector again. */
-    private P release(P resource, ExternalState state, boolean finalized) {
+    private P releaseFinalizers(P resource, ExternalState state, boolean hasFinalizer) {
         state.store().flush();
         P current = state.withLatestState(resource);
-        return finalizer.teardownFinalizer().release(finalized ? finalizer.release(current) : current);
+        return finalizer
+                .teardownFinalizer()
+                .removeUnlessFormer(hasFinalizer ? finalizer.removeUnlessFormer(current) : current);
     }
 
     /**
@@ -123,34 +125,34 @@ final class Finalization<P extends HasMetadata> {
      * <p>Objects that the operator never applied are kept: they come from a backup, whose resource may be restored
      * next.
      */
-    void deleteLeftovers(Key key) {
-        operator.background().cancelAll(key);
+    void deleteLeftoverDependents(Key key) {
+        operator.backgroundWork().cancelAll(key);
 
-        operator.related().forget(key);
+        operator.relatedObjects().releaseReferences(key);
         operator.partialApplier().forget(key);
-        List<? extends HasMetadata> left = deletableDependents(key, null).stream()
+        List<? extends HasMetadata> leftovers = deletableDependents(key, null).stream()
                 .filter(object -> object.getMetadata() instanceof ObservedMeta meta && meta.appliedDigest() != 0)
                 .toList();
-        if (!left.isEmpty()
+        if (!leftovers.isEmpty()
                 && LiveMetadata.fetch(operator.api(), operator.kind(), key.namespace(), key.name())
                         .isEmpty()) {
-            left.forEach(object ->
-                    operator.applier().delete(object, operator.dependents().cacheFor(object.getClass())));
+            leftovers.forEach(object ->
+                    operator.applier().delete(object, operator.dependentCaches().cacheFor(object.getClass())));
         }
     }
 
     /** @param owner the resource, if what it owns is to be deleted too */
     private List<? extends HasMetadata> deletableDependents(Key key, @Nullable P owner) {
-        return operator.dependents()
-                .listAll(key)
+        return operator.dependentCaches()
+                .listAllDependents(key)
                 .filter(object -> operator.isDeletable(object, owner))
                 .toList();
     }
 
-    private void delete(List<? extends HasMetadata> objects, Problems problems, List<Action> actions) {
+    private void deleteDependents(List<? extends HasMetadata> objects, Problems problems, List<Action> actions) {
         for (HasMetadata object : objects) {
             try {
-                operator.applier().delete(object, operator.dependents().cacheFor(object.getClass()));
+                operator.applier().delete(object, operator.dependentCaches().cacheFor(object.getClass()));
                 actions.add(new Action("deletion", "deleted", Kind.describe(object), List.of()));
             } catch (KubernetesClientException e) {
                 problems.addException("deletion", e);

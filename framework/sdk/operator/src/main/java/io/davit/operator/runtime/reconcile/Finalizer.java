@@ -44,23 +44,23 @@ final class Finalizer {
 
     boolean isPresentOn(HasMetadata resource) {
         List<String> finalizers = resource.getMetadata().getFinalizers();
-        return finalizers != null && finalizers.stream().anyMatch(this::isOwnFinalizer);
+        return finalizers != null && finalizers.stream().anyMatch(this::isCurrentOrFormer);
     }
 
-    private boolean isOwnFinalizer(String finalizer) {
+    private boolean isCurrentOrFormer(String finalizer) {
         return finalizer.equals(name()) || formerFinalizers.contains(finalizer);
     }
 
-    <P extends HasMetadata> P add(P resource) {
+    <P extends HasMetadata> P addTo(P resource) {
         return patchFinalizers(resource, each -> true, true);
     }
 
-    <P extends HasMetadata> P remove(P resource) {
-        return patchFinalizers(resource, each -> !isOwnFinalizer(each), false);
+    <P extends HasMetadata> P removeFrom(P resource) {
+        return patchFinalizers(resource, each -> !isCurrentOrFormer(each), false);
     }
 
     /** Removes this finalizer if it is present, unless an earlier implementation has the same one. */
-    <P extends HasMetadata> P release(P resource) {
+    <P extends HasMetadata> P removeUnlessFormer(P resource) {
         return resource.hasFinalizer(name) && !formerFinalizers.contains(name)
                 ? patchFinalizers(resource, each -> !each.equals(name), false)
                 : resource;

@@ -18,18 +18,18 @@ import org.jspecify.annotations.Nullable;
 /** Calls the annotated methods of a bean. */
 public final class MethodInvoker {
 
-    private final Class<?> type;
+    private final Class<?> beanClass;
     private final Object bean;
-    private final UnaryOperator<HasMetadata> copier;
+    private final UnaryOperator<HasMetadata> resourceCopier;
     private final LeaderCallGuard leaderGuard;
     private final ExternalCallInterceptor interceptor;
 
     /**
-     * @param type the bean's target class, without proxies
+     * @param beanClass the bean's target class, without proxies
      */
-    public MethodInvoker(Class<?> type, Collection<Step> steps, Object bean) {
+    public MethodInvoker(Class<?> beanClass, Collection<Step> steps, Object bean) {
         this(
-                type,
+                beanClass,
                 steps,
                 bean,
                 UnaryOperator.identity(),
@@ -38,20 +38,20 @@ public final class MethodInvoker {
     }
 
     /**
-     * @param copier creates the copy of the resource that each call receives
+     * @param resourceCopier creates the copy of the resource that each call receives
      * @param leaderGuard runs the methods that act outside the cluster
      */
     MethodInvoker(
-            Class<?> type,
+            Class<?> beanClass,
             Collection<Step> steps,
             Object bean,
-            UnaryOperator<HasMetadata> copier,
+            UnaryOperator<HasMetadata> resourceCopier,
             LeaderCallGuard leaderGuard,
             ExternalCallInterceptor interceptor) {
         this.interceptor = interceptor;
-        this.copier = copier;
+        this.resourceCopier = resourceCopier;
         this.leaderGuard = leaderGuard;
-        this.type = type;
+        this.beanClass = beanClass;
         this.bean = bean;
         steps.forEach(step -> step.method().setAccessible(true));
     }
@@ -64,13 +64,13 @@ public final class MethodInvoker {
         UnreadableObjects.requireReadable(Arrays.asList(resolved));
         Object[] arguments = resolved.clone();
         if (arguments[0] instanceof HasMetadata resource) {
-            HasMetadata copied = copier.apply(resource);
+            HasMetadata copied = resourceCopier.apply(resource);
             removeStateAnnotations(resource, copied);
             arguments[0] = copied;
         }
         return step.role().hasSideEffects()
-                ? leaderGuard.<@Nullable Object>call(() -> interceptor.intercept(
-                        describe(step),
+                ? leaderGuard.<@Nullable Object>callAsLeader(() -> interceptor.intercept(
+                        qualifiedName(step),
                         Key.of((HasMetadata) arguments[0]),
                         () -> AsyncResults.await(invoke(step.method(), arguments))))
                 : invoke(step.method(), arguments);
@@ -83,7 +83,7 @@ public final class MethodInvoker {
             return Done.INSTANCE;
         }
         if (value == null) {
-            throw DesiredObjects.nullResultException(describe(step));
+            throw DesiredObjects.nullResultException(qualifiedName(step));
         }
         return value;
     }
@@ -92,7 +92,7 @@ public final class MethodInvoker {
     @SuppressWarnings("ReferenceEquality")
     private static void removeStateAnnotations(HasMetadata cached, HasMetadata copied) {
         if (copied != cached) {
-            copied.getMetadata().setAnnotations(StateAnnotation.otherAnnotations(copied.getMetadata()));
+            copied.getMetadata().setAnnotations(StateAnnotation.annotationsWithoutState(copied.getMetadata()));
         }
     }
 
@@ -110,7 +110,7 @@ public final class MethodInvoker {
     }
 
     /** Returns the method's name for messages, such as {@code WebPages.html}. */
-    public String describe(Step step) {
-        return type.getSimpleName() + "." + step.name();
+    public String qualifiedName(Step step) {
+        return beanClass.getSimpleName() + "." + step.name();
     }
 }

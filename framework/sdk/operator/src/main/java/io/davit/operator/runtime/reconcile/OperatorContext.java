@@ -36,14 +36,14 @@ import org.jspecify.annotations.Nullable;
  * The state shared by all reconciliations of one operator in one cluster.
  *
  * @param namespaces the namespaces to watch, or empty for all
- * @param resources the cache of the reconciled resources
+ * @param resourceCache the cache of the reconciled resources
  */
 record OperatorContext<P extends HasMetadata>(
         OperatorPlan plan,
         Kind<P> kind,
         Set<String> namespaces,
-        InformerCache<P> resources,
-        ResourceStates states,
+        InformerCache<P> resourceCache,
+        ResourceStates resourceStates,
         MethodInvoker invoker,
         OwnershipMetadata ownershipMetadata,
         ApiClient api,
@@ -51,22 +51,22 @@ record OperatorContext<P extends HasMetadata>(
         Applier applier,
         PartialApplier partialApplier,
         StatusWriter<P> statusWriter,
-        DependentCaches dependents,
-        RelatedObjects related,
+        DependentCaches dependentCaches,
+        RelatedObjects relatedObjects,
         OptionalKinds optionalKinds,
         Finalizer finalizer,
-        ExternalSupport external,
-        BackgroundWork background,
-        EventRecorder events,
+        ExternalSupport externalSupport,
+        BackgroundWork backgroundWork,
+        EventRecorder eventRecorder,
         OperatorClock clock,
-        ObservationRegistry observations) {
+        ObservationRegistry observationRegistry) {
 
     @SuppressWarnings("unchecked")
     static <P extends HasMetadata> OperatorContext<P> of(
             OperatorPlan plan,
             Object bean,
             ApiClient api,
-            LeaderCallGuard asLeader,
+            LeaderCallGuard leaderGuard,
             ExternalCallInterceptor externalCalls,
             InformerFactory informerFactory,
             Set<String> namespaces,
@@ -90,18 +90,18 @@ record OperatorContext<P extends HasMetadata>(
                         plan.steps(),
                         bean,
                         resource -> DeepCopy.copyResource(api, resource),
-                        asLeader,
+                        leaderGuard,
                         externalCalls),
                 metadata,
                 api,
                 ownership,
-                new Applier(api.forCaches(metadata.operatorName()), metadata, ownership),
+                new Applier(api.withCacheFieldManager(metadata.operatorName()), metadata, ownership),
                 new PartialApplier(api, plan.name()),
                 new StatusWriter<>(
-                        api.forCaches(""),
+                        api.withCacheFieldManager(""),
                         kind,
                         plan.name(),
-                        ownership::claimStatus,
+                        ownership::takeOverStatusFields,
                         plan.steps(Role.TASK).map(TaskCondition::conditionType).collect(Collectors.toSet())),
                 dependents,
                 related,
@@ -123,15 +123,17 @@ record OperatorContext<P extends HasMetadata>(
      * no current method does.
      */
     @Nullable
-    ComponentSettings settingsOf(HasMetadata object) {
-        return stepOf(object).map(step -> ComponentSettings.of(plan, step)).orElse(null);
+    ComponentSettings findComponentSettings(HasMetadata object) {
+        return findDesiredStep(object)
+                .map(step -> ComponentSettings.of(plan, step))
+                .orElse(null);
     }
 
     /** Returns the method that returns such objects. */
-    Optional<Step> stepOf(HasMetadata object) {
+    Optional<Step> findDesiredStep(HasMetadata object) {
         return plan.steps(Role.DESIRED)
-                .filter(step ->
-                        isSameKind(step, object) && step.desired().value().equals(ownershipMetadata.partOf(object)))
+                .filter(step -> returnsKindOf(step, object)
+                        && step.desiredAnnotation().value().equals(ownershipMetadata.componentNameOf(object)))
                 .findFirst();
     }
 
@@ -141,18 +143,18 @@ record OperatorContext<P extends HasMetadata>(
      * @param owner the resource; null if it is deleted, or if garbage collection will delete its dependents
      */
     boolean isDeletable(HasMetadata object, @Nullable HasMetadata owner) {
-        return !object.isMarkedForDeletion() && isDisposable(object, owner);
+        return !object.isMarkedForDeletion() && isDeletableOrTerminating(object, owner);
     }
 
     /** Like {@link #isDeletable}, but also true for an object that is already being deleted. */
-    boolean isDisposable(HasMetadata object, @Nullable HasMetadata owner) {
-        return !ownershipMetadata.isRetained(object, settingsOf(object))
-                && (ownershipMetadata.isUnowned(object)
+    boolean isDeletableOrTerminating(HasMetadata object, @Nullable HasMetadata owner) {
+        return !ownershipMetadata.isRetained(object, findComponentSettings(object))
+                && (ownershipMetadata.isTrackedByAnnotation(object)
                         || (owner != null && ownershipMetadata.isOwnedBy(object, owner)));
     }
 
     /** Whether a method returns objects of this kind, in any version. */
-    static boolean isSameKind(Step desired, HasMetadata object) {
+    static boolean returnsKindOf(Step desired, HasMetadata object) {
         Kind<?> kind = Kind.of(object);
         return desired.kinds().stream()
                 .map(Kind::of)
@@ -162,22 +164,22 @@ record OperatorContext<P extends HasMetadata>(
 
     /** Records a Warning Event. */
     void recordWarning(HasMetadata resource, String reason, String message) {
-        events.record(resource, plan.name(), EventRecorder.Type.Warning, reason, message);
+        eventRecorder.record(resource, plan.name(), EventRecorder.Type.Warning, reason, message);
     }
 
     /** Returns the caches of the kinds that the cluster serves. */
     Stream<InformerCache<?>> informerCaches() {
-        return Stream.of(List.of(resources), dependents.caches(), related.informerCaches())
+        return Stream.of(List.of(resourceCache), dependentCaches.caches(), relatedObjects.informerCaches())
                 .<InformerCache<?>>flatMap(Collection::stream)
                 .filter(cache -> !optionalKinds.isMissing(cache.scope().kind()));
     }
 
     /** Runs a step of a reconciliation in its own observation. */
-    void observeStep(Step step, Runnable part) {
-        Observation.createNotStarted("controller.runtime.reconcile.method", observations)
+    void observeStep(Step step, Runnable action) {
+        Observation.createNotStarted("controller.runtime.reconcile.method", observationRegistry)
                 .contextualName(plan.name() + " " + step.name())
                 .lowCardinalityKeyValue("controller", plan.name())
                 .lowCardinalityKeyValue("method", step.name())
-                .observe(part);
+                .observe(action);
     }
 }

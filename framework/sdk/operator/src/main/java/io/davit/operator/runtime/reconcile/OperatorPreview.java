@@ -27,16 +27,16 @@ import java.util.function.Supplier;
 /** Reports what an operator would do to each of its resources, without changing anything. */
 public final class OperatorPreview<P extends HasMetadata> implements AutoCloseable {
 
-    private final DryRunWrites writes;
-    private final InformerFactory informers;
+    private final DryRunWrites dryRunWrites;
+    private final InformerFactory informerFactory;
     private final OperatorContext<P> operator;
 
     /** @param namespaces the namespaces to watch, or empty for all */
     public OperatorPreview(
-            OperatorPlan plan, Object bean, ApiClient live, Set<String> namespaces, OperatorClock clock) {
-        this.writes = new DryRunWrites(live);
-        ApiClient api = live.writingTo(writes);
-        this.informers = new InformerFactory(api);
+            OperatorPlan plan, Object bean, ApiClient liveClient, Set<String> namespaces, OperatorClock clock) {
+        this.dryRunWrites = new DryRunWrites(liveClient);
+        ApiClient api = liveClient.withWriteHandler(dryRunWrites);
+        this.informerFactory = new InformerFactory(api);
         // The guard would reject any method with side effects, and nothing is retried.
         this.operator = OperatorContext.of(
                 plan,
@@ -44,7 +44,7 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
                 api,
                 new LeaderCallGuard(() -> false),
                 ExternalCallInterceptor.NONE,
-                informers,
+                informerFactory,
                 namespaces,
                 new EventRecorder(api, clock),
                 clock,
@@ -53,15 +53,15 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
     }
 
     public void run(Duration syncTimeout, PreviewReport report) {
-        operator.optionalKinds().discover();
-        informers.start(operator.informerCaches().toList(), syncTimeout);
+        operator.optionalKinds().discoverMissing();
+        informerFactory.start(operator.informerCaches().toList(), syncTimeout);
         for (String namespace : operator.namespaces()) {
             if (operator.informerCaches().anyMatch(cache -> cache.isForbidden(namespace))) {
                 throw new IllegalStateException("listing objects in namespace %s is forbidden".formatted(namespace));
             }
         }
         PackagedDefaults<P> defaults = new PackagedDefaults<>(operator.api(), operator.kind());
-        for (P resource : operator.resources().all()) {
+        for (P resource : operator.resourceCache().all()) {
             addToReport(
                     Key.of(resource),
                     () -> new PreviewReconciliation<>(operator, defaults.applyTo(resource)).run(),
@@ -71,7 +71,7 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
         new UnwatchedResources<>(operator, operator.finalizer()).forEach(managed::add);
         managed.stream()
                 .filter(key ->
-                        !isOutOfScope(key) && operator.resources().get(key).isEmpty())
+                        !isOutOfScope(key) && operator.resourceCache().get(key).isEmpty())
                 .forEach(key -> addToReport(key, () -> previewFinalization(key), report));
     }
 
@@ -87,18 +87,18 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
                 .find(operator.kind(), key.namespace(), key.name())
                 .orElse(null);
         if (resource == null) {
-            new Finalization<>(operator).deleteLeftovers(key);
+            new Finalization<>(operator).deleteLeftoverDependents(key);
             return List.of();
         }
         if (operator.plan().releasesUnselected()) {
             return List.of();
         }
-        operator.dependents()
-                .listAll(key)
+        operator.dependentCaches()
+                .listAllDependents(key)
                 .filter(object -> operator.isDeletable(object, resource))
                 .toList()
-                .forEach(object ->
-                        operator.applier().delete(object, operator.dependents().cacheFor(object.getClass())));
+                .forEach(object -> operator.applier()
+                        .delete(object, operator.dependentCaches().cacheFor(object.getClass())));
         return operator.plan()
                 .steps(Role.CLEANUP)
                 .filter(step -> operator.finalizer().isPresentOn(resource))
@@ -116,12 +116,12 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
         } catch (RuntimeException e) {
             findings.add(Finding.error(CredentialRedactor.redact(Causes.describe(e))));
         }
-        findings.addAll(0, writes.drainFindings());
+        findings.addAll(0, dryRunWrites.drainFindings());
         report.addResource(operator.kind().describe(key.namespace(), key.name()), findings);
     }
 
     @Override
     public void close() {
-        informers.close();
+        informerFactory.close();
     }
 }

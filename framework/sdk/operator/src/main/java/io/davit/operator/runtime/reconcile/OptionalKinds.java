@@ -23,14 +23,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks which of the kinds that {@linkplain OperatorPlan#toleratesMissing may be missing} the cluster serves, and starts
+ * Tracks which of the kinds that {@linkplain OperatorPlan#toleratesMissingKind may be missing} the cluster serves, and starts
  * their informers when they appear. It polls discovery, which unlike a watch on CRDs needs no permission, and only while
  * a kind is missing or its watch fails.
  */
 final class OptionalKinds implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OptionalKinds.class);
-    private static final Duration INTERVAL = Duration.ofSeconds(3);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
 
     private record Resource(String apiVersion, String plural) {
@@ -45,33 +45,37 @@ final class OptionalKinds implements AutoCloseable {
         }
     }
 
-    private final String operator;
+    private final String operatorName;
     private final ApiClient api;
-    private final InformerFactory informers;
-    private final Map<Resource, List<InformerCache<?>>> caches;
+    private final InformerFactory informerFactory;
+    private final Map<Resource, List<InformerCache<?>>> cachesByResource;
     private final Set<Resource> missingResources = ConcurrentHashMap.newKeySet();
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final CountDownLatch closeSignal = new CountDownLatch(1);
 
-    OptionalKinds(OperatorPlan plan, ApiClient api, InformerFactory informers, Stream<InformerCache<?>> watches) {
-        this.operator = plan.name();
+    OptionalKinds(
+            OperatorPlan plan,
+            ApiClient api,
+            InformerFactory informerFactory,
+            Stream<InformerCache<?>> informerCaches) {
+        this.operatorName = plan.name();
         this.api = api;
-        this.informers = informers;
+        this.informerFactory = informerFactory;
         Set<Resource> optional = Stream.concat(
                         plan.steps().stream().flatMap(step -> step.kinds().stream()), plan.retired().stream())
-                .filter(plan::toleratesMissing)
+                .filter(plan::toleratesMissingKind)
                 .map(type -> Resource.of(Kind.of(type)))
                 .collect(Collectors.toSet());
-        this.caches = watches.filter(
-                        cache -> optional.contains(Resource.of(cache.scope().kind())))
+        this.cachesByResource = informerCaches
+                .filter(cache -> optional.contains(Resource.of(cache.scope().kind())))
                 .collect(
                         Collectors.groupingBy(cache -> Resource.of(cache.scope().kind())));
     }
 
     /** Finds the missing kinds, before the informers start. */
-    void discover() {
+    void discoverMissing() {
         Map<String, Set<String>> served = new HashMap<>();
-        caches.keySet().stream()
-                .filter(it -> !served.computeIfAbsent(it.apiVersion(), this::servedResources)
+        cachesByResource.keySet().stream()
+                .filter(it -> !served.computeIfAbsent(it.apiVersion(), this::fetchServedPlurals)
                         .contains(it.plural()))
                 .forEach(this::markMissing);
     }
@@ -85,12 +89,13 @@ final class OptionalKinds implements AutoCloseable {
     }
 
     /** @param onChange receives a description when a kind appears or disappears */
-    void start(Consumer<String> onChange) {
-        if (!caches.isEmpty()) {
-            Thread.ofVirtual().name("optional kinds of " + operator).start(() -> {
+    void startPolling(Consumer<String> onChange) {
+        if (!cachesByResource.isEmpty()) {
+            Thread.ofVirtual().name("optional kinds of " + operatorName).start(() -> {
                 try {
-                    while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                        caches.forEach((resource, watches) -> refreshAvailability(resource, watches, onChange));
+                    while (!closeSignal.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                        cachesByResource.forEach(
+                                (resource, informerCaches) -> refreshAvailability(resource, informerCaches, onChange));
                     }
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
@@ -99,18 +104,19 @@ final class OptionalKinds implements AutoCloseable {
         }
     }
 
-    private void refreshAvailability(Resource resource, List<InformerCache<?>> watches, Consumer<String> onChange) {
+    private void refreshAvailability(
+            Resource resource, List<InformerCache<?>> informerCaches, Consumer<String> onChange) {
         boolean wasMissing = missingResources.contains(resource);
-        if (!wasMissing && watches.stream().allMatch(InformerCache::isHealthy)) {
+        if (!wasMissing && informerCaches.stream().allMatch(InformerCache::isHealthy)) {
             return;
         }
         try {
-            boolean served = servedResources(resource.apiVersion()).contains(resource.plural());
-            if (served && wasMissing && closed.getCount() > 0) {
-                informers.start(watches, SYNC_TIMEOUT);
-                if (watches.stream().allMatch(InformerCache::isHealthy)) {
+            boolean served = fetchServedPlurals(resource.apiVersion()).contains(resource.plural());
+            if (served && wasMissing && closeSignal.getCount() > 0) {
+                informerFactory.start(informerCaches, SYNC_TIMEOUT);
+                if (informerCaches.stream().allMatch(InformerCache::isHealthy)) {
                     missingResources.remove(resource);
-                    LOG.info("{} is watching {}", operator, resource);
+                    LOG.info("{} is watching {}", operatorName, resource);
                     onChange.accept("the cluster now serves " + resource);
                 }
             } else if (!served && !wasMissing) {
@@ -118,16 +124,16 @@ final class OptionalKinds implements AutoCloseable {
                 onChange.accept("the cluster no longer serves " + resource);
             }
         } catch (RuntimeException e) {
-            LOG.debug("{} could not check for {}: {}", operator, resource, e.getMessage());
+            LOG.debug("{} could not check for {}: {}", operatorName, resource, e.getMessage());
         }
     }
 
     private void markMissing(Resource resource) {
         missingResources.add(resource);
-        LOG.info("{} continues without {}, which the cluster does not serve", operator, resource);
+        LOG.info("{} continues without {}, which the cluster does not serve", operatorName, resource);
     }
 
-    private Set<String> servedResources(String apiVersion) {
+    private Set<String> fetchServedPlurals(String apiVersion) {
         try {
             return api.read("/apis/" + apiVersion, "application/json", APIResourceList.class).getResources().stream()
                     .map(resource -> resource.getName())
@@ -142,6 +148,6 @@ final class OptionalKinds implements AutoCloseable {
 
     @Override
     public void close() {
-        closed.countDown();
+        closeSignal.countDown();
     }
 }

@@ -20,18 +20,19 @@ final class OrderedTeardown {
     private OrderedTeardown() {}
 
     /** Deletes the objects on which no remaining object depends, and adds a problem for each until it is gone. */
-    static void advance(OperatorContext<?> operator, HasMetadata resource, Problems problems, List<Action> actions) {
+    static void deleteNextDependents(
+            OperatorContext<?> operator, HasMetadata resource, Problems problems, List<Action> actions) {
         HasMetadata owner = resource.hasFinalizer("orphan") ? null : resource;
-        List<? extends HasMetadata> remaining = operator.dependents()
-                .listAll(Key.of(resource))
-                .filter(object -> operator.isDisposable(object, owner)
+        List<? extends HasMetadata> remaining = operator.dependentCaches()
+                .listAllDependents(Key.of(resource))
+                .filter(object -> operator.isDeletableOrTerminating(object, owner)
                         && !operator.optionalKinds().isMissing(object))
                 .toList();
         Set<String> required = new HashSet<>();
-        remaining.forEach(
-                object -> operator.stepOf(object).ifPresent(step -> addDependencies(operator, step, required)));
+        remaining.forEach(object ->
+                operator.findDesiredStep(object).ifPresent(step -> collectDependencies(operator, step, required)));
         for (HasMetadata object : remaining) {
-            if (operator.stepOf(object)
+            if (operator.findDesiredStep(object)
                     .filter(step -> required.contains(step.name()))
                     .isPresent()) {
                 continue;
@@ -44,7 +45,7 @@ final class OrderedTeardown {
                     }
                     actions.add(new Action("deletion", "deleted", Kind.describe(object), List.of()));
                 }
-                problems.addRetried(new Problem(
+                problems.addRetryable(new Problem(
                         "deletion", Severity.WAITING, "Terminating", Kind.describe(object) + " is being deleted"));
             } catch (KubernetesClientException e) {
                 problems.addException("deletion", e);
@@ -52,9 +53,9 @@ final class OrderedTeardown {
         }
     }
 
-    private static void addDependencies(OperatorContext<?> operator, Step step, Set<String> found) {
-        step.inputNames()
+    private static void collectDependencies(OperatorContext<?> operator, Step step, Set<String> found) {
+        step.inputStepNames()
                 .filter(found::add)
-                .forEach(name -> addDependencies(operator, operator.plan().step(name), found));
+                .forEach(name -> collectDependencies(operator, operator.plan().step(name), found));
     }
 }

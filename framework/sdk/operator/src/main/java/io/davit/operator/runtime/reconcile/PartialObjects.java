@@ -31,13 +31,13 @@ final class PartialObjects {
             Map<String, StepResult> results,
             List<Action> actions)
             throws Exception {
-        String method = operator.invoker().describe(step);
+        String method = operator.invoker().qualifiedName(step);
         Object result = operator.invoker().call(step, arguments);
         if (result == null) {
             throw DesiredObjects.nullResultException(method);
         }
         Map<String, HasMetadata> related = new LinkedHashMap<>();
-        step.inputNames()
+        step.inputStepNames()
                 .filter(source -> operator.plan().step(source).role() == Role.RELATED)
                 .forEach(source -> {
                     if (results.get(source) instanceof StepResult.Objects(var objects)) {
@@ -62,11 +62,15 @@ final class PartialObjects {
         }
         List<HasMetadata> live = new ArrayList<>();
         KubernetesClientException rejected = null;
-        String part = step.desired().value();
+        String componentName = step.desiredAnnotation().value();
         for (Map.Entry<String, HasMetadata> each : desired.entrySet()) {
             try {
                 ApplyResult<HasMetadata> applied = operator.partialApplier()
-                        .apply(each.getValue(), Objects.requireNonNull(related.get(each.getKey())), resource, part);
+                        .apply(
+                                each.getValue(),
+                                Objects.requireNonNull(related.get(each.getKey())),
+                                resource,
+                                componentName);
                 if (applied.outcome() != ApplyResult.Outcome.UNCHANGED) {
                     actions.add(new Action(step.name(), "changed", each.getKey(), applied.changedFields()));
                 }
@@ -78,7 +82,7 @@ final class PartialObjects {
         operator.partialApplier()
                 .forgetAllExcept(
                         resource,
-                        part,
+                        componentName,
                         step.kinds(),
                         live.stream().map(it -> it.getMetadata().getUid()).collect(Collectors.toSet()));
         if (rejected != null) {
@@ -101,7 +105,7 @@ final class PartialObjects {
         if (kind.namespaced()
                 && resource.namespace() != null
                 && !resource.namespace().equals(namespace)
-                && !step.desired().anyNamespace()) {
+                && !step.desiredAnnotation().anyNamespace()) {
             throw new InvalidResultException(
                     "%s: %s is in another namespace; set anyNamespace = true if that is intended"
                             .formatted(method, target));

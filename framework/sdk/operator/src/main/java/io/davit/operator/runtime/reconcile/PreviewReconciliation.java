@@ -23,8 +23,8 @@ final class PreviewReconciliation<P extends HasMetadata> {
     private final P resource;
     private final Key key;
     private final Problems problems;
-    private final DesiredObjects<P> desired;
-    private final Map<String, StepResult> results = new HashMap<>();
+    private final DesiredObjects<P> desiredObjects;
+    private final Map<String, StepResult> resultsByMethod = new HashMap<>();
     private final List<Finding> findings = new ArrayList<>();
 
     PreviewReconciliation(OperatorContext<P> operator, P resource) {
@@ -32,7 +32,7 @@ final class PreviewReconciliation<P extends HasMetadata> {
         this.resource = resource;
         this.key = Key.of(resource);
         this.problems = new Problems(Kind.describe(resource));
-        this.desired = new DesiredObjects<>(operator, key, new ArrayList<>());
+        this.desiredObjects = new DesiredObjects<>(operator, key, new ArrayList<>());
     }
 
     /** Returns the errors and what remains unknown. The operator's client records the writes. */
@@ -44,15 +44,15 @@ final class PreviewReconciliation<P extends HasMetadata> {
             return List.of(Finding.unknown("reconciliation is paused"));
         }
         UnreadableObjects.findProblem(null, resource).ifPresent(problems::add);
-        P complete = problems.problems().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
-        desired.claimExisting(resource, problems);
-        if (complete != null && Specs.runChecks(operator, complete, problems)) {
+        P defaulted = problems.list().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
+        desiredObjects.adoptExisting(resource, problems);
+        if (defaulted != null && Specs.runChecks(operator, defaulted, problems)) {
             ArgumentResolver arguments = new ArgumentResolver(
-                    operator, complete, Now.at(operator.clock().now()), results, this::previousResult);
-            operator.plan().steps().forEach(step -> run(step, arguments));
-            desired.prune(resource, problems);
+                    operator, defaulted, Now.at(operator.clock().now()), resultsByMethod, this::previousResult);
+            operator.plan().steps().forEach(step -> previewStep(step, arguments));
+            desiredObjects.prune(resource, problems);
         }
-        problems.problems()
+        problems.list()
                 .forEach(problem -> findings.add(
                         problem.severity() == Severity.WAITING
                                 ? Finding.unknown(problem.toString())
@@ -60,30 +60,31 @@ final class PreviewReconciliation<P extends HasMetadata> {
         return findings;
     }
 
-    private void run(Step step, ArgumentResolver from) {
+    private void previewStep(Step step, ArgumentResolver resolver) {
         if (step.role() == Role.EXTERNAL || step.role() == Role.TASK) {
             findings.add(Finding.unknown(step.name() + ": not called, because it has side effects"));
         }
         if (!step.role().hasObjects()) {
             return;
         }
-        List<String> unknown =
-                step.inputNames().filter(name -> !results.containsKey(name)).toList();
+        List<String> unknown = step.inputStepNames()
+                .filter(name -> !resultsByMethod.containsKey(name))
+                .toList();
         if (!unknown.isEmpty()) {
             findings.add(Finding.unknown(step.name() + ": depends on " + String.join(", ", unknown)));
             return;
         }
         try {
-            Object[] arguments = from.resolve(step);
-            results.put(
+            Object[] arguments = resolver.resolve(step);
+            resultsByMethod.put(
                     step.name(),
                     switch (step.role()) {
                         case DESIRED ->
-                            new StepResult.Objects(
-                                    desired.apply(step, resource, arguments, from.areResolved(step, arguments)));
+                            new StepResult.Objects(desiredObjects.apply(
+                                    step, resource, arguments, resolver.allArgumentsResolved(step, arguments)));
                         case PARTIAL ->
-                            new StepResult.Objects(
-                                    PartialObjects.apply(operator, key, step, arguments, results, new ArrayList<>()));
+                            new StepResult.Objects(PartialObjects.apply(
+                                    operator, key, step, arguments, resultsByMethod, new ArrayList<>()));
                         default -> Reconciliation.resolveRelated(operator, key, step, arguments, problems);
                     });
         } catch (Exception e) {
@@ -93,6 +94,6 @@ final class PreviewReconciliation<P extends HasMetadata> {
 
     private List<?> previousResult(String method) {
         Step step = operator.plan().step(method);
-        return step.role() == Role.DESIRED ? operator.dependents().listDependents(key, step) : List.of();
+        return step.role() == Role.DESIRED ? operator.dependentCaches().listDependents(key, step) : List.of();
     }
 }

@@ -22,19 +22,19 @@ import org.slf4j.LoggerFactory;
 final class Problems {
 
     private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
-    private static final Duration HOT_LOOP_DELAY = Duration.ofMinutes(10);
+    private static final Duration WRITE_LOOP_RETRY_DELAY = Duration.ofMinutes(10);
 
-    private final String resource;
+    private final String resourceDescription;
     private final List<Problem> problems = new ArrayList<>();
     private @Nullable Duration retryAfter;
-    private boolean retry;
-    private int callRetries;
+    private boolean retryWithBackoff;
+    private int callRetryCount;
 
-    Problems(String resource) {
-        this.resource = resource;
+    Problems(String resourceDescription) {
+        this.resourceDescription = resourceDescription;
     }
 
-    List<Problem> problems() {
+    List<Problem> list() {
         return problems;
     }
 
@@ -43,23 +43,23 @@ final class Problems {
     }
 
     /** Adds a problem that a retry may solve. */
-    void addRetried(Problem problem) {
-        retry = true;
+    void addRetryable(Problem problem) {
+        retryWithBackoff = true;
         problems.add(problem);
     }
 
     /** Counts a failed call that is retried on its own schedule. */
-    void countCallRetry() {
-        callRetries++;
+    void incrementCallRetryCount() {
+        callRetryCount++;
     }
 
-    int callRetries() {
-        return callRetries;
+    int callRetryCount() {
+        return callRetryCount;
     }
 
     /** Returns whether to retry with backoff. */
-    boolean retry() {
-        return retry;
+    boolean shouldRetry() {
+        return retryWithBackoff;
     }
 
     /** Returns the explicit retry delay, if a method requested one. */
@@ -72,24 +72,24 @@ final class Problems {
         Problem problem = switch (thrown) {
             case ArgumentResolver.UnresolvedArgumentException unresolved -> unresolved.problem();
             case Waiting waiting -> {
-                waiting.retryAfter().ifPresentOrElse(this::requeueAfter, () -> retry = true);
+                waiting.retryAfter().ifPresentOrElse(this::requeueAfter, () -> retryWithBackoff = true);
                 yield new Problem(method, Severity.WAITING, waiting.reason(), messageOf(waiting));
             }
             case Stalled stalled -> new Problem(method, Severity.STALLED, stalled.reason(), messageOf(stalled));
             case WriteLoopException loop -> {
-                requeueAfter(HOT_LOOP_DELAY);
+                requeueAfter(WRITE_LOOP_RETRY_DELAY);
                 yield new Problem(method, Severity.STALLED, "WriteLoop", messageOf(loop));
             }
             case StaleObjectException conflict -> {
-                retry = true;
+                retryWithBackoff = true;
                 yield new Problem(method, Severity.FAILED, "Conflict", messageOf(conflict) + ", on every attempt");
             }
             case InvalidResultException unusable -> {
-                retry = true;
+                retryWithBackoff = true;
                 yield new Problem(method, Severity.FAILED, "InvalidResult", messageOf(unusable));
             }
             case KubernetesClientException rejection -> {
-                retry = true;
+                retryWithBackoff = true;
                 String reason = rejection.getStatus() == null
                         ? null
                         : rejection.getStatus().getReason();
@@ -103,11 +103,11 @@ final class Problems {
                                 : rejection.getStatus().getMessage());
             }
             default -> {
-                retry = true;
+                retryWithBackoff = true;
                 Throwable cause =
                         thrown instanceof MethodError && thrown.getCause() != null ? thrown.getCause() : thrown;
-                CredentialRedactor.warn(LOG, resource + ": " + method + " failed", cause);
-                yield new Problem(method, Severity.FAILED, "Failed", Causes.summarize(cause));
+                CredentialRedactor.logRedactedWarning(LOG, resourceDescription + ": " + method + " failed", cause);
+                yield new Problem(method, Severity.FAILED, "Failed", Causes.describeWithType(cause));
             }
         };
         // Methods that wait for the same cause report it only once.

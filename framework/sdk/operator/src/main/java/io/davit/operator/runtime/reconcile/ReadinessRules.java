@@ -15,14 +15,14 @@ import java.util.Optional;
 record ReadinessRules(OperatorContext<?> operator, HasMetadata resource) {
 
     /** Returns why the resource waits for one of the method's objects. */
-    Optional<Problem> checkResult(Step source, HasMetadata object) throws Exception {
+    Optional<Problem> findResultProblem(Step source, HasMetadata object) throws Exception {
         return findProblem(source, object, source.name(), "");
     }
 
     /** Returns why a method waits for its {@code @Ready} argument. */
-    Optional<Problem> checkArgument(Step source, HasMetadata object, Step waiting) throws Exception {
+    Optional<Problem> findArgumentProblem(Step source, HasMetadata object, Step waiting) throws Exception {
         Optional<Problem> problem = findProblem(source, object, waiting.name(), "waits for ");
-        return problem.isEmpty() && operator.plan().readinessStepOf(source).isEmpty() && Readiness.hasNoStatus(object)
+        return problem.isEmpty() && operator.plan().findReadinessStep(source).isEmpty() && Readiness.hasNoStatus(object)
                 ? progressingProblem(waiting.name(), "waits for ", object, "its operator has not reported a status")
                 : problem;
     }
@@ -30,7 +30,7 @@ record ReadinessRules(OperatorContext<?> operator, HasMetadata resource) {
     private Optional<Problem> findProblem(Step source, HasMetadata object, String method, String prefix)
             throws Exception {
         Optional<Problem> standard = Readiness.findProblem(method, prefix, object);
-        Step custom = operator.plan().readinessStepOf(source).orElse(null);
+        Step custom = operator.plan().findReadinessStep(source).orElse(null);
         if (custom != null && !object.isMarkedForDeletion()) {
             Object ready =
                     operator.invoker().call(custom, new Object[] {resource, DeepCopy.copy(operator.api(), object)});
@@ -38,9 +38,13 @@ record ReadinessRules(OperatorContext<?> operator, HasMetadata resource) {
                     ? Optional.empty()
                     : standard.filter(problem -> problem.severity() == Severity.STALLED)
                             .or(() -> progressingProblem(
-                                    method, prefix, object, operator.invoker().describe(custom) + " returned false"));
+                                    method,
+                                    prefix,
+                                    object,
+                                    operator.invoker().qualifiedName(custom) + " returned false"));
         }
-        boolean once = source.role() == Role.DESIRED && source.desired().once();
+        boolean once =
+                source.role() == Role.DESIRED && source.desiredAnnotation().once();
         return standard.isEmpty() && once && object instanceof Job job && !isComplete(job)
                 ? progressingProblem(method, prefix, object, "it has not completed")
                 : standard;

@@ -13,16 +13,16 @@ import java.util.List;
 final class ReconcileEvents {
 
     private static final String EXPLAIN_ANNOTATION = "davit.io/explain";
-    private static final String REASON = "Reconciled";
+    private static final String EVENT_REASON = "Reconciled";
 
     private ReconcileEvents() {}
 
-    static boolean areEnabled(HasMetadata resource) {
+    static boolean isEnabledFor(HasMetadata resource) {
         return Annotations.isTrue(resource, EXPLAIN_ANNOTATION);
     }
 
     static void record(EventRecorder events, String operator, HasMetadata resource, Explanation explanation) {
-        events.recordApart(resource, operator, EventRecorder.Type.Normal, REASON, formatMessage(explanation));
+        events.recordApart(resource, operator, EventRecorder.Type.Normal, EVENT_REASON, formatMessage(explanation));
     }
 
     /** Formats an explanation with one fact per line. Differences are shown as field paths, never as values. */

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param updatedResource the resource, if it was written
  * @param requeueAt the time of a scheduled requeue
- * @param retry whether to retry with backoff
+ * @param shouldRetry whether to retry with backoff
  * @param retryAfter the explicit retry delay, if any
- * @param callRetries the number of calls that failed and are retried on their own schedule
+ * @param callRetryCount the number of calls that failed and are retried on their own schedule
  */
 record ReconcileResult<P extends HasMetadata>(
         @Nullable P updatedResource,
@@ -25,19 +25,19 @@ record ReconcileResult<P extends HasMetadata>(
         List<Action> actions,
         List<Problem> problems,
         @Nullable Instant requeueAt,
-        boolean retry,
+        boolean shouldRetry,
         @Nullable Duration retryAfter,
-        int callRetries) {
+        int callRetryCount) {
     static <P extends HasMetadata> ReconcileResult<P> of(
             @Nullable P updated, Map<String, String> observed, List<Action> actions, Problems problems, Now now) {
         return new ReconcileResult<>(
                 updated,
                 observed,
                 actions,
-                List.copyOf(problems.problems()),
+                List.copyOf(problems.list()),
                 now.next().orElse(null),
-                problems.retry(),
+                problems.shouldRetry(),
                 problems.retryAfter().orElse(null),
-                problems.callRetries());
+                problems.callRetryCount());
     }
 }

@@ -34,13 +34,13 @@ final class Reconciliation<P extends HasMetadata> {
 
     private final OperatorContext<P> operator;
     private final Key key;
-    private final ExternalState state;
+    private final ExternalState externalState;
     private final Tasks<P> tasks;
     private final boolean reportsConflicts;
     private final Now now;
     private final Problems problems;
-    private final DesiredObjects<P> desired;
-    private final Map<String, StepResult> results = new HashMap<>();
+    private final DesiredObjects<P> desiredObjects;
+    private final Map<String, StepResult> resultsByMethod = new HashMap<>();
     private final Map<String, String> observedArguments = new LinkedHashMap<>();
     private final List<Action> actions = new ArrayList<>();
     private final List<Condition> conditions = new ArrayList<>();
@@ -52,22 +52,22 @@ final class Reconciliation<P extends HasMetadata> {
      * @param reportsConflicts whether a conflict is reported as the method's failure instead of restarting the
      *     reconciliation
      */
-    Reconciliation(OperatorContext<P> operator, P resource, ExternalState state, boolean reportsConflicts) {
-        this.state = state;
+    Reconciliation(OperatorContext<P> operator, P resource, ExternalState externalState, boolean reportsConflicts) {
+        this.externalState = externalState;
         this.reportsConflicts = reportsConflicts;
         this.operator = operator;
         this.key = Key.of(resource);
         this.resource = resource;
         this.now = Now.at(operator.clock().now());
         this.problems = new Problems(Kind.describe(resource));
-        this.desired = new DesiredObjects<>(operator, key, actions);
-        this.tasks = new Tasks<>(operator, state, resource, now, problems);
+        this.desiredObjects = new DesiredObjects<>(operator, key, actions);
+        this.tasks = new Tasks<>(operator, externalState, resource, now, problems);
     }
 
     ReconcileResult<P> run() {
-        operator.background().callsFor(key).forEach(call -> call.enforceTimeout(now));
+        operator.backgroundWork().activeCallsFor(key).forEach(call -> call.enforceTimeout(now));
         if (Annotations.isTrue(resource, PAUSED_ANNOTATION)) {
-            operator.background().interrupt(key);
+            operator.backgroundWork().interruptLongRunningCalls(key);
             problems.add(new Problem(
                     null,
                     Severity.WAITING,
@@ -76,13 +76,13 @@ final class Reconciliation<P extends HasMetadata> {
         } else {
             reconcile();
         }
-        boolean undecided = awaitsOnlyFirstCalls();
-        if (undecided) {
-            problems.problems().clear();
+        boolean awaitingFirstCalls = awaitsOnlyFirstCalls();
+        if (awaitingFirstCalls) {
+            problems.list().clear();
         }
-        P written = undecided && !statusIsComplete
+        P written = awaitingFirstCalls && !statusIsComplete
                 ? null
-                : tasks.writeStatus(state.withLatestState(resource), status, conditions)
+                : tasks.writeStatus(externalState.withLatestState(resource), status, conditions)
                         .orElse(null);
         return ReconcileResult.of(written, observedArguments, actions, problems, now);
     }
@@ -93,65 +93,68 @@ final class Reconciliation<P extends HasMetadata> {
     private boolean awaitsOnlyFirstCalls() {
         List<Problem> firstCalls = operator.plan()
                 .steps(Role.EXTERNAL)
-                .filter(step -> state.methodFor(step).isFirstCallRunning())
+                .filter(step -> externalState.externalMethodFor(step).isFirstCallRunning())
                 .map(ExternalMethod::inProgressProblem)
                 .toList();
-        return !problems.problems().isEmpty()
-                && firstCalls.containsAll(problems.problems())
+        return !problems.list().isEmpty()
+                && firstCalls.containsAll(problems.list())
                 && operator.statusWriter().isReady(resource);
     }
 
     private void reconcile() {
         UnreadableObjects.findProblem(null, resource).ifPresent(problems::add);
-        runRecordingProblems("state", () -> state.load(resource));
-        P complete = problems.problems().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
+        runRecordingProblems("state", () -> externalState.load(resource));
+        P defaulted = problems.list().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
         boolean valid =
-                complete != null && Specs.runChecks(operator, complete, problems) && persistPrerequisites(complete);
-        runRecordingProblems("adoption", () -> desired.claimExisting(state.withLatestState(resource), problems));
-        if (complete != null && valid) {
+                defaulted != null && Specs.runChecks(operator, defaulted, problems) && persistPrerequisites(defaulted);
+        runRecordingProblems(
+                "adoption", () -> desiredObjects.adoptExisting(externalState.withLatestState(resource), problems));
+        if (defaulted != null && valid) {
             // The methods see the resourceVersion and the finalizers that were just written.
-            complete = complete instanceof CustomResource<?, ?> custom
+            defaulted = defaulted instanceof CustomResource<?, ?> custom
                             && operator.plan().steps(Role.DEFAULTS).findAny().isPresent()
                     ? Specs.withSpec(resource, custom.getSpec(), "defaults")
                     : resource;
-            runSteps(complete);
+            runSteps(defaulted);
         }
     }
 
-    private void runSteps(P complete) {
-        ArgumentResolver arguments = new ArgumentResolver(operator, complete, now, results, this::previousResult);
+    private void runSteps(P defaulted) {
+        ArgumentResolver arguments =
+                new ArgumentResolver(operator, defaulted, now, resultsByMethod, this::previousResult);
         for (Step step : operator.plan().steps()) {
             if (step.role() == Role.TASK) {
-                results.put(step.name(), tasks.result(step, resource, () -> arguments.resolve(step)));
+                resultsByMethod.put(step.name(), tasks.resolveResult(step, resource, () -> arguments.resolve(step)));
             } else if (step.role().hasObjects() || step.role() == Role.EXTERNAL || step.role() == Role.REPORTED) {
-                run(step, arguments);
+                runStepInObservation(step, arguments);
             }
         }
-        runRecordingProblems("state", () -> saveCopies(complete));
-        runRecordingProblems("deletion", () -> desired.prune(state.withLatestState(resource), problems));
-        problems.problems()
+        runRecordingProblems("state", () -> saveCleanupCopies(defaulted));
+        runRecordingProblems("deletion", () -> desiredObjects.prune(externalState.withLatestState(resource), problems));
+        problems.list()
                 .removeAll(operator.plan()
                         .steps(Role.EXTERNAL)
-                        .filter(step -> !step.external().awaited())
+                        .filter(step -> !step.externalAnnotation().awaited())
                         .map(ExternalMethod::inProgressProblem)
                         .toList());
-        addReadinessProblems(new ReadinessRules(operator, complete));
+        addReadinessProblems(new ReadinessRules(operator, defaulted));
     }
 
     /** Adds the problems of returned objects that are unreadable, or awaited and not ready. */
     private void addReadinessProblems(ReadinessRules readiness) {
         for (Step step : operator.plan().steps()) {
-            if (step.role() != Role.RELATED && results.get(step.name()) instanceof StepResult.Objects(var objects)) {
+            if (step.role() != Role.RELATED
+                    && resultsByMethod.get(step.name()) instanceof StepResult.Objects(var objects)) {
                 for (Object each : objects) {
                     HasMetadata object = (HasMetadata) each;
                     Optional<Problem> unreadable = UnreadableObjects.findProblem(step.name(), object);
                     try {
-                        (unreadable.isEmpty() && step.desired().awaited()
-                                        ? readiness.checkResult(step, object)
+                        (unreadable.isEmpty() && step.desiredAnnotation().awaited()
+                                        ? readiness.findResultProblem(step, object)
                                         : unreadable)
                                 .ifPresent(problems::add);
                     } catch (Exception e) {
-                        toProblem(step.name(), e);
+                        recordProblem(step.name(), e);
                     }
                 }
             }
@@ -162,11 +165,11 @@ final class Reconciliation<P extends HasMetadata> {
         try {
             action.run();
         } catch (RuntimeException e) {
-            toProblem(activity, e);
+            recordProblem(activity, e);
         }
     }
 
-    private Problem toProblem(String method, Exception thrown) {
+    private Problem recordProblem(String method, Exception thrown) {
         if (thrown instanceof NotLeadingException || (thrown instanceof StaleObjectException && !reportsConflicts)) {
             throw (RuntimeException) thrown;
         }
@@ -174,16 +177,16 @@ final class Reconciliation<P extends HasMetadata> {
     }
 
     /** Stores what must precede any work on a valid resource, and returns whether that succeeded. */
-    private boolean persistPrerequisites(P complete) {
+    private boolean persistPrerequisites(P defaulted) {
         runRecordingProblems("state", () -> {
-            if (!operator.external().plan().cleanups().isEmpty()) {
-                DeletionPolicy.retains(resource); // reports an invalid value before it blocks the deletion
+            if (!operator.externalSupport().plan().cleanups().isEmpty()) {
+                DeletionPolicy.isRetain(resource); // reports an invalid value before it blocks the deletion
             }
-            state.abortCleanup();
-            state.recordAccepted(resource);
-            saveCopies(complete);
+            externalState.abortCleanup();
+            externalState.recordAccepted(resource);
+            saveCleanupCopies(defaulted);
         });
-        if (!problems.problems().isEmpty()) {
+        if (!problems.list().isEmpty()) {
             return false;
         }
         if (operator.plan().needsFinalizer()) {
@@ -197,27 +200,27 @@ final class Reconciliation<P extends HasMetadata> {
 
     private void addFinalizer(Finalizer finalizer) {
         if (!finalizer.isPresentOn(resource)) {
-            resource = finalizer.add(state.withLatestState(resource));
-            operator.resources().wrote(resource);
-            state.load(resource);
+            resource = finalizer.addTo(externalState.withLatestState(resource));
+            operator.resourceCache().wrote(resource);
+            externalState.load(resource);
         }
     }
 
-    private void saveCopies(P complete) {
-        new CleanupCopies<>(operator, state.store()).save(complete, results);
+    private void saveCleanupCopies(P defaulted) {
+        new CleanupCopies<>(operator, externalState.store()).save(defaulted, resultsByMethod);
     }
 
-    private void run(Step step, ArgumentResolver from) {
-        operator.observeStep(step, () -> runObserved(step, from));
+    private void runStepInObservation(Step step, ArgumentResolver resolver) {
+        operator.observeStep(step, () -> resolveAndRunStep(step, resolver));
     }
 
-    private void runObserved(Step step, ArgumentResolver from) {
+    private void resolveAndRunStep(Step step, ArgumentResolver resolver) {
         try {
-            Object[] arguments = from.resolve(step);
+            Object[] arguments = resolver.resolve(step);
             recordArguments(step, arguments);
-            results.put(step.name(), runStep(step, arguments, from.areResolved(step, arguments)));
+            resultsByMethod.put(step.name(), runStep(step, arguments, resolver.allArgumentsResolved(step, arguments)));
         } catch (Exception e) {
-            results.put(step.name(), new StepResult.Unavailable(toProblem(step.name(), e)));
+            resultsByMethod.put(step.name(), new StepResult.Unavailable(recordProblem(step.name(), e)));
         }
     }
 
@@ -226,10 +229,10 @@ final class Reconciliation<P extends HasMetadata> {
         return switch (step.role()) {
             case RELATED -> resolveRelated(operator, key, step, arguments, problems);
             case DESIRED ->
-                new StepResult.Objects(
-                        desired.apply(step, state.withLatestState(resource), arguments, argumentsResolved));
+                new StepResult.Objects(desiredObjects.apply(
+                        step, externalState.withLatestState(resource), arguments, argumentsResolved));
             case PARTIAL ->
-                new StepResult.Objects(PartialObjects.apply(operator, key, step, arguments, results, actions));
+                new StepResult.Objects(PartialObjects.apply(operator, key, step, arguments, resultsByMethod, actions));
             case EXTERNAL -> new StepResult.Value(callExternal(step, arguments));
             case REPORTED -> {
                 collectStatus(operator.invoker().callForValue(step, arguments));
@@ -245,12 +248,13 @@ final class Reconciliation<P extends HasMetadata> {
 
     static StepResult resolveRelated(
             OperatorContext<?> operator, Key key, Step step, Object[] arguments, Problems problems) throws Exception {
-        String method = operator.invoker().describe(step);
-        return switch (operator.related().find(key, step, operator.invoker().callForValue(step, arguments), method)) {
+        String method = operator.invoker().qualifiedName(step);
+        return switch (operator.relatedObjects()
+                .resolveReferences(key, step, operator.invoker().callForValue(step, arguments), method)) {
             case RelatedObjects.Resolution.Objects(var objects) -> new StepResult.Objects(objects);
             case RelatedObjects.Resolution.Missing(var object, var ignored) -> {
                 Problem missing = new Problem(step.name(), Severity.WAITING, "Missing", object + " does not exist");
-                if (step.related().required()) {
+                if (step.relatedAnnotation().required()) {
                     problems.add(missing);
                 }
                 yield new StepResult.Unavailable(missing);
@@ -259,9 +263,9 @@ final class Reconciliation<P extends HasMetadata> {
     }
 
     private Object callExternal(Step step, Object[] arguments) throws Exception {
-        saveCopies(operator.kind().type().cast(arguments[0]));
-        Object value = state.methodFor(step).call(arguments, now, problems, actions);
-        state.store().flush(); // nothing may depend on a result that a crash would lose
+        saveCleanupCopies(operator.kind().type().cast(arguments[0]));
+        Object value = externalState.externalMethodFor(step).callIfDue(arguments, now, problems, actions);
+        externalState.store().flush(); // nothing may depend on a result that a crash would lose
         return value;
     }
 
@@ -278,28 +282,31 @@ final class Reconciliation<P extends HasMetadata> {
     private List<?> previousResult(String method) {
         Step step = operator.plan().step(method);
         return switch (step.role()) {
-            case DESIRED -> operator.dependents().listDependents(key, step);
+            case DESIRED -> operator.dependentCaches().listDependents(key, step);
             case EXTERNAL ->
-                state.methodFor(step)
+                externalState
+                        .externalMethodFor(step)
                         .latestResult()
                         .<List<?>>map(DesiredObjects::asList)
                         .orElse(List.of());
-            case TASK -> state.taskFor(step).latestResult(resource).stream().toList();
+            case TASK ->
+                externalState.taskMethodFor(step).latestResult(resource).stream()
+                        .toList();
             default -> List.of();
         };
     }
 
     private void recordArguments(Step step, Object[] arguments) {
         for (int i = 1; i < arguments.length; i++) {
-            String text = ArgumentResolver.describe(arguments[i]);
-            if (text != null) {
-                observedArguments.putIfAbsent(step.method().getParameters()[i].getName(), text);
+            String description = ArgumentResolver.describe(arguments[i]);
+            if (description != null) {
+                observedArguments.putIfAbsent(step.method().getParameters()[i].getName(), description);
             }
         }
     }
 
     /** Summarizes the actions in one line. */
-    static String summarize(List<Action> actions) {
+    static String summarizeActions(List<Action> actions) {
         return actions.stream()
                 .map(action -> action.verb() + " " + action.object()
                         + (action.fields().isEmpty() ? "" : " (" + String.join(", ", action.fields()) + ")"))

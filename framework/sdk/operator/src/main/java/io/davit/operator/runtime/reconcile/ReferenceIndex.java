@@ -20,31 +20,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReferenceIndex {
 
-    private static final String MATCH_ALL = "";
+    private static final String MATCH_ALL_INDEX_KEY = "";
 
-    private final Map<String, Set<Key>> resourcesByTopic = new HashMap<>();
-    private final Map<Key, Set<String>> topicsByResource = new HashMap<>();
+    private final Map<String, Set<Key>> resourcesByIndexKey = new HashMap<>();
+    private final Map<Key, Set<String>> indexKeysByResource = new HashMap<>();
 
     /** Registers references by name, which replace the resource's earlier ones. */
     void registerNames(Key resource, Key... objects) {
-        setTopics(resource, Stream.of(objects).map(object -> "=" + object).collect(Collectors.toSet()));
+        setIndexKeys(resource, Stream.of(objects).map(object -> "=" + object).collect(Collectors.toSet()));
     }
 
     /** Registers a reference by labels. Matching one of the labels is enough to enqueue the resource. */
     void registerLabels(Key resource, Map<String, String> labels) {
-        setTopics(
+        setIndexKeys(
                 resource,
                 Set.of(labels.entrySet().stream()
                         .map(label -> label.getKey() + "=" + label.getValue())
                         .max(Comparator.naturalOrder())
-                        .orElse(MATCH_ALL)));
+                        .orElse(MATCH_ALL_INDEX_KEY)));
     }
 
-    synchronized void forget(Key resource) {
-        for (String topic : Objects.requireNonNullElse(topicsByResource.remove(resource), Set.<String>of())) {
-            resourcesByTopic.computeIfPresent(topic, (any, interested) -> {
-                interested.remove(resource);
-                return interested.isEmpty() ? null : interested;
+    synchronized void unregister(Key resource) {
+        for (String indexKey : Objects.requireNonNullElse(indexKeysByResource.remove(resource), Set.<String>of())) {
+            resourcesByIndexKey.computeIfPresent(indexKey, (any, referrers) -> {
+                referrers.remove(resource);
+                return referrers.isEmpty() ? null : referrers;
             });
         }
     }
@@ -53,25 +53,25 @@ final class ReferenceIndex {
     synchronized Set<Key> resourcesAffectedBy(ObjectChange<?> change) {
         Set<Key> affected = new HashSet<>();
         Stream.of(
-                        Stream.of(MATCH_ALL, "=" + Key.of(change.object())),
-                        labelTopics(change.before()),
-                        labelTopics(change.after()))
-                .flatMap(topics -> topics)
-                .forEach(topic -> affected.addAll(resourcesByTopic.getOrDefault(topic, Set.of())));
+                        Stream.of(MATCH_ALL_INDEX_KEY, "=" + Key.of(change.object())),
+                        labelIndexKeys(change.before()),
+                        labelIndexKeys(change.after()))
+                .flatMap(indexKeys -> indexKeys)
+                .forEach(indexKey -> affected.addAll(resourcesByIndexKey.getOrDefault(indexKey, Set.of())));
         return affected;
     }
 
-    private synchronized void setTopics(Key resource, Set<String> newKeys) {
-        if (!newKeys.equals(topicsByResource.get(resource))) {
-            forget(resource);
-            topicsByResource.put(resource, newKeys);
-            newKeys.forEach(topic -> resourcesByTopic
-                    .computeIfAbsent(topic, any -> new HashSet<>())
+    private synchronized void setIndexKeys(Key resource, Set<String> newKeys) {
+        if (!newKeys.equals(indexKeysByResource.get(resource))) {
+            unregister(resource);
+            indexKeysByResource.put(resource, newKeys);
+            newKeys.forEach(indexKey -> resourcesByIndexKey
+                    .computeIfAbsent(indexKey, any -> new HashSet<>())
                     .add(resource));
         }
     }
 
-    private static Stream<String> labelTopics(@Nullable HasMetadata object) {
+    private static Stream<String> labelIndexKeys(@Nullable HasMetadata object) {
         return object == null || object.getMetadata().getLabels() == null
                 ? Stream.empty()
                 : object.getMetadata().getLabels().entrySet().stream()

@@ -26,37 +26,41 @@ import org.jspecify.annotations.Nullable;
 /** Resolves the objects that an operator's {@code @Related} methods reference. */
 final class RelatedObjects {
 
-    private record Source(RelatedCache<?> objects, ReferenceIndex references) {
+    private record Source(RelatedCache<?> relatedCache, ReferenceIndex referenceIndex) {
 
-        InformerCache<?> informer() {
-            return objects.informer();
+        InformerCache<?> informerCache() {
+            return relatedCache.informerCache();
         }
 
-        void forget(Key resource) {
-            references.forget(resource);
-            objects.forget(resource);
+        void releaseReferences(Key resource) {
+            referenceIndex.unregister(resource);
+            relatedCache.releaseReferences(resource);
         }
     }
 
-    private final Map<String, Source> sources = new LinkedHashMap<>();
+    private final Map<String, Source> sourcesByMethod = new LinkedHashMap<>();
 
-    RelatedObjects(OperatorPlan plan, InformerFactory shared, Set<String> namespaces) {
+    RelatedObjects(OperatorPlan plan, InformerFactory informerFactory, Set<String> namespaces) {
         plan.steps(Role.RELATED).forEach(step -> {
             Class<? extends HasMetadata> type = step.resultShape().type().asSubclass(HasMetadata.class);
-            Set<String> where = !plan.namespaced() || step.related().anyNamespace() ? Set.of() : namespaces;
-            sources.put(step.name(), new Source(watch(type, step, shared, where), new ReferenceIndex()));
+            Set<String> watchedNamespaces =
+                    !plan.namespaced() || step.relatedAnnotation().anyNamespace() ? Set.of() : namespaces;
+            sourcesByMethod.put(
+                    step.name(),
+                    new Source(createCache(type, step, informerFactory, watchedNamespaces), new ReferenceIndex()));
         });
     }
 
-    private static <T extends HasMetadata> RelatedCache<T> watch(
-            Class<T> type, Step step, InformerFactory shared, Set<String> namespaces) {
-        WatchScope<T> scope = new WatchScope<>(Kind.of(type), step.related().selector(), "", namespaces, "");
-        return shared.relatedCache(scope, step.method().getReturnType() == Selection.class);
+    private static <T extends HasMetadata> RelatedCache<T> createCache(
+            Class<T> type, Step step, InformerFactory informerFactory, Set<String> namespaces) {
+        WatchScope<T> scope =
+                new WatchScope<>(Kind.of(type), step.relatedAnnotation().selector(), "", namespaces, "");
+        return informerFactory.relatedCache(scope, step.method().getReturnType() == Selection.class);
     }
 
     Collection<InformerCache<?>> informerCaches() {
-        return sources.values().stream()
-                .<InformerCache<?>>map(Source::informer)
+        return sourcesByMethod.values().stream()
+                .<InformerCache<?>>map(Source::informerCache)
                 .distinct()
                 .toList();
     }
@@ -71,28 +75,29 @@ final class RelatedObjects {
          *
          * @param objects the referenced objects that exist
          */
-        record Missing(String object, List<? extends HasMetadata> objects) implements Resolution {}
+        record Missing(String missingObjectName, List<? extends HasMetadata> objects) implements Resolution {}
     }
 
     /** Resolves a method's references and registers the resource to be enqueued when they change. */
-    Resolution find(Key resource, Step step, Object result, String method) {
+    Resolution resolveReferences(Key resource, Step step, Object result, String method) {
         Source source = sourceFor(step);
         return switch (result) {
             case Optional<?> optional
             when optional.isEmpty() -> {
-                source.forget(resource);
+                source.releaseReferences(resource);
                 yield new Resolution.Objects(List.of());
             }
-            case Optional<?> optional -> find(resource, step, optional.get(), method);
+            case Optional<?> optional -> resolveReferences(resource, step, optional.get(), method);
             case Ref<?> ref -> resolveByName(resource, step, List.of(ref), source, method);
             case List<?> refs -> resolveByName(resource, step, refs, source, method);
             case Selection<?> selection -> {
-                source.references().registerLabels(resource, selection.labels());
-                String namespace = step.related().anyNamespace()
-                                || !source.informer().scope().kind().namespaced()
+                source.referenceIndex().registerLabels(resource, selection.labels());
+                String namespace = step.relatedAnnotation().anyNamespace()
+                                || !source.informerCache().scope().kind().namespaced()
                         ? null
                         : resource.namespace();
-                yield new Resolution.Objects(source.objects().listByLabels(resource, namespace, selection.labels()));
+                yield new Resolution.Objects(
+                        source.relatedCache().listByLabels(resource, namespace, selection.labels()));
             }
             default ->
                 throw new InvalidResultException(
@@ -101,7 +106,7 @@ final class RelatedObjects {
     }
 
     private static Resolution resolveByName(Key resource, Step step, List<?> refs, Source source, String method) {
-        Kind<?> kind = source.informer().scope().kind();
+        Kind<?> kind = source.informerCache().scope().kind();
         Key[] keys = refs.stream()
                 .map(each -> {
                     if (each instanceof Ref<?> ref) {
@@ -110,9 +115,9 @@ final class RelatedObjects {
                     throw new InvalidResultException(method + " returned a list with null; omit it");
                 })
                 .toArray(Key[]::new);
-        source.references().registerNames(resource, keys);
+        source.referenceIndex().registerNames(resource, keys);
         List<HasMetadata> objects = new ArrayList<>();
-        Map<Key, ? extends HasMetadata> existing = source.objects().getByNames(resource, List.of(keys));
+        Map<Key, ? extends HasMetadata> existing = source.relatedCache().getByNames(resource, List.of(keys));
         List<Key> missing = new ArrayList<>();
         for (Key key : keys) {
             Optional.ofNullable(existing.get(key)).ifPresentOrElse(objects::add, () -> missing.add(key));
@@ -128,7 +133,7 @@ final class RelatedObjects {
 
     private static Key resolveKey(Key resource, Step step, Ref<?> ref, Kind<?> kind, String method) {
         String namespace = !kind.namespaced() ? null : ref.namespace() == null ? resource.namespace() : ref.namespace();
-        rejectOtherNamespace(resource, step, namespace, method);
+        requireAllowedNamespace(resource, step, namespace, method);
         if (kind.namespaced() && namespace == null) {
             throw new InvalidResultException(
                     "%s references %s without a namespace; set one, because the resource is cluster-scoped"
@@ -137,27 +142,28 @@ final class RelatedObjects {
         return new Key(namespace, ref.name());
     }
 
-    private static void rejectOtherNamespace(Key resource, Step step, @Nullable String namespace, String method) {
-        String homeNamespace = resource.namespace();
-        if (homeNamespace != null
+    private static void requireAllowedNamespace(Key resource, Step step, @Nullable String namespace, String method) {
+        String resourceNamespace = resource.namespace();
+        if (resourceNamespace != null
                 && namespace != null
-                && !namespace.equals(homeNamespace)
-                && !step.related().anyNamespace()) {
+                && !namespace.equals(resourceNamespace)
+                && !step.relatedAnnotation().anyNamespace()) {
             throw new InvalidResultException(
                     "%s references an object in namespace %s; set anyNamespace = true if that is intended"
                             .formatted(method, namespace));
         }
     }
 
-    void forget(Key resource) {
-        sources.values().forEach(source -> source.forget(resource));
+    void releaseReferences(Key resource) {
+        sourcesByMethod.values().forEach(source -> source.releaseReferences(resource));
     }
 
     /** Calls the listener with each change and the resources that it may concern. */
     void onChange(BiConsumer<Key, String> listener) {
-        sources.values()
-                .forEach(source -> source.informer()
-                        .onChange(change -> source.references()
+        sourcesByMethod
+                .values()
+                .forEach(source -> source.informerCache()
+                        .onChange(change -> source.referenceIndex()
                                 .resourcesAffectedBy(change)
                                 .forEach(resource -> listener.accept(
                                         resource, describe(source, change.object()) + " " + change.verb()))));
@@ -166,11 +172,11 @@ final class RelatedObjects {
     /** The object may have only metadata, which does not tell its kind. */
     private static String describe(Source source, HasMetadata object) {
         Key key = Key.of(object);
-        return source.informer().scope().kind().describe(key.namespace(), key.name());
+        return source.informerCache().scope().kind().describe(key.namespace(), key.name());
     }
 
     private Source sourceFor(Step step) {
-        Source source = sources.get(step.name());
+        Source source = sourcesByMethod.get(step.name());
         if (source == null) {
             throw new IllegalStateException("no watch for " + step.name());
         }

@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 final class ResourceState {
 
     /** More reconciliations per second than this indicate a hot loop. */
-    private static final int MAX_RATE = 20;
+    private static final int MAX_RECONCILES_PER_SECOND = 20;
 
     private @Nullable String uid;
-    private @Nullable String reason;
+    private @Nullable String enqueueReason;
     private boolean triggered;
     private int conflictCount;
-    private @Nullable ExternalState external;
-    private Instant windowEnd = Instant.MIN;
-    private int runsInWindow;
+    private @Nullable ExternalState externalState;
+    private Instant rateWindowEnd = Instant.MIN;
+    private int reconcileCountInWindow;
 
     /** Binds a new state to the resource. Returns false if it belongs to an earlier resource with the same name. */
     synchronized boolean bindToUid(String resourceUid) {
@@ -33,27 +33,27 @@ final class ResourceState {
      * @param trigger whether its {@code @External} methods become due
      */
     synchronized void recordEnqueue(String explanation, boolean trigger) {
-        if (reason == null) {
-            reason = explanation;
+        if (enqueueReason == null) {
+            enqueueReason = explanation;
         }
         triggered |= trigger;
     }
 
     /** Returns the state of the external work, which takes no memory for an operator that has none. */
-    synchronized ExternalState external(OperatorContext<?> operator, HasMetadata resource) {
-        ExternalState state = external != null ? external : new ExternalState(operator, resource);
+    synchronized ExternalState getOrCreateExternalState(OperatorContext<?> operator, HasMetadata resource) {
+        ExternalState state = externalState != null ? externalState : new ExternalState(operator, resource);
         if (operator.plan().steps().stream().anyMatch(step -> step.role().hasSideEffects())) {
-            external = state;
+            externalState = state;
         }
         if (consumeTrigger()) {
-            state.trigger();
+            state.triggerExternalMethods();
         }
         return state;
     }
 
-    synchronized Optional<String> consumeReason() {
-        Optional<String> previous = Optional.ofNullable(reason);
-        reason = null;
+    synchronized Optional<String> consumeEnqueueReason() {
+        Optional<String> previous = Optional.ofNullable(enqueueReason);
+        enqueueReason = null;
         return previous;
     }
 
@@ -68,20 +68,20 @@ final class ResourceState {
         return conflictCount;
     }
 
-    synchronized int countConflict() {
+    synchronized int incrementConflictCount() {
         return ++conflictCount;
     }
 
-    synchronized void resetConflicts() {
+    synchronized void resetConflictCount() {
         conflictCount = 0;
     }
 
     /** Counts a reconciliation. In a hot loop, returns the time until which it must wait instead. */
     synchronized Optional<Instant> throttle(Instant now) {
-        if (!now.isBefore(windowEnd)) {
-            windowEnd = now.plusSeconds(1);
-            runsInWindow = 0;
+        if (!now.isBefore(rateWindowEnd)) {
+            rateWindowEnd = now.plusSeconds(1);
+            reconcileCountInWindow = 0;
         }
-        return ++runsInWindow > MAX_RATE ? Optional.of(windowEnd) : Optional.empty();
+        return ++reconcileCountInWindow > MAX_RECONCILES_PER_SECOND ? Optional.of(rateWindowEnd) : Optional.empty();
     }
 }

@@ -7,16 +7,16 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The {@link ResourceState} of each of an operator's resources. */
 final class ResourceStates {
 
-    private final Map<Key, ResourceState> states = new ConcurrentHashMap<>();
+    private final Map<Key, ResourceState> statesByKey = new ConcurrentHashMap<>();
 
     /** Returns the resource's state, which is created if necessary. */
     ResourceState getOrCreate(Key key) {
-        return states.computeIfAbsent(key, any -> new ResourceState());
+        return statesByKey.computeIfAbsent(key, any -> new ResourceState());
     }
 
     /** Calls {@link ResourceState#recordEnqueue}, atomically with respect to {@link #reset}. */
     void recordEnqueue(Key key, String reason, boolean trigger) {
-        states.compute(key, (any, existing) -> {
+        statesByKey.compute(key, (any, existing) -> {
             ResourceState state = existing == null ? new ResourceState() : existing;
             state.recordEnqueue(reason, trigger);
             return state;
@@ -25,9 +25,9 @@ final class ResourceStates {
 
     /** Discards the state of a deleted resource, except for the reason of a reconciliation that is still queued. */
     void reset(Key key) {
-        states.computeIfPresent(
+        statesByKey.computeIfPresent(
                 key,
-                (any, old) -> old.consumeReason()
+                (any, old) -> old.consumeEnqueueReason()
                         .map(reason -> {
                             ResourceState state = new ResourceState();
                             state.recordEnqueue(reason, old.consumeTrigger());
@@ -37,6 +37,6 @@ final class ResourceStates {
     }
 
     void remove(Key key) {
-        states.remove(key);
+        statesByKey.remove(key);
     }
 }

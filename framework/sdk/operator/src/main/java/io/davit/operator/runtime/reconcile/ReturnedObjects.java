@@ -27,9 +27,9 @@ final class ReturnedObjects {
 
     static HasMetadata prepareForApply(
             OperatorContext<?> operator, Step step, HasMetadata returned, Object[] arguments) {
-        String method = operator.invoker().describe(step);
+        String method = operator.invoker().qualifiedName(step);
         HasMetadata object = toDeclaredType(operator.api(), step, returned, method);
-        boolean once = step.desired().once();
+        boolean once = step.desiredAnnotation().once();
         if (once
                 && object instanceof Job job
                 && job.getSpec() != null
@@ -38,16 +38,16 @@ final class ReturnedObjects {
                     + " runs its Job once, and the finished Job is the record of that; remove ttlSecondsAfterFinished");
         }
         Parameter[] parameters = step.method().getParameters();
-        int[] watched = IntStream.range(0, parameters.length)
+        int[] restartTriggerIndexes = IntStream.range(0, parameters.length)
                 .filter(i -> parameters[i].isAnnotationPresent(RestartOnChange.class))
                 .toArray();
         boolean restartable =
                 once || object instanceof Deployment || object instanceof StatefulSet || object instanceof DaemonSet;
-        if (watched.length == 0 || !restartable) {
+        if (restartTriggerIndexes.length == 0 || !restartable) {
             return object;
         }
         ArrayNode data = JsonNodeFactory.instance.arrayNode();
-        for (int index : watched) {
+        for (int index : restartTriggerIndexes) {
             DesiredObjects.asList(arguments[index])
                     .forEach(each -> data.add(checksumInput(operator.api(), (HasMetadata) each)));
         }

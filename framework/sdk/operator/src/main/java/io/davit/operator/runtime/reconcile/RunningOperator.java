@@ -43,12 +43,12 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     private static final Logger LOG = LoggerFactory.getLogger(RunningOperator.class);
 
     /** After this many consecutive conflicts, they are reported and retried with backoff. */
-    private static final int MAX_CONFLICTS = 10;
+    private static final int MAX_CONSECUTIVE_CONFLICTS = 10;
 
     /** The work queue key for the scan for stray resources. No object has an empty name. */
     private static final Key UNWATCHED_SCAN_KEY = new Key(null, "");
 
-    private static final String START_REASON = "the operator started";
+    private static final String STARTUP_ENQUEUE_REASON = "the operator started";
 
     private final OperatorContext<P> operator;
     private final LocalShards shards;
@@ -67,15 +67,15 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         this.shards = shared.shards();
         this.finalization = new Finalization<>(operator);
         this.loop = shared.newLoop(operator.plan().name(), new Handler());
-        informerCaches().forEach(cache -> cache.onAccessRestored(this::resume));
-        operator.resources().onEviction(resource -> discardState(Key.of(resource)));
-        operator.resources().onChange(change -> {
+        informerCaches().forEach(cache -> cache.onAccessRestored(this::resumeSuspended));
+        operator.resourceCache().onEviction(resource -> discardState(Key.of(resource)));
+        operator.resourceCache().onChange(change -> {
             if (!started && isOutdated(change.object())) {
                 outdatedResources.add(Key.of(change.object()));
             }
         });
         new EventMapper<>(operator, this::enqueueKey);
-        operator.background().onEvent(this::enqueueKey);
+        operator.backgroundWork().setEnqueueListener(this::enqueueKey);
     }
 
     public OperatorPlan plan() {
@@ -93,7 +93,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     /** Finds the kinds that the cluster does not serve, so that {@link #informerCaches} omits them. */
     public void discoverOptionalKinds() {
-        operator.optionalKinds().discover();
+        operator.optionalKinds().discoverMissing();
     }
 
     /** Enqueues the existing resources, once all caches have synced. New and changed ones go first. */
@@ -101,16 +101,17 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         LOG.info(
                 "{} is watching {}",
                 operator.plan().name(),
-                operator.resources().scope());
+                operator.resourceCache().scope());
         started = true;
-        operator.optionalKinds().start(reason -> operator.resources().keys().forEach(key -> enqueueKey(key, reason)));
-        addToBacklog(operator.resources().keys().stream(), outdatedResources::contains);
+        operator.optionalKinds()
+                .startPolling(reason -> operator.resourceCache().keys().forEach(key -> enqueueKey(key, reason)));
+        addToBacklog(operator.resourceCache().keys().stream(), outdatedResources::contains);
         outdatedResources.clear();
     }
 
     private boolean isOutdated(P resource) {
         try {
-            return resource.isMarkedForDeletion() || !operator.statusWriter().isObserved(resource);
+            return resource.isMarkedForDeletion() || !operator.statusWriter().isCurrentGenerationObserved(resource);
         } catch (IllegalArgumentException e) {
             return true; // the reconciliation reports a status that cannot be serialized
         }
@@ -124,19 +125,19 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     /** Enqueues a watched resource, and makes its {@code @External} methods due. */
     public void trigger(Key key) {
-        if (operator.resources().get(key).isPresent()) {
+        if (operator.resourceCache().get(key).isPresent()) {
             enqueueKey(key, "a reconciliation was triggered", true);
         }
     }
 
     /** Triggers all watched resources. */
     public void triggerAll() {
-        operator.resources().keys().forEach(this::trigger);
+        operator.resourceCache().keys().forEach(this::trigger);
     }
 
     /** Returns whether the object is one of the resources that this operator watches. */
-    public boolean reconciles(HasMetadata object) {
-        return operator.resources()
+    public boolean watchesResource(HasMetadata object) {
+        return operator.resourceCache()
                 .get(Key.of(object))
                 .filter(cached -> cached.getMetadata()
                         .getUid()
@@ -145,37 +146,40 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     }
 
     /** Enqueues the resources of shards that this replica has acquired, and the scan for stray ones. */
-    public void enqueue(Predicate<Key> resources) {
+    public void enqueueAcquiredResources(Predicate<Key> resources) {
         addToBacklog(
-                operator.resources().keys().stream().filter(resources),
-                key -> operator.resources().get(key).filter(this::isOutdated).isPresent());
+                operator.resourceCache().keys().stream().filter(resources),
+                key -> operator.resourceCache()
+                        .get(key)
+                        .filter(this::isOutdated)
+                        .isPresent());
         loop.addToBacklog(UNWATCHED_SCAN_KEY);
     }
 
     /** Returns the resources that have a background task. */
     public Stream<Key> busyResources() {
-        return operator.background().resources();
+        return operator.backgroundWork().resourcesWithCalls();
     }
 
     /** Returns the resources with a background task that would lose its progress, or that ignores an interrupt. */
     public Stream<Key> pinnedResources() {
-        return operator.background().pinnedResources();
+        return operator.backgroundWork().pinnedResources();
     }
 
     /** Cancels the background tasks of these resources, and waits up to the timeout for them. */
-    public void interrupt(Predicate<Key> resources, Duration timeout) {
-        operator.background().cancelAll(resources, timeout);
+    public void cancelBackgroundTasks(Predicate<Key> resources, Duration timeout) {
+        operator.backgroundWork().cancelAll(resources, timeout);
     }
 
     /** Returns the number of cached resources. */
     public int cachedResourceCount() {
-        return operator.resources().size();
+        return operator.resourceCache().size();
     }
 
     /** Returns whether the operator is idle. */
     public boolean isIdle() {
         return loop.isIdle()
-                && operator.background().isIdle()
+                && operator.backgroundWork().isIdle()
                 && informerCaches().allMatch(InformerCache::isCaughtUp);
     }
 
@@ -187,39 +191,39 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
      * Finalizes resources that left the watch while no operator was running. Called when this replica becomes the
      * leader.
      */
-    public void finalizeUnwatched() {
+    public void enqueueUnwatchedForFinalization() {
         try {
             new UnwatchedResources<>(operator, operator.finalizer()).forEach(key -> {
-                if (shards.isOpen(key) && operator.resources().get(key).isEmpty()) {
+                if (shards.isOpen(key) && operator.resourceCache().get(key).isEmpty()) {
                     loop.addToBacklog(key);
                 }
             });
             loop.resetBackoff(UNWATCHED_SCAN_KEY);
         } catch (RuntimeException e) {
             LOG.warn("{} could not list the resources that left its selector: {}", plan().name(), e.getMessage());
-            loop.retry(UNWATCHED_SCAN_KEY);
+            loop.requeueWithBackoff(UNWATCHED_SCAN_KEY);
         }
     }
 
     /** Allows background tasks. Called before the first reconciliation as the leader. */
     public void startLeading() {
-        operator.background().open();
+        operator.backgroundWork().acceptCalls();
     }
 
     /** Cancels background tasks after the leadership is lost. */
     public void stopLeading() {
-        operator.background().interruptAll();
+        operator.backgroundWork().interruptAll();
     }
 
     /** Lets external calls finish and store their results, until the given {@link System#nanoTime()} at most. */
-    public void drain(long deadline) {
-        operator.background().drain(deadline);
+    public void drainExternalCalls(long deadlineNanos) {
+        operator.backgroundWork().drain(deadlineNanos);
     }
 
     @Override
     public void close() {
         started = false;
-        operator.background().stopAll();
+        operator.backgroundWork().stopAll();
         operator.optionalKinds().close();
         loop.close();
     }
@@ -230,13 +234,13 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     private void enqueueKey(Key key, String reason, boolean trigger) {
         if (started) {
-            operator.states().recordEnqueue(key, reason, trigger);
+            operator.resourceStates().recordEnqueue(key, reason, trigger);
             loop.enqueue(key);
         }
     }
 
     /** Catches up with a namespace that was forbidden. */
-    private void resume() {
+    private void resumeSuspended() {
         if (started) {
             loop.resume();
             loop.addToBacklog(UNWATCHED_SCAN_KEY);
@@ -245,9 +249,9 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     /** Discards the state of a resource that another replica may reconcile before this one does again. */
     private void discardState(Key key) {
-        operator.states().remove(key);
+        operator.resourceStates().remove(key);
 
-        operator.related().forget(key);
+        operator.relatedObjects().releaseReferences(key);
         operator.partialApplier().forget(key);
         forget(key);
     }
@@ -270,25 +274,27 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 return; // the watch is behind, and will report it
             }
             if (!tryDiscardStaleState(key, remaining.get().getMetadata().getUid())) {
-                loop.retry(key);
+                loop.requeueWithBackoff(key);
                 return;
             }
-            ReconcileResult<P> done = finalization.run(
-                    remaining.get(), operator.states().getOrCreate(key).external(operator, remaining.get()), true);
-            if (!done.problems().isEmpty()) {
-                done.problems().forEach(problem -> reportProblem(remaining.get(), problem));
+            ReconcileResult<P> result = finalization.run(
+                    remaining.get(),
+                    operator.resourceStates().getOrCreate(key).getOrCreateExternalState(operator, remaining.get()),
+                    true);
+            if (!result.problems().isEmpty()) {
+                result.problems().forEach(problem -> recordProblemEvent(remaining.get(), problem));
                 // No watch reports a change that would solve the problem.
-                loop.retry(key);
+                loop.requeueWithBackoff(key);
                 return;
             }
         } else {
-            finalization.deleteLeftovers(key);
+            finalization.deleteLeftoverDependents(key);
         }
         forget(key);
     }
 
     private void forget(Key key) {
-        operator.states().reset(key);
+        operator.resourceStates().reset(key);
         loop.forget(key);
         explanations.remove(key.toString());
     }
@@ -298,41 +304,45 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
      * running.
      */
     private boolean tryDiscardStaleState(Key key, String uid) {
-        if (operator.states().getOrCreate(key).bindToUid(uid)) {
+        if (operator.resourceStates().getOrCreate(key).bindToUid(uid)) {
             return true;
         }
-        if (!operator.background().cancelAll(key)) {
+        if (!operator.backgroundWork().cancelAll(key)) {
             return false;
         }
 
-        operator.states().reset(key);
-        return operator.states().getOrCreate(key).bindToUid(uid);
+        operator.resourceStates().reset(key);
+        return operator.resourceStates().getOrCreate(key).bindToUid(uid);
     }
 
-    private void run(Key key, String trigger) {
+    private void reconcileResource(Key key, String trigger) {
         Instant startTime = operator.clock().now();
         try {
-            Optional<P> latest = operator.resources().get(key);
+            Optional<P> latest = operator.resourceCache().get(key);
             if (latest.isEmpty()) {
                 handleRemoval(key);
                 return;
             }
             P resource = latest.get();
             if (!tryDiscardStaleState(key, resource.getMetadata().getUid())) {
-                loop.retry(key);
+                loop.requeueWithBackoff(key);
                 return;
             }
-            ResourceState state = operator.states().getOrCreate(key);
-            ExternalState external = state.external(operator, resource);
-            ReconcileResult<P> done = resource.isMarkedForDeletion()
+            ResourceState state = operator.resourceStates().getOrCreate(key);
+            ExternalState external = state.getOrCreateExternalState(operator, resource);
+            ReconcileResult<P> result = resource.isMarkedForDeletion()
                     ? finalization.run(resource, external, false)
-                    : new Reconciliation<>(operator, resource, external, state.conflictCount() >= MAX_CONFLICTS).run();
-            if (done.problems().stream().noneMatch(problem -> problem.reason().equals("Conflict"))) {
-                operator.states().getOrCreate(key).resetConflicts();
+                    : new Reconciliation<>(
+                                    operator, resource, external, state.conflictCount() >= MAX_CONSECUTIVE_CONFLICTS)
+                            .run();
+            if (result.problems().stream().noneMatch(problem -> problem.reason().equals("Conflict"))) {
+                operator.resourceStates().getOrCreate(key).resetConflictCount();
             }
-            handleResult(key, resource, done, trigger, startTime);
+            handleResult(key, resource, result, trigger, startTime);
         } catch (StaleObjectException e) {
-            if (!e.isAdoption() && operator.states().getOrCreate(key).countConflict() > MAX_CONFLICTS) {
+            if (!e.isAdoption()
+                    && operator.resourceStates().getOrCreate(key).incrementConflictCount()
+                            > MAX_CONSECUTIVE_CONFLICTS) {
                 handleFailure(key, e);
             } else {
                 LOG.debug("{}: {}", key, e.getMessage());
@@ -348,13 +358,13 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     /** Reports a failure outside of the methods, such as a rejected finalizer, as far as the API server allows. */
     private void handleFailure(Key key, Throwable thrown) {
         String name = operator.kind().describe(key.namespace(), key.name());
-        CredentialRedactor.warn(LOG, name + " was not reconciled: " + thrown.getMessage(), thrown);
+        CredentialRedactor.logRedactedWarning(LOG, name + " was not reconciled: " + thrown.getMessage(), thrown);
         Instant now = operator.clock().now();
-        loop.retry(key);
+        loop.requeueWithBackoff(key);
         Problem problem = new Problem(null, Severity.FAILED, "ReconcileFailed", Causes.describe(thrown));
         try {
-            operator.resources().get(key).ifPresent(resource -> {
-                reportProblem(resource, problem);
+            operator.resourceCache().get(key).ifPresent(resource -> {
+                recordProblemEvent(resource, problem);
                 operator.statusWriter().write(resource, null, List.of(), List.of(problem), now);
             });
         } catch (RuntimeException e) {
@@ -362,58 +372,58 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         }
     }
 
-    private void handleResult(Key key, P resource, ReconcileResult<P> done, String trigger, Instant startTime) {
-        if (done.updatedResource() != null) {
-            operator.resources().wrote(done.updatedResource());
+    private void handleResult(Key key, P resource, ReconcileResult<P> result, String trigger, Instant startTime) {
+        if (result.updatedResource() != null) {
+            operator.resourceCache().wrote(result.updatedResource());
             // Removing the last finalizer deletes the resource, but the cache has it until the watch reports that.
-            boolean released = done.updatedResource().isMarkedForDeletion()
-                    && done.updatedResource().getFinalizers().isEmpty();
-            if (!released && EventMapper.triggersReconcile(new ObjectChange<>(resource, done.updatedResource()))) {
+            boolean released = result.updatedResource().isMarkedForDeletion()
+                    && result.updatedResource().getFinalizers().isEmpty();
+            if (!released && EventMapper.triggersReconcile(new ObjectChange<>(resource, result.updatedResource()))) {
                 // The response includes another client's change, which the informer will later suppress as already
                 // seen.
                 enqueueKey(key, operator.kind().name() + " changed");
             }
         }
-        Instant next = nextRequeueTime(key, done);
+        Instant next = nextRequeueTime(key, result);
         loop.requeueAt(key, next);
         Explanation explanation = new Explanation(
                 Kind.describe(resource),
                 trigger,
                 startTime,
                 Duration.between(startTime, operator.clock().now()),
-                done.observedArguments(),
-                done.actions(),
-                done.problems(),
+                result.observedArguments(),
+                result.actions(),
+                result.problems(),
                 next);
         explanations.put(key.toString(), explanation);
-        if (ReconcileEvents.areEnabled(resource)) {
-            ReconcileEvents.record(operator.events(), operator.plan().name(), resource, explanation);
+        if (ReconcileEvents.isEnabledFor(resource)) {
+            ReconcileEvents.record(operator.eventRecorder(), operator.plan().name(), resource, explanation);
         }
-        if (!done.actions().isEmpty()) {
-            LOG.info("{}: {}", explanation.resource(), Reconciliation.summarize(done.actions()));
+        if (!result.actions().isEmpty()) {
+            LOG.info("{}: {}", explanation.resource(), Reconciliation.summarizeActions(result.actions()));
         }
         // Without conditions, as for a built-in kind, only an Event can tell what a resource waits for.
         boolean hasConditions = operator.statusWriter().storesConditions();
-        done.problems().stream()
+        result.problems().stream()
                 .filter(problem -> problem.severity() != Severity.WAITING || !hasConditions)
-                .forEach(problem -> reportProblem(resource, problem));
+                .forEach(problem -> recordProblemEvent(resource, problem));
     }
 
-    private void reportProblem(P resource, Problem problem) {
+    private void recordProblemEvent(P resource, Problem problem) {
         operator.recordWarning(resource, problem.reason(), problem.toString());
     }
 
-    private @Nullable Instant nextRequeueTime(Key key, ReconcileResult<P> done) {
+    private @Nullable Instant nextRequeueTime(Key key, ReconcileResult<P> result) {
         Instant now = operator.clock().now();
-        Instant requeueAt = done.retry() ? now.plus(loop.nextBackoff(key)) : null;
+        Instant requeueAt = result.shouldRetry() ? now.plus(loop.nextBackoff(key)) : null;
         if (requeueAt == null) {
             loop.resetBackoff(key);
         }
-        loop.countRetries(done.callRetries());
+        loop.recordRetries(result.callRetryCount());
         return Stream.of(
                         Optional.ofNullable(requeueAt),
-                        Optional.ofNullable(done.retryAfter()).map(now::plus),
-                        Optional.ofNullable(done.requeueAt()))
+                        Optional.ofNullable(result.retryAfter()).map(now::plus),
+                        Optional.ofNullable(result.requeueAt()))
                 .flatMap(Optional::stream)
                 .min(Instant::compareTo)
                 .orElse(null);
@@ -435,20 +445,20 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
         @Override
         public void onRequeueDue(Key key) {
-            operator.states().recordEnqueue(key, "a scheduled requeue was due", false);
+            operator.resourceStates().recordEnqueue(key, "a scheduled requeue was due", false);
         }
 
         @Override
         public void runIfAllowed(Key key, Runnable reconciliation) {
             if (key.equals(UNWATCHED_SCAN_KEY)) {
-                finalizeUnwatched();
-            } else if (!shards.run(key, () -> throttle(key, reconciliation))) {
+                enqueueUnwatchedForFinalization();
+            } else if (!shards.runIfOpen(key, () -> runThrottled(key, reconciliation))) {
                 discardState(key);
             }
         }
 
-        private void throttle(Key key, Runnable reconciliation) {
-            operator.states()
+        private void runThrottled(Key key, Runnable reconciliation) {
+            operator.resourceStates()
                     .getOrCreate(key)
                     .throttle(operator.clock().now())
                     .ifPresentOrElse(later -> loop.requeueAt(key, later), reconciliation);
@@ -456,10 +466,10 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
         @Override
         public void reconcile(Key key) {
-            ResourceState state = operator.states().getOrCreate(key);
-            String reason = state.consumeReason().orElse(START_REASON);
+            ResourceState state = operator.resourceStates().getOrCreate(key);
+            String reason = state.consumeEnqueueReason().orElse(STARTUP_ENQUEUE_REASON);
 
-            run(key, reason);
+            reconcileResource(key, reason);
         }
     }
 }

@@ -23,34 +23,34 @@ import java.util.function.Supplier;
  * The components that the operators of one cluster share.
  *
  * @param namespaces the namespaces to watch, or empty for all
- * @param backoff creates the retry backoff for one operator
+ * @param backoffFactory creates the retry backoff for one operator
  */
 public record SharedRuntime(
         ApiClient api,
-        LeaderCallGuard asLeader,
+        LeaderCallGuard leaderGuard,
         LocalShards shards,
-        InformerFactory watches,
-        WorkerPool turns,
-        EventRecorder events,
+        InformerFactory informerFactory,
+        WorkerPool workerPool,
+        EventRecorder eventRecorder,
         OperatorClock clock,
         Telemetry telemetry,
         Set<String> namespaces,
-        Supplier<Backoff<Key>> backoff) {
+        Supplier<Backoff<Key>> backoffFactory) {
 
     /** Returns a copy for a controller that has its own client. */
     public SharedRuntime withClient(KubernetesClient client) {
         ApiClient dedicatedApi = api.through(client);
         return new SharedRuntime(
                 dedicatedApi,
-                asLeader,
+                leaderGuard,
                 shards,
-                watches.newView(),
-                turns,
+                informerFactory.newView(),
+                workerPool,
                 new EventRecorder(dedicatedApi, clock),
                 clock,
                 telemetry,
                 namespaces,
-                backoff);
+                backoffFactory);
     }
 
     /**
@@ -58,24 +58,24 @@ public record SharedRuntime(
      *
      * @param client a client whose writes are not restricted yet
      */
-    public SharedRuntime guardedBy(BooleanSupplier guard, KubernetesClient client, WorkerPool workers) {
+    public SharedRuntime withGuard(BooleanSupplier guard, KubernetesClient client, WorkerPool workers) {
         ApiClient dedicatedApi = api.through(ClientVariant.derive(client, "leader", new LeaderWriteInterceptor(guard)));
         return new SharedRuntime(
                 dedicatedApi,
                 new LeaderCallGuard(guard),
                 shards,
-                watches,
+                informerFactory,
                 workers,
                 new EventRecorder(dedicatedApi, clock),
                 clock,
                 telemetry,
                 namespaces,
-                backoff);
+                backoffFactory);
     }
 
     /** Creates the loop of a controller or an operator. */
     public ControllerLoop newLoop(String name, ControllerLoop.Handler handler) {
-        return new ControllerLoop(name, handler, turns, backoff.get(), clock, telemetry);
+        return new ControllerLoop(name, handler, workerPool, backoffFactory.get(), clock, telemetry);
     }
 
     /** Creates the running operator for a bean. */
@@ -85,13 +85,13 @@ public record SharedRuntime(
                         plan,
                         bean,
                         api,
-                        asLeader,
+                        leaderGuard,
                         externalCalls,
-                        watches.newView(),
+                        informerFactory.newView(),
                         namespaces,
-                        events,
+                        eventRecorder,
                         clock,
-                        backoff.get(),
+                        backoffFactory.get(),
                         telemetry.observations()),
                 this);
     }

@@ -24,7 +24,7 @@ public final class Specs {
         }
         try {
             Object spec = operator.invoker().call(step, new Object[] {resource});
-            return withSpec(resource, spec, operator.invoker().describe(step));
+            return withSpec(resource, spec, operator.invoker().qualifiedName(step));
         } catch (Exception e) {
             problems.addException(step.name(), e);
             return null;
@@ -33,7 +33,7 @@ public final class Specs {
 
     /** Runs the {@code @Check} methods, adds their failures to the problems, and returns whether all of them passed. */
     static boolean runChecks(OperatorContext<?> operator, HasMetadata resource, Problems problems) {
-        int previousProblemCount = problems.problems().size();
+        int previousProblemCount = problems.list().size();
         operator.plan()
                 .steps(Role.CHECK)
                 .filter(step -> !step.isForAdmissionOnly())
@@ -44,7 +44,7 @@ public final class Specs {
                         problems.addException(step.name(), e);
                     }
                 });
-        return problems.problems().size() == previousProblemCount;
+        return problems.list().size() == previousProblemCount;
     }
 
     /** @param method that returned the spec, for messages */
@@ -53,14 +53,14 @@ public final class Specs {
         if (spec == null) {
             throw DesiredObjects.nullResultException(method);
         }
-        CustomResource<Object, Object> from = (CustomResource<Object, Object>) resource;
+        CustomResource<Object, Object> source = (CustomResource<Object, Object>) resource;
         try {
             var constructor = resource.getClass().getDeclaredConstructor();
             constructor.setAccessible(true);
             CustomResource<Object, Object> copy = (CustomResource<Object, Object>) constructor.newInstance();
-            copy.setMetadata(from.getMetadata());
+            copy.setMetadata(source.getMetadata());
             copy.setSpec(spec);
-            copy.setStatus(from.getStatus());
+            copy.setStatus(source.getStatus());
             return (P) copy;
         } catch (ReflectiveOperationException e) {
             throw new InvalidResultException("%s needs a no-argument constructor"

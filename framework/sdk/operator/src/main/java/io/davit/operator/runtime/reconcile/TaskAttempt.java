@@ -28,8 +28,8 @@ final class TaskAttempt implements TaskContext<Object> {
     private static final Logger LOG = LoggerFactory.getLogger(TaskAttempt.class);
 
     private final TaskCondition condition;
-    private final CompletableFuture<Call> call = new CompletableFuture<>();
-    private final List<CompletableFuture<Boolean>> waiters = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Call> callFuture = new CompletableFuture<>();
+    private final List<CompletableFuture<Boolean>> statusWriteWaiters = new CopyOnWriteArrayList<>();
     private volatile @Nullable Instant waitingSince;
     private volatile @Nullable Instant deadline;
     private volatile boolean queued;
@@ -43,37 +43,39 @@ final class TaskAttempt implements TaskContext<Object> {
     /** @param stored the resource with the condition that announces this attempt */
     void start(OperatorContext<?> operator, Step step, Object[] arguments, HasMetadata stored) {
         Instant now = operator.clock().now();
-        Object[] complete = ArgumentResolver.replaceArgument(
+        Object[] injected = ArgumentResolver.replaceArgument(
                 step,
                 ArgumentResolver.replaceArgument(step, arguments, Input.Progress.class, this),
                 Input.Time.class,
                 Now.at(now));
-        Call started = operator.background().start(Key.of(stored), step, now, self -> {
+        Call started = operator.backgroundWork().startCall(Key.of(stored), step, now, self -> {
             try {
-                return operator.invoker().callForValue(step, complete);
+                return operator.invoker().callForValue(step, injected);
             } finally {
-                if (self.isInterrupted() && cancellation == null && step.task().attempts() > 1) {
+                if (self.isInterrupted()
+                        && cancellation == null
+                        && step.taskAnnotation().attempts() > 1) {
                     Thread.interrupted();
-                    suspend(operator, step, stored);
+                    patchConditionToPending(operator, step, stored);
                 }
             }
         });
-        call.complete(started);
-        started.detachAfter(Duration.ZERO);
+        callFuture.complete(started);
+        started.awaitThenDetach(Duration.ZERO);
         if (started.isFinished()) {
-            started.enqueue();
+            started.enqueueForProgress();
         }
     }
 
     /** Records that the attempt stopped in an orderly way. During a shutdown, no reconciliation could do that. */
-    private static void suspend(OperatorContext<?> operator, Step step, HasMetadata started) {
-        HasMetadata resource = operator.resources()
+    private static void patchConditionToPending(OperatorContext<?> operator, Step step, HasMetadata started) {
+        HasMetadata resource = operator.resourceCache()
                 .get(Key.of(started))
                 .<HasMetadata>map(each -> each)
                 .orElse(started);
         String type = TaskCondition.conditionType(step);
         String path = "/status/conditions/"
-                + operator.statusWriter().conditions(resource).stream()
+                + operator.statusWriter().storedConditions(resource).stream()
                         .map(Condition::getType)
                         .toList()
                         .indexOf(type);
@@ -86,8 +88,8 @@ final class TaskAttempt implements TaskContext<Object> {
                         "value",
                         started.getMetadata().getUid()),
                 Map.of("op", "test", "path", path + "/type", "value", type),
-                Map.of("op", "test", "path", path + "/reason", "value", TaskCondition.RUNNING),
-                Map.of("op", "replace", "path", path + "/reason", "value", TaskCondition.PENDING));
+                Map.of("op", "test", "path", path + "/reason", "value", TaskCondition.RUNNING_REASON),
+                Map.of("op", "replace", "path", path + "/reason", "value", TaskCondition.PENDING_REASON));
         Key key = Key.of(started);
         try {
             operator.api()
@@ -103,7 +105,7 @@ final class TaskAttempt implements TaskContext<Object> {
     }
 
     Call call() {
-        return call.join();
+        return callFuture.join();
     }
 
     boolean isQueued() {
@@ -124,8 +126,8 @@ final class TaskAttempt implements TaskContext<Object> {
     }
 
     /** Returns who waits for the next status write. Each is completed with whether the status was accepted. */
-    List<CompletableFuture<Boolean>> waiters() {
-        return List.copyOf(waiters);
+    List<CompletableFuture<Boolean>> statusWriteWaiters() {
+        return List.copyOf(statusWriteWaiters);
     }
 
     @Override
@@ -136,25 +138,25 @@ final class TaskAttempt implements TaskContext<Object> {
     @Override
     public void checkpoint(Object status) throws InterruptedException {
         report(status);
-        if (!awaitWrite()) {
+        if (!awaitStatusWrite()) {
             throw new IllegalStateException("the API server rejected the checkpoint; it must be a valid status");
         }
         waitingSince = null;
     }
 
-    private boolean awaitWrite() throws InterruptedException {
+    private boolean awaitStatusWrite() throws InterruptedException {
         CompletableFuture<Boolean> written = new CompletableFuture<>();
-        waiters.add(written);
+        statusWriteWaiters.add(written);
         try {
             if (call().isInterrupted()) {
                 throw new InterruptedException();
             }
-            call().enqueue();
+            call().enqueueForProgress();
             return written.get();
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         } finally {
-            waiters.remove(written);
+            statusWriteWaiters.remove(written);
         }
     }
 
@@ -165,7 +167,7 @@ final class TaskAttempt implements TaskContext<Object> {
 
     @Override
     public Instant startTime() {
-        return condition.time();
+        return condition.transitionTime();
     }
 
     @Override
@@ -176,13 +178,13 @@ final class TaskAttempt implements TaskContext<Object> {
     @Override
     public void deadline(Instant time) {
         deadline = time;
-        call().enqueue();
+        call().enqueueForProgress();
     }
 
     @Override
     public <T> T queued(Callable<T> wait) throws Exception {
         queued = true;
-        call().enqueue();
+        call().enqueueForProgress();
         T result;
         try {
             result = wait.call();
@@ -190,7 +192,7 @@ final class TaskAttempt implements TaskContext<Object> {
             queued = false;
         }
         try {
-            awaitWrite();
+            awaitStatusWrite();
         } catch (InterruptedException e) {
             // The caller must get the chance to release what it has acquired.
             Thread.currentThread().interrupt();

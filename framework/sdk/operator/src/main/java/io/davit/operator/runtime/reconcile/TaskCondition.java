@@ -16,16 +16,16 @@ import java.util.regex.Pattern;
 /**
  * The durable record of a task: the condition {@code <Name>Succeeded}, which is {@code Unknown} until the task finishes.
  *
- * @param time when the first attempt started or, once the task has finished, when it did
+ * @param transitionTime when the first attempt started or, once the task has finished, when it did
  * @param message the cause of the last failure
  */
-record TaskCondition(String status, String reason, String message, int failedAttempts, Instant time) {
+record TaskCondition(String status, String reason, String message, int failedAttempts, Instant transitionTime) {
     /** The reason while an attempt runs. A replica that finds it knows that its predecessor crashed. */
-    static final String RUNNING = "Running";
+    static final String RUNNING_REASON = "Running";
 
-    static final String PENDING = "Pending";
+    static final String PENDING_REASON = "Pending";
 
-    private static final String UNKNOWN = "Unknown";
+    private static final String UNKNOWN_STATUS = "Unknown";
     private static final int MAX_MESSAGE_LENGTH = 2000;
     private static final Pattern FAILED_ATTEMPTS_PATTERN =
             Pattern.compile("\\[failed attempts: (\\d{1,9})] (.*)", Pattern.DOTALL);
@@ -36,7 +36,7 @@ record TaskCondition(String status, String reason, String message, int failedAtt
     }
 
     static TaskCondition initial(Instant now) {
-        return new TaskCondition(UNKNOWN, PENDING, "", 0, now.truncatedTo(ChronoUnit.SECONDS));
+        return new TaskCondition(UNKNOWN_STATUS, PENDING_REASON, "", 0, now.truncatedTo(ChronoUnit.SECONDS));
     }
 
     static Optional<TaskCondition> find(Step task, List<Condition> conditions) {
@@ -67,11 +67,11 @@ record TaskCondition(String status, String reason, String message, int failedAtt
     }
 
     boolean isFinished() {
-        return !UNKNOWN.equals(status);
+        return !UNKNOWN_STATUS.equals(status);
     }
 
     boolean isRunning() {
-        return !isFinished() && RUNNING.equals(reason);
+        return !isFinished() && RUNNING_REASON.equals(reason);
     }
 
     boolean hasSucceeded() {
@@ -80,24 +80,25 @@ record TaskCondition(String status, String reason, String message, int failedAtt
 
     Optional<TaskState.Failure> failure() {
         return isFinished() && !hasSucceeded()
-                ? Optional.of(new TaskState.Failure(time, reason, message))
+                ? Optional.of(new TaskState.Failure(transitionTime, reason, message))
                 : Optional.empty();
     }
 
     TaskCondition withRunning(boolean running) {
-        return new TaskCondition(UNKNOWN, running ? RUNNING : PENDING, message, failedAttempts, time);
+        return new TaskCondition(
+                UNKNOWN_STATUS, running ? RUNNING_REASON : PENDING_REASON, message, failedAttempts, transitionTime);
     }
 
-    TaskCondition attemptFailed(String cause) {
-        return new TaskCondition(UNKNOWN, PENDING, cause, failedAttempts + 1, time);
+    TaskCondition withFailedAttempt(String cause) {
+        return new TaskCondition(UNKNOWN_STATUS, PENDING_REASON, cause, failedAttempts + 1, transitionTime);
     }
 
-    TaskCondition succeeded(Instant now) {
+    TaskCondition asSucceeded(Instant now) {
         return new TaskCondition(
                 "True", "Succeeded", "The task has completed", failedAttempts, now.truncatedTo(ChronoUnit.SECONDS));
     }
 
-    TaskCondition failed(String reason, String cause, Instant now) {
+    TaskCondition asFailed(String reason, String cause, Instant now) {
         return new TaskCondition(
                 "False", reason, CredentialRedactor.redact(cause), failedAttempts, now.truncatedTo(ChronoUnit.SECONDS));
     }

@@ -31,23 +31,23 @@ final class TaskMethod {
     private static final Logger LOG = LoggerFactory.getLogger(TaskMethod.class);
     private static final String CANCEL_ANNOTATION = "davit.io/cancel";
     private static final String RESTARTED_REASON = "OperatorRestarted";
-    private static final String STOPPED_MESSAGE = "the operator stopped ";
+    private static final String OPERATOR_STOPPED_MESSAGE_PREFIX = "the operator stopped ";
     private static final String OOM_ADVICE =
             "if its container was OOMKilled, raise resources.limits.memory; otherwise see kubectl logs --previous";
 
     private final OperatorContext<?> operator;
     private final Key key;
     private final Step step;
-    private @Nullable TaskAttempt attempt;
-    private @Nullable CallFailure failure;
+    private @Nullable TaskAttempt runningAttempt;
+    private @Nullable CallFailure lastFailure;
     private @Nullable Instant waitingSince;
     private @Nullable Instant deadline;
     private long lastArgumentsDigest;
 
     /** The outcome of an attempt, and the status that it reported, until they are stored. */
-    private @Nullable TaskCondition outcome;
+    private @Nullable TaskCondition pendingOutcome;
 
-    private @Nullable Object status;
+    private @Nullable Object pendingStatus;
 
     /** Whether a write may have announced an attempt that did not start, which must not count as a crash. */
     private boolean attemptAnnounced;
@@ -55,7 +55,7 @@ final class TaskMethod {
     // What the current reconciliation has decided.
     private @Nullable TaskCondition condition;
     private Object @Nullable [] pendingArguments;
-    private List<CompletableFuture<Boolean>> waiters = List.of();
+    private List<CompletableFuture<Boolean>> statusWriteWaiters = List.of();
 
     TaskMethod(OperatorContext<?> operator, Key key, Step step) {
         this.operator = operator;
@@ -66,22 +66,22 @@ final class TaskMethod {
     /** Takes in what has happened since the last reconciliation. This does not need the method's arguments. */
     void advance(HasMetadata resource, Now now) throws Exception {
         pendingArguments = null;
-        waiters = List.of();
+        statusWriteWaiters = List.of();
         condition = storedCondition(resource).orElse(null);
         TaskCondition current = condition == null ? TaskCondition.initial(now.instant()) : condition;
-        if (current.isFinished() && (attempt != null || outcome != null)) {
+        if (current.isFinished() && (runningAttempt != null || pendingOutcome != null)) {
             // Another replica, or a write whose response was lost, has stored the final status.
-            attempt = null;
-            status = null;
+            runningAttempt = null;
+            pendingStatus = null;
         }
-        if (attempt != null) {
-            observeAttempt(attempt, resource, current, now);
+        if (runningAttempt != null) {
+            observeAttempt(runningAttempt, resource, current, now);
         }
-        if (current.isFinished() || attempt != null) {
+        if (current.isFinished() || runningAttempt != null) {
             return;
         }
-        TaskCondition next = outcome != null ? outcome : conditionWithoutAttempt(resource, current, now);
-        if (condition != null || outcome != null || next.isFinished()) {
+        TaskCondition next = pendingOutcome != null ? pendingOutcome : conditionWithoutAttempt(resource, current, now);
+        if (condition != null || pendingOutcome != null || next.isFinished()) {
             condition = next;
         }
     }
@@ -90,12 +90,12 @@ final class TaskMethod {
             throws Exception {
         Call call = running.call();
         // In this order, because the thread sets the value before it waits or ends.
-        waiters = running.waiters();
+        statusWriteWaiters = running.statusWriteWaiters();
         boolean finished = call.isFinished();
-        status = step.isVoid() ? null : call.value().orElse(null);
+        pendingStatus = step.isVoid() ? null : call.latestValue().orElse(null);
         deadline = running.requestedDeadline().orElse(deadline);
         if (call.isInterrupted()) {
-            waiters = List.of();
+            statusWriteWaiters = List.of();
         }
         if (!finished) {
             findCancellation(resource, current, now).ifPresent(running::cancel);
@@ -105,62 +105,66 @@ final class TaskMethod {
             return;
         }
         if (call.isInterrupted()) {
-            outcome = running.cancellation()
+            pendingOutcome = running.cancellation()
                     .map(cause -> failedCondition(current, cause, now))
                     .orElse(null);
-        } else if (call.thrown() instanceof Exception thrown) {
+        } else if (call.failure() instanceof Exception thrown) {
             waitingSince = thrown instanceof Waiting ? running.waitingSince().orElse(now.instant()) : null;
-            outcome = conditionAfterException(thrown, current, now);
+            pendingOutcome = conditionAfterException(thrown, current, now);
         } else {
-            outcome = readOutcome(resource, current, now).orElseGet(() -> current.succeeded(now.instant()));
+            pendingOutcome =
+                    readOutcomeFromStatus(resource, current, now).orElseGet(() -> current.asSucceeded(now.instant()));
         }
-        attempt = null;
+        runningAttempt = null;
     }
 
     private TaskCondition conditionAfterException(Exception thrown, TaskCondition current, Now now) {
         if (thrown instanceof Stalled stalled) {
             return failedCondition(current, stalled, now);
         }
-        failure = CallFailure.of(operator, key, step, thrown, failure);
+        lastFailure = CallFailure.of(operator, key, step, thrown, lastFailure);
         if (thrown instanceof Waiting) {
             return current.withRunning(false);
         }
-        TaskCondition next = current.attemptFailed(failure.problem().message());
-        return isExhausted(next) ? next.failed("BackoffLimitExceeded", next.message(), now.instant()) : next;
+        TaskCondition next = current.withFailedAttempt(lastFailure.problem().message());
+        return hasExhaustedAttempts(next) ? next.asFailed("BackoffLimitExceeded", next.message(), now.instant()) : next;
     }
 
     private TaskCondition conditionWithoutAttempt(HasMetadata resource, TaskCondition current, Now now)
             throws Exception {
-        if (operator.background().isRunning(key, step)) {
+        if (operator.backgroundWork().isRunning(key, step)) {
             return current; // a call from before a shard moved is still stopping
         }
-        Optional<TaskCondition> finished = readOutcome(resource, current, now)
+        Optional<TaskCondition> finished = readOutcomeFromStatus(resource, current, now)
                 .or(() -> findCancellation(resource, current, now).map(cause -> failedCondition(current, cause, now)));
         if (finished.isPresent() || !current.isRunning() || attemptAnnounced) {
             return finished.orElse(current.withRunning(false));
         }
-        TaskCondition next = current.attemptFailed(STOPPED_MESSAGE
+        TaskCondition next = current.withFailedAttempt(OPERATOR_STOPPED_MESSAGE_PREFIX
                 + "during the previous attempt, this is attempt %d of %d; %s"
-                        .formatted(current.failedAttempts() + 2, step.task().attempts(), OOM_ADVICE));
-        return isExhausted(next)
-                ? next.failed(
+                        .formatted(
+                                current.failedAttempts() + 2,
+                                step.taskAnnotation().attempts(),
+                                OOM_ADVICE));
+        return hasExhaustedAttempts(next)
+                ? next.asFailed(
                         RESTARTED_REASON,
-                        STOPPED_MESSAGE
+                        OPERATOR_STOPPED_MESSAGE_PREFIX
                                 + "during the last of %d attempts; %s".formatted(next.failedAttempts(), OOM_ADVICE),
                         now.instant())
                 : next;
     }
 
-    private boolean isExhausted(TaskCondition current) {
-        return current.failedAttempts() >= step.task().attempts();
+    private boolean hasExhaustedAttempts(TaskCondition current) {
+        return current.failedAttempts() >= step.taskAnnotation().attempts();
     }
 
     private static TaskCondition failedCondition(TaskCondition current, Stalled cause, Now now) {
-        return current.failed(cause.reason(), String.valueOf(cause.getMessage()), now.instant());
+        return current.asFailed(cause.reason(), String.valueOf(cause.getMessage()), now.instant());
     }
 
     private Optional<Stalled> findCancellation(HasMetadata resource, TaskCondition current, Now now) {
-        String field = step.task().cancelledBy();
+        String field = step.taskAnnotation().cancelledBy();
         if (Annotations.isTrue(resource, CANCEL_ANNOTATION)
                 || (!field.isEmpty()
                         && operator.api()
@@ -170,21 +174,23 @@ final class TaskMethod {
             return Optional.of(new Stalled("Cancelled", "the task was cancelled"));
         }
         return Optional.ofNullable(deadline)
-                .or(() -> step.deadline().map(current.time()::plus))
+                .or(() -> step.deadline().map(current.transitionTime()::plus))
                 .filter(now::reached)
                 .map(time -> new Stalled(
                         "DeadlineExceeded",
                         "the task did not finish by " + time
-                                + (failure == null
+                                + (lastFailure == null
                                         ? ""
-                                        : "; last error: " + failure.problem().message())));
+                                        : "; last error: "
+                                                + lastFailure.problem().message())));
     }
 
     /** Returns the outcome that the task's {@code @Ready} method reads from the latest status. */
-    private Optional<TaskCondition> readOutcome(HasMetadata resource, TaskCondition current, Now now) throws Exception {
+    private Optional<TaskCondition> readOutcomeFromStatus(HasMetadata resource, TaskCondition current, Now now)
+            throws Exception {
         try {
             return isReady(resource, latestResult(resource).orElse(null))
-                    ? Optional.of(current.succeeded(now.instant()))
+                    ? Optional.of(current.asSucceeded(now.instant()))
                     : Optional.empty();
         } catch (Stalled e) {
             return Optional.of(failedCondition(current, e, now));
@@ -192,7 +198,7 @@ final class TaskMethod {
     }
 
     private boolean isReady(HasMetadata resource, @Nullable Object value) throws Exception {
-        Step ready = operator.plan().readinessStepOf(step).orElse(null);
+        Step ready = operator.plan().findReadinessStep(step).orElse(null);
         return ready != null
                 && value != null
                 && Boolean.TRUE.equals(operator.invoker().call(ready, new Object[] {resource, value}));
@@ -223,17 +229,17 @@ final class TaskMethod {
             throw new ArgumentResolver.UnresolvedArgumentException(
                     new Problem(null, Severity.STALLED, current.reason(), "failed: " + current.message()));
         }
-        if (attempt == null && !operator.background().isRunning(key, step)) {
+        if (runningAttempt == null && !operator.backgroundWork().isRunning(key, step)) {
             Object[] resolved = arguments.call();
             long digest = ArgumentDigest.compute(operator.api(), step, resolved);
-            boolean due = failure == null || failure.isDue(now) || digest != lastArgumentsDigest;
-            if (failure != null && (!due || outcome != null)) {
+            boolean due = lastFailure == null || lastFailure.isRetryDue(now) || digest != lastArgumentsDigest;
+            if (lastFailure != null && (!due || pendingOutcome != null)) {
                 // The next attempt must find the last report of this one in its resource.
                 if (due) {
                     now.reached(now.instant().plusMillis(1));
                 }
                 findCancellation(resource, current, now); // schedules the deadline
-                throw new ArgumentResolver.UnresolvedArgumentException(failure.problem());
+                throw new ArgumentResolver.UnresolvedArgumentException(lastFailure.problem());
             }
             lastArgumentsDigest = digest;
             pendingArguments = resolved;
@@ -242,7 +248,7 @@ final class TaskMethod {
             condition = current.withRunning(true);
         }
         problems.add(ExternalMethod.inProgressProblem(step));
-        if (current.message().startsWith(STOPPED_MESSAGE)) {
+        if (current.message().startsWith(OPERATOR_STOPPED_MESSAGE_PREFIX)) {
             problems.add(new Problem(null, Severity.WAITING, RESTARTED_REASON, current.message()));
         }
         throw new ArgumentResolver.UnresolvedArgumentException(ExternalMethod.inProgressProblem(step));
@@ -250,7 +256,7 @@ final class TaskMethod {
 
     /** Returns the status that the task has reported and that may not be stored yet. */
     Optional<Object> reportedStatus() {
-        return Optional.ofNullable(status);
+        return Optional.ofNullable(pendingStatus);
     }
 
     Optional<Condition> condition() {
@@ -264,7 +270,7 @@ final class TaskMethod {
                 : reportedStatus().or(() -> Optional.ofNullable(((CustomResource<?, ?>) resource).getStatus()));
     }
 
-    TaskState<Object> state(HasMetadata resource) {
+    TaskState<Object> toTaskState(HasMetadata resource) {
         Optional<TaskCondition> current = Optional.ofNullable(condition);
         return new TaskState<>(
                 step.isVoid() ? Optional.empty() : latestResult(resource),
@@ -289,21 +295,21 @@ final class TaskMethod {
                     .ifPresent(cause ->
                             LOG.warn("{} failed ({}): {}", Kind.describe(after), cause.reason(), cause.message()));
         }
-        outcome = null;
+        pendingOutcome = null;
         attemptAnnounced = false;
         if (accepted) {
-            status = null;
+            pendingStatus = null;
         }
-        waiters.forEach(waiter -> waiter.complete(accepted));
+        statusWriteWaiters.forEach(waiter -> waiter.complete(accepted));
         if (pendingArguments != null && stored.isRunning()) {
             TaskAttempt next = new TaskAttempt(stored, waitingSince);
             next.start(operator, step, pendingArguments, after);
-            attempt = next;
+            runningAttempt = next;
         }
         pendingArguments = null;
     }
 
     private Optional<TaskCondition> storedCondition(HasMetadata resource) {
-        return TaskCondition.find(step, operator.statusWriter().conditions(resource));
+        return TaskCondition.find(step, operator.statusWriter().storedConditions(resource));
     }
 }

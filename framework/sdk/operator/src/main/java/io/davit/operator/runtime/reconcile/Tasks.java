@@ -31,11 +31,11 @@ final class Tasks<P extends HasMetadata> {
         this.operator = operator;
         this.now = now;
         this.problems = problems;
-        if (Unreadable.of(resource).isEmpty()) {
+        if (Unreadable.findMarker(resource).isEmpty()) {
             operator.plan().steps(Role.TASK).forEach(step -> {
                 try {
-                    state.taskFor(step).advance(resource, now);
-                    advancedTasks.put(step, state.taskFor(step));
+                    state.taskMethodFor(step).advance(resource, now);
+                    advancedTasks.put(step, state.taskMethodFor(step));
                 } catch (Exception e) {
                     problemsByStep.put(step, problems.addException(step.name(), e));
                 }
@@ -44,7 +44,7 @@ final class Tasks<P extends HasMetadata> {
     }
 
     /** @param arguments called only if an attempt may start, so that a finished task does not depend on them */
-    StepResult result(Step step, P resource, Callable<Object[]> arguments) {
+    StepResult resolveResult(Step step, P resource, Callable<Object[]> arguments) {
         TaskMethod task = advancedTasks.get(step);
         if (task == null) {
             return new StepResult.Unavailable(Objects.requireNonNull(problemsByStep.get(step)));
@@ -55,7 +55,7 @@ final class Tasks<P extends HasMetadata> {
         } catch (Exception e) {
             result = new StepResult.Unavailable(problems.addException(step.name(), e));
         }
-        return new StepResult.TaskResult(result, task.state(resource));
+        return new StepResult.TaskResult(result, task.toTaskState(resource));
     }
 
     /**
@@ -63,7 +63,7 @@ final class Tasks<P extends HasMetadata> {
      *
      * @param reported the result of a {@code @Reported} method, which overrides the status of a task
      */
-    Optional<P> writeStatus(P resource, @Nullable Object reported, List<Condition> others) {
+    Optional<P> writeStatus(P resource, @Nullable Object reported, List<Condition> otherConditions) {
         List<Condition> conditions = new ArrayList<>();
         Object status = reported;
         for (Map.Entry<Step, TaskMethod> each : advancedTasks.entrySet()) {
@@ -76,11 +76,11 @@ final class Tasks<P extends HasMetadata> {
                 problems.addException(each.getKey().name(), e);
             }
         }
-        conditions.addAll(others);
-        int previousProblemCount = problems.problems().size();
+        conditions.addAll(otherConditions);
+        int previousProblemCount = problems.list().size();
         Optional<P> written = operator.statusWriter()
-                .write(resource, status, conditions, problems.problems(), now.instant(), problems::addRetried);
-        boolean accepted = problems.problems().size() == previousProblemCount;
+                .write(resource, status, conditions, problems.list(), now.instant(), problems::addRetryable);
+        boolean accepted = problems.list().size() == previousProblemCount;
         advancedTasks.forEach((step, task) -> {
             try {
                 task.onStatusWritten(resource, written.orElse(resource), accepted);

@@ -15,7 +15,7 @@ final class UnreadableObjects {
 
     /** @param method the method whose object it is; null for the resource itself */
     static Optional<Problem> findProblem(@Nullable String method, HasMetadata object) {
-        return Unreadable.of(object)
+        return Unreadable.findMarker(object)
                 .map(mark -> new Problem(method, Problem.Severity.STALLED, Unreadable.REASON, mark.message()));
     }
 
@@ -23,7 +23,7 @@ final class UnreadableObjects {
     static void requireReadable(@Nullable Object argument) {
         switch (argument) {
             case HasMetadata object ->
-                Unreadable.of(object).ifPresent(mark -> {
+                Unreadable.findMarker(object).ifPresent(mark -> {
                     throw new Stalled(Unreadable.REASON, mark.message());
                 });
             case Optional<?> optional -> optional.ifPresent(UnreadableObjects::requireReadable);

@@ -23,19 +23,19 @@ final class UnwatchedResources<P extends HasMetadata> {
 
     /** Passes each resource with dependents or the finalizer to the action. A failing namespace does not hide the others. */
     void forEach(Consumer<Key> action) {
-        operator.dependents().ownerKeys().forEach(action);
+        operator.dependentCaches().ownerKeys().forEach(action);
         // Only resources that do not match the selector can be missing from the cache.
         if (operator.plan().selector().isEmpty() || !operator.plan().needsFinalizer()) {
             return;
         }
-        Set<String> namespaces = operator.resources().scope().namespaces();
+        Set<String> namespaces = operator.resourceCache().scope().namespaces();
         if (namespaces.isEmpty()) {
             keysWithFinalizer(namespaces).forEach(action);
         }
         KubernetesClientException failure = null;
         for (String namespace : namespaces) {
             try {
-                if (!operator.resources().isForbidden(namespace)) {
+                if (!operator.resourceCache().isForbidden(namespace)) {
                     keysWithFinalizer(Set.of(namespace)).forEach(action);
                 }
             } catch (KubernetesClientException e) {

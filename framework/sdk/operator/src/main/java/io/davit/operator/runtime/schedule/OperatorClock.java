@@ -12,16 +12,16 @@ import java.util.concurrent.atomic.AtomicReference;
 /** The operators' clock. Tests can advance it, which immediately fires the timers that become due. */
 public final class OperatorClock extends Clock {
 
-    private final Clock clock;
+    private final Clock baseClock;
     private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
-    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> advanceListeners = new CopyOnWriteArrayList<>();
 
-    public OperatorClock(Clock clock) {
-        this.clock = clock;
+    public OperatorClock(Clock baseClock) {
+        this.baseClock = baseClock;
     }
 
     public Instant now() {
-        return clock.instant().plus(ahead.get());
+        return baseClock.instant().plus(ahead.get());
     }
 
     @Override
@@ -31,18 +31,18 @@ public final class OperatorClock extends Clock {
 
     @Override
     public ZoneId getZone() {
-        return clock.getZone();
+        return baseClock.getZone();
     }
 
     /** Returns the current time in another zone. The two clocks are advanced independently. */
     @Override
     public Clock withZone(ZoneId zone) {
-        return Clock.offset(clock.withZone(zone), ahead.get());
+        return Clock.offset(baseClock.withZone(zone), ahead.get());
     }
 
-    public void advance(Duration by) {
-        ahead.updateAndGet(before -> before.plus(by));
-        listeners.forEach(Runnable::run);
+    public void advance(Duration duration) {
+        ahead.updateAndGet(before -> before.plus(duration));
+        advanceListeners.forEach(Runnable::run);
     }
 
     /** Returns the total time by which the clock has been advanced. */
@@ -52,11 +52,11 @@ public final class OperatorClock extends Clock {
 
     /** Adds a listener that runs whenever the clock is advanced. */
     public void onAdvance(Runnable listener) {
-        listeners.add(listener);
+        advanceListeners.add(listener);
     }
 
     /** Removes a listener. */
     public void forget(Runnable listener) {
-        listeners.remove(listener);
+        advanceListeners.remove(listener);
     }
 }

@@ -16,18 +16,18 @@ import java.util.function.BooleanSupplier;
 public final class LocalShards {
 
     private final BooleanSupplier hasLease;
-    private final int[] runningCounts = new int[Shards.COUNT];
-    private Shards owned;
-    private Shards loading = Shards.NONE;
-    private volatile Shards cached;
-    private volatile Shards open;
+    private final int[] runningCountByShard = new int[Shards.SHARD_COUNT];
+    private Shards ownedShards;
+    private Shards loadingShards = Shards.NONE;
+    private volatile Shards cachedShards;
+    private volatile Shards openShards;
 
     /** @param hasLease whether this replica has renewed the Lease recently enough to act */
     LocalShards(Shards initial, BooleanSupplier hasLease) {
         this.hasLease = hasLease;
-        this.owned = initial;
-        this.cached = initial;
-        this.open = initial;
+        this.ownedShards = initial;
+        this.cachedShards = initial;
+        this.openShards = initial;
     }
 
     /** Returns the state of a replica that is not sharded: every shard is always open. */
@@ -37,17 +37,17 @@ public final class LocalShards {
 
     /** Returns whether the informers keep this resource and its dependents. */
     public boolean isCached(Key resource) {
-        return cached.contains(resource);
+        return cachedShards.contains(resource);
     }
 
     /** Returns whether this replica reconciles the resource. */
     public boolean isOpen(Key resource) {
-        return open.contains(resource);
+        return openShards.contains(resource);
     }
 
     /** Returns the number of shards whose resources this replica reconciles. */
-    public int openCount() {
-        return open.size();
+    public int openShardCount() {
+        return openShards.size();
     }
 
     /**
@@ -56,8 +56,8 @@ public final class LocalShards {
      * @return false if the shard is not open. Its resources are enqueued again if it opens.
      * @throws NotLeadingException if the renew deadline has passed, as after a pause of the process
      */
-    public boolean run(Key resource, Runnable reconciliation) {
-        int shard = Shards.indexOf(resource);
+    public boolean runIfOpen(Key resource, Runnable reconciliation) {
+        int shard = Shards.shardOf(resource);
         if (!tryEnter(shard)) {
             return false;
         }
@@ -70,41 +70,41 @@ public final class LocalShards {
     }
 
     private synchronized boolean tryEnter(int shard) {
-        if (!open.contains(shard)) {
+        if (!openShards.contains(shard)) {
             return false;
         }
         if (!hasLease.getAsBoolean()) {
             throw new NotLeadingException();
         }
-        runningCounts[shard]++;
+        runningCountByShard[shard]++;
         return true;
     }
 
     private synchronized void exit(int shard) {
-        if (--runningCounts[shard] == 0 && !open.contains(shard)) {
+        if (--runningCountByShard[shard] == 0 && !openShards.contains(shard)) {
             notifyAll();
         }
     }
 
-    synchronized Shards owned() {
-        return owned;
+    synchronized Shards ownedShards() {
+        return ownedShards;
     }
 
     /** Returns whether no reconciliation is running. */
     synchronized boolean isIdle() {
-        return Arrays.stream(runningCounts).allMatch(count -> count == 0);
+        return Arrays.stream(runningCountByShard).allMatch(count -> count == 0);
     }
 
     /** Returns whether exactly the held shards are cached and open. */
     synchronized boolean isSettled() {
-        return open.equals(owned) && cached.equals(owned);
+        return openShards.equals(ownedShards) && cachedShards.equals(ownedShards);
     }
 
     /** Sets the held shards, and closes all others immediately. */
-    synchronized void setOwned(Shards shards) {
-        owned = shards;
-        open = open.intersect(shards);
-        loading = loading.intersect(shards);
+    synchronized void setOwnedShards(Shards shards) {
+        ownedShards = shards;
+        openShards = openShards.intersect(shards);
+        loadingShards = loadingShards.intersect(shards);
         notifyAll();
     }
 
@@ -112,43 +112,43 @@ public final class LocalShards {
      * Gives up as many as {@code count} of the candidates in which no reconciliation is running, and returns them.
      * Shards that are not open go first, and those in {@code lastResort} last.
      */
-    synchronized Shards closeIdle(Shards candidates, int count, Shards lastResort) {
+    synchronized Shards closeIdleShards(Shards candidates, int count, Shards lastResort) {
         Shards closed = Shards.of(candidates.stream()
-                .filter(shard -> runningCounts[shard] == 0)
+                .filter(shard -> runningCountByShard[shard] == 0)
                 .boxed()
                 .sorted(Comparator.<Integer, Boolean>comparing(lastResort::contains)
-                        .thenComparing(shard -> open.contains(shard))
+                        .thenComparing(shard -> openShards.contains(shard))
                         .thenComparing(Comparator.<Integer>reverseOrder()))
                 .limit(count)
                 .mapToInt(Integer::intValue));
-        setOwned(owned.minus(closed));
+        setOwnedShards(ownedShards.minus(closed));
         return closed;
     }
 
     /** Blocks until the caches need to change and no reconciliation is running in a closed shard. */
     synchronized void awaitChange() throws InterruptedException {
-        while (isSettled() || Shards.ALL.minus(open).stream().anyMatch(shard -> runningCounts[shard] > 0)) {
+        while (isSettled() || Shards.ALL.minus(openShards).stream().anyMatch(shard -> runningCountByShard[shard] > 0)) {
             wait();
         }
     }
 
     /** Stops caching the shards that are not open, because another replica may have changed their resources. */
-    synchronized void uncacheClosed() {
-        cached = open;
+    synchronized void stopCachingClosedShards() {
+        cachedShards = openShards;
     }
 
     /** Starts caching the held shards that are not cached, and returns whether there are any. */
     synchronized boolean startLoading() {
-        loading = owned.minus(cached);
-        cached = cached.plus(loading);
-        return !loading.isEmpty();
+        loadingShards = ownedShards.minus(cachedShards);
+        cachedShards = cachedShards.plus(loadingShards);
+        return !loadingShards.isEmpty();
     }
 
     /** Opens and returns the shards that have been held without interruption since {@link #startLoading}. */
     synchronized Shards finishLoading() {
-        Shards loaded = loading;
-        open = open.plus(loaded);
-        loading = Shards.NONE;
+        Shards loaded = loadingShards;
+        openShards = openShards.plus(loaded);
+        loadingShards = Shards.NONE;
         return loaded;
     }
 }

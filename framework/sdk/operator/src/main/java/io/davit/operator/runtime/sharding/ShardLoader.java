@@ -14,8 +14,8 @@ record ShardLoader(LocalShards shards, ShardedWork work) implements Runnable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 shards.awaitChange();
-                sync();
-                LOG.info("This replica reconciles {} of {} shards", shards.openCount(), Shards.COUNT);
+                syncCaches();
+                LOG.info("This replica reconciles {} of {} shards", shards.openShardCount(), Shards.SHARD_COUNT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -23,11 +23,11 @@ record ShardLoader(LocalShards shards, ShardedWork work) implements Runnable {
     }
 
     /** Evicts the shards that were closed, then loads and opens the newly held ones. */
-    void sync() throws InterruptedException {
-        shards.uncacheClosed();
-        work.evict();
+    void syncCaches() throws InterruptedException {
+        shards.stopCachingClosedShards();
+        work.evictUncachedResources();
         if (shards.startLoading()) {
-            work.load();
+            work.reloadCaches();
             work.enqueue(shards.finishLoading()::contains);
         }
     }

@@ -22,21 +22,21 @@ import java.util.stream.Stream;
  */
 final class ShardMember implements LeaseHolder {
 
-    static final String GROUP = "sharded-replicas";
+    static final String GROUP_HOLDER_IDENTITY = "sharded-replicas";
 
     /** When a replica's renewal counter was first seen with this value, on the local monotonic clock. */
-    private record Observation(long renewals, long observedAt) {}
+    private record Observation(long renewalCount, long observedAtNanos) {}
 
     private final String identity;
-    private final LeaseTimes times;
+    private final LeaseTimes leaseTimes;
     private final LongSupplier nanoTime;
     private final LocalShards localShards;
     private final ShardedWork work;
     private final Listener listener;
-    private final Map<String, Observation> observations = new HashMap<>();
-    private Set<String> knownReplicas = Set.of();
-    private long joinedAt;
-    private long renewals;
+    private final Map<String, Observation> observationsByReplica = new HashMap<>();
+    private Set<String> lastSeenReplicas = Set.of();
+    private long lastJoinNanos;
+    private long renewalCount;
     private ShardTable proposedTable = ShardTable.EMPTY;
 
     /** The replica's view of its term. */
@@ -51,13 +51,13 @@ final class ShardMember implements LeaseHolder {
 
     ShardMember(
             String identity,
-            LeaseTimes times,
+            LeaseTimes leaseTimes,
             LongSupplier nanoTime,
             LocalShards localShards,
             ShardedWork work,
             Listener listener) {
         this.identity = identity;
-        this.times = times;
+        this.leaseTimes = leaseTimes;
         this.nanoTime = nanoTime;
         this.localShards = localShards;
         this.work = work;
@@ -66,36 +66,39 @@ final class ShardMember implements LeaseHolder {
 
     @Override
     public String identity() {
-        return GROUP;
+        return GROUP_HOLDER_IDENTITY;
     }
 
     /** Nobody renews a Lease whose table is invalid, so it expires like that of another holder. */
     @Override
     public boolean holds(Lease lease) {
-        return LeaseHolder.super.holds(lease) && ShardTable.of(lease).isPresent();
+        return LeaseHolder.super.holds(lease) && ShardTable.readFrom(lease).isPresent();
     }
 
     @Override
     public boolean addStateTo(Lease lease, boolean renewal) {
-        ShardTable table = renewal ? withoutExpired(ShardTable.of(lease).orElseThrow()) : ShardTable.EMPTY;
+        ShardTable table =
+                renewal ? withoutExpiredReplicas(ShardTable.readFrom(lease).orElseThrow()) : ShardTable.EMPTY;
         Replica before = table.replicas().get(identity);
         if (listener.isMember()
-                ? before == null || !localShards.owned().minus(before.shards()).isEmpty()
+                ? before == null
+                        || !localShards.ownedShards().minus(before.shards()).isEmpty()
                 : !localShards.isIdle()) {
             // This replica was removed, or a reconciliation of its previous term could still write.
             return false;
         }
         Shards owned = before == null ? Shards.NONE : before.shards();
         boolean leader = (before != null && before.leader()) || !table.hasLeader();
-        int seconds = Math.toIntExact(Math.ceilDiv(times.leaseDuration().toMillis(), 1000));
-        table = table.withReplica(identity, new Replica(owned, leader, ++renewals, seconds));
-        proposedTable = table.withReplica(identity, new Replica(rebalance(table, owned), leader, renewals, seconds));
+        int seconds = Math.toIntExact(Math.ceilDiv(leaseTimes.leaseDuration().toMillis(), 1000));
+        table = table.withReplica(identity, new Replica(owned, leader, ++renewalCount, seconds));
+        proposedTable =
+                table.withReplica(identity, new Replica(rebalance(table, owned), leader, renewalCount, seconds));
         proposedTable.writeTo(lease);
         return true;
     }
 
     @Override
-    public void onWritten() {
+    public void onLeaseWritten() {
         listener.onRenewed(
                 proposedTable.replicas().getOrDefault(identity, new Replica(Shards.NONE, false, 0, 0)),
                 proposedTable.replicas().size());
@@ -107,39 +110,39 @@ final class ShardMember implements LeaseHolder {
         if (!localShards.isIdle()) {
             return false;
         }
-        ShardTable rest = ShardTable.of(lease).orElseThrow().withoutReplicas(identity::equals);
+        ShardTable rest = ShardTable.readFrom(lease).orElseThrow().withoutReplicas(identity::equals);
         rest.writeTo(lease);
         return rest.replicas().isEmpty();
     }
 
     @Override
-    public String describeStart() {
+    public String describeTermStart() {
         return identity + " joined the sharded replicas";
     }
 
     @Override
-    public String describeEnd() {
+    public String describeTermEnd() {
         return identity + " gave up its shards";
     }
 
-    private ShardTable withoutExpired(ShardTable table) {
+    private ShardTable withoutExpiredReplicas(ShardTable table) {
         long now = nanoTime.getAsLong();
-        observations.keySet().retainAll(table.replicas().keySet());
+        observationsByReplica.keySet().retainAll(table.replicas().keySet());
         Map<String, Boolean> expired = new HashMap<>();
         table.replicas().forEach((other, replica) -> {
-            Observation last = observations.merge(
+            Observation last = observationsByReplica.merge(
                     other,
-                    new Observation(replica.renewals(), now),
-                    (old, fresh) -> old.renewals() == fresh.renewals() ? old : fresh);
+                    new Observation(replica.renewalCount(), now),
+                    (old, fresh) -> old.renewalCount() == fresh.renewalCount() ? old : fresh);
             long duration = Duration.ofSeconds(replica.leaseDurationSeconds()).toNanos();
-            expired.put(other, !other.equals(identity) && now - last.observedAt() >= duration);
+            expired.put(other, !other.equals(identity) && now - last.observedAtNanos() >= duration);
         });
         return table.withoutReplicas(other -> expired.getOrDefault(other, false));
     }
 
     private Shards rebalance(ShardTable table, Shards owned) {
         int missing = table.shardQuota(identity) - owned.size();
-        if (isForming(table)) {
+        if (isWaitingForPeers(table)) {
             return owned;
         }
         return missing >= 0
@@ -148,24 +151,25 @@ final class ShardMember implements LeaseHolder {
     }
 
     /** Replicas that start together wait for each other, so that the first does not load all resources. */
-    private boolean isForming(ShardTable table) {
+    private boolean isWaitingForPeers(ShardTable table) {
         long now = nanoTime.getAsLong();
-        if (!knownReplicas.containsAll(table.replicas().keySet()) || !listener.isMember()) {
-            joinedAt = now;
+        if (!lastSeenReplicas.containsAll(table.replicas().keySet()) || !listener.isMember()) {
+            lastJoinNanos = now;
         }
-        knownReplicas = Set.copyOf(table.replicas().keySet());
+        lastSeenReplicas = Set.copyOf(table.replicas().keySet());
         return table.unassignedShards().equals(Shards.ALL)
-                && now - joinedAt < times.retryPeriod().multipliedBy(2).toNanos();
+                && now - lastJoinNanos
+                        < leaseTimes.retryPeriod().multipliedBy(2).toNanos();
     }
 
     /** Returns up to {@code count} shards in which nothing runs any more. One whose background task does not stop is kept. */
     private Shards releaseShards(Shards owned, int count) {
-        Shards closed = localShards.closeIdle(owned, count, shardsOf(work.pinnedResources()));
-        work.interrupt(closed::contains, times.retryPeriod().dividedBy(4));
-        return closed.minus(shardsOf(work.busyResources()));
+        Shards closed = localShards.closeIdleShards(owned, count, shardsOf(work.pinnedResources()));
+        work.interruptBackgroundTasks(closed::contains, leaseTimes.retryPeriod().dividedBy(4));
+        return closed.minus(shardsOf(work.resourcesWithBackgroundTasks()));
     }
 
     private static Shards shardsOf(Stream<Key> resources) {
-        return Shards.of(resources.mapToInt(Shards::indexOf));
+        return Shards.of(resources.mapToInt(Shards::shardOf));
     }
 }

@@ -20,29 +20,29 @@ import java.util.function.Predicate;
  */
 record ShardTable(SortedMap<String, Replica> replicas) {
 
-    static final String ANNOTATION = "davit.io/shards";
+    static final String SHARDS_ANNOTATION = "davit.io/shards";
     static final ShardTable EMPTY = new ShardTable(new TreeMap<>());
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     /**
      * @param leader whether it runs the controllers that are not sharded
-     * @param renewals a counter whose change shows that the replica is alive
+     * @param renewalCount a counter whose change shows that the replica is alive
      * @param leaseDurationSeconds how long the counter must stay unchanged before the replica may be removed
      */
-    record Replica(Shards shards, boolean leader, long renewals, int leaseDurationSeconds) {}
+    record Replica(Shards shards, boolean leader, long renewalCount, int leaseDurationSeconds) {}
 
     /** Returns the Lease's table; empty if it has none, or an invalid one. */
-    static Optional<ShardTable> of(Lease lease) {
+    static Optional<ShardTable> readFrom(Lease lease) {
         Map<String, String> annotations = lease.getMetadata().getAnnotations();
-        return Optional.ofNullable(annotations == null ? null : annotations.get(ANNOTATION))
+        return Optional.ofNullable(annotations == null ? null : annotations.get(SHARDS_ANNOTATION))
                 .flatMap(ShardTable::parse);
     }
 
     private static Optional<ShardTable> parse(String text) {
         SortedMap<String, Replica> replicas = new TreeMap<>();
         try {
-            JsonNode table = JSON.readTree(text);
+            JsonNode table = MAPPER.readTree(text);
             table.properties()
                     .forEach(each -> replicas.put(
                             each.getKey(),
@@ -62,15 +62,15 @@ record ShardTable(SortedMap<String, Replica> replicas) {
 
     /** Stores the table in the Lease, whose duration then covers that of every replica. */
     void writeTo(Lease lease) {
-        ObjectNode table = JSON.createObjectNode();
+        ObjectNode table = MAPPER.createObjectNode();
         replicas.forEach((identity, replica) -> table.putObject(identity)
                 .put("shards", replica.shards().toString())
                 .put("leader", replica.leader())
-                .put("renewals", replica.renewals())
+                .put("renewals", replica.renewalCount())
                 .put("leaseDurationSeconds", replica.leaseDurationSeconds()));
         Map<String, String> annotations = new HashMap<>();
         Optional.ofNullable(lease.getMetadata().getAnnotations()).ifPresent(annotations::putAll);
-        annotations.compute(ANNOTATION, (name, before) -> replicas.isEmpty() ? null : table.toString());
+        annotations.compute(SHARDS_ANNOTATION, (name, before) -> replicas.isEmpty() ? null : table.toString());
         lease.getMetadata().setAnnotations(annotations);
         replicas.values().stream()
                 .map(Replica::leaseDurationSeconds)
@@ -102,6 +102,6 @@ record ShardTable(SortedMap<String, Replica> replicas) {
     /** Returns how many shards a replica in the table should hold. The quotas add up to all shards and differ by at most one. */
     int shardQuota(String identity) {
         int rank = replicas.headMap(identity).size();
-        return Shards.COUNT / replicas.size() + (rank < Shards.COUNT % replicas.size() ? 1 : 0);
+        return Shards.SHARD_COUNT / replicas.size() + (rank < Shards.SHARD_COUNT % replicas.size() ? 1 : 0);
     }
 }

@@ -15,20 +15,20 @@ public interface ShardedWork {
     void suspend();
 
     /** Discards the objects and state of resources that are no longer {@linkplain LocalShards#isCached cached}. */
-    void evict();
+    void evictUncachedResources();
 
     /** Blocks until the caches hold the API server's current state of all {@linkplain LocalShards#isCached cached} resources. */
-    void load() throws InterruptedException;
+    void reloadCaches() throws InterruptedException;
 
     /** Enqueues these resources. */
     void enqueue(Predicate<Key> resources);
 
     /** Returns the resources that have a background task. */
-    Stream<Key> busyResources();
+    Stream<Key> resourcesWithBackgroundTasks();
 
     /** Returns the resources with a background task that would lose its progress, or that ignores an interrupt. */
     Stream<Key> pinnedResources();
 
     /** Interrupts the background tasks of these resources, and waits up to the timeout for them to stop. */
-    void interrupt(Predicate<Key> resources, Duration timeout);
+    void interruptBackgroundTasks(Predicate<Key> resources, Duration timeout);
 }

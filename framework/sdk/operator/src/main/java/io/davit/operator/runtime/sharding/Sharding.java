@@ -26,11 +26,11 @@ public final class Sharding implements Leadership {
     private final Thread loaderThread;
     private volatile boolean member;
     private volatile boolean leader;
-    private volatile int replicas;
+    private volatile int replicaCount;
 
     /**
      * @param identity distinct for each replica
-     * @param elect creates the election for a holder, and with a callback for the end of a term
+     * @param electionFactory creates the election for a holder, and with a callback for the end of a term
      * @param onStartLeading called when this replica begins to lead
      * @param onStopLeading called when it no longer does
      */
@@ -38,15 +38,15 @@ public final class Sharding implements Leadership {
             String identity,
             LeaseTimes times,
             LongSupplier nanoTime,
-            BiFunction<LeaseHolder, Runnable, LeaderElection> elect,
+            BiFunction<LeaseHolder, Runnable, LeaderElection> electionFactory,
             ShardedWork work,
             Runnable onStartLeading,
             Runnable onStopLeading) {
         this.work = work;
         this.onStartLeading = onStartLeading;
         this.onStopLeading = onStopLeading;
-        this.election =
-                elect.apply(new ShardMember(identity, times, nanoTime, localShards, work, new Term()), this::endTerm);
+        this.election = electionFactory.apply(
+                new ShardMember(identity, times, nanoTime, localShards, work, new Term()), this::endTerm);
         this.loader = new ShardLoader(localShards, work);
         this.loaderThread = Thread.ofVirtual().name("shard-loader").unstarted(loader);
     }
@@ -72,8 +72,8 @@ public final class Sharding implements Leadership {
     }
 
     /** Returns the number of replicas at the last renewal, or 0 if this replica is not among them. */
-    public int replicas() {
-        return replicas;
+    public int replicaCount() {
+        return replicaCount;
     }
 
     /** Returns whether this replica reconciles all the shards that it holds, and has evicted the others. */
@@ -94,8 +94,8 @@ public final class Sharding implements Leadership {
 
     private void endTerm() {
         member = false;
-        replicas = 0;
-        localShards.setOwned(Shards.NONE);
+        replicaCount = 0;
+        localShards.setOwnedShards(Shards.NONE);
         work.suspend();
         setLeader(false);
     }
@@ -124,8 +124,8 @@ public final class Sharding implements Leadership {
                 member = true;
                 work.resume();
             }
-            replicas = count;
-            localShards.setOwned(entry.shards());
+            replicaCount = count;
+            localShards.setOwnedShards(entry.shards());
             setLeader(entry.leader());
         }
     }

@@ -10,10 +10,10 @@ import java.util.zip.CRC32;
 public final class Shards {
 
     /** Replicas of different releases run side by side, so a change to the count or the hash needs a new {@code holderIdentity}. */
-    public static final int COUNT = 256;
+    public static final int SHARD_COUNT = 256;
 
     static final Shards NONE = new Shards(new BitSet());
-    static final Shards ALL = of(IntStream.range(0, COUNT));
+    static final Shards ALL = of(IntStream.range(0, SHARD_COUNT));
 
     private final BitSet bits;
 
@@ -22,10 +22,10 @@ public final class Shards {
     }
 
     /** Returns the shard of a resource. */
-    static int indexOf(Key resource) {
+    static int shardOf(Key resource) {
         CRC32 hash = new CRC32();
         hash.update(resource.toString().getBytes(StandardCharsets.UTF_8));
-        return (int) (hash.getValue() % COUNT);
+        return (int) (hash.getValue() % SHARD_COUNT);
     }
 
     static Shards of(IntStream shards) {
@@ -43,7 +43,7 @@ public final class Shards {
             int dash = range.indexOf('-');
             int first = Integer.parseInt(dash < 0 ? range : range.substring(0, dash));
             int last = Integer.parseInt(range.substring(dash + 1));
-            if (first > last || last >= COUNT) {
+            if (first > last || last >= SHARD_COUNT) {
                 throw new IllegalArgumentException(range + " is not a range of shards");
             }
             bits.set(first, last + 1);
@@ -52,7 +52,7 @@ public final class Shards {
     }
 
     boolean contains(Key resource) {
-        return contains(indexOf(resource));
+        return contains(shardOf(resource));
     }
 
     boolean contains(int shard) {

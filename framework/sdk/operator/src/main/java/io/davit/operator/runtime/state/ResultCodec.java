@@ -73,6 +73,6 @@ public final class ResultCodec {
                 step.isVoid()
                         ? Done.class
                         : GenericTypeResolver.resolveType(step.method().getGenericReturnType(), plan.type()));
-        return AsyncResults.isAwaited(declared.getRawClass()) ? declared.containedTypeOrUnknown(0) : declared;
+        return AsyncResults.isAwaitable(declared.getRawClass()) ? declared.containedTypeOrUnknown(0) : declared;
     }
 }

@@ -28,47 +28,47 @@ import org.jspecify.annotations.Nullable;
  * restore changes it. The owner is a hash of the same data, which distinguishes a copied value from a corrupt one.
  */
 public final class StateAnnotation {
-    private static final String SUFFIX = "/external-state";
-    private static final Pattern PATTERN = Pattern.compile("v1:([-0-9a-f]{36}):([-._a-zA-Z0-9]{1,253}):(.+)");
+    private static final String ANNOTATION_SUFFIX = "/external-state";
+    private static final Pattern VALUE_PATTERN = Pattern.compile("v1:([-0-9a-f]{36}):([-._a-zA-Z0-9]{1,253}):(.+)");
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int NONCE_BYTES = 12;
-    private static final int TAG_BITS = 128;
+    private static final int GCM_TAG_BITS = 128;
 
-    private final String operator;
+    private final String operatorName;
     private final String kind;
-    private final StateKeys keys;
+    private final StateKeys encryptionKeys;
 
-    public StateAnnotation(String operator, Class<? extends HasMetadata> kind, StateKeys keys) {
-        this.operator = operator;
+    public StateAnnotation(String operatorName, Class<? extends HasMetadata> kind, StateKeys encryptionKeys) {
+        this.operatorName = operatorName;
         this.kind = HasMetadata.getFullResourceName(kind);
-        this.keys = keys;
+        this.encryptionKeys = encryptionKeys;
     }
 
     /** Returns the annotations without the state of any operator. */
-    public static Map<String, String> otherAnnotations(ObjectMeta metadata) {
+    public static Map<String, String> annotationsWithoutState(ObjectMeta metadata) {
         Map<String, String> annotations =
                 new LinkedHashMap<>(Objects.requireNonNullElse(metadata.getAnnotations(), Map.of()));
-        annotations.keySet().removeIf(name -> name.endsWith(SUFFIX));
+        annotations.keySet().removeIf(name -> name.endsWith(ANNOTATION_SUFFIX));
         return annotations;
     }
 
-    String operator() {
-        return operator;
+    String operatorName() {
+        return operatorName;
     }
 
-    String name() {
-        return operator + SUFFIX;
+    String annotationKey() {
+        return operatorName + ANNOTATION_SUFFIX;
     }
 
     /** Returns the annotation's value, or null if the resource has none. */
-    public @Nullable String value(ObjectMeta metadata) {
+    public @Nullable String rawValue(ObjectMeta metadata) {
         return metadata.getAnnotations() == null
                 ? null
-                : metadata.getAnnotations().get(name());
+                : metadata.getAnnotations().get(annotationKey());
     }
 
     String encrypt(Key resource, StateRecord state) {
-        String key = keys.currentKeyName();
+        String key = encryptionKeys.currentKeyName();
         byte[] nonce = new byte[NONCE_BYTES];
         RANDOM.nextBytes(nonce);
         try {
@@ -91,7 +91,7 @@ public final class StateAnnotation {
      * @throws Stalled if the value was modified
      */
     Optional<StateRecord> decrypt(Key resource, String value) {
-        Matcher parts = PATTERN.matcher(value);
+        Matcher parts = VALUE_PATTERN.matcher(value);
         if (!parts.matches()) {
             throw corruptStateException();
         }
@@ -111,22 +111,23 @@ public final class StateAnnotation {
         return new Stalled(
                 "StateCorrupt",
                 "the annotation %s was modified; restore its value, or remove it to discard the stored results"
-                        .formatted(name()));
+                        .formatted(annotationKey()));
     }
 
     private Cipher newCipher(int mode, String key, byte[] nonce, Key resource) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, keys.get(key), new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
-        cipher.updateAAD(identity(resource));
+        cipher.init(mode, encryptionKeys.requireKey(key), new GCMParameterSpec(GCM_TAG_BITS, nonce, 0, NONCE_BYTES));
+        cipher.updateAAD(associatedData(resource));
         return cipher;
     }
 
     private String ownerId(Key resource) {
-        return UUID.nameUUIDFromBytes(identity(resource)).toString();
+        return UUID.nameUUIDFromBytes(associatedData(resource)).toString();
     }
 
-    private byte[] identity(Key resource) {
-        return String.join("/", operator, kind, Objects.requireNonNullElse(resource.namespace(), ""), resource.name())
+    private byte[] associatedData(Key resource) {
+        return String.join(
+                        "/", operatorName, kind, Objects.requireNonNullElse(resource.namespace(), ""), resource.name())
                 .getBytes(StandardCharsets.UTF_8);
     }
 }

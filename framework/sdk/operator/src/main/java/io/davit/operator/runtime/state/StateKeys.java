@@ -34,15 +34,15 @@ public final class StateKeys {
     private static final int KEY_BYTES = 32;
 
     private final ApiClient api;
-    private final String name;
+    private final String secretName;
     private final InstantSource clock;
     private final Lock lock = new ReentrantLock();
-    private volatile NavigableMap<String, String> keys = new TreeMap<>();
-    private Instant refreshAt = Instant.MIN;
+    private volatile NavigableMap<String, String> encodedKeysByName = new TreeMap<>();
+    private Instant nextRefreshAt = Instant.MIN;
 
-    public StateKeys(ApiClient api, String name, InstantSource clock) {
+    public StateKeys(ApiClient api, String secretName, InstantSource clock) {
         this.api = api;
-        this.name = name;
+        this.secretName = secretName;
         this.clock = clock;
     }
 
@@ -50,22 +50,22 @@ public final class StateKeys {
     String currentKeyName() {
         lock.lock();
         try {
-            if (!clock.instant().isBefore(refreshAt)) {
+            if (!clock.instant().isBefore(nextRefreshAt)) {
                 refresh();
-                refreshAt = clock.instant().plus(REFRESH_INTERVAL);
+                nextRefreshAt = clock.instant().plus(REFRESH_INTERVAL);
             }
-            return keys.lastKey();
+            return encodedKeysByName.lastKey();
         } finally {
             lock.unlock();
         }
     }
 
     /** @throws Waiting if the Secret has no such key */
-    SecretKey get(String id) {
-        if (!keys.containsKey(id)) {
+    SecretKey requireKey(String id) {
+        if (!encodedKeysByName.containsKey(id)) {
             readSecret();
         }
-        byte[] key = Base64.getDecoder().decode(keys.getOrDefault(id, ""));
+        byte[] key = Base64.getDecoder().decode(encodedKeysByName.getOrDefault(id, ""));
         if (key.length != KEY_BYTES) {
             throw new Waiting(
                     "StateKeyMissing",
@@ -81,7 +81,7 @@ public final class StateKeys {
                 createSecret();
             }
         } catch (KubernetesClientException e) {
-            if (keys.isEmpty()) {
+            if (encodedKeysByName.isEmpty()) {
                 throw e;
             }
             LOG.warn("Could not refresh {}: {}", describeSecret(), e.getMessage());
@@ -89,23 +89,24 @@ public final class StateKeys {
     }
 
     private boolean readSecret() {
-        Optional<Map<String, String>> data =
-                api.get(SECRET_KIND, api.namespace(), name).map(Secret::getData).filter(each -> !each.isEmpty());
-        data.ifPresent(found -> keys = new TreeMap<>(found));
+        Optional<Map<String, String>> data = api.get(SECRET_KIND, api.namespace(), secretName)
+                .map(Secret::getData)
+                .filter(each -> !each.isEmpty());
+        data.ifPresent(found -> encodedKeysByName = new TreeMap<>(found));
         return data.isPresent();
     }
 
     private void createSecret() {
-        Map<String, String> data = keys.isEmpty() ? generateKey() : keys;
+        Map<String, String> data = encodedKeysByName.isEmpty() ? generateKey() : encodedKeysByName;
         Secret secret = new SecretBuilder()
                 .withNewMetadata()
-                .withName(name)
+                .withName(secretName)
                 .endMetadata()
                 .withData(data)
                 .build();
         try {
             api.tell("POST", SECRET_KIND.path(api.namespace()), "application/json", secret);
-            keys = new TreeMap<>(data);
+            encodedKeysByName = new TreeMap<>(data);
             LOG.info("Created {}, which encrypts the external state; include it in your backups", describeSecret());
         } catch (KubernetesClientException e) {
             // Another replica may have been first.
@@ -125,6 +126,6 @@ public final class StateKeys {
     }
 
     private String describeSecret() {
-        return SECRET_KIND.describe(api.namespace(), name);
+        return SECRET_KIND.describe(api.namespace(), secretName);
     }
 }

@@ -54,7 +54,7 @@ public final class StateRecord {
         return json.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    boolean hasTooLargeResults() {
+    boolean exceedsResultSizeLimit() {
         return utf8Length(json.path(CALLS_FIELD).toString()) > MAX_CALLS_BYTES;
     }
 
@@ -62,7 +62,7 @@ public final class StateRecord {
         return new StateRecord(json.deepCopy());
     }
 
-    boolean isSameAs(StateRecord other) {
+    boolean hasSameContent(StateRecord other) {
         // Unlike equals, this ignores whether a number was parsed as an int or a long.
         return Digest.compute(json) == Digest.compute(other.json);
     }
@@ -72,7 +72,7 @@ public final class StateRecord {
     }
 
     /** Returns whether the record has been stored, which happens when the operator first accepts the resource. */
-    public boolean exists() {
+    public boolean isPersisted() {
         return revision() > 0;
     }
 
@@ -94,7 +94,7 @@ public final class StateRecord {
     public void markStarted(String method, String uid) {
         if (!hasStarted(method)) {
             String seed = uid + "/" + method + "/" + json.path(EPOCH_FIELD).asInt();
-            callNode(method)
+            getOrCreateCallNode(method)
                     .put(
                             IDEMPOTENCY_KEY_FIELD,
                             UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8))
@@ -114,7 +114,7 @@ public final class StateRecord {
 
     /** @param result null if the last result cannot be stored, so that an older one does not stand in for it */
     public void setResult(String method, @Nullable String result) {
-        callNode(method).put(RESULT_FIELD, result);
+        getOrCreateCallNode(method).put(RESULT_FIELD, result);
     }
 
     /** Returns a copy of something that a cleanup needs, and that may be changed or deleted first. */
@@ -124,16 +124,16 @@ public final class StateRecord {
 
     /** Stores a copy, and returns false if it has just become too large. */
     public boolean saveCopy(String name, JsonNode value) {
-        boolean known = savedCopy(name).isNull();
+        boolean alreadyTooLarge = savedCopy(name).isNull();
         ObjectNode copies = json.withObjectProperty(COPIES_FIELD).set(name, value);
         if (utf8Length(copies.toString()) <= MAX_COPIES_BYTES) {
             return true;
         }
         copies.putNull(name);
-        return known;
+        return alreadyTooLarge;
     }
 
-    public boolean isCleaned(String cleanup) {
+    public boolean isCleanupFinished(String cleanup) {
         return json.path(CLEANED_FIELD).has(cleanup);
     }
 
@@ -146,12 +146,12 @@ public final class StateRecord {
     }
 
     /** Records a finished cleanup. The results remain, because later cleanups may take them. */
-    public void setCleaned(String cleanup, List<String> methods) {
+    public void markCleanupFinished(String cleanup, List<String> methods) {
         methods.forEach(json.withObjectProperty(CLEANED_FIELD).putArray(cleanup)::add);
     }
 
     /** Forgets the work that was cleaned up, so that it starts over with new idempotency keys. */
-    public void forgetCleaned() {
+    public void resetFinishedCleanups() {
         JsonNode cleaned = json.remove(CLEANED_FIELD);
         if (cleaned != null) {
             cleaned.valueStream()
@@ -161,7 +161,7 @@ public final class StateRecord {
         }
     }
 
-    private ObjectNode callNode(String method) {
+    private ObjectNode getOrCreateCallNode(String method) {
         return json.withObjectProperty(CALLS_FIELD).withObjectProperty(method);
     }
 }

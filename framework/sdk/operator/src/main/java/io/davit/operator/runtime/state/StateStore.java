@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  * <p>If a client removes the annotation or puts back an older value, the next write repairs it.
  */
 public final class StateStore {
-    private static final int MAX_CONFLICTS = 5;
+    private static final int MAX_CONFLICT_ATTEMPTS = 5;
 
     private final ApiClient api;
-    private final StateAnnotation annotation;
+    private final StateAnnotation stateAnnotation;
     private final Kind<?> kind;
     private final Key key;
     private final String uid;
@@ -47,20 +47,20 @@ public final class StateStore {
     private long resourceVersion;
     private boolean needsRepair;
 
-    public StateStore(ApiClient api, StateAnnotation annotation, HasMetadata resource) {
+    public StateStore(ApiClient api, StateAnnotation stateAnnotation, HasMetadata resource) {
         this.api = api;
-        this.annotation = annotation;
+        this.stateAnnotation = stateAnnotation;
         this.kind = Kind.of(resource);
         this.key = Key.of(resource);
         this.uid = resource.getMetadata().getUid();
     }
 
     /** Reads the record from a version of the resource, unless a later one is known. */
-    public void observe(ObjectMeta metadata) {
+    public void loadIfNewer(ObjectMeta metadata) {
         withLock(() -> {
             if (parseResourceVersion(metadata) > resourceVersion) {
-                StateRecord record = Optional.ofNullable(annotation.value(metadata))
-                        .flatMap(value -> annotation.decrypt(key, value))
+                StateRecord record = Optional.ofNullable(stateAnnotation.rawValue(metadata))
+                        .flatMap(value -> stateAnnotation.decrypt(key, value))
                         .orElseGet(StateRecord::empty);
                 needsRepair = record.revision() < storedState.revision();
                 if (!needsRepair) {
@@ -75,7 +75,7 @@ public final class StateStore {
     }
 
     /** Returns a copy of the record, including unsaved changes. */
-    public StateRecord get() {
+    public StateRecord currentState() {
         List<Consumer<StateRecord>> changes = List.copyOf(pendingChanges); // first, because a write clears them last
         StateRecord state = storedState.copy();
         changes.forEach(change -> change.accept(state));
@@ -96,9 +96,9 @@ public final class StateStore {
      */
     public void update(Consumer<StateRecord> change) {
         withLock(() -> {
-            StateRecord next = get();
+            StateRecord next = currentState();
             change.accept(next);
-            if (needsRepair || !next.exists() || !next.isSameAs(storedState)) {
+            if (needsRepair || !next.isPersisted() || !next.hasSameContent(storedState)) {
                 write(next);
             }
             pendingChanges.clear();
@@ -107,9 +107,9 @@ public final class StateStore {
 
     /** @throws Stalled if the change would exceed the size limit */
     public void requireCapacity(Consumer<StateRecord> change) {
-        StateRecord next = get();
+        StateRecord next = currentState();
         change.accept(next);
-        if (next.hasTooLargeResults()) {
+        if (next.exceedsResultSizeLimit()) {
             throw new Stalled(
                     "ResultNotStored",
                     "the results exceed 64 KiB of JSON; return only what identifies the external resource");
@@ -131,10 +131,10 @@ public final class StateStore {
                 try {
                     update(state -> {});
                 } catch (StaleObjectException e) {
-                    if (attempt == MAX_CONFLICTS) {
+                    if (attempt == MAX_CONFLICT_ATTEMPTS) {
                         throw e;
                     }
-                    observe(LiveMetadata.fetch(api, kind, key.namespace(), key.name())
+                    loadIfNewer(LiveMetadata.fetch(api, kind, key.namespace(), key.name())
                             .filter(live -> uid.equals(live.getUid()))
                             .orElseThrow(() -> e));
                 }
@@ -148,13 +148,13 @@ public final class StateStore {
         patch.putObject("metadata")
                 .put("resourceVersion", Long.toString(resourceVersion))
                 .putObject("annotations")
-                .put(annotation.name(), annotation.encrypt(key, next));
+                .put(stateAnnotation.annotationKey(), stateAnnotation.encrypt(key, next));
         ObjectMeta target = new ObjectMetaBuilder()
                 .withNamespace(key.namespace())
                 .withName(key.name())
                 .build();
         try {
-            HasMetadata response = api.merge(kind, target, patch, annotation.operator());
+            HasMetadata response = api.merge(kind, target, patch, stateAnnotation.operatorName());
             resourceVersion = parseResourceVersion(response.getMetadata());
             lastWritten = response;
             storedState = next;

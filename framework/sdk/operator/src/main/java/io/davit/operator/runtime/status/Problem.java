@@ -14,7 +14,7 @@ public record Problem(@Nullable String method, Severity severity, String reason,
 
     /** Normalizes the reason and redacts credentials from the message. */
     public Problem {
-        reason = ResourceConditions.reason(reason);
+        reason = ResourceConditions.normalizeReason(reason);
         message = CredentialRedactor.redact(message);
     }
 
@@ -34,7 +34,7 @@ public record Problem(@Nullable String method, Severity severity, String reason,
     }
 
     /** Whether the message begins with the method itself, as in {@code WebPages.door returned null}. */
-    private boolean startsWithMethod(String text) {
-        return message.substring(0, message.indexOf(' ') + 1).contains("." + text);
+    private boolean startsWithMethod(String methodName) {
+        return message.substring(0, message.indexOf(' ') + 1).contains("." + methodName);
     }
 }

@@ -41,13 +41,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Readiness {
 
-    private static final ObjectMapper JSON = new KubernetesJson().mapper();
+    private static final ObjectMapper MAPPER = new KubernetesJson().mapper();
 
     private static final ClassValue<Optional<AnnotatedMember>> STATUS_ACCESSORS = new ClassValue<>() {
         @Override
         protected Optional<AnnotatedMember> computeValue(Class<?> type) {
             Optional<AnnotatedMember> accessor =
-                    JSON.getSerializationConfig().introspect(JSON.constructType(type)).findProperties().stream()
+                    MAPPER.getSerializationConfig().introspect(MAPPER.constructType(type)).findProperties().stream()
                             .filter(property -> property.getName().equals("status"))
                             .findFirst()
                             .map(BeanPropertyDefinition::getAccessor);
@@ -85,20 +85,22 @@ public final class Readiness {
     /** Returns the reason if the object has failed permanently. */
     private static Optional<String> failureMessage(HasMetadata object) {
         JsonNode status = statusOf(object);
-        if (object.isMarkedForDeletion() || isOutdated(object, status)) {
+        if (object.isMarkedForDeletion() || describesOlderGeneration(object, status)) {
             return Optional.empty();
         }
         String phase = status.path("phase").asText();
         return switch (object) {
-            case Job ignored -> findCondition(status, "Failed", "True").map(failed -> "it failed: " + describe(failed));
+            case Job ignored ->
+                findCondition(status, "Failed", "True").map(failed -> "it failed: " + describeCondition(failed));
             case Deployment ignored ->
                 findCondition(status, "Progressing", "False")
                         .filter(it -> it.path("reason").asText().equals("ProgressDeadlineExceeded"))
-                        .map(Readiness::describe);
+                        .map(Readiness::describeCondition);
             case Pod ignored -> phase.equals("Failed") ? Optional.of("it failed") : Optional.empty();
             case PersistentVolumeClaim ignored ->
                 phase.equals("Lost") ? Optional.of("its volume is lost") : Optional.empty();
-            default -> findCondition(status, ResourceConditions.STALLED, "True").map(Readiness::describe);
+            default ->
+                findCondition(status, ResourceConditions.STALLED_TYPE, "True").map(Readiness::describeCondition);
         };
     }
 
@@ -115,15 +117,15 @@ public final class Readiness {
                     case ReplicaSet set -> checkReplicaSet(set);
                     case Pod pod -> checkPod(pod);
                     case Job job -> checkJob(job);
-                    case PersistentVolumeClaim claim -> checkPvc(claim);
-                    case CustomResourceDefinition definition -> checkCrd(definition);
+                    case PersistentVolumeClaim pvc -> checkPvc(pvc);
+                    case CustomResourceDefinition crd -> checkCrd(crd);
                     default -> checkConditions(object);
                 });
     }
 
     private static @Nullable String checkDeployment(Deployment deployment) {
         DeploymentStatus status = deployment.getStatus();
-        if (status == null || isStale(deployment, status.getObservedGeneration())) {
+        if (status == null || isGenerationUnobserved(deployment, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
         }
         int desired = orDefault(deployment.getSpec().getReplicas(), 1);
@@ -140,7 +142,7 @@ public final class Readiness {
 
     private static @Nullable String checkStatefulSet(StatefulSet set) {
         StatefulSetStatus status = set.getStatus();
-        if (status == null || isStale(set, status.getObservedGeneration())) {
+        if (status == null || isGenerationUnobserved(set, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
         }
         int desired = orDefault(set.getSpec().getReplicas(), 1);
@@ -164,7 +166,7 @@ public final class Readiness {
 
     private static @Nullable String checkDaemonSet(DaemonSet set) {
         DaemonSetStatus status = set.getStatus();
-        if (status == null || isStale(set, status.getObservedGeneration())) {
+        if (status == null || isGenerationUnobserved(set, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
         }
         int desired = orDefault(status.getDesiredNumberScheduled(), 0);
@@ -178,7 +180,7 @@ public final class Readiness {
 
     private static @Nullable String checkReplicaSet(ReplicaSet set) {
         ReplicaSetStatus status = set.getStatus();
-        if (status == null || isStale(set, status.getObservedGeneration())) {
+        if (status == null || isGenerationUnobserved(set, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
         }
         int desired = orDefault(set.getSpec().getReplicas(), 1);
@@ -194,7 +196,7 @@ public final class Readiness {
         return switch (status.getPhase()) {
             case "Succeeded" -> null;
             case "Running" ->
-                isTrue(status.getConditions(), "Ready", each -> each.getType(), each -> each.getStatus())
+                isConditionTrue(status.getConditions(), "Ready", each -> each.getType(), each -> each.getStatus())
                         ? null
                         : "its containers are not ready";
             default -> "it is " + status.getPhase();
@@ -207,20 +209,20 @@ public final class Readiness {
                 || (status.getStartTime() == null && status.getConditions().isEmpty())) {
             return "it has not started";
         }
-        return isTrue(status.getConditions(), "Failed", each -> each.getType(), each -> each.getStatus())
+        return isConditionTrue(status.getConditions(), "Failed", each -> each.getType(), each -> each.getStatus())
                 ? "it failed"
                 : null;
     }
 
-    private static @Nullable String checkPvc(PersistentVolumeClaim claim) {
-        String phase = claim.getStatus() == null ? null : claim.getStatus().getPhase();
+    private static @Nullable String checkPvc(PersistentVolumeClaim pvc) {
+        String phase = pvc.getStatus() == null ? null : pvc.getStatus().getPhase();
         return "Bound".equals(phase) ? null : "it is not bound to a volume";
     }
 
-    private static @Nullable String checkCrd(CustomResourceDefinition definition) {
-        return definition.getStatus() != null
-                        && isTrue(
-                                definition.getStatus().getConditions(),
+    private static @Nullable String checkCrd(CustomResourceDefinition crd) {
+        return crd.getStatus() != null
+                        && isConditionTrue(
+                                crd.getStatus().getConditions(),
                                 "Established",
                                 each -> each.getType(),
                                 each -> each.getStatus())
@@ -231,15 +233,15 @@ public final class Readiness {
     private static @Nullable String checkConditions(HasMetadata object) {
         JsonNode status = statusOf(object);
         Optional<JsonNode> ready =
-                conditionsOfType(status, ResourceConditions.READY).findFirst();
-        if (isOutdated(object, status)
-                || ready.filter(it -> isOutdated(object, it)).isPresent()) {
+                conditionsOfType(status, ResourceConditions.READY_TYPE).findFirst();
+        if (describesOlderGeneration(object, status)
+                || ready.filter(it -> describesOlderGeneration(object, it)).isPresent()) {
             return "its operator has not observed the latest generation";
         }
         return ready.filter(it -> !it.path("status").asText().equalsIgnoreCase("True"))
-                .or(() -> findCondition(status, ResourceConditions.STALLED, "True"))
-                .or(() -> findCondition(status, ResourceConditions.RECONCILING, "True"))
-                .map(Readiness::describe)
+                .or(() -> findCondition(status, ResourceConditions.STALLED_TYPE, "True"))
+                .or(() -> findCondition(status, ResourceConditions.RECONCILING_TYPE, "True"))
+                .map(Readiness::describeCondition)
                 .orElse(null);
     }
 
@@ -251,12 +253,12 @@ public final class Readiness {
                         .get(object.getClass())
                         .map(accessor -> accessor.getValue(object))
                         .orElse(null);
-        ObjectNode status = value != null && JSON.valueToTree(value) instanceof ObjectNode ownFields
-                ? ownFields
-                : JSON.createObjectNode();
+        ObjectNode status = value != null && MAPPER.valueToTree(value) instanceof ObjectNode declaredFields
+                ? declaredFields
+                : MAPPER.createObjectNode();
         if (object.getMetadata() instanceof ObservedMeta observed) {
             if (!observed.conditions().isEmpty()) {
-                status.set("conditions", JSON.valueToTree(observed.conditions()));
+                status.set("conditions", MAPPER.valueToTree(observed.conditions()));
             }
             if (observed.observedGeneration() != null) {
                 status.put("observedGeneration", observed.observedGeneration());
@@ -266,9 +268,9 @@ public final class Readiness {
     }
 
     /** Whether a status or condition says that it describes an earlier generation. */
-    private static boolean isOutdated(HasMetadata object, JsonNode statusOrCondition) {
+    private static boolean describesOlderGeneration(HasMetadata object, JsonNode statusOrCondition) {
         long observed = statusOrCondition.path("observedGeneration").asLong();
-        return observed != 0 && isStale(object, observed);
+        return observed != 0 && isGenerationUnobserved(object, observed);
     }
 
     private static Stream<JsonNode> conditionsOfType(JsonNode status, String type) {
@@ -283,7 +285,7 @@ public final class Readiness {
                 .findFirst();
     }
 
-    private static String describe(JsonNode condition) {
+    private static String describeCondition(JsonNode condition) {
         String message = condition.path("message").asText();
         String reason = condition.path("reason").asText();
         return (reason.isEmpty()
@@ -293,12 +295,12 @@ public final class Readiness {
                 + (message.isEmpty() ? "" : ": " + message);
     }
 
-    private static boolean isStale(HasMetadata object, @Nullable Long observedGeneration) {
+    private static boolean isGenerationUnobserved(HasMetadata object, @Nullable Long observedGeneration) {
         Long generation = object.getMetadata().getGeneration();
         return generation != null && (observedGeneration == null || observedGeneration < generation);
     }
 
-    private static <C> boolean isTrue(
+    private static <C> boolean isConditionTrue(
             List<C> conditions, String type, Function<C, String> typeOf, Function<C, String> statusOf) {
         return conditions.stream()
                 .anyMatch(each ->

@@ -24,27 +24,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResourceConditions {
 
-    static final String READY = "Ready";
-    static final String RECONCILING = "Reconciling";
-    static final String STALLED = "Stalled";
+    static final String READY_TYPE = "Ready";
+    static final String RECONCILING_TYPE = "Reconciling";
+    static final String STALLED_TYPE = "Stalled";
 
     private static final int MAX_MESSAGE_LENGTH = 2000;
-    private static final int MAX_PROBLEMS = 5;
+    private static final int MAX_PROBLEMS_IN_MESSAGE = 5;
 
     private static final int MAX_REPORTED_MESSAGE_LENGTH = 32_000;
     private static final int MAX_REASON_LENGTH = 1024;
-    private static final Pattern REASON = Pattern.compile("[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?");
-    private static final Pattern REASON_PATTERN = Pattern.compile("[A-Za-z0-9]+");
+    private static final Pattern VALID_REASON_PATTERN = Pattern.compile("[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?");
+    private static final Pattern REASON_WORD_PATTERN = Pattern.compile("[A-Za-z0-9]+");
 
     private ResourceConditions() {}
 
     /** Returns the reason if {@code metav1.Condition} allows it, and otherwise converts it to CamelCase. */
-    static String reason(@Nullable String raw) {
+    static String normalizeReason(@Nullable String raw) {
         String reason = Objects.requireNonNullElse(raw, "");
-        if (reason.length() <= MAX_REASON_LENGTH && REASON.matcher(reason).matches()) {
+        if (reason.length() <= MAX_REASON_LENGTH
+                && VALID_REASON_PATTERN.matcher(reason).matches()) {
             return reason;
         }
-        String words = REASON_PATTERN
+        String words = REASON_WORD_PATTERN
                 .matcher(reason)
                 .results()
                 .map(word -> Character.toUpperCase(word.group().charAt(0))
@@ -57,16 +58,16 @@ final class ResourceConditions {
     /**
      * Returns the reported conditions in a form that the API server accepts.
      *
-     * @param rejected receives a message for each condition that must be omitted
+     * @param onRejected receives a message for each condition that must be omitted
      */
-    static List<Condition> sanitize(List<Condition> reported, Consumer<String> rejected) {
-        Set<String> types = new HashSet<>(Set.of(READY, RECONCILING, STALLED));
+    static List<Condition> sanitize(List<Condition> reported, Consumer<String> onRejected) {
+        Set<String> types = new HashSet<>(Set.of(READY_TYPE, RECONCILING_TYPE, STALLED_TYPE));
         List<Condition> repaired = new ArrayList<>();
         for (Condition each : reported) {
             if (each.getType() == null || each.getType().isEmpty()) {
-                rejected.accept("a reported condition has no type");
+                onRejected.accept("a reported condition has no type");
             } else if (!types.add(each.getType())) {
-                rejected.accept(
+                onRejected.accept(
                         "there is already a condition of type %s; report another type".formatted(each.getType()));
             } else {
                 String message = CredentialRedactor.redact(Objects.requireNonNullElse(each.getMessage(), ""));
@@ -75,7 +76,7 @@ final class ResourceConditions {
                                 .filter(status -> status.equalsIgnoreCase(each.getStatus()))
                                 .findFirst()
                                 .orElse("Unknown"))
-                        .withReason(reason(each.getReason()))
+                        .withReason(normalizeReason(each.getReason()))
                         .withMessage(truncateMessage(message, MAX_REPORTED_MESSAGE_LENGTH))
                         .build());
             }
@@ -94,17 +95,17 @@ final class ResourceConditions {
             List<Problem> problems, List<Condition> reported, List<Condition> before, long generation, Instant now) {
         List<Condition> conditions = new ArrayList<>();
         if (problems.isEmpty()) {
-            conditions.add(newCondition(READY, true, "Reconciled", "All objects exist and are ready"));
+            conditions.add(newCondition(READY_TYPE, true, "Reconciled", "All objects exist and are ready"));
         } else {
             Problem first = problems.getFirst();
             String message = formatMessage(problems);
             Optional<Problem> stalled = problems.stream()
                     .filter(each -> each.severity() == Severity.STALLED)
                     .findFirst();
-            conditions.add(newCondition(READY, false, first.reason(), message));
-            conditions.add(stalled.map(
-                            problem -> newCondition(STALLED, true, problem.reason(), formatMessage(List.of(problem))))
-                    .orElseGet(() -> newCondition(RECONCILING, true, first.reason(), message)));
+            conditions.add(newCondition(READY_TYPE, false, first.reason(), message));
+            conditions.add(stalled.map(problem ->
+                            newCondition(STALLED_TYPE, true, problem.reason(), formatMessage(List.of(problem))))
+                    .orElseGet(() -> newCondition(RECONCILING_TYPE, true, first.reason(), message)));
         }
         reported.stream().map(each -> new ConditionBuilder(each).build()).forEach(conditions::add);
         conditions.forEach(each -> {
@@ -115,9 +116,11 @@ final class ResourceConditions {
     }
 
     private static String formatMessage(List<Problem> problems) {
-        String message =
-                problems.stream().limit(MAX_PROBLEMS).map(Problem::toString).collect(Collectors.joining("; "));
-        int more = problems.size() - MAX_PROBLEMS;
+        String message = problems.stream()
+                .limit(MAX_PROBLEMS_IN_MESSAGE)
+                .map(Problem::toString)
+                .collect(Collectors.joining("; "));
+        int more = problems.size() - MAX_PROBLEMS_IN_MESSAGE;
         String all = more > 0 ? message + "; " + more + " more" : message;
         return truncateMessage(all, MAX_MESSAGE_LENGTH);
     }

@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
 public final class StatusWriter<P extends HasMetadata> {
 
     /** The server may name only one undeclared field in each rejection. */
-    private static final int MAX_ATTEMPTS = 7;
+    private static final int MAX_APPLY_ATTEMPTS = 7;
 
-    private static final Set<String> MANAGED_CONDITIONS =
-            Set.of(ResourceConditions.READY, ResourceConditions.RECONCILING, ResourceConditions.STALLED);
+    private static final Set<String> MANAGED_CONDITION_TYPES =
+            Set.of(ResourceConditions.READY_TYPE, ResourceConditions.RECONCILING_TYPE, ResourceConditions.STALLED_TYPE);
 
     private final ApiClient api;
     private final Kind<P> kind;
@@ -69,16 +69,16 @@ public final class StatusWriter<P extends HasMetadata> {
     }
 
     /** Returns the resource's stored conditions. */
-    public List<Condition> conditions(HasMetadata resource) {
-        return conditions(currentStatus(resource));
+    public List<Condition> storedConditions(HasMetadata resource) {
+        return storedConditions(currentStatus(resource));
     }
 
     /** Returns whether the resource's status is that of its current generation. */
-    public boolean isObserved(HasMetadata resource) {
+    public boolean isCurrentGenerationObserved(HasMetadata resource) {
         long observed = resource.getMetadata() instanceof ObservedMeta meta && meta.observedGeneration() != null
                 ? meta.observedGeneration()
                 : currentStatus(resource)
-                        .path(UndeclaredFields.OBSERVED_GENERATION)
+                        .path(UndeclaredFields.OBSERVED_GENERATION_FIELD)
                         .asLong();
         return Objects.equals(resource.getMetadata().getGeneration(), observed);
     }
@@ -95,8 +95,8 @@ public final class StatusWriter<P extends HasMetadata> {
 
     private boolean isReady(HasMetadata resource, int generationsAgo) {
         Long generation = Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L) - generationsAgo;
-        return conditions(resource).stream()
-                .anyMatch(each -> ResourceConditions.READY.equals(each.getType())
+        return storedConditions(resource).stream()
+                .anyMatch(each -> ResourceConditions.READY_TYPE.equals(each.getType())
                         && "True".equals(each.getStatus())
                         && generation.equals(each.getObservedGeneration()));
     }
@@ -145,10 +145,10 @@ public final class StatusWriter<P extends HasMetadata> {
         Object values = status;
         while (true) {
             try {
-                return apply(resource, values, withDurable(resource, conditions), all, now);
+                return applyIfChanged(resource, values, withDurableConditions(resource, conditions), all, now);
             } catch (KubernetesClientException | IllegalArgumentException e) {
                 if (e instanceof KubernetesClientException rejection && rejection.getCode() == 404) {
-                    Optional<Problem> missing = missingSubresource(resource);
+                    Optional<Problem> missing = findMissingSubresourceProblem(resource);
                     if (missing.isEmpty() && !durableConditionTypes.isEmpty()) {
                         throw new StaleObjectException(Kind.describe(resource));
                     }
@@ -177,18 +177,18 @@ public final class StatusWriter<P extends HasMetadata> {
         return durableConditionTypes.contains(String.valueOf(condition.getType()));
     }
 
-    private List<Condition> withDurable(P resource, List<Condition> reported) {
+    private List<Condition> withDurableConditions(P resource, List<Condition> reported) {
         if (durableConditionTypes.isEmpty()) {
             return reported;
         }
-        Stream<Condition> retained = conditions(resource).stream()
+        Stream<Condition> retained = storedConditions(resource).stream()
                 .filter(each -> isDurable(each)
                         && reported.stream().noneMatch(other -> other.getType().equals(each.getType())));
         return Stream.concat(retained, reported.stream()).toList();
     }
 
     /** Empty if the status was not found because the resource was deleted meanwhile. */
-    private Optional<Problem> missingSubresource(P resource) {
+    private Optional<Problem> findMissingSubresourceProblem(P resource) {
         ObjectMeta meta = resource.getMetadata();
         if (LiveMetadata.fetch(api, kind, meta.getNamespace(), meta.getName())
                 .filter(live -> live.getUid().equals(meta.getUid()))
@@ -204,42 +204,44 @@ public final class StatusWriter<P extends HasMetadata> {
                         .formatted(kind.plural())));
     }
 
-    private Optional<P> apply(
+    private Optional<P> applyIfChanged(
             P resource, @Nullable Object status, List<Condition> reported, List<Problem> problems, Instant now) {
         ObjectNode existing = currentStatus(resource);
         long generation = Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
         ObjectNode desired = status == null ? existing.deepCopy() : (ObjectNode) api.valueTree(status);
-        desired.put(UndeclaredFields.OBSERVED_GENERATION, generation);
+        desired.put(UndeclaredFields.OBSERVED_GENERATION_FIELD, generation);
         desired.set(
-                UndeclaredFields.CONDITIONS,
-                api.valueTree(ResourceConditions.compute(problems, reported, conditions(existing), generation, now)));
+                UndeclaredFields.CONDITIONS_FIELD,
+                api.valueTree(
+                        ResourceConditions.compute(problems, reported, storedConditions(existing), generation, now)));
         for (int attempt = 1; ; attempt++) {
             undeclaredFields.removeFrom(desired, now);
-            if (!desired.has(UndeclaredFields.CONDITIONS)) {
+            if (!desired.has(UndeclaredFields.CONDITIONS_FIELD)) {
                 storesConditions = false;
             }
-            if (normalize(desired, reported).equals(normalize(existing, reported))) {
+            if (normalizeForComparison(desired, reported).equals(normalizeForComparison(existing, reported))) {
                 return Optional.empty();
             }
             beforeWrite.accept(resource);
             try {
-                P response = api.applyStatus(kind, applyBody(resource, desired), fieldManager);
+                P response = api.applyStatus(kind, buildApplyBody(resource, desired), fieldManager);
                 storesConditions = (response.getMetadata() instanceof ObservedMeta meta
                                 && !meta.conditions().isEmpty())
                         || !currentStatus(response).path("conditions").isEmpty();
-                if (!storesConditions && desired.has(UndeclaredFields.CONDITIONS)) {
-                    undeclaredFields.omitField(UndeclaredFields.CONDITIONS, now);
+                if (!storesConditions && desired.has(UndeclaredFields.CONDITIONS_FIELD)) {
+                    undeclaredFields.omitField(UndeclaredFields.CONDITIONS_FIELD, now);
                 }
                 return Optional.of(response);
             } catch (KubernetesClientException e) {
-                if (attempt == MAX_ATTEMPTS || !undeclaredFields.recordRejection(String.valueOf(e.getMessage()), now)) {
+                if (attempt == MAX_APPLY_ATTEMPTS
+                        || !undeclaredFields.recordRejection(String.valueOf(e.getMessage()), now)) {
                     throw e;
                 }
             }
         }
     }
 
-    private ObjectNode applyBody(P resource, ObjectNode status) {
+    private ObjectNode buildApplyBody(P resource, ObjectNode status) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.put("apiVersion", kind.apiVersion()).put("kind", kind.name());
         ObjectNode metadata =
@@ -258,7 +260,7 @@ public final class StatusWriter<P extends HasMetadata> {
     }
 
     private ObjectNode currentStatus(HasMetadata resource) {
-        if (Unreadable.of(resource).map(Unreadable::status).orElse(null) instanceof ObjectNode stored) {
+        if (Unreadable.findMarker(resource).map(Unreadable::status).orElse(null) instanceof ObjectNode stored) {
             return stored.deepCopy();
         }
         Object status = resource instanceof CustomResource<?, ?> custom ? custom.getStatus() : null;
@@ -275,7 +277,7 @@ public final class StatusWriter<P extends HasMetadata> {
         return existing;
     }
 
-    private List<Condition> conditions(ObjectNode status) {
+    private List<Condition> storedConditions(ObjectNode status) {
         List<Condition> conditions = new ArrayList<>();
         for (JsonNode each : status.path("conditions")) {
             conditions.add(api.value(each, Condition.class));
@@ -284,15 +286,15 @@ public final class StatusWriter<P extends HasMetadata> {
     }
 
     /** Normalizes a status for comparison, ignoring other managers' conditions and the order of the operator's own. */
-    private ObjectNode normalize(ObjectNode status, List<Condition> reported) {
-        Set<String> ours = Stream.concat(
-                        MANAGED_CONDITIONS.stream(), reported.stream().map(Condition::getType))
+    private ObjectNode normalizeForComparison(ObjectNode status, List<Condition> reported) {
+        Set<String> managedTypes = Stream.concat(
+                        MANAGED_CONDITION_TYPES.stream(), reported.stream().map(Condition::getType))
                 .collect(Collectors.toSet());
         ObjectNode comparable = status.deepCopy();
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
         status.path("conditions")
                 .valueStream()
-                .filter(each -> ours.contains(each.path("type").asText()))
+                .filter(each -> managedTypes.contains(each.path("type").asText()))
                 .sorted((one, other) ->
                         one.path("type").asText().compareTo(other.path("type").asText()))
                 .forEach(list::add);

@@ -16,11 +16,11 @@ import org.slf4j.LoggerFactory;
  */
 final class UndeclaredFields {
 
-    static final String CONDITIONS = "conditions";
-    static final String OBSERVED_GENERATION = "observedGeneration";
+    static final String CONDITIONS_FIELD = "conditions";
+    static final String OBSERVED_GENERATION_FIELD = "observedGeneration";
 
     private static final Logger LOG = LoggerFactory.getLogger(UndeclaredFields.class);
-    private static final Duration TTL = Duration.ofMinutes(1);
+    private static final Duration OMISSION_TTL = Duration.ofMinutes(1);
     private static final Pattern REJECTED_FIELD_PATTERN = Pattern.compile(
             "\\.status\\.(?:(conditions|observedGeneration)"
                     + "|conditions\\[[^\\]]*]\\.(observedGeneration|lastTransitionTime|reason|message)): field not declared in schema");
@@ -28,7 +28,7 @@ final class UndeclaredFields {
     private final String plural;
 
     /** The time since which each field has been omitted. Condition fields are named {@code conditions.<field>}. */
-    private final Map<String, Instant> omittedSince = new ConcurrentHashMap<>();
+    private final Map<String, Instant> omittedSinceByField = new ConcurrentHashMap<>();
 
     UndeclaredFields(String plural) {
         this.plural = plural;
@@ -39,14 +39,14 @@ final class UndeclaredFields {
         List<String> fields = REJECTED_FIELD_PATTERN
                 .matcher(rejection)
                 .results()
-                .map(match -> match.group(1) != null ? match.group(1) : CONDITIONS + "." + match.group(2))
+                .map(match -> match.group(1) != null ? match.group(1) : CONDITIONS_FIELD + "." + match.group(2))
                 .toList();
         fields.forEach(field -> omitField(field, now));
         return !fields.isEmpty();
     }
 
     void omitField(String field, Instant now) {
-        if (omittedSince.put(field, now) == null) {
+        if (omittedSinceByField.put(field, now) == null) {
             LOG.warn(
                     "The CRD of {} does not declare status.{}, which is therefore not written; add the field, or generate the CRD",
                     plural,
@@ -55,12 +55,12 @@ final class UndeclaredFields {
     }
 
     void removeFrom(ObjectNode status, Instant now) {
-        omittedSince.forEach((field, since) -> {
-            if (now.isBefore(since.plus(TTL))) {
+        omittedSinceByField.forEach((field, since) -> {
+            if (now.isBefore(since.plus(OMISSION_TTL))) {
                 status.remove(field);
-                if (field.startsWith(CONDITIONS + ".")) {
-                    String name = field.substring(CONDITIONS.length() + 1);
-                    status.path(CONDITIONS).forEach(condition -> ((ObjectNode) condition).remove(name));
+                if (field.startsWith(CONDITIONS_FIELD + ".")) {
+                    String name = field.substring(CONDITIONS_FIELD.length() + 1);
+                    status.path(CONDITIONS_FIELD).forEach(condition -> ((ObjectNode) condition).remove(name));
                 }
             }
         });

@@ -10,7 +10,7 @@ public final class Backoff<K> {
     private final Duration initialDelay;
     private final Duration maxDelay;
     private final double multiplier;
-    private final Map<K, Integer> attempts = new ConcurrentHashMap<>();
+    private final Map<K, Integer> failureCountByKey = new ConcurrentHashMap<>();
 
     public Backoff(Duration initialDelay, Duration maxDelay, double multiplier) {
         this.initialDelay = initialDelay;
@@ -19,17 +19,17 @@ public final class Backoff<K> {
     }
 
     /** Returns the delay before the next attempt. */
-    public Duration nextDelay(K resource) {
-        return delayAfter(attempts.merge(resource, 1, Integer::sum) - 1);
+    public Duration nextDelay(K key) {
+        return delayAfter(failureCountByKey.merge(key, 1, Integer::sum) - 1);
     }
 
     /** Returns the delay after a failure that follows this many others. */
-    public Duration delayAfter(int failed) {
-        double delayMillis = initialDelay.toMillis() * Math.pow(multiplier, Math.min(failed, 100));
+    public Duration delayAfter(int previousFailureCount) {
+        double delayMillis = initialDelay.toMillis() * Math.pow(multiplier, Math.min(previousFailureCount, 100));
         return Duration.ofMillis((long) Math.min(delayMillis, (double) maxDelay.toMillis()));
     }
 
-    public void reset(K resource) {
-        attempts.remove(resource);
+    public void reset(K key) {
+        failureCountByKey.remove(key);
     }
 }

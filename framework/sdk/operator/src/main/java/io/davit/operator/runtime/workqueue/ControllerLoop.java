@@ -49,10 +49,10 @@ public final class ControllerLoop implements AutoCloseable {
     private final Handler handler;
     private final Backoff<Key> backoff;
     private final OperatorClock clock;
-    private final ObservationRegistry observations;
+    private final ObservationRegistry observationRegistry;
     private final QueueMeters meters;
     private final WorkQueue<Key> queue;
-    private final RequeueTimer<Key> timer;
+    private final RequeueTimer<Key> requeueTimer;
     private final Set<Key> suspendedKeys = ConcurrentHashMap.newKeySet();
 
     public ControllerLoop(
@@ -66,10 +66,10 @@ public final class ControllerLoop implements AutoCloseable {
         this.handler = handler;
         this.backoff = backoff;
         this.clock = clock;
-        this.observations = telemetry.observations();
+        this.observationRegistry = telemetry.observations();
         this.meters = new QueueMeters(name, telemetry);
         this.queue = new WorkQueue<>(name, workers, meters, this::process);
-        this.timer = new RequeueTimer<>(clock, key -> {
+        this.requeueTimer = new RequeueTimer<>(clock, key -> {
             handler.onRequeueDue(key);
             queue.add(key);
         });
@@ -88,20 +88,20 @@ public final class ControllerLoop implements AutoCloseable {
     /** Replaces the key's scheduled requeue. Null cancels it. */
     public void requeueAt(Key key, @Nullable Instant time) {
         if (time == null) {
-            timer.cancel(key);
+            requeueTimer.cancel(key);
         } else {
-            timer.schedule(key, time);
+            requeueTimer.schedule(key, time);
         }
     }
 
     /** Requeues the key after a moment, without counting a failure. */
     public void requeueSoon(Key key) {
-        timer.schedule(key, clock.now().plus(REQUEUE_DELAY));
+        requeueTimer.schedule(key, clock.now().plus(REQUEUE_DELAY));
     }
 
     /** Requeues the key with backoff. */
-    public void retry(Key key) {
-        timer.schedule(key, clock.now().plus(nextBackoff(key)));
+    public void requeueWithBackoff(Key key) {
+        requeueTimer.schedule(key, clock.now().plus(nextBackoff(key)));
     }
 
     /** Counts a failure, and returns the delay before the next attempt. */
@@ -116,7 +116,7 @@ public final class ControllerLoop implements AutoCloseable {
 
     /** Discards the key's backoff and scheduled requeue. */
     public void forget(Key key) {
-        timer.cancel(key);
+        requeueTimer.cancel(key);
         backoff.reset(key);
         suspendedKeys.remove(key);
     }
@@ -134,11 +134,11 @@ public final class ControllerLoop implements AutoCloseable {
 
     /** Returns whether no key is being reconciled, queued or due. */
     public boolean isIdle() {
-        return queue.isIdle() && !timer.isDue();
+        return queue.isIdle() && !requeueTimer.hasDueKeys();
     }
 
     /** Counts retries that the controller schedules itself. */
-    public void countRetries(int count) {
+    public void recordRetries(int count) {
         for (int i = 0; i < count; i++) {
             meters.recordRetry();
         }
@@ -146,7 +146,7 @@ public final class ControllerLoop implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.close();
+        requeueTimer.close();
         meters.close();
     }
 
@@ -157,14 +157,17 @@ public final class ControllerLoop implements AutoCloseable {
             return;
         }
         try {
-            handler.runIfAllowed(key, () -> LogContext.run(name, handler.kind(), key, () -> reconcileWithMetrics(key)));
+            handler.runIfAllowed(
+                    key,
+                    () -> LogContext.runWithReconcileContext(
+                            name, handler.kind(), key, () -> reconcileWithMetrics(key)));
         } catch (NotLeadingException e) {
             requeueSoon(key);
         }
     }
 
     private void reconcileWithMetrics(Key key) {
-        Observation.createNotStarted("controller.runtime.reconcile.time", observations)
+        Observation.createNotStarted("controller.runtime.reconcile.time", observationRegistry)
                 .contextualName(name + " reconcile")
                 .lowCardinalityKeyValue("controller", name)
                 .highCardinalityKeyValue("resource", key.toString())
@@ -185,9 +188,9 @@ public final class ControllerLoop implements AutoCloseable {
                     name,
                     key,
                     delay.toMillis(),
-                    CredentialRedactor.redact(Causes.summarize(e)));
+                    CredentialRedactor.redact(Causes.describeWithType(e)));
             LOG.debug("{}: {}", name, key, e);
-            timer.schedule(key, clock.now().plus(delay));
+            requeueTimer.schedule(key, clock.now().plus(delay));
         }
     }
 }

@@ -8,35 +8,35 @@ import org.jspecify.annotations.Nullable;
 /** A set of FIFO queues that are served round-robin, so that a long one does not starve a short one. */
 final class FairQueue<T> {
 
-    private final SequencedMap<String, SequencedMap<Object, T>> queues = new LinkedHashMap<>();
+    private final SequencedMap<String, SequencedMap<Object, T>> queuesByName = new LinkedHashMap<>();
     private int size;
 
-    void add(String queue, Object key, T waiting) {
-        queues.computeIfAbsent(queue, any -> new LinkedHashMap<>()).put(key, waiting);
+    void add(String queue, Object key, T item) {
+        queuesByName.computeIfAbsent(queue, any -> new LinkedHashMap<>()).put(key, item);
         size++;
     }
 
     /** Removes an item from its queue, and returns null if it is not queued. */
     @Nullable
     T remove(String queue, Object key) {
-        SequencedMap<Object, T> waiting = queues.getOrDefault(queue, new LinkedHashMap<>());
-        T removed = waiting.remove(key);
+        SequencedMap<Object, T> items = queuesByName.getOrDefault(queue, new LinkedHashMap<>());
+        T removed = items.remove(key);
         if (removed != null) {
             size--;
-            if (waiting.isEmpty()) {
-                queues.remove(queue);
+            if (items.isEmpty()) {
+                queuesByName.remove(queue);
             }
         }
         return removed;
     }
 
     /** Removes and returns the head of the next queue. */
-    T next() {
-        Map.Entry<String, SequencedMap<Object, T>> queue = queues.pollFirstEntry();
+    T pollNext() {
+        Map.Entry<String, SequencedMap<Object, T>> queue = queuesByName.pollFirstEntry();
         T next = queue.getValue().pollFirstEntry().getValue();
         size--;
         if (!queue.getValue().isEmpty()) {
-            queues.putLast(queue.getKey(), queue.getValue());
+            queuesByName.putLast(queue.getKey(), queue.getValue());
         }
         return next;
     }
@@ -46,7 +46,7 @@ final class FairQueue<T> {
     }
 
     void clear() {
-        queues.clear();
+        queuesByName.clear();
         size = 0;
     }
 }

@@ -14,7 +14,7 @@ public final class LogContext {
     private LogContext() {}
 
     /** Runs a reconciliation with a new ID. */
-    static void run(String controller, @Nullable String kind, Key key, Runnable reconciliation) {
+    static void runWithReconcileContext(String controller, @Nullable String kind, Key key, Runnable reconciliation) {
         Map<String, String> context = new HashMap<>();
         context.put("controller", controller);
         context.put("kind", kind == null ? controller : kind);
@@ -25,16 +25,16 @@ public final class LogContext {
         context.put(
                 "reconcileID",
                 HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()));
-        run(context, reconciliation);
+        runWithContext(context, reconciliation);
     }
 
     /** Returns a task that runs with the current thread's context on any thread. */
     public static Runnable propagate(Runnable task) {
         Map<String, String> context = MDC.getCopyOfContextMap();
-        return context == null ? task : () -> run(context, task);
+        return context == null ? task : () -> runWithContext(context, task);
     }
 
-    private static void run(Map<String, String> context, Runnable task) {
+    private static void runWithContext(Map<String, String> context, Runnable task) {
         Map<String, String> previous = MDC.getCopyOfContextMap();
         MDC.setContextMap(context);
         try {

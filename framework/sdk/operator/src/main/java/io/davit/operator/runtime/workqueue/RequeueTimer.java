@@ -22,76 +22,77 @@ public final class RequeueTimer<K> implements AutoCloseable {
 
     private final OperatorClock clock;
     private final Consumer<K> enqueue;
-    private final Map<K, Instant> dueTimes = new HashMap<>();
-    private final TreeMap<Instant, List<K>> queue = new TreeMap<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+    private final Map<K, Instant> dueTimeByKey = new HashMap<>();
+    private final TreeMap<Instant, List<K>> keysByDueTime = new TreeMap<>();
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("operator-alarms").factory());
-    private final Runnable onDue = this::onDue;
+    private final Runnable enqueueDueTask = this::enqueueDueKeys;
     private @Nullable ScheduledFuture<?> nextWakeUp;
 
     public RequeueTimer(OperatorClock clock, Consumer<K> enqueue) {
         this.clock = clock;
         this.enqueue = enqueue;
-        clock.onAdvance(onDue);
+        clock.onAdvance(enqueueDueTask);
     }
 
     /** Schedules the key, replacing any earlier schedule. */
-    public synchronized void schedule(K resource, Instant time) {
-        remove(resource);
-        dueTimes.put(resource, time);
-        queue.computeIfAbsent(time, any -> new ArrayList<>(1)).add(resource);
-        if (queue.firstKey().equals(time)) {
-            scheduleNext();
+    public synchronized void schedule(K key, Instant time) {
+        remove(key);
+        dueTimeByKey.put(key, time);
+        keysByDueTime.computeIfAbsent(time, any -> new ArrayList<>(1)).add(key);
+        if (keysByDueTime.firstKey().equals(time)) {
+            scheduleNextWakeUp();
         }
     }
 
-    public synchronized void cancel(K resource) {
-        remove(resource);
+    public synchronized void cancel(K key) {
+        remove(key);
     }
 
     /** Returns whether a key is due but has not been enqueued yet. */
-    public synchronized boolean isDue() {
-        return !queue.isEmpty() && !queue.firstKey().isAfter(clock.now());
+    public synchronized boolean hasDueKeys() {
+        return !keysByDueTime.isEmpty() && !keysByDueTime.firstKey().isAfter(clock.now());
     }
 
     @Override
     public void close() {
-        clock.forget(onDue);
-        timer.shutdownNow();
+        clock.forget(enqueueDueTask);
+        scheduler.shutdownNow();
     }
 
-    private void onDue() {
+    private void enqueueDueKeys() {
         pollDue().forEach(enqueue);
     }
 
     private synchronized List<K> pollDue() {
         List<K> due = new ArrayList<>();
         Instant now = clock.now();
-        while (!queue.isEmpty() && !queue.firstKey().isAfter(now)) {
-            due.addAll(queue.pollFirstEntry().getValue());
+        while (!keysByDueTime.isEmpty() && !keysByDueTime.firstKey().isAfter(now)) {
+            due.addAll(keysByDueTime.pollFirstEntry().getValue());
         }
-        due.forEach(dueTimes::remove);
-        scheduleNext();
+        due.forEach(dueTimeByKey::remove);
+        scheduleNextWakeUp();
         return due;
     }
 
-    private void remove(K resource) {
-        Instant time = dueTimes.remove(resource);
+    private void remove(K key) {
+        Instant time = dueTimeByKey.remove(key);
         if (time != null) {
-            queue.computeIfPresent(time, (any, resources) -> {
-                resources.remove(resource);
-                return resources.isEmpty() ? null : resources;
+            keysByDueTime.computeIfPresent(time, (any, keys) -> {
+                keys.remove(key);
+                return keys.isEmpty() ? null : keys;
             });
         }
     }
 
-    private void scheduleNext() {
+    private void scheduleNextWakeUp() {
         if (nextWakeUp != null) {
             nextWakeUp.cancel(false);
         }
-        if (!queue.isEmpty() && !timer.isShutdown()) {
-            long wait = Duration.between(clock.now(), queue.firstKey()).toMillis() + 1;
-            nextWakeUp = timer.schedule(onDue, Math.clamp(wait, 0, MAX_WAIT_MILLIS), TimeUnit.MILLISECONDS);
+        if (!keysByDueTime.isEmpty() && !scheduler.isShutdown()) {
+            long wait = Duration.between(clock.now(), keysByDueTime.firstKey()).toMillis() + 1;
+            nextWakeUp =
+                    scheduler.schedule(enqueueDueTask, Math.clamp(wait, 0, MAX_WAIT_MILLIS), TimeUnit.MILLISECONDS);
         }
     }
 }

@@ -19,12 +19,12 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
     private final Consumer<K> handler;
 
     /** The queued keys, and whether each is in the low-priority backlog. */
-    private final Map<K, Boolean> queued = new HashMap<>();
+    private final Map<K, Boolean> inBacklogByQueuedKey = new HashMap<>();
 
     /** The start time of each key in progress. */
-    private final Map<K, Long> startTimeByKey = new HashMap<>();
+    private final Map<K, Long> startNanosByKey = new HashMap<>();
 
-    private final Set<K> dirty = new HashSet<>();
+    private final Set<K> dirtyKeys = new HashSet<>();
 
     /** Keeps equal keys apart in the worker pool, even if their queues have the same name. */
     private record Item(WorkQueue<?> queue, Object key) {
@@ -55,53 +55,53 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
 
     /** Returns whether no key is queued or in progress. */
     public synchronized boolean isIdle() {
-        return queued.isEmpty() && startTimeByKey.isEmpty();
+        return inBacklogByQueuedKey.isEmpty() && startNanosByKey.isEmpty();
     }
 
     @Override
     public synchronized int depth() {
-        return queued.size();
+        return inBacklogByQueuedKey.size();
     }
 
     @Override
-    public synchronized long[] startTimes() {
-        return startTimeByKey.values().stream().mapToLong(Long::longValue).toArray();
+    public synchronized long[] startTimesNanos() {
+        return startNanosByKey.values().stream().mapToLong(Long::longValue).toArray();
     }
 
     private synchronized void enqueue(K key, boolean backlog) {
-        if (startTimeByKey.containsKey(key)) {
-            dirty.add(key);
+        if (startNanosByKey.containsKey(key)) {
+            dirtyKeys.add(key);
             return;
         }
-        Boolean before = queued.putIfAbsent(key, backlog);
+        Boolean before = inBacklogByQueuedKey.putIfAbsent(key, backlog);
         if (before == null) {
             meters.recordAdd();
-            long added = System.nanoTime();
-            workerPool.add(name, new Item(this, key), backlog, () -> run(key, added));
+            long enqueuedAtNanos = System.nanoTime();
+            workerPool.add(name, new Item(this, key), backlog, () -> process(key, enqueuedAtNanos));
         } else if (before && !backlog) {
-            queued.put(key, false);
+            inBacklogByQueuedKey.put(key, false);
             workerPool.promote(name, new Item(this, key));
         }
     }
 
-    private void run(K key, long added) {
+    private void process(K key, long enqueuedAtNanos) {
         long startTime = System.nanoTime();
         synchronized (this) {
-            queued.remove(key);
-            startTimeByKey.put(key, startTime);
+            inBacklogByQueuedKey.remove(key);
+            startNanosByKey.put(key, startTime);
         }
-        meters.recordQueueDuration(startTime - added);
+        meters.recordQueueDuration(startTime - enqueuedAtNanos);
         try {
             handler.accept(key);
         } finally {
             meters.recordWorkDuration(System.nanoTime() - startTime);
-            finish(key);
+            markDone(key);
         }
     }
 
-    private synchronized void finish(K key) {
-        startTimeByKey.remove(key);
-        if (dirty.remove(key)) {
+    private synchronized void markDone(K key) {
+        startNanosByKey.remove(key);
+        if (dirtyKeys.remove(key)) {
             add(key);
         }
     }

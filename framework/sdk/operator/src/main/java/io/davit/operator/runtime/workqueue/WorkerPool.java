@@ -16,10 +16,10 @@ public final class WorkerPool {
     private final int maxWorkers;
     private final FairQueue<Work> liveQueue = new FairQueue<>();
     private final FairQueue<Work> backlogQueue = new FairQueue<>();
-    private int activeWorkers;
-    private int backlogSkips;
-    private boolean open;
-    private boolean finished;
+    private int activeWorkerCount;
+    private int backlogSkipCount;
+    private boolean dispatching;
+    private boolean stopped;
 
     public WorkerPool(int maxWorkers) {
         this.maxWorkers = maxWorkers;
@@ -33,7 +33,7 @@ public final class WorkerPool {
      * @param queue the queue, such as the operator's name; a resource is in it at most once
      */
     synchronized void add(String queue, Object resource, boolean fromBacklog, Runnable action) {
-        if (!finished) {
+        if (!stopped) {
             (fromBacklog ? backlogQueue : liveQueue).add(queue, resource, new Work(queue, resource, action));
             startWorkers();
         }
@@ -47,24 +47,24 @@ public final class WorkerPool {
         }
     }
 
-    /** Starts no more actions until {@link #open}. */
-    public synchronized void close() {
-        open = false;
+    /** Starts no more actions until {@link #dispatching}. */
+    public synchronized void pause() {
+        dispatching = false;
     }
 
-    public synchronized void open() {
-        open = true;
+    public synchronized void resume() {
+        dispatching = true;
         startWorkers();
     }
 
     /** Discards the queued actions and waits up to the timeout for the running ones. */
     public synchronized void stop(Duration timeout) {
-        finished = true;
+        stopped = true;
         liveQueue.clear();
         backlogQueue.clear();
         long end = System.nanoTime() + timeout.toNanos();
         try {
-            while (activeWorkers > 0 && System.nanoTime() < end) {
+            while (activeWorkerCount > 0 && System.nanoTime() < end) {
                 wait(Math.max(1, Duration.ofNanos(end - System.nanoTime()).toMillis()));
             }
         } catch (InterruptedException e) {
@@ -76,17 +76,17 @@ public final class WorkerPool {
         return liveQueue.size() + backlogQueue.size();
     }
 
-    public synchronized int activeWorkers() {
-        return activeWorkers;
+    public synchronized int activeWorkerCount() {
+        return activeWorkerCount;
     }
 
     private void startWorkers() {
-        while (open && activeWorkers < maxWorkers && queueDepth() > 0) {
+        while (dispatching && activeWorkerCount < maxWorkers && queueDepth() > 0) {
             boolean fromBacklog =
-                    backlogQueue.size() > 0 && (liveQueue.size() == 0 || backlogSkips == MAX_BACKLOG_SKIPS);
-            backlogSkips = fromBacklog || backlogQueue.size() == 0 ? 0 : backlogSkips + 1;
-            Work next = (fromBacklog ? backlogQueue : liveQueue).next();
-            activeWorkers++;
+                    backlogQueue.size() > 0 && (liveQueue.size() == 0 || backlogSkipCount == MAX_BACKLOG_SKIPS);
+            backlogSkipCount = fromBacklog || backlogQueue.size() == 0 ? 0 : backlogSkipCount + 1;
+            Work next = (fromBacklog ? backlogQueue : liveQueue).pollNext();
+            activeWorkerCount++;
             Thread.ofVirtual().name(next.queue() + " " + next.resource()).start(() -> run(next.action()));
         }
     }
@@ -100,7 +100,7 @@ public final class WorkerPool {
     }
 
     private synchronized void releaseWorker() {
-        activeWorkers--;
+        activeWorkerCount--;
         startWorkers();
         notifyAll();
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ApiClientTest {
 
     @Test
-    void decodesAWriteAndItsWatchEventOnce() throws IOException {
+    void sharesDecodedObjectBetweenWriteResponseAndWatchEvent() throws IOException {
         try (TestServer server = new TestServer()) {
             ApiClient api = new ApiClient(server.client(), new KubernetesJson(), Duration.ofSeconds(30));
             Kind<ConfigMap> kind = Kind.of(ConfigMap.class);
@@ -24,15 +24,16 @@ class ApiClientTest {
                     .endMetadata()
                     .addToData("html", "<p>é</p>")
                     .build();
-            ConfigMap written = api.forCaches("pages").apply(kind, api.tree(desired), "pages", ApiClient.Mode.WRITE);
+            ConfigMap written =
+                    api.withCacheFieldManager("pages").apply(kind, api.tree(desired), "pages", ApiClient.Mode.WRITE);
 
-            assertThat(firstEvent(api)).isNotSameAs(written);
-            assertThat(firstEvent(api.forCaches("other"))).isNotSameAs(written);
-            assertThat(firstEvent(api.forCaches("pages"))).isSameAs(written);
+            assertThat(firstWatchedObject(api)).isNotSameAs(written);
+            assertThat(firstWatchedObject(api.withCacheFieldManager("other"))).isNotSameAs(written);
+            assertThat(firstWatchedObject(api.withCacheFieldManager("pages"))).isSameAs(written);
         }
     }
 
-    private static ConfigMap firstEvent(ApiClient api) throws IOException {
+    private static ConfigMap firstWatchedObject(ApiClient api) throws IOException {
         try (WatchStream<ConfigMap> events = api.watch(
                 "/api/v1/configmaps?fieldSelector=metadata.name%3Dpage", ConfigMap.class, "", Duration.ofMinutes(1))) {
             return ((WatchStream.Upserted<ConfigMap>) Objects.requireNonNull(events.next())).object();

@@ -30,7 +30,7 @@ class CausesTest {
 
             Throwable failure = catchThrowable(() -> client.send(request, HttpResponse.BodyHandlers.discarding()));
 
-            assertThat(Causes.summarize(failure)).startsWithIgnoringCase("ConnectException: connection refused");
+            assertThat(Causes.describeWithType(failure)).startsWithIgnoringCase("ConnectException: connection refused");
         }
     }
 
@@ -38,13 +38,13 @@ class CausesTest {
     void explainsAnUnresolvedHostInAWrappedException() {
         Throwable cause = new ConnectException().initCause(new UnresolvedAddressException());
 
-        assertThat(Causes.summarize(new IllegalStateException("I/O error on GET: null", cause)))
+        assertThat(Causes.describeWithType(new IllegalStateException("I/O error on GET: null", cause)))
                 .isEqualTo("IllegalStateException: I/O error on GET: the host name cannot be resolved");
     }
 
     @Test
-    void namesAnExceptionWithoutAMessageOnce() {
-        assertThat(Causes.summarize(new ExecutionException(new TimeoutException())))
+    void printsClassNameOnceForExceptionWithoutMessage() {
+        assertThat(Causes.describeWithType(new ExecutionException(new TimeoutException())))
                 .isEqualTo("TimeoutException");
     }
 }

@@ -26,24 +26,24 @@ class EchoDecoderTest {
 
         assertThat(decode("[2]")).isEqualTo("[2]");
         assertThat(decode("[1]")).isSameAs(response);
-        assertThat(decoder.expectsEcho()).isFalse();
+        assertThat(decoder.expectsWriteEcho()).isFalse();
     }
 
     @Test
-    void reusesAnEventThatOvertakesTheResponse() {
+    void reusesWatchEventThatArrivesBeforeResponse() {
         decoder.trackWrite(() -> {
             String event = decode("[1]");
             assertThat(decode("[1]\n")).isSameAs(event);
             return event;
         });
 
-        assertThat(decoder.expectsEcho()).isFalse();
+        assertThat(decoder.expectsWriteEcho()).isFalse();
     }
 
     @Test
     void evictsResponsesWithoutAnEvent() {
         String response = decoder.trackWrite(() -> decode("[1]"));
-        decoder.trackWrite(() -> decode("1".repeat(EchoDecoder.MAX_BYTES)));
+        decoder.trackWrite(() -> decode("1".repeat(EchoDecoder.MAX_UNMATCHED_BYTES)));
 
         assertThat(decode("[1]")).isNotSameAs(response);
     }

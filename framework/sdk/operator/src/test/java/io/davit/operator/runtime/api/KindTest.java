@@ -10,18 +10,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class KindTest {
 
-    private static final Kind<Role> ROLES = Kind.of(Role.class);
+    private static final Kind<Role> ROLE_KIND = Kind.of(Role.class);
 
     @Test
     void escapesNamesInPaths() {
-        assertThat(ROLES.path("a?b", "system:a b?c#d%e+ü"))
+        assertThat(ROLE_KIND.path("a?b", "system:a b?c#d%e+ü"))
                 .endsWith("/namespaces/a%3Fb/roles/system:a%20b%3Fc%23d%25e%2B%C3%BC");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", ".", "..", "a/status", "../b"})
     void rejectsNamesThatAreNotValidPathSegments(String name) {
-        assertThatThrownBy(() -> ROLES.path("default", name)).hasMessageContaining("is not a valid name");
-        assertThatThrownBy(() -> ROLES.path(name, "a")).hasMessageContaining("is not a valid name");
+        assertThatThrownBy(() -> ROLE_KIND.path("default", name)).hasMessageContaining("is not a valid name");
+        assertThatThrownBy(() -> ROLE_KIND.path(name, "a")).hasMessageContaining("is not a valid name");
     }
 }

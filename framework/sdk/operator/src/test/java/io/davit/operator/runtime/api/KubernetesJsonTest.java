@@ -26,12 +26,12 @@ class KubernetesJsonTest {
     static class WithoutStatus extends CustomResource<String, Void> {}
 
     @Test
-    void keepsConditionsThatAStatusHasNoFieldFor() {
-        assertRoundTrips(WithStatus.class);
-        assertRoundTrips(WithoutStatus.class);
+    void preservesConditionsUndeclaredInStatusClass() {
+        assertPreservesStatusFields(WithStatus.class);
+        assertPreservesStatusFields(WithoutStatus.class);
     }
 
-    private static void assertRoundTrips(Class<? extends CustomResource<?, ?>> kind) {
+    private static void assertPreservesStatusFields(Class<? extends CustomResource<?, ?>> kind) {
         ObservedMeta meta = (ObservedMeta) new KubernetesJson()
                 .serialization()
                 .unmarshal(READY_RESOURCE_JSON, kind)

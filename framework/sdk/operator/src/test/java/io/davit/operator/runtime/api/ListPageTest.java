@@ -22,26 +22,26 @@ import org.junit.jupiter.api.Test;
 
 class ListPageTest {
 
-    private static final ObjectMapper JSON = new KubernetesJson().mapper();
+    private static final ObjectMapper MAPPER = new KubernetesJson().mapper();
 
     private static final String RESOURCE_CLAIM_JSON = """
             {"metadata": {"name": "%s"}, "spec": {"devices": {"config": [{"opaque": {"parameters": %s}}]}}}""";
 
-    private static <T extends HasMetadata> ListPage<T> read(String json, Class<T> type) throws IOException {
-        return ListPage.read(json.getBytes(UTF_8), JSON, type);
+    private static <T extends HasMetadata> ListPage<T> readPage(String json, Class<T> type) throws IOException {
+        return ListPage.read(json.getBytes(UTF_8), MAPPER, type);
     }
 
     private static <T extends HasMetadata> List<T> readItems(Class<T> type, String... items) throws IOException {
-        return read("{\"items\": [" + String.join(", ", items) + "]}", type).items();
+        return readPage("{\"items\": [" + String.join(", ", items) + "]}", type).items();
     }
 
     private static String unreadableMessage(HasMetadata object) {
-        return Unreadable.of(object).map(Unreadable::message).orElse("readable");
+        return Unreadable.findMarker(object).map(Unreadable::message).orElse("readable");
     }
 
     @Test
     void readsItemsAndTheContinueToken() throws IOException {
-        ListPage<ConfigMap> page = read("""
+        ListPage<ConfigMap> page = readPage("""
                 {"kind": "ConfigMapList", "items": [{"metadata": {"name": "a"}}, {"metadata": {"name": "b"}}],
                  "metadata": {"resourceVersion": "7", "continue": "here"}}""", ConfigMap.class);
 
@@ -54,12 +54,13 @@ class ListPageTest {
 
     @Test
     void treatsNullItemsAsEmpty() throws IOException {
-        assertThat(read("{\"items\": null, \"metadata\": {}}", ConfigMap.class).items())
+        assertThat(readPage("{\"items\": null, \"metadata\": {}}", ConfigMap.class)
+                        .items())
                 .isEmpty();
     }
 
     @Test
-    void keepsTheReadableFieldsOfAnUnreadableItemAndAllOtherItems() throws IOException {
+    void preservesReadableFieldsAndOtherItemsOfPage() throws IOException {
         List<Pod> pods =
                 readItems(Pod.class, "{\"metadata\": {\"name\": \"ä\"}}", """
                 {"metadata": {"name": "b", "namespace": "n"},
@@ -75,7 +76,7 @@ class ListPageTest {
     }
 
     @Test
-    void emptiesASpecThatHasNothingReadableOrTooManyUnreadableValues() throws IOException {
+    void clearsSpecWithNoReadableOrTooManyInvalidValues() throws IOException {
         String ports = String.join(",", Collections.nCopies(20, "{\"containerPort\": 3000000000}"));
 
         List<Pod> pods =
@@ -87,11 +88,11 @@ class ListPageTest {
     }
 
     @Test
-    void neitherAPlaceholderNorItsCopyCanBeWritten() throws IOException {
+    void rejectsSerializingCopyOfPlaceholder() throws IOException {
         Pod pod = readItems(Pod.class, "{\"metadata\": {\"name\": \"b\"}, \"spec\": {\"priority\": \"high\"}}")
                 .getFirst();
 
-        assertThatThrownBy(() -> JSON.writeValueAsString(new PodBuilder(pod).build()))
+        assertThatThrownBy(() -> MAPPER.writeValueAsString(new PodBuilder(pod).build()))
                 .hasMessageContaining("Pod b cannot be read: spec.priority is not a valid Integer");
     }
 
@@ -105,14 +106,14 @@ class ListPageTest {
             ResourceClaim claim = readItems(ResourceClaim.class, RESOURCE_CLAIM_JSON.formatted("a", parameters))
                     .getFirst();
 
-            assertThat(JSON.readTree(JSON.writeValueAsString(claim.edit().build()))
+            assertThat(MAPPER.readTree(MAPPER.writeValueAsString(claim.edit().build()))
                             .at("/spec/devices/config/0/opaque/parameters"))
-                    .isEqualTo(JSON.readTree(parameters));
+                    .isEqualTo(MAPPER.readTree(parameters));
         }
     }
 
     @Test
-    void valuesBeyondTheParsersLimitsAffectOnlyTheirObject() throws IOException {
+    void marksOnlyObjectsExceedingParserLimitsAsUnreadable() throws IOException {
         List<ResourceClaim> claims = readItems(
                 ResourceClaim.class,
                 RESOURCE_CLAIM_JSON.formatted("deep", "[".repeat(5000) + "]".repeat(5000)),
@@ -120,7 +121,9 @@ class ListPageTest {
                 RESOURCE_CLAIM_JSON.formatted("name", "{\"" + "n".repeat(60_000) + "\": 1}"),
                 RESOURCE_CLAIM_JSON.formatted("plain", "{}"));
 
-        assertThat(claims).extracting(each -> Unreadable.of(each).isPresent()).containsExactly(true, true, true, false);
+        assertThat(claims)
+                .extracting(each -> Unreadable.findMarker(each).isPresent())
+                .containsExactly(true, true, true, false);
         assertThat(unreadableMessage(claims.getFirst()))
                 .startsWith("ResourceClaim deep cannot be read: spec.devices.config[0].opaque.parameters");
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class StatusPropertyTest {
 
-    private static final KubernetesJson JSON = new KubernetesJson();
+    private static final KubernetesJson KUBERNETES_JSON = new KubernetesJson();
 
     @Group("example.com")
     @Version("v1")
@@ -26,22 +26,24 @@ class StatusPropertyTest {
 
     @Test
     void readsTheDefaultStatusAsAbsent() throws Exception {
-        Door door = read("{\"observedGeneration\": -1}");
+        Door door = readWithStatus("{\"observedGeneration\": -1}");
 
         assertThat(door.getStatus()).isNull();
         assertThat(StandardStatus.of(door).observedGeneration()).isNull();
         assertThat(Readiness.notReadyReason(door)).contains("its operator has not observed the latest generation");
-        assertThat(read("null").getStatus()).isNull();
+        assertThat(readWithStatus("null").getStatus()).isNull();
     }
 
     @Test
-    void fieldsThatAnotherClientAddedAreRead() throws Exception {
-        assertThat(read("{\"observedGeneration\": -1, \"phase\": \"Open\"}").getStatus())
+    void readsFieldsAddedToDefaultStatus() throws Exception {
+        assertThat(readWithStatus("{\"observedGeneration\": -1, \"phase\": \"Open\"}")
+                        .getStatus())
                 .isEqualTo(new Door.Status("Open"));
     }
 
-    private static Door read(String status) throws Exception {
-        return JSON.mapper()
+    private static Door readWithStatus(String status) throws Exception {
+        return KUBERNETES_JSON
+                .mapper()
                 .readValue("{\"status\": %s, \"metadata\": {\"generation\": 1}}".formatted(status), Door.class);
     }
 }

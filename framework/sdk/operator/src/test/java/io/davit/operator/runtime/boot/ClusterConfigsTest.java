@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** fabric8 prefers system properties to the environment, so they stand in for a pod here. */
 class ClusterConfigsTest {
 
-    private final List<String> properties = new ArrayList<>();
+    private final List<String> systemPropertyNames = new ArrayList<>();
 
     @TempDir
     Path directory;
@@ -36,11 +36,11 @@ class ClusterConfigsTest {
 
     @AfterEach
     void clearProperties() {
-        properties.forEach(System::clearProperty);
+        systemPropertyNames.forEach(System::clearProperty);
     }
 
     @Test
-    void withoutAKubeconfigThePodsServiceAccountIsUsed() throws IOException {
+    void usesServiceAccountWithoutKubeconfig() throws IOException {
         Config config = findConfig(null);
 
         assertThat(config.getMasterUrl()).isEqualTo("https://127.0.0.1:1/");
@@ -51,14 +51,14 @@ class ClusterConfigsTest {
     }
 
     @Test
-    void aContextIsNotReplacedByThePodsServiceAccount() {
+    void rejectsMissingContextInsteadOfUsingServiceAccount() {
         assertThatThrownBy(() -> findConfig("production"))
                 .isInstanceOf(StartFailure.class)
                 .hasMessageEndingWith("has no context 'production'.");
     }
 
     @Test
-    void aKubeconfigTakesPrecedenceAndFabric8sPropertiesApply() throws IOException {
+    void prefersKubeconfigAndAppliesFabric8Properties() throws IOException {
         Files.writeString(directory.resolve("own"), "of-the-file");
         Files.writeString(directory.resolve("config"), """
                 current-context: c
@@ -77,11 +77,11 @@ class ClusterConfigsTest {
     }
 
     private Config findConfig(@Nullable String context) {
-        return ClusterConfigs.find(null, context, Map.of("KUBERNETES_SERVICE_HOST", "127.0.0.1"), directory);
+        return ClusterConfigs.resolve(null, context, Map.of("KUBERNETES_SERVICE_HOST", "127.0.0.1"), directory);
     }
 
     private void setSystemProperty(String name, Object value) {
-        properties.add(name);
+        systemPropertyNames.add(name);
         System.setProperty(name, value.toString());
     }
 }

@@ -43,7 +43,7 @@ class StartupTest {
         }
     }
 
-    private static ConfigurableApplicationContext run(Class<?>... classes) {
+    private static ConfigurableApplicationContext startApplication(Class<?>... classes) {
         return new SpringApplicationBuilder(classes)
                 .web(WebApplicationType.NONE)
                 .properties("davit.operator.kubeconfig=/no/such/file")
@@ -51,15 +51,15 @@ class StartupTest {
     }
 
     @Test
-    void withoutOperatorsNoClusterIsNeeded() {
-        try (ConfigurableApplicationContext application = run(Application.class)) {
+    void startsWithoutClusterIfThereAreNoOperators() {
+        try (ConfigurableApplicationContext application = startApplication(Application.class)) {
             assertThat(application.isActive()).isTrue();
         }
     }
 
     @Test
-    void reportsMissingPrerequisites() {
-        Throwable failure = catchThrowable(() -> run(Application.class, Twins.class));
+    void reportsUnreadableKubeconfig() {
+        Throwable failure = catchThrowable(() -> startApplication(Application.class, Twins.class));
 
         assertThat(analyzeFailure(failure)).singleElement().satisfies(analysis -> {
             assertThat(analysis.getDescription()).isEqualTo("The kubeconfig /no/such/file cannot be read.");
@@ -68,7 +68,7 @@ class StartupTest {
     }
 
     @Test
-    void anUnknownContextIsNotReplacedByTheCurrentOne(@TempDir Path folder) throws IOException {
+    void rejectsUnknownKubeconfigContext(@TempDir Path folder) throws IOException {
         Path kubeconfig = writeKubeconfig(folder, 1);
 
         assertThat(ClusterConfigs.fromKubeconfig(kubeconfig, "production").getMasterUrl())
@@ -79,7 +79,7 @@ class StartupTest {
     }
 
     @Test
-    void aFailedStartNamesTheServerAndTheCause(@TempDir Path folder) throws Exception {
+    void reportsServerUrlAndCauseOnStartupFailure(@TempDir Path folder) throws Exception {
         try (ScriptedServer untrusted = new ScriptedServer(1);
                 ConfigurableApplicationContext application = new SpringApplicationBuilder(
                                 Application.class, Twins.class)
@@ -91,9 +91,9 @@ class StartupTest {
                                                 .getPort()))
                         .run()) {
             Operators operators = application.getBean(Operators.class);
-            TestServer.await("the failure", () -> operators.problem().isPresent());
+            TestServer.await("the failure", () -> operators.startupError().isPresent());
 
-            assertThat(operators.problem().orElseThrow())
+            assertThat(operators.startupError().orElseThrow())
                     .contains("https://127.0.0.1:", "certification path")
                     .doesNotContain("null");
             assertThat(Thread.getDefaultUncaughtExceptionHandler() instanceof ExitOnOutOfMemory)

@@ -8,15 +8,15 @@ import org.junit.jupiter.api.Test;
 class TrainingRunTest {
 
     @Test
-    void theClassListIsMostlyCurrent() {
-        List<String> ours = TrainingRun.runtimeClasses().stream()
+    void loadsAtLeastNinetyPercentOfListedClasses() {
+        List<String> davitClassNames = TrainingRun.runtimeClassNames().stream()
                 .filter(name -> name.startsWith("io.davit."))
                 .toList();
 
-        assertThat(ours).contains("io.davit.operator.runtime.informer.Reflector");
-        assertThat(ours)
+        assertThat(davitClassNames).contains("io.davit.operator.runtime.informer.Reflector");
+        assertThat(davitClassNames)
                 .filteredOn(name -> !TrainingRun.tryLoadClass(name, getClass().getClassLoader()))
                 .as("missing classes; see \"Training runs\" in CONTRIBUTING.md")
-                .hasSizeLessThan(ours.size() / 10);
+                .hasSizeLessThan(davitClassNames.size() / 10);
     }
 }

@@ -148,26 +148,26 @@ class UpgradePreviewTest {
         Item item = new Item();
         item.getMetadata().setName("a");
         SERVER.client().resource(item).create();
-        try (var application = SERVER.run(List.of(First.class))) {
+        try (var application = SERVER.startApplication(List.of(First.class))) {
             TestServer.await(
                     "the status", () -> SERVER.client().resource(item).require().getStatus() != null);
         }
     }
 
-    private static String preview(Class<?> release, int exitCode) {
-        List<?> before = objects();
+    private static String runPreview(Class<?> release, int exitCode) {
+        List<?> before = listAllObjects();
         StringJoiner output = new StringJoiner("\n");
-        try (var application = SERVER.run(List.of(release), "davit.operator.enabled=false")) {
+        try (var application = SERVER.startApplication(List.of(release), "davit.operator.enabled=false")) {
             int code = new UpgradePreview(application.getBean(ClusterFactory.class))
                     .run(List.of(SERVER.config()), output::add);
             assertThat(code).as("%s", output).isEqualTo(exitCode);
         }
-        assertThat(objects()).isEqualTo(before);
+        assertThat(listAllObjects()).isEqualTo(before);
         assertThat(output.toString()).doesNotContain(PASSWORD, "aHVudGVyMg");
         return output.toString();
     }
 
-    private static List<?> objects() {
+    private static List<?> listAllObjects() {
         return Stream.<Class<? extends HasMetadata>>of(
                         Item.class, Secret.class, ConfigMap.class, Deployment.class, ServiceAccount.class, Event.class)
                 .map(kind -> SERVER.client().resources(kind).list().getItems())
@@ -175,13 +175,13 @@ class UpgradePreviewTest {
     }
 
     @Test
-    void theSameReleaseChangesNothing() {
-        assertThat(preview(First.class, 0)).endsWith("Resources: 1. No changes.");
+    void reportsNoChangesForSameRelease() {
+        assertThat(runPreview(First.class, 0)).endsWith("Resources: 1. No changes.");
     }
 
     @Test
     void reportsCreationsReplacementsRestartsAndDeletions() {
-        assertThat(preview(Harmful.class, 3))
+        assertThat(runPreview(Harmful.class, 3))
                 .contains(
                         "create  Secret default/a-login",
                         "replace ConfigMap default/a",
@@ -192,29 +192,29 @@ class UpgradePreviewTest {
 
     @Test
     void passesAPlannedSecretToLaterMethodsWithoutPrintingIt() {
-        assertThat(preview(Rotating.class, 2))
+        assertThat(runPreview(Rotating.class, 2))
                 .contains("change  Secret default/a", "data.image: changed", "args[0]: changed");
     }
 
     @Test
     void reportsDependentsOfAnExternalMethodAsUnknown() {
-        assertThat(preview(WithExternal.class, 4))
+        assertThat(runPreview(WithExternal.class, 4))
                 .contains("unknown bucket: not called", "unknown account: depends on bucket");
     }
 
     @Test
-    void aRejectedObjectIsAnError() {
-        assertThat(preview(Invalid.class, 1))
+    void reportsRejectedDryRunAsError() {
+        assertThat(runPreview(Invalid.class, 1))
                 .contains("ServiceAccount default/a was rejected: 422 Invalid, metadata.labels");
     }
 
     @Test
-    void aNarrowerSelectorDeletesDependents() {
-        assertThat(preview(Narrowed.class, 3)).endsWith("Delete 3.");
+    void reportsDeletionsForNarrowerSelector() {
+        assertThat(runPreview(Narrowed.class, 3)).endsWith("Delete 3.");
     }
 
     @Test
-    void theApplicationsOwnClientCannotWrite() {
+    void rejectsWritesFromApplicationClient() {
         var secret = ClientVariant.derive(SERVER.client(), "read-only", new ReadOnlyInterceptor())
                 .secrets()
                 .withName("a");

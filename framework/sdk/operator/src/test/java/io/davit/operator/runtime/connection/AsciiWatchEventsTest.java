@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class AsciiWatchEventsTest {
 
     @Test
-    void anHttpWatchDeliversLargeNonAsciiObjectsIntact() {
+    void deliversLargeNonAsciiObjectsOverHttpWatch() {
         Map<String, String> data = Map.of("text", "é’⚓😀.".repeat(30_000));
         try (TestServer server = new TestServer();
                 KubernetesClient client = Connections.clientBuilder(

@@ -26,22 +26,22 @@ class HeartbeatTest {
                         .withConfig(server.config())
                         .withHttpClientFactory(new Http2(IDLE_TIMEOUT))
                         .build();
-                Reflector<ConfigMap> objects = watch(client)) {
-            objects.start().join();
+                Reflector<ConfigMap> reflector = newReflector(client)) {
+            reflector.start().join();
             Await.atMost(Duration.ofMinutes(1))
                     .during(IDLE_TIMEOUT.multipliedBy(5))
-                    .failFast("an idle connection was reported as broken", () -> objects.problem() != null)
-                    .until(() -> objects.problem() == null);
-            assertThat(server.connections()).isEqualTo(1);
+                    .failFast("an idle connection was reported as broken", () -> reflector.problem() != null)
+                    .until(() -> reflector.problem() == null);
+            assertThat(server.connectionCount()).isEqualTo(1);
 
             server.blockEventLoop(IDLE_TIMEOUT.toMillis() * 5);
-            TestServer.await("the end of the connection", () -> objects.problem() != null);
-            TestServer.await("another one", () -> objects.problem() == null);
-            assertThat(server.connections()).isEqualTo(2);
+            TestServer.await("the end of the connection", () -> reflector.problem() != null);
+            TestServer.await("another one", () -> reflector.problem() == null);
+            assertThat(server.connectionCount()).isEqualTo(2);
         }
     }
 
-    private static Reflector<ConfigMap> watch(KubernetesClient client) {
+    private static Reflector<ConfigMap> newReflector(KubernetesClient client) {
         ApiClient api = new ApiClient(client, new KubernetesJson(), Duration.ofSeconds(5));
         return new Reflector<>(api, "/api/v1/configmaps", ConfigMap.class, UnaryOperator.identity(), change -> {});
     }

@@ -27,18 +27,18 @@ class RetryAfterTest {
 
     @Test
     void retriesAfterTheDelay() {
-        server.retryAfter.add("1");
+        server.retryAfterHeaders.add("1");
 
         api.tell("PATCH", "/version", "application/json", null);
 
-        assertThat(server.requestTimes).hasSize(2);
-        assertThat(Duration.ofNanos(server.requestTimes.get(1) - server.requestTimes.get(0)))
+        assertThat(server.requestTimesNanos).hasSize(2);
+        assertThat(Duration.ofNanos(server.requestTimesNanos.get(1) - server.requestTimesNanos.get(0)))
                 .isGreaterThanOrEqualTo(Duration.ofSeconds(1));
     }
 
     @Test
-    void aDelayBeyondTheTimeoutFailsOnlyIdenticalRequests() {
-        server.retryAfter.add("120");
+    void failsOnlyIdenticalRequestsWhenDelayExceedsTimeout() {
+        server.retryAfterHeaders.add("120");
 
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(() -> api.readBytes("/version", "application/json"))
@@ -47,7 +47,7 @@ class RetryAfterTest {
                             e -> assertThat(e.getCode()).isEqualTo(429));
         }
 
-        assertThat(server.requestTimes).hasSize(1);
+        assertThat(server.requestTimesNanos).hasSize(1);
         assertThat(client.configMaps().inAnyNamespace().list().getItems()).isEmpty();
     }
 }

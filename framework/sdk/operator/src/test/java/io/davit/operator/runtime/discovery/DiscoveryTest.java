@@ -22,12 +22,12 @@ class DiscoveryTest {
             {"kind": "APIGroupDiscoveryList", "items": [{"versions": [{"version": "v1", "resources": [{"resource": "pods"}]}]}]}""";
 
     @Test
-    void readsTheBetaVersionOfKubernetes129() throws IOException {
+    void readsV2beta1AggregatedDiscovery() throws IOException {
         assertThat(discover("v2beta1").resources()).map(ServerResource::plural).containsExactly("pods");
     }
 
     @Test
-    void doesNotTreatAnOlderServerAsEmpty() {
+    void rejectsServerWithoutAggregatedDiscovery() {
         assertThatThrownBy(() -> discover("none")).hasMessageContaining("Kubernetes 1.29 or later");
     }
 

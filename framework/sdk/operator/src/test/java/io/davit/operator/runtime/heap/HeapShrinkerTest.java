@@ -25,7 +25,7 @@ class HeapShrinkerTest {
                         "-Xmx512m",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Burst.class.getName())
+                        AllocationBurstMain.class.getName())
                 .redirectErrorStream(true)
                 .start();
 
@@ -35,9 +35,9 @@ class HeapShrinkerTest {
     }
 
     /** Fills the old generation with garbage, and fails unless the heap shrinks afterward. */
-    static final class Burst {
+    static final class AllocationBurstMain {
 
-        private Burst() {}
+        private AllocationBurstMain() {}
 
         public static void main(String[] arguments) {
             HeapShrinker shrinker = new HeapShrinker(true);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class CompactStorageTest {
 
-    private static final Kind<ConfigMap> KIND = Kind.of(ConfigMap.class);
+    private static final Kind<ConfigMap> CONFIG_MAP_KIND = Kind.of(ConfigMap.class);
     private static final int OBJECT_COUNT = 3 * CompactStorage.DECODED_CACHE_SIZE;
 
     private static ConfigMap applyConfigMap(ApiClient api, int number, String color) {
@@ -38,7 +38,7 @@ class CompactStorageTest {
                 .endMetadata()
                 .addToData("managedFields", "größe ] \"" + number)
                 .build());
-        return api.apply(KIND, tree, "test", ApiClient.Mode.WRITE);
+        return api.apply(CONFIG_MAP_KIND, tree, "test", ApiClient.Mode.WRITE);
     }
 
     private static long appliedDigest(ConfigMap object) {
@@ -46,7 +46,7 @@ class CompactStorageTest {
     }
 
     @Test
-    void aLargeCacheReturnsWhatWasListedAndWatched() {
+    void returnsListedAndWatchedObjectsFromCompressedCache() {
         try (TestServer server = new TestServer()) {
             ApiClient api = new ApiClient(server.client(), new KubernetesJson(), Duration.ofMinutes(1));
             try (InformerFactory compact = new InformerFactory(api);
@@ -54,7 +54,7 @@ class CompactStorageTest {
                 List<ConfigMap> written = IntStream.range(0, OBJECT_COUNT)
                         .mapToObj(number -> applyConfigMap(api, number, "red"))
                         .toList();
-                WatchScope<ConfigMap> scope = new WatchScope<>(KIND, "color", "", Set.of(), "test");
+                WatchScope<ConfigMap> scope = new WatchScope<>(CONFIG_MAP_KIND, "color", "", Set.of(), "test");
                 InformerCache<ConfigMap> cache = compact.withLabels(scope);
                 InformerCache<ConfigMap> plain = decoded.cacheFor(scope);
                 plain.keepDecoded();
@@ -87,7 +87,7 @@ class CompactStorageTest {
     }
 
     @Test
-    void removesOnlyTheManagedFieldsOfTheObjectItself() {
+    void stripsOnlyTopLevelManagedFields() {
         String json = "xx{'spec':{'metadata':{'managedFields':[1]}},'metadata':{'managedFields': [%s],'name':'ä'}}"
                 .replace('\'', '"');
         byte[] source = json.formatted("{\"a\":[\"]\"]}").getBytes(UTF_8);

@@ -39,7 +39,7 @@ class InformerCacheTest {
     }
 
     @Test
-    void reportsTheDeletionOfAnOwnWriteThatNoWatchHasSeen() throws Exception {
+    void reportsDeletionOfWrittenObjectMissingFromRelist() throws Exception {
         KubernetesJson json = new KubernetesJson();
         try (ScriptedServer server = new ScriptedServer(100);
                 KubernetesClient client =
@@ -55,7 +55,7 @@ class InformerCacheTest {
             cache.wrote(configMap("deleted", 7));
             cache.wrote(configMap("listed", 9));
             cache.wrote(configMap("newer", 10));
-            server.objects.put("listed", 9);
+            server.resourceVersionByName.put("listed", 9);
             server.expireWatches();
 
             TestServer.await("the watch after the relist", () -> server.watchQueries.size() == 2);
@@ -67,7 +67,7 @@ class InformerCacheTest {
     }
 
     @Test
-    void aWriteNotifiesOtherControllers() throws Exception {
+    void notifiesOnlyOtherControllersOfWrite() throws Exception {
         KubernetesJson json = new KubernetesJson();
         try (ScriptedServer server = new ScriptedServer(100);
                 KubernetesClient client =
@@ -77,8 +77,8 @@ class InformerCacheTest {
             WatchScope<ConfigMap> scope = WatchScope.all(Kind.of(ConfigMap.class), Set.of());
             InformerCache<ConfigMap> writer = informerFactory.newView().cacheFor(scope);
             InformerCache<ConfigMap> reader = informerFactory.newView().cacheFor(scope);
-            List<String> own = recordEvents(writer);
-            List<String> others = recordEvents(reader);
+            List<String> writerEvents = recordEvents(writer);
+            List<String> readerEvents = recordEvents(reader);
             informerFactory.start(List.of(writer, reader), Duration.ofMinutes(1));
 
             ConfigMap written = configMap("a", 7);
@@ -86,11 +86,11 @@ class InformerCacheTest {
             assertThat(writer.get(Key.of(written))).contains(written);
             assertThat(reader.get(Key.of(written))).isEmpty();
 
-            server.sendEvent("ADDED", "a", 7);
-            server.sendEvent("MODIFIED", "a", 8);
-            TestServer.await("both changes", () -> others.size() == 2 && own.size() == 1);
-            assertThat(others).containsExactly("7", "8");
-            assertThat(own).containsExactly("8");
+            server.sendWatchEvent("ADDED", "a", 7);
+            server.sendWatchEvent("MODIFIED", "a", 8);
+            TestServer.await("both changes", () -> readerEvents.size() == 2 && writerEvents.size() == 1);
+            assertThat(readerEvents).containsExactly("7", "8");
+            assertThat(writerEvents).containsExactly("8");
             assertThat(server.watchQueries).hasSize(1);
         }
     }

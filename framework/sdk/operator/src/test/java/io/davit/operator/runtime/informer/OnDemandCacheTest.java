@@ -34,9 +34,9 @@ class OnDemandCacheTest {
     private static TestServer server;
 
     /** The names of the Secrets that were requested in full, and "all" for a list or watch of full Secrets. */
-    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final List<String> fullObjectRequests = new CopyOnWriteArrayList<>();
 
-    private InformerFactory informers;
+    private InformerFactory informerFactory;
 
     @BeforeAll
     static void start() {
@@ -50,14 +50,14 @@ class OnDemandCacheTest {
 
     @BeforeEach
     void createInformers() {
-        informers = new InformerFactory(new ApiClient(
+        informerFactory = new InformerFactory(new ApiClient(
                 ClientVariant.derive(server.client(), "test", new Interceptor() {
                     @Override
                     public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
                         String query = String.valueOf(request.uri().getQuery());
                         if (request.uri().getPath().endsWith("/secrets")
                                 && !request.headers("Accept").toString().contains("PartialObjectMetadata")) {
-                            requests.add(
+                            fullObjectRequests.add(
                                     query.contains("metadata.name=") ? query.replaceAll(".*name=|&.*", "") : "all");
                         }
                     }
@@ -67,8 +67,8 @@ class OnDemandCacheTest {
     }
 
     @AfterEach
-    void clear() {
-        informers.close();
+    void closeInformersAndDeleteSecrets() {
+        informerFactory.close();
         server.client().secrets().inNamespace("default").delete();
     }
 
@@ -86,10 +86,10 @@ class OnDemandCacheTest {
                 .serverSideApply());
     }
 
-    private RelatedCache<Secret> watch(String selector, boolean byLabels) {
-        RelatedCache<Secret> cache =
-                informers.relatedCache(new WatchScope<>(Kind.of(Secret.class), selector, "", Set.of(), ""), byLabels);
-        informers.start(List.of(cache.informer()), Duration.ofMinutes(1));
+    private RelatedCache<Secret> startCache(String selector, boolean byLabels) {
+        RelatedCache<Secret> cache = informerFactory.relatedCache(
+                new WatchScope<>(Kind.of(Secret.class), selector, "", Set.of(), ""), byLabels);
+        informerFactory.start(List.of(cache.informerCache()), Duration.ofMinutes(1));
         return cache;
     }
 
@@ -103,57 +103,57 @@ class OnDemandCacheTest {
     void readsOnlyReferencedObjectsAndEachVersionOnce() {
         Key login = applySecret("login", "a", "AAAA");
         Key other = applySecret("other", "a", "AAAA");
-        RelatedCache<Secret> cache = watch("", false);
+        RelatedCache<Secret> cache = startCache("", false);
 
         assertThat(secretValues(cache, FIRST_RESOURCE, login, new Key("default", "missing")))
                 .containsExactly("AAAA");
         assertThat(secretValues(cache, SECOND_RESOURCE, login)).containsExactly("AAAA");
-        assertThat(requests).containsExactly("login");
-        HasMetadata unrelated = cache.informer().get(other).orElseThrow();
+        assertThat(fullObjectRequests).containsExactly("login");
+        HasMetadata unrelated = cache.informerCache().get(other).orElseThrow();
         assertThat(unrelated).isInstanceOf(PartialObjectMetadata.class);
         assertThat(unrelated.getMetadata().getAnnotations()).isEmpty();
 
         applySecret("login", "a", "BBBB");
-        TestServer.await("the change", informers::cachesMatchServer);
+        TestServer.await("the change", informerFactory::cachesMatchServer);
         assertThat(secretValues(cache, FIRST_RESOURCE, login)).containsExactly("BBBB");
         assertThat(secretValues(cache, SECOND_RESOURCE, login)).containsExactly("BBBB");
-        assertThat(requests).containsExactly("login", "login");
+        assertThat(fullObjectRequests).containsExactly("login", "login");
 
         server.client().secrets().inNamespace("default").withName("login").delete();
-        TestServer.await("the deletion", informers::cachesMatchServer);
+        TestServer.await("the deletion", informerFactory::cachesMatchServer);
         assertThat(secretValues(cache, FIRST_RESOURCE, login)).isEmpty();
     }
 
     @Test
     void keepsAnObjectUntilNoResourceReferencesIt() {
         Key login = applySecret("login", "a", "AAAA");
-        RelatedCache<Secret> cache = watch("", false);
+        RelatedCache<Secret> cache = startCache("", false);
         secretValues(cache, FIRST_RESOURCE, login);
         secretValues(cache, SECOND_RESOURCE, login);
-        cache.forget(FIRST_RESOURCE);
+        cache.releaseReferences(FIRST_RESOURCE);
         secretValues(cache, SECOND_RESOURCE, login);
-        assertThat(requests).hasSize(1);
+        assertThat(fullObjectRequests).hasSize(1);
         secretValues(cache, SECOND_RESOURCE);
         secretValues(cache, FIRST_RESOURCE, login);
-        assertThat(requests).hasSize(2);
+        assertThat(fullObjectRequests).hasSize(2);
     }
 
     @Test
     void readsOnlySelectedSecrets() {
         Key mine = applySecret("mine", "a", "AAAA");
         applySecret("theirs", "b", "BBBB");
-        assertThat(watch("", true).listByLabels(FIRST_RESOURCE, "default", Map.of("team", "a")))
+        assertThat(startCache("", true).listByLabels(FIRST_RESOURCE, "default", Map.of("team", "a")))
                 .extracting(Key::of)
                 .containsExactly(mine);
-        assertThat(requests).containsExactly("mine");
+        assertThat(fullObjectRequests).containsExactly("mine");
     }
 
     @Test
     void omitsAnObjectThatChangedAfterItsMetadataWasReported() {
         Key relabeled = applySecret("relabeled", "a", "AAAA");
         Key deleted = applySecret("deleted", "a", "AAAA");
-        RelatedCache<Secret> cache = watch("team=a", false);
-        informers.close();
+        RelatedCache<Secret> cache = startCache("team=a", false);
+        informerFactory.close();
         applySecret("relabeled", "b", "BBBB");
         server.client().secrets().inNamespace("default").withName("deleted").delete();
         assertThat(secretValues(cache, FIRST_RESOURCE, relabeled, deleted)).isEmpty();

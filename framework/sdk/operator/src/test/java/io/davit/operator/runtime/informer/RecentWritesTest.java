@@ -28,7 +28,7 @@ class RecentWritesTest {
     }
 
     @Test
-    void recognizesTheDeferredWatchEventOfItsOwnWrite() {
+    void suppressesDeferredWatchEventOfRecordedWrite() {
         recentWrites.beginWrite(Key.of(object));
         recentWrites.deferIfInFlight(new ObjectChange<>(null, object));
         recentWrites.recordWrite(object);

@@ -37,32 +37,33 @@ class ReflectorTest {
     @Test
     void watchesShareOneConnection() {
         ScriptedServer server = startServer(100);
-        watch(server, 40);
-        assertThat(server.connections()).isEqualTo(1);
+        startReflectors(server, 40);
+        assertThat(server.connectionCount()).isEqualTo(1);
     }
 
     @Test
     void opensAnotherConnectionAtTheStreamLimit() {
         ScriptedServer server = startServer(4);
-        watch(server, 10);
-        assertThat(server.connections()).isBetween(3, 9);
+        startReflectors(server, 10);
+        assertThat(server.connectionCount()).isBetween(3, 9);
     }
 
     @Test
-    void eachWatchHasItsOwnConnectionWithoutHttp2() {
+    void opensOneConnectionPerWatchWithoutHttp2() {
         ScriptedServer server = startServer(0);
-        watch(server, 10);
-        assertThat(server.connections()).isBetween(10, 20);
+        startReflectors(server, 10);
+        assertThat(server.connectionCount()).isBetween(10, 20);
     }
 
     @Test
-    void resumesFromTheLastVersionAfterADisconnect() throws Exception {
+    void resumesFromLastResourceVersionAfterDisconnect() throws Exception {
         ScriptedServer server = startServer(100);
-        server.objects.put("a", 5);
-        Reflector<ConfigMap> reflector = watch(server, 1).getFirst();
-        server.sendEvent("MODIFIED", "a", 7);
-        server.sendEvent("BOOKMARK", "", 9);
-        TestServer.await("the bookmark", () -> reflector.revision().equals("9"));
+        server.resourceVersionByName.put("a", 5);
+        Reflector<ConfigMap> reflector = startReflectors(server, 1).getFirst();
+        server.sendWatchEvent("MODIFIED", "a", 7);
+        server.sendWatchEvent("BOOKMARK", "", 9);
+        TestServer.await(
+                "the bookmark", () -> reflector.lastSyncResourceVersion().equals("9"));
         assertThat(changes).contains("a changed");
         server.closeConnections();
         TestServer.await("another watch", () -> server.watchQueries.size() == 2);
@@ -73,14 +74,14 @@ class ReflectorTest {
     @Test
     void reportsMissedChangesAfterAnExpiredWatch() throws Exception {
         ScriptedServer server = startServer(100);
-        server.objects.put("gone", 2);
-        server.objects.put("same", 3);
-        server.objects.put("other", 4);
-        watch(server, 1);
+        server.resourceVersionByName.put("gone", 2);
+        server.resourceVersionByName.put("same", 3);
+        server.resourceVersionByName.put("other", 4);
+        startReflectors(server, 1);
         changes.clear();
-        server.objects.remove("gone");
-        server.objects.put("other", 8);
-        server.objects.put("new", 9);
+        server.resourceVersionByName.remove("gone");
+        server.resourceVersionByName.put("other", 8);
+        server.resourceVersionByName.put("new", 9);
         server.expireWatches();
         TestServer.await("a new list", () -> changes.size() == 3);
         assertThat(changes).containsExactlyInAnyOrder("gone was deleted", "other changed", "new was added");
@@ -89,8 +90,8 @@ class ReflectorTest {
     @Test
     void relistsAfterAMalformedEvent() throws Exception {
         ScriptedServer server = startServer(100);
-        watch(server, 1);
-        server.objects.put("missed", 4);
+        startReflectors(server, 1);
+        server.resourceVersionByName.put("missed", 4);
 
         server.writeToWatches("{\"type\": \"ADDED\", \"object\": {]\n");
 
@@ -100,8 +101,8 @@ class ReflectorTest {
     @Test
     void relistsAfterRepeatedWatchFailures() throws Exception {
         ScriptedServer server = startServer(100);
-        watch(server, 1);
-        server.objects.put("missed", 4);
+        startReflectors(server, 1);
+        server.resourceVersionByName.put("missed", 4);
 
         TestServer.await("a new list", () -> {
             server.writeToWatches("{\"type\": \"ERROR\", \"object\": {\"code\": 500, \"message\": \"corrupt\"}}\n");
@@ -113,11 +114,11 @@ class ReflectorTest {
     @Test
     void backoffDoesNotGrowWhileWatchesSucceed() throws Exception {
         ScriptedServer server = startServer(100);
-        watch(server, 1);
+        startReflectors(server, 1);
         for (int round = 1; round <= 15; round++) {
             String name = "object-" + round;
             int watches = server.watchQueries.size();
-            server.sendEvent("ADDED", name, 100 + round);
+            server.sendWatchEvent("ADDED", name, 100 + round);
             TestServer.await(name, () -> changes.contains(name + " was added"));
             server.expireWatches();
             TestServer.await("another watch", () -> server.watchQueries.size() > watches);
@@ -125,26 +126,26 @@ class ReflectorTest {
         assertThat(server.watchQueries).hasSize(16);
     }
 
-    private ScriptedServer startServer(int streams) {
-        ScriptedServer server = new ScriptedServer(streams);
+    private ScriptedServer startServer(int maxConcurrentStreams) {
+        ScriptedServer server = new ScriptedServer(maxConcurrentStreams);
         closeables.push(server);
         return server;
     }
 
-    private List<Reflector<ConfigMap>> watch(ScriptedServer server, int count) {
+    private List<Reflector<ConfigMap>> startReflectors(ScriptedServer server, int count) {
         KubernetesJson json = new KubernetesJson();
         KubernetesClient client =
                 Connections.clientBuilder(server.config(), json).build();
         closeables.push(client);
         ApiClient api = new ApiClient(client, json, Duration.ofSeconds(5));
         List<Reflector<ConfigMap>> reflectors =
-                IntStream.range(0, count).mapToObj(any -> watch(api)).toList();
+                IntStream.range(0, count).mapToObj(any -> newReflector(api)).toList();
         CompletableFuture.allOf(reflectors.stream().map(Reflector::start).toArray(CompletableFuture[]::new))
                 .join();
         return reflectors;
     }
 
-    private Reflector<ConfigMap> watch(ApiClient api) {
+    private Reflector<ConfigMap> newReflector(ApiClient api) {
         Reflector<ConfigMap> watch = new Reflector<>(
                 api, "/api/v1/configmaps", ConfigMap.class, UnaryOperator.identity(), this::recordChange);
         closeables.push(watch);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class KubeconfigFilesTest {
 
-    private static final String SERVER = "server: 'https://127.0.0.1:1'";
+    private static final String SERVER_YAML = "server: 'https://127.0.0.1:1'";
 
     @TempDir
     Path directory;
@@ -28,7 +28,7 @@ class KubeconfigFilesTest {
     @Test
     void readsARotatedTokenAfterAMinute() throws IOException {
         Path token = Files.writeString(directory.resolve("token"), "old\n");
-        KubeconfigContext context = loadContext(writeKubeconfig(SERVER, "tokenFile: token"));
+        KubeconfigContext context = loadContext(writeKubeconfig(SERVER_YAML, "tokenFile: token"));
         assertThat(context.credentials().token()).isEqualTo("old");
 
         Files.writeString(token, "new\n");
@@ -40,11 +40,11 @@ class KubeconfigFilesTest {
     }
 
     @Test
-    void neverSendsTheTokenOfAnotherServer() throws IOException {
-        KubeconfigContext context = loadContext(writeKubeconfig(SERVER, "token: old"));
+    void ignoresReloadedTokenWhenServerUrlChanges() throws IOException {
+        KubeconfigContext context = loadContext(writeKubeconfig(SERVER_YAML, "token: old"));
         assertThat(context.credentials().token()).isEqualTo("old");
 
-        writeKubeconfig(SERVER, "token: new");
+        writeKubeconfig(SERVER_YAML, "token: new");
         assertThat(tokenAfterAMinute(context)).isEqualTo("new");
 
         writeKubeconfig("server: 'https://127.0.0.1:2'", "token: foreign");
@@ -52,18 +52,19 @@ class KubeconfigFilesTest {
     }
 
     @Test
-    void acceptsTabsBetweenTokensAndUnknownExtensions() throws IOException {
+    void acceptsYamlTabsAndUnknownExtensions() throws IOException {
         Path file = writeKubeconfig(
-                SERVER + ", extensions: [{name: info, extension: {provider: minikube}}]", "token:\tabc\t");
+                SERVER_YAML + ", extensions: [{name: info, extension: {provider: minikube}}]", "token:\tabc\t");
 
-        assertThat(loadContext(file).config(unused -> {}).getAutoOAuthToken()).isEqualTo("abc");
+        assertThat(loadContext(file).toFabric8Config(unused -> {}).getAutoOAuthToken())
+                .isEqualTo("abc");
     }
 
     @Test
-    void leavesAnAuthProviderToFabric8() throws IOException {
-        Path file = writeKubeconfig(SERVER, "auth-provider: {name: oidc, config: {id-token: abc}}");
+    void delegatesAuthProviderToFabric8() throws IOException {
+        Path file = writeKubeconfig(SERVER_YAML, "auth-provider: {name: oidc, config: {id-token: abc}}");
 
-        Config config = loadContext(file).config(unused -> {});
+        Config config = loadContext(file).toFabric8Config(unused -> {});
 
         assertThat(config.getAutoOAuthToken()).isEqualTo("abc");
         assertThat(config.getFileWithAuthInfo())
@@ -85,10 +86,10 @@ class KubeconfigFilesTest {
             """)
     void rejectsUnsupportedSettingsWithoutLeakingCredentials(String cluster, String user, String message)
             throws IOException {
-        Path file = writeKubeconfig(SERVER + ", " + cluster, user);
+        Path file = writeKubeconfig(SERVER_YAML + ", " + cluster, user);
 
         assertThatExceptionOfType(KubeconfigException.class)
-                .isThrownBy(() -> loadContext(file).config(unused -> {}))
+                .isThrownBy(() -> loadContext(file).toFabric8Config(unused -> {}))
                 .withMessageContaining(message)
                 .satisfies(e -> assertThat(List.of(e.toString(), String.valueOf(e.getCause())))
                         .noneMatch(text -> text.contains("s3cret")));

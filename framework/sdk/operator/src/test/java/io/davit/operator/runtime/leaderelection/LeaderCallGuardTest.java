@@ -12,18 +12,18 @@ class LeaderCallGuardTest {
     void startsNoCallWithoutLeadership() {
         AtomicBoolean called = new AtomicBoolean();
 
-        assertThatThrownBy(() -> new LeaderCallGuard(() -> false).call(() -> called.getAndSet(true)))
+        assertThatThrownBy(() -> new LeaderCallGuard(() -> false).callAsLeader(() -> called.getAndSet(true)))
                 .isInstanceOf(NotLeadingException.class);
         assertThat(called).isFalse();
     }
 
     @Test
     void interruptsARunningCallAndDiscardsItsResult() {
-        LeaderCallGuard calls = new LeaderCallGuard(() -> true);
+        LeaderCallGuard guard = new LeaderCallGuard(() -> true);
         AtomicBoolean interrupted = new AtomicBoolean();
 
-        assertThatThrownBy(() -> calls.call(() -> {
-                    calls.interruptAll();
+        assertThatThrownBy(() -> guard.callAsLeader(() -> {
+                    guard.interruptAll();
                     return interrupted.getAndSet(Thread.currentThread().isInterrupted());
                 }))
                 .isInstanceOf(NotLeadingException.class);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Each replica has a clock of its own, which the test moves. */
 class LeaderElectionTest {
 
-    private static final LeaseTimes TIMES =
+    private static final LeaseTimes LEASE_TIMES =
             new LeaseTimes(Duration.ofSeconds(15), Duration.ofSeconds(10), Duration.ofSeconds(2));
 
     private static TestServer server;
@@ -40,23 +40,23 @@ class LeaderElectionTest {
         server.client().leases().inNamespace("default").withName("operator").delete();
     }
 
-    private LeaderElection replica(String name, AtomicLong seconds) {
+    private LeaderElection newElection(String name, AtomicLong seconds) {
         return new LeaderElection(
                 server.client(),
                 "default",
                 "operator",
                 name,
-                TIMES,
+                LEASE_TIMES,
                 () -> Duration.ofSeconds(seconds.get()).toNanos(),
                 () -> events.add(name + " leads"),
                 () -> events.add(name + " follows"));
     }
 
     @Test
-    void theStandbyTakesOverFromALostLeader() {
+    void standbyAcquiresLeaseAfterExpiry() {
         AtomicLong time = new AtomicLong(100);
-        LeaderElection one = replica("one", time);
-        LeaderElection other = replica("other", time);
+        LeaderElection one = newElection("one", time);
+        LeaderElection other = newElection("other", time);
 
         one.tryAcquireOrRenew();
         other.tryAcquireOrRenew();
@@ -79,11 +79,11 @@ class LeaderElectionTest {
     }
 
     @Test
-    void aRenewedLeaseIsNotTakenByAReplicaWhoseClockIsAhead() {
+    void doesNotAcquireRenewedLeaseDespiteClockSkew() {
         AtomicLong time = new AtomicLong(100);
         AtomicLong ahead = new AtomicLong(100_000);
-        LeaderElection one = replica("one", time);
-        LeaderElection other = replica("other", ahead);
+        LeaderElection one = newElection("one", time);
+        LeaderElection other = newElection("other", ahead);
 
         one.tryAcquireOrRenew();
         for (int i = 0; i < 10; i++) {
@@ -98,9 +98,9 @@ class LeaderElectionTest {
     }
 
     @Test
-    void aLeaderThatWasPausedDoesNotActAndMayLeadAgain() {
+    void stopsLeadingAfterProcessPauseUntilLeaseIsRenewed() {
         AtomicLong time = new AtomicLong(100);
-        LeaderElection one = replica("one", time);
+        LeaderElection one = newElection("one", time);
         one.tryAcquireOrRenew();
 
         time.addAndGet(60);
@@ -112,7 +112,7 @@ class LeaderElectionTest {
 
     @Test
     void releasesTheLeaseOnStop() throws InterruptedException {
-        LeaderElection one = replica("one", new AtomicLong(100));
+        LeaderElection one = newElection("one", new AtomicLong(100));
         one.start();
         TestServer.await("one leads", one::isLeading);
 

@@ -31,7 +31,7 @@ import org.springframework.core.io.Resource;
 class ManagementServerTest {
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final ConfigurableApplicationContext application = start();
+    private final ConfigurableApplicationContext application = startApplication();
     private final String port = application.getEnvironment().getRequiredProperty("local.management.port");
 
     @EnableAutoConfiguration
@@ -49,7 +49,7 @@ class ManagementServerTest {
         }
     }
 
-    private static ConfigurableApplicationContext start(String... arguments) {
+    private static ConfigurableApplicationContext startApplication(String... arguments) {
         return new SpringApplicationBuilder(SampleEndpoint.class)
                 .properties(
                         "davit.management-server.enabled=true",
@@ -104,7 +104,7 @@ class ManagementServerTest {
     }
 
     @Test
-    void failsTheProbeOfABrokenApplication() throws Exception {
+    void failsLivenessProbeWhenStateIsBroken() throws Exception {
         AvailabilityChangeEvent.publish(application, LivenessState.BROKEN);
         int status = get("/health/liveness").statusCode();
         AvailabilityChangeEvent.publish(application, LivenessState.CORRECT);
@@ -133,12 +133,13 @@ class ManagementServerTest {
 
     @Test
     void failsToStartOnAPortInUse() {
-        assertThatThrownBy(() -> start("--management.server.port=" + port))
+        assertThatThrownBy(() -> startApplication("--management.server.port=" + port))
                 .hasStackTraceContaining("cannot listen on 127.0.0.1:" + port);
     }
 
     @Test
     void doesNotServePlainHttpIfTlsIsConfigured() {
-        assertThatThrownBy(() -> start("--server.ssl.bundle=web")).hasStackTraceContaining("does not serve TLS");
+        assertThatThrownBy(() -> startApplication("--server.ssl.bundle=web"))
+                .hasStackTraceContaining("does not serve TLS");
     }
 }

@@ -26,12 +26,12 @@ class BackgroundWorkTest {
     @Operator(name = "gardeners")
     static class Gardeners {
 
-        private final AtomicInteger started = new AtomicInteger();
+        private final AtomicInteger startCount = new AtomicInteger();
         private final CountDownLatch latch = new CountDownLatch(1);
 
         @External(keep = true)
         String water(ConfigMap garden, Progress<String> progress) {
-            started.incrementAndGet();
+            startCount.incrementAndGet();
             progress.report("waters");
             try {
                 latch.await();
@@ -53,21 +53,22 @@ class BackgroundWorkTest {
         Call.Body body =
                 call -> methods.callForValue(water, new Object[] {garden, (Progress<Object>) call::reportProgress});
         BackgroundWork work = new BackgroundWork();
-        Call first = work.start(KEY, water, Instant.EPOCH, body);
-        TestServer.await("the report", () -> first.value().isPresent());
+        Call first = work.startCall(KEY, water, Instant.EPOCH, body);
+        TestServer.await("the report", () -> first.latestValue().isPresent());
 
         work.stopAll();
 
         assertThat(first.isFinished()).isTrue();
-        assertThat(first.value()).isEmpty();
-        assertThatThrownBy(() -> work.start(KEY, water, Instant.EPOCH, body)).isInstanceOf(NotLeadingException.class);
+        assertThat(first.latestValue()).isEmpty();
+        assertThatThrownBy(() -> work.startCall(KEY, water, Instant.EPOCH, body))
+                .isInstanceOf(NotLeadingException.class);
         assertThat(work.isIdle()).isTrue();
-        assertThat(gardeners.started).hasValue(1);
+        assertThat(gardeners.startCount).hasValue(1);
 
-        work.open();
+        work.acceptCalls();
         gardeners.latch.countDown();
-        Call second = work.start(KEY, water, Instant.EPOCH, body);
+        Call second = work.startCall(KEY, water, Instant.EPOCH, body);
         TestServer.await("the result", second::isFinished);
-        assertThat(second.value()).contains("done");
+        assertThat(second.latestValue()).contains("done");
     }
 }

@@ -30,7 +30,7 @@ class FinalizerTest {
                     .create();
             server.client().resource(cached).delete();
 
-            assertThatThrownBy(() -> finalizer.remove(cached)).isInstanceOf(StaleObjectException.class);
+            assertThatThrownBy(() -> finalizer.removeFrom(cached)).isInstanceOf(StaleObjectException.class);
         }
     }
 }

@@ -27,7 +27,7 @@ class ReferenceIndexTest {
     }
 
     @Test
-    void aChangeAffectsResourcesThatReferenceTheObject() {
+    void findsResourcesReferencingChangedObjectByName() {
         referenceIndex.registerNames(RESOURCE, new Key("a", "ca"));
         referenceIndex.registerNames(OTHER_RESOURCE, new Key("a", "cb"));
 
@@ -42,7 +42,7 @@ class ReferenceIndexTest {
     }
 
     @Test
-    void aRemovedLabelAffectsResourcesThatSelectedIt() {
+    void findsResourcesSelectingRemovedLabel() {
         referenceIndex.registerLabels(RESOURCE, Map.of("app", "web", "tier", "front"));
         referenceIndex.registerLabels(OTHER_RESOURCE, Map.of());
 
@@ -53,7 +53,7 @@ class ReferenceIndexTest {
         assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(null, configMap("y", Map.of("app", "db")))))
                 .containsExactly(OTHER_RESOURCE);
 
-        referenceIndex.forget(RESOURCE);
+        referenceIndex.unregister(RESOURCE);
         assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(labelled, null)))
                 .containsExactly(OTHER_RESOURCE);
     }

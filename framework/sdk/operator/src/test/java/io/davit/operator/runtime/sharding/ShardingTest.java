@@ -29,14 +29,14 @@ import org.junit.jupiter.api.Test;
 /** Drives replicas step by step against an API server, with a clock that only the test advances. */
 class ShardingTest {
 
-    private static final LeaseTimes TIMES =
+    private static final LeaseTimes LEASE_TIMES =
             new LeaseTimes(Duration.ofSeconds(15), Duration.ofSeconds(10), Duration.ofSeconds(2));
 
     /** One resource for each shard. */
-    private static final List<Key> KEYS = IntStream.range(0, Shards.COUNT)
+    private static final List<Key> KEYS_BY_SHARD = IntStream.range(0, Shards.SHARD_COUNT)
             .mapToObj(shard -> Stream.iterate(0, i -> i + 1)
                     .map(i -> new Key("default", "r" + i))
-                    .filter(key -> Shards.indexOf(key) == shard)
+                    .filter(key -> Shards.shardOf(key) == shard)
                     .findFirst()
                     .orElseThrow())
             .toList();
@@ -44,7 +44,7 @@ class ShardingTest {
     private static TestServer server;
 
     private final List<Replica> replicas = new ArrayList<>();
-    private final List<LeaderElection> electedReplicas = new ArrayList<>();
+    private final List<LeaderElection> unshardedReplicas = new ArrayList<>();
     private long elapsedSeconds;
 
     @BeforeAll
@@ -76,14 +76,14 @@ class ShardingTest {
             long skew = Duration.ofDays(replicas.size()).toNanos();
             sharding = new Sharding(
                     "replica-" + replicas.size(),
-                    TIMES,
+                    LEASE_TIMES,
                     () -> nanoTime() + skew,
                     (holder, onStop) -> election = new LeaderElection(
                             server.client(),
                             "default",
                             "operator",
                             holder,
-                            TIMES,
+                            LEASE_TIMES,
                             () -> nanoTime() + skew,
                             () -> {},
                             onStop),
@@ -95,22 +95,22 @@ class ShardingTest {
 
         void renew() {
             Objects.requireNonNull(election).tryAcquireOrRenew();
-            assertExclusive();
+            assertExclusiveShardOwnership();
         }
 
         void renewAndSync() {
             renew();
             try {
-                sharding.loader().sync();
+                sharding.loader().syncCaches();
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }
-            assertExclusive();
+            assertExclusiveShardOwnership();
         }
 
         List<Key> reconciledKeys() {
             return sharding.hasLease()
-                    ? KEYS.stream().filter(sharding.shards()::isOpen).toList()
+                    ? KEYS_BY_SHARD.stream().filter(sharding.shards()::isOpen).toList()
                     : List.of();
         }
 
@@ -121,16 +121,16 @@ class ShardingTest {
         public void suspend() {}
 
         @Override
-        public void evict() {}
+        public void evictUncachedResources() {}
 
         @Override
-        public void load() {}
+        public void reloadCaches() {}
 
         @Override
         public void enqueue(Predicate<Key> resources) {}
 
         @Override
-        public Stream<Key> busyResources() {
+        public Stream<Key> resourcesWithBackgroundTasks() {
             return stuckResources.stream();
         }
 
@@ -140,31 +140,31 @@ class ShardingTest {
         }
 
         @Override
-        public void interrupt(Predicate<Key> resources, Duration timeout) {}
+        public void interruptBackgroundTasks(Predicate<Key> resources, Duration timeout) {}
     }
 
     private long nanoTime() {
         return Duration.ofSeconds(elapsedSeconds).toNanos();
     }
 
-    private LeaderElection electedReplica() {
-        electedReplicas.add(new LeaderElection(
-                server.client(), "default", "operator", "elected", TIMES, this::nanoTime, () -> {}, () -> {}));
-        return electedReplicas.getLast();
+    private LeaderElection addUnshardedReplica() {
+        unshardedReplicas.add(new LeaderElection(
+                server.client(), "default", "operator", "elected", LEASE_TIMES, this::nanoTime, () -> {}, () -> {}));
+        return unshardedReplicas.getLast();
     }
 
-    private void assertExclusive() {
+    private void assertExclusiveShardOwnership() {
         List<Key> all = Stream.concat(
                         replicas.stream().flatMap(each -> each.reconciledKeys().stream()),
-                        electedReplicas.stream()
+                        unshardedReplicas.stream()
                                 .filter(LeaderElection::isLeading)
-                                .flatMap(any -> KEYS.stream()))
+                                .flatMap(any -> KEYS_BY_SHARD.stream()))
                 .toList();
         assertThat(new HashSet<>(all)).as("no resource has two replicas").hasSameSizeAs(all);
         assertThat(replicas.stream().filter(each -> each.sharding.isLeading())).hasSizeLessThan(2);
     }
 
-    private void run(int periods, Replica... running) {
+    private void runRenewalPeriods(int periods, Replica... running) {
         for (int i = 0; i < periods; i++) {
             elapsedSeconds += 2;
             Stream.of(running).forEach(Replica::renewAndSync);
@@ -176,135 +176,139 @@ class ShardingTest {
     }
 
     @Test
-    void replicasThatStartTogetherNeverLoadMoreThanTheirShare() {
+    void limitsReplicasStartingTogetherToShardQuota() {
         Replica a = new Replica();
         Replica b = new Replica();
         Replica c = new Replica();
         for (int i = 0; i < 5; i++) {
-            run(1, a, b, c);
+            runRenewalPeriods(1, a, b, c);
             assertThat(shardCounts(a, b, c)).allMatch(share -> share <= 86);
         }
         assertThat(shardCounts(a, b, c)).containsExactly(86, 85, 85);
         assertThat(a.sharding.isLeading()).isTrue();
-        assertThat(c.sharding.replicas()).isEqualTo(3);
+        assertThat(c.sharding.replicaCount()).isEqualTo(3);
     }
 
     @Test
-    void aJoiningReplicaMovesOnlyItsOwnShare() {
+    void movesOnlyShardQuotaToJoiningReplica() {
         Replica a = new Replica();
         Replica b = new Replica();
-        run(5, a, b);
+        runRenewalPeriods(5, a, b);
         List<Key> before = a.reconciledKeys();
         Replica c = new Replica();
-        run(2, a, b, c);
+        runRenewalPeriods(2, a, b, c);
         assertThat(shardCounts(a, b, c)).containsExactly(86, 85, 85);
         assertThat(before).containsAll(a.reconciledKeys());
-        assertThat(KEYS.stream().filter(a.sharding.shards()::isCached)).containsExactlyElementsOf(a.reconciledKeys());
+        assertThat(KEYS_BY_SHARD.stream().filter(a.sharding.shards()::isCached))
+                .containsExactlyElementsOf(a.reconciledKeys());
     }
 
     @Test
-    void aShardIsNotReconciledBeforeItIsLoaded() {
+    void doesNotReconcileShardBeforeCacheLoad() {
         Replica a = new Replica();
         for (int i = 0; i < 4; i++) {
             elapsedSeconds += 2;
             a.renew();
         }
-        assertThat(a.sharding.shards().owned().size()).isEqualTo(Shards.COUNT);
-        assertThat(a.sharding.shards().run(KEYS.getFirst(), () -> {})).isFalse();
+        assertThat(a.sharding.shards().ownedShards().size()).isEqualTo(Shards.SHARD_COUNT);
+        assertThat(a.sharding.shards().runIfOpen(KEYS_BY_SHARD.getFirst(), () -> {}))
+                .isFalse();
     }
 
     @Test
-    void aShardStaysWhileOneOfItsResourcesIsReconciled() {
+    void retainsShardWithRunningReconciliation() {
         Replica a = new Replica();
-        run(4, a);
+        runRenewalPeriods(4, a);
         Replica b = new Replica();
-        assertThat(a.sharding.shards().run(KEYS.getLast(), () -> run(3, a, b))).isTrue();
+        assertThat(a.sharding.shards().runIfOpen(KEYS_BY_SHARD.getLast(), () -> runRenewalPeriods(3, a, b)))
+                .isTrue();
         assertThat(shardCounts(a, b)).containsExactly(128, 128);
-        assertThat(a.reconciledKeys()).contains(KEYS.getLast());
+        assertThat(a.reconciledKeys()).contains(KEYS_BY_SHARD.getLast());
     }
 
     @Test
-    void aShardStaysUntilItsBackgroundTasksHaveStopped() {
+    void retainsShardUntilBackgroundTasksStop() {
         Replica a = new Replica();
-        run(4, a);
-        a.stuckResources.addAll(KEYS);
+        runRenewalPeriods(4, a);
+        a.stuckResources.addAll(KEYS_BY_SHARD);
         Replica b = new Replica();
-        run(3, a, b);
+        runRenewalPeriods(3, a, b);
         assertThat(shardCounts(a, b)).containsExactly(256, 0);
-        a.stuckResources.retainAll(Set.of(KEYS.getLast()));
-        run(1, a, b);
+        a.stuckResources.retainAll(Set.of(KEYS_BY_SHARD.getLast()));
+        runRenewalPeriods(1, a, b);
         assertThat(shardCounts(a, b)).containsExactly(128, 128);
-        assertThat(a.reconciledKeys()).contains(KEYS.getLast());
+        assertThat(a.reconciledKeys()).contains(KEYS_BY_SHARD.getLast());
     }
 
     @Test
-    void aPausedReplicaStopsBeforeTheOthersTakeOverAndThenRejoins() {
+    void stopsPausedReplicaBeforeTakeoverAndRejoins() {
         Replica a = new Replica();
         Replica b = new Replica();
-        run(5, a, b);
+        runRenewalPeriods(5, a, b);
         Key resource = a.reconciledKeys().getFirst();
-        run(7, b);
+        runRenewalPeriods(7, b);
         assertThat(shardCounts(a, b)).containsExactly(0, 128);
-        assertThatThrownBy(() -> a.sharding.shards().run(resource, () -> {})).isInstanceOf(NotLeadingException.class);
-        run(1, b);
+        assertThatThrownBy(() -> a.sharding.shards().runIfOpen(resource, () -> {}))
+                .isInstanceOf(NotLeadingException.class);
+        runRenewalPeriods(1, b);
         assertThat(shardCounts(a, b)).containsExactly(0, 256);
         assertThat(b.sharding.isLeading()).isTrue();
-        run(3, a, b);
+        runRenewalPeriods(3, a, b);
         assertThat(shardCounts(a, b)).containsExactly(128, 128);
     }
 
     @Test
-    void aReconciliationThatOutlivesItsTermCannotWriteInTheNext() {
+    void doesNotRejoinWhileReconciliationOfExpiredTermRuns() {
         Replica a = new Replica();
-        run(4, a);
-        a.sharding.shards().run(KEYS.getFirst(), () -> {
+        runRenewalPeriods(4, a);
+        a.sharding.shards().runIfOpen(KEYS_BY_SHARD.getFirst(), () -> {
             elapsedSeconds += 11;
-            run(3, a);
+            runRenewalPeriods(3, a);
             assertThat(a.sharding.hasLease()).isFalse();
         });
-        run(1, a);
+        runRenewalPeriods(1, a);
         assertThat(shardCounts(a)).containsExactly(256);
     }
 
     @Test
     void shardedAndLeaderElectedReplicasExcludeEachOther() {
-        LeaderElection old = electedReplica();
+        LeaderElection old = addUnshardedReplica();
         Replica a = new Replica();
         for (int i = 0; i < 10; i++) {
             old.tryAcquireOrRenew();
-            run(1, a);
+            runRenewalPeriods(1, a);
         }
         assertThat(shardCounts(a)).containsExactly(0);
-        run(10, a);
+        runRenewalPeriods(10, a);
         for (int i = 0; i < 10; i++) {
             old.tryAcquireOrRenew();
-            run(1, a);
+            runRenewalPeriods(1, a);
         }
         assertThat(shardCounts(a)).containsExactly(256);
         elapsedSeconds += 16;
         old.tryAcquireOrRenew();
         elapsedSeconds += 16;
         old.tryAcquireOrRenew();
-        run(1, a);
+        runRenewalPeriods(1, a);
         assertThat(old.isLeading()).isTrue();
         assertThat(shardCounts(a)).containsExactly(0);
     }
 
     @Test
-    void anInvalidTableIsReplacedOnlyAfterTheLeaseHasExpired() {
+    void replacesInvalidShardTableOnlyAfterLeaseExpiry() {
         Replica a = new Replica();
-        run(4, a);
+        runRenewalPeriods(4, a);
         Lease edited = lease().get();
-        edited.getMetadata().getAnnotations().put(ShardTable.ANNOTATION, "{\"x\": {\"shards\": \"9-999\"}}");
+        edited.getMetadata().getAnnotations().put(ShardTable.SHARDS_ANNOTATION, "{\"x\": {\"shards\": \"9-999\"}}");
         server.client().resource(edited).update();
-        run(7, a);
+        runRenewalPeriods(7, a);
         assertThat(shardCounts(a)).containsExactly(0);
-        run(5, a);
+        runRenewalPeriods(5, a);
         assertThat(shardCounts(a)).containsExactly(256);
     }
 
     @Test
-    void randomPausesNeverGiveAResourceToTwoReplicas() {
+    void keepsShardOwnershipExclusiveUnderRandomPauses() {
         Random random = new Random(1);
         Replica[] all = {new Replica(), new Replica(), new Replica(), new Replica()};
         long[] pausedUntil = new long[all.length];
@@ -317,13 +321,13 @@ class ShardingTest {
                 all[next].renewAndSync();
             }
         }
-        run(6, all);
+        runRenewalPeriods(6, all);
         assertThat(shardCounts(all)).containsOnly(64);
     }
 
     @Test
-    void theHashAndTheTableFormatAreStableAcrossReleases() {
-        assertThat(Shards.indexOf(new Key(null, "123456789"))).isEqualTo(0x26);
+    void keepsShardHashAndRangeFormatStable() {
+        assertThat(Shards.shardOf(new Key(null, "123456789"))).isEqualTo(0x26);
         assertThat(Shards.of(IntStream.of(0, 1, 2, 7, 255))).hasToString("0-2,7,255");
         assertThat(Shards.parse("0-2,7,255").stream()).containsExactly(0, 1, 2, 7, 255);
         assertThat(Shards.parse("")).isEqualTo(Shards.NONE);

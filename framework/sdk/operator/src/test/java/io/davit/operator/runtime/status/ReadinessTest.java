@@ -9,11 +9,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ReadinessTest {
 
-    private static final KubernetesSerialization YAML = new KubernetesSerialization();
+    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
-    private static String reason(String apiVersion, String kind, String spec, String status) {
-        HasMetadata object = YAML.unmarshal("apiVersion: %s\nkind: %s\nmetadata: {name: a}\nspec: {%s}\nstatus: {%s}"
-                .formatted(apiVersion, kind, spec, status));
+    private static String notReadyReason(String apiVersion, String kind, String spec, String status) {
+        HasMetadata object =
+                SERIALIZATION.unmarshal("apiVersion: %s\nkind: %s\nmetadata: {name: a}\nspec: {%s}\nstatus: {%s}"
+                        .formatted(apiVersion, kind, spec, status));
         return Readiness.notReadyReason(object).orElse("ready");
     }
 
@@ -26,8 +27,8 @@ class ReadinessTest {
             rollingUpdate: {partition: 2} | 1 | ready
             rollingUpdate: {partition: 5} | 0 | ready
             """)
-    void aStatefulSetRolloutEndsAtItsPartition(String strategy, int updated, String expected) {
-        assertThat(reason(
+    void honorsStatefulSetPartitionAndUpdateStrategy(String strategy, int updated, String expected) {
+        assertThat(notReadyReason(
                         "apps/v1",
                         "StatefulSet",
                         "replicas: 3, updateStrategy: {" + strategy + "}",
@@ -46,14 +47,14 @@ class ReadinessTest {
             DaemonSet  | desiredNumberScheduled: 2, updatedNumberScheduled: 1, numberAvailable: 2 | 1 of 2 pods are updated
             DaemonSet  | desiredNumberScheduled: 2, updatedNumberScheduled: 2, numberAvailable: 2 | ready
             """)
-    void aWorkloadIsReadyWhenAllPodsAreUpdatedAndAvailable(String kind, String status, String expected) {
-        assertThat(reason("apps/v1", kind, "", status)).isEqualTo(expected);
+    void reportsWorkloadReadyWhenAllPodsAreUpdatedAndAvailable(String kind, String status, String expected) {
+        assertThat(notReadyReason("apps/v1", kind, "", status)).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"True, ready", "False, it is not established"})
-    void aCrdIsReadyWhenItIsEstablished(String established, String expected) {
-        assertThat(reason(
+    void reportsCrdReadyWhenEstablished(String established, String expected) {
+        assertThat(notReadyReason(
                         "apiextensions.k8s.io/v1",
                         "CustomResourceDefinition",
                         "",

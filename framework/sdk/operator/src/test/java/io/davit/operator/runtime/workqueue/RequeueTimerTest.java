@@ -13,39 +13,39 @@ import org.junit.jupiter.api.Test;
 
 class RequeueTimerTest {
 
-    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Instant START_TIME = Instant.parse("2026-01-01T00:00:00Z");
 
-    private final OperatorClock clock = new OperatorClock(Clock.fixed(START, ZoneOffset.UTC));
-    private final List<String> enqueued = new ArrayList<>();
-    private final RequeueTimer<String> requeueTimer = new RequeueTimer<>(clock, enqueued::add);
+    private final OperatorClock clock = new OperatorClock(Clock.fixed(START_TIME, ZoneOffset.UTC));
+    private final List<String> enqueuedKeys = new ArrayList<>();
+    private final RequeueTimer<String> requeueTimer = new RequeueTimer<>(clock, enqueuedKeys::add);
 
     @Test
     void enqueuesWhenDue() {
-        requeueTimer.schedule("late", START.plusSeconds(7200));
-        requeueTimer.schedule("soon", START.plusSeconds(60));
+        requeueTimer.schedule("late", START_TIME.plusSeconds(7200));
+        requeueTimer.schedule("soon", START_TIME.plusSeconds(60));
 
         clock.advance(Duration.ofSeconds(59));
-        assertThat(enqueued).isEmpty();
+        assertThat(enqueuedKeys).isEmpty();
 
         clock.advance(Duration.ofSeconds(1));
-        assertThat(enqueued).containsExactly("soon");
+        assertThat(enqueuedKeys).containsExactly("soon");
 
         clock.advance(Duration.ofHours(2));
-        assertThat(enqueued).containsExactly("soon", "late");
+        assertThat(enqueuedKeys).containsExactly("soon", "late");
     }
 
     @Test
     void keepsOneTimerPerResource() {
-        requeueTimer.schedule("a", START.plusSeconds(10));
-        requeueTimer.schedule("a", START.plusSeconds(20));
-        requeueTimer.schedule("b", START.plusSeconds(10));
+        requeueTimer.schedule("a", START_TIME.plusSeconds(10));
+        requeueTimer.schedule("a", START_TIME.plusSeconds(20));
+        requeueTimer.schedule("b", START_TIME.plusSeconds(10));
         requeueTimer.cancel("b");
 
         clock.advance(Duration.ofSeconds(10));
-        assertThat(enqueued).isEmpty();
+        assertThat(enqueuedKeys).isEmpty();
 
         clock.advance(Duration.ofSeconds(10));
-        assertThat(enqueued).containsExactly("a");
+        assertThat(enqueuedKeys).containsExactly("a");
     }
 
     @Test

@@ -15,40 +15,41 @@ class WorkQueueTest {
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final WorkerPool workerPool = new WorkerPool(1);
-    private final Semaphore started = new Semaphore(0);
-    private final Semaphore allowed = new Semaphore(0);
+    private final Semaphore startedSignal = new Semaphore(0);
+    private final Semaphore finishPermits = new Semaphore(0);
 
     @Test
     void reportsQueueDepthAndLongRunningWork() throws InterruptedException {
         try (QueueMeters meters = new QueueMeters("things", new Telemetry(ObservationRegistry.NOOP, registry))) {
-            WorkQueue<String> loop = new WorkQueue<>("things", workerPool, meters, key -> {
-                started.release();
-                allowed.acquireUninterruptibly();
+            WorkQueue<String> queue = new WorkQueue<>("things", workerPool, meters, key -> {
+                startedSignal.release();
+                finishPermits.acquireUninterruptibly();
             });
-            workerPool.open();
-            loop.add("a");
-            started.acquire();
-            loop.add("b");
+            workerPool.resume();
+            queue.add("a");
+            startedSignal.acquire();
+            queue.add("b");
 
             assertThat(registry.get("workqueue.adds")
                             .tag("name", "things")
                             .counter()
                             .count())
                     .isEqualTo(2);
-            assertThat(gauge("workqueue.depth")).isEqualTo(1);
-            assertThat(gauge("controller.runtime.active.workers")).isEqualTo(1);
-            assertThat(gauge("workqueue.longest.running.processor.seconds")).isPositive();
+            assertThat(gaugeValue("workqueue.depth")).isEqualTo(1);
+            assertThat(gaugeValue("controller.runtime.active.workers")).isEqualTo(1);
+            assertThat(gaugeValue("workqueue.longest.running.processor.seconds"))
+                    .isPositive();
 
-            allowed.release(2);
-            started.acquire();
-            Await.atMost(Duration.ofSeconds(30)).until(loop::isIdle);
+            finishPermits.release(2);
+            startedSignal.acquire();
+            Await.atMost(Duration.ofSeconds(30)).until(queue::isIdle);
             assertThat(registry.get("workqueue.work.duration").timer().count()).isEqualTo(2);
             assertThat(registry.get("workqueue.queue.duration").timer().count()).isEqualTo(2);
         }
         assertThat(registry.find("workqueue.depth").gauge()).isNull();
     }
 
-    private double gauge(String name) {
+    private double gaugeValue(String name) {
         return registry.get(name).gauge().value();
     }
 }

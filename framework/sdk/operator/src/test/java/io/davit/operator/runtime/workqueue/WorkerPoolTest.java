@@ -22,7 +22,7 @@ class WorkerPoolTest {
         workerPool.add(queue, resource, backlog, () -> executionOrder.add(resource));
     }
 
-    private List<String> take(int count) throws InterruptedException {
+    private List<String> awaitExecuted(int count) throws InterruptedException {
         String[] taken = new String[count];
         for (int i = 0; i < count; i++) {
             taken[i] = executionOrder.poll(10, TimeUnit.SECONDS);
@@ -31,14 +31,14 @@ class WorkerPoolTest {
     }
 
     @Test
-    void liveChangesComeBeforeTheBacklog() throws InterruptedException {
+    void runsLiveChangesBeforeBacklog() throws InterruptedException {
         enqueue("a", true);
         enqueue("b", true);
         enqueue("changed", false);
 
-        workerPool.open();
+        workerPool.resume();
 
-        assertThat(take(3)).containsExactly("changed", "a", "b");
+        assertThat(awaitExecuted(3)).containsExactly("changed", "a", "b");
     }
 
     @Test
@@ -46,9 +46,9 @@ class WorkerPoolTest {
         enqueue("old", true);
         List.of("1", "2", "3", "4", "5").forEach(changed -> enqueue(changed, false));
 
-        workerPool.open();
+        workerPool.resume();
 
-        assertThat(take(6)).containsExactly("1", "2", "3", "4", "old", "5");
+        assertThat(awaitExecuted(6)).containsExactly("1", "2", "3", "4", "old", "5");
     }
 
     @Test
@@ -57,48 +57,48 @@ class WorkerPoolTest {
         enqueue("b", true);
         workerPool.promote("line", "b");
 
-        workerPool.open();
+        workerPool.resume();
 
-        assertThat(take(2)).containsExactly("b", "a");
+        assertThat(awaitExecuted(2)).containsExactly("b", "a");
     }
 
     @Test
-    void aLongQueueDoesNotStarveAShortOne() throws InterruptedException {
+    void servesQueuesRoundRobin() throws InterruptedException {
         enqueue("long", "1", false);
         enqueue("long", "2", false);
         enqueue("long", "3", false);
         enqueue("short", "a", false);
         enqueue("short", "b", false);
 
-        workerPool.open();
+        workerPool.resume();
 
-        assertThat(take(5)).containsExactly("1", "a", "2", "b", "3");
+        assertThat(awaitExecuted(5)).containsExactly("1", "a", "2", "b", "3");
     }
 
     @Test
-    void startsNoWorkWhileClosed() throws InterruptedException {
-        workerPool.open();
-        workerPool.close();
+    void startsNoWorkWhilePaused() throws InterruptedException {
+        workerPool.resume();
+        workerPool.pause();
         enqueue("a", false);
 
-        assertThat(workerPool.activeWorkers()).isZero();
+        assertThat(workerPool.activeWorkerCount()).isZero();
         assertThat(executionOrder).isEmpty();
 
-        workerPool.open();
-        assertThat(take(1)).containsExactly("a");
+        workerPool.resume();
+        assertThat(awaitExecuted(1)).containsExactly("a");
     }
 
     @Test
-    void releasesWaitersOnStop() {
+    void discardsQueuedWorkOnStop() {
         enqueue("a", true);
         enqueue("b", false);
 
         workerPool.stop(Duration.ZERO);
         enqueue("c", false);
-        workerPool.open();
+        workerPool.resume();
 
         assertThat(workerPool.queueDepth()).isZero();
-        assertThat(workerPool.activeWorkers()).isZero();
+        assertThat(workerPool.activeWorkerCount()).isZero();
         assertThat(executionOrder).isEmpty();
     }
 }

@@ -33,11 +33,11 @@ public record EventLimit(Type type, int perSecond, int burst, int remembered) {
                 case SERVER -> "";
                 case NAMESPACE -> attributes.target().namespace();
                 case USER -> attributes.caller().name();
-                case SOURCE_AND_OBJECT -> sourceAndObject(event);
+                case SOURCE_AND_OBJECT -> sourceAndObjectKey(event);
             };
         }
 
-        private static String sourceAndObject(ObjectNode event) {
+        private static String sourceAndObjectKey(ObjectNode event) {
             JsonNode source = event.path("source");
             JsonNode object = event.path("involvedObject");
             return Stream.of(

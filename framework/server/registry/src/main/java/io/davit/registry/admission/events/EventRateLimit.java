@@ -19,17 +19,18 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class EventRateLimit implements AdmissionPlugin {
 
-    private static final Set<GroupResource> EVENTS =
+    private static final Set<GroupResource> EVENT_RESOURCES =
             Set.of(new GroupResource("", "events"), new GroupResource("events.k8s.io", "events"));
 
-    private final List<TokenBuckets> limits;
+    private final List<TokenBuckets> limiters;
 
     /**
      * @param nanoTime a monotonic clock
      */
-    public EventRateLimit(List<EventLimit> limits, LongSupplier nanoTime) {
-        this.limits =
-                limits.stream().map(limit -> new TokenBuckets(limit, nanoTime)).toList();
+    public EventRateLimit(List<EventLimit> limiters, LongSupplier nanoTime) {
+        this.limiters = limiters.stream()
+                .map(limit -> new TokenBuckets(limit, nanoTime))
+                .toList();
     }
 
     @Override
@@ -47,10 +48,10 @@ public final class EventRateLimit implements AdmissionPlugin {
         ObjectNode event = attributes.object();
         if (event == null
                 || attributes.dryRun()
-                || !EVENTS.contains(attributes.target().groupResource())) {
+                || !EVENT_RESOURCES.contains(attributes.target().groupResource())) {
             return;
         }
-        String reached = limits.stream()
+        String reached = limiters.stream()
                 .filter(each -> !each.tryAcquire(each.limit().type().keyOf(attributes, event)))
                 .map(each -> "limit reached on type " + each.limit().type() + " for key "
                         + each.limit().type().keyOf(attributes, event))

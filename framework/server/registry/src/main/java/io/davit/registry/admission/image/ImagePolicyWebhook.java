@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Rejects pods whose images a backend denies. Disabled by default. {@code ImageReviews} in the API server calls the
+ * Rejects pods whose images a backend denies. Disabled by default. {@code ImagePolicyWebhookClient} in the API server calls the
  * backend.
  *
  * @see <a
@@ -19,14 +19,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ImagePolicyWebhook implements AdmissionPlugin {
 
-    private static final GroupResource PODS = new GroupResource("", "pods");
-    private static final String EPHEMERAL_CONTAINERS = "ephemeralcontainers";
+    private static final GroupResource PODS_RESOURCE = new GroupResource("", "pods");
+    private static final String EPHEMERAL_CONTAINERS_SUBRESOURCE = "ephemeralcontainers";
     private static final String AUDIT_ANNOTATION_PREFIX = "imagepolicywebhook.image-policy.k8s.io/";
 
     /** Pod annotations whose keys contain this are sent to the backend. */
     private static final String ANNOTATION_INFIX = ".image-policy.k8s.io/";
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration REVIEW_TIMEOUT = Duration.ofSeconds(30);
 
     private final ImagePolicy policy;
 
@@ -47,14 +47,15 @@ public final class ImagePolicyWebhook implements AdmissionPlugin {
     @Override
     public void validate(Attributes attributes) {
         ObjectNode pod = attributes.object();
-        String part = attributes.target().subresource();
+        String subresource = attributes.target().subresource();
         if (pod == null
-                || !attributes.target().groupResource().equals(PODS)
-                || !(part.isEmpty() || part.equals(EPHEMERAL_CONTAINERS))) {
+                || !attributes.target().groupResource().equals(PODS_RESOURCE)
+                || !(subresource.isEmpty() || subresource.equals(EPHEMERAL_CONTAINERS_SUBRESOURCE))) {
             return;
         }
         ImagePolicy.Verdict verdict = policy.judge(
-                imageReviewSpec(attributes, pod, part), attributes.deadline().remaining(TIMEOUT));
+                buildImageReviewSpec(attributes, pod, subresource),
+                attributes.deadline().remaining(REVIEW_TIMEOUT));
         // a client must not be able to trigger fail-open with a short timeout
         attributes.deadline().throwIfExpired();
         verdict.auditAnnotations()
@@ -64,10 +65,11 @@ public final class ImagePolicyWebhook implements AdmissionPlugin {
         }
     }
 
-    private static ObjectNode imageReviewSpec(Attributes attributes, ObjectNode pod, String part) {
+    private static ObjectNode buildImageReviewSpec(Attributes attributes, ObjectNode pod, String subresource) {
         ObjectNode spec = Json.object();
         ArrayNode containers = spec.putArray("containers");
-        for (String list : part.isEmpty() ? List.of("containers", "initContainers") : List.of("ephemeralContainers")) {
+        for (String list :
+                subresource.isEmpty() ? List.of("containers", "initContainers") : List.of("ephemeralContainers")) {
             pod.path("spec")
                     .path(list)
                     .forEach(each -> containers

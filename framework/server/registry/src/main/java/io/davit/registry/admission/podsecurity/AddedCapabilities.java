@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 /** Forbids adding capabilities beyond the default set. */
 final class AddedCapabilities {
 
-    static final Check CHECK = Check.baseline("capabilities_baseline").since(0, AddedCapabilities::check);
+    static final Check CHECK = Check.baseline("capabilities_baseline").withRuleSince(0, AddedCapabilities::check);
 
     private static final Set<String> BASELINE_CAPABILITIES = Set.of(
             "AUDIT_WRITE",
@@ -38,7 +38,7 @@ final class AddedCapabilities {
     /** Describes the disallowed capabilities that containers add; empty if there are none. */
     static String describeDisallowed(EvaluatedPod pod, Set<String> allowed) {
         SortedSet<String> added = new TreeSet<>();
-        List<String> bad = pod.containersWith(context -> {
+        List<String> bad = pod.containerNamesWithContext(context -> {
             List<String> more = capabilities(context, "add").stream()
                     .filter(capability -> !allowed.contains(capability))
                     .toList();

@@ -12,39 +12,39 @@ import tools.jackson.databind.JsonNode;
 /** Forbids disabling AppArmor, by field or by the deprecated annotation. */
 final class AppArmor {
 
-    static final Check CHECK = Check.baseline("appArmorProfile").since(0, AppArmor::check);
+    static final Check CHECK = Check.baseline("appArmorProfile").withRuleSince(0, AppArmor::check);
 
-    private static final String FIELD = "appArmorProfile";
-    private static final String ANNOTATION = "container.apparmor.security.beta.kubernetes.io/";
+    private static final String PROFILE_FIELD = "appArmorProfile";
+    private static final String ANNOTATION_PREFIX = "container.apparmor.security.beta.kubernetes.io/";
     private static final Set<String> ALLOWED_TYPES = Set.of("RuntimeDefault", "Localhost");
 
     private AppArmor() {}
 
     private static @Nullable Violation check(EvaluatedPod pod) {
-        List<String> setters =
-                ViolationText.locations(isForbidden(pod.securityContext()), pod.containersWith(AppArmor::isForbidden));
+        List<String> setters = ViolationText.describeLocations(
+                isForbidden(pod.securityContext()), pod.containerNamesWithContext(AppArmor::isForbidden));
         List<String> values = new ArrayList<>(forbiddenTypes(pod));
         List<String> annotations = forbiddenAnnotations(pod);
         if (!annotations.isEmpty()) {
             values.addAll(annotations);
-            setters.add(ViolationText.plural("annotation", annotations.size()));
+            setters.add(ViolationText.pluralize("annotation", annotations.size()));
         }
         return setters.isEmpty()
                 ? null
                 : new Violation(
-                        "forbidden AppArmor " + ViolationText.plural("profile", values.size()),
+                        "forbidden AppArmor " + ViolationText.pluralize("profile", values.size()),
                         ViolationText.joinWithAnd(setters) + " must not set AppArmor profile type to "
                                 + ViolationText.quote(values));
     }
 
     private static boolean isForbidden(JsonNode context) {
-        JsonNode profile = context.path(FIELD);
+        JsonNode profile = context.path(PROFILE_FIELD);
         return EvaluatedPod.isSet(profile) && !ALLOWED_TYPES.contains(profileType(profile));
     }
 
     private static SortedSet<String> forbiddenTypes(EvaluatedPod pod) {
         SortedSet<String> types = new TreeSet<>();
-        pod.securityContexts(FIELD).forEach(profile -> types.add(profileType(profile)));
+        pod.securityContextValues(PROFILE_FIELD).forEach(profile -> types.add(profileType(profile)));
         types.removeAll(ALLOWED_TYPES);
         return types;
     }
@@ -54,14 +54,14 @@ final class AppArmor {
     }
 
     private static List<String> forbiddenAnnotations(EvaluatedPod pod) {
-        return pod.annotations(ANNOTATION).stream()
-                .filter(name -> !allows(pod.annotation(name)))
+        return pod.annotationKeysWithPrefix(ANNOTATION_PREFIX).stream()
+                .filter(name -> !isAllowedProfile(pod.annotation(name)))
                 .map(name -> name + "=" + Quoted.of(pod.annotation(name)))
                 .sorted()
                 .toList();
     }
 
-    private static boolean allows(String profile) {
+    private static boolean isAllowedProfile(String profile) {
         return profile.isEmpty() || profile.equals("runtime/default") || profile.startsWith("localhost/");
     }
 }

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param id upstream's name, by which checks are ordered
  * @param level the lowest level that includes the check
  * @param overriddenId the ID of the lower-level check that this one overrides; empty if there is none
- * @param rules the rules, by the minor version that introduced them
+ * @param rulesByMinorVersion the rules, by the minor version that introduced them
  */
-record Check(String id, Level level, String overriddenId, NavigableMap<Long, PodRule> rules) {
+record Check(String id, Level level, String overriddenId, NavigableMap<Long, PodRule> rulesByMinorVersion) {
 
     static Check baseline(String id) {
         return new Check(id, Level.BASELINE, "", new TreeMap<>());
@@ -23,13 +23,13 @@ record Check(String id, Level level, String overriddenId, NavigableMap<Long, Pod
         return new Check(id, Level.RESTRICTED, "", new TreeMap<>());
     }
 
-    Check overriding(String other) {
-        return new Check(id, level, other, rules);
+    Check withOverriddenId(String other) {
+        return new Check(id, level, other, rulesByMinorVersion);
     }
 
     /** Returns a copy with a rule that applies from the given version. */
-    Check since(long minor, PodRule rule) {
-        NavigableMap<Long, PodRule> more = new TreeMap<>(rules);
+    Check withRuleSince(long minor, PodRule rule) {
+        NavigableMap<Long, PodRule> more = new TreeMap<>(rulesByMinorVersion);
         more.put(minor, rule);
         return new Check(id, level, overriddenId, more);
     }
@@ -37,7 +37,7 @@ record Check(String id, Level level, String overriddenId, NavigableMap<Long, Pod
     /** Returns the rule for a version, or null if the check did not exist yet. */
     @Nullable
     PodRule ruleFor(long minor) {
-        Map.Entry<Long, PodRule> found = rules.floorEntry(minor);
+        Map.Entry<Long, PodRule> found = rulesByMinorVersion.floorEntry(minor);
         return found == null ? null : found.getValue();
     }
 }

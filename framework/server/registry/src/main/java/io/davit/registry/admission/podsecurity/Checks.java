@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 /** All checks for all versions, in reporting order. */
 final class Checks {
 
-    private static final List<Check> ALL = List.of(
+    private static final List<Check> ALL_CHECKS = List.of(
                     AppArmor.CHECK,
                     AddedCapabilities.CHECK,
                     HostNamespaces.CHECK,
@@ -18,61 +18,63 @@ final class Checks {
                     HostPorts.CHECK,
                     ProbedHosts.CHECK,
                     Privileged.CHECK,
-                    ProcMount.BASELINE,
+                    ProcMount.BASELINE_CHECK,
                     SeLinux.CHECK,
-                    Seccomp.BASELINE,
+                    Seccomp.BASELINE_CHECK,
                     Sysctls.CHECK,
                     WindowsHostProcess.CHECK,
                     PrivilegeEscalation.CHECK,
                     DroppedCapabilities.CHECK,
-                    ProcMount.RESTRICTED,
+                    ProcMount.RESTRICTED_CHECK,
                     VolumeTypes.CHECK,
                     RunAsNonRoot.CHECK,
                     RunAsUser.CHECK,
-                    Seccomp.RESTRICTED)
+                    Seccomp.RESTRICTED_CHECK)
             .stream()
             .sorted(Comparator.comparing(Check::level).thenComparing(Check::id))
             .toList();
 
     /** The latest minor version that changed a check. */
-    private static final long LATEST_MINOR =
-            ALL.stream().mapToLong(check -> check.rules().lastKey()).max().orElse(0);
+    private static final long LATEST_MINOR_VERSION = ALL_CHECKS.stream()
+            .mapToLong(check -> check.rulesByMinorVersion().lastKey())
+            .max()
+            .orElse(0);
 
-    private static final List<List<PodRule>> BASELINE = rulesByVersion(Level.BASELINE);
-    private static final List<List<PodRule>> RESTRICTED = rulesByVersion(Level.RESTRICTED);
+    private static final List<List<PodRule>> BASELINE_RULES_BY_VERSION = rulesByVersion(Level.BASELINE);
+    private static final List<List<PodRule>> RESTRICTED_RULES_BY_VERSION = rulesByVersion(Level.RESTRICTED);
 
     private Checks() {}
 
     /** Evaluates a pod against a level and version. */
     static AggregateCheckResult evaluate(LevelVersion levelVersion, EvaluatedPod pod) {
-        return new AggregateCheckResult(rules(levelVersion).stream()
+        return new AggregateCheckResult(rulesFor(levelVersion).stream()
                 .map(rule -> rule.check(pod))
                 .filter(Objects::nonNull)
                 .toList());
     }
 
-    private static List<PodRule> rules(LevelVersion levelVersion) {
+    private static List<PodRule> rulesFor(LevelVersion levelVersion) {
         Version version = levelVersion.version();
-        int minor = (int) (version.isLatest() ? LATEST_MINOR : Math.min(version.minor(), LATEST_MINOR));
+        int minor = (int) (version.isLatest() ? LATEST_MINOR_VERSION : Math.min(version.minor(), LATEST_MINOR_VERSION));
         return switch (levelVersion.level()) {
             case PRIVILEGED -> List.of();
-            case BASELINE -> BASELINE.get(minor);
-            case RESTRICTED -> RESTRICTED.get(minor);
+            case BASELINE -> BASELINE_RULES_BY_VERSION.get(minor);
+            case RESTRICTED -> RESTRICTED_RULES_BY_VERSION.get(minor);
         };
     }
 
     private static List<List<PodRule>> rulesByVersion(Level level) {
-        return LongStream.rangeClosed(0, LATEST_MINOR)
-                .mapToObj(minor -> rules(level, minor))
+        return LongStream.rangeClosed(0, LATEST_MINOR_VERSION)
+                .mapToObj(minor -> computeRules(level, minor))
                 .toList();
     }
 
-    private static List<PodRule> rules(Level level, long minor) {
-        List<Check> due = ALL.stream()
+    private static List<PodRule> computeRules(Level level, long minor) {
+        List<Check> applicable = ALL_CHECKS.stream()
                 .filter(check -> !check.level().isStricterThan(level) && check.ruleFor(minor) != null)
                 .toList();
-        Set<String> replaced = due.stream().map(Check::overriddenId).collect(Collectors.toSet());
-        return due.stream()
+        Set<String> replaced = applicable.stream().map(Check::overriddenId).collect(Collectors.toSet());
+        return applicable.stream()
                 .filter(check -> !replaced.contains(check.id()))
                 .map(check -> check.ruleFor(minor))
                 .filter(Objects::nonNull)

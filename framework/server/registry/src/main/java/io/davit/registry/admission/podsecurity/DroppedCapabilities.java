@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 final class DroppedCapabilities {
 
     static final Check CHECK = Check.restricted("capabilities_restricted")
-            .overriding(AddedCapabilities.CHECK.id())
-            .since(22, DroppedCapabilities::check)
-            .since(25, ((PodRule) DroppedCapabilities::check).notOnWindows());
+            .withOverriddenId(AddedCapabilities.CHECK.id())
+            .withRuleSince(22, DroppedCapabilities::check)
+            .withRuleSince(25, ((PodRule) DroppedCapabilities::check).exemptWindowsPods());
 
     private DroppedCapabilities() {}
 
     private static @Nullable Violation check(EvaluatedPod pod) {
         List<String> problems = new ArrayList<>();
-        List<String> keeping = pod.containersWith(
+        List<String> keeping = pod.containerNamesWithContext(
                 context -> !AddedCapabilities.capabilities(context, "drop").contains("ALL"));
         if (!keeping.isEmpty()) {
             problems.add(ViolationText.formatNames("container", keeping)

@@ -23,20 +23,20 @@ public record EvaluatedPod(JsonNode metadata, JsonNode spec) {
     /** Returns the containers of all types, in reporting order. */
     List<JsonNode> containers() {
         List<JsonNode> all = new ArrayList<>();
-        for (String sort : List.of("initContainers", "containers", "ephemeralContainers")) {
-            spec.path(sort).forEach(all::add);
+        for (String field : List.of("initContainers", "containers", "ephemeralContainers")) {
+            spec.path(field).forEach(all::add);
         }
         return all;
     }
 
     /** Returns the names of the matching containers. */
-    List<String> containers(Predicate<JsonNode> filter) {
-        return containers().stream().filter(filter).map(EvaluatedPod::name).toList();
+    List<String> containerNamesMatching(Predicate<JsonNode> filter) {
+        return containers().stream().filter(filter).map(EvaluatedPod::nameOf).toList();
     }
 
     /** Returns the names of the containers whose security context matches. A missing context is treated as empty. */
-    List<String> containersWith(Predicate<JsonNode> securityContext) {
-        return containers(container -> securityContext.test(securityContext(container)));
+    List<String> containerNamesWithContext(Predicate<JsonNode> securityContext) {
+        return containerNamesMatching(container -> securityContext.test(securityContext(container)));
     }
 
     JsonNode securityContext() {
@@ -44,7 +44,7 @@ public record EvaluatedPod(JsonNode metadata, JsonNode spec) {
     }
 
     /** Returns the values of a field in the pod's and the containers' security contexts, where it is set. */
-    List<JsonNode> securityContexts(String field) {
+    List<JsonNode> securityContextValues(String field) {
         return Stream.concat(Stream.of(securityContext()), containers().stream().map(EvaluatedPod::securityContext))
                 .map(context -> context.path(field))
                 .filter(EvaluatedPod::isSet)
@@ -52,7 +52,7 @@ public record EvaluatedPod(JsonNode metadata, JsonNode spec) {
     }
 
     /** Returns the sorted annotation keys that have a prefix. */
-    SortedSet<String> annotations(String prefix) {
+    SortedSet<String> annotationKeysWithPrefix(String prefix) {
         SortedSet<String> names = new TreeSet<>(metadata.path("annotations").propertyNames());
         names.removeIf(name -> !name.startsWith(prefix));
         return names;
@@ -62,7 +62,7 @@ public record EvaluatedPod(JsonNode metadata, JsonNode spec) {
         return metadata.path("annotations").path(name).asString("");
     }
 
-    boolean isForWindows() {
+    boolean isWindowsPod() {
         return spec.path("os").path("name").asString("").equals("windows");
     }
 
@@ -76,7 +76,7 @@ public record EvaluatedPod(JsonNode metadata, JsonNode spec) {
         return container.path("securityContext");
     }
 
-    static String name(JsonNode item) {
+    static String nameOf(JsonNode item) {
         return item.path("name").asString("");
     }
 

@@ -21,13 +21,13 @@ public final class ExistingPodsCheck {
     private static final long TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final String namespace;
-    private final LevelVersion enforce;
+    private final LevelVersion enforceLevel;
     private final PodSecuritySettings settings;
     private final Map<String, PodGroup> podsByReasons = new HashMap<>();
 
-    private ExistingPodsCheck(String namespace, LevelVersion enforce, PodSecuritySettings settings) {
+    private ExistingPodsCheck(String namespace, LevelVersion enforceLevel, PodSecuritySettings settings) {
         this.namespace = namespace;
-        this.enforce = enforce;
+        this.enforceLevel = enforceLevel;
         this.settings = settings;
     }
 
@@ -38,19 +38,19 @@ public final class ExistingPodsCheck {
      * @param pods all pods in the namespace, each parsed lazily
      * @param nanoTime a monotonic clock
      */
-    public static List<String> warnings(
+    public static List<String> collectWarnings(
             String namespace,
             LevelVersion enforce,
             PodSecuritySettings settings,
             List<Supplier<ObjectNode>> pods,
             LongSupplier nanoTime) {
         ExistingPodsCheck existing = new ExistingPodsCheck(namespace, enforce, settings);
-        int checked = existing.check(pods, nanoTime);
-        return existing.warnings(checked, pods.size());
+        int checked = existing.checkPods(pods, nanoTime);
+        return existing.formatWarnings(checked, pods.size());
     }
 
     /** Returns the number of pods checked. */
-    private int check(List<Supplier<ObjectNode>> pods, LongSupplier nanoTime) {
+    private int checkPods(List<Supplier<ObjectNode>> pods, LongSupplier nanoTime) {
         long start = nanoTime.getAsLong();
         Set<String> controllers = new HashSet<>();
         List<Supplier<ObjectNode>> deferred = new ArrayList<>();
@@ -60,9 +60,9 @@ public final class ExistingPodsCheck {
                 return checked;
             }
             ObjectNode pod = each.get();
-            String controller = controllerOf(pod);
+            String controller = controllerUidOf(pod);
             if (controller.isEmpty() || controllers.add(controller)) {
-                check(pod);
+                checkPod(pod);
                 checked++;
             } else {
                 deferred.add(each);
@@ -75,13 +75,13 @@ public final class ExistingPodsCheck {
             if (checked == MAX_PODS || nanoTime.getAsLong() - start > TIMEOUT_NANOS) {
                 return checked;
             }
-            check(each.get());
+            checkPod(each.get());
             checked++;
         }
         return checked;
     }
 
-    private static String controllerOf(ObjectNode pod) {
+    private static String controllerUidOf(ObjectNode pod) {
         return pod.path("metadata")
                 .path("ownerReferences")
                 .valueStream()
@@ -91,19 +91,19 @@ public final class ExistingPodsCheck {
                 .orElse("");
     }
 
-    private void check(ObjectNode object) {
+    private void checkPod(ObjectNode object) {
         EvaluatedPod pod = EvaluatedPod.of(object);
         if (settings.exempts(pod)) {
             return;
         }
-        AggregateCheckResult result = Checks.evaluate(enforce, pod);
+        AggregateCheckResult result = Checks.evaluate(enforceLevel, pod);
         if (!result.isEmpty()) {
             String name = object.path("metadata").path("name").asString("");
             podsByReasons.merge(result.reasons(), new PodGroup(name, 1), PodGroup::merge);
         }
     }
 
-    private List<String> warnings(int checked, int total) {
+    private List<String> formatWarnings(int checked, int total) {
         List<String> warnings = new ArrayList<>();
         if (checked < total) {
             warnings.add("new PodSecurity enforce level only checked against the first " + checked + " of " + total
@@ -111,7 +111,7 @@ public final class ExistingPodsCheck {
         }
         if (!podsByReasons.isEmpty()) {
             warnings.add("existing pods in namespace \"" + namespace + "\" violate the new PodSecurity enforce level \""
-                    + enforce + "\"");
+                    + enforceLevel + "\"");
         }
         podsByReasons.entrySet().stream()
                 .map(group -> group.getValue() + ": " + group.getKey())
@@ -134,7 +134,7 @@ public final class ExistingPodsCheck {
             int others = count - 1;
             return others == 0
                     ? firstPodName
-                    : firstPodName + " (and " + others + " other " + ViolationText.plural("pod", others) + ")";
+                    : firstPodName + " (and " + others + " other " + ViolationText.pluralize("pod", others) + ")";
         }
     }
 }

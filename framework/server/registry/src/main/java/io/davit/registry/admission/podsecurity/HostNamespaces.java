@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Forbids sharing the host's namespaces. */
 final class HostNamespaces {
 
-    static final Check CHECK = Check.baseline("hostNamespaces").since(0, HostNamespaces::check);
+    static final Check CHECK = Check.baseline("hostNamespaces").withRuleSince(0, HostNamespaces::check);
 
     private HostNamespaces() {}
 

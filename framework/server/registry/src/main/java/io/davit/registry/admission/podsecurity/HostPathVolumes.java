@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** Forbids {@code hostPath} volumes. */
 final class HostPathVolumes {
 
-    static final Check CHECK = Check.baseline("hostPathVolumes").since(0, HostPathVolumes::check);
+    static final Check CHECK = Check.baseline("hostPathVolumes").withRuleSince(0, HostPathVolumes::check);
 
     private HostPathVolumes() {}
 
@@ -15,7 +15,7 @@ final class HostPathVolumes {
                 .path("volumes")
                 .valueStream()
                 .filter(volume -> EvaluatedPod.isSet(volume.path("hostPath")))
-                .map(EvaluatedPod::name)
+                .map(EvaluatedPod::nameOf)
                 .toList();
         return bad.isEmpty() ? null : new Violation("hostPath volumes", ViolationText.formatNames("volume", bad));
     }

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 /** Forbids host ports. */
 final class HostPorts {
 
-    static final Check CHECK = Check.baseline("hostPorts").since(0, HostPorts::check);
+    static final Check CHECK = Check.baseline("hostPorts").withRuleSince(0, HostPorts::check);
 
     private HostPorts() {}
 
     private static @Nullable Violation check(EvaluatedPod pod) {
         SortedSet<String> ports = new TreeSet<>();
-        List<String> bad = pod.containers(container -> {
+        List<String> bad = pod.containerNamesMatching(container -> {
             List<String> containerPorts = container
                     .path("ports")
                     .valueStream()
@@ -30,6 +30,6 @@ final class HostPorts {
                 : new Violation(
                         "hostPort",
                         ViolationText.formatNames("container", bad) + " " + ViolationText.usesOrUse(bad.size()) + " "
-                                + ViolationText.plural("hostPort", ports.size()) + " " + String.join(", ", ports));
+                                + ViolationText.pluralize("hostPort", ports.size()) + " " + String.join(", ", ports));
     }
 }

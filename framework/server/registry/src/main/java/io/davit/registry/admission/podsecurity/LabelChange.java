@@ -10,20 +10,20 @@ public sealed interface LabelChange {
     record NoAction() implements LabelChange {}
 
     /** The labels are invalid. */
-    record Refused(List<Cause> causes) implements LabelChange {}
+    record Invalid(List<Cause> causes) implements LabelChange {}
 
     /** Existing pods may violate the new enforce level. */
     record EnforcementTightened(LevelVersion enforce) implements LabelChange {}
 
     /** Evaluates the labels of a new namespace. */
     static LabelChange of(NamespacePolicy policy) {
-        return policy.errors().isEmpty() ? new NoAction() : new Refused(policy.errors());
+        return policy.errors().isEmpty() ? new NoAction() : new Invalid(policy.errors());
     }
 
     /** Evaluates a label update. Errors that the old labels already had are tolerated. */
     static LabelChange of(NamespacePolicy policy, NamespacePolicy old) {
         if (!policy.errors().isEmpty() && !policy.errors().equals(old.errors())) {
-            return new Refused(policy.errors());
+            return new Invalid(policy.errors());
         }
         LevelVersion enforce = policy.enforceLevel();
         boolean relaxed = enforce.version().equals(old.enforceLevel().version())

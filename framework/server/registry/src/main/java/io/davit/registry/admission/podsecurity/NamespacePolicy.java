@@ -25,9 +25,9 @@ public record NamespacePolicy(
     /** The prefix of labels and audit annotations such as {@code enforce} and {@code audit-version}. */
     public static final String LABEL_PREFIX = "pod-security.kubernetes.io/";
 
-    private static final String ENFORCE = LABEL_PREFIX + "enforce";
-    private static final String AUDIT = LABEL_PREFIX + "audit";
-    private static final String WARN = LABEL_PREFIX + "warn";
+    private static final String ENFORCE_LABEL = LABEL_PREFIX + "enforce";
+    private static final String AUDIT_LABEL = LABEL_PREFIX + "audit";
+    private static final String WARN_LABEL = LABEL_PREFIX + "warn";
     private static final String VERSION_SUFFIX = "-version";
 
     /** The default policy for unlabeled namespaces. */
@@ -46,21 +46,23 @@ public record NamespacePolicy(
             return defaults;
         }
         FieldErrors errors = new FieldErrors();
-        LevelVersion enforce = read(labels, ENFORCE, defaults.enforceLevel, Level.RESTRICTED, errors);
-        LevelVersion audit = read(labels, AUDIT, defaults.auditLevel, Level.PRIVILEGED, errors);
-        LevelVersion warn = read(labels, WARN, defaults.warnLevel, Level.PRIVILEGED, errors);
-        String enforced = labels.get(ENFORCE);
+        LevelVersion enforce =
+                parseLevelVersion(labels, ENFORCE_LABEL, defaults.enforceLevel, Level.RESTRICTED, errors);
+        LevelVersion audit = parseLevelVersion(labels, AUDIT_LABEL, defaults.auditLevel, Level.PRIVILEGED, errors);
+        LevelVersion warn = parseLevelVersion(labels, WARN_LABEL, defaults.warnLevel, Level.PRIVILEGED, errors);
+        String enforced = labels.get(ENFORCE_LABEL);
         if (enforced != null
                 && Level.parse(enforced) != null
-                && !labels.containsKey(WARN)
+                && !labels.containsKey(WARN_LABEL)
                 && enforce.level().isStricterThan(warn.level())) {
             warn = new LevelVersion(
-                    enforce.level(), labels.containsKey(WARN + VERSION_SUFFIX) ? warn.version() : enforce.version());
+                    enforce.level(),
+                    labels.containsKey(WARN_LABEL + VERSION_SUFFIX) ? warn.version() : enforce.version());
         }
         return new NamespacePolicy(enforce, audit, warn, errors.causes());
     }
 
-    private static LevelVersion read(
+    private static LevelVersion parseLevelVersion(
             Map<String, String> labels, String mode, LevelVersion defaults, Level fallback, FieldErrors errors) {
         String level = labels.get(mode);
         Level desired = defaults.level();
@@ -68,7 +70,7 @@ public record NamespacePolicy(
             desired = orElse(
                     Level.parse(level),
                     fallback,
-                    () -> errors.invalid(path(mode), level, "must be one of privileged, baseline, restricted"));
+                    () -> errors.invalid(labelPath(mode), level, "must be one of privileged, baseline, restricted"));
         }
         String version = labels.get(mode + VERSION_SUFFIX);
         Version since = defaults.version();
@@ -76,7 +78,7 @@ public record NamespacePolicy(
             since = orElse(
                     Version.parse(version),
                     Version.LATEST,
-                    () -> errors.invalid(path(mode + VERSION_SUFFIX), version, "must be \"latest\" or \"v1.x\""));
+                    () -> errors.invalid(labelPath(mode + VERSION_SUFFIX), version, "must be \"latest\" or \"v1.x\""));
         }
         return new LevelVersion(desired, since);
     }
@@ -89,7 +91,7 @@ public record NamespacePolicy(
         return fallback;
     }
 
-    private static FieldPath path(String label) {
+    private static FieldPath labelPath(String label) {
         return FieldPath.of("metadata", "labels").key(label);
     }
 
@@ -104,11 +106,11 @@ public record NamespacePolicy(
     }
 
     /** Formats the label errors; empty if there are none. */
-    String problems() {
-        List<String> texts = errors.stream()
+    String formatErrors() {
+        List<String> messages = errors.stream()
                 .map(error -> error.field() + ": " + error.message())
                 .toList();
-        String all = String.join(", ", texts);
-        return texts.size() > 1 ? "[" + all + "]" : all;
+        String all = String.join(", ", messages);
+        return messages.size() > 1 ? "[" + all + "]" : all;
     }
 }

@@ -11,12 +11,12 @@ interface PodRule {
     Violation check(EvaluatedPod pod);
 
     /** Exempts Windows pods, which may not set the fields that the rule requires. */
-    default PodRule notOnWindows() {
-        return pod -> pod.isForWindows() ? null : check(pod);
+    default PodRule exemptWindowsPods() {
+        return pod -> pod.isWindowsPod() ? null : check(pod);
     }
 
     /** Exempts pods that run in a user namespace. */
-    default PodRule exceptInUserNamespace() {
+    default PodRule exemptUserNamespacePods() {
         return pod -> pod.usesUserNamespace() ? null : check(pod);
     }
 }

@@ -7,11 +7,11 @@ import java.util.TreeMap;
 /**
  * The result of evaluating a pod or a pod template.
  *
- * @param rejection the reason for rejecting it; empty if it is allowed
+ * @param rejectionReason the reason for rejecting it; empty if it is allowed
  * @param warning the warning for the client; empty if there is none
  * @param auditAnnotations audit annotations, with unprefixed keys
  */
-public record PodSecurityResult(String rejection, String warning, Map<String, String> auditAnnotations) {
+public record PodSecurityResult(String rejectionReason, String warning, Map<String, String> auditAnnotations) {
 
     private static final String ENFORCE_POLICY_ANNOTATION = "enforce-policy";
 
@@ -21,19 +21,19 @@ public record PodSecurityResult(String rejection, String warning, Map<String, St
 
     /** Evaluates a pod, which may be rejected or cause a warning. */
     public static PodSecurityResult ofPod(NamespacePolicy policy, EvaluatedPod pod) {
-        Evaluation trial = new Evaluation(policy, pod);
-        String violations = trial.violations(policy.enforceLevel());
-        Map<String, String> notes = trial.auditAnnotations();
-        notes.put(ENFORCE_POLICY_ANNOTATION, policy.enforceLevel().toString());
+        Evaluation evaluation = new Evaluation(policy, pod);
+        String violations = evaluation.formatViolations(policy.enforceLevel());
+        Map<String, String> annotations = evaluation.auditAnnotations();
+        annotations.put(ENFORCE_POLICY_ANNOTATION, policy.enforceLevel().toString());
         return violations.isEmpty()
-                ? new PodSecurityResult("", trial.warning(), notes)
-                : new PodSecurityResult("violates PodSecurity " + violations, "", notes);
+                ? new PodSecurityResult("", evaluation.warning(), annotations)
+                : new PodSecurityResult("violates PodSecurity " + violations, "", annotations);
     }
 
     /** Evaluates a pod template, which is never rejected. Its pods are checked when they are created. */
     public static PodSecurityResult ofTemplate(NamespacePolicy policy, EvaluatedPod template) {
-        Evaluation trial = new Evaluation(policy, template);
-        return new PodSecurityResult("", trial.warning(), trial.auditAnnotations());
+        Evaluation evaluation = new Evaluation(policy, template);
+        return new PodSecurityResult("", evaluation.warning(), evaluation.auditAnnotations());
     }
 
     /** Caches a pod's results, because a policy often uses the same level and version for several modes. */
@@ -48,24 +48,24 @@ public record PodSecurityResult(String rejection, String warning, Map<String, St
         }
 
         Map<String, String> auditAnnotations() {
-            Map<String, String> notes = new TreeMap<>();
+            Map<String, String> annotations = new TreeMap<>();
             if (!policy.errors().isEmpty()) {
-                notes.put("error", "Failed to parse policy: " + policy.problems());
+                annotations.put("error", "Failed to parse policy: " + policy.formatErrors());
             }
             String violations = wouldViolateMessage(policy.auditLevel());
             if (!violations.isEmpty()) {
-                notes.put("audit-violations", violations);
+                annotations.put("audit-violations", violations);
             }
-            return notes;
+            return annotations;
         }
 
         private String wouldViolateMessage(LevelVersion levelVersion) {
-            String violations = violations(levelVersion);
+            String violations = formatViolations(levelVersion);
             return violations.isEmpty() ? "" : "would violate PodSecurity " + violations;
         }
 
         /** Formats the level, version and violations; empty if there are no violations. */
-        String violations(LevelVersion levelVersion) {
+        String formatViolations(LevelVersion levelVersion) {
             return cache.computeIfAbsent(levelVersion, version -> {
                 AggregateCheckResult result = Checks.evaluate(version, pod);
                 return result.isEmpty() ? "" : "\"" + version + "\": " + result.details();

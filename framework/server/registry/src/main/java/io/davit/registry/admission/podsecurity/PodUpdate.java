@@ -28,7 +28,7 @@ public final class PodUpdate {
         return containers
                 .valueStream()
                 .anyMatch(container -> old.valueStream()
-                        .filter(before -> EvaluatedPod.name(before).equals(EvaluatedPod.name(container)))
+                        .filter(before -> EvaluatedPod.nameOf(before).equals(EvaluatedPod.nameOf(container)))
                         .findFirst()
                         .map(before -> !image(before).equals(image(container)))
                         .orElse(true));

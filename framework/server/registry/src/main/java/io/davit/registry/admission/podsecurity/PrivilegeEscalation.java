@@ -8,13 +8,13 @@ import tools.jackson.databind.JsonNode;
 final class PrivilegeEscalation {
 
     static final Check CHECK = Check.restricted("allowPrivilegeEscalation")
-            .since(8, PrivilegeEscalation::check)
-            .since(25, ((PodRule) PrivilegeEscalation::check).notOnWindows());
+            .withRuleSince(8, PrivilegeEscalation::check)
+            .withRuleSince(25, ((PodRule) PrivilegeEscalation::check).exemptWindowsPods());
 
     private PrivilegeEscalation() {}
 
     private static @Nullable Violation check(EvaluatedPod pod) {
-        List<String> bad = pod.containersWith(context -> !isFalse(context.path("allowPrivilegeEscalation")));
+        List<String> bad = pod.containerNamesWithContext(context -> !isFalse(context.path("allowPrivilegeEscalation")));
         return bad.isEmpty()
                 ? null
                 : new Violation(

@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 /** Forbids privileged containers. */
 final class Privileged {
 
-    static final Check CHECK = Check.baseline("privileged").since(0, Privileged::check);
+    static final Check CHECK = Check.baseline("privileged").withRuleSince(0, Privileged::check);
 
     private Privileged() {}
 
     private static @Nullable Violation check(EvaluatedPod pod) {
-        List<String> bad = pod.containersWith(context -> EvaluatedPod.isTrue(context.path("privileged")));
+        List<String> bad = pod.containerNamesWithContext(context -> EvaluatedPod.isTrue(context.path("privileged")));
         return bad.isEmpty()
                 ? null
                 : new Violation(

@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 /** Forbids the {@code host} field in probes and lifecycle hooks, which would make the kubelet call other hosts. */
 final class ProbedHosts {
 
-    static final Check CHECK = Check.baseline("hostProbesAndHostLifecycle").since(34, ProbedHosts::check);
+    static final Check CHECK = Check.baseline("hostProbesAndHostLifecycle").withRuleSince(34, ProbedHosts::check);
 
     private ProbedHosts() {}
 
@@ -18,9 +18,9 @@ final class ProbedHosts {
         SortedSet<String> containers = new TreeSet<>();
         SortedSet<String> hosts = new TreeSet<>();
         for (JsonNode container : pod.containers()) {
-            List<String> containerHosts = hosts(container);
+            List<String> containerHosts = probeAndLifecycleHosts(container);
             if (!containerHosts.isEmpty()) {
-                containers.add(EvaluatedPod.name(container));
+                containers.add(EvaluatedPod.nameOf(container));
                 hosts.addAll(containerHosts);
             }
         }
@@ -33,7 +33,7 @@ final class ProbedHosts {
                                 + ViolationText.formatNames("probe or lifecycle host", hosts));
     }
 
-    private static List<String> hosts(JsonNode container) {
+    private static List<String> probeAndLifecycleHosts(JsonNode container) {
         JsonNode lifecycle = container.path("lifecycle");
         return Stream.of(
                         container.path("livenessProbe"),

@@ -11,18 +11,19 @@ import tools.jackson.databind.JsonNode;
  */
 final class ProcMount {
 
-    static final Check BASELINE = Check.baseline("procMount")
-            .since(0, ProcMount::check)
-            .since(35, ((PodRule) ProcMount::check).exceptInUserNamespace());
+    static final Check BASELINE_CHECK = Check.baseline("procMount")
+            .withRuleSince(0, ProcMount::check)
+            .withRuleSince(35, ((PodRule) ProcMount::check).exemptUserNamespacePods());
 
-    static final Check RESTRICTED =
-            Check.restricted("procMount_restricted").overriding(BASELINE.id()).since(35, ProcMount::check);
+    static final Check RESTRICTED_CHECK = Check.restricted("procMount_restricted")
+            .withOverriddenId(BASELINE_CHECK.id())
+            .withRuleSince(35, ProcMount::check);
 
     private ProcMount() {}
 
     private static @Nullable Violation check(EvaluatedPod pod) {
         SortedSet<String> types = new TreeSet<>();
-        List<String> bad = pod.containersWith(context -> {
+        List<String> bad = pod.containerNamesWithContext(context -> {
             JsonNode type = context.path("procMount");
             boolean unusual = EvaluatedPod.isSet(type) && !type.asString("").equals("Default");
             if (unusual) {

@@ -8,27 +8,29 @@ import tools.jackson.databind.JsonNode;
 final class RunAsNonRoot {
 
     static final Check CHECK = Check.restricted("runAsNonRoot")
-            .since(0, RunAsNonRoot::check)
-            .since(35, ((PodRule) RunAsNonRoot::check).exceptInUserNamespace());
+            .withRuleSince(0, RunAsNonRoot::check)
+            .withRuleSince(35, ((PodRule) RunAsNonRoot::check).exemptUserNamespacePods());
 
-    private static final String REASON = "runAsNonRoot != true";
-    private static final String FIELD = "runAsNonRoot";
+    private static final String VIOLATION_REASON = "runAsNonRoot != true";
+    private static final String RUN_AS_NON_ROOT_FIELD = "runAsNonRoot";
 
     private RunAsNonRoot() {}
 
     private static @Nullable Violation check(EvaluatedPod pod) {
-        JsonNode ofPod = pod.securityContext().path(FIELD);
-        List<String> setters =
-                ViolationText.locations(isFalse(ofPod), pod.containersWith(context -> isFalse(context.path(FIELD))));
+        JsonNode ofPod = pod.securityContext().path(RUN_AS_NON_ROOT_FIELD);
+        List<String> setters = ViolationText.describeLocations(
+                isFalse(ofPod), pod.containerNamesWithContext(context -> isFalse(context.path(RUN_AS_NON_ROOT_FIELD))));
         if (!setters.isEmpty()) {
             return new Violation(
-                    REASON, ViolationText.joinWithAnd(setters) + " must not set securityContext.runAsNonRoot=false");
+                    VIOLATION_REASON,
+                    ViolationText.joinWithAnd(setters) + " must not set securityContext.runAsNonRoot=false");
         }
-        List<String> unset = pod.containersWith(context -> !EvaluatedPod.isSet(context.path(FIELD)));
+        List<String> unset =
+                pod.containerNamesWithContext(context -> !EvaluatedPod.isSet(context.path(RUN_AS_NON_ROOT_FIELD)));
         return EvaluatedPod.isTrue(ofPod) || unset.isEmpty()
                 ? null
                 : new Violation(
-                        REASON,
+                        VIOLATION_REASON,
                         "pod or " + ViolationText.formatNames("container", unset)
                                 + " must set securityContext.runAsNonRoot=true");
     }

@@ -8,14 +8,14 @@ import tools.jackson.databind.JsonNode;
 final class RunAsUser {
 
     static final Check CHECK = Check.restricted("runAsUser")
-            .since(23, RunAsUser::check)
-            .since(35, ((PodRule) RunAsUser::check).exceptInUserNamespace());
+            .withRuleSince(23, RunAsUser::check)
+            .withRuleSince(35, ((PodRule) RunAsUser::check).exemptUserNamespacePods());
 
     private RunAsUser() {}
 
     private static @Nullable Violation check(EvaluatedPod pod) {
-        List<String> setters =
-                ViolationText.locations(isRoot(pod.securityContext()), pod.containersWith(RunAsUser::isRoot));
+        List<String> setters = ViolationText.describeLocations(
+                isRoot(pod.securityContext()), pod.containerNamesWithContext(RunAsUser::isRoot));
         return setters.isEmpty()
                 ? null
                 : new Violation("runAsUser=0", ViolationText.joinWithAnd(setters) + " must not set runAsUser=0");

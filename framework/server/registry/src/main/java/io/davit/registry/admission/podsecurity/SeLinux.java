@@ -12,10 +12,11 @@ import tools.jackson.databind.JsonNode;
 final class SeLinux {
 
     static final Check CHECK = Check.baseline("seLinuxOptions")
-            .since(0, ruleAllowingTypes("container_t", "container_init_t", "container_kvm_t"))
-            .since(31, ruleAllowingTypes("container_t", "container_init_t", "container_kvm_t", "container_engine_t"));
+            .withRuleSince(0, ruleAllowingTypes("container_t", "container_init_t", "container_kvm_t"))
+            .withRuleSince(
+                    31, ruleAllowingTypes("container_t", "container_init_t", "container_kvm_t", "container_engine_t"));
 
-    private static final String FIELD = "seLinuxOptions";
+    private static final String OPTIONS_FIELD = "seLinuxOptions";
 
     private SeLinux() {}
 
@@ -25,9 +26,9 @@ final class SeLinux {
     }
 
     private static @Nullable Violation check(EvaluatedPod pod, Set<String> allowed) {
-        List<String> setters = ViolationText.locations(
+        List<String> setters = ViolationText.describeLocations(
                 isForbidden(pod.securityContext(), allowed),
-                pod.containersWith(context -> isForbidden(context, allowed)));
+                pod.containerNamesWithContext(context -> isForbidden(context, allowed)));
         if (setters.isEmpty()) {
             return null;
         }
@@ -43,13 +44,13 @@ final class SeLinux {
             }
         }
         return new Violation(
-                FIELD,
+                OPTIONS_FIELD,
                 ViolationText.joinWithAnd(setters) + " set forbidden securityContext.seLinuxOptions: "
                         + String.join("; ", problems));
     }
 
     private static boolean isForbidden(JsonNode context, Set<String> allowed) {
-        JsonNode options = context.path(FIELD);
+        JsonNode options = context.path(OPTIONS_FIELD);
         String type = stringField(options, "type");
         return !type.isEmpty() && !allowed.contains(type)
                 || !stringField(options, "user").isEmpty()
@@ -58,7 +59,7 @@ final class SeLinux {
 
     /** Returns all values of a field in the pod. */
     private static List<String> optionValues(EvaluatedPod pod, String field) {
-        return pod.securityContexts(FIELD).stream()
+        return pod.securityContextValues(OPTIONS_FIELD).stream()
                 .map(options -> stringField(options, field))
                 .filter(text -> !text.isEmpty())
                 .toList();

@@ -10,55 +10,55 @@ import tools.jackson.databind.JsonNode;
 /** Forbids disabling seccomp and, at the restricted level, requires a profile. */
 final class Seccomp {
 
-    static final Check BASELINE = Check.baseline("seccompProfile_baseline")
-            .since(0, SeccompAnnotations::check)
-            .since(19, Seccomp::checkValues);
+    static final Check BASELINE_CHECK = Check.baseline("seccompProfile_baseline")
+            .withRuleSince(0, SeccompAnnotations::check)
+            .withRuleSince(19, Seccomp::checkBaseline);
 
-    static final Check RESTRICTED = Check.restricted("seccompProfile_restricted")
-            .overriding(BASELINE.id())
-            .since(19, Seccomp::check)
-            .since(25, ((PodRule) Seccomp::check).notOnWindows());
+    static final Check RESTRICTED_CHECK = Check.restricted("seccompProfile_restricted")
+            .withOverriddenId(BASELINE_CHECK.id())
+            .withRuleSince(19, Seccomp::checkRestricted)
+            .withRuleSince(25, ((PodRule) Seccomp::checkRestricted).exemptWindowsPods());
 
-    private static final String FIELD = "seccompProfile";
+    private static final String PROFILE_FIELD = "seccompProfile";
     private static final Set<String> ALLOWED_TYPES = Set.of("RuntimeDefault", "Localhost");
 
     private Seccomp() {}
 
-    private static @Nullable Violation checkValues(EvaluatedPod pod) {
-        List<String> setters =
-                ViolationText.locations(isForbidden(pod.securityContext()), pod.containersWith(Seccomp::isForbidden));
+    private static @Nullable Violation checkBaseline(EvaluatedPod pod) {
+        List<String> setters = ViolationText.describeLocations(
+                isForbidden(pod.securityContext()), pod.containerNamesWithContext(Seccomp::isForbidden));
         if (setters.isEmpty()) {
             return null;
         }
         SortedSet<String> types = new TreeSet<>();
-        pod.securityContexts(FIELD).forEach(profile -> types.add(profileType(profile)));
+        pod.securityContextValues(PROFILE_FIELD).forEach(profile -> types.add(profileType(profile)));
         types.removeAll(ALLOWED_TYPES);
         return new Violation(
-                FIELD,
+                PROFILE_FIELD,
                 ViolationText.joinWithAnd(setters) + " must not set securityContext.seccompProfile.type to "
                         + ViolationText.quote(types));
     }
 
-    private static @Nullable Violation check(EvaluatedPod pod) {
-        Violation violation = checkValues(pod);
-        if (violation != null || isSet(pod.securityContext())) {
+    private static @Nullable Violation checkRestricted(EvaluatedPod pod) {
+        Violation violation = checkBaseline(pod);
+        if (violation != null || hasProfile(pod.securityContext())) {
             return violation;
         }
-        List<String> unset = pod.containersWith(context -> !isSet(context));
+        List<String> unset = pod.containerNamesWithContext(context -> !hasProfile(context));
         return unset.isEmpty()
                 ? null
                 : new Violation(
-                        FIELD,
+                        PROFILE_FIELD,
                         "pod or " + ViolationText.formatNames("container", unset)
                                 + " must set securityContext.seccompProfile.type to \"RuntimeDefault\" or \"Localhost\"");
     }
 
-    private static boolean isSet(JsonNode context) {
-        return EvaluatedPod.isSet(context.path(FIELD));
+    private static boolean hasProfile(JsonNode context) {
+        return EvaluatedPod.isSet(context.path(PROFILE_FIELD));
     }
 
     private static boolean isForbidden(JsonNode context) {
-        return isSet(context) && !ALLOWED_TYPES.contains(profileType(context.path(FIELD)));
+        return hasProfile(context) && !ALLOWED_TYPES.contains(profileType(context.path(PROFILE_FIELD)));
     }
 
     private static String profileType(JsonNode profile) {

@@ -17,8 +17,8 @@ final class SeccompAnnotations {
 
     static @Nullable Violation check(EvaluatedPod pod) {
         SortedSet<String> bad = new TreeSet<>();
-        for (String name : annotations(pod)) {
-            if (!allows(pod.annotation(name))) {
+        for (String name : seccompAnnotationKeys(pod)) {
+            if (!isAllowedProfile(pod.annotation(name))) {
                 bad.add(name + "=" + Quoted.of(pod.annotation(name)));
             }
         }
@@ -26,19 +26,20 @@ final class SeccompAnnotations {
                 ? null
                 : new Violation(
                         "seccompProfile",
-                        "forbidden " + ViolationText.plural("annotation", bad.size()) + " " + String.join(", ", bad));
+                        "forbidden " + ViolationText.pluralize("annotation", bad.size()) + " "
+                                + String.join(", ", bad));
     }
 
     /** Returns the annotations for the pod and for its existing containers. */
-    private static Set<String> annotations(EvaluatedPod pod) {
+    private static Set<String> seccompAnnotationKeys(EvaluatedPod pod) {
         Set<String> relevantKeys = new HashSet<>(Set.of(POD_ANNOTATION));
         pod.containers()
-                .forEach(container -> relevantKeys.add(CONTAINER_ANNOTATION_PREFIX + EvaluatedPod.name(container)));
-        relevantKeys.retainAll(pod.annotations(""));
+                .forEach(container -> relevantKeys.add(CONTAINER_ANNOTATION_PREFIX + EvaluatedPod.nameOf(container)));
+        relevantKeys.retainAll(pod.annotationKeysWithPrefix(""));
         return relevantKeys;
     }
 
-    private static boolean allows(String profile) {
+    private static boolean isAllowedProfile(String profile) {
         return profile.equals("runtime/default")
                 || profile.equals("docker/default")
                 || profile.startsWith("localhost/");

@@ -28,10 +28,10 @@ final class Sysctls {
                 "net.ipv4.tcp_keepalive_probes");
         Set<String> from32 = union(from29, "net.ipv4.tcp_rmem", "net.ipv4.tcp_wmem");
         return Check.baseline("sysctls")
-                .since(0, pod -> check(pod, allowed))
-                .since(27, pod -> check(pod, from27))
-                .since(29, pod -> check(pod, from29))
-                .since(32, pod -> check(pod, from32));
+                .withRuleSince(0, pod -> check(pod, allowed))
+                .withRuleSince(27, pod -> check(pod, from27))
+                .withRuleSince(29, pod -> check(pod, from29))
+                .withRuleSince(32, pod -> check(pod, from32));
     }
 
     private static Set<String> union(Set<String> allowed, String... more) {
@@ -44,7 +44,7 @@ final class Sysctls {
         List<String> bad = pod.securityContext()
                 .path("sysctls")
                 .valueStream()
-                .map(EvaluatedPod::name)
+                .map(EvaluatedPod::nameOf)
                 .filter(name -> !allowed.contains(name))
                 .toList();
         return bad.isEmpty() ? null : new Violation("forbidden sysctls", String.join(", ", bad));

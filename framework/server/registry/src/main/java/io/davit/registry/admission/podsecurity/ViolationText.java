@@ -14,13 +14,13 @@ final class ViolationText {
         return items.isEmpty() ? "" : "\"" + String.join("\", \"", items) + "\"";
     }
 
-    static String plural(String word, int count) {
-        return count == 1 ? word : word + "s";
+    static String pluralize(String noun, int count) {
+        return count == 1 ? noun : noun + "s";
     }
 
     /** {@code container "a"} or {@code containers "a", "b"}. */
-    static String formatNames(String word, Collection<String> names) {
-        return plural(word, names.size()) + " " + quote(names);
+    static String formatNames(String noun, Collection<String> names) {
+        return pluralize(noun, names.size()) + " " + quote(names);
     }
 
     static String usesOrUse(int count) {
@@ -28,7 +28,7 @@ final class ViolationText {
     }
 
     /** Lists where a field is set: on the pod, on containers, on both or on neither. */
-    static List<String> locations(boolean pod, List<String> containers) {
+    static List<String> describeLocations(boolean pod, List<String> containers) {
         List<String> setters = new ArrayList<>();
         if (pod) {
             setters.add("pod");

@@ -10,8 +10,8 @@ import tools.jackson.databind.JsonNode;
 final class VolumeTypes {
 
     static final Check CHECK = Check.restricted("restrictedVolumes")
-            .overriding(HostPathVolumes.CHECK.id())
-            .since(0, VolumeTypes::check);
+            .withOverriddenId(HostPathVolumes.CHECK.id())
+            .withRuleSince(0, VolumeTypes::check);
 
     private static final List<String> ALLOWED_TYPES = List.of(
             "configMap",
@@ -64,7 +64,7 @@ final class VolumeTypes {
         return new Violation(
                 "restricted volume types",
                 ViolationText.formatNames(
-                                "volume", bad.stream().map(EvaluatedPod::name).toList()) + " "
+                                "volume", bad.stream().map(EvaluatedPod::nameOf).toList()) + " "
                         + ViolationText.usesOrUse(bad.size()) + " "
                         + ViolationText.formatNames("restricted volume type", types));
     }

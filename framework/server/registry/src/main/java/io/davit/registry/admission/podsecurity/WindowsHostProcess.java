@@ -7,13 +7,13 @@ import tools.jackson.databind.JsonNode;
 /** Forbids Windows HostProcess containers. */
 final class WindowsHostProcess {
 
-    static final Check CHECK = Check.baseline("windowsHostProcess").since(0, WindowsHostProcess::check);
+    static final Check CHECK = Check.baseline("windowsHostProcess").withRuleSince(0, WindowsHostProcess::check);
 
     private WindowsHostProcess() {}
 
     private static @Nullable Violation check(EvaluatedPod pod) {
-        List<String> setters =
-                ViolationText.locations(isSet(pod.securityContext()), pod.containersWith(WindowsHostProcess::isSet));
+        List<String> setters = ViolationText.describeLocations(
+                isHostProcess(pod.securityContext()), pod.containerNamesWithContext(WindowsHostProcess::isHostProcess));
         return setters.isEmpty()
                 ? null
                 : new Violation(
@@ -22,7 +22,7 @@ final class WindowsHostProcess {
                                 + " must not set securityContext.windowsOptions.hostProcess=true");
     }
 
-    private static boolean isSet(JsonNode context) {
+    private static boolean isHostProcess(JsonNode context) {
         return EvaluatedPod.isTrue(context.path("windowsOptions").path("hostProcess"));
     }
 }

@@ -52,7 +52,7 @@ final class CoveringQuotas {
                 .toList();
         if (!scopes.isEmpty()) {
             throw attributes.forbidden("insufficient quota to match these scopes: "
-                    + scopes.stream().map(CoveringQuotas::format).collect(Collectors.joining(" ", "[", "]")));
+                    + scopes.stream().map(CoveringQuotas::formatScope).collect(Collectors.joining(" ", "[", "]")));
         }
     }
 
@@ -80,7 +80,7 @@ final class CoveringQuotas {
         return required;
     }
 
-    private static String format(JsonNode scope) {
+    private static String formatScope(JsonNode scope) {
         String values = scope.path("values")
                 .valueStream()
                 .map(value -> value.asString(""))

@@ -13,7 +13,7 @@ public interface QuotaStatusWriter {
      * @throws io.davit.model.error.ApiException {@code NotFound} if the quota does not exist, or whatever the function
      *     throws
      */
-    void write(String namespace, String name, UsageUpdater used);
+    void updateUsage(String namespace, String name, UsageUpdater updater);
 
     /** Computes the new usage. */
     @FunctionalInterface

@@ -27,9 +27,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ResourceQuotaAdmission implements AdmissionPlugin {
 
-    private static final GroupVersionResource QUOTAS = new GroupVersionResource("", "v1", "resourcequotas");
+    private static final GroupVersionResource RESOURCE_QUOTAS_RESOURCE =
+            new GroupVersionResource("", "v1", "resourcequotas");
 
-    private final ServedVersion quotas;
+    private final ServedVersion quotaVersion;
     private final QuotaStatusWriter statusWriter;
     private final CoveringQuotas coveringQuotas;
 
@@ -38,11 +39,11 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
      * @param limited the resources that require a covering quota
      */
     public ResourceQuotaAdmission(Catalog catalog, QuotaStatusWriter statusWriter, List<LimitedResource> limited) {
-        ServedVersion servedVersion = catalog.find(QUOTAS);
+        ServedVersion servedVersion = catalog.find(RESOURCE_QUOTAS_RESOURCE);
         if (servedVersion == null) {
             throw new IllegalStateException("resourcequotas are not served");
         }
-        this.quotas = servedVersion;
+        this.quotaVersion = servedVersion;
         this.statusWriter = statusWriter;
         this.coveringQuotas = new CoveringQuotas(limited);
     }
@@ -62,17 +63,18 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         if (!QuotaRequestFilter.affectsUsage(attributes)) {
             return;
         }
-        String under = quotas.stored().keyPrefix(namespace);
-        if (coveringQuotas.isEmpty() && quotas.stored().cache().size(under) == 0) {
+        String keyPrefix = quotaVersion.storage().keyPrefix(namespace);
+        if (coveringQuotas.isEmpty() && quotaVersion.storage().cache().countWithPrefix(keyPrefix) == 0) {
             return;
         }
-        QuotaEvaluator quotaEvaluator = QuotaEvaluator.of(attributes.target().groupResource());
-        List<Quota> existing = quotas.stored().cache().list(under).objects().stream()
+        QuotaEvaluator quotaEvaluator =
+                QuotaEvaluator.forResource(attributes.target().groupResource());
+        List<Quota> existing = quotaVersion.storage().cache().list(keyPrefix).objects().stream()
                 .map(CachedObject::tree)
-                .map(Quota::of)
+                .map(Quota::fromStatus)
                 .toList();
         coveringQuotas.requireCoverage(attributes, quotaEvaluator, object, existing);
-        List<Charge> due = new ArrayList<>();
+        List<Charge> charges = new ArrayList<>();
         for (Quota quota : existing) {
             if (quota.appliesTo(quotaEvaluator, object)) {
                 checkConstraints(attributes, quota, quotaEvaluator, object);
@@ -80,12 +82,12 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
                         .mask(quota.hard().names());
                 if (!delta.isEmpty()) {
                     rejectIfExceeded(attributes, quota, delta);
-                    due.add(new Charge(quota.name(), delta));
+                    charges.add(new Charge(quota.name(), delta));
                 }
             }
         }
         if (!attributes.dryRun()) {
-            charge(attributes, due);
+            chargeAll(attributes, charges);
         }
     }
 
@@ -132,31 +134,31 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     }
 
     /** Charges all quotas or none, since a concurrent request may exhaust one of them. */
-    private void charge(Attributes attributes, List<Charge> charges) {
-        List<Charge> created = new ArrayList<>();
+    private void chargeAll(Attributes attributes, List<Charge> charges) {
+        List<Charge> applied = new ArrayList<>();
         try {
             for (Charge charge : charges) {
                 if (writeUsage(attributes, charge.quota, now -> {
-                    rejectIfExceeded(attributes, Quota.of(now), charge.delta);
-                    return Quota.of(now).used().plus(charge.delta);
+                    rejectIfExceeded(attributes, Quota.fromStatus(now), charge.delta);
+                    return Quota.fromStatus(now).used().plus(charge.delta);
                 })) {
-                    created.add(charge);
+                    applied.add(charge);
                 }
             }
         } catch (ApiException e) {
-            created.forEach(charge -> refund(attributes, charge));
+            applied.forEach(charge -> refund(attributes, charge));
             throw e;
         }
     }
 
     private void refund(Attributes attributes, Charge charge) {
-        writeUsage(attributes, charge.quota, now -> Quota.of(now).used().minus(charge.delta));
+        writeUsage(attributes, charge.quota, now -> Quota.fromStatus(now).used().minus(charge.delta));
     }
 
     /** Returns false if the quota was just deleted, in which case it no longer applies. */
     private boolean writeUsage(Attributes attributes, String quota, QuotaStatusWriter.UsageUpdater used) {
         try {
-            statusWriter.write(attributes.target().namespace(), quota, used);
+            statusWriter.updateUsage(attributes.target().namespace(), quota, used);
             return true;
         } catch (ApiException e) {
             if (e.reason() == Reason.NOT_FOUND) {

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record StoredQuotaStatusWriter(Catalog catalog, Supplier<Writer> writer) implements QuotaStatusWriter {
 
     @Override
-    public void write(String namespace, String name, UsageUpdater used) {
+    public void updateUsage(String namespace, String name, UsageUpdater used) {
         ServedVersion quotas = catalog.require(new GroupVersionResource("", "v1", "resourcequotas"));
         writer.get()
                 .update(

@@ -24,34 +24,34 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeAuthorizer implements Authorizer {
 
-    private static final RoleRef ROLE = new RoleRef("", "system:node");
+    private static final RoleRef NODE_CLUSTER_ROLE = new RoleRef("", "system:node");
     private static final String NODE_LEASE_NAMESPACE = "kube-node-lease";
     private static final Set<String> READ_VERBS = Set.of("get", "list", "watch");
-    private static final GroupVersionResource ATTACHMENTS =
+    private static final GroupVersionResource VOLUME_ATTACHMENTS_RESOURCE =
             new GroupVersionResource("storage.k8s.io", "v1", "volumeattachments");
 
     private final Catalog catalog;
-    private final StoredRbacAuthorizer roles;
+    private final StoredRbacAuthorizer rbacAuthorizer;
 
-    public NodeAuthorizer(Catalog catalog, StoredRbacAuthorizer roles) {
+    public NodeAuthorizer(Catalog catalog, StoredRbacAuthorizer rbacAuthorizer) {
         this.catalog = catalog;
-        this.roles = roles;
+        this.rbacAuthorizer = rbacAuthorizer;
     }
 
     @Override
     public Decision decide(User user, Action action) {
-        Decision bound = roles.decide(user, action);
-        Decision ofNode = bound.allowed() ? null : ofNode(user, action);
-        return ofNode == null ? bound : ofNode;
+        Decision rbacDecision = rbacAuthorizer.decide(user, action);
+        Decision nodeDecision = rbacDecision.allowed() ? null : authorizeNode(user, action);
+        return nodeDecision == null ? rbacDecision : nodeDecision;
     }
 
     /**
      * Returns the decision for a node, regardless of its bindings. Returns null for other users, and for actions that
      * no node is allowed.
      */
-    public @Nullable Decision ofNode(User user, Action action) {
+    public @Nullable Decision authorizeNode(User user, Action action) {
         String node = user.node();
-        if (node.isEmpty() || !roles.currentAuthorizer().allows(ROLE, action)) {
+        if (node.isEmpty() || !rbacAuthorizer.currentAuthorizer().allows(NODE_CLUSTER_ROLE, action)) {
             return null;
         }
         String rejection = action instanceof Action.OnResource on ? denialReason(node, on) : "";
@@ -59,13 +59,13 @@ public final class NodeAuthorizer implements Authorizer {
     }
 
     /** Returns the underlying RBAC authorizer. */
-    public Authorizer roles() {
-        return roles;
+    public Authorizer rbacAuthorizer() {
+        return rbacAuthorizer;
     }
 
     @Override
     public Rights rights(User user, String namespace) {
-        return roles.rights(user, namespace);
+        return rbacAuthorizer.rights(user, namespace);
     }
 
     /** Returns why the node is denied an action that its role allows; empty if it is allowed. */
@@ -128,7 +128,7 @@ public final class NodeAuthorizer implements Authorizer {
     }
 
     private boolean isAttachedTo(String node, String attachment) {
-        CachedObject cached = catalog.get(ATTACHMENTS, "", attachment);
+        CachedObject cached = catalog.get(VOLUME_ATTACHMENTS_RESOURCE, "", attachment);
         return cached != null
                 && cached.tree().path("spec").path("nodeName").asString("").equals(node);
     }

@@ -7,7 +7,7 @@ import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.davit.policy.MatchedVersion;
 import io.davit.policy.PolicyRequest;
-import io.davit.policy.WebhookMatch;
+import io.davit.policy.WebhookMatcher;
 import io.davit.registry.webhook.WebhookCallException;
 import io.davit.registry.webhook.WebhookClient;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
 
-    private static final String GROUP = "admission.k8s.io/";
+    private static final String API_GROUP_PREFIX = "admission.k8s.io/";
     private static final String KIND = "AdmissionReview";
 
     private static final int MIN_ERROR_CODE = 400;
@@ -51,18 +51,18 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
             MatchedVersion matchedVersion,
             boolean mutating) {
         String uid = UUID.randomUUID().toString();
-        String version = GROUP + webhook.reviewVersion();
-        ObjectNode query = Json.object().put("kind", KIND).put("apiVersion", version);
-        query.set("request", WebhookMatch.admissionRequest(request, matchedVersion, uid));
+        String version = API_GROUP_PREFIX + webhook.reviewVersion();
+        ObjectNode review = Json.object().put("kind", KIND).put("apiVersion", version);
+        review.set("request", WebhookMatcher.toAdmissionRequest(request, matchedVersion, uid));
         ObjectNode response;
         try {
-            response = client.call(webhook.endpoint(), query, timeout);
+            response = client.call(webhook.endpoint(), review, timeout);
         } catch (WebhookCallException e) {
             throw new WebhookCallException("failed to call webhook: " + e.message());
         }
-        String fault = validationError(response, version, uid, mutating);
-        if (!fault.isEmpty()) {
-            throw new WebhookCallException("received invalid webhook response: " + fault);
+        String error = validationError(response, version, uid, mutating);
+        if (!error.isEmpty()) {
+            throw new WebhookCallException("received invalid webhook response: " + error);
         }
         return new AdmissionReviewResponse(webhook, response.path("response"));
     }
@@ -94,10 +94,10 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
                     ? "webhook returned response.patch but not response.patchType"
                     : "webhook returned response.patchType but not response.patch";
         }
-        String description = response.path("patchType").asString("JSONPatch");
-        return description.equals("JSONPatch")
+        String patchType = response.path("patchType").asString("JSONPatch");
+        return patchType.equals("JSONPatch")
                 ? ""
-                : "webhook returned invalid response.patchType of " + Json.quote(description);
+                : "webhook returned invalid response.patchType of " + Json.quote(patchType);
     }
 
     boolean allowed() {
@@ -112,7 +112,7 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
 
     /** Returns the JSON patch operations, or null if there are none. */
     @Nullable
-    ArrayNode patch() {
+    ArrayNode decodePatch() {
         String encoded = response.path("patch").asString("");
         if (encoded.isEmpty()) {
             return null;
@@ -130,11 +130,11 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
     }
 
     /** Returns the error for a request that the webhook denied. */
-    ApiException rejection() {
+    ApiException toApiException() {
         JsonNode status = response.path("status");
         String message = status.path("message").asString("");
         String reason = status.path("reason").asString("");
-        String user = "admission webhook " + Json.quote(webhook.name()) + " denied the request";
+        String denialPrefix = "admission webhook " + Json.quote(webhook.name()) + " denied the request";
         String explanation = message.isEmpty() ? reason : message;
         return new ApiException(
                 Arrays.stream(Reason.values())
@@ -142,7 +142,7 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
                         .findFirst()
                         .orElse(Reason.UNKNOWN),
                 Math.max(MIN_ERROR_CODE, status.path("code").asInt(0)),
-                explanation.isEmpty() ? user + " without explanation" : user + ": " + explanation,
+                explanation.isEmpty() ? denialPrefix + " without explanation" : denialPrefix + ": " + explanation,
                 readDetails(status.path("details")));
     }
 

@@ -1,6 +1,6 @@
 package io.davit.registry.webhook.admission;
 
-import io.davit.policy.WebhookMatch;
+import io.davit.policy.WebhookMatcher;
 import io.davit.registry.webhook.WebhookEndpoint;
 import java.time.Duration;
 import java.util.List;
@@ -17,29 +17,29 @@ record AdmissionWebhook(
         String configurationName,
         String name,
         WebhookEndpoint endpoint,
-        WebhookMatch match,
+        WebhookMatcher match,
         boolean ignoresFailures,
         boolean reinvokeIfNeeded,
         Duration timeout,
         String reviewVersion) {
 
-    private static final List<String> REVIEW_VERSIONS = List.of("v1", "v1beta1");
+    private static final List<String> SUPPORTED_REVIEW_VERSIONS = List.of("v1", "v1beta1");
     private static final int DEFAULT_TIMEOUT_SECONDS = 10;
 
     static AdmissionWebhook of(String configuration, JsonNode webhook) {
         return new AdmissionWebhook(
                 configuration,
                 webhook.path("name").asString(""),
-                WebhookEndpoint.read(webhook.path("clientConfig")),
-                WebhookMatch.of(webhook),
+                WebhookEndpoint.fromClientConfig(webhook.path("clientConfig")),
+                WebhookMatcher.of(webhook),
                 webhook.path("failurePolicy").asString("").equals("Ignore"),
                 webhook.path("reinvocationPolicy").asString("").equals("IfNeeded"),
                 Duration.ofSeconds(webhook.path("timeoutSeconds").asInt(DEFAULT_TIMEOUT_SECONDS)),
                 webhook.path("admissionReviewVersions")
                         .valueStream()
                         .map(version -> version.asString(""))
-                        .filter(REVIEW_VERSIONS::contains)
+                        .filter(SUPPORTED_REVIEW_VERSIONS::contains)
                         .findFirst()
-                        .orElse(REVIEW_VERSIONS.getFirst()));
+                        .orElse(SUPPORTED_REVIEW_VERSIONS.getFirst()));
     }
 }

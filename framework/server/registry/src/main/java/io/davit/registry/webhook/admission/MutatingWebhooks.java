@@ -25,67 +25,68 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class MutatingWebhooks implements AdmissionPlugin {
 
-    private static final String NAME = "MutatingAdmissionWebhook";
+    private static final String PLUGIN_NAME = "MutatingAdmissionWebhook";
 
     private final Catalog catalog;
     private final Authorizer authorizer;
     private final WebhookClient client;
-    private final WebhookConfigurationCache configurations;
+    private final WebhookConfigurationCache configurationCache;
 
     public MutatingWebhooks(Catalog catalog, Authorizer authorizer, WebhookClientFactory webhooks) {
         this.catalog = catalog;
         this.authorizer = authorizer;
-        this.client = webhooks.client(catalog, NAME);
-        this.configurations = new WebhookConfigurationCache(catalog, "mutatingwebhookconfigurations");
+        this.client = webhooks.createClient(catalog, PLUGIN_NAME);
+        this.configurationCache = new WebhookConfigurationCache(catalog, "mutatingwebhookconfigurations");
     }
 
     @Override
     public String name() {
-        return NAME;
+        return PLUGIN_NAME;
     }
 
     @Override
     public void admit(Attributes attributes) {
-        List<AdmissionWebhook> webhooks = configurations.webhooks();
+        List<AdmissionWebhook> webhooks = configurationCache.webhooks();
         if (webhooks.isEmpty() || !WebhookInvocation.isSubjectToWebhooks(attributes)) {
             return;
         }
         VersionedAdmissionRequest request = new VersionedAdmissionRequest(attributes, catalog, authorizer);
-        ReinvocationState memory =
+        ReinvocationState reinvocationState =
                 attributes.reinvocation().pluginState(ReinvocationState.class, ReinvocationState::new);
-        memory.beginPass(attributes);
+        reinvocationState.beginPass(attributes);
         for (int i = 0; i < webhooks.size(); i++) {
             AdmissionWebhook webhook = webhooks.get(i);
             InvocationKey call = new InvocationKey(webhook.configurationName(), webhook.name());
-            if (attributes.reinvocation().isReinvocation() && !memory.shouldReinvoke(call)) {
+            if (attributes.reinvocation().isReinvocation() && !reinvocationState.shouldReinvoke(call)) {
                 continue;
             }
-            WebhookInvocation invocation = WebhookInvocation.of(webhook, i, attributes, request);
+            WebhookInvocation invocation = WebhookInvocation.createIfMatches(webhook, i, attributes, request);
             if (invocation != null && callAndAudit(invocation, attributes, request)) {
-                memory.markChanged();
+                reinvocationState.markChanged();
                 attributes.reinvocation().requestReinvocation();
             }
             if (invocation != null && webhook.reinvokeIfNeeded()) {
-                memory.recordInvocation(call);
+                reinvocationState.recordInvocation(call);
             }
         }
-        memory.endPass(attributes);
+        reinvocationState.endPass(attributes);
     }
 
     private boolean callAndAudit(
             WebhookInvocation invocation, Attributes attributes, VersionedAdmissionRequest request) {
         boolean changed = false;
         try {
-            changed = call(invocation, attributes, request);
+            changed = callAndApplyPatch(invocation, attributes, request);
             return changed;
         } finally {
             WebhookAuditAnnotations.recordCall(attributes, invocation, changed);
         }
     }
 
-    private boolean call(WebhookInvocation invocation, Attributes attributes, VersionedAdmissionRequest request) {
+    private boolean callAndApplyPatch(
+            WebhookInvocation invocation, Attributes attributes, VersionedAdmissionRequest request) {
         AdmissionReviewResponse review = invocation.call(client, attributes, request, true);
-        ArrayNode patch = patch(invocation, attributes, review);
+        ArrayNode patch = extractPatch(invocation, attributes, review);
         ObjectNode before = request.object(invocation.matchedVersion());
         if (patch == null || before == null) {
             return false;
@@ -98,10 +99,10 @@ public final class MutatingWebhooks implements AdmissionPlugin {
         return !before.equals(Objects.requireNonNull(request.object(invocation.matchedVersion())));
     }
 
-    private static @Nullable ArrayNode patch(
+    private static @Nullable ArrayNode extractPatch(
             WebhookInvocation invocation, Attributes attributes, @Nullable AdmissionReviewResponse review) {
         try {
-            return review == null ? null : review.patch();
+            return review == null ? null : review.decodePatch();
         } catch (WebhookCallException e) {
             invocation.applyFailurePolicy(e, attributes, true);
             return null;

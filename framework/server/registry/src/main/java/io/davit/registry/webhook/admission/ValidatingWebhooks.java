@@ -25,53 +25,53 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
     private static final Executor EXECUTOR =
             task -> Thread.ofVirtual().name("webhook").start(task);
 
-    private static final String NAME = "ValidatingAdmissionWebhook";
+    private static final String PLUGIN_NAME = "ValidatingAdmissionWebhook";
 
     private final Catalog catalog;
     private final Authorizer authorizer;
     private final WebhookClient client;
-    private final WebhookConfigurationCache configurations;
+    private final WebhookConfigurationCache configurationCache;
 
     public ValidatingWebhooks(Catalog catalog, Authorizer authorizer, WebhookClientFactory webhooks) {
         this.catalog = catalog;
         this.authorizer = authorizer;
-        this.client = webhooks.client(catalog, NAME);
-        this.configurations = new WebhookConfigurationCache(catalog, "validatingwebhookconfigurations");
+        this.client = webhooks.createClient(catalog, PLUGIN_NAME);
+        this.configurationCache = new WebhookConfigurationCache(catalog, "validatingwebhookconfigurations");
     }
 
     @Override
     public String name() {
-        return NAME;
+        return PLUGIN_NAME;
     }
 
     @Override
     public void validate(Attributes attributes) {
-        List<AdmissionWebhook> webhooks = configurations.webhooks();
+        List<AdmissionWebhook> webhooks = configurationCache.webhooks();
         if (webhooks.isEmpty() || !WebhookInvocation.isSubjectToWebhooks(attributes)) {
             return;
         }
         VersionedAdmissionRequest request = new VersionedAdmissionRequest(attributes, catalog, authorizer);
-        List<WebhookInvocation> interceptions = new ArrayList<>();
+        List<WebhookInvocation> invocations = new ArrayList<>();
         for (int i = 0; i < webhooks.size(); i++) {
-            WebhookInvocation invocation = WebhookInvocation.of(webhooks.get(i), i, attributes, request);
+            WebhookInvocation invocation = WebhookInvocation.createIfMatches(webhooks.get(i), i, attributes, request);
             if (invocation != null) {
                 // convert before starting the threads, which share the request
                 request.object(invocation.matchedVersion());
                 request.oldObject(invocation.matchedVersion());
-                interceptions.add(invocation);
+                invocations.add(invocation);
             }
         }
-        if (interceptions.size() == 1) {
-            interceptions.getFirst().call(client, attributes, request, false);
+        if (invocations.size() == 1) {
+            invocations.getFirst().call(client, attributes, request, false);
         } else {
-            callAll(interceptions, attributes, request);
+            callAll(invocations, attributes, request);
         }
     }
 
     /** Calls all webhooks and throws the first denial. */
     private void callAll(
-            List<WebhookInvocation> interceptions, Attributes attributes, VersionedAdmissionRequest request) {
-        List<CompletableFuture<Void>> responses = interceptions.stream()
+            List<WebhookInvocation> invocations, Attributes attributes, VersionedAdmissionRequest request) {
+        List<CompletableFuture<Void>> responses = invocations.stream()
                 .map(each -> CompletableFuture.runAsync(() -> each.call(client, attributes, request, false), EXECUTOR))
                 .toList();
         for (CompletableFuture<Void> response : responses) {

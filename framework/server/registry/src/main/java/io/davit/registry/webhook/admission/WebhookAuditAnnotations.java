@@ -16,7 +16,7 @@ final class WebhookAuditAnnotations {
 
     private static final String MUTATION_PREFIX = "mutation.webhook.admission.k8s.io/";
     private static final String PATCH_PREFIX = "patch.webhook.admission.k8s.io/";
-    private static final String FAILED_OPEN = "failed-open.";
+    private static final String FAILED_OPEN_PREFIX = "failed-open.";
     private static final String VALIDATION_PREFIX = "validating.webhook.admission.k8s.io/";
 
     private WebhookAuditAnnotations() {}
@@ -34,7 +34,8 @@ final class WebhookAuditAnnotations {
 
     /** Records that a webhook failed open. */
     static void recordFailedOpen(Attributes attributes, WebhookInvocation call, boolean mutating) {
-        String key = FAILED_OPEN + (mutating ? MUTATION_PREFIX : VALIDATION_PREFIX) + keySuffix(attributes, call);
+        String key =
+                FAILED_OPEN_PREFIX + (mutating ? MUTATION_PREFIX : VALIDATION_PREFIX) + keySuffix(attributes, call);
         attributes.annotate().accept(key, call.webhook().name());
     }
 

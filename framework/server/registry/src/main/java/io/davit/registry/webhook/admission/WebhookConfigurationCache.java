@@ -16,7 +16,7 @@ import java.util.Set;
  */
 final class WebhookConfigurationCache {
 
-    private static final String GROUP = "admissionregistration.k8s.io";
+    private static final String API_GROUP = "admissionregistration.k8s.io";
 
     /** Resources that are exempt from webhooks, so that administrators cannot lock themselves out. */
     private static final Set<String> EXEMPT_RESOURCES = Set.of(
@@ -34,21 +34,21 @@ final class WebhookConfigurationCache {
     private record CacheSnapshot(long changeCount, List<AdmissionWebhook> webhooks) {}
 
     WebhookConfigurationCache(Catalog catalog, String resource) {
-        ServedVersion servedVersion = catalog.require(new GroupVersionResource(GROUP, "v1", resource));
-        this.cache = servedVersion.stored().cache();
-        this.prefix = servedVersion.stored().prefix();
+        ServedVersion servedVersion = catalog.require(new GroupVersionResource(API_GROUP, "v1", resource));
+        this.cache = servedVersion.storage().cache();
+        this.prefix = servedVersion.storage().prefix();
     }
 
     static boolean isExempt(GroupResource resource) {
-        return resource.group().equals(GROUP) && EXEMPT_RESOURCES.contains(resource.resource());
+        return resource.group().equals(API_GROUP) && EXEMPT_RESOURCES.contains(resource.resource());
     }
 
     List<AdmissionWebhook> webhooks() {
         CacheSnapshot cached = snapshot;
-        return cached.changeCount() == cache.changeCount() ? cached.webhooks() : read();
+        return cached.changeCount() == cache.changeCount() ? cached.webhooks() : reload();
     }
 
-    private synchronized List<AdmissionWebhook> read() {
+    private synchronized List<AdmissionWebhook> reload() {
         // read the counter first, so that a concurrent change invalidates the snapshot
         long changes = cache.changeCount();
         if (snapshot.changeCount() != changes) {

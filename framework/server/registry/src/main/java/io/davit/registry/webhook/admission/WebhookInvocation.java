@@ -29,15 +29,15 @@ record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion matchedVersion
      *
      * @throws ApiException if matching fails and the failure policy is {@code Fail}
      */
-    static @Nullable WebhookInvocation of(
+    static @Nullable WebhookInvocation createIfMatches(
             AdmissionWebhook webhook, int index, Attributes attributes, VersionedAdmissionRequest request) {
         MatchedVersion matchedVersion = webhook.match().match(request);
         if (matchedVersion == null) {
             return null;
         }
         return switch (webhook.match().evaluateMatchConditions(request, matchedVersion)) {
-            case MatchConditionResult.Matched hold -> new WebhookInvocation(webhook, matchedVersion, index);
-            case MatchConditionResult.NotMatched not -> null;
+            case MatchConditionResult.Matched matched -> new WebhookInvocation(webhook, matchedVersion, index);
+            case MatchConditionResult.NotMatched notMatched -> null;
             case MatchConditionResult.Failed fail -> {
                 if (webhook.ignoresFailures()) {
                     yield null;
@@ -94,7 +94,7 @@ record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion matchedVersion
                                 webhook.name() + "/" + each.getKey(),
                                 each.getValue().asString("")));
         if (!review.allowed()) {
-            throw review.rejection();
+            throw review.toApiException();
         }
         return review;
     }

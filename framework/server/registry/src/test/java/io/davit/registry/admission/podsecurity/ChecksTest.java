@@ -17,8 +17,8 @@ class ChecksTest {
             v1.0   | {'hostNetwork':true}                                     | host namespaces (hostNetwork=true)
             latest | {'hostIPC':true,'hostPID':true,'hostNetwork':true}       | host namespaces (hostNetwork=true, hostPID=true, hostIPC=true)
             """)
-    void checksHostNamespaces(String version, String spec, String found) {
-        assertThat(baseline(version, spec)).isEqualTo(found);
+    void checksHostNamespaces(String version, String spec, String expectedViolation) {
+        assertThat(evaluateBaseline(version, spec)).isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -28,8 +28,8 @@ class ChecksTest {
             {'volumes':[{'name':'a','hostPath':{}}]}                                            | hostPath volumes (volume "a")
             {'volumes':[{'name':'b','hostPath':{}},{'name':'c'},{'name':'a','hostPath':{}}]}    | hostPath volumes (volumes "b", "a")
             """)
-    void checksHostPathVolumes(String spec, String found) {
-        assertThat(baseline("v1.0", spec)).isEqualTo(found);
+    void checksHostPathVolumes(String spec, String expectedViolation) {
+        assertThat(evaluateBaseline("v1.0", spec)).isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -39,8 +39,8 @@ class ChecksTest {
             {'containers':[{'name':'c','ports':[{'hostPort':9090},{'hostPort':10000}]}]}        | hostPort (container "c" uses hostPorts 10000, 9090)
             {'containers':[{'name':'c','ports':[{'hostPort':80}]}],'initContainers':[{'name':'i','ports':[{'hostPort':80}]}]} | hostPort (containers "i", "c" use hostPort 80)
             """)
-    void checksHostPorts(String spec, String found) {
-        assertThat(baseline("v1.0", spec)).isEqualTo(found);
+    void checksHostPorts(String spec, String expectedViolation) {
+        assertThat(evaluateBaseline("v1.0", spec)).isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -51,8 +51,8 @@ class ChecksTest {
             v1.34 | {'containers':[{'name':'c','livenessProbe':{'httpGet':{'host':'a'}}}]}       | probe or lifecycle host (container "c" uses probe or lifecycle host "a")
             v1.34 | {'containers':[{'name':'d','readinessProbe':{'tcpSocket':{'host':'z'}}},{'name':'c','lifecycle':{'preStop':{'httpGet':{'host':'b'}},'postStart':{'tcpSocket':{'host':'a'}}}}]} | probe or lifecycle host (containers "c", "d" use probe or lifecycle hosts "a", "b", "z")
             """)
-    void checksProbeAndHookHosts(String version, String spec, String found) {
-        assertThat(baseline(version, spec)).isEqualTo(found);
+    void checksProbeAndHookHosts(String version, String spec, String expectedViolation) {
+        assertThat(evaluateBaseline(version, spec)).isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -61,8 +61,8 @@ class ChecksTest {
             {'containers':[{'name':'c','securityContext':{'privileged':true}}]}                 | privileged (container "c" must not set securityContext.privileged=true)
             {'ephemeralContainers':[{'name':'e','securityContext':{'privileged':true}}],'containers':[{'name':'c','securityContext':{'privileged':true}}],'initContainers':[{'name':'i','securityContext':{'privileged':true}}]} | privileged (containers "i", "c", "e" must not set securityContext.privileged=true)
             """)
-    void checksPrivilegedContainers(String spec, String found) {
-        assertThat(baseline("v1.0", spec)).isEqualTo(found);
+    void checksPrivilegedContainers(String spec, String expectedViolation) {
+        assertThat(evaluateBaseline("v1.0", spec)).isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -70,8 +70,8 @@ class ChecksTest {
             {'containers':[{'name':'c','securityContext':{'capabilities':{'add':['CHOWN','SYS_CHROOT'],'drop':['NET_RAW']}}}]} | ``
             {'containers':[{'name':'c','securityContext':{'capabilities':{'add':['SYS_TIME','CHOWN','NET_ADMIN']}}},{'name':'d','securityContext':{'capabilities':{'add':['SYS_TIME']}}}]} | non-default capabilities (containers "c", "d" must not include "NET_ADMIN", "SYS_TIME" in securityContext.capabilities.add)
             """)
-    void checksAddedCapabilities(String spec, String found) {
-        assertThat(baseline("v1.0", spec)).isEqualTo(found);
+    void checksAddedCapabilities(String spec, String expectedViolation) {
+        assertThat(evaluateBaseline("v1.0", spec)).isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -84,9 +84,9 @@ class ChecksTest {
             v1.24 | {'os':{'name':'windows'},'containers':[{'name':'c'}]} | unrestricted capabilities (container "c" must set securityContext.capabilities.drop=["ALL"])
             v1.25 | {'os':{'name':'windows'},'containers':[{'name':'c'}]} | ``
             """)
-    void checksDroppedCapabilities(String version, String spec, String found) {
+    void checksDroppedCapabilities(String version, String spec, String expectedViolation) {
         assertThat(violationDetail("unrestricted capabilities", "restricted", version, spec))
-                .isEqualTo(found);
+                .isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -99,8 +99,8 @@ class ChecksTest {
             restricted | v1.34 | {'hostUsers':false,'containers':[{'name':'c','securityContext':{'procMount':'Unmasked'}}]} | procMount (container "c" must not set securityContext.procMount to "Unmasked")
             restricted | v1.35 | {'hostUsers':false,'containers':[{'name':'c','securityContext':{'procMount':'Unmasked'}}]} | procMount (container "c" must not set securityContext.procMount to "Unmasked")
             """)
-    void checksProcMount(String level, String version, String spec, String found) {
-        assertThat(violationDetail("procMount", level, version, spec)).isEqualTo(found);
+    void checksProcMount(String level, String version, String spec, String expectedViolation) {
+        assertThat(violationDetail("procMount", level, version, spec)).isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -111,8 +111,8 @@ class ChecksTest {
             v1.31 | {'securityContext':{'seLinuxOptions':{'type':'container_engine_t'}}}           | ``
             v1.31 | {'securityContext':{'seLinuxOptions':{'type':'b_t','role':'r'}},'containers':[{'name':'c','securityContext':{'seLinuxOptions':{'type':'a_t','user':'u'}}}]} | seLinuxOptions (pod and container "c" set forbidden securityContext.seLinuxOptions: types "a_t", "b_t"; user may not be set; role may not be set)
             """)
-    void checksSeLinux(String version, String spec, String found) {
-        assertThat(baseline(version, spec)).isEqualTo(found);
+    void checksSeLinux(String version, String spec, String expectedViolation) {
+        assertThat(evaluateBaseline(version, spec)).isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -123,8 +123,8 @@ class ChecksTest {
             {} | {'container.apparmor.security.beta.kubernetes.io/d':'unconfined','container.apparmor.security.beta.kubernetes.io/c':'no"ne'} | forbidden AppArmor profiles (annotations must not set AppArmor profile type to "container.apparmor.security.beta.kubernetes.io/c="no\\"ne"", "container.apparmor.security.beta.kubernetes.io/d="unconfined"")
             {'securityContext':{'appArmorProfile':{'type':'Unconfined'}},'containers':[{'name':'c','securityContext':{'appArmorProfile':{'type':'Unconfined'}}}]} | {'container.apparmor.security.beta.kubernetes.io/c':'unconfined'} | forbidden AppArmor profiles (pod and container "c" and annotation must not set AppArmor profile type to "Unconfined", "container.apparmor.security.beta.kubernetes.io/c="unconfined"")
             """)
-    void checksAppArmor(String spec, String annotations, String found) {
-        assertThat(evaluate("baseline", "v1.0", annotations, spec)).isEqualTo(found);
+    void checksAppArmor(String spec, String annotations, String expectedViolation) {
+        assertThat(evaluate("baseline", "v1.0", annotations, spec)).isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -137,8 +137,8 @@ class ChecksTest {
             v1.19 | {} | {'securityContext':{'seccompProfile':{'type':'Unconfined'}}} | seccompProfile (pod must not set securityContext.seccompProfile.type to "Unconfined")
             v1.19 | {} | {'securityContext':{'seccompProfile':{'type':'Localhost'}},'containers':[{'name':'c','securityContext':{'seccompProfile':{'type':'Unconfined'}}}]} | seccompProfile (container "c" must not set securityContext.seccompProfile.type to "Unconfined")
             """)
-    void forbidsUnconfinedSeccomp(String version, String annotations, String spec, String found) {
-        assertThat(evaluate("baseline", version, annotations, spec)).isEqualTo(found);
+    void forbidsUnconfinedSeccomp(String version, String annotations, String spec, String expectedViolation) {
+        assertThat(evaluate("baseline", version, annotations, spec)).isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -150,9 +150,9 @@ class ChecksTest {
             v1.24 | {'os':{'name':'windows'},'containers':[{'name':'c'}]} | seccompProfile (pod or container "c" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")
             v1.25 | {'os':{'name':'windows'},'containers':[{'name':'c'}]} | ``
             """)
-    void requiresASeccompProfile(String version, String spec, String found) {
+    void requiresASeccompProfile(String version, String spec, String expectedViolation) {
         assertThat(violationDetail("seccompProfile", "restricted", version, spec))
-                .isEqualTo(found);
+                .isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -170,7 +170,8 @@ class ChecksTest {
             """)
     void checksSysctls(String version, String name, boolean allowed) {
         String spec = "{'securityContext':{'sysctls':[{'name':'x'},{'name':'" + name + "'}]}}";
-        assertThat(baseline(version, spec)).isEqualTo("forbidden sysctls (x" + (allowed ? ")" : ", " + name + ")"));
+        assertThat(evaluateBaseline(version, spec))
+                .isEqualTo("forbidden sysctls (x" + (allowed ? ")" : ", " + name + ")"));
     }
 
     @ParameterizedTest
@@ -178,8 +179,8 @@ class ChecksTest {
             {'securityContext':{'windowsOptions':{'hostProcess':false}}} | ``
             {'securityContext':{'windowsOptions':{'hostProcess':true}},'containers':[{'name':'c','securityContext':{'windowsOptions':{'hostProcess':true}}}]} | hostProcess (pod and container "c" must not set securityContext.windowsOptions.hostProcess=true)
             """)
-    void checksHostProcess(String spec, String found) {
-        assertThat(baseline("v1.0", spec)).isEqualTo(found);
+    void checksHostProcess(String spec, String expectedViolation) {
+        assertThat(evaluateBaseline("v1.0", spec)).isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -190,9 +191,9 @@ class ChecksTest {
             v1.25 | {'os':{'name':'windows'},'containers':[{'name':'c'}]} | ``
             v1.25 | {'os':{'name':'linux'},'containers':[{'name':'c'},{'name':'d','securityContext':{'allowPrivilegeEscalation':true}}]} | allowPrivilegeEscalation != false (containers "c", "d" must set securityContext.allowPrivilegeEscalation=false)
             """)
-    void checksPrivilegeEscalation(String version, String spec, String found) {
+    void checksPrivilegeEscalation(String version, String spec, String expectedViolation) {
         assertThat(violationDetail("allowPrivilegeEscalation", "restricted", version, spec))
-                .isEqualTo(found);
+                .isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -201,8 +202,8 @@ class ChecksTest {
             {'volumes':[{'name':'a','nfs':{}}]} | restricted volume types (volume "a" uses restricted volume type "nfs")
             {'volumes':[{'name':'a','nfs':{}},{'name':'b','hostPath':{}},{'name':'c'},{'name':'d','nfs':{}}]} | restricted volume types (volumes "a", "b", "c", "d" use restricted volume types "hostPath", "nfs", "unknown")
             """)
-    void checksVolumeTypes(String spec, String found) {
-        assertThat(evaluate("restricted", "v1.0", "{}", spec)).isEqualTo(found);
+    void checksVolumeTypes(String spec, String expectedViolation) {
+        assertThat(evaluate("restricted", "v1.0", "{}", spec)).isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -214,8 +215,8 @@ class ChecksTest {
             v1.34 | {'hostUsers':false,'containers':[{'name':'c'}]} | runAsNonRoot != true (pod or container "c" must set securityContext.runAsNonRoot=true)
             v1.35 | {'hostUsers':false,'containers':[{'name':'c'}]} | ``
             """)
-    void requiresRunAsNonRoot(String version, String spec, String found) {
-        assertThat(violationDetail("runAsNonRoot", "restricted", version, spec)).isEqualTo(found);
+    void requiresRunAsNonRoot(String version, String spec, String expectedViolation) {
+        assertThat(violationDetail("runAsNonRoot", "restricted", version, spec)).isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -226,8 +227,8 @@ class ChecksTest {
             v1.34 | {'hostUsers':false,'securityContext':{'runAsUser':0}} | runAsUser=0 (pod must not set runAsUser=0)
             v1.35 | {'hostUsers':false,'securityContext':{'runAsUser':0}} | ``
             """)
-    void forbidsRunAsUserZero(String version, String spec, String found) {
-        assertThat(violationDetail("runAsUser", "restricted", version, spec)).isEqualTo(found);
+    void forbidsRunAsUserZero(String version, String spec, String expectedViolation) {
+        assertThat(violationDetail("runAsUser", "restricted", version, spec)).isEqualTo(expectedViolation);
     }
 
     @ParameterizedTest
@@ -249,7 +250,7 @@ class ChecksTest {
         assertThat(Checks.evaluate(levelVersion(level, version), pod).reasons()).isEqualTo(reasons);
     }
 
-    private static String baseline(String version, String spec) {
+    private static String evaluateBaseline(String version, String spec) {
         return evaluate("baseline", version, "{}", spec);
     }
 

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class ExistingPodsCheckTest {
 
-    private static final LevelVersion BASELINE = new LevelVersion(Level.BASELINE, Version.of(30));
+    private static final LevelVersion BASELINE_LEVEL = new LevelVersion(Level.BASELINE, Version.of(30));
     private static final String SUMMARY_WARNING =
             "existing pods in namespace \"n\" violate the new PodSecurity enforce level \"baseline:v1.30\"";
     private static final LongSupplier FROZEN_CLOCK = () -> 0;
@@ -27,7 +27,7 @@ class ExistingPodsCheckTest {
                 pod("c", "", "'hostNetwork':true"),
                 pod("a", "", "'volumes':[{'name':'v','hostPath':{}}]"),
                 pod("e", "", "'volumes':[{'name':'w','hostPath':{}}]"));
-        assertThat(ExistingPodsCheck.warnings("n", BASELINE, PodSecuritySettings.NONE, pods, FROZEN_CLOCK))
+        assertThat(ExistingPodsCheck.collectWarnings("n", BASELINE_LEVEL, PodSecuritySettings.NONE, pods, FROZEN_CLOCK))
                 .containsExactly(
                         SUMMARY_WARNING,
                         "a (and 1 other pod): hostPath volumes",
@@ -36,9 +36,9 @@ class ExistingPodsCheckTest {
 
     @Test
     void reportsNothingForCompliantPods() {
-        assertThat(ExistingPodsCheck.warnings(
+        assertThat(ExistingPodsCheck.collectWarnings(
                         "n",
-                        BASELINE,
+                        BASELINE_LEVEL,
                         PodSecuritySettings.NONE,
                         List.of(pod("a", "", "'hostPID':false")),
                         FROZEN_CLOCK))
@@ -52,7 +52,7 @@ class ExistingPodsCheckTest {
             pods.add(pod("a" + i, "one", "'hostPID':true"));
         }
         pods.add(pod("z", "two", "'volumes':[{'name':'v','hostPath':{}}]"));
-        assertThat(ExistingPodsCheck.warnings("n", BASELINE, PodSecuritySettings.NONE, pods, FROZEN_CLOCK))
+        assertThat(ExistingPodsCheck.collectWarnings("n", BASELINE_LEVEL, PodSecuritySettings.NONE, pods, FROZEN_CLOCK))
                 .containsExactly(
                         "new PodSecurity enforce level only checked against the first 3000 of 3501 existing pods",
                         SUMMARY_WARNING,
@@ -61,12 +61,12 @@ class ExistingPodsCheckTest {
     }
 
     @Test
-    void stopsAfterASecond() {
+    void stopsCheckingPodsAfterOneSecondTimeout() {
         AtomicLong clock = new AtomicLong();
         List<Supplier<ObjectNode>> pods =
                 List.of(pod("a", "", "'hostPID':true"), pod("b", "", "'hostPID':true"), pod("c", "", "'hostPID':true"));
-        assertThat(ExistingPodsCheck.warnings(
-                        "n", BASELINE, PodSecuritySettings.NONE, pods, () -> clock.getAndAdd(600_000_000)))
+        assertThat(ExistingPodsCheck.collectWarnings(
+                        "n", BASELINE_LEVEL, PodSecuritySettings.NONE, pods, () -> clock.getAndAdd(600_000_000)))
                 .containsExactly(
                         "new PodSecurity enforce level only checked against the first 2 of 3 existing pods",
                         SUMMARY_WARNING,

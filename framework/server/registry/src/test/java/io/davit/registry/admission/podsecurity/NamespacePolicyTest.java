@@ -26,8 +26,8 @@ class NamespacePolicyTest {
             enforce=strict                                | restricted:latest   | privileged:latest | privileged:latest
             enforce=baseline,enforce-version=1.20         | baseline:latest     | privileged:latest | baseline:latest
             """)
-    void isReadFromLabels(String labels, String enforce, String audit, String warn) {
-        NamespacePolicy policy = NamespacePolicy.of(labels(labels));
+    void parsesPolicyFromNamespaceLabels(String labels, String enforce, String audit, String warn) {
+        NamespacePolicy policy = NamespacePolicy.of(parseLabels(labels));
         assertThat(policy.enforceLevel()).hasToString(enforce);
         assertThat(policy.auditLevel()).hasToString(audit);
         assertThat(policy.warnLevel()).hasToString(warn);
@@ -48,14 +48,14 @@ class NamespacePolicyTest {
         "Latest, false",
         "'', false"
     })
-    void versionsAreLatestOrNumbers(String version, boolean valid) {
-        NamespacePolicy policy = NamespacePolicy.of(labels("audit-version=" + version));
+    void acceptsOnlyLatestOrV1MinorVersions(String version, boolean valid) {
+        NamespacePolicy policy = NamespacePolicy.of(parseLabels("audit-version=" + version));
         assertThat(policy.errors().isEmpty()).isEqualTo(valid);
     }
 
     @Test
     void reportsEveryInvalidLabelInOrder() {
-        NamespacePolicy policy = NamespacePolicy.of(labels("warn=x,audit-version=v2,enforce=Baseline"));
+        NamespacePolicy policy = NamespacePolicy.of(parseLabels("warn=x,audit-version=v2,enforce=Baseline"));
         assertThat(policy.errors())
                 .containsExactly(
                         new Cause(
@@ -73,17 +73,17 @@ class NamespacePolicyTest {
     }
 
     @Test
-    void newNamespacesNeedValidLabels() {
-        assertThat(LabelChange.of(policy("enforce=restricted"))).isEqualTo(new LabelChange.NoAction());
-        assertThat(LabelChange.of(policy("enforce=strict"))).isInstanceOf(LabelChange.Refused.class);
+    void rejectsInvalidLabelsOnNamespaceCreation() {
+        assertThat(LabelChange.of(parsePolicy("enforce=restricted"))).isEqualTo(new LabelChange.NoAction());
+        assertThat(LabelChange.of(parsePolicy("enforce=strict"))).isInstanceOf(LabelChange.Invalid.class);
     }
 
     @Test
     void allowsInvalidLabelsOnlyIfUnchanged() {
-        NamespacePolicy wrong = policy("warn=x");
-        assertThat(LabelChange.of(policy("warn=x,other=y"), wrong)).isEqualTo(new LabelChange.NoAction());
-        assertThat(LabelChange.of(policy("warn=y"), wrong)).isInstanceOf(LabelChange.Refused.class);
-        assertThat(LabelChange.of(wrong, NamespacePolicy.NONE)).isInstanceOf(LabelChange.Refused.class);
+        NamespacePolicy wrong = parsePolicy("warn=x");
+        assertThat(LabelChange.of(parsePolicy("warn=x,other=y"), wrong)).isEqualTo(new LabelChange.NoAction());
+        assertThat(LabelChange.of(parsePolicy("warn=y"), wrong)).isInstanceOf(LabelChange.Invalid.class);
+        assertThat(LabelChange.of(wrong, NamespacePolicy.NONE)).isInstanceOf(LabelChange.Invalid.class);
         assertThat(LabelChange.of(NamespacePolicy.NONE, wrong)).isEqualTo(new LabelChange.NoAction());
     }
 
@@ -99,7 +99,7 @@ class NamespacePolicyTest {
             enforce=restricted                     | enforce-version=v1.20                  | ``
             """)
     void checksExistingPodsWhenEnforcementTightens(String before, String after, String checked) {
-        LabelChange change = LabelChange.of(policy(after), policy(before));
+        LabelChange change = LabelChange.of(parsePolicy(after), parsePolicy(before));
         assertThat(
                         change instanceof LabelChange.EnforcementTightened tightened
                                 ? tightened.enforce().toString()
@@ -109,17 +109,18 @@ class NamespacePolicyTest {
 
     @Test
     void missingLabelsUseTheDefaults() {
-        NamespacePolicy defaultValue = policy("enforce=baseline,audit=restricted,warn=restricted,warn-version=v1.30");
+        NamespacePolicy defaultValue =
+                parsePolicy("enforce=baseline,audit=restricted,warn=restricted,warn-version=v1.30");
         assertThat(NamespacePolicy.of(Map.of("other", "label"), defaultValue)).isEqualTo(defaultValue);
-        assertThat(NamespacePolicy.of(labels("enforce=privileged"), defaultValue))
-                .isEqualTo(policy("enforce=privileged,audit=restricted,warn=restricted,warn-version=v1.30"));
+        assertThat(NamespacePolicy.of(parseLabels("enforce=privileged"), defaultValue))
+                .isEqualTo(parsePolicy("enforce=privileged,audit=restricted,warn=restricted,warn-version=v1.30"));
     }
 
-    private static NamespacePolicy policy(String labels) {
-        return NamespacePolicy.of(labels(labels));
+    private static NamespacePolicy parsePolicy(String labels) {
+        return NamespacePolicy.of(parseLabels(labels));
     }
 
-    private static Map<String, String> labels(String text) {
+    private static Map<String, String> parseLabels(String text) {
         Map<String, String> labels = new LinkedHashMap<>();
         for (String each : text.isEmpty() ? new String[0] : text.split(",", -1)) {
             int equals = each.indexOf('=');

@@ -8,29 +8,30 @@ import org.junit.jupiter.api.Test;
 
 class PodSecurityResultTest {
 
-    private static final EvaluatedPod WITH_HOST_PORT =
+    private static final EvaluatedPod POD_WITH_HOST_PORT =
             pod("{'containers':[{'name':'c','image':'i','ports':[{'hostPort':80}]}]}");
     private static final String HOST_PORT_VIOLATION = "hostPort (container \"c\" uses hostPort 80)";
 
     @Test
     void rejectsPodsAndAnnotatesTheEnforcedPolicy() {
-        PodSecurityResult result = PodSecurityResult.ofPod(policy("enforce", "baseline"), WITH_HOST_PORT);
-        assertThat(result.rejection()).isEqualTo("violates PodSecurity \"baseline:latest\": " + HOST_PORT_VIOLATION);
+        PodSecurityResult result = PodSecurityResult.ofPod(policy("enforce", "baseline"), POD_WITH_HOST_PORT);
+        assertThat(result.rejectionReason())
+                .isEqualTo("violates PodSecurity \"baseline:latest\": " + HOST_PORT_VIOLATION);
         assertThat(result.warning()).as("no warning beside a refusal").isEmpty();
         assertThat(result.auditAnnotations()).isEqualTo(Map.of("enforce-policy", "baseline:latest"));
     }
 
     @Test
-    void warnsAboutPods() {
-        PodSecurityResult result = PodSecurityResult.ofPod(policy("warn", "baseline"), WITH_HOST_PORT);
-        assertThat(result.rejection()).isEmpty();
+    void warnsWithoutRejectingInWarnMode() {
+        PodSecurityResult result = PodSecurityResult.ofPod(policy("warn", "baseline"), POD_WITH_HOST_PORT);
+        assertThat(result.rejectionReason()).isEmpty();
         assertThat(result.warning()).isEqualTo("would violate PodSecurity \"baseline:latest\": " + HOST_PORT_VIOLATION);
         assertThat(result.auditAnnotations()).isEqualTo(Map.of("enforce-policy", "privileged:latest"));
     }
 
     @Test
     void recordsViolationsAsAuditAnnotations() {
-        PodSecurityResult result = PodSecurityResult.ofPod(policy("audit", "baseline"), WITH_HOST_PORT);
+        PodSecurityResult result = PodSecurityResult.ofPod(policy("audit", "baseline"), POD_WITH_HOST_PORT);
         assertThat(result.warning()).isEmpty();
         assertThat(result.auditAnnotations())
                 .containsEntry(
@@ -38,17 +39,18 @@ class PodSecurityResultTest {
     }
 
     @Test
-    void onlyWarnsAboutTemplates() {
-        PodSecurityResult result = PodSecurityResult.ofTemplate(policy("enforce", "baseline"), WITH_HOST_PORT);
+    void warnsInsteadOfRejectingPodTemplates() {
+        PodSecurityResult result = PodSecurityResult.ofTemplate(policy("enforce", "baseline"), POD_WITH_HOST_PORT);
         assertThat(result)
                 .isEqualTo(new PodSecurityResult(
                         "", "would violate PodSecurity \"baseline:latest\": " + HOST_PORT_VIOLATION, Map.of()));
     }
 
     @Test
-    void anInvalidLabelEnforcesRestrictedAndIsAudited() {
-        PodSecurityResult result = PodSecurityResult.ofPod(policy("enforce", "strict"), WITH_HOST_PORT);
-        assertThat(result.rejection()).startsWith("violates PodSecurity \"restricted:latest\": " + HOST_PORT_VIOLATION);
+    void enforcesRestrictedAndAuditsErrorForInvalidLabel() {
+        PodSecurityResult result = PodSecurityResult.ofPod(policy("enforce", "strict"), POD_WITH_HOST_PORT);
+        assertThat(result.rejectionReason())
+                .startsWith("violates PodSecurity \"restricted:latest\": " + HOST_PORT_VIOLATION);
         assertThat(result.auditAnnotations())
                 .containsEntry(
                         "error",

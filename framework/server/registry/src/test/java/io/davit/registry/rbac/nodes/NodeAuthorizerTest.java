@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.rbac.Action;
 import io.davit.rbac.Decision;
-import io.davit.registry.LocalRegistry;
+import io.davit.registry.TestRegistry;
 import io.davit.registry.request.Caller;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +17,7 @@ class NodeAuthorizerTest {
     private static final String OTHER_NODE = "other";
     private static final String UNRELATED_MESSAGE = "no relationship found between node 'other' and this object";
 
-    private final LocalRegistry localRegistry = new LocalRegistry();
+    private final TestRegistry localRegistry = new TestRegistry();
 
     @AfterEach
     void close() {
@@ -25,7 +25,7 @@ class NodeAuthorizerTest {
     }
 
     @BeforeEach
-    void runPod() {
+    void createPodAndVolumes() {
         localRegistry.create(localRegistry.target("v1/pods", "default", "web"), """
                 {'metadata':{'name':'web'},'spec':{
                   'nodeName':'mine','serviceAccountName':'robot','imagePullSecrets':[{'name':'pull'}],
@@ -51,31 +51,33 @@ class NodeAuthorizerTest {
     @Test
     void nodeCanReadObjectsReferencedByItsPods() {
         for (String secret : new String[] {"files", "pull", "variable"}) {
-            assertAllowsOnlyOwn(read("secrets", "default", secret));
+            assertAllowedOnlyForPodNode(getAction("secrets", "default", secret));
         }
         for (String map : new String[] {"parts", "variables"}) {
-            assertAllowsOnlyOwn(read("configmaps", "default", map));
+            assertAllowedOnlyForPodNode(getAction("configmaps", "default", map));
         }
-        for (String claim : new String[] {"data", "web-d"}) {
-            assertAllowsOnlyOwn(read("persistentvolumeclaims", "default", claim));
+        for (String pvc : new String[] {"data", "web-d"}) {
+            assertAllowedOnlyForPodNode(getAction("persistentvolumeclaims", "default", pvc));
         }
-        assertAllowsOnlyOwn(read("persistentvolumes", "", "disk"));
-        assertAllowsOnlyOwn(read("secrets", "drivers", "mount"));
-        assertAllowsOnlyOwn(read("pods", "default", "web"));
-        assertAllowsOnlyOwn(new Action.OnResource("create", "", "serviceaccounts", "token", "default", "robot"));
+        assertAllowedOnlyForPodNode(getAction("persistentvolumes", "", "disk"));
+        assertAllowedOnlyForPodNode(getAction("secrets", "drivers", "mount"));
+        assertAllowedOnlyForPodNode(getAction("pods", "default", "web"));
+        assertAllowedOnlyForPodNode(
+                new Action.OnResource("create", "", "serviceaccounts", "token", "default", "robot"));
     }
 
     @Test
     void nodeCannotReadUnrelatedObjects() {
-        assertThat(decide(OWN_NODE, read("secrets", "default", "unused")).reason())
+        assertThat(decide(OWN_NODE, getAction("secrets", "default", "unused")).reason())
                 .isEqualTo("no relationship found between node 'mine' and this object");
-        assertThat(decide(OWN_NODE, read("secrets", "other", "files")).allowed())
+        assertThat(decide(OWN_NODE, getAction("secrets", "other", "files")).allowed())
                 .isFalse();
         assertThat(decide(OWN_NODE, new Action.OnResource("list", "", "secrets", "", "default", ""))
                         .allowed())
                 .isFalse();
-        assertThat(decide(OWN_NODE, read("nodes", "", OWN_NODE)).allowed()).isTrue();
-        assertThat(decide(OWN_NODE, read("nodes", "", OTHER_NODE)).allowed()).isFalse();
+        assertThat(decide(OWN_NODE, getAction("nodes", "", OWN_NODE)).allowed()).isTrue();
+        assertThat(decide(OWN_NODE, getAction("nodes", "", OTHER_NODE)).allowed())
+                .isFalse();
         assertThat(decide(OWN_NODE, new Action.OnResource("create", "", "namespaces", "", "", ""))
                         .allowed())
                 .isFalse();
@@ -83,12 +85,13 @@ class NodeAuthorizerTest {
 
     @Test
     void nodeListsOnlyItsOwnPods() {
-        assertThat(decide(OWN_NODE, pods("spec.nodeName=mine")).allowed()).isTrue();
-        assertThat(decide(OWN_NODE, pods("status.phase!=Failed,spec.nodeName=mine"))
+        assertThat(decide(OWN_NODE, listPodsAction("spec.nodeName=mine")).allowed())
+                .isTrue();
+        assertThat(decide(OWN_NODE, listPodsAction("status.phase!=Failed,spec.nodeName=mine"))
                         .allowed())
                 .isTrue();
         for (String selector : new String[] {"", "spec.nodeName!=mine", "spec.nodeName=other", "spec.nodeName"}) {
-            assertThat(decide(OWN_NODE, pods(selector)).reason())
+            assertThat(decide(OWN_NODE, listPodsAction(selector)).reason())
                     .as(selector)
                     .isEqualTo("can only list/watch pods with spec.nodeName field selector");
         }
@@ -96,11 +99,14 @@ class NodeAuthorizerTest {
 
     @Test
     void nodeRenewsItsOwnLeaseOnly() {
-        assertThat(decide(OWN_NODE, lease("kube-node-lease", OWN_NODE)).allowed())
+        assertThat(decide(OWN_NODE, updateLeaseAction("kube-node-lease", OWN_NODE))
+                        .allowed())
                 .isTrue();
-        assertThat(decide(OWN_NODE, lease("kube-node-lease", OTHER_NODE)).allowed())
+        assertThat(decide(OWN_NODE, updateLeaseAction("kube-node-lease", OTHER_NODE))
+                        .allowed())
                 .isFalse();
-        assertThat(decide(OWN_NODE, lease("kube-system", OWN_NODE)).allowed()).isFalse();
+        assertThat(decide(OWN_NODE, updateLeaseAction("kube-system", OWN_NODE)).allowed())
+                .isFalse();
     }
 
     @Test
@@ -108,11 +114,13 @@ class NodeAuthorizerTest {
         Decision decision = localRegistry
                 .registry()
                 .authorizer()
-                .decide(Caller.of("system:node:mine", "system:authenticated"), read("secrets", "default", "files"));
+                .decide(
+                        Caller.of("system:node:mine", "system:authenticated"),
+                        getAction("secrets", "default", "files"));
         assertThat(decision.allowed()).isFalse();
     }
 
-    private void assertAllowsOnlyOwn(Action action) {
+    private void assertAllowedOnlyForPodNode(Action action) {
         assertThat(decide(OWN_NODE, action).allowed()).as(action.toString()).isTrue();
         assertThat(decide(OTHER_NODE, action).reason()).as(action.toString()).isEqualTo(UNRELATED_MESSAGE);
     }
@@ -121,15 +129,15 @@ class NodeAuthorizerTest {
         return localRegistry.registry().authorizer().decide(Caller.of("system:node:" + node, "system:nodes"), action);
     }
 
-    private static Action read(String resource, String namespace, String name) {
+    private static Action getAction(String resource, String namespace, String name) {
         return new Action.OnResource("get", "", resource, "", namespace, name);
     }
 
-    private static Action pods(String fieldSelector) {
+    private static Action listPodsAction(String fieldSelector) {
         return new Action.OnResource("list", "", "pods", "", "", "", "v1", fieldSelector, "");
     }
 
-    private static Action lease(String namespace, String name) {
+    private static Action updateLeaseAction(String namespace, String name) {
         return new Action.OnResource("update", "coordination.k8s.io", "leases", "", namespace, name);
     }
 }

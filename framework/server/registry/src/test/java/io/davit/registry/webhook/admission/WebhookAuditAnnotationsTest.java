@@ -26,12 +26,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 class WebhookAuditAnnotationsTest {
 
-    private static final String PATCH = "[{\"op\":\"add\",\"path\":\"/data\",\"value\":{\"a\":\"b\"}}]";
+    private static final String JSON_PATCH = "[{\"op\":\"add\",\"path\":\"/data\",\"value\":{\"a\":\"b\"}}]";
 
     private final Map<String, String> auditAnnotations = new TreeMap<>();
 
     @Test
-    void reportsWhichWebhooksWereCalledAndWhatTheyChanged() {
+    void recordsMutationPatchAndFailedOpenAnnotations() {
         try (Store store = MemoryStore.create();
                 Registry registry = Registry.open(
                         store, (catalog, plugin) -> WebhookAuditAnnotationsTest::respond, Clock.systemUTC())) {
@@ -39,7 +39,7 @@ class WebhookAuditAnnotationsTest {
                     registry,
                     "admissionregistration.k8s.io/v1/mutatingwebhookconfigurations",
                     "",
-                    "metadata: {name: hooks}\nwebhooks:\n" + webhook("changes") + webhook("fails"));
+                    "metadata: {name: hooks}\nwebhooks:\n" + webhookYaml("changes") + webhookYaml("fails"));
             auditAnnotations.clear();
             create(registry, "v1/configmaps", "default", "metadata: {name: x}");
         }
@@ -50,7 +50,7 @@ class WebhookAuditAnnotationsTest {
                         "{\"configuration\":\"hooks\",\"webhook\":\"changes.example.com\",\"mutated\":true}")
                 .containsEntry(
                         "patch.webhook.admission.k8s.io/round_0_index_0",
-                        "{\"configuration\":\"hooks\",\"webhook\":\"changes.example.com\",\"patch\":" + PATCH
+                        "{\"configuration\":\"hooks\",\"webhook\":\"changes.example.com\",\"patch\":" + JSON_PATCH
                                 + ",\"patchType\":\"JSONPatch\"}")
                 .containsEntry(
                         "mutation.webhook.admission.k8s.io/round_0_index_1",
@@ -58,7 +58,7 @@ class WebhookAuditAnnotationsTest {
                 .containsEntry("failed-open.mutation.webhook.admission.k8s.io/round_0_index_1", "fails.example.com");
     }
 
-    private static String webhook(String name) {
+    private static String webhookYaml(String name) {
         return """
                 - name: %1$s.example.com
                   clientConfig: {url: 'https://%1$s.example.com'}
@@ -79,7 +79,7 @@ class WebhookAuditAnnotationsTest {
                 .put("uid", review.path("request").path("uid").asString(""))
                 .put("allowed", true)
                 .put("patchType", "JSONPatch")
-                .put("patch", Base64.getEncoder().encodeToString(PATCH.getBytes(StandardCharsets.UTF_8)));
+                .put("patch", Base64.getEncoder().encodeToString(JSON_PATCH.getBytes(StandardCharsets.UTF_8)));
         return response;
     }
 

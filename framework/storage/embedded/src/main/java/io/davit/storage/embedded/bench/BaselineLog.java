@@ -16,16 +16,16 @@ final class BaselineLog implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition syncCompleted = lock.newCondition();
     private final FileChannel file;
-    private final long size;
+    private final long capacityBytes;
     private ByteBuffer activeBuffer = ByteBuffer.allocateDirect(BUFFER_SIZE);
     private ByteBuffer flushingBuffer = ByteBuffer.allocateDirect(BUFFER_SIZE);
     private long appendedSequence;
     private long durableSequence;
     private boolean syncing;
 
-    private BaselineLog(FileChannel file, long size) {
+    private BaselineLog(FileChannel file, long capacityBytes) {
         this.file = file;
-        this.size = size;
+        this.capacityBytes = capacityBytes;
     }
 
     /** Creates a log that grows with every append, so that each sync also updates the file size. */
@@ -54,7 +54,7 @@ final class BaselineLog implements AutoCloseable {
                 if (syncing) {
                     syncCompleted.awaitUninterruptibly();
                 } else {
-                    force();
+                    flushAndSync();
                 }
             }
         } finally {
@@ -62,7 +62,7 @@ final class BaselineLog implements AutoCloseable {
         }
     }
 
-    private void force() throws IOException {
+    private void flushAndSync() throws IOException {
         ByteBuffer batch = activeBuffer;
         activeBuffer = flushingBuffer;
         flushingBuffer = batch;
@@ -71,7 +71,7 @@ final class BaselineLog implements AutoCloseable {
         lock.unlock();
         try {
             batch.flip();
-            if (file.position() + batch.remaining() > size) {
+            if (file.position() + batch.remaining() > capacityBytes) {
                 file.position(0);
             }
             while (batch.hasRemaining()) {

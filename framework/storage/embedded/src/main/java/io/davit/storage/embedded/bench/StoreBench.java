@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class StoreBench {
 
     private static final int VALUE_BYTES = 1300;
-    private static final int LOG_SIZE = 32 << 20;
+    private static final int LOG_SIZE_BYTES = 32 << 20;
     private static final int WARM_UP_BYTES = 128 << 20;
 
     private StoreBench() {}
@@ -52,21 +52,21 @@ public final class StoreBench {
         List<Result> results = new ArrayList<>();
         try (EmbeddedStore store = EmbeddedStore.open(scratch.resolve("store"));
                 BaselineLog growing = BaselineLog.growing(scratch.resolve("growing"));
-                BaselineLog preallocated = BaselineLog.preallocated(scratch.resolve("preallocated"), LOG_SIZE)) {
+                BaselineLog preallocated = BaselineLog.preallocated(scratch.resolve("preallocated"), LOG_SIZE_BYTES)) {
             AtomicInteger next = new AtomicInteger();
             Operation create = value -> create(store, "/bench/objects/default/object-" + next.incrementAndGet(), value);
             warmUp(create);
             for (int count : writers) {
                 double[][] rates = new double[3][rounds];
                 for (int i = 0; i < rounds; i++) {
-                    rates[0][i] = rate(create, count, roundDuration);
-                    rates[1][i] = rate(growing::append, count, roundDuration);
-                    rates[2][i] = rate(preallocated::append, count, roundDuration);
+                    rates[0][i] = measureWritesPerSecond(create, count, roundDuration);
+                    rates[1][i] = measureWritesPerSecond(growing::append, count, roundDuration);
+                    rates[2][i] = measureWritesPerSecond(preallocated::append, count, roundDuration);
                 }
                 results.add(new Result(count, median(rates[0]), median(rates[1]), median(rates[2])));
             }
         } finally {
-            delete(scratch);
+            deleteRecursively(scratch);
         }
         return results;
     }
@@ -102,10 +102,11 @@ public final class StoreBench {
         for (int written = 0; written < WARM_UP_BYTES; written += value.length) {
             create.write(value);
         }
-        rate(create, 16, Duration.ofSeconds(1));
+        measureWritesPerSecond(create, 16, Duration.ofSeconds(1));
     }
 
-    private static double rate(Operation operation, int writers, Duration duration) throws IOException {
+    private static double measureWritesPerSecond(Operation operation, int writers, Duration duration)
+            throws IOException {
         LongAdder done = new LongAdder();
         long start = System.nanoTime();
         long end = start + duration.toNanos();
@@ -148,7 +149,7 @@ public final class StoreBench {
         return sorted[sorted.length / 2];
     }
 
-    private static void delete(Path directory) throws IOException {
+    private static void deleteRecursively(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

@@ -16,24 +16,24 @@ import javax.crypto.spec.SecretKeySpec;
  */
 record DataKey(SecretKey key, boolean isSeed) {
 
-    private static final int LENGTH = 32;
+    private static final int KEY_LENGTH_BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    static byte[] random() {
-        byte[] random = new byte[LENGTH];
+    static byte[] generateRandomBytes() {
+        byte[] random = new byte[KEY_LENGTH_BYTES];
         RANDOM.nextBytes(random);
         return random;
     }
 
     static DataKey of(byte[] key, boolean isSeed) throws GeneralSecurityException {
-        if (key.length < LENGTH) {
+        if (key.length < KEY_LENGTH_BYTES) {
             throw new GeneralSecurityException("the plugin returned a key of " + key.length + " bytes");
         }
         return new DataKey(new SecretKeySpec(key, isSeed ? "Generic" : "AES"), isSeed);
     }
 
     byte[] encrypt(byte[] associatedData, byte[] value) throws GeneralSecurityException {
-        byte[] info = random();
+        byte[] info = generateRandomBytes();
         return AesGcm.encrypt(deriveKey(info), info, associatedData, value);
     }
 
@@ -41,10 +41,11 @@ record DataKey(SecretKey key, boolean isSeed) {
         if (!isSeed) {
             return AesGcm.decrypt(key, 0, associatedData, stored);
         }
-        if (stored.length < LENGTH) {
+        if (stored.length < KEY_LENGTH_BYTES) {
             throw new GeneralSecurityException("the stored data is too short");
         }
-        return AesGcm.decrypt(deriveKey(Arrays.copyOf(stored, LENGTH)), LENGTH, associatedData, stored);
+        return AesGcm.decrypt(
+                deriveKey(Arrays.copyOf(stored, KEY_LENGTH_BYTES)), KEY_LENGTH_BYTES, associatedData, stored);
     }
 
     private SecretKey deriveKey(byte[] info) throws GeneralSecurityException {

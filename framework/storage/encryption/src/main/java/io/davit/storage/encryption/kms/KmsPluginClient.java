@@ -29,7 +29,7 @@ import java.util.UUID;
  */
 final class KmsPluginClient implements AutoCloseable {
 
-    static final String SERVICE = "v2.KeyManagementService";
+    static final String SERVICE_NAME = "v2.KeyManagementService";
 
     private final Path socket;
     private final Duration timeout;
@@ -42,7 +42,7 @@ final class KmsPluginClient implements AutoCloseable {
     }
 
     /** Returns the ID of the plugin's current key. */
-    String keyId() throws GeneralSecurityException {
+    String fetchKeyId() throws GeneralSecurityException {
         StatusResponse status = call("Status", StatusRequest.getDefaultInstance(), StatusResponse.getDefaultInstance());
         if (!status.getHealthz().equals("ok")) {
             throw new GeneralSecurityException("the KMS plugin at " + socket + " is unhealthy: " + status.getHealthz());
@@ -81,7 +81,7 @@ final class KmsPluginClient implements AutoCloseable {
             throw new GeneralSecurityException("no KMS plugin is listening at " + socket + ": start it");
         }
         try {
-            var method = GrpcCalls.methodDescriptor(SERVICE + "/" + name, request, responseType);
+            var method = GrpcCalls.methodDescriptor(SERVICE_NAME + "/" + name, request, responseType);
             return GrpcCalls.call(channel, method, request, CallOptions.DEFAULT, timeout);
         } catch (StatusRuntimeException e) {
             Status status = e.getStatus();

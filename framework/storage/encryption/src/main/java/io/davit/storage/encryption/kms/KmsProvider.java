@@ -32,7 +32,7 @@ public final class KmsProvider implements Provider {
     private static final int MAX_CACHED_KEYS = 1000;
 
     private final byte[] prefix;
-    private final KmsPluginClient plugin;
+    private final KmsPluginClient pluginClient;
 
     /** A cache of decrypted DEKs, indexed by their encrypted form. */
     private final Map<ByteString, DataKey> keyCache = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
@@ -47,18 +47,18 @@ public final class KmsProvider implements Provider {
     private @Nullable WriteKey writeKey;
 
     /** Held during I/O, where a monitor would pin a virtual thread on Java 21. */
-    private final Lock lock = new ReentrantLock();
+    private final Lock writeKeyLock = new ReentrantLock();
 
     /** Creates a provider that connects to the plugin on first use. */
     public KmsProvider(String name, Path socket, Duration timeout) {
         this.prefix = ("k8s:enc:kms:v2:" + name + ":").getBytes(StandardCharsets.UTF_8);
-        this.plugin = new KmsPluginClient(socket, timeout);
+        this.pluginClient = new KmsPluginClient(socket, timeout);
     }
 
     /**
-     * @param confirmedAt when the plugin last confirmed this key ID
+     * @param confirmedAtNanos when the plugin last confirmed this key ID
      */
-    private record WriteKey(DataKey key, EncryptResponse encryptedKey, long confirmedAt) {}
+    private record WriteKey(DataKey key, EncryptResponse encryptedKey, long confirmedAtNanos) {}
 
     @Override
     public byte[] prefix() {
@@ -67,12 +67,12 @@ public final class KmsProvider implements Provider {
 
     @Override
     public byte[] encrypt(byte[] associatedData, byte[] value) throws GeneralSecurityException {
-        WriteKey now = writeKey();
+        WriteKey currentKey = getOrRefreshWriteKey();
         byte[] message = EncryptedObject.newBuilder()
-                .setEncryptedData(ByteString.copyFrom(now.key.encrypt(associatedData, value)))
-                .setKeyId(now.encryptedKey.getKeyId())
-                .setEncryptedDekSource(now.encryptedKey.getCiphertext())
-                .putAllAnnotations(now.encryptedKey.getAnnotationsMap())
+                .setEncryptedData(ByteString.copyFrom(currentKey.key.encrypt(associatedData, value)))
+                .setKeyId(currentKey.encryptedKey.getKeyId())
+                .setEncryptedDekSource(currentKey.encryptedKey.getCiphertext())
+                .putAllAnnotations(currentKey.encryptedKey.getAnnotationsMap())
                 .setEncryptedDekSourceType(SEED_SOURCE_TYPE)
                 .build()
                 .toByteArray();
@@ -94,7 +94,7 @@ public final class KmsProvider implements Provider {
         try {
             return parseMessage(stored)
                     .getKeyId()
-                    .equals(writeKey().encryptedKey.getKeyId());
+                    .equals(getOrRefreshWriteKey().encryptedKey.getKeyId());
         } catch (GeneralSecurityException e) {
             return true;
         }
@@ -102,7 +102,7 @@ public final class KmsProvider implements Provider {
 
     @Override
     public void close() {
-        plugin.close();
+        pluginClient.close();
     }
 
     private EncryptedObject parseMessage(byte[] stored) throws GeneralSecurityException {
@@ -117,32 +117,32 @@ public final class KmsProvider implements Provider {
         ByteString encrypted = message.getEncryptedDekSource();
         DataKey key = keyCache.get(encrypted);
         if (key == null) {
-            key = DataKey.of(plugin.decrypt(message), message.getEncryptedDekSourceType() == SEED_SOURCE_TYPE);
+            key = DataKey.of(pluginClient.decrypt(message), message.getEncryptedDekSourceType() == SEED_SOURCE_TYPE);
             keyCache.put(encrypted, key);
         }
         return key;
     }
 
-    private WriteKey writeKey() throws GeneralSecurityException {
-        lock.lock();
+    private WriteKey getOrRefreshWriteKey() throws GeneralSecurityException {
+        writeKeyLock.lock();
         try {
             WriteKey existing = writeKey;
             long now = System.nanoTime();
-            if (existing != null && now - existing.confirmedAt < STATUS_INTERVAL_NANOS) {
+            if (existing != null && now - existing.confirmedAtNanos < STATUS_INTERVAL_NANOS) {
                 return existing;
             }
             WriteKey next;
-            if (existing != null && plugin.keyId().equals(existing.encryptedKey.getKeyId())) {
+            if (existing != null && pluginClient.fetchKeyId().equals(existing.encryptedKey.getKeyId())) {
                 next = new WriteKey(existing.key, existing.encryptedKey, now);
             } else {
-                byte[] key = DataKey.random();
-                next = new WriteKey(DataKey.of(key, true), plugin.encrypt(key), now);
+                byte[] key = DataKey.generateRandomBytes();
+                next = new WriteKey(DataKey.of(key, true), pluginClient.encrypt(key), now);
                 keyCache.put(next.encryptedKey.getCiphertext(), next.key);
             }
             writeKey = next;
             return next;
         } finally {
-            lock.unlock();
+            writeKeyLock.unlock();
         }
     }
 }

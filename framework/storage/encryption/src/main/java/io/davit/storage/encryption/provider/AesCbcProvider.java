@@ -26,11 +26,11 @@ final class AesCbcProvider extends AesProvider {
 
     @Override
     public byte[] encrypt(byte[] associatedData, byte[] value) throws GeneralSecurityException {
-        byte[] start = new byte[BLOCK_SIZE];
-        RANDOM.nextBytes(start);
-        Cipher cipher = newCipher(Cipher.ENCRYPT_MODE, start);
+        byte[] iv = new byte[BLOCK_SIZE];
+        RANDOM.nextBytes(iv);
+        Cipher cipher = newCipher(Cipher.ENCRYPT_MODE, iv);
         byte[] stored = Arrays.copyOf(prefix, prefix.length + BLOCK_SIZE + cipher.getOutputSize(value.length));
-        System.arraycopy(start, 0, stored, prefix.length, BLOCK_SIZE);
+        System.arraycopy(iv, 0, stored, prefix.length, BLOCK_SIZE);
         cipher.doFinal(value, 0, value.length, stored, prefix.length + BLOCK_SIZE);
         return stored;
     }
@@ -60,9 +60,9 @@ final class AesCbcProvider extends AesProvider {
         }
     }
 
-    private Cipher newCipher(int mode, byte[] start) throws GeneralSecurityException {
+    private Cipher newCipher(int mode, byte[] iv) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance(ALGORITHM);
-        cipher.init(mode, key, new IvParameterSpec(start));
+        cipher.init(mode, key, new IvParameterSpec(iv));
         return cipher;
     }
 }

@@ -5,13 +5,13 @@ public final class Identity implements Provider {
 
     public static final Identity PROVIDER = new Identity();
 
-    private static final byte[] EMPTY = {};
+    private static final byte[] EMPTY_PREFIX = {};
 
     private Identity() {}
 
     @Override
     public byte[] prefix() {
-        return EMPTY;
+        return EMPTY_PREFIX;
     }
 
     @Override

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KmsProviderTest {
 
     private static final byte[] ASSOCIATED_DATA = "/registry/secrets/default/one".getBytes(UTF_8);
-    private static final String VALUE =
+    private static final String SECRET_JSON =
             "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"one\"},\"data\":{\"password\":\"aHVzaA==\"}}";
     private static final Map<String, ByteString> ANNOTATIONS =
             Map.of("version.example.com", ByteString.copyFromUtf8("7"));
@@ -53,37 +53,37 @@ class KmsProviderTest {
     @TempDir
     private Path directory;
 
-    private final List<String> calls = new CopyOnWriteArrayList<>();
+    private final List<String> pluginCalls = new CopyOnWriteArrayList<>();
     private Path socket;
-    private EventLoopGroup threads;
-    private Server plugin;
+    private EventLoopGroup eventLoopGroup;
+    private Server pluginServer;
 
     /** A plugin whose encryption is none worth the name. */
     @BeforeEach
     void startPlugin() throws IOException {
         socket = directory.resolve("kms.sock");
-        threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-        plugin = NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(socket))
+        eventLoopGroup = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        pluginServer = NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(socket))
                 .channelType(NioServerDomainSocketChannel.class)
-                .bossEventLoopGroup(threads)
-                .workerEventLoopGroup(threads)
-                .addService(ServerServiceDefinition.builder(KmsPluginClient.SERVICE)
-                        .addMethod(method(
+                .bossEventLoopGroup(eventLoopGroup)
+                .workerEventLoopGroup(eventLoopGroup)
+                .addService(ServerServiceDefinition.builder(KmsPluginClient.SERVICE_NAME)
+                        .addMethod(unaryMethod(
                                 "Status",
                                 StatusRequest.getDefaultInstance(),
                                 unused -> StatusResponse.newBuilder()
                                         .setHealthz("ok")
                                         .setKeyId("k1")
                                         .build()))
-                        .addMethod(method(
+                        .addMethod(unaryMethod(
                                 "Encrypt",
                                 EncryptRequest.getDefaultInstance(),
                                 request -> EncryptResponse.newBuilder()
-                                        .setCiphertext(flipped(request.getPlaintext()))
+                                        .setCiphertext(xorBytes(request.getPlaintext()))
                                         .setKeyId("k1")
                                         .putAllAnnotations(ANNOTATIONS)
                                         .build()))
-                        .addMethod(method("Decrypt", DecryptRequest.getDefaultInstance(), request -> {
+                        .addMethod(unaryMethod("Decrypt", DecryptRequest.getDefaultInstance(), request -> {
                             if (!request.getKeyId().equals("k1")
                                     || !request.getAnnotationsMap().equals(ANNOTATIONS)) {
                                 throw Status.INVALID_ARGUMENT
@@ -91,7 +91,7 @@ class KmsProviderTest {
                                         .asRuntimeException();
                             }
                             return DecryptResponse.newBuilder()
-                                    .setPlaintext(flipped(request.getCiphertext()))
+                                    .setPlaintext(xorBytes(request.getCiphertext()))
                                     .build();
                         }))
                         .build())
@@ -101,16 +101,16 @@ class KmsProviderTest {
 
     @AfterEach
     void stopPlugin() {
-        plugin.shutdownNow();
-        var unused = threads.shutdownGracefully();
+        pluginServer.shutdownNow();
+        var unused = eventLoopGroup.shutdownGracefully();
     }
 
-    private <Q extends Message> ServerMethodDefinition<Q, Message> method(
+    private <Q extends Message> ServerMethodDefinition<Q, Message> unaryMethod(
             String name, Q requestType, Function<Q, Message> handler) {
         MethodDescriptor<Q, Message> method = GrpcCalls.methodDescriptor(
-                KmsPluginClient.SERVICE + "/" + name, requestType, Empty.getDefaultInstance());
+                KmsPluginClient.SERVICE_NAME + "/" + name, requestType, Empty.getDefaultInstance());
         return ServerMethodDefinition.create(method, ServerCalls.asyncUnaryCall((request, responses) -> {
-            calls.add(name);
+            pluginCalls.add(name);
             try {
                 responses.onNext(handler.apply(request));
                 responses.onCompleted();
@@ -120,7 +120,7 @@ class KmsProviderTest {
         }));
     }
 
-    private static ByteString flipped(ByteString bytes) {
+    private static ByteString xorBytes(ByteString bytes) {
         byte[] flipped = bytes.toByteArray();
         for (int i = 0; i < flipped.length; i++) {
             flipped[i] ^= 0x5a;
@@ -128,32 +128,32 @@ class KmsProviderTest {
         return ByteString.copyFrom(flipped);
     }
 
-    private KmsProvider provider() {
+    private KmsProvider newProvider() {
         return new KmsProvider("vault", socket, Duration.ofSeconds(10));
     }
 
     @Test
     void callsThePluginOncePerKey() throws Exception {
         byte[] stored;
-        try (KmsProvider provider = provider()) {
-            stored = provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8));
-            provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8));
+        try (KmsProvider provider = newProvider()) {
+            stored = provider.encrypt(ASSOCIATED_DATA, SECRET_JSON.getBytes(UTF_8));
+            provider.encrypt(ASSOCIATED_DATA, SECRET_JSON.getBytes(UTF_8));
             assertThat(provider.decrypt(ASSOCIATED_DATA, stored))
                     .asString(UTF_8)
-                    .isEqualTo(VALUE);
+                    .isEqualTo(SECRET_JSON);
             assertThat(provider.isCurrent(stored)).isTrue();
         }
         assertThat(new String(stored, UTF_8))
                 .startsWith("k8s:enc:kms:v2:vault:")
                 .doesNotContain("password");
 
-        try (KmsProvider afterRestart = provider()) {
+        try (KmsProvider afterRestart = newProvider()) {
             assertThat(afterRestart.decrypt(ASSOCIATED_DATA, stored))
                     .asString(UTF_8)
-                    .isEqualTo(VALUE);
+                    .isEqualTo(SECRET_JSON);
             afterRestart.decrypt(ASSOCIATED_DATA, stored);
         }
-        assertThat(calls).containsExactly("Encrypt", "Decrypt");
+        assertThat(pluginCalls).containsExactly("Encrypt", "Decrypt");
     }
 
     /** Made with the packages of kube-apiserver 1.36: with a key for each value, and as older versions did. */
@@ -163,18 +163,18 @@ class KmsProviderTest {
                 "azhzOmVuYzprbXM6djI6dmF1bHQ6CpgB/eGM3vHhlMW4OnH0PgkN0wOoTTXsywjxaMoS60FvkmQpYO1De2dK5sz11npQS1QsgPafR54W0n8Xc0o2CxW4zNp+8NX8q5+VSt50qjHZLg3k37SZku3ZXH4+hImwJ/J7McmE1Njiaz0NSvql9teuEaQRlfYdTh/hkw/a3imYG/Cd4jxUFzX209HlMpLaGpJQWhYuv7hMH0USAmsxGiAVrcRWITyHLcMFBoXBER+OtxSZVJ5blUCDfut/mA4CZiIYChN2ZXJzaW9uLmV4YW1wbGUuY29tEgE3KAE=",
                 "azhzOmVuYzprbXM6djI6dmF1bHQ6CnjeTQRZAcqaOwAAAAAjdRsdfhus2K0zdzsFpqNaBxEuutupu9q5gEic7HwL8y+KuxCTzcPEsGlJcTFUWjt7KMqrAuSYadjYdRUYU9ynC3EGLGGi2Q1oRPtnDBgsya0HxPVZS4kRZjd0wuT4SK96NLYtlhfp+MND9DgSAmsxGiCEl9K+19OZ0Gyo6THJqgaXTBVQ7AHCOsN3g4R451+r+CIYChN2ZXJzaW9uLmV4YW1wbGUuY29tEgE3"
             })
-    void readsWhatKubeApiserverWrote(String stored) throws Exception {
-        try (KmsProvider provider = provider()) {
+    void decryptsValuesWrittenByKubeApiserver(String stored) throws Exception {
+        try (KmsProvider provider = newProvider()) {
             assertThat(provider.decrypt(ASSOCIATED_DATA, Base64.getDecoder().decode(stored)))
                     .asString(UTF_8)
-                    .isEqualTo(VALUE);
+                    .isEqualTo(SECRET_JSON);
         }
     }
 
     @Test
     void reportsAnUnavailablePlugin() {
         try (KmsProvider provider = new KmsProvider("vault", directory.resolve("none.sock"), Duration.ofSeconds(1))) {
-            assertThatThrownBy(() -> provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8)))
+            assertThatThrownBy(() -> provider.encrypt(ASSOCIATED_DATA, SECRET_JSON.getBytes(UTF_8)))
                     .isInstanceOf(GeneralSecurityException.class)
                     .hasMessage("no KMS plugin is listening at " + directory.resolve("none.sock") + ": start it");
         }

@@ -15,10 +15,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class AlgorithmTest {
 
     private static final byte[] ASSOCIATED_DATA = "/registry/secrets/default/one".getBytes(UTF_8);
-    private static final String VALUE =
+    private static final String SECRET_JSON =
             "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"one\"},\"data\":{\"password\":\"aHVzaA==\"}}";
 
-    private static Provider provider(Algorithm algorithm) {
+    private static Provider newProvider(Algorithm algorithm) {
         byte[] key = new byte[32];
         Arrays.fill(key, (byte) 7);
         return algorithm.with("key1", key);
@@ -26,16 +26,17 @@ class AlgorithmTest {
 
     @ParameterizedTest
     @EnumSource
-    void roundTrips(Algorithm algorithm) throws Exception {
-        Provider provider = provider(algorithm);
+    void encryptsAndDecryptsValue(Algorithm algorithm) throws Exception {
+        Provider provider = newProvider(algorithm);
 
-        byte[] stored = provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8));
+        byte[] stored = provider.encrypt(ASSOCIATED_DATA, SECRET_JSON.getBytes(UTF_8));
 
         assertThat(new String(stored, UTF_8))
                 .startsWith("k8s:enc:" + algorithm.word() + ":v1:key1:")
                 .doesNotContain("password");
-        assertThat(provider.decrypt(ASSOCIATED_DATA, stored)).asString(UTF_8).isEqualTo(VALUE);
-        assertThat(provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8))).isNotEqualTo(stored);
+        assertThat(provider.decrypt(ASSOCIATED_DATA, stored)).asString(UTF_8).isEqualTo(SECRET_JSON);
+        assertThat(provider.encrypt(ASSOCIATED_DATA, SECRET_JSON.getBytes(UTF_8)))
+                .isNotEqualTo(stored);
     }
 
     /** Made with the packages of kube-apiserver 1.36. */
@@ -45,18 +46,18 @@ class AlgorithmTest {
         "AESCBC, azhzOmVuYzphZXNjYmM6djE6a2V5MTp9UXxkYi7dLZi49hnTwI0dUx6Lznc7FdAlGR8eGo2XXEkfUbDtvkA7H6VJB3exPhf4xyqnbzt1LTWCvtbb/XLx8rHCmRU26jGvqbdnoY1YKbyAaiEb0LJ2H0y6rHl51u5oG0Yo+wknCuunYInjZ7e8",
         "SECRETBOX, azhzOmVuYzpzZWNyZXRib3g6djE6a2V5MToo12V/v7kYj4aYFuRSM0Ah+lVJltkH7AJONnZXeUC1IZAk/VTirhaRTSC5C/XwgFTMZ//TcgM0+6e8GuyZw7gMgNEvpM1XbpWyIWpEVDixw120H92eQ8bC6YCOrSCrBqKo3FFF1uWFG+xAB4qqNYAzkzeimLZJdHjO9Bopwm00S12OXiY="
     })
-    void readsWhatKubeApiserverWrote(Algorithm algorithm, String stored) throws Exception {
-        assertThat(provider(algorithm)
+    void decryptsValuesWrittenByKubeApiserver(Algorithm algorithm, String stored) throws Exception {
+        assertThat(newProvider(algorithm)
                         .decrypt(ASSOCIATED_DATA, Base64.getDecoder().decode(stored)))
                 .asString(UTF_8)
-                .isEqualTo(VALUE);
+                .isEqualTo(SECRET_JSON);
     }
 
     @ParameterizedTest
     @EnumSource
     void detectsAnyModifiedByte(Algorithm algorithm) throws Exception {
-        Provider provider = provider(algorithm);
-        byte[] stored = provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8));
+        Provider provider = newProvider(algorithm);
+        byte[] stored = provider.encrypt(ASSOCIATED_DATA, SECRET_JSON.getBytes(UTF_8));
         // without a tag, the first block can be changed through its start value
         int from = provider.prefix().length + (algorithm == Algorithm.AESCBC ? 16 : 0);
 
@@ -72,8 +73,8 @@ class AlgorithmTest {
 
     @Test
     void rejectsAValueMovedToAnotherStorageKey() throws Exception {
-        Provider provider = provider(Algorithm.AESGCM);
-        byte[] stored = provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8));
+        Provider provider = newProvider(Algorithm.AESGCM);
+        byte[] stored = provider.encrypt(ASSOCIATED_DATA, SECRET_JSON.getBytes(UTF_8));
 
         assertThatThrownBy(() -> provider.decrypt("/registry/secrets/default/two".getBytes(UTF_8), stored))
                 .isInstanceOf(GeneralSecurityException.class);

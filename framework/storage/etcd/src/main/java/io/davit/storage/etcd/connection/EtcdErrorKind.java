@@ -32,21 +32,25 @@ enum EtcdErrorKind {
     NO_RESPONSE,
     REJECTED;
 
-    private static final String QUOTA_REACHED =
+    private static final String QUOTA_REACHED_MESSAGE =
             "etcd is full: it accepts only deletions until its history is compacted, its members are"
                     + " defragmented and the alarm is disarmed (etcdctl defrag, etcdctl alarm disarm)";
 
-    static EtcdErrorKind of(StatusRuntimeException e) {
+    static EtcdErrorKind classify(StatusRuntimeException e) {
         Status status = e.getStatus();
-        String text = status.getDescription() == null ? "" : status.getDescription();
+        String description = status.getDescription() == null ? "" : status.getDescription();
         return switch (status.getCode()) {
-            case OUT_OF_RANGE -> text.contains("compacted") ? COMPACTED : FUTURE_REVISION;
+            case OUT_OF_RANGE -> description.contains("compacted") ? COMPACTED : FUTURE_REVISION;
             case RESOURCE_EXHAUSTED ->
-                text.contains("space exceeded") ? NO_SPACE : text.contains("larger than max") ? TOO_LARGE : BUSY;
-            case INVALID_ARGUMENT -> text.contains("too large") ? TOO_LARGE : REJECTED;
+                description.contains("space exceeded")
+                        ? NO_SPACE
+                        : description.contains("larger than max") ? TOO_LARGE : BUSY;
+            case INVALID_ARGUMENT -> description.contains("too large") ? TOO_LARGE : REJECTED;
             case UNAVAILABLE ->
                 // A cluster reports itself unhealthy for a few seconds after a membership change.
-                text.contains("no leader") || text.contains("unhealthy cluster") || isConnectFailure(status.getCause())
+                description.contains("no leader")
+                                || description.contains("unhealthy cluster")
+                                || isConnectFailure(status.getCause())
                         ? NOT_APPLIED
                         : NO_RESPONSE;
             case DEADLINE_EXCEEDED, CANCELLED, UNKNOWN, INTERNAL, ABORTED -> NO_RESPONSE;
@@ -64,7 +68,9 @@ enum EtcdErrorKind {
         return switch (this) {
             case COMPACTED, FUTURE_REVISION -> new RevisionRefusedException(this == COMPACTED, e);
             case NO_SPACE ->
-                write ? UnknownOutcomeException.ambiguousError(QUOTA_REACHED, e) : new StoreException(QUOTA_REACHED, e);
+                write
+                        ? UnknownOutcomeException.ambiguousError(QUOTA_REACHED_MESSAGE, e)
+                        : new StoreException(QUOTA_REACHED_MESSAGE, e);
             case BUSY -> UnavailableException.overloaded("etcd is overloaded: try again (" + reason + ")", e);
             case TOO_LARGE -> new StoreException("the value exceeds etcd's --max-request-bytes", e);
             case NOT_APPLIED -> UnavailableException.unreachable(unreachableMessage(member, reason), e);

@@ -4,7 +4,7 @@ package io.davit.storage.etcd.connection;
 record EtcdVersion(int major, int minor, int patch) {
 
     /** @param version such as {@code 3.5.13} or {@code 3.6.0-rc.1} */
-    static EtcdVersion of(String version) {
+    static EtcdVersion parse(String version) {
         int[] numbers = new int[3];
         String[] parts = version.split("[.+-]", -1);
         for (int i = 0; i < numbers.length && i < parts.length && isNumber(parts[i]); i++) {

@@ -67,7 +67,7 @@ public record Member(URI url, ManagedChannel channel) {
     }
 
     /** Returns the etcd version, such as {@code 3.4.23}. */
-    String version(Duration timeout) {
+    String fetchVersion(Duration timeout) {
         return call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), timeout)
                 .getVersion();
     }

@@ -29,14 +29,14 @@ public final class Members implements AutoCloseable {
     private static final Duration MAX_RETRY_DURATION = Duration.ofSeconds(10);
 
     /** How long all members may be unresponsive before calls fail. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration MAX_UNRESPONSIVE_DURATION = Duration.ofSeconds(5);
 
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration MIN_BACKOFF = Duration.ofMillis(20);
     private static final Duration MAX_BACKOFF = Duration.ofMillis(500);
 
     /** etcd disconnects clients that ping more often than every 5 seconds. */
-    private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
+    private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(10);
 
     private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -45,7 +45,7 @@ public final class Members implements AutoCloseable {
     private volatile int currentIndex;
 
     /** The time in nanoseconds since which no member has responded; 0 while one does. */
-    private volatile long unresponsiveSince;
+    private volatile long unresponsiveSinceNanos;
 
     private volatile boolean closed;
 
@@ -58,7 +58,8 @@ public final class Members implements AutoCloseable {
      */
     public static Members at(List<URI> urls, ChannelCredentials credentials) {
         return new Members(urls.stream()
-                .map(url -> new Member(url, GrpcChannels.openRemote(url, credentials, KEEP_ALIVE, KEEP_ALIVE_TIMEOUT)))
+                .map(url -> new Member(
+                        url, GrpcChannels.openRemote(url, credentials, KEEP_ALIVE_INTERVAL, KEEP_ALIVE_TIMEOUT)))
                 .toList());
     }
 
@@ -82,12 +83,12 @@ public final class Members implements AutoCloseable {
      * @throws StoreException if no member responds, or one rejects the request
      */
     public <Q, A> A read(MethodDescriptor<Q, A> method, Q request) {
-        return call(method, request, READ_TIMEOUT, false);
+        return callWithFailover(method, request, READ_TIMEOUT, false);
     }
 
     /** Performs a read whose response may be many megabytes. */
     public <Q, A> A readMany(MethodDescriptor<Q, A> method, Q request) {
-        return call(method, request, RANGE_TIMEOUT, false);
+        return callWithFailover(method, request, RANGE_TIMEOUT, false);
     }
 
     /**
@@ -95,7 +96,7 @@ public final class Members implements AutoCloseable {
      * @throws StoreException if it was not applied
      */
     public <Q, A> A write(MethodDescriptor<Q, A> method, Q request) {
-        return call(method, request, WRITE_TIMEOUT, true);
+        return callWithFailover(method, request, WRITE_TIMEOUT, true);
     }
 
     /** Starts a server-streaming call on one member. */
@@ -105,10 +106,10 @@ public final class Members implements AutoCloseable {
                 method,
                 request,
                 CallOptions.DEFAULT,
-                e -> EtcdErrorKind.of(e).toStoreException(member.url(), e, false));
+                e -> EtcdErrorKind.classify(e).toStoreException(member.url(), e, false));
     }
 
-    private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration timeout, boolean write) {
+    private <Q, A> A callWithFailover(MethodDescriptor<Q, A> method, Q request, Duration timeout, boolean write) {
         long startTime = System.nanoTime();
         // Leaves time to try another member if one does not respond at all.
         long maxNanos = Math.max(MAX_RETRY_DURATION.toNanos(), 2 * timeout.toNanos());
@@ -117,21 +118,21 @@ public final class Members implements AutoCloseable {
             Member member = current();
             try {
                 A response = member.call(method, request, timeout);
-                unresponsiveSince = 0;
+                unresponsiveSinceNanos = 0;
                 return response;
             } catch (StatusRuntimeException e) {
-                EtcdErrorKind etcdErrorKind = EtcdErrorKind.of(e);
+                EtcdErrorKind etcdErrorKind = EtcdErrorKind.classify(e);
                 boolean interrupted = Thread.currentThread().isInterrupted();
                 if (etcdErrorKind.isRetriable() && !interrupted) {
                     leave(member);
                 }
                 boolean retriable = etcdErrorKind == EtcdErrorKind.NOT_APPLIED
                         || (etcdErrorKind == EtcdErrorKind.NO_RESPONSE && !write);
-                boolean late = isUnresponsive() || System.nanoTime() - startTime > maxNanos;
+                boolean timedOut = isUnresponsive() || System.nanoTime() - startTime > maxNanos;
                 if (closed) {
                     throw closedException(e, write && etcdErrorKind == EtcdErrorKind.NO_RESPONSE);
                 }
-                if (interrupted || !retriable || late) {
+                if (interrupted || !retriable || timedOut) {
                     throw etcdErrorKind.toStoreException(member.url(), e, write);
                 }
                 LockSupport.parkNanos(delay.toNanos());
@@ -142,10 +143,10 @@ public final class Members implements AutoCloseable {
 
     private boolean isUnresponsive() {
         long now = System.nanoTime();
-        if (unresponsiveSince == 0) {
-            unresponsiveSince = now;
+        if (unresponsiveSinceNanos == 0) {
+            unresponsiveSinceNanos = now;
         }
-        return now - unresponsiveSince > TIMEOUT.toNanos();
+        return now - unresponsiveSinceNanos > MAX_UNRESPONSIVE_DURATION.toNanos();
     }
 
     private static StoreException closedException(Throwable cause, boolean outcomeUnknown) {

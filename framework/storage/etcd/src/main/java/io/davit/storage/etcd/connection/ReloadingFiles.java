@@ -24,7 +24,7 @@ final class ReloadingFiles<T> {
     private final List<Path> files;
     private final Reader<T> reader;
     private T value;
-    private List<FileTime> loadedTimes;
+    private List<FileTime> loadedModificationTimes;
 
     interface Reader<T> {
         T read() throws IOException, GeneralSecurityException;
@@ -37,7 +37,7 @@ final class ReloadingFiles<T> {
         this.files = files;
         this.reader = reader;
         try {
-            this.loadedTimes = modificationTimes();
+            this.loadedModificationTimes = readModificationTimes();
             this.value = reader.read();
         } catch (IOException | GeneralSecurityException | PkiException e) {
             throw new StoreException("cannot use " + files + " for etcd: " + describeError(e), e);
@@ -46,10 +46,10 @@ final class ReloadingFiles<T> {
 
     synchronized T get() {
         try {
-            List<FileTime> now = modificationTimes();
-            if (!now.equals(loadedTimes)) {
+            List<FileTime> currentTimes = readModificationTimes();
+            if (!currentTimes.equals(loadedModificationTimes)) {
                 value = reader.read();
-                loadedTimes = now;
+                loadedModificationTimes = currentTimes;
             }
         } catch (IOException | GeneralSecurityException | PkiException e) {
             LOG.log(
@@ -61,7 +61,7 @@ final class ReloadingFiles<T> {
         return value;
     }
 
-    private List<FileTime> modificationTimes() throws IOException {
+    private List<FileTime> readModificationTimes() throws IOException {
         List<FileTime> times = new ArrayList<>();
         for (Path file : files) {
             times.add(Files.getLastModifiedTime(file));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A key manager that presents the current client certificate from its files at each handshake. */
 final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
-    private static final String ALIAS = "client";
+    private static final String CLIENT_KEY_ALIAS = "client";
 
     private final ReloadingFiles<Credential> credential;
 
@@ -23,17 +23,17 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
     @Override
     public String chooseEngineClientAlias(
             String[] keyTypes, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return ALIAS;
+        return CLIENT_KEY_ALIAS;
     }
 
     @Override
     public String chooseClientAlias(String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
-        return ALIAS;
+        return CLIENT_KEY_ALIAS;
     }
 
     @Override
     public String[] getClientAliases(String keyType, Principal @Nullable [] issuers) {
-        return new String[] {ALIAS};
+        return new String[] {CLIENT_KEY_ALIAS};
     }
 
     @Override

@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchStream implements AutoCloseable {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration VERSION_REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
     private final Member member;
     private final Listener listener;
-    private @Nullable ClientCallStreamObserver<WatchRequest> requests;
+    private @Nullable ClientCallStreamObserver<WatchRequest> requestObserver;
     private volatile boolean closed;
-    private boolean reliableProgress;
+    private boolean supportsProgressRequests;
 
     private WatchStream(Member member, Listener listener) {
         this.member = member;
@@ -61,9 +61,10 @@ public final class WatchStream implements AutoCloseable {
     public static WatchStream open(Member member, ByteString start, ByteString end, long after, Listener listener) {
         WatchStream stream = new WatchStream(member, listener);
         try {
-            stream.reliableProgress = EtcdVersion.of(member.version(TIMEOUT)).hasReliableProgressNotify();
+            stream.supportsProgressRequests = EtcdVersion.parse(member.fetchVersion(VERSION_REQUEST_TIMEOUT))
+                    .hasReliableProgressNotify();
         } catch (StatusRuntimeException e) {
-            throw EtcdErrorKind.of(e).toStoreException(member.url(), e, false);
+            throw EtcdErrorKind.classify(e).toStoreException(member.url(), e, false);
         }
         stream.start(WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder()
@@ -87,17 +88,17 @@ public final class WatchStream implements AutoCloseable {
      * @throws StoreException if the watch has just ended
      */
     public boolean askProgress() {
-        if (reliableProgress && !closed) {
+        if (supportsProgressRequests && !closed) {
             send(WatchRequest.newBuilder()
                     .setProgressRequest(WatchProgressRequest.getDefaultInstance())
                     .build());
         }
-        return reliableProgress;
+        return supportsProgressRequests;
     }
 
     private synchronized void send(WatchRequest request) {
         try {
-            Objects.requireNonNull(requests).onNext(request);
+            Objects.requireNonNull(requestObserver).onNext(request);
         } catch (IllegalStateException e) {
             // The connection has just failed, which ends the call before the listener is notified.
             throw UnavailableException.unreachable("etcd at " + member.url() + " closed the watch", e);
@@ -115,7 +116,7 @@ public final class WatchStream implements AutoCloseable {
     public void close() {
         closed = true;
         synchronized (this) {
-            Objects.requireNonNull(requests).cancel("no longer needed", null);
+            Objects.requireNonNull(requestObserver).cancel("no longer needed", null);
         }
     }
 
@@ -123,7 +124,7 @@ public final class WatchStream implements AutoCloseable {
 
         @Override
         public void beforeStart(ClientCallStreamObserver<WatchRequest> stream) {
-            requests = stream;
+            requestObserver = stream;
         }
 
         @Override
@@ -148,7 +149,7 @@ public final class WatchStream implements AutoCloseable {
         @Override
         public void onError(Throwable failure) {
             StoreException cause = failure instanceof StatusRuntimeException rejection
-                    ? EtcdErrorKind.of(rejection).toStoreException(member.url(), rejection, false)
+                    ? EtcdErrorKind.classify(rejection).toStoreException(member.url(), rejection, false)
                     : new StoreException("the etcd watch failed: " + failure.getMessage(), failure);
             terminate(cause);
         }

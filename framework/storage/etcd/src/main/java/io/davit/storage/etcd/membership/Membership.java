@@ -90,14 +90,14 @@ public final class Membership implements AutoCloseable {
     }
 
     /**
-     * @param later the part of etcd's error message that means the change must be retried later
+     * @param retriableMessage the part of etcd's error message that means the change must be retried later
      */
-    private static boolean tryChange(String later, Runnable change) {
+    private static boolean tryChange(String retriableMessage, Runnable change) {
         try {
             change.run();
             return true;
         } catch (StoreException e) {
-            if (String.valueOf(e.getMessage()).contains(later)) {
+            if (String.valueOf(e.getMessage()).contains(retriableMessage)) {
                 return false;
             }
             throw e;

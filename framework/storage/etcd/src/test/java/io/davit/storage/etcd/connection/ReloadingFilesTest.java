@@ -16,7 +16,7 @@ class ReloadingFilesTest {
     Path directory;
 
     @Test
-    void readsAFileAgainWhenItHasChanged() throws IOException {
+    void reloadsChangedFileAndKeepsLastValidValue() throws IOException {
         Path file = Files.writeString(directory.resolve("a"), "one");
         ReloadingFiles<String> content = new ReloadingFiles<>(List.of(file), () -> Files.readString(file));
         assertThat(content.get()).isEqualTo("one");

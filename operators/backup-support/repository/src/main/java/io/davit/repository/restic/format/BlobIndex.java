@@ -28,43 +28,43 @@ public final class BlobIndex implements AutoCloseable {
 
     private final List<Pack> packs = new ArrayList<>();
     private final Set<ContentHash> packIds = new HashSet<>();
-    private final MappedFile entries = new MappedFile();
+    private final MappedFile entriesFile = new MappedFile();
 
     /** A hash table with linear probing. A slot holds a blob's number plus one. */
-    private MappedFile table = new MappedFile();
+    private MappedFile hashTable = new MappedFile();
 
     private final long multiplier = new SecureRandom().nextLong() | 1;
     private int tableBits = 10;
-    private int count;
+    private int blobCount;
 
     /** Adds a pack. A blob that is in several packs is found in the first. */
     public synchronized Pack addPack(ContentHash id, Iterator<Blob> blobs) {
-        int first = count;
+        int first = blobCount;
         blobs.forEachRemaining(this::append);
         packIds.add(id);
-        packs.add(new Pack(id, first, count));
+        packs.add(new Pack(id, first, blobCount));
         return packs.getLast();
     }
 
     private void append(Blob blob) {
-        entry(count)
+        entryBuffer(blobCount)
                 .put(blob.id().bytes())
                 .putInt(blob.isTree() ? 1 : 0)
                 .putInt(blob.offset())
                 .putInt(blob.length())
                 .putInt(blob.uncompressedLength())
                 .putInt(packs.size());
-        insert(count++);
-        if (count > 1L << (tableBits - 1)) {
-            table.close();
-            table = new MappedFile();
+        insert(blobCount++);
+        if (blobCount > 1L << (tableBits - 1)) {
+            hashTable.close();
+            hashTable = new MappedFile();
             tableBits += 2;
-            IntStream.range(0, count).forEach(this::insert);
+            IntStream.range(0, blobCount).forEach(this::insert);
         }
     }
 
     private void insert(int number) {
-        Blob blob = blob(number);
+        Blob blob = getBlob(number);
         ByteBuffer slot = findSlot(blob.id(), blob.isTree());
         if (slot.getInt(0) == 0) {
             slot.putInt(0, number + 1);
@@ -72,11 +72,11 @@ public final class BlobIndex implements AutoCloseable {
     }
 
     private ByteBuffer findSlot(ContentHash id, boolean tree) {
-        long hash = (((id.first() * multiplier + id.second()) * multiplier + id.third()) * multiplier + id.fourth())
+        long hash = (((id.word0() * multiplier + id.word1()) * multiplier + id.word2()) * multiplier + id.word3())
                 * multiplier;
         for (long at = hash >>> (Long.SIZE - tableBits); ; at++) {
-            ByteBuffer slot = table.slice(at * Integer.BYTES, Integer.BYTES);
-            Blob occupant = slot.getInt(0) == 0 ? null : blob(slot.getInt(0) - 1);
+            ByteBuffer slot = hashTable.slice(at * Integer.BYTES, Integer.BYTES);
+            Blob occupant = slot.getInt(0) == 0 ? null : getBlob(slot.getInt(0) - 1);
             if (occupant == null || (occupant.isTree() == tree && occupant.id().equals(id))) {
                 return slot;
             }
@@ -88,13 +88,13 @@ public final class BlobIndex implements AutoCloseable {
         return findSlot(id, tree).getInt(0) - 1;
     }
 
-    public synchronized Blob blob(int number) {
-        ByteBuffer entry = entry(number);
+    public synchronized Blob getBlob(int number) {
+        ByteBuffer entry = entryBuffer(number);
         return new Blob(ContentHash.read(entry), entry.getInt() == 1, entry.getInt(), entry.getInt(), entry.getInt());
     }
 
-    public synchronized Pack packOf(int number) {
-        return packs.get(entry(number).getInt(ENTRY_SIZE - Integer.BYTES));
+    public synchronized Pack getPackForBlob(int number) {
+        return packs.get(entryBuffer(number).getInt(ENTRY_SIZE - Integer.BYTES));
     }
 
     public synchronized boolean hasPack(ContentHash id) {
@@ -105,16 +105,16 @@ public final class BlobIndex implements AutoCloseable {
         return List.copyOf(packs);
     }
 
-    private ByteBuffer entry(int number) {
+    private ByteBuffer entryBuffer(int number) {
         if (number == ABSENT) {
             throw new FormatException("a blob is in none of the packs");
         }
-        return entries.slice((long) number * ENTRY_SIZE, ENTRY_SIZE);
+        return entriesFile.slice((long) number * ENTRY_SIZE, ENTRY_SIZE);
     }
 
     @Override
     public synchronized void close() {
-        entries.close();
-        table.close();
+        entriesFile.close();
+        hashTable.close();
     }
 }

@@ -12,26 +12,26 @@ import java.util.function.Function;
 public final class BlobReader {
 
     private static final int BLOCK_SIZE = 256 << 10;
-    private static final int CACHED_BLOCKS = 32;
+    private static final int MAX_CACHED_BLOCKS = 32;
 
     private record Block(ContentHash pack, int number) {}
 
     private final ResticKey key;
     private final BlobIndex index;
-    private final Function<ContentHash, PackFile.Ranges> packs;
-    private final Consumer<ContentHash> onDamage;
-    private final LinkedHashMap<Block, byte[]> cache = new LinkedHashMap<>(CACHED_BLOCKS, 1, true);
+    private final Function<ContentHash, PackFile.RangeReader> packReaderFactory;
+    private final Consumer<ContentHash> onCorruption;
+    private final LinkedHashMap<Block, byte[]> cache = new LinkedHashMap<>(MAX_CACHED_BLOCKS, 1, true);
 
-    /** @param onDamage receives the ID of a pack before a {@link FormatException} reports its damage */
+    /** @param onCorruption receives the ID of a pack before a {@link FormatException} reports its damage */
     public BlobReader(
             ResticKey key,
             BlobIndex index,
-            Function<ContentHash, PackFile.Ranges> packs,
-            Consumer<ContentHash> onDamage) {
+            Function<ContentHash, PackFile.RangeReader> packReaderFactory,
+            Consumer<ContentHash> onCorruption) {
         this.key = key;
         this.index = index;
-        this.packs = packs;
-        this.onDamage = onDamage;
+        this.packReaderFactory = packReaderFactory;
+        this.onCorruption = onCorruption;
     }
 
     BlobIndex index() {
@@ -55,16 +55,16 @@ public final class BlobReader {
     }
 
     private <T> T read(int number, BiFunction<Blob, byte[], T> decoder) {
-        Blob blob = index.blob(number);
-        ContentHash pack = index.packOf(number).id();
+        Blob blob = index.getBlob(number);
+        ContentHash pack = index.getPackForBlob(number).id();
         try {
             return decoder.apply(
                     blob,
                     blob.length() > BLOCK_SIZE
-                            ? packs.apply(pack).read(blob.offset(), blob.length())
+                            ? packReaderFactory.apply(pack).read(blob.offset(), blob.length())
                             : readFromBlocks(pack, blob));
         } catch (FormatException e) {
-            onDamage.accept(pack);
+            onCorruption.accept(pack);
             throw new FormatException("pack " + pack + " is damaged: " + e.getMessage(), e);
         }
     }
@@ -75,8 +75,8 @@ public final class BlobReader {
             int at = blob.offset() + stored.position();
             byte[] block = cache.computeIfAbsent(
                     new Block(pack, at / BLOCK_SIZE),
-                    each -> packs.apply(pack).read(each.number() * BLOCK_SIZE, BLOCK_SIZE));
-            if (cache.size() > CACHED_BLOCKS) {
+                    each -> packReaderFactory.apply(pack).read(each.number() * BLOCK_SIZE, BLOCK_SIZE));
+            if (cache.size() > MAX_CACHED_BLOCKS) {
                 cache.pollFirstEntry();
             }
             if (block.length <= at % BLOCK_SIZE) {

@@ -5,12 +5,12 @@ public final class ChunkerPolynomial {
 
     private static final int DEGREE = 53;
     private static final long LEADING_BIT = 1L << DEGREE;
-    private static final long X = 2;
+    private static final long POLYNOMIAL_X = 2;
 
     private ChunkerPolynomial() {}
 
     /** Returns the first irreducible polynomial from a random starting point. */
-    public static long from(long seed) {
+    public static long fromSeed(long seed) {
         for (long next = seed; ; next += 2) {
             long candidate = (next & (LEADING_BIT - 1)) | LEADING_BIT | 1;
             if (isIrreducible(candidate)) {
@@ -21,11 +21,11 @@ public final class ChunkerPolynomial {
 
     /** Rabin's test, which for a prime degree n reduces to x^(2^n) = x. */
     private static boolean isIrreducible(long polynomial) {
-        long power = X;
+        long power = POLYNOMIAL_X;
         for (int i = 0; i < DEGREE; i++) {
             power = square(power, polynomial);
         }
-        return power == X;
+        return power == POLYNOMIAL_X;
     }
 
     private static long square(long value, long modulus) {

@@ -20,22 +20,22 @@ public final class FileNode {
     private static final int MAX_ATTRIBUTE_BYTES = 1 << 20;
 
     /** The bits of Go's {@code fs.FileMode}. */
-    private static final long SETUID = 1 << 23;
+    private static final long SETUID_BIT = 1 << 23;
 
-    private static final long SETGID = 1 << 22;
-    private static final long STICKY = 1 << 20;
+    private static final long SETGID_BIT = 1 << 22;
+    private static final long STICKY_BIT = 1 << 20;
 
     String rawPath = "";
     String linkTarget = "";
     String inode = "";
     long linkCount;
     long device;
-    int[] chunks = {};
-    int subtree = BlobIndex.ABSENT;
+    int[] chunkNumbers = {};
+    int subtreeNumber = BlobIndex.ABSENT;
     final Map<String, String> attributes = new LinkedHashMap<>();
 
     private String type = "";
-    private String modified = "1970-01-01T00:00:00Z";
+    private String modificationTime = "1970-01-01T00:00:00Z";
     private long mode;
     private long uid;
     private long gid;
@@ -54,7 +54,7 @@ public final class FileNode {
                 case "name" -> name = RawNames.unquote(json.getString());
                 case "type" -> type = json.getString();
                 case "mode" -> mode = json.getLongValue();
-                case "mtime" -> modified = json.getString();
+                case "mtime" -> modificationTime = json.getString();
                 case "uid" -> uid = json.getLongValue();
                 case "gid" -> gid = json.getLongValue();
                 case "size" -> size = json.getLongValue();
@@ -62,11 +62,11 @@ public final class FileNode {
                 case "device_id" -> fileSystem = json.getNumberValue().toString();
                 case "links" -> linkCount = json.getLongValue();
                 case "device" -> device = json.getNumberValue().longValue();
-                case "linktarget" -> linkTarget = RawNames.fromText(json.getString());
+                case "linktarget" -> linkTarget = RawNames.encodeUtf8(json.getString());
                 case "linktarget_raw" -> linkTarget = readBase64(json);
                 case "extended_attributes" -> readAttributes(json);
                 case "content" -> readChunks(json, index);
-                case "subtree" -> subtree = index.find(ContentHash.parse(json.getString()), true);
+                case "subtree" -> subtreeNumber = index.find(ContentHash.parse(json.getString()), true);
                 default -> {}
             }
         }
@@ -86,7 +86,7 @@ public final class FileNode {
                 }
                 numbers.add(index.find(ContentHash.parse(json.getString()), false));
             }
-            chunks = numbers.build().toArray();
+            chunkNumbers = numbers.build().toArray();
         }
     }
 
@@ -94,8 +94,9 @@ public final class FileNode {
         attributes.clear();
         if (json.isExpectedStartArrayToken()) {
             for (int bytes = 0; json.nextToken() == JsonToken.START_OBJECT; json.nextToken()) {
-                String name = RawNames.fromText(JsonFiles.seek(json, "name").getString());
-                String value = readBase64(JsonFiles.seek(json, "value"));
+                String name = RawNames.encodeUtf8(
+                        JsonFiles.seekToProperty(json, "name").getString());
+                String value = readBase64(JsonFiles.seekToProperty(json, "value"));
                 attributes.put(name, value);
                 bytes += name.length() + value.length() + Long.SIZE;
                 if (bytes > MAX_ATTRIBUTE_BYTES) {
@@ -113,7 +114,7 @@ public final class FileNode {
 
     /** Returns the path below the volume's root directory, whose own path is empty. */
     public String path() {
-        return RawNames.toText(rawPath);
+        return RawNames.decodeUtf8(rawPath);
     }
 
     /** Returns {@code file}, {@code dir}, {@code symlink}, {@code dev}, {@code chardev} or {@code fifo}. */
@@ -128,14 +129,14 @@ public final class FileNode {
     /** Returns the permission bits as {@code chmod} takes them. */
     public int mode() {
         return (int) (mode & 0777)
-                | ((mode & SETUID) == 0 ? 0 : 04000)
-                | ((mode & SETGID) == 0 ? 0 : 02000)
-                | ((mode & STICKY) == 0 ? 0 : 01000);
+                | ((mode & SETUID_BIT) == 0 ? 0 : 04000)
+                | ((mode & SETGID_BIT) == 0 ? 0 : 02000)
+                | ((mode & STICKY_BIT) == 0 ? 0 : 01000);
     }
 
-    public Instant modified() {
+    public Instant modificationTime() {
         try {
-            return Instant.parse(modified);
+            return Instant.parse(modificationTime);
         } catch (DateTimeException e) {
             throw new FormatException("a file has an invalid modification time", e);
         }
@@ -158,7 +159,7 @@ public final class FileNode {
     }
 
     /** Returns the {@linkplain BlobIndex numbers} of a file's chunks, or that of a directory's tree. */
-    public IntStream blobs() {
-        return isDirectory() ? IntStream.of(subtree) : IntStream.of(chunks);
+    public IntStream blobNumbers() {
+        return isDirectory() ? IntStream.of(subtreeNumber) : IntStream.of(chunkNumbers);
     }
 }

@@ -29,7 +29,7 @@ public final class IndexFile {
     public static void write(ResticKey key, BlobIndex index, Collection<BlobIndex.Pack> packs, Consumer<byte[]> files) {
         for (Iterator<BlobIndex.Pack> remaining = packs.iterator(); remaining.hasNext(); ) {
             ByteArrayOutputStream file = new ByteArrayOutputStream();
-            file.write(JsonFiles.COMPRESSED);
+            file.write(JsonFiles.COMPRESSED_FORMAT_BYTE);
             try (JsonGenerator json = Json.mapper().createGenerator(new ZstdOutputStreamNoFinalizer(file, 1))) {
                 json.writeStartObject().writeArrayPropertyStart("packs");
                 for (int blobs = 0; blobs < TARGET_BLOB_COUNT && remaining.hasNext(); ) {
@@ -37,7 +37,7 @@ public final class IndexFile {
                     json.writeStartObject()
                             .writeStringProperty("id", pack.id().toString())
                             .writeArrayPropertyStart("blobs");
-                    pack.blobs().forEach(number -> write(json, index.blob(number)));
+                    pack.blobs().forEach(number -> write(json, index.getBlob(number)));
                     json.writeEndArray().writeEndObject();
                     blobs += pack.end() - pack.first();
                 }
@@ -60,15 +60,17 @@ public final class IndexFile {
     }
 
     /** Adds the wanted packs of a file from {@link #write} to the index, and returns the IDs of all its packs. */
-    public static List<ContentHash> read(ResticKey key, byte[] file, Predicate<ContentHash> desired, BlobIndex index) {
+    public static List<ContentHash> read(
+            ResticKey key, byte[] file, Predicate<ContentHash> packFilter, BlobIndex index) {
         List<ContentHash> packs = new ArrayList<>();
         try (JsonParser json = JsonFiles.open(key, file)) {
-            JsonFiles.seek(json, "packs");
+            JsonFiles.seekToProperty(json, "packs");
             while (json.nextToken() == JsonToken.START_OBJECT) {
-                ContentHash pack = ContentHash.parse(JsonFiles.seek(json, "id").getString());
+                ContentHash pack =
+                        ContentHash.parse(JsonFiles.seekToProperty(json, "id").getString());
                 packs.add(pack);
-                JsonFiles.seek(json, "blobs");
-                if (desired.test(pack)) {
+                JsonFiles.seekToProperty(json, "blobs");
+                if (packFilter.test(pack)) {
                     index.addPack(
                             pack,
                             Stream.generate(json::nextToken)
@@ -88,11 +90,11 @@ public final class IndexFile {
 
     private static Blob readBlob(JsonParser json) {
         Blob blob = new Blob(
-                ContentHash.parse(JsonFiles.seek(json, "id").getString()),
-                JsonFiles.seek(json, "type").getString().equals("tree"),
-                JsonFiles.seek(json, "offset").getIntValue(),
-                JsonFiles.seek(json, "length").getIntValue(),
-                JsonFiles.seek(json, "uncompressed_length").getIntValue());
+                ContentHash.parse(JsonFiles.seekToProperty(json, "id").getString()),
+                JsonFiles.seekToProperty(json, "type").getString().equals("tree"),
+                JsonFiles.seekToProperty(json, "offset").getIntValue(),
+                JsonFiles.seekToProperty(json, "length").getIntValue(),
+                JsonFiles.seekToProperty(json, "uncompressed_length").getIntValue());
         json.nextToken();
         return blob;
     }

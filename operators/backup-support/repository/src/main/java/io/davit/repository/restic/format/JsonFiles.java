@@ -15,7 +15,7 @@ import tools.jackson.core.json.JsonFactory;
 final class JsonFiles {
 
     /** The first byte of an index or snapshot file that is compressed. */
-    static final int COMPRESSED = 2;
+    static final int COMPRESSED_FORMAT_BYTE = 2;
 
     private static final int MAX_WINDOW_LOG = 23;
 
@@ -26,14 +26,16 @@ final class JsonFiles {
 
     private JsonFiles() {}
 
-    static JsonParser parser(InputStream json) {
+    static JsonParser createParser(InputStream json) {
         return FACTORY.createParser(ObjectReadContext.empty(), json);
     }
 
     static JsonParser open(ResticKey key, byte[] file) throws IOException {
         byte[] plain = key.decrypt(file);
-        return parser(
-                plain.length > 0 && plain[0] == COMPRESSED ? decompress(plain, 1) : new ByteArrayInputStream(plain));
+        return createParser(
+                plain.length > 0 && plain[0] == COMPRESSED_FORMAT_BYTE
+                        ? decompress(plain, 1)
+                        : new ByteArrayInputStream(plain));
     }
 
     static InputStream decompress(byte[] bytes, int from) throws IOException {
@@ -54,7 +56,7 @@ final class JsonFiles {
     }
 
     /** Advances to the value of a later property of the current object, or of the root object. */
-    static JsonParser seek(JsonParser json, String property) {
+    static JsonParser seekToProperty(JsonParser json, String property) {
         if (!json.hasCurrentToken()) {
             json.nextToken();
         }

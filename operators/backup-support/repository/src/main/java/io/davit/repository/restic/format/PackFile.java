@@ -9,13 +9,13 @@ import java.util.Iterator;
 /** A file in {@code data/}: encrypted blobs, an encrypted header that lists them, and the length of that header. */
 public final class PackFile {
 
-    private static final int TREE = 1;
-    private static final int COMPRESSED = 2;
+    private static final int TREE_FLAG = 1;
+    private static final int COMPRESSED_FLAG = 2;
     private static final int MAX_ENTRY_SIZE = 41;
     private static final int MAX_HEADER_SIZE = (16 << 20) + 64;
 
     /** Reads a range of a pack. */
-    public interface Ranges {
+    public interface RangeReader {
         byte[] read(int from, int length);
     }
 
@@ -25,8 +25,8 @@ public final class PackFile {
     /** Appends a blob as another pack stores it. */
     public void add(Blob blob, byte[] stored) {
         boolean compressed = blob.uncompressedLength() > 0;
-        ByteBuffer entry = littleEndian(new byte[MAX_ENTRY_SIZE])
-                .put((byte) ((blob.isTree() ? TREE : 0) | (compressed ? COMPRESSED : 0)))
+        ByteBuffer entry = wrapLittleEndian(new byte[MAX_ENTRY_SIZE])
+                .put((byte) ((blob.isTree() ? TREE_FLAG : 0) | (compressed ? COMPRESSED_FLAG : 0)))
                 .putInt(stored.length);
         if (compressed) {
             entry.putInt(blob.uncompressedLength());
@@ -45,7 +45,7 @@ public final class PackFile {
         byte[] sealed = key.encrypt(header.toByteArray());
         blobs.writeBytes(sealed);
         blobs.writeBytes(
-                littleEndian(new byte[Integer.BYTES]).putInt(sealed.length).array());
+                wrapLittleEndian(new byte[Integer.BYTES]).putInt(sealed.length).array());
         byte[] file = blobs.toByteArray();
         blobs.reset();
         header.reset();
@@ -53,15 +53,15 @@ public final class PackFile {
     }
 
     /** Reads and validates the header of a pack, and returns its blobs in order. */
-    public static Iterable<Blob> readHeader(ResticKey key, long size, Ranges pack) {
+    public static Iterable<Blob> readHeader(ResticKey key, long size, RangeReader pack) {
         int end = (int) size - Integer.BYTES;
         byte[] trailer = end < 0 ? new byte[0] : pack.read(end, Integer.BYTES);
-        int length = trailer.length == Integer.BYTES ? littleEndian(trailer).getInt() : 0;
+        int length = trailer.length == Integer.BYTES ? wrapLittleEndian(trailer).getInt() : 0;
         if (length <= 0 || length > Math.min(end, MAX_HEADER_SIZE)) {
             throw new FormatException("it has no header");
         }
         byte[] entries = key.decrypt(pack.read(end - length, length));
-        Iterable<Blob> blobs = () -> new Entries(littleEndian(entries));
+        Iterable<Blob> blobs = () -> new HeaderIterator(wrapLittleEndian(entries));
         long total = 0;
         for (Blob blob : blobs) {
             total += blob.length();
@@ -72,16 +72,16 @@ public final class PackFile {
         return blobs;
     }
 
-    private static ByteBuffer littleEndian(byte[] bytes) {
+    private static ByteBuffer wrapLittleEndian(byte[] bytes) {
         return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    private static final class Entries implements Iterator<Blob> {
+    private static final class HeaderIterator implements Iterator<Blob> {
 
         private final ByteBuffer header;
         private int offset;
 
-        Entries(ByteBuffer header) {
+        HeaderIterator(ByteBuffer header) {
             this.header = header;
         }
 
@@ -93,13 +93,14 @@ public final class PackFile {
         @Override
         public Blob next() {
             int type = header.get(header.position()) & 0xff;
-            boolean compressed = (type & COMPRESSED) != 0;
-            if (type > (TREE | COMPRESSED) || header.remaining() < MAX_ENTRY_SIZE - (compressed ? 0 : Integer.BYTES)) {
+            boolean compressed = (type & COMPRESSED_FLAG) != 0;
+            if (type > (TREE_FLAG | COMPRESSED_FLAG)
+                    || header.remaining() < MAX_ENTRY_SIZE - (compressed ? 0 : Integer.BYTES)) {
                 throw new FormatException("its header is invalid");
             }
             int length = header.position(header.position() + 1).getInt();
             int uncompressed = compressed ? header.getInt() : 0;
-            Blob blob = new Blob(ContentHash.read(header), (type & TREE) != 0, offset, length, uncompressed);
+            Blob blob = new Blob(ContentHash.read(header), (type & TREE_FLAG) != 0, offset, length, uncompressed);
             offset += length;
             return blob;
         }

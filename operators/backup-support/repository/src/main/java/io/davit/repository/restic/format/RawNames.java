@@ -13,17 +13,17 @@ final class RawNames {
 
     private RawNames() {}
 
-    static String fromText(String text) {
+    static String encodeUtf8(String text) {
         return new String(text.getBytes(UTF_8), ISO_8859_1);
     }
 
-    static String toText(String raw) {
+    static String decodeUtf8(String raw) {
         return new String(raw.getBytes(ISO_8859_1), UTF_8);
     }
 
     /** Reverses Go's {@code strconv.Quote}, with which restic stores names. */
     static String unquote(String quoted) {
-        String in = fromText(quoted);
+        String in = encodeUtf8(quoted);
         StringBuilder raw = new StringBuilder();
         for (int at = 0; at < in.length(); ) {
             char next = in.charAt(at++);
@@ -41,7 +41,7 @@ final class RawNames {
             int code = digits == 0
                     ? ESCAPED_CHARACTERS.charAt(ESCAPE_LETTERS.indexOf(kind))
                     : HexFormat.fromHexDigits(in, at, at + digits);
-            raw.append(digits > 2 ? fromText(Character.toString(code)) : Character.toString(code));
+            raw.append(digits > 2 ? encodeUtf8(Character.toString(code)) : Character.toString(code));
             at += digits;
         }
         return raw.toString();

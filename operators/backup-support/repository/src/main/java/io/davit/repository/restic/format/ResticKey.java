@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Encrypts with AES-256-CTR and authenticates with Poly1305-AES. Thread-safe. */
 public final class ResticKey {
 
-    public static final int LENGTH = 64;
+    public static final int KEY_LENGTH_BYTES = 64;
     public static final int NONCE_LENGTH = 16;
     public static final int SALT_LENGTH = 64;
 
@@ -48,15 +48,15 @@ public final class ResticKey {
     public ResticKey(byte[] key) {
         this.encryptionKey = Arrays.copyOfRange(key, 0, 32);
         this.macK = Arrays.copyOfRange(key, 32, 48);
-        this.macR = Arrays.copyOfRange(key, 48, LENGTH);
+        this.macR = Arrays.copyOfRange(key, 48, KEY_LENGTH_BYTES);
     }
 
     /** Returns the key file with which a password unlocks this key. The same arguments give the same file. */
-    public byte[] keyFile(String password, byte[] salt) {
+    public byte[] createKeyFile(String password, byte[] salt) {
         ObjectNode master = Json.object().put("encrypt", encryptionKey);
         master.putObject("mac").put("k", macK).put("r", macR);
         ResticKey wrapping = new ResticKey(
-                SCrypt.generate(password.getBytes(UTF_8), salt, SCRYPT_COST, SCRYPT_BLOCK_SIZE, 1, LENGTH));
+                SCrypt.generate(password.getBytes(UTF_8), salt, SCRYPT_COST, SCRYPT_BLOCK_SIZE, 1, KEY_LENGTH_BYTES));
         return Json.bytes(Json.object()
                 .put("username", "davit")
                 .put("kdf", "scrypt")
@@ -76,19 +76,19 @@ public final class ResticKey {
     /** @param nonce must never be used for other content */
     public byte[] encrypt(byte[] plain, byte[] nonce) {
         byte[] sealed = Arrays.copyOf(nonce, plain.length + OVERHEAD_BYTES);
-        applyKeyStream(cipher(nonce), plain, 0, sealed, NONCE_LENGTH, plain.length);
-        System.arraycopy(mac(sealed), 0, sealed, sealed.length - MAC_LENGTH, MAC_LENGTH);
+        applyKeyStream(initCipher(nonce), plain, 0, sealed, NONCE_LENGTH, plain.length);
+        System.arraycopy(computeMac(sealed), 0, sealed, sealed.length - MAC_LENGTH, MAC_LENGTH);
         return sealed;
     }
 
     public byte[] decrypt(byte[] sealed) {
         if (sealed.length < OVERHEAD_BYTES
                 || !MessageDigest.isEqual(
-                        mac(sealed), Arrays.copyOfRange(sealed, sealed.length - MAC_LENGTH, sealed.length))) {
-            throw macMismatch();
+                        computeMac(sealed), Arrays.copyOfRange(sealed, sealed.length - MAC_LENGTH, sealed.length))) {
+            throw macMismatchException();
         }
         byte[] plain = new byte[sealed.length - OVERHEAD_BYTES];
-        applyKeyStream(cipher(sealed), sealed, NONCE_LENGTH, plain, 0, plain.length);
+        applyKeyStream(initCipher(sealed), sealed, NONCE_LENGTH, plain, 0, plain.length);
         return plain;
     }
 
@@ -96,9 +96,9 @@ public final class ResticKey {
     InputStream decrypt(InputStream sealed, int sealedLength) throws IOException {
         byte[] nonce = sealed.readNBytes(NONCE_LENGTH);
         if (nonce.length < NONCE_LENGTH) {
-            throw macMismatch();
+            throw macMismatchException();
         }
-        Cipher cipher = cipher(nonce);
+        Cipher cipher = initCipher(nonce);
         Poly1305 mac = startMac(nonce);
         return new BulkInputStream() {
             private final byte[] buffer = new byte[4 * SLICE_SIZE];
@@ -113,8 +113,8 @@ public final class ResticKey {
                 mac.update(buffer, 0, count);
                 remaining -= count;
                 if (count == 0
-                        || (remaining == 0 && !MessageDigest.isEqual(finish(mac), sealed.readNBytes(MAC_LENGTH)))) {
-                    throw macMismatch();
+                        || (remaining == 0 && !MessageDigest.isEqual(finishMac(mac), sealed.readNBytes(MAC_LENGTH)))) {
+                    throw macMismatchException();
                 }
                 applyKeyStream(cipher, buffer, 0, into, offset, count);
                 return count;
@@ -122,11 +122,11 @@ public final class ResticKey {
         };
     }
 
-    private static FormatException macMismatch() {
+    private static FormatException macMismatchException() {
         return new FormatException("its authentication code does not match");
     }
 
-    private Cipher cipher(byte[] nonce) {
+    private Cipher initCipher(byte[] nonce) {
         try {
             Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
             cipher.init(
@@ -149,10 +149,10 @@ public final class ResticKey {
         }
     }
 
-    private byte[] mac(byte[] sealed) {
+    private byte[] computeMac(byte[] sealed) {
         Poly1305 mac = startMac(sealed);
         mac.update(sealed, NONCE_LENGTH, sealed.length - OVERHEAD_BYTES);
-        return finish(mac);
+        return finishMac(mac);
     }
 
     private Poly1305 startMac(byte[] nonce) {
@@ -165,7 +165,7 @@ public final class ResticKey {
         return mac;
     }
 
-    private static byte[] finish(Poly1305 mac) {
+    private static byte[] finishMac(Poly1305 mac) {
         byte[] code = new byte[MAC_LENGTH];
         mac.doFinal(code, 0);
         return code;

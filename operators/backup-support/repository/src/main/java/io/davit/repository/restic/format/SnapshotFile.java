@@ -14,19 +14,19 @@ public final class SnapshotFile {
 
     private SnapshotFile() {}
 
-    public static byte[] write(ResticKey key, ContentHash tree, Instant time, String host, List<String> tags) {
+    public static byte[] encode(ResticKey key, ContentHash tree, Instant time, String host, List<String> tags) {
         ObjectNode json = Json.object()
                 .put("time", time.toString())
                 .put("tree", tree.toString())
                 .put("hostname", host);
-        json.putArray("paths").add("/" + TreeWalker.ROOT);
+        json.putArray("paths").add("/" + TreeWalker.ROOT_DIRECTORY_NAME);
         tags.forEach(json.putArray("tags")::add);
         return key.encrypt(Json.bytes(json));
     }
 
     public static ContentHash readTree(ResticKey key, byte[] file) {
         try (JsonParser json = JsonFiles.open(key, file)) {
-            return ContentHash.parse(JsonFiles.seek(json, "tree").getString());
+            return ContentHash.parse(JsonFiles.seekToProperty(json, "tree").getString());
         } catch (IOException | JacksonException | IllegalArgumentException e) {
             throw new FormatException("it is not a snapshot", e);
         }

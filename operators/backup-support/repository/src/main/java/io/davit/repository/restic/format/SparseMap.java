@@ -15,10 +15,10 @@ final class SparseMap {
     private static final ContentHash ZERO_CHUNK_HASH = ContentHash.of(new byte[512 << 10]);
 
     /** The end of each hole by its start. Both are multiples of tar's block size. */
-    private final NavigableMap<Long, Long> holes = new TreeMap<>();
+    private final NavigableMap<Long, Long> holeEndsByStart = new TreeMap<>();
 
     private long size;
-    private long zerosFrom;
+    private long zeroRunStart;
 
     static boolean isZeroChunk(Blob chunk) {
         return chunk.id().equals(ZERO_CHUNK_HASH);
@@ -27,9 +27,10 @@ final class SparseMap {
     void add(Blob chunk, boolean allowHole) {
         size += chunk.size();
         if (allowHole && isZeroChunk(chunk)) {
-            holes.put(zerosFrom + TarHeader.padding(zerosFrom), size - size % TarHeader.BLOCK_SIZE);
+            holeEndsByStart.put(
+                    zeroRunStart + TarHeader.paddingLength(zeroRunStart), size - size % TarHeader.BLOCK_SIZE);
         } else {
-            zerosFrom = size;
+            zeroRunStart = size;
         }
     }
 
@@ -39,14 +40,14 @@ final class SparseMap {
 
     long dataSize() {
         return size
-                - holes.entrySet().stream()
+                - holeEndsByStart.entrySet().stream()
                         .mapToLong(hole -> hole.getValue() - hole.getKey())
                         .sum();
     }
 
     /** Returns how many bytes of a chunk are outside the holes. */
     int dataSize(long from, int length) {
-        Map.Entry<Long, Long> hole = holes.lowerEntry(from + length);
+        Map.Entry<Long, Long> hole = holeEndsByStart.lowerEntry(from + length);
         return hole == null
                 ? length
                 : length - (int) Math.max(0, Math.min(hole.getValue(), from + length) - Math.max(hole.getKey(), from));
@@ -54,16 +55,17 @@ final class SparseMap {
 
     /** Returns the blocks that precede the data; none if there are no holes. */
     byte[] encode() {
-        if (holes.isEmpty()) {
+        if (holeEndsByStart.isEmpty()) {
             return new byte[0];
         }
-        StringBuilder map = new StringBuilder().append(holes.size() + 1).append('\n');
+        StringBuilder map =
+                new StringBuilder().append(holeEndsByStart.size() + 1).append('\n');
         long from = 0;
-        for (Map.Entry<Long, Long> hole : holes.entrySet()) {
+        for (Map.Entry<Long, Long> hole : holeEndsByStart.entrySet()) {
             map.append(from).append('\n').append(hole.getKey() - from).append('\n');
             from = hole.getValue();
         }
         map.append(from).append('\n').append(size - from).append('\n');
-        return Arrays.copyOf(map.toString().getBytes(US_ASCII), map.length() + TarHeader.padding(map.length()));
+        return Arrays.copyOf(map.toString().getBytes(US_ASCII), map.length() + TarHeader.paddingLength(map.length()));
     }
 }

@@ -21,7 +21,7 @@ final class TarHeader {
 
     private final FileNode node;
     private final String name;
-    private final StringBuilder records = new StringBuilder();
+    private final StringBuilder paxRecords = new StringBuilder();
 
     TarHeader(FileNode node) {
         this.node = node;
@@ -37,7 +37,7 @@ final class TarHeader {
     }
 
     byte[] encode(char type, String link, long size) {
-        Instant time = node.modified();
+        Instant time = node.modificationTime();
         addRecord("path", name);
         addRecord(
                 "mtime",
@@ -49,15 +49,15 @@ final class TarHeader {
         }
         node.attributes.forEach((key, value) ->
                 addRecord("SCHILY.xattr." + key.replace("%", "%25").replace("=", "%3D"), value));
-        int end = BLOCK_SIZE + records.length() + padding(records.length());
+        int end = BLOCK_SIZE + paxRecords.length() + paddingLength(paxRecords.length());
         return ByteBuffer.allocate(end + BLOCK_SIZE)
-                .put(encodeBlock("PaxHeader", 'x', "", records.length(), 0))
-                .put(records.toString().getBytes(ISO_8859_1))
+                .put(encodeBlock("PaxHeader", 'x', "", paxRecords.length(), 0))
+                .put(paxRecords.toString().getBytes(ISO_8859_1))
                 .put(end, encodeBlock(name, type, link, size, Math.max(0, time.getEpochSecond())))
                 .array();
     }
 
-    static int padding(long size) {
+    static int paddingLength(long size) {
         return Math.floorMod(-size, BLOCK_SIZE);
     }
 
@@ -65,7 +65,7 @@ final class TarHeader {
     private void addRecord(String key, String value) {
         String rest = " " + key + "=" + value + "\n";
         int estimate = rest.length() + Integer.toString(rest.length()).length();
-        records.append(rest.length() + Integer.toString(estimate).length()).append(rest);
+        paxRecords.append(rest.length() + Integer.toString(estimate).length()).append(rest);
     }
 
     private byte[] encodeBlock(String path, char type, String link, long size, long seconds) {

@@ -12,57 +12,61 @@ import org.jspecify.annotations.Nullable;
 /** The files of a snapshot as a tar archive. A damaged chunk is reported and replaced by zeros, so that the other files follow. */
 public final class TarStream extends PartsInputStream {
 
-    private static final int READ_AHEAD = 3;
+    private static final int READ_AHEAD_CHUNKS = 3;
 
     /** @param content null if the chunk is damaged or has only zeros */
     @SuppressWarnings("ArrayRecordComponent")
     private record Chunk(
             Blob blob, byte @Nullable [] content, @Nullable FormatException damage) {}
 
-    private final BlobReader blobs;
-    private final TreeWalker files;
+    private final BlobReader blobReader;
+    private final TreeWalker treeWalker;
     private final boolean sparse;
-    private final BiConsumer<String, FormatException> onDamage;
+    private final BiConsumer<String, FormatException> onCorruption;
 
     /** The first path of each intact file that has hard links, by its inode. */
     private final Map<String, String> hardLinkTargets = new HashMap<>();
 
-    private @Nullable Content current;
+    private @Nullable Content currentContent;
     private boolean finished;
 
     /**
      * @param sparse whether the reader supports GNU tar's sparse files
-     * @param onDamage receives the path of each file that is omitted or incomplete
+     * @param onCorruption receives the path of each file that is omitted or incomplete
      */
-    public TarStream(BlobReader blobs, TreeWalker files, boolean sparse, BiConsumer<String, FormatException> onDamage) {
-        this.blobs = blobs;
-        this.files = files;
+    public TarStream(
+            BlobReader blobReader,
+            TreeWalker treeWalker,
+            boolean sparse,
+            BiConsumer<String, FormatException> onCorruption) {
+        this.blobReader = blobReader;
+        this.treeWalker = treeWalker;
         this.sparse = sparse;
-        this.onDamage = onDamage;
+        this.onCorruption = onCorruption;
     }
 
     @Override
     protected byte @Nullable [] nextPart() {
-        if (current != null) {
-            return current.next();
+        if (currentContent != null) {
+            return currentContent.next();
         }
         if (finished) {
             return null;
         }
-        FileNode node = files.next();
+        FileNode node = treeWalker.next();
         if (node == null) {
             finished = true;
             return new byte[2 * TarHeader.BLOCK_SIZE];
         }
         try {
-            return header(node);
+            return encodeHeader(node);
         } catch (FormatException e) {
-            onDamage.accept(node.path(), e);
+            onCorruption.accept(node.path(), e);
             return new byte[0];
         }
     }
 
-    private byte[] header(FileNode node) {
+    private byte[] encodeHeader(FileNode node) {
         TarHeader header = new TarHeader(node);
         return switch (node.type()) {
             case "file" ->
@@ -80,23 +84,23 @@ public final class TarStream extends PartsInputStream {
 
     private byte[] beginEntry(FileNode node, TarHeader header) {
         SparseMap regions = new SparseMap();
-        node.blobs().forEach(number -> regions.add(blobs.index().blob(number), sparse));
+        node.blobNumbers().forEach(number -> regions.add(blobReader.index().getBlob(number), sparse));
         byte[] map = regions.encode();
         if (map.length > 0) {
             header.markSparse(regions.size());
         }
         byte[] encoded = header.encode('0', "", map.length + regions.dataSize());
-        current = new Content(node, regions);
+        currentContent = new Content(node, regions);
         return ByteBuffer.allocate(encoded.length + map.length)
                 .put(encoded)
                 .put(map)
                 .array();
     }
 
-    private Chunk fetch(int number) {
-        Blob blob = blobs.index().blob(number);
+    private Chunk fetchChunk(int number) {
+        Blob blob = blobReader.index().getBlob(number);
         try {
-            return new Chunk(blob, SparseMap.isZeroChunk(blob) ? null : blobs.readChunk(number), null);
+            return new Chunk(blob, SparseMap.isZeroChunk(blob) ? null : blobReader.readChunk(number), null);
         } catch (FormatException e) {
             return new Chunk(blob, null, e);
         }
@@ -104,7 +108,7 @@ public final class TarStream extends PartsInputStream {
 
     @Override
     public void close() {
-        files.close();
+        treeWalker.close();
     }
 
     private final class Content {
@@ -118,12 +122,12 @@ public final class TarStream extends PartsInputStream {
         Content(FileNode node, SparseMap regions) {
             this.node = node;
             this.regions = regions;
-            this.chunks = node.chunks.length > 1
-                    ? node.blobs()
+            this.chunks = node.chunkNumbers.length > 1
+                    ? node.blobNumbers()
                             .boxed()
-                            .gather(Gatherers.mapConcurrent(READ_AHEAD, TarStream.this::fetch))
+                            .gather(Gatherers.mapConcurrent(READ_AHEAD_CHUNKS, TarStream.this::fetchChunk))
                             .iterator()
-                    : node.blobs().mapToObj(TarStream.this::fetch).iterator();
+                    : node.blobNumbers().mapToObj(TarStream.this::fetchChunk).iterator();
         }
 
         byte[] next() {
@@ -131,13 +135,13 @@ public final class TarStream extends PartsInputStream {
                 if (node.linkCount > 1 && !damaged) {
                     hardLinkTargets.put(node.inode, node.rawPath);
                 }
-                current = null;
-                return new byte[TarHeader.padding(regions.dataSize())];
+                currentContent = null;
+                return new byte[TarHeader.paddingLength(regions.dataSize())];
             }
             Chunk chunk = chunks.next();
             if (chunk.damage() != null && !damaged) {
                 damaged = true;
-                onDamage.accept(node.path(), chunk.damage());
+                onCorruption.accept(node.path(), chunk.damage());
             }
             int length = regions.dataSize(position, chunk.blob().size());
             position += chunk.blob().size();

@@ -17,7 +17,7 @@ import tools.jackson.core.JsonToken;
 public final class TreeWalker implements AutoCloseable {
 
     /** The only entry of a snapshot's root tree: the directory at which the volume was mounted. */
-    public static final String ROOT = "data";
+    public static final String ROOT_DIRECTORY_NAME = "data";
 
     private static final int MAX_PATH_LENGTH = 4096;
     private static final long MAX_OPEN_BYTES = HeapBudget.capacity(5, 1, Integer.MAX_VALUE);
@@ -25,24 +25,24 @@ public final class TreeWalker implements AutoCloseable {
     /** @param openBytes the memory that this directory and its parents take */
     private record Directory(String prefix, JsonParser entries, long openBytes) {}
 
-    private final BlobReader blobs;
+    private final BlobReader blobReader;
     private final Predicate<FileNode> filter;
-    private final BiConsumer<String, FormatException> onDamage;
+    private final BiConsumer<String, FormatException> onCorruption;
     private final Deque<Directory> openDirectories = new ArrayDeque<>();
 
     /**
      * @param filter rejecting a directory also skips its content
-     * @param onDamage receives the path of each directory that cannot be listed
+     * @param onCorruption receives the path of each directory that cannot be listed
      */
     public TreeWalker(
-            BlobReader blobs,
+            BlobReader blobReader,
             ContentHash tree,
             Predicate<FileNode> filter,
-            BiConsumer<String, FormatException> onDamage) {
-        this.blobs = blobs;
+            BiConsumer<String, FormatException> onCorruption) {
+        this.blobReader = blobReader;
         this.filter = filter;
-        this.onDamage = onDamage;
-        enter("", blobs.index().find(tree, true));
+        this.onCorruption = onCorruption;
+        enterDirectory("", blobReader.index().find(tree, true));
     }
 
     /** Returns the next file; null after the last. */
@@ -51,12 +51,12 @@ public final class TreeWalker implements AutoCloseable {
             if (Thread.currentThread().isInterrupted()) {
                 throw new UncheckedIOException(new InterruptedIOException("interrupted while listing files"));
             }
-            FileNode node = read(openDirectories.getLast());
+            FileNode node = readNextNode(openDirectories.getLast());
             if (node == null) {
                 openDirectories.removeLast().entries().close();
             } else if (filter.test(node)) {
                 if (node.isDirectory()) {
-                    enter(node.rawPath.isEmpty() ? "" : node.rawPath + "/", node.subtree);
+                    enterDirectory(node.rawPath.isEmpty() ? "" : node.rawPath + "/", node.subtreeNumber);
                 }
                 return node;
             }
@@ -64,18 +64,18 @@ public final class TreeWalker implements AutoCloseable {
         return null;
     }
 
-    private @Nullable FileNode read(Directory directory) {
+    private @Nullable FileNode readNextNode(Directory directory) {
         JsonParser json = directory.entries();
         try {
             if (!json.hasCurrentToken()) {
-                JsonFiles.seek(json, "nodes");
+                JsonFiles.seekToProperty(json, "nodes");
             }
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 return null;
             }
-            FileNode node = new FileNode(json, directory.prefix(), blobs.index());
+            FileNode node = new FileNode(json, directory.prefix(), blobReader.index());
             if (openDirectories.size() == 1) {
-                if (!node.isDirectory() || !node.rawPath.equals(ROOT)) {
+                if (!node.isDirectory() || !node.rawPath.equals(ROOT_DIRECTORY_NAME)) {
                     throw new FormatException("it is outside the volume");
                 }
                 node.rawPath = "";
@@ -88,9 +88,9 @@ public final class TreeWalker implements AutoCloseable {
         }
     }
 
-    private void enter(String prefix, int tree) {
+    private void enterDirectory(String prefix, int tree) {
         try {
-            Blob blob = blobs.index().blob(tree);
+            Blob blob = blobReader.index().getBlob(tree);
             long bytes =
                     (openDirectories.isEmpty() ? 0 : openDirectories.getLast().openBytes())
                             + blob.length()
@@ -98,14 +98,14 @@ public final class TreeWalker implements AutoCloseable {
             if (prefix.length() > MAX_PATH_LENGTH || bytes > MAX_OPEN_BYTES) {
                 throw new FormatException("a directory is too deep, or too large for the operator's memory limit");
             }
-            openDirectories.add(new Directory(prefix, JsonFiles.parser(blobs.openTree(tree)), bytes));
+            openDirectories.add(new Directory(prefix, JsonFiles.createParser(blobReader.openTree(tree)), bytes));
         } catch (FormatException e) {
             reportCorruption(prefix, e);
         }
     }
 
     private void reportCorruption(String prefix, FormatException cause) {
-        onDamage.accept(prefix.isEmpty() ? "./" : RawNames.toText(prefix), cause);
+        onCorruption.accept(prefix.isEmpty() ? "./" : RawNames.decodeUtf8(prefix), cause);
     }
 
     @Override

@@ -15,12 +15,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BlobTest {
 
-    private final ResticKey key = new ResticKey(random(ResticKey.LENGTH));
+    private final ResticKey key = new ResticKey(randomBytes(ResticKey.KEY_LENGTH_BYTES));
 
     @ParameterizedTest
     @CsvSource({"100, true", "100, false", "300001, true", "300001, false"})
     void verificationReadsExactlyTheBlobAndDetectsDamage(int size, boolean compressed) throws IOException {
-        byte[] content = random(size);
+        byte[] content = randomBytes(size);
         byte[] stored = key.encrypt(compressed ? Zstd.compress(content) : content);
         Blob blob = new Blob(ContentHash.of(content), false, 0, stored.length, compressed ? size : 0);
 
@@ -42,7 +42,7 @@ class BlobTest {
                 .isInstanceOf(FormatException.class);
     }
 
-    private static byte[] random(int size) {
+    private static byte[] randomBytes(int size) {
         byte[] bytes = new byte[size];
         new Random(size).nextBytes(bytes);
         return bytes;

@@ -34,7 +34,7 @@ public final class CronJobController implements Controller {
                         .filter(owner -> owner.getKind().equals("CronJob"))
                         .map(owner -> new Key(job.getMetadata().getNamespace(), owner.getName()))
                         .orElse(null));
-        ScheduleChanges changes = new ScheduleChanges();
+        ScheduleChangeTracker changes = new ScheduleChangeTracker();
         crons.onChange(change -> {
             if (change.after() == null) {
                 changes.forget(change.object());
@@ -46,7 +46,7 @@ public final class CronJobController implements Controller {
                                 cron,
                                 ControlledObjects.controlledBy(
                                         jobs, cron.getMetadata().getUid()),
-                                changes.lastChange(cron, cluster.now()))
+                                changes.lastChangeTime(cron, cluster.now()))
                         .sync())
                 .orElse(Result.done()));
     }

@@ -72,7 +72,7 @@ final class CronJobSync {
         recordFinishedJobs();
         Result next = cronJob.getMetadata().getDeletionTimestamp() != null || Boolean.TRUE.equals(spec.getSuspend())
                 ? Result.done()
-                : start();
+                : scheduleJob();
         cleanUpFinishedJobs();
         CronJobStatus status = new CronJobStatusBuilder()
                 .withActive(activeJobs)
@@ -88,7 +88,7 @@ final class CronJobSync {
 
     private void recordFinishedJobs() {
         for (Job job : jobs) {
-            Optional<String> end = finishedCondition(job);
+            Optional<String> end = finishedConditionType(job);
             String name = job.getMetadata().getName();
             boolean isActive = activeJobs.stream().anyMatch(each -> refersTo(each, job));
             if (end.isEmpty() && !isActive) {
@@ -118,7 +118,7 @@ final class CronJobSync {
     }
 
     /** Creates the Job that is due, and returns when the next one is. */
-    private Result start() {
+    private Result scheduleJob() {
         String zoneName = spec.getTimeZone();
         Optional<ZoneId> zone = zoneName == null ? Optional.of(ZoneId.systemDefault()) : TimeZones.find(zoneName);
         if (zone.isEmpty()) {
@@ -184,7 +184,7 @@ final class CronJobSync {
         if ("Replace".equals(spec.getConcurrencyPolicy())) {
             jobs.stream()
                     .filter(job -> activeJobs.stream().anyMatch(each -> refersTo(each, job)))
-                    .forEach(this::delete);
+                    .forEach(this::deleteJob);
         }
         createJob(time, zone);
         lastScheduleTime = formatTime(time);
@@ -206,7 +206,7 @@ final class CronJobSync {
                                     desired.getMetadata().getNamespace(),
                                     desired.getMetadata().getName())
                             .filter(found -> ControllerRefs.controls(cronJob, found)
-                                    && finishedCondition(found).isEmpty());
+                                    && finishedConditionType(found).isEmpty());
             if (existing.isEmpty()) {
                 if (!ControllerClient.isAlreadyExists(e) && !ControllerClient.isNamespaceTerminating(e)) {
                     recordEvent(Events.Type.WARNING, "FailedCreate", "Error creating job: " + e.getMessage());
@@ -258,16 +258,17 @@ final class CronJobSync {
         if (limit != null) {
             jobs.stream()
                     .filter(job -> job.getMetadata().getDeletionTimestamp() == null)
-                    .filter(job ->
-                            finishedCondition(job).filter(conditionType::equals).isPresent())
+                    .filter(job -> finishedConditionType(job)
+                            .filter(conditionType::equals)
+                            .isPresent())
                     .sorted(Comparator.comparing((Job job) -> job.getMetadata().getCreationTimestamp())
                             .reversed())
                     .skip(limit)
-                    .forEach(this::delete);
+                    .forEach(this::deleteJob);
         }
     }
 
-    private void delete(Job job) {
+    private void deleteJob(Job job) {
         if (controllerClient.delete(job)) {
             activeJobs.removeIf(each -> refersTo(each, job));
             recordEvent("SuccessfulDelete", "Deleted job " + job.getMetadata().getName());
@@ -275,7 +276,7 @@ final class CronJobSync {
     }
 
     /** Returns {@code Complete} or {@code Failed}; empty while the Job is running. */
-    private static Optional<String> finishedCondition(Job job) {
+    private static Optional<String> finishedConditionType(Job job) {
         return job.getStatus() == null
                 ? Optional.empty()
                 : job.getStatus().getConditions().stream()

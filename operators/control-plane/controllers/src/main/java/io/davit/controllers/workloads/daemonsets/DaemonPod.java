@@ -24,28 +24,29 @@ import org.jspecify.annotations.Nullable;
 final class DaemonPod {
 
     private static final String GENERATION_LABEL = "pod-template-generation";
-    private static final String TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
+    private static final String TEMPLATE_GENERATION_ANNOTATION = "deprecated.daemonset.template.generation";
     private static final String TAINT_PREFIX = "node.kubernetes.io/";
 
     private DaemonPod() {}
 
     /** Returns whether the node should run a pod. */
     static boolean shouldRun(DaemonSet set, Node node) {
-        return fits(set, node, List.of(Taints.NO_SCHEDULE, Taints.NO_EXECUTE));
+        return fitsNode(set, node, List.of(Taints.NO_SCHEDULE, Taints.NO_EXECUTE));
     }
 
     /** Returns whether an existing pod may continue to run on the node. */
     static boolean shouldContinueRunning(DaemonSet set, Node node) {
-        return fits(set, node, List.of(Taints.NO_EXECUTE));
+        return fitsNode(set, node, List.of(Taints.NO_EXECUTE));
     }
 
-    private static boolean fits(DaemonSet set, Node node, List<String> effects) {
+    private static boolean fitsNode(DaemonSet set, Node node, List<String> effects) {
         PodSpec spec = set.getSpec().getTemplate().getSpec();
         String name = spec.getNodeName();
         List<Taint> taints = node.getSpec() == null ? List.of() : node.getSpec().getTaints();
         return (name == null || name.isEmpty() || name.equals(node.getMetadata().getName()))
                 && NodeMatcher.matchesSelectorAndAffinity(spec, node)
-                && Taints.findUntolerated(taints, tolerations(spec), effects).isEmpty();
+                && Taints.findUntolerated(taints, withDaemonTolerations(spec), effects)
+                        .isEmpty();
     }
 
     /** Builds the pod, with a node affinity that lets the scheduler bind it only to this node. */
@@ -53,18 +54,18 @@ final class DaemonPod {
         PodSpec template = set.getSpec().getTemplate().getSpec();
         return new PodBuilder(PodControl.podFromTemplate(set, set.getSpec().getTemplate()))
                 .editMetadata()
-                .addToLabels(ControllerHistory.REVISION_HASH, revision)
-                .addToLabels(GENERATION_LABEL, generation(set))
+                .addToLabels(ControllerHistory.REVISION_HASH_LABEL, revision)
+                .addToLabels(GENERATION_LABEL, templateGeneration(set))
                 .endMetadata()
                 .editSpec()
                 .withAffinity(pinToNode(template.getAffinity(), node))
-                .withTolerations(tolerations(template))
+                .withTolerations(withDaemonTolerations(template))
                 .endSpec()
                 .build();
     }
 
-    static String revision(Pod pod) {
-        return pod.getMetadata().getLabels().getOrDefault(ControllerHistory.REVISION_HASH, "");
+    static String revisionHash(Pod pod) {
+        return pod.getMetadata().getLabels().getOrDefault(ControllerHistory.REVISION_HASH_LABEL, "");
     }
 
     /**
@@ -72,18 +73,18 @@ final class DaemonPod {
      * generation of a pod that is older than the DaemonSet is that of another one.
      */
     static boolean isUpdated(DaemonSet set, Pod pod, Set<String> currentHashes) {
-        return currentHashes.contains(revision(pod))
-                || (generation(set).equals(pod.getMetadata().getLabels().get(GENERATION_LABEL))
+        return currentHashes.contains(revisionHash(pod))
+                || (templateGeneration(set).equals(pod.getMetadata().getLabels().get(GENERATION_LABEL))
                         && pod.getMetadata()
                                         .getCreationTimestamp()
                                         .compareTo(set.getMetadata().getCreationTimestamp())
                                 >= 0);
     }
 
-    private static String generation(DaemonSet set) {
+    private static String templateGeneration(DaemonSet set) {
         String generation = set.getMetadata().getAnnotations() == null
                 ? null
-                : set.getMetadata().getAnnotations().get(TEMPLATE_GENERATION);
+                : set.getMetadata().getAnnotations().get(TEMPLATE_GENERATION_ANNOTATION);
         return Objects.requireNonNullElseGet(
                 generation, () -> String.valueOf(set.getMetadata().getGeneration()));
     }
@@ -116,7 +117,7 @@ final class DaemonPod {
                 .orElse("");
     }
 
-    private static List<Toleration> tolerations(PodSpec template) {
+    private static List<Toleration> withDaemonTolerations(PodSpec template) {
         List<Toleration> all = new ArrayList<>(template.getTolerations());
         addToleration(all, "not-ready", Taints.NO_EXECUTE);
         addToleration(all, "unreachable", Taints.NO_EXECUTE);

@@ -39,7 +39,7 @@ final class DaemonSetSync {
     private static final int BURST_REPLICAS = 250;
 
     private final Cluster cluster;
-    private final DaemonSet set;
+    private final DaemonSet daemonSet;
     private final ControlledObjects<DaemonSet, Pod> pods;
     private final ControllerHistory<DaemonSet> history;
     private final PodControl<DaemonSet> podControl;
@@ -55,23 +55,23 @@ final class DaemonSetSync {
 
     DaemonSetSync(
             Cluster cluster,
-            DaemonSet set,
+            DaemonSet daemonSet,
             List<Node> nodes,
             ControlledObjects<DaemonSet, Pod> pods,
             ControllerHistory<DaemonSet> history,
             PodControl<DaemonSet> podControl,
             FailureBackoff backoff) {
         this.cluster = cluster;
-        this.set = set;
+        this.daemonSet = daemonSet;
         this.pods = pods;
         this.history = history;
         this.podControl = podControl;
         this.backoff = backoff;
         this.now = cluster.now();
-        this.revisions = history.syncRevisions(set, orZero(status().getCollisionCount()));
-        this.currentHashes = history.currentHashes(set, revisions);
+        this.revisions = history.syncRevisions(daemonSet, orZero(status().getCollisionCount()));
+        this.currentHashes = history.currentHashes(daemonSet, revisions);
         this.nodes = nodes;
-        this.nodeStates = nodeStates();
+        this.nodeStates = computeNodeStates();
     }
 
     /**
@@ -83,8 +83,8 @@ final class DaemonSetSync {
     private record NodeState(
             String node, boolean shouldRun, boolean shouldContinueRunning, List<Pod> allPods, List<Pod> pods) {}
 
-    private List<NodeState> nodeStates() {
-        Map<String, List<Pod>> byNode = pods.claimObjects(set).stream()
+    private List<NodeState> computeNodeStates() {
+        Map<String, List<Pod>> byNode = pods.claimObjects(daemonSet).stream()
                 .filter(pod -> !(pods.isDeleted(pod) && PodStates.isTerminal(pod)))
                 .sorted(Comparator.comparing((Pod pod) -> !PodStates.isScheduled(pod))
                         .thenComparing(pod -> pod.getMetadata().getCreationTimestamp())
@@ -93,14 +93,14 @@ final class DaemonSetSync {
                 .collect(Collectors.groupingBy(DaemonPod::targetNode));
         // The taints of an unreadable node may be missing, so its pods are neither created nor deleted.
         return nodes.stream()
-                .filter(node -> Unreadable.of(node).isEmpty())
+                .filter(node -> Unreadable.findMarker(node).isEmpty())
                 .map(node -> {
                     String name = node.getMetadata().getName();
                     List<Pod> existing = byNode.getOrDefault(name, List.of());
                     return new NodeState(
                             name,
-                            DaemonPod.shouldRun(set, node),
-                            DaemonPod.shouldContinueRunning(set, node),
+                            DaemonPod.shouldRun(daemonSet, node),
+                            DaemonPod.shouldContinueRunning(daemonSet, node),
                             existing,
                             existing.stream()
                                     .filter(pod -> !pods.isDeleted(pod))
@@ -110,7 +110,7 @@ final class DaemonSetSync {
     }
 
     private DaemonSetStatus status() {
-        return set.getStatus() == null ? new DaemonSetStatus() : set.getStatus();
+        return daemonSet.getStatus() == null ? new DaemonSetStatus() : daemonSet.getStatus();
     }
 
     Result sync() {
@@ -119,14 +119,14 @@ final class DaemonSetSync {
         if (podsToCreate.isEmpty() && podsToDelete.isEmpty() && isRollingUpdate()) {
             performRollingUpdate();
         }
-        podControl.delete(set, podsToDelete.stream().limit(BURST_REPLICAS).toList());
-        podControl.create(set, podsToCreate.stream().limit(BURST_REPLICAS).toList());
-        nodeStates = nodeStates();
+        podControl.delete(daemonSet, podsToDelete.stream().limit(BURST_REPLICAS).toList());
+        podControl.create(daemonSet, podsToCreate.stream().limit(BURST_REPLICAS).toList());
+        nodeStates = computeNodeStates();
         updateStatus();
         Stream<Instant> available = nodeStates.stream()
                 .flatMap(nodeState -> nodeState.pods().stream())
-                .flatMap(
-                        pod -> PodStates.availableFrom(pod, orZero(set.getSpec().getMinReadySeconds())).stream());
+                .flatMap(pod ->
+                        PodStates.availableAt(pod, orZero(daemonSet.getSpec().getMinReadySeconds())).stream());
         return Stream.concat(available, backoffExpiries.stream())
                 .filter(time -> time.isAfter(now))
                 .min(Comparator.naturalOrder())
@@ -138,7 +138,7 @@ final class DaemonSetSync {
     private List<Pod> podsWithoutNode() {
         Set<String> names =
                 nodes.stream().map(node -> node.getMetadata().getName()).collect(Collectors.toSet());
-        return pods.claimObjects(set).stream()
+        return pods.claimObjects(daemonSet).stream()
                 .filter(pod -> !PodStates.isScheduled(pod) && !pods.isDeleted(pod))
                 .filter(pod -> !DaemonPod.targetNode(pod).isEmpty() && !names.contains(DaemonPod.targetNode(pod)))
                 .toList();
@@ -181,7 +181,7 @@ final class DaemonSetSync {
     /** Returns false if the pod stays until the backoff of its node ends. */
     private boolean deleteFinishedPod(Pod pod, String node) {
         boolean failed = PodStates.phase(pod).equals("Failed");
-        Optional<Instant> delay = failed ? backoff.backoffUntil(set, node, now) : Optional.empty();
+        Optional<Instant> delay = failed ? backoff.backoffUntil(daemonSet, node, now) : Optional.empty();
         if (delay.isPresent()) {
             backoffExpiries.add(delay.get());
             return false;
@@ -191,7 +191,7 @@ final class DaemonSetSync {
         cluster.events()
                 .from(DaemonSetController.EVENT_SOURCE)
                 .record(
-                        set,
+                        daemonSet,
                         failed ? Events.Type.WARNING : Events.Type.NORMAL,
                         failed ? "FailedDaemonPod" : "SucceededDaemonPod",
                         message);
@@ -200,22 +200,23 @@ final class DaemonSetSync {
     }
 
     private void queuePodCreation(NodeState nodeState) {
-        podsToCreate.add(DaemonPod.build(set, nodeState.node(), ControllerHistory.hash(revisions.updateRevision())));
+        podsToCreate.add(
+                DaemonPod.build(daemonSet, nodeState.node(), ControllerHistory.hash(revisions.updateRevision())));
     }
 
     private boolean isRollingUpdate() {
-        return !"OnDelete".equals(set.getSpec().getUpdateStrategy().getType());
+        return !"OnDelete".equals(daemonSet.getSpec().getUpdateStrategy().getType());
     }
 
     private int maxSurge(int desired) {
-        RollingUpdateDaemonSet limits = set.getSpec().getUpdateStrategy().getRollingUpdate();
+        RollingUpdateDaemonSet limits = daemonSet.getSpec().getUpdateStrategy().getRollingUpdate();
         return limits == null || !isRollingUpdate()
                 ? 0
                 : ReplicaCounts.resolveIntOrPercent(limits.getMaxSurge(), desired, true);
     }
 
     private int maxUnavailable(int desired) {
-        RollingUpdateDaemonSet limits = set.getSpec().getUpdateStrategy().getRollingUpdate();
+        RollingUpdateDaemonSet limits = daemonSet.getSpec().getUpdateStrategy().getRollingUpdate();
         return Math.max(
                 Math.min(1, desired),
                 limits == null ? 1 : ReplicaCounts.resolveIntOrPercent(limits.getMaxUnavailable(), desired, true));
@@ -262,11 +263,11 @@ final class DaemonSetSync {
     }
 
     private boolean isUpdated(Pod pod) {
-        return DaemonPod.isUpdated(set, pod, currentHashes);
+        return DaemonPod.isUpdated(daemonSet, pod, currentHashes);
     }
 
     private boolean isAvailable(Pod pod) {
-        return PodStates.availableFrom(pod, orZero(set.getSpec().getMinReadySeconds()))
+        return PodStates.availableAt(pod, orZero(daemonSet.getSpec().getMinReadySeconds()))
                 .filter(time -> !time.isAfter(now))
                 .isPresent();
     }
@@ -275,7 +276,7 @@ final class DaemonSetSync {
         int desired = desiredNumberScheduled();
         int available = countNodes(this::isAvailable);
         DaemonSetStatus status = new DaemonSetStatusBuilder(status())
-                .withObservedGeneration(set.getMetadata().getGeneration())
+                .withObservedGeneration(daemonSet.getMetadata().getGeneration())
                 .withDesiredNumberScheduled(desired)
                 .withCurrentNumberScheduled(countNodes(pod -> true))
                 .withNumberMisscheduled((int) nodeStates.stream()
@@ -288,8 +289,9 @@ final class DaemonSetSync {
                 .withNumberUnavailable(nullIfZero(desired - available))
                 .withCollisionCount(nullIfZero(revisions.collisionCount()))
                 .build();
-        if (!status.equals(set.getStatus())) {
-            pods.replaceStatus(new DaemonSetBuilder(set).withStatus(status).build());
+        if (!status.equals(daemonSet.getStatus())) {
+            pods.replaceStatus(
+                    new DaemonSetBuilder(daemonSet).withStatus(status).build());
         }
         cleanUpHistory();
     }
@@ -298,14 +300,14 @@ final class DaemonSetSync {
     private void cleanUpHistory() {
         Set<String> hashes = nodeStates.stream()
                 .flatMap(nodeState -> nodeState.allPods().stream())
-                .map(DaemonPod::revision)
+                .map(DaemonPod::revisionHash)
                 .collect(Collectors.toSet());
         Set<String> used = revisions.all().stream()
                 .filter(each ->
                         !each.equals(revisions.updateRevision()) && hashes.contains(ControllerHistory.hash(each)))
                 .map(each -> each.getMetadata().getName())
                 .collect(Collectors.toSet());
-        int limit = Objects.requireNonNullElse(set.getSpec().getRevisionHistoryLimit(), 10);
+        int limit = Objects.requireNonNullElse(daemonSet.getSpec().getRevisionHistoryLimit(), 10);
         history.truncateHistory(revisions, used, Math.max(0, limit - used.size()));
     }
 

@@ -21,24 +21,24 @@ final class FailureBackoff {
 
     /** Returns the end of the current delay. If there is none, the caller replaces the failed pod, and the next delay begins. */
     synchronized Optional<Instant> backoffUntil(DaemonSet set, String node, Instant now) {
-        forgetBefore(now.minus(MAX_BACKOFF));
-        BackoffKey placement =
+        removeExpiredBefore(now.minus(MAX_BACKOFF));
+        BackoffKey key =
                 new BackoffKey(set.getMetadata().getUid(), set.getMetadata().getGeneration(), node);
-        Optional<Instant> end = Optional.ofNullable(expiries.get(placement)).filter(now::isBefore);
+        Optional<Instant> end = Optional.ofNullable(expiries.get(key)).filter(now::isBefore);
         if (end.isEmpty()) {
-            expiries.put(placement, now.plus(backoff.nextDelay(placement)));
+            expiries.put(key, now.plus(backoff.nextDelay(key)));
         }
         return end;
     }
 
-    private void forgetBefore(Instant limit) {
+    private void removeExpiredBefore(Instant limit) {
         expiries.entrySet().stream()
                 .filter(entry -> entry.getValue().isBefore(limit))
                 .map(Map.Entry::getKey)
                 .toList()
-                .forEach(placement -> {
-                    expiries.remove(placement);
-                    backoff.reset(placement);
+                .forEach(key -> {
+                    expiries.remove(key);
+                    backoff.reset(key);
                 });
     }
 }

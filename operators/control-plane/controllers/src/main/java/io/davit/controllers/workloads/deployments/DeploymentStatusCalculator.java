@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeploymentStatusCalculator {
 
-    private static final String PROGRESSING = "Progressing";
-    private static final String AVAILABLE = "Available";
-    private static final String REPLICA_FAILURE = "ReplicaFailure";
-    private static final String NEW_REPLICA_SET_AVAILABLE = "NewReplicaSetAvailable";
-    private static final String TIMED_OUT = "ProgressDeadlineExceeded";
-    private static final String PAUSED = "DeploymentPaused";
-    private static final int NO_LIMIT = Integer.MAX_VALUE;
+    private static final String PROGRESSING_CONDITION = "Progressing";
+    private static final String AVAILABLE_CONDITION = "Available";
+    private static final String REPLICA_FAILURE_CONDITION = "ReplicaFailure";
+    private static final String NEW_REPLICA_SET_AVAILABLE_REASON = "NewReplicaSetAvailable";
+    private static final String TIMED_OUT_REASON = "ProgressDeadlineExceeded";
+    private static final String PAUSED_REASON = "DeploymentPaused";
+    private static final int NO_PROGRESS_DEADLINE = Integer.MAX_VALUE;
 
     private final Deployment deployment;
     private final Instant now;
@@ -61,40 +61,41 @@ final class DeploymentStatusCalculator {
         collisionCount++;
     }
 
-    boolean hasDeadline() {
+    boolean hasProgressDeadline() {
         Integer deadline = deployment.getSpec().getProgressDeadlineSeconds();
-        return deadline != null && deadline != NO_LIMIT;
+        return deadline != null && deadline != NO_PROGRESS_DEADLINE;
     }
 
     void onReplicaSetFound(ReplicaSet set) {
-        if (hasDeadline() && findCondition(PROGRESSING).isEmpty()) {
+        if (hasProgressDeadline() && findCondition(PROGRESSING_CONDITION).isEmpty()) {
             setProgressing("True", "FoundNewReplicaSet", "Found new replica set \"%s\"".formatted(name(set)));
         }
     }
 
     void onReplicaSetCreated(ReplicaSet set) {
-        if (hasDeadline()) {
+        if (hasProgressDeadline()) {
             setProgressing("True", "NewReplicaSetCreated", "Created new replica set \"%s\"".formatted(name(set)));
         }
     }
 
     void onCreateFailed(String message) {
-        if (hasDeadline()) {
+        if (hasProgressDeadline()) {
             setProgressing("False", "ReplicaSetCreateError", message);
         }
     }
 
     /** Reports that the rollout is paused or resumed. */
     void updatePausedCondition() {
-        String reason =
-                findCondition(PROGRESSING).map(DeploymentCondition::getReason).orElse("");
-        if (!hasDeadline() || reason.equals(TIMED_OUT)) {
+        String reason = findCondition(PROGRESSING_CONDITION)
+                .map(DeploymentCondition::getReason)
+                .orElse("");
+        if (!hasProgressDeadline() || reason.equals(TIMED_OUT_REASON)) {
             return;
         }
         boolean paused = Boolean.TRUE.equals(deployment.getSpec().getPaused());
-        if (paused && !reason.equals(PAUSED)) {
-            setProgressing("Unknown", PAUSED, "Deployment is paused");
-        } else if (!paused && reason.equals(PAUSED)) {
+        if (paused && !reason.equals(PAUSED_REASON)) {
+            setProgressing("Unknown", PAUSED_REASON, "Deployment is paused");
+        } else if (!paused && reason.equals(PAUSED_REASON)) {
             setProgressing("Unknown", "DeploymentResumed", "Deployment is resumed");
         }
     }
@@ -104,10 +105,14 @@ final class DeploymentStatusCalculator {
         int available = sum(all, ReplicaSetStatus::getAvailableReplicas);
         int desired = all.stream().mapToInt(set -> set.getSpec().getReplicas()).sum();
         if (available >= rollout.minAvailable()) {
-            setCondition(AVAILABLE, "True", "MinimumReplicasAvailable", "Deployment has minimum availability.");
+            setCondition(
+                    AVAILABLE_CONDITION, "True", "MinimumReplicasAvailable", "Deployment has minimum availability.");
         } else {
             setCondition(
-                    AVAILABLE, "False", "MinimumReplicasUnavailable", "Deployment does not have minimum availability.");
+                    AVAILABLE_CONDITION,
+                    "False",
+                    "MinimumReplicasUnavailable",
+                    "Deployment does not have minimum availability.");
         }
         return new DeploymentStatusBuilder()
                 .withObservedGeneration(deployment.getMetadata().getGeneration())
@@ -126,24 +131,24 @@ final class DeploymentStatusCalculator {
     /** Like {@link #calculateStatus}, and also computes the {@code Progressing} condition. */
     DeploymentStatus calculateStatusWithProgress(Rollout rollout, @Nullable ReplicaSet current, List<ReplicaSet> all) {
         DeploymentStatus status = calculateStatus(rollout, current, all);
-        if (!hasDeadline()) {
-            conditions.removeIf(each -> each.getType().equals(PROGRESSING));
-        } else if (!(allReplicasUpdated(status) && reason().equals(NEW_REPLICA_SET_AVAILABLE))) {
+        if (!hasProgressDeadline()) {
+            conditions.removeIf(each -> each.getType().equals(PROGRESSING_CONDITION));
+        } else if (!(allReplicasUpdated(status) && progressingReason().equals(NEW_REPLICA_SET_AVAILABLE_REASON))) {
             String name = current == null
                     ? "Deployment \"%s\"".formatted(deployment.getMetadata().getName())
                     : "ReplicaSet \"%s\"".formatted(name(current));
             if (isComplete(status)) {
-                setProgressing("True", NEW_REPLICA_SET_AVAILABLE, name + " has successfully progressed.");
+                setProgressing("True", NEW_REPLICA_SET_AVAILABLE_REASON, name + " has successfully progressed.");
             } else if (hasProgressed(status)) {
-                String since = findCondition(PROGRESSING)
+                String since = findCondition(PROGRESSING_CONDITION)
                         .filter(each -> each.getStatus().equals("True"))
                         .map(DeploymentCondition::getLastTransitionTime)
                         .orElseGet(this::timestamp);
-                conditions.removeIf(each -> each.getType().equals(PROGRESSING));
-                conditions.add(
-                        newCondition(PROGRESSING, "True", "ReplicaSetUpdated", name + " is progressing.", since));
+                conditions.removeIf(each -> each.getType().equals(PROGRESSING_CONDITION));
+                conditions.add(newCondition(
+                        PROGRESSING_CONDITION, "True", "ReplicaSetUpdated", name + " is progressing.", since));
             } else if (progressDeadline().filter(end -> !end.isAfter(now)).isPresent()) {
-                setProgressing("False", TIMED_OUT, name + " has timed out progressing.");
+                setProgressing("False", TIMED_OUT_REASON, name + " has timed out progressing.");
             }
         }
         copyReplicaFailure(current, all);
@@ -152,8 +157,10 @@ final class DeploymentStatusCalculator {
 
     /** Returns the progress deadline; empty if the rollout is complete or cannot time out. */
     Optional<Instant> progressDeadline() {
-        return hasDeadline() && !reason().equals(NEW_REPLICA_SET_AVAILABLE) && !reason().equals(TIMED_OUT)
-                ? findCondition(PROGRESSING)
+        return hasProgressDeadline()
+                        && !progressingReason().equals(NEW_REPLICA_SET_AVAILABLE_REASON)
+                        && !progressingReason().equals(TIMED_OUT_REASON)
+                ? findCondition(PROGRESSING_CONDITION)
                         .map(each -> Instant.parse(each.getLastUpdateTime())
                                 .plusSeconds(deployment.getSpec().getProgressDeadlineSeconds()))
                 : Optional.empty();
@@ -188,20 +195,20 @@ final class DeploymentStatusCalculator {
                         .flatMap(set -> replicaFailureCondition(set).stream())
                         .findFirst());
         failure.ifPresentOrElse(
-                each -> setCondition(REPLICA_FAILURE, each.getStatus(), each.getReason(), each.getMessage()),
-                () -> conditions.removeIf(each -> each.getType().equals(REPLICA_FAILURE)));
+                each -> setCondition(REPLICA_FAILURE_CONDITION, each.getStatus(), each.getReason(), each.getMessage()),
+                () -> conditions.removeIf(each -> each.getType().equals(REPLICA_FAILURE_CONDITION)));
     }
 
     private static Optional<ReplicaSetCondition> replicaFailureCondition(ReplicaSet set) {
         return set.getStatus() == null
                 ? Optional.empty()
                 : set.getStatus().getConditions().stream()
-                        .filter(each -> each.getType().equals(REPLICA_FAILURE))
+                        .filter(each -> each.getType().equals(REPLICA_FAILURE_CONDITION))
                         .findFirst();
     }
 
     private void setProgressing(String status, String reason, String message) {
-        setCondition(PROGRESSING, status, reason, message);
+        setCondition(PROGRESSING_CONDITION, status, reason, message);
     }
 
     /** Sets a condition, unless it already has this status and reason. */
@@ -233,8 +240,8 @@ final class DeploymentStatusCalculator {
         return conditions.stream().filter(each -> each.getType().equals(type)).findFirst();
     }
 
-    private String reason() {
-        return findCondition(PROGRESSING)
+    private String progressingReason() {
+        return findCondition(PROGRESSING_CONDITION)
                 .map(each -> Objects.requireNonNullElse(each.getReason(), ""))
                 .orElse("");
     }

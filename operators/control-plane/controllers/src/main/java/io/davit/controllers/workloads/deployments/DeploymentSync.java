@@ -36,7 +36,7 @@ final class DeploymentSync {
     private static final Comparator<ReplicaSet> OLDEST_FIRST = Comparator.comparing(
                     (ReplicaSet set) -> set.getMetadata().getCreationTimestamp())
             .thenComparing(set -> set.getMetadata().getName());
-    private static final int NO_LIMIT = Integer.MAX_VALUE;
+    private static final int NO_REVISION_HISTORY_LIMIT = Integer.MAX_VALUE;
 
     private final Cluster cluster;
     private final ControllerClient controllerClient;
@@ -144,9 +144,9 @@ final class DeploymentSync {
         Map<String, String> annotations = RevisionAnnotations.forNewReplicaSet(
                 deployment, set, RevisionAnnotations.maxRevision(oldReplicaSets) + 1, rollout);
         int minReady = orZero(deployment.getSpec().getMinReadySeconds());
-        if (!annotations.equals(RevisionAnnotations.annotations(set))
+        if (!annotations.equals(RevisionAnnotations.copyAnnotations(set))
                 || minReady != orZero(set.getSpec().getMinReadySeconds())) {
-            set = replace(new ReplicaSetBuilder(set)
+            set = updateReplicaSet(new ReplicaSetBuilder(set)
                     .editMetadata()
                     .withAnnotations(annotations)
                     .endMetadata()
@@ -177,10 +177,10 @@ final class DeploymentSync {
 
     /** Performs one step of the {@code Recreate} strategy: no new pod starts until all old pods have terminated. */
     private boolean rolloutRecreate() {
-        Map<String, Integer> none = new TreeMap<>();
-        activeReplicaSets().stream().filter(oldReplicaSets::contains).forEach(set -> none.put(name(set), 0));
-        if (!none.isEmpty()) {
-            resize(none);
+        Map<String, Integer> zeroSizes = new TreeMap<>();
+        activeReplicaSets().stream().filter(oldReplicaSets::contains).forEach(set -> zeroSizes.put(name(set), 0));
+        if (!zeroSizes.isEmpty()) {
+            resize(zeroSizes);
             return true;
         }
         if (hasOldPods()) {
@@ -258,7 +258,7 @@ final class DeploymentSync {
     private ReplicaSet desiredReplicaSet() {
         String hash = PodTemplates.hash(
                 cluster.api().toTree(deployment.getSpec().getTemplate()), statusCalculator.collisionCount());
-        ReplicaSet set = NewReplicaSet.build(deployment, hash);
+        ReplicaSet set = ReplicaSetFactory.build(deployment, hash);
         int size = isRecreateStrategy()
                 ? rollout.replicas()
                 : rollout.scaledUpSize(new Rollout.ReplicaSetSize(name(set), 0, 0, 0), sizesOf(oldReplicaSets));
@@ -280,9 +280,9 @@ final class DeploymentSync {
                     .or(() -> oldReplicaSets.reversed().stream().findFirst())
                     .ifPresent(only -> resize(Map.of(name(only), rollout.replicas())));
         } else if (set != null && isSaturated(set)) {
-            Map<String, Integer> none = new TreeMap<>();
-            active.stream().filter(oldReplicaSets::contains).forEach(each -> none.put(name(each), 0));
-            resize(none);
+            Map<String, Integer> zeroSizes = new TreeMap<>();
+            active.stream().filter(oldReplicaSets::contains).forEach(each -> zeroSizes.put(name(each), 0));
+            resize(zeroSizes);
         } else if (!isRecreateStrategy()) {
             int existing = deployment.getStatus() == null
                     ? 0
@@ -300,7 +300,7 @@ final class DeploymentSync {
     /** Deletes old ReplicaSets beyond the revision history limit, oldest first. */
     private void cleanUpOldReplicaSets() {
         Integer limit = deployment.getSpec().getRevisionHistoryLimit();
-        if (limit == null || limit == NO_LIMIT) {
+        if (limit == null || limit == NO_REVISION_HISTORY_LIMIT) {
             return;
         }
         oldReplicaSets.stream()
@@ -341,10 +341,10 @@ final class DeploymentSync {
     private ReplicaSet updateReplicas(ReplicaSet set, int size) {
         int before = set.getSpec().getReplicas();
         Map<String, String> annotations = RevisionAnnotations.withReplicaAnnotations(set, rollout);
-        if (before == size && annotations.equals(RevisionAnnotations.annotations(set))) {
+        if (before == size && annotations.equals(RevisionAnnotations.copyAnnotations(set))) {
             return set;
         }
-        ReplicaSet resized = replace(new ReplicaSetBuilder(set)
+        ReplicaSet resized = updateReplicaSet(new ReplicaSetBuilder(set)
                 .editMetadata()
                 .withAnnotations(annotations)
                 .endMetadata()
@@ -362,17 +362,17 @@ final class DeploymentSync {
         return resized;
     }
 
-    private ReplicaSet replace(ReplicaSet set) {
+    private ReplicaSet updateReplicaSet(ReplicaSet set) {
         return replicaSets.recordWrite(deployment, controllerClient.replace(set));
     }
 
     private void updateStatus(DeploymentStatus status) {
-        Map<String, String> annotations = RevisionAnnotations.annotations(deployment);
+        Map<String, String> annotations = RevisionAnnotations.copyAnnotations(deployment);
         if (revision > 0) {
-            annotations.put(RevisionAnnotations.REVISION, Long.toString(revision));
+            annotations.put(RevisionAnnotations.REVISION_ANNOTATION, Long.toString(revision));
         }
         if (!status.equals(deployment.getStatus())
-                || !annotations.equals(RevisionAnnotations.annotations(deployment))) {
+                || !annotations.equals(RevisionAnnotations.copyAnnotations(deployment))) {
             replicaSets.replaceStatus(new DeploymentBuilder(deployment)
                     .editMetadata()
                     .withAnnotations(annotations)

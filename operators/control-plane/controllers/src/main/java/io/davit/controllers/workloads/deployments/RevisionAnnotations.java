@@ -13,23 +13,23 @@ import org.jspecify.annotations.Nullable;
 /** The annotations in which a Deployment and its ReplicaSets record revisions and replica counts. */
 final class RevisionAnnotations {
 
-    private static final String PREFIX = "deployment.kubernetes.io/";
-    static final String REVISION = PREFIX + "revision";
-    private static final String REVISION_HISTORY = PREFIX + "revision-history";
-    private static final String DESIRED_REPLICAS = PREFIX + "desired-replicas";
-    private static final String MAX_REPLICAS = PREFIX + "max-replicas";
+    private static final String ANNOTATION_PREFIX = "deployment.kubernetes.io/";
+    static final String REVISION_ANNOTATION = ANNOTATION_PREFIX + "revision";
+    private static final String REVISION_HISTORY_ANNOTATION = ANNOTATION_PREFIX + "revision-history";
+    private static final String DESIRED_REPLICAS_ANNOTATION = ANNOTATION_PREFIX + "desired-replicas";
+    private static final String MAX_REPLICAS_ANNOTATION = ANNOTATION_PREFIX + "max-replicas";
     private static final Set<String> SKIPPED_ANNOTATIONS = Set.of(
-            REVISION,
-            REVISION_HISTORY,
-            DESIRED_REPLICAS,
-            MAX_REPLICAS,
+            REVISION_ANNOTATION,
+            REVISION_HISTORY_ANNOTATION,
+            DESIRED_REPLICAS_ANNOTATION,
+            MAX_REPLICAS_ANNOTATION,
             "kubectl.kubernetes.io/last-applied-configuration",
             "deprecated.deployment.rollback.to");
 
     private RevisionAnnotations() {}
 
     static long revisionOf(HasMetadata object) {
-        return longAnnotation(object, REVISION);
+        return longAnnotation(object, REVISION_ANNOTATION);
     }
 
     static long maxRevision(Collection<ReplicaSet> sets) {
@@ -38,27 +38,29 @@ final class RevisionAnnotations {
 
     /** Returns the Deployment's desired replicas when the ReplicaSet was last scaled; -1 if unknown. */
     static int desiredReplicas(ReplicaSet set) {
-        return annotation(set, DESIRED_REPLICAS) == null ? -1 : (int) longAnnotation(set, DESIRED_REPLICAS);
+        return annotation(set, DESIRED_REPLICAS_ANNOTATION) == null
+                ? -1
+                : (int) longAnnotation(set, DESIRED_REPLICAS_ANNOTATION);
     }
 
     static int maxReplicas(ReplicaSet set) {
-        return (int) longAnnotation(set, MAX_REPLICAS);
+        return (int) longAnnotation(set, MAX_REPLICAS_ANNOTATION);
     }
 
     /** Returns the annotations for the ReplicaSet with the Deployment's current template. */
     static Map<String, String> forNewReplicaSet(
             Deployment deployment, @Nullable ReplicaSet set, long revision, Rollout rollout) {
-        Map<String, String> annotations = set == null ? new TreeMap<>() : annotations(set);
-        annotations(deployment).forEach((name, value) -> {
+        Map<String, String> annotations = set == null ? new TreeMap<>() : copyAnnotations(set);
+        copyAnnotations(deployment).forEach((name, value) -> {
             if (!SKIPPED_ANNOTATIONS.contains(name)) {
                 annotations.put(name, value);
             }
         });
         long before = set == null ? 0 : revisionOf(set);
         if (before < revision) {
-            annotations.put(REVISION, Long.toString(revision));
+            annotations.put(REVISION_ANNOTATION, Long.toString(revision));
             if (before > 0) {
-                annotations.merge(REVISION_HISTORY, Long.toString(before), (all, last) -> all + "," + last);
+                annotations.merge(REVISION_HISTORY_ANNOTATION, Long.toString(before), (all, last) -> all + "," + last);
             }
         }
         if (set == null) {
@@ -68,21 +70,21 @@ final class RevisionAnnotations {
     }
 
     static Map<String, String> withReplicaAnnotations(ReplicaSet set, Rollout rollout) {
-        Map<String, String> annotations = annotations(set);
+        Map<String, String> annotations = copyAnnotations(set);
         annotations.putAll(replicaAnnotations(rollout));
         return annotations;
     }
 
     private static Map<String, String> replicaAnnotations(Rollout rollout) {
         return Map.of(
-                DESIRED_REPLICAS,
+                DESIRED_REPLICAS_ANNOTATION,
                 Integer.toString(rollout.replicas()),
-                MAX_REPLICAS,
-                Integer.toString(rollout.replicas() + rollout.surge()));
+                MAX_REPLICAS_ANNOTATION,
+                Integer.toString(rollout.replicas() + rollout.maxSurge()));
     }
 
     /** Returns a sorted copy of an object's annotations. */
-    static Map<String, String> annotations(HasMetadata object) {
+    static Map<String, String> copyAnnotations(HasMetadata object) {
         return new TreeMap<>(Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of()));
     }
 

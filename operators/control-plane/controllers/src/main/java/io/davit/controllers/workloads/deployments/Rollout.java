@@ -13,13 +13,13 @@ import java.util.Map;
  * Computes the next size of each ReplicaSet during a rollout.
  *
  * @param replicas the desired number of pods
- * @param surge the resolved {@code maxSurge}
- * @param unavailable the resolved {@code maxUnavailable}
+ * @param maxSurge the resolved {@code maxSurge}
+ * @param maxUnavailable the resolved {@code maxUnavailable}
  * @see <a
  *     href="https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment">Rolling
  *     update</a>
  */
-record Rollout(int replicas, int surge, int unavailable) {
+record Rollout(int replicas, int maxSurge, int maxUnavailable) {
 
     /**
      * The replica counts of a ReplicaSet.
@@ -43,11 +43,11 @@ record Rollout(int replicas, int surge, int unavailable) {
 
     /** Returns the maximum number of pods, including the surge. */
     int maxPods() {
-        return replicas == 0 ? 0 : replicas + surge;
+        return replicas == 0 ? 0 : replicas + maxSurge;
     }
 
     int minAvailable() {
-        return replicas - unavailable;
+        return replicas - maxUnavailable;
     }
 
     /** Returns the next size of the new ReplicaSet. */
@@ -55,7 +55,7 @@ record Rollout(int replicas, int surge, int unavailable) {
         if (current.size() >= replicas) {
             return replicas;
         }
-        int headroom = replicas + surge - current.size() - totalSize(old);
+        int headroom = replicas + maxSurge - current.size() - totalSize(old);
         return headroom <= 0 ? current.size() : Math.min(replicas, current.size() + headroom);
     }
 
@@ -73,29 +73,31 @@ record Rollout(int replicas, int surge, int unavailable) {
         }
         List<ReplicaSetSize> left = new ArrayList<>();
         for (ReplicaSetSize replicaSetSize : old) {
-            int less = Math.min(spare, Math.max(0, replicaSetSize.size() - replicaSetSize.availableReplicas()));
-            spare -= less;
-            left.add(recordScaleDown(sizes, replicaSetSize, less));
+            int scaleDownCount =
+                    Math.min(spare, Math.max(0, replicaSetSize.size() - replicaSetSize.availableReplicas()));
+            spare -= scaleDownCount;
+            left.add(recordScaleDown(sizes, replicaSetSize, scaleDownCount));
         }
         int available = current.availableReplicas()
                 + old.stream().mapToInt(ReplicaSetSize::availableReplicas).sum();
         int excess = available - minAvailable();
         for (ReplicaSetSize replicaSetSize : left) {
-            int less = Math.min(Math.max(0, excess), replicaSetSize.size());
-            excess -= less;
-            recordScaleDown(sizes, replicaSetSize, less);
+            int scaleDownCount = Math.min(Math.max(0, excess), replicaSetSize.size());
+            excess -= scaleDownCount;
+            recordScaleDown(sizes, replicaSetSize, scaleDownCount);
         }
         return sizes;
     }
 
-    private static ReplicaSetSize recordScaleDown(Map<String, Integer> sizes, ReplicaSetSize replicaSetSize, int less) {
-        if (less == 0) {
+    private static ReplicaSetSize recordScaleDown(
+            Map<String, Integer> sizes, ReplicaSetSize replicaSetSize, int scaleDownCount) {
+        if (scaleDownCount == 0) {
             return replicaSetSize;
         }
-        sizes.put(replicaSetSize.name(), replicaSetSize.size() - less);
+        sizes.put(replicaSetSize.name(), replicaSetSize.size() - scaleDownCount);
         return new ReplicaSetSize(
                 replicaSetSize.name(),
-                replicaSetSize.size() - less,
+                replicaSetSize.size() - scaleDownCount,
                 replicaSetSize.availableReplicas(),
                 replicaSetSize.maxReplicas());
     }
@@ -114,7 +116,7 @@ record Rollout(int replicas, int surge, int unavailable) {
         Map<String, Integer> sizes = new LinkedHashMap<>();
         int left = change;
         for (ReplicaSetSize replicaSetSize : largestFirst) {
-            int share = change == 0 ? 0 : proportion(replicaSetSize, existing);
+            int share = change == 0 ? 0 : proportionalDelta(replicaSetSize, existing);
             int more = change > 0 ? Math.min(share, left) : Math.max(share, left);
             left -= more;
             sizes.put(replicaSetSize.name(), replicaSetSize.size() + more);
@@ -126,14 +128,14 @@ record Rollout(int replicas, int surge, int unavailable) {
         return sizes;
     }
 
-    private int proportion(ReplicaSetSize replicaSetSize, int existing) {
+    private int proportionalDelta(ReplicaSetSize replicaSetSize, int existing) {
         if (replicas == 0) {
             return -replicaSetSize.size();
         }
         int before = replicaSetSize.maxReplicas() > 0 ? replicaSetSize.maxReplicas() : existing;
         return before == 0
                 ? 0
-                : (int) Math.round((double) replicaSetSize.size() * (replicas + surge) / before)
+                : (int) Math.round((double) replicaSetSize.size() * (replicas + maxSurge) / before)
                         - replicaSetSize.size();
     }
 

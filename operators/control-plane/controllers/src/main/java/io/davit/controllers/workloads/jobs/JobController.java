@@ -22,7 +22,7 @@ public final class JobController implements Controller {
 
     static final String NAME = "job-controller";
     /** Stands for the Job of pods that have no controller. It is not a valid name. */
-    private static final String NO_JOB = "-";
+    private static final String ORPHAN_JOB_NAME = "-";
 
     private static final String TRACKED_POD_INDEX = "held for a job";
 
@@ -36,16 +36,16 @@ public final class JobController implements Controller {
         Cache<Job> jobs = cluster.watch(Job.class);
         ControlledObjects<Job, Pod> pods = new ControlledObjects<>(
                 cluster, Job.class, Pod.class, job -> job.getSpec().getSelector());
-        Cache<Pod> held = cluster.indexed(
+        Cache<Pod> trackedPods = cluster.indexed(
                 Pod.class,
                 TRACKED_POD_INDEX,
                 pod -> trackingKey(pod).map(Key::toString).stream().toList());
         cluster.watch(Pod.class, pod -> trackingKey(pod).orElse(null));
-        TrackingFinalizers finalizers = new TrackingFinalizers(cluster, held);
+        TrackingFinalizers finalizers = new TrackingFinalizers(cluster, trackedPods);
         PodControl<Job> podControl = new PodControl<>(cluster, NAME, pods);
         return ControllerClient.requeueOnConflict(key -> {
             Optional<Job> job = jobs.get(key);
-            held.find(TRACKED_POD_INDEX, key.toString()).stream()
+            trackedPods.find(TRACKED_POD_INDEX, key.toString()).stream()
                     .filter(pod -> job.filter(owner -> ControllerRefs.controls(owner, pod))
                             .isEmpty())
                     .forEach(finalizers::removeFinalizer);
@@ -57,13 +57,13 @@ public final class JobController implements Controller {
 
     /** The key under which the tracking finalizer of a pod is removed; empty if it has none, or if its controller is not a Job. */
     private static Optional<Key> trackingKey(Pod pod) {
-        if (!JobPods.isTracked(pod)) {
+        if (!JobPods.hasTrackingFinalizer(pod)) {
             return Optional.empty();
         }
         String namespace = pod.getMetadata().getNamespace();
         Optional<OwnerReference> controller = ControllerRefs.controllerOf(pod);
         return controller.isEmpty()
-                ? Optional.of(new Key(namespace, NO_JOB))
+                ? Optional.of(new Key(namespace, ORPHAN_JOB_NAME))
                 : controller
                         .filter(owner -> owner.getKind().equals("Job")
                                 && owner.getApiVersion().equals("batch/v1"))

@@ -20,12 +20,12 @@ import java.util.Optional;
  */
 record JobOutcome(boolean success, String reason, String message) {
 
-    private static final String FAILURE_TARGET = "FailureTarget";
-    private static final String SUCCESS_CRITERIA_MET = "SuccessCriteriaMet";
+    private static final String FAILURE_TARGET_CONDITION = "FailureTarget";
+    private static final String SUCCESS_CRITERIA_MET_CONDITION = "SuccessCriteriaMet";
 
     /** Returns the type of the interim condition. */
     String interimCondition() {
-        return success ? SUCCESS_CRITERIA_MET : FAILURE_TARGET;
+        return success ? SUCCESS_CRITERIA_MET_CONDITION : FAILURE_TARGET_CONDITION;
     }
 
     /** Returns the type of the terminal condition. */
@@ -39,15 +39,17 @@ record JobOutcome(boolean success, String reason, String message) {
                 ? Optional.empty()
                 : job.getStatus().getConditions().stream()
                         .filter(each -> each.getStatus().equals("True"))
-                        .filter(each -> each.getType().equals(FAILURE_TARGET)
-                                || each.getType().equals(SUCCESS_CRITERIA_MET))
+                        .filter(each -> each.getType().equals(FAILURE_TARGET_CONDITION)
+                                || each.getType().equals(SUCCESS_CRITERIA_MET_CONDITION))
                         .findFirst()
                         .map(JobOutcome::of);
     }
 
     private static JobOutcome of(JobCondition condition) {
         return new JobOutcome(
-                condition.getType().equals(SUCCESS_CRITERIA_MET), condition.getReason(), condition.getMessage());
+                condition.getType().equals(SUCCESS_CRITERIA_MET_CONDITION),
+                condition.getReason(),
+                condition.getMessage());
     }
 
     /**
@@ -57,22 +59,22 @@ record JobOutcome(boolean success, String reason, String message) {
      * @param uncounted how many failures the tally does not have yet
      * @param active its pods that have not ended
      */
-    static Optional<JobOutcome> of(
+    static Optional<JobOutcome> evaluate(
             Job job, TerminatedPodCounter counter, List<Pod> failed, long uncounted, List<Pod> active, Instant now) {
         JobSpec spec = job.getSpec();
         Optional<String> policy = failed.stream()
                 .map(pod -> PodFailureRules.evaluate(job, pod))
                 .filter(verdict -> verdict.action().equals("FailJob"))
-                .map(PodFailureRules.Verdict::message)
+                .map(PodFailureRules.RuleMatch::message)
                 .findFirst();
         if (policy.isPresent()) {
             return failure("PodFailurePolicy", policy.get());
         }
         int limit = ReplicaCounts.orZero(spec.getBackoffLimit());
-        if (counter.failed() + uncounted > limit || exceedsBackoffLimit(spec, active, limit)) {
+        if (counter.failedCount() + uncounted > limit || exceedsBackoffLimit(spec, active, limit)) {
             return failure("BackoffLimitExceeded", "Job has reached the specified backoff limit");
         }
-        if (deadline(job).filter(end -> !end.isAfter(now)).isPresent()) {
+        if (activeDeadline(job).filter(end -> !end.isAfter(now)).isPresent()) {
             return failure("DeadlineExceeded", "Job was active longer than specified deadline");
         }
         if (spec.getMaxFailedIndexes() != null && counter.failedIndexes().size() > spec.getMaxFailedIndexes()) {
@@ -90,15 +92,15 @@ record JobOutcome(boolean success, String reason, String message) {
             return early;
         }
         boolean complete = completions == null
-                ? counter.succeeded() > 0 && (active.isEmpty() || Boolean.TRUE.equals(spec.getSuspend()))
-                : counter.succeeded() >= completions;
+                ? counter.succeededCount() > 0 && (active.isEmpty() || Boolean.TRUE.equals(spec.getSuspend()))
+                : counter.succeededCount() >= completions;
         return complete
                 ? Optional.of(new JobOutcome(true, "CompletionsReached", "Reached expected number of succeeded pods"))
                 : Optional.empty();
     }
 
     /** Returns when the Job exceeds {@code activeDeadlineSeconds}. */
-    static Optional<Instant> deadline(Job job) {
+    static Optional<Instant> activeDeadline(Job job) {
         Long seconds = job.getSpec().getActiveDeadlineSeconds();
         return seconds == null
                         || job.getStatus() == null

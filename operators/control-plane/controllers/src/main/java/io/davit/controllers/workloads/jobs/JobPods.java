@@ -31,9 +31,10 @@ final class JobPods {
     /** The finalizer that retains a pod until it has been counted. */
     static final String TRACKING_FINALIZER = "batch.kubernetes.io/job-tracking";
 
-    private static final String COMPLETION_INDEX = "batch.kubernetes.io/job-completion-index";
-    private static final String INDEX_FAILURE_COUNT = "batch.kubernetes.io/job-index-failure-count";
-    private static final String INDEX_IGNORED_FAILURE_COUNT = "batch.kubernetes.io/job-index-ignored-failure-count";
+    private static final String COMPLETION_INDEX_KEY = "batch.kubernetes.io/job-completion-index";
+    private static final String INDEX_FAILURE_COUNT_ANNOTATION = "batch.kubernetes.io/job-index-failure-count";
+    private static final String INDEX_IGNORED_FAILURE_COUNT_ANNOTATION =
+            "batch.kubernetes.io/job-index-ignored-failure-count";
     private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(10);
 
@@ -66,8 +67,8 @@ final class JobPods {
         PodBuilder pod = new PodBuilder(plain)
                 .editMetadata()
                 .withGenerateName(job.getMetadata().getName() + "-" + number + "-")
-                .addToLabels(COMPLETION_INDEX, number)
-                .addToAnnotations(COMPLETION_INDEX, number)
+                .addToLabels(COMPLETION_INDEX_KEY, number)
+                .addToAnnotations(COMPLETION_INDEX_KEY, number)
                 .endMetadata()
                 .editSpec()
                 .withHostname(job.getMetadata().getName() + "-" + number)
@@ -75,40 +76,40 @@ final class JobPods {
                 .withInitContainers(withCompletionIndexes(plain.getSpec().getInitContainers()))
                 .endSpec();
         return pod.editMetadata()
-                .addToAnnotations(failureCounts(job, replaced))
+                .addToAnnotations(failureCountAnnotations(job, replaced))
                 .endMetadata()
                 .build();
     }
 
-    private static Map<String, String> failureCounts(Job job, @Nullable Pod replaced) {
+    private static Map<String, String> failureCountAnnotations(Job job, @Nullable Pod replaced) {
         if (job.getSpec().getBackoffLimitPerIndex() == null) {
             return Map.of();
         }
         if (replaced == null) {
-            return Map.of(INDEX_FAILURE_COUNT, "0");
+            return Map.of(INDEX_FAILURE_COUNT_ANNOTATION, "0");
         }
-        int counted = previousFailures(replaced)
+        int counted = indexFailureCount(replaced)
                 + (PodFailureRules.evaluate(job, replaced).isIgnored() ? 0 : 1);
         int ignored = attemptNumber(replaced) - counted;
         return ignored == 0
-                ? Map.of(INDEX_FAILURE_COUNT, Integer.toString(counted))
+                ? Map.of(INDEX_FAILURE_COUNT_ANNOTATION, Integer.toString(counted))
                 : Map.of(
-                        INDEX_FAILURE_COUNT,
+                        INDEX_FAILURE_COUNT_ANNOTATION,
                         Integer.toString(counted),
-                        INDEX_IGNORED_FAILURE_COUNT,
+                        INDEX_IGNORED_FAILURE_COUNT_ANNOTATION,
                         Integer.toString(ignored));
     }
 
     /** Returns the attempt number of the pod's index, starting at 1. Applies only with {@code backoffLimitPerIndex}. */
     static int attemptNumber(Pod pod) {
-        return previousFailures(pod)
-                + intAnnotation(pod, INDEX_IGNORED_FAILURE_COUNT).orElse(0)
+        return indexFailureCount(pod)
+                + intAnnotation(pod, INDEX_IGNORED_FAILURE_COUNT_ANNOTATION).orElse(0)
                 + 1;
     }
 
     /** The pod's index, if it is one of the Job's. */
     static OptionalInt completionIndex(Job job, Pod pod) {
-        return intAnnotation(pod, COMPLETION_INDEX).stream()
+        return intAnnotation(pod, COMPLETION_INDEX_KEY).stream()
                 .filter(index ->
                         index >= 0 && index < ReplicaCounts.orZero(job.getSpec().getCompletions()))
                 .findFirst();
@@ -145,7 +146,7 @@ final class JobPods {
                 .withName("JOB_COMPLETION_INDEX")
                 .withNewValueFrom()
                 .withNewFieldRef()
-                .withFieldPath("metadata.labels['" + COMPLETION_INDEX + "']")
+                .withFieldPath("metadata.labels['" + COMPLETION_INDEX_KEY + "']")
                 .endFieldRef()
                 .endValueFrom()
                 .build();
@@ -154,8 +155,8 @@ final class JobPods {
         return container.edit().withEnv(all).build();
     }
 
-    static int previousFailures(Pod pod) {
-        return intAnnotation(pod, INDEX_FAILURE_COUNT).orElse(0);
+    static int indexFailureCount(Pod pod) {
+        return intAnnotation(pod, INDEX_FAILURE_COUNT_ANNOTATION).orElse(0);
     }
 
     private static OptionalInt intAnnotation(Pod pod, String annotation) {
@@ -169,7 +170,7 @@ final class JobPods {
         }
     }
 
-    static boolean isTracked(Pod pod) {
+    static boolean hasTrackingFinalizer(Pod pod) {
         return pod.getMetadata().getFinalizers() != null
                 && pod.getMetadata().getFinalizers().contains(TRACKING_FINALIZER);
     }

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class JobSync {
 
     private static final int MAX_PODS_PER_SYNC = 500;
-    private static final String SUSPENDED = "Suspended";
+    private static final String SUSPENDED_CONDITION = "Suspended";
 
     private final Cluster cluster;
     private final ControlledObjects<Job, Pod> pods;
@@ -48,14 +48,14 @@ final class JobSync {
     private final TrackingFinalizers finalizers;
     private final Instant now;
     private final List<JobCondition> conditions;
-    private final TerminatedPodCounter counter;
+    private final TerminatedPodCounter terminatedPodCounter;
     private final boolean suspended;
 
     private Job job;
     private Optional<JobOutcome> outcome;
 
     /** With {@code backoffLimitPerIndex}: the failed pod of each index that keeps its finalizer until a new pod carries on its failure count. */
-    private final Map<Integer, Pod> awaitingReplacement = new HashMap<>();
+    private final Map<Integer, Pod> failedPodsByIndex = new HashMap<>();
 
     private Optional<Instant> nextSyncTime = Optional.empty();
 
@@ -72,7 +72,7 @@ final class JobSync {
         this.finalizers = finalizers;
         this.now = cluster.now();
         this.conditions = new ArrayList<>(status().getConditions());
-        this.counter = new TerminatedPodCounter(job, status());
+        this.terminatedPodCounter = new TerminatedPodCounter(job, status());
         this.suspended = Boolean.TRUE.equals(job.getSpec().getSuspend());
         this.outcome = JobOutcome.fromConditions(job);
     }
@@ -95,7 +95,9 @@ final class JobSync {
             manageActivePods(all, active);
         }
         updateStatus();
-        return Stream.concat(nextSyncTime.stream(), JobOutcome.deadline(job).filter(time -> outcome.isEmpty()).stream())
+        return Stream.concat(
+                        nextSyncTime.stream(),
+                        JobOutcome.activeDeadline(job).filter(time -> outcome.isEmpty()).stream())
                 .min(Comparator.naturalOrder())
                 .map(time -> Result.requeueAfter(Duration.between(now, time)))
                 .orElse(Result.done());
@@ -115,9 +117,9 @@ final class JobSync {
      * Records finished pods and whether they end the Job, removes their finalizers, and counts them. In this order none is lost or counted twice.
      */
     private void trackFinishedPods(List<Pod> all, List<Pod> active) {
-        List<Pod> held = all.stream().filter(finalizers::hasFinalizer).toList();
-        counter.countFinalizedPods(uids(held));
-        List<Pod> finished = held.stream()
+        List<Pod> trackedPods = all.stream().filter(finalizers::hasFinalizer).toList();
+        terminatedPodCounter.countFinalizedPods(uids(trackedPods));
+        List<Pod> finished = trackedPods.stream()
                 .filter(pod -> outcome.isPresent()
                         ? PodStates.isTerminal(pod) || pods.isDeleted(pod)
                         : PodStates.isTerminal(pod) || isFailed(pod))
@@ -125,31 +127,37 @@ final class JobSync {
                 .collect(Collectors.toCollection(ArrayList::new));
         finished.forEach(this::recordIndex);
         if (outcome.isEmpty() && job.getSpec().getBackoffLimitPerIndex() != null) {
-            findAwaitingReplacement(held, active);
-            finished.removeAll(awaitingReplacement.values());
+            collectPodsAwaitingReplacement(trackedPods, active);
+            finished.removeAll(failedPodsByIndex.values());
         }
         finished.stream()
-                .filter(pod -> !counter.isRecorded(pod.getMetadata().getUid()))
+                .filter(pod ->
+                        !terminatedPodCounter.isRecorded(pod.getMetadata().getUid()))
                 .forEach(this::recordFinishedPod);
         if (outcome.isEmpty()) {
-            long uncounted = awaitingReplacement.values().stream()
+            long uncounted = failedPodsByIndex.values().stream()
                     .filter(pod -> !PodFailureRules.evaluate(job, pod).isIgnored())
                     .count();
-            outcome = JobOutcome.of(
-                    job, counter, all.stream().filter(this::isFailed).toList(), uncounted, active, now);
-            outcome.ifPresent(outcome ->
-                    conditions.add(condition(outcome.interimCondition(), "True", outcome.reason(), outcome.message())));
+            outcome = JobOutcome.evaluate(
+                    job,
+                    terminatedPodCounter,
+                    all.stream().filter(this::isFailed).toList(),
+                    uncounted,
+                    active,
+                    now);
+            outcome.ifPresent(outcome -> conditions.add(
+                    newCondition(outcome.interimCondition(), "True", outcome.reason(), outcome.message())));
         }
         if (finished.isEmpty()) {
             return;
         }
-        writeStatus(new JobStatusBuilder(counter.applyTo(status()))
+        writeStatus(new JobStatusBuilder(terminatedPodCounter.applyTo(status()))
                 .withConditions(conditions)
                 .build());
         finished.forEach(finalizers::removeFinalizer);
-        Set<String> left = uids(held);
+        Set<String> left = uids(trackedPods);
         left.removeAll(uids(finished));
-        counter.countFinalizedPods(left);
+        terminatedPodCounter.countFinalizedPods(left);
     }
 
     private void recordIndex(Pod pod) {
@@ -159,30 +167,30 @@ final class JobSync {
         }
         Integer limit = job.getSpec().getBackoffLimitPerIndex();
         if (PodStates.phase(pod).equals("Succeeded")) {
-            counter.completedIndexes().add(index.getAsInt());
+            terminatedPodCounter.completedIndexes().add(index.getAsInt());
         } else if (limit != null && outcome.isEmpty()) {
-            PodFailureRules.Verdict verdict = PodFailureRules.evaluate(job, pod);
+            PodFailureRules.RuleMatch verdict = PodFailureRules.evaluate(job, pod);
             if (verdict.action().equals("FailIndex")
-                    || (!verdict.isIgnored() && JobPods.previousFailures(pod) >= limit)) {
-                counter.failedIndexes().add(index.getAsInt());
+                    || (!verdict.isIgnored() && JobPods.indexFailureCount(pod) >= limit)) {
+                terminatedPodCounter.failedIndexes().add(index.getAsInt());
             }
         }
     }
 
     private boolean isIndexFinished(int index) {
-        return counter.completedIndexes().contains(index)
-                || counter.failedIndexes().contains(index);
+        return terminatedPodCounter.completedIndexes().contains(index)
+                || terminatedPodCounter.failedIndexes().contains(index);
     }
 
-    private void findAwaitingReplacement(List<Pod> held, List<Pod> active) {
+    private void collectPodsAwaitingReplacement(List<Pod> trackedPods, List<Pod> active) {
         Set<Integer> running = completionIndexesOf(active);
-        held.stream()
-                .filter(pod ->
-                        isFailed(pod) && !counter.isRecorded(pod.getMetadata().getUid()))
+        trackedPods.stream()
+                .filter(pod -> isFailed(pod)
+                        && !terminatedPodCounter.isRecorded(pod.getMetadata().getUid()))
                 .sorted(Comparator.comparingInt(JobPods::attemptNumber))
                 .forEach(pod -> JobPods.completionIndex(job, pod).stream()
                         .filter(index -> !isIndexFinished(index) && !running.contains(index))
-                        .forEach(index -> awaitingReplacement.put(index, pod)));
+                        .forEach(index -> failedPodsByIndex.put(index, pod)));
     }
 
     private Set<Integer> completionIndexesOf(List<Pod> subset) {
@@ -196,12 +204,12 @@ final class JobSync {
         boolean indexed = JobPods.isIndexed(job);
         if (PodStates.phase(pod).equals("Succeeded")) {
             if (!indexed) {
-                counter.recordSuccess(uid);
+                terminatedPodCounter.recordSuccess(uid);
             }
         } else if ((isFailed(pod) || outcome.filter(JobOutcome::success).isEmpty())
                 && (!indexed || JobPods.completionIndex(job, pod).isPresent())
                 && !PodFailureRules.evaluate(job, pod).isIgnored()) {
-            counter.recordFailure(uid);
+            terminatedPodCounter.recordFailure(uid);
         }
     }
 
@@ -266,9 +274,9 @@ final class JobSync {
         JobSpec spec = job.getSpec();
         int parallelism = orZero(spec.getParallelism());
         if (spec.getCompletions() == null) {
-            return counter.succeeded() > 0 ? active : parallelism;
+            return terminatedPodCounter.succeededCount() > 0 ? active : parallelism;
         }
-        return Math.min(parallelism, spec.getCompletions() - counter.succeeded());
+        return Math.min(parallelism, spec.getCompletions() - terminatedPodCounter.succeededCount());
     }
 
     private List<Pod> newPods(List<Pod> existing, int count) {
@@ -280,11 +288,11 @@ final class JobSync {
                 .filter(index -> !isIndexFinished(index) && !used.contains(index))
                 .limit(count)
                 .filter(index -> {
-                    Pod failed = awaitingReplacement.get(index);
+                    Pod failed = failedPodsByIndex.get(index);
                     return failed == null
                             || isBackoffOver(JobPods.backoffExpiry(failed, JobPods.attemptNumber(failed)));
                 })
-                .mapToObj(index -> JobPods.build(job, index, awaitingReplacement.get(index)))
+                .mapToObj(index -> JobPods.build(job, index, failedPodsByIndex.get(index)))
                 .toList();
     }
 
@@ -295,16 +303,16 @@ final class JobSync {
         boolean finished = outcome.isPresent()
                 && active.isEmpty()
                 && terminating == 0
-                && counter.isFullyCounted()
+                && terminatedPodCounter.isFullyCounted()
                 && all.stream().noneMatch(finalizers::hasFinalizer);
         if (finished) {
             outcome.ifPresent(outcome -> conditions.add(
-                    condition(outcome.terminalCondition(), "True", outcome.reason(), outcome.message())));
+                    newCondition(outcome.terminalCondition(), "True", outcome.reason(), outcome.message())));
         } else if (outcome.isEmpty()) {
             updateSuspendedCondition();
         }
         boolean complete = finished && outcome.filter(JobOutcome::success).isPresent();
-        writeStatus(new JobStatusBuilder(counter.applyTo(status()))
+        writeStatus(new JobStatusBuilder(terminatedPodCounter.applyTo(status()))
                 .withActive(nullIfZero(active.size()))
                 .withReady((int) active.stream().filter(PodStates::isReady).count())
                 .withTerminating(terminating)
@@ -313,7 +321,7 @@ final class JobSync {
                 .withConditions(conditions)
                 .build());
         if (complete
-                && counter.succeeded()
+                && terminatedPodCounter.succeededCount()
                         > Objects.requireNonNullElse(job.getSpec().getCompletions(), Integer.MAX_VALUE)) {
             recordEvent(
                     Events.Type.WARNING,
@@ -338,7 +346,7 @@ final class JobSync {
 
     private void updateSuspendedCondition() {
         Optional<JobCondition> condition = conditions.stream()
-                .filter(each -> each.getType().equals(SUSPENDED))
+                .filter(each -> each.getType().equals(SUSPENDED_CONDITION))
                 .findFirst();
         if (JobOutcome.wasSuspended(job) == suspended) {
             return;
@@ -346,8 +354,8 @@ final class JobSync {
         condition.ifPresent(conditions::remove);
         conditions.add(
                 suspended
-                        ? condition(SUSPENDED, "True", "JobSuspended", "Job suspended")
-                        : condition(SUSPENDED, "False", "JobResumed", "Job resumed"));
+                        ? newCondition(SUSPENDED_CONDITION, "True", "JobSuspended", "Job suspended")
+                        : newCondition(SUSPENDED_CONDITION, "False", "JobResumed", "Job resumed"));
         recordEvent(
                 Events.Type.NORMAL, suspended ? "Suspended" : "Resumed", suspended ? "Job suspended" : "Job resumed");
     }
@@ -358,7 +366,7 @@ final class JobSync {
         }
     }
 
-    private JobCondition condition(String type, String status, String reason, String message) {
+    private JobCondition newCondition(String type, String status, String reason, String message) {
         return new JobConditionBuilder()
                 .withType(type)
                 .withStatus(status)

@@ -26,18 +26,18 @@ final class PodFailureRules {
      * @param action {@code Count}, {@code Ignore}, {@code FailIndex} or {@code FailJob}
      * @param message why the Job fails
      */
-    record Verdict(String action, String message) {
+    record RuleMatch(String action, String message) {
 
         boolean isIgnored() {
             return action.equals("Ignore");
         }
     }
 
-    static final Verdict COUNT = new Verdict("Count", "");
+    static final RuleMatch DEFAULT_MATCH = new RuleMatch("Count", "");
 
-    static Verdict evaluate(Job job, Pod pod) {
+    static RuleMatch evaluate(Job job, Pod pod) {
         if (job.getSpec().getPodFailurePolicy() == null) {
-            return COUNT;
+            return DEFAULT_MATCH;
         }
         List<PodFailurePolicyRule> rules = job.getSpec().getPodFailurePolicy().getRules();
         for (int i = 0; i < rules.size(); i++) {
@@ -46,12 +46,12 @@ final class PodFailureRules {
                     ? matchOnExitCodes(pod, rule.getOnExitCodes())
                     : matchOnPodConditions(pod, rule);
             if (match.isPresent()) {
-                return new Verdict(
+                return new RuleMatch(
                         rule.getAction(),
                         "%s matching %s rule at index %d".formatted(match.get(), rule.getAction(), i));
             }
         }
-        return COUNT;
+        return DEFAULT_MATCH;
     }
 
     private static Optional<String> matchOnExitCodes(Pod pod, PodFailurePolicyOnExitCodesRequirement desired) {
@@ -64,7 +64,7 @@ final class PodFailureRules {
                 .map(status -> "Container %s for pod %s failed with exit code %d"
                         .formatted(
                                 status.getName(),
-                                name(pod),
+                                namespacedName(pod),
                                 status.getState().getTerminated().getExitCode()));
     }
 
@@ -84,10 +84,10 @@ final class PodFailureRules {
                                                 .equals(condition.getStatus())))
                         .findFirst()
                         .map(PodCondition::getType)
-                        .map(type -> "Pod %s has condition %s".formatted(name(pod), type));
+                        .map(type -> "Pod %s has condition %s".formatted(namespacedName(pod), type));
     }
 
-    private static String name(Pod pod) {
+    private static String namespacedName(Pod pod) {
         return pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
     }
 }

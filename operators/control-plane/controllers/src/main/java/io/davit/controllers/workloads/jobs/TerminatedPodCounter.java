@@ -24,8 +24,8 @@ final class TerminatedPodCounter {
 
     private final boolean indexed;
     private final boolean hasBackoffLimitPerIndex;
-    private int succeeded;
-    private int failed;
+    private int succeededCount;
+    private int failedCount;
     private final Set<String> uncountedSucceeded = new LinkedHashSet<>();
     private final Set<String> uncountedFailed = new LinkedHashSet<>();
     private final NavigableSet<Integer> completedIndexes;
@@ -35,8 +35,8 @@ final class TerminatedPodCounter {
     TerminatedPodCounter(Job job, JobStatus status) {
         this.indexed = JobPods.isIndexed(job);
         this.hasBackoffLimitPerIndex = job.getSpec().getBackoffLimitPerIndex() != null;
-        this.succeeded = orZero(status.getSucceeded());
-        this.failed = orZero(status.getFailed());
+        this.succeededCount = orZero(status.getSucceeded());
+        this.failedCount = orZero(status.getFailed());
         this.completedIndexes = CompletionIndexes.parse(status.getCompletedIndexes());
         this.failedIndexes = CompletionIndexes.parse(status.getFailedIndexes());
         int completions = orZero(job.getSpec().getCompletions());
@@ -48,12 +48,12 @@ final class TerminatedPodCounter {
         }
     }
 
-    int succeeded() {
-        return indexed ? completedIndexes.size() : succeeded + uncountedSucceeded.size();
+    int succeededCount() {
+        return indexed ? completedIndexes.size() : succeededCount + uncountedSucceeded.size();
     }
 
-    int failed() {
-        return failed + uncountedFailed.size();
+    int failedCount() {
+        return failedCount + uncountedFailed.size();
     }
 
     NavigableSet<Integer> completedIndexes() {
@@ -81,19 +81,21 @@ final class TerminatedPodCounter {
     }
 
     /** Counts the recorded pods whose finalizers have been removed. */
-    void countFinalizedPods(Collection<String> held) {
-        succeeded += (int)
-                uncountedSucceeded.stream().filter(uid -> !held.contains(uid)).count();
-        failed += (int)
-                uncountedFailed.stream().filter(uid -> !held.contains(uid)).count();
-        uncountedSucceeded.retainAll(held);
-        uncountedFailed.retainAll(held);
+    void countFinalizedPods(Collection<String> trackedUids) {
+        succeededCount += (int) uncountedSucceeded.stream()
+                .filter(uid -> !trackedUids.contains(uid))
+                .count();
+        failedCount += (int) uncountedFailed.stream()
+                .filter(uid -> !trackedUids.contains(uid))
+                .count();
+        uncountedSucceeded.retainAll(trackedUids);
+        uncountedFailed.retainAll(trackedUids);
     }
 
     JobStatus applyTo(JobStatus status) {
         return new JobStatusBuilder(status)
-                .withSucceeded(nullIfZero(indexed ? completedIndexes.size() : succeeded))
-                .withFailed(nullIfZero(failed))
+                .withSucceeded(nullIfZero(indexed ? completedIndexes.size() : succeededCount))
+                .withFailed(nullIfZero(failedCount))
                 .withCompletedIndexes(completedIndexes.isEmpty() ? null : CompletionIndexes.format(completedIndexes))
                 .withFailedIndexes(hasBackoffLimitPerIndex ? CompletionIndexes.format(failedIndexes) : null)
                 .withUncountedTerminatedPods(

@@ -35,9 +35,9 @@ final class TrackingFinalizers {
 
     /** Returns whether the pod still has the tracking finalizer. */
     boolean hasFinalizer(Pod pod) {
-        return JobPods.isTracked(pod)
+        return JobPods.hasTrackingFinalizer(pod)
                 && !deletedPods.containsKey(pod.getMetadata().getUid())
-                && getCachedPod(pod).filter(JobPods::isTracked).isPresent();
+                && getCachedPod(pod).filter(JobPods::hasTrackingFinalizer).isPresent();
     }
 
     private Optional<Pod> getCachedPod(Pod pod) {

@@ -21,15 +21,15 @@ import java.util.stream.Collectors;
 final class DeletionOrder {
 
     private static final String DELETION_COST_ANNOTATION = "controller.kubernetes.io/pod-deletion-cost";
-    private static final List<String> PHASES = List.of("Pending", "Unknown", "Running");
+    private static final List<String> PHASES_IN_DELETION_ORDER = List.of("Pending", "Unknown", "Running");
 
     private DeletionOrder() {}
 
     /**
-     * @param neighbors the pods of the same application, including these
+     * @param relatedPods the pods of the same application, including these
      */
-    static List<Pod> podsToDelete(List<Pod> pods, int count, List<Pod> neighbors, Instant now) {
-        Map<String, Long> podsPerNode = neighbors.stream()
+    static List<Pod> podsToDelete(List<Pod> pods, int count, List<Pod> relatedPods, Instant now) {
+        Map<String, Long> podsPerNode = relatedPods.stream()
                 .map(DeletionOrder::nodeName)
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
         return pods.stream().sorted(comparator(podsPerNode, now)).limit(count).toList();
@@ -37,7 +37,7 @@ final class DeletionOrder {
 
     private static Comparator<Pod> comparator(Map<String, Long> podsPerNode, Instant now) {
         return Comparator.comparing((Pod pod) -> !nodeName(pod).isEmpty())
-                .thenComparingInt(pod -> PHASES.indexOf(PodStates.phase(pod)))
+                .thenComparingInt(pod -> PHASES_IN_DELETION_ORDER.indexOf(PodStates.phase(pod)))
                 .thenComparing(PodStates::isReady)
                 .thenComparingLong(DeletionOrder::deletionCost)
                 .thenComparing(Comparator.comparingLong((Pod pod) -> podsPerNode.getOrDefault(nodeName(pod), 0L))

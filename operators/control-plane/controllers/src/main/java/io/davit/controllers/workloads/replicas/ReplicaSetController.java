@@ -72,10 +72,10 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
         Cache<T> owners = cluster.watch(adapter.kind(), Key::of);
         ControlledObjects<T, Pod> pods = new ControlledObjects<>(
                 cluster, adapter.kind(), Pod.class, owner -> adapter.spec(owner).getSelector());
-        Worker keeper =
+        Worker worker =
                 new Worker(cluster, pods, new PodControl<>(cluster, eventSource, pods), new RelatedPods(cluster));
         return ControllerClient.requeueOnConflict(
-                key -> owners.get(key).map(keeper::sync).orElse(Result.done()));
+                key -> owners.get(key).map(worker::sync).orElse(Result.done()));
     }
 
     private final class Worker {
@@ -93,7 +93,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
         }
 
         Result sync(T owner) {
-            Optional<ReplicaStatus.Failure> failure = Optional.empty();
+            Optional<ReplicaSetStatusCalculator.Failure> failure = Optional.empty();
             List<Pod> all = pods.claimObjects(owner);
             if (owner.getMetadata().getDeletionTimestamp() == null) {
                 List<Pod> active = activePods(all);
@@ -101,7 +101,8 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
                 try {
                     manageReplicas(owner, active, missing);
                 } catch (KubernetesClientException e) {
-                    failure = Optional.of(new ReplicaStatus.Failure(missing > 0 ? "FailedCreate" : "FailedDelete", e));
+                    failure = Optional.of(
+                            new ReplicaSetStatusCalculator.Failure(missing > 0 ? "FailedCreate" : "FailedDelete", e));
                 }
                 if (missing != 0) {
                     all = pods.claimObjects(owner);
@@ -109,7 +110,8 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
             }
             Instant now = cluster.now();
             ReplicaSetStatus before = adapter.status(owner);
-            ReplicaStatus status = new ReplicaStatus(adapter.spec(owner), activePods(all), terminatingPods(all), now);
+            ReplicaSetStatusCalculator status =
+                    new ReplicaSetStatusCalculator(adapter.spec(owner), activePods(all), terminatingPods(all), now);
             ReplicaSetStatus after = status.toStatus(before, owner.getMetadata().getGeneration(), failure);
             T reported = adapter.withStatus(owner, after);
             if (!reported.equals(adapter.withStatus(owner, before))) {

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class ControllerHistory<O extends HasMetadata> {
 
     /** On the pods of StatefulSets and DaemonSets, and on the revisions of DaemonSets. */
-    public static final String REVISION_HASH = "controller-revision-hash";
+    public static final String REVISION_HASH_LABEL = "controller-revision-hash";
 
     private static final String HASH_LABEL = "controller.kubernetes.io/hash";
     private static final String HASH_ALPHABET = "456789bcdf";
@@ -46,17 +46,17 @@ public final class ControllerHistory<O extends HasMetadata> {
     private final ClusterClient api;
     private final ControllerClient controllerClient;
     private final ControlledObjects<O, ControllerRevision> revisions;
-    private final Function<O, PodTemplateSpec> template;
+    private final Function<O, PodTemplateSpec> templateGetter;
 
     public ControllerHistory(
             Cluster cluster,
             Class<O> owner,
             Function<O, @Nullable LabelSelector> selector,
-            Function<O, PodTemplateSpec> template) {
+            Function<O, PodTemplateSpec> templateGetter) {
         this.api = cluster.api();
         this.controllerClient = new ControllerClient(api);
         this.revisions = new ControlledObjects<>(cluster, owner, ControllerRevision.class, selector);
-        this.template = template;
+        this.templateGetter = templateGetter;
     }
 
     /**
@@ -87,7 +87,7 @@ public final class ControllerHistory<O extends HasMetadata> {
         ObjectNode data = revisionData(owner);
         long next = all.isEmpty() ? 1 : all.getLast().getRevision() + 1;
         Optional<ControllerRevision> same = all.reversed().stream()
-                .filter(each -> templateOf(each).equals(template.apply(owner)))
+                .filter(each -> templateOf(each).equals(templateGetter.apply(owner)))
                 .findFirst();
         if (same.isEmpty()) {
             return createRevision(owner, data, all, next, collisions);
@@ -107,11 +107,11 @@ public final class ControllerHistory<O extends HasMetadata> {
 
     /** Adds the label that the DaemonSet revisions of earlier releases lack. */
     private ControllerRevision ensureHashLabel(O owner, ControllerRevision revision) {
-        if (!(owner instanceof DaemonSet) || revision.getMetadata().getLabels().containsKey(REVISION_HASH)) {
+        if (!(owner instanceof DaemonSet) || revision.getMetadata().getLabels().containsKey(REVISION_HASH_LABEL)) {
             return revision;
         }
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
-        metadata.putObject("labels").put(REVISION_HASH, hash(revision));
+        metadata.putObject("labels").put(REVISION_HASH_LABEL, hash(revision));
         return revisions.recordWrite(owner, controllerClient.patchMetadata(revision, metadata));
     }
 
@@ -133,7 +133,7 @@ public final class ControllerHistory<O extends HasMetadata> {
                         desired.getMetadata().getName());
                 // It may have just been orphaned, or still belong to a deleted owner of the same name.
                 if (existing.filter(each -> ControllerRefs.controls(owner, each)
-                                || templateOf(each).equals(template.apply(owner)))
+                                || templateOf(each).equals(templateGetter.apply(owner)))
                         .isPresent()) {
                     all.add(existing.get());
                     return new Revisions(existing.get(), all, collisionCount);
@@ -148,9 +148,9 @@ public final class ControllerHistory<O extends HasMetadata> {
                 .withNewMetadata()
                 .withNamespace(owner.getMetadata().getNamespace())
                 .withName(ControllerRefs.revisionName(owner, hash))
-                .withLabels(template.apply(owner).getMetadata().getLabels())
+                .withLabels(templateGetter.apply(owner).getMetadata().getLabels())
                 .addToLabels(HASH_LABEL, hash)
-                .addToLabels(owner instanceof DaemonSet ? Map.of(REVISION_HASH, hash) : Map.of())
+                .addToLabels(owner instanceof DaemonSet ? Map.of(REVISION_HASH_LABEL, hash) : Map.of())
                 .withAnnotations(annotations(owner))
                 .withOwnerReferences(ControllerRefs.newControllerRef(owner))
                 .endMetadata()
@@ -171,21 +171,21 @@ public final class ControllerHistory<O extends HasMetadata> {
         unused.stream().limit(Math.max(0, unused.size() - limit)).forEach(controllerClient::delete);
     }
 
-    /** The value of {@link #REVISION_HASH} on the DaemonSet pods of a revision. */
+    /** The value of {@link #REVISION_HASH_LABEL} on the DaemonSet pods of a revision. */
     public static String hash(ControllerRevision revision) {
         Map<String, String> labels = revision.getMetadata().getLabels();
         String name = revision.getMetadata().getName();
         return labels.getOrDefault(
-                HASH_LABEL, labels.getOrDefault(REVISION_HASH, name.substring(name.lastIndexOf('-') + 1)));
+                HASH_LABEL, labels.getOrDefault(REVISION_HASH_LABEL, name.substring(name.lastIndexOf('-') + 1)));
     }
 
     /** The hashes of all revisions with the owner's current template. There are several if different controllers have each created one. */
     public Set<String> currentHashes(O owner, Revisions existing) {
         return existing.all().stream()
                 .filter(each -> each.equals(existing.updateRevision())
-                        || templateOf(each).equals(template.apply(owner)))
-                .flatMap(each ->
-                        Stream.of(hash(each), each.getMetadata().getLabels().getOrDefault(REVISION_HASH, hash(each))))
+                        || templateOf(each).equals(templateGetter.apply(owner)))
+                .flatMap(each -> Stream.of(
+                        hash(each), each.getMetadata().getLabels().getOrDefault(REVISION_HASH_LABEL, hash(each))))
                 .collect(Collectors.toSet());
     }
 
@@ -199,7 +199,7 @@ public final class ControllerHistory<O extends HasMetadata> {
 
     private ObjectNode revisionData(O owner) {
         ObjectNode data = JsonNodeFactory.instance.objectNode();
-        JsonNode content = api.toTree(template.apply(owner));
+        JsonNode content = api.toTree(templateGetter.apply(owner));
         ((ObjectNode) content).put("$patch", "replace");
         data.putObject("spec").set("template", content);
         return data;

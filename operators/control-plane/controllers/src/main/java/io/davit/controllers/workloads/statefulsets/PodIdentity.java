@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /** The stable identity of a StatefulSet's pod: its ordinal, name and PVCs. */
 final class PodIdentity {
 
-    static final String REVISION_LABEL = ControllerHistory.REVISION_HASH;
+    static final String REVISION_LABEL = ControllerHistory.REVISION_HASH_LABEL;
     private static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
     private static final String POD_INDEX_LABEL = "apps.kubernetes.io/pod-index";
 
@@ -39,19 +39,19 @@ final class PodIdentity {
         return new PodBuilder(pod)
                 .editMetadata()
                 .withName(name)
-                .addToLabels(labels(set, ordinal))
+                .addToLabels(identityLabels(set, ordinal))
                 .addToLabels(REVISION_LABEL, revision)
                 .endMetadata()
                 .editSpec()
                 .withHostname(name)
                 .withSubdomain(set.getSpec().getServiceName())
-                .withVolumes(volumes(set, pod, ordinal))
+                .withVolumes(buildVolumes(set, pod, ordinal))
                 .endSpec()
                 .build();
     }
 
     /** The labels by which a Service selects one pod. */
-    static Map<String, String> labels(StatefulSet set, int ordinal) {
+    static Map<String, String> identityLabels(StatefulSet set, int ordinal) {
         return Map.of(
                 POD_NAME_LABEL,
                 set.getMetadata().getName() + "-" + ordinal,
@@ -59,7 +59,7 @@ final class PodIdentity {
                 Integer.toString(ordinal));
     }
 
-    private static List<Volume> volumes(StatefulSet set, Pod pod, int ordinal) {
+    private static List<Volume> buildVolumes(StatefulSet set, Pod pod, int ordinal) {
         List<PersistentVolumeClaim> templates = set.getSpec().getVolumeClaimTemplates();
         Set<String> claimed = templates.stream()
                 .map(template -> template.getMetadata().getName())

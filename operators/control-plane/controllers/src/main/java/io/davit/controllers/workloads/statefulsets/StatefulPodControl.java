@@ -113,7 +113,7 @@ final class StatefulPodControl {
 
     /** Restores the identity labels of a pod that was adopted or edited. */
     void restoreIdentityLabels(StatefulSet set, int ordinal, Pod pod) {
-        Map<String, String> labels = PodIdentity.labels(set, ordinal);
+        Map<String, String> labels = PodIdentity.identityLabels(set, ordinal);
         if (isDeleted(pod) || pod.getMetadata().getLabels().entrySet().containsAll(labels.entrySet())) {
             return;
         }

@@ -33,13 +33,13 @@ final class StatefulSetSync {
     private final StatefulSet set;
     private final StatefulSetSpec spec;
     private final ControllerHistory<StatefulSet> history;
-    private final StatefulPodControl control;
+    private final StatefulPodControl podControl;
     private final Instant now;
     private final int startOrdinal;
     private final int endOrdinal;
 
     /** The pods by ordinal. */
-    private final TreeMap<Integer, Pod> pods = new TreeMap<>();
+    private final TreeMap<Integer, Pod> podsByOrdinal = new TreeMap<>();
 
     private final ControllerHistory.Revisions revisions;
     private String currentRevision;
@@ -47,44 +47,45 @@ final class StatefulSetSync {
     StatefulSetSync(
             Cluster cluster,
             StatefulSet set,
-            Collection<Pod> pods,
+            Collection<Pod> podsByOrdinal,
             ControllerHistory<StatefulSet> history,
-            StatefulPodControl control) {
+            StatefulPodControl podControl) {
         this.set = set;
         this.spec = set.getSpec();
         this.history = history;
-        this.control = control;
+        this.podControl = podControl;
         this.now = cluster.now();
         this.startOrdinal =
                 spec.getOrdinals() == null ? 0 : orZero(spec.getOrdinals().getStart());
         this.endOrdinal = startOrdinal + spec.getReplicas();
-        pods.stream()
+        podsByOrdinal.stream()
                 .filter(pod -> PodIdentity.ordinal(set, pod) >= 0)
-                .forEach(pod -> this.pods.put(PodIdentity.ordinal(set, pod), pod));
+                .forEach(pod -> this.podsByOrdinal.put(PodIdentity.ordinal(set, pod), pod));
         this.revisions = history.syncRevisions(set, orZero(status().getCollisionCount()));
         this.currentRevision = Optional.ofNullable(status().getCurrentRevision())
                 .filter(name -> revisions.findByName(name).isPresent())
-                .orElseGet(this::updateRevision);
+                .orElseGet(this::updateRevisionName);
     }
 
     private StatefulSetStatus status() {
         return set.getStatus() == null ? new StatefulSetStatus() : set.getStatus();
     }
 
-    private String updateRevision() {
+    private String updateRevisionName() {
         return revisions.updateRevision().getMetadata().getName();
     }
 
     Result sync() {
-        pods.subMap(startOrdinal, endOrdinal)
-                .forEach((ordinal, pod) -> control.restoreIdentityLabels(set, ordinal, pod));
-        applyRetentionPolicy(pods.subMap(startOrdinal, endOrdinal), false);
+        podsByOrdinal
+                .subMap(startOrdinal, endOrdinal)
+                .forEach((ordinal, pod) -> podControl.restoreIdentityLabels(set, ordinal, pod));
+        applyRetentionPolicy(podsByOrdinal.subMap(startOrdinal, endOrdinal), false);
         if (createMissingPods() && deleteCondemnedPods() && isRollingUpdate()) {
             performRollingUpdate();
         }
         updateStatus();
-        return pods.values().stream()
-                .flatMap(pod -> PodStates.availableFrom(pod, orZero(spec.getMinReadySeconds())).stream())
+        return podsByOrdinal.values().stream()
+                .flatMap(pod -> PodStates.availableAt(pod, orZero(spec.getMinReadySeconds())).stream())
                 .filter(time -> time.isAfter(now))
                 .min(Comparator.naturalOrder())
                 .map(time -> Result.requeueAfter(Duration.between(now, time)))
@@ -109,16 +110,16 @@ final class StatefulSetSync {
     private boolean createMissingPods() {
         boolean complete = true;
         for (int ordinal = startOrdinal; ordinal < endOrdinal; ordinal++) {
-            Pod pod = pods.get(ordinal);
+            Pod pod = podsByOrdinal.get(ordinal);
             if (pod == null) {
                 createPod(ordinal);
-                complete &= pods.containsKey(ordinal);
-            } else if (PodStates.isTerminal(pod) && !control.isDeleted(pod)) {
-                control.deletePod(set, pod);
+                complete &= podsByOrdinal.containsKey(ordinal);
+            } else if (PodStates.isTerminal(pod) && !podControl.isDeleted(pod)) {
+                podControl.deletePod(set, pod);
             } else if (isAvailable(pod)) {
                 continue;
-            } else if (PodStates.phase(pod).equals("Pending") && !control.isDeleted(pod)) {
-                control.createClaims(set, pod, PodIdentity.buildPvcs(set, ordinal));
+            } else if (PodStates.phase(pod).equals("Pending") && !podControl.isDeleted(pod)) {
+                podControl.createClaims(set, pod, PodIdentity.buildPvcs(set, ordinal));
             }
             if (isOrderedReady()) {
                 return false;
@@ -132,31 +133,32 @@ final class StatefulSetSync {
         int retained = spec.getUpdateStrategy().getRollingUpdate() == null
                 ? orZero(status().getCurrentReplicas())
                 : partition();
-        String name = ordinal < startOrdinal + retained && isRollingUpdate() ? currentRevision : updateRevision();
+        String name = ordinal < startOrdinal + retained && isRollingUpdate() ? currentRevision : updateRevisionName();
         ControllerRevision revision = revisions.findByName(name).orElse(revisions.updateRevision());
         Pod pod = PodIdentity.buildPod(
                 set,
                 history.templateOf(revision),
                 ordinal,
                 revision.getMetadata().getName());
-        control.createPod(set, pod, PodIdentity.buildPvcs(set, ordinal))
-                .ifPresent(created -> pods.put(ordinal, created));
+        podControl
+                .createPod(set, pod, PodIdentity.buildPvcs(set, ordinal))
+                .ifPresent(created -> podsByOrdinal.put(ordinal, created));
     }
 
     /** Deletes the pods outside the range of ordinals, the highest first. In order, an unavailable one waits until all below it are available. */
     private boolean deleteCondemnedPods() {
-        TreeMap<Integer, Pod> outside = new TreeMap<>(pods);
+        TreeMap<Integer, Pod> outside = new TreeMap<>(podsByOrdinal);
         outside.subMap(startOrdinal, endOrdinal).clear();
         applyRetentionPolicy(outside, true);
         List<Pod> condemned = List.copyOf(outside.descendingMap().values());
         if (!isOrderedReady() || condemned.isEmpty()) {
-            condemned.stream().filter(pod -> !control.isDeleted(pod)).forEach(pod -> control.deletePod(set, pod));
+            condemned.stream().filter(pod -> !podControl.isDeleted(pod)).forEach(pod -> podControl.deletePod(set, pod));
             return true;
         }
         Pod highest = condemned.getFirst();
-        if (!control.isDeleted(highest)
+        if (!podControl.isDeleted(highest)
                 && (isAvailable(highest) || condemned.stream().skip(1).allMatch(this::isAvailable))) {
-            control.deletePod(set, highest);
+            podControl.deletePod(set, highest);
         }
         return false;
     }
@@ -164,12 +166,12 @@ final class StatefulSetSync {
     /** Deletes the pod with the highest ordinal that has an old revision, once those above it are healthy. */
     private void performRollingUpdate() {
         for (int ordinal = endOrdinal - 1; ordinal >= startOrdinal + partition(); ordinal--) {
-            Pod pod = pods.get(ordinal);
+            Pod pod = podsByOrdinal.get(ordinal);
             if (pod == null) {
                 return;
             }
-            if (!updateRevision().equals(revisionOf(pod)) && !control.isDeleted(pod)) {
-                control.deletePod(set, pod);
+            if (!updateRevisionName().equals(revisionOf(pod)) && !podControl.isDeleted(pod)) {
+                podControl.deletePod(set, pod);
                 return;
             }
             if (!isAvailable(pod)) {
@@ -179,13 +181,13 @@ final class StatefulSetSync {
     }
 
     private boolean isAvailable(Pod pod) {
-        return !control.isDeleted(pod) && hasBeenReady(pod);
+        return !podControl.isDeleted(pod) && isReadyForMinSeconds(pod);
     }
 
     /** Whether the pod has been ready for {@code minReadySeconds}, even if it is terminating. */
-    private boolean hasBeenReady(Pod pod) {
+    private boolean isReadyForMinSeconds(Pod pod) {
         return PodStates.phase(pod).equals("Running")
-                && PodStates.availableFrom(pod, orZero(spec.getMinReadySeconds()))
+                && PodStates.availableAt(pod, orZero(spec.getMinReadySeconds()))
                         .filter(time -> !time.isAfter(now))
                         .isPresent();
     }
@@ -204,39 +206,44 @@ final class StatefulSetSync {
         boolean withPod = "Delete".equals(policy.getWhenScaled());
         byOrdinal.forEach((ordinal, pod) -> {
             Optional<HasMetadata> owner = condemned && withPod ? Optional.of(pod) : Optional.empty();
-            control.updateClaimOwners(set, ordinal, pod, owner.or(() -> withSet ? Optional.of(set) : Optional.empty()));
+            podControl.updateClaimOwners(
+                    set, ordinal, pod, owner.or(() -> withSet ? Optional.of(set) : Optional.empty()));
         });
     }
 
     private void updateStatus() {
         long ready = countPods(pod -> PodStates.phase(pod).equals("Running") && PodStates.isReady(pod));
         long updated =
-                countPods(pod -> !control.isDeleted(pod) && revisionOf(pod).equals(updateRevision()));
-        if (isRollingUpdate() && updated == pods.size() && ready == pods.size() && pods.size() == spec.getReplicas()) {
-            currentRevision = updateRevision();
+                countPods(pod -> !podControl.isDeleted(pod) && revisionOf(pod).equals(updateRevisionName()));
+        if (isRollingUpdate()
+                && updated == podsByOrdinal.size()
+                && ready == podsByOrdinal.size()
+                && podsByOrdinal.size() == spec.getReplicas()) {
+            currentRevision = updateRevisionName();
         }
         StatefulSetStatus status = new StatefulSetStatusBuilder(status())
                 .withObservedGeneration(set.getMetadata().getGeneration())
-                .withReplicas(pods.size())
+                .withReplicas(podsByOrdinal.size())
                 .withReadyReplicas(nullIfZero((int) ready))
-                .withAvailableReplicas((int) countPods(this::hasBeenReady))
+                .withAvailableReplicas((int) countPods(this::isReadyForMinSeconds))
                 .withCurrentReplicas(nullIfZero((int) countPods(
-                        pod -> !control.isDeleted(pod) && revisionOf(pod).equals(currentRevision))))
+                        pod -> !podControl.isDeleted(pod) && revisionOf(pod).equals(currentRevision))))
                 .withUpdatedReplicas(nullIfZero((int) updated))
                 .withCurrentRevision(currentRevision)
-                .withUpdateRevision(updateRevision())
+                .withUpdateRevision(updateRevisionName())
                 .withCollisionCount(revisions.collisionCount())
                 .build();
         if (!status.equals(set.getStatus())) {
-            control.replaceStatus(new StatefulSetBuilder(set).withStatus(status).build());
+            podControl.replaceStatus(
+                    new StatefulSetBuilder(set).withStatus(status).build());
         }
         TreeSet<String> used = new TreeSet<>();
         used.add(currentRevision);
-        pods.values().forEach(pod -> used.add(revisionOf(pod)));
+        podsByOrdinal.values().forEach(pod -> used.add(revisionOf(pod)));
         history.truncateHistory(revisions, used, Objects.requireNonNullElse(spec.getRevisionHistoryLimit(), 10));
     }
 
     private long countPods(Predicate<Pod> condition) {
-        return pods.values().stream().filter(condition).count();
+        return podsByOrdinal.values().stream().filter(condition).count();
     }
 }

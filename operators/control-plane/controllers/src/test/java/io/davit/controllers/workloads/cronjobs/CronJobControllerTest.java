@@ -35,7 +35,7 @@ class CronJobControllerTest {
     private final OperatorClock clock =
             new OperatorClock(Clock.fixed(Instant.parse("2026-01-01T12:00:40Z"), ZoneOffset.UTC));
 
-    private final String name = "cron-" + UUID.randomUUID();
+    private final String cronJobName = "cron-" + UUID.randomUUID();
     private RunningDavit davit;
     private KubernetesClient client;
 
@@ -55,7 +55,7 @@ class CronJobControllerTest {
     }
 
     private Resource<CronJob> cronJob() {
-        return client.batch().v1().cronjobs().inNamespace("default").withName(name);
+        return client.batch().v1().cronjobs().inNamespace("default").withName(cronJobName);
     }
 
     private void start(String spec, String lastScheduleTime) {
@@ -64,7 +64,7 @@ class CronJobControllerTest {
                 kind: CronJob
                 metadata: {name: %s, namespace: default}
                 spec: {%s, jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: i}]}}}}}
-                """.formatted(name, spec)).create();
+                """.formatted(cronJobName, spec)).create();
         cronJob()
                 .subresource("status")
                 .patch(MERGE_PATCH, "{\"status\":{\"lastScheduleTime\":\"" + lastScheduleTime + "\"}}");
@@ -75,7 +75,7 @@ class CronJobControllerTest {
     private List<String> scheduledTimes() {
         return client.batch().v1().jobs().inNamespace("default").list().getItems().stream()
                 .map(Job::getMetadata)
-                .filter(job -> job.getName().startsWith(name))
+                .filter(job -> job.getName().startsWith(cronJobName))
                 .map(job -> job.getAnnotations().get("batch.kubernetes.io/cronjob-scheduled-timestamp"))
                 .toList();
     }
@@ -92,7 +92,7 @@ class CronJobControllerTest {
                                 .inNamespace("default")
                                 .list()
                                 .getItems())
-                        .filteredOn(event -> event.getInvolvedObject().getName().equals(name))
+                        .filteredOn(event -> event.getInvolvedObject().getName().equals(cronJobName))
                         .extracting(Event::getReason)
                         .contains(reason));
     }
@@ -106,7 +106,7 @@ class CronJobControllerTest {
     }
 
     @Test
-    void aChangedScheduleAppliesOnlyToFutureTimes() {
+    void appliesChangedScheduleOnlyToFutureRuns() {
         start("schedule: '0 7 * * *', timeZone: UTC", "2026-01-01T07:00:00Z");
         // The Event shows that the controller has observed the first edit.
         cronJob().patch(MERGE_PATCH, "{\"spec\":{\"schedule\":\"0 0 30 2 *\"}}");
@@ -137,7 +137,7 @@ class CronJobControllerTest {
     }
 
     @Test
-    void intervalsShorterThanAMinuteStartOneJobPerMinute() {
+    void startsOneJobPerMinuteForSubMinuteInterval() {
         start("schedule: '@every 0.25m', timeZone: UTC", "2026-01-01T12:00:15Z");
         awaitJobs("2026-01-01T12:00:30Z");
 
@@ -150,7 +150,7 @@ class CronJobControllerTest {
     }
 
     @Test
-    void forbidSkipsARunWhileAJobIsActive() {
+    void skipsRunWhileJobIsActiveWithForbidPolicy() {
         start("schedule: '@hourly', timeZone: UTC, concurrencyPolicy: Forbid", "2026-01-01T11:00:00Z");
         awaitJobs("2026-01-01T12:00:00Z");
 
@@ -161,7 +161,7 @@ class CronJobControllerTest {
     }
 
     @Test
-    void replaceDeletesTheActiveJob() {
+    void deletesActiveJobWithReplacePolicy() {
         start(
                 "schedule: '@hourly', timeZone: UTC, concurrencyPolicy: Replace, startingDeadlineSeconds: 9223372036854775807",
                 "2026-01-01T11:00:00Z");

@@ -42,11 +42,11 @@ class DaemonSetControllerTest {
         cluster.close();
     }
 
-    private final String node = "node-" + UUID.randomUUID();
+    private final String nodeName = "node-" + UUID.randomUUID();
 
     private HasMetadata createNode() {
         HasMetadata created = cluster.create(
-                "{apiVersion: v1, kind: Node, metadata: {name: %s, labels: {name: %s}}}".formatted(node, node));
+                "{apiVersion: v1, kind: Node, metadata: {name: %s, labels: {name: %s}}}".formatted(nodeName, nodeName));
         cluster.patch(created, "{spec: {taints: []}}");
         return created;
     }
@@ -63,7 +63,7 @@ class DaemonSetControllerTest {
                   template:
                     metadata: {labels: {app: agent}}
                     spec: {nodeName: '%s', nodeSelector: {name: %s}, containers: [{name: app, image: one}]}
-                """.formatted(rollingUpdate, bound ? node : "", node));
+                """.formatted(rollingUpdate, bound ? nodeName : "", nodeName));
     }
 
     private Pod startAndUpdate(String rollingUpdate) {
@@ -82,7 +82,7 @@ class DaemonSetControllerTest {
     }
 
     @Test
-    void aSurgedNodeIsUpdatedOnlyWhenItsOldPodHasTerminated() {
+    void countsSurgedNodeAsUpdatedAfterOldPodTerminates() {
         Pod old = startAndUpdate("maxSurge: 1, maxUnavailable: 0");
         List<Pod> both = cluster.awaitActivePods(2);
         cluster.eventually(() -> assertThat(status().getObservedGeneration()).isEqualTo(2));
@@ -98,7 +98,7 @@ class DaemonSetControllerTest {
     }
 
     @Test
-    void withoutSurgeTwoPodsNeverRunOnANode() {
+    void waitsForOldPodToTerminateWithoutMaxSurge() {
         Pod old = startAndUpdate("maxUnavailable: 1");
         cluster.eventually(
                 () -> assertThat(cluster.list(Pod.class)).singleElement().matches(Pod::isMarkedForDeletion));
@@ -136,7 +136,7 @@ class DaemonSetControllerTest {
     }
 
     @Test
-    void deletesAPodThatWaitsForADeletedNode() {
+    void deletesUnscheduledPodOfDeletedNode() {
         HasMetadata created = createNode();
         createDaemonSet("", false);
         cluster.start(new DaemonSetController());
@@ -147,12 +147,12 @@ class DaemonSetControllerTest {
     }
 
     @Test
-    void aRevisionHasTheHashLabelOfItsPods() {
+    void labelsControllerRevisionWithPodRevisionHash() {
         createNode();
         createDaemonSet("", true);
         cluster.start(new DaemonSetController());
 
-        String hash = DaemonPod.revision(cluster.awaitActivePods(1).getFirst());
+        String hash = DaemonPod.revisionHash(cluster.awaitActivePods(1).getFirst());
         assertThat(hash).isNotEmpty();
         assertThat(cluster.getSingle(ControllerRevision.class).getMetadata().getLabels())
                 .containsEntry("controller-revision-hash", hash);
@@ -175,7 +175,9 @@ class DaemonSetControllerTest {
                         cluster.client()
                                 .getKubernetesSerialization()
                                 .asJson(set.getSpec().getTemplate())));
-        Pod pod = cluster.client().resource(DaemonPod.build(set, node, podHash)).create();
+        Pod pod = cluster.client()
+                .resource(DaemonPod.build(set, nodeName, podHash))
+                .create();
         cluster.markReady(pod);
 
         cluster.start(new DaemonSetController());
@@ -192,7 +194,7 @@ class DaemonSetControllerTest {
     }
 
     @Test
-    void createsNoRevisionWhileItIsBeingDeleted() {
+    void createsNoRevisionForTerminatingDaemonSet() {
         createNode();
         HasMetadata set = createDaemonSet("", true);
         cluster.client()

@@ -49,7 +49,7 @@ class DeploymentControllerTest {
     }
 
     @Test
-    void recreateKeepsTheOldReplicaSetBesideAnExistingNewOne() {
+    void keepsOldReplicaSetWhenSwitchingToRecreateMidRollout() {
         HasMetadata deployment = cluster.create("""
                 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {revisionHistoryLimit: 0, selector: {matchLabels: {app: web}},
                   template: {metadata: {labels: {app: web}}, spec: {nodeName: node, containers: [{name: app, image: one}]}}}}

@@ -32,7 +32,7 @@ class RolloutTest {
         "10, 3, 2, 3, 0, 10,  4, 3, 8",
         " 3, 1, 0, 5, 5,  0,  0, 3, 0",
     })
-    void rollsOutStepByStep(
+    void computesNextRollingUpdateStep(
             int replicas,
             int surge,
             int unavailable,
@@ -40,8 +40,8 @@ class RolloutTest {
             int available,
             int oldSize,
             int oldAvailable,
-            int thenNew,
-            int thenOld) {
+            int expectedNewSize,
+            int expectedOldSize) {
         Rollout rollout = new Rollout(replicas, surge, unavailable);
         ReplicaSetSize current = replicaSet("new", size, available);
         List<ReplicaSetSize> old = List.of(replicaSet("old", oldSize, oldAvailable));
@@ -49,7 +49,7 @@ class RolloutTest {
         int grown = rollout.scaledUpSize(current, old);
         int left = grown == size ? rollout.scaledDownSizes(current, old).getOrDefault("old", oldSize) : oldSize;
 
-        assertThat(List.of(grown, left)).containsExactly(thenNew, thenOld);
+        assertThat(List.of(grown, left)).containsExactly(expectedNewSize, expectedOldSize);
     }
 
     @Test
@@ -84,10 +84,12 @@ class RolloutTest {
                 int left = rollout.scaledDownSizes(current, List.of(old)).getOrDefault("old", old.size());
                 old = replicaSet("old", left, Math.min(left, old.availableReplicas()));
             }
-            assertThat(current.size() + old.size()).as("pods of " + rollout).isLessThanOrEqualTo(10 + rollout.surge());
+            assertThat(current.size() + old.size())
+                    .as("pods of " + rollout)
+                    .isLessThanOrEqualTo(10 + rollout.maxSurge());
             assertThat(current.availableReplicas() + old.availableReplicas())
                     .as("available pods of " + rollout)
-                    .isGreaterThanOrEqualTo(10 - rollout.unavailable());
+                    .isGreaterThanOrEqualTo(10 - rollout.maxUnavailable());
             if (current.availableReplicas() < current.size() && random.nextInt(3) == 0) {
                 current = replicaSet("new", current.size(), current.availableReplicas() + 1);
             }
@@ -97,7 +99,7 @@ class RolloutTest {
     @ParameterizedTest(name = "{0} pods before, {1} now: {2} and {3} become {4} and {5}")
     @CsvSource({"10, 15, 8, 5, 12, 7", "10, 5, 8, 5, 4, 3", "10, 0, 8, 5, 0, 0", "10, 10, 8, 5, 8, 5"})
     void scalesProportionallyDuringARollout(
-            int before, int replicas, int old, int current, int thenOld, int thenCurrent) {
+            int before, int replicas, int old, int current, int expectedOldSize, int expectedNewSize) {
         int max = before + (before + 3) / 4;
         List<ReplicaSetSize> active = new ArrayList<>(
                 List.of(new ReplicaSetSize("old", old, old, max), new ReplicaSetSize("new", current, 0, max)));
@@ -105,6 +107,6 @@ class RolloutTest {
         Map<String, Integer> sizes =
                 new Rollout(replicas, (replicas + 3) / 4, replicas / 4).proportionalSizes(active, 13);
 
-        assertThat(sizes).isEqualTo(Map.of("old", thenOld, "new", thenCurrent));
+        assertThat(sizes).isEqualTo(Map.of("old", expectedOldSize, "new", expectedNewSize));
     }
 }

@@ -10,7 +10,7 @@ class CompletionIndexesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0", "1,3-5,7,8", "0-99,101,103-105"})
-    void roundTrips(String text) {
+    void roundTripsParseAndFormat(String text) {
         assertThat(CompletionIndexes.format(CompletionIndexes.parse(text))).isEqualTo(text);
     }
 

@@ -31,7 +31,7 @@ class JobControllerTest {
         cluster.close();
     }
 
-    private static final String INDEX_FAILURE_COUNT = "batch.kubernetes.io/job-index-failure-count";
+    private static final String INDEX_FAILURE_COUNT_ANNOTATION = "batch.kubernetes.io/job-index-failure-count";
 
     private HasMetadata start(String spec) {
         HasMetadata job = cluster.create("""
@@ -53,7 +53,7 @@ class JobControllerTest {
     }
 
     @Test
-    void anIndexedJobThatIsScaledDownCompletes() {
+    void completesIndexedJobAfterScaleDown() {
         HasMetadata job = start("completionMode: Indexed, completions: 4, parallelism: 4");
         List<Pod> pods = cluster.awaitActivePods(4);
         cluster.markExited(pods.get(3), 0);
@@ -85,7 +85,7 @@ class JobControllerTest {
     }
 
     @Test
-    void theFailureCountOfAnIndexOutlivesADeletedPod() {
+    void keepsIndexFailureCountAfterPodDeletion() {
         start("completionMode: Indexed, completions: 1, backoffLimitPerIndex: 1");
         Pod first = cluster.awaitActivePods(1).getFirst();
         cluster.patchStatus(first, "Running", "False", "");
@@ -93,7 +93,7 @@ class JobControllerTest {
         cluster.forceDelete(first);
 
         Pod second = cluster.awaitActivePods(1).getFirst();
-        assertThat(second.getMetadata().getAnnotations()).containsEntry(INDEX_FAILURE_COUNT, "1");
+        assertThat(second.getMetadata().getAnnotations()).containsEntry(INDEX_FAILURE_COUNT_ANNOTATION, "1");
         cluster.eventually(() -> assertThat(status().getFailed()).isOne());
         assertThat(status().getFailedIndexes()).isEmpty();
         cluster.markExited(second, 1);
@@ -102,7 +102,7 @@ class JobControllerTest {
     }
 
     @Test
-    void anIgnoredFailureDoesNotCountForItsIndex() {
+    void excludesIgnoredFailureFromIndexFailureCount() {
         start("""
                 completionMode: Indexed, completions: 1, backoffLimitPerIndex: 1,
                 podFailurePolicy: {rules: [{action: Ignore, onExitCodes: {operator: In, values: [42]}}]}""");
@@ -110,12 +110,12 @@ class JobControllerTest {
         cluster.markExited(cluster.awaitActivePods(1).getFirst(), 42);
 
         assertThat(cluster.awaitActivePods(1).getFirst().getMetadata().getAnnotations())
-                .containsEntry(INDEX_FAILURE_COUNT, "0")
+                .containsEntry(INDEX_FAILURE_COUNT_ANNOTATION, "0")
                 .containsEntry("batch.kubernetes.io/job-index-ignored-failure-count", "1");
     }
 
     @Test
-    void anIndexIsNotStartedAgainWhileItsPodTerminates() {
+    void doesNotReplaceTerminatingPodWithFailedReplacementPolicy() {
         start("completionMode: Indexed, completions: 3, parallelism: 2, podReplacementPolicy: Failed");
         List<Pod> pods = cluster.awaitActivePods(2);
 
@@ -127,7 +127,7 @@ class JobControllerTest {
     }
 
     @Test
-    void anOrphanedPodLosesItsTrackingFinalizer() {
+    void removesTrackingFinalizerFromOrphanedPod() {
         start("completions: 1");
         Pod pod = cluster.awaitActivePods(1).getFirst();
 
@@ -138,7 +138,7 @@ class JobControllerTest {
     }
 
     @Test
-    void aWorkQueueJobKeepsActivePodsAfterTheFirstSuccess() {
+    void keepsActivePodsOfWorkQueueJobAfterFirstSuccess() {
         HasMetadata job = start("parallelism: 3");
         cluster.markExited(cluster.awaitActivePods(3).getFirst(), 0);
         cluster.eventually(() -> assertThat(status().getSucceeded()).isOne());

@@ -44,7 +44,7 @@ class DeletionOrderTest {
     }
 
     @Test
-    void deletesTheLeastValuablePodsFirst() {
+    void ranksPodsForScaleDownDeletion() {
         String previous = "2026-01-01T01:00:00Z";
         List<Pod> inOrder = List.of(
                 pod("unscheduled", "", "Pending", "", 0, "0"),

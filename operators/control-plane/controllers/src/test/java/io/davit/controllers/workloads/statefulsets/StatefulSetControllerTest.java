@@ -55,7 +55,7 @@ class StatefulSetControllerTest {
     }
 
     @Test
-    void createsNoRevisionWhileItIsBeingDeleted() {
+    void createsNoRevisionForTerminatingStatefulSet() {
         cluster.client()
                 .resource(createStatefulSet("replicas: 1"))
                 .withPropagationPolicy(DeletionPropagation.FOREGROUND)
@@ -89,7 +89,7 @@ class StatefulSetControllerTest {
     }
 
     @Test
-    void aTerminatingPodCountsAsAvailableWhileItIsReady() {
+    void countsReadyTerminatingPodAsAvailable() {
         HasMetadata set = createStatefulSet("replicas: 1");
         startReadyPods(1);
 
@@ -118,7 +118,7 @@ class StatefulSetControllerTest {
     }
 
     @Test
-    void createsAPodOnceItsNameIsFree() {
+    void createsPodAfterConflictingPodIsDeleted() {
         Pod other = (Pod) cluster.create(
                 "{apiVersion: v1, kind: Pod, metadata: {name: db-0}, spec: {containers: [{name: app, image: other}]}}");
         createStatefulSet("replicas: 1");
@@ -135,7 +135,7 @@ class StatefulSetControllerTest {
     }
 
     @Test
-    void aCondemnedPodOwnsItsPvcOnlyWhenNextToBeDeleted() {
+    void setsCondemnedPodAsPvcOwnerOnlyJustBeforeDeletion() {
         HasMetadata set = createStatefulSet("replicas: 1, " + SPEC_WITH_PVCS);
         startReadyPods(1);
 

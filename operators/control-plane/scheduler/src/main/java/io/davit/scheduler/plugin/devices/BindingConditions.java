@@ -32,7 +32,7 @@ public final class BindingConditions {
     public static Optional<Duration> remainingWait(Collection<ResourceClaim> claims, Instant now) {
         Optional<Duration> min = Optional.empty();
         for (ResourceClaim claim : claims) {
-            if (!isSatisfied(claim)) {
+            if (!areBindingConditionsMet(claim)) {
                 Duration left = Duration.between(now, allocationTime(claim, now).plus(BINDING_TIMEOUT));
                 if (!left.isPositive()) {
                     throw new SchedulingException("device binding timeout");
@@ -50,7 +50,7 @@ public final class BindingConditions {
                 && claim.getStatus().getReservedFor().size() == 1;
     }
 
-    private static boolean isSatisfied(ResourceClaim claim) {
+    private static boolean areBindingConditionsMet(ResourceClaim claim) {
         boolean done = true;
         for (DeviceRequestAllocationResult result : allocationResults(claim)) {
             List<Condition> conditions = reportedConditions(claim, result);

@@ -59,7 +59,7 @@ record CandidateDevice(Id id, Device device, ResourceSliceSpec slice) {
      * have it.
      */
     @Nullable
-    Object attribute(String name) {
+    Object findAttribute(String name) {
         Map<String, DeviceAttribute> attributes = Objects.requireNonNullElse(device.getAttributes(), Map.of());
         DeviceAttribute attribute = attributes.get(name);
         if (attribute == null && name.startsWith(id.driver() + "/")) {

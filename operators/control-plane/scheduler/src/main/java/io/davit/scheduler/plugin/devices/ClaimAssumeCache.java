@@ -17,7 +17,7 @@ public final class ClaimAssumeCache implements ObjectLister<ResourceClaim> {
     private final ObjectLister<ResourceClaim> lister;
     private final Map<Key, Assumption> assumptions = new ConcurrentHashMap<>();
 
-    private record Assumption(String pod, ResourceClaim claim) {}
+    private record Assumption(String podUid, ResourceClaim claim) {}
 
     public ClaimAssumeCache(ObjectLister<ResourceClaim> lister) {
         this.lister = lister;
@@ -48,22 +48,22 @@ public final class ClaimAssumeCache implements ObjectLister<ResourceClaim> {
     }
 
     /** Assumes the updated claims for a pod. */
-    public void assume(String pod, List<ResourceClaim> claims) {
-        claims.forEach(claim -> assumptions.put(Key.of(claim), new Assumption(pod, claim)));
+    public void assume(String podUid, List<ResourceClaim> claims) {
+        claims.forEach(claim -> assumptions.put(Key.of(claim), new Assumption(podUid, claim)));
     }
 
     /** Returns the claims assumed for the pod. */
-    public List<ResourceClaim> assumedClaimsOf(String pod) {
+    public List<ResourceClaim> assumedClaimsOf(String podUid) {
         return assumptions.isEmpty()
                 ? List.of()
                 : assumptions.values().stream()
-                        .filter(each -> each.pod().equals(pod))
+                        .filter(each -> each.podUid().equals(podUid))
                         .map(Assumption::claim)
                         .toList();
     }
 
     /** Forgets the pod's assumed claims, whether they were written or not. */
-    public void forget(String pod) {
-        assumptions.values().removeIf(each -> each.pod().equals(pod));
+    public void forget(String podUid) {
+        assumptions.values().removeIf(each -> each.podUid().equals(podUid));
     }
 }

@@ -19,12 +19,12 @@ record DeviceAllocationState(
         DeviceInventory inventory,
         Set<CandidateDevice.Id> allocatedDevices,
         SharedCounters counters,
-        ObjectLister<DeviceClass> classes) {
+        ObjectLister<DeviceClass> deviceClasses) {
 
     static DeviceAllocationState of(Listers listers) {
         DeviceInventory inventory = new DeviceInventory(listers.resourceSlices().all());
         Set<CandidateDevice.Id> allocated = new HashSet<>();
-        SharedCounters counters = inventory.counters();
+        SharedCounters counters = inventory.initialCounters();
         for (ResourceClaim claim : listers.resourceClaims().all()) {
             if (PodResourceClaims.isAllocated(claim)) {
                 for (DeviceRequestAllocationResult each :
@@ -40,7 +40,7 @@ record DeviceAllocationState(
         return new DeviceAllocationState(inventory, allocated, counters, listers.deviceClasses());
     }
 
-    Optional<DeviceClass> deviceClass(String name) {
-        return classes.get(new Key(null, name));
+    Optional<DeviceClass> findDeviceClass(String name) {
+        return deviceClasses.get(new Key(null, name));
     }
 }

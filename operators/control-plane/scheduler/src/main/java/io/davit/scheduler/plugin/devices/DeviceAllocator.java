@@ -34,7 +34,7 @@ final class DeviceAllocator {
     private static final int MAX_DEVICES = 32;
 
     /** Bounds the search, because a claim can have billions of combinations. */
-    private static final int MAX_STEPS = 100_000;
+    private static final int MAX_SEARCH_STEPS = 100_000;
 
     private final List<ResourceClaim> claims;
     private final NodeInfo node;
@@ -64,51 +64,52 @@ final class DeviceAllocator {
         return allocateRequest(0, 0) ? Optional.of(List.copyOf(selectedDevices)) : Optional.empty();
     }
 
-    private boolean allocateRequest(int claim, int request) {
-        if (claim == claims.size()) {
+    private boolean allocateRequest(int claimIndex, int requestIndex) {
+        if (claimIndex == claims.size()) {
             return true;
         }
-        List<DeviceRequest> requests = claims.get(claim).getSpec().getDevices().getRequests();
-        if (request == requests.size()) {
-            return allocateRequest(claim + 1, 0);
+        List<DeviceRequest> requests =
+                claims.get(claimIndex).getSpec().getDevices().getRequests();
+        if (requestIndex == requests.size()) {
+            return allocateRequest(claimIndex + 1, 0);
         }
-        for (RequestAlternative alternative : RequestAlternative.of(requests.get(request))) {
+        for (RequestAlternative alternative : RequestAlternative.of(requests.get(requestIndex))) {
             List<CandidateDevice> candidates =
-                    matchCache.computeIfAbsent(alternative, each -> matchingDevices(each, claims.get(claim)));
+                    matchCache.computeIfAbsent(alternative, each -> matchingDevices(each, claims.get(claimIndex)));
             long count = alternative.allDevices() ? candidates.size() : alternative.count();
             if (count > 0
                     && count <= candidates.size()
-                    && count + allocatedCount(claim) <= MAX_DEVICES
-                    && chooseDevices(claim, request, alternative, count, candidates, 0)) {
+                    && count + allocatedCount(claimIndex) <= MAX_DEVICES
+                    && chooseDevices(claimIndex, requestIndex, alternative, count, candidates, 0)) {
                 return true;
             }
         }
         return false;
     }
 
-    private long allocatedCount(int claim) {
+    private long allocatedCount(int claimIndex) {
         return selectedDevices.stream()
-                .filter(each -> each.claimIndex() == claim)
+                .filter(each -> each.claimIndex() == claimIndex)
                 .count();
     }
 
     private boolean chooseDevices(
-            int claim,
-            int request,
+            int claimIndex,
+            int requestIndex,
             RequestAlternative alternative,
             long count,
             List<CandidateDevice> candidates,
             int from) {
         if (count == 0) {
-            return allocateRequest(claim, request + 1);
+            return allocateRequest(claimIndex, requestIndex + 1);
         }
-        for (int i = from; i + count <= candidates.size() && stepCount++ < MAX_STEPS; i++) {
-            DeviceChoice choice = new DeviceChoice(claim, alternative, candidates.get(i));
-            if (isFree(choice)
-                    && isAllowed(choice)
+        for (int i = from; i + count <= candidates.size() && stepCount++ < MAX_SEARCH_STEPS; i++) {
+            DeviceChoice choice = new DeviceChoice(claimIndex, alternative, candidates.get(i));
+            if (isDeviceAvailable(choice)
+                    && satisfiesConstraints(choice)
                     && (alternative.adminAccess() || counters.tryConsume(choice.device()))) {
                 selectedDevices.add(choice);
-                if (chooseDevices(claim, request, alternative, count - 1, candidates, i + 1)) {
+                if (chooseDevices(claimIndex, requestIndex, alternative, count - 1, candidates, i + 1)) {
                     return true;
                 }
                 selectedDevices.removeLast();
@@ -120,7 +121,7 @@ final class DeviceAllocator {
         return false;
     }
 
-    private boolean isFree(DeviceChoice choice) {
+    private boolean isDeviceAvailable(DeviceChoice choice) {
         boolean allocatedHere = selectedDevices.stream()
                 .filter(other -> other.device().id().equals(choice.device().id()))
                 .anyMatch(other -> !choice.subRequest().adminAccess() || other.claimIndex() == choice.claimIndex());
@@ -130,23 +131,23 @@ final class DeviceAllocator {
     }
 
     /** Returns whether the device satisfies the claim's constraints, given the devices already chosen. */
-    private boolean isAllowed(DeviceChoice choice) {
+    private boolean satisfiesConstraints(DeviceChoice choice) {
         return claims.get(choice.claimIndex()).getSpec().getDevices().getConstraints().stream()
-                .allMatch(constraint -> isAllowed(choice, constraint));
+                .allMatch(constraint -> satisfiesConstraints(choice, constraint));
     }
 
-    private boolean isAllowed(DeviceChoice choice, DeviceConstraint constraint) {
+    private boolean satisfiesConstraints(DeviceChoice choice, DeviceConstraint constraint) {
         if (!choice.subRequest().isListedIn(constraint.getRequests())) {
             return true;
         }
         boolean same = constraint.getMatchAttribute() != null;
         String name = same ? constraint.getMatchAttribute() : constraint.getDistinctAttribute();
-        Object value = choice.device().attribute(name);
+        Object value = choice.device().findAttribute(name);
         return value != null
                 && selectedDevices.stream()
                         .filter(other -> other.claimIndex() == choice.claimIndex()
                                 && other.subRequest().isListedIn(constraint.getRequests()))
-                        .allMatch(other -> value.equals(other.device().attribute(name)) == same);
+                        .allMatch(other -> value.equals(other.device().findAttribute(name)) == same);
     }
 
     /** Returns the node's devices that match a request, whether allocated or not. */
@@ -154,8 +155,9 @@ final class DeviceAllocator {
         if (alternative.allDevices() && state.inventory().hasIncompletePool(node)) {
             return List.of(); // the complete set of devices is unknown
         }
-        DeviceClass type = state.deviceClass(alternative.className()).orElse(null);
-        if (type == null) {
+        DeviceClass deviceClass =
+                state.findDeviceClass(alternative.deviceClassName()).orElse(null);
+        if (deviceClass == null) {
             return List.of();
         }
         return devices.stream()
@@ -164,10 +166,10 @@ final class DeviceAllocator {
                     Value value = celValues.computeIfAbsent(
                             device, each -> each.toDeviceFacts().value());
                     return DeviceSelectorEvaluator.matchesAll(
-                                    type.getSpec().getSelectors(),
+                                    deviceClass.getSpec().getSelectors(),
                                     device,
                                     value,
-                                    "class " + type.getMetadata().getName())
+                                    "class " + deviceClass.getMetadata().getName())
                             && DeviceSelectorEvaluator.matchesAll(
                                     alternative.selectors(), device, value, "claim " + Key.of(claim));
                 })

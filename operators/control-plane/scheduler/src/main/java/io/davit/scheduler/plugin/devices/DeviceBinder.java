@@ -20,17 +20,17 @@ import java.util.Optional;
 public final class DeviceBinder {
 
     private static final String FIELD_MANAGER = "kube-scheduler";
-    private static final Kind<ResourceClaim> KIND = Kind.of(ResourceClaim.class);
+    private static final Kind<ResourceClaim> RESOURCE_CLAIM_KIND = Kind.of(ResourceClaim.class);
 
     /** The finalizer that protects an allocated claim. */
-    private static final String FINALIZER = "resource.kubernetes.io/delete-protection";
+    private static final String DELETE_PROTECTION_FINALIZER = "resource.kubernetes.io/delete-protection";
 
     private final Cluster cluster;
-    private final Cache<ResourceClaim> claims;
+    private final Cache<ResourceClaim> claimCache;
 
-    public DeviceBinder(Cluster cluster, Cache<ResourceClaim> claims) {
+    public DeviceBinder(Cluster cluster, Cache<ResourceClaim> claimCache) {
         this.cluster = cluster;
-        this.claims = claims;
+        this.claimCache = claimCache;
     }
 
     /** Writes the claims. Returns false if one was modified concurrently or deleted. */
@@ -48,11 +48,11 @@ public final class DeviceBinder {
 
     private void bindClaim(ResourceClaim claim) {
         ObjectMeta meta = claim.getMetadata();
-        if (!meta.getFinalizers().contains(FINALIZER)) {
+        if (!meta.getFinalizers().contains(DELETE_PROTECTION_FINALIZER)) {
             ObjectNode patch = JsonNodeFactory.instance.objectNode();
             ObjectNode changes = patch.putObject("metadata").put("resourceVersion", meta.getResourceVersion());
             meta.getFinalizers().forEach(changes.withArray("finalizers")::add);
-            changes.withArray("finalizers").add(FINALIZER);
+            changes.withArray("finalizers").add(DELETE_PROTECTION_FINALIZER);
             meta = cluster.api()
                     .merge(ResourceClaim.class, meta, patch, FIELD_MANAGER)
                     .getMetadata();
@@ -101,8 +101,9 @@ public final class DeviceBinder {
 
     private void replaceStatus(ResourceClaim claim) {
         ObjectMeta meta = claim.getMetadata();
-        String path = KIND.path(meta.getNamespace(), meta.getName()) + "/status?fieldManager=" + FIELD_MANAGER;
-        claims.write(
+        String path =
+                RESOURCE_CLAIM_KIND.path(meta.getNamespace(), meta.getName()) + "/status?fieldManager=" + FIELD_MANAGER;
+        claimCache.write(
                 Key.of(claim), () -> cluster.api().send("PUT", path, "application/json", claim, ResourceClaim.class));
     }
 }

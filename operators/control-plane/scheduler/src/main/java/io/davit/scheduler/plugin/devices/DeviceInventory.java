@@ -27,7 +27,7 @@ final class DeviceInventory {
     private final Map<CandidateDevice.Id, CandidateDevice> devicesById = new HashMap<>();
 
     /** The nodes whose pools are being updated or are invalid; an empty name stands for all nodes. */
-    private final Set<String> incompleteNodes = new HashSet<>();
+    private final Set<String> nodesWithIncompletePools = new HashSet<>();
 
     private final SharedCounters counters = new SharedCounters();
 
@@ -65,18 +65,18 @@ final class DeviceInventory {
                 before.slices().add(slice);
             }
         }
-        pools.values().forEach(this::add);
+        pools.values().forEach(this::addPool);
     }
 
-    private void add(Pool pool) {
+    private void addPool(Pool pool) {
         boolean usable = pool.isComplete() && pool.isValid();
         for (ResourceSliceSpec slice : pool.slices()) {
-            counters.add(slice);
+            counters.addCounterSets(slice);
             for (Device device : slice.getDevices()) {
                 CandidateDevice candidate = CandidateDevice.of(slice, device);
                 String node = candidate.nodeName();
                 if (!usable) {
-                    incompleteNodes.add(node == null ? "" : node);
+                    nodesWithIncompletePools.add(node == null ? "" : node);
                 } else {
                     devicesById.put(candidate.id(), candidate);
                     (node == null ? multiNodeDevices : nodeLocalDevices.computeIfAbsent(node, any -> new ArrayList<>()))
@@ -90,25 +90,26 @@ final class DeviceInventory {
     List<CandidateDevice> devicesFor(NodeInfo node) {
         List<CandidateDevice> devices = new ArrayList<>(nodeLocalDevices.getOrDefault(node.name(), List.of()));
         for (CandidateDevice each : multiNodeDevices) {
-            if (each.isOnAllNodes() || isSelected(node, each.nodeSelector())) {
+            if (each.isOnAllNodes() || matchesNodeSelector(node, each.nodeSelector())) {
                 devices.add(each);
             }
         }
         return devices;
     }
 
-    static boolean isSelected(NodeInfo node, @Nullable NodeSelector nodes) {
-        return nodes != null
-                && nodes.getNodeSelectorTerms().stream().anyMatch(term -> NodeMatcher.matches(term, node.node()));
+    static boolean matchesNodeSelector(NodeInfo node, @Nullable NodeSelector nodeSelector) {
+        return nodeSelector != null
+                && nodeSelector.getNodeSelectorTerms().stream()
+                        .anyMatch(term -> NodeMatcher.matches(term, node.node()));
     }
 
     /** Returns whether the node's list of devices is currently incomplete. */
     boolean hasIncompletePool(NodeInfo node) {
-        return incompleteNodes.contains(node.name()) || incompleteNodes.contains("");
+        return nodesWithIncompletePools.contains(node.name()) || nodesWithIncompletePools.contains("");
     }
 
     /** Returns the shared counters before any allocation. */
-    SharedCounters counters() {
+    SharedCounters initialCounters() {
         return counters.copy();
     }
 

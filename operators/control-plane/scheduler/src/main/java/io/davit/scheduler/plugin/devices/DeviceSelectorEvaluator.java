@@ -41,7 +41,7 @@ final class DeviceSelectorEvaluator {
         for (int i = 0; i < selectors.size(); i++) {
             String location = "%s: selector #%d".formatted(owner, i);
             if (selectors.get(i).getCel() == null) {
-                throw failure(location + ": CEL expression empty (unsupported selector type?)");
+                throw filterError(location + ": CEL expression empty (unsupported selector type?)");
             }
             if (!matches(selectors.get(i).getCel().getExpression(), device, deviceValue, location)) {
                 return false;
@@ -58,17 +58,17 @@ final class DeviceSelectorEvaluator {
                 yield switch (outcome) {
                     case Outcome.Result(Value value) -> value.isTrue();
                     case Outcome.Failed(String message) ->
-                        throw failure(
+                        throw filterError(
                                 "%s on device %s: CEL runtime error: %s".formatted(location, device.id(), message));
                     case Outcome.OverBudget ignored ->
-                        throw failure("%s on device %s: CEL runtime error: %s"
+                        throw filterError("%s on device %s: CEL runtime error: %s"
                                 .formatted(location, device.id(), Outcome.OverBudget.STOPPED));
                 };
             }
             case Compilation.Rejected rejected ->
-                throw failure("%s: CEL compile error: %s".formatted(location, rejected.message()));
+                throw filterError("%s: CEL compile error: %s".formatted(location, rejected.message()));
             case Compilation.Mistyped mistyped ->
-                throw failure("%s: CEL compile error: must evaluate to bool or the unknown type, not %s"
+                throw filterError("%s: CEL compile error: must evaluate to bool or the unknown type, not %s"
                         .formatted(location, mistyped.found()));
         };
     }
@@ -77,7 +77,7 @@ final class DeviceSelectorEvaluator {
         return Compiler.compile(expression, DeviceFacts.DECLARATIONS, DeviceFacts.RESULTS);
     }
 
-    static SchedulingException failure(String message) {
+    static SchedulingException filterError(String message) {
         return new SchedulingException("running \"DynamicResources\" filter plugin: " + message);
     }
 }

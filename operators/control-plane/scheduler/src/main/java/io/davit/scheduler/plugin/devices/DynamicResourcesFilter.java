@@ -4,9 +4,9 @@ import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.plugin.FilterPlugin;
-import io.davit.scheduler.plugin.FilterPlugin.Check;
+import io.davit.scheduler.plugin.FilterPlugin.NodeCheck;
+import io.davit.scheduler.plugin.FilterPlugin.PreFilterRejection;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
-import io.davit.scheduler.plugin.FilterPlugin.Rejection;
 import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequest;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
@@ -26,25 +26,27 @@ public final class DynamicResourcesFilter {
 
     private DynamicResourcesFilter() {}
 
-    public static Check prepare(PodInfo pod, ClusterSnapshot cluster) {
+    public static NodeCheck preFilter(PodInfo pod, ClusterSnapshot cluster) {
         PodResourceClaims claims =
                 PodResourceClaims.of(pod.pod(), cluster.listers().resourceClaims());
         if (!claims.pendingReason().isEmpty()) {
-            return new Rejection(claims.pendingReason());
+            return new PreFilterRejection(claims.pendingReason());
         }
         if (claims.all().isEmpty()) {
-            return FilterPlugin.ANY_NODE;
+            return FilterPlugin.ACCEPT_ALL_NODES;
         }
         if (claims.all().stream().anyMatch(claim -> isFullyReserved(pod, claim))) {
-            return new Rejection("resourceclaim in use");
+            return new PreFilterRejection("resourceclaim in use");
         }
         DeviceAllocationState state = DeviceAllocationState.of(cluster.listers());
-        List<ResourceClaim> open = unallocatedClaims(claims);
-        Optional<String> problem = open.stream()
+        List<ResourceClaim> unallocatedClaims = unallocatedClaims(claims);
+        Optional<String> problem = unallocatedClaims.stream()
                 .flatMap(claim -> claim.getSpec().getDevices().getRequests().stream())
-                .flatMap(request -> missingClass(request, state).stream())
+                .flatMap(request -> findMissingClassError(request, state).stream())
                 .findFirst();
-        return problem.isPresent() ? new Rejection(problem.get()) : node -> rejectionReasons(node, claims, open, state);
+        return problem.isPresent()
+                ? new PreFilterRejection(problem.get())
+                : node -> rejectionReasons(node, claims, unallocatedClaims, state);
     }
 
     private static List<Reason> rejectionReasons(
@@ -53,7 +55,7 @@ public final class DynamicResourcesFilter {
                 && new DeviceAllocator(unallocated, node, state).allocate().isEmpty()) {
             return Reason.unresolvable("cannot allocate all claims");
         }
-        return claims.all().stream().allMatch(claim -> isAvailable(claim, node))
+        return claims.all().stream().allMatch(claim -> isAvailableOnNode(claim, node))
                 ? List.of()
                 : Reason.unresolvable("resourceclaim not available on the node");
     }
@@ -70,30 +72,30 @@ public final class DynamicResourcesFilter {
                 && !PodResourceClaims.isReservedFor(pod.pod(), claim);
     }
 
-    private static Optional<String> missingClass(DeviceRequest request, DeviceAllocationState state) {
+    private static Optional<String> findMissingClassError(DeviceRequest request, DeviceAllocationState state) {
         return RequestAlternative.of(request).stream()
                 .filter(alternative ->
-                        state.deviceClass(alternative.className()).isEmpty())
+                        state.findDeviceClass(alternative.deviceClassName()).isEmpty())
                 .map(alternative -> "request %s: device class %s does not exist"
-                        .formatted(alternative.name(), alternative.className()))
+                        .formatted(alternative.name(), alternative.deviceClassName()))
                 .findFirst();
     }
 
     /** Returns whether the node can access the claim's allocated devices, if any. */
-    private static boolean isAvailable(ResourceClaim claim, NodeInfo node) {
+    private static boolean isAvailableOnNode(ResourceClaim claim, NodeInfo node) {
         NodeSelector nodes = PodResourceClaims.isAllocated(claim)
                 ? claim.getStatus().getAllocation().getNodeSelector()
                 : null;
-        return nodes == null || DeviceInventory.isSelected(node, nodes);
+        return nodes == null || DeviceInventory.matchesNodeSelector(node, nodes);
     }
 
     /** Returns an allocated claim that no other pod uses and that restricts the pod to nodes where it does not fit. */
-    public static Optional<ResourceClaim> claimToDeallocate(PodInfo pod, ClusterSnapshot cluster) {
+    public static Optional<ResourceClaim> findClaimToDeallocate(PodInfo pod, ClusterSnapshot cluster) {
         return PodResourceClaims.of(pod.pod(), cluster.listers().resourceClaims()).all().stream()
                 .filter(claim -> PodResourceClaims.isAllocated(claim)
                         && claim.getStatus().getReservedFor().stream()
                                 .allMatch(user -> pod.uid().equals(user.getUid()))
-                        && !cluster.nodes().stream().allMatch(node -> isAvailable(claim, node)))
+                        && !cluster.nodes().stream().allMatch(node -> isAvailableOnNode(claim, node)))
                 .findFirst();
     }
 
@@ -102,7 +104,7 @@ public final class DynamicResourcesFilter {
         if (!PodResourceClaims.hasClaims(pod.pod())) {
             return "no new claims to deallocate";
         }
-        return claimToDeallocate(pod, cluster).isPresent()
+        return findClaimToDeallocate(pod, cluster).isPresent()
                 ? "deallocation of ResourceClaim completed"
                 : "still not schedulable";
     }

@@ -18,9 +18,9 @@ import java.util.Optional;
  */
 public record PodResourceClaims(List<ResourceClaim> all, String pendingReason) {
 
-    private static final PodResourceClaims NONE = new PodResourceClaims(List.of(), "");
+    private static final PodResourceClaims EMPTY = new PodResourceClaims(List.of(), "");
 
-    private static PodResourceClaims missing(String problem) {
+    private static PodResourceClaims pending(String problem) {
         return new PodResourceClaims(List.of(), problem);
     }
 
@@ -30,29 +30,29 @@ public record PodResourceClaims(List<ResourceClaim> all, String pendingReason) {
 
     public static PodResourceClaims of(Pod pod, ObjectLister<ResourceClaim> lister) {
         if (!hasClaims(pod)) {
-            return NONE;
+            return EMPTY;
         }
         String namespace = pod.getMetadata().getNamespace();
         List<ResourceClaim> claims = new ArrayList<>();
-        for (PodResourceClaim use : pod.getSpec().getResourceClaims()) {
-            Optional<PodResourceClaimStatus> created = generatedStatus(pod, use);
-            boolean fromTemplate = use.getResourceClaimName() == null;
+        for (PodResourceClaim podClaim : pod.getSpec().getResourceClaims()) {
+            Optional<PodResourceClaimStatus> created = findClaimStatus(pod, podClaim);
+            boolean fromTemplate = podClaim.getResourceClaimName() == null;
             if (fromTemplate && created.isEmpty()) {
-                return missing("pod \"%s\": ResourceClaim not created yet".formatted(Key.of(pod)));
+                return pending("pod \"%s\": ResourceClaim not created yet".formatted(Key.of(pod)));
             }
-            String name = fromTemplate ? created.get().getResourceClaimName() : use.getResourceClaimName();
+            String name = fromTemplate ? created.get().getResourceClaimName() : podClaim.getResourceClaimName();
             if (name == null) {
                 continue; // the claim was not needed
             }
             Optional<ResourceClaim> claim = lister.get(new Key(namespace, name));
             if (claim.isEmpty()) {
-                return missing("resourceclaim.resource.k8s.io \"%s\" not found".formatted(name));
+                return pending("resourceclaim.resource.k8s.io \"%s\" not found".formatted(name));
             }
             if (claim.get().getMetadata().getDeletionTimestamp() != null) {
-                return missing("resourceclaim \"%s\" is being deleted".formatted(name));
+                return pending("resourceclaim \"%s\" is being deleted".formatted(name));
             }
             if (fromTemplate && !isOwnedBy(pod, claim.get())) {
-                return missing("ResourceClaim %s/%s was not created for pod %s (pod is not owner)"
+                return pending("ResourceClaim %s/%s was not created for pod %s (pod is not owner)"
                         .formatted(namespace, name, Key.of(pod)));
             }
             claims.add(claim.get());
@@ -63,15 +63,15 @@ public record PodResourceClaims(List<ResourceClaim> all, String pendingReason) {
     /** Returns whether the pod references the claim, or a template that it may have been created from. */
     public static boolean mayUse(Pod pod, ResourceClaim claim) {
         return pod.getSpec().getResourceClaims().stream()
-                        .anyMatch(use -> claim.getMetadata().getName().equals(use.getResourceClaimName()))
+                        .anyMatch(podClaim -> claim.getMetadata().getName().equals(podClaim.getResourceClaimName()))
                 || isOwnedBy(pod, claim);
     }
 
-    private static Optional<PodResourceClaimStatus> generatedStatus(Pod pod, PodResourceClaim use) {
+    private static Optional<PodResourceClaimStatus> findClaimStatus(Pod pod, PodResourceClaim podClaim) {
         return pod.getStatus() == null
                 ? Optional.empty()
                 : pod.getStatus().getResourceClaimStatuses().stream()
-                        .filter(each -> each.getName().equals(use.getName()))
+                        .filter(each -> each.getName().equals(podClaim.getName()))
                         .findFirst();
     }
 

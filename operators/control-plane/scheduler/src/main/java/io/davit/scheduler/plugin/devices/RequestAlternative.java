@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * One alternative for satisfying a device request of a claim.
  *
- * @param request the request's name
+ * @param requestName the request's name
  * @param name the request's name, or {@code request/subrequest}
  * @param count the number of devices; ignored if all are requested
  * @param adminAccess whether it requests admin access, which leaves the device available to others
  */
 record RequestAlternative(
-        String request,
+        String requestName,
         String name,
-        String className,
+        String deviceClassName,
         List<DeviceSelector> selectors,
         boolean allDevices,
         long count,
@@ -81,6 +81,6 @@ record RequestAlternative(
 
     /** Returns whether the list of request names includes this one. An empty list includes all. */
     boolean isListedIn(List<String> requests) {
-        return requests.isEmpty() || requests.contains(request) || requests.contains(name);
+        return requests.isEmpty() || requests.contains(requestName) || requests.contains(name);
     }
 }

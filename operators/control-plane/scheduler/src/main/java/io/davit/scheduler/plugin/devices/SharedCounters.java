@@ -26,7 +26,7 @@ final class SharedCounters {
         return new SharedCounters(new HashMap<>(remaining));
     }
 
-    void add(ResourceSliceSpec slice) {
+    void addCounterSets(ResourceSliceSpec slice) {
         for (CounterSet set : slice.getSharedCounters()) {
             set.getCounters()
                     .forEach((name, counter) -> remaining.put(

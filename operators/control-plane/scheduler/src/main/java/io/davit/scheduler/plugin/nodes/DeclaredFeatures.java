@@ -2,7 +2,7 @@ package io.davit.scheduler.plugin.nodes;
 
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.plugin.FilterPlugin;
-import io.davit.scheduler.plugin.FilterPlugin.Check;
+import io.davit.scheduler.plugin.FilterPlugin.NodeCheck;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -20,14 +20,14 @@ public final class DeclaredFeatures {
 
     private DeclaredFeatures() {}
 
-    public static Check prepareFilter(PodInfo pod) {
-        List<String> required = requiredBy(pod.pod().getSpec());
+    public static NodeCheck preFilter(PodInfo pod) {
+        List<String> required = requiredFeaturesOf(pod.pod().getSpec());
         if (required.isEmpty()) {
-            return FilterPlugin.ANY_NODE;
+            return FilterPlugin.ACCEPT_ALL_NODES;
         }
         return node -> {
             List<String> missing = new ArrayList<>(required);
-            missing.removeAll(declaredBy(node.node()));
+            missing.removeAll(declaredFeaturesOf(node.node()));
             return missing.isEmpty()
                     ? List.of()
                     : Reason.unresolvable("node declared features check failed - unsatisfied requirements: "
@@ -35,11 +35,11 @@ public final class DeclaredFeatures {
         };
     }
 
-    private static List<String> declaredBy(Node node) {
+    private static List<String> declaredFeaturesOf(Node node) {
         return node.getStatus() == null ? List.of() : node.getStatus().getDeclaredFeatures();
     }
 
-    private static List<String> requiredBy(PodSpec pod) {
+    private static List<String> requiredFeaturesOf(PodSpec pod) {
         List<String> required = new ArrayList<>();
         boolean restartsAll = Stream.concat(pod.getContainers().stream(), pod.getInitContainers().stream())
                 .flatMap(container -> container.getRestartPolicyRules().stream())

@@ -3,7 +3,7 @@ package io.davit.scheduler.plugin.nodes;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.plugin.FilterPlugin;
-import io.davit.scheduler.plugin.FilterPlugin.Check;
+import io.davit.scheduler.plugin.FilterPlugin.NodeCheck;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
 import io.davit.scheduler.predicates.NodeMatcher;
 import io.davit.scheduler.predicates.Taints;
@@ -22,7 +22,7 @@ public final class NodeFilters {
 
     private NodeFilters() {}
 
-    public static Check nodeUnschedulable(PodInfo pod) {
+    public static NodeCheck nodeUnschedulableFilter(PodInfo pod) {
         boolean tolerated = Taints.findUntolerated(
                         List.of(new TaintBuilder()
                                 .withKey("node.kubernetes.io/unschedulable")
@@ -35,17 +35,17 @@ public final class NodeFilters {
                 tolerated || !node.isUnschedulable() ? List.of() : Reason.unresolvable("node(s) were unschedulable");
     }
 
-    public static Check nodeName(PodInfo pod) {
+    public static NodeCheck nodeNameFilter(PodInfo pod) {
         String name = pod.pod().getSpec().getNodeName();
         if (name == null || name.isEmpty()) {
-            return FilterPlugin.ANY_NODE;
+            return FilterPlugin.ACCEPT_ALL_NODES;
         }
         return node -> name.equals(node.name())
                 ? List.of()
                 : Reason.unresolvable("node(s) didn't match the requested node name");
     }
 
-    public static Check taintToleration(PodInfo pod) {
+    public static NodeCheck taintTolerationFilter(PodInfo pod) {
         return node -> node.taints().isEmpty()
                 ? List.of()
                 : Taints.findUntolerated(node.taints(), pod.pod().getSpec().getTolerations(), BLOCKING_EFFECTS)
@@ -54,16 +54,16 @@ public final class NodeFilters {
     }
 
     /** Returns whether the pod places no restriction on nodes. */
-    public static boolean isUnconstrained(PodSpec spec) {
+    public static boolean hasNoNodeConstraints(PodSpec spec) {
         return (spec.getNodeSelector() == null || spec.getNodeSelector().isEmpty())
                 && (spec.getAffinity() == null || spec.getAffinity().getNodeAffinity() == null);
     }
 
     /** Checks the node selector and affinity. If the affinity lists node names, other nodes get a separate reason. */
-    public static Check nodeAffinity(PodInfo pod) {
+    public static NodeCheck nodeAffinityFilter(PodInfo pod) {
         PodSpec spec = pod.pod().getSpec();
-        if (isUnconstrained(spec)) {
-            return FilterPlugin.ANY_NODE;
+        if (hasNoNodeConstraints(spec)) {
+            return FilterPlugin.ACCEPT_ALL_NODES;
         }
         boolean selectsByName = NodeMatcher.requiredTerms(spec)
                 .map(terms -> !terms.isEmpty()
@@ -86,31 +86,31 @@ public final class NodeFilters {
         };
     }
 
-    public static Check nodePorts(PodInfo pod) {
-        if (pod.ports().isEmpty()) {
-            return FilterPlugin.ANY_NODE;
+    public static NodeCheck nodePortsFilter(PodInfo pod) {
+        if (pod.hostPorts().isEmpty()) {
+            return FilterPlugin.ACCEPT_ALL_NODES;
         }
-        return node -> pod.ports().stream()
+        return node -> pod.hostPorts().stream()
                         .noneMatch(port -> node.pods().stream()
-                                .flatMap(other -> other.ports().stream())
+                                .flatMap(other -> other.hostPorts().stream())
                                 .anyMatch(port::conflictsWith))
                 ? List.of()
                 : Reason.resolvableByPreemption("node(s) didn't have free ports for the requested pod ports");
     }
 
-    public static Check nodeResourcesFit(PodInfo pod, Set<String> ignored) {
+    public static NodeCheck nodeResourcesFitFilter(PodInfo pod, Set<String> ignoredResources) {
         Map<String, Long> requests = new LinkedHashMap<>(pod.requests());
         requests.values().removeIf(amount -> amount <= 0);
-        requests.keySet().removeAll(ignored);
+        requests.keySet().removeAll(ignoredResources);
         String[] resources = requests.keySet().toArray(String[]::new);
         long[] amounts = requests.values().stream().mapToLong(Long::longValue).toArray();
         return node -> {
-            boolean tooManyPods = node.isFull();
+            boolean tooManyPods = node.isAtPodLimit();
             boolean insufficient = false;
             for (int i = 0; i < resources.length; i++) {
                 insufficient |= amounts[i] > node.freeAmount(resources[i]);
             }
-            return tooManyPods || insufficient ? insufficientResources(node, requests, tooManyPods) : List.of();
+            return tooManyPods || insufficient ? insufficientResourceReasons(node, requests, tooManyPods) : List.of();
         };
     }
 
@@ -119,7 +119,8 @@ public final class NodeFilters {
         return "Insufficient " + resource;
     }
 
-    private static List<Reason> insufficientResources(NodeInfo node, Map<String, Long> requests, boolean tooManyPods) {
+    private static List<Reason> insufficientResourceReasons(
+            NodeInfo node, Map<String, Long> requests, boolean tooManyPods) {
         List<Reason> reasons = new ArrayList<>();
         if (tooManyPods) {
             reasons.add(new Reason("Too many pods", true));

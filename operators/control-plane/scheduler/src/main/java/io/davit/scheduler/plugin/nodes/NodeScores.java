@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** Score plugins that evaluate each node on its own. */
 public final class NodeScores {
 
-    private static final List<String> BALANCED_RESOURCES = List.of(PodRequests.CPU, PodRequests.MEMORY);
+    private static final List<String> BALANCED_RESOURCES =
+            List.of(PodRequests.CPU_RESOURCE, PodRequests.MEMORY_RESOURCE);
 
     /** The range of image sizes that affects the score; sizes outside it are clamped. */
     private static final long MIN_IMAGE_BYTES = 23L << 20;
@@ -32,7 +33,7 @@ public final class NodeScores {
     private NodeScores() {}
 
     /** Prefers nodes with fewer untolerated {@code PreferNoSchedule} taints. */
-    public static long[] taintToleration(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
+    public static long[] scoreTaintToleration(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
         long[] counts = ScorePlugin.scoreEach(
                 nodes,
                 node -> node.taints().isEmpty()
@@ -52,7 +53,7 @@ public final class NodeScores {
     }
 
     /** Scores nodes by the weights of the matching preferred node affinity terms. */
-    public static long[] nodeAffinity(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
+    public static long[] scoreNodeAffinity(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
         List<PreferredSchedulingTerm> terms = Optional.ofNullable(
                         pod.pod().getSpec().getAffinity())
                 .map(Affinity::getNodeAffinity)
@@ -74,18 +75,19 @@ public final class NodeScores {
     }
 
     /** Scores nodes by their free or their requested percentage, depending on the strategy. */
-    public static long[] resourcesFit(PodInfo pod, List<NodeInfo> nodes, ScoringStrategy strategy) {
+    public static long[] scoreResourcesFit(PodInfo pod, List<NodeInfo> nodes, ScoringStrategy strategy) {
         long[] sums = new long[nodes.size()];
         int[] weights = new int[nodes.size()];
         strategy.weights().forEach((resource, weight) -> {
-            long requested = pod.weights().getOrDefault(resource, 0L);
+            long requested = pod.nonZeroRequests().getOrDefault(resource, 0L);
             for (int i = 0; i < sums.length; i++) {
                 NodeInfo node = nodes.get(i);
-                long all = node.allocatable(resource);
-                if (all > 0) {
+                long allocatable = node.allocatable(resource);
+                if (allocatable > 0) {
                     long used = node.nonZeroRequested(resource) + requested;
-                    long counted = strategy.mostAllocated() ? Math.min(used, all) : Math.max(all - used, 0);
-                    sums[i] += (long) ((double) counted * ScorePlugin.MAX_SCORE / all) * weight;
+                    long counted =
+                            strategy.mostAllocated() ? Math.min(used, allocatable) : Math.max(allocatable - used, 0);
+                    sums[i] += (long) ((double) counted * ScorePlugin.MAX_SCORE / allocatable) * weight;
                     weights[i] += weight;
                 }
             }
@@ -95,8 +97,8 @@ public final class NodeScores {
     }
 
     /** Prefers nodes that already have the pod's images, weighted by image size and by how many nodes have them. */
-    public static long[] imageLocality(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
-        if (nodes.stream().allMatch(node -> node.images().isEmpty())) {
+    public static long[] scoreImageLocality(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
+        if (nodes.stream().allMatch(node -> node.imageSizes().isEmpty())) {
             return new long[nodes.size()];
         }
         List<String> images = Stream.concat(
@@ -105,16 +107,16 @@ public final class NodeScores {
                 .toList();
         Map<String, Double> shares = new HashMap<>();
         for (String image : images) {
-            long having = cluster.nodes().stream()
-                    .filter(node -> node.images().containsKey(image))
+            long nodesWithImage = cluster.nodes().stream()
+                    .filter(node -> node.imageSizes().containsKey(image))
                     .count();
-            shares.put(image, (double) having / cluster.nodes().size());
+            shares.put(image, (double) nodesWithImage / cluster.nodes().size());
         }
         long max = MAX_IMAGE_BYTES * images.size();
         return ScorePlugin.scoreEach(nodes, node -> {
             long sum = 0;
             for (String image : images) {
-                sum += (long) (node.images().getOrDefault(image, 0L) * shares.getOrDefault(image, 0.0));
+                sum += (long) (node.imageSizes().getOrDefault(image, 0L) * shares.getOrDefault(image, 0.0));
             }
             return ScorePlugin.MAX_SCORE
                     * (Math.clamp(sum, MIN_IMAGE_BYTES, max) - MIN_IMAGE_BYTES)
@@ -128,7 +130,7 @@ public final class NodeScores {
     }
 
     /** Prefers nodes where the pod improves the balance between CPU and memory requests. */
-    public static long[] balancedAllocation(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
+    public static long[] scoreBalancedAllocation(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
         boolean hasRequests =
                 BALANCED_RESOURCES.stream().anyMatch(resource -> pod.requests().getOrDefault(resource, 0L) > 0);
         if (!hasRequests) {
@@ -140,17 +142,17 @@ public final class NodeScores {
                         + (ScorePlugin.MAX_SCORE / 2 + balanceScore(node, pod) - balanceScore(node, null)) / 2);
     }
 
-    private static long balanceScore(NodeInfo node, @Nullable PodInfo more) {
-        double cpu = requestedFraction(node, more, PodRequests.CPU);
-        double memory = requestedFraction(node, more, PodRequests.MEMORY);
+    private static long balanceScore(NodeInfo node, @Nullable PodInfo incomingPod) {
+        double cpu = requestedFraction(node, incomingPod, PodRequests.CPU_RESOURCE);
+        double memory = requestedFraction(node, incomingPod, PodRequests.MEMORY_RESOURCE);
         return (long) ((1 - Math.abs(cpu - memory) / 2) * ScorePlugin.MAX_SCORE);
     }
 
-    private static double requestedFraction(NodeInfo node, @Nullable PodInfo more, String resource) {
-        long requested =
-                node.requested(resource) + (more == null ? 0 : more.requests().getOrDefault(resource, 0L));
-        long all = node.allocatable(resource);
-        return all == 0 ? 1 : Math.min(1, (double) requested / all);
+    private static double requestedFraction(NodeInfo node, @Nullable PodInfo incomingPod, String resource) {
+        long requested = node.requested(resource)
+                + (incomingPod == null ? 0 : incomingPod.requests().getOrDefault(resource, 0L));
+        long allocatable = node.allocatable(resource);
+        return allocatable == 0 ? 1 : Math.min(1, (double) requested / allocatable);
     }
 
     private static long max(long[] values) {

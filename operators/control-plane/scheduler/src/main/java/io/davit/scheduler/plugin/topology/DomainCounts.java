@@ -12,19 +12,19 @@ import java.util.function.Function;
 /** Counts the matching pods in each topology domain, such as a zone. */
 final class DomainCounts {
 
-    private final Function<PodInfo, List<String>> topologyKeys;
+    private final Function<PodInfo, List<String>> topologyKeyExtractor;
     private final Map<Domain, Integer> counts = new HashMap<>();
 
     private record Domain(String key, String value) {}
 
     /**
      * @param pods the candidate pods
-     * @param topologyKeys returns the topology keys under which a pod is counted, once per occurrence
+     * @param topologyKeyExtractor returns the topology keys under which a pod is counted, once per occurrence
      */
-    DomainCounts(Collection<AssignedPod> pods, Function<PodInfo, List<String>> topologyKeys) {
-        this.topologyKeys = topologyKeys;
+    DomainCounts(Collection<AssignedPod> pods, Function<PodInfo, List<String>> topologyKeyExtractor) {
+        this.topologyKeyExtractor = topologyKeyExtractor;
         for (AssignedPod each : pods) {
-            for (String key : topologyKeys.apply(each.pod())) {
+            for (String key : topologyKeyExtractor.apply(each.pod())) {
                 String value = each.node().label(key);
                 if (value != null) {
                     counts.merge(new Domain(key, value), 1, Integer::sum);
@@ -63,7 +63,7 @@ final class DomainCounts {
     private int countOnNode(NodeInfo node, String key) {
         int count = 0;
         for (PodInfo pod : node.pods()) {
-            for (String each : topologyKeys.apply(pod)) {
+            for (String each : topologyKeyExtractor.apply(pod)) {
                 count += each.equals(key) ? 1 : 0;
             }
         }

@@ -3,7 +3,7 @@ package io.davit.scheduler.plugin.topology;
 import io.davit.scheduler.cluster.AffinityTerms;
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.PodInfo;
-import io.davit.scheduler.plugin.FilterPlugin.Check;
+import io.davit.scheduler.plugin.FilterPlugin.NodeCheck;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
 import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import java.util.List;
@@ -19,33 +19,33 @@ public final class InterPodAffinityFilter {
 
     private InterPodAffinityFilter() {}
 
-    public static Check prepare(PodInfo pod, ClusterSnapshot cluster) {
-        List<PodAffinityTerm> affinity = pod.terms().affinity();
-        List<PodAffinityTerm> antiAffinity = pod.terms().antiAffinity();
+    public static NodeCheck preFilter(PodInfo pod, ClusterSnapshot cluster) {
+        List<PodAffinityTerm> affinity = pod.affinityTerms().affinity();
+        List<PodAffinityTerm> antiAffinity = pod.affinityTerms().antiAffinity();
         List<String> affinityKeys = topologyKeys(affinity);
-        DomainCounts desired = new DomainCounts(
+        DomainCounts affinityCounts = new DomainCounts(
                 affinity.isEmpty()
                         ? List.of()
-                        : cluster.pods().candidates(affinity.getFirst().getLabelSelector()),
+                        : cluster.podIndex().findCandidates(affinity.getFirst().getLabelSelector()),
                 other -> matchesAll(affinity, pod, other, cluster) ? affinityKeys : List.of());
-        DomainCounts shunned = new DomainCounts(
-                antiAffinity.isEmpty() ? List.of() : cluster.pods().candidatesOfAny(antiAffinity),
+        DomainCounts antiAffinityCounts = new DomainCounts(
+                antiAffinity.isEmpty() ? List.of() : cluster.podIndex().findCandidatesForTerms(antiAffinity),
                 other -> matchingTopologyKeys(antiAffinity, pod, other, cluster));
-        DomainCounts shunning = new DomainCounts(
-                cluster.pods().withAffinityFor(pod),
-                other -> matchingTopologyKeys(other.terms().antiAffinity(), other, pod, cluster));
+        DomainCounts existingAntiAffinityCounts = new DomainCounts(
+                cluster.podIndex().findPodsWithAffinityFor(pod),
+                other -> matchingTopologyKeys(other.affinityTerms().antiAffinity(), other, pod, cluster));
         // The first pod of a group with affinity to itself may be scheduled anywhere.
-        boolean first = desired.isEmpty() && matchesAll(affinity, pod, pod, cluster);
+        boolean first = affinityCounts.isEmpty() && matchesAll(affinity, pod, pod, cluster);
         return node -> {
             for (String key : affinityKeys) {
-                if (node.label(key) == null || !(first || desired.countInDomain(node, key) > 0)) {
+                if (node.label(key) == null || !(first || affinityCounts.countInDomain(node, key) > 0)) {
                     return Reason.unresolvable("node(s) didn't match pod affinity rules");
                 }
             }
-            if (!antiAffinity.isEmpty() && shunned.hasMatchInAnyDomain(node)) {
+            if (!antiAffinity.isEmpty() && antiAffinityCounts.hasMatchInAnyDomain(node)) {
                 return Reason.resolvableByPreemption("node(s) didn't match pod anti-affinity rules");
             }
-            return shunning.hasMatchInAnyDomain(node)
+            return existingAntiAffinityCounts.hasMatchInAnyDomain(node)
                     ? Reason.resolvableByPreemption("node(s) didn't satisfy existing pods anti-affinity rules")
                     : List.of();
         };

@@ -32,7 +32,7 @@ public final class TopologyScores {
      * Returns whether this is a default constraint. Compares by identity, because it is called for every scheduled pod.
      */
     @SuppressWarnings("ReferenceEquality")
-    static boolean isDefault(TopologySpreadConstraint constraint) {
+    static boolean isDefaultConstraint(TopologySpreadConstraint constraint) {
         return constraint == DEFAULT_CONSTRAINTS.getFirst() || constraint == DEFAULT_CONSTRAINTS.getLast();
     }
 
@@ -44,11 +44,11 @@ public final class TopologyScores {
                 .build();
     }
 
-    private static List<TopologySpreadConstraint> constraints(PodInfo pod, List<NodeInfo> nodes) {
+    private static List<TopologySpreadConstraint> effectiveConstraints(PodInfo pod, List<NodeInfo> nodes) {
         if (!pod.pod().getSpec().getTopologySpreadConstraints().isEmpty()) {
-            return TopologySpreadFilter.constraints(pod, "ScheduleAnyway");
+            return TopologySpreadFilter.filterConstraints(pod, "ScheduleAnyway");
         }
-        return pod.controller().isEmpty()
+        return pod.controllerUid().isEmpty()
                 ? List.of()
                 : DEFAULT_CONSTRAINTS.stream()
                         .filter(each -> nodes.stream().allMatch(node -> node.label(each.getTopologyKey()) != null))
@@ -56,13 +56,13 @@ public final class TopologyScores {
     }
 
     /** Prefers nodes whose domains have fewer matching pods. */
-    public static long[] podTopologySpread(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
-        List<TopologySpreadConstraint> constraints = constraints(pod, nodes);
+    public static long[] scorePodTopologySpread(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
+        List<TopologySpreadConstraint> constraints = effectiveConstraints(pod, nodes);
         if (constraints.isEmpty()) {
             return new long[nodes.size()];
         }
-        List<DomainPods> counts = constraints.stream()
-                .map(each -> DomainPods.of(pod, each, constraints, cluster))
+        List<SpreadDomainCounts> counts = constraints.stream()
+                .map(each -> SpreadDomainCounts.of(pod, each, constraints, cluster))
                 .toList();
         double[] weights = counts.stream()
                 .mapToDouble(each -> Math.log(each.domains().size() + 2.0))
@@ -75,7 +75,7 @@ public final class TopologyScores {
                 if (domain == null) {
                     return INVALID_SCORE;
                 }
-                sum += counts.get(i).countIn(domain) * weights[i] + constraint.getMaxSkew() - 1;
+                sum += counts.get(i).podCountIn(domain) * weights[i] + constraint.getMaxSkew() - 1;
             }
             return Math.round(sum);
         });
@@ -91,24 +91,25 @@ public final class TopologyScores {
     }
 
     /** Scores nodes by the preferred inter-pod affinity of this pod and of existing pods. */
-    public static long[] interPodAffinity(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
-        AffinityWeights wishes = new AffinityWeights(cluster);
-        if (pod.terms().hasPreferredTerms()) {
-            for (AssignedPod each : cluster.pods().candidatesOfAny(pod.terms().preferredTerms())) {
-                wishes.add(pod.terms().preferredAffinity(), 1, pod, each.pod(), each.node());
-                wishes.add(pod.terms().preferredAntiAffinity(), -1, pod, each.pod(), each.node());
+    public static long[] scoreInterPodAffinity(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
+        AffinityWeights affinityWeights = new AffinityWeights(cluster);
+        if (pod.affinityTerms().hasPreferredTerms()) {
+            for (AssignedPod each : cluster.podIndex()
+                    .findCandidatesForTerms(pod.affinityTerms().preferredTerms())) {
+                affinityWeights.add(pod.affinityTerms().preferredAffinity(), 1, pod, each.pod(), each.node());
+                affinityWeights.add(pod.affinityTerms().preferredAntiAffinity(), -1, pod, each.pod(), each.node());
             }
         }
-        for (AssignedPod each : cluster.pods().withAffinityFor(pod)) {
-            AffinityTerms terms = each.pod().terms();
-            wishes.add(terms.preferredAffinity(), 1, each.pod(), pod, each.node());
-            wishes.add(terms.preferredAntiAffinity(), -1, each.pod(), pod, each.node());
-            terms.affinity().forEach(term -> wishes.add(term, 1, each.pod(), pod, each.node()));
+        for (AssignedPod each : cluster.podIndex().findPodsWithAffinityFor(pod)) {
+            AffinityTerms terms = each.pod().affinityTerms();
+            affinityWeights.add(terms.preferredAffinity(), 1, each.pod(), pod, each.node());
+            affinityWeights.add(terms.preferredAntiAffinity(), -1, each.pod(), pod, each.node());
+            terms.affinity().forEach(term -> affinityWeights.add(term, 1, each.pod(), pod, each.node()));
         }
-        if (wishes.weights.isEmpty()) {
+        if (affinityWeights.weights.isEmpty()) {
             return new long[nodes.size()];
         }
-        long[] sums = ScorePlugin.scoreEach(nodes, wishes::scoreOf);
+        long[] sums = ScorePlugin.scoreEach(nodes, affinityWeights::scoreOf);
         LongSummaryStatistics all = Arrays.stream(sums).summaryStatistics();
         long range = all.getMax() - all.getMin();
         return Arrays.stream(sums)

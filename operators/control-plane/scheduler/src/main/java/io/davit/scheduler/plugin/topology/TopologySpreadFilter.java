@@ -4,7 +4,7 @@ import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.plugin.FilterPlugin;
-import io.davit.scheduler.plugin.FilterPlugin.Check;
+import io.davit.scheduler.plugin.FilterPlugin.NodeCheck;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Objects;
  */
 public final class TopologySpreadFilter {
 
-    private static final String MESSAGE = "node(s) didn't match pod topology spread constraints";
+    private static final String CONSTRAINTS_NOT_MATCHED_REASON = "node(s) didn't match pod topology spread constraints";
 
     private TopologySpreadFilter() {}
 
@@ -29,7 +29,7 @@ public final class TopologySpreadFilter {
             PodInfo pod,
             TopologySpreadConstraint constraint,
             List<String> topologyKeys,
-            DomainPods pods,
+            SpreadDomainCounts domainCounts,
             int minCount,
             boolean selfMatch) {
 
@@ -38,41 +38,43 @@ public final class TopologySpreadFilter {
                 TopologySpreadConstraint constraint,
                 List<TopologySpreadConstraint> all,
                 ClusterSnapshot cluster) {
-            DomainPods pods = DomainPods.of(pod, constraint, all, cluster);
+            SpreadDomainCounts domainCounts = SpreadDomainCounts.of(pod, constraint, all, cluster);
             return new ConstraintState(
                     pod,
                     constraint,
                     all.stream().map(TopologySpreadConstraint::getTopologyKey).toList(),
-                    pods,
-                    pods.minCount(),
-                    DomainPods.matches(constraint, pod, pod));
+                    domainCounts,
+                    domainCounts.minCount(),
+                    SpreadDomainCounts.matches(constraint, pod, pod));
         }
 
-        boolean allows(NodeInfo node, String domain) {
-            int difference = node == node.original() || !DomainPods.includesNode(node, pod, constraint, topologyKeys)
-                    ? 0
-                    : matchCount(node) - matchCount(node.original());
+        boolean satisfiesMaxSkew(NodeInfo node, String domain) {
+            int difference =
+                    node == node.original() || !SpreadDomainCounts.includesNode(node, pod, constraint, topologyKeys)
+                            ? 0
+                            : matchCount(node) - matchCount(node.original());
             int min = difference == 0
                     ? minCount
-                    : pods.withAdjustedCount(domain, difference).minCount();
-            boolean belowMinDomains = pods.domains().size() < Objects.requireNonNullElse(constraint.getMinDomains(), 1);
-            return pods.countIn(domain) + difference + (selfMatch ? 1 : 0) - (belowMinDomains ? 0 : min)
+                    : domainCounts.withAdjustedCount(domain, difference).minCount();
+            boolean belowMinDomains =
+                    domainCounts.domains().size() < Objects.requireNonNullElse(constraint.getMinDomains(), 1);
+            return domainCounts.podCountIn(domain) + difference + (selfMatch ? 1 : 0) - (belowMinDomains ? 0 : min)
                     <= constraint.getMaxSkew();
         }
 
         private int matchCount(NodeInfo node) {
             int count = 0;
             for (PodInfo other : node.pods()) {
-                count += DomainPods.matches(constraint, pod, other) ? 1 : 0;
+                count += SpreadDomainCounts.matches(constraint, pod, other) ? 1 : 0;
             }
             return count;
         }
     }
 
-    public static Check prepare(PodInfo pod, ClusterSnapshot cluster) {
-        List<TopologySpreadConstraint> constraints = constraints(pod, "DoNotSchedule");
+    public static NodeCheck preFilter(PodInfo pod, ClusterSnapshot cluster) {
+        List<TopologySpreadConstraint> constraints = filterConstraints(pod, "DoNotSchedule");
         if (constraints.isEmpty()) {
-            return FilterPlugin.ANY_NODE;
+            return FilterPlugin.ACCEPT_ALL_NODES;
         }
         List<ConstraintState> spreads = constraints.stream()
                 .map(constraint -> ConstraintState.of(pod, constraint, constraints, cluster))
@@ -81,17 +83,17 @@ public final class TopologySpreadFilter {
             for (ConstraintState each : spreads) {
                 String domain = node.label(each.constraint().getTopologyKey());
                 if (domain == null) {
-                    return Reason.unresolvable(MESSAGE + " (missing required label)");
+                    return Reason.unresolvable(CONSTRAINTS_NOT_MATCHED_REASON + " (missing required label)");
                 }
-                if (!each.allows(node, domain)) {
-                    return Reason.resolvableByPreemption(MESSAGE);
+                if (!each.satisfiesMaxSkew(node, domain)) {
+                    return Reason.resolvableByPreemption(CONSTRAINTS_NOT_MATCHED_REASON);
                 }
             }
             return List.of();
         };
     }
 
-    static List<TopologySpreadConstraint> constraints(PodInfo pod, String whenUnsatisfiable) {
+    static List<TopologySpreadConstraint> filterConstraints(PodInfo pod, String whenUnsatisfiable) {
         return pod.pod().getSpec().getTopologySpreadConstraints().stream()
                 .filter(constraint -> constraint.getWhenUnsatisfiable().equals(whenUnsatisfiable))
                 .toList();

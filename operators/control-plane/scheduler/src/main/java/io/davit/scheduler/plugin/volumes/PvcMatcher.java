@@ -13,50 +13,51 @@ import org.jspecify.annotations.Nullable;
 /** Matches PVCs with PersistentVolumes. */
 final class PvcMatcher {
 
-    static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
+    static final String SELECTED_NODE_ANNOTATION = "volume.kubernetes.io/selected-node";
 
-    private static final String BIND_COMPLETED = "pv.kubernetes.io/bind-completed";
+    private static final String BIND_COMPLETED_ANNOTATION = "pv.kubernetes.io/bind-completed";
 
     private PvcMatcher() {}
 
-    static boolean isBound(PersistentVolumeClaim claim) {
-        return !nullToEmpty(claim.getSpec().getVolumeName()).isEmpty() && annotation(claim, BIND_COMPLETED) != null;
+    static boolean isBound(PersistentVolumeClaim pvc) {
+        return !nullToEmpty(pvc.getSpec().getVolumeName()).isEmpty()
+                && annotation(pvc, BIND_COMPLETED_ANNOTATION) != null;
     }
 
-    static @Nullable String annotation(PersistentVolumeClaim claim, String name) {
-        Map<String, String> annotations = claim.getMetadata().getAnnotations();
+    static @Nullable String annotation(PersistentVolumeClaim pvc, String name) {
+        Map<String, String> annotations = pvc.getMetadata().getAnnotations();
         return annotations == null ? null : annotations.get(name);
     }
 
     /** Returns whether the volume is reserved for this PVC. */
-    static boolean isReservedFor(PersistentVolume volume, PersistentVolumeClaim claim) {
+    static boolean isReservedFor(PersistentVolume volume, PersistentVolumeClaim pvc) {
         ObjectReference reference = volume.getSpec().getClaimRef();
         return reference != null
-                && claim.getMetadata().getName().equals(reference.getName())
-                && claim.getMetadata().getNamespace().equals(reference.getNamespace());
+                && pvc.getMetadata().getName().equals(reference.getName())
+                && pvc.getMetadata().getNamespace().equals(reference.getNamespace());
     }
 
     /** Returns whether the volume is unclaimed and satisfies the PVC. */
-    static boolean isAvailableFor(PersistentVolume volume, PersistentVolumeClaim claim) {
+    static boolean isAvailableFor(PersistentVolume volume, PersistentVolumeClaim pvc) {
         return volume.getSpec().getClaimRef() == null
                 && volume.getMetadata().getDeletionTimestamp() == null
-                && storageSize(volume.getSpec().getCapacity()).compareTo(storageSize(claim)) >= 0
-                && nullToEmpty(claim.getSpec().getStorageClassName())
+                && storageSize(volume.getSpec().getCapacity()).compareTo(storageSize(pvc)) >= 0
+                && nullToEmpty(pvc.getSpec().getStorageClassName())
                         .equals(nullToEmpty(volume.getSpec().getStorageClassName()))
-                && isBlockMode(claim.getSpec().getVolumeMode())
+                && isBlockMode(pvc.getSpec().getVolumeMode())
                         == isBlockMode(volume.getSpec().getVolumeMode())
-                && volume.getSpec().getAccessModes().containsAll(claim.getSpec().getAccessModes())
-                && (claim.getSpec().getSelector() == null
+                && volume.getSpec().getAccessModes().containsAll(pvc.getSpec().getAccessModes())
+                && (pvc.getSpec().getSelector() == null
                         || LabelSelectors.matches(
-                                claim.getSpec().getSelector(),
+                                pvc.getSpec().getSelector(),
                                 volume.getMetadata().getLabels()));
     }
 
-    static BigDecimal storageSize(PersistentVolumeClaim claim) {
+    static BigDecimal storageSize(PersistentVolumeClaim pvc) {
         return storageSize(
-                claim.getSpec().getResources() == null
+                pvc.getSpec().getResources() == null
                         ? null
-                        : claim.getSpec().getResources().getRequests());
+                        : pvc.getSpec().getResources().getRequests());
     }
 
     static BigDecimal storageSize(@Nullable Map<String, Quantity> amounts) {

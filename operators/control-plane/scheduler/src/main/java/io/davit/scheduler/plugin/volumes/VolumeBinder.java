@@ -21,18 +21,18 @@ public final class VolumeBinder {
         this.cluster = cluster;
     }
 
-    public void requestBinding(VolumePlan plan, String node) {
-        plan.matches().forEach(match -> reserve(match.claim(), match.volume()));
-        plan.claimsToProvision().stream()
-                .filter(claim -> PvcMatcher.annotation(claim, PvcMatcher.SELECTED_NODE) == null)
-                .forEach(claim -> setSelectedNode(claim, node));
+    public void requestBinding(VolumePlan plan, String nodeName) {
+        plan.matches().forEach(match -> reserveVolume(match.pvc(), match.volume()));
+        plan.pvcsToProvision().stream()
+                .filter(pvc -> PvcMatcher.annotation(pvc, PvcMatcher.SELECTED_NODE_ANNOTATION) == null)
+                .forEach(pvc -> setSelectedNode(pvc, nodeName));
     }
 
-    private void reserve(PersistentVolumeClaim claim, PersistentVolume volume) {
+    private void reserveVolume(PersistentVolumeClaim pvc, PersistentVolume volume) {
         if (volume.getSpec().getClaimRef() != null) {
             return; // already reserved for this PVC
         }
-        ObjectMeta meta = claim.getMetadata();
+        ObjectMeta meta = pvc.getMetadata();
         ObjectNode patch = conditionalPatch(volume.getMetadata());
         patch.putObject("spec")
                 .putObject("claimRef")
@@ -44,10 +44,12 @@ public final class VolumeBinder {
         cluster.api().merge(PersistentVolume.class, volume.getMetadata(), patch, FIELD_MANAGER);
     }
 
-    private void setSelectedNode(PersistentVolumeClaim claim, String node) {
-        ObjectNode patch = conditionalPatch(claim.getMetadata());
-        ((ObjectNode) patch.get("metadata")).putObject("annotations").put(PvcMatcher.SELECTED_NODE, node);
-        cluster.api().merge(PersistentVolumeClaim.class, claim.getMetadata(), patch, FIELD_MANAGER);
+    private void setSelectedNode(PersistentVolumeClaim pvc, String nodeName) {
+        ObjectNode patch = conditionalPatch(pvc.getMetadata());
+        ((ObjectNode) patch.get("metadata"))
+                .putObject("annotations")
+                .put(PvcMatcher.SELECTED_NODE_ANNOTATION, nodeName);
+        cluster.api().merge(PersistentVolumeClaim.class, pvc.getMetadata(), patch, FIELD_MANAGER);
     }
 
     /** Returns a patch that fails if the object has changed since the decision. */

@@ -4,9 +4,9 @@ import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.cluster.PvcReference;
 import io.davit.scheduler.plugin.FilterPlugin;
-import io.davit.scheduler.plugin.FilterPlugin.Check;
+import io.davit.scheduler.plugin.FilterPlugin.NodeCheck;
+import io.davit.scheduler.plugin.FilterPlugin.PreFilterRejection;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
-import io.davit.scheduler.plugin.FilterPlugin.Rejection;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.ArrayList;
@@ -22,80 +22,80 @@ public final class VolumeBindingFilter {
 
     private VolumeBindingFilter() {}
 
-    public static Check prepare(PodInfo pod, ClusterSnapshot cluster) {
-        if (pod.claims().isEmpty()) {
-            return FilterPlugin.ANY_NODE;
+    public static NodeCheck preFilter(PodInfo pod, ClusterSnapshot cluster) {
+        if (pod.pvcReferences().isEmpty()) {
+            return FilterPlugin.ACCEPT_ALL_NODES;
         }
         List<PersistentVolume> volumes = new ArrayList<>();
-        boolean lost = false;
-        boolean waiting = false;
-        for (PvcReference use : pod.claims()) {
-            Optional<PersistentVolumeClaim> found = cluster.pvc(pod, use.name());
-            String problem = unschedulableReason(use, found.orElse(null));
+        boolean hasMissingVolume = false;
+        boolean hasUnboundImmediatePvc = false;
+        for (PvcReference pvcReference : pod.pvcReferences()) {
+            Optional<PersistentVolumeClaim> found = cluster.findPvc(pod, pvcReference.name());
+            String problem = unschedulableReason(pvcReference, found.orElse(null));
             if (!problem.isEmpty()) {
-                return new Rejection(problem);
+                return new PreFilterRejection(problem);
             }
-            PersistentVolumeClaim claim = found.orElseThrow();
-            if (PvcMatcher.isBound(claim)) {
+            PersistentVolumeClaim pvc = found.orElseThrow();
+            if (PvcMatcher.isBound(pvc)) {
                 Optional<PersistentVolume> volume =
-                        cluster.volume(claim.getSpec().getVolumeName());
+                        cluster.findVolume(pvc.getSpec().getVolumeName());
                 volume.ifPresent(volumes::add);
-                lost |= volume.isEmpty();
+                hasMissingVolume |= volume.isEmpty();
             } else {
-                waiting |= !waitsForFirstConsumer(claim, cluster);
+                hasUnboundImmediatePvc |= !waitsForFirstConsumer(pvc, cluster);
             }
         }
-        if (waiting) {
-            return new Rejection("pod has unbound immediate PersistentVolumeClaims");
+        if (hasUnboundImmediatePvc) {
+            return new PreFilterRejection("pod has unbound immediate PersistentVolumeClaims");
         }
-        if (lost) {
+        if (hasMissingVolume) {
             return node ->
                     Reason.unresolvable("node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)");
         }
-        List<PersistentVolumeClaim> delayed = delayedBindingClaims(pod, cluster);
+        List<PersistentVolumeClaim> delayed = delayedBindingPvcs(pod, cluster);
         List<PersistentVolume> candidates = VolumePlan.candidateVolumes(delayed, cluster);
         return node -> {
             List<Reason> reasons = new ArrayList<>();
-            if (!volumes.stream().allMatch(volume -> VolumePlan.isReachable(volume, node))) {
+            if (!volumes.stream().allMatch(volume -> VolumePlan.matchesNodeAffinity(volume, node))) {
                 reasons.add(new Reason("node(s) didn't match PersistentVolume's node affinity", false));
             }
             if (!delayed.isEmpty()) {
                 reasons.addAll(
-                        VolumePlan.forNode(node, delayed, candidates, cluster).problems());
+                        VolumePlan.forNode(node, delayed, candidates, cluster).rejectionReasons());
             }
             return reasons;
         };
     }
 
     /** Returns the pod's unbound PVCs with {@code WaitForFirstConsumer}. */
-    public static List<PersistentVolumeClaim> delayedBindingClaims(PodInfo pod, ClusterSnapshot cluster) {
-        return pod.claims().stream()
-                .flatMap(use -> cluster.pvc(pod, use.name()).stream())
-                .filter(claim -> !PvcMatcher.isBound(claim))
+    public static List<PersistentVolumeClaim> delayedBindingPvcs(PodInfo pod, ClusterSnapshot cluster) {
+        return pod.pvcReferences().stream()
+                .flatMap(pvcReference -> cluster.findPvc(pod, pvcReference.name()).stream())
+                .filter(pvc -> !PvcMatcher.isBound(pvc))
                 .toList();
     }
 
-    private static boolean waitsForFirstConsumer(PersistentVolumeClaim claim, ClusterSnapshot cluster) {
-        return PvcMatcher.nullToEmpty(claim.getSpec().getVolumeName()).isEmpty()
-                && cluster.storageClass(claim)
+    private static boolean waitsForFirstConsumer(PersistentVolumeClaim pvc, ClusterSnapshot cluster) {
+        return PvcMatcher.nullToEmpty(pvc.getSpec().getVolumeName()).isEmpty()
+                && cluster.findStorageClass(pvc)
                         .filter(storage -> "WaitForFirstConsumer".equals(storage.getVolumeBindingMode()))
                         .isPresent();
     }
 
     /** Returns why the PVC currently makes the pod unschedulable on any node. */
-    private static String unschedulableReason(PvcReference use, @Nullable PersistentVolumeClaim claim) {
-        if (claim == null) {
-            return use.ephemeral()
+    private static String unschedulableReason(PvcReference pvcReference, @Nullable PersistentVolumeClaim pvc) {
+        if (pvc == null) {
+            return pvcReference.ephemeral()
                     ? "waiting for ephemeral volume controller to create the persistentvolumeclaim \"%s\""
-                            .formatted(use.name())
-                    : "persistentvolumeclaim \"%s\" not found".formatted(use.name());
+                            .formatted(pvcReference.name())
+                    : "persistentvolumeclaim \"%s\" not found".formatted(pvcReference.name());
         }
-        if (claim.getStatus() != null && "Lost".equals(claim.getStatus().getPhase())) {
+        if (pvc.getStatus() != null && "Lost".equals(pvc.getStatus().getPhase())) {
             return "persistentvolumeclaim \"%s\" bound to non-existent persistentvolume \"%s\""
-                    .formatted(use.name(), claim.getSpec().getVolumeName());
+                    .formatted(pvcReference.name(), pvc.getSpec().getVolumeName());
         }
-        return claim.getMetadata().getDeletionTimestamp() != null
-                ? "persistentvolumeclaim \"%s\" is being deleted".formatted(use.name())
+        return pvc.getMetadata().getDeletionTimestamp() != null
+                ? "persistentvolumeclaim \"%s\" is being deleted".formatted(pvcReference.name())
                 : "";
     }
 }

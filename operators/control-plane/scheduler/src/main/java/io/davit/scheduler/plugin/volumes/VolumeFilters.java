@@ -8,7 +8,7 @@ import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.cluster.PvcReference;
 import io.davit.scheduler.plugin.FilterPlugin;
-import io.davit.scheduler.plugin.FilterPlugin.Check;
+import io.davit.scheduler.plugin.FilterPlugin.NodeCheck;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -38,16 +38,16 @@ public final class VolumeFilters {
     private VolumeFilters() {}
 
     /** Checks for disks that a node can mount only once, and for {@code ReadWriteOncePod} PVCs. */
-    public static Check volumeRestrictions(PodInfo pod, ClusterSnapshot cluster) {
+    public static NodeCheck volumeRestrictionsFilter(PodInfo pod, ClusterSnapshot cluster) {
         List<Volume> disks = inTreeDiskVolumes(pod);
-        Set<String> exclusive = pod.claims().stream()
+        Set<String> exclusive = pod.pvcReferences().stream()
                 .map(PvcReference::name)
-                .filter(name -> cluster.pvc(pod, name)
-                        .filter(claim -> claim.getSpec().getAccessModes().contains(READ_WRITE_ONCE_POD))
+                .filter(name -> cluster.findPvc(pod, name)
+                        .filter(pvc -> pvc.getSpec().getAccessModes().contains(READ_WRITE_ONCE_POD))
                         .isPresent())
                 .collect(toSet());
         if (disks.isEmpty() && exclusive.isEmpty()) {
-            return FilterPlugin.ANY_NODE;
+            return FilterPlugin.ACCEPT_ALL_NODES;
         }
         long inUse = exclusive.isEmpty()
                 ? 0
@@ -73,7 +73,8 @@ public final class VolumeFilters {
     private static long countPodsUsing(NodeInfo node, PodInfo pod, Set<String> claims) {
         return node.pods().stream()
                 .filter(other -> other.namespace().equals(pod.namespace()))
-                .filter(other -> other.claims().stream().anyMatch(use -> claims.contains(use.name())))
+                .filter(other ->
+                        other.pvcReferences().stream().anyMatch(pvcReference -> claims.contains(pvcReference.name())))
                 .count();
     }
 
@@ -122,10 +123,10 @@ public final class VolumeFilters {
     private record AttachedVolume(String driver, String handle) {}
 
     /** Checks the CSI drivers' limits on attached volumes per node. */
-    public static Check nodeVolumeLimits(PodInfo pod, ClusterSnapshot cluster) {
+    public static NodeCheck nodeVolumeLimitsFilter(PodInfo pod, ClusterSnapshot cluster) {
         Set<AttachedVolume> desired = attachedVolumes(pod, cluster).collect(toSet());
         if (desired.isEmpty()) {
-            return FilterPlugin.ANY_NODE;
+            return FilterPlugin.ACCEPT_ALL_NODES;
         }
         return node -> {
             Map<String, Integer> limits = attachLimitsByDriver(node, cluster);
@@ -160,31 +161,31 @@ public final class VolumeFilters {
     }
 
     private static Stream<AttachedVolume> attachedVolumes(PodInfo pod, ClusterSnapshot cluster) {
-        return pod.claims().stream()
-                .flatMap(use -> cluster.pvc(pod, use.name()).stream())
-                .flatMap(claim -> toAttachedVolume(claim, cluster).stream());
+        return pod.pvcReferences().stream()
+                .flatMap(pvcReference -> cluster.findPvc(pod, pvcReference.name()).stream())
+                .flatMap(pvc -> toAttachedVolume(pvc, cluster).stream());
     }
 
-    private static Optional<AttachedVolume> toAttachedVolume(PersistentVolumeClaim claim, ClusterSnapshot cluster) {
-        if (PvcMatcher.isBound(claim)) {
-            return cluster.volume(claim.getSpec().getVolumeName())
+    private static Optional<AttachedVolume> toAttachedVolume(PersistentVolumeClaim pvc, ClusterSnapshot cluster) {
+        if (PvcMatcher.isBound(pvc)) {
+            return cluster.findVolume(pvc.getSpec().getVolumeName())
                     .map(volume -> volume.getSpec().getCsi())
                     .map(csi -> new AttachedVolume(csi.getDriver(), csi.getVolumeHandle()));
         }
-        return cluster.storageClass(claim)
-                .map(storage -> new AttachedVolume(
-                        storage.getProvisioner(), Key.of(claim).toString()));
+        return cluster.findStorageClass(pvc)
+                .map(storage ->
+                        new AttachedVolume(storage.getProvisioner(), Key.of(pvc).toString()));
     }
 
     /** Checks that the node is in the zone and region of the pod's volumes. */
-    public static Check volumeZone(PodInfo pod, ClusterSnapshot cluster) {
-        List<PersistentVolume> volumes = pod.claims().stream()
-                .flatMap(use -> cluster.pvc(pod, use.name()).stream())
+    public static NodeCheck volumeZoneFilter(PodInfo pod, ClusterSnapshot cluster) {
+        List<PersistentVolume> volumes = pod.pvcReferences().stream()
+                .flatMap(pvcReference -> cluster.findPvc(pod, pvcReference.name()).stream())
                 .filter(PvcMatcher::isBound)
-                .flatMap(claim -> cluster.volume(claim.getSpec().getVolumeName()).stream())
+                .flatMap(pvc -> cluster.findVolume(pvc.getSpec().getVolumeName()).stream())
                 .toList();
         if (volumes.isEmpty()) {
-            return FilterPlugin.ANY_NODE;
+            return FilterPlugin.ACCEPT_ALL_NODES;
         }
         return node -> {
             for (Map.Entry<String, String> label : TOPOLOGY_LABELS.entrySet()) {

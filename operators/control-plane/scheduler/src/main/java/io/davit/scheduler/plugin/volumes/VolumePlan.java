@@ -20,86 +20,87 @@ import java.util.Optional;
  * How a pod's {@code WaitForFirstConsumer} PVCs would be bound on a node.
  *
  * @param matches the PVCs that existing volumes would satisfy
- * @param claimsToProvision the PVCs that need dynamic provisioning
- * @param problems why the node is not feasible; empty if it is
+ * @param pvcsToProvision the PVCs that need dynamic provisioning
+ * @param rejectionReasons why the node is not feasible; empty if it is
  * @see <a href="https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode">Volume binding
  *     mode</a>
  */
-public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> claimsToProvision, List<Reason> problems) {
+public record VolumePlan(
+        List<VolumeMatch> matches, List<PersistentVolumeClaim> pvcsToProvision, List<Reason> rejectionReasons) {
 
     public static final VolumePlan EMPTY = new VolumePlan(List.of(), List.of(), List.of());
 
-    private static final String NO_MATCHING_VOLUME = "node(s) didn't find available persistent volumes to bind";
-    private static final String NOT_ENOUGH_STORAGE = "node(s) did not have enough free storage";
+    private static final String NO_MATCHING_VOLUME_REASON = "node(s) didn't find available persistent volumes to bind";
+    private static final String NOT_ENOUGH_STORAGE_REASON = "node(s) did not have enough free storage";
 
     /** The provisioner name of a class with statically provisioned volumes. */
     private static final String NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
     /** Returns whether all PVCs are bound. */
     public boolean isFullyBound() {
-        return matches.isEmpty() && claimsToProvision.isEmpty();
+        return matches.isEmpty() && pvcsToProvision.isEmpty();
     }
 
-    record Match(PersistentVolumeClaim claim, PersistentVolume volume) {}
+    record VolumeMatch(PersistentVolumeClaim pvc, PersistentVolume volume) {}
 
     /** Returns the volumes that could satisfy any of the PVCs on any node, smallest first. */
-    public static List<PersistentVolume> candidateVolumes(List<PersistentVolumeClaim> claims, ClusterSnapshot cluster) {
-        return claims.isEmpty()
+    public static List<PersistentVolume> candidateVolumes(List<PersistentVolumeClaim> pvcs, ClusterSnapshot cluster) {
+        return pvcs.isEmpty()
                 ? List.of()
                 : cluster.listers().volumes().all().stream()
-                        .filter(volume -> claims.stream().anyMatch(claim -> canBind(claim, volume)))
+                        .filter(volume -> pvcs.stream().anyMatch(pvc -> canBind(pvc, volume)))
                         .sorted(Comparator.comparing(volume ->
                                 PvcMatcher.storageSize(volume.getSpec().getCapacity())))
                         .toList();
     }
 
-    private static boolean canBind(PersistentVolumeClaim claim, PersistentVolume volume) {
-        return PvcMatcher.isReservedFor(volume, claim) || PvcMatcher.isAvailableFor(volume, claim);
+    private static boolean canBind(PersistentVolumeClaim pvc, PersistentVolume volume) {
+        return PvcMatcher.isReservedFor(volume, pvc) || PvcMatcher.isAvailableFor(volume, pvc);
     }
 
     public static VolumePlan forNode(
             NodeInfo node,
-            List<PersistentVolumeClaim> claims,
+            List<PersistentVolumeClaim> pvcs,
             List<PersistentVolume> candidates,
             ClusterSnapshot cluster) {
         List<PersistentVolume> left = new ArrayList<>(candidates);
-        left.removeIf(volume -> !isReachable(volume, node));
-        List<Match> matches = new ArrayList<>();
+        left.removeIf(volume -> !matchesNodeAffinity(volume, node));
+        List<VolumeMatch> matches = new ArrayList<>();
         List<PersistentVolumeClaim> toProvision = new ArrayList<>();
-        for (PersistentVolumeClaim claim : claims.stream()
+        for (PersistentVolumeClaim pvc : pvcs.stream()
                 .sorted(Comparator.comparing(PvcMatcher::storageSize))
                 .toList()) {
-            String selected = PvcMatcher.annotation(claim, PvcMatcher.SELECTED_NODE);
-            Optional<PersistentVolume> volume = selected == null ? findMatchingVolume(claim, left) : Optional.empty();
+            String selected = PvcMatcher.annotation(pvc, PvcMatcher.SELECTED_NODE_ANNOTATION);
+            Optional<PersistentVolume> volume = selected == null ? findMatchingVolume(pvc, left) : Optional.empty();
             if (volume.isPresent()) {
-                matches.add(new Match(claim, volume.get()));
+                matches.add(new VolumeMatch(pvc, volume.get()));
                 left.remove(volume.get());
                 continue;
             }
             String problem = selected != null && !selected.equals(node.name())
-                    ? NO_MATCHING_VOLUME
-                    : provisioningError(claim, node, cluster);
+                    ? NO_MATCHING_VOLUME_REASON
+                    : provisioningError(pvc, node, cluster);
             if (!problem.isEmpty()) {
                 return new VolumePlan(List.of(), List.of(), Reason.unresolvable(problem));
             }
-            toProvision.add(claim);
+            toProvision.add(pvc);
         }
         return new VolumePlan(matches, toProvision, List.of());
     }
 
     /** Returns the volume reserved for the PVC, or otherwise the first suitable one. */
     private static Optional<PersistentVolume> findMatchingVolume(
-            PersistentVolumeClaim claim, List<PersistentVolume> volumes) {
+            PersistentVolumeClaim pvc, List<PersistentVolume> volumes) {
         return volumes.stream()
-                .filter(volume -> PvcMatcher.isReservedFor(volume, claim))
+                .filter(volume -> PvcMatcher.isReservedFor(volume, pvc))
                 .findFirst()
                 .or(() -> volumes.stream()
-                        .filter(volume -> PvcMatcher.isAvailableFor(volume, claim))
+                        .filter(volume -> PvcMatcher.isAvailableFor(volume, pvc))
                         .findFirst());
     }
 
     /** Returns whether the node can access the volume. */
-    static boolean isReachable(PersistentVolume volume, NodeInfo node) {
+    static boolean matchesNodeAffinity(PersistentVolume volume, NodeInfo node) {
         return volume.getSpec().getNodeAffinity() == null
                 || volume.getSpec().getNodeAffinity().getRequired() == null
                 || volume.getSpec().getNodeAffinity().getRequired().getNodeSelectorTerms().stream()
@@ -107,34 +108,34 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> claims
     }
 
     /** Returns why no volume can be provisioned for the PVC, or an empty string if one can. */
-    private static String provisioningError(PersistentVolumeClaim claim, NodeInfo node, ClusterSnapshot cluster) {
-        StorageClass storage = cluster.storageClass(claim).orElse(null);
-        if (storage == null
-                || storage.getProvisioner().isEmpty()
-                || storage.getProvisioner().equals(NO_PROVISIONER)
-                || !(storage.getAllowedTopologies().isEmpty()
-                        || storage.getAllowedTopologies().stream().anyMatch(term -> matches(term, node)))) {
-            return NO_MATCHING_VOLUME;
+    private static String provisioningError(PersistentVolumeClaim pvc, NodeInfo node, ClusterSnapshot cluster) {
+        StorageClass storageClass = cluster.findStorageClass(pvc).orElse(null);
+        if (storageClass == null
+                || storageClass.getProvisioner().isEmpty()
+                || storageClass.getProvisioner().equals(NO_PROVISIONER)
+                || !(storageClass.getAllowedTopologies().isEmpty()
+                        || storageClass.getAllowedTopologies().stream().anyMatch(term -> matches(term, node)))) {
+            return NO_MATCHING_VOLUME_REASON;
         }
-        boolean counted = cluster.listers()
+        boolean tracksCapacity = cluster.listers()
                 .csiDrivers()
-                .get(new Key(null, storage.getProvisioner()))
+                .get(new Key(null, storageClass.getProvisioner()))
                 .map(CSIDriver::getSpec)
                 .filter(driver -> Boolean.TRUE.equals(driver.getStorageCapacity()))
                 .isPresent();
-        return !counted || hasCapacity(claim, storage, node, cluster) ? "" : NOT_ENOUGH_STORAGE;
+        return !tracksCapacity || hasCapacity(pvc, storageClass, node, cluster) ? "" : NOT_ENOUGH_STORAGE_REASON;
     }
 
     private static boolean hasCapacity(
-            PersistentVolumeClaim claim, StorageClass storage, NodeInfo node, ClusterSnapshot cluster) {
+            PersistentVolumeClaim pvc, StorageClass storageClass, NodeInfo node, ClusterSnapshot cluster) {
         return cluster.listers().storageCapacities().all().stream()
-                .filter(each -> storage.getMetadata().getName().equals(each.getStorageClassName()))
+                .filter(each -> storageClass.getMetadata().getName().equals(each.getStorageClassName()))
                 .filter(each -> LabelSelectors.matches(each.getNodeTopology(), node.labels()))
                 .flatMap(
                         each -> Optional.ofNullable(each.getMaximumVolumeSize())
                                 .or(() -> Optional.ofNullable(each.getCapacity()))
                                 .stream())
-                .anyMatch(size -> size.getNumericalAmount().compareTo(PvcMatcher.storageSize(claim)) >= 0);
+                .anyMatch(size -> size.getNumericalAmount().compareTo(PvcMatcher.storageSize(pvc)) >= 0);
     }
 
     private static boolean matches(TopologySelectorTerm term, NodeInfo node) {

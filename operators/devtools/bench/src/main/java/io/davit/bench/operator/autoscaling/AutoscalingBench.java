@@ -16,8 +16,8 @@ import java.util.Locale;
 /** Benchmarks one HPA operator with many autoscalers under constantly changing load. */
 public final class AutoscalingBench {
 
-    private static final Duration PERIOD = Duration.ofSeconds(15);
-    private static final int PERIODS = 3;
+    private static final Duration SYNC_PERIOD = Duration.ofSeconds(15);
+    private static final int PERIOD_COUNT = 3;
     private static final long TIMEOUT_NANOS = Duration.ofMinutes(2).toNanos();
 
     private AutoscalingBench() {}
@@ -33,15 +33,15 @@ public final class AutoscalingBench {
         try (StubApiServer api = new StubApiServer(autoscalers)) {
             Config config =
                     new ConfigBuilder(Config.empty()).withMasterUrl(api.url()).build();
-            long before = usedHeap();
+            long before = usedHeapBytes();
             try (ControlPlane operator =
                     ControlPlane.start(config, List.of(new HpaController(HpaSettings.DEFAULT)), clock)) {
                 awaitDecisions(operator, api, autoscalers);
                 long lists = api.requestCount("list metrics");
                 double seconds = 0;
-                for (int period = 1; period <= PERIODS; period++) {
+                for (int period = 1; period <= PERIOD_COUNT; period++) {
                     long startTime = System.nanoTime();
-                    clock.advance(PERIOD);
+                    clock.advance(SYNC_PERIOD);
                     awaitDecisions(operator, api, (long) autoscalers * (period + 1));
                     seconds = (System.nanoTime() - startTime) / 1e9;
                     progress.printf(Locale.ROOT, "  %,d autoscalers in %.1f s%n", autoscalers, seconds);
@@ -49,10 +49,11 @@ public final class AutoscalingBench {
                 return formatRow("time to decide all (period: 15 s), s", seconds)
                         + formatRow(
                                 "metrics list requests per period",
-                                (api.requestCount("list metrics") - lists) / (double) PERIODS)
+                                (api.requestCount("list metrics") - lists) / (double) PERIOD_COUNT)
                         + formatRow("pod list requests in total", api.requestCount("list pods"))
                         + formatRow(
-                                "memory per autoscaler with 3 pods, KB", (usedHeap() - before) / 1024.0 / autoscalers);
+                                "memory per autoscaler with 3 pods, KB",
+                                (usedHeapBytes() - before) / 1024.0 / autoscalers);
             }
         }
     }
@@ -69,7 +70,7 @@ public final class AutoscalingBench {
         }
     }
 
-    private static long usedHeap() {
+    private static long usedHeapBytes() {
         System.gc();
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }

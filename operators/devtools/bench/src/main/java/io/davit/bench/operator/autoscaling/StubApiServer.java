@@ -24,22 +24,22 @@ import java.util.stream.IntStream;
 final class StubApiServer implements AutoCloseable {
 
     private static final int PODS_PER_AUTOSCALER = 3;
-    private static final int NAMESPACES = 100;
+    private static final int NAMESPACE_COUNT = 100;
 
     private final HttpServer server;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, AtomicLong> requestCounts = new ConcurrentHashMap<>();
-    private final Map<String, byte[]> lists;
+    private final Map<String, byte[]> listBodiesByResource;
     private final int autoscalerCount;
 
     StubApiServer(int autoscalerCount) throws IOException {
         this.autoscalerCount = autoscalerCount;
-        this.lists = Map.of(
+        this.listBodiesByResource = Map.of(
                 "horizontalpodautoscalers",
                         listJson("autoscaling/v2", "HorizontalPodAutoscalerList", 1, this::autoscalerJson),
                 "pods", listJson("v1", "PodList", PODS_PER_AUTOSCALER, this::podJson));
         this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setExecutor(threads);
+        server.setExecutor(executor);
         server.createContext("/", this::handle);
         server.start();
     }
@@ -53,8 +53,8 @@ final class StubApiServer implements AutoCloseable {
         return requestCounts.getOrDefault(description, new AtomicLong()).get();
     }
 
-    private byte[] listJson(String version, String kind, int each, IntFunction<String> item) {
-        return IntStream.range(0, autoscalerCount * each)
+    private byte[] listJson(String version, String kind, int itemsPerAutoscaler, IntFunction<String> item) {
+        return IntStream.range(0, autoscalerCount * itemsPerAutoscaler)
                 .mapToObj(item)
                 .collect(Collectors.joining(
                         ",",
@@ -66,7 +66,7 @@ final class StubApiServer implements AutoCloseable {
 
     private static String metadataJson(String name, int app, int number) {
         return "\"metadata\":{\"name\":\"%s\",\"namespace\":\"ns-%d\",\"uid\":\"%s\",\"resourceVersion\":\"1\",\"generation\":1,\"labels\":{\"app\":\"web-%d\"}}"
-                .formatted(name, app % NAMESPACES, name + number, app);
+                .formatted(name, app % NAMESPACE_COUNT, name + number, app);
     }
 
     private String autoscalerJson(int number) {
@@ -122,13 +122,13 @@ final class StubApiServer implements AutoCloseable {
         }
         boolean isMetrics = path.startsWith("/apis/metrics.k8s.io/");
         String method = exchange.getRequestMethod().toLowerCase(Locale.ROOT);
-        boolean isList = method.equals("get") && (isMetrics || lists.containsKey(last));
+        boolean isList = method.equals("get") && (isMetrics || listBodiesByResource.containsKey(last));
         countRequest((isList ? "list " : method + " ") + (isMetrics ? "metrics" : last));
         try (exchange) {
             byte[] response = isMetrics
                     ? metricsJson()
                     : isList
-                            ? lists.getOrDefault(last, body)
+                            ? listBodiesByResource.getOrDefault(last, body)
                             : method.equals("get") ? objectJson(path).getBytes(StandardCharsets.UTF_8) : body;
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             exchange.sendResponseHeaders(200, response.length);
@@ -156,6 +156,6 @@ final class StubApiServer implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
-        threads.shutdownNow();
+        executor.shutdownNow();
     }
 }

@@ -10,7 +10,7 @@ import java.util.Locale;
 /** Benchmarks mass deletion by a running server's controllers, and its effect on another client's latency. */
 public final class ControllersBench {
 
-    private static final int WARM_UP = 300;
+    private static final int WARM_UP_OBJECT_COUNT = 300;
     private static final long BASELINE_MILLIS = 2_000;
 
     private ControllersBench() {}
@@ -29,30 +29,32 @@ public final class ControllersBench {
         try (KubernetesClient client =
                 new KubernetesClientBuilder().withConfig(config).build()) {
             progress.println("  warming up controllers");
-            new GarbageCollectionScenario(client, "warm-dependents", WARM_UP).deleteOwner();
-            new NamespaceDeletionScenario(client, "warm-crowd", WARM_UP).deleteNamespace();
+            new GarbageCollectionScenario(client, "warm-dependents", WARM_UP_OBJECT_COUNT)
+                    .measureOwnerDeletionSeconds();
+            new NamespaceDeletionScenario(client, "warm-crowd", WARM_UP_OBJECT_COUNT).measureDeletionSeconds();
             try (LatencyProbe latencyProbe = new LatencyProbe(client)) {
                 GarbageCollectionScenario owned = new GarbageCollectionScenario(client, "dependents", dependents);
                 NamespaceDeletionScenario scenario = new NamespaceDeletionScenario(client, "crowd", objects);
                 Thread.sleep(BASELINE_MILLIS / 2); // discards the JIT warm-up
-                latencyProbe.latency();
+                latencyProbe.drainLatency();
                 Thread.sleep(BASELINE_MILLIS);
-                Latency baseline = latencyProbe.latency();
+                Latency baseline = latencyProbe.drainLatency();
                 progress.println("  deleting an owner with " + dependents + " dependents");
-                double collected = owned.deleteOwner();
-                Latency whileCollecting = latencyProbe.latency();
+                double collected = owned.measureOwnerDeletionSeconds();
+                Latency whileCollecting = latencyProbe.drainLatency();
                 progress.println("  deleting a namespace with " + objects + " objects");
-                double emptied = scenario.deleteNamespace();
-                Latency whileEmptying = latencyProbe.latency();
+                double emptied = scenario.measureDeletionSeconds();
+                Latency whileEmptying = latencyProbe.drainLatency();
                 return String.format(Locale.ROOT, "%-45s %8s %8s %7s%n", "", "davit", "limits*", "ratio")
                         + formatRow(
                                 dependents + " dependents garbage collected, s",
                                 collected,
-                                UpstreamLowerBounds.secondsFor(dependents))
+                                UpstreamLowerBounds.garbageCollectionSeconds(dependents))
                         + formatRow(
                                 "namespace with " + objects + " objects deleted, s",
                                 emptied,
-                                UpstreamLowerBounds.secondsForNamespace(objects / NamespaceDeletionScenario.KIND_COUNT))
+                                UpstreamLowerBounds.namespaceDeletionSeconds(
+                                        objects / NamespaceDeletionScenario.KIND_COUNT))
                         + String.format(
                                 Locale.ROOT, "%n%-45s %8s %8s%n", "GET and PUT by another client, ms", "median", "99 %")
                         + formatRow("alone", baseline)
@@ -63,11 +65,11 @@ public final class ControllersBench {
         }
     }
 
-    private static String formatRow(String title, double ours, double limit) {
-        return String.format(Locale.ROOT, "%-45s %,8.1f %,8.1f %6.1f×%n", title, ours, limit, limit / ours);
+    private static String formatRow(String title, double seconds, double limit) {
+        return String.format(Locale.ROOT, "%-45s %,8.1f %,8.1f %6.1f×%n", title, seconds, limit, limit / seconds);
     }
 
     private static String formatRow(String title, Latency latency) {
-        return String.format(Locale.ROOT, "%-45s %,8.1f %,8.1f%n", title, latency.median(), latency.max());
+        return String.format(Locale.ROOT, "%-45s %,8.1f %,8.1f%n", title, latency.medianMillis(), latency.p99Millis());
     }
 }

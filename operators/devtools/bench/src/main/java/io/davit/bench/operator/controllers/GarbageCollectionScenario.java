@@ -12,20 +12,20 @@ import java.util.concurrent.TimeUnit;
 /** Many objects of one owner, which is deleted in the background. */
 final class GarbageCollectionScenario {
 
-    private static final long TIMEOUT = 5;
+    private static final long TIMEOUT_MINUTES = 5;
 
     private final KubernetesClient client;
     private final String namespace;
-    private final int count;
+    private final int dependentCount;
     private final ConfigMap owner;
 
-    GarbageCollectionScenario(KubernetesClient client, String namespace, int count) {
+    GarbageCollectionScenario(KubernetesClient client, String namespace, int dependentCount) {
         this.client = client;
         this.namespace = namespace;
-        this.count = count;
+        this.dependentCount = dependentCount;
         NamespacePopulator.createNamespace(client, namespace);
         owner = client.resource(configMap("owner")).create();
-        NamespacePopulator.populate(client, count, number -> {
+        NamespacePopulator.populate(client, dependentCount, number -> {
             ConfigMap dependent = configMap("dependent-" + number);
             dependent.addOwnerReference(owner);
             return dependent;
@@ -33,16 +33,16 @@ final class GarbageCollectionScenario {
     }
 
     /** Deletes the owner and returns the seconds until the last dependent is gone. */
-    double deleteOwner() throws InterruptedException {
-        CountDownLatch deleted = new CountDownLatch(count + 1);
+    double measureOwnerDeletionSeconds() throws InterruptedException {
+        CountDownLatch deleted = new CountDownLatch(dependentCount + 1);
         try (var _ = client.configMaps().inNamespace(namespace).watch(new DeletionCounter(deleted))) {
             long startTime = System.nanoTime();
             client.resource(owner)
                     .withPropagationPolicy(DeletionPropagation.BACKGROUND)
                     .delete();
-            if (!deleted.await(TIMEOUT, TimeUnit.MINUTES)) {
+            if (!deleted.await(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
                 throw new IllegalStateException(
-                        deleted.getCount() + " dependents are left after " + TIMEOUT + " minutes");
+                        deleted.getCount() + " dependents are left after " + TIMEOUT_MINUTES + " minutes");
             }
             return (System.nanoTime() - startTime) / 1e9;
         }

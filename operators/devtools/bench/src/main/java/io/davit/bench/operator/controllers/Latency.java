@@ -3,7 +3,7 @@ package io.davit.bench.operator.controllers;
 import java.util.Collection;
 
 /** The median and 99th percentile request latency, in milliseconds. */
-record Latency(double median, double max) {
+record Latency(double medianMillis, double p99Millis) {
 
     static Latency of(Collection<Double> millis) {
         double[] sorted =

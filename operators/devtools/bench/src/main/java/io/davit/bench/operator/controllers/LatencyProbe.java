@@ -54,7 +54,7 @@ final class LatencyProbe implements AutoCloseable {
     }
 
     /** Returns the latency since the last call. */
-    Latency latency() {
+    Latency drainLatency() {
         synchronized (latenciesMillis) {
             Latency latency = Latency.of(latenciesMillis);
             latenciesMillis.clear();

@@ -20,7 +20,7 @@ final class NamespaceDeletionScenario {
 
     static final int KIND_COUNT = 20;
 
-    private static final int TIMEOUT = 5;
+    private static final int TIMEOUT_MINUTES = 5;
 
     private final KubernetesClient client;
     private final HasMetadata namespace;
@@ -31,7 +31,7 @@ final class NamespaceDeletionScenario {
         client.resources(ServiceAccount.class)
                 .inNamespace(name)
                 .withName("default")
-                .waitUntilCondition(Objects::nonNull, TIMEOUT, TimeUnit.MINUTES); // pods need it
+                .waitUntilCondition(Objects::nonNull, TIMEOUT_MINUTES, TimeUnit.MINUTES); // pods need it
         List<HasMetadata> kinds = client.load(NamespaceDeletionScenario.class.getResourceAsStream("kinds.yaml"))
                 .items();
         NamespacePopulator.populate(client, count, number -> {
@@ -46,30 +46,31 @@ final class NamespaceDeletionScenario {
                 .inNamespace(name)
                 .withField("status.phase", "Running")
                 .informOnCondition(running -> !running.isEmpty())
-                .orTimeout(TIMEOUT, TimeUnit.MINUTES)
+                .orTimeout(TIMEOUT_MINUTES, TimeUnit.MINUTES)
                 .join();
     }
 
     /** Deletes the namespace and returns the seconds until it is gone. */
-    double deleteNamespace() {
+    double measureDeletionSeconds() {
         String name = namespace.getMetadata().getName();
         try (ExecutorService releasing = Executors.newFixedThreadPool(2);
                 var _ = client.configMaps().inNamespace(name).watch(new FinalizerRemover(client, releasing))) {
             long startTime = System.nanoTime();
             client.resource(namespace).delete();
-            client.resource(namespace).waitUntilCondition(Objects::isNull, TIMEOUT, TimeUnit.MINUTES);
+            client.resource(namespace).waitUntilCondition(Objects::isNull, TIMEOUT_MINUTES, TimeUnit.MINUTES);
             return (System.nanoTime() - startTime) / 1e9;
         }
     }
 
     private record FinalizerRemover(KubernetesClient client, ExecutorService threads) implements Watcher<ConfigMap> {
 
-        private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+        private static final PatchContext MERGE_PATCH_CONTEXT = PatchContext.of(PatchType.JSON_MERGE);
 
         @Override
         public void eventReceived(Action action, ConfigMap map) {
             if (action == Action.MODIFIED && !map.getFinalizers().isEmpty()) {
-                threads.execute(() -> client.resource(map).patch(MERGE, "{\"metadata\":{\"finalizers\":null}}"));
+                threads.execute(
+                        () -> client.resource(map).patch(MERGE_PATCH_CONTEXT, "{\"metadata\":{\"finalizers\":null}}"));
             }
         }
 

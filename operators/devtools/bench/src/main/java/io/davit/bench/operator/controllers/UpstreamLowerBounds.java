@@ -19,11 +19,13 @@ final class UpstreamLowerBounds {
 
     private UpstreamLowerBounds() {}
 
-    static double secondsFor(int dependents) {
+    static double garbageCollectionSeconds(int dependents) {
         return Math.max(0, 2 * dependents - BURST) / (2 * QPS);
     }
 
-    static double secondsForNamespace(int claims) {
-        return NAMESPACE_DELAY_SECONDS + POD_DELAY_SECONDS + Math.max(FINALIZER_DELAY_SECONDS, (claims - BURST) / QPS);
+    static double namespaceDeletionSeconds(int pvcCount) {
+        return NAMESPACE_DELAY_SECONDS
+                + POD_DELAY_SECONDS
+                + Math.max(FINALIZER_DELAY_SECONDS, (pvcCount - BURST) / QPS);
     }
 }

@@ -26,7 +26,7 @@ enum PodProfile {
         return "  " + title;
     }
 
-    Pod pod(int number) {
+    Pod createPod(int number) {
         String name = name().toLowerCase(Locale.ROOT) + "-" + number;
         String app = name().toLowerCase(Locale.ROOT) + "-" + number / PODS_PER_APPLICATION;
         PodBuilder pod = new PodBuilder()

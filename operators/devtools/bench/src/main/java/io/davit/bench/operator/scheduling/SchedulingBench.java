@@ -35,7 +35,8 @@ public final class SchedulingBench {
             int nodes = CLUSTER_SIZES.get(size);
             progress.println("  " + nodes + " nodes");
             for (PodProfile pods : PodProfile.values()) {
-                SchedulingDryRun cluster = Clusters.halfFull(SchedulerConfiguration.defaults("bench"), nodes, SEED);
+                SchedulingDryRun cluster =
+                        ClusterFixtures.createHalfFullCluster(SchedulerConfiguration.defaults("bench"), nodes, SEED);
                 measureThroughput(cluster, pods, roundDuration);
                 results[pods.ordinal()][size] = measureThroughput(cluster, pods, roundDuration);
             }
@@ -61,12 +62,12 @@ public final class SchedulingBench {
         long startTime = System.nanoTime();
         int placed = 0;
         do {
-            Pod pod = pods.pod(placed);
+            Pod pod = pods.createPod(placed);
             if (cluster.schedule(pod).isEmpty()) {
                 throw new IllegalStateException(
                         "there is room for " + pod.getMetadata().getName());
             }
-            cluster.remove(pod);
+            cluster.removePod(pod);
             placed++;
         } while (System.nanoTime() - startTime < roundDuration.toNanos());
         return placed * 1e9 / (System.nanoTime() - startTime);

@@ -6,10 +6,10 @@ import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.DenyAllAuthorizer;
-import io.davit.admission.verdict.Owners;
 import io.davit.admission.verdict.PolicyFiles;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.WorkloadOwnerResolver;
 import io.davit.admission.webhook.PolicyWebhook;
 import io.davit.operator.Webhook.FailurePolicy;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -25,21 +25,21 @@ import java.util.stream.Collectors;
 final class PolicyFixtures {
 
     /** The number of built-in policies that match pods. */
-    static final int BUILT_IN_POD_POLICIES = 11;
+    static final int BUILT_IN_POD_POLICY_COUNT = 11;
 
     private PolicyFixtures() {}
 
     /**
      * Returns a webhook whose policies only warn, because the benchmark's pod violates some of them.
      *
-     * @param forPods the number of policies that match pods
+     * @param podPolicyCount the number of policies that match pods
      */
-    static PolicyWebhook webhook(int count, int forPods) {
+    static PolicyWebhook createWebhook(int count, int podPolicyCount) {
         List<Manifest> manifests = new ArrayList<>(BuiltInPolicies.manifestsFor(
                 BuiltInPolicies.names().stream().collect(Collectors.toMap(name -> name, name -> Action.Warn)),
                 Map.of("registries", "registry.example.com,ghcr.io/acme", "labels", "owner")));
         for (int team = 0; team < count - BuiltInPolicies.names().size(); team++) {
-            String resource = team < forPods - BUILT_IN_POD_POLICIES ? "pods" : "things" + team;
+            String resource = team < podPolicyCount - BUILT_IN_POD_POLICY_COUNT ? "pods" : "things" + team;
             manifests.addAll(Manifests.read("teams", teamPolicy(team, resource).getBytes(StandardCharsets.UTF_8)));
         }
         PolicySet policies = new PolicySet(
@@ -55,7 +55,7 @@ final class PolicyFixtures {
                         knownObjects::namespace,
                         user -> new DenyAllAuthorizer(),
                         version -> Optional.empty(),
-                        Owners.NONE),
+                        WorkloadOwnerResolver.NONE),
                 FailurePolicy.Ignore,
                 new SimpleMeterRegistry());
     }

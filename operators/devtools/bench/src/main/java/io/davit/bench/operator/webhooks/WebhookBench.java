@@ -33,13 +33,13 @@ import java.util.function.Function;
 /** Benchmarks a webhook and sets of policies with repeated admission reviews of one pod. */
 public final class WebhookBench {
 
-    private static final String LOOPBACK = "127.0.0.1";
-    private static final List<Size> SIZES = List.of(
-            new Size(100, PolicyFixtures.BUILT_IN_POD_POLICIES),
-            new Size(1_000, PolicyFixtures.BUILT_IN_POD_POLICIES),
-            new Size(100, 90));
+    private static final String LOOPBACK_ADDRESS = "127.0.0.1";
+    private static final List<PolicySetSize> POLICY_SET_SIZES = List.of(
+            new PolicySetSize(100, PolicyFixtures.BUILT_IN_POD_POLICY_COUNT),
+            new PolicySetSize(1_000, PolicyFixtures.BUILT_IN_POD_POLICY_COUNT),
+            new PolicySetSize(100, 90));
 
-    private record Size(int total, int matching) {}
+    private record PolicySetSize(int total, int matching) {}
 
     private WebhookBench() {}
 
@@ -55,9 +55,9 @@ public final class WebhookBench {
         Map<String, Function<WebhookRequest, WebhookResponse>> handlers = new LinkedHashMap<>();
         handlers.put(
                 "a @Check method",
-                handlerFor(WebhookPaths.CHECK + webhooks.getFirst().name(), webhooks, List.of()));
-        for (Size size : SIZES) {
-            ReviewEndpoint policies = PolicyFixtures.webhook(size.total(), size.matching());
+                handlerFor(WebhookPaths.CHECK_PATH_PREFIX + webhooks.getFirst().name(), webhooks, List.of()));
+        for (PolicySetSize size : POLICY_SET_SIZES) {
+            ReviewEndpoint policies = PolicyFixtures.createWebhook(size.total(), size.matching());
             handlers.put(
                     "%,d policies, %d match".formatted(size.total(), size.matching()),
                     handlerFor(WebhookPaths.pathFor(policies), List.of(), List.of(policies)));
@@ -80,23 +80,24 @@ public final class WebhookBench {
     /** Serves all handlers from one server, each at the path of its index, and measures them. */
     private static String run(
             List<String> titles,
-            List<Function<WebhookRequest, WebhookResponse>> responses,
+            List<Function<WebhookRequest, WebhookResponse>> handlers,
             Duration roundDuration,
             PrintStream progress)
             throws IOException {
-        ServerIdentity identity = ServerIdentity.create("bench", HostNames.of(List.of(LOOPBACK)), Clock.systemUTC());
+        ServerIdentity identity =
+                ServerIdentity.create("bench", HostNames.of(List.of(LOOPBACK_ADDRESS)), Clock.systemUTC());
         try (ReviewServer server = ReviewServer.start(
-                        LOOPBACK,
+                        LOOPBACK_ADDRESS,
                         0,
                         new ServingKeyManager(identity::serving),
                         ReviewLimits.DEFAULT,
-                        webhookRequest -> responses
-                                .get(Integer.parseInt(webhookRequest.path().substring(1)))
+                        webhookRequest -> handlers.get(
+                                        Integer.parseInt(webhookRequest.path().substring(1)))
                                 .apply(webhookRequest));
                 InputStream review = WebhookBench.class.getResourceAsStream("review.json")) {
             Map<String, URI> urls = new LinkedHashMap<>();
-            titles.forEach(title ->
-                    urls.put(title, URI.create("https://%s:%d/%d".formatted(LOOPBACK, server.port(), urls.size()))));
+            titles.forEach(title -> urls.put(
+                    title, URI.create("https://%s:%d/%d".formatted(LOOPBACK_ADDRESS, server.port(), urls.size()))));
             return ReviewBench.run(urls, Objects.requireNonNull(review).readAllBytes(), roundDuration, progress);
         }
     }

@@ -32,10 +32,10 @@ import javax.net.ssl.SSLSocketFactory;
  * Creates many small pods with sixteen concurrent requests. It uses raw JSON over the JDK's blocking connections,
  * because it shares the machine with the server and fabric8 would use a fifth of the CPU.
  */
-record PodCreator(String url, SSLSocketFactory tls) {
+record PodCreator(String url, SSLSocketFactory socketFactory) {
 
     private static final int CONCURRENCY = 16;
-    private static final int TIMEOUT = 5;
+    private static final int TIMEOUT_MINUTES = 5;
     private static final String NAME_FIELD_PREFIX = "\"name\":\"";
 
     /** A scheduler name that no scheduler handles. */
@@ -55,7 +55,7 @@ record PodCreator(String url, SSLSocketFactory tls) {
         }
     }
 
-    static PodSpec spec() {
+    static PodSpec podSpec() {
         return new PodSpecBuilder()
                 .addNewContainer()
                 .withName("main")
@@ -71,8 +71,8 @@ record PodCreator(String url, SSLSocketFactory tls) {
             FutureTask<Integer> ready = new FutureTask<>(() -> countReady(events, count));
             Thread.startVirtualThread(ready);
             long startTime = System.nanoTime();
-            create(name, count, "default-scheduler");
-            int found = ready.get(TIMEOUT, TimeUnit.MINUTES);
+            createPods(name, count, "default-scheduler");
+            int found = ready.get(TIMEOUT_MINUTES, TimeUnit.MINUTES);
             if (found < count) {
                 throw new IllegalStateException("the watch ended when " + found + " of " + count + " pods were ready");
             }
@@ -85,16 +85,16 @@ record PodCreator(String url, SSLSocketFactory tls) {
     /** Creates pods that are never scheduled, and returns how many were created per second. */
     double measureCreateRate(String name, int count) throws InterruptedException {
         long startTime = System.nanoTime();
-        create(name, count, UNKNOWN_SCHEDULER);
+        createPods(name, count, UNKNOWN_SCHEDULER);
         return perSecond(count, startTime);
     }
 
     private HttpsURLConnection openConnection(String query) throws IOException {
         HttpsURLConnection request =
                 (HttpsURLConnection) URI.create(url + query).toURL().openConnection(Proxy.NO_PROXY);
-        request.setSSLSocketFactory(tls);
+        request.setSSLSocketFactory(socketFactory);
         request.setRequestProperty("Accept", "application/json");
-        request.setReadTimeout((int) TimeUnit.MINUTES.toMillis(TIMEOUT));
+        request.setReadTimeout((int) TimeUnit.MINUTES.toMillis(TIMEOUT_MINUTES));
         return request;
     }
 
@@ -118,7 +118,7 @@ record PodCreator(String url, SSLSocketFactory tls) {
         return ready.size();
     }
 
-    private void create(String name, int count, String scheduler) throws InterruptedException {
+    private void createPods(String name, int count, String scheduler) throws InterruptedException {
         String rest = """
                 ","labels":{"of":"%s"}},"spec":{"schedulerName":"%s","containers":[{"name":"main","image":"main:1"}]}}""".formatted(name, scheduler);
         AtomicInteger next = new AtomicInteger();

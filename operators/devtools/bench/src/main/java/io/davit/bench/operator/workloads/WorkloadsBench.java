@@ -20,22 +20,22 @@ import java.util.stream.IntStream;
 public final class WorkloadsBench {
 
     private static final String NAMESPACE = "default";
-    private static final int TIMEOUT = 5;
-    private static final int WARM_UP = 200;
-    private static final int SAMPLES = 5;
+    private static final int TIMEOUT_MINUTES = 5;
+    private static final int WARM_UP_POD_COUNT = 200;
+    private static final int SAMPLE_COUNT = 5;
 
     /** Per-pod code is fully JIT-compiled only after about 20,000 pods. */
-    private static final int ROUNDS = 3;
+    private static final int ROUND_COUNT = 3;
 
     /** With fewer pods, their heap usage is lost in the noise. */
-    private static final int MIN_FOR_HEAP_MEASUREMENT = 5_000;
+    private static final int MIN_PODS_FOR_HEAP_MEASUREMENT = 5_000;
 
     private final KubernetesClient client;
     private final ServerProcess server;
-    private final Scale scale;
+    private final BenchmarkScale scale;
     private final StringBuilder table = new StringBuilder();
 
-    private WorkloadsBench(KubernetesClient client, ServerProcess server, Scale scale) {
+    private WorkloadsBench(KubernetesClient client, ServerProcess server, BenchmarkScale scale) {
         this.client = client;
         this.server = server;
         this.scale = scale;
@@ -49,7 +49,7 @@ public final class WorkloadsBench {
      * @param progress receives a line for each step
      * @return the results as a table
      */
-    public static String run(Path kubeconfig, ServerProcess server, Scale scale, PrintStream progress)
+    public static String run(Path kubeconfig, ServerProcess server, BenchmarkScale scale, PrintStream progress)
             throws InterruptedException {
         Config config = Config.fromKubeconfig(kubeconfig.toFile());
         config.setRequestTimeout((int) TimeUnit.MINUTES.toMillis(1)); // a busy machine is slow, not broken
@@ -60,14 +60,14 @@ public final class WorkloadsBench {
     }
 
     private String run(PrintStream progress) throws InterruptedException {
-        progress.println("  registering %d nodes".formatted(scale.nodes()));
+        progress.println("  registering %d nodes".formatted(scale.nodeCount()));
         awaitNodes();
         PodCreator pods = PodCreator.forNamespace(NAMESPACE, client.getConfiguration());
-        int few = Math.min(WARM_UP, scale.pods());
+        int few = Math.min(WARM_UP_POD_COUNT, scale.podCount());
         pods.measureReadyRate("warm", few);
-        long empty = measuresHeap() ? server.liveHeap() : 0;
-        progress.println("  %d pods".formatted(scale.pods()));
-        double ready = pods.measureReadyRate("pod", scale.pods());
+        long empty = shouldMeasureHeap() ? server.measureLiveHeapBytes() : 0;
+        progress.println("  %d pods".formatted(scale.podCount()));
+        double ready = pods.measureReadyRate("pod", scale.podCount());
         addRow("pods created and ready, per s, cold", ready, "during JIT warm-up");
         double one = medianTimeToAvailable();
         addRow("a Deployment of 1 replica is available, s", one, "");
@@ -78,28 +78,28 @@ public final class WorkloadsBench {
                 many,
                 "%.2f× as fast as pods one by one".formatted(scale.replicas() / many / ready));
         progress.println("  idle");
-        int all = scale.pods() + scale.replicas();
+        int all = scale.podCount() + scale.replicas();
         Thread.sleep(scale.idlePeriod().dividedBy(2)); // lets pending work finish
         addRow("CPU time while idle with %,d pods, %%".formatted(all), 100 * measureIdleCpu(), "");
-        if (measuresHeap()) {
+        if (shouldMeasureHeap()) {
             addRow(
                     "live heap per pod, KB",
-                    (server.liveHeap() - empty) / 1024.0 / all,
+                    (server.measureLiveHeapBytes() - empty) / 1024.0 / all,
                     "including Events and recent history");
         }
-        progress.println("  %d more pods".formatted((2 * ROUNDS + 1) * scale.pods()));
-        pods.measureReadyRate("more", ROUNDS * scale.pods());
-        Duration before = server.cpu();
-        double later = pods.measureReadyRate("later", ROUNDS * scale.pods());
-        double cost = server.cpu().minus(before).toNanos() / 1e6 / (ROUNDS * scale.pods());
-        double bare = pods.measureCreateRate("bare", scale.pods());
+        progress.println("  %d more pods".formatted((2 * ROUND_COUNT + 1) * scale.podCount()));
+        pods.measureReadyRate("more", ROUND_COUNT * scale.podCount());
+        Duration before = server.cpuTime();
+        double later = pods.measureReadyRate("later", ROUND_COUNT * scale.podCount());
+        double cost = server.cpuTime().minus(before).toNanos() / 1e6 / (ROUND_COUNT * scale.podCount());
+        double bare = pods.measureCreateRate("bare", scale.podCount());
         addRow("pods created and ready, per s, warm", later, "%.2f× the create-only rate".formatted(later / bare));
         addRow("server CPU time per pod, ms", cost, "");
         return table.toString();
     }
 
-    private boolean measuresHeap() {
-        return scale.pods() >= MIN_FOR_HEAP_MEASUREMENT;
+    private boolean shouldMeasureHeap() {
+        return scale.podCount() >= MIN_PODS_FOR_HEAP_MEASUREMENT;
     }
 
     private void addRow(String title, double value, String remark) {
@@ -112,9 +112,9 @@ public final class WorkloadsBench {
         client.resources(ServiceAccount.class)
                 .inNamespace(NAMESPACE)
                 .withName("default")
-                .waitUntilCondition(Objects::nonNull, TIMEOUT, TimeUnit.MINUTES);
-        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(TIMEOUT);
-        while (client.nodes().list().getItems().size() < scale.nodes()) {
+                .waitUntilCondition(Objects::nonNull, TIMEOUT_MINUTES, TimeUnit.MINUTES);
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(TIMEOUT_MINUTES);
+        while (client.nodes().list().getItems().size() < scale.nodeCount()) {
             if (System.nanoTime() > deadline) {
                 throw new IllegalStateException("the nodes have not registered");
             }
@@ -123,10 +123,10 @@ public final class WorkloadsBench {
     }
 
     private double medianTimeToAvailable() {
-        return IntStream.range(0, SAMPLES)
+        return IntStream.range(0, SAMPLE_COUNT)
                 .mapToDouble(i -> measureTimeToAvailable("one-" + i, 1))
                 .sorted()
-                .toArray()[SAMPLES / 2];
+                .toArray()[SAMPLE_COUNT / 2];
     }
 
     /** Creates a Deployment and returns the seconds until all replicas are available. */
@@ -146,7 +146,7 @@ public final class WorkloadsBench {
                 .withNewMetadata()
                 .withLabels(labels)
                 .endMetadata()
-                .withSpec(PodCreator.spec())
+                .withSpec(PodCreator.podSpec())
                 .endTemplate()
                 .endSpec()
                 .build();
@@ -157,16 +157,16 @@ public final class WorkloadsBench {
                         found -> found != null
                                 && found.getStatus() != null
                                 && Objects.equals(found.getStatus().getAvailableReplicas(), replicas),
-                        TIMEOUT,
+                        TIMEOUT_MINUTES,
                         TimeUnit.MINUTES);
         return (System.nanoTime() - startTime) / 1e9;
     }
 
     /** Returns the fraction of one CPU core that the idle server uses. */
     private double measureIdleCpu() throws InterruptedException {
-        Duration before = server.cpu();
+        Duration before = server.cpuTime();
         long startTime = System.nanoTime();
         Thread.sleep(scale.idlePeriod());
-        return server.cpu().minus(before).toNanos() / (double) (System.nanoTime() - startTime);
+        return server.cpuTime().minus(before).toNanos() / (double) (System.nanoTime() - startTime);
     }
 }

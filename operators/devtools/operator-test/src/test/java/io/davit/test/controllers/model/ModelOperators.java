@@ -128,7 +128,7 @@ final class ModelOperators {
         }
     }
 
-    static final List<String> CLEANED = new CopyOnWriteArrayList<>();
+    static final List<String> CLEANED_UP_NAMES = new CopyOnWriteArrayList<>();
 
     @Operator(name = "nested", selector = "for=nested")
     static class NestedReferences {
@@ -149,7 +149,7 @@ final class ModelOperators {
 
         @Cleanup
         void drop(Thing thing, Optional<Secret> admin) {
-            admin.ifPresent(it -> CLEANED.add(name(it)));
+            admin.ifPresent(it -> CLEANED_UP_NAMES.add(name(it)));
         }
     }
 
@@ -257,7 +257,7 @@ final class ModelOperators {
 
         @Cleanup
         void drop(Thing thing) {
-            CLEANED.add(name(thing));
+            CLEANED_UP_NAMES.add(name(thing));
         }
     }
 

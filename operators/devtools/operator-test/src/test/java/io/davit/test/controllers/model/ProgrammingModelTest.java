@@ -49,7 +49,7 @@ class ProgrammingModelTest {
 
     @Test
     @Tag("slow")
-    void aMissingKindBlocksOnlyResourcesThatNeedIt(TestCluster cluster) {
+    void blocksOnlyResourcesThatNeedMissingKind(TestCluster cluster) {
         cluster.awaitReady(cluster.apply(Thing.of("optional", "plain", "plain")));
         Thing monitored = cluster.apply(Thing.of("optional", "monitored"));
         assertThat(cluster.awaitReason(monitored, "MissingKind").getMessage())
@@ -98,7 +98,7 @@ class ProgrammingModelTest {
     }
 
     @Test
-    void ownsSomeFieldsOfAnotherObject(TestCluster cluster, KubernetesClient client) {
+    void appliesPartialFieldsToUnownedObject(TestCluster cluster, KubernetesClient client) {
         ConfigMap registry =
                 cluster.apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: registry}\ndata: {other: x}");
         Thing first = cluster.awaitReady(cluster.apply(Thing.of("partial", "first", "1")));
@@ -106,7 +106,7 @@ class ProgrammingModelTest {
         Map<String, String> all = Map.of("other", "x", "first", "1", "second", "2");
         assertThat(cluster.get(ConfigMap.class, "registry").getData()).isEqualTo(all);
 
-        patch(client, registry, "{'data':{'first':'changed'}}");
+        mergePatch(client, registry, "{'data':{'first':'changed'}}");
         cluster.await(ConfigMap.class, "registry", it -> it.getData().equals(all));
 
         cluster.delete(first);
@@ -128,7 +128,7 @@ class ProgrammingModelTest {
     }
 
     @Test
-    void followsAReferenceOfAReference(TestCluster cluster) {
+    void resolvesNestedReference(TestCluster cluster) {
         String database = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: db}\ndata: {secret: %s}";
         cluster.apply(SECRET_YAML.formatted("admin", "a"));
         cluster.apply(database.formatted("admin"));
@@ -142,7 +142,7 @@ class ProgrammingModelTest {
 
         cluster.delete(thing);
         cluster.awaitDeleted(thing);
-        assertThat(ModelOperators.CLEANED).contains("root");
+        assertThat(ModelOperators.CLEANED_UP_NAMES).contains("root");
     }
 
     @Test
@@ -164,7 +164,7 @@ class ProgrammingModelTest {
     }
 
     @Test
-    void aCustomResourceWithoutStatusIsNotReadyAsAnArgument(TestCluster cluster) {
+    void treatsCustomResourceArgumentWithoutStatusAsNotReady(TestCluster cluster) {
         Thing thing = cluster.apply(Thing.of("statusless", "x"));
         assertThat(cluster.awaitReason(thing, "Progressing").getMessage()).contains("has not reported a status");
         assertThat(cluster.find(ConfigMap.class, "statusless")).isEmpty();
@@ -174,7 +174,7 @@ class ProgrammingModelTest {
     }
 
     @Test
-    void aReadyMethodDefinesReadiness(TestCluster cluster) {
+    void usesReadyMethodForReadiness(TestCluster cluster) {
         assertThat(cluster.awaitReason(cluster.apply(Thing.of("custom", "pending")), "Progressing")
                         .getMessage())
                 .contains("CustomReadiness.isApproved returned false");
@@ -204,17 +204,17 @@ class ProgrammingModelTest {
     void tearsDownInReverseDependencyOrder(TestCluster cluster, KubernetesClient client) {
         Thing thing = cluster.awaitReady(cluster.apply(Thing.of("ordered", "x")));
         ConfigMap user = cluster.get(ConfigMap.class, "ordered");
-        patch(client, user, "{'metadata':{'finalizers':['example.com/slow']}}");
+        mergePatch(client, user, "{'metadata':{'finalizers':['example.com/slow']}}");
 
         cluster.delete(thing);
         cluster.await(ConfigMap.class, "ordered", HasMetadata::isMarkedForDeletion);
         cluster.awaitIdle();
         assertThat(cluster.get(Secret.class, "ordered").isMarkedForDeletion()).isFalse();
 
-        patch(client, user, "{'metadata':{'finalizers':null}}");
+        mergePatch(client, user, "{'metadata':{'finalizers':null}}");
         cluster.awaitDeleted(thing);
         assertThat(cluster.find(Secret.class, "ordered")).isEmpty();
-        assertThat(ModelOperators.CLEANED).containsOnlyOnce("ordered");
+        assertThat(ModelOperators.CLEANED_UP_NAMES).containsOnlyOnce("ordered");
     }
 
     @Test
@@ -223,7 +223,7 @@ class ProgrammingModelTest {
         cluster.awaitReady(cluster.apply(Thing.of("restart", "password")));
         String before = checksum(cluster.get(Deployment.class, "restart"));
 
-        patch(client, password, "{'metadata':{'labels':{'a':'b'}}}");
+        mergePatch(client, password, "{'metadata':{'labels':{'a':'b'}}}");
         cluster.awaitIdle();
         assertThat(checksum(cluster.get(Deployment.class, "restart"))).isEqualTo(before);
 
@@ -232,7 +232,7 @@ class ProgrammingModelTest {
     }
 
     @Test
-    void thePauseAnnotationStopsWrites(TestCluster cluster) {
+    void skipsWritesWhenPauseAnnotationIsSet(TestCluster cluster) {
         cluster.awaitReady(cluster.apply(Thing.of("derived", "paused", "before")));
         Thing paused = Thing.of("derived", "paused", "after");
         paused.getMetadata().setAnnotations(Map.of("davit.io/paused", "true"));
@@ -260,7 +260,7 @@ class ProgrammingModelTest {
                 server.getSpec().getTemplate().getMetadata().getAnnotations().get("restart/checksum"));
     }
 
-    private static void patch(KubernetesClient client, HasMetadata object, String json) {
+    private static void mergePatch(KubernetesClient client, HasMetadata object, String json) {
         client.resource(object).patch(PatchContext.of(PatchType.JSON_MERGE), json.replace('\'', '"'));
     }
 }

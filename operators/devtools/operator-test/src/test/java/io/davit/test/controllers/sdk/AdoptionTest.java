@@ -72,7 +72,7 @@ class AdoptionTest {
 
         @Override
         protected Deployment desired(Ferry ferry, Context<Ferry> context) {
-            return formerEngine(ferry);
+            return formerDeployment(ferry);
         }
     }
 
@@ -81,7 +81,7 @@ class AdoptionTest {
 
         @Override
         protected ConfigMap desired(Ferry ferry, Context<Ferry> context) {
-            return formerTimetable(ferry);
+            return formerConfigMap(ferry);
         }
     }
 
@@ -102,12 +102,14 @@ class AdoptionTest {
         List<Secret> keys(Ferry ferry, List<Secret> keys) {
             return IntStream.range(0, ferry.getSpec().cabins())
                     .mapToObj(cabin -> {
-                        Optional<String> known = keys.stream()
+                        Optional<String> existingCode = keys.stream()
                                 .filter(key -> name(key).equals(name(ferry) + "-" + cabin))
                                 .map(key -> text(key, "code"))
                                 .findFirst();
                         return keySecret(
-                                ferry, cabin, known.orElse(UUID.randomUUID().toString()));
+                                ferry,
+                                cabin,
+                                existingCode.orElse(UUID.randomUUID().toString()));
                     })
                     .toList();
         }
@@ -123,12 +125,12 @@ class AdoptionTest {
         Ferry ferry = applyFerry(cluster, "anna", "reconciler", 0);
         cluster.await(Ferry.class, "anna", it -> it.getStatus() != null);
         cluster.simulateReady(Deployment.class, "anna");
-        List<String> pods = pods(cluster, ferry);
+        List<String> pods = podUids(cluster, ferry);
         Deployment before = cluster.get(Deployment.class, "anna");
         patch(client, before, "kubectl-annotate", "{'metadata':{'annotations':{'team':'blue'}}}");
         patchStatus(client, ferry, "ferryreconciler", "{'status':{'remark':'written with Update'}}");
 
-        handOver(client, ferry);
+        handOverToOperator(client, ferry);
 
         Ferry adopted = cluster.awaitReady(ferry);
         cluster.awaitIdle();
@@ -138,7 +140,7 @@ class AdoptionTest {
         assertThat(after.getSpec().getRevisionHistoryLimit()).isEqualTo(10);
         assertThat(after.getMetadata().getAnnotations()).containsEntry("team", "blue");
         assertThat(fieldManagers(after)).doesNotContain("ferryreconciler");
-        assertThat(pods(cluster, ferry)).hasSize(1).isEqualTo(pods);
+        assertThat(podUids(cluster, ferry)).hasSize(1).isEqualTo(pods);
         ConfigMap timetable = cluster.get(ConfigMap.class, "anna");
         assertThat(timetable.getData()).containsOnlyKeys("summer");
         assertThat(timetable.getMetadata().getOwnerReferences())
@@ -152,18 +154,18 @@ class AdoptionTest {
     }
 
     @Test
-    void takesOverWhatWasCreatedAndUpdatedWithoutApply(TestCluster cluster, KubernetesClient client) {
+    void adoptsObjectsWrittenWithoutServerSideApply(TestCluster cluster, KubernetesClient client) {
         Ferry ferry = applyFerry(cluster, "berta", "test", 0);
-        Deployment engine = formerEngine(ferry);
+        Deployment engine = formerDeployment(ferry);
         engine.addOwnerReference(ferry);
         engine.getSpec().getTemplate().getMetadata().setAnnotations(Map.of("kubectl.kubernetes.io/restartedAt", "1"));
         Deployment before = client.resource(engine).create();
-        ConfigMap timetable = formerTimetable(ferry);
+        ConfigMap timetable = formerConfigMap(ferry);
         timetable.addOwnerReference(ferry);
         client.resource(timetable).serverSideApply();
         patchStatus(client, ferry, "inspector", "{'status':{'remark':'seaworthy'}}");
 
-        handOver(client, ferry);
+        handOverToOperator(client, ferry);
 
         assertThat(cluster.awaitReady(ferry).getStatus().remark()).isEqualTo("seaworthy");
         Deployment after = cluster.get(Deployment.class, "berta");
@@ -182,7 +184,7 @@ class AdoptionTest {
             client.resource(key).create();
         }
 
-        handOver(client, ferry);
+        handOverToOperator(client, ferry);
 
         cluster.awaitReady(ferry);
         assertThat(cluster.list(Secret.class))
@@ -195,27 +197,27 @@ class AdoptionTest {
     }
 
     @Test
-    void leavesAnObjectThatHasAnotherOwnerToo(TestCluster cluster, KubernetesClient client) {
+    void doesNotAdoptObjectWithMultipleOwners(TestCluster cluster, KubernetesClient client) {
         Ferry ferry = applyFerry(cluster, "dora", "test", 0);
-        ConfigMap shared = formerTimetable(ferry);
+        ConfigMap shared = formerConfigMap(ferry);
         shared.addOwnerReference(ferry);
         shared.addOwnerReference(applyFerry(cluster, "emma", "test", 0));
         ConfigMap before = client.resource(shared).create();
 
-        handOver(client, ferry);
+        handOverToOperator(client, ferry);
 
         cluster.awaitReason(ferry, "Exists");
         assertThat(cluster.get(ConfigMap.class, "dora")).isEqualTo(before);
     }
 
     @Test
-    void adoptsAnObjectWithoutAnOwnerOnlyOnceItIsLabeled(TestCluster cluster, KubernetesClient client) {
+    void adoptsUnownedObjectOnlyAfterLabeling(TestCluster cluster, KubernetesClient client) {
         Ferry ferry = applyFerry(cluster, "frida", "test", 0);
-        ConfigMap before = client.resource(formerTimetable(ferry))
+        ConfigMap before = client.resource(formerConfigMap(ferry))
                 .fieldManager("ferryreconciler")
                 .serverSideApply();
 
-        handOver(client, ferry);
+        handOverToOperator(client, ferry);
         cluster.awaitReason(ferry, "Exists");
         assertThat(cluster.get(ConfigMap.class, "frida")).isEqualTo(before);
 
@@ -233,19 +235,19 @@ class AdoptionTest {
                 """.formatted(name, former, cabins));
     }
 
-    private static void handOver(KubernetesClient client, Ferry ferry) {
+    private static void handOverToOperator(KubernetesClient client, Ferry ferry) {
         patch(client, ferry, "kubectl-label", "{'metadata':{'labels':null}}");
     }
 
     private static void patch(KubernetesClient client, HasMetadata object, String manager, String json) {
-        client.resource(object).patch(mergeAs(manager), json.replace('\'', '"'));
+        client.resource(object).patch(mergePatchContext(manager), json.replace('\'', '"'));
     }
 
     private static void patchStatus(KubernetesClient client, Ferry ferry, String manager, String json) {
-        client.resource(ferry).subresource("status").patch(mergeAs(manager), json.replace('\'', '"'));
+        client.resource(ferry).subresource("status").patch(mergePatchContext(manager), json.replace('\'', '"'));
     }
 
-    private static PatchContext mergeAs(String manager) {
+    private static PatchContext mergePatchContext(String manager) {
         PatchContext context = PatchContext.of(PatchType.JSON_MERGE);
         context.setFieldManager(manager);
         return context;
@@ -257,7 +259,7 @@ class AdoptionTest {
                 .toList();
     }
 
-    private static List<String> pods(TestCluster cluster, Ferry ferry) {
+    private static List<String> podUids(TestCluster cluster, Ferry ferry) {
         return cluster.list(Pod.class).stream()
                 .filter(pod -> name(pod).startsWith(name(ferry)))
                 .map(pod -> pod.getMetadata().getUid())
@@ -278,7 +280,7 @@ class AdoptionTest {
                 .build();
     }
 
-    private static ConfigMap formerTimetable(Ferry ferry) {
+    private static ConfigMap formerConfigMap(Ferry ferry) {
         return new ConfigMapBuilder()
                 .withMetadata(metadata(ferry, ""))
                 .addToData("summer", "hourly")
@@ -286,7 +288,7 @@ class AdoptionTest {
                 .build();
     }
 
-    private static Deployment formerEngine(Ferry ferry) {
+    private static Deployment formerDeployment(Ferry ferry) {
         return deployment(ferry)
                 .withMetadata(metadata(ferry, ""))
                 .editSpec()

@@ -30,7 +30,7 @@ class AvailableDependentsTest {
     }
 
     @Test
-    void anOperatorWaitsUntilItsDeploymentIsAvailable(TestCluster cluster) {
+    void createsDependentOnlyAfterDeploymentIsAvailable(TestCluster cluster) {
         applyHarbour(cluster, "nowhere.invalid/tower:1");
         cluster.await(Deployment.class, "east-tower", tower -> tower.getStatus().getUnavailableReplicas() == 2);
         assertThat(cluster.find(ConfigMap.class, "east-flag")).isEmpty();

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 @ControllerConfiguration
 final class DockReconciler implements Reconciler<Dock>, Cleaner<Dock> {
 
-    private final Map<String, Boolean> closed = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> gateExistedAtCleanupByDock = new ConcurrentHashMap<>();
 
     @Override
     public UpdateControl<Dock> reconcile(Dock dock, Context<Dock> context) {
@@ -35,13 +35,13 @@ final class DockReconciler implements Reconciler<Dock>, Cleaner<Dock> {
                         .withName(name + "-gate")
                         .get()
                 != null;
-        closed.put(name, gate);
+        gateExistedAtCleanupByDock.put(name, gate);
         return DeleteControl.defaultDelete();
     }
 
     /** By the names of docks: whether the gate was there when the dock was closed. */
-    Map<String, Boolean> closed() {
-        return closed;
+    Map<String, Boolean> gateExistedAtCleanupByDock() {
+        return gateExistedAtCleanupByDock;
     }
 
     static final class Gate extends CRUDKubernetesDependentResource<ConfigMap, Dock> {

@@ -30,9 +30,9 @@ import java.util.stream.IntStream;
 final class FleetReconciler implements Reconciler<Fleet> {
 
     /** For whoever keeps logs: a ConfigMap with this label gets a lock. */
-    static final String LOG = "example.com/log";
+    static final String LOG_BOOK_LABEL = "example.com/log";
 
-    private static final String SHIP = "example.com/ship";
+    private static final String SHIP_LABEL = "example.com/ship";
 
     @Override
     public UpdateControl<Fleet> reconcile(Fleet fleet, Context<Fleet> context) {
@@ -49,30 +49,30 @@ final class FleetReconciler implements Reconciler<Fleet> {
                 .build();
     }
 
-    @KubernetesDependent(informer = @Informer(labelSelector = LOG))
+    @KubernetesDependent(informer = @Informer(labelSelector = LOG_BOOK_LABEL))
     static final class LogBook extends CRUDKubernetesDependentResource<ConfigMap, Fleet> {
 
         @Override
         protected ConfigMap desired(Fleet fleet, Context<Fleet> context) {
-            return configMap(fleet, "-log", LOG);
+            return configMap(fleet, "-log", LOG_BOOK_LABEL);
         }
     }
 
-    @KubernetesDependent(informer = @Informer(labelSelector = SHIP))
+    @KubernetesDependent(informer = @Informer(labelSelector = SHIP_LABEL))
     static final class Ships extends KubernetesDependentResource<ConfigMap, Fleet>
             implements CRUDKubernetesBulkDependentResource<ConfigMap, Fleet>, GarbageCollected<Fleet> {
 
         @Override
         public Map<ResourceID, ConfigMap> desiredResources(Fleet fleet, Context<Fleet> context) {
             return IntStream.range(0, fleet.getSpec().ships())
-                    .mapToObj(number -> configMap(fleet, "-ship-" + number, SHIP))
+                    .mapToObj(number -> configMap(fleet, "-ship-" + number, SHIP_LABEL))
                     .collect(Collectors.toMap(ResourceID::fromResource, Function.identity()));
         }
 
         @Override
         public Map<ResourceID, ConfigMap> getSecondaryResources(Fleet fleet, Context<Fleet> context) {
             return context.getSecondaryResourcesAsStream(ConfigMap.class)
-                    .filter(map -> map.getMetadata().getLabels().containsKey(SHIP))
+                    .filter(map -> map.getMetadata().getLabels().containsKey(SHIP_LABEL))
                     .collect(Collectors.toMap(ResourceID::fromResource, Function.identity()));
         }
     }

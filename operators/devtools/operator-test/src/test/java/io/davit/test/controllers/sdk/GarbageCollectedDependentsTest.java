@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Import;
 @OperatorTest
 class GarbageCollectedDependentsTest {
 
-    private static final int SHIPS = 30;
+    private static final int SHIP_COUNT = 30;
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -27,7 +27,7 @@ class GarbageCollectedDependentsTest {
     static class Application {}
 
     @Autowired
-    private DockReconciler docks;
+    private DockReconciler dockReconciler;
 
     private static Fleet applyFleet(TestCluster cluster, String name) {
         Fleet fleet = cluster.apply("""
@@ -35,9 +35,9 @@ class GarbageCollectedDependentsTest {
                 kind: Fleet
                 metadata: {name: %s}
                 spec: {ships: %d}
-                """.formatted(name, SHIPS));
+                """.formatted(name, SHIP_COUNT));
         cluster.await(Secret.class, name + "-log-lock");
-        for (int i = 0; i < SHIPS; i++) {
+        for (int i = 0; i < SHIP_COUNT; i++) {
             cluster.await(ConfigMap.class, name + "-ship-" + i);
         }
         return fleet;
@@ -54,7 +54,7 @@ class GarbageCollectedDependentsTest {
         Fleet fleet = applyFleet(cluster, "north");
         List<ConfigMap> maps = configMapsOf(cluster, "north");
         Secret lock = cluster.get(Secret.class, "north-log-lock");
-        assertThat(maps).hasSize(SHIPS + 1);
+        assertThat(maps).hasSize(SHIP_COUNT + 1);
 
         cluster.delete(fleet);
 
@@ -64,7 +64,7 @@ class GarbageCollectedDependentsTest {
     }
 
     @Test
-    void dependentsStayWithoutAnOwnerIfTheResourceIsOrphaned(TestCluster cluster, KubernetesClient client) {
+    void removesOwnerReferencesOnOrphanDeletion(TestCluster cluster, KubernetesClient client) {
         Fleet fleet = applyFleet(cluster, "south");
 
         client.resource(fleet).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
@@ -72,7 +72,7 @@ class GarbageCollectedDependentsTest {
         cluster.awaitDeleted(fleet);
         cluster.awaitIdle();
         assertThat(configMapsOf(cluster, "south"))
-                .hasSize(SHIPS + 1)
+                .hasSize(SHIP_COUNT + 1)
                 .allSatisfy(map ->
                         assertThat(map.getMetadata().getOwnerReferences()).isEmpty());
         assertThat(cluster.get(Secret.class, "south-log-lock").getMetadata().getOwnerReferences())
@@ -81,7 +81,7 @@ class GarbageCollectedDependentsTest {
     }
 
     @Test
-    void dependentsOutliveTheCleanUpOfTheirResource(TestCluster cluster) {
+    void deletesDependentsOnlyAfterOwnerCleanup(TestCluster cluster) {
         Dock dock = applyDock(cluster, "dry");
         ConfigMap gate = cluster.get(ConfigMap.class, "dry-gate");
 
@@ -89,7 +89,7 @@ class GarbageCollectedDependentsTest {
 
         cluster.awaitDeleted(dock);
         cluster.awaitDeleted(gate);
-        assertThat(docks.closed()).containsEntry("dry", true);
+        assertThat(dockReconciler.gateExistedAtCleanupByDock()).containsEntry("dry", true);
     }
 
     @Test
@@ -103,7 +103,7 @@ class GarbageCollectedDependentsTest {
 
         cluster.awaitDeleted(dock);
         assertThat(client.resource(gate).get()).isNull();
-        assertThat(docks.closed()).containsKey("wet");
+        assertThat(dockReconciler.gateExistedAtCleanupByDock()).containsKey("wet");
     }
 
     private static Dock applyDock(TestCluster cluster, String name) {

@@ -14,7 +14,7 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.CRUDKubernete
 
 /** Gives each log book, whoever made it, a lock: a dependent whose owner is of a built-in kind. */
 @Workflow(dependents = @Dependent(type = LockReconciler.Lock.class))
-@ControllerConfiguration(informer = @Informer(labelSelector = FleetReconciler.LOG))
+@ControllerConfiguration(informer = @Informer(labelSelector = FleetReconciler.LOG_BOOK_LABEL))
 final class LockReconciler implements Reconciler<ConfigMap> {
 
     @Override

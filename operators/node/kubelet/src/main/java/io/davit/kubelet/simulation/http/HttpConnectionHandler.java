@@ -33,12 +33,12 @@ public final class HttpConnectionHandler {
     private HttpConnectionHandler() {}
 
     /** Serves requests until the client disconnects or asks to close the connection. */
-    public static void serve(InputStream in, OutputStream out, GetHandler pages) throws IOException {
+    public static void serve(InputStream in, OutputStream out, GetHandler getHandler) throws IOException {
         EmbeddedChannel connection = new EmbeddedChannel(
                 new HttpServerCodec(),
                 new HttpServerKeepAliveHandler(),
                 new HttpObjectAggregator(MAX_BODY_BYTES),
-                new Responder(pages));
+                new Responder(getHandler));
         try {
             byte[] bytes = new byte[8 * 1024];
             for (int read = in.read(bytes); read >= 0 && connection.isOpen(); read = in.read(bytes)) {

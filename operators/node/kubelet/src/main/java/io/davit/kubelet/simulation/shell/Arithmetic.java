@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Evaluates arithmetic expansion, {@code $((…))}: integers, variables, parentheses and the common operators. */
 final class Arithmetic {
 
-    private static final Pattern TOKEN =
+    private static final Pattern TOKEN_PATTERN =
             Pattern.compile("\\s*(\\d+|\\$?[A-Za-z_]\\w*|==|!=|<=|>=|&&|\\|\\||[-+*/%()<>])");
     private static final List<List<String>> PRECEDENCE_LEVELS = List.of(
             List.of("||"),
@@ -22,20 +22,20 @@ final class Arithmetic {
     private final List<String> tokens = new ArrayList<>();
     private int position;
 
-    private Arithmetic(Shell shell, String text) {
+    private Arithmetic(Shell shell, String expression) {
         this.shell = shell;
-        Matcher token = TOKEN.matcher(text.strip());
+        Matcher token = TOKEN_PATTERN.matcher(expression.strip());
         while (token.lookingAt()) {
             tokens.add(token.group(1));
-            token.region(token.end(), text.strip().length());
+            token.region(token.end(), expression.strip().length());
         }
-        if (token.regionStart() < text.strip().length()) {
+        if (token.regionStart() < expression.strip().length()) {
             throw syntaxError();
         }
     }
 
-    static long evaluate(Shell shell, String text) {
-        Arithmetic all = new Arithmetic(shell, text);
+    static long evaluate(Shell shell, String expression) {
+        Arithmetic all = new Arithmetic(shell, expression);
         long value = all.parseBinary(0);
         if (all.position < all.tokens.size()) {
             throw syntaxError();
@@ -58,12 +58,12 @@ final class Arithmetic {
         long left = parseBinary(level + 1);
         while (PRECEDENCE_LEVELS.get(level).contains(peek())) {
             String operator = tokens.get(position++);
-            left = apply(left, operator, parseBinary(level + 1));
+            left = applyOperator(left, operator, parseBinary(level + 1));
         }
         return left;
     }
 
-    private static long apply(long left, String operator, long right) {
+    private static long applyOperator(long left, String operator, long right) {
         return switch (operator) {
             case "+" -> left + right;
             case "-" -> left - right;
@@ -105,7 +105,7 @@ final class Arithmetic {
         if (!token.matches("\\$?[A-Za-z_]\\w*")) {
             throw syntaxError();
         }
-        String value = shell.variable(token.replace("$", ""));
+        String value = shell.getVariable(token.replace("$", ""));
         return value.matches("-?\\d{1,18}") ? Long.parseLong(value) : 0;
     }
 }

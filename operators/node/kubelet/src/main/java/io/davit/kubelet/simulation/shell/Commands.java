@@ -1,9 +1,9 @@
 package io.davit.kubelet.simulation.shell;
 
 import io.davit.kubelet.access.ExecStreams;
-import io.davit.kubelet.access.ExecStreams.Size;
+import io.davit.kubelet.access.ExecStreams.TerminalSize;
+import io.davit.kubelet.simulation.shell.Shell.CommandIo;
 import io.davit.kubelet.simulation.shell.Shell.ExitException;
-import io.davit.kubelet.simulation.shell.Shell.Io;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** The commands of simulated containers, each with the subset of features that is commonly used for debugging. */
 final class Commands {
 
-    private static final Pattern SHELL = Pattern.compile("(/(usr/)?bin/)?(ba|a|da)?sh");
+    private static final Pattern SHELL_PATTERN = Pattern.compile("(/(usr/)?bin/)?(ba|a|da)?sh");
     private static final Pattern DURATION_PATTERN = Pattern.compile("(\\d{1,9})(?:\\.(\\d{1,3})\\d*)?([smhd]?)");
     private static final Set<String> BUILTINS =
             Set.of("cd", "exit", "export", "unset", "set", ":", "command", "type", "read", "exec", "trap", "wait");
@@ -34,7 +34,7 @@ final class Commands {
 
     /** A command, which receives its arguments without its name and returns its exit code. */
     interface Program {
-        int run(Shell shell, List<String> arguments, Io io) throws IOException, InterruptedException;
+        int run(Shell shell, List<String> arguments, CommandIo io) throws IOException, InterruptedException;
     }
 
     static {
@@ -49,7 +49,7 @@ final class Commands {
         PROGRAMS.put("printf", TextCommands::printf);
         PROGRAMS.put("cat", FileCommands::cat);
         PROGRAMS.put("ls", FileCommands::ls);
-        PROGRAMS.put("pwd", (shell, arguments, io) -> print(io, shell.workingDirectory()));
+        PROGRAMS.put("pwd", (shell, arguments, io) -> printAndSucceed(io, shell.workingDirectory()));
         PROGRAMS.put("cd", Commands::cd);
         PROGRAMS.put("env", Commands::env);
         PROGRAMS.put("printenv", Commands::env);
@@ -68,16 +68,17 @@ final class Commands {
         PROGRAMS.put("sleep", Commands::sleep);
         PROGRAMS.put("date", Commands::date);
         PROGRAMS.put(
-                "hostname", (shell, arguments, io) -> print(io, shell.files().readString("/etc/hostname")));
-        PROGRAMS.put("whoami", (shell, arguments, io) -> print(io, "root"));
-        PROGRAMS.put("id", (shell, arguments, io) -> print(io, "uid=0(root) gid=0(root) groups=0(root)"));
+                "hostname",
+                (shell, arguments, io) -> printAndSucceed(io, shell.fileSystem().readString("/etc/hostname")));
+        PROGRAMS.put("whoami", (shell, arguments, io) -> printAndSucceed(io, "root"));
+        PROGRAMS.put("id", (shell, arguments, io) -> printAndSucceed(io, "uid=0(root) gid=0(root) groups=0(root)"));
         PROGRAMS.put(
                 "uname",
-                (shell, arguments, io) -> print(
+                (shell, arguments, io) -> printAndSucceed(
                         io,
                         arguments.isEmpty()
                                 ? "Linux"
-                                : "Linux " + shell.files().readString("/etc/hostname")
+                                : "Linux " + shell.fileSystem().readString("/etc/hostname")
                                         + " simulated x86_64 GNU/Linux"));
         PROGRAMS.put("test", (shell, arguments, io) -> TestCommand.test(shell, arguments));
         PROGRAMS.put(
@@ -99,7 +100,8 @@ final class Commands {
         PROGRAMS.put("read", Commands::read);
         PROGRAMS.put("stty", Commands::stty);
         PROGRAMS.put(
-                "ps", (shell, arguments, io) -> print(io, "PID   USER     TIME  COMMAND\n    1 root      0:00 sh"));
+                "ps",
+                (shell, arguments, io) -> printAndSucceed(io, "PID   USER     TIME  COMMAND\n    1 root      0:00 sh"));
         PROGRAMS.put("tar", TarCommand::run);
         PROGRAMS.put("wget", NetworkCommands::wget);
         PROGRAMS.put("curl", NetworkCommands::curl);
@@ -111,11 +113,11 @@ final class Commands {
 
     private Commands() {}
 
-    static @Nullable Program find(String name) {
+    static @Nullable Program findProgram(String name) {
         return PROGRAMS.get(name);
     }
 
-    static List<String> names() {
+    static List<String> programNames() {
         return PROGRAMS.keySet().stream().filter(name -> !isBuiltin(name)).toList();
     }
 
@@ -126,11 +128,11 @@ final class Commands {
 
     /** Returns the script that a command passes to a shell; empty for any other command. */
     static String extractShellScript(List<String> command) {
-        boolean shell = SHELL.matcher(command.getFirst()).matches();
+        boolean shell = SHELL_PATTERN.matcher(command.getFirst()).matches();
         return shell && command.size() > 2 && command.get(1).matches("-[a-z]*c") ? command.get(2) : "";
     }
 
-    static int print(Io io, String text) throws IOException {
+    static int printAndSucceed(CommandIo io, String text) throws IOException {
         io.print(text);
         return 0;
     }
@@ -142,11 +144,12 @@ final class Commands {
         return Integer.parseInt(text);
     }
 
-    private static int runProgram(Shell shell, List<String> command, Io io) throws IOException, InterruptedException {
+    private static int runProgram(Shell shell, List<String> command, CommandIo io)
+            throws IOException, InterruptedException {
         if (command.isEmpty()) {
             return 0;
         }
-        Program program = find(command.getFirst().replaceAll(".*/", ""));
+        Program program = findProgram(command.getFirst().replaceAll(".*/", ""));
         if (program == null) {
             io.printError("sh: exec: " + command.getFirst() + ": not found");
             return 127;
@@ -154,7 +157,7 @@ final class Commands {
         return program.run(shell, command.subList(1, command.size()), io);
     }
 
-    private static int sh(Shell shell, List<String> arguments, Io io) throws IOException, InterruptedException {
+    private static int sh(Shell shell, List<String> arguments, CommandIo io) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of("sh"));
         words.addAll(arguments);
         try {
@@ -168,16 +171,16 @@ final class Commands {
             return file.isEmpty()
                     ? runInteractive(shell, io)
                     : shell.runScript(
-                            new String(shell.files().read(shell.resolvePath(file)), StandardCharsets.UTF_8), io);
+                            new String(shell.fileSystem().read(shell.resolvePath(file)), StandardCharsets.UTF_8), io);
         } catch (ExitException exit) {
             return exit.code();
         }
     }
 
     /** Runs an interactive shell, which executes each line once it is complete. */
-    private static int runInteractive(Shell shell, Io io) throws IOException, InterruptedException {
-        boolean terminal = shell.terminal().tty();
-        LineReader lineReader = new LineReader(shell.terminal());
+    private static int runInteractive(Shell shell, CommandIo io) throws IOException, InterruptedException {
+        boolean terminal = shell.streams().tty();
+        LineReader lineReader = new LineReader(shell.streams());
         StringBuilder script = new StringBuilder();
         while (true) {
             if (terminal) {
@@ -189,14 +192,14 @@ final class Commands {
                 return script.isEmpty() ? shell.lastExitCode() : shell.runScript(script.toString(), io);
             }
             script.append(line).append('\n');
-            if (isComplete(script.toString())) {
+            if (isCompleteScript(script.toString())) {
                 shell.runScript(script.toString(), io);
                 script.setLength(0);
             }
         }
     }
 
-    private static boolean isComplete(String script) {
+    private static boolean isCompleteScript(String script) {
         try {
             ShellParser.parse(script);
             return true;
@@ -206,13 +209,13 @@ final class Commands {
     }
 
     /** Reads the named files, or standard input if there are none. */
-    static byte[] readInput(Shell shell, List<String> arguments, Io io) throws IOException {
+    static byte[] readInput(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         List<String> files =
                 arguments.stream().filter(each -> !each.startsWith("-")).toList();
         for (String file : files) {
             try {
-                all.write(shell.files().read(shell.resolvePath(file)));
+                all.write(shell.fileSystem().read(shell.resolvePath(file)));
             } catch (FileException e) {
                 throw new FileException(file + ": " + e.displayMessage());
             }
@@ -220,36 +223,36 @@ final class Commands {
         return files.isEmpty() ? io.in().readNBytes(1 << 20) : all.toByteArray();
     }
 
-    private static int cd(Shell shell, List<String> arguments, Io io) throws IOException {
-        String typed = arguments.isEmpty() ? shell.variable("HOME") : arguments.getFirst();
-        String path = shell.resolvePath(typed);
-        if (!path.equals("/") && !shell.files().isDirectory(path)) {
-            io.printError("sh: cd: can't cd to " + typed + ": " + FileException.NO_SUCH_FILE);
+    private static int cd(Shell shell, List<String> arguments, CommandIo io) throws IOException {
+        String argument = arguments.isEmpty() ? shell.getVariable("HOME") : arguments.getFirst();
+        String path = shell.resolvePath(argument);
+        if (!path.equals("/") && !shell.fileSystem().isDirectory(path)) {
+            io.printError("sh: cd: can't cd to " + argument + ": " + FileException.NO_SUCH_FILE_MESSAGE);
             return 1;
         }
         shell.changeDirectory(path);
         return 0;
     }
 
-    private static int env(Shell shell, List<String> arguments, Io io) throws IOException {
+    private static int env(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         if (arguments.isEmpty()) {
             for (Map.Entry<String, String> each : shell.variables().entrySet()) {
                 io.print(each.getKey() + "=" + each.getValue());
             }
             return 0;
         }
-        int worst = 0;
+        int exitCode = 0;
         for (String name : arguments) {
             if (shell.variables().containsKey(name)) {
-                io.print(shell.variable(name));
+                io.print(shell.getVariable(name));
             } else {
-                worst = 1;
+                exitCode = 1;
             }
         }
-        return worst;
+        return exitCode;
     }
 
-    private static int export(Shell shell, List<String> arguments, Io io) {
+    private static int export(Shell shell, List<String> arguments, CommandIo io) {
         arguments.stream()
                 .map(each -> each.split("=", 2))
                 .filter(parts -> parts.length == 2)
@@ -257,7 +260,8 @@ final class Commands {
         return 0;
     }
 
-    private static int sleep(Shell shell, List<String> arguments, Io io) throws IOException, InterruptedException {
+    private static int sleep(Shell shell, List<String> arguments, CommandIo io)
+            throws IOException, InterruptedException {
         for (String time : arguments) {
             if (time.equals("infinity")) {
                 shell.environment().sleep(Duration.ofDays(36_500));
@@ -283,13 +287,13 @@ final class Commands {
         return 0;
     }
 
-    private static int date(Shell shell, List<String> arguments, Io io) throws IOException {
+    private static int date(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         String format = arguments.stream()
                 .filter(each -> each.startsWith("+"))
                 .findFirst()
                 .orElse("");
         if (format.isEmpty()) {
-            return print(io, DATE_FORMAT.format(shell.environment().now()));
+            return printAndSucceed(io, DATE_FORMAT.format(shell.environment().now()));
         }
         String text = format.substring(1).replace("%F", "%Y-%m-%d").replace("%T", "%H:%M:%S");
         Map<String, String> fields = Map.of(
@@ -302,13 +306,13 @@ final class Commands {
                             .withZone(ZoneOffset.UTC)
                             .format(shell.environment().now()));
         }
-        return print(
+        return printAndSucceed(
                 io, text.replace("%s", Long.toString(shell.environment().now().getEpochSecond())));
     }
 
-    private static int which(Shell shell, List<String> arguments, Io io) throws IOException {
+    private static int which(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         for (String name : arguments) {
-            if (!name.startsWith("-") && find(name) == null) {
+            if (!name.startsWith("-") && findProgram(name) == null) {
                 return 1;
             }
             if (!name.startsWith("-")) {
@@ -318,13 +322,13 @@ final class Commands {
         return 0;
     }
 
-    private static int read(Shell shell, List<String> arguments, Io io) throws IOException {
+    private static int read(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         String line = new LineReader(new ExecStreams(
                         io.in(),
                         io.out(),
                         io.err(),
-                        shell.terminal().tty(),
-                        shell.terminal().terminalSize()))
+                        shell.streams().tty(),
+                        shell.streams().terminalSize()))
                 .readLine();
         arguments.stream()
                 .filter(each -> !each.startsWith("-"))
@@ -333,12 +337,12 @@ final class Commands {
         return line == null ? 1 : 0;
     }
 
-    private static int stty(Shell shell, List<String> arguments, Io io) throws IOException {
-        if (!shell.terminal().tty()) {
+    private static int stty(Shell shell, List<String> arguments, CommandIo io) throws IOException {
+        if (!shell.streams().tty()) {
             io.printError("stty: standard input: Not a tty");
             return 1;
         }
-        Size size = shell.terminal().terminalSize().get();
-        return arguments.contains("size") ? print(io, size.height() + " " + size.width()) : 0;
+        TerminalSize size = shell.streams().terminalSize().get();
+        return arguments.contains("size") ? printAndSucceed(io, size.height() + " " + size.width()) : 0;
     }
 }

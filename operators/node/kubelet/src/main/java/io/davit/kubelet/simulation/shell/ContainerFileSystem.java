@@ -14,29 +14,29 @@ import java.util.TreeSet;
 public final class ContainerFileSystem {
 
     private final Disk rootDisk;
-    private final Map<String, Disk> mounts;
+    private final Map<String, Disk> disksByMountPath;
 
     /**
-     * @param mounts the disks by mount path
+     * @param disksByMountPath the disks by mount path
      */
-    public ContainerFileSystem(Disk rootDisk, Map<String, Disk> mounts) {
+    public ContainerFileSystem(Disk rootDisk, Map<String, Disk> disksByMountPath) {
         this.rootDisk = rootDisk;
-        this.mounts = Map.copyOf(mounts);
+        this.disksByMountPath = Map.copyOf(disksByMountPath);
     }
 
-    private record Location(Disk disk, String path) {}
+    private record DiskLocation(Disk disk, String path) {}
 
-    private Location locate(String path) {
+    private DiskLocation locate(String path) {
         String nearest = "";
-        for (String mount : mounts.keySet()) {
+        for (String mount : disksByMountPath.keySet()) {
             if ((path.equals(mount) || path.startsWith(mount + "/")) && mount.length() > nearest.length()) {
                 nearest = mount;
             }
         }
-        Disk disk = mounts.get(nearest);
+        Disk disk = disksByMountPath.get(nearest);
         return disk == null
-                ? new Location(rootDisk, path.equals("/") ? "" : path)
-                : new Location(disk, path.substring(nearest.length()));
+                ? new DiskLocation(rootDisk, path.equals("/") ? "" : path)
+                : new DiskLocation(disk, path.substring(nearest.length()));
     }
 
     /** Resolves a path to a normalized absolute one. */
@@ -53,9 +53,9 @@ public final class ContainerFileSystem {
     }
 
     Optional<Entry> find(String path) {
-        Location location = locate(path);
+        DiskLocation location = locate(path);
         Optional<Entry> found = location.disk().find(location.path());
-        boolean above = mounts.keySet().stream().anyMatch(mount -> mount.startsWith(path + "/"));
+        boolean above = disksByMountPath.keySet().stream().anyMatch(mount -> mount.startsWith(path + "/"));
         return found.isEmpty() && above ? Optional.of(new Entry(null, 0755, Instant.EPOCH, 0)) : found;
     }
 
@@ -65,10 +65,10 @@ public final class ContainerFileSystem {
 
     /** Returns the sorted names in a directory. */
     List<String> list(String directory) {
-        Location location = locate(directory);
+        DiskLocation location = locate(directory);
         TreeSet<String> names = new TreeSet<>(location.disk().list(location.path()));
         String prefix = directory.equals("/") ? "/" : directory + "/";
-        mounts.keySet().stream()
+        disksByMountPath.keySet().stream()
                 .filter(mount -> mount.startsWith(prefix))
                 .map(mount -> mount.substring(prefix.length()).split("/")[0])
                 .forEach(names::add);
@@ -76,9 +76,9 @@ public final class ContainerFileSystem {
     }
 
     byte[] read(String path) throws FileException {
-        Entry entry = find(path).orElseThrow(() -> new FileException(FileException.NO_SUCH_FILE));
+        Entry entry = find(path).orElseThrow(() -> new FileException(FileException.NO_SUCH_FILE_MESSAGE));
         if (entry.isDirectory()) {
-            throw new FileException(FileException.IS_DIRECTORY);
+            throw new FileException(FileException.IS_DIRECTORY_MESSAGE);
         }
         return entry.bytes();
     }
@@ -86,30 +86,30 @@ public final class ContainerFileSystem {
     void write(String path, byte[] content, int mode, Instant time) throws FileException {
         requireParentDirectory(path);
         if (isDirectory(path)) {
-            throw new FileException(FileException.IS_DIRECTORY);
+            throw new FileException(FileException.IS_DIRECTORY_MESSAGE);
         }
-        Location location = locate(path);
+        DiskLocation location = locate(path);
         location.disk().write(location.path(), content, mode, time);
     }
 
     void makeDirectory(String path, Instant time) throws FileException {
         requireParentDirectory(path);
-        Location location = locate(path);
+        DiskLocation location = locate(path);
         location.disk().makeDirectory(location.path(), 0755, time);
     }
 
     private void requireParentDirectory(String path) throws FileException {
         String above = path.substring(0, Math.max(1, path.lastIndexOf('/')));
         if (find(above).isEmpty()) {
-            throw new FileException(FileException.NO_SUCH_FILE);
+            throw new FileException(FileException.NO_SUCH_FILE_MESSAGE);
         }
         if (!isDirectory(above)) {
-            throw new FileException(FileException.NOT_DIRECTORY);
+            throw new FileException(FileException.NOT_DIRECTORY_MESSAGE);
         }
     }
 
     void remove(String path) throws FileException {
-        Location location = locate(path);
+        DiskLocation location = locate(path);
         location.disk().remove(location.path());
     }
 

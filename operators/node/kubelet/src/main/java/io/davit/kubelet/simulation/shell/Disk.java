@@ -15,11 +15,11 @@ public final class Disk {
     /** The total capacity of all disks in this process. */
     private static final long MAX_TOTAL_BYTES = 64L << 20;
 
-    private static final int ENTRY_OVERHEAD = 200;
+    private static final int ENTRY_OVERHEAD_BYTES = 200;
     private static final AtomicLong USED_BYTES = new AtomicLong();
 
     private final boolean readOnly;
-    private final NavigableMap<String, Entry> entries = new ConcurrentSkipListMap<>();
+    private final NavigableMap<String, Entry> entriesByPath = new ConcurrentSkipListMap<>();
 
     /**
      * A file or a directory.
@@ -53,19 +53,19 @@ public final class Disk {
     /** Adds a file and its parent directories, even to a read-only disk. The content is produced when it is read. */
     public Disk addFile(String path, int mode, Instant time, Supplier<byte[]> content) {
         for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
-            entries.putIfAbsent(path.substring(0, slash), new Entry(null, 0755, time, 0));
+            entriesByPath.putIfAbsent(path.substring(0, slash), new Entry(null, 0755, time, 0));
         }
-        entries.put(path, new Entry(content, mode, time, 0));
+        entriesByPath.put(path, new Entry(content, mode, time, 0));
         return this;
     }
 
     /** Adds an empty directory, even to a read-only disk. */
     public void addDirectory(String path, Instant time) {
-        entries.putIfAbsent(path, new Entry(null, 0755, time, 0));
+        entriesByPath.putIfAbsent(path, new Entry(null, 0755, time, 0));
     }
 
     Optional<Entry> find(String path) {
-        Entry entry = entries.get(path);
+        Entry entry = entriesByPath.get(path);
         return entry == null && path.isEmpty()
                 ? Optional.of(new Entry(null, 0755, Instant.EPOCH, 0))
                 : Optional.ofNullable(entry);
@@ -74,7 +74,7 @@ public final class Disk {
     /** Returns the names of a directory's direct children. */
     List<String> list(String directory) {
         String prefix = directory + "/";
-        return entries.tailMap(prefix, false).keySet().stream()
+        return entriesByPath.tailMap(prefix, false).keySet().stream()
                 .takeWhile(path -> path.startsWith(prefix))
                 .map(path -> path.substring(prefix.length()))
                 .filter(name -> !name.contains("/"))
@@ -82,31 +82,31 @@ public final class Disk {
     }
 
     void write(String path, byte[] content, int mode, Instant time) throws FileException {
-        put(path, new Entry(() -> content, mode, time, content.length + ENTRY_OVERHEAD));
+        put(path, new Entry(() -> content, mode, time, content.length + ENTRY_OVERHEAD_BYTES));
     }
 
     void makeDirectory(String path, int mode, Instant time) throws FileException {
-        put(path, new Entry(null, mode, time, ENTRY_OVERHEAD));
+        put(path, new Entry(null, mode, time, ENTRY_OVERHEAD_BYTES));
     }
 
     private void put(String path, Entry entry) throws FileException {
         if (readOnly) {
-            throw new FileException(FileException.READ_ONLY);
+            throw new FileException(FileException.READ_ONLY_MESSAGE);
         }
         if (USED_BYTES.addAndGet(entry.size()) > MAX_TOTAL_BYTES) {
             USED_BYTES.addAndGet(-entry.size());
-            throw new FileException(FileException.NO_SPACE);
+            throw new FileException(FileException.NO_SPACE_MESSAGE);
         }
-        Entry old = entries.put(path, entry);
+        Entry old = entriesByPath.put(path, entry);
         USED_BYTES.addAndGet(old == null ? 0 : -old.size());
     }
 
     /** Removes a path recursively. */
     void remove(String path) throws FileException {
         if (readOnly) {
-            throw new FileException(FileException.READ_ONLY);
+            throw new FileException(FileException.READ_ONLY_MESSAGE);
         }
-        entries.entrySet().removeIf(each -> {
+        entriesByPath.entrySet().removeIf(each -> {
             boolean removed = each.getKey().equals(path) || each.getKey().startsWith(path + "/");
             USED_BYTES.addAndGet(removed ? -each.getValue().size() : 0);
             return removed;
@@ -115,7 +115,7 @@ public final class Disk {
 
     /** Deletes all files and releases their space. */
     public void clear() {
-        entries.values().removeIf(entry -> {
+        entriesByPath.values().removeIf(entry -> {
             USED_BYTES.addAndGet(-entry.size());
             return true;
         });

@@ -1,7 +1,7 @@
 package io.davit.kubelet.simulation.shell;
 
 import io.davit.kubelet.simulation.shell.Disk.Entry;
-import io.davit.kubelet.simulation.shell.Shell.Io;
+import io.davit.kubelet.simulation.shell.Shell.CommandIo;
 import java.io.IOException;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -14,57 +14,57 @@ final class FileCommands {
 
     private FileCommands() {}
 
-    static int cat(Shell shell, List<String> arguments, Io io) throws IOException {
+    static int cat(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         if (arguments.stream().allMatch(each -> each.startsWith("-"))) {
             io.in().transferTo(io.out());
             return 0;
         }
-        int worst = 0;
+        int exitCode = 0;
         for (String file : arguments) {
             try {
                 if (!file.startsWith("-")) {
-                    io.out().write(shell.files().read(shell.resolvePath(file)));
+                    io.out().write(shell.fileSystem().read(shell.resolvePath(file)));
                 }
             } catch (FileException e) {
                 io.printError("cat: can't open '" + file + "': " + e.displayMessage());
-                worst = 1;
+                exitCode = 1;
             }
         }
-        return worst;
+        return exitCode;
     }
 
-    static int ls(Shell shell, List<String> arguments, Io io) throws IOException {
+    static int ls(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         String options = String.join(
                 "", arguments.stream().filter(each -> each.startsWith("-")).toList());
         List<String> paths =
                 arguments.stream().filter(each -> !each.startsWith("-")).toList();
-        int worst = 0;
-        for (String typed : paths.isEmpty() ? List.of(".") : paths) {
-            String path = shell.resolvePath(typed);
-            if (shell.files().find(path).isEmpty()) {
-                io.printError("ls: " + typed + ": " + FileException.NO_SUCH_FILE);
-                worst = 1;
+        int exitCode = 0;
+        for (String argument : paths.isEmpty() ? List.of(".") : paths) {
+            String path = shell.resolvePath(argument);
+            if (shell.fileSystem().find(path).isEmpty()) {
+                io.printError("ls: " + argument + ": " + FileException.NO_SUCH_FILE_MESSAGE);
+                exitCode = 1;
                 continue;
             }
-            boolean directory = shell.files().isDirectory(path) && !options.contains("d");
+            boolean directory = shell.fileSystem().isDirectory(path) && !options.contains("d");
             if (paths.size() > 1 && directory) {
-                io.print(typed + ":");
+                io.print(argument + ":");
             }
-            for (String name : directory ? shell.files().list(path) : List.of(typed)) {
+            for (String name : directory ? shell.fileSystem().list(path) : List.of(argument)) {
                 if (!name.startsWith(".") || options.contains("a") || !directory) {
                     io.print(
                             options.contains("l")
-                                    ? describe(
+                                    ? formatLongListing(
                                             shell, directory ? ContainerFileSystem.toAbsolute(path, name) : path, name)
                                     : name);
                 }
             }
         }
-        return worst;
+        return exitCode;
     }
 
-    private static String describe(Shell shell, String path, String name) {
-        Entry entry = shell.files().find(path).orElseThrow();
+    private static String formatLongListing(Shell shell, String path, String name) {
+        Entry entry = shell.fileSystem().find(path).orElseThrow();
         StringBuilder mode = new StringBuilder(entry.isDirectory() ? "d" : "-");
         IntStream.range(0, 9)
                 .forEach(bit -> mode.append((entry.mode() >> (8 - bit) & 1) == 1 ? "rwx".charAt(bit % 3) : '-'));
@@ -78,20 +78,20 @@ final class FileCommands {
                         name);
     }
 
-    static int mkdir(Shell shell, List<String> arguments, Io io) throws IOException {
+    static int mkdir(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         boolean parents = arguments.contains("-p");
-        for (String typed : arguments) {
-            if (typed.startsWith("-")) {
+        for (String argument : arguments) {
+            if (argument.startsWith("-")) {
                 continue;
             }
-            String path = shell.resolvePath(typed);
-            if (shell.files().find(path).isPresent() && !parents) {
-                throw new FileException("can't create directory '" + typed + "': File exists");
+            String path = shell.resolvePath(argument);
+            if (shell.fileSystem().find(path).isPresent() && !parents) {
+                throw new FileException("can't create directory '" + argument + "': File exists");
             }
             if (parents) {
                 createDirectories(shell, path);
             } else {
-                shell.files().makeDirectory(path, shell.environment().now());
+                shell.fileSystem().makeDirectory(path, shell.environment().now());
             }
         }
         return 0;
@@ -106,48 +106,49 @@ final class FileCommands {
     }
 
     private static void createDirectory(Shell shell, String path) throws FileException {
-        if (!path.equals("/") && shell.files().find(path).isEmpty()) {
-            shell.files().makeDirectory(path, shell.environment().now());
+        if (!path.equals("/") && shell.fileSystem().find(path).isEmpty()) {
+            shell.fileSystem().makeDirectory(path, shell.environment().now());
         }
     }
 
-    static int rm(Shell shell, List<String> arguments, Io io) throws IOException {
+    static int rm(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         String options = String.join(
                 "", arguments.stream().filter(each -> each.startsWith("-")).toList());
-        for (String typed : arguments) {
-            String path = shell.resolvePath(typed);
-            if (typed.startsWith("-")
-                    || (options.contains("f") && shell.files().find(path).isEmpty())) {
+        for (String argument : arguments) {
+            String path = shell.resolvePath(argument);
+            if (argument.startsWith("-")
+                    || (options.contains("f") && shell.fileSystem().find(path).isEmpty())) {
                 continue;
             }
-            if (shell.files().find(path).isEmpty()) {
-                throw new FileException("can't remove '" + typed + "': " + FileException.NO_SUCH_FILE);
+            if (shell.fileSystem().find(path).isEmpty()) {
+                throw new FileException("can't remove '" + argument + "': " + FileException.NO_SUCH_FILE_MESSAGE);
             }
-            if (shell.files().isDirectory(path)
+            if (shell.fileSystem().isDirectory(path)
                     && !options.toLowerCase(Locale.ROOT).contains("r")) {
-                throw new FileException("'" + typed + "' is a directory");
+                throw new FileException("'" + argument + "' is a directory");
             }
-            shell.files().remove(path);
+            shell.fileSystem().remove(path);
         }
         return 0;
     }
 
-    static int touch(Shell shell, List<String> arguments, Io io) throws IOException {
-        for (String typed : arguments) {
-            String path = shell.resolvePath(typed);
-            byte[] content =
-                    shell.files().find(path).isPresent() ? shell.files().read(path) : new byte[0];
-            shell.files().write(path, content, 0644, shell.environment().now());
+    static int touch(Shell shell, List<String> arguments, CommandIo io) throws IOException {
+        for (String argument : arguments) {
+            String path = shell.resolvePath(argument);
+            byte[] content = shell.fileSystem().find(path).isPresent()
+                    ? shell.fileSystem().read(path)
+                    : new byte[0];
+            shell.fileSystem().write(path, content, 0644, shell.environment().now());
         }
         return 0;
     }
 
-    static int tee(Shell shell, List<String> arguments, Io io) throws IOException {
+    static int tee(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         byte[] all = Commands.readInput(shell, List.of(), io);
         io.out().write(all);
         for (String file : arguments) {
             if (!file.startsWith("-")) {
-                shell.files()
+                shell.fileSystem()
                         .write(
                                 shell.resolvePath(file),
                                 all,

@@ -12,32 +12,32 @@ import org.jspecify.annotations.Nullable;
 /** Reads lines from a terminal, with echo, or from a pipe. */
 final class LineReader {
 
-    private static final int INTERRUPT = 3;
-    private static final int END_OF_TRANSMISSION = 4;
-    private static final int BACKSPACE = 8;
-    private static final int ESCAPE = 27;
-    private static final int DELETE = 127;
-    private static final int MAX_LENGTH = 64 * 1024;
+    private static final int CTRL_C_KEY = 3;
+    private static final int CTRL_D_KEY = 4;
+    private static final int BACKSPACE_KEY = 8;
+    private static final int ESCAPE_KEY = 27;
+    private static final int DELETE_KEY = 127;
+    private static final int MAX_LINE_LENGTH = 64 * 1024;
 
     private final InputStream in;
-    private final OutputStream echo;
+    private final OutputStream echoStream;
 
     LineReader(ExecStreams streams) {
         this.in = streams.in();
-        this.echo = streams.tty() ? streams.out() : OutputStream.nullOutputStream();
+        this.echoStream = streams.tty() ? streams.out() : OutputStream.nullOutputStream();
     }
 
     /** Returns the next line without its terminator; null at the end of input. */
     @Nullable
     String readLine() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
-        while (line.size() < MAX_LENGTH) {
+        while (line.size() < MAX_LINE_LENGTH) {
             int key = in.read();
             if (key == '\r' || key == '\n') {
-                echo.write('\n');
+                echoStream.write('\n');
                 return line.toString(StandardCharsets.UTF_8);
             }
-            if (key < 0 || (key == END_OF_TRANSMISSION && line.size() == 0)) {
+            if (key < 0 || (key == CTRL_D_KEY && line.size() == 0)) {
                 return line.size() == 0 ? null : line.toString(StandardCharsets.UTF_8);
             }
             handleKey(key, line);
@@ -47,38 +47,38 @@ final class LineReader {
 
     private void handleKey(int key, ByteArrayOutputStream line) throws IOException {
         switch (key) {
-            case INTERRUPT -> {
+            case CTRL_C_KEY -> {
                 line.reset();
-                echo.write("^C\n".getBytes(StandardCharsets.US_ASCII));
+                echoStream.write("^C\n".getBytes(StandardCharsets.US_ASCII));
             }
-            case BACKSPACE, DELETE -> {
+            case BACKSPACE_KEY, DELETE_KEY -> {
                 byte[] before = line.toByteArray();
                 if (before.length > 0) {
                     line.reset();
                     line.write(before, 0, before.length - 1);
-                    echo.write("\b \b".getBytes(StandardCharsets.US_ASCII));
+                    echoStream.write("\b \b".getBytes(StandardCharsets.US_ASCII));
                 }
             }
-            case ESCAPE -> {
+            case ESCAPE_KEY -> {
                 // An arrow key: skip its two remaining bytes, because there is no history.
                 in.read();
                 in.read();
             }
             default -> {
                 line.write(key);
-                echo.write(key);
+                echoStream.write(key);
             }
         }
     }
 
     /** Wraps the streams to translate line endings for a terminal. */
     static ExecStreams withTerminalLineEndings(ExecStreams streams) {
-        OutputStream out = toTerminal(streams.out());
+        OutputStream out = withCrlfTranslation(streams.out());
         return new ExecStreams(streams.in(), out, out, true, streams.terminalSize());
     }
 
     /** Translates LF to CRLF, because a terminal needs an explicit carriage return. */
-    private static OutputStream toTerminal(OutputStream out) {
+    private static OutputStream withCrlfTranslation(OutputStream out) {
         return new FilterOutputStream(out) {
             @Override
             public void write(int single) throws IOException {

@@ -1,6 +1,6 @@
 package io.davit.kubelet.simulation.shell;
 
-import io.davit.kubelet.simulation.shell.Shell.Io;
+import io.davit.kubelet.simulation.shell.Shell.CommandIo;
 import io.davit.kubelet.simulation.shell.ShellEnvironment.HttpResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 /** Network client commands. */
 final class NetworkCommands {
 
-    private static final Pattern URL = Pattern.compile("(?:http://)?([^/:]+)(?::(\\d{1,5}))?(/.*)?");
-    private static final Pattern NAME_SERVER = Pattern.compile("nameserver (\\S+)");
+    private static final Pattern URL_PATTERN = Pattern.compile("(?:http://)?([^/:]+)(?::(\\d{1,5}))?(/.*)?");
+    private static final Pattern NAMESERVER_PATTERN = Pattern.compile("nameserver (\\S+)");
     private static final int HTTP_PORT = 80;
 
     private NetworkCommands() {}
@@ -22,7 +22,7 @@ final class NetworkCommands {
     private static Target parseTarget(List<String> arguments) throws FileException {
         for (int i = 0; i < arguments.size(); i++) {
             String word = arguments.get(i);
-            Matcher url = URL.matcher(word);
+            Matcher url = URL_PATTERN.matcher(word);
             boolean value = i > 0 && arguments.get(i - 1).matches("-[OTtmoHXdw]|--(max-time|connect-timeout)");
             if (!word.startsWith("-") && !value && url.matches()) {
                 return new Target(
@@ -34,7 +34,7 @@ final class NetworkCommands {
         throw new FileException("the URL must have the scheme http and a host");
     }
 
-    static int wget(Shell shell, List<String> arguments, Io io) throws IOException {
+    static int wget(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         Target target = parseTarget(arguments);
         String options = String.join(" ", arguments);
         boolean quiet = options.matches("(.* )?-[a-zA-Z]*q.*");
@@ -42,27 +42,27 @@ final class NetworkCommands {
         if (!quiet) {
             io.printError("Connecting to " + target.host() + ":" + target.port());
         }
-        HttpResult page;
+        HttpResult response;
         try {
-            page = shell.environment().httpGet(target.host(), target.port(), target.path());
+            response = shell.environment().httpGet(target.host(), target.port(), target.path());
         } catch (FileException e) {
             throw e;
         } catch (IOException e) {
             throw new FileException(String.valueOf(e.getMessage()));
         }
-        if (page.code() >= 400) {
-            throw new FileException("server returned error: HTTP/1.1 " + page.code());
+        if (response.code() >= 400) {
+            throw new FileException("server returned error: HTTP/1.1 " + response.code());
         }
         if (spider) {
             return 0;
         }
         String file = target.path().replaceAll(".*/", "");
         String to = options.matches(".*-[a-zA-Z]*O ?-.*") ? "-" : file.isEmpty() ? "index.html" : file;
-        byte[] body = page.body().getBytes(StandardCharsets.UTF_8);
+        byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
         if (to.equals("-")) {
             io.out().write(body);
         } else {
-            shell.files()
+            shell.fileSystem()
                     .write(
                             shell.resolvePath(to),
                             body,
@@ -72,19 +72,19 @@ final class NetworkCommands {
         return 0;
     }
 
-    static int curl(Shell shell, List<String> arguments, Io io) throws IOException {
+    static int curl(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         Target target = parseTarget(arguments);
         String options = String.join(" ", arguments);
         try {
-            HttpResult page = shell.environment().httpGet(target.host(), target.port(), target.path());
+            HttpResult response = shell.environment().httpGet(target.host(), target.port(), target.path());
             if (options.matches("(.* )?-[a-zA-Z]*[iI].*")) {
-                io.print("HTTP/1.1 " + page.code() + "\r\n\r");
+                io.print("HTTP/1.1 " + response.code() + "\r\n\r");
             }
-            if (page.code() >= 400 && options.matches("(.* )?-[a-zA-Z]*f.*")) {
-                io.printError("curl: (22) The requested URL returned error: " + page.code());
+            if (response.code() >= 400 && options.matches("(.* )?-[a-zA-Z]*f.*")) {
+                io.printError("curl: (22) The requested URL returned error: " + response.code());
                 return 22;
             }
-            io.out().write(page.body().getBytes(StandardCharsets.UTF_8));
+            io.out().write(response.body().getBytes(StandardCharsets.UTF_8));
             return 0;
         } catch (FileException e) {
             throw e;
@@ -101,13 +101,13 @@ final class NetworkCommands {
         }
     }
 
-    static int nslookup(Shell shell, List<String> arguments, Io io) throws IOException {
+    static int nslookup(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         String name = arguments.stream()
                 .filter(each -> !each.startsWith("-"))
                 .findFirst()
                 .orElse("");
-        String server = NAME_SERVER
-                .matcher(shell.files().readString("/etc/resolv.conf"))
+        String server = NAMESERVER_PATTERN
+                .matcher(shell.fileSystem().readString("/etc/resolv.conf"))
                 .results()
                 .map(match -> match.group(1))
                 .findFirst()

@@ -22,44 +22,44 @@ import java.util.regex.Pattern;
  */
 public final class Shell {
 
-    private static final Pattern ASSIGNMENT = Pattern.compile("(?s)([A-Za-z_][A-Za-z0-9_]*)=(.*)");
-    private static final Pattern COMMAND_PATH = Pattern.compile("(/(usr/)?(local/)?s?bin/)?([^/]+)");
+    private static final Pattern ASSIGNMENT_PATTERN = Pattern.compile("(?s)([A-Za-z_][A-Za-z0-9_]*)=(.*)");
+    private static final Pattern COMMAND_PATH_PATTERN = Pattern.compile("(/(usr/)?(local/)?s?bin/)?([^/]+)");
 
     /** The number of steps between pauses, so that a busy loop does not monopolize a CPU. */
-    private static final int STEPS_PER_SLICE = 1_000;
+    private static final int STEPS_BETWEEN_PAUSES = 1_000;
 
-    private static final int MAX_DEPTH = 50;
+    private static final int MAX_NESTING_DEPTH = 50;
     private static final int MAX_OUTPUT_BYTES = 1 << 20;
 
     private final Map<String, String> variables;
-    private final ContainerFileSystem files;
+    private final ContainerFileSystem fileSystem;
     private final ShellEnvironment shellEnvironment;
-    private final ExecStreams terminal;
+    private final ExecStreams streams;
     private String workingDirectory;
     private int lastExitCode;
     private int stepCount;
-    private int depth;
+    private int nestingDepth;
 
     /**
      * @param environment the container's environment
      * @param workingDirectory the initial working directory
-     * @param terminal the user's streams
+     * @param streams the user's streams
      */
     public Shell(
             Map<String, String> environment,
             String workingDirectory,
-            ContainerFileSystem files,
+            ContainerFileSystem fileSystem,
             ShellEnvironment shellEnvironment,
-            ExecStreams terminal) {
+            ExecStreams streams) {
         this.variables = new LinkedHashMap<>(environment);
         this.workingDirectory = workingDirectory.isEmpty() ? "/" : workingDirectory;
-        this.files = files;
+        this.fileSystem = fileSystem;
         this.shellEnvironment = shellEnvironment;
-        this.terminal = terminal.tty() ? LineReader.withTerminalLineEndings(terminal) : terminal;
+        this.streams = streams.tty() ? LineReader.withTerminalLineEndings(streams) : streams;
     }
 
     /** The streams of one command. */
-    record Io(InputStream in, OutputStream out, OutputStream err) {
+    record CommandIo(InputStream in, OutputStream out, OutputStream err) {
 
         void print(String line) throws IOException {
             write(out, line);
@@ -92,8 +92,8 @@ public final class Shell {
     }
 
     /** Returns the names of the available commands, for listing a {@code bin} directory. */
-    public static List<String> programs() {
-        return Commands.names();
+    public static List<String> programNames() {
+        return Commands.programNames();
     }
 
     /** Returns whether this shell supports every part of a container's command. */
@@ -105,29 +105,30 @@ public final class Shell {
         try {
             return script.isEmpty()
                     ? isSupported(command.getFirst())
-                    : ShellParser.parse(script).commands().allMatch(Shell::isSupported);
+                    : ShellParser.parse(script).commandNames().allMatch(Shell::isSupported);
         } catch (ShellParser.SyntaxException e) {
             return false;
         }
     }
 
     private static boolean isSupported(String command) {
-        return Commands.find(baseName(command)) != null;
+        return Commands.findProgram(baseName(command)) != null;
     }
 
     /** Returns a command's name without its directory. */
     private static String baseName(String command) {
-        Matcher name = COMMAND_PATH.matcher(command);
+        Matcher name = COMMAND_PATH_PATTERN.matcher(command);
         return name.matches() ? name.group(4) : command;
     }
 
     /** Runs a command as a container runtime does, including the runtime's error for a missing executable. */
     public int exec(List<String> command) throws IOException, InterruptedException {
-        Io io = new Io(terminal.in(), terminal.out(), terminal.err());
+        CommandIo io = new CommandIo(streams.in(), streams.out(), streams.err());
         String program = command.getFirst();
         if (!isSupported(program) || Commands.isBuiltin(baseName(program))) {
             boolean exists = program.contains("/")
-                    && files.find(ContainerFileSystem.toAbsolute(workingDirectory, program))
+                    && fileSystem
+                            .find(ContainerFileSystem.toAbsolute(workingDirectory, program))
                             .isPresent();
             String reason = exists
                     ? "permission denied"
@@ -144,8 +145,8 @@ public final class Shell {
     }
 
     /** Runs a script until its end or an {@code exit}. */
-    int runScript(String script, Io io) throws IOException, InterruptedException {
-        if (++depth > MAX_DEPTH) {
+    int runScript(String script, CommandIo io) throws IOException, InterruptedException {
+        if (++nestingDepth > MAX_NESTING_DEPTH) {
             io.printError("sh: shells are nested too deeply");
             return 2;
         }
@@ -155,11 +156,11 @@ public final class Shell {
             io.printError("sh: " + e.getMessage());
             return 2;
         } finally {
-            depth--;
+            nestingDepth--;
         }
     }
 
-    private int run(ShellSyntax syntax, Io io) throws IOException, InterruptedException {
+    private int run(ShellSyntax syntax, CommandIo io) throws IOException, InterruptedException {
         countStep();
         lastExitCode = switch (syntax) {
             case ShellSyntax.Command command -> runCommand(command, io);
@@ -185,7 +186,7 @@ public final class Shell {
             case ShellSyntax.ForLoop each -> {
                 int last = 0;
                 for (String word : WordExpansion.expand(this, each.words())) {
-                    setVariable(each.name(), word);
+                    setVariable(each.variableName(), word);
                     last = run(each.body(), io);
                 }
                 yield last;
@@ -197,19 +198,19 @@ public final class Shell {
     }
 
     private void countStep() throws InterruptedException {
-        if (++stepCount % STEPS_PER_SLICE == 0) {
+        if (++stepCount % STEPS_BETWEEN_PAUSES == 0) {
             shellEnvironment.sleep(Duration.ofMillis(10));
         }
     }
 
     /** Runs the commands sequentially, passing each one's output to the next. */
-    private int runPipeline(ShellSyntax.Pipeline pipeline, Io io) throws IOException, InterruptedException {
+    private int runPipeline(ShellSyntax.Pipeline pipeline, CommandIo io) throws IOException, InterruptedException {
         InputStream in = io.in();
         int last = 0;
         for (int i = 0; i < pipeline.parts().size(); i++) {
             boolean end = i == pipeline.parts().size() - 1;
             ByteArrayOutputStream between = new BoundedBuffer();
-            last = run(pipeline.parts().get(i), new Io(in, end ? io.out() : between, io.err()));
+            last = run(pipeline.parts().get(i), new CommandIo(in, end ? io.out() : between, io.err()));
             in = new ByteArrayInputStream(between.toByteArray());
         }
         return pipeline.negated() ? (last == 0 ? 1 : 0) : last;
@@ -224,11 +225,12 @@ public final class Shell {
         }
     }
 
-    private int runCommand(ShellSyntax.Command command, Io io) throws IOException, InterruptedException {
+    private int runCommand(ShellSyntax.Command command, CommandIo io) throws IOException, InterruptedException {
         List<String> words = command.words();
         int first = 0;
         Map<String, String> localVariables = new LinkedHashMap<>();
-        while (first < words.size() && ASSIGNMENT.matcher(words.get(first)).matches()) {
+        while (first < words.size()
+                && ASSIGNMENT_PATTERN.matcher(words.get(first)).matches()) {
             String[] parts = words.get(first++).split("=", 2);
             localVariables.put(parts[0], WordExpansion.expandWithoutSplitting(this, parts[1]));
         }
@@ -253,8 +255,8 @@ public final class Shell {
         }
     }
 
-    private int run(List<String> arguments, Io io) throws IOException, InterruptedException {
-        Commands.Program program = Commands.find(baseName(arguments.getFirst()));
+    private int run(List<String> arguments, CommandIo io) throws IOException, InterruptedException {
+        Commands.Program program = Commands.findProgram(baseName(arguments.getFirst()));
         if (program == null) {
             io.printError("sh: " + arguments.getFirst() + ": not found");
             return 127;
@@ -271,19 +273,21 @@ public final class Shell {
     private final class RedirectedIo implements AutoCloseable {
 
         private final Map<String, ByteArrayOutputStream> fileBuffers = new LinkedHashMap<>();
-        private Io io;
+        private CommandIo io;
 
-        RedirectedIo(Io defaultIo, List<Redirect> redirects) throws IOException, InterruptedException {
+        RedirectedIo(CommandIo defaultIo, List<Redirect> redirects) throws IOException, InterruptedException {
             io = defaultIo;
             for (Redirect redirect : redirects) {
                 String to = WordExpansion.expandWithoutSplitting(Shell.this, redirect.target());
                 if (redirect.operator().equals("<")) {
-                    byte[] content = to.equals("/dev/null") ? new byte[0] : files.read(resolvePath(to));
-                    io = new Io(new ByteArrayInputStream(content), io.out(), io.err());
+                    byte[] content = to.equals("/dev/null") ? new byte[0] : fileSystem.read(resolvePath(to));
+                    io = new CommandIo(new ByteArrayInputStream(content), io.out(), io.err());
                 } else {
                     OutputStream target =
                             to.equals("&1") ? io.out() : to.equals("&2") ? io.err() : openRedirectTarget(to, redirect);
-                    io = redirect.stream() == 2 ? new Io(io.in(), io.out(), target) : new Io(io.in(), target, io.err());
+                    io = redirect.fileDescriptor() == 2
+                            ? new CommandIo(io.in(), io.out(), target)
+                            : new CommandIo(io.in(), target, io.err());
                 }
             }
         }
@@ -293,8 +297,9 @@ public final class Shell {
                 return OutputStream.nullOutputStream();
             }
             ByteArrayOutputStream content = new BoundedBuffer();
-            if (redirect.operator().equals(">>") && files.find(resolvePath(to)).isPresent()) {
-                content.write(files.read(resolvePath(to)));
+            if (redirect.operator().equals(">>")
+                    && fileSystem.find(resolvePath(to)).isPresent()) {
+                content.write(fileSystem.read(resolvePath(to)));
             }
             fileBuffers.put(resolvePath(to), content);
             return content;
@@ -303,7 +308,7 @@ public final class Shell {
         @Override
         public void close() throws FileException {
             for (Map.Entry<String, ByteArrayOutputStream> file : fileBuffers.entrySet()) {
-                files.write(file.getKey(), file.getValue().toByteArray(), 0644, shellEnvironment.now());
+                fileSystem.write(file.getKey(), file.getValue().toByteArray(), 0644, shellEnvironment.now());
             }
         }
     }
@@ -311,12 +316,12 @@ public final class Shell {
     /** Returns a script's output without trailing newlines. */
     String captureOutput(String script) throws IOException, InterruptedException {
         ByteArrayOutputStream out = new BoundedBuffer();
-        runScript(script, new Io(InputStream.nullInputStream(), out, terminal.err()));
+        runScript(script, new CommandIo(InputStream.nullInputStream(), out, streams.err()));
         return out.toString(StandardCharsets.UTF_8).replaceAll("\n+$", "");
     }
 
     /** Returns a variable's value; empty if it is unset. */
-    String variable(String name) {
+    String getVariable(String name) {
         return switch (name) {
             case "?" -> Integer.toString(lastExitCode);
             case "$" -> "1";
@@ -350,32 +355,32 @@ public final class Shell {
         workingDirectory = to;
     }
 
-    ContainerFileSystem files() {
-        return files;
+    ContainerFileSystem fileSystem() {
+        return fileSystem;
     }
 
     ShellEnvironment environment() {
         return shellEnvironment;
     }
 
-    ExecStreams terminal() {
-        return terminal;
+    ExecStreams streams() {
+        return streams;
     }
 
-    String resolvePath(String typed) {
-        return ContainerFileSystem.toAbsolute(workingDirectory, typed);
+    String resolvePath(String path) {
+        return ContainerFileSystem.toAbsolute(workingDirectory, path);
     }
 
     /** Returns the files that match a glob with wildcards in its last segment. */
-    List<String> expandGlob(String typed) {
-        int slash = typed.lastIndexOf('/');
-        String prefix = typed.substring(0, slash + 1);
+    List<String> expandGlob(String path) {
+        int slash = path.lastIndexOf('/');
+        String prefix = path.substring(0, slash + 1);
         StringBuilder pattern = new StringBuilder();
-        typed.substring(slash + 1)
+        path.substring(slash + 1)
                 .chars()
                 .forEach(c -> pattern.append(c == '*' ? ".*" : c == '?' ? "." : Pattern.quote(Character.toString(c))));
-        return files.list(resolvePath(prefix.isEmpty() ? "." : prefix)).stream()
-                .filter(name -> !name.startsWith(".") || typed.startsWith("."))
+        return fileSystem.list(resolvePath(prefix.isEmpty() ? "." : prefix)).stream()
+                .filter(name -> !name.startsWith(".") || path.startsWith("."))
                 .filter(name -> name.matches(pattern.toString()))
                 .map(name -> prefix + name)
                 .toList();

@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
  */
 final class ShellParser {
 
-    private static final Pattern OPERATOR = Pattern.compile("&&|\\|\\||;|\\||&(?!\\d)|\\(|\\)|\n");
-    private static final Pattern REDIRECT = Pattern.compile("([0-2]?)(>>|>|<)[ \t]*");
+    private static final Pattern OPERATOR_PATTERN = Pattern.compile("&&|\\|\\||;|\\||&(?!\\d)|\\(|\\)|\n");
+    private static final Pattern REDIRECT_PATTERN = Pattern.compile("([0-2]?)(>>|>|<)[ \t]*");
     private static final Set<String> CLOSING_KEYWORDS = Set.of("then", "else", "elif", "fi", "do", "done", "}", ")");
 
     private final List<String> tokens;
@@ -45,12 +45,12 @@ final class ShellParser {
         ShellParser parser = new ShellParser(tokenize(script));
         ShellSyntax all = parser.parseSequence();
         if (parser.position < parser.tokens.size()) {
-            throw unexpected(parser.peek());
+            throw unexpectedToken(parser.peek());
         }
         return all;
     }
 
-    private static SyntaxException unexpected(String token) {
+    private static SyntaxException unexpectedToken(String token) {
         String display = token.equals("\n") ? "newline" : token.isEmpty() ? "end of file" : token;
         return new SyntaxException("syntax error: unexpected \"" + display + "\"");
     }
@@ -60,22 +60,22 @@ final class ShellParser {
         int i = 0;
         while (i < script.length()) {
             char c = script.charAt(i);
-            Matcher operator = OPERATOR.matcher(script).region(i, script.length());
-            Matcher redirect = REDIRECT.matcher(script).region(i, script.length());
+            Matcher operator = OPERATOR_PATTERN.matcher(script).region(i, script.length());
+            Matcher redirect = REDIRECT_PATTERN.matcher(script).region(i, script.length());
             if (c == ' ' || c == '\t' || c == '\r') {
                 i++;
             } else if (c == '#') {
                 int end = script.indexOf('\n', i);
                 i = end < 0 ? script.length() : end;
             } else if (redirect.lookingAt()) {
-                int end = wordEnd(script, redirect.end());
+                int end = findWordEnd(script, redirect.end());
                 tokens.add(redirect.group(1) + redirect.group(2) + script.substring(redirect.end(), end));
                 i = end;
             } else if (operator.lookingAt()) {
                 tokens.add(operator.group());
                 i = operator.end();
             } else {
-                int end = wordEnd(script, i);
+                int end = findWordEnd(script, i);
                 tokens.add(script.substring(i, end));
                 i = end;
             }
@@ -87,18 +87,18 @@ final class ShellParser {
      * Returns the index after the word that starts at {@code from}. Blanks within quotes and {@code $(…)} are part of
      * the word.
      */
-    private static int wordEnd(String script, int from) {
+    private static int findWordEnd(String script, int from) {
         int i = from;
         while (i < script.length()) {
             char c = script.charAt(i);
             if (c == '\\') {
                 i += 2;
             } else if (c == '\'' || c == '`') {
-                i = quoteEnd(script, i, c);
+                i = findQuoteEnd(script, i, c);
             } else if (c == '"') {
-                i = WordExpansion.quoteEnd(script, i);
+                i = WordExpansion.findDoubleQuoteEnd(script, i);
             } else if (script.startsWith("$(", i)) {
-                i = WordExpansion.bracketEnd(script, i + 1);
+                i = WordExpansion.findClosingParenthesis(script, i + 1);
             } else if (" \t\r\n;&|()<>".indexOf(c) >= 0 && !(c == '&' && i == from)) {
                 return i;
             } else {
@@ -108,7 +108,7 @@ final class ShellParser {
         return Math.min(i, script.length());
     }
 
-    static int quoteEnd(String script, int quote, char c) {
+    static int findQuoteEnd(String script, int quote, char c) {
         int end = script.indexOf(c, quote + 1);
         if (end < 0) {
             throw new SyntaxException("syntax error: unterminated quoted string");
@@ -128,7 +128,7 @@ final class ShellParser {
 
     private void expect(String token) {
         if (!accept(token)) {
-            throw unexpected(peek());
+            throw unexpectedToken(peek());
         }
     }
 
@@ -224,13 +224,13 @@ final class ShellParser {
     private ShellSyntax parseSimpleCommand() {
         List<String> words = new ArrayList<>();
         List<Redirect> redirects = new ArrayList<>();
-        while (position < tokens.size() && !OPERATOR.matcher(peek()).matches()) {
+        while (position < tokens.size() && !OPERATOR_PATTERN.matcher(peek()).matches()) {
             String token = tokens.get(position++);
-            Matcher redirect = REDIRECT.matcher(token);
+            Matcher redirect = REDIRECT_PATTERN.matcher(token);
             if (!redirect.lookingAt()) {
                 words.add(token);
             } else if (redirect.end() == token.length()) {
-                throw unexpected(peek());
+                throw unexpectedToken(peek());
             } else {
                 int defaultValue = redirect.group(2).equals("<") ? 0 : 1;
                 int stream = redirect.group(1).isEmpty() ? defaultValue : Integer.parseInt(redirect.group(1));
@@ -238,7 +238,7 @@ final class ShellParser {
             }
         }
         if (words.isEmpty() && redirects.isEmpty()) {
-            throw unexpected(peek());
+            throw unexpectedToken(peek());
         }
         return new Command(words, redirects);
     }

@@ -7,16 +7,16 @@ import java.util.stream.Stream;
 sealed interface ShellSyntax {
 
     /** Returns the command names that appear literally in the script. */
-    Stream<String> commands();
+    Stream<String> commandNames();
 
     /**
      * @param target a file, or {@code &1} to duplicate another stream
      */
-    record Redirect(int stream, String operator, String target) {}
+    record Redirect(int fileDescriptor, String operator, String target) {}
 
     record Command(List<String> words, List<Redirect> redirects) implements ShellSyntax {
         @Override
-        public Stream<String> commands() {
+        public Stream<String> commandNames() {
             return words.stream()
                     .filter(word -> !word.matches("(?s)[A-Za-z_][A-Za-z0-9_]*=.*"))
                     .limit(1);
@@ -25,8 +25,8 @@ sealed interface ShellSyntax {
 
     record Pipeline(List<ShellSyntax> parts, boolean negated) implements ShellSyntax {
         @Override
-        public Stream<String> commands() {
-            return parts.stream().flatMap(ShellSyntax::commands);
+        public Stream<String> commandNames() {
+            return parts.stream().flatMap(ShellSyntax::commandNames);
         }
     }
 
@@ -35,36 +35,36 @@ sealed interface ShellSyntax {
      */
     record AndOr(ShellSyntax left, boolean isAnd, ShellSyntax right) implements ShellSyntax {
         @Override
-        public Stream<String> commands() {
-            return Stream.concat(left.commands(), right.commands());
+        public Stream<String> commandNames() {
+            return Stream.concat(left.commandNames(), right.commandNames());
         }
     }
 
     record Sequence(List<ShellSyntax> parts) implements ShellSyntax {
         @Override
-        public Stream<String> commands() {
-            return parts.stream().flatMap(ShellSyntax::commands);
+        public Stream<String> commandNames() {
+            return parts.stream().flatMap(ShellSyntax::commandNames);
         }
     }
 
     record Loop(ShellSyntax condition, boolean until, ShellSyntax body) implements ShellSyntax {
         @Override
-        public Stream<String> commands() {
-            return Stream.concat(condition.commands(), body.commands());
+        public Stream<String> commandNames() {
+            return Stream.concat(condition.commandNames(), body.commandNames());
         }
     }
 
-    record ForLoop(String name, List<String> words, ShellSyntax body) implements ShellSyntax {
+    record ForLoop(String variableName, List<String> words, ShellSyntax body) implements ShellSyntax {
         @Override
-        public Stream<String> commands() {
-            return body.commands();
+        public Stream<String> commandNames() {
+            return body.commandNames();
         }
     }
 
     record IfClause(ShellSyntax condition, ShellSyntax thenBranch, ShellSyntax elseBranch) implements ShellSyntax {
         @Override
-        public Stream<String> commands() {
-            return Stream.of(condition, thenBranch, elseBranch).flatMap(ShellSyntax::commands);
+        public Stream<String> commandNames() {
+            return Stream.of(condition, thenBranch, elseBranch).flatMap(ShellSyntax::commandNames);
         }
     }
 }

@@ -25,12 +25,15 @@ final class TestCommand {
         return switch (operator) {
             case "-z" -> value.isEmpty();
             case "-n" -> !value.isEmpty();
-            case "-d" -> path.equals("/") || shell.files().isDirectory(path);
+            case "-d" -> path.equals("/") || shell.fileSystem().isDirectory(path);
             case "-f" ->
-                shell.files().find(path).filter(entry -> !entry.isDirectory()).isPresent();
-            case "-e", "-r", "-w", "-x" -> shell.files().find(path).isPresent();
+                shell.fileSystem()
+                        .find(path)
+                        .filter(entry -> !entry.isDirectory())
+                        .isPresent();
+            case "-e", "-r", "-w", "-x" -> shell.fileSystem().find(path).isPresent();
             case "-s" ->
-                shell.files()
+                shell.fileSystem()
                         .find(path)
                         .filter(entry -> entry.bytes().length > 0)
                         .isPresent();

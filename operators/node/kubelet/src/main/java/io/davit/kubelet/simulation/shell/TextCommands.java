@@ -1,6 +1,6 @@
 package io.davit.kubelet.simulation.shell;
 
-import io.davit.kubelet.simulation.shell.Shell.Io;
+import io.davit.kubelet.simulation.shell.Shell.CommandIo;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 /** Commands that print or filter text. */
 final class TextCommands {
 
-    private static final Pattern COUNT_OPTION = Pattern.compile("-(n|c)?\\s?\\+?(\\d{1,9})(\\s|$)");
+    private static final Pattern COUNT_OPTION_PATTERN = Pattern.compile("-(n|c)?\\s?\\+?(\\d{1,9})(\\s|$)");
 
-    private static final Pattern FORMAT_SPECIFIER = Pattern.compile("%([-0]?\\d*)([sd%])");
+    private static final Pattern FORMAT_SPECIFIER_PATTERN = Pattern.compile("%([-0]?\\d*)([sd%])");
 
     private TextCommands() {}
 
-    static int echo(Shell shell, List<String> arguments, Io io) throws IOException {
+    static int echo(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         int from = 0;
         boolean newline = true;
         boolean escapes = false;
@@ -38,12 +38,12 @@ final class TextCommands {
                 .replace("\\\\", "\\");
     }
 
-    static int printf(Shell shell, List<String> arguments, Io io) throws IOException {
+    static int printf(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         if (arguments.isEmpty()) {
             io.printError("printf: usage: printf FORMAT [ARGUMENT]...");
             return 2;
         }
-        Matcher matcher = FORMAT_SPECIFIER.matcher(unescape(arguments.getFirst()));
+        Matcher matcher = FORMAT_SPECIFIER_PATTERN.matcher(unescape(arguments.getFirst()));
         StringBuilder text = new StringBuilder();
         int next = 1;
         while (matcher.find()) {
@@ -57,8 +57,8 @@ final class TextCommands {
     }
 
     /** Implements {@code head} and {@code tail}. */
-    static int headOrTail(Shell shell, List<String> arguments, Io io, boolean first) throws IOException {
-        Matcher desired = COUNT_OPTION.matcher(String.join(" ", arguments) + " ");
+    static int headOrTail(Shell shell, List<String> arguments, CommandIo io, boolean first) throws IOException {
+        Matcher desired = COUNT_OPTION_PATTERN.matcher(String.join(" ", arguments) + " ");
         boolean specified = desired.find();
         int count = specified ? Integer.parseInt(desired.group(2)) : 10;
         boolean bytes = specified && "c".equals(desired.group(1));
@@ -82,7 +82,7 @@ final class TextCommands {
         return 0;
     }
 
-    static int grep(Shell shell, List<String> arguments, Io io) throws IOException {
+    static int grep(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         String options = String.join(
                 "", arguments.stream().filter(each -> each.startsWith("-")).toList());
         List<String> words =
@@ -119,12 +119,12 @@ final class TextCommands {
         return word.endsWith("$") ? line.endsWith(word.substring(0, word.length() - 1)) : line.contains(word);
     }
 
-    static int wc(Shell shell, List<String> arguments, Io io) throws IOException {
+    static int wc(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         byte[] all = Commands.readInput(shell, arguments, io);
         String text = new String(all, StandardCharsets.UTF_8);
         long lines = text.chars().filter(c -> c == '\n').count();
         long words = text.isBlank() ? 0 : text.strip().split("\\s+").length;
-        return Commands.print(
+        return Commands.printAndSucceed(
                 io,
                 arguments.contains("-l")
                         ? Long.toString(lines)
@@ -135,7 +135,7 @@ final class TextCommands {
                                         : "%7d %7d %7d".formatted(lines, words, all.length));
     }
 
-    static int seq(Shell shell, List<String> arguments, Io io) throws IOException {
+    static int seq(Shell shell, List<String> arguments, CommandIo io) throws IOException {
         int last = Commands.parseNumber(arguments.isEmpty() ? "" : arguments.getLast());
         for (int i = arguments.size() > 1 ? Commands.parseNumber(arguments.getFirst()) : 1; i <= last; i++) {
             io.print(Integer.toString(i));

@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
  */
 final class WordExpansion {
 
-    private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*|[0-9?$#@*!]");
-    private static final Pattern BRACED_VARIABLE =
+    private static final Pattern VARIABLE_PATTERN = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*|[0-9?$#@*!]");
+    private static final Pattern BRACED_VARIABLE_PATTERN =
             Pattern.compile("([A-Za-z_][A-Za-z0-9_]*|[0-9?#@*])(?::?([-=+?])(.*))?", Pattern.DOTALL);
 
     private final Shell shell;
     private final List<String> fields = new ArrayList<>();
-    private final StringBuilder field = new StringBuilder();
+    private final StringBuilder currentField = new StringBuilder();
     private boolean fieldStarted;
     private boolean hasGlob;
 
@@ -30,7 +30,7 @@ final class WordExpansion {
         for (String word : words) {
             WordExpansion expansion = new WordExpansion(shell);
             expansion.expandWord(word, false);
-            expansion.endWord();
+            expansion.finishField();
             all.addAll(expansion.fields);
         }
         return all;
@@ -40,60 +40,60 @@ final class WordExpansion {
     static String expandWithoutSplitting(Shell shell, String word) throws IOException, InterruptedException {
         WordExpansion expansion = new WordExpansion(shell);
         expansion.expandWord(word, true);
-        return expansion.field.toString();
+        return expansion.currentField.toString();
     }
 
-    private void endWord() {
+    private void finishField() {
         if (!fieldStarted) {
             return;
         }
-        String done = field.toString();
+        String done = currentField.toString();
         List<String> files = hasGlob ? shell.expandGlob(done) : List.of();
         if (files.isEmpty()) {
             fields.add(done);
         } else {
             fields.addAll(files);
         }
-        field.setLength(0);
+        currentField.setLength(0);
         fieldStarted = false;
         hasGlob = false;
     }
 
     private void appendText(String text) {
-        field.append(text);
+        currentField.append(text);
         fieldStarted = true;
     }
 
     /** Appends the result of an expansion. Outside quotes, blanks split it into separate arguments. */
-    private void addSplit(String text, boolean whole) {
-        if (whole) {
+    private void appendExpansion(String text, boolean noSplitting) {
+        if (noSplitting) {
             appendText(text);
             return;
         }
         for (int i = 0; i < text.length(); i++) {
             if (Character.isWhitespace(text.charAt(i))) {
-                endWord();
+                finishField();
             } else {
                 appendText(text.substring(i, i + 1));
             }
         }
     }
 
-    private void expandWord(String word, boolean whole) throws IOException, InterruptedException {
+    private void expandWord(String word, boolean noSplitting) throws IOException, InterruptedException {
         if (word.equals("~") || word.startsWith("~/")) {
-            appendText(shell.variable("HOME"));
-            expandWord(word.substring(1), whole);
+            appendText(shell.getVariable("HOME"));
+            expandWord(word.substring(1), noSplitting);
             return;
         }
         int i = 0;
         while (i < word.length()) {
             char c = word.charAt(i);
             if (c == '\'') {
-                int end = ShellParser.quoteEnd(word, i, c);
+                int end = ShellParser.findQuoteEnd(word, i, c);
                 appendText(word.substring(i + 1, end - 1));
                 i = end;
             } else if (c == '"') {
-                int end = quoteEnd(word, i);
+                int end = findDoubleQuoteEnd(word, i);
                 appendText("");
                 expandQuoted(word.substring(i + 1, end - 1));
                 i = end;
@@ -101,7 +101,7 @@ final class WordExpansion {
                 appendText(word.charAt(i + 1) == '\n' ? "" : word.substring(i + 1, i + 2));
                 i += 2;
             } else if (c == '$' || c == '`') {
-                i = expandDollar(word, i, whole);
+                i = expandDollar(word, i, noSplitting);
             } else {
                 hasGlob |= c == '*' || c == '?';
                 appendText(word.substring(i, ++i));
@@ -125,20 +125,20 @@ final class WordExpansion {
     }
 
     /** Expands a {@code $} expression, and returns the index after it. */
-    private int expandDollar(String text, int from, boolean whole) throws IOException, InterruptedException {
+    private int expandDollar(String text, int from, boolean noSplitting) throws IOException, InterruptedException {
         if (text.charAt(from) == '`') {
-            int end = ShellParser.quoteEnd(text, from, '`');
-            addSplit(shell.captureOutput(text.substring(from + 1, end - 1)), whole);
+            int end = ShellParser.findQuoteEnd(text, from, '`');
+            appendExpansion(shell.captureOutput(text.substring(from + 1, end - 1)), noSplitting);
             return end;
         }
         if (text.startsWith("$((", from)) {
-            int end = bracketEnd(text, from + 1);
+            int end = findClosingParenthesis(text, from + 1);
             appendText(Long.toString(Arithmetic.evaluate(shell, text.substring(from + 3, end - 2))));
             return end;
         }
         if (text.startsWith("$(", from)) {
-            int end = bracketEnd(text, from + 1);
-            addSplit(shell.captureOutput(text.substring(from + 2, end - 1)), whole);
+            int end = findClosingParenthesis(text, from + 1);
+            appendExpansion(shell.captureOutput(text.substring(from + 2, end - 1)), noSplitting);
             return end;
         }
         if (text.startsWith("${", from)) {
@@ -146,27 +146,27 @@ final class WordExpansion {
             if (end < 0) {
                 throw new ShellParser.SyntaxException("syntax error: missing '}'");
             }
-            addSplit(expandBraced(text.substring(from + 2, end)), whole);
+            appendExpansion(expandBraced(text.substring(from + 2, end)), noSplitting);
             return end + 1;
         }
-        Matcher name = VARIABLE.matcher(text).region(from + 1, text.length());
+        Matcher name = VARIABLE_PATTERN.matcher(text).region(from + 1, text.length());
         if (!name.lookingAt()) {
             appendText("$");
             return from + 1;
         }
-        addSplit(shell.variable(name.group()), whole);
+        appendExpansion(shell.getVariable(name.group()), noSplitting);
         return name.end();
     }
 
     private String expandBraced(String inside) throws IOException, InterruptedException {
         if (inside.startsWith("#") && inside.length() > 1) {
-            return Integer.toString(shell.variable(inside.substring(1)).length());
+            return Integer.toString(shell.getVariable(inside.substring(1)).length());
         }
-        Matcher parts = BRACED_VARIABLE.matcher(inside);
+        Matcher parts = BRACED_VARIABLE_PATTERN.matcher(inside);
         if (!parts.matches()) {
             throw new ShellParser.SyntaxException("syntax error: bad substitution");
         }
-        String value = shell.variable(parts.group(1));
+        String value = shell.getVariable(parts.group(1));
         String operator = parts.group(2) == null ? "" : parts.group(2);
         return switch (operator) {
             case "-", "=", "?" -> value.isEmpty() ? expandWithoutSplitting(shell, parts.group(3)) : value;
@@ -176,20 +176,20 @@ final class WordExpansion {
     }
 
     /** Returns the index after the matching closing double quote. */
-    static int quoteEnd(String text, int quote) {
+    static int findDoubleQuoteEnd(String text, int quote) {
         int i = quote + 1;
         while (i < text.length()) {
             char c = text.charAt(i);
             if (c == '"') {
                 return i + 1;
             }
-            i = c == '\\' ? i + 2 : text.startsWith("$(", i) ? bracketEnd(text, i + 1) : i + 1;
+            i = c == '\\' ? i + 2 : text.startsWith("$(", i) ? findClosingParenthesis(text, i + 1) : i + 1;
         }
         throw new ShellParser.SyntaxException("syntax error: unterminated quoted string");
     }
 
     /** Returns the index after the matching closing parenthesis. */
-    static int bracketEnd(String text, int bracket) {
+    static int findClosingParenthesis(String text, int bracket) {
         int depth = 0;
         int i = bracket;
         while (i < text.length()) {
@@ -197,9 +197,9 @@ final class WordExpansion {
             if (c == '\\') {
                 i++;
             } else if (c == '\'' || c == '`') {
-                i = ShellParser.quoteEnd(text, i, c) - 1;
+                i = ShellParser.findQuoteEnd(text, i, c) - 1;
             } else if (c == '"') {
-                i = quoteEnd(text, i) - 1;
+                i = findDoubleQuoteEnd(text, i) - 1;
             } else if (c == '(') {
                 depth++;
             } else if (c == ')' && --depth == 0) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.davit.kubelet.access.ExecStreams;
-import io.davit.kubelet.access.ExecStreams.Size;
+import io.davit.kubelet.access.ExecStreams.TerminalSize;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What people type in containers, and what they see then. */
 class ShellTest {
 
-    private final ContainerFileSystem files = new ContainerFileSystem(
+    private final ContainerFileSystem fileSystem = new ContainerFileSystem(
             Disk.writable()
                     .addFile("/etc/hostname", 0644, Instant.EPOCH, () -> bytes("web\n"))
                     .addFile("/tmp/.keep", 0644, Instant.EPOCH, () -> bytes("")),
@@ -33,7 +33,7 @@ class ShellTest {
                             .addFile("/size", 0644, Instant.EPOCH, () -> bytes("7\n"))));
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final FakeEnvironment host = new FakeEnvironment();
+    private final FakeEnvironment environment = new FakeEnvironment();
 
     /** Time passes only while somebody sleeps. */
     private static final class FakeEnvironment implements ShellEnvironment {
@@ -68,10 +68,12 @@ class ShellTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private int run(String stdin, boolean terminal, String... command) throws IOException, InterruptedException {
-        ExecStreams streams =
-                new ExecStreams(new ByteArrayInputStream(bytes(stdin)), out, err, terminal, () -> new Size(120, 40));
-        return new Shell(Map.of("HOME", "/root", "NAME", "a b"), "/", files, host, streams).exec(List.of(command));
+    private int execInShell(String stdin, boolean terminal, String... command)
+            throws IOException, InterruptedException {
+        ExecStreams streams = new ExecStreams(
+                new ByteArrayInputStream(bytes(stdin)), out, err, terminal, () -> new TerminalSize(120, 40));
+        return new Shell(Map.of("HOME", "/root", "NAME", "a b"), "/", fileSystem, environment, streams)
+                .exec(List.of(command));
     }
 
     static Stream<Arguments> scripts() {
@@ -98,34 +100,34 @@ class ShellTest {
 
     @ParameterizedTest
     @MethodSource("scripts")
-    void runsScripts(String script, String printed) throws IOException, InterruptedException {
-        run("", false, "sh", "-c", script);
+    void printsExpectedOutputForScript(String script, String expectedOutput) throws IOException, InterruptedException {
+        execInShell("", false, "sh", "-c", script);
 
         assertThat(out.toString(StandardCharsets.UTF_8).strip().replace('\n', ' '))
                 .as("%s", err)
-                .isEqualTo(printed);
+                .isEqualTo(expectedOutput);
     }
 
     @Test
-    void aTerminalEchoesInputAndPrompts() throws IOException, InterruptedException {
-        assertThat(run("stty sizx\u007fe\rexit 4\r", true, "sh")).isEqualTo(4);
+    void echoesInputAndPrintsPromptOnTty() throws IOException, InterruptedException {
+        assertThat(execInShell("stty sizx\u007fe\rexit 4\r", true, "sh")).isEqualTo(4);
 
         assertThat(out).hasToString("/ # stty sizx\b \be\r\n40 120\r\n/ # exit 4\r\n");
     }
 
     @Test
     void reportsAMissingExecutableLikeTheRuntime() throws IOException, InterruptedException {
-        assertThat(run("", false, "nginx")).isEqualTo(127);
-        assertThat(run("", false, "/etc/hostname")).isEqualTo(126);
+        assertThat(execInShell("", false, "nginx")).isEqualTo(127);
+        assertThat(execInShell("", false, "/etc/hostname")).isEqualTo(126);
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .contains("exec: \"nginx\": executable file not found in $PATH", "permission denied");
     }
 
     @Test
     void propagatesTheExitCode() throws IOException, InterruptedException {
-        assertThat(run("", false, "sh", "-c", "echo x; exit 3; echo y")).isEqualTo(3);
-        assertThat(run("", false, "false")).isEqualTo(1);
-        assertThat(run("", false, "sh", "-c", "nginx")).isEqualTo(127);
+        assertThat(execInShell("", false, "sh", "-c", "echo x; exit 3; echo y")).isEqualTo(3);
+        assertThat(execInShell("", false, "false")).isEqualTo(1);
+        assertThat(execInShell("", false, "sh", "-c", "nginx")).isEqualTo(127);
         assertThat(err).hasToString("sh: nginx: not found\n");
     }
 }

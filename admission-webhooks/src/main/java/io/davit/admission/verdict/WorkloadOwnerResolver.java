@@ -1,0 +1,132 @@
+package io.davit.admission.verdict;
+
+import io.davit.admission.manifest.Manifest;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.policy.MatchedVersion;
+import io.davit.policy.PolicyRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Finds the workloads that control an object. Anyone can write an owner reference, so it counts only in a request by the
+ * owner's controller, and only if the stored owner has its UID.
+ */
+public final class WorkloadOwnerResolver {
+
+    /** The user of a controller manager that does not use a service account for each controller. */
+    private static final String CONTROLLER_MANAGER_USER = "system:kube-controller-manager";
+
+    private static final Map<String, Controller> CONTROLLERS_BY_OWNER_KIND = Map.of(
+            "CronJob", new Controller(Workload.CRONJOBS, "Job", "cronjob-controller"),
+            "DaemonSet", new Controller(Workload.DAEMONSETS, "Pod", "daemon-set-controller"),
+            "Deployment", new Controller(Workload.DEPLOYMENTS, "ReplicaSet", "deployment-controller"),
+            "Job", new Controller(Workload.JOBS, "Pod", "job-controller"),
+            "ReplicaSet", new Controller(Workload.REPLICASETS, "Pod", "replicaset-controller"),
+            "ReplicationController", new Controller(Workload.REPLICATIONCONTROLLERS, "Pod", "replication-controller"),
+            "StatefulSet", new Controller(Workload.STATEFULSETS, "Pod", "statefulset-controller"));
+
+    /** Finds no owners. */
+    public static final WorkloadOwnerResolver NONE = new WorkloadOwnerResolver((_, _, _) -> Optional.empty(), true);
+
+    private final Source source;
+    private final boolean checksUser;
+
+    /** Reads stored workloads. */
+    public interface Source {
+        Optional<ObjectNode> get(GroupVersionResource resource, String namespace, String name);
+    }
+
+    private record Controller(Workload workload, String createdKind, String serviceAccount) {
+
+        boolean matchesUser(String user) {
+            return user.equals(CONTROLLER_MANAGER_USER)
+                    || user.equals("system:serviceaccount:kube-system:" + serviceAccount);
+        }
+    }
+
+    /**
+     * A stored workload.
+     *
+     * @param hasCurrentPodSpec false for a pod's Deployment or CronJob whose pod spec is not that of the pod's ReplicaSet or Job. That
+     *     is either an earlier revision, or has a forged owner reference.
+     */
+    record Owner(Workload workload, ObjectNode object, boolean hasCurrentPodSpec) {
+
+        MatchedVersion version() {
+            return new MatchedVersion(workload.resource(), Manifest.kindOf(object));
+        }
+
+        /** Returns the request that would create the workload, by the user of another. */
+        PolicyRequest createRequest(PolicyRequest request) {
+            return new ForwardingRequest(new RequestView(request, version(), object, null)) {
+                @Override
+                public String name() {
+                    return Meta.of(object).name();
+                }
+            };
+        }
+
+        private JsonNode podSpec() {
+            return object.at(workload.templatePointer()).path("spec");
+        }
+    }
+
+    private WorkloadOwnerResolver(Source source, boolean checksUser) {
+        this.source = source;
+        this.checksUser = checksUser;
+    }
+
+    public static WorkloadOwnerResolver forAdmission(Source source) {
+        return new WorkloadOwnerResolver(source, true);
+    }
+
+    /** Does not check who wrote an object, which a scan cannot know. */
+    public static WorkloadOwnerResolver forScan(Source source) {
+        return new WorkloadOwnerResolver(source, false);
+    }
+
+    /** Returns the controller of the request's object, followed by its own. */
+    List<Owner> resolveOwnerChain(PolicyRequest request) {
+        ObjectNode object = Objects.requireNonNullElseGet(request.object(request.requestVersion()), Json::object);
+        String user = request.userInfo().path("username").asString("");
+        Optional<Owner> parent =
+                findController(object, request.namespace(), each -> !checksUser || each.matchesUser(user));
+        if (parent.isEmpty()) {
+            return List.of();
+        }
+        Owner direct = parent.get();
+        return findController(direct.object(), request.namespace(), any -> true)
+                .map(top -> List.of(
+                        direct,
+                        new Owner(top.workload(), top.object(), top.podSpec().equals(direct.podSpec()))))
+                .orElse(List.of(direct));
+    }
+
+    private Optional<Owner> findController(ObjectNode object, String namespace, Predicate<Controller> trusted) {
+        for (JsonNode reference : object.at("/metadata/ownerReferences")) {
+            Controller controller =
+                    CONTROLLERS_BY_OWNER_KIND.get(reference.path("kind").asString(""));
+            if (controller != null
+                    && reference.path("controller").asBoolean(false)
+                    && controller.createdKind().equals(object.path("kind").asString(""))
+                    && trusted.test(controller)) {
+                return source.get(
+                                controller.workload().resource(),
+                                namespace,
+                                reference.path("name").asString(""))
+                        .filter(owner -> Meta.of(owner)
+                                .uid()
+                                .equals(reference.path("uid").asString("")))
+                        .map(owner -> new Owner(controller.workload(), owner, true));
+            }
+        }
+        return Optional.empty();
+    }
+}

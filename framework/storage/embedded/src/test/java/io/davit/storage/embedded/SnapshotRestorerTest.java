@@ -1,0 +1,104 @@
+package io.davit.storage.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.davit.storage.Entry;
+import io.davit.storage.Page;
+import io.davit.storage.StoreException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A copy in the place of a store. */
+class SnapshotRestorerTest {
+
+    @TempDir
+    Path tempDir;
+
+    private Path dataDirectory;
+    private Path snapshotDirectory;
+
+    @BeforeEach
+    void createStoreAndSnapshot() {
+        dataDirectory = tempDir.resolve("data");
+        snapshotDirectory = tempDir.resolve("copy");
+        try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
+            store.compareAndSet("/a", 0, new byte[] {1});
+            store.checkpoint(snapshotDirectory);
+            store.compareAndSet("/b", 0, new byte[] {2});
+        }
+    }
+
+    @Test
+    void restoresTheSnapshotsContents() {
+        EmbeddedStore.Restored restored = EmbeddedStore.restore(snapshotDirectory, dataDirectory);
+
+        assertThat(restored.revision()).isEqualTo(2);
+        assertThat(readKeys(dataDirectory)).containsExactly("/a");
+        assertThat(readRevision(dataDirectory)).isGreaterThan(3);
+        assertThat(readKeys(replacedDirectory(restored))).containsExactly("/a", "/b");
+    }
+
+    @Test
+    void restoresIntoANewDirectory() {
+        Path fresh = tempDir.resolve("fresh");
+
+        assertThat(EmbeddedStore.restore(snapshotDirectory, fresh).replaced()).isNull();
+        assertThat(readKeys(fresh)).containsExactly("/a");
+    }
+
+    @Test
+    void canRestoreTheReplacedStore() {
+        Path replaced = replacedDirectory(EmbeddedStore.restore(snapshotDirectory, dataDirectory));
+
+        EmbeddedStore.restore(replaced, dataDirectory);
+        assertThat(readKeys(dataDirectory)).containsExactly("/a", "/b");
+    }
+
+    @Test
+    void leavesStoreUnchangedIfSnapshotIsCorrupt() throws IOException {
+        Files.delete(snapshotDirectory.resolve("db/CURRENT"));
+
+        assertThatExceptionOfType(StoreException.class)
+                .isThrownBy(() -> EmbeddedStore.restore(snapshotDirectory, dataDirectory))
+                .withMessageContaining("damaged");
+        assertThat(readKeys(dataDirectory)).containsExactly("/a", "/b");
+    }
+
+    @Test
+    void rejectsAnInvalidSnapshotAndADirectoryInUse() {
+        assertThatExceptionOfType(StoreException.class)
+                .isThrownBy(() -> EmbeddedStore.restore(tempDir, dataDirectory))
+                .withMessageContaining(tempDir + " is not a snapshot of the embedded store");
+        try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
+            assertThatExceptionOfType(StoreException.class)
+                    .isThrownBy(() -> EmbeddedStore.restore(snapshotDirectory, dataDirectory))
+                    .withMessageContaining("is in use");
+            assertThat(store.get("/b")).isPresent();
+        }
+    }
+
+    private static Path replacedDirectory(EmbeddedStore.Restored restored) {
+        @Nullable Path replaced = restored.replaced();
+        assertThat(replaced).isNotNull();
+        return replaced == null ? Path.of("") : replaced;
+    }
+
+    private static Iterable<String> readKeys(Path directory) {
+        try (EmbeddedStore store = EmbeddedStore.open(directory)) {
+            Page all = store.list("", null, 0, 0);
+            return all.entries().stream().map(Entry::key).toList();
+        }
+    }
+
+    private static long readRevision(Path directory) {
+        try (EmbeddedStore store = EmbeddedStore.open(directory)) {
+            return store.revision();
+        }
+    }
+}

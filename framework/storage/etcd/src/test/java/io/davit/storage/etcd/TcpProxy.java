@@ -1,0 +1,107 @@
+package io.davit.storage.etcd;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+
+/** The way to a server. It can freeze: connections then stay open, and nothing gets through. */
+final class TcpProxy implements AutoCloseable {
+
+    private static final int CHUNK_SIZE = 1 << 16;
+
+    private final ServerSocket serverSocket;
+    private final URI upstreamUrl;
+    private final Set<Socket> openSockets = ConcurrentHashMap.newKeySet();
+
+    /** Read-locked by whatever gets through, write-locked while frozen. */
+    private final ReentrantReadWriteLock forwardingLock = new ReentrantReadWriteLock();
+
+    private TcpProxy(ServerSocket serverSocket, URI upstreamUrl) {
+        this.serverSocket = serverSocket;
+        this.upstreamUrl = upstreamUrl;
+    }
+
+    static TcpProxy start(URI server) {
+        try {
+            TcpProxy relay = new TcpProxy(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), server);
+            Thread.ofVirtual().start(relay::acceptConnections);
+            return relay;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    URI url() {
+        return URI.create("http://127.0.0.1:" + serverSocket.getLocalPort());
+    }
+
+    void blockTraffic() {
+        forwardingLock.writeLock().lock();
+    }
+
+    /** Lets new connections through. Those that were frozen end, and what was on its way is lost. */
+    void resetAndUnblockTraffic() {
+        openSockets.forEach(TcpProxy::closeSocket);
+        forwardingLock.writeLock().unlock();
+    }
+
+    private void acceptConnections() {
+        try {
+            while (true) {
+                Socket client = serverSocket.accept();
+                Socket upstream = new Socket(upstreamUrl.getHost(), upstreamUrl.getPort());
+                openSockets.add(client);
+                openSockets.add(upstream);
+                Thread.ofVirtual().start(() -> forward(client, upstream));
+                Thread.ofVirtual().start(() -> forward(upstream, client));
+            }
+        } catch (IOException e) {
+            // closed, or the server is gone
+        }
+    }
+
+    private void forward(Socket from, Socket to) {
+        byte[] chunk = new byte[CHUNK_SIZE];
+        try {
+            InputStream in = from.getInputStream();
+            for (int size = in.read(chunk); size > 0; size = in.read(chunk)) {
+                forwardingLock.readLock().lock();
+                try {
+                    to.getOutputStream().write(chunk, 0, size);
+                } finally {
+                    forwardingLock.readLock().unlock();
+                }
+            }
+        } catch (IOException e) {
+            // the other direction ends, too
+        } finally {
+            closeSocket(from);
+            closeSocket(to);
+        }
+    }
+
+    private static void closeSocket(Socket socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        openSockets.forEach(TcpProxy::closeSocket);
+        try {
+            serverSocket.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

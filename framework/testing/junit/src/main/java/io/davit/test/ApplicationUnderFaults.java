@@ -1,0 +1,112 @@
+package io.davit.test;
+
+import io.davit.operator.runtime.Operators;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.test.ending.FirstState;
+import io.davit.test.fault.ApiServer;
+import io.fabric8.kubernetes.client.Config;
+import java.time.Duration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.context.MergedContextConfiguration;
+
+/**
+ * The application under fault injection. The operators of the test class's own context stay idle meanwhile.
+ *
+ * @param testContext the test class's context, which has the beans that the test provides
+ * @param initialState the initial state of those beans, restored before each run
+ * @param server the API server that all runs use
+ */
+record ApplicationUnderFaults(
+        Class<?> testClass,
+        ConfigurableApplicationContext testContext,
+        ProvidedBeans externalBeans,
+        FirstState initialState,
+        ApiServer server,
+        ProcessPool processPool)
+        implements AutoCloseable {
+
+    /** How long a wait lasts before the run considers advancing the clock. */
+    private static final Duration WAIT_SLICE = Duration.ofMillis(400);
+
+    static ApplicationUnderFaults of(Class<?> test, ConfigurableApplicationContext testContext) {
+        testContext.getBean(Operators.class).stop();
+        try {
+            return create(test, testContext);
+        } catch (RuntimeException e) {
+            testContext.getBean(OperatorServiceAccount.class).revokeClusterWide();
+            testContext.getBean(Operators.class).start();
+            throw e;
+        }
+    }
+
+    private static ApplicationUnderFaults create(Class<?> test, ConfigurableApplicationContext testContext) {
+        // The runs have other namespaces.
+        testContext.getBean(OperatorServiceAccount.class).grantClusterWide();
+        ProvidedBeans externalBeans = ProvidedBeans.of(test, testContext.getBeanFactory());
+        return new ApplicationUnderFaults(
+                test,
+                testContext,
+                externalBeans,
+                new FirstState(externalBeans.beansByName().values()),
+                ApiServer.of(
+                        testContext.getBean(TestRun.class).objectAccess().client(), testContext.getBean(Config.class)),
+                new ProcessPool(testContext.getBean(MergedContextConfiguration.class)));
+    }
+
+    /** Shared by all processes, so that each class is introspected only once. */
+    KubernetesJson json() {
+        return testContext.getBean(KubernetesJson.class);
+    }
+
+    Config config() {
+        return testContext.getBean(Config.class);
+    }
+
+    OperatorClock clock() {
+        return testContext.getBean(OperatorClock.class);
+    }
+
+    /** Returns the test class's permissions, which also apply in the runs. */
+    TestedPermissions permissions() {
+        return testContext.getBean(TestedPermissions.class);
+    }
+
+    /** Returns the cluster to which the test's {@code @Autowired} fields delegate. */
+    DelegatingTestCluster cluster() {
+        return testContext.getBean(DelegatingTestCluster.class);
+    }
+
+    /** Returns whether progress depends only on the operators, and not on real pods starting. */
+    boolean dependsOnlyOnOperators() {
+        return SharedCluster.get() instanceof EmbeddedCluster;
+    }
+
+    /** Returns the timeout for waits in a run. */
+    Duration timeout() {
+        return testContext.getBean(TestRun.class).timeout();
+    }
+
+    /** Returns the context of one run with its own operators. Its waits call {@code help()} before they time out. */
+    TestRun createTestRun(RunningOperators operators) {
+        TestRun classRun = testContext.getBean(TestRun.class);
+        return new TestRun(
+                testClass,
+                classRun.objectAccess(),
+                classRun.crds(),
+                classRun.runsPods(),
+                false, // its namespace is deleted while the next run starts
+                WAIT_SLICE,
+                operators,
+                new AppliedObjects());
+    }
+
+    @Override
+    public void close() {
+        processPool.close();
+        server.close();
+        initialState.restore();
+        testContext.getBean(OperatorServiceAccount.class).revokeClusterWide();
+        testContext.getBean(Operators.class).start();
+    }
+}

@@ -1,0 +1,111 @@
+package io.davit.test;
+
+import io.davit.apiserver.request.Query;
+import io.davit.apiserver.request.RequestInfo;
+import io.davit.generator.rbac.PermissionAdvice.Caller;
+import io.davit.model.json.Json;
+import io.davit.rbac.Action;
+import io.fabric8.kubernetes.client.http.AsyncBody;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Observes the operators' requests on the client side: which application code sends them and, on clusters that do not
+ * report it, whether they were authorized.
+ *
+ * @param basePath the path prefix of the API server's URL
+ * @param isApplicationClass tests whether a class belongs to the application or the test
+ * @param recordsDecisions whether this is the only source of authorization results
+ */
+record RequestRecordingInterceptor(
+        ServiceAccountRequestLog requests,
+        String basePath,
+        Predicate<Class<?>> isApplicationClass,
+        boolean recordsDecisions)
+        implements Interceptor {
+
+    private static final String RBAC_GROUP = "rbac.authorization.k8s.io";
+    private static final int HTTP_CREATED = 201;
+    private static final int HTTP_FORBIDDEN = 403;
+    private static final Set<String> UPSERT_VERBS = Set.of("patch", "update");
+
+    @Override
+    public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+        toAction(request).ifPresent(action -> findCaller().ifPresent(by -> requests.recordCaller(action, by)));
+    }
+
+    private Optional<Caller> findCaller() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.filter(frame -> isApplicationClass.test(frame.getDeclaringClass()))
+                        .findFirst()
+                        .map(frame -> Caller.of(
+                                frame.getDeclaringClass(),
+                                frame.getMethodName(),
+                                frame.getFileName() + ":" + frame.getLineNumber())));
+    }
+
+    @Override
+    public void after(HttpRequest request, HttpResponse<?> response, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+        toAction(request).ifPresent(action -> {
+            if (recordsDecisions) {
+                recordResponse(action, response.code());
+            }
+            if (response.code() == HTTP_FORBIDDEN && action.group().equals(RBAC_GROUP) && requests.isGranted(action)) {
+                requests.recordDenied(escalationAction(action, request.bodyString()));
+            }
+        });
+    }
+
+    /** Writing a role or binding without holding its permissions also requires {@code escalate} or {@code bind}. */
+    private static Action.OnResource escalationAction(Action.OnResource write, @Nullable String body) {
+        JsonNode role = body == null ? Json.object() : Json.parse(body).path("roleRef");
+        return write.resource().endsWith("bindings")
+                ? new Action.OnResource(
+                        "bind",
+                        RBAC_GROUP,
+                        role.path("kind").asString("").equals("Role") ? "roles" : "clusterroles",
+                        "",
+                        write.namespace(),
+                        role.path("name").asString(""))
+                : write.withVerb("escalate");
+    }
+
+    /**
+     * A denial by admission still means that the request was authorized. An update or apply that creates an object
+     * needs two permissions.
+     */
+    private void recordResponse(Action.OnResource action, int code) {
+        boolean isUpsert =
+                UPSERT_VERBS.contains(action.verb()) && action.subresource().isEmpty();
+        if (code != HTTP_FORBIDDEN) {
+            requests.recordAllowed(action);
+            if (code == HTTP_CREATED && isUpsert) {
+                requests.recordAllowed(action.withVerb("create"));
+            }
+        } else if (!requests.isGranted(action)) {
+            requests.recordDenied(action);
+        } else if (isUpsert && !requests.isGranted(action.withVerb("create"))) {
+            requests.recordDenied(action.withVerb("create"));
+        }
+    }
+
+    private Optional<Action.OnResource> toAction(HttpRequest request) {
+        URI uri = request.uri();
+        String path = uri.getPath().startsWith(basePath) ? uri.getPath().substring(basePath.length()) : uri.getPath();
+        return RequestInfo.of(request.method(), path, Query.parse(uri.getRawQuery()))
+                                .toAction()
+                        instanceof Action.OnResource resourceAction
+                ? Optional.of(resourceAction)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,96 @@
+package io.davit.repository.run;
+
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.BlobStore.BlobInfo;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.pack.PackId;
+import io.davit.repository.pack.PackUsage;
+import io.davit.repository.restic.StoredVolume;
+import io.davit.repository.restic.VolumeRepositories;
+import io.davit.repository.transfer.Parallel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Detects corruption that is visible in listings and manifests. */
+public final class IntegrityChecker {
+
+    private final BlobStore blobStore;
+    private final RunCatalog catalog;
+    private final VolumeRepositories volumeRepositories;
+
+    public IntegrityChecker(BlobStore blobStore, RunCatalog catalog, VolumeRepositories volumeRepositories) {
+        this.blobStore = blobStore;
+        this.catalog = catalog;
+        this.volumeRepositories = volumeRepositories;
+    }
+
+    public List<RepositoryException> findCorruption() {
+        List<RepositoryException> problems = new ArrayList<>(catalog.list("").problems());
+        // The order matters, because runs may be committed concurrently.
+        List<RunSlot> slots = catalog.listSlots("");
+        Map<String, Long> packs = listPackSizes(blobStore);
+        Map<StoredVolume, RepositoryException> damaged = findCorruptVolumes("");
+        Parallel.map(blobStore.concurrency(), slots, slot -> findCorruption(slot, packs, damaged))
+                .forEach(problems::addAll);
+        return problems;
+    }
+
+    /** Returns the first lost or truncated pack of each run whose slot name has this prefix. */
+    public Map<RunSlot, RepositoryException> findLostPacks(String prefix) {
+        List<RunSlot> slots = catalog.listSlots(prefix);
+        Map<String, Long> packs = slots.isEmpty() ? Map.of() : listPackSizes(blobStore);
+        Map<StoredVolume, RepositoryException> damaged = findCorruptVolumes(prefix);
+        return Parallel.map(
+                        blobStore.concurrency(), slots, slot -> Map.entry(slot, findCorruption(slot, packs, damaged)))
+                .stream()
+                .filter(each -> !each.getValue().isEmpty())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().getFirst()));
+    }
+
+    private Map<StoredVolume, RepositoryException> findCorruptVolumes(String prefix) {
+        return volumeRepositories.findCorruption(catalog.list(prefix).readableRuns().stream()
+                .flatMap(run -> run.volumes().stream())
+                .toList());
+    }
+
+    private List<RepositoryException> findCorruption(
+            RunSlot slot, Map<String, Long> packs, Map<StoredVolume, RepositoryException> damaged) {
+        List<RepositoryException> problems = new ArrayList<>();
+        try {
+            Manifest manifest = catalog.readManifest(slot);
+            manifest.packs().forEach((id, pack) -> checkPack(manifest.run().id(), id, pack, packs, problems));
+            manifest.run().volumes().stream()
+                    .flatMap(volume -> Stream.ofNullable(damaged.get(volume)))
+                    .forEach(problems::add);
+        } catch (RepositoryException e) {
+            if (e.reason() != Reason.Missing && e.reason() != Reason.Damaged) {
+                throw e;
+            }
+        }
+        return problems;
+    }
+
+    public static Map<String, Long> listPackSizes(BlobStore blobStore) {
+        return blobStore.list(PackId.FOLDER).stream().collect(Collectors.toMap(BlobInfo::name, BlobInfo::size));
+    }
+
+    private void checkPack(
+            RunId run, PackId id, PackUsage pack, Map<String, Long> packs, List<RepositoryException> problems) {
+        String file = id.fileName();
+        Long size = packs.get(file);
+        if (size == null || size != pack.storedBytes()) {
+            problems.add(new RepositoryException(
+                    size == null ? Reason.Missing : Reason.Damaged,
+                    blobStore + "/" + file
+                            + (size == null
+                                    ? " is missing"
+                                    : " has " + size + " bytes instead of " + pack.storedBytes())
+                            + ", and run " + run + " needs it; recover it from a replica, or take a new backup"));
+        }
+    }
+}

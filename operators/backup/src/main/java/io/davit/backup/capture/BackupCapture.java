@@ -1,0 +1,194 @@
+package io.davit.backup.capture;
+
+import io.davit.backup.content.DataPath;
+import io.davit.backup.content.DataSummary;
+import io.davit.backup.content.RunWarnings;
+import io.davit.backup.content.VolumeCoverage;
+import io.davit.backup.hook.BackupHooks;
+import io.davit.crds.backup.Backup;
+import io.davit.crds.backup.Backup.Command;
+import io.davit.crds.backup.Backup.Source;
+import io.davit.locations.BackupException;
+import io.davit.locations.command.DataMover;
+import io.davit.operator.client.ClusterClient;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunWriter;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Backs up API objects, volumes and the output of commands. */
+public final class BackupCapture {
+
+    /** The metadata key of the VolumeSnapshotContents that a run references. */
+    static final String SNAPSHOTS_KEY = "snapshots";
+
+    private final KubernetesClient client;
+    private final ClusterClient api;
+    private final DataMover dataMover;
+
+    /**
+     * @param api a client for the same cluster as {@code client}
+     */
+    public BackupCapture(KubernetesClient client, ClusterClient api) {
+        this(client, api, DataMover.DEFAULT);
+    }
+
+    public BackupCapture(KubernetesClient client, ClusterClient api, DataMover dataMover) {
+        this.client = client;
+        this.api = api;
+        this.dataMover = dataMover;
+    }
+
+    /**
+     * Writes the Backup's sources to a run that has no BackupRun.
+     *
+     * @param progress receives a description of the current step
+     */
+    public CaptureResult captureStandalone(Backup backup, RunWriter run, Consumer<String> progress) {
+        return capture(backup, run, CaptureContext.standalone(progress));
+    }
+
+    /**
+     * Writes the Backup's sources to the run: first the objects, then, between the hooks, everything that reads live
+     * data, and last the files of snapshots.
+     *
+     * @throws BackupException if a source cannot be backed up, in which case the run must not be committed
+     */
+    public CaptureResult capture(Backup backup, RunWriter run, CaptureContext context) {
+        String backupNamespace = backup.getMetadata().getNamespace();
+        List<Source> sources = allSources(backup.getSpec());
+        rejectDuplicateNames(sources, backupNamespace);
+        Map<Source, NamespaceScope> scopes = new LinkedHashMap<>();
+        sources.stream()
+                .filter(source -> source.volume() == null && source.command() == null)
+                .forEach(source -> scopes.put(
+                        source, NamespaceScope.of(source, backupNamespace, () -> api.list(Namespace.class, null))));
+        VolumeSelector selector = new VolumeSelector(api, backupNamespace);
+        CaptureResult result =
+                new ObjectCapture(api).capture(scopes, run, context.progressListener(), selector::recordObject);
+        Consumer<String> warnings = warning -> RunWarnings.addToMetadata(result.metadata(), warning);
+        if (scopes.values().stream().anyMatch(NamespaceScope::isEmpty)) {
+            warnings.accept("an item of spec.sources matches no namespace");
+        }
+        DataCapture data = new DataCapture(client, api, dataMover, backup, run, context.transferMeter());
+        Backup.Snapshots snapshots = Objects.requireNonNullElse(backup.getSpec().snapshots(), Backup.Snapshots.DEFAULT);
+        try (VolumeCapture volumes =
+                new VolumeCapture(client, api, data, snapshots, result.metadata(), context.progressListener())) {
+            volumes.prepare(selector.select(sources, scopes));
+            selector.missingVolumes().forEach(volumes::recordFailedVolume);
+            data.setExpectedStreamCount(volumes.pendingStreamCount()
+                    + sources.stream()
+                            .filter(source -> source.command() != null)
+                            .count());
+            new BackupHooks(client, api)
+                    .runWithHooks(
+                            backup,
+                            context.runUid(),
+                            context.progressListener(),
+                            warnings,
+                            () -> sources.stream().distinct().forEach(source -> {
+                                volumes.captureLive(source);
+                                if (source.command() != null) {
+                                    context.progressListener()
+                                            .accept("running command "
+                                                    + source.command().name());
+                                    data.captureCommand(source.command(), warnings);
+                                }
+                            }));
+            volumes.finish();
+            Map<DataPath, String> omitted = selector.omittedVolumes();
+            omitted.forEach((path, reason) -> warnings.accept(
+                    "the data of PVC %s/%s is not backed up: %s".formatted(path.namespace(), path.name(), reason)));
+            List<DataPath> skipped = Stream.concat(omitted.keySet().stream(), volumes.failedVolumes().stream())
+                    .toList();
+            VolumeCoverage.addToMetadata(result.metadata(), volumes.copiedVolumes(), skipped);
+            new DataSummary(
+                            volumes.copiedVolumes().size(),
+                            skipped.size(),
+                            context.transferMeter().currentProgress().bytesDone())
+                    .writeTo(result.metadata());
+            return result;
+        } catch (RuntimeException e) {
+            abort(api, result, backupNamespace, e);
+            throw e;
+        }
+    }
+
+    /** Rejects duplicate command names, because a command's output is stored under its name. */
+    private static void rejectDuplicateNames(List<Source> sources, String backupNamespace) {
+        Set<String> names = new HashSet<>();
+        for (Source source : sources) {
+            Command command = source.command();
+            if (command != null
+                    && !names.add(
+                            Objects.requireNonNullElse(command.namespace(), backupNamespace) + "/" + command.name())) {
+                throw new BackupException(
+                        "DuplicateName",
+                        "two commands in spec.sources are named %s: names must be unique".formatted(command.name()));
+            }
+        }
+    }
+
+    /** Deletes the volume snapshots of a run, which are outside the repository. Call this when the run is deleted. */
+    public static void deleteSnapshots(ClusterClient api, Run run) {
+        deleteSnapshots(api, run.metadata(), backupNamespace(run.id()));
+    }
+
+    /** Returns the namespace of the run's Backup. */
+    static String backupNamespace(RunId run) {
+        return run.series().replaceFirst("/.*", "");
+    }
+
+    /** Returns the names of the VolumeSnapshotContents that a run references. */
+    public static Set<String> snapshotContentNames(Run run) {
+        Set<String> names = new HashSet<>();
+        run.metadata().path(SNAPSHOTS_KEY).forEach(name -> names.add(name.asString()));
+        return names;
+    }
+
+    /**
+     * Deletes the volume snapshots of a capture that will not be committed.
+     *
+     * @param backupNamespace the namespace of the Backup
+     * @param cause receives cleanup failures as suppressed exceptions
+     */
+    public static void abort(
+            ClusterClient api, CaptureResult captureResult, String backupNamespace, RuntimeException cause) {
+        try {
+            deleteSnapshots(api, captureResult.metadata(), backupNamespace);
+        } catch (RuntimeException e) {
+            cause.addSuppressed(e);
+        }
+    }
+
+    private static void deleteSnapshots(ClusterClient api, JsonNode metadata, String backupNamespace) {
+        for (JsonNode snapshot : metadata.path(SNAPSHOTS_KEY)) {
+            CsiSnapshotter.deleteSnapshotContent(api, snapshot.asString(), backupNamespace);
+        }
+    }
+
+    public static boolean hasVolumes(Backup backup) {
+        return allSources(backup.getSpec()).stream()
+                .anyMatch(source -> source.volume() != null || source.volumes() != null);
+    }
+
+    /** Returns all sources, including the {@code source} shorthand. */
+    private static List<Source> allSources(Backup.Spec spec) {
+        List<Source> sources = new ArrayList<>(Objects.requireNonNullElse(spec.sources(), List.of()));
+        if (spec.source() != null) {
+            sources.addFirst(new Source(List.of(spec.source()), false, null, null, null, null, null));
+        }
+        return sources;
+    }
+}

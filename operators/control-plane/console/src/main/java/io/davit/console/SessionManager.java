@@ -1,0 +1,133 @@
+package io.davit.console;
+
+import io.davit.apiserver.security.Frontend.Visit;
+import io.davit.apiserver.security.Frontend.Visitor;
+import io.davit.model.json.Json;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.cookie.Cookie;
+import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Manages browser sessions. A session secret has two halves, and both are required.
+ *
+ * <p>One is an HttpOnly cookie. The other is a key that the page sends in a header, which other sites cannot do. A
+ * cookie alone is not enough: browsers send it to every port of the host, and so to any other server on localhost.
+ */
+final class SessionManager {
+
+    static final Duration SESSION_LIFETIME = Duration.ofHours(12);
+    static final String SESSION_KEY_HEADER = "Davit-Console-Key";
+
+    /** Carries the key as a subprotocol, because browsers cannot set other headers on a WebSocket. */
+    private static final String KEY_SUBPROTOCOL_PREFIX = "key.console.davit.io.";
+
+    private static final Logger LOG = LoggerFactory.getLogger(SessionManager.class);
+    private static final String TOKEN_PREFIX = "davit-console.";
+
+    private final ExpiringSecretStore store;
+    private final Optional<TokenRefresher> refresher;
+    private final boolean secure;
+
+    /** Differs between clusters, so that consoles on the same host do not conflict. */
+    private final String cookieName;
+
+    /** @param secure whether the page is served over TLS */
+    SessionManager(ConsoleStorage storage, @Nullable IdentityProvider provider, boolean secure) {
+        this.store = new ExpiringSecretStore(storage, "sessions", SESSION_LIFETIME);
+        this.refresher = Optional.ofNullable(provider).map(each -> new TokenRefresher(store, each, storage.clock()));
+        this.cookieName = (secure ? "__Host-" : "") + "davit-console-"
+                + storage.clusterId().substring(0, 8);
+        this.secure = secure;
+    }
+
+    /** Creates a session, sets its cookie and returns the response with its key. Blocks. */
+    ObjectNode create(Visit visit, Session session) {
+        String cookie = RandomSecrets.newToken();
+        String key = RandomSecrets.newToken();
+        store.add(TOKEN_PREFIX + cookie + "." + key, session);
+        setCookie(visit, cookie, "");
+        LOG.info("signed in to the console user={}", session.visitor().caller().name());
+        return Json.object().put("key", key);
+    }
+
+    /** Ends a session and deletes its cookie. Returns empty if there is no such session. Blocks. */
+    Optional<Session> invalidate(Visit visit, String secret) {
+        Optional<Session> removed = store.consume(secret);
+        removed.ifPresent(unused -> setCookie(visit, "", "; Max-Age=0"));
+        return removed;
+    }
+
+    /**
+     * Removes both halves of the secret from a request, so that they never reach a pod or an extension server. Returns
+     * empty unless the console sent the request.
+     */
+    Optional<String> extractSecret(Visit visit) {
+        HttpHeaders headers = visit.request().requestHeaders();
+        String key = headers.get(SESSION_KEY_HEADER);
+        if (key == null) {
+            key = extractKeyFromSubprotocol(headers);
+        }
+        if (key.isEmpty()) {
+            return Optional.empty();
+        }
+        String cookie = headers.getAll(HttpHeaderNames.COOKIE).stream()
+                .flatMap(header -> ServerCookieDecoder.LAX.decodeAll(header).stream())
+                .filter(each -> each.name().equals(cookieName))
+                .map(Cookie::value)
+                .findFirst()
+                .orElse("");
+        headers.remove(SESSION_KEY_HEADER).remove(HttpHeaderNames.COOKIE);
+        return Optional.of(TOKEN_PREFIX + cookie + "." + key);
+    }
+
+    /** Returns whether a bearer token has the form of a session secret. */
+    static boolean isSessionSecret(String token) {
+        return token.startsWith(TOKEN_PREFIX);
+    }
+
+    /**
+     * Returns the session's current user, or empty if it has ended. Blocks.
+     *
+     * @throws io.davit.model.error.ApiException if the session's identity provider is unavailable
+     */
+    Optional<Visitor> findUser(String secret) {
+        return store.find(secret)
+                .flatMap(stored -> stored.session().tokens() == null
+                        ? Optional.of(stored.session().visitor())
+                        : refresher.flatMap(each -> each.resolveUser(secret, stored)));
+    }
+
+    private static String extractKeyFromSubprotocol(HttpHeaders headers) {
+        String offered = headers.get(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL);
+        if (offered == null || !offered.contains(KEY_SUBPROTOCOL_PREFIX)) {
+            return "";
+        }
+        List<String> all = Arrays.stream(offered.split(",")).map(String::strip).toList();
+        List<String> others = all.stream()
+                .filter(each -> !each.startsWith(KEY_SUBPROTOCOL_PREFIX))
+                .toList();
+        headers.set(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL, String.join(", ", others));
+        return all.stream()
+                .filter(each -> each.startsWith(KEY_SUBPROTOCOL_PREFIX))
+                .map(each -> each.substring(KEY_SUBPROTOCOL_PREFIX.length()))
+                .findFirst()
+                .orElse("");
+    }
+
+    private void setCookie(Visit visit, String value, String extraAttributes) {
+        visit.response()
+                .header(
+                        HttpHeaderNames.SET_COOKIE,
+                        cookieName + "=" + value + "; Path=/; HttpOnly; SameSite=Strict" + (secure ? "; Secure" : "")
+                                + extraAttributes);
+    }
+}

@@ -1,9 +1,0 @@
-package io.davit.hpa.decision;
-
-/** The scaling algorithm to use. */
-public enum Mode {
-    /** The standard Kubernetes algorithm. */
-    STANDARD,
-    /** Safe mode, in which neither a rollout nor a missing metric causes scaling. */
-    SAFE
-}
